@@ -138,6 +138,8 @@ func (l *Ledger) begin(c Claim, now time.Time) (wait <-chan struct{}, err error)
 	case known:
 		c.Address, c.Proved = e.Address, e.Proved
 	}
+// A claim that is over a limit by the settled claims alone is refused. One that is over it only with the
+// pending claims waits, since the office may yet refuse those.
 	if err := l.checkLimits(c, false); err != nil {
 		return nil, err
 	}
@@ -173,18 +175,23 @@ func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 		}
 	}
 	old := l.entries[c.Booking]
-	switch grows := c.Places > old.Places; {
-	case grows && ofAddress.isFull(c, PerAddress, plan.MaxPeople), grows && !c.Proved && ofAddress.unprovedClaims >= PerAddressUnproved:
-		return ErrAddress
-	case grows && ofCalendar.isFull(c, c.Budget, c.Budget/unprovedShare):
-		return ErrBudget
-	case (grows || c.Day.Date != old.Day.Date) && !c.leavesRoom(ofDay.all):
-		return ErrDay
+grows := c.Places > old.Places
+changesDay := c.Day.Date != old.Day.Date
+tooOftenUnproved := !c.Proved && ofAddress.unprovedClaims >= PerAddressUnproved
+addressIsFull := tooOftenUnproved || ofAddress.isFull(c, PerAddress, plan.MaxPeople)
+switch {
+case grows && addressIsFull:
+return ErrAddress
+case grows && ofCalendar.isFull(c, c.Budget, c.Budget/unprovedShare):
+return ErrBudget
+case (grows || changesDay) && !c.leavesRoom(ofDay.all):
+return ErrDay
 	}
 	return nil
 }
 
 // leavesRoom reports whether a claim leaves enough of its day to others, if its address has so many places there already.
+// An address that has one place on Monday gets a second only while three of Monday's hours have a free time.
 func (c Claim) leavesRoom(taken int) bool {
 	switch {
 	case taken == 0:
@@ -195,6 +202,7 @@ func (c Claim) leavesRoom(taken int) bool {
 	return taken+c.Places < c.Day.FreeHours
 }
 
+// tally sums up the claims that count against one limit.
 type tally struct {
 	all, unproved  int // places
 	unprovedClaims int
@@ -248,7 +256,8 @@ func (l *Ledger) Book(id booking.ID, now time.Time) bool {
 	if !known {
 		return true // held before the program started
 	}
-	e.until, e.tries = now.Add(bookingLifetime), e.tries+1
+e.until = now.Add(bookingLifetime)
+e.tries++
 	l.entries[id] = e
 	return e.tries <= maxTries
 }

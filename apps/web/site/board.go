@@ -50,7 +50,8 @@ type boardChoice struct{ Name, Link string }
 
 func listBoards(v *visit) {
 	var list boardList
-	for _, h := range v.inOwnLanguage().office.Halls {
+	v.inOwnLanguage()
+	for _, h := range v.office.Halls {
 		list.Halls = append(list.Halls, boardChoice{v.name(h.Name), v.boardLink(h.ID.Board())})
 	}
 	for _, d := range v.live.Board.Desks {
@@ -76,7 +77,8 @@ type boardPage struct {
 
 // showBoard is not added with handle: a television that is on before the office needs the script that waits for it.
 func (s *Site) showBoard(w http.ResponseWriter, r *http.Request) {
-	v, status := s.visit(w, r).inOwnLanguage(), http.StatusOK
+	v := s.visit(w, r).inOwnLanguage()
+	status := http.StatusOK
 	at := v.findBoardPlace()
 	if at.missing {
 		status = http.StatusNotFound
@@ -103,14 +105,17 @@ func (s *Site) serveNextBoard(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	quotas := v.boardQuotas()
-	if !s.streams.take(quotas) {
+	admitted := s.streams.take(quotas)
+	if !admitted {
 		v.showTooMany()
 		return
 	}
 	defer s.streams.release(quotas)
-	seen, held := r.URL.Query().Get("seen"), time.After(s.times.hold)
+	seen := r.URL.Query().Get("seen")
+	held := time.After(s.times.hold)
+	over := false
 	a, err := v.boardAnswer()
-	for over := false; err == nil && a.Seen == seen && !over; a, err = v.boardAnswer() {
+	for err == nil && a.Seen == seen && !over {
 		select {
 		case <-r.Context().Done():
 			return
@@ -122,6 +127,7 @@ func (s *Site) serveNextBoard(w http.ResponseWriter, r *http.Request) {
 		case <-v.replaced:
 			v.refresh()
 		}
+		a, err = v.boardAnswer()
 	}
 	if err != nil {
 		v.renderFailed("board", err)
@@ -141,7 +147,8 @@ func (v *visit) boardAnswer() (boardAnswer, error) {
 		sum := sha256.Sum256(html)
 		return boardAnswer{v.boardVersion(), hex.EncodeToString(sum[:8]), string(html)}, err
 	}
-	if at.name == "" || v.stale { // neither made-up names nor the turns of a silent weekend must fill the cache
+	// Made-up names must not fill the cache. Nor must the turns of a whole weekend without a member.
+	if at.name == "" || v.stale {
 		return render()
 	}
 	return cached(v, fmt.Sprint("board ", at.hall.ID, " ", at.desk.Number, " ", turn), render)

@@ -97,6 +97,7 @@ func (v *visit) lostScreen(at boardPlace) boardScreen {
 	return s
 }
 
+// boardScreen returns what a board shows now. It begins with lostScreen, which stays if nothing better is known.
 func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	s := v.lostScreen(at)
 	if at.missing {
@@ -107,20 +108,26 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	}
 	s.Clock = v.clock(v.now())
 	calls, queues := v.callsAt(at), v.queuesAt(at)
+	isOverDesk := at.desk.Number != 0
 	held := slices.ContainsFunc(calls, func(c public.Shown) bool { return c.Stage.InHand() })
-	idle := !held && !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Waiting > 0 && q.Risk != public.NotToday })
-	over := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed || v.servesBooked(q) })
+	somebodyWaits := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Waiting > 0 && q.Risk != public.NotToday })
+	idle := !held && !somebodyWaits
+	allClosed := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed || v.servesBooked(q) })
 	issues := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status == public.Open })
-	day, today := v.live.Day, v.today()
-	night := v.stale && v.isClosed(at.site) && (idle || day.Date != today.String())
+	day := v.live.Day
+	notYetOpen := v.now() < day.Opens && !issues
+
+	// At night the members are switched off. Their silence is then no fault, and the board says "closed".
+	night := v.stale && v.isClosed(at.site) && (idle || day.Date != v.today().String())
+	isLost := v.stale && !night
+	alertFillsScreen := v.showDangers(&s, at)
 	switch {
-	case v.showDangers(&s, at):
-	case v.stale && !night:
-	case at.desk.Number != 0 && night:
+	case alertFillsScreen, isLost:
+	case isOverDesk && night:
 		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.shortName(at.desk.Department))
-	case at.desk.Number != 0:
+	case isOverDesk:
 		v.showDesk(&s, at, calls, queues)
-	case night, !held && !day.Open, idle && (over || v.now() < day.Opens && !issues):
+	case night, !held && !day.Open, idle && (allClosed || notYetOpen):
 		s.Greeting = v.closedGreeting(at, queues)
 		v.showDropped(&s.Greeting, queues)
 	default:
@@ -130,9 +137,12 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		v.showQueues(&s, queues, turn)
 		v.showCalls(&s, calls, at.hall, turn)
 	}
-	if at.desk.Number == 0 && !s.Alarm && s.Warning == "" && s.Greeting.Dropped == "" && (!v.stale || night) {
+	hasUrgentNews := s.Alarm || s.Warning != "" || s.Greeting.Dropped != ""
+	if !isOverDesk && !isLost && !hasUrgentNews {
 		isShown := func(line string) bool { return len(s.Calls) == 0 && slices.Contains(s.Greeting.Lines, boardText(line)) }
-		if lines := slices.DeleteFunc(slices.Clone(v.differences(at.site, v.departmentsAt(at), s.Aside)), isShown); len(lines) > 0 {
+		lines := v.differences(at.site, v.departmentsAt(at), s.Aside)
+		lines = slices.DeleteFunc(slices.Clone(lines), isShown)
+		if len(lines) > 0 {
 			s.Ahead = boardText(lines[turn%len(lines)])
 		}
 	}
@@ -141,13 +151,16 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 
 func (v *visit) callsAt(at boardPlace) []public.Shown {
 	return slices.DeleteFunc(slices.Concat(v.live.Board.Calls, v.live.Board.Parked), func(c public.Shown) bool {
-		return !slices.Contains(at.hall.Desks, c.Desk) && (c.Desk != at.desk.Number || !c.Stage.InHand())
+		isInHall := slices.Contains(at.hall.Desks, c.Desk)
+		isAtDesk := c.Desk == at.desk.Number && c.Stage.InHand()
+		return !isInHall && !isAtDesk
 	})
 }
 
 func (v *visit) departmentsAt(at boardPlace) (here []plan.DepartmentID) {
 	for _, d := range v.live.Board.Desks {
-		if (d.Number == at.desk.Number || slices.Contains(at.hall.Desks, d.Number)) && !slices.Contains(here, d.Department) {
+		isHere := d.Number == at.desk.Number || slices.Contains(at.hall.Desks, d.Number)
+		if isHere && !slices.Contains(here, d.Department) {
 			here = append(here, d.Department)
 		}
 	}
@@ -167,7 +180,7 @@ func (v *visit) shortName(id plan.DepartmentID) string {
 // alarmLifetime is how long an alert outlasts the office, whose power may have been cut. assets/board.js does the same.
 const alarmLifetime = time.Hour
 
-// showDangers reports whether an alert fills the screen.
+// showDangers adds the building's alert or warning, and reports whether an alert fills the screen.
 func (v *visit) showDangers(s *boardScreen, at boardPlace) bool {
 	for _, d := range v.live.Board.Dangers {
 		var drill string
@@ -177,7 +190,8 @@ func (v *visit) showDangers(s *boardScreen, at boardPlace) bool {
 		switch {
 		case d.Site != at.site, v.now().Since(v.asOf) >= alarmLifetime:
 		case d.Stops:
-			s.Alarm, s.Greeting = true, greeting(v.t("board.alarm"), drill, v.t("board.alarm_advice"), v.t("board.alarm_stopped"))
+			s.Alarm = true
+			s.Greeting = greeting(v.t("board.alarm"), drill, v.t("board.alarm_advice"), v.t("board.alarm_stopped"))
 			for _, lang := range plan.Languages(v.lang)[1:] {
 				s.Greeting.Foreign = append(s.Greeting.Foreign, foreignAlarm(lang, d.Drill))
 			}
@@ -208,7 +222,9 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 		}
 		s.Only = &c
 	case at.desk.Advice.Given() && !at.desk.Open:
-		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.say(answer.WholeReturns(at.desk.Advice, v.lang)), v.say(answer.Ask(v.marker().advice(at.desk.Advice), v.lang)))
+		returns := v.say(answer.WholeReturns(at.desk.Advice, v.lang))
+		ask := v.say(answer.Ask(v.marker().advice(at.desk.Advice), v.lang))
+		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, returns, ask)
 	case at.desk.Back > v.now() && (midday == "" || at.desk.Back > queues[0].Back):
 		s.Greeting = greeting(v.say(answer.BreakUntil(at.desk.Back, v.zone)), at.name, department, v.t("hall.desk_break_advice"))
 	case midday != "":
@@ -225,7 +241,8 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 // middayBreak names the break that all the queues have now, if they do.
 func (v *visit) middayBreak(queues []public.Queue) string {
 	works := func(q public.Queue) bool {
-		return q.Status != public.Paused || !q.Break || q.Back == 0 || q.Back != queues[0].Back
+		isOnBreak := q.Status == public.Paused && q.Break && q.Back != 0
+		return !isOnBreak || q.Back != queues[0].Back
 	}
 	if len(queues) == 0 || slices.ContainsFunc(queues, works) {
 		return ""
@@ -234,7 +251,8 @@ func (v *visit) middayBreak(queues []public.Queue) string {
 }
 
 func (v *visit) closedGreeting(at boardPlace, queues []public.Queue) boardGreeting {
-	why, opens := cmp.Or(v.duty(at.site, v.departmentsAt(at)), v.whyClosed(at.site, nil)), v.nextOpening(at.site)
+	why := cmp.Or(v.duty(at.site, v.departmentsAt(at)), v.whyClosed(at.site, nil))
+	opens := v.nextOpening(at.site)
 	if next, ok := v.opening(at.site); ok && len(queues) > 0 {
 		day := v.days.On(calendar.DateOf(next, v.zone))
 		if !slices.ContainsFunc(queues, func(q public.Queue) bool { return !public.IsShut(v.days.Plan, day, q.Department) }) {
@@ -264,7 +282,9 @@ func (v *visit) invitation(queues []public.Queue) string {
 	for _, q := range queues {
 		waiting += q.Waiting
 		if q.From != 0 {
-			from = min(cmp.Or(from, q.From), q.From)
+			if from == 0 || q.From < from {
+				from = q.From
+			}
 		} else if q.Status != public.Closed && !q.IsPausedWithoutEnd() {
 			return v.t("hall.welcome_take")
 		}
@@ -342,6 +362,8 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, hall public.Hall
 
 func isParked(c public.Shown) bool { return c.Stage == public.ComeBack || c.Stage == public.OnHold }
 
+var captionKeys = map[public.Stage]string{public.Awaited: "hall.now", public.Answered: "hall.previous", public.Served: "hall.serving"}
+
 func (v *visit) boardCall(c public.Shown, hall public.Hall) boardCall {
 	c.Call = v.marker().call(hall.Displayed(c.Call))
 	b := boardCall{Number: c.Number, Look: string(c.Stage)}
@@ -366,13 +388,14 @@ func (v *visit) boardCall(c public.Shown, hall public.Hall) boardCall {
 		note(v.t("hall.serving"), "")
 	case c.Stay && c.Stage == public.Answered: // the clerk is taken to have come
 		note(v.t("hall.previous"), "")
-	case c.Stay: // no number says this, so it must be understood
-		note(v.t("hall.fetched"), v.marker().text(c.Lang, i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice"))))
+	case c.Stay: // no figure tells this, so the advice is in the ticket's language
+		advice := i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice"))
+		note(v.t("hall.fetched"), v.marker().text(c.Lang, advice))
 	default:
 		d := answer.DirectionsTo(c.Call, hall.ByRoom, v.lang)
 		b.Figure, b.Sign = boardText(d.Figure), boardText(v.say(d.Sign))
 		b.Detail, b.Place = boardText(v.say(d.Detail)), boardText(v.say(d.Floor))
-		b.Caption = v.t(map[public.Stage]string{public.Awaited: "hall.now", public.Answered: "hall.previous", public.Served: "hall.serving"}[c.Stage])
+		b.Caption = v.t(captionKeys[c.Stage])
 	}
 	return b
 }

@@ -67,7 +67,9 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 	slices.SortStableFunc(all, func(a, b boardQueue) int { return strings.Compare(a.Letters, b.Letters) })
 	height := float32(waitsHeight)
 	if n := len(s.Again); n > 0 {
-		height -= queueHeight * float32(1+(n+numbersInLine-2)/numbersInLine) // the first stands beside the title
+		belowTitle := n - 1 // the first number stands beside the title
+		lines := 1 + (belowTitle+numbersInLine-1)/numbersInLine
+		height -= queueHeight * float32(lines)
 	}
 	pages := paging.Divide(all, height, 1)
 	s.Aside = true
@@ -84,7 +86,8 @@ func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
 	if service, isApart := v.office.Service(row.Service); isApart {
 		letters, name = []string{service.Series}, v.name(service.Name)
 	}
-	row.Answer.Advice, row.Answer.Stop.Reason = v.marker().advice(row.Answer.Advice), v.marker().names(row.Answer.Stop.Reason)
+	row.Answer.Advice = v.marker().advice(row.Answer.Advice)
+	row.Answer.Stop.Reason = v.marker().names(row.Answer.Stop.Reason)
 	wait, notes := answer.Row(row.Answer, v.lang, v.zone)
 	line := boardQueue{Letters: strings.Join(letters, " "), Name: boardText(name), Wait: v.say(wait)}
 	for _, note := range notes {

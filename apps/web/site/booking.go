@@ -63,7 +63,8 @@ func (v *bookingVisit) askedID() booking.ID { return cmp.Or(v.found, v.token.ID(
 
 // admit lets the visitor at a loaded booking, or answers that the link was replaced and returns false.
 func (v *bookingVisit) admit(view booking.View) bool {
-	if v.found == "" && view.IsClosedTo(v.token) || v.pass.isOutdatedBy(view) {
+	isOldLink := v.found == "" && view.IsClosedTo(v.token)
+	if isOldLink || v.pass.isOutdatedBy(view) {
 		v.showStop(http.StatusGone, "book.old_link", "book.old_link_advice", "b/", "book.find")
 		return false
 	}
@@ -114,13 +115,16 @@ func (b *booker) serve(v *visit, page func(*bookingVisit)) {
 	defer cancel()
 	bv := &bookingVisit{visit: v, booker: b, ctx: ctx, token: booking.Token(v.r.PathValue("token"))}
 	pass := b.passes.of(bv.token)
-	bv.pass, bv.found, bv.viewOnly = pass, pass.booking, pass.booking != "" && !pass.mayChange
+	bv.pass = pass
+	bv.found = pass.booking
+	bv.viewOnly = pass.booking != "" && !pass.mayChange
 	limiter := b.pages
 	if v.r.Method == http.MethodPost {
 		limiter = b.forms
 	}
+	allowed := limiter.Allow(v.address(), time.Now())
 	switch {
-	case !limiter.Allow(v.address(), time.Now()):
+	case !allowed:
 		v.showTooMany()
 	case bv.token != "" && !isWellFormed(bv.token):
 		bv.showGone()

@@ -64,7 +64,8 @@ func (v *visit) papersFor(services []public.Service) []plan.Names {
 
 func (v *visit) canAdd(id, first plan.ServiceID, also booking.Also) bool {
 	chosen := v.servicesOf(first, also)
-	return len(chosen) < booking.MaxServices && !slices.ContainsFunc(chosen, func(s public.Service) bool { return !slices.Contains(s.Addable, id) })
+	refuses := func(s public.Service) bool { return !slices.Contains(s.Addable, id) }
+	return len(chosen) < booking.MaxServices && !slices.ContainsFunc(chosen, refuses)
 }
 
 // allowedAlso returns those of the further services that can be booked on-line with the first.
@@ -87,9 +88,11 @@ func (v *bookingVisit) alsoOptions(c chooser) (added, addable []alsoOption) {
 		s, _ := v.office.Service(id)
 		chosen := c.also.List()
 		if i := slices.Index(chosen, id); i >= 0 {
-			added = append(added, alsoOption{s.Name, formatAlso(booking.AlsoOf(slices.Delete(chosen, i, i+1)...))})
+			without := booking.AlsoOf(slices.Delete(chosen, i, i+1)...)
+			added = append(added, alsoOption{s.Name, formatAlso(without)})
 		} else if v.canAdd(id, c.service.ID, c.also) {
-			addable = append(addable, alsoOption{s.Name, formatAlso(booking.AlsoOf(append(chosen, id)...))})
+			with := booking.AlsoOf(append(chosen, id)...)
+			addable = append(addable, alsoOption{s.Name, formatAlso(with)})
 		}
 	}
 	return added, addable

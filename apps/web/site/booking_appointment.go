@@ -47,7 +47,8 @@ func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	if max(service.People, view.People) > 1 {
 		party = v.say(phrase.Plural("common.people", max(1, view.People)))
 	}
-	services, reason := v.servicesOf(view.Service, view.Also), v.name(view.Reason)
+	services := v.servicesOf(view.Service, view.Also)
+	reason := v.name(view.Reason)
 	if view.ByOffice && !view.Displaced {
 		reason = v.marker().own(unmarked(view.OfficeReason))
 	}
@@ -142,7 +143,8 @@ func (v *bookingVisit) ticketEnded(view booking.View) bool {
 
 // showAppointment renders a page about a booking. The heading and the notice, if any, are keys.
 func (v *bookingVisit) showAppointment(status int, name, heading string, view booking.View, notice string) {
-	data, p := appointmentPage{appointmentFacts: v.facts(view), Found: v.found != "", ViewOnly: v.viewOnly, Lasting: v.lastingPage()}, page{}
+	data := appointmentPage{appointmentFacts: v.facts(view), Found: v.found != "", ViewOnly: v.viewOnly, Lasting: v.lastingPage()}
+	var p page
 	data.bookingHead, p.Title = v.head(heading, "")
 	if notice != "" {
 		data.Notice = v.t(notice)
@@ -154,7 +156,8 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 		data.SentTo = d.Mail
 	}
 	if view.Ticket != "" {
-		data.TicketLink, data.Ended = v.link(bookedTicketPath(v.token, view.Ticket)), v.ticketEnded(view)
+		data.TicketLink = v.link(bookedTicketPath(v.token, view.Ticket))
+		data.Ended = v.ticketEnded(view)
 	}
 	if data.Found { // the code does not open the ticket
 		data.TicketLink = v.link("t/")
@@ -170,6 +173,7 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 	v.render(status, name, p)
 }
 
+// addArrival adds what the holder needs for the day: the QR code, when to come, warnings, and any proposal of another time.
 func (v *bookingVisit) addArrival(data *appointmentPage) {
 	now := v.booker.office.Now()
 	last := data.At.Add(time.Duration(v.office.LateMinutes) * time.Minute)
@@ -178,10 +182,14 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 		data.WhyWithdrawn = visit.WhyWithdrawn(data.View.Reason, v.lang, v.name)
 	}
 	data.QR = qrOf(booking.ScanText(data.Code))
-	day, at := v.days.On(v.dateOf(data.At)), v.timeOfDay(data.At)
+	day := v.days.On(v.dateOf(data.At))
+	at := v.timeOfDay(data.At)
 	for _, s := range v.servicesOf(data.View.Service, data.Also) {
 		own := day.Service(s.ID)
-		data.Uncertain = data.Uncertain || own.NoEnd && !own.ForGood && !own.Hours.Holds(at, at+1)
+		untilFurtherNotice := own.NoEnd && !own.ForGood
+		if untilFurtherNotice && !own.Hours.Holds(at, at+1) {
+			data.Uncertain = true
+		}
 		for _, e := range v.sentencesOn(s.ID, day.Date) {
 			if note := v.datedLine(calendartext.Hours(e.During), v.name(e.Sentence)); !slices.Contains(data.Notes, note) {
 				data.Notes = append(data.Notes, note)
@@ -193,9 +201,11 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	data.Late = now > max(last, data.ExcusedUntil)
 	offer, _ := v.offerOf(data.View.Service)
 	data.Unattended = v.dateOf(now) == v.dateOf(data.At) && !v.stale && offer.Advice.Cause == public.ClerkLeft
-	data.CanWait = data.Mails && data.Movable && !v.days.On(v.today()).Rests(data.View.Service) && v.dateOf(now).Before(v.dateOf(data.At))
+	isAfterToday := v.dateOf(now).Before(v.dateOf(data.At))
+	data.CanWait = isAfterToday && data.Mails && data.Movable && !v.days.On(v.today()).Rests(data.View.Service)
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
-		data.Proposal, data.ProposalEnd = v.formatMoment(data.ProposedAt), v.deadline(data.ProposedUntil)
+		data.Proposal = v.formatMoment(data.ProposedAt)
+		data.ProposalEnd = v.deadline(data.ProposedUntil)
 		if at := v.venueFor(data.View.Service, data.ProposedAt); v.where(at) != data.Where || at.Building.Address != data.Building.Address {
 			data.ProposalWhere = v.whereAlone(at)
 		}

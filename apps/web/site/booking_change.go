@@ -84,7 +84,8 @@ func (v *bookingVisit) onButton() {
 		v.correctMail(view)
 	case "wait", "leave":
 		wanted := do == "wait"
-		v.finish(v.submit(booking.WaitForEarlier{Booking: v.id(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
+		err := v.submit(booking.WaitForEarlier{Booking: v.id(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted })
+		v.finish(err)
 	case "accept", "decline":
 		v.answerProposal(view, do == "accept")
 	default:
@@ -106,7 +107,8 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 			v.finish(err, "note", "moved")
 		}
 	case at != 0 && at == view.ProposedAt:
-		v.finish(v.submit(booking.DeclineEarlier{Booking: v.id()}, func(view booking.View) bool { return view.ProposedAt != at }))
+		err := v.submit(booking.DeclineEarlier{Booking: v.id()}, func(view booking.View) bool { return view.ProposedAt != at })
+		v.finish(err)
 	default:
 		v.redirect(v.token.Page())
 	}
@@ -132,7 +134,9 @@ func (v *bookingVisit) cancel() {
 	if err == nil {
 		v.booker.ledger.Cancel(v.id())
 	}
-	if view.Code != "" || err != nil && refusalOf(err) != booking.UnknownBooking {
+	wasFinal := view.Code != ""
+	hasFailed := err != nil && refusalOf(err) != booking.UnknownBooking
+	if wasFinal || hasFailed {
 		v.finish(err)
 		return
 	}

@@ -24,7 +24,10 @@ type draft struct {
 
 // choose notes what is held.
 func (d *draft) choose(hold booking.View) {
-	d.Service, d.Also, d.At, d.People = hold.Service, hold.Also, hold.At, hold.People
+	d.Service = hold.Service
+	d.Also = hold.Also
+	d.At = hold.At
+	d.People = hold.People
 }
 
 // hasContact reports whether there is anything to seal.

@@ -23,8 +23,13 @@ type flood struct {
 // raiseAlarm tells the office that residents are turned away, and which bookings look like a robot's.
 func (v *bookingVisit) raiseAlarm() {
 	b := v.booker
-	now, last := b.office.Now(), b.flood.raised.Load()
-	if now.Since(queue.Moment(last)).Abs() < alarmInterval || !b.flood.raised.CompareAndSwap(last, int64(now)) {
+	now := b.office.Now()
+	last := b.flood.raised.Load()
+	if now.Since(queue.Moment(last)).Abs() < alarmInterval {
+		return
+	}
+	isFirst := b.flood.raised.CompareAndSwap(last, int64(now))
+	if !isFirst { // another request is raising it
 		return
 	}
 	reports := slices.Collect(slices.Chunk(b.ledger.Crowded(), maxSuspectsPerReport))

@@ -44,14 +44,17 @@ func (v *bookingVisit) showContactForm() {
 	d, _ := v.booker.drafts.get(v.id())
 	status, heading := http.StatusOK, "book.contact_heading"
 	if view.Unsealed { // the form has no fields
-		heading, d.Refusals = "unsent.no_contact_heading", nil
+		heading = "unsent.no_contact_heading"
+		d.Refusals = nil
 	}
 	p := page{Back: v.link(v.token.Page() + "/time"), Here: v.link(v.token.Page() + "/contact")}
 	for _, r := range d.Refusals {
-		status, p.Errors = http.StatusUnprocessableEntity, append(p.Errors, formError{r.field, v.t("refusal." + string(r.code))})
+		status = http.StatusUnprocessableEntity
+		p.Errors = append(p.Errors, formError{r.field, v.t("refusal." + string(r.code))})
 	}
 	data := formPage{appointmentFacts: v.facts(view), Mail: d.Mail, Phone: d.Phone, Needs: v.needOptions(d.Needs), HasNeeds: len(d.Needs) > 0}
-	data.Surname, data.AlsoValue = d.Surname, formatAlso(view.Also)
+	data.Surname = d.Surname
+	data.AlsoValue = formatAlso(view.Also)
 	data.bookingHead, p.Title = v.head(heading, "")
 	p.Data = data
 	v.render(status, "booking_contact", p)
@@ -122,13 +125,18 @@ func (v *bookingVisit) book() {
 	if !ok {
 		return
 	}
-	if v.field("at") != strconv.FormatInt(int64(view.At), 10) || cmp.Or(v.field("people"), "0") != strconv.Itoa(view.People) ||
-		v.field("also") != formatAlso(view.Also) {
+	sameTime := v.field("at") == strconv.FormatInt(int64(view.At), 10)
+	samePeople := cmp.Or(v.field("people"), "0") == strconv.Itoa(view.People)
+	sameServices := v.field("also") == formatAlso(view.Also)
+	if !sameTime || !samePeople || !sameServices {
 		v.redirect(v.token.Page()+"/contact", "note", "changed")
 		return
 	}
 	d, ok := v.validateContact(typed)
-	if !ok || !v.requireStorable(d, view) {
+	if !ok {
+		return
+	}
+	if ok := v.requireStorable(d, view); !ok {
 		return
 	}
 	if sealed, ok := v.seal(d); ok {
@@ -156,7 +164,7 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	if err == nil {
 		return sealed, true
 	}
-	field, code := "phone", refusalOf(err)
+	code := refusalOf(err)
 	if code == contact.NoNames && d.Surname != "" { // the office has just stopped asking
 		d.Surname = ""
 		return v.seal(d)
@@ -169,6 +177,7 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	if code == vaultFull && d.Surname != "" {
 		refusals = append(refusals, fieldRefusal{"surname", contact.NoNames})
 	}
+	field := "phone" // the one beside which the refusal is shown
 	if d.Mail != "" && code != contact.WrongPhone {
 		field = "mail"
 	}
@@ -186,7 +195,8 @@ const vaultFull queue.Code = "vault_full"
 
 func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed, needs []queue.Need) {
 	id := v.id()
-	if !v.booker.ledger.Book(id, v.booker.office.Now().Time()) {
+	allowed := v.booker.ledger.Book(id, v.booker.office.Now().Time())
+	if !allowed {
 		v.showCallUs("book.call_address")
 		return
 	}

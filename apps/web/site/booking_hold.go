@@ -71,7 +71,9 @@ func (v *bookingVisit) againChooser() (c chooser, ok bool) {
 		v.showGone()
 		return c, false
 	}
-	c.path, c.also, c.people = v.token.Page()+"/time", v.askedAlso(also), v.askedPeople(people)
+	c.path = v.token.Page() + "/time"
+	c.also = v.askedAlso(also)
+	c.people = v.askedPeople(people)
 	c.service, ok = v.requireBookable(service)
 	return c, ok
 }
@@ -110,7 +112,8 @@ func (v *bookingVisit) holdTime(c chooser, at queue.Moment) {
 		v.redirect(c.path, c.query()...)
 		return
 	}
-	switch err := v.takePlace(c, at); {
+	err := v.takePlace(c, at)
+	switch {
 	case err == nil:
 		v.redirect(v.token.Page() + "/contact")
 	case errors.Is(err, abuse.ErrAddress):
@@ -163,7 +166,8 @@ func (v *bookingVisit) takePlace(c chooser, at queue.Moment) error {
 // dayOf tells the ledger how much room others have on the day of a time.
 func (v *bookingVisit) dayOf(c chooser, at queue.Moment) (abuse.Day, error) {
 	days, err := v.freeForOne(c)
-	date, hours := v.dateOf(at), make(map[int]bool)
+	date := v.dateOf(at)
+	hours := make(map[int]bool)
 	if i := indexOfDate(days, date); i >= 0 {
 		for _, free := range days[i].Free {
 			hours[v.local(free).Hour()] = true

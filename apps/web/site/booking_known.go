@@ -27,7 +27,8 @@ func (all *shownBookings) note(id booking.ID, view booking.View, now queue.Momen
 	if now.Since(all.pruned).Abs() > time.Hour {
 		all.pruned = now
 		maps.DeleteFunc(all.byBooking, func(_ booking.ID, view booking.View) bool {
-			return view.At < now || view.Code == "" && view.Until < now
+			hasLapsed := view.Code == "" && view.Until < now
+			return view.At < now || hasLapsed
 		})
 	}
 	delete(all.byBooking, id)
@@ -49,7 +50,9 @@ func (v *bookingVisit) loadForReading() (booking.View, bool) {
 		return v.loadBooking()
 	}
 	view := v.lastKnown()
-	if view.Code == "" && !(view.Kept && view.Until > v.asOf) {
+	isFinal := view.Code != ""
+	isStillKept := view.Kept && view.Until > v.asOf
+	if !isFinal && !isStillKept {
 		v.showUnavailable(nil)
 		return view, false
 	}
@@ -64,9 +67,16 @@ func (v *bookingVisit) lastKnown() booking.View {
 	ctx, cancel := context.WithTimeout(v.ctx, lastKnownTimeout)
 	defer cancel()
 	fetched, err := v.booker.office.LastKnownBooking(ctx, v.askedID())
-	if err != nil || fetched.Changes < shown.Changes || fetched.Code == "" && shown.Code != "" || fetched.Link == "" && shown.Link != "" ||
-		fetched.Readdressed < shown.Readdressed {
+	if err != nil || isBehind(fetched, shown) {
 		return shown
 	}
 	return fetched
+}
+
+// isBehind reports whether a member knows less of a booking than its holder has been shown already.
+func isBehind(fetched, shown booking.View) bool {
+	lacksChange := fetched.Changes < shown.Changes || fetched.Readdressed < shown.Readdressed
+	lacksCode := fetched.Code == "" && shown.Code != ""
+	lacksLink := fetched.Link == "" && shown.Link != ""
+	return lacksChange || lacksCode || lacksLink
 }

@@ -49,8 +49,9 @@ func (v *bookingVisit) loadBooking() (booking.View, bool) {
 	view, err := v.queryBooking()
 	if err != nil {
 		v.showUnavailable(err)
+		return view, false
 	}
-	return view, err == nil && v.admit(view)
+	return view, v.admit(view)
 }
 
 // requireMajority answers at once and returns false if the office is known to have no majority.

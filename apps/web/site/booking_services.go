@@ -38,9 +38,13 @@ type serviceChoice struct {
 // showServices leads to the page of every service. Those for which one can only take a ticket are folded.
 func (v *bookingVisit) showServices() {
 	data := servicesPage{Search: len(v.office.Services) >= minServicesForSearch, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
-	day, books := v.days.On(v.today()), v.office.Bookable()
+	day := v.days.On(v.today())
+	books := v.office.Bookable()
 	isFirst := func(s public.Service) bool {
-		return s.Bookable || s.ByStaff || !books || s.NoTile || v.isByAppointment(s.ID)
+		if !books { // an office without on-line booking folds nothing
+			return true
+		}
+		return s.Bookable || s.ByStaff || s.NoTile || v.isByAppointment(s.ID)
 	}
 	if data.Query != "" {
 		data.Groups = v.search(data.Query)
@@ -48,7 +52,9 @@ func (v *bookingVisit) showServices() {
 		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && isFirst(s) })
 		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && !isFirst(s) })
 	}
-	p, status, caption := page{Indexed: data.Query == ""}, http.StatusOK, ""
+	p := page{Indexed: data.Query == ""}
+	status := http.StatusOK
+	var caption string
 	if books && v.stale {
 		status, data.ComeBack = v.bookingOutage()
 	} else if books {
@@ -61,7 +67,8 @@ func (v *bookingVisit) showServices() {
 
 func (v *bookingVisit) serviceChoice(s public.Service) serviceChoice {
 	c := serviceChoice{Service: s, Sign: document{Office: v.office}.SignOf(s.ID)}
-	day, seasons := v.days.On(v.today()).Service(s.ID), v.seasons(s.ID)
+	day := v.days.On(v.today()).Service(s.ID)
+	seasons := v.seasons(s.ID)
 	switch {
 	case day.Why == plan.NotOffered, day.Seasonal && seasons == nil:
 		c.Hint = v.t("offered.not_now")
@@ -80,9 +87,8 @@ func (v *bookingVisit) serviceChoice(s public.Service) serviceChoice {
 // search looks at the names and keywords of services in every language, and failing that at their departments'.
 func (v *bookingVisit) search(query string) []serviceGroup {
 	q := search.Parse(query)
-	if found := v.bestMatches(func(s public.Service, _ public.Department) int {
-		return q.Score(search.Text(s.Name, s.Keywords))
-	}); found != nil {
+	byService := func(s public.Service, _ public.Department) int { return q.Score(search.Text(s.Name, s.Keywords)) }
+	if found := v.bestMatches(byService); found != nil {
 		return found
 	}
 	return v.bestMatches(func(_ public.Service, d public.Department) int { return q.Score(search.Text(d.Name)) })
@@ -90,7 +96,8 @@ func (v *bookingVisit) search(query string) []serviceGroup {
 
 // bestMatches lists the services with the highest score, if that is above zero.
 func (v *bookingVisit) bestMatches(score func(public.Service, public.Department) int) []serviceGroup {
-	scores, top := make(map[plan.ServiceID]int), 1
+	scores := make(map[plan.ServiceID]int)
+	top := 1
 	for _, s := range v.office.Services {
 		d, _ := v.office.Department(s.Department)
 		scores[s.ID] = score(s, d)

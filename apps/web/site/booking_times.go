@@ -47,7 +47,9 @@ func (c chooser) query(pairs ...string) []string {
 	if c.isMove() {
 		return pairs
 	}
-	if also := formatAlso(c.also); also != "" || c.own.Phase == booking.Held || c.lapsedHold != 0 { // else those of the hold would count
+	// After a hold even an empty list is written, or the hold's further services would count.
+	hasHeld := c.own.Phase == booking.Held || c.lapsedHold != 0
+	if also := formatAlso(c.also); also != "" || hasHeld {
 		pairs = append(pairs, "also", also)
 	}
 	return append(pairs, "people", strconv.Itoa(c.people))

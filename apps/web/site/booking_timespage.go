@@ -69,7 +69,8 @@ type timeOption struct {
 func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focus timesFocus) {
 	data := timesPage{Service: c.service, Action: v.link(c.path, c.query()...), Why: focus.why, People: c.people, MayWalkIn: v.mayWalkIn(c.service)}
 	data.HasTickets = !c.service.NoTile && !v.isByAppointment(c.service.ID)
-	p, services := page{Back: v.link(c.back)}, v.servicesOf(c.service.ID, c.also)
+	p := page{Back: v.link(c.back)}
+	services := v.servicesOf(c.service.ID, c.also)
 	if v.r.Method == http.MethodPost {
 		p.Here = data.Action
 	}
@@ -115,7 +116,8 @@ func (data *timesPage) heading(c chooser, focus timesFocus) string {
 }
 
 func (v *bookingVisit) addHoldForm(data *timesPage, c chooser) {
-	data.Challenge, data.Bits = v.booker.prover.Challenge(string(v.token), v.booker.office.Now().Time()), abuse.Bits
+	data.Challenge = v.booker.prover.Challenge(string(v.token), v.booker.office.Now().Time())
+	data.Bits = abuse.Bits
 	if v.r.PathValue("token") == "" {
 		data.Token = v.token
 	}
@@ -125,6 +127,7 @@ func (v *bookingVisit) addHoldForm(data *timesPage, c chooser) {
 	}
 }
 
+// listDays adds one page of days. It begins with the day in focus, or else with the date "from" in the address.
 func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, focus timesFocus) {
 	first := indexOfDate(days, focus.day)
 	if first < 0 {
@@ -152,7 +155,11 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 // walkInDay names today for somebody who would otherwise believe that an urgent matter has to wait for days.
 func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
 	now := v.booker.office.Now()
-	if c.isMove() || len(days) == 0 || days[0].Free[0].Since(now) <= 24*time.Hour || !v.mayWalkIn(c.service) {
+	if c.isMove() || len(days) == 0 {
+		return ""
+	}
+	firstFree := days[0].Free[0]
+	if firstFree.Since(now) <= 24*time.Hour || !v.mayWalkIn(c.service) {
 		return ""
 	}
 	return i18n.ShortDate(v.lang, v.local(now))
@@ -162,7 +169,8 @@ func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
 func (v *bookingVisit) mayWalkIn(s public.Service) bool {
 	o, _ := v.offerOf(s.ID)
 	hasTickets := !s.NoTile && !v.days.On(v.today()).Service(s.ID).IsByAppointment() // the queue follows a new plan a moment later
-	return !v.stale && hasTickets && o.Status == public.Open && !o.Unattended() && o.Risk == "" && !o.Advice.Given()
+	wouldBeServed := !o.Unattended() && o.Risk == "" && !o.Advice.Given()
+	return !v.stale && hasTickets && o.Status == public.Open && wouldBeServed
 }
 
 // byDay puts times, which are in order, under their days.

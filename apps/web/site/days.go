@@ -30,11 +30,13 @@ func (v *visit) hasWeek(site plan.SiteID) bool {
 
 // opening returns when a building next opens. If it were to give tickets again today, its queues would say so.
 func (v *visit) opening(site plan.SiteID) (time.Time, bool) {
-	a, day := hours.Audience{Days: v.days, Site: site}, v.live.Day
+	a := hours.Audience{Days: v.days, Site: site}
+	day := v.live.Day
 	if v.hasBegun() && a.Opening(v.today()).Hours.From <= v.timeOfDay(v.now()) {
 		day.Open = false
 	}
-	next := cachedForMinute(v, fmt.Sprint("opening ", site, day.Open), func() time.Time { // without an end it goes through two years
+	// The answer is cached, since under a closure without an end the search goes through two years.
+	next := cachedForMinute(v, fmt.Sprint("opening ", site, day.Open), func() time.Time {
 		next, _ := a.Next(day, v.now(), v.zone)
 		return next
 	})
@@ -96,14 +98,18 @@ func (v *visit) closureOf(o public.ServiceOffer) public.Advice {
 // maxDaysOff is how many weekends and holidays in a row are passed over.
 const maxDaysOff = 31
 
+// closureFrom returns the advice for a service that is closed on its first usual day from a date on. Asked for a
+// Saturday, it passes over the weekend, and gives an advice if the only clerk is on leave on Monday.
 func (v *visit) closureFrom(id plan.ServiceID, date calendar.Date) public.Advice {
 	for range maxDaysOff {
-		switch day := v.days.On(date).Service(id); {
+		day := v.days.On(date).Service(id)
+		isWorkingDay := day.Planned.Valid() || day.Usual.Within(day.Building).Valid()
+		switch {
 		case day.Why == plan.OutOfSeason:
 			return v.closedAdvice(id, date)
 		case day.Hours.Valid(), !day.IsOffered():
 			return public.Advice{}
-		case day.Why == plan.ByException, day.Why == plan.ByAbsence && (day.Planned.Valid() || day.Usual.Within(day.Building).Valid()):
+		case day.Why == plan.ByException, day.Why == plan.ByAbsence && isWorkingDay:
 			return v.closedAdvice(id, date)
 		}
 		date = date.AddDays(1)
@@ -154,8 +160,10 @@ func (v *visit) venueAt(id plan.ServiceID, p plan.Place) venue {
 	at := venue{Room: place(v.lang, v.marker().room(p.Room), v.marker().floor(p.Floor)), Moved: p.Moved}
 	at.Building, _ = v.office.Site(p.Site)
 	if p.Address != "" {
-		at.Building, at.Address = withAddress(at.Building, p.Address), v.marker().own(p.Address)
-		at.Building.Name, at.Moved = plan.Names{}, true
+		at.Building = withAddress(at.Building, p.Address)
+		at.Building.Name = plan.Names{}
+		at.Address = v.marker().own(p.Address)
+		at.Moved = true
 	}
 	service, _ := v.office.Service(id)
 	department, _ := v.office.Department(service.Department)

@@ -16,13 +16,15 @@ import (
 func releasedDays(o *public.Office, quiet []public.Quiet) plan.Days {
 	p := new(plan.Plan)
 	for _, s := range o.Sites {
-		p.Sites, p.Hours.Holidays = append(p.Sites, plan.Site{ID: s.ID, Name: s.Name, Hours: s.Hours}), s.Hours.Holidays
+		p.Sites = append(p.Sites, plan.Site{ID: s.ID, Name: s.Name, Hours: s.Hours})
+		p.Hours.Holidays = s.Hours.Holidays
 	}
 	for _, d := range o.Departments {
 		p.Departments = append(p.Departments, plan.Department{ID: d.ID, Site: d.Site, Name: d.Name, Short: d.Short})
 	}
 	for _, s := range o.Services {
-		service, at := plan.Service{ID: s.ID, Department: s.Department, Name: s.Name, Resting: s.Resting}, o.DepartmentFor(s)
+		service := plan.Service{ID: s.ID, Department: s.Department, Name: s.Name, Resting: s.Resting}
+		at := o.DepartmentFor(s)
 		if i := slices.IndexFunc(quiet, func(q public.Quiet) bool { return slices.Contains(q.Services, s.ID) }); i >= 0 {
 			service.Hours, service.Exceptions = quiet[i].Own, slices.Clone(s.Exceptions)
 		}

@@ -19,7 +19,8 @@ func (v *visit) audience(site plan.SiteID, departments []plan.DepartmentID) hour
 func (v *visit) differences(site plan.SiteID, departments []plan.DepartmentID, besideQueues bool) []string {
 	return cachedForMinute(v, fmt.Sprint("differences ", site, departments, besideQueues), func() []string {
 		a, now := v.audience(site, departments), v.local(v.now())
-		if v.olderMember && v.hasBegun() { // it does not tell what staff have made of today
+		// An older member does not tell what staff have made of today, so today counts as over.
+		if v.olderMember && v.hasBegun() {
 			now = time.Date(now.Year(), now.Month(), now.Day(), 23, 59, 0, 0, v.zone)
 		}
 		if besideQueues {

@@ -109,25 +109,40 @@ func (s *Site) onContactLost(cause error) {
 }
 
 func (s *Site) publish(n snapshot) {
-	n.cache, n.replaced = new(sync.Map), make(chan struct{})
+	n.cache = new(sync.Map)
+	n.replaced = make(chan struct{})
 	n.setDays(s.latest.Load())
-	if last := s.latest.Swap(&n); last != nil {
+	last := s.latest.Swap(&n)
+	if last != nil {
 		close(last.replaced)
 	}
 }
 
 // setDays keeps what was worked out for the last snapshot, if only the queues have changed.
 func (n *snapshot) setDays(last *snapshot) {
-	if last != nil && !n.stale && !last.stale && n.asOf == last.asOf && n.office == last.office &&
-		n.live.Day.Date == last.live.Day.Date && reflect.DeepEqual(n.live.Today, last.live.Today) {
-		n.days, n.olderMember, n.minuteCache = last.days, last.olderMember, last.minuteCache
+	if n.hasSameDays(last) {
+		n.days = last.days
+		n.olderMember = last.olderMember
+		n.minuteCache = last.minuteCache
 		return
 	}
-	n.days, n.minuteCache = public.Days(n.office, n.live, n.zone), new(sync.Map)
+	n.days = public.Days(n.office, n.live, n.zone)
+	n.minuteCache = new(sync.Map)
 	n.olderMember = n.days.Plan == nil
 	if n.olderMember {
 		n.days = releasedDays(n.office, n.quiet)
 	}
+}
+
+// hasSameDays reports whether two snapshots are current, and have the same minute, plan and business day.
+func (n *snapshot) hasSameDays(last *snapshot) bool {
+	if last == nil || n.stale || last.stale {
+		return false
+	}
+	if n.asOf != last.asOf || n.office != last.office {
+		return false
+	}
+	return n.live.Day.Date == last.live.Day.Date && reflect.DeepEqual(n.live.Today, last.live.Today)
 }
 
 func (n *snapshot) setSetup(setup *public.Setup) {
@@ -146,7 +161,8 @@ func (n *snapshot) setSetup(setup *public.Setup) {
 }
 
 func (n *snapshot) setLive(live *public.Live) {
-	n.live, n.tickets = live, make(map[public.Key]*public.Ticket, 2*len(live.Tickets))
+	n.live = live
+	n.tickets = make(map[public.Key]*public.Ticket, 2*len(live.Tickets))
 	for i := range live.Tickets {
 		t := &live.Tickets[i]
 		n.tickets[t.Key], n.tickets[t.ShortKey] = t, t

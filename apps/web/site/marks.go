@@ -65,7 +65,9 @@ func (m marker) room(room string) string {
 }
 
 func (m marker) advice(a public.Advice) public.Advice {
-	a.Room, a.Floor, a.Name = m.room(a.Room), m.floor(a.Floor), m.names(a.Name)
+	a.Room = m.room(a.Room)
+	a.Floor = m.floor(a.Floor)
+	a.Name = m.names(a.Name)
 	return a
 }
 
@@ -75,7 +77,9 @@ func (m marker) call(c public.Call) public.Call {
 }
 
 func (m marker) ticket(t public.Ticket) *public.Ticket {
-	t.Advice, t.Call, t.ReturnRoom = m.advice(t.Advice), m.call(t.Call), m.room(t.ReturnRoom)
+	t.Advice = m.advice(t.Advice)
+	t.Call = m.call(t.Call)
+	t.ReturnRoom = m.room(t.ReturnRoom)
 	t.Stop.Reason = m.names(t.Stop.Reason)
 	return &t
 }
@@ -100,11 +104,12 @@ func withLanguages(html []byte) []byte {
 	if !bytes.ContainsRune(html, endMark) {
 		return html
 	}
-	return []byte(unmarked(markedOrTag.ReplaceAllStringFunc(string(html), func(found string) string {
+	wrapped := markedOrTag.ReplaceAllStringFunc(string(html), func(found string) string {
 		first, _ := utf8.DecodeRuneInString(found)
 		if i := int(first - firstMark); isMark(first) && i < len(languages) {
 			return `<bdi lang="` + languages[i] + `">` + found + "</bdi>"
 		}
 		return found
-	})))
+	})
+	return []byte(unmarked(wrapped))
 }

@@ -47,9 +47,10 @@ func (v *visit) isClosed(site plan.SiteID) bool {
 	if day := v.live.Day; v.hasBegun() && (!day.Open || !v.hasWeek(site)) {
 		return !day.Open
 	}
-	open, now := v.days.On(v.today()).Doors(site), v.timeOfDay(v.now())
+	open := v.days.On(v.today()).Doors(site)
+	now := v.timeOfDay(v.now())
 	if v.hasBegun() {
-		open = calendar.Span{From: open.From, To: open.To}
+		open = calendar.Span{From: open.From, To: open.To} // without its breaks
 	}
 	return !open.Holds(now, now+1)
 }

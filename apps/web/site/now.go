@@ -65,8 +65,10 @@ func showEmbed(v *visit) {
 func (v *visit) sendCached(name string, p page, layout, path, events string) {
 	v.sendPage(name, name, layout, func() page {
 		data := v.nowPage()
-		data.liveLinks, data.Quiet = v.liveLinks(path, events), v.quietPage(func(calendar.Date) bool { return true })
-		p.Data, p.Scripts = data, []string{"live.js"}
+		data.liveLinks = v.liveLinks(path, events)
+		data.Quiet = v.quietPage(func(calendar.Date) bool { return true })
+		p.Data = data
+		p.Scripts = []string{"live.js"}
 		return p
 	})
 }
@@ -123,16 +125,22 @@ func (v *visit) nowPage() nowPage {
 
 func (v *visit) building(site public.Site) building {
 	b := building{Name: v.name(site.Name), Closed: true, Duty: v.duty(site.ID, nil), Days: v.comingDays(site.ID)}
-	admits := false
+	admits := false // a newcomer may still get a turn today
 	var queues []public.Queue
 	for _, q := range v.live.Queues {
 		if d, _ := v.office.Department(q.Department); d.Site == site.ID {
 			queues = append(queues, v.withoutIdle(q, b.Duty != ""))
 			a := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
 			b.Departments = append(b.Departments, v.queueLine(v.name(d.Name), a, v.sharedClosure(q)))
-			admits = admits || q.Status == public.Open || q.From != 0 || q.IsPausedWithoutEnd() || v.servesBooked(q)
+			mayGiveTickets := q.Status == public.Open || q.From != 0 || q.IsPausedWithoutEnd()
+			if mayGiveTickets || v.servesBooked(q) {
+				admits = true
+			}
 			b.Alert = q.Status == public.Alert
-			b.Closed = b.Closed && q.Status == public.Closed && !v.servesBooked(q) && (q.Waiting == 0 || q.Risk == public.NotToday)
+			hasPeopleToCall := q.Waiting != 0 && q.Risk != public.NotToday
+			if q.Status != public.Closed || v.servesBooked(q) || hasPeopleToCall {
+				b.Closed = false
+			}
 		}
 	}
 	v.listServices(&b, queues)
@@ -141,7 +149,9 @@ func (v *visit) building(site public.Site) building {
 		b.Differences = append([]string{b.Duty}, b.Differences...)
 	}
 	if v.stale && v.isClosed(site.ID) { // the last that was heard may be from before closing time
-		b.Closed, b.Alert, admits = true, false, false
+		b.Closed = true
+		b.Alert = false
+		admits = false
 	}
 	if b.Closed {
 		b.Services = v.closedServices(queues)
@@ -149,7 +159,9 @@ func (v *visit) building(site public.Site) building {
 	if !admits {
 		b.Opens = v.nextOpening(site.ID)
 	}
-	b.Why, b.EmbeddedWhy = v.whyClosed(site.ID, b.Differences[:min(1, len(b.Differences))]), cmp.Or(b.Duty, v.whyClosed(site.ID, nil))
+	firstLine := b.Differences[:min(1, len(b.Differences))]
+	b.Why = v.whyClosed(site.ID, firstLine)
+	b.EmbeddedWhy = cmp.Or(b.Duty, v.whyClosed(site.ID, nil))
 	return b
 }
 
@@ -162,7 +174,12 @@ func (v *visit) servesBooked(q public.Queue) bool {
 func (v *visit) withoutIdle(q public.Queue, onlyDuty bool) public.Queue {
 	day := v.days.On(v.today())
 	q.Services = slices.DeleteFunc(slices.Clone(q.Services), func(o public.ServiceOffer) bool {
-		return o.Status == public.Closed && o.Waiting == 0 && (day.Service(o.Service).Why == plan.OutOfSeason || onlyDuty && !day.Service(o.Service).Hours.Valid())
+		if o.Status != public.Closed || o.Waiting != 0 {
+			return false
+		}
+		own := day.Service(o.Service)
+		isOffDuty := onlyDuty && !own.Hours.Valid()
+		return own.Why == plan.OutOfSeason || isOffDuty
 	})
 	return q
 }
@@ -173,7 +190,8 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 	for _, q := range queues {
 		last = max(last, q.Until)
 	}
-	midday, today := sharedBreak(queues), v.days.On(v.today())
+	midday := sharedBreak(queues)
+	today := v.days.On(v.today())
 	if last != 0 {
 		b.Until = v.ticketsUntil(last, midday)
 	}
@@ -191,7 +209,9 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
 				line.Note = v.ticketsUntil(o.Until, o.Midday)
 			}
-			if o.Unattended() && !o.InVisit && o.Ahead == 0 && line.Note == "" && (o.Status == public.Open || o.Status == public.TooLate) {
+			isDeserted := o.Unattended() && !o.InVisit && o.Ahead == 0
+			isInItsHours := o.Status == public.Open || o.Status == public.TooLate
+			if isDeserted && isInItsHours && line.Note == "" {
 				unattended = append(unattended, line.Name)
 			} else {
 				lines = withLine(lines, line)

@@ -135,8 +135,9 @@ func (v *visit) departmentJSON(q public.Queue) departmentJSON {
 		service, _ := v.office.Service(o.Service)
 		advice := cmp.Or(v.closureOf(o), o.Advice)
 		j.Services = append(j.Services, serviceJSON{
-			o.Service, service.Name.In(v.lang), v.offerJSON(o.Offer), o.Reason.In(v.lang), service.Bookable,
-			v.ticketsLeft(o), advice.Returns, v.say(answer.Ask(advice, v.lang)),
+			ID: o.Service, Name: service.Name.In(v.lang), offerJSON: v.offerJSON(o.Offer),
+			Reason: o.Reason.In(v.lang), Bookable: service.Bookable, Left: v.ticketsLeft(o),
+			Returns: advice.Returns, Advice: v.say(answer.Ask(advice, v.lang)),
 		})
 	}
 	return j
@@ -169,7 +170,9 @@ func (v *visit) ticketsLeft(o public.ServiceOffer) *int {
 
 func (v *visit) offerJSON(o public.Offer) offerJSON {
 	j := offerJSON{Status: o.Status, Staffed: o.Staffed, From: v.optionalTime(o.From), Until: v.optionalTime(o.Until), Sooner: v.optionalTime(o.Sooner)}
-	j.Break, j.Back, j.ByAppointment = o.Break, v.optionalTime(o.Back), o.ByAppointment
+	j.Break = o.Break
+	j.Back = v.optionalTime(o.Back)
+	j.ByAppointment = o.ByAppointment
 	if o.Wait.Known {
 		j.Wait = &waitJSON{o.Wait.From, o.Wait.To}
 	}

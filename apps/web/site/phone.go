@@ -41,14 +41,17 @@ func (s *Site) phoneRoutes() {
 			address := v.r.PathValue("ticket")
 			p := &phoneVisit{visit: v, ctx: ctx, code: queue.PhoneCode(strings.ToUpper(v.r.PathValue("code")))}
 			p.ticket, _ = v.holderOf(address)
-			switch {
-			case !p.code.WellFormed(), address != "" && !p.ticket.id.IsDigest():
+			hasWrongTicket := address != "" && !p.ticket.id.IsDigest()
+			if !p.code.WellFormed() || hasWrongTicket {
 				v.showNotFound()
-			case !requests.Allow(v.address(), time.Now()):
-				v.showTooMany()
-			default:
-				page(p)
+				return
 			}
+			allowed := requests.Allow(v.address(), time.Now())
+			if !allowed {
+				v.showTooMany()
+				return
+			}
+			page(p)
 		})
 	}
 	route("GET /"+plan.PhonePath+"{code}", func(v *phoneVisit) { v.redirect(plan.PhonePath + string(v.code) + "/" + rand.Text()) })
@@ -93,13 +96,16 @@ func (v *phoneVisit) offer() (offer cluster.PhoneOffer, ok bool) {
 		return offer, false
 	}
 	offer, err := v.site.cfg.Client.PhoneOffer(v.ctx, v.code)
-	var refused *cluster.RefusedError
-	switch {
-	case err == nil:
+	if err == nil {
 		return offer, true
-	case !errors.As(err, &refused):
+	}
+	refused, isRefusal := errors.AsType[*cluster.RefusedError](err)
+	if !isRefusal {
 		v.showUnavailable(err)
-	case !v.refuseCode(queue.Code(refused.Code)):
+		return offer, false
+	}
+	answered := v.refuseCode(queue.Code(refused.Code))
+	if !answered {
 		v.showMessage(http.StatusServiceUnavailable, "site.not_now", "phone.use_kiosk")
 	}
 	return offer, false
@@ -133,7 +139,8 @@ func (v *phoneVisit) list(status int, offer cluster.PhoneOffer, mistakes ...form
 	if site, known := v.office.Site(offer.Site); known && len(v.office.Sites) > 1 {
 		p.Building = v.name(site.Name)
 	}
-	groups := []plan.Entry{{Entries: slices.DeleteFunc(slices.Clone(offer.Menu), func(e plan.Entry) bool { return e.Service == "" })}}
+	ungrouped := slices.DeleteFunc(slices.Clone(offer.Menu), func(e plan.Entry) bool { return e.Service == "" })
+	groups := []plan.Entry{{Entries: ungrouped}}
 	for _, e := range append(groups, offer.Menu...) {
 		group := phoneGroup{Name: v.name(e.Name)}
 		for _, id := range plan.ServicesOf(e.Entries) {
@@ -179,7 +186,9 @@ func (v *phoneVisit) issue() {
 		case answer.Refusal.Code == queue.PhoneShareUsed:
 			v.list(http.StatusConflict, offer, formError{Text: v.t("refusal.phone_share_used")})
 			return
-		case v.refuseCode(answer.Refusal.Code):
+		}
+		answered := v.refuseCode(answer.Refusal.Code)
+		if answered {
 			return
 		}
 		v.refresh()
@@ -199,9 +208,11 @@ func (v *phoneVisit) sendIssue(c queue.IssueToPhone) (office.Answer, error) {
 
 // redirectToTicket waits until the public view has the ticket, whose page would otherwise call it gone.
 func (v *phoneVisit) redirectToTicket(chosen plan.ServiceID) {
-	for v.refresh(); v.tickets[v.ticket.key] == nil; v.refresh() {
+	v.refresh()
+	for v.tickets[v.ticket.key] == nil {
 		select {
 		case <-v.replaced:
+			v.refresh()
 		case <-v.ctx.Done():
 			v.showUnavailable(context.Cause(v.ctx))
 			return

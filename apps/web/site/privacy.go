@@ -28,7 +28,9 @@ func showPrivacy(v *visit) {
 	p.Pushes = v.offersPush()
 	p.Abroad = v.office.Abroad()
 	own := v.marker().own
-	p.Address, p.Officer, p.Authority = own(p.Address), own(p.Officer), own(p.Authority)
+	p.Address = own(p.Address)
+	p.Officer = own(p.Officer)
+	p.Authority = own(p.Authority)
 	p.Controller = cmp.Or(own(p.Controller), v.name(v.office.Name))
 	v.render(http.StatusOK, "privacy."+v.lang, page{Title: v.t("site.privacy"), Indexed: true, Data: p})
 }
@@ -51,7 +53,8 @@ func (v *visit) footerBuildings() (list []public.Site) {
 		if v.days.Plan != nil {
 			s = cachedForMinute(v, "address "+string(s.ID), func() public.Site { return withAddress(s, v.days.On(v.today()).SiteAddress(s.ID)) })
 		}
-		if s.Address+s.Map != "" || s.Phone != "" && len(v.office.Sites) == 1 {
+		hasOfficePhone := s.Phone != "" && len(v.office.Sites) == 1
+		if s.Address != "" || s.Map != "" || hasOfficePhone {
 			list = append(list, s)
 		}
 	}

@@ -44,7 +44,10 @@ type bar struct {
 	Quiet, Labelled  bool
 }
 
-const barHeight = 44 // of the longest, in pixels
+const (
+	barHeight    = 44 // of the longest, in pixels
+	maxBarLabels = 8
+)
 
 func weekdayPath(d time.Weekday) string { return "quiet/" + strings.ToLower(d.String()) }
 
@@ -112,22 +115,28 @@ type quietFound struct {
 	minutes  int // the usual wait within best
 }
 
+// quietOn fits a queue's usual quiet hours to a date, and reports whether any are left to recommend. If Tuesdays
+// are quiet from 13:00 to 15:00, and this Tuesday's tickets end at 14:00, it recommends 13:00 to 14:00.
 func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quietFound, some bool) {
 	day := slices.IndexFunc(q.Days, func(d public.QuietDay) bool { return d.Weekday == date.Weekday() })
 	if day < 0 {
 		return f, false
 	}
-	var coming calendar.Span
+	var coming calendar.Span // when all of f.services still give tickets
 	for _, id := range q.Services {
 		service, _ := v.office.Service(id)
 		own := v.days.On(date).Service(id)
-		if own.Why == plan.ByException || !own.Hours.Valid() || own.IsByAppointment() || service.NoTile {
+		takesWalkIns := own.Hours.Valid() && !own.IsByAppointment() && !service.NoTile
+		if own.Why == plan.ByException || !takesWalkIns {
 			continue // its usual days say nothing about this one
 		}
 		f.open = own.Planned.Within(own.TicketLimit)
 		// A service that shares no hours with the others, such as a stopped one, is left out.
-		if left := v.stillIssued(id, f.open, date, today); left.Within(cmp.Or(coming, left)).Valid() {
-			coming, f.services = left.Within(cmp.Or(coming, left)), append(f.services, service)
+		left := v.stillIssued(id, f.open, date, today)
+		shared := left.Within(cmp.Or(coming, left))
+		if shared.Valid() {
+			coming = shared
+			f.services = append(f.services, service)
 		}
 	}
 	for _, h := range q.Days[day].Hours {
@@ -143,14 +152,14 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 	for _, h := range run {
 		f.minutes += h.Minutes
 	}
-	f.minutes = (f.minutes + len(run)/2) / len(run)
+	f.minutes = (f.minutes + len(run)/2) / len(run) // the mean, rounded
 	issued := calendar.Span{From: f.open.From, To: coming.To}
 	if today && coming.From > v.timeOfDay(v.now()) {
 		issued.From = coming.From
 	}
-	f.best = issued.Within(calendar.Span{
-		From: calendar.TimeOfDay(60 * run[0].Hour), To: calendar.TimeOfDay(60 * (run[len(run)-1].Hour + 1)),
-	}).Within(f.open)
+	firstHour, lastHour := run[0].Hour, run[len(run)-1].Hour
+	quiet := calendar.Span{From: calendar.TimeOfDay(60 * firstHour), To: calendar.TimeOfDay(60 * (lastHour + 1))}
+	f.best = issued.Within(quiet).Within(f.open)
 	for _, b := range coming.Breaks() {
 		f.best = f.best.Without(b)
 	}
@@ -168,7 +177,9 @@ func (v *visit) stillIssued(id plan.ServiceID, open calendar.Span, date calendar
 			case v.live.Day.Date != date.String():
 				return open.Within(calendar.Span{From: v.timeOfDay(v.now()), To: open.To})
 			case o.Status == public.Open, o.From != 0:
-				left := calendar.Span{From: v.timeOfDay(max(v.now(), o.From)), To: v.timeOfDay(cmp.Or(o.Sooner, o.Until, v.live.Day.Closes)-1) + 1}
+				from := max(v.now(), o.From)
+				until := cmp.Or(o.Sooner, o.Until, v.live.Day.Closes)
+				left := calendar.Span{From: v.timeOfDay(from), To: v.timeOfDay(until-1) + 1} // rounded up, and midnight is 24:00
 				if !o.Midday.IsZero() {
 					left = left.Without(calendar.Break{From: v.timeOfDay(o.Midday.From), To: v.timeOfDay(o.Midday.To)})
 				}
@@ -223,10 +234,13 @@ func (v *visit) quietQueue(f quietFound) quietQueue {
 	step := 100 / float64(columns)
 	for _, h := range f.hours {
 		open := partOf(f.open, h.Hour)
-		left, height := step*float64(h.Hour-first), max(2, barHeight*h.Minutes/max(1, worst.Minutes))
+		column := h.Hour - first
+		left := step * float64(column)
+		height := max(2, barHeight*h.Minutes/max(1, worst.Minutes))
+		labelEvery := max(1, (columns+maxBarLabels-1)/maxBarLabels)
 		q.Bars = append(q.Bars, bar{
 			From: timeText(open.From), Minutes: max(1, h.Minutes), X: left + step/10, Middle: left + step/2, Width: step * 0.8,
-			Top: barHeight - height, Height: height, Quiet: partOf(f.best, h.Hour).Valid(), Labelled: columns <= 8 || (h.Hour-first)%((columns+7)/8) == 0,
+			Top: barHeight - height, Height: height, Quiet: partOf(f.best, h.Hour).Valid(), Labelled: column%labelEvery == 0,
 		})
 		spoken = append(spoken, spanText(open)+": "+wait(h.Minutes))
 	}

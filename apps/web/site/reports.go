@@ -43,7 +43,11 @@ func (s *Site) noteService(ctx context.Context, latest cluster.Public) {
 	u.lastAnswerAt = latest.At
 	report := u.report
 	unreported := latest.Setup.Office.Bookable() && u.reported.Load() != int64(report.Since)
-	if (unreported || latest.Lapsed) && u.sending.CompareAndSwap(false, true) {
+	if !unreported && !latest.Lapsed {
+		return
+	}
+	isOnlySender := u.sending.CompareAndSwap(false, true)
+	if isOnlySender {
 		go func() {
 			defer u.sending.Store(false)
 			if _, err := s.cfg.Client.Do(ctx, report); err == nil || errors.Is(err, cluster.ErrLevelTooLow) {

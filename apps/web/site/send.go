@@ -54,7 +54,8 @@ func (c content) send(w http.ResponseWriter, r *http.Request, status int) {
 func acceptsGzip(header string) bool {
 	for item := range strings.SplitSeq(header, ",") {
 		if coding, quality, weighted := strings.Cut(item, ";"); strings.TrimSpace(coding) == "gzip" {
-			return !weighted || strings.Trim(quality, " q=0.") != ""
+			hasZeroWeight := weighted && strings.Trim(quality, " q=0.") == "" // as in "gzip;q=0.0"
+			return !hasZeroWeight
 		}
 	}
 	return false

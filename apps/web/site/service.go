@@ -70,22 +70,27 @@ func (v *visit) bookingOutage() (status int, advice string) {
 func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	o, isListed := v.offerOf(s.ID)
 	f := serviceFacts{AsOf: v.clock(v.asOf), Bring: s.Bring, NoTile: s.NoTile, Quota: s.Quota, ByAppointment: v.isByAppointment(s.ID)}
-	f.NoDesk = v.days.On(v.today()).Service(s.ID).Why == plan.NoDesk || v.olderMember && !isListed
+	today := v.days.On(v.today()).Service(s.ID)
+	f.NoDesk = today.Why == plan.NoDesk || v.olderMember && !isListed
+	isServedToday := v.hasBegun() && v.live.Day.Open && today.Hours.Valid()
 	switch {
-	case v.stale || !isListed, o.Status == public.Closed && v.days.On(v.today()).Service(s.ID).Why == plan.OutOfSeason:
+	case v.stale || !isListed: // its queue is not known
+	case o.Status == public.Closed && today.Why == plan.OutOfSeason:
 	case o.Status == public.Alert:
 		f.Alert = true
-	case o.Status == public.Closed && !(v.hasBegun() && v.live.Day.Open && v.days.On(v.today()).Service(s.ID).Hours.Valid()):
+	case o.Status == public.Closed && !isServedToday:
 		f.Now = v.closedLine(o)
 	default:
 		f.Now = v.serviceLine(o)
 	}
 	withClosures := f.Now.Says == "" || !v.closureOf(o).Given() // or the wait has named the day of return
-	first, dates := v.today(), v.openDates(s.ID, o.Offer)
+	first := v.today()
+	dates := v.openDates(s.ID, o.Offer)
 	f.Notes = cachedForMinute(v, fmt.Sprint("notes ", s.ID, dates, withClosures), func() []string { return v.serviceNotes(s, dates, withClosures) })
 	switch {
 	case len(dates) > 0:
-		first, f.Days = dates[0], v.serviceDays(s.ID, dates)
+		first = dates[0]
+		f.Days = v.serviceDays(s.ID, dates)
 	case v.days.On(first).Service(s.ID).Seasonal:
 		f.NoReturn = v.t("offered.not_now")
 	case !v.olderMember && !f.NoDesk && v.hasWeek(v.siteOf(s.ID)):
@@ -114,12 +119,14 @@ func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 	if v.olderMember { // it does not tell a service's week
 		return nil
 	}
-	dates, today := v.laterDates(id), v.days.On(v.today()).Service(id)
+	dates := v.laterDates(id)
+	today := v.days.On(v.today()).Service(id)
 	last := today.Tickets.To
 	if o.ByAppointment || today.IsByAppointment() {
 		last = v.days.On(v.today()).Reception(id).To
 	}
-	isOver := v.hasBegun() && (!v.live.Day.Open || o.Status == public.Closed && !o.ByAppointment || o.Status == public.SoldOut)
+	isClosedToAll := o.Status == public.Closed && !o.ByAppointment
+	isOver := v.hasBegun() && (!v.live.Day.Open || isClosedToAll || o.Status == public.SoldOut)
 	if !isOver && v.timeOfDay(v.now()) < last {
 		dates = append([]calendar.Date{v.today()}, dates...)
 	}
@@ -129,11 +136,13 @@ func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 // laterDates returns the next days after today on which a service is served.
 func (v *visit) laterDates(id plan.ServiceID) []calendar.Date {
 	return cachedForMinute(v, "dates "+string(id), func() (dates []calendar.Date) {
-		for date := v.today(); len(dates) < maxOpenDays; dates = append(dates, date) {
+		date := v.today()
+		for len(dates) < maxOpenDays {
 			date = v.days.NextOpen(id, date)
 			if date.IsZero() {
 				break
 			}
+			dates = append(dates, date)
 		}
 		return dates
 	})

@@ -17,15 +17,22 @@ func (v *visit) serviceNotes(s public.Service, dates []calendar.Date, withClosur
 	lines := slices.Concat(v.seasons(s.ID), v.monthlyDays(s.ID))
 	a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
 	for _, n := range a.Notices(v.local(v.now())) {
-		isClosure := withClosures && n.IsClosure() && n.Kind != hours.OfWeekday && !n.Today
-		n.Subjects = nil
-		if (isClosure || n.Kind == hours.OfNewWeek) && (n.Services == nil || slices.Contains(n.Services, s.ID)) {
-			if n.Kind == hours.OfNewWeek && n.Services == nil && v.hasOwnWeek(s.ID, n.First) {
-				site, _ := a.Days.Plan.Site(a.Site)
-				n.Subjects = []plan.Names{site.Name}
-			}
-			lines = append(lines, a.Sentence(n, v.lang, hours.In(v.lang)))
+		isComingClosure := n.IsClosure() && n.Kind != hours.OfWeekday && !n.Today
+		isNewWeek := n.Kind == hours.OfNewWeek
+		isWanted := isNewWeek || withClosures && isComingClosure
+		isOfBuilding := n.Services == nil
+		concernsService := isOfBuilding || slices.Contains(n.Services, s.ID)
+		if !isWanted || !concernsService {
+			continue
 		}
+		// The page is about one service, so a notice needs no subject, unless the building's new hours
+		// could be taken for the service's own.
+		n.Subjects = nil
+		if isNewWeek && isOfBuilding && v.hasOwnWeek(s.ID, n.First) {
+			site, _ := a.Days.Plan.Site(a.Site)
+			n.Subjects = []plan.Names{site.Name}
+		}
+		lines = append(lines, a.Sentence(n, v.lang, hours.In(v.lang)))
 	}
 	for _, date := range slices.Concat(v.comingWeek(), dates) {
 		for _, e := range v.sentencesOn(s.ID, date) {
@@ -67,7 +74,8 @@ func (v *visit) comingWeek() (dates []calendar.Date) {
 func (v *visit) sentencesOn(id plan.ServiceID, date calendar.Date) []*plan.CalendarEntry {
 	return slices.DeleteFunc(v.days.On(date).ServiceSentences(id), func(e *plan.CalendarEntry) bool {
 		isOver := date == v.today() && e.During.Valid() && e.During.To <= v.timeOfDay(v.now())
-		return isOver || e.What == plan.OtherHours && e.IsLasting()
+		isNewUsualHours := e.What == plan.OtherHours && e.IsLasting()
+		return isOver || isNewUsualHours
 	})
 }
 
@@ -78,9 +86,11 @@ func isSaid(lines []string, sentence string) bool {
 
 // withDays puts an entry's days and hours before a text, unless it holds always.
 func (v *visit) withDays(e *plan.CalendarEntry, text string) string {
-	days, when := calendartext.Hours(e.During), e.When
+	days := calendartext.Hours(e.During)
+	when := e.When
 	when.FurtherNotice = e.AwaitsEnd()
-	if !e.IsLasting() || len(e.When.Weekdays) > 0 || !e.When.Has(v.today()) {
+	holdsAlways := e.IsLasting() && len(e.When.Weekdays) == 0 && e.When.Has(v.today())
+	if !holdsAlways {
 		days = commaList(v.comingPart(when), days)
 	}
 	return v.datedLine(days, text)
@@ -129,10 +139,13 @@ const monthlySearchDays = 125
 
 // monthlyDays words the days of each month on which a service has other hours. The next may be weeks away.
 func (v *visit) monthlyDays(id plan.ServiceID) (lines []string) {
-	for _, e := range v.comingEntries(id, func(e *plan.CalendarEntry) bool { return len(e.When.Nth) > 0 && e.What != plan.OfferedOnly }) {
+	isMonthly := func(e *plan.CalendarEntry) bool { return len(e.When.Nth) > 0 && e.What != plan.OfferedOnly }
+	for _, e := range v.comingEntries(id, isMonthly) {
 		for date := range e.When.Dates(v.today(), monthlySearchDays) {
 			day := v.days.Plan.On(date)
-			if own := day.Service(id); own.Entry == e.ID && own.Hours == own.Planned && own.Hours != own.Usual {
+			own := day.Service(id)
+			followsEntry := own.Entry == e.ID && own.Hours == own.Planned
+			if followsEntry && own.Hours != own.Usual {
 				what := v.t("differs.closed")
 				if open := day.Reception(id); open.Valid() {
 					what = commaList(v.t("differs.open", "Hours", calendartext.Hours(open)), v.say(hours.Access(day, id)))

@@ -27,21 +27,26 @@ func findTicket(v *visit) {
 	}
 	h, ok := v.holderOf(strings.TrimSpace(typed))
 	known := v.tickets[h.key] != nil
-	p, status := page{Title: v.t("site.find"), Back: v.link(""), Here: v.link("t/"), Data: typed}, http.StatusOK
-	switch {
-	case !sent:
-	case !ok:
-		status, p.Errors = http.StatusBadRequest, []formError{{"code", v.t("site.code_wrong")}}
-	case !v.mayGuess(known):
-		v.showTooMany()
+	p := page{Title: v.t("site.find"), Back: v.link(""), Here: v.link("t/"), Data: typed}
+	if !sent {
+		v.render(http.StatusOK, "find", p)
 		return
+	}
+	if !ok {
+		p.Errors = []formError{{"code", v.t("site.code_wrong")}}
+		v.render(http.StatusBadRequest, "find", p)
+		return
+	}
+	allowed := v.mayGuess(known)
+	switch {
+	case !allowed:
+		v.showTooMany()
 	case known || v.stale:
 		v.redirect(h.path)
-		return
 	default:
-		status, p.Errors = http.StatusNotFound, []formError{{"code", v.t("kiosk.place_unknown")}}
+		p.Errors = []formError{{"code", v.t("kiosk.place_unknown")}}
+		v.render(http.StatusNotFound, "find", p)
 	}
-	v.render(status, "find", p)
 }
 
 // There are eleven thousand million short codes. At this rate one address needs decades to find one

@@ -127,12 +127,17 @@ func (s *Site) handle(pattern string, page func(*visit)) {
 		if r.Method == http.MethodPost {
 			v.allowBackCache()
 		}
-		switch {
-		case v.office == nil:
+		if v.office == nil {
 			v.showUnavailable(nil)
-		case s.origins.Check(r) != nil:
+			return
+		}
+		if s.origins.Check(r) != nil {
 			v.showMessage(http.StatusForbidden, "site.refused", "site.refused_advice")
-		case r.ParseForm() != nil && r.Method == http.MethodPost:
+			return
+		}
+		err := r.ParseForm()
+		switch {
+		case err != nil && r.Method == http.MethodPost:
 			v.showMessage(http.StatusBadRequest, "site.refused", "site.refused_advice")
 		case !fieldsFit(r.Form):
 			v.showMessage(http.StatusBadRequest, "site.refused", "site.too_long")

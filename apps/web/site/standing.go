@@ -12,13 +12,16 @@ type standing struct {
 	Lines    []string
 }
 
+// standing words a ticket. One that will not be called today is also told when its service next opens, or
+// that the service stays closed when the building opens.
 func (v *visit) standing(t *public.Ticket) standing {
 	t = v.marker().ticket(*t)
 	var opens string
 	if isOverForToday(t) && !t.Advice.Given() {
 		next, ok := v.opening(v.siteOf(t.Service))
 		date := calendar.DateOf(next, v.zone)
-		if own := v.laterDates(t.Service); len(own) > 0 && (!ok || own[0].Before(date)) { // a duty
+		// A service on duty may open before its building does.
+		if own := v.laterDates(t.Service); len(own) > 0 && (!ok || own[0].Before(date)) {
 			date, ok = own[0], true
 		}
 		switch {

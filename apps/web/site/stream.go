@@ -41,7 +41,8 @@ var defaultStreamTimes = streamTimes{settle: 300 * time.Millisecond, ping: 20 * 
 // stream sends a page's changes until the visitor leaves. A slow visitor skips states, and so holds
 // up nobody and fills no buffer.
 func (v *visit) stream(p livePage, quotas ...quota) {
-	if !v.site.streams.take(quotas) {
+	admitted := v.site.streams.take(quotas)
+	if !admitted {
 		v.showTooMany()
 		return
 	}

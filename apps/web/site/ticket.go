@@ -29,7 +29,8 @@ func (v *visit) holderOf(code string) (holder, bool) {
 	code = strings.ToUpper(code)
 	if address, ok := queue.AddressIn(code); ok && string(address) == code {
 		ids := address.Opens()
-		id := ids[max(0, slices.IndexFunc(ids, func(id queue.TicketID) bool { return v.tickets[public.KeyOf(id)] != nil }))]
+		known := slices.IndexFunc(ids, func(id queue.TicketID) bool { return v.tickets[public.KeyOf(id)] != nil })
+		id := ids[max(0, known)] // the first, if the office knows none of them
 		return holder{public.KeyOf(id), id, "t/" + code}, true
 	}
 	code, ok := parseShortCode(code)
@@ -59,11 +60,17 @@ func withTicket(handler func(*visit, holder)) func(*visit) {
 func withCode(handler func(*visit, holder)) func(*visit) {
 	return func(v *visit) {
 		h, ok := v.holderOf(v.r.PathValue("code"))
-		t := v.tickets[h.key]
-		switch {
-		case !ok:
+		if !ok {
 			v.showNotFound()
-		case h.id == "" && !v.mayGuess(t != nil):
+			return
+		}
+		t := v.tickets[h.key]
+		allowed := true
+		if h.id == "" { // a short code can be guessed
+			allowed = v.mayGuess(t != nil)
+		}
+		switch {
+		case !allowed:
 			v.showTooMany()
 		case t == nil && v.stale:
 			v.showUnavailable(nil)
@@ -115,7 +122,8 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	p.Soon = t.Near() && !v.stale
 	p.ServiceInfo, _ = v.office.Service(t.Service)
 	services := v.servicesOf(t.Service, t.Also)
-	p.Services, p.ServiceInfo.Bring = v.namesOf(services), v.papersFor(services)
+	p.Services = v.namesOf(services)
+	p.ServiceInfo.Bring = v.papersFor(services)
 	date := v.dayOfVisit(t)
 	at := v.venueOn(t.Service, date)
 	if date == v.today() {
@@ -127,7 +135,8 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	if !t.StandIn || at.Moved || v.isInOneRoom(t.Service, date) {
 		p.Room = at.Room
 	}
-	if at.Building.ID != "" && len(v.office.Sites) > 1 || at.Address != "" {
+	isOneOfSeveral := at.Building.ID != "" && len(v.office.Sites) > 1
+	if isOneOfSeveral || at.Address != "" {
 		p.Building = &at.Building
 	}
 	p.Messages = append(v.messagesFor(t), v.sentencesFor(t, date)...)
@@ -148,7 +157,11 @@ func (v *visit) ticketPage(h holder) ticketPage {
 // dayOfVisit returns today, or for a ticket that is kept overnight the next day of its service.
 func (v *visit) dayOfVisit(t *public.Ticket) calendar.Date {
 	today := v.today()
-	if t.Step() != public.StepNextDay || !v.hasBegun() && v.days.On(today).Service(t.Service).Hours.Valid() {
+	if t.Step() != public.StepNextDay {
+		return today
+	}
+	opensLaterToday := !v.hasBegun() && v.days.On(today).Service(t.Service).Hours.Valid()
+	if opensLaterToday {
 		return today
 	}
 	return cmp.Or(v.days.NextOpen(t.Service, today), today)
@@ -158,7 +171,8 @@ func (v *visit) dayOfVisit(t *public.Ticket) calendar.Date {
 func (v *visit) isInOneRoom(id plan.ServiceID, date calendar.Date) bool {
 	day := v.days.On(date)
 	at := day.Place(id)
-	return !v.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), func(d plan.Desk) bool { return !at.Includes(day.LocationFor(d, id)) })
+	sitsElsewhere := func(d plan.Desk) bool { return !at.Includes(day.LocationFor(d, id)) }
+	return !v.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), sitsElsewhere)
 }
 
 // staffMessage is a hall's message, with the language that it is written in.
@@ -175,8 +189,10 @@ func (v *visit) messagesFor(t *public.Ticket) (all []staffMessage) {
 		if q.Department != service.Department {
 			continue
 		}
+		needsReason := t.Delayed && !answer.TellsStop(t.Answer())
 		for _, o := range q.Services {
-			if reason := o.Reason.In(v.lang); t.Delayed && !answer.TellsStop(t.Answer()) && o.Service == t.Service && reason != "" {
+			reason := o.Reason.In(v.lang)
+			if needsReason && o.Service == t.Service && reason != "" {
 				all = append(all, staffMessage{o.Reason.LangIn(v.lang), reason})
 			}
 		}
@@ -210,7 +226,8 @@ func (p ticketPage) title() string {
 
 // SaysSoon reports whether Soon needs words of its own. Without them the page still rings.
 func (p ticketPage) SaysSoon() bool {
-	return (p.Ahead > 0 || p.Booked != 0) && !p.Stay && !p.Delayed && p.Risk == ""
+	hasOtherNews := p.Stay || p.Delayed || p.Risk != ""
+	return (p.Ahead > 0 || p.Booked != 0) && !hasOtherNews
 }
 
 // CallMark differs with every call, and is empty unless the ticket is called.

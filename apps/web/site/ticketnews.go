@@ -33,7 +33,8 @@ const (
 	markCancelled = "cancelled"
 )
 
-// markOf returns what the ticket's holder should have heard last. It is told if there is nothing new.
+// markOf returns what the ticket's holder should have heard last. If there is nothing new, it returns told,
+// the mark of the last notification.
 func markOf(t *public.Ticket, told string, now queue.Moment) string {
 	switch step := t.Step(); {
 	case step == public.StepCancelled:
@@ -56,7 +57,9 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return markAbsent
 	case t.Near():
 		return markSoon
-	case told == markSoon && t.Wait.From < public.FarFrom && t.Risk == "", told == markKept, told == markRisk:
+	case told == markSoon && t.Wait.From < public.FarFrom && t.Risk == "": // a slightly longer wait does not take it back
+		return told
+	case told == markKept, told == markRisk:
 		return told
 	case t.Risk != "":
 		return markRisk
@@ -67,8 +70,9 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 // notification words a ticket's standing as its page does, under an optional first line.
 func (v *visit) notification(t *public.Ticket, mark, lead string) notify.Notification {
 	s := v.standing(t)
+	isDropped := mark == markNotToday && !t.Phase.Live()
 	n := notify.Notification{
-		Mark: mark, Title: v.t("push.title", "Number", t.Number), Lang: v.lang, Last: mark == markCancelled || mark == markNotToday && !t.Phase.Live(),
+		Mark: mark, Title: v.t("push.title", "Number", t.Number), Lang: v.lang, Last: mark == markCancelled || isDropped,
 		Body: unmarked(strings.TrimSpace(lead + "\n" + s.Headline + "\n" + strings.Join(s.Lines, "\n"))),
 		For:  newsLifetime, Contact: v.office.WebAddress,
 	}
@@ -84,14 +88,18 @@ func (n *snapshot) news(l notify.Listener) (tell *notify.Notification, ended boo
 		return nil, false
 	}
 	t := n.tickets[l.Ticket]
-	if t == nil || t.Step() == public.StepDone || t.Step() == public.StepGaveUp || !t.Phase.Live() && l.Told == markNotToday {
+	if t == nil || t.Step() == public.StepDone || t.Step() == public.StepGaveUp {
+		return nil, true
+	}
+	if !t.Phase.Live() && l.Told == markNotToday { // it has ended, as its holder was told
 		return nil, true
 	}
 	mark := markOf(t, l.Told, n.asOf)
 	if mark == l.Told {
 		return nil, false
 	}
-	v, lead := &visit{snapshot: *n, lang: l.Lang}, ""
+	v := &visit{snapshot: *n, lang: l.Lang}
+	var lead string
 	switch mark {
 	case markSoon:
 		lead = v.t("push.come_back")

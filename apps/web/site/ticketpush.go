@@ -62,11 +62,14 @@ func (v *visit) subscribe(h holder, sub webpush.Subscription, key string) int {
 		return http.StatusServiceUnavailable
 	case !t.Phase.Live() || key != n.Key(): // the key may be that of another web machine
 		return http.StatusConflict
-	case !v.site.subscriptions.Allow(v.address(), time.Now()):
+	}
+	allowed := v.site.subscriptions.Allow(v.address(), time.Now())
+	if !allowed {
 		return http.StatusTooManyRequests
 	}
 	first := v.notification(t, markOf(t, markWaiting, v.asOf), v.t("push.first"))
-	switch err := n.Subscribe(v.r.Context(), t.Key, sub, first); {
+	err := n.Subscribe(v.r.Context(), t.Key, sub, first)
+	switch {
 	case errors.Is(err, webpush.ErrInvalid):
 		return http.StatusBadRequest
 	case errors.Is(err, notify.ErrFull):

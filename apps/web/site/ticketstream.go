@@ -42,12 +42,15 @@ func (s *ticketStream) state(v *visit) (urgent, rest any) {
 }
 
 func (s *ticketStream) update(v *visit) (update, error) {
-	f, ids := s.frame(v), []string{"standing"}
+	// The standing is always sent. The other parts are sent only if more than the place and the wait has changed.
+	ids := []string{"standing"}
+	f := s.frame(v)
 	f.ticket.Ahead = 0
 	f.ticket.Wait = public.Wait{}
 	f.ticket.Busy = false
 	if f != s.sent {
-		s.sent, ids = f, append(ids, "number", "messages", "choices", "leave", "about")
+		s.sent = f
+		ids = append(ids, "number", "messages", "choices", "leave", "about")
 	}
 	p := v.ticketPage(s.holder)
 	parts, err := v.parts("ticket", p, ids...)
