@@ -78,8 +78,8 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 		k.loop.Send(flow.Resized{W: width, H: height})
 		k.loop.Draw()
 	})
-k.view = v
-v.Finger = k.onFinger
+	k.view = v
+	v.Finger = k.onFinger
 	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, k.draw)
 	k.printing = k.newPrintQueue(s, func(c printer.Condition) {
 		k.link.Report(func(s *remote.Status) { s.Printer, s.TestTicket = string(c), "" })
@@ -241,18 +241,18 @@ func (k *kiosk) onContact(c feed.Contact) {
 // stored and sent with that ticket.
 func (k *kiosk) send(i feed.Send) {
 	if k.offline != nil {
-isStored := false
-switch c := i.Command.(type) {
-case queue.TicketPrinted:
-isStored = k.offline.Book.RecordPrint(c.Ticket, "")
-case queue.PrintFailed:
-isStored = k.offline.Book.RecordPrint(c.Ticket, c.Cause)
-}
-if isStored {
-return
-}
-}
-k.link.Send(i, func(a feed.Answered) { k.loop.Send(a) })
+		isStored := false
+		switch c := i.Command.(type) {
+		case queue.TicketPrinted:
+			isStored = k.offline.Book.RecordPrint(c.Ticket, "")
+		case queue.PrintFailed:
+			isStored = k.offline.Book.RecordPrint(c.Ticket, c.Cause)
+		}
+		if isStored {
+			return
+		}
+	}
+	k.link.Send(i, func(a feed.Answered) { k.loop.Send(a) })
 }
 
 func (k *kiosk) reportSetUp(asking bool) {

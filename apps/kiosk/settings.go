@@ -78,10 +78,10 @@ func (k *kiosk) setUpPINHandler() func(salt, hash string) {
 // onPINOrder carries out the manager's order for a new staff PIN.
 func (k *kiosk) onPINOrder(o remote.Order) bool {
 	salt, hash, _ := strings.Cut(o.Text, " ")
-if o.Action != remote.NewStaffPIN || hash == "" {
-return false
-}
-return k.usePIN(salt, hash)
+	if o.Action != remote.NewStaffPIN || hash == "" {
+		return false
+	}
+	return k.usePIN(salt, hash)
 }
 
 // usePIN replaces the staff PIN, and reports whether the new one will outlast a restart.

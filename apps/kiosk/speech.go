@@ -26,8 +26,8 @@ type voice struct {
 
 func (k *kiosk) openVoice(s *appshell.Shell) {
 	v := &k.voice
-v.voices = speech.Installed(s.Machine.Voice)
-v.loudspeaker = device.Interruptible{Default: device.OpenLater()}
+	v.voices = speech.Installed(s.Machine.Voice)
+	v.loudspeaker = device.Interruptible{Default: device.OpenLater()}
 	v.headphones = device.Headphones{Name: s.Machine.Kiosk.Headphones, Default: v.loudspeaker.Default}
 	v.Speaker = speech.NewSpeaker(v.voices, func(err error) {
 		if err != nil {
@@ -61,8 +61,8 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 		hadOutput = output
 		k.loop.Send(flow.SpeechReady{Languages: languages, Output: output, Now: k.link.Now()})
 		k.link.Report(func(s *remote.Status) {
-s.Sound = remote.SoundOf(output, len(languages) > 0)
-s.Voices = strings.Join(languages, " ")
+			s.Sound = remote.SoundOf(output, len(languages) > 0)
+			s.Voices = strings.Join(languages, " ")
 			s.Synthesisers = k.voice.voices.InUse()
 			s.Muted, s.Volume = level.Muted, level.Percent
 		})

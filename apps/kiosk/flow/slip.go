@@ -82,26 +82,26 @@ func (s slip) printout(sit situation, h holder) Printout {
 	if sit.date(s.at) == sit.date(sit.now) {
 		day = phrase.T("comeback.paper_today", "Date", i18n.DayOfMonth(h.lang, s.at.Time().In(sit.cfg.Zone)))
 	}
-lastCheckIn := s.at.Add(sit.facts.plan.Rules.Late())
-f := Printout{ // the fields are named for what a ticket has in their places
-Lang: h.lang,
-Office: sit.facts.officeName.In(h.lang),
-Crest: sit.facts.brand.Crest,
-Number: sit.formatTime(s.at),
-Priority: phrase.T("comeback.your_code", "Digits", groupedCode(s.code)),
-Service: i18n.Say(h.lang, day),
-Call: s.serviceText(sit, h),
-Where: []phrase.Text{phrase.T("comeback.paper_then")},
-Wait: []phrase.Text{phrase.T("comeback.paper_late", "Time", sit.formatTime(lastCheckIn))},
-Note: withSentences(bringList(s.entry, h.lang).Words, s.sentences(sit.cfg.Zone), h.lang),
-ScanHint: phrase.T("comeback.paper_scan"),
-Address: booking.ScanText(s.code),
-Large: h.large || slices.Contains(h.needs, queue.LargePrint),
+	lastCheckIn := s.at.Add(sit.facts.plan.Rules.Late())
+	f := Printout{ // the fields are named for what a ticket has in their places
+		Lang:     h.lang,
+		Office:   sit.facts.officeName.In(h.lang),
+		Crest:    sit.facts.brand.Crest,
+		Number:   sit.formatTime(s.at),
+		Priority: phrase.T("comeback.your_code", "Digits", groupedCode(s.code)),
+		Service:  i18n.Say(h.lang, day),
+		Call:     s.serviceText(sit, h),
+		Where:    []phrase.Text{phrase.T("comeback.paper_then")},
+		Wait:     []phrase.Text{phrase.T("comeback.paper_late", "Time", sit.formatTime(lastCheckIn))},
+		Note:     withSentences(bringList(s.entry, h.lang).Words, s.sentences(sit.cfg.Zone), h.lang),
+		ScanHint: phrase.T("comeback.paper_scan"),
+		Address:  booking.ScanText(s.code),
+		Large:    h.large || slices.Contains(h.needs, queue.LargePrint),
 	}
 	p := &sit.facts.plan
 	if web := p.WebAddress(); web != "" && s.token != "" {
-f.ScanHint = phrase.T("comeback.paper_page")
-f.Address = web+s.token.ScanPage(s.code, h.lang)
+		f.ScanHint = phrase.T("comeback.paper_page")
+		f.Address = web + s.token.ScanPage(s.code, h.lang)
 		return f // one way to cancel is enough
 	}
 	if phone := p.PhoneOf(sit.dayOf(s.at, s.minutes).Place(s.entry.service).Site); phone != "" {

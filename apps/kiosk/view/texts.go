@@ -44,8 +44,8 @@ func (p *factPiece) show(v *View, it screen.Item) {
 			view.Size = max(view.Size, min(it.Rect.H*0.4, it.Rect.W/8))
 		}
 		last := len(it.Detail) - 1
-view.Text = v.say(it.Detail[last])
-view.Caption = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...))
+		view.Text = v.say(it.Detail[last])
+		view.Caption = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...))
 		view.Caption = strings.ReplaceAll(view.Caption, ". ", ".\n") // one instruction per line
 	case v.look.Large:
 		view.Icon = widgets.NoIcon
@@ -54,14 +54,14 @@ view.Caption = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...))
 		view.Size, view.Quiet = flow.PlainFact(it, text, it.Rect.W)
 	}
 	if w, ok := flow.StressWait(it, v.lang, view.Size, it.Rect.W); ok {
-view.Caption = strings.TrimSpace(view.Caption+"\n"+w.Lead)
-view.Text = w.Time
-view.Size = w.Size
+		view.Caption = strings.TrimSpace(view.Caption + "\n" + w.Lead)
+		view.Text = w.Time
+		view.Size = w.Size
 	}
 	if it.Minor { // only its label is bold
-view.More = view.Text
-view.Text = view.Caption
-view.Caption = ""
+		view.More = view.Text
+		view.Text = view.Caption
+		view.Caption = ""
 	}
 	place(p.f, it.Rect)
 	p.f.Set(view)
@@ -109,8 +109,8 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	}
 	maxSize := v.look.Text * 1.2
 	if it.Value == flow.Alarm {
-view.Weight = widgets.Alarm
-maxSize = max(v.look.MinText, it.Rect.H/2.2)
+		view.Weight = widgets.Alarm
+		maxSize = max(v.look.MinText, it.Rect.H/2.2)
 	}
 	for size := maxSize; ; size = max(v.look.MinText, size*0.97) {
 		view.Size = size
@@ -155,9 +155,9 @@ func (p *headingPiece) show(v *View, it screen.Item) {
 	if it.Glyph != "" {
 		side, gap := min(r.H, maxSize*2.4), maxSize*0.45
 		if it.Value == flow.Prominent {
-side = r.H
-gap = maxSize
-maxSize *= 1.09
+			side = r.H
+			gap = maxSize
+			maxSize *= 1.09
 		}
 		place(p.plate, screen.Rect{X: r.X, Y: r.Y + (r.H-side)/2, W: side, H: side})
 		p.plate.Set(it.Glyph)
@@ -198,8 +198,8 @@ func (p *dayPiece) hide() {
 func (p *dayPiece) show(v *View, it screen.Item) {
 	r, below := it.Rect, it.Rect
 	lines := float32(flow.DayLines(it))
-date, hours, why := it.Detail[0], it.Detail[1], it.Detail[2:]
-if len(why) > 0 {
+	date, hours, why := it.Detail[0], it.Detail[1], it.Detail[2:]
+	if len(why) > 0 {
 		r.H *= lines * flow.DayLine / (lines*flow.DayLine + flow.DayWhy)
 	}
 	ems := float32(15.6)
@@ -216,16 +216,16 @@ if len(why) > 0 {
 	left.W = r.W * 0.62
 	right.X, right.W = r.X+left.W, r.W-left.W
 	name := []rune(v.say(it.Label))
-weekday := strings.ToUpper(string(name[:1]))+string(name[1:])
-p.name.SetIn(weekday+" "+v.say(date), style)
-style.Lines = int(lines)
-p.hours.SetIn(strings.ReplaceAll(v.say(hours), ", ", "\n"), style)
+	weekday := strings.ToUpper(string(name[:1])) + string(name[1:])
+	p.name.SetIn(weekday+" "+v.say(date), style)
+	style.Lines = int(lines)
+	p.hours.SetIn(strings.ReplaceAll(v.say(hours), ", ", "\n"), style)
 	style.Size = max(v.look.MinText, style.Size*0.75)
 	style.Bold = false
 	style.Lines = 1
-p.why.SetIn(v.lines(why), style)
-fits := func(text *widgets.Paragraph, in screen.Rect) bool { return text.Fits(fyne.NewSize(in.W, in.H*1.2)) }
-p.textFits = fits(p.name, left) && fits(p.hours, right) && (len(why) == 0 || fits(p.why, below))
+	p.why.SetIn(v.lines(why), style)
+	fits := func(text *widgets.Paragraph, in screen.Rect) bool { return text.Fits(fyne.NewSize(in.W, in.H*1.2)) }
+	p.textFits = fits(p.name, left) && fits(p.hours, right) && (len(why) == 0 || fits(p.why, below))
 	place(p.name, left)
 	place(p.hours, right)
 	place(p.why, below)

@@ -138,8 +138,8 @@ func (l *Ledger) begin(c Claim, now time.Time) (wait <-chan struct{}, err error)
 	case known:
 		c.Address, c.Proved = e.Address, e.Proved
 	}
-// A claim that is over a limit by the settled claims alone is refused. One that is over it only with the
-// pending claims waits, since the office may yet refuse those.
+	// A claim that is over a limit by the settled claims alone is refused. One that is over it only with the
+	// pending claims waits, since the office may yet refuse those.
 	if err := l.checkLimits(c, false); err != nil {
 		return nil, err
 	}
@@ -175,17 +175,17 @@ func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 		}
 	}
 	old := l.entries[c.Booking]
-grows := c.Places > old.Places
-changesDay := c.Day.Date != old.Day.Date
-tooOftenUnproved := !c.Proved && ofAddress.unprovedClaims >= PerAddressUnproved
-addressIsFull := tooOftenUnproved || ofAddress.isFull(c, PerAddress, plan.MaxPeople)
-switch {
-case grows && addressIsFull:
-return ErrAddress
-case grows && ofCalendar.isFull(c, c.Budget, c.Budget/unprovedShare):
-return ErrBudget
-case (grows || changesDay) && !c.leavesRoom(ofDay.all):
-return ErrDay
+	grows := c.Places > old.Places
+	changesDay := c.Day.Date != old.Day.Date
+	tooOftenUnproved := !c.Proved && ofAddress.unprovedClaims >= PerAddressUnproved
+	addressIsFull := tooOftenUnproved || ofAddress.isFull(c, PerAddress, plan.MaxPeople)
+	switch {
+	case grows && addressIsFull:
+		return ErrAddress
+	case grows && ofCalendar.isFull(c, c.Budget, c.Budget/unprovedShare):
+		return ErrBudget
+	case (grows || changesDay) && !c.leavesRoom(ofDay.all):
+		return ErrDay
 	}
 	return nil
 }
@@ -256,8 +256,8 @@ func (l *Ledger) Book(id booking.ID, now time.Time) bool {
 	if !known {
 		return true // held before the program started
 	}
-e.until = now.Add(bookingLifetime)
-e.tries++
+	e.until = now.Add(bookingLifetime)
+	e.tries++
 	l.entries[id] = e
 	return e.tries <= maxTries
 }
