@@ -9,7 +9,7 @@ import (
 type Break struct{ From, To TimeOfDay }
 
 // LaterBreaks holds the breaks of a Span after its first. They are packed, so that a Span stays small and comparable.
-// Span.Breaks reads them.
+// Each takes two runes: the minutes of its beginning and of its end. Span.Breaks reads them.
 type LaterBreaks string
 
 // On returns the break's start and end on d, or false if there is none. If the clocks go back, a repeated time counts
@@ -49,7 +49,8 @@ func (s Span) Breaks() (all []Break) {
 func (s Span) Parts() (all []Span) {
 	from := s.From
 	for _, b := range s.Breaks() {
-		all, from = append(all, Span{From: from, To: b.From}), b.To
+		all = append(all, Span{From: from, To: b.From})
+		from = b.To
 	}
 	return append(all, Span{From: from, To: s.To})
 }
@@ -90,7 +91,10 @@ func (s Span) Then(later Span) (Span, bool) {
 // Holds reports whether it is open all the time between from and to.
 func (s Span) Holds(from, to TimeOfDay) bool {
 	cuts := func(b Break) bool { return b.From < to && from < b.To }
-	return s.From <= from && to <= s.To && !cuts(s.Break) && (s.Later == "" || !slices.ContainsFunc(s.Breaks(), cuts))
+	if from < s.From || s.To < to || cuts(s.Break) {
+		return false
+	}
+	return s.Later == "" || !slices.ContainsFunc(s.Breaks(), cuts)
 }
 
 // Minutes returns for how long it is open.
@@ -107,7 +111,8 @@ func (s Span) Without(b Break) Span {
 	if b.To <= b.From {
 		return s.Within(AllDay())
 	}
-	return s.Within(Span{}.extended(0, b.From).extended(b.To, endOfDay))
+	restOfDay := Span{}.extended(0, b.From).extended(b.To, endOfDay)
+	return s.Within(restOfDay)
 }
 
 // Outside returns the hours in which s is open and o is not.
@@ -127,10 +132,11 @@ func (s Span) Within(o Span) (both Span) {
 		return both.extended(max(s.From, o.From), min(s.To, o.To))
 	}
 	if o.Later == "" && !s.HasBreak() {
-		s, o = o, s
+		s, o = o, s // so that s has the only break
 	}
 	if s.Later == "" && !o.HasBreak() { // one break in all needs no lists
-		return both.extended(max(s.From, o.From), min(s.Break.From, o.To)).extended(max(s.Break.To, o.From), min(s.To, o.To))
+		beforeBreak := both.extended(max(s.From, o.From), min(s.Break.From, o.To))
+		return beforeBreak.extended(max(s.Break.To, o.From), min(s.To, o.To))
 	}
 	others := o.Parts()
 	for _, a := range s.Parts() {
@@ -178,9 +184,11 @@ func Cover(spans ...Span) (cover Span) {
 		onBreak := func(s Span) bool {
 			return slices.ContainsFunc(s.Breaks(), func(b Break) bool { return b.From <= cover.To && part.From <= b.To })
 		}
+		leavesGap := cover.To < part.From
+		takesBreak := hasSeveral || !cover.HasBreak()
 		if i == 0 {
 			cover.From = part.From
-		} else if cover.To < part.From && (hasSeveral || !cover.HasBreak()) && slices.ContainsFunc(spans, onBreak) {
+		} else if leavesGap && takesBreak && slices.ContainsFunc(spans, onBreak) {
 			cover = cover.withBreak(Break{cover.To, part.From})
 		}
 		cover.To = max(cover.To, part.To)

@@ -38,17 +38,25 @@ func Between(from, to Date) Period { return Period{Days: []Range{{from, to}}} }
 // RangeOf returns the range by which the period has a date, or false if it lacks the date.
 func (p *Period) RangeOf(d Date) (Range, bool) {
 	for i := range p.Days {
-		if r := &p.Days[i]; d.key() < r.From.key() {
+		r := &p.Days[i]
+		if d.key() < r.From.key() {
 			break
-		} else if r.Has(d) {
+		}
+		if r.Has(d) {
 			return *r, len(p.Weekdays) == 0 || p.repeatsOn(d)
 		}
 	}
 	return Range{}, false
 }
 
+// repeatsOn reports whether a date is one of the period's weekdays, in one of its weeks of the month.
 func (p *Period) repeatsOn(d Date) bool {
-	isNth := func(n int) bool { return n == (d.Day+6)/7 || n == Last && d.AddDays(7).Month != d.Month }
+	isNth := func(n int) bool {
+		if n == Last {
+			return d.AddDays(7).Month != d.Month
+		}
+		return n == (d.Day+6)/7 // days 1 to 7 are the first of their weekdays
+	}
 	return slices.Contains(p.Weekdays, d.Weekday()) && (len(p.Nth) == 0 || slices.ContainsFunc(p.Nth, isNth))
 }
 
@@ -81,7 +89,8 @@ func (p Period) Dates(from Date, limit int) func(yield func(Date) bool) {
 			if d.Compare(from) < 0 {
 				d = from
 			}
-			for ; left > 0 && r.Has(d); d, left = d.AddDays(1), left-1 {
+			for ; left > 0 && r.Has(d); d = d.AddDays(1) {
+				left--
 				if p.Has(d) && !yield(d) {
 					return
 				}

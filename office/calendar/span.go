@@ -85,7 +85,9 @@ func parseRange(s string) (Span, error) {
 
 // Valid reports whether the span is non-empty and lies within a day, and its break within it.
 func (s Span) Valid() bool {
-	if b := s.Break; s.HasBreak() && (b.From <= s.From || b.To <= b.From || s.To <= b.To) {
+	b := s.Break
+	isBreakInside := s.From < b.From && b.From < b.To && b.To < s.To
+	if s.HasBreak() && !isBreakInside {
 		return false
 	}
 	return 0 <= s.From && s.From < s.To && s.To <= endOfDay

@@ -7,6 +7,7 @@ import "slices"
 func (s Special) IsInRange(all []Special) bool {
 	return slices.ContainsFunc(all, func(o Special) bool {
 		days := s.Date.DaysUntil(o.Date)
-		return o.Hours == s.Hours && o.Reason == s.Reason && days != 0 && max(days, -days) <= len(Week{})
+		isWithinAWeek := days != 0 && -7 <= days && days <= 7
+		return isWithinAWeek && o.Hours == s.Hours && o.Reason == s.Reason
 	})
 }

@@ -103,7 +103,9 @@ func (p *Plan) ByDepartment(o Offer) (parts []Offer) {
 		service, _ := p.Service(id)
 		i := slices.Index(departments, service.Department)
 		if i < 0 {
-			i, departments, parts = len(parts), append(departments, service.Department), append(parts, o)
+			i = len(parts)
+			departments = append(departments, service.Department)
+			parts = append(parts, o)
 			parts[i].Services = nil
 		}
 		parts[i].Services = append(parts[i].Services, id)

@@ -6,5 +6,7 @@ func (e *CalendarEntry) IsBlock() bool {
 	isOneDay := len(when.Days) == 1 && when.Days[0].From == when.Days[0].To && len(when.Weekdays)+len(when.Nth) == 0
 	others := e.Who
 	others.Desks = nil
-	return e.What == Away && len(e.Who.Desks) == 1 && others.IsZero() && len(e.StandIns) == 0 && e.During.Valid() && isOneDay
+	isOneDesk := len(e.Who.Desks) == 1 && others.IsZero()
+	isSomeHours := isOneDay && e.During.Valid()
+	return e.What == Away && isOneDesk && isSomeHours && len(e.StandIns) == 0
 }

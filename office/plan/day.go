@@ -58,6 +58,7 @@ type Opening struct {
 	Cause
 }
 
+// openingBy returns the day by a week, its holidays and its older dates, without any entry.
 func (d Day) openingBy(c calendar.Calendar) Opening {
 	if d.isUsual {
 		hours := c.Week[d.Date.Weekday()]
@@ -74,13 +75,15 @@ func (d Day) Site(id SiteID) Opening {
 	return d.PartOf(id, func(department DepartmentID) bool {
 		in, _ := d.plan.Department(department)
 		site, _ := d.plan.Site(in.Site)
-		return in.Site == id || id == "" && !site.HasHours()
+		keepsOfficeHours := id == "" && !site.HasHours()
+		return in.Site == id || keepsOfficeHours
 	})
 }
 
 // PartOf returns a building's day for those who come to some departments, such as those of one hall.
 func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
 	o := d.opening(subject{site: id})
+	// Staff change the hours of services, and the building follows those. A service on duty does not open it.
 	counts := func(s Service) bool {
 		return has(s.Department) && (len(d.entries) == 0 || !d.planned(s).IsOnDuty())
 	}
@@ -98,9 +101,11 @@ func (d Day) opening(who subject) Opening {
 		return o
 	}
 	hours, cause := r.resolve()
-	o.Usual, o.Hours, o.Open, o.Cause = d.usualHours(who), hours, hours.Valid(), cause
+	o.Usual = d.usualHours(who)
+	o.Hours, o.Open = hours, hours.Valid()
+	o.Cause = cause
 	switch {
-	case cause.Entry == "":
+	case cause.Entry == "": // the stored reason stands
 	case o.Open:
 		o.Why, o.Reason = calendar.BySpecial, ""
 	default:
@@ -114,7 +119,7 @@ func (d Day) Unit(id UnitID) Opening {
 	who := d.ofUnit(id)
 	o := d.opening(who)
 	if !who.isApart && o == d.opening(subject{site: who.site}) {
-		o = d.Site(who.site)
+		o = d.Site(who.site) // it has its building's day, and so follows what staff have changed there
 	}
 	return d.withNotices(id, o)
 }
@@ -125,13 +130,22 @@ func (d Day) KeepsHours(id UnitID) bool { return d.plan.KeepsHours(id) || d.ofUn
 // Doors returns when a building is open or has a service on duty. Its kiosks and displays must work then.
 func (d Day) Doors(id SiteID) calendar.Span {
 	hours := d.Site(id).Hours
-	for i := 0; i < len(d.plan.Services) && len(d.entries) > 0; i++ {
-		if s := &d.plan.Services[i]; !s.Resting && d.plan.ofService(s).site == id {
-			if own := d.Service(s.ID); own.IsOnDuty() && own.Why == ByHand {
-				hours = hours.Union(own.Hours)
-			} else if own.IsOnDuty() {
-				hours = hours.Union(own.Planned)
-			}
+	if len(d.entries) == 0 { // only an entry puts a service on duty
+		return hours
+	}
+	for i := range d.plan.Services {
+		s := &d.plan.Services[i]
+		if s.Resting || d.plan.ofService(s).site != id {
+			continue
+		}
+		own := d.Service(s.ID)
+		if !own.IsOnDuty() {
+			continue
+		}
+		if own.Why == ByHand {
+			hours = hours.Union(own.Hours)
+		} else {
+			hours = hours.Union(own.Planned)
 		}
 	}
 	return hours
@@ -163,17 +177,22 @@ func (all Days) NextWithTickets(id ServiceID, after calendar.Date) calendar.Date
 // IsClosedForGood reports whether a service is never served again after a date. It is false while the service is closed
 // until further notice, which may end before a closure for good begins.
 func (all Days) IsClosedForGood(id ServiceID, after calendar.Date) bool {
-	if !slices.ContainsFunc(all.On(after.AddDays(searchDays)).Entries(), (*CalendarEntry).IsClosedForGood) {
+	inAYear := all.On(after.AddDays(searchDays))
+	if !slices.ContainsFunc(inAYear.Entries(), (*CalendarEntry).IsClosedForGood) {
 		return false
 	}
 	var awaitsEnd, isForGood bool
 	opens := all.next(id, after, func(_ Day, day ServiceDay) bool {
-		awaitsEnd, isForGood = awaitsEnd || day.NoEnd && !day.ForGood, day.ForGood
+		if day.NoEnd && !day.ForGood {
+			awaitsEnd = true
+		}
+		isForGood = day.ForGood
 		return day.Hours.Valid()
 	})
 	return opens.IsZero() && isForGood && !awaitsEnd
 }
 
+// next returns the first day after a date that suits, or zero if the service has none in sight.
 func (all Days) next(id ServiceID, date calendar.Date, suits func(Day, ServiceDay) bool) calendar.Date {
 	// A whole week tells a closure without an end from one that holds only on some weekdays.
 	for n, withoutEnd := 0, 0; n < searchDays && withoutEnd < len(calendar.Week{}); n++ {
@@ -182,7 +201,7 @@ func (all Days) next(id ServiceID, date calendar.Date, suits func(Day, ServiceDa
 		switch day := d.Service(id); {
 		case suits(d, day):
 			return date
-		case day.Why > OutOfSeason:
+		case day.Why > OutOfSeason: // it rests or has no desk, on any day
 			return calendar.Date{}
 		case day.NoEnd && !day.Hours.Valid():
 			withoutEnd++

@@ -21,19 +21,21 @@ func (d Day) AbsenceSentences(id ServiceID) []*CalendarEntry {
 	open := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(service).Planned
 	left := d.Service(id).Hours // somebody may have come after all
 	return without(all, func(e *CalendarEntry) bool {
-		return !open.Within(e.during()).Valid() || left.Within(e.during()).Valid()
+		isClosedAnyway := !open.Within(e.during()).Valid()
+		return isClosedAnyway || left.Within(e.during()).Valid()
 	})
 }
 
 func isWordedAbsence(e dayEntry) bool { return e.What == Away && e.Sentence.Main() != "" }
 
-// closingAbsences is AbsenceSentences by the desks alone. It sorts by the words, since a public plan has another order.
+// closingAbsences is like AbsenceSentences, but asks only whether a desk is left, and not whether the service would be
+// open. It sorts by the words, since a public plan has its absences in another order.
 func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 	for _, e := range d.entries {
 		if !isWordedAbsence(e) || !d.plan.anyOffers(e.Who.Desks, s.ID) {
 			continue
 		}
-		var closed calendar.Span
+		var closed calendar.Span // zero stands for the whole day
 		if !d.AllAbsent(s.ID) {
 			closed = e.during().Outside(d.staffedHours(s))
 			if !closed.Valid() {
@@ -42,7 +44,8 @@ func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 		}
 		next := &CalendarEntry{ID: e.ID, What: Away, When: e.When, During: closed, Sentence: e.Sentence}
 		if !slices.ContainsFunc(list, func(o *CalendarEntry) bool { return o.saysAllOf(next) }) {
-			list = append(slices.DeleteFunc(list, next.saysAllOf), next)
+			list = slices.DeleteFunc(list, next.saysAllOf)
+			list = append(list, next)
 		}
 	}
 	slices.SortFunc(list, func(a, b *CalendarEntry) int {

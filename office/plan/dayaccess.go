@@ -7,6 +7,7 @@ import (
 	"okienko/office/calendar"
 )
 
+// setsAccess reports whether an entry says how residents get their turn: by ticket, by appointment or both.
 func (e *dayEntry) setsAccess() bool { return e.Access != "" && e.what != Closed }
 
 // accessHours returns the part of the day whose access an entry decides. An evening's duty says nothing of the morning.
@@ -14,7 +15,7 @@ func (r *resolver) accessHours(e *dayEntry) calendar.Span {
 	switch {
 	case e.what != OnDuty || !e.HasHours():
 		return e.during()
-	case e.Opens+e.Closes > 0:
+	case e.givesOneEnd():
 		return calendar.AllDay().Outside(r.withoutDuties().hours)
 	}
 	return cmp.Or(e.Hours, e.Week[r.weekday])
@@ -27,6 +28,9 @@ func replaced(hours, part, by calendar.Span) calendar.Span {
 
 // ticketLimit returns the hours outside which a service gives no tickets. What is said of a wider subject can only
 // take away from what was said of a narrower one.
+//
+// For example, passports are always by appointment. A working Saturday of the whole office "with tickets" gives none
+// for passports. An entry that names passports does.
 func (r *resolver) ticketLimit() calendar.Span {
 	limit, setBy := calendar.AllDay(), unnamed
 	if r.who.planned.ByAppointment {
@@ -44,7 +48,8 @@ func (r *resolver) ticketLimit() calendar.Span {
 		if e.depth < setBy {
 			hours = hours.Within(limit)
 		}
-		limit, setBy = replaced(limit, r.accessHours(e), hours), max(setBy, e.depth)
+		limit = replaced(limit, r.accessHours(e), hours)
+		setBy = max(setBy, e.depth)
 	}
 	return limit
 }
@@ -64,16 +69,28 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 	if !d.hasAccessEntry(id) {
 		return hours
 	}
-	offered, open, r := hours, planned(id).Open, d.resolver(d.plan.ofServiceID(id))
-	needsBooking := unnamed // how narrowly it was said that some hours have no tickets; nothing wider takes their appointments
+	offered := hours
+	open := planned(id).Open
+	r := d.resolver(d.plan.ofServiceID(id))
+
+	// A service that has hours without tickets depends on its appointments. So "tickets only" for the whole office
+	// leaves passports by appointment alone. needsBooking is the narrowest subject that was given such hours.
+	needsBooking := unnamed
 	if s := r.who.planned; s != nil && s.ByAppointment {
 		needsBooking = asService
 	}
 	for _, e := range r.entries {
-		if !e.setsAccess() || e.depth < needsBooking && (e.Access == TicketsOnly || e.what == OtherAccess || d.plan.booksOnlySomeDays(id, &r.calendar.Week)) {
+		if !e.setsAccess() {
 			continue
 		}
-		if e.Access == AppointmentsOnly || e.Access == BothWays && e.TicketHours.Valid() {
+		if e.depth < needsBooking {
+			mayTakeTimesAway := e.Access == TicketsOnly || e.what == OtherAccess
+			if mayTakeTimesAway || d.plan.booksOnlySomeDays(id, &r.calendar.Week) {
+				continue
+			}
+		}
+		limitsTickets := e.Access == BothWays && e.TicketHours.Valid()
+		if e.Access == AppointmentsOnly || limitsTickets {
 			needsBooking = max(needsBooking, e.depth)
 		}
 		part := r.accessHours(&e)
@@ -82,9 +99,9 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 			hours = hours.Outside(part)
 		case e.BookingHours.Valid():
 			hours = replaced(hours, part, e.BookingHours.Within(open))
-		case e.what != OtherAccess:
+		case e.what != OtherAccess: // such as a duty, all of whose hours can be booked
 			hours = hours.Union(open.Within(part))
-		case !hours.Valid(): // it adds no times of its own, since she may mean appointments by telephone
+		case !hours.Valid(): // only the offer's times come back, since the author may mean appointments by telephone
 			hours = offered.Within(part)
 		}
 	}
@@ -99,7 +116,11 @@ func (p *Plan) booksOnlySomeDays(id ServiceID, working *calendar.Week) bool {
 		isOffered := slices.ContainsFunc(p.Appointments, func(o Offer) bool {
 			return (o.WhenOpen || o.Hours[day].Valid()) && slices.Contains(o.Services, id)
 		})
-		has, omits = has || isOffered, omits || !isOffered && working[day].Valid()
+		if isOffered {
+			has = true
+		} else if working[day].Valid() {
+			omits = true
+		}
 	}
 	return has && omits
 }
@@ -109,7 +130,7 @@ func (d *Day) hasAccessEntry(id ServiceID) bool {
 	var who subject
 	for i := range d.entries {
 		if e := &d.entries[i]; e.Access != "" {
-			if who.service == "" {
+			if who.service == "" { // it is looked up only when needed
 				who = d.plan.ofServiceID(id)
 			}
 			if e.Who.depthOf(&who) != unnamed {

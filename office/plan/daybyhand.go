@@ -14,7 +14,8 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 	}
 	service, _ := d.plan.Service(id)
 	day := d.planned(service)
-	if day.Why == OutOfSeason || !day.Planned.Valid() && day.Entry != "" {
+	isClosedByEntry := !day.Planned.Valid() && day.Entry != ""
+	if day.Why == OutOfSeason || isClosedByEntry {
 		return calendar.AllDay()
 	}
 	hours := calendar.AllDay().Outside(d.staffedHours(&service))
@@ -32,21 +33,30 @@ func (d Day) Reopened() Day {
 		return d
 	}
 	return d.without(func(e *CalendarEntry) bool {
-		return e.What == Closed && !e.During.Valid() && (e.Who.Office || len(e.Who.Sites) == len(d.plan.Sites))
+		isDayOff := e.What == Closed && !e.During.Valid()
+		isForAllBuildings := e.Who.Office || len(e.Who.Sites) == len(d.plan.Sites)
+		return isDayOff && isForAllBuildings
 	})
 }
 
 // Amend returns what some entries make of the hours that staff have given a service by hand. Each entry decides only the
 // part of the day of which it speaks.
+//
+// For example, staff have opened at 7:00 instead of 8:00. Then an entry closes the office at 13:00. The day is now
+// 7:00-13:00, since the entry says nothing of the morning.
 func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Span {
 	service, _ := d.plan.Service(id)
-	planned, r := d.planned(service).Planned, d.resolver(d.plan.ofService(&service))
+	planned := d.planned(service).Planned
+	r := d.resolver(d.plan.ofService(&service))
 	for _, e := range r.entries {
+		if !slices.Contains(by, e.ID) {
+			continue
+		}
 		switch {
-		case !slices.Contains(by, e.ID):
 		case e.what == OnDuty:
 			hours = hours.Union(planned.Within(r.accessHours(&e)))
 		case !e.setsHours(), d.Without(e.ID).planned(service).Planned == planned:
+			// It changes no planned hours, and so leaves the staff's alone.
 		case e.OnlyShorter:
 			hours = r.hoursBy(&e, hours)
 		case e.Closes > 0:
@@ -62,7 +72,10 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Spa
 
 // Reusing is like On for the date of a day that was resolved from the same calendar. It does not search that again.
 func (all Days) Reusing(d Day) Day {
-	d.plan, d.openInAbsence, d.closedUnits, d.today = all.Plan, all.OpenInAbsence, all.ClosedUnits, Today{}
+	d.plan = all.Plan
+	d.openInAbsence = all.OpenInAbsence
+	d.closedUnits = all.ClosedUnits
+	d.today = Today{}
 	if all.Today.Date == d.Date {
 		d.today = all.Today
 	}

@@ -28,7 +28,8 @@ func (d Day) Absent(id DeskID) bool { return d.Away(id) == calendar.AllDay() }
 
 // HasAbsences is a quick check: if it is false, no desk is away.
 func (d Day) HasAbsences() bool {
-	return len(d.plan.Absences) > 0 && !d.isUsual || slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == Away })
+	hasOlderAbsences := len(d.plan.Absences) > 0 && !d.isUsual
+	return hasOlderAbsences || slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == Away })
 }
 
 // StandsIn returns the hours in which a desk stands in for any of the desks that match.
@@ -107,21 +108,27 @@ func (d Day) isAbsentWithoutEnd(id ServiceID) bool {
 
 // staffedHours returns when a service has a desk, if absences of some hours leave it without one for a part of the day.
 // A whole day without one is left to AllAbsent, since whoever signs in then opens the service.
+//
+// For example, one of two desks is on leave and the other is away 10:00-12:00. The result is all day but 10:00-12:00.
 func (d Day) staffedHours(s *Service) (hours calendar.Span) {
 	d.today = Today{}
 	counts := func(desk *Desk) bool {
 		return slices.Contains(desk.Services, s.ID) || slices.Contains(d.StandIns(), desk.ID) || d.plan.helps(desk, s.Department)
 	}
-	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool {
+	isAwayForSomeHours := func(e dayEntry) bool {
 		return e.What == Away && e.During.Valid() && d.plan.anyDesk(e.Who.Desks, counts)
-	}) {
+	}
+	if !slices.ContainsFunc(d.entries, isAwayForSomeHours) {
 		return calendar.AllDay()
 	}
-	for _, match := range [...]func(*Desk) bool{offering(s.ID), func(desk *Desk) bool { return d.plan.helps(desk, s.Department) }} {
+	helping := func(desk *Desk) bool { return d.plan.helps(desk, s.Department) }
+	for _, match := range [...]func(*Desk) bool{offering(s.ID), helping} {
 		for i := range d.plan.Desks {
-			if at := d.DeskHours(&d.plan.Desks[i], match); at == calendar.AllDay() {
+			at := d.DeskHours(&d.plan.Desks[i], match)
+			if at == calendar.AllDay() {
 				return at
-			} else if at.Valid() {
+			}
+			if at.Valid() {
 				hours = hours.Union(at)
 			}
 		}

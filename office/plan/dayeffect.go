@@ -30,7 +30,7 @@ func (d Day) ServiceSentences(id ServiceID) []*CalendarEntry {
 		switch day := d.Service(id); {
 		case day.Entry == e.ID:
 			return true
-		case e.what == OfferedOnly, e.what != e.What: // the latter stays open in a closure
+		case e.what == OfferedOnly, e.sparesSubject():
 			return day.Hours.Valid()
 		}
 		return d.found(id) != d.Without(e.ID).found(id)
@@ -54,11 +54,20 @@ func (d Day) openingSentences(who subject) []*CalendarEntry {
 	})
 }
 
+// sentences returns a subject's entries whose sentence is said, the strongest first. An entry that changes something is
+// said if it holds. A mere sentence always is, except that a unit does not repeat the whole office's.
 func (d Day) sentences(who subject, holds func(*dayEntry) bool) (list []*CalendarEntry) {
 	for _, e := range slices.Backward(d.entriesFor(who)) {
-		switch {
-		case e.Sentence == Names{}:
-		case e.what == OnlySentence && (who.unit == "" || e.depth > asOffice), e.what != OnlySentence && holds(&e):
+		if e.Sentence == (Names{}) {
+			continue
+		}
+		var isSaid bool
+		if e.what == OnlySentence {
+			isSaid = who.unit == "" || e.depth > asOffice
+		} else {
+			isSaid = holds(&e)
+		}
+		if isSaid {
 			list = append(list, e.CalendarEntry)
 		}
 	}
@@ -78,6 +87,7 @@ func (p *Plan) HasEffect(e CalendarEntry, from calendar.Date) bool {
 	return false
 }
 
+// isChangedBy reports whether the day would be different without an entry, which concerns the given services.
 func (d Day) isChangedBy(e *CalendarEntry, services []ServiceID) bool {
 	other := d.Without(e.ID)
 	switch e.What {
@@ -89,12 +99,16 @@ func (d Day) isChangedBy(e *CalendarEntry, services []ServiceID) bool {
 		isNew := len(e.StandIns) > 0 || slices.ContainsFunc(e.Who.Desks, func(id DeskID) bool { return d.Away(id) != other.Away(id) })
 		return isNew && other.Span().Within(e.during()).Valid()
 	}
-	return slices.ContainsFunc(d.plan.Sites, func(s Site) bool { return d.Site(s.ID).Hours != other.Site(s.ID).Hours }) ||
-		slices.ContainsFunc(d.plan.Units, func(u Unit) bool {
-			return d.Unit(u.ID).Hours != other.Unit(u.ID).Hours || d.KeepsHours(u.ID) != other.KeepsHours(u.ID)
-		}) ||
-		slices.ContainsFunc(services, func(id ServiceID) bool {
-			return d.Service(id).Planned != other.Service(id).Planned || d.found(id) != other.found(id)
-		}) ||
-		d.plan.anyDesk(e.Who.Desks, func(desk *Desk) bool { return d.DeskLocation(*desk) != other.DeskLocation(*desk) })
+	changesBuilding := func(s Site) bool { return d.Site(s.ID).Hours != other.Site(s.ID).Hours }
+	changesUnit := func(u Unit) bool {
+		return d.Unit(u.ID).Hours != other.Unit(u.ID).Hours || d.KeepsHours(u.ID) != other.KeepsHours(u.ID)
+	}
+	changesService := func(id ServiceID) bool {
+		return d.Service(id).Planned != other.Service(id).Planned || d.found(id) != other.found(id)
+	}
+	movesDesk := func(desk *Desk) bool { return d.DeskLocation(*desk) != other.DeskLocation(*desk) }
+	return slices.ContainsFunc(d.plan.Sites, changesBuilding) ||
+		slices.ContainsFunc(d.plan.Units, changesUnit) ||
+		slices.ContainsFunc(services, changesService) ||
+		d.plan.anyDesk(e.Who.Desks, movesDesk)
 }

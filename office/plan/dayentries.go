@@ -31,7 +31,7 @@ type subject struct {
 
 	isApart        bool           // a unit with a week of its own, which follows neither office nor building
 	departmentWeek *calendar.Week // nil if it has none
-	planned        *Service
+	planned        *Service       // nil unless the subject is a service
 }
 
 func (p *Plan) ofDepartment(id DepartmentID) subject {
@@ -59,9 +59,14 @@ func (d Day) ofUnit(id UnitID) subject {
 	givesWeek := func(e dayEntry) bool {
 		return e.What == OtherHours && e.Week != calendar.Week{} && slices.Contains(e.Who.Units, id)
 	}
-	return subject{site: u.Site, unit: id, isApart: u.HasHours() || u.Site == "" && slices.ContainsFunc(d.entries, givesWeek)}
+	who := subject{site: u.Site, unit: id, isApart: u.HasHours()}
+	if !who.isApart && u.Site == "" { // a unit in none of the buildings may get its week from an entry
+		who.isApart = slices.ContainsFunc(d.entries, givesWeek)
+	}
+	return who
 }
 
+// depthOf returns the narrowest way in which the list names a subject.
 func (s *Subjects) depthOf(who *subject) depth {
 	switch {
 	case slices.Contains(s.Desks, who.desk):
@@ -73,6 +78,7 @@ func (s *Subjects) depthOf(who *subject) depth {
 	case slices.Contains(s.Units, who.unit):
 		return asUnit
 	case who.isApart:
+		return unnamed
 	case slices.Contains(s.Sites, who.site):
 		return asSite
 	case s.Office:
@@ -81,6 +87,7 @@ func (s *Subjects) depthOf(who *subject) depth {
 	return unnamed
 }
 
+// holdsFor reports whether an entry names a subject more narrowly than it excepts it.
 func (e *CalendarEntry) holdsFor(who *subject) bool {
 	return e.Who.depthOf(who) > e.Except.depthOf(who)
 }
@@ -103,11 +110,14 @@ type dayEntry struct {
 	length int            // in days; the shorter entry is the stronger
 	order  int            // in the calendar
 
-	// These are set by entriesFor.
+	// These say what the entry means for one subject. entriesFor sets them.
 	depth  depth
-	what   Effect
-	beyond bool
+	what   Effect // What, unless the entry spares the subject
+	beyond bool   // likewise, Beyond
 }
+
+// sparesSubject reports whether the entry is a closure in which the subject stays open.
+func (e *dayEntry) sparesSubject() bool { return e.what != e.What }
 
 // The lengths that stand in where counting days would mislead. What happens once a month outweighs a summer's hours,
 // and yields to a week's.
@@ -147,7 +157,13 @@ func (d *Day) pickEntries() {
 // weekdays, and at last the older.
 func byStrength(a, b dayEntry) int {
 	weekdays := func(e dayEntry) int { return cmp.Or(len(e.When.Weekdays), 7) }
-	return cmp.Or(b.length-a.length, int(a.depth-b.depth), a.days.From.Compare(b.days.From), weekdays(b)-weekdays(a), a.order-b.order)
+	return cmp.Or(
+		b.length-a.length,
+		int(a.depth-b.depth),
+		a.days.From.Compare(b.days.From),
+		weekdays(b)-weekdays(a),
+		a.order-b.order,
+	)
 }
 
 // entriesFor returns the date's entries for a subject, the weakest first.
@@ -166,7 +182,11 @@ func (d Day) entriesFor(who subject) (list []dayEntry) {
 			if e.What != Closed {
 				continue
 			}
-			e.depth, e.what, e.beyond = excepted, OtherHours, named <= asSite // it stays open
+			// "The office is closed, except the registry, 9:00-12:00" means other hours for the registry.
+			// They hold although its building is closed.
+			e.depth = excepted
+			e.what = OtherHours
+			e.beyond = named <= asSite
 		}
 		list = append(list, e)
 	}
@@ -184,7 +204,8 @@ func (d Day) isSeasonal(who subject) bool {
 
 func (d Day) without(goes func(*CalendarEntry) bool) Day {
 	all := d.entries
-	d.entries, d.seasons = nil, without(d.seasons, goes)
+	d.entries = nil
+	d.seasons = without(d.seasons, goes)
 	for _, e := range all {
 		if !goes(e.CalendarEntry) {
 			d.entries = append(d.entries, e)

@@ -16,15 +16,31 @@ type Cause struct {
 	isOwn   bool // it names the service or its department
 }
 
+// isStored reports whether the entry stands for a closure, special day or exception of the older kind; see addStored.
+func (e *dayEntry) isStored() bool { return e.ID == "" }
+
+// givesOneEnd reports whether the entry says only when the day opens, or only when it closes.
+func (e *dayEntry) givesOneEnd() bool { return e.Opens+e.Closes > 0 }
+
+func (e *dayEntry) givesWeek() bool { return e.Week != calendar.Week{} }
+
 func (e *dayEntry) cause() Cause {
-	if e.ID == "" || e.IsLasting() {
+	if e.isStored() || e.IsLasting() {
 		return Cause{}
 	}
-	return Cause{Entry: e.ID, NoEnd: e.IsIndefinite() || e.When.FurtherNotice, ForGood: e.IsClosedForGood() && e.days.To.IsZero(), isOwn: e.depth > asSite}
+	return Cause{
+		Entry:   e.ID,
+		NoEnd:   e.IsIndefinite() || e.When.FurtherNotice,
+		ForGood: e.IsClosedForGood() && e.days.To.IsZero(),
+		isOwn:   e.depth > asSite,
+	}
 }
 
 // resolver works out one subject's hours on one date. Weeks and other hours narrow them from the building down to the
-// service, closures take hours away, and duties add some. The order is in docs/reference/calendar.md.
+// service, closures take hours away, and duties add some. The numbered rules are those of docs/reference/calendar.md.
+//
+// For example, the building opens 8:00-16:00 and the registry's week says 9:00-17:00, which leaves 9:00-16:00. A closure
+// for training until 11:00 leaves 11:00-16:00. A duty of 16:00-18:00 makes that 11:00-18:00.
 type resolver struct {
 	date    calendar.Date
 	weekday time.Weekday
@@ -35,7 +51,7 @@ type resolver struct {
 	stored       Opening           // by that alone
 	hasOwnWeek   bool              // it is one of several buildings, and does not keep the office's week
 	officeHours  calendar.Span     // on this weekday
-	hasException bool
+	hasException bool              // the service has an exception of the older kind on this date
 }
 
 func (d Day) resolver(who subject) resolver {
@@ -45,18 +61,24 @@ func (d Day) resolver(who subject) resolver {
 		u, _ := p.Unit(who.unit)
 		r.calendar, r.calendar.Holidays = u.Hours, p.Hours.Holidays
 	}
-	r.stored, r.officeHours = d.openingBy(r.calendar), p.Hours.Week[r.weekday]
-	givesWeek := func(e dayEntry) bool {
+	r.stored = d.openingBy(r.calendar)
+	r.officeHours = p.Hours.Week[r.weekday]
+	givesBuildingAWeek := func(e dayEntry) bool {
 		return e.depth == asSite && e.setsHours() && e.IsLasting() && e.Opens+e.Closes == 0
 	}
-	r.hasOwnWeek = len(r.entries) > 0 && len(p.Sites) > 1 && (r.calendar.Week != p.Hours.Week || slices.ContainsFunc(r.entries, givesWeek))
-	r.hasException = who.planned != nil && !d.isUsual && slices.ContainsFunc(who.planned.Exceptions, func(x Exception) bool { return x.Has(d.Date) })
+	if len(r.entries) > 0 && len(p.Sites) > 1 {
+		r.hasOwnWeek = r.calendar.Week != p.Hours.Week || slices.ContainsFunc(r.entries, givesBuildingAWeek)
+	}
+	if who.planned != nil && !d.isUsual {
+		r.hasException = slices.ContainsFunc(who.planned.Exceptions, func(x Exception) bool { return x.Has(d.Date) })
+	}
 	if len(r.entries) > 0 {
 		r.addStored()
 	}
 	return r
 }
 
+// usualHours returns a subject's hours by the weeks and by what holds for good, such as a desk's free Fridays.
 func (d Day) usualHours(who subject) calendar.Span {
 	usual := d.Usual()
 	r := usual.resolver(who)
@@ -82,35 +104,48 @@ type outcome struct {
 	onHoliday bool // they were given for this very date
 }
 
-// set keeps the shorter entry as the cause, since the hours end with it. So a lunch break hides no summer hours.
+// set changes the hours. An entry that closes the day becomes their cause. Otherwise the shorter entry is the cause,
+// since the hours end with it: with summer hours and a lunch break for good, residents are told of the summer hours.
 func (o *outcome) set(hours calendar.Span, by *dayEntry) {
-	if hours != o.hours && (!hours.Valid() || o.length == 0 || by.length <= o.length) {
+	isShortestSoFar := o.length == 0 || by.length <= o.length
+	if hours != o.hours && (!hours.Valid() || isShortestSoFar) {
 		o.cause, o.length = by.cause(), by.length
 	}
 	o.hours = hours
 }
 
+// resolve returns the subject's hours, and the entry that has decided them.
 func (r *resolver) resolve() (calendar.Span, Cause) {
 	if len(r.entries) == 0 {
 		return r.withoutEntries(), Cause{}
 	}
 	result := r.withoutDuties()
-	var duties outcome
-	for i := range r.entries {
-		if e := &r.entries[i]; e.what == OnDuty && !(e.depth == asOffice && r.hasOwnWeek) {
-			duty := r.ofDuty(e)
-			if !duty.hours.Within(duties.hours).Valid() { // otherwise the stronger replaces the weaker
-				duty.hours = duty.hours.Union(duties.hours)
-			}
-			if duty.hours != duties.hours {
-				duties = duty
-			}
-		}
-	}
+	duties := r.ofDuties()
 	if all := result.hours.Union(duties.hours); all != result.hours {
 		return all, duties.cause
 	}
 	return result.hours, result.cause
+}
+
+// ofDuties returns the hours of all duties together. A morning's and an evening's duty add up. Where two overlap, the
+// stronger replaces the weaker: "this Monday 16:00-17:00" shortens "every Monday 16:00-18:00".
+func (r *resolver) ofDuties() (duties outcome) {
+	for i := range r.entries {
+		e := &r.entries[i]
+		isForOtherBuildings := e.depth == asOffice && r.hasOwnWeek // rule 4
+		if e.what != OnDuty || isForOtherBuildings {
+			continue
+		}
+		duty := r.ofDuty(e)
+		overlaps := duty.hours.Within(duties.hours).Valid()
+		if !overlaps {
+			duty.hours = duty.hours.Union(duties.hours)
+		}
+		if duty.hours != duties.hours {
+			duties = duty
+		}
+	}
+	return duties
 }
 
 func (r *resolver) withoutDuties() outcome {
@@ -139,6 +174,7 @@ func (r *resolver) ownHours(level depth) calendar.Span {
 	return calendar.AllDay()
 }
 
+// byWeek returns what a department's or a service's week gives for this weekday; see ownSpan.
 func (r *resolver) byWeek(own *calendar.Week, level depth) calendar.Span {
 	above := r.calendar.Week
 	if level == asService && r.who.departmentWeek != nil {
@@ -153,7 +189,8 @@ func (r *resolver) addStored() {
 		e := &CalendarEntry{Hours: hours, When: calendar.Period{Weekdays: everyWeekday}}
 		r.entries = append(r.entries, dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: -1, depth: level, what: effectOf(hours)})
 	}
-	if why := r.stored.Why; why == calendar.ByClosure || why == calendar.BySpecial && !r.isSpecialOutdated() {
+	hasSpecialHours := r.stored.Why == calendar.BySpecial && !r.isSpecialOutdated()
+	if r.stored.Why == calendar.ByClosure || hasSpecialHours {
 		add(asOffice, calendar.Range{From: r.date, To: r.date}, r.stored.Hours)
 	}
 	if r.hasException {
@@ -161,7 +198,8 @@ func (r *resolver) addStored() {
 		var closes bool
 		for _, x := range r.who.planned.Exceptions {
 			if x.Has(r.date) {
-				days, closes = calendar.Range{From: x.From, To: x.To}, closes || x.IsClosure()
+				days = calendar.Range{From: x.From, To: x.To}
+				closes = closes || x.IsClosure()
 			}
 		}
 		if hours := withExceptions(r.ownHours(asService), r.who.planned.Exceptions, r.date); hours.Valid() || closes {
@@ -172,11 +210,16 @@ func (r *resolver) addStored() {
 }
 
 // isSpecialOutdated reports whether the date's special hours are a range's, on a working day that a new week has closed.
+//
+// For example, summer hours were stored as one special day for each working day of July. Then an entry gives the office
+// a week without Fridays. The special hours of July's Fridays must not open them again.
 func (r *resolver) isSpecialOutdated() bool {
 	usual := *r
 	usual.entries = without(r.entries, func(e dayEntry) bool { return !e.IsLasting() })
 	special := calendar.Special{Date: r.date, Hours: r.stored.Hours, Reason: r.stored.Reason}
-	return r.stored.Usual.Valid() && r.stored.Holiday == "" && !usual.ofBuilding().hours.Valid() && special.IsInRange(r.calendar.Special)
+	wasWorkingDay := r.stored.Usual.Valid() && r.stored.Holiday == ""
+	isClosedByNewWeek := wasWorkingDay && !usual.ofBuilding().hours.Valid()
+	return isClosedByNewWeek && special.IsInRange(r.calendar.Special)
 }
 
 var everyWeekday = []time.Weekday{0, 1, 2, 3, 4, 5, 6}
@@ -186,15 +229,23 @@ func (e *dayEntry) setsHours() bool {
 }
 
 // ofBuilding returns the building's hours, before closures and holidays.
+//
+// A building with a week of its own is shortened with the office, but never lengthened (rule 4). For example, a branch
+// works 9:00-15:00. When the office has summer hours of 7:00-14:00, the branch works 9:00-14:00.
 func (r *resolver) ofBuilding() outcome {
 	o := outcome{hours: r.calendar.Week[r.weekday]}
 	for i := range r.entries {
-		switch e := &r.entries[i]; {
-		case e.depth > asSite || !e.setsHours():
-		case e.depth == asSite, !r.hasOwnWeek, e.ID == "":
+		e := &r.entries[i]
+		if e.depth > asSite || !e.setsHours() {
+			continue
+		}
+		switch {
+		case e.depth == asSite, !r.hasOwnWeek, e.isStored():
 			r.give(&o, r.hoursBy(e, o.hours), e)
-		case e.IsLasting(), e.Week != calendar.Week{} && e.Week[r.weekday] == r.officeHours:
-			// The office's week is not this building's.
+		case e.IsLasting():
+		// The office's new week is not this building's.
+		case e.givesWeek() && e.Week[r.weekday] == r.officeHours:
+			// The entry changes only other weekdays of the office.
 		default:
 			o.set(o.hours.Within(r.hoursBy(e, o.hours)), e)
 		}
@@ -211,6 +262,9 @@ func (r *resolver) give(o *outcome, hours calendar.Span, e *dayEntry) {
 }
 
 // narrow applies the weeks and other hours of the levels from one depth until just before another.
+//
+// Each level stays within the one above, unless its entry says that it goes beyond (rule 1). For example, the building
+// closes at 16:00 and an entry gives the registry 10:00-18:00. It works until 16:00, or with Beyond until 18:00.
 func (r *resolver) narrow(o *outcome, from, until depth) {
 	for level := from; level < until; level++ {
 		above := o.hours
@@ -221,8 +275,9 @@ func (r *resolver) narrow(o *outcome, from, until depth) {
 				continue
 			}
 			hours := r.hoursBy(e, o.hours)
-			if level > asUnit && e.Week != (calendar.Week{}) && !e.Week[r.weekday].Valid() {
-				hours = o.hours.Within(r.byWeek(&e.Week, level)) // for a working Saturday
+			if level > asUnit && e.givesWeek() && !e.Week[r.weekday].Valid() {
+				// A week closes the days that it omits, but may still take part in a working Saturday; see ownSpan.
+				hours = o.hours.Within(r.byWeek(&e.Week, level))
 			}
 			if e.beyond || level == asUnit {
 				r.give(o, hours.Within(r.limitOf(e, level-1)), e)
@@ -234,15 +289,20 @@ func (r *resolver) narrow(o *outcome, from, until depth) {
 	}
 }
 
-// hoursBy returns what an entry makes of some hours. It opens a closed day only by naming it.
+// hoursBy returns what an entry makes of some hours. It opens a closed day only by naming its date or weekday (rule 3).
+//
+// For example, "7:00-15:00 in July" leaves Saturdays closed, and "7:00-15:00 on Saturdays in July" opens them.
+// "Until 13:00" keeps the day's opening and its breaks.
 func (r *resolver) hoursBy(e *dayEntry, before calendar.Span) (hours calendar.Span) {
 	switch {
-	case e.Week != calendar.Week{}:
+	case e.givesWeek():
 		hours = e.Week[r.weekday]
 	case e.Hours.Valid() && (before.Valid() || len(e.When.Weekdays) > 0 || r.namesDate(e)):
 		hours = e.Hours
 	case before.Valid():
-		hours = calendar.Span{From: cmp.Or(e.Opens, before.From), To: cmp.Or(e.Closes, before.To)}.Within(calendar.AllDay())
+		opens := cmp.Or(e.Opens, before.From)
+		closes := cmp.Or(e.Closes, before.To)
+		hours = calendar.Span{From: opens, To: closes}.Within(calendar.AllDay())
 		for _, b := range before.Breaks() {
 			hours = hours.Without(b)
 		}
@@ -257,9 +317,13 @@ func (r *resolver) hoursBy(e *dayEntry, before calendar.Span) (hours calendar.Sp
 const maxShortDays = 7
 
 // namesDate reports whether an entry is meant for this very date: it names it, or its range has no working day.
+// Hours from Saturday to Easter Monday can only be meant for those days off. Hours for the whole next week are not.
 func (r *resolver) namesDate(e *dayEntry) bool {
-	if e.length == 1 || e.length > maxShortDays {
-		return e.length == 1
+	if e.length == 1 {
+		return true
+	}
+	if e.length > maxShortDays {
+		return false
 	}
 	usual := calendar.Calendar{Week: r.calendar.Week, Holidays: r.calendar.Holidays}
 	for d := e.days.From; e.days.Has(d); d = d.AddDays(1) {
@@ -270,17 +334,32 @@ func (r *resolver) namesDate(e *dayEntry) bool {
 	return true
 }
 
-// limitOf returns what the shorter entries down to a depth leave to one that ignores the building. So a heat wave
-// also cuts a long Tuesday.
+// limitOf returns the hours within which a duty, or an entry that goes beyond its building, must stay today. Other hours
+// for fewer days win, if their subject is no narrower than level.
+//
+// For example, the registry works until 18:00 every Tuesday, beyond the building's hours. In a heat wave the whole
+// office closes at 14:00 for three days. On that Tuesday the registry closes at 14:00 too.
 func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
 	limit := calendar.AllDay()
 	for i := range r.entries {
 		e := &r.entries[i]
-		isStronger := e.length < long.length || e.depth == long.depth && e.length == long.length && e.order > long.order && !r.stored.Open
-		if !e.setsHours() || e.depth > level || !isStronger {
+		if !e.setsHours() || e.depth > level {
 			continue
 		}
-		if hours := r.hoursBy(e, limit); hours.Valid() && (!e.Hours.Valid() || r.hoursBy(e, r.stored.Usual).Valid()) {
+		// On a day off, newer hours for as many days and as narrow a subject correct the duty that opens it.
+		isNewerOfEquals := e.depth == long.depth && e.length == long.length && e.order > long.order
+		correctsDayOff := isNewerOfEquals && !r.stored.Open
+		isStronger := e.length < long.length || correctsDayOff
+		if !isStronger {
+			continue
+		}
+		hours := r.hoursBy(e, limit)
+		if !hours.Valid() {
+			continue
+		}
+		// "7:00-15:00 in July" says nothing of Saturdays, and so does not cut a Saturday's duty.
+		skipsThisDay := e.Hours.Valid() && !r.hoursBy(e, r.stored.Usual).Valid()
+		if !skipsThisDay {
 			limit = hours
 		}
 	}
@@ -288,18 +367,25 @@ func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
 }
 
 // ofDuty returns the hours that a duty adds.
+//
+// For example, a department that closes at 16:00 is on duty "until 18:00". The duty begins when the department opens.
+// A service of it whose own week ends at 14:00 still closes then.
 func (r *resolver) ofDuty(duty *dayEntry) outcome {
 	o := r.ofBuilding()
 	r.narrow(&o, asUnit, duty.depth+1)
-	if o.hours.Valid() || !r.namesDate(duty) && len(duty.When.Weekdays) == 0 {
-		o.hours = r.hoursBy(duty, o.hours)
-	} else { // a day without usual hours, which might supply a missing end
+	opensClosedDay := !o.hours.Valid() && (r.namesDate(duty) || len(duty.When.Weekdays) > 0)
+	if opensClosedDay { // there are no usual hours to supply a missing end
 		o.hours = cmp.Or(duty.Hours, duty.Week[r.weekday])
+	} else {
+		o.hours = r.hoursBy(duty, o.hours)
 	}
 	hours := o.hours.Within(r.limitOf(duty, duty.depth))
+
+	// The levels below the duty's subject, and then closures, can only take from those hours.
 	o = outcome{hours: hours, onHoliday: o.onHoliday || r.namesDate(duty)}
 	r.narrow(&o, max(duty.depth+1, asUnit), asDesk)
-	o.hours, o.cause, o.length = o.hours.Within(hours), duty.cause(), duty.length
+	o.hours = o.hours.Within(hours)
+	o.cause, o.length = duty.cause(), duty.length
 	r.close(&o, duty)
 	return o
 }
@@ -311,12 +397,17 @@ func (r *resolver) close(o *outcome, duty *dayEntry) {
 	}
 	for i := range r.entries { // the longest comes first, and so is the one that residents are told of
 		e := &r.entries[i]
-		if e.what != Closed || duty != nil && r.lifts(duty, e) {
+		if e.what != Closed {
+			continue
+		}
+		if duty != nil && r.lifts(duty, e) {
 			continue
 		}
 		o.set(o.hours.Outside(e.during()), e)
-		if e.IsIndefinite() && len(e.When.Weekdays) == 0 && !e.During.Valid() {
-			o.cause = e.cause()  // also on a Sunday
+		closesAllWeek := len(e.When.Weekdays) == 0 && !e.During.Valid()
+		if closesAllWeek && e.IsIndefinite() {
+			// It is the cause also on a Sunday, when it takes no hours away.
+			o.cause = e.cause()
 			if o.cause.ForGood { // no other closure has anything to add
 				return
 			}
@@ -324,10 +415,14 @@ func (r *resolver) close(o *outcome, duty *dayEntry) {
 	}
 }
 
+// during returns the part of the day for which an entry holds.
 func (e *CalendarEntry) during() calendar.Span { return cmp.Or(e.During, calendar.AllDay()) }
 
 // lifts reports whether a duty holds in spite of a closure. Unless the closure's author has said so, it does if it is
 // meant for the closed days, and names a part of what is closed or is the newer.
+//
+// For example, the office is closed on Monday, 2 May. The registry's duty for that date stays. Its duty on every Monday
+// evening was not meant for a day off, and goes (rule 5).
 func (r *resolver) lifts(duty, closure *dayEntry) bool {
 	switch {
 	case slices.Contains(closure.Cancels, duty.ID):
@@ -336,5 +431,7 @@ func (r *resolver) lifts(duty, closure *dayEntry) bool {
 		return true
 	}
 	isMeant := duty.length <= maxShortDays || closure.days.Includes(duty.days) || closure.IsLasting()
-	return isMeant && (duty.depth > closure.depth || duty.depth == closure.depth && duty.order > closure.order)
+	namesPart := duty.depth > closure.depth
+	isNewer := duty.depth == closure.depth && duty.order > closure.order
+	return isMeant && (namesPart || isNewer)
 }

@@ -8,12 +8,16 @@ import (
 
 // move returns the strongest entry that gives a subject a place, if any does, and the address of that place. A room
 // that is given after a move is at the new address, and one from before it stays behind.
+//
+// For example, a department is at another address from 1 March. "Room 5 on 10 March" is a room there. "Room 5 from
+// 20 February" was one in the old building, and no longer holds.
 func (d Day) move(who subject) (strongest *CalendarEntry, address string) {
 	var since calendar.Date
 	for _, e := range d.entriesFor(who) {
 		switch {
 		case e.Address != "":
-			strongest, address, since = e.CalendarEntry, e.Address, e.When.Bounds().From
+			strongest, address = e.CalendarEntry, e.Address
+			since = e.When.Bounds().From
 		case e.Room != "" && (address == "" || !e.When.Bounds().From.Before(since)):
 			strongest = e.CalendarEntry
 		}
@@ -46,7 +50,7 @@ func (d Day) SiteAddress(id SiteID) string {
 	return address
 }
 
-// Building returns that of a place. At another address it has no name, and no map of its own.
+// Building returns the building of a place. At another address it has no name, and no map of its own.
 func (p *Plan) Building(at Place) Site {
 	site, _ := p.Site(at.Site)
 	if at.Address != "" {
@@ -82,7 +86,8 @@ func (d Day) LocationFor(desk Desk, id ServiceID) Location {
 // DepartmentLocation returns a department's room and floor. It moves with its desks, once they have all left.
 func (d Day) DepartmentLocation(department Department) Location {
 	at := d.roomOr(d.plan.ofDepartment(department.ID), d.plan.DepartmentLocation(department))
-	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == OtherRoom }) || d.plan.ApartFromDesks(department) {
+	hasMoves := slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == OtherRoom })
+	if !hasMoves || d.plan.ApartFromDesks(department) {
 		return at
 	}
 	var desks []Location
@@ -141,14 +146,19 @@ type Place struct {
 // moved desks have emptied that: then it is what the remaining desks share. Those in its own building come first.
 func (d Day) Place(id ServiceID) Place {
 	place := d.place(id)
-	if len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0 && place != d.Usual().place(id) {
-		// Without a desk of its own, whoever helps is its usual place.
-		place.Moved = slices.ContainsFunc(d.plan.Desks, func(desk Desk) bool { return desk.Offers(id) }) ||
-			place != d.without(func(e *CalendarEntry) bool { return e.What == OtherRoom && !e.IsLasting() }).place(id)
+	mayDiffer := len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0
+	if !mayDiffer || place == d.Usual().place(id) {
+		return place
 	}
+	// A service without a desk of its own is usually wherever somebody helps. Only an entry moves that one.
+	hasOwnDesk := slices.ContainsFunc(d.plan.Desks, func(desk Desk) bool { return desk.Offers(id) })
+	isTemporaryMove := func(e *CalendarEntry) bool { return e.What == OtherRoom && !e.IsLasting() }
+	place.Moved = hasOwnDesk || place != d.without(isTemporaryMove).place(id)
 	return place
 }
 
+// place is Place without Moved. For example, the only desk for taxes is in room 3 and is absent. Its stand-in serves at
+// her own desk in room 8, so residents are sent there.
 func (d Day) place(id ServiceID) Place {
 	p := d.plan
 	service, _ := p.Service(id)
@@ -156,20 +166,24 @@ func (d Day) place(id ServiceID) Place {
 	usual := Place{Site: department.Site, Location: d.roomOr(p.ofService(&service), p.ServiceLocation(service))}
 	usual.Address = d.Address(department.ID, id)
 	today, _ := d.today.service(id)
-	hasDesk, hasAnyLeft := false, len(today.Vacant) > 0
+	hasDesk := false
+	isAnyDeskGone := len(today.Vacant) > 0
 	for i := range p.Desks {
 		if desk := &p.Desks[i]; slices.Contains(desk.Services, id) {
 			movedBy, _ := d.move(subject{desk: desk.ID, department: desk.Department})
-			hasDesk, hasAnyLeft = true, hasAnyLeft || movedBy != nil || d.Absent(desk.ID)
+			hasDesk = true
+			isAnyDeskGone = isAnyDeskGone || movedBy != nil || d.Absent(desk.ID)
 		}
 	}
-	if hasDesk && !hasAnyLeft {
+	if hasDesk && !isAnyDeskGone {
 		return usual
 	}
 	desks := d.Desks(id)
 	if len(desks) == 0 {
 		return usual
 	}
+
+	// The building is chosen first, and then the room among the desks in it.
 	buildingOf := func(desk Desk) Place {
 		in, _ := p.Department(desk.Department)
 		return Place{Site: in.Site, Address: d.Address(in.ID, id)}
@@ -186,8 +200,12 @@ func (d Day) place(id ServiceID) Place {
 			open = append(open, Location{desk.Room, desk.Floor})
 		}
 	}
-	hasOwn, isInUse := slices.ContainsFunc(desks, isOwn), place == home && slices.ContainsFunc(open, usual.Includes)
-	if isInUse && (usual.Room != "" || hasOwn) || hasOwn && p.ApartFromDesks(department) {
+	hasOwnDesk := slices.ContainsFunc(desks, isOwn)
+	isUsualInUse := place == home && slices.ContainsFunc(open, usual.Includes)
+	if isUsualInUse && (usual.Room != "" || hasOwnDesk) {
+		return usual
+	}
+	if hasOwnDesk && p.ApartFromDesks(department) {
 		return usual
 	}
 	place.Location = sharedLocation(open)

@@ -11,7 +11,8 @@ import (
 const publicDays = 2 * searchDays
 
 // Public returns what anybody may know, without Today. From the first date on, it gives the same hours and sentences of
-// buildings and services, and the same place of each open service. It copies field by field, so that a new one stays inside.
+// buildings and services, and the same place of each open service. It copies field by field, so that a field which is
+// added to the plan is not published by accident.
 func (all Days) Public(first calendar.Date) Days {
 	p := all.Plan
 	shown := &Plan{FrontOffice: p.FrontOffice, Hours: calendarFrom(p.Hours, first), Rules: Rules{TicketsBefore: p.Rules.TicketsBefore}}
@@ -76,14 +77,17 @@ func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
 	ids := make(map[EntryID]EntryID)
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
-		who, hasEnded := p.publicSubjects(e.Who), e.When.EndsBefore(first)
-		if e.What == Away || who.IsZero() || hasEnded && e.What != OfferedOnly {
+		who := p.publicSubjects(e.Who)
+		hasEnded := e.When.EndsBefore(first)
+		stillMatters := !hasEnded || e.What == OfferedOnly
+		if e.What == Away || who.IsZero() || !stillMatters {
 			continue
 		}
 		ids[e.ID] = publicEntryID(len(shown))
 		c := CalendarEntry{ID: ids[e.ID], What: e.What, When: e.When, Who: who, Except: p.publicSubjects(e.Except)}
 		c.When.FurtherNotice = e.AwaitsEnd() // also where only WithdrawUntil says so
-		if !hasEnded {                       // a past season only keeps its services closed
+
+		if !hasEnded { // a past season only keeps its services closed
 			c.During, c.Hours, c.Week, c.Opens, c.Closes = e.During, e.Hours, e.Week, e.Opens, e.Closes
 			c.OnlyShorter, c.Beyond, c.Keeps, c.Cancels = e.OnlyShorter, e.Beyond, e.Keeps, e.Cancels
 			c.Access, c.TicketHours, c.BookingHours = e.Access, e.TicketHours, e.BookingHours
@@ -114,7 +118,9 @@ func (p *Plan) publicSubjects(s Subjects) Subjects {
 
 // addAbsence adds one desk's absence to a public plan, in the shortest form that can say it.
 func (p *Plan) addAbsence(e CalendarEntry) {
-	if !e.When.HasEnd() || e.During.Valid() || len(e.StandIns) > 0 || e.Sentence != (Names{}) {
+	isSomeWholeDays := e.When.HasEnd() && !e.During.Valid()
+	saysMore := len(e.StandIns) > 0 || e.Sentence != (Names{})
+	if !isSomeWholeDays || saysMore {
 		e.ID = publicEntryID(len(p.Calendar))
 		p.Calendar = append(p.Calendar, e)
 		return
@@ -137,6 +143,7 @@ func (p *Plan) publicDesk(id DeskID) DeskID {
 	return DeskID(strconv.Itoa(desk.Number))
 }
 
+// calendarFrom returns a copy of a calendar without the dates before the first.
 func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 	isPast := func(v calendar.Closure) bool { return v.Date.Before(first) }
 	coming := without(c.Special, func(v calendar.Special) bool { return v.Date.Before(first) })

@@ -15,11 +15,14 @@ func (p *Plan) HoursFrom(first calendar.Date, count int) func(yield func(Day) bo
 		var near []nearEntry
 		near, day.seasons = p.entriesNear(first, count)
 		for n := range count {
-			day.Date, day.entries = first.AddDays(n), day.entries[:0]
+			day.Date = first.AddDays(n)
+			day.entries = day.entries[:0]
 			weekday := day.Date.Weekday()
 			for i := range near {
 				e := &near[i]
-				if n < e.from || e.to < n || e.weekdays&(1<<weekday) == 0 {
+				isInRange := e.from <= n && n <= e.to
+				hasWeekday := e.weekdays&(1<<weekday) != 0
+				if !isInRange || !hasWeekday {
 					continue
 				}
 				if len(e.When.Nth) == 0 || e.When.Has(day.Date) {
@@ -40,12 +43,13 @@ type nearEntry struct {
 	dayEntry
 }
 
+// entriesNear returns the ranges that touch some dates in a row, and the seasons of any date.
 func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, seasons []*CalendarEntry) {
 	if count <= 0 {
 		return nil, nil
 	}
 	all := calendar.Range{From: first, To: first.AddDays(count - 1)}
-	near = make([]nearEntry, 0, len(p.Calendar)/6)
+	near = make([]nearEntry, 0, len(p.Calendar)/6) // a guess, since most entries lie on other dates
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
 		if e.What == OfferedOnly {
@@ -58,7 +62,12 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 			if !days.Has(first) && !all.Has(days.From) {
 				continue
 			}
-			one := nearEntry{first.DaysUntil(days.From), count, bitsOf(e.When.Weekdays), dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i}}
+			one := nearEntry{
+				from:     first.DaysUntil(days.From),
+				to:       count,
+				weekdays: bitsOf(e.When.Weekdays),
+				dayEntry: dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i},
+			}
 			if !days.To.IsZero() {
 				one.to = first.DaysUntil(days.To)
 			}
@@ -68,6 +77,7 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 	return near, seasons
 }
 
+// bitsOf returns a bit for each weekday. An empty list stands for all.
 func bitsOf(weekdays []time.Weekday) (bits uint8) {
 	if len(weekdays) == 0 {
 		return math.MaxUint8

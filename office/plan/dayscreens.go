@@ -27,11 +27,13 @@ func (c UnitClosure) on(date calendar.Date) (closed calendar.Break, covers bool)
 	return closed, !date.Before(c.First) && !c.Last.Before(date)
 }
 
+// withNotices takes out of a unit's day the hours for which its notices close it.
 func (d Day) withNotices(id UnitID, o Opening) Opening {
 	for _, c := range d.closedUnits {
 		closed, covers := c.on(d.Date)
 		if left := o.Hours.Without(closed); c.Unit == id && covers && left != o.Hours {
-			o.Hours, o.Open, o.Why, o.Reason = left, left.Valid(), calendar.BySpecial, ""
+			o.Hours, o.Open = left, left.Valid()
+			o.Why, o.Reason = calendar.BySpecial, ""
 			o.Cause = Cause{}
 			if !o.Open {
 				o.Why = calendar.ByClosure
@@ -77,11 +79,13 @@ func (all Days) Holidays() (list calendar.HolidayList) {
 // ForBuildings returns only what Day.Site and Day.Unit need. That is nothing on an ordinary day, so a screen does not
 // store and draw its content anew for each pause or stand-in.
 func (t Today) ForBuildings() Today {
-	kept, matters := Today{Date: t.Date, ByHand: t.ByHand}, t.ByHand
+	kept := Today{Date: t.Date, ByHand: t.ByHand}
+	matters := t.ByHand
 	for _, s := range t.Services {
 		bare := ServiceToday{Service: s.Service, Hours: s.Hours}
 		if tickets, _ := s.tickets(); tickets != s.Hours {
-			bare.Stop, matters = s.Stop, true
+			bare.Stop = s.Stop
+			matters = true
 		}
 		kept.Services = append(kept.Services, bare)
 	}

@@ -50,7 +50,8 @@ func (s ServiceDay) IsByAppointment() bool {
 	return s.Hours.Valid() && !s.Hours.Within(s.TicketLimit).Valid()
 }
 
-// Service returns a service's day.
+// Service returns a service's day. It takes the plan's, lays over it what staff have done today, and then closes a
+// service that is not offered or that nobody serves.
 func (d Day) Service(id ServiceID) ServiceDay {
 	service, known := d.plan.Service(id)
 	if !known {
@@ -71,10 +72,14 @@ func (d Day) Service(id ServiceID) ServiceDay {
 		day.Why = NotOffered
 	case !isToday && !d.plan.Served(id):
 		day.Why = NoDesk
-	case day.Why == OutOfSeason:
+	case day.Why == OutOfSeason: // an absence adds nothing to that
 	case today.Absent, !isToday && !d.openInAbsence && d.AllAbsent(id):
-		day.Why, day.NoEnd = ByAbsence, day.NoEnd && !day.Planned.Valid() || d.isAbsentWithoutEnd(id)
-		day.ForGood = day.ForGood && !day.Planned.Valid()
+		// What an entry says of its end counts only if that entry closes the service too.
+		isClosedAnyway := !day.Planned.Valid()
+		isClosedWithoutEnd := isClosedAnyway && day.NoEnd
+		day.Why = ByAbsence
+		day.NoEnd = isClosedWithoutEnd || d.isAbsentWithoutEnd(id)
+		day.ForGood = isClosedAnyway && day.ForGood
 	default:
 		day.Early = d.early(day)
 		return day
@@ -88,7 +93,8 @@ func (d Day) early(day ServiceDay) calendar.Span {
 	if !day.Tickets.Valid() || day.Tickets.From != day.Hours.From {
 		return calendar.Span{}
 	}
-	return calendar.Span{From: day.Hours.From - calendar.TimeOfDay(d.plan.Rules.TicketsBefore), To: day.Hours.From}.Within(day.TicketLimit)
+	firstTicket := day.Hours.From - calendar.TimeOfDay(d.plan.Rules.TicketsBefore)
+	return calendar.Span{From: firstTicket, To: day.Hours.From}.Within(day.TicketLimit)
 }
 
 // planned returns a service's day by the plan, even if all its desks are absent all day.
@@ -100,19 +106,25 @@ func (d Day) planned(s Service) ServiceDay {
 		day.Building = d.opening(subject{site: who.site}).Hours
 	}
 	day.Planned, day.Cause = r.resolve()
+	byOwnEntry := day.Entry != "" && day.isOwn
+	byOlderException := r.hasException && day.Entry == "" && day.Building.Valid()
 	switch {
 	case day.Planned == day.Usual:
-	case day.Entry != "" && day.isOwn, day.Entry == "" && day.Building.Valid() && r.hasException:
+		day.Why = AsUsual
+	case byOwnEntry, byOlderException:
 		day.Why = ByException
 	default:
 		day.Why = ByBuilding
 	}
 	day.Seasonal = d.isSeasonal(who)
 	if day.Seasonal && !r.isInSeason() {
-		day.Planned, day.Usual, day.Why, day.Cause = calendar.Span{}, calendar.Span{}, OutOfSeason, Cause{}
+		day.Planned, day.Usual = calendar.Span{}, calendar.Span{}
+		day.Why, day.Cause = OutOfSeason, Cause{}
 	}
 	if staffed := day.Planned.Within(d.staffedHours(&s)); staffed != day.Planned {
-		day.Planned, day.Why, day.NoEnd, day.ForGood = staffed, ByAbsence, false, false
+		day.Planned = staffed
+		day.Why = ByAbsence
+		day.NoEnd, day.ForGood = false, false
 	}
 	day.Hours, day.Tickets = day.Planned, day.Planned.Within(day.TicketLimit)
 	return day

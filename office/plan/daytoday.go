@@ -39,7 +39,8 @@ func (t Today) hoursOf(p *Plan, has func(Service) bool) (hours calendar.Span, ch
 	for _, s := range t.Services {
 		if service, _ := p.Service(s.Service); has(service) {
 			tickets, _ := s.tickets()
-			served, issued = append(served, s.Hours), append(issued, tickets)
+			served = append(served, s.Hours)
+			issued = append(issued, tickets)
 		}
 	}
 	hours = calendar.Cover(issued...)

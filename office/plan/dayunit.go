@@ -6,6 +6,7 @@ func (d Day) HasOwnWeek(id UnitID) bool { return d.ofUnit(id).isApart }
 // WithoutAbsences returns a copy of the plan that says of nobody that she is away.
 func (p *Plan) WithoutAbsences() *Plan {
 	next := *p
-	next.Absences, next.Calendar = nil, without(p.Calendar, func(e CalendarEntry) bool { return e.What == Away })
+	next.Absences = nil
+	next.Calendar = without(p.Calendar, func(e CalendarEntry) bool { return e.What == Away })
 	return &next
 }

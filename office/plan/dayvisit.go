@@ -41,7 +41,10 @@ func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	r := d.resolver(who)
 	limit := r.ticketLimit()
 	open, _ := r.resolve()
-	if !open.Valid() || d.isSeasonal(who) && !r.isInSeason() {
+	if !open.Valid() {
+		return PlannedHours{}
+	}
+	if d.isSeasonal(who) && !r.isInSeason() {
 		return PlannedHours{}
 	}
 	open = open.Within(d.staffedHours(who.planned))

@@ -109,8 +109,9 @@ func (e *CalendarEntry) HasHours() bool {
 
 // IsIndefinite reports whether it is a closure or an absence without a day of return: nobody knows it, or there is none.
 func (e *CalendarEntry) IsIndefinite() bool {
-	isWhole := len(e.When.Weekdays) == 0 && !e.During.Valid()
-	return (e.What == Closed || e.What == Away) && !e.When.HasEnd() && (isWhole || e.When.FurtherNotice)
+	closes := e.What == Closed || e.What == Away
+	isAllWeek := len(e.When.Weekdays) == 0 && !e.During.Valid() // "closed on Fridays" is a new usual week instead
+	return closes && !e.When.HasEnd() && (isAllWeek || e.When.FurtherNotice)
 }
 
 // IsClosedForGood reports whether it is a closure after which nothing opens again. An absence never is, since a

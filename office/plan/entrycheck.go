@@ -66,6 +66,7 @@ func listed[ID ~string](c *checker, path, field, kind string, list []ID, known i
 	}
 }
 
+// atMost reports a list that is too long, and returns whether it is short enough.
 func (c *checker) atMost(path string, length, most int) bool {
 	if length > most {
 		c.report(path, LongList, "%d items are too many: list at most %d", length, most).To = most
@@ -77,12 +78,18 @@ func (c *checker) period(path string, p calendar.Period) {
 	if len(p.Days) == 0 {
 		c.report(path+".days", Missing, "the days are missing, such as 2026-12-24")
 	}
-	if !c.atMost(path+".days", len(p.Days), MaxRanges) || !c.atMost(path+".weekdays", len(p.Weekdays), 7) || !c.atMost(path+".nth", len(p.Nth), 6) {
+	if fits := c.atMost(path+".days", len(p.Days), MaxRanges); !fits {
+		return
+	}
+	if fits := c.atMost(path+".weekdays", len(p.Weekdays), 7); !fits {
+		return
+	}
+	if fits := c.atMost(path+".nth", len(p.Nth), 6); !fits { // 1 to 5, and the last
 		return
 	}
 	for i, r := range p.Days {
 		switch {
-		case r.From.IsZero(), !r.Has(r.From):
+		case r.From.IsZero(), !r.Has(r.From): // the latter ends before it begins
 			c.dateRange(itemPath(path+".days", i), r.From, r.To)
 		case i > 0 && (p.Days[i-1].To.IsZero() || !p.Days[i-1].To.Before(r.From)):
 			c.report(itemPath(path+".days", i), WrongDates, "these days do not come after those before them: list each day once, in order")
@@ -125,7 +132,8 @@ func (c *checker) entryValues(path string, e *CalendarEntry) {
 	c.entryText(path+".sentence", e.Sentence, MaxText)
 	c.entryText(path+".reason", c.plan.Named(e.Reason), MaxText)
 	duties := slices.Concat(e.Keeps, e.Cancels)
-	if c.atMost(path+".keeps", len(duties), MaxRanges) && slices.ContainsFunc(duties, func(id EntryID) bool { return !isID(string(id)) }) {
+	fits := c.atMost(path+".keeps", len(duties), MaxRanges)
+	if fits && slices.ContainsFunc(duties, func(id EntryID) bool { return !isID(string(id)) }) {
 		c.report(path+".keeps", NotAnID, "a duty is not named by its id: use small letters a to z, digits and hyphens")
 	}
 }
@@ -154,8 +162,9 @@ func (c *checker) missingParts(path string, e *CalendarEntry) {
 // strayParts reports what an entry would ignore, so that nobody relies on it.
 func (c *checker) strayParts(path string, e *CalendarEntry) {
 	is := func(effects ...Effect) bool { return slices.Contains(effects, e.What) }
-	hasWeek, hasBuilding := e.Week != calendar.Week{}, e.Who.Office || len(e.Who.Sites) > 0
-	takesHours := is(OtherHours, OnDuty, OfferedOnly) || is(Closed) && !e.Except.IsZero() && !e.During.Valid()
+	hasBuilding := e.Who.Office || len(e.Who.Sites) > 0
+	leavesPartOpen := is(Closed) && !e.Except.IsZero() && !e.During.Valid()
+	takesHours := is(OtherHours, OnDuty, OfferedOnly) || leavesPartOpen
 	for _, part := range [...]struct {
 		field   string
 		isStray bool
@@ -165,11 +174,11 @@ func (c *checker) strayParts(path string, e *CalendarEntry) {
 		{".who", is(OfferedOnly) && hasBuilding, "only services and departments can be offered at times: name those"},
 		{".who.desks", len(e.Who.Desks) > 0 && !is(Away, OtherRoom), "a desk can only be away or in another room: name its services instead"},
 		{".who.units", len(e.Who.Units) > 0 && !is(Closed, OtherHours, OnDuty, OnlySentence), "a unit has only hours and sentences: leave it out"},
-		{".except", e.Except.Office || len(e.Except.Desks) > 0 && !is(OtherRoom) || !e.Except.IsZero() && is(Away), "this cannot be an exception here: leave it out"},
+		{".except", e.hasStrayException(), "this cannot be an exception here: leave it out"},
 		{".when.further_notice", e.When.FurtherNotice && e.When.HasEnd(), "it has a last day, and holds until further notice: keep one of the two"},
 		{".during", e.During.Valid() && !is(Closed, OtherAccess, Away, OnlySentence), "this kind of entry holds for whole days: leave out the part of the day"},
 		{".hours", e.HasHours() && !takesHours, "this kind of entry has no opening hours: leave them out"},
-		{".hours", hasWeek && e.Hours.Valid() || e.Opens+e.Closes > 0 && (hasWeek || e.Hours.Valid()) || e.Opens > 0 && e.Closes > 0, "the hours are given twice: keep one way"},
+		{".hours", e.givesHoursTwice(), "the hours are given twice: keep one way"},
 		{".only_shorter", e.OnlyShorter && (!is(OtherHours) || e.Beyond), "only other hours can be limited to shorter ones: leave this out"},
 		{".beyond", e.Beyond && !is(OtherHours, OfferedOnly), "only other hours can go beyond the building's: leave this out"},
 		{".access", e.Access != "" && !takesHours && !is(OtherAccess), "this kind of entry has no tickets or appointments: make a second entry"},
@@ -190,4 +199,27 @@ func (c *checker) strayParts(path string, e *CalendarEntry) {
 			c.report(path+part.field, NotForEntry, "%s", part.text)
 		}
 	}
+}
+
+// hasStrayException reports whether an entry excepts something that it cannot.
+func (e *CalendarEntry) hasStrayException() bool {
+	switch {
+	case e.Except.Office:
+		return true
+	case len(e.Except.Desks) > 0:
+		return e.What != OtherRoom
+	}
+	return !e.Except.IsZero() && e.What == Away
+}
+
+// givesHoursTwice reports whether an entry has more than one of a week, hours, an opening and a closing.
+func (e *CalendarEntry) givesHoursTwice() bool {
+	hasWeek := e.Week != calendar.Week{}
+	switch {
+	case e.Opens > 0 && e.Closes > 0:
+		return true
+	case e.Opens+e.Closes > 0:
+		return hasWeek || e.Hours.Valid()
+	}
+	return hasWeek && e.Hours.Valid()
 }

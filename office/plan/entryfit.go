@@ -9,7 +9,10 @@ import (
 // Tidied returns an entry with its texts as the office stores them.
 func (p *Plan) Tidied(e CalendarEntry) CalendarEntry {
 	tidy := func(n Names) Names { return Names{PL: Tidy(n.PL), EN: Tidy(n.EN), UK: Tidy(n.UK)}.Marked(p.Language) }
-	e.Room, e.Address, e.Floor, e.Sentence = Tidy(e.Room), Tidy(e.Address), tidy(e.Floor), tidy(e.Sentence)
+	e.Room = Tidy(e.Room)
+	e.Address = Tidy(e.Address)
+	e.Floor = tidy(e.Floor)
+	e.Sentence = tidy(e.Sentence)
 	e.Reason = Tidy(e.Reason)
 	return e
 }
@@ -17,8 +20,11 @@ func (p *Plan) Tidied(e CalendarEntry) CalendarEntry {
 // Fitted returns an entry without the names that the plan lacks, and whether it is still for anybody.
 func (p *Plan) Fitted(e CalendarEntry) (CalendarEntry, bool) {
 	hadException := !e.Except.IsZero()
-	e.Who, e.Except, e.StandIns = p.knownSubjects(e.Who), p.knownSubjects(e.Except), onlyKnown(e.StandIns, p.Desk)
-	if e.What == Closed && hadException && e.Except.IsZero() { // these were of what stayed open
+	e.Who = p.knownSubjects(e.Who)
+	e.Except = p.knownSubjects(e.Except)
+	e.StandIns = onlyKnown(e.StandIns, p.Desk)
+	// A closure's hours and access are those of what stays open, and go with the last of that.
+	if e.What == Closed && hadException && e.Except.IsZero() {
 		e.Hours, e.Week, e.Opens, e.Closes = calendar.Span{}, calendar.Week{}, 0, 0
 		e.Access, e.TicketHours, e.BookingHours = "", calendar.Span{}, calendar.Span{}
 	}
@@ -36,8 +42,11 @@ func (p *Plan) FittedEntries(all []CalendarEntry) (kept []CalendarEntry) {
 }
 
 func (p *Plan) knownSubjects(s Subjects) Subjects {
-	s.Sites, s.Units, s.Departments = onlyKnown(s.Sites, p.Site), onlyKnown(s.Units, p.Unit), onlyKnown(s.Departments, p.Department)
-	s.Services, s.Desks = onlyKnown(s.Services, p.Service), onlyKnown(s.Desks, p.Desk)
+	s.Sites = onlyKnown(s.Sites, p.Site)
+	s.Units = onlyKnown(s.Units, p.Unit)
+	s.Departments = onlyKnown(s.Departments, p.Department)
+	s.Services = onlyKnown(s.Services, p.Service)
+	s.Desks = onlyKnown(s.Desks, p.Desk)
 	return s
 }
 
@@ -88,7 +97,9 @@ type OldRecord struct {
 func (p *Plan) WithoutOldRecords(goes func(OldRecord) bool) Plan {
 	matches := func(content ...any) bool { return goes(OldRecord{Sum: string(oldID(content...))}) }
 	next := *p
-	next.Sites, next.Units, next.Services = slices.Clone(p.Sites), slices.Clone(p.Units), slices.Clone(p.Services)
+	next.Sites = slices.Clone(p.Sites)
+	next.Units = slices.Clone(p.Units)
+	next.Services = slices.Clone(p.Services)
 	next.eachCalendar(func(owner calendarOwner, c *calendar.Calendar) {
 		c.Special = without(c.Special, func(v calendar.Special) bool { return matches(owner, v.Date, v.Hours) })
 		c.Closures = without(c.Closures, func(v calendar.Closure) bool { return matches(owner, v.Date) })

@@ -49,7 +49,9 @@ func effectOf(hours calendar.Span) Effect {
 
 // removeOld takes one of OldEntries out of a shallow copy of a plan.
 func (p *Plan) removeOld(id EntryID) {
-	p.Sites, p.Units, p.Services = slices.Clone(p.Sites), slices.Clone(p.Units), slices.Clone(p.Services)
+	p.Sites = slices.Clone(p.Sites)
+	p.Units = slices.Clone(p.Units)
+	p.Services = slices.Clone(p.Services)
 	for _, run := range p.oldRuns() {
 		if oldID(run) != id {
 			continue
@@ -93,6 +95,8 @@ type oldRun struct {
 	Owners []calendarOwner
 }
 
+// oldRuns joins the closures and special days of all calendars into runs. For example, 24 and 25 December, closed for
+// the same reason in the office and in a branch, are one run with two owners.
 func (p *Plan) oldRuns() (runs []oldRun) {
 	type record struct {
 		calendar.Special
@@ -113,13 +117,14 @@ func (p *Plan) oldRuns() (runs []oldRun) {
 			owners[r] = append(owners[r], owner)
 		}
 	})
+	// beside returns the same record some days away, and whether the same calendars have it.
 	beside := func(r record, days int) (record, bool) {
 		other := r
 		other.Date = r.Date.AddDays(days)
 		return other, slices.Equal(owners[r], owners[other])
 	}
 	for _, r := range records {
-		if _, continues := beside(r, -1); continues {
+		if _, continues := beside(r, -1); continues { // it is part of a run that began earlier
 			continue
 		}
 		run := oldRun{calendar.Range{From: r.Date}, r.Hours, r.Reason, owners[r]}
@@ -145,8 +150,12 @@ func (run oldRun) entry(p *Plan) CalendarEntry {
 	}
 	e.Who.Office = run.Owners[0] == calendarOwner{}
 	for _, s := range p.Sites {
-		switch has := slices.Contains(run.Owners, calendarOwner{Site: s.ID}); {
-		case has && (!e.Who.Office || e.What == OtherHours && s.Hours.Week != p.Hours.Week):
+		has := slices.Contains(run.Owners, calendarOwner{Site: s.ID})
+		// The office's other hours would only shorten a building with a week of its own, so that one is named too.
+		hasOwnWeek := s.Hours.Week != p.Hours.Week
+		isCoveredByOffice := e.Who.Office && (e.What != OtherHours || !hasOwnWeek)
+		switch {
+		case has && !isCoveredByOffice:
 			e.Who.Sites = append(e.Who.Sites, s.ID)
 		case !has && e.Who.Office && s.HasHours():
 			e.Except.Sites = append(e.Except.Sites, s.ID)

@@ -42,8 +42,11 @@ func (c *checker) exceptions(path string, s Service) {
 	}
 	for i, e := range s.Exceptions {
 		at := itemPath(path, i)
+		isValid := c.dateRange(at, e.From, e.To)
+		if !isValid {
+			continue
+		}
 		switch {
-		case !c.dateRange(at, e.From, e.To):
 		case e.From.AddDays(maxExceptionDays).Before(e.To):
 			c.report(at+".to", OverAYear, "an exception lasts at most a year: give an earlier last day")
 		case !e.IsClosure():

@@ -13,7 +13,10 @@ type Location struct {
 
 // Includes reports whether other agrees with all that is known of l.
 func (l Location) Includes(other Location) bool {
-	return (l.Room == "" || l.Room == other.Room) && (l.Floor == Names{} || l.Floor.Main() == other.Floor.Main())
+	if l.Room != "" && l.Room != other.Room {
+		return false
+	}
+	return l.Floor == Names{} || l.Floor.Main() == other.Floor.Main()
 }
 
 // DeskLocation returns where a desk stands: with its department, unless it has a place of its own.
@@ -31,7 +34,8 @@ func (p *Plan) DeskLocation(desk Desk) Location {
 // DepartmentLocation returns a department's room and floor. What it does not give comes from its desks, if they agree.
 func (p *Plan) DepartmentLocation(d Department) Location {
 	own := Location{d.Room, d.Floor}
-	desks := sharedLocation(slices.DeleteFunc(p.deskLocations(d.ID, ""), func(l Location) bool { return !own.Includes(l) }))
+	agreeing := slices.DeleteFunc(p.deskLocations(d.ID, ""), func(l Location) bool { return !own.Includes(l) })
+	desks := sharedLocation(agreeing)
 	return Location{cmp.Or(own.Room, desks.Room), cmp.Or(own.Floor, desks.Floor)}
 }
 
@@ -39,8 +43,13 @@ func (p *Plan) DepartmentLocation(d Department) Location {
 // service is served only in another of its rooms. Day.Place knows the place on a date.
 func (p *Plan) ServiceLocation(s Service) Location {
 	d, _ := p.Department(s.Department)
-	department, desks := p.DepartmentLocation(d), p.deskLocations(d.ID, s.ID)
-	if len(desks) == 0 || p.ApartFromDesks(d) || department.Room != "" && slices.ContainsFunc(desks, department.Includes) {
+	department := p.DepartmentLocation(d)
+	desks := p.deskLocations(d.ID, s.ID)
+	if len(desks) == 0 || p.ApartFromDesks(d) {
+		return department
+	}
+	isServedInItsRoom := department.Room != "" && slices.ContainsFunc(desks, department.Includes)
+	if isServedInItsRoom {
 		return department
 	}
 	return sharedLocation(desks)

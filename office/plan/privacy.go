@@ -49,7 +49,8 @@ func (p *Plan) Untold() (all []Untold) {
 	}
 	for i, s := range p.Sites {
 		hasDepartment := slices.ContainsFunc(p.Departments, func(d Department) bool { return d.Site == s.ID })
-		if hasDepartment || i == 0 && p.Privacy.Address == "" {
+		isControllersAddress := i == 0 && p.Privacy.Address == ""
+		if hasDepartment || isControllersAddress {
 			require(s.Address, s.ID, "address")
 		}
 		if i == 0 {

@@ -82,7 +82,12 @@ func (p *Plan) MayInUnit(id PersonID, r Right, u UnitID) bool {
 	person, _ := p.Person(id)
 	return slices.ContainsFunc(person.Grants, func(g Grant) bool {
 		role, _ := p.Role(g.Role)
-		return contains(role.Rights, r) && (len(g.Units)+len(g.Departments) == 0 || contains(g.Units, u) || u == AnyUnit && len(g.Units) > 0)
+		if !contains(role.Rights, r) {
+			return false
+		}
+		holdsEverywhere := len(g.Units)+len(g.Departments) == 0
+		anyUnitWillDo := u == AnyUnit && len(g.Units) > 0
+		return holdsEverywhere || anyUnitWillDo || contains(g.Units, u)
 	})
 }
 

@@ -12,21 +12,25 @@ func FitCalendar(p *plan.Plan) { p.Calendar = p.FittedEntries(p.Calendar) }
 // mergeCalendar gives a merged plan its calendar. Entries are merged whole, and theirs win, as they would at adoption.
 func mergeCalendar(merged, base, mine, theirs *plan.Plan) {
 	isWritten := func(e plan.CalendarEntry) bool { return e.Version == 0 }
-	if mine.CalendarVersion != base.CalendarVersion || slices.ContainsFunc(mine.Calendar, isWritten) {
-		// It is a file's, and only the office knows what that file brought before.
-		merged.Calendar, merged.CalendarVersion = merged.FittedEntries(mine.Calendar), mine.CalendarVersion
+	isFromFile := mine.CalendarVersion != base.CalendarVersion || slices.ContainsFunc(mine.Calendar, isWritten)
+	if isFromFile { // it is not merged here, since only the office knows what that file brought before
+		merged.Calendar = merged.FittedEntries(mine.Calendar)
+		merged.CalendarVersion = mine.CalendarVersion
 		return
 	}
-	merged.Calendar, merged.CalendarVersion = nil, theirs.CalendarVersion
+	merged.Calendar = nil
+	merged.CalendarVersion = theirs.CalendarVersion
 	for _, e := range theirs.Calendar {
 		was, inBase := base.Entry(e.ID)
 		isSeen := inBase && was.Version == e.Version
-		if isSeen {
+		if isSeen { // they have not changed it, so mine holds; it is zero if I have removed it
 			e, _ = mine.Entry(e.ID)
 		}
 		if fitted, stays := merged.Fitted(e); stays {
 			merged.Calendar = append(merged.Calendar, fitted)
-		} else if !isSeen { // so that the rules refuse to drop it
+		} else if !isSeen {
+			// A colleague's new entry is for something that I have removed. The merged plan is made older than
+			// that entry, so that the rules refuse to drop it.
 			merged.CalendarVersion = min(merged.CalendarVersion, max(0, e.Version-1))
 		}
 	}

@@ -161,7 +161,8 @@ func SeriesFor(p *plan.Plan, of plan.DepartmentID) string {
 		letters = seriesFor(p, plan.Service{Department: of, Series: p.Series[0].Letters})
 	}
 	shared := slices.ContainsFunc(p.Services, func(s plan.Service) bool { return s.Series == letters && s.Department != of })
-	if next := NextLetter(p); next != "" && (letters == "" || shared && len(ServicesOf(p, of)) == 0) {
+	needsNewLetter := letters == "" || (shared && len(ServicesOf(p, of)) == 0)
+	if next := NextLetter(p); next != "" && needsNewLetter {
 		letters = next
 		p.Series = append(p.Series, plan.Series{Letters: next, First: 1, Last: 999})
 	}
@@ -217,7 +218,11 @@ func addTile(p *plan.Plan, service plan.Service) {
 	most := -1
 	for i, page := range pages(&p.Menu) {
 		n := tilesOf(of, *page, service.Department)
-		if n > most && len(*page) < plan.MaxTiles && (n > 0 || i == 0 || !isOneDepartment(of, *page)) {
+		if n <= most || len(*page) >= plan.MaxTiles {
+			continue
+		}
+		isAnothersGroup := n == 0 && i > 0 && isOneDepartment(of, *page)
+		if !isAnothersGroup {
 			to, most = page, n
 		}
 	}
@@ -228,7 +233,11 @@ func addTile(p *plan.Plan, service plan.Service) {
 	}
 	all := pages(&p.Menu)
 	for _, page := range slices.Backward(all) { // the first page goes last: it has the most used services
-		if !isOneDepartment(of, *page) && groupDepartment(p, of, page, service) {
+		if isOneDepartment(of, *page) {
+			continue
+		}
+		isPlaced := groupDepartment(p, of, page, service)
+		if isPlaced {
 			return
 		}
 	}
