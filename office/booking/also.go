@@ -63,7 +63,8 @@ func (b *Booking) isAmong(ids []plan.ServiceID) bool {
 
 // isServedAt reports whether a desk has all services of the booking.
 func (b *Booking) isServedAt(desk *plan.Desk) bool {
-	return !b.anyService(func(id plan.ServiceID) bool { return !slices.Contains(desk.Services, id) })
+	isMissing := func(id plan.ServiceID) bool { return !slices.Contains(desk.Services, id) }
+	return !b.anyService(isMissing)
 }
 
 // ServiceNames is like ServiceName, for all of Services.
@@ -100,6 +101,7 @@ func Addable(q *queue.State, service plan.ServiceID, also Also, channel Channel)
 	return list
 }
 
+// isOfferedTogether reports whether, on some weekday, a desk offers all of a booking's services on-line for long enough.
 func isOfferedTogether(q *queue.State, b Booking, desk plan.Desk) bool {
 	shared := onlineWeek(&q.Plan, b.Service, desk)
 	for _, id := range b.Also.used() {
@@ -132,7 +134,7 @@ func UsualMinutes(q *queue.State, service plan.ServiceID, also Also, people int)
 	return max(1, people) * minutesWith(&q.Plan, &first, also)
 }
 
-// firstOffer returns that of a service. Without one, the result has only the length of its visits.
+// firstOffer returns a service's first offer. Without one, the result has only the length of its visits.
 func firstOffer(p *plan.Plan, id plan.ServiceID) plan.Offer {
 	if offers := p.OffersOf(id); len(offers) > 0 {
 		return offers[0]
@@ -160,9 +162,13 @@ func (s *State) fitsAlso(q *queue.State, sched *schedule, search Search, slot *B
 		search.Service = id
 		hasRoom := func(offer plan.Offer) bool {
 			earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, sched.day.Date, now)
+			isInTime := isOpen && slot.At > earliest
+			if !isInTime || s.peopleFor(offer, search) == 0 {
+				return false
+			}
 			at := s.Zone.Hours(*slot)
-			return isOpen && slot.At > earliest && s.peopleFor(offer, search) > 0 &&
-				sched.offerOf(&offer, id).bookable.Holds(at.From, at.To) && sched.fits(sched.poolOf(q, offer, id), *slot)
+			isOffered := sched.offerOf(&offer, id).bookable.Holds(at.From, at.To)
+			return isOffered && sched.fits(sched.poolOf(q, offer, id), *slot)
 		}
 		if !slices.ContainsFunc(s.offersFor(q, search), hasRoom) {
 			return false
@@ -176,12 +182,14 @@ func (v *visit) keepShared(other visit) {
 	var own, standIns []int
 	for i, desk := range v.desks {
 		switch j := slices.Index(other.desks, desk); {
-		case j < 0:
+		case j < 0: // not shared
 		case i < v.ownDesks && j < other.ownDesks:
 			own = append(own, desk)
 		default:
 			standIns = append(standIns, desk)
 		}
 	}
-	v.desks, v.ownDesks, v.lacksDesk = append(own, standIns...), len(own), v.lacksDesk || other.lacksDesk
+	v.desks = append(own, standIns...)
+	v.ownDesks = len(own)
+	v.lacksDesk = v.lacksDesk || other.lacksDesk
 }

@@ -72,7 +72,8 @@ func checkReason(reason string) *queue.Refusal {
 
 // oneLine returns a text without the line breaks and control characters that pasting may bring.
 func oneLine(text string) string {
-	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+	isGap := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
+	return strings.Join(strings.FieldsFunc(text, isGap), " ")
 }
 
 func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
@@ -81,7 +82,14 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		return changedEvents(*b), nil
 	}
 	old, r := s.upcomingBooking(q, s.booking(c.Booking), now)
-	r = cmp.Or(r, checkDetails(c.Lang, *cmp.Or(c.Contact, &Sealed{}), c.Needs), checkReason(c.Reason))
+	if r != nil {
+		return nil, r
+	}
+	var contact Sealed
+	if c.Contact != nil {
+		contact = *c.Contact
+	}
+	r = cmp.Or(checkDetails(c.Lang, contact, c.Needs), checkReason(c.Reason))
 	if r != nil {
 		return nil, r
 	}
@@ -93,7 +101,8 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		return nil, r
 	}
 	b.Edits++
-	b.Lang, b.Needs = c.Lang, joinNeeds(c.Needs, nil)
+	b.Lang = c.Lang
+	b.Needs = joinNeeds(c.Needs, nil)
 	b.Interpreter = b.Interpreter && b.At == old.At && slices.Contains(b.Needs, queue.SignLanguage)
 	if c.Contact != nil {
 		c.replaceContact(s, &b, now)
@@ -125,24 +134,31 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 // IsOver reports whether an appointment's holder has come or its day has passed. Amend can then only empty its contact.
 func (s *State) IsOver(b Booking, now queue.Moment) bool { return b.Phase == Arrived || s.Past(b, now) }
 
+// onlyErases reports whether the command empties a booking's contact, and changes nothing else.
 func (c Amend) onlyErases(b Booking) bool {
-	return c.Contact != nil && c.Contact.IsZero() && c.Request() == AmendOf(b).Request() && c.Lang == b.Lang && slices.Equal(c.Needs, b.Needs)
+	if c.Contact == nil || !c.Contact.IsZero() {
+		return false
+	}
+	return c.Request() == AmendOf(b).Request() && c.Lang == b.Lang && slices.Equal(c.Needs, b.Needs)
 }
 
-// eraseContact also drops the messages and calls that were still due.
+// eraseContact erases a booking's contact, and drops the messages and calls that were still due.
 func (s *State) eraseContact(b *Booking) {
 	b.Edits++
 	b.noteReaddressing(Sealed{}, false, false)
 	b.relink(Sealed{})
-	b.Contact, b.Lost, b.Trouble, b.Earlier = Sealed{}, false, "", 0
+	b.Contact, b.Lost = Sealed{}, false
+	b.Trouble = ""
+	b.Earlier = 0
 	b.setNews("")
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID })
 }
 
-// tellHolder notifies the holder of another visit. If its time stays, that is mostly just a new confirmation.
+// tellHolder notifies the holder that the visit has changed. If its time stays, that is mostly just a new confirmation.
 func (c Amend) tellHolder(s *State, b *Booking, old Booking, now queue.Moment) {
+	hasOtherServices := b.Service != old.Service || b.Also != old.Also
 	switch {
-	case b.At != old.At, c.ByOffice && (b.Service != old.Service || b.Also != old.Also):
+	case b.At != old.At, c.ByOffice && hasOtherServices:
 		b.Withdrawn, b.NewRoom = false, false
 		b.noteWish(MovedMail, c.ByOffice, c.Reason, old.At)
 		s.notifyOfChange(b, MovedMail, now)
@@ -159,17 +175,22 @@ func (b *Booking) statusMail() MailKind {
 	return cmp.Or(b.News, BookedMail)
 }
 
-// replaceContact puts the new box in. Only an address or a number that is new gets a message.
+// replaceContact gives a booking the command's contact. Only an address or a number that is new gets a message.
 func (c Amend) replaceContact(s *State, b *Booking, now queue.Moment) {
 	isNewMail := c.NewMail || b.Lost || c.Contact.HasMail != b.Contact.HasMail
-	isNewPhone := c.NewPhone || b.Lost || b.Contact.Mobile && !c.Contact.Mobile
+	losesMobile := b.Contact.Mobile && !c.Contact.Mobile
+	isNewPhone := c.NewPhone || b.Lost || losesMobile
 	b.noteReaddressing(*c.Contact, c.NewMail, c.NewPhone)
 	b.relink(*c.Contact)
 	b.Contact, b.Lost = *c.Contact, false
 	s.dropMail(func(m Mail) bool {
-		return m.Booking == b.ID && m.By == "" && (m.SMS && isNewPhone || !m.SMS && isNewMail)
+		if m.SMS {
+			return isNewPhone && m.isWaitingFor(b.ID)
+		}
+		return isNewMail && m.isWaitingFor(b.ID)
 	})
-	if isNewMail || isNewPhone && b.Trouble == SMSUnsent {
+	mendsNumber := isNewPhone && b.Trouble == SMSUnsent
+	if isNewMail || mendsNumber {
 		b.Trouble = ""
 	}
 	remind, reminds := b.reminderAt(now)

@@ -79,7 +79,9 @@ func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 // appointment the greater weight: claiming priority must never lengthen the wait.
 func (c Arrive) class(q *queue.State, b Booking, now queue.Moment) queue.Class {
 	rules := q.Plan.Rules
-	bookedIsBetter := q.OnTime(b.At, now) && !q.LongBefore(b.At, now) && rules.Order != plan.Strict && rules.WeightBooked > rules.WeightPreferential
+	isDue := q.OnTime(b.At, now) && !q.LongBefore(b.At, now)
+	favoursBooked := rules.Order != plan.Strict && rules.WeightBooked > rules.WeightPreferential
+	bookedIsBetter := isDue && favoursBooked
 	if c.Priority && !bookedIsBetter {
 		return queue.Preferential
 	}
@@ -120,7 +122,7 @@ func (s *State) markArrived(q *queue.State, b Booking, ticket queue.TicketID, no
 	b.Ticket = ticket
 	b.Earlier = 0
 	q.OpenTo(ticket, string(b.link()))
-	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
+	s.dropMail(func(m Mail) bool { return m.isWaitingFor(b.ID) })
 	*s.booking(b.ID) = b
 	s.endProposal(q, b.ID, now)
 	return changedEvents(b)

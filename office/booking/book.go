@@ -121,7 +121,9 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Needs = joinNeeds(c.Needs, nil)
 	mailStuck := false
 	if q.AtLevel(queue.WayBackLevel) {
-		b.Made, mailStuck = now, s.isMailStuck(now, !q.AtLevel(queue.QuietLevel))
+		b.Made = now
+		countsOutdated := !q.AtLevel(queue.QuietLevel)
+		mailStuck = s.isMailStuck(now, countsOutdated)
 	}
 	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !mailStuck {
 		s.askToConfirm(b, q, now)
@@ -134,7 +136,11 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 // isWithdrawn reports whether the office has stopped offering the time of a hold since it was taken.
 func (s *State) isWithdrawn(q *queue.State, b Booking) bool {
 	date := s.Zone.Date(b.At)
-	return b.anyService(q.Plan.Rests) || isClosedToNew(q, b, date) || len(s.emptySchedule(&q.Plan, q.Plan.On(date)).visit(b).desks) == 0
+	if b.anyService(q.Plan.Rests) || isClosedToNew(q, b, date) {
+		return true
+	}
+	sched := s.emptySchedule(&q.Plan, q.Plan.On(date))
+	return len(sched.visit(b).desks) == 0
 }
 
 // maxLang is the longest language tag.
@@ -158,7 +164,11 @@ func (s *State) complete(b *Booking, now queue.Moment) {
 	b.Until = 0
 	b.Code = s.newCode(b.ID)
 	b.Unsent, b.Sent = false, 0
-	s.notifyHolder(b, BookedMail, Channel(b.Made == 0), now) // only on-line bookings have Made, so the rest count as ByStaff
+	channel := ByStaff
+	if b.Made != 0 { // only on-line bookings have it
+		channel = Online
+	}
+	s.notifyHolder(b, BookedMail, channel, now)
 }
 
 func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
@@ -200,7 +210,8 @@ func (c BookByStaff) apply(s *State, q *queue.State, now queue.Moment) ([]queue.
 // place returns the new booking. A command that asks for no more than a slot is answered as in older logs.
 func (c BookByStaff) place(s *State, q *queue.State, now queue.Moment) (Booking, *queue.Refusal) {
 	b := Booking{ID: c.Booking, Service: c.Service, At: c.At, People: c.People, Lang: c.Lang, Contact: c.Contact}
-	if c.Accepted == "" && c.Request() == (Request{Service: c.Service, At: c.At, People: c.People}) {
+	asksOnlyForSlot := c.Request() == Request{Service: c.Service, At: c.At, People: c.People}
+	if c.Accepted == "" && asksOnlyForSlot {
 		return s.newBooking(q, b, ByStaff, now)
 	}
 	if r := s.checkNew(b); r != nil {

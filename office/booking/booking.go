@@ -129,7 +129,10 @@ func (b *Booking) overlap(from, to queue.Moment) time.Duration {
 
 // blocksSlot reports whether the booking is in the way of a new one made through a channel.
 func (b Booking) blocksSlot(channel Channel) bool {
-	return b.Phase != Cancelled || b.Until != 0 && channel == Online
+	if b.Phase == Cancelled { // see ReopenAfter
+		return b.Until != 0 && channel == Online
+	}
+	return true
 }
 
 // Channel is the way in which a place is taken.

@@ -78,12 +78,14 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 		return nil, r
 	case c.ByOffice && c.ByStaff == Online:
 		return nil, wrongField("by_office")
-	case b != nil && b.Phase == Cancelled:
+	case b == nil:
+		return nil, refuse(UnknownBooking)
+	case b.Phase == Cancelled:
 		return changedEvents(*b), nil
-	case b != nil && b.Phase == Unconfirmed && c.ByOffice && !s.Past(*b, now):
+	case b.Phase == Unconfirmed && c.ByOffice && !s.Past(*b, now):
 		s.complete(b, now) // its holder counts on it, and must be told like any other
 	}
-	if b != nil && (b.Phase == Held || b.Phase == Unconfirmed) {
+	if b.Phase == Held || b.Phase == Unconfirmed {
 		gone := *b
 		gone.Phase = Cancelled
 		s.erase(gone.ID)
@@ -93,7 +95,11 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 		return nil, r
 	}
 	b.Phase = Cancelled
-	if !c.ByOffice || !s.vacate(q, *b, now) { // a vacancy holds the place already
+	isVacated := false
+	if c.ByOffice {
+		isVacated = s.vacate(q, *b, now)
+	}
+	if !isVacated { // a vacancy would keep the place from the public already
 		b.Until = now.Add(ReopenAfter)
 	}
 	b.Earlier = 0

@@ -29,8 +29,12 @@ func (s *State) ByCodeAndDay(code string, day calendar.Date, now queue.Moment) (
 		date := s.Zone.Date(at)
 		return at != 0 && date.Month == day.Month && date.Day == day.Day
 	}
-	isShown := b.Phase == Booked || b.Phase == Cancelled && b.ByOffice
-	if isShown && !s.Past(b, now) && (s.Zone.Date(b.At) == day || wasOnDay(b.Chosen) || wasOnDay(b.Was)) {
+	isCancelledByOffice := b.Phase == Cancelled && b.ByOffice
+	isShown := b.Phase == Booked || isCancelledByOffice
+	if !isShown || s.Past(b, now) {
+		return Booking{}, false
+	}
+	if s.Zone.Date(b.At) == day || wasOnDay(b.Chosen) || wasOnDay(b.Was) {
 		return b, true
 	}
 	return Booking{}, false

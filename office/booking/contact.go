@@ -63,7 +63,9 @@ const maxNamedBytes = maxSealedBytes + 512
 
 // IsZero reports whether nothing is sealed.
 func (s Sealed) IsZero() bool {
-	return s.Key == "" && len(s.Box) == 0 && !s.HasMail && s.Proof == "" && !s.Mobile && !s.HasName && !s.HasRemark && !s.Unreachable && s.Link == ""
+	hasData := s.Key != "" || len(s.Box) > 0 || s.Proof != "" || s.Link != ""
+	hasFlags := s.HasMail || s.Mobile || s.HasName || s.HasRemark || s.Unreachable
+	return !hasData && !hasFlags
 }
 
 func (s Sealed) valid() bool {
@@ -74,7 +76,12 @@ func (s Sealed) valid() bool {
 }
 
 func (s Sealed) validUpTo(maxBytes int) bool {
-	return s.IsZero() || isDigest(s.Key) && len(s.Box) > 0 && len(s.Box) <= maxBytes && (s.Proof == "" || isDigest(s.Proof)) && s.Link.isEmptyOrDigest()
+	if s.IsZero() {
+		return true
+	}
+	boxFits := len(s.Box) > 0 && len(s.Box) <= maxBytes
+	isProofValid := s.Proof == "" || isDigest(s.Proof)
+	return isDigest(s.Key) && boxFits && isProofValid && s.Link.isEmptyOrDigest()
 }
 
 // Keys returns the names of the keys that are still needed. All others are to be destroyed.

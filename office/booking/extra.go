@@ -24,11 +24,13 @@ type Obstacles struct {
 	Withdrawn   []ID           `json:"withdrawn,omitempty"`    // the appointments that had lost that time
 }
 
+// obstacles returns what speaks against a booking's time now.
 func (sched *schedule) obstacles(q *queue.State, b *Booking) *Obstacles {
 	at := sched.zone.Hours(*b)
 	known := &Obstacles{Closed: sched.closedMinutes(b), ByHand: !sched.isBuildingOpen(b), Closures: sched.closuresOver(b)}
 	if q.Day.Date == sched.day.Date.String() {
-		known.Stop, known.ClosedToday = latestStop(q, b), minutesClosedByHand(q, b)
+		known.Stop = latestStop(q, b)
+		known.ClosedToday = minutesClosedByHand(q, b)
 	}
 	if len(sched.staffed(b).desks) == 0 {
 		for _, e := range sched.day.Entries() {
@@ -81,16 +83,33 @@ func unseatReplaced(all []visit) {
 
 // extraVisit finds the desks for an extra appointment.
 func (sched *schedule) extraVisit(b Booking) visit {
-	known, closed := cmp.Or(b.Despite, &Obstacles{}), sched.closedMinutes(&b)
-	isNew := func(id plan.EntryID) bool { return !slices.Contains(known.Closures, id) }
-	if closed > known.Closed || closed > 0 && (!known.ByHand && !sched.isBuildingOpen(&b) || slices.ContainsFunc(sched.closuresOver(&b), isNew)) {
+	known := cmp.Or(b.Despite, &Obstacles{})
+	if sched.isNewlyClosed(&b, known) {
 		return visit{Booking: b}
 	}
 	if v := sched.staffed(&b); len(v.desks) > 0 || len(known.Absences) == 0 {
 		return v
 	}
+	// Staff have booked it in spite of some hours' absences, so those take no desk from it.
 	day := sched.day.Only(func(e *plan.CalendarEntry) bool { return !e.During.Valid() || !slices.Contains(known.Absences, e.ID) })
-	return (&schedule{plan: sched.plan, zone: sched.zone, day: day}).staffed(&b)
+	withoutKnown := schedule{plan: sched.plan, zone: sched.zone, day: day}
+	return withoutKnown.staffed(&b)
+}
+
+// isNewlyClosed reports whether an extra appointment's time is closed in a way that staff did not know of. For example,
+// one that was made for the lunch break stands, until an entry closes its service for that whole day.
+func (sched *schedule) isNewlyClosed(b *Booking, known *Obstacles) bool {
+	closed := sched.closedMinutes(b)
+	switch {
+	case closed > known.Closed:
+		return true
+	case closed <= 0:
+		return false
+	case !known.ByHand && !sched.isBuildingOpen(b):
+		return true
+	}
+	isNew := func(id plan.EntryID) bool { return !slices.Contains(known.Closures, id) }
+	return slices.ContainsFunc(sched.closuresOver(b), isNew)
 }
 
 // staffed returns a visit with all desks at which somebody could serve it, whatever the offers say. A chosen desk that
@@ -113,7 +132,8 @@ func (sched *schedule) letsIn(q *queue.State, b *Booking) bool {
 	case q.Day.Date == date && !q.Day.ByPlan:
 		opens, closes := q.HoursOf(b.Service)
 		isServed := opens <= b.At && b.At < closes && !q.Day.Of(b.Service).BreakAt(b.At).Has(b.At)
-		return q.Day.Opens <= b.At && b.At < q.Day.Closes && (isServed || sched.isBuildingOpen(b))
+		isWithinDay := q.Day.Opens <= b.At && b.At < q.Day.Closes
+		return isWithinDay && (isServed || sched.isBuildingOpen(b))
 	}
 	return sched.isBuildingOpen(b)
 }
@@ -128,6 +148,7 @@ func (sched *schedule) isBuildingOpen(b *Booking) bool {
 	return sched.day.Doors(site.ID).Holds(begins, begins+1)
 }
 
+// closedMinutes returns for how much of a booking the plan has any of its services closed.
 func (sched *schedule) closedMinutes(b *Booking) int {
 	open := sched.zone.Hours(*b)
 	for _, id := range b.Services() {
@@ -139,7 +160,11 @@ func (sched *schedule) closedMinutes(b *Booking) int {
 // closuresOver returns the entries that close one of a booking's services for some of its time.
 func (sched *schedule) closuresOver(b *Booking) (list []plan.EntryID) {
 	for _, e := range sched.day.Entries() {
-		if e.What == plan.Closed && cmp.Or(e.During, calendar.AllDay()).Within(sched.zone.Hours(*b)).Valid() && b.isAmong(sched.plan.ServicesOf(*e)) {
+		if e.What != plan.Closed {
+			continue
+		}
+		closed := cmp.Or(e.During, calendar.AllDay())
+		if closed.Within(sched.zone.Hours(*b)).Valid() && b.isAmong(sched.plan.ServicesOf(*e)) {
 			list = append(list, e.ID)
 		}
 	}
@@ -174,8 +199,15 @@ func minutesClosedByHand(q *queue.State, b *Booking) (most int) {
 // isExtraCalledOff is isCalledOff for an extra appointment of today.
 func isExtraCalledOff(q *queue.State, b *Booking) bool {
 	known := cmp.Or(b.Despite, &Obstacles{})
-	isOutsideDay := (!q.Day.ByPlan || known.ByHand) && (b.At < q.Day.Opens || b.At >= q.Day.Closes)
-	return !q.Day.Open || isOutsideDay || latestStop(q, b) > known.Stop || minutesClosedByHand(q, b) > max(known.Closed, known.ClosedToday)
+	dependsOnStaffsHours := !q.Day.ByPlan || known.ByHand
+	isOutsideDay := b.At < q.Day.Opens || b.At >= q.Day.Closes
+	switch {
+	case !q.Day.Open, dependsOnStaffsHours && isOutsideDay:
+		return true
+	case latestStop(q, b) > known.Stop: // it was stopped after staff made the appointment
+		return true
+	}
+	return minutesClosedByHand(q, b) > max(known.Closed, known.ClosedToday)
 }
 
 // seatExtras adds the extra appointments to the desks of the others, who may change desks but never lose one. Where no

@@ -80,8 +80,11 @@ func (s *State) skipsWorkingDay(q *queue.State, from, to queue.Moment) bool {
 		}
 	}
 	left, reached := openingHours(q, first), openingHours(q, last)
-	skipped := max(0, left.To-max(left.From, s.Zone.TimeOfDay(from))) + max(0, min(reached.To, s.Zone.TimeOfDay(to))-reached.From)
-	return skipped > 0 && skipped >= cmp.Or(left.To-left.From, reached.To-reached.From)
+	restOfFirst := max(0, left.To-max(left.From, s.Zone.TimeOfDay(from)))
+	startOfLast := max(0, min(reached.To, s.Zone.TimeOfDay(to))-reached.From)
+	skipped := restOfFirst + startOfLast
+	workingDay := cmp.Or(left.To-left.From, reached.To-reached.From)
+	return skipped > 0 && skipped >= workingDay
 }
 
 // openingHours returns the hours of a date in which any building is open.
@@ -95,10 +98,12 @@ func openingHours(q *queue.State, d calendar.Date) calendar.Span {
 
 // copyPassed copies the appointments that lay ahead before a leap, and whose time has come.
 func (s *State) copyPassed(l *Leap, now queue.Moment) {
-	copied, added := byID(l.Bookings), make(map[ID]bool)
+	copied := byID(l.Bookings)
+	added := make(map[ID]bool)
 	for i := 0; i < len(s.Bookings) && s.Bookings[i].At <= now; i++ {
 		if b := &s.Bookings[i]; b.Phase == Booked && copied[b.ID] == nil && !s.Past(*b, l.From) {
-			l.Bookings, added[b.ID] = append(l.Bookings, *b), true
+			l.Bookings = append(l.Bookings, *b)
+			added[b.ID] = true
 		}
 	}
 	for _, m := range s.Outbox {
@@ -127,19 +132,24 @@ func (s *State) restoreHidden(q *queue.State, now queue.Moment) {
 	for i := range slices.Backward(s.Leaps) { // of two copies, the older is the more complete
 		l := &s.Leaps[i]
 		isUndone := !s.skipsWorkingDay(q, l.From, now)
-		s.putBack(l.take(func(b Booking) bool { return isUndone || b.At > now }))
+		bookings, outbox := l.take(func(b Booking) bool { return isUndone || b.At > now })
+		s.putBack(bookings, outbox)
 		if isUndone {
 			s.Leaps = slices.Delete(s.Leaps, i, i+1)
 		}
 	}
 }
 
+// putBack replaces appointments with their copies, and queues those of their messages that can still be sent.
 func (s *State) putBack(bookings []Booking, outbox []Mail) {
 	restored := byID(bookings)
-	s.Bookings = append(slices.DeleteFunc(s.Bookings, func(b Booking) bool { return restored[b.ID] != nil }), bookings...)
+	s.Bookings = slices.DeleteFunc(s.Bookings, func(b Booking) bool { return restored[b.ID] != nil })
+	s.Bookings = append(s.Bookings, bookings...)
 	slices.SortStableFunc(s.Bookings, func(a, b Booking) int { return cmp.Compare(a.At, b.At) })
 	for _, m := range outbox {
-		if m.SMS && s.SMS.On() || !m.SMS && s.Server.Address != "" {
+		canText := m.SMS && s.SMS.On()
+		canMail := !m.SMS && s.Server.Address != ""
+		if canText || canMail {
 			s.Outbox = append(s.Outbox, m)
 		}
 	}
@@ -184,7 +194,8 @@ func (s *State) onlyHidden() (hidden []Booking) {
 	for _, l := range s.Leaps {
 		for i, b := range l.Bookings {
 			if known[b.ID] == nil {
-				hidden, known[b.ID] = append(hidden, b), &l.Bookings[i]
+				hidden = append(hidden, b)
+				known[b.ID] = &l.Bookings[i]
 			}
 		}
 	}

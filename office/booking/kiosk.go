@@ -35,6 +35,9 @@ type AtKiosk struct {
 	At      queue.Moment `json:"at"`
 }
 
+// isBy reports whether the booking was made at a kiosk, and at this one.
+func (k AtKiosk) isBy(machine string) bool { return k.At != 0 && k.Machine == machine }
+
 // A kiosk asks for no name, so only a rate limit keeps a playing child from booking the whole calendar. Within
 // KioskPause, one kiosk books at most maxKioskPerService places for one service, and maxKioskInAll in all.
 const (
@@ -50,7 +53,7 @@ func (s *State) RefusesKiosk(q *queue.State, machine string, service plan.Servic
 	}
 	forService, inAll := 0, 0
 	for i := range s.Bookings {
-		if b := &s.Bookings[i]; b.Kiosk.At != 0 && b.Kiosk.Machine == machine && now.Since(b.Kiosk.At).Abs() < KioskPause {
+		if b := &s.Bookings[i]; b.Kiosk.isBy(machine) && now.Since(b.Kiosk.At).Abs() < KioskPause {
 			inAll++
 			if b.Service == service {
 				forService++
@@ -82,12 +85,13 @@ func (s *State) FirstFree(q *queue.State, service plan.ServiceID, from, to calen
 }
 
 func (c BookAtKiosk) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
-	switch r, old := checkDetails(c.Lang, Sealed{}, c.Needs), s.booking(c.Booking); {
+	old := s.booking(c.Booking)
+	switch r := checkDetails(c.Lang, Sealed{}, c.Needs); {
 	case r != nil:
 		return nil, r
 	case len(c.Machine) > maxSetting:
 		return nil, wrongField("machine")
-	case old != nil && (old.Kiosk.At == 0 || old.Kiosk.Machine != c.Machine):
+	case old != nil && !old.Kiosk.isBy(c.Machine):
 		return nil, refuse(BookedAlready)
 	case old != nil:
 		return changedEvents(*old), nil
@@ -129,7 +133,7 @@ func (c UndoAtKiosk) From() string { return c.Machine }
 
 func (c UndoAtKiosk) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	b, _ := s.Booking(c.Booking)
-	if b.Kiosk.At == 0 || b.Kiosk.Machine != c.Machine || now.Since(b.Kiosk.At) > UndoFor {
+	if !b.Kiosk.isBy(c.Machine) || now.Since(b.Kiosk.At) > UndoFor {
 		return nil, refuse(UnknownBooking)
 	}
 	return Cancel{Booking: c.Booking}.apply(s, q, now)

@@ -5,19 +5,22 @@ import "cmp"
 // link returns the digest of the one token that opens the booking.
 func (b *Booking) link() ID { return cmp.Or(b.Link, b.ID) }
 
-// relink ends a link that was mailed to an address which the next contact drops. That of a kiosk's slip is never mailed.
+// relink ends a link that was mailed to an address which the next contact drops, since that may be a stranger's. The
+// next contact's link takes its place. If the contact is erased, no link opens the booking any more.
 func (b *Booking) relink(next Sealed) {
+	wasMailed := b.Contact.HasMail && b.Kiosk.At == 0 // the link on a kiosk's slip is never mailed
 	switch {
 	case next.Link != "":
 		b.Link = next.Link
-	case next.IsZero() && b.Contact.HasMail && !b.Lost && b.Kiosk.At == 0:
+	case next.IsZero() && wasMailed && !b.Lost:
 		b.Link = ID(Digest("closed " + string(b.ID))) // no token has a space
 	}
 }
 
 // noteReaddressing counts a correction after which a stranger may hold a message with the code. Call it before relink.
 func (b *Booking) noteReaddressing(next Sealed, isNewMail, isNewPhone bool) {
-	dropsMail := b.Contact.HasMail && (isNewMail || !next.HasMail || next.Link != "" && next.Link != b.Link)
+	hasNewLink := next.Link != "" && next.Link != b.Link
+	dropsMail := b.Contact.HasMail && (isNewMail || !next.HasMail || hasNewLink)
 	dropsPhone := b.Contact.Mobile && (isNewPhone || !next.Mobile)
 	if !b.Lost && (dropsMail || dropsPhone) { // a lost contact is only typed again
 		b.Readdressed++

@@ -53,6 +53,12 @@ type Mail struct {
 	Changes int          `json:"changes,omitempty"` // of an SMS: Booking.Changes when it was queued
 }
 
+// isWaitingFor reports whether the message is about a booking, and no machine has claimed it.
+func (m Mail) isWaitingFor(id ID) bool { return m.Booking == id && m.By == "" }
+
+// tellsOfChange reports whether the message has news of its booking, unlike a reminder or a proposal.
+func (m Mail) tellsOfChange() bool { return m.Kind != ReminderMail && m.Kind != EarlierMail }
+
 // SetMailServer replaces the mail server. Without an address, unsent mail is dropped.
 type SetMailServer struct {
 	Server MailServer `json:"server"`
@@ -137,7 +143,7 @@ func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Ev
 	switch {
 	case m == nil || m.Due > now || s.isOverSMSLimit(*m, now):
 		return nil, refuse(UnknownMail)
-	case m.By != "" || !m.SMS && s.OtherSending(q.By.Machine, now):
+	case m.By != "", !m.SMS && s.OtherSending(q.By.Machine, now):
 		return nil, refuse(MailClaimed)
 	}
 	m.By, m.Claimed = q.By.Machine, now
@@ -151,7 +157,10 @@ func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Ev
 
 // OtherSending reports whether the claim of another machine keeps this one from sending mail.
 func (s *State) OtherSending(machine string, now queue.Moment) bool {
-	return slices.ContainsFunc(s.Outbox, func(m Mail) bool { return !m.SMS && m.By != "" && m.By != machine && !m.isAbandoned(now) })
+	return slices.ContainsFunc(s.Outbox, func(m Mail) bool {
+		isClaimedByOther := m.By != "" && m.By != machine
+		return !m.SMS && isClaimedByOther && !m.isAbandoned(now)
+	})
 }
 
 func (m Mail) isAbandoned(now queue.Moment) bool { return m.By != "" && now >= m.claimEnds() }
@@ -214,7 +223,8 @@ func (s *State) isSuperseded(m Mail) bool {
 		return b.Phase == Arrived || b.Changes != m.Changes
 	}
 	return b.Phase == Arrived || slices.ContainsFunc(s.Outbox, func(other Mail) bool {
-		return !other.SMS && other.Booking == m.Booking && other.No > m.No && other.Kind != ReminderMail && other.Kind != EarlierMail
+		isLaterMail := !other.SMS && other.Booking == m.Booking && other.No > m.No
+		return isLaterMail && other.tellsOfChange()
 	})
 }
 
@@ -239,7 +249,7 @@ func (s *State) queueMail(b Booking, kind MailKind, due queue.Moment) {
 
 // notifyHolder replaces a booking's unsent mail and SMS with one about its new state, if kind is set, and a reminder.
 func (s *State) notifyHolder(b *Booking, kind MailKind, by Channel, now queue.Moment) {
-	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
+	s.dropMail(func(m Mail) bool { return m.isWaitingFor(b.ID) })
 	if kind != "" {
 		s.queueMail(*b, kind, now)
 		s.notifyBySMS(b, kind, by, now)
@@ -268,7 +278,11 @@ func (s *State) dropMailAndIdleContacts(match func(Mail) bool) {
 
 // dropIdleContact erases the contact of a cancelled booking once nothing is left to tell, by mail or by staff.
 func (s *State) dropIdleContact(b *Booking) {
-	if b.Phase != Cancelled || b.Contact.IsZero() || b.Trouble != "" && !b.Lost || b.awaitsCall() {
+	if b.Phase != Cancelled || b.Contact.IsZero() {
+		return
+	}
+	staffMustTell := b.Trouble != "" && !b.Lost
+	if staffMustTell || b.awaitsCall() {
 		return
 	}
 	if !slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.Booking == b.ID }) {

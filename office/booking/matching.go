@@ -37,7 +37,8 @@ func (m *matching) vacate(desks []int, tried *[]int) (int, bool) {
 		}
 		*tried = append(*tried, desk)
 		s := &m.seats[seatAt(desk)]
-		if other, found := m.vacate(s.desks, tried); found {
+		other, found := m.vacate(s.desks, tried)
+		if found {
 			s.desk = other
 			return desk, true
 		}

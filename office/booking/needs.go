@@ -57,7 +57,8 @@ func (c ArrangeInterpreter) apply(s *State, q *queue.State, now queue.Moment) ([
 func (s *State) WithoutInterpreter(now queue.Moment) (list []Booking) {
 	for i := range s.Bookings {
 		b := &s.Bookings[i]
-		if b.Phase == Booked && !b.Withdrawn && !b.Interpreter && b.At >= now && slices.Contains(b.Needs, queue.SignLanguage) {
+		isComing := b.Phase == Booked && !b.Withdrawn && b.At >= now
+		if isComing && !b.Interpreter && slices.Contains(b.Needs, queue.SignLanguage) {
 			list = append(list, *b)
 		}
 	}

@@ -21,22 +21,27 @@ func (s *State) OutlastOffers(q *queue.State, before *plan.Plan) {
 	}
 }
 
+// outlastOn marks as OutsideOffers the appointments of a date that have a desk under the earlier offers, and none under
+// the new ones. For example, the offer now ends at 12:00 instead of 15:00. An appointment at 14:00 stands.
 func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Date) {
-	unaided := s.SeatsAt(&q.Plan, date, q.Now)
+	unaided := s.SeatsAt(&q.Plan, date, q.Now) // by the new offers, before any is marked
 	loses := func(seat Seat) bool { return seat.Desk == "" && !seat.Withdrawn && !seat.OutsideOffers }
 	if !slices.ContainsFunc(unaided, loses) {
 		return
 	}
-	asOffered, day := q.Plan, q.Plan.On(date)
+	day := q.Plan.On(date)
+	asOffered := q.Plan
 	asOffered.Appointments = offers
 	var kept []*Booking
 	for i, seat := range s.SeatsAt(&asOffered, date, q.Now) {
 		if seat.Desk != "" && loses(unaided[i]) && s.isReceived(day.Certain(), seat.Booking) {
 			b := s.booking(seat.ID)
-			b.OutsideOffers, kept = true, append(kept, b)
+			b.OutsideOffers = true
+			kept = append(kept, b)
 		}
 	}
 	// None may stay without a desk, or at the cost of an appointment that the new offers hold.
+	// Taking one mark back changes the seats, so this repeats until no more is taken.
 	for count := 0; count != len(kept); {
 		count = len(kept)
 		for i, seat := range s.SeatsAt(&q.Plan, date, q.Now) {
@@ -44,11 +49,13 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 				continue
 			}
 			isOusted := unaided[i].Desk != "" && !seat.Withdrawn
-			kept = slices.DeleteFunc(kept, func(b *Booking) bool {
-				yields := b.ID == seat.ID || isOusted && b.overlap(seat.At, seat.Ends()) > 0
-				b.OutsideOffers = !yields
-				return yields
-			})
+			for _, b := range kept {
+				isInItsWay := isOusted && b.overlap(seat.At, seat.Ends()) > 0
+				if b.ID == seat.ID || isInItsWay {
+					b.OutsideOffers = false
+				}
+			}
+			kept = slices.DeleteFunc(kept, func(b *Booking) bool { return !b.OutsideOffers })
 		}
 	}
 }
@@ -67,7 +74,9 @@ func (s *State) OutsideOffers(p *plan.Plan, now queue.Moment) (count int) {
 		for _, seat := range s.SeatsAt(p, date, now) {
 			at := s.Zone.Hours(seat.Booking)
 			isOutside := func(id plan.ServiceID) bool { return !day.Appointments(id).Holds(at.From, at.To) }
-			if seat.OutsideOffers && seat.Desk != "" && !seat.Withdrawn && seat.At >= now && seat.Phase != Arrived && seat.anyService(isOutside) {
+			stands := seat.Desk != "" && !seat.Withdrawn
+			isComing := seat.At >= now && seat.Phase != Arrived
+			if seat.OutsideOffers && stands && isComing && seat.anyService(isOutside) {
 				count++
 			}
 		}

@@ -67,7 +67,9 @@ func (sched *schedule) fits(offer pool, b Booking) bool {
 // moment alone might find it a desk, but a visit cannot change desks halfway.
 func (sched *schedule) dropTiedDesks(v *visit) {
 	for i := range sched.visits {
-		if other := &sched.visits[i]; len(other.desks) == 1 && (other.Desk != "" || !other.isInSlots()) && other.overlap(v.At, v.ends()) > 0 {
+		other := &sched.visits[i]
+		isTied := len(other.desks) == 1 && (other.Desk != "" || !other.isInSlots())
+		if isTied && other.overlap(v.At, v.ends()) > 0 {
 			v.desks = slices.DeleteFunc(v.desks, func(desk int) bool { return desk == other.desks[0] })
 		}
 	}
@@ -90,23 +92,30 @@ func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
 			}
 		}
 	}
-	return taken < offer.Places && (!v.Online || online < offer.Online) && m.add(v)
+	lacksOnlinePlace := v.Online && online >= offer.Online
+	if taken >= offer.Places || lacksOnlinePlace {
+		return false
+	}
+	return m.add(v)
 }
 
 // leavesWalkInShare reports whether, with b, each clock hour that it overlaps keeps the offer's WalkIn percent of the
 // desks' time free. Time without tickets keeps none.
+// For example, two desks work 120 minutes in an hour. With a WalkIn of 25, at most 90 of them can be booked.
 func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
 	begins := sched.zone.TimeOfDay(b.At)
 	for hour := begins - begins%60; hour < begins+calendar.TimeOfDay(b.Minutes); hour += 60 {
 		from := b.At.Add(time.Duration(hour-begins) * time.Minute)
-		booked, desks := b.overlap(from, from.Add(time.Hour)), offer.desks
+		booked := b.overlap(from, from.Add(time.Hour))
+		desks := offer.desks
 		if b.Minutes == offer.Minutes {
 			desks = offer.allDesks // for the hour's first slot, or a long one would never fit a department of one desk
 		}
 		for i := range sched.visits {
 			other := &sched.visits[i]
 			if t := other.overlap(from, from.Add(time.Hour)); t > 0 && shareAny(other.desks, offer.desks) {
-				booked, desks = booked+t, offer.desks
+				booked += t
+				desks = offer.desks
 			}
 		}
 		if !sched.hasTime(desks, calendar.Span{From: hour, To: hour + 60}, b.Service, booked, offer.WalkIn) {
@@ -118,14 +127,20 @@ func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
 
 // hasTime reports whether some desks can give so much of an hour to appointments, and keep a percentage for walk-ins.
 func (sched *schedule) hasTime(desks []deskTime, hour calendar.Span, service plan.ServiceID, booked time.Duration, percent int) bool {
-	working, walkIns := 0, 0
+	working := 0
 	for i := range desks {
 		working += desks[i].working.Within(hour).Minutes()
 	}
 	fits := func(walkIns int) bool { return booked*100 <= time.Duration(working*100-walkIns*percent)*time.Minute }
-	if hours := sched.hoursOf(service); fits(working) || hours.Tickets == hours.Open {
-		return fits(working)
+	hours := sched.hoursOf(service)
+	if fits(working) {
+		return true
 	}
+	if hours.Tickets == hours.Open {
+		return false
+	}
+	// Some hours have no tickets, and the percentage is kept only of the minutes in which walk-ins can come.
+	walkIns := 0
 	for i := range desks {
 		walkIns += sched.ticketsAt(desks[i].desk).Within(desks[i].working).Within(hour).Minutes()
 	}
@@ -141,7 +156,12 @@ func (sched *schedule) ticketsAt(desk int) calendar.Span {
 	at := &sched.plan.Desks[desk]
 	standsIn := slices.Contains(sched.day.StandIns(), at.ID)
 	for i := range sched.plan.Services {
-		if s := &sched.plan.Services[i]; !s.Resting && (slices.Contains(at.Services, s.ID) || standsIn && sched.day.Serves(at, s.ID)) {
+		s := &sched.plan.Services[i]
+		if s.Resting {
+			continue
+		}
+		isOwn := slices.Contains(at.Services, s.ID)
+		if isOwn || (standsIn && sched.day.Serves(at, s.ID)) {
 			hours = hours.Union(sched.hoursOf(s.ID).Tickets)
 		}
 	}

@@ -26,6 +26,7 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 	}
 	for _, date := range s.comingDates(q.Now) {
 		was, is := before.On(date), q.Plan.On(date)
+		// A service's appointments all move alike, unless an absence of some hours moves only some.
 		isHourly := slices.ContainsFunc(append(was.Entries(), is.Entries()...), func(e *plan.CalendarEntry) bool {
 			return e.What == plan.Away && e.During.Valid()
 		})
@@ -36,14 +37,18 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 			}
 			kind, known := changes[seat.Service]
 			at := s.Zone.Hours(seat.Booking)
-			if seat.Booking.Desk != "" || seat.Also[0] != "" {
-				kind = seat.venueOn(before, was.During(at)).changeTo(seat.venueOn(&q.Plan, is.During(at)))
+			if seat.narrowsDesks() {
+				from := seat.venueOn(before, was.During(at))
+				to := seat.venueOn(&q.Plan, is.During(at))
+				kind = from.changeTo(to)
 			} else if !known || isHourly {
-				kind = venueOf(before, was.During(at), seat.Service).changeTo(venueOf(&q.Plan, is.During(at), seat.Service))
+				from := venueOf(before, was.During(at), seat.Service)
+				to := venueOf(&q.Plan, is.During(at), seat.Service)
+				kind = from.changeTo(to)
 				changes[seat.Service] = kind
 			}
 			if kind != "" {
-				list = append(list, relocation{seat.ID, kind, seat.Withdrawn || seat.Desk == ""})
+				list = append(list, relocation{id: seat.ID, kind: kind, isSilent: seat.Withdrawn || seat.Desk == ""})
 			}
 		}
 	}
@@ -72,8 +77,13 @@ func (s *State) Moves(q *queue.State, before *plan.Plan) (toBuilding, toRoom []B
 
 // tellOfRelocation notifies the holder. Staff need call only about another building, since the ticket names the room.
 func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
-	b, isRoom := s.booking(moved.id), moved.kind == RoomMail
-	b.NewRoom, b.Relocated = b.NewRoom || isRoom, b.Relocated || !isRoom
+	b := s.booking(moved.id)
+	isRoom := moved.kind == RoomMail
+	if isRoom {
+		b.NewRoom = true
+	} else {
+		b.Relocated = true
+	}
 	if b.Withdrawn || moved.isSilent {
 		return
 	}
@@ -84,14 +94,16 @@ func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
 	if !isRoom {
 		s.noteReview(q, b, RelocatedMail)
 	}
+	namingPlace := []MailKind{BookedMail, MovedMail, RestoredMail, RelocatedMail}
 	kind := moved.kind
 	for _, m := range s.Outbox { // news that has not gone out must not be lost, and will name the new place
-		if m.Booking == b.ID && m.By == "" && q.AtLevel(plan.StaffLevel) && slices.Contains([]MailKind{BookedMail, MovedMail, RestoredMail, RelocatedMail}, m.Kind) {
+		if m.isWaitingFor(b.ID) && q.AtLevel(plan.StaffLevel) && slices.Contains(namingPlace, m.Kind) {
 			kind = m.Kind
 		}
 	}
 	s.notifyOfChange(b, kind, q.Now)
-	if !isRoom && !s.canMailHolder(*b) && !b.Texted && b.Contact.CanReach() {
+	isTold := s.canMailHolder(*b) || b.Texted
+	if !isRoom && !isTold && b.Contact.CanReach() {
 		b.Trouble = PlaceUntold
 	}
 }
@@ -127,10 +139,12 @@ func (s *State) tellOfDesk(q *queue.State, old, b Booking) {
 
 // changeTo returns the mail that tells of another venue, or "" if residents would go to the same door.
 func (v venue) changeTo(next venue) MailKind {
+	// An entry may move a service out of a building that has no address to compare, or back into it.
+	lacksAddress := v.building.Address == "" || next.building.Address == ""
 	switch {
 	case v.building.ID == "" || next.building.ID == "":
 		return ""
-	case !sameBuilding(v.building, next.building), v.Address != next.Address && (v.building.Address == "" || next.building.Address == ""):
+	case !sameBuilding(v.building, next.building), lacksAddress && v.Address != next.Address:
 		return RelocatedMail
 	case sameRoom(v.Room, next.Room), v.includes(next), next.includes(v):
 		return ""
@@ -145,7 +159,10 @@ func (v venue) includes(other venue) bool {
 		return false
 	}
 	desks := slices.DeleteFunc(v.day.Desks(v.service), func(d plan.Desk) bool { return d.Room == "" })
-	return len(desks) == 0 && !other.Moved || slices.ContainsFunc(desks, func(d plan.Desk) bool { return sameRoom(d.Room, other.Room) })
+	if len(desks) == 0 {
+		return !other.Moved
+	}
+	return slices.ContainsFunc(desks, func(d plan.Desk) bool { return sameRoom(d.Room, other.Room) })
 }
 
 // Relocated returns the coming appointments that one plan has at another address than the one before it.

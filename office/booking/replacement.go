@@ -13,10 +13,13 @@ func (s *State) Replacement(old Booking, now queue.Moment) (Booking, bool) {
 		return Booking{}, false
 	}
 	cancelled := []ID{old.ID}
-	for n := 0; n < len(cancelled); n++ {
+	for n := 0; n < len(cancelled); n++ { // the list grows with each replacement that was cancelled too
 		for i := range s.Bookings {
-			switch b := &s.Bookings[i]; {
-			case b.Replaces != cancelled[n] || slices.Contains(cancelled, b.ID):
+			b := &s.Bookings[i]
+			if b.Replaces != cancelled[n] || slices.Contains(cancelled, b.ID) {
+				continue
+			}
+			switch {
 			case b.Phase == Cancelled:
 				cancelled = append(cancelled, b.ID)
 			case !b.Withdrawn && !s.Past(*b, now):

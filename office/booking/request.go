@@ -63,7 +63,8 @@ func (s *State) DeskFor(q *queue.State, r Request, now queue.Moment) plan.DeskID
 	if refusal != nil {
 		return ""
 	}
-	b.ID, b.Phase, b.Withdrawn = cmp.Or(b.ID, "new"), Booked, false
+	b.ID = cmp.Or(b.ID, "new")
+	b.Phase, b.Withdrawn = Booked, false
 	date := s.Zone.Date(b.At)
 	trial := State{Zone: s.Zone, Bookings: slices.Clone(s.On(date))}
 	trial.Index()
@@ -91,7 +92,10 @@ func (r Request) search() Search {
 
 // appliedTo returns a booking with what is asked for.
 func (r Request) appliedTo(q *queue.State, b Booking) Booking {
-	b.Service, b.Also, b.At, b.People, b.Desk = r.Service, r.Also, r.At, queue.StoredPeople(r.People), r.Desk
+	b.Service, b.Also = r.Service, r.Also
+	b.At = r.At
+	b.People = queue.StoredPeople(r.People)
+	b.Desk = r.Desk
 	b.Minutes = cmp.Or(r.Minutes, UsualMinutes(q, r.Service, r.Also, r.People))
 	return b
 }
@@ -125,17 +129,22 @@ func (s *State) place(q *queue.State, old Booking, r Request, now queue.Moment) 
 	}
 	sched := s.schedule(&q.Plan, s.Zone.Date(b.At), r.search().isBlockedBy)
 	b, warning, refusal := sched.asExtra(q, b, now)
-	if refusal == nil && warning != Overlaps && warning != DeskAway && s.needsVacancy(sched, b, r.search()) {
+	if refusal != nil {
+		return b, warning, refusal
+	}
+	isGraver := warning == Overlaps || warning == DeskAway
+	if !isGraver && s.needsVacancy(sched, b, r.search()) {
 		warning = Vacated
 	}
-	if refusal == nil && warning == "" {
+	if warning == "" {
 		warning = s.offerWarning(q, sched, b, r.search(), now)
 	}
-	return b, warning, refusal
+	return b, warning, nil
 }
 
 // checkServices refuses what could be booked at no time.
 func (s *State) checkServices(q *queue.State, b Booking) *queue.Refusal {
+	canServe := func(d plan.Desk) bool { return b.isServedAt(&d) && (b.Desk == "" || b.Desk == d.ID) }
 	for _, id := range b.Services() {
 		if _, known := q.Plan.Service(id); !known {
 			return &queue.Refusal{Code: queue.UnknownService, Facts: map[string]string{"service": string(id)}}
@@ -148,7 +157,7 @@ func (s *State) checkServices(q *queue.State, b Booking) *queue.Refusal {
 		return wrongField("also")
 	case !queue.ValidPeople(b.People):
 		return wrongField("people")
-	case !slices.ContainsFunc(q.Plan.Desks, func(d plan.Desk) bool { return b.isServedAt(&d) && cmp.Or(b.Desk, d.ID) == d.ID }):
+	case !slices.ContainsFunc(q.Plan.Desks, canServe):
 		return refuse(NoCommonDesk)
 	}
 	return nil
@@ -164,7 +173,8 @@ func (sched *schedule) asExtra(q *queue.State, b Booking, now queue.Moment) (Boo
 	case !sched.letsIn(q, &b):
 		return b, "", refuse(OfficeClosed)
 	}
-	b.Extra, b.Online, b.OutsideOffers = true, false, false
+	b.Extra = true
+	b.Online, b.OutsideOffers = false, false
 	b.Despite = sched.obstacles(q, &b)
 	v := sched.visit(b)
 	if len(v.desks) == 0 {
@@ -213,7 +223,8 @@ const suggestEvery = 15
 // Suggest returns times of a date for a request, whatever its At is. They are the offers' free times. Where the offers
 // have no say about such a visit or day, they are those at which the services are open and a desk is free.
 func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue.Moment) (times []queue.Moment) {
-	b, search := r.appliedTo(q, Booking{}), r.search()
+	b := r.appliedTo(q, Booking{})
+	search := r.search()
 	if s.checkServices(q, b) != nil {
 		return nil
 	}
@@ -222,7 +233,9 @@ func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue
 		return b.Places() <= o.MostPeople() && (r.Minutes == 0 || r.Minutes == b.Places()*minutesWith(&q.Plan, &o, r.Also))
 	}
 	why := s.offerWarning(q, sched, b, search, now)
-	if !q.AtLevel(plan.StaffLevel) || why != NoOffer && why != BeyondHorizon && slices.ContainsFunc(q.Plan.OffersOf(r.Service), takes) {
+	isDayOffered := why != NoOffer && why != BeyondHorizon
+	offersDecide := func() bool { return isDayOffered && slices.ContainsFunc(q.Plan.OffersOf(r.Service), takes) }
+	if !q.AtLevel(plan.StaffLevel) || offersDecide() {
 		return s.Free(q, search, date, now)
 	}
 	for _, part := range sched.hoursOf(r.Service).Open.Parts() {
@@ -231,7 +244,8 @@ func (s *State) Suggest(q *queue.State, r Request, date calendar.Date, now queue
 			if b.At <= now {
 				continue
 			}
-			if extra, warning, refusal := sched.asExtra(q, b, now); warning == "" && refusal == nil && !s.needsVacancy(sched, extra, search) {
+			extra, warning, refusal := sched.asExtra(q, b, now)
+			if warning == "" && refusal == nil && !s.needsVacancy(sched, extra, search) {
 				times = append(times, b.At)
 			}
 		}

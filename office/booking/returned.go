@@ -62,7 +62,8 @@ func (ReturnBookings) Kind() string { return "return_bookings" }
 func (s *State) Returnable(now queue.Moment) (list []Returned) {
 	vacancies := s.returnableVacancies(now)
 	for _, b := range s.Bookings {
-		if b.Phase != Booked && b.Phase != Cancelled || s.Past(b, now) {
+		isBookedOrCancelled := b.Phase == Booked || b.Phase == Cancelled
+		if !isBookedOrCancelled || s.Past(b, now) {
 			continue
 		}
 		r := Returned{
@@ -106,15 +107,27 @@ func (s *State) Lacking(list []Returned, now queue.Moment) (lacking []Returned) 
 
 // isNewer reports whether r is newer than the booking with its identifier, which is zero if there is none.
 func (s *State) isNewer(r Returned, old Booking, now queue.Moment) bool {
-	return !s.Past(Booking{At: r.At}, now) && (old.Code == "" || old.Phase == Booked && cmp.Or(r.Changes-old.Changes, r.Edits-old.Edits) > 0)
+	switch {
+	case s.Past(Booking{At: r.At}, now):
+		return false
+	case old.Code == "": // it is missing here, or was not completed
+		return true
+	case old.Phase != Booked:
+		return false
+	case r.Changes != old.Changes:
+		return r.Changes > old.Changes
+	}
+	return r.Edits > old.Edits
 }
 
 func (r Returned) valid(now queue.Moment) bool {
 	_, isCode := CodeOfScan(ScanText(r.Code))
-	return isDigest(string(r.Booking)) && isCode && len(r.Service) <= maxSetting && r.At < now.Add(2*year) &&
-		r.Minutes > 0 && r.Minutes <= 24*60 && r.Changes >= 0 && queue.ValidPeople(r.People) && checkDetails(r.Lang, r.Contact, r.Needs) == nil &&
-		r.Also.validAfter(r.Service) && len(r.Desk) <= maxSetting && r.Edits >= 0 && checkReason(r.Reason) == nil &&
-		r.Replaces.isEmptyOrDigest() && r.Link.isEmptyOrDigest() && validVacancies(r.Vacancies, now)
+	validIDs := isDigest(string(r.Booking)) && r.Replaces.isEmptyOrDigest() && r.Link.isEmptyOrDigest()
+	validTime := r.At < now.Add(2*year) && r.Minutes > 0 && r.Minutes <= 24*60
+	validPlace := len(r.Service) <= maxSetting && r.Also.validAfter(r.Service) && len(r.Desk) <= maxSetting
+	validCounts := r.Changes >= 0 && r.Edits >= 0 && queue.ValidPeople(r.People)
+	validDetails := checkDetails(r.Lang, r.Contact, r.Needs) == nil && checkReason(r.Reason) == nil
+	return isCode && validIDs && validTime && validPlace && validCounts && validDetails && validVacancies(r.Vacancies, now)
 }
 
 func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
@@ -141,11 +154,13 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 // restoreBooking adds a returned booking, or updates old from it. The holder gets a message only about what they may
 // not know: a new code, or a change that overrides one made since the restore.
 func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queue.Moment) {
-	b, mailKind := old, MailKind("")
+	b := old
+	var mailKind MailKind
 	if old.Code == "" {
 		b = Booking{ID: r.Booking, Service: r.Service, Phase: Booked, Code: r.Code, Lang: r.Lang, Contact: r.Contact, Needs: r.Needs, Priority: r.Priority}
 		if _, taken := s.ByCode(b.Code); taken {
-			b.Code, mailKind = s.newCode(b.ID), BookedMail
+			b.Code = s.newCode(b.ID)
+			mailKind = BookedMail
 		}
 	}
 	b.At = r.At
@@ -161,7 +176,9 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 		b.Phase, b.Earlier = Cancelled, 0
 		b.forgetNeeds()
 	}
-	switch changedHere := old.Changes > 0 && (old.Changes != r.Changes || old.At != r.At || r.Cancelled); { // perhaps since the restore
+	differs := old.Changes != r.Changes || old.At != r.At || r.Cancelled
+	changedHere := old.Changes > 0 && differs // perhaps since the restore
+	switch {
 	case changedHere && r.Cancelled:
 		mailKind = CancelledMail
 	case changedHere:
@@ -181,7 +198,8 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 func (r Returned) restoreAmendments(b *Booking) {
 	if r.Edits > b.Edits {
 		b.Edits, b.Lang, b.Needs = r.Edits, r.Lang, r.Needs
-		b.Link, b.Readdressed = cmp.Or(r.Link, b.Link), max(r.Readdressed, b.Readdressed)
+		b.Link = cmp.Or(r.Link, b.Link)
+		b.Readdressed = max(r.Readdressed, b.Readdressed)
 		if !r.Cancelled || r.Untold {
 			b.Contact, b.Lost = r.Contact, false
 		}
@@ -189,7 +207,9 @@ func (r Returned) restoreAmendments(b *Booking) {
 	if b.Edits > 0 {
 		b.Service = r.Service
 	}
-	b.Also, b.Desk, b.Extra, b.Despite = r.Also, r.Desk, r.Despite != nil, r.Despite
+	b.Also, b.Desk = r.Also, r.Desk
+	b.Despite = r.Despite
+	b.Extra = r.Despite != nil
 	news := MovedMail
 	if r.Cancelled {
 		news = CancelledMail

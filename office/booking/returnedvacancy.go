@@ -38,10 +38,14 @@ func (s *State) returnableVacancies(now queue.Moment) map[ID][]ReturnedVacancy {
 }
 
 func validVacancies(list []ReturnedVacancy, now queue.Moment) bool {
-	return len(list) <= maxReturnedVacancies && !slices.ContainsFunc(list, func(v ReturnedVacancy) bool {
-		return v.At >= now.Add(2*year) || v.Minutes < 1 || v.Minutes > 24*60 ||
-			max(len(v.Service), len(v.Desk)) > maxSetting || !v.Also.validAfter(v.Service)
-	})
+	for _, v := range list {
+		validTime := v.At < now.Add(2*year) && v.Minutes > 0 && v.Minutes <= 24*60
+		validPlace := len(v.Service) <= maxSetting && v.Also.validAfter(v.Service) && len(v.Desk) <= maxSetting
+		if !validTime || !validPlace {
+			return false
+		}
+	}
+	return len(list) <= maxReturnedVacancies
 }
 
 // restoreVacancies withholds again the places that a booking had left. Of those that it has here, each stays unless
@@ -55,8 +59,13 @@ func (s *State) restoreVacancies(b Booking, list []ReturnedVacancy) {
 		}})
 	}
 	for _, v := range s.Vacancies {
+		if v.Place.ID != b.ID {
+			kept = append(kept, v)
+			continue
+		}
 		meets := func(other Vacancy) bool { return v.Place.overlap(other.Place.At, other.Place.Ends()) > 0 }
-		if v.Place.ID != b.ID || !slices.ContainsFunc(returned, meets) && (b.Phase == Cancelled || !meets(Vacancy{Place: b})) {
+		isTakenByBooking := b.Phase != Cancelled && meets(Vacancy{Place: b})
+		if !isTakenByBooking && !slices.ContainsFunc(returned, meets) {
 			kept = append(kept, v)
 		}
 	}

@@ -88,7 +88,9 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 			if now < seat.ReviewFrom {
 				due = seat.ReviewFrom
 			}
-			s.ReviewAt = min(cmp.Or(s.ReviewAt, due), due)
+			if s.ReviewAt == 0 || due < s.ReviewAt {
+				s.ReviewAt = due
+			}
 		}
 		lost := seat.Desk == "" || isCalledOff(q, seat.Booking, date)
 		if seat.Phase != Booked || seat.At < now {
@@ -98,8 +100,9 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 			s.noteOldWithdrawal(q, &seat.Booking)
 			continue
 		}
-		b, mailKind := s.booking(seat.ID), RestoredMail
+		b := s.booking(seat.ID)
 		b.Withdrawn = lost
+		mailKind := RestoredMail
 		if lost {
 			mailKind = WithdrawnMail
 		}
@@ -113,9 +116,15 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 
 // ToldOfWithdrawal returns the withdrawn appointments whose holders get a mail or an SMS about it, and so need no call.
 func (s *State) ToldOfWithdrawal(now queue.Moment) map[ID]bool {
-	told, mailGoes := make(map[ID]bool), !s.MailStuck(now)
+	told := make(map[ID]bool)
+	mailGoes := !s.MailStuck(now)
 	for i := range s.Bookings {
-		if b := &s.Bookings[i]; b.Withdrawn && b.Trouble == "" && (b.Texted || mailGoes && s.canMailHolder(*b)) {
+		b := &s.Bookings[i]
+		if !b.Withdrawn || b.Trouble != "" {
+			continue
+		}
+		isMailed := mailGoes && s.canMailHolder(*b)
+		if isMailed || b.Texted {
 			told[b.ID] = true
 		}
 	}
@@ -147,7 +156,8 @@ func (s *State) whyClosed(q *queue.State, b Booking, id plan.ServiceID) plan.Nam
 		return plan.Names{}
 	}
 	for _, e := range day.ServiceSentences(id) {
-		closes := e.What == plan.Closed && cmp.Or(e.During, at).Within(at).Valid() && slices.Contains(q.Plan.ServicesOf(*e), id)
+		closesItsTime := e.What == plan.Closed && cmp.Or(e.During, at).Within(at).Valid()
+		closes := closesItsTime && slices.Contains(q.Plan.ServicesOf(*e), id)
 		if closes || hasDesk(day.Without(e.ID)) {
 			return e.Sentence
 		}

@@ -30,9 +30,10 @@ func (c MarkRung) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Eve
 		return nil, refuse(UnknownBooking)
 	case b.Changes != c.Changes:
 		return nil, refuse(ChangedMeanwhile)
-	case b.News == "" || b.Rung == c.Rung:
+	case b.News == "" || b.Rung == c.Rung: // there is nothing to tick, or it is a repeat
 	case c.Rung:
-		b.Rung, b.RungAt, b.Trouble = true, now, ""
+		b.Rung, b.RungAt = true, now
+		b.Trouble = ""
 	default:
 		b.Rung, b.RungAt = false, 0
 	}
@@ -52,15 +53,27 @@ func (s *State) ToRing(now queue.Moment) (list []Booking) {
 
 // MustRing reports whether a booking is on the list to ring, and not ticked.
 func (s *State) MustRing(b Booking, now queue.Moment) bool {
-	return b.awaitsCall() && !b.Rung && !slices.ContainsFunc(s.Outbox, func(m Mail) bool {
-		isOnItsWay := m.Booking == b.ID && m.Kind != ReminderMail && m.Kind != EarlierMail && m.Tries == 0 && !m.isLate(now)
-		return isOnItsWay && (m.SMS && !s.SMSStuck(now) || !m.SMS && !s.MailStuck(now))
-	})
+	willTell := func(m Mail) bool { return m.Booking == b.ID && m.tellsOfChange() && s.isOnItsWay(m, now) }
+	return b.awaitsCall() && !b.Rung && !slices.ContainsFunc(s.Outbox, willTell)
+}
+
+// isOnItsWay reports whether a message can be expected to go out soon.
+func (s *State) isOnItsWay(m Mail, now queue.Moment) bool {
+	switch {
+	case m.Tries != 0 || m.isLate(now):
+		return false
+	case m.SMS:
+		return !s.SMSStuck(now)
+	}
+	return !s.MailStuck(now)
 }
 
 // Reaches reports whether a mail or an SMS would tell the holder of a change made now.
 func (s *State) Reaches(b Booking, now queue.Moment) bool {
-	return s.canMailHolder(b) && !s.isMailLate(b, now) || s.canTextHolder(b) && b.Trouble != SMSUnsent && s.SMSWorks(ByStaff, now)
+	if s.canMailHolder(b) && !s.isMailLate(b, now) {
+		return true
+	}
+	return s.canTextHolder(b) && b.Trouble != SMSUnsent && s.SMSWorks(ByStaff, now)
 }
 
 func (b *Booking) awaitsCall() bool {
@@ -86,7 +99,8 @@ func (b *Booking) setNews(news MailKind) {
 	if b.Rung || news == "" {
 		b.Was = 0
 	}
-	b.News, b.Rung, b.RungAt = news, false, 0
+	b.News = news
+	b.Rung, b.RungAt = false, 0
 }
 
 // noteWish records who wanted a move or a cancellation. A holder who asked for it knows all there is to know.
@@ -100,21 +114,29 @@ func (b *Booking) noteWish(news MailKind, byOffice bool, reason string, was queu
 	b.Reason = oneLine(reason)
 	b.setNews(news)
 	if news == MovedMail {
-		b.Was, b.Chosen = cmp.Or(b.Was, was), cmp.Or(b.Chosen, was)
+		// After several moves, both keep the time before the first.
+		b.Was = cmp.Or(b.Was, was)
+		b.Chosen = cmp.Or(b.Chosen, was)
 	}
 }
 
 // noteReview records a withdrawal, a restoration or another building.
+//
+// News can cancel out for a holder who gets neither mail nor SMS. For example, a closure withdraws an appointment, and
+// is removed before anybody has rung. Nobody needs to ring then.
 func (s *State) noteReview(q *queue.State, b *Booking, news MailKind) {
+	if !q.AtLevel(plan.StaffLevel) {
+		return
+	}
 	isUntold := b.News != "" && !b.Rung
 	heardNothing := isUntold && !s.canMailHolder(*b) && !s.canTextHolder(*b)
+	mayCancelOut := heardNothing && !b.Relocated
 	switch {
-	case !q.AtLevel(plan.StaffLevel):
-	case isUntold && b.Was != 0 && news != WithdrawnMail:
+	case isUntold && b.Was != 0 && news != WithdrawnMail: // the holder still knows only the old time
 		b.setNews(MovedMail)
-	case heardNothing && b.News == WithdrawnMail && news == RestoredMail && !b.Relocated:
+	case mayCancelOut && b.News == WithdrawnMail && news == RestoredMail:
 		b.setNews("")
-	case heardNothing && b.News == RestoredMail && news == WithdrawnMail && !b.Relocated:
+	case mayCancelOut && b.News == RestoredMail && news == WithdrawnMail:
 		b.News, b.Rung = "", true // the last call said just that
 	default:
 		b.setNews(news)
@@ -123,7 +145,12 @@ func (s *State) noteReview(q *queue.State, b *Booking, news MailKind) {
 
 // noteOldWithdrawal lists a holder whose appointment was withdrawn before the office had the list.
 func (s *State) noteOldWithdrawal(q *queue.State, b *Booking) {
-	if b.Withdrawn && b.News == "" && !b.Rung && !b.Texted && !b.Lost && (b.Trouble != "" || !s.canMailHolder(*b)) {
+	wasListed := b.News != "" || b.Rung
+	if !b.Withdrawn || wasListed || b.Lost {
+		return
+	}
+	wasMailed := b.Trouble == "" && s.canMailHolder(*b)
+	if !wasMailed && !b.Texted {
 		s.noteReview(q, s.booking(b.ID), WithdrawnMail)
 	}
 }
@@ -131,7 +158,11 @@ func (s *State) noteOldWithdrawal(q *queue.State, b *Booking) {
 // noteSent records that a message has told the holder how the booking stands.
 func (s *State) noteSent(m Mail) {
 	b := s.booking(m.Booking)
-	if b != nil && b.News != "" && m.Kind != EarlierMail && m.Kind != ConfirmMail && !s.isSuperseded(m) && (m.SMS || s.canMailHolder(*b)) {
+	if b == nil || b.News == "" {
+		return
+	}
+	saysHowItStands := m.Kind != EarlierMail && m.Kind != ConfirmMail && !s.isSuperseded(m)
+	if saysHowItStands && (m.SMS || s.canMailHolder(*b)) {
 		b.setNews("")
 	}
 }

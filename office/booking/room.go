@@ -13,8 +13,10 @@ import (
 func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times []calendar.TimeOfDay, people int) {
 	onlyThisOffer := *p
 	onlyThisOffer.Appointments = []plan.Offer{offer}
-	s, q := State{Zone: zone}, queue.State{Plan: onlyThisOffer}
-	empty, filled := s.schedule(&onlyThisOffer, date, nil), s.schedule(&onlyThisOffer, date, nil)
+	s := State{Zone: zone}
+	q := queue.State{Plan: onlyThisOffer}
+	empty := s.schedule(&onlyThisOffer, date, nil)  // finds the times
+	filled := s.schedule(&onlyThisOffer, date, nil) // counts the people
 	noonBefore, _ := zone.Moment(date.AddDays(-1), 12*60)
 	offer = offer.Filled()
 	for _, service := range offer.Services {
@@ -38,7 +40,8 @@ func (s *State) CalledOff(q *queue.State, now queue.Moment) []Booking {
 	var list []Booking
 	today := s.Zone.Date(now)
 	for _, b := range s.On(today) {
-		if (b.Phase == Booked || b.Phase == Unconfirmed) && b.At >= now && isCalledOff(q, b, today) {
+		isExpected := b.Phase == Booked || b.Phase == Unconfirmed
+		if isExpected && b.At >= now && isCalledOff(q, b, today) {
 			list = append(list, b)
 		}
 	}

@@ -121,6 +121,7 @@ func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 	}
 }
 
+// addDesks gives a visit the desks at which somebody is expected for all of its hours.
 func (v *visit) addDesks(shifts []shift, at calendar.Span) {
 	for _, shift := range shifts {
 		switch {
@@ -137,8 +138,10 @@ func (v *visit) addDesks(shifts []shift, at calendar.Span) {
 
 // isBookable reports whether an offer has the hours of a booking.
 func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, at calendar.Span, outsideOffers bool) bool {
-	return sched.offerOf(offer, id).bookable.Holds(at.From, at.To) ||
-		outsideOffers && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(at.From, at.To)
+	if sched.offerOf(offer, id).bookable.Holds(at.From, at.To) {
+		return true
+	}
+	return outsideOffers && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(at.From, at.To)
 }
 
 func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours {
@@ -168,20 +171,24 @@ func (sched *schedule) shiftsFor(offer *plan.Offer, service plan.ServiceID) []sh
 	return day.shifts
 }
 
-// shiftsOf returns those of the desks that match, and of their stand-ins.
+// shiftsOf returns the shifts of the desks that match, and of their stand-ins.
 func (sched *schedule) shiftsOf(match func(*plan.Desk) bool) (list []shift) {
 	isAnyAway := false
 	for i := range sched.plan.Desks {
 		if desk := &sched.plan.Desks[i]; match(desk) {
 			hours := sched.day.DeskHours(desk, match)
-			list, isAnyAway = append(list, shift{i, hours, true}), isAnyAway || hours != calendar.AllDay()
+			list = append(list, shift{desk: i, hours: hours, isOwn: true})
+			isAnyAway = isAnyAway || hours != calendar.AllDay()
 		}
 	}
 	if !isAnyAway {
 		return list
 	}
 	standIns := sched.day.StandIns()
-	for i := 0; len(standIns) > 0 && i < len(sched.plan.Desks); i++ {
+	if len(standIns) == 0 {
+		return list
+	}
+	for i := range sched.plan.Desks {
 		if desk := &sched.plan.Desks[i]; slices.Contains(standIns, desk.ID) && !match(desk) {
 			list = append(list, shift{desk: i, hours: sched.day.DeskHours(desk, match)})
 		}

@@ -43,9 +43,10 @@ func (s *State) SeatsAt(p *plan.Plan, date calendar.Date, now queue.Moment) []Se
 	return seats
 }
 
+// hopeForDesk gives a seat the first desk that could serve it, whoever is absent, and marks it Undecided.
 func (seat *Seat) hopeForDesk(p *plan.Plan) {
 	for i := range p.Desks {
-		if desk := &p.Desks[i]; desk.ID == seat.Booking.Desk || seat.Booking.Desk == "" && seat.isServedAt(desk) {
+		if desk := &p.Desks[i]; seat.mayGoTo(desk) {
 			seat.Desk, seat.Undecided = desk.ID, true
 			return
 		}
@@ -69,6 +70,7 @@ func (s *State) decidedAt(p *plan.Plan, date calendar.Date) queue.Moment {
 	return noon
 }
 
+// seats plans a desk for each appointment of a day: first for those within the offers, and then for the extra ones.
 func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 	sched := s.emptySchedule(p, day)
 	for _, b := range s.On(day.Date) {
@@ -77,7 +79,8 @@ func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 		}
 	}
 	unseatReplaced(sched.visits)
-	offered, isExtra := sched.visits, func(v visit) bool { return v.Extra }
+	isExtra := func(v visit) bool { return v.Extra }
+	offered := sched.visits
 	if slices.ContainsFunc(offered, isExtra) {
 		offered = slices.DeleteFunc(slices.Clone(offered), isExtra)
 	}
@@ -101,7 +104,8 @@ func assignDesks(p *plan.Plan, visits []visit) (desks map[ID]plan.DeskID, isShor
 	desks = make(map[ID]plan.DeskID)
 	for _, v := range visits {
 		m.seats = slices.DeleteFunc(m.seats, func(s seat) bool { return s.Ends() <= v.At })
-		if !m.add(v) && len(v.desks) > 0 {
+		isSeated := m.add(v)
+		if !isSeated && len(v.desks) > 0 {
 			isShort = true
 		}
 		for _, s := range m.seats {
@@ -116,10 +120,19 @@ func assignDesks(p *plan.Plan, visits []visit) (desks map[ID]plan.DeskID, isShor
 // that restoring one takes nobody's time.
 func admitted(all []visit) []visit {
 	in := make([]visit, len(all)) // zero until it is admitted
-	for _, round := range [...]struct{ touched, standIns, withdrawn bool }{
-		{}, {touched: true}, {touched: true, standIns: true}, {standIns: true, withdrawn: true}, {true, true, true},
-	} {
-		for i := range in {
+	rounds := [...]struct {
+		touched   bool // it also admits visits of which a desk is away
+		standIns  bool // it also uses the desks of stand-ins
+		withdrawn bool // it is for the withdrawn visits, and no others
+	}{
+		{},
+		{touched: true},
+		{touched: true, standIns: true},
+		{withdrawn: true, standIns: true},
+		{withdrawn: true, touched: true, standIns: true},
+	}
+	for _, round := range rounds {
+		for i := range in { // those that are admitted may move to a stand-in, to make room
 			if in[i].ID != "" && round.standIns {
 				in[i] = all[i]
 			}
@@ -128,7 +141,8 @@ func admitted(all []visit) []visit {
 			if !round.standIns {
 				v.desks = v.desks[:v.ownDesks]
 			}
-			if in[i].ID == "" && v.Withdrawn == round.withdrawn && (round.touched || !v.lacksDesk) && hasDeskBeside(in, v) {
+			isItsRound := v.Withdrawn == round.withdrawn && (round.touched || !v.lacksDesk)
+			if in[i].ID == "" && isItsRound && hasDeskBeside(in, v) {
 				in[i] = v
 			}
 		}
@@ -139,21 +153,27 @@ func admitted(all []visit) []visit {
 // hasDeskBeside reports whether other visits leave a desk for the whole of v.
 func hasDeskBeside(others []visit, v visit) bool {
 	var meeting []*visit
-	starts, ends := []queue.Moment{v.At}, v.Ends()
+	starts := []queue.Moment{v.At} // desks can only get short where a visit begins
+	ends := v.Ends()
 	for i := range others {
 		if other := &others[i]; other.At < ends && v.At < other.ends() {
-			meeting, starts = append(meeting, other), append(starts, max(v.At, other.At))
+			meeting = append(meeting, other)
+			starts = append(starts, max(v.At, other.At))
 		}
 	}
-	return !slices.ContainsFunc(slices.Compact(starts), func(at queue.Moment) bool {
+	for _, at := range slices.Compact(starts) {
 		var m matching
 		for _, other := range meeting {
 			if other.At <= at && at < other.ends() {
 				m.add(*other)
 			}
 		}
-		return !m.add(v)
-	})
+		isSeated := m.add(v)
+		if !isSeated {
+			return false
+		}
+	}
+	return true
 }
 
 // Displaced returns the coming appointments for which a plan has no hours or no desk. Those that are still Undecided

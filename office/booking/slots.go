@@ -118,8 +118,9 @@ func (s *State) slotFor(q *queue.State, b Booking, search Search, minutes int, n
 		for _, slot := range s.slots(q, schedule, offer, search, now) {
 			isWanted := slot.At == b.At && (minutes == 0 || minutes == slot.Minutes)
 			if isWanted && schedule.fits(schedule.poolOf(q, offer, b.Service), slot) && s.fitsAlso(q, schedule, search, &slot, now) {
-				b.Desk, b.Extra, b.Despite = slot.Desk, false, nil
-				b.Minutes, b.Online, b.OutsideOffers = slot.Minutes, slot.Online, schedule.replacesTicket(offer, slot)
+				b.Desk, b.Minutes, b.Online = slot.Desk, slot.Minutes, slot.Online
+				b.Extra, b.Despite = false, nil
+				b.OutsideOffers = schedule.replacesTicket(offer, slot)
 				return b, nil
 			}
 		}
@@ -141,23 +142,28 @@ func (sched *schedule) isChangedByEntries(offer *plan.Offer, id plan.ServiceID) 
 // replacesTicket reports whether a slot lies outside its offer's own hours, at a time without tickets.
 func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
 	at := sched.zone.Hours(slot)
-	return !offer.WhenOpen && !offer.Hours[sched.day.Date.Weekday()].Holds(at.From, at.To) && !sched.hoursOf(slot.Service).Tickets.Holds(at.From, at.To)
+	isInOwnHours := offer.WhenOpen || offer.Hours[sched.day.Date.Weekday()].Holds(at.From, at.To)
+	return !isInOwnHours && !sched.hoursOf(slot.Service).Tickets.Holds(at.From, at.To)
 }
 
 // slots returns a booking for each slot that an offer has on a date and that may be taken now,
 // whether or not it is free.
 func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) []Booking {
-	people, date := s.peopleFor(offer, search), sched.day.Date
+	people := s.peopleFor(offer, search)
+	date := sched.day.Date
 	earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, date, now)
 	if people == 0 || !isOpen || !search.Also.validAfter(search.Service) {
 		return nil
 	}
-	hours, length := sched.offerOf(&offer, search.Service).bookable, calendar.TimeOfDay(people*minutesWith(sched.plan, &offer, search.Also))
-	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(&offer, search.Service), func(s shift) bool { return s.hours.Valid() }) {
+	hours := sched.offerOf(&offer, search.Service).bookable
+	length := calendar.TimeOfDay(people * minutesWith(sched.plan, &offer, search.Also))
+	isStaffed := func(s shift) bool { return s.hours.Valid() }
+	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(&offer, search.Service), isStaffed) {
 		return nil
 	}
 	open := sched.hoursOf(search.Service).Open
-	if !hours.HasBreak() || open.HasBreak() && sched.isChangedByEntries(&offer, search.Service) {
+	// An offer with a break of its own keeps its times, unless the calendar has changed the day.
+	if !hours.HasBreak() || (open.HasBreak() && sched.isChangedByEntries(&offer, search.Service)) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap) // so that the next slots begin when it ends
 		}
@@ -167,7 +173,8 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 		for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
 			at, exists := s.Zone.Moment(date, t)
 			b := Booking{Service: search.Service, Also: search.Also, Desk: search.desk, At: at, Minutes: int(length), Online: search.ByStaff == Online}
-			if exists && at > earliest && open.Holds(t, t+length) && !isClosedToNew(q, b, date) {
+			isAhead := exists && at > earliest
+			if isAhead && open.Holds(t, t+length) && !isClosedToNew(q, b, date) {
 				list = append(list, b)
 			}
 		}
@@ -181,7 +188,9 @@ func (s *State) bookableFrom(offer *plan.Offer, channel Channel, date calendar.D
 	case today.AddDays(offer.Horizon).Before(date):
 		return 0, false
 	case channel == Online:
-		return now.Add(time.Duration(offer.Notice) * time.Minute), !date.Before(today.AddDays(offer.NoticeDays))
+		earliest := now.Add(time.Duration(offer.Notice) * time.Minute)
+		firstDay := today.AddDays(offer.NoticeDays)
+		return earliest, !date.Before(firstDay)
 	}
 	return now, true
 }
@@ -221,7 +230,10 @@ func isCalledOff(q *queue.State, b Booking, date calendar.Date) bool {
 }
 
 func isServiceCalledOff(q *queue.State, b *Booking, id plan.ServiceID) bool {
-	if stop, stopped := q.Stopped(id, b.At); !q.Day.Open || stopped && !stop.Pause {
+	if !q.Day.Open {
+		return true
+	}
+	if stop, stopped := q.Stopped(id, b.At); stopped && !stop.Pause {
 		return true
 	}
 	if q.Day.ByPlan && usesCalendar(&q.Plan) { // the day's hours lag behind an entry until the leader has changed them
@@ -249,7 +261,9 @@ func (s *State) onlineUntil(q *queue.State, id plan.ServiceID, at, now queue.Mom
 	until := at
 	for _, offer := range q.Plan.OffersOf(id) {
 		until = min(until, at.Add(-time.Duration(offer.Notice)*time.Minute))
-		if midnight, _ := s.Zone.Moment(s.Zone.Date(at).AddDays(1-offer.NoticeDays), 0); offer.NoticeDays > 0 && midnight > now {
+		firstDayTooLate := s.Zone.Date(at).AddDays(1 - offer.NoticeDays)
+		midnight, _ := s.Zone.Moment(firstDayTooLate, 0)
+		if offer.NoticeDays > 0 && midnight > now {
 			until = min(until, midnight)
 		}
 	}

@@ -26,7 +26,8 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 
 // nextEnd returns when the next phase or claim ends, or zero.
 func (s *State) nextEnd(q *queue.State) queue.Moment {
-	if s.claimEnds != 0 && q.AtLevel(queue.WayBackLevel) && (s.nextExpiry == 0 || s.claimEnds < s.nextExpiry) {
+	claimEndsFirst := s.claimEnds != 0 && (s.nextExpiry == 0 || s.claimEnds < s.nextExpiry)
+	if claimEndsFirst && q.AtLevel(queue.WayBackLevel) {
 		return s.claimEnds
 	}
 	return s.nextExpiry
@@ -39,7 +40,8 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 		if end == s.nextExpiry {
 			s.expire(q, s.find(func(b *Booking) bool { return b.Until == end }))
 		} else {
-			s.endDoubtfulClaim(&s.Outbox[slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.isAbandoned(end) })], end)
+			i := slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.isAbandoned(end) })
+			s.endDoubtfulClaim(&s.Outbox[i], end)
 		}
 		s.Index()
 	}

@@ -63,7 +63,9 @@ func CodeOfScan(text string) (string, bool) {
 func (s *State) newCode(id ID) string {
 	for sum := sha256.Sum256([]byte(id)); ; sum = sha256.Sum256(sum[:]) {
 		code := fmt.Sprintf("%06d", binary.BigEndian.Uint64(sum[:])%1_000_000)
-		if _, taken := s.ByCode(code); !taken && !slices.ContainsFunc(s.onlyHidden(), func(b Booking) bool { return b.Code == code }) {
+		_, taken := s.ByCode(code)
+		hasCode := func(b Booking) bool { return b.Code == code }
+		if !taken && !slices.ContainsFunc(s.onlyHidden(), hasCode) {
 			return code
 		}
 	}

@@ -103,8 +103,11 @@ func (s *State) recordMailResult(m Mail, trouble Trouble, now queue.Moment) {
 // endDoubtfulClaim ends a claim of which nobody knows whether its mail went out. A link to confirm is sent again,
 // since getting that twice does no harm, and an SMS, since its gateway refuses a repeat.
 func (s *State) endDoubtfulClaim(m *Mail, now queue.Moment) {
-	if b, _ := s.Booking(m.Booking); m.Kind == ConfirmMail && b.Unsent || m.SMS && m.Repeatable(now) && m.Tries < maxTries && !s.isSuperseded(*m) {
-		m.postpone(now.Add(-firstRetryDelay))
+	b, _ := s.Booking(m.Booking)
+	isAwaitedLink := m.Kind == ConfirmMail && b.Unsent
+	isRepeatableSMS := m.SMS && m.Repeatable(now) && m.Tries < maxTries
+	if isAwaitedLink || (isRepeatableSMS && !s.isSuperseded(*m)) {
+		m.postpone(now.Add(-firstRetryDelay)) // so the first repeat is due at once
 		return
 	}
 	s.finishMail(*m, MailDoubtful, now)
@@ -112,7 +115,8 @@ func (s *State) endDoubtfulClaim(m *Mail, now queue.Moment) {
 
 // isMailLate reports whether mail to the holder of a booking has failed, or is likely to.
 func (s *State) isMailLate(b Booking, now queue.Moment) bool {
-	return b.Trouble != "" || s.MailStuck(now) || slices.ContainsFunc(s.Outbox, func(m Mail) bool { return !m.SMS && m.Booking == b.ID && m.isLate(now) })
+	isLate := func(m Mail) bool { return !m.SMS && m.Booking == b.ID && m.isLate(now) }
+	return b.Trouble != "" || s.MailStuck(now) || slices.ContainsFunc(s.Outbox, isLate)
 }
 
 // troubleAfter returns a booking's trouble after a change. A change clears it, unless staff made the change and the

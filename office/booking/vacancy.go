@@ -37,7 +37,8 @@ func (s *State) WouldVacate(q *queue.State, b Booking, to, now queue.Moment) boo
 		return false
 	}
 	sched := s.emptySchedule(&q.Plan, q.Plan.On(s.Zone.Date(b.At)))
-	return len(sched.vacantVisits(append(slices.Clip(s.Vacancies), v))) > len(sched.vacantVisits(s.Vacancies))
+	withIt := append(slices.Clip(s.Vacancies), v)
+	return len(sched.vacantVisits(withIt)) > len(sched.vacantVisits(s.Vacancies))
 }
 
 // vacate keeps a booking's place from the public, and reports whether it had one.
@@ -51,10 +52,15 @@ func (s *State) vacate(q *queue.State, b Booking, now queue.Moment) bool {
 
 // isMoveBack reports whether a move to a time undoes one by the office.
 func (s *State) isMoveBack(b Booking, to queue.Moment) bool {
-	return to != 0 && to == b.Chosen || slices.ContainsFunc(s.Vacancies, func(v Vacancy) bool { return v.Place.ID == b.ID && v.Place.At == to })
+	if to != 0 && to == b.Chosen {
+		return true
+	}
+	return slices.ContainsFunc(s.Vacancies, func(v Vacancy) bool { return v.Place.ID == b.ID && v.Place.At == to })
 }
 
 // useVacancies takes the time of a booking by staff out of the vacancies: one at each moment, and its own first.
+// For example, 10:00-10:30 is vacant and staff book 10:15-10:45. Then 10:00-10:15 stays vacant, and 10:30-10:45 is taken
+// out of another vacancy, if there is one.
 func (s *State) useVacancies(q *queue.State, b Booking) {
 	meets := func(v Vacancy) bool { return v.Place.overlap(b.At, b.Ends()) > 0 }
 	if !slices.ContainsFunc(s.Vacancies, meets) {
@@ -62,8 +68,12 @@ func (s *State) useVacancies(q *queue.State, b Booking) {
 	}
 	desks := s.emptySchedule(&q.Plan, q.Plan.On(s.Zone.Date(b.At))).deskIDs(b)
 	suits := func(v Vacancy) bool {
+		if !meets(v) {
+			return false
+		}
 		sharesDesk := slices.ContainsFunc(desks, func(id plan.DeskID) bool { return slices.Contains(v.Desks, id) })
-		return meets(v) && (sharesDesk && b.isAmong(v.Place.Services()) || slices.Equal(desks, v.Desks))
+		sharesDeskAndService := sharesDesk && b.isAmong(v.Place.Services())
+		return sharesDeskAndService || slices.Equal(desks, v.Desks)
 	}
 	i := slices.IndexFunc(s.Vacancies, func(v Vacancy) bool { return v.Place.ID == b.ID && suits(v) })
 	if i < 0 {
@@ -85,7 +95,8 @@ func (s *State) useVacancies(q *queue.State, b Booking) {
 // partsOutside returns the parts of a booking before and after another that overlaps it.
 func partsOutside(b, other Booking) (parts []Booking) {
 	for _, part := range []queue.Interval{{From: b.At, To: other.At}, {From: other.Ends(), To: b.Ends()}} {
-		b.At, b.Minutes = part.From, int(part.To.Since(part.From)/time.Minute)
+		b.At = part.From
+		b.Minutes = int(part.To.Since(part.From) / time.Minute)
 		if b.Minutes > 0 {
 			parts = append(parts, b)
 		}
@@ -142,16 +153,19 @@ func (s *State) needsVacancy(sched *schedule, b Booking, search Search) bool {
 
 // vacantVisits returns the day's vacancies as visits. A desk that a block or a later absence has removed stands for one
 // vacancy at a time, or one meeting would cost two places.
+// For example, a clerk moves her 10:00 appointment for a meeting, and also blocks that hour. The block takes her desk
+// already, so the vacancy must not take her colleague's too.
 func (sched *schedule) vacantVisits(all []Vacancy) (visits []visit) {
 	var explained []Booking // each with the Desk that is gone
 	for i := range all {
 		if sched.zone.Date(all[i].Place.At) != sched.day.Date {
 			continue
 		}
-		place, left := all[i].Place, sched.deskIDs(all[i].Place)
+		place := all[i].Place
+		left := sched.deskIDs(place)
 		gone := slices.IndexFunc(all[i].Desks, func(id plan.DeskID) bool {
-			return !slices.Contains(left, id) &&
-				!slices.ContainsFunc(explained, func(o Booking) bool { return o.Desk == id && o.overlap(place.At, place.Ends()) > 0 })
+			usesThisDesk := func(o Booking) bool { return o.Desk == id && o.overlap(place.At, place.Ends()) > 0 }
+			return !slices.Contains(left, id) && !slices.ContainsFunc(explained, usesThisDesk)
 		})
 		if gone >= 0 {
 			place.Desk = all[i].Desks[gone]

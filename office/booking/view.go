@@ -58,7 +58,8 @@ type View struct {
 // View returns the view of a booking, or false if there is none or its day is over.
 func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	b, known := s.Booking(id)
-	expired := (b.Phase == Held || b.Phase == Unconfirmed) && b.Until <= now && !b.completesOnTimeout()
+	isTemporary := b.Phase == Held || b.Phase == Unconfirmed
+	expired := isTemporary && b.Until <= now && !b.completesOnTimeout()
 	if !known || expired || b.Phase == Proposed || s.Past(b, now) {
 		return View{}, false
 	}
@@ -71,17 +72,30 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		excusedUntil = last
 	}
 	_, isReplaced := s.Replacement(b, now)
+	isWithdrawn := b.Phase == Booked && b.Withdrawn
+	mayWarnOfMail := b.Phase != Held || q.AtLevel(queue.WayBackLevel)
 	var relinked ID
 	if b.Link != "" {
 		relinked = b.ID
 	}
 	return View{
-		Service: b.Service, At: b.At, Minutes: b.Minutes, People: b.People, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
-		Mails: s.canMailHolder(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: proposal.At, ProposedUntil: proposal.Until,
-		Displaced: b.Phase == Booked && b.Withdrawn || s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.completesOnTimeout(), SMS: s.smsPromise(b, now),
-		MailLate: s.isMailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)), Reason: s.WhyWithdrawn(q, b),
-		ExcusedUntil: excusedUntil, Place: s.ownPlace(q, b), Also: b.Also, ByOffice: b.ByOffice, OfficeReason: b.Reason,
-		Lengthened: b.IsLengthened(&q.Plan), Replaced: isReplaced, Booking: relinked, Link: b.Link, Readdressed: b.Readdressed,
+		Service: b.Service, Also: b.Also, At: b.At, Minutes: b.Minutes, People: b.People,
+		Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes, Ticket: b.Ticket,
+		Booking: relinked, Link: b.Link, Readdressed: b.Readdressed,
+		Earlier: b.Earlier != 0, ProposedAt: proposal.At, ProposedUntil: proposal.Until,
+		ByOffice: b.ByOffice, OfficeReason: b.Reason, Replaced: isReplaced,
+
+		Displaced:    isWithdrawn || s.isDisplaced(q, b, now),
+		Reason:       s.WhyWithdrawn(q, b),
+		Place:        s.ownPlace(q, b),
+		Lengthened:   b.IsLengthened(&q.Plan),
+		ExcusedUntil: excusedUntil,
+
+		Mails:    s.canMailHolder(b),
+		MailLate: mayWarnOfMail && s.isMailLate(b, now),
+		SMS:      s.smsPromise(b, now),
+		Lost:     b.Lost,
+		Kept:     b.completesOnTimeout(),
 	}, true
 }
 
@@ -97,5 +111,8 @@ func (s *State) ownPlace(q *queue.State, b Booking) plan.Place {
 func (s *State) isDisplaced(q *queue.State, b Booking, now queue.Moment) bool {
 	date := s.Zone.Date(b.At)
 	unseated := func(seat Seat) bool { return seat.ID == b.ID && seat.Desk == "" }
-	return b.Phase == Booked && b.At >= now && (isCalledOff(q, b, date) || slices.ContainsFunc(s.SeatsAt(&q.Plan, date, now), unseated))
+	if b.Phase != Booked || b.At < now {
+		return false
+	}
+	return isCalledOff(q, b, date) || slices.ContainsFunc(s.SeatsAt(&q.Plan, date, now), unseated)
 }

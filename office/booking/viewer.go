@@ -62,7 +62,8 @@ func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
 	date, at := v.Zone.Date(b.At), v.Zone.Hours(b)
 	for i := range p.Calendar { // lists ask about every appointment, so only a stand-in's days are resolved
 		if e := &p.Calendar[i]; slices.Contains(e.StandIns, v.Desk.ID) && e.When.Has(date) {
-			return p.On(date).StandsIn(v.Desk.ID, func(d *plan.Desk) bool { return d.Offers(b.Service) }).Holds(at.From, at.To)
+			hours := p.On(date).StandsIn(v.Desk.ID, func(d *plan.Desk) bool { return d.Offers(b.Service) })
+			return hours.Holds(at.From, at.To)
 		}
 	}
 	return false
@@ -70,11 +71,15 @@ func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
 
 // isOwn reports whether a service belongs to the viewer's desk or its department. One that is gone is every desk's.
 func (v Viewer) isOwn(p *plan.Plan, id plan.ServiceID) bool {
+	if v.Desk.ID == "" {
+		return false
+	}
 	service, known := p.Service(id)
-	return v.Desk.ID != "" && (!known || service.Department == v.Desk.Department || v.Desk.Offers(id))
+	return !known || service.Department == v.Desk.Department || v.Desk.Offers(id)
 }
 
 // helpsWith reports whether an appointment is for today, and the viewer's desk now calls its service's tickets.
 func (v Viewer) helpsWith(q *queue.State, b Booking, now queue.Moment) bool {
-	return v.Desk.ID != "" && q.Day.Opens <= b.At && b.At < q.Day.Closes && q.Serves(v.Desk.ID, b.Service, now)
+	isToday := q.Day.Opens <= b.At && b.At < q.Day.Closes
+	return v.Desk.ID != "" && isToday && q.Serves(v.Desk.ID, b.Service, now)
 }

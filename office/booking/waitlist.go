@@ -63,6 +63,8 @@ func (w waitlistPosition) compare(o waitlistPosition) int {
 	return cmp.Or(cmp.Compare(w.since, o.since), cmp.Compare(w.id, o.id))
 }
 
+func (b *Booking) waitsForEarlier() bool { return b.Phase == Booked && b.Earlier != 0 }
+
 // endProposal passes the place that is kept for a booking, if any, to the next on the list.
 func (s *State) endProposal(q *queue.State, id ID, now queue.Moment) {
 	proposal, proposed := s.Proposal(id)
@@ -106,13 +108,15 @@ func (s *State) propose(q *queue.State, at queue.Moment, after waitlistPosition,
 	for _, w := range s.waitlistAfter(at, after) {
 		b, _ := s.Booking(w.id)
 		if !b.isInSlots() {
-			if s.proposeWithin(q, b, queue.Interval{From: at, To: at + 1}, now) {
+			isProposed := s.proposeWithin(q, b, queue.Interval{From: at, To: at + 1}, now)
+			if isProposed {
 				return
 			}
 			continue
 		}
 		for place := range b.Places() {
-			if s.proposeTo(q, b, at.Add(-b.untilPlace(place)), now) {
+			isProposed := s.proposeTo(q, b, at.Add(-b.untilPlace(place)), now)
+			if isProposed {
 				return
 			}
 		}
@@ -151,8 +155,10 @@ func (s *State) proposeTo(q *queue.State, b Booking, at, now queue.Moment) bool 
 
 // proposalEnd returns until when a place is kept for somebody who is told of it now. The night does not count, unless
 // the place is before the next noon: it would then be gone before anybody else could be asked.
+// For example, a proposal that is made an hour before the night has the rest of ProposeFor in the morning.
 func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Moment {
-	end, nextDay := now.Add(ProposeFor), s.Zone.Date(now)
+	end := now.Add(ProposeFor)
+	nextDay := s.Zone.Date(now)
 	if s.Zone.TimeOfDay(now) >= nightTo {
 		nextDay = nextDay.AddDays(1)
 	}
@@ -170,7 +176,8 @@ func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Momen
 func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 	var searches []Search
 	for _, b := range s.Bookings {
-		if search := (Search{Service: b.Service, Also: b.Also}); b.Phase == Booked && b.Earlier != 0 && !slices.Contains(searches, search) {
+		search := Search{Service: b.Service, Also: b.Also}
+		if b.waitsForEarlier() && !slices.Contains(searches, search) {
 			searches = append(searches, search)
 		}
 	}
@@ -198,8 +205,11 @@ func (s *State) waitlistAfter(at queue.Moment, after waitlistPosition) []waitlis
 	}
 	var list []waitlistPosition
 	for _, b := range s.Bookings {
+		if !b.waitsForEarlier() || hasProposal[b.ID] || !s.canMailHolder(b) {
+			continue
+		}
 		w := waitlistPosition{b.Earlier, b.ID}
-		if b.Phase == Booked && b.Earlier != 0 && !hasProposal[b.ID] && w.compare(after) > 0 && s.canMailHolder(b) && s.Zone.Date(at).Before(s.Zone.Date(b.At)) {
+		if w.compare(after) > 0 && s.Zone.Date(at).Before(s.Zone.Date(b.At)) {
 			list = append(list, w)
 		}
 	}
