@@ -71,7 +71,8 @@ func (a Account) Unanswered() (calls []Step) {
 		case s.What.Calls():
 			pending = append(pending, s)
 		case s.What == Absent, s.What == Missed:
-			calls, pending = append(calls, pending...), nil
+			calls = append(calls, pending...)
+			pending = nil
 		default:
 			pending = nil
 		}

@@ -80,10 +80,12 @@ type span struct {
 const forever = queue.Moment(1<<63 - 1)
 
 func waitsOf(t history.Ticket) waitingTicket {
-	w, undone := waitingTicket{Ticket: t}, queue.VoidMoves(t.Moves)
+	undone := queue.VoidMoves(t.Moves)
+	w := waitingTicket{Ticket: t}
 	w.spans = []span{{from: t.Issued, to: forever}}
 	for i, m := range t.Moves {
-		last, what := &w.spans[len(w.spans)-1], stepKindOf(t, i)
+		last := &w.spans[len(w.spans)-1]
+		what := stepKindOf(t, i)
 		m.At = m.When()
 		if isReplayed(m) {
 			m.At = calledAloudAt(t, m)
@@ -93,29 +95,30 @@ func waitsOf(t history.Ticket) waitingTicket {
 		}
 		last.to = min(last.to, m.At)
 		if m.Phase == queue.Waiting {
-			w.spans = append(w.spans, span{m.At, forever, what == Absent || what == Postponed})
+			w.spans = append(w.spans, span{from: m.At, to: forever, paused: what == Absent || what == Postponed})
 		}
 	}
 	return w
 }
 
-// passedBy returns the first call by which o went first. If there is none, elsewhere reports whether o
+// passedBy returns the first call by which another ticket went first. If there is none, elsewhere reports whether it
 // came later and was called in another queue meanwhile.
 func (w waitingTicket) passedBy(other history.Ticket) (_ Ahead, elsewhere bool) {
 	undone := queue.VoidMoves(other.Moves)
 	for i, m := range other.Moves {
-		if isReplayed(m) && m.Phase == queue.Called {
+		switch {
+		case isReplayed(m) && m.Phase == queue.Called:
 			m.At = calledAloudAt(other, m)
-		} else if m.Happened != 0 && trace.IsSilentCall(m) && !undone[i] {
+		case m.Happened != 0 && trace.IsSilentCall(m) && !undone[i]: // a visit that was recorded afterwards
 			m.At = m.Happened
-		} else if m.Why == nil || undone[i] {
+		case m.Why == nil || undone[i]: // it is no call, or was taken back
 			continue
 		}
 		during := slices.IndexFunc(w.spans, func(s span) bool { return s.from < m.At && m.At < s.to })
 		switch {
 		case m.Why != nil && slices.Contains(m.Why.PassedOver, w.ID):
 			return Ahead{other.Number(), m.At, cmp.Or(recordedReason(other, i), Weighted)}, false
-		case during < 0 || other.Issued <= w.Issued:
+		case during < 0 || other.Issued <= w.Issued: // w was not waiting, or the other came first
 		case legAt(other, m.At).Service == legAt(w.Ticket, m.At).Service:
 			return Ahead{other.Number(), m.At, w.notOfferedReason(other, i, w.spans[during])}, false
 		case !trace.IsSilentCall(m):
@@ -145,11 +148,18 @@ func recordedReason(other history.Ticket, i int) Why {
 }
 
 // hadPriorityAt reports whether a ticket was preferential or booked at its i-th move.
+// Only its last class is stored, so the next change tells: a priority that ended later was still there.
 func hadPriorityAt(t history.Ticket, i int) bool {
 	undone := queue.VoidMoves(t.Moves)
 	for j := i; j < len(t.Moves); j++ {
-		if what := t.Moves[j].What; !undone[j] && (what == queue.TicketFavoured{}.Kind() || what == queue.FavourEnded{}.Kind()) {
-			return what == queue.FavourEnded{}.Kind()
+		if undone[j] {
+			continue
+		}
+		switch t.Moves[j].What {
+		case queue.TicketFavoured{}.Kind():
+			return false
+		case queue.FavourEnded{}.Kind():
+			return true
 		}
 	}
 	return t.Class.Favoured()

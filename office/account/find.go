@@ -43,7 +43,11 @@ func (s Shelf) findTicket(q Question) Answer {
 	var a Answer
 	var found []history.Ticket
 	var endedOn []int
-	for i := first; i < len(s.Dates) && i <= first+maxNights && (len(found) == 0 || s.Dates[i-1] == q.Date); i++ {
+	for i := first; i < len(s.Dates) && i <= first+maxNights; i++ {
+		// The day after the date is always read, since another ticket of that number may have stayed overnight.
+		if len(found) > 0 && s.Dates[i-1] != q.Date {
+			break
+		}
 		d, hasFile := s.Read(i)
 		a.Missing = a.Missing || !hasFile
 		if !hasFile && s.Dates[i] == q.Date {
@@ -61,8 +65,12 @@ func (s Shelf) findTicket(q Question) Answer {
 		return a
 	}
 	t, last := found[q.Nth], endedOn[q.Nth]
+	firstDay := last // on which it was in the queue
+	for t.Nights > 0 && firstDay > 0 && s.Dates[firstDay-1] >= s.issuedOn(t) {
+		firstDay--
+	}
 	var days []history.Day
-	for i := last; i == last || i >= 0 && t.Nights > 0 && s.Dates[i] >= s.issuedOn(t); i-- {
+	for i := last; i >= firstDay; i-- {
 		d, hasFile := s.Read(i)
 		if !hasFile {
 			return Answer{Missing: true}

@@ -32,9 +32,13 @@ type ListedService struct {
 
 // list returns the tickets that were in the queue on a date.
 func (s Shelf) list(date string) Answer {
-	l, seen := List{Services: map[plan.ServiceID]ListedService{}}, map[string]int{}
+	l := List{Services: map[plan.ServiceID]ListedService{}}
+	seen := map[string]int{} // how many tickets have had each number
 	first := slices.Index(s.Dates, date)
-	for i := first; first >= 0 && i < len(s.Dates) && i <= first+maxNights; i++ {
+	if first < 0 {
+		return Answer{List: &l}
+	}
+	for i := first; i < len(s.Dates) && i <= first+maxNights; i++ {
 		d, hasFile := s.Read(i)
 		if !hasFile && s.Dates[i] == date {
 			return Answer{Missing: true}

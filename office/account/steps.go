@@ -87,6 +87,12 @@ var stepKinds = map[string]What{
 	queue.ServiceCorrected:           Corrected,
 }
 
+// The steps of two moves whose meaning depends on the phase that they lead to.
+var (
+	replayedSteps = map[queue.Phase]What{queue.Called: CalledAloud, queue.Finished: Served, queue.Missed: Missed}
+	reopenedSteps = map[queue.Phase]What{queue.Waiting: WaitsAgain, queue.Parked: Parked, queue.Serving: Started}
+)
+
 func stepsOf(t history.Ticket, names dayNames) (all []Step) {
 	undone := queue.VoidMoves(t.Moves)
 	for i, m := range t.Moves {
@@ -109,14 +115,14 @@ func stepsOf(t history.Ticket, names dayNames) (all []Step) {
 func stepKindOf(t history.Ticket, i int) What {
 	switch m := t.Moves[i]; {
 	case isReplayed(m):
-		return map[queue.Phase]What{queue.Called: CalledAloud, queue.Finished: Served, queue.Missed: Missed}[m.Phase]
+		return replayedSteps[m.Phase]
 	case !m.Phase.Live() && isByDayClose(t, i):
 		if t.Emergency { // it was called before, and the office learned that later
 			return ""
 		}
 		return Closed
 	case m.What == queue.DayOpened{}.Kind():
-		return map[queue.Phase]What{queue.Waiting: WaitsAgain, queue.Parked: Parked, queue.Serving: Started}[m.Phase]
+		return reopenedSteps[m.Phase]
 	case trace.IsSilentCall(m) && m.Reason == queue.CameWithoutTicket:
 		return NoTicket
 	case trace.IsSilentCall(m):
@@ -141,6 +147,7 @@ func isByDayClose(t history.Ticket, i int) bool {
 	return t.AtClose
 }
 
+// isReplayed reports whether a move is the later report of a desk that had no connection.
 func isReplayed(m queue.Move) bool { return m.What == queue.CallReplayed{}.Kind() }
 
 // calledAloudAt returns when a desk without a connection made the call that it reported by m.

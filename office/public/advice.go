@@ -41,9 +41,16 @@ func (a Advice) Given() bool { return a.Cause != "" }
 // Concerns reports whether a display should show the advice of a queue in which so many wait. One that lasts all day
 // is always shown, since those who have come early for an appointment are not counted.
 func (a Advice) Concerns(waiting int) bool {
-	return a.Cause == Absence || a.Cause == ClerkLeft || a.Given() && waiting > 0
+	if a.lastsAllDay() {
+		return true
+	}
+	return a.Given() && waiting > 0
 }
 
+func (a Advice) lastsAllDay() bool { return a.Cause == Absence || a.Cause == ClerkLeft }
+
+// adviceOn returns the advice for a service on a date. It names the front office only if that is another department
+// in the same building, at the same address, and somebody is expected there.
 func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) Advice {
 	a := Advice{Cause: cause}
 	if cause == Absence {
@@ -53,13 +60,17 @@ func adviceOn(p *plan.Plan, id plan.ServiceID, date calendar.Date, cause Cause) 
 	service, _ := p.Service(id)
 	own, _ := p.Department(service.Department)
 	front, exists := p.FrontDepartment()
-	if !exists || front.ID == own.ID || front.Site != own.Site || isAllAbsent(p, front.ID, date) || IsShut(p, p.On(date), front.ID) {
+	if !exists || front.ID == own.ID || front.Site != own.Site {
 		return a
 	}
-	if p.On(date).Address(front.ID, "") != p.On(date).Address(own.ID, id) {
+	if isAllAbsent(p, front.ID, date) {
 		return a
 	}
-	if places := PlacesOfDepartmentOn(p, p.On(date), front); len(places) > 0 && len(places[0].Rooms) > 0 {
+	day := p.On(date)
+	if IsShut(p, day, front.ID) || day.Address(front.ID, "") != day.Address(own.ID, id) {
+		return a
+	}
+	if places := PlacesOfDepartmentOn(p, day, front); len(places) > 0 && len(places[0].Rooms) > 0 {
 		a.Room, a.Floor = places[0].Rooms[0], places[0].Floor
 	} else {
 		a.Name = front.Brief()
@@ -131,7 +142,12 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 
 // adviceAt returns the advice that holds at a moment.
 func (staff staffing) adviceAt(now queue.Moment) Advice {
-	if staff.advice.Cause != Absence && (!staff.stage.IsTold(now) || NextBreak(staff.breaks, now).Has(now) || staff.risk(now, now) == NotToday) {
+	switch {
+	case staff.advice.Cause == Absence:
+		return staff.advice
+	case !staff.stage.IsTold(now):
+		return Advice{}
+	case NextBreak(staff.breaks, now).Has(now), staff.risk(now, now) == NotToday: // these explain the empty desks already
 		return Advice{}
 	}
 	return staff.advice

@@ -19,7 +19,8 @@ func (c *addableCache) fill(services []Service, q *queue.State) {
 		return
 	}
 	if version := q.Plan.Version(); c.byService == nil || version != c.version {
-		c.version, c.byService = version, make(map[plan.ServiceID][]plan.ServiceID)
+		c.version = version
+		c.byService = make(map[plan.ServiceID][]plan.ServiceID)
 	}
 	for i, s := range services {
 		if _, known := c.byService[s.ID]; s.Bookable && !known {
@@ -34,7 +35,8 @@ func DistinctPapers(papers []plan.Names, lang string) (distinct []plan.Names) {
 	seen := make(map[string]bool)
 	for _, paper := range papers {
 		if words := strings.ToLower(strings.TrimRight(paper.In(lang), ". ")); !seen[words] {
-			seen[words], distinct = true, append(distinct, paper)
+			seen[words] = true
+			distinct = append(distinct, paper)
 		}
 	}
 	return distinct

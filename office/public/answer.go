@@ -58,8 +58,16 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 		}
 	})
 	return Answers{
-		s, f, at, s.Planned(), s.Callers(at), s.Stages(at), waiting,
-		make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer), make(map[plan.ServiceID]bool),
+		state:    s,
+		forecast: f,
+		at:       at,
+		day:      s.Planned(),
+		callers:  s.Callers(at),
+		stages:   s.Stages(at),
+		waiting:  waiting,
+		staffing: make(map[plan.ServiceID]staffing),
+		offers:   make(map[plan.ServiceID]forecast.Offer),
+		standIns: make(map[plan.ServiceID]bool),
 	}
 }
 
@@ -146,26 +154,62 @@ type staffing struct {
 	stop   Stop
 }
 
+// staffingOf reads a service's staffing from its hours, its desks and the calendar. It is zero while the day is closed.
 func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	staff, known := answers.staffing[id]
 	if known || !answers.state.Day.Open {
 		return staff
 	}
-	staff.isCalling, staff.breaks = answers.callers.Serve(id), answers.state.Day.BreaksOf(id)
+	staff.dayIsOpen = true
+	staff.isCalling = answers.callers.Serve(id)
+	staff.breaks = answers.state.Day.BreaksOf(id)
 	opens, closes := answers.state.HoursOf(id)
 	staff.opens = max(opens, answers.state.Day.Opens)
+	staff.closes = min(closes, answers.state.Day.Closes)
 	staff.awaitsOpening = answers.at < staff.opens && answers.state.Day.GivesTickets(id, answers.at)
 	stop, stopped := answers.state.WithoutTickets(id, answers.at)
-	staff.dayIsOpen, staff.busy = true, staff.isCalling
-	staff.closes, staff.stopped = min(closes, answers.state.Day.Closes), stopped && stop.Until == 0
+	staff.stopped = stopped && stop.Until == 0
+	if staff.isCalling {
+		staff.busy = !answers.hasFreeDesk(id)
+	} else {
+		staff = answers.withIdleDesks(staff, id)
+	}
+	staff.stage = answers.stages.OfService(id)
+	staff.stop = answers.stopOf(id)
+	staff.advice = readAdvice(answers.state, id, staff.stage)
+	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
+		staff.breaks = nil
+	}
+	staff = answers.withCalendar(staff, id)
+	if answers.state.StaysForAll(id) {
+		staff.staysForAll = true
+		staff.endsSharp = false
+		staff.advice = Advice{}
+	}
+	answers.staffing[id] = staff
+	return staff
+}
+
+// hasFreeDesk reports whether an open desk that serves a service has no ticket.
+func (answers Answers) hasFreeDesk(id plan.ServiceID) bool {
 	for _, d := range answers.state.Desks {
-		if !staff.isCalling && d.Ticket != "" && !d.Gone && answers.state.Serves(d.ID, id, answers.at) {
+		if d.Open() && d.Ticket == "" && answers.state.Serves(d.ID, id, answers.at) {
+			return true
+		}
+	}
+	return false
+}
+
+// withIdleDesks adds what the desks tell of a service that nobody calls: an open visit, a silence or a break.
+func (answers Answers) withIdleDesks(staff staffing, id plan.ServiceID) staffing {
+	for _, d := range answers.state.Desks {
+		if d.Ticket != "" && !d.Gone && answers.state.Serves(d.ID, id, answers.at) {
 			staff.inVisit = true
 		}
+		if !d.Taken() || d.Away || !answers.state.Serves(d.ID, id, answers.at) {
+			continue
+		}
 		switch {
-		case staff.isCalling:
-			staff.busy = staff.busy && !(d.Open() && d.Ticket == "" && answers.state.Serves(d.ID, id, answers.at))
-		case !d.Taken() || d.Away || !answers.state.Serves(d.ID, id, answers.at):
 		case !d.There():
 			staff.lastHeard = max(staff.lastHeard, d.Silent)
 		case d.OnBreak():
@@ -175,19 +219,11 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 			}
 		}
 	}
-	if back := answers.state.ExpectedBack(id, answers.at); back != 0 && !staff.isCalling && (!staff.onBreak || staff.back != 0) {
-		staff.onBreak, staff.back = true, earlier(staff.back, back)
+	mayReturnAnyTime := staff.onBreak && staff.back == 0
+	if back := answers.state.ExpectedBack(id, answers.at); back != 0 && !mayReturnAnyTime {
+		staff.onBreak = true
+		staff.back = earlier(staff.back, back)
 	}
-	staff.stage, staff.stop = answers.stages.OfService(id), answers.stopOf(id)
-	staff.advice = readAdvice(answers.state, id, staff.stage)
-	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
-		staff.breaks = nil
-	}
-	staff = answers.withCalendar(staff, id)
-	if answers.state.StaysForAll(id) {
-		staff.staysForAll, staff.endsSharp, staff.advice = true, false, Advice{}
-	}
-	answers.staffing[id] = staff
 	return staff
 }
 
@@ -201,7 +237,8 @@ func earlier(a, b queue.Moment) queue.Moment {
 
 // at returns the staffing at a moment. During the midday break it does not matter who is signed in.
 func (staff staffing) at(now queue.Moment) staffing {
-	staff.advice, staff.midday = staff.adviceAt(now), NextBreak(staff.breaks, now)
+	staff.advice = staff.adviceAt(now)
+	staff.midday = NextBreak(staff.breaks, now)
 	staff.awaitsOpening = staff.awaitsOpening && now < min(staff.opens, staff.closes) && !staff.advice.Given()
 	if until := staff.stop.Until; until != 0 && until <= now {
 		staff.stop = Stop{}
@@ -215,7 +252,9 @@ func (staff staffing) at(now queue.Moment) staffing {
 		staff.back = max(staff.back, staff.midday.To)
 	}
 	if staff.awaitsOpening {
-		staff.isCalling, staff.onBreak, staff.back = false, true, max(staff.back, staff.opens)
+		staff.isCalling = false
+		staff.onBreak = true
+		staff.back = max(staff.back, staff.opens)
 	}
 	return staff
 }
@@ -231,7 +270,7 @@ func (staff staffing) withOwnClerk() staffing {
 // offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
 func (staff staffing) offer(now queue.Moment) Offer {
 	o := Offer{Staffed: staff.isCalling, Break: staff.onBreak, Busy: staff.isCalling && staff.busy, Advice: staff.advice, Stop: staff.stop}
-	o.InVisit = staff.inVisit && o.Unattended() && o.Advice.Cause != Absence && o.Advice.Cause != ClerkLeft
+	o.InVisit = staff.inVisit && o.Unattended() && !o.Advice.lastsAllDay()
 	if staff.back > now {
 		o.Back, o.BeforeOpening = staff.back, staff.awaitsOpening
 	}
@@ -250,20 +289,30 @@ func (o Offer) reachesBreak(now queue.Moment) bool {
 // there is advice, a pause delays it or a closure may cut it off, and it never ends before the desks are back from a break.
 func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 	r := expected.Range
-	if !staff.onBreak && (!staff.isCalling || staff.stage.Invites) || staff.advice.Given() || staff.stop.Delays || forecast.Never(r) {
+	hasOpenDesk := staff.isCalling && !staff.stage.Invites
+	if !hasOpenDesk && !staff.onBreak {
+		return Wait{}
+	}
+	if staff.advice.Given() || staff.stop.Delays || forecast.Never(r) {
 		return Wait{}
 	}
 	if staff.back > since {
 		const step = 5 * time.Minute
 		left := staff.back.Since(since)
-		r.From, r.To = max(r.From, int(left/step)*5), max(r.To, int((left+step-1)/step)*5)
+		roundedDown := int(left/step) * 5
+		roundedUp := int((left+step-1)/step) * 5
+		r.From = max(r.From, roundedDown)
+		r.To = max(r.To, roundedUp)
 	}
-	if staff.onBreak && r.AtOnce() || staff.endsSharp && latestCall(r, since) >= staff.closes {
+	deniesBreak := staff.onBreak && r.AtOnce()
+	mayBeCutOff := staff.endsSharp && latestCall(r, since) >= staff.closes
+	if deniesBreak || mayBeCutOff {
 		return Wait{}
 	}
 	w := Wait{Known: true, Range: r}
 	if expected.Middle > 0 {
-		w.Likely = min(max(int(expected.Middle.Round(5*time.Minute).Minutes()), r.From), r.To)
+		median := int(expected.Middle.Round(5 * time.Minute).Minutes())
+		w.Likely = min(max(median, r.From), r.To)
 	}
 	return w
 }

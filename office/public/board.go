@@ -39,7 +39,8 @@ type Desk struct {
 func DeskBack(q *queue.State, id plan.DeskID, at queue.Moment) queue.Moment {
 	d, _ := q.Desk(id)
 	back := cmp.Or(d.Out.Until, d.Break.Until)
-	if !q.Day.Open || d.Away || back <= at || back >= q.Day.Closes || q.IsAbsent(id, back) {
+	isLaterToday := q.Day.Open && at < back && back < q.Day.Closes
+	if !isLaterToday || d.Away || q.IsAbsent(id, back) {
 		return 0
 	}
 	return back
@@ -100,13 +101,19 @@ const (
 )
 
 func readBoard(s *office.State, answers Answers) Board {
-	q, at, day := &s.Queue, answers.at, s.Queue.Planned()
+	q, at := &s.Queue, answers.at
+	day := q.Planned()
 	b := Board{Dangers: dangers(s, at), Calls: answers.Absent(), Parked: Parked(q)}
 	for _, planned := range q.Plan.Desks {
 		d, _ := q.Desk(planned.ID)
 		b.Desks = append(b.Desks, Desk{
-			planned.Number, planned.Department, q.Day.Open && d.Open(), q.Day.Open && d.There() && d.OnBreak(), answers.DeskAdvice(planned).At(at),
-			OwnRoomOn(&q.Plan, day, planned), DeskBack(q, planned.ID, at),
+			Number:     planned.Number,
+			Department: planned.Department,
+			Open:       q.Day.Open && d.Open(),
+			Break:      q.Day.Open && d.There() && d.OnBreak(),
+			Advice:     answers.DeskAdvice(planned).At(at),
+			OwnRoom:    OwnRoomOn(&q.Plan, day, planned),
+			Back:       DeskBack(q, planned.ID, at),
 		})
 		if t, busy := VisitAt(q, planned.ID); busy {
 			b.Calls = append(b.Calls, currentShown(q, t, at))
@@ -148,7 +155,8 @@ func currentShown(q *queue.State, t queue.Ticket, at queue.Moment) Shown {
 	c := Shown{Number: t.Number(), Call: CallNow(q, t, t.Desk), Stage: Served, Silent: Unannounced(t) || LeftOpen(q, t)}
 	switch {
 	case q.Unanswered(t, at):
-		c.Stage, c.New = Awaited, at.Since(c.At) < newCallDuration
+		c.Stage = Awaited
+		c.New = at.Since(c.At) < newCallDuration
 	case t.Phase == queue.Called:
 		c.Stage = Answered
 	}
@@ -214,7 +222,9 @@ func dangers(s *office.State, at queue.Moment) (all []Danger) {
 			all = append(all, Danger{Site: site.ID, Stops: true, Drill: !isReal})
 		}
 		for _, a := range s.Signage.Alerts {
-			if a.Source != "" && a.Level == signage.Red && a.From <= at && at < earlier(a.Until, a.Ended) && s.Signage.Concerns(a, p, site.ID) {
+			isOutsideWarning := a.Source != "" && a.Level == signage.Red
+			isInForce := a.From <= at && at < earlier(a.Until, a.Ended)
+			if isOutsideWarning && isInForce && s.Signage.Concerns(a, p, site.ID) {
 				all = append(all, Danger{Site: site.ID, Drill: a.Drill, Warning: a.Title})
 			}
 		}

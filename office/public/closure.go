@@ -7,22 +7,28 @@ import (
 // withCalendar returns a service's staffing with what entries do to those who wait. A clerk may stay signed in to a
 // closed service, so the desks do not tell.
 func (answers Answers) withCalendar(staff staffing, id plan.ServiceID) staffing {
-	s, isAwaited := answers.state, answers.waiting[id] > 0
-	if len(s.Plan.Calendar) == 0 || !isAwaited && staff.advice.Cause != Absence {
+	s := answers.state
+	isAwaited := answers.waiting[id] > 0
+	matters := isAwaited || staff.advice.Cause == Absence
+	if len(s.Plan.Calendar) == 0 || !matters {
 		return staff
 	}
 	day := answers.day.Service(id)
-	if day.Entry == "" && day.Why != plan.OutOfSeason && day.Why != plan.ByAbsence {
+	byEntryOrSeason := day.Entry != "" || day.Why == plan.OutOfSeason
+	if !byEntryOrSeason && day.Why != plan.ByAbsence {
 		return staff
 	}
-	switch isClosed := !day.Planned.Valid() && (s.Day.ByPlan || staff.closes == 0); {
+	hasHoursByHand := !s.Day.ByPlan && staff.closes != 0
+	isClosed := !day.Planned.Valid() && !hasHoursByHand
+	switch {
 	case isClosed && isAwaited:
 		staff.advice = adviceOn(&s.Plan, id, answers.day.Date, Absence)
-	case isClosed && (day.Entry != "" || day.Why == plan.OutOfSeason): // the absence has no effect to be told
+	case isClosed && byEntryOrSeason: // it is closed anyway, so residents are not told of the absence
 		staff.advice = Advice{}
 	default:
 		entry, _ := s.Plan.Entry(day.Entry)
-		staff.endsSharp = day.Planned.To < day.Usual.To && (entry.What == plan.Closed || day.Why == plan.ByAbsence)
+		closesEarly := day.Planned.To < day.Usual.To
+		staff.endsSharp = closesEarly && (entry.What == plan.Closed || day.Why == plan.ByAbsence)
 		staff.awaitsOpening = true
 	}
 	return staff

@@ -28,6 +28,8 @@ type Today struct {
 	Counted plan.Today   `json:"counted"` // its times are minutes since Origin
 }
 
+// readToday reads the business day without the office's zone. It makes up a zone whose midnight is the origin, so that
+// each time of day in it is the minutes since then.
 func readToday(q *queue.State, at queue.Moment) Today {
 	date := q.Planned().Date
 	if date.IsZero() {
@@ -35,7 +37,8 @@ func readToday(q *queue.State, at queue.Moment) Today {
 	}
 	origin := min(q.Day.Opens, q.Day.Closes.Add(-24*time.Hour)).Time().Truncate(time.Minute)
 	offset := time.Date(date.Year, date.Month, date.Day, 0, 0, 0, 0, time.UTC).Sub(origin)
-	return Today{queue.At(origin), q.Days(at, time.FixedZone("", int(offset.Seconds()))).PublicToday()}
+	madeUp := time.FixedZone("", int(offset.Seconds()))
+	return Today{Origin: queue.At(origin), Counted: q.Days(at, madeUp).PublicToday()}
 }
 
 // In returns the day by the clock of the office's zone.

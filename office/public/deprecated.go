@@ -83,6 +83,7 @@ const (
 	releasedServiceDays = 31 + 14
 )
 
+// releasedOf resolves the coming days for those programs. whole has the office's plan, and shown its public part.
 func releasedOf(whole, shown plan.Days, first calendar.Date) (r released) {
 	p := whole.Plan
 	var coming []plan.Day
@@ -95,7 +96,8 @@ func releasedOf(whole, shown plan.Days, first calendar.Date) (r released) {
 	for _, site := range p.Sites {
 		r.hours = append(r.hours, releasedHours(p.HoursOf(site.ID), site.ID, coming))
 	}
-	older, moves := withoutEntries(p), daysOfMoves(shown, first)
+	older := withoutEntries(p)
+	moves := daysOfMoves(shown, first)
 	for _, service := range p.Services {
 		s := releasedService{exceptions: slices.Clip(service.Exceptions), location: lastingLocation(p, service, moves[service.ID])}
 		if !whole.OpenInAbsence {
@@ -125,7 +127,8 @@ func (o *Office) addReleased(r released) {
 // withoutEntries returns the plan without the hours that came with the calendar's entries.
 func withoutEntries(p *plan.Plan) *plan.Plan {
 	older := *p
-	older.Calendar, older.Departments = nil, slices.Clone(p.Departments)
+	older.Calendar = nil
+	older.Departments = slices.Clone(p.Departments)
 	for i := range older.Departments {
 		older.Departments[i].Hours = calendar.Week{}
 	}
@@ -140,6 +143,7 @@ func withOneBreak(hours calendar.Span) calendar.Span {
 	return hours
 }
 
+// releasedHours returns a building's calendar, with a closure or a special day for each coming day that entries change.
 func releasedHours(stored calendar.Calendar, id plan.SiteID, coming []plan.Day) calendar.Calendar {
 	c := stored
 	c.Closures, c.Special = slices.Clone(c.Closures), slices.Clone(c.Special)
@@ -168,7 +172,9 @@ func (s *releasedService) addDay(days plan.Days, id plan.ServiceID, day, older p
 		}
 	}
 	isAsBefore := is.Building == was.Building && is.Hours == was.Hours && is.Tickets == is.Hours
-	if !is.Building.Valid() || !was.IsOffered() || is.Tickets == is.Building || isAsBefore && was.Why == plan.AsUsual {
+	followsBuilding := !is.Building.Valid() || is.Tickets == is.Building
+	isUsualDay := isAsBefore && was.Why == plan.AsUsual
+	if followsBuilding || isUsualDay || !was.IsOffered() {
 		return
 	}
 	if !isAsBefore {
@@ -199,7 +205,8 @@ func storedClosures(p *plan.Plan, id plan.ServiceID, today calendar.Date) (all [
 				continue
 			}
 			advice := adviceOn(p, id, d, Absence)
-			all, d = append(all, Closure{d, advice}), cmp.Or(advice.Returns, e.To)
+			all = append(all, Closure{d, advice})
+			d = cmp.Or(advice.Returns, e.To) // skips the days that this closure covers
 		}
 	}
 	return all
@@ -213,7 +220,7 @@ func daysOfMoves(days plan.Days, first calendar.Date) map[plan.ServiceID][]plan.
 			continue
 		}
 		var changes []plan.Day
-		for date := range e.When.Dates(first, plan.MaxHorizon) {
+		for date := range e.When.Dates(first, plan.MaxHorizon) { // only the first is needed
 			changes = append(changes, days.On(date))
 			break
 		}

@@ -23,7 +23,9 @@ type Hall struct {
 
 // HallOf returns what displays need to know of a hall.
 func HallOf(q *queue.State, h plan.Hall) Hall {
-	p, day, rules := &q.Plan, q.Planned(), q.OrderRules()
+	p := &q.Plan
+	day := q.Planned()
+	rules := q.OrderRules()
 	hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name, ByRoom: callsByRoom(p, day, h.ID), PriorityFirst: rules.Crowd && rules.InARow > 0}
 	isBookable := func(id plan.ServiceID) bool { return !day.Rests(id) && len(p.OffersOf(id)) > 0 }
 	var floors []plan.Names
@@ -32,7 +34,9 @@ func HallOf(q *queue.State, h plan.Hall) Hall {
 		if d.CallsInto(h.ID) {
 			floors = append(floors, usual.DeskLocation(d).Floor)
 			hall.Desks = append(hall.Desks, d.Number)
-			hall.BookedFirst = hall.BookedFirst || hall.PriorityFirst && slices.ContainsFunc(d.Services, isBookable)
+			if hall.PriorityFirst && !hall.BookedFirst {
+				hall.BookedFirst = slices.ContainsFunc(d.Services, isBookable)
+			}
 		}
 	}
 	hall.Floor = impliedFloor(floors)
@@ -42,7 +46,8 @@ func HallOf(q *queue.State, h plan.Hall) Hall {
 // impliedFloor returns the floor that goes without saying: the only one, or else the ground floor.
 func impliedFloor(floors []plan.Names) plan.Names {
 	isOnly := !slices.ContainsFunc(floors, func(f plan.Names) bool { return f.Main() != floors[0].Main() })
-	floor, _ := find(floors, func(f plan.Names) bool { return isOnly || f.Main() != "" && plan.Desk{Floor: f}.OnGroundFloor() })
+	isGround := func(f plan.Names) bool { return f.Main() != "" && plan.Desk{Floor: f}.OnGroundFloor() }
+	floor, _ := find(floors, func(f plan.Names) bool { return isOnly || isGround(f) })
 	return floor
 }
 
@@ -72,7 +77,9 @@ func callsByRoom(p *plan.Plan, day plan.Day, hall plan.HallID) bool {
 	isMost := func(n int) bool { return 2*n > all }
 	for _, d := range p.Desks {
 		room := day.DeskLocation(d).Room
-		if n := inRoom[room]; d.CallsInto(hall) && (room == "" || n > 2 || n == 2 && isMost(n)) {
+		n := inRoom[room]
+		sharesRoom := n > 2 || (n == 2 && isMost(n))
+		if d.CallsInto(hall) && (room == "" || sharesRoom) {
 			foundByDesk++
 		}
 	}

@@ -116,6 +116,7 @@ type OfficeReader struct {
 	addable  addableCache
 }
 
+// daysBasis is all on which the coming days depend. They are resolved again when it changes.
 type daysBasis struct {
 	version         plan.Version
 	first, business calendar.Date
@@ -124,12 +125,14 @@ type daysBasis struct {
 
 // Read copies what it needs of the state. The function that it returns does the rest of the work, and needs no state.
 func (r *OfficeReader) Read(s *office.State) func() Office {
-	o, whole := undatedOffice(s), s.Queue.Days(s.Queue.Now, time.UTC)
+	o := undatedOffice(s)
+	whole := s.Queue.Days(s.Queue.Now, time.UTC)
 	r.addable.fill(o.Services, &s.Queue)
 	basis := daysBasis{whole.Plan.Version(), firstPublicDate(&s.Queue), whole.Today.Date, whole.OpenInAbsence}
 	return func() Office {
 		if basis != r.basis {
-			r.basis, r.days = basis, whole.Public(basis.first)
+			r.basis = basis
+			r.days = whole.Public(basis.first)
 			r.released = releasedOf(whole, r.days, basis.first)
 		}
 		o.Days = r.days
@@ -138,6 +141,7 @@ func (r *OfficeReader) Read(s *office.State) func() Office {
 	}
 }
 
+// undatedOffice returns the part of Office that needs no look at the coming days.
 func undatedOffice(s *office.State) Office {
 	p := &s.Queue.Plan
 	o := Office{
@@ -171,7 +175,8 @@ func departmentOn(day plan.Day, d plan.Department) Department {
 
 func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords, Series: s.Series}
-	service.Pictogram, service.NoTile = s.Pictogram, len(p.Kiosks) > 0 && !hasTile(p.Menu, s.ID)
+	service.Pictogram = s.Pictogram
+	service.NoTile = len(p.Kiosks) > 0 && !hasTile(p.Menu, s.ID)
 	service.Quota = s.Quota
 	service.Resting = day.Rests(s.ID)
 	if service.Resting {
@@ -180,8 +185,10 @@ func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
 		if offer.Online > 0 {
-			service.Bookable, service.Horizon = true, max(service.Horizon, offer.Horizon)
-			service.Offer, service.Places = cmp.Or(service.Offer, offer.ID), service.Places+p.OnlinePlacesADay(offer, s.ID)
+			service.Bookable = true
+			service.Horizon = max(service.Horizon, offer.Horizon)
+			service.Offer = cmp.Or(service.Offer, offer.ID)
+			service.Places += p.OnlinePlacesADay(offer, s.ID)
 		}
 	}
 	return service

@@ -17,7 +17,12 @@ const maxErrand = 15 * time.Minute
 func returnDesk(q *queue.State, t *queue.Ticket) (plan.Desk, bool) {
 	d, isThere := find(q.Desks, func(d queue.Desk) bool { return d.Open() && d.Who() == t.ParkedBy })
 	desk, _ := q.Plan.Desk(d.ID)
-	return desk, isThere && t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand && !t.AwaitsClerkOf(q.Planned().LocatedFor(desk, t.Service))
+	isOnErrand := t.ParkedUntil == 0 && q.Now.Since(t.ParkedSince) < maxErrand
+	if !isThere || !isOnErrand {
+		return desk, false
+	}
+	clerkComesOut := t.AwaitsClerkOf(q.Planned().LocatedFor(desk, t.Service))
+	return desk, !clerkComesOut
 }
 
 // Parked returns what displays show of the tickets that are parked until their holders are back, the newest first.

@@ -91,7 +91,8 @@ func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place
 	}
 	own := day.DepartmentLocation(d)
 	isThere := func(desk plan.Desk) bool { return own.Includes(day.DeskLocation(desk)) }
-	if isEmptied := slices.ContainsFunc(all, isThere) && !slices.ContainsFunc(open, isThere); own.Room != "" && !isEmptied {
+	isEmptied := slices.ContainsFunc(all, isThere) && !slices.ContainsFunc(open, isThere)
+	if own.Room != "" && !isEmptied {
 		return roomOf(p, d.ID, own, day.Address(d.ID, ""))
 	}
 	return placesOf(p, day, "", open, false)
@@ -111,9 +112,12 @@ func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location, address string
 	return []Place{{Rooms: []string{at.Room}, Floor: at.Floor, Site: buildingName(p, id)}}
 }
 
+// placesOf groups the rooms of some desks by building and floor. An entry's address is always given, and a building's
+// own only if withAddress is set.
 func placesOf(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.Desk, withAddress bool) (list []Place) {
 	for _, d := range desks {
-		at, site := day.LocationFor(d, id), buildingName(p, d.Department)
+		at := day.LocationFor(d, id)
+		site := buildingName(p, d.Department)
 		address := day.Address(d.Department, id)
 		if address != "" {
 			site = plan.Names{}
@@ -125,7 +129,8 @@ func placesOf(p *plan.Plan, day plan.Day, id plan.ServiceID, desks []plan.Desk, 
 		}
 		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == at.Floor && v.Site == site && v.Address == address })
 		if i < 0 {
-			list, i = append(list, Place{Floor: at.Floor, Site: site, Address: address}), len(list)
+			i = len(list)
+			list = append(list, Place{Floor: at.Floor, Site: site, Address: address})
 		}
 		if at.Room != "" && !slices.Contains(list[i].Rooms, at.Room) {
 			list[i].Rooms = append(list[i].Rooms, at.Room)
@@ -175,10 +180,16 @@ func OwnRoomOn(p *plan.Plan, day plan.Day, desk plan.Desk) string {
 
 func ownRoomFor(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.ServiceID) string {
 	room := day.LocationFor(desk, id).Room
+	isInRoom := func(other *plan.Desk) bool {
+		if day.DeskLocation(*other).Room == room {
+			return true
+		}
+		return day.Serves(other, id) && day.LocationFor(*other, id).Room == room // the service may have moved there alone
+	}
 	own, _ := p.Department(desk.Department)
 	for i := range p.Desks {
 		other := &p.Desks[i]
-		if other.ID == desk.ID || day.DeskLocation(*other).Room != room && (!day.Serves(other, id) || day.LocationFor(*other, id).Room != room) {
+		if other.ID == desk.ID || !isInRoom(other) {
 			continue
 		}
 		if d, _ := p.Department(other.Department); d.Site == own.Site {
@@ -209,15 +220,19 @@ func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 	if address != "" && address == day.SiteAddress(buildingOf(p, desk.Department).ID) {
 		address = "" // those who wait have moved too
 	}
-	isMoved := address != "" || len(p.Calendar) > 0 && at != undated(p).DeskLocation(desk)
+	isMoved := address != ""
+	if !isMoved && len(p.Calendar) > 0 {
+		isMoved = at != undated(p).DeskLocation(desk)
+	}
 	// The paper may be older than an absence, so it may name any of the usual rooms. That of another day may name none.
 	usual := placesOf(p, day, t.Service, usualDesks(p, day, t.Service), false)
 	isUsual := len(usual) == 1 && usual[0].Floor == at.Floor && slices.Contains(usual[0].Rooms, at.Room)
+	isPaperOld := len(t.Legs) > 0 || t.Nights > 0
 	return Call{
 		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: ownRoomFor(p, day, desk, t.Service) != "", Moved: isMoved,
 		Address:   address,
 		Stay:      address == "" && t.InHand() && t.AwaitsClerkOf(day.LocatedFor(desk, t.Service)),
-		Elsewhere: len(t.Legs) > 0 || t.Nights > 0 || !isUsual || isMoved || day.Absent(id),
+		Elsewhere: isPaperOld || !isUsual || isMoved || day.Absent(id),
 	}
 }
 

@@ -32,7 +32,8 @@ func mailCompany(server booking.MailServer) string {
 	}
 	host, _, _ := strings.Cut(strings.ToLower(server.Address), ":")
 	labels := strings.Split(strings.TrimSuffix(host, "."), ".")
-	switch strings.Join(labels[max(0, len(labels)-2):], ".") {
+	domain := strings.Join(labels[max(0, len(labels)-2):], ".") // "gmail.com" of "smtp.gmail.com"
+	switch domain {
 	case "office365.com", "outlook.com", "microsoft.com":
 		return "Microsoft"
 	case "gmail.com", "google.com", "googlemail.com":

@@ -122,7 +122,8 @@ func (answers Answers) readQueues() (all []queueReading) {
 }
 
 func (answers Answers) readQueue(id plan.DepartmentID) queueReading {
-	r, pools := queueReading{department: id}, poolsOf(&answers.state.Plan, id)
+	r := queueReading{department: id}
+	pools := poolsOf(&answers.state.Plan, id)
 	for _, service := range answers.state.Plan.Services {
 		if service.Department == id && answers.state.Listed(service) {
 			r.waiting += answers.waiting[service.ID]
@@ -141,12 +142,14 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 		waiting: answers.waiting[id],
 	}
 	r.ahead = r.offer.Waiting
-	if class != queue.Ordinary || r.offer.Refusal != nil && answers.waiting[id] > 0 {
+	isRefusedWithQueue := r.offer.Refusal != nil && answers.waiting[id] > 0
+	if class != queue.Ordinary || isRefusedWithQueue {
 		r.ahead = s.AheadOfNew(id, class, answers.at)
 	}
 	if s.Day.Open && !answers.day.Rests(id) {
 		r.hours = s.Day.Of(id)
-		r.hours.Opens, r.hours.Closes = max(r.hours.Opens, s.Day.Opens), min(r.hours.Closes, s.Day.Closes)
+		r.hours.Opens = max(r.hours.Opens, s.Day.Opens)
+		r.hours.Closes = min(r.hours.Closes, s.Day.Closes)
 		r.lastTicket = endOfTickets(r.hours)
 		r.byAppointment = r.lastTicket < r.hours.Closes && answers.takesAppointmentsLast(id)
 	}
@@ -185,23 +188,27 @@ func (r queueReading) withForecast(f *forecast.Forecast, at queue.Moment) Queue 
 // withForecast returns the service's offer at a moment, which may be later than the reading.
 func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offer {
 	r.staffing = r.staffing.at(at)
-	o, offer := r.staffing.offer(at), r.offer.With(f)
+	o := r.staffing.offer(at)
+	offer := r.offer.With(f)
 	refusal := offer.Refusal
 	o.Status = Closed
 	if r.class == queue.Preferential {
 		refusal = offer.First
 	}
-	stopped, gives := r.stop.Service != "", r.hours.GivesTickets(at)
+	stopped := r.stop.Service != ""
+	stoppedWithoutTime := stopped && r.stop.Until == 0
+	gives := r.hours.GivesTickets(at)
 	resumes := ticketsFrom(r.hours, max(at, r.stop.Until))
 	switch {
-	case o.Advice.Cause == Absence:
+	case o.Advice.Cause == Absence: // it stays Closed
 	case at >= r.lastTicket && at < r.hours.Closes:
-		o.ByAppointment = r.byAppointment && (!stopped || r.stop.Pause || r.stop.Until != 0)
+		o.ByAppointment = r.byAppointment && (!stoppedWithoutTime || r.stop.Pause)
 	case refusal == nil && gives:
 		o.Status, o.Until = Open, r.ticketsUntil(at)
 		o.Wait, o.Sooner = r.expected(f, at)
 		o.Across = o.reachesBreak(at)
-	case at >= r.hours.Closes || resumes == 0 || stopped && r.stop.Until == 0 && !r.stop.NoEnd:
+	case at >= r.hours.Closes, resumes == 0: // it stays Closed, since no hours with tickets are left
+	case stoppedWithoutTime && !r.stop.NoEnd: // likewise, since the stop is for the rest of the day
 	case r.stop.NoEnd:
 		o.Status = Paused
 	case at < ticketsFrom(r.hours, 0):
@@ -258,7 +265,7 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 	if lastIssue >= r.lastTicket || lastIssue.Since(at) > soonerNotice {
 		return wait, 0
 	}
-	sooner := max(lastIssue/soonerStep, at/soonerStep+1) * soonerStep
+	sooner := max(lastIssue/soonerStep, at/soonerStep+1) * soonerStep // rounded down, but still ahead
 	if sooner >= r.ticketsUntil(at) {
 		sooner = 0
 	}
@@ -277,10 +284,12 @@ func (o Offer) merge(other Offer) Offer {
 	onBreak := o.Break || other.Break
 	inVisit := o.InVisit || other.InVisit
 	back := earlier(o.Back, other.Back)
-	beforeOpening := o.BeforeOpening && o.Back == back || other.BeforeOpening && other.Back == back
+	opensThen := func(o Offer) bool { return o.BeforeOpening && o.Back == back }
+	beforeOpening := opensThen(o) || opensThen(other)
 	risk := o.Risk.merge(other.Risk)
 	lastWait := o.Last.merge(other.Last)
-	busy := (o.Busy || !o.Staffed) && (other.Busy || !other.Staffed)
+	hasFreeDesk := func(o Offer) bool { return o.Staffed && !o.Busy }
+	busy := staffed && !hasFreeDesk(o) && !hasFreeDesk(other)
 	switch {
 	case statusRank[other.Status] > statusRank[o.Status]:
 		o = other
@@ -299,7 +308,7 @@ func (o Offer) merge(other Offer) Offer {
 			o.Sooner = issuingEnd
 		}
 	}
-	o.Risk, o.Last, o.Busy = risk, lastWait, busy && staffed
+	o.Risk, o.Last, o.Busy = risk, lastWait, busy
 	if risk == NotToday && staffed {
 		o.Risk = MayNotReach
 	}
@@ -307,7 +316,8 @@ func (o Offer) merge(other Offer) Offer {
 	if staffed {
 		o.Break, o.Back = false, 0
 	}
-	o.InVisit, o.BeforeOpening = inVisit && o.Unattended(), beforeOpening && !staffed
+	o.InVisit = inVisit && o.Unattended()
+	o.BeforeOpening = beforeOpening && !staffed
 	return o
 }
 

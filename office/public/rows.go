@@ -17,7 +17,10 @@ type Row struct {
 
 // Covers reports whether the row speaks of one of its department's services.
 func (r Row) Covers(id plan.ServiceID) bool {
-	return r.Service == id || r.Service == "" && (r.Pool == nil || slices.Contains(r.Pool, id))
+	if r.Service == id {
+		return true
+	}
+	return r.Service == "" && (r.Pool == nil || slices.Contains(r.Pool, id))
 }
 
 // Rows returns a department's line, or one for each of its pools; see ServiceOffer.Pool.
@@ -44,7 +47,9 @@ func (q Queue) Rows() (rows []Row) {
 func (q Queue) rowsOfPool() (rows []Row) {
 	var rest []ServiceOffer
 	for i, o := range q.Services {
-		if o.Advice != q.Advice && o.Advice.Concerns(o.Waiting) || o.Stop != q.Stop && o.Stop.On && o.Waiting > 0 {
+		hasOwnAdvice := o.Advice != q.Advice && o.Advice.Concerns(o.Waiting)
+		hasOwnStop := o.Stop != q.Stop && o.Stop.On && o.Waiting > 0
+		if hasOwnAdvice || hasOwnStop {
 			rows = append(rows, Row{Service: o.Service, Answer: together(q.Services[i : i+1])})
 		} else {
 			rest = append(rest, o)

@@ -12,9 +12,10 @@ import (
 // PlacesWithin is PlacesOn for an appointment: the room of the desk that staff chose, or else the rooms of the desks that
 // serve all its services. Without such a desk on that day, any of the service's may call.
 func PlacesWithin(p *plan.Plan, day plan.Day, service plan.Service, scope queue.Scope) []Place {
-	desks := slices.DeleteFunc(slices.Clone(day.Desks(service.ID)), func(d plan.Desk) bool {
+	lacksFurtherService := func(d plan.Desk) bool {
 		return slices.ContainsFunc(scope.Also[:], func(id plan.ServiceID) bool { return id != "" && !day.Serves(&d, id) })
-	})
+	}
+	desks := slices.DeleteFunc(slices.Clone(day.Desks(service.ID)), lacksFurtherService)
 	if i := slices.IndexFunc(desks, func(d plan.Desk) bool { return d.ID == scope.Desk }); i >= 0 {
 		desks = desks[i : i+1]
 	}
@@ -26,18 +27,25 @@ func PlacesWithin(p *plan.Plan, day plan.Day, service plan.Service, scope queue.
 
 // DuringVisit returns the business day as a ticket's holder finds it: during what is left of the appointment, or else now.
 func DuringVisit(s *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment) plan.Day {
-	booked, minutes := bookedTime(t), t.Scope.Minutes
+	booked := bookedTime(t)
+	minutes := t.Scope.Minutes
 	if booked != 0 && minutes == 0 {
 		minutes = booking.UsualMinutes(s, t.Service, t.Scope.Also, t.People)
 	}
 	from := max(now, booked)
-	return day.During(s.Day.HoursOf(queue.Interval{From: from, To: max(from.Add(time.Minute), booked.Add(time.Duration(minutes)*time.Minute))}))
+	bookedEnd := booked.Add(time.Duration(minutes) * time.Minute)
+	to := max(from.Add(time.Minute), bookedEnd)
+	return day.During(s.Day.HoursOf(queue.Interval{From: from, To: to}))
 }
 
-// bookedPlace returns Ticket.Place.
+// bookedPlace returns where an appointment's ticket is served, if its desk, its further services or its hours decide
+// that. Otherwise it returns zero, and the service's place holds.
 func (answers Answers) bookedPlace(t *queue.Ticket, also booking.Also) plan.Place {
-	s, isNarrowed := answers.state, t.Scope.Desk != "" || also[0] != ""
-	if !isNarrowed && bookedTime(t) == 0 || len(t.Legs) > 0 || !s.Day.Open {
+	s := answers.state
+	isNarrowed := t.Scope.Desk != "" || also[0] != "" // to some of the service's desks
+	isAppointment := isNarrowed || bookedTime(t) != 0
+	wasSentOn := len(t.Legs) > 0
+	if !isAppointment || wasSentOn || !s.Day.Open {
 		return plan.Place{}
 	}
 	visit := DuringVisit(s, answers.day, t, answers.at)

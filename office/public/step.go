@@ -30,11 +30,18 @@ const restartTimeout = 15 * time.Minute
 
 // risk returns the risk of somebody who expects to be called by the moment call.
 func (staff staffing) risk(call, now queue.Moment) Risk {
-	switch unattended := !staff.isCalling && !staff.onBreak; {
-	case !staff.dayIsOpen, staff.staysForAll:
-	case unattended && now >= staff.closes && now.Since(staff.lastHeard) >= restartTimeout:
+	if !staff.dayIsOpen || staff.staysForAll {
+		return ""
+	}
+	unattended := !staff.isCalling && !staff.onBreak
+	mayBeRestarting := now.Since(staff.lastHeard) < restartTimeout
+	isCalledAtOnce := call <= now && staff.isCalling && !staff.busy
+	switch {
+	case unattended && now >= staff.closes && !mayBeRestarting:
 		return NotToday
-	case unattended && (staff.stopped || staff.advice.Cause == Absence), call > staff.closes && (call > now || !staff.isCalling || staff.busy || staff.endsSharp):
+	case unattended && (staff.stopped || staff.advice.Cause == Absence):
+		return MayNotReach
+	case call > staff.closes && (!isCalledAtOnce || staff.endsSharp):
 		return MayNotReach
 	}
 	return ""

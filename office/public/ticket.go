@@ -122,14 +122,16 @@ func baseReading(s *queue.State, t *queue.Ticket) ticketReading {
 	}
 	if t.Phase == queue.Parked || s.MayCallAgain(t) {
 		desk, _ := s.Plan.Desk(t.Desk)
-		r.AskAt, r.Stay = desk.Number, t.AwaitsClerkOf(s.Planned().LocatedFor(desk, t.Service))
+		r.AskAt = desk.Number
+		r.Stay = t.AwaitsClerkOf(s.Planned().LocatedFor(desk, t.Service))
 	}
 	return r
 }
 
 // readTickets returns the tickets at the given indexes.
 func (answers Answers) readTickets(indexes []int) []ticketReading {
-	all, ahead := make([]ticketReading, 0, len(indexes)), answers.state.AheadOfAll(answers.at)
+	all := make([]ticketReading, 0, len(indexes))
+	ahead := answers.state.AheadOfAll(answers.at)
 	for _, i := range indexes {
 		t := &answers.state.Tickets[i]
 		all = append(all, answers.readTicket(t, ahead[t.ID]))
@@ -151,7 +153,8 @@ func (answers Answers) readTicket(t *queue.Ticket, ahead int) ticketReading {
 	case t.Phase == queue.Parked:
 		r.staffing = answers.staffingOf(t.Service)
 		if desk, ok := returnDesk(answers.state, t); ok {
-			r.ReturnTo, r.ReturnRoom = desk.Number, ownRoomFor(&answers.state.Plan, answers.day, desk, t.Service)
+			r.ReturnTo = desk.Number
+			r.ReturnRoom = ownRoomFor(&answers.state.Plan, answers.day, desk, t.Service)
 			r.staffing = r.staffing.withOwnClerk()
 		}
 		r.Resumes = t.ParkedUntil
@@ -171,15 +174,20 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 		}
 	}
 	if answers.state.BookedOutsideHours(t) {
-		r.staffing.breaks, r.staffing.opens, r.staffing.awaitsOpening = nil, min(r.staffing.opens, t.Booked), false
+		// Staff have chosen that time, so neither a break nor the opening delays it.
+		r.staffing.breaks = nil
+		r.staffing.opens = min(r.staffing.opens, t.Booked)
+		r.staffing.awaitsOpening = false
 	}
 	r.staffing.stage = answers.stages.OfTicket(t)
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
-	r.MayGiveUp, r.Stay = !t.Held(), StaysNow(answers.state, *t)
+	r.MayGiveUp = !t.Held()
+	r.Stay = StaysNow(answers.state, *t)
 	r.StandIn = answers.hasStandIn(t.Service)
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
-	r.Booked, r.Place = bookedTime(t), answers.bookedPlace(t, r.Also)
+	r.Booked = bookedTime(t)
+	r.Place = answers.bookedPlace(t, r.Also)
 	stop, _ := answers.state.Stopped(t.Service, answers.at)
 	r.Delayed = stop.MayDelay(r.Booked)
 	if r.Booked != 0 && !r.Delayed { // the stop does not touch its time
@@ -232,7 +240,8 @@ func (r ticketReading) withForecast(f *forecast.Forecast, at queue.Moment) Ticke
 		t.Risk, t.Busy, t.Advice, t.Early = o.Risk, o.Busy, o.Advice, o.Early
 		t.MayGiveUp = t.MayGiveUp && t.Step() != StepNotToday
 		// Postponing is pointless while the call is far off, and harmful if the day might end first.
-		t.MayPutOff = t.MayPutOff && !t.Early && t.Wait.From <= NearWithin && r.staffing.risk(at.Add(queue.PostponeFor), at) == ""
+		isFarOff := t.Early || t.Wait.From > NearWithin
+		t.MayPutOff = t.MayPutOff && !isFarOff && r.staffing.risk(at.Add(queue.PostponeFor), at) == ""
 	}
 	if t.Phase == queue.Parked {
 		t.Risk = r.staffing.at(at).risk(max(at, t.Resumes), at)
@@ -250,12 +259,15 @@ func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
 	o := r.staffing.offer(at)
 	o.Delayed = r.Delayed
 	if o.MayCallEarly(r.Booked, at) {
-		o.Early, o.Risk, o.Midday = true, r.staffing.risk(r.Booked, at), queue.Interval{}
+		o.Early = true
+		o.Risk = r.staffing.risk(r.Booked, at)
+		o.Midday = queue.Interval{}
 		return o
 	}
 	wait, known := f.Ticket(r.id)
 	since := f.At
-	if !known && r.told != nil && f.At <= r.issued && r.Booked == 0 { // it is newer than the forecast
+	isNewerThanForecast := !known && f.At <= r.issued
+	if isNewerThanForecast && r.told != nil && r.Booked == 0 {
 		wait = forecast.Wait{Range: *r.told}
 		known = true
 		since = r.issued

@@ -49,16 +49,19 @@ func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	q := &s.Queue
 	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes, Break: q.Day.Break, Later: q.Day.Later}}
 	answers := Ask(q, nil, at) // the forecast comes later
-	r.queues, r.tickets = answers.readQueues(), answers.readTickets(tickets)
+	r.queues = answers.readQueues()
+	r.tickets = answers.readTickets(tickets)
 	r.noteAlerts(s)
-	r.board, r.today = readBoard(s, answers), readToday(q, at)
+	r.board = readBoard(s, answers)
+	r.today = readToday(q, at)
 	return r
 }
 
 // noteAlerts marks the queues and tickets of the buildings that an alert has stopped. What the alert says
 // stays inside: it may be about an intruder.
 func (r *Reading) noteAlerts(s *office.State) {
-	p, stopped := &s.Queue.Plan, make(map[plan.ServiceID]bool)
+	p := &s.Queue.Plan
+	stopped := make(map[plan.ServiceID]bool)
 	for i, q := range r.queues {
 		d, _ := p.Department(q.department)
 		r.queues[i].alert = len(s.Signage.StoppingAt(p, d.Site, r.at)) > 0

@@ -16,12 +16,16 @@ func WayTo(s *queue.State, desks []plan.Desk, id plan.ServiceID, from plan.Depar
 		return plan.Place{Site: buildingOf(&s.Plan, department).ID, Address: day.Address(department, id)}
 	}
 	at := placeOf(from, "")
-	if len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return placeOf(d.Department, id) == at }) {
+	hasDeskHere := slices.ContainsFunc(desks, func(d plan.Desk) bool { return placeOf(d.Department, id) == at })
+	if len(desks) > 0 && !hasDeskHere {
 		at = placeOf(desks[0].Department, id)
 		other = s.Plan.Building(at)
 	}
 	for _, d := range desks {
-		if room := day.LocationFor(d, id).Room; placeOf(d.Department, id) == at && room != "" && !slices.Contains(rooms, room) {
+		if placeOf(d.Department, id) != at {
+			continue
+		}
+		if room := day.LocationFor(d, id).Room; room != "" && !slices.Contains(rooms, room) {
 			rooms = append(rooms, room)
 		}
 	}
@@ -31,7 +35,9 @@ func WayTo(s *queue.State, desks []plan.Desk, id plan.ServiceID, from plan.Depar
 // ClosureOf returns the advice for a service that an absence or the calendar has closed for the business day, unless
 // somebody serves it all the same. There is none for any other.
 func ClosureOf(s *queue.State, id plan.ServiceID) Advice {
-	if opens, closes := s.HoursOf(id); s.Day.Open && closes <= opens && s.OverToday(id) && !s.Planned().Rests(id) {
+	opens, closes := s.HoursOf(id)
+	hasNoHoursToday := s.Day.Open && closes <= opens
+	if hasNoHoursToday && s.OverToday(id) && !s.Planned().Rests(id) {
 		return adviceOn(&s.Plan, id, s.Planned().Date, Absence)
 	}
 	return AbsenceOf(s, id)
