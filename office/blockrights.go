@@ -12,10 +12,14 @@ func (check permissionCheck) blockedDesk(c Command) (id plan.DeskID, isOwn bool)
 		return "", false
 	}
 	for _, e := range touchedEntries(&check.Queue.Plan, c) {
-		if e.ID == "" {
+		if e.ID == "" { // no such entry is stored
 			continue
 		}
-		if !e.ByDesk || !e.IsBlock() || id != "" && id != e.Who.Desks[0] {
+		if !e.ByDesk || !e.IsBlock() {
+			return "", false
+		}
+		namesSecondDesk := id != "" && id != e.Who.Desks[0]
+		if namesSecondDesk {
 			return "", false
 		}
 		id = e.Who.Desks[0]

@@ -92,7 +92,8 @@ func (c clockCorrection) shiftValue(v reflect.Value) {
 // shiftTicket corrects a ticket, but lets an early arrival go on waiting from the booked time.
 func (c clockCorrection) shiftTicket(v reflect.Value) {
 	t := v.Addr().Interface().(*queue.Ticket)
-	waitsFromBooked, due := t.CameEarly && t.Reference == t.Booked, t.Joined.Due
+	waitsFromBooked := t.CameEarly && t.Reference == t.Booked
+	due := t.Joined.Due
 	c.shiftFields(v)
 	if waitsFromBooked {
 		t.Reference = t.Booked

@@ -31,7 +31,8 @@ func rightsToCorrectTicket(check permissionCheck, command Command) []requiredRig
 	if c.Priority != nil || c.Appointment != nil {
 		rights = append(rights, plan.Issue)
 	}
-	if c.Needs != nil || len(c.Note) > 0 && !c.Redirects() || len(rights) == 0 { // a transfer may carry a note
+	hasSeparateNote := len(c.Note) > 0 && !c.Redirects() // a transfer may carry a note
+	if c.Needs != nil || hasSeparateNote || len(rights) == 0 {
 		rights = append(rights, plan.Serve)
 	}
 	needs := check.forTicket(c.Desk, c.Ticket, withNoteRight(c.Note, rights...)...)
@@ -44,15 +45,20 @@ func rightsToCorrectTicket(check permissionCheck, command Command) []requiredRig
 }
 
 // toRedirect returns the rights for a correction's service, recipient and place.
+//
+// For example, a missed ticket goes back to the end of its queue with Serve alone. Its place by arrival also needs
+// RecallMissed, and the front needs Transfer on top of that.
 func (check permissionCheck) toRedirect(c queue.CorrectTicket, t queue.Ticket) (rights []plan.Right) {
 	transfers := c.Service != "" || c.For != nil
 	switch {
 	case c.PutsBack(t) && t.Phase == queue.Parked:
-		rights, transfers = []plan.Right{plan.Serve}, transfers || c.Where != queue.AtFront
+		rights = []plan.Right{plan.Serve}
+		transfers = transfers || c.Where != queue.AtFront
 	case c.PutsBack(t) && c.Where == queue.AtEnd:
 		rights = []plan.Right{plan.Serve}
 	case c.PutsBack(t):
-		rights, transfers = []plan.Right{plan.Serve, plan.RecallMissed}, transfers || c.Where == queue.AtFront
+		rights = []plan.Right{plan.Serve, plan.RecallMissed}
+		transfers = transfers || c.Where == queue.AtFront
 	case c.Redirects() && t.InHand() && !check.Queue.SendsOn(c):
 		return []plan.Right{plan.Serve}
 	default:

@@ -12,11 +12,16 @@ import (
 var entryRights = []plan.Right{plan.EditHours, plan.StopIssuing, plan.PublishContent, plan.Serve}
 
 // rightsToChangeEntry returns the rights for SaveEntry and RemoveEntry. EditHours is enough for any entry.
+//
+// Without it, a person needs a right for each subject of the entry, as it was and as it will be. For example, the head
+// of the registry may close the registry for a day. She may not name a stand-in from another department, or give the
+// registry a duty while its building is closed.
 func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 	if desk, isOwn := check.blockedDesk(c); isOwn {
 		return check.sittingAt(desk, plan.Serve)
 	}
-	p, forAll := &check.Queue.Plan, []requiredRight{{right: plan.EditHours}}
+	p := &check.Queue.Plan
+	forAll := []requiredRight{{right: plan.EditHours}}
 	mayChangeSome := p.May(check.by, plan.StopIssuing, "") || p.MayInUnit(check.by, plan.PublishContent, plan.AnyUnit)
 	if !mayChangeSome || check.hasRight(check.by, forAll[0]) {
 		return forAll
@@ -32,13 +37,16 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 	// A stand-in is lent by the head of its own department, as with OpenOverflow. Ending the loan needs no consent.
 	if stored, _ := p.Entry(save.Entry.ID); !onlyLosesDays(stored, p.Tidied(save.Entry)) {
 		needs = append(needs, check.forSubjects(plan.Subjects{Desks: save.Entry.StandIns})...)
-		if e := save.Entry; e.What == plan.Away && e.Sentence != (plan.Names{}) { // a desk may serve for another department
+		// An absence's sentence is said of its desks' services, which may be another department's.
+		if e := save.Entry; e.What == plan.Away && e.Sentence != (plan.Names{}) {
 			needs = append(needs, check.forSubjects(plan.Subjects{Services: p.ServicesOf(e)})...)
 		}
 	}
+	// Cancelling a duty needs the right for its subjects. A whole building's duty yields to the closure of a part anyway.
 	for _, id := range save.Entry.Cancels {
-		duty, _ := p.Entry(id) // one of a whole building yields to the closure of a part anyway
-		needs = append(needs, check.forSubjects(plan.Subjects{Units: duty.Who.Units, Departments: duty.Who.Departments, Services: duty.Who.Services})...)
+		duty, _ := p.Entry(id)
+		parts := plan.Subjects{Units: duty.Who.Units, Departments: duty.Who.Departments, Services: duty.Who.Services}
+		needs = append(needs, check.forSubjects(parts)...)
 	}
 	if opensBuilding(p, p.Tidied(save.Entry), check.Queue.EarliestToday(check.at)) {
 		return forAll
@@ -99,10 +107,16 @@ func (check permissionCheck) forSubjects(s plan.Subjects) (needs []requiredRight
 // opensBuilding reports whether an entry for departments or services adds hours in which their building is closed.
 func opensBuilding(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool {
 	givesHours := e.HasHours() || e.What == plan.OnDuty
-	if !givesHours || namesBuilding(e) || len(e.Who.Departments)+len(e.Who.Services) == 0 || len(p.CheckEntry(e)) > 0 {
+	isForParts := !namesBuilding(e) && len(e.Who.Departments)+len(e.Who.Services) > 0
+	if !givesHours || !isForParts {
 		return false
 	}
-	if mayPassBuilding(&e) { // whatever hides it now, its author could remove afterwards
+	if len(p.CheckEntry(e)) > 0 { // the rules will refuse it, and say why
+		return false
+	}
+	// A head could hide a Saturday's duty under a closure of her department, and remove that afterwards. So the entry
+	// is also tried with only the entries of the office and its buildings.
+	if mayPassBuilding(&e) {
 		bare := *p
 		bare.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(o plan.CalendarEntry) bool { return !namesBuilding(o) })
 		bare.Services = slices.Clone(p.Services)
@@ -120,7 +134,8 @@ func namesBuilding(e plan.CalendarEntry) bool { return e.Who.Office || len(e.Who
 
 // mayPassBuilding reports whether an entry is of a kind that can keep a service open in a closed building.
 func mayPassBuilding(e *plan.CalendarEntry) bool {
-	return e.What == plan.OnDuty || e.Beyond || !e.Except.IsZero() && namesBuilding(*e)
+	exceptsPartOfBuilding := !e.Except.IsZero() && namesBuilding(*e)
+	return e.What == plan.OnDuty || e.Beyond || exceptsPartOfBuilding
 }
 
 // Windows ask on every keystroke, so only the first year of each range is compared. An entry with more days than
@@ -130,8 +145,11 @@ const (
 	maxComparedDays = 3 * maxDaysOfRange
 )
 
+// addsClosedHours reports whether an entry gives a service hours outside its building's that it does not have yet.
 func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool {
-	next, services, compared := p.WithEntry(e), p.ServicesOf(plan.CalendarEntry{Who: e.Who}), 0
+	next := p.WithEntry(e)
+	services := p.ServicesOf(plan.CalendarEntry{Who: e.Who})
+	compared := 0
 	for i := range e.When.Days {
 		part := e.When
 		part.Days = part.Days[i : i+1]
@@ -139,10 +157,17 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 			day := next.On(date)
 			adds := func(id plan.ServiceID) bool {
 				s := day.Service(id)
-				return s.IsOnDuty() && s.Planned.Outside(s.Building).Outside(p.On(date).Service(id).Planned).Valid()
+				if !s.IsOnDuty() {
+					return false
+				}
+				before := p.On(date).Service(id).Planned
+				return s.Planned.Outside(s.Building).Outside(before).Valid()
 			}
 			compared++
-			if compared > maxComparedDays || slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
+			if compared > maxComparedDays {
+				return true
+			}
+			if slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
 				return true
 			}
 		}

@@ -8,13 +8,15 @@ import (
 )
 
 // toPublishPictures returns the further rights that an outage needs for its pictures: only its words skip approval.
+// For example, the waterworks announce a burst main on the library's screens at once. A new map with it needs the
+// right to publish in the library.
 func (check permissionCheck) toPublishPictures(item signage.Item, p *signage.Post) []requiredRight {
 	if p == nil || !check.Queue.AtLevel(signage.PicturesLevel) || !check.skipsApproval(item.Unit, p) {
 		return nil
 	}
-	return inUnits(plan.PublishContent, slices.DeleteFunc(check.Signage.UnitsOf(p.Audience), func(u plan.UnitID) bool {
-		return check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u)
-	})...)
+	isApproved := func(u plan.UnitID) bool { return check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u) }
+	unapproved := slices.DeleteFunc(check.Signage.UnitsOf(p.Audience), isApproved)
+	return inUnits(plan.PublishContent, unapproved...)
 }
 
 // unitsToApproveUndo returns the units that an undo reaches, less those in which it brings back only an outage's words.
@@ -24,8 +26,9 @@ func (check permissionCheck) unitsToApproveUndo(item signage.Item) []plan.UnitID
 		return reached
 	}
 	return slices.DeleteFunc(reached, func(u plan.UnitID) bool {
-		return !slices.ContainsFunc(item.Before.Hanging(), func(p *signage.Post) bool {
+		needsApproval := func(p *signage.Post) bool {
 			return !check.skipsApproval(item.Unit, p) || !check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u)
-		})
+		}
+		return !slices.ContainsFunc(item.Before.Hanging(), needsApproval)
 	})
 }

@@ -87,7 +87,11 @@ func inHall[C Command](r plan.Right, hall func(C) plan.HallID) Permission {
 	return Permission{kind[C](), []plan.Right{r}, func(check permissionCheck, c Command) []requiredRight {
 		required := requiredRight{right: r}
 		for _, d := range check.Queue.Plan.Desks {
-			if d.CallsInto(hall(c.(C))) && (required.department == "" || check.Queue.Plan.May(check.by, r, d.Department)) {
+			if !d.CallsInto(hall(c.(C))) {
+				continue
+			}
+			// A department in which the sender has the right is preferred to the first.
+			if required.department == "" || check.Queue.Plan.May(check.by, r, d.Department) {
 				required.department = d.Department
 			}
 		}
@@ -209,8 +213,13 @@ func rightsToIssue(check permissionCheck, c Command) []requiredRight {
 // someone else's. A desk that the sender may take over counts as one's own.
 func rightsToLeaveDesk(check permissionCheck, c Command) []requiredRight {
 	leave := c.(queue.LeaveDesk)
-	id, speaksForHer := leave.Desk, leave.Until != 0 || leave.NotToday
-	if d, _ := check.Queue.Desk(id); !d.Taken() || check.sitsAt(check.by, d) || !speaksForHer && check.mayTakeOver(d, check.machine) {
+	id := leave.Desk
+	d, _ := check.Queue.Desk(id)
+	if !d.Taken() || check.sitsAt(check.by, d) {
+		return check.inDepartmentOf(id, plan.Serve)
+	}
+	saysWhenClerkReturns := leave.Until != 0 || leave.NotToday
+	if !saysWhenClerkReturns && check.mayTakeOver(d, check.machine) {
 		return check.inDepartmentOf(id, plan.Serve)
 	}
 	return check.inDepartmentOf(id, plan.StopIssuing)
@@ -222,12 +231,13 @@ func rightsToCall(check permissionCheck, c Command) []requiredRight {
 	call := c.(queue.CallTicket)
 	t, known := check.Queue.Ticket(call.Ticket)
 	next, found := check.Queue.Next(call.Desk, check.at)
+	isNext := found && next.ID == t.ID
 	switch {
 	case !known:
 		return check.sittingAt(call.Desk, plan.Serve)
 	case t.Phase == queue.Missed:
 		return check.sittingAt(call.Desk, plan.Serve, plan.RecallMissed)
-	case t.Phase == queue.Waiting && !(found && next.ID == t.ID):
+	case t.Phase == queue.Waiting && !isNext:
 		return check.sittingAt(call.Desk, plan.Serve, plan.CherryPick)
 	}
 	return check.sittingAt(call.Desk, plan.Serve)
@@ -235,6 +245,9 @@ func rightsToCall(check permissionCheck, c Command) []requiredRight {
 
 // rightsToServeNow returns the rights for ServeNow: those for issuing and calling the ticket, and Serve in its
 // department if the desk could not call it.
+//
+// For example, a clerk serves somebody who has walked in without a ticket. She needs Issue and Serve, and also
+// CherryPick if others are waiting for her desk.
 func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.ServeNow)
 	t, _ := check.Queue.Ticket(command.Ticket)
@@ -247,15 +260,19 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 		}
 	}
 	rights := []plan.Right{plan.Serve}
-	switch next, found := check.Queue.Next(command.Desk, check.at); {
+	next, hasQueue := check.Queue.Next(command.Desk, check.at)
+	isNext := hasQueue && next.ID == t.ID
+	switch {
 	case t.Phase == queue.Missed:
 		rights = append(rights, plan.RecallMissed)
-	case t.Phase != queue.Waiting || found && next.ID == t.ID:
-	case found, t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // out of turn here, or in another desk's queue
+	case t.Phase != queue.Waiting || isNext: // nobody is passed over
+	case hasQueue, t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // out of turn here, or in another desk's queue
 		rights = append(rights, plan.CherryPick)
 	}
-	isHers := t.ForDesk == command.Desk || check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
-	if service, known := check.Queue.Plan.Service(t.Service); known && !isHers && !check.Queue.Serves(command.Desk, t.Service, check.at) {
+	waitsForSender := check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
+	isHers := t.ForDesk == command.Desk || waitsForSender
+	service, known := check.Queue.Plan.Service(t.Service)
+	if known && !isHers && !check.Queue.Serves(command.Desk, t.Service, check.at) {
 		needs = append(needs, requiredRight{right: plan.Serve, department: service.Department})
 	}
 	return append(check.sittingAt(command.Desk, rights...), needs...)
@@ -293,7 +310,8 @@ func rightsToCancelTicket(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.CancelTicket)
 	if toIssue := check.sittingAt(command.Desk, plan.Issue); len(toIssue) > 0 && check.Queue.AtLevel(plan.StaffLevel) {
 		asClerk := append(toIssue, check.forService(command.Desk, command.Ticket, plan.Serve)...)
-		if !slices.ContainsFunc(asClerk, func(n requiredRight) bool { return !check.hasRight(check.by, n) }) {
+		isLacking := func(n requiredRight) bool { return !check.hasRight(check.by, n) }
+		if !slices.ContainsFunc(asClerk, isLacking) {
 			return asClerk
 		}
 	}

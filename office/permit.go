@@ -72,7 +72,8 @@ func (s *State) hasRight(by plan.PersonID, n requiredRight) bool {
 // sitsAt reports whether a person sits at a desk.
 func (s *State) sitsAt(by plan.PersonID, d queue.Desk) bool {
 	p, known := s.Queue.Plan.Person(by)
-	return known && (d.Person == string(by) || d.Person == "" && d.Clerk == p.Name)
+	tookItByName := d.Person == "" && d.Clerk == p.Name // without signing in
+	return known && (d.Person == string(by) || tookItByName)
 }
 
 // checkLastManager refuses a plan under which nobody with a PIN could edit people. A plan without

@@ -10,12 +10,13 @@ import (
 )
 
 // rightsToAdoptPlan returns the rights for AdoptPlan, according to the parts and departments that the plan
-// changes.
+// changes. For example, renaming a service needs EditServices in its department, and changing its week needs EditHours.
 func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 	if check.mayChangeAll() {
 		return nil // windows ask on every keystroke, and comparing large plans is slow
 	}
-	before, after := check.Queue.Plan, c.(queue.AdoptPlan).Merged(&check.Queue)
+	before := check.Queue.Plan
+	after := c.(queue.AdoptPlan).Merged(&check.Queue)
 	var needs []requiredRight
 	for _, part := range []struct {
 		right   plan.Right

@@ -16,7 +16,9 @@ func (s *State) checkAutomatic(e Envelope) *queue.Refusal {
 	if !s.Queue.AtLevel(queue.WayBackLevel) {
 		return nil
 	}
-	if m, known := s.Machines.Machine(machines.ID(e.Origin)); known && !m.Trusted() && s.needsTrust(m.ID, e.Command) && s.Machines.HasTrustedMember() {
+	m, known := s.Machines.Machine(machines.ID(e.Origin))
+	isUntrusted := known && !m.Trusted()
+	if isUntrusted && s.needsTrust(m.ID, e.Command) && s.Machines.HasTrustedMember() {
 		return &queue.Refusal{Code: NotAllowed, Facts: map[string]string{"role": string(m.Role)}}
 	}
 	if c, ok := e.Command.(queue.AdoptPlan); ok && s.ChangesWhoMay(c.Plan) {

@@ -74,7 +74,8 @@ func (s *State) vacateEach(step *Step, matches func(queue.Desk) bool) {
 // hasRemovedClerk reports whether a desk's clerk is no longer in the plan, and so cannot work. Without PINs anybody can.
 func (s *State) hasRemovedClerk(d queue.Desk) bool {
 	_, isListed := s.Queue.Plan.Person(plan.PersonID(d.Person))
-	return d.Person != "" && !isListed && s.Queue.AtLevel(plan.RestLevel) && s.People.Guarded(&s.Queue.Plan)
+	isRemoved := d.Person != "" && !isListed
+	return isRemoved && s.Queue.AtLevel(plan.RestLevel) && s.People.Guarded(&s.Queue.Plan)
 }
 
 // evict ends the number blocks and sign-ins of a removed or cloned machine.

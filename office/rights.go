@@ -73,13 +73,18 @@ func aboutItself(senders senderRule) senderRule {
 // registeringItself lets a machine enter the register with the role of its certificate.
 func registeringItself(machine machines.ID, role machines.Role, c Command) bool {
 	register, ok := c.(machines.RegisterMachine)
-	return ok && !role.Confined() && register.Machine.ID == machine && register.Machine.Role == role
+	isItself := ok && register.Machine.ID == machine && register.Machine.Role == role
+	return isItself && !role.Confined()
 }
 
 // kioskIssuing lets a kiosk issue tickets, but not as a clerk or in the name of another kiosk.
 func kioskIssuing(machine machines.ID, role machines.Role, c Command) bool {
 	issue, ok := c.(queue.IssueTicket)
-	return ok && role == machines.Kiosk && issue.Source == queue.FromKiosk && (issue.Machine == "" || speaksFor(machine, c))
+	if !ok || role != machines.Kiosk {
+		return false
+	}
+	namesNoOtherKiosk := issue.Machine == "" || speaksFor(machine, c)
+	return issue.Source == queue.FromKiosk && namesNoOtherKiosk
 }
 
 // editorWithoutAlerts lets an editor's computer set a source that raises no alerts.

@@ -191,7 +191,8 @@ func rightsToChangeSource(origin signage.Origin) []requiredRight {
 // PublishContent for the audience of every published post that uses the source.
 func (check permissionCheck) toChangeAddress(c signage.SetSource) (needs []requiredRight) {
 	source, known := check.Signage.Source(c.Origin.ID)
-	if !known || !check.Queue.AtLevel(signage.ContentLevel) || source.Address == c.Origin.Address && !c.Link.Sealed() {
+	keepsAddress := source.Address == c.Origin.Address && !c.Link.Sealed()
+	if !known || keepsAddress || !check.Queue.AtLevel(signage.ContentLevel) {
 		return nil
 	}
 	for _, item := range check.Signage.Items {

@@ -55,7 +55,8 @@ func (s *State) Stopped() (kind string, stopped bool) { return s.stopped, s.stop
 func (s *State) Apply(e Envelope) Step {
 	step := Step{At: max(e.At, s.Queue.Now), Origin: e.Origin, Client: e.Client, Seq: e.Seq}
 	known := e.Command != nil && e.Level <= Level
-	if s.stopped != "" || !known && !e.MaySkip {
+	mustStop := !known && !e.MaySkip
+	if s.stopped != "" || mustStop {
 		s.stop(e)
 		step.Answer = Answer{Refusal: &queue.Refusal{Code: queue.NeedsUpdate, Facts: map[string]string{"kind": s.stopped}}}
 		return step
@@ -70,7 +71,8 @@ func (s *State) Apply(e Envelope) Step {
 	before := s.Queue.Now
 	step.At = s.advanceClock(e)
 	pinsWereRequired := s.requireDuePINs(step.At)
-	s.Queue.By, s.Queue.Level = s.actor(e, step.At), e.Level
+	s.Queue.By = s.actor(e, step.At)
+	s.Queue.Level = e.Level
 	s.Bookings.FollowClock(&s.Queue, before, step.At)
 	refusal := s.authorize(e, step.At)
 	if refusal != nil {
@@ -131,7 +133,9 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 // checkReader refuses to acknowledge another person's notice, which would hide a use of the recovery key from them.
 func (s *State) checkReader(c Command) *queue.Refusal {
 	ack, ok := c.(machines.AcknowledgeNotice)
-	if sender := s.Queue.By.Person; !ok || sender == "" || ack.Notice.For == "" || ack.Notice.For == sender {
+	sender := s.Queue.By.Person
+	isForAnother := ok && ack.Notice.For != "" && ack.Notice.For != sender
+	if !isForAnother || sender == "" {
 		return nil
 	}
 	return &queue.Refusal{Code: queue.NotYours, Facts: map[string]string{"person": ack.Notice.For}}
@@ -167,7 +171,8 @@ func (s *State) run(c Command, step *Step) {
 	s.Signage.FireTimersIn(&s.Queue, step.At)
 	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings, Signage: &s.Signage}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
-	before, planBefore := trace.Look(office, c), s.Queue.Plan
+	before := trace.Look(office, c)
+	planBefore := s.Queue.Plan
 	switch c := c.(type) {
 	case queue.IssueTicket:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
@@ -184,7 +189,9 @@ func (s *State) run(c Command, step *Step) {
 	case queue.Command:
 		woken, events, refusal := s.applyToQueue(c, step.At)
 		step.Woken, step.Answer = woken, Answer{Events: events, Refusal: refusal}
-		if take, is := c.(queue.TakeDesk); is && !take.Still && refusal == nil && office.Window != "" {
+		take, isTake := c.(queue.TakeDesk)
+		hasSatDown := isTake && !take.Still && refusal == nil
+		if hasSatDown && office.Window != "" {
 			s.silenceDisplaced(step.Origin)
 		}
 	case machines.Command:

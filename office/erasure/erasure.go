@@ -15,11 +15,15 @@ import (
 
 // Erase returns a day erased up to a step. The result does not depend on which steps were applied before. zone is the
 // time zone of d.Arranged.
+//
+// For example, after the step Names a day still says how long desk 3 was open and who changed the settings, but not who
+// sat at the desk. After Trail, the record of that change is gone too.
 func Erase(d history.Day, step history.Erased, zone *time.Location) history.Day {
 	if step <= d.Erased {
 		return d
 	}
-	trail := slices.DeleteFunc(slices.Clone(d.Traced), func(e queue.Traced) bool { return step >= history.Trail || isDailyWork(e) })
+	goes := func(e queue.Traced) bool { return step >= history.Trail || isDailyWork(e) }
+	trail := slices.DeleteFunc(slices.Clone(d.Traced), goes)
 	hours := figures.DeskHours(d, zone)
 	d = d.Nameless()
 	d.Erased = step

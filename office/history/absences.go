@@ -27,7 +27,8 @@ func (s *State) eraseEntries(q *queue.State) {
 		q.Plan.Absences = endingAfter(q.Plan.Absences, last)
 		q.Previous.Absences = endingAfter(q.Previous.Absences, last)
 	}
-	q.EraseEntries(last, s.lastDayThat(q, func(age dayAge) bool { return age.hasReached(age.date.AddDate(0, 0, entryDays)) }))
+	lastOfOthers := s.lastDayThat(q, func(age dayAge) bool { return age.hasReached(age.date.AddDate(0, 0, entryDays)) })
+	q.EraseEntries(last, lastOfOthers)
 }
 
 // lastDayThat returns the last sealed day that is old enough, or zero.

@@ -56,15 +56,19 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 		if _, err := manifest.ParseSum(r.New); err != nil {
 			return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "new"}}
 		}
-		r.New = ""
-		if !slices.Contains(due, r) && !(r.Already && s.CouldBeErased(r, q.Now)) {
+		r.New = "" // as Due lists it
+		wasErasedBeforeRestore := r.Already && s.CouldBeErased(r, q.Now)
+		if !slices.Contains(due, r) && !wasErasedBeforeRestore {
 			return nil, &queue.Refusal{Code: NamesAreKept}
 		}
 	}
 	s.Sealed, s.Erased = slices.Clone(s.Sealed), slices.Clone(s.Erased)
 	for _, r := range c.Days {
-		s.Erased = append(s.Erased, make([]Erased, max(0, r.Day+1-len(s.Erased)))...)
-		s.Sealed[r.Day].Sum, s.Erased[r.Day] = r.New, Erased(r.Erased)
+		for len(s.Erased) <= r.Day {
+			s.Erased = append(s.Erased, Nothing)
+		}
+		s.Sealed[r.Day].Sum = r.New
+		s.Erased[r.Day] = Erased(r.Erased)
 	}
 	return nil, nil
 }
@@ -72,10 +76,16 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 // CouldBeErased reports whether the shortest possible retention period would have called for a replacement by now. The
 // office's own period is not used, since it may have been lost together with the command.
 func (s *State) CouldBeErased(r Replacement, now queue.Moment) bool {
-	step, months := Erased(r.Erased), 1
-	if r.Day < 0 || r.Day >= len(s.Sealed) || r.Old != s.Sealed[r.Day].Sum || step <= s.ErasedOf(r.Day) || step > Trail {
+	if r.Day < 0 || r.Day >= len(s.Sealed) {
 		return false
 	}
+	step := Erased(r.Erased)
+	isCurrentFile := r.Old == s.Sealed[r.Day].Sum
+	isFurtherStep := s.ErasedOf(r.Day) < step && step <= Trail
+	if !isCurrentFile || !isFurtherStep {
+		return false
+	}
+	months := 1
 	if step == Trail {
 		months = TrailMonths
 	}
@@ -104,6 +114,8 @@ func (s *State) ErasedUntil(step Erased) (date string) {
 // Due returns the replacements that the office's retention period calls for, oldest first and without New.
 //
 // A new or shorter period holds only from the next sealing, which leaves time to take a mistake back.
+// For example, a manager types 1 month instead of 12. Until a day is sealed with that setting, s.Months is still 12,
+// and the longer of the two counts.
 func (s *State) Due(q *queue.State, now queue.Moment) (due []Replacement) {
 	months := q.Plan.Rules.KeepNamesMonths
 	now = q.Certain(now)
@@ -135,6 +147,8 @@ type dayAge struct {
 
 // isOver reports whether a period has passed since the day. Erasing cannot be undone, so it must have by two measures:
 // by the log's clock, and by the days that were sealed since, which a clock that jumps cannot supply.
+// For example, a clock that is set a year ahead makes last week look a year old. But only a week has been sealed since,
+// so its names stay.
 func (a dayAge) isOver(months int) bool { return a.hasReached(a.date.AddDate(0, months, 0)) }
 
 func (a dayAge) hasReached(ends time.Time) bool {
@@ -168,5 +182,7 @@ const maxClosure = 21 * 24 * time.Hour
 // KeptSince returns the first date whose names a period of months would keep today.
 func KeptSince(today calendar.Date, months int) calendar.Date {
 	first := time.Date(today.Year, today.Month-time.Month(months), 1, 0, 0, 0, 0, time.UTC)
-	return calendar.DateOf(first.AddDate(0, 0, min(today.Day, first.AddDate(0, 1, -1).Day())-1), time.UTC)
+	daysInMonth := first.AddDate(0, 1, -1).Day()
+	day := min(today.Day, daysInMonth) // a month before 31 May is 30 April
+	return calendar.DateOf(first.AddDate(0, 0, day-1), time.UTC)
 }

@@ -23,13 +23,16 @@ func isCorrection(m queue.Move) bool {
 	return m.Remark || m.Through != 0 || m.What == queue.PlaceCorrected
 }
 
+// magic returns the first line of the oldest format that can hold the day.
 func (d Day) magic() string {
-	if slices.ContainsFunc(d.Tickets, func(t Ticket) bool { return t.Scope != queue.Scope{} || slices.ContainsFunc(t.Moves, isCorrection) }) ||
-		slices.ContainsFunc(d.NoShows, func(a queue.Appointment) bool { return a.Scope != queue.Scope{} }) {
+	hasScopeOrCorrection := func(t Ticket) bool { return t.Scope != queue.Scope{} || slices.ContainsFunc(t.Moves, isCorrection) }
+	hasScope := func(a queue.Appointment) bool { return a.Scope != queue.Scope{} }
+	if slices.ContainsFunc(d.Tickets, hasScopeOrCorrection) || slices.ContainsFunc(d.NoShows, hasScope) {
 		return correctedMagic
 	}
-	if slices.ContainsFunc(d.Tickets, func(t Ticket) bool { return t.People != 0 || t.CameEarly }) ||
-		slices.ContainsFunc(d.NoShows, func(a queue.Appointment) bool { return a.People != 0 }) {
+	isFamilyOrEarly := func(t Ticket) bool { return t.People != 0 || t.CameEarly }
+	isFamily := func(a queue.Appointment) bool { return a.People != 0 }
+	if slices.ContainsFunc(d.Tickets, isFamilyOrEarly) || slices.ContainsFunc(d.NoShows, isFamily) {
 		return familyMagic
 	}
 	for _, t := range d.Tickets {

@@ -88,7 +88,8 @@ func (c SealDay) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refusal)
 		return nil, &queue.Refusal{Code: DayIsAnother, Facts: map[string]string{"date": c.Date, "count": strconv.Itoa(seal.Count)}}
 	}
 	q.ForgetUnsealed()
-	s.Sealed, s.Months = append(s.Sealed, seal), q.Plan.Rules.KeepNamesMonths
+	s.Sealed = append(s.Sealed, seal)
+	s.Months = q.Plan.Rules.KeepNamesMonths
 	s.eraseEntries(q)
 	return []queue.Event{DaySealed(c)}, nil
 }

@@ -119,7 +119,8 @@ func (c ChangeAuthority) apply(s *State, at queue.Moment) ([]queue.Event, *queue
 	case len(c.Proof) > maxSealed:
 		return nil, wrongField("proof")
 	}
-	c.Authority.Since, c.Authority.Exposure = at, max(c.Authority.Exposure, s.newestAuthority().Exposure)
+	c.Authority.Since = at
+	c.Authority.Exposure = max(c.Authority.Exposure, s.newestAuthority().Exposure)
 	s.Authorities = append(s.Authorities, c.Authority)
 	if s.Incarnation > 0 && len(c.Proof) > 0 {
 		s.Proof = c.Proof

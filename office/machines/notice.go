@@ -101,6 +101,7 @@ func (c AcknowledgeNotice) apply(s *State, _ queue.Moment) ([]queue.Event, *queu
 	others := slices.DeleteFunc(slices.Clone(s.Acknowledged), func(old Notice) bool {
 		return old.Kind == n.Kind && old.Machine == n.Machine && old.For == n.For
 	})
-	s.Acknowledged = append(others[max(0, len(others)+1-maxAcknowledged):], n)
+	tooMany := max(0, len(others)+1-maxAcknowledged)
+	s.Acknowledged = append(others[tooMany:], n)
 	return nil, nil
 }

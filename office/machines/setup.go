@@ -56,9 +56,12 @@ func (c ReportSetup) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refu
 	if _, refusal := s.activeMachine(setup.Machine); refusal != nil {
 		return nil, refusal
 	}
-	if max(len(setup.Printer), len(setup.Loudspeaker)) > maxDeviceName || len(setup.Keys) > maxKeys ||
-		max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit), len(setup.PrinterModel), len(setup.Rotation), len(setup.Keypad)) > maxName ||
-		min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount, setup.Monitor, setup.Volume) < 0 {
+	longestDevice := max(len(setup.Printer), len(setup.Loudspeaker))
+	longestName := max(len(setup.Kiosk), len(setup.Hall), len(setup.Layout), len(setup.Unit),
+		len(setup.PrinterModel), len(setup.Rotation), len(setup.Keypad))
+	isTooLong := longestDevice > maxDeviceName || longestName > maxName || len(setup.Keys) > maxKeys
+	isNegative := min(setup.Paper, setup.Desk, setup.Diagonal, setup.Distance, setup.Mount, setup.Monitor, setup.Volume) < 0
+	if isTooLong || isNegative {
 		return nil, wrongField("setup")
 	}
 	s.putSetup(setup)
@@ -74,7 +77,8 @@ func (s *State) Setup(id ID) (Setup, bool) {
 }
 
 func (s *State) putSetup(setup Setup) {
-	s.Setups = append(slices.DeleteFunc(slices.Clone(s.Setups), func(old Setup) bool { return old.Machine == setup.Machine }), setup)
+	others := slices.DeleteFunc(slices.Clone(s.Setups), func(old Setup) bool { return old.Machine == setup.Machine })
+	s.Setups = append(others, setup)
 }
 
 // pruneSetups forgets those of revoked machines, unless an open invitation may still bring a successor.
