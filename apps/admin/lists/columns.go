@@ -81,6 +81,7 @@ var wholeHeadings = map[string]string{
 	"first": "forename", "firstname": "forename", "last": "surname", "lastname": "surname", "fullname": "person", "post": "role",
 }
 
+// headingWords returns the words by which a heading is recognised: "Job title" gives "role".
 func headingWords(text string) []string {
 	text = folded(text)
 	return strings.Fields(phrases.Replace(" " + cmp.Or(wholeHeadings[text], text) + " "))
@@ -93,13 +94,15 @@ func headingScore(text string, kind column) (score int) {
 		return 0
 	}
 	for _, w := range words {
-		if slices.ContainsFunc(headings, func(h headingStems) bool {
+		namesKind := slices.ContainsFunc(headings, func(h headingStems) bool {
 			return (h.kind == kind || h.kind == name) && matchesStem([]string{w}, h.words)
-		}) {
+		})
+		switch {
+		case namesKind:
 			score += 2
-		} else if kind == minutes && matchesStem([]string{w}, "obslug wizyt visit") {
+		case kind == minutes && matchesStem([]string{w}, "obslug wizyt visit"): // "Czas obsługi" beats a bare "Czas"
 			score++
-		} else if !fillerWords[w] && !hasOnlyHeadingWords(w) {
+		case !fillerWords[w] && !hasOnlyHeadingWords(w): // a word that no heading has, such as "opis"
 			score--
 		}
 	}
@@ -114,7 +117,8 @@ func matchesStem(words []string, all string) bool {
 	})
 }
 
-// headingKind returns the kind of column that a heading denotes.
+// headingKind returns the kind of column that a heading denotes. The most specific kind wins, unless another word
+// takes it back: "Czas" is the length of a visit, but "Czas (dni)" is how long a decision takes.
 func headingKind(text string) column {
 	words := headingWords(text)
 	has := func(all string) bool { return matchesStem(words, all) }
@@ -124,15 +128,25 @@ func headingKind(text string) column {
 			found = append(found, h.kind)
 		}
 	}
-	switch {
-	case len(found) == 0, has(contactWords),
-		found[0] == minutes && (has(dayWords) || has("godz h=") && !has("min")),
-		(found[0] == service || found[0] == department || found[0] == person) && has(codeWords):
+	if len(found) == 0 || has(contactWords) {
 		return nothing
-	case slices.Contains(found, firstName) && slices.Contains(found, lastName):
+	}
+	kind := found[0]
+	switch kind {
+	case minutes:
+		isInHours := has("godz h=") && !has("min")
+		if isInHours || has(dayWords) {
+			return nothing
+		}
+	case service, department, person:
+		if has(codeWords) { // "Symbol sprawy" holds no names
+			return nothing
+		}
+	}
+	if slices.Contains(found, firstName) && slices.Contains(found, lastName) { // "Imię i nazwisko"
 		return person
 	}
-	return found[0]
+	return kind
 }
 
 // folded returns text in lower case, without accents or punctuation, for comparison.
@@ -172,7 +186,17 @@ func hasOnlyHeadingWords(text string) bool {
 }
 
 // fillerWords holds the filler words allowed in headings.
-var fillerWords = map[string]bool{"i": true, "lista": true, "wykaz": true, "list": true, "of": true, "and": true, "список": true, "та": true, "і": true}
+var fillerWords = map[string]bool{
+	"i":      true,
+	"lista":  true,
+	"wykaz":  true,
+	"list":   true,
+	"of":     true,
+	"and":    true,
+	"список": true,
+	"та":     true,
+	"і":      true,
+}
 
 // readWithoutHeadings reads a sheet without headings as a list of names. Its subject must be known.
 func readWithoutHeadings(s Sheet) (t list, ok bool) {
@@ -206,15 +230,19 @@ func readWithoutHeadings(s Sheet) (t list, ok bool) {
 	return t, len(t.rows) > 0
 }
 
-// readWithHeadings reads a sheet whose heading row is the one with the most recognised headings. If the
-// subject is known, headings are optional, so a lone heading counts only if it consists of heading
-// words.
-func readWithHeadings(s Sheet) (t list, ok bool) {
-	headingRow, maxKnown := 0, 0
+// maxHeadingBytes is the length from which a cell is taken for a sentence.
+const maxHeadingBytes = 60
+
+// findHeadingRow returns the index of the first row with the most recognised headings.
+//
+// If the subject is known, headings are optional, so a lone heading counts only if it consists of heading words.
+// In a column that is pasted into the table of services, "Nazwa sprawy" is a heading, and "Zapytać o sprawę" a service.
+func findHeadingRow(s Sheet) (headingRow int, ok bool) {
+	maxKnown := 0
 	for i, r := range s.Rows[:min(len(s.Rows), maxHeadingRow)] {
 		known, isSure := 0, false
 		for _, c := range r.Cells {
-			if len(c) < 60 && headingKind(c) != nothing {
+			if len(c) < maxHeadingBytes && headingKind(c) != nothing {
 				known++
 				isSure = isSure || hasOnlyHeadingWords(c)
 			}
@@ -226,19 +254,26 @@ func readWithHeadings(s Sheet) (t list, ok bool) {
 			headingRow, maxKnown = i, known
 		}
 	}
-	if maxKnown == 0 {
+	return headingRow, maxKnown > 0
+}
+
+// readWithHeadings reads a sheet by its headings. Each kind of data comes from one column: where a sheet has both
+// "Opis sprawy" and "Nazwa usługi", the heading that fits better names the services.
+func readWithHeadings(s Sheet) (t list, ok bool) {
+	headingRow, ok := findHeadingRow(s)
+	if !ok {
 		return t, false
 	}
-	t.header, t.rows = s.Rows[headingRow].Cells, withoutDittos(s.Rows[headingRow+1:])
+	t.header = s.Rows[headingRow].Cells
+	t.rows = withoutDittos(s.Rows[headingRow+1:])
 	t.columns = make([]column, len(t.header))
 	for i, text := range t.header {
 		kind := headingKind(text)
+		if kind == nothing || t.contradictsHeading(i, kind) {
+			continue
+		}
 		previous := slices.Index(t.columns, kind)
-		switch {
-		case kind == nothing,
-			(kind == department || kind == service || kind == role) && t.hasOnlyDigits(i),
-			kind == minutes && t.isInDays(i),
-			previous >= 0 && headingScore(text, kind) <= headingScore(t.header[previous], kind):
+		if previous >= 0 && headingScore(text, kind) <= headingScore(t.header[previous], kind) {
 			continue
 		}
 		t.columns[i] = kind
@@ -249,6 +284,18 @@ func readWithHeadings(s Sheet) (t list, ok bool) {
 	t.about = cmp.Or(subjectColumns[s.chosen], t.guessSubject(s.Near))
 	t.fitColumnsToSubject()
 	return t, t.about != nothing
+}
+
+// contradictsHeading reports whether column i holds something else than its heading says, such as codes under
+// "Wydział", or "30 dni" under "Czas".
+func (t *list) contradictsHeading(i int, kind column) bool {
+	switch kind {
+	case department, service, role:
+		return t.hasOnlyDigits(i)
+	case minutes:
+		return t.isInDays(i)
+	}
+	return false
 }
 
 // hasOnlyDigits reports whether a column is filled, but not with names.
@@ -274,6 +321,7 @@ func (t *list) isInDays(i int) bool {
 	return balance > 0
 }
 
+// has reports whether the list has a column of any of the kinds.
 func (t *list) has(kinds ...column) bool {
 	return slices.ContainsFunc(kinds, func(c column) bool { return slices.Contains(t.columns, c) })
 }
@@ -289,7 +337,11 @@ func (t *list) guessSubject(near Subject) column {
 	case t.has(service), t.has(name) && (ofServices || t.has(hours)):
 		return service
 	case t.has(name) && t.has(department):
-		if near == People || near != Services && slices.ContainsFunc(t.header, func(text string) bool { return matchesStem(headingWords(text), staffWords) }) {
+		// "Name" and "Department" may head services or staff. A further column such as "Phone" speaks for staff.
+		hasStaffColumn := slices.ContainsFunc(t.header, func(text string) bool {
+			return matchesStem(headingWords(text), staffWords)
+		})
+		if near == People || (near != Services && hasStaffColumn) {
 			return person
 		}
 		return service

@@ -42,44 +42,57 @@ type Line struct {
 func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
 	in := newImporter(edit.Clone(office))
 	for _, s := range all {
-		t, ok := s.list()
-		if t.hasIgnoredCells {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.only_names")}})
-		}
-		in.defaultDepartment = s.Beside
-		if !ok {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{s.askForHeadings()}})
-			continue
-		}
-		if unread := t.ignoredHeadings(); len(unread) > 0 {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Name: strings.Join(unread, ", "), Says: []phrase.Text{phrase.T("lists.unread")}})
-		}
-		if len(t.rows) == 0 {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.only_headings")}})
-		}
-		departmentAbove := ""
-		for _, r := range t.rows {
-			in.line = Line{Sheet: s.Name, Line: r.Line, Fate: Same}
-			if why, text := t.whyNoEntry(r); why != "" {
-				if why == sectionOfDepartment {
-					departmentAbove = sectionName(text)
-				}
-				in.lines = append(in.lines, Line{Sheet: s.Name, Line: r.Line, Fate: Left, Name: text, Says: []phrase.Text{phrase.T(why)}})
-				continue
-			}
-			departmentText := t.cell(r, department)
-			if departmentText == "" && t.about != department {
-				departmentText = departmentAbove // in a text file, a merged cell has its text in the first row
-			}
-			departmentAbove = departmentText
-			in.importRow(&t, r, departmentText)
-			if in.line.Fate == Added && t.standsAlone(r) {
-				in.remark("table.list.only_name", "")
-			}
-			in.lines = append(in.lines, in.line)
-		}
+		in.importSheet(s)
 	}
 	return in.plan, in.lines
+}
+
+// importSheet first reports what it leaves out of a whole sheet, and then merges the rows.
+func (in *importer) importSheet(s Sheet) {
+	leaveOut := func(line int, text string, why phrase.Text) {
+		in.lines = append(in.lines, Line{Sheet: s.Name, Line: line, Fate: Left, Name: text, Says: []phrase.Text{why}})
+	}
+	const wholeSheet = 0
+
+	t, ok := s.list()
+	if t.hasIgnoredCells {
+		leaveOut(wholeSheet, "", phrase.T("lists.only_names"))
+	}
+	in.defaultDepartment = s.Beside
+	if !ok {
+		leaveOut(wholeSheet, "", s.askForHeadings())
+		return
+	}
+	if unread := t.ignoredHeadings(); len(unread) > 0 {
+		leaveOut(wholeSheet, strings.Join(unread, ", "), phrase.T("lists.unread"))
+	}
+	if len(t.rows) == 0 {
+		leaveOut(wholeSheet, "", phrase.T("lists.only_headings"))
+	}
+
+	// A row that names no department belongs to the last one above it. That may be a title such as
+	// "II. REFERAT PODATKÓW", or a merged cell, whose text a text file has only in the first row.
+	departmentAbove := ""
+	for _, r := range t.rows {
+		in.line = Line{Sheet: s.Name, Line: r.Line, Fate: Same}
+		if why, text := t.whyNoEntry(r); why != "" {
+			if why == sectionOfDepartment {
+				departmentAbove = sectionName(text)
+			}
+			leaveOut(r.Line, text, phrase.T(why))
+			continue
+		}
+		departmentText := t.cell(r, department)
+		if departmentText == "" && t.about != department {
+			departmentText = departmentAbove
+		}
+		departmentAbove = departmentText
+		in.importRow(&t, r, departmentText)
+		if in.line.Fate == Added && t.standsAlone(r) {
+			in.remark("table.list.only_name", "")
+		}
+		in.lines = append(in.lines, in.line)
+	}
 }
 
 // askForHeadings proposes the headings of the table from which the list was opened.
@@ -208,7 +221,9 @@ func (in *importer) findDepartment(entryName string) int {
 // split only if every part is a known department.
 func (in *importer) departmentsIn(cell string) (ids []plan.DepartmentID) {
 	parts := strings.FieldsFunc(cell, func(r rune) bool { return strings.ContainsRune(",;/\n", r) })
-	if in.findDepartment(cell) >= 0 || slices.ContainsFunc(parts, func(s string) bool { return in.findDepartment(s) < 0 }) {
+	isUnknown := func(text string) bool { return in.findDepartment(text) < 0 }
+	isOneName := !isUnknown(cell) || slices.ContainsFunc(parts, isUnknown)
+	if isOneName {
 		parts = []string{cell}
 	}
 	for _, name := range parts {
@@ -240,9 +255,11 @@ func setTranslations(t *list, r Row, n *plan.Names) {
 	}
 }
 
+// importService adds a row's service, or updates the one of that name in its department. An empty cell changes nothing.
 func (in *importer) importService(t *list, r Row, departmentText string) {
 	p := &in.plan
-	in.line.Name, in.line.Of = plan.Tidy(t.cell(r, service)), plan.Tidy(departmentText)
+	in.line.Name = plan.Tidy(t.cell(r, service))
+	in.line.Of = plan.Tidy(departmentText)
 	if isNoName(in.line.Name) {
 		in.skipNameless()
 		return
@@ -250,7 +267,8 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 	var departmentID plan.DepartmentID
 	switch {
 	case !meansNothing(departmentText):
-		departmentID = p.Departments[in.ensureDepartment(departmentText, false)].ID
+		at := in.ensureDepartment(departmentText, false)
+		departmentID = p.Departments[at].ID
 	case len(p.Departments) == 1:
 		departmentID = p.Departments[0].ID
 	}
@@ -264,7 +282,11 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 	if isNew {
 		i, in.line.Fate = len(p.Services), Added
 		p.Services = append(p.Services, plan.Service{
-			ID: plan.ServiceID(in.newID()), Department: departmentID, Series: edit.SeriesFor(p, departmentID), Name: p.Named(in.line.Name), Minutes: usualMinutes,
+			ID:         plan.ServiceID(in.newID()),
+			Department: departmentID,
+			Series:     edit.SeriesFor(p, departmentID),
+			Name:       p.Named(in.line.Name),
+			Minutes:    usualMinutes,
 		})
 	}
 	s, before := &p.Services[i], p.Services[i]
@@ -277,9 +299,11 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 			in.remark("lists.no_minutes", text)
 		}
 	}
-	if all := Things(t.cell(r, bring)); len(all) > 0 && !slices.EqualFunc(all, s.Bring, func(a string, b plan.Names) bool { return a == b.Main() }) {
+	toBring := Things(t.cell(r, bring))
+	isSameList := slices.EqualFunc(toBring, s.Bring, func(a string, b plan.Names) bool { return a == b.Main() })
+	if len(toBring) > 0 && !isSameList { // an unchanged list keeps its translations
 		s.Bring = nil
-		for _, one := range all {
+		for _, one := range toBring {
 			s.Bring = append(s.Bring, p.Named(one))
 		}
 	}
@@ -335,7 +359,9 @@ func (in *importer) assignDesks(t *list, r Row, s plan.Service, isNew bool) {
 	}
 	p := &in.plan
 	for i := range p.Desks {
-		if d := &p.Desks[i]; isNew && len(d.Services) > 1 && !slices.Contains(numbers, d.Number) && d.Offers(s.ID) {
+		d := &p.Desks[i]
+		isUnwanted := d.Offers(s.ID) && !slices.Contains(numbers, d.Number)
+		if isNew && isUnwanted && len(d.Services) > 1 {
 			d.Services = slices.DeleteFunc(slices.Clone(d.Services), func(id plan.ServiceID) bool { return id == s.ID })
 		}
 	}
@@ -344,7 +370,11 @@ func (in *importer) assignDesks(t *list, r Row, s plan.Service, isNew bool) {
 		if i < 0 {
 			i = len(p.Desks)
 			p.Desks = append(p.Desks, plan.Desk{
-				ID: plan.DeskID(in.newID()), Number: n, Department: s.Department, Room: plan.Tidy(t.cell(r, room)), Halls: hallsNear(p, s.Department),
+				ID:         plan.DeskID(in.newID()),
+				Number:     n,
+				Department: s.Department,
+				Room:       plan.Tidy(t.cell(r, room)),
+				Halls:      hallsNear(p, s.Department),
 			})
 		}
 		in.markChanged(!p.Desks[i].Offers(s.ID))

@@ -13,6 +13,7 @@ import (
 // identifier, so a draft with it cannot be applied.
 const Unchosen = "?"
 
+// importPerson adds a row's person, or gives a further role to the one of that name.
 func (in *importer) importPerson(t *list, r Row, departmentText string) {
 	p := &in.plan
 	entryName := t.cell(r, person)
@@ -24,8 +25,36 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 		in.skipNameless()
 		return
 	}
-	grant := plan.Grant{Role: in.findRole(t.cell(r, role))}
-	if title := t.cell(r, role); grant.Role == plan.Manager && !t.namesRoles() && slices.Contains(commonJobs, folded(title)) {
+	grant, ok := in.readGrant(t, r, departmentText)
+	if !ok {
+		return
+	}
+	if i := in.people.first(in.line.Name, func(int) bool { return true }); i >= 0 {
+		in.addGrant(&p.People[i], grant)
+		return
+	}
+
+	first, last, hasTwoParts := strings.Cut(in.line.Name, " ")
+	reversed := last + " " + first
+	if hasTwoParts && len(in.people[folded(reversed)]) > 0 {
+		in.remark("lists.similar_person", reversed)
+	}
+	in.people.add(len(p.People), plan.Names{PL: in.line.Name})
+	in.line.Fate = Added
+	in.askForUnits(grant)
+	p.People = append(p.People, plan.Person{ID: plan.PersonID(in.newID()), Name: in.line.Name, Grants: []plan.Grant{grant}})
+}
+
+// readGrant returns the role that a row gives, with its limits. ok is false if the row is left out.
+//
+// A grant without limits holds everywhere, so doubtful cells are read narrowly. "Manager" under "Job title" makes a
+// clerk, and a clerk whose department is a dash is left out.
+func (in *importer) readGrant(t *list, r Row, departmentText string) (grant plan.Grant, ok bool) {
+	p := &in.plan
+	title := t.cell(r, role)
+	grant.Role = in.findRole(title)
+	isJobTitle := !t.namesRoles() && slices.Contains(commonJobs, folded(title))
+	if grant.Role == plan.Manager && isJobTitle {
 		grant.Role = plan.Clerk
 		in.remark("table.list.job_title", title)
 	}
@@ -36,42 +65,47 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 	if r, _ := p.Role(grant.Role); r.ByUnit() && len(p.Units) > 0 { // a grant without units would cover all
 		departmentText, grant.Units = "", []plan.UnitID{Unchosen}
 	}
-	if departmentText != "" && meansNothing(departmentText) && grant.Role != plan.Manager { // a grant without departments would cover all
+	saysNoDepartment := departmentText != "" && meansNothing(departmentText)
+	if saysNoDepartment && grant.Role != plan.Manager {
 		in.line.Fate = Left
 		in.remark("lists.no_department", departmentText)
-		return
+		return grant, false
 	}
 	if !meansNothing(departmentText) {
 		grant.Departments = in.departmentsIn(departmentText)
 		in.line.Of = plan.Tidy(departmentText)
 	}
-	i := in.people.first(in.line.Name, func(int) bool { return true })
-	if first, last, two := strings.Cut(in.line.Name, " "); i < 0 && two && len(in.people[folded(last+" "+first)]) > 0 {
-		in.remark("lists.similar_person", last+" "+first)
-	}
-	if i < 0 {
-		in.people.add(len(p.People), plan.Names{PL: in.line.Name})
-		in.line.Fate = Added
-		in.askForUnits(grant)
-		p.People = append(p.People, plan.Person{ID: plan.PersonID(in.newID()), Name: in.line.Name, Grants: []plan.Grant{grant}})
-		return
-	}
-	one := &p.People[i]
-	// A row without a department must not widen the rights of somebody who is listed.
+	return grant, true
+}
+
+// addGrant gives a role to somebody who is in the plan, unless they have it already.
+//
+// A row without a department must not widen their rights. If a telephone list names a clerk of the tax department
+// and no departments, she stays a clerk there alone. If it calls her a supervisor, the user must choose of what.
+func (in *importer) addGrant(one *plan.Person, grant plan.Grant) {
 	lacksLimit := len(grant.Departments)+len(grant.Units) == 0 && grant.Role != plan.Manager
-	for _, g := range one.Grants {
-		lacks := func(id plan.DepartmentID) bool { return !slices.Contains(g.Departments, id) }
-		if g.Role == grant.Role && (lacksLimit || len(g.Departments) == 0 || len(grant.Departments) > 0 && !slices.ContainsFunc(grant.Departments, lacks)) {
-			return // has it already
+	for _, held := range one.Grants {
+		if held.Role == grant.Role && (lacksLimit || coversDepartments(held, grant)) {
+			return
 		}
 	}
-	if r, _ := p.Role(grant.Role); lacksLimit && !r.ByUnit() && len(p.Departments) > 1 {
+	granted, _ := in.plan.Role(grant.Role)
+	if lacksLimit && !granted.ByUnit() && len(in.plan.Departments) > 1 {
 		grant.Departments = []plan.DepartmentID{Unchosen}
 	}
 	one.Grants = append(slices.Clone(one.Grants), grant)
 	in.remark("lists.same_person", one.Name)
 	in.askForUnits(grant)
 	in.markChanged(true)
+}
+
+// coversDepartments reports whether held has every department of wanted. An empty list stands for all.
+func coversDepartments(held, wanted plan.Grant) bool {
+	if len(held.Departments) == 0 {
+		return true
+	}
+	isMissing := func(id plan.DepartmentID) bool { return !slices.Contains(held.Departments, id) }
+	return len(wanted.Departments) > 0 && !slices.ContainsFunc(wanted.Departments, isMissing)
 }
 
 // commonJobs are also names of the manager's role. A Ukrainian "адміністратор" serves at a counter.

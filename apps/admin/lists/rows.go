@@ -10,6 +10,7 @@ import (
 	"okienko/office/plan"
 )
 
+// sectionOfDepartment is the reason for leaving out a title that names the department of the rows below it.
 const sectionOfDepartment = "table.list.department"
 
 var (
@@ -27,22 +28,46 @@ func filledCells(r Row) []string {
 }
 
 // whyNoEntry returns the key of the reason why a row is no service, person or department, and the row's text.
+// The key is empty for an entry.
+//
+// A list that was made for printing has more than entries: its headings again on each page, footnotes, and titles
+// such as "II. REFERAT PODATKÓW" or "Pozostałe:".
 func (t *list) whyNoEntry(r Row) (why, text string) {
 	texts := filledCells(r)
 	text = plan.Tidy(strings.Join(texts, " "))
 	switch {
 	case r.Hidden:
 		why = "table.list.hidden"
-	case t.header == nil:
-	case slices.Equal(r.Cells, t.header), !strings.ContainsFunc(text, unicode.IsLetter), table.IsRemark(text) && (text[0] != '*' || t.standsAlone(r)):
+	case t.header == nil: // a bare list of names has only entries
+	case t.isRemark(r, text):
 		why = "table.list.remark"
-	case t.about == department || len(texts) > 1:
-	case t.cell(r, department) != "" || departmentName.MatchString(folded(numbering.ReplaceAllString(text, ""))):
+	case t.about == department || len(texts) > 1: // a title has one cell, and a list of departments has no titles
+	case t.cell(r, department) != "" || beginsLikeDepartment(text):
 		why = sectionOfDepartment
-	case t.standsAlone(r) && (text == strings.ToUpper(text) && len(text) > len("CEIDG") || strings.HasSuffix(text, ":")):
+	case t.standsAlone(r) && looksLikeTitle(text):
 		why = "table.list.section"
 	}
 	return why, text
+}
+
+// isRemark reports whether a row repeats the headings, has no letters, or is a note.
+func (t *list) isRemark(r Row, text string) bool {
+	if slices.Equal(r.Cells, t.header) || !strings.ContainsFunc(text, unicode.IsLetter) {
+		return true
+	}
+	isStarredEntry := text[0] == '*' && !t.standsAlone(r)
+	return table.IsRemark(text) && !isStarredEntry
+}
+
+func beginsLikeDepartment(title string) bool {
+	unnumbered := numbering.ReplaceAllString(title, "")
+	return departmentName.MatchString(folded(unnumbered))
+}
+
+// looksLikeTitle reports whether a text ends with a colon, or is in capitals and too long for an abbreviation.
+func looksLikeTitle(text string) bool {
+	isInCapitals := text == strings.ToUpper(text) && len(text) > len("CEIDG")
+	return isInCapitals || strings.HasSuffix(text, ":")
 }
 
 var (
@@ -55,20 +80,24 @@ var (
 func looksLikeEntry(r Row) bool {
 	texts := filledCells(r)
 	isOfPerson := len(texts) > 0 && fullName.MatchString(texts[0]) && headingKind(texts[0]) == nothing
-	return !slices.ContainsFunc(texts, func(text string) bool {
+	isHeading := func(text string) bool {
+		isPersonsJob := isOfPerson && slices.Contains([]string{"urzednik", "clerk", "працівник"}, folded(text))
 		switch {
-		case headingKind(text) == nothing, isOfPerson && slices.Contains([]string{"urzednik", "clerk", "працівник"}, folded(text)):
+		case headingKind(text) == nothing, isPersonsJob:
 			return false
 		case hasOnlyHeadingWords(text):
 			return true
 		}
 		return !isOfPerson && !departmentName.MatchString(folded(text)) && !smallNumber.MatchString(text)
-	})
+	}
+	return !slices.ContainsFunc(texts, isHeading)
 }
 
 // standsAlone reports whether a row has one cell, in a list whose first rows show that entries have several.
 func (t *list) standsAlone(r Row) bool {
-	return len(filledCells(r)) == 1 && slices.ContainsFunc(t.rows[:min(len(t.rows), maxHeadingRow)], func(r Row) bool { return len(filledCells(r)) > 1 })
+	firstRows := t.rows[:min(len(t.rows), maxHeadingRow)]
+	hasSeveralCells := func(r Row) bool { return len(filledCells(r)) > 1 }
+	return len(filledCells(r)) == 1 && slices.ContainsFunc(firstRows, hasSeveralCells)
 }
 
 // sectionName makes a department's name of a title such as "II. REFERAT PODATKÓW".
@@ -80,6 +109,7 @@ func sectionName(text string) string {
 	return string(name)
 }
 
+// ditto matches the ways to write "as above": "j.w.", "jak wyżej", or a ditto mark, perhaps between dashes.
 var ditto = regexp.MustCompile(`(?i)^(j[./]? ?w\.|j/w|jak wyżej|[-–— ]*(["”„〃]|,,|''|//|\|\|)[-–— ]*)$`)
 
 // withoutDittos gives each cell that says "as above" the text above it.
