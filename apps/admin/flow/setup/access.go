@@ -56,7 +56,7 @@ func setAccess(base, p *plan.Plan, i int, to plan.Access) {
 	makeBookable(p, s.ID)
 }
 
-// leaveOffers also removes the offers that had only this service.
+// leaveOffers takes a service out of all offers, and removes those that had no other.
 func leaveOffers(p *plan.Plan, id plan.ServiceID) {
 	var kept []plan.Offer
 	for _, o := range p.Appointments {
@@ -71,11 +71,13 @@ func leaveOffers(p *plan.Plan, id plan.ServiceID) {
 // rejoinOffers gives a service the times that it has in the plan in force, so that its appointments stand.
 func rejoinOffers(base, p *plan.Plan, id plan.ServiceID) {
 	for n, old := range base.Appointments {
-		switch i := slices.IndexFunc(p.Appointments, func(o plan.Offer) bool { return o.ID == old.ID }); {
-		case !slices.Contains(old.Services, id):
-		case i >= 0:
+		if !slices.Contains(old.Services, id) {
+			continue
+		}
+		i := slices.IndexFunc(p.Appointments, func(o plan.Offer) bool { return o.ID == old.ID })
+		if i >= 0 {
 			p.Appointments[i].Services = toggled(p.Appointments[i].Services, id, serviceOptions(p))
-		default:
+		} else { // the draft has removed the offer, so it returns to its old place
 			old.Services = []plan.ServiceID{id}
 			p.Appointments = slices.Insert(p.Appointments, min(n, len(p.Appointments)), old)
 		}
@@ -87,7 +89,13 @@ func makeBookable(p *plan.Plan, id plan.ServiceID) {
 	only := []plan.ServiceID{id}
 	if firstOffer(p, id) < 0 {
 		lowerBookedWeight(p)
-		p.Appointments = append(p.Appointments, plan.Offer{ID: plan.OfferID(edit.NewID(p)), Services: only, Minutes: slotFor(p, only), People: 1, WhenOpen: true})
+		p.Appointments = append(p.Appointments, plan.Offer{
+			ID:       plan.OfferID(edit.NewID(p)),
+			Services: only,
+			Minutes:  slotFor(p, only),
+			People:   1,
+			WhenOpen: true,
+		})
 	}
 }
 
@@ -111,14 +119,17 @@ func (pb *pageBuilder) newTimesNote(i int, isJustChosen bool) {
 		return
 	}
 	offer := &pb.draft.Appointments[n]
-	isUnlimited := s.ByAppointment && firstOffer(&pb.base, s.ID) < 0 && offer.WhenOpen && offer.Online != plan.None
-	if isUnlimited || isJustChosen && edit.IsNew(string(offer.ID)) && firstOffer(pb.untyped.draft, s.ID) < 0 {
+	becomesByAppointment := s.ByAppointment && firstOffer(&pb.base, s.ID) < 0
+	isUnlimited := offer.WhenOpen && offer.Online != plan.None
+	isJustMade := isJustChosen && edit.IsNew(string(offer.ID)) && firstOffer(pb.untyped.draft, s.ID) < 0
+	if isJustMade || (becomesByAppointment && isUnlimited) {
 		open := pb.button("show_times", "setup.part.appointments", "", func() { pb.goTo(itemPath("appointments", n)) })
 		pb.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})
 	}
 }
 
-// askIfByAppointment turns the note of a missing tile into a question, since that was the way to say "by appointment".
+// askIfByAppointment turns the note of a missing tile into a question. Before a service could be marked as by
+// appointment only, offices left out its tile to that end.
 func (pb *pageBuilder) askIfByAppointment(note *page.Block, i int) {
 	if pb.level >= plan.StaffLevel && accessOf(&pb.draft, i) == plan.BothWays {
 		note.Text = phrase.T("usual.no_tile")

@@ -25,11 +25,16 @@ func (m *Model) apply(isSecondPress bool) {
 		m.askAgain(applyID, phrase.T("setup.line_apply_again"))
 	case !isSecondPress && m.erasesMore(&m.draft):
 		m.askAgain(applyID, phrase.T("names.apply_again"))
-	case !isSecondPress && m.draft.Hours.Holidays.Own && !m.draft.Abroad() && m.reviewDays().OpensHolidays():
+	case !isSecondPress && m.opensPolishHolidays():
 		m.askAgain(applyID, phrase.T("review.holidays_again"))
 	default:
 		m.save()
 	}
+}
+
+// opensPolishHolidays reports whether the draft's own list of holidays opens an office in Poland on a public one.
+func (m *Model) opensPolishHolidays() bool {
+	return m.draft.Hours.Holidays.Own && !m.draft.Abroad() && m.reviewDays().OpensHolidays()
 }
 
 // applyBlocker returns why a valid draft cannot be applied now, or empty text if it can.

@@ -59,7 +59,10 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 // limitToLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) limitToLevel(p plan.Plan) plan.Plan {
 	if m.level < plan.StaffLevel {
-		p.Calendar, p.CalendarVersion, p.Priority, p.Rules.TicketsBefore = nil, 0, plan.Names{}, 0
+		p.Calendar = nil
+		p.CalendarVersion = 0
+		p.Priority = plan.Names{}
+		p.Rules.TicketsBefore = 0
 		p.Privacy.Surnames = false
 		for i := range p.Departments {
 			p.Departments[i].Hours = calendar.Week{}

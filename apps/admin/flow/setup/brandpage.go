@@ -14,6 +14,7 @@ import (
 const swatchesID = "swatches"
 
 // brandPage shows the crest and colour of the office or of a unit, beside what they will look like.
+// Item 0 of the list is the office, and the units follow.
 func (pb *pageBuilder) brandPage(l list, i int) {
 	pb.Page.Share, pb.Page.Focus = 0.42, partID+pb.part
 	needsUpgrade := pb.level < plan.BrandLevel
@@ -32,7 +33,8 @@ func (pb *pageBuilder) brandPage(l list, i int) {
 	code.Text, code.Empty = phrase.T("brand.code"), phrase.Words("#rrggbb")
 	code.Fault, code.Off = faults[colourField], needsUpgrade
 	hint := "brand.shades"
-	if c, _ := pb.draft.BrandOf(ownerAt(&pb.draft, i)); brand.LikeACall(color.RGBA(brand.ParseColour(c))) {
+	colour, _ := pb.draft.BrandOf(ownerAt(&pb.draft, i))
+	if brand.LikeACall(color.RGBA(brand.ParseColour(colour))) {
 		hint = "brand.amber"
 	}
 	pb.Add(page.Block{Kind: page.Quiet, ID: "shades", Text: phrase.T(hint)})
@@ -43,11 +45,16 @@ func (pb *pageBuilder) brandPage(l list, i int) {
 func (pb *pageBuilder) ownerSelect(l list, selected int) {
 	var options []builder.Option
 	for i := range l.size(&pb.draft) {
-		options = append(options, builder.Option{ID: l.item(i), Label: l.row(&pb.draft, i, pb.lang).Text, On: i == selected, Choose: func() {
-			if i != selected {
-				pb.selectItem(itemRef{l.path, i})
-			}
-		}})
+		options = append(options, builder.Option{
+			ID:    l.item(i),
+			Label: l.row(&pb.draft, i, pb.lang).Text,
+			On:    i == selected,
+			Choose: func() {
+				if i != selected {
+					pb.selectItem(itemRef{l.path, i})
+				}
+			},
+		})
 	}
 	pb.Select(brandPart, "brand.whose", options)
 }
@@ -69,7 +76,8 @@ func (pb *pageBuilder) crestControls(i int, fault phrase.Text, isOff bool) {
 }
 
 func (pb *pageBuilder) swatchChoice(i int) *page.Block {
-	swatches, current := pb.swatches(i), brand.ParseColour(*colourAt(&pb.draft, i))
+	swatches := pb.swatches(i)
+	current := brand.ParseColour(*colourAt(&pb.draft, i))
 	b := pb.Choice(swatchesID, "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
 		return builder.Option{Label: one.name, On: one.colour == current, Choose: func() { pb.setColour(i, one.colour) }}
 	}))
@@ -82,10 +90,16 @@ func (pb *pageBuilder) swatchChoice(i int) *page.Block {
 
 // branded returns the previews. A unit has only screens.
 func (v view) branded(l list, i int) []page.Block {
-	b := page.Block{Kind: page.Branded, ID: "branded", Text: l.row(v.plan, i, v.lang).Text, Brand: brand.Of(v.plan.BrandOf(ownerAt(v.plan, i)))}
+	b := page.Block{
+		Kind:  page.Branded,
+		ID:    "branded",
+		Text:  l.row(v.plan, i, v.lang).Text,
+		Brand: brand.Of(v.plan.BrandOf(ownerAt(v.plan, i))),
+	}
 	where := phrase.T("brand.where_unit")
 	if i == 0 {
-		b.Ticket, where = v.ticket(firstService(v.plan))[0].Ticket, phrase.T("brand.where")
+		b.Ticket = v.ticket(firstService(v.plan))[0].Ticket
+		where = phrase.T("brand.where")
 		for _, s := range v.plan.Services[:min(2, len(v.plan.Services))] {
 			b.Rows = append(b.Rows, page.Row{Letter: s.Series, Text: phrase.Words(s.Name.In(v.lang))})
 		}

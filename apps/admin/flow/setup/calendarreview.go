@@ -15,11 +15,13 @@ import (
 	"okienko/office/queue"
 )
 
-// A draft gets older dates only from a file or by undoing. The review names them as the calendar does.
+// Closures, special days, exceptions and absences are the kinds of dates that came before the calendar's entries.
+// A draft gets them only from a file or by undoing. The review names them as the calendar does.
 
 // exceptionsPath is the path of a change to one of them.
 const exceptionsPath = "exceptions"
 
+// calendarPaths matches paths such as "absences[0]", "services[2].exceptions" and "sites[1].hours.closures[3].date".
 var calendarPaths = regexp.MustCompile(`^((services\[\d+\]\.)?exceptions|absences|calendar|((sites|units)\[\d+\]\.)?hours\.(closures|special))(\[|$)`)
 
 // isCalendarPath reports whether the calendar edits what lies at a path.
@@ -38,7 +40,7 @@ func (c *comparison) compareExceptions() {
 	}
 }
 
-// changedExceptions leaves out the dates that a building has only copied from the office.
+// changedExceptions returns the dates that p adds, except those that a building has only copied from the office.
 func changedExceptions(before, p *plan.Plan) []plan.CalendarEntry {
 	removed := exceptions.Added(p, before)
 	return slices.DeleteFunc(exceptions.Added(before, p), func(e plan.CalendarEntry) bool {
@@ -83,7 +85,8 @@ func (pb *pageBuilder) newPastNote() {
 	removed := exceptions.Added(&pb.draft, &pb.base)
 	for _, e := range exceptions.Added(&pb.base, &pb.draft) {
 		days := e.When.Bounds()
-		if e.When.EndsBefore(pb.today()) && !slices.ContainsFunc(removed, func(o plan.CalendarEntry) bool { return o.When.Has(days.From) }) {
+		hadFirstDay := func(o plan.CalendarEntry) bool { return o.When.Has(days.From) }
+		if e.When.EndsBefore(pb.today()) && !slices.ContainsFunc(removed, hadFirstDay) {
 			pb.pastNote(days.From, days.To)
 			return
 		}
@@ -106,7 +109,7 @@ func (m *Model) actualDays() plan.Days {
 	return plan.Days{Plan: &m.base, Today: m.staffsDay, OpenInAbsence: m.level < queue.QuietLevel}
 }
 
-// listed returns a text about the first of some names.
+// listed fills a text with the first few names, and the number of the rest.
 func listed(key string, names []string) phrase.Text {
 	const maxNames = 6
 	if len(names) > maxNames {

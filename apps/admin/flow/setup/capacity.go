@@ -53,7 +53,8 @@ func (v view) comingDays(i int) []page.Block {
 	for _, day := range v.capacity(v.plan, o, daysShown) {
 		hours := calendar.Span{From: day.times[0], To: day.times[len(day.times)-1] + calendar.TimeOfDay(o.Minutes)}
 		facts.Rows = append(facts.Rows, page.Row{
-			Text: phrase.Words(v.shortDay(day.date)), End: phrase.Plural("setup.room_people", day.people, "Hours", calendartext.Hours(hours)),
+			Text: phrase.Words(v.shortDay(day.date)),
+			End:  phrase.Plural("setup.room_people", day.people, "Hours", calendartext.Hours(hours)),
 		})
 	}
 	if facts.Rows == nil {
@@ -91,7 +92,11 @@ func (v view) firstTimes(i int) (blocks []page.Block) {
 		for k, t := range day.times {
 			times[k] = calendartext.Time(t)
 		}
-		blocks = append(blocks, page.Block{Kind: page.Body, ID: "times", Text: phrase.Words(v.weekday(day.date) + ": " + strings.Join(times, ", "))})
+		blocks = append(blocks, page.Block{
+			Kind: page.Body,
+			ID:   "times",
+			Text: phrase.Words(v.weekday(day.date) + ": " + strings.Join(times, ", ")),
+		})
 	}
 	return blocks
 }

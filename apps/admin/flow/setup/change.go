@@ -33,7 +33,12 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 	c.compareResting()
 	c.compareGroupPictograms("menu", old.Menu, new.Menu)
 	if old.StatusAddress != new.StatusAddress { // by a file or an undo
-		c.add(Change{What: phrase.T("frame.online"), Detail: phrase.T("setup.field.status_address"), Before: old.StatusPage(), After: new.StatusPage()})
+		c.add(Change{
+			What:   phrase.T("frame.online"),
+			Detail: phrase.T("setup.field.status_address"),
+			Before: old.StatusPage(),
+			After:  new.StatusPage(),
+		})
 	}
 	return c.all
 }
@@ -63,14 +68,7 @@ func (c *comparison) compareList(part string, l list) {
 		return
 	}
 	if l.key == nil {
-		if digest(l, c.old) != digest(l, c.new) && !(part == "menu" && c.compareTiles()) {
-			one := Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_changed")}
-			was, is := l.size(c.old), l.size(c.new)
-			if was != is {
-				one.Before, one.After = itoa(was), itoa(is)
-			}
-			c.add(one)
-		}
+		c.compareWhole(part, l)
 		return
 	}
 	was, is := indexByKey(l, c.old), indexByKey(l, c.new)
@@ -93,16 +91,52 @@ func (c *comparison) compareList(part string, l list) {
 	}
 }
 
+// compareWhole adds one change for a list that differs. The menu gets one for each service's tile instead, if any moved.
+func (c *comparison) compareWhole(part string, l list) {
+	if digest(l, c.old) == digest(l, c.new) {
+		return
+	}
+	if part == "menu" {
+		found := c.compareTiles()
+		if found {
+			return
+		}
+	}
+	one := Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_changed")}
+	was, is := l.size(c.old), l.size(c.new)
+	if was != is {
+		one.Before, one.After = itoa(was), itoa(is)
+	}
+	c.add(one)
+}
+
+// isMainField reports whether the review lists a field of the new item j.
+func (c *comparison) isMainField(f field, j int) bool {
+	isTranslation := f.lang != "" && f.lang != c.new.Lang()
+	isUnticked := f.kind == checkField && f.chosen(c.new)[0] == yesID(false)
+	lacksPicture := f.isGrid && f.chosen(c.new)[0] == ""
+	switch {
+	case f.rare, isTranslation, isUnticked, lacksPicture:
+		return false
+	case f.label == offeredField, f.label == seasonField: // the tile and the season have changes of their own
+		return false
+	case f.label == accessField:
+		return c.new.Services[j].ByAppointment
+	}
+	return true
+}
+
 // mainFields returns what the form of a new item shows unfolded, apart from its name and what is empty.
 func (c *comparison) mainFields(l list, j int) (all []Change) {
-	what, name := l.fullName(c.new, j, c.lang), say(c.lang, l.row(c.new, j, c.lang).Text)
+	what := l.fullName(c.new, j, c.lang)
+	name := say(c.lang, l.row(c.new, j, c.lang).Text)
 	for k, f := range l.form(c.new, j) {
-		isUnset := f.kind == checkField && f.chosen(c.new)[0] == yesID(false) || f.isGrid && f.chosen(c.new)[0] == ""
-		if f.rare || f.label == offeredField || f.label == seasonField || f.label == accessField && !c.new.Services[j].ByAppointment || f.lang != "" && f.lang != c.new.Lang() || isUnset {
+		if !c.isMainField(f, j) {
 			continue
 		}
 		text := f.displayText(c.new, c.lang)
-		if isName := f.label == "name" || k == 0 && strings.HasSuffix(name, text); text != "" && !isName {
+		isName := f.label == "name" || (k == 0 && strings.HasSuffix(name, text)) // as the number in "Desk 3"
+		if text != "" && !isName {
 			all = append(all, Change{Path: f.id, What: what, Detail: f.title(), After: inOneLine(text)})
 		}
 	}
@@ -121,7 +155,8 @@ func (c *comparison) compareTiles() (found bool) {
 		one := Change{Path: "menu", What: servicesList().fullName(c.new, i, c.lang), Detail: phrase.T("setup.change_no_tile")}
 		if has {
 			top := slices.IndexFunc(c.new.Menu, func(e plan.Entry) bool { return edit.OnMenu([]plan.Entry{e}, s.ID) })
-			one.Path, one.Detail = itemPath("menu", top), phrase.T("setup.change_tile_first")
+			one.Path = itemPath("menu", top)
+			one.Detail = phrase.T("setup.change_tile_first")
 		}
 		if len(is) > 0 {
 			var groups []string
@@ -169,7 +204,8 @@ func (c *comparison) compareItem(l list, i, j int) {
 		from, shown := "", ""
 		k := slices.IndexFunc(was, func(o field) bool { return o.relativeID(l, i) == name })
 		if k >= 0 {
-			from, shown = c.value(l, was[k], c.old, i), was[k].displayText(c.old, c.lang)
+			from = c.value(l, was[k], c.old, i)
+			shown = was[k].displayText(c.old, c.lang)
 		}
 		if to := c.value(l, f, c.new, j); from != to {
 			one := Change{
@@ -177,8 +213,10 @@ func (c *comparison) compareItem(l list, i, j int) {
 				Before: inOneLine(shown), After: inOneLine(f.displayText(c.new, c.lang)),
 			}
 			if f.kind == multiSelectField && from != "" && to != "" { // none may mean all
-				had, has := was[k].chosenNames(c.old, c.lang), f.chosenNames(c.new, c.lang)
-				one.Before, one.After = missingFrom("−", had, has), missingFrom("+", has, had)
+				had := was[k].chosenNames(c.old, c.lang)
+				has := f.chosenNames(c.new, c.lang)
+				one.Before = missingFrom("−", had, has)
+				one.After = missingFrom("+", has, had)
 			}
 			c.add(one)
 		}
@@ -188,8 +226,14 @@ func (c *comparison) compareItem(l list, i, j int) {
 	}
 	for _, o := range was {
 		name := o.relativeID(l, i)
-		if !o.isMirror && !slices.ContainsFunc(is, func(f field) bool { return f.relativeID(l, j) == name }) && c.value(l, o, c.old, i) != "" {
-			c.add(Change{Path: l.item(j), What: l.fullName(c.new, j, c.lang), Detail: c.fieldLabel(l, i, o), Before: o.displayText(c.old, c.lang)})
+		isGone := !slices.ContainsFunc(is, func(f field) bool { return f.relativeID(l, j) == name })
+		if isGone && !o.isMirror && c.value(l, o, c.old, i) != "" {
+			c.add(Change{
+				Path:   l.item(j),
+				What:   l.fullName(c.new, j, c.lang),
+				Detail: c.fieldLabel(l, i, o),
+				Before: o.displayText(c.old, c.lang),
+			})
 		}
 	}
 }

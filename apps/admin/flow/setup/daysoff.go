@@ -17,19 +17,23 @@ func (m *Model) addDaysOff(days []calendar.Closure) {
 	}
 	written := m.asWritten(m.draft)
 	m.fileCalendar = &FileCalendar{slices.Concat(written.Calendar, daysOffEntries(&m.draft, days)), written.CalendarVersion}
-	m.editDraft(func(*plan.Plan) {})
+	m.editDraft(func(*plan.Plan) {}) // even an empty edit merges that calendar into the draft
 }
 
 // daysOffEntries returns one entry for each run of days with one name.
 func daysOffEntries(p *plan.Plan, days []calendar.Closure) (all []plan.CalendarEntry) {
 	for i, off := range days {
-		if i > 0 && days[i-1] == (calendar.Closure{Date: off.Date.AddDays(-1), Reason: off.Reason}) {
+		dayBefore := calendar.Closure{Date: off.Date.AddDays(-1), Reason: off.Reason}
+		if i > 0 && days[i-1] == dayBefore {
 			all[len(all)-1].When.Days[0].To = off.Date
 			continue
 		}
 		all = append(all, plan.CalendarEntry{
-			ID:   plan.EntryID("off-" + off.Date.String() + "-" + itoa(p.CalendarVersion)),
-			What: plan.Closed, When: calendar.Between(off.Date, off.Date), Who: plan.Subjects{Office: true}, Sentence: p.Named(off.Reason),
+			ID:       plan.EntryID("off-" + off.Date.String() + "-" + itoa(p.CalendarVersion)),
+			What:     plan.Closed,
+			When:     calendar.Between(off.Date, off.Date),
+			Who:      plan.Subjects{Office: true},
+			Sentence: p.Named(off.Reason),
 		})
 	}
 	return all

@@ -14,8 +14,12 @@ import (
 func departmentsList() list {
 	at := func(p *plan.Plan, i int) *plan.Department { return &p.Departments[i] }
 	return listOf(list{
-		path: "departments", kind: "department", columns: []string{"department", "desks", "services"}, cells: departmentCells, importSubject: lists.Departments,
-		key: func(p *plan.Plan, i int) string { return string(p.Departments[i].ID) },
+		path:          "departments",
+		kind:          "department",
+		columns:       []string{"department", "desks", "services"},
+		cells:         departmentCells,
+		importSubject: lists.Departments,
+		key:           func(p *plan.Plan, i int) string { return string(p.Departments[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			id := p.Departments[i].ID
 			return page.Row{Letter: letterOf(p, id), Text: nameOrPlaceholder("department", departmentName(p, id, lang))}
@@ -27,7 +31,9 @@ func departmentsList() list {
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
 			f.room(departmentLocator(i))
 			f.floor(departmentLocator(i))
-			week := f.narrowWeek(p, func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }, func(p *plan.Plan) calendar.Week { return p.HoursOf(at(p, i).Site).Week })
+			ownWeek := func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }
+			buildingsWeek := func(p *plan.Plan) calendar.Week { return p.HoursOf(at(p, i).Site).Week }
+			week := f.narrowWeek(p, ownWeek, buildingsWeek)
 			for k := range week {
 				week[k].minLevel = plan.StaffLevel
 			}
@@ -50,7 +56,8 @@ func departmentsList() list {
 }
 
 func departmentCells(v view) (all [][]page.Cell) {
-	services, desks := serviceCounts(v.plan), make(map[plan.DepartmentID][]int)
+	services := serviceCounts(v.plan)
+	desks := make(map[plan.DepartmentID][]int)
 	for _, d := range v.plan.Desks {
 		desks[d.Department] = append(desks[d.Department], d.Number)
 	}
@@ -77,7 +84,9 @@ func (f *form) canHelp(p *plan.Plan, i int) {
 	}
 	others := func(p *plan.Plan) []option { return slices.Delete(departmentOptions(p), i, i+1) }
 	one := selectMany(f, "can_help", others, func(p *plan.Plan) *[]plan.DepartmentID { return &p.Departments[i].CanHelp })
-	one.hintKey, one.emptyKey, one.minLevel = "advice.can_help_hint", "advice.can_help_none", plan.CanHelpLevel
+	one.hintKey = "advice.can_help_hint"
+	one.emptyKey = "advice.can_help_none"
+	one.minLevel = plan.CanHelpLevel
 }
 
 // helpsList returns the list of departments that department i helps when their wait is long.
@@ -89,7 +98,10 @@ func helpsList(i int) list {
 		key: func(p *plan.Plan, j int) string { return string((*at(p))[j].Department) },
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			h := (*at(p))[j]
-			return page.Row{Text: nameOrPlaceholder("help", departmentName(p, h.Department, lang)), Detail: phrase.Plural("common.minutes", h.After)}
+			return page.Row{
+				Text:   nameOrPlaceholder("help", departmentName(p, h.Department, lang)),
+				Detail: phrase.Plural("common.minutes", h.After),
+			}
 		},
 		form: func(p *plan.Plan, j int) []field {
 			f := &form{path: itemPath(path, j)}

@@ -25,7 +25,9 @@ func desksList() list {
 			f := &form{path: itemPath("desks", i)}
 			f.number("number", func(p *plan.Plan) *int { return &at(p, i).Number })
 			f.room(deskLocator(i)).half = true
-			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
+			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string {
+				return (*string)(&at(p, i).Department)
+			})
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
 			selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
 			f.rare = len(p.Halls) == 1 && len(at(p, i).Halls) == 1
@@ -61,7 +63,8 @@ func newDesk(p *plan.Plan, id string, beside plan.Desk) plan.Desk {
 	}
 	d.Department = departmentFor(p, beside.Department)
 	d.Room, d.Floor = beside.Room, beside.Floor
-	d.Services, d.Halls = edit.ServicesOf(p, d.Department), slices.Clone(beside.Halls)
+	d.Services = edit.ServicesOf(p, d.Department)
+	d.Halls = slices.Clone(beside.Halls)
 	if len(d.Services) == 0 {
 		d.Services = slices.Clone(beside.Services)
 	}

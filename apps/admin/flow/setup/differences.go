@@ -43,9 +43,10 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 		c.Detail = phrase.Words(i18n.SayAll(w.Lang, texts))
 		all = append(all, c)
 	}
-	add(machines.RoomsDiffer, "facts.rooms_differ", m.twoRooms(&m.base, &plan.Plan{}))
+	noPlan := &plan.Plan{} // beside it, every difference is new
+	add(machines.RoomsDiffer, "facts.rooms_differ", m.twoRooms(&m.base, noPlan))
 	add(machines.TimesDiffer, "facts.times_differ", m.outdatedOffers())
-	add(machines.DarkWhileOpen, "facts.dark_while_open", m.darkDisplays(&m.base, &plan.Plan{}))
+	add(machines.DarkWhileOpen, "facts.dark_while_open", m.darkDisplays(&m.base, noPlan))
 	return slices.Concat(all, m.surnamesQuestion(w), m.familyQuestions())
 }
 
@@ -74,7 +75,8 @@ func (m *Model) twoRooms(p, before *plan.Plan) (all []difference) {
 		for _, desk := range p.Desks {
 			if desk.Department == d.ID {
 				at := p.DeskLocation(desk)
-				first, places = cmp.Or(first, desk.ID), append(places, say(m.lang, answer.Location(at.Room, at.Floor, m.lang)))
+				first = cmp.Or(first, desk.ID)
+				places = append(places, say(m.lang, answer.Location(at.Room, at.Floor, m.lang)))
 			}
 		}
 		both := phrase.T("facts.two_rooms", "Name", d.Brief().In(m.lang),
@@ -91,6 +93,7 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 	building := func(d plan.Department) func(plan.Day) calendar.Span {
 		return func(day plan.Day) calendar.Span { return day.Site(d.Site).Hours }
 	}
+	// warn adds the first weekday whose changed hours reach beyond those above them, and reports whether there is one.
 	warn := func(name plan.Names, own, old calendar.Week, above func(plan.Day) calendar.Span, why string) bool {
 		for _, d := range weekdays {
 			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above(usual[d.day])) {
@@ -112,7 +115,8 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 	for _, s := range p.Services {
 		old, _ := before.Service(s.ID)
 		d, _ := p.Department(s.Department)
-		if !warn(s.Name, s.Hours, old.Hours, building(d), "usual.within_building") && d.Hours != (calendar.Week{}) {
+		hasWarned := warn(s.Name, s.Hours, old.Hours, building(d), "usual.within_building")
+		if !hasWarned && d.Hours != (calendar.Week{}) {
 			department := func(day plan.Day) calendar.Span { return d.Hours[day.Date.Weekday()].Union(day.Service(s.ID).Planned) }
 			warn(s.Name, s.Hours, old.Hours, department, "usual.within_department")
 		}
@@ -155,7 +159,7 @@ func (m *Model) outdatedOffers() (all []difference) {
 }
 
 // resembles reports whether own hours fill three quarters of the open ones, and on most days reach the opening or the
-// close. Somebody has clearly chosen any others.
+// close. An offer of 8:00–15:00 resembles opening hours of 8:00–16:00, while one of 10:00–12:00 was clearly chosen.
 func resembles(own, open calendar.Week) bool {
 	var shared, minutes, reaching, days int
 	for day, hours := range open {
@@ -163,7 +167,9 @@ func resembles(own, open calendar.Week) bool {
 			continue
 		}
 		both := hours.Within(own[day])
-		shared, minutes, days = shared+both.Minutes(), minutes+hours.Minutes(), days+1
+		shared += both.Minutes()
+		minutes += hours.Minutes()
+		days++
 		if both.From == hours.From || both.To == hours.To {
 			reaching++
 		}

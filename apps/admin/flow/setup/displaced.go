@@ -25,7 +25,12 @@ func (pb *pageBuilder) displacementNote() {
 	}
 	p := pb.nextPlan()
 	if count := pb.calendar.OutsideOffers(&p, pb.now); count > 0 {
-		pb.Add(page.Block{ID: "outlasting", Kind: page.Note, Weight: page.Info, Text: phrase.Plural("displaced.outlasting", count)})
+		pb.Add(page.Block{
+			ID:     "outlasting",
+			Kind:   page.Note,
+			Weight: page.Info,
+			Text:   phrase.Plural("displaced.outlasting", count),
+		})
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // A draft's calendar is always what the office would have after adopting the draft, and is worked out anew whenever
-// either changes. Of edits to it, only those that keepSeasons takes over last.
+// either changes. So a direct edit of it is lost, unless it is a new service's season, which keepSeasons carries over.
 
 // FileCalendar is the calendar of a loaded file, which the office merges with its own.
 type FileCalendar struct {
@@ -32,10 +32,12 @@ func (m *Model) withCalendar(p plan.Plan) plan.Plan {
 		return !hasDesk
 	}
 	if slices.ContainsFunc(p.Absences, isOrphan) {
-		p.Absences = append([]plan.Absence(nil), slices.DeleteFunc(slices.Clone(p.Absences), isOrphan)...)
+		kept := slices.DeleteFunc(slices.Clone(p.Absences), isOrphan)
+		p.Absences = append([]plan.Absence(nil), kept...) // nil if none is left, since plans are compared deeply
 	}
 	if m.fileCalendar == nil {
-		p.Calendar, p.CalendarVersion = p.FittedEntries(m.base.Calendar), m.base.CalendarVersion
+		p.Calendar = p.FittedEntries(m.base.Calendar)
+		p.CalendarVersion = m.base.CalendarVersion
 		return p.Marked()
 	}
 	merged := m.plans.Merged(m.asWritten(p))
@@ -51,9 +53,10 @@ func (m Model) WithLostChanges(changes queue.CalendarChanges) Model {
 	}
 	m.files.beforeLost = m.fileCalendar
 	next := changes.Applied(m.asWritten(m.draft))
-	m.fileCalendar, m.files.isForCalendar = &FileCalendar{next.Calendar, next.CalendarVersion}, true
+	m.fileCalendar = &FileCalendar{next.Calendar, next.CalendarVersion}
+	m.files.isForCalendar = true
 	m.draft = m.withCalendar(next)
-	m.editDraft(func(*plan.Plan) {})
+	m.editDraft(func(*plan.Plan) {}) // even an empty edit fits the dates to the weeks, and resets the validation
 	m.files.withLost = m.fileCalendar
 	return m
 }
@@ -68,7 +71,7 @@ func plansOf(q *queue.State) *queue.State {
 	return &queue.State{Plan: q.Plan, Previous: q.Previous, CalendarMemory: q.CalendarMemory}
 }
 
-// isSamePlan also counts absences, since old ones are erased without a new version.
+// isSamePlan compares versions. It also counts absences and entries, since old absences are erased without a new version.
 func isSamePlan(a, b *plan.Plan) bool {
 	return a.Version() == b.Version() && len(a.Absences) == len(b.Absences) && len(a.Calendar) == len(b.Calendar)
 }
@@ -80,21 +83,27 @@ func absencesIn(p *plan.Plan) []plan.CalendarEntry {
 }
 
 // withoutAbsences returns the draft as it may be stored. The office erases absences, and could not reach this copy.
-// Its own entries are left out too, since they return from it.
+// The office's other entries are left out too, since a restored draft gets them from the office again.
 func (d Draft) withoutAbsences() Draft {
 	isNew := func(a plan.Absence) bool { return !slices.Contains(d.Began.Absences, a) }
 	isRemoved := func(a plan.Absence) bool {
 		_, hasDesk := d.Plan.Desk(a.Desk)
 		return hasDesk && !slices.Contains(d.Plan.Absences, a)
 	}
-	d.LacksAbsences = d.LacksAbsences || slices.ContainsFunc(d.Plan.Absences, isNew) || slices.ContainsFunc(d.Began.Absences, isRemoved)
+	if slices.ContainsFunc(d.Plan.Absences, isNew) || slices.ContainsFunc(d.Began.Absences, isRemoved) {
+		d.LacksAbsences = true
+	}
 	if d.File != nil {
 		isSame := slices.EqualFunc(d.Plan.FittedEntries(absencesIn(&d.Began)), absencesIn(&d.Plan), queue.SameEntry)
-		d.LacksAbsences = d.LacksAbsences || !isSame || !reflect.DeepEqual(d.Began.Absences, d.Plan.Absences)
+		if !isSame || !reflect.DeepEqual(d.Began.Absences, d.Plan.Absences) {
+			d.LacksAbsences = true
+		}
 		d.File = &FileCalendar{slices.DeleteFunc(slices.Clone(d.File.Entries), isAbsence), d.File.Version}
 	}
 	for _, p := range []*plan.Plan{&d.Began, &d.Plan} {
-		p.Calendar, p.CalendarVersion, p.Absences = nil, 0, nil
+		p.Calendar = nil
+		p.CalendarVersion = 0
+		p.Absences = nil
 	}
 	return d
 }

@@ -133,7 +133,9 @@ func (m *Model) restoreDraft(current plan.Plan) bool {
 	if d.isEmpty() || current.Revision < d.Began.Revision {
 		return false
 	}
-	m.draftBase, m.draft, m.fileCalendar = d.Began, d.Plan, d.File.withAbsencesOf(&current)
+	m.draftBase = d.Began
+	m.draft = d.Plan
+	m.fileCalendar = d.File.withAbsencesOf(&current)
 	m.storedDraft, m.typed = Draft{}, nil
 	for _, u := range d.Unread {
 		m.typed = append(m.typed, fieldText{u.Field, u.Text, u.Fault})

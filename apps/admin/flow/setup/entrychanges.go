@@ -23,7 +23,13 @@ func entryText(p *plan.Plan, e plan.CalendarEntry, today calendar.Date, lang str
 func (c *comparison) compareEntries() {
 	days := func(e plan.CalendarEntry) string { return hours.When(e.When, calendar.Date{}, c.lang) }
 	add := func(e plan.CalendarEntry, how, before, after string) {
-		c.add(Change{Path: "calendar", What: phrase.T("review.entry", "Days", days(e)), Detail: phrase.T(how), Before: before, After: after})
+		c.add(Change{
+			Path:   "calendar",
+			What:   phrase.T("review.entry", "Days", days(e)),
+			Detail: phrase.T(how),
+			Before: before,
+			After:  after,
+		})
 	}
 	before := c.old.Calendar
 	gone := make(map[plan.EntryID]*plan.CalendarEntry, len(before))

@@ -29,7 +29,12 @@ func datedFactsOf(p *plan.Plan, kind string, i int) datedFacts {
 	case "department":
 		return datedFacts{who: plan.Subjects{Departments: []plan.DepartmentID{p.Departments[i].ID}}, hours: true, room: true}
 	case "service":
-		return datedFacts{who: plan.Subjects{Services: []plan.ServiceID{p.Services[i].ID}}, department: p.Services[i].Department, hours: true, access: true}
+		return datedFacts{
+			who:        plan.Subjects{Services: []plan.ServiceID{p.Services[i].ID}},
+			department: p.Services[i].Department,
+			hours:      true,
+			access:     true,
+		}
 	case "desk":
 		return datedFacts{who: plan.Subjects{Desks: []plan.DeskID{p.Desks[i].ID}}, department: p.Desks[i].Department, room: true}
 	}
@@ -40,17 +45,36 @@ func sharesAny[T comparable](a, b []T) bool {
 	return slices.ContainsFunc(a, func(v T) bool { return slices.Contains(b, v) })
 }
 
+// isAmong reports whether s names the form's item, or its department.
 func (f datedFacts) isAmong(s plan.Subjects) bool {
-	return f.who.Office && s.Office || sharesAny(f.who.Sites, s.Sites) || sharesAny(f.who.Units, s.Units) || sharesAny(f.who.Departments, s.Departments) ||
-		sharesAny(f.who.Services, s.Services) || sharesAny(f.who.Desks, s.Desks) || slices.Contains(s.Departments, f.department)
+	if f.who.Office && s.Office {
+		return true
+	}
+	return sharesAny(f.who.Sites, s.Sites) ||
+		sharesAny(f.who.Units, s.Units) ||
+		sharesAny(f.who.Departments, s.Departments) ||
+		sharesAny(f.who.Services, s.Services) ||
+		sharesAny(f.who.Desks, s.Desks) ||
+		slices.Contains(s.Departments, f.department)
 }
 
-// isOverriddenBy leaves out days off, which nobody expects a form to show.
+// isOverriddenBy reports whether an entry holds in place of one of the form's values.
 func (f datedFacts) isOverriddenBy(e *plan.CalendarEntry) bool {
-	setsHours := e.What == plan.OtherHours || e.What == plan.OfferedOnly || (e.What == plan.Closed || e.What == plan.OnDuty) && !e.When.HasEnd()
-	isAbout := f.hours && setsHours || f.room && e.What == plan.OtherRoom || f.access && e.What == plan.OtherAccess
-	isOfAll := e.Who.Office && (f.room && e.What == plan.OtherRoom || f.access && e.What == plan.OtherAccess)
-	return isAbout && (isOfAll || f.isAmong(e.Who)) && !f.isAmong(e.Except)
+	if f.isAmong(e.Except) {
+		return false
+	}
+	isNamed := f.isAmong(e.Who)
+	switch e.What {
+	case plan.OtherHours, plan.OfferedOnly:
+		return f.hours && isNamed
+	case plan.Closed, plan.OnDuty: // nobody expects a form to show single days off
+		return f.hours && isNamed && !e.When.HasEnd()
+	case plan.OtherRoom:
+		return f.room && (isNamed || e.Who.Office)
+	case plan.OtherAccess:
+		return f.access && (isNamed || e.Who.Office)
+	}
+	return false
 }
 
 // maxOverrideNotes keeps the form in sight.
@@ -92,7 +116,10 @@ func (pb *pageBuilder) overrideNotes(l list, item int) {
 	slices.SortStableFunc(found, func(a, b plan.CalendarEntry) int { return a.When.Bounds().From.Compare(b.When.Bounds().From) })
 	for _, e := range found[:min(len(found), maxOverrideNotes)] {
 		pb.Add(page.Block{
-			Kind: page.Note, ID: "override " + string(e.ID), Glyph: "calendar", Text: phrase.T("usual.overridden", "Entry", entryText(&pb.base, e, today, pb.lang)),
+			Kind:  page.Note,
+			ID:    "override " + string(e.ID),
+			Glyph: "calendar",
+			Text:  phrase.T("usual.overridden", "Entry", entryText(&pb.base, e, today, pb.lang)),
 			Items: []screen.Item{pb.entryButton("entry "+string(e.ID), "usual.do_entry", e)},
 		})
 	}

@@ -61,10 +61,17 @@ func (f field) title() phrase.Text { return phrase.T("setup.field." + f.label) }
 
 // covers reports whether path refers to the field or to something inside it.
 func (f field) covers(path string) bool {
-	if f.long { // each line is an item with three languages
-		return path == f.id || strings.HasPrefix(path, f.path+"[") && (strings.HasSuffix(path, "]") || strings.HasSuffix(path, "."+f.lang))
+	if path == f.id {
+		return true
 	}
-	return path == f.id || path == f.path || path == f.path+"."+f.lang || f.kind != textField && strings.HasPrefix(path, f.path+"[")
+	isOfElement := strings.HasPrefix(path, f.path+"[")
+	if f.long { // each line is an item with three languages, as "bring[2]" with "bring[2].en"
+		return isOfElement && (strings.HasSuffix(path, "]") || strings.HasSuffix(path, "."+f.lang))
+	}
+	if isOfElement {
+		return f.kind != textField
+	}
+	return path == f.path || path == f.path+"."+f.lang
 }
 
 // setter parses text into p and reports whether it was valid. today completes partial dates.
@@ -165,21 +172,23 @@ func numberText(n int) string {
 	return strconv.Itoa(n)
 }
 
-// setNumber parses text into *to and reports whether it was valid. A typed 0 is stored as zero. If
-// zero is 0, a typed 0 is rejected, because it would look like an empty field: a quota of no
-// tickets would become unlimited.
-func setNumber(to *int, text string, zero int) bool {
+// setNumber parses text into *to and reports whether it was valid. An empty field is stored as 0, and a typed 0 as
+// storedZero. If that is 0 too, a typed 0 is rejected: a quota of no tickets would become unlimited.
+func setNumber(to *int, text string, storedZero int) bool {
 	text = strings.TrimSpace(text)
 	if text == "" {
 		*to = 0
 		return true
 	}
 	n, err := strconv.Atoi(text)
-	if err != nil || n < 0 || n == 0 && zero == 0 {
+	if err != nil || n < 0 {
 		return false
 	}
 	if n == 0 {
-		n = zero
+		if storedZero == 0 {
+			return false
+		}
+		n = storedZero
 	}
 	*to = n
 	return true
@@ -242,7 +251,11 @@ func deskOptions(p *plan.Plan) (all []option) {
 // toggled returns list with id added or removed, in the order of options.
 func toggled[T ~string](list []T, id T, options []option) (out []T) {
 	for _, o := range options {
-		if slices.Contains(list, T(o.id)) != (T(o.id) == id) {
+		isChosen := slices.Contains(list, T(o.id))
+		if T(o.id) == id {
+			isChosen = !isChosen
+		}
+		if isChosen {
 			out = append(out, T(o.id))
 		}
 	}

@@ -75,7 +75,12 @@ func (m *Model) chooseOfficeFile() {
 
 func (m *Model) chooseExportFile() {
 	m.request(page.ChooseFile{
-		ID: exportID, Purpose: page.SaveFile, Title: phrase.T("setup.title_export"), Folder: m.folder, Name: fileName(m.base), Endings: officeFileEndings,
+		ID:      exportID,
+		Purpose: page.SaveFile,
+		Title:   phrase.T("setup.title_export"),
+		Folder:  m.folder,
+		Name:    fileName(m.base),
+		Endings: officeFileEndings,
 	})
 }
 

@@ -19,14 +19,16 @@ func (pb *pageBuilder) itemForm(l list, i int, problems []plan.Problem) {
 	var rare []int
 	isOpen := pb.isUnfolded
 	for k, f := range fields {
-		if f.lang != "" && f.lang != pb.editedLang() || !f.isShownAt(pb.level) {
+		isInOtherLanguage := f.lang != "" && f.lang != pb.editedLang()
+		if isInOtherLanguage || !f.isShownAt(pb.level) {
 			continue
 		}
 		if f.lang != "" {
 			faults[k] = pb.nameFault(faults, k, f.lang)
 		}
 		if pb.isFolded(f) {
-			rare, isOpen = append(rare, k), isOpen || !faults[k].Empty()
+			rare = append(rare, k)
+			isOpen = isOpen || !faults[k].Empty()
 		} else {
 			pb.formField(fields, k, faults[k])
 		}
@@ -66,7 +68,8 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 	b := pb.control(f)
 	b.Fault = fault
 	if f.lang != "" {
-		main := fields[k-slices.Index(languages, f.lang)+slices.Index(languages, pb.officeLang())]
+		first := k - slices.Index(languages, f.lang) // a name's fields follow each other in the order of languages
+		main := fields[first+slices.Index(languages, pb.officeLang())]
 		pb.languageTabs(b, main.get(&pb.draft))
 	}
 	if f.label == offeredField && pb.untyped.field == f.id {
@@ -94,7 +97,8 @@ func (pb *pageBuilder) control(f field) (b *page.Block) {
 	default:
 		options := slices.DeleteFunc(slices.Clone(f.options(&pb.draft)), func(o option) bool { return pb.level < o.minLevel })
 		b = pb.dropDown(f.id, f.title(), options, f.chosen(&pb.draft), func(id string) { pb.choose(f, id) })
-		b.Ticks, b.Empty = f.kind == multiSelectField, phrase.T(cmp.Or(f.emptyKey, "setup.none_chosen"))
+		b.Ticks = f.kind == multiSelectField
+		b.Empty = phrase.T(cmp.Or(f.emptyKey, "setup.none_chosen"))
 		b.Grid = f.isGrid
 	}
 	b.Half, b.Hint = f.half, phrase.T(f.hintKey)
@@ -114,7 +118,14 @@ func (m *Model) textOf(f field) string {
 func (pb *pageBuilder) dropDown(id string, label phrase.Text, options []option, chosen []string, choose func(id string)) *page.Block {
 	rows := make([]page.Row, len(options))
 	for i, o := range options {
-		rows[i] = page.Row{ID: o.id, Letter: o.letter, Glyph: o.glyph, Text: o.label(pb.lang), Detail: o.description, On: slices.Contains(chosen, o.id)}
+		rows[i] = page.Row{
+			ID:     o.id,
+			Letter: o.letter,
+			Glyph:  o.glyph,
+			Text:   o.label(pb.lang),
+			Detail: o.description,
+			On:     slices.Contains(chosen, o.id),
+		}
 		if o.description.Empty() {
 			rows[i].Detail = phrase.Words(o.detail.In(pb.lang))
 		}
@@ -124,7 +135,12 @@ func (pb *pageBuilder) dropDown(id string, label phrase.Text, options []option, 
 
 func (pb *pageBuilder) nestedListButton(f field, fault phrase.Text) {
 	label := phrase.Words(say(pb.lang, f.title()) + ": " + f.displayText(&pb.draft, pb.lang) + " ›")
-	pb.Add(page.Block{Kind: page.Actions, ID: f.id, Fault: fault, Items: []screen.Item{pb.Button(f.id, label, func() { pb.openNestedList(f.id) })}})
+	pb.Add(page.Block{
+		Kind:  page.Actions,
+		ID:    f.id,
+		Fault: fault,
+		Items: []screen.Item{pb.Button(f.id, label, func() { pb.openNestedList(f.id) })},
+	})
 	if !fault.Empty() {
 		pb.Note(page.Warning, fault).ID = f.id + " fault"
 	}
@@ -135,7 +151,8 @@ func (pb *pageBuilder) nestedListButton(f field, fault phrase.Text) {
 func (pb *pageBuilder) languageTabs(b *page.Block, main string) {
 	name := strings.TrimSuffix(b.ID, pb.editedLang())
 	pb.WithOptions(b, builder.OneOf(pb.editedLang(), func(lang string) {
-		pb.langTab, pb.typed = slices.Index(pb.tabLanguages(), lang), pb.invalidInputs()
+		pb.langTab = slices.Index(pb.tabLanguages(), lang)
+		pb.typed = pb.invalidInputs()
 		pb.focusOn(name + lang)
 	}, languageName, pb.tabLanguages()...))
 	if pb.langTab > 0 {

@@ -45,17 +45,25 @@ func storedGrant(base *plan.Plan, person plan.Person, j int) plan.Grant {
 		return plan.Grant{}
 	}
 	g := left[0]
-	g.Departments, g.Units = slices.Clone(g.Departments), slices.Clone(g.Units)
+	g.Departments = slices.Clone(g.Departments)
+	g.Units = slices.Clone(g.Units)
 	return g
 }
 
 // withRole returns a draft's grant with another role. It keeps the limits that suit the role: those chosen in the draft,
 // or else the stored ones, so that a role which was only tried leaves no trace.
+//
+// For example, a clerk of the tax department is made a manager, which drops her department. If she is then made a
+// supervisor before the draft is applied, she supervises the tax department, and not the whole office.
 func withRole(p *plan.Plan, draft, stored plan.Grant, role plan.RoleID) plan.Grant {
-	switch carried := carriedOver(p, draft, role); {
-	case role == draft.Role:
+	if role == draft.Role {
 		return draft
-	case isLimited(carried) && !reflect.DeepEqual(draft, askingForLimit(p, carriedOver(p, stored, draft.Role))):
+	}
+	untouched := askingForLimit(p, carriedOver(p, stored, draft.Role))
+	hasEditedLimits := !reflect.DeepEqual(draft, untouched)
+	carried := carriedOver(p, draft, role)
+	switch {
+	case hasEditedLimits && isLimited(carried):
 		return askingForLimit(p, carried)
 	case role == stored.Role:
 		return stored
@@ -119,10 +127,14 @@ func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*p
 	}
 	added.choose = func(p *plan.Plan, id string) {
 		g, ids := at(p), limit(at(p))
-		if id != everywhereID || !isLimited(*g) {
+		choosesAll := id == everywhereID && isLimited(*g)
+		if !choosesAll {
 			*ids = toggled(*ids, ID(id), each(p))
 			*g = askingForLimit(p, *g)
-		} else if *ids = nil; isLimited(*g) { // beside the other limit, an empty list means none
+			return
+		}
+		*ids = nil
+		if isLimited(*g) { // the other limit remains, and beside it an empty list means none, so each is named
 			for _, o := range each(p) {
 				*ids = append(*ids, ID(o.id))
 			}
@@ -134,7 +146,8 @@ func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*p
 func withLimitRequests(problems []plan.Problem) []plan.Problem {
 	for i, p := range problems {
 		if p.Fault == plan.Unknown && strings.Contains(p.Path, ".grants[") && strings.HasSuffix(p.Path, "[0]") {
-			problems[i].Path, problems[i].Fault = strings.TrimSuffix(p.Path, "[0]"), plan.NoneListed
+			problems[i].Path = strings.TrimSuffix(p.Path, "[0]")
+			problems[i].Fault = plan.NoneListed
 		}
 	}
 	return problems

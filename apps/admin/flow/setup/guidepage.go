@@ -29,7 +29,11 @@ func (pb *pageBuilder) guideOffice() {
 	g := &pb.guide
 	pb.guideName()
 	pb.Choice("kind", "setup.field.guide_kind", builder.Map(presets, func(p preset) builder.Option {
-		return builder.Option{Label: phrase.T("setup.preset." + p.id), On: p.id == presets[g.kind()].id, Choose: func() { g.Kind = p.id }}
+		return builder.Option{
+			Label:  phrase.T("setup.preset." + p.id),
+			On:     p.id == presets[g.kind()].id,
+			Choose: func() { g.Kind = p.id },
+		}
 	}))
 	if pb.level >= plan.TownLevel {
 		pb.dropDown("office_language", phrase.T("setup.field.language"), languageOptions(), []string{g.lang()}, builder.Setter(&g.Lang)).Half = true
@@ -99,9 +103,14 @@ func (pb *pageBuilder) guideDepartments() {
 	pb.Add(view{plan: &composed, lang: pb.lang}.tiles(composed.Menu))
 	count := func(key string, n int) string { return say(pb.lang, phrase.Plural(key, n)) }
 	pb.Page.Bar = phrase.Words(strings.Join([]string{
-		count("setup.departments", len(composed.Departments)), count("setup.services", len(composed.Services)), count("setup.desks", len(composed.Desks)),
+		count("setup.departments", len(composed.Departments)),
+		count("setup.services", len(composed.Services)),
+		count("setup.desks", len(composed.Desks)),
 	}, ", "))
-	pb.Page.Buttons = []screen.Item{pb.backButton(func() { g.Second = false }), pb.nextButton("setup.do_open", pb.finishGuideStep)}
+	pb.Page.Buttons = []screen.Item{
+		pb.backButton(func() { g.Second = false }),
+		pb.nextButton("setup.do_open", pb.finishGuideStep),
+	}
 }
 
 // deskCount asks for a department's number of desks. None leaves it out.

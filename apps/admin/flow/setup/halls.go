@@ -18,13 +18,17 @@ func hallsList() list {
 		key: func(p *plan.Plan, i int) string { return string(p.Halls[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			h := p.Halls[i]
-			return page.Row{Text: nameOrPlaceholder("hall", h.Name.In(lang)), Detail: phrase.Plural("setup.desks", len(desksCalling(p, h.ID)))}
+			return page.Row{
+				Text:   nameOrPlaceholder("hall", h.Name.In(lang)),
+				Detail: phrase.Plural("setup.desks", len(desksCalling(p, h.ID))),
+			}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: itemPath("halls", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
-			f.selectDesks("called_from", func(p *plan.Plan, d *plan.Desk) bool { return d.CallsInto(at(p, i).ID) }, func(p *plan.Plan, desk int, _ bool) {
+			callsHere := func(p *plan.Plan, d *plan.Desk) bool { return d.CallsInto(at(p, i).ID) }
+			f.selectDesks("called_from", callsHere, func(p *plan.Plan, desk int, _ bool) {
 				toggleHall(p, desk, at(p, i).ID)
 			})
 			f.sound(func(p *plan.Plan) *plan.Hall { return at(p, i) })
@@ -62,10 +66,13 @@ func hallsList() list {
 // toggleHall adds a hall to a desk's or removes it. One that was put first, as the place to wait, stays first.
 func toggleHall(p *plan.Plan, desk int, id plan.HallID) {
 	d := &p.Desks[desk]
-	before, inPlanOrder := d.Halls, toggled(d.Halls, "", hallOptions(p))
-	d.Halls = toggled(before, id, hallOptions(p))
+	options := hallOptions(p)
+	before := d.Halls
+	inPlanOrder := toggled(before, "", options) // toggling nothing only sorts
+	d.Halls = toggled(before, id, options)
 	if !slices.Equal(before, inPlanOrder) && d.CallsInto(before[0]) {
-		d.Halls = slices.Concat(before[:1], toggled(d.Halls, before[0], hallOptions(p)))
+		others := toggled(d.Halls, before[0], options)
+		d.Halls = slices.Concat(before[:1], others)
 	}
 }
 

@@ -38,7 +38,12 @@ type Holiday struct {
 const holidayFileID = "holiday_file"
 
 func (m *Model) chooseHolidayFile() {
-	m.request(page.ChooseFile{ID: holidayFileID, Title: m.title(holidaysPlace), Folder: m.folder, Endings: []string{".ics", ".ical", ".txt"}})
+	m.request(page.ChooseFile{
+		ID:      holidayFileID,
+		Title:   m.title(holidaysPlace),
+		Folder:  m.folder,
+		Endings: []string{".ics", ".ical", ".txt"},
+	})
 }
 
 func (m *Model) readHolidays(path string) {
@@ -84,7 +89,8 @@ func (f *fileState) tickHoliday(name string, on bool) {
 // chosenHolidays returns the ticked days. Of two on one date the first gives the name.
 func (f fileState) chosenHolidays() (days []calendar.Closure) {
 	for _, h := range f.holidays.Days {
-		if !slices.Contains(f.unticked, h.Name) && (days == nil || days[len(days)-1].Date != h.Date) {
+		isDateTaken := days != nil && days[len(days)-1].Date == h.Date
+		if !isDateTaken && !slices.Contains(f.unticked, h.Name) {
 			name := []rune(plan.Tidy(h.Name))
 			days = append(days, calendar.Closure{Date: h.Date, Reason: string(name[:min(len(name), plan.MaxText)])})
 		}
@@ -110,9 +116,15 @@ func fileContentName(areExtra bool) phrase.Text {
 // holidaysPage asks what a file holds, and which of its days are off.
 func (pb *pageBuilder) holidaysPage() {
 	v, days := pb.view(), pb.files.chosenHolidays()
-	ticked, how, label, use := len(days), "holidays.how", "holidays.do_take", pb.takeHolidays
+	ticked := len(days)
+	how := "holidays.how"
+	label := "holidays.do_take"
+	use := pb.takeHolidays
 	if pb.files.areExtra {
-		days, how, label, use = slices.DeleteFunc(days, pb.changesNothing), "holidays.how_extra", "holidays.do_add", pb.addDaysOff
+		days = slices.DeleteFunc(days, pb.changesNothing)
+		how = "holidays.how_extra"
+		label = "holidays.do_add"
+		use = pb.addDaysOff
 	}
 	pb.Page = page.Page{Focus: nextID, Share: 0.45}
 	pb.UseColumn(&pb.Page.Top)
@@ -130,9 +142,13 @@ func (pb *pageBuilder) holidaysPage() {
 	if n := ticked - len(days); n > 0 {
 		pb.Note(page.Info, phrase.T("holidays.closed_anyway", "Number", itoa(n))).ID = "closed_anyway"
 	}
-	pb.Add(page.Block{Kind: page.Facts, ID: "days", Rows: builder.Map(days[:min(len(days), calendar.MaxHolidays)], func(d calendar.Closure) page.Row {
-		return page.Row{Text: holidayName(calendar.OwnHoliday, d.Reason), End: phrase.Words(v.weekday(d.Date))}
-	})})
+	pb.Add(page.Block{
+		Kind: page.Facts,
+		ID:   "days",
+		Rows: builder.Map(days[:min(len(days), calendar.MaxHolidays)], func(d calendar.Closure) page.Row {
+			return page.Row{Text: holidayName(calendar.OwnHoliday, d.Reason), End: phrase.Words(v.weekday(d.Date))}
+		}),
+	})
 	take := pb.nextButton(label, func() {
 		use(days)
 		pb.openReview()
@@ -144,7 +160,8 @@ func (pb *pageBuilder) holidaysPage() {
 	case len(days) == 0:
 		pb.Page.Bar, take.Off = phrase.T("holidays.none_new"), true
 	case len(days) > calendar.MaxHolidays:
-		pb.Page.Bar, take.Off = phrase.T("holidays.too_many", "Most", itoa(calendar.MaxHolidays)), true
+		pb.Page.Bar = phrase.T("holidays.too_many", "Most", itoa(calendar.MaxHolidays))
+		take.Off = true
 	default:
 		pb.Page.Bar = phrase.T("holidays.until", "Days", say(pb.lang, phrase.Plural("setup.days", len(days))), "Date", v.date(days[len(days)-1].Date))
 	}

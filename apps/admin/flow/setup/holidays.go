@@ -65,7 +65,10 @@ func holidaysList() list {
 	})
 }
 
-var holidaySources = []option{{id: yesID(false), text: phrase.T("holidays.polish")}, {id: yesID(true), text: phrase.T("holidays.own")}}
+var holidaySources = []option{
+	{id: yesID(false), text: phrase.T("holidays.polish")},
+	{id: yesID(true), text: phrase.T("holidays.own")},
+}
 
 // withHolidayPaths moves the problems of holidays to the path of their list.
 func withHolidayPaths(all []plan.Problem) []plan.Problem {
@@ -95,7 +98,8 @@ func (pb *pageBuilder) holidayNotes() {
 		}
 		row := page.Row{Text: holidayName(key, name), End: phrase.Words(v.date(d))}
 		if pb.draft.On(d).Site("").Open {
-			row.Warn, row.End = true, phrase.T("setup.open_on_holiday", "Date", v.date(d))
+			row.Warn = true
+			row.End = phrase.T("setup.open_on_holiday", "Date", v.date(d))
 		}
 		rows = append(rows, row)
 	}

@@ -137,7 +137,8 @@ func (pb *pageBuilder) nestedHeader() {
 	}
 	for n, inner := range pb.trail[1:] {
 		owner, _ := pb.listAt(n)
-		p.Name, p.Title = inner.list, owner.row(&pb.draft, pb.trail[n].i, pb.lang).Text
+		p.Name = inner.list
+		p.Title = owner.row(&pb.draft, pb.trail[n].i, pb.lang).Text
 		names[place(p.Name)] = p.Title
 		path.Open(place(p.Name))
 	}

@@ -40,11 +40,13 @@ func (f *form) hours(name string, at week) {
 	}
 }
 
-// narrowWeek asks whether an item has a week of its own, which begins as the one that it has kept so far. It returns the fields.
+// narrowWeek asks whether a department or service has a week of its own, and returns the fields that it has added.
+// Ticking the box fills in kept, the week that the item has followed so far.
 func (f *form) narrowWeek(p *plan.Plan, at week, kept func(*plan.Plan) calendar.Week) []field {
-	first, isOwn := len(f.fields), func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
+	first := len(f.fields)
+	isOwn := func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
 	f.derivedCheck("own_hours", isOwn, func(p *plan.Plan, own bool) {
-		*at(p) = (calendar.Week{})
+		*at(p) = calendar.Week{}
 		if own {
 			*at(p) = cmp.Or(kept(p), p.Hours.Week)
 		}
@@ -72,11 +74,11 @@ func (f *form) ownHours(p *plan.Plan, at week) {
 			*at(p) = was
 			return false
 		}
-		if others := *at(p); others != (calendar.Week{}) {
-			others[weekdays[i].day] = (calendar.Span{})
-			if others == (calendar.Week{}) {
-				day.parseErrorKey = "setup.line_never_open"
-			}
+		otherDays := *at(p)
+		otherDays[weekdays[i].day] = calendar.Span{}
+		isLastOpenDay := *at(p) != (calendar.Week{}) && otherDays == (calendar.Week{})
+		if isLastOpenDay {
+			day.parseErrorKey = "setup.line_never_open"
 		}
 	}
 }

@@ -16,9 +16,11 @@ const (
 // hoursPage shows a part of section.Hours, as a page below the calendar.
 func (pb *pageBuilder) hoursPage(l list) {
 	pb.singleForm(l, 0)
-	path := pb.nav
+	path := pb.nav // a copy, opened one page deeper only to give the page its path
 	path.Open(place(pb.part))
-	pb.Page.Title, pb.Page.Path, pb.Page.Focus = partOf(pb.part).name(), path.Complete(page.Page{}, pb.title).Path, builder.BackID
+	pb.Page.Title = partOf(pb.part).name()
+	pb.Page.Path = path.Complete(page.Page{}, pb.title).Path
+	pb.Page.Focus = builder.BackID
 	pb.HeaderButton(pb.backButton(pb.showCalendar), page.BackKey)
 }
 

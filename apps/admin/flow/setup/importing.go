@@ -28,7 +28,7 @@ func (m *Model) previewList(f FileRead) {
 	l, at, selected := m.selectedItem()
 	for i := range sheets {
 		sheets[i].Near = l.importSubject
-		if f.Path != "" {
+		if f.Path != "" { // a file says by itself what it lists
 			continue
 		}
 		sheets[i].About = l.importSubject
@@ -67,7 +67,12 @@ func (pb *pageBuilder) layoutForm() {
 	if len(f.sheets) > 1 {
 		var options []builder.Option
 		for i, one := range f.sheets {
-			options = append(options, builder.Option{ID: itoa(i), Label: phrase.Words(one.Name), On: i == f.sheet, Choose: func() { f.sheet = i }})
+			options = append(options, builder.Option{
+				ID:     itoa(i),
+				Label:  phrase.Words(one.Name),
+				On:     i == f.sheet,
+				Choose: func() { f.sheet = i },
+			})
 		}
 		pb.Select("list_sheet", "table.field.sheet", options)
 	}
@@ -78,8 +83,10 @@ func (pb *pageBuilder) layoutForm() {
 		f.sheets[f.sheet] = changed
 		_, f.lines = lists.Into(pb.draft, f.sheets)
 	}
-	pb.Select("list_subject", "table.list.subject", builder.OneOf(layout.About, func(about lists.Subject) { set(shown.WithSubject(about)) },
-		func(about lists.Subject) phrase.Text { return phrase.T("table.subject." + string(about)) }, lists.Services, lists.People, lists.Departments))
+	setSubject := func(about lists.Subject) { set(shown.WithSubject(about)) }
+	subjectName := func(about lists.Subject) phrase.Text { return phrase.T("table.subject." + string(about)) }
+	subjects := builder.OneOf(layout.About, setSubject, subjectName, lists.Services, lists.People, lists.Departments)
+	pb.Select("list_subject", "table.list.subject", subjects)
 	if layout.About == "" {
 		return
 	}
@@ -87,9 +94,12 @@ func (pb *pageBuilder) layoutForm() {
 		pb.Check("list_headings", "table.list.first_row", layout.FirstRow, func(on bool) { set(shown.WithFirstRow(on)) })
 	}
 	for _, c := range layout.Columns {
-		column := pb.Select("list_column:"+itoa(c.Place), "", builder.OneOf(c.Meaning, func(is lists.Meaning) { set(shown.WithMeaning(c.Place, is)) },
-			func(is lists.Meaning) phrase.Text { return phrase.T("table.column." + string(is)) }, layout.Meanings...))
-		column.Text, column.Half = phrase.T("table.list.column", "Name", cmp.Or(c.Heading, c.Example)), true
+		setMeaning := func(is lists.Meaning) { set(shown.WithMeaning(c.Place, is)) }
+		meaningName := func(is lists.Meaning) phrase.Text { return phrase.T("table.column." + string(is)) }
+		meanings := builder.OneOf(c.Meaning, setMeaning, meaningName, layout.Meanings...)
+		column := pb.Select("list_column:"+itoa(c.Place), "", meanings)
+		column.Text = phrase.T("table.list.column", "Name", cmp.Or(c.Heading, c.Example))
+		column.Half = true
 	}
 }
 
@@ -111,7 +121,12 @@ func (m Model) ownerText(l lists.Line) phrase.Text {
 func (m Model) lineRows() []page.Row {
 	var warned, others []page.Row
 	for i, l := range m.files.lines {
-		row := page.Row{ID: itoa(i), Glyph: fateGlyphs[l.Fate], Text: phrase.Words(cmp.Or(l.Name, l.Sheet)), Cells: []page.Cell{{Text: m.ownerText(l)}, {}}}
+		row := page.Row{
+			ID:    itoa(i),
+			Glyph: fateGlyphs[l.Fate],
+			Text:  phrase.Words(cmp.Or(l.Name, l.Sheet)),
+			Cells: []page.Cell{{Text: m.ownerText(l)}, {}},
+		}
 		if l.Line > 0 {
 			row.Cells[1] = numberCell(l.Line)
 		}

@@ -86,12 +86,18 @@ func (m *Model) remapTyped(was *plan.Plan) {
 }
 
 // remapFieldID translates a field ID from one plan to another, and reports whether the field still
-// exists.
+// exists. Once the first service is removed, "services[3].minutes" becomes "services[2].minutes".
+// a is the list in the plan was, and b the same list in the plan is.
 func remapFieldID(a, b list, was, is *plan.Plan, id string) (string, bool) {
 	for i, end := a.candidates(was, id); i < end; i++ {
-		j, there := i, i < b.size(is)
-		if a.key != nil && !(there && b.key(is, j) == a.key(was, i)) {
-			j, there = indexByKey(b, is)[a.key(was, i)]
+		j := i
+		there := i < b.size(is)
+		if a.key != nil {
+			key := a.key(was, i)
+			isInPlace := there && b.key(is, j) == key
+			if !isInPlace {
+				j, there = indexByKey(b, is)[key]
+			}
 		}
 		if !there {
 			continue

@@ -68,7 +68,8 @@ func lacksIn(p *plan.Plan) (all []lack) {
 func untranslated(p *plan.Plan) (all []lack) {
 	add := func(path, id string, texts ...plan.Names) {
 		for _, t := range texts {
-			if t.Only(p.Lang()) != "" && (t.PL == "" || t.EN == "" || t.UK == "") {
+			lacksLanguage := t.PL == "" || t.EN == "" || t.UK == ""
+			if t.Only(p.Lang()) != "" && lacksLanguage {
 				all = append(all, lack{path: path, key: id + " " + t.Main(), what: t.Main()})
 			}
 		}
@@ -139,7 +140,11 @@ func (m Model) lackRows() (rows []page.Row) {
 	for _, l := range m.newInDraft(untranslated) {
 		rows = append(rows, page.Row{
 			ID: l.path, Glyph: "globe", Text: m.nameAt(l.path),
-			Cells: []page.Cell{{Text: phrase.T("language.only", "In", i18n.InLanguage(m.lang, m.draft.Lang()))}, {}, textCell(l.what)},
+			Cells: []page.Cell{
+				{Text: phrase.T("language.only", "In", i18n.InLanguage(m.lang, m.draft.Lang()))},
+				{},
+				textCell(l.what),
+			},
 		})
 	}
 	return rows

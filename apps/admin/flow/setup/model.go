@@ -145,7 +145,8 @@ func New(cfg Config) Model {
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	m.lang, m.folder = w.Lang, w.Folder
 	m.showEntry(w.Entry)
-	if outcome, _ := m.nav.Update(msg); outcome != nil { // a job has one command
+	outcome, _ := m.nav.Update(msg) // a job has one command, so nothing more is to be sent
+	if outcome != nil {
 		m.onOutcome(*outcome, w.Entry)
 		return m.takeIntents()
 	}
@@ -156,7 +157,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	}
 	m.validate()
 	if m.nav.Contains(reviewPlace) || m.isUndo() {
-		m.reviewDays() // Page could not keep them
+		m.reviewDays() // computed and kept here, since Page works on a copy of the model
 	}
 	m.simulate(msg, w)
 	return m.takeIntents()
@@ -184,7 +185,8 @@ func (m *Model) handle(msg Msg, w section.Window) {
 	case page.Pressed, page.Typed, page.Chose, page.Picked, page.Opened:
 		m.onInput(msg, w)
 	case page.Left:
-		m.editedField, m.visitedFields = "", append(slices.Clone(m.visitedFields), msg.ID)
+		m.editedField = ""
+		m.visitedFields = append(slices.Clone(m.visitedFields), msg.ID)
 	case page.FileChosen:
 		m.onFileChosen(msg)
 	case FileRead:
@@ -211,18 +213,23 @@ func (m *Model) onNews(n feed.News) {
 	if n.State == nil {
 		return
 	}
-	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.WithState(n.State, n.Now)
-	m.needsPINs, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
-	m.past, m.displays = simulation.PastOf(&n.State.History), screenform.DisplaysWithHours(n.State)
+	m.live = LiveIn(&n.State.Queue)
+	m.calendar = m.calendar.WithState(n.State, n.Now)
+	m.needsPINs = n.State.People.Guarded(&n.State.Queue.Plan)
+	m.level = n.State.Machines.Level
+	m.past = simulation.PastOf(&n.State.History)
+	m.displays = screenform.DisplaysWithHours(n.State)
 	m.posts = currentPosts(&n.State.Signage, n.Now)
 	m.staffsDay = n.State.Queue.Days(n.Now, m.cfg.Zone).Today
 	m.plans = plansOf(&n.State.Queue)
 	m.rebase()
 }
 
-// rebase rebases the draft onto the office's current plan.
+// rebase carries the draft's changes over to the office's current plan, and tells the user what became of them.
 func (m *Model) rebase() {
-	current, previous, lacksAbsences := m.plans.Plan, m.plans.Previous, m.storedDraft.LacksAbsences
+	current := m.plans.Plan
+	previous := m.plans.Previous
+	lacksAbsences := m.storedDraft.LacksAbsences
 	isRestored := m.restoreDraft(current)
 	if m.isLoaded && isSamePlan(&current, &m.base) && !isRestored {
 		return
@@ -236,7 +243,9 @@ func (m *Model) rebase() {
 	if previous.Revision > 0 {
 		previous = m.plans.Merged(previous)
 	}
-	was, isOnlyCalendar, dropped := m.draft, current.Revision == m.base.Revision, m.droppedEntries()
+	was := m.draft
+	isOnlyCalendar := current.Revision == m.base.Revision
+	dropped := m.droppedEntries()
 	m.base, m.previous = edit.Clone(current), edit.Clone(previous)
 	var conflicts []string
 	m.draft = m.base
@@ -244,7 +253,9 @@ func (m *Model) rebase() {
 		m.draft, conflicts = edit.Merge(m.draftBase, was, m.base)
 		m.draft = m.withCalendar(m.draft)
 	}
-	m.draftBase, m.dayCopies, m.untyped = m.base, 0, untypedDraft{}
+	m.draftBase = m.base
+	m.dayCopies = 0
+	m.untyped = untypedDraft{}
 	m.validation, m.countedField = validation{}, ""
 	// Only an invalid text and the one being edited stay. Other fields show what the plan has.
 	m.forgetTyped(func(t fieldText) bool { return t.fault == "" && t.id != m.editedField })
@@ -274,7 +285,9 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	exceptions.FitToWeeks(&m.base, &m.draft, &p, m.today())
 	m.followOpeningHours(&p)
 	m.keepSeasons(&p)
-	m.draft, m.validation, m.untyped = m.withCalendar(p), validation{}, untypedDraft{}
+	m.draft = m.withCalendar(p)
+	m.validation = validation{}
+	m.untyped = untypedDraft{}
 }
 
 // replaceDraft drops the draft for another plan.
@@ -284,7 +297,9 @@ func (m *Model) replaceDraft(p plan.Plan) {
 		m.fileCalendar = &FileCalendar{p.Calendar, p.CalendarVersion}
 		p = m.withCalendar(p)
 	}
-	m.draft, m.validation, m.untyped = p, validation{}, untypedDraft{}
+	m.draft = p
+	m.validation = validation{}
+	m.untyped = untypedDraft{}
 	m.typed, m.files.crest = nil, ReadCrest{}
 	m.resetForm()
 	m.clampSelection()

@@ -72,12 +72,16 @@ func addDepartment(p *plan.Plan, f page.Fields, desks int) {
 	if _, there := p.SeriesOf(s.Series); !there {
 		p.Series = append(p.Series, plan.Series{Letters: s.Series, First: 1, Last: 999})
 	}
-	p.Departments, p.Services = append(p.Departments, d), append(p.Services, s)
+	p.Departments = append(p.Departments, d)
+	p.Services = append(p.Services, s)
 	hasHall := slices.ContainsFunc(p.Halls, func(h plan.Hall) bool { return h.Site == d.Site })
 	for range desks {
 		desk := newDesk(p, newID(), plan.Desk{Department: d.ID})
 		if hasHall {
-			desk.Halls = slices.DeleteFunc(desk.Halls, func(id plan.HallID) bool { h, _ := p.Hall(id); return h.Site != d.Site })
+			desk.Halls = slices.DeleteFunc(desk.Halls, func(id plan.HallID) bool {
+				h, _ := p.Hall(id)
+				return h.Site != d.Site
+			})
 		}
 		p.Desks = append(p.Desks, desk)
 	}
@@ -85,9 +89,18 @@ func addDepartment(p *plan.Plan, f page.Fields, desks int) {
 }
 
 func departmentOf(f page.Fields, id, serviceID string) (plan.Department, plan.Service) {
-	d := plan.Department{ID: plan.DepartmentID(id), Site: plan.SiteID(f["site"]), Name: namesIn(f, "name"), Room: plan.Tidy(f["room"])}
+	d := plan.Department{
+		ID:   plan.DepartmentID(id),
+		Site: plan.SiteID(f["site"]),
+		Name: namesIn(f, "name"),
+		Room: plan.Tidy(f["room"]),
+	}
 	return d, plan.Service{
-		ID: plan.ServiceID(serviceID), Department: d.ID, Name: namesIn(f, "first_service"), Series: upperCase(f["letters"]), Minutes: numberIn(f, "minutes"),
+		ID:         plan.ServiceID(serviceID),
+		Department: d.ID,
+		Name:       namesIn(f, "first_service"),
+		Series:     upperCase(f["letters"]),
+		Minutes:    numberIn(f, "minutes"),
 	}
 }
 
@@ -96,9 +109,12 @@ var departmentFields = []struct {
 	id, label, path string
 	isName          bool // in three languages
 }{
-	{"name", "name", "departments[0].name", true}, {"first_service", "first_service", "services[0].name", true},
-	{"minutes", "minutes", "services[0].minutes", false}, {"letters", "letters", "series[0]", false},
-	{"desks", "desk_count", "", false}, {"room", "room", "departments[0].room", false},
+	{id: "name", label: "name", path: "departments[0].name", isName: true},
+	{id: "first_service", label: "first_service", path: "services[0].name", isName: true},
+	{id: "minutes", label: "minutes", path: "services[0].minutes"},
+	{id: "letters", label: "letters", path: "series[0]"},
+	{id: "desks", label: "desk_count"},
+	{id: "room", label: "room", path: "departments[0].room"},
 }
 
 // planOfForm returns a plan of nothing but the form, for the plan's own checks and the preview.

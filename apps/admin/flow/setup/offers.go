@@ -62,11 +62,12 @@ func offerForm(p *plan.Plan, i int) []field {
 	services := selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
 	services.label = "bookable"
 	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
-	desks := selectMany(f, "desks", func(p *plan.Plan) []option { return desksFor(p, *at(p)) }, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
+	suitableDesks := func(p *plan.Plan) []option { return desksFor(p, *at(p)) }
+	desks := selectMany(f, "desks", suitableDesks, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
 	desks.half, desks.emptyKey = true, "setup.all_desks"
 	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).label = "slot"
 	f.derivedCheck("when_open", func(p *plan.Plan) bool { return at(p).WhenOpen }, func(p *plan.Plan, on bool) {
-		at(p).WhenOpen, at(p).Hours = on, (calendar.Week{})
+		at(p).WhenOpen, at(p).Hours = on, calendar.Week{}
 		if !on {
 			at(p).Hours = p.Hours.Week
 		}
@@ -78,8 +79,10 @@ func offerForm(p *plan.Plan, i int) []field {
 		f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
 	}
 	f.rare = true
+	// number adds a field by add, and shows the offer's default while it is empty.
 	number := func(add func(string, func(*plan.Plan) *int) *field, name string, of func(*plan.Offer) *int) {
-		add(name, func(p *plan.Plan) *int { return of(at(p)) }).defaultText = func(p *plan.Plan) string {
+		added := add(name, func(p *plan.Plan) *int { return of(at(p)) })
+		added.defaultText = func(p *plan.Plan) string {
 			filled := at(p).Filled()
 			return itoa(*of(&filled))
 		}
@@ -91,9 +94,14 @@ func offerForm(p *plan.Plan, i int) []field {
 	number(f.numberOrNone, "notice", func(o *plan.Offer) *int { return &o.Notice })
 	f.fields[len(f.fields)-1].half = false
 	days := f.numberOrZero("notice_days", func(p *plan.Plan) *int { return &at(p).NoticeDays })
-	days.half, days.hintKey, days.minLevel = false, "usual.notice_days_hint", plan.StaffLevel
+	days.half = false
+	days.hintKey = "usual.notice_days_hint"
+	days.minLevel = plan.StaffLevel
 	family := f.number("people", func(p *plan.Plan) *int { return &at(p).People })
-	family.label, family.hintKey, family.half, family.minLevel = "family", "facts.family_why", false, queue.FamilyLevel
+	family.label = "family"
+	family.hintKey = "facts.family_why"
+	family.half = false
+	family.minLevel = queue.FamilyLevel
 	family.defaultText = func(*plan.Plan) string { return itoa(plan.MaxPeople) }
 	return f.fields
 }

@@ -52,6 +52,8 @@ func givesNumber(c signage.Content, number string) bool {
 	for _, contact := range c.Data.Contacts {
 		texts = append(texts, contact.Phone)
 	}
-	groups := strings.FieldsFunc(strings.Join(texts, "\n"), func(r rune) bool { return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Pe) })
+	// Spaces, dashes and closing brackets part the groups, as in "(22) 123-45-67".
+	isSeparator := func(r rune) bool { return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Pe) }
+	groups := strings.FieldsFunc(strings.Join(texts, "\n"), isSeparator)
 	return strings.Contains(strings.Join(groups, ""), number)
 }

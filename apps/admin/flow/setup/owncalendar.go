@@ -30,7 +30,7 @@ func (f *form) siteWeek(p *plan.Plan, at ownCalendar) {
 		return
 	}
 	f.derivedCheck("own_hours", at.isUsed, func(p *plan.Plan, own bool) {
-		*at(p) = (calendar.Calendar{})
+		*at(p) = calendar.Calendar{}
 		if own {
 			*at(p) = exceptions.CopyOfOffice(p)
 		}

@@ -15,8 +15,9 @@ func (m Model) lockOutReason() phrase.Text {
 	if _, stays := next.Person(m.who); !stays {
 		return phrase.T("setup.line_removes_you")
 	}
-	if m.base.MayEverywhere(m.who, plan.EditPeople) && !next.MayEverywhere(m.who, plan.EditPeople) ||
-		m.base.May(m.who, plan.EditPeople, "") && !next.May(m.who, plan.EditPeople, "") {
+	losesEverywhere := m.base.MayEverywhere(m.who, plan.EditPeople) && !next.MayEverywhere(m.who, plan.EditPeople)
+	losesRight := m.base.May(m.who, plan.EditPeople, "") && !next.May(m.who, plan.EditPeople, "")
+	if losesEverywhere || losesRight {
 		return phrase.T("setup.line_demotes_you")
 	}
 	return phrase.Text{}

@@ -16,8 +16,12 @@ import (
 func peopleList() list {
 	at := func(p *plan.Plan, i int) *plan.Person { return &p.People[i] }
 	return listOf(list{
-		path: "people", kind: "person", columns: []string{"person", "role"}, emptyKey: "setup.nothing_yet_people", importSubject: lists.People,
-		key: func(p *plan.Plan, i int) string { return string(p.People[i].ID) },
+		path:          "people",
+		kind:          "person",
+		columns:       []string{"person", "role"},
+		emptyKey:      "setup.nothing_yet_people",
+		importSubject: lists.People,
+		key:           func(p *plan.Plan, i int) string { return string(p.People[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			return page.Row{
 				ID: string(p.People[i].ID), Text: nameOrPlaceholder("person", p.People[i].Name),
@@ -114,9 +118,11 @@ func grantsSummary(p *plan.Plan, i int, lang string) phrase.Text {
 	return phrase.Words(strings.Join(roles, ", "))
 }
 
+// grantFields returns the form of person i's grant j. A field is there if it suits the role, or has a value already.
 func grantFields(p *plan.Plan, i, j int) []field {
 	grant := func(p *plan.Plan) *plan.Grant { return &p.People[i].Grants[j] }
-	f, g := &form{path: itemPath(itemPath("people", i)+".grants", j)}, grant(p)
+	f := &form{path: itemPath(itemPath("people", i)+".grants", j)}
+	g := grant(p)
 	role := f.selectOne("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
 	role.movesOthers = true // its limits
 	role.chooseWithBase = func(base, p *plan.Plan, id string) {
@@ -125,16 +131,19 @@ func grantFields(p *plan.Plan, i, j int) []field {
 	if !isScreenRole(p, g.Role) || len(g.Departments) > 0 {
 		f.departments(grant)
 	}
-	if isScreenRole(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
+	needsUnits := isScreenRole(p, g.Role) && len(p.Units) > 0
+	if needsUnits || len(g.Units) > 0 {
 		f.units(grant)
 	}
 	held, _ := p.Role(g.Role)
 	front, _ := p.FrontDepartment()
-	if g.Books || slices.Contains(g.Departments, front.ID) && slices.Contains(held.Rights, plan.Issue) {
+	issuesAtFrontOffice := slices.Contains(g.Departments, front.ID) && slices.Contains(held.Rights, plan.Issue)
+	if issuesAtFrontOffice || g.Books {
 		f.check("books_everywhere", func(p *plan.Plan) *bool { return &grant(p).Books })
 		f.fields[len(f.fields)-1].minLevel = plan.StaffLevel
 	}
-	if g.Outages || len(g.Units) > 0 && slices.Contains(held.Rights, plan.PublishContent) {
+	publishesForUnits := len(g.Units) > 0 && slices.Contains(held.Rights, plan.PublishContent)
+	if publishesForUnits || g.Outages {
 		f.check("outages_everywhere", func(p *plan.Plan) *bool { return &grant(p).Outages })
 		f.fields[len(f.fields)-1].minLevel = signage.UpkeepLevel
 	}
@@ -147,7 +156,10 @@ func rolesList() list {
 		path: "roles", kind: "role", columns: []string{"role", "details"}, emptyKey: "setup.nothing_yet_roles",
 		key: func(p *plan.Plan, i int) string { return string(p.Roles[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("role", p.Roles[i].Name.In(lang)), Detail: phrase.Plural("setup.rights", len(p.Roles[i].Rights))}
+			return page.Row{
+				Text:   nameOrPlaceholder("role", p.Roles[i].Name.In(lang)),
+				Detail: phrase.Plural("setup.rights", len(p.Roles[i].Rights)),
+			}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: itemPath("roles", i)}
@@ -174,7 +186,11 @@ func rightOptions(*plan.Plan) (all []option) {
 func roleOptions(p *plan.Plan) (all []option) {
 	for _, r := range plan.UsualRoles() {
 		if _, own := ownRole(p, r.ID); !own {
-			all = append(all, option{id: string(r.ID), text: phrase.T("usualrole." + string(r.ID)), description: phrase.T("roledoes." + string(r.ID))})
+			all = append(all, option{
+				id:          string(r.ID),
+				text:        phrase.T("usualrole." + string(r.ID)),
+				description: phrase.T("roledoes." + string(r.ID)),
+			})
 		}
 	}
 	for _, r := range p.Roles {

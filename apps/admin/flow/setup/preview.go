@@ -32,7 +32,8 @@ func (v view) tiles(entries []plan.Entry) page.Block {
 	for i, e := range entries {
 		it := screen.Item{ID: strconv.Itoa(i), Glyph: "document", Label: nameOrPlaceholder("group", e.Name.In(v.lang))}
 		if s, ok := v.plan.Service(e.Service); ok {
-			it.Glyph, it.Label = s.Series, nameOrPlaceholder("service", s.Name.In(v.lang))
+			it.Glyph = s.Series
+			it.Label = nameOrPlaceholder("service", s.Name.In(v.lang))
 		}
 		it.Glyph = cmp.Or(pictogram.Glyph(v.plan.PictogramOf(e)), it.Glyph)
 		b.Items = append(b.Items, it)
@@ -57,12 +58,19 @@ func (v view) call(d plan.Desk) []page.Block {
 	}
 	at := v.plan.On(v.m.today()).DeskLocation(d)
 	call := hall.Displayed(public.Call{
-		Desk: d.Number, Room: at.Room, Floor: at.Floor, OwnRoom: public.OwnRoom(v.plan, d) != "", Elsewhere: true, Moved: at != v.plan.DeskLocation(d),
+		Desk:      d.Number,
+		Room:      at.Room,
+		Floor:     at.Floor,
+		OwnRoom:   public.OwnRoom(v.plan, d) != "",
+		Elsewhere: true,
+		Moved:     at != v.plan.DeskLocation(d),
 	})
 	to := answer.DirectionsTo(call, hall.ByRoom, v.lang)
 	row := page.Row{Detail: answer.Destination(call, v.lang), End: phrase.Words(v.sampleNumber(d))}
 	if to.Figure != "" {
-		row.Text, row.Letter, row.Detail = answer.Heading(hall.ByRoom), to.Figure, to.Remark(v.lang)
+		row.Text = answer.Heading(hall.ByRoom)
+		row.Letter = to.Figure
+		row.Detail = to.Remark(v.lang)
 	}
 	return []page.Block{{Kind: page.Calls, ID: "calls", Rows: []page.Row{row}}}
 }

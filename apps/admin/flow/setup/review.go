@@ -57,7 +57,8 @@ func (pb *pageBuilder) applyBar() {
 
 // ifAllowed disables a button that saves the next plan, if the user lacks the right to one of its changes.
 func (pb *pageBuilder) ifAllowed(save screen.Item) screen.Item {
-	if pb.refusalNote() {
+	isRefused := pb.refusalNote()
+	if isRefused {
 		save.Off, save.Primary = true, false
 	}
 	return save
@@ -67,7 +68,13 @@ func (pb *pageBuilder) ifAllowed(save screen.Item) screen.Item {
 func (pb *pageBuilder) refusalNote() bool {
 	r := pb.window.Forbids(pb.adoptCommand(pb.planToSend()))
 	if r != nil && r.Code != office.NotAllowed { // the frame says what this computer may not do
-		pb.Page.Top = append(pb.Page.Top, page.Block{Kind: page.Note, ID: "no_right", Weight: page.Warning, Glyph: "key", Text: refusal.Text(r)})
+		pb.Page.Top = append(pb.Page.Top, page.Block{
+			Kind:   page.Note,
+			ID:     "no_right",
+			Weight: page.Warning,
+			Glyph:  "key",
+			Text:   refusal.Text(r),
+		})
 	}
 	return r != nil
 }
@@ -148,7 +155,11 @@ func (pb *pageBuilder) changeTable(rows []page.Row, pick func(path string)) {
 		rows[i].ID += " " + itoa(i)
 	}
 	pb.Rows(page.Block{
-		Kind: page.Table, ID: changesTableID, Columns: columns("item", "change", "before", "after"), Rows: rows, Empty: phrase.T("setup.no_changes"),
+		Kind:    page.Table,
+		ID:      changesTableID,
+		Columns: columns("item", "change", "before", "after"),
+		Rows:    rows,
+		Empty:   phrase.T("setup.no_changes"),
 	}, func(i int) { pick(paths[i]) })
 }
 
@@ -181,10 +192,13 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 func ownChangeReasons(old, new *plan.Plan) (all []phrase.Text) {
 	lowered := *old
 	lowerBookedWeight(&lowered)
-	if weight := lowered.Rules.WeightBooked; len(new.Appointments) > 0 && weight != old.Rules.WeightBooked && weight == new.Rules.WeightBooked {
+	weight := lowered.Rules.WeightBooked
+	wasLowered := weight != old.Rules.WeightBooked && weight == new.Rules.WeightBooked
+	if wasLowered && len(new.Appointments) > 0 {
 		all = append(all, phrase.T("review.why_weight"))
 	}
-	if len(old.ParkReasons) == 0 && slices.ContainsFunc(defaultParkReasons(), func(r plan.Reason) bool { return slices.Contains(new.ParkReasons, r) }) {
+	isListed := func(r plan.Reason) bool { return slices.Contains(new.ParkReasons, r) }
+	if len(old.ParkReasons) == 0 && slices.ContainsFunc(defaultParkReasons(), isListed) {
 		all = append(all, phrase.T("review.why_reasons"))
 	}
 	return all
@@ -205,7 +219,12 @@ func (m Model) warningRow(path string, why phrase.Text, text string) page.Row {
 	if f, found := m.fieldOf(path); found {
 		why = phrase.Words(say(m.lang, f.title()) + ": " + say(m.lang, why))
 	}
-	return page.Row{ID: path, Warn: true, Text: m.nameAt(path), Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}}}
+	return page.Row{
+		ID:    path,
+		Warn:  true,
+		Text:  m.nameAt(path),
+		Cells: []page.Cell{{Text: why, Tone: page.Bad}, {}, {Text: phrase.Words(inOneLine(text))}},
+	}
 }
 
 // fieldOf returns the field that edits a path.

@@ -39,17 +39,26 @@ type reviewKey struct {
 
 // reviewDays compares the days, unless that has been done. A draft with problems has none.
 func (m *Model) reviewDays() *reviewedDays {
-	key := reviewKey{m.today(), m.level, m.isUndo(), m.staffsDay.ByHand && m.staffsDay.Date == m.today()}
+	key := reviewKey{
+		today:    m.today(),
+		level:    m.level,
+		isUndo:   m.isUndo(),
+		isByHand: m.staffsDay.ByHand && m.staffsDay.Date == m.today(),
+	}
 	if known := m.validation.days; known != nil && known.key == key {
 		return known
 	}
 	r := &reviewedDays{key: key}
-	if key.isUndo || m.validation.differs && len(m.validation.problems) == 0 {
+	hasValidChanges := m.validation.differs && len(m.validation.problems) == 0
+	if key.isUndo || hasValidChanges {
 		next := m.nextPlan()
 		r.Result = daydiff.Compare(m.actualDays(), &next, key.today)
-		r.idle = slices.DeleteFunc(changedExceptions(&m.base, &next), func(e plan.CalendarEntry) bool { return !isIdle(&next, e, key.today) })
+		r.idle = slices.DeleteFunc(changedExceptions(&m.base, &next), func(e plan.CalendarEntry) bool {
+			return !isIdle(&next, e, key.today)
+		})
 		for _, e := range next.Calendar {
-			if e.Version == 0 && !e.When.EndsBefore(key.today) && m.fileCalendar != nil && !next.HasEffect(e, key.today) {
+			isFromDraft := e.Version == 0 && m.fileCalendar != nil
+			if isFromDraft && !e.When.EndsBefore(key.today) && !next.HasEffect(e, key.today) {
 				r.idle = append(r.idle, e)
 			}
 		}
@@ -61,13 +70,15 @@ func (m *Model) reviewDays() *reviewedDays {
 
 // typedHours returns the calendars and weeks that a plan has.
 func typedHours(p *plan.Plan) []calendar.Calendar {
-	return slices.DeleteFunc(slices.Concat([]calendar.Calendar{p.Hours},
+	all := slices.Concat(
+		[]calendar.Calendar{p.Hours},
 		builder.Map(p.Sites, func(s plan.Site) calendar.Calendar { return s.Hours }),
 		builder.Map(p.Units, func(u plan.Unit) calendar.Calendar { return u.Hours }),
 		builder.Map(p.Departments, func(d plan.Department) calendar.Calendar { return calendar.Calendar{Week: d.Hours} }),
 		builder.Map(p.Services, func(s plan.Service) calendar.Calendar { return calendar.Calendar{Week: s.Hours} }),
 		builder.Map(p.Appointments, func(o plan.Offer) calendar.Calendar { return calendar.Calendar{Week: o.Hours} }),
-	), func(c calendar.Calendar) bool { return !plan.Site{Hours: c}.HasHours() })
+	)
+	return slices.DeleteFunc(all, func(c calendar.Calendar) bool { return !plan.Site{Hours: c}.HasHours() })
 }
 
 // dayNotes says what opens, closes or moves, and which entries do nothing.
@@ -84,7 +95,7 @@ func (pb *pageBuilder) dayNotes(next *plan.Plan) {
 	case r.editsHours && len(r.idle) == 0 && !r.IsHeld:
 		pb.Note(page.Info, phrase.T("review.no_result", "Date", last)).ID = resultID
 	}
-	v := (view{plan: next, lang: pb.lang})
+	v := view{plan: next, lang: pb.lang}
 	if len(r.idle) > 0 {
 		names := builder.Map(r.idle, func(e plan.CalendarEntry) string { return daysOf(e) + " (" + v.exceptionText(e) + ")" })
 		pb.Note(page.Warning, listed("review.idle", names)).ID = idleID
@@ -104,7 +115,8 @@ func (m *Model) todayText(r daydiff.Result) (page.Weight, phrase.Text) {
 	var stopped daydiff.Change
 	var info phrase.Text
 	for _, c := range r.Today {
-		switch stops := !c.IsOfUnits && c.Was.Holds(now, now+1) && !c.Is.Holds(now, now+1); {
+		stops := !c.IsOfUnits && c.Was.Holds(now, now+1) && !c.Is.Holds(now, now+1)
+		switch {
 		case c.IsWholeOffice && c.Kind == daydiff.Closes:
 			return page.Warning, phrase.T("setup.changes_close_today")
 		case c.IsWholeOffice && stops:

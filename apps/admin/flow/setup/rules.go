@@ -9,7 +9,10 @@ import (
 
 var ruleRows = []string{"order", "calls", "close", "phone", "lock", "names"}
 
-var orders = []option{{id: plan.ByScore, text: phrase.T("setup.order_score")}, {id: plan.Strict, text: phrase.T("setup.order_strict")}}
+var orders = []option{
+	{id: plan.ByScore, text: phrase.T("setup.order_score")},
+	{id: plan.Strict, text: phrase.T("setup.order_strict")},
+}
 
 // orderOf returns the calling order, which defaults to plan.ByScore.
 func orderOf(r plan.Rules) string {

@@ -16,7 +16,11 @@ func (m Model) Hits() (all []section.Hit) {
 		return nil
 	}
 	hit := func(p part, rest string, name phrase.Text, also ...string) {
-		all = append(all, section.Hit{Open: section.Open{Entry: p.entry, Item: p.id + rest}, Name: name, Also: strings.Join(also, " ")})
+		all = append(all, section.Hit{
+			Open: section.Open{Entry: p.entry, Item: p.id + rest},
+			Name: name,
+			Also: strings.Join(also, " "),
+		})
 	}
 	for _, p := range parts() {
 		if say(m.lang, p.name()) != say(m.lang, phrase.T(titles[p.entry])) {
@@ -26,7 +30,10 @@ func (m Model) Hits() (all []section.Hit) {
 			if !l.isFixed {
 				hit(p, "!"+addID+l.path, phrase.T("setup.add."+l.kind))
 			}
-			for i := 0; l.key != nil && !l.isSingle && i < l.size(&m.draft); i++ {
+			if l.key == nil || l.isSingle {
+				continue
+			}
+			for i := range l.size(&m.draft) {
 				hit(p, "/"+l.key(&m.draft, i), l.row(&m.draft, i, m.lang).Text, m.otherWords(l, i)...)
 			}
 		}

@@ -43,11 +43,19 @@ func (f *form) season(p *plan.Plan, i int) {
 		},
 		set: func(p *plan.Plan, text string, today calendar.Date) bool {
 			p.Calendar = slices.DeleteFunc(p.Calendar, isOwn)
-			when, ok := calendartext.ReadWhen(text, today)
-			if isEmpty := strings.TrimSpace(text) == ""; isEmpty || !ok || when.During.Valid() || when.Period.EndsBefore(today) {
-				return isEmpty
+			if strings.TrimSpace(text) == "" {
+				return true
 			}
-			p.Calendar = append(p.Calendar, plan.CalendarEntry{ID: seasonPrefix, What: plan.OfferedOnly, When: when.Period, Who: plan.Subjects{Services: only}})
+			when, ok := calendartext.ReadWhen(text, today)
+			if !ok || when.During.Valid() || when.Period.EndsBefore(today) { // a season has whole days, and is not over
+				return false
+			}
+			p.Calendar = append(p.Calendar, plan.CalendarEntry{
+				ID:   seasonPrefix,
+				What: plan.OfferedOnly,
+				When: when.Period,
+				Who:  plan.Subjects{Services: only},
+			})
 			return true
 		},
 	})
@@ -60,7 +68,8 @@ func (m *Model) keepSeasons(edited *plan.Plan) {
 		return
 	}
 	for i := range seasons {
-		for n := int64(m.now); seasons[i].ID == seasonPrefix; n++ { // the time keeps it apart from a colleague's
+		// A season that was just typed has the bare prefix for an ID. The time keeps its own apart from a colleague's.
+		for n := int64(m.now); seasons[i].ID == seasonPrefix; n++ {
 			id := plan.EntryID(seasonPrefix + strconv.FormatInt(n, 36))
 			if _, isTaken := edited.Entry(id); !isTaken {
 				seasons[i].ID = id

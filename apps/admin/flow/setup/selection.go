@@ -240,7 +240,8 @@ func (m *Model) goTo(path string) {
 	m.show(at)
 	fields := m.selectedFields()
 	if k := m.fieldAt(fields, path); k >= 0 {
-		m.isUnfolded, m.langTab = fields[k].rare, max(0, slices.Index(m.tabLanguages(), fields[k].lang))
+		m.isUnfolded = fields[k].rare
+		m.langTab = max(0, slices.Index(m.tabLanguages(), fields[k].lang))
 		m.focusOn(fields[k].id)
 	}
 }

@@ -14,8 +14,12 @@ import (
 func servicesList() list {
 	at := func(p *plan.Plan, i int) *plan.Service { return &p.Services[i] }
 	l := listOf(list{
-		path: "services", kind: "service", columns: []string{"service", "department", "minutes", "desks"}, cells: serviceCells, importSubject: lists.Services,
-		key: func(p *plan.Plan, i int) string { return string(p.Services[i].ID) },
+		path:          "services",
+		kind:          "service",
+		columns:       []string{"service", "department", "minutes", "desks"},
+		cells:         serviceCells,
+		importSubject: lists.Services,
+		key:           func(p *plan.Plan, i int) string { return string(p.Services[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			s := p.Services[i]
 			return page.Row{Letter: s.Series, Text: nameOrPlaceholder("service", s.Name.In(lang))}
@@ -23,7 +27,9 @@ func servicesList() list {
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: itemPath("services", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
-			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Department) })
+			department := f.selectOne("department", departmentOptions, func(p *plan.Plan) *string {
+				return (*string)(&at(p, i).Department)
+			})
 			department.half, department.movesOthers = true, true
 			department.choose = func(p *plan.Plan, id string) {
 				where := whereOffered(p, i)
@@ -37,7 +43,8 @@ func servicesList() list {
 			f.access(i)
 			f.offered(p, i)
 			f.season(p, i)
-			f.selectDesks("served_at", func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }, func(p *plan.Plan, desk int, on bool) {
+			isServedAt := func(p *plan.Plan, d *plan.Desk) bool { return d.Offers(at(p, i).ID) }
+			f.selectDesks("served_at", isServedAt, func(p *plan.Plan, desk int, on bool) {
 				id := at(p, i).ID
 				if on {
 					edit.Serve(p, desk, id)
@@ -55,7 +62,9 @@ func servicesList() list {
 			wait.half, wait.emptyKey = false, "setup.hours_of_office"
 			f.check("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
 			f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })
-			f.narrowWeek(p, func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }, func(p *plan.Plan) calendar.Week { return p.UsualWeek(at(p, i).ID) })
+			ownWeek := func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }
+			usualWeek := func(p *plan.Plan) calendar.Week { return p.UsualWeek(at(p, i).ID) }
+			f.narrowWeek(p, ownWeek, usualWeek)
 			return f.fields
 		},
 		inUse: func(p *plan.Plan, live Live, i int) phrase.Text {
@@ -100,7 +109,11 @@ func serviceCells(v view) [][]page.Cell {
 	}
 	all := make([][]page.Cell, len(v.plan.Services))
 	for i, s := range v.plan.Services {
-		all[i] = []page.Cell{textCell(departmentName(v.plan, s.Department, v.lang)), numberCell(s.Minutes), desksCell(desks[s.ID])}
+		all[i] = []page.Cell{
+			textCell(departmentName(v.plan, s.Department, v.lang)),
+			numberCell(s.Minutes),
+			desksCell(desks[s.ID]),
+		}
 		if s.Resting {
 			all[i][0] = page.Cell{Text: phrase.T("offered.resting"), Tone: page.Dim}
 		}

@@ -17,7 +17,9 @@ func unitsList() list {
 		},
 		form: unitForm,
 		notes: func(pb *pageBuilder, i int) {
-			pb.Actions("brand", pb.button("unit_brand", "setup.part.brand", "arrow-right", func() { pb.showBrandOf(pb.draft.Units[i].ID) }))
+			pb.Actions("brand", pb.button("unit_brand", "setup.part.brand", "arrow-right", func() {
+				pb.showBrandOf(pb.draft.Units[i].ID)
+			}))
 			pb.Add(page.Block{Kind: page.Quiet, ID: "about", Text: phrase.T("setup.unit_hint")})
 		},
 		inUse: func(p *plan.Plan, _ Live, i int) phrase.Text {
@@ -34,7 +36,9 @@ func unitsList() list {
 func unitForm(p *plan.Plan, i int) []field {
 	f := &form{path: itemPath("units", i)}
 	f.names("name", func(p *plan.Plan) *plan.Names { return &p.Units[i].Name })
-	if u := p.Units[i]; u.Site != "" || len(p.Sites) > 1 && !u.HasHours() {
+	unit := p.Units[i]
+	needsBuilding := len(p.Sites) > 1 && !unit.HasHours() // to take its hours from
+	if needsBuilding || unit.Site != "" {
 		site := f.selectOne("site", siteOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Site) })
 		site.label, site.emptyKey = "unit_site", "setup.no_building"
 	}

@@ -27,10 +27,13 @@ func (m *Model) validate() {
 			m.validation.problems = m.findProblems()
 		}
 	}
+	isStillTyping := m.editedField != "" && m.editedField == m.countedField // further letters are the same change
 	switch {
 	case !m.validation.differs:
-		m.changes, m.countedField, m.fileCalendar = 0, "", nil
-	case !m.validation.isCounted && (m.editedField == "" || m.editedField != m.countedField): // further letters are the same change
+		m.changes = 0
+		m.countedField = ""
+		m.fileCalendar = nil
+	case !m.validation.isCounted && !isStillTyping:
 		m.changes = max(1, len(Changes(&m.base, &m.draft, m.live, m.lang)))
 		m.countedField, m.validation.isCounted = m.editedField, true
 	}
@@ -77,7 +80,8 @@ func differ(a, b plan.Plan) bool {
 func (m Model) findProblems() []plan.Problem {
 	p := m.draft // Check does not modify it
 	p.Revision = max(1, p.Revision)
-	all, tooLong := withHolidayPaths(withLimitRequests(p.Check())), p.TooLong()
+	all := withHolidayPaths(withLimitRequests(p.Check()))
+	tooLong := p.TooLong()
 	if len(tooLong) == 0 {
 		return all
 	}
