@@ -38,7 +38,8 @@ func groupByAct(entries []queue.Traced) (all [][]queue.Traced) {
 		}
 		group := slices.Clone(entries[:n])
 		slices.Reverse(group)
-		all, entries = append(all, group), entries[n:]
+		all = append(all, group)
+		entries = entries[n:]
 	}
 	return all
 }
@@ -46,8 +47,11 @@ func groupByAct(entries []queue.Traced) (all [][]queue.Traced) {
 // continues reports whether e is of the same command as group. One command changes nothing twice.
 func continues(group []queue.Traced, e queue.Traced) bool {
 	a := group[0]
-	return a.What == e.What && a.At == e.At && a.Machine == e.Machine && a.Person == e.Person && a.Desk == e.Desk &&
-		!slices.ContainsFunc(group, func(other queue.Traced) bool { return other.About == e.About })
+	isSameAuthor := a.Machine == e.Machine && a.Person == e.Person && a.Desk == e.Desk
+	if !isSameAuthor || a.What != e.What || a.At != e.At {
+		return false
+	}
+	return !slices.ContainsFunc(group, func(other queue.Traced) bool { return other.About == e.About })
 }
 
 // isBookkeeping reports whether an entry only counts, or only follows from the rest of its act.
@@ -69,6 +73,7 @@ func (m *Model) describeActs() {
 	}
 }
 
+// describe puts the entries of one command into words: its row, its details, and the text that the search looks through.
 func (m Model) describe(entries []queue.Traced) act {
 	if main := slices.DeleteFunc(slices.Clone(entries), isBookkeeping); len(main) > 0 {
 		entries = main
@@ -83,9 +88,15 @@ func (m Model) describe(entries []queue.Traced) act {
 	}
 	words := []string{m.moment(e.At), m.say(actionText(e)), m.say(what), about, m.say(author.Text), m.say(m.placeText(e))}
 	for _, e := range slices.Concat(done, effects) {
-		c := change{subject: m.subjectOf(e), from: m.say(m.valueText(e, e.From)), to: m.say(m.valueText(e, e.To)), isNew: e.From == ""}
+		c := change{
+			subject: m.subjectOf(e),
+			from:    m.say(m.valueText(e, e.From)),
+			to:      m.say(m.valueText(e, e.To)),
+			isNew:   e.From == "",
+		}
 		if !slices.Contains(a.changes, c) { // several entries may read alike
-			a.changes, words = append(a.changes, c), append(words, c.thing, c.field, c.from, c.to)
+			a.changes = append(a.changes, c)
+			words = append(words, c.thing, c.field, c.from, c.to)
 		}
 	}
 	a.text = textmatch.Fold(strings.Join(words, " "))
@@ -123,7 +134,8 @@ func (m Model) shownActs() (shown []int) {
 		words = strings.Fields(textmatch.Fold(m.words))
 	}
 	for i, a := range m.acts {
-		if !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(a.text, word) }) {
+		isMissing := func(word string) bool { return !strings.Contains(a.text, word) }
+		if !slices.ContainsFunc(words, isMissing) {
 			shown = append(shown, i)
 		}
 	}

@@ -67,7 +67,8 @@ func Hits(lang string) []section.Hit {
 // TicketHit returns the hit for a typed text that is a number of one of the office's series.
 func (m Model) TicketHit(typed string) (section.Hit, bool) {
 	number := ticketNumber(typed)
-	return section.Hit{Open: section.Open{Entry: section.History, Item: complaintItem + number}, Name: phrase.T("skipped.title", "Number", number)}, m.isOfASeries(number)
+	open := section.Open{Entry: section.History, Item: complaintItem + number}
+	return section.Hit{Open: open, Name: phrase.T("skipped.title", "Number", number)}, m.isOfASeries(number)
 }
 
 // OfTicket reports whether an item is that of a TicketHit.
@@ -91,14 +92,15 @@ func (m *Model) onOpen(item string, w section.Window) {
 
 func (pb *pageBuilder) tabs(w section.Window) {
 	for i, label := range []string{"skipped.tab_changes", "skipped.tab"} {
+		isComplaint := label == "skipped.tab"
 		tab := pb.Button("tab"+strconv.Itoa(i), phrase.T(label), func() {
 			if number := pb.typedTicket(); number != "" && !pb.complaint.isShown {
 				pb.complaint.ticket = number
 			}
-			pb.complaint.isShown = i == 1
+			pb.complaint.isShown = isComplaint
 			pb.onOpen("", w)
 		})
-		tab.On = pb.complaint.isShown == (i == 1)
+		tab.On = pb.complaint.isShown == isComplaint
 		pb.Page.Tabs = append(pb.Page.Tabs, tab)
 	}
 }
@@ -118,8 +120,10 @@ func (m *Model) explainIfChanged(w section.Window) {
 	}
 }
 
+// explain asks a member about the typed ticket. nth chooses among the day's tickets with that number, from 0.
 func (m *Model) explain(nth int, w section.Window) {
-	if !m.cancelSearch() {
+	isFree := m.cancelSearch()
+	if !isFree {
 		return
 	}
 	c := &m.complaint
@@ -147,7 +151,11 @@ func (m *Model) onExplained(e Explained) {
 		return
 	}
 	date, _ := calendar.ParseDate(c.question.Date)
-	f := trace.Filter{Ticket: c.question.Number, From: queue.At(startOf(date, m.zone)), To: queue.At(startOf(date.AddDays(1), m.zone))}
+	f := trace.Filter{
+		Ticket: c.question.Number,
+		From:   queue.At(startOf(date, m.zone)),
+		To:     queue.At(startOf(date.AddDays(1), m.zone)),
+	}
 	count := len(e.Answer.Issued)
 	if l := e.Answer.List; l != nil {
 		f.Kind, count = trace.OfTickets, len(l.Tickets)
@@ -244,7 +252,9 @@ func (pb *pageBuilder) printButtons(a account.Account, w section.Window) {
 	export := func(i Intent) {
 		pb.record(access{results: results{filter: pb.complaint.filter, found: Found{Found: 1}}, export: i})
 	}
-	pb.HeaderButton(pb.Button("print", phrase.T("skipped.do_print"), func() { export(saving.Print{ID: saveID, Name: name, Document: document(), Lang: lang}) }), "Ctrl+P")
+	pb.HeaderButton(pb.Button("print", phrase.T("skipped.do_print"), func() {
+		export(saving.Print{ID: saveID, Name: name, Document: document(), Lang: lang})
+	}), "Ctrl+P")
 	pb.HeaderButton(pb.Button(saveID, phrase.T("skipped.do_save"), func() {
 		pb.intents = append(pb.intents, saving.Choose(saveID, phrase.T("skipped.title", "Number", a.Number), w.Folder, name, saving.PDF))
 	}), "F2")

@@ -12,6 +12,7 @@ import (
 )
 
 // contactUse returns for what an entry says that contacts were read, or "".
+// The subject of such an entry begins with "contact/", and goes on with the use and with what was read.
 func contactUse(e queue.Traced) trace.ContactUse {
 	if path := strings.Split(e.About, "/"); len(path) > 2 && path[0] == "contact" {
 		return trace.ContactUse(path[1])
@@ -26,7 +27,8 @@ func isOfSurnames(e queue.Traced) bool {
 
 // surnamesSubject names the department, unless the appointment's service was gone, and the week or day.
 func (m Model) surnamesSubject(e queue.Traced) subject {
-	department := cmp.Or(m.nameOf("departments", strings.Split(e.About, "/")[2]), m.say(phrase.T("trace.about.appointment")))
+	id := strings.Split(e.About, "/")[2] // after "contact" and the use
+	department := cmp.Or(m.nameOf("departments", id), m.say(phrase.T("trace.about.appointment")))
 	date, _ := calendar.ParseDate(e.To)
 	if contactUse(e) == trace.ForWeek {
 		return subject{department, m.say(phrase.T("trace.contact.week_from", "Date", calendartext.Date(date)))}

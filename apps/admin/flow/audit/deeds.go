@@ -17,8 +17,17 @@ import (
 
 // itemKinds maps the lists of a plan to what the review calls their items, after "setup.thing.".
 var itemKinds = map[string]string{
-	"sites": "site", "units": "unit", "departments": "department", "services": "service", "series": "series", "halls": "hall",
-	"kiosks": "kiosk_place", "roles": "role", "appointments": "offer", "park_reasons": "park_reason", "break_reasons": "break_reason",
+	"sites":         "site",
+	"units":         "unit",
+	"departments":   "department",
+	"services":      "service",
+	"series":        "series",
+	"halls":         "hall",
+	"kiosks":        "kiosk_place",
+	"roles":         "role",
+	"appointments":  "offer",
+	"park_reasons":  "park_reason",
+	"break_reasons": "break_reason",
 }
 
 // leadingLists are the lists of a plan to whose items others refer. Each comes before those that refer to it.
@@ -41,10 +50,12 @@ func isWholeItem(e queue.Traced) bool {
 	if item, isDated := datedItemAt(path); isDated {
 		return item.field == ""
 	}
-	return len(path) == 2 && path[0] != "menu" && listOfField[path[0]] != "" && (e.From == "" || e.To == "")
+	isListItem := len(path) == 2 && path[0] != "menu" && listOfField[path[0]] != ""
+	return isListItem && (e.From == "" || e.To == "")
 }
 
 // precedence orders the entries of an act: whole items, then fields, then tiles, then pruned dates.
+// It is negative only for the items of leadingLists, which can be the cause of other entries.
 func precedence(e queue.Traced) int {
 	switch path := planPath(e); {
 	case isPruning(e):
@@ -61,13 +72,18 @@ func precedence(e queue.Traced) int {
 }
 
 // splitEffects divides the entries of an act into what was done and what followed from it.
+// For example, the manager removes a service. That its tile goes, and that two desks no longer offer it, only follows.
 func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
-	entries = slices.SortedStableFunc(slices.Values(entries), func(a, b queue.Traced) int { return cmp.Compare(precedence(a), precedence(b)) })
+	entries = slices.SortedStableFunc(slices.Values(entries), func(a, b queue.Traced) int {
+		return cmp.Compare(precedence(a), precedence(b))
+	})
 	var causes []queue.Traced
 	placesTile := slices.ContainsFunc(entries, func(e queue.Traced) bool { return placedTile(e) != "" })
 	for _, e := range entries {
 		makesRoom := placesTile && strings.HasPrefix(e.About, "plan/menu") && placedTile(e) == ""
-		if makesRoom || isPruning(e) && len(done) > 0 || slices.ContainsFunc(causes, func(cause queue.Traced) bool { return followsFrom(e, cause) }) {
+		isTidying := isPruning(e) && len(done) > 0
+		hasCause := slices.ContainsFunc(causes, func(cause queue.Traced) bool { return followsFrom(e, cause) })
+		if makesRoom || isTidying || hasCause {
 			effects = append(effects, e)
 		} else {
 			done = append(done, e)
@@ -82,14 +98,18 @@ func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
 // followsFrom reports whether an entry gains or loses a reference to the item that cause adds or removes.
 func followsFrom(e, cause queue.Traced) bool {
 	item, path := planPath(cause), planPath(e)
-	quoted := `"` + item[1] + `"`
+	list, id := item[0], item[1]
+	quoted := `"` + id + `"` // as it stands in a value, which is JSON
 	if isOfCalendar(e) {
 		return strings.Contains(e.From, quoted) && cause.To == ""
 	}
-	if path == nil || path[0] == item[0] {
+	if path == nil || path[0] == list {
 		return false
 	}
-	return item[0] == "services" && path[0] == "menu" || strings.Contains(e.From, quoted) != strings.Contains(e.To, quoted)
+	if list == "services" && path[0] == "menu" {
+		return true
+	}
+	return strings.Contains(e.From, quoted) != strings.Contains(e.To, quoted)
 }
 
 // placedTile returns the service whose tile an entry puts on a page, or "".
@@ -114,7 +134,8 @@ func (m Model) deedOf(e queue.Traced) deed {
 		about = m.planSubject("services/" + string(tile))
 	}
 	var outcome phrase.Text
-	switch isRest := len(path) == 3 && path[0] == "services" && path[2] == "resting"; {
+	isRest := len(path) == 3 && path[0] == "services" && path[2] == "resting"
+	switch {
 	case isWholeItem(e) && e.To == "":
 		outcome = phrase.T("setup.change_removed")
 	case isWholeItem(e):
@@ -144,6 +165,8 @@ func (m Model) headline(done []queue.Traced) (what phrase.Text, about string) {
 			deeds = append(deeds, d)
 		}
 	}
+
+	// An outcome that all deeds share, such as "added", heads the row. Otherwise each thing has its own in brackets.
 	what = actionText(done[0])
 	shared := deeds[0].outcome
 	if slices.ContainsFunc(deeds, func(d deed) bool { return d.outcome != shared }) {

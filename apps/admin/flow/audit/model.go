@@ -107,7 +107,8 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		m.lang = w.Lang
 		m.describeActs()
 	}
-	if outcome, _ := m.nav.Update(msg); outcome != nil && outcome.Done { // each job is one command
+	outcome, _ := m.nav.Update(msg) // a job has one command, so nothing more is to be sent
+	if outcome != nil && outcome.Done {
 		m.onRecorded(outcome.Job)
 	}
 	switch msg := msg.(type) {
@@ -116,7 +117,8 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		if msg.State != nil {
 			p := msg.State.Queue.Plan
 			m.plan, m.level = &p, msg.State.Machines.Level
-			m.machines, m.kiosks = slices.Clone(msg.State.Machines.Machines), msg.State.Machines.KioskNames()
+			m.machines = slices.Clone(msg.State.Machines.Machines)
+			m.kiosks = msg.State.Machines.KioskNames()
 			m.namesErasedUntil = msg.State.History.ErasedUntil(history.Names)
 		}
 	case Found:
@@ -162,7 +164,8 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 			nav: m.nav, searchCount: m.searchCount, reader: who,
 		}
 	}
-	if (m.lastSearch.filter.To != 0 || m.complaint.question.Date != "") && forbids(trace.RecordAuditView{}) != nil {
+	hasAsked := m.lastSearch.filter.To != 0 || m.complaint.question.Date != ""
+	if hasAsked && forbids(trace.RecordAuditView{}) != nil {
 		m.nav.Reset()
 		m.results, m.acts = results{}, nil
 		m.lastSearch = results{}
@@ -176,7 +179,8 @@ func (m Model) today() calendar.Date { return calendar.DateOf(m.now.Time(), m.zo
 // openingDays is how many days the history opens on, since most days have no change.
 const openingDays = 30
 
-// typedDays returns the texts of the first and the last day. Tickets' numbers repeat daily, so one means today's.
+// typedDays returns the texts of the first and the last day. Until the user types one, the history covers openingDays,
+// but a ticket is looked for only today, since numbers repeat daily.
 func (m Model) typedDays() [2]string {
 	if m.hasTypedDays {
 		return m.days
@@ -203,7 +207,8 @@ func (m Model) typedFilter() (f trace.Filter, fault string) {
 		From: queue.At(startOf(from, m.zone)), To: queue.At(startOf(to.AddDays(1), m.zone)),
 	}
 	if m.kind != allKinds {
-		f.Kind, f.NoTickets = m.kind, m.kind == "" && f.Ticket == ""
+		f.Kind = m.kind
+		f.NoTickets = m.kind == "" && f.Ticket == ""
 		f.OnlyChanges = f.NoTickets && f.Desk == "" // whoever asks about a desk means its work
 	}
 	if p, known := m.plan.Person(m.person); known {
@@ -232,7 +237,7 @@ func (m *Model) search(w section.Window) {
 	}
 }
 
-// cancelSearch makes way for a search. That takes the place of one under way, but not of an export.
+// cancelSearch drops a search that is under way, and reports whether a new one may begin. During an export it may not.
 func (m *Model) cancelSearch() bool {
 	if job, busy := m.nav.Job(); busy && job.export != nil {
 		m.nav.Warn(phrase.T("sending.busy"))
@@ -245,7 +250,8 @@ func (m *Model) cancelSearch() bool {
 
 // requestSearch searches from the last cursor in pages.
 func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
-	if !m.cancelSearch() {
+	isFree := m.cancelSearch()
+	if !isFree {
 		return
 	}
 	if f != m.filter { // what is shown must match the filters
@@ -276,15 +282,19 @@ func (m *Model) onFound(f Found) {
 		m.nav.Warn(f.Why)
 		return
 	}
-	// A member of an earlier release adds what the other tab tells, and leaves less out.
+	// A member of an earlier release also sends overtakings, which the other tab tells of, and ignores the newer filters.
 	asked := m.lastSearch.filter
 	kept := slices.DeleteFunc(slices.Clone(f.Entries), func(e queue.Traced) bool {
-		return e.What == "ticket_overtaken" || asked.NoTickets && trace.IsOfTicket(e) || asked.OnlyChanges && !trace.IsChange(e)
+		isUnwantedTicket := asked.NoTickets && trace.IsOfTicket(e)
+		isNoChange := asked.OnlyChanges && !trace.IsChange(e)
+		return e.What == "ticket_overtaken" || isUnwantedTicket || isNoChange
 	})
-	f.Entries, f.Found = kept, f.Found-len(f.Entries)+len(kept)
+	f.Found -= len(f.Entries) - len(kept)
+	f.Entries = kept
 	m.record(access{results: results{m.lastSearch.filter, m.lastSearch.pages, f}})
 }
 
+// record puts an access into the audit trail. Filters that the office's level does not know are dropped, the newest first.
 func (m *Model) record(a access) {
 	c := trace.RecordAuditView{Filter: question(a.filter, a.pages).Filter, Found: a.found.Found, Exported: a.export != nil}
 	if m.level < office.Needs(c) {

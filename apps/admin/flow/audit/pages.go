@@ -34,7 +34,10 @@ func (m Model) Page(w section.Window) page.Page { return m.buildPage(w).Page }
 
 func (m *Model) buildPage(w section.Window) *pageBuilder {
 	m.now = w.Now
-	pb := &pageBuilder{Model: m, Page: page.Page{Name: "trace", Title: phrase.T("frame.history"), Line: m.nav.Line(), Share: 0.68}}
+	pb := &pageBuilder{
+		Model: m,
+		Page:  page.Page{Name: "trace", Title: phrase.T("frame.history"), Line: m.nav.Line(), Share: 0.68},
+	}
 	pb.Builder = builder.New(&pb.Page)
 	pb.tabs(w)
 	if m.complaint.isShown {
@@ -67,8 +70,9 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 }
 
 func (pb *pageBuilder) filters(search func()) {
-	for i, f := range [][2]string{{fromID, "trace.field_from"}, {toID, "trace.field_to"}} {
-		b := pb.Field(f[0], phrase.T(f[1]), pb.typedDays()[i], func(text string) {
+	dayFields := []struct{ id, label string }{{fromID, "trace.field_from"}, {toID, "trace.field_to"}}
+	for i, f := range dayFields {
+		b := pb.Field(f.id, phrase.T(f.label), pb.typedDays()[i], func(text string) {
 			pb.days = pb.typedDays()
 			pb.days[i], pb.hasTypedDays = text, true
 			pb.fault = ""
@@ -121,13 +125,16 @@ func (pb *pageBuilder) entries(shown []int) {
 	if pb.isSearching() {
 		pb.Page.Subtitle = phrase.T("trace.searching")
 	} else if pb.filter.To != 0 {
-		pb.Page.Subtitle, table.Empty = pb.foundText(len(shown)), phrase.T("trace.nothing")
+		pb.Page.Subtitle = pb.foundText(len(shown))
+		table.Empty = phrase.T("trace.nothing")
 	}
 	if n := len(pb.pages); n > 0 {
 		pb.HeaderButton(pb.Button("newer", phrase.T("trace.do_newer"), func() { pb.requestSearch(pb.filter, pb.pages[:n-1]) }), "F7")
 	}
 	if older := pb.found.Older; older != nil {
-		pb.HeaderButton(pb.Button("older", phrase.T("trace.do_older"), func() { pb.requestSearch(pb.filter, append(slices.Clip(pb.pages), *older)) }), "F11")
+		pb.HeaderButton(pb.Button("older", phrase.T("trace.do_older"), func() {
+			pb.requestSearch(pb.filter, append(slices.Clip(pb.pages), *older))
+		}), "F11")
 		pb.SmallPrint(pb.olderText())
 	}
 }
@@ -139,7 +146,10 @@ func (pb *pageBuilder) saveButton(folder string) {
 	save.Off = len(pb.acts) == 0
 	pb.HeaderButton(save, "F2")
 	builder.On(pb.Builder, saveID, func(f page.FileChosen) {
-		pb.record(access{results: pb.results, export: saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: pb.document(), Lang: pb.lang}})
+		pb.record(access{
+			results: pb.results,
+			export:  saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: pb.document(), Lang: pb.lang},
+		})
 	})
 }
 
@@ -168,7 +178,8 @@ func (pb *pageBuilder) details(a act) {
 		pb.Fact("trace.head_where", pb.placeText(a.first))
 	}
 	for i, c := range a.changes {
-		if i > 0 && c.isNew && c.field != "" && c.thing == a.changes[i-1].thing && a.changes[i-1].isNew {
+		continuesNewThing := i > 0 && a.changes[i-1].isNew && a.changes[i-1].thing == c.thing
+		if continuesNewThing && c.isNew && c.field != "" {
 			if c.to != "" {
 				pb.Facts(page.Row{Text: phrase.Words(capitalised(c.field)), End: phrase.Words(c.to)})
 			}

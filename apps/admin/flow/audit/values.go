@@ -15,6 +15,7 @@ import (
 )
 
 // valueText formats an entry's old or new value. Opaque fingerprints are omitted.
+// The entry's subject, such as "machine/ID/role", decides how the words of the value are read.
 func (m Model) valueText(e queue.Traced, v string) phrase.Text {
 	if v == "" || hasOpaqueValues(e) || holdsAComputer(e) || isOfSurnames(e) {
 		return phrase.Text{}
@@ -100,6 +101,8 @@ func (m Model) word(generated string) string {
 // generatedText translates the words of a value that the program generated. Text typed by a user is never translated,
 // because the audit trail is evidence.
 func (m Model) generatedText(about string, words []string) phrase.Text {
+	// generated is how many words at the start are the program's. hasEnd means that the last may be a time.
+	// A stopped service, for example, has one generated word, then the reason as it was typed, and then its end.
 	generated, hasEnd := len(words), false
 	of, _, _ := strings.Cut(about, "/")
 	switch what := path.Base(about); {

@@ -95,6 +95,7 @@ func (s subject) String() string {
 // subjectText returns the name of what an entry changed.
 func (m Model) subjectText(e queue.Traced) phrase.Text { return phrase.Words(m.subjectOf(e).String()) }
 
+// subjectOf puts an entry's path into words. Most have the form "kind/ID/field", as "desk/desk-3/break" has.
 func (m Model) subjectOf(e queue.Traced) subject {
 	first, rest, _ := strings.Cut(e.About, "/")
 	id, field, _ := strings.Cut(rest, "/")
@@ -191,14 +192,19 @@ func (m Model) planSubject(path string) subject {
 	if item, isDated := datedItemAt(words); isDated {
 		return m.datedSubject(item)
 	}
-	texts, thingEnds := []string{m.say(partText(words[0]))}, 1
-	list := listOfField[words[0]]
+
+	// After the name of a list comes the ID of an item, and any other word is a field. So "services/passport/minutes"
+	// has the service for its thing, and the minutes for its field.
+	texts := []string{m.say(partText(words[0]))}
+	thingEnds := 1                // how many of texts name the thing
+	list := listOfField[words[0]] // set while the next word is an ID in it
 	for i, word := range words[1:] {
 		switch {
 		case list != "":
-			texts, list = append(texts, m.nameOf(list, word)), ""
+			texts = append(texts, m.nameOf(list, word))
+			list = ""
 			switch kind := itemKinds[words[0]]; {
-			case i > 0:
+			case i > 0: // an item of an inner list is part of the field
 			case words[0] == "desks", words[0] == "people": // the name says what it is
 				texts = texts[1:]
 			case kind != "":
@@ -209,7 +215,8 @@ func (m Model) planSubject(path string) subject {
 		case i == 0 && words[0] == "rules":
 			texts = append(texts, m.say(ruleText(word)))
 		default:
-			texts, list = append(texts, m.say(fieldText(word))), listOfField[word]
+			texts = append(texts, m.say(fieldText(word)))
+			list = listOfField[word]
 		}
 	}
 	return subject{strings.Join(texts[:thingEnds], ", "), strings.Join(texts[thingEnds:], ", ")}

@@ -44,6 +44,7 @@ type Change struct {
 	Periods       []Period
 }
 
+// rank is the kind of subject whose days change, in the order in which they are listed.
 type rank int
 
 const (
@@ -62,9 +63,14 @@ type group struct {
 
 // isLike reports whether two effects fit into one line.
 func (e *Effect) isLike(o *Effect) bool {
-	return e.Kind == o.Kind && (e.Kind != OtherHours && e.Kind != Tickets || e.Is == o.Is) && e.To == o.To && e.Building == o.Building && e.Bookable == o.Bookable
+	namesHours := e.Kind == OtherHours || e.Kind == Tickets
+	if e.Kind != o.Kind || (namesHours && e.Is != o.Is) {
+		return false
+	}
+	return e.To == o.To && e.Building == o.Building && e.Bookable == o.Bookable
 }
 
+// keepShared clears the hours in which o differs, so that what is left is true of both.
 func (e *Effect) keepShared(o *Effect) {
 	if e.Was != o.Was {
 		e.Was = calendar.Span{}
@@ -83,10 +89,12 @@ type subject struct {
 	today  *group
 }
 
+// add notes an effect on the nth day from today, in the group of those that are like it.
 func (s *subject) add(n int, e Effect) {
 	i := slices.IndexFunc(s.groups, func(g *group) bool { return g.isLike(&e) })
 	if i < 0 {
-		i, s.groups = len(s.groups), append(s.groups, &group{Change: Change{Effect: e}})
+		i = len(s.groups)
+		s.groups = append(s.groups, &group{Change: Change{Effect: e}})
 	}
 	s.groups[i].keepShared(&e)
 	s.groups[i].days[n] = true
@@ -100,7 +108,8 @@ type collector []*group
 
 func (c *collector) add(s *subject, g *group) {
 	g.rank, g.Names = s.rank, []plan.Names{s.name}
-	if g.Kind > OpensExtraDay { // there, the closed days between are the point
+	// A period may pass over closed days, except where holidays or extra days open: those are named one by one.
+	if g.Kind > OpensExtraDay {
 		g.closed = s.closed
 	}
 	i := slices.IndexFunc(*c, g.fits)
@@ -112,11 +121,13 @@ func (c *collector) add(s *subject, g *group) {
 	into.keepShared(&g.Effect)
 	into.Names = append(into.Names, s.name)
 	for n := range yearDays {
-		into.days[n], into.closed[n] = into.days[n] || g.days[n], into.closed[n] && g.closed[n]
+		into.days[n] = into.days[n] || g.days[n]
+		into.closed[n] = into.closed[n] && g.closed[n]
 	}
 }
 
 // fits reports whether one line is true of both groups. A closure or a move may name days on which one is closed anyway.
+// For example, two services close for a week, and one never works on Wednesdays. One line with that week does for both.
 func (g *group) fits(o *group) bool {
 	switch {
 	case g.rank != o.rank || !g.isLike(&o.Effect):
@@ -127,12 +138,15 @@ func (g *group) fits(o *group) bool {
 		return g.days == o.days
 	}
 	for n := range yearDays {
-		if g.days[n] && !o.days[n] && !o.closed[n] || o.days[n] && !g.days[n] && !g.closed[n] {
+		if (g.days[n] && o.worksAsBefore(n)) || (o.days[n] && g.worksAsBefore(n)) {
 			return false
 		}
 	}
 	return true
 }
+
+// worksAsBefore reports whether the nth day is open, and free of the group's effect.
+func (g *group) worksAsBefore(n int) bool { return !g.days[n] && !g.closed[n] }
 
 // sorted puts the first change of each kind before any second one, so that many of one kind hide no other.
 func (c collector) sorted(sites int) []*group {
@@ -141,7 +155,8 @@ func (c collector) sorted(sites int) []*group {
 	})
 	var leading, rest []*group
 	for i, g := range c {
-		g.IsWholeOffice, g.IsOfUnits = g.rank == building && len(g.Names) == sites, g.rank == unit
+		g.IsWholeOffice = g.rank == building && len(g.Names) == sites
+		g.IsOfUnits = g.rank == unit
 		if i == 0 || c[i-1].Kind != g.Kind || len(c) <= maxLines {
 			leading = append(leading, g)
 		} else {

@@ -22,6 +22,7 @@ type Result struct {
 // OpensHolidays reports whether some days stop being public holidays, and open.
 func (r Result) OpensHolidays() bool { return len(r.Changes) > 0 && r.Changes[0].Kind == OpensHoliday }
 
+// comparison gathers the differences between two years. Days are counted from today, which is day 0.
 type comparison struct {
 	before, after *year
 	isByHand      bool // today's hours
@@ -45,7 +46,14 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 		}
 	}
 	for _, u := range next.Units {
-		if old, existed := present.Plan.Unit(u.ID); existed && (old.HasHours() || u.HasHours() || old.Site != u.Site || c.before.namesUnit(u.ID) || c.after.namesUnit(u.ID)) {
+		old, existed := present.Plan.Unit(u.ID)
+		if !existed {
+			continue
+		}
+		// Any other unit only follows its building, whose changes are told already.
+		hasOwnHours := old.HasHours() || u.HasHours()
+		hasEntries := c.before.namesUnit(u.ID) || c.after.namesUnit(u.ID)
+		if hasOwnHours || hasEntries || old.Site != u.Site {
 			c.unit(u)
 		}
 	}
@@ -61,7 +69,8 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 }
 
 func (c *comparison) result(today calendar.Date) Result {
-	r, sites := Result{Last: today.AddDays(yearDays - 1), IsHeld: c.isHeld}, len(c.after.plan.Sites)
+	r := Result{Last: today.AddDays(yearDays - 1), IsHeld: c.isHeld}
+	sites := len(c.after.plan.Sites)
 	for _, g := range c.year.sorted(sites) {
 		g.Periods = fold(g.days, g.closed, today)
 		r.Changes = append(r.Changes, g.Change)
@@ -78,7 +87,11 @@ func (c *comparison) site(site plan.Site) {
 	for n := range yearDays {
 		was, is := before[n], after[n]
 		s.closed[n] = !is.Open
-		if was.Hours != is.Hours && !c.holds(n) {
+		switch {
+		case was.Hours == is.Hours:
+		case c.isSetByHand(n):
+			c.isHeld = true
+		default:
 			s.add(n, hoursEffect(was, is))
 		}
 	}
@@ -104,10 +117,14 @@ func (c *comparison) service(v plan.Service) {
 		was, is := before.days[n], after.days[n]
 		s.closed[n] = !is.Hours.Valid()
 		switch {
-		case was.Hours == is.Hours && is.IsOnDuty() && !was.IsOnDuty() && !s.closed[n]: // the building's line is not true of it
-			s.add(n, Effect{Kind: StaysOpen, Was: was.Hours, Is: is.Hours})
-		case was.Hours == is.Hours, before.site == after.site && followsBuilding(was.ServiceDay, is.ServiceDay):
-		case was.isStaffed() && is.isStaffed() && c.holds(n):
+		case was.Hours == is.Hours:
+			goesOnDuty := is.IsOnDuty() && !was.IsOnDuty()
+			if goesOnDuty && !s.closed[n] { // the building's line is not true of it
+				s.add(n, Effect{Kind: StaysOpen, Was: was.Hours, Is: is.Hours})
+			}
+		case before.site == after.site && followsBuilding(was.ServiceDay, is.ServiceDay):
+		case was.isStaffed() && is.isStaffed() && c.isSetByHand(n):
+			c.isHeld = true
 		case is.Why == plan.ByAbsence && s.closed[n]:
 			s.add(n, Effect{Kind: Unstaffed, Was: was.Hours})
 		default:
@@ -129,12 +146,8 @@ func (c *comparison) service(v plan.Service) {
 	c.collect(&s)
 }
 
-// holds reports whether the nth day keeps its hours in spite of a change, and remembers that.
-func (c *comparison) holds(n int) bool {
-	isHeld := n == 0 && c.isByHand
-	c.isHeld = c.isHeld || isHeld
-	return isHeld
-}
+// isSetByHand reports whether staff have set the nth day's hours, which then stay in spite of a new plan.
+func (c *comparison) isSetByHand(n int) bool { return n == 0 && c.isByHand }
 
 func (c *comparison) collect(s *subject) {
 	for _, g := range s.groups {
@@ -171,10 +184,18 @@ func ticketsEffect(is plan.ServiceDay) Effect {
 }
 
 // followsBuilding reports whether a service's new hours go without saying, once its building's are known.
+// If the town hall closes at 14:00 and no longer at 16:00, a service that now ends at 14:00 needs no line of its own.
+// Nor does one that grows with the building, to all of its hours or back to its own usual ones.
 func followsBuilding(was, is plan.ServiceDay) bool {
+	if was.Building == is.Building || is.IsOnDuty() {
+		return false
+	}
 	kept := was.Hours.Within(is.Building)
+	if is.Hours == kept {
+		return true
+	}
 	isWhole := is.Hours == is.Building || is.Hours == was.Usual
-	return was.Building != is.Building && !is.IsOnDuty() && (is.Hours == kept || isWhole && is.Hours.Within(was.Building) == kept)
+	return isWhole && is.Hours.Within(was.Building) == kept
 }
 
 // changesBooking reports whether the bookable hours do more than follow the service's own.
@@ -188,9 +209,11 @@ func changesBooking(was, is *serviceDay) bool {
 	return !slices.Equal(was.offered.within(is.Hours), is.bookable)
 }
 
-// isSamePlace ignores the translations of a floor.
+// isSamePlace compares two places, apart from the translations of their floors.
 func isSamePlace(a, b *plan.Place) bool {
-	return a.Site == b.Site && a.Address == b.Address && a.Room == b.Room && (a.Floor == b.Floor || a.Floor.Main() == b.Floor.Main())
+	isSameBuilding := a.Site == b.Site && a.Address == b.Address
+	isSameFloor := a.Floor == b.Floor || a.Floor.Main() == b.Floor.Main()
+	return isSameBuilding && isSameFloor && a.Room == b.Room
 }
 
 func (c *comparison) move(from, to *plan.Place) Effect {

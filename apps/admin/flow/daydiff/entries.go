@@ -13,9 +13,13 @@ type datedEntry struct {
 	days []entryDay
 }
 
-// entryDay also has the index of the day's range, whose length decides the entry's strength.
-type entryDay struct{ n, inRange int }
+// entryDay is a day on which an entry holds.
+type entryDay struct {
+	n       int // days from today
+	inRange int // which of the entry's ranges has it; that range's length decides the entry's strength
+}
 
+// dateEntries finds the calendar's entries that can change a day of the year, each with its days.
 func (y *year) dateEntries() {
 	first := y.days[0].Date
 	for i := range y.plan.Calendar {
@@ -26,7 +30,8 @@ func (y *year) dateEntries() {
 				e.days = append(e.days, entryDay{first.DaysUntil(date), slices.Index(e.When.Days, days)})
 			}
 		}
-		if e.days != nil && e.What != plan.OnlySentence || e.What == plan.OfferedOnly { // an ended season still closes the other days
+		changesDays := e.days != nil && e.What != plan.OnlySentence
+		if changesDays || e.What == plan.OfferedOnly { // an ended season still closes the other days
 			y.entries = append(y.entries, e)
 		}
 	}
@@ -42,17 +47,28 @@ func (y *year) standInsFor(desks map[plan.DeskID]bool) (all []plan.DeskID) {
 	return all
 }
 
-// addEntries gives the part of a plan the entries that may bear on its service, and marks those of each day.
-func (y *year) addEntries(part *plan.Plan, site plan.SiteID) (marks [yearDays][]byte) {
-	s := &part.Services[0]
-	for i, e := range y.entries {
-		who := &e.Who
-		bears := who.Office || slices.Contains(who.Sites, site) || slices.Contains(who.Departments, s.Department) || slices.Contains(who.Services, s.ID)
-		for j := 0; j < len(part.Desks) && !bears; j++ {
-			desk := &part.Desks[j]
-			bears = slices.Contains(who.Desks, desk.ID) || e.What == plan.OtherRoom && (len(who.Sites) > 0 || slices.Contains(who.Departments, desk.Department))
+// mayBearOn reports whether an entry can concern the only service of a plan's part, or one of its desks.
+func (e datedEntry) mayBearOn(part *plan.Plan, site plan.SiteID) bool {
+	who, s := &e.Who, &part.Services[0]
+	namesBuilding := who.Office || slices.Contains(who.Sites, site)
+	if namesBuilding || slices.Contains(who.Departments, s.Department) || slices.Contains(who.Services, s.ID) {
+		return true
+	}
+	for i := range part.Desks {
+		desk := &part.Desks[i]
+		mayMove := e.What == plan.OtherRoom && (len(who.Sites) > 0 || slices.Contains(who.Departments, desk.Department))
+		if mayMove || slices.Contains(who.Desks, desk.ID) {
+			return true
 		}
-		if !bears {
+	}
+	return false
+}
+
+// addEntries gives the part of a plan the entries that may bear on its service, and marks those of each day.
+// The marks are only compared: two days have equal ones if they lie in the same ranges of the same entries.
+func (y *year) addEntries(part *plan.Plan, site plan.SiteID) (marks [yearDays][]byte) {
+	for i, e := range y.entries {
+		if !e.mayBearOn(part, site) {
 			continue
 		}
 		part.Calendar = append(part.Calendar, *e.CalendarEntry)

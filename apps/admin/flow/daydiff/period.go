@@ -27,10 +27,12 @@ const (
 )
 
 // fold returns few periods that hold all of some days, and otherwise only those that may be passed over.
+// Two weeks of leave are one run, which passes over the weekend. Twenty Fridays in a row are one weekly pattern.
 func fold(days, passed daySet, today calendar.Date) []Period {
 	all := runs(&days, &passed, today)
 	pattern, taken := weekly(&days, &passed, today)
-	if pattern.Days == 0 || len(all) <= maxRuns && !pattern.To.IsZero() {
+	areRunsPlainer := len(all) <= maxRuns && !pattern.To.IsZero()
+	if pattern.Days == 0 || areRunsPlainer {
 		return all
 	}
 	for _, n := range taken {
@@ -39,15 +41,20 @@ func fold(days, passed daySet, today calendar.Date) []Period {
 	return append([]Period{pattern}, fold(days, passed, today)...)
 }
 
+// runs joins days that follow each other, or have only passed days between them.
 func runs(days, passed *daySet, today calendar.Date) (all []Period) {
 	last := -1 // of the run that can go on
 	for n, changes := range days {
 		switch {
 		case changes && last >= 0:
 			p := &all[len(all)-1]
-			p.To, p.Days, p.HasGaps, last = today.AddDays(n), p.Days+1, p.HasGaps || last < n-1, n
+			p.To = today.AddDays(n)
+			p.Days++
+			p.HasGaps = p.HasGaps || last < n-1
+			last = n
 		case changes:
-			all, last = append(all, Period{From: today.AddDays(n), To: today.AddDays(n), Days: 1}), n
+			all = append(all, Period{From: today.AddDays(n), To: today.AddDays(n), Days: 1})
+			last = n
 		case !passed[n]:
 			last = -1
 		}
@@ -64,7 +71,11 @@ func regular(days *daySet) (all [][]int) {
 				list = append(list, n)
 			}
 		}
-		if len(list) >= minWeeks && 3*len(list) > 2*((list[len(list)-1]-list[0])/7+1) {
+		if len(list) < minWeeks {
+			continue
+		}
+		weeks := (list[len(list)-1]-list[0])/7 + 1
+		if 3*len(list) > 2*weeks { // more than two weeks in three
 			all = append(all, list)
 		}
 	}
@@ -82,9 +93,13 @@ func weekly(days, passed *daySet, today calendar.Date) (p Period, taken []int) {
 	weekday := func(n int) int { return (int(today.Weekday()) + n) % 7 }
 	for _, list := range lists {
 		if isNear(list[0], longest[0]) && isNear(list[len(list)-1], longest[len(longest)-1]) {
-			p.Weekdays[weekday(list[0])], taken = true, append(taken, list...)
+			p.Weekdays[weekday(list[0])] = true
+			taken = append(taken, list...)
 		}
 	}
+
+	// The pattern needs dates only if it begins or ends within the year. An open day on one of its weekdays that
+	// does not change shows such a beginning or end, or else is an exception.
 	first, last := slices.Min(taken), slices.Max(taken)
 	begins, ends := !isNear(first, 0), !isNear(last, yearDays)
 	for n := range yearDays {

@@ -25,7 +25,9 @@ func (r Result) Lines(lang string) (all []string) {
 		if i == maxLines-1 && len(r.Changes) > maxLines {
 			return append(all, i18n.Say(lang, phrase.T("review.more_changes", "Number", strconv.Itoa(len(r.Changes)-i))))
 		}
-		all = append(all, i18n.Say(lang, phrase.T("review.line", "Names", c.Who(lang), "What", i18n.Say(lang, c.what(lang)), "Days", c.when(lang))))
+		what := i18n.Say(lang, c.what(lang))
+		line := phrase.T("review.line", "Names", c.Who(lang), "What", what, "Days", c.when(lang))
+		all = append(all, i18n.Say(lang, line))
 	}
 	return all
 }
@@ -135,7 +137,7 @@ func (p Period) everyWeek(lang string) string {
 // weekdays names them from Monday on, and those in a row as a range.
 func (p Period) weekdays(lang string) string {
 	var all []string
-	for day := time.Monday; day <= 7; day++ {
+	for day := time.Monday; day <= 7; day++ { // 7 stands for Sunday, whose number is 0
 		if !p.Weekdays[day%7] {
 			continue
 		}

@@ -29,7 +29,9 @@ func newYear(all plan.Days, first calendar.Date) *year {
 	}
 	for _, a := range y.plan.Absences {
 		days := cmp.Or(y.absent[a.Desk], new(daySet))
-		n, _ := slices.BinarySearchFunc(y.days[:], a.From, func(day plan.Day, d calendar.Date) int { return exceptions.CompareDates(day.Date, d) })
+		n, _ := slices.BinarySearchFunc(y.days[:], a.From, func(day plan.Day, d calendar.Date) int {
+			return exceptions.CompareDates(day.Date, d)
+		})
 		for ; n < yearDays && !a.To.Before(y.days[n].Date); n++ {
 			days[n] = true
 		}
@@ -48,6 +50,7 @@ func (y *year) site(id plan.SiteID) []plan.Opening {
 	return y.sites[id]
 }
 
+// serviceYear holds the days of one service, and those of its building.
 type serviceYear struct {
 	site     plan.SiteID
 	building []plan.Opening
@@ -63,6 +66,7 @@ func (y *serviceYear) opening(n int) plan.Opening {
 	return o
 }
 
+// serviceDay is all that is compared of a service's day.
 type serviceDay struct {
 	plan.ServiceDay
 	staffing
@@ -88,35 +92,48 @@ type circumstances struct {
 	stored  calendar.Day // the building's day without them, if there are any
 }
 
+// service resolves the year of a service. A day shares the result of an earlier one with the same weekday and
+// circumstances, so all ordinary Mondays are resolved once.
 func (y *year) service(id plan.ServiceID) *serviceYear {
 	s, _ := y.plan.Service(id)
 	department, _ := y.plan.Department(s.Department)
 	all := &serviceYear{site: department.Site, building: y.site(department.Site)}
 	part, own, helpers := y.partFor(s)
-	entries, stored := y.addEntries(part.Plan, department.Site), y.plan.HoursOf(department.Site)
+	entries := y.addEntries(part.Plan, department.Site)
+	stored := y.plan.HoursOf(department.Site)
 	type resolved struct {
 		circumstances
 		day *serviceDay
 	}
 	var byWeekday [7][]resolved
-	staffings := make(map[[2]string]staffing)
+	type staffingKey struct{ absent, entries string }
+	staffings := make(map[staffingKey]staffing)
 	for n := range y.days {
-		date, isAbsent := y.days[n].Date, func(days *daySet) bool { return days[n] }
-		c := circumstances{building: all.building[n].Hours, exceptions: marks(s.Exceptions, func(e plan.Exception) bool { return e.Has(date) }), absent: marks(own, isAbsent)}
+		date := y.days[n].Date
+		isAbsent := func(days *daySet) bool { return days[n] }
+		c := circumstances{
+			building:   all.building[n].Hours,
+			exceptions: marks(s.Exceptions, func(e plan.Exception) bool { return e.Has(date) }),
+			absent:     marks(own, isAbsent),
+		}
 		if entries[n] != nil {
 			c.entries, c.stored = string(entries[n]), stored.Hours(date)
 		}
-		if c.entries != "" || !slices.ContainsFunc(own, func(days *daySet) bool { return !days[n] }) {
+		isPresent := func(absences *daySet) bool { return !absences[n] }
+		helpersMatter := c.entries != "" || !slices.ContainsFunc(own, isPresent)
+		if helpersMatter {
 			c.absent += "/" + marks(helpers, isAbsent)
 		}
 		known := &byWeekday[n%7]
 		i := slices.IndexFunc(*known, func(r resolved) bool { return r.circumstances == c })
 		if i < 0 {
-			day, staff := part.On(date), [2]string{c.absent, c.entries}
+			day := part.On(date)
+			staff := staffingKey{c.absent, c.entries}
 			if _, has := staffings[staff]; !has {
 				staffings[staff] = y.staffingOn(&day, id)
 			}
-			i, *known = len(*known), append(*known, resolved{c, resolve(&day, id, staffings[staff])})
+			i = len(*known)
+			*known = append(*known, resolved{c, resolve(&day, id, staffings[staff])})
 		}
 		all.days[n] = (*known)[i].day
 	}
@@ -127,7 +144,9 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 // returns the absences of each of its desks, and of those that may help or stand in.
 func (y *year) partFor(s plan.Service) (part plan.Days, own, helpers []*daySet) {
 	part, p := y.all, *y.plan
-	part.Plan, p.Services, p.Desks, p.Absences, p.Calendar = &p, []plan.Service{s}, nil, nil, nil
+	part.Plan = &p
+	p.Services = []plan.Service{s}
+	p.Desks, p.Absences, p.Calendar = nil, nil, nil
 	var helping []plan.DepartmentID
 	for i := range p.Departments {
 		if d := &p.Departments[i]; d.MayHelp(s.Department) {
