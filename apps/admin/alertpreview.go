@@ -13,11 +13,18 @@ import (
 // drawAlert draws the preview of an alert. It does not wait its turn behind previews, which may be fetching pictures.
 func drawAlert(d screens.Draw) screens.Drawn {
 	look := slide.Look{Days: plan.Days{Plan: d.Plan}, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From}
-	drawn := screens.Drawn{Image: preview.Reduced(slide.Alert(d.Alert, look), preview.Side), Caution: slide.CheckAlert(d.Alert, look)}
+	drawn := screens.Drawn{
+		Image:   preview.Reduced(slide.Alert(d.Alert, look), preview.Side),
+		Caution: slide.CheckAlert(d.Alert, look),
+	}
+
+	// The alert is tried on each other kind of panel, until one gives cause for a caution.
 	checked := map[signage.Panel]bool{d.Screen.Panel: true}
-	for _, look.Screen = range d.Others {
-		if panel := look.Screen.Panel; drawn.Caution.Empty() && !checked[panel] {
-			drawn.Caution, checked[panel] = slide.CheckAlert(d.Alert, look), true
+	for _, other := range d.Others {
+		if drawn.Caution.Empty() && !checked[other.Panel] {
+			look.Screen = other
+			drawn.Caution = slide.CheckAlert(d.Alert, look)
+			checked[other.Panel] = true
 		}
 	}
 	return drawn

@@ -20,7 +20,10 @@ func readCrest(ctx context.Context, r setup.ReadCrest) setup.CrestRead {
 	picture, err := convert.DecodeFile(ctx, r.Path, 3*brand.MaxSide) // a crest may be small on its page
 	if err != nil {
 		read.Why = convert.Explain(err)
-	} else if read.Crest = plan.Crest(brand.NewCrest(picture)); read.Crest == "" {
+		return read
+	}
+	read.Crest = plan.Crest(brand.NewCrest(picture))
+	if read.Crest == "" {
 		read.Why = phrase.T("brand.line_blank", "Name", filepath.Base(r.Path))
 	}
 	return read

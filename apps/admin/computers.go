@@ -34,7 +34,7 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 	case keypaper.Save:
 		m.loop.Send(keysheet.Save(i, time.Now()))
 	case keypaper.Open:
-		if appshell.OpenFile(m.app, i.Path) != nil {
+		if err := appshell.OpenFile(m.app, i.Path); err != nil {
 			m.loop.Send(keypaper.Saved(i)) // show the path instead
 		}
 	case computers.Order:
@@ -63,12 +63,16 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 
 // switchOff stops this machine's member and quits. On a restored copy, the first start then says that it stays off.
 func (m *manager) switchOff() {
-	if !supervisor.ByWindow(m.data) && !m.link.StopCopy() {
-		m.loop.Send(computers.RunsAsService{})
-		return
+	if !supervisor.ByWindow(m.data) {
+		hasStopped := m.link.StopCopy()
+		if !hasStopped {
+			m.loop.Send(computers.RunsAsService{})
+			return
+		}
 	}
 	m.link.StopMember()
-	switch isCopy, err := m.link.KeepStopped(); {
+	isCopy, err := m.link.KeepStopped()
+	switch {
 	case err != nil:
 		m.log.Warn("the restored copy will run again with its window", "error", err)
 	case isCopy:

@@ -62,13 +62,33 @@ func commandsBehind(h cluster.MachineHealth) uint64 {
 }
 
 func conditionOf(h cluster.MachineHealth) computers.Condition {
+	isDiskLow := h.DiskFree > 0 && h.DiskFree < computers.DiskWarning
 	return computers.Condition{
-		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: commandsBehind(h),
-		Adrift: h.Adrift, DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < computers.DiskWarning,
-		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started,
-		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: computers.Replaced(h.Replaced), Repaired: h.Repaired,
-		LostSince: h.Lost.Since, LostFound: h.Lost.Found,
-		Uncalled: h.Uncalled, OnlyKeys: h.OnlyKeys, OnlyFiles: h.OnlyFiles,
-		MaySleep: h.MaySleep, LeavesSleep: h.LeavesSleep, FastStartup: h.FastStartup, Silent: h.Silent, WasHeard: h.Now != 0,
+		ID:          h.Machine,
+		Reachable:   h.Reachable,
+		Leads:       h.Leads,
+		Votes:       h.Votes,
+		Behind:      commandsBehind(h),
+		Adrift:      h.Adrift,
+		DiskFree:    h.DiskFree,
+		DiskWarning: h.Trouble == feed.DiskFull || isDiskLow,
+		FileHeld:    string(h.FileHeld),
+		ClockOff:    h.ClockOff,
+		NeedsUpdate: h.Trouble == feed.UpdateNeeded,
+		Version:     h.Version,
+		Started:     h.Started,
+		Repairing:   h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged,
+		Replaced:    computers.Replaced(h.Replaced),
+		Repaired:    h.Repaired,
+		LostSince:   h.Lost.Since,
+		LostFound:   h.Lost.Found,
+		Uncalled:    h.Uncalled,
+		OnlyKeys:    h.OnlyKeys,
+		OnlyFiles:   h.OnlyFiles,
+		MaySleep:    h.MaySleep,
+		LeavesSleep: h.LeavesSleep,
+		FastStartup: h.FastStartup,
+		Silent:      h.Silent,
+		WasHeard:    h.Now != 0,
 	}
 }

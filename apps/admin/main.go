@@ -99,6 +99,7 @@ const (
 	healthInterval = 2 * time.Second
 )
 
+// run connects the window, its flow and the office, starts the background work, and returns once the window is closed.
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -129,12 +130,20 @@ func run(a fyne.App, s *appshell.Shell) {
 	})
 	m.loop.Steady = flow.Model.Steady
 	m.link = s.Connect("admin",
-		func(n feed.News) { m.rescuer.onNews(n); m.loop.Send(n) },
+		func(n feed.News) {
+			m.rescuer.onNews(n)
+			m.loop.Send(n)
+		},
 		func(c feed.Contact) { m.loop.Send(c) },
 	)
 	defer m.link.Close()
 	m.loop.Send(flow.Named{Client: m.link.Client().Name()})
-	m.prover = &appshell.Prover{Keeper: s.Keeper, Machine: s.Machine.ID, Line: m.link, Tell: func(msg signin.Msg) { m.loop.Send(msg) }}
+	m.prover = &appshell.Prover{
+		Keeper:  s.Keeper,
+		Machine: s.Machine.ID,
+		Line:    m.link,
+		Tell:    func(msg signin.Msg) { m.loop.Send(msg) },
+	}
 	m.pairer = newPairer(m.link.Client(), func(msg flow.Msg) { m.loop.Send(msg) })
 	defer m.pairer.close()
 	m.loop.Read(func(model flow.Model) { v.Show(model.Page()) })
@@ -165,8 +174,14 @@ func run(a fyne.App, s *appshell.Shell) {
 
 func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c := flow.Config{
-		Zone: s.Zone, Self: machines.ID(s.Machine.ID), CanRescue: s.Machine.Member, NamedInFile: !s.Machine.Joins, Folder: appshell.Documents(),
-		Look: m.look.Read(), Drafts: m.drafts.Read(), Seed: rand.Text(),
+		Zone:        s.Zone,
+		Self:        machines.ID(s.Machine.ID),
+		CanRescue:   s.Machine.Member,
+		NamedInFile: !s.Machine.Joins,
+		Folder:      appshell.Documents(),
+		Look:        m.look.Read(),
+		Drafts:      m.drafts.Read(),
+		Seed:        rand.Text(),
 	}
 	for _, l := range i18n.Languages {
 		c.Languages = append(c.Languages, l.Code)
@@ -177,7 +192,8 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.Purpose = s.Identity.Self().Role
 	c.OnlyEdits = c.Purpose == machines.Editor
 	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
-	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
+	c.Office = os.Getenv(firststart.OfficeName)
+	c.Writings = m.editor.drafts.Read()
 	return c
 }
 
@@ -190,16 +206,28 @@ func (m *manager) sendInput(msg flow.Msg) {
 
 // catchUp draws the page that a key is meant for.
 func (m *manager) catchUp(functionKey int, edits bool) {
-	if m.backlog.OnKey(functionKey, edits) {
+	mustDraw := m.backlog.OnKey(functionKey, edits)
+	if mustDraw {
 		m.loop.Draw()
 	}
 }
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) || m.editor.perform(ctx, i) ||
-		m.performComputers(ctx, i) || m.performOnline(ctx, i) || m.performSetup(ctx, i) || m.performBackups(ctx, i) {
-		return
+	// Each of these performs the intents that are its own, and reports whether i was one.
+	performers := []func(context.Context, flow.Intent) bool{
+		func(_ context.Context, i flow.Intent) bool { return m.prover.Carry(i) },
+		m.editor.perform,
+		m.performComputers,
+		m.performOnline,
+		m.performSetup,
+		m.performBackups,
+	}
+	for _, perform := range performers {
+		isDone := perform(ctx, i)
+		if isDone {
+			return
+		}
 	}
 	switch i := i.(type) {
 	case audit.Search:

@@ -37,7 +37,8 @@ func (m *manager) returnFrom(ctx context.Context, id machines.ID, bringBack func
 	defer cancel()
 	from := slices.DeleteFunc(m.rescuer.members(), func(one cluster.Member) bool { return one.ID != string(id) })
 	var refused *queue.Refusal
-	switch err := bringBack(ctx, from); {
+	err := bringBack(ctx, from)
+	switch {
 	case errors.As(err, &refused):
 		return refusal.Text(refused)
 	case err != nil:

@@ -24,8 +24,16 @@ func (f officeFile) isWorkbook() bool {
 
 // mainParts tell Microsoft's files apart, both ZIP archives and the older compound files.
 var mainParts = map[string]officeFile{
-	"xl/workbook.xml": "xlsx", "xl/workbook.bin": "xlsb", "word/document.xml": "docx", "word/document2.xml": "docx", "ppt/presentation.xml": "pptx",
-	"Workbook": "xls", "Book": "xls", "WordDocument": "doc", "PowerPoint Document": "ppt", "Quill": "pub",
+	"xl/workbook.xml":      "xlsx",
+	"xl/workbook.bin":      "xlsb",
+	"word/document.xml":    "docx",
+	"word/document2.xml":   "docx",
+	"ppt/presentation.xml": "pptx",
+	"Workbook":             "xls",
+	"Book":                 "xls",
+	"WordDocument":         "doc",
+	"PowerPoint Document":  "ppt",
+	"Quill":                "pub",
 }
 
 var (
@@ -67,6 +75,7 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 	return imported, err
 }
 
+// showsChanges matches the setting that shows tracked changes. Its group is all that stands before the value.
 var showsChanges = regexp.MustCompile(`(config:name="Show(?:Redline)?Changes"[^>]*>)(?:true|false)`)
 
 // finalText returns a text document as flat OpenDocument that hides its tracked changes, or nil if it has none.
@@ -98,6 +107,7 @@ func Workbook(ctx context.Context, data []byte) ([]byte, error) {
 	return data, withAdvice(err, saveAsXLSX)
 }
 
+// thousandsCalledMillions matches a number format that ends its digits with one comma, and then says "mln", "mld" or "mili…".
 var thousandsCalledMillions = regexp.MustCompile(`formatCode="[^"]*[0#],([^0#,";]|&quot;)*(?i:ml[nd]|mili)`)
 
 // mayHaveLostScale finds a fault of LibreOffice in Polish: it writes the format 0.0,," mln" with one comma,
@@ -124,6 +134,7 @@ func withAdvice(err error, advice fault) error {
 	return fmt.Errorf("%w: %w", advice, err)
 }
 
+// officeFileOf tells a file's kind by its content: a ZIP archive, a compound file, RTF or flat XML.
 func officeFileOf(data []byte) (officeFile, error) {
 	switch {
 	case bytes.HasPrefix(data, []byte("PK")):

@@ -56,7 +56,10 @@ func readFilm(ctx context.Context, path string, progress func(done, total int)) 
 		return Imported{}, longFilm
 	}
 	still, err := stillOf(film)
-	imported := Imported{Kind: signage.Film, Files: []Converted{{data, film.Width, film.Height, int(film.Length.Milliseconds())}, still}}
+	imported := Imported{
+		Kind:  signage.Film,
+		Files: []Converted{{data, film.Width, film.Height, int(film.Length.Milliseconds())}, still},
+	}
 	if film.SoundLength() > film.Length+time.Second {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_sound_cut"))
 	} else if film.Length < info.length*9/10-time.Second {
@@ -67,7 +70,8 @@ func readFilm(ctx context.Context, path string, progress func(done, total int)) 
 	}
 	if len(info.subtitles) > 0 {
 		own := embeddedSubtitles(ctx, path, info.subtitles)
-		imported.Subtitles, imported.Notes = own.Subtitles, append(imported.Notes, own.Notes...)
+		imported.Subtitles = own.Subtitles
+		imported.Notes = append(imported.Notes, own.Notes...)
 	}
 	return imported, err
 }
@@ -159,7 +163,8 @@ func transcode(ctx context.Context, path string, info filmInfo, progress func(do
 		return nil, err
 	}
 	defer os.RemoveAll(folder)
-	videoPath, soundPath := filepath.Join(folder, "video"), filepath.Join(folder, "sound")
+	videoPath := filepath.Join(folder, "video")
+	soundPath := filepath.Join(folder, "sound")
 	arguments := slices.Concat([]string{"-loglevel", "fatal", "-progress", "pipe:1"}, videoOptions(info), outputOptions(videoPath))
 	if info.hasSound {
 		arguments = slices.Concat(arguments, soundOptions(), outputOptions(soundPath))
@@ -215,7 +220,8 @@ func outputOptions(path string) []string {
 const toneMapping = "zscale=t=linear:npl=203,format=gbrpf32le,zscale=p=bt709,tonemap=mobius:param=0.6:desat=0:peak=5,zscale=t=bt709:m=470bg:r=tv,format=yuv420p"
 
 func videoOptions(info filmInfo) []string {
-	length, colours := cmp.Or(info.length, maxFilmLength), ":out_color_matrix=bt601:out_range=tv,format=yuv420p"
+	length := cmp.Or(info.length, maxFilmLength)
+	colours := ":out_color_matrix=bt601:out_range=tv,format=yuv420p"
 	if info.isHDR {
 		colours = "," + toneMapping
 	}

@@ -86,7 +86,8 @@ func streamOf(tiles []*heifItem) (format string, stream []byte, err error) {
 			format, stream = "hevc", appendHEVC(stream, tile.property("hvcC"), coded)
 		case tile.kind == "av01":
 			const delimiter = "\x12\x00"
-			format, stream = "obu", append(append(stream, delimiter...), bytes.TrimPrefix(coded, []byte(delimiter))...)
+			format = "obu"
+			stream = append(append(stream, delimiter...), bytes.TrimPrefix(coded, []byte(delimiter))...)
 		default:
 			return "", nil, fmt.Errorf("it is coded as %q", tile.kind)
 		}

@@ -36,7 +36,9 @@ var (
 func tidyLines(text string) []string {
 	lines := strings.Split(strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n", "\ufeff", "", "\u200b", "").Replace(text), "\n")
 	for i, line := range lines {
-		lines[i] = strings.Join(strings.FieldsFunc(line, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+		lines[i] = strings.Join(strings.FieldsFunc(line, func(r rune) bool {
+			return unicode.IsSpace(r) || unicode.IsControl(r)
+		}), " ")
 	}
 	return lines
 }
@@ -51,7 +53,8 @@ func readSubtitles(data []byte) (Imported, error) {
 		return Imported{}, largeSubtitles
 	}
 	text := table.Decode(data)
-	lines, isVTT := tidyLines(text), strings.HasPrefix(strings.TrimSpace(text), "WEBVTT")
+	lines := tidyLines(text)
+	isVTT := strings.HasPrefix(strings.TrimSpace(text), "WEBVTT")
 	var starts []int
 	for i, line := range lines {
 		if cueTimes.MatchString(line) || badTimes.MatchString(line) {
@@ -77,7 +80,8 @@ func readSubtitles(data []byte) (Imported, error) {
 	slices.SortStableFunc(cues, func(a, b signage.Cue) int { return cmp.Compare(a.From, b.From) })
 	cues = slices.Compact(shiftToZero(cues))
 	if len(cues) > signage.MaxCues {
-		cues, notes = cues[:signage.MaxCues], append(notes, phrase.T("convert.note_many_subtitles", "Most", strconv.Itoa(signage.MaxCues)))
+		cues = cues[:signage.MaxCues]
+		notes = append(notes, phrase.T("convert.note_many_subtitles", "Most", strconv.Itoa(signage.MaxCues)))
 	}
 	return Imported{Subtitles: cues, Notes: notes}, nil
 }
@@ -110,7 +114,8 @@ func withoutCueName(body []string, vtt bool) []string {
 		return body
 	}
 	_, err := strconv.Atoi(strings.TrimSuffix(body[last], "."))
-	apart, adjoins := body[last-1] == "", last == len(body)-1
+	apart := body[last-1] == ""
+	adjoins := last == len(body)-1
 	if err == nil && (apart || adjoins) || vtt && apart && adjoins {
 		return body[:last]
 	}

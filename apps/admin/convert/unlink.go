@@ -41,7 +41,9 @@ func archiveWithoutLinks(data []byte, bytesLeft *int, nesting int) ([]byte, erro
 		return nil, errors.Join(errUnlinking, err)
 	}
 	// Microsoft's formats keep their addresses in ".rels" alone.
-	isOpenDocument := slices.ContainsFunc(archive.File, func(f *zip.File) bool { return f.Name == "mimetype" || f.Name == "content.xml" })
+	isOpenDocument := slices.ContainsFunc(archive.File, func(f *zip.File) bool {
+		return f.Name == "mimetype" || f.Name == "content.xml"
+	})
 	var out bytes.Buffer
 	packed := zip.NewWriter(&out)
 	for _, f := range archive.File {
@@ -108,14 +110,17 @@ func xmlWithoutLinks(text []byte) ([]byte, error) {
 		}
 		if e, is := token.(xml.StartElement); is && unlink(e) {
 			tag := text[from:d.InputOffset()]
-			out, copied = appendTag(append(out, text[copied:from]...), e, bytes.HasSuffix(tag, []byte("/>"))), d.InputOffset()
+			out = appendTag(append(out, text[copied:from]...), e, bytes.HasSuffix(tag, []byte("/>")))
+			copied = d.InputOffset()
 		}
 	}
 }
 
 // unlink changes an element's addresses that lead outside, and reports whether it had any.
 func unlink(e xml.StartElement) (had bool) {
-	external := slices.ContainsFunc(e.Attr, func(a xml.Attr) bool { return a.Name.Local == "TargetMode" && !strings.EqualFold(a.Value, "Internal") })
+	external := slices.ContainsFunc(e.Attr, func(a xml.Attr) bool {
+		return a.Name.Local == "TargetMode" && !strings.EqualFold(a.Value, "Internal")
+	})
 	for i, a := range e.Attr {
 		switch name := a.Name.Local; {
 		case name == "Target" && (external || strings.Contains(a.Value, ":")), name == "href" && externalAddress.MatchString(a.Value),

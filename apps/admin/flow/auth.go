@@ -57,7 +57,9 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 // checkSession locks an idle window and detects that the office has ended the session.
 func (m Model) checkSession() Model {
 	m = m.dropIdleRecoveryKey()
-	m.auth.isSigningOut = m.auth.isSigningOut && m.auth.Present() != ""
+	if m.auth.Present() == "" { // the office has nobody signed in here, so a sign-out is complete
+		m.auth.isSigningOut = false
+	}
 	if !m.auth.isSigningOut && m.auth.who == "" && m.auth.Idle() {
 		m.auth.who = m.auth.Present() // the sign-in succeeded, but its reply was lost
 	}
@@ -69,8 +71,10 @@ func (m Model) checkSession() Model {
 	if !m.auth.NeedsPIN() {
 		return m
 	}
+
+	// Somebody has given her PIN, is asked for a new one, and walks away. Back would let the next person in as her.
 	isChoosingPIN := m.auth.Choosing() || m.auth.Changing()
-	if isIdle && m.contact.Current && isChoosingPIN { // otherwise Back would let anyone in
+	if isIdle && m.contact.Current && isChoosingPIN {
 		m.auth.who = cmp.Or(m.auth.Present(), m.auth.who)
 		return m.lockWindow()
 	}
@@ -81,6 +85,7 @@ func (m Model) checkSession() Model {
 	case m.auth.Present() == m.auth.who:
 		m.auth.isConfirmed = true
 	case m.auth.isConfirmed && !m.auth.isSwitchingUser():
+		// The office had her signed in, and no longer has. Before that confirmation, its state may only be late.
 		m.auth.who = ""
 		m.auth.isConfirmed, m.auth.isLocked = false, false
 		m.auth.Model = m.auth.Begin("")
@@ -94,7 +99,10 @@ func (m Model) checkSession() Model {
 
 // isSwitchingUser reports whether another person is signing in at a locked window.
 func (a authState) isSwitchingUser() bool {
-	return a.isLocked && !a.Changing() && (a.Running() || a.Choosing())
+	if !a.isLocked || a.Changing() {
+		return false
+	}
+	return a.Running() || a.Choosing()
 }
 
 // lockWindow locks the window. It also hides a newly issued PIN, which the next user must not see.
@@ -108,7 +116,8 @@ func (m Model) lockWindow() Model {
 // forbids returns why the signed-in person may not give a command, or nil.
 func (a authState) forbids(c interface{ Kind() string }) *queue.Refusal { return a.Forbids(nil, c) }
 
-// forbidsEditor returns forbids for an editor's computer.
+// forbidsEditor returns the check of rights at an editor's computer. The computer's own limits come first, and then
+// the person's, so a manager who signs in at the library's computer still cannot change the services.
 func (a authState) forbidsEditor(self machines.ID, known officeState) refusal.Check {
 	return func(c interface{ Kind() string }) *queue.Refusal {
 		s := office.State{Queue: queue.State{Plan: known.plan}, Signage: signage.State{Sources: known.sources}}

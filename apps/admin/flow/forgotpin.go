@@ -35,7 +35,7 @@ type SetPINWithKey struct {
 	Old    people.PIN // zero if the person has none
 }
 
-// forgotStep is one of the pages that do so. The zero value means the ordinary sign-in.
+// forgotStep is a page on the way from the recovery key to a new PIN. The zero value means the ordinary sign-in.
 type forgotStep string
 
 const (
@@ -164,8 +164,14 @@ func (m Model) candidates() []page.Row {
 		}
 	}
 	rows := append(managers, others...)
-	if typed != "" && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return machines.SameName(typed, one.Name) }) {
-		rows = append(rows, page.Row{ID: successorRow, Glyph: "plus", Text: phrase.Words(typed), Detail: phrase.T("bykey.new_manager")})
+	hasTypedName := func(one plan.Person) bool { return machines.SameName(typed, one.Name) }
+	if typed != "" && !slices.ContainsFunc(p.People, hasTypedName) {
+		rows = append(rows, page.Row{
+			ID:     successorRow,
+			Glyph:  "plus",
+			Text:   phrase.Words(typed),
+			Detail: phrase.T("bykey.new_manager"),
+		})
 	}
 	if len(rows) > 0 {
 		rows[0].On = true // what Enter takes
@@ -220,7 +226,14 @@ func (pb *pageBuilder) sendKeyPIN() {
 	}
 	pb.seq++
 	f.pendingTag = "key-pin-" + strconv.Itoa(pb.seq)
-	set := SetPINWithKey{Tag: f.pendingTag, Key: f.key, Person: f.person.ID, Pepper: pb.office.pepper, Digits: f.firstPIN, Old: pb.auth.PINOf(f.person.ID)}
+	set := SetPINWithKey{
+		Tag:    f.pendingTag,
+		Key:    f.key,
+		Person: f.person.ID,
+		Pepper: pb.office.pepper,
+		Digits: f.firstPIN,
+		Old:    pb.auth.PINOf(f.person.ID),
+	}
 	if f.isNew {
 		set.Name = f.person.Name
 	}
@@ -269,7 +282,11 @@ func failure(a feed.Answered) phrase.Text {
 
 // dropIdleRecoveryKey forgets the key once the window is left alone, or somebody is signed in.
 func (m Model) dropIdleRecoveryKey() Model {
-	if f := m.auth.forgot; f.step != "" && f.pendingTag == "" && (!m.needsSignIn() || m.now.Since(m.auth.lastInput) >= recoveryKeyTimeout) {
+	if f := m.auth.forgot; f.step == "" || f.pendingTag != "" {
+		return m
+	}
+	isLeftAlone := m.now.Since(m.auth.lastInput) >= recoveryKeyTimeout
+	if isLeftAlone || !m.needsSignIn() {
 		m.auth.forgot.reset()
 	}
 	return m

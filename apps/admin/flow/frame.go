@@ -49,7 +49,13 @@ func (m Model) tabPage() (p page.Page) {
 		p = m.signInPage()
 		p.Help = "pins"
 		if m.screens.Alerting() {
-			p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: m.screens.SignInText()})
+			p.Top = append(p.Top, page.Block{
+				Kind:   page.Note,
+				ID:     "alert_sign_in",
+				Weight: page.Warning,
+				Glyph:  "key",
+				Text:   m.screens.SignInText(),
+			})
 		}
 	case m.screens.Alerting():
 		p, _ = m.screensPage()
@@ -69,6 +75,7 @@ func (m Model) sectionPage() (p page.Page, isHome bool) {
 	return p, isHome
 }
 
+// frame returns what surrounds every page: the sidebar, the status line, the search and the menu.
 func (m Model) frame() *page.Frame {
 	concerns := m.concerns()
 	f := &page.Frame{
@@ -82,8 +89,11 @@ func (m Model) frame() *page.Frame {
 	if who, _ := m.auth.Who(); f.Menu != nil && who.Name != "" {
 		f.Account = phrase.Words(who.Name)
 	}
-	f.Menu = append(append(f.Menu, m.look.On(page.Page{}).Header...),
-		frameButton(zoomInID, "frame.zoom_in", "plus", "Ctrl++"), frameButton(zoomOutID, "frame.zoom_out", "dash", "Ctrl+-"),
+	lookButtons := m.look.On(page.Page{}).Header
+	f.Menu = append(f.Menu, lookButtons...)
+	f.Menu = append(f.Menu,
+		frameButton(zoomInID, "frame.zoom_in", "plus", "Ctrl++"),
+		frameButton(zoomOutID, "frame.zoom_out", "dash", "Ctrl+-"),
 		frameButton(zoomResetID, "frame.zoom_reset", "text-size", "Ctrl+0"),
 	)
 	if m.offers(section.Computers) && !m.screens.Alerting() {
@@ -102,7 +112,8 @@ func (m Model) frame() *page.Frame {
 	if m.hidesDraft() || m.hidesEntry() {
 		f.Foot = append(f.Foot, frameButton(draftID, "frame.draft", "", ""))
 	}
-	if m.offersAlert() && (!m.screens.Alerting() || m.needsSignIn() || m.screens.Proving()) {
+	showsAlertForm := m.screens.Alerting() && !m.needsSignIn() && !m.screens.Proving()
+	if m.offersAlert() && !showsAlertForm {
 		f.Foot = append(f.Foot, frameButton(alertID, "alert.do_open", "warning", alertKey))
 	}
 	return f
@@ -111,7 +122,8 @@ func (m Model) frame() *page.Frame {
 // hidesDraft reports whether there are unapplied changes that the page does not tell of.
 func (m Model) hidesDraft() bool {
 	editing := m.tab == section.People || m.showsSetup()
-	return !editing && m.offers(section.Services) && !m.screens.Alerting() && m.setup.Changed()
+	canReview := m.offers(section.Services) && !m.screens.Alerting()
+	return m.setup.Changed() && canReview && !editing
 }
 
 func frameButton(id, label, glyph, key string) screen.Item {

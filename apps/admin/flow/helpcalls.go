@@ -61,8 +61,9 @@ func (m Model) updateHelp(msg Msg) (Model, []Intent) {
 // helpButton returns what the manager can do about a call. Saying that one is coming takes no PIN, but ending the alarm does.
 func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 	label := "desk.do.help_accept"
+	mayEnd := h.ByManager && !m.needsSignIn()
 	switch {
-	case m.office.level < office.Needs(queue.AnswerHelp{}), h.Accepted() && (!h.ByManager || m.needsSignIn()):
+	case m.office.level < office.Needs(queue.AnswerHelp{}), h.Accepted() && !mayEnd:
 		return screen.Item{}, false
 	case m.help.toEnd == h.No:
 		label = "now.help.end_sure"
@@ -72,6 +73,7 @@ func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 	return page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), ""), true
 }
 
+// answerHelp handles a press of a call's button. Ending an alarm takes two presses.
 func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
 	for _, h := range m.help.open {
 		switch b, _ := m.helpButton(h); {

@@ -22,9 +22,11 @@ func (m Model) hasOtherPurpose() bool {
 }
 
 // forbidsPurpose adds to the check of a person's rights what the members would refuse this computer.
+// For example, a manager who opens this window at a desk's computer cannot add computers there.
 func forbidsPurpose(self machines.ID, purpose machines.Role, person refusal.Check) refusal.Check {
 	return func(c interface{ Kind() string }) *queue.Refusal {
-		if office.May(self, machines.Admin, c) && !office.May(self, purpose, c) {
+		needsManagement := office.May(self, machines.Admin, c) && !office.May(self, purpose, c)
+		if needsManagement {
 			return &queue.Refusal{Code: office.NotAllowed}
 		}
 		return person(c)
@@ -32,12 +34,27 @@ func forbidsPurpose(self machines.ID, purpose machines.Role, person refusal.Chec
 }
 
 // deskEntries are those whose everyday work a desk's computer may do.
-var deskEntries = []section.Entry{section.Now, section.Appointments, section.Statistics, section.NextWeek, section.History, section.Attention}
+var deskEntries = []section.Entry{
+	section.Now,
+	section.Appointments,
+	section.Statistics,
+	section.NextWeek,
+	section.History,
+	section.Attention,
+}
+
+// showsDeskWork reports whether the page is one whose work a desk's computer may do.
+func (m Model) showsDeskWork() bool {
+	if m.needsSignIn() || m.screens.Alerting() {
+		return false
+	}
+	savesEntries := m.tab == section.Hours && !m.showsSetup() && m.office.level >= plan.StaffLevel
+	return savesEntries || slices.Contains(deskEntries, m.tab)
+}
 
 // purposeNote says what this computer may not do, and which ones may, before anything is typed.
 func (m Model) purposeNote() []page.Block {
-	savesEntries := m.tab == section.Hours && !m.showsSetup() && m.office.level >= plan.StaffLevel
-	if !m.hasOtherPurpose() || (savesEntries || slices.Contains(deskEntries, m.tab)) && !m.needsSignIn() && !m.screens.Alerting() {
+	if !m.hasOtherPurpose() || m.showsDeskWork() {
 		return nil
 	}
 	const maxNames = 3
@@ -47,15 +64,22 @@ func (m Model) purposeNote() []page.Block {
 			names = append(names, one.Title())
 		}
 	}
-	texts := []phrase.Text{phrase.T("purpose.cannot")}
-	if names != nil {
-		texts = append(texts, phrase.T("purpose.others", "Names", strings.Join(names, ", ")))
-	}
+	others := strings.Join(names, ", ")
 	note := page.Block{Kind: page.Note, ID: "other_purpose", Weight: page.Warning, Glyph: "key", Hint: phrase.T("purpose.change")}
-	if m.needsSignIn() && !m.screens.Alerting() && m.cfg.Purpose == machines.Desk && m.office.level >= plan.StaffLevel { // she may have come for what works
-		note.Weight, texts = page.Info, []phrase.Text{phrase.T("purpose.can"), texts[0]}
+	isSigningIn := m.needsSignIn() && !m.screens.Alerting()
+	allowsDeskWork := m.cfg.Purpose == machines.Desk && m.office.level >= plan.StaffLevel
+	var texts []phrase.Text
+	if isSigningIn && allowsDeskWork { // the user may have come for what works here, so that is said first
+		rest := phrase.T("purpose.cannot")
 		if names != nil {
-			texts[1] = phrase.T("purpose.others_for_rest", "Names", strings.Join(names, ", "))
+			rest = phrase.T("purpose.others_for_rest", "Names", others)
+		}
+		note.Weight = page.Info
+		texts = []phrase.Text{phrase.T("purpose.can"), rest}
+	} else {
+		texts = []phrase.Text{phrase.T("purpose.cannot")}
+		if names != nil {
+			texts = append(texts, phrase.T("purpose.others", "Names", others))
 		}
 	}
 	note.Text = phrase.Words(i18n.SayAll(m.look.Lang, texts))

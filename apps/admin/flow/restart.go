@@ -43,7 +43,9 @@ func (r restartOffer) follow(msg Msg, intents []Intent, now queue.Moment) restar
 	}
 	answer, isAnswer := msg.(feed.Answered)
 	r.unanswered = slices.DeleteFunc(slices.Clone(r.unanswered), func(c sentCommand) bool {
-		return isAnswer && !answer.Lost && answer.Tag == c.tag || now.Since(c.at).Abs() >= nav.CommandTimeout
+		isAnswered := isAnswer && !answer.Lost && answer.Tag == c.tag
+		isTimedOut := now.Since(c.at).Abs() >= nav.CommandTimeout
+		return isAnswered || isTimedOut
 	})
 	for _, i := range intents {
 		if send, ok := i.(feed.Send); ok {
@@ -53,9 +55,13 @@ func (r restartOffer) follow(msg Msg, intents []Intent, now queue.Moment) restar
 	return r
 }
 
-// offersRestart is false behind the lock, which may hide somebody's work, unless nobody could sign in.
+// offersRestart reports whether the window offers to start the installed version. A locked window may hide somebody's
+// work, so it does so only while the office is out of reach and nobody could sign in.
 func (m Model) offersRestart() bool {
-	return m.restart.version != "" && !m.screens.Alerting() && (!m.needsSignIn() || !m.contact.Current)
+	if m.restart.version == "" || m.screens.Alerting() {
+		return false
+	}
+	return !m.needsSignIn() || !m.contact.Current
 }
 
 func (m Model) onRestartPressed(id string) (Model, []Intent) {
@@ -76,7 +82,14 @@ func (m Model) onRestartPressed(id string) (Model, []Intent) {
 
 // taskEntries are those whose inner pages hold work that no draft keeps, such as an upload or a new recovery key.
 var taskEntries = []section.Entry{
-	section.Now, section.Appointments, section.Content, section.Screens, section.People, section.Online, section.Computers, section.Backups,
+	section.Now,
+	section.Appointments,
+	section.Content,
+	section.Screens,
+	section.People,
+	section.Online,
+	section.Computers,
+	section.Backups,
 }
 
 // restartObstacle says what a restart would cut short now, if anything.
@@ -88,7 +101,7 @@ func (m Model) restartObstacle() phrase.Text {
 		return m.unfinishedIn(section.Hours)
 	}
 	for _, id := range taskEntries {
-		m.tab = id
+		m.tab = id // in this copy of the model only, to see which page the entry has open
 		isReachable := m.offers(id) || m.rescues()
 		isInDraft := id == section.People && m.staff.Home() // its other pages are those of the set-up
 		if !isReachable || isInDraft || m.showsUpgrade() {
@@ -112,7 +125,8 @@ func (m Model) showsUpgrade() bool {
 
 // restartNote returns the offer in full. The page of an upgrade always has it.
 func (m Model) restartNote() []page.Block {
-	if !m.offersRestart() || !m.restart.isOpen && !m.showsUpgrade() {
+	isWanted := m.restart.isOpen || m.showsUpgrade()
+	if !isWanted || !m.offersRestart() {
 		return nil
 	}
 	note := page.Block{

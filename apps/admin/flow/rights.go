@@ -36,5 +36,7 @@ func (m Model) runsOffice() bool {
 	if m.cfg.OnlyEdits {
 		return false
 	}
-	return !m.editsContent() && !m.managesScreens() || !m.hasOnly(plan.WriteContent, plan.PublishContent, plan.RaiseAlerts)
+	worksWithScreens := m.editsContent() || m.managesScreens()
+	isOnlyForScreens := worksWithScreens && m.hasOnly(plan.WriteContent, plan.PublishContent, plan.RaiseAlerts)
+	return !isOnlyForScreens
 }

@@ -112,7 +112,9 @@ func (s searchState) narrowed(text string) searchState {
 	if typed != "" {
 		fields = bestMatches(s.fields, typed, func(f fieldHit) (string, string) { return f.label, "" })
 	}
-	s.text, s.found = text, found[:min(len(found), maxHits-min(len(fields), minFieldHits))]
+	keptForFields := min(len(fields), minFieldHits)
+	s.text = text
+	s.found = found[:min(len(found), maxHits-keptForFields)]
 	s.foundFields = fields[:min(len(fields), maxHits-len(s.found))]
 	return s
 }
@@ -163,7 +165,11 @@ func (m Model) searchBox() *page.Search {
 	}
 	for _, i := range m.search.foundFields {
 		f := m.search.fields[i]
-		shown.Hits = append(shown.Hits, page.Row{ID: fieldRow + strconv.Itoa(i), Text: phrase.Words(f.label), Detail: phrase.Words(f.where)})
+		shown.Hits = append(shown.Hits, page.Row{
+			ID:     fieldRow + strconv.Itoa(i),
+			Text:   phrase.Words(f.label),
+			Detail: phrase.Words(f.where),
+		})
 	}
 	return shown
 }

@@ -40,7 +40,9 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	if !m.hasState {
 		return nil
 	}
-	lang, described := m.look.Lang, append(setupTab().entries, section.Hours, section.People)
+	lang := m.look.Lang
+	// The set-up lists the fields of its entries itself. Those of the others are found by turning their pages.
+	described := append(setupTab().entries, section.Hours, section.People)
 	for _, f := range m.setup.FieldHits() {
 		e, _ := entryOf(f.Entry)
 		if m.offers(f.Entry) && m.runsOffice() {
@@ -50,7 +52,10 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	for _, e := range m.offeredEntries() {
 		if !slices.Contains(described, e.id) {
 			finder := fieldFinder{lang: lang, entry: e, known: map[string]bool{}, taken: map[Msg]bool{}}
-			finder.search(m, slices.DeleteFunc(slices.Clone(others), func(f findable) bool { return f.Entry != e.id || f.Name.Key == "" }))
+			pages := slices.DeleteFunc(slices.Clone(others), func(f findable) bool {
+				return f.Entry != e.id || f.Name.Key == "" // a page has its name from the catalogue
+			})
+			finder.search(m, pages)
 			all = append(all, finder.hits...)
 		}
 	}
@@ -63,8 +68,10 @@ func (f *fieldFinder) search(m Model, pages []findable) {
 		f.known[hit.name] = true
 	}
 	open := section.Open{Entry: f.entry.id}
-	if left, p := f.visit(m, nil, open, phrase.Text{}); len(p.Path) > 0 {
-		f.visit(left, []Msg{open}, page.Pressed{ID: p.Path[0].ID}, phrase.Text{})
+	asLeft, shown := f.visit(m, nil, open, phrase.Text{})
+	if len(shown.Path) > 0 {
+		toFirstPage := page.Pressed{ID: shown.Path[0].ID}
+		f.visit(asLeft, []Msg{open}, toFirstPage, phrase.Text{})
 	}
 	hasNoFields := map[string]bool{} // by the key of a name: of the departments' queues, one is enough to look at
 	for _, hit := range pages {
@@ -97,8 +104,11 @@ func (f *fieldFinder) visit(m Model, route []Msg, step Msg, where phrase.Text) (
 	isNew := len(f.hits) > before
 	var steps []Msg
 	for _, next := range stepsToFields(p, waysToFields[f.entry.id]) {
-		if _, isPress := next.(page.Pressed); !f.taken[next] || isNew && isPress && !slices.Contains(route, next) {
-			f.taken[next], steps = true, append(steps, next)
+		_, isPress := next.(page.Pressed)
+		isWorthRepeating := isNew && isPress && !slices.Contains(route, next)
+		if !f.taken[next] || isWorthRepeating {
+			f.taken[next] = true
+			steps = append(steps, next)
 		}
 	}
 	for _, next := range steps {

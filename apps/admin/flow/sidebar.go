@@ -27,16 +27,64 @@ var sidebar = []entry{
 	{id: section.Appointments, label: "frame.appointments", help: "appointments", isOffered: Model.runsOffice},
 	{id: section.Statistics, label: "frame.statistics", key: "F4", help: "statistics", isOffered: Model.runsOffice},
 	{id: section.NextWeek, label: "frame.next_week", help: "next-week", isOffered: Model.runsOffice},
-	{id: section.Content, label: "frame.content", group: "frame.group_screens", key: "Ctrl+T", help: "editor", isOffered: Model.editsContent},
-	{id: section.Screens, label: "frame.screens", group: "frame.group_screens", key: "Ctrl+E", help: "screens", isOffered: Model.managesScreens},
-	{id: section.Services, label: "frame.services", group: "frame.group_office", key: "F5", help: "services", isOffered: Model.runsOffice},
-	{id: section.Departments, label: "frame.departments", group: "frame.group_office", help: "departments", isOffered: Model.runsOffice},
+	{
+		id:        section.Content,
+		label:     "frame.content",
+		group:     "frame.group_screens",
+		key:       "Ctrl+T",
+		help:      "editor",
+		isOffered: Model.editsContent,
+	},
+	{
+		id:        section.Screens,
+		label:     "frame.screens",
+		group:     "frame.group_screens",
+		key:       "Ctrl+E",
+		help:      "screens",
+		isOffered: Model.managesScreens,
+	},
+	{
+		id:        section.Services,
+		label:     "frame.services",
+		group:     "frame.group_office",
+		key:       "F5",
+		help:      "services",
+		isOffered: Model.runsOffice,
+	},
+	{
+		id:        section.Departments,
+		label:     "frame.departments",
+		group:     "frame.group_office",
+		help:      "departments",
+		isOffered: Model.runsOffice,
+	},
 	{id: section.Hours, label: "frame.hours", group: "frame.group_office", help: "hours", isOffered: Model.hasCalendar},
-	{id: section.People, label: "frame.people", group: "frame.group_office", key: "F10", help: "people", isOffered: Model.runsOffice},
-	{id: section.History, label: "frame.history", group: "frame.group_office", key: "F12", help: "history", isOffered: Model.runsOffice},
+	{
+		id:        section.People,
+		label:     "frame.people",
+		group:     "frame.group_office",
+		key:       "F10",
+		help:      "people",
+		isOffered: Model.runsOffice,
+	},
+	{
+		id:        section.History,
+		label:     "frame.history",
+		group:     "frame.group_office",
+		key:       "F12",
+		help:      "history",
+		isOffered: Model.runsOffice,
+	},
 	{id: section.Settings, label: "frame.settings", group: upkeepGroup, help: "settings", isOffered: Model.runsOffice},
 	{id: section.Online, label: "frame.online", group: upkeepGroup, help: "web", isOffered: Model.runsOffice},
-	{id: section.Computers, label: "frame.computers", group: upkeepGroup, key: "F6", help: "monitoring", isOffered: Model.runsOffice},
+	{
+		id:        section.Computers,
+		label:     "frame.computers",
+		group:     upkeepGroup,
+		key:       "F6",
+		help:      "monitoring",
+		isOffered: Model.runsOffice,
+	},
 	{id: section.Backups, label: "frame.backups", group: upkeepGroup, help: "backup", isOffered: Model.runsOffice},
 	{id: section.Attention, label: "attention.title", help: "monitoring", isOffered: func(Model) bool { return true }},
 }
@@ -51,13 +99,18 @@ func entryOf(id section.Entry) (entry, bool) {
 }
 
 // offers reports whether the person at the window can use an entry. Until the office has answered,
-// only Computers and that list have something to show.
+// only Computers and the list of what needs attention have something to show.
 func (m Model) offers(id section.Entry) bool {
 	e, found := entryOf(id)
-	if !found || m.needsSignIn() || m.isSignedOut() && id != section.People {
+	if !found || m.needsSignIn() {
 		return false
 	}
-	return e.isOffered(m) && (m.hasState || m.cfg.OnlyEdits || id == section.Computers || id == section.Attention)
+	// A manager's session may end while she reads out a newly issued PIN. That page stays, but leads nowhere else.
+	if m.isSignedOut() && id != section.People {
+		return false
+	}
+	worksWithoutOffice := m.cfg.OnlyEdits || id == section.Computers || id == section.Attention
+	return e.isOffered(m) && (m.hasState || worksWithoutOffice)
 }
 
 func (m Model) offeredEntries() []entry {
@@ -73,12 +126,24 @@ func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.
 			continue
 		}
 		line := page.Entry{Folds: e.group == upkeepGroup && m.hasState, Item: screen.Item{
-			ID: string(e.id), Role: screen.Tab, Label: phrase.T(e.label), Value: e.key, On: e.id == m.tab && !alerting, Off: alerting,
+			ID:    string(e.id),
+			Role:  screen.Tab,
+			Label: phrase.T(e.label),
+			Value: e.key,
+			On:    e.id == m.tab && !alerting,
+			Off:   alerting,
 		}}
 		line.Badge, line.Weight = m.badge(e.id, concerns)
 		if line.Folds {
-			fold.Item = screen.Item{ID: upkeepID, Role: screen.Button, Label: phrase.T(upkeepGroup), On: m.showsUpkeep, Off: alerting}
-			fold.Badge, fold.Weight = fold.Badge+line.Badge, max(fold.Weight, line.Weight)
+			fold.Item = screen.Item{
+				ID:    upkeepID,
+				Role:  screen.Button,
+				Label: phrase.T(upkeepGroup),
+				On:    m.showsUpkeep,
+				Off:   alerting,
+			}
+			fold.Badge += line.Badge
+			fold.Weight = max(fold.Weight, line.Weight)
 		} else if e.group != group {
 			line.Group, group = phrase.T(e.group), e.group
 		}
@@ -91,7 +156,8 @@ func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.
 func (m Model) badge(e section.Entry, concerns []section.Concern) (n int, weight page.Weight) {
 	for _, c := range concerns {
 		if c.Entry == e && c.Severity != section.Notice {
-			n, weight = n+1, max(weight, c.Severity.Weight())
+			n++
+			weight = max(weight, c.Severity.Weight())
 		}
 	}
 	if count := tabOf(e).badge; count != nil {

@@ -54,10 +54,17 @@ func (m Model) onSignInInput(msg Msg) (Model, []Intent) {
 // toSignIn passes a message to package signin, which checks names and PINs.
 func (pb *pageBuilder) toSignIn(msg signin.Msg) { *pb.Model, pb.intents = pb.updateSignIn(msg) }
 
+var signInPageNames = []string{
+	signin.Name:  "sign_in_name",
+	signin.PIN:   "sign_in_pin",
+	signin.New:   "sign_in_new",
+	signin.Again: "sign_in_again",
+}
+
 // askingPage asks for a name, and then for a PIN or a new one.
 func (pb *pageBuilder) askingPage() {
 	step := pb.auth.Step()
-	pb.Page.Name = []string{signin.Name: "sign_in_name", signin.PIN: "sign_in_pin", signin.New: "sign_in_new", signin.Again: "sign_in_again"}[step]
+	pb.Page.Name = signInPageNames[step]
 	pb.Page.Title = phrase.T("signin.title")
 	if !pb.contact.Current {
 		pb.addRescueButton()
@@ -69,7 +76,8 @@ func (pb *pageBuilder) askingPage() {
 		pb.addSignInBack()
 	}
 	if pb.contact.Current && pb.acceptsRecoveryKey() && !pb.auth.Choosing() {
-		pb.FooterButton(pb.Bind(page.Button("forgot", phrase.T("bykey.do_forgot"), "key"), func() { pb.auth.forgot.step = forgotKey }), "")
+		forgot := page.Button("forgot", phrase.T("bykey.do_forgot"), "key")
+		pb.FooterButton(pb.Bind(forgot, func() { pb.auth.forgot.step = forgotKey }), "")
 	}
 	pb.addNext(func() { pb.toSignIn(signin.Enter{}) })
 }

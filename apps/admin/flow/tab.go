@@ -122,7 +122,8 @@ func (m Model) backTo(depth int) (_ Model, all []Intent) {
 		var more []Intent
 		m, more = m.handleInput(page.Pressed{ID: items[at].ID})
 		m, more = m.followOpens(more)
-		all, p = append(all, more...), m.tabPage()
+		all = append(all, more...)
+		p = m.tabPage()
 		if len(p.Path) >= before {
 			break
 		}

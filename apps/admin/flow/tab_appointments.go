@@ -31,7 +31,9 @@ func (m Model) appointmentsPage() (page.Page, bool) {
 
 // withAppointment adds an appointment to what can be found, while text is its code or a telephone number.
 func (s searchState) withAppointment(m Model, text string) searchState {
-	s.all = slices.DeleteFunc(slices.Clone(s.all), func(f findable) bool { return f.Entry == section.Appointments && appointments.OfCode(f.Item) })
+	s.all = slices.DeleteFunc(slices.Clone(s.all), func(f findable) bool {
+		return f.Entry == section.Appointments && appointments.OfCode(f.Item)
+	})
 	if hit, found := m.appointments.CodeHit(text, m.window()); found && m.offers(section.Appointments) {
 		s.all = append(s.all, findable{hit, text})
 	}

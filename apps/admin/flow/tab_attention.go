@@ -28,17 +28,19 @@ func attentionTab() tab {
 // nobody calls come before any equipment.
 func (m Model) concerns() (all []section.Concern) {
 	w := m.window()
+	leadsNowhere := func(r section.Remedy) bool { return r.Command == nil && !m.offers(r.Open.Entry) }
 	add := func(e section.Entry, more []section.Concern) {
 		for _, c := range more {
 			c.Entry = e
-			c.Remedies = slices.DeleteFunc(c.Remedies, func(r section.Remedy) bool { return r.Command == nil && !m.offers(r.Open.Entry) })
+			c.Remedies = slices.DeleteFunc(c.Remedies, leadsNowhere)
 			all = append(all, c)
 		}
 	}
 	switch {
 	case m.isSignedOut(): // anybody may be at the window, so it tells only what does not work
 		add(section.Now, m.overview.Concerns(w))
-		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), func(c section.Concern) bool { return c.Severity != section.Broken }))
+		stillWorks := func(c section.Concern) bool { return c.Severity != section.Broken }
+		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), stillWorks))
 	case !m.runsOffice():
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))
@@ -64,7 +66,8 @@ func (m Model) concerns() (all []section.Concern) {
 // followConcerns keeps the list up to date while it is shown.
 func (m Model) followConcerns() Model {
 	if m.tab == section.Attention && !m.isSignedOut() {
-		isKnown := m.contact.Current && !m.contact.RunsTwice() && (m.computers.KnowsHealth() || !m.runsOffice())
+		awaitsHealth := m.runsOffice() && !m.computers.KnowsHealth()
+		isKnown := m.contact.Current && !m.contact.RunsTwice() && !awaitsHealth
 		m.attention = m.attention.Showing(m.concerns(), isKnown, m.runsOffice())
 	} else {
 		m.attention = m.attention.Closed()
@@ -77,26 +80,30 @@ func (m Model) followConcerns() Model {
 func (m Model) status(concerns []section.Concern) *page.Status {
 	concerns = slices.DeleteFunc(slices.Clone(concerns), func(c section.Concern) bool { return c.IsAccepted })
 	s := &page.Status{Count: len(concerns), IsRare: !m.isSignedOut() && !m.runsOffice()}
-	label, number := phrase.T("attention.do_show"), strconv.Itoa(len(concerns))
+	label := phrase.T("attention.do_show")
+	number := strconv.Itoa(len(concerns))
 	if len(concerns) > 1 {
 		label = phrase.T("attention.do_show_all", "Number", number)
 	}
 	hasList := m.offers(section.Attention) && !m.screens.Alerting()
 	isListOpen := hasList && m.tab == section.Attention
 	calls, answer := m.helpTexts()
-	switch emergencies := append(calls, m.screens.AlertTexts(m.window())...); {
+	emergencies := append(calls, m.screens.AlertTexts(m.window())...)
+	seesAllConcerns := !m.isSignedOut() && m.runsOffice()
+	switch {
 	case len(emergencies) > 0:
 		for _, c := range m.computers.Outage(m.window()) { // what is said of them may be old
 			emergencies = append(emergencies, c.Text)
 		}
-		s.Weight, s.Text = page.Alarm, phrase.Words(i18n.SayAll(m.look.Lang, emergencies))
+		s.Weight = page.Alarm
+		s.Text = phrase.Words(i18n.SayAll(m.look.Lang, emergencies))
 		s.IsEmergency, s.Action = true, answer
 		label = phrase.T("attention.do_show_others", "Number", number)
 	case isListOpen:
 	case len(concerns) > 0:
 		headline := attention.Headline(concerns)
 		s.Weight, s.Text = headline.Severity.Weight(), headline.Text
-	case !m.isSignedOut() && m.runsOffice() && m.hasState && m.computers.KnowsHealth():
+	case seesAllConcerns && m.hasState && m.computers.KnowsHealth():
 		s.Text = phrase.T("attention.nothing")
 	default:
 		return s

@@ -64,27 +64,39 @@ func (m Model) openEntry(o section.OpenEntry) (Model, []Intent) {
 	return m, append(intents, more...)
 }
 
-// hasCalendar is also true for whoever publishes for a unit, since she keeps its days.
+// hasCalendar reports whether the person at the window is offered the calendar. Besides those who run the office,
+// that is whoever publishes for a unit: the librarian enters the days on which the library is closed.
 func (m Model) hasCalendar() bool {
+	if m.runsOffice() {
+		return true
+	}
 	p := &m.office.plan
-	return m.runsOffice() || m.office.level >= plan.StaffLevel && slices.ContainsFunc(p.Units, func(u plan.Unit) bool {
+	publishesFor := func(u plan.Unit) bool {
 		return !m.auth.NeedsPIN() || p.MayInUnit(m.auth.who, plan.PublishContent, u.ID)
-	})
+	}
+	return m.office.level >= plan.StaffLevel && slices.ContainsFunc(p.Units, publishesFor)
 }
 
 // hidesEntry reports whether the calendar's form is out of sight with an entry that is not applied.
 func (m Model) hidesEntry() bool {
-	return m.dates.Unsaved() && (m.tab != section.Hours || m.showsSetup()) && m.offers(section.Hours) && !m.screens.Alerting()
+	showsCalendar := m.tab == section.Hours && !m.showsSetup()
+	if showsCalendar || !m.dates.Unsaved() {
+		return false
+	}
+	return m.offers(section.Hours) && !m.screens.Alerting()
 }
 
-// warnOfEntry turns to an entry that a step would drop, and reports whether it has. A second attempt goes through.
+// warnOfEntry shows the unsaved entry of the calendar that signing out or switching off would lose, and reports whether
+// it has done so. It warns once, so a second attempt goes through.
 func (m Model) warnOfEntry(warning phrase.Text) (_ Model, warns bool) {
 	if m.needsSignIn() || m.screens.Alerting() || !m.offers(section.Hours) {
 		return m, false
 	}
 	m.dates, warns = m.dates.WarnOnce(warning)
 	if warns {
-		m.tab, m.isBelowCalendar, m.search = section.Hours, false, searchState{}
+		m.tab = section.Hours
+		m.isBelowCalendar = false
+		m.search = searchState{}
 	}
 	return m, warns
 }

@@ -47,8 +47,12 @@ func (m Model) screenConcerns() []section.Concern {
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too,
 // and asks for the PIN first. Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
-	canReachAnybody := len(m.office.screens) > 0 || m.hasScreens() && len(m.office.plan.Desks) > 0
-	return canReachAnybody && !m.cfg.OnlyEdits && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
+	reachesDesks := m.hasScreens() && len(m.office.plan.Desks) > 0
+	canReachAnybody := reachesDesks || len(m.office.screens) > 0
+	if !canReachAnybody || m.cfg.OnlyEdits {
+		return false
+	}
+	return m.needsSignIn() || m.mayAny(plan.RaiseAlerts)
 }
 
 // followSignedIn gives a person who has signed in fresh pages about screens, and turns to them if they are

@@ -19,7 +19,7 @@ func setupTab() tab {
 		entries: []section.Entry{section.Services, section.Departments, section.Settings},
 		update:  Model.updateSetup, page: Model.setupPage,
 		hits: func(m Model) []section.Hit {
-			if !m.runsOffice() { // she may have the calendar, but not the pages below it
+			if !m.runsOffice() { // a unit's editor may have the calendar, but not the pages below it
 				return nil
 			}
 			return m.setup.Hits()
@@ -71,11 +71,21 @@ const firstComputerID = "first_computer"
 
 // nextStep leads on from the guide, while the office has only this computer.
 func (m Model) nextStep() []page.Block {
-	if m.tab != section.Services || m.hasNoPlan || len(m.computers.List()) != 1 || m.auth.forbids(machines.InviteMachine{}) != nil {
+	if m.tab != section.Services || m.hasNoPlan {
+		return nil
+	}
+	isOnlyComputer := len(m.computers.List()) == 1
+	if !isOnlyComputer || m.auth.forbids(machines.InviteMachine{}) != nil {
 		return nil
 	}
 	add := page.Button(firstComputerID, phrase.T("setup.do_add_computer"), "")
-	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step"), Items: []screen.Item{add}}}
+	return []page.Block{{
+		Kind:  page.Note,
+		ID:    "next_step",
+		Glyph: "arrow-right",
+		Text:  phrase.T("admin.next_step"),
+		Items: []screen.Item{add},
+	}}
 }
 
 // updatePeople gives input to the PINs if it is theirs, and otherwise to the set-up, which gets events by its own tab.
@@ -84,7 +94,7 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 	if opens {
 		m.staff = m.staff.Hide()
 	}
-	if staff.Takes(o.Item) {
+	if staff.Takes(o.Item) { // a link to a task with PINs opens People, and presses the task's button
 		m, _ = m.updateSetup(section.Open{Entry: section.People})
 		msg = page.Pressed{ID: o.Item}
 	}
@@ -117,12 +127,13 @@ func (m Model) peoplePage() (page.Page, bool) {
 	return p, first
 }
 
-// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes. A PIN
-// does not wait behind another entry for whoever comes next.
+// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes. It also hides
+// a newly issued PIN once People is left, so that the next user does not find it there.
 func (m Model) ownDraft() Model {
 	next := m.setup.For(m.auth.who)
 	if next.Who() != m.setup.Who() && next.Changed() {
-		m.tab, m.isBelowCalendar = next.Entry(), next.Entry() == section.Hours
+		m.tab = next.Entry()
+		m.isBelowCalendar = next.Entry() == section.Hours
 	}
 	m.setup = next
 	if m.tab != section.People {
@@ -136,7 +147,13 @@ func (m Model) onlyRead() []page.Block {
 	if !m.auth.NeedsPIN() || m.auth.MayAny(plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays) {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "only_read", Weight: page.Warning, Glyph: "key", Text: phrase.T("signin.only_read")}}
+	return []page.Block{{
+		Kind:   page.Note,
+		ID:     "only_read",
+		Weight: page.Warning,
+		Glyph:  "key",
+		Text:   phrase.T("signin.only_read"),
+	}}
 }
 
 // Brand returns the office's crest and colour.

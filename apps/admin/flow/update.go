@@ -22,6 +22,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	wasResting := isTick && m.isResting()
 	before, hadState := m.now, m.hasState
 	m, intents := dispatch(m, msg)
+
+	// Any message may change who is signed in or which page is shown, and the rest of the window follows that.
 	m = m.followSignedIn().ownDraft().leaveUnofferedTab().forgetPrivate()
 	m, intents = m.followOpens(intents)
 	m, onReturn := m.returnOnceApplied()
@@ -53,7 +55,8 @@ func (m Model) showsOverview() bool { return m.tab == section.Now && !m.needsSig
 
 // isResting reports whether the overview is shown, and nothing but the clock is about to change it.
 func (m Model) isResting() bool {
-	return m.showsOverview() && m.contact.Current && !m.screens.Alerting() && m.overview.Resting()
+	isInSight := m.showsOverview() && !m.screens.Alerting()
+	return isInSight && m.contact.Current && m.overview.Resting()
 }
 
 func dispatch(m Model, msg Msg) (Model, []Intent) {
@@ -61,7 +64,12 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 		if m, changed := m.changeLook(pressed.ID); changed {
 			m, intents := m.updateTabs(nil)
 			choice := m.look.Contrast.Choice
-			return m, append(intents, RememberLook{Lang: m.look.Chosen(), Contrast: choice.On, NoContrast: choice.Off, Zoom: m.zoom})
+			return m, append(intents, RememberLook{
+				Lang:       m.look.Chosen(),
+				Contrast:   choice.On,
+				NoContrast: choice.Off,
+				Zoom:       m.zoom,
+			})
 		}
 	}
 	switch msg := msg.(type) {

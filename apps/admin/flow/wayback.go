@@ -34,13 +34,18 @@ func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
 
 // returnOnceApplied turns back to Online when the settings that it sent for are in force, unless their page has more to say.
 func (m Model) returnOnceApplied() (Model, []Intent) {
-	switch back := m.wayBack; {
-	case back.to != section.Online || !m.showsSetup():
-	case m.setup.Changed():
+	back := m.wayBack
+	if back.to != section.Online || !m.showsSetup() {
+		return m, nil
+	}
+	if m.setup.Changed() {
 		if back.revision == 0 {
 			m.wayBack.revision = m.office.plan.Revision
 		}
-	case back.revision != 0 && m.office.plan.Revision > back.revision && m.setup.Home():
+		return m, nil
+	}
+	isApplied := back.revision != 0 && m.office.plan.Revision > back.revision
+	if isApplied && m.setup.Home() {
 		return m.open(section.Open{Entry: section.Online})
 	}
 	return m, nil

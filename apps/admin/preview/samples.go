@@ -55,7 +55,9 @@ func translated(c signage.Content, lang string) signage.Content {
 	c.Language = v
 	c.Place, c.Highlight = "", ""
 	c.Marks = nil
-	c.Title, c.Text = own(cmp.Or(c.Title.Own(v), i18n.Say(lang, phrase.T("editor.kind."+string(c.Kind))))), own(c.Text.Own(v))
+	kindName := i18n.Say(lang, phrase.T("editor.kind."+string(c.Kind)))
+	c.Title = own(cmp.Or(c.Title.Own(v), kindName))
+	c.Text = own(c.Text.Own(v))
 	c.Media = slices.Clone(c.Media)
 	for i := range c.Media {
 		c.Media[i].Caption, c.Media[i].Description = signage.Words{}, signage.Words{}
@@ -66,7 +68,8 @@ func translated(c signage.Content, lang string) signage.Content {
 	case signage.Outage:
 		c.Streets = say("street")
 	case signage.Table, signage.Chart:
-		c.Shape, d.Table = signage.Bars, signage.Grid{Header: strings.Split(say("headings"), ", ")}
+		c.Shape = signage.Bars
+		d.Table = signage.Grid{Header: strings.Split(say("headings"), ", ")}
 		for i, place := range places {
 			d.Table.Rows = append(d.Table.Rows, []string{place, strconv.Itoa(420 - 130*i)})
 		}
@@ -91,11 +94,12 @@ func translated(c signage.Content, lang string) signage.Content {
 
 func makeSamples(now time.Time) {
 	samples.at, samples.files = queue.At(now), map[signage.File][]byte{}
-	items, _ := screens.Week{Now: now, Put: func(data []byte) (signage.File, error) { // only Put can fail
+	put := func(data []byte) (signage.File, error) {
 		f := signage.File{Sum: "sample " + strconv.Itoa(len(samples.files))}
 		samples.files[f] = data
 		return f, nil
-	}}.Items()
+	}
+	items, _ := screens.Week{Now: now, Put: put}.Items() // only Put can fail
 	all, byID := map[signage.Kind]signage.Content{}, map[signage.ItemID]signage.Content{}
 	for _, i := range items {
 		all[i.Post.Content.Kind], byID[i.Item] = i.Post.Content, i.Post.Content
@@ -109,13 +113,25 @@ func makeSamples(now time.Time) {
 	all[signage.Document] = signage.Content{Untitled: true, Media: byID["floor-plan"].Media}
 	all[signage.Film] = signage.Content{Untitled: true, Media: []signage.Media{pictureOf("swimming"), pictureOf("swimming")}}
 	all[signage.Outage] = signage.Content{
-		Title: signage.Words{PL: "Brak wody"}, Topic: signage.Water, Streets: "ul. Polna\nul. Szkolna", At: tomorrow(8), Until: tomorrow(14),
+		Title:   signage.Words{PL: "Brak wody"},
+		Topic:   signage.Water,
+		Streets: "ul. Polna\nul. Szkolna",
+		At:      tomorrow(8),
+		Until:   tomorrow(14),
 	}
 	all[signage.News] = signage.Content{Title: signage.Words{PL: "Aktualności"}, Data: signage.Data{News: []signage.Story{
-		{Title: "Pływalnia znów otwarta", Text: "Remont zakończył się przed terminem.", At: samples.at, Picture: pictureOf("swimming")},
+		{
+			Title:   "Pływalnia znów otwarta",
+			Text:    "Remont zakończył się przed terminem.",
+			At:      samples.at,
+			Picture: pictureOf("swimming"),
+		},
 	}}}
-	all[signage.Warnings] = signage.Content{Title: signage.Words{PL: "Ostrzeżenia"}, Data: signage.Data{Warnings: []signage.Warning{
-		{Title: signage.Words{PL: "Silny wiatr"}, Level: signage.Orange, From: tomorrow(8), Until: tomorrow(20)},
-	}}}
+	all[signage.Warnings] = signage.Content{
+		Title: signage.Words{PL: "Ostrzeżenia"},
+		Data: signage.Data{Warnings: []signage.Warning{
+			{Title: signage.Words{PL: "Silny wiatr"}, Level: signage.Orange, From: tomorrow(8), Until: tomorrow(20)},
+		}},
+	}
 	samples.byKind = all
 }

@@ -16,8 +16,25 @@ type density struct {
 
 // densities are tried in turn: the type gets smaller before anything is left out. The last holds any statement.
 var densities = []density{
-	{11, 99, 99}, {10, 99, 99}, {9, 99, 99}, {8.5, 99, 99}, {8, 99, 99}, {7.5, 99, 99}, {7, 99, 99},
-	{7, 16, 40}, {7, 12, 30}, {7, 10, 24}, {7, 8, 20}, {7, 8, 16}, {7, 6, 14}, {7, 4, 14}, {7, 3, 14}, {7, 2, 14}, {7, 2, 10}, {7, 1, 10}, {7, 1, 6},
+	{11, 99, 99},
+	{10, 99, 99},
+	{9, 99, 99},
+	{8.5, 99, 99},
+	{8, 99, 99},
+	{7.5, 99, 99},
+	{7, 99, 99},
+	{7, 16, 40},
+	{7, 12, 30},
+	{7, 10, 24},
+	{7, 8, 20},
+	{7, 8, 16},
+	{7, 6, 14},
+	{7, 4, 14},
+	{7, 3, 14},
+	{7, 2, 14},
+	{7, 2, 10},
+	{7, 1, 10},
+	{7, 1, 6},
 }
 
 // typesetter sets a statement, or only measures it.
@@ -74,7 +91,8 @@ func (t *typesetter) part(part screen.StatementPart) {
 	rows := part.Rows
 	half := t.maxRows / 2
 	if len(rows) > t.maxRows+1 {
-		rows, t.isShortened = slices.Concat(rows[:half], [][2]phrase.Text{{phrase.Words("…")}}, rows[len(rows)-half:]), true
+		rows = slices.Concat(rows[:half], [][2]phrase.Text{{phrase.Words("…")}}, rows[len(rows)-half:])
+		t.isShortened = true
 	}
 	const gap = 4
 	label, pad := summaryWidth*part.Share, t.size*0.07
@@ -95,7 +113,8 @@ func (t *typesetter) text(text phrase.Text, f textStyle, x, width float64, maxLi
 	t.setFont(f.style, f.size, f.colour)
 	lines, height := t.SplitText(t.say(text), width), f.size*leading*1.05
 	if len(lines) > maxLines {
-		lines, t.isShortened = append(lines[:maxLines-1], t.truncate(strings.Join(lines[maxLines-1:maxLines+1], " "), width)), true
+		lines = append(lines[:maxLines-1], t.truncate(strings.Join(lines[maxLines-1:maxLines+1], " "), width))
+		t.isShortened = true
 	}
 	for i, line := range lines {
 		if t.isDrawing {

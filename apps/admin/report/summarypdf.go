@@ -51,10 +51,10 @@ func (p *pdfWriter) fill(colour [3]int, b box) {
 
 // textStyle is how a text is set.
 type textStyle struct {
-	style  string
+	style  string // "B" for bold
 	size   float64
 	colour [3]int
-	align  string
+	align  string // "L", "C" or "R"
 }
 
 // drawText sets a text in the middle of a box's height. One that does not fit gets up to a quarter smaller, and is then cut.
@@ -106,9 +106,12 @@ func (p *pdfWriter) firstPage(s *screen.Summary) {
 	p.drawText(p.say(s.Basis), textStyle{"", smallSize, soft, "L"}, p.nextStrip(7))
 	p.nextStrip(2)
 
-	room, rows := summaryBottom-p.GetY()+partGap, 1 // the last table needs no gap
+	// The rankings' rows share the room that their headings leave.
+	room := summaryBottom - p.GetY() + partGap // the last table needs no gap
+	rows := 1
 	for _, t := range s.Rankings {
-		room, rows = room-headingHeight-headHeight-partGap, rows+len(t.Rows)
+		room = room - headingHeight - headHeight - partGap
+		rows += len(t.Rows)
 	}
 	for _, t := range s.Rankings {
 		p.compactTable(t, numberWidth, headHeight, min(8, room/float64(rows)))
@@ -146,7 +149,8 @@ func (p *pdfWriter) heading(t screen.Table) {
 func (p *pdfWriter) heat(t screen.Table) {
 	const label, seam = 24.0, 0.5
 	p.heading(t)
-	width, largest := min(numberWidth, (summaryWidth-label)/float64(len(t.Columns)-1)), maxNumber(t)
+	width := min(numberWidth, (summaryWidth-label)/float64(len(t.Columns)-1))
+	largest := maxNumber(t)
 	cell := func(row box, i int) box {
 		return box{row.x + label + float64(i)*width + seam, row.y, width - seam, row.h - seam}
 	}
@@ -220,6 +224,8 @@ func (p *pdfWriter) secondPage(s *screen.Summary) {
 	p.drawText(joined(p.say, s.Office, s.Period, s.Subject), textStyle{"", bodySize, soft, "L"}, p.nextStrip(8))
 	rest := s.Numbers
 	rest.Rows = rest.Rows[len(s.Cards):]
+
+	// The chart gets the height that the three parts below it leave: the heat map, the other numbers and the terms.
 	below := 3*(partGap+headingHeight) + termHeight*float64(len(s.Terms.Rows)) + rowHeight*float64(len(s.Heat.Rows)+len(rest.Rows)+2)
 	if hasChart(s.Timeline) {
 		p.heading(s.Timeline)

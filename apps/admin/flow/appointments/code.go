@@ -16,7 +16,8 @@ func OfCode(item string) bool { return strings.HasPrefix(item, codeItem) }
 
 // CodeHit returns the appointment whose code a text is, or the search for a telephone number.
 func (m Model) CodeHit(text string, w section.Window) (section.Hit, bool) {
-	s, open := m.session(w), section.Open{Entry: section.Appointments, Item: codeItem + text}
+	s := m.session(w)
+	open := section.Open{Entry: section.Appointments, Item: codeItem + text}
 	if b, found := m.bookings.ByCode(strings.Join(strings.Fields(text), "")); found {
 		return section.Hit{Open: open, Name: phrase.Words(s.When(b.At) + " · " + s.Services(b))}, true
 	}
@@ -28,7 +29,7 @@ func (m *Model) openCodeHit(item string, w section.Window) []Intent {
 	*m = m.withList(inDiary)
 	s := m.session(w)
 	intents := m.diary.Search(s, strings.TrimPrefix(item, codeItem))
-	if m.diary.HasSide() { // Enter would save it
+	if m.diary.HasSide() { // Enter would save the open card, and not open what was found
 		return intents
 	}
 	return append(intents, m.diary.Enter(s)...)

@@ -31,17 +31,26 @@ func (m *Model) onNews(n feed.News) {
 	q, bookings := &n.State.Queue, m.bookings.Updated(n.State)
 	m.bookings, m.usesPINs = &bookings, n.State.People.Guarded(&q.Plan)
 	m.office = &queue.State{
-		Now: q.Now, Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops), Evacuation: q.Evacuation, Level: bookings.Level,
+		Now:        q.Now,
+		Plan:       q.Plan,
+		Previous:   q.Previous,
+		Day:        q.Day,
+		Stops:      slices.Clone(q.Stops),
+		Evacuation: q.Evacuation,
+		Level:      bookings.Level,
 	}
 	m.office.Day.Hours = slices.Clone(q.Day.Hours)
 }
 
+// session returns what the diary needs to know of the office and the user. The token for a new appointment comes
+// from the secret seed and the count of inputs, so that Update needs no randomness.
 func (m *Model) session(w section.Window) session.Session {
 	const tokenLength = 26 // as of crypto/rand.Text
 	sum := sha256.Sum256(fmt.Append(nil, m.seed, "/", m.inputs))
+	token := booking.Token(base32.StdEncoding.EncodeToString(sum[:])[:tokenLength])
 	return session.Session{
 		Office: m.office, Bookings: m.bookings, Viewer: booking.Viewer{NoPINs: !m.usesPINs, Person: w.Who}, Forbids: w.Forbids,
-		Now: w.Now, Lang: w.Lang, Current: w.Current, NewToken: booking.Token(base32.StdEncoding.EncodeToString(sum[:])[:tokenLength]),
+		Now: w.Now, Lang: w.Lang, Current: w.Current, NewToken: token,
 	}
 }
 
@@ -69,12 +78,19 @@ func (m Model) Stranded(w section.Window) []booking.Booking {
 func (pb *pageBuilder) diaryPage() {
 	s := pb.session(pb.w)
 	wide := pb.diary.Page(s)
-	pb.Page = page.Page{Name: fmt.Sprintf("appointments-%s-%d", wide.Name, pb.finds), Focus: wide.Focus, Left: wide.Left, Line: wide.Line}
+	pb.Page = page.Page{
+		Name:  fmt.Sprintf("appointments-%s-%d", wide.Name, pb.finds),
+		Focus: wide.Focus,
+		Left:  wide.Left,
+		Line:  wide.Line,
+	}
 	side, isOpen := pb.diary.Side(s)
 	back := func() { pb.diary.Escape(s) }
 	if isOpen {
 		pb.Page.Name = fmt.Sprintf("appointments-%s-%d", side.Name, pb.diary.SideFocusNo())
-		pb.Page.Share, pb.Page.Focus, pb.Page.Buttons = diaryShare, side.Focus, side.Buttons
+		pb.Page.Share = diaryShare
+		pb.Page.Focus = side.Focus
+		pb.Page.Buttons = side.Buttons
 		if side.Focus == "" {
 			pb.Page.Focus = diary.GridID
 		}
@@ -82,7 +98,12 @@ func (pb *pageBuilder) diaryPage() {
 			pb.Page.Line = side.Line
 		}
 		pb.UseRightColumn()
-		pb.Add(page.Block{Kind: page.Toolbar, ID: "side", Text: side.Title, Items: []screen.Item{pb.Button("close", phrase.T("agenda.close"), back)}})
+		pb.Add(page.Block{
+			Kind:  page.Toolbar,
+			ID:    "side",
+			Text:  side.Title,
+			Items: []screen.Item{pb.Button("close", phrase.T("agenda.close"), back)},
+		})
 		pb.SmallPrint(side.Subtitle)
 		pb.AddAll(side.Left...)
 	}
@@ -91,7 +112,8 @@ func (pb *pageBuilder) diaryPage() {
 	}
 	if b, waits := pb.diary.LateBooking(s); waits {
 		pb.UseColumn(&pb.Page.Top)
-		pb.Caution(phrase.T("agenda.booked_late", "Code", phrase.Code(b.Code)), pb.Button("late", phrase.T("agenda.open"), func() { pb.add(pb.diary.Open(s, b.ID)) }))
+		open := pb.Button("late", phrase.T("agenda.open"), func() { pb.add(pb.diary.Open(s, b.ID)) })
+		pb.Caution(phrase.T("agenda.booked_late", "Code", phrase.Code(b.Code)), open)
 	}
 	pb.addDiaryKeys(s, strings.HasSuffix(side.Name, "/cancel"))
 }
@@ -128,8 +150,10 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 	})
 	bind("move", "displaced.do_move", moveKey, func() {
 		_, isMoving := pb.diary.Card.Allows(s, card.DayAfter)
-		switch b, _ := pb.diary.Selected(s); {
-		case pb.diary.ShowsCalls() && !pb.diary.HasSide() && b.Trouble != "" && !s.IsDisplaced(s.SeatOf(b)):
+		b, _ := pb.diary.Selected(s)
+		isOnCallList := pb.diary.ShowsCalls() && !pb.diary.HasSide()
+		switch {
+		case isOnCallList && b.Trouble != "" && !s.IsDisplaced(s.SeatOf(b)): // it keeps its time, so the key ticks it off
 			pb.add(pb.diary.Update(s, page.Pressed{ID: diary.TickID}))
 		case isMoving && pb.inputs == pb.movedAt+1: // a double press has chosen no time
 			pb.movedAt++

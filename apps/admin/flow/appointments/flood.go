@@ -61,7 +61,8 @@ func (pb *pageBuilder) reopenButton(c booking.EndFlood) screen.Item {
 	if len(c.Cancel) == 0 {
 		return pb.Bind(page.Primary(id, phrase.T("flood.do_reopen"), "check"), send)
 	}
-	return builder.Danger(pb.Button(id, phrase.Plural("flood.do_cancel", len(c.Cancel)), pb.onSecondPress(id, phrase.T("flood.line_again"), send)))
+	askAndSend := pb.onSecondPress(id, phrase.T("flood.line_again"), send)
+	return builder.Danger(pb.Button(id, phrase.Plural("flood.do_cancel", len(c.Cancel)), askAndSend))
 }
 
 // tickAllButton sets or clears all ticks.

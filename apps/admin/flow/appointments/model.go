@@ -67,7 +67,11 @@ type Model struct {
 // New returns the initial model. seed is a random secret, from which new appointments get their tokens.
 func New(seed string) Model {
 	return Model{
-		nav: nav.New[string, job]("appointments", "appointments"), list: inDiary, seed: seed, office: new(queue.State), bookings: new(session.Bookings),
+		nav:      nav.New[string, job]("appointments", "appointments"),
+		list:     inDiary,
+		seed:     seed,
+		office:   new(queue.State),
+		bookings: new(session.Bookings),
 	}
 }
 

@@ -32,7 +32,10 @@ func Hits() []section.Hit {
 		return section.Hit{Open: section.Open{Entry: section.Appointments, Item: item}, Name: phrase.T(name)}
 	}
 	return []section.Hit{
-		hit(ToRing, "diary.to_ring"), hit(ToRing, "appointments.unreached"), hit(Signing, "appointments.interpreter"), hit(Flooded, "appointments.flooded"),
+		hit(ToRing, "diary.to_ring"),
+		hit(ToRing, "appointments.unreached"),
+		hit(Signing, "appointments.interpreter"),
+		hit(Flooded, "appointments.flooded"),
 	}
 }
 
@@ -75,11 +78,15 @@ func (pb *pageBuilder) addTabs() {
 		pb.Tab(list, label, list == pb.list, false, func() { *pb.Model = pb.withList(list) })
 	}
 	for _, list := range []string{Signing, Flooded} {
-		label, count := phrase.T("appointments."+list), len(pb.peopleIn(list, pb.w).People)
+		label := phrase.T("appointments." + list)
+		count := len(pb.peopleIn(list, pb.w).People)
+		isOpenFlood := list == Flooded && pb.calendar.Flood() != 0
+		isNeeded := count > 0 || list == pb.list || isOpenFlood
+		if !isNeeded {
+			continue
+		}
 		if count > 0 {
 			label = phrase.Words(fmt.Sprintf("%s (%d)", i18n.Say(pb.w.Lang, label), count))
-		} else if list != pb.list && (list == Signing || pb.calendar.Flood() == 0) {
-			continue
 		}
 		if pb.Page.Tabs == nil {
 			add(inDiary, phrase.T("diary.tab"))

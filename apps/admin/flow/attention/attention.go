@@ -68,7 +68,8 @@ func (m Model) Pending(all []section.Concern) []section.Concern {
 	return slices.DeleteFunc(all, func(c section.Concern) bool {
 		isRepeat := listed[c.Cause]
 		listed[c.Cause] = true
-		return isRepeat || c.Notice.Kind != "" && slices.Contains(m.acknowledged, c.Notice)
+		isAcknowledged := c.Notice.Kind != "" && slices.Contains(m.acknowledged, c.Notice)
+		return isRepeat || isAcknowledged
 	})
 }
 
@@ -82,6 +83,7 @@ func (m Model) acceptance(c section.Concern) (all []office.Command) {
 	return all
 }
 
+// rank is higher for a more severe concern. Within one severity, news ranks above what lasts.
 func rank(c section.Concern) int {
 	switch {
 	case c.IsAccepted:
@@ -94,14 +96,20 @@ func rank(c section.Concern) int {
 
 // Headline returns the pending concern that the status line shows. One that lasts gives way to any news.
 func Headline(pending []section.Concern) section.Concern {
-	return pending[max(0, slices.IndexFunc(pending, func(c section.Concern) bool { return !c.Lasts }))]
+	for _, c := range pending {
+		if !c.Lasts {
+			return c
+		}
+	}
+	return pending[0]
 }
 
 // Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.
 // One that is missing counts as over only if the window knows how the office is. Only a person who is told of
 // everything may read that all is well.
 func (m Model) Showing(pending []section.Concern, isKnown, isToldAll bool) Model {
-	m.shown, m.isComplete = slices.Clone(m.shown), isKnown && isToldAll
+	m.shown = slices.Clone(m.shown)
+	m.isComplete = isKnown && isToldAll
 	for i := range m.shown {
 		m.shown[i].isOver = m.shown[i].isOver || isKnown
 	}
@@ -148,13 +156,19 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 		for i, r := range e.Remedies {
 			note.Items = append(note.Items, pb.remedyButton(e, strconv.Itoa(i), r))
 		}
-		if c := (machines.AcknowledgeNotice{Notice: e.Notice}); e.Notice.Kind != "" && m.level >= office.Needs(c) {
-			note.Items = append(note.Items, pb.remedyButton(e, "acknowledge", section.Remedy{Label: phrase.T("attention.do_acknowledge"), Command: c}))
+		acknowledge := section.Remedy{
+			Label:   phrase.T("attention.do_acknowledge"),
+			Command: machines.AcknowledgeNotice{Notice: e.Notice},
+		}
+		if e.Notice.Kind != "" && m.level >= office.Needs(acknowledge.Command) {
+			note.Items = append(note.Items, pb.remedyButton(e, "acknowledge", acknowledge))
 		}
 		if e.IsAccepted {
 			note.Text = phrase.T("attention.accepted", "Risk", i18n.Say(w.Lang, e.Text))
 		} else if all := m.acceptance(e.Concern); all != nil && m.level >= office.Needs(all[0]) {
-			accept := pb.Button(e.Cause+":accept", phrase.T("attention.do_accept"), func() { pb.intents = pb.nav.Send(struct{}{}, all...) })
+			accept := pb.Button(e.Cause+":accept", phrase.T("attention.do_accept"), func() {
+				pb.intents = pb.nav.Send(struct{}{}, all...)
+			})
 			note.Items = append(note.Items, pb.restricted(accept, e, all[0]))
 		}
 		pb.Add(note)

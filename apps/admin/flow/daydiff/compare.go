@@ -50,7 +50,7 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 		if !existed {
 			continue
 		}
-		// Any other unit only follows its building, whose changes are told already.
+		// A unit that only follows its building is left out, since the building has a line already.
 		hasOwnHours := old.HasHours() || u.HasHours()
 		hasEntries := c.before.namesUnit(u.ID) || c.after.namesUnit(u.ID)
 		if hasOwnHours || hasEntries || old.Site != u.Site {

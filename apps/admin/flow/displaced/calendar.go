@@ -53,7 +53,9 @@ func (c Calendar) SeenBy(who plan.PersonID, list []booking.Booking) []booking.Bo
 
 // SeesAll reports whether a person sees that much of every service's appointments.
 func (c Calendar) SeesAll(who plan.PersonID, least booking.Visibility) bool {
-	return !slices.ContainsFunc(c.queue.Plan.Services, func(s plan.Service) bool { return c.Sees(who, booking.Booking{Service: s.ID}) < least })
+	return !slices.ContainsFunc(c.queue.Plan.Services, func(s plan.Service) bool {
+		return c.Sees(who, booking.Booking{Service: s.ID}) < least
+	})
 }
 
 // Stranded returns those who are without a place now, by time.
@@ -99,7 +101,9 @@ func (c Calendar) moves(p *plan.Plan, now queue.Moment) (toBuilding, toRoom []bo
 
 // Expects reports whether somebody has a coming appointment for a service.
 func (c Calendar) Expects(id plan.ServiceID, now queue.Moment) bool {
-	return slices.ContainsFunc(c.bookings.Bookings, func(b booking.Booking) bool { return b.Service == id && b.Phase == booking.Booked && b.At >= now })
+	return slices.ContainsFunc(c.bookings.Bookings, func(b booking.Booking) bool {
+		return b.Service == id && b.Phase == booking.Booked && b.At >= now
+	})
 }
 
 func byTime(a, b booking.Booking) int { return cmp.Compare(a.At, b.At) }
@@ -136,7 +140,10 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 			after.Day.Open = false
 		case queue.ChangeHours:
 			after.Day.Opens, after.Day.Closes = command.Opens, command.Closes
-			after.Day.Break, after.Day.Later, after.Day.Hours, after.Day.ByPlan = command.Break, command.Later, command.Hours, command.ByPlan
+			after.Day.Break = command.Break
+			after.Day.Later = command.Later
+			after.Day.Hours = command.Hours
+			after.Day.ByPlan = command.ByPlan
 		case queue.StopService:
 			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until, Pause: command.Pause}}, after.Stops...)
 		}
@@ -144,6 +151,7 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 	return except(c.bookings.CalledOff(&after, now), c.Stranded(now))
 }
 
+// except removes from list, in place, the bookings that others has too.
 func except(list, others []booking.Booking) []booking.Booking {
 	known := make(map[booking.ID]bool, len(others))
 	for _, b := range others {
@@ -170,5 +178,7 @@ func (c Calendar) Flooded(now queue.Moment) (list []booking.Booking) {
 
 // On returns a day's appointments, without the places that are only held for somebody.
 func (c Calendar) On(d calendar.Date) []booking.Booking {
-	return slices.DeleteFunc(slices.Clone(c.bookings.On(d)), func(b booking.Booking) bool { return b.Phase == booking.Held || b.Phase == booking.Proposed })
+	return slices.DeleteFunc(slices.Clone(c.bookings.On(d)), func(b booking.Booking) bool {
+		return b.Phase == booking.Held || b.Phase == booking.Proposed
+	})
 }

@@ -47,7 +47,12 @@ func (m Model) Person(l List) (booking.Booking, bool) {
 	if len(l.People) == 0 {
 		return booking.Booking{}, false
 	}
-	return l.People[max(0, slices.IndexFunc(l.People, func(b booking.Booking) bool { return b.ID == m.chosen }))], true
+	for _, b := range l.People {
+		if b.ID == m.chosen {
+			return b, true
+		}
+	}
+	return l.People[0], true
 }
 
 // WithoutContacts keeps only the selection.
@@ -56,7 +61,9 @@ func (m Model) WithoutContacts() Model { return Model{chosen: m.chosen} }
 // hiddenContacts returns the bookings whose contacts are not shown yet, as many as one question may have.
 func (m Model) hiddenContacts(l List) (ids []booking.ID) {
 	for _, b := range l.People {
-		if _, asked := m.contacts[b.ID]; !asked && b.Contact.CanReach() && !b.Lost && len(ids) < trace.MaxContacts {
+		_, asked := m.contacts[b.ID]
+		hasContact := b.Contact.CanReach() && !b.Lost
+		if hasContact && !asked && len(ids) < trace.MaxContacts {
 			ids = append(ids, b.ID)
 		}
 	}

@@ -16,7 +16,13 @@ import (
 // AddPreview fills p, the page of b, with the list of those whom a change would displace. Its owner adds
 // the buttons that go back and that save the change.
 func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.PersonID, forbids refusal.Check, ask func(OpenContacts)) {
-	*p = page.Page{Name: "displaced", Title: phrase.T("displaced.title"), Share: 0.64, Focus: TableID, Top: []page.Block{Warning(l.People)}}
+	*p = page.Page{
+		Name:  "displaced",
+		Title: phrase.T("displaced.title"),
+		Share: 0.64,
+		Focus: TableID,
+		Top:   []page.Block{Warning(l.People)},
+	}
 	losers := slices.DeleteFunc(slices.Clone(l.People), func(one booking.Booking) bool {
 		return slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == one.ID })
 	})
@@ -53,7 +59,9 @@ func (m *Model) AddTable(b *builder.Builder, l List, when func(queue.Moment) str
 
 // AddContactTable is AddTable for people to call.
 func (m *Model) AddContactTable(b *builder.Builder, l List) *page.Block {
-	return m.AddTable(b, l, l.Briefly, phrase.T("appointments.contact"), func(one booking.Booking) page.Cell { return page.Cell{Text: m.Reach(one)} })
+	return m.AddTable(b, l, l.Briefly, phrase.T("appointments.contact"), func(one booking.Booking) page.Cell {
+		return page.Cell{Text: m.Reach(one)}
+	})
 }
 
 // AddContactsButton adds the button that shows the contacts, while any are hidden. It passes its intent to ask.

@@ -15,7 +15,10 @@ import (
 func (c Calendar) After(command office.Command, p *plan.Plan, now queue.Moment, zone *time.Location) *queue.State {
 	q := &queue.State{Now: now, Plan: c.queue.Plan, Day: c.queue.Day, Stops: slices.Clone(c.queue.Stops), Level: c.queue.Level}
 	q.Day.Hours = slices.Clone(q.Day.Hours)
-	if followsPlan := q.Day.Open && q.Day.ByPlan; !followsPlan && q.Day.Date != "" {
+
+	// A day that was closed or given its hours by hand does not follow the plan, but an entry's command may amend it.
+	followsPlan := q.Day.Open && q.Day.ByPlan
+	if !followsPlan && q.Day.Date != "" {
 		q.Index()
 		switch command := command.(type) { // a refused one amends nothing
 		case queue.SaveEntry:
@@ -37,10 +40,13 @@ func (c Calendar) After(command office.Command, p *plan.Plan, now queue.Moment, 
 
 // Changes returns who loses a time in the result of After, and whose withdrawn appointment stands again.
 func (c Calendar) Changes(after *queue.State, now queue.Moment) (lost, restored []booking.Booking) {
-	stranded, placeless := c.Stranded(now), c.bookings.Displaced(&after.Plan, now)
+	stranded := c.Stranded(now)
+	placeless := c.bookings.Displaced(&after.Plan, now)
 	placeless = append(placeless, except(c.bookings.CalledOff(after, now), placeless)...)
 	toBuilding, _ := c.moves(&after.Plan, now)
 	lost = except(slices.Concat(placeless, except(toBuilding, placeless)), stranded)
 	slices.SortStableFunc(lost, byTime)
-	return lost, slices.DeleteFunc(except(stranded, placeless), func(b booking.Booking) bool { return !b.Withdrawn })
+	placedAgain := except(stranded, placeless)
+	restored = slices.DeleteFunc(placedAgain, func(b booking.Booking) bool { return !b.Withdrawn })
+	return lost, restored
 }

@@ -96,7 +96,12 @@ func (c Calendar) RoomNotes(p *plan.Plan, now queue.Moment) []page.Block {
 	if len(moved) == 0 {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "new_room", Weight: page.Info, Text: phrase.T("dates.new_room", "Number", strconv.Itoa(len(moved)))}}
+	return []page.Block{{
+		Kind:   page.Note,
+		ID:     "new_room",
+		Weight: page.Info,
+		Text:   phrase.T("dates.new_room", "Number", strconv.Itoa(len(moved))),
+	}}
 }
 
 // Reach says how a person can be reached, as far as that is known.

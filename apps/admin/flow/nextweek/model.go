@@ -79,7 +79,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m.nav.Reset()
 	}
 	m.w = w
-	if o, _ := m.nav.Update(msg); o != nil && o.Done {
+	o, _ := m.nav.Update(msg)
+	if o != nil && o.Done {
 		return m, []Intent{o.Job}
 	}
 	switch msg := msg.(type) {
@@ -141,7 +142,8 @@ func (m Model) refresh(force bool) (Model, []Intent) {
 		return m, nil
 	}
 	b := basis{m.plan.Version(), m.sealedDays, m.monday()}
-	if b == m.basis && !force || m.forbidden() != nil {
+	isDue := force || b != m.basis
+	if !isDue || m.forbidden() != nil {
 		return m, nil
 	}
 	m.lastWork = Work{m.lastWork.No + 1, staffing.Request{Plan: m.plan, Zone: m.w.Zone, First: b.first, Booked: m.booked}}
@@ -157,15 +159,18 @@ func (m Model) monday() calendar.Date { return staffing.NextMonday(m.today()) }
 // exportRecord is the audit trail's record of a printout. Seeing the page takes the same right.
 func (m Model) exportRecord() trace.RecordExport {
 	record := trace.ExportOf(trace.Figures, "")
-	record.From, record.To = m.monday().String(), m.monday().AddDays(6).String()
+	record.From = m.monday().String()
+	record.To = m.monday().AddDays(6).String()
 	return record
 }
 
 func (m Model) forbidden() *queue.Refusal { return m.w.Forbids(m.exportRecord()) }
 
 func (m Model) isPrintable() bool {
-	return m.week != nil && len(m.week.Days) > 0 && m.forbidden() == nil &&
-		slices.ContainsFunc(m.week.Departments, func(d staffing.Department) bool { return !d.TooLittle })
+	if m.week == nil || len(m.week.Days) == 0 || m.forbidden() != nil {
+		return false
+	}
+	return slices.ContainsFunc(m.week.Departments, func(d staffing.Department) bool { return !d.TooLittle })
 }
 
 // onPressed passes a press to its button.

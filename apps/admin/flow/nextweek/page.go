@@ -28,7 +28,12 @@ type pageBuilder struct {
 // buildPage builds the page.
 func (m *Model) buildPage() *pageBuilder {
 	pb := &pageBuilder{Model: m}
-	pb.Page = page.Page{Name: name, Title: phrase.T("frame.next_week"), Subtitle: phrase.Words(m.period(m.monday())), Line: m.nav.Line()}
+	pb.Page = page.Page{
+		Name:     name,
+		Title:    phrase.T("frame.next_week"),
+		Subtitle: phrase.Words(m.period(m.monday())),
+		Line:     m.nav.Line(),
+	}
 	pb.Builder = builder.New(&pb.Page)
 	if why := m.whyNoFigures(); why != nil {
 		pb.AddAll(why...)
@@ -71,7 +76,10 @@ func (pb *pageBuilder) addWeek() {
 // whyNoFigures says why there are no figures, if so.
 func (m Model) whyNoFigures() []page.Block {
 	blocks := func(kind page.Kind, weight page.Weight, text phrase.Text) []page.Block {
-		return []page.Block{{Kind: page.Body, ID: "about", Text: phrase.T("nextweek.about")}, {Kind: kind, ID: "why", Weight: weight, Text: text}}
+		return []page.Block{
+			{Kind: page.Body, ID: "about", Text: phrase.T("nextweek.about")},
+			{Kind: kind, ID: "why", Weight: weight, Text: text},
+		}
 	}
 	switch {
 	case m.forbidden() != nil:
@@ -97,7 +105,13 @@ func tooFewDaysText(days int) phrase.Text {
 }
 
 func (m Model) weekTable() page.Block {
-	b := page.Block{Kind: page.Table, ID: "week", Bare: true, Text: phrase.T("nextweek.whole"), Columns: []page.Column{{Head: phrase.T("nextweek.department")}}}
+	b := page.Block{
+		Kind:    page.Table,
+		ID:      "week",
+		Bare:    true,
+		Text:    phrase.T("nextweek.whole"),
+		Columns: []page.Column{{Head: phrase.T("nextweek.department")}},
+	}
 	for _, d := range m.week.Days {
 		b.Columns = append(b.Columns, page.Column{Head: m.dayName(d.Date)})
 	}

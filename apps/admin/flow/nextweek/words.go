@@ -62,7 +62,8 @@ const redMark = " !"
 
 // waitsText sets a day's expected wait beside the real one.
 func (m Model) waitsText(o staffing.Outlook) phrase.Text {
-	unit, real := " "+m.say(phrase.T("common.brief.in_minutes")), strconv.Itoa(minutes(o.Real))
+	unit := " " + m.say(phrase.T("common.brief.in_minutes"))
+	real := strconv.Itoa(minutes(o.Real))
 	text := strconv.Itoa(minutes(o.Expected)) + unit
 	switch {
 	case o.Expected == staffing.Unknown && o.Real == staffing.Unknown:
@@ -139,7 +140,8 @@ func (m Model) targetText() []phrase.Text {
 
 // basisText says what the figures rest on.
 func (m Model) basisText() []phrase.Text {
-	all, booked := append(m.targetText(), phrase.Plural("nextweek.basis", m.week.PastDays)), 0
+	all := append(m.targetText(), phrase.Plural("nextweek.basis", m.week.PastDays))
+	booked := 0
 	for _, d := range m.week.Days {
 		booked += d.Booked
 	}

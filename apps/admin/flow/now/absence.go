@@ -9,6 +9,6 @@ import (
 // closedByAbsence reports whether absences close all of these services that have a desk, and there is one.
 func (m Model) closedByAbsence(services ...plan.ServiceID) bool {
 	s := &m.office.Queue
-	return s.Day.Open && slices.ContainsFunc(services, s.ClosedByAbsence) &&
-		!slices.ContainsFunc(services, func(id plan.ServiceID) bool { return s.Plan.Served(id) && !s.ClosedByAbsence(id) })
+	isStaffed := func(id plan.ServiceID) bool { return s.Plan.Served(id) && !s.ClosedByAbsence(id) }
+	return s.Day.Open && slices.ContainsFunc(services, s.ClosedByAbsence) && !slices.ContainsFunc(services, isStaffed)
 }

@@ -119,15 +119,19 @@ func (m Model) targetModels(a actionKind) iter.Seq[Model] {
 		target := m.withAction(a)
 		switch a {
 		case showMessage:
-			for target.form.hall = range m.hallChoices() {
+			for hall := range m.hallChoices() {
+				target.form.hall = hall
 				if !yield(target) {
 					return
 				}
 			}
 		case startHelp:
 			for _, other := range m.office.Queue.Plan.Departments {
+				if other.ID == m.department {
+					continue
+				}
 				target.form.helper = other.ID
-				if other.ID != m.department && !yield(target) {
+				if !yield(target) {
 					return
 				}
 			}
@@ -156,7 +160,8 @@ func (pb *pageBuilder) actionPage() {
 		pb.AddAll(pb.calendar.Summary(pb.displacedBy(d), pb.who, pb.lang)...)
 	}
 	confirm := pb.Button("do", phrase.T("now.yes."+string(pb.action)), func() { pb.confirm(d) })
-	confirm.Primary, confirm.Off = true, len(d.commands) == 0 && d.fault.Empty()
+	confirm.Primary = true
+	confirm.Off = len(d.commands) == 0 && d.fault.Empty()
 	if why := pb.whyForbidden(d); !why.Empty() {
 		pb.Note(page.Warning, why).Glyph = "key"
 		confirm.Off = true

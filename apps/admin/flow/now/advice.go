@@ -42,7 +42,9 @@ type advisorState struct {
 }
 
 func (c advisorState) withState(s *queue.State, level int) advisorState {
-	c.options, c.simulate, c.hasNews = advice.Options(s, s.Now), nil, true
+	c.options = advice.Options(s, s.Now)
+	c.simulate = nil
+	c.hasNews = true
 	if level < office.Needs(queue.AskDesk{}) {
 		c.options = slices.DeleteFunc(c.options, func(o advice.Option) bool { return o.Desk != "" })
 	}
@@ -85,11 +87,14 @@ func (m Model) AskForAdvice(current bool) (Model, []Intent) {
 		m.nav.GoHome()
 		m.nav.Inform(phrase.T("advice.gone"))
 	}
-	isDue := !c.isReady() || c.hasNews && m.now.Since(c.askedAt).Abs() >= TryEvery
+	isOutdated := c.hasNews && m.now.Since(c.askedAt).Abs() >= TryEvery
+	isDue := isOutdated || !c.isReady()
 	if !c.Advice.Given() || c.isBusy || !isDue {
 		return m, nil
 	}
-	c.askedAt, c.hasNews, c.isBusy = m.now, false, true
+	c.askedAt = m.now
+	c.hasNews = false
+	c.isBusy = true
 	return m, []Intent{Try{c.simulate, c.Advice.Move}}
 }
 
@@ -132,7 +137,8 @@ func (pb *pageBuilder) adviceAndButton() (phrase.Text, screen.Item) {
 		pb.sendAtOnce(d)
 	})
 	reason := phrase.Plural("advice.queue", a.Waiting, "Department", pb.shortNameOf(advice.QueueOf(a.Move)))
-	return phrase.Words(pb.say(reason) + " " + pb.say(phrase.T(key, args...))), primary(disabledBy(pb.whyForbidden(d), follow))
+	text := pb.say(reason) + " " + pb.say(phrase.T(key, args...))
+	return phrase.Words(text), primary(disabledBy(pb.whyForbidden(d), follow))
 }
 
 // gainsAndLosses says what the advice would save, and who would lose by it.

@@ -44,7 +44,8 @@ func (m Model) chartHours() (first, last int) {
 func (m Model) ticketsByHour() page.Block {
 	f := m.figures
 	b := page.Block{Kind: page.Chart, ID: "by_hour", Half: true, Text: phrase.T("now.figures.by_hour")}
-	today, usual := screen.Series{Name: phrase.T("now.figures.today")}, screen.Series{Name: phrase.T("now.figures.usual")}
+	today := screen.Series{Name: phrase.T("now.figures.today")}
+	usual := screen.Series{Name: phrase.T("now.figures.usual")}
 	first, last := m.chartHours()
 	for hour := first; hour <= last; hour++ {
 		inHour := func(r *figures.Report) int { return issuedBetween(r, 60*hour, 60*hour+60) }
@@ -77,7 +78,8 @@ func (m Model) cards() []page.Row {
 	served := page.Row{Text: phrase.T("now.figures.served"), End: none}
 	if f.today != nil {
 		all := &f.today.All
-		tickets.End, served.End = phrase.Words(itoa(all.Issued)), phrase.Words(itoa(all.People))
+		tickets.End = phrase.Words(itoa(all.Issued))
+		served.End = phrase.Words(itoa(all.People))
 		if all.Wait.Count > 0 {
 			wait.End = briefMinutes((all.Wait.Mean + 30) / 60)
 		}

@@ -18,7 +18,10 @@ import (
 
 func (pb *pageBuilder) addCloseFields() {
 	pb.addStopFields()
-	if !pb.hasCalendar() || len(pb.shownStatus().waiting) == 0 && !pb.form.endsServing {
+	if !pb.hasCalendar() {
+		return
+	}
+	if len(pb.shownStatus().waiting) == 0 && !pb.form.endsServing { // nobody waits, so there is nothing to ask
 		return
 	}
 	name := func(ends bool) phrase.Text {
@@ -37,7 +40,11 @@ func (m Model) newEntryID() plan.EntryID {
 // closure returns the entry that closes the department for today.
 func (m Model) closure() plan.CalendarEntry {
 	today, _ := m.today()
-	return plan.CalendarEntry{What: plan.Closed, When: calendar.Between(today, today), Who: plan.Subjects{Departments: []plan.DepartmentID{m.department}}}
+	return plan.CalendarEntry{
+		What: plan.Closed,
+		When: calendar.Between(today, today),
+		Who:  plan.Subjects{Departments: []plan.DepartmentID{m.department}},
+	}
 }
 
 // withClosure makes a decision close the department by an entry.
@@ -53,7 +60,8 @@ func (m Model) withClosure(d decision) decision {
 		d.effects = append(d.effects, effect)
 	}
 	version := m.office.Queue.Plan.CalendarVersion + 1
-	d.commands, d.undo = []office.Command{queue.SaveEntry{Entry: e}}, []office.Command{queue.RemoveEntry{Entry: e.ID, Version: version}}
+	d.commands = []office.Command{queue.SaveEntry{Entry: e}}
+	d.undo = []office.Command{queue.RemoveEntry{Entry: e.ID, Version: version}}
 	d.isInEffect = func(s *queue.State) bool {
 		stored, _ := s.Plan.Entry(e.ID)
 		return stored.Version == version
@@ -74,10 +82,15 @@ func (m Model) dutiesDespite(closure plan.CalendarEntry) (ids []plan.EntryID) {
 		closure.Cancels = duties
 		return p.WithEntry(closure).On(m.planned.Date)
 	}
-	return slices.DeleteFunc(ids, func(duty plan.EntryID) bool { // cancelling needs the right to the duty
+
+	// Cancelling a duty needs the right to it, so one is left out if keeping it changes none of the closed services.
+	// Whoever closes the tax department thus needs no right to the registry's duty.
+	return slices.DeleteFunc(ids, func(duty plan.EntryID) bool {
 		i := slices.Index(all, duty)
-		closed, kept := cancelling(all), cancelling(slices.Concat(all[:i], all[i+1:]))
-		return !slices.ContainsFunc(p.ServicesOf(closure), func(id plan.ServiceID) bool { return kept.Service(id).Planned != closed.Service(id).Planned })
+		closed := cancelling(all)
+		kept := cancelling(slices.Concat(all[:i], all[i+1:]))
+		isKeptOpen := func(id plan.ServiceID) bool { return kept.Service(id).Planned != closed.Service(id).Planned }
+		return !slices.ContainsFunc(p.ServicesOf(closure), isKeptOpen)
 	})
 }
 
@@ -96,8 +109,10 @@ func (m Model) departmentCloses() (last queue.Moment) {
 func (m Model) closuresNow() (all []plan.CalendarEntry) {
 	own, minute := m.closure(), calendar.TimeOfDay(m.minuteOfDay(m.now))
 	for _, e := range m.planned.Entries() {
-		isOwn := e.What == own.What && e.When.Bounds() == own.When.Bounds() && reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
-		if isOwn && (!e.During.Valid() || e.During.Holds(minute, minute+1)) {
+		closesOnlyToday := e.What == own.What && e.When.Bounds() == own.When.Bounds()
+		isOfDepartment := reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
+		holdsNow := !e.During.Valid() || e.During.Holds(minute, minute+1)
+		if closesOnlyToday && isOfDepartment && holdsNow {
 			all = append(all, *e)
 		}
 	}

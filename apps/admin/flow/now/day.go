@@ -28,11 +28,16 @@ func (m Model) hoursDecision() decision {
 	change := queue.Rescheduled(&s.Plan, s.Day, hours, m.cfg.Zone)
 	d := decision{
 		addFields: (*pageBuilder).addHoursField,
-		commands:  []office.Command{change}, done: phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
-		undo: []office.Command{queue.ChangeHours(s.Day.Again())}, undone: phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
+		commands:  []office.Command{change},
+		done:      phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
+		undo:      []office.Command{queue.ChangeHours(s.Day.Again())},
+		undone:    phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
 		isInEffect: func(s *queue.State) bool {
-			return s.Day.Amended == nil && // or undoing would override a later entry
-				s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break && s.Day.Later == change.Later
+			if s.Day.Amended != nil { // undoing would override a later entry
+				return false
+			}
+			hasSameBreaks := s.Day.Break == change.Break && s.Day.Later == change.Later
+			return hasSameBreaks && s.Day.Opens == change.Opens && s.Day.Closes == change.Closes
 		},
 	}
 	service, ownBreak, hasSecondBreak := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
@@ -58,7 +63,8 @@ func (m Model) hoursEffects(hours calendar.Span, closes queue.Moment) []phrase.T
 	}
 	n, last := 0, queue.Moment(0)
 	for _, w := range m.waits.tickets {
-		n, last = n+1, max(last, w.Ends)
+		n++
+		last = max(last, w.Ends)
 	}
 	if n > 0 {
 		effects = append(effects, phrase.Plural("now.effect.hours_waiting", n, "Time", m.clock(last)))

@@ -37,7 +37,9 @@ func (pb *pageBuilder) helpButton(key string) screen.Item {
 // closeButton closes the department, or reopens it if staff have stopped all its services or closed it for today.
 func (pb *pageBuilder) closeButton(key string) screen.Item {
 	action := closeDepartment
-	if running, stops := pb.splitByStop(); len(running) == 0 && len(stops) > 0 || pb.closuresNow() != nil {
+	running, stops := pb.splitByStop()
+	isAllStopped := len(running) == 0 && len(stops) > 0
+	if isAllStopped || pb.closuresNow() != nil {
 		action = reopenDepartment
 	}
 	return pb.actionButton("shut", action, key)
@@ -111,7 +113,12 @@ func (m Model) ticketNote(t queue.Ticket) phrase.Text {
 }
 
 func (pb *pageBuilder) deskTable(selected plan.DeskID) page.Block {
-	b := page.Block{Kind: page.Table, ID: "desks", Empty: phrase.T("now.no_desks"), Columns: []page.Column{column("desk"), column("does")}}
+	b := page.Block{
+		Kind:    page.Table,
+		ID:      "desks",
+		Empty:   phrase.T("now.no_desks"),
+		Columns: []page.Column{column("desk"), column("does")},
+	}
 	for _, place := range pb.office.Queue.Plan.Desks {
 		if place.Department == pb.department {
 			b.Rows = append(b.Rows, pb.deskRow(place, selected))
@@ -213,7 +220,9 @@ func (m Model) issuingText(id plan.ServiceID) (phrase.Text, bool) {
 	if text := m.plannedText(id); offer.Refusal != nil && !text.Empty() {
 		return text, false
 	}
-	return offerText(offer), offer.Refusal != nil && slices.Contains([]queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}, offer.Refusal.Code)
+	troubles := []queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}
+	isWarning := offer.Refusal != nil && slices.Contains(troubles, offer.Refusal.Code)
+	return offerText(offer), isWarning
 }
 
 // offerText says that tickets are being issued, or why they are not.

@@ -16,7 +16,11 @@ func (pb *pageBuilder) addDetails(table page.Block, name phrase.Text, facts []pa
 	pb.Add(table)
 	pb.UseRightColumn()
 	pb.Heading(name)
-	pb.Add(page.Block{Kind: page.Facts, ID: "facts", Rows: slices.DeleteFunc(facts, func(r page.Row) bool { return r.End.Empty() })})
+	pb.Add(page.Block{
+		Kind: page.Facts,
+		ID:   "facts",
+		Rows: slices.DeleteFunc(facts, func(r page.Row) bool { return r.End.Empty() }),
+	})
 	lastReason := ""
 	for _, it := range actions {
 		if it.Detail != nil && it.Detail[0].Key != lastReason {
@@ -82,7 +86,10 @@ func (pb *pageBuilder) servicePage() {
 func (pb *pageBuilder) deskPage() {
 	place, _ := pb.office.Queue.Plan.Desk(pb.desk)
 	d, _ := pb.office.Queue.Desk(pb.desk)
-	facts := []page.Row{fact("now.fact_room", phrase.Words(pb.planned.DeskLocation(place).Room)), fact("now.head.does", pb.deskActivity(d))}
+	facts := []page.Row{
+		fact("now.fact_room", phrase.Words(pb.planned.DeskLocation(place).Room)),
+		fact("now.head.does", pb.deskActivity(d)),
+	}
 	var actions []screen.Item
 	if d.Taken() {
 		facts = append(facts, fact("now.fact_clerk", phrase.Words(d.Clerk)), fact("now.fact_works_since", phrase.Words(pb.clock(d.Since))))

@@ -57,10 +57,16 @@ func (pb *pageBuilder) entryNote(id, key string, entries []*plan.CalendarEntry, 
 		label, open = "usual.do_entry", section.OpenEntry{Entry: *entries[0]}
 	}
 	button := pb.Button(id, phrase.T(label), func() { pb.intents = []Intent{open} })
-	return page.Block{Kind: page.Note, ID: "note_" + id, Glyph: "calendar", Text: phrase.T(key, "Entries", text), Items: []screen.Item{button}}
+	return page.Block{
+		Kind:  page.Note,
+		ID:    "note_" + id,
+		Glyph: "calendar",
+		Text:  phrase.T(key, "Entries", text),
+		Items: []screen.Item{button},
+	}
 }
 
-// isAboutQueues leaves out what only units have entered.
+// isAboutQueues reports whether an entry names anything but units, which have no queues.
 func isAboutQueues(e *plan.CalendarEntry) bool {
 	who := e.Who
 	who.Units = nil
@@ -71,7 +77,9 @@ func isAboutQueues(e *plan.CalendarEntry) bool {
 func (m Model) isAboutDepartment(e *plan.CalendarEntry) bool {
 	all := plan.CalendarEntry{Who: e.Who}
 	all.Who.Desks = slices.Concat(e.Who.Desks, e.StandIns)
-	return slices.ContainsFunc(m.office.Queue.Plan.ServicesOf(all), func(id plan.ServiceID) bool { return m.departmentOf(id) == m.department })
+	return slices.ContainsFunc(m.office.Queue.Plan.ServicesOf(all), func(id plan.ServiceID) bool {
+		return m.departmentOf(id) == m.department
+	})
 }
 
 // longerEntry returns the entry that does for longer what the form does for today, and the label of the way there.
@@ -91,7 +99,10 @@ func (m Model) longerEntry() (e plan.CalendarEntry, label string) {
 	case showMessage:
 		e.What, e.Who = plan.OnlySentence, m.placeOfMessage()
 	case startHelp:
-		e.What, e.Who.Desks, e.StandIns, label = plan.Away, m.onlyDesk(m.department), m.onlyDesk(m.form.helper), "now.do_stand_in"
+		e.What = plan.Away
+		e.Who.Desks = m.onlyDesk(m.department)
+		e.StandIns = m.onlyDesk(m.form.helper)
+		label = "now.do_stand_in"
 	}
 	return e, label
 }

@@ -21,7 +21,8 @@ func (m Model) hallChoices() [][]plan.HallID {
 	var each [][]plan.HallID
 	var all []plan.HallID
 	for _, h := range m.office.Queue.Plan.Halls {
-		each, all = append(each, []plan.HallID{h.ID}), append(all, h.ID)
+		each = append(each, []plan.HallID{h.ID})
+		all = append(all, h.ID)
 	}
 	if len(each) > 1 {
 		return append([][]plan.HallID{all}, each...)
@@ -43,7 +44,11 @@ func (pb *pageBuilder) addMessageFields() {
 	if choices := pb.hallChoices(); len(choices) > 1 {
 		var options []builder.Option
 		for i, halls := range choices {
-			options = append(options, builder.Option{Label: pb.hallsName(halls), On: i == pb.form.hall, Choose: func() { setter(pb, &pb.form.hall)(i) }})
+			options = append(options, builder.Option{
+				Label:  pb.hallsName(halls),
+				On:     i == pb.form.hall,
+				Choose: func() { setter(pb, &pb.form.hall)(i) },
+			})
 		}
 		pb.Choice("hall", "now.field_hall", options)
 	}
@@ -77,11 +82,19 @@ func (m Model) shownMessages() (list []queue.Message) {
 
 // showMessageDecision returns the decision to show a message in halls.
 func (m Model) showMessageDecision() decision {
-	d := decision{addFields: (*pageBuilder).addMessageFields, done: phrase.T("now.done.message"), undone: phrase.T("now.done.clear")}
+	d := decision{
+		addFields: (*pageBuilder).addMessageFields,
+		done:      phrase.T("now.done.message"),
+		undone:    phrase.T("now.done.clear"),
+	}
 	if len(m.shownMessages()) > 0 {
 		d.undone = phrase.T("now.done.message_before")
 	}
-	text := plan.Names{PL: strings.TrimSpace(m.form.text.PL), EN: strings.TrimSpace(m.form.text.EN), UK: strings.TrimSpace(m.form.text.UK)}
+	text := plan.Names{
+		PL: strings.TrimSpace(m.form.text.PL),
+		EN: strings.TrimSpace(m.form.text.EN),
+		UK: strings.TrimSpace(m.form.text.UK),
+	}
 	switch {
 	case text.Only(m.office.Queue.Plan.Lang()) == "":
 		d.fault = phrase.T("now.fault_no_text", "In", i18n.InLanguage(m.lang, m.office.Queue.Plan.Lang()))
@@ -113,7 +126,11 @@ func (m Model) restoreMessage(id plan.HallID) office.Command {
 func (m Model) clearMessageDecision() decision { return m.decisionToClear(m.shownMessages()) }
 
 func (m Model) decisionToClear(messages []queue.Message) decision {
-	d := decision{effects: []phrase.Text{phrase.T("now.effect.clear")}, done: phrase.T("now.done.clear"), undone: phrase.T("now.done.message_before")}
+	d := decision{
+		effects: []phrase.Text{phrase.T("now.effect.clear")},
+		done:    phrase.T("now.done.clear"),
+		undone:  phrase.T("now.done.message_before"),
+	}
 	for _, message := range messages {
 		d.effects = append(d.effects, phrase.T("now.message_now", "Text", message.Text.In(m.lang)))
 		d.commands = append(d.commands, queue.ClearMessage{Hall: message.Hall})

@@ -162,7 +162,8 @@ func (m Model) Home() bool { return m.nav.AtHome() }
 func (m Model) Resting() bool {
 	line := m.nav.Line()
 	isNoticeExpiring := !line.Text.Empty() && line.Weight == page.Info
-	return m.Home() && !m.forecasts.Due() && !m.canUndo() && !m.nav.Busy() && !isNoticeExpiring
+	hasRecentJob := m.nav.Busy() || m.canUndo() || isNoticeExpiring
+	return m.Home() && !m.forecasts.Due() && !hasRecentJob
 }
 
 // Page describes what is shown now.

@@ -68,10 +68,17 @@ func (pb *pageBuilder) addDepartmentTable() {
 		Kind: page.Table, ID: departmentsID, Rows: builder.Map(statuses, pb.departmentRow),
 		Whole: len(statuses) <= 20, // in a low window, what stands below gives way
 		Columns: []page.Column{
-			column("department"), numberColumn("waiting"), numberColumn("longest"), column("wait"), column("desks"), extraColumn("trend"),
+			column("department"),
+			numberColumn("waiting"),
+			numberColumn("longest"),
+			column("wait"),
+			column("desks"),
+			extraColumn("trend"),
 		},
 		Items: []screen.Item{
-			pb.Button("show", phrase.T("now.do_show"), func() { pb.nav.Open(atDepartment) }), pb.helpButton(""), pb.closeButton(""),
+			pb.Button("show", phrase.T("now.do_show"), func() { pb.nav.Open(atDepartment) }),
+			pb.helpButton(""),
+			pb.closeButton(""),
 		},
 	})
 }
@@ -82,18 +89,30 @@ func (m Model) departmentRow(status departmentStatus) page.Row {
 	if waiting > 0 {
 		longest = waitCell(status.longest, status.longestTone())
 	}
-	return page.Row{ID: string(status.ID), Letter: status.letter, Text: m.shortText(status.Department), On: status.ID == m.department, Cells: []page.Cell{
-		{Text: phrase.Words(itoa(waiting)), Order: int64(waiting)},
-		longest,
-		{Text: m.outlookText(status), Order: int64(status.medianWait), Tone: status.outlookTone()},
-		{Text: outOf(status.openDesks, status.desks), Order: int64(status.openDesks)},
-		{Trend: trend, Order: int64(waiting - trend[0])},
-	}}
+	return page.Row{
+		ID:     string(status.ID),
+		Letter: status.letter,
+		Text:   m.shortText(status.Department),
+		On:     status.ID == m.department,
+		Cells: []page.Cell{
+			{Text: phrase.Words(itoa(waiting)), Order: int64(waiting)},
+			longest,
+			{Text: m.outlookText(status), Order: int64(status.medianWait), Tone: status.outlookTone()},
+			{Text: outOf(status.openDesks, status.desks), Order: int64(status.openDesks)},
+			{Trend: trend, Order: int64(waiting - trend[0])},
+		},
+	}
 }
 
 // clerkTable lists the occupied desks of the whole office.
 func (pb *pageBuilder) clerkTable() page.Block {
-	b := page.Block{Kind: page.Table, ID: "clerks", Half: true, Empty: phrase.T("now.nobody_works"), Columns: []page.Column{column("who"), column("does")}}
+	b := page.Block{
+		Kind:    page.Table,
+		ID:      "clerks",
+		Half:    true,
+		Empty:   phrase.T("now.nobody_works"),
+		Columns: []page.Column{column("who"), column("does")},
+	}
 	for _, place := range pb.office.Queue.Plan.Desks {
 		if d, _ := pb.office.Queue.Desk(place.ID); d.Taken() {
 			b.Rows = append(b.Rows, pb.deskRow(place, pb.desk))

@@ -29,10 +29,22 @@ type pageBuilder struct {
 func (m *Model) buildPage() *pageBuilder {
 	s, at := &pageBuilder{Model: m}, m.nav.Current()
 	s.Builder = builder.New(&s.Page)
-	map[place]func(){
-		atOverview: s.overviewPage, atDepartment: s.departmentPage, atTicket: s.ticketPage, atService: s.servicePage,
-		atDesk: s.deskPage, atAction: s.actionPage, atAdvice: s.advicePage,
-	}[at]()
+	switch at {
+	case atOverview:
+		s.overviewPage()
+	case atDepartment:
+		s.departmentPage()
+	case atTicket:
+		s.ticketPage()
+	case atService:
+		s.servicePage()
+	case atDesk:
+		s.deskPage()
+	case atAction:
+		s.actionPage()
+	case atAdvice:
+		s.advicePage()
+	}
 	s.Page.Name = "now-" + cmp.Or(s.Page.Name, string(at))
 	s.Page = m.nav.Complete(s.Page, m.title)
 	s.addUndoButton()
@@ -64,7 +76,8 @@ func (pb *pageBuilder) backButton() screen.Item {
 func (pb *pageBuilder) actionButton(id string, a actionKind, key string) screen.Item {
 	b := pb.Button(id, a.label(), func() { *pb.Model = pb.openForm(a) })
 	b = disabledBy(pb.whyForbiddenEverywhere(a), b)
-	b.Value, b.Off = key, b.Off || !pb.isPossible(a)
+	b.Value = key
+	b.Off = b.Off || !pb.isPossible(a)
 	return b
 }
 

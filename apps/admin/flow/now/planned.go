@@ -26,12 +26,18 @@ type plannedService struct {
 }
 
 func (s plannedService) isClosedByEntry() bool {
-	return !s.Hours.Valid() && (s.Entry != "" && s.IsOffered() || s.Why == plan.OutOfSeason)
+	if s.Hours.Valid() {
+		return false
+	}
+	return s.Why == plan.OutOfSeason || (s.Entry != "" && s.IsOffered())
 }
 
 func (m Model) withPlannedDay() Model {
 	today, _ := m.today()
-	if m.office == nil || m.planned.Date == today && m.planned.version == m.office.Queue.Plan.Version() {
+	if m.office == nil {
+		return m
+	}
+	if m.planned.Date == today && m.planned.version == m.office.Queue.Plan.Version() {
 		return m
 	}
 	p := m.office.Queue.Plan
@@ -54,7 +60,8 @@ func (m Model) plannedText(services ...plan.ServiceID) phrase.Text {
 		if r := m.waits.offers[id].Refusal; r != nil && r.Code == queue.ByAppointment {
 			return phrase.T("usual.appointments")
 		}
-		isAnyClosed, isAnyOpen = isAnyClosed || s.isClosedByEntry(), isAnyOpen || s.Hours.Valid()
+		isAnyClosed = isAnyClosed || s.isClosedByEntry()
+		isAnyOpen = isAnyOpen || s.Hours.Valid()
 	}
 	if isAnyClosed && !isAnyOpen {
 		return m.reopeningText(services...)
@@ -64,19 +71,21 @@ func (m Model) plannedText(services ...plan.ServiceID) phrase.Text {
 
 // reopeningText names the day on which the first of some services opens again, if anybody knows it.
 func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
-	days, text := plan.Days{Plan: &m.office.Queue.Plan}, phrase.T("now.state.closed")
+	days := plan.Days{Plan: &m.office.Queue.Plan}
+	text := phrase.T("now.state.closed")
 	var first calendar.Date
 	var gone int
 	for _, id := range services {
 		s := m.planned.services[id]
-		if s.ForGood && days.IsClosedForGood(id, m.planned.Date) {
+		switch {
+		case s.ForGood && days.IsClosedForGood(id, m.planned.Date):
 			gone++
 			if gone == len(services) {
 				return phrase.T("differs.closed_for_good")
 			}
-		} else if s.NoEnd && !s.ForGood {
+		case s.NoEnd && !s.ForGood: // until further notice
 			text = phrase.T("now.state.no_end")
-		} else if !s.isClosedByEntry() {
+		case !s.isClosedByEntry(): // withPlannedDay has looked ahead only for the others
 			s.reopens = days.NextOpen(id, m.planned.Date)
 		}
 		if !s.reopens.IsZero() && (first.IsZero() || s.reopens.Before(first)) {

@@ -12,7 +12,8 @@ import (
 // stopDecision returns the decision to stop issuing tickets for a service.
 func (m Model) stopDecision() decision {
 	id, name := m.service, m.serviceName(m.service)
-	effects := []phrase.Text{phrase.T("now.effect.stop", "Service", name), ticketHoldersText(m.countWaiting(id), m.office.Queue.Callers(m.now).Serve(id))}
+	isServed := m.office.Queue.Callers(m.now).Serve(id)
+	effects := []phrase.Text{phrase.T("now.effect.stop", "Service", name), ticketHoldersText(m.countWaiting(id), isServed)}
 	if until := m.until(); until > 0 {
 		effects[0] = phrase.T("now.effect.stop_until", "Service", name, "Time", m.clock(until))
 	} else if !m.hasDuration() {
@@ -58,7 +59,7 @@ func (m Model) resumeDecision() decision {
 	return d
 }
 
-// resumeCommands ends a service's stop, and that of its clerks if it holds beside it.
+// resumeCommands returns one command for each stop of a service, since its clerks' own may hold beside the manager's.
 func (m Model) resumeCommands(id plan.ServiceID) []office.Command {
 	stops := 0
 	for _, stop := range m.office.Queue.Stops {
@@ -94,8 +95,11 @@ func (m Model) splitByStop() (running []plan.ServiceID, stops []queue.Stop) {
 func (m Model) closeDepartmentDecision() decision {
 	args := m.titleArgs()
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.shut", args...)}, addFields: (*pageBuilder).addCloseFields, fault: m.stopFault(),
-		done: phrase.T("now.done.shut", args...), undone: phrase.T("now.done.reopen", args...),
+		effects:   []phrase.Text{phrase.T("now.effect.shut", args...)},
+		addFields: (*pageBuilder).addCloseFields,
+		fault:     m.stopFault(),
+		done:      phrase.T("now.done.shut", args...),
+		undone:    phrase.T("now.done.reopen", args...),
 	}
 	if until := m.until(); until > 0 {
 		d.effects[0] = phrase.T("now.effect.shut_until", append(args, "Time", m.clock(until))...)

@@ -53,7 +53,9 @@ const (
 // statuses returns the status of every department, in plan order.
 func (m Model) statuses() []departmentStatus {
 	s := &m.office.Queue
-	callers, waiting, unnoticed := s.Callers(m.now), m.waitingByDepartment(), m.unnoticed()
+	callers := s.Callers(m.now)
+	waiting := m.waitingByDepartment()
+	unnoticed := m.unnoticed()
 	all := make([]departmentStatus, len(s.Plan.Departments))
 	for i, d := range s.Plan.Departments {
 		all[i] = m.newStatus(d, callers, waiting[d.ID], unnoticed[d.ID])
@@ -127,7 +129,8 @@ func (m Model) expectedWait(status departmentStatus, id plan.ServiceID) phrase.T
 
 // addService merges a service's status and expected wait into its department's.
 func (m Model) addService(status *departmentStatus, service *plan.Service) {
-	status.services, status.letter = append(status.services, service.ID), cmp.Or(status.letter, service.Series)
+	status.services = append(status.services, service.ID)
+	status.letter = cmp.Or(status.letter, service.Series)
 	status.lastWorked = max(status.lastWorked, m.recent.lastServed[service.ID])
 	if _, stopped := m.office.Queue.Stopped(service.ID, m.now); stopped {
 		status.stoppedServices++
@@ -136,8 +139,8 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 		if b.From <= m.now {
 			status.lastWorked = max(status.lastWorked, b.To) // nobody is idle during a break
 		}
-		if b.Has(m.now) {
-			status.breakEnds = min(cmp.Or(status.breakEnds, b.To), b.To)
+		if b.Has(m.now) && (status.breakEnds == 0 || b.To < status.breakEnds) {
+			status.breakEnds = b.To
 		}
 	}
 	if early := m.office.Queue.Day.Of(service.ID).BeforeOpening(); !early.IsZero() && early.From <= m.now {
@@ -150,7 +153,8 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 	if !m.waits.isOffered(service.ID) {
 		return
 	}
-	status.isOffered, status.medianWait = true, max(status.medianWait, m.waits.medians[service.ID])
+	status.isOffered = true
+	status.medianWait = max(status.medianWait, m.waits.medians[service.ID])
 	if !m.waits.hasForecast(service.ID) {
 		return
 	}
@@ -166,17 +170,23 @@ const (
 	idleAfter = 10 * time.Minute // an open desk that lets somebody wait so long, with no ticket in hand, is not calling
 )
 
+// stateAt returns the most pressing reason why the department does not work as usual.
 func (status *departmentStatus) stateAt(now queue.Moment, day *queue.Day) state {
 	isDayOpen := day.Open
-	isAwaited := slices.ContainsFunc(status.waiting, func(t *queue.Ticket) bool { return !t.IsEarly(now) && !day.Of(t.Service).BeforeOpening().Has(now) })
-	switch isIdle := status.longest >= idleAfter && status.lastWorked <= now.Add(-idleAfter); {
+	// Whoever has come before an appointment or before the opening expects no call yet.
+	isAwaited := slices.ContainsFunc(status.waiting, func(t *queue.Ticket) bool {
+		return !t.IsEarly(now) && !day.Of(t.Service).BeforeOpening().Has(now)
+	})
+	shouldCall := isDayOpen && isAwaited && !status.isShut
+	isIdle := status.longest >= idleAfter && status.lastWorked <= now.Add(-idleAfter)
+	switch {
 	case status.isUnnoticed:
 		return nobodyCalls
 	case status.isAbsent && !isAwaited:
 		return absent
 	case isDayOpen && status.breakEnds != 0 && !status.isOffered:
 		return middayBreak
-	case isDayOpen && isAwaited && !status.isShut && (!status.isServed || isIdle):
+	case shouldCall && (!status.isServed || isIdle):
 		return nobodyCalls
 	case !isDayOpen || !status.isOffered:
 		return closed

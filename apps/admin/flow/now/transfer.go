@@ -63,8 +63,12 @@ func (pb *pageBuilder) addTransferFields() {
 		statuses[status.ID] = status
 	}
 	to := pb.Add(page.Block{
-		Kind: page.Select, ID: "to", Text: phrase.T("now.field_aim"), Hint: phrase.T("now.send_how." + string(kind)), Empty: phrase.T("now.choose"),
-		Rows: builder.Map(pb.destinations(), func(d destination.Place) page.Row { return pb.destinationRow(d, statuses) }),
+		Kind:  page.Select,
+		ID:    "to",
+		Text:  phrase.T("now.field_aim"),
+		Hint:  phrase.T("now.send_how." + string(kind)),
+		Empty: phrase.T("now.choose"),
+		Rows:  builder.Map(pb.destinations(), func(d destination.Place) page.Row { return pb.destinationRow(d, statuses) }),
 	})
 	if len(to.Rows) == 0 {
 		to.Off, to.Hint = true, phrase.T("now.send_none."+string(kind))
@@ -93,7 +97,8 @@ func (m Model) destinationRow(d destination.Place, statuses map[plan.DepartmentI
 		}
 	default:
 		row.Letter, row.Text = s.Series, m.localized(s.Name)
-		row.Detail, row.End = m.shortText(status.Department), m.expectedWait(status, s.ID)
+		row.Detail = m.shortText(status.Department)
+		row.End = m.expectedWait(status, s.ID)
 	}
 	return row
 }
@@ -135,7 +140,8 @@ func (m Model) describeTransfer(t queue.Ticket, to destination.Place) decision {
 	place, _ := m.office.Queue.Plan.Desk(to.Desk)
 	desk, _ := m.office.Queue.Desk(to.Desk)
 	person, _ := m.office.Queue.Plan.Person(to.Person)
-	key, args := "move", []string{
+	key := "move"
+	args := []string{
 		"Number", t.Number(), "Service", m.serviceName(to.Service), "Desk", itoa(place.Number), "Clerk", desk.Clerk, "Person", person.Name,
 		"Department", m.departmentName(m.departmentOf(to.Service)),
 	}

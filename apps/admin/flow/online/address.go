@@ -69,7 +69,13 @@ func (m *Model) saveAddress() {
 		m.retest()
 	case m.level >= plan.TownLevel && next.StartsUntold(&m.plan):
 		m.nav.Warn(phrase.T("online.privacy_first", "Step", i18n.Say(m.w.Lang, privacyStep.name())))
-	case m.plan.StatusPage() == "" || m.confirm("online.address_again"):
+	default:
+		if m.plan.StatusPage() != "" { // replacing an address takes a second press
+			isConfirmed := m.confirm("online.address_again")
+			if !isConfirmed {
+				return
+			}
+		}
 		m.send(job{phrase.T("online.saved"), page.Fields{webAddressID: typed}}, queue.AdoptPlan{Plan: next})
 	}
 }

@@ -19,7 +19,11 @@ const boardsPlace place = "boards"
 const boardsID = "boards"
 
 func boardsHit(lang string) section.Hit {
-	return section.Hit{Open: section.Open{Entry: section.Online, Item: boardsID}, Name: phrase.T("board.page"), Also: i18n.Say(lang, phrase.T("board.also"))}
+	return section.Hit{
+		Open: section.Open{Entry: section.Online, Item: boardsID},
+		Name: phrase.T("board.page"),
+		Also: i18n.Say(lang, phrase.T("board.also")),
+	}
 }
 
 // boardRows lists the halls and the desks by the names of their boards. The one that is shown is On.

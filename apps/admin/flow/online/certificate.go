@@ -67,6 +67,7 @@ func (m Model) certificateVerdict() verdict {
 	return working.because("online.certificate_works", "Issuer", c.Issuer, "Date", m.date(c.Ends))
 }
 
+// way returns the way to HTTPS that the user has chosen, or else the one in use, or else the one to propose.
 func (m Model) way() int {
 	if way, err := strconv.Atoi(m.typed[wayID]); err == nil {
 		return way
@@ -74,7 +75,9 @@ func (m Model) way() int {
 	switch r, _ := m.report(); {
 	case !r.Serving.HTTPS && (r.Chosen || m.isReachable()):
 		return behindProxy
-	case r.Serving.Automatic.Name != "", r.CanOrder && !r.Serving.HTTPS && remote.CertificateName(m.site().Hostname()) != "":
+	case r.Serving.Automatic.Name != "":
+		return automatic
+	case r.CanOrder && !r.Serving.HTTPS && remote.CertificateName(m.site().Hostname()) != "":
 		return automatic
 	}
 	return ownCertificate
@@ -148,7 +151,8 @@ func (m Model) savedPort() (id, port string) {
 	if m.way() == behindProxy {
 		id, port = proxyPortID, "8411"
 	}
-	if r, _ := m.report(); r.Serving.HTTPS == (id == portID) {
+	isForHTTPS := id == portID
+	if r, _ := m.report(); r.Serving.HTTPS == isForHTTPS { // the saved port is of the same kind
 		port = strings.TrimPrefix(r.Serving.Listen, usualHost(r.Serving)+":")
 	}
 	return id, port
@@ -190,16 +194,28 @@ func (m *Model) saveServing(anyway bool) {
 	}
 	portField, saved := m.savedPort()
 	s.Listen = readListen(strings.TrimSpace(m.value(portField, saved)), usualHost(*s))
-	switch {
-	case way == ownCertificate && c.Files == nil && (!r.Serving.HTTPS || r.Serving.Automatic.Name != ""):
+	hasOwnCertificate := r.Serving.HTTPS && r.Serving.Automatic.Name == ""
+	if way == ownCertificate && c.Files == nil && !hasOwnCertificate {
 		m.reject(certificateID, "online.want_file")
-	case s.Listen == "":
-		m.reject(portField, "online.want_port")
-	case way == automatic && !m.prepareOrder(s):
-	case !s.HTTPS && r.Serving.HTTPS && !m.confirm("online.proxy_again"):
-	default:
-		m.sendChange(c, wayID, certificateID, keyID, chainID, keyPasswordID, portID, proxiesID, proxyPortID, consentID)
+		return
 	}
+	if s.Listen == "" {
+		m.reject(portField, "online.want_port")
+		return
+	}
+	if way == automatic {
+		isPrepared := m.prepareOrder(s)
+		if !isPrepared {
+			return
+		}
+	}
+	if r.Serving.HTTPS && !s.HTTPS {
+		isConfirmed := m.confirm("online.proxy_again")
+		if !isConfirmed {
+			return
+		}
+	}
+	m.sendChange(c, wayID, certificateID, keyID, chainID, keyPasswordID, portID, proxiesID, proxyPortID, consentID)
 }
 
 // readListen takes a port, perhaps after the address of one network card. It returns "" for anything else.

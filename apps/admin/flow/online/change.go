@@ -67,7 +67,8 @@ func (m *Model) onChanged(c Changed) {
 	}
 	// Until the next test, the form must not fall back to the old values.
 	if r, known := m.tests.Reports[c.Change.Computer.ID]; known {
-		r.Serving, r.Statement = *cmp.Or(c.Change.Serving, &r.Serving), *cmp.Or(c.Change.Statement, &r.Statement)
+		r.Serving = *cmp.Or(c.Change.Serving, &r.Serving)
+		r.Statement = *cmp.Or(c.Change.Statement, &r.Statement)
 		r.Chosen = r.Chosen || c.Change.Serving != nil
 		m.tests.Reports = maps.Clone(m.tests.Reports)
 		m.tests.Reports[c.Change.Computer.ID] = r

@@ -148,7 +148,8 @@ func (m *Model) onNews(s *office.State) {
 	m.computers, m.hasOnlineBooking = nil, false
 	for i := range s.Machines.Machines {
 		if one := &s.Machines.Machines[i]; one.Role == machines.Web && one.Belongs() && !s.Machines.Outgoing(one.ID) { // its successor needs the settings
-			m.computers, m.joinFile = append(m.computers, Computer{ID: one.ID, Name: one.Name, Key: one.Key}), ""
+			m.computers = append(m.computers, Computer{ID: one.ID, Name: one.Name, Key: one.Key})
+			m.joinFile = ""
 		}
 	}
 	for i := 0; i < len(s.Bookings.Bookings) && !m.hasOnlineBooking; i++ {

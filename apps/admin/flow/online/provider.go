@@ -19,9 +19,13 @@ func mailFormOf(v booking.MailServer) mailForm {
 	f := mailForm{provider: v.OAuth.Provider, from: v.From}
 	switch f.provider {
 	case "":
-		f.address, f.user, f.trust = v.Address, v.User, v.Trust
+		f.address = v.Address
+		f.user = v.User
+		f.trust = v.Trust
 	case booking.Microsoft, booking.MicrosoftSMTP:
-		f.tenant, f.application, f.trust = v.OAuth.Tenant, v.OAuth.Client, v.Trust
+		f.tenant = v.OAuth.Tenant
+		f.application = v.OAuth.Client
+		f.trust = v.Trust
 	}
 	return f
 }
@@ -61,12 +65,15 @@ func (s mailState) typedProviderServer() booking.MailServer {
 	v := booking.MailServer{From: strings.TrimSpace(f.from), Trust: f.trust, OAuth: booking.OAuth{Provider: f.provider}}
 	switch {
 	case f.provider != booking.Google:
-		v.OAuth.Tenant, v.OAuth.Client = strings.TrimSpace(f.tenant), strings.TrimSpace(f.application)
+		v.OAuth.Tenant = strings.TrimSpace(f.tenant)
+		v.OAuth.Client = strings.TrimSpace(f.application)
 	case f.keyPath() == "":
 		v.OAuth.Client = saved.OAuth.Client
 	}
 	if v.OAuth == saved.OAuth && v.From == saved.From {
-		v.Address, v.User, v.Password = saved.Address, saved.User, saved.Password
+		v.Address = saved.Address
+		v.User = saved.User
+		v.Password = saved.Password
 	}
 	return v
 }
@@ -97,7 +104,9 @@ func (pb *pageBuilder) providerChoice() {
 		return
 	}
 	names := map[booking.MailProvider]phrase.Text{
-		"": phrase.T("online.provider_own"), booking.Microsoft: phrase.Words("Microsoft 365"), booking.Google: phrase.Words("Google"),
+		"":                phrase.T("online.provider_own"),
+		booking.Microsoft: phrase.Words("Microsoft 365"),
+		booking.Google:    phrase.Words("Google"),
 	}
 	name := func(p booking.MailProvider) phrase.Text { return names[p] }
 	pb.Choice("provider", "online.field.provider", builder.OneOf(pb.mail.form.company(), pb.chooseProvider, name, "", booking.Microsoft, booking.Google))

@@ -135,7 +135,11 @@ func (pb *pageBuilder) smsForm() {
 }
 
 func (m *Model) turnSMSOff() {
-	if m.sms.checkTag == 0 && m.confirm("online.line_sms_off_again") {
+	if m.sms.checkTag != 0 {
+		return
+	}
+	isConfirmed := m.confirm("online.line_sms_off_again")
+	if isConfirmed {
 		m.sms.failed = SMSChecked{}
 		m.send(job{notice: phrase.T("online.line_sms_off")}, booking.SetSMSAccount{})
 	}
@@ -151,7 +155,11 @@ func (m *Model) saveSMS() {
 	m.isWarned = false
 	typed := func(id string) string { return strings.TrimSpace(m.value(id, m.savedSMS()[id])) }
 	saved := m.sms.account
-	a := booking.SMSAccount{Abroad: m.smsSite() == foreignSite, Sender: typed(smsSenderID), Country: strings.TrimLeft(typed(smsCountryID), "+0 ")}
+	a := booking.SMSAccount{
+		Abroad:  m.smsSite() == foreignSite,
+		Sender:  typed(smsSenderID),
+		Country: strings.TrimLeft(typed(smsCountryID), "+0 "),
+	}
 	if a.Abroad == saved.Abroad {
 		a.Token = saved.Token
 	}

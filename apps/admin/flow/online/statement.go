@@ -38,9 +38,14 @@ const (
 
 func statementFields(s *remote.Statement) []statementField {
 	return []statementField{
-		{"contact", wordsKind, true, &s.Contact}, {"email", mailboxKind, true, &s.Email}, {"phone", wordsKind, true, &s.Phone},
-		{"published", dateKind, true, &s.Published}, {"reviewed", dateKind, false, &s.Reviewed},
-		{"buildings", linkKind, false, &s.Buildings}, {"sign_language", linkKind, false, &s.SignLanguage}, {"easy_to_read", linkKind, false, &s.EasyToRead},
+		{id: "contact", kind: wordsKind, value: &s.Contact, isRequired: true},
+		{id: "email", kind: mailboxKind, value: &s.Email, isRequired: true},
+		{id: "phone", kind: wordsKind, value: &s.Phone, isRequired: true},
+		{id: "published", kind: dateKind, value: &s.Published, isRequired: true},
+		{id: "reviewed", kind: dateKind, value: &s.Reviewed},
+		{id: "buildings", kind: linkKind, value: &s.Buildings},
+		{id: "sign_language", kind: linkKind, value: &s.SignLanguage},
+		{id: "easy_to_read", kind: linkKind, value: &s.EasyToRead},
 	}
 }
 
@@ -92,7 +97,8 @@ func (m Model) savedText(e statementField) string {
 
 func (pb *pageBuilder) statementField(e statementField) {
 	b := pb.field(e.id, pb.savedText(e))
-	b.Required, b.Half = e.isRequired, e.kind != linkKind && e.id != "contact"
+	b.Required = e.isRequired
+	b.Half = e.kind != linkKind && e.id != "contact"
 	if e.kind == linkKind {
 		b.MaxLength = maxLink
 	}
@@ -131,7 +137,8 @@ func (pb *pageBuilder) statementForm() {
 func (m *Model) publish(s remote.Statement) {
 	var ids []string
 	for _, e := range statementFields(&s) {
-		text, ok := plan.Tidy(plaintext.Decode(m.value(e.id, m.savedText(e)))), !e.isRequired
+		text := plan.Tidy(plaintext.Decode(m.value(e.id, m.savedText(e))))
+		ok := !e.isRequired
 		if text != "" {
 			text, ok = e.kind.read(text, m.today())
 		}
@@ -140,7 +147,8 @@ func (m *Model) publish(s remote.Statement) {
 			m.reject(e.id, string(e.kind))
 			return
 		}
-		*e.value, ids = text, append(ids, e.id)
+		*e.value = text
+		ids = append(ids, e.id)
 	}
 	m.sendChange(Change{Statement: &s}, ids...)
 }
@@ -163,7 +171,11 @@ func (k valueKind) read(text string, today calendar.Date) (string, bool) {
 			text = "https://" + text
 		}
 		u, err := url.Parse(text)
-		return text, err == nil && len(text) <= maxLink && u.User == nil && strings.Contains(u.Host, ".") && (u.Scheme == "https" || u.Scheme == "http")
+		if err != nil || len(text) > maxLink {
+			return text, false
+		}
+		isWebPage := u.Scheme == "https" || u.Scheme == "http"
+		return text, isWebPage && u.User == nil && strings.Contains(u.Host, ".")
 	}
 	return text, utf8.RuneCountInString(text) <= maxWords
 }

@@ -11,7 +11,11 @@ import (
 // trustPage shows the fingerprint of a certificate that no authority has signed. Neither button is
 // the default: Enter must not answer for the user.
 func (pb *pageBuilder) trustPage() {
-	pb.Page = page.Page{Title: phrase.T("online.title_trust"), Subtitle: phrase.Words(pb.mail.typedServer().Address), Focus: builder.BackID}
+	pb.Page = page.Page{
+		Title:    phrase.T("online.title_trust"),
+		Subtitle: phrase.Words(pb.mail.typedServer().Address),
+		Focus:    builder.BackID,
+	}
 	lead := "online.trust_lead"
 	if pb.mail.form.trust != "" {
 		lead = "online.trust_changed"

@@ -40,7 +40,11 @@ func (m Model) table(lang string) page.Block {
 	}
 	var others []page.Row
 	for _, d := range slices.Concat([]rehearsal.Result{r.Office}, r.Departments) {
-		row := page.Row{ID: "department " + string(d.Department), Text: phrase.Words(m.departmentName(d.Department, lang)), Cells: cells(d, shown)}
+		row := page.Row{
+			ID:    "department " + string(d.Department),
+			Text:  phrase.Words(m.departmentName(d.Department, lang)),
+			Cells: cells(d, shown),
+		}
 		if d.Department == "" {
 			row.ID = page.TotalID
 		}
@@ -111,10 +115,11 @@ func (m Model) reliabilityBlocks(lang string) []page.Block {
 
 // isRough reports whether the change bears on appointments. The benchmark's ranges miss far more often then.
 func (m Model) isRough() bool {
-	return slices.Contains(m.changes.Rehearsed, rehearsal.Appointments) || slices.ContainsFunc(m.result.Report.Assumptions,
-		func(a rehearsal.Assumption) bool {
-			return a.Kind == rehearsal.MoreBook || a.Kind == rehearsal.FewerBook
-		})
+	shiftsBookings := func(a rehearsal.Assumption) bool {
+		return a.Kind == rehearsal.MoreBook || a.Kind == rehearsal.FewerBook
+	}
+	return slices.Contains(m.changes.Rehearsed, rehearsal.Appointments) ||
+		slices.ContainsFunc(m.result.Report.Assumptions, shiftsBookings)
 }
 
 // deskNumber returns the number of a desk that either plan has.

@@ -44,7 +44,8 @@ func (m *Model) AddNote(b *builder.Builder, lang string, request func(...Intent)
 
 // whyNoDetails says why there are no figures. It says nothing if the changes do not bear on waits.
 func (m Model) whyNoDetails(lang string) (text, hint phrase.Text) {
-	unknown, tooLittle := phrase.T("simulation.unknown"), phrase.T("simulation.too_little")
+	unknown := phrase.T("simulation.unknown")
+	tooLittle := phrase.T("simulation.too_little")
 	switch {
 	case m.stage == running:
 		return phrase.T("simulation.running", "Percent", strconv.Itoa(m.percent)), phrase.T("simulation.need_not_wait")
@@ -104,7 +105,12 @@ func (m Model) headline(lang string) []page.Block {
 		}
 	}
 	if len(losses) > 0 {
-		notes = append(notes, page.Block{Kind: page.Note, ID: "simulation_price", Weight: page.Warning, Text: phrase.Words(strings.Join(losses, "\n"))})
+		notes = append(notes, page.Block{
+			Kind:   page.Note,
+			ID:     "simulation_price",
+			Weight: page.Warning,
+			Text:   phrase.Words(strings.Join(losses, "\n")),
+		})
 		if found[0].Verdict == rehearsal.Worse {
 			slices.Reverse(notes)
 		}
@@ -122,12 +128,14 @@ func (m Model) headline(lang string) []page.Block {
 	if slices.ContainsFunc(found, func(f finding) bool { return f.measure == longWait }) {
 		hint = append(hint, phrase.T("simulation.long_is"))
 	}
-	if slices.ContainsFunc(r.Departments, func(d rehearsal.Result) bool {
+	isLeftUnsaid := func(d rehearsal.Result) bool {
 		return isAffected(d) && !slices.ContainsFunc(found, func(f finding) bool { return f.department == d.Department })
-	}) {
+	}
+	if slices.ContainsFunc(r.Departments, isLeftUnsaid) {
 		hint = append(hint, phrase.T("simulation.others_too"))
 	}
-	notes[0].ID, notes[0].Hint = "simulation", sentences(lang, append(hint, m.notSimulatedText()...))
+	notes[0].ID = "simulation"
+	notes[0].Hint = sentences(lang, append(hint, m.notSimulatedText()...))
 	return notes
 }
 

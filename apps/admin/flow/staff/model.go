@@ -101,7 +101,8 @@ func (m Model) Choose(id plan.PersonID) Model {
 
 // Update applies a message.
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
-	if outcome, _ := m.nav.Update(msg); outcome != nil && outcome.Done { // a job has one command
+	outcome, _ := m.nav.Update(msg) // a job has one command, so nothing more is to be sent
+	if outcome != nil && outcome.Done {
 		m.onAccepted(outcome.Job)
 	}
 	switch msg := msg.(type) {
@@ -137,13 +138,16 @@ func (m *Model) onNews(n feed.News) {
 	p := n.State.Queue.Plan
 	m.plan = &p
 	m.staff = n.State.People
-	m.staff.PINs, m.staff.SignedIn = slices.Clone(m.staff.PINs), slices.Clone(m.staff.SignedIn)
+	m.staff.PINs = slices.Clone(m.staff.PINs)
+	m.staff.SignedIn = slices.Clone(m.staff.SignedIn)
 	m.level = n.State.Machines.Level
 	m.isManagerReady = m.staff.ManagerCanSignIn(&p, &n.State.Machines, m.now)
 	m.machines = slices.Clone(n.State.Machines.Machines)
 	m.desks = takenDesks(&n.State.Queue)
-	switch _, isListed := m.person(); {
-	case !wasRequired && m.pinsAreRequired() && !m.Home() && !m.ShowsNewPIN():
+	_, isListed := m.person()
+	becameRequired := !wasRequired && m.pinsAreRequired()
+	switch {
+	case becameRequired && !m.Home() && !m.ShowsNewPIN():
 		m.goToNextPerson()
 	case !isListed && m.nav.Current() != requiring:
 		*m = m.Hide()

@@ -35,7 +35,8 @@ func (m Model) Onto(p page.Page, selected plan.PersonID, w section.Window) page.
 	}
 	m.chosen = selected
 	panel := m.buildPage(w).page
-	p.Top, p.Right = append(p.Top, panel.Top...), append(p.Right, panel.Right...)
+	p.Top = append(p.Top, panel.Top...)
+	p.Right = append(p.Right, panel.Right...)
 	table := &p.Left[0]
 	table.Columns = append(table.Columns, page.Column{Head: phrase.T("staff.fact_pin")})
 	for i, row := range table.Rows {
@@ -101,10 +102,12 @@ func (pb *pageBuilder) pinButtons(one plan.Person) {
 	}
 	add(giveID, label, "key", people.SetPIN{Person: one.ID}, func() { pb.open(giving) })
 	buttons[0].Value = "F11" // a key spares the way through the form when many people get their PINs
-	if !pb.pinsAreRequired() && !pb.isPreparing() && !pb.plan.MayEverywhere(one.ID, plan.EditPeople) {
+	wouldStartPINs := !pb.pinsAreRequired() && !pb.isPreparing()
+	if wouldStartPINs && !pb.plan.MayEverywhere(one.ID, plan.EditPeople) { // such a PIN must be a manager's
 		buttons[0].Off, why = true, phrase.T("refusal.first_pin")
 	}
-	if hasPIN && (pb.now < max(pin.LockedUntil, pin.AtEditors.LockedUntil) || pin.Wrong > 0) {
+	isLocked := pb.now < max(pin.LockedUntil, pin.AtEditors.LockedUntil)
+	if hasPIN && (isLocked || pin.Wrong > 0) {
 		unlock := people.UnlockPIN{Person: one.ID}
 		add(unlockID, "staff.do_unlock", "check", unlock, func() { pb.send(unlock) })
 	}
@@ -121,7 +124,10 @@ func (pb *pageBuilder) pinButtons(one plan.Person) {
 func (m Model) Hits() []section.Hit {
 	hits := []section.Hit{{Open: section.Open{Entry: section.People, Item: string(home)}, Name: phrase.T("staff.title")}}
 	if m.isPreparing() && len(m.plan.People) > 0 {
-		hits = append(hits, section.Hit{Open: section.Open{Entry: section.People, Item: requireID}, Name: phrase.T("staff.do_require")})
+		hits = append(hits, section.Hit{
+			Open: section.Open{Entry: section.People, Item: requireID},
+			Name: phrase.T("staff.do_require"),
+		})
 	}
 	return hits
 }

@@ -26,8 +26,11 @@ func (pb *pageBuilder) preparingNote() {
 	switch {
 	case pb.staff.RequiredFrom != 0:
 		from := pb.staff.RequiredFrom.Time().In(pb.zone)
-		note.Weight, note.Text = page.Info, phrase.T("staff.planned", "Date", from.Format(page.DateLayout), "Time", phrase.Clock(from))
-		note.Items = append(note.Items, pb.Button(cancelID, phrase.T("staff.do_cancel"), func() { pb.send(people.RequirePINs{Cancel: true}) }))
+		note.Weight = page.Info
+		note.Text = phrase.T("staff.planned", "Date", from.Format(page.DateLayout), "Time", phrase.Clock(from))
+		note.Items = append(note.Items, pb.Button(cancelID, phrase.T("staff.do_cancel"), func() {
+			pb.send(people.RequirePINs{Cancel: true})
+		}))
 	case pb.isManagerReady:
 		note.Text = phrase.T("staff.prepared")
 	}

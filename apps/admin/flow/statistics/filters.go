@@ -54,7 +54,9 @@ func (pb *pageBuilder) pickPeriod(p page.Picked) {
 }
 
 func (pb *pageBuilder) addDateField(id, label string) {
-	b := pb.Field(id, phrase.T(label), pb.typedDates[id], func(text string) { pb.typedDates = pb.typedDates.With(page.Typed{ID: id, Text: text}) })
+	b := pb.Field(id, phrase.T(label), pb.typedDates[id], func(text string) {
+		pb.typedDates = pb.typedDates.With(page.Typed{ID: id, Text: text})
+	})
 	b.Bare, b.Form = true, true
 	b.Today = pb.today().String()
 }
@@ -66,8 +68,10 @@ func (m Model) periods() []page.Row {
 		return page.Row{ID: p.from.String() + "/" + p.to.String(), Text: m.capitalized(text), On: p == shown && !m.hasOwnDates}
 	}
 	rows := []page.Row{
-		row(period{today, today}, phrase.T("figures.period.today")), row(period{today, today}.shift(-1), phrase.T("figures.period.yesterday")),
-		row(weekOf(today), phrase.T("figures.period.week")), row(yearOf(today), phrase.T("figures.period.year")),
+		row(period{today, today}, phrase.T("figures.period.today")),
+		row(period{today, today}.shift(-1), phrase.T("figures.period.yesterday")),
+		row(weekOf(today), phrase.T("figures.period.week")),
+		row(yearOf(today), phrase.T("figures.period.year")),
 		{ID: ownID, Text: phrase.T("figures.period.own"), On: m.hasOwnDates},
 	}
 	first := today.String()
@@ -101,7 +105,11 @@ func (pb *pageBuilder) addGroupingSelect() {
 		return by != pb.question.By && slices.Contains(pb.topic.unfitGroupings, by)
 	})
 	rows := builder.Map(groupings, func(by figures.By) page.Row {
-		row := page.Row{ID: "=" + string(by), Text: phrase.T("figures.do_by." + cmp.Or(string(by), "nothing")), On: by == pb.question.By}
+		row := page.Row{
+			ID:   "=" + string(by),
+			Text: phrase.T("figures.do_by." + cmp.Or(string(by), "nothing")),
+			On:   by == pb.question.By,
+		}
 		return pb.guarded(row, figures.Question{Department: pb.question.Department, By: by})
 	})
 	pb.Rows(page.Block{Kind: page.Select, ID: "by", Bare: true, Text: phrase.T("figures.title_by"), Rows: rows}, func(i int) {

@@ -65,7 +65,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	if w.Entry != section.Statistics {
 		m.pendingExport = ""
 	}
-	if o, _ := m.nav.Update(msg); o != nil && o.Done {
+	o, _ := m.nav.Update(msg)
+	if o != nil && o.Done {
 		return m, []Intent{o.Job}
 	}
 	switch msg := msg.(type) {
@@ -124,7 +125,8 @@ func (m Model) onNews(n feed.News) Model {
 	if n.State == nil {
 		return m
 	}
-	q, mustReload := &n.State.Queue, n.Jump || m.names == nil
+	q := &n.State.Queue
+	mustReload := n.Jump || m.names == nil
 	m.isStale = m.isStale || n.Jump || len(n.Events) > 0
 	m.isDayOpen = q.Day.Open
 	m.namesErasedUntil = n.State.History.ErasedUntil(history.Names)

@@ -29,13 +29,17 @@ type pageBuilder struct {
 
 // apply takes over the result of a control's action.
 func (pb *pageBuilder) apply(m Model, intents []Intent) {
-	*pb.Model, pb.intents = m, append(pb.intents, intents...)
+	*pb.Model = m
+	pb.intents = append(pb.intents, intents...)
 }
 
 // buildPage builds the page.
 func (m *Model) buildPage() *pageBuilder {
 	*m = m.withoutForbidden()
-	pb := &pageBuilder{Model: m, Page: page.Page{Name: m.nav.Current(), Focus: periodID, Title: phrase.T("figures.title"), Line: m.nav.Line()}}
+	pb := &pageBuilder{
+		Model: m,
+		Page:  page.Page{Name: m.nav.Current(), Focus: periodID, Title: phrase.T("figures.title"), Line: m.nav.Line()},
+	}
 	pb.Builder = builder.New(&pb.Page)
 	if why := m.forbids(m.question); why != nil {
 		pb.addWarning(refusal.Text(why))
@@ -90,8 +94,11 @@ func Hits(lang string) (all []section.Hit) {
 // addTabs adds the topics that have something to say, or are shown.
 func (pb *pageBuilder) addTabs() {
 	for _, t := range topics {
-		if isShown := t.id == pb.topic.id; isShown || t.id == summaryID || pb.shown != nil && pb.hasData(t) {
-			pb.Tab(t.id, t.name(), isShown, !slices.Contains(everydayTopics, t.id), func() { pb.apply(pb.withTopic(t.id).refresh()) })
+		isShown := t.id == pb.topic.id
+		hasFigures := pb.shown != nil && pb.hasData(t)
+		if isShown || hasFigures || t.id == summaryID {
+			isRare := !slices.Contains(everydayTopics, t.id)
+			pb.Tab(t.id, t.name(), isShown, isRare, func() { pb.apply(pb.withTopic(t.id).refresh()) })
 		}
 	}
 }
@@ -104,7 +111,8 @@ func (pb *pageBuilder) addExportButtons() {
 			}
 			pb.apply(pb.beginExport(e.id))
 		})
-		b.Primary, b.Off = i == 0, pb.shown == nil
+		b.Primary = i == 0
+		b.Off = pb.shown == nil
 		if i < firstInMenu {
 			pb.HeaderButton(b, e.key)
 		} else {
@@ -205,12 +213,23 @@ const minRowsForFilter = 16
 
 // tableBlock returns a table for the screen, with its total first.
 func (m Model) tableBlock(t screen.Table) page.Block {
-	b := page.Block{Kind: page.Table, ID: "table_" + m.topic.id, Bare: true, Text: t.Title, Filter: m.topic.columns != nil && len(t.Rows) >= minRowsForFilter}
+	b := page.Block{
+		Kind:   page.Table,
+		ID:     "table_" + m.topic.id,
+		Bare:   true,
+		Text:   t.Title,
+		Filter: m.topic.columns != nil && len(t.Rows) >= minRowsForFilter,
+	}
 	for i, c := range t.Columns {
 		b.Columns = append(b.Columns, page.Column{Head: m.heading(c), Number: i > 0})
 	}
 	add := func(id string, tone page.Tone, cells []phrase.Cell) {
-		row := page.Row{ID: id, Text: cells[0].Words, Order: int64(24 * 60 * cells[0].Days), Cells: make([]page.Cell, 0, len(cells)-1)}
+		row := page.Row{
+			ID:    id,
+			Text:  cells[0].Words,
+			Order: int64(24 * 60 * cells[0].Days),
+			Cells: make([]page.Cell, 0, len(cells)-1),
+		}
 		for i, c := range cells[1:] {
 			cell := page.Cell{Text: phrase.Words(i18n.Cell(m.w.Lang, c)), Order: int64(c.Number), Tone: tone}
 			if c.Is == phrase.NoCell {

@@ -83,7 +83,10 @@ func timeOfDay(minute int) string { return phrase.HourMinute(minute/60, minute%6
 // table returns some measures of a report, without the columns and rows in which nothing was recorded.
 func (m Model) table(r *figures.Report, columns []measure) screen.Table {
 	columns = recordedIn(&r.All, columns)
-	t := screen.Table{Columns: []screen.Column{{Head: byText(r.By)}}, Total: cells(m.label(figures.ByNothing, nil), &r.All, columns, measure.cell)}
+	t := screen.Table{
+		Columns: []screen.Column{{Head: byText(r.By)}},
+		Total:   cells(m.label(figures.ByNothing, nil), &r.All, columns, measure.cell),
+	}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column())
 	}
@@ -111,7 +114,8 @@ const (
 )
 
 func (m Model) chart(r *figures.Report, charted []measure) screen.Chart {
-	c, sortKey := screen.Chart{Form: screen.BarChart, Digits: charted[0].unit.digits()}, charted[len(charted)-1]
+	c := screen.Chart{Form: screen.BarChart, Digits: charted[0].unit.digits()}
+	sortKey := charted[len(charted)-1]
 	var rows []*figures.Row
 	for i := range r.Rows {
 		if isOverTime(r.By) || sortKey.chartValue(&r.Rows[i].Figures) != screen.NoValue {
@@ -124,7 +128,9 @@ func (m Model) chart(r *figures.Report, charted []measure) screen.Chart {
 			c.Form = screen.LineChart
 		}
 	} else {
-		slices.SortStableFunc(rows, func(a, b *figures.Row) int { return sortKey.chartValue(&b.Figures) - sortKey.chartValue(&a.Figures) })
+		slices.SortStableFunc(rows, func(a, b *figures.Row) int {
+			return sortKey.chartValue(&b.Figures) - sortKey.chartValue(&a.Figures)
+		})
 		if len(rows) > maxBars {
 			rows, c.Note = rows[:maxBars], phrase.T("figures.more_lines") // without a number: a low chart draws even fewer
 		}

@@ -49,7 +49,8 @@ func (m Model) support() []screen.Table {
 		return nil
 	}
 	t := screen.Table{
-		Title: phrase.T("figures.support.title"), Note: phrase.T("figures.support.until", "Date", calendartext.Date(dateOf(s.To))),
+		Title:   phrase.T("figures.support.title"),
+		Note:    phrase.T("figures.support.until", "Date", calendartext.Date(dateOf(s.To))),
 		Columns: []screen.Column{{}, {Head: phrase.T("figures.support.requests")}},
 	}
 	for _, r := range s.Requests {
@@ -113,7 +114,8 @@ func (m Model) gaps() []phrase.Text {
 
 func (m Model) cards() (all []screen.Card) {
 	for _, c := range headlineMeasures {
-		now, then := c.cell(&m.shown.reports[parts].All), c.cell(&m.shown.reports[earlier].All)
+		now := c.cell(&m.shown.reports[parts].All)
+		then := c.cell(&m.shown.reports[earlier].All)
 		card := screen.Card{Label: c.head(), Value: phrase.Words(m.withUnit(c, now))}
 		switch by := change(now, then); {
 		case !m.shown.isComparable() || then.Is != phrase.NumberCell:
@@ -171,7 +173,8 @@ func (m Model) timeline() screen.Table {
 		return t
 	}
 	p := periodOf(r.Question)
-	labels, values := make([]phrase.Text, p.days()), slices.Repeat([]int{screen.NoValue}, p.days())
+	labels := make([]phrase.Text, p.days())
+	values := slices.Repeat([]int{screen.NoValue}, p.days())
 	for i := range labels {
 		d := p.from.AddDays(i)
 		labels[i] = phrase.Words(strconv.Itoa(d.Day))
@@ -241,7 +244,8 @@ func (m Model) ranking(which, maxRows int) screen.Table {
 	t.Title = phrase.T("figures.ranking." + string(r.By))
 	if which != parts {
 		t.Total = nil
-	} else if then := &m.shown.reports[earlier]; m.shown.isComparable() {
+	} else if m.shown.isComparable() {
+		then := &m.shown.reports[earlier]
 		people := make(map[string]int, len(then.Rows))
 		for i := range then.Rows {
 			people[then.Rows[i].Key] = then.Rows[i].People
@@ -249,7 +253,8 @@ func (m Model) ranking(which, maxRows int) screen.Table {
 		changed := func(row []phrase.Cell, from int) []phrase.Cell {
 			return slices.Insert(row, 2, change(row[1], phrase.Count(from)))
 		}
-		t.Columns, t.Total = slices.Insert(t.Columns, 2, changeColumn("figures.change_people")), changed(t.Total, then.All.People)
+		t.Columns = slices.Insert(t.Columns, 2, changeColumn("figures.change_people"))
+		t.Total = changed(t.Total, then.All.People)
 		for i, row := range t.Rows {
 			t.Rows[i] = changed(row, people[r.Rows[i].Key])
 		}

@@ -31,20 +31,39 @@ const (
 
 var topics = []topic{
 	{id: summaryID},
-	{id: "people", columns: []measure{issued, peopleServed, missed, leftQueue, cancelled}, charted: []measure{peopleServed, issued}},
-	{id: "waiting", columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest}, charted: []measure{waitMean, waitNinetieth}},
-	{id: servingID, columns: []measure{served, servingMean, servingNinetieth, wayMean, parkedMean, stayMean}, charted: []measure{servingMean, servingNinetieth}},
+	{
+		id:      "people",
+		columns: []measure{issued, peopleServed, missed, leftQueue, cancelled},
+		charted: []measure{peopleServed, issued},
+	},
+	{
+		id:      "waiting",
+		columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest},
+		charted: []measure{waitMean, waitNinetieth},
+	},
+	{
+		id:      servingID,
+		columns: []measure{served, servingMean, servingNinetieth, wayMean, parkedMean, stayMean},
+		charted: []measure{servingMean, servingNinetieth},
+	},
 	{id: "outcome", columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
 	{
-		id: desksID, columns: []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, charted: []measure{deskBusy, deskPresent},
-		unfitGroupings: []figures.By{figures.ByService, figures.ByClass, figures.BySource}, fallbackGrouping: figures.ByDesk,
+		id:               desksID,
+		columns:          []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak},
+		charted:          []measure{deskBusy, deskPresent},
+		unfitGroupings:   []figures.By{figures.ByService, figures.ByClass, figures.BySource},
+		fallbackGrouping: figures.ByDesk,
 	},
 	{id: queueID},
 	{
 		id: "appointments", columns: []measure{booked, onTime, cameLate, noShows}, charted: []measure{noShows, booked},
 		unfitGroupings: []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass}, fallbackGrouping: figures.ByService,
 	},
-	{id: "estimate", columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered}, charted: []measure{estimateWithin}},
+	{
+		id:      "estimate",
+		columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered},
+		charted: []measure{estimateWithin},
+	},
 	{id: fairID},
 }
 
@@ -102,14 +121,19 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 }
 
 func queueTable(quarters []figures.Quarter) screen.Table {
-	mean, most := screen.Series{Name: queueMean.head()}, screen.Series{Name: queueMax.head()}
+	mean := screen.Series{Name: queueMean.head()}
+	most := screen.Series{Name: queueMax.head()}
 	t := screen.Table{
 		Columns: []screen.Column{{Head: phrase.T("figures.from_time")}, queueMean.column(), queueMax.column()},
 		Chart:   screen.Chart{Form: screen.ColumnChart, Axis: byText(figures.ByHour), Digits: 1},
 	}
 	for _, q := range quarters {
 		at := phrase.Words(timeOfDay(q.Minute))
-		t.Rows = append(t.Rows, []phrase.Cell{phrase.TimeOfDay(at, q.Minute), phrase.Decimal(round(q.Mean, 10), 1), phrase.Count(q.Most)})
+		t.Rows = append(t.Rows, []phrase.Cell{
+			phrase.TimeOfDay(at, q.Minute),
+			phrase.Decimal(round(q.Mean, 10), 1),
+			phrase.Count(q.Most),
+		})
 		t.Chart.Labels = append(t.Chart.Labels, at)
 		mean.Values = append(mean.Values, round(q.Mean, 10))
 		most.Values = append(most.Values, 10*q.Most)
