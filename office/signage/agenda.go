@@ -35,6 +35,7 @@ func InSeries(events []Event) (all [][]Event) {
 	for _, e := range events {
 		key := [2]string{e.Title, e.Place}
 		if e.Cancelled {
+			// The series goes on beyond this date, so its last date that takes place must say so.
 			if n, known := index[key]; known && e.Continues {
 				all[n][len(all[n])-1].Continues = true
 			}
@@ -43,7 +44,8 @@ func InSeries(events []Event) (all [][]Event) {
 			continue
 		}
 		if _, known := index[key]; !known {
-			index[key], all = len(all), append(all, nil)
+			index[key] = len(all)
+			all = append(all, nil)
 		}
 		all[index[key]] = append(all[index[key]], e)
 	}
@@ -73,7 +75,8 @@ func (d Data) markedEvents() []Event {
 	}
 	events := slices.Clone(d.Events)
 	for _, series := range InSeries(events) {
-		events[slices.Index(events, series[len(series)-1])].Continues = len(series) > 1
+		last := slices.Index(events, series[len(series)-1])
+		events[last].Continues = len(series) > 1
 	}
 	return events
 }

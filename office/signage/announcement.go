@@ -43,7 +43,8 @@ func (s *State) Rows(i Item, now queue.Moment) (rows []Event) {
 	if posts == nil {
 		posts = i.editions()
 	}
-	for _, i.Live = range posts {
+	for _, post := range posts {
+		i.Live = post // fillData reads the live edition
 		if i.Live.Content.Kind == Events {
 			c := candidate{item: i, dataStable: stablePeriodAt(now)}
 			s.fillData(&c, time.UTC) // only stories depend on the zone
@@ -75,7 +76,9 @@ func (s *State) SameDay(a Announcement, now queue.Moment, zone *time.Location) (
 	}
 	return without(others, func(other Announcement) bool {
 		from, to, dated := other.days(zone)
-		return !dated || to.Before(first) || last.Before(from) || other.Item.ID == a.Item.ID && other.Row.isSameRow(a.Row)
+		sharesDay := dated && !to.Before(first) && !last.Before(from)
+		isItself := other.Item.ID == a.Item.ID && other.Row.isSameRow(a.Row)
+		return !sharesDay || isItself
 	})
 }
 
@@ -84,7 +87,8 @@ func Cancelling(all ...Announcement) (c CancelItems) {
 	for _, a := range all {
 		n := slices.IndexFunc(c.Items, func(one Cancellation) bool { return one.Item == a.Item.ID })
 		if n < 0 {
-			n, c.Items = len(c.Items), append(c.Items, Cancellation{Ref: a.Item.Ref()})
+			n = len(c.Items)
+			c.Items = append(c.Items, Cancellation{Ref: a.Item.Ref()})
 		}
 		if a.IsRow() {
 			c.Items[n].Rows = append(c.Items[n].Rows, a.Row)

@@ -18,7 +18,8 @@ func (v Version) Hanging() []*Post {
 
 // On returns the item as one screen has it: Live is the edition that hangs there, if any does.
 func (i Item) On(screen Screen) Item {
-	if n := slices.IndexFunc(i.Earlier.All(), func(p *Post) bool { return p.Audience.Includes(screen) }); n >= 0 && !i.Live.Audience.Includes(screen) {
+	reachesScreen := func(p *Post) bool { return p.Audience.Includes(screen) }
+	if n := slices.IndexFunc(i.Earlier.All(), reachesScreen); n >= 0 && !reachesScreen(i.Live) {
 		i.Live = i.Earlier.All()[n]
 	}
 	return i
@@ -33,12 +34,21 @@ func (v Version) HangsOn(screen Screen) bool {
 // UnitsShowing returns the units that posts name, or in which they reach a screen with room for content.
 func (s *State) UnitsShowing(p *plan.Plan, posts ...*Post) []plan.UnitID {
 	return without(p.UnitIDs(), func(u plan.UnitID) bool {
-		return !slices.ContainsFunc(posts, func(post *Post) bool {
-			a := post.Audience
-			return slices.Contains(a.Units, u) || slices.ContainsFunc(s.Screens, func(v Screen) bool {
-				return v.Settings.Unit == u && (slices.Contains(a.Screens, v.ID) || v.Settings.Layout != QueueAlone && a.Includes(v))
-			})
-		})
+		return !slices.ContainsFunc(posts, func(post *Post) bool { return s.reachesUnit(post.Audience, u) })
+	})
+}
+
+// reachesUnit reports whether an audience names a unit or one of its screens, or includes one that has room for content.
+func (s *State) reachesUnit(a Audience, u plan.UnitID) bool {
+	if slices.Contains(a.Units, u) {
+		return true
+	}
+	return slices.ContainsFunc(s.Screens, func(v Screen) bool {
+		if v.Settings.Unit != u {
+			return false
+		}
+		hasRoom := v.Settings.Layout != QueueAlone
+		return slices.Contains(a.Screens, v.ID) || hasRoom && a.Includes(v)
 	})
 }
 
@@ -62,16 +72,27 @@ func (s *State) undecidedUnits(p *plan.Plan, i Item) []plan.UnitID {
 // AwaitsOwner reports whether the item's own unit must approve before any other can. It must if the item is withdrawn,
 // needs a consent, closes or reopens that unit, or was cancelled and is to take place after all.
 func (i Item) AwaitsOwner() bool {
-	closes := i.Draft != nil && (i.Draft.Content.Closes || i.Live != nil && i.Live.Content.Closes)
-	reinstates := i.Draft != nil && i.Cancelled.At != 0 && !i.IsCancelled(i.Draft) && (i.Live == nil || i.IsCancelled(i.Live))
-	return (i.Phase == Withdrawn || i.consentEnds() != 0 || closes || reinstates) && !slices.Contains(i.Approved.All(), i.Unit)
+	switch {
+	case slices.Contains(i.Approved.All(), i.Unit):
+		return false
+	case i.Phase == Withdrawn, i.consentEnds() != 0:
+		return true
+	case i.Draft == nil:
+		return false
+	}
+	closesOrReopens := i.Draft.Content.Closes || i.Live != nil && i.Live.Content.Closes
+	wasCancelled := i.Cancelled.At != 0 && (i.Live == nil || i.IsCancelled(i.Live))
+	reinstates := wasCancelled && !i.IsCancelled(i.Draft)
+	return closesOrReopens || reinstates
 }
 
 // approvedFor returns the item's version after some more units have approved its draft. Their screens get the draft,
 // and the other units keep the edition that they have, unless the item's own unit retracts it.
 func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID, retracts bool) (v Version, allowed bool) {
 	p := &queueState.Plan
-	if len(except(units, s.Awaited(p, i))) > 0 || i.AwaitsOwner() && !slices.Contains(units, i.Unit) {
+	areAwaited := len(except(units, s.Awaited(p, i))) == 0
+	skipsOwner := i.AwaitsOwner() && !slices.Contains(units, i.Unit)
+	if !areAwaited || skipsOwner {
 		return v, false
 	}
 	others := except(p.UnitIDs(), slices.Concat(i.Approved.All(), units))
@@ -83,7 +104,8 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	switch {
 	case len(s.undecidedUnits(p, i)) > 0:
 		v = Version{Phase: Submitted, Draft: i.Draft, Approved: i.Approved}
-		return v.withPublished(append(approved, s.excludingUnits(p, i.Approved.All(), i.Hanging()...)...)), true
+		keptByOthers := s.excludingUnits(p, i.Approved.All(), i.Hanging()...)
+		return v.withPublished(append(approved, keptByOthers...)), true
 	case len(approved) == 0: // its screens have been removed
 		return v, false
 	}
@@ -97,7 +119,8 @@ func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Vers
 	if v.Post() == nil {
 		v = Version{Phase: Withdrawn, Draft: i.Live}
 	}
-	return v, len(except(units, s.UnitsShowing(p, i.Hanging()...))) == 0
+	showing := s.UnitsShowing(p, i.Hanging()...)
+	return v, len(except(units, showing)) == 0
 }
 
 // withPublished returns v with these editions on the screens.
@@ -146,7 +169,8 @@ func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
 // UndoneBy returns the units that must agree to undo a change that some units made for their own screens: the units
 // that made it, and any that has since got a screen on which the undo would publish.
 func (s *State) UndoneBy(p *plan.Plan, i Item) []plan.UnitID {
-	reached, showing := s.UndoReaches(p, i), s.UnitsShowing(p, i.Before.Hanging()...)
+	reached := s.UndoReaches(p, i)
+	showing := s.UnitsShowing(p, i.Before.Hanging()...)
 	others := without(except(reached, i.ChangedFor.All()), func(u plan.UnitID) bool { return !slices.Contains(showing, u) })
 	return slices.Concat(i.ChangedFor.All(), others)
 }

@@ -27,7 +27,11 @@ func (k Kind) CanBeCancelled() bool {
 
 // IsCancelled reports whether an edition of the item is shown as cancelled.
 func (v Version) IsCancelled(p *Post) bool {
-	return p != nil && v.Cancelled.At != 0 && p.Reinstates < v.Cancelled.At && p.Content.Kind.CanBeCancelled()
+	if p == nil || v.Cancelled.At == 0 {
+		return false
+	}
+	isReinstated := p.Reinstates >= v.Cancelled.At
+	return !isReinstated && p.Content.Kind.CanBeCancelled()
 }
 
 // MovesCancelled reports whether a new edition gives a cancelled item another date. Only its editor knows whether the
@@ -103,7 +107,8 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 			}
 			marks = marks.withoutRows(forms, lists)
 			if !c.Restore {
-				marks.Rows, marks.Renamed = ListOf(slices.Concat(marks.Rows.All(), forms)...), i.Cancelled.Renamed
+				marks.Rows = ListOf(slices.Concat(marks.Rows.All(), forms)...)
+				marks.Renamed = i.Cancelled.Renamed
 			}
 		}
 		marks = marks.withinLimit(lists)
@@ -125,6 +130,9 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 
 // formerCancellation returns the cancellation that the newest published edition has answered with a new date, as long as
 // the old date hangs in another unit. Restoring the new date must not invite anybody to the old one.
+//
+// For example, Friday's concert is cancelled and moved to Sunday, but the library has not approved the new date.
+// Sunday's is then cancelled by mistake, and restored. The library must still show Friday's as cancelled.
 func (v Version) formerCancellation() queue.Moment {
 	if slices.ContainsFunc(v.Earlier.All(), func(old *Post) bool { return old.Reinstates < v.Live.Reinstates }) {
 		return v.Live.Reinstates

@@ -6,6 +6,10 @@ import (
 	"okienko/office/queue"
 )
 
+// A cancelled row of a programme is remembered by a mark: a copy of its title, place and time in Cancelled.Rows. Editors
+// and sources go on changing the programme, so the marks must follow their rows. For example, a cancelled "Koncert koled"
+// that is corrected to "Koncert kolęd" stays cancelled.
+
 // MaxCancelledRows is how many marks a programme keeps. Its editions and its source may word one row differently.
 const MaxCancelledRows = 4 * MaxEntries
 
@@ -35,7 +39,9 @@ func (e Event) successor(before, after []Event) (Event, bool) {
 		return e.From == other.From && isRespelled(e.Title, other.Title) && e.isIn(before)
 	}
 	added := without(after, func(row Event) bool { return !isAlike(row) || row.isIn(before) })
-	hasRival := slices.ContainsFunc(before, func(row Event) bool { return isAlike(row) && !e.isSameRow(row) && !row.isIn(after) })
+	// If another such row has gone too, nobody can tell which of the two the new one continues.
+	isRival := func(row Event) bool { return isAlike(row) && !e.isSameRow(row) && !row.isIn(after) }
+	hasRival := slices.ContainsFunc(before, isRival)
 	if len(added) != 1 || hasRival {
 		return Event{}, false
 	}
@@ -51,6 +57,11 @@ func (s *State) programmes(posts []*Post) (lists [][]Event) {
 		}
 	}
 	return lists
+}
+
+// programmeRows returns all the rows that editions can show, in one list.
+func (s *State) programmeRows(posts ...*Post) []Event {
+	return slices.Concat(s.programmes(posts)...)
 }
 
 // formsOf returns a row as each of the lists has it, or nothing if none has it.
@@ -120,9 +131,9 @@ func (s *State) marksAfterEdit(old, next Version) Cancelled {
 	if old.Cancelled.Rows == nil {
 		return old.Cancelled
 	}
-	after := slices.Concat(s.programmes([]*Post{next.Post()})...)
-	known := slices.Concat(s.programmes(old.editions())...)
-	marks := old.Cancelled.following(slices.Concat(s.programmes([]*Post{old.Post()})...), after)
+	after := s.programmeRows(next.Post())
+	known := s.programmeRows(old.editions()...)
+	marks := old.Cancelled.following(s.programmeRows(old.Post()), after)
 	// A draft must not mark a row that another edition has unmarked.
 	marks = marks.withoutMarks(func(mark Event) bool { return mark.isIn(known) && !mark.isIn(old.Cancelled.Rows.All()) })
 	return marks.withinLimit(s.programmes(next.editions()))
@@ -184,11 +195,16 @@ func (s *State) UnmarkedBy(i Item, p *Post, now queue.Moment) []Event {
 		return nil
 	}
 	before := s.Rows(i, now)
-	after := s.marksAfterEdit(i.Version, Version{Draft: p}).marked(slices.Concat(s.programmes([]*Post{p})...))
+	marks := s.marksAfterEdit(i.Version, Version{Draft: p})
+	after := marks.marked(s.programmeRows(p))
 	added := without(after, func(row Event) bool { return row.Cancelled || row.isIn(before) })
 	return without(before, func(old Event) bool {
 		next, stays := old.successor(before, after)
-		return !old.Cancelled || stays && next.Cancelled ||
-			!slices.ContainsFunc(added, func(row Event) bool { return row.From == old.From || row.hasNameOf(old) })
+		staysCancelled := stays && next.Cancelled
+		if !old.Cancelled || staysCancelled {
+			return true
+		}
+		mayReplace := func(row Event) bool { return row.From == old.From || row.hasNameOf(old) }
+		return !slices.ContainsFunc(added, mayReplace)
 	})
 }

@@ -147,12 +147,18 @@ func (check *checker) content(c Content) {
 	check.link("link", c.Link)
 	check.moments("at", c.At)
 	check.cells("place", c.Place)
-	check.require("shape", slices.Contains([]Shape{Bars, Line, Shares}, c.Shape) || !check.beforeContentLevel && (c.Shape == Progress || c.Shape == League))
+	shapes := []Shape{Bars, Line, Shares}
+	if !check.beforeContentLevel {
+		shapes = append(shapes, Progress, League)
+	}
+	checkOneOf(check, "shape", c.Shape, shapes...)
 	check.text("source", string(c.Source), maxID)
 	check.require("media", len(c.Media) <= MaxMedia)
 	for i, m := range c.Media {
 		check.media(m)
-		check.require("media", (m.Millis > 0) == (c.Kind == Film && i == 0))
+		isFilm := c.Kind == Film && i == 0
+		hasLength := m.Millis > 0
+		check.require("media", hasLength == isFilm)
 	}
 	check.require("marks", len(c.Marks) <= MaxMarks)
 	for _, m := range c.Marks {
@@ -261,7 +267,8 @@ func (check *checker) schedule(s Schedule) {
 	for _, parts := range append([][]DayPart{s.Parts}, s.Week...) {
 		check.require("parts", len(parts) <= maxParts)
 		for _, p := range parts {
-			check.require("parts", 0 <= p.From && p.From < endOfDay && 0 <= p.To && p.To <= endOfDay)
+			check.require("parts", 0 <= p.From && p.From < endOfDay)
+			check.require("parts", 0 <= p.To && p.To <= endOfDay)
 		}
 	}
 	check.require("weekdays", len(s.Weekdays) <= daysInWeek)

@@ -14,17 +14,22 @@ import (
 func (s *State) Days(q *queue.State, zone *time.Location) plan.Days {
 	days := q.Days(q.Now, zone)
 	days.Plan = days.Plan.WithoutAbsences()
-	days.Today, days.ClosedUnits = days.Today.ForBuildings(), s.closedUnits(days.Plan, zone)
+	days.Today = days.Today.ForBuildings()
+	days.ClosedUnits = s.closedUnits(days.Plan, zone)
 	return days
 }
 
-// closedUnits leaves out the office itself: its hours are those of its queue, which no notice changes.
+// closedUnits returns the closures that published notices announce. It leaves out the office itself: its hours are those
+// of its queue, which no notice changes.
 func (s *State) closedUnits(p *plan.Plan, zone *time.Location) (all []plan.UnitClosure) {
 	for _, item := range s.Items {
-		if item.Live != nil && item.Live.Content.Closes && !item.IsCancelled(item.Live) && item.Unit != "" && p.HasUnit(item.Unit) {
-			if c := item.Live.Content.closureOf(item.Unit, zone); p.On(c.First).KeepsHours(c.Unit) || p.On(c.Last).KeepsHours(c.Unit) {
-				all = append(all, c)
-			}
+		announcesClosure := item.Live != nil && item.Live.Content.Closes && !item.IsCancelled(item.Live)
+		if !announcesClosure || item.Unit == "" || !p.HasUnit(item.Unit) {
+			continue
+		}
+		c := item.Live.Content.closureOf(item.Unit, zone)
+		if p.On(c.First).KeepsHours(c.Unit) || p.On(c.Last).KeepsHours(c.Unit) {
+			all = append(all, c)
 		}
 	}
 	return all

@@ -6,6 +6,11 @@ import (
 	"okienko/office/queue"
 )
 
+// A consent lets screens show children or their works until a date. When it ends, by that date or by EndConsent, the
+// pictures are erased for good. Two things make this hard. An item holds several editions, each with a consent of its
+// own: those that hang, a draft, and those that undo returns to. And other items may use the same files.
+// So the end of a consent is first described as an erasure, which State.erase then applies to every edition of every item.
+
 // ErasingLevel is the feature level from which the end of a consent erases only what it must, erasing pauses after a
 // leap of the clock, and an alert that is over keeps its list of the screens that missed it.
 const ErasingLevel = 7
@@ -26,6 +31,9 @@ func (i Item) consentEnds() queue.Moment {
 
 // expiringFiles returns the files that are erased when the item's consent ends. A consent that is only on a draft does
 // not cover files published without any, or an author alone could have them erased.
+//
+// For example, a notice hangs with the school's crest and needs no consent. Its draft adds a photograph of a class, and a
+// consent until June. If the draft still waits in June, the photograph is erased and the crest stays.
 func (i Item) expiringFiles() []File {
 	files := i.filesUnderConsent()
 	if i.Live == nil || i.Live.Consent.Until != 0 {
@@ -54,6 +62,9 @@ func (i Item) olderConsentEnds() (ends queue.Moment) {
 func (c Consent) endedBy(at queue.Moment) bool { return c.Until != 0 && c.Until <= at }
 
 // lapsedFiles returns the files whose consent has ended, except those that an approved edition may still show.
+//
+// For example, the library still shows an old edition with drawings A and B, under a consent until May. The school shows
+// a newer one with B alone, under a consent until December. In May only A lapses.
 func (i Item) lapsedFiles(now queue.Moment) (files []File) {
 	for _, p := range i.posts() {
 		if p.Consent.endedBy(now) {
@@ -79,7 +90,9 @@ func (p *Post) hasFile(f File) bool {
 // publishedUnderConsent returns the files of the editions that have hung under a consent.
 func (i Item) publishedUnderConsent() (files []File) {
 	for _, p := range i.posts() {
-		if p.Consent.Until != 0 && (slices.Contains(i.Hanging(), p) || i.Before != nil && slices.Contains(i.Before.Hanging(), p)) {
+		hangs := slices.Contains(i.Hanging(), p)
+		hungBefore := i.Before != nil && slices.Contains(i.Before.Hanging(), p)
+		if p.Consent.Until != 0 && (hangs || hungBefore) {
 			files = append(files, p.Content.Files()...)
 		}
 	}
@@ -101,8 +114,17 @@ type erasure struct {
 // lostFiles returns the files that an edition of an item loses. Other items lose only the files that were published
 // under the consent, so that a mere draft cannot erase other people's work. A consent ended by hand takes all its
 // files also from published items, and from editions that need a consent themselves.
+//
+// For example, a teacher's draft under a consent uses a photograph that the library's draft has too. When the consent's
+// date comes, the library keeps the photograph, since the teacher's item never published it.
 func (e erasure) lostFiles(i Item, p *Post) []File {
-	if e.beforeErasingLevel || i.ID == e.item.ID || e.byHand && (i.Live != nil || p.Consent.Until != 0) {
+	isOwn := i.ID == e.item.ID
+	if e.beforeErasingLevel || isOwn {
+		return e.files
+	}
+	isPublished := i.Live != nil
+	needsConsent := p.Consent.Until != 0
+	if e.byHand && (isPublished || needsConsent) {
 		return e.files
 	}
 	published := e.item.publishedUnderConsent()
@@ -111,10 +133,7 @@ func (e erasure) lostFiles(i Item, p *Post) []File {
 
 // remainder returns what is left of an edition: itself, a copy with fewer pictures, or nil.
 func (e erasure) remainder(i Item, p *Post) *Post {
-	if p == nil || e.wholeEditions && i.ID == e.item.ID && (i.Live == nil || p.Consent.Until != 0) {
-		return nil
-	}
-	if i.ID == e.item.ID && p.Consent.endedBy(e.lapsedBy) {
+	if p == nil || e.takesWholeEdition(i, p) {
 		return nil
 	}
 	files := e.lostFiles(i, p)
@@ -132,10 +151,28 @@ func (e erasure) remainder(i Item, p *Post) *Post {
 	return &rest
 }
 
+// takesWholeEdition reports whether an edition goes whatever files it has. That happens only in the item whose consent ends.
+func (e erasure) takesWholeEdition(i Item, p *Post) bool {
+	if i.ID != e.item.ID {
+		return false
+	}
+	isUnpublished := i.Live == nil
+	needsConsent := p.Consent.Until != 0
+	if e.wholeEditions && (isUnpublished || needsConsent) {
+		return true
+	}
+	return p.Consent.endedBy(e.lapsedBy)
+}
+
 // spares reports whether c, the rest of an edition, stays after it has lost a picture. Words under a consent may name the
 // child, so they outlive their last picture only by the editor's choice.
+//
+// For example, a parent withdraws the consent for one photograph, and the editor erases it from the school's gallery.
+// The gallery stays with its other pictures. An invitation to the school's fair that had only this photograph stays as
+// words, if it needs no consent itself. A notice with nothing but the photograph and a title goes.
 func (e erasure) spares(i Item, p *Post, c Content) bool {
-	switch isOwn := i.ID == e.item.ID; {
+	isOwn := i.ID == e.item.ID
+	switch {
 	case e.beforeErasingLevel:
 		return false
 	case e.beforePicturesLevel || isOwn && !e.ofChosenFiles:
@@ -144,11 +181,13 @@ func (e erasure) spares(i Item, p *Post, c Content) bool {
 		return c.Kind.TakesPictures()
 	case c.Kind == Outage:
 		return true
-	case isOwn: // she does not see the older words that other units have kept
+	case isOwn: // the editor's choice does not cover older words that other units have kept, since she does not see them
 		return c.StandsWithoutPictures() && !slices.Contains(i.Earlier.All(), p)
 	default:
-		saysMore := c.Text.Own(c.Main())+c.Timing.AsTyped+c.Place != "" || c.At+c.Until != 0 // than its picture's title
-		return c.StandsWithoutPictures() && saysMore && p.Consent.Until == 0
+		hasWords := c.Text.Own(c.Main())+c.Timing.AsTyped+c.Place != ""
+		hasDate := c.At+c.Until != 0
+		saysMoreThanTitle := hasWords || hasDate
+		return c.StandsWithoutPictures() && saysMoreThanTitle && p.Consent.Until == 0
 	}
 }
 
@@ -165,10 +204,12 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 			}
 		}
 		draft := e.remainder(i, i.Draft)
-		if hanging == nil && (i.Live != nil || draft == nil) {
+		survivesAsDraft := i.Live == nil && draft != nil
+		if hanging == nil && !survivesAsDraft {
 			continue
 		}
-		if slices.ContainsFunc(i.posts(), func(p *Post) bool { return e.remainder(i, p) != p }) {
+		losesSomething := func(p *Post) bool { return e.remainder(i, p) != p }
+		if slices.ContainsFunc(i.posts(), losesSomething) {
 			if !slices.Equal(hanging, i.Hanging()) {
 				i.Switched = now
 			}
@@ -178,7 +219,8 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 			}
 			i.Version = i.withPublished(hanging)
 			current := i.Version
-			i.Before, i.Revision = &current, i.Revision+1
+			i.Before = &current // undo must not bring back what was erased
+			i.Revision++
 		}
 		surviving = append(surviving, i)
 	}
@@ -193,14 +235,16 @@ func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
 		return Item{}, false
 	}
 	item, _ := s.Item(id)
-	files, endedBefore := item.filesUnderConsent(), item.consentEnds()
+	files := item.filesUnderConsent()
+	endedBefore := item.consentEnds()
 	ends := earlier(endedBefore, p.Consent.Until)
 	affectedFiles := slices.Concat(files, p.Content.Files())
-	if ends == endedBefore {
+	if ends == endedBefore { // the date stays, so only files that come newly under the consent go sooner
 		affectedFiles = without(affectedFiles, func(f File) bool { return slices.Contains(files, f) })
 	}
 	loses := func(p *Post) bool {
-		return earlier(p.Consent.Until, ends) != p.Consent.Until && slices.ContainsFunc(affectedFiles, p.hasFile)
+		outlastsConsent := earlier(p.Consent.Until, ends) != p.Consent.Until
+		return outlastsConsent && slices.ContainsFunc(affectedFiles, p.hasFile)
 	}
 	for _, i := range s.Items {
 		if i.ID != id && slices.ContainsFunc(i.Hanging(), loses) {
@@ -226,10 +270,12 @@ func (c EndConsent) Target() ItemID { return c.Item }
 
 func (c EndConsent) apply(s *State, queueState *queue.State, now queue.Moment) *queue.Refusal {
 	item, known := s.Item(c.Item)
-	switch {
-	case !known:
+	if !known {
 		return refuse(UnknownItem)
-	case item.consentEnds() == 0 && (item.Phase != Deleted || !queueState.AtLevel(RetractionLevel)):
+	}
+	needsConsent := item.consentEnds() != 0
+	isErasableAsDeleted := item.Phase == Deleted && queueState.AtLevel(RetractionLevel)
+	if !needsConsent && !isErasableAsDeleted {
 		return refuse(WrongPhase)
 	}
 	e := erasure{item: item, files: item.filesUnderConsent(), byHand: true, beforeErasingLevel: !queueState.AtLevel(ErasingLevel)}

@@ -19,8 +19,10 @@ func (s *State) WithClosures(p plan.Plan, zone *time.Location) plan.Plan {
 	const maxDays = 2 * 366
 	p.Units = slices.Clone(p.Units)
 	for _, c := range s.closedUnits(&p, zone) {
-		days, hours := plan.Days{Plan: &p, ClosedUnits: []plan.UnitClosure{c}}, p.HoursOfUnit(c.Unit)
-		hours.Closures, hours.Special = slices.Clone(hours.Closures), slices.Clone(hours.Special)
+		days := plan.Days{Plan: &p, ClosedUnits: []plan.UnitClosure{c}}
+		hours := p.HoursOfUnit(c.Unit)
+		hours.Closures = slices.Clone(hours.Closures)
+		hours.Special = slices.Clone(hours.Special)
 		for d := c.First; !c.Last.Before(d) && d.Before(c.First.AddDays(maxDays)); d = d.AddDays(1) {
 			switch left := days.On(d).Unit(c.Unit); {
 			case !left.Open:
@@ -30,7 +32,8 @@ func (s *State) WithClosures(p plan.Plan, zone *time.Location) plan.Plan {
 				hours.Special = append(hours.Special, calendar.Special{Date: d, Hours: left.Hours})
 			}
 		}
-		p.Units[slices.IndexFunc(p.Units, func(u plan.Unit) bool { return u.ID == c.Unit })].Hours = hours
+		at := slices.IndexFunc(p.Units, func(u plan.Unit) bool { return u.ID == c.Unit })
+		p.Units[at].Hours = hours
 	}
 	return p
 }

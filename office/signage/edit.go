@@ -60,7 +60,8 @@ func (s *State) editFor(units []plan.UnitID, r Ref, queueState *queue.State, now
 }
 
 func (s *State) noteChangedFor(units []plan.UnitID, id ItemID, p *plan.Plan) {
-	s.Items[index(s.Items, id)].ChangedFor = ListOf(without(p.UnitIDs(), func(u plan.UnitID) bool { return !slices.Contains(units, u) })...)
+	inPlanOrder := without(p.UnitIDs(), func(u plan.UnitID) bool { return !slices.Contains(units, u) })
+	s.Items[index(s.Items, id)].ChangedFor = ListOf(inPlanOrder...)
 }
 
 // store makes next the item's version, and keeps the present one for undo.
@@ -138,7 +139,8 @@ func (c SaveItem) check(s *State, queueState *queue.State, now queue.Moment) *qu
 	check.id("item", string(c.Item))
 	check.require("unit", c.Revision != 0 || queueState.Plan.HasUnit(c.Unit))
 	check.require("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)
-	check.require("phase", len(c.For.All()) == 0 && !c.WordsFirst || c.Phase == Submitted)
+	approvesInPart := len(c.For.All()) > 0 || c.WordsFirst
+	check.require("phase", !approvesInPart || c.Phase == Submitted)
 	check.moments("item", c.Post.Reinstates)
 	check.post(c.Post)
 	if c.Phase != Draft {

@@ -80,7 +80,8 @@ func (s *State) FilesFor(screen Screen, now queue.Moment) []File {
 	for _, i := range s.upcomingItems(screen, now) {
 		if i.Live.Schedule.From < now.Add(LookAhead) {
 			source, _ := s.Source(i.Live.Content.Source)
-			files = append(append(files, i.Live.Content.Files()...), source.Data.photographs()...)
+			files = append(files, i.Live.Content.Files()...)
+			files = append(files, source.Data.photographs()...)
 		}
 	}
 	return unique(files)

@@ -41,7 +41,8 @@ func (c Content) withCaption(v Variant) Content {
 	o := c.Data.Table.Outline
 	for _, line := range c.Unsaid(c.Data.Table.Caption, v) {
 		words := &c.Text
-		if o.Below > 0 && slices.Index(o.Lines, line) >= len(o.Lines)-o.Below {
+		standsBelowTable := o.Below > 0 && slices.Index(o.Lines, line) >= len(o.Lines)-o.Below
+		if standsBelowTable {
 			words = &c.Footnote
 		}
 		*words.At(v) = strings.TrimSpace(words.In(v) + "\n" + line)

@@ -23,8 +23,10 @@ func (s Settings) OpeningHoursOn(days plan.Days, date calendar.Date) calendar.Sp
 		return cmp.Or(day.Site(id).Hours, expected.Site(id).Hours).Union(day.Doors(id))
 	}
 	unit, _ := days.Plan.Unit(s.Unit)
-	switch site := cmp.Or(s.Site, unit.Site); {
-	case day.HasOwnWeek(s.Unit), site != "" && site == unit.Site:
+	site := cmp.Or(s.Site, unit.Site)
+	hangsInUnitsBuilding := site != "" && site == unit.Site
+	switch {
+	case day.HasOwnWeek(s.Unit), hangsInUnitsBuilding:
 		own := cmp.Or(day.Unit(s.Unit).Hours, expected.Unit(s.Unit).Hours)
 		if s.Layout == ContentAlone || day.HasOwnWeek(s.Unit) {
 			return own
@@ -57,5 +59,12 @@ func (q *Query) checkLit(stable *stablePeriod) bool {
 	if s.Unit == "" || s.Layout != ContentAlone {
 		before += calendar.TimeOfDay(days.Plan.Rules.TicketsBefore)
 	}
-	return open.Valid() && c.checkPassed(open.From-before) && !c.checkPassed(open.To+litAfterClosing)
+	if !open.Valid() {
+		return false
+	}
+	isSwitchedOn := c.checkPassed(open.From - before)
+	if !isSwitchedOn {
+		return false
+	}
+	return !c.checkPassed(open.To + litAfterClosing)
 }

@@ -86,7 +86,8 @@ func (s Slide) Cut(from, to int) Slide {
 }
 
 func rowsOf(g Grid, from, to int) Grid {
-	g.Rows, g.Columns = g.Rows[from:to], slices.Clone(g.Columns)
+	g.Rows = g.Rows[from:to]
+	g.Columns = slices.Clone(g.Columns)
 	for i, c := range g.Columns {
 		g.Columns[i].Values = c.Values[min(from, len(c.Values)):min(to, len(c.Values))]
 	}

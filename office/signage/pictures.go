@@ -11,12 +11,17 @@ func (k Kind) TakesPictures() bool { return k == Notice || k == Outage || k == P
 
 // StandsWithoutPictures reports whether something is left to show once all the pictures are erased.
 func (c Content) StandsWithoutPictures() bool {
-	return c.Kind == Notice || c.Kind == Outage || c.Kind.TakesPictures() && c.Text.Own(c.Main()) != ""
+	if c.Kind == Notice || c.Kind == Outage {
+		return true
+	}
+	return c.Kind.TakesPictures() && c.Text.Own(c.Main()) != ""
 }
 
 // messagePages returns the pages of a notice's or an outage's words, and then one for each picture that is not among them.
 func (s Slide) messagePages(q Query) []Slide {
-	c, withWords := s.Content, 0
+	c := s.Content
+	// withWords counts the pictures that share a page with the words: one or none.
+	withWords := 0
 	if c.Kind == Notice && len(c.Media) > 0 && c.Media[0].Caption.In(s.Variant) == "" { // a caption needs a page
 		withWords = 1
 	}
@@ -41,7 +46,8 @@ func (s Slide) picturePages(q Query) []Slide {
 	if utf8.RuneCountInString(s.Content.Text.In(s.Variant)) > MaxText {
 		words := s
 		words.Content.Kind, words.Content.Media = Notice, nil
-		text, s.Content.Text = q.Pager(words, q.Screen, q.Zone), Words{}
+		text = q.Pager(words, q.Screen, q.Zone)
+		s.Content.Text = Words{}
 	}
 	first := s
 	first.Content.Media = s.Content.Media[:min(1, len(s.Content.Media))]
@@ -59,7 +65,8 @@ func (s Slide) picturePages(q Query) []Slide {
 // picturePage returns one picture with the item's title and date, since a passer-by may see no other page.
 func (s Slide) picturePage(n int) Slide {
 	c := &s.Content
-	c.Media, c.Text, c.Streets = c.Media[n:n+1], Words{}, ""
+	c.Media = c.Media[n : n+1]
+	c.Text, c.Streets = Words{}, ""
 	c.Cropped = c.Cropped && n == 0
 	if c.Kind == Notice {
 		c.Kind = Picture
@@ -72,7 +79,8 @@ func (s Slide) picturePage(n int) Slide {
 
 // withOnlyPictures returns the content with some of its pictures. Cropping was chosen for the first, and goes with it.
 func (c Content) withOnlyPictures(kept []Media) Content {
-	if len(c.Media) > 0 && (len(kept) == 0 || kept[0].File != c.Media[0].File) {
+	losesFirst := len(c.Media) > 0 && (len(kept) == 0 || kept[0].File != c.Media[0].File)
+	if losesFirst {
 		c.Cropped = false
 		if c.Style == Photographic {
 			c.Style = Coloured

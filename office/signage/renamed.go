@@ -4,6 +4,9 @@ import "slices"
 
 // Renaming is a row that a source without identities has put where a cancelled one with a like title was. It may be the
 // same event or another, so screens neither invite to it nor call it cancelled: they keep the row that the editor marked.
+//
+// For example, the editor cancels "Koncert kolęd", and the calendar then lists "Koncert noworoczny" at the same time and
+// place. Screens go on showing "Koncert kolęd" as cancelled.
 type Renaming struct {
 	Marked Event `json:"marked"`
 	Row    Event `json:"row"`
@@ -11,8 +14,10 @@ type Renaming struct {
 
 // renamedTo returns the only new row that has taken the time and place of one that is gone, under a like title.
 func (e Event) renamedTo(before, after []Event) (Event, bool) {
+	hasSameSlot := func(row Event) bool { return row.From == e.From && row.Place == e.Place }
 	isAlike := func(row Event) bool {
-		return (e.ID == "" || row.ID == "") && e.From == row.From && e.Place == row.Place && sharesWords(e, row)
+		lacksIdentity := e.ID == "" || row.ID == ""
+		return lacksIdentity && hasSameSlot(row) && sharesWords(e, row)
 	}
 	continuesAnother := func(row Event) bool {
 		return slices.ContainsFunc(before, func(old Event) bool {
@@ -24,8 +29,8 @@ func (e Event) renamedTo(before, after []Event) (Event, bool) {
 	// If neighbours were renamed too, the row must be nearer to this one than to them.
 	added = without(added, func(row Event) bool {
 		return slices.ContainsFunc(before, func(old Event) bool {
-			return old.From == e.From && old.Place == e.Place && !old.isSameRow(e) && !old.isIn(after) &&
-				len(commonWords(old, row)) >= len(commonWords(e, row))
+			isGoneNeighbour := hasSameSlot(old) && !old.isSameRow(e) && !old.isIn(after)
+			return isGoneNeighbour && len(commonWords(old, row)) >= len(commonWords(e, row))
 		})
 	})
 	if len(added) != 1 {

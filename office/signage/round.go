@@ -48,7 +48,8 @@ func (r Round) Length() (length time.Duration) {
 // their first pictures in it.
 func (s *State) Round(q Query) Round {
 	withoutAlerts := *s
-	withoutAlerts.Alerts, q.Screen.Settings.Lit, q.Screen.Settings.WhenOpen = nil, Schedule{}, false
+	withoutAlerts.Alerts = nil
+	q.Screen.Settings.Lit, q.Screen.Settings.WhenOpen = Schedule{}, false // always lit
 	return withoutAlerts.rotation(q).cycle(q).firstRound()
 }
 
@@ -59,7 +60,11 @@ func (c *candidate) isFrequent(q Query) bool {
 	if post.Often || len(c.data.Warnings) > 0 {
 		return true
 	}
-	if post.Content.Kind != Outage || c.item.IsCancelled(post) || c.dataStable.checkPassed(post.Content.Until) {
+	if post.Content.Kind != Outage || c.item.IsCancelled(post) {
+		return false
+	}
+	isOver := c.dataStable.checkPassed(post.Content.Until)
+	if isOver {
 		return false
 	}
 	tomorrow := calendar.DateOf(q.At.Time(), q.Zone).AddDays(1)
@@ -79,7 +84,10 @@ func arrange(items []candidate, order []ItemID) {
 
 // MayWarn reports whether a post is a list of warnings, an outage or a closure. Posts of a higher rank do not hide those.
 func (p *Post) MayWarn() bool {
-	return p.Class != Fallback && (p.Content.Kind == Warnings || p.Content.Kind == Outage || p.Content.Closes)
+	if p.Class == Fallback {
+		return false
+	}
+	return p.Content.Kind == Warnings || p.Content.Kind == Outage || p.Content.Closes
 }
 
 func (c candidate) isWarning() bool {
@@ -113,7 +121,8 @@ func (c OrderRound) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refus
 	screen.Order = nil
 	for _, id := range c.Items {
 		if unplaced[id] {
-			screen.Order, unplaced[id] = append(screen.Order, id), false
+			screen.Order = append(screen.Order, id)
+			unplaced[id] = false
 		}
 	}
 	s.Screens = put(s.Screens, screen)

@@ -73,7 +73,8 @@ func (c candidate) slides(q Query) (slides []Slide) {
 		content.Kind, whole.Reshaped = Table, true
 	}
 	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
-	for _, whole.Variant = range post.Content.variants(q.Screen.Settings.Variants) {
+	for _, variant := range post.Content.variants(q.Screen.Settings.Variants) {
+		whole.Variant = variant
 		whole.Content = content.shownIn(whole.Variant).withCaption(whole.Variant)
 		pages := withDescription(whole.pages(q), q)
 		for i, page := range pages {
@@ -92,7 +93,9 @@ func (c candidate) slides(q Query) (slides []Slide) {
 // documents are the same in all, and are shown once.
 func (c Content) variants(wanted []Variant) []Variant {
 	available := without(VariantsIn(c.Main()), func(v Variant) bool {
-		return c.Title.Own(v)+c.Text.Own(v) == "" || len(wanted) > 0 && !slices.Contains(wanted, v)
+		isWritten := c.Title.Own(v)+c.Text.Own(v) != ""
+		isWanted := len(wanted) == 0 || slices.Contains(wanted, v)
+		return !isWritten || !isWanted
 	})
 	switch {
 	case len(available) == 0:
@@ -134,8 +137,10 @@ func (c Content) readingTime(v Variant) time.Duration {
 	for _, w := range c.Data.Warnings {
 		texts = append(texts, w.Title.In(v), w.Text.In(v))
 	}
-	length := time.Duration(len(strings.Fields(strings.Join(texts, " ")))) * perWord
-	if c.Kind == Document || c.Kind == Map || c.Kind == Chart || c.Kind == Hours || c.Kind == Outage && len(c.Media) > 0 {
+	words := strings.Fields(strings.Join(texts, " "))
+	length := time.Duration(len(words)) * perWord
+	isOutageMap := c.Kind == Outage && len(c.Media) > 0
+	if c.Kind == Document || c.Kind == Map || c.Kind == Chart || c.Kind == Hours || isOutageMap {
 		length = max(length, uncounted) // their words cannot be counted
 	}
 	return max(ShortestPage, min(length, longest)).Round(time.Second)

@@ -162,9 +162,16 @@ func (c SetSource) apply(s *State, queueState *queue.State, now queue.Moment) *q
 	check.selection(o.Selection)
 	check.sealedLink(c.Link)
 	sameAddress := o.Address == old.Address && !c.Link.Sealed()
-	check.require("address", sameAddress || !queueState.AtLevel(queue.WayBackLevel) || IsHint(o.Address) == c.Link.Sealed())
-	check.require("unit", known && o.Unit == old.Unit || !known && queueState.Plan.HasUnit(o.Unit))
-	check.require("format", (!known || o.Format == old.Format) && queueState.AtLevel(o.Format.FeatureLevel()))
+	if !sameAddress && queueState.AtLevel(queue.WayBackLevel) { // a sealed link and its hint come together
+		check.require("address", IsHint(o.Address) == c.Link.Sealed())
+	}
+	if known {
+		check.require("unit", o.Unit == old.Unit)
+		check.require("format", o.Format == old.Format)
+	} else {
+		check.require("unit", queueState.Plan.HasUnit(o.Unit))
+	}
+	check.require("format", queueState.AtLevel(o.Format.FeatureLevel()))
 	if r := check.refusal(); r != nil {
 		return r
 	}
@@ -175,7 +182,8 @@ func (c SetSource) apply(s *State, queueState *queue.State, now queue.Moment) *q
 	if sameAddress {
 		next.Link = old.Link
 	}
-	if sameAddress && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) && reflect.DeepEqual(o.Reading, old.Reading) {
+	isReadAlike := o.Area == old.Area && slices.Equal(o.Columns, old.Columns) && reflect.DeepEqual(o.Reading, old.Reading)
+	if sameAddress && isReadAlike { // the last answer still holds
 		next = old
 		next.Origin, next.SeenShape = o, nil
 	}
@@ -279,7 +287,10 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		return refuse(LeaseTaken)
 	}
 	check := checkerAt(queueState)
-	check.require("failure", c.Failure == "" || c.Data == nil && slices.Contains(Failures(), c.Failure) && queueState.AtLevel(c.Failure.FeatureLevel()))
+	if c.Failure != "" {
+		isKnown := slices.Contains(Failures(), c.Failure) && queueState.AtLevel(c.Failure.FeatureLevel())
+		check.require("failure", isKnown && c.Data == nil)
+	}
 	if c.Data != nil {
 		check.data(*c.Data)
 	}
@@ -287,7 +298,8 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		return r
 	}
 	rowsBefore := source.Data.Events
-	source.Tries = append(slices.Clone(source.Tries[max(0, len(source.Tries)-maxTries+1):]), Try{now, c.Failure})
+	keptTries := source.Tries[max(0, len(source.Tries)-maxTries+1):]
+	source.Tries = append(slices.Clone(keptTries), Try{now, c.Failure})
 	if c.Failure != "" {
 		source.Failing = earlier(source.Failing, now)
 	} else {

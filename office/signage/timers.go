@@ -58,8 +58,12 @@ func (s *State) FireTimersIn(queueState *queue.State, now queue.Moment) {
 		return
 	}
 	for _, i := range s.Items {
+		// The end of the item's own consent takes all its editions that need one. The end of an older edition's consent
+		// takes only what has lapsed.
 		if ends := i.consentEnds(); due(ends) {
-			s.erase(erasure{item: i, files: i.expiringFiles(), wholeEditions: true, beforeErasingLevel: !queueState.AtLevel(ErasingLevel)}, queueState, ends)
+			e := erasure{item: i, files: i.expiringFiles(), wholeEditions: true}
+			e.beforeErasingLevel = !queueState.AtLevel(ErasingLevel)
+			s.erase(e, queueState, ends)
 		} else if ends := i.olderConsentEnds(); due(ends) {
 			s.erase(erasure{item: i, files: i.lapsedFiles(now), lapsedBy: now}, queueState, ends)
 		}
@@ -104,7 +108,8 @@ func (a Alert) removalTime() queue.Moment { return a.Until.Add(alertLifetime) }
 // TurnBack corrects the times that were stamped by a clock that ran ahead; now is what that wrong clock read. Without
 // it, no source would be asked and no alert raised meanwhile would be shown until the real time caught up.
 func (s *State) TurnBack(now queue.Moment, correct func(*queue.Moment)) {
-	s.Sources, s.Alerts = slices.Clone(s.Sources), slices.Clone(s.Alerts)
+	s.Sources = slices.Clone(s.Sources)
+	s.Alerts = slices.Clone(s.Alerts)
 	for i := range s.Sources {
 		v := &s.Sources[i]
 		correct(&v.Changed)

@@ -15,7 +15,8 @@ func isRespelled(a, b string) bool {
 }
 
 func titleWords(title string) []string {
-	return strings.FieldsFunc(withoutAccents.Replace(strings.ToLower(title)), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	plain := withoutAccents.Replace(strings.ToLower(title))
+	return strings.FieldsFunc(plain, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
 // isSlip reports whether two words differ by at most one letter, or by two that have changed places. In a number or a
@@ -23,14 +24,21 @@ func titleWords(title string) []string {
 func isSlip(one, other string) bool {
 	const minLetters = 4
 	a, b := []rune(one), []rune(other)
-	if max(len(a), len(b)) < minLetters || strings.ContainsAny(one+other, "0123456789") || strings.Trim(one, "ivxl") == "" {
+	isShort := max(len(a), len(b)) < minLetters
+	hasDigits := strings.ContainsAny(one+other, "0123456789")
+	isRomanNumber := strings.Trim(one, "ivxl") == ""
+	if isShort || hasDigits || isRomanNumber {
 		return one == other
 	}
+	// Without their common beginning and end, only the difference is left.
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
 		a, b = a[1:], b[1:]
 	}
 	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
 		a, b = a[:len(a)-1], b[:len(b)-1]
 	}
-	return max(len(a), len(b)) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	if len(a) == 2 && len(b) == 2 {
+		return a[0] == b[1] && a[1] == b[0]
+	}
+	return max(len(a), len(b)) <= 1
 }

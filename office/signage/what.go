@@ -105,7 +105,8 @@ func (s *State) rotation(q Query) rotation {
 	for _, item := range s.Items {
 		c := s.evaluate(item, q)
 		if c.verdict == Shown && c.item.Live.rank() > topRank {
-			topRank, r.reason = c.item.Live.rank(), c.item.Live.reason()
+			topRank = c.item.Live.rank()
+			r.reason = c.item.Live.reason()
 		}
 		r.all = append(r.all, c)
 	}

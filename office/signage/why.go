@@ -69,20 +69,27 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 		return NotPublished
 	case !hangs:
 		return OtherScreens
-	case stable.checkPassed(p.Consent.Until):
+	}
+	// Each check also narrows the period in which the verdict holds, so their order matters.
+	if stable.checkPassed(p.Consent.Until) {
 		return ConsentEnded
-	case stable.checkPassed(c.item.End(p)):
+	}
+	if stable.checkPassed(c.item.End(p)) {
 		return Expired
 	}
 	if v := p.Schedule.verdict(&q, stable); v != Shown {
 		return v
 	}
-	switch {
-	case !s.fillData(c, q.Zone):
+	hasData := s.fillData(c, q.Zone)
+	if !hasData {
 		return NoData
-	case q.Has != nil && p.Content.Kind != Outage && slices.ContainsFunc(p.Content.Files(), func(f File) bool { return !q.Has(f) }):
-		return FileMissing
-	case q.Has != nil:
+	}
+	if q.Has != nil {
+		isMissing := func(f File) bool { return !q.Has(f) }
+		waitsForFiles := p.Content.Kind != Outage
+		if waitsForFiles && slices.ContainsFunc(p.Content.Files(), isMissing) {
+			return FileMissing
+		}
 		c.data = c.data.WithPhotographs(q.Has)
 	}
 	return Shown
@@ -96,8 +103,10 @@ func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 	source, hasSource := s.Source(content.Source)
 	if hasSource {
 		stable.narrowAt(source.Changed)
-		if source.Answered != 0 && !stable.checkPassed(source.Answered.Add(formats[source.Format].lasts)) {
-			c.data, found = source.Data.recent(content.NewsDays, stable).withoutStaleStories(zone, stable).current(content.Kind, true, stable)
+		staleAt := source.Answered.Add(formats[source.Format].lasts)
+		if source.Answered != 0 && !stable.checkPassed(staleAt) {
+			recent := source.Data.recent(content.NewsDays, stable).withoutStaleStories(zone, stable)
+			c.data, found = recent.current(content.Kind, hasSource, stable)
 			c.asTable = found && content.Kind == Chart && source.Reshaped()
 			if c.asTable {
 				c.data.Table = c.data.Table.withSeenRoles(source.SeenShape)

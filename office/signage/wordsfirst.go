@@ -43,6 +43,9 @@ func (s *State) onlyIn(p *plan.Plan, units []plan.UnitID, post *Post) []*Post {
 
 // withWordsFirst returns an outage's version after its own unit and some more have approved its draft. Every other unit
 // gets the draft at once, but with only the pictures that it shows already, and is asked about the rest.
+//
+// For example, the waterworks announce a burst pipe with a map. The school's screen shows the words at once, and the map
+// when the school has approved it.
 func (s *State) withWordsFirst(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
 	if i.Draft.Content.Kind != Outage {
 		return v, false
@@ -68,7 +71,8 @@ func (s *State) withWordsFirst(p *plan.Plan, i Item, units []plan.UnitID) (v Ver
 		}
 	}
 	whole := s.onlyIn(p, approved, i.Draft)
-	i.Version = Version{Phase: Submitted, Draft: i.Draft, Approved: ListOf(approved...)}.withPublished(append(whole, meanwhile...))
+	i.Version = Version{Phase: Submitted, Draft: i.Draft, Approved: ListOf(approved...)}
+	i.Version = i.withPublished(append(whole, meanwhile...))
 	if len(s.undecidedUnits(p, i)) > 0 {
 		return i.Version, true
 	}
