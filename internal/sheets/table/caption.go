@@ -32,7 +32,8 @@ var (
 // statedUnit returns a caption's unit if it certainly holds for all that the caption names. A unit may
 // also be a mere word of it, one of two, or a percentage that belongs to the last thing of a list.
 func statedUnit(caption string) string {
-	unit, rest := meaning.UnitIn(caption), meaning.Bare(caption)
+	unit := meaning.UnitIn(caption)
+	rest := meaning.Bare(caption)
 	switch other := meaning.UnitIn(rest); {
 	case unit == "", other != "" && other != unit:
 		return ""
@@ -42,7 +43,8 @@ func statedUnit(caption string) string {
 		return ""
 	}
 	// The unit is words[from:to], which is what remains once the words at both ends are matched.
-	words, others := strings.Fields(caption), strings.Fields(rest)
+	words := strings.Fields(caption)
+	others := strings.Fields(rest)
 	from, to := 0, len(words)
 	for n := len(others); n > 0 && to > 0 && others[n-1] == words[to-1]; n-- {
 		to, others = to-1, others[:n-1]
@@ -53,7 +55,8 @@ func statedUnit(caption string) string {
 	withWordBefore := strings.Join(words[max(from-1, 0):to], " ")
 	isWholeCaption := from == 0 && len(others) == 0
 	endsClause := to == len(words) || strings.HasSuffix(withWordBefore, ",")
-	if isWholeCaption || unitMarker.MatchString(withWordBefore) || endsClause && !afterFigure.MatchString(withWordBefore) {
+	standsAlone := endsClause && !afterFigure.MatchString(withWordBefore) // "500 zł" is an amount
+	if isWholeCaption || unitMarker.MatchString(withWordBefore) || standsAlone {
 		return unit
 	}
 	return ""
@@ -67,12 +70,17 @@ func hasOtherUnit(g signage.Grid, n int) bool {
 	measure := func(c signage.Column) (largest float64, fractions bool) {
 		for _, text := range c.Values {
 			v, _ := strconv.ParseFloat(text, 64) // an empty one is zero
-			largest, fractions = max(largest, math.Abs(v)), fractions || v != math.Trunc(v)
+			largest = max(largest, math.Abs(v))
+			fractions = fractions || v != math.Trunc(v)
 		}
 		return largest, fractions
 	}
+	if quotient.MatchString(g.Header[n]) {
+		return true
+	}
 	own, fractions := measure(g.Columns[n])
-	return quotient.MatchString(g.Header[n]) || own > 0 && !fractions && slices.ContainsFunc(g.Columns, func(c signage.Column) bool {
+	hasWholeNumbers := own > 0 && !fractions
+	return hasWholeNumbers && slices.ContainsFunc(g.Columns, func(c signage.Column) bool {
 		largest, fractions := measure(c)
 		return fractions && largest > 1000*own
 	})
@@ -96,9 +104,10 @@ func withoutUnit(caption, added string) string {
 
 // caption returns a row's only text, apart from a unit or a formality beside it, or "".
 func (r row) caption() string {
+	isSideNote := func(text string) bool { return isUnit(text) || isFormality(text) || IsRemark(text) }
 	var texts []string
 	for _, c := range r.cells {
-		if c.hasOwnText() && (len(texts) == 0 || !isUnit(c.text) && !isFormality(c.text) && !IsRemark(c.text)) {
+		if c.hasOwnText() && (len(texts) == 0 || !isSideNote(c.text)) {
 			texts = append(texts, c.text)
 		}
 	}

@@ -99,7 +99,8 @@ func LinesOf(lines []string, c signage.Choice) Entries {
 		if e.Status != Waiting {
 			continue
 		}
-		shown, hidden := countReplaced(c.Shown, lines, e.Text), countReplaced(c.Hidden, lines, e.Text)
+		shown := countReplaced(c.Shown, lines, e.Text)
+		hidden := countReplaced(c.Hidden, lines, e.Text)
 		switch {
 		case hidden > 0 && shown == 0:
 			all[i].Status = Hidden
@@ -128,7 +129,8 @@ func ColumnsOf(headings, named []string, c signage.Choice) Entries {
 		if all[i].Status != Waiting {
 			continue
 		}
-		shown, hidden := countReplaced(c.Shown, headings, e.Text), countReplaced(c.Hidden, headings, e.Text)
+		shown := countReplaced(c.Shown, headings, e.Text)
+		hidden := countReplaced(c.Hidden, headings, e.Text)
 		switch {
 		case hidden > 0 && shown == 0:
 			all[i].Status = Hidden
@@ -165,7 +167,8 @@ func Renamed(old, headings []string) (names []string) {
 // Successors reports which columns of a new file stand for those of the table that it replaces. It returns nil if the
 // file holds another table.
 func Successors(headings, old []string) (follows []bool) {
-	headings, old = meaning.Distinct(headings), meaning.Distinct(old)
+	headings = meaning.Distinct(headings)
+	old = meaning.Distinct(old)
 	found := Renamed(old, headings)
 	if len(found) == 0 || len(found) < min(2, len(old)) {
 		return nil

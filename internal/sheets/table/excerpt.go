@@ -239,7 +239,8 @@ func (e *excerpt) renumber(text []byte) []byte {
 }
 
 func (e *excerpt) keepUsedTexts(string) (kept []byte) {
-	texts, n := slices.Repeat([][]byte{[]byte("<si/>")}, len(e.textNumbers)), -1
+	texts := slices.Repeat([][]byte{[]byte("<si/>")}, len(e.textNumbers))
+	n := -1
 	for p, more := e.next(); more; p, more = e.next() {
 		if p.name == "si" {
 			n++

@@ -24,6 +24,15 @@ type frame struct {
 	topLine signage.TopLine // answered, or doubtful if the body turns out to have sections
 }
 
+// frame finds the table in a sheet: first its headings, then where it ends, and last which rows in between are no data.
+// names are headings that the table is known to have. For example:
+//
+//	Wydatki gminy w 2026 r.    titles
+//	Dział;Plan;Wykonanie       header
+//	1;2;3                      leftOut
+//	Oświata;500;480            body
+//	Drogi;200;150              body
+//	Źródło: skarbnik           footnotes, and leftOut
 func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 	rows := slices.DeleteFunc(slices.Clone(s.rows), func(r row) bool { return r.hidden })
 	top, depth := placeHeader(rows, names, reading.HeadingRow)
@@ -35,9 +44,10 @@ func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 	f.headerCandidates = headerCandidatesIn(rows, top)
 	body := rows[top+depth:]
 	if at := f.nextTable(body); at > 0 {
-		f.nextTableLine, body = body[at].line, body[:at]
-		for len(body) > 1 && count(body[len(body)-1].cells, cell.hasOwnText) == 1 && !IsRemark(body[len(body)-1].String()) {
-			body = body[:len(body)-1] // its title
+		f.nextTableLine = body[at].line
+		body = body[:at]
+		for len(body) > 1 && body[len(body)-1].mayBeTitle() {
+			body = body[:len(body)-1] // the next table's title
 		}
 	}
 	data := withoutFootnotes(body, usualCellCount(slices.Concat(f.header, body)))
@@ -67,23 +77,32 @@ func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 	return f
 }
 
+// hasOneText reports whether only one cell of a row has a text of its own.
+func (r row) hasOneText() bool { return count(r.cells, cell.hasOwnText) == 1 }
+
+// mayBeTitle reports whether a row is a lone text that is no footnote or signature.
+func (r row) mayBeTitle() bool { return r.hasOneText() && !IsRemark(r.String()) }
+
 // namesFirstSection reports whether the last line above a table is to its first rows what a later line is to the next
 // ones. As the table's text, it would stand above the other sections too.
+//
+// For example, a timetable of waste collection has "Rejon 1" above its headings and "Rejon 2" among its rows. The two
+// are worded alike, so "Rejon 1" names a section.
 func (f frame) namesFirstSection(line row, data []row) bool {
 	own := meaning.Wording(line.String())
 	ownStart, _, _ := strings.Cut(own, " ")
 	belowTitle := len(f.titles) > 1 && !openStart.MatchString(line.String())
 	for i, r := range data[:len(data)-1] {
-		if !f.isName(r) {
+		if !f.isName(r) || f.isRunningTitle(r.String()) {
 			continue
 		}
-		other, headed := meaning.Wording(r.String()), f.repeatsHeader(data[i+1])
+		other := meaning.Wording(r.String())
 		otherStart, _, _ := strings.Cut(other, " ")
-		switch {
-		case f.isRunningTitle(r.String()):
-		case own == other,
-			ownStart == otherStart && (headed || belowTitle),
-			headed && belowTitle && !strings.Contains(own+other, "#"):
+		aboveHeadings := f.repeatsHeader(data[i+1])
+		hasNumbers := strings.Contains(own+other, "#") // as Wording writes them
+		beginsAlike := ownStart == otherStart && (aboveHeadings || belowTitle)
+		standsAlike := aboveHeadings && belowTitle && !hasNumbers
+		if own == other || beginsAlike || standsAlike {
 			return true
 		}
 	}
@@ -131,7 +150,16 @@ func (r row) isColumnNumbers() bool {
 		numbers++
 		ahead = ahead || number > i+1
 	}
-	return numbers > 1 && (jumps == 0 || letters == 0 && (!ahead || numbers > 3 && jumps == 1))
+	switch {
+	case numbers < 2:
+		return false
+	case jumps == 0:
+		return true
+	case letters > 0:
+		return false
+	}
+	// Numbers are missing. That is believable if hidden columns leave room for them, or once in a long row: 1, 2, 3, 5.
+	return !ahead || numbers > 3 && jumps == 1
 }
 
 // columnLetters are Latin and Cyrillic.
@@ -158,9 +186,15 @@ func (f frame) nextTable(body []row) int {
 	for i, r := range body {
 		if seenFigures && i < len(body)-1 {
 			above := body[i-1]
-			afterTitle := count(above.cells, cell.hasOwnText) == 1 && !f.repeatsHeader(above)
-			afterGap := r.line > above.line+1 || afterTitle && i > 1 && above.line > body[i-2].line+1
-			if f.repeatsHeader(r) && afterTitle || !f.repeatsHeader(r) && afterGap && beginsTable(body[i:]) {
+			afterTitle := above.hasOneText() && !f.repeatsHeader(above)
+			gapAboveTitle := afterTitle && i > 1 && above.line > body[i-2].line+1
+			afterGap := r.line > above.line+1 || gapAboveTitle
+			// The same headings without a title only begin another printed page.
+			sameHeadings := f.repeatsHeader(r)
+			if sameHeadings && afterTitle {
+				return i
+			}
+			if !sameHeadings && afterGap && beginsTable(body[i:]) {
 				return i
 			}
 		}
@@ -185,7 +219,9 @@ func (r row) isHeaderOf(next row) bool {
 			return false
 		}
 		isHeading := c.isYear() || len(c.text) > 1 && c.text != strings.ToLower(c.text)
-		headsAmount = headsAmount || i > 0 && next.at(i).isAmount() && isHeading
+		if i > 0 && isHeading && next.at(i).isAmount() {
+			headsAmount = true
+		}
 	}
 	return headsAmount && count(r.cells, cell.hasOwnText) > 1
 }
@@ -197,12 +233,15 @@ func titlesIn(above []row) (earlier, titles []row) {
 		if i == 0 || !isRecord(r) || !slices.ContainsFunc(above[:i], isRecord) {
 			continue
 		}
+		// r may be the earlier table's last row. The remarks directly below it belong to that table too.
 		end := i + 1
 		for end < len(above) && above[end].line == above[end-1].line+1 && IsRemark(above[end].String()) {
 			end++
 		}
 		// Two lines of words, such as "Rejon;Lipowo", are no table yet.
-		if slices.ContainsFunc(r.cells[1:], cell.isAmount) || slices.IndexFunc(above, isRecord) < i-1 && isRecord(above[i-1]) {
+		hasAmounts := slices.ContainsFunc(r.cells[1:], cell.isAmount)
+		followsTwoRecords := slices.IndexFunc(above, isRecord) < i-1 && isRecord(above[i-1])
+		if hasAmounts || followsTwoRecords {
 			return above[:end], above[end:]
 		}
 	}
@@ -215,13 +254,18 @@ const maxOutlineRows = 30
 func headerCandidatesIn(rows []row, top int) (starts []row) {
 	const first = 8
 	for i, r := range rows[:len(rows)-1] {
-		if i == top || len(starts) < maxOutlineRows && (i < first || i == top+1 || i == top-1 || r.isHeaderOf(rows[i+1])) {
+		if i != top && len(starts) >= maxOutlineRows {
+			continue
+		}
+		isNearHeadings := top-1 <= i && i <= top+1
+		if i < first || isNearHeadings || r.isHeaderOf(rows[i+1]) {
 			starts = append(starts, r)
 		}
 	}
 	return starts
 }
 
+// outline returns what the editor needs to correct the frame: the rows that could be headings, and those left out.
 func (f frame) outline() signage.Outline {
 	brief := func(rows []row) (all []signage.SheetRow) {
 		for _, r := range rows {

@@ -10,7 +10,8 @@ import (
 )
 
 // placeHeader returns the first row of the headings, or -1, and how many rows they take. line is
-// signage.Reading's HeadingRow.
+// signage.Reading's HeadingRow: the line that the editor chose, zero if she chose none, or -1 if she says that the table
+// has no headings. Her choice comes first, then a row with all the known names, and only then a guess.
 func placeHeader(rows []row, names []string, line int) (top, depth int) {
 	top = slices.IndexFunc(rows, func(r row) bool { return r.line == line })
 	if top >= 0 {
@@ -19,7 +20,9 @@ func placeHeader(rows []row, names []string, line int) (top, depth int) {
 	top = slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.hasAllNames(names) })
 	if top >= 0 && line >= 0 {
 		depth = headerDepth(rows[top:])
-		if all := joinHeadings(rows[top : top+depth]); slices.ContainsFunc(names, func(name string) bool { return ColumnIndex(all, name) < 0 }) {
+		joined := joinHeadings(rows[top : top+depth])
+		isLost := func(name string) bool { return ColumnIndex(joined, name) < 0 }
+		if slices.ContainsFunc(names, isLost) { // joining the rows below would change a known name
 			depth = 1
 		}
 		return top, depth
@@ -67,10 +70,15 @@ func (r row) isData(next row) bool {
 	figures := 0
 	for i, c := range r.cells {
 		below := next.at(i)
-		if c.isYear() && i > 0 || c.isNumber() != below.isNumber() || c.isNumber() && !strings.EqualFold(c.symbols(), below.symbols()) {
+		isYearHeading := c.isYear() && i > 0
+		if isYearHeading || c.isNumber() != below.isNumber() {
 			return false
 		}
-		if c.isNumber() || timeOfDay.MatchString(c.text) && timeOfDay.MatchString(below.text) {
+		if c.isNumber() && !strings.EqualFold(c.symbols(), below.symbols()) {
+			return false
+		}
+		areTimes := timeOfDay.MatchString(c.text) && timeOfDay.MatchString(below.text)
+		if c.isNumber() || areTimes {
 			figures++
 		}
 	}
@@ -94,6 +102,7 @@ func (r row) isHeadings() bool {
 	return !slices.ContainsFunc(r.cells, func(c cell) bool { return !c.isYear() && !c.isWord() && strings.ContainsFunc(c.text, unicode.IsDigit) })
 }
 
+// isUnit reports whether a text, such as "tys. zł", would be taken for a unit if it stood in brackets after a heading.
 func isUnit(text string) bool { return meaning.Bare("x ("+strings.Trim(text, "()")+")") == "x" }
 
 // isUnits recognises a row such as ";w tys. zł;%".
@@ -113,8 +122,8 @@ func count[T any](all []T, match func(T) bool) (n int) {
 	return n
 }
 
-func (r row) hasAllNames(hasAllNames []string) bool {
-	return !slices.ContainsFunc(hasAllNames, func(name string) bool {
+func (r row) hasAllNames(names []string) bool {
+	return !slices.ContainsFunc(names, func(name string) bool {
 		return !slices.ContainsFunc(r.cells, func(c cell) bool { return sameName(c.text, name) })
 	})
 }
@@ -133,19 +142,25 @@ func usualCellCount(rows []row) (usual int) {
 	return usual
 }
 
-// isFull reports whether so many cells are most of a row.
+// isFull reports whether so many cells are most of a row: at least two, and three fifths of the usual number.
 func isFull(cells, usual int) bool { return cells >= 2 && 5*cells >= 3*usual }
 
 // findHeader returns the first full row that is not a line such as "Stan na:;1.10.2026", or -1.
 func findHeader(rows []row, usual int) int {
 	for i, r := range rows[:max(len(rows)-1, 0)] {
-		cells, next := count(r.cells, cell.hasOwnText), rows[i+1]
-		if cells < 2 && !r.isCorner(next) || cells >= 2 && !isFull(count(r.cells, cell.isFilled), usual) {
+		cells := count(r.cells, cell.hasOwnText)
+		next := rows[i+1]
+		if cells < 2 && !r.isCorner(next) {
+			continue
+		}
+		if cells >= 2 && !isFull(count(r.cells, cell.isFilled), usual) {
 			continue
 		}
 		isLabelAndValue := cells == 2 && strings.HasSuffix(r.at(0).text, ":") && !strings.HasSuffix(r.at(1).text, ":")
-		nextIsWider := cells < usual && len(next.cells) > len(r.cells) && (next.isWords() || next.line > r.line+1)
-		if !isLabelAndValue && !nextIsWider {
+		nextIsWider := cells < usual && len(next.cells) > len(r.cells)
+		gapFollows := next.line > r.line+1
+		nextFitsBetter := nextIsWider && (next.isWords() || gapFollows)
+		if !isLabelAndValue && !nextFitsBetter {
 			return i
 		}
 	}
@@ -154,7 +169,10 @@ func findHeader(rows []row, usual int) int {
 
 // isCorner reports whether r heads two columns and leaves the first without a name.
 func (r row) isCorner(next row) bool {
-	return len(r.cells) == 2 && !r.cells[0].isFilled() && len(next.cells) == 2 && next.cells[0].isFilled() && !next.isWords()
+	if len(r.cells) != 2 || len(next.cells) != 2 {
+		return false
+	}
+	return !r.cells[0].isFilled() && next.cells[0].isFilled() && !next.isWords()
 }
 
 // isWords reports whether a row has several cells, all with words.
@@ -167,7 +185,8 @@ func (r row) isWords() bool {
 var sentence = regexp.MustCompile(`^\p{Lu}\S* \S+ .*(!|(\pL{4}|\p{Lu}{2}|[\d%)]|zł)\.)$`)
 
 // withoutFootnotes ends the body at the first remark, lone sentence, or lone cell after an empty line, that follows all
-// full rows and all figures.
+// full rows and all figures. It reads upwards from the end. For example, it passes "Sporządził: skarbnik" and
+// "* dane wstępne", stops at "Razem;700", and so ends the body after that total.
 func withoutFootnotes(body []row, usual int) []row {
 	end, left := len(body), 0
 	if len(body) > 0 {
@@ -175,15 +194,19 @@ func withoutFootnotes(body []row, usual int) []row {
 	}
 	for i := len(body) - 1; i > 0; i-- {
 		cells := body[i].cells[min(left, len(body[i].cells)):]
-		if IsRemark(body[i].String()) && count(cells, cell.isNumber) == 0 && (count(cells, cell.hasOwnText) < usual || body[i].String()[0] != '*') {
+		text := body[i].String()
+		isStarredRecord := strings.HasPrefix(text, "*") && count(cells, cell.hasOwnText) >= usual
+		if IsRemark(text) && count(cells, cell.isNumber) == 0 && !isStarredRecord {
 			end = i
 			continue
 		}
-		if isFull(count(cells, cell.hasOwnText), usual) || len(cells) > 1 && slices.ContainsFunc(cells[1:], cell.isNumber) {
+		hasFigures := len(cells) > 1 && slices.ContainsFunc(cells[1:], cell.isNumber)
+		if isFull(count(cells, cell.hasOwnText), usual) || hasFigures {
 			break
 		}
 		isSentence := sentence.MatchString(body[i].at(left).text) && !sentence.MatchString(body[0].at(left).text)
-		if count(body[i].cells, cell.hasOwnText) == 1 && (body[i].line > body[i-1].line+1 || isSentence) {
+		afterGap := body[i].line > body[i-1].line+1
+		if body[i].hasOneText() && (afterGap || isSentence) {
 			end = i
 		}
 	}

@@ -60,7 +60,12 @@ func sampleData(rows []row) dataSample {
 // hasAmounts reports whether a row has an amount like those below it: "120 l" above "12 zł" is none.
 func (d dataSample) hasAmounts(r row) bool {
 	for i, c := range r.cells {
-		if c.isOriginal() && c.isAmount() && (c.symbols() == "" || d.amountSymbols[i] == "" && !c.isSize() || c.symbols() == d.amountSymbols[i]) {
+		if !c.isOriginal() || !c.isAmount() {
+			continue
+		}
+		own, usual := c.symbols(), d.amountSymbols[i]
+		standsForBareNumbers := usual == "" && !c.isSize() // "12 zł" above "15"
+		if own == "" || own == usual || standsForBareNumbers {
 			return true
 		}
 	}
@@ -96,11 +101,22 @@ func (d dataSample) headsAmounts(r row) bool {
 // label of its own nor amounts. So are the lower rows of headings in a file that cannot merge cells.
 func (d dataSample) isUnlabelled(r, above row) bool {
 	named := func(i int) bool { return r.at(i).isOriginal() && r.at(i).text != above.at(i).text }
-	return !named(d.labelColumn) && (!named(d.firstColumn) || r.at(d.firstColumn).isWord() && count(r.cells, cell.hasOwnText) > 1) && !d.hasAmounts(r)
+	if named(d.labelColumn) || d.hasAmounts(r) {
+		return false
+	}
+	if named(d.firstColumn) { // a heading such as "Lp." may stand there, but no ordinal or lone title
+		return r.at(d.firstColumn).isWord() && count(r.cells, cell.hasOwnText) > 1
+	}
+	return true
 }
 
 // headerStart climbs from the first full row to the first row of the headings, which has gaps where cells
-// were merged. The headings take at least minDepth rows.
+// were merged. The headings take at least minDepth rows. Here the second row is the first full one, and the headings
+// begin above it:
+//
+//	;Dochody;;Wydatki;
+//	Dział;plan;wykonanie;plan;wykonanie
+//	Oświata;50;48;500;480
 func headerStart(rows []row, full int) (top, minDepth int) {
 	d, r := sampleData(rows[full:]), rows[full]
 	// The labels' heading stands in the first row of the headings, or in the last.
@@ -121,19 +137,23 @@ func headerStart(rows []row, full int) (top, minDepth int) {
 		above := rows[i]
 		cells := count(above.cells, cell.hasOwnText)
 		first := slices.IndexFunc(above.cells, cell.hasOwnText)
-		if endsHeader && above.caption() != "" && first <= d.labelColumn && r.at(first).isOriginal() {
+		beginsOverLabels := first <= d.labelColumn
+		if endsHeader && above.caption() != "" && beginsOverLabels && r.at(first).isOriginal() {
 			break // a section's title, perhaps with a unit beside it
 		}
 		if !d.isUnlabelled(above, row{}) {
 			isWords := cells > 1 && !d.hasAmounts(above) && !strings.HasSuffix(above.at(d.firstColumn).text, ":")
 			adjacent := above.line+1 == rows[i+1].line
-			if inHeader && !endsHeader && isWords && (adjacent && above.isHeadings() || cells > 2) {
+			lacksLabelsHeading := inHeader && !endsHeader
+			looksLikeHeadings := adjacent && above.isHeadings() || cells > 2
+			if lacksLabelsHeading && isWords && looksLikeHeadings {
 				return i, 1
 			}
 			break
 		}
 		inHeader = true
-		if cells > 1 && above.line+full-i == r.line {
+		noEmptyLineBetween := r.line-above.line == full-i
+		if cells > 1 && noEmptyLineBetween {
 			top = i
 		}
 	}
@@ -149,7 +169,9 @@ func headerDepth(rows []row) int {
 	d := sampleData(rows[1:])
 	rows = rows[:min(len(rows), maxHeadingRows+1)]
 	depth := 1
-	if at := slices.IndexFunc(rows[1:], func(r row) bool { return r.isColumnNumbers() || d.hasAmounts(r) }) + 1; 0 < at && at < len(rows)-1 {
+	hasFigures := func(r row) bool { return r.isColumnNumbers() || d.hasAmounts(r) }
+	at := 1 + slices.IndexFunc(rows[1:], hasFigures)
+	if 0 < at && at < len(rows)-1 {
 		if r := rows[at]; r.isColumnNumbers() && r.at(d.labelColumn).isFilled() && beginWithNames(rows[at+1:]) {
 			depth = at // whatever stands above the columns' numbers
 		}
@@ -162,7 +184,8 @@ func headerDepth(rows []row) int {
 
 // continuesHeader reports whether the next row belongs to the headings.
 func (d dataSample) continuesHeader(header []row, next row, below []row) bool {
-	last, names := header[len(header)-1], joinHeadings(header)
+	last := header[len(header)-1]
+	names := joinHeadings(header)
 	var (
 		dividesGroup bool // the next row divides a heading that is merged across
 		hasUnnamed   bool // a column with data still lacks a name of its own
@@ -170,8 +193,11 @@ func (d dataSample) continuesHeader(header []row, next row, below []row) bool {
 	)
 	for i := range maxColumns {
 		dividesGroup = dividesGroup || last.at(i).mergedLeft && next.at(i).hasOwnText()
-		if (names[i] == "" || i > 0 && names[i] == names[i-1]) && slices.ContainsFunc(below, func(r row) bool { return r.at(i).hasOwnText() }) {
-			hasUnnamed, namesUnnamed = true, namesUnnamed || next.at(i).isOriginal()
+		lacksOwnName := names[i] == "" || i > 0 && names[i] == names[i-1]
+		hasData := func(r row) bool { return r.at(i).hasOwnText() }
+		if lacksOwnName && slices.ContainsFunc(below, hasData) {
+			hasUnnamed = true
+			namesUnnamed = namesUnnamed || next.at(i).isOriginal()
 		}
 	}
 	unlabelled := d.isUnlabelled(next, last)
@@ -185,14 +211,21 @@ func (d dataSample) continuesHeader(header []row, next row, below []row) bool {
 	case slices.ContainsFunc(next.cells, func(c cell) bool { return c.mergedUp }):
 		return true
 	case unlabelled:
-		return namesUnnamed || dividesGroup || d.headsAmounts(next) || d.isUnlabelled(below[0], next) && hasUnnamed
+		if namesUnnamed || dividesGroup || d.headsAmounts(next) {
+			return true
+		}
+		return hasUnnamed && d.isUnlabelled(below[0], next) // the missing names may come a row later
 	}
 	// A row with a label is a record, unless the labels still lack a heading or groups lack their parts.
-	namesParts := next.isWords() && (dividesGroup && len(header) == 1 || (dividesGroup || namesUnnamed) && d.headsAmounts(next))
-	return namesParts || names[d.labelColumn] == "" && d.headsAmounts(next) && next.isHeadings()
+	dividesFirstRow := dividesGroup && len(header) == 1
+	namesAmounts := (dividesGroup || namesUnnamed) && d.headsAmounts(next)
+	namesParts := next.isWords() && (dividesFirstRow || namesAmounts)
+	namesLabels := names[d.labelColumn] == "" && d.headsAmounts(next) && next.isHeadings()
+	return namesParts || namesLabels
 }
 
 // joinHeadings returns the name of every column: its headings from top to bottom.
+// For example, "Dochody" above "plan" and "wykonanie" gives "Dochody plan" and "Dochody wykonanie".
 func joinHeadings(header []row) []string {
 	var lowest [maxColumns]int // the last row in which a column has a heading of its own
 	for i, r := range header {
@@ -214,7 +247,9 @@ func joinHeadings(header []row) []string {
 			if begins[n] {
 				group = ""
 			}
-			if c.isOriginal() && !merged && lowest[n] > i && (n > 0 || len(r.cells) > 1) {
+			headsLowerRows := c.isOriginal() && lowest[n] > i
+			isLoneFirstCell := n == 0 && len(r.cells) <= 1
+			if headsLowerRows && !merged && !isLoneFirstCell {
 				group = c.text
 			}
 			switch {

@@ -51,7 +51,8 @@ func (l layout) apply(s *Sheet) {
 	for i := range s.rows {
 		r := &s.rows[i]
 		for _, c := range l.Columns[:min(len(l.Columns), maxColumns)] { // they are in order
-			first, last := max(c.First-1, 0), min(c.Last, len(r.cells))
+			first := max(c.First-1, 0)
+			last := min(c.Last, len(r.cells))
 			if c.Hidden && first < last {
 				s.hasHiddenCells = s.hasHiddenCells || slices.ContainsFunc(r.cells[first:last], cell.hasOwnText)
 				clear(r.cells[first:last])

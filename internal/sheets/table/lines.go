@@ -35,37 +35,54 @@ func isFormality(text string) bool { return formality.MatchString(textmatch.Fold
 // isSignature tells "Wójt Gminy" from "Wójt przyjmuje w środy". A bare name is one only below another.
 func isSignature(text string, belowSignature bool) bool {
 	folded := textmatch.Fold(text)
-	return signed.MatchString(folded) || (belowSignature || official.MatchString(folded)) && properName.MatchString(text)
+	if signed.MatchString(folded) {
+		return true
+	}
+	mayBeSigner := belowSignature || official.MatchString(folded)
+	return mayBeSigner && properName.MatchString(text)
 }
 
 // saysNothing recognises a ruled line, the repetition of a merged cell, and the unit that the headings got.
 func saysNothing(r row, unit string) bool {
 	text := r.String()
-	return !strings.ContainsFunc(text, textmatch.InWord) || !slices.ContainsFunc(r.cells, cell.isOriginal) ||
-		unit != "" && meaning.Bare(text) == "" && meaning.UnitIn(text) == unit
+	isRuledLine := !strings.ContainsFunc(text, textmatch.InWord)
+	isRepetition := !slices.ContainsFunc(r.cells, cell.isOriginal)
+	if isRuledLine || isRepetition {
+		return true
+	}
+	return unit != "" && meaning.Bare(text) == "" && meaning.UnitIn(text) == unit
 }
 
 // addAbove takes the first line as the title, with those that finish its sentence.
+// For example, "Załącznik nr 2" is set aside, "Wydatki gminy" and "w 2026 r." make one title, and "Stan na 30 czerwca"
+// becomes the text.
 func (l *lines) addAbove(rows []row, unit string) {
 	titleEnd, inFormality := 0, false // the title's last line, while it can go on
 	for _, r := range rows {
 		if saysNothing(r, unit) {
 			continue
 		}
-		whole, text := r.String(), withoutUnit(r.caption(), unit)
+		whole := r.String()
+		text := withoutUnit(r.caption(), unit)
 		if r.caption() == "" && !strings.Contains(whole, ":") { // a title may be spread over cells
 			text = whole
 		}
 		inFormality = isFormality(whole) || inFormality && ofFormality.MatchString(textmatch.Fold(whole))
 		capitalI := strings.HasPrefix(text, "I ") && l.title == strings.ToUpper(l.title) // "and", unless it numbers a section
-		goesOn := titleEnd > 0 && r.line <= titleEnd+2 && (openEnd.MatchString(l.title) || openStart.MatchString(text) || capitalI)
+		isNearTitle := titleEnd > 0 && r.line <= titleEnd+2
+		joinsSentence := openEnd.MatchString(l.title) || openStart.MatchString(text) || capitalI
+		goesOn := isNearTitle && joinsSentence
+		isTitleComplete := l.title != "" && !goesOn
 		switch {
-		case inFormality && !goesOn || signed.MatchString(textmatch.Fold(whole)):
-			l.aside, titleEnd = append(l.aside, whole), 0
-		case text == "" || IsRemark(text) || l.title != "" && !goesOn:
-			l.text, titleEnd = append(l.text, whole), 0
+		case inFormality && !goesOn, signed.MatchString(textmatch.Fold(whole)):
+			l.aside = append(l.aside, whole)
+			titleEnd = 0
+		case text == "", IsRemark(text), isTitleComplete:
+			l.text = append(l.text, whole)
+			titleEnd = 0
 		default:
-			l.title, titleEnd = strings.TrimSpace(l.title+" "+text), r.line
+			l.title = strings.TrimSpace(l.title + " " + text)
+			titleEnd = r.line
 			for _, c := range r.cells {
 				if c.hasOwnText() && IsRemark(c.text) && !isSignature(c.text, false) {
 					l.text = append(l.text, c.text)
@@ -92,7 +109,8 @@ func (l *lines) addBelow(rows []row, unit string, unchosen []column) {
 		if inSignature {
 			l.aside = append(l.aside, r.String())
 		} else {
-			l.text, l.below = append(l.text, r.String()), l.below+1
+			l.text = append(l.text, r.String())
+			l.below++
 		}
 	}
 }

@@ -38,7 +38,8 @@ func localeOf(lang string) locale { return locales[plan.Languages(lang)[0]] }
 
 // builtInFormats returns the formats that a workbook names only by number.
 func (l locale) builtInFormats() map[int]string {
-	all, local := make(map[int]string), strings.NewReplacer(" zł", l.currency, "dd.mm.", "dd"+l.dateMark+"mm"+l.dateMark)
+	all := make(map[int]string)
+	local := strings.NewReplacer(" zł", l.currency, "dd.mm.", "dd"+l.dateMark+"mm"+l.dateMark)
 	for id, code := range builtInFormats {
 		all[id] = local.Replace(code)
 	}

@@ -38,13 +38,16 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 	var missing []string
 	switch {
 	case level < signage.CaptionLevel:
-		g.Caption, missing = "", signage.Grid{Caption: t.Text}.CaptionLines()
+		g.Caption = ""
+		missing = signage.Grid{Caption: t.Text}.CaptionLines()
 	case selection != nil:
 		all := LinesOf(lines, selection.Lines)
-		g.Caption, missing = strings.Join(all.With(Shown), "\n"), all.With(Waiting)
+		g.Caption = strings.Join(all.With(Shown), "\n")
+		missing = all.With(Waiting)
 	}
 	if level >= signage.SelectionLevel {
-		g.Outline.Lines, g.Outline.Below = lines, len(signage.Grid{Caption: t.Below}.CaptionLines())
+		g.Outline.Lines = lines
+		g.Outline.Below = len(signage.Grid{Caption: t.Below}.CaptionLines())
 	} else if len(missing) > 0 {
 		t.Notes = slices.Insert(t.Notes, 0, noteOf(NoteLines, missing))
 	}
@@ -56,6 +59,9 @@ var severalWords = regexp.MustCompile(`\pL\pL.* .*\pL\pL`)
 // takeOutLines keeps a source's remarks out of its table, unless the editor keeps their rows. Those are the hidden
 // lines that the table has grown up to, and the phrases that stand alone among rows with values. Between rows, one that
 // she has agreed to keeps its place. So does any in a table of sections, or its rows would fall under another name.
+//
+// For example, somebody types "zapytać panią Anię" below a published price list. It becomes a line that waits for the
+// editor, and no row on the screens.
 func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
 	isAlone := func(r row) bool { return count(r.cells, cell.hasOwnText) == 1 }
 	rowsHaveValues := len(selection.Columns.Shown) > 0 && 2*count(f.body, isAlone) < len(f.body)
@@ -68,8 +74,11 @@ func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
 		isAgreed := slices.ContainsFunc(selection.Lines.Shown, func(line string) bool { return sameWording(line, text) })
 		keepsPlace := i < len(f.body)-1 && (isAgreed || isAlone(f.body[0]))
 		isHidden := slices.ContainsFunc(selection.Lines.Hidden, func(line string) bool { return sameName(line, text) })
-		if isHidden || rowsHaveValues && severalWords.MatchString(text) && !keepsPlace {
-			f.body, f.footnotes, f.leftOut = slices.Delete(f.body, i, i+1), slices.Insert(f.footnotes, 0, r), append(f.leftOut, r)
+		isRemark := rowsHaveValues && severalWords.MatchString(text) && !keepsPlace
+		if isHidden || isRemark {
+			f.body = slices.Delete(f.body, i, i+1)
+			f.footnotes = slices.Insert(f.footnotes, 0, r)
+			f.leftOut = append(f.leftOut, r)
 		}
 	}
 }

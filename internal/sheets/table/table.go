@@ -66,7 +66,7 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 	for _, s := range b {
 		names = append(names, s.Name)
 		switch {
-		case r.Sheet != "" && s.Name != "" && !sameName(s.Name, r.Sheet):
+		case r.Sheet != "" && s.Name != "" && !sameName(s.Name, r.Sheet): // the editor has chosen another sheet
 		case s.isFrontMatter(b):
 			frontMatter = append(frontMatter, s)
 		case s.isActive:
@@ -92,6 +92,9 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 	return Table{}, err
 }
 
+// table reads the table of one sheet. It finds the frame, cuts the rows to what a grid holds, and takes the wanted
+// columns. It then builds a grid twice: of all those columns, to learn what they mean, and of the ones that fit.
+// What it guesses or leaves out becomes a note. sheets has the names of all sheets of the workbook.
 func (s Sheet) table(names []string, selection signage.Selection, r signage.Reading, sheets []string) (t Table, err error) {
 	r.Level = cmp.Or(r.Level, signage.TopLineLevel)
 	f := s.frame(names, r)
@@ -104,7 +107,8 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 		}
 	}
 	f.takeOutLines(selection, r.Keep)
-	outline, firstLine := f.outline(), f.firstDataLine()
+	outline := f.outline()
+	firstLine := f.firstDataLine()
 	if len(sheets) > 1 {
 		outline.Sheet, outline.Sheets = s.Name, sheets
 		t.note("table.note.sheet", s.Name)
@@ -260,6 +264,7 @@ func (c column) texts(level int) (all []string) {
 	return all
 }
 
+// gridOf makes a grid of columns, and finds its amounts and sums. An amount in merged cells counts only once.
 func gridOf(all []column, r signage.Reading) (signage.Grid, []signage.Note) {
 	g := signage.Grid{Header: namesOf(all), Rows: make([][]string, len(all[0].cells)), Typed: true, Reading: r}
 	g.Reading.Language, g.Reading.Level = "", 0 // they are not stored
@@ -279,12 +284,16 @@ func gridOf(all []column, r signage.Reading) (signage.Grid, []signage.Note) {
 // addUnit moves the unit of a title into the headings, where a screen shows it and an editor can change it.
 // It returns the unit if any heading took it.
 func (t *Table) addUnit(all []column, g signage.Grid, unit string) (added string) {
+	if unit == "" {
+		return ""
+	}
 	if unit == "%" && slices.ContainsFunc(g.Columns, func(c signage.Column) bool { return c.Unit == unit }) {
 		return "" // the title speaks of that column
 	}
 	for n := range all {
-		if unit != "" && meaning.TakesUnit(g, n, unit) && (unit == "%" || !hasOtherUnit(g, n)) {
-			all[n].name, added = all[n].name+" ("+localUnit(unit)+")", unit
+		if meaning.TakesUnit(g, n, unit) && (unit == "%" || !hasOtherUnit(g, n)) {
+			all[n].name += " (" + localUnit(unit) + ")"
+			added = unit
 		}
 	}
 	if added != "" {
@@ -298,11 +307,13 @@ func (t *Table) addUnit(all []column, g signage.Grid, unit string) (added string
 func showLayout(all []column, g signage.Grid) {
 	labels := all[meaning.Labels(g)].cells
 	for i, label := range labels {
-		if label.indented && !labels[0].indented && startsWithLetter.MatchString(label.text) && !meaning.IsTotal(label.text) {
+		isIndented := label.indented && !labels[0].indented
+		if isIndented && startsWithLetter.MatchString(label.text) && !meaning.IsTotal(label.text) {
 			labels[i].text = "– " + label.text
 		}
 		for n, c := range g.Columns {
-			if label.mergedUp && c.Role == signage.SeriesColumn && c.Values[i] == "" && all[n].cells[i].mergedUp {
+			isMergedWithLabel := label.mergedUp && all[n].cells[i].mergedUp
+			if isMergedWithLabel && c.Role == signage.SeriesColumn && c.Values[i] == "" {
 				all[n].cells[i] = cell{}
 			}
 		}
@@ -320,7 +331,9 @@ func (t *Table) keepFitting(all []column, g signage.Grid, level int) (shown []co
 			continue
 		}
 		shown = append(shown, c)
-		if Cell(c.name) != strings.TrimSpace(c.name) || !slices.EqualFunc(c.cells, c.texts(level), func(c cell, kept string) bool { return c.text == kept }) {
+		isNameWhole := Cell(c.name) == strings.TrimSpace(c.name)
+		isWhole := func(c cell, kept string) bool { return c.text == kept }
+		if !isNameWhole || !slices.EqualFunc(c.cells, c.texts(level), isWhole) {
 			shortened = append(shortened, c.name)
 		}
 	}

@@ -13,6 +13,8 @@ const Separators = "\t;,|"
 // codeFence matches the lines around a table that was copied from a chat.
 var codeFence = regexp.MustCompile("(?m)^```[a-z]*$")
 
+// readText reads a CSV file or copied cells. It tries each separator on the beginning of the text, and takes the one that
+// gives the most rows of equal length.
 func readText(text string) (Book, error) {
 	if strings.ContainsRune(text, 0) {
 		return nil, ErrNoTable
@@ -22,6 +24,7 @@ func readText(text string) (Book, error) {
 		text = codeFence.ReplaceAllString(text, "")
 	}
 	line := 1
+	// A first line such as "sep=;" is a hint for Excel, and no row.
 	if first, rest, _ := strings.Cut(text, "\n"); len(first) == len("sep=;") && strings.HasPrefix(first, "sep=") {
 		text, line = rest, 2
 	}
@@ -34,13 +37,16 @@ func readText(text string) (Book, error) {
 		}
 	}
 	s, _ := split(text, separator, line)
-	s.Commas, s.isProse = separator == ",", isMarkup(text) || isProse(start, separator, s.rows)
+	s.Commas = separator == ","
+	s.isProse = isMarkup(text) || isProse(start, separator, s.rows)
 	return Book{s}, nil
 }
 
-// split reads a text with one separator. alike is the largest number of rows with as many cells, above one.
+// split reads a text with one separator, and numbers its rows from line. alike says how well the separator suits: it is
+// the largest number of rows that have the same number of cells. Rows of one cell do not count.
 func split(text, separator string, line int) (s Sheet, alike int) {
-	lengths, width := map[int]int{}, 0
+	lengths := map[int]int{} // how many rows have each number of cells
+	width := 0               // of the last row that counted
 	for ; text != "" && !s.More; line++ {
 		r, n := row{line: line}, 0
 		otherSeparator := false // the row seems to use another separator
@@ -58,7 +64,10 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 				s.hasMoreColumns = true
 			}
 			// The comma of "Woda;5,20" is a decimal sign.
-			otherSeparator = otherSeparator || !quoted && strings.ContainsAny(strings.ReplaceAll(field, "; ", ""), ";\t") && separator == ","
+			if separator == "," && !quoted {
+				withoutPunctuation := strings.ReplaceAll(field, "; ", "")
+				otherSeparator = otherSeparator || strings.ContainsAny(withoutPunctuation, ";\t")
+			}
 		}
 		text = strings.TrimPrefix(text, "\n")
 		s.add(r)
@@ -76,12 +85,15 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 // before is the number of cells to the left of the field, and width that of the row above.
 func cutField(text, separator string, before, width int) (field, rest string) {
 	// ="007" keeps Excel from dropping zeros.
-	if inner, quoted := strings.CutPrefix(strings.TrimPrefix(strings.TrimLeft(text, " "), "="), `"`); quoted {
+	start := strings.TrimPrefix(strings.TrimLeft(text, " "), "=")
+	if inner, quoted := strings.CutPrefix(start, `"`); quoted {
 		_, rest, closed := strings.Cut(inner, `"`)
-		for closed && strings.HasPrefix(rest, `"`) {
+		for closed && strings.HasPrefix(rest, `"`) { // a doubled quote is part of the text
 			_, rest, closed = strings.Cut(rest[1:], `"`)
 		}
-		if after := strings.TrimLeft(rest, " "); closed && (after == "" || after[0] == '\n' || after[0] == separator[0]) {
+		after := strings.TrimLeft(rest, " ")
+		endsField := after == "" || after[0] == '\n' || after[0] == separator[0]
+		if closed && endsField {
 			field = inner[:len(inner)-len(rest)-1]
 			if !betweenDittos(field, separator) && !joinsRows(field, after, separator, before, width) {
 				return strings.ReplaceAll(field, `""`, `"`), after
@@ -114,10 +126,20 @@ func hasSeparator(field, separator string) bool {
 }
 
 // betweenDittos reports whether the quotes around a text are two cells that each say "as above".
+// For example, the row `Szkło;";";piątek` has four cells, and no cell that holds a semicolon.
 func betweenDittos(text, separator string) bool {
+	if !strings.Contains(text, separator) {
+		return false
+	}
 	edges := separator + "\n"
-	return strings.Contains(text, separator) && strings.ContainsAny(text[:1], edges) && strings.ContainsAny(text[len(text)-1:], edges) &&
-		(text[0] != '\n' || text[len(text)-1] != '\n' && separator != ",")
+	first, last := text[:1], text[len(text)-1:]
+	if !strings.ContainsAny(first, edges) || !strings.ContainsAny(last, edges) {
+		return false
+	}
+	if first == "\n" { // a quoted cell may begin with a line break too
+		return last != "\n" && separator != ","
+	}
+	return true
 }
 
 // isMarkup recognises JSON, XML and the pages that servers send in place of a file.
@@ -133,7 +155,10 @@ var clause = regexp.MustCompile(`, (że|iż|aby|ponieważ|któr\pL+) `)
 func isProse(text, separator string, rows []row) bool {
 	blanks := strings.Count(text, separator+" ")
 	withinLines := strings.Count(text, separator) - strings.Count(text, separator+"\n")
-	if separator != "," && separator != ";" || 2*blanks <= withinLines || strings.Contains(text, separator+`"`) {
+	isPunctuation := separator == "," || separator == ";"
+	mostlyBeforeBlanks := 2*blanks > withinLines
+	hasQuotedCells := strings.Contains(text, separator+`"`)
+	if !isPunctuation || !mostlyBeforeBlanks || hasQuotedCells {
 		return false
 	}
 	var stops, unequal int
@@ -142,9 +167,15 @@ func isProse(text, separator string, rows []row) bool {
 		if last := r.cells[len(r.cells)-1]; strings.TrimRight(last.text, ".!?") != last.text && !last.isNumber() {
 			stops++
 		}
-		if isTitle := len(r.cells) == 1 && separator == ";" && len(rows) > 3; len(r.cells) != usual && !isTitle {
+		isTitle := len(r.cells) == 1 && separator == ";" && len(rows) > 3
+		if len(r.cells) != usual && !isTitle {
 			unequal++
 		}
 	}
-	return 2*stops >= len(rows) || 3*unequal > len(rows) || separator == "," && clause.MatchString(text)
+	halfEndInStops := 2*stops >= len(rows)
+	manyAreUnequal := 3*unequal > len(rows)
+	if halfEndInStops || manyAreUnequal {
+		return true
+	}
+	return separator == "," && clause.MatchString(text)
 }

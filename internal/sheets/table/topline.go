@@ -9,9 +9,14 @@ import (
 	"okienko/office/signage"
 )
 
+// The top line is the last line above a table. It may hold for the whole table, or name only its first section.
+// For example, "Lipowo" stands above the first dates of waste collection, and "Dębowo" above later ones. If "Lipowo" were
+// shown as the table's text, Dębowo's dates would stand under the wrong village. Where the sheet leaves this open, the
+// editor is asked.
+
 // isName reports whether a row could name a section.
 func (f frame) isName(r row) bool {
-	return count(r.cells, cell.hasOwnText) == 1 && !IsRemark(r.String()) && !f.repeatsHeader(r)
+	return r.mayBeTitle() && !f.repeatsHeader(r)
 }
 
 // isRunningTitle recognises a title that a printed page repeats.
@@ -29,17 +34,21 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	if last < 0 || !f.isName(f.titles[last]) || f.isName(data[0]) {
 		return
 	}
-	line, isSection := f.titles[last], false
-	switch text := Cell(line.String()); {
+	line := f.titles[last]
+	text := Cell(line.String())
+	isSection := false
+	switch {
 	case answer.Heads != "" && sameWording(answer.Text, text):
-		f.topLine, isSection = signage.TopLine{Text: text, Heads: answer.Heads}, answer.Heads == signage.FirstSection
+		f.topLine = signage.TopLine{Text: text, Heads: answer.Heads}
+		isSection = answer.Heads == signage.FirstSection
 	case last == len(f.titles)-1 && f.namesFirstSection(line, data):
 		isSection = true
 	case text == line.String() && f.mayNameSection(last, data):
-		f.topLine.Text = text
+		f.topLine.Text = text // doubtful; topLineOf decides whether to ask
 	}
 	if isSection {
-		f.titles, f.body = f.titles[:last], slices.Insert(f.body, 0, line)
+		f.titles = f.titles[:last]
+		f.body = slices.Insert(f.body, 0, line)
 	}
 }
 
@@ -49,7 +58,9 @@ func (f frame) mayNameSection(title int, data []row) bool {
 	before.addAbove(f.titles[:title], "")
 	with.addAbove(f.titles[:title+1], "")
 	sharesHeadings := len(f.header) > 0 && !slices.ContainsFunc(data, f.repeatsHeader)
-	return len(with.aside) == len(before.aside) && !isUnit(f.titles[title].String()) && (before.title != "" || !sharesHeadings)
+	isFormality := len(with.aside) != len(before.aside)
+	isOnlyTitle := before.title == "" && sharesHeadings
+	return !isFormality && !isOnlyTitle && !isUnit(f.titles[title].String())
 }
 
 var startsSmall = regexp.MustCompile(`^\p{Ll}`)
@@ -63,10 +74,12 @@ func (f frame) topLineOf(g signage.Grid) signage.TopLine {
 		name := strings.TrimSpace(strings.Join(g.Rows[i], " "))
 		endsSentence := startsSmall.MatchString(f.topLine.Text) && !startsSmall.MatchString(name)
 		switch {
-		case !place.IsTitle && !opensRows(g, i):
-		case i == 0:
+		case !place.IsTitle && !opensRows(g, i): // an ordinary row
+		case i == 0: // the first section has a name already
 			return signage.TopLine{}
-		case !endsSentence && !IsRemark(name) && !f.isRunningTitle(name) && !ofWhich.MatchString(strings.ToLower(name)):
+		case endsSentence: // the top line only goes on with the title
+		case IsRemark(name), f.isRunningTitle(name), ofWhich.MatchString(strings.ToLower(name)): // no section's name
+		default:
 			return f.topLine
 		}
 	}

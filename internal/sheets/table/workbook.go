@@ -69,7 +69,8 @@ func readWorkbook(data []byte, limit int, l locale) (all Book, err error) {
 			return nil, err
 		}
 		s.More = s.More || cut[w.parts[listed.ID]]
-		s.Name, s.isActive = Cell(listed.Name), i == book.GetActiveSheetIndex()
+		s.Name = Cell(listed.Name)
+		s.isActive = i == book.GetActiveSheetIndex()
 		all = append(all, s)
 	}
 	return all, nil

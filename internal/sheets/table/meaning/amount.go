@@ -48,7 +48,11 @@ func amountOf(text string) amount {
 	if found == nil {
 		return amount{}
 	}
-	sign, currency, digits, exponent, rest := found[1], found[2], found[4], found[5], found[7]
+	sign := found[1]
+	currency := found[2]
+	digits := found[4]
+	exponent := found[5]
+	rest := found[7]
 	if leadingZero.MatchString(digits[:min(2, len(digits))]) || (sign == "(") != strings.Contains(rest, ")") {
 		return amount{}
 	}

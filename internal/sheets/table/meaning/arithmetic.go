@@ -12,7 +12,8 @@ func (e *entry) excess(column int, terms []*entry) (over, tolerance float64) {
 	own := e.figures[column]
 	step := own.precision
 	for _, t := range terms {
-		over, step = over+t.figures[column].value, max(step, t.figures[column].precision)
+		over += t.figures[column].value
+		step = max(step, t.figures[column].precision)
 	}
 	return over - own.value, roundingTolerance(own.value, step, len(terms))
 }
@@ -51,7 +52,8 @@ func (e *entry) matchingDigits(terms []*entry) (digits int) {
 		agreeing, filled := significantDigits(own), 0
 		for _, t := range terms {
 			if t.figures[n].value != 0 {
-				agreeing, filled = max(agreeing, significantDigits(t.figures[n])), filled+1
+				agreeing = max(agreeing, significantDigits(t.figures[n]))
+				filled++
 			}
 		}
 		if filled < 2 { // equal amounts are common
@@ -75,13 +77,16 @@ func significantDigits(f figure) int {
 const convincingDigits = 5
 
 // groupBySums moves under each row the neighbours that add up to it, and returns the rows that remain.
+// For example, "Oświata 123 456" takes "Szkoły 100 200" and "Przedszkola 23 256" as its terms. It may then be a term of
+// "Razem" itself, so the search repeats until nothing changes.
 func groupBySums(roots []*entry) []*entry {
 	for changed := true; changed; {
 		changed = false
 		grouped := fallsIntoGroups(roots)
 		for _, e := range slices.Clone(roots) {
 			at := slices.Index(roots, e)
-			if at >= 0 && e.claim >= qualifiedSum && len(e.terms) > 1 && e.terms[0].row > e.row {
+			isSumAboveItsTerms := e.claim >= qualifiedSum && len(e.terms) > 1 && e.terms[0].row > e.row
+			if at >= 0 && isSumAboveItsTerms {
 				roots = append(roots[:at+1], e.takeOtherDivisions(roots[at+1:])...)
 			}
 			if at < 0 || len(e.terms) > 0 || e.claim == partByEditor {
@@ -91,7 +96,8 @@ func groupBySums(roots []*entry) []*entry {
 				continue // one of the shortest periods sums nothing
 			}
 			terms, score := bestTerms(roots, at)
-			if score >= convincingDigits || score > 0 && grouped && terms[0].row > e.row {
+			headsOneOfGroups := score > 0 && grouped && terms[0].row > e.row
+			if score >= convincingDigits || headsOneOfGroups {
 				e.terms, changed = terms, true
 				roots = filter(roots, func(r *entry) bool { return !slices.Contains(terms, r) })
 			}
@@ -139,8 +145,12 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 	digits := e.matchingDigits(terms)
 	// A row that is called a sum is a term only once it has its own.
 	cannotBeTerm := func(t *entry) bool {
-		return haveBothSides(e.subject, t.subject) ||
-			t.claim >= qualifiedSum && (len(terms) == 1 && e.claim < explicitSum || t.claim >= explicitSum && len(t.terms) == 0)
+		if haveBothSides(e.subject, t.subject) {
+			return true
+		}
+		isOnlyTermOfUnsureSum := t.claim >= qualifiedSum && len(terms) == 1 && e.claim < explicitSum
+		lacksOwnTerms := t.claim >= explicitSum && len(t.terms) == 0
+		return isOnlyTermOfUnsureSum || lacksOwnTerms
 	}
 	switch {
 	case digits == 0 || slices.ContainsFunc(terms, cannotBeTerm):
@@ -150,6 +160,7 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 	case e.claim >= qualifiedSum, e.claim == possibleSum && (len(terms) > 1 || e.closes(terms[0])):
 		return convincingDigits
 	}
+	// A sum is often written unlike its terms: it names a whole, is in capitals, begins with one, or alone has or lacks a code.
 	standsOut := false
 	for _, trait := range []func(*entry) bool{
 		func(e *entry) bool { return wholeName.MatchString(normalize(e.label)) },
@@ -175,7 +186,7 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 		return 1
 	case len(terms) == 1:
 		return convincingDigits
-	case allOthers && (e.row < terms[0].row || e.row > terms[len(terms)-1].row) && (e.depth() == 0 || terms[0].depth() == 0):
+	case allOthers && e.standsLikeTotalOf(terms):
 		return digits + min(len(terms)-1, 2)
 	case allOthers:
 		return digits
@@ -183,9 +194,18 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 	return max(1, digits-1) // one of many runs may well fit
 }
 
+// standsLikeTotalOf reports whether e stands before or after all of some rows, and is not numbered along with them.
+func (e *entry) standsLikeTotalOf(terms []*entry) bool {
+	isOutside := e.row < terms[0].row || e.row > terms[len(terms)-1].row
+	bothHaveCodes := e.depth() > 0 && terms[0].depth() > 0
+	return isOutside && !bothHaveCodes
+}
+
 // closes reports whether e stands below a row and, by its codes, on no lower level.
 func (e *entry) closes(term *entry) bool {
-	return term.row < e.row && e.depth() <= term.depth() && (e.code() == "" || e.depth() < term.depth())
+	isHigher := e.depth() < term.depth()
+	bothLackLevel := e.depth() == term.depth() && e.code() == ""
+	return term.row < e.row && (isHigher || bothLackLevel)
 }
 
 // areMultiples recognises a tariff: the fees for one person and for two always add up to that for three.
@@ -231,7 +251,8 @@ func monthsIn(label string) int {
 
 // fallsIntoGroups reports whether the rows fall into several groups, each below its sum. Chance does not do that.
 func fallsIntoGroups(all []*entry) bool {
-	roots, groups := filter(all, func(e *entry) bool { return e.claim < qualifiedSum }), 0
+	roots := filter(all, func(e *entry) bool { return e.claim < qualifiedSum })
+	groups := 0
 	var heads []*entry
 	for len(roots) > 0 {
 		end := len(roots)
@@ -241,7 +262,8 @@ func fallsIntoGroups(all []*entry) bool {
 		if end == 1 {
 			return false
 		}
-		heads, roots = append(heads, roots[0]), roots[end:]
+		heads = append(heads, roots[0])
+		roots = roots[end:]
 		if end > 2 {
 			groups++
 		}

@@ -87,7 +87,9 @@ func (t *tree) chart(shape signage.Shape) (c Chart, transpose bool) {
 		if headedByTimes {
 			c.Series = t.inOrderOfTime(t.series)[len(t.series)-1:]
 		}
-	case headedByTimes && (c.Shape == signage.Line && !t.rowsAreTimes() || len(t.series) > MaxSeries):
+	case headedByTimes && c.Shape == signage.Line && !t.rowsAreTimes(),
+		headedByTimes && len(t.series) > MaxSeries:
+		// The times in the headings become the axis, if the rows can be the series. Otherwise the latest times are drawn.
 		transpose = len(t.plainRows()) <= MaxSeries && t.hasOneUnit()
 		if !transpose {
 			c.Series = t.inOrderOfTime(t.series)[max(0, len(t.series)-MaxSeries):]
@@ -152,7 +154,8 @@ func (t *tree) planAndDone() (plan, done int, ok bool) {
 	if len(t.series) != 2 || !t.hasOneUnit() {
 		return 0, 0, false
 	}
-	named, headings := budgetOf(t.Grid, t.series), t.headings(t.series)
+	named := budgetOf(t.Grid, t.series)
+	headings := t.headings(t.series)
 	wrongOrder := slices.Contains(named.plans, t.series[1]) || slices.Contains(named.executions, t.series[0])
 	return t.series[0], t.series[1], !wrongOrder && !areTimes(headings) && !areOpposed(headings)
 }
@@ -160,18 +163,22 @@ func (t *tree) planAndDone() (plan, done int, ok bool) {
 // wholes returns what shares can be taken of: the table's total, or else each of its own sums. Two
 // sums that the table does not add may be income and spending, or one whole divided twice.
 func (t *tree) wholes() []Group {
-	outer, all := t.outerGroups(), Group{Sum: t.total, Parts: t.parts}
+	outer := t.outerGroups()
+	all := Group{Sum: t.total, Parts: t.parts}
 	covered, summed := 0, false
 	for _, g := range outer {
-		covered, summed = covered+len(g.Parts), summed || g.Sum >= 0
+		covered += len(g.Parts)
+		summed = summed || g.Sum >= 0
 	}
 	if t.total >= 0 {
 		all.Name = t.name(t.total)
 	}
 	wholes := []Group{all}
-	switch several := every(outer, func(g Group) bool { return len(g.Parts) > 1 }); {
+	allHaveSeveral := every(outer, func(g Group) bool { return len(g.Parts) > 1 })
+	groupsAreWholes := summed || allHaveSeveral || t.twoSided
+	switch {
 	case t.total >= 0:
-	case covered == len(t.parts) && (summed || several || t.twoSided):
+	case covered == len(t.parts) && groupsAreWholes:
 		wholes = outer
 	case summed:
 		return nil
@@ -185,7 +192,8 @@ func (t *tree) wholes() []Group {
 // isWhole reports whether a group's amounts can be shares, provided that its sums are confirmed.
 func (t *tree) isWhole(g Group) bool {
 	const maxRoundedPercent = 103
-	listed, percent := t.mainSum(g.Parts), t.Columns[t.mainSeries].Unit == "%"
+	listed := t.mainSum(g.Parts)
+	percent := t.Columns[t.mainSeries].Unit == "%"
 	isUnusable := func(row int) bool {
 		negative := slices.ContainsFunc(t.series, func(n int) bool { return t.value(row, n) < 0 })
 		return negative || !t.hasValue(row, t.mainSeries) && !noValue.MatchString(t.Rows[row][t.mainSeries])
@@ -226,7 +234,8 @@ func (t *tree) lines(c Chart) (all []Line) {
 	case signage.Progress:
 		ofTotal := func(row int) bool {
 			parent, detail := t.parents[row]
-			return t.total >= 0 && (row == t.total || detail && parent == t.total)
+			isDetailOfTotal := detail && parent == t.total
+			return t.total >= 0 && (row == t.total || isDetailOfTotal)
 		}
 		rows = slices.Concat(filter(t.body, ofTotal), filter(t.body, func(row int) bool { return !ofTotal(row) }))
 	}
@@ -240,7 +249,8 @@ func (t *tree) lines(c Chart) (all []Line) {
 			l.Under = append(t.groupsAround(parent, true), Group{Name: t.name(parent), Sum: parent})
 		}
 		for i, g := range l.Under { // the page says it already
-			if shape == signage.Bars || shape == signage.Progress || i == 0 && len(c.Wholes) > 1 {
+			namesOneOfRings := i == 0 && len(c.Wholes) > 1
+			if shape == signage.Bars || shape == signage.Progress || namesOneOfRings {
 				l.Name = strings.TrimSuffix(l.Name, " · "+g.Name)
 			}
 		}
@@ -253,7 +263,11 @@ func (t *tree) lines(c Chart) (all []Line) {
 func (t *tree) unusedColumns(c Chart) (names []string, unnamed bool) {
 	for n, column := range t.Columns {
 		filled := slices.ContainsFunc(t.parts, func(row int) bool { return t.hasValue(row, n) || hasLetters(t.Rows[row][n]) && !isCode(t.Rows[row][n]) })
-		if filled && !c.hasInNames(n) && column.Role != signage.LabelColumn && !slices.Contains(c.Series, n) && !t.isDerived(c, n) {
+		isDrawn := column.Role == signage.LabelColumn || slices.Contains(c.Series, n)
+		if !filled || isDrawn {
+			continue
+		}
+		if !c.hasInNames(n) && !t.isDerived(c, n) {
 			if name := cmp.Or(Bare(t.Header[n]), t.Header[n]); name == "" {
 				unnamed = true
 			} else if !slices.Contains(names, name) {
@@ -290,8 +304,14 @@ func (t *tree) isDerived(c Chart, n int) bool {
 		if c.Shape == signage.Progress {
 			whole = t.value(row, c.Series[0])
 		}
-		share, given := t.value(row, c.Series[len(c.Series)-1])/whole, t.value(row, n)
-		return whole == 0 || t.hasValue(row, n) && (math.Abs(given-100*share) < 0.6 || math.Abs(given-share) < 0.006)
+		share := t.value(row, c.Series[len(c.Series)-1]) / whole
+		given := t.value(row, n)
+		if whole == 0 {
+			return true
+		}
+		isPercentage := math.Abs(given-100*share) < 0.6
+		isFraction := math.Abs(given-share) < 0.006
+		return t.hasValue(row, n) && (isPercentage || isFraction)
 	})
 }
 
@@ -304,9 +324,11 @@ func (t *tree) transposed(c Chart) Chart {
 		out.LeftOut = append(out.LeftOut, cmp.Or(c.TotalName, "Σ"))
 	}
 	out.Typed = t.Typed
-	out.Header, out.Columns = []string{""}, []signage.Column{{Role: signage.LabelColumn}}
+	out.Header = []string{""}
+	out.Columns = []signage.Column{{Role: signage.LabelColumn}}
 	for i, name := range axis {
-		out.Rows, out.Lines = append(out.Rows, []string{name}), append(out.Lines, Line{Row: i, Name: name})
+		out.Rows = append(out.Rows, []string{name})
+		out.Lines = append(out.Lines, Line{Row: i, Name: name})
 	}
 	for _, row := range t.plainRows() {
 		if !slices.ContainsFunc(columns, func(n int) bool { return t.hasValue(row, n) }) {
@@ -315,7 +337,8 @@ func (t *tree) transposed(c Chart) Chart {
 		}
 		series := signage.Column{Role: signage.SeriesColumn, Unit: t.Columns[t.mainSeries].Unit}
 		for i, n := range columns {
-			out.Rows[i], series.Values = append(out.Rows[i], t.Rows[row][n]), append(series.Values, t.Columns[n].Values[row])
+			out.Rows[i] = append(out.Rows[i], t.Rows[row][n])
+			series.Values = append(series.Values, t.Columns[n].Values[row])
 		}
 		out.Series = append(out.Series, len(out.Header))
 		out.Header = append(out.Header, t.name(row))

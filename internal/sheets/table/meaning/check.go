@@ -72,8 +72,9 @@ func (t *tree) inexactCells(c Chart, transposed bool) (cells []string) {
 	for _, l := range c.Lines {
 		for _, n := range columns {
 			cell := t.Rows[l.Row][n]
-			merged := IsAmount(cell) && (l.Row > 0 && t.Rows[l.Row-1][n] == cell || n > 0 && t.Rows[l.Row][n-1] == cell) // it counts once
-			if estimated.MatchString(cell) || !t.hasValue(l.Row, n) && !noValue.MatchString(cell) && !merged {
+			merged := IsAmount(cell) && repeatsNeighbour(t.Grid, l.Row, n) // it counts once
+			isUnread := !t.hasValue(l.Row, n) && !noValue.MatchString(cell) && !merged
+			if estimated.MatchString(cell) || isUnread {
 				cells = append(cells, cell)
 			}
 		}
@@ -176,10 +177,17 @@ func (t *tree) doubtfulSums(shares bool) (doubted []int) {
 
 // isConfirmedSum reports whether some rows add up to a sum, and its name or its digits rule out chance.
 func (t *tree) isConfirmedSum(sum int, parts []int) bool {
-	digits, label := t.matchingDigits(sum, parts, 1), t.label(sum)
+	digits := t.matchingDigits(sum, parts, 1)
+	label := t.label(sum)
 	named := claimOf(label) > noClaim || wholeName.MatchString(normalize(label)) || isSide(label) || isTime(label) || t.announcesDetails(sum)
 	looksLikePart := func(row int) bool { return t.looksLower(row, sum) }
-	return digits >= conclusiveDigits || digits > 0 && (named || t.isSetByEditor(sum) || every(parts, looksLikePart))
+	switch {
+	case digits >= conclusiveDigits:
+		return true
+	case digits > 0: // 10 and 20 may make 30 by chance
+		return named || t.isSetByEditor(sum) || every(parts, looksLikePart)
+	}
+	return false
 }
 
 // isPartlyListed reports whether a total is meant to be more than its rows: it comes first, or the table was cut.
@@ -194,7 +202,8 @@ func (t *tree) isPartlyListed(g Group) bool {
 func (t *tree) isDetail(row, parent int, certain map[int]bool) bool {
 	exceedsParent := func(n int) bool {
 		own, limit := t.value(row, n), t.value(parent, n)
-		return limit > 0 && own > limit+t.tolerance(parent, n, 1) && (n == t.mainSeries || !t.isRateColumn(parent, n))
+		isLarger := limit > 0 && own > limit+t.tolerance(parent, n, 1)
+		return isLarger && (n == t.mainSeries || !t.isRateColumn(parent, n))
 	}
 	if parent < 0 || slices.ContainsFunc(t.series, exceedsParent) {
 		return false
@@ -205,14 +214,22 @@ func (t *tree) isDetail(row, parent int, certain map[int]bool) bool {
 		}
 	}
 	closes := slices.ContainsFunc(t.groups, func(g Group) bool { return g.Sum == parent && g.Parts[0] < parent })
-	if t.isOfWhich(row) || certain[parent] || parent == t.total && len(certain) == len(t.parts) {
+	isOfConfirmedTotal := parent == t.total && len(certain) == len(t.parts)
+	if t.isOfWhich(row) || certain[parent] || isOfConfirmedTotal {
 		return true
 	}
 	digits := t.multipleMatch(parent, t.detailsOf(parent))
 	announced := t.announcesDetails(parent) || t.isOfWhich(parent+1)
-	return digits >= conclusiveDigits ||
-		announced && parent != t.total && (digits > 0 || row == t.detailsOf(parent)[0]) ||
-		t.looksLower(row, parent) && (!closes || announced)
+	if digits >= conclusiveDigits {
+		return true
+	}
+	// "W tym:" vouches for the first row after it, and for the others only if they add up.
+	if announced && parent != t.total {
+		if digits > 0 || row == t.detailsOf(parent)[0] {
+			return true
+		}
+	}
+	return t.looksLower(row, parent) && (!closes || announced)
 }
 
 // isRateColumn reports whether a parent's details add up to it, but a column of rates does not take part.
@@ -230,7 +247,8 @@ func (t *tree) looksLower(row, upper int) bool {
 			return true
 		}
 	}
-	return higher.codeCovers(lower) || higher.depth() > 0 && (lower.depth() == 0 || lower.depth() > higher.depth())
+	hasLowerCodeOrNone := lower.depth() == 0 || lower.depth() > higher.depth()
+	return higher.codeCovers(lower) || higher.depth() > 0 && hasLowerCodeOrNone
 }
 
 func (t *tree) entry(row int) *entry {
@@ -248,7 +266,8 @@ func (t *tree) entry(row int) *entry {
 // secondDivision returns the last parts if they add up to the same as the first: one whole, by sex and then by age.
 func (t *tree) secondDivision(certain map[int]bool) []int {
 	for n := 2; n <= len(t.parts)-2 && len(certain) == 0 && len(t.groups) == 0; n++ {
-		first, second := t.mainSum(t.parts[:n]), t.mainSum(t.parts[n:])
+		first := t.mainSum(t.parts[:n])
+		second := t.mainSum(t.parts[n:])
 		hundred := t.Columns[t.mainSeries].Unit == "%" && first == 100
 		precision := t.precisions[t.mainSeries]
 		if math.Abs(first-second) < precision/2 && (hundred || first >= math.Pow10(conclusiveDigits-1)*precision) {
@@ -269,8 +288,16 @@ func (t *tree) hiddenSums(certain map[int]bool, shares bool) (found []int) {
 				continue
 			}
 			above, below := parts[:at], parts[at+1:]
-			repeatsNext := len(below) > 0 && row+1 == below[0] && (hasLevels || t.looksLower(below[0], row)) && t.addsUp(row, below[:1])
-			if repeatsNext && (!certain[row] || !certain[below[0]]) || !certain[row] && t.mayRepeat(row, above, below, shares, hasLevels) {
+			hasNext := len(below) > 0 && row+1 == below[0]
+			mayHeadNext := hasNext && (hasLevels || t.looksLower(below[0], row))
+			repeatsNext := mayHeadNext && t.addsUp(row, below[:1])
+			var isDoubtful bool
+			if certain[row] {
+				isDoubtful = repeatsNext && !certain[below[0]]
+			} else {
+				isDoubtful = repeatsNext || t.mayRepeat(row, above, below, shares, hasLevels)
+			}
+			if isDoubtful {
 				found = append(found, row)
 				parts, changed = slices.Concat(above, below), true
 				break
@@ -282,12 +309,16 @@ func (t *tree) hiddenSums(certain map[int]bool, shares bool) (found []int) {
 
 // mayRepeat asks for more evidence of bars than of shares, unless the table has levels anyway.
 func (t *tree) mayRepeat(row int, above, below []int, shares, hasLevels bool) bool {
-	label, others := t.label(row), slices.Concat(above, below)
+	label := t.label(row)
+	others := slices.Concat(above, below)
 	if t.total < 0 && len(t.groups) == 0 && ofWhich.MatchString(normalize(label)) {
 		return true
 	}
 	noShorter := func(other int) bool { return monthsIn(t.label(other)) >= monthsIn(label) }
-	if len(others) < 2 || t.mainValue(row) <= 0 || isPeriod(label) && every(others, noShorter) {
+	if len(others) < 2 || t.mainValue(row) <= 0 {
+		return false
+	}
+	if isPeriod(label) && every(others, noShorter) { // one of the shortest periods sums nothing
 		return false
 	}
 	run := t.runAround(row, above, below, 2, false)

@@ -58,7 +58,8 @@ func (an *analysis) readColumns() {
 	for n, name := range Distinct(an.Header) {
 		c := column{name: name, heading: normalize(an.Header[n])}
 		for _, cells := range an.Rows {
-			c.cells, c.amounts = append(c.cells, cells[n]), append(c.amounts, amountOf(cells[n]))
+			c.cells = append(c.cells, cells[n])
+			c.amounts = append(c.amounts, amountOf(cells[n]))
 		}
 		c.content = an.contentOf(c, n)
 		if c.content == amounts {
@@ -68,8 +69,11 @@ func (an *analysis) readColumns() {
 	}
 	for n := range an.columns {
 		c := &an.columns[n]
-		fractions := c.content == times && n > 0 && proved == decimalPoint && c.provenNotations() == proved && !timeHeading.MatchString(c.heading)
-		if fractions || slices.Contains(an.Reading.Series, c.name) && slices.ContainsFunc(c.cells, IsAmount) {
+		// "12.30" looks like a time. In a table whose amounts have decimal points it is an amount, unless its heading says otherwise.
+		onlyLooksLikeTimes := c.content == times && n > 0 && !timeHeading.MatchString(c.heading)
+		areFractions := onlyLooksLikeTimes && proved == decimalPoint && c.provenNotations() == proved
+		isChosenSeries := slices.Contains(an.Reading.Series, c.name) && slices.ContainsFunc(c.cells, IsAmount)
+		if areFractions || isChosenSeries {
 			c.content = amounts
 		}
 		if c.content == amounts {
@@ -78,6 +82,8 @@ func (an *analysis) readColumns() {
 	}
 }
 
+// contentOf guesses what the nth column holds. Times and codes are ruled out first, since they look like amounts:
+// "8.30" under "Od" is a time, and "801" under "Dział" is a code.
 func (an *analysis) contentOf(c column, n int) content {
 	filled := filter(c.cells, func(text string) bool { return !noValue.MatchString(text) && !IsTotal(text) })
 	digits := filter(filled, func(text string) bool { return !hasLetters(text) })
@@ -85,16 +91,31 @@ func (an *analysis) contentOf(c column, n int) content {
 	mostly := func(some int) bool { return some > 0 && 2*some >= len(filled) }
 	measured := UnitIn(c.name) != "" || headings.OfMoney(c.name) || ratio.MatchString(c.heading) || counted.MatchString(c.heading)
 	coded := codeHeading.MatchString(c.heading) || c.name == "§" || c.name == "#" || headings.OfCodes(c.name)
-	switch {
-	case mostly(len(digits)) && !measured && an.Typed && every(digits, clockOrDay.MatchString),
-		mostly(len(digits)) && every(digits, year.MatchString) && (n == 0 || !measured && yearHeading.MatchString(c.heading)),
-		!measured && an.Typed && timeHeading.MatchString(c.heading) && slices.ContainsFunc(digits, clockOrDay.MatchString),
-		c.heading == "data" || c.heading == "godzina":
+
+	mayBeClock := !measured && an.Typed
+	mayBeYears := n == 0 || !measured && yearHeading.MatchString(c.heading)
+	areClockTimes := mayBeClock && mostly(len(digits)) && every(digits, clockOrDay.MatchString)
+	areYears := mayBeYears && mostly(len(digits)) && every(digits, year.MatchString)
+	isHeadedAsTimes := mayBeClock && timeHeading.MatchString(c.heading) && slices.ContainsFunc(digits, clockOrDay.MatchString)
+	if areClockTimes || areYears || isHeadedAsTimes || c.heading == "data" || c.heading == "godzina" {
 		return times
-	case coded && mostly(len(filter(filled, isCode))), len(filled) > 0 && every(filled, identifier.MatchString),
-		slices.ContainsFunc(digits, leadingZero.MatchString), n == 0 && (countsRows(filled) || c.heading == "" && numbersRows(filled)):
+	}
+
+	isHeadedAsCodes := coded && mostly(len(filter(filled, isCode)))
+	areIdentifiers := len(filled) > 0 && every(filled, identifier.MatchString)
+	if isHeadedAsCodes || areIdentifiers || slices.ContainsFunc(digits, leadingZero.MatchString) {
 		return codes
-	case mostly(len(numbers)), len(numbers) > 0 && n > 0 && (measured || numbers[0].unit == "zł"):
+	}
+	if n == 0 {
+		areUnheadedOrdinals := c.heading == "" && numbersRows(filled)
+		if countsRows(filled) || areUnheadedOrdinals {
+			return codes
+		}
+	}
+
+	// A few numbers among words are enough beside the labels, if they are measured: a price list may say "bezpłatnie" in most rows.
+	hasMeasuredNumber := len(numbers) > 0 && (measured || numbers[0].unit == "zł")
+	if mostly(len(numbers)) || n > 0 && hasMeasuredNumber {
 		return amounts
 	}
 	return words
@@ -131,6 +152,7 @@ func (c column) provenNotations() (s notation) {
 
 // readAmounts gives a column its values. A number that makes sense in both notations follows its column,
 // else its table, else the Reading. One in another unit than most has no value.
+// For example, "1.250" is a fraction in a column that also has "3.5", and over a thousand in one that has "3,5".
 func (an *analysis) readAmounts(n int, ofTable notation) {
 	c := &an.columns[n]
 	c.notation = cmp.Or(c.provenNotations(), ofTable)
@@ -160,14 +182,21 @@ func (an *analysis) readAmounts(n int, ofTable notation) {
 		if bare || a.power == 0 && !someBare {
 			a.power = ofHeading.power
 		}
-		if a.notations == 0 || a.unit != "" && !sameUnit(a.unit, unit) || an.merged != nil && an.merged(i, n) {
+		hasOtherUnit := a.unit != "" && !sameUnit(a.unit, unit)
+		if a.notations == 0 || hasOtherUnit {
+			continue
+		}
+		if an.merged != nil && an.merged(i, n) {
 			continue
 		}
 		if an.Reading.Decimal == "," && a.isAmbiguous() && strings.Contains(a.digits, ",") {
 			a.notations = decimalComma
 		}
 		f := a.figureIn(c.notation)
-		if bare && allScaled && a.power == 0 && f.precision < 1 && f.value != 0 && f.value < 1000 { // has "3,2" lost its "mln"?
+		// Among "1,5 mln" and "2,8 mln", a bare "3,2" may have lost its "mln", so it gets no value.
+		lacksScale := bare && allScaled && a.power == 0
+		isSmallFraction := f.precision < 1 && f.value != 0 && f.value < 1000
+		if lacksScale && isSmallFraction {
 			continue
 		}
 		c.figures[i], out.Values[i] = f, f.text
@@ -200,7 +229,8 @@ func (an *analysis) measureByRow(c *column, ofHeading measure) {
 
 // usualUnit returns the unit of most amounts. Only money spreads from a few cells to many bare ones.
 func usualUnit(all []amount) (unit string) {
-	bestCount, bare := 0, len(filter(all, func(a amount) bool { return a.notations != 0 && a.unit == "" }))
+	bestCount := 0
+	bare := len(filter(all, func(a amount) bool { return a.notations != 0 && a.unit == "" }))
 	tried := map[string]bool{"": true}
 	for _, a := range all {
 		if tried[a.unit] {
@@ -290,10 +320,16 @@ func (an *analysis) chooseSeries() {
 	default:
 		all := an.withoutTinyColumns(an.additiveColumns())
 		series = filter(all, func(n int) bool {
-			a, b := an.columns[all[0]], an.columns[n]
-			alike := sameUnit(an.Columns[n].Unit, an.Columns[all[0]].Unit) && (an.Columns[n].Unit != "" || headings.OfMoney(a.name) == headings.OfMoney(b.name))
-			return n == all[0] || alike && (!IsTotal(b.name) || IsTotal(a.name)) && !remarkHeading.MatchString(b.heading) &&
-				(!partHeading.MatchString(b.heading) || partHeading.MatchString(a.heading))
+			if n == all[0] {
+				return true
+			}
+			// The other columns join the first if they measure the same, and are neither its total nor its part.
+			first, other := an.columns[all[0]], an.columns[n]
+			agreeOnMoney := an.Columns[n].Unit != "" || headings.OfMoney(first.name) == headings.OfMoney(other.name)
+			isAlike := sameUnit(an.Columns[n].Unit, an.Columns[all[0]].Unit) && agreeOnMoney
+			isTotal := IsTotal(other.name) && !IsTotal(first.name)
+			isPart := partHeading.MatchString(other.heading) && !partHeading.MatchString(first.heading)
+			return isAlike && !isTotal && !isPart && !remarkHeading.MatchString(other.heading)
 		})
 		if len(series) > MaxSeries && !areTimes(mapSlice(series, func(n int) string { return Bare(an.Header[n]) })) {
 			series = series[:1]

@@ -18,7 +18,8 @@ func Fitting(g signage.Grid, limit int) []int {
 			years[n] = found[2]
 		}
 	}
-	dated, others := filter(all, func(n int) bool { return years[n] != "" }), filter(all, func(n int) bool { return years[n] == "" })
+	dated := filter(all, func(n int) bool { return years[n] != "" })
+	others := filter(all, func(n int) bool { return years[n] == "" })
 	slices.Sort(dated)
 	if len(dated) > len(others) && years[dated[0]] != years[dated[len(dated)-1]] {
 		if years[dated[0]] < years[dated[len(dated)-1]] {
@@ -73,7 +74,8 @@ func Typed(g signage.Grid) signage.Grid {
 		out.Rows = append(out.Rows, slices.Clone(cells))
 	}
 	for _, n := range withRole(g, signage.NumberColumn, signage.SeriesColumn) {
-		rows, decimals := filter(out.Rows, func(cells []string) bool { return goNumber.MatchString(cells[n]) }), 0
+		rows := filter(out.Rows, func(cells []string) bool { return goNumber.MatchString(cells[n]) })
+		decimals := 0
 		for _, cells := range rows {
 			_, fraction, _ := strings.Cut(cells[n], ".")
 			decimals = max(decimals, len(fraction))

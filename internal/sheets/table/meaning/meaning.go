@@ -47,8 +47,9 @@ func Find(g signage.Grid, merged Merged) (signage.Grid, []signage.Note) {
 func Again(before, g signage.Grid) (signage.Grid, []signage.Note) {
 	return Find(g, func(row, column int) bool {
 		text := g.Rows[row][column]
-		oldColumn, oldRow := slices.Index(before.Header, g.Header[column]), row
-		if !(row > 0 && g.Rows[row-1][column] == text || column > 0 && g.Rows[row][column-1] == text) {
+		oldColumn := slices.Index(before.Header, g.Header[column])
+		oldRow := row
+		if !repeatsNeighbour(g, row, column) {
 			return false
 		}
 		if len(before.Header) == len(g.Header) && (oldColumn < 0 || before.Header[column] == g.Header[column]) {
@@ -62,6 +63,14 @@ func Again(before, g signage.Grid) (signage.Grid, []signage.Note) {
 		}
 		return before.Rows[oldRow][oldColumn] == text && before.Columns[oldColumn].Values[oldRow] == ""
 	})
+}
+
+// repeatsNeighbour reports whether a cell has the text of the one above it or to its left, as a merged cell does.
+func repeatsNeighbour(g signage.Grid, row, column int) bool {
+	text := g.Rows[row][column]
+	repeatsAbove := row > 0 && g.Rows[row-1][column] == text
+	repeatsLeft := column > 0 && g.Rows[row][column-1] == text
+	return repeatsAbove || repeatsLeft
 }
 
 // analysis is a grid while Find works out what it means.

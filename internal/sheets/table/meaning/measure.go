@@ -31,10 +31,11 @@ var (
 // measureAfter reads what follows a number. Any noun can be counted, but "5 stycznia" is a date.
 func measureAfter(text string) (measure, bool) {
 	found := afterNumber.FindStringSubmatch(text)
-	if found == nil || period.MatchString(normalize(found[3])) {
+	const scale, unit, noun = 1, 2, 3 // the groups of afterNumber
+	if found == nil || period.MatchString(normalize(found[noun])) {
 		return measure{}, false
 	}
-	return measureOf(found[1], found[2]+found[3]), true
+	return measureOf(found[scale], found[unit]+found[noun]), true
 }
 
 func measureOf(scale, unit string) (m measure) {
@@ -59,20 +60,26 @@ var usualUnits = map[string]string{
 func sameUnit(a, b string) bool {
 	const stem = 4
 	a, b = textmatch.Fold(a), textmatch.Fold(b)
-	return a == b || min(len(a), len(b)) >= stem && a[:stem] == b[:stem] && !strings.Contains(a+b, "/")
+	shareStem := min(len(a), len(b)) >= stem && a[:stem] == b[:stem]
+	return a == b || shareStem && !strings.Contains(a+b, "/")
 }
 
 // measureIn finds the unit that a heading or a title names, and where it stands. "Na 10 tys. mieszkańców"
 // names none.
 func measureIn(text string) (m measure, from, to int) {
+	// The groups of inHeading, as in " (w tys. zł)". A unit without a scale has a group of its own.
+	const opening, preposition, scale, scaledUnit, plainUnit, closing = 1, 2, 3, 4, 5, 6
 	for _, at := range inHeading.FindAllStringSubmatchIndex(text, -1) {
 		part := func(n int) string { return text[max(at[2*n], 0):max(at[2*n+1], 0)] }
-		m = measureOf(part(3), part(4)+part(5))
-		if late := lateScale.FindStringSubmatch(text[at[12]:]); late != nil && m.power == 0 {
+		m = measureOf(part(scale), part(scaledUnit)+part(plainUnit))
+		afterUnit := text[at[2*closing]:]
+		if late := lateScale.FindStringSubmatch(afterUnit); late != nil && m.power == 0 {
 			return measureOf(late[1], m.unit), at[0], len(text)
 		}
-		marked := part(2) != "" || strings.ContainsAny(part(1), "([") && part(6) != " "
-		if marked || (m.power > 0 || m.unit == "zł" || m.unit == "%") && !endsInPerOrLimit.MatchString(text[:at[0]]) {
+		isInBrackets := strings.ContainsAny(part(opening), "([") && part(closing) != " "
+		isMarked := part(preposition) != "" || isInBrackets
+		needsNoMark := m.power > 0 || m.unit == "zł" || m.unit == "%"
+		if isMarked || needsNoMark && !endsInPerOrLimit.MatchString(text[:at[0]]) {
 			return m, at[0], at[1]
 		}
 	}
@@ -116,6 +123,15 @@ func TakesUnit(g signage.Grid, n int, unit string) bool {
 	c, heading := g.Columns[n], normalize(g.Header[n])
 	m, _ := measureAfter(unit)
 	scaled := !every(g.Rows, func(cells []string) bool { return amountOf(cells[n]).power == 0 })
-	return len(c.Values) > 0 && c.Unit == "" && !scaled && UnitIn(g.Header[n]) == "" &&
-		(m.unit == "%" || !ratio.MatchString(heading)) && !((m.unit == "zł" || m.unit == "%") && counted.MatchString(heading))
+	hasOwnUnit := c.Unit != "" || scaled || UnitIn(g.Header[n]) != ""
+	if len(c.Values) == 0 || hasOwnUnit {
+		return false
+	}
+	if ratio.MatchString(heading) && m.unit != "%" { // "Udział" is not in "tys. zł"
+		return false
+	}
+	if counted.MatchString(heading) { // "Liczba uczniów" may be in thousands, but not in złoty
+		return m.unit != "zł" && m.unit != "%"
+	}
+	return true
 }

@@ -21,7 +21,8 @@ func ChartTable(g signage.Grid, shape signage.Shape) signage.Grid {
 		return g
 	}
 	labels := Labels(g)
-	g.Rows, g.Omitted.Columns = mapSlice(g.Rows, slices.Clone), nil
+	g.Rows = mapSlice(g.Rows, slices.Clone)
+	g.Omitted.Columns = nil
 	var kept []int
 	for n := range g.Header {
 		if n == labels || slices.Contains(c.Series, n) || c.hasInNames(n) {
@@ -47,7 +48,8 @@ func ChartTable(g signage.Grid, shape signage.Shape) signage.Grid {
 func WithColumns(g signage.Grid, columns []int) signage.Grid {
 	pick := func(cells []string) []string { return mapSlice(columns, func(n int) string { return cells[n] }) }
 	narrow := g
-	narrow.Header, narrow.Rows = pick(g.Header), mapSlice(g.Rows, pick)
+	narrow.Header = pick(g.Header)
+	narrow.Rows = mapSlice(g.Rows, pick)
 	narrow.Columns = mapSlice(columns, func(n int) signage.Column { return g.Columns[n] })
 	// A row whose cells are all in the other columns must not become the title of a section.
 	places, names := Places(g), RowNames(g)
@@ -66,7 +68,8 @@ func KeyColumns(g signage.Grid, places []Place) int {
 		first = 1 // an ordinal says nothing about its row
 	}
 	distinct := func(columns int) int {
-		seen, key := map[string]bool{}, make([]string, columns)
+		seen := map[string]bool{}
+		key := make([]string, columns)
 		for i, cells := range g.Rows {
 			if places[i].IsTitle || slices.ContainsFunc(g.Sums, func(s signage.Sum) bool { return s.Row == i }) {
 				continue

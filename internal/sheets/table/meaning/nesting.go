@@ -27,9 +27,12 @@ func nest(all []*entry) (roots []*entry) {
 }
 
 // countDetails returns how many of the rows below e break it down.
+// Codes decide first, as 80101 under 801. Then comes wording, as "– szkoły" under "Oświata". After a bare "w tym:" the
+// rows count for as long as they fit into e's amount.
 func (e *entry) countDetails(below []*entry) int {
+	mayBeDetail := func(d *entry) bool { return !d.beginsSection && d.claim != partByEditor && d.claim < explicitSum }
 	countWhile := func(match func(*entry) bool) (n int) {
-		for n < len(below) && !below[n].beginsSection && below[n].claim != partByEditor && below[n].claim < explicitSum && match(below[n]) {
+		for n < len(below) && mayBeDetail(below[n]) && match(below[n]) {
 			n++
 		}
 		return n
@@ -48,9 +51,16 @@ func (e *entry) countDetails(below []*entry) int {
 		lower := lowerCase.MatchString(d.label) && !lowerCase.MatchString(e.label)
 		unnumbered := e.depth() > 0 && d.depth() == 0 && d.claim == noClaim
 		listed := bulleted.MatchString(d.label) && !bulleted.MatchString(e.label)
-		return d.isOfWhich() && !e.isOfWhich() || e.isAtLeast(d) && (listed || announced && (lower || unnumbered))
+		if d.isOfWhich() && !e.isOfWhich() {
+			return true
+		}
+		isAnnouncedDetail := announced && (lower || unnumbered)
+		return e.isAtLeast(d) && (listed || isAnnouncedDetail)
 	})
-	if !announced || byWording > 0 && (e.announcesDetails || e.claim < qualifiedSum) || e.announcesDetails && e.claim >= qualifiedSum && e.row == 0 {
+	isCalledSum := e.claim >= qualifiedSum
+	wordingSuffices := byWording > 0 && (e.announcesDetails || !isCalledSum)
+	isLeadingTotal := e.announcesDetails && isCalledSum && e.row == 0 // "Ogółem, w tym:" heads the whole table
+	if !announced || wordingSuffices || isLeadingTotal {
 		return byWording
 	}
 	// Nothing shows where the details end but their sum.
@@ -97,7 +107,11 @@ func (e *entry) codeCovers(d *entry) bool {
 		return false
 	}
 	// Excel drops the zero of 010 and of 01030.
-	budget := (len(a) == division || len(a) == division-1) && len(b)-len(a) == chapter-division && strings.HasPrefix(b, a) ||
-		e.depth() > 0 && len(a) == chapter && len(b) == paragraph
-	return strings.HasPrefix(b, a+".") || len(b) == 1 && lowerCase.MatchString(b) || budget && !strings.Contains(a+b, ".")
+	isDivision := len(a) == division || len(a) == division-1
+	isItsChapter := isDivision && len(b)-len(a) == chapter-division && strings.HasPrefix(b, a)
+	isItsParagraph := e.depth() > 0 && len(a) == chapter && len(b) == paragraph
+	isBudgetPart := (isItsChapter || isItsParagraph) && !strings.Contains(a+b, ".")
+	isSubpoint := strings.HasPrefix(b, a+".")
+	isLetter := len(b) == 1 && lowerCase.MatchString(b)
+	return isSubpoint || isLetter || isBudgetPart
 }

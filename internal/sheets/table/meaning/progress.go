@@ -83,7 +83,15 @@ func planAndDone(g signage.Grid, among []int) (plan, done int, ok bool) {
 		for _, p := range b.plans {
 			parts := oneIf(portion.MatchString(b.heading(p))) + oneIf(portion.MatchString(b.heading(d)))
 			share := ofPlan.MatchString(b.heading(d))
-			rank := []int{-parts, oneIf(p < d), b.year(d), b.day(d), oneIf(toDate.MatchString(b.heading(d))), -oneIf(share), -d, -max(d-p, p-d)}
+			rank := []int{ // the first difference decides
+				-parts,              // wholes before parts
+				oneIf(p < d),        // a plan to the left of its execution
+				b.year(d), b.day(d), // the latest
+				oneIf(toDate.MatchString(b.heading(d))), // a running total
+				-oneIf(share),                           // no percentage
+				-d,                                      // the first execution
+				-max(d-p, p-d),                          // the nearest plan
+			}
 			if slices.Compare(rank, best) > 0 && b.isPair(p, d) {
 				plan, done, best = p, d, rank
 			}
@@ -110,7 +118,9 @@ func (b budget) areOpposed(plan, done int) bool {
 		return slices.ContainsFunc(slices.Concat(b.plans, b.executions), func(n int) bool { return b.hasStem(n, stem) })
 	}
 	return slices.ContainsFunc(sideStems, func(s [2]string) bool {
-		return has(s[0]) && has(s[1]) && (b.hasStem(plan, s[0]) != b.hasStem(done, s[0]) || b.hasStem(plan, s[1]) != b.hasStem(done, s[1]))
+		differIn := func(stem string) bool { return b.hasStem(plan, stem) != b.hasStem(done, stem) }
+		hasBothSides := has(s[0]) && has(s[1])
+		return hasBothSides && (differIn(s[0]) || differIn(s[1]))
 	})
 }
 
@@ -150,7 +160,10 @@ func (b budget) isNoAmount(plan, done int) bool {
 // and "Wykonanie", unless the other's figures are far larger.
 func (an *analysis) sharedMeasure(n int) measure {
 	inBudget := func(c column) bool {
-		return c.content == amounts && !ratio.MatchString(c.heading) && (planned.MatchString(c.heading) || executed.MatchString(c.heading))
+		if c.content != amounts || ratio.MatchString(c.heading) {
+			return false
+		}
+		return planned.MatchString(c.heading) || executed.MatchString(c.heading)
 	}
 	largest := func(c column) (value float64) {
 		for _, a := range c.amounts {

@@ -20,7 +20,8 @@ func hasFigures(g signage.Grid, row int) bool {
 
 // titlesOf tells the rows that only name those below them from those that merely lack an amount.
 func titlesOf(g signage.Grid) []bool {
-	labels, titles := Labels(g), make([]bool, len(g.Rows))
+	labels := Labels(g)
+	titles := make([]bool, len(g.Rows))
 	bare := func(row int) bool { return cmp.Or(g.Rows[row][labels+1:]...) == "" && !hasFigures(g, row) }
 	titled := false // the table has had a title
 	for i := range max(0, len(g.Rows)-1) {
@@ -28,11 +29,13 @@ func titlesOf(g signage.Grid) []bool {
 			continue
 		}
 		label, next := labelOf(g, i), labelOf(g, i+1)
-		beginsBlock := i == 0 || claimOf(labelOf(g, i-1)) > noClaim || i == 1 && wholeName.MatchString(normalize(labelOf(g, 0)))
+		followsWhole := i == 1 && wholeName.MatchString(normalize(labelOf(g, 0)))
+		beginsBlock := i == 0 || claimOf(labelOf(g, i-1)) > noClaim || followsWhole
 		listFollows := bulleted.MatchString(next) && !bulleted.MatchString(label)
 		looksLikeTitle := g.Rows[i][labels] == "" || strings.HasSuffix(label, ":") || isSide(label) || listFollows
 		anotherFollows := slices.ContainsFunc(g.Rows[i+1:], func(cells []string) bool { return cmp.Or(cells[labels+1:]...) == "" })
-		titles[i] = titled || beginsBlock || looksLikeTitle || i <= 2 && anotherFollows
+		isFirstOfSeveral := i <= 2 && anotherFollows
+		titles[i] = titled || beginsBlock || looksLikeTitle || isFirstOfSeveral
 		titled = titled || titles[i] && !ofWhich.MatchString(normalize(label))
 	}
 	return titles
@@ -54,7 +57,10 @@ func isHeading(g signage.Grid, row int) bool {
 	case len(cells) > 1 && every(cells, year.MatchString) && countsUp(cells):
 		return true
 	}
-	return strings.Trim(label, "0123456789.") == "" && row == 0 && len(g.Header) > 2 && g.Rows[0][0] == "1" && countsUp(g.Rows[0])
+	if row > 0 || strings.Trim(label, "0123456789.") != "" {
+		return false
+	}
+	return len(g.Header) > 2 && g.Rows[0][0] == "1" && countsUp(g.Rows[0]) // the columns' numbers
 }
 
 func countsUp(cells []string) bool {
@@ -74,14 +80,17 @@ func withHeadingsJoined(g signage.Grid) signage.Grid {
 	}
 	next := g
 	atTop, changed := true, false
-	next.Header, next.Rows = slices.Clone(g.Header), mapSlice(g.Rows, slices.Clone)
+	next.Header = slices.Clone(g.Header)
+	next.Rows = mapSlice(g.Rows, slices.Clone)
 	for i, name := range RowNames(g) {
 		if !slices.Contains(g.Reading.Totals, name) || !isHeading(g, i) {
 			atTop = atTop && !hasFigures(g, i)
 			continue
 		}
 		for _, n := range amountColumns(g) {
-			if text := g.Rows[i][n]; atTop && (hasLetters(text) || year.MatchString(text)) && !strings.HasSuffix(next.Header[n], text) {
+			text := g.Rows[i][n]
+			namesColumn := hasLetters(text) || year.MatchString(text)
+			if atTop && namesColumn && !strings.HasSuffix(next.Header[n], text) {
 				next.Header[n] = Cell(next.Header[n] + " " + text)
 			}
 			next.Rows[i][n], changed = "", true
@@ -113,7 +122,10 @@ func (t *tree) sharesAmountsAbove(row int) bool {
 		return t.hasValue(row, n) || t.Rows[row][n] != t.Rows[row-1][n]
 	}
 	above := func(n int) bool { return t.hasValue(row-1, n) }
-	return row > 0 && !slices.ContainsFunc(t.series, own) && (slices.ContainsFunc(t.series, above) || t.sharesAmountsAbove(row-1))
+	if row <= 0 || slices.ContainsFunc(t.series, own) {
+		return false
+	}
+	return slices.ContainsFunc(t.series, above) || t.sharesAmountsAbove(row-1)
 }
 
 var announcement = regexp.MustCompile(`(?i)[,:]? *(\b(w tym|z tego|z czego|of which)|у тому числі|з них)?:?$`)
@@ -130,13 +142,15 @@ func (t *tree) name(row int) string {
 		shown = cmp.Or(announcement.ReplaceAllString(strings.TrimPrefix(name, "– "), ""), name)
 	}
 	if at := slices.IndexFunc(t.groups, func(g Group) bool { return g.Sum == row }); at >= 0 || row == t.total {
-		if at >= 0 && (name == "" || IsTotal(name)) && !IsTotal(t.groups[at].Name) {
+		namesNothing := name == "" || IsTotal(name)
+		if at >= 0 && namesNothing && !IsTotal(t.groups[at].Name) {
 			return strings.Trim(shown+" · "+t.groups[at].Name, "· ")
 		}
 		return shown
 	}
 	for _, i := range t.body {
-		if (i < row || i > last) && t.label(i) == name && name != "" {
+		isOtherRow := i < row || i > last
+		if isOtherRow && name != "" && t.label(i) == name {
 			return strings.Trim(shown+" · "+t.distinction(row, i), "· ")
 		}
 	}
@@ -154,7 +168,11 @@ func (t *tree) distinction(row, namesake int) string {
 		if remarkHeading.MatchString(normalize(t.Header[n])) {
 			continue
 		}
-		if t.Columns[n].Role == signage.TextColumn && cell != t.Rows[namesake][n] && (hasLetters(cell) && !identifier.MatchString(cell) || isTime(cell)) {
+		if t.Columns[n].Role != signage.TextColumn || cell == t.Rows[namesake][n] {
+			continue
+		}
+		isWords := hasLetters(cell) && !identifier.MatchString(cell)
+		if isWords || isTime(cell) {
 			return cell
 		}
 	}

@@ -41,7 +41,8 @@ func (t *tree) sectionTitles() []bool {
 		texts := filter(cells, func(cell string) bool { return cell != "" })
 		numbered := len(texts) == 2 && len(cells) > 2 && isCode(texts[0])
 		onlyOrdinal := ordinal.MatchString(t.label(row)) && !isTime(t.label(row))
-		if len(texts) != 1 && !numbered || texts[len(texts)-1] != t.label(row) || onlyOrdinal {
+		hasOnlyLabel := (len(texts) == 1 || numbered) && texts[len(texts)-1] == t.label(row)
+		if !hasOnlyLabel || onlyOrdinal {
 			continue
 		}
 		lone++
@@ -60,10 +61,18 @@ func (t *tree) sectionTitles() []bool {
 
 // isInSection reports whether a title, which stands under some rows, still holds for a row.
 func (t *tree) isInSection(row, title int, under []int) bool {
-	if t.isOfWhich(title) {
-		return row == title+1 || len(under) > 0 && !t.isTitle[under[len(under)-1]] && t.isPartOf(row, under[len(under)-1])
+	if row == title+1 {
+		return true
 	}
-	return row == title+1 || row != t.total && !t.endsTitle(row, title)
+	if !t.isOfWhich(title) {
+		return row != t.total && !t.endsTitle(row, title)
+	}
+	// A lone "w tym:" holds for as long as the rows break down the one above it.
+	if len(under) == 0 {
+		return false
+	}
+	parent := under[len(under)-1]
+	return !t.isTitle[parent] && t.isPartOf(row, parent)
 }
 
 // isPartOf reports whether a row breaks down one above it, as all rows between them do.
@@ -83,7 +92,8 @@ func (t *tree) isPartOf(row, head int) bool {
 	}
 	// A name that comes again, such as "women", means nothing without its parent.
 	dependent := t.hasNamesake(row) && !t.hasNamesake(head)
-	if (detail || dependent || bulleted.MatchString(t.label(row))) && t.looksLower(row, head) {
+	needsParent := detail || dependent || bulleted.MatchString(t.label(row))
+	if needsParent && t.looksLower(row, head) {
 		return true
 	}
 	return dependent && slices.Contains(t.runAround(head, nil, filter(t.body, func(i int) bool { return i > head }), 2, true), row)

@@ -88,7 +88,8 @@ func (an *analysis) findSums() {
 	named := map[signage.SumKind][]string{}
 	for _, e := range all {
 		if kind, is := kinds[e]; is && e.claim != partByEditor {
-			an.Sums, named[kind] = append(an.Sums, signage.Sum{Row: e.row, Kind: kind}), append(named[kind], e.name)
+			an.Sums = append(an.Sums, signage.Sum{Row: e.row, Kind: kind})
+			named[kind] = append(named[kind], e.name)
 		}
 	}
 	an.note("table.note.sums", append(named[signage.Total], named[signage.Subtotal]...)...)
@@ -99,7 +100,8 @@ func (an *analysis) findSums() {
 }
 
 func (an *analysis) entries() (all []*entry) {
-	columns, titles := an.additiveColumns(), titlesOf(an.Grid)
+	columns := an.additiveColumns()
+	titles := titlesOf(an.Grid)
 	titled := false
 	for i, name := range RowNames(an.Grid) {
 		e := &entry{row: i, name: name, label: labelOf(an.Grid, i), beginsSection: titled}
@@ -112,10 +114,12 @@ func (an *analysis) entries() (all []*entry) {
 			}
 			continue
 		}
-		e.claim, e.subject = claimOf(e.label), subject(e.label)
+		e.claim = claimOf(e.label)
+		e.subject = subject(e.label)
 		titled = false
 		for n, c := range an.columns {
-			if c.content != amounts && !remarkHeading.MatchString(c.heading) && IsTotal(c.cells[i]) && !every(c.cells, IsTotal) {
+			mayNameRow := c.content != amounts && !remarkHeading.MatchString(c.heading)
+			if mayNameRow && IsTotal(c.cells[i]) && !every(c.cells, IsTotal) {
 				e.claim = explicitSum
 			}
 			if c.content == codes && n <= Labels(an.Grid) {
@@ -158,7 +162,8 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 		}
 		parts := filter(e.details, func(d *entry) bool { return !d.isOfWhich() || e.matchingDigits(e.details) > 0 })
 		if len(e.terms) == 0 && len(parts) > 1 && e.matchingDigits(parts) > 0 {
-			e.terms, e.details = parts, filter(e.details, func(d *entry) bool { return !slices.Contains(parts, d) })
+			e.terms = parts
+			e.details = filter(e.details, func(d *entry) bool { return !slices.Contains(parts, d) })
 		}
 		if len(e.terms) > 0 {
 			e.claim = max(e.claim, possibleSum)
@@ -172,11 +177,16 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 		if slices.Contains(parts, e) || len(parts) == 0 {
 			continue
 		}
-		last, largest := i == len(roots)-1, every(parts, func(p *entry) bool { return e.isAtLeast(p) })
+		// The row is called a sum, but no rows add up to it. Its size and its place decide whether it is one.
+		last := i == len(roots)-1
+		largest := every(parts, func(p *entry) bool { return e.isAtLeast(p) })
+		coversAllParts := e.isAtLeast(parts...) && (alone || e.claim >= explicitSum)
+		looksLikeTotal := last || e.claim == explicitSum
+		mayBeParty := alone && !last && normalize(e.label) == "razem" // as in the results of an election
 		switch {
-		case e.isAtLeast(parts...) && (alone || e.claim >= explicitSum), alone && largest && (last || e.claim == explicitSum):
+		case coversAllParts, alone && largest && looksLikeTotal:
 			kinds[e], total = signage.Subtotal, e
-		case e.claim == sumByEditor, e.claim == explicitSum && (!alone || last || normalize(e.label) != "razem"): // Razem is also a party
+		case e.claim == sumByEditor, e.claim == explicitSum && !mayBeParty:
 			kinds[e] = signage.Subtotal
 		default:
 			continue

@@ -145,8 +145,10 @@ func (t *tree) classifyRows() (sums []int) {
 
 // isEmptyDetail reports whether a row without amounts has a dash that the part above it lacks.
 func (t *tree) isEmptyDetail(row, above int) bool {
-	return !hasFigures(t.Grid, row) && !t.isSetByEditor(row) && slices.Contains(t.parts, above) &&
-		bulleted.MatchString(t.label(row)) && !bulleted.MatchString(t.label(above))
+	if hasFigures(t.Grid, row) || t.isSetByEditor(row) || !slices.Contains(t.parts, above) {
+		return false
+	}
+	return bulleted.MatchString(t.label(row)) && !bulleted.MatchString(t.label(above))
 }
 
 // addSum finds the run of parts that a row sums.
@@ -176,9 +178,13 @@ func (t *tree) addSum(row int, sums []int) {
 	if own == "" && row < parts[0] { // it stands once, in the group's first row
 		own = cmp.Or(t.Rows[row][:t.labelColumn]...)
 	}
-	if (name == "" || IsTotal(name) || IsTotal(groupName(name))) && hasLetters(own) && every(parts, func(part int) bool {
-		return slices.Contains([]string{"", own}, cmp.Or(t.Rows[part][:t.labelColumn]...))
-	}) {
+	// A bare "Razem" takes the name that its rows have to the left of their labels, such as their village.
+	namesNothing := name == "" || IsTotal(name) || IsTotal(groupName(name))
+	hasNoOtherName := func(part int) bool {
+		text := cmp.Or(t.Rows[part][:t.labelColumn]...)
+		return text == "" || text == own
+	}
+	if namesNothing && hasLetters(own) && every(parts, hasNoOtherName) {
 		name = own
 	}
 	t.groups = append(t.groups, Group{Name: groupName(name), Sum: row, Parts: parts})
@@ -263,7 +269,8 @@ func (t *tree) matchingDigits(row int, rows []int, times float64) (matchingDigit
 		switch {
 		case own == 0 && sum == 0:
 		case math.Abs(own-sum) <= t.tolerance(row, n, len(rows)):
-			matchingDigits, votes = matchingDigits+max(1, significantDigits(figure{text: t.Columns[n].Values[row]})), votes+1
+			matchingDigits += max(1, significantDigits(figure{text: t.Columns[n].Values[row]}))
+			votes++
 			if math.Abs(own-sum) > t.precisions[n]/2 {
 				matchingDigits = max(1, matchingDigits-1)
 			}
@@ -309,14 +316,23 @@ func (t *tree) beginsSection(row int) bool { return t.isTitle[row] && !t.isOfWhi
 // side of a budget, holds until the next such.
 func (t *tree) endsTitle(row, title int) bool {
 	outer := func(row int) bool { return t.beginsSection(row+1) || t.twoSided && isSide(t.label(row)) }
-	return t.beginsSection(row) && (outer(row) || !outer(title)) && row > title+1 || t.endsSection(row, title)
+	isTitleOfNoLowerRank := t.beginsSection(row) && (outer(row) || !outer(title))
+	if isTitleOfNoLowerRank && row > title+1 {
+		return true
+	}
+	return t.endsSection(row, title)
 }
 
 // endsSection reports whether a row ends the section of a title: it is the sum of the budget's other side, or
 // of parts that begin above the title.
 func (t *tree) endsSection(row, title int) bool {
 	return slices.ContainsFunc(t.groups, func(g Group) bool {
-		return g.Sum == row && g.Parts[0] > row && t.twoSided && isSide(g.Name) && row > title+1 || g.Sum == row && g.Parts[0] < title
+		if g.Sum != row {
+			return false
+		}
+		opensSide := g.Parts[0] > row && t.twoSided && isSide(g.Name)
+		sumsEarlierParts := g.Parts[0] < title
+		return sumsEarlierParts || opensSide && row > title+1
 	})
 }
 
@@ -325,7 +341,9 @@ func (t *tree) addGroupColumn() {
 	for _, n := range withRole(t.Grid, signage.TextColumn) {
 		cells := mapSlice(t.parts, func(row int) string { return t.Rows[row][n] })
 		runs := len(slices.Compact(slices.Clone(cells)))
-		if years := runs > 1 && 2*runs <= len(cells) && len(t.groups) == 0 && every(cells, year.MatchString); !years && !areOpposed(cells) {
+		comeInRuns := runs > 1 && 2*runs <= len(cells)
+		areYears := comeInRuns && len(t.groups) == 0 && every(cells, year.MatchString)
+		if !areYears && !areOpposed(cells) {
 			continue
 		}
 		var sides []string
@@ -410,8 +428,15 @@ func (t *tree) detailsOf(parent int) []int {
 // several levels do, or zero.
 func (t *tree) multipleMatch(row int, rows []int) int {
 	const maxLevels = 4
-	largest := every(rows, func(other int) bool { return t.mainValue(other) <= t.mainValue(row) })
-	for times := 1.0; len(rows) > 0 && (times == 1 || largest && times <= maxLevels); times++ {
+	if len(rows) == 0 {
+		return 0
+	}
+	maxTimes := 1.0
+	isLargest := every(rows, func(other int) bool { return t.mainValue(other) <= t.mainValue(row) })
+	if isLargest {
+		maxTimes = maxLevels
+	}
+	for times := 1.0; times <= maxTimes; times++ {
 		if digits := t.matchingDigits(row, rows, times); digits > 0 {
 			return digits
 		}
