@@ -46,11 +46,13 @@ func (p *page) arrange(m signage.Media, words block, b pictureShare, step float6
 		picture, rest := stage.splitLeft(math.Round(width))
 		return arrangement{picture, rest.inset(min(p.margin(), 0.08*rest.w), 0.5*p.margin())}
 	}
+	// try gives the picture the largest height or width beside which the words fit, and keeps that if it is the best so far.
 	try := func(divide func(float64) arrangement, minExtent, maxExtent float64) {
 		wordsFit := func(extent float64) bool { return p.fits(words, divide(extent).words, step) }
 		minExtent = min(minExtent, maxExtent)
 		if wordsFit(minExtent) {
-			if a := divide(largestFitting(maxExtent, minExtent, wordsFit)); !fits || a.picture.contain(m).w > best.picture.contain(m).w {
+			a := divide(largestFitting(maxExtent, minExtent, wordsFit))
+			if !fits || a.picture.contain(m).w > best.picture.contain(m).w {
 				best, fits = a, true
 			}
 		}
@@ -62,16 +64,23 @@ func (p *page) arrange(m signage.Media, words block, b pictureShare, step float6
 	if p.Content.Kind == signage.News && p.isTall() { // its photograph may be cropped
 		whole.h = max(whole.h, min(1.5*whole.h, 0.5*stage.h))
 	}
-	if !p.isWide() || b == withLabel || m.Width > 2*m.Height {
+	isPanorama := m.Width > 2*m.Height
+	if !p.isWide() || b == withLabel || isPanorama {
 		try(above, b.minShare*stage.h, min(whole.h, max(b.maxShare, 0.68)*stage.h))
 	}
 	const minColumn = 8 // units, of a column of words
-	if maxExtent := min(b.maxShare*stage.w, 0.78*stage.w, stage.w-minColumn*p.usualSize); p.isWide() || m.Width <= m.Height && stage.w > 0.9*stage.h {
+	uprightHasRoom := m.Width <= m.Height && stage.w > 0.9*stage.h
+	if p.isWide() || uprightHasRoom {
+		maxExtent := min(b.maxShare*stage.w, 0.78*stage.w, stage.w-minColumn*p.usualSize)
 		try(aside, b.minShare*stage.w, min(whole.w, maxExtent))
 	}
-	if b == withLabel && best.picture.w == stage.w && best.words.h > 0.3*stage.h { // a low picture comes down to the eye
+	// A picture that leaves much of the page empty below it moves down towards the middle.
+	isAboveLabel := b == withLabel && best.picture.w == stage.w
+	if isAboveLabel && best.words.h > 0.3*stage.h {
 		if a := above(best.picture.h + 0.6*best.words.h); p.fits(words, a.words, p.usualSize) {
-			if k := p.Content.Kind; (k == signage.Gallery || k == signage.Picture || k == signage.Outage) && !p.Content.Cropped { // and its label stays with it
+			k := p.Content.Kind
+			keepsLabelClose := k == signage.Gallery || k == signage.Picture || k == signage.Outage
+			if keepsLabelClose && !p.Content.Cropped {
 				a.picture = a.picture.contain(m)
 				a.words.y = a.picture.bottom() + 0.45*p.margin()
 			}
@@ -104,7 +113,8 @@ func (p *page) clearOfCode(b block, area rect) block {
 
 // setAroundCode is like set, for an area into which the QR code may reach. It returns the top of the block.
 func (p *page) setAroundCode(b block, area rect, maxScale, align float64) (top float64) {
-	const shortestLine, maxFill = 12, 0.86 // steps; the share of the height beyond which large words look cramped
+	const shortestLine = 12 // steps
+	const maxFill = 0.86    // the share of the height beyond which large words look cramped
 	maxScale = min(maxScale, max(0.8, area.w/shortestLine/p.usualSize))
 	room := area
 	if airier, _ := area.splitTop(maxFill * area.h); align == optical && p.fits(b, airier, 0.85*p.usualSize) {
@@ -128,7 +138,8 @@ func (p *page) setUnderBand(c colourPair, sign pictogram, words, body block, max
 	area := rect{p.free.x, 0, p.free.w, p.free.bottom()}
 	head := padded(0, 0.7, beside(sign.in(c.ink), steps(3.2), 0.7, middle, words))
 	drop := 0.0 // the share of the spare height that goes to the band, so that few words leave no half of the page empty
-	if grand := padded(0, 1.2, p.withLargeSign(sign.in(c.ink), words)); p.isTall() && p.Pages <= 1 && p.fits(stack(0.7, grand, body), area, p.usualSize) {
+	grand := padded(0, 1.2, p.withLargeSign(sign.in(c.ink), words))
+	if p.isTall() && p.Pages <= 1 && p.fits(stack(0.7, grand, body), area, p.usualSize) {
 		head, drop = grand, 0.5
 	}
 	laid := p.fit(stack(0.7, head, body), area, maxScale)

@@ -10,7 +10,11 @@ var crossSign = pictogram{ring, {{8, 8}, {16, 16}}, {{16, 8}, {8, 16}}}
 
 // isCancelled reports whether all that the page announces is cancelled: its item, or a programme's only event.
 func (p *page) isCancelled() bool {
-	return p.Cancelled || p.Content.Kind == signage.Events && len(p.Whole.Events) == 1 && p.Whole.Events[0].Cancelled
+	if p.Cancelled {
+		return true
+	}
+	hasOneEvent := p.Content.Kind == signage.Events && len(p.Whole.Events) == 1
+	return hasOneEvent && p.Whole.Events[0].Cancelled
 }
 
 // cancellations lists whether a slide and each of its rows is cancelled, which its encoded content does not tell.
@@ -41,7 +45,8 @@ func (p *page) mutedIfCancelled(c colourPair) colourPair {
 // cancelledWord is the fixed word after its cross, in one line.
 func (p *page) cancelledWord(size float64) piece {
 	const gap = 0.3 // of the size
-	t, word := bold(size, p.cancelledColours().ink), p.say("slide.cancelled")
+	t := bold(size, p.cancelledColours().ink)
+	word := p.say("slide.cancelled")
 	return piece{
 		beside(crossSign.in(t.colour), steps(size), gap*size, middle, t.line(word)),
 		func(s sizes) float64 { return (1+gap)*t.size(s) + t.widest(word)(s) },
@@ -74,7 +79,9 @@ func (p *page) cancelledBand() (band box) {
 	const leading, share = 1.5, 0.17 // its height in ems, and as a share of the page's shorter side
 	c, word := p.cancelledColours(), p.cancelledWord(1)
 	size := max(share*min(p.whole.w, p.whole.h)/leading, 1.2*p.minText())
-	s := sizes{step: min(size, 0.9*p.whole.w/word.width(sizes{step: 1}), 0.3*p.whole.h/leading)}
+	maxByWidth := 0.9 * p.whole.w / word.width(sizes{step: 1})
+	maxByHeight := 0.3 * p.whole.h / leading
+	s := sizes{step: min(size, maxByWidth, maxByHeight)}
 	ground := rect{0, 0, p.whole.w, math.Round(leading * s.step)}
 	edge := rect{0, ground.h, ground.w, math.Round(0.07 * s.step)}
 	band.add(filled(ground, c.ground, 0), filled(edge, c.ink, 0))
@@ -87,7 +94,8 @@ func (p *page) cancelledBand() (band box) {
 // cancelledTag is the band of one row.
 func (p *page) cancelledTag() piece {
 	const padding, edge = 0.3, 0.05 // steps
-	c, word := p.cancelledColours(), p.cancelledWord(0.9)
+	c := p.cancelledColours()
+	word := p.cancelledWord(0.9)
 	return piece{
 		tile(c.ink, edge, edge, tile(c.ground, padding, 0, word.block)),
 		func(s sizes) float64 { return word.width(s) + 2*(padding+edge)*s.step },

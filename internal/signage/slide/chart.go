@@ -42,7 +42,8 @@ func (p *page) seriesOf(l plot, n int, rows []int) series {
 		s.grouped = s.grouped || math.Abs(v) >= 10_000
 	}
 	for at, i := range rows {
-		text, cell := p.amount(s, s.values[at]), l.Rows[i][n]
+		text := p.amount(s, s.values[at])
+		cell := l.Rows[i][n]
 		if strings.HasSuffix(cell, "*") && strings.Contains(p.text()+p.Content.Footnote.In(p.Variant), "*") {
 			text += "*" // the page explains it
 		}
@@ -88,7 +89,8 @@ func (p *page) chart() {
 		return
 	}
 	p.setListFrame()
-	p.markOmitted(append(p.omittedOfFile(signage.Omitted{Rows: p.Content.Data.Table.Omitted.Rows}), l.LeftOut...))
+	omittedRows := p.omittedOfFile(signage.Omitted{Rows: p.Content.Data.Table.Omitted.Rows})
+	p.markOmitted(append(omittedRows, l.LeftOut...))
 	all := p.allSeries(l)
 	switch l.Shape {
 	case signage.Line:
@@ -102,7 +104,10 @@ func (p *page) chart() {
 	default:
 		if upright := p.uprightBars(l, all); upright != nil {
 			p.setWithHeading(p.measuredHeading(l), stack(0.5, p.seriesKey(l, all), upright), 1.1)
-		} else if !p.setFewFigures(l, all) {
+			return
+		}
+		areLarge := p.setFewFigures(l, all)
+		if !areLarge {
 			p.setWithHeading(p.chartHeading(l, all), p.bars(l, all), 1.4)
 		}
 	}
@@ -129,7 +134,9 @@ func (p *page) chartHeading(l plot, all []series) block {
 	s.name = joinWithDots(s.name, l.Measure)
 	switch {
 	case len(all) == 1 && isKnown(s.total):
-		return stack(0.1, p.heading(), flowing(0.6, bold(1.7, p.accent).piece(p.amount(s, s.total)), caption.piece(joinWithDots(p.totalName(l), s.name))))
+		total := bold(1.7, p.accent).piece(p.amount(s, s.total))
+		totalName := caption.piece(joinWithDots(p.totalName(l), s.name))
+		return stack(0.1, p.heading(), flowing(0.6, total, totalName))
 	case len(all) == 1 && l.Shape == signage.Shares:
 		return stack(0.1, p.heading(), caption.text(joinWithDots(l.TotalName, s.name)))
 	case len(all) == 1:

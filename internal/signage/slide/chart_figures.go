@@ -11,9 +11,12 @@ const maxLargeFigures = 4
 // hasFewFigures reports whether a chart is a few amounts of one rank. A total is the headline, so its parts stay smaller.
 // A loss or a missing amount is read better from ordinary bars.
 func hasFewFigures(l plot, all []series) bool {
+	if len(all) != 1 || len(l.Lines) > maxLargeFigures {
+		return false
+	}
 	grouped := slices.ContainsFunc(l.Lines, func(line meaning.Line) bool { return len(line.Under) > 0 })
-	odd := slices.ContainsFunc(all[0].values, func(v float64) bool { return v < 0 || !isKnown(v) })
-	return len(all) == 1 && len(l.Lines) <= maxLargeFigures && !grouped && !odd && !isKnown(all[0].total)
+	hasLossOrGap := slices.ContainsFunc(all[0].values, func(v float64) bool { return v < 0 || !isKnown(v) })
+	return !grouped && !hasLossOrGap && !isKnown(all[0].total)
 }
 
 // setFewFigures sets a few amounts as large as the page allows. If they would not be large, it sets nothing.
@@ -40,17 +43,21 @@ func (p *page) setFewFigures(l plot, all []series) bool {
 	return false
 }
 
-// largeFigures sets each amount, of some steps, before its label and bar, or between them. A lone one has no bar.
+// largeFigures sets each amount at a size in steps, to the left of its label and bar. If stacked, the amount stands below
+// its label and above its bar. A lone amount has no bar.
 func (p *page) largeFigures(l plot, all []series, size float64, stacked bool) block {
 	maxLabel := max(1, min(1.6, p.titleSize()/minTitle/p.usualSize))
 	widest := bold(size, p.accent).widest(all[0].texts...)
 	var rows []block
 	for at, line := range l.Lines {
-		b, figure, name := p.barOf(all, 0, at), bold(size, p.accent), light(min(max(1, 0.42*size), maxLabel), p.ink)
+		b := p.barOf(all, 0, at)
+		figure := bold(size, p.accent)
+		name := light(min(max(1, 0.42*size), maxLabel), p.ink)
 		if l.highlighted[line.Row] {
 			name.face = semiBold()
 		} else if len(l.highlighted) > 0 {
-			b.colour, figure.colour = mixed(b.colour, p.ground, 0.35), p.soft
+			b.colour = mixed(b.colour, p.ground, 0.35)
+			figure.colour = p.soft
 		}
 		var drawn block
 		if len(l.Lines) > 1 {
@@ -66,7 +73,8 @@ func (p *page) largeFigures(l plot, all []series, size float64, stacked bool) bl
 		}
 		rows = append(rows, func(width float64, s sizes) (out box) {
 			indent := widest(s) + max(1, 0.5*size)*s.step
-			named, amount := stack(0.05, label, drawn)(width-indent, s), figure.aligned(end).line(b.value)(widest(s), s)
+			named := stack(0.05, label, drawn)(width-indent, s)
+			amount := figure.aligned(end).line(b.value)(widest(s), s)
 			if indent > width/2 || named.height == tooWide.height {
 				return tooWide
 			}

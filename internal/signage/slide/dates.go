@@ -70,13 +70,15 @@ func (p *page) period(c signage.Content) string {
 		}
 		return p.say(key, "When", periodtext.Join(", ", p.dayOfMonth(day), clock))
 	}
+	isWholeDays := !v.First.IsZero() && v.Begins == "" && v.Ends == ""
+	isInOneMonth := v.First.Month() == v.Last.Month() && v.First.Year() == v.Last.Year()
 	days := periodtext.Join(" ", end("period.from", v.First, v.Begins), end("period.until", v.Last, v.Ends))
 	switch {
 	case v.OneDay():
 		days = periodtext.Join(", ", p.weekday(v.First), p.dayOfMonth(v.First), v.Hours())
 	case v.Ending == signage.FurtherNotice:
 		days = periodtext.Join(" ", days, p.say("period.further_notice"))
-	case !v.First.IsZero() && v.Begins+v.Ends == "" && v.First.Month() == v.Last.Month() && v.First.Year() == v.Last.Year():
+	case isWholeDays && isInOneMonth: // "3–5 maja"
 		days = strconv.Itoa(v.First.Day()) + "–" + p.dayOfMonth(v.Last)
 	}
 	return periodtext.Join(", ", days, v.DailyHours(p.lang))

@@ -33,8 +33,8 @@ func divisionOf(s signage.Slide, on signage.Panel) division {
 
 // textDivision has the headline as its first part, then streets, then words.
 func textDivision(whole signage.Slide, on signage.Panel) division {
-	const maxWords = 55 // up to twice as many are read from near by
-	const midSentenceCost, midListCost = 20, 12
+	const maxWords = 55 // on a page; up to twice as many on a screen that is read from near by
+	const sentenceEndCost, midListCost, commaCost, midSentenceCost = 4, 12, 15, 20
 	parts := []string{"\n"}
 	if whole.Content.Kind == signage.Outage {
 		for _, street := range streetsOf(whole.Content.Streets) {
@@ -43,34 +43,41 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 	}
 	firstWord := len(parts)
 	parts = append(parts, wordsOf(whole.Content.Text.In(whole.Variant))...)
-	d := division{parts: len(parts), minParts: 12, maxParts: int(maxWords * max(1, min(2, on.UsualText()/on.SmallestText())))}
+	nearness := max(1, min(2, on.UsualText()/on.SmallestText()))
+	d := division{parts: len(parts), minParts: 12, maxParts: int(maxWords * nearness)}
 	if d.parts > 2*d.maxParts {
 		d.maxParts = max(d.maxParts, maxWords*3/2) // fuller pages are better than many
 	}
 	tied := tiedPoints(parts[firstWord:], maxWords/2)
 	d.breakCost = func(end int) float64 {
-		switch word := strings.TrimSpace(parts[end-1]); {
+		word := strings.TrimSpace(parts[end-1])
+		endsLineOfText := end > firstWord && strings.Contains(parts[end-1], "\n")
+		switch {
 		case tied[end-firstWord]:
 			return midListCost
-		case end == len(parts) || end == firstWord || end > firstWord && strings.Contains(parts[end-1], "\n"):
+		case end == len(parts), end == firstWord, endsLineOfText:
 			return 0
 		case end < firstWord || endsSentence(word, parts[end]):
-			return 4
+			return sentenceEndCost
 		case strings.HasSuffix(word, ",") || strings.HasSuffix(word, ";"):
-			return midSentenceCost - 5
+			return commaCost
 		}
 		return midSentenceCost
 	}
 	d.cut = func(from, to int) signage.Slide {
-		s, text := whole, func(from, to int) string { return strings.TrimSpace(strings.Join(parts[from:to], "")) }
+		s := whole
+		text := func(from, to int) string { return strings.TrimSpace(strings.Join(parts[from:to], "")) }
 		c := &s.Content
-		c.Streets, c.Text = text(min(from, firstWord), min(to, firstWord)), signage.Words{PL: text(max(from, firstWord), max(to, firstWord))}
+		c.Streets = text(min(from, firstWord), min(to, firstWord))
+		c.Text = signage.Words{PL: text(max(from, firstWord), max(to, firstWord))}
 		if d.breakCost(to) == midSentenceCost && !strings.HasSuffix(c.Text.PL, ".") {
 			c.Text.PL += "…"
 		}
 		s.FirstRow = from
 		if from > 0 && c.Kind == signage.Notice {
-			c.At, c.Until, c.Timing = 0, 0, signage.Timing{}
+			c.At = 0
+			c.Until = 0
+			c.Timing = signage.Timing{}
 			c.Place = ""
 		}
 		return s
@@ -78,7 +85,8 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 	return d
 }
 
-// tiedPoints returns the words that begin the points of short lists, which belong with the line before them.
+// tiedPoints says before which words a page should not end: those that begin the points of a short list. So "Zabierz:"
+// stays on one page with the "– dowód" and "– zdjęcie" below it.
 func tiedPoints(words []string, maxWords int) map[int]bool {
 	tied, from := map[int]bool{}, 0
 	var points []int

@@ -38,11 +38,15 @@ func (p *page) eventRow(e signage.Event) block {
 	row := *p // its dates are worded like those of a cancelled item
 	row.Cancelled = e.Cancelled
 	name, when, others := row.wordsOf(e, row.hoursOf(e))
-	accent, soft := light(0.9, p.accent), light(0.9, p.soft)
-	title, place := bold(1.15, p.ink).atMost(p.maxLines).piece(name), soft.atMost(p.maxLines).piece(e.Place)
-	words := stack(0, title.block, flowing(0.8, accent.piece(capitalize(when)), place, accent.piece(others)))
+	accent := light(0.9, p.accent)
+	soft := light(0.9, p.soft)
+	title := bold(1.15, p.ink).atMost(p.maxLines).piece(name)
+	place := soft.atMost(p.maxLines).piece(e.Place)
+	details := flowing(0.8, accent.piece(capitalize(when)), place, accent.piece(others))
+	words := stack(0, title.block, details)
 	if e.Cancelled {
-		words = stack(0, flowing(0.4, p.cancelledTag(), title), struck(flowing(0.8, soft.piece(capitalize(when)), place)))
+		details = flowing(0.8, soft.piece(capitalize(when)), place)
+		words = stack(0, flowing(0.4, p.cancelledTag(), title), struck(details))
 	}
 	return beside(row.calendarLeaf(p.local(e.From)), ems(2.5), 0.7, start, words)
 }
@@ -81,7 +85,9 @@ func (p *page) calendarLeaf(day time.Time) block {
 		c = p.highlight()
 	}
 	month := string([]rune(i18n.Month(p.lang, day.Month()))[:3])
-	return tile(c.ground, 0, 0.12, stack(-0.25, bold(1.3, c.ink).aligned(middle).line(strconv.Itoa(day.Day())), light(0.8, c.ink).aligned(middle).line(month)))
+	dayLine := bold(1.3, c.ink).aligned(middle).line(strconv.Itoa(day.Day()))
+	monthLine := light(0.8, c.ink).aligned(middle).line(month)
+	return tile(c.ground, 0, 0.12, stack(-0.25, dayLine, monthLine))
 }
 
 // asNotice returns an event's time as that of a notice. Unless it takes whole days, its midnight is a time.
@@ -101,7 +107,8 @@ func (p *page) clockHours(e signage.Event) (hours string, short bool) {
 
 // hoursOf says from when until when an event is, given that its first day is shown beside it.
 func (p *page) hoursOf(e signage.Event) string {
-	from, v := p.local(e.From), periodtext.PartsOf(asNotice(e), p.look.Zone)
+	from := p.local(e.From)
+	v := periodtext.PartsOf(asNotice(e), p.look.Zone)
 	day := p.weekday(from)
 	if p.needsYear(from) {
 		day = p.dayOfMonth(from)

@@ -16,7 +16,8 @@ func (p *page) smallPrint(t style, texts ...string) block {
 	const minShrink = 0.8
 	return func(width float64, _ sizes) (out box) {
 		out.height = t.leading() * p.smallPrintSize
-		maxEms, line := width/(minShrink*p.smallPrintSize), ""
+		maxEms := width / (minShrink * p.smallPrintSize)
+		line := ""
 		for _, text := range texts {
 			line = oneLine(text)
 			if t.face.width(line) <= maxEms {
@@ -73,6 +74,7 @@ func (p *page) setFooterWith(words string) {
 		row.x, row.w = row.x+w+size/2, row.w-w-size/2
 	}
 	var right box
+	// addOnRight takes a text's room from the row's right end, if that leaves more than keep ems.
 	addOnRight := func(t style, text string, keep float64) {
 		if w := t.face.width(text) * size; row.w-w > keep*size {
 			laid := p.smallPrint(t, text)(w, sizes{})
@@ -89,7 +91,8 @@ func (p *page) setFooterWith(words string) {
 		if p.Content.Kind == signage.News {
 			names = max(names, regular().width(p.sourceName()))
 		}
-		addOnRight(bold(1, c.ink), phrase.Clock(p.now), min(20, 0.8*names+float64(len(count)+1))) // it goes before a name is cut
+		roomForNames := min(20, 0.8*names+float64(len(count)+1)) // the clock is left out rather than a name cut
+		addOnRight(bold(1, c.ink), phrase.Clock(p.now), roomForNames)
 	}
 	if count != "" {
 		addOnRight(light(1, c.ink), count, 0)

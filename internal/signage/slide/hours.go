@@ -59,7 +59,11 @@ func (p *page) unitDays(count int) iter.Seq2[plan.Day, plan.Opening] {
 	return func(yield func(plan.Day, plan.Opening) bool) {
 		unit := p.keeper()
 		for i := range count {
-			if day := p.dayAhead(i); !day.KeepsHours(unit) || !yield(day, day.Unit(unit)) {
+			day := p.dayAhead(i)
+			if !day.KeepsHours(unit) {
+				return
+			}
+			if !yield(day, day.Unit(unit)) {
 				return
 			}
 		}
@@ -107,19 +111,23 @@ func (p *page) openNow() block {
 	sign, colour := closedSign, plainColours
 	today := p.dayAhead(0)
 	opening := today.Unit(p.Edition.Unit)
-	state, detail := p.say("slide.closed_now"), p.reopening(opening)
+	state := p.say("slide.closed_now")
+	detail := p.reopening(opening)
 	for _, b := range opening.Hours.Breaks() {
 		if begins, ends, ok := b.On(today.Date, p.look.Zone); ok && !p.now.Before(begins) && p.now.Before(ends) {
 			state = p.say("answer.whole.break")
 		}
 	}
 	if ends, isOn := p.dutyNow(today); isOn {
-		state, detail = p.say("hall.on_duty"), p.say("slide.until", "When", calendartext.Time(ends))
+		state = p.say("hall.on_duty")
+		detail = p.say("slide.until", "When", calendartext.Time(ends))
 	}
-	for _, opening.Hours = range opening.Hours.Parts() {
+	for _, part := range opening.Hours.Parts() {
+		opening.Hours = part
 		if opening.Includes(p.now.In(p.look.Zone)) {
 			sign, colour = checkSign, openColours
-			state, detail = p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(opening.Hours.To))
+			state = p.say("slide.open_now")
+			detail = p.say("slide.until", "When", calendartext.Time(opening.Hours.To))
 		}
 	}
 	if colour == plainColours && p.isLight() {
@@ -172,7 +180,8 @@ func (p *page) why(day plan.Day, opening plan.Opening, told map[plan.Names]bool)
 	}
 	for _, e := range day.UnitSentences(p.keeper()) {
 		if !told[e.Sentence] && (!e.IsLasting() || e.What == plan.OnlySentence) {
-			all, told[e.Sentence] = append(all, e.Sentence.In(p.lang)), true
+			all = append(all, e.Sentence.In(p.lang))
+			told[e.Sentence] = true
 		}
 	}
 	return phrase.Words(strings.Join(all, " · "))
@@ -207,9 +216,12 @@ func (p *page) dayRanges() (all []dayRange) {
 	told := make(map[plan.Names]bool)
 	for on, opening := range p.unitDays(daysShown) {
 		date := on.Date
-		day := hours.Day{Date: time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, p.look.Zone), Span: calendartext.Hours(opening.Hours), Why: p.why(on, opening, told)}
+		noon := time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, p.look.Zone)
+		day := hours.Day{Date: noon, Span: calendartext.Hours(opening.Hours), Why: p.why(on, opening, told)}
 		unusual := !day.Why.Empty() || opening.Hours != opening.Usual
-		if n := len(all) - 1; p.maxLines > 0 && n > 0 && !unusual && !all[n].unusual && all[n].Span == day.Span {
+		n := len(all) - 1
+		mayJoin := p.maxLines > 0 && n > 0 && !unusual // today keeps a row of its own
+		if mayJoin && !all[n].unusual && all[n].Span == day.Span {
 			all[n].last = day.Date
 		} else {
 			all = append(all, dayRange{day, day.Date, unusual})
@@ -221,7 +233,8 @@ func (p *page) dayRanges() (all []dayRange) {
 // dayLabels returns a row's label, and one for less room. An unusual day has its date in both, or a
 // holiday would read as "closed on Fridays".
 func (p *page) dayLabels(d dayRange) (whole, short string) {
-	name, date := capitalize(i18n.Weekday(p.lang, d.Date.Weekday())), i18n.DayOfMonth(p.lang, d.Date)
+	name := capitalize(i18n.Weekday(p.lang, d.Date.Weekday()))
+	date := i18n.DayOfMonth(p.lang, d.Date)
 	if p.daysTo(d.Date) == 0 {
 		name = capitalize(p.weekday(d.Date))
 	}

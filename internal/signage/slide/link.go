@@ -36,13 +36,21 @@ func (p *page) setCode(corner point) {
 // withLargerCode gives the dense code of a long link the room that a plain notice can spare. Other pages need theirs
 // for pictures and rows.
 func (p *page) withLargerCode() *page {
-	const sparse, maxShare, modulesAcross = 41, 0.4, 140 // modules; of the page's shorter side; modules on that side
+	const (
+		sparse        = 41  // the modules along the side of a code that needs no more room
+		maxShare      = 0.4 // of the page's shorter side
+		modulesAcross = 140 // a module grows at most until so many would span that side
+	)
 	at := slices.IndexFunc(p.elements, func(e element) bool { return len(e.code) > sparse })
-	if at < 0 || p.Content.Kind != signage.Notice || len(p.Content.Media) > 0 || p.Pages > 1 {
+	isPlainNotice := p.Content.Kind == signage.Notice && len(p.Content.Media) == 0 && p.Pages <= 1
+	if at < 0 || !isPlainNotice {
 		return p
 	}
-	n, room := float64(len(p.elements[at].code)), min(p.whole.w, p.whole.h)
-	for growth := math.Floor(min(room/modulesAcross, maxShare*room/n)) - p.codeArea.w/n; growth > 0; growth-- {
+	n := float64(len(p.elements[at].code))
+	room := min(p.whole.w, p.whole.h)
+	largestModule := math.Floor(min(room/modulesAcross, maxShare*room/n))
+	presentModule := p.codeArea.w / n
+	for growth := largestModule - presentModule; growth > 0; growth-- {
 		larger := laidOut(p.Slide, p.look, func(q *page) {
 			q.codeGrowth = growth
 			q.slide()
@@ -71,7 +79,8 @@ func shortAddress(link string) (site, path string) {
 	if err != nil {
 		return "", ""
 	}
-	site, path = strings.TrimPrefix(u.Host, "www."), strings.TrimSuffix(u.Path, "/")
+	site = strings.TrimPrefix(u.Host, "www.")
+	path = strings.TrimSuffix(u.Path, "/")
 	if u.RawQuery != "" || len(path) > maxPath {
 		path = ""
 	}

@@ -25,7 +25,7 @@ func (p *page) fillingList(rows []block) {
 	p.setWithHeading(p.heading(), ruled(p.surface, 0.3, spaced...), p.fillingScale(1.4))
 }
 
-// fillingScale raises a scale where lines still hold some words.
+// fillingScale returns a scale above the usual one, as far as the page's width still leaves a few words in each line.
 func (p *page) fillingScale(usual float64) float64 {
 	const largest = 2
 	shortestLine := 16.0 // steps
@@ -38,7 +38,9 @@ func (p *page) fillingScale(usual float64) float64 {
 // contacts have the telephone beside the name if all have room for that, and otherwise below it.
 func (p *page) contacts() {
 	p.setListFrame()
-	name, phone, detail := bold(1.15, p.ink), bold(1.15, p.accent), light(0.9, p.soft)
+	name := bold(1.15, p.ink)
+	phone := bold(1.15, p.accent)
+	detail := light(0.9, p.soft)
 	upper := func(c signage.Contact) block { return atEnds(name.piece(c.Name), phone.piece(c.Phone)) }
 	narrow := slices.ContainsFunc(p.Whole.Contacts, func(c signage.Contact) bool {
 		return upper(c)(p.free.w, p.usualSizes()).height == tooWide.height
@@ -46,7 +48,8 @@ func (p *page) contacts() {
 	var rows []block
 	for _, c := range p.Content.Data.Contacts {
 		room := i18n.Say(p.lang, i18n.Room(c.Room))
-		about, mail := detail.piece(capitalize(joinWithDots(c.Role, room))), detail.piece(c.Mail)
+		about := detail.piece(capitalize(joinWithDots(c.Role, room)))
+		mail := detail.piece(c.Mail)
 		if narrow {
 			rows = append(rows, stack(0, name.text(c.Name), flowing(0.8, phone.piece(c.Phone), about, mail)))
 		} else {

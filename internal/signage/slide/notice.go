@@ -54,7 +54,9 @@ func (p *page) whenAndWhere() block {
 // The dark style has none, since it also serves for condolences.
 func (p *page) dateLeaf(message block) {
 	c, day := p.Content, p.local(p.Content.At)
-	if !periodtext.PartsOf(c, p.look.Zone).OneDay() || len(c.Media) > 0 || c.Style == signage.Night || p.Pages > 1 || p.look.Screen.Settings.Contrast {
+	isPlainPage := len(c.Media) == 0 && p.Pages <= 1
+	suitsLook := c.Style != signage.Night && !p.look.Screen.Settings.Contrast
+	if !isPlainPage || !suitsLook || !periodtext.PartsOf(c, p.look.Zone).OneDay() {
 		return
 	}
 	leaf, rest := p.free.splitTop(0.3 * p.free.h)
@@ -93,7 +95,8 @@ func (p *page) setMessage(message block) {
 func (p *page) accented(message block) block {
 	return func(width float64, s sizes) (out box) {
 		if message != nil && s.step > 0.85*p.usualSize {
-			out = box{height: 0.7 * s.step, elements: []element{filled(rect{0, 0, min(width, 2.4*s.step), 0.18 * s.step}, p.highlight().ground, s.step)}}
+			dash := filled(rect{0, 0, min(width, 2.4*s.step), 0.18 * s.step}, p.highlight().ground, s.step)
+			out = box{height: 0.7 * s.step, elements: []element{dash}}
 		}
 		out.put(message.layOut(width, s), 0, out.height)
 		return out
@@ -103,7 +106,8 @@ func (p *page) accented(message block) block {
 // ornament gives a bare ground some depth. Its shades lie between those of the ground and the bar, on
 // both of which all text is legible.
 func (p *page) ornament() {
-	corner, reach := point{p.free.right(), p.free.y}, 0.8*min(p.free.w, p.free.h)
+	corner := point{p.free.right(), p.free.y}
+	reach := 0.8 * min(p.free.w, p.free.h)
 	var rings []element
 	for _, share := range []float64{0.25, 0.5} {
 		e := shape(mixed(p.ground, p.bar, share), append(arc(corner, reach*(1.4-1.6*share), 90, 180), corner))
@@ -114,7 +118,8 @@ func (p *page) ornament() {
 }
 
 func (p *page) countdown() {
-	t, words := bold(3.6, p.accent), i18n.Say(p.lang, p.timeLeft())
+	t := bold(3.6, p.accent)
+	words := i18n.Say(p.lang, p.timeLeft())
 	left := func(width float64, s sizes) box { // shrinks alone
 		e := t.at(words, rect{}, min(s.fontSize(t.steps), width/t.face.width(words)))
 		return box{height: e.h, elements: []element{e}}

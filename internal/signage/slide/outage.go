@@ -69,7 +69,8 @@ func (p *page) outagePicture(sign pictogram) {
 }
 
 func (p *page) streets() block {
-	t, streets := bold(1, p.ink), streetsOf(p.Content.Streets)
+	t := bold(1, p.ink)
+	streets := streetsOf(p.Content.Streets)
 	if len(streets) <= 3 && p.Pages <= 1 {
 		var places []block
 		for _, street := range streets { // a sign for each, or those that wrap would run together

@@ -53,7 +53,8 @@ func newPage(s signage.Slide, l Look, width, height int) *page {
 		l.Zone = time.UTC
 	}
 	colours := l.palette(s.Edition.Unit, s.Content.Style)
-	if k := s.Content.Kind; (k == signage.Warnings || k == signage.Air) && colours.isLight() { // a bright town's ground would read as a level
+	showsLevels := s.Content.Kind == signage.Warnings || s.Content.Kind == signage.Air
+	if showsLevels && colours.isLight() { // a bright town's ground would read as a level
 		colours = l.palette(s.Edition.Unit, signage.Light)
 	}
 	whole := rect{0, 0, float64(width), float64(height)}
@@ -82,7 +83,8 @@ func (p *page) minStep() float64 { return minLegibleStep * p.usualSize }
 
 // addMargins leaves margins around the free area, and keeps it clear of the QR code.
 func (p *page) addMargins() {
-	p.unpadded, p.free = p.free, p.aboveCode(p.padding(p.free))
+	p.unpadded = p.free
+	p.free = p.aboveCode(p.padding(p.free))
 }
 
 // fit lays out a block for an area, with a step of at most maxScale times the usual size.

@@ -30,7 +30,8 @@ func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) (pages [
 // paginateOrStandIn divides a slide, or the table that stands in for its chart.
 func paginateOrStandIn(whole signage.Slide, on signage.Screen, zone *time.Location) []signage.Slide {
 	if whole.Content.Kind == signage.Chart || whole.Reshaped {
-		if s := standIns.of(pagingKey(whole, on, zone), func() standIn { return standInFor(whole, on, zone) }); len(s.table.Rows) > 0 {
+		s := standIns.of(pagingKey(whole, on, zone), func() standIn { return standInFor(whole, on, zone) })
+		if len(s.table.Rows) > 0 {
 			whole = asTable(whole, s.table)
 			whole.ForChart = s.illegible
 		}
@@ -52,8 +53,10 @@ func standInFor(chart signage.Slide, on signage.Screen, zone *time.Location) sta
 		return standIn{table: table}
 	}
 	look := newPager(chart, on, zone).look
-	if own := legibility(paginate(chart, on, zone), look); own < 1 && legibility(paginate(asTable(chart, table), on, zone), look) > own {
-		return standIn{table, true}
+	legibilityOf := func(s signage.Slide) float64 { return legibility(paginate(s, on, zone), look) }
+	own := legibilityOf(chart)
+	if own < 1 && legibilityOf(asTable(chart, table)) > own {
+		return standIn{table: table, illegible: true}
 	}
 	return standIn{}
 }
@@ -91,7 +94,8 @@ func paginate(whole signage.Slide, on signage.Screen, zone *time.Location) (page
 	if len(found.ends) == 1 {
 		return []signage.Slide{whole}
 	}
-	pages, from := make([]signage.Slide, len(found.ends)), 0
+	pages = make([]signage.Slide, len(found.ends))
+	from := 0
 	for i, to := range found.ends {
 		pages[i], from = d.cut(from, to), to
 		pages[i].TypeSize = found.step
@@ -119,6 +123,7 @@ func pagingKey(s signage.Slide, on signage.Screen, zone *time.Location) [sha256.
 	return sha256.Sum256(data)
 }
 
+// pager finds where the pages of one slide end on one shape of screen, by laying out trial pages.
 type pager struct {
 	division
 	look       Look
@@ -180,9 +185,10 @@ func (g pager) paging() paging {
 		return paging{ends: g.legendEnds(c.Media[0])}
 	}
 	single := g.fits(0, g.parts)
-	apart := c.Kind == signage.Notice && len(c.Media) > 0 && (!photographic(c) || g.look.Screen.Settings.Contrast)
+	isOnPhotograph := photographic(c) && !g.look.Screen.Settings.Contrast
+	hasPictureBesideWords := c.Kind == signage.Notice && len(c.Media) > 0 && !isOnPhotograph
 	switch {
-	case apart && (!single || g.leavesPictureSmall(c.Media[0])):
+	case hasPictureBesideWords && (!single || g.leavesPictureSmall(c.Media[0])):
 		return paging{pictureFirst: true}
 	case single:
 		return g.withRoomForTitle(paging{ends: []int{g.parts}})
@@ -199,9 +205,11 @@ func (g pager) paging() paging {
 
 // evenPaging evens out full pages, and finds the largest step that suits them all.
 func (g pager) evenPaging(ends []int) paging {
-	found, from := paging{ends: g.evenEnds(ends), step: math.Inf(1)}, 0
+	found := paging{ends: g.evenEnds(ends), step: math.Inf(1)}
+	from := 0
 	for _, to := range found.ends {
-		found.step, from = min(found.step, max(g.targetStep, g.stepOf(from, to, found.step))), to
+		found.step = min(found.step, max(g.targetStep, g.stepOf(from, to, found.step)))
+		from = to
 	}
 	return found
 }
@@ -211,7 +219,8 @@ func (g pager) byColumns() (narrower []signage.Grid, pages int) {
 	p := g.layOut(0, g.parts, g.targetStep, true)
 	for _, columns := range p.columnPages {
 		grid := withColumns(p.tableData().Grid, columns)
-		narrower, pages = append(narrower, grid), pages+len(Pages(asTable(p.Slide, grid), g.look.Screen, g.look.Zone))
+		narrower = append(narrower, grid)
+		pages += len(Pages(asTable(p.Slide, grid), g.look.Screen, g.look.Zone))
 	}
 	return narrower, pages
 }
@@ -250,6 +259,7 @@ func (g pager) evenEnds(ends []int) []int {
 		if i > 0 {
 			from = ends[i-1]
 		}
+		// The next page could take so many parts more. That room is shared among it and the i+1 pages before it.
 		spare := largestThat(full-1, 1, func(n int) bool { return g.fits(full-n, next) })
 		ideal := float64(full) - float64(spare)*float64(i+1)/float64(i+2)
 		ends[i] = g.bestEnd(max(full-spare, from+1), full, ideal)

@@ -46,7 +46,11 @@ func isPictureKind(k signage.Kind) bool {
 // say beside it.
 func (p *page) isPoster() bool {
 	c := p.Content
-	return isPictureKind(c.Kind) && len(c.Media) > 0 && p.title()+p.text()+c.Media[0].Caption.In(p.Variant)+c.Link == "" && p.dateOfPicture() == nil
+	if !isPictureKind(c.Kind) || len(c.Media) == 0 {
+		return false
+	}
+	words := p.title() + p.text() + c.Media[0].Caption.In(p.Variant) + c.Link
+	return words == "" && p.dateOfPicture() == nil
 }
 
 // fillsZone reports whether a picture leaves no good room for a title on a screen.
@@ -60,7 +64,8 @@ func fillsZone(m signage.Media, on signage.Screen) bool {
 // setUprightPicture gives an upright picture the whole height of a wide page, and leaves the rest as the sheet.
 func (p *page) setUprightPicture() {
 	kind, m := p.Content.Kind, first(p.Content.Media)
-	if !isPictureKind(kind) && kind != signage.Notice && kind != signage.Outage && kind != signage.Countdown || p.isOnPhotograph() || p.title()+p.text() == "" {
+	hasPictureBesideWords := isPictureKind(kind) || kind == signage.Notice || kind == signage.Outage || kind == signage.Countdown
+	if !hasPictureBesideWords || p.isOnPhotograph() || p.title()+p.text() == "" {
 		return
 	}
 	if at := p.whole.contain(m); m.Height > m.Width && p.whole.w-at.w > 0.9*p.whole.h {
@@ -126,7 +131,8 @@ func (p *page) pictureSlide() {
 
 // pictureLabel sets the title and the words of a caption, in one line if they fit, and the text below them.
 func (p *page) pictureLabel(title, caption style, words string) block {
-	name, about := title.text(p.title()), caption.text(words)
+	name := title.text(p.title())
+	about := caption.text(words)
 	needed := title.widest(p.title())
 	inLine := sum(needed, caption.widest(words))
 	label := looseStack(0.2, 0.4, name, about)
@@ -138,7 +144,10 @@ func (p *page) pictureLabel(title, caption style, words string) block {
 			if inLine(s)+s.step <= width {
 				return beside(name, needed, 1, 0.7, about)(width, s)
 			}
-			if needed(sizes{step: p.minStep(), legible: s.legible}) > width && width > 0.6*p.whole.w && p.Content.Kind == signage.Gallery && p.Page > 1 {
+			isLaterInGallery := p.Content.Kind == signage.Gallery && p.Page > 1
+			titleWraps := needed(sizes{step: p.minStep(), legible: s.legible}) > width
+			isWideLabel := width > 0.6*p.whole.w
+			if isLaterInGallery && titleWraps && isWideLabel {
 				return reminded(width, s)
 			}
 			return stacked(width, s)

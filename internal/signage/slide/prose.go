@@ -11,20 +11,31 @@ import (
 
 var listMarker = regexp.MustCompile(`(?m)^ *(\d{1,2}[.)]|[a-z]\)|[-–•*]) +(\S.*)`)
 
+// The places of a match's bounds in what listMarker's FindAllStringSubmatchIndex returns.
+const (
+	pointStart = iota
+	pointEnd
+	markerStart
+	markerEnd
+	wordsStart
+	wordsEnd
+)
+
 // prose sets the main text. In plain words each sentence begins a paragraph. The points of a list hang
 // beside their markers.
 func (p *page) prose(text string) block {
 	if p.Variant == signage.Easy {
 		text = strings.Join(sentencesOf(text), "\n\n")
 	}
-	t, points := light(1, p.ink).atMost(p.maxLines), listMarker.FindAllStringSubmatchIndex(text, -1)
+	t := light(1, p.ink).atMost(p.maxLines)
+	points := listMarker.FindAllStringSubmatchIndex(text, -1)
 	t.paragraphGap = p.paragraphGap
 	if len(points) < 2 || p.maxLines > 0 {
 		return t.text(text)
 	}
 	var markers []string
 	for _, at := range points {
-		markers = append(markers, text[at[2]:at[3]])
+		markers = append(markers, text[at[markerStart]:at[markerEnd]])
 	}
 	var parts []block
 	marker, from := bold(1, p.accent), 0
@@ -40,8 +51,9 @@ func (p *page) prose(text string) block {
 		}
 	}
 	for i, at := range points {
-		parts = append(parts, between(from, at[0]), beside(marker.line(markers[i]), indent, 0.4, start, t.text(text[at[4]:at[5]])))
-		from = at[1]
+		words := t.text(text[at[wordsStart]:at[wordsEnd]])
+		parts = append(parts, between(from, at[pointStart]), beside(marker.line(markers[i]), indent, 0.4, start, words))
+		from = at[pointEnd]
 	}
 	return stack(0.15, append(parts, between(from, len(text)))...)
 }

@@ -43,9 +43,14 @@ func (p *page) occurrences(row signage.Event, next string) (when, others string)
 }
 
 // beginsLater reports whether a series' rule alone would promise an occurrence between now and its first.
+// For example, "on Tuesdays" needs "from 17 March" if there is a Tuesday before then.
 func (p *page) beginsLater(series []signage.Event, daily bool) bool {
-	from, back := p.local(series[0].From), -1
-	for !daily && !slices.ContainsFunc(series, func(e signage.Event) bool { return p.local(e.From).Weekday() == from.AddDate(0, 0, back).Weekday() }) {
+	isHeldOn := func(day time.Weekday) bool {
+		return daily || slices.ContainsFunc(series, func(e signage.Event) bool { return p.local(e.From).Weekday() == day })
+	}
+	from := p.local(series[0].From)
+	back := -1 // days from the first occurrence to the one that the rule would give before it
+	for !isHeldOn(from.AddDate(0, 0, back).Weekday()) {
 		back--
 	}
 	return p.local(series[0].ListedUntil()).AddDate(0, 0, back).After(p.now)
@@ -113,10 +118,12 @@ func (p *page) weekly(series []signage.Event) (weekdays string, skipped []time.T
 		times[day.Weekday()]++
 	}
 	const maxDays, maxSkipped = 2 * 366, 4
-	from, until := p.local(series[0].From), p.local(series[len(series)-1].From)
+	from := p.local(series[0].From)
+	until := p.local(series[len(series)-1].From)
 	days := p.daysTo(until) - p.daysTo(from) + 1
 	cutShort := series[len(series)-1].Continues && days < len(times) // its other weekdays are unknown
-	if len(series) < 3 || cutShort || len(held) < len(series) || days > maxDays {
+	isTwiceOnSomeDay := len(held) < len(series)
+	if len(series) < 3 || cutShort || isTwiceOnSomeDay || days > maxDays {
 		return "", nil, false
 	}
 	if days == len(series) {
@@ -129,7 +136,8 @@ func (p *page) weekly(series []signage.Event) (weekdays string, skipped []time.T
 	}
 	var names []string
 	for n := range times {
-		if day := (n + 1) % len(times); times[day] > 0 {
+		day := (n + 1) % len(times) // Monday first
+		if times[day] > 0 {
 			names = append(names, p.say("slide.series."+strconv.Itoa(day)))
 		}
 	}
@@ -139,5 +147,7 @@ func (p *page) weekly(series []signage.Event) (weekdays string, skipped []time.T
 	case len(names) < len(times):
 		weekdays = p.say("slide.series.and", "Others", strings.Join(names[:n], ", "), "Last", names[n])
 	}
-	return weekdays, skipped, len(series) >= 2*len(names) && len(skipped) <= min(maxSkipped, len(series)/4)
+	fillsTwoWeeks := len(series) >= 2*len(names)
+	skipsFew := len(skipped) <= min(maxSkipped, len(series)/4)
+	return weekdays, skipped, fillsTwoWeeks && skipsFew
 }

@@ -28,7 +28,8 @@ type Look struct {
 func Draw(s signage.Slide, l Look) (*image.RGBA, error) {
 	p := compose(s, l)
 	m := p.pictureElement().picture
-	if m == nil || s.Content.Kind == signage.Film && len(s.Content.Media) == 1 {
+	isFilmWithoutStill := s.Content.Kind == signage.Film && len(s.Content.Media) == 1
+	if m == nil || isFilmWithoutStill {
 		return p.paint(nil), nil
 	}
 	file := m.File
@@ -97,11 +98,14 @@ func (p *page) slide() {
 	p.setFooter()
 	template(p)
 	c := p.Content
-	isForPicture := isPictureKind(c.Kind) || c.Kind == signage.Map && p.Pages <= 1 || c.Kind == signage.Outage && len(c.Media) > 0
+	isWholeMap := c.Kind == signage.Map && p.Pages <= 1
+	isOutagePicture := c.Kind == signage.Outage && len(c.Media) > 0
+	isForPicture := isPictureKind(c.Kind) || isWholeMap || isOutagePicture
 	if isForPicture && p.link() == "" && p.Variant != signage.Easy {
-		// The footer goes before the picture shrinks.
+		// The page is tried again without its footer, which is dropped if it crowds the words or shrinks the picture.
 		template(&bare)
-		if !bare.isCrowded() && (p.isCrowded() || bare.pictureElement().area() > 1.1*p.pictureElement().area()) {
+		hasLargerPicture := bare.pictureElement().area() > 1.1*p.pictureElement().area()
+		if !bare.isCrowded() && (p.isCrowded() || hasLargerPicture) {
 			*p = bare
 		}
 	}
@@ -152,7 +156,8 @@ func shortenedToFit(s signage.Slide, l Look, template func(*page)) *page {
 	if !whole.isCrowded() {
 		return whole
 	}
-	if lines := sort.Search(searchLimit, func(n int) bool { return laidOut(s, l, template, n+1).isCrowded() }); lines > 0 {
+	oneMoreCrowds := func(lines int) bool { return laidOut(s, l, template, lines+1).isCrowded() }
+	if lines := sort.Search(searchLimit, oneMoreCrowds); lines > 0 {
 		return laidOut(s, l, template, lines)
 	}
 	return whole

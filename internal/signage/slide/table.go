@@ -45,7 +45,8 @@ func (p *page) readTable(g signage.Grid) tableData {
 	if p.Content.Kind == signage.Chart || p.Reshaped { // no pager has narrowed it
 		l.Grid = meaning.ChartTable(l.Grid, p.Content.Shape)
 	}
-	l.label, l.headings = meaning.Labels(l.Grid), l.Header
+	l.label = meaning.Labels(l.Grid)
+	l.headings = l.Header
 	for _, s := range l.Sums {
 		l.sums[s.Row] = s.Kind
 	}
@@ -165,7 +166,9 @@ func (p *page) rowsOf(l tableData, names, all []column) block {
 		}
 		return func(width float64, s sizes) box {
 			widths, gap, wraps := columnWidths(all, width, s)
-			if widths == nil || s.step > p.usualSize && (wraps || gap < 1.2*s.step) { // smaller text is better than cramped rows
+			isCramped := wraps || gap < 1.2*s.step
+			shouldShrink := isCramped && s.step > p.usualSize // smaller text is better than cramped rows
+			if widths == nil || shouldShrink {
 				return tooWide
 			}
 			return columns(s, widths, gap, align, cells...)
@@ -193,7 +196,8 @@ func (p *page) records(l tableData, names, rest []column) block {
 		var pieces []piece
 		for _, c := range rest {
 			if c.cells[i] != "" {
-				heading, cell := label.piece(c.heading), t.aligned(end).atMost(p.maxLines).piece(c.cells[i])
+				heading := label.piece(c.heading)
+				cell := t.aligned(end).atMost(p.maxLines).piece(c.cells[i])
 				line := firstThatFits(atEnds(heading, cell), p.lastResort(stack(0, heading.block, cell.block)))
 				if isLongCell(c.cells[i]) {
 					line = stack(0, heading.block, t.atMost(p.maxLines).text(c.cells[i]))

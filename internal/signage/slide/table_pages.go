@@ -51,8 +51,11 @@ func (g pager) withRoomForTitle(tight paging) paging {
 		minGain   = 1.2  // of the title's size
 		minRows   = 4    // on a page
 	)
-	c, on, pages := g.cut(0, 1).Content, g.look.Screen, len(tight.ends)+1
-	if c.Kind != signage.Table || c.Shape == signage.League || on.Settings.Layout != signage.ContentAlone || g.parts < minRows*pages {
+	c := g.cut(0, 1).Content
+	on := g.look.Screen
+	pages := len(tight.ends) + 1
+	isPlainTable := c.Kind == signage.Table && c.Shape != signage.League
+	if !isPlainTable || on.Settings.Layout != signage.ContentAlone || g.parts < minRows*pages {
 		return tight
 	}
 	before := g.layOut(0, tight.ends[0], tight.step, false)
@@ -60,8 +63,11 @@ func (g pager) withRoomForTitle(tight paging) paging {
 	if before.step >= g.targetStep || before.isCrowded() {
 		return tight
 	}
-	if ends := g.greedyEnds(); len(ends) == pages {
-		if roomy := g.evenPaging(ends); g.layOut(0, roomy.ends[0], roomy.step, false).titleSize() >= minGain*before.titleSize() {
+	ends := g.greedyEnds()
+	if len(ends) == pages {
+		roomy := g.evenPaging(ends)
+		after := g.layOut(0, roomy.ends[0], roomy.step, false)
+		if after.titleSize() >= minGain*before.titleSize() {
 			return roomy
 		}
 	}
@@ -131,18 +137,21 @@ func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
 
 // breaksInsideRow reports whether a page of a table with halved rows begins with a lower half. If none does, halving gains nothing.
 func (g pager) breaksInsideRow(halved signage.Grid) bool {
-	return slices.ContainsFunc(paginate(asTable(g.cut(0, g.parts), halved), g.look.Screen, g.look.Zone), func(s signage.Slide) bool {
+	pages := paginate(asTable(g.cut(0, g.parts), halved), g.look.Screen, g.look.Zone)
+	return slices.ContainsFunc(pages, func(s signage.Slide) bool {
 		return slices.ContainsFunc(first(s.Content.Data.Table.Rows), func(cell string) bool { return strings.HasPrefix(cell, ellipsis) })
 	})
 }
 
 func withRowHalved(g signage.Grid, row int) signage.Grid {
-	upper, lower := slices.Clone(g.Rows[row]), slices.Clone(g.Rows[row])
+	upper := slices.Clone(g.Rows[row])
+	lower := slices.Clone(g.Rows[row])
 	longest := slices.MaxFunc(upper, func(a, b string) int { return utf8.RuneCountInString(a) - utf8.RuneCountInString(b) })
 	n := slices.Index(upper, longest)
 	upper[n], lower[n] = halves(longest)
 	g.Rows = slices.Concat(g.Rows[:row], [][]string{upper, lower}, g.Rows[row+1:])
-	g.Columns, g.Sums = slices.Clone(g.Columns), slices.Clone(g.Sums)
+	g.Columns = slices.Clone(g.Columns)
+	g.Sums = slices.Clone(g.Sums)
 	for i, c := range g.Columns {
 		if len(c.Values) > 0 {
 			g.Columns[i].Values = slices.Concat(c.Values[:row+1], []string{""}, c.Values[row+1:])

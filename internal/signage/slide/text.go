@@ -92,7 +92,7 @@ func (t style) text(text string) block {
 		return nil
 	}
 	var paragraphs [][]run
-	var widest [oneLetter]float64
+	var widest [oneLetter]float64 // the widest run at each granularity that is coarser than letters
 	for line := range strings.Lines(text) {
 		runs := t.face.paragraph(line)
 		if len(runs) > 0 || len(paragraphs[len(paragraphs)-1]) > 0 {
@@ -104,8 +104,10 @@ func (t style) text(text string) block {
 	}
 	return func(width float64, s sizes) box {
 		size := t.sizeFor(widest, width, s)
+		// A headline that has shrunk to the size of the other text asks for a smaller step, while there is a legible one.
 		outgrown := t.headline && size < 1.1*s.fontSize(1) && s.fontSize(1) > 1.001*s.legible
-		if outgrown || width < 2*size && width < 0.999*widest[wordPart]*size {
+		isTooNarrow := width < 2*size && width < 0.999*widest[wordPart]*size
+		if outgrown || isTooNarrow {
 			return tooWide
 		}
 		return t.paragraphs(paragraphs, width, size, s)
@@ -115,7 +117,8 @@ func (t style) text(text string) block {
 // sizeFor returns the size of a text in a width, given its widest run at each granularity.
 func (t style) sizeFor(widest [oneLetter]float64, width float64, s sizes) float64 {
 	floor := s.fontSize(0)
-	for g, minSize := range [oneLetter]float64{floor, floor, 0.55 * floor} {
+	minSizes := [oneLetter]float64{tiedWords: floor, oneWord: floor, wordPart: 0.55 * floor}
+	for g, minSize := range minSizes {
 		if size := min(t.size(s), width/widest[g]); size >= 0.9999*minSize {
 			return size
 		}

@@ -126,8 +126,13 @@ func (t style) wrap(runs []run, width float64) [][]run {
 
 // wrapEvenly evens out the lines of a heading, and those that would leave a word alone on the last.
 func (t style) wrapEvenly(runs []run, width float64) [][]run {
-	lines, minWidth := t.face.wrapGreedily(runs, width), t.face.widestRun(runs, tiedWords)
-	for len(lines) > 1 && (t.isHeading() || len(lines[len(lines)-1]) == 1) && 0.92*width > minWidth {
+	lines := t.face.wrapGreedily(runs, width)
+	minWidth := t.face.widestRun(runs, tiedWords)
+	for len(lines) > 1 && 0.92*width > minWidth {
+		endsInLoneWord := len(lines[len(lines)-1]) == 1
+		if !t.isHeading() && !endsInLoneWord {
+			break
+		}
 		width *= 0.92
 		narrower := t.face.wrapGreedily(runs, width)
 		if len(narrower) > len(lines) {
@@ -146,8 +151,13 @@ func (t style) wrapByPhrases(runs []run, width float64) (lines [][]run) {
 		if to < len(runs) && !t.endsPhrase(runs[to-1].text, runs[to].text) {
 			continue
 		}
-		if last := len(lines) - 1; last >= 0 && len(t.face.wrapGreedily(runs[from-len(lines[last]):to], width)) == 1 {
-			lines[last] = runs[from-len(lines[last]) : to]
+		last := len(lines) - 1
+		var joined []run // the last line with this phrase
+		if last >= 0 {
+			joined = runs[from-len(lines[last]) : to]
+		}
+		if last >= 0 && len(t.face.wrapGreedily(joined, width)) == 1 {
+			lines[last] = joined
 		} else {
 			lines = append(lines, t.wrapEvenly(runs[from:to], width)...)
 		}
@@ -157,7 +167,8 @@ func (t style) wrapByPhrases(runs []run, width float64) (lines [][]run) {
 }
 
 func (t style) endsPhrase(word, next string) bool {
-	return strings.HasPrefix(next, "·") || t.headline && strings.HasSuffix(word, ":") || endsSentence(word, next)
+	endsLeadOfHeadline := t.headline && strings.HasSuffix(word, ":")
+	return strings.HasPrefix(next, "·") || endsLeadOfHeadline || endsSentence(word, next)
 }
 
 // lineText returns the text of a line. A break takes the place of a dot.

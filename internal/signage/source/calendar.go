@@ -79,10 +79,12 @@ func readCalendar(body []byte, now time.Time, loc *time.Location) (d signage.Dat
 	if more := len(unread) - maxNamedInNotes; more > 0 {
 		d.Notes = append(d.Notes, note("feeds.note_unread_events", "Number", strconv.Itoa(more)))
 	}
-	for _, name := range slices.Sorted(maps.Keys(c.assumed))[:min(len(c.assumed), maxNamedInNotes)] {
+	assumedZones := slices.Sorted(maps.Keys(c.assumed))
+	for _, name := range assumedZones[:min(len(assumedZones), maxNamedInNotes)] {
 		d.Notes = append(d.Notes, note("feeds.note_zone", "Zone", clean(name, signage.MaxCell)))
 	}
-	d.Events, d.Notes = c.finalEvents(), append(d.Notes, c.cancellations(events)...)
+	d.Events = c.finalEvents()
+	d.Notes = append(d.Notes, c.cancellations(events)...)
 	switch {
 	case len(unread) == 0:
 		return d, nil
@@ -176,6 +178,7 @@ func (c *calendar) add(e component) error {
 		return err
 	}
 	added := 0
+	// visit adds one occurrence, and reports whether later ones are wanted.
 	visit := func(wall time.Time) bool {
 		if event, isComing := s.occurrence(wall, c.now); isComing {
 			if c.horizon != 0 && event.From > c.horizon && s.changes == nil {
@@ -185,7 +188,10 @@ func (c *calendar) add(e component) error {
 			c.events = append(c.events, event)
 			added++
 		}
-		return added <= signage.MaxEntries && moment(wall) != 0 || wall.Before(c.now)
+		if wall.Before(c.now) {
+			return true
+		}
+		return added <= signage.MaxEntries && moment(wall) != 0
 	}
 	for _, wall := range s.dates {
 		visit(wall)
@@ -244,7 +250,8 @@ func (c *calendar) finalEvents() []signage.Event {
 	c.trimEvents(signage.MaxEntries)
 	for _, series := range signage.InSeries(c.events) {
 		last := series[len(series)-1]
-		_, c.events[slices.Index(c.events, last)].Continues = c.cutOffAt[[2]string{last.Title, last.Place}]
+		_, wasCutOff := c.cutOffAt[[2]string{last.Title, last.Place}]
+		c.events[slices.Index(c.events, last)].Continues = wasCutOff
 	}
 	return c.events
 }

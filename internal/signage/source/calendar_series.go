@@ -42,12 +42,15 @@ func (c *calendar) seriesOf(e component) (s series, err error) {
 	if err != nil {
 		return s, err
 	}
-	s.id, s.dates = c.identity(e), []time.Time{s.start.wall}
-	s.skipped, s.skipDays = make(map[time.Time]bool), make(map[time.Time]bool)
+	s.id = c.identity(e)
+	s.dates = []time.Time{s.start.wall}
+	s.skipped = make(map[time.Time]bool)
+	s.skipDays = make(map[time.Time]bool)
 	if e.has("RECURRENCE-ID") {
 		return s, nil
 	}
-	if err := c.eachDateTime(e["RDATE"], s.start, func(at dateTime) { s.dates = append(s.dates, s.wallOf(at)) }); err != nil {
+	addDate := func(at dateTime) { s.dates = append(s.dates, s.wallOf(at)) }
+	if err := c.eachDateTime(e["RDATE"], s.start, addDate); err != nil {
 		return s, err
 	}
 	if err := c.eachDateTime(e["EXDATE"], s.start, s.skip); err != nil {
@@ -57,7 +60,11 @@ func (c *calendar) seriesOf(e component) (s series, err error) {
 	changes := c.changes[uid]
 	delete(c.changes, uid) // bounds the work on a file that gives all events one UID
 	for _, changed := range changes {
-		if err := c.eachDateTime(changed["RECURRENCE-ID"][:1], s.start, func(at dateTime) { s.skip(at); c.addChange(&s, changed, at) }); err != nil {
+		replace := func(at dateTime) {
+			s.skip(at)
+			c.addChange(&s, changed, at)
+		}
+		if err := c.eachDateTime(changed["RECURRENCE-ID"][:1], s.start, replace); err != nil {
 			return s, err
 		}
 	}
@@ -112,7 +119,8 @@ func (s *series) skip(at dateTime) {
 }
 
 func (c *calendar) detailsOf(e component) (f eventDetails, err error) {
-	f.title, f.place = e.label("SUMMARY"), e.label("LOCATION")
+	f.title = e.label("SUMMARY")
+	f.place = e.label("LOCATION")
 	if e.is("STATUS", "TENTATIVE") {
 		f.title = clean(f.title, signage.MaxCell-len(signage.TentativeMark)) + signage.TentativeMark
 	}
@@ -126,7 +134,9 @@ func (c *calendar) detailsOf(e component) (f eventDetails, err error) {
 	}
 	// Many programs write a whole day as midnight to midnight, or to some time after 23:00.
 	fromMidnight := f.start.wall.Equal(f.start.wall.Truncate(day))
-	if f.start.isDate || fromMidnight && f.length > 0 && (f.length%day == 0 || f.length%day >= 23*time.Hour) {
+	toEndOfDay := f.length%day == 0 || f.length%day >= 23*time.Hour
+	fillsDays := fromMidnight && f.length > 0 && toEndOfDay
+	if f.start.isDate || fillsDays {
 		f.start.isDate, f.start.zone = true, c.office
 		f.length = max(day, (f.length + time.Hour).Truncate(day))
 	}
@@ -139,8 +149,12 @@ func (c *calendar) detailsOf(e component) (f eventDetails, err error) {
 
 func (f eventDetails) fillsDaysIn(loc *time.Location) bool {
 	end, _ := instants(f.start.wall.Add(f.length), f.start.zone)
-	from, until := wallOf(f.start.instant(), loc), wallOf(end, loc)
-	return from.Equal(from.Truncate(day)) && until.Round(day).After(from) && until.Round(day).Sub(until).Abs() <= time.Minute
+	from := wallOf(f.start.instant(), loc)
+	until := wallOf(end, loc)
+	beginsAtMidnight := from.Equal(from.Truncate(day))
+	lastMidnight := until.Round(day)
+	endsAtMidnight := lastMidnight.Sub(until).Abs() <= time.Minute
+	return beginsAtMidnight && endsAtMidnight && lastMidnight.After(from)
 }
 
 var duration = regexp.MustCompile(`^\+?P(?:(\d{1,3})W)?(?:(\d{1,4})D)?(?:T(?:(\d{1,5})H)?(?:(\d{1,7})M)?(?:(\d{1,9})S)?)?$`)
@@ -178,7 +192,8 @@ func (s *series) occurrence(wall, now time.Time) (e signage.Event, isComing bool
 		if !last.shown {
 			return e, false
 		}
-		f, wall = last.eventDetails, last.start.wall.Add(wall.Sub(last.from))
+		f = last.eventDetails
+		wall = last.start.wall.Add(wall.Sub(last.from))
 	}
 	if wall.Add(f.length + day).Before(now) { // in any zone
 		return e, false

@@ -63,7 +63,8 @@ func Read(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (
 func readAnswer(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (r Result, err error) {
 	defer func() { // a library that trips over an answer must not stop a member
 		if p := recover(); p != nil {
-			r, err = Result{}, fmt.Errorf("the answer is damaged: %v", p)
+			r = Result{}
+			err = fmt.Errorf("the answer is damaged: %v", p)
 		}
 	}()
 	if err := cmp.Or(limitOf(o.Format).check(int64(len(body))), checkParts(o.Format, body)); err != nil {
