@@ -40,7 +40,8 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 	if ap.office.win.Forbids(c) != nil {
 		c.For = ap.approvableUnits(i)
 		first := signage.ApproveItem{Ref: c.Ref, For: c.For, WordsFirst: true}
-		if mayGoWordsFirst(i.Post(), ap.office.level) && !slices.Contains(i.Approved.All(), i.Unit) && ap.office.win.Forbids(first) == nil {
+		ownerHasApproved := slices.Contains(i.Approved.All(), i.Unit)
+		if mayGoWordsFirst(i.Post(), ap.office.level) && !ownerHasApproved && ap.office.win.Forbids(first) == nil {
 			return first
 		}
 	}
@@ -49,7 +50,10 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 
 // mayGoWordsFirst reports whether a post's words could reach other units before its pictures, given the right.
 func mayGoWordsFirst(p *signage.Post, level int) bool {
-	return level >= signage.PicturesLevel && p != nil && p.Content.Kind == signage.Outage && len(p.Content.Media) > 0
+	if level < signage.PicturesLevel || p == nil {
+		return false
+	}
+	return p.Content.Kind == signage.Outage && len(p.Content.Media) > 0
 }
 
 // isWordsFirst reports whether a command publishes an outage whose pictures wait for other units.
@@ -113,13 +117,19 @@ func (ap *approval) withdrawCommand(i signage.Item) signage.WithdrawItem {
 
 // withOwnApproval lets whoever may publish on some of a post's screens do so while submitting it.
 func (ap *approval) withOwnApproval(c signage.SaveItem) signage.SaveItem {
-	if c.Phase == signage.Submitted {
-		c.For = ap.approvableUnits(ap.asSubmitted(c))
-		first, whole := c, signage.SaveItem{Ref: c.Ref, Unit: c.Unit, Post: c.Post, Phase: signage.Published}
-		first.WordsFirst = true
-		if mayGoWordsFirst(&c.Post, ap.office.level) && ap.office.win.Forbids(first) == nil && ap.office.win.Forbids(whole) != nil {
-			return first
-		}
+	if c.Phase != signage.Submitted {
+		return c
+	}
+	c.For = ap.approvableUnits(ap.asSubmitted(c))
+	if !mayGoWordsFirst(&c.Post, ap.office.level) {
+		return c
+	}
+	// The words go first only for somebody who may send them everywhere, but may not publish the whole.
+	wordsFirst := c
+	wordsFirst.WordsFirst = true
+	whole := signage.SaveItem{Ref: c.Ref, Unit: c.Unit, Post: c.Post, Phase: signage.Published}
+	if ap.office.win.Forbids(wordsFirst) == nil && ap.office.win.Forbids(whole) != nil {
+		return wordsFirst
 	}
 	return c
 }
@@ -156,7 +166,13 @@ func buttonID(c signage.Command, usual string) string {
 	if !isForOwnScreens(c) {
 		return usual
 	}
-	return cmp.Or(map[string]string{"withdraw": "withdraw_here", "approve": "approve_here"}[usual], "publish_here")
+	switch usual {
+	case "withdraw":
+		return "withdraw_here"
+	case "approve":
+		return "approve_here"
+	}
+	return "publish_here"
 }
 
 // saveID is buttonID for saving. Whoever approves a post that is for none of her screens publishes nothing yet.
@@ -174,7 +190,8 @@ func (ov *officeView) hasScreenIn(p *signage.Post, units []plan.UnitID) bool {
 // onlyPassesOn reports whether a command approves an item for none of its screens, which then waits for other units.
 func (ov *officeView) onlyPassesOn(c signage.Command, i signage.Item) bool {
 	a, approves := c.(signage.ApproveItem)
-	if !approves || a.For == nil || a.WordsFirst || ov.hasScreenIn(i.Post(), a.For.All()) {
+	approvesForSome := approves && a.For != nil && !a.WordsFirst
+	if !approvesForSome || ov.hasScreenIn(i.Post(), a.For.All()) {
 		return false
 	}
 	return slices.ContainsFunc(ov.signage.Awaited(ov.plan, i), func(u plan.UnitID) bool { return !slices.Contains(a.For.All(), u) })
@@ -187,7 +204,14 @@ func (ap *approval) awaitsUser(i signage.Item) bool {
 
 // reachesUser reports whether an item hangs, or is to hang, on screens for which the user publishes.
 func (ap *approval) reachesUser(i signage.Item) bool {
-	return ap.awaitsUser(i) || ap.office.isStillLive(i) && ap.publishableUnits(ap.office.signage.UnitsShowing(ap.office.plan, i.Hanging()...)) != nil
+	if ap.awaitsUser(i) {
+		return true
+	}
+	if !ap.office.isStillLive(i) {
+		return false
+	}
+	showing := ap.office.signage.UnitsShowing(ap.office.plan, i.Hanging()...)
+	return ap.publishableUnits(showing) != nil
 }
 
 func (ov *officeView) isStillLive(i signage.Item) bool {
@@ -200,7 +224,8 @@ func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
 	ps.office.win = w
 	for _, i := range slices.Backward(ps.office.signage.Items) {
 		if ps.approval.awaitsUser(i) {
-			n, first = n+1, section.Open{Entry: section.Content, Item: itemHit + string(i.ID)}
+			n++
+			first = section.Open{Entry: section.Content, Item: itemHit + string(i.ID)}
 		}
 	}
 	return n, first
@@ -208,7 +233,8 @@ func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
 
 // approvalNote says where an item has been approved, who is still awaited, and what their screens show meanwhile.
 func (pb *itemPages) approvalNote(i signage.Item) {
-	if i.Draft != nil && i.Approved != nil && pb.approval.answersFor(i) && !pb.approval.awaitsUser(i) {
+	isPartlyApproved := i.Draft != nil && i.Approved != nil
+	if isPartlyApproved && pb.approval.answersFor(i) && !pb.approval.awaitsUser(i) {
 		c := correction{item: i.Ref(), draft: i.Draft, approved: i.Approved.All()}
 		if _, names := pb.sender.earlierEdition(c); names != "" {
 			pb.Caution(phrase.T("approval.earlier_shown", "Screens", names))
@@ -250,14 +276,19 @@ func (ap *approval) approverNames(units ...plan.UnitID) string {
 		return slices.ContainsFunc(units, func(u plan.UnitID) bool { return !ap.office.plan.MayInUnit(p.ID, plan.PublishContent, u) })
 	})
 	names := builder.Map(all[:min(len(all), maxNames)], func(p plan.Person) string { return p.Name })
-	return cmp.Or(strings.Join(names, " "+ap.office.say(phrase.T("approval.or"))+" "), ap.office.say(phrase.T("approval.nobody")))
+	or := " " + ap.office.say(phrase.T("approval.or")) + " "
+	nobody := ap.office.say(phrase.T("approval.nobody"))
+	return cmp.Or(strings.Join(names, or), nobody)
 }
 
 // editionToReplace returns an edition that the draft has yet to replace, or nil.
 func (ap *approval) editionToReplace(i signage.Item) *signage.Post {
+	if i.Draft == nil {
+		return nil
+	}
+	waits := func(u plan.UnitID) bool { return !slices.Contains(i.Approved.All(), u) }
 	for _, p := range i.Hanging() {
-		waits := func(u plan.UnitID) bool { return !slices.Contains(i.Approved.All(), u) }
-		if i.Draft != nil && (i.Approved == nil || slices.ContainsFunc(ap.office.signage.UnitsShowing(ap.office.plan, p), waits)) {
+		if i.Approved == nil || slices.ContainsFunc(ap.office.signage.UnitsShowing(ap.office.plan, p), waits) {
 			return p
 		}
 	}

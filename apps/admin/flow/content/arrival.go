@@ -26,12 +26,15 @@ type arrival struct {
 
 func (f File) hasPictures() bool { return f.Kind != signage.Film && len(f.Media) > 0 }
 
-// isCorrectedBy reports whether a file is first taken for a new version of the one that an item consists of.
+// isCorrectedBy reports whether a file replaces an item's pictures, until the editor says otherwise. For example, a PDF
+// that is dropped on a poster is likely to be its corrected version.
 func isCorrectedBy(c *signage.Content, f File) bool {
 	isOneFile := c.Kind == signage.Picture || c.Kind == signage.Document
-	return isOneFile && (f.Kind == signage.Document || f.Kind == signage.Picture && len(c.Media) == 1)
+	replacesOnlyPicture := f.Kind == signage.Picture && len(c.Media) == 1
+	return isOneFile && (f.Kind == signage.Document || replacesOnlyPicture)
 }
 
+// canJoin reports whether an item of some kind can take new pictures beside those that it has.
 func canJoin(k signage.Kind, level int) bool { return k == signage.Gallery || combines(k, level) }
 
 // place puts the pictures into the work, and returns for how many there was no room.
@@ -42,7 +45,8 @@ func (a *arrival) place(w *Work) (left int) {
 		all = slices.Concat(old.Media, withoutFiles(all, old.Files()))
 	}
 	w.setPictures(all[:min(len(all), signage.MaxMedia)])
-	w.NewFile = a.before.NewFile || a.replaces && len(old.Media) > 0 && isPictorial(c.Kind)
+	replacesItsFile := a.replaces && len(old.Media) > 0 && isPictorial(c.Kind)
+	w.NewFile = a.before.NewFile || replacesItsFile
 	c.Cropped = a.level >= signage.CropLevel && c.Kind == signage.Notice && startsCropped(old, all[:1])
 	a.result = c.Files()
 	return len(all) - len(c.Media)
@@ -52,7 +56,9 @@ func (a *arrival) place(w *Work) (left int) {
 func (a *arrival) undo(w *Work) {
 	old, c := &a.before.Post.Content, &w.Post.Content
 	w.setPictures(old.Media)
-	w.NewFile, w.Posters, c.Cropped = a.before.NewFile, a.before.Posters, old.Cropped
+	w.NewFile = a.before.NewFile
+	w.Posters = a.before.Posters
+	c.Cropped = old.Cropped
 	if a.title != "" {
 		c.Untitled = old.Untitled
 		if c.MainTitle() == a.title {
@@ -64,22 +70,31 @@ func (a *arrival) undo(w *Work) {
 
 // isLastChangeOf reports whether the work's pictures are as the arrival changed them.
 func (a *arrival) isLastChangeOf(w *Work) bool {
-	return a.before.Ref == w.Ref && slices.Equal(a.result, w.Post.Content.Files()) && !slices.Equal(a.result, a.before.Post.Content.Files())
+	isSameWork := a.before.Ref == w.Ref
+	changedSomething := !slices.Equal(a.result, a.before.Post.Content.Files())
+	return isSameWork && changedSomething && slices.Equal(a.result, w.Post.Content.Files())
 }
 
 // note says what became of the pictures, and offers the other outcomes.
 func (a *arrival) note(b *builder.Builder, w *Work, changed func()) {
-	c, had := &w.Post.Content, len(a.before.Post.Content.Media)
-	// A single picture has its own button, and the note would push a new gallery's pictures out of sight.
-	if !a.isLastChangeOf(w) || had == 0 && (!listsPictures(c) || c.Kind.HasPages()) {
+	if !a.isLastChangeOf(w) {
 		return
 	}
-	text, other := phrase.T("editor.pictures_joined"), "only_new"
+	c := &w.Post.Content
+	had := len(a.before.Post.Content.Media)
+	// A single picture has its own button, and the note would push a new gallery's pictures out of sight.
+	if had == 0 && (!listsPictures(c) || c.Kind.HasPages()) {
+		return
+	}
+	text := phrase.T("editor.pictures_joined")
+	other := "only_new"
 	if a.replaces && had > 0 {
-		text, other = phrase.T("editor.pictures_replaced"), "old_too"
+		text = phrase.T("editor.pictures_replaced")
+		other = "old_too"
 	}
 	var ways []screen.Item
-	if had > 0 && canJoin(c.Kind, a.level) && (!a.replaces || had+len(a.pictures) <= signage.MaxMedia) {
+	otherWayFits := !a.replaces || had+len(a.pictures) <= signage.MaxMedia
+	if had > 0 && canJoin(c.Kind, a.level) && otherWayFits {
 		ways = append(ways, b.Button(other, phrase.T("editor.do."+other), func() {
 			a.replaces = !a.replaces
 			a.place(w)

@@ -59,6 +59,7 @@ type week struct {
 	days  [daysShown][]signage.Period
 }
 
+// screenKey is what a costly result was computed for. The result holds until its key changes.
 type screenKey struct {
 	screen  signage.ScreenID
 	from    queue.Moment
@@ -95,7 +96,8 @@ func (sc *scheduler) planWeek() {
 	if len(screens) == 0 {
 		return
 	}
-	v, first := sc.preview.chosenAmong(screens), sc.firstDay()
+	v := sc.preview.chosenAmong(screens)
+	first := sc.firstDay()
 	key := screenKey{v.ID, max(sc.office.minute(), sc.office.momentOn(first, 0)), sc.office.version}
 	if key == sc.week.key {
 		return
@@ -107,17 +109,15 @@ func (sc *scheduler) planWeek() {
 	}
 }
 
-// noScreens fills a page about screens in an office that has none, and reports whether it did.
-func (pb *schedulePages) noScreens() bool {
-	pb.Escape(pb.route.back)
-	if len(pb.office.signage.Screens) == 0 {
-		pb.Add(page.Block{Kind: page.Body, Text: phrase.T("editor.no_screens")})
-	}
-	return len(pb.office.signage.Screens) == 0
+// noScreensNote fills a page about screens in an office that has none.
+func (pb *schedulePages) noScreensNote() {
+	pb.Add(page.Block{Kind: page.Body, Text: phrase.T("editor.no_screens")})
 }
 
 func (pb *schedulePages) calendarPage() {
-	if pb.noScreens() {
+	pb.Escape(pb.route.back)
+	if len(pb.office.signage.Screens) == 0 {
+		pb.noScreensNote()
 		return
 	}
 	pb.Page.Share = 0.6
@@ -168,19 +168,27 @@ func (sc *scheduler) span(p signage.Period) page.Span {
 	}
 	if len(p.Items) == 0 {
 		span.Text = phrase.T("editor.instead." + string(p.Reason))
-		span.Fill = map[signage.Reason]page.Fill{signage.Nothing: page.Vacant, signage.Dark: page.Unused, signage.QueueOnly: page.Unused}[p.Reason]
+		switch p.Reason {
+		case signage.Nothing:
+			span.Fill = page.Vacant
+		case signage.Dark, signage.QueueOnly:
+			span.Fill = page.Unused
+		}
 	}
 	return span
 }
 
 // openWhy asks why an item is shown or not, now and on one of its screens.
 func (sc *scheduler) openWhy(item signage.Item) {
-	sc.momentText, sc.preview.screen = "", sc.preview.chosenAmong(sc.office.screensFor(item)).ID
+	sc.momentText = ""
+	sc.preview.screen = sc.preview.chosenAmong(sc.office.screensFor(item)).ID
 	sc.route.open(whyPlace)
 }
 
 func (pb *schedulePages) whyPage() {
-	if pb.noScreens() {
+	pb.Escape(pb.route.back)
+	if len(pb.office.signage.Screens) == 0 {
+		pb.noScreensNote()
 		return
 	}
 	pb.Page.Share, pb.Page.Focus = 0.4, "verdicts"
@@ -192,7 +200,8 @@ func (pb *schedulePages) whyPage() {
 		pb.SmallPrint(phrase.T("editor.why_unread"))
 		return
 	}
-	why := pb.office.signage.Why(pb.office.queryOn(pb.preview.chosenAmong(screens), cmp.Or(at, pb.office.now)))
+	query := pb.office.queryOn(pb.preview.chosenAmong(screens), cmp.Or(at, pb.office.now))
+	why := pb.office.signage.Why(query)
 	pb.verdicts(why)
 	pb.UseColumn(&pb.Page.Left)
 	for _, v := range why.Items {
@@ -213,7 +222,8 @@ func (pb *schedulePages) momentField() (at queue.Moment, ok bool) {
 	field := pb.Field("moment", phrase.T("editor.field.at"), pb.schedule.momentText, func(text string) {
 		pb.schedule.momentText = pb.office.withTimeOf(pb.schedule.momentText, text)
 	})
-	field.Today, field.Empty = pb.office.dateOf(pb.office.now).String(), phrase.T("editor.blank.moment")
+	field.Today = pb.office.dateOf(pb.office.now).String()
+	field.Empty = phrase.T("editor.blank.moment")
 	at, ok = pb.office.readMoment(pb.schedule.momentText, dayStart)
 	if !ok {
 		field.Fault = phrase.T("editor.fault.date")
@@ -242,6 +252,19 @@ func (sc *scheduler) verdictText(v signage.Verdict, item signage.Item) phrase.Te
 	return phrase.T("editor.verdict." + string(v))
 }
 
+// reachesScreen reports whether an item that the rules show has its files and, if the question is about now, whether the
+// chosen screen has reported it.
+func (pb *schedulePages) reachesScreen(item signage.Item) bool {
+	if pb.stock.lacksFile(item.Live) {
+		return false
+	}
+	if pb.schedule.momentText != "" {
+		return true
+	}
+	chosen := pb.preview.chosenAmong(pb.office.ownScreens())
+	return pb.monitor.hasReported(chosen.ID, item)
+}
+
 // verdicts lists the items: those that are shown, then those that come nearest to it.
 func (pb *schedulePages) verdicts(why signage.Explanation) {
 	nearness := func(v signage.ItemVerdict) int {
@@ -251,13 +274,13 @@ func (pb *schedulePages) verdicts(why signage.Explanation) {
 		return slices.Index(signage.Verdicts(), v.Verdict)
 	}
 	var rows []page.Row
-	for _, v := range slices.SortedStableFunc(slices.Values(why.Items), func(a, b signage.ItemVerdict) int { return nearness(b) - nearness(a) }) {
+	nearestFirst := func(a, b signage.ItemVerdict) int { return nearness(b) - nearness(a) }
+	for _, v := range slices.SortedStableFunc(slices.Values(why.Items), nearestFirst) {
 		if item, _ := pb.office.signage.Item(v.Item); item.Phase != signage.Deleted {
 			row := page.Row{
 				ID: string(v.Item), Glyph: "dash", Text: titleOf(cmp.Or(item.Live, item.Draft)), Cells: builder.Cells(pb.schedule.verdictText(v.Verdict, item)),
 			}
-			if v.Verdict == signage.Shown && !pb.stock.lacksFile(item.Live) &&
-				(pb.schedule.momentText != "" || pb.monitor.hasReported(pb.preview.chosenAmong(pb.office.ownScreens()).ID, item)) {
+			if v.Verdict == signage.Shown && pb.reachesScreen(item) {
 				row.Glyph = "circle-check"
 			}
 			rows = append(rows, row)

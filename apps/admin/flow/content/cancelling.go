@@ -25,7 +25,7 @@ func (pb *itemPages) cancelButton(item signage.Item, restore bool) []screen.Item
 	})}
 }
 
-// cancelledNote says what of an item is cancelled, or whether its row with some key is.
+// cancelledNote says what of an item is cancelled. Given a row's key, it speaks only of that row. ways are its buttons.
 func (pb *itemPages) cancelledNote(id signage.ItemID, row string, ways ...screen.Item) {
 	item, known := pb.office.signage.Item(id)
 	if !known {
@@ -33,14 +33,17 @@ func (pb *itemPages) cancelledNote(id signage.ItemID, row string, ways ...screen
 	}
 	p := cmp.Or(item.Live, item.Draft)
 	rows := slices.DeleteFunc(pb.office.announced.Rows(item), func(a signage.Announcement) bool {
-		return !a.IsCancelled() || row != "" && cancelform.Key(a) != row
+		if !a.IsCancelled() {
+			return true
+		}
+		return row != "" && cancelform.Key(a) != row
 	})
 	switch end := item.End(p); {
 	case len(rows) > 0 && row == "":
 		pb.Caution(phrase.T("calloff.rows", "Names", pb.office.joinFew(builder.Map(rows, pb.office.announced.Name))), ways...)
 	case item.IsCancelled(item.Live) && end > pb.office.now:
 		pb.Caution(phrase.T("calloff.marked_until", "Day", pb.office.momentInSentence(end, dayEnd)), ways...)
-	case item.IsCancelled(p) || len(rows)+len(ways) > 0:
+	case item.IsCancelled(p), len(rows) > 0, len(ways) > 0:
 		pb.Caution(phrase.T("calloff.marked"), ways...)
 	}
 }

@@ -26,9 +26,11 @@ func (ed *editor) beginClosure() {
 
 func (ed *editor) setClosureTitle(c *signage.Content) {
 	unit, _ := ed.office.plan.Unit(ed.work.Unit)
-	setText(ed.mainText(&c.Title), sayFor(c, phrase.T("editor.closed_title", "Unit", unit.Name.In(string(c.Main())))), signage.MaxTitle)
+	title := phrase.T("editor.closed_title", "Unit", unit.Name.In(string(c.Main())))
+	setText(ed.mainText(&c.Title), sayFor(c, title), signage.MaxTitle)
 }
 
+// setCloses says whether the notice closes its unit. One that does comes often, and is for today unless it has a date.
 func (ed *editor) setCloses(on bool) {
 	p := &ed.work.Post
 	p.Content.Closes = on

@@ -14,20 +14,25 @@ func consentPart(k signage.Kind) part {
 	return morePart
 }
 
-// asksForConsent reports whether the fields for consent stand with the work's content: it has pictures, is about to, or
-// still has a consent, which will erase it.
+// asksForConsent reports whether the fields for consent stand with the work's content. They do if the work has pictures
+// or is of a kind that will. They also stay after the last picture is removed, since the consent would still erase the item.
 func (w Work) asksForConsent() bool {
 	c := &w.Post.Content
+	if consentPart(c.Kind) != contentPart {
+		return false
+	}
 	_, hasRecord := w.Typed["consent"]
 	_, hasDate := w.Typed["consent_until"]
-	return consentPart(c.Kind) == contentPart && (isPictorial(c.Kind) || len(c.Media) > 0 || w.Post.Consent != signage.Consent{} || hasRecord || hasDate)
+	hasConsent := w.Post.Consent != signage.Consent{} || hasRecord || hasDate
+	return isPictorial(c.Kind) || len(c.Media) > 0 || hasConsent
 }
 
 func (pb *workFields) consentForm() {
 	c := &pb.editor.work.Post.Consent
 	pb.text("consent", &c.Record, signage.MaxCell).Half = true
 	pb.date("consent_until", c.Until, dayEnd, builder.Setter(&c.Until))
-	if hasRoom := pb.editor.work.Part != contentPart || isPictorial(pb.editor.work.Post.Content.Kind); hasRoom || *c != (signage.Consent{}) {
+	hasRoomForHint := pb.editor.work.Part != contentPart || isPictorial(pb.editor.work.Post.Content.Kind)
+	if hasRoomForHint || *c != (signage.Consent{}) {
 		pb.SmallPrint(phrase.T("editor.consent_hint"))
 	}
 }

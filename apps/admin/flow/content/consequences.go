@@ -20,7 +20,8 @@ func (pb *editorPages) laterStartNote() {
 // soundNote says where a film will be heard, which is a setting of each screen.
 func (pb *editorPages) soundNote() {
 	screens := pb.office.screensOf(pb.editor.work.Post.Audience)
-	if audible := slices.DeleteFunc(slices.Clone(screens), func(v signage.Screen) bool { return v.Settings.Volume == 0 }); len(audible) > 0 {
+	audible := slices.DeleteFunc(slices.Clone(screens), func(v signage.Screen) bool { return v.Settings.Volume == 0 })
+	if len(audible) > 0 {
 		pb.SmallPrint(phrase.T("editor.film_audible", "Names", pb.office.joinFew(builder.Map(audible, pb.office.screenName))))
 	} else if len(screens) > 0 {
 		pb.SmallPrint(phrase.T("editor.film_silent"))

@@ -17,7 +17,8 @@ const contactLines = "contact_lines"
 // contactsField has all contacts as text, a line each, which is quicker than a form for each.
 func (pb *rowPages) contactsField() {
 	b := pb.fields.field(contactLines, contactsText(pb.editor.work.Post.Content.Data.Contacts), pb.editor.setContacts)
-	b.Long, b.Hint = true, phrase.T("editor.contacts_hint")
+	b.Long = true
+	b.Hint = phrase.T("editor.contacts_hint")
 }
 
 func contactsText(all []signage.Contact) string {
@@ -65,12 +66,13 @@ func (im *importer) pasteContacts(cells string) {
 	}
 	im.preview.showPart(contentPart)
 	text = tidyLines(text + "\n" + withoutTabs(cells))
-	im.editor.work.Typed[contactLines] = Typing{text, im.editor.setContacts(text), im.editor.work.Position}
+	fault := im.editor.setContacts(text)
+	im.editor.work.Typed[contactLines] = Typing{text, fault, im.editor.work.Position}
 	im.editor.markChanged()
 }
 
-// withoutTabs makes lines of copied cells. A row of headings is used up: an extension below it is then
-// no room, and a name in two columns is one.
+// withoutTabs turns copied cells into lines of contacts. A row of headings gives no line, but says how to read the cells
+// below it: "12" under "Wew." is an extension and no room, and "Imię" and "Nazwisko" make one name.
 func withoutTabs(text string) string {
 	var lines, headings []string
 	for line := range strings.SplitSeq(text, "\n") {
@@ -86,6 +88,7 @@ func withoutTabs(text string) string {
 	return strings.Join(lines, "\n")
 }
 
+// headedBy matches a heading that begins with one of some words, perhaps after "nr" or "adres".
 func headedBy(words string) *regexp.Regexp {
 	return regexp.MustCompile(`^((nr|numer|adres)[. ]+)?(` + words + `)($|\PL)`)
 }
@@ -126,6 +129,7 @@ func areContactHeadings(line string) bool {
 	return known >= 2 && !strings.ContainsAny(line, "@0123456789")
 }
 
+// underHeadings returns a row's cells with the whole name first, bare digits labelled, and no leading ordinal.
 func underHeadings(cells, headings []string) []string {
 	var name, others []string
 	for i, cell := range builder.Map(cells, strings.TrimSpace) {
@@ -146,7 +150,12 @@ func underHeadings(cells, headings []string) []string {
 	return slices.Insert(others, 0, strings.Join(name, " "))
 }
 
-// Each has the value in one of two groups: after its label, or bare.
+// The groups of phonePart and roomPart. Only one of the two has the value.
+const (
+	afterLabel   = 1 // as in "pok. 12"
+	withoutLabel = 2
+)
+
 var (
 	phonePart = regexp.MustCompile(`(?i)^(?:(?:tel|тел)[.: ]+(.+)|([+(]*\d[\d ()/-]{5,}\d.*|wew\.? ?\d+))$`)
 	roomPart  = regexp.MustCompile(`(?i)^(?:(?:pok|pokój|room|каб|кабінет)[.: ]+(.+)|(\d{1,3}\pL?))$`)
@@ -166,20 +175,21 @@ func readContact(line string) (c signage.Contact, fault phrase.Text) {
 	hasPhone := slices.ContainsFunc(parts, phonePart.MatchString)
 	for i, part := range parts {
 		to := &c.Role
-		phone, room := phonePart.FindStringSubmatch(part), roomPart.FindStringSubmatch(part)
+		phone := phonePart.FindStringSubmatch(part)
+		room := roomPart.FindStringSubmatch(part)
 		switch {
 		case part == "", i == 0 && len(parts) > 1 && ordinal.MatchString(part):
 			continue
 		case strings.Contains(part, "@"):
 			to = &c.Mail
 		case phone != nil:
-			to, part = &c.Phone, phone[1]+phone[2]
+			to, part = &c.Phone, phone[afterLabel]+phone[withoutLabel]
 		case c.Name == "":
 			to = &c.Name
 		case !hasPhone && servicePart.MatchString(part):
 			to = &c.Phone
-		case room != nil && (room[1] != "" || hasPhone):
-			to, part = &c.Room, room[1]+room[2] // a bare number may also be an extension, so only beside a telephone
+		case room != nil && (room[afterLabel] != "" || hasPhone): // without a telephone, a bare number may be an extension
+			to, part = &c.Room, room[afterLabel]+room[withoutLabel]
 		}
 		fault = setText(to, strings.TrimPrefix(*to+", "+part, ", "), signage.MaxCell)
 		if !fault.Empty() {

@@ -20,7 +20,7 @@ func startsCropped(c *signage.Content, pictures []signage.Media) bool {
 }
 
 // rearrange moves or removes pictures. Cropping was chosen for the first, so another that takes its place is shown whole.
-// Only a photograph takes its place under the words.
+// The style that puts the words on the picture stays only if the new first one is a photograph.
 func rearrange(c *signage.Content, change func()) {
 	first := c.Media[0].File
 	change()
@@ -38,13 +38,16 @@ func rearrange(c *signage.Content, change func()) {
 func hasPhotoShape(m signage.Media) bool {
 	const minWidth = 800 // pixels
 	ratio := float64(m.Width) / float64(m.Height)
-	return m.Width >= minWidth && 1.3 < ratio && ratio < 1.7 && math.Abs(ratio-math.Sqrt2) > 0.03
+	isLandscape := 1.3 < ratio && ratio < 1.7 // 4:3 or 3:2, but not 16:9
+	differsFromPaper := math.Abs(ratio-math.Sqrt2) > 0.03
+	return m.Width >= minWidth && isLandscape && differsFromPaper
 }
 
 // cropChoice asks whether a notice's picture fills its area. Under the words it always does.
 func (pb *editorPages) cropChoice() {
 	c := &pb.editor.work.Post.Content
-	if c.Kind != signage.Notice || len(c.Media) == 0 || c.Style == signage.Photographic || pb.office.level < signage.CropLevel {
+	hasPictureBesideWords := c.Kind == signage.Notice && len(c.Media) > 0 && c.Style != signage.Photographic
+	if !hasPictureBesideWords || pb.office.level < signage.CropLevel {
 		return
 	}
 	name := func(cropped bool) phrase.Text {
@@ -53,5 +56,6 @@ func (pb *editorPages) cropChoice() {
 		}
 		return phrase.T("editor.crop.whole")
 	}
-	pb.Choice("crop", "editor.field.crop", workOptions(pb.editor, c.Cropped, func(on bool) { c.Cropped = on }, name, true, false)).Bare = true
+	options := workOptions(pb.editor, c.Cropped, func(on bool) { c.Cropped = on }, name, true, false)
+	pb.Choice("crop", "editor.field.crop", options).Bare = true
 }

@@ -14,8 +14,9 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 	add := func(key, was string) {
 		b.Rows = append(b.Rows, page.Row{Text: phrase.T(key), End: phrase.Words(cmp.Or(was, "—"))})
 	}
-	was, is := *live, *draft // they lose what has been compared
-	for _, f := range []struct {
+	// Each field is taken out of these copies as it is compared. If they still differ afterwards, something else has changed.
+	was, is := *live, *draft
+	fields := []struct {
 		key  string
 		take func(*signage.Post) string
 	}{
@@ -36,11 +37,15 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 			return pb.office.say(pb.office.whenText(takeOut(&p.Schedule)))
 		}},
 		{"editor.field.importance", func(p *signage.Post) string {
-			return pb.office.say(importanceOf(&signage.Post{Class: takeOut(&p.Class), Priority: takeOut(&p.Priority), Often: takeOut(&p.Often)}).name())
+			ranked := signage.Post{Class: takeOut(&p.Class), Priority: takeOut(&p.Priority), Often: takeOut(&p.Often)}
+			return pb.office.say(importanceOf(&ranked).name())
 		}},
 		{"editor.fact.consent", func(p *signage.Post) string { return pb.office.consentText(takeOut(&p.Consent)).Words }},
-	} {
-		if before := f.take(&was); before != f.take(&is) {
+	}
+	for _, f := range fields {
+		before := f.take(&was)
+		after := f.take(&is)
+		if before != after {
 			add(f.key, before)
 		}
 	}

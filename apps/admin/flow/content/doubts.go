@@ -26,6 +26,8 @@ const (
 	oneMonth         = daysInMonth * 24 * time.Hour
 )
 
+// doubtAbout returns the question that is due about an item, if any. For example, an outage without an end is doubted
+// after two days, and again a week after each time that somebody confirms it.
 func (mo *monitor) doubtAbout(item signage.Item) doubt {
 	p := item.Live
 	if p == nil || !needsEnd(p) {
@@ -33,7 +35,7 @@ func (mo *monitor) doubtAbout(item signage.Item) doubt {
 	}
 	begins := beginning(p, item.Switched)
 	switch end := p.Schedule.Until; {
-	case end != 0: // one that has just gone may be needed back
+	case end != 0: // the question stays for a month after the end, since the item may be needed back
 		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&p.Content) && !isConfirmed(item) {
 			return cutShort
 		}
@@ -61,13 +63,17 @@ func (mo *monitor) doubtAbout(item signage.Item) doubt {
 
 // isConfirmed reports whether an item was last sent again as it stood, which is how "yes" is stored at any feature level.
 func isConfirmed(i signage.Item) bool {
-	return (i.Phase == signage.Published || i.Phase == signage.Submitted) && i.Before != nil &&
-		samePost(i.Before.Post(), i.Post()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), samePost)
+	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
+	if !isSent || i.Before == nil {
+		return false
+	}
+	return samePost(i.Before.Post(), i.Post()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), samePost)
 }
 
 // doubtText asks the question about an item that has one.
 func (mo *monitor) doubtText(item signage.Item) phrase.Text {
-	p, title := item.Live, mo.office.say(titleOf(item.Live))
+	p := item.Live
+	title := mo.office.say(titleOf(item.Live))
 	switch d := mo.upkeep.doubts[item.ID]; {
 	case d == openOutage:
 		return phrase.T("editor.doubt.outage", "Title", title)
@@ -76,7 +82,8 @@ func (mo *monitor) doubtText(item signage.Item) phrase.Text {
 	case d == cutShort:
 		return phrase.T("editor.doubt.ends", "Title", title, "Day", mo.office.momentInSentence(p.Schedule.Until, dayEnd))
 	}
-	return phrase.T("editor.overdue", "Day", mo.office.momentInSentence(mo.office.momentOn(mo.office.dateOf(item.Switched), 0), dayStart))
+	published := mo.office.momentOn(mo.office.dateOf(item.Switched), 0)
+	return phrase.T("editor.overdue", "Day", mo.office.momentInSentence(published, dayStart))
 }
 
 // doubtNote asks it beside the item. The usual buttons take the item down or give it another end.
@@ -89,7 +96,8 @@ func (pb *itemPages) doubtNote(item signage.Item) {
 func (pb *itemPages) doubtAnswers(item signage.Item) (all []screen.Item) {
 	p, d := *item.Live, pb.monitor.upkeep.doubts[item.ID]
 	p.Audience = item.Post().Audience
-	if !samePost(&p, item.Post()) || item.Phase != signage.Published && item.Phase != signage.Submitted {
+	isSent := item.Phase == signage.Published || item.Phase == signage.Submitted
+	if !samePost(&p, item.Post()) || !isSent {
 		return nil // an answer would replace somebody's correction
 	}
 	if d == openOutage {
@@ -97,7 +105,8 @@ func (pb *itemPages) doubtAnswers(item signage.Item) (all []screen.Item) {
 	}
 	endless := p
 	if !p.HidesOthers() {
-		endless.Schedule.Until, endless.ForEver = 0, pb.office.level >= signage.UpkeepLevel
+		endless.Schedule.Until = 0
+		endless.ForEver = pb.office.level >= signage.UpkeepLevel
 		all = pb.resend("keep_for_ever", item, endless)
 		if all != nil && pb.office.hasPastDate(&p) {
 			all[0].Label = phrase.T("editor.do.show_again")
@@ -111,7 +120,8 @@ func (pb *itemPages) doubtAnswers(item signage.Item) (all []screen.Item) {
 
 // resend returns a button that saves an edition in the item's phase, or submits it if the user may not publish it.
 func (pb *itemPages) resend(id string, item signage.Item, p signage.Post) []screen.Item {
-	c, done := signage.SaveItem{Ref: item.Ref(), Post: p, Phase: item.Phase}, id
+	c := signage.SaveItem{Ref: item.Ref(), Post: p, Phase: item.Phase}
+	done := id
 	if c.Phase == signage.Submitted || pb.office.win.Forbids(c) != nil {
 		c.Phase = signage.Submitted
 		c = pb.approval.withOwnApproval(c)
@@ -125,5 +135,9 @@ func (pb *itemPages) resend(id string, item signage.Item, p signage.Post) []scre
 
 // answersFor reports whether the user is asked about an item: its author is, and whoever publishes for its unit.
 func (ap *approval) answersFor(item signage.Item) bool {
-	return ap.office.may(plan.PublishContent, item.Unit) || item.Author == string(ap.office.win.Who) && ap.office.may(plan.WriteContent, item.Unit)
+	if ap.office.may(plan.PublishContent, item.Unit) {
+		return true
+	}
+	isAuthor := item.Author == string(ap.office.win.Who)
+	return isAuthor && ap.office.may(plan.WriteContent, item.Unit)
 }

@@ -69,7 +69,8 @@ func (ds *draftStore) setDrafts(who plan.PersonID, works []Work) {
 	if len(works) == 0 {
 		delete(all, who)
 	}
-	ds.drafts, ds.needsKeeping = all, true
+	ds.drafts = all
+	ds.needsKeeping = true
 }
 
 // inheritDrafts gives what was written before anybody had a PIN to the first writer who signs in.
@@ -80,9 +81,18 @@ func (ds *draftStore) inheritDrafts() {
 	}
 }
 
+// Unsaved work lies on this computer, where the office's erasing does not reach it. Once an item is erased, the office
+// no longer tells which files it had. So each change of some work notes beforehand which items and files under consent
+// it depends on, and editor.dropErased acts when one of them is gone.
+
 // erasedWith returns the items whose end of consent must also erase some unsaved work, including those whose
 // consent has ended already.
+//
+// For example, a teacher copies a published gallery of pupils' drawings and leaves the copy unsaved. When the gallery is
+// erased, her copy goes too. A file that is only in somebody's draft counts only if her work needs a consent itself.
+// Otherwise a draft with the school's crest could erase everybody's work that has the crest.
 func (ds *draftStore) erasedWith(w Work) []signage.ItemID {
+	// Items that are gone stay noted. The others are found anew, since the work may have lost their files.
 	ids := slices.DeleteFunc(slices.Clone(w.ErasedWith), func(id signage.ItemID) bool {
 		_, stays := ds.office.signage.Item(id)
 		return stays
@@ -92,7 +102,13 @@ func (ds *draftStore) erasedWith(w Work) []signage.ItemID {
 		return p != nil && slices.ContainsFunc(p.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
 	}
 	for _, item := range ds.office.signage.Items {
-		if isUnderConsent(item) && (item.ID == w.Item || slices.ContainsFunc(item.Hanging(), shares) || shares(item.Draft) && w.Post.Consent.Until != 0) {
+		if !isUnderConsent(item) {
+			continue
+		}
+		isSameItem := item.ID == w.Item
+		sharesPublishedFile := slices.ContainsFunc(item.Hanging(), shares)
+		sharesDraftsFile := shares(item.Draft) && w.Post.Consent.Until != 0
+		if isSameItem || sharesPublishedFile || sharesDraftsFile {
 			ids = append(ids, item.ID)
 		}
 	}
@@ -100,11 +116,17 @@ func (ds *draftStore) erasedWith(w Work) []signage.ItemID {
 }
 
 // filesUnderConsent returns the files of some work that the office keeps under consent, or did.
+// As in erasedWith, the files of a draft count only for work that needs a consent itself.
 func (ds *draftStore) filesUnderConsent(w Work) []signage.File {
+	workNeedsConsent := w.Post.Consent.Until != 0
 	known := slices.Clone(w.Works)
 	for _, item := range ds.office.signage.Items {
 		for _, p := range append(item.Hanging(), item.Draft) {
-			if p != nil && p.Consent.Until != 0 && (p != item.Draft || w.Post.Consent.Until != 0) {
+			if p == nil || p.Consent.Until == 0 {
+				continue
+			}
+			isPublished := p != item.Draft
+			if isPublished || workNeedsConsent {
 				known = append(known, p.Content.Files()...)
 			}
 		}
@@ -112,7 +134,8 @@ func (ds *draftStore) filesUnderConsent(w Work) []signage.File {
 	return slices.DeleteFunc(w.Post.Content.Files(), func(f signage.File) bool { return !slices.Contains(known, f) })
 }
 
-// hasErasedFile reports whether some work has a picture whose consent was withdrawn by itself.
+// hasErasedFile reports whether some work has a picture that the office kept under consent, and keeps no longer.
+// That also happens while the item stays, when a parent withdraws the consent for one child's drawing.
 func (ds *draftStore) hasErasedFile(w Work) bool {
 	if len(w.Works) == 0 {
 		return false
@@ -121,9 +144,11 @@ func (ds *draftStore) hasErasedFile(w Work) bool {
 	return slices.ContainsFunc(w.Works, func(f signage.File) bool { return !slices.Contains(kept, f) })
 }
 
+// keep asks to store the unsaved work on this computer, if it has changed.
 func (ds *draftStore) keep() {
 	if ds.needsKeeping {
-		ds.needsKeeping, ds.keptAt = false, ds.office.now
+		ds.needsKeeping = false
+		ds.keptAt = ds.office.now
 		ds.out.request(Keep{ds.drafts})
 	}
 }

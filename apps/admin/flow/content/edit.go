@@ -62,7 +62,8 @@ func (pb *editorPages) editPage() {
 	}
 	for _, p := range []part{contentPart, whenPart, morePart} {
 		tab := pb.Button("part_"+string(p), phrase.T("editor.part."+string(p)), func() { pb.preview.showPart(p) })
-		tab.Role, tab.On = screen.Tab, p == w.Part || p == contentPart && w.Part == languagePart
+		tab.Role = screen.Tab
+		tab.On = p == w.Part || p == contentPart && w.Part == languagePart
 		pb.Page.Tabs = append(pb.Page.Tabs, tab)
 	}
 	switch w.Part {
@@ -111,7 +112,8 @@ func (pv *previewer) showPart(p part) {
 // titleField adds the title in one variant, with the tabs that lead to the others.
 func (pb *editorPages) titleField(id string, shown signage.Variant) {
 	pb.Page.Focus = id
-	b := pb.WithOptions(pb.fields.text(id, pb.editor.work.Post.Content.Title.At(shown), signage.MaxTitle), builder.OneOf(shown, func(v signage.Variant) {
+	field := pb.fields.text(id, pb.editor.work.Post.Content.Title.At(shown), signage.MaxTitle)
+	show := func(v signage.Variant) {
 		pb.route.focusCount++
 		if v == pb.editor.mainVariant() {
 			pb.preview.showPart(contentPart)
@@ -119,7 +121,8 @@ func (pb *editorPages) titleField(id string, shown signage.Variant) {
 		}
 		pb.editor.work.Variant = v
 		pb.preview.showPart(languagePart)
-	}, pb.editor.tabName, pb.editor.variants()...))
+	}
+	b := pb.WithOptions(field, builder.OneOf(shown, show, pb.editor.tabName, pb.editor.variants()...))
 	b.Empty = phrase.Words(pb.editor.work.Post.Content.MainTitle())
 	if pb.editor.work.Post.Content.Untitled {
 		b.Text = phrase.T("editor.name_in_list")
@@ -146,7 +149,8 @@ func (pb *editorPages) publishButton() {
 	if pb.editor.furthestPhase() == signage.Published {
 		pb.PrimaryButton(pb.button("publish", func() { pb.saver.save(signage.Published) }), mainKey)
 	} else {
-		pb.PrimaryButton(pb.button(pb.office.saveID(pb.editor.saveCommand(signage.Submitted), "submit"), func() { pb.saver.save(signage.Submitted) }), mainKey)
+		id := pb.office.saveID(pb.editor.saveCommand(signage.Submitted), "submit")
+		pb.PrimaryButton(pb.button(id, func() { pb.saver.save(signage.Submitted) }), mainKey)
 	}
 }
 
@@ -267,7 +271,8 @@ func (pb *editorPages) airForm() {
 		r.Index, r.At = index, pb.office.now
 		d.Air = r
 	}))
-	b.Half, b.Empty = true, phrase.T("editor.choose_one")
+	b.Half = true
+	b.Empty = phrase.T("editor.choose_one")
 	if d.Air != nil {
 		pb.fields.text("station", &r.Station, signage.MaxCell).Half = true
 	}
@@ -281,7 +286,9 @@ func (pb *workFields) airOptions(current int, set func(int)) []builder.Option {
 
 // variants returns the tabs of a title: the item's language, the others, and plain words.
 func (ed *editor) variants() []signage.Variant {
-	return append(slices.Delete(signage.VariantsIn(ed.mainVariant()), 1, 2), signage.Easy)
+	const easyAt = 1 // screens show plain words straight after the item's language
+	languages := slices.Delete(signage.VariantsIn(ed.mainVariant()), easyAt, easyAt+1)
+	return append(languages, signage.Easy)
 }
 
 // translation returns the variant of the language form.
@@ -302,7 +309,8 @@ func upTo[T ~int](last T) (all []T) {
 
 // languageForm shows a field for each text of the item, in another variant.
 func (pb *editorPages) languageForm() {
-	c, v := &pb.editor.work.Post.Content, pb.editor.translation()
+	c := &pb.editor.work.Post.Content
+	v := pb.editor.translation()
 	suffix := ":" + string(v)
 	pb.titleField("title"+suffix, v)
 	pb.fields.ownText("text"+suffix, c.Text.At(v)).Hint = phrase.T("editor.variant_hint", "In", i18n.InLanguage(pb.office.win.Lang, string(pb.editor.mainVariant())))
@@ -331,7 +339,8 @@ func (pb *editorPages) moreForm() {
 	p := &pb.editor.work.Post
 	pb.Page.Focus = "importance"
 	if own := pb.office.writableUnits(); len(own) > 1 && pb.editor.work.Revision == 0 {
-		pb.dropDown("owner", workOptions(pb.editor, pb.editor.work.Unit, pb.editor.setOwner, func(u plan.UnitID) phrase.Text { return phrase.Words(pb.office.unitName(u)) }, own...))
+		name := func(u plan.UnitID) phrase.Text { return phrase.Words(pb.office.unitName(u)) }
+		pb.dropDown("owner", workOptions(pb.editor, pb.editor.work.Unit, pb.editor.setOwner, name, own...))
 	}
 	pb.importanceChoice()
 	if p.HidesOthers() {
@@ -341,7 +350,12 @@ func (pb *editorPages) moreForm() {
 	if n := float64(p.Seconds); n > 0 {
 		seconds = &n
 	}
-	setSeconds := func(n *float64) { p.Seconds = int(math.Round(*cmp.Or(n, new(float64)))) }
+	setSeconds := func(n *float64) {
+		p.Seconds = 0
+		if n != nil {
+			p.Seconds = int(math.Round(*n))
+		}
+	}
 	b := pb.fields.number("seconds", seconds, 0, signage.MaxSeconds, setSeconds)
 	b.Half = false
 	if all, shown := pb.preview.slides(pb.editor.work.item()); len(all) > 0 && all[shown].Length > 0 {

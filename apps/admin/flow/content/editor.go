@@ -58,7 +58,10 @@ func (ed *editor) openEditor(w Work) {
 // beginItem opens the editor with a new item for the screens of the user's unit.
 func (ed *editor) beginItem(k signage.Kind) {
 	unit := ed.office.homeUnit(ed.list.unit)
-	post := signage.Post{Content: signage.Content{Kind: k, Language: signage.Variant(ed.office.plan.Language)}, Audience: signage.Audience{Units: []plan.UnitID{unit}}}
+	post := signage.Post{
+		Content:  signage.Content{Kind: k, Language: signage.Variant(ed.office.plan.Language)},
+		Audience: signage.Audience{Units: []plan.UnitID{unit}},
+	}
 	if k == signage.Hours || k == signage.Weather || k == signage.Air || k == signage.Warnings {
 		*post.Content.Title.At(post.Content.Main()) = sayFor(&post.Content, kindName(k))
 	}
@@ -72,7 +75,8 @@ func (ed *editor) edit(item signage.Item) {
 	w, found := ed.unsaved.unsavedWork(item.ID)
 	if !found {
 		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), EndFollows: ed.office.hasImpliedEnd(item)}
-		w.ErasedWith, w.Works = ed.unsaved.erasedWith(w), ed.unsaved.filesUnderConsent(w)
+		w.ErasedWith = ed.unsaved.erasedWith(w)
+		w.Works = ed.unsaved.filesUnderConsent(w)
 	}
 	w = w.clone()
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.Fault.Empty() }) // "tomorrow" may be another day by now
@@ -96,8 +100,10 @@ func (ed *editor) duplicate(unit plan.UnitID, p signage.Post, endFollows bool) {
 // markChanged records that the work in the editor differs from what the office has.
 func (ed *editor) markChanged() {
 	ed.followEnd()
-	ed.work.ErasedWith, ed.work.Works = ed.unsaved.erasedWith(ed.work), ed.unsaved.filesUnderConsent(ed.work)
-	ed.work.Fresh, ed.work.removal = false, nil
+	ed.work.ErasedWith = ed.unsaved.erasedWith(ed.work)
+	ed.work.Works = ed.unsaved.filesUnderConsent(ed.work)
+	ed.work.Fresh = false
+	ed.work.removal = nil
 	ed.work.dropStaleLines()
 	ed.unsaved.store(ed.office.owner, ed.work)
 	ed.route.nav.Clear()
@@ -106,14 +112,19 @@ func (ed *editor) markChanged() {
 // dropErased forgets unsaved editions and copies of the items that the end of a consent has erased,
 // also while the window was closed. Where only some pictures were erased, the rest stays.
 func (ed *editor) dropErased() {
-	if !ed.office.win.Current || ed.office.plan.Revision == 0 {
+	if !ed.office.win.Current || ed.office.plan.Revision == 0 { // a missing item may only not have arrived yet
 		return
 	}
 	erased := func(w Work) bool {
 		return ed.unsaved.hasErasedFile(w) || slices.ContainsFunc(w.ErasedWith, func(id signage.ItemID) bool {
 			item, stays := ed.office.signage.Item(id)
+			if !stays {
+				return true
+			}
+			// If only the item's draft needed the consent, the item has outlived it.
 			until := w.Post.Consent.Until
-			return !stays || !isUnderConsent(item) && until != 0 && until <= ed.office.now // only its correction was erased
+			hasConsentEnded := until != 0 && until <= ed.office.now
+			return hasConsentEnded && !isUnderConsent(item)
 		})
 	}
 	remainder := func(w Work) Work {
@@ -126,7 +137,8 @@ func (ed *editor) dropErased() {
 	}
 	for who, works := range ed.unsaved.drafts {
 		if slices.ContainsFunc(works, erased) {
-			ed.unsaved.setDrafts(who, slices.DeleteFunc(builder.Map(works, remainder), erased))
+			remainders := builder.Map(works, remainder)
+			ed.unsaved.setDrafts(who, slices.DeleteFunc(remainders, erased))
 		}
 	}
 	if ed.unsaved.hasErasedFile(ed.work) {

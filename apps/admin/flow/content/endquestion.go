@@ -9,7 +9,7 @@ import (
 	"okienko/office/signage"
 )
 
-// askForEnd comes between "Publish" and the screens, however the work was made.
+// askForEnd opens the question of until when the work is shown. If that is open already, it says that the answer is missing.
 func (sv *saver) askForEnd() {
 	if sv.route.at() == endPlace {
 		sv.route.nav.Warn(phrase.T("editor.lacks.end"))
@@ -22,7 +22,8 @@ func (sv *saver) askForEnd() {
 // endPage asks until when the work is shown. No answer has the focus or a key, since what led here may be pressed twice.
 func (pb *editorPages) endPage() {
 	p := &pb.editor.work.Post
-	pb.Page.Focus, pb.Page.Bar = "until", pb.editor.summary()
+	pb.Page.Focus = "until"
+	pb.Page.Bar = pb.editor.summary()
 	pb.Heading(titleOf(p))
 	if p.HidesOthers() {
 		pb.Body(phrase.T("editor.alone_hint"))
@@ -34,7 +35,9 @@ func (pb *editorPages) endPage() {
 		pb.Caution(pb.office.periodInFull(p.Content))
 	}
 	b := pb.fields.untilField()
-	b.Text, b.Empty, b.Half = phrase.T("editor.end.date"), phrase.Text{}, false
+	b.Text = phrase.T("editor.end.date")
+	b.Empty = phrase.Text{}
+	b.Half = false
 	if item, _ := pb.office.signage.Item(pb.editor.work.Item); pb.editor.work.inheritsEnd(item, pb.office.now) {
 		pb.Caution(phrase.T("editor.end.inherited"))
 	}
@@ -64,13 +67,14 @@ func (pb *editorPages) leaveDate() {
 	pb.route.focusCount++
 }
 
-// endAnswers returns the buttons that set an end and send the work. Days are counted after its first.
+// endAnswers returns the buttons that set an end and send the work. A week or a month is counted from the work's first day.
 func (pb *editorPages) endAnswers() []screen.Item {
 	p := &pb.editor.work.Post
 	first := pb.office.dateOf(beginning(p, pb.office.now))
 	answer := func(id string, label phrase.Text, at queue.Moment) screen.Item {
 		return pb.Button(id, label, func() {
-			pb.editor.chooseEnd(at, at == 0)
+			isEndless := at == 0
+			pb.editor.chooseEnd(at, isEndless)
 			pb.saver.save(pb.editor.furthestPhase())
 		})
 	}

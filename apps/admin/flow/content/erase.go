@@ -79,7 +79,8 @@ func (pb *itemPages) eraseList(c signage.Content) {
 	var rows []page.Row
 	for i, m := range c.Media {
 		row := mediaRow(c, i)
-		row.ID, row.On = strconv.Itoa(i), slices.Contains(pb.list.filesToErase, m.File)
+		row.ID = strconv.Itoa(i)
+		row.On = slices.Contains(pb.list.filesToErase, m.File)
 		rows = append(rows, pb.thumbs.withPicture(row, pictureOf(m.File, pb.list.chosen)))
 	}
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "works", Rows: rows}, func(i int) {
@@ -106,8 +107,10 @@ func (w Work) withoutErased(kept []signage.File) (rest Work, isLeft bool) {
 	c.Cropped = c.Cropped && len(c.Media) > 0 && !slices.Contains(erased, c.Media[0].File)
 	w.setPictures(withoutFiles(c.Media, erased))
 	w.Works = slices.DeleteFunc(slices.Clone(w.Works), func(f signage.File) bool { return !isKept(f) })
+	// The open row may be an erased picture's, so it is closed and what was typed there is forgotten.
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.List != "" })
-	w.Position, w.Posters = Position{Part: w.Part, Variant: w.Variant}, nil
+	w.Position = Position{Part: w.Part, Variant: w.Variant}
+	w.Posters = nil
 	if w.CopyOf != nil {
 		original := *w.CopyOf
 		original.Media = withoutFiles(original.Media, erased)

@@ -49,7 +49,7 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 		b.MaxLength = textlimit.MaxPost
 	}
 	builder.On(pb.Builder, id, func(t page.Typed) {
-		if shown, _ := pb.Page.Block(id); shown.Today != "" {
+		if shown, _ := pb.Page.Block(id); shown.Today != "" { // the field has a calendar
 			t.Text = pb.office.withTimeOf(b.Value, t.Text)
 		}
 		if id == "title" && b.Value == "" {
@@ -64,7 +64,8 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 		case name == "title" || name == "text" || name == "footnote" || name == "place" || name == "at":
 			t.Text = plaintext.WithoutEmoji(t.Text)
 		}
-		pb.editor.work.Typed[id] = Typing{t.Text, set(tidyLines(t.Text)), pb.editor.work.Position}
+		fault := set(tidyLines(t.Text))
+		pb.editor.work.Typed[id] = Typing{t.Text, fault, pb.editor.work.Position}
 		pb.route.editedField = id
 		pb.editor.markChanged()
 	})
@@ -101,7 +102,9 @@ func (pb *workFields) ownText(id string, to *string) *page.Block {
 
 // maxOwnText returns the limit of the item's text. That of a notice may be long, and then takes several pages.
 func (ed *editor) maxOwnText() int {
-	if k := ed.work.Post.Content.Kind; ed.office.level < signage.ContentLevel || k != signage.Notice && k != signage.Outage && !combines(k, ed.office.level) {
+	k := ed.work.Post.Content.Kind
+	takesLongText := k == signage.Notice || k == signage.Outage || combines(k, ed.office.level)
+	if ed.office.level < signage.ContentLevel || !takesLongText {
 		return signage.MaxText
 	}
 	return signage.MaxLongText
@@ -139,7 +142,8 @@ func (pb *workFields) dateOrTime(id string, at queue.Moment, e dayEdge, set func
 		set(at, read.Timed)
 		return phrase.Text{}
 	})
-	b.Half, b.Today = true, pb.office.dateOf(pb.office.now).String()
+	b.Half = true
+	b.Today = pb.office.dateOf(pb.office.now).String()
 	if at != 0 {
 		pb.dateHint(b, phrase.Words(pb.office.momentInFull(at, e)))
 	}

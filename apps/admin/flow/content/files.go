@@ -39,7 +39,8 @@ const (
 )
 
 func (im *importer) browse(what fileRequest) {
-	ask := page.ChooseFile{ID: dialogID, Title: what.label(), Several: what.several || what.name == "pictures" || what.name == anyFile.name}
+	several := what.several || what.name == "pictures" || what.name == anyFile.name
+	ask := page.ChooseFile{ID: dialogID, Title: what.label(), Several: several}
 	if what.replaces {
 		ask.ID, ask.Several = replaceDialogID, false
 	}
@@ -86,6 +87,7 @@ var fileRequestByKind = map[signage.Kind]fileRequest{
 	signage.Contacts: fileRequestFor("contacts", signage.Contacts),
 }
 
+// fileButtons returns the ways to bring a file into the work and, if it has a single picture, to turn, replace or remove that.
 func (pb *fileControls) fileButtons() []screen.Item {
 	c := &pb.editor.work.Post.Content
 	what, takes := fileRequestByKind[c.Kind]
@@ -95,7 +97,8 @@ func (pb *fileControls) fileButtons() []screen.Item {
 	} else if !takes || c.Kind == signage.Outage {
 		return nil
 	}
-	adds, request := what.several && !isPictorial(c.Kind) && len(c.Media) > 0, what
+	request := what
+	adds := what.several && !isPictorial(c.Kind) && len(c.Media) > 0 // a further file joins the picture of a notice or an outage
 	if adds {
 		request.name = "pictures"
 	}

@@ -29,7 +29,8 @@ func fieldOrder(k signage.Kind) []fieldGroup {
 	} else if isPictorial(k) {
 		first = []fieldGroup{lastDayFields, pictureFields}
 	}
-	return append(first, slices.DeleteFunc(upTo(pictureFields), func(g fieldGroup) bool { return slices.Contains(first, g) })...)
+	rest := slices.DeleteFunc(upTo(pictureFields), func(g fieldGroup) bool { return slices.Contains(first, g) })
+	return append(first, rest...)
 }
 
 func hasCommonForm(k signage.Kind) bool { return k.TakesPictures() || k == signage.Countdown }
@@ -41,14 +42,18 @@ func combines(k signage.Kind, level int) bool {
 
 // listsPictures reports whether the form has a grid of pictures. A single one needs none, unless it has a caption to correct.
 func listsPictures(c *signage.Content) bool {
-	return c.Kind.HasPages() || c.Kind.TakesPictures() && (len(c.Media) > 1 || len(c.Media) == 1 && c.Media[0].Caption != signage.Words{})
+	if c.Kind.HasPages() {
+		return true
+	}
+	hasOneWithCaption := len(c.Media) == 1 && c.Media[0].Caption != signage.Words{}
+	return c.Kind.TakesPictures() && (len(c.Media) > 1 || hasOneWithCaption)
 }
 
 // commonForm is the form of notices, outages, posters, galleries, documents and countdowns.
 func (pb *editorPages) commonForm() {
 	c := &pb.editor.work.Post.Content
-	isOutage, hasAll := c.Kind == signage.Outage, combines(c.Kind, pb.office.level)
-	hasPlace := hasAll || c.Kind == signage.Notice || c.Kind == signage.Countdown
+	isOutage := c.Kind == signage.Outage
+	hasPlace := combines(c.Kind, pb.office.level) || c.Kind == signage.Notice || c.Kind == signage.Countdown
 	for _, g := range fieldOrder(c.Kind) {
 		switch {
 		case g == topicFields && isOutage:
@@ -64,10 +69,12 @@ func (pb *editorPages) commonForm() {
 		case g == lastDayFields && needsEnd(&pb.editor.work.Post):
 			pb.fields.endFields()
 		case g == linkFields:
-			pb.fields.link("link", &c.Link).Half = isOutage && hasPlace || pb.editor.offersClosure()
+			standsBesidePlace := isOutage && hasPlace
+			pb.fields.link("link", &c.Link).Half = standsBesidePlace || pb.editor.offersClosure()
 			pb.closureCheck()
 			if pb.editor.offersClosure() {
-				pb.Page.Left[len(pb.Page.Left)-1].Half = true
+				check := &pb.Page.Left[len(pb.Page.Left)-1]
+				check.Half = true
 			}
 		case g == pictureFields:
 			pb.fileFields()

@@ -16,7 +16,8 @@ type chosenRow struct {
 	isNew bool // the preview has yet to turn to it
 }
 
-// follow forgets a row that is gone. It returns a newly chosen one, once.
+// follow returns the chosen row, or forgets it if the programme no longer has it. isNew is true only on the first call
+// after the row was chosen.
 func (r *chosenRow) follow(o cancelform.Office, id signage.ItemID) (row signage.Announcement, isNew bool) {
 	if item, known := o.Signage.Item(id); known && r.key != "" {
 		if row, found := o.Row(item, r.key); found {
@@ -31,7 +32,8 @@ func (r *chosenRow) follow(o cancelform.Office, id signage.ItemID) (row signage.
 // listRow returns a programme's row for the list of items, which shows it if it is cancelled, selected or searched for.
 func (r chosenRow) listRow(o cancelform.Office, a signage.Announcement, status page.Cell) page.Row {
 	if a.IsCancelled() {
-		status.Text, status.Tone = phrase.T("calloff.status"), page.Strong
+		status.Text = phrase.T("calloff.status")
+		status.Tone = page.Strong
 	}
 	key, end := cancelform.Key(a), a.Row.ListedUntil()
 	lastDay, _ := localTime{o.Zone}.dayAndClock(end, dayEnd)
@@ -43,9 +45,13 @@ func (r chosenRow) listRow(o cancelform.Office, a signage.Announcement, status p
 
 // slideWith returns the index of the slide that lists an event, or zero.
 func slideWith(all []signage.Slide, e signage.Event) int {
-	return max(0, slices.IndexFunc(all, func(s signage.Slide) bool {
-		return slices.ContainsFunc(s.Content.Data.Events, func(row signage.Event) bool {
-			return slices.ContainsFunc(s.Agenda.Occurrences(row), func(one signage.Event) bool { return one.Title == e.Title && one.From == e.From })
-		})
-	}))
+	isSought := func(one signage.Event) bool { return one.Title == e.Title && one.From == e.From }
+	for i, s := range all {
+		for _, row := range s.Content.Data.Events {
+			if slices.ContainsFunc(s.Agenda.Occurrences(row), isSought) {
+				return i
+			}
+		}
+	}
+	return 0
 }

@@ -32,7 +32,8 @@ func (i importance) name() phrase.Text { return phrase.T("editor.importance." + 
 
 func (pb *editorPages) importanceChoice() {
 	p := &pb.editor.work.Post
-	current, offered := importanceOf(p), []importance{normally, often, alone}
+	current := importanceOf(p)
+	offered := []importance{normally, often, alone}
 	if pb.office.level < signage.ContentLevel {
 		offered = []importance{normally, alone}
 	}
@@ -55,7 +56,9 @@ func (ed *editor) setImportance(to importance) {
 	if to == importanceOf(p) {
 		return
 	}
-	p.Class, p.Priority, p.Often = signage.Ordinary, 0, to == often
+	p.Class = signage.Ordinary
+	p.Priority = 0
+	p.Often = to == often
 	if to == alone {
 		p.Class = signage.Campaign
 		if p.Schedule.Until == 0 {

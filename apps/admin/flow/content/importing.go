@@ -64,7 +64,8 @@ func (im *importer) startImport(i Import) {
 		i.Tag = im.ids.next()
 		im.route.nav.Clear()
 		name := paths[0][strings.LastIndexAny(paths[0], `/\`)+1:]
-		im.currentImport, im.route.remarks = importState{Progress: Progress{Tag: i.Tag, Name: name}, turned: i.Turn, replaces: i.replaces}, nil
+		im.currentImport = importState{Progress: Progress{Tag: i.Tag, Name: name}, turned: i.Turn, replaces: i.replaces}
+		im.route.remarks = nil
 		if im.route.nav.Contains(editPlace) {
 			im.currentImport.into = im.editor.work.Item
 		}
@@ -115,8 +116,12 @@ func (im *importer) onImported(done Imported) {
 		im.onTurned(done.Files[0])
 		return
 	}
-	work, nav, focus, editedField := im.editor.work, im.route.nav, im.route.focus, im.route.editedField
-	isWriting := im.editor.work.Item != "" && !im.awaitsFile() || im.route.at() == returnPlace
+	// Each file is opened in the editor to be taken. A user who is writing something else gets her page back afterwards.
+	work, nav := im.editor.work, im.route.nav
+	focus, editedField := im.route.focus, im.route.editedField
+	editsOtherWork := im.editor.work.Item != "" && !im.awaitsFile()
+	isWriting := editsOtherWork || im.route.at() == returnPlace
+	// The target is the work that was open when the import began.
 	target, isOpen := im.unsaved.unsavedWork(im.currentImport.into)
 	if im.editor.work.Item != "" && im.awaitsFile() {
 		target, isOpen = im.editor.work, true
@@ -128,30 +133,36 @@ func (im *importer) onImported(done Imported) {
 		done.Files = withPagesAsPosters(done.Files)
 	}
 	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
-	files, joins := withPicturesJoined(done.Files), isOpen && combines(kind, im.office.level)
+	files := withPicturesJoined(done.Files)
+	joins := isOpen && combines(kind, im.office.level)
 	if joins {
 		files = withAllPagesFirst(done.Files)
 	}
 	touched := []signage.ItemID{target.Item}
 	var last arrival
 	for i, f := range files {
-		isTaken := i == 0 && isOpen && (joins && f.hasPictures() || target.accepts(f))
+		isForTarget := i == 0 && isOpen
+		joinsPictures := joins && f.hasPictures()
+		isTaken := isForTarget && (joinsPictures || target.accepts(f))
 		if isTaken {
 			im.editor.openEditor(target)
 		} else {
 			im.editor.beginItem(f.Kind)
 			touched = append(touched, im.editor.work.Item)
 		}
-		if im.takeFile(f) > 0 {
+		leftOut := im.takeFile(f)
+		if leftOut > 0 {
 			remarks = append(remarks, File{Remarks: []phrase.Text{galleryFull()}})
 		}
-		if titles := pictureTitles(done.Files); f.Kind == signage.Gallery && len(titles) == len(f.Media) && (!isTaken || target.mayBePosters()) {
+		titles := pictureTitles(done.Files)
+		isOfSinglePictures := f.Kind == signage.Gallery && len(titles) == len(f.Media)
+		if isOfSinglePictures && (!isTaken || target.mayBePosters()) {
 			im.editor.work.Posters = titles
 			im.editor.markChanged()
 		}
 		if isTaken {
 			target, last = im.editor.work, im.currentImport.last
-		} else if i == 0 && isOpen && f.hasPictures() {
+		} else if isForTarget && f.hasPictures() {
 			remarks = append(remarks, File{Remarks: []phrase.Text{notJoined(kind)}})
 		}
 	}
@@ -194,7 +205,8 @@ func (ed *editor) waitingText(ids []signage.ItemID) phrase.Text {
 
 // takeFile puts a file into the work in the editor, and returns for how many pictures there was no room.
 func (im *importer) takeFile(f File) (left int) {
-	if im.takeSubtitles(f) {
+	hasOnlySubtitles := im.takeSubtitles(f)
+	if hasOnlySubtitles {
 		return 0
 	}
 	c := &im.editor.work.Post.Content
@@ -207,12 +219,16 @@ func (im *importer) takeFile(f File) (left int) {
 		f.Data.Events = signage.EarlyEvents(f.Data.Events)
 	}
 	becomesTable := f.Kind == signage.Table && !fits(c.Kind, f)
-	if !fits(c.Kind, f) && !(f.hasPictures() && combines(c.Kind, im.office.level)) {
-		c.Kind, c.Untitled = f.Kind, c.Untitled && isPictorial(f.Kind)
+	joinsPictures := f.hasPictures() && combines(c.Kind, im.office.level)
+	if !fits(c.Kind, f) && !joinsPictures { // the work becomes what the file is
+		c.Kind = f.Kind
+		c.Untitled = c.Untitled && isPictorial(f.Kind)
 		c.Closes, c.Cropped = false, false
 	}
 	if c.Kind.TakesPictures() && f.hasPictures() {
-		a.replaces = im.currentImport.replaces && !im.currentImport.isRunning() || !canJoin(c.Kind, im.office.level) || isCorrectedBy(c, f)
+		// While an import is running, its wish to replace is not about this file.
+		askedToReplace := im.currentImport.replaces && !im.currentImport.isRunning()
+		a.replaces = askedToReplace || !canJoin(c.Kind, im.office.level) || isCorrectedBy(c, f)
 		left = a.place(&im.editor.work)
 	} else {
 		im.editor.work.NewFile = len(had.Rows) > 0
@@ -223,7 +239,8 @@ func (im *importer) takeFile(f File) (left int) {
 	}
 	im.tables.takeTable(f, had)
 	im.stock.markPresent(signage.Content{Media: f.Media}.Files())
-	needsOwnTitle := c.Kind == signage.Outage || c.Kind == signage.Notice && (len(f.Media) == 1 || !a.before.mayBePosters())
+	staysNotice := c.Kind == signage.Notice && (len(f.Media) == 1 || !a.before.mayBePosters())
+	needsOwnTitle := c.Kind == signage.Outage || staysNotice
 	if c.MainTitle() == "" && im.editor.work.Typed["title"].Text == "" && !needsOwnTitle {
 		if c.Kind == signage.Events || c.Kind == signage.Contacts { // programs name such files, as in basic.ics
 			f.Title = sayFor(c, kindName(c.Kind))
@@ -237,11 +254,12 @@ func (im *importer) takeFile(f File) (left int) {
 		im.currentImport.last = a
 		if im.preview.item == im.editor.work.Item { // a further page would go unseen
 			all, _ := im.preview.slides(im.editor.work.item())
-			im.preview.slide = max(0, slices.IndexFunc(all, func(s signage.Slide) bool { return slices.Contains(s.Content.Files(), f.Media[0].File) }))
+			im.preview.slide = slideWithFile(all, f.Media[0].File)
 		}
 	}
 	delete(im.editor.work.Typed, contactLines)
-	if im.editor.work.List != "" && (a.replaces || !c.Kind.TakesPictures()) && c.Kind != signage.Map { // the open row has been replaced
+	replacesRows := (a.replaces || !c.Kind.TakesPictures()) && c.Kind != signage.Map
+	if im.editor.work.List != "" && replacesRows {
 		im.editor.closeRow()
 	}
 	im.editor.markChanged()
@@ -301,7 +319,9 @@ func withAllPagesFirst(files []File) (all []File) {
 
 // with returns the pictures of two files as a gallery.
 func (f File) with(next File) File {
-	f.Kind, f.Media = signage.Gallery, slices.Concat(f.Media, withoutFiles(next.Media, signage.Content{Media: f.Media}.Files()))
+	had := signage.Content{Media: f.Media}.Files()
+	f.Kind = signage.Gallery
+	f.Media = slices.Concat(f.Media, withoutFiles(next.Media, had))
 	return f
 }
 
@@ -328,8 +348,12 @@ func (w Work) accepts(f File) bool {
 // isPlain reports whether the work has only words that every kind shows.
 func (w Work) isPlain() bool {
 	c := &w.Post.Content
-	return (c.Kind == signage.Notice || c.Kind == signage.Picture || c.Kind == signage.Document) &&
-		len(c.Media) == 0 && c.At+c.Until == 0 && c.Timing.AsTyped+c.Place+w.Typed["at"].Text+w.Typed["place"].Text == ""
+	if c.Kind != signage.Notice && c.Kind != signage.Picture && c.Kind != signage.Document {
+		return false
+	}
+	hasDate := c.At+c.Until != 0 || c.Timing.AsTyped != "" || w.Typed["at"].Text != ""
+	hasPlace := c.Place != "" || w.Typed["place"].Text != ""
+	return len(c.Media) == 0 && !hasDate && !hasPlace
 }
 
 // fill gives the work a file's map, film or data in the place of its own.

@@ -80,7 +80,8 @@ func (pb *itemPages) details(c listItem) []screen.Item {
 // rowDetails shows a row of a programme. It has no action that would remove the whole programme.
 func (pb *itemPages) rowDetails(a signage.Announcement) {
 	pb.Heading(phrase.Words(pb.office.announced.Name(a)))
-	pb.SmallPrint(joinDetails(pb.office.say(phrase.T("calloff.row_of", "Title", pb.office.say(titleOf(a.Item.Post())))), a.Row.Place))
+	rowOf := phrase.T("calloff.row_of", "Title", pb.office.say(titleOf(a.Item.Post())))
+	pb.SmallPrint(joinDetails(pb.office.say(rowOf), a.Row.Place))
 	pb.cancelledNote(a.Item.ID, pb.list.chosenRow.key, pb.cancelButton(a.Item, true)...)
 	pb.pane.previewColumn(a.Item)
 	pb.whereFact(a.Item)
@@ -90,7 +91,7 @@ func (pb *itemPages) rowDetails(a signage.Announcement) {
 	}
 }
 
-// editButton has the key of "New notice" from when the user picks a row until Esc.
+// editButton adds "Edit". Once the user has picked a row, it takes over the key of "New notice", until she presses Esc.
 func (pb *itemPages) editButton(item signage.Item) {
 	pb.FooterButton(pb.button("edit", func() { pb.editor.edit(item) }), keyIf(pb.list.isPicked, newKey))
 }
@@ -179,7 +180,8 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 	all = append(all, pb.button("why", func() { pb.schedule.openWhy(item) }))
 	if len(pb.office.writableUnits()) > 0 {
 		all = append(all, pb.button("copy", func() {
-			pb.editor.duplicate(item.Unit, *p, needsEnd(p) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(p))
+			endFollows := needsEnd(p) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(p)
+			pb.editor.duplicate(item.Unit, *p, endFollows)
 		}))
 		if days := pb.office.daysToNextYear(p); days > 0 {
 			all = append(all, pb.button("copy_year", func() {
@@ -227,12 +229,21 @@ func (pb *itemPages) itemButtons(item signage.Item) {
 	case pb.approval.isUpForDecision(item) && pb.office.win.Forbids(pb.approval.returnCommand(item)) == nil:
 		pb.FooterButton(pb.button("return", func() { pb.route.open(returnPlace) }), "")
 		approve = pb.command("approve", item, pb.approval.approveCommand(item))
-	case item.Phase == signage.Withdrawn && item.Draft.Missing() == "" && !pb.office.hasEnded(item, item.Draft) && !(item.Draft.HidesOthers() && lacksEnd(item.Draft)):
+	case item.Phase == signage.Withdrawn && pb.office.canHangAgain(item):
 		approve = pb.command("hang_again", item, pb.approval.approveCommand(item))
 	}
 	for _, it := range approve {
 		pb.PrimaryButton(it, mainKey)
 	}
+}
+
+// canHangAgain reports whether a withdrawn item can be published as it is.
+func (ov *officeView) canHangAgain(item signage.Item) bool {
+	if item.Draft.Missing() != "" || ov.hasEnded(item, item.Draft) {
+		return false
+	}
+	hidesOthersForEver := item.Draft.HidesOthers() && lacksEnd(item.Draft)
+	return !hidesOthersForEver
 }
 
 // daysToNextYear returns by how many days a post's dates must move to be whole years later and
@@ -259,7 +270,9 @@ func (ov *officeView) withLateStart(p signage.Post) signage.Post {
 	if !needsEnd(&p) || last == 0 || p.Schedule.From != 0 {
 		return p
 	}
-	if from := ov.momentOn(ov.dateOf(last).AddDays(-daysInMonth), 0); from > ov.now && (p.Schedule.Until == 0 || from < p.Schedule.Until) {
+	from := ov.momentOn(ov.dateOf(last).AddDays(-daysInMonth), 0)
+	isBeforeEnd := p.Schedule.Until == 0 || from < p.Schedule.Until
+	if from > ov.now && isBeforeEnd {
 		p.Schedule.From = from
 	}
 	return p
@@ -274,7 +287,8 @@ func (pb *itemPages) returnPage() {
 	pb.FooterButton(pb.Back(pb.route.back), page.BackKey)
 	pb.PrimaryButton(pb.button("return", func() {
 		c := pb.approval.returnCommand(item)
-		switch fault := setText(&c.Note, tidyLines(pb.list.returnNote), signage.MaxText); {
+		fault := setText(&c.Note, tidyLines(pb.list.returnNote), signage.MaxText)
+		switch {
 		case !fault.Empty():
 			pb.route.nav.Warn(fault)
 		case c.Note == "":

@@ -36,22 +36,33 @@ type listSelection struct {
 // listItems returns what passes the list's unit: unsaved work, then by group, the newest first.
 func (il *itemList) listItems() (all []listItem) {
 	for _, w := range il.unsaved.drafts[il.office.owner] {
-		all = append(all, listItem{w.item(), []group{draftsGroup}, true})
+		all = append(all, listItem{Item: w.item(), groups: []group{draftsGroup}, isUnsaved: true})
 	}
-	unsaved, own := len(all), map[plan.UnitID]bool{}
-	tends := func(u plan.UnitID) bool {
+	unsaved := len(all)
+	own := map[plan.UnitID]bool{} // so that the rights are looked up once for each unit
+	worksFor := func(u plan.UnitID) bool {
 		if _, known := own[u]; !known {
 			own[u] = il.office.worksFor(u)
 		}
 		return own[u]
 	}
+	passesUnit := func(i signage.Item) bool {
+		switch il.unit {
+		case plan.AllUnits, i.Unit:
+			return true
+		case plan.AnyUnit:
+			return worksFor(i.Unit) || il.approval.reachesUser(i)
+		}
+		return false
+	}
 	for _, i := range il.office.signage.Items {
-		if il.unit == plan.AllUnits || il.unit == i.Unit || il.unit == plan.AnyUnit && (tends(i.Unit) || il.approval.reachesUser(i)) || i.ID == il.chosen {
+		if passesUnit(i) || i.ID == il.chosen {
 			all = append(all, listItem{Item: i, groups: il.monitor.groupsOf(i)})
 		}
 	}
 	slices.SortStableFunc(all[unsaved:], func(a, b listItem) int {
-		return cmp.Or(slices.Index(groups, a.groups[0])-slices.Index(groups, b.groups[0]), cmp.Compare(b.Changed, a.Changed))
+		byGroup := slices.Index(groups, a.groups[0]) - slices.Index(groups, b.groups[0])
+		return cmp.Or(byGroup, cmp.Compare(b.Changed, a.Changed))
 	})
 	return all
 }

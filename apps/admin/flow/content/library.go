@@ -35,7 +35,8 @@ func (im *importer) uploads() (all []upload) {
 		}
 		for _, one := range item.Post().Content.Media {
 			if !skip[one.File] {
-				all, skip[one.File] = append(all, upload{one, item}), true
+				all = append(all, upload{one, item})
+				skip[one.File] = true
 			}
 		}
 	}
@@ -54,7 +55,8 @@ func (pb *fileControls) libraryPage() {
 	sought := textmatch.Fold(strings.TrimSpace(pb.importer.libraryQuery))
 	all := slices.DeleteFunc(pb.importer.uploads(), func(u upload) bool {
 		c := &u.item.Post().Content
-		return sought != "" && !strings.Contains(textmatch.Fold(c.MainTitle()+" "+u.Caption.Own(c.Main())+" "+u.Description.Own(c.Main())), sought)
+		words := c.MainTitle() + " " + u.Caption.Own(c.Main()) + " " + u.Description.Own(c.Main())
+		return sought != "" && !strings.Contains(textmatch.Fold(words), sought)
 	})
 	rows := builder.Map(all, func(u upload) page.Row {
 		main := u.item.Post().Content.Main()
@@ -67,7 +69,9 @@ func (pb *fileControls) libraryPage() {
 		if !pb.editor.work.Post.Content.Kind.HasPages() { // only those always have a field for it
 			one.Caption = signage.Words{}
 		}
-		if pb.importer.takeFile(File{Kind: signage.Picture, Title: one.item.Post().Content.MainTitle(), Media: []signage.Media{one.Media}}) > 0 {
+		file := File{Kind: signage.Picture, Title: one.item.Post().Content.MainTitle(), Media: []signage.Media{one.Media}}
+		leftOut := pb.importer.takeFile(file)
+		if leftOut > 0 {
 			pb.route.nav.Warn(galleryFull())
 		}
 	})

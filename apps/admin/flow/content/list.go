@@ -79,12 +79,15 @@ func (pb *listPages) listPage() {
 	var picks []func()
 	for _, c := range cards {
 		row := pb.row(c, isChosen(c) && pb.list.chosenRow.key == "")
-		rows, picks = append(rows, row), append(picks, func() { pb.list.choose(c.ID, c.isUnsaved) })
+		rows = append(rows, row)
+		picks = append(picks, func() { pb.list.choose(c.ID, c.isUnsaved) })
 		if c.isUnsaved {
 			continue
 		}
 		for _, a := range pb.office.announced.Rows(c.Item) {
-			rows = append(rows, pb.thumbs.withPicture(pb.list.chosenRow.listRow(pb.office.announced, a, row.Cells[0]), row.Picture))
+			status := row.Cells[0]
+			eventRow := pb.list.chosenRow.listRow(pb.office.announced, a, status)
+			rows = append(rows, pb.thumbs.withPicture(eventRow, row.Picture))
 			picks = append(picks, func() {
 				pb.editor.goHome()
 				pb.list.pickRow(cancelform.Key(a))
@@ -95,8 +98,10 @@ func (pb *listPages) listPage() {
 		picks[i]()
 		pb.list.isPicked = true
 	}, "editor.field.title", "editor.fact.status", "editor.fact.kind", "editor.fact.until")
-	table.Filter, table.Empty = true, phrase.T("editor.empty")
-	table.Columns[2].Extra = true
+	table.Filter = true
+	table.Empty = phrase.T("editor.empty")
+	const kindColumn = 2
+	table.Columns[kindColumn].Extra = true
 	pb.PressOnOpen("items", "edit")
 	pb.UseRightColumn()
 	if found {
@@ -119,14 +124,24 @@ func (pb *listPages) filters(cards []listItem) {
 		}
 	}
 	offered := slices.DeleteFunc(slices.Clone(groups), func(g group) bool { return g == overdueGroup && counts[g] == 0 && g != pb.list.shownGroup })
-	pb.Select("shelves", "editor.fact.status", builder.OneOf(pb.list.shownGroup, func(one group) { pb.list.shownGroup, pb.list.chosen = one, "" }, func(one group) phrase.Text {
+	showGroup := func(one group) {
+		pb.list.shownGroup = one
+		pb.list.chosen = ""
+	}
+	groupName := func(one group) phrase.Text {
 		return phrase.Words(fmt.Sprintf("%s (%d)", pb.office.say(phrase.T("editor.shelf."+string(one))), counts[one]))
-	}, offered...)).Half = true
+	}
+	pb.Select("shelves", "editor.fact.status", builder.OneOf(pb.list.shownGroup, showGroup, groupName, offered...)).Half = true
 	if len(pb.office.plan.Units) > 0 {
 		name := func(u plan.UnitID) phrase.Text { return phrase.Words(pb.office.unitName(u)) }
-		options := builder.OneOf(pb.list.unit, func(u plan.UnitID) { pb.list.unit, pb.list.chosen = u, "" }, name,
-			append([]plan.UnitID{plan.AnyUnit, plan.AllUnits}, screenform.Units(pb.office.plan)...)...)
-		options[0].Label, options[1].Label = phrase.T("editor.my_units"), phrase.T("editor.all_units")
+		showUnit := func(u plan.UnitID) {
+			pb.list.unit = u
+			pb.list.chosen = ""
+		}
+		units := append([]plan.UnitID{plan.AnyUnit, plan.AllUnits}, screenform.Units(pb.office.plan)...)
+		options := builder.OneOf(pb.list.unit, showUnit, name, units...)
+		options[0].Label = phrase.T("editor.my_units")
+		options[1].Label = phrase.T("editor.all_units")
 		pb.dropDown("unit", options).Half = true
 	}
 }
@@ -137,7 +152,9 @@ func (pb *listPages) row(c listItem, on bool) page.Row {
 	p := c.Post()
 	until := actualSchedule(c.Item).Until
 	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), On: on, Cells: []page.Cell{
-		pb.monitor.status(c), {Text: kindName(p.Content.Kind)}, {Text: phrase.Words(pb.office.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)},
+		pb.monitor.status(c),
+		{Text: kindName(p.Content.Kind)},
+		{Text: phrase.Words(pb.office.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)}, // no end sorts last
 	}}
 	if typed := p.Content.Data.Warnings; len(typed) > 0 {
 		row.Detail = phrase.Words(typed[0].Title.In(p.Content.Main()))
@@ -151,7 +168,8 @@ func (pb *listPages) row(c listItem, on bool) page.Row {
 
 func (pb *listPages) listButtons() {
 	if do := pb.saver.undoLast(); do != nil {
-		undo, line := pb.button("undo", do), pb.route.nav.Line()
+		undo := pb.button("undo", do)
+		line := pb.route.nav.Line()
 		if reflect.DeepEqual(line.Text, pb.list.undo.notice) {
 			pb.Page.Line = page.Line{Text: line.Text, Action: undo}
 		} else if pb.list.undo.discarded != nil { // a saved item has its own entry
@@ -195,7 +213,8 @@ func (sv *saver) undoLast() func() {
 	}
 	item, known := sv.office.signage.Item(sv.list.undo.item.Item)
 	c := signage.UndoItem{Ref: sv.list.undo.item}
-	if !known || item.Ref() != c.Ref || !canRevert(item) || sv.office.win.Forbids(c) != nil {
+	isAsSheLeftIt := known && item.Ref() == c.Ref
+	if !isAsSheLeftIt || !canRevert(item) || sv.office.win.Forbids(c) != nil {
 		return nil
 	}
 	return func() { sv.sender.send(c, c.Ref, sv.office.doneText("revert", item.Post())) }

@@ -95,7 +95,8 @@ func (b listBox) set(text string) {
 		read = b.setEvents
 	}
 	text = listtext.Plain(text)
-	b.work.Typed[b.id()] = Typing{text, read(text, before), Position{Part: contentPart}}
+	fault := read(text, before)
+	b.work.Typed[b.id()] = Typing{text, fault, Position{Part: contentPart}}
 	b.work.Lines = &listEdit{before, b.work.list()}
 }
 
@@ -111,7 +112,8 @@ func (b listBox) setEvents(text string, before listState) phrase.Text {
 	return fault
 }
 
-// setTable lets spare cells, corrections and the highlight follow their rows and columns.
+// setTable reads the box's text as the work's table. Spare cells, corrections and the highlight follow their rows and
+// columns. For example, the highlighted team stays highlighted when the editor corrects its name.
 func (b listBox) setTable(text string, before listState) phrase.Text {
 	c := &b.work.Post.Content
 	read, fault := listtext.ReadTable(text, b.level)
@@ -125,18 +127,25 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 	}
 	old := meaning.Of(meaning.Typed(before.Table))
 	alone := func(heading string) []string { return []string{heading} }
-	rows, columns := listtext.Origins(old.Rows, read.Rows), listtext.Origins(builder.Map(old.Header, alone), builder.Map(read.Header, alone))
+	// These say for each new row and column which old one it was. One that has been added has -1.
+	rows := listtext.Origins(old.Rows, read.Rows)
+	columns := listtext.Origins(builder.Map(old.Header, alone), builder.Map(read.Header, alone))
 	g := old
 	g.Header, g.Rows = read.Header, read.Rows
-	if !slices.ContainsFunc(slices.Concat(rows, columns), func(origin int) bool { return origin >= 0 }) { // another table
+	wasThere := func(origin int) bool { return origin >= 0 }
+	isAnotherTable := !slices.ContainsFunc(slices.Concat(rows, columns), wasThere)
+	if isAnotherTable {
 		g, before = read, listState{}
 	}
 	g.Typed = true
 	column := following(columns, meaning.Distinct(old.Header), meaning.Distinct(g.Header))
-	g.Reading.Labels, g.Reading.Series = column(g.Reading.Labels), builder.Map(g.Reading.Series, column)
+	g.Reading.Labels = column(g.Reading.Labels)
+	g.Reading.Series = builder.Map(g.Reading.Series, column)
 	g, _ = meaning.Again(old, g) // finds the column that names the rows
 	row := following(rows, meaning.RowNames(old), meaning.RowNames(g))
-	g.Reading.Totals, g.Reading.Parts, c.Highlight = builder.Map(g.Reading.Totals, row), builder.Map(g.Reading.Parts, row), row(before.Highlight)
+	g.Reading.Totals = builder.Map(g.Reading.Totals, row)
+	g.Reading.Parts = builder.Map(g.Reading.Parts, row)
+	c.Highlight = row(before.Highlight)
 	g, _ = meaning.Again(old, g)
 	if b.level < signage.ContentLevel {
 		g = meaning.Early(g)
@@ -162,13 +171,18 @@ func following(origins []int, before, after []string) func(string) string {
 
 // takes reports whether what is pasted beside the box belongs into it. Cells replace a table, as a file does.
 func (b listBox) takes(p Pasted) bool {
-	return b.id() != "" && strings.TrimSpace(p.Cells+p.Text) != "" && (b.id() == eventLines || p.Cells == "" || listtext.IsBulleted(p.Cells))
+	if b.id() == "" || strings.TrimSpace(p.Cells+p.Text) == "" {
+		return false
+	}
+	return b.id() == eventLines || p.Cells == "" || listtext.IsBulleted(p.Cells)
 }
 
 // paste adds lines at the end.
 func (b listBox) paste(p Pasted) {
 	*b.work = b.work.clone()
-	b.set(strings.Trim(strings.TrimSpace(b.text())+"\n"+listtext.Plain(cmp.Or(p.Cells, p.Text)), "\n"))
+	had := strings.TrimSpace(b.text())
+	added := listtext.Plain(cmp.Or(p.Cells, p.Text))
+	b.set(strings.Trim(had+"\n"+added, "\n"))
 }
 
 // closeOldRow takes over a draft of a release that had a page for each row. What was not understood there becomes

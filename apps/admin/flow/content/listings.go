@@ -61,7 +61,8 @@ func (pb *rowPages) mediaGrid(l listing) {
 		Kind: page.Thumbs, ID: l.id, Rows: rows, Size: page.SmallThumbs, Whole: true, Movable: true, Hint: hint,
 	}, func(i int) { pb.editor.openRow(l, i) })
 	builder.On(pb.Builder, l.id, func(to page.Moved) {
-		if from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row }); from >= 0 && 0 <= to.To && to.To < len(all) {
+		from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row })
+		if from >= 0 && 0 <= to.To && to.To < len(all) {
 			rearrange(&pb.editor.work.Post.Content, func() { move(all, from, to.To) })
 			maps.DeleteFunc(pb.editor.work.Typed, func(id string, _ Typing) bool { return strings.HasPrefix(id, "translated") })
 			pb.editor.markChanged()
@@ -76,10 +77,13 @@ func (pb *rowPages) media() listing {
 		pb.fields.description(m)
 		pb.Actions("picture", pb.files.turnButton(m.File))
 	})
-	c, remove, swap := &pb.editor.work.Post.Content, l.remove, l.swap
+	c := &pb.editor.work.Post.Content
+	remove := l.remove
+	swap := l.swap
 	l.remove = func(i int) { rearrange(c, func() { remove(i) }) }
 	l.swap = func(i, j int) { rearrange(c, func() { swap(i, j) }) }
-	l.add, l.row = nil, func(i int) page.Row {
+	l.add = nil
+	l.row = func(i int) page.Row {
 		row := mediaRow(pb.editor.work.Post.Content, i)
 		if row.Detail.Empty() {
 			row.Detail = phrase.T("editor.no_caption")
@@ -112,12 +116,18 @@ func (pb *rowPages) linesField() {
 	}
 	pb.Add(b)
 	if all := pb.editor.work.Post.Content.Data.Events; len(all) > 1 { // shows which years were understood
-		pb.SmallPrint(phrase.T("lines.span", "First", pb.office.dayInFull(pb.office.dateOf(all[0].From)), "Last", pb.office.dayInFull(pb.office.dateOf(all[len(all)-1].From))))
+		first := pb.office.dateOf(all[0].From)
+		last := pb.office.dateOf(all[len(all)-1].From)
+		pb.SmallPrint(phrase.T("lines.span", "First", pb.office.dayInFull(first), "Last", pb.office.dayInFull(last)))
 	}
 	builder.On(pb.Builder, id, func(t page.Typed) {
-		isSheet := id == tableLines && strings.TrimSpace(text) == "" && page.IsCells(t.Text) && !listtext.IsBulleted(t.Text)
-		if isSheet && pb.importer.pasteCells(t.Text) { // it may have a title, merged headings and footnotes
-			return
+		isEmptyTable := id == tableLines && strings.TrimSpace(text) == ""
+		if isEmptyTable && page.IsCells(t.Text) && !listtext.IsBulleted(t.Text) {
+			// Copied cells are read as a file is, since they may have a title, merged headings and footnotes.
+			isTaken := pb.importer.pasteCells(t.Text)
+			if isTaken {
+				return
+			}
 		}
 		box.set(t.Text)
 		pb.route.editedField = id
@@ -181,7 +191,8 @@ func warningEnd(from, until queue.Moment, timed bool, now time.Time) queue.Momen
 	if !timed || until > from || calendar.DateOf(until.Time(), zone) != calendar.DateOf(now, zone) {
 		return until
 	}
-	day, clock := calendar.DateOf(from.Time(), zone), until.Time().In(zone)
+	day := calendar.DateOf(from.Time(), zone)
+	clock := until.Time().In(zone)
 	end := time.Date(day.Year, day.Month, day.Day, clock.Hour(), clock.Minute(), 0, 0, zone)
 	if queue.At(end) <= from {
 		end = end.AddDate(0, 0, 1)
@@ -255,10 +266,16 @@ func pointOf(m signage.Mark) image.Point { return image.Pt(m.X, m.Y) }
 // a room takes one click.
 func (pb *rowPages) placeMark(p page.Pointed) {
 	const grip = 25
-	marks, l := &pb.editor.work.Post.Content.Marks, pb.marks()
-	beside := !p.Dragged && !p.Point.Sub(pointOf((*marks)[pb.editor.work.Row])).In(image.Rect(-grip, -grip, grip, grip))
+	marks := &pb.editor.work.Post.Content.Marks
+	l := pb.marks()
+	offset := p.Point.Sub(pointOf((*marks)[pb.editor.work.Row]))
+	beside := !p.Dragged && !offset.In(image.Rect(-grip, -grip, grip, grip))
 	if pb.route.markStage == markNamed && beside {
-		if l.count == l.maxCount || !pb.editor.finishRow(l) {
+		if l.count == l.maxCount {
+			return
+		}
+		isFinished := pb.editor.finishRow(l)
+		if !isFinished {
 			return
 		}
 		pb.editor.addRow(l)

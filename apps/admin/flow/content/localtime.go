@@ -32,7 +32,10 @@ func (lt localTime) dayAndClock(at queue.Moment, e dayEdge) (day calendar.Date, 
 	if !lt.isMidnight(at) || e == exactTime {
 		return lt.dateOf(at), phrase.Clock(lt.local(at))
 	}
-	return lt.dateOf(at).AddDays(-int(e)), ""
+	if e == dayEnd { // midnight ends the day before
+		return lt.dateOf(at).AddDays(-1), ""
+	}
+	return lt.dateOf(at), ""
 }
 
 func (lt localTime) minuteOfDay(at queue.Moment) calendar.TimeOfDay {

@@ -30,9 +30,9 @@ type Import struct {
 	Tag   int
 	Paths []string
 	Zone  *time.Location // the office's
-	Lang  string         // likewise
+	Lang  string         // the office's
 	Data  []byte         // of a pasted picture; its one path is then only a name
-	Turn  signage.File   // a picture of the office, to be turned clockwise; likewise
+	Turn  signage.File   // a picture of the office, to be turned clockwise; the path is only a name here too
 
 	replaces bool // see importState
 }

@@ -70,7 +70,8 @@ func (m Model) Page(w section.Window) page.Page {
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	ps := m.parts()
 	ps.setWindow(w)
-	if outcome, _ := ps.route.nav.Update(msg); outcome != nil && outcome.Done { // each job is one command
+	outcome, _ := ps.route.nav.Update(msg)
+	if outcome != nil && outcome.Done { // each job is one command
 		ps.saver.onSucceeded(outcome.Job)
 	}
 	switch msg := msg.(type) {

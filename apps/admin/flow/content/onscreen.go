@@ -65,13 +65,22 @@ func (mo *monitor) findDue() {
 // hasReported reports whether a screen says that it has an item. Displays of earlier releases say only that they run.
 func (mo *monitor) hasReported(id signage.ScreenID, item signage.Item) bool {
 	d := mo.office.displays[id]
-	hasIt := d.Status.Receipt.Covers(item) || mo.office.level < signage.UpkeepLevel && d.Status.Receipt == signage.Receipt{} && d.Status.FilesMissing == 0
-	return mo.office.win.Current && d.Runs && !d.Status.InSetUp && hasIt
+	isWorking := mo.office.win.Current && d.Runs && !d.Status.InSetUp
+	if !isWorking {
+		return false
+	}
+	if d.Status.Receipt.Covers(item) {
+		return true
+	}
+	isOfEarlierRelease := mo.office.level < signage.UpkeepLevel && d.Status.Receipt == signage.Receipt{}
+	return isOfEarlierRelease && d.Status.FilesMissing == 0
 }
 
 // liveStatus says whether people can see an item whose time has come.
 func (mo *monitor) liveStatus(item signage.Item) (phrase.Text, page.Tone) {
-	screens, reported, tone := mo.due.on[item.ID], 0, page.Plain
+	screens := mo.due.on[item.ID]
+	reported := 0
+	tone := page.Plain
 	for _, id := range screens {
 		if mo.hasReported(id, item) {
 			reported++
@@ -100,7 +109,8 @@ func (mo *monitor) deadText(d computers.Display) phrase.Text {
 	return phrase.T("editor.dead_since", "Name", d.Name, "When", mo.office.momentInSentence(d.LastSeen, exactTime))
 }
 
-// DeadScreens tells somebody without the list of computers of their units' screens that do not answer.
+// DeadScreens returns a concern for each screen of the user's units that does not answer. It is for people who cannot
+// open the list of computers.
 func (m Model) DeadScreens(w section.Window) (all []section.Concern) {
 	ps := m.parts()
 	ps.office.win = w
@@ -159,7 +169,8 @@ func (mo *monitor) groupsOf(i signage.Item) (on []group) {
 // isOver reports whether a published item has reached its end, or has no typed warning left.
 func (mo *monitor) isOver(i signage.Item) bool {
 	c := &i.Live.Content
-	return mo.office.hasEnded(i, i.Live) || c.Kind == signage.Warnings && c.Source == "" && len(c.Data.Warnings) == 0
+	hasNoWarningLeft := c.Kind == signage.Warnings && c.Source == "" && len(c.Data.Warnings) == 0
+	return mo.office.hasEnded(i, i.Live) || hasNoWarningLeft
 }
 
 // status says how far an item has come, and stands out if somebody must act.

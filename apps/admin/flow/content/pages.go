@@ -70,7 +70,7 @@ func (ps *parts) buildPage() *pageBuilder {
 	if ps.route.at() == editPlace {
 		pages.items.cancelledNote(ps.editor.work.Item, "")
 	}
-	map[place]func(){
+	builders := map[place]func(){
 		homePlace:     pages.home.listPage,
 		kindsPlace:    pages.home.kindsPage,
 		theirsPlace:   pages.items.theirsPage,
@@ -89,7 +89,9 @@ func (ps *parts) buildPage() *pageBuilder {
 		earlierPlace:  pages.items.earlierPage,
 		cancelPlace:   pages.items.cancelPage,
 		newDatePlace:  pages.form.newDatePage,
-	}[ps.route.at()]()
+	}
+	build := builders[ps.route.at()]
+	build()
 	pb.Page.Focus = cmp.Or(ps.route.focus, pb.Page.Focus)
 	pb.Page = ps.route.nav.Complete(pb.Page, ps.title)
 	pages.files.importRemarks()

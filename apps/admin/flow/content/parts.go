@@ -114,15 +114,29 @@ func (ps *parts) setWindow(w section.Window) {
 	ps.preview.reset()
 }
 
+// isQuestionOvertaken reports whether the open page asks about an item that has changed meanwhile. While the user's own
+// command is under way, the change may be hers.
+func (ps *parts) isQuestionOvertaken() bool {
+	switch ps.route.at() {
+	case cancelPlace:
+		return ps.list.cancelForm.IsOvertaken(ps.office.announced) && !ps.route.nav.Busy()
+	case newDatePlace:
+		return !ps.saver.newDate.IsNeeded(ps.office.announced) && !ps.route.nav.Busy()
+	case earlierPlace:
+		return ps.sender.isCorrectionOvertaken()
+	}
+	return false
+}
+
 // refresh leaves a page whose subject is gone, and refreshes what is too costly to compute for each page.
 func (ps *parts) refresh() {
-	if _, known := ps.office.signage.Item(ps.list.chosen); !known && slices.ContainsFunc([]place{theirsPlace, returnPlace, erasePlace}, ps.route.nav.Contains) {
+	_, known := ps.office.signage.Item(ps.list.chosen)
+	needsChosenItem := slices.ContainsFunc([]place{theirsPlace, returnPlace, erasePlace}, ps.route.nav.Contains)
+	if needsChosenItem && !known {
 		ps.editor.goHome()
 		ps.route.nav.Warn(phrase.T("editor.line_gone"))
 	}
-	isMoot := ps.route.at() == cancelPlace && ps.list.cancelForm.IsOvertaken(ps.office.announced) ||
-		ps.route.at() == newDatePlace && !ps.saver.newDate.IsNeeded(ps.office.announced)
-	if isMoot && !ps.route.nav.Busy() || ps.route.at() == earlierPlace && ps.sender.isCorrectionOvertaken() {
+	if ps.isQuestionOvertaken() {
 		ps.route.back()
 		ps.route.nav.Warn(phrase.T("refusal.item_changed"))
 	}
@@ -145,7 +159,8 @@ func (ps *parts) refresh() {
 		ps.monitor.findRivals(item)
 		ps.preview.redraw(item)
 	}
-	if row, isNew := ps.list.chosenRow.follow(ps.office.announced, ps.list.chosen); isNew {
+	row, isNew := ps.list.chosenRow.follow(ps.office.announced, ps.list.chosen)
+	if isNew {
 		ps.preview.showRow(row)
 	}
 }

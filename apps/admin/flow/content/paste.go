@@ -49,12 +49,15 @@ func (im *importer) refusalOf(p Pasted) phrase.Text {
 
 func (im *importer) onPasted(p Pasted) {
 	refusal := im.refusalOf(p)
-	switch title := takeOut(&im.pastedTitle); {
-	case !takeOut(&im.route.isPasting): // the page has turned
+	title := takeOut(&im.pastedTitle)
+	isAwaited := takeOut(&im.route.isPasting)
+	switch {
+	case !isAwaited: // another page has opened meanwhile
 	case title != "":
 		im.divideTitle(title, p.Text)
 	case len(p.Picture) > 0:
-		im.startImport(Import{Paths: []string{i18n.Say(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))}, Data: p.Picture})
+		name := i18n.Say(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))
+		im.startImport(Import{Paths: []string{name}, Data: p.Picture})
 	case len(p.Paths) > 0:
 		im.beginImport(p.Paths)
 	case !refusal.Empty():
@@ -65,9 +68,18 @@ func (im *importer) onPasted(p Pasted) {
 		im.editor.listBox().paste(p)
 		im.preview.showPart(contentPart)
 		im.editor.markChanged()
-	case im.pasteCells(p.Cells):
-	case im.pastePost(p.Text):
 	default:
+		im.pasteTableOrPost(p)
+	}
+}
+
+// pasteTableOrPost takes copied cells as a table, or else copied text as a notice's words.
+func (im *importer) pasteTableOrPost(p Pasted) {
+	isTaken := im.pasteCells(p.Cells)
+	if !isTaken {
+		isTaken = im.pastePost(p.Text)
+	}
+	if !isTaken {
 		im.route.nav.Warn(phrase.T("editor.line_nothing_copied"))
 	}
 }

@@ -28,9 +28,10 @@ func (pb *workFields) eventField() {
 		switch {
 		case !ok && pb.office.level < signage.UpkeepLevel:
 			fault = pb.office.dateFault(text, phrase.T("editor.fault.period"))
-		case !ok:
+		case !ok: // screens show it as it was typed, unless it is too long or has the wrong weekday
 			next = signage.Content{}
-			fault = pb.office.dateFault(text, setText(&next.Timing.AsTyped, text, signage.MaxCell))
+			tooLong := setText(&next.Timing.AsTyped, text, signage.MaxCell)
+			fault = pb.office.dateFault(text, tooLong)
 		case pb.office.level < signage.TimingLevel && next.Timing != signage.Timing{}:
 			fault = phrase.T("period.after_upgrade")
 		}
@@ -40,8 +41,10 @@ func (pb *workFields) eventField() {
 		pb.editor.setEvent(next)
 		return fault
 	})
-	b.Text, b.Empty = phrase.T("editor.fact.when"), phrase.T("editor.period_example")
-	b.Half, b.Today = c.Kind != signage.Outage, pb.office.dateOf(pb.office.now).String()
+	b.Text = phrase.T("editor.fact.when")
+	b.Empty = phrase.T("editor.period_example")
+	b.Half = c.Kind != signage.Outage
+	b.Today = pb.office.dateOf(pb.office.now).String()
 	pb.dateHint(b, pb.office.periodInFull(*c))
 }
 
@@ -90,14 +93,16 @@ func (ov *officeView) periodInFull(c signage.Content) phrase.Text {
 }
 
 // setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that.
-// "Until further notice" also replaces an end that was stored earlier, and so does the end of what was open.
+// An end that was stored earlier gives way in two cases: the event now lasts "until further notice", or it was open and
+// now gets its end. For example, an outage was put up for a week, and the editor then learns that it ends tonight.
 func (ed *editor) setEvent(to signage.Content) {
 	p := &ed.work.Post
 	hadEventsEnd := !p.ForEver && !ed.work.Endless && p.Schedule.Until == ed.office.eventEnd(&p.Content)
 	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&p.Content) && !p.HidesOthers()
 	item, isSaved := ed.office.signage.Item(ed.work.Item)
 	getsItsEnd := isSaved && ed.office.eventEnd(&to) != 0 && ed.work.hasProvisionalEnd(item.Post(), ed.office.zone)
-	if (hadEventsEnd || becomesEndless || getsItsEnd) && ed.work.Typed["until"].Text == "" {
+	shouldFollow := hadEventsEnd || becomesEndless || getsItsEnd
+	if shouldFollow && ed.work.Typed["until"].Text == "" {
 		ed.work.EndFollows = true
 		delete(ed.work.Typed, "until")
 	}

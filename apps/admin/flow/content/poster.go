@@ -17,7 +17,9 @@ func isPictorial(k signage.Kind) bool {
 // hideFileTitle keeps a file's name off the screens, and asks for the end that no file tells.
 // If the file gave no name, the cursor stays in the name, which is required.
 func (ed *editor) hideFileTitle() {
-	if c := &ed.work.Post.Content; (isPictorial(c.Kind) || c.Kind == signage.Notice) && ed.office.level >= signage.ContentLevel {
+	c := &ed.work.Post.Content
+	canHideTitle := isPictorial(c.Kind) || c.Kind == signage.Notice
+	if canHideTitle && ed.office.level >= signage.ContentLevel {
 		c.Untitled = true
 		if c.MainTitle() != "" && c.Kind != signage.Map && c.Kind != signage.Gallery {
 			ed.route.focus = "until"
@@ -27,7 +29,9 @@ func (ed *editor) hideFileTitle() {
 
 // titledCheck asks whether a pictorial kind shows its title.
 func (pb *editorPages) titledCheck() {
-	if p := &pb.editor.work.Post; (isPictorial(p.Content.Kind) || p.Content.Untitled) && pb.office.level >= signage.ContentLevel {
+	p := &pb.editor.work.Post
+	canHideTitle := isPictorial(p.Content.Kind) || p.Content.Untitled
+	if canHideTitle && pb.office.level >= signage.ContentLevel {
 		pb.Check("titled", "editor.field.titled", !p.Content.Untitled, func(on bool) {
 			p.Content.Untitled = !on
 			pb.editor.markChanged()
@@ -49,17 +53,20 @@ func (pb *workFields) description(m *signage.Media) {
 	b := pb.paragraph("alt", pb.editor.mainText(&m.Description))
 	b.Hint = phrase.T("editor.description_hint")
 	if pb.editor.work.Post.Content.Kind == signage.Film {
-		b.Text, b.Hint = phrase.T("editor.film_description"), phrase.T("editor.film_description_hint")
+		b.Text = phrase.T("editor.film_description")
+		b.Hint = phrase.T("editor.film_description_hint")
 	}
 }
 
-// descriptionFact tells an approver what stands in for the pictures, or that something has nothing.
+// descriptionFact shows an approver the first picture's description, or says that a description is missing.
 func (pb *itemPages) descriptionFact(c *signage.Content) {
 	if len(c.Media) == 0 || pb.office.level < signage.ContentLevel {
 		return
 	}
 	text := phrase.Words(c.Media[0].Description.Own(c.Main()))
-	if text.Empty() || c.Kind.TakesPictures() && slices.ContainsFunc(c.Media, func(m signage.Media) bool { return m.Description.Own(c.Main()) == "" }) {
+	isUndescribed := func(m signage.Media) bool { return m.Description.Own(c.Main()) == "" }
+	lacksSome := c.Kind.TakesPictures() && slices.ContainsFunc(c.Media, isUndescribed)
+	if text.Empty() || lacksSome {
 		text = phrase.T("editor.no_description")
 	}
 	pb.Fact("editor.fact.alt", text)
@@ -98,7 +105,8 @@ func pictureTitles(files []File) map[string]string {
 // mayBePosters reports whether several pictures that come into the work may be meant as an item each.
 func (w Work) mayBePosters() bool {
 	c := &w.Post.Content
-	return w.Revision == 0 && w.isPlain() && (c.Kind != signage.Notice || c.MainTitle()+c.Text.Own(c.Main()) == "")
+	isWrittenNotice := c.Kind == signage.Notice && c.MainTitle()+c.Text.Own(c.Main()) != ""
+	return w.Revision == 0 && w.isPlain() && !isWrittenNotice
 }
 
 // postersQuestion asks what several pictures that came together are.
@@ -106,7 +114,10 @@ func (pb *editorPages) postersQuestion() {
 	if len(pb.editor.work.Posters) > 0 && len(pb.editor.work.Post.Content.Media) > 1 {
 		pb.Caution(phrase.T("editor.posters_or_gallery"), pb.button("posters", pb.importer.splitIntoPosters), pb.button("one_gallery", func() {
 			c := &pb.editor.work.Post.Content
-			pb.editor.work.Posters, c.Kind, c.Cropped, c.Closes = nil, signage.Gallery, false, false
+			pb.editor.work.Posters = nil
+			c.Kind = signage.Gallery
+			c.Cropped = false
+			c.Closes = false
 			pb.editor.markChanged()
 		}))
 	}
@@ -119,11 +130,16 @@ func (im *importer) splitIntoPosters() {
 	var ids []signage.ItemID
 	for _, one := range slices.Backward(gallery.Post.Content.Media) {
 		w := gallery
-		w.Ref, w.Posters, w.Typed = signage.Ref{Item: im.ids.newID()}, nil, nil
+		w.Ref = signage.Ref{Item: im.ids.newID()}
+		w.Posters = nil
+		w.Typed = nil
 		c := &w.Post.Content
-		c.Kind, c.Title, c.Media = signage.Picture, signage.Words{}, nil
+		c.Kind = signage.Picture
+		c.Title = signage.Words{}
+		c.Media = nil
 		c.Closes = false
-		title := cmp.Or(takeOut(&one.Caption).Own(c.Main()), gallery.Posters[one.File.Sum], gallery.Post.Content.MainTitle())
+		caption := takeOut(&one.Caption)
+		title := cmp.Or(caption.Own(c.Main()), gallery.Posters[one.File.Sum], gallery.Post.Content.MainTitle())
 		im.editor.openEditor(w)
 		im.takeFile(File{Kind: signage.Picture, Title: title, Media: []signage.Media{one}})
 		ids = slices.Insert(ids, 0, w.Item)

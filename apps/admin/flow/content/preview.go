@@ -62,7 +62,8 @@ func (pv *previewer) previewedItem() (signage.Item, bool) {
 		item, _ := pv.sender.earlierEdition(pv.sender.correction)
 		return item, true
 	case erasePlace:
-		return withAllConsentFiles(pv.list.item()), pv.list.item().Post().Content.Kind.TakesPictures() && isUnderConsent(pv.list.item())
+		item := pv.list.item()
+		return withAllConsentFiles(item), item.Post().Content.Kind.TakesPictures() && isUnderConsent(item)
 	}
 	return signage.Item{}, false
 }
@@ -116,10 +117,18 @@ func (pv *previewer) slides(item signage.Item) (all []signage.Slide, shown int) 
 	if pv.route.at() == rowPlace && (pv.editor.work.List == mediaList || slices.Contains(slidePerRow, item.Post().Content.Kind)) {
 		shown = pv.editor.work.Row
 	}
-	if c := &item.Post().Content; (pv.route.at() == rowPlace || pv.route.at() == erasePlace) && c.Kind.TakesPictures() && shown < len(c.Media) { // descriptions may lie between
-		shown = max(0, slices.IndexFunc(all, func(s signage.Slide) bool { return slices.Contains(s.Content.Files(), c.Media[shown].File) }))
+	// On these pages shown counts pictures, whose slides may have descriptions between them.
+	c := &item.Post().Content
+	countsPictures := pv.route.at() == rowPlace || pv.route.at() == erasePlace
+	if countsPictures && c.Kind.TakesPictures() && shown < len(c.Media) {
+		shown = slideWithFile(all, c.Media[shown].File)
 	}
 	return all, min(shown, len(all)-1)
+}
+
+// slideWithFile returns the index of the first slide that shows a file, or zero.
+func slideWithFile(all []signage.Slide, f signage.File) int {
+	return max(0, slices.IndexFunc(all, func(s signage.Slide) bool { return slices.Contains(s.Content.Files(), f) }))
 }
 
 // showVariant turns the preview to the variant that is being written.
@@ -151,7 +160,8 @@ func (pv *previewer) showWaitingPicture(item signage.Item) {
 	waits := func(s signage.Slide) bool {
 		return len(s.Content.Media) > 0 && slices.Contains(files, s.Content.Media[0].File)
 	}
-	pv.slide, pv.turnedFor = max(0, slices.IndexFunc(all, waits)), item.Ref()
+	pv.slide = max(0, slices.IndexFunc(all, waits))
+	pv.turnedFor = item.Ref()
 }
 
 // redraw asks for a new picture if the page's would differ from the last one asked for.
@@ -164,7 +174,7 @@ func (pv *previewer) redraw(item signage.Item) {
 		pv.showWaitingPicture(item)
 	}
 	if pv.route.at() == editPlace && pv.editor.work.Part == languagePart && pv.route.editedField != "" {
-		pv.showVariant() // its first letter makes its slides
+		pv.showVariant() // a translation has slides only once its first letter is typed
 	}
 	pv.requestDraw(item.ID, pv.drawRequest(item))
 }
@@ -176,7 +186,8 @@ func (pv *previewer) requestDraw(id signage.ItemID, want Draw) {
 		return
 	}
 	want.Tag++
-	if id != p.item || want.Plain != p.requested.Plain || want.Screen.ID != p.requested.Screen.ID {
+	isAnotherSubject := id != p.item || want.Plain != p.requested.Plain || want.Screen.ID != p.requested.Screen.ID
+	if isAnotherSubject {
 		p.item = id
 		p.firstTag, p.drawn = want.Tag, Drawn{}
 	}
@@ -192,7 +203,8 @@ func (pv *previewer) forgetErased() {
 	}
 	_, known := pv.office.signage.Item(p.item)
 	gone := func(f signage.File) bool { return !slices.Contains(pv.editor.filesOf(p.item), f) }
-	if !known || p.requested.Slide != nil && slices.ContainsFunc(signage.Content{Media: p.requested.Slide.Content.Media}.Files(), gone) {
+	showsErasedFile := p.requested.Slide != nil && slices.ContainsFunc(p.requested.Slide.Content.Files(), gone)
+	if !known || showsErasedFile {
 		pv.requestDraw("", Draw{})
 	}
 }

@@ -13,6 +13,9 @@ import (
 
 // correction is an edition that only some units have approved, or are about to. The others still show an earlier one,
 // and only a person knows whether that has become false.
+//
+// For example, the town hall corrects the hour of a concert. Until the library approves that, its screen has the wrong
+// hour, so the editor retracts the earlier edition. After a mere change of wording she lets it stay.
 type correction struct {
 	item     signage.Ref
 	draft    *signage.Post
@@ -28,12 +31,16 @@ func correctionBy(command signage.Command, item signage.Item) (correction, bool)
 	switch c := command.(type) {
 	case signage.SaveItem:
 		c.Retracts = true
-		one.draft, one.approved, one.retract = &c.Post, c.For.All(), c
+		one.draft = &c.Post
+		one.approved = c.For.All()
+		one.retract = c
 		wasAsked := item.Draft != nil && slices.Contains(item.Approved.All(), item.Unit) && sameContent(item.Draft, &c.Post)
 		return one, slices.Contains(c.For.All(), item.Unit) && !wasAsked
 	case signage.ApproveItem:
 		c.Retracts = true
-		one.draft, one.approved, one.retract = item.Draft, slices.Concat(item.Approved.All(), c.For.All()), c
+		one.draft = item.Draft
+		one.approved = slices.Concat(item.Approved.All(), c.For.All())
+		one.retract = c
 		return one, slices.Contains(c.For.All(), item.Unit)
 	}
 	return one, false
@@ -62,7 +69,8 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 		}
 		for _, v := range sn.office.screensOf(p.Audience) {
 			if !slices.Contains(c.approved, v.Settings.Unit) {
-				newest, screens = cmp.Or(newest, p), append(screens, v)
+				newest = cmp.Or(newest, p)
+				screens = append(screens, v)
 			}
 		}
 	}
@@ -78,7 +86,8 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 // sendOrAsk sends a command about an item, unless the user must first say whether its earlier edition may stay.
 func (sn *sender) sendOrAsk(command signage.Command, ref signage.Ref, done phrase.Text) {
 	item, _ := sn.office.signage.Item(ref.Item)
-	if c, isCorrection := correctionBy(command, item); isCorrection && !isWordsFirst(command) && sn.office.level >= signage.RetractionLevel {
+	c, isCorrection := correctionBy(command, item)
+	if isCorrection && !isWordsFirst(command) && sn.office.level >= signage.RetractionLevel {
 		if _, names := sn.earlierEdition(c); names != "" {
 			c.done = done
 			sn.correction = c

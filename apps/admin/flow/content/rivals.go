@@ -10,7 +10,7 @@ import (
 
 // rivals are the published items that would hide an item, and those that it would hide.
 type rivals struct {
-	question     string // the question that this answers
+	question     string // the item's ID and settings, for which they were found
 	version      int
 	above, below []signage.ItemID
 }
@@ -31,9 +31,13 @@ func (mo *monitor) findRivals(item signage.Item) {
 	}
 	mo.rivals = rivals{question: question, version: mo.office.version}
 	others := mo.office.signage
-	others.Alerts, others.Items = nil, slices.DeleteFunc(slices.Clone(others.Items), func(i signage.Item) bool {
-		return i.ID == item.ID || i.Live == nil || mo.office.hasEnded(i, i.Live) || i.Live.Class == signage.Fallback ||
-			i.Live.Class == post.Class && i.Live.Priority == post.Priority
+	others.Alerts = nil
+	others.Items = slices.DeleteFunc(slices.Clone(others.Items), func(i signage.Item) bool {
+		if i.ID == item.ID || i.Live == nil || mo.office.hasEnded(i, i.Live) {
+			return true
+		}
+		hasSameRank := i.Live.Class == post.Class && i.Live.Priority == post.Priority
+		return hasSameRank || i.Live.Class == signage.Fallback
 	})
 	if len(others.Items) == 0 || post.Class == signage.Fallback {
 		return
@@ -50,7 +54,8 @@ func (mo *monitor) findRivals(item signage.Item) {
 			}
 		}
 	}
-	mo.rivals.above = slices.DeleteFunc(mo.rivals.above, func(id signage.ItemID) bool { // an ordinary warning only stays beside what hides it
+	// A warning stays on the screen beside whatever hides the item, but does not hide it itself.
+	mo.rivals.above = slices.DeleteFunc(mo.rivals.above, func(id signage.ItemID) bool {
 		other, _ := others.Item(id)
 		return other.Live.Class == signage.Ordinary && other.Live.Priority <= post.Priority
 	})
@@ -70,7 +75,8 @@ func distinctScreens(screens []signage.Screen, items []signage.Item) (all []sign
 	return all
 }
 
-// compare takes two timelines of a time in which an item's own conditions hold.
+// compare notes the rivals in a time when an item is due, from a screen's timelines with and without it. Where the item
+// is missing, what is shown hides it. Where it is shown, it hides what would otherwise be there and is not.
 func (r *rivals) compare(id signage.ItemID, with, without []signage.Period) {
 	for _, p := range with {
 		if !slices.Contains(p.Items, id) {
@@ -79,7 +85,8 @@ func (r *rivals) compare(id signage.ItemID, with, without []signage.Period) {
 		}
 		for _, was := range without {
 			if was.From < p.Until && p.From < was.Until {
-				r.below = union(r.below, slices.DeleteFunc(slices.Clone(was.Items), func(i signage.ItemID) bool { return slices.Contains(p.Items, i) }))
+				hidden := slices.DeleteFunc(slices.Clone(was.Items), func(i signage.ItemID) bool { return slices.Contains(p.Items, i) })
+				r.below = union(r.below, hidden)
 			}
 		}
 	}

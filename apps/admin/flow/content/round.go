@@ -25,7 +25,8 @@ type round struct {
 }
 
 func (sc *scheduler) openRound() {
-	sc.momentText, sc.round = "", round{pendingOrder: sc.round.pendingOrder, isUnsent: sc.round.isUnsent}
+	sc.momentText = ""
+	sc.round = round{pendingOrder: sc.round.pendingOrder, isUnsent: sc.round.isUnsent}
 	sc.route.open(roundPlace)
 }
 
@@ -51,8 +52,10 @@ func (sc *scheduler) planRound() {
 		at = 0
 	}
 	if key := (screenKey{v.ID, cmp.Or(at, sc.office.minute()), sc.office.version}); key != r.key {
-		r.key, r.turns = key, sc.office.signage.Round(sc.office.queryOn(v, cmp.Or(at, sc.office.now)))
-		if r.turn >= len(r.turns) || r.turns[r.turn].Item != sc.list.chosen || r.slide >= len(r.turns[r.turn].Slides) {
+		r.key = key
+		r.turns = sc.office.signage.Round(sc.office.queryOn(v, cmp.Or(at, sc.office.now)))
+		isStillThere := r.turn < len(r.turns) && r.turns[r.turn].Item == sc.list.chosen && r.slide < len(r.turns[r.turn].Slides)
+		if !isStillThere {
 			sc.showTurn(r.turnOf(sc.list.chosen))
 		}
 	}
@@ -115,12 +118,14 @@ func (sc *scheduler) nextSlide() {
 
 // moveTurn puts an item in another's place. Those that are not on now keep theirs.
 func (sc *scheduler) moveTurn(id signage.ItemID, to int) {
-	once, v := sc.round.withoutRepeats(), sc.roundScreen()
+	once := sc.round.withoutRepeats()
+	v := sc.roundScreen()
 	on := builder.Map(once, func(t signage.Turn) signage.ItemID { return t.Item })
 	if to < 0 || to >= len(on) || !slices.Contains(on, id) {
 		return
 	}
-	order := append(slices.DeleteFunc(on, func(id signage.ItemID) bool { return slices.Contains(v.Order, id) }), v.Order...)
+	unordered := slices.DeleteFunc(on, func(id signage.ItemID) bool { return slices.Contains(v.Order, id) })
+	order := append(unordered, v.Order...) // screens show first what their order does not name
 	move(order, slices.Index(order, id), slices.Index(order, once[to].Item))
 	sc.list.choose(id, false)
 	sc.reorder(order[:min(len(order), signage.MaxItems)])
@@ -135,7 +140,8 @@ func move[T any](list []T, from, to int) {
 
 func (sc *scheduler) reorder(order []signage.ItemID) {
 	r := &sc.round
-	r.pendingOrder, r.isUnsent = signage.OrderRound{Screen: r.key.screen, Items: order}, true
+	r.pendingOrder = signage.OrderRound{Screen: r.key.screen, Items: order}
+	r.isUnsent = true
 	r.playingSince = 0
 	sc.office.version++
 }
@@ -146,7 +152,8 @@ func (sc *scheduler) sendOrder() {
 	if r.pendingOrder.Screen == "" || sc.route.nav.Busy() {
 		return
 	}
-	if takeOut(&r.isUnsent) {
+	if r.isUnsent {
+		r.isUnsent = false
 		sc.sender.send(r.pendingOrder, signage.Ref{}, phrase.T("editor.line_ordered"))
 	}
 	if !sc.route.nav.Busy() {
@@ -156,7 +163,9 @@ func (sc *scheduler) sendOrder() {
 }
 
 func (pb *schedulePages) roundPage() {
-	if pb.noScreens() {
+	pb.Escape(pb.route.back)
+	if len(pb.office.signage.Screens) == 0 {
+		pb.noScreensNote()
 		return
 	}
 	pb.Page.Share, pb.Page.Focus = 0.58, "round"
@@ -225,7 +234,8 @@ func (pb *schedulePages) player() {
 	at := r.turns[:r.turn].Length() + signage.Turn{Slides: r.turns[r.turn].Slides[:r.slide]}.Length()
 	play := pb.button("play", func() { r.playingSince = pb.office.now })
 	if r.playingSince != 0 {
-		at, play = at+pb.office.now.Since(r.playingSince), pb.button("pause", func() { r.playingSince = 0 })
+		at += pb.office.now.Since(r.playingSince)
+		play = pb.button("pause", func() { r.playingSince = 0 })
 	}
 	caption := phrase.Words(phrase.Stopwatch(at) + " / " + phrase.Stopwatch(r.turns.Length()))
 	pb.Add(page.Block{

@@ -67,8 +67,10 @@ func (pb *rowPages) rows(l listing) {
 	rows := make([]page.Row, l.count)
 	for i := range rows {
 		rows[i] = l.row(i)
-		rows[i].ID, rows[i].Order = strconv.Itoa(i), int64(i)
-		rows[i].Cells, rows[i].Detail = builder.Cells(rows[i].Detail), phrase.Text{}
+		rows[i].ID = strconv.Itoa(i)
+		rows[i].Order = int64(i)
+		rows[i].Cells = builder.Cells(rows[i].Detail)
+		rows[i].Detail = phrase.Text{}
 	}
 	const maxUnscrolled = 8
 	pb.Table(l.id, rows, func(i int) { pb.editor.openRow(l, i) }, "editor.row."+l.id, "editor.details").Whole = l.count <= maxUnscrolled
@@ -89,7 +91,8 @@ func (ed *editor) openRow(l listing, i int) {
 // listing returns the listing whose row is open.
 func (pb *rowPages) listing() (listing, bool) {
 	all := pb.listings()
-	if i := slices.IndexFunc(all, func(l listing) bool { return l.id == pb.editor.work.List && pb.editor.work.Row < l.count }); i >= 0 {
+	isOpen := func(l listing) bool { return l.id == pb.editor.work.List && pb.editor.work.Row < l.count }
+	if i := slices.IndexFunc(all, isOpen); i >= 0 {
 		return all[i], true
 	}
 	return listing{}, false
@@ -120,7 +123,11 @@ func (pb *rowPages) rowPage() {
 	}), "")
 	if l.add != nil && l.count < l.maxCount {
 		pb.FooterButton(pb.Button("add_next", phrase.T("editor.add."+l.id), func() {
-			if !pb.editor.work.Fresh && pb.editor.finishRow(l) {
+			if pb.editor.work.Fresh { // the open row is still blank
+				return
+			}
+			isFinished := pb.editor.finishRow(l)
+			if isFinished {
 				pb.editor.addRow(l)
 			}
 		}), newKey)
@@ -128,7 +135,8 @@ func (pb *rowPages) rowPage() {
 		pb.FooterButton(pb.buttonIf(false, "add_next", "editor.add."+l.id, nil), newKey)
 	} else {
 		pb.FooterButton(pb.buttonIf(i+1 < l.count, "next_slide", "editor.do.next_slide", func() {
-			if pb.editor.finishRow(l) {
+			isFinished := pb.editor.finishRow(l)
+			if isFinished {
 				pb.editor.openRow(l, i+1)
 			}
 		}), newKey)
@@ -196,7 +204,9 @@ func (ed *editor) finishRow(l listing) bool {
 // closeRow forgets how the row's fields were typed, and the translations: their rows may have moved.
 func (ed *editor) closeRow() {
 	maps.DeleteFunc(ed.work.Typed, func(id string, t Typing) bool {
-		return t.List != "" || id == contactLines && t.Fault.Empty() || strings.HasPrefix(id, "translated")
+		isOfRow := t.List != ""
+		isReadContacts := id == contactLines && t.Fault.Empty() // their box is written anew from the rows
+		return isOfRow || isReadContacts || strings.HasPrefix(id, "translated")
 	})
 	list := ed.work.List
 	ed.work.List, ed.work.Row = "", 0

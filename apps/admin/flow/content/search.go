@@ -75,7 +75,9 @@ func (ps *parts) onOpen(hit string) {
 	case rowHit:
 		ps.list.pickRow(id)
 	case overdueHit:
-		ps.list.unit, ps.list.shownGroup, ps.list.chosen = plan.AnyUnit, overdueGroup, ""
+		ps.list.unit = plan.AnyUnit
+		ps.list.shownGroup = overdueGroup
+		ps.list.chosen = ""
 	case kindHit:
 		ps.editor.beginItem(signage.Kind(id))
 	case string(roundPlace) + ":":

@@ -49,6 +49,7 @@ type undoable struct {
 	notice    phrase.Text // the notice about it, which gets the button
 }
 
+// onSucceeded tells the user that her command is done, leaves its page, and remembers how to undo it.
 func (sv *saver) onSucceeded(s job) {
 	switch c := s.command.(type) {
 	case signage.OrderRound, queue.RemoveEntry:
@@ -92,7 +93,9 @@ func (sv *saver) onSaved(s job, post *signage.Post) (shown bool) {
 	shown = s.by == sv.office.owner && sv.editor.work.Item == s.item.Item
 	w, found := sv.unsaved.drafts.find(s.by, s.item.Item)
 	w.Post.Reinstates = post.Reinstates // answered on the way, and not typed
-	if _, faulty := w.fault(); !found || !faulty && samePost(&w.Post, post) {
+	_, faulty := w.fault()
+	isAllSaved := !faulty && samePost(&w.Post, post)
+	if !found || isAllSaved {
 		sv.unsaved.forget(s.by, s.item.Item)
 		return shown
 	}
@@ -109,7 +112,8 @@ func (ed *editor) conflictingItem() (signage.Item, bool) {
 	item, known := ed.office.signage.Item(ed.work.Item)
 	job, busy := ed.route.nav.Job()
 	mine := busy && job.item.Item == item.ID
-	return item, known && !mine && item.Revision > ed.work.Revision && !samePost(item.Post(), &ed.work.Post)
+	hasNewerRevision := known && item.Revision > ed.work.Revision
+	return item, hasNewerRevision && !mine && !samePost(item.Post(), &ed.work.Post)
 }
 
 // saveCommand returns the command that saves the work in the editor.
@@ -147,8 +151,7 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.showWrongField(wrong)
 	case isEntry && phase == signage.Published:
 		sv.saveClosure(entry)
-	case phase != signage.Draft && (sv.editor.work.awaitsEnd() ||
-		sv.editor.work.inheritsEnd(item, sv.office.now) && sv.route.at() != endPlace && sv.route.at() != versionsPlace):
+	case phase != signage.Draft && sv.mustAskForEnd(item):
 		sv.askForEnd()
 	case phase != signage.Draft && sv.route.at() != versionsPlace && len(sv.editor.variantsLeftBehind()) > 0:
 		sv.route.open(editPlace) // so that "Back" leads past the question about the end
@@ -156,11 +159,13 @@ func (sv *saver) save(phase signage.Phase) {
 	default:
 		c := sv.editor.saveCommand(phase)
 		done := sv.office.doneText(sv.office.saveID(c, string(phase)), p)
-		if phase != signage.Published && c.For == nil && !c.WordsFirst && item.Live != nil && !sv.office.hasEnded(item, item.Live) {
+		publishesNothing := phase != signage.Published && c.For == nil && !c.WordsFirst
+		if publishesNothing && item.Live != nil && !sv.office.hasEnded(item, item.Live) {
 			done = sv.office.sentences(done, phrase.T("editor.earlier_stays"))
 		}
 		// Of several dropped files only the first opens, and the others are easily taken for published.
-		if waiting := sv.editor.waitingText(builder.Map(sv.unsaved.drafts[sv.office.owner], func(w Work) signage.ItemID { return w.Item })); !waiting.Empty() {
+		unsaved := builder.Map(sv.unsaved.drafts[sv.office.owner], func(w Work) signage.ItemID { return w.Item })
+		if waiting := sv.editor.waitingText(unsaved); !waiting.Empty() {
 			done = sv.office.sentences(done, waiting)
 		}
 		if q := (cancelform.NewDate{Save: c, Done: done}); phase != signage.Draft && q.IsNeeded(sv.office.announced) {
@@ -170,6 +175,15 @@ func (sv *saver) save(phase signage.Phase) {
 		}
 		sv.sender.sendOrAsk(c, c.Ref, done)
 	}
+}
+
+// mustAskForEnd reports whether the work has no end yet, or only inherits one that the user has not been asked about.
+func (sv *saver) mustAskForEnd(item signage.Item) bool {
+	if sv.editor.work.awaitsEnd() {
+		return true
+	}
+	wasAsked := sv.route.at() == endPlace || sv.route.at() == versionsPlace
+	return sv.editor.work.inheritsEnd(item, sv.office.now) && !wasAsked
 }
 
 // unfitField names what a post needs before it can be published, or returns "".
@@ -193,7 +207,9 @@ func (sv *saver) unfitField(p *signage.Post) string {
 // event, mending the end would hang up an invitation with the wrong date.
 func (sv *saver) endedField(p *signage.Post) string {
 	at := cmp.Or(p.Content.At, p.Content.Until)
-	if at != 0 && at <= sv.office.now && (p.Content.Kind == signage.Countdown || p.Schedule.Until == sv.office.eventEnd(&p.Content)) {
+	isPast := at != 0 && at <= sv.office.now
+	endFollowsEvent := p.Content.Kind == signage.Countdown || p.Schedule.Until == sv.office.eventEnd(&p.Content)
+	if isPast && endFollowsEvent {
 		return "past"
 	}
 	return "ended"

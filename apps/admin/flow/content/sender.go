@@ -23,5 +23,7 @@ type senderState struct {
 // send sends a command about an item. done is said when it has succeeded.
 func (sn *sender) send(c office.Command, item signage.Ref, done phrase.Text) {
 	sn.unsaved.keep()
-	sn.out.intents = append(sn.out.intents, sn.route.nav.Send(job{c, sn.office.owner, item, done, sn.route.nav.Contains(editPlace)}, c)...)
+	awaited := job{command: c, by: sn.office.owner, item: item, notice: done, isOfWork: sn.route.nav.Contains(editPlace)}
+	intents := sn.route.nav.Send(awaited, c)
+	sn.out.intents = append(sn.out.intents, intents...)
 }

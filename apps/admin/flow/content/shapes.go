@@ -38,12 +38,14 @@ func (pv *previewer) shapes(item signage.Item) (all []signage.Screen) {
 
 // counterpart returns the slide that comes nearest to one of another screen.
 func counterpart(to signage.Slide, among []signage.Slide) signage.Slide {
+	isPicturePage := to.Content.Kind != signage.Notice && to.Content.Kind.TakesPictures() && len(to.Content.Media) > 0
 	best := among[0]
 	for _, s := range among {
 		if s.Variant != to.Variant {
 			continue
 		}
-		if (s.Content.Kind.HasPages() || to.Content.Kind != signage.Notice && to.Content.Kind.TakesPictures() && len(to.Content.Media) > 0) && slices.Equal(s.Content.Media, to.Content.Media) {
+		isKnownByPicture := s.Content.Kind.HasPages() || isPicturePage
+		if isKnownByPicture && slices.Equal(s.Content.Media, to.Content.Media) {
 			return s
 		}
 		if s.Page <= to.Page {
@@ -103,7 +105,8 @@ func (pb *previewPane) enlargedPage() {
 }
 
 func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
-	shapes, drawn := pb.preview.shapes(item), pb.preview.drawn
+	shapes := pb.preview.shapes(item)
+	drawn := pb.preview.drawn
 	b := page.Block{Kind: page.Photos, ID: "preview", Text: titleOf(item.Post())}
 	if stored, _ := pb.office.signage.Item(item.ID); stored.IsCancelled(item.Post()) { // a screen reader cannot see the band
 		b.Text = pb.office.sentences(phrase.T("calloff.status"), b.Text)
@@ -118,7 +121,8 @@ func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
 		}
 		row.Image = orBlank(row.Image, v)
 		if len(shapes) > 1 {
-			row.Text, row.Warn = phrase.Words(pb.office.screenName(v)), slices.ContainsFunc(drawn.Problems, func(p Problem) bool { return p.Screen == v.ID })
+			row.Text = phrase.Words(pb.office.screenName(v))
+			row.Warn = slices.ContainsFunc(drawn.Problems, func(p Problem) bool { return p.Screen == v.ID })
 		}
 		b.Rows = append(b.Rows, row)
 	}

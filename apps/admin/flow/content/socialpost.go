@@ -24,9 +24,14 @@ func (im *importer) takePasted(before, after string) string {
 	c := &im.editor.work.Post.Content
 	pasted = linkInText.ReplaceAllStringFunc(plaintext.WithoutEmoji(pasted), func(link string) string {
 		link = withoutTrackers(link)
-		parsed, err := url.Parse(withScheme(link))
-		if err != nil || c.Link+im.editor.work.Typed["link"].Text != "" || !webAddress.MatchString(withScheme(link)) ||
-			!setText(&c.Link, withScheme(link), signage.MaxLink).Empty() {
+		address := withScheme(link)
+		parsed, err := url.Parse(address)
+		hasLink := c.Link != "" || im.editor.work.Typed["link"].Text != ""
+		if err != nil || hasLink || !webAddress.MatchString(address) {
+			return link
+		}
+		fault := setText(&c.Link, address, signage.MaxLink)
+		if !fault.Empty() {
 			return link
 		}
 		delete(im.editor.work.Typed, "link")
@@ -41,8 +46,9 @@ func (im *importer) takePasted(before, after string) string {
 // awaitsPost reports whether the editor shows the common form, with no text yet.
 func (im *importer) awaitsPost() bool {
 	c := &im.editor.work.Post.Content
-	return im.route.nav.Current() == editPlace && im.editor.work.Part == contentPart && c.Kind.TakesPictures() &&
-		c.Text.Own(c.Main())+im.editor.work.Typed["text"].Text == ""
+	showsContent := im.route.nav.Current() == editPlace && im.editor.work.Part == contentPart
+	hasText := c.Text.Own(c.Main()) != "" || im.editor.work.Typed["text"].Text != ""
+	return showsContent && c.Kind.TakesPictures() && !hasText
 }
 
 // askForLines reads the clipboard when several words fill the title at once, because that field joins pasted lines.
@@ -79,11 +85,15 @@ func (im *importer) pastePost(text string) bool {
 	c := &im.editor.work.Post.Content
 	text = tidyLines(im.takePasted("", plaintext.Unstyled(text)))
 	first, rest, _ := strings.Cut(text, "\n")
-	if c.MainTitle()+im.editor.work.Typed["title"].Text == "" && setText(im.editor.mainText(&c.Title), first, signage.MaxTitle).Empty() {
-		delete(im.editor.work.Typed, "title")
-		text = strings.TrimSpace(rest)
+	if c.MainTitle() == "" && im.editor.work.Typed["title"].Text == "" {
+		tooLong := setText(im.editor.mainText(&c.Title), first, signage.MaxTitle)
+		if tooLong.Empty() {
+			delete(im.editor.work.Typed, "title")
+			text = strings.TrimSpace(rest)
+		}
 	}
-	im.editor.work.Typed["text"] = Typing{text, setText(im.editor.mainText(&c.Text), text, im.editor.maxOwnText()), im.editor.work.Position}
+	fault := setText(im.editor.mainText(&c.Text), text, im.editor.maxOwnText())
+	im.editor.work.Typed["text"] = Typing{text, fault, im.editor.work.Position}
 	im.editor.markChanged()
 	return true
 }

@@ -122,10 +122,13 @@ func (pb *sourcePages) sourceSaver(source signage.Source) func(signage.Origin) {
 
 func (ed *editor) setSource(id signage.SourceID) {
 	c := &ed.work.Post.Content
-	if c.Source == "" && id != "" && c.Kind == signage.News && ed.office.level >= signage.ContentLevel {
+	getsFirstSource := c.Source == "" && id != ""
+	if getsFirstSource && c.Kind == signage.News && ed.office.level >= signage.ContentLevel {
 		c.NewsDays = cmp.Or(c.NewsDays, defaultNewsDays)
 	}
-	if id != "" && c.MainTitle()+ed.work.Typed["title"].Text == "" && (c.Kind == signage.News || c.Kind == signage.Events) {
+	lacksTitle := c.MainTitle() == "" && ed.work.Typed["title"].Text == ""
+	isNamedByKind := c.Kind == signage.News || c.Kind == signage.Events
+	if id != "" && lacksTitle && isNamedByKind {
 		*ed.mainText(&c.Title) = sayFor(c, kindName(c.Kind))
 		delete(ed.work.Typed, "title")
 	}
@@ -135,12 +138,14 @@ func (ed *editor) setSource(id signage.SourceID) {
 
 func (pb *sourcePages) newsDays(stories []signage.Story) {
 	days := &pb.editor.work.Post.Content.NewsDays
-	pb.Select("news_days", "feeds.field_days", workOptions(pb.editor, *days, builder.Setter(days), func(n int) phrase.Text {
+	name := func(n int) phrase.Text {
 		if n == 0 {
 			return phrase.T("feeds.any_age")
 		}
 		return phrase.T("feeds.days", "Days", strconv.Itoa(n))
-	}, 7, 14, defaultNewsDays, 90, 0))
+	}
+	options := workOptions(pb.editor, *days, builder.Setter(days), name, 7, 14, defaultNewsDays, 90, 0)
+	pb.Select("news_days", "feeds.field_days", options)
 	shown := func(v signage.Story) bool {
 		return v.At == 0 || pb.office.now.Since(v.At) < time.Duration(*days)*24*time.Hour
 	}

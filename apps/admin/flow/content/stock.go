@@ -44,7 +44,9 @@ const (
 func (sk *stock) checkFiles() {
 	writes := sk.office.win.Forbids(signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}) == nil
 	key := fileCheckKey{writes, sk.office.now.Time().Truncate(checkPeriod)}
-	if !sk.office.win.Current || sk.office.plan.Revision == 0 || sk.isChecking || key == sk.lastCheck && isSameSlice(sk.office.signage.Items, sk.items) {
+	knowsOffice := sk.office.win.Current && sk.office.plan.Revision != 0
+	isChecked := key == sk.lastCheck && isSameSlice(sk.office.signage.Items, sk.items)
+	if !knowsOffice || sk.isChecking || isChecked {
 		return
 	}
 	sk.lastCheck, sk.items = key, sk.office.signage.Items

@@ -51,6 +51,7 @@ func writeCueTime(millis int) string {
 	return phrase.Stopwatch(time.Duration(millis)*time.Millisecond) + strings.TrimRight(fmt.Sprintf(",%03d", millis%1000), ",0")
 }
 
+// cueTime matches a time such as "1:05,25". Its groups are the minutes, the seconds and their fraction.
 const cueTime = `(\d{1,4}):([0-5]\d)(?:[,.](\d{1,3}))?`
 
 var typedCue = regexp.MustCompile(`^` + cueTime + ` ?[-–—] ?` + cueTime + ` (.*[^ |].*)$`)
@@ -62,7 +63,8 @@ func readCues(text string) (cues []signage.Cue, fault phrase.Text) {
 		}
 		var c signage.Cue
 		if m := typedCue.FindStringSubmatch(line); m != nil {
-			c = signage.Cue{From: readCueTime(m[1:4]), Until: readCueTime(m[4:7]), Text: tidyLines(strings.ReplaceAll(m[7], "|", "\n"))}
+			from, until, words := m[1:4], m[4:7], m[7]
+			c = signage.Cue{From: readCueTime(from), Until: readCueTime(until), Text: tidyLines(strings.ReplaceAll(words, "|", "\n"))}
 		}
 		switch {
 		case c.From >= c.Until:
@@ -77,14 +79,16 @@ func readCues(text string) (cues []signage.Cue, fault phrase.Text) {
 	return cues, phrase.Text{}
 }
 
+// readCueTime turns the groups of cueTime into milliseconds.
 func readCueTime(parts []string) int {
 	minutes, _ := strconv.Atoi(parts[0])
-	millis, _ := strconv.Atoi(parts[1] + (parts[2] + "000")[:3])
-	return 60_000*minutes + millis
+	seconds, _ := strconv.Atoi(parts[1])
+	millis, _ := strconv.Atoi((parts[2] + "000")[:3]) // ",25" is 250
+	return 60_000*minutes + 1000*seconds + millis
 }
 
-// attachSubtitles gives each file of subtitles to the film that came with it. If none did, it becomes a film
-// without pictures, the first file, which the open film then takes.
+// attachSubtitles gives each file of subtitles to the film that came with it; of several, a Polish one wins. If no film
+// came but one is open in the editor, the subtitles are put first, as a film without media, so that the open one takes them.
 func (im *importer) attachSubtitles(files []File, open signage.Content) []File {
 	files = slices.Clone(files)
 	remark := func(f *File, key string) { f.Remarks = append(slices.Clip(f.Remarks), phrase.T(key)) }
@@ -120,7 +124,9 @@ func (im *importer) attachSubtitles(files []File, open signage.Content) []File {
 	if served[&opened] {
 		return slices.Insert(files, 0, opened)
 	}
-	if len(open.Subtitles) > 0 && len(open.Media) > 0 && len(films) > 0 && len(films[0].Subtitles) == 0 {
+	isOpenSubtitled := len(open.Subtitles) > 0 && len(open.Media) > 0
+	newFilmHasNone := len(films) > 0 && len(films[0].Subtitles) == 0
+	if isOpenSubtitled && newFilmHasNone {
 		remark(films[0], "subtitles.kept")
 	}
 	return files

@@ -30,7 +30,8 @@ func (te *tableEditor) grid() signage.Grid {
 }
 
 func cloneCells(g signage.Grid) signage.Grid {
-	g.Header, g.Rows = slices.Clone(g.Header), builder.Map(g.Rows, slices.Clone)
+	g.Header = slices.Clone(g.Header)
+	g.Rows = builder.Map(g.Rows, slices.Clone)
 	return g
 }
 
@@ -54,7 +55,8 @@ func renameColumn(g *signage.Grid, n int, text string) phrase.Text {
 	before := meaning.Distinct(g.Header)
 	fault := setText(&g.Header[n], text, signage.MaxCell)
 	column := following(upTo(len(before)-1), before, meaning.Distinct(g.Header))
-	g.Reading.Labels, g.Reading.Series = column(g.Reading.Labels), builder.Map(g.Reading.Series, column)
+	g.Reading.Labels = column(g.Reading.Labels)
+	g.Reading.Series = builder.Map(g.Reading.Series, column)
 	return fault
 }
 
@@ -68,7 +70,8 @@ type column struct {
 func (te *tableEditor) allColumns() (all []column) {
 	g := te.grid()
 	for i, name := range g.Header {
-		all = append(all, column{table.Column{Name: name, Cells: builder.Map(g.Rows, func(cells []string) string { return cells[i] })}, true})
+		cells := builder.Map(g.Rows, func(row []string) string { return row[i] })
+		all = append(all, column{Column: table.Column{Name: name, Cells: cells}, shown: true})
 	}
 	for _, c := range te.editor.work.Spare {
 		all = slices.Insert(all, min(c.Place, len(all)), column{Column: c})
@@ -79,7 +82,8 @@ func (te *tableEditor) allColumns() (all []column) {
 // setColumns is the reverse of allColumns.
 func (te *tableEditor) setColumns(all []column) {
 	te.editGrid(func(g *signage.Grid) {
-		g.Header, g.Rows = nil, make([][]string, len(g.Rows))
+		g.Header = nil
+		g.Rows = make([][]string, len(g.Rows))
 		te.editor.work.Spare = nil
 		for place, c := range all {
 			c.Place = place
@@ -113,7 +117,8 @@ func (pb *tableControls) columnChoice() {
 }
 
 func (te *tableEditor) tickColumn(i int) {
-	all, shown := te.allColumns(), len(te.editor.work.Post.Content.Data.Table.Header)
+	all := te.allColumns()
+	shown := len(te.editor.work.Post.Content.Data.Table.Header)
 	switch {
 	case !te.editor.work.Typed[tableLines].Fault.Empty(): // writing the lines anew would lose it
 		te.route.nav.Warn(phrase.T("editor.line_mend"))

@@ -41,11 +41,14 @@ func (im *importer) pasteCells(text string) bool {
 
 // takeTable reads a file's table into the work. had is the table that it replaces, whose shape and columns stay.
 func (te *tableEditor) takeTable(f File, had signage.Grid) {
-	before, replaces := te.editor.work.file.found, len(had.Rows) > 0
+	before := te.editor.work.file.found
+	replaces := len(had.Rows) > 0
 	ownText := replaces && (te.editor.work.file.ownText || len(before.Grid.Rows) == 0)
-	te.editor.work.Spare, te.editor.work.file = nil, tableFile{book: f.Book, replaces: replaces, ownText: ownText}
+	te.editor.work.Spare = nil
+	te.editor.work.file = tableFile{book: f.Book, replaces: replaces, ownText: ownText}
 	if len(f.Book) > 0 {
-		te.editor.work.file.found = table.Table{Title: before.Title, Text: before.Text, Below: before.Below} // they go with the table that they came with
+		// The earlier file's lines are kept, so that readTable can tell them from the editor's own words.
+		te.editor.work.file.found = table.Table{Title: before.Title, Text: before.Text, Below: before.Below}
 		te.readTable(signage.Reading{TopLine: had.Reading.TopLine}, !replaces, had)
 	}
 }
@@ -58,9 +61,12 @@ func (te *tableEditor) rereadTable(r signage.Reading) {
 	if read := te.editor.work.file.found.Grid; r.Sheet == read.Outline.Sheet && r.HeadingRow == read.Reading.HeadingRow {
 		had = te.grid()
 	}
-	te.readTable(r, c.Kind == kind && c.Shape == shape, had)
+	wasSuggested := c.Kind == kind && c.Shape == shape
+	te.readTable(r, wasSuggested, had)
 }
 
+// readTable fills the work from its file. With suggest, the table also chooses the work's kind and shape. had is an
+// earlier table, whose choice of columns stays.
 func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Grid) {
 	w, c := &te.editor.work, &te.editor.work.Post.Content
 	r.Level = te.office.level
@@ -81,8 +87,12 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 	}
 	if !te.supportsTypedTables() {
 		te.narrowTable()
-	} else if kind, shape := meaning.Shape(found.Grid); suggest && (shape != signage.Bars || c.Shape == signage.Progress || c.Shape == signage.League) {
-		c.Kind, c.Shape = kind, shape
+	} else if suggest {
+		kind, shape := meaning.Shape(found.Grid)
+		hadSpecialShape := c.Shape == signage.Progress || c.Shape == signage.League
+		if shape != signage.Bars || hadSpecialShape {
+			c.Kind, c.Shape = kind, shape
+		}
 	}
 	te.keepColumns(had)
 	te.dropUnfitShape()
@@ -116,7 +126,8 @@ func (te *tableEditor) keepColumns(had signage.Grid) {
 	if kept == nil {
 		return
 	}
-	room, omitted := te.maxColumns(), []string(nil)
+	room := te.maxColumns()
+	var omitted []string
 	for i, c := range all {
 		all[i].shown = kept[i] && room > 0
 		if all[i].shown {
@@ -128,13 +139,15 @@ func (te *tableEditor) keepColumns(had signage.Grid) {
 	te.setColumns(all)
 	te.editGrid(func(g *signage.Grid) {
 		g.Omitted.Columns = omitted
-		g.Reading.Labels, g.Reading.Series = had.Reading.Labels, table.Renamed(had.Reading.Series, g.Header)
+		g.Reading.Labels = had.Reading.Labels
+		g.Reading.Series = table.Renamed(had.Reading.Series, g.Header)
 	})
 }
 
 // titleOffer offers the title of a file that has replaced the item's table.
 func (pb *tableControls) titleOffer() {
-	c, title := &pb.editor.work.Post.Content, pb.editor.work.file.found.Title
+	c := &pb.editor.work.Post.Content
+	title := pb.editor.work.file.found.Title
 	if pb.editor.work.file.replaces && len(c.Unsaid(title, c.Main())) > 0 {
 		pb.Caution(phrase.T("table.form.other_title", "Title", title), pb.Button("table_title", phrase.T("table.form.take_title"), func() {
 			*pb.editor.mainText(&c.Title) = title
@@ -161,11 +174,13 @@ func (te *tableEditor) unsaidLines() (notes []signage.Note) {
 
 // narrowTable keeps as spare the columns that an office below signage.ContentLevel has no room for.
 func (te *tableEditor) narrowTable() {
-	all, fit := te.allColumns(), meaning.Fitting(te.grid(), signage.MaxColumns)
+	all := te.allColumns()
+	fit := meaning.Fitting(te.grid(), signage.MaxColumns)
 	n := 0
 	for i, c := range all {
 		if c.shown {
-			all[i].shown, n = slices.Contains(fit, n), n+1
+			all[i].shown = slices.Contains(fit, n)
+			n++
 		}
 	}
 	te.setColumns(all)
@@ -174,5 +189,8 @@ func (te *tableEditor) narrowTable() {
 // isEditedByHand reports whether reading the file again would undo something.
 func (te *tableEditor) isEditedByHand() bool {
 	g, read := te.grid(), te.editor.work.file.found.Grid
-	return len(read.Rows) > 0 && te.supportsTypedTables() && !(reflect.DeepEqual(g.Rows, read.Rows) && slices.Equal(g.Header, read.Header))
+	if len(read.Rows) == 0 || !te.supportsTypedTables() {
+		return false
+	}
+	return !reflect.DeepEqual(g.Rows, read.Rows) || !slices.Equal(g.Header, read.Header)
 }

@@ -30,22 +30,7 @@ type tableControls struct {
 // tableForm is the editor's part for a table or a chart: its shape, what was guessed, and its cells.
 func (pb *tableControls) tableForm() {
 	g, shown := pb.tables.grid(), pb.tables.shownGrid()
-	tableform.TopLine(pb.Builder, topLineOf(&pb.editor.work.Post.Content), func(h signage.Heads) {
-		r := g.Reading
-		switch {
-		case !pb.editor.work.Typed[tableLines].Fault.Empty(): // writing the lines anew would lose it
-			pb.route.nav.Warn(phrase.T("editor.line_mend"))
-		case pb.editor.work.answerTopLine(h, pb.office.level):
-			pb.editor.markChanged()
-		case len(pb.editor.work.file.book) == 0 || pb.tables.isEditedByHand():
-			pb.route.nav.Warn(phrase.T("topline.full"))
-		default: // the reader knows which row gives way
-			r.TopLine.Heads = h
-			pb.tables.rereadTable(r)
-			pb.editor.work.moveTopLineInWords(r.TopLine.Text, pb.office.level)
-			pb.editor.markChanged()
-		}
-	})
+	tableform.TopLine(pb.Builder, topLineOf(&pb.editor.work.Post.Content), func(h signage.Heads) { pb.onTopLineAnswer(g.Reading, h) })
 	pb.titleOffer()
 	pb.sources.sourceQuestions(pb.editor.work.Post.Content.Source)
 	pb.shapeChoice(shown)
@@ -70,6 +55,26 @@ func (pb *tableControls) tableForm() {
 		pb.columnOpener()
 	}
 	pb.sources.sourceChoice()
+}
+
+// onTopLineAnswer takes the editor's answer about what the line above the table heads.
+func (pb *tableControls) onTopLineAnswer(r signage.Reading, h signage.Heads) {
+	if !pb.editor.work.Typed[tableLines].Fault.Empty() { // writing the lines anew would lose what she has typed
+		pb.route.nav.Warn(phrase.T("editor.line_mend"))
+		return
+	}
+	hadRoom := pb.editor.work.answerTopLine(h, pb.office.level)
+	switch {
+	case hadRoom:
+		pb.editor.markChanged()
+	case len(pb.editor.work.file.book) == 0 || pb.tables.isEditedByHand():
+		pb.route.nav.Warn(phrase.T("topline.full"))
+	default: // the table is full, and the file's reader knows which row gives way
+		r.TopLine.Heads = h
+		pb.tables.rereadTable(r)
+		pb.editor.work.moveTopLineInWords(r.TopLine.Text, pb.office.level)
+		pb.editor.markChanged()
+	}
 }
 
 // tableTexts adds the texts above and below a table. Both come before a file's cells, so that its private remark is seen.
@@ -143,7 +148,8 @@ func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 		var confirm []screen.Item
 		answers.Reading, answers.Set = source.Reading, nil
 		if saveSource != nil {
-			answers.Set, confirm = save, append(confirm, pb.Button("table_seen", phrase.T("table.form.seen"), func() { save(source.Reading) }))
+			answers.Set = save
+			confirm = append(confirm, pb.Button("table_seen", phrase.T("table.form.seen"), func() { save(source.Reading) }))
 		}
 		if source.Reshaped() {
 			pb.Caution(phrase.T("table.form.reshaped"), confirm...)
@@ -174,7 +180,10 @@ func (pb *tableControls) setReading(r signage.Reading) {
 // dropUnfitShape drops a shape or a highlight that a new table does not bear out.
 func (te *tableEditor) dropUnfitShape() {
 	c, g := &te.editor.work.Post.Content, te.shownGrid()
-	if _, _, paired := meaning.Progress(g); c.Shape == signage.Progress && !paired || c.Shape == signage.League && meaning.Points(g) < 0 {
+	_, _, paired := meaning.Progress(g)
+	isUnfitProgress := c.Shape == signage.Progress && !paired
+	isUnfitLeague := c.Shape == signage.League && meaning.Points(g) < 0
+	if isUnfitProgress || isUnfitLeague {
 		c.Shape = signage.Bars
 	}
 	if !slices.Contains(meaning.RowNames(g), c.Highlight) {
@@ -187,7 +196,8 @@ func (pb *tableControls) highlightChoice(g signage.Grid) {
 	if c.Kind != signage.Table || len(g.Rows) == 0 || !pb.tables.supportsTypedTables() {
 		return
 	}
-	for _, label := range append(builder.Map(g.Rows, func(cells []string) string { return meaning.NameOf(cells[meaning.Labels(g)]) }), c.Highlight) {
+	names := builder.Map(g.Rows, func(cells []string) string { return meaning.NameOf(cells[meaning.Labels(g)]) })
+	for _, label := range append(names, c.Highlight) {
 		if !slices.Contains(labels, label) {
 			labels = append(labels, label)
 		}
@@ -206,8 +216,9 @@ func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
 	var warnings, others []phrase.Text
 	for _, n := range slices.Concat(pb.editor.work.file.found.SheetNotes, pb.tables.unsaidLines(), own) {
 		switch {
-		case asked.Repeats(n), n.Key == table.NoteSpare, n.Key == table.NoteLong && g.Omitted.Rows != "",
-			n.Key == meaning.NoteUnread && pb.editor.work.Post.Content.Kind != signage.Chart:
+		case asked.Repeats(n): // the chart's question has said it
+		case n.Key == table.NoteSpare, n.Key == table.NoteLong && g.Omitted.Rows != "": // these are said below
+		case n.Key == meaning.NoteUnread && pb.editor.work.Post.Content.Kind != signage.Chart: // a table shows such cells as they are
 		case table.Routine(n):
 			others = append(others, tableform.Note(n))
 		default:

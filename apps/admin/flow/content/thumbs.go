@@ -101,7 +101,8 @@ func (th *thumbnailer) withPicture(row page.Row, name string) page.Row {
 
 func (t *thumbs) setVisible(names []string) {
 	spare := slices.DeleteFunc(slices.Concat(t.visible, t.spare), func(name string) bool { return slices.Contains(names, name) })
-	t.visible, t.spare = names, spare[:min(len(spare), maxSpareThumbs)]
+	t.visible = names
+	t.spare = spare[:min(len(spare), maxSpareThumbs)]
 }
 
 func (th *thumbnailer) onThumbDrawn(d ThumbDrawn) {
@@ -127,7 +128,10 @@ func (th *thumbnailer) renewThumbs() {
 		want.Tag = was.sketch.Tag
 		failed := was.drawn != 0 && was.image == nil && th.office.now.Since(was.drawn) >= time.Minute
 		stale := failed || !reflect.DeepEqual(want, was.sketch)
-		if !exists || stale && !inSight {
+		if !exists {
+			continue
+		}
+		if stale && !inSight {
 			continue
 		}
 		if stale {
@@ -140,7 +144,8 @@ func (th *thumbnailer) renewThumbs() {
 		}
 		known[name] = was
 		if inSight && was.drawn == 0 {
-			ask.Sketches, awaited = append(ask.Sketches, want), append(awaited, want.Tag)
+			ask.Sketches = append(ask.Sketches, want)
+			awaited = append(awaited, want.Tag)
 		}
 	}
 	t.known = known
@@ -162,8 +167,10 @@ func (th *thumbnailer) sketchOf(name string) (s Sketch, exists bool) {
 	case filePicture:
 		return th.fileSketch(id)
 	case stylePicture:
-		item, exists = th.editor.work.item(), th.editor.work.Item != ""
-		item.Draft.Content.Style, s.Side = signage.Style(id), listSide
+		item = th.editor.work.item()
+		exists = th.editor.work.Item != ""
+		item.Draft.Content.Style = signage.Style(id)
+		s.Side = listSide
 	case unsavedPicture:
 		w, found := th.unsaved.unsavedWork(signage.ItemID(id))
 		item, exists = w.item(), found

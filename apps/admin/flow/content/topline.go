@@ -11,14 +11,19 @@ import (
 
 // isSectionName reports whether a row has one text alone.
 func isSectionName(cells []string) bool {
-	return len(cells) > 1 && cmp.Or(cells...) != "" && cmp.Or(cells...) == strings.Join(cells, "")
+	firstText := cmp.Or(cells...)
+	return len(cells) > 1 && firstText != "" && firstText == strings.Join(cells, "")
 }
 
 // topLineOf returns the doubtful line above an item's own table, unless the editor has settled that by changing its rows.
 func topLineOf(c *signage.Content) signage.TopLine {
 	g := c.Data.Table
 	l := g.Reading.TopLine
-	if c.Source != "" || !slices.ContainsFunc(g.Rows, isSectionName) || isSectionName(g.Rows[0]) != (l.Heads == signage.FirstSection) {
+	if c.Source != "" || !slices.ContainsFunc(g.Rows, isSectionName) {
+		return signage.TopLine{}
+	}
+	shouldBeginWithName := l.Heads == signage.FirstSection
+	if isSectionName(g.Rows[0]) != shouldBeginWithName {
 		return signage.TopLine{}
 	}
 	return l
@@ -29,14 +34,16 @@ func topLineOf(c *signage.Content) signage.TopLine {
 func (w *Work) answerTopLine(h signage.Heads, level int) bool {
 	c := &w.Post.Content
 	g := cloneCells(c.Data.Table)
-	line, wasSection := g.Reading.TopLine.Text, g.Reading.TopLine.Heads == signage.FirstSection
+	line := g.Reading.TopLine.Text
+	wasSection := g.Reading.TopLine.Heads == signage.FirstSection
+	isSection := h == signage.FirstSection
 	g.Reading.TopLine.Heads = h
 	w.Spare = slices.Clone(w.Spare)
 	switch {
-	case wasSection == (h == signage.FirstSection):
+	case wasSection == isSection:
 		c.Data.Table = g
 		return true
-	case wasSection:
+	case wasSection: // the first row leaves the table
 		line, g.Rows = cmp.Or(g.Rows[0]...), g.Rows[1:]
 		g.Reading.TopLine.Text = meaning.Cell(line)
 		for i, spare := range w.Spare {
@@ -44,9 +51,11 @@ func (w *Work) answerTopLine(h signage.Heads, level int) bool {
 		}
 	case len(g.Rows) == signage.MaxRows:
 		return false
-	default:
-		row := slices.Clone(g.Rows[slices.IndexFunc(g.Rows, isSectionName)]) // it stands where later names do
-		row[slices.Index(row, cmp.Or(row...))] = line
+	default: // the line becomes the first row, in the column where later sections have their names
+		laterName := g.Rows[slices.IndexFunc(g.Rows, isSectionName)]
+		nameColumn := slices.Index(laterName, cmp.Or(laterName...))
+		row := make([]string, len(laterName))
+		row[nameColumn] = line
 		g.Rows = slices.Insert(g.Rows, 0, row)
 		for i, spare := range w.Spare {
 			w.Spare[i].Cells = append([]string{""}, spare.Cells...)
@@ -60,9 +69,12 @@ func (w *Work) answerTopLine(h signage.Heads, level int) bool {
 // moveTopLineInWords gives the title and the text a line, or takes it from them, as the table's reading says.
 func (w *Work) moveTopLineInWords(line string, level int) {
 	c := &w.Post.Content
-	title, text, r := c.Title.At(c.Main()), c.Text.At(c.Main()), c.Data.Table.Reading
+	title := c.Title.At(c.Main())
+	text := c.Text.At(c.Main())
+	r := c.Data.Table.Reading
 	r.Level = level
-	if found, err := w.file.book.Table(nil, r); err == nil { // or the form would miss the file's words on the slide
+	// The file is read again, or the form would warn that some of its words are not on the slide.
+	if found, err := w.file.book.Table(nil, r); err == nil {
 		if *title == w.file.found.Title {
 			*title = found.Title
 		}
@@ -72,7 +84,9 @@ func (w *Work) moveTopLineInWords(line string, level int) {
 		return strings.Join(slices.DeleteFunc(strings.Split(lines, "\n"), func(one string) bool { return one == line }), "\n")
 	}
 	if r.TopLine.Heads == signage.FirstSection {
-		*title, *text, w.file.untaken = strings.TrimSpace(strings.TrimSuffix(*title, line)), without(*text), without(w.file.untaken)
+		*title = strings.TrimSpace(strings.TrimSuffix(*title, line))
+		*text = without(*text)
+		w.file.untaken = without(w.file.untaken)
 	} else if !strings.HasSuffix(*title, line) {
 		*text = strings.TrimSpace(without(*text) + "\n" + line)
 	}

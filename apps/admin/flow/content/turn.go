@@ -15,7 +15,8 @@ func (pb *fileControls) turnButton(f signage.File) screen.Item {
 // onTurned puts the turned picture in the place of the old one, also if the user has left its work meanwhile.
 func (im *importer) onTurned(f File) {
 	w, found := im.unsaved.unsavedWork(im.currentImport.into)
-	isOpen, old := im.awaitsFile(), im.currentImport.turned
+	isOpen := im.awaitsFile()
+	old := im.currentImport.turned
 	im.currentImport = (importState{})
 	if len(f.Media) == 0 {
 		im.route.remarks = []File{f}
@@ -37,7 +38,9 @@ func (w Work) withTurned(old signage.File, turned signage.Media) Work {
 	c := &w.Post.Content
 	for i := range c.Media {
 		if one := &c.Media[i]; one.File == old {
-			one.File, one.Width, one.Height = turned.File, turned.Width, turned.Height
+			one.File = turned.File
+			one.Width = turned.Width
+			one.Height = turned.Height
 			for n, mark := range c.Marks {
 				c.Marks[n].X, c.Marks[n].Y = side-mark.Y, mark.X
 			}

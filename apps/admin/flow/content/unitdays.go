@@ -33,6 +33,7 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 	if _, isStored := ed.office.signage.Item(w.Item); isStored || !c.Closes || !ed.office.keepsDays(w.Unit) {
 		return plan.CalendarEntry{}, false
 	}
+	// This is all that an entry can say. The work must equal it.
 	plain := signage.Post{
 		Content:  signage.Content{Kind: signage.Notice, Language: c.Language, Closes: true, At: c.At, Until: c.Until, Text: c.Text},
 		Audience: signage.Audience{Units: []plan.UnitID{w.Unit}}, Schedule: signage.Schedule{Until: ed.office.eventEnd(c)}, Often: true,
@@ -40,7 +41,8 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 	ed.setClosureTitle(&plain.Content)
 	id := fnv.New64a()
 	fmt.Fprint(id, w.Item)
-	first, last := ed.office.dateOf(c.At), ed.office.dateOf(max(c.At, c.Until-1))
+	first := ed.office.dateOf(c.At)
+	last := ed.office.dateOf(max(c.At, c.Until-1))
 	e := plan.CalendarEntry{
 		ID: plan.EntryID(fmt.Sprintf("e%016x", id.Sum64())), What: plan.Closed, Who: onlyUnit(w.Unit), When: calendar.Between(first, last),
 		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(ed.office.plan.Language),
@@ -52,15 +54,19 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 		}
 	}
 	isSentence := c.Text.Easy == "" && !strings.Contains(c.Text.PL+c.Text.EN+c.Text.UK, "\n")
-	return e, isOnePeriod(c) && (ed.office.isWholeDays(c) || first == last) && isSentence && samePost(&plain, &w.Post) && len(ed.office.plan.CheckEntry(e)) == 0
+	fitsCalendar := isOnePeriod(c) && (ed.office.isWholeDays(c) || first == last)
+	losesNothing := fitsCalendar && isSentence && samePost(&plain, &w.Post)
+	return e, losesNothing && len(ed.office.plan.CheckEntry(e)) == 0
 }
 
+// saveClosure sends an entry that closes the work's unit, unless the unit is closed for that time already.
 func (sv *saver) saveClosure(e plan.CalendarEntry) {
-	// A unit without hours has no open day to compare, so this also asks whether another closure says as much.
+	// A unit without hours is never open, so it counts as closed only if another closure covers these days and hours.
 	isClosed := func(o plan.CalendarEntry) bool {
 		hasHours := !o.During.Valid() || e.During.Valid() && e.During.Within(o.During) == e.During
 		hasDays := o.When.Weekdays == nil && slices.ContainsFunc(o.When.Days, func(r calendar.Range) bool { return r.Includes(e.When.Bounds()) })
-		return o.What == plan.Closed && slices.Contains(o.Who.Units, sv.editor.work.Unit) && hasDays && hasHours
+		closesUnit := o.What == plan.Closed && slices.Contains(o.Who.Units, sv.editor.work.Unit)
+		return closesUnit && hasDays && hasHours
 	}
 	switch {
 	case slices.ContainsFunc(sv.office.plan.Calendar, isClosed) && !sv.office.isOpenDuring(sv.editor.work.Unit, e):
@@ -108,14 +114,17 @@ func (sv *saver) undoClosure(saved plan.CalendarEntry) func() {
 
 // closureButtons lead to the entries that the unit's screens announce, since those are not in the list.
 func (pb *listPages) closureButtons() {
-	unit, today := pb.office.homeUnit(pb.list.unit), pb.office.dateOf(pb.office.now)
+	unit := pb.office.homeUnit(pb.list.unit)
+	today := pb.office.dateOf(pb.office.now)
 	if !pb.office.keepsDays(unit) {
 		return
 	}
 	var buttons []screen.Item
 	for e := range closures.Announced(pb.office.plan, unit, today) {
 		days := strings.TrimSpace(hours.When(e.When, today, pb.office.win.Lang) + " " + calendartext.Hours(e.During))
-		buttons = append(buttons, pb.Button(fmt.Sprint("closure_", len(buttons)), phrase.T("unitdays.change", "Days", days), func() { pb.out.request(section.OpenEntry{Entry: *e}) }))
+		id := fmt.Sprint("closure_", len(buttons))
+		open := func() { pb.out.request(section.OpenEntry{Entry: *e}) }
+		buttons = append(buttons, pb.Button(id, phrase.T("unitdays.change", "Days", days), open))
 	}
 	if len(buttons) > 0 {
 		pb.Actions("closures", buttons...)

@@ -8,7 +8,8 @@ import (
 	"okienko/office/signage"
 )
 
-// upkeep is what time has done to the screens' content. Every page's status line needs it, so it is found once a minute.
+// upkeep has the items that may no longer be true, and the screens that have run out of content. Every page's status line
+// needs it, so it is found only once a minute, or after a change.
 type upkeep struct {
 	key    screenKey
 	doubts map[signage.ItemID]doubt
@@ -26,7 +27,8 @@ func (mo *monitor) findUpkeep() {
 			mo.upkeep.doubts[item.ID] = d
 		}
 	}
-	mo.upkeep.runOut = slices.DeleteFunc(mo.office.screensOf(signage.Audience{Everywhere: true}), func(v signage.Screen) bool { return !mo.hasRunOut(v) })
+	screens := mo.office.screensOf(signage.Audience{Everywhere: true})
+	mo.upkeep.runOut = slices.DeleteFunc(screens, func(v signage.Screen) bool { return !mo.hasRunOut(v) })
 }
 
 // hasRunOut reports whether a screen has had content, and has none left. An item that only waits for its hours, its
@@ -34,7 +36,9 @@ func (mo *monitor) findUpkeep() {
 func (mo *monitor) hasRunOut(v signage.Screen) (hadContent bool) {
 	for _, item := range slices.Backward(mo.office.signage.Items) {
 		if !item.HangsOn(v) {
-			hadContent = hadContent || item.Before != nil && item.Before.HangsOn(v)
+			if item.Before != nil && item.Before.HangsOn(v) {
+				hadContent = true
+			}
 			continue
 		}
 		switch mo.verdictAlone(item, v) {
@@ -80,7 +84,8 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	}
 	if len(names) > 0 {
 		c := add("run_out", section.Risk, phrase.Plural("editor.run_out", len(names), "Names", ps.office.joinFew(names)), "")
-		c.Detail, c.Lasts = phrase.T("editor.run_out_how"), true
+		c.Detail = phrase.T("editor.run_out_how")
+		c.Lasts = true
 	}
 	return all
 }

@@ -37,8 +37,11 @@ func (ed *editor) earlierContent() *signage.Content {
 
 // leftBehind returns the work's texts in a variant that stayed as they were while the main ones changed. The title and
 // the text go together, since a new title can cancel what the old text says.
+// For example, the editor changes "do piątku" to "do środy", and the English text still says "until Friday".
 func (ed *editor) leftBehind(v signage.Variant) (texts []*string) {
-	was, is, main := ed.earlierContent(), &ed.work.Post.Content, ed.mainVariant()
+	was := ed.earlierContent()
+	is := &ed.work.Post.Content
+	main := ed.mainVariant()
 	if was == nil {
 		return nil
 	}
@@ -51,8 +54,11 @@ func (ed *editor) leftBehind(v signage.Variant) (texts []*string) {
 	isSame := func(v signage.Variant) bool {
 		return was.Title.Own(v) == is.Title.Own(v) && was.Text.Own(v) == is.Text.Own(v)
 	}
+	onlyMainChanged := isSame(v) && !isSame(main)
 	for _, w := range textsOf(is) {
-		if isBehind(w) || (w == &is.Title || w == &is.Text) && w.Own(v) != "" && isSame(v) && !isSame(main) {
+		isTitleOrText := w == &is.Title || w == &is.Text
+		isBehindAsPair := isTitleOrText && w.Own(v) != "" && onlyMainChanged
+		if isBehind(w) || isBehindAsPair {
 			texts = append(texts, w.At(v))
 		}
 	}
@@ -63,7 +69,8 @@ func (ed *editor) variantsLeftBehind() []signage.Variant {
 	return slices.DeleteFunc(ed.variants()[1:], func(v signage.Variant) bool { return ed.leftBehind(v) == nil })
 }
 
-// versionsPage shows those texts before the work is published. No button has the key that led here, which may be pressed twice.
+// versionsPage shows the translations that were left behind, before the work is published. No button has the key that
+// led here, which may be pressed twice.
 func (pb *editorPages) versionsPage() {
 	pb.Caution(phrase.T("editor.versions"))
 	for _, v := range pb.editor.variantsLeftBehind() {
