@@ -73,10 +73,15 @@ func (f Form) ID() string {
 // Label is that of the page, and of the buttons that open and send it.
 func (f Form) Label() phrase.Text { return phrase.T("calloff.do." + f.ID()) }
 
+// canChange reports whether the form's action applies: only what is cancelled can be restored, and the reverse.
+func (f Form) canChange(a signage.Announcement) bool { return a.IsCancelled() == f.restore }
+
+// subjects returns what the editor came to mark: an item, one row, or the rows of a whole programme.
 func (f Form) subjects(o Office) []signage.Announcement {
 	item, _ := o.Signage.Item(f.item)
 	return slices.DeleteFunc(o.announcements(item), func(a signage.Announcement) bool {
-		return a.IsCancelled() != f.restore || f.subject != "" && Key(a) != f.subject
+		isSubject := f.subject == "" || Key(a) == f.subject
+		return !isSubject || !f.canChange(a)
 	})
 }
 
@@ -88,8 +93,11 @@ func (f Form) tickedOf(all []signage.Announcement) []signage.Announcement {
 
 // others returns what can be marked together with the ticked subjects.
 func (f Form) others(o Office) []signage.Announcement {
-	return slices.DeleteFunc(o.beside(f.tickedOf(f.subjects(o))), func(a signage.Announcement) bool {
-		return a.IsCancelled() != f.restore || Key(a) == f.subject || a.Item.ID == f.item && f.subject == ""
+	ticked := f.tickedOf(f.subjects(o))
+	return slices.DeleteFunc(o.beside(ticked), func(a signage.Announcement) bool {
+		isOfChosenProgramme := f.subject == "" && a.Item.ID == f.item
+		isSubject := Key(a) == f.subject || isOfChosenProgramme
+		return isSubject || !f.canChange(a)
 	})
 }
 

@@ -18,15 +18,32 @@ func (o Office) mayMention(c *signage.Content, events []signage.Announcement) bo
 	if c.Kind != signage.Notice || len(c.Media) > 0 {
 		return true
 	}
-	const minWord = 4 // letters; shorter words are mostly prepositions
-	text, lang := strings.Join([]string{c.MainTitle(), c.Text.Own(c.Main()), c.Timing.AsTyped}, "\n"), string(c.Main())
+	text := strings.Join([]string{c.MainTitle(), c.Text.Own(c.Main()), c.Timing.AsTyped}, "\n")
 	return slices.ContainsFunc(events, func(a signage.Announcement) bool {
 		day := beginning(a).Time().In(o.Zone)
-		words := strings.FieldsFunc(title(a)+" "+i18n.Weekday(lang, day.Weekday()), func(r rune) bool { return !textmatch.InWord(r) })
-		hasWord := slices.ContainsFunc(words, func(word string) bool {
-			length := utf8.RuneCountInString(word)
-			return length >= minWord && textmatch.Begins(text, string([]rune(word)[:max(minWord, length-2)])) // endings are declined
-		})
-		return hasWord || textmatch.Begins(text, title(a)) || regexp.MustCompile(fmt.Sprintf(`(^|[^\d:.])0?%d($|[^\d:])`, day.Day())).MatchString(text)
+		weekday := i18n.Weekday(string(c.Main()), day.Weekday())
+		return hasWordOf(text, title(a)+" "+weekday) || textmatch.Begins(text, title(a)) || hasDayNumber(text, day.Day())
 	})
+}
+
+// hasWordOf reports whether a text has one of some words. Their last two letters may differ, since words are declined.
+func hasWordOf(text, words string) bool {
+	const minWord = 4 // letters; shorter words are mostly prepositions
+	for _, word := range strings.FieldsFunc(words, func(r rune) bool { return !textmatch.InWord(r) }) {
+		length := utf8.RuneCountInString(word)
+		if length < minWord {
+			continue
+		}
+		stem := string([]rune(word)[:max(minWord, length-2)])
+		if textmatch.Begins(text, stem) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasDayNumber reports whether a text has a day of the month. "5 maja" and "05.06" have the 5th, but "15", "5:30" and "12.05" do not.
+func hasDayNumber(text string, day int) bool {
+	number := regexp.MustCompile(fmt.Sprintf(`(^|[^\d:.])0?%d($|[^\d:])`, day))
+	return number.MatchString(text)
 }

@@ -28,7 +28,8 @@ func (q NewDate) Build(b *builder.Builder, o Office, send func(signage.SaveItem)
 		return
 	}
 	if item.MovesCancelled(&q.Save.Post) {
-		b.Heading(phrase.Words(o.Name(signage.Announcement{Item: signage.Item{Version: signage.Version{Draft: &q.Save.Post}}})))
+		edited := signage.Item{Version: signage.Version{Draft: &q.Save.Post}}
+		b.Heading(phrase.Words(o.Name(signage.Announcement{Item: edited})))
 		b.Caution(phrase.T("calloff.moved"))
 		reinstated := q.Save
 		reinstated.Post.Reinstates = item.Cancelled.At

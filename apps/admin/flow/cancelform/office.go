@@ -45,7 +45,12 @@ func isUndated(a signage.Announcement) bool { return beginning(a) == 0 }
 
 // Rows returns the coming rows of a programme that is neither over nor taken down.
 func (o Office) Rows(i signage.Item) (all []signage.Announcement) {
-	if shown(i).Kind != signage.Events || i.Phase == signage.Deleted || i.Phase == signage.Withdrawn || i.Live != nil && !o.Hangs(i) {
+	if shown(i).Kind != signage.Events {
+		return nil
+	}
+	isTakenDown := i.Phase == signage.Deleted || i.Phase == signage.Withdrawn
+	isOver := i.Live != nil && !o.Hangs(i)
+	if isTakenDown || isOver {
 		return nil
 	}
 	for _, row := range o.Signage.Rows(i, o.Now) {
@@ -79,7 +84,9 @@ func (o Office) announcements(i signage.Item) []signage.Announcement {
 		return []signage.Announcement{{Item: i}}
 	case i.Live == nil:
 		return nil
-	case i.Live.Content.Kind.CanBeCancelled() && (o.Hangs(i) || o.isAhead(signage.Version{}.End(i.Live))):
+	}
+	ownEnd := signage.Version{}.End(i.Live) // as if it were not cancelled
+	if i.Live.Content.Kind.CanBeCancelled() && (o.Hangs(i) || o.isAhead(ownEnd)) {
 		return []signage.Announcement{{Item: i}}
 	}
 	return o.Rows(i)
@@ -88,7 +95,7 @@ func (o Office) announcements(i signage.Item) []signage.Announcement {
 // When says when something takes place, or returns "".
 func (o Office) When(a signage.Announcement) string {
 	c := shown(a.Item)
-	if !a.IsRow() && (isUndated(a) || c.Timing != signage.Timing{} || c.Until > periodtext.EndOfDay(c.At, o.Zone)) {
+	if !a.IsRow() && !o.isWithinOneDay(c) {
 		return periodtext.Typed(*c, o.Lang, o.Zone)
 	}
 	at := beginning(a).Time().In(o.Zone)
@@ -96,6 +103,11 @@ func (o Office) When(a signage.Announcement) string {
 		return i18n.DayOfMonth(o.Lang, at)
 	}
 	return i18n.DayOfMonth(o.Lang, at) + ", " + phrase.Clock(at)
+}
+
+// isWithinOneDay reports whether content has a plain date, and ends on that day.
+func (o Office) isWithinOneDay(c *signage.Content) bool {
+	return c.At != 0 && c.Timing == signage.Timing{} && c.Until <= periodtext.EndOfDay(c.At, o.Zone)
 }
 
 // Name tells an announcement from the other dates of its series.

@@ -17,11 +17,19 @@ const namedMoves = 3
 
 // OfferOldDay lists what else may still announce the date that an item's last change has left. It is derived from the
 // stored editions, so it outlasts the window, and whoever approves the change sees it too.
+// For example, a concert is moved from Friday to Sunday in the programme, while its poster still says Friday.
 func (o Office) OfferOldDay(b *builder.Builder, i signage.Item, open func(signage.Item)) {
 	old, added := o.lastMove(i)
 	others := slices.DeleteFunc(o.beside(old), func(a signage.Announcement) bool {
 		hasFollowed := slices.ContainsFunc(added, func(moved signage.Announcement) bool { return beginning(moved) == beginning(a) })
-		return a.Item.ID == i.ID || hasFollowed || isUndated(a) && (a.Item.Switched > i.Changed || !o.mayMention(shown(a.Item), old))
+		if a.Item.ID == i.ID || hasFollowed {
+			return true
+		}
+		if !isUndated(a) {
+			return false
+		}
+		isNewerThanMove := a.Item.Switched > i.Changed
+		return isNewerThanMove || !o.mayMention(shown(a.Item), old)
 	})
 	if len(others) == 0 {
 		return
@@ -44,10 +52,12 @@ func (o Office) OfferOldDay(b *builder.Builder, i signage.Item, open func(signag
 
 // lastMove returns the coming dates that an item's published or submitted edition has left, and those that it has gained.
 func (o Office) lastMove(i signage.Item) (old, added []signage.Announcement) {
-	if i.Live == nil || i.Before == nil || i.Phase != signage.Published && i.Phase != signage.Submitted {
+	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
+	if i.Live == nil || i.Before == nil || !isSent {
 		return nil, nil
 	}
 	after := o.datesIn(i, i.Post())
+	// The old dates are in the live edition while the change awaits approval, and afterwards in the one before it.
 	for _, p := range []*signage.Post{i.Live, i.Before.Live} {
 		before := o.datesIn(i, p)
 		added = except(after, before)

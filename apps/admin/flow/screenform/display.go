@@ -40,5 +40,9 @@ func (one Display) IsDarkWhileOpen(p *plan.Plan, d calendar.Date, zone *time.Loc
 		return signage.Query{Screen: one.Screen, At: queue.At(t), Zone: zone, Holidays: p.Hours.Holidays}.IsLit()
 	}
 	opens, closes, isOpen := one.Settings.OpeningHours(p, d).On(d, zone)
-	return isOpen && !(isLit(opens) && isLit(closes.Add(-time.Minute)))
+	if !isOpen {
+		return false
+	}
+	lastMinute := closes.Add(-time.Minute)
+	return !isLit(opens) || !isLit(lastMinute)
 }

@@ -42,7 +42,8 @@ const (
 func (b board) needsHall() bool { return b != deskBoard && b != noBoard }
 
 func boardOf(v machines.Setup) board {
-	if v.Layout == mixedLayout || board(v.Layout) == noBoard && v.Hall != "" {
+	informsInHall := board(v.Layout) == noBoard && v.Hall != ""
+	if v.Layout == mixedLayout || informsInHall {
 		return hallBoard
 	}
 	return board(v.Layout)
@@ -98,13 +99,17 @@ func (m *Model) canSetUp() bool { return m.level >= remote.SetUpLevel && m.setti
 // wantedSetup returns the answers that the form gives the display.
 func (m *Model) wantedSetup() (machines.Setup, faults) {
 	const minInches, maxInches = 5, 150
-	f, v, wrong := m.settings, m.settings.own, faults{}
+	f := m.settings
+	v := m.settings.own
+	wrong := faults{}
 	if !m.canSetUp() {
 		return v, nil
 	}
 	b := f.shownBoard()
 	if b != boardOf(v) { // with a new layout, the display reports its unit and distance anew
-		v.Layout, v.Unit, v.Distance = string(b), string(f.Unit), cmp.Or(f.Distance, v.Distance)
+		v.Layout = string(b)
+		v.Unit = string(f.Unit)
+		v.Distance = cmp.Or(f.Distance, v.Distance)
 		if f.Layout == signage.Beside {
 			v.Layout = mixedLayout
 		}
@@ -139,11 +144,13 @@ func (pb *pageBuilder) boardFields() {
 	if !pb.canSetUp() {
 		return
 	}
-	f, isOff := &pb.settings, !pb.display(pb.screen).Runs
+	f := &pb.settings
+	isOff := !pb.display(pb.screen).Runs
 	choice := func(id, label string, options []builder.Option) {
 		b := pb.Select(id, label, options)
 		if !slices.ContainsFunc(options, func(o builder.Option) bool { return o.On }) {
-			b.Empty, b.Fault = phrase.T("setup.none_chosen"), f.answers.faults[id]
+			b.Empty = phrase.T("setup.none_chosen")
+			b.Fault = f.answers.faults[id]
 		} else {
 			b.Off = isOff
 		}

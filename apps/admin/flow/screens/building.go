@@ -40,6 +40,7 @@ func (m *Model) buildingOf(v signage.Screen) (_ building, known bool) {
 			return building{site: site}, true
 		}
 	}
+	// A unit's screen without the queue is taken to hang in a building of that unit's own, such as a school.
 	return building{unit: unit.ID}, unit.ID != "" && v.Settings.Layout == signage.ContentAlone
 }
 
@@ -62,7 +63,10 @@ func (m *Model) siteOfQueue(id signage.ScreenID) plan.SiteID {
 // isInBuilding errs on the side of warning: a screen whose building is unknown counts for each of the office's.
 func (m *Model) isInBuilding(b building, v signage.Screen) bool {
 	own, known := m.buildingOf(v)
-	return known && own == b || !known && b.unit == ""
+	if !known {
+		return b.unit == ""
+	}
+	return own == b
 }
 
 func (m *Model) buildingName(b building) string {
@@ -77,12 +81,14 @@ func (m *Model) alertIn(b building) (c signage.RaiseAlert, ok bool) {
 		if m.win.Forbids(signage.RaiseAlert{Audience: whole}) != nil {
 			continue
 		}
-		all, queue := m.state.Reached(whole), u == "" && b.unit == ""
+		all := m.state.Reached(whole)
+		hasQueue := u == "" && b.unit == "" // the office's own building, which is warned even if it has no screen
 		here := slices.DeleteFunc(slices.Clone(all), func(v signage.Screen) bool { return !m.isInBuilding(b, v) })
-		if queue && b.site != "" && m.level >= signage.ContentLevel {
+		if hasQueue && b.site != "" && m.level >= signage.ContentLevel {
 			c.Sites = []plan.SiteID{b.site}
 		}
-		if len(here) == len(all) && (len(all) > 0 || queue) {
+		areAllHere := len(here) == len(all)
+		if areAllHere && (len(all) > 0 || hasQueue) {
 			c.Audience.Units = append(c.Audience.Units, u)
 		} else {
 			c.Audience.Screens = append(c.Audience.Screens, builder.Map(here, func(v signage.Screen) signage.ScreenID { return v.ID })...)
@@ -93,7 +99,10 @@ func (m *Model) alertIn(b building) (c signage.RaiseAlert, ok bool) {
 
 // ownBuildings returns those in which the person may raise an alert.
 func (m *Model) ownBuildings() []building {
-	return slices.DeleteFunc(m.buildings(), func(b building) bool { _, ok := m.alertIn(b); return !ok })
+	return slices.DeleteFunc(m.buildings(), func(b building) bool {
+		_, ok := m.alertIn(b)
+		return !ok
+	})
 }
 
 func (pb *pageBuilder) buildingPage() {
@@ -101,14 +110,16 @@ func (pb *pageBuilder) buildingPage() {
 	var alerts []signage.RaiseAlert
 	add := func(id string, name phrase.Text, c signage.RaiseAlert) {
 		count := phrase.Plural("audience.screens", len(pb.state.Reached(c.Audience)))
-		rows, alerts = append(rows, page.Row{ID: id, Glyph: "building", Text: name, Detail: count}), append(alerts, c)
+		rows = append(rows, page.Row{ID: id, Glyph: "building", Text: name, Detail: count})
+		alerts = append(alerts, c)
 	}
 	for _, b := range pb.ownBuildings() {
 		c, _ := pb.alertIn(b)
 		add(string(b.site)+"/"+string(b.unit), phrase.Words(pb.buildingName(b)), c)
 	}
 	add("all", phrase.T("building.all"), signage.RaiseAlert{Audience: pb.widestAudience()})
-	pb.Page.Focus, pb.Page.Bar = "buildings", phrase.T("alert.not_sent_yet")
+	pb.Page.Focus = "buildings"
+	pb.Page.Bar = phrase.T("alert.not_sent_yet")
 	pb.Heading(phrase.T("building.which"))
 	pb.Rows(page.Block{Kind: page.List, ID: "buildings", Rows: rows}, func(i int) {
 		pb.draft.Audience, pb.draft.Sites = alerts[i].Audience, alerts[i].Sites
@@ -120,8 +131,13 @@ func (pb *pageBuilder) buildingPage() {
 // placesOf names the buildings that an alert concerns.
 func (m *Model) placesOf(a signage.Alert) phrase.Text {
 	all := slices.DeleteFunc(m.buildings(), func(b building) bool {
-		there := func(v signage.Screen) bool { own, known := m.buildingOf(v); return known && own == b }
-		return !slices.ContainsFunc(m.state.Reached(a.Audience), there) && (b.unit != "" || !m.state.Concerns(a, m.plan, b.site))
+		hangsThere := func(v signage.Screen) bool {
+			own, known := m.buildingOf(v)
+			return known && own == b
+		}
+		reachesScreen := slices.ContainsFunc(m.state.Reached(a.Audience), hangsThere)
+		concernsQueue := b.unit == "" && m.state.Concerns(a, m.plan, b.site)
+		return !reachesScreen && !concernsQueue
 	})
 	return phrase.Words(strings.Join(builder.Map(all, m.buildingName), ", "))
 }
@@ -132,10 +148,12 @@ func (pb *pageBuilder) buildingChoice(v signage.Screen) {
 	v.Settings = f.Settings
 	v.Settings.Site = ""
 	usual, known := pb.buildingOf(v)
-	if len(pb.plan.Sites) < 2 && (!known || usual.unit == "") {
+	isInUnitsBuilding := known && usual.unit != ""
+	if len(pb.plan.Sites) < 2 && !isInUnitsBuilding {
 		return
 	}
 	sites := append([]plan.SiteID{""}, builder.Map(pb.plan.Sites, func(v plan.Site) plan.SiteID { return v.ID })...)
+	// The empty choice stands for the usual building, which is therefore listed again only if it was chosen by name.
 	sites = slices.DeleteFunc(sites, func(id plan.SiteID) bool { return id != "" && id == usual.site && id != f.Site })
 	pb.Select("building", "building.field", builder.OneOf(f.Site, builder.Setter(&f.Site), func(id plan.SiteID) phrase.Text {
 		switch {

@@ -27,10 +27,11 @@ type screenshot struct {
 // homePage says what each screen shows. The devices themselves are looked after in the list of computers.
 func (pb *pageBuilder) homePage() {
 	key, _ := pb.firstKeys()
-	for _, to := range []struct {
+	links := []struct {
 		place
 		key string
-	}{{sourcesPlace, key}, {playsPlace, secondKey}, {alertsPlace, thirdKey}} {
+	}{{sourcesPlace, key}, {playsPlace, secondKey}, {alertsPlace, thirdKey}}
+	for _, to := range links {
 		if pb.offers(to.place) {
 			pb.HeaderButton(pb.Button(string(to.place), title(to.place), func() { pb.open(to.place) }), to.key)
 		}
@@ -49,8 +50,10 @@ func (pb *pageBuilder) homePage() {
 		}
 	})
 	table := pb.Table("screens", rows, func(i int) { pb.chooseScreen(all[i].ID) }, "plays.head_screen", "screens.fact_now", "screens.field_unit")
-	table.Empty, table.Filter = empty, len(all) > maxUnfilteredRows
-	table.Columns[2].Extra = true
+	table.Empty = empty
+	table.Filter = len(all) > maxUnfilteredRows
+	const unitColumn = 2
+	table.Columns[unitColumn].Extra = true
 	if len(all) == 0 {
 		return
 	}
@@ -64,7 +67,12 @@ func (pb *pageBuilder) homePage() {
 }
 
 // offers reports whether this computer has a page. An editor's gets no plays, and has no say in alerts.
-func (m *Model) offers(p place) bool { return !m.win.OnlyEdits || p != playsPlace && p != alertsPlace }
+func (m *Model) offers(p place) bool {
+	if m.win.OnlyEdits {
+		return p != playsPlace && p != alertsPlace
+	}
+	return true
+}
 
 // maxUnfilteredRows is the number of rows that need no filter.
 const maxUnfilteredRows = 12
@@ -118,7 +126,8 @@ func showingText(s remote.Status) phrase.Text {
 
 // screenDetails shows the selected screen, and returns what can be done to it.
 func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
-	d, why := pb.display(v.ID), pb.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
+	d := pb.display(v.ID)
+	why := pb.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings})
 	pb.Heading(phrase.Words(d.Name))
 	whyNoPicture := pb.refusalText(signage.OrderRound{Screen: v.ID})
 	var look screen.Item

@@ -59,9 +59,18 @@ func litModeOf(s signage.Settings) litMode {
 	return litOwnHours
 }
 
+// canFollowHours reports whether a unit's screen can be lit by that unit's opening hours.
+func (m *Model) canFollowHours(u plan.UnitID) bool {
+	if m.level < plan.FollowLevel {
+		return false
+	}
+	today := calendar.DateOf(m.win.Now.Time(), m.win.Zone)
+	return m.plan.On(today).KeepsHours(u)
+}
+
 func (pb *pageBuilder) litChoice() {
 	f, modes := &pb.settings, []litMode{litAlways, litOwnHours}
-	if f.mode == litWhenOpen || pb.level >= plan.FollowLevel && pb.plan.On(calendar.DateOf(pb.win.Now.Time(), pb.win.Zone)).KeepsHours(f.Unit) {
+	if f.mode == litWhenOpen || pb.canFollowHours(f.Unit) {
 		modes = slices.Insert(modes, 1, litWhenOpen)
 	}
 	name := func(mode litMode) phrase.Text { return phrase.T("facts.lit." + string(mode)) }
@@ -80,12 +89,13 @@ func (pb *pageBuilder) hoursForm() {
 	for _, d := range weekdays {
 		b := pb.field(f, d.String(), "")
 		b.Text = phrase.T("setup.field." + strings.ToLower(d.String()[:3]))
-		b.Empty, b.Half = phrase.T("screens.hours_none"), true
+		b.Empty = phrase.T("screens.hours_none")
+		b.Half = true
 	}
 	pb.SmallPrint(phrase.T("screens.hours_how"))
 	pb.Actions("hours",
 		pb.Button("like_monday", phrase.T("setup.do_week"), func() {
-			for _, d := range weekdays[1:5] {
+			for d := time.Tuesday; d <= time.Friday; d++ {
 				f.write(d.String(), f.typed[time.Monday.String()])
 			}
 		}),
@@ -95,7 +105,8 @@ func (pb *pageBuilder) hoursForm() {
 // readHours is the reverse of typedHours.
 func readHours(days page.Fields) (signage.Schedule, faults) {
 	const maxParts = 4 // in a day
-	lit, wrong := signage.Schedule{Week: make([][]signage.DayPart, len(weekdays))}, faults{}
+	lit := signage.Schedule{Week: make([][]signage.DayPart, len(weekdays))}
+	wrong := faults{}
 	always, ever := true, false
 	for _, d := range weekdays {
 		parts, ok := screenform.ReadParts(days[d.String()])

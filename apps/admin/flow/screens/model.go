@@ -166,7 +166,9 @@ func (m *Model) updateNav(n *nav.State[place, job], msg Msg) {
 		return
 	}
 	sent := outcome.Job.form
-	if n.Current() == settingsPlace && reflect.DeepEqual(sent, m.settings) || n.Current() == sourcePlace && reflect.DeepEqual(sent, m.sourceForm) {
+	showsSentSettings := n.Current() == settingsPlace && reflect.DeepEqual(sent, m.settings)
+	showsSentSource := n.Current() == sourcePlace && reflect.DeepEqual(sent, m.sourceForm)
+	if showsSentSettings || showsSentSource {
 		n.Back()
 	}
 	n.Inform(outcome.Job.notice)
@@ -185,8 +187,9 @@ func (m *Model) onNews(n feed.News) {
 	p, before := n.State.Queue.Plan, m.state.Plays
 	m.plan, m.state = &p, n.State.Signage
 	m.hours = screenhours.Of(n.State, m.win.Zone)
-	m.setups, m.level = slices.Clone(n.State.Machines.Setups), n.State.Machines.Level
-	if after := m.state.Plays; m.nav.Current() == playsPlace && (len(before) != len(after) || len(after) > 0 && &before[0] != &after[0]) {
+	m.setups = slices.Clone(n.State.Machines.Setups)
+	m.level = n.State.Machines.Level
+	if m.nav.Current() == playsPlace && !isSameSlice(before, m.state.Plays) {
 		m.recount()
 	}
 	if _, known := m.state.Screen(m.screen); !known && m.nav.Current() == settingsPlace {
@@ -195,6 +198,11 @@ func (m *Model) onNews(n feed.News) {
 	if _, known := m.state.Alert(m.alert); !known && m.Proving() {
 		m.isAlerting = false
 	}
+}
+
+// isSameSlice reports whether the list of plays is still the same one. The rules replace what they change.
+func isSameSlice(a, b []signage.Record) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
 }
 
 func (m *Model) open(p place) {

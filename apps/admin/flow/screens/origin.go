@@ -18,7 +18,12 @@ func (m *Model) unitsForSources() []plan.UnitID {
 	})
 }
 
-func (m *Model) firstUnitForSources() plan.UnitID { return append(m.unitsForSources(), "")[0] }
+func (m *Model) firstUnitForSources() plan.UnitID {
+	if units := m.unitsForSources(); len(units) > 0 {
+		return units[0]
+	}
+	return ""
+}
 
 func (m *Model) sourceOffice() sourceform.Office {
 	return sourceform.Office{Plan: m.plan, Sources: m.state.Sources, Items: m.state.Items, Level: m.level}
@@ -37,11 +42,14 @@ func (m *Model) editSource(f sourceform.Form) {
 
 func (pb *pageBuilder) addPage() {
 	kinds := sourceform.Kinds()
-	pb.Page.Focus = pb.Rows(page.Block{Kind: page.List, ID: "source_kinds", Rows: builder.Map(kinds, func(k signage.Kind) page.Row {
+	rows := builder.Map(kinds, func(k signage.Kind) page.Row {
 		return page.Row{ID: string(k), Text: phrase.T("editor.kind." + string(k)), Detail: phrase.T("feeds.from." + string(k))}
-	})}, func(i int) {
-		pb.editSource(sourceform.New(pb.sourceOffice(), kinds[i], signage.SourceID(pb.newID()), pb.firstUnitForSources()))
-	}).ID
+	})
+	list := pb.Rows(page.Block{Kind: page.List, ID: "source_kinds", Rows: rows}, func(i int) {
+		id := signage.SourceID(pb.newID())
+		pb.editSource(sourceform.New(pb.sourceOffice(), kinds[i], id, pb.firstUnitForSources()))
+	})
+	pb.Page.Focus = list.ID
 }
 
 func (pb *pageBuilder) sourcePage() {

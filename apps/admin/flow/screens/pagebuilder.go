@@ -58,7 +58,7 @@ func (m *Model) buildPage() *pageBuilder {
 	at := m.shownNav().Current()
 	pb := &pageBuilder{Model: m}
 	pb.Builder = builder.New(&pb.Page)
-	map[place]func(){
+	builders := map[place]func(){
 		homePlace:        pb.homePage,
 		settingsPlace:    pb.settingsPage,
 		alertsPlace:      pb.alertsPage,
@@ -72,7 +72,9 @@ func (m *Model) buildPage() *pageBuilder {
 		preparePlace:     pb.preparePage,
 		confirmPlace:     pb.confirmPage,
 		proofPlace:       pb.proofPage,
-	}[at]()
+	}
+	build := builders[at]
+	build()
 	if _, has := pb.Page.Item(builder.BackID); !has && at != homePlace {
 		pb.Escape(pb.back)
 	}
@@ -121,7 +123,8 @@ type form struct {
 }
 
 func (f *form) write(id, text string) {
-	f.typed, f.faults = f.typed.With(page.Typed{ID: id, Text: text}), maps.Clone(f.faults)
+	f.typed = f.typed.With(page.Typed{ID: id, Text: text})
+	f.faults = maps.Clone(f.faults)
 	delete(f.faults, id)
 }
 

@@ -92,19 +92,21 @@ func periodDays(period string) (first, last string) {
 
 // countPlays sums up the plays between two days: by date, and then the longest shown first.
 func countPlays(records []signage.Record, from, to calendar.Date, by grouping) (lines []playTotal, partial bool) {
-	sums, spans := map[playSubject]signage.Tally{}, map[string][2]string{}
+	type days struct{ first, last string } // written year first, so that they compare as texts
+	sums := map[playSubject]signage.Tally{}
+	spans := map[string]days{}
 	begin, end := from.String(), to.String()
 	for _, r := range records {
 		for _, c := range r.Counts {
 			span, known := spans[c.Period]
 			if !known {
-				span[0], span[1] = periodDays(c.Period)
+				span.first, span.last = periodDays(c.Period)
 				spans[c.Period] = span
 			}
-			if begin <= span[0] && span[1] <= end {
+			if begin <= span.first && span.last <= end {
 				s := by.subject(r.Edition, c)
 				sums[s] = sums[s].Plus(c.Tally)
-			} else if begin <= span[1] && span[0] <= end {
+			} else if begin <= span.last && span.first <= end { // a month's total of which only some days are wanted
 				partial = true
 			}
 		}
@@ -168,7 +170,8 @@ func (m *Model) table(lines []playTotal, by grouping) screen.Table {
 		} else {
 			cells = cells[by : by+1]
 		}
-		t.Rows, total = append(t.Rows, slices.Concat(cells, tallyCells(l.Tally))), total.Plus(l.Tally)
+		t.Rows = append(t.Rows, slices.Concat(cells, tallyCells(l.Tally)))
+		total = total.Plus(l.Tally)
 	}
 	t.Total = append([]phrase.Cell{phrase.Word(phrase.T("plays.total"))}, tallyCells(total)...)
 	return t
@@ -236,21 +239,28 @@ func (pb *pageBuilder) playFilters() {
 		r.typed = page.Fields{fromID: calendartext.Date(r.from), toID: calendartext.Date(r.to)}
 	}
 	periods := []string{"plays.this_month", "plays.last_month", "plays.last_week", "plays.other_days"}
-	pb.Select("period", "plays.field_period", builder.OneOf(r.period, func(p int) {
+	setPeriod := func(p int) {
 		r.period = p
 		pb.recount()
-	}, func(p int) phrase.Text { return phrase.T(periods[p]) }, thisMonth, lastMonth, lastWeek, otherDays)).Half = true
-	for _, f := range [][2]string{{fromID, "trace.field_from"}, {toID, "trace.field_to"}} {
-		b := pb.Field(f[0], phrase.T(f[1]), r.typed[f[0]], func(text string) {
-			r.period, r.typed = otherDays, r.typed.With(page.Typed{ID: f[0], Text: text})
+	}
+	periodName := func(p int) phrase.Text { return phrase.T(periods[p]) }
+	pb.Select("period", "plays.field_period", builder.OneOf(r.period, setPeriod, periodName, thisMonth, lastMonth, lastWeek, otherDays)).Half = true
+	dayField := func(id, label string) {
+		b := pb.Field(id, phrase.T(label), r.typed[id], func(text string) {
+			r.period = otherDays
+			r.typed = r.typed.With(page.Typed{ID: id, Text: text})
 			pb.recount()
 		})
 		b.Half, b.Today = true, pb.today().String()
 	}
-	pb.Select("by", "plays.field_by", builder.OneOf(r.by, func(by grouping) {
+	dayField(fromID, "trace.field_from")
+	dayField(toID, "trace.field_to")
+	setGrouping := func(by grouping) {
 		r.by = by
 		pb.recount()
-	}, func(by grouping) phrase.Text { return phrase.T(groupings[by]) }, byItem, byScreen, byUnit)).Half = true
+	}
+	groupingName := func(by grouping) phrase.Text { return phrase.T(groupings[by]) }
+	pb.Select("by", "plays.field_by", builder.OneOf(r.by, setGrouping, groupingName, byItem, byScreen, byUnit)).Half = true
 }
 
 func (pb *pageBuilder) saveButton(id, label string, by grouping) screen.Item {

@@ -68,15 +68,18 @@ func (m *Model) alertState(a signage.Alert) phrase.Text {
 }
 
 func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID)) *page.Block {
-	table := pb.Table("alerts", builder.Map(all, func(a signage.Alert) page.Row {
-		state, lit := stateCell(pb.alertState(a), !pb.isOver(a)), page.Cell{Order: int64(len(a.Lit))}
+	rows := builder.Map(all, func(a signage.Alert) page.Row {
+		state := stateCell(pb.alertState(a), !pb.isOver(a))
+		lit := page.Cell{Order: int64(len(a.Lit))}
 		state.Order = int64(a.From)
 		if !pb.isAhead(a) {
 			lit.Text = phrase.Words(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(pb.state.Unlit(a))))
 		}
 		return page.Row{ID: string(a.ID), Text: pb.titleOf(a), Cells: []page.Cell{state, lit}}
-	}), func(i int) { pick(all[i].ID) }, "alert.do_open", "screens.head_state", "alert.head_lit")
-	table.Columns[2].Number = true
+	})
+	table := pb.Table("alerts", rows, func(i int) { pick(all[i].ID) }, "alert.do_open", "screens.head_state", "alert.head_lit")
+	const litColumn = 2
+	table.Columns[litColumn].Number = true
 	return table
 }
 
@@ -84,7 +87,8 @@ func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID
 func (pb *pageBuilder) alertsPage() {
 	all := slices.DeleteFunc(slices.Clone(pb.state.Alerts), func(a signage.Alert) bool { return a.AllClear })
 	slices.Reverse(all)
-	pb.Page.Subtitle, pb.Page.Help = phrase.T("alert.past_how"), "alerts"
+	pb.Page.Subtitle = phrase.T("alert.past_how")
+	pb.Page.Help = "alerts"
 	table := pb.alertTable(all, builder.Setter(&pb.alert))
 	table.Empty = phrase.T("alert.past_none")
 	if len(all) == 0 {
@@ -110,7 +114,8 @@ func (m *Model) showProof(id signage.AlertID) {
 
 func (pb *pageBuilder) proofPage() {
 	a, _ := pb.state.Alert(pb.alert)
-	pb.Page.Title, pb.Page.Subtitle = pb.titleOf(a), pb.alertState(a)
+	pb.Page.Title = pb.titleOf(a)
+	pb.Page.Subtitle = pb.alertState(a)
 	pb.Page.Bar, pb.Page.Share = pb.litText(a), 0.7
 	pb.proof(a)
 	pb.UseRightColumn()
@@ -123,14 +128,16 @@ func (pb *pageBuilder) proofPage() {
 	pb.SmallPrint(pb.refusalText(end))
 	if a.StopsCalls() && pb.level >= signage.ContentLevel {
 		pb.FooterButton(pb.endButton("end_quietly", "allclear.do_without", question, end), "")
-		end.AllClear, question = signage.AllClear{Title: translated("allclear.title"), Text: translated("allclear.text")}, "allclear.sure"
+		end.AllClear = signage.AllClear{Title: translated("allclear.title"), Text: translated("allclear.text")}
+		question = "allclear.sure"
 	}
 	pb.PrimaryButton(pb.endButton("end", "alert.do_end", question, end), thirdKey)
 }
 
 func (pb *pageBuilder) endButton(id, label, question string, end signage.EndAlert) screen.Item {
 	return pb.buttonUnless(pb.refusalText(end), id, label, func() {
-		if pb.confirm(id, phrase.T(question)) {
+		isConfirmed := pb.confirm(id, phrase.T(question))
+		if isConfirmed {
 			pb.restartEmergency(proofPlace)
 			pb.request(pb.emergency.Send(job{notice: phrase.T("alert.line_ended")}, end)...)
 		}
@@ -160,7 +167,8 @@ func (pb *pageBuilder) proof(a signage.Alert) {
 		note.Weight, note.Glyph = page.Info, "check"
 		note.Text = phrase.T("alert.all_lit")
 	case !pb.isOver(a):
-		note.Weight, note.Text = page.Alarm, phrase.T("alert.unlit", "Time", pb.durationText(max(0, pb.win.Now.Since(a.From)), 0))
+		note.Weight = page.Alarm
+		note.Text = phrase.T("alert.unlit", "Time", pb.durationText(max(0, pb.win.Now.Since(a.From)), 0))
 	}
 	pb.Add(note)
 	row := func(id signage.ScreenID, glyph string, shown page.Cell) page.Row {
@@ -173,7 +181,8 @@ func (pb *pageBuilder) proof(a signage.Alert) {
 	for _, l := range slices.Backward(a.Lit) {
 		rows = append(rows, row(l.Screen, "check", page.Cell{Text: pb.delayText(l.At.Since(a.From)), Order: int64(l.At)}))
 	}
-	pb.Table("lit:"+string(a.ID), rows, nil, "plays.head_screen", "alert.head_shown", "screens.field_unit") // no earlier order may hide the first rows
+	// Each alert's table has an ID of its own, so that the sorting of an earlier one cannot hide the unlit screens.
+	pb.Table("lit:"+string(a.ID), rows, nil, "plays.head_screen", "alert.head_shown", "screens.field_unit")
 }
 
 func (pb *pageBuilder) alertFacts(a signage.Alert) {

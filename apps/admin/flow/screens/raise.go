@@ -89,12 +89,14 @@ func (m *Model) restartEmergency(trail ...place) {
 }
 
 func (pb *pageBuilder) choosePage() {
-	pb.Page.Focus, pb.Page.Bar = "ready", phrase.T("alert.choose_how")
+	pb.Page.Focus = "ready"
+	pb.Page.Bar = phrase.T("alert.choose_how")
 	pb.Page.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Glyph: "phone", Text: phrase.T("alert.call_first")}}
 	pb.Heading(phrase.T("alert.choose_lead"))
-	pb.Rows(page.Block{Kind: page.List, ID: "ready", Rows: builder.Map(alertTemplates, func(r alertTemplate) page.Row {
+	rows := builder.Map(alertTemplates, func(r alertTemplate) page.Row {
 		return page.Row{ID: r.name, Glyph: r.glyph, Text: phrase.T("alert.name." + r.name), Detail: phrase.T("alert.ready." + r.name + ".text")}
-	})}, func(i int) { pb.beginAlert(alertTemplates[i]) })
+	})
+	pb.Rows(page.Block{Kind: page.List, ID: "ready", Rows: rows}, func(i int) { pb.beginAlert(alertTemplates[i]) })
 	if open := pb.alertsInForce(); len(open) > 0 {
 		pb.UseRightColumn()
 		pb.Heading(phrase.T("alert.in_force_lead"))
@@ -129,7 +131,8 @@ func (m *Model) widestAudience() signage.Audience {
 	if all := (signage.Audience{Everywhere: true}); may(all) {
 		return all
 	}
-	return signage.Audience{Units: slices.DeleteFunc(m.units(), func(u plan.UnitID) bool { return !may(signage.Audience{Units: []plan.UnitID{u}}) })}
+	isForbidden := func(u plan.UnitID) bool { return !may(signage.Audience{Units: []plan.UnitID{u}}) }
+	return signage.Audience{Units: slices.DeleteFunc(m.units(), isForbidden)}
 }
 
 // wordField is the title or the text in one language.
@@ -154,7 +157,7 @@ func (pb *pageBuilder) wordsPage() {
 	for i, f := range pb.wordFields() {
 		b := pb.field(&pb.draft.form, f.id(), "alert.field."+f.id())
 		b.Long = f.part == "text"
-		if i == 1 {
+		if i == 1 { // the text in the office's language
 			b.Text = phrase.T("alert.what_to_do", "In", i18n.InLanguage(pb.win.Lang, pb.plan.Lang()))
 		}
 	}
@@ -231,8 +234,9 @@ func (m *Model) audienceText(alert signage.Alert) string {
 // hasNoScreens reports whether an alert is for an office or a building that has only desks and kiosks.
 func (m *Model) hasNoScreens(a signage.Alert) bool {
 	to := a.Audience
-	whole := len(a.Sites) > 0 || to.Everywhere || a.StopsCalls() && slices.Contains(to.Units, "")
-	return whole && len(to.Tags)+len(m.state.Reached(to)) == 0
+	stopsOfficesCalls := a.StopsCalls() && slices.Contains(to.Units, "")
+	isForWholePlace := len(a.Sites) > 0 || to.Everywhere || stopsOfficesCalls
+	return isForWholePlace && len(to.Tags) == 0 && len(m.state.Reached(to)) == 0
 }
 
 // obstacle returns why the draft cannot be raised, or nothing.
@@ -251,11 +255,13 @@ func (pb *pageBuilder) preparePage() {
 			return pb.screenName(v.ID).Words, pb.unitName(v.Settings.Unit)
 		},
 	}
-	pb.Page.Focus, pb.Page.Bar = nextID, phrase.T("alert.not_sent_yet")
+	pb.Page.Focus = nextID
+	pb.Page.Bar = phrase.T("alert.not_sent_yet")
 	pb.Page.Subtitle = pb.placesOf(pb.draftAlert())
 	pb.Heading(pb.titleOf(pb.draftAlert()))
 	where := pb.Select("audience", "alert.field_where", chooser.Options(&d.Audience, func() { d.Sites = nil }))
-	where.Ticks, where.Value = true, pb.audienceText(pb.draftAlert())
+	where.Ticks = true
+	where.Value = pb.audienceText(pb.draftAlert())
 	pb.Choice("duration", "alert.field_duration", builder.OneOf(d.Minutes, builder.Setter(&d.Minutes), durationName, durations(d.Level)...))
 	pb.Check("sound", "alert.with_sound", d.Sound, builder.Setter(&d.Sound))
 	pb.Check("drill", "alert.do_drill", d.Drill, builder.Setter(&d.Drill))

@@ -25,7 +25,7 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 		add(addSourcePlace, "", title(addSourcePlace), "")
 	}
 	for _, v := range m.state.Screens {
-		if !m.outside.HasComputers { // which finds them too
+		if !m.outside.HasComputers { // otherwise the search finds the screen among the computers
 			add(homePlace, string(v.ID), m.screenName(v.ID), m.unitName(v.Settings.Unit).Words+" "+strings.Join(v.Settings.Tags, " "))
 		}
 	}
@@ -54,24 +54,38 @@ func (m *Model) onOpen(hit string) {
 		v, known := m.state.Screen(signage.ScreenID(id))
 		if !known {
 			m.nav.Warn(phrase.T("screens.line_not_reported"))
-		} else if m.chooseScreen(v.ID); m.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings}).Empty() {
+			return
+		}
+		m.chooseScreen(v.ID)
+		if m.refusalText(signage.SetScreen{Screen: v.ID, Settings: v.Settings}).Empty() {
 			m.openSettings(v)
 		}
 	case addSourcePlace:
 		m.addSource()
 	case sourcesPlace, playsPlace, alertsPlace:
 		m.open(place(name))
-		m.source, m.isPicked = signage.SourceID(id), id != ""
+		m.source = signage.SourceID(id)
+		m.isPicked = id != ""
 	}
 }
 
 func (m *Model) hasUnsavedForm() bool {
-	return m.nav.Current() == settingsPlace && m.hasChangedSettings() || m.nav.Current() == sourcePlace && m.sourceForm.Changed()
+	switch m.nav.Current() {
+	case settingsPlace:
+		return m.hasChangedSettings()
+	case sourcePlace:
+		return m.sourceForm.Changed()
+	}
+	return false
 }
 
 // leaveForm goes back, but not at the first press if that would lose what was changed.
 func (m *Model) leaveForm() {
-	if !m.hasUnsavedForm() || m.confirm(builder.BackID, phrase.T("screens.line_unsaved")) {
-		m.back()
+	if m.hasUnsavedForm() {
+		isConfirmed := m.confirm(builder.BackID, phrase.T("screens.line_unsaved"))
+		if !isConfirmed {
+			return
+		}
 	}
+	m.back()
 }

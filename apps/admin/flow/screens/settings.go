@@ -36,12 +36,18 @@ func formOf(s signage.Settings) settingsForm {
 func (m *Model) hasChangedSettings() bool {
 	f := m.settings
 	setup, _ := m.wantedSetup()
-	return setup != f.own || len(f.sound.typed) > 0 ||
-		!reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags) || f.hoursChanged()
+	setupChanged := setup != f.own
+	soundChanged := len(f.sound.typed) > 0
+	tagsChanged := !slices.Equal(screenform.Listed(f.tags), f.before.Tags)
+	restChanged := !reflect.DeepEqual(f.Settings, f.before)
+	return setupChanged || soundChanged || tagsChanged || restChanged || f.hoursChanged()
 }
 
 func (f settingsForm) hoursChanged() bool {
-	return f.mode != litModeOf(f.Settings) || f.mode == litOwnHours && !maps.Equal(f.days.typed, typedHours(f.Lit))
+	if f.mode != litModeOf(f.Settings) {
+		return true
+	}
+	return f.mode == litOwnHours && !maps.Equal(f.days.typed, typedHours(f.Lit))
 }
 
 const sameID = "same"
@@ -70,15 +76,18 @@ func (pb *pageBuilder) settingsPage() {
 	percent := func(n int) phrase.Text { return phrase.Words(strconv.Itoa(n) + "%") }
 	volume := func(n int) phrase.Text { return phrase.T("screens.volume." + strconv.Itoa(n)) }
 	why := pb.refusalText(signage.SetScreen{Screen: pb.screen, Settings: f.Settings})
-	pb.Page.Subtitle, pb.Page.Focus = pb.screenName(pb.screen), "layout"
+	pb.Page.Subtitle = pb.screenName(pb.screen)
+	pb.Page.Focus = "layout"
 	pb.Choice("layout", "screens.field_layout", builder.OneOf(f.Layout, builder.Setter(&f.Layout), layoutName, layouts...))
 	pb.boardFields()
 	pb.unitChoice(&f.Unit, pb.units())
 	pb.Caution(why)
 	tags := pb.Field("tags", phrase.T("screens.field_tags"), f.tags, builder.Setter(&f.tags))
-	tags.Hint, tags.Fault = phrase.T("screens.tags_how"), f.tagsFault()
+	tags.Hint = phrase.T("screens.tags_how")
+	tags.Fault = f.tagsFault()
 	setBrightness := func(n int) { f.Brightness = n % 100 } // zero is full
-	pb.Choice("brightness", "screens.field_brightness", builder.OneOf(nearest(brightnesses, cmp.Or(f.Brightness, 100)), setBrightness, percent, brightnesses...))
+	brightness := nearest(brightnesses, cmp.Or(f.Brightness, 100))
+	pb.Choice("brightness", "screens.field_brightness", builder.OneOf(brightness, setBrightness, percent, brightnesses...))
 	pb.Choice("volume", "screens.field_volume", builder.OneOf(nearest(volumes, f.Volume), builder.Setter(&f.Volume), volume, volumes...))
 	pb.variantChoice()
 	pb.Check("high_contrast", "screens.do_contrast", f.Contrast, builder.Setter(&f.Contrast))
@@ -112,7 +121,13 @@ func (pb *pageBuilder) variantChoice() {
 	shows := func(v signage.Variant) bool { return len(f.Variants) == 0 || slices.Contains(f.Variants, v) }
 	pb.Select("versions", "screens.field_versions", builder.Map(signage.Variants(), func(v signage.Variant) builder.Option {
 		return builder.Option{ID: string(v), Label: phrase.T("editor.variant." + string(v)), On: shows(v), Choose: func() {
-			switch after := slices.DeleteFunc(signage.Variants(), func(one signage.Variant) bool { return shows(one) == (one == v) }); len(after) {
+			after := slices.DeleteFunc(signage.Variants(), func(one signage.Variant) bool {
+				if one == v { // the chosen one changes its tick
+					return shows(one)
+				}
+				return !shows(one)
+			})
+			switch len(after) {
 			case 0:
 				pb.nav.Warn(phrase.T("screens.line_one_variant"))
 			case len(signage.Variants()):
@@ -126,7 +141,8 @@ func (pb *pageBuilder) variantChoice() {
 
 func (m *Model) saveSettings(wholeUnit bool) {
 	f, set := &m.settings, m.settings.Settings
-	set.Tags, f.days.faults = screenform.Listed(f.tags), nil
+	set.Tags = screenform.Listed(f.tags)
+	f.days.faults = nil
 	if f.hoursChanged() {
 		set.Lit, set.WhenOpen = signage.Schedule{}, f.mode == litWhenOpen
 		if f.mode == litOwnHours {
@@ -142,14 +158,17 @@ func (m *Model) saveSettings(wholeUnit bool) {
 	commands := []office.Command{signage.SetScreen{Screen: m.screen, Settings: set}}
 	if wholeUnit {
 		commands = append(commands, m.copyToUnitCommands(set)...)
-	}
-	if !wholeUnit || m.confirm(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands)))) {
-		saving := job{notice: phrase.T("screens.line_saved"), form: *f}
-		if setup != f.own {
-			saving.setup = setup
+		isConfirmed := m.confirm(sameID, phrase.T("screens.line_same_sure", "Number", strconv.Itoa(len(commands))))
+		if !isConfirmed {
+			return
 		}
-		m.request(m.nav.Send(saving, append(commands, forHall...)...)...)
 	}
+	saving := job{notice: phrase.T("screens.line_saved"), form: *f}
+	if setup != f.own {
+		saving.setup = setup
+	}
+	commands = append(commands, forHall...)
+	m.request(m.nav.Send(saving, commands...)...)
 }
 
 // copyToUnitCommands returns the commands that give settings to the other screens of their unit.

@@ -31,7 +31,7 @@ const (
 func (m *Model) soundingHall() (plan.Hall, bool) {
 	f := m.settings
 	switch {
-	case f.own.Machine == "" && len(m.plan.Halls) == 1: // below remote.SetUpLevel, one on a staff computer reports none
+	case f.own.Machine == "" && len(m.plan.Halls) == 1: // below remote.SetUpLevel, a display on a staff computer reports no setup
 		return m.plan.Halls[0], f.Layout != signage.ContentAlone
 	case f.own.Machine == "" || !f.shownBoard().needsHall():
 		return plan.Hall{}, false
@@ -45,11 +45,15 @@ func withSound(h plan.Hall, typed page.Fields) (plan.Hall, faults) {
 	if text, has := typed[announceID]; has {
 		h.Announce = plan.Announcement(text)
 	}
-	if text, has := typed[callVolumeID]; has && !screenform.SetVolume(&h, text) {
-		wrong[callVolumeID] = phrase.T("setup.fault_volume")
+	if text, has := typed[callVolumeID]; has {
+		if ok := screenform.SetVolume(&h, text); !ok {
+			wrong[callVolumeID] = phrase.T("setup.fault_volume")
+		}
 	}
-	if text, has := typed[quietID]; has && !screenform.SetQuietHours(&h, text) {
-		wrong[quietID] = phrase.T("setup.fault_quiet_hours")
+	if text, has := typed[quietID]; has {
+		if ok := screenform.SetQuietHours(&h, text); !ok {
+			wrong[quietID] = phrase.T("setup.fault_quiet_hours")
+		}
 	}
 	return h, wrong
 }
@@ -57,8 +61,10 @@ func withSound(h plan.Hall, typed page.Fields) (plan.Hall, faults) {
 // hallCommand returns the command that changes one hall of the plan.
 func (m *Model) hallCommand(h plan.Hall) queue.AdoptPlan {
 	p := *m.plan
-	p.Revision, p.Halls = p.Revision+1, slices.Clone(p.Halls)
-	p.Halls[slices.IndexFunc(p.Halls, func(one plan.Hall) bool { return one.ID == h.ID })] = h
+	p.Revision++
+	p.Halls = slices.Clone(p.Halls)
+	at := slices.IndexFunc(p.Halls, func(one plan.Hall) bool { return one.ID == h.ID })
+	p.Halls[at] = h
 	return queue.AdoptPlan{Plan: p}
 }
 
@@ -83,8 +89,10 @@ func (pb *pageBuilder) soundFields() {
 	if !sounds {
 		return
 	}
-	f, louder := &pb.settings.sound, hall
-	louder.Volume++ // only a change needs the right
+	f := &pb.settings.sound
+	// Only a change needs the right, so the rules are asked about a made-up one.
+	louder := hall
+	louder.Volume++
 	why := pb.refusalText(pb.hallCommand(louder))
 	hall, _ = withSound(hall, f.typed)
 	field := func(id, label, inForce string) *page.Block {

@@ -20,12 +20,18 @@ func (pb *pageBuilder) sourcesPage() {
 	key, _ := pb.firstKeys()
 	why := pb.refusalText(signage.SetSource{Origin: signage.Origin{Unit: pb.firstUnitForSources()}})
 	pb.HeaderButton(pb.buttonUnless(why, string(addSourcePlace), "screens.page.source_add", pb.addSource), key)
-	table := pb.Table("source_list", builder.Map(all, func(v signage.Source) page.Row {
+	rows := builder.Map(all, func(v signage.Source) page.Row {
 		return page.Row{ID: string(v.ID), Text: phrase.Words(v.Name), On: v.ID == all[chosen].ID, Cells: []page.Cell{
 			stateCell(pb.sourceState(v), v.Failing != 0 || pb.isUnconfirmed(v)),
 		}}
-	}), func(i int) { pb.source, pb.isPicked = all[i].ID, true }, "screens.head_source", "screens.head_state")
-	table.Empty, table.Filter = phrase.T("screens.sources_how"), len(all) > maxUnfilteredRows
+	})
+	pick := func(i int) {
+		pb.source = all[i].ID
+		pb.isPicked = true
+	}
+	table := pb.Table("source_list", rows, pick, "screens.head_source", "screens.head_state")
+	table.Empty = phrase.T("screens.sources_how")
+	table.Filter = len(all) > maxUnfilteredRows
 	if len(all) == 0 {
 		pb.SmallPrint(why)
 		return
@@ -90,13 +96,15 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 	for _, t := range slices.Backward(v.Tries) {
 		pb.Facts(pb.tryRow(t))
 	}
-	why, remove := pb.refusalText(signage.SetSource{Origin: v.Origin}), signage.RemoveSource{Source: v.ID}
+	why := pb.refusalText(signage.SetSource{Origin: v.Origin})
+	remove := signage.RemoveSource{Source: v.ID}
 	pb.SmallPrint(why)
 	pb.FooterButton(pb.buttonUnless(pb.refusalText(remove), "remove", "screens.do_remove", func() {
 		if pb.source != v.ID { // the one that was asked about is gone
 			pb.source, pb.confirming = v.ID, ""
 		}
-		if pb.confirm("remove", phrase.T("screens.line_remove_sure")) {
+		isConfirmed := pb.confirm("remove", phrase.T("screens.line_remove_sure"))
+		if isConfirmed {
 			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_removed")}, remove)...)
 		}
 	}), "")
@@ -107,7 +115,8 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 func (m *Model) tryRow(t signage.Try) page.Row {
 	row := page.Row{Text: phrase.Words(m.momentText(t.At)), End: phrase.T("screens.try_good")}
 	if t.Failure != "" {
-		row.End, row.Warn = phrase.T("screens.failure."+string(t.Failure)), true
+		row.End = phrase.T("screens.failure." + string(t.Failure))
+		row.Warn = true
 	}
 	return row
 }

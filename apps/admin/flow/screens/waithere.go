@@ -10,7 +10,8 @@ import (
 	"okienko/office/plan"
 )
 
-// Tickets name the first of a desk's halls as the place to wait. A display's form says of which desks its hall is that.
+// A desk may call into several halls, and its tickets name the first of them as the place to wait. In a display's form,
+// the user ticks the desks whose visitors wait in that display's hall.
 const waitHereID = "wait_here"
 
 // waitsIn reports whether a desk's tickets name a hall, after what the user has ticked.
@@ -26,11 +27,17 @@ func withWaiting(desks []plan.Desk, hall plan.HallID, typed page.Fields) (all []
 	all = slices.Clone(desks)
 	for i, d := range all {
 		at := slices.Index(d.Halls, hall)
-		if at < 0 || len(d.Halls) == 1 || waitsIn(d, hall, typed) == (at == 0) {
+		hasChoice := at >= 0 && len(d.Halls) > 1
+		waitedHere := at == 0
+		if !hasChoice || waitsIn(d, hall, typed) == waitedHere {
 			continue
 		}
-		first := max(at, 1) // an unticked hall gives way to the next
-		all[i].Halls, hasChanged = slices.Concat(d.Halls[first:first+1], d.Halls[:first], d.Halls[first+1:]), true
+		first := at     // the hall that moves to the front
+		if waitedHere { // an unticked hall gives way to the next
+			first = 1
+		}
+		all[i].Halls = slices.Concat(d.Halls[first:first+1], d.Halls[:first], d.Halls[first+1:])
+		hasChanged = true
 	}
 	return all, hasChanged
 }
@@ -57,10 +64,14 @@ func (pb *pageBuilder) waitHereChoice() {
 			f.write(waitHereID+string(d.ID), strconv.FormatBool(!isOn))
 		}})
 	}
-	trial := pb.hallCommand(hall) // only a change needs the right
+	// Only a change needs the right, so the rules are asked about a made-up one.
+	trial := pb.hallCommand(hall)
 	trial.Plan.Desks = slices.Clone(trial.Plan.Desks)
 	trial.Plan.Desks[shared].Halls = []plan.HallID{hall.ID}
 	why := pb.refusalText(trial)
 	b := pb.Select(waitHereID, "displayform.wait_here", options)
-	b.Ticks, b.Empty, b.Off, b.Hint = true, phrase.T("setup.none_chosen"), !why.Empty(), why
+	b.Ticks = true
+	b.Empty = phrase.T("setup.none_chosen")
+	b.Off = !why.Empty()
+	b.Hint = why
 }

@@ -16,7 +16,7 @@ import (
 // Build adds the form's controls, which write into it, and returns the one to begin in.
 func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
 	stored := slices.IndexFunc(o.Sources, func(s signage.Source) bool { return s.ID == f.ID })
-	if f.service < 0 {
+	if f.service < 0 { // no known service, so the editor types the address
 		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
 		if f.Format == signage.Spreadsheet && stored >= 0 {
 			f.tableFields(b, o.Sources[stored], o)
@@ -43,7 +43,8 @@ func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
 
 func (f *Form) field(b *builder.Builder, id, label, usual string) *page.Block {
 	block := b.Field(id, phrase.T(label), f.typed[id], func(text string) { f.write(id, text) })
-	block.Fault, block.Empty = f.faults[id], phrase.Words(usual)
+	block.Fault = f.faults[id]
+	block.Empty = phrase.Words(usual)
 	return block
 }
 
@@ -56,7 +57,8 @@ func (f *Form) addressFields(b *builder.Builder, how phrase.Text) {
 }
 
 func (f *Form) areaFields(b *builder.Builder) {
-	label, area := "screens.field_station", f.defaults().Area
+	label := "screens.field_station"
+	area := f.defaults().Area
 	if f.Format.Feeds(signage.Warnings) {
 		label = "screens.field_teryt"
 	} else if f.Format == signage.METForecast {
@@ -70,7 +72,8 @@ func (f *Form) placeFields(b *builder.Builder) {
 	b.Field(placeID, phrase.T("feeds.field_place"), f.typed[placeID], f.findPlace).Fault = f.faults[placeID]
 	if len(f.found) > 0 {
 		list := b.Select("found", "feeds.field_found", builder.OneOf(f.place, f.choose, placeName, f.found...))
-		list.Empty, list.Hint = phrase.T("feeds.choose_place"), phrase.T("feeds.other_place")
+		list.Empty = phrase.T("feeds.choose_place")
+		list.Hint = phrase.T("feeds.other_place")
 	} else if len(f.text(placeID)) > 2 {
 		b.SmallPrint(phrase.T("feeds.other_place"))
 	}
@@ -108,7 +111,8 @@ func (f *Form) tableFields(b *builder.Builder, s signage.Source, o Office) {
 		}
 		last := s.Data.Table
 		s.Data.Table = tableform.Corrected(last, f.Reading)
-		tableform.Question(b, s.Data.Table, tableform.Doubted(s, o.Items), tableform.Answers{Reading: f.Reading, Set: builder.Setter(&f.Reading), Level: o.Level})
+		answers := tableform.Answers{Reading: f.Reading, Set: builder.Setter(&f.Reading), Level: o.Level}
+		tableform.Question(b, s.Data.Table, tableform.Doubted(s, o.Items), answers)
 		Notes(b, s.Data)
 		tableform.Source(b, last, &f.Origin, o.Level)
 		return
@@ -117,5 +121,6 @@ func (f *Form) tableFields(b *builder.Builder, s signage.Source, o Office) {
 		f.write(columnsID, text)
 		f.Columns = screenform.Split(text, ";") // a column's name may have a comma
 	})
-	columns.Fault, columns.Hint = f.faults[columnsID], phrase.T("screens.columns_how")
+	columns.Fault = f.faults[columnsID]
+	columns.Hint = phrase.T("screens.columns_how")
 }

@@ -20,7 +20,9 @@ func LevelName(l signage.Level) phrase.Text { return phrase.T("screens.level." +
 
 // AreaName names a source's place, or else gives its code or coordinates.
 func AreaName(a signage.Area) phrase.Text {
-	if p, known := places.At(a); known && (a.Code == p.Area.Code || !areaCode.MatchString(a.Code)) {
+	p, known := places.At(a)
+	hasOtherAreasCode := a.Code != p.Area.Code && areaCode.MatchString(a.Code)
+	if known && !hasOtherAreasCode {
 		return placeName(p)
 	}
 	return phrase.Words(cmp.Or(a.Code, pointText(a)))

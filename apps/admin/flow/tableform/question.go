@@ -71,7 +71,10 @@ func Doubted(s signage.Source, items []signage.Item) (q meaning.Question) {
 
 // Unconfirmed reports whether screens show a source's table in place of a chart.
 func Unconfirmed(s signage.Source, items []signage.Item) bool {
-	return s.Reshaped() && len(chartsOf(s, items)) > 0 || Doubted(s, items).Asked()
+	if s.Reshaped() && len(chartsOf(s, items)) > 0 {
+		return true
+	}
+	return Doubted(s, items).Asked()
 }
 
 func chartsOf(s signage.Source, items []signage.Item) (shapes []signage.Shape) {

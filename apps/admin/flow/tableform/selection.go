@@ -108,7 +108,7 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 				save(answer(table.Shown, texts...))
 			}
 		})
-		show.Off = source.Answered != 0 && len(source.Tries) == 0
+		show.Off = source.Answered != 0 && len(source.Tries) == 0 // the sheet has yet to be read again
 		b.Caution(phrase.T(question, "Names", strings.Join(texts, "; ")), show,
 			b.Button("table_hide_"+id, phrase.T("table.selection.hide"), func() { save(answer(table.Hidden, texts...)) }))
 	}

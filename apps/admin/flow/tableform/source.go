@@ -23,9 +23,12 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int)
 		o.Reading = r
 	}
 	Sheet(b, last.Outline, o.Reading, setReading)
-	switch r := o.Reading; {
-	case !last.Typed && len(last.Outline.Headings) == 0:
-	case cmp.Or(r.Sheet, last.Outline.Sheet) != last.Outline.Sheet || cmp.Or(r.HeadingRow, last.Outline.HeadingRow) != last.Outline.HeadingRow:
+	r := o.Reading
+	hasOtherSheet := r.Sheet != "" && r.Sheet != last.Outline.Sheet
+	hasOtherHeadings := r.HeadingRow != 0 && r.HeadingRow != last.Outline.HeadingRow
+	switch {
+	case !last.Typed && len(last.Outline.Headings) == 0: // there are no guesses to offer
+	case hasOtherSheet || hasOtherHeadings:
 		b.SmallPrint(phrase.T("table.form.read_again"))
 	default:
 		s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
@@ -54,7 +57,8 @@ func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 
 // columnSelect chooses columns by name: below signage.SelectionLevel, and where not all have room.
 func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns int) {
-	all, header := last.Outline.Headings, meaning.Distinct(last.Header)
+	all := last.Outline.Headings
+	header := meaning.Distinct(last.Header)
 	isShown := func(name string) bool {
 		if len(o.Columns) > 0 {
 			return table.ColumnIndex(o.Columns, name) >= 0
@@ -63,7 +67,12 @@ func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxC
 	}
 	columnTicks(b, builder.Map(all, func(name string) builder.Option {
 		return builder.Option{ID: "=" + name, Label: phrase.Words(name), On: isShown(name), Choose: func() {
-			next := slices.DeleteFunc(slices.Clone(all), func(one string) bool { return isShown(one) == (one == name) })
+			next := slices.DeleteFunc(slices.Clone(all), func(one string) bool {
+				if one == name { // the chosen one changes its tick
+					return isShown(one)
+				}
+				return !isShown(one)
+			})
 			if 0 < len(next) && len(next) <= maxColumns {
 				o.Columns = next
 			}

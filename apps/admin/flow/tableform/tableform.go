@@ -37,11 +37,12 @@ func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(sig
 	}
 	r.Sheet = cmp.Or(r.Sheet, o.Sheet) // lines mean nothing in another
 	starts := append(slices.Clone(o.Starts), signage.SheetRow{Line: -1})
-	b.Select("table_headings", "table.field.headings", builder.Map(starts, func(row signage.SheetRow) builder.Option {
+	options := builder.Map(starts, func(row signage.SheetRow) builder.Option {
 		return rowOption(row, row.Line == cmp.Or(r.HeadingRow, o.HeadingRow), func() {
 			set(signage.Reading{Sheet: r.Sheet, HeadingRow: row.Line, Decimal: r.Decimal, TopLine: r.TopLine})
 		})
-	})).Half = len(o.Aside) > 0
+	})
+	b.Select("table_headings", "table.field.headings", options).Half = len(o.Aside) > 0
 	if len(o.Aside) > 0 {
 		multiSelect(b, "table_aside", "table.field.aside", builder.Map(o.Aside, func(row signage.SheetRow) builder.Option {
 			kept := slices.Contains(r.Keep, row.Line)
@@ -70,10 +71,12 @@ func Meaning(b *builder.Builder, g signage.Grid, r signage.Reading, set func(sig
 		return
 	}
 	names := meaning.Distinct(g.Header)
-	b.Select("table_labels", "table.field.labels", builder.OneOf(names[meaning.Labels(g)], func(name string) {
-		r.Labels, r.Series = name, withMember(r.Series, name, false)
+	setLabels := func(name string) {
+		r.Labels = name
+		r.Series = withMember(r.Series, name, false)
 		set(r)
-	}, phrase.Words, names...)).Half = true
+	}
+	b.Select("table_labels", "table.field.labels", builder.OneOf(names[meaning.Labels(g)], setLabels, phrase.Words, names...)).Half = true
 	var drawn []string
 	var series []builder.Option
 	for n, c := range g.Columns {
@@ -91,10 +94,12 @@ func Meaning(b *builder.Builder, g signage.Grid, r signage.Reading, set func(sig
 	}
 	multiSelect(b, "table_series", "table.field.series", series).Half = true
 	multiSelect(b, "table_sums", "table.field.sums", sumOptions(g, r, set)).Half = true
-	b.Select("table_decimal", "table.field.decimal", builder.OneOf(cmp.Or(g.Reading.Decimal, ","), func(sign string) {
+	setDecimal := func(sign string) {
 		r.Decimal = sign
 		set(r)
-	}, decimalName, ",", ".")).Half = true
+	}
+	signs := builder.OneOf(cmp.Or(g.Reading.Decimal, ","), setDecimal, decimalName, ",", ".")
+	b.Select("table_decimal", "table.field.decimal", signs).Half = true
 }
 
 func decimalName(sign string) phrase.Text {
@@ -108,7 +113,8 @@ func sumOptions(g signage.Grid, r signage.Reading, set func(signage.Reading)) (a
 	for i, name := range meaning.RowNames(g) {
 		kind, on := SumAt(g, i)
 		o := builder.Option{ID: "=" + name, Label: phrase.Words(name), On: on, Choose: func() {
-			r.Totals, r.Parts = withMember(r.Totals, name, !on), withMember(r.Parts, name, on)
+			r.Totals = withMember(r.Totals, name, !on)
+			r.Parts = withMember(r.Parts, name, on)
 			set(r)
 		}}
 		if on {
@@ -129,7 +135,8 @@ func SumAt(g signage.Grid, row int) (signage.SumKind, bool) {
 
 func multiSelect(b *builder.Builder, id, label string, options []builder.Option) *page.Block {
 	block := b.Select(id, label, options)
-	block.Ticks, block.Empty = true, phrase.T("table.form.none")
+	block.Ticks = true
+	block.Empty = phrase.T("table.form.none")
 	return block
 }
 

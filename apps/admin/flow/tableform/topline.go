@@ -27,7 +27,8 @@ func TopLine(b *builder.Builder, l signage.TopLine, answer func(signage.Heads), 
 
 // topLine returns the line of the sheet as it was last read, with the answer that the source has now.
 func (s selection) topLine() signage.TopLine {
-	l, answer := s.source.Data.Table.Reading.TopLine, s.source.Reading.TopLine
+	l := s.source.Data.Table.Reading.TopLine
+	answer := s.source.Reading.TopLine
 	if l.Heads != "" || l.Text == answer.Text {
 		l.Heads = answer.Heads
 	}
@@ -51,10 +52,13 @@ func (s selection) lineEndingIn(text string) table.Entry {
 	return table.Entry{}
 }
 
-// withTopLine returns the source's origin with an answer. She is not asked again about the line itself, nor about a
-// title that she has agreed to and that now loses it.
+// withTopLine returns the source's origin with the editor's answer, and spares her a second question. A line that she says
+// heads the whole table counts as agreed to be shown. So does what is left of an agreed title, when its last line
+// becomes a section's name.
 func (s selection) withTopLine(h signage.Heads) signage.Origin {
-	o, selected, text := s.source.Origin, s.source.Selected(), s.topLine().Text
+	o := s.source.Origin
+	selected := s.source.Selected()
+	text := s.topLine().Text
 	o.Reading.TopLine = signage.TopLine{Text: text, Heads: h}
 	agreed := ""
 	if line := s.lineEndingIn(text); h == signage.WholeTable && line.Status == table.Waiting {
