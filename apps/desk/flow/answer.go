@@ -92,8 +92,7 @@ func (m *Model) onRefused(asked question.State, r *queue.Refusal) {
 	w := m.window()
 	m.showRefusal(r)
 	if r.Code == queue.TicketChanged { // she is being told, so the next Save goes through
-		t, _ := w.Office.Ticket(asked.Ticket)
-		asked.Card.Seen = t.Revision()
+		asked = card.WithChangeSeen(w, asked)
 	}
 	w.AskAgain(asked)
 }

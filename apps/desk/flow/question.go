@@ -6,11 +6,12 @@ import (
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/entrance"
+	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/hallmessage"
-	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/flow/walkin"
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/signin"
 )
@@ -97,7 +98,7 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 	}
 	switch claims := m.currentPrompt().ClaimsLetter; {
 	case w.Question.HasField():
-		if m.hasForm() && !notes.IsChoosingSupport(w) {
+		if m.hasForm() && !walkin.IsChoosingSupport(w) {
 			w.FocusOnFinder()
 		}
 		return m.onFieldChanged(w.Question.Text + string(r))
@@ -117,15 +118,15 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 // onFieldChanged handles a change to the open question's field.
 func (m *Model) onFieldChanged(text string) []Intent {
 	w := m.window()
-	if notes.IsChoosingSupport(w) {
-		notes.OnSupportTyped(w, strings.TrimPrefix(text, w.Question.Text))
+	if walkin.IsChoosingSupport(w) {
+		walkin.OnSupportTyped(w, strings.TrimPrefix(text, w.Question.Text))
 		return nil
 	}
 	if q := &w.Question; q.HasField() {
 		w.Status = part.Status{}
 		q.Text = question.Truncate(text, question.MaxNoteBytes)
 		q.SelectionLost = false
-		q.NewKey = "" // it was meant for the job that was selected
+		globalkeys.ForgetNewKey(w)
 		switch q.Kind {
 		case question.Pause:
 			q.Text, q.Cursor, q.IsSelected = hallmessage.Truncate(q.Text), 0, false

@@ -133,9 +133,12 @@ func (m *Model) publish(w part.Window) {
 	}
 	m.isBesideCard = m.isBesideCard && m.diary.HasSide()
 	c := m.diary.Card
-	w.Question.Appointment = question.AppointmentInput{IsEdited: c.HasChanges(), IsReadOut: c.IsReadOut() || c.IsBusy()}
+	told := part.DiaryCard{IsEdited: c.HasChanges(), IsReadOut: c.IsReadOut() || c.IsBusy()}
 	if c.IsAtRest() {
-		w.Question.Appointment.Booking = c.Booking()
+		told.Booking = c.Booking()
+	}
+	w.Question.Input = told
+	if c.IsAtRest() { // its buttons depend on what has just been told
 		m.rememberCheckIn(w)
 	}
 }

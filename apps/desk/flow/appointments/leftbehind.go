@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
@@ -22,7 +23,7 @@ func (m *Model) leftBehind(w part.Window) (left []booking.Booking) {
 	if !m.IsInUse(w) {
 		return nil
 	}
-	away := w.Question.Status.Absence
+	away := deskstatus.Of(w.Question).Absence
 	for _, b := range m.todays(w) {
 		if isStillToCome(b, w.Now) && w.IsLastToServe(b.Service) && (!away.IsTimed() || b.At < w.BackAt(away)) {
 			left = append(left, b)
@@ -76,7 +77,7 @@ func (m *Model) LeftBehind(w part.Window) (rows []viewmodel.Choice) {
 		if !slices.Contains(ending, b.Service) {
 			row.Detail = phrase.T("pause.stays_booked")
 		}
-		if c := w.Question.Appointment.ToCall[b.ID]; c != (booking.Contact{}) {
+		if c := deskstatus.Of(w.Question).ToCall[b.ID]; c != (booking.Contact{}) {
 			row.Detail = w.JoinTexts(phrase.Words(cmp.Or(c.Phone, c.Mail)), row.Detail)
 		}
 		rows = append(rows, row)
@@ -108,13 +109,12 @@ const toCallTag = "to-call"
 
 // toggleToCall asks for the contacts of those who would get no message, or hides them.
 func (m *Model) toggleToCall(w part.Window) []part.Intent {
-	input := &w.Question.Appointment
 	w.Status = (part.Status{})
-	if input.ToCall != nil {
-		input.ToCall = nil
+	if deskstatus.Of(w.Question).ToCall != nil {
+		setToCall(w, nil)
 		return nil
 	}
-	input.ToCall = map[booking.ID]booking.Contact{}
+	setToCall(w, map[booking.ID]booking.Contact{})
 	ids := slices.DeleteFunc(m.toCall(w), func(id booking.ID) bool { // one that is forbidden must not hide the others
 		return w.CheckRight(booking.Cancel{Booking: id, ByStaff: booking.ByStaff}) != nil
 	})
@@ -123,13 +123,18 @@ func (m *Model) toggleToCall(w part.Window) []part.Intent {
 
 // showToCall shows the contacts, unless their question was left or the window locked meanwhile.
 func showToCall(w part.Window, a session.Answer) {
-	switch input := &w.Question.Appointment; {
-	case input.ToCall == nil:
+	switch {
+	case deskstatus.Of(w.Question).ToCall == nil:
 	case len(a.Contacts) == 0:
-		input.ToCall, w.Status = nil, part.Warn("agenda.not_opened")
+		setToCall(w, nil)
+		w.Status = part.Warn("agenda.not_opened")
 	default:
-		input.ToCall = a.Contacts
+		setToCall(w, a.Contacts)
 	}
+}
+
+func setToCall(w part.Window, contacts map[booking.ID]booking.Contact) {
+	part.EditInput(w, func(in *deskstatus.Input) { in.ToCall = contacts })
 }
 
 func isLeaving(w part.Window) bool {

@@ -144,7 +144,7 @@ func addButtons(w part.Window, f *part.Form, t queue.Ticket) {
 	if slices.ContainsFunc(all, func(a action.Action) bool { return w.CheckActionRight(a) != nil }) {
 		f.Add(page.Block{Kind: page.Quiet, ID: "forbidden", Text: forbiddenText(w, t)})
 	}
-	if w.Question.HasInput() || w.Question.Card.IsForNote {
+	if w.Question.HasInput() || inputOf(w).IsForNote {
 		f.Keys(all...)
 		f.Buttons(w.BackButton("ticketcard.discard"), w.AcceptButton("desk.do.keep"))
 		return
@@ -157,7 +157,7 @@ func addButtons(w part.Window, f *part.Form, t queue.Ticket) {
 		it.Glyph = ""
 		switch {
 		case a == usual && a != action.RowNote:
-			it.Primary = !it.Off && a == w.Question.Card.OnEnter && w.Question.Focus == ""
+			it.Primary = !it.Off && a == inputOf(w).OnEnter && w.Question.Focus == ""
 			last = append(last, it)
 		case slices.Contains(fieldKeys, a), w.CheckActionRight(a) != nil: // its key says why
 			f.Keys(a)
@@ -172,7 +172,7 @@ func addButtons(w part.Window, f *part.Form, t queue.Ticket) {
 
 // accept saves the edits. Without any it does the usual action, but never from a field, nor one that the clerk has not read.
 func accept(w part.Window) []part.Intent {
-	c := &w.Question.Card
+	c := inputOf(w)
 	switch a := c.OnEnter; {
 	case c.ListsNeeds && w.Question.IsSelected:
 		tickSelected(w)
@@ -182,7 +182,8 @@ func accept(w part.Window) []part.Intent {
 		w.CloseQuestion()
 	case a == "":
 	case a != usualAction(w, shown(w)):
-		c.OnEnter, w.Status = "", part.Warn("desk.line_changed_menu")
+		part.EditInput(w, func(in *input) { in.OnEnter = "" })
+		w.Status = part.Warn("desk.line_changed_menu")
 	default:
 		why, ok := w.Allows(a)
 		if ok {

@@ -16,7 +16,7 @@ import (
 // joinable returns today's appointments that the clerk sees and may give to a ticket.
 func joinable(w part.Window, t queue.Ticket) (ids []string) {
 	for _, b := range w.Bookings().Joinable(w.Office, t) {
-		if id := string(b.ID); w.Sees(b) >= booking.InOutline && check(w, t, question.Edits{Appointment: &id}) == nil {
+		if id := string(b.ID); w.Sees(b) >= booking.InOutline && check(w, t, edits{Appointment: &id}) == nil {
 			ids = append(ids, id)
 		}
 	}
@@ -28,7 +28,7 @@ func (f form) addAppointment() {
 	b, _ := w.Bookings().OfTicket(t.ID)
 	own := string(b.ID)
 	all, chosen := []string{own}, valueOr(f.edits.Appointment, own)
-	if own != "" && f.accepts(question.Edits{Appointment: new("")}) {
+	if own != "" && f.accepts(edits{Appointment: new("")}) {
 		all = append(all, "")
 	}
 	all = including(append(all, joinable(w, t)...), chosen)
@@ -49,46 +49,68 @@ func (f form) addAppointment() {
 	f.dropDown("appointment", "ticketcard.appointment", builder.OneOf(chosen, func(id string) { setAppointment(w, id) }, name, all...))
 }
 
+// setAppointment joins an appointment to the ticket. It brings its own service, so a chosen service is dropped, and
+// so is a chosen desk that does not offer the appointment's.
 func setAppointment(w part.Window, id string) {
-	t, e := shown(w), edit(w)
-	own, _ := w.Bookings().OfTicket(t.ID)
-	e.Appointment = editTo(id, string(own.ID))
-	if b, joins := w.Bookings().Booking(booking.ID(valueOr(e.Appointment, ""))); joins {
+	own, _ := w.Bookings().OfTicket(shown(w).ID)
+	edit(w, func(e *edits) {
+		e.Appointment = editTo(id, string(own.ID))
+		b, joins := w.Bookings().Booking(booking.ID(valueOr(e.Appointment, "")))
+		if !joins {
+			return
+		}
 		e.Service = ""
 		if e.For != nil && e.For.Desk != "" && !w.Office.Offers(e.For.Desk, b.Service) {
 			e.For = nil
 		}
+	})
+}
+
+// holderSearch is the input of a search for the ticket of somebody who has an appointment.
+type holderSearch struct{ Booking booking.ID }
+
+func (holderSearch) IsWorthKeeping() bool { return false }
+
+// BookingToJoin returns the appointment whose holder's ticket is searched for, or else the one that the diary shows.
+func BookingToJoin(w part.Window) booking.ID {
+	if search, ok := w.Question.Input.(holderSearch); ok {
+		return search.Booking
 	}
+	return w.DiaryCard().Booking
 }
 
 // IsLookingForHolder reports whether the search is for the ticket of somebody who has an appointment.
 func IsLookingForHolder(w part.Window) bool {
-	return w.Question.Kind == question.Search && w.Question.Appointment.Booking != ""
+	return w.Question.Kind == question.Search && BookingToJoin(w) != ""
 }
 
 // MayHold reports whether a ticket could be that of the open appointment's holder.
 func MayHold(w part.Window, t queue.Ticket) bool {
-	id := w.Question.Appointment.Booking
+	id := BookingToJoin(w)
 	b, _ := w.Bookings().Booking(id)
 	return t.Booked == 0 && b.Phase == booking.Booked && w.Sees(b) >= booking.InOutline &&
-		check(w, t, question.Edits{Appointment: new(string(id))}) == nil &&
+		check(w, t, edits{Appointment: new(string(id))}) == nil &&
 		slices.ContainsFunc(w.Bookings().Joinable(w.Office, t), func(b booking.Booking) bool { return b.ID == id })
 }
 
 func mayNameTicket(w part.Window) bool {
-	return w.Question.Kind == question.Diary && w.Question.Appointment.Booking != "" &&
+	return w.Question.Kind == question.Diary && BookingToJoin(w) != "" &&
 		slices.ContainsFunc(w.Office.Tickets, func(t queue.Ticket) bool { return t.Phase != queue.Finished && MayHold(w, t) })
 }
 
 func askForTicket(w part.Window) {
-	id := w.Question.Appointment.Booking
+	id := BookingToJoin(w)
 	w.Ask(question.Search, "")
-	w.Question.Appointment.Booking = id
+	w.Question.Input = holderSearch{Booking: id}
 }
 
 // OpenFound opens the card of a search's result. If the search began at an appointment, that is filled in.
 func OpenFound(w part.Window, id queue.TicketID) {
-	if appointment := w.Question.Appointment.Booking; Open(w, id) && appointment != "" && w.Question.Card.Holder == nil {
+	appointment := BookingToJoin(w)
+	if !Open(w, id) {
+		return
+	}
+	if appointment != "" && inputOf(w).Holder == nil {
 		setAppointment(w, string(appointment))
 	}
 }

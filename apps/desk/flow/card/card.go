@@ -41,7 +41,7 @@ func Prompt(kind question.Kind) part.Prompt {
 
 // claimsLetter holds once the clerk has turned to the fields.
 func claimsLetter(w part.Window) bool {
-	if w.Question.Card.ListsNeeds {
+	if inputOf(w).ListsNeeds {
 		w.FocusOn(findNeedID)
 	}
 	return w.Question.Focus != "" || w.Question.HasInput()
@@ -71,7 +71,7 @@ func Open(w part.Window, id queue.TicketID) bool {
 	}
 	w.Ask(question.Card, id)
 	if !w.Question.HasInput() {
-		w.Question.Card = question.CardInput{Seen: t.Revision(), OnEnter: usualAction(w, t)}
+		w.Question.Input = input{Seen: t.Revision(), OnEnter: usualAction(w, t)}
 	}
 	showFields(w, "")
 	return true
@@ -80,7 +80,7 @@ func Open(w part.Window, id queue.TicketID) bool {
 // OnNews lets the open card follow its ticket, unless that would hide a change from somebody who is editing it.
 func OnNews(w part.Window) {
 	if w.Question.Kind == question.Card && !w.Question.HasInput() {
-		w.Question.Card.Seen = shown(w).Revision()
+		markSeen(w, shown(w))
 	}
 }
 
@@ -143,7 +143,7 @@ func sampleNote(w part.Window) office.Command {
 
 func editNote(w part.Window) {
 	if openToEdit(w) {
-		w.Question.Card.IsForNote = true
+		part.EditInput(w, func(in *input) { in.IsForNote = true })
 		w.FocusOn(noteID)
 	}
 }
@@ -153,7 +153,8 @@ func openToEdit(w part.Window) bool {
 	if !Open(w, target(w)) {
 		return false
 	}
-	if edit(w).Holder != nil {
+	turnToFields(w)
+	if inputOf(w).Holder != nil {
 		w.Explain(phrase.T("ticketcard.save_first"))
 		return false
 	}

@@ -18,7 +18,7 @@ import (
 // A field offers the ticket's own value, the chosen one, and those that the office would accept from this clerk. So an
 // edit stays in sight, and can be taken back, whatever has become of the ticket.
 
-func (f form) accepts(e question.Edits) bool { return check(f.w, f.ticket, e) == nil }
+func (f form) accepts(e edits) bool { return check(f.w, f.ticket, e) == nil }
 
 // dropDown adds a drop-down, which is read-only if it leaves no choice.
 func (f form) dropDown(id, label string, options []builder.Option) {
@@ -48,15 +48,17 @@ func (f form) addService() {
 	if valueOr(f.edits.Appointment, "") == "" {
 		all = append(all, t.Service)
 		for _, to := range destination.Services(w.Office, t, w.Desk().Department) {
-			if f.accepts(question.Edits{Service: to.Service}) {
+			if f.accepts(edits{Service: to.Service}) {
 				all = append(all, to.Service)
 			}
 		}
 	}
 	set := func(id plan.ServiceID) {
 		if id != f.service() {
-			e := edit(w)
-			e.Service, e.For = valueOr(editTo(id, t.Service), ""), nil
+			edit(w, func(e *edits) {
+				e.Service = valueOr(editTo(id, t.Service), "")
+				e.For = nil
+			})
 			f.dropIdlePlace()
 		}
 	}
@@ -85,11 +87,11 @@ func (f form) addDesk() {
 		}
 	}
 	all = slices.DeleteFunc(all, func(to queue.Recipient) bool {
-		return to != own && !f.accepts(question.Edits{Service: valueOr(editTo(f.service(), t.Service), ""), For: &to})
+		return to != own && !f.accepts(edits{Service: valueOr(editTo(f.service(), t.Service), ""), For: &to})
 	})
 	f.dropDown("desk", "ticketcard.desk", builder.Map(including(including(all, own), chosen), func(to queue.Recipient) builder.Option {
 		return builder.Option{ID: "=" + string(to.Desk) + to.Person, Label: f.recipientName(to), On: to == chosen, Choose: func() {
-			edit(w).For = editTo(to, own)
+			edit(w, func(e *edits) { e.For = editTo(to, own) })
 			f.dropIdlePlace()
 		}}
 	}))
@@ -113,10 +115,10 @@ func (f form) recipientName(to queue.Recipient) phrase.Text {
 
 // dropIdlePlace forgets the place chosen for the ticket in hand once that stays at this desk after all.
 func (f form) dropIdlePlace() {
-	f.edits = f.w.Question.Card.Edits
+	f.edits = inputOf(f.w).edits
 	f.edits.Where = ""
 	if f.ticket.InHand() && !f.sendsOn() {
-		edit(f.w).Where = ""
+		edit(f.w, func(e *edits) { e.Where = "" })
 	}
 }
 
@@ -142,7 +144,9 @@ func (f form) addPlace() {
 		}
 		return phrase.T("desk.where." + string(where))
 	}
-	set := func(where queue.Where) { edit(w).Where = valueOr(editTo(where, own), "") }
+	set := func(where queue.Where) {
+		edit(w, func(e *edits) { e.Where = valueOr(editTo(where, own), "") })
+	}
 	if len(all) == 0 {
 		return
 	}
@@ -156,7 +160,7 @@ func (f form) addPlace() {
 func (f form) offersPlace(where queue.Where) bool {
 	// The older commands put nobody back at the front, and take nobody from there.
 	isNew := !f.ticket.Live() && where == queue.AtFront || f.ticket.Live() && where == queue.ByArrival
-	return (!isNew || correctsAtOnce(f.w)) && f.accepts(question.Edits{Service: f.edits.Service, Where: where})
+	return (!isNew || correctsAtOnce(f.w)) && f.accepts(edits{Service: f.edits.Service, Where: where})
 }
 
 func (f form) addPriority() {
@@ -164,10 +168,10 @@ func (f form) addPriority() {
 	if f.edits.Priority == nil && (!f.can.Priority || f.ticket.InHand() && !f.sendsOn()) {
 		return
 	}
-	may := f.edits.Priority != nil || f.accepts(question.Edits{Priority: new(!own)})
+	may := f.edits.Priority != nil || f.accepts(edits{Priority: new(!own)})
 	f.Check("priority", "ticketcard.priority", valueOr(f.edits.Priority, own), func(on bool) {
 		if may {
-			edit(f.w).Priority = editTo(on, own)
+			edit(f.w, func(e *edits) { e.Priority = editTo(on, own) })
 		}
 	}).Off = !may
 }
@@ -177,7 +181,7 @@ func (f form) addNote() {
 		return
 	}
 	b := f.Field(noteID, phrase.T("desk.do.row_note"), f.edits.Note, func(text string) {
-		edit(f.w).Note = f.w.Cut(text, question.MaxNoteBytes)
+		edit(f.w, func(e *edits) { e.Note = f.w.Cut(text, question.MaxNoteBytes) })
 	})
 	b.Amended, b.MaxLength = true, question.MaxNoteBytes
 }
@@ -192,7 +196,7 @@ func (f form) addHolder() {
 	if f.edits.Holder != nil || f.edits.Count() == 0 {
 		others := builder.Map(w.Office.PossibleHolders(w.Seat.Desk, t.ID), func(other queue.Ticket) queue.TicketID { return other.ID })
 		for _, id := range append(others, "") {
-			if f.accepts(question.Edits{Holder: &id}) {
+			if f.accepts(edits{Holder: &id}) {
 				all = append(all, id)
 			}
 		}
@@ -208,6 +212,8 @@ func (f form) addHolder() {
 		}
 		return phrase.T("desk.reason_gone")
 	}
-	set := func(id queue.TicketID) { edit(w).Holder = editTo(id, t.ID) }
+	set := func(id queue.TicketID) {
+		edit(w, func(e *edits) { e.Holder = editTo(id, t.ID) })
+	}
 	f.dropDown("holder", "ticketcard.holder", builder.OneOf(chosen, set, name, including(all, chosen)...))
 }

@@ -8,7 +8,6 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -32,15 +31,15 @@ type form struct {
 	w      part.Window
 	ticket queue.Ticket
 	can    queue.Correctable
-	edits  question.Edits
+	edits  edits
 }
 
 func build(w part.Window, into *part.Form) {
 	t := shown(w)
-	f := form{into, w, t, correctable(w, t), w.Question.Card.Edits}
+	f := form{into, w, t, correctable(w, t), inputOf(w).edits}
 	f.Beside = true
 	f.Page.Title, f.Page.Subtitle, f.Page.Line = phrase.Words(t.Number()), origin(w, t), f.line()
-	if w.Question.Card.ListsNeeds {
+	if inputOf(w).ListsNeeds {
 		f.addNeedsList()
 		return
 	}
@@ -57,16 +56,6 @@ func build(w part.Window, into *part.Form) {
 		f.addNote()
 	}
 	addButtons(w, into, t)
-}
-
-// edit returns the edits for a control to change.
-func edit(w part.Window) *question.Edits {
-	c := &w.Question.Card
-	if t := shown(w); !isOutdated(w, t) {
-		c.Seen = t.Revision()
-	}
-	c.OnEnter = ""
-	return &c.Edits
 }
 
 // origin says when and where a ticket was taken.

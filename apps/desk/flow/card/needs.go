@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/describe"
-	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/flow/walkin"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
@@ -22,7 +21,7 @@ import (
 func needsRule() part.Rule {
 	rule := func(w part.Window) part.Rule {
 		if w.Question.Kind == question.Issue {
-			r := notes.Rule(action.Needs)
+			r := walkin.NeedsRule()
 			r.Command = func(part.Window) office.Command { return nil } // the right to issue covers them
 			return r
 		}
@@ -49,19 +48,19 @@ func sampleNeeds(w part.Window) office.Command {
 // listNeeds unfolds the field into a list, in which a digit or a word chooses.
 func listNeeds(w part.Window) {
 	if openToEdit(w) {
-		w.Question.Card.ListsNeeds = true
+		part.EditInput(w, func(in *input) { in.ListsNeeds = true })
 		w.FocusOn(findNeedID)
 	}
 }
 
 func showFields(w part.Window, focus string) {
-	w.Question.Card.ListsNeeds = false
+	part.EditInput(w, func(in *input) { in.ListsNeeds = false })
 	w.Question.ResetField("")
 	w.FocusOn(focus)
 }
 
 func chosenNeeds(w part.Window) []queue.Need {
-	if edited := w.Question.Card.Needs; edited != nil {
+	if edited := inputOf(w).Needs; edited != nil {
 		return edited
 	}
 	return shown(w).Needs
@@ -77,7 +76,7 @@ func toggleNeed(w part.Window, n queue.Need) {
 	if slices.Equal(slices.Sorted(slices.Values(list)), slices.Sorted(slices.Values(own))) {
 		list = nil
 	}
-	edit(w).Needs = list
+	edit(w, func(e *edits) { e.Needs = list })
 	w.Question.ResetField("")
 }
 
@@ -126,7 +125,7 @@ func (f form) addNeedsList() {
 }
 
 func needChoices(w part.Window) (all []viewmodel.Choice) {
-	if !w.Question.Card.ListsNeeds || !describe.SeesNeeds(w, shown(w)) {
+	if !inputOf(w).ListsNeeds || !describe.SeesNeeds(w, shown(w)) {
 		return nil
 	}
 	for _, n := range offeredNeeds(w, w.Question.Text) {

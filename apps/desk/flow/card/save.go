@@ -19,13 +19,13 @@ func save(w part.Window) []part.Intent {
 		w.Explain(why)
 		return nil
 	}
-	t, c := shown(w), &w.Question.Card
+	t, c := shown(w), inputOf(w)
 	if isOutdated(w, t) {
-		c.Seen = t.Revision()
+		markSeen(w, t)
 		w.Status = part.Status{Weight: viewmodel.Warning, Text: phrase.T("ticketcard.not_saved", "Number", t.Number())}
 		return nil
 	}
-	if r := check(w, t, c.Edits); r != nil {
+	if r := check(w, t, c.edits); r != nil {
 		w.Status = part.Refused(r)
 		return nil
 	}
@@ -33,20 +33,35 @@ func save(w part.Window) []part.Intent {
 		w.Status = part.Warn("ticketcard.appointment_gone")
 		return nil
 	}
-	return w.Send(commands(w, t, c.Edits)...)
+	return w.Send(commands(w, t, c.edits)...)
 }
 
 // Unsaved returns the question of an accepted command without the edits that it has saved, since a command that
 // follows may be refused.
 func Unsaved(done part.Sent) question.State {
 	q := done.Question
+	in, isCard := q.Input.(input)
+	if !isCard {
+		return q
+	}
 	switch done.Command.(type) {
 	case queue.NoteTicket:
-		q.Card.Note, q.Card.Needs = "", nil
+		in.Note, in.Needs = "", nil
 	case queue.FinishServing:
-		q.Card.Note = ""
+		in.Note = ""
 	case queue.ChangeClass:
-		q.Card.Priority = nil
+		in.Priority = nil
+	}
+	q.Input = in
+	return q
+}
+
+// WithChangeSeen returns a card whose edits count as made on the ticket as it is now. Other questions stay as they are.
+func WithChangeSeen(w part.Window, q question.State) question.State {
+	if in, isCard := q.Input.(input); isCard {
+		t, _ := w.Office.Ticket(q.Ticket)
+		in.Seen = t.Revision()
+		q.Input = in
 	}
 	return q
 }
@@ -62,7 +77,7 @@ func RemindOfDraft(w part.Window) {
 
 // isOutdated reports whether the ticket has changed since the edits began. A note is only added, so it is never outdated.
 func isOutdated(w part.Window, t queue.Ticket) bool {
-	c := w.Question.Card
+	c := inputOf(w)
 	c.Note = ""
 	return c.Count() > 0 && c.Seen != t.Revision()
 }
@@ -82,7 +97,7 @@ func correctable(w part.Window, t queue.Ticket) queue.Correctable {
 }
 
 // check returns the refusal that the office would give to some edits.
-func check(w part.Window, t queue.Ticket, e question.Edits) *queue.Refusal {
+func check(w part.Window, t queue.Ticket, e edits) *queue.Refusal {
 	can := correctable(w, t)
 	if e.Service != "" && !can.Service || e.For != nil && !can.For || e.Where != "" && !can.Where ||
 		e.Appointment != nil && !can.Appointment || e.Priority != nil && !can.Priority || e.Holder != nil && !can.Holder {
@@ -104,14 +119,14 @@ func check(w part.Window, t queue.Ticket, e question.Edits) *queue.Refusal {
 	return nil
 }
 
-func correction(w part.Window, t queue.Ticket, e question.Edits) queue.CorrectTicket {
+func correction(w part.Window, t queue.Ticket, e edits) queue.CorrectTicket {
 	return queue.CorrectTicket{
 		Desk: w.Seat.Desk, Ticket: t.ID, Seen: t.Revision(), Service: e.Service, For: e.For, Where: e.Where,
 		Appointment: e.Appointment, Priority: e.Priority, Needs: e.Needs, Note: queue.Sealed(e.Note),
 	}
 }
 
-func commands(w part.Window, t queue.Ticket, e question.Edits) []office.Command {
+func commands(w part.Window, t queue.Ticket, e edits) []office.Command {
 	switch {
 	case e.Holder != nil:
 		return []office.Command{queue.CorrectHolder{
@@ -125,7 +140,7 @@ func commands(w part.Window, t queue.Ticket, e question.Edits) []office.Command 
 
 // olderCommands says the edits to an office below plan.StaffLevel. The transfer comes last, since it may take the
 // ticket beyond the clerk's rights.
-func olderCommands(w part.Window, t queue.Ticket, e question.Edits) (all []office.Command) {
+func olderCommands(w part.Window, t queue.Ticket, e edits) (all []office.Command) {
 	if e.Note != "" || e.Needs != nil {
 		all = append(all, queue.NoteTicket{Desk: w.Seat.Desk, Ticket: t.ID, Note: queue.Sealed(e.Note), Needs: e.Needs})
 	}

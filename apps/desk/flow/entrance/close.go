@@ -2,8 +2,8 @@ package entrance
 
 import (
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -16,10 +16,10 @@ type CloseWindow struct{}
 // still treat the desk as staffed. The window closes at once on a second request, or if it is
 // locked or cannot reach the office.
 func (m *Model) OnCloseAsked(w part.Window) []part.Intent {
-	if !w.IsSignedIn() || m.IsLocked(w) || isAsking(w, question.OnClosing) || !w.Contact.Current {
+	if !w.IsSignedIn() || m.IsLocked(w) || isAsking(w, deskstatus.OnClosing) || !w.Contact.Current {
 		return []part.Intent{CloseWindow{}}
 	}
-	askOn(w, question.OnClosing)
+	askOn(w, deskstatus.OnClosing)
 	return nil
 }
 

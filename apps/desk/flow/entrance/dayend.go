@@ -2,6 +2,7 @@ package entrance
 
 import (
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
@@ -14,23 +15,26 @@ import (
 // A clerk who will not be back today can stop the tickets that nobody else would call. Only she knows whether a
 // colleague will take her appointments, so they are withdrawn by an answer of its own, and never by Enter.
 
-func closesWindow(w part.Window) bool { return w.Question.Status.Occasion == question.OnClosing }
+func closesWindow(w part.Window) bool {
+	return deskstatus.Of(w.Question).Occasion == deskstatus.OnClosing
+}
 
 // endsTickets reports whether the answer stops tickets for the rest of the day.
 func endsTickets(w part.Window) bool {
-	return w.Question.Status.Back == question.NotToday && w.Question.Status.Meanwhile == question.NoTickets
+	in := deskstatus.Of(w.Question)
+	return in.Back == deskstatus.NotToday && in.Meanwhile == deskstatus.NoTickets
 }
 
 // mayDepart is MayLeave, except that a visit is finished where the button says so.
 func mayDepart(w part.Window) (phrase.Text, bool) {
-	if t, busy := w.CurrentTicket(); busy && w.IsAtDesk(t) && w.Question.Status.Occasion != question.OnLeaving {
+	if t, busy := w.CurrentTicket(); busy && w.IsAtDesk(t) && deskstatus.Of(w.Question).Occasion != deskstatus.OnLeaving {
 		return w.MaySend()
 	}
 	return w.MayLeave()
 }
 
 func mayStopAndLeave(w part.Window) (phrase.Text, bool) {
-	if w.Question.Kind != question.Status || !w.Question.Status.IsDeparture() || len(w.EndingWithShift()) == 0 || !isMissed(w) {
+	if w.Question.Kind != question.Status || !deskstatus.Of(w.Question).IsDeparture() || len(w.EndingWithShift()) == 0 || !isMissed(w) {
 		return phrase.Text{}, false
 	}
 	return mayDepart(w)
@@ -73,7 +77,10 @@ func forbiddenStop(keepsAppointments bool) func(part.Window) office.Command {
 
 // stopAndLeave answers "not today" and "no new tickets" with one key.
 func (m *Model) stopAndLeave(w part.Window) []part.Intent {
-	w.Question.Status.Back, w.Question.Status.Meanwhile = question.NotToday, question.NoTickets
+	part.EditInput(w, func(in *deskstatus.Input) {
+		in.Back = deskstatus.NotToday
+		in.Meanwhile = deskstatus.NoTickets
+	})
 	return m.Leave(w)
 }
 
@@ -95,7 +102,7 @@ func tellLine(w part.Window) viewmodel.Line {
 	}
 	items := []screen.Item{w.AcceptButton(keep), w.Button(action.TellLeave)}
 	if reveal := w.Button(action.ShowContact); !reveal.Off {
-		reveal.On = w.Question.Appointment.ToCall != nil
+		reveal.On = deskstatus.Of(w.Question).ToCall != nil
 		items = append(items, reveal)
 	}
 	return viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T(text), Items: append(items, w.BackButton("desk.do.back"))}

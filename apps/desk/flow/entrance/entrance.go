@@ -4,6 +4,7 @@ package entrance
 
 import (
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/office"
@@ -43,7 +44,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.TellLeave:
 		return part.Rule{When: mayTellAndLeave, Command: forbiddenStop(false), Do: m.tellAndLeave}
 	case action.CloseOnly:
-		return part.Rule{When: part.OnlyIf(func(w part.Window) bool { return isAsking(w, question.OnClosing) }), Do: closeOnly}
+		return part.Rule{When: part.OnlyIf(func(w part.Window) bool { return isAsking(w, deskstatus.OnClosing) }), Do: closeOnly}
 	}
 	return part.Rule{}
 }

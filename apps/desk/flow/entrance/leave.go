@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
@@ -17,23 +18,25 @@ import (
 )
 
 // isAsking reports whether the question Status is open on an occasion.
-func isAsking(w part.Window, on question.Occasion) bool {
-	return w.Question.Kind == question.Status && w.Question.Status.Occasion == on
+func isAsking(w part.Window, on deskstatus.Occasion) bool {
+	return w.Question.Kind == question.Status && deskstatus.Of(w.Question).Occasion == on
 }
 
 // askOn opens the question Status afresh. A draft of it is about staying, and is kept for later.
-func askOn(w part.Window, on question.Occasion) {
+func askOn(w part.Window, on deskstatus.Occasion) {
 	w.SuspendQuestion()
 	draft := w.Draft
 	w.Ask(question.Status, "")
-	w.Draft, w.Question.Status = draft, question.StatusInput{Occasion: on}
-	w.Question.Status.Back = question.Unstated
+	w.Draft = draft
+	fresh := deskstatus.Input{Occasion: on}
+	fresh.Back = deskstatus.Unstated
+	w.Question.Input = fresh
 	w.FocusOn("")
 }
 
 // mayAskLeaving also holds during a visit if the question would offer to lock the window.
 func mayAskLeaving(w part.Window) (phrase.Text, bool) {
-	if mayLock(w) && !isAsking(w, question.OnLeaving) {
+	if mayLock(w) && !isAsking(w, deskstatus.OnLeaving) {
 		return phrase.Text{}, true
 	}
 	return w.MayLeave()
@@ -42,12 +45,12 @@ func mayAskLeaving(w part.Window) (phrase.Text, bool) {
 // askLeaving asks first if the window could be locked instead, or if she would be missed. A second press answers.
 func askLeaving(w part.Window) []part.Intent {
 	switch {
-	case isAsking(w, question.OnLeaving):
+	case isAsking(w, deskstatus.OnLeaving):
 		return w.Perform(action.Accept)
 	case !mayLock(w) && !isMissed(w):
 		return w.Send(withSignOut(w, queue.LeaveDesk{Desk: w.Seat.Desk})...)
 	}
-	askOn(w, question.OnLeaving)
+	askOn(w, deskstatus.OnLeaving)
 	return nil
 }
 
@@ -69,14 +72,14 @@ func isMissed(w part.Window) bool {
 // OnlyConfirms reports whether the question Status needs no form: she cannot leave now, or nobody needs to know
 // when she is back.
 func OnlyConfirms(w part.Window) bool {
-	in := w.Question.Status
+	in := deskstatus.Of(w.Question)
 	if !in.IsDeparture() {
 		return false
 	}
-	if t, busy := w.CurrentTicket(); busy && (in.Occasion == question.OnLeaving || !w.IsAtDesk(t)) {
+	if t, busy := w.CurrentTicket(); busy && (in.Occasion == deskstatus.OnLeaving || !w.IsAtDesk(t)) {
 		return true
 	}
-	return in.Back == question.Unstated && !isMissed(w)
+	return in.Back == deskstatus.Unstated && !isMissed(w)
 }
 
 // LeaveLine returns the question about leaving, with the answer for Enter first and that for Esc last.
@@ -118,10 +121,10 @@ func Departure(w part.Window) []office.Command {
 }
 
 func leaveCommand(w part.Window) queue.LeaveDesk {
-	c, in := queue.LeaveDesk{Desk: w.Seat.Desk}, w.Question.Status
+	c, in := queue.LeaveDesk{Desk: w.Seat.Desk}, deskstatus.Of(w.Question)
 	if w.SupportsStatus() {
-		c.Until, c.NotToday = w.BackAt(in.Absence), in.Back == question.NotToday
-		c.NoTickets = in.Meanwhile == question.NoTickets && (c.Until != 0 || c.NotToday)
+		c.Until, c.NotToday = w.BackAt(in.Absence), in.Back == deskstatus.NotToday
+		c.NoTickets = in.Meanwhile == deskstatus.NoTickets && (c.Until != 0 || c.NotToday)
 	}
 	return c
 }

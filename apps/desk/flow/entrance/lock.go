@@ -1,6 +1,7 @@
 package entrance
 
 import (
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/station"
@@ -63,12 +64,14 @@ func (m *Model) lockWindow(w part.Window) {
 	m.lock = locked
 	w.Auth = w.Auth.Begin(w.Seat.Person)
 	w.Status = part.Status{}
-	w.Question.Appointment.ToCall = nil
+	if w.Question.Kind == question.TellHolders { // contacts do not outlast the lock
+		part.EditInput(w, func(in *deskstatus.Input) { in.ToCall = nil })
+	}
 }
 
 func mayChangePIN(w part.Window) (phrase.Text, bool) {
 	why, ok := w.MaySend()
-	return why, ok && mayLock(w) && isAsking(w, question.OnLeaving)
+	return why, ok && mayLock(w) && isAsking(w, deskstatus.OnLeaving)
 }
 
 func (m *Model) changePIN(w part.Window) {

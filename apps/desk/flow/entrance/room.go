@@ -2,6 +2,7 @@ package entrance
 
 import (
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 )
 
@@ -12,6 +13,6 @@ func (m *Model) askAboutRoom(w part.Window) {
 	selected, isSelected := w.Office.Plan.Desk(m.form.desk)
 	if room := today.DeskLocation(w.Desk()).Room; isSelected && room != "" && room != today.DeskLocation(selected).Room {
 		w.Perform(action.DeskStatus)
-		w.Question.Status.Computer = selected.ID
+		part.EditInput(w, func(in *deskstatus.Input) { in.Computer = selected.ID })
 	}
 }

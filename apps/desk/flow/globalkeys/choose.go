@@ -16,6 +16,22 @@ import (
 
 const keyID = "new_key"
 
+// input is the name of the new key for the selected job, as typed or chosen.
+type input struct{ NewKey string }
+
+func (input) IsWorthKeeping() bool { return false }
+
+func newKey(w part.Window) string { return question.InputOf[input](w.Question).NewKey }
+
+func setNewKey(w part.Window, name string) { w.Question.Input = input{NewKey: name} }
+
+// ForgetNewKey is called when the selection moves, so that no job gets the key that was typed for another.
+func ForgetNewKey(w part.Window) {
+	if w.Question.Kind == question.GlobalKeys {
+		setNewKey(w, "")
+	}
+}
+
 // Rule returns the rule of the key that shows the system-wide keys.
 func Rule(a action.Action) part.Rule {
 	if a != action.GlobalKeys {
@@ -86,7 +102,7 @@ func (m *Model) suggestions(w part.Window, job Job) (all []builder.Option) {
 	usual, _ := shortcut.Parse(usualKeys[job]) // a test parses them
 	for _, key := range append([]shortcut.Key{usual, {}}, shortcut.Spare()...) {
 		name := key.String()
-		o := builder.Option{ID: name, Label: keyText(key), On: name == w.Question.NewKey, Choose: func() { w.Question.NewKey = name }}
+		o := builder.Option{ID: name, Label: keyText(key), On: name == newKey(w), Choose: func() { setNewKey(w, name) }}
 		switch {
 		case m.isTaken(key, job):
 			continue
@@ -110,7 +126,8 @@ func (m *Model) form(w part.Window, f *part.Form) {
 		f.Body(phrase.T("desk.anywhere.ask_commands"))
 		label = "desk.anywhere.copy"
 	case some && m.config.Fixed[job] == "":
-		f.Field(keyID, phrase.T("deskforms.new_key"), w.Question.NewKey, builder.Setter(&w.Question.NewKey)).Empty = phrase.T("deskforms.key_example")
+		field := f.Field(keyID, phrase.T("deskforms.new_key"), newKey(w), func(name string) { setNewKey(w, name) })
+		field.Empty = phrase.T("deskforms.key_example")
 		f.Select("suggested", "deskforms.suggested", m.suggestions(w, job)).Empty = phrase.T("desk.anywhere.choose")
 	default:
 		f.SmallPrint(phrase.T("desk.anywhere.ask"))
@@ -122,7 +139,7 @@ func (m *Model) form(w part.Window, f *part.Form) {
 func (m *Model) onArrow(w part.Window, by int) {
 	job, some := selectedJob(w)
 	if !some || w.Question.Focus != keyID {
-		w.Question.NewKey = ""
+		ForgetNewKey(w)
 		w.MoveSelection(by)
 		return
 	}
@@ -132,23 +149,22 @@ func (m *Model) onArrow(w part.Window, by int) {
 	all[max(0, min(at+by, len(all)-1))].Choose()
 }
 
-// onJobClicked begins anew with a job, so that it does not get the key that was typed for another.
 func (m *Model) onJobClicked(w part.Window) []part.Intent {
-	w.Question.NewKey = ""
+	ForgetNewKey(w)
 	return m.accept(w)
 }
 
 // accept goes on to the selected job's new key, and then saves it.
 func (m *Model) accept(w part.Window) []part.Intent {
 	job, some := selectedJob(w)
-	switch key, err := shortcut.Parse(w.Question.NewKey); {
+	switch key, err := shortcut.Parse(newKey(w)); {
 	case !some:
 	case m.areForbidden():
 		w.Status = part.Note("desk.anywhere.copied")
 		return append(m.OnCommandUsed(), CopyCommand{m.config.Commands[job]})
 	case m.config.Fixed[job] != "":
 		w.Status = part.Note("desk.anywhere.fixed")
-	case w.Question.NewKey == "":
+	case newKey(w) == "":
 		w.FocusOn(keyID)
 	case err != nil:
 		w.CheckField(keyID, shortcut.Why(err))

@@ -14,12 +14,12 @@ import (
 var durations = []time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, 0, 15 * time.Minute}
 
 func nextDuration(w part.Window) {
-	w.Question.Message.Duration = (w.Question.Message.Duration + 1) % len(durations)
+	part.EditInput(w, func(in *input) { in.Duration = (in.Duration + 1) % len(durations) })
 }
 
 // durationEnd returns the end of the chosen duration, or 0 if it is open-ended.
 func durationEnd(w part.Window) queue.Moment {
-	if d := durations[w.Question.Message.Duration]; d != 0 {
+	if d := durations[inputOf(w).Duration]; d != 0 {
 		return w.Now.Add(d)
 	}
 	return 0
@@ -33,7 +33,10 @@ func durationOptions(w part.Window) (all []builder.Option) {
 		if d != 0 {
 			label = phrase.Plural("common.minutes", int(d.Minutes()))
 		}
-		all = append(all, builder.Option{ID: d.String(), Label: label, On: i == w.Question.Message.Duration, Choose: func() { w.Question.Message.Duration = i }})
+		choose := func() {
+			part.EditInput(w, func(in *input) { in.Duration = i })
+		}
+		all = append(all, builder.Option{ID: d.String(), Label: label, On: i == inputOf(w).Duration, Choose: choose})
 	}
 	return all
 }

@@ -28,7 +28,7 @@ func Truncate(text string) string {
 
 // typedMessage returns the typed message in all languages.
 func typedMessage(w part.Window) plan.Names {
-	text := w.Question.Message.Text
+	text := inputOf(w).Translations
 	*text.At(w.OfficeLang()) = w.Question.Text
 	return text
 }
@@ -60,10 +60,11 @@ func ask(w part.Window) []part.Intent {
 	if w.Question.HasInput() {
 		return nil
 	}
-	w.Question.Message.Halls = slices.Clone(w.Desk().Halls)
-	if len(w.Question.Message.Halls) == 0 {
-		w.Question.Message.Halls = allHalls(w)
+	halls := slices.Clone(w.Desk().Halls)
+	if len(halls) == 0 {
+		halls = allHalls(w)
 	}
+	part.EditInput(w, func(in *input) { in.Halls = halls })
 	return nil
 }
 
@@ -81,7 +82,7 @@ func hallChoices(w part.Window) []viewmodel.Choice {
 	for _, h := range w.Office.Plan.Halls {
 		c := viewmodel.Choice{
 			ID: string(h.ID), Glyph: "screen", Text: phrase.Words(h.Name.In(w.Lang)), Detail: phrase.T("desk.shows_nothing"),
-			On: slices.Contains(w.Question.Message.Halls, h.ID),
+			On: slices.Contains(inputOf(w).Halls, h.ID),
 		}
 		if shown, ok := w.Office.Message(h.ID, w.Now); ok {
 			c.Detail = phrase.Words(shown.Text.In(w.Lang))
@@ -101,13 +102,14 @@ func toggleHall(w part.Window) {
 	if w.Question.Cursor >= len(all) {
 		return
 	}
-	list := slices.Clone(w.Question.Message.Halls)
+	list := slices.Clone(inputOf(w).Halls)
 	if i := slices.Index(list, all[w.Question.Cursor]); i >= 0 {
 		list = slices.Delete(list, i, i+1)
 	} else {
 		list = append(list, all[w.Question.Cursor])
 	}
-	w.Question.Message.Halls, w.Question.IsSelected = list, false
+	part.EditInput(w, func(in *input) { in.Halls = list })
+	w.Question.IsSelected = false
 }
 
 // accept toggles the selected hall, or sends the message if none is selected.
@@ -126,7 +128,7 @@ func show(w part.Window) []part.Intent {
 		w.FocusOnFinder()
 		w.Status = part.Warn("deskforms.no_text")
 		return nil
-	case len(w.Question.Message.Halls) == 0:
+	case len(inputOf(w).Halls) == 0:
 		w.Status = part.Warn("deskforms.no_hall")
 		return nil
 	}
@@ -137,7 +139,7 @@ func show(w part.Window) []part.Intent {
 	}
 	until := cmp.Or(durationEnd(w), periodtext.EndOfDay(w.Now, w.Zone))
 	var all []office.Command
-	for _, id := range w.Question.Message.Halls {
+	for _, id := range inputOf(w).Halls {
 		all = append(all, queue.ShowMessage{Hall: id, Text: text, Until: until})
 	}
 	return w.Send(all...)
@@ -145,7 +147,7 @@ func show(w part.Window) []part.Intent {
 
 // hallsWithMessage returns the ticked halls that show a message.
 func hallsWithMessage(w part.Window) []plan.HallID {
-	return slices.DeleteFunc(slices.Clone(w.Question.Message.Halls), func(id plan.HallID) bool {
+	return slices.DeleteFunc(slices.Clone(inputOf(w).Halls), func(id plan.HallID) bool {
 		_, shown := w.Office.Message(id, w.Now)
 		return !shown
 	})
@@ -166,7 +168,8 @@ func form(w part.Window, f *part.Form) {
 	text := typedMessage(w)
 	for _, lang := range w.OfficeLanguages() {
 		b := f.Field(fieldID(w, lang), phrase.T("desk.message_in."+lang), text.Only(lang), func(typed string) {
-			*w.Question.Message.Text.At(lang), w.Question.IsSelected = typed, false
+			part.EditInput(w, func(in *input) { *in.Translations.At(lang) = typed })
+			w.Question.IsSelected = false
 		})
 		b.Amended, b.Fault = true, lengthFault(b.Value)
 		if lang != w.OfficeLang() {

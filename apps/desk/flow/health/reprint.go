@@ -6,6 +6,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/flow/walkin"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
@@ -48,7 +49,7 @@ func wasCalled(t queue.Ticket) bool {
 
 // ownUnprinted returns those of the kiosks that this desk looks after, and the one that its clerk is handing out.
 func ownUnprinted(w part.Window) []queue.Ticket {
-	return slices.DeleteFunc(unprinted(w), func(t queue.Ticket) bool { return t.ID != w.Question.Issued.Ticket && !looksAfter(w, t.Place) })
+	return slices.DeleteFunc(unprinted(w), func(t queue.Ticket) bool { return t.ID != walkin.JustIssued(w).Ticket && !looksAfter(w, t.Place) })
 }
 
 func unprintedNotice(w part.Window, list []queue.Ticket) viewmodel.Notice {

@@ -45,7 +45,7 @@ func matches(w part.Window) []queue.Ticket {
 
 // likelyHolders returns the tickets that the holder of an appointment may have, those for its matter first.
 func likelyHolders(w part.Window) []queue.Ticket {
-	b, _ := w.Bookings().Booking(w.Question.Appointment.Booking)
+	b, _ := w.Bookings().Booking(card.BookingToJoin(w))
 	var same, others []queue.Ticket
 	for _, t := range w.Office.Tickets {
 		switch {

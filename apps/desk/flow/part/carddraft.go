@@ -52,11 +52,9 @@ func (w Window) takeFinishedNote(c office.Command) (question.State, bool) {
 	finish, _ := c.(queue.FinishServing)
 	t, _ := w.CurrentTicket()
 	draft, _ := w.CardDraft(t.ID)
-	if draft.Card.Note == "" || draft.Card.Note != string(finish.Note) {
+	if note := CardNote(draft); note == "" || note != string(finish.Note) {
 		return question.State{}, false
 	}
-	rest := draft
-	rest.Card.Note = ""
-	w.keepCardDraft(rest)
+	w.forgetNote(t.ID, string(finish.Note))
 	return draft, true
 }

@@ -14,8 +14,8 @@ func (w Window) saveDraft() {
 }
 
 func (w Window) keepDraft(q question.State) {
-	if q.Note == q.CarriedNote { // the card still has it
-		q.Note, q.CarriedNote = "", ""
+	if form, ok := q.Input.(NoteCarrier); ok {
+		q.Input = form.WithoutCarriedNote() // the card still has it
 	}
 	if q.Kind == question.Card {
 		w.keepCardDraft(q)
@@ -26,7 +26,7 @@ func (w Window) keepDraft(q question.State) {
 
 // draftOf returns where a question's draft is kept. No other question displaces the record of a visit.
 func (w Window) draftOf(q question.State) *question.State {
-	if q.Kind == question.Finish && q.Ticket == "" {
+	if q.IsFinishing() {
 		return &w.RecordDraft
 	}
 	return &w.Draft

@@ -57,9 +57,10 @@ func (w Window) Send(commands ...office.Command) []Intent {
 	}
 	var asked question.State
 	switch first := commands[0]; {
-	case w.Question.StaysOpenFor(first):
+	case w.staysOpenFor(first):
 	case w.Question.IsAnsweredBy(first):
-		asked, w.Question = w.Question, question.State{}
+		asked = w.Question
+		w.CloseQuestion()
 	default:
 		w.SuspendQuestion()
 	}
@@ -72,6 +73,15 @@ func (w Window) Send(commands ...office.Command) []Intent {
 	w.Status = Status{}
 	w.LateCall = LateCall{}
 	return w.SendInOrder(asked, append(w.strandedNote(commands[0], asked), w.withArrival(commands)...))
+}
+
+// staysOpenFor reports whether a command leaves the question open, so that the clerk can continue typing.
+func (w Window) staysOpenFor(c office.Command) bool {
+	switch c.(type) {
+	case queue.PrintAgain, queue.Recall, queue.StartServing, queue.ClearMessage:
+		return w.Question.HasInput() || w.DiaryCard().IsEdited
+	}
+	return false
 }
 
 // SendInOrder sends the first command and queues the rest, as the answer to asked.

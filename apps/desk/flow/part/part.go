@@ -1,6 +1,7 @@
 // Package part is what the frame of the desk's window and its parts know of each other. A part is a package with
 //
 //	type Model struct{ ... }          // its own state, if it has any
+//	type input struct{ ... }          // the question.Input of each question that needs one
 //	func Rule(action.Action) Rule     // for the actions that it owns
 //	func Prompt(question.Kind) Prompt // for the questions that it owns
 //

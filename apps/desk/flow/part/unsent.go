@@ -6,14 +6,42 @@ import (
 	"okienko/office/queue"
 )
 
-// What a clerk has entered about a visit goes with it, whichever key takes the ticket from her desk.
+// What a clerk has entered about a visit goes with it, whichever key takes the ticket from her desk. These
+// interfaces are all that sending needs to know of the parts' inputs.
 
-// CarryNote copies the unsaved note of a ticket's card into the open form. The card keeps it until it is stored.
-func (w Window) CarryNote(id queue.TicketID) {
-	card, _ := w.CardDraft(id)
-	if w.Question.Note == "" {
-		w.Question.Note, w.Question.CarriedNote = card.Card.Note, card.Card.Note
+// CardInput is the input of a ticket's card.
+type CardInput interface {
+	UnsavedNote() string
+	WithoutNote() question.Input
+}
+
+// NoteCarrier is the input of a form whose note may have begun as a copy of the card's.
+type NoteCarrier interface {
+	// CarriedNote returns the note as it was copied.
+	CarriedNote() string
+	// WithoutCarriedNote drops the note, unless the clerk has changed it since.
+	WithoutCarriedNote() question.Input
+}
+
+// VisitRecord is the input of the form that says what was done in a visit.
+type VisitRecord interface {
+	// AddTo writes the record into the command that finishes a ticket's visit.
+	AddTo(finish *queue.FinishServing, s *queue.State, t queue.Ticket)
+}
+
+// CardNote returns the unsaved note of a question that is a ticket's card.
+func CardNote(q question.State) string {
+	if card, ok := q.Input.(CardInput); ok {
+		return card.UnsavedNote()
 	}
+	return ""
+}
+
+func carriedNote(q question.State) string {
+	if form, ok := q.Input.(NoteCarrier); ok {
+		return form.CarriedNote()
+	}
+	return ""
 }
 
 // withRecord adds the draft of what was done to the end of a visit.
@@ -24,9 +52,8 @@ func (w Window) withRecord(commands []office.Command) []office.Command {
 	if !finishes || !busy || draft.CurrentTicket != t.ID {
 		return commands
 	}
-	finish.Done, finish.Outcome = draft.Record.Services(w.Office, t), draft.Record.Outcome
-	if draft.Note != "" {
-		finish.Note = queue.Sealed(draft.Note)
+	if record, ok := draft.Input.(VisitRecord); ok {
+		record.AddTo(&finish, w.Office, t)
 	}
 	return append([]office.Command{finish}, commands[1:]...)
 }
@@ -42,10 +69,11 @@ func (w Window) strandedNote(c office.Command, asked question.State) []office.Co
 	case queue.TransferTicket:
 		leaves = c.Ticket == t.ID
 	}
-	if !leaves || card.Card.Note == "" || card.Card.Note == asked.CarriedNote {
+	note := CardNote(card)
+	if !leaves || note == "" || note == carriedNote(asked) {
 		return nil
 	}
-	return []office.Command{queue.NoteTicket{Desk: w.Seat.Desk, Ticket: t.ID, Note: queue.Sealed(card.Card.Note)}}
+	return []office.Command{queue.NoteTicket{Desk: w.Seat.Desk, Ticket: t.ID, Note: queue.Sealed(note)}}
 }
 
 // ForgetSaved takes out of the drafts what an accepted command has stored.
@@ -53,20 +81,23 @@ func (w Window) ForgetSaved(done Sent) {
 	switch c := done.Command.(type) {
 	case queue.NoteTicket:
 		w.forgetNote(c.Ticket, string(c.Note))
-		w.forgetNote(c.Ticket, done.Question.CarriedNote)
+		w.forgetNote(c.Ticket, carriedNote(done.Question))
 	case queue.TransferTicket:
-		w.forgetNote(c.Ticket, done.Question.CarriedNote)
+		w.forgetNote(c.Ticket, carriedNote(done.Question))
 		if w.RecordDraft.CurrentTicket == c.Ticket {
 			w.RecordDraft = question.State{} // if the person comes back, that is another visit
 		}
 	case queue.FinishServing:
-		w.forgetNote(done.Question.CurrentTicket, done.Question.CarriedNote)
+		w.forgetNote(done.Question.CurrentTicket, carriedNote(done.Question))
 	}
 }
 
+// forgetNote takes a note out of the draft of a ticket's card, unless the clerk has changed it there.
 func (w Window) forgetNote(id queue.TicketID, note string) {
-	if card, _ := w.CardDraft(id); note != "" && card.Card.Note == note {
-		card.Card.Note = ""
-		w.keepCardDraft(card)
+	draft, _ := w.CardDraft(id)
+	card, ok := draft.Input.(CardInput)
+	if ok && note != "" && card.UnsavedNote() == note {
+		draft.Input = card.WithoutNote()
+		w.keepCardDraft(draft)
 	}
 }

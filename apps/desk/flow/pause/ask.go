@@ -35,7 +35,7 @@ func ask(w part.Window) {
 	if len(alone) == 0 {
 		alone = pausable(w)
 	}
-	w.Question.Pause = question.PauseInput{Services: alone, End: listedEnds(w)[0]}
+	w.Question.Input = input{Services: alone, End: listedEnds(w)[0]}
 }
 
 // pausable leaves out the resting services, which issue no tickets anyway.
@@ -46,7 +46,7 @@ func pausable(w part.Window) []plan.ServiceID {
 // ticked returns the chosen services that can still be paused.
 func ticked(w part.Window) []plan.ServiceID {
 	return slices.DeleteFunc(pausable(w), func(id plan.ServiceID) bool {
-		return !slices.Contains(w.Question.Pause.Services, id)
+		return !slices.Contains(inputOf(w).Services, id)
 	})
 }
 
@@ -67,8 +67,8 @@ func supportsNoEnd(w part.Window) bool {
 
 // hasNoEnd reports whether the clerk does not know how long: she has chosen that, or typed a question mark for the time.
 func hasNoEnd(w part.Window) bool {
-	typed := strings.TrimSpace(w.Question.Pause.Hour)
-	return (typed == "?" || typed == "" && w.Question.Pause.NoEnd) && supportsNoEnd(w)
+	typed := strings.TrimSpace(inputOf(w).Hour)
+	return (typed == "?" || typed == "" && inputOf(w).NoEnd) && supportsNoEnd(w)
 }
 
 // chosenEnd returns the typed time, or else the one from the list, and reports whether it is still to come.
@@ -76,7 +76,7 @@ func chosenEnd(w part.Window) (queue.Moment, bool) {
 	if hasNoEnd(w) {
 		return 0, true
 	}
-	in := w.Question.Pause
+	in := inputOf(w)
 	if strings.TrimSpace(in.Hour) == "" {
 		return in.End, in.End == 0 || in.End > w.Now
 	}
@@ -91,14 +91,12 @@ func endOptions(w part.Window) []builder.Option {
 	if !supportsNoEnd(w) {
 		return timeOptions(w)
 	}
-	in := &w.Question.Pause
-	unknown := builder.Option{ID: "unknown", Label: phrase.T("pause.no_end"), On: hasNoEnd(w), Choose: func() { in.NoEnd, in.Hour = true, "" }}
+	unknown := builder.Option{ID: "unknown", Label: phrase.T("pause.no_end"), On: hasNoEnd(w), Choose: func() { chooseNoEnd(w) }}
 	return append([]builder.Option{unknown}, timeOptions(w)...)
 }
 
 // timeOptions returns the ends that the arrows step through.
 func timeOptions(w part.Window) []builder.Option {
-	in := &w.Question.Pause
 	ends := listedEnds(w)
 	chosen, ok := chosenEnd(w)
 	if ok && !slices.Contains(ends, chosen) {
@@ -110,7 +108,8 @@ func timeOptions(w part.Window) []builder.Option {
 		if end != 0 {
 			o = builder.Option{ID: w.Clock(end), Label: phrase.T("pause.until", "Time", w.Clock(end))}
 		}
-		o.On, o.Choose = ok && end == chosen && !hasNoEnd(w), func() { in.End, in.Hour, in.NoEnd = end, "", false }
+		o.On = ok && end == chosen && !hasNoEnd(w)
+		o.Choose = func() { chooseEnd(w, end) }
 		return o
 	})
 }
@@ -120,7 +119,7 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 	for _, id := range pausable(w) {
 		service, _ := w.Office.Plan.Service(id)
 		c := viewmodel.Choice{ID: string(id), Letter: service.Series, Text: w.ServiceName(id), Detail: phrase.T("pause.unchanged")}
-		c.On = slices.Contains(w.Question.Pause.Services, id)
+		c.On = slices.Contains(inputOf(w).Services, id)
 		if c.On {
 			c.Detail = phrase.T("pause.will_pause")
 		}
@@ -133,7 +132,6 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 }
 
 func form(w part.Window, f *part.Form) {
-	in := &w.Question.Pause
 	f.Page.Title = phrase.T("pause.which")
 	if len(w.Office.Plan.Appointments) > 0 {
 		f.Page.Subtitle = phrase.T("pause.appointments_stand")
@@ -143,7 +141,9 @@ func form(w part.Window, f *part.Form) {
 		Empty: phrase.T("pause.reason_is_public"), Amended: true,
 	})
 	f.Select(endID, "pause.label_until", endOptions(w))
-	hour := f.Field(hourID, phrase.T("pause.label_hour"), in.Hour, func(text string) { in.Hour = w.Cut(text, question.MaxNameBytes) })
+	hour := f.Field(hourID, phrase.T("pause.label_hour"), inputOf(w).Hour, func(text string) {
+		part.EditInput(w, func(in *input) { in.Hour = w.Cut(text, question.MaxNameBytes) })
+	})
 	if supportsNoEnd(w) {
 		hour.Empty = phrase.T("pause.type_no_end")
 	}
@@ -186,7 +186,8 @@ func toggleSelected(w part.Window) {
 			services = append(services, plan.ServiceID(c.ID))
 		}
 	}
-	w.Question.Pause.Services, w.Question.IsSelected = services, false
+	part.EditInput(w, func(in *input) { in.Services = services })
+	w.Question.IsSelected = false
 	w.Status = part.Status{}
 }
 

@@ -4,44 +4,45 @@ import (
 	"reflect"
 
 	"okienko/office"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // HasInput reports whether the answer contains input worth keeping as a draft.
 func (q State) HasInput() bool {
-	switch q.Kind {
-	case Card:
-		return q.Card.hasInput()
-	case Status:
-		return q.Status.hasInput()
-	case HallMessage:
-		return q.Text != "" || q.Message.Text != plan.Names{}
-	case Pause:
-		return q.Text != ""
+	if q.isTextAnAnswer() && q.Text != "" {
+		return true
 	}
-	hasOutcome := q.Ticket == "" && q.Record.Outcome != queue.NotRecorded
-	return hasOutcome || q.Note != "" || q.Record.IsEntered || len(q.Needs) > 0 || q.BookedFor != ""
+	return q.Input != nil && q.Input.IsWorthKeeping()
 }
+
+// isTextAnAnswer reports whether the question's field holds words for residents. Elsewhere it only searches.
+func (q State) isTextAnAnswer() bool { return q.Kind == HallMessage || q.Kind == Pause }
+
+// IsFinishing reports whether the question is the record of the visit in hand, rather than of a finished one.
+func (q State) IsFinishing() bool { return q.Kind == Finish && q.Ticket == "" }
 
 // IsResumable reports whether the question may return as a draft. The next walk-in is a different person.
 func (q State) IsResumable() bool { return q.Kind != Issue }
 
 // CanResume reports whether fresh is the same question about the same ticket.
 func (q State) CanResume(fresh State) bool {
-	same := q.Kind == fresh.Kind && q.Ticket == fresh.Ticket
-	return same && q.IsResumable() && (q.Kind != Finish || q.Ticket != "" || q.CurrentTicket == fresh.CurrentTicket)
+	if q.Kind != fresh.Kind || q.Ticket != fresh.Ticket {
+		return false
+	}
+	if q.IsFinishing() {
+		return q.CurrentTicket == fresh.CurrentTicket
+	}
+	return q.IsResumable()
 }
 
 // Resumed returns the question reopened with its earlier input.
 func (q State) Resumed(fresh State) State {
 	q.CurrentTicket, q.CurrentPhase = fresh.CurrentTicket, fresh.CurrentPhase
-	q.SelectionLost, q.Transfer.StaysHere = false, false
-	switch q.Kind {
-	case HallMessage, Pause:
-		q.Cursor, q.IsSelected = 0, false
-	default:
-		q.Cursor, q.IsSelected = 0, IsSearchText(q.Text)
+	q.Cursor = 0
+	q.SelectionLost = false
+	q.IsSelected = !q.isTextAnAnswer() && IsSearchText(q.Text)
+	if in, ok := q.Input.(Resumer); ok {
+		q.Input = in.Resumed()
 	}
 	return q
 }
@@ -50,15 +51,15 @@ func (q State) Resumed(fresh State) State {
 func (q State) IsAnsweredBy(c office.Command) bool {
 	switch q.Kind {
 	case Card:
-		return q.Card.isAnsweredBy(c)
-	case Status:
-		return q.Status.isAnsweredBy(c)
+		return savesCard(c)
+	case Status: // its form closes itself on sending, since other keys send the same commands
+		return !q.HasInput()
 	}
 	switch c.(type) {
 	case queue.TransferTicket, queue.ContinueWith:
 		return q.Kind == Transfer
 	case queue.FinishServing:
-		return q.Kind == Finish && q.Ticket == ""
+		return q.IsFinishing()
 	case queue.CorrectFinish:
 		return q.Kind == Finish
 	case queue.IssueTicket:
@@ -71,25 +72,27 @@ func (q State) IsAnsweredBy(c office.Command) bool {
 	return !q.HasInput()
 }
 
-// StaysOpenFor reports whether a command leaves the question open, so that the clerk can continue
-// typing.
-func (q State) StaysOpenFor(c office.Command) bool {
+// savesCard reports whether a command is one of those that store the edits of a ticket's card.
+func savesCard(c office.Command) bool {
 	switch c.(type) {
-	case queue.PrintAgain, queue.Recall, queue.StartServing, queue.ClearMessage:
-		return q.HasInput() || q.Appointment.IsEdited
+	case queue.CorrectTicket, queue.CorrectHolder, queue.NoteTicket, queue.ChangeClass, queue.TransferTicket, queue.WaitAgain:
+		return true
 	}
 	return false
 }
 
 // Equal reports whether q and other are the same question with the same input.
 func (q State) Equal(other State) bool {
-	return q.IsOpen() && reflect.DeepEqual(q.input(), other.input())
+	return q.IsOpen() && reflect.DeepEqual(q.answer(), other.answer())
 }
 
-// input returns the question without its selection, and without the ticket that was in hand.
-func (q State) input() State {
+// answer returns the question without its selection, and without the ticket that was in hand.
+func (q State) answer() State {
 	q.CurrentTicket, q.CurrentPhase = "", ""
 	q.Cursor, q.Focus, q.IsDetour = 0, "", false
 	q.IsSelected, q.SelectionLost = false, false
+	if q.Input != nil && reflect.ValueOf(q.Input).IsZero() { // an emptied form equals an untouched one
+		q.Input = nil
+	}
 	return q
 }

@@ -1,85 +1,31 @@
 package question
 
-import (
-	"unicode/utf8"
-
-	"okienko/office/booking"
-	"okienko/office/plan"
-	"okienko/office/queue"
-)
-
-// TransferOptions holds the options of a transfer.
-type TransferOptions struct {
-	Where     queue.Where // "" is by arrival
-	ComesBack bool
-	StaysHere bool // this clerk goes on with the other service at once
+// Input is what one kind of question holds beyond the fields of State. The part that owns the question defines it.
+//
+// It is a struct, never a pointer, and its slices and maps are replaced rather than changed. So a copy of the State,
+// such as a draft, stays as it was while the clerk goes on typing.
+type Input interface {
+	// IsWorthKeeping reports whether the clerk would miss it if another key closed the question.
+	IsWorthKeeping() bool
 }
 
-// Position returns the place in the target queue.
-func (s TransferOptions) Position() queue.Where {
-	if s.Where == "" {
-		return queue.ByArrival
-	}
-	return s.Where
+// TickList is an Input whose form can turn into a list of choices to tick.
+type TickList interface {
+	ShowsTickList() bool
 }
 
-// VisitRecord is the clerk's record of a finished visit.
-type VisitRecord struct {
-	Done      []queue.Done
-	IsEntered bool // Done was entered, rather than the default
-	Outcome   queue.Outcome
-	Counted   plan.ServiceID // the last one entered, whose count the form offers to change
+// Resumer is an Input of which some part does not return with its draft.
+type Resumer interface {
+	Resumed() Input
 }
 
-// Services returns the services that the clerk entered, or else the ticket's own unless the outcome is NotPossible.
-func (r VisitRecord) Services(s *queue.State, t queue.Ticket) []queue.Done {
-	switch {
-	case r.IsEntered:
-		return r.Done
-	case r.Outcome == queue.NotPossible:
-		return nil
-	}
-	return s.UsualDone(&t)
+// InputOf returns a copy of a question's input. It is zero if nothing is entered yet, or if q is another question.
+func InputOf[T Input](q State) T {
+	in, _ := q.Input.(T)
+	return in
 }
 
-// MessageInput is the input for a hall message.
-type MessageInput struct {
-	Halls    []plan.HallID
-	Text     plan.Names // the translations; the question's own field has the office's language
-	Duration int        // index among those offered
-}
-
-// PauseInput is the input for a pause of tickets.
-type PauseInput struct {
-	Services []plan.ServiceID
-
-	End   queue.Moment // chosen from the list; zero for the rest of the day
-	Hour  string       // typed in its place
-	NoEnd bool         // chosen from the list in place of End
-}
-
-// AppointmentInput is what the other parts know of the appointments. The diary keeps its own input.
-type AppointmentInput struct {
-	Booking   booking.ID // whose card is open and unchanged, or whose ticket is looked for
-	IsEdited  bool       // the card has input that is not saved
-	IsReadOut bool       // the card shows or awaits a code to pass on
-
-	ToCall map[booking.ID]booking.Contact // shown on leaving for the day; empty while awaited
-}
-
-// MaxNameBytes is the queue's limit on a name, in bytes.
-const MaxNameBytes = 100
-
-// MaxNoteBytes is the queue's limit on a note in bytes, less the encryption overhead.
-const MaxNoteBytes = 4<<10 - 64
-
-// Truncate truncates text to at most the given number of bytes, at a rune boundary.
-func Truncate(text string, limit int) string {
-	if len(text) <= limit {
-		return text
-	}
-	for limit > 0 && !utf8.RuneStart(text[limit]) {
-		limit--
-	}
-	return text[:limit]
+func (q State) showsTickList() bool {
+	list, ok := q.Input.(TickList)
+	return ok && list.ShowsTickList()
 }

@@ -1,11 +1,10 @@
 // Package question holds the state of the question that the desk has open: which one it is, and what the clerk has
-// typed and selected so far. It is one value, so that it can be kept as a draft or with a command in flight. What a
-// question shows and does is a part.Prompt of the part that owns it.
+// typed and selected so far. It is one value, so that it can be kept as a draft or with a command in flight. The part
+// that owns a question defines its Input, and says in a part.Prompt what it shows and does.
 package question
 
 import (
 	"strings"
-	"time"
 
 	"okienko/internal/text/textmatch"
 	"okienko/office/queue"
@@ -54,25 +53,7 @@ type State struct {
 	Focus         string // the block of its form that has the keyboard
 	IsDetour      bool   // a key led there, so Enter leads back to the finder
 
-	// The input for particular questions.
-	Note        string        // attached to a transfer or to the end of a visit
-	ParkForMe   bool          // a ticket parked for a set time returns to this clerk only
-	ParkFor     time.Duration // zero is until its holder is back
-	ParkReason  string
-	Transfer    TransferOptions
-	Record      VisitRecord
-	Needs       []queue.Need
-	Class       queue.Class // of a new ticket
-	BookedFor   string      // the appointment time of a new ticket, as typed
-	Issued      queue.TicketIssued
-	Message     MessageInput
-	Pause       PauseInput
-	Card        CardInput
-	Status      StatusInput
-	Appointment AppointmentInput
-	NewKey      string // the name of a system-wide key, as typed
-
-	CarriedNote string // what Note took over from the ticket's card
+	Input Input // the rest of the answer; nil until its part has entered something
 }
 
 // Select puts the selection on a choice.
@@ -101,7 +82,7 @@ func (q State) HasField() bool {
 
 // HasChoices reports whether the answer is one of a list.
 func (q State) HasChoices() bool {
-	return q.Kind == Park || q.Card.ListsNeeds || q.HasField()
+	return q.Kind == Park || q.showsTickList() || q.HasField()
 }
 
 // NeedsSelection reports whether Enter requires a selected choice.
@@ -116,13 +97,16 @@ func (q State) IsMultiChoice() bool {
 	case Finish, HallMessage, Pause, Park:
 		return true
 	}
-	return q.Card.ListsNeeds
+	return q.showsTickList()
 }
 
 // HasSelection reports whether Enter may take a choice: the clerk has selected or searched for it, or it
 // is the only one.
 func (q State) HasSelection(choices int) bool {
-	return choices > 0 && q.IsSelected || choices == 1 && !q.IsMultiChoice()
+	if q.IsSelected {
+		return choices > 0
+	}
+	return choices == 1 && !q.IsMultiChoice()
 }
 
 // IsSearchText reports whether typed contains anything to search for.

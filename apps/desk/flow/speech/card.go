@@ -44,7 +44,7 @@ func (s *script) addCard(card viewmodel.Card) {
 
 // onceOpen is the occasion of details, which would make the opening long.
 func (c cardScript) onceOpen() occasion {
-	if c.opens && !c.w.Question.Appointment.IsReadOut {
+	if c.opens && !c.w.DiaryCard().IsReadOut {
 		return onRequest
 	}
 	return whenNew
@@ -67,7 +67,7 @@ func (c cardScript) addBlock(b page.Block) {
 		when := c.onceOpen()
 		if c.cause.Action == action.ShowContact {
 			when = atOnce
-		} else if c.w.Question.Appointment.Booking != "" {
+		} else if c.w.DiaryCard().Booking != "" {
 			when = onRequest
 		}
 		for _, r := range b.Rows {
@@ -91,7 +91,7 @@ func (c cardScript) addBlock(b page.Block) {
 
 // showsAppointment reports whether the form is an appointment that she has opened to hear it, or is to read out.
 func (c cardScript) showsAppointment() bool {
-	a := c.w.Question.Appointment
+	a := c.w.DiaryCard()
 	return a.Booking != "" || a.IsReadOut
 }
 
@@ -182,7 +182,7 @@ func (c cardScript) addButtons() {
 		}
 	}
 	hasField := slices.ContainsFunc(c.card.Left, func(b page.Block) bool { return b.Kind == page.Field })
-	if !hasField || c.w.Question.Appointment.Booking != "" { // digits are its answers
+	if !hasField || c.w.DiaryCard().Booking != "" { // digits are its answers
 		for _, it := range c.card.Keys {
 			if c.opens && !it.Off && len(action.Shortcut(action.Action(it.ID))) == 1 {
 				c.addButton(it, whenNew)

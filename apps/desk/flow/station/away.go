@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/apps/desk/flow/question"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -25,13 +25,13 @@ func (s *Station) LaterToday(typed string) (queue.Moment, bool) {
 }
 
 // BackAt returns the end of an absence, or zero if it names no time that is still to come.
-func (s *Station) BackAt(a question.Absence) queue.Moment {
+func (s *Station) BackAt(a deskstatus.Absence) queue.Moment {
 	switch {
-	case a.Back == question.In15:
+	case a.Back == deskstatus.In15:
 		return s.Now.Add(15 * time.Minute)
-	case a.Back == question.In30:
+	case a.Back == deskstatus.In30:
 		return s.Now.Add(30 * time.Minute)
-	case a.Back != question.AtHour:
+	case a.Back != deskstatus.AtHour:
 		return 0
 	case a.Hour == "":
 		return s.Now.Add(time.Hour)

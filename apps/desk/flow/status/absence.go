@@ -3,6 +3,7 @@ package status
 import (
 	"slices"
 
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/phrase"
@@ -16,44 +17,48 @@ func DurationRule() part.Rule {
 }
 
 // durations holds the answers that Ctrl+K steps through.
-var durations = []question.Return{question.In15, question.In30, question.AtHour, question.Unstated}
+var durations = []deskstatus.Return{deskstatus.In15, deskstatus.In30, deskstatus.AtHour, deskstatus.Unstated}
 
 func offersDurations(w part.Window) bool {
-	return w.SupportsStatus() || !w.Question.Status.IsDeparture() && w.Supports(queue.BeginBreak{Until: 1})
+	return w.SupportsStatus() || !inputOf(w).IsDeparture() && w.Supports(queue.BeginBreak{Until: 1})
 }
 
 func nextDuration(w part.Window) {
-	in := &w.Question.Status
-	setReturn(w, durations[(slices.Index(durations, in.Back)+1)%len(durations)])
-	in.Hour = ""
+	at := slices.Index(durations, inputOf(w).Back)
+	setReturn(w, durations[(at+1)%len(durations)])
+	part.EditInput(w, func(in *deskstatus.Input) { in.Hour = "" })
 	if w.Question.Focus != remarkID {
 		focusReturn(w)
 	}
 }
 
 // returns lists the answers that the occasion and the office allow.
-func returns(w part.Window) (all []question.Return) {
-	if w.Question.Status.Occasion == question.OnRequest {
-		all = append(all, question.Serving)
+func returns(w part.Window) (all []deskstatus.Return) {
+	if inputOf(w).Occasion == deskstatus.OnRequest {
+		all = append(all, deskstatus.Serving)
 	}
 	if offersDurations(w) {
-		all = append(all, question.In15, question.In30, question.AtHour)
+		all = append(all, deskstatus.In15, deskstatus.In30, deskstatus.AtHour)
 	}
-	return append(all, question.Unstated, question.NotToday)
+	return append(all, deskstatus.Unstated, deskstatus.NotToday)
 }
 
 // setReturn forgets what was said of the meantime if that becomes, or ceases to be, the rest of the day.
-func setReturn(w part.Window, r question.Return) {
-	in := &w.Question.Status
-	if (r == question.NotToday) != (in.Back == question.NotToday) {
-		in.Meanwhile = ""
-	}
-	in.Back, in.IsChecked = r, false
+func setReturn(w part.Window, r deskstatus.Return) {
+	part.EditInput(w, func(in *deskstatus.Input) {
+		wasForDay := in.Back == deskstatus.NotToday
+		isForDay := r == deskstatus.NotToday
+		if isForDay != wasForDay {
+			in.Meanwhile = ""
+		}
+		in.Back = r
+		in.IsChecked = false
+	})
 }
 
 // focusReturn gives the keyboard to the hour if there is one, since digits outside a field are answers.
 func focusReturn(w part.Window) {
-	if w.Question.Status.Back == question.AtHour {
+	if inputOf(w).Back == deskstatus.AtHour {
 		w.FocusOn(hourID)
 	} else {
 		w.FocusOn(backID)
@@ -61,34 +66,37 @@ func focusReturn(w part.Window) {
 }
 
 func addReturn(w part.Window, f *part.Form) {
-	in := &w.Question.Status
-	choose := func(r question.Return) {
+	in := inputOf(w)
+	choose := func(r deskstatus.Return) {
 		setReturn(w, r)
 		focusReturn(w)
 	}
-	name := func(r question.Return) phrase.Text { return phrase.T("deskstatus.back." + string(r)) }
+	name := func(r deskstatus.Return) phrase.Text { return phrase.T("deskstatus.back." + string(r)) }
 	f.Choice(backID, "deskstatus.label_back", builder.OneOf(in.Back, choose, name, returns(w)...))
-	if in.Back != question.AtHour {
+	if in.Back != deskstatus.AtHour {
 		return
 	}
 	hour := f.Field(hourID, phrase.T("deskstatus.label_hour"), in.Hour, func(text string) {
-		in.Hour, in.IsChecked = w.Cut(text, question.MaxNameBytes), false
+		part.EditInput(w, func(in *deskstatus.Input) {
+			in.Hour = w.Cut(text, question.MaxNameBytes)
+			in.IsChecked = false
+		})
 	})
-	hour.Empty = phrase.Words(w.Clock(w.BackAt(question.Absence{Back: question.AtHour})))
+	hour.Empty = phrase.Words(w.Clock(w.BackAt(deskstatus.Absence{Back: deskstatus.AtHour})))
 	if in.IsChecked && lacksHour(w) {
 		hour.Fault = phrase.T("pause.no_such_time")
 	}
 }
 
 func lacksHour(w part.Window) bool {
-	in := w.Question.Status
+	in := inputOf(w)
 	return in.IsTimed() && w.BackAt(in.Absence) == 0 && in.Absence != in.Was.Absence
 }
 
 // asksMeanwhile reports whether the answer matters: some of her services would have no open desk.
 func asksMeanwhile(w part.Window) bool {
-	switch in := w.Question.Status; {
-	case in.Back == question.NotToday:
+	switch in := inputOf(w); {
+	case in.Back == deskstatus.NotToday:
 		return in.Meanwhile != "" || len(w.EndingWithShift()) > 0
 	case in.IsTimed() && w.SupportsStatus():
 		return in.Meanwhile != "" || len(w.Office.StoppableAt(w.Seat.Desk, w.Now)) > 0
@@ -98,23 +106,24 @@ func asksMeanwhile(w part.Window) bool {
 
 // lacksMeanwhile holds until she has chosen, since only she knows whether a colleague will come.
 func lacksMeanwhile(w part.Window) bool {
-	in := w.Question.Status
-	return in.Back == question.NotToday && in.Meanwhile == "" && asksMeanwhile(w)
+	in := inputOf(w)
+	return in.Back == deskstatus.NotToday && in.Meanwhile == "" && asksMeanwhile(w)
 }
 
 func addMeanwhile(w part.Window, f *part.Form) {
 	if !asksMeanwhile(w) {
 		return
 	}
-	in := &w.Question.Status
-	label, goesOn, chosen := "deskstatus.label_meanwhile", question.PeopleWait, in.Meanwhile
-	if in.Back == question.NotToday {
-		label, goesOn = "deskstatus.label_then", question.TakenOver
+	in := inputOf(w)
+	label, goesOn, chosen := "deskstatus.label_meanwhile", deskstatus.PeopleWait, in.Meanwhile
+	if in.Back == deskstatus.NotToday {
+		label, goesOn = "deskstatus.label_then", deskstatus.TakenOver
 	} else if chosen == "" {
 		chosen = goesOn
 	}
-	name := func(m question.Meanwhile) phrase.Text { return phrase.T("deskstatus.meanwhile." + string(m)) }
-	b := f.Choice(meanwhileID, label, builder.OneOf(chosen, builder.Setter(&in.Meanwhile), name, goesOn, question.NoTickets))
+	name := func(m deskstatus.Meanwhile) phrase.Text { return phrase.T("deskstatus.meanwhile." + string(m)) }
+	set := part.InputSetter(w, func(in *deskstatus.Input, m deskstatus.Meanwhile) { in.Meanwhile = m })
+	b := f.Choice(meanwhileID, label, builder.OneOf(chosen, set, name, goesOn, deskstatus.NoTickets))
 	if in.IsChecked && lacksMeanwhile(w) {
 		b.Fault = phrase.T("deskstatus.choose_then")
 	}
@@ -122,11 +131,13 @@ func addMeanwhile(w part.Window, f *part.Form) {
 
 // breakKinds returns the two generic kinds, and then the plan's reasons.
 func breakKinds(w part.Window) (all []builder.Option) {
-	in := &w.Question.Status
+	in := inputOf(w)
 	add := func(b queue.Break, label, detail phrase.Text) {
 		all = append(all, builder.Option{
 			ID: string(b.What) + "/" + string(b.Why), Label: label, Detail: detail, On: in.What == b.What && in.Why == b.Why,
-			Choose: func() { in.What, in.Why = b.What, b.Why },
+			Choose: func() {
+				part.EditInput(w, func(in *deskstatus.Input) { in.What, in.Why = b.What, b.Why })
+			},
 		})
 	}
 	name := func(kind queue.BreakKind) phrase.Text { return phrase.T("desk.break." + string(kind)) }
@@ -144,16 +155,16 @@ func breakKinds(w part.Window) (all []builder.Option) {
 }
 
 func addBreak(w part.Window, f *part.Form) {
-	in := &w.Question.Status
+	in := inputOf(w)
 	f.Select(kindID, "deskstatus.label_kind", breakKinds(w))
 	f.Field(remarkID, phrase.T("deskstatus.label_remark"), in.Remark, func(text string) {
-		in.Remark = w.Cut(text, question.MaxNameBytes)
+		part.EditInput(w, func(in *deskstatus.Input) { in.Remark = w.Cut(text, question.MaxNameBytes) })
 	}).Amended = true
 }
 
 // move lets the arrows choose the kind of break while the remark has the keyboard.
 func move(w part.Window, by int) {
-	if takesBreak(w.Question.Status) && w.Question.Focus == remarkID {
+	if takesBreak(inputOf(w)) && w.Question.Focus == remarkID {
 		all := breakKinds(w)
 		at := slices.IndexFunc(all, func(o builder.Option) bool { return o.On })
 		all[max(0, min(at+by, len(all)-1))].Choose()
@@ -162,7 +173,7 @@ func move(w part.Window, by int) {
 
 // claimsLetter sends what is typed to the remark, if the form has one.
 func claimsLetter(w part.Window) bool {
-	if takesBreak(w.Question.Status) {
+	if takesBreak(inputOf(w)) {
 		w.FocusOn(remarkID)
 	}
 	return true

@@ -3,27 +3,31 @@ package status
 import (
 	"strings"
 
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/office"
 	"okienko/office/queue"
 )
 
 func accept(w part.Window, leave part.Handler) []part.Intent {
-	switch in := &w.Question.Status; {
+	switch {
 	case lacksHour(w):
-		in.IsChecked = true
-		w.FocusOn(hourID)
+		showFault(w, hourID)
 	case lacksMeanwhile(w):
-		in.IsChecked = true
-		w.FocusOn(meanwhileID)
-	case in.Leaves():
+		showFault(w, meanwhileID)
+	case inputOf(w).Leaves():
 		return leave(w)
 	default:
 		return save(w)
 	}
 	return nil
+}
+
+// showFault lets the form show its faults, and gives the keyboard to the control that has one.
+func showFault(w part.Window, id string) {
+	part.EditInput(w, func(in *deskstatus.Input) { in.IsChecked = true })
+	w.FocusOn(id)
 }
 
 // save sends an answer that keeps the desk. After a refusal the form returns with its input.
@@ -34,7 +38,7 @@ func save(w part.Window) []part.Intent {
 		return nil
 	}
 	may := part.Window.MaySend
-	if takesBreak(asked.Status) {
+	if takesBreak(inputOf(w)) {
 		may = mayStepAway
 	}
 	if why, ok := may(w); !ok {
@@ -49,8 +53,8 @@ func save(w part.Window) []part.Intent {
 
 // commands returns what the answer changes.
 func commands(w part.Window) (all []office.Command) {
-	in, desk := w.Question.Status, w.Seat.Desk
-	if _, busy := w.CurrentTicket(); busy && in.Back != question.Serving {
+	in, desk := inputOf(w), w.Seat.Desk
+	if _, busy := w.CurrentTicket(); busy && in.Back != deskstatus.Serving {
 		all = append(all, queue.FinishServing{Desk: desk})
 	}
 	if in.Leaves() {
@@ -65,7 +69,7 @@ func commands(w part.Window) (all []office.Command) {
 	until := w.BackAt(in.Absence)
 	switch {
 	case takesBreak(in) && (in.Absence != in.Was.Absence || !w.IsOnBreak()):
-		noTickets := in.Meanwhile == question.NoTickets && until != 0
+		noTickets := in.Meanwhile == deskstatus.NoTickets && until != 0
 		all = append(all, queue.BeginBreak{Desk: desk, What: in.What, Why: in.Why, Reason: in.Remark, Until: until, NoTickets: noTickets})
 	case !takesBreak(in) && w.IsOnBreak():
 		all = append(all, queue.EndBreak{Desk: desk})

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
@@ -33,8 +33,8 @@ func addConsequences(w part.Window, f *part.Form) {
 }
 
 func warning(w part.Window) phrase.Text {
-	in := w.Question.Status
-	if in.Back == question.Serving {
+	in := inputOf(w)
+	if in.Back == deskstatus.Serving {
 		return phrase.Text{}
 	}
 	var all []string
@@ -59,7 +59,7 @@ func residentsLine(w part.Window) string {
 		changes = append(changes, c.(queue.Command))
 	}
 	after := w.Office.After(w.Now, changes...)
-	if w.Question.Status.Back == question.Serving {
+	if inputOf(w).Back == deskstatus.Serving {
 		at := after.Plan.On(w.PlannedToday().Date).DeskLocation(w.Desk())
 		return i18n.Say(w.Lang, answer.Location(at.Room, at.Floor, w.Lang))
 	}

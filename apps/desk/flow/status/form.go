@@ -2,9 +2,9 @@ package status
 
 import (
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/phrase"
 )
 
@@ -23,7 +23,7 @@ const (
 )
 
 func form(w part.Window, f *part.Form) {
-	in := &w.Question.Status
+	in := inputOf(w)
 	f.Page.Title, f.Beside = phrase.T("desk.do.desk_status"), true
 	if f.Page.Focus == "" {
 		f.Page.Focus = backID
@@ -31,7 +31,7 @@ func form(w part.Window, f *part.Form) {
 	addOtherRoom(w, f)
 	addReturn(w, f)
 	addMeanwhile(w, f)
-	if takesBreak(*in) {
+	if takesBreak(in) {
 		addBreak(w, f)
 	}
 	if w.SupportsStatus() && !in.Leaves() {
@@ -41,13 +41,13 @@ func form(w part.Window, f *part.Form) {
 	addButtons(w, f)
 }
 
-func takesBreak(in question.StatusInput) bool { return in.Back != question.Serving && !in.Leaves() }
+func takesBreak(in deskstatus.Input) bool { return in.Back != deskstatus.Serving && !in.Leaves() }
 
 func addButtons(w part.Window, f *part.Form) {
 	if offersDurations(w) {
 		f.Keys(action.Duration)
 	}
-	if in := w.Question.Status; !in.IsDeparture() {
+	if in := inputOf(w); !in.IsDeparture() {
 		f.Buttons(w.AcceptButton(acceptLabel(w)))
 		return
 	}
@@ -59,7 +59,7 @@ func addButtons(w part.Window, f *part.Form) {
 }
 
 func acceptLabel(w part.Window) string {
-	in := w.Question.Status
+	in := inputOf(w)
 	switch _, busy := w.CurrentTicket(); {
 	case in.Leaves() && busy:
 		return "desk.do.finish_and_leave"

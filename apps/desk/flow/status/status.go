@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/entrance"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
@@ -39,6 +40,8 @@ func Prompt(w part.Window, leave part.Handler) part.Prompt {
 	}
 }
 
+func inputOf(w part.Window) deskstatus.Input { return deskstatus.Of(w.Question) }
+
 // isValid keeps Enter from finishing a visit that began after the question.
 func isValid(w part.Window) bool {
 	_, busy := w.CurrentTicket()
@@ -47,7 +50,7 @@ func isValid(w part.Window) bool {
 
 // leftBehind lists the day's appointments for a clerk who may not be back.
 func leftBehind(w part.Window) []viewmodel.Choice {
-	if in := w.Question.Status; !in.Leaves() || in.IsTimed() {
+	if in := inputOf(w); !in.Leaves() || in.IsTimed() {
 		return nil
 	}
 	return w.BookingsLeftBehind()
@@ -70,11 +73,11 @@ func mayStepAway(w part.Window) (phrase.Text, bool) {
 }
 
 func toggleForm(w part.Window) {
-	if w.Question.Kind == question.Status && w.Question.Status.Occasion == question.OnRequest {
+	if w.Question.Kind == question.Status && inputOf(w).Occasion == deskstatus.OnRequest {
 		w.SuspendQuestion()
 		return
 	}
-	open(w, question.OnRequest)
+	open(w, deskstatus.OnRequest)
 	w.FocusOn(backID)
 }
 
@@ -83,38 +86,38 @@ func toggleBreak(w part.Window) []part.Intent {
 	if w.IsOnBreak() {
 		return w.Send(queue.EndBreak{Desk: w.Seat.Desk})
 	}
-	open(w, question.OnBreak)
-	if w.Question.Status.Back == question.Serving {
-		w.Question.Status.Back = returns(w)[0]
+	open(w, deskstatus.OnBreak)
+	if inputOf(w).Back == deskstatus.Serving {
+		part.EditInput(w, func(in *deskstatus.Input) { in.Back = returns(w)[0] })
 	}
 	w.FocusOn(remarkID)
 	return nil
 }
 
 // open shows what the office has stored. A draft returns only on its own occasion, and if that is still the same.
-func open(w part.Window, on question.Occasion) {
+func open(w part.Window, on deskstatus.Occasion) {
 	w.Ask(question.Status, "")
-	in, now := &w.Question.Status, stored(w)
+	in, now := inputOf(w), stored(w)
 	if in.Occasion != on || in.Was.Absence != now.Absence || !in.Was.SameRoom(now) || !in.Was.SameCalls(now) {
-		*in = question.StatusInput{DeskStatus: now, Was: now, Occasion: on}
+		w.Question.Input = deskstatus.Input{Status: now, Was: now, Occasion: on}
 	}
 }
 
-func stored(w part.Window) question.DeskStatus {
+func stored(w part.Window) deskstatus.Status {
 	d, _ := w.Office.Desk(w.Seat.Desk)
-	s := question.DeskStatus{
-		Absence:   question.Absence{Back: question.Serving, What: queue.Rest},
+	s := deskstatus.Status{
+		Absence:   deskstatus.Absence{Back: deskstatus.Serving, What: queue.Rest},
 		ServesAll: d.ServesAll, Helps: slices.Sorted(slices.Values(d.Helps)),
 	}
 	room, floor := w.Office.NamedRoom(d.ID, w.PlannedToday().Date)
 	s.Room, s.Floor = room, floor.Main()
 	if d.OnBreak() {
-		s.Absence = question.Absence{Back: question.Unstated, What: d.Break.What, Why: d.Break.Why, Remark: d.Break.Reason}
+		s.Absence = deskstatus.Absence{Back: deskstatus.Unstated, What: d.Break.What, Why: d.Break.Why, Remark: d.Break.Reason}
 	}
 	if d.Break.Until > w.Now {
-		s.Back, s.Hour = question.AtHour, w.Clock(d.Break.Until)
+		s.Back, s.Hour = deskstatus.AtHour, w.Clock(d.Break.Until)
 		if w.BreakStopsTickets() {
-			s.Meanwhile = question.NoTickets
+			s.Meanwhile = deskstatus.NoTickets
 		}
 	}
 	return s

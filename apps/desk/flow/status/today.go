@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/answer"
@@ -21,8 +22,8 @@ const maxHelpBoxes = 3
 
 // addToday adds what holds for the rest of her day. During a break it shows only what she has just changed.
 func addToday(w part.Window, f *part.Form) {
-	in := &w.Question.Status
-	serves := in.Back == question.Serving
+	in := inputOf(w)
+	serves := in.Back == deskstatus.Serving
 	if serves || in.Computer != "" || !in.SameRoom(in.Was) {
 		addRoom(w, f)
 	}
@@ -38,7 +39,8 @@ func addToday(w part.Window, f *part.Form) {
 			b.Text = phrase.Words(i18n.Say(w.Lang, b.Text) + ": " + o.Label.Words)
 		}
 	}
-	f.Check(servesAllID, "deskstatus.serves_all", in.ServesAll, builder.Setter(&in.ServesAll))
+	setServesAll := part.InputSetter(w, func(in *deskstatus.Input, on bool) { in.ServesAll = on })
+	f.Check(servesAllID, "deskstatus.serves_all", in.ServesAll, setServesAll)
 	addWhoArrangesHelp(w, f)
 }
 
@@ -64,7 +66,7 @@ func addWhoArrangesHelp(w part.Window, f *part.Form) {
 }
 
 func helpOptions(w part.Window) []builder.Option {
-	in := &w.Question.Status
+	in := inputOf(w)
 	return builder.Map(w.Office.HelpableAt(w.Seat.Desk), func(id plan.DepartmentID) builder.Option {
 		d, _ := w.Office.Plan.Department(id)
 		name := d.Brief().In(w.Lang)
@@ -75,29 +77,34 @@ func helpOptions(w part.Window) []builder.Option {
 		return builder.Option{ID: string(id), Label: phrase.Words(name), On: on, Choose: func() {
 			helps := slices.Clone(in.Helps)
 			if on {
-				in.Helps = slices.Delete(helps, at, at+1)
+				helps = slices.Delete(helps, at, at+1)
 			} else {
-				in.Helps = slices.Insert(helps, at, id)
+				helps = slices.Insert(helps, at, id)
 			}
+			part.EditInput(w, func(in *deskstatus.Input) { in.Helps = helps })
 		}}
 	})
 }
 
 func addRoom(w part.Window, f *part.Form) {
-	in := &w.Question.Status
+	in := inputOf(w)
 	f.Field(roomID, phrase.T("deskstatus.label_room"), in.Room, func(text string) { setRoom(w, text) }).Empty = phrase.T("deskstatus.usual_room")
 	if in.Room != "" {
-		f.Field(floorID, phrase.T("deskstatus.label_floor"), in.Floor, func(text string) { in.Floor = w.Cut(text, question.MaxNameBytes) })
+		f.Field(floorID, phrase.T("deskstatus.label_floor"), in.Floor, func(text string) {
+			part.EditInput(w, func(in *deskstatus.Input) { in.Floor = w.Cut(text, question.MaxNameBytes) })
+		})
 	}
 }
 
 // setRoom also fills in the floor, if the plan knows the room and she has typed no other.
 func setRoom(w part.Window, room string) {
-	in := &w.Question.Status
-	if room == "" || in.Floor == "" || in.Floor == in.Was.Floor || in.Floor == floorOf(w, in.Room).Main() {
-		in.Floor = floorOf(w, room).Main()
-	}
-	in.Room = w.Cut(room, question.MaxNameBytes)
+	part.EditInput(w, func(in *deskstatus.Input) {
+		hasTypedFloor := in.Floor != "" && in.Floor != in.Was.Floor && in.Floor != floorOf(w, in.Room).Main()
+		if room == "" || !hasTypedFloor {
+			in.Floor = floorOf(w, room).Main()
+		}
+		in.Room = w.Cut(room, question.MaxNameBytes)
+	})
 }
 
 // floorOf returns the floor of a room in the desk's building, if the plan has a desk there.
@@ -119,7 +126,7 @@ func isInBuilding(w part.Window, d plan.Desk) bool {
 
 // typedFloor returns the floor with the plan's translations, if it is the plan's.
 func typedFloor(w part.Window) (floor plan.Names) {
-	in := w.Question.Status
+	in := inputOf(w)
 	if known := floorOf(w, in.Room); known.Main() == in.Floor {
 		return known
 	}
@@ -129,7 +136,7 @@ func typedFloor(w part.Window) (floor plan.Names) {
 
 // addOtherRoom tells a clerk at a colleague's computer where she calls people to, and offers that colleague's room.
 func addOtherRoom(w part.Window, f *part.Form) {
-	in, today := w.Question.Status, w.PlannedToday()
+	in, today := inputOf(w), w.PlannedToday()
 	colleague, isElsewhere := w.Office.Plan.Desk(in.Computer)
 	own, here := today.DeskLocation(w.Desk()), today.DeskLocation(colleague)
 	if !isElsewhere || own.Room == here.Room || !in.SameRoom(in.Was) || in.Leaves() {

@@ -95,7 +95,7 @@ func (m *Model) onNext(w part.Window) []part.Intent {
 	case busy && w.AssumesArrival():
 		return finishAndCall(w)
 	case busy:
-		if !isFinishing(w) || completeRecord(w) {
+		if !w.Question.IsFinishing() || completeRecord(w) {
 			w.Ask(question.FinishAndCall, "")
 		}
 		return nil

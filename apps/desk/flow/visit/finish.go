@@ -28,13 +28,8 @@ var outcomes = []queue.Outcome{queue.NotRecorded, queue.CouldBeDone, queue.NotPo
 // maxServiceCount is the maximum count of one service in a visit.
 const maxServiceCount = 99
 
-// isFinishing reports whether the record of the visit in hand is open, rather than that of a finished one.
-func isFinishing(w part.Window) bool {
-	return w.Question.Kind == question.Finish && w.Question.Ticket == ""
-}
-
 func canRecord(w part.Window) bool {
-	if isFinishing(w) {
+	if w.Question.IsFinishing() {
 		return w.IsTicketUnchanged()
 	}
 	return CanCorrect(w, w.Question.Ticket)
@@ -42,7 +37,7 @@ func canRecord(w part.Window) bool {
 
 // recordedTicket returns the ticket being finished or corrected.
 func recordedTicket(w part.Window) queue.Ticket {
-	if !isFinishing(w) {
+	if !w.Question.IsFinishing() {
 		t, _ := w.Office.Ticket(w.Question.Ticket)
 		return t
 	}
@@ -52,7 +47,7 @@ func recordedTicket(w part.Window) queue.Ticket {
 
 // finishNow finishes the visit, including any unsent input about it.
 func finishNow(w part.Window) []part.Intent {
-	if isFinishing(w) {
+	if w.Question.IsFinishing() {
 		return finishWithRecord(w)
 	}
 	return w.Send(queue.FinishServing{Desk: w.Seat.Desk, Note: notes.Unsent(w)})
@@ -60,11 +55,11 @@ func finishNow(w part.Window) []part.Intent {
 
 // finishAs asks what was done. A second press finishes the visit.
 func finishAs(w part.Window) []part.Intent {
-	if isFinishing(w) {
+	if w.Question.IsFinishing() {
 		return finishWithRecord(w)
 	}
 	w.Ask(question.Finish, "")
-	w.CarryNote(w.Question.CurrentTicket)
+	carryNote(w, w.Question.CurrentTicket)
 	return nil
 }
 
@@ -81,11 +76,11 @@ func AskCorrection(w part.Window, id queue.TicketID) {
 	if w.Question.HasInput() {
 		return
 	}
-	w.Question.Record = question.VisitRecord{Done: t.Done, IsEntered: len(t.Done) > 0, Outcome: t.Outcome}
+	w.Question.Input = recordInput{Done: t.Done, IsEntered: len(t.Done) > 0, Outcome: t.Outcome, IsCorrection: true}
 }
 
 func servicesDone(w part.Window) []queue.Done {
-	return w.Question.Record.Services(w.Office, recordedTicket(w))
+	return recordOf(w).services(w.Office, recordedTicket(w))
 }
 
 func countOf(list []queue.Done, id plan.ServiceID) int {
@@ -99,8 +94,8 @@ func countOf(list []queue.Done, id plan.ServiceID) int {
 
 // nextOutcome cycles to the next outcome.
 func nextOutcome(w part.Window) {
-	i := slices.Index(outcomes, w.Question.Record.Outcome)
-	w.Question.Record.Outcome = outcomes[(i+1)%len(outcomes)]
+	i := slices.Index(outcomes, recordOf(w).Outcome)
+	part.EditInput(w, func(in *recordInput) { in.Outcome = outcomes[(i+1)%len(outcomes)] })
 }
 
 // splitCount splits typed into words and a number.
@@ -199,8 +194,11 @@ func setCount(w part.Window, id plan.ServiceID, n int) {
 	case i >= 0:
 		done = slices.Delete(done, i, i+1)
 	}
-	w.Question.Record.Done, w.Question.Record.IsEntered = done, true
-	w.Question.Record.Counted = id
+	part.EditInput(w, func(in *recordInput) {
+		in.Done = done
+		in.IsEntered = true
+		in.Counted = id
+	})
 	w.Question.ResetField("")
 }
 
@@ -210,11 +208,11 @@ func acceptRecord(w part.Window) []part.Intent {
 	case w.Question.IsSelected:
 		countSelected(w)
 		return nil
-	case isFinishing(w):
+	case w.Question.IsFinishing():
 		return finishWithRecord(w)
 	}
 	return w.Send(queue.CorrectFinish{
-		Desk: w.Seat.Desk, Ticket: w.Question.Ticket, Done: servicesDone(w), Outcome: w.Question.Record.Outcome,
+		Desk: w.Seat.Desk, Ticket: w.Question.Ticket, Done: servicesDone(w), Outcome: recordOf(w).Outcome,
 	})
 }
 
@@ -238,20 +236,21 @@ func finishWithRecord(w part.Window) []part.Intent {
 		return nil
 	}
 	return w.Send(queue.FinishServing{
-		Desk: w.Seat.Desk, Done: servicesDone(w), Outcome: w.Question.Record.Outcome, Note: queue.Sealed(w.Question.Note),
+		Desk: w.Seat.Desk, Done: servicesDone(w), Outcome: recordOf(w).Outcome, Note: queue.Sealed(typedNote(w)),
 	})
 }
 
 // recordForm asks what was done.
 func recordForm(w part.Window, f *part.Form) {
-	t, record := recordedTicket(w), &w.Question.Record
+	t := recordedTicket(w)
 	f.Page.Title = phrase.T("deskforms.done", "Number", t.Number())
 	f.Finder(phrase.T("deskforms.service"))
 	addCount(w, f)
-	f.Choice("outcome", "desk.do.outcome", builder.OneOf(record.Outcome, builder.Setter(&record.Outcome), outcomeText, outcomes...))
+	setOutcome := part.InputSetter(w, func(in *recordInput, o queue.Outcome) { in.Outcome = o })
+	f.Choice("outcome", "desk.do.outcome", builder.OneOf(recordOf(w).Outcome, setOutcome, outcomeText, outcomes...))
 	f.Keys(action.Outcome)
 	label := "desk.do.keep"
-	if isFinishing(w) {
+	if w.Question.IsFinishing() {
 		label = "desk.do.finish"
 		addNote(w, f)
 	}
@@ -271,7 +270,7 @@ func addCount(w part.Window, f *part.Form) {
 	if len(done) == 0 {
 		return
 	}
-	d := done[max(0, slices.IndexFunc(done, func(d queue.Done) bool { return d.Service == w.Question.Record.Counted }))]
+	d := done[max(0, slices.IndexFunc(done, func(d queue.Done) bool { return d.Service == recordOf(w).Counted }))]
 	var counts []int
 	for n := range max(maxOfferedCount, d.Count) {
 		counts = append(counts, n+1)

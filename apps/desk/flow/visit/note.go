@@ -6,7 +6,6 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -15,12 +14,55 @@ import (
 
 const noteID = "note"
 
-func takesNote(w part.Window) bool { return w.Question.Kind == question.Transfer || isFinishing(w) }
+// noteInput is the note in either form.
+type noteInput struct {
+	Note    string
+	carried string // what Note took over from the ticket's card
+}
+
+func (n noteInput) CarriedNote() string { return n.carried }
+
+// dropCarried empties a note that is still the mere copy of the card's.
+func (n *noteInput) dropCarried() {
+	if n.Note == n.carried {
+		*n = noteInput{}
+	}
+}
+
+func typedNote(w part.Window) string {
+	if w.Question.Kind == question.Transfer {
+		return transferOf(w).Note
+	}
+	return recordOf(w).Note
+}
+
+func editNote(w part.Window, change func(*noteInput)) {
+	switch w.Question.Kind {
+	case question.Transfer:
+		part.EditInput(w, func(in *transferInput) { change(&in.noteInput) })
+	case question.Finish:
+		part.EditInput(w, func(in *recordInput) { change(&in.noteInput) })
+	}
+}
+
+// carryNote copies the unsaved note of a ticket's card into the open form. The card keeps it until it is stored.
+func carryNote(w part.Window, id queue.TicketID) {
+	if typedNote(w) != "" {
+		return
+	}
+	card, _ := w.CardDraft(id)
+	note := part.CardNote(card)
+	editNote(w, func(n *noteInput) { *n = noteInput{Note: note, carried: note} })
+}
+
+func takesNote(w part.Window) bool {
+	return w.Question.Kind == question.Transfer || w.Question.IsFinishing()
+}
 
 // commandWithNote returns the open question's command with a placeholder note.
 func commandWithNote(w part.Window) office.Command {
 	switch {
-	case isFinishing(w):
+	case w.Question.IsFinishing():
 		return queue.FinishServing{Desk: w.Seat.Desk, Note: notes.Placeholder}
 	case staysHere(w):
 		return queue.NoteTicket{Desk: w.Seat.Desk, Ticket: w.Question.Ticket, Note: notes.Placeholder}
@@ -33,16 +75,18 @@ func focusNote(w part.Window) { w.BeginDetour(noteID) }
 // addNote adds the note's field, for a clerk who may write one.
 func addNote(w part.Window, f *part.Form) {
 	f.Keys(action.AttachNote)
-	if w.CheckActionRight(action.AttachNote) != nil && w.Question.Note == "" {
+	if w.CheckActionRight(action.AttachNote) != nil && typedNote(w) == "" {
 		return
 	}
-	b := f.Field(noteID, phrase.T("desk.do.note_along"), w.Question.Note, builder.Setter(&w.Question.Note))
+	b := f.Field(noteID, phrase.T("desk.do.note_along"), typedNote(w), func(text string) {
+		editNote(w, func(n *noteInput) { n.Note = text })
+	})
 	b.Amended, b.Fault = true, noteFault(w)
 	b.MaxLength = question.MaxNoteBytes
 }
 
 func noteFault(w part.Window) phrase.Text {
-	return part.TooLong(w.Question.Note, question.Truncate(w.Question.Note, question.MaxNoteBytes))
+	return part.TooLong(typedNote(w), question.Truncate(typedNote(w), question.MaxNoteBytes))
 }
 
 func checkNote(w part.Window) bool { return w.CheckField(noteID, noteFault(w)) }

@@ -29,9 +29,9 @@ var parkAnswers = []action.Action{action.ParkBack, action.Park5, action.Park15, 
 // parkFor returns the command of an answer to question.Park.
 func parkFor(a action.Action) func(part.Window) office.Command {
 	return func(w part.Window) office.Command {
-		c := queue.ParkTicket{Desk: w.Seat.Desk, Mine: true, Reason: w.Question.ParkReason}
+		c := queue.ParkTicket{Desk: w.Seat.Desk, Mine: true, Reason: parkOf(w).Reason}
 		if d, timed := parkDurations[a]; timed {
-			c.Until, c.Mine = w.Now.Add(d), w.Question.ParkForMe
+			c.Until, c.Mine = w.Now.Add(d), parkOf(w).ForMe
 		}
 		return c
 	}
@@ -43,7 +43,7 @@ func isParking(w part.Window) bool {
 }
 
 func toggleParkForMe(w part.Window) {
-	w.Question.ParkForMe = !w.Question.ParkForMe
+	part.EditInput(w, func(in *parkInput) { in.ForMe = !in.ForMe })
 }
 
 // parkReasons returns the reasons for parking in cycling order, starting with none. Free text is not
@@ -58,13 +58,20 @@ func parkReasons(w part.Window) []string {
 
 func nextParkReason(w part.Window) {
 	all := parkReasons(w)
-	w.Question.ParkReason, w.Question.IsSelected = all[(slices.Index(all, w.Question.ParkReason)+1)%len(all)], false
+	at := slices.Index(all, parkOf(w).Reason)
+	setParkReason(w, all[(at+1)%len(all)])
+}
+
+// setParkReason also withdraws the selection, so that the next Enter parks.
+func setParkReason(w part.Window, reason string) {
+	part.EditInput(w, func(in *parkInput) { in.Reason = reason })
+	w.Question.IsSelected = false
 }
 
 func parkReasonChoices(w part.Window) (all []viewmodel.Choice) {
 	for _, id := range parkReasons(w)[1:] {
 		text, _ := describe.ParkReason(w, id)
-		all = append(all, viewmodel.Choice{ID: id, Glyph: "pause", Text: text, On: id == w.Question.ParkReason})
+		all = append(all, viewmodel.Choice{ID: id, Glyph: "pause", Text: text, On: id == parkOf(w).Reason})
 	}
 	return all
 }
@@ -76,10 +83,10 @@ func toggleParkReason(w part.Window) {
 		return
 	}
 	why := all[w.Question.Cursor].ID
-	if why == w.Question.ParkReason {
+	if why == parkOf(w).Reason {
 		why = ""
 	}
-	w.Question.ParkReason, w.Question.IsSelected = why, false
+	setParkReason(w, why)
 }
 
 // acceptPark ticks the selected reason, or else parks the ticket for the chosen time.
@@ -88,7 +95,7 @@ func acceptPark(w part.Window) []part.Intent {
 		toggleParkReason(w)
 		return nil
 	}
-	a := parkAnswers[slices.IndexFunc(parkAnswers, func(a action.Action) bool { return parkDurations[a] == w.Question.ParkFor })]
+	a := parkAnswers[slices.IndexFunc(parkAnswers, func(a action.Action) bool { return parkDurations[a] == parkOf(w).Duration })]
 	if why, ok := w.Allows(a); !ok {
 		w.Explain(why)
 		return nil
@@ -98,18 +105,19 @@ func acceptPark(w part.Window) []part.Intent {
 
 // parkForm asks for how long and why a ticket is parked, and says what to tell its holder.
 func parkForm(w part.Window, f *part.Form) {
-	q := &w.Question
-	t, _ := w.Office.Ticket(q.CurrentTicket)
+	t, _ := w.Office.Ticket(w.Question.CurrentTicket)
 	f.Page.Title = phrase.T("deskforms.park", "Number", t.Number())
 	f.Body(parkSentence(w))
 	durations := builder.Map(parkAnswers, func(a action.Action) time.Duration { return parkDurations[a] })
-	f.Choice("duration", "desk.do.lasting", builder.OneOf(q.ParkFor, builder.Setter(&q.ParkFor), parkText, durations...)).Bare = true
-	f.Check("for_me", "deskforms.park_for_me", q.ParkForMe, builder.Setter(&q.ParkForMe))
+	setDuration := part.InputSetter(w, func(in *parkInput, d time.Duration) { in.Duration = d })
+	f.Choice("duration", "desk.do.lasting", builder.OneOf(parkOf(w).Duration, setDuration, parkText, durations...)).Bare = true
+	setForMe := part.InputSetter(w, func(in *parkInput, on bool) { in.ForMe = on })
+	f.Check("for_me", "deskforms.park_for_me", parkOf(w).ForMe, setForMe)
 	f.SmallPrint(phrase.T("deskforms.park_reason"))
 	f.Choices()
 	f.Page.Keys = parkKeys(w)
 	f.ListKeys()
-	if q.IsSelected {
+	if w.Question.IsSelected {
 		f.Buttons(w.AcceptButton("desk.do.tick"))
 	} else {
 		f.Buttons(w.AcceptButton("desk.do.park"))
@@ -118,8 +126,8 @@ func parkForm(w part.Window, f *part.Form) {
 
 func parkSentence(w part.Window) phrase.Text {
 	switch {
-	case w.Question.ParkFor != 0:
-		return phrase.T("deskforms.park_say_wait", "Time", w.Clock(w.Now.Add(w.Question.ParkFor)))
+	case parkOf(w).Duration != 0:
+		return phrase.T("deskforms.park_say_wait", "Time", w.Clock(w.Now.Add(parkOf(w).Duration)))
 	case public.OwnRoomOn(&w.Office.Plan, w.Office.Planned(), w.Desk()) != "": // residents never see this desk's number
 		return phrase.T("deskforms.park_say_room")
 	}

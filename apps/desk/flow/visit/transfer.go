@@ -21,7 +21,7 @@ import (
 func canTransfer(w part.Window) bool {
 	t, _ := w.Office.Ticket(w.Question.Ticket)
 	_, serving := mayParkOrTransfer(w)
-	return t.Phase == queue.Waiting && !w.Question.Transfer.StaysHere || serving && isInHand(w)
+	return t.Phase == queue.Waiting && !transferOf(w).StaysHere || serving && isInHand(w)
 }
 
 // asksTransfer makes a handler that asks about the next matter of the ticket in hand.
@@ -29,8 +29,8 @@ func asksTransfer(stays bool) part.Handler {
 	return part.Edits(func(w part.Window) {
 		t, _ := w.CurrentTicket()
 		w.Ask(question.Transfer, t.ID)
-		w.CarryNote(t.ID)
-		w.Question.Transfer.StaysHere = stays
+		carryNote(w, t.ID)
+		part.EditInput(w, func(in *transferInput) { in.StaysHere = stays })
 	})
 }
 
@@ -39,18 +39,18 @@ func isInHand(w part.Window) bool {
 	return busy && t.ID == w.Question.Ticket
 }
 
-func staysHere(w part.Window) bool { return w.Question.Transfer.StaysHere && isInHand(w) }
+func staysHere(w part.Window) bool { return transferOf(w).StaysHere && isInHand(w) }
 
 func isSendingOn(w part.Window) bool { return w.Question.Kind == question.Transfer && !staysHere(w) }
 
 // nextPosition cycles through the queue positions.
 func nextPosition(w part.Window) {
-	i := slices.Index(destination.Wheres, w.Question.Transfer.Position())
-	w.Question.Transfer.Where = destination.Wheres[(i+1)%len(destination.Wheres)]
+	i := slices.Index(destination.Wheres, transferOf(w).position())
+	part.EditInput(w, func(in *transferInput) { in.Where = destination.Wheres[(i+1)%len(destination.Wheres)] })
 }
 
 func toggleComesBack(w part.Window) {
-	w.Question.Transfer.ComesBack = !w.Question.Transfer.ComesBack
+	part.EditInput(w, func(in *transferInput) { in.ComesBack = !in.ComesBack })
 }
 
 // destinations returns the transfer targets that match the typed text: this department's services,
@@ -132,14 +132,14 @@ func destinationChoice(w part.Window, d destination.Place) viewmodel.Choice {
 func transferSelected(w part.Window) []part.Intent {
 	if reason, isErrand := selectedErrand(w); isErrand {
 		w.Ask(question.Park, "")
-		w.Question.ParkReason = reason
+		setParkReason(w, reason)
 		return nil
 	}
 	all := destinations(w)
 	if w.Question.Cursor >= len(all) {
 		return nil
 	}
-	to, how, note := all[w.Question.Cursor], w.Question.Transfer, queue.Sealed(w.Question.Note)
+	to, how, note := all[w.Question.Cursor], transferOf(w), queue.Sealed(typedNote(w))
 	if staysHere(w) {
 		commands := []office.Command{queue.ContinueWith{Desk: w.Seat.Desk, Service: to.Service}}
 		if len(note) > 0 {
@@ -149,14 +149,14 @@ func transferSelected(w part.Window) []part.Intent {
 	}
 	return w.Send(queue.TransferTicket{
 		Desk: w.Seat.Desk, Ticket: w.Question.Ticket, Service: to.Service, ToDesk: to.Desk, ToPerson: string(to.Person),
-		Where: how.Position(), Note: note, Back: how.ComesBack,
+		Where: how.position(), Note: note, Back: how.ComesBack,
 	})
 }
 
 // transferForm asks where the person's next matter is served.
 func transferForm(w part.Window, f *part.Form) {
 	t, _ := w.Office.Ticket(w.Question.Ticket)
-	how := &w.Question.Transfer
+	how := transferOf(w)
 	if staysHere(w) {
 		f.Page.Title = phrase.T("deskforms.continue", "Number", t.Number())
 		f.Finder(phrase.T("deskforms.service"))
@@ -166,9 +166,11 @@ func transferForm(w part.Window, f *part.Form) {
 		name := func(where queue.Where) phrase.Text { return phrase.T("desk.where." + string(where)) }
 		f.Page.Title = phrase.T("deskforms.send", "Number", t.Number())
 		f.Finder(phrase.T("deskforms.send_to"))
-		f.Choice("place", "ticketcard.place", builder.OneOf(how.Position(), builder.Setter(&how.Where), name, destination.Wheres...))
+		setWhere := part.InputSetter(w, func(in *transferInput, where queue.Where) { in.Where = where })
+		f.Choice("place", "ticketcard.place", builder.OneOf(how.position(), setWhere, name, destination.Wheres...))
 		addStaysHere(w, f, action.Continue)
-		f.Check("comes_back", "desk.do.send_back", how.ComesBack, builder.Setter(&how.ComesBack)).Half = true
+		setComesBack := part.InputSetter(w, func(in *transferInput, on bool) { in.ComesBack = on })
+		f.Check("comes_back", "desk.do.send_back", how.ComesBack, setComesBack).Half = true
 		f.Keys(action.TransferPosition, action.TransferBack)
 		if _, isErrand := selectedErrand(w); isErrand {
 			f.Buttons(w.AcceptButton("desk.do.onward"))
@@ -187,7 +189,7 @@ func addStaysHere(w part.Window, f *part.Form, other action.Action) {
 	}
 	f.Check("stays_here", "deskforms.stays_here", staysHere(w), func(on bool) {
 		was := w.Selection()
-		w.Question.Transfer.StaysHere = on
+		part.EditInput(w, func(in *transferInput) { in.StaysHere = on })
 		w.RestoreSelection(was)
 	}).Half = true
 }

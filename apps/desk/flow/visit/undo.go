@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/station"
+	"okienko/apps/desk/flow/walkin"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
@@ -45,13 +46,13 @@ func mayUndo(w part.Window) (phrase.Text, bool) {
 // mayUndoIssue reports whether the ticket just issued here can be withdrawn: its number is still
 // shown and it is still waiting. Withdrawing a check-in would not bring the appointment back.
 func mayUndoIssue(w part.Window) bool {
-	t, known := w.Office.Ticket(w.Question.Issued.Ticket)
+	t, known := w.Office.Ticket(walkin.JustIssued(w).Ticket)
 	return w.Question.Kind == question.Issued && known && t.Phase == queue.Waiting && t.Source != queue.FromBooking
 }
 
 func undo(w part.Window) []part.Intent {
 	if mayUndoIssue(w) {
-		return w.Send(Withdraw(w, w.Question.Issued.Ticket))
+		return w.Send(Withdraw(w, walkin.JustIssued(w).Ticket))
 	}
 	if id, ok := skippedTicket(w); ok {
 		return w.Send(undoMove(w), queue.Undo{Desk: w.Seat.Desk, Ticket: id})
@@ -90,7 +91,7 @@ func adjustUndoButton(w part.Window, it *screen.Item) {
 // undoDetail returns texts for the move to be undone and the time left to do so.
 func undoDetail(w part.Window) []phrase.Text {
 	if mayUndoIssue(w) {
-		return []phrase.Text{phrase.T("desk.undo.issue", "Number", w.Question.Issued.Number)}
+		return []phrase.Text{phrase.T("desk.undo.issue", "Number", walkin.JustIssued(w).Number)}
 	}
 	last, _ := w.UndoableMove()
 	what := []phrase.Text{phrase.T("desk.undo."+last.What, "Number", last.Before.Number())}

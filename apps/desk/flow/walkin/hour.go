@@ -8,7 +8,6 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -24,13 +23,13 @@ func askHour(w part.Window) { w.BeginDetour(hourID) }
 
 // checkHour reports whether the field holds a time, or nothing.
 func checkHour(w part.Window) bool {
-	_, ok := parseHour(w, w.Question.BookedFor)
+	_, ok := parseHour(w, inputOf(w).BookedFor)
 	return ok || w.CheckField(hourID, phrase.T("deskforms.no_hour"))
 }
 
 // bookedFor returns the time that was entered, or zero.
 func bookedFor(w part.Window) queue.Moment {
-	at, _ := parseHour(w, w.Question.BookedFor)
+	at, _ := parseHour(w, inputOf(w).BookedFor)
 	return at
 }
 
@@ -54,7 +53,8 @@ func parseHour(w part.Window, text string) (queue.Moment, bool) {
 
 // addHour adds the appointment's time, and says whether the person is too early or too late for it.
 func addHour(w part.Window, f *part.Form) {
-	b := f.Field(hourID, phrase.T("deskforms.hour"), w.Question.BookedFor, builder.Setter(&w.Question.BookedFor))
+	setHour := part.InputSetter(w, func(in *input, text string) { in.BookedFor = text })
+	b := f.Field(hourID, phrase.T("deskforms.hour"), inputOf(w).BookedFor, setHour)
 	b.Empty = phrase.T("deskforms.hour_empty")
 	switch booked := bookedFor(w); {
 	case booked == 0:

@@ -2,7 +2,6 @@ package walkin
 
 import (
 	"okienko/apps/desk/flow/action"
-	"okienko/apps/desk/flow/notes"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
@@ -16,12 +15,8 @@ import (
 	"okienko/office/queue"
 )
 
-// otherClass maps a class to the one that the key toggles to. Appointments have a separate key,
-// because they need a time.
-var otherClass = map[queue.Class]queue.Class{"": queue.Preferential, queue.Preferential: ""}
-
-func toggleClass(w part.Window) {
-	w.Question.Class = otherClass[w.Question.Class]
+func togglePriority(w part.Window) {
+	part.EditInput(w, func(in *input) { in.HasPriority = !in.HasPriority })
 }
 
 // serviceChoices returns the services, each with its queue length or the reason why it issues no
@@ -66,17 +61,17 @@ func (m *Model) issue(w part.Window) []part.Intent {
 	}
 	if found := bookingsAtHour(w, s.ID); len(found) == 1 { // or its holder would be listed as absent
 		arrive := w.Arrival(found[0])
-		arrive.Needs, arrive.Priority = w.Question.Needs, w.Question.Class != ""
+		arrive.Needs, arrive.Priority = inputOf(w).Needs, inputOf(w).HasPriority
 		return w.Issue(arrive, arrive.Ticket)
 	}
 	ticket := queue.IssueTicket{
-		Ticket: w.NewTicketID(), Service: s.ID, Class: queue.Ordinary, Source: queue.FromClerk, Needs: w.Question.Needs,
+		Ticket: w.NewTicketID(), Service: s.ID, Class: queue.Ordinary, Source: queue.FromClerk, Needs: inputOf(w).Needs,
 		Lang: w.OfficeLang(), Place: string(w.Seat.Desk), NoPaper: !w.PrintsTickets(),
 	}
 	ticket.Booked = bookedFor(w)
 	switch {
-	case w.Question.Class != "":
-		ticket.Class = w.Question.Class // priority takes precedence over a booking
+	case inputOf(w).HasPriority:
+		ticket.Class = queue.Preferential // priority takes precedence over a booking
 	case ticket.Booked != 0:
 		ticket.Class = queue.Booked
 	}
@@ -101,7 +96,7 @@ func ShowIssued(w part.Window, a office.Answer) {
 	for _, e := range a.Events {
 		if e, ok := e.(queue.TicketIssued); ok {
 			w.SuspendQuestion()
-			w.Question = question.State{Kind: question.Issued, Issued: e}
+			w.Question = question.State{Kind: question.Issued, Input: issued{e}}
 		}
 	}
 }
@@ -111,15 +106,15 @@ func issueForm(w part.Window, f *part.Form) {
 	f.Page.Title = phrase.T("desk.do.walk_in")
 	f.Finder(phrase.T("deskforms.service"))
 	addHour(w, f)
-	notes.AddSupport(w, f)
-	f.Check("priority", "desk.do.favour", w.Question.Class != "", func(bool) { toggleClass(w) }).Half = true
+	addSupport(w, f)
+	f.Check("priority", "desk.do.favour", inputOf(w).HasPriority, func(bool) { togglePriority(w) }).Half = true
 	f.Keys(action.AppointmentTime, action.Needs, action.Priority)
 	if OffersPaper(w) {
 		f.Check("on_paper", "desk.do.paper", w.WantsPaper, builder.Setter(&w.WantsPaper)).Half = true
 		f.Keys(action.OnPaper)
 	}
 	f.Buttons(w.AcceptButton("desk.do.issue"))
-	if !notes.IsChoosingSupport(w) { // its digits need the room
+	if !IsChoosingSupport(w) { // its digits need the room
 		f.ListKeys()
 	}
 }
@@ -128,7 +123,7 @@ func issueForm(w part.Window, f *part.Form) {
 func issuedLine(w part.Window) viewmodel.Line {
 	done := w.Button(action.Accept)
 	done.Primary, done.Label = true, phrase.T("desk.do.told")
-	l := viewmodel.Line{Text: phrase.T("desk.tell", "Number", w.Question.Issued.Number), Items: []screen.Item{done}}
+	l := viewmodel.Line{Text: phrase.T("desk.tell", "Number", JustIssued(w).Number), Items: []screen.Item{done}}
 	if OffersPaper(w) {
 		l.Items = []screen.Item{w.Button(action.OnPaper), done}
 	}
@@ -137,7 +132,7 @@ func issuedLine(w part.Window) viewmodel.Line {
 
 // IssuedPanel returns the ticket just issued here, if any.
 func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
-	e := w.Question.Issued
+	e := JustIssued(w)
 
 	if w.Question.Kind != question.Issued {
 		return viewmodel.Given{}
@@ -174,7 +169,7 @@ func OffersPaper(w part.Window) bool {
 	case question.Issue:
 		return w.PrinterFor("") != ""
 	case question.Issued:
-		t, _ := w.Office.Ticket(w.Question.Issued.Ticket)
+		t, _ := w.Office.Ticket(JustIssued(w).Ticket)
 		return t.Print.State == queue.NoPaper && w.PrinterFor("") != ""
 	}
 	return false
@@ -187,7 +182,7 @@ func TogglePaper(w part.Window) []part.Intent {
 		return nil
 	}
 	asked := w.Question
-	intents := w.Send(queue.PrintAgain{Ticket: asked.Issued.Ticket, Place: w.PrinterFor("")})
+	intents := w.Send(queue.PrintAgain{Ticket: JustIssued(w).Ticket, Place: w.PrinterFor("")})
 	w.Question = asked
 	return intents
 }

@@ -28,7 +28,7 @@ func Rule(a action.Action) part.Rule {
 	case action.WalkIn:
 		return part.Rule{When: part.Window.MayWork, Command: sampleIssue, Do: part.Asks(question.Issue)}
 	case action.Priority:
-		return part.Rule{When: part.WhileWorking(part.WhileAsking(question.Issue)), Do: part.Edits(toggleClass)}
+		return part.Rule{When: part.WhileWorking(part.WhileAsking(question.Issue)), Do: part.Edits(togglePriority)}
 	case action.AppointmentTime:
 		return part.Rule{When: part.WhileWorking(part.WhileAsking(question.Issue)), Do: part.Edits(askHour)}
 	}

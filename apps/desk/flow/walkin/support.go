@@ -1,4 +1,4 @@
-package notes
+package walkin
 
 import (
 	"slices"
@@ -14,18 +14,23 @@ import (
 
 const supportID = "support"
 
+// NeedsRule returns the rule of the key for needs while a ticket is made.
+func NeedsRule() part.Rule {
+	return part.Rule{When: part.Window.MayWork, Do: part.Edits(func(w part.Window) { w.BeginDetour(supportID) })}
+}
+
 // IsChoosingSupport reports whether Ctrl+E has made the digits tick needs.
 func IsChoosingSupport(w part.Window) bool {
 	return w.Question.IsDetour && w.Question.Focus == supportID
 }
 
-// AddSupport adds the needs of the ticket that is being made.
-func AddSupport(w part.Window, f *part.Form) {
+// addSupport adds the needs of the ticket that is being made.
+func addSupport(w part.Window, f *part.Form) {
 	var options []builder.Option
 	var digits []phrase.Text
 	for i, n := range offeredNeeds(w) {
 		options = append(options, builder.Option{
-			ID: string(n), Label: describe.Need(n), On: slices.Contains(w.Question.Needs, n), Choose: func() { toggleSupport(w, n) },
+			ID: string(n), Label: describe.Need(n), On: slices.Contains(inputOf(w).Needs, n), Choose: func() { toggleSupport(w, n) },
 		})
 		digits = append(digits, phrase.Words(strconv.Itoa(i+1)+"\u00a0"+i18n.Say(w.Lang, describe.Need(n))))
 	}
@@ -42,12 +47,13 @@ func offeredNeeds(w part.Window) []queue.Need {
 }
 
 func toggleSupport(w part.Window, n queue.Need) {
-	list := slices.Clone(w.Question.Needs)
+	list := slices.Clone(inputOf(w).Needs)
 	if i := slices.Index(list, n); i >= 0 {
-		w.Question.Needs = slices.Delete(list, i, i+1)
+		list = slices.Delete(list, i, i+1)
 	} else {
-		w.Question.Needs = append(list, n)
+		list = append(list, n)
 	}
+	part.EditInput(w, func(in *input) { in.Needs = list })
 }
 
 // OnSupportTyped toggles the need whose digit was typed.

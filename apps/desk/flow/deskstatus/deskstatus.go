@@ -1,9 +1,12 @@
-package question
+// Package deskstatus is the input of the form in which a clerk says what her desk does. Three parts work on that one
+// answer: status asks, entrance gives up the desk, and appointments lists the people whom she leaves behind.
+package deskstatus
 
 import (
 	"slices"
 
-	"okienko/office"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -54,8 +57,8 @@ type Absence struct {
 	Remark string
 }
 
-// DeskStatus is all that a clerk says of her desk.
-type DeskStatus struct {
+// Status is all that a clerk says of her desk.
+type Status struct {
 	Absence
 	Room, Floor string
 	ServesAll   bool
@@ -63,35 +66,42 @@ type DeskStatus struct {
 }
 
 // SameRoom reports whether both name the same room and floor.
-func (s DeskStatus) SameRoom(o DeskStatus) bool { return s.Room == o.Room && s.Floor == o.Floor }
+func (s Status) SameRoom(o Status) bool { return s.Room == o.Room && s.Floor == o.Floor }
 
 // SameCalls reports whether both call the same people.
-func (s DeskStatus) SameCalls(o DeskStatus) bool {
+func (s Status) SameCalls(o Status) bool {
 	return s.ServesAll == o.ServesAll && slices.Equal(s.Helps, o.Helps)
 }
 
-// StatusInput is the input of the question Status.
-type StatusInput struct {
-	DeskStatus
-	Was       DeskStatus // when the question was opened; only what differs is sent
+// Input is the input of the question Status, and of TellHolders, which continues it.
+type Input struct {
+	Status
+	Was       Status // when the question was opened; only what differs is sent
 	Occasion  Occasion
 	Computer  plan.DeskID // the desk in another room, at whose computer she has just signed in
 	IsChecked bool        // Enter was pressed, so faults are shown
+
+	// ToCall has the contacts that TellHolders shows. It is nil while they are hidden, and empty while they are awaited.
+	ToCall map[booking.ID]booking.Contact
 }
 
+// Of returns a copy of a question's input, which is zero for any other question.
+func Of(q question.State) Input { return question.InputOf[Input](q) }
+
 // IsDeparture reports whether the question was opened in order to leave.
-func (in StatusInput) IsDeparture() bool { return in.Occasion == OnLeaving || in.Occasion == OnClosing }
+func (in Input) IsDeparture() bool { return in.Occasion == OnLeaving || in.Occasion == OnClosing }
 
 // Leaves reports whether the answer gives up the desk.
-func (in StatusInput) Leaves() bool { return in.IsDeparture() || in.Back == NotToday }
+func (in Input) Leaves() bool { return in.IsDeparture() || in.Back == NotToday }
 
 // IsTimed reports whether the answer names a time.
 func (a Absence) IsTimed() bool { return a.Back == In15 || a.Back == In30 || a.Back == AtHour }
 
-// An answer that leaves is never a draft: it would come back under a key that usually does less.
-func (in StatusInput) hasInput() bool {
-	return !in.Leaves() && (in.Remark != in.Was.Remark || in.Hour != in.Was.Hour || !in.SameRoom(in.Was) || !in.SameCalls(in.Was))
+// IsWorthKeeping is false for an answer that leaves: as a draft it would come back under a key that usually does less.
+func (in Input) IsWorthKeeping() bool {
+	if in.Leaves() {
+		return false
+	}
+	hasTyped := in.Remark != in.Was.Remark || in.Hour != in.Was.Hour
+	return hasTyped || !in.SameRoom(in.Was) || !in.SameCalls(in.Was)
 }
-
-// The form closes itself on sending, since other keys send the same commands.
-func (in StatusInput) isAnsweredBy(office.Command) bool { return !in.hasInput() }

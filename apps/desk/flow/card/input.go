@@ -1,0 +1,77 @@
+package card
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// input is the input of the question Card.
+type input struct {
+	edits
+	Seen       int           // the revision of the ticket on which the edits were made
+	OnEnter    action.Action // settled at the opening, and dropped once the clerk turns to a field
+	IsForNote  bool          // the key for a note opened it, so Save is offered from the start
+	ListsNeeds bool          // the needs stand in a numbered list, in place of the other fields
+}
+
+// edits holds what the clerk has changed on a card. A field that she has left alone is zero, and follows the ticket.
+type edits struct {
+	Service     plan.ServiceID
+	For         *queue.Recipient
+	Where       queue.Where
+	Appointment *string // empty takes a join back
+	Priority    *bool
+	Needs       []queue.Need
+	Note        string
+	Holder      *queue.TicketID // of the person who really came; empty if they have no ticket
+}
+
+// Count returns the number of changed fields.
+func (e edits) Count() (n int) {
+	for _, isSet := range []bool{
+		e.Service != "", e.For != nil, e.Where != "", e.Appointment != nil, e.Priority != nil, e.Needs != nil, e.Note != "", e.Holder != nil,
+	} {
+		if isSet {
+			n++
+		}
+	}
+	return n
+}
+
+var (
+	_ part.CardInput    = input{}
+	_ question.TickList = input{}
+)
+
+func (in input) IsWorthKeeping() bool { return in.Count() > 0 }
+func (in input) ShowsTickList() bool  { return in.ListsNeeds }
+func (in input) UnsavedNote() string  { return in.Note }
+
+func (in input) WithoutNote() question.Input {
+	in.Note = ""
+	return in
+}
+
+func inputOf(w part.Window) input { return question.InputOf[input](w.Question) }
+
+// edit makes the change of a control.
+func edit(w part.Window, change func(*edits)) {
+	turnToFields(w)
+	part.EditInput(w, func(in *input) { change(&in.edits) })
+}
+
+// turnToFields takes the usual action from Enter, and bases the edits on the ticket as it is now, unless that has
+// changed under earlier ones.
+func turnToFields(w part.Window) {
+	if t := shown(w); !isOutdated(w, t) {
+		markSeen(w, t)
+	}
+	part.EditInput(w, func(in *input) { in.OnEnter = "" })
+}
+
+func markSeen(w part.Window, t queue.Ticket) {
+	part.EditInput(w, func(in *input) { in.Seen = t.Revision() })
+}

@@ -1,0 +1,18 @@
+package hallmessage
+
+import (
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/plan"
+)
+
+// input is what the clerk has entered for a message. The question's own field has the text in the office's language.
+type input struct {
+	Halls        []plan.HallID
+	Translations plan.Names
+	Duration     int // index in durations
+}
+
+func (in input) IsWorthKeeping() bool { return in.Translations != plan.Names{} }
+
+func inputOf(w part.Window) input { return question.InputOf[input](w.Question) }

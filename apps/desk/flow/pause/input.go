@@ -1,0 +1,37 @@
+package pause
+
+import (
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// input is what the clerk has chosen for a pause. The question's own field has the reason.
+type input struct {
+	Services []plan.ServiceID
+
+	End   queue.Moment // chosen from the list; zero for the rest of the day
+	Hour  string       // typed in its place
+	NoEnd bool         // chosen from the list in place of End
+}
+
+// IsWorthKeeping is false: only a typed reason makes a pause a draft, which then keeps these choices too.
+func (input) IsWorthKeeping() bool { return false }
+
+func inputOf(w part.Window) input { return question.InputOf[input](w.Question) }
+
+func chooseEnd(w part.Window, end queue.Moment) {
+	part.EditInput(w, func(in *input) {
+		in.End = end
+		in.Hour = ""
+		in.NoEnd = false
+	})
+}
+
+func chooseNoEnd(w part.Window) {
+	part.EditInput(w, func(in *input) {
+		in.Hour = ""
+		in.NoEnd = true
+	})
+}

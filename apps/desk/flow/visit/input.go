@@ -1,0 +1,99 @@
+package visit
+
+import (
+	"cmp"
+	"time"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// parkInput is the input of question.Park.
+type parkInput struct {
+	Duration time.Duration // zero is until its holder is back
+	ForMe    bool          // a ticket parked for a set time returns to this clerk only
+	Reason   string
+}
+
+func parkOf(w part.Window) parkInput { return question.InputOf[parkInput](w.Question) }
+
+func (parkInput) IsWorthKeeping() bool { return false }
+
+// transferInput is the input of question.Transfer, apart from the destination, which is the selected choice.
+type transferInput struct {
+	noteInput
+	Where     queue.Where // "" is by arrival
+	ComesBack bool
+	StaysHere bool // this clerk goes on with the other service at once
+}
+
+var (
+	_ part.NoteCarrier = transferInput{}
+	_ question.Resumer = transferInput{}
+)
+
+func transferOf(w part.Window) transferInput { return question.InputOf[transferInput](w.Question) }
+
+func (in transferInput) IsWorthKeeping() bool { return in.Note != "" }
+
+func (in transferInput) WithoutCarriedNote() question.Input {
+	in.dropCarried()
+	return in
+}
+
+// Resumed forgets StaysHere, which depends on the key that reopens the form.
+func (in transferInput) Resumed() question.Input {
+	in.StaysHere = false
+	return in
+}
+
+// position returns the place in the target queue.
+func (in transferInput) position() queue.Where { return cmp.Or(in.Where, queue.ByArrival) }
+
+// recordInput is the input of question.Finish: the clerk's record of a visit.
+type recordInput struct {
+	noteInput
+	Done         []queue.Done
+	IsEntered    bool // Done was entered, rather than the default
+	Outcome      queue.Outcome
+	Counted      plan.ServiceID // the last one entered, whose count the form offers to change
+	IsCorrection bool           // the visit is over, and the form began with what the office has stored
+}
+
+var (
+	_ part.NoteCarrier = recordInput{}
+	_ part.VisitRecord = recordInput{}
+)
+
+func recordOf(w part.Window) recordInput { return question.InputOf[recordInput](w.Question) }
+
+func (in recordInput) IsWorthKeeping() bool {
+	hasNewOutcome := !in.IsCorrection && in.Outcome != queue.NotRecorded
+	return hasNewOutcome || in.IsEntered || in.Note != ""
+}
+
+func (in recordInput) WithoutCarriedNote() question.Input {
+	in.dropCarried()
+	return in
+}
+
+func (in recordInput) AddTo(finish *queue.FinishServing, s *queue.State, t queue.Ticket) {
+	finish.Done = in.services(s, t)
+	finish.Outcome = in.Outcome
+	if in.Note != "" {
+		finish.Note = queue.Sealed(in.Note)
+	}
+}
+
+// services returns the services that the clerk entered, or else the ticket's own unless the outcome is NotPossible.
+func (in recordInput) services(s *queue.State, t queue.Ticket) []queue.Done {
+	switch {
+	case in.IsEntered:
+		return in.Done
+	case in.Outcome == queue.NotPossible:
+		return nil
+	}
+	return s.UsualDone(&t)
+}

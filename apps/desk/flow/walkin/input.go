@@ -1,0 +1,26 @@
+package walkin
+
+import (
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/office/queue"
+)
+
+// input is what the clerk has entered for a new ticket, apart from its service.
+type input struct {
+	Needs       []queue.Need
+	HasPriority bool
+	BookedFor   string // the time of an appointment, as typed
+}
+
+func (in input) IsWorthKeeping() bool { return len(in.Needs) > 0 || in.BookedFor != "" }
+
+func inputOf(w part.Window) input { return question.InputOf[input](w.Question) }
+
+// issued is the input of question.Issued, which only shows a ticket.
+type issued struct{ event queue.TicketIssued }
+
+func (issued) IsWorthKeeping() bool { return false }
+
+// JustIssued returns the new ticket whose number the desk shows, or zero if it shows none.
+func JustIssued(w part.Window) queue.TicketIssued { return question.InputOf[issued](w.Question).event }
