@@ -67,7 +67,8 @@ func (m *Model) onResult(done part.Sent, a office.Answer) []Intent {
 	if len(done.Then) > 0 {
 		intents = w.SendInOrder(card.Unsaved(done), done.Then) // keeps a question opened meanwhile
 	}
-	if !w.HasPending() && !w.Question.IsOpen() && !w.IsLocked() && w.Status.Text.Empty() {
+	isIdle := !w.HasPending() && !w.Question.IsOpen() && !w.IsLocked()
+	if isIdle && w.Status.Text.Empty() {
 		w.Status = describe.Confirmation(w, done, a.Events)
 		card.RemindOfDraft(w)
 	}

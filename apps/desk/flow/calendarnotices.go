@@ -20,13 +20,14 @@ func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	if today := calendar.DateOf(now, w.Zone); day.Date != today { // she has come before the day opens
 		day = w.Office.Plan.On(today)
 	}
-	if !slices.Contains(day.StandIns(), w.Seat.Desk) || slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+	if !slices.Contains(day.StandIns(), w.Seat.Desk) || hasAlarm(all) {
 		return all
 	}
 	var desks []string
 	for _, desk := range w.Office.Plan.Desks {
 		hours := day.StandsIn(w.Seat.Desk, func(d *plan.Desk) bool { return d.ID == desk.ID })
-		if int(hours.To) <= 60*now.Hour()+now.Minute() {
+		isOver := int(hours.To) <= 60*now.Hour()+now.Minute()
+		if isOver {
 			continue
 		}
 		department, _ := w.Office.Plan.Department(desk.Department)
@@ -42,7 +43,7 @@ func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	return withInfo(all, "people", phrase.T("deskday.stands_in", "Desks", strings.Join(desks, ", ")))
 }
 
-// addSentence shows that of a new ticket, or of the selected or only row.
+// addSentence shows what staff have written for today about the service of a new ticket, or of the selected or only row.
 func addSentence(s *viewmodel.Screen) {
 	if !s.Given.Sentence.Empty() {
 		s.Notices = withInfo(s.Notices, "info", s.Given.Sentence)

@@ -23,12 +23,17 @@ const maxClosedNames = 2
 // withClosureNotice tells the clerk that the calendar has closed services of hers, and what those who wait are told.
 // Of several closures it names one in which somebody waits.
 func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice {
-	if len(w.Office.Plan.Calendar) == 0 || !w.Office.Day.Open || slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+	if len(w.Office.Plan.Calendar) == 0 || !w.Office.Day.Open || hasAlarm(all) {
 		return all
 	}
 	day, desk := w.Office.Planned(), w.Desk()
 	awaited := make(map[plan.ServiceID]bool)
-	w.Office.Live(func(t queue.Ticket) { awaited[t.Service] = awaited[t.Service] || t.Phase == queue.Waiting })
+	w.Office.Live(func(t queue.Ticket) {
+		if t.Phase == queue.Waiting {
+			awaited[t.Service] = true
+		}
+	})
+	// The services are grouped by their closed hours. The notice names only one group.
 	closed := make(map[calendar.Span][]plan.ServiceID)
 	var first plan.ServiceID
 	var during calendar.Span
@@ -39,7 +44,8 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 		}
 		if span := closedHours(w, day, id, awaited[id]); span.Valid() {
 			closed[span] = append(closed[span], id)
-			if first == "" || awaited[id] && !awaited[first] {
+			isMoreUrgent := awaited[id] && !awaited[first]
+			if first == "" || isMoreUrgent {
 				first, during = id, span
 			}
 		}
@@ -56,13 +62,13 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	return withInfo(all, "calendar", text)
 }
 
-// closedHours returns those of a closure that holds now. What happens every week is news only if somebody waits in vain.
+// closedHours returns the hours of a closure that holds now and is worth a notice, or an invalid span.
 func closedHours(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool) calendar.Span {
 	own := day.Service(id)
 	if !own.Planned.Valid() {
-		e, byEntry := w.Office.Plan.Entry(own.Entry)
-		isNews := byEntry && own.IsOffered() && (isAwaited || !e.IsLasting()) || own.Why == plan.OutOfSeason && isAwaited
-		if _, closes := w.Office.HoursOf(id); isNews && own.Why != plan.ByAbsence && (w.Office.Day.ByPlan || closes <= w.Now) {
+		_, closes := w.Office.HoursOf(id)
+		isInForce := w.Office.Day.ByPlan || closes <= w.Now
+		if isInForce && isClosedDayNews(w, day, id, isAwaited) {
 			return calendar.AllDay()
 		}
 		return calendar.Span{}
@@ -70,11 +76,32 @@ func closedHours(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool)
 	minute := calendar.TimeOf(w.Now.Time().In(w.Zone))
 	now := calendar.Span{From: minute, To: minute + 1}
 	for _, e := range day.Entries() {
-		if e.What == plan.Closed && !e.IsLasting() && e.During.Outside(own.Planned).Within(now).Valid() && slices.Contains(w.Office.Plan.ServicesOf(*e), id) {
+		if e.What != plan.Closed || e.IsLasting() {
+			continue
+		}
+		holdsNow := e.During.Outside(own.Planned).Within(now).Valid()
+		if holdsNow && slices.Contains(w.Office.Plan.ServicesOf(*e), id) {
 			return e.During
 		}
 	}
 	return calendar.Span{}
+}
+
+// isClosedDayNews reports whether the clerk is told that a service has no hours today. A day of training is news. A
+// closure on every Friday, or out of season, is news only if somebody waits in vain.
+func isClosedDayNews(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool) bool {
+	own := day.Service(id)
+	if own.Why == plan.ByAbsence {
+		return false
+	}
+	if own.Why == plan.OutOfSeason && isAwaited {
+		return true
+	}
+	e, byEntry := w.Office.Plan.Entry(own.Entry)
+	if !byEntry || !own.IsOffered() {
+		return false
+	}
+	return isAwaited || !e.IsLasting()
 }
 
 func closureText(w part.Window, date calendar.Date, services []plan.ServiceID, during calendar.Span) phrase.Text {
@@ -83,12 +110,15 @@ func closureText(w part.Window, date calendar.Date, services []plan.ServiceID, d
 	for _, subject := range hours.Subjects(plan.Days{Plan: &w.Office.Plan}, date, services) {
 		all = append(all, subject.In(w.Lang))
 	}
-	names, when := strings.Join(all[:min(len(all), maxClosedNames)], "; "), say(phrase.T("differs.today"))
+	names := strings.Join(all[:min(len(all), maxClosedNames)], "; ")
+	when := say(phrase.T("differs.today"))
 	if len(all) > maxClosedNames {
 		names = say(phrase.T("differs.among_others", "Names", names))
 	}
 	if during != calendar.AllDay() {
 		when = calendartext.Hours(during)
 	}
-	return phrase.T("deskday.closed", "What", say(phrase.T("differs.of", "Names", names, "What", say(phrase.T("differs.closed"))+" "+when)))
+	closed := say(phrase.T("differs.closed")) + " " + when
+	what := say(phrase.T("differs.of", "Names", names, "What", closed))
+	return phrase.T("deskday.closed", "What", what)
 }

@@ -74,7 +74,8 @@ func (m *Model) typeInForm(change func(string) string) (_ []Intent, done bool) {
 // isDigitOnDropDown reports whether an action's key was typed on a drop-down of a ticket's card. There 5 means desk 5,
 // and must not cancel the ticket.
 func (m *Model) isDigitOnDropDown(msg Acted) bool {
-	if msg.Clicked || m.dialog.Question.Kind != question.Card || len(action.Shortcut(msg.Action)) != 1 {
+	isDigit := !msg.Clicked && len(action.Shortcut(msg.Action)) == 1
+	if !isDigit || m.dialog.Question.Kind != question.Card {
 		return false
 	}
 	b, _ := m.card().Block(m.dialog.Question.Focus)

@@ -31,7 +31,9 @@ func (m *Model) answerEndOfHelp(msg Msg) (intents []Intent, answered bool) {
 		return nil, false
 	}
 	acted, _ := msg.(Acted)
-	return m.help.AnswerEnd(w, acted.Action == action.Accept), acted.Action == action.Accept || acted.Action == action.Cancel
+	isYes := acted.Action == action.Accept
+	isNo := acted.Action == action.Cancel
+	return m.help.AnswerEnd(w, isYes), isYes || isNo
 }
 
 // closesEndOfHelp reports whether the clerk does more than look at the question, or ask for it again.

@@ -20,7 +20,8 @@ func (m *Model) keyChoices(w part.Window) (all []viewmodel.Choice) {
 			continue
 		}
 		c := keyChoice(a)
-		if textmatch.Begins(i18n.Say(w.Lang, c.Text)+" "+i18n.Say(w.Lang, c.Detail)+" "+c.End.Words, w.Question.Text) {
+		words := i18n.Say(w.Lang, c.Text) + " " + i18n.Say(w.Lang, c.Detail) + " " + c.End.Words
+		if textmatch.Begins(words, w.Question.Text) {
 			all = append(all, c)
 		} else if matchesSynonym(w, a) {
 			bySynonym = append(bySynonym, c)

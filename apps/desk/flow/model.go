@@ -94,7 +94,8 @@ func New(cfg Config) Model {
 	}
 	lang := cfg.Lang
 	if !slices.Contains(cfg.Languages, lang) {
-		lang, cfg.Lang = cfg.Languages[0], ""
+		lang = cfg.Languages[0]
+		cfg.Lang = ""
 	}
 	return Model{
 		station:    station.Station{Zone: cfg.Zone, Lang: lang, Machine: cfg.Machine, Auth: signin.NewModel(cfg.Machine, cfg.Zone)},

@@ -104,7 +104,8 @@ func (p *popUp) signalsExcept(topic attention.Topic) []attention.Signal {
 func (p *popUp) onBar(b viewmodel.BarScreen) viewmodel.BarScreen {
 	if len(p.signals) > 0 && b.Weight != viewmodel.Alarm {
 		s := p.signals[len(p.signals)-1]
-		b.Weight, b.Words = viewmodel.Warning, []phrase.Text{phrase.Words(s.Title), phrase.Words(s.Body)}
+		b.Weight = viewmodel.Warning
+		b.Words = []phrase.Text{phrase.Words(s.Title), phrase.Words(s.Body)}
 		b.Waiting, b.Answers = phrase.Text{}, nil
 	}
 	return b

@@ -74,13 +74,15 @@ func (m *Model) press(a action.Action) []Intent {
 	}
 	before := w.Question
 	intents := m.perform(a)
-	w.WasStep = a == action.Accept && w.LastClick != w.LastPress && w.Status.Text.Empty() && isStep(before, w.Question)
+	isEnterKey := a == action.Accept && w.LastClick != w.LastPress
+	w.WasStep = isEnterKey && w.Status.Text.Empty() && isStep(before, w.Question)
 	return intents
 }
 
 // isStep reports whether a question has only ticked a row or moved the keyboard.
 func isStep(from, to question.State) bool {
-	return from.Kind == to.Kind && (from.IsSelected && !to.IsSelected || from.Focus != to.Focus)
+	hasTicked := from.IsSelected && !to.IsSelected
+	return from.Kind == to.Kind && (hasTicked || from.Focus != to.Focus)
 }
 
 // performAnytime handles the keys that work in every state and are not debounced.
@@ -172,7 +174,8 @@ func (m *Model) isDoublePress(a action.Action) bool {
 func (m *Model) isDoubleClick(a action.Action) bool {
 	w := m.window()
 	gap := w.Now.Since(w.LastClick.At)
-	return a != w.LastClick.Action && a != action.Help && gap >= 0 && gap < part.DoubleClick
+	isQuick := gap >= 0 && gap < part.DoubleClick
+	return isQuick && a != w.LastClick.Action && a != action.Help
 }
 
 // explainKey shows why a pressed key did nothing. Every key gives feedback, if only for a moment.

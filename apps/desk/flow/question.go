@@ -26,7 +26,10 @@ func (m *Model) isQuestionValid() bool {
 		return true
 	}
 	p := m.prompt(w.Question.Kind)
-	return (p.AnyTime || w.Office.Day.Open) && (p.IsValid == nil || p.IsValid(w))
+	if !p.AnyTime && !w.Office.Day.Open {
+		return false
+	}
+	return p.IsValid == nil || p.IsValid(w)
 }
 
 // choices returns the options of the open question, and marks the one that Enter would take.
@@ -40,11 +43,13 @@ func (m *Model) choices() []viewmodel.Choice {
 		return nil
 	}
 	all := list(m.window())
-	switch {
-	case !q.HasChoices() || q.Cursor >= len(all) || q.SelectionLost || !q.HasSelection(len(all)):
-	case q.IsMultiChoice():
+	isCursorValid := q.Cursor < len(all) && !q.SelectionLost
+	if !q.HasChoices() || !isCursorValid || !q.HasSelection(len(all)) {
+		return all
+	}
+	if q.IsMultiChoice() {
 		all[q.Cursor].Aim = true
-	default:
+	} else {
 		all[q.Cursor].On = true
 	}
 	return all
@@ -52,7 +57,14 @@ func (m *Model) choices() []viewmodel.Choice {
 
 // accept answers the open question with the selected choice or the default.
 func (m *Model) accept(w part.Window) []Intent {
-	if check := m.currentPrompt().Check; check != nil && !check(w) || w.EndDetour() {
+	if check := m.currentPrompt().Check; check != nil {
+		isInOrder := check(w)
+		if !isInOrder {
+			return nil
+		}
+	}
+	onlyReturned := w.EndDetour()
+	if onlyReturned {
 		return nil
 	}
 	if w.Question.SelectionLost {
@@ -96,15 +108,20 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 	if intents, done := m.typeInForm(add); done {
 		return intents
 	}
-	switch claims := m.currentPrompt().ClaimsLetter; {
-	case w.Question.HasField():
+	if w.Question.HasField() {
 		if m.hasForm() && !walkin.IsChoosingSupport(w) {
 			w.FocusOnFinder()
 		}
 		return m.onFieldChanged(w.Question.Text + string(r))
-	case !textmatch.InWord(r):
+	}
+	if !textmatch.InWord(r) {
 		return nil
-	case claims != nil && claims(w):
+	}
+	isForForm := false
+	if claim := m.currentPrompt().ClaimsLetter; claim != nil {
+		isForForm = claim(w)
+	}
+	if isForForm {
 		intents, done := m.typeInForm(add)
 		if !done {
 			m.refuseTyping()
@@ -129,7 +146,9 @@ func (m *Model) onFieldChanged(text string) []Intent {
 		globalkeys.ForgetNewKey(w)
 		switch q.Kind {
 		case question.Pause:
-			q.Text, q.Cursor, q.IsSelected = hallmessage.Truncate(q.Text), 0, false
+			q.Text = hallmessage.Truncate(q.Text)
+			q.Cursor = 0
+			q.IsSelected = false
 		case question.HallMessage:
 			q.IsSelected = false
 		default:

@@ -50,7 +50,9 @@ func (m Model) Screen() viewmodel.Screen {
 func (m Model) BarScreen(s viewmodel.Screen) viewmodel.BarScreen {
 	w := m.window()
 	b := bar.Screen(w, s, m.globalkeys.WorkingKey(globalkeys.StepJob))
-	b = request.OnBar(w, m.attention.OnBar(w, m.popUp.onBar(b)))
+	b = m.popUp.onBar(b)
+	b = m.attention.OnBar(w, b)
+	b = request.OnBar(w, b)
 	if m.help.AsksToEnd(w) {
 		b.Weight = viewmodel.Alarm
 		b.Words, b.Answers = []phrase.Text{s.Line.Text}, s.Line.Items
@@ -98,7 +100,8 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 		}
 	}
 	s.Given = m.walkin.IssuedPanel(w)
-	s.Notices = withClosureNotice(w, withStandInNotice(w, s.Notices))
+	s.Notices = withStandInNotice(w, s.Notices)
+	s.Notices = withClosureNotice(w, s.Notices)
 	pause.FillScreen(w, s)
 	s.Card = m.card()
 	m.appointments.FillScreen(w, s)
@@ -118,7 +121,7 @@ func (m *Model) notices() []viewmodel.Notice {
 	} else {
 		all = append(all, m.health.NoContactNotice(w, m.emergency.MayStart(w))...)
 	}
-	if !slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+	if !hasAlarm(all) {
 		all = slices.Concat(all, m.attention.Notices(w), m.attention.FrontNotices(w))
 	}
 	all = append(all, health.ClockNotice(w)...)
@@ -142,8 +145,12 @@ func (m *Model) notices() []viewmodel.Notice {
 
 // withRestartOffer adds the offer last, and beside an alarm only if it is the remedy.
 func (m *Model) withRestartOffer(all []viewmodel.Notice) []viewmodel.Notice {
-	if !m.restart.IsNeeded(m.window()) && slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm }) {
+	if !m.restart.IsNeeded(m.window()) && hasAlarm(all) {
 		return all
 	}
 	return append(all, m.restart.Notice(m.window())...)
+}
+
+func hasAlarm(all []viewmodel.Notice) bool {
+	return slices.ContainsFunc(all, func(n viewmodel.Notice) bool { return n.Weight == viewmodel.Alarm })
 }

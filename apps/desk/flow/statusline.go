@@ -31,7 +31,8 @@ func (m *Model) statusLine() viewmodel.Line {
 	}
 	l := viewmodel.Line{Text: m.hint(), Quiet: !breaks.IsOverdue(w)}
 	if t, ok := w.FocusedTicket(); ok && describe.HasNeedsOrNotes(t) {
-		l.Quiet, l.Also = false, append(describe.NeedInstructions(w, t), describe.Notes(w, t)...)
+		l.Quiet = false
+		l.Also = append(describe.NeedInstructions(w, t), describe.Notes(w, t)...)
 	}
 	return l
 }

@@ -20,7 +20,11 @@ import (
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	msg, isMeant := m.translatePopUpClick(msg)
-	if !isMeant || m.ignoresStray(msg) {
+	if !isMeant {
+		return m, nil
+	}
+	isStray := m.ignoresStray(msg)
+	if isStray {
 		return m, nil
 	}
 	w := m.window()
@@ -28,8 +32,11 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if showsPresence(msg) {
 		first = m.attention.OnInput(w)
 	}
-	intents, answered := m.answerEndOfHelp(msg)
-	if !answered && !m.attention.KeepsVisit(w, pressedKey(msg)) {
+	intents, isHandled := m.answerEndOfHelp(msg)
+	if !isHandled {
+		isHandled = m.attention.KeepsVisit(w, pressedKey(msg))
+	}
+	if !isHandled {
 		intents = m.dispatch(msg)
 		if isUserInput(msg) {
 			m.bar.CloseTray()

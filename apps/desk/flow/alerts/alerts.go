@@ -55,7 +55,12 @@ func alertsIn(w part.Window, o *office.State, id plan.DeskID) (alerts []signage.
 	}
 	for _, a := range slices.Backward(s.Alerts) {
 		contradicts := func(other signage.Alert) bool { return other.Contradicts(a) && here(other) }
-		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && w.Now < a.Until && here(a) && !slices.ContainsFunc(s.Alerts, contradicts) {
+		isStaffNotice := a.Source == "" && !a.StopsCalls()
+		isRunning := a.Ended == 0 && w.Now < a.Until
+		if !isStaffNotice || !isRunning {
+			continue
+		}
+		if here(a) && !slices.ContainsFunc(s.Alerts, contradicts) {
 			alerts = append(alerts, a)
 		}
 	}

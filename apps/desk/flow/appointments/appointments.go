@@ -127,7 +127,7 @@ func isBookable(w part.Window, id plan.ServiceID) bool {
 func sampleBooking(w part.Window) (sample office.Command) {
 	for _, s := range w.Office.Plan.Services {
 		if isBookable(w, s.ID) {
-			sample = (booking.BookByStaff{Service: s.ID})
+			sample = booking.BookByStaff{Service: s.ID}
 			if w.Office.Plan.MayBook(w.Seat.Person, s.Department) {
 				break
 			}
@@ -173,7 +173,11 @@ func (m *Model) nextAppointment(w part.Window) (booking.Booking, bool) {
 	s := m.session(w)
 	for _, b := range m.todays(w) {
 		isAwaited := b.Phase == booking.Booked && !b.Withdrawn && !s.HasStayedAway(b)
-		if isAwaited && (w.Serves(b.Service) || s.Viewer.TakesOver(&w.Office.Plan, b)) && s.Sees(b) >= booking.InOutline {
+		if !isAwaited {
+			continue
+		}
+		comesHere := w.Serves(b.Service) || s.Viewer.TakesOver(&w.Office.Plan, b)
+		if comesHere && s.Sees(b) >= booking.InOutline {
 			return b, true
 		}
 	}

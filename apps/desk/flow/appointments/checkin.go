@@ -73,7 +73,8 @@ func (m *Model) Due(w part.Window) (due []booking.Booking) {
 		return nil
 	}
 	for _, b := range m.todays(w) {
-		if b.Phase == booking.Booked && !w.Office.TooEarly(b.At, w.Now) && (w.Sees(b) >= booking.InOutline || isCodeTyped(w, b)) {
+		isDue := b.Phase == booking.Booked && !w.Office.TooEarly(b.At, w.Now)
+		if isDue && (w.Sees(b) >= booking.InOutline || isCodeTyped(w, b)) {
 			due = append(due, b)
 		}
 	}
@@ -88,13 +89,17 @@ func isCodeTyped(w part.Window, b booking.Booking) bool {
 // paperID is the tick box that has the ticket printed.
 const paperID = "ticket_on_paper"
 
-// addCheckIn adds to a resting card what only a desk can do, and the digits. A disabled one says why when pressed.
+// buttonActions names the actions whose keys are printed on the card's own buttons.
+var buttonActions = map[string]action.Action{card.MoveID: action.Rebook, card.CancelID: action.CancelBooking}
+
+// addCheckIn puts the rows for checking in at the top of a card that is not being edited, and gives it the digit keys.
+// The key of a disabled action says why when pressed.
 func (m *Model) addCheckIn(w part.Window, p *page.Page) {
 	for _, a := range []action.Action{action.CheckIn, action.Rebook, action.CancelBooking, action.ShowContact} {
 		p.Keys = append(p.Keys, w.Button(a))
 	}
 	for i, it := range p.Buttons {
-		p.Buttons[i].Value = action.Shortcut(map[string]action.Action{card.MoveID: action.Rebook, card.CancelID: action.CancelBooking}[it.ID])
+		p.Buttons[i].Value = action.Shortcut(buttonActions[it.ID])
 	}
 	var buttons []screen.Item
 	for _, a := range []action.Action{action.CheckIn, action.HasTicket} {
@@ -122,7 +127,8 @@ func (m *Model) addCheckIn(w part.Window, p *page.Page) {
 // keylessPrefix marks a button that no digit finds, since the digits are a field's.
 const keylessPrefix = "keyless/"
 
-// rememberCheckIn keeps those rows for the time of editing. Without them a clicked field would jump away.
+// rememberCheckIn keeps the rows of addCheckIn, to show them while the card is edited. If they vanished, a field
+// would jump away as it is clicked.
 func (m *Model) rememberCheckIn(w part.Window) {
 	var p page.Page
 	m.addCheckIn(w, &p)
@@ -141,13 +147,14 @@ func (m *Model) keylessCheckIn() (rows []page.Block) {
 	return rows
 }
 
-// performAtRest leaves the field of an unchanged card, and performs an action of those rows.
+// performAtRest leaves the field of an unchanged card, and performs an action of the remembered rows.
 func (m *Model) performAtRest(w part.Window, a action.Action) (intents []part.Intent) {
 	if !m.diary.Card.IsUntouched() {
 		return nil
 	}
 	if !m.diary.Card.IsAtRest() {
-		intents, m.focus = m.update(w, card.Focused{}), ""
+		intents = m.update(w, card.Focused{})
+		m.focus = ""
 		w.FocusNo++
 		m.publish(w)
 	}

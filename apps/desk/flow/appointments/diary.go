@@ -129,7 +129,9 @@ func (m *Model) Follow(w part.Window) (intents []part.Intent) {
 // publish tells the other parts what the card does.
 func (m *Model) publish(w part.Window) {
 	if no := m.diary.FocusNo() + m.diary.SideFocusNo(); no != m.focusNo {
-		m.focusNo, m.focus, m.isBesideCard = no, "", false
+		m.focusNo = no
+		m.focus = ""
+		m.isBesideCard = false
 	}
 	m.isBesideCard = m.isBesideCard && m.diary.HasSide()
 	c := m.diary.Card

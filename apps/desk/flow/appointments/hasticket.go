@@ -15,7 +15,8 @@ func (m *Model) usualAction(w part.Window) action.Action {
 	b, _ := m.openBooking(w)
 	mayBeHers := func(t queue.Ticket) bool {
 		isInTime := !w.Office.TooEarly(b.At, t.Issued) && t.Issued <= w.Office.LastCheckIn(b.At)
-		return t.Phase == queue.Waiting && t.Service == b.Service && isInTime && card.MayHold(w, t)
+		waitsForMatter := t.Phase == queue.Waiting && t.Service == b.Service
+		return waitsForMatter && isInTime && card.MayHold(w, t)
 	}
 	if m.session(w).HasStayedAway(b) && slices.ContainsFunc(w.Office.Tickets, mayBeHers) {
 		return action.HasTicket

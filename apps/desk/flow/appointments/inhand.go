@@ -16,7 +16,8 @@ func (m *Model) bookingInHand(w part.Window) (booking.Booking, bool) {
 	}
 	if t, busy := w.CurrentTicket(); busy {
 		for _, b := range m.todays(w) {
-			if b.Ticket == t.ID && (b.Contact.HasName || b.Contact.HasRemark) && !b.Lost && m.session(w).MayBook(b.Service) {
+			hasDetails := (b.Contact.HasName || b.Contact.HasRemark) && !b.Lost
+			if b.Ticket == t.ID && hasDetails && m.session(w).MayBook(b.Service) {
 				return b, true
 			}
 		}
@@ -29,7 +30,8 @@ func (m *Model) hasBookingInHand(w part.Window) bool {
 	return has
 }
 
-// handHint says what the box holds from its flags alone, since each look into it is recorded.
+// handHint returns the button that shows the surname or the remark. It goes by the contact's flags alone, since each
+// opening of a sealed contact is recorded.
 func (m *Model) handHint(w part.Window) screen.Item {
 	b, has := m.bookingInHand(w)
 	if !has {

@@ -36,7 +36,7 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 			return m.diary.Card.Allows(m.session(w), key)
 		},
 		Do: func(w part.Window) []part.Intent {
-			w.Status = (part.Status{})
+			w.Status = part.Status{}
 			if turnsDay {
 				return intentsOf(m.diary.TurnDay(m.session(w), dayDirections[a]))
 			}
@@ -49,8 +49,11 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 func (m *Model) accept(w part.Window) []part.Intent {
 	w.Status = part.Status{}
 	isClick := w.LastClick == part.Press{Action: action.Accept, At: w.Now}
-	if m.isBesideCard && !isClick && !m.closeCard(w) {
-		return nil
+	if m.isBesideCard && !isClick {
+		isClosed := m.closeCard(w)
+		if !isClosed {
+			return nil
+		}
 	}
 	if m.diary.Card.IsAtRest() {
 		a := m.usualAction(w)
@@ -63,7 +66,7 @@ func (m *Model) accept(w part.Window) []part.Intent {
 	before := m.cardPage(w)
 	intents := intentsOf(m.diary.Enter(m.session(w)))
 	if after := m.cardPage(w); after.IsOpen() && after.Name == before.Name && after.Line.Text.Empty() {
-		w.Question.Focus = strconv.Itoa(after.FocusNo) // by which the frame knows a mere step
+		w.Question.Focus = strconv.Itoa(after.FocusNo) // a changed Focus tells the frame that Enter only went to the next field
 	}
 	return intents
 }
@@ -73,7 +76,9 @@ func (m *Model) closeCard(w part.Window) bool {
 	if c := m.diary.Card; c.IsOpen() && !c.HasChanges() {
 		m.diary.Escape(m.session(w))
 	}
-	m.focus, m.isBesideCard, m.isOnlyCard = "", false, false
+	m.focus = ""
+	m.isBesideCard = false
+	m.isOnlyCard = false
 	w.FocusNo++
 	return !m.diary.HasSide()
 }
@@ -118,7 +123,8 @@ func (m *Model) OnInput(w part.Window, form string, input any) []part.Intent {
 		}
 	}
 	w.Status = part.Status{}
-	m.isBesideCard, m.isOnlyCard = form == diaryName && side.IsOpen(), m.isOnlyCard && form != diaryName
+	m.isBesideCard = form == diaryName && side.IsOpen()
+	m.isOnlyCard = m.isOnlyCard && form != diaryName
 	return m.update(w, input)
 }
 

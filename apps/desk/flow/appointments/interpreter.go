@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// withoutInterpreter returns the first appointment of this desk's services for which one is still to be arranged.
+// withoutInterpreter returns the first appointment of this desk's services that still needs an interpreter.
 func (m *Model) withoutInterpreter(w part.Window) (booking.Booking, bool) {
 	if w.Level >= queue.NextStepLevel {
 		for _, b := range m.bookings.WithoutInterpreter(w.Now) {
@@ -35,7 +35,10 @@ func (m *Model) arrangeInterpreter(w part.Window) office.Command {
 // InterpreterNotice stands from the moment of booking, since an interpreter takes days to arrange.
 func (m *Model) InterpreterNotice(w part.Window, onBar bool) []viewmodel.Notice {
 	b, some := m.withoutInterpreter(w)
-	if !some || onBar && hasLiveTickets(w) { // its one line belongs to those who wait
+	if !some {
+		return nil
+	}
+	if onBar && hasLiveTickets(w) { // the bar's one line belongs to those who wait
 		return nil
 	}
 	return []viewmodel.Notice{{

@@ -25,7 +25,11 @@ func (m *Model) leftBehind(w part.Window) (left []booking.Booking) {
 	}
 	away := deskstatus.Of(w.Question).Absence
 	for _, b := range m.todays(w) {
-		if isStillToCome(b, w.Now) && w.IsLastToServe(b.Service) && (!away.IsTimed() || b.At < w.BackAt(away)) {
+		if !isStillToCome(b, w.Now) || !w.IsLastToServe(b.Service) {
+			continue
+		}
+		isBackInTime := away.IsTimed() && w.BackAt(away) <= b.At
+		if !isBackInTime {
 			left = append(left, b)
 		}
 	}
@@ -33,7 +37,8 @@ func (m *Model) leftBehind(w part.Window) (left []booking.Booking) {
 }
 
 func isStillToCome(b booking.Booking, now queue.Moment) bool {
-	return (b.Phase == booking.Booked || b.Phase == booking.Unconfirmed) && !b.Withdrawn && b.At >= now
+	isAwaited := b.Phase == booking.Booked || b.Phase == booking.Unconfirmed
+	return isAwaited && !b.Withdrawn && b.At >= now
 }
 
 // UncoveredNotices tells the front office of appointments whose clerk has left for the day, before their holders come.
@@ -41,7 +46,8 @@ func (m *Model) UncoveredNotices(w part.Window) (all []viewmodel.Notice) {
 	if front, exists := w.Office.Plan.FrontDepartment(); !exists || front.ID != w.Desk().Department || len(w.Office.Stops) == 0 {
 		return nil
 	}
-	stages, times := w.Office.Stages(w.Now), make(map[plan.DepartmentID][]queue.Moment)
+	stages := w.Office.Stages(w.Now)
+	times := make(map[plan.DepartmentID][]queue.Moment)
 	for _, b := range m.todays(w) {
 		if isStillToCome(b, w.Now) && stages.OfService(b.Service).Lapse == queue.DeskVacated {
 			service, _ := w.Office.Plan.Service(b.Service)
@@ -109,7 +115,7 @@ const toCallTag = "to-call"
 
 // toggleToCall asks for the contacts of those who would get no message, or hides them.
 func (m *Model) toggleToCall(w part.Window) []part.Intent {
-	w.Status = (part.Status{})
+	w.Status = part.Status{}
 	if deskstatus.Of(w.Question).ToCall != nil {
 		setToCall(w, nil)
 		return nil

@@ -63,7 +63,10 @@ type Withdraw struct{ Topic Topic }
 
 // Refresh reads who waits for a desk, which is empty if the window has none.
 func (m *Model) Refresh(w part.Window, desk plan.DeskID) {
-	m.desk, m.waiting, m.unnoticed, m.deferred = desk, queue.Signal{}, nil, nil
+	m.desk = desk
+	m.waiting = queue.Signal{}
+	m.unnoticed = nil
+	m.deferred = nil
 	if desk != "" && w.Contact.Current && !w.InEmergency() && !w.CallsStopped() {
 		m.waiting, m.unnoticed = w.Office.SignalFor(desk, w.Now), unnoticedFor(w, desk)
 		m.deferred = deferredFor(w, desk)
@@ -78,7 +81,10 @@ func (m *Model) OnTick(w part.Window) (intents []part.Intent) {
 	if w.Now.Since(m.checkedAt).Abs() > maxInterruption {
 		intents = append(m.endSignal(), m.front.withdraw()...)
 		m.awakeSince = w.Now
-		m.lastSignal, m.lastInput, m.answeredAt = 0, min(m.lastInput, w.Now), min(m.answeredAt, w.Now) // the clock may have gone back
+		m.lastSignal = 0
+		// The clock may have gone back.
+		m.lastInput = min(m.lastInput, w.Now)
+		m.answeredAt = min(m.answeredAt, w.Now)
 	}
 	if w.Office == nil || !w.Contact.Current {
 		return intents

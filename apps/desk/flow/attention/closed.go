@@ -20,7 +20,9 @@ type closed struct {
 
 // followClosed asks once a day for the desk to be opened, and says without a chime that it is away.
 func (m *Model) followClosed(w part.Window) []part.Intent {
-	c, today, isAway := &m.closed, w.Office.Day.Date, m.isAway(w) && w.Office.Day.Open
+	c := &m.closed
+	today := w.Office.Day.Date
+	isAway := m.isAway(w) && w.Office.Day.Open
 	switch {
 	case m.signal.isOn(): // it has replaced this one, and asks the same
 		c.isOn, c.askedOn = false, today

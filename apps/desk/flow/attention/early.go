@@ -21,8 +21,10 @@ type early struct {
 	isOverdue   bool // which of the two is on
 }
 
+// followEarly signals an overdue appointment, or else an early one, while nobody else waits.
 func (m *Model) followEarly(w part.Window) []part.Intent {
-	if m.waiting.Waiting > 0 || !w.IsSignedIn() || w.InEmergency() || w.CallsStopped() {
+	canCall := w.IsSignedIn() && !w.InEmergency() && !w.CallsStopped()
+	if m.waiting.Waiting > 0 || !canCall {
 		return m.early.withdraw()
 	}
 	if booked := m.overdueAppointment(w); booked != 0 {

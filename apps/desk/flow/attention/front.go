@@ -140,7 +140,8 @@ func placeOf(w part.Window, u queue.Unnoticed) string {
 	department, _ := w.Office.Plan.Department(u.Department)
 	t, _ := w.Office.Ticket(u.Ticket)
 	today, desks := w.Office.Planned(), w.Office.DesksOf(t.Service)
-	name, room := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang)), today.Place(t.Service).Room
+	name := cmp.Or(department.Short.In(w.Lang), department.Name.In(w.Lang))
+	room := today.Place(t.Service).Room
 	if i := slices.IndexFunc(desks, func(d plan.Desk) bool { return d.Department == u.Department && d.Offers(t.Service) }); i >= 0 {
 		room = cmp.Or(today.LocationFor(desks[i], t.Service).Room, room)
 	}

@@ -14,7 +14,8 @@ import (
 func deferredFor(w part.Window, id plan.DeskID) (list []queue.Unnoticed) {
 	s := w.Office
 	desk, _ := s.DeskNow(id)
-	if !slices.ContainsFunc(s.Desks, func(d queue.Desk) bool { return d.Out.Until > w.Now }) || !isFront(w, desk) {
+	isAnybodyOut := slices.ContainsFunc(s.Desks, func(d queue.Desk) bool { return d.Out.Until > w.Now })
+	if !isAnybodyOut || !isFront(w, desk) {
 		return nil
 	}
 	served := slices.Clone(desk.Services)
@@ -24,7 +25,10 @@ func deferredFor(w part.Window, id plan.DeskID) (list []queue.Unnoticed) {
 		}
 	}
 	s.Live(func(t queue.Ticket) {
-		if t.Phase != queue.Waiting || t.AwaitsSecondCall() || slices.Contains(served, t.Service) || s.ExpectedBack(t.Service, w.Now) == 0 {
+		if t.Phase != queue.Waiting || t.AwaitsSecondCall() {
+			return
+		}
+		if slices.Contains(served, t.Service) || s.ExpectedBack(t.Service, w.Now) == 0 {
 			return
 		}
 		if since := s.CallableSince(&t, w.Now); since <= w.Now {
@@ -51,7 +55,11 @@ func reasonFor(w part.Window, u queue.Unnoticed) reason {
 	var anyHasLeft, anyMayReturn bool
 	for _, shift := range w.Office.Attended {
 		if d, _ := w.Office.Desk(shift.Desk); w.Office.Offers(d.ID, t.Service) {
-			anyHasLeft, anyMayReturn = anyHasLeft || d.Out.NotToday, anyMayReturn || !d.Out.NotToday
+			if d.Out.NotToday {
+				anyHasLeft = true
+			} else {
+				anyMayReturn = true
+			}
 			if d.Out.Until <= w.Now {
 				r.back = max(r.back, d.Out.Until)
 			}

@@ -65,6 +65,11 @@ func (m *Model) asksAboutVisit(w part.Window) bool {
 	return busy && m.signal.isOn() && w.IsAtWork()
 }
 
+// isUnconfirmed reports whether a signal is due during a visit, and the clerk has not said that the visit goes on.
+func (m *Model) isUnconfirmed(w part.Window, t queue.Ticket) bool {
+	return m.isDue(w) && w.IsAtWork() && m.confirmed != t.ID
+}
+
 func (m *Model) confirmVisit(w part.Window) {
 	t, _ := w.CurrentTicket()
 	m.confirmed = t.ID
@@ -81,8 +86,9 @@ func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 		warn("warning", why, remedy)
 	case m.asksAboutVisit(w):
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "clock", Text: m.obstacle(w), Item: w.Button(action.GoesOn)})
-	case busy && m.isDue(w) && w.IsAtWork() && m.confirmed != t.ID: // she may have answered without reading the question
-		// Pressing Ctrl is such an answer too, so the key has to work here.
+	case busy && m.isUnconfirmed(w, t):
+		// Any key ends the signal, so she may have ended it without reading the question. Even the Ctrl of the
+		// answer's own key does, so that answer has to work here too.
 		goesOn := w.Button(action.GoesOn)
 		goesOn.Label = phrase.T("desk.signal.still_going")
 		all = append(all, viewmodel.Notice{Weight: viewmodel.Info, Glyph: "clock", Text: phrase.T("desk.signal.still_open", "Time", w.Clock(t.HeldSince())), Item: goesOn})

@@ -39,9 +39,9 @@ func (m *Model) followSecondCall(w part.Window) []part.Intent {
 		return s.withdraw()
 	case w.Now.Since(m.lastInput) < queue.SignalPause:
 		return nil
-	case s.ticket != t.ID:
+	case s.ticket != t.ID: // the first signal
 		s.ticket, s.remindAt = t.ID, w.Now.Add(queue.RemindAfter)
-	case s.remindAt != 0 && w.Now >= s.remindAt:
+	case s.remindAt != 0 && w.Now >= s.remindAt: // the one reminder
 		s.remindAt = 0
 	default:
 		return nil
@@ -67,7 +67,7 @@ func (m *Model) secondCallTexts(w part.Window, t queue.Ticket) (what, why phrase
 	return phrase.T("desk.signal.second_call", "Number", t.Number()), why
 }
 
-// secondCallNotice outlasts the signal, which the Ctrl of its own key already ends.
+// secondCallNotice stays after the signal has ended. Any key ends that, even the Ctrl of the notice's own key.
 func (m *Model) secondCallNotice(w part.Window) []viewmodel.Notice {
 	t, isDue := m.dueSecondCall(w)
 	if !isDue {

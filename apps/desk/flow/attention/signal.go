@@ -40,7 +40,8 @@ func (m *Model) followQueue(w part.Window) []part.Intent {
 		return m.endSignal()
 	}
 	s := &m.signal
-	s.hasNewcomer, s.waiting = s.hasNewcomer || m.waiting.Waiting > s.waiting, m.waiting.Waiting
+	s.hasNewcomer = s.hasNewcomer || m.waiting.Waiting > s.waiting
+	s.waiting = m.waiting.Waiting
 	switch {
 	case !s.isOn() && w.Now >= m.quietUntil(w):
 		s.givenAt, s.needsRepeat = w.Now, !m.isAway(w)
@@ -50,7 +51,8 @@ func (m *Model) followQueue(w part.Window) []part.Intent {
 	default:
 		return nil
 	}
-	m.lastSignal, s.hasNewcomer = w.Now, false
+	m.lastSignal = w.Now
+	s.hasNewcomer = false
 	// The time of day stays true for as long as the notification is shown.
 	body := i18n.Say(w.Lang, phrase.T("desk.signal.since", "Number", strconv.Itoa(s.waiting), "Time", w.Clock(m.waiting.Since)))
 	if why := m.obstacle(w); !why.Empty() {
@@ -75,7 +77,7 @@ func (m *Model) quietUntil(w part.Window) queue.Moment {
 
 func (m *Model) endSignal() []part.Intent {
 	wasOn := m.signal.isOn()
-	m.signal = (signal{})
+	m.signal = signal{}
 	if !wasOn {
 		return nil
 	}

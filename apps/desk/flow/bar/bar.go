@@ -83,8 +83,12 @@ func windowAsks(w part.Window) bool { return !w.IsAtWork() || w.Question.IsOpen(
 // OnKeyboardLost gives up a question that was opened from the bar. The window stays while it holds what no draft
 // would bring back, such as a code that is being copied.
 func (m *Model) OnKeyboardLost(w part.Window) {
+	if !m.isChosen || m.IsShown() || !w.HasSeat() {
+		return
+	}
 	showsResult := w.Question.Kind == question.Issued || w.DiaryCard().IsReadOut || w.HasPending()
-	if !m.isChosen || m.IsShown() || !w.HasSeat() || showsResult || w.Question.HasInput() && !w.Question.IsResumable() {
+	wouldLoseInput := w.Question.HasInput() && !w.Question.IsResumable()
+	if showsResult || wouldLoseInput {
 		return
 	}
 	m.isReady = true

@@ -19,7 +19,8 @@ func Screen(w part.Window, s viewmodel.Screen, stepKey string) viewmodel.BarScre
 		b.Step = screen.Item{ID: string(action.Bar), Role: screen.Button, Label: phrase.T("desk.do.unlock")}
 		b.Words = []phrase.Text{s.Title}
 		if !w.HasSeat() {
-			b.Step.Label, b.Words[0] = phrase.T("desk.do.sign_in"), phrase.T("desk.bar.signed_out")
+			b.Step.Label = phrase.T("desk.do.sign_in")
+			b.Words[0] = phrase.T("desk.bar.signed_out")
 		}
 		if n := mainNotice(s); n.Weight == viewmodel.Alarm {
 			b.Weight, b.Words = viewmodel.Alarm, noticeWords(n)

@@ -34,19 +34,33 @@ var fieldKeys = []action.Action{action.RowNote, action.RowNeeds, action.RowPrior
 // actionsOn returns the actions that apply to a ticket now.
 func actionsOn(w part.Window, t queue.Ticket) (all []action.Action) {
 	for _, a := range byPhase[t.Phase] {
-		switch {
-		case a == action.RowCall && !w.CanCall(t.ID):
-		case a == action.RowServe && !mayStandIn(w, t):
-		case a == action.RowAgain && !(w.Office.MayCallAgain(&t) && w.Serves(t.Service)):
-		case a == action.RowCorrect && !visit.CanCorrect(w, t.ID):
-		case a == action.RowPriority && t.Class == queue.Booked:
-		case a == action.RowNeeds && !describe.SeesNeeds(w, t):
-		case a == action.RowPrint && (w.PrinterFor(t.Place) == "" || !lacksPaper(t) && !correctable(w, t).Copy):
-		default:
+		if applies(w, a, t) {
 			all = append(all, a)
 		}
 	}
 	return all
+}
+
+// applies reports whether an action of a ticket's phase makes sense at this desk.
+func applies(w part.Window, a action.Action, t queue.Ticket) bool {
+	switch a {
+	case action.RowCall:
+		return w.CanCall(t.ID)
+	case action.RowServe:
+		return mayStandIn(w, t)
+	case action.RowAgain:
+		return w.Office.MayCallAgain(&t) && w.Serves(t.Service)
+	case action.RowCorrect:
+		return visit.CanCorrect(w, t.ID)
+	case action.RowPriority:
+		return t.Class != queue.Booked
+	case action.RowNeeds:
+		return describe.SeesNeeds(w, t)
+	case action.RowPrint:
+		hasPrinter := w.PrinterFor(t.Place) != ""
+		return hasPrinter && (lacksPaper(t) || correctable(w, t).Copy)
+	}
+	return true
 }
 
 // mayStandIn reports whether a ticket that this desk cannot call can be served without a call.
@@ -89,6 +103,7 @@ func actionRule(a action.Action) part.Rule {
 	case action.RowPrint:
 		r.Adjust = adjustPrintButton
 	case action.RowCancel, action.RowRelease, action.RowRequeueLast, action.RowRequeueByArrival, action.RowPriority:
+	// These only send their command.
 	default:
 		return part.Rule{}
 	}
@@ -96,7 +111,8 @@ func actionRule(a action.Action) part.Rule {
 		if w.Question.Kind != question.Card || !slices.Contains(actionsOn(w, shown(w)), a) {
 			return phrase.Text{}, false
 		}
-		return phrase.T("ticketcard.save_first"), !w.Question.HasInput() || a == action.RowNote || a == action.RowNeeds
+		keepsEdits := a == action.RowNote || a == action.RowNeeds
+		return phrase.T("ticketcard.save_first"), keepsEdits || !w.Question.HasInput()
 	})
 	return r
 }

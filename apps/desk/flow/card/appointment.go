@@ -88,9 +88,13 @@ func IsLookingForHolder(w part.Window) bool {
 func MayHold(w part.Window, t queue.Ticket) bool {
 	id := BookingToJoin(w)
 	b, _ := w.Bookings().Booking(id)
-	return t.Booked == 0 && b.Phase == booking.Booked && w.Sees(b) >= booking.InOutline &&
-		check(w, t, edits{Appointment: new(string(id))}) == nil &&
-		slices.ContainsFunc(w.Bookings().Joinable(w.Office, t), func(b booking.Booking) bool { return b.ID == id })
+	if t.Booked != 0 || b.Phase != booking.Booked || w.Sees(b) < booking.InOutline {
+		return false
+	}
+	if check(w, t, edits{Appointment: new(string(id))}) != nil {
+		return false
+	}
+	return slices.ContainsFunc(w.Bookings().Joinable(w.Office, t), func(b booking.Booking) bool { return b.ID == id })
 }
 
 func mayNameTicket(w part.Window) bool {

@@ -56,7 +56,7 @@ func (f form) addService() {
 	set := func(id plan.ServiceID) {
 		if id != f.service() {
 			edit(w, func(e *edits) {
-				e.Service = valueOr(editTo(id, t.Service), "")
+				e.Service = ifChanged(id, t.Service)
 				e.For = nil
 			})
 			f.dropIdlePlace()
@@ -67,12 +67,14 @@ func (f form) addService() {
 
 // keptRecipient returns for whom a ticket stays reserved. A new matter ends the reservation.
 func keptRecipient(t queue.Ticket, service plan.ServiceID) queue.Recipient {
-	if service != "" && service != t.Service || t.InHand() {
+	isNewMatter := service != "" && service != t.Service
+	if isNewMatter || t.InHand() {
 		return queue.Recipient{}
 	}
 	return queue.Recipient{Desk: t.ForDesk, Person: t.ForPerson}
 }
 
+// addDesk adds the desk or person for whom the ticket is reserved.
 func (f form) addDesk() {
 	w, t := f.w, f.ticket
 	if !f.can.For && f.edits.For == nil {
@@ -80,16 +82,18 @@ func (f form) addDesk() {
 	}
 	own := keptRecipient(t, f.service())
 	chosen := valueOr(f.edits.For, own)
-	all := []queue.Recipient{{}}
+	all := []queue.Recipient{{}} // the first is any desk
 	for _, place := range w.Office.DesksOf(f.service()) {
 		if d, _ := w.Office.Desk(place.ID); d.Taken() && d.Ticket != t.ID {
 			all = append(all, queue.Recipient{Desk: place.ID})
 		}
 	}
 	all = slices.DeleteFunc(all, func(to queue.Recipient) bool {
-		return to != own && !f.accepts(edits{Service: valueOr(editTo(f.service(), t.Service), ""), For: &to})
+		return to != own && !f.accepts(edits{Service: ifChanged(f.service(), t.Service), For: &to})
 	})
-	f.dropDown("desk", "ticketcard.desk", builder.Map(including(including(all, own), chosen), func(to queue.Recipient) builder.Option {
+	all = including(all, own)
+	all = including(all, chosen)
+	f.dropDown("desk", "ticketcard.desk", builder.Map(all, func(to queue.Recipient) builder.Option {
 		return builder.Option{ID: "=" + string(to.Desk) + to.Person, Label: f.recipientName(to), On: to == chosen, Choose: func() {
 			edit(w, func(e *edits) { e.For = editTo(to, own) })
 			f.dropIdlePlace()
@@ -113,18 +117,22 @@ func (f form) recipientName(to queue.Recipient) phrase.Text {
 	return phrase.T("ticketcard.any_desk")
 }
 
+// staysInHand reports whether the ticket is in hand and would remain so, which makes its place and priority moot.
+func (f form) staysInHand() bool { return f.ticket.InHand() && !f.sendsOn() }
+
 // dropIdlePlace forgets the place chosen for the ticket in hand once that stays at this desk after all.
 func (f form) dropIdlePlace() {
 	f.edits = inputOf(f.w).edits
 	f.edits.Where = ""
-	if f.ticket.InHand() && !f.sendsOn() {
+	if f.staysInHand() {
 		edit(f.w, func(e *edits) { e.Where = "" })
 	}
 }
 
+// addPlace adds the ticket's place in the queue: first, by arrival or last.
 func (f form) addPlace() {
 	w, t := f.w, f.ticket
-	if f.edits.Where == "" && (!f.can.Where || t.InHand() && !f.sendsOn()) {
+	if f.edits.Where == "" && (!f.can.Where || f.staysInHand()) {
 		return
 	}
 	own := t.Position()
@@ -145,7 +153,7 @@ func (f form) addPlace() {
 		return phrase.T("desk.where." + string(where))
 	}
 	set := func(where queue.Where) {
-		edit(w, func(e *edits) { e.Where = valueOr(editTo(where, own), "") })
+		edit(w, func(e *edits) { e.Where = ifChanged(where, own) })
 	}
 	if len(all) == 0 {
 		return
@@ -159,13 +167,17 @@ func (f form) addPlace() {
 
 func (f form) offersPlace(where queue.Where) bool {
 	// The older commands put nobody back at the front, and take nobody from there.
-	isNew := !f.ticket.Live() && where == queue.AtFront || f.ticket.Live() && where == queue.ByArrival
-	return (!isNew || correctsAtOnce(f.w)) && f.accepts(edits{Service: f.edits.Service, Where: where})
+	putsBackAtFront := !f.ticket.Live() && where == queue.AtFront
+	restoresTurn := f.ticket.Live() && where == queue.ByArrival
+	if (putsBackAtFront || restoresTurn) && !correctsAtOnce(f.w) {
+		return false
+	}
+	return f.accepts(edits{Service: f.edits.Service, Where: where})
 }
 
 func (f form) addPriority() {
 	own := f.ticket.HasPriority()
-	if f.edits.Priority == nil && (!f.can.Priority || f.ticket.InHand() && !f.sendsOn()) {
+	if f.edits.Priority == nil && (!f.can.Priority || f.staysInHand()) {
 		return
 	}
 	may := f.edits.Priority != nil || f.accepts(edits{Priority: new(!own)})
@@ -195,7 +207,7 @@ func (f form) addHolder() {
 	all, chosen := []queue.TicketID{t.ID}, valueOr(f.edits.Holder, t.ID)
 	if f.edits.Holder != nil || f.edits.Count() == 0 {
 		others := builder.Map(w.Office.PossibleHolders(w.Seat.Desk, t.ID), func(other queue.Ticket) queue.TicketID { return other.ID })
-		for _, id := range append(others, "") {
+		for _, id := range append(others, "") { // the last is somebody without a ticket
 			if f.accepts(edits{Holder: &id}) {
 				all = append(all, id)
 			}

@@ -36,9 +36,11 @@ type form struct {
 
 func build(w part.Window, into *part.Form) {
 	t := shown(w)
-	f := form{into, w, t, correctable(w, t), inputOf(w).edits}
+	f := form{Form: into, w: w, ticket: t, can: correctable(w, t), edits: inputOf(w).edits}
 	f.Beside = true
-	f.Page.Title, f.Page.Subtitle, f.Page.Line = phrase.Words(t.Number()), origin(w, t), f.line()
+	f.Page.Title = phrase.Words(t.Number())
+	f.Page.Subtitle = origin(w, t)
+	f.Page.Line = f.line()
 	if inputOf(w).ListsNeeds {
 		f.addNeedsList()
 		return
@@ -76,7 +78,9 @@ func origin(w part.Window, t queue.Ticket) phrase.Text {
 
 // line says what the clerk should know before she presses Enter.
 func (f form) line() page.Line {
-	w, t, e := f.w, f.ticket, f.edits
+	w := f.w
+	t := f.ticket
+	e := f.edits
 	switch {
 	case isOutdated(w, t):
 		return page.Warn("ticketcard.changed", "Number", t.Number())
@@ -88,7 +92,7 @@ func (f form) line() page.Line {
 		return page.Line{Text: phrase.T("ticketcard.will_leave", "Number", t.Number())}
 	case f.putsBack():
 		return page.Line{Text: phrase.T("ticketcard.will_wait", "Number", t.Number())}
-	case e.Count() == 0 && usualAction(w, t) == action.RowServe: // or that is taken for a call
+	case e.Count() == 0 && usualAction(w, t) == action.RowServe: // she might expect Enter to call the person
 		return page.Line{Text: phrase.T("desk.menu_no_call")}
 	}
 	return page.Line{}

@@ -66,6 +66,7 @@ func chosenNeeds(w part.Window) []queue.Need {
 	return shown(w).Needs
 }
 
+// toggleNeed ticks or unticks a need. An empty list takes all needs away, while nil means that they are not edited.
 func toggleNeed(w part.Window, n queue.Need) {
 	list, own := append([]queue.Need{}, chosenNeeds(w)...), shown(w).Needs
 	if i := slices.Index(list, n); i >= 0 {
@@ -73,7 +74,8 @@ func toggleNeed(w part.Window, n queue.Need) {
 	} else {
 		list = append(list, n)
 	}
-	if slices.Equal(slices.Sorted(slices.Values(list)), slices.Sorted(slices.Values(own))) {
+	isAsStored := slices.Equal(slices.Sorted(slices.Values(list)), slices.Sorted(slices.Values(own)))
+	if isAsStored {
 		list = nil
 	}
 	edit(w, func(e *edits) { e.Needs = list })
@@ -91,7 +93,8 @@ func digitOf(n queue.Need) string { return strconv.Itoa(1 + slices.Index(describ
 
 func (f form) addNeeds() {
 	w, t := f.w, f.ticket
-	if !describe.SeesNeeds(w, t) || t.Phase == queue.Finished && f.edits.Needs == nil {
+	isTooLate := t.Phase == queue.Finished && f.edits.Needs == nil
+	if !describe.SeesNeeds(w, t) || isTooLate {
 		return
 	}
 	may := w.CheckRight(sampleNeeds(w)) == nil
@@ -102,7 +105,9 @@ func (f form) addNeeds() {
 			}
 		}}
 	}))
-	b.Ticks, b.Off, b.Empty = true, !may, phrase.T("ticketcard.none")
+	b.Ticks = true
+	b.Off = !may
+	b.Empty = phrase.T("ticketcard.none")
 }
 
 func (f form) addNeedsList() {

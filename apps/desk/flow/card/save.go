@@ -82,6 +82,7 @@ func isOutdated(w part.Window, t queue.Ticket) bool {
 	return c.Count() > 0 && c.Seen != t.Revision()
 }
 
+// correctsAtOnce reports whether the office takes all edits in one command.
 func correctsAtOnce(w part.Window) bool { return w.Supports(queue.CorrectTicket{}) }
 
 // correctable returns the fields that the office's rules let this desk change.
@@ -90,17 +91,30 @@ func correctable(w part.Window, t queue.Ticket) queue.Correctable {
 		return w.Office.Correctable(w.Seat.Desk, t.ID)
 	}
 	waits := t.Phase == queue.Waiting && !t.Held()
+	endedUnserved := !t.Live() && t.Phase != queue.Finished
 	return queue.Correctable{
-		Service: waits, For: waits, Where: waits || !t.Live() && t.Phase != queue.Finished,
+		Service: waits, For: waits, Where: waits || endedUnserved,
 		Priority: waits && t.Class != queue.Booked, Needs: true, Note: true,
 	}
 }
 
+// areWithin reports whether every edited field may be changed.
+func (e edits) areWithin(can queue.Correctable) bool {
+	switch {
+	case e.Service != "" && !can.Service,
+		e.For != nil && !can.For,
+		e.Where != "" && !can.Where,
+		e.Appointment != nil && !can.Appointment,
+		e.Priority != nil && !can.Priority,
+		e.Holder != nil && !can.Holder:
+		return false
+	}
+	return true
+}
+
 // check returns the refusal that the office would give to some edits.
 func check(w part.Window, t queue.Ticket, e edits) *queue.Refusal {
-	can := correctable(w, t)
-	if e.Service != "" && !can.Service || e.For != nil && !can.For || e.Where != "" && !can.Where ||
-		e.Appointment != nil && !can.Appointment || e.Priority != nil && !can.Priority || e.Holder != nil && !can.Holder {
+	if !e.areWithin(correctable(w, t)) {
 		return &queue.Refusal{Code: queue.NotFromHere, Facts: map[string]string{"number": t.Number(), "phase": string(t.Phase)}}
 	}
 	for _, c := range commands(w, t, e) {
@@ -138,8 +152,8 @@ func commands(w part.Window, t queue.Ticket, e edits) []office.Command {
 	return olderCommands(w, t, e)
 }
 
-// olderCommands says the edits to an office below plan.StaffLevel. The transfer comes last, since it may take the
-// ticket beyond the clerk's rights.
+// olderCommands returns the commands that store the edits in an office below plan.StaffLevel. The transfer comes
+// last, since it may take the ticket beyond the clerk's rights.
 func olderCommands(w part.Window, t queue.Ticket, e edits) (all []office.Command) {
 	if e.Note != "" || e.Needs != nil {
 		all = append(all, queue.NoteTicket{Desk: w.Seat.Desk, Ticket: t.ID, Note: queue.Sealed(e.Note), Needs: e.Needs})
@@ -182,4 +196,12 @@ func editTo[T comparable](value, own T) *T {
 		return nil
 	}
 	return &value
+}
+
+// ifChanged is editTo for a field in which the empty text means no edit.
+func ifChanged[T ~string](value, own T) T {
+	if value == own {
+		return ""
+	}
+	return value
 }

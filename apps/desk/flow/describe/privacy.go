@@ -12,15 +12,27 @@ func SeesNeeds(w part.Window, t queue.Ticket) bool {
 	return comesHere(w, t) || w.Viewer().Receives(&w.Office.Plan, t.Service)
 }
 
-// SeesNotes reports whether the clerk may read a ticket's notes.
+// SeesNotes reports whether the clerk may read a ticket's notes. In an office without PINs everybody may. With
+// them, her right covers its department's tickets, and those of others that come to her desk.
 func SeesNotes(w part.Window, t queue.Ticket) bool {
+	if !w.Auth.NeedsPIN() {
+		return true
+	}
 	service, _ := w.Office.Plan.Service(t.Service)
-	return !w.Auth.NeedsPIN() || w.Office.Plan.May(w.Seat.Person, plan.SeeNotes, service.Department) || w.HasRight(plan.SeeNotes) && comesHere(w, t)
+	if w.Office.Plan.May(w.Seat.Person, plan.SeeNotes, service.Department) {
+		return true
+	}
+	return w.HasRight(plan.SeeNotes) && comesHere(w, t)
 }
 
 func comesHere(w part.Window, t queue.Ticket) bool {
+	if w.Serves(t.Service) {
+		return true
+	}
 	d, _ := w.Office.Desk(w.Seat.Desk)
-	return w.Serves(t.Service) || t.Phase != queue.Waiting && w.Seat.HasServed(&t) || t.ForPerson != "" && t.ForPerson == d.Who()
+	wasServedHere := t.Phase != queue.Waiting && w.Seat.HasServed(&t)
+	isSentToHer := t.ForPerson != "" && t.ForPerson == d.Who()
+	return wasServedHere || isSentToHer
 }
 
 func visibleNeeds(w part.Window, t queue.Ticket) []queue.Need {

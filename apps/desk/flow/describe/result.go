@@ -76,7 +76,8 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		}
 		return about("note")
 	case queue.CorrectTicket:
-		if len(c.Note) > 0 && !c.Redirects() && c.Appointment == nil && c.Priority == nil && c.Needs == nil {
+		changesMore := c.Redirects() || c.Appointment != nil || c.Priority != nil || c.Needs != nil
+		if len(c.Note) > 0 && !changesMore {
 			return about("note")
 		}
 		return about("saved")

@@ -92,7 +92,7 @@ func positionMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 			add("clock", phrase.T("desk.mark_booked_at", "Time", w.Clock(t.Booked)))
 		}
 	}
-	if t.Class != queue.Booked && t.Booked != 0 && t.Issued > t.Booked && len(t.Legs) == 0 && !w.Office.OnTime(t.Booked, t.Issued) {
+	if cameTooLate(w, t) {
 		add("clock", phrase.T("deskhints.mark_late", "Time", w.Clock(t.Booked)))
 	}
 	if n := len(t.Legs); n > 0 && t.Legs[n-1].How == queue.LegTransferred && !t.BackFirst {
@@ -111,6 +111,15 @@ func positionMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 		add("pause", absenceText(w, t))
 	}
 	return marks
+}
+
+// cameTooLate reports whether the holder lost an appointment's place by coming late, and is still in the first queue.
+func cameTooLate(w part.Window, t queue.Ticket) bool {
+	lostPlace := t.Booked != 0 && t.Class != queue.Booked
+	if !lostPlace || len(t.Legs) > 0 {
+		return false
+	}
+	return t.Issued > t.Booked && !w.Office.OnTime(t.Booked, t.Issued)
 }
 
 func draftMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {

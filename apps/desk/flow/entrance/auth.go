@@ -50,7 +50,8 @@ func (m *Model) onAuthenticated(w part.Window) []part.Intent {
 		return nil
 	}
 	if w.IsSignedIn() { // somebody else came to a locked window
-		m.form.desk, m.lastHeartbeatAt = w.Seat.Desk, 0 // her own desk may be silent
+		m.form.desk = w.Seat.Desk
+		m.lastHeartbeatAt = 0 // one is sent at once, since her own desk may count as silent
 		w.Seat = station.Seat{}
 		w.CloseQuestion()
 		m.lock = unlocked

@@ -34,7 +34,8 @@ func mayDepart(w part.Window) (phrase.Text, bool) {
 }
 
 func mayStopAndLeave(w part.Window) (phrase.Text, bool) {
-	if w.Question.Kind != question.Status || !deskstatus.Of(w.Question).IsDeparture() || len(w.EndingWithShift()) == 0 || !isMissed(w) {
+	isLeaving := w.Question.Kind == question.Status && deskstatus.Of(w.Question).IsDeparture()
+	if !isLeaving || len(w.EndingWithShift()) == 0 || !isMissed(w) {
 		return phrase.Text{}, false
 	}
 	return mayDepart(w)
@@ -53,7 +54,8 @@ func stopCommands(w part.Window, keepsAppointments bool) (commands []office.Comm
 		paused, _ := w.Office.Stopped(id, w.Now)
 		stop := queue.StopService{Service: id, Reason: paused.Reason}
 		if w.SupportsPause() {
-			stop.Desk, stop.Pause = w.Seat.Desk, keepsAppointments || len(w.Office.Plan.OffersOf(id)) == 0
+			stop.Desk = w.Seat.Desk
+			stop.Pause = keepsAppointments || len(w.Office.Plan.OffersOf(id)) == 0
 			stop.Leaves = true
 		}
 		if !stop.Pause || !w.SupportsStatus() { // otherwise it follows from what the desk has stored

@@ -16,7 +16,8 @@ import (
 // a member's first state may be from before they were added.
 func (m *Model) offerDesk(w part.Window) {
 	caughtUp := w.Contact.Current || w.Contact.Since > 0
-	if m.form.isPreselected && caughtUp || w.Office.Plan.Revision == 0 {
+	isSettled := m.form.isPreselected && caughtUp
+	if isSettled || w.Office.Plan.Revision == 0 {
 		return
 	}
 	m.form.isPreselected = true
@@ -102,10 +103,12 @@ func (m *Model) MoveDeskChoice(w part.Window, by int) {
 	}
 	at := slices.IndexFunc(free, func(p plan.Desk) bool { return p.ID == m.ChosenDesk(w) })
 	if at < 0 {
-		at, by = max(0, slices.IndexFunc(free, func(p plan.Desk) bool {
+		firstUntaken := slices.IndexFunc(free, func(p plan.Desk) bool {
 			d, _ := w.Office.Desk(p.ID)
 			return !m.isTakenByOther(w, d)
-		})), 0
+		})
+		at = max(0, firstUntaken)
+		by = 0
 	}
 	m.ChooseDesk(w, free[max(0, min(at+by, len(free)-1))].ID)
 }
@@ -157,7 +160,8 @@ func (m *Model) isTakenByOther(w part.Window, d queue.Desk) bool {
 // mayFree reports whether another clerk's desk may be freed from here. Anybody may free one that was
 // taken on this computer. With PINs, an office before HandoverLevel first waits for its window to time out.
 func (m *Model) mayFree(w part.Window, d queue.Desk) bool {
-	if d.On(w.Machine) && (!w.Auth.NeedsPIN() || d.Silent != 0 || w.Level >= office.HandoverLevel) {
+	awaitsTimeout := w.Auth.NeedsPIN() && d.Silent == 0 && w.Level < office.HandoverLevel
+	if d.On(w.Machine) && !awaitsTimeout {
 		return true
 	}
 	place, _ := w.Office.Plan.Desk(d.ID)

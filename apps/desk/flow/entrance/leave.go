@@ -65,7 +65,9 @@ func isMissed(w part.Window) bool {
 	return w.SupportsStatus() && slices.ContainsFunc(w.EndingWithShift(), func(id plan.ServiceID) bool {
 		stop, stopped := w.Office.Stopped(id, w.Now)
 		next, issues := w.Office.Day.NextTickets(id, w.Now.Add(closingMargin))
-		return issues && next < w.ClosingOf(id) && !(stopped && stop.Until == 0 && !stop.NoEnd) && !w.Office.Planned().Rests(id)
+		hasTicketsToCome := issues && next < w.ClosingOf(id)
+		isStoppedForDay := stopped && stop.Until == 0 && !stop.NoEnd
+		return hasTicketsToCome && !isStoppedForDay && !w.Office.Planned().Rests(id)
 	})
 }
 

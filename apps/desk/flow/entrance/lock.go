@@ -26,7 +26,10 @@ func (m *Model) IsLocked(w part.Window) bool { return m.lock != unlocked && w.Is
 // person. A window is not idle while it is unlocked with a ticket in hand, or while it could not
 // verify a PIN with the office.
 func (m *Model) LockIfIdle(w part.Window) []part.Intent {
-	if _, busy := w.CurrentTicket(); busy && m.lock != locked || w.InEmergency() || w.HasPending() || !w.Contact.Current {
+	_, busy := w.CurrentTicket()
+	isServing := busy && m.lock != locked
+	cannotCheckPIN := w.InEmergency() || w.HasPending() || !w.Contact.Current
+	if isServing || cannotCheckPIN {
 		m.lastInputAt = max(m.lastInputAt, w.Now)
 		return nil
 	}
@@ -92,11 +95,12 @@ func (m *Model) checkProof(w part.Window) {
 		w.Seat.IsProven = true
 	case !w.Auth.NeedsPIN():
 	case finishesWithoutPIN(w):
-		if w.Status.Text.Empty() || !w.Seat.IsWarned && w.Status.Weight == viewmodel.Info { // an old explanation must not hide it
+		replacesInfo := !w.Seat.IsWarned && w.Status.Weight == viewmodel.Info // an old explanation must not hide it
+		if w.Status.Text.Empty() || replacesInfo {
 			w.Status = part.Note("desk.line_pins_after_visit")
 			w.Seat.IsWarned = true
 		}
-	case w.Seat.Person == "":
+	case w.Seat.Person == "": // she signed in by a typed name
 		for _, p := range w.Office.Plan.People {
 			if p.Name == w.Seat.Clerk {
 				w.Seat.Person = p.ID

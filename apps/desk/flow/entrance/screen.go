@@ -37,7 +37,8 @@ func (m *Model) FillSignInScreen(w part.Window, s *viewmodel.Screen) {
 // FillLockScreen fills in the lock screen, which hides the desk's contents. It has no buttons for Enter and Esc while
 // another question has those keys.
 func (m *Model) FillLockScreen(w part.Window, s *viewmodel.Screen, keysAreTaken bool) {
-	s.Name, s.Title = viewmodel.Locked, phrase.T("desk.title_locked", "Number", strconv.Itoa(w.Desk().Number))
+	s.Name = viewmodel.Locked
+	s.Title = phrase.T("desk.title_locked", "Number", strconv.Itoa(w.Desk().Number))
 	if m.lock == changingPIN {
 		s.Title = phrase.T("desk.title_change")
 	}

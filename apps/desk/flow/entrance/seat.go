@@ -33,7 +33,8 @@ func (m *Model) WatchedDesk(w part.Window) plan.DeskID {
 		return w.Seat.Desk
 	}
 	d, _ := w.Office.Desk(m.ChosenDesk(w))
-	if m.isTakenByOther(w, d) || station.HasWindow(d) && !d.On(w.Machine) {
+	isOnOtherComputer := station.HasWindow(d) && !d.On(w.Machine)
+	if m.isTakenByOther(w, d) || isOnOtherComputer {
 		return ""
 	}
 	return d.ID

@@ -171,7 +171,8 @@ func (m *Model) accept(w part.Window) []part.Intent {
 	case m.isTaken(key, job):
 		w.CheckField(keyID, phrase.T("shortcut.twice"))
 	default:
-		m.config.Chosen[job], m.held[job] = key.String(), NotTried
+		m.config.Chosen[job] = key.String()
+		m.held[job] = NotTried
 		w.Ask(question.GlobalKeys, "")
 		w.FocusOnFinder()
 		return []part.Intent{HoldKeys{m.config}}

@@ -28,7 +28,7 @@ func durationEnd(w part.Window) queue.Moment {
 // durationOptions returns the durations, the shortest first.
 func durationOptions(w part.Window) (all []builder.Option) {
 	for step := range durations {
-		i := (step + len(durations) - 1) % len(durations)
+		i := (step + len(durations) - 1) % len(durations) // begins with the last, which is the shortest
 		d, label := durations[i], phrase.T("desk.message_today")
 		if d != 0 {
 			label = phrase.Plural("common.minutes", int(d.Minutes()))

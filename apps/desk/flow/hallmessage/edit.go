@@ -46,7 +46,8 @@ func nextLanguage(w part.Window) {
 	all := w.OfficeLanguages()
 	at := max(0, slices.IndexFunc(all, func(lang string) bool { return fieldID(w, lang) == w.Question.Focus }))
 	w.FocusOn(fieldID(w, all[(at+1)%len(all)]))
-	w.Question.IsSelected, w.Status = false, part.Status{}
+	w.Question.IsSelected = false
+	w.Status = part.Status{}
 }
 
 func lengthFault(text string) phrase.Text { return part.TooLong(text, Truncate(text)) }

@@ -29,7 +29,9 @@ type RememberKeepers struct{ Names []string }
 
 // OnNews copies what the office knows of its computers.
 func (m *Model) OnNews(w part.Window, s *machines.State) []part.Intent {
-	m.kiosks.machines, m.kiosks.names, m.kiosks.places = kiosksIn(s), s.KioskNames(), placesIn(s)
+	m.kiosks.machines = kiosksIn(s)
+	m.kiosks.names = s.KioskNames()
+	m.kiosks.places = placesIn(s)
 	before := m.keepers
 	m.keepers = keepersIn(s, w.Machine)
 	if slices.Equal(before, m.keepers) {
@@ -53,7 +55,8 @@ const maxKeepers = 3
 // keepersIn returns the names of the other computers that store the office's data.
 func keepersIn(s *machines.State, self string) (names []string) {
 	for _, one := range s.Present() {
-		if one.Keeps && one.StaysOn && one.Name != "" && string(one.ID) != self {
+		hostsOffice := one.Keeps && one.StaysOn
+		if hostsOffice && one.Name != "" && string(one.ID) != self {
 			names = append(names, one.Name)
 		}
 	}

@@ -57,7 +57,8 @@ func (m *Model) OnPrograms(w part.Window, p Programs) {
 		}
 	}
 	cutOff := !w.Contact.Current || len(p.Running) == 0 // not even this window's own report came back
-	m.kiosks.seen, m.kiosks.gaveUp = m.kiosks.seen.With(reporting, cutOff, w.Now), gaveUp
+	m.kiosks.seen = m.kiosks.seen.With(reporting, cutOff, w.Now)
+	m.kiosks.gaveUp = gaveUp
 }
 
 // trouble is the worst fault of one kiosk.
@@ -78,7 +79,9 @@ func (m *Model) KioskNotices(w part.Window) (all []viewmodel.Notice) {
 		if hasTickets {
 			n := unprintedNotice(w, tickets)
 			t.notice.Text = phrase.Words(strings.TrimSuffix(i18n.Say(w.Lang, t.notice.Text), ".") + ".") // a printer's has no full stop
-			t.notice.Also, t.notice.Item, tickets = n.Text, n.Item, nil
+			t.notice.Also = n.Text
+			t.notice.Item = n.Item
+			tickets = nil
 		}
 		if hasTickets || looksAfter(w, t.place) {
 			all = append(all, t.notice)
@@ -90,8 +93,9 @@ func (m *Model) KioskNotices(w part.Window) (all []viewmodel.Notice) {
 	return all
 }
 
-// looksAfter reports whether this desk is told of a kiosk's trouble. The front office always is. The other desks for
-// which it gives tickets are while no front desk is open in its building. An unknown kiosk may stand in this one.
+// looksAfter reports whether this desk is told of a kiosk's trouble. The front office always is. Another desk is told if
+// the kiosk gives tickets for its building, and no front desk is open where the kiosk stands. A kiosk whose building
+// is unknown counts as standing in this desk's.
 func looksAfter(w part.Window, place string) bool {
 	p := &w.Office.Plan
 	own, _ := p.Department(w.Desk().Department)
@@ -103,11 +107,14 @@ func looksAfter(w part.Window, place string) bool {
 		return true
 	case site != own.Site && !slices.Contains(kiosk.AlsoFor, own.Site):
 		return false
+	case !hasFront || front.Site != site:
+		return true
 	}
-	return !hasFront || front.Site != site || !slices.ContainsFunc(w.Office.Desks, func(d queue.Desk) bool {
+	isOpenFrontDesk := func(d queue.Desk) bool {
 		desk, _ := p.Desk(d.ID)
 		return d.Open() && desk.Department == front.ID
-	})
+	}
+	return !slices.ContainsFunc(w.Office.Desks, isOpenFrontDesk)
 }
 
 // deadKiosks returns a trouble for each kiosk that gives no tickets, or is silent and may give reserve ones.
@@ -135,7 +142,8 @@ func (m *Model) deadKiosks(w part.Window) (all []trouble) {
 func (m *Model) withPrinters(w part.Window, all []trouble) []trouble {
 	for _, p := range w.Office.Printers {
 		condition := printerstate.Condition(p.Condition)
-		if !condition.InTrouble() || w.LacksKiosk(plan.KioskID(p.Place)) || slices.ContainsFunc(all, func(t trouble) bool { return t.place == p.Place }) {
+		isListed := slices.ContainsFunc(all, func(t trouble) bool { return t.place == p.Place })
+		if !condition.InTrouble() || w.LacksKiosk(plan.KioskID(p.Place)) || isListed {
 			continue
 		}
 		all = append(all, trouble{p.Place, viewmodel.Notice{

@@ -29,7 +29,8 @@ func mayReprint(w part.Window) (phrase.Text, bool) {
 func HasFailedPrint(w part.Window) bool { return len(unprinted(w)) > 0 }
 
 func reprint(w part.Window) []part.Intent {
-	return w.PrintAgain(append(ownUnprinted(w), unprinted(w)...)[0].ID)
+	ownFirst := append(ownUnprinted(w), unprinted(w)...)
+	return w.PrintAgain(ownFirst[0].ID)
 }
 
 // unprinted returns the tickets that failed to print and that nobody has called yet, in order of issue.

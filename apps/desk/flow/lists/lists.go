@@ -84,7 +84,9 @@ func callOrOpenCard(w part.Window, id queue.TicketID, detailsShown bool) []part.
 		return nil
 	}
 	t, _ := w.Office.Ticket(id)
-	if _, isEdited := w.CardDraft(id); isEdited || !w.CanCall(id) || describe.HasNeedsOrNotes(t) && !detailsShown {
+	_, isEdited := w.CardDraft(id)
+	hasUnreadDetails := describe.HasNeedsOrNotes(t) && !detailsShown
+	if isEdited || !w.CanCall(id) || hasUnreadDetails {
 		card.Open(w, id)
 		return nil
 	}

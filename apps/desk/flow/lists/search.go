@@ -31,8 +31,12 @@ func matches(w part.Window) []queue.Ticket {
 	}
 	var hits []hit
 	for _, t := range w.Office.Tickets {
-		if n, ok := rankMatch(w, t, typed); ok && !t.AtClose && (!isForHolder || card.MayHold(w, t)) {
-			hits = append(hits, hit{t, n})
+		rank, ok := rankMatch(w, t, typed)
+		if !ok || t.AtClose {
+			continue
+		}
+		if !isForHolder || card.MayHold(w, t) {
+			hits = append(hits, hit{t, rank})
 		}
 	}
 	slices.SortStableFunc(hits, func(a, b hit) int { return a.rank - b.rank })
@@ -65,6 +69,14 @@ type hit struct {
 	rank int
 }
 
+// The ways in which a ticket can match, the best first.
+const (
+	byWholeNumber = iota
+	byPartOfNumber
+	bySeries
+	byService
+)
+
 // rankMatch reports whether a ticket matches typed. Exact numbers rank before partial ones, and among
 // equal matches waiting tickets come first.
 func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) {
@@ -73,8 +85,9 @@ func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) 
 	}
 	rank, ok = rankNumber(t, typed)
 	if !ok {
-		rank, ok = 3, textmatch.Begins(w.ServiceName(t.Service).Words, typed)
+		rank, ok = byService, textmatch.Begins(w.ServiceName(t.Service).Words, typed)
 	}
+	// Each way has three ranks: waiting, otherwise callable, and not callable here.
 	rank *= 3
 	switch {
 	case !w.CanCall(t.ID):
@@ -95,13 +108,13 @@ func rankNumber(t queue.Ticket, typed string) (rank int, ok bool) {
 	no, err := strconv.Atoi(digits)
 	switch {
 	case digits == "":
-		return 2, letters == t.Series
-	case err != nil || letters != "" && letters != t.Series:
+		return bySeries, letters == t.Series
+	case err != nil, letters != "" && letters != t.Series:
 		return 0, false
 	case no == t.No:
-		return 0, true
+		return byWholeNumber, true
 	}
-	return 1, strings.Contains(t.Number()[len(t.Series):], digits)
+	return byPartOfNumber, strings.Contains(t.Number()[len(t.Series):], digits)
 }
 
 // splitNumber splits typed into series letters and digits.

@@ -38,7 +38,8 @@ func visitors(w part.Window) (all []visitor) {
 	if isSearch {
 		_, digits := splitNumber(w.Question.Text)
 		tickets = slices.DeleteFunc(matches(w), func(t queue.Ticket) bool {
-			return !w.IsFree(t) || digits == "" && !matchesShortCode(t, w.Question.Text)
+			isNamed := digits != "" || matchesShortCode(t, w.Question.Text)
+			return !w.IsFree(t) || !isNamed
 		})
 	}
 	for _, t := range tickets {
@@ -51,7 +52,8 @@ func visitors(w part.Window) (all []visitor) {
 	}
 	code := strings.Join(strings.Fields(w.Question.Text), "")
 	for _, b := range w.DueBookings() { // last, so that a habitual Enter takes nobody's appointment
-		if b.Code == code || slices.ContainsFunc(all, func(v visitor) bool { return v.Service == b.Service && v.appointment.ID == "" }) {
+		isItsService := func(v visitor) bool { return v.Service == b.Service && v.appointment.ID == "" }
+		if b.Code == code || slices.ContainsFunc(all, isItsService) {
 			all = append(all, visitor{queue.ServeNow{Desk: w.Seat.Desk, Service: b.Service}, b})
 		}
 	}
@@ -65,7 +67,9 @@ func serveChoices(w part.Window) (all []viewmodel.Choice) {
 			c = viewmodel.Choice{ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: w.ServiceName(t.Service), End: rowEnd(w, t)}
 		}
 		if b := v.appointment; b.ID != "" {
-			c.ID, c.Glyph, c.End = string(b.ID), "calendar", phrase.Text{}
+			c.ID = string(b.ID)
+			c.Glyph = "calendar"
+			c.End = phrase.Text{}
 			if w.Sees(b) == booking.InFull {
 				c.End = phrase.Words(phrase.Code(b.Code))
 			}

@@ -31,7 +31,8 @@ func (m *Model) Follow(w part.Window) {
 		return
 	}
 	t, busy := w.CurrentTicket()
-	if busy && t.ID != m.inHand && m.openTab != "" && len(ticketsOf(w, m.openTab)) == 0 {
+	visitBegins := busy && t.ID != m.inHand
+	if visitBegins && m.openTab != "" && len(ticketsOf(w, m.openTab)) == 0 {
 		m.openTab = ""
 	}
 	m.inHand = t.ID
@@ -70,7 +71,8 @@ func (m *Model) OpenList(w part.Window) viewmodel.List {
 		}
 	}
 	if m.OpenTab() == action.ListMissed || m.OpenTab() == action.ListDone {
-		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(max(b.EndedAt, b.AbsentAt) - max(a.EndedAt, a.AbsentAt)) })
+		leftAt := func(t *queue.Ticket) queue.Moment { return max(t.EndedAt, t.AbsentAt) }
+		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(leftAt(b) - leftAt(a)) }) // the latest first
 	}
 	for _, t := range tickets {
 		l.Rows = append(l.Rows, row(w, *t))

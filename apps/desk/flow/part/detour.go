@@ -11,7 +11,8 @@ import (
 // BeginDetour gives the keyboard to a block until the next Enter.
 func (w Window) BeginDetour(id string) {
 	w.FocusOn(id)
-	w.Question.IsDetour, w.Status = true, Status{}
+	w.Question.IsDetour = true
+	w.Status = Status{}
 }
 
 // EndDetour handles Accept, and reports whether that only brought the keyboard back. A click on the button never does.

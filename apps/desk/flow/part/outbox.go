@@ -55,6 +55,7 @@ func (w Window) Send(commands ...office.Command) []Intent {
 		w.Explain(phrase.T(AlertInFull))
 		return nil
 	}
+	// The question that is answered goes with the command, so that a refusal can reopen it.
 	var asked question.State
 	switch first := commands[0]; {
 	case w.staysOpenFor(first):
@@ -64,15 +65,18 @@ func (w Window) Send(commands ...office.Command) []Intent {
 	default:
 		w.SuspendQuestion()
 	}
+	// A visit that is finished outside its form takes along what the drafts hold about it.
 	if asked.Kind != question.Finish {
 		commands = w.withRecord(commands)
-		if card, taken := w.takeFinishedNote(commands[0]); taken {
+		card, taken := w.takeFinishedNote(commands[0])
+		if taken {
 			asked = card
 		}
 	}
 	w.Status = Status{}
 	w.LateCall = LateCall{}
-	return w.SendInOrder(asked, append(w.strandedNote(commands[0], asked), w.withArrival(commands)...))
+	saveNote := w.strandedNote(commands[0], asked)
+	return w.SendInOrder(asked, append(saveNote, w.withArrival(commands)...))
 }
 
 // staysOpenFor reports whether a command leaves the question open, so that the clerk can continue typing.
@@ -117,7 +121,9 @@ func isCall(c office.Command) bool {
 // not yet imply it.
 func (w Window) withArrival(commands []office.Command) []office.Command {
 	_, finishes := commands[0].(queue.FinishServing)
-	if t, busy := w.CurrentTicket(); finishes && busy && t.Phase == queue.Called && w.Level < queue.CrowdLevel {
+	t, busy := w.CurrentTicket()
+	isOnlyCalled := busy && t.Phase == queue.Called
+	if finishes && isOnlyCalled && w.Level < queue.CrowdLevel {
 		return append([]office.Command{queue.StartServing{Desk: w.Seat.Desk}}, commands...)
 	}
 	return commands

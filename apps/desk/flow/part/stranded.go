@@ -11,10 +11,14 @@ import (
 // IsStranded reports whether a ticket waits for a service that neither this desk nor any staffed one serves. A
 // clerk on a break will be back.
 func (w Window) IsStranded(t queue.Ticket) bool {
-	return t.Phase == queue.Waiting && !w.Serves(t.Service) && !slices.ContainsFunc(w.Office.DesksOf(t.Service), func(place plan.Desk) bool {
+	if t.Phase != queue.Waiting || w.Serves(t.Service) {
+		return false
+	}
+	isStaffed := func(place plan.Desk) bool {
 		d, _ := w.Office.Desk(place.ID)
 		return d.There()
-	})
+	}
+	return !slices.ContainsFunc(w.Office.DesksOf(t.Service), isStaffed)
 }
 
 // maxNames is how many colleagues a hint names.
@@ -25,11 +29,16 @@ const maxNames = 3
 func (w Window) WhomToAsk(right plan.Right, in plan.DepartmentID, service plan.ServiceID) string {
 	var own, others []string
 	for _, p := range w.Office.Plan.People {
-		switch {
-		case p.ID == w.Seat.Person, !w.Office.Plan.May(p.ID, right, in), service != "" && !p.MayServe(service):
-		case slices.ContainsFunc(p.Grants, func(g plan.Grant) bool { return slices.Contains(g.Departments, in) }):
+		if p.ID == w.Seat.Person || !w.Office.Plan.May(p.ID, right, in) {
+			continue
+		}
+		if service != "" && !p.MayServe(service) {
+			continue
+		}
+		worksThere := slices.ContainsFunc(p.Grants, func(g plan.Grant) bool { return slices.Contains(g.Departments, in) })
+		if worksThere {
 			own = append(own, p.Name)
-		default:
+		} else {
 			others = append(others, p.Name)
 		}
 	}

@@ -55,7 +55,8 @@ const timeStep = 30 * time.Minute
 
 // listedEnds returns the times on offer. The last is zero, for the rest of the day.
 func listedEnds(w part.Window) (ends []queue.Moment) {
-	for end := queue.At(w.Now.Time().Add(timeStep).Round(timeStep)); end < w.Office.Day.Closes; end = end.Add(timeStep) {
+	first := queue.At(w.Now.Time().Add(timeStep).Round(timeStep))
+	for end := first; end < w.Office.Day.Closes; end = end.Add(timeStep) {
 		ends = append(ends, end)
 	}
 	return append(ends, 0)
@@ -68,7 +69,8 @@ func supportsNoEnd(w part.Window) bool {
 // hasNoEnd reports whether the clerk does not know how long: she has chosen that, or typed a question mark for the time.
 func hasNoEnd(w part.Window) bool {
 	typed := strings.TrimSpace(inputOf(w).Hour)
-	return (typed == "?" || typed == "" && inputOf(w).NoEnd) && supportsNoEnd(w)
+	isChosen := typed == "" && inputOf(w).NoEnd
+	return (isChosen || typed == "?") && supportsNoEnd(w)
 }
 
 // chosenEnd returns the typed time, or else the one from the list, and reports whether it is still to come.
@@ -182,7 +184,11 @@ func accept(w part.Window) []part.Intent {
 func toggleSelected(w part.Window) {
 	var services []plan.ServiceID
 	for i, c := range choices(w) {
-		if c.On != (i == w.Question.Cursor) {
+		isTicked := c.On
+		if i == w.Question.Cursor {
+			isTicked = !isTicked
+		}
+		if isTicked {
 			services = append(services, plan.ServiceID(c.ID))
 		}
 	}
@@ -208,7 +214,8 @@ func send(w part.Window) []part.Intent {
 	stop := queue.StopService{Desk: w.Seat.Desk, Pause: true, Until: end, NoEnd: hasNoEnd(w)}
 	*stop.Reason.At(w.OfficeLang()) = strings.TrimSpace(w.Question.Text)
 	var commands []office.Command
-	for _, stop.Service = range ticked(w) {
+	for _, id := range ticked(w) {
+		stop.Service = id
 		commands = append(commands, stop)
 	}
 	return w.Send(commands...)

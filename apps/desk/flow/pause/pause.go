@@ -109,7 +109,10 @@ func notice(w part.Window) []viewmodel.Notice {
 		if len(w.CallOrder()) == 0 { // on the bar, a warning hides those who wait
 			n.Weight = viewmodel.Warning
 		}
-	} else if stops = ownStops(w); len(stops) == 0 {
+	} else {
+		stops = ownStops(w)
+	}
+	if len(stops) == 0 {
 		return nil
 	}
 	first, what := stops[0], w.ServiceName(stops[0].Service).Words

@@ -89,7 +89,9 @@ func (q State) Equal(other State) bool {
 // answer returns the question without its selection, and without the ticket that was in hand.
 func (q State) answer() State {
 	q.CurrentTicket, q.CurrentPhase = "", ""
-	q.Cursor, q.Focus, q.IsDetour = 0, "", false
+	q.Cursor = 0
+	q.Focus = ""
+	q.IsDetour = false
 	q.IsSelected, q.SelectionLost = false, false
 	if q.Input != nil && reflect.ValueOf(q.Input).IsZero() { // an emptied form equals an untouched one
 		q.Input = nil

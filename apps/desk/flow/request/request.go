@@ -52,7 +52,8 @@ func current(w part.Window) (queue.Request, bool) {
 func (m *Model) Report(w part.Window) []part.Intent {
 	r, some := current(w)
 	first := r.At != m.requestedAt
-	if !some || r.Fate != queue.RequestSent || !first && w.Now.Since(m.reportedAt).Abs() < reportRetryPeriod {
+	isJustReported := !first && w.Now.Since(m.reportedAt).Abs() < reportRetryPeriod
+	if !some || r.Fate != queue.RequestSent || isJustReported {
 		return nil
 	}
 	m.requestedAt, m.reportedAt = r.At, w.Now
@@ -84,7 +85,8 @@ func Notice(w part.Window) []viewmodel.Notice {
 		n.Also = phrase.Plural("desk.request.waiting", waiting)
 	}
 	if r.Idle {
-		n.Text, n.Item.Label = phrase.T("desk.request.call"), phrase.T("desk.request.will_call")
+		n.Text = phrase.T("desk.request.call")
+		n.Item.Label = phrase.T("desk.request.will_call")
 	}
 	return []viewmodel.Notice{n}
 }
@@ -96,7 +98,8 @@ func OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen {
 		return b
 	}
 	yes, no := w.Button(action.Agree), w.Button(action.Decline)
-	yes.Label, no.Label = phrase.T("desk.request.yes"), phrase.T("desk.request.no")
+	yes.Label = phrase.T("desk.request.yes")
+	no.Label = phrase.T("desk.request.no")
 	place, _ := w.Office.DeskNow(r.Desk)
 	b.Weight, b.Answers = viewmodel.Warning, []screen.Item{yes, no}
 	b.Words = []phrase.Text{phrase.T("desk.request.open_briefly", "Desk", strconv.Itoa(place.Number))}

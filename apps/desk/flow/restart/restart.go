@@ -32,8 +32,11 @@ func (m *Model) Follow(w part.Window) {
 	}
 	if m.isOffered(w) && w.HasSeat() {
 		_, busy := w.CurrentTicket()
-		m.isPutOff = m.isPutOff || m.wasFree && busy
-		m.wasFree = m.wasFree || !busy
+		if !busy {
+			m.wasFree = true
+		} else if m.wasFree {
+			m.isPutOff = true
+		}
 	}
 }
 
@@ -101,7 +104,8 @@ func (m *Model) Notice(w part.Window) []viewmodel.Notice {
 	}
 	if w.HasSeat() && !m.IsNeeded(w) {
 		_, busy := w.CurrentTicket()
-		if _, onBreak := w.CurrentBreak(); busy || m.isPutOff && !onBreak && w.Office.Day.Open {
+		worksOn := m.isPutOff && !w.IsOnBreak() && w.Office.Day.Open
+		if busy || worksOn {
 			return nil
 		}
 		n.Also = phrase.T("restart.desk_stays")

@@ -29,7 +29,8 @@ func (s *script) addCard(card viewmodel.Card) {
 	focus := fact{about: "focus" + c.suffix, state: fmt.Sprint(card.FocusNo, " ", card.Focus), when: onRequest}
 	old, wasOpen := find(s.m.heard, focus.about)
 	c.opens = !wasOpen
-	s.focusMoved = old.state != focus.state || s.cause.IsFormFocus && s.m.leftForm
+	hasReturned := s.cause.IsFormFocus && s.m.leftForm
+	s.focusMoved = old.state != focus.state || hasReturned
 	if s.focusMoved && !s.skipsFocus {
 		c.reached = card.Focus
 	}
@@ -42,7 +43,7 @@ func (s *script) addCard(card viewmodel.Card) {
 	c.addButtons()
 }
 
-// onceOpen is the occasion of details, which would make the opening long.
+// onceOpen says when a detail is told: not as the form opens, which would take too long, unless it is to be read out.
 func (c cardScript) onceOpen() occasion {
 	if c.opens && !c.w.DiaryCard().IsReadOut {
 		return onRequest
@@ -122,10 +123,13 @@ func (c cardScript) addText(name string, weight page.Weight, when occasion, piec
 	c.add(fact{about: fmt.Sprint("text ", name, c.counts[name], c.suffix), says: says, when: when, drifts: true})
 }
 
+// addControl tells a control in full when the keyboard reaches it, and otherwise only its value or how that changed.
 func (c cardScript) addControl(b page.Block) {
 	f := fact{about: "control " + b.ID + c.suffix, state: stateOf(b), says: c.sayControl(b), when: c.onceOpen()}
 	old, known := find(c.m.heard, f.about)
 	hasFocus := b.ID == c.card.Focus
+	isInUse := c.focusMoved || c.cause.IsEdit || b.Kind == page.Field
+	isOpenChoice := b.Kind == page.Choice && !b.Off
 	switch {
 	case b.ID == c.reached:
 		f.when, f.leads = atOnce, !c.opens
@@ -134,13 +138,13 @@ func (c cardScript) addControl(b page.Block) {
 		if c.cause.Action == action.ShowContact && b.Value != "" {
 			f.when, f.changed = atOnce, c.sayValue(b)
 		}
-	case c.skipsFocus && hasFocus && (c.focusMoved || c.cause.IsEdit || b.Kind == page.Field):
+	case c.skipsFocus && hasFocus && isInUse: // the screen reader tells it
 		f.when = onRequest
 	case known && old.state != f.state:
 		f.changed, f.leads = c.sayChange(b, old.state, hasFocus), true
 	case c.opens && c.showsAppointment() && b.Steps: // its service and time
 		f.when, f.changed = whenNew, c.sayValue(b)
-	case c.opens && b.Kind == page.Choice && !b.Off && c.hasAccept(): // Enter would take it unheard
+	case c.opens && isOpenChoice && c.hasAccept(): // Enter would take it unheard
 		f.when, f.changed = whenNew, c.sayValue(b)
 	}
 	if b.Kind == page.Check && b.On {
@@ -211,7 +215,9 @@ func (s *script) addStatus() {
 	if _, known := find(s.m.heard, f.about); !known {
 		f.when = onRequest
 	}
-	if label := strings.TrimSuffix(strings.Join(f.says, ""), "."); strings.HasPrefix(strings.Join(s.first(aboutHand), ""), label) {
+	label := strings.TrimSuffix(strings.Join(f.says, ""), ".")
+	inHand := strings.Join(s.first(aboutHand), "")
+	if strings.HasPrefix(inHand, label) {
 		f.says = nil // a break also stands in the ticket's place
 	}
 	s.add(f)

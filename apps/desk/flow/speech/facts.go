@@ -37,6 +37,7 @@ func newScript(m *Model, w part.Window, scene Scene, cause Cause) *script {
 	return s
 }
 
+// addNotices tells the notices. Calls for help, alerts and lost contact are also told when they end.
 func (s *script) addNotices() {
 	if e := s.screen.Evacuation; e.Title != "" {
 		s.add(fact{about: "evacuation", says: s.sayEach(phrase.Words(e.Title), phrase.Words(e.Text)), isUrgent: true})
@@ -57,7 +58,8 @@ func (s *script) addNotices() {
 			f.gone = s.say(phrase.T("desk.voice.help_over"))
 		case n.Text.Key == "alert.at_desk":
 			f.about += n.Text.With["Title"]
-			f.isUrgent, f.gone = n.Weight == viewmodel.Alarm, s.say(phrase.T("desk.voice.alert_over", "Title", n.Text.With["Title"]))
+			f.isUrgent = n.Weight == viewmodel.Alarm
+			f.gone = s.say(phrase.T("desk.voice.alert_over", "Title", n.Text.With["Title"]))
 			if f.isUrgent && s.screen.Evacuation.Title == n.Text.With["Title"] {
 				f.says = f.says[len(s.say(phrase.Words(n.Where), n.Text)):] // the title has been said
 			}
@@ -73,7 +75,8 @@ func (s *script) addNotices() {
 		case n.Weight == viewmodel.Info:
 			f.when = onRequest
 		default:
-			f.state, f.isUrgent = strconv.Itoa(n.Text.N), n.Weight == viewmodel.Alarm // its words may hold a time that runs
+			f.state = strconv.Itoa(n.Text.N) // not its words, which may hold a time that runs
+			f.isUrgent = n.Weight == viewmodel.Alarm
 		}
 		s.add(f)
 	}
@@ -151,13 +154,16 @@ func (s *script) addAnswers(page string) {
 	for _, it := range s.screen.Line.Items {
 		about := "answer " + it.ID + page
 		says := s.sayButton(it)
-		if old, _ := find(s.m.heard, about); !it.On && old.state == fmt.Sprint(it.Label, true) {
+		old, _ := find(s.m.heard, about)
+		wasOn := old.state == fmt.Sprint(it.Label, true)
+		if wasOn && !it.On {
 			says = s.say(it.Label, phrase.T("speech.is_off"))
 		}
 		s.add(fact{about: about, state: fmt.Sprint(it.Label, it.On), says: says})
 	}
 }
 
+// addChoices tells the selected choice and how many there are, and reads a short list whole.
 func (s *script) addChoices(page string) {
 	all, multiple := s.screen.Choices, s.w.Question.IsMultiChoice()
 	switch {
@@ -291,7 +297,10 @@ func (s *script) addList() {
 	l := s.screen.List
 	if at := slices.IndexFunc(l.Rows, func(r viewmodel.Row) bool { return r.ID == s.scene.Focus }); at >= 0 && !s.w.Question.IsOpen() {
 		r := l.Rows[at]
-		says := s.say(slices.Concat([]phrase.Text{phrase.Words(r.Number), r.Service}, marksOf(r.Marks), []phrase.Text{r.End, positionText(at, len(l.Rows))})...)
+		pieces := []phrase.Text{phrase.Words(r.Number), r.Service}
+		pieces = append(pieces, marksOf(r.Marks)...)
+		pieces = append(pieces, r.End, positionText(at, len(l.Rows)))
+		says := s.say(pieces...)
 		if s.skipsFocus {
 			says = nil
 		}

@@ -63,7 +63,8 @@ func (m *Model) Narrate(w part.Window, scene Scene, cause Cause) []part.Intent {
 	}
 	s := newScript(m, w, scene, cause)
 	if cause.IsInput {
-		m.leftForm = cause.Control != nil || cause.IsFocus && m.leftForm
+		staysOutside := cause.IsFocus && m.leftForm
+		m.leftForm = cause.Control != nil || staysOutside
 	}
 	m.dropOldNews(w, s.screen)
 	switch {
@@ -114,7 +115,8 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 	if cause.Rang { // as often as the bell
 		m.heard = slices.DeleteFunc(slices.Clone(m.heard), func(f fact) bool { return f.repeatsWithBell })
 	}
-	asked := cause.IsInput && !(cause.IsFocus && w.Now.Since(m.calledAt) < focusSettleDuration)
+	isAutomaticMove := cause.IsFocus && w.Now.Since(m.calledAt) < focusSettleDuration
+	asked := cause.IsInput && !isAutomaticMove
 	if w.HasPending() { // "finish and call" is told once, when both are done
 		s.facts = slices.Concat(byUrgency(s.facts, true), byUrgency(m.heard, false))
 		m.awaitsAnswer = m.awaitsAnswer || asked
@@ -125,23 +127,29 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 	}
 	c := s.changes(m.heard, asked)
 	_, hadQuestion := find(m.heard, aboutQuestion)
-	m.heard, said = s.facts, c.all()
+	m.heard = s.facts
+	said = c.all()
+	hasClosedQuestion := hadQuestion && !w.Question.IsOpen() && !s.scene.AsksToEndHelp
+	hasOnlyCleared := len(said) == 0 && len(c.cleared) > 0 && !s.focusMoved
 	switch {
 	case len(c.urgent) > 0:
 		m.urgentAt = w.Now
 		return said, false
 	case w.HasPending() && !m.saidSlow && w.Now.Since(w.Pending.SentAt) >= slowAnswerDelay:
-		m.saidSlow, said = true, append(said, s.say(phrase.T("desk.voice.slow"))...)
+		m.saidSlow = true
+		said = append(said, s.say(phrase.T("desk.voice.slow"))...)
 	case c.hasNewTicket:
-		m.calledAt, asked = w.Now, true
-	case asked && len(said) == 0 && hadQuestion && !w.Question.IsOpen() && !s.scene.AsksToEndHelp:
+		m.calledAt = w.Now
+		asked = true
+	case asked && len(said) == 0 && hasClosedQuestion:
 		said = slices.Concat(s.say(phrase.T("desk.voice.closed")), s.first(aboutStep))
-	case cause.IsAction && len(said) == 0 && len(c.cleared) > 0 && !s.focusMoved:
+	case cause.IsAction && hasOnlyCleared:
 		said = c.cleared
 	case asked && len(said) == 0:
 		said = s.unchanged(cause)
 	}
-	return said, !asked || cause.Action != action.Cancel && w.Now.Since(m.urgentAt) < urgentDuration
+	yieldsToAlarm := cause.Action != action.Cancel && w.Now.Since(m.urgentAt) < urgentDuration
+	return said, !asked || yieldsToAlarm
 }
 
 // byUrgency returns the facts that are urgent, or those that are not.
@@ -151,14 +159,15 @@ func byUrgency(all []fact, urgent bool) []fact {
 
 // unchanged answers input that changed nothing to tell, so that no key seems dead.
 func (s *script) unchanged(cause Cause) []string {
+	tellsFormFocus := cause.IsFormFocus && s.focusMoved && !s.skipsFocus
 	switch a := cause.Action; {
 	case cause.Control != nil && cause.Control.Button:
 		return s.say(phrase.Words(cause.Control.Label), phrase.T("speech.button"))
 	case cause.Control != nil:
 		return s.say(phrase.Words(cause.Control.Label), tickText(s.isTicked(cause.Control.Label)))
-	case cause.IsFormFocus && s.focusMoved && !s.skipsFocus && s.screen.Card.Focus == viewmodel.ChoicesID:
+	case tellsFormFocus && s.screen.Card.Focus == viewmodel.ChoicesID:
 		return s.first(aboutChoice, aboutChoices)
-	case cause.IsFormFocus && s.focusMoved && !s.skipsFocus: // the card itself has the keyboard
+	case tellsFormFocus: // the card itself has the keyboard
 		return s.first(aboutQuestion)
 	case cause.IsArrow:
 		return s.first(aboutChoice, aboutPerson, aboutDesk, aboutChoices)

@@ -45,7 +45,9 @@ func (m *Model) dropOldNews(w part.Window, s *viewmodel.Screen) {
 		b.items = b.items[1:]
 	}
 	if !m.usesReader() || b.screen != s.Name || b.onBar != s.AsBar {
-		b.items, b.screen, b.onBar = nil, s.Name, s.AsBar
+		b.items = nil
+		b.screen = s.Name
+		b.onBar = s.AsBar
 	}
 }
 

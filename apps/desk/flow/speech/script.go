@@ -121,9 +121,12 @@ func (s *script) changes(heard []fact, asked bool) (c changes) {
 		if f.changed != nil {
 			f.says = f.changed
 		}
-		switch old, known := find(heard, f.about); {
-		case known && f.when != atOnce && (old.state == f.state || f.drifts && !asked):
-		case f.when == onRequest, !known && f.when == onChange, f.isTyped && s.skipsFocus:
+		old, known := find(heard, f.about)
+		if !f.isNews(old, known, asked) {
+			continue
+		}
+		switch {
+		case f.isTyped && s.skipsFocus: // the screen reader echoes it
 		case f.isUrgent:
 			c.urgent = append(c.urgent, f.says...)
 		case f.leads:
@@ -132,8 +135,25 @@ func (s *script) changes(heard []fact, asked bool) (c changes) {
 			c.others = append(c.others, s.echo(old.state, f.state)...)
 		default:
 			c.others = append(c.others, f.says...)
-			c.hasNewTicket = c.hasNewTicket || f.about == aboutHand && s.screen.Hand.Number != ""
+			if f.about == aboutHand && s.screen.Hand.Number != "" {
+				c.hasNewTicket = true
+			}
 		}
 	}
 	return c
+}
+
+// isNews reports whether a fact is to be told. If it is known, old is what was heard of it last.
+func (f fact) isNews(old fact, known, asked bool) bool {
+	switch {
+	case f.when == atOnce:
+		return true
+	case f.when == onRequest:
+		return false
+	case !known:
+		return f.when != onChange
+	case f.drifts && !asked:
+		return false
+	}
+	return f.state != old.state
 }

@@ -81,7 +81,8 @@ func (s *script) sayButton(it screen.Item, afterLabel ...phrase.Text) []string {
 	case it.On:
 		pieces = append(pieces, phrase.T("speech.is_on"))
 	case it.Off:
-		pieces = append(append(pieces, phrase.T("speech.unavailable")), it.Detail...)
+		pieces = append(pieces, phrase.T("speech.unavailable"))
+		pieces = append(pieces, it.Detail...)
 	}
 	key := phrase.Words(action.Shortcut(action.Action(it.ID)))
 	if len(key.Words) == 1 { // a bare digit would sound like a part of the label

@@ -42,7 +42,8 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 // desk could still take back a move.
 func relevantTickets(s *queue.State, here Seat) (relevant []int) {
 	place, _ := s.DeskNow(here.Desk)
-	inherits := func(service plan.ServiceID, desk plan.DeskID, clerk string) bool { // to call again, once their clerk has left
+	// A desk may call again the finished visits of its services once their clerk has left.
+	inherits := func(service plan.ServiceID, desk plan.DeskID, clerk string) bool {
 		d, _ := s.Desk(desk)
 		return place.Offers(service) && (d.Clerk != clerk || !d.There())
 	}
@@ -52,7 +53,9 @@ func relevantTickets(s *queue.State, here Seat) (relevant []int) {
 		}
 	}
 	for _, i := range s.Notable() {
-		if t := &s.Tickets[i]; here.mayList(t) || t.Phase == queue.Finished && inherits(t.Service, t.Desk, t.Clerk) {
+		t := &s.Tickets[i]
+		isInherited := t.Phase == queue.Finished && inherits(t.Service, t.Desk, t.Clerk)
+		if here.mayList(t) || isInherited {
 			relevant = append(relevant, i)
 		}
 	}

@@ -20,7 +20,11 @@ func DurationRule() part.Rule {
 var durations = []deskstatus.Return{deskstatus.In15, deskstatus.In30, deskstatus.AtHour, deskstatus.Unstated}
 
 func offersDurations(w part.Window) bool {
-	return w.SupportsStatus() || !inputOf(w).IsDeparture() && w.Supports(queue.BeginBreak{Until: 1})
+	if w.SupportsStatus() {
+		return true
+	}
+	// An older office stores at most the end of a break.
+	return !inputOf(w).IsDeparture() && w.Supports(queue.BeginBreak{Until: 1})
 }
 
 func nextDuration(w part.Window) {
@@ -88,6 +92,7 @@ func addReturn(w part.Window, f *part.Form) {
 	}
 }
 
+// lacksHour reports whether she has changed her absence, and its hour is unreadable or past.
 func lacksHour(w part.Window) bool {
 	in := inputOf(w)
 	return in.IsTimed() && w.BackAt(in.Absence) == 0 && in.Absence != in.Was.Absence
@@ -115,7 +120,9 @@ func addMeanwhile(w part.Window, f *part.Form) {
 		return
 	}
 	in := inputOf(w)
-	label, goesOn, chosen := "deskstatus.label_meanwhile", deskstatus.PeopleWait, in.Meanwhile
+	label := "deskstatus.label_meanwhile"
+	goesOn := deskstatus.PeopleWait
+	chosen := in.Meanwhile
 	if in.Back == deskstatus.NotToday {
 		label, goesOn = "deskstatus.label_then", deskstatus.TakenOver
 	} else if chosen == "" {

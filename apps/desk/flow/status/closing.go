@@ -15,7 +15,11 @@ const closingSoon = 15 * time.Minute
 
 // runsOutOfTime reports whether closing is near, and the last in her queue is told that his turn may not come.
 func runsOutOfTime(w part.Window) bool {
-	if !w.SupportsStatus() || !w.Office.Day.Open || !w.Contact.Current || w.IsOnBreak() || w.Now.Add(closingSoon) < w.ClosingOf(w.Desk().Services...) {
+	mayPromise := w.SupportsStatus() && w.Office.Day.Open && !w.IsOnBreak()
+	if !mayPromise || !w.Contact.Current {
+		return false
+	}
+	if w.Now.Add(closingSoon) < w.ClosingOf(w.Desk().Services...) {
 		return false
 	}
 	order := w.CallOrder()

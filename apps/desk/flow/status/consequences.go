@@ -42,7 +42,9 @@ func warning(w part.Window) phrase.Text {
 	if t, busy := w.CurrentTicket(); busy && in.Leaves() && w.IsAtDesk(t) {
 		add(phrase.T("deskstatus.in_visit", "Number", t.Number()))
 	}
-	if _, waiting := w.LeftUnserved(func(d queue.Desk) bool { return d.There() && (in.Leaves() || !d.OnBreak()) }); waiting > 0 {
+	// A colleague on a break covers for a clerk who leaves, but not for another break.
+	covers := func(d queue.Desk) bool { return d.There() && (in.Leaves() || !d.OnBreak()) }
+	if _, waiting := w.LeftUnserved(covers); waiting > 0 {
 		add(phrase.Plural("desk.break_alone", waiting))
 	}
 	if booked := w.BookingsLeftBehind(); len(booked) > 0 && in.IsTimed() {
@@ -67,7 +69,8 @@ func residentsLine(w part.Window) string {
 	answers := public.Ask(after, new(forecast.Forecast), w.Now)
 	for _, id := range w.Desk().Services {
 		a := answers.Service(id, queue.Ordinary)
-		if a.Staffed || w.Office.Planned().Rests(id) || a.People == 0 && w.ClosingOf(id) <= w.Now {
+		isOverForToday := a.People == 0 && w.ClosingOf(id) <= w.Now
+		if a.Staffed || w.Office.Planned().Rests(id) || isOverForToday {
 			continue // her absence changes nothing there
 		}
 		a.Wait, a.Last = public.Wait{}, public.Wait{}

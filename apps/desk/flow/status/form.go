@@ -24,7 +24,8 @@ const (
 
 func form(w part.Window, f *part.Form) {
 	in := inputOf(w)
-	f.Page.Title, f.Beside = phrase.T("desk.do.desk_status"), true
+	f.Page.Title = phrase.T("desk.do.desk_status")
+	f.Beside = true
 	if f.Page.Focus == "" {
 		f.Page.Focus = backID
 	}
@@ -53,8 +54,10 @@ func addButtons(w part.Window, f *part.Form) {
 	}
 	f.Page.Title = phrase.T("deskstatus.when_back")
 	answers := entrance.LeaveLine(w).Items
-	f.Buttons(answers[1 : len(answers)-1]...)
-	f.Buttons(w.AcceptButton(answers[0].Label.Key))
+	leave := answers[0]
+	others := answers[1 : len(answers)-1] // the last is Esc, which every form has
+	f.Buttons(others...)
+	f.Buttons(w.AcceptButton(leave.Label.Key))
 	f.Keys(action.StopLeave)
 }
 

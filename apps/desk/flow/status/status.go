@@ -94,11 +94,13 @@ func toggleBreak(w part.Window) []part.Intent {
 	return nil
 }
 
-// open shows what the office has stored. A draft returns only on its own occasion, and if that is still the same.
+// open shows what the office has stored. A draft returns only on its own occasion, and only if what
+// is stored has not changed since.
 func open(w part.Window, on deskstatus.Occasion) {
 	w.Ask(question.Status, "")
 	in, now := inputOf(w), stored(w)
-	if in.Occasion != on || in.Was.Absence != now.Absence || !in.Was.SameRoom(now) || !in.Was.SameCalls(now) {
+	isUpToDate := in.Was.Absence == now.Absence && in.Was.SameRoom(now) && in.Was.SameCalls(now)
+	if in.Occasion != on || !isUpToDate {
 		w.Question.Input = deskstatus.Input{Status: now, Was: now, Occasion: on}
 	}
 }

@@ -27,7 +27,8 @@ func addToday(w part.Window, f *part.Form) {
 	if serves || in.Computer != "" || !in.SameRoom(in.Was) {
 		addRoom(w, f)
 	}
-	if !w.Office.Day.Open || !serves && in.SameCalls(in.Was) {
+	showsCalls := serves || !in.SameCalls(in.Was)
+	if !w.Office.Day.Open || !showsCalls {
 		return
 	}
 	if others := helpOptions(w); len(others) > maxHelpBoxes {
@@ -58,7 +59,9 @@ func addWhoArrangesHelp(w part.Window, f *part.Form) {
 			continue
 		}
 		service, _ := p.Service(t.Service)
-		if d, _ := p.Department(service.Department); d.ID != own.ID && d.Site == own.Site && p.Heard(own.ID, d.ID) && !slices.Contains(helpable, d.ID) {
+		d, _ := p.Department(service.Department)
+		isNeighbour := d.ID != own.ID && d.Site == own.Site
+		if isNeighbour && p.Heard(own.ID, d.ID) && !slices.Contains(helpable, d.ID) {
 			f.Add(page.Block{Kind: page.Quiet, ID: "who_arranges", Text: phrase.T("deskhints.who_arranges", "Names", names)})
 			return
 		}
@@ -139,7 +142,8 @@ func addOtherRoom(w part.Window, f *part.Form) {
 	in, today := inputOf(w), w.PlannedToday()
 	colleague, isElsewhere := w.Office.Plan.Desk(in.Computer)
 	own, here := today.DeskLocation(w.Desk()), today.DeskLocation(colleague)
-	if !isElsewhere || own.Room == here.Room || !in.SameRoom(in.Was) || in.Leaves() {
+	isInOtherRoom := isElsewhere && own.Room != here.Room
+	if !isInOtherRoom || !in.SameRoom(in.Was) || in.Leaves() {
 		return
 	}
 	where := i18n.Say(w.Lang, answer.Location(own.Room, own.Floor, w.Lang))

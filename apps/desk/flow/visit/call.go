@@ -95,9 +95,13 @@ func (m *Model) onNext(w part.Window) []part.Intent {
 	case busy && w.AssumesArrival():
 		return finishAndCall(w)
 	case busy:
-		if !w.Question.IsFinishing() || completeRecord(w) {
-			w.Ask(question.FinishAndCall, "")
+		if w.Question.IsFinishing() {
+			isComplete := completeRecord(w)
+			if !isComplete {
+				return nil
+			}
 		}
+		w.Ask(question.FinishAndCall, "")
 		return nil
 	}
 	return w.Send(queue.CallNext{Desk: w.Seat.Desk})
@@ -124,7 +128,8 @@ func nextCalled(w part.Window) (queue.Ticket, bool) {
 // onlyFinishes reports whether the clerk may end the visit but not call, as when PINs became required during it.
 func onlyFinishes(w part.Window) bool {
 	_, busy := w.CurrentTicket()
-	return busy && w.AssumesArrival() && w.Auth.NeedsPIN() && w.CheckRight(callNext(w)) != nil
+	nextFinishes := busy && w.AssumesArrival()
+	return nextFinishes && w.Auth.NeedsPIN() && w.CheckRight(callNext(w)) != nil
 }
 
 // nextCommand returns the command whose right Next needs.
@@ -177,14 +182,16 @@ func finishAndCallLine(w part.Window) viewmodel.Line {
 	t, _ := w.Office.Ticket(w.Question.CurrentTicket)
 	yes, no := w.Button(action.Next), w.Button(action.Absent)
 	yes.Primary, yes.Detail = true, nil
-	yes.Label, no.Label = phrase.T("desk.do.switch.serving_next"), phrase.T("desk.do.switch.called_next")
+	yes.Label = phrase.T("desk.do.switch.serving_next")
+	no.Label = phrase.T("desk.do.switch.called_next")
 	if other, byHand := w.Office.Ticket(w.Question.Ticket); byHand {
 		yes.Label = phrase.T("desk.do.switch.serving_other", "Number", other.Number())
 		no.Label = phrase.T("desk.do.switch.called_other", "Number", other.Number())
 	}
 	l := viewmodel.Line{Text: phrase.T("desk.ask_switch.serving", "Number", t.Number()), Items: []screen.Item{yes}}
 	if t.Phase == queue.Called {
-		l.Text, l.Items = phrase.T("desk.ask_switch.called", "Number", t.Number()), append(l.Items, no)
+		l.Text = phrase.T("desk.ask_switch.called", "Number", t.Number())
+		l.Items = append(l.Items, no)
 	}
 	l.Items = append(l.Items, w.Button(action.Cancel))
 	return l

@@ -20,7 +20,8 @@ const errandPrefix = "errand:"
 // errandChoices returns the reasons for parking that match the search for a transfer's destination.
 func errandChoices(w part.Window) (all []viewmodel.Choice) {
 	typed := w.Question.Text
-	if !isInHand(w) || staysHere(w) || !question.IsSearchText(typed) || w.CheckActionRight(action.Park) != nil {
+	leavesDesk := isInHand(w) && !staysHere(w)
+	if !leavesDesk || !question.IsSearchText(typed) || w.CheckActionRight(action.Park) != nil {
 		return nil
 	}
 	for _, c := range parkReasonChoices(w) {

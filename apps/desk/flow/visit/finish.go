@@ -218,13 +218,14 @@ func acceptRecord(w part.Window) []part.Intent {
 
 // completeRecord counts what is still in the finder, and reports whether the record can be stored.
 func completeRecord(w part.Window) bool {
-	switch {
-	case w.Question.SelectionLost:
+	if w.Question.SelectionLost {
 		w.WarnListChanged()
 		return false
-	case !checkNote(w):
+	}
+	if !checkNote(w) {
 		return false
-	case w.Question.IsSelected:
+	}
+	if w.Question.IsSelected {
 		countSelected(w)
 	}
 	return true
@@ -270,7 +271,8 @@ func addCount(w part.Window, f *part.Form) {
 	if len(done) == 0 {
 		return
 	}
-	d := done[max(0, slices.IndexFunc(done, func(d queue.Done) bool { return d.Service == recordOf(w).Counted }))]
+	last := slices.IndexFunc(done, func(d queue.Done) bool { return d.Service == recordOf(w).Counted })
+	d := done[max(0, last)]
 	var counts []int
 	for n := range max(maxOfferedCount, d.Count) {
 		counts = append(counts, n+1)

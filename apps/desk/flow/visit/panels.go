@@ -28,8 +28,8 @@ func CurrentPanel(w part.Window) viewmodel.Hand {
 		return h
 	}
 	h := viewmodel.Hand{Person: describe.Person(w, t), Lit: true}
-	// The wait ended with the first call; the time since then is shown separately.
 	if t.Phase == queue.Serving {
+		// The person has come, so the needs about getting here no longer matter.
 		t.Needs = slices.DeleteFunc(slices.Clone(t.Needs), func(n queue.Need) bool { return n == queue.FetchMe || n == queue.TimeToWalk })
 		h.Lit, h.Marks = false, describe.NeedMarks(w, t)
 		h.Waited = phrase.Text{}
@@ -37,6 +37,7 @@ func CurrentPanel(w part.Window) viewmodel.Hand {
 		return h
 	}
 	h.Marks = describe.InstructionMarks(w, t)
+	// The wait ended with the call; the time since then is shown separately.
 	h.Waited = phrase.Plural("desk.had_waited", int(max(0, t.CalledAt.Since(t.Reference)).Minutes()))
 	if t.IsEarly(t.CalledAt) {
 		h.Waited = phrase.T("desk.early")
@@ -83,10 +84,11 @@ func hallMark(w part.Window, t queue.Ticket) viewmodel.Mark {
 	if !ok {
 		return viewmodel.Mark{}
 	}
+	isSpeechOverdue := func(s queue.Shown) bool { return w.Now.Since(s.At) > speechTimeout(w, call) }
 	switch {
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Spoken }):
 		return viewmodel.Mark{}
-	case expectsSpeech(w, t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return w.Now.Since(s.At) > speechTimeout(w, call) }):
+	case expectsSpeech(w, t, place) && slices.ContainsFunc(call.Shown, isSpeechOverdue):
 		return viewmodel.Mark{Glyph: "warning", Text: phrase.T("desk.shown_unspoken"), Warn: true}
 	case len(call.Shown) > 0, w.Now.Since(call.At) < displayTimeout:
 		return viewmodel.Mark{}

@@ -69,7 +69,7 @@ func setParkReason(w part.Window, reason string) {
 }
 
 func parkReasonChoices(w part.Window) (all []viewmodel.Choice) {
-	for _, id := range parkReasons(w)[1:] {
+	for _, id := range parkReasons(w)[1:] { // the first is none
 		text, _ := describe.ParkReason(w, id)
 		all = append(all, viewmodel.Choice{ID: id, Glyph: "pause", Text: text, On: id == parkOf(w).Reason})
 	}
@@ -95,7 +95,8 @@ func acceptPark(w part.Window) []part.Intent {
 		toggleParkReason(w)
 		return nil
 	}
-	a := parkAnswers[slices.IndexFunc(parkAnswers, func(a action.Action) bool { return parkDurations[a] == parkOf(w).Duration })]
+	chosen := slices.IndexFunc(parkAnswers, func(a action.Action) bool { return parkDurations[a] == parkOf(w).Duration })
+	a := parkAnswers[chosen]
 	if why, ok := w.Allows(a); !ok {
 		w.Explain(why)
 		return nil
@@ -143,7 +144,8 @@ func parkText(d time.Duration) phrase.Text {
 
 // parkKeys returns the digits of question.Park. That of a duration parks at once.
 func parkKeys(w part.Window) (all []screen.Item) {
-	for _, a := range slices.Concat(parkAnswers[1:], parkAnswers[:1]) {
+	untilBack, timed := parkAnswers[:1], parkAnswers[1:]
+	for _, a := range slices.Concat(timed, untilBack) {
 		it := w.Button(a)
 		it.Label = parkText(parkDurations[a])
 		all = append(all, it)

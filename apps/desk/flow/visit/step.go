@@ -33,7 +33,9 @@ func NextStep(w part.Window) action.Action {
 // TakeStep returns the action that a press of Step stands for, or false if the press is to do nothing. A double
 // press would be two different actions, so it is caught here.
 func (m *Model) TakeStep(w part.Window) (action.Action, bool) {
-	if gap := w.Now.Since(m.lastStepAt); !w.IsAtWork() || gap >= 0 && gap < part.DoubleClick {
+	gap := w.Now.Since(m.lastStepAt)
+	isDoublePress := gap >= 0 && gap < part.DoubleClick
+	if !w.IsAtWork() || isDoublePress {
 		return "", false
 	}
 	m.lastStepAt = w.Now

@@ -21,7 +21,10 @@ import (
 func canTransfer(w part.Window) bool {
 	t, _ := w.Office.Ticket(w.Question.Ticket)
 	_, serving := mayParkOrTransfer(w)
-	return t.Phase == queue.Waiting && !transferOf(w).StaysHere || serving && isInHand(w)
+	if serving && isInHand(w) {
+		return true
+	}
+	return t.Phase == queue.Waiting && !transferOf(w).StaysHere
 }
 
 // asksTransfer makes a handler that asks about the next matter of the ticket in hand.
@@ -109,7 +112,8 @@ func destinationChoice(w part.Window, d destination.Place) viewmodel.Choice {
 	case d.Desk != "":
 		place, _ := w.Office.Plan.Desk(d.Desk)
 		desk, _ := w.Office.Desk(d.Desk)
-		c.Text, c.Glyph = phrase.T("desk.title_desk", "Number", strconv.Itoa(place.Number)), "screen"
+		c.Text = phrase.T("desk.title_desk", "Number", strconv.Itoa(place.Number))
+		c.Glyph = "screen"
 		c.Detail, c.End = w.ServiceName(d.Service), phrase.Words(desk.Clerk)
 	case d.Person != "":
 		p, _ := w.Office.Plan.Person(d.Person)
@@ -139,7 +143,9 @@ func transferSelected(w part.Window) []part.Intent {
 	if w.Question.Cursor >= len(all) {
 		return nil
 	}
-	to, how, note := all[w.Question.Cursor], transferOf(w), queue.Sealed(typedNote(w))
+	to := all[w.Question.Cursor]
+	how := transferOf(w)
+	note := queue.Sealed(typedNote(w))
 	if staysHere(w) {
 		commands := []office.Command{queue.ContinueWith{Desk: w.Seat.Desk, Service: to.Service}}
 		if len(note) > 0 {
@@ -184,7 +190,11 @@ func transferForm(w part.Window, f *part.Form) {
 
 // addStaysHere adds the box that turns the form into that of the other action, if the clerk could perform that.
 func addStaysHere(w part.Window, f *part.Form, other action.Action) {
-	if !isInHand(w) || w.CheckActionRight(other) != nil || !staysHere(w) && len(w.Desk().Services) < 2 {
+	if !isInHand(w) || w.CheckActionRight(other) != nil {
+		return
+	}
+	hasOtherService := len(w.Desk().Services) > 1
+	if !staysHere(w) && !hasOtherService {
 		return
 	}
 	f.Check("stays_here", "deskforms.stays_here", staysHere(w), func(on bool) {

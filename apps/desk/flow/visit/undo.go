@@ -46,8 +46,11 @@ func mayUndo(w part.Window) (phrase.Text, bool) {
 // mayUndoIssue reports whether the ticket just issued here can be withdrawn: its number is still
 // shown and it is still waiting. Withdrawing a check-in would not bring the appointment back.
 func mayUndoIssue(w part.Window) bool {
+	if w.Question.Kind != question.Issued {
+		return false
+	}
 	t, known := w.Office.Ticket(walkin.JustIssued(w).Ticket)
-	return w.Question.Kind == question.Issued && known && t.Phase == queue.Waiting && t.Source != queue.FromBooking
+	return known && t.Phase == queue.Waiting && t.Source != queue.FromBooking
 }
 
 func undo(w part.Window) []part.Intent {

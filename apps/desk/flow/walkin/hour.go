@@ -24,7 +24,10 @@ func askHour(w part.Window) { w.BeginDetour(hourID) }
 // checkHour reports whether the field holds a time, or nothing.
 func checkHour(w part.Window) bool {
 	_, ok := parseHour(w, inputOf(w).BookedFor)
-	return ok || w.CheckField(hourID, phrase.T("deskforms.no_hour"))
+	if ok {
+		return true
+	}
+	return w.CheckField(hourID, phrase.T("deskforms.no_hour"))
 }
 
 // bookedFor returns the time that was entered, or zero.
