@@ -90,6 +90,7 @@ func (d *desk) update(before flow.Model, msg flow.Msg) (flow.Model, []flow.Inten
 	return m, intents
 }
 
+// run joins the window, the flow and the office, and returns when the window has closed.
 func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -121,6 +122,8 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	}}
 	d.keys = &systemKeys{shell: s, onPress: d.onInput, onHeld: d.onKeysHeld}
 	fullReadable := readable{window: w, tree: v.Tree}
+
+	// The loop runs the flow, and draws each new model.
 	config := d.flowConfig(s)
 	d.loop = apploop.New(flow.New(config), d.update, func(m flow.Model) {
 		shown := m.Screen()
@@ -139,6 +142,8 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		d.loop.Read(func(m flow.Model) { newest = m })
 		return newest.Screen()
 	}
+
+	// The office's news goes to the flow, and to emergency calling.
 	running := &programs{shell: s}
 	d.link = s.Connect("desk",
 		func(n feed.News) {
@@ -158,6 +163,8 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 	screenreader.Start("okienko-desk", func(present bool) { d.loop.Send(speech.ReaderChanged{Present: present}) })
+
+	// These run beside the window.
 	go systemcontrast.Follow(ctx, func(c contrast.System) { d.loop.Send(c) })
 	go d.loop.Paint(ctx)
 	go d.loop.Dispatch(ctx, func(i flow.Intent) { d.execute(s, i) })
@@ -173,7 +180,11 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	go d.link.WatchInstalled(ctx, s.Log, func(i feed.Installed) { d.loop.Send(i) })
 	go d.keys.begin(w, config.Keys)
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })
-	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) { d.onInput(globalkeys.Job(slices.Index(globalkeys.JobNames[:], name))) })
+	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) {
+		job := slices.Index(globalkeys.JobNames[:], name)
+		d.onInput(globalkeys.Job(job))
+	})
+
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.onInput(flow.CloseAsked{}) })
 	full.open(*isAutostart)

@@ -53,7 +53,10 @@ func (r *remembered) personal() personal {
 }
 
 func (r *remembered) setPersonal(p personal) {
-	r.RememberLook, r.Name, r.Voice, r.Attention = p.RememberLook, p.Name, p.Voice, p.Attention
+	r.RememberLook = p.RememberLook
+	r.Name = p.Name
+	r.Voice = p.Voice
+	r.Attention = p.Attention
 	r.Contrast, r.NoContrast = p.Contrast, p.NoContrast
 }
 

@@ -20,7 +20,8 @@ func barAt(p place, screens []area, scale float32) place {
 	best, nearest := place{X: p.X, Y: p.Y, Width: bar.Width, Height: bar.Height}, -1
 	for _, a := range screens {
 		on := place{Width: min(bar.Width, max(bar.MinWidth, float32(a.width)/scale)), Height: bar.Height}
-		right, bottom := max(0, a.width-int(on.Width*scale)), a.height-int(on.Height*scale)
+		right := max(0, a.width-int(on.Width*scale))
+		bottom := a.height - int(on.Height*scale)
 		if p.Width == 0 {
 			on.X, on.Y = a.x+right/2, a.y+bottom
 			return on

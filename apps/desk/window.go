@@ -199,7 +199,8 @@ func (w *window) geometry() (p place, ok bool) {
 	size := w.Canvas().Size()
 	p.Width, p.Height = size.Width, size.Height
 	if p.Maximized { // keep the size to restore to
-		p.Width, p.Height = cmp.Or(w.saved.Width, defaultSize.Width), cmp.Or(w.saved.Height, defaultSize.Height)
+		p.Width = cmp.Or(w.saved.Width, defaultSize.Width)
+		p.Height = cmp.Or(w.saved.Height, defaultSize.Height)
 	}
 	return p, ok
 }

@@ -61,7 +61,8 @@ func (v *View) arrange(size fyne.Size) {
 // arrangeDesk puts the visit to the left, where reading begins, and the lists to the right. Questions
 // and long messages take their room from the lists, so that the buttons of the visit stay in place.
 func (v *View) arrangeDesk(top, width, bottom float32) {
-	left := round(min(max(width*0.38, 350), 406))
+	const visitShare, minVisitWidth, maxVisitWidth = 0.38, 350, 406
+	left := round(min(max(width*visitShare, minVisitWidth), maxVisitWidth))
 	v.arrangeVisit(margin, top, left, bottom-top)
 	x, right := margin+left+gap, width-left-gap
 	foot := bottom + 4

@@ -32,7 +32,8 @@ func newBackground(colours widgets.Palette) *background {
 		widgets.Recolour(colours)
 	}
 	g := &background{colours: colours, tint: canvas.NewRectangle(nil), frame: canvas.NewRectangle(nil)}
-	g.frame.StrokeColor, g.frame.StrokeWidth = widgets.Board[widgets.Alert], frameWidth
+	g.frame.StrokeColor = widgets.Board[widgets.Alert]
+	g.frame.StrokeWidth = frameWidth
 	setVisible(false, g.objects()...)
 	return g
 }

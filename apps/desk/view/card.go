@@ -92,7 +92,8 @@ func (c *card) show(s viewmodel.Screen) {
 		c.build()
 	}
 	if s.Card.Name != c.name {
-		c.name, c.shield.until = s.Card.Name, c.v.clickedAt.Add(flowpart.DoubleClick)
+		c.name = s.Card.Name
+		c.shield.until = c.v.clickedAt.Add(flowpart.DoubleClick)
 	}
 	c.panel.SetPalette(paletteFor(s))
 	c.panel.Set(c.pageOf(s), markedChoice(s))
@@ -106,7 +107,9 @@ func (c *card) show(s viewmodel.Screen) {
 func (c *card) pageOf(s viewmodel.Screen) page.Page {
 	p := s.Card.Page
 	p.Lang, p.Contrast = s.Lang, s.Contrast
-	p.Left, p.Buttons, p.Menu = slices.Clone(p.Left), withKeys(p.Buttons), withKeys(p.Menu)
+	p.Left = slices.Clone(p.Left)
+	p.Buttons = withKeys(p.Buttons)
+	p.Menu = withKeys(p.Menu)
 	for i := range p.Left {
 		b := &p.Left[i]
 		b.Items = withKeys(b.Items)

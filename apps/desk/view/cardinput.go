@@ -45,7 +45,9 @@ func (c *card) onInput(input any) {
 // pressOf returns the message of a button or a tick box. The latter may happen to have an action's name.
 func (c *card) pressOf(id string, isClick bool) flow.Msg {
 	_, isButton := c.form().Item(id)
-	if a := action.Action(id); a == action.Cancel || isButton && slices.Contains(action.All(), a) {
+	a := action.Action(id)
+	isActionButton := isButton && slices.Contains(action.All(), a)
+	if a == action.Cancel || isActionButton {
 		return flow.Acted{Action: a, Clicked: isClick}
 	}
 	return flow.FormInput{Form: c.name, Input: page.Pressed{ID: id}}
@@ -56,13 +58,21 @@ var selectionSteps = map[string]int{surface.Up: -1, surface.Down: 1, surface.Pag
 // onKey handles a key that the form's controls do not use.
 func (c *card) onKey(key string) {
 	c.spentKey = ""
+	if by := selectionSteps[key]; by != 0 {
+		c.v.send(flow.SelectionMoved{By: by})
+		return
+	}
+	isCharacter := len(key) == 1
+	isShifted := isCharacter && surface.IsShiftHeld() // Shift+1 types a sign, and is not the key 1
+	hasActed := false
+	if !isShifted {
+		hasActed = c.v.press(key)
+	}
 	switch {
-	case selectionSteps[key] != 0:
-		c.v.send(flow.SelectionMoved{By: selectionSteps[key]})
-	case len(key) == 1 && surface.IsShiftHeld(), !c.v.press(key):
+	case !hasActed:
 		c.v.followTab(fyne.KeyName(key))
 		c.v.send(flow.Touched{})
-	case len(key) == 1:
+	case isCharacter:
 		c.spentKey = key
 	default:
 		c.v.catchUp()
@@ -112,13 +122,16 @@ func (c *card) reportFocus() {
 	now, isInside := c.panel.Keyboard()
 	if !isInside {
 		// The voice names a control again when Tab returns to it, and the flow must learn which of two forms has the keys.
-		if s := c.v.screen; s.SpeechOn || s.Card.IsOpen() && s.Diary.IsOpen() {
+		// Noting the keyboard as on a nameless button makes its return count as a move.
+		hasTwoForms := c.v.screen.Card.IsOpen() && c.v.screen.Diary.IsOpen()
+		if c.v.screen.SpeechOn || hasTwoForms {
 			c.reported.Label, c.reported.IsButton = "", true
 		}
 		return
 	}
 	c.reported = now
-	if now.ID != before.ID || now.Label == "" && before.IsButton {
+	isBackFromButton := now.Label == "" && before.IsButton
+	if now.ID != before.ID || isBackFromButton {
 		c.v.send(flow.FormFocused{Form: c.name, ID: now.ID})
 	}
 	if now.Label != before.Label && now.Label != "" && c.v.screen.SpeechOn {

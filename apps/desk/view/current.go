@@ -102,14 +102,17 @@ func (h *currentCard) minHeight(width float32) float32 {
 	if h.isEmpty {
 		return heightOf([]text{h.state, h.service}, width)
 	}
-	return max(smallNumberHeight, heightOf(h.texts()[:2], width-smallNumberWidth-gap)) + heightOf(h.texts()[2:], width) + 4
+	beside := heightOf(h.headTexts(), width-smallNumberWidth-gap)
+	below := heightOf(h.detailTexts(), width)
+	return max(smallNumberHeight, beside) + below + 4
 }
 
 // The size of the number when the texts are next to it, and its height when they are below.
 const (
 	smallNumberWidth, smallNumberHeight        = 112, 56
 	minLargeNumberHeight, maxLargeNumberHeight = 72, 110
-	linkHeight                                 = 20 // what the link takes from a small number
+	largeNumberAspect                          = 2.1 // its width over its height
+	linkHeight                                 = 20  // what the link takes from a small number
 )
 
 // place puts the texts below the number, or next to it if the height is short.
@@ -124,11 +127,12 @@ func (h *currentCard) place(x, y, width, height float32) {
 		stack([]text{h.state, h.service}, x, y, width, y+height)
 		return
 	}
-	if window := min(maxLargeNumberHeight, height-heightOf(h.texts(), width)-controlGap); window >= minLargeNumberHeight {
+	large := min(maxLargeNumberHeight, height-heightOf(h.texts(), width)-controlGap)
+	if large >= minLargeNumberHeight {
 		link := widthWithGap(h.link)
-		h.placeNumber(x, y, min(window*2.1, width-link), window)
+		h.placeNumber(x, y, min(large*largeNumberAspect, width-link), large)
 		place(h.link, x+width-link+gap, y, link-gap, controlHeight)
-		stack(h.texts(), x, y+window+controlGap, width, y+height)
+		stack(h.texts(), x, y+large+controlGap, width, y+height)
 		return
 	}
 	h.setTextStyles(true)
@@ -138,7 +142,7 @@ func (h *currentCard) place(x, y, width, height float32) {
 	}
 	h.placeNumber(x, y-controlGap, smallNumberWidth, number+controlGap)
 	place(h.link, x, y+number+2, smallNumberWidth, linkHeight+4)
-	end := stack(h.texts()[:2], x+smallNumberWidth+gap, y, width-smallNumberWidth-gap, y+height)
+	end := stack(h.headTexts(), x+smallNumberWidth+gap, y, width-smallNumberWidth-gap, y+height)
 	top := max(end, y+smallNumberHeight+4)
 	stack(h.details(width, y+height-top), x, top, width, y+height)
 }
@@ -150,7 +154,7 @@ func (h *currentCard) placeNumber(x, y, width, height float32) {
 
 // details returns the texts below a small number. Where they do not fit, a colleague's note shrinks to a line.
 func (h *currentCard) details(width, room float32) []text {
-	all := h.texts()[2:]
+	all := h.detailTexts()
 	if heightOf(all, width) > room {
 		h.setNotes(1)
 	}
@@ -169,7 +173,8 @@ func (h *currentCard) setTextStyles(small bool) {
 	case h.isEmpty:
 		service, state = state, service
 	case small:
-		service.Size, state.Size = 15, plainTextSize
+		service.Size = 15
+		state.Size = plainTextSize
 	}
 	h.service.SetIn(h.service.Text(), service)
 	h.state.SetIn(h.state.Text(), state)
@@ -184,8 +189,13 @@ type text interface {
 
 // texts returns the texts from top to bottom.
 func (h *currentCard) texts() []text {
-	return []text{h.service, h.state, h.hallMark, h.marks, h.notes, h.booking}
+	return append(h.headTexts(), h.detailTexts()...)
 }
+
+// headTexts returns those that stand beside a small number.
+func (h *currentCard) headTexts() []text { return []text{h.service, h.state} }
+
+func (h *currentCard) detailTexts() []text { return []text{h.hallMark, h.marks, h.notes, h.booking} }
 
 // textGap is the space below each text of a stack.
 const textGap = 3

@@ -63,7 +63,10 @@ func (v *View) followSize(size fyne.Size) {
 
 // followSearch catches up when typing has turned the queue's search into the diary's, which needs the next character.
 func (v *View) followSearch() {
-	if v.Newest != nil && !v.isShowing && !v.screen.Diary.IsOpen() && v.Newest().Diary.IsOpen() {
+	if v.Newest == nil || v.isShowing {
+		return
+	}
+	if !v.screen.Diary.IsOpen() && v.Newest().Diary.IsOpen() {
 		v.catchUp()
 	}
 }

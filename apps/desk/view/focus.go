@@ -24,12 +24,16 @@ func (v *View) keepFocus(fresh bool) {
 	if v.canvas == nil {
 		return
 	}
-	if o, ok := v.canvas.Focused().(fyne.CanvasObject); ok && (fresh || !o.Visible() && !hasForm(v.screen)) {
-		v.canvas.Unfocus()
+	if o, ok := v.canvas.Focused().(fyne.CanvasObject); ok {
+		isHidden := !o.Visible() && !hasForm(v.screen)
+		if fresh || isHidden {
+			v.canvas.Unfocus()
+		}
 	}
 	v.followQuestion()
-	empty := v.screen.Form.Name == ""
-	if stage := stageOf(v.screen); fresh && (stage == chooseName || stage == typeName && empty) {
+	stage := stageOf(v.screen)
+	lacksName := stage == typeName && v.screen.Form.Name == ""
+	if fresh && (stage == chooseName || lacksName) {
 		v.canvas.Focus(v.form.name.Focus())
 	}
 }
@@ -121,7 +125,11 @@ func (v *View) leaveList() {
 // that typing and Enter work as they do after a key.
 func (v *View) followPage(before viewmodel.Screen) {
 	s := v.screen
-	if v.canvas == nil || s.Card.IsOpen() || s.Heading.Empty() || before.Line.Field.Label.Key == s.Line.Field.Label.Key && before.Line.Text.Key == s.Line.Text.Key {
+	if v.canvas == nil || s.Card.IsOpen() || s.Heading.Empty() {
+		return
+	}
+	isSamePage := before.Line.Field.Label.Key == s.Line.Field.Label.Key && before.Line.Text.Key == s.Line.Text.Key
+	if isSamePage {
 		return
 	}
 	if v.line.hasField {

@@ -69,7 +69,9 @@ func (h *header) show(s viewmodel.Screen) {
 			view.Kind = widgets.Secondary
 		}
 		if a == action.Break && s.Status.ID != "" {
-			view.Kind, view.Icon, view.Label = widgets.Secondary, widgets.IconChevronDown, capitalize(say(s, s.Status.Label))
+			view.Kind = widgets.Secondary
+			view.Icon = widgets.IconChevronDown
+			view.Label = capitalize(say(s, s.Status.Label))
 			shown = true
 		}
 		setVisible(shown, h.actions[i])
@@ -96,8 +98,8 @@ func (h *header) place(x, y, width float32) {
 	if right < x+title+h.subtitle.Width()+2+clock+2*gap { // the buttons close up before the clerk's name is cut
 		right = h.placeButtons(x+width, y, gap/2)
 	}
-	under := min(h.subtitle.Width()+2, right-x-title-clock-2*gap)
+	subtitle := min(h.subtitle.Width()+2, right-x-title-clock-2*gap)
 	place(h.title, x, y, title, controlHeight)
-	place(h.subtitle, x+title+gap, y+1, under, controlHeight)
-	place(h.clock, x+title+under+2*gap, y+1, clock, controlHeight)
+	place(h.subtitle, x+title+gap, y+1, subtitle, controlHeight)
+	place(h.clock, x+title+subtitle+2*gap, y+1, clock, controlHeight)
 }

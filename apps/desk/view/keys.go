@@ -79,7 +79,7 @@ func (v *View) isKeyActive(a action.Action) bool {
 	if _, ok := v.screen.Item(string(a)); ok || string(a) == v.screen.Status.ID || string(a) == v.screen.OpenCard.ID {
 		return true
 	}
-	for _, it := range append(v.screen.Tabs[:len(v.screen.Tabs):len(v.screen.Tabs)], v.screen.Line.Items...) {
+	for _, it := range slices.Concat(v.screen.Tabs, v.screen.Line.Items) {
 		if it.ID == string(a) {
 			return true
 		}
@@ -127,7 +127,8 @@ func (v *View) onKey(e *fyne.KeyEvent) {
 	}
 	v.keyWasUsed = v.Key(e.Name, modifiers())
 	if v.keyWasUsed {
-		if modifiers() == fyne.KeyModifierControl || len(e.Name) > 1 && e.Name[0] == 'F' { // these type nothing
+		isFunctionKey := len(e.Name) > 1 && e.Name[0] == 'F'
+		if modifiers() == fyne.KeyModifierControl || isFunctionKey { // these type nothing
 			v.catchUp()
 		}
 		return
@@ -153,10 +154,11 @@ func (v *View) onRune(r rune) {
 // pageStep is the number of choices that Page Up and Page Down move by.
 const pageStep = 5
 
+var arrowSteps = map[fyne.KeyName]int{fyne.KeyUp: -1, fyne.KeyDown: 1, fyne.KeyPageUp: -pageStep, fyne.KeyPageDown: pageStep}
+
 // onArrow moves the selection while the field has the focus.
 func (v *View) onArrow(key fyne.KeyName) {
-	by := map[fyne.KeyName]int{fyne.KeyUp: -1, fyne.KeyDown: 1, fyne.KeyPageUp: -pageStep, fyne.KeyPageDown: pageStep}[key]
-	if by != 0 {
+	if by := arrowSteps[key]; by != 0 {
 		v.send(flow.SelectionMoved{By: by})
 	}
 }

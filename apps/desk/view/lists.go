@@ -62,13 +62,17 @@ func (l *lists) objects() []fyne.CanvasObject {
 
 func (l *lists) show(s viewmodel.Screen) {
 	if s.Card.IsOpen() { // it shows the choices
-		s.Heading, s.Choices, s.NoChoice, s.Given = phrase.Text{}, nil, phrase.Text{}, viewmodel.Given{}
+		s.Heading = phrase.Text{}
+		s.Choices = nil
+		s.NoChoice = phrase.Text{}
+		s.Given = viewmodel.Given{}
 	}
 	l.tickets.Clicked = l.onRowClicked
 	if s.Emergency { // there are no cards
 		l.tickets.Clicked = nil
 	}
-	isShown, noMatch := s.Name == viewmodel.Working && !showsEvacuation(s) && !l.hasNoRoom, !s.NoChoice.Empty()
+	isShown := s.Name == viewmodel.Working && !showsEvacuation(s) && !l.hasNoRoom
+	noMatch := !s.NoChoice.Empty()
 	showsChoices := noMatch || len(s.Choices) > 0 || s.Given.Number != ""
 	l.hasTitle = !s.Heading.Empty() || len(s.Tabs) == 0 && !showsChoices
 	l.isShown, l.showsChoices = isShown, showsChoices
@@ -77,7 +81,8 @@ func (l *lists) show(s viewmodel.Screen) {
 	setVisible(isShown && l.hasTitle, l.title)
 	setVisible(isShown && len(s.Choices) > 0, l.choices)
 	setVisible(isShown && !showsChoices && len(s.List.Rows) > 0, l.tickets)
-	setVisible(isShown && (noMatch || !showsChoices && len(s.List.Rows) == 0), l.empty)
+	isListEmpty := !showsChoices && len(s.List.Rows) == 0
+	setVisible(isShown && (noMatch || isListEmpty), l.empty)
 	l.issued.show(s)
 	if !isShown {
 		return
@@ -156,7 +161,10 @@ func waitText(s viewmodel.Screen) string {
 	return say(s, s.WaitTitle) + ": " + say(s, s.Wait)
 }
 
-const tabsHeight = 36
+const (
+	tabsHeight        = 36
+	minHeightForLines = 240 // a lower card omits the lines below the tickets
+)
 
 // place gives the tickets the remaining space. A short window, or a question, omits the lines below them.
 func (l *lists) place(x, y, width, height float32) {
@@ -168,7 +176,7 @@ func (l *lists) place(x, y, width, height float32) {
 	bottom, textWidth := y+height-controlGap, width-2*cardPadding
 	for _, line := range []*widgets.Paragraph{l.wait, l.appointment} {
 		itemHeight := line.HeightFor(textWidth)
-		if height < 240 || l.showsChoices {
+		if height < minHeightForLines || l.showsChoices {
 			itemHeight = 0
 		}
 		setVisible(itemHeight > 0, line)

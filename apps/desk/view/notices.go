@@ -96,28 +96,38 @@ func (n *notices) place(x, y, width float32, count int) float32 {
 			setVisible(i < count && n.actions[i][j] != "", b)
 		}
 	}
-	for i, last := 0, 0; i < count; i = last {
-		last = min(i+noticeColumns, count)
-		if n.actions[i][1] != "" || n.actions[last-1][1] != "" || n.isLowerStacked(i, last-1, width) { // two buttons need the whole row
-			last = i + 1
+	for first := 0; first < count; {
+		last := min(first+noticeColumns, count) - 1
+		if n.hasTwoButtons(first) || n.hasTwoButtons(last) || n.isLowerStacked(first, last, width) {
+			last = first // it takes the whole row
 		}
-		each := (width - gap*float32(last-i-1)) / float32(last-i)
-		itemHeight := float32(controlHeight)
-		for j := i; j < last; j++ {
-			itemHeight = max(itemHeight, n.bands[j].HeightFor(each-n.buttonsWidth(j)))
-		}
-		for j := i; j < last; j++ {
-			at := x + float32(j-i)*(each+gap)
-			place(n.bands[j], at, y, each-n.buttonsWidth(j), itemHeight)
-			at += each - n.buttonsWidth(j)
-			for _, b := range n.buttons[j] {
-				place(b, at+gap, y+(itemHeight-controlHeight)/2, widthWithGap(b)-gap, controlHeight)
-				at += widthWithGap(b)
-			}
-		}
-		y += itemHeight + controlGap
+		height := n.placeRow(first, last, x, y, width)
+		y += height + controlGap
+		first = last + 1
 	}
 	return y
+}
+
+func (n *notices) hasTwoButtons(i int) bool { return n.actions[i][1] != "" }
+
+// placeRow puts the bands from first to last side by side, each before its buttons, and returns their height.
+func (n *notices) placeRow(first, last int, x, y, width float32) float32 {
+	columns := last - first + 1
+	each := (width - gap*float32(columns-1)) / float32(columns)
+	height := float32(controlHeight)
+	for i := first; i <= last; i++ {
+		height = max(height, n.bands[i].HeightFor(each-n.buttonsWidth(i)))
+	}
+	for i := first; i <= last; i++ {
+		at := x + float32(i-first)*(each+gap)
+		place(n.bands[i], at, y, each-n.buttonsWidth(i), height)
+		at += each - n.buttonsWidth(i)
+		for _, b := range n.buttons[i] {
+			place(b, at+gap, y+(height-controlHeight)/2, widthWithGap(b)-gap, controlHeight)
+			at += widthWithGap(b)
+		}
+	}
+	return height
 }
 
 // isLowerStacked reports whether two bands take less height in a row each, as a long one with a button does.

@@ -26,9 +26,11 @@ func newPad(v *View) *pad {
 		act := func() { v.send(flow.KeyTyped{Rune: r}) }
 		switch r {
 		case '<':
-			view, act = widgets.ButtonView{Icon: widgets.IconArrowLeft, Size: padTextSize}, v.keyHandler(action.Erase)
+			view = widgets.ButtonView{Icon: widgets.IconArrowLeft, Size: padTextSize}
+			act = v.keyHandler(action.Erase)
 		case '>':
-			view, act = widgets.ButtonView{Icon: widgets.IconCheck, Size: padTextSize}, v.clickHandler(action.SignIn)
+			view = widgets.ButtonView{Icon: widgets.IconCheck, Size: padTextSize}
+			act = v.clickHandler(action.SignIn)
 		}
 		p.keys[i] = widgets.NewButton(view, act)
 	}

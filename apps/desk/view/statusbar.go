@@ -145,7 +145,8 @@ func (l *statusBar) placeFoot(x, y, width, height float32) bool {
 		place(l.undo, x+width-undo, y+(height-controlHeight)/2, undo, controlHeight)
 		width -= undo + gap
 	}
-	if l.hasQuestion || l.band.Visible() && width < minFieldWidth || l.heightFor(width, height) > height {
+	isTooNarrow := l.band.Visible() && width < minFieldWidth
+	if l.hasQuestion || isTooNarrow || l.heightFor(width, height) > height {
 		return false
 	}
 	l.place(x, y, width, height)
@@ -163,7 +164,12 @@ func (l *statusBar) questionHeight(width float32) float32 {
 // fitsBeside reports whether the answers fit next to the question.
 func (l *statusBar) fitsBeside(width float32) bool {
 	rest := l.remainingWidth(width)
-	return l.questionFits(rest) || !l.hasField && rest >= 260 && l.question.HeightFor(rest) < 50
+	if l.questionFits(rest) {
+		return true
+	}
+	// A question without a field may also wrap, within these bounds.
+	const minWidth, maxHeight = 260, 50
+	return !l.hasField && rest >= minWidth && l.question.HeightFor(rest) < maxHeight
 }
 
 // remainingWidth returns the width left in a row after the answers.

@@ -51,7 +51,8 @@ func (p *strip) show(s viewmodel.Screen) {
 // place puts the button at the left, where it stays when a card opens or closes.
 func (p *strip) place(x, y, width float32) {
 	const minStepWidth, numberWidth = 200, 80
-	end, step := x+width, min(max(minStepWidth, p.step.MinSize().Width), width-numberWidth-2*gap)
+	end := x + width
+	step := min(max(minStepWidth, p.step.MinSize().Width), width-numberWidth-2*gap)
 	place(p.step, x, y, step, stripHeight)
 	x += step + gap
 	if p.number.Visible() {

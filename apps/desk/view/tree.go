@@ -58,7 +58,9 @@ func keepFocusOnPassword(root *reader.Node) {
 		return
 	}
 	standIn := *focus
-	standIn.Key, standIn.Role, standIn.Children = "pin "+focus.Key, reader.Password, nil
+	standIn.Key = "pin " + focus.Key
+	standIn.Role = reader.Password
+	standIn.Children = nil
 	root.Children = append(root.Children, standIn)
 }
 
@@ -77,7 +79,8 @@ func (v *View) knownNodes() map[fyne.CanvasObject]reader.Node {
 			tickets = tab.Label
 		}
 	}
-	erase, submit := pad.keys[strings.Index(padKeys, "<")], pad.keys[strings.Index(padKeys, ">")]
+	erase := pad.keys[strings.Index(padKeys, "<")]
+	submit := pad.keys[strings.Index(padKeys, ">")]
 	return map[fyne.CanvasObject]reader.Node{
 		v.card.holder:      v.card.node(),
 		v.diary.holder:     v.diary.node(),

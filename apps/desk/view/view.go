@@ -119,12 +119,15 @@ func (v *View) Show(s viewmodel.Screen) {
 	if hasNewTheme {
 		v.root.Refresh()
 	}
-	v.keepFocus(before.Name != s.Name || stageOf(before) != stageOf(s) || !v.hasShown)
+	isNewScreen := before.Name != s.Name || stageOf(before) != stageOf(s) || !v.hasShown
+	v.keepFocus(isNewScreen)
 	v.followPage(before)
 	v.followPIN(before)
 	v.leaveListOnCall(before)
 	v.keepKeyboard()
-	v.hasShown, v.isShowing, v.card.typedAhead = true, false, false
+	v.hasShown = true
+	v.isShowing = false
+	v.card.typedAhead = false
 	v.diary.reportFocus()
 	v.card.reportFocus()
 }

@@ -39,13 +39,15 @@ type Bar struct {
 func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
 	b := &Bar{grip: newGrip(mover, func() { send(flow.Touched{}) }), background: canvas.NewRectangle(nil), plate: canvas.NewRectangle(nil)}
 	b.plate.CornerRadius = 6
-	b.number, b.sign = widgets.NewParagraph("", widgets.TextStyle{}), widgets.NewIconImage(widgets.IconWarning, widgets.Ink)
+	b.number = widgets.NewParagraph("", widgets.TextStyle{})
+	b.sign = widgets.NewIconImage(widgets.IconWarning, widgets.Ink)
 	b.words = widgets.NewParagraph("", widgets.TextStyle{})
 	b.waiting = widgets.NewParagraph("", widgets.TextStyle{Size: textSize, Colour: widgets.Ink, Lines: 1, Middle: true})
 	button := func(item func() screen.Item) *widgets.Button {
 		return widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.Acted{Action: action.Action(item().ID), Clicked: true, OnBar: true}) })
 	}
-	b.step, b.help = button(func() screen.Item { return b.screen.Step }), button(func() screen.Item { return b.screen.Help })
+	b.step = button(func() screen.Item { return b.screen.Step })
+	b.help = button(func() screen.Item { return b.screen.Help })
 	b.more = widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.TrayToggled{}) })
 	all := []fyne.CanvasObject{b.background, b.grip, b.plate, b.number, b.sign, b.words, b.waiting, b.step, b.more, b.help}
 	for i := range b.tray {
@@ -103,7 +105,8 @@ func (b *Bar) Show(s viewmodel.BarScreen) {
 	b.waiting.Set(i18n.Say(s.Lang, s.Waiting))
 	b.showButtons(s)
 	if p != b.colours {
-		b.colours, b.root.Objects = p, []fyne.CanvasObject{widgets.NewThemedArea(p, b.content)}
+		b.colours = p
+		b.root.Objects = []fyne.CanvasObject{widgets.NewThemedArea(p, b.content)}
 	}
 	b.arrange(b.root.Size())
 	b.root.Refresh()
@@ -171,7 +174,8 @@ func paletteFor(s viewmodel.BarScreen) widgets.Palette {
 	if s.Contrast {
 		p = widgets.Contrast
 	}
-	p[widgets.Action], p[widgets.Pressed] = p[widgets.Ink], widgets.Day[widgets.Wash]
+	p[widgets.Action] = p[widgets.Ink]
+	p[widgets.Pressed] = widgets.Day[widgets.Wash]
 	switch {
 	case s.Weight == viewmodel.Alarm:
 		p[widgets.Ground], p[widgets.Line] = widgets.Day[widgets.Alert], p[widgets.Ink]

@@ -70,7 +70,9 @@ func (d Drawing) describe(key string, o fyne.CanvasObject) reader.Node {
 		describeButton(&n, o)
 	case field:
 		text := o.Focus().(entry)
-		n.Role, n.Caret, n.SetValue = reader.Field, text.CursorTextOffset(), text.ReplaceText
+		n.Role = reader.Field
+		n.Caret = text.CursorTextOffset()
+		n.SetValue = text.ReplaceText
 		d.addFocus(&n, o.Focus())
 	case *widgets.QueueList:
 		d.describeList(&n, o)
@@ -105,9 +107,13 @@ func (d Drawing) describeList(n *reader.Node, list *widgets.QueueList) {
 	rows := list.Rows()
 	hasTicks := slices.ContainsFunc(rows, func(r widgets.ShownRow) bool { return r.Aim })
 	for _, row := range rows {
+		isSelected := row.On
+		if hasTicks { // On is then the tick
+			isSelected = row.Aim
+		}
 		item := reader.Node{
 			Key: n.Key + " " + row.ID, Role: reader.ListItem, Name: row.Spoken,
-			States: reader.Focusable | reader.Disabled.If(row.Off) | reader.Selected.If(row.Aim || row.On && !hasTicks),
+			States: reader.Focusable | reader.Disabled.If(row.Off) | reader.Selected.If(isSelected),
 		}
 		if hasTicks {
 			item.Role, item.States = reader.CheckBox, item.States|reader.Checked.If(row.On)
