@@ -81,5 +81,6 @@ func IsDisplayed(a public.Answer, allRest bool) bool {
 		return true
 	}
 	isFree := a.Staffed && a.Status == public.Open && a.Wait.From == 0
-	return !isFree && !a.Unattended() && a.Status != public.Closed && !allRest && !a.BeforeOpening
+	isAtRest := a.Unattended() || a.Status == public.Closed || allRest || a.BeforeOpening
+	return !isFree && !isAtRest
 }

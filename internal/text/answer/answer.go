@@ -53,6 +53,7 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 	return phrase.T("answer.nobody_serves")
 }
 
+// wholeLineKeys gives, for a text that is part of a line, the one that stands as a line of its own.
 var wholeLineKeys = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
 	"answer.midday": "answer.whole.midday", "answer.ask": "answer.whole.ask", "answer.running_late": "answer.whole.running_late",
@@ -95,7 +96,8 @@ func Printed(a public.Answer, lang string, zone *time.Location) []phrase.Text {
 	if a.Staffed || a.Back != 0 { // it names a time
 		pause = WholePause(a, zone)
 	}
-	if a.Early || a.Delayed || a.Wait.Known && !a.Wait.AtOnce() {
+	hasToWait := a.Wait.Known && !a.Wait.AtOnce()
+	if a.Early || a.Delayed || hasToWait {
 		wait = outlook(a, lang)
 	}
 	return nonEmpty(pause, wait, risk(a.Risk))
@@ -133,10 +135,11 @@ func risk(r public.Risk) phrase.Text {
 // Refusal says why no new ticket can be taken: "dziś bez nowych biletów". Where nobody serves, that is the
 // reason, and not the time.
 func Refusal(a public.Answer, zone *time.Location) phrase.Text {
+	resumesAfterBreak := a.Status == public.Paused && a.Break && a.Back == a.From
 	switch {
 	case a.IsPausedWithoutEnd():
 		return phrase.T("answer.paused")
-	case a.Status == public.TooLate && a.Unattended(), a.Status == public.Paused && a.Break && a.Back == a.From:
+	case a.Status == public.TooLate && a.Unattended(), resumesAfterBreak:
 		return Pause(a, zone)
 	case a.Status == public.TooLate && a.PriorityOnly:
 		return phrase.T("answer.priority_only")

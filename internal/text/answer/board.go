@@ -26,8 +26,10 @@ var roomNumber = regexp.MustCompile(`^\pL?\d[\pL\d./]{0,3}$`)
 // DirectionsTo divides a call. byRoom is public.CallsByRoom.
 func DirectionsTo(c public.Call, byRoom bool, lang string) (d Directions) {
 	d.Floor = join(lang, ", ", phrase.Words(c.Address), Location("", c.Floor, lang))
-	if c.Room == "" || !byRoom && !c.OwnRoom {
-		d.Sign, d.Detail = Sign(c.Desk, ""), i18n.Room(c.Room)
+	leadsToDesk := !byRoom && !c.OwnRoom
+	if c.Room == "" || leadsToDesk {
+		d.Sign = Sign(c.Desk, "")
+		d.Detail = i18n.Room(c.Room)
 		if !byRoom {
 			d.Figure = strconv.Itoa(c.Desk)
 		}
@@ -81,9 +83,11 @@ func Order(h public.Hall) phrase.Text {
 // Row divides Displayed into the wait, which has a column, and the notes that go below the queue's name. It adds
 // the reason for a stop.
 func Row(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, notes []phrase.Text) {
-	notes, wait = Displayed(a, lang, zone), phrase.BriefWithin(cmp.Or(a.Wait, a.Last).To)
+	notes = Displayed(a, lang, zone)
+	wait = phrase.BriefWithin(cmp.Or(a.Wait, a.Last).To)
 	if stop := stopLines(a, lang, zone); stop != nil {
-		if refusal := Refusal(a, zone); slices.ContainsFunc(notes, func(t phrase.Text) bool { return t.Key == refusal.Key }) {
+		refusal := Refusal(a, zone)
+		if slices.ContainsFunc(notes, func(t phrase.Text) bool { return t.Key == refusal.Key }) {
 			stop = stop[1:] // the row speaks of new tickets already
 		}
 		notes = append(notes, stop...)

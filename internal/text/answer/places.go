@@ -48,8 +48,9 @@ func Sign(number int, ownRoom string) phrase.Text {
 // may say the room already, so the room is added only where the paper does not say the way.
 func Spoken(c public.Call, own plan.Names, lang string) phrase.Text {
 	name := own.In(lang)
+	isUntranslated := lang != own.LangIn("") && name == own.Main()
 	switch {
-	case name == "" || lang != own.LangIn("") && name == own.Main(): // a voice reads only its own language
+	case name == "" || isUntranslated: // a voice reads only its own language
 		return Destination(c, lang)
 	case c.Moved: // the name may be that of the usual room
 		return Destination(c, lang)
@@ -77,7 +78,9 @@ func Places(places []public.Place, lang string) []phrase.Text {
 	list := make([]phrase.Text, len(places))
 	for i, p := range places {
 		floor := i18n.Floor(lang, p.Floor.In(lang))
-		if signed := " (" + p.Floor.Main() + ")"; p.Floor.In(lang) != p.Floor.Main() && !strings.Contains(floor, signed) {
+		signed := " (" + p.Floor.Main() + ")"
+		isTranslated := p.Floor.In(lang) != p.Floor.Main()
+		if isTranslated && !strings.Contains(floor, signed) {
 			floor += signed // as on the signs: some languages number floors differently
 		}
 		list[i] = join(lang, ", ", i18n.Room(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)), phrase.Words(p.Address))

@@ -99,7 +99,8 @@ func advised(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 
 // ahead is Ahead, unless "we will call you shortly" says it all.
 func ahead(a public.Answer, zone *time.Location) phrase.Text {
-	if a.People == 0 && a.Booked == 0 && a.Wait.Known && a.Wait.AtOnce() {
+	isCalledAtOnce := a.Wait.Known && a.Wait.AtOnce()
+	if a.People == 0 && a.Booked == 0 && isCalledAtOnce {
 		return phrase.Text{}
 	}
 	return Ahead(a, zone)
@@ -132,7 +133,8 @@ func parked(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	}
 	switch {
 	case t.ReturnTo != 0:
-		lines = nonEmpty(comeBack(public.Call{Desk: t.ReturnTo, Room: t.ReturnRoom, OwnRoom: t.ReturnRoom != ""}, lang), lines[0])
+		back := public.Call{Desk: t.ReturnTo, Room: t.ReturnRoom, OwnRoom: t.ReturnRoom != ""}
+		lines = nonEmpty(comeBack(back, lang), lines[0])
 	case t.MayReportBack:
 		lines = append(lines, phrase.T("standing.report"))
 	case t.Resumes == 0 || t.Risk != "":

@@ -10,7 +10,8 @@ import (
 // TellsStop reports whether those who wait are told of a stop. It no longer matters once nobody will call today.
 func TellsStop(a public.Answer) bool {
 	isOver := a.Advice.Cause == public.Absence || a.Advice.Cause == public.ClerkLeft || a.Risk == public.NotToday
-	return a.Stop.IsNews() && (a.People > 0 || a.Status == "") && !isOver
+	somebodyWaits := a.People > 0 || a.Status == "" // the answer for a ticket has no status
+	return a.Stop.IsNews() && somebodyWaits && !isOver
 }
 
 // Stopped says what a stop is about: "Nowe bilety są wstrzymane do 11:00". It goes before the Reason, which staff may

@@ -134,6 +134,7 @@ func resolveRange(a, b partialDate, from calendar.Date) (first, last calendar.Da
 			a.year--
 		}
 	}
+	// A range that has begun is the present one: on 4 January, "24.12-6.01" began last year.
 	if began, known := a.resolve(startOfPastYear(from)); known && !from.IsZero() {
 		last, ok = b.resolve(began)
 		if ok && isPresent(began, last, from) {
@@ -145,25 +146,26 @@ func resolveRange(a, b partialDate, from calendar.Date) (first, last calendar.Da
 		return first, last, false
 	}
 	last, ok = b.resolve(first)
-	return first, last, ok && !last.Before(first) && (a.year != 0 || !looksSwapped(first, last))
+	isSwapped := a.year == 0 && looksSwapped(first, last)
+	return first, last, ok && !last.Before(first) && !isSwapped
 }
 
 // maxLeapGap is the maximum number of years between two leap days.
 const maxLeapGap = 8
 
 // resolve resolves w to a date. Without a year, that is its first occurrence on or after from.
-func (w partialDate) resolve(resolve calendar.Date) (calendar.Date, bool) {
+func (w partialDate) resolve(from calendar.Date) (calendar.Date, bool) {
 	first, last := w.year, w.year
 	if w.year == 0 {
-		if resolve.IsZero() {
+		if from.IsZero() {
 			return calendar.Date{}, false
 		}
-		first, last = resolve.Year, resolve.Year+maxLeapGap
+		first, last = from.Year, from.Year+maxLeapGap
 	}
 	for year := first; year <= last; year++ {
 		d := calendar.Date{Year: year, Month: time.Month(w.month), Day: w.day}
 		exists := d.AddDays(0) == d // the 30th of February becomes another day
-		if exists && (w.year != 0 || !d.Before(resolve)) {
+		if exists && (w.year != 0 || !d.Before(from)) {
 			return d, w.weekday == "" || isWeekday(w.weekday, d.Weekday())
 		}
 	}
@@ -191,12 +193,13 @@ func readPartialDate(text string) (w partialDate, ok bool) {
 	if !ok || listOfDays.MatchString(text) || !isOneDate(text, len(numbers)) {
 		return w, false
 	}
-	if len(numbers) == 3 && len(numbers[0]) == 4 {
+	if len(numbers) == 3 && len(numbers[0]) == 4 { // "2026-12-24"
 		slices.Reverse(numbers)
 	}
 	for i, to := range []*int{&w.day, &w.month, &w.year}[:len(numbers)] {
 		*to, _ = strconv.Atoi(numbers[i])
-		if i < 2 && (len(numbers[i]) > 2 || *to == 0) {
+		isDayOrMonth := i < 2
+		if isDayOrMonth && (len(numbers[i]) > 2 || *to == 0) {
 			return w, false
 		}
 	}

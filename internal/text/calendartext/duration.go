@@ -34,16 +34,14 @@ func ReadDuration(text string) (Duration, bool) {
 	if found == nil {
 		return Duration{}, false
 	}
-	count := strings.NewReplacer(" ", "", "'", "", "’", "", "ʼ", "").Replace(found[2])
-	n, err := strconv.Atoi(count)
-	if err != nil {
-		n = 1 + slices.IndexFunc(countWords, func(words string) bool { return count == "" || slices.Contains(strings.Fields(words), count) })
-	}
-	d := Duration{FromToday: found[1] != ""}
+	fromToday, count, dayWord, weekWord := found[1], found[2], found[3], found[4]
+	count = strings.NewReplacer(" ", "", "'", "", "’", "", "ʼ", "").Replace(count)
+	n := countOf(count)
+	d := Duration{FromToday: fromToday != ""}
 	switch {
-	case found[3] != "":
+	case dayWord != "":
 		d.days = n
-	case found[4] != "":
+	case weekWord != "":
 		d.weeks = n
 	default:
 		d.months = n
@@ -51,8 +49,21 @@ func ReadDuration(text string) (Duration, bool) {
 	return d, n > 0
 }
 
+// countOf reads a count in digits or as a word. It is one where none is given, as in "za tydzień", and zero for any
+// other word.
+func countOf(word string) int {
+	if word == "" {
+		return 1
+	}
+	if n, err := strconv.Atoi(word); err == nil {
+		return n
+	}
+	return 1 + slices.IndexFunc(countWords, func(words string) bool { return slices.Contains(strings.Fields(words), word) })
+}
+
 // After returns the date that long after another. A month after 31 January is the last of February.
 func (d Duration) After(from calendar.Date) calendar.Date {
+	// Day 0 of a month is the last day of the month before.
 	end := calendar.DateOf(time.Date(from.Year, from.Month+time.Month(d.months)+1, 0, 0, 0, 0, 0, time.UTC), time.UTC)
 	end.Day = min(end.Day, from.Day)
 	return end.AddDays(d.days + 7*d.weeks)

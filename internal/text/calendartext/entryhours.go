@@ -26,9 +26,10 @@ func ReadEntryHours(text string) (EntryHours, bool) {
 	if week, ok := ReadWeek(plainDates(text, calendar.Date{}), calendar.Week{}); ok {
 		return EntryHours{Week: week}, week != calendar.Week{}
 	}
-	if found := closedDays.FindStringSubmatch(text); found != nil {
-		h, _ := ReadEntryHours(found[1])
-		closed, ok := ReadWeek(found[2]+" 0-24", calendar.Week{})
+	if found := closedDays.FindStringSubmatch(text); found != nil { // "pn-sb 8-16, w środy nieczynne"
+		hoursText, closedText := found[1], found[2]
+		h, _ := ReadEntryHours(hoursText)
+		closed, ok := ReadWeek(closedText+" 0-24", calendar.Week{})
 		for day := range closed {
 			h.Week[day] = h.Week[day].Outside(closed[day])
 		}
@@ -77,9 +78,11 @@ func WriteEntryHours(h EntryHours, lang string) string {
 	case h.Hours.Valid():
 		return Hours(h.Hours)
 	}
+	// Days in a row that have the same hours are written as one run: "wt–pt 8:00–16:00".
 	var runs []string
 	for first, last := 0, 0; first < len(fromMonday); first = last + 1 {
-		hours, days := h.Week[fromMonday[first]], words.short[fromMonday[first]]
+		hours := h.Week[fromMonday[first]]
+		days := words.short[fromMonday[first]]
 		for last = first; last+1 < len(fromMonday) && h.Week[fromMonday[last+1]] == hours; {
 			last++
 		}

@@ -55,6 +55,7 @@ func plainDays(text string, today calendar.Date) string {
 		}
 		text = name.ReplaceAllString(text, "${1}"+date+"$2")
 	}
+	// Each wording of an end is worked out once, since a pasted text may repeat it many times.
 	ends := map[string]string{}
 	return endOf.ReplaceAllStringFunc(text, func(words string) string {
 		if ends[words] == "" {
@@ -67,16 +68,18 @@ func plainDays(text string, today calendar.Date) string {
 
 // plainEnd rewrites words such as "końca marca" as a date. The text before them may name the day to count from.
 func plainEnd(before, words string, today calendar.Date) string {
-	found, from := endOf.FindStringSubmatch(words), today
-	if found[3] != "" {
-		from = newYearOf(found[3])
+	found := endOf.FindStringSubmatch(words)
+	left, unit, year, right := found[1], found[2], found[3], found[4]
+	from := today
+	if year != "" {
+		from = newYearOf(year)
 	} else if !exceedsPeriod(before) {
 		if start, ok := ReadPeriod(before, today); ok && today.Before(start.From.Date) {
 			from = start.From.Date
 		}
 	}
-	if last := lastDayOf(found[2], from); !last.IsZero() {
-		return found[1] + Date(last) + found[4]
+	if last := lastDayOf(unit, from); !last.IsZero() {
+		return left + Date(last) + right
 	}
 	return words
 }
@@ -87,12 +90,15 @@ func plainMonths(text string, today calendar.Date) string {
 	if found == nil || monthIn(found[1]) == 0 {
 		return text
 	}
-	first := lastDayOf(found[1], today)
-	last := lastDayOf(cmp.Or(found[2], found[1]), first)
-	if last != first && last.AddDays(-last.Day) != first {
+	firstMonth, secondMonth := found[1], cmp.Or(found[2], found[1])
+	endOfFirst := lastDayOf(firstMonth, today)
+	last := lastDayOf(secondMonth, endOfFirst)
+	areNeighbours := last.AddDays(-last.Day) == endOfFirst
+	if last != endOfFirst && !areNeighbours {
 		return text
 	}
-	return Date(first.AddDays(1-first.Day)) + "-" + Date(last)
+	first := endOfFirst.AddDays(1 - endOfFirst.Day)
+	return Date(first) + "-" + Date(last)
 }
 
 // plainMonthRange rewrites "od kwietnia do października" with dates. Without a year, it is the first such season that
@@ -137,9 +143,11 @@ func readRestated(text string, today calendar.Date) (When, bool) {
 	// A remark is read anew for each day that it may be about. Remarks mostly come in the order of their days, so
 	// each search begins where the last one ended. The spare bytes are for those that do not.
 	const spareBytes = 8000
-	bytesLeft, at := 2*len(text)+spareBytes, 0
+	bytesLeft := 2*len(text) + spareBytes
+	at := 0
 	for _, found := range restated.FindAllStringSubmatch(text, -1) {
 		again := besideHoliday.ReplaceAllString(found[1]+found[2], "")
+		// With hours added, ReadWeek says which weekdays the remark names.
 		week, _ := ReadWeek(again+" 0-24", calendar.Week{})
 		if slices.ContainsFunc(ends, func(end calendar.Date) bool { return week[end.Weekday()].Valid() }) {
 			continue
@@ -201,36 +209,42 @@ func readWeekWithOthers(text string) (week calendar.Week, ok bool) {
 	var parts []string
 	from := 0
 	for _, at := range butOn.FindAllStringSubmatchIndex(text, -1) {
-		word, _, _ := strings.Cut(text[at[6]:], " ")
+		endOfHours, startOfWord := at[3], at[6]
+		word, _, _ := strings.Cut(text[startOfWord:], " ")
 		if _, isDay := weekdayOf(strings.Trim(word, ".,:")); isDay {
-			parts, from = append(parts, text[from:at[3]]), at[6]
+			parts = append(parts, text[from:endOfHours])
+			from = startOfWord
 		}
 	}
 	if parts == nil {
 		return week, false
 	}
 	day := calendar.AllDay()
-	week, ok = ReadWeek(parts[0], calendar.Week{{}, day, day, day, day, day, {}})
+	mondayToFriday := calendar.Week{{}, day, day, day, day, day, {}}
+	week, ok = ReadWeek(parts[0], mondayToFriday)
 	usual := week
 	for _, part := range append(parts[1:], text[from:]) {
 		found := daysThenEnd.FindStringSubmatch(part)
 		if found == nil {
 			return week, false
 		}
-		named, hasDays := ReadWeek(strings.ReplaceAll(found[1], " we ", " ")+" 0-24", calendar.Week{})
-		hours, hasHours := readDayHours(found[2])
+		daysText, hoursText := found[1], found[2]
+		named, hasDays := ReadWeek(strings.ReplaceAll(daysText, " we ", " ")+" 0-24", calendar.Week{})
+		hours, hasHours := readDayHours(hoursText)
 		ok = ok && hasDays && hasHours
-		isSome := false // otherwise it would only name the same days twice
+		leavesOthers := false // otherwise it would only name the same days twice
 		for d, before := range usual {
 			if !named[d].Valid() {
-				isSome = isSome || before.Valid()
+				leavesOthers = leavesOthers || before.Valid()
 				continue
 			}
 			ends := calendar.Span{From: cmp.Or(hours.Opens, before.From), To: cmp.Or(hours.Closes, before.To)}.Without(before.Break)
-			ok = ok && week[d] == before && (hours.Hours.Valid() || before.Valid() && ends.Valid())
+			isNamedOnce := week[d] == before
+			movesOneEnd := before.Valid() && ends.Valid()
+			ok = ok && isNamedOnce && (hours.Hours.Valid() || movesOneEnd)
 			week[d] = cmp.Or(hours.Hours, ends)
 		}
-		ok = ok && isSome
+		ok = ok && leavesOthers
 	}
 	return week, ok
 }

@@ -40,22 +40,29 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 	if exceedsPeriod(text) {
 		return p, false
 	}
-	further, daily := furtherNotice.MatchString(text), everyDay.MatchString(text)
-	text = plainDates(everyDay.ReplaceAllString(furtherNotice.ReplaceAllString(text, " "), " "), today)
+	further := furtherNotice.MatchString(text)
+	daily := everyDay.MatchString(text)
+	text = furtherNotice.ReplaceAllString(text, " ")
+	text = everyDay.ReplaceAllString(text, " ")
+	text = plainDates(text, today)
 	if text == "" {
 		return Period{Open: true, FurtherNotice: true}, further && !daily
 	}
 	read := func(daysBack int) (Period, bool) {
 		return reader{today: today, earliest: today.AddDays(-daysBack)}.period(text, further, daily)
 	}
+	// Dates without a year are first looked for from today on. If that fails, or lands nearly a year ahead, they are
+	// looked for again from some days back: on 28 December, "27.12" is yesterday.
 	p, ok = read(0)
-	daysBack, first := recentDays, p.From.Date
+	daysBack := recentDays
+	first := p.From.Date
 	if p.Open {
 		daysBack = maxDays / 2
 	} else if first.IsZero() {
 		first = p.Until.Date
 	}
-	if !ok || today.AddDays(maxDays-2-daysBack).Before(first) {
+	isNearlyAYearAhead := today.AddDays(maxDays - 2 - daysBack).Before(first)
+	if !ok || isNearlyAYearAhead {
 		p, ok = read(daysBack)
 	}
 	p.FurtherNotice = further
@@ -63,6 +70,7 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 }
 
 // period tries days that are followed by the hours of each, and then one continuous time.
+// further and daily say that the text had "do odwołania" and "codziennie".
 func (r reader) period(text string, further, daily bool) (Period, bool) {
 	for _, i := range hourSplits(text, readDaily) {
 		hours, _ := readDaily(text[i:])
@@ -73,14 +81,14 @@ func (r reader) period(text string, further, daily bool) (Period, bool) {
 		}
 		single := hours.From == hours.To
 		switch {
-		case daily:
+		case daily: // "codziennie" leaves no doubt
 		case single && (p.Open || p.From.Date.IsZero()): // the time of that one day
 			continue
 		case p.Open && !further && r.isEndOfPeriod(text[i:]):
 			continue
-		case single && !sharesMonth(text[:i]): // each day's hour, or the last day's?
+		case single && !sharesMonth(text[:i]): // in "30.12-2.01, godz. 18" it may be each day's hour, or the last day's
 			return p, false
-		case hours.To < hours.From && p.From.Date.AddDays(1) == p.Until.Date: // one night, or two?
+		case hours.To < hours.From && p.From.Date.AddDays(1) == p.Until.Date: // "4-5.01 22-6" may be one night or two
 			return p, false
 		}
 		p.Daily = &hours
@@ -96,7 +104,10 @@ func readDaily(text string) (d Daily, ok bool) {
 	var times []calendar.TimeOfDay
 	for _, end := range ends {
 		parts := fieldsOf(end)
-		if len(parts) != 1 || len(parts[0]) == 4 && len(ends) == 1 && !strings.ContainsAny(parts[0], ":.") { // a year
+		if len(parts) != 1 {
+			return d, false
+		}
+		if len(ends) == 1 && looksLikeYear(parts[0]) {
 			return d, false
 		}
 		t, ok := readClock(parts[0])
@@ -109,7 +120,8 @@ func readDaily(text string) (d Daily, ok bool) {
 	if len(times) == 2 && d.To == 0 {
 		d.To = wholeDay
 	}
-	return d, d.From < wholeDay && (len(times) == 1 || len(times) == 2 && d.From != d.To)
+	isRange := len(times) == 2 && d.From != d.To
+	return d, d.From < wholeDay && (len(times) == 1 || isRange)
 }
 
 const wholeDay = 24 * 60
@@ -156,7 +168,9 @@ func sharesMonth(text string) bool {
 // continuous reads a moment, or all the time between two.
 func (r reader) continuous(text string, further bool) (Period, bool) {
 	parts := strings.Fields(text)
-	open, closed := further || len(parts) > 0 && fromWords[parts[0]], hasWord(text, toWords)
+	beginsWithFrom := len(parts) > 0 && fromWords[parts[0]]
+	open := further || beginsWithFrom
+	closed := hasWord(text, toWords)
 	text = withDashes(text)
 	if at, ok := r.moment(text); ok && !closed {
 		return Period{From: at, Open: open}, true
@@ -167,10 +181,12 @@ func (r reader) continuous(text string, further bool) (Period, bool) {
 			until, ok := r.moment(b)
 			return Period{Until: until}, ok
 		}
+		// The second end may be a time, as in "jutro 8-14", or a day, as in "4-15 stycznia". "14.10" can be either.
 		hours, inHours := r.hoursOfDay(a, b)
 		days, inDays := r.twoMoments(a, b)
+		prefersHours := strings.Contains(b, ":") || days.From.Timed && looksLikeTime(a, b)
 		switch {
-		case inHours && strings.Contains(b, ":"), inHours && (!inDays || days.From.Timed && looksLikeTime(a, b)):
+		case inHours && (prefersHours || !inDays):
 			return hours, true
 		case inDays:
 			return days, true
@@ -194,39 +210,66 @@ func (r reader) hoursOfDay(a, b string) (Period, bool) {
 	if until.Time <= from.Time {
 		until.Date = until.Date.AddDays(1)
 	}
-	return Period{From: from, Until: until}, begins && ends && until.Timed && (from.Timed || strings.Contains(b, ":") || hasWord(b, hourWords))
+	isSurelyTime := from.Timed || strings.Contains(b, ":") || hasWord(b, hourWords)
+	return Period{From: from, Until: until}, begins && ends && until.Timed && isSurelyTime
 }
 
 // twoMoments reads two moments, of which the first may leave its month and year to the second.
 func (r reader) twoMoments(a, b string) (p Period, ok bool) {
-	today := r.today
-	if before, end, _ := strings.Cut(b, "-"); strings.TrimSpace(before) != "" && end != "" { // "8.01 do godz. 15"
-		if t, timed := readDaily(end); timed && t.From == t.To && (hasWord(end, hourWords) || strings.Contains(end, ":")) && strings.HasSuffix(before, " ") {
-			b = before + end
-		}
-	}
+	b = withEndTimeJoined(b)
 	p.Until, ok = r.moment(b)
 	if !ok || p.Until.Timed && len(fieldsOf(b)) == 1 { // a time alone is on the first day
 		return p, false
 	}
-	if w, written := readPartialDate(strings.Join(fieldsOf(a), " ")); written && w.month == 0 {
+	if w, written := readPartialDate(strings.Join(fieldsOf(a), " ")); written && w.month == 0 { // the 4 of "4-15 stycznia"
 		w.month, w.year = int(p.Until.Date.Month), p.Until.Date.Year
-		p.From.Date, ok = w.resolve(today)
+		p.From.Date, ok = w.resolve(r.today)
 		return p, ok && p.isOrdered()
 	}
-	next, named := r.moment(a)
-	if nextWeek, _ := readerFrom(today.AddDays(7)).moment(a); named && nextWeek.Date == next.Date.AddDays(7) { // "jutro", "piątek"
-		p.From = next
-	} else if p.From, ok = readerFrom(p.Until.Date.AddDays(2 - maxDays)).moment(a); !ok ||
-		p.From != next && p.From.Date.Before(today.AddDays(-maxDays/2)) && !isPresent(p.From.Date, p.Until.Date, today) {
-		return p, false // more likely the ends are swapped
+	p.From, ok = r.beginning(a, p.Until.Date)
+	if !ok {
+		return p, false
 	}
-	if _, fromToday := daysAhead[fieldsOf(b)[0]]; !p.isOrdered() && !fromToday {
+	// In "od piątku do wtorku", the end is the Tuesday after that Friday. "Jutro" cannot move in that way.
+	_, isFixed := daysAhead[fieldsOf(b)[0]]
+	if !p.isOrdered() && !isFixed {
 		p.Until, ok = readerFrom(p.From.Date).moment(b)
 	}
 	return p, ok && p.isOrdered()
 }
 
+// withEndTimeJoined drops the hyphen that withDashes has made of the second "do" in "od 4.01 do 8.01 do godz. 15".
+func withEndTimeJoined(end string) string {
+	day, clock, _ := strings.Cut(end, "-")
+	if strings.TrimSpace(day) == "" || !strings.HasSuffix(day, " ") {
+		return end
+	}
+	t, isTime := readDaily(clock)
+	isMarkedAsTime := hasWord(clock, hourWords) || strings.Contains(clock, ":")
+	if isTime && t.From == t.To && isMarkedAsTime {
+		return day + clock
+	}
+	return end
+}
+
+// beginning reads the first moment of a period whose last day is known.
+func (r reader) beginning(text string, last calendar.Date) (Moment, bool) {
+	// "Jutro" and "piątek" are counted from today. They are known by moving a week when today does.
+	next, isRead := r.moment(text)
+	aWeekLater, _ := readerFrom(r.today.AddDays(7)).moment(text)
+	if isRead && aWeekLater.Date == next.Date.AddDays(7) {
+		return next, true
+	}
+	// A date lies in the year before the last day. If that makes it long past, the ends are more likely swapped.
+	from, ok := readerFrom(last.AddDays(2 - maxDays)).moment(text)
+	isLongPast := from != next && from.Date.Before(r.today.AddDays(-maxDays/2))
+	isSwapped := isLongPast && !isPresent(from.Date, last, r.today)
+	return from, ok && !isSwapped
+}
+
 func (p Period) isOrdered() bool {
-	return p.From.Date.Before(p.Until.Date) || p.From.Date == p.Until.Date && (!p.Until.Timed || p.From.Time < p.Until.Time)
+	if p.From.Date != p.Until.Date {
+		return p.From.Date.Before(p.Until.Date)
+	}
+	return !p.Until.Timed || p.From.Time < p.Until.Time
 }

@@ -43,20 +43,25 @@ var vocabularies = []vocabulary{
 }
 
 func vocabularyOf(lang string) *vocabulary {
-	return &vocabularies[max(0, slices.IndexFunc(vocabularies, func(v vocabulary) bool { return v.lang == lang }))]
+	i := slices.IndexFunc(vocabularies, func(v vocabulary) bool { return v.lang == lang })
+	return &vocabularies[max(0, i)] // Polish for an unknown language
 }
 
 // weekdays returns "wtorki i czwartki" or "druga sobota miesiąca".
 func (v *vocabulary) weekdays(p calendar.Period) string {
 	var plurals, names, ordinals []string
 	for _, day := range p.Weekdays {
-		plurals, names = append(plurals, v.plural[day]), append(names, i18n.Weekday(v.lang, day))
+		plurals = append(plurals, v.plural[day])
+		names = append(names, i18n.Weekday(v.lang, day))
 	}
 	if len(p.Nth) == 0 || len(names) == 0 {
 		return v.list(plurals)
 	}
 	forms := v.masculine
-	if day := p.Weekdays[0]; day == time.Wednesday || day == time.Saturday || day == time.Sunday || day == time.Friday && v.lang == "uk" {
+	day := p.Weekdays[0]
+	isFeminineInBoth := day == time.Wednesday || day == time.Saturday || day == time.Sunday // Polish and Ukrainian
+	isFeminineFriday := day == time.Friday && v.lang == "uk"
+	if isFeminineInBoth || isFeminineFriday {
 		forms = v.feminine
 	}
 	for _, n := range p.Nth {

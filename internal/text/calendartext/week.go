@@ -20,6 +20,8 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 		}
 		return week, true
 	}
+	// Each weekday becomes one capital, so "pn-pt 8-15" is "B-F 8-15". Each group of days with its hours is then taken
+	// out of the text, and only punctuation may remain.
 	text, ok = replaceWords(normalise(text), func(word string) (string, bool) {
 		d, isDay := weekdayOf(word)
 		switch {
@@ -39,8 +41,9 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 	}
 	rest := daysWithHours.ReplaceAllStringFunc(text, func(part string) string {
 		found := daysWithHours.FindStringSubmatch(part)
-		span, isSpan := ReadHours(found[2])
-		for _, d := range daysIn(found[1]) {
+		days, hours := found[1], found[2]
+		span, isSpan := ReadHours(hours)
+		for _, d := range daysIn(days) {
 			isSpan = isSpan && week[d] == (calendar.Span{}) // a day is named once
 			week[d] = span
 		}
@@ -69,7 +72,8 @@ func daysIn(signs string) (days []time.Weekday) {
 			}
 			fallthrough
 		case d >= 0:
-			days, through = append(days, time.Weekday(d)), false
+			days = append(days, time.Weekday(d))
+			through = false
 		}
 	}
 	return days

@@ -25,6 +25,7 @@ var (
 
 // The patterns below match a text in which each word is a letter: D is a weekday, P its plural, E "each", C the "co"
 // of "co piątek", N "second", M "month", f "from", t "to", & "and", w a word without meaning, and x any other.
+// So "w piątki do 14" is "wPtx", and "w drugą sobotę miesiąca" is "wNDM".
 const someWeekdays = `(?:f?DtD|[DP](?:-[DP])?)`
 
 var (
@@ -50,7 +51,8 @@ func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest stri
 		if !repeats && !mayNarrowRange {
 			continue
 		}
-		rest = strings.TrimRight(text[:places[from][0]], " ,(") + " " + strings.TrimLeft(text[places[to-1][1]:], " ,)")
+		start, end := places[from][0], places[to-1][1]
+		rest = strings.TrimRight(text[:start], " ,(") + " " + strings.TrimLeft(text[end:], " ,)")
 		if repeats {
 			return p, rest
 		}

@@ -22,7 +22,8 @@ type When struct {
 func ReadWhen(text string, today calendar.Date) (When, bool) {
 	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
 	if forGood.MatchString(text) { // beside a last day it is refused: "24.12 na stałe" may mean every year
-		w, ok := ReadWhen(cmp.Or(strings.Trim(forGood.ReplaceAllString(text, "$1$2"), " ,-()"), "daily"), today)
+		days := strings.Trim(forGood.ReplaceAllString(text, "$1$2"), " ,-()")
+		w, ok := ReadWhen(cmp.Or(days, "daily"), today)
 		w.ForGood = true
 		if !ok || w.Period.HasEnd() || w.Period.FurtherNotice {
 			return When{}, false
@@ -51,6 +52,8 @@ func readComingWeekday(text string, today calendar.Date) (When, bool) {
 	}
 	return readWhen(strings.Replace(text, words, "next "+name, 1), today)
 }
+
+// readWhen tries the text as whole days, and then as days that are followed by hours.
 func readWhen(text string, today calendar.Date) (When, bool) {
 	text = plainDays(text, today)
 	if p, ok := readWholeDays(text, today); ok {
@@ -60,7 +63,8 @@ func readWhen(text string, today calendar.Date) (When, bool) {
 		hours, _ := readDayHours(text[i:])
 		p, ok := readWholeDays(text[:i], today)
 		if ok && (hours.Hours.Valid() || isDayByDay(text[:i], p)) {
-			return When{Period: p, During: cmp.Or(hours.Hours, calendar.Span{From: hours.Opens, To: cmp.Or(hours.Closes, wholeDay)})}, true
+			oneEnd := calendar.Span{From: hours.Opens, To: cmp.Or(hours.Closes, wholeDay)} // "od 12" or "do 10"
+			return When{Period: p, During: cmp.Or(hours.Hours, oneEnd)}, true
 		}
 	}
 	return When{}, false
@@ -68,7 +72,8 @@ func readWhen(text string, today calendar.Date) (When, bool) {
 
 // isDayByDay reports whether one time after some days is meant for each. In "do piątku do 12" it ends the last.
 func isDayByDay(text string, p calendar.Period) bool {
-	return len(p.Weekdays) > 0 || everyDay.MatchString(text) || p.HasEnd() && !hasWord(text, toWords)
+	isPlainDays := p.HasEnd() && !hasWord(text, toWords)
+	return len(p.Weekdays) > 0 || everyDay.MatchString(text) || isPlainDays
 }
 
 var (
@@ -84,6 +89,7 @@ var (
 	daysOfMonth    = regexp.MustCompile(`^\d\d?\.?(?: ?- ?\d\d?\.?)?$`)
 )
 
+// readWholeDays takes out the weekdays that repeat, and reads the rest as a list or as one range.
 func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool) {
 	daily := everyDay.MatchString(text)
 	p, text = cutWeekdays(everyDay.ReplaceAllString(text, " "), today)
@@ -98,12 +104,13 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 	p.Days = readList(text, today)
 	if p.Days == nil {
 		days, ok := readRangeOfDays(text, today)
-		if !ok || listOfDays.MatchString(text) && strings.Contains(text, ".") || unfinishedList.MatchString(text) {
+		isBrokenList := listOfDays.MatchString(text) && strings.Contains(text, ".")
+		if !ok || isBrokenList || unfinishedList.MatchString(text) {
 			return p, false
 		}
 		p.Days = []calendar.Range{days}
 	}
-	for range p.Dates(calendar.Date{}, maxDays) {
+	for range p.Dates(calendar.Date{}, maxDays) { // it needs one day at least, which "w soboty 4-8.01" may lack
 		return p, true
 	}
 	return p, false
@@ -119,7 +126,8 @@ func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
 		plain = calendar.Range{From: days[0], To: days[len(days)-1]}
 	}
 	p, ok := ReadPeriod(text, today)
-	if !ok || p.From.Timed || p.Until.Timed || p.Daily != nil || isPresent(plain.From, plain.To, today) {
+	hasTimes := p.From.Timed || p.Until.Timed || p.Daily != nil
+	if !ok || hasTimes || isPresent(plain.From, plain.To, today) {
 		return plain, !plain.To.Before(today)
 	}
 	days := calendar.Range{From: cmp.Or(p.From.Date, today), To: p.Until.Date}
@@ -128,7 +136,8 @@ func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
 	} else if coming, ok := ReadNearMoment(text, today); ok { // in January, "od 1.09" must not change today
 		days.From = coming.Date
 	}
-	isSwapped := plain.From.IsZero() && days.From.Before(today) && looksSwapped(days.From, days.To) && days.From.DaysUntil(days.To) < maxDays
+	isNearlyAYear := looksSwapped(days.From, days.To) && days.From.DaysUntil(days.To) < maxDays
+	isSwapped := plain.From.IsZero() && days.From.Before(today) && isNearlyAYear
 	return days, days.Has(days.From) && !isSwapped
 }
 
@@ -139,16 +148,19 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 	if len(items) < 2 {
 		return nil
 	}
+	// The list is read backwards, so that the 24 of "24 i 31 grudnia" can take its month from the next item.
 	var next calendar.Date
 	var isYearKnown bool
 	for _, item := range slices.Backward(items) {
-		if bare := strings.Join(fieldsOf(withDashes(item)), " "); daysOfMonth.MatchString(bare) {
+		bare := strings.Join(fieldsOf(withDashes(item)), " ")
+		if daysOfMonth.MatchString(bare) {
 			_, monthAndYear, _ := strings.Cut(Date(next), ".")
 			days, ok := readRangeOfDays(strings.TrimSuffix(bare, ".")+"."+monthAndYear, today)
 			if !ok || next.Before(days.From) { // "31 i 2.01" is hardly in January
 				return nil
 			}
-			list, next = append(list, days), days.From
+			list = append(list, days)
+			next = days.From
 			continue
 		}
 		days, ok := readRangeOfDays(item, today)
@@ -160,7 +172,8 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 		} else if isYearKnown {
 			days = cmp.Or(inYearOf(item, next), days)
 		}
-		list, next = append(list, days), days.From
+		list = append(list, days)
+		next = days.From
 	}
 	slices.Reverse(list)
 	if !isYearKnown && !fullYear.MatchString(text) && isSplitYear(list) {
@@ -205,7 +218,9 @@ func listItems(text string) (items []string) {
 		word, _, _ := strings.Cut(item, " ")
 		_, isDay := weekdayOf(item)
 		isDay = isDay && word == item && hasDigits // "24.12, czwartek"
-		if last := len(groups) - 1; last >= 0 && (isDay || toWords[word] || furtherNotice.FindString(item) == item) {
+		last := len(groups) - 1
+		continuesLast := isDay || toWords[word] || furtherNotice.FindString(item) == item
+		if last >= 0 && continuesLast {
 			groups[last] = append(groups[last], item)
 		} else {
 			groups = append(groups, []string{item})

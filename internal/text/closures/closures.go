@@ -31,7 +31,11 @@ func Announced(p *plan.Plan, unit plan.UnitID, today calendar.Date) iter.Seq2[*p
 			if e.What != plan.Closed || !slices.Contains(e.Who.Units, unit) || e.IsLasting() {
 				continue
 			}
-			if date, isNear := (closure{p, e, unit}).nextDay(today); isNear && !yield(e, date) {
+			date, isNear := closure{p, e, unit}.nextDay(today)
+			if !isNear {
+				continue
+			}
+			if !yield(e, date) {
 				return
 			}
 		}
@@ -46,6 +50,7 @@ func Of(p *plan.Plan, unit plan.UnitID, today calendar.Date, zone *time.Location
 	return all
 }
 
+// closure is an entry that closes one unit, such as a library.
 type closure struct {
 	plan  *plan.Plan
 	entry *plan.CalendarEntry
@@ -74,7 +79,7 @@ func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
 	for n := 0; n < maxRunDays && !c.entry.During.Valid() && c.holdsOn(last.AddDays(1)); n++ {
 		last = last.AddDays(1)
 	}
-	if first.DaysUntil(last) == maxRunDays {
+	if first.DaysUntil(last) == maxRunDays { // no end was found, so the entry's own holds, which may be none
 		days, _ := c.entry.When.RangeOf(last)
 		last = days.To
 	}
@@ -104,7 +109,9 @@ func (c closure) words(isForGood bool) signage.Content {
 	content := signage.Content{Kind: signage.Notice, Closes: true, Language: signage.Variant(c.plan.Language)}
 	unit, _ := c.plan.Unit(c.unit)
 	for i, lang := range plan.Languages(c.plan.Language) {
-		if sentence := c.entry.Sentence; i == 0 || sentence.Only(lang) != "" {
+		sentence := c.entry.Sentence
+		isOfficeLanguage := i == 0
+		if isOfficeLanguage || sentence.Only(lang) != "" {
 			*content.Title.At(signage.Variant(lang)) = i18n.Say(lang, phrase.T(title, "Unit", unit.Name.In(lang)))
 			*content.Text.At(signage.Variant(lang)) = sentence.In(lang)
 		}

@@ -119,10 +119,11 @@ func Phone(typed string) (number string, ok bool) {
 	if !international {
 		s, international = strings.CutPrefix(s, "00")
 	}
+	hasCountryCode := international || len(s) == 11 // "48601234567"
 	switch {
 	case !consistsOf(s, digits):
 		return "", false
-	case strings.HasPrefix(s, poland) && (international || len(s) == 11):
+	case strings.HasPrefix(s, poland) && hasCountryCode:
 		return formatPolish(s[len(poland):])
 	case !international:
 		return formatPolish(s)

@@ -15,9 +15,9 @@ type access struct {
 
 func accessOf(own plan.ServiceDay) access {
 	if tickets := own.Hours.Within(own.TicketLimit); tickets != own.Hours {
-		return access{true, tickets}
+		return access{differs: true, tickets: tickets}
 	}
-	return access{true, wholeDay}
+	return access{differs: true, tickets: wholeDay}
 }
 
 func (a access) text() phrase.Text {

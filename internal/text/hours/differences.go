@@ -18,7 +18,7 @@ type audienceDay struct {
 
 func (a Audience) day(date calendar.Date) *audienceDay {
 	day := a.Days.On(date)
-	return &audienceDay{day, a, day.Usual(), a.Opening(date), day.Entries()}
+	return &audienceDay{Day: day, audience: a, usual: day.Usual(), building: a.Opening(date), entries: day.Entries()}
 }
 
 // differences returns the notices of the building, and then of each service, for some hours of the day.
@@ -53,17 +53,18 @@ func (d *audienceDay) notice(kind Kind, services ...plan.ServiceID) Notice {
 	return Notice{Kind: kind, First: d.Date, Last: d.Date, Services: services}
 }
 
+// ofBuilding returns the notice of the building's hours. If it is closed, that lists the services which are on duty.
 func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 	n := d.notice(OfBuilding)
 	n.Hours = d.building.Hours
 	if !d.building.ByHand {
 		n.Sentence = d.sentenceOf(d.building.Entry)
-	}
-	n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid()
-	if !d.building.ByHand {
 		n.cause = d.entry(d.building.Entry)
 	}
-	if n.Sentence.Main() == "" && len(d.entries) > 0 && (d.building.Open || d.building.ByHand) {
+	n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid()
+
+	mayBorrowSentence := len(d.entries) > 0 && (d.building.Open || d.building.ByHand)
+	if n.Sentence.Main() == "" && mayBorrowSentence {
 		n.Sentence = stillTrue(d.SiteSentences(d.audience.Site), n.Hours, within)
 	}
 	if d.building.Open {
@@ -99,26 +100,35 @@ func firstSentence(all []*plan.CalendarEntry, match func(*plan.CalendarEntry) bo
 	return plan.Names{}
 }
 
+// ofService returns what a service does not share with its building: another place, other hours, or another way to get
+// a turn. A cash desk that closes early every Friday gets a notice OfWeekday, and on one Friday alone OfService.
 func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []Notice) {
-	own, open := d.Service(id), d.building.Hours.Within(within)
+	own := d.Service(id)
+	open := d.building.Hours.Within(within)
 	left := own.Hours.Within(open)
 	if own.IsOnDuty() {
 		left = own.Hours.Within(within)
 	}
-	if n := d.ofPlace(id); left.Valid() && n.Place.Moved && (n.Place.Room+n.Place.Address != "" || n.Place.Site != d.audience.Site) {
-		all = append(all, n)
+	move := d.ofPlace(id)
+	hasPlaceToName := move.Place.Room+move.Place.Address != "" || move.Place.Site != d.audience.Site
+	if left.Valid() && move.Place.Moved && hasPlaceToName {
+		all = append(all, move)
 	}
 	// Nothing else would tell that a weekly duty is called off.
 	isOrdinary := d.building.Hours == d.building.Usual
 	isCalledOff := isOrdinary && own.Usual.Within(within).Outside(own.Hours).Outside(open).Valid()
 	if own.IsOffered() && (left != open || isCalledOff) {
 		n := d.ofHours(id, own)
-		isWeekly := d.building.Usual.Valid() && own.Usual != d.building.Usual && left == own.Usual.Within(open) ||
-			isOrdinary && own.IsOnDuty() && own.Hours == own.Usual
+		hasOwnWeek := d.building.Usual.Valid() && own.Usual != d.building.Usual
+		keepsOwnWeek := hasOwnWeek && left == own.Usual.Within(open)
+		isWeeklyDuty := isOrdinary && own.IsOnDuty() && own.Hours == own.Usual
+		isWeekly := keepsOwnWeek || isWeeklyDuty
 		if !isWeekly || isCalledOff {
 			return append(all, n)
 		}
-		n.Kind, n.access, n.Sentence = OfWeekday, access{}, plan.Names{}
+		n.Kind = OfWeekday
+		n.access = access{}
+		n.Sentence = plan.Names{}
 		all = append(all, n)
 	}
 	if d.accessWithin(id, own, left).differs && d.Reception(id).Valid() {
@@ -127,11 +137,14 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 	return all
 }
 
+// ofHours returns the notice of a service's hours, with the sentence of the entry or the absence that explains them.
 func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
-	n.Hours, n.access = own.Hours, d.accessWithin(id, own, own.Hours)
+	n.Hours = own.Hours
+	n.access = d.accessWithin(id, own, own.Hours)
 	if own.Entry != d.building.Entry && own.Hours == own.Planned {
-		n.Sentence, n.cause = d.sentenceOf(own.Entry), d.entry(own.Entry)
+		n.Sentence = d.sentenceOf(own.Entry)
+		n.cause = d.entry(own.Entry)
 	} else if own.Entry != d.building.Entry {
 		isOther := func(e *plan.CalendarEntry) bool { return e.ID != own.Entry }
 		n.Sentence = stillTrue(slices.DeleteFunc(d.ServiceSentences(id), isOther), own.Hours, wholeDay)
@@ -153,7 +166,8 @@ func (d *audienceDay) ofPlace(id plan.ServiceID) Notice {
 
 func (d *audienceDay) ofAccess(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
-	n.access, n.onlyAccess = d.accessWithin(id, own, own.Hours), true
+	n.access = d.accessWithin(id, own, own.Hours)
+	n.onlyAccess = true
 	n.Sentence = firstSentence(d.ServiceSentences(id), func(e *plan.CalendarEntry) bool { return e.What == plan.OtherAccess })
 	return n
 }
@@ -178,15 +192,19 @@ func (d *audienceDay) repeated(within calendar.Span) (all []Notice) {
 	a := d.audience
 	for _, e := range d.entries {
 		isSeason := e.What == plan.OfferedOnly && !e.HasHours() && !e.IsLasting()
-		if e.What != plan.OnlySentence && !isSeason || e.During.Valid() && !e.During.Within(within).Valid() {
+		isOtherKind := e.What != plan.OnlySentence && !isSeason
+		isAtOtherHours := e.During.Valid() && !e.During.Within(within).Valid()
+		if isOtherKind || isAtOtherHours {
 			continue
 		}
 		n := d.notice(OfBuilding)
-		if len(e.Except.Departments)+len(e.Except.Services) > 0 || !slices.Contains(d.SiteSentences(a.Site), e) {
+		hasExceptions := len(e.Except.Departments)+len(e.Except.Services) > 0
+		if hasExceptions || !slices.Contains(d.SiteSentences(a.Site), e) {
 			served := a.services()
 			n = d.notice(OfService, slices.DeleteFunc(a.Days.Plan.ServicesOf(*e), func(id plan.ServiceID) bool {
 				own := d.Service(id)
-				return !slices.Contains(served, id) || own.Why > plan.NoDesk || isSeason && !own.Hours.Within(within).Valid()
+				isClosedInSeason := isSeason && !own.Hours.Within(within).Valid()
+				return !slices.Contains(served, id) || own.Why > plan.NoDesk || isClosedInSeason
 			})...)
 		}
 		n.Sentence, n.entry = e.Sentence, e

@@ -27,7 +27,8 @@ func (a Audience) NextDuty(now time.Time) (Notice, bool) {
 		return Notice{}, false
 	}
 	today := calendar.DateOf(now, now.Location())
-	if _, is := a.Duty(now); is || calendar.TimeOf(now) < a.Opening(today).Hours.To {
+	_, isOnDuty := a.Duty(now)
+	if isOnDuty || calendar.TimeOf(now) < a.Opening(today).Hours.To {
 		return Notice{}, false
 	}
 	for i := 1; i <= noticeDays && !a.Opening(today.AddDays(i)).Open; i++ {
@@ -40,7 +41,8 @@ func (a Audience) NextDuty(now time.Time) (Notice, bool) {
 
 // Bare returns a notice without the office's own sentences, for a screen that sets them apart.
 func (n Notice) Bare() Notice {
-	n.Sentence, n.Duties = plan.Names{}, slices.Clone(n.Duties)
+	n.Sentence = plan.Names{}
+	n.Duties = slices.Clone(n.Duties)
 	for i := range n.Duties {
 		n.Duties[i].Sentence = plan.Names{}
 	}

@@ -24,7 +24,8 @@ func Effect(p *plan.Plan, e plan.CalendarEntry, lang string, name func(plan.Name
 	}
 	switch e.What {
 	case plan.Closed:
-		what, others = join(" ", w.hours(calendar.Span{}), during), join(", ", others, details)
+		what = join(" ", w.hours(calendar.Span{}), during)
+		others = join(", ", others, details)
 	case plan.Away:
 		what = join(" ", w.say(phrase.T("differs.away")), during)
 		if len(e.StandIns) > 0 {
@@ -114,7 +115,7 @@ func (w writer) accessOfEntry(e *plan.CalendarEntry) string {
 	return join(", ", w.say(kind), w.say(tickets), w.say(booked))
 }
 
-// announcedWeeks is in how many weeks with days of an entry its first lines are looked for.
+// announcedWeeks limits the search for an entry's first lines. Only weeks that have one of its days count.
 const announcedWeeks = 3
 
 // Announcement returns the lines that one of a plan's entries gives residents, in the first week in which it gives any.
@@ -126,7 +127,8 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 		if date.Before(next) {
 			continue
 		}
-		lines, next = announcedFrom(with, without, e, date, today, lang), date.AddDays(noticeDays)
+		lines = announcedFrom(with, without, e, date, today, lang)
+		next = date.AddDays(noticeDays)
 		weeks++
 		if len(lines) > 0 || weeks == announcedWeeks {
 			break
@@ -134,12 +136,14 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 	}
 	if len(e.Who.Units) > 0 {
 		e.Who, e.Except = plan.Subjects{Units: e.Who.Units}, plan.Subjects{}
-		lines = append(lines, capitalised(i18n.Say(lang, phrase.T("differs.line", "Days", WhenOf(e, today, lang), "What", Effect(with.Plan, e, lang, In(lang))))))
+		line := phrase.T("differs.line", "Days", WhenOf(e, today, lang), "What", Effect(with.Plan, e, lang, In(lang)))
+		lines = append(lines, capitalised(i18n.Say(lang, line)))
 	}
 	return lines
 }
 
-// announcedFrom names the building of a line that not all buildings have.
+// announcedFrom returns the lines that an entry adds to the week from first on. If the entry is about buildings, a
+// line that only some of them have begins with their names.
 func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
 	p := with.Plan
 	sites := make(map[string][]plan.Names)
@@ -156,7 +160,8 @@ func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today c
 			return lines
 		}
 		before := linesBy(without)
-		for _, line := range slices.DeleteFunc(linesBy(with), func(line string) bool { return slices.Contains(before, line) }) {
+		added := slices.DeleteFunc(linesBy(with), func(line string) bool { return slices.Contains(before, line) })
+		for _, line := range added {
 			sites[line] = append(sites[line], site.Name)
 			if len(sites[line]) == 1 {
 				all = append(all, line)

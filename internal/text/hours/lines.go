@@ -26,7 +26,11 @@ func (a Audience) Lines(now time.Time, lang string) []string {
 // LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.
 func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 	isKnown := func(n Notice, id plan.ServiceID) bool {
-		return n.Today && n.IsClosure() && n.Sentence.Main() == "" && a.Days.On(n.First).Service(id).Why == plan.ByAbsence || a.isRoutine(n, id)
+		isBareClosureToday := n.Today && n.IsClosure() && n.Sentence.Main() == ""
+		if isBareClosureToday && a.Days.On(n.First).Service(id).Why == plan.ByAbsence {
+			return true
+		}
+		return a.isRoutine(n, id)
 	}
 	return a.linesOf(a.narrowed(a.worthALine(now), isKnown), lang)
 }
@@ -37,11 +41,14 @@ func (a Audience) worthALine(now time.Time) []Notice {
 	minute := calendar.TimeOf(now)
 	var kept []Notice
 	for _, n := range a.Notices(now) {
-		if n.Today && len(n.Services) == 0 && n.entry == nil && n.Hours.To <= minute && a.Opening(n.First).ByHand {
+		isBuildingsHours := len(n.Services) == 0 && n.entry == nil
+		hasEnded := n.Hours.To <= minute
+		if n.Today && isBuildingsHours && hasEnded && a.Opening(n.First).ByHand {
 			if n.First == n.Last {
 				continue
 			}
-			n.First, n.Today = n.First.AddDays(1), false
+			n.First = n.First.AddDays(1)
+			n.Today = false
 		}
 		kept = append(kept, n)
 	}
@@ -62,7 +69,8 @@ func (a Audience) isRoutine(n Notice, id plan.ServiceID) bool {
 			continue
 		}
 		working++
-		if !own.Valid() || n.Hours.Valid() && own != building {
+		hasOwnHoursToo := n.Hours.Valid() && own != building
+		if !own.Valid() || hasOwnHoursToo {
 			alike++
 		}
 	}
@@ -86,12 +94,16 @@ func (a Audience) narrowed(notices []Notice, omit func(Notice, plan.ServiceID) b
 
 // linesOf gives each notice a line, as far as there are lines. Those to spare go to notices with many names.
 func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
-	free, waiting := maxServiceLines, 0
+	free := maxServiceLines
+	waiting := 0 // notices about services that have no line yet
 	for _, n := range notices {
-		waiting += min(1, len(n.Subjects))
+		if len(n.Subjects) > 0 {
+			waiting++
+		}
 	}
 	for i, n := range notices {
-		if n.entry == nil && slices.ContainsFunc(notices[:i], func(o Notice) bool { return o.Sentence == n.Sentence }) {
+		isSaidAlready := slices.ContainsFunc(notices[:i], func(o Notice) bool { return o.Sentence == n.Sentence })
+		if n.entry == nil && isSaidAlready {
 			n.Sentence = plan.Names{}
 		}
 		switch {
@@ -113,7 +125,8 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 // since its beginning may be another service's too.
 func nameLists(subjects []plan.Names, lang string, most int) (lists []string) {
 	for _, subject := range subjects {
-		name, last := strings.TrimSpace(subject.In(lang)), len(lists)-1
+		name := strings.TrimSpace(subject.In(lang))
+		last := len(lists) - 1
 		switch {
 		case last >= 0 && utf8.RuneCountInString(lists[last]+name) <= maxNameLetters:
 			lists[last] += "; " + name

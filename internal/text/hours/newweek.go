@@ -31,7 +31,9 @@ func (c *change) omitHours() { c.hasHours, c.hours = false, calendar.Span{} }
 func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 	for i := range a.Days.Plan.Calendar {
 		e := &a.Days.Plan.Calendar[i]
-		if ahead := today.DaysUntil(e.When.Bounds().From); e.IsLasting() && (-newsDays < ahead || e.Address != "") && ahead <= newsDays {
+		ahead := today.DaysUntil(e.When.Bounds().From)
+		isStillNews := -newsDays < ahead || e.Address != ""
+		if e.IsLasting() && isStillNews && ahead <= newsDays {
 			all = append(all, a.newWeek(e, today.AddDays(max(0, ahead)))...)
 		}
 	}
@@ -41,7 +43,8 @@ func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 // newWeek compares the usual week from a date on, with and without an entry. Later entries have their own notices, so
 // it ignores those that have not begun, and omits the hours that the others have changed again.
 func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Notice) {
-	first, served := e.When.Bounds().From, a.services()
+	first := e.When.Bounds().From
+	served := a.services()
 	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence}
 	for _, id := range a.Days.Plan.ServicesOf(plan.CalendarEntry{Who: e.Who}) {
 		n := building
@@ -53,7 +56,8 @@ func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Noti
 	for i := range len(building.week) {
 		after := a.Days.On(from.AddDays(i)).Usual().Only(begunBy(from))
 		atFirst := after.Only(begunBy(first))
-		before, weekday := after.Without(e.ID), after.Date.Weekday()
+		before := after.Without(e.ID)
+		weekday := after.Date.Weekday()
 		building.week[weekday] = changeOfHours(before.Site(a.Site).Hours, after.Site(a.Site).Hours)
 		for j, n := range all {
 			all[j].week[weekday] = changeOfService(before, after, n.Services[0], building.week[weekday].hasHours)
@@ -79,12 +83,14 @@ func changeOfHours(before, after calendar.Span) change {
 	return change{isWorking: true, hasHours: true, hours: after}
 }
 
+// changeOfService compares a service's day. If the building has new hours too, it keeps only hours that those do not
+// imply: a duty, or the building's old hours.
 func changeOfService(before, after plan.Day, id plan.ServiceID, hasNewBuildingHours bool) change {
 	was, is := before.Service(id), after.Service(id)
 	c := changeOfHours(was.Hours, is.Hours)
 	switch {
 	case !hasNewBuildingHours:
-	case is.IsOnDuty(), is.Hours == was.Building && is.Hours.Valid(): // it is left out of them
+	case is.IsOnDuty(), is.Hours == was.Building && is.Hours.Valid(): // the building's change leaves it out
 		c = change{isWorking: true, hasHours: true, hours: is.Hours}
 	default:
 		c = change{isWorking: is.Hours.Valid()}
@@ -98,6 +104,7 @@ func changeOfService(before, after plan.Day, id plan.ServiceID, hasNewBuildingHo
 	return c
 }
 
+// newWeek words the changes by weekday. A new room or access that holds on all working days is said once.
 func (w writer) newWeek(week [7]change) string {
 	var texts [7]string
 	var working []string
@@ -119,6 +126,7 @@ func (w writer) newWeek(week [7]change) string {
 // byWeekday writes a text for each weekday that has one, from Monday on. Like days in a row share it.
 func (w writer) byWeekday(texts [7]string) string {
 	var parts []string
+	// Monday is 1 and Sunday is 7 here.
 	for first, last := 1, 1; first <= 7; first = last + 1 {
 		text := texts[first%7]
 		for last = first; last < 7 && texts[(last+1)%7] == text; {

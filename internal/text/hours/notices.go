@@ -34,7 +34,7 @@ type Notice struct {
 	Hours       calendar.Span // zero if it is closed
 	Place       plan.Place    // if it is Moved, the notice is about that and not about Hours
 	NoEnd       bool          // it has no last day, and Last is only far away
-	ForGood     bool          // nor will it get one
+	ForGood     bool          // it will never get a last day
 	Sentence    plan.Names    // the office's own, if any
 	Duties      []Notice      // what is open in a closed building
 
@@ -45,17 +45,18 @@ type Notice struct {
 	skipsDays  bool                // its range has days that are closed anyway
 	weekdays   []time.Weekday      // on which its hours hold, if "working days" would promise more
 	hasBegun   bool                // what holds for good did so before First
-	onlyAccess bool                // the hours do not
+	onlyAccess bool                // the access differs, but not the hours
 	week       [7]change           // of OfNewWeek, and of what repeats for some weeks
 	season     calendar.Week       // when a season's service receives, if not whenever the building is open
 	cause      *plan.CalendarEntry // of the hours
-	isLonger   bool                // they include the usual ones
+	isLonger   bool                // the hours include the usual ones
 	entry      *plan.CalendarEntry // if the notice only repeats one: a sentence, or a season
 }
 
 // IsClosure reports whether the notice says that its subject is closed.
 func (n Notice) IsClosure() bool {
-	return !n.Hours.Valid() && !n.Place.Moved && !n.onlyAccess && n.entry == nil && n.Kind != OfNewWeek
+	isAboutHours := !n.Place.Moved && !n.onlyAccess && n.entry == nil && n.Kind != OfNewWeek
+	return isAboutHours && !n.Hours.Valid()
 }
 
 // isLike reports whether two notices say the same, whatever their days and subjects.
@@ -82,8 +83,11 @@ func (a Audience) Opening(date calendar.Date) plan.Opening {
 }
 
 func (a Audience) has(id plan.DepartmentID) bool {
+	if a.Departments != nil {
+		return slices.Contains(a.Departments, id)
+	}
 	d, _ := a.Days.Plan.Department(id)
-	return a.Departments == nil && d.Site == a.Site || slices.Contains(a.Departments, id)
+	return d.Site == a.Site
 }
 
 // Notices returns what differs in the rest of today and in the coming week, today first. What differs every week
@@ -99,14 +103,16 @@ func (a Audience) Notices(now time.Time) []Notice {
 // from returns the notices of a week that begins at a time of its first day.
 func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (all []Notice) {
 	days := &dayCache{Audience: a, first: first}
-	rest, workingDays := calendar.Span{From: begins, To: wholeDay.To}, 0
+	rest := calendar.Span{From: begins, To: wholeDay.To}
+	workingDays := 0
 	for n := range noticeDays + 1 {
 		day := days.on(first.AddDays(n))
 		var duties []Notice
 		for _, notice := range day.differences(rest) {
 			duties = append(duties, notice.Duties...)
 			isDuty := len(duties) > 0 && notice.Hours.Valid() // which the building's notice names
-			if isDuty || notice.Kind == OfWeekday && workingDays > 0 || slices.ContainsFunc(all, notice.isPartOf) {
+			isLaterRoutine := notice.Kind == OfWeekday && workingDays > 0
+			if isDuty || isLaterRoutine || slices.ContainsFunc(all, notice.isPartOf) {
 				continue
 			}
 			notice.Today = day.Date == today
@@ -134,8 +140,12 @@ var wholeDay = calendar.AllDay()
 
 // rank puts first what would make somebody come in vain. A sentence or a room that stands for weeks must not crowd out
 // tomorrow's closure.
+//
+// Today's news has a negative rank. After it, each kind has two ranks, of which the second is for what can wait.
 func (n Notice) rank() int {
-	isStanding := (n.entry != nil || n.Place.Moved || n.hasBegun && n.Services != nil) && n.First.DaysUntil(n.Last) > noticeDays
+	isEndedService := n.hasBegun && n.Services != nil
+	isBackground := n.entry != nil || n.Place.Moved || isEndedService
+	isStanding := isBackground && n.First.DaysUntil(n.Last) > noticeDays
 	switch {
 	case isStanding, n.isLonger && !n.Today:
 		return 2*int(n.Kind) + 1
@@ -147,15 +157,18 @@ func (n Notice) rank() int {
 
 // isPartOf reports whether the notice of one day is within an earlier notice's run.
 func (n Notice) isPartOf(run Notice) bool {
-	return (!run.Last.Before(n.First) || n.entry != nil && len(n.entry.When.Weekdays) > 0) && n.isSame(run)
+	repeatsWeekly := n.entry != nil && len(n.entry.When.Weekdays) > 0
+	return (!run.Last.Before(n.First) || repeatsWeekly) && n.isSame(run)
 }
 
 // joined makes one notice of those that say the same of several services, and names their subjects.
 func (a Audience) joined(each []Notice) (all []Notice) {
 	for _, n := range each {
 		i := slices.IndexFunc(all, func(o Notice) bool {
-			return o.Kind == n.Kind && o.First == n.First && o.Last == n.Last && o.ForGood == n.ForGood && o.hasBegun == n.hasBegun &&
-				slices.Equal(o.weekdays, n.weekdays) && o.season == n.season && (o.Services == nil) == (n.Services == nil) && o.isLike(n)
+			sameKind := o.Kind == n.Kind && (o.Services == nil) == (n.Services == nil)
+			sameRange := o.First == n.First && o.Last == n.Last && o.ForGood == n.ForGood && o.hasBegun == n.hasBegun
+			sameWeek := slices.Equal(o.weekdays, n.weekdays) && o.season == n.season
+			return sameKind && sameRange && sameWeek && o.isLike(n)
 		})
 		if i < 0 {
 			all = append(all, n)
@@ -164,7 +177,8 @@ func (a Audience) joined(each []Notice) (all []Notice) {
 		}
 	}
 	for i, n := range all {
-		if !(n.onlyAccess || n.Kind == OfNewWeek) || !a.isAllOpen(n) {
+		mayOmitNames := n.onlyAccess || n.Kind == OfNewWeek
+		if !mayOmitNames || !a.isAllOpen(n) {
 			all[i].Subjects = Subjects(a.Days, n.First, n.Services)
 		}
 	}
@@ -174,9 +188,13 @@ func (a Audience) joined(each []Notice) (all []Notice) {
 // isAllOpen reports whether a notice is about several services, and the building gives tickets for no other.
 func (a Audience) isAllOpen(n Notice) bool {
 	day := a.Days.On(n.First)
-	return len(n.Services) > 1 && day.Site(a.Site).Open && !slices.ContainsFunc(a.Days.Plan.Services, func(s plan.Service) bool {
+	if len(n.Services) <= 1 || !day.Site(a.Site).Open {
+		return false
+	}
+	return !slices.ContainsFunc(a.Days.Plan.Services, func(s plan.Service) bool {
 		d, _ := a.Days.Plan.Department(s.Department)
-		return d.Site == a.Site && !slices.Contains(n.Services, s.ID) && !s.ByAppointment && day.Service(s.ID).IsOffered()
+		isOtherHere := d.Site == a.Site && !slices.Contains(n.Services, s.ID)
+		return isOtherHere && !s.ByAppointment && day.Service(s.ID).IsOffered()
 	})
 }
 

@@ -16,7 +16,7 @@ func RestOfDay(now time.Time) calendar.Span {
 	return calendar.Span{From: calendar.TimeOf(now), To: wholeDay.To}
 }
 
-// Sentences returns those of some entries that touch some hours, each once and fit to stand alone. open is the day's
+// Sentences returns the sentences of the entries that hold within some hours, each once and fit to stand alone. open is the day's
 // hours of the service or building of which they are said.
 func Sentences(entries []*plan.CalendarEntry, open, within calendar.Span) (all []plan.Names) {
 	for _, e := range entries {
@@ -38,9 +38,11 @@ func ServiceSentences(day plan.Day, id plan.ServiceID, within calendar.Span) []p
 
 // BreakReason returns the sentence of an entry that interrupts all of the audience's services at a local time.
 func (a Audience) BreakReason(now time.Time) plan.Names {
-	day, minute := a.Days.On(calendar.DateOf(now, now.Location())), calendar.TimeOf(now)
+	day := a.Days.On(calendar.DateOf(now, now.Location()))
+	minute := calendar.TimeOf(now)
 	return firstSentence(day.Entries(), func(e *plan.CalendarEntry) bool {
-		if e.What != plan.Closed || e.Sentence.Main() == "" || !e.During.Within(calendar.Span{From: minute, To: minute + 1}).Valid() {
+		thisMinute := calendar.Span{From: minute, To: minute + 1}
+		if e.What != plan.Closed || e.Sentence.Main() == "" || !e.During.Within(thisMinute).Valid() {
 			return false
 		}
 		closed := a.Days.Plan.ServicesOf(*e)
@@ -70,8 +72,10 @@ func withFact(e *plan.CalendarEntry, open calendar.Span) plan.Names {
 	return s
 }
 
+// factOf words what an entry does to a day's hours, such as "break 10:00–11:00". It may be empty.
 func (w writer) factOf(e *plan.CalendarEntry, open calendar.Span) string {
-	during, closes := calendartext.Hours(e.During), e.What == plan.Closed && !touches(e, open)
+	during := calendartext.Hours(e.During)
+	closes := e.What == plan.Closed && !touches(e, open)
 	switch {
 	case e.What == plan.OtherHours && open.Valid():
 		return w.hours(open)
@@ -87,7 +91,8 @@ func (w writer) factOf(e *plan.CalendarEntry, open calendar.Span) string {
 	return join(", ", w.room(e.Room), during)
 }
 
-// stillTrue returns the first sentence whose entry holds in hours that something else has changed too.
+// stillTrue returns the first sentence that is still true of a day whose hours something else has changed too. The
+// reason for "until 13" stays if a break is added, but not if staff close at 11.
 func stillTrue(entries []*plan.CalendarEntry, open, within calendar.Span) plan.Names {
 	for _, e := range entries {
 		switch {
@@ -104,5 +109,7 @@ func stillTrue(entries []*plan.CalendarEntry, open, within calendar.Span) plan.N
 // keepsEnds reports whether hours begin and end as an entry says.
 func keepsEnds(e *plan.CalendarEntry, open calendar.Span) bool {
 	from, to := cmp.Or(e.Opens, e.Hours.From), cmp.Or(e.Closes, e.Hours.To)
-	return from+to > 0 && cmp.Or(from, open.From) == open.From && cmp.Or(to, open.To) == open.To
+	keepsOpening := from == 0 || from == open.From
+	keepsClosing := to == 0 || to == open.To
+	return from+to > 0 && keepsOpening && keepsClosing
 }

@@ -22,7 +22,8 @@ func (c *dayCache) withSeason(n Notice) Notice {
 		}
 		weekday := day.Date.Weekday()
 		if n.entry.When.Has(day.Date) {
-			own[weekday], building[weekday] = day.Reception(n.Services[0]), day.Site(c.Site).Hours
+			own[weekday] = day.Reception(n.Services[0])
+			building[weekday] = day.Site(c.Site).Hours
 		}
 	}
 	if own != building {
@@ -31,6 +32,7 @@ func (c *dayCache) withSeason(n Notice) Notice {
 	return n
 }
 
+// season words a season's hours. It names weekdays only where the notice's days do not say them, or their hours differ.
 func (w writer) season(n Notice) string {
 	var texts [7]string
 	var open []string
@@ -40,7 +42,8 @@ func (w writer) season(n Notice) string {
 			open = append(open, texts[day])
 		}
 	}
-	switch areDaysSaid := n.First == n.Last || len(open) == len(n.entry.When.Weekdays); {
+	areDaysSaid := n.First == n.Last || len(open) == len(n.entry.When.Weekdays)
+	switch {
 	case open == nil:
 		return w.say(phrase.T("differs.offered"))
 	case areDaysSaid && len(slices.Compact(open)) == 1:
@@ -52,7 +55,8 @@ func (w writer) season(n Notice) string {
 // invitesInVain reports whether a notice gives hours of services that always need an appointment, and does not say so.
 func (a Audience) invitesInVain(n Notice) bool {
 	isSilent := func(c change) bool { return c.hours.Valid() && !c.access.differs }
-	if !isSilent(change{hours: n.Hours, access: n.access}) && !slices.ContainsFunc(n.week[:], isSilent) && n.season == (calendar.Week{}) {
+	givesBareHours := isSilent(change{hours: n.Hours, access: n.access}) || slices.ContainsFunc(n.week[:], isSilent)
+	if !givesBareHours && n.season == (calendar.Week{}) {
 		return false
 	}
 	for i := range len(n.week) {
@@ -64,7 +68,7 @@ func (a Audience) invitesInVain(n Notice) bool {
 	return len(n.Services) > 0
 }
 
-// byAppointment words such a notice. It sends nobody to book days on which no time is offered.
+// byAppointment words a notice that would invite in vain. It sends nobody to book days on which no time is offered.
 func (a Audience) byAppointment(w writer, n Notice) string {
 	hours := a.reception(w, n)
 	if hours == "" && !a.receivesDuring(n) {
@@ -103,11 +107,13 @@ func (a Audience) reception(w writer, n Notice) string {
 		if !day.Service(n.Services[0]).Hours.Valid() {
 			continue
 		}
-		weekday, hours := day.Date.Weekday(), sharedReception(day, n.Services)
+		weekday := day.Date.Weekday()
+		hours := sharedReception(day, n.Services)
 		if earlier, is := found[weekday]; is && earlier != hours {
 			return ""
 		}
-		found[weekday], kinds = hours, append(kinds, hours)
+		found[weekday] = hours
+		kinds = append(kinds, hours)
 		if hours.Valid() {
 			texts[weekday] = w.hours(hours)
 		}

@@ -25,23 +25,31 @@ func (c *dayCache) on(date calendar.Date) *audienceDay {
 }
 
 // withRun extends a notice over the working days that follow it and are like it. An extra day stands alone.
+//
+// A closure on Friday and the next Monday is one run, since nobody would have come at the weekend. A run that outlasts
+// the coming week, by an entry without an end, gets no end either.
 func (c *dayCache) withRun(n Notice) Notice {
 	if n.entry != nil {
 		return c.withSeason(n.withDaysOfEntry())
 	}
-	if first := c.on(n.First).building; n.Kind == OfWeekday || !first.Usual.Valid() || first.Open && first.Holiday != "" {
+	building := c.on(n.First).building
+	opensHoliday := building.Open && building.Holiday != ""
+	isExtraDay := !building.Usual.Valid() || opensHoliday
+	if n.Kind == OfWeekday || isExtraDay {
 		return n
 	}
 	// A day with a duty gets a notice of its own, and does not end a closure that has no end.
-	isIndefinite := n.IsClosure() && n.Services == nil && n.Duties == nil && c.on(n.First).building.NoEnd
+	isIndefinite := n.IsClosure() && n.Services == nil && n.Duties == nil && building.NoEnd
 	for i := 1; i < maxRangeDays; i++ {
 		day := c.on(n.First.AddDays(i))
 		isLike, isFree := day.compare(n)
-		if !isLike && !isFree && !(isIndefinite && !day.building.Open) {
+		staysClosed := isIndefinite && !day.building.Open
+		if !isLike && !isFree && !staysClosed {
 			break
 		}
 		if isLike {
-			n.Last, n.skipsDays = day.Date, n.skipsDays || n.Last.AddDays(1) != day.Date
+			n.skipsDays = n.skipsDays || n.Last.AddDays(1) != day.Date
+			n.Last = day.Date
 		}
 		if isLike && n.Kind == OfHoliday {
 			n.Kind = day.ofBuilding(wholeDay).Kind
@@ -61,7 +69,8 @@ func (c *dayCache) withRun(n Notice) Notice {
 
 // withWeekdays names the days of a run's hours if its building is always closed on one of its days from Monday to Friday.
 func (c *dayCache) withWeekdays(n Notice) Notice {
-	if !n.skipsDays || !n.Hours.Valid() && n.Duties == nil {
+	isAllClosed := !n.Hours.Valid() && n.Duties == nil
+	if !n.skipsDays || isAllClosed {
 		return n
 	}
 	var isOpen [7]bool
@@ -71,7 +80,10 @@ func (c *dayCache) withWeekdays(n Notice) Notice {
 		weekday := day.Date.Weekday()
 		isLike, _ := day.compare(n)
 		isOpen[weekday] = isLike || day.building.Usual.Valid()
-		skipsWorkingDay = skipsWorkingDay || !isOpen[weekday] && weekday != time.Saturday && weekday != time.Sunday
+		isWeekend := weekday == time.Saturday || weekday == time.Sunday
+		if !isOpen[weekday] && !isWeekend {
+			skipsWorkingDay = true
+		}
 	}
 	for i := 1; i <= len(isOpen) && skipsWorkingDay; i++ {
 		if isOpen[i%7] {
@@ -82,7 +94,8 @@ func (c *dayCache) withWeekdays(n Notice) Notice {
 }
 
 func (n Notice) withoutEnd() Notice {
-	n.NoEnd, n.Last = true, n.First.AddDays(maxRangeDays)
+	n.NoEnd = true
+	n.Last = n.First.AddDays(maxRangeDays)
 	return n
 }
 
@@ -94,7 +107,7 @@ func (n Notice) withDaysOfEntry() Notice {
 		}
 	}
 	switch {
-	case len(n.entry.When.Nth) > 0:
+	case len(n.entry.When.Nth) > 0: // a monthly day stands alone
 	case days.To.IsZero():
 		return n.withoutEnd()
 	default:
@@ -112,6 +125,7 @@ func (d *audienceDay) causeOf(n Notice) plan.Cause {
 	if !n.Place.Moved && !n.onlyAccess {
 		return d.Service(id).Cause
 	}
+	// dependsOn reports whether the room or the access would be different without the entries that match.
 	dependsOn := func(matches func(*plan.CalendarEntry) bool) bool {
 		rest := d.Day
 		for _, e := range d.entries {
@@ -136,22 +150,27 @@ func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
 	o := d.building
 	if len(n.Services) == 0 {
 		own := d.ofBuilding(wholeDay)
-		isFree = !o.Open && (!o.Usual.Valid() || o.Holiday != "") && own.Duties == nil
+		isDayOff := !o.Usual.Valid() || o.Holiday != ""
+		isFree = !o.Open && isDayOff && own.Duties == nil
 		return own.isLike(n) && o.Usual.Valid() && o.Why != calendar.ByWeek, isFree
 	}
 	id := n.Services[0]
 	own := d.Service(id)
+	isClosedAsUsual := !own.Usual.Valid() && !n.Hours.Valid()
 	switch {
 	case own.Why == plan.OutOfSeason:
 		return false, false
-	case !own.Hours.Valid() && (!own.Building.Valid() || !own.Usual.Valid() && !n.Hours.Valid()): // hours must hold on each working day
+	case !own.Hours.Valid() && (!own.Building.Valid() || isClosedAsUsual): // hours must hold on each working day
 		return false, true
 	case n.Place.Moved:
 		// A stand-in's week has its own notice, and does not end a move.
-		other, staffed := d.ofPlace(id), d.Only(func(e *plan.CalendarEntry) bool { return e.What != plan.Away })
-		return other.isLike(n), other.Place != n.Place && other.Place.Moved && other.Place.Room != "" && staffed.Place(id) == n.Place
+		other := d.ofPlace(id)
+		staffed := d.Only(func(e *plan.CalendarEntry) bool { return e.What != plan.Away })
+		isInThirdRoom := other.Place != n.Place && other.Place.Moved && other.Place.Room != ""
+		return other.isLike(n), isInThirdRoom && staffed.Place(id) == n.Place
 	case n.onlyAccess:
 		return d.ofAccess(id, own).isLike(n), !own.Hours.Valid()
 	}
-	return d.ofHours(id, own).isLike(n) && (own.Hours != own.Usual || own.Building != d.building.Usual), false
+	isUnusual := own.Hours != own.Usual || own.Building != d.building.Usual
+	return d.ofHours(id, own).isLike(n) && isUnusual, false
 }

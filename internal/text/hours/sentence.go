@@ -34,7 +34,7 @@ func capitalised(text string) string {
 
 // What is Sentence without the days, for a list that names them itself.
 func (a Audience) What(n Notice, lang string, name func(plan.Names) string) string {
-	w := writer{a.Days.Plan, a.Site, lang, name}
+	w := writer{plan: a.Days.Plan, site: a.Site, lang: lang, name: name}
 	what := w.what(n)
 	switch {
 	case a.invitesInVain(n):
@@ -186,8 +186,10 @@ func (n Notice) days(lang string) string {
 
 // daysOfEntry words an entry's coming range. What holds every day for good needs no days.
 func (n Notice) daysOfEntry(lang string) string {
-	e, days := n.entry, ""
-	n.entry, n.NoEnd = nil, n.NoEnd && e.When.FurtherNotice
+	e := n.entry
+	days := ""
+	n.entry = nil // so that n.days words the dates, and does not come back here
+	n.NoEnd = n.NoEnd && e.When.FurtherNotice
 	switch {
 	case len(e.When.Weekdays) > 0 && len(e.When.Nth) == 0:
 		period := e.When

@@ -13,7 +13,8 @@ func (a Audience) Week(first time.Time) (week [7]Day) {
 	for i := range week {
 		date := calendar.DateOf(first, first.Location()).AddDays(i)
 		day := a.Opening(date)
-		week[i] = Day{Date: time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, first.Location()), Span: calendartext.Hours(day.Hours), Why: Why(day.Day)}
+		noon := time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, first.Location())
+		week[i] = Day{Date: noon, Span: calendartext.Hours(day.Hours), Why: Why(day.Day)}
 	}
 	return week
 }
@@ -28,11 +29,12 @@ func (a Audience) Next(business queue.Day, now queue.Moment, zone *time.Location
 			continue
 		}
 		for _, part := range a.Opening(date).Hours.Parts() {
-			switch opens, closes, _ := part.On(date, zone); {
+			opens, closes, _ := part.On(date, zone)
+			switch {
 			case !part.Valid():
 			case now < queue.At(opens):
 				return opens, true
-			case now < queue.At(closes) && business.Date < date.String(): // a power cut leaves that day open
+			case now < queue.At(closes) && business.Date < date.String(): // after a power cut, an earlier day may still be open
 				return now.Time().In(zone), true
 			}
 		}

@@ -12,12 +12,13 @@ import (
 func (c *dayCache) withWeeks(each []Notice) (all []Notice) {
 	for _, n := range each {
 		rule, repeats := c.weekOf(n)
+		isSameRule := func(o Notice) bool {
+			return o.week == rule.week && slices.Equal(o.Services, n.Services) && o.cause == n.cause
+		}
 		switch {
 		case !repeats:
 			all = append(all, n)
-		case !slices.ContainsFunc(all, func(o Notice) bool {
-			return o.week == rule.week && slices.Equal(o.Services, n.Services) && o.cause == n.cause
-		}):
+		case !slices.ContainsFunc(all, isSameRule):
 			all = append(all, rule)
 		}
 	}
@@ -25,6 +26,7 @@ func (c *dayCache) withWeeks(each []Notice) (all []Notice) {
 }
 
 // weekOf returns a notice as the week that its entry makes, if that has different days and outlasts the coming week.
+// With "Fridays until 14 in July", the notice of next Friday becomes one about Fridays until 31 July.
 func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	e := n.cause
 	if e == nil || n.Kind > OfService || n.Duties != nil || len(e.When.Nth) > 0 {
@@ -37,6 +39,7 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	if !days.Has(days.From.AddDays(noticeDays + 1)) {
 		return n, false
 	}
+	// Each weekday is compared with and without the entry.
 	var kinds []change
 	var opensFreeDay bool // which "on working days" would leave out
 	for i := range len(n.week) {
@@ -46,35 +49,46 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 		if n.Services != nil {
 			made = changeOfService(day.usual, with, n.Services[0], false)
 		}
-		opensFreeDay = opensFreeDay || made.hours.Valid() && !day.building.Usual.Valid()
+		if made.hours.Valid() && !day.building.Usual.Valid() {
+			opensFreeDay = true
+		}
 		n.week[day.Date.Weekday()] = made
 		if made.isWorking {
 			kinds = append(kinds, made)
 		}
 	}
 	for date := n.First; date != n.Last.AddDays(1) && n.First.DaysUntil(date) <= noticeDays; date = date.AddDays(1) {
-		if made := n.week[date.Weekday()]; (made.isWorking || date == n.First) && (!made.hasHours || made.hours != n.Hours || made.access != n.access) {
+		made := n.week[date.Weekday()]
+		counts := made.isWorking || date == n.First
+		differsFromNotice := !made.hasHours || made.hours != n.Hours || made.access != n.access
+		if counts && differsFromNotice {
 			return n, false // something else changes these days too
 		}
 	}
-	n.Last, n.ForGood = days.To, days.To.IsZero() && e.IsClosedForGood()
+	n.Last = days.To
+	n.ForGood = days.To.IsZero() && e.IsClosedForGood()
 	if days.To.IsZero() {
 		n = n.withoutEnd()
 	}
-	return n, (opensFreeDay || len(slices.Compact(kinds)) > 1) && c.isKept(n)
+	hasDifferentDays := opensFreeDay || len(slices.Compact(kinds)) > 1
+	return n, hasDifferentDays && c.isKept(n)
 }
 
 // isKept reports whether no coming day is put back to its usual hours, of which no notice would tell.
 func (c *dayCache) isKept(rule Notice) bool {
 	for i := range noticeDays + 1 {
 		day := c.on(c.first.AddDays(i))
-		hours, usual, whole := day.building.Hours, day.building.Usual, day.building.Usual
+		hours := day.building.Hours
+		hasNoNotice := hours == day.building.Usual
 		if rule.Services != nil {
 			own := day.Service(rule.Services[0])
-			hours, usual, whole = own.Hours, own.Usual, day.building.Hours
+			hours = own.Hours
+			hasNoNotice = hours == own.Usual || hours == day.building.Hours
 		}
-		made, isHoliday := rule.week[day.Date.Weekday()], day.building.Why == calendar.ByHoliday && day.building.Usual.Valid()
-		if made.hasHours && made.hours != hours && !isHoliday && !day.Date.Before(rule.First) && (hours == usual || hours == whole) {
+		made := rule.week[day.Date.Weekday()]
+		isHoliday := day.building.Why == calendar.ByHoliday && day.building.Usual.Valid()
+		breaksRule := made.hasHours && made.hours != hours && !day.Date.Before(rule.First)
+		if breaksRule && hasNoNotice && !isHoliday {
 			return false
 		}
 	}

@@ -69,7 +69,8 @@ func When(p calendar.Period, today calendar.Date, lang string) string {
 func WhenOf(e plan.CalendarEntry, today calendar.Date, lang string) string {
 	e.When.FurtherNotice = e.AwaitsEnd()
 	days := When(e.When, today, lang)
-	if e.IsClosedForGood() && len(e.When.Days) > 0 && !e.When.Days[len(e.When.Days)-1].From.Before(today) {
+	beginsFromToday := len(e.When.Days) > 0 && !e.When.Days[len(e.When.Days)-1].From.Before(today)
+	if e.IsClosedForGood() && beginsFromToday {
 		return days + " " + i18n.Say(lang, phrase.T("differs.never_again"))
 	}
 	return days

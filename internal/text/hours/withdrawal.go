@@ -20,7 +20,8 @@ type Visit struct {
 func (v Visit) WhyWithdrawn(written plan.Names, lang string, name func(plan.Names) string) string {
 	w := writer{lang: lang, name: name}
 	words := w.own(written)
-	if words != "" && !slices.ContainsFunc(v.Days.On(v.Date).Entries(), func(e *plan.CalendarEntry) bool { return e.Sentence == written }) {
+	isItsEntry := func(e *plan.CalendarEntry) bool { return e.Sentence == written }
+	if words != "" && !slices.ContainsFunc(v.Days.On(v.Date).Entries(), isItsEntry) {
 		words = w.say(phrase.T("pause.reason", "Reason", words))
 	}
 	if a, n, isClosed := v.closure(); isClosed {
@@ -51,7 +52,9 @@ func (v Visit) closure() (Audience, Notice, bool) {
 		days := &dayCache{Audience: Audience{Days: v.Days, Site: department.Site}, first: v.Today}
 		day := days.on(v.Date)
 		own := day.Service(id)
-		if own.Hours.Valid() || !own.Usual.Valid() || !own.IsOffered() || own.Entry == "" && own.Why != plan.ByAbsence {
+		isUnusuallyClosed := !own.Hours.Valid() && own.Usual.Valid() && own.IsOffered()
+		isByEntry := own.Entry != "" || own.Why == plan.ByAbsence
+		if !isUnusuallyClosed || !isByEntry {
 			continue
 		}
 		n := day.ofHours(id, own)
@@ -59,6 +62,7 @@ func (v Visit) closure() (Audience, Notice, bool) {
 		if !day.building.Open {
 			n = day.ofBuilding(wholeDay)
 		}
+		// The closure may begin before the visit. This finds its first day from today on, and withRun finds its last.
 		for date := v.Date.AddDays(-1); !date.Before(v.Today); date = date.AddDays(-1) {
 			if isLike, isFree := days.on(date).compare(n); isLike {
 				n.First = date

@@ -37,13 +37,18 @@ func Read(c signage.Content, text string, now time.Time) (_ signage.Content, ok 
 	if !p.Until.Timed {
 		p.Until.Time = wholeDay
 	}
-	c.At, c.Until = momentOn(p.From.Date, p.From.Time, zone), momentOn(p.Until.Date, p.Until.Time, zone)
-	c.Timing.Midnight = p.From.Timed && p.From.Time%wholeDay == 0 && c.Until == 0 && !p.Open
-	switch outage := c.Kind == signage.Outage && c.At != 0; {
-	case outage && c.Until == 0 && !p.Open && !p.From.Timed:
+	c.At = momentOn(p.From.Date, p.From.Time, zone)
+	c.Until = momentOn(p.Until.Date, p.Until.Time, zone)
+	beginsAtMidnight := p.From.Timed && p.From.Time%wholeDay == 0
+	c.Timing.Midnight = beginsAtMidnight && c.Until == 0 && !p.Open
+	outage := c.Kind == signage.Outage && c.At != 0
+	isOneWholeDay := c.Until == 0 && !p.Open && !p.From.Timed
+	switch {
+	case outage && isOneWholeDay:
 		c.Until = EndOfDay(c.At, zone)
 	case outage && c.Until == 0 && !p.FurtherNotice: // it may outlast its first day
-		c.Timing.Midnight, c.Timing.Ending = false, signage.Onwards
+		c.Timing.Midnight = false
+		c.Timing.Ending = signage.Onwards
 	case outage: // without an end, it says "until further notice" at every feature level
 		c.Timing.Midnight = false
 	case p.FurtherNotice:
@@ -100,16 +105,21 @@ func PartsOf(c signage.Content, zone *time.Location) Parts {
 		p.First = c.At.Time().In(zone)
 	}
 	if c.Until > c.At {
-		p.Last, p.Ends = (c.Until - 1).Time().In(zone), clock(c.Until)
+		p.Last = (c.Until - 1).Time().In(zone)
+		p.Ends = clock(c.Until)
 	}
 	wholeDays := !p.Last.IsZero() && p.Ends == ""
 	p.Begins = clock(c.At)
-	if c.At != 0 && p.Begins == "" && !wholeDays && (c.Timing.Midnight || p.Ends != "" && p.OneDay()) {
+	endsWithinItsDay := p.Ends != "" && p.OneDay()
+	beginsAtMidnight := c.At != 0 && p.Begins == ""
+	needsTime := !wholeDays && (c.Timing.Midnight || endsWithinItsDay)
+	if beginsAtMidnight && needsTime {
 		p.Begins = "0:00"
 	}
 	if p.IsDaily() {
 		p.Begins, p.Ends = "", ""
-		if p.Daily.To < p.Daily.From && p.Daily.To > 0 && !p.Last.IsZero() {
+		isOvernight := p.Daily.To < p.Daily.From && p.Daily.To > 0
+		if isOvernight && !p.Last.IsZero() {
 			p.Last = p.Last.AddDate(0, 0, -1) // the last night belongs to its evening
 		}
 	}
@@ -122,7 +132,8 @@ func (p Parts) IsDaily() bool { return p.Daily != signage.DayPart{} }
 // OneDay reports whether the period begins on a day, and does not go on after it.
 func (p Parts) OneDay() bool {
 	sameDay := p.First.Year() == p.Last.Year() && p.First.YearDay() == p.Last.YearDay()
-	return !p.First.IsZero() && p.Ending == signage.WithItsDay && !p.IsDaily() && (p.Last.IsZero() || sameDay)
+	hasNoOtherDay := p.Last.IsZero() || sameDay
+	return !p.First.IsZero() && p.Ending == signage.WithItsDay && !p.IsDaily() && hasNoOtherDay
 }
 
 // Hours returns the hours of a period within one day, or "" if it takes the whole day.

@@ -29,7 +29,8 @@ func Parse(typed string) (q Query) {
 		if slices.Contains(fillers, w) || len(q.words) == maxWords {
 			continue
 		}
-		one := word{typed: w, stem: stem(w), vague: beginsWithAny(w, vague) || utf8.RuneCountInString(w) < minStemLength}
+		isVague := beginsWithAny(w, vague) || utf8.RuneCountInString(w) < minStemLength
+		one := word{typed: w, stem: stem(w), vague: isVague}
 		for _, same := range synonyms {
 			if beginsWithAny(w, same) {
 				one.meanings = append(one.meanings, same...)
@@ -66,7 +67,7 @@ func (q Query) Score(text string) int {
 	if specific == 0 && slices.ContainsFunc(q.words, func(w word) bool { return !w.vague }) {
 		return 0 // "odebrać paszport" is not "Odebrać pismo"
 	}
-	return specific*maxWords + others
+	return specific*maxWords + others // one specific word outweighs all the vague ones
 }
 
 func (w word) matches(other string) bool {
@@ -93,9 +94,9 @@ func stem(w string) string {
 			return rest
 		}
 	}
-	for _, fleeting := range [][2]string{{"ek", "k"}, {"iec", "c"}, {"ок", "к"}} { // podatek, podatku
-		if rest, cut := strings.CutSuffix(w, fleeting[0]); cut && utf8.RuneCountInString(rest) >= minStemLength {
-			return rest + fleeting[1]
+	for _, fleeting := range []struct{ ending, inStem string }{{"ek", "k"}, {"iec", "c"}, {"ок", "к"}} { // podatek, podatku
+		if rest, cut := strings.CutSuffix(w, fleeting.ending); cut && utf8.RuneCountInString(rest) >= minStemLength {
+			return rest + fleeting.inStem
 		}
 	}
 	return w

@@ -37,6 +37,7 @@ func (l *language) floorAt(words []string, i int) string {
 	if n < 0 {
 		return ""
 	}
+	// The noun may follow, as in "II piętro". Among capitals, "I" (n is 0) may also be the word "and".
 	noun, _ := wordAt(words, endOfFloors(words, i))
 	if forms := l.floors[strings.ToLower(noun)]; n < len(forms) {
 		if n == 0 && isInCapitals(noun) && isAndBefore(strings.ToLower(noun), words, i) {
@@ -44,11 +45,16 @@ func (l *language) floorAt(words []string, i int) string {
 		}
 		return forms[n]
 	}
+	// Or it may come first, as in "piętro II".
 	noun, end := wordAt(words, i-1)
-	if forms := l.floors[strings.ToLower(noun)]; n < len(forms) && end == "" && !(n == 0 && isInCapitals(noun) && isAndAfter(noun, words, i)) {
-		return forms[n]
+	forms := l.floors[strings.ToLower(noun)]
+	if n >= len(forms) || end != "" {
+		return ""
 	}
-	return ""
+	if n == 0 && isInCapitals(noun) && isAndAfter(noun, words, i) {
+		return ""
+	}
+	return forms[n]
 }
 
 // endOfFloors returns the place after a list such as "I, II i III". Without a conjunction, "sala I, II piętro" is no list.

@@ -147,11 +147,14 @@ var rules = []struct {
 	pattern *regexp.Regexp
 	say     func(c context, parts []string) string
 }{
+	// A ticket: A012.
 	{regexp.MustCompile(`^([A-Z]{1,3})(\d{3})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.digits(p[2]) }},
+	// A time, and then hours: 8:30 and 8:30–15:00.
 	{regexp.MustCompile(`^(\d\d?):([0-5]\d)$`), func(c context, p []string) string { return c.time(p[1], p[2], c.clockForms[c.before]) }},
 	{regexp.MustCompile(`^(\d\d?):([0-5]\d)[–-](\d\d?):([0-5]\d)$`), func(c context, p []string) string {
 		return c.between(c.time(p[1], p[2], genitive), c.time(p[3], p[4], genitive))
 	}},
+	// A date: 24.12.2026.
 	{regexp.MustCompile(`^(0?[1-9]|[12]\d|3[01])\.(0?[1-9]|1[0-2])\.(\d{4})r?$`), func(c context, p []string) string {
 		return c.date(atoi(p[1]), c.months[atoi(p[2])-1]) + " " + context{language: c.language}.integer(p[3])
 	}},
@@ -160,13 +163,16 @@ var rules = []struct {
 	{regexp.MustCompile(`^(\d\d?\.\d\d)[–-](\d\d?\.\d\d)$`), func(c context, p []string) string {
 		return c.between(c.pair(p[1]), c.pair(p[2]))
 	}},
+	// A range, a size and a plain number: 5–10, 35x45mm and 120.
 	{regexp.MustCompile(`^(\d{1,3})–(\d{1,3})$`), func(c context, p []string) string {
 		return c.between(c.count(atoi(p[1]), true), c.count(atoi(p[2]), true))
 	}},
 	{regexp.MustCompile(`^(\d{1,3})[x×](\d{1,3})(mm|cm)?$`), context.dimensions},
 	{regexp.MustCompile(`^\d+$`), func(c context, p []string) string { return c.integer(p[0]) }},
+	// A room or a house, and then a Roman number: 12a and IV.
 	{regexp.MustCompile(`^(\d{1,3})([A-Za-z])$`), func(c context, p []string) string { return c.digits(p[1]) + " " + c.spell(strings.ToUpper(p[2])) }},
 	{regexp.MustCompile(`^(` + strings.Join(romanNumbers, "|") + `)$`), context.roman},
+	// One consonant, and then a code of them: B and BCDF-GHJK.
 	{regexp.MustCompile(`^[B-DF-HJ-NP-TV-XZ]$`), func(c context, p []string) string { return c.consonant(p[0]) }},
 	{regexp.MustCompile(`^([B-DF-HJ-NP-TV-XZ]{4})-([B-DF-HJ-NP-TV-XZ]{4})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.spell(p[2]) }},
 }
@@ -184,7 +190,10 @@ func (c context) say(word string) string {
 }
 
 func (c context) dimensions(parts []string) string {
-	return strings.TrimSpace(strings.Join([]string{c.count(atoi(parts[1]), false), c.by, c.count(atoi(parts[2]), false), c.abbreviations[parts[3]]}, " "))
+	width := c.count(atoi(parts[1]), false)
+	height := c.count(atoi(parts[2]), false)
+	unit := c.abbreviations[parts[3]]
+	return strings.TrimSpace(width + " " + c.by + " " + height + " " + unit)
 }
 
 var romanNumbers = strings.Fields("I II III IV V VI VII VIII IX X XI XII")

@@ -37,7 +37,8 @@ var ukrainian = language{
 		"раніше": genitive, "на": accusative,
 	},
 	clock: func(hour, minute int, f form) string {
-		return ukrainianOrdinal(hour, [...]string{nominative: "а", genitive: "ої", locative: "ій", accusative: "у"}[f]) + minutes(ukrainianCardinal, "нуль", minute)
+		ending := [...]string{nominative: "а", genitive: "ої", locative: "ій", accusative: "у"}[f]
+		return ukrainianOrdinal(hour, ending) + minutes(ukrainianCardinal, "нуль", minute)
 	},
 	date: func(day int, month string) string { return ukrainianOrdinal(day, "ого") + " " + month },
 }

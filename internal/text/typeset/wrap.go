@@ -81,7 +81,8 @@ func split(word string, fits func(string) bool) []string {
 	for i := range word {
 		_, size := utf8.DecodeRuneInString(word[i:])
 		if i > from && !fits(word[from:i+size]) {
-			pieces, from = append(pieces, word[from:i]), i
+			pieces = append(pieces, word[from:i])
+			from = i
 		}
 	}
 	return append(pieces, word[from:])
