@@ -74,19 +74,21 @@ func (v *bookingVisit) findByCode() {
 	if err == nil && form.Contact != "" {
 		own, err = v.booker.office.IsOwnContact(v.ctx, cluster.OwnContact{Booking: id, Typed: form.Contact, Country: v.office.CallingCode()})
 	}
+	needsContact := err == nil && !own && view.Readdressed > 0
 	// Cancelling erases the contact, so asking for it again would not help.
-	isHidden := err == nil && !own && view.Readdressed > 0 && view.Phase == booking.Cancelled
+	isHidden := needsContact && view.Phase == booking.Cancelled
 	form.NotFound = refusalOf(err) == booking.UnknownBooking || isHidden
 	switch {
 	case isHidden:
 		v.showFind(http.StatusNotFound, form, formError{"code", v.t("book.find_none")})
-	case err == nil && !own && view.Readdressed > 0:
+	case needsContact:
 		form.NeedsContact = true
 		v.showFind(http.StatusForbidden, form, formError{"contact", v.t("book.find_contact_needed")})
 	case err == nil && form.Contact != "" && !own:
 		v.showWithoutContact(id, form)
 	case err == nil:
-		v.redirect(v.booker.passes.issue(pass{booking: id, mayChange: own, readdressed: view.Readdressed}).Page())
+		token := v.booker.passes.issue(pass{booking: id, mayChange: own, readdressed: view.Readdressed})
+		v.redirect(token.Page())
 	case form.NotFound && q.Date.Before(v.dateOf(v.booker.office.Now())):
 		v.showFind(http.StatusUnprocessableEntity, form, formError{"day", v.t("book.find_day_past")})
 	case form.NotFound:
@@ -102,7 +104,8 @@ func (v *bookingVisit) findByCode() {
 // is shown as it is for the code and the day alone.
 func (v *bookingVisit) showWithoutContact(id booking.ID, form findPage) {
 	v.found = id
-	switch view, ok := v.loadBooking(); {
+	view, ok := v.loadBooking()
+	switch {
 	case !ok:
 	case view.Phase == booking.Cancelled:
 		v.redirect(v.booker.passes.issue(pass{booking: id}).Page())
@@ -155,9 +158,11 @@ func (all *passes) issue(next pass) booking.Token {
 	if all.byToken == nil {
 		all.byToken = make(map[booking.Token]pass)
 	}
-	token, now := booking.Token(rand.Text()), time.Now()
+	token := booking.Token(rand.Text())
+	now := time.Now()
 	maps.DeleteFunc(all.byToken, func(_ booking.Token, p pass) bool {
-		return p.booking == next.booking && p.mayChange == next.mayChange || now.After(p.expires)
+		isReplaced := p.booking == next.booking && p.mayChange == next.mayChange
+		return isReplaced || now.After(p.expires)
 	})
 	next.expires = now.Add(passLifetime)
 	all.byToken[token] = next

@@ -133,9 +133,12 @@ func meansService(s session.Session, word string) bool {
 	if hasDigit(word) {
 		return false
 	}
+	if fitsService(s, word) {
+		return true
+	}
 	_, isDay := searchedDay(s, word)
 	_, isMonth := calendartext.ReadDate("1 "+word, s.Today())
-	return fitsService(s, word) || !isDay && !isMonth && len(s.MatchingServices(word)) > 0
+	return !isDay && !isMonth && len(s.MatchingServices(word)) > 0
 }
 
 // fitsService reports whether words fit the name of a service.

@@ -23,7 +23,8 @@ func (ov *officeView) impliedEnd(p *signage.Post, written queue.Moment) queue.Mo
 	switch c := &p.Content; {
 	case !needsEnd(p):
 	case c.Source == "" && (c.Kind == signage.Weather || c.Kind == signage.Air):
-		return queue.At(max(measuredAt(&c.Data, written), p.Schedule.From).Add(readingLifetime).Time().Round(time.Hour))
+		begins := max(measuredAt(&c.Data, written), p.Schedule.From)
+		return queue.At(begins.Add(readingLifetime).Time().Round(time.Hour))
 	case saysFurtherNotice(c): // its date may be only its first day
 		return 0
 	}
@@ -89,8 +90,9 @@ func (w Work) awaitsEnd() bool { return lacksEnd(&w.Post) && !w.Endless }
 func (w Work) inheritsEnd(item signage.Item, now queue.Moment) bool {
 	end := w.Post.Schedule.Until
 	_, typed := w.Typed["until"]
-	return w.NewFile && !typed && !w.EndFollows && end != 0 && item.Live != nil && item.Live.Schedule.Until == end &&
-		end.Since(now) <= (daysInWeek+1)*24*time.Hour
+	isUntouched := !typed && !w.EndFollows
+	isEndOfLive := end != 0 && item.Live != nil && item.Live.Schedule.Until == end
+	return w.NewFile && isUntouched && isEndOfLive && end.Since(now) <= (daysInWeek+1)*24*time.Hour
 }
 
 // hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.
@@ -118,7 +120,8 @@ func (w Work) looksBack(end, now queue.Moment) bool {
 	c := &w.Post.Content
 	onlyAnnounces := c.Closes || c.Kind == signage.Outage || c.Kind == signage.Countdown
 	isStale := w.Post.Schedule.Until == end || w.CopyOf != nil && w.CopyOf.At == c.At
-	return c.At != 0 && !onlyAnnounces && !isStale && end <= now && now < end.Add(oneMonth)
+	endedLately := end <= now && now < end.Add(oneMonth)
+	return c.At != 0 && !onlyAnnounces && !isStale && endedLately
 }
 
 func (ed *editor) setEnd(at queue.Moment, forEver bool) {
@@ -154,13 +157,15 @@ func (ov *officeView) endAfter(text string, shownFrom queue.Moment) (end queue.M
 
 // untilField takes the last day, or words such as "10 days" and "until further notice".
 func (pb *workFields) untilField() *page.Block {
-	w, today := &pb.editor.work, pb.office.dateOf(pb.office.now)
+	w := &pb.editor.work
+	today := pb.office.dateOf(pb.office.now)
 	b := pb.field("until", pb.office.typedMoment(w.Post.Schedule.Until, dayEnd), func(text string) phrase.Text {
 		at, ok := pb.office.readMoment(text, dayEnd)
 		if end, isRelative := pb.office.endAfter(text, w.Post.Schedule.From); isRelative {
 			at, ok = end, true
 		}
-		switch period, isPeriod := calendartext.ReadPeriod(text, today); {
+		period, isPeriod := calendartext.ReadPeriod(text, today)
+		switch {
 		case ok:
 			pb.editor.setEnd(at, false)
 		case isPeriod && period.FurtherNotice && !w.Post.HidesOthers():
@@ -185,7 +190,8 @@ func (pb *workFields) untilField() *page.Block {
 
 // endFields asks until when the work is shown.
 func (pb *workFields) endFields() {
-	w, b := &pb.editor.work, pb.untilField()
+	w := &pb.editor.work
+	b := pb.untilField()
 	if w.Part != whenPart {
 		b.Text = phrase.T("editor.until_when")
 	}

@@ -66,7 +66,9 @@ func (pb *editorPages) dayChoice(when *signage.Schedule) {
 // setScheduleList changes a schedule's list if its text can be read and the rules take a list that long.
 func setScheduleList(when *signage.Schedule, fault string, read func(*signage.Schedule) bool) phrase.Text {
 	var alone signage.Schedule
-	if !read(&alone) || (signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}).Wrong() != "" {
+	isRead := read(&alone)
+	trial := signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}
+	if !isRead || trial.Wrong() != "" {
 		return phrase.T(fault)
 	}
 	read(when)
@@ -114,7 +116,8 @@ func (pb *editorPages) repeatOptions(when *signage.Schedule) []builder.Option {
 	return workOptions(pb.editor, repeatOf(*when), func(r repeat) {
 		when.EveryWeeks, when.WeekOfMonth = 0, r.ofMonth
 		if r.every > 1 { // the weeks are counted from the beginning
-			when.EveryWeeks, when.From = r.every, cmp.Or(when.From, pb.office.momentOn(pb.office.dateOf(pb.office.now), 0))
+			when.EveryWeeks = r.every
+			when.From = cmp.Or(when.From, pb.office.momentOn(pb.office.dateOf(pb.office.now), 0))
 			delete(pb.editor.work.Typed, "from")
 		}
 	}, repeat.name, all...)
@@ -189,5 +192,7 @@ func (ov *officeView) hasEnded(item signage.Item, p *signage.Post) bool {
 // hasPastDate reports whether the end that was typed for a post, or the moment that it counts down to, has passed.
 func (ov *officeView) hasPastDate(p *signage.Post) bool {
 	until := p.Schedule.Until
-	return until != 0 && until <= ov.now || p.Content.Kind == signage.Countdown && p.Content.At != 0 && p.Content.At <= ov.now
+	isOver := until != 0 && until <= ov.now
+	hasCountedDown := p.Content.Kind == signage.Countdown && p.Content.At != 0 && p.Content.At <= ov.now
+	return isOver || hasCountedDown
 }

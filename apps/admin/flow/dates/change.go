@@ -28,6 +28,7 @@ type change struct {
 
 func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edit == nil }
 
+// planAfter returns the plan as a change would leave it. An ID that IsOld names dates in the plan's older fields.
 func (m *Model) planAfter(c change) *plan.Plan {
 	p := *m.plan
 	switch {
@@ -73,13 +74,14 @@ func (m *Model) current(c change) (change, bool) {
 func (m *Model) send(c change) {
 	command := m.commandFor(c)
 	if adopt, isPlan := command.(queue.AdoptPlan); isPlan {
-		c.before, command = m.plan, queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
+		c.before = m.plan
+		command = queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
 	}
 	m.request(m.nav.Send(c, command)...)
 }
 
 func (m *Model) onOutcome(o nav.Outcome[change]) {
-	m.known = (knownKey{})
+	m.known = knownKey{}
 	if !o.Done {
 		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
 			m.nav.Warn(phrase.T("setup.line_old"))
@@ -87,12 +89,14 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 		return
 	}
 	c := o.Job
-	isOfForm := c.to.ID != "" && isSame(c.to, m.draft.entry) || c.to.ID == "" && c.from.ID == m.form.old.ID && c.edit == nil
+	savedForm := c.to.ID != "" && isSame(c.to, m.draft.entry)
+	removedForm := c.to.ID == "" && c.from.ID == m.form.old.ID && c.edit == nil
+	isOfForm := savedForm || removedForm
 	if isOfForm { // after a late answer she may be writing the next
 		m.closeForm()
 	}
 	m.nav.GoHome()
-	m.undo = (change{})
+	m.undo = change{}
 	if c.isUndo {
 		m.nav.Inform(phrase.T("setup.line_undone"))
 		return
@@ -101,10 +105,16 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 	m.nav.SetNotice(page.Line{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")})
 }
 
+// reverse returns the change that undoes another. One that was sent as a whole plan is undone by putting the older
+// fields back.
 func (m *Model) reverse(c change) change {
 	if c.before != nil {
 		return change{isUndo: true, about: phrase.T("setup.undo_lead"), revision: c.before.Revision + 1, edit: func(p *plan.Plan) {
-			p.Hours, p.Sites, p.Units, p.Services, p.Absences = c.before.Hours, c.before.Sites, c.before.Units, c.before.Services, c.before.Absences
+			p.Hours = c.before.Hours
+			p.Sites = c.before.Sites
+			p.Units = c.before.Units
+			p.Services = c.before.Services
+			p.Absences = c.before.Absences
 		}}
 	}
 	back := change{from: c.to, to: c.from, isUndo: true}

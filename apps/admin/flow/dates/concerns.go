@@ -5,7 +5,7 @@ import (
 	"okienko/internal/text/phrase"
 )
 
-// Concerns keeps in sight what holds until somebody ends it, for those who may.
+// Concerns reminds of the entries that have begun and hold until further notice. Only those who may end one see it.
 func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	m.win = w
 	today := m.today()
@@ -15,7 +15,8 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 			continue
 		}
 		item := entryItem + string(e.ID)
-		c := section.NewConcern(item, section.Notice, phrase.T("dates.still_holds", "Entry", m.sentenceOf(*e)), section.Link("dates.do_end", section.Hours, item))
+		link := section.Link("dates.do_end", section.Hours, item)
+		c := section.NewConcern(item, section.Notice, phrase.T("dates.still_holds", "Entry", m.sentenceOf(*e)), link)
 		c.Lasts = true
 		all = append(all, c)
 	}

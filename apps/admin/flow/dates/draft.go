@@ -72,19 +72,25 @@ func (m *Model) compose() {
 // reword puts a changed sentence into the draft without comparing any days, which is slow in a large office.
 // It reports false if the draft has to be made anew.
 func (m *Model) reword() bool {
-	d, lang := &m.draft, m.form.shownLang(m.win.Lang)
+	d := &m.draft
+	lang := m.form.shownLang(m.win.Lang)
 	if d.next == nil || !m.storesEntries() {
 		return false
 	}
-	c, faults, before := composer{m, &m.form, &d.entry, m.plan}, len(d.faults), d.entry.Sentence.In(lang)
+	c := composer{m, &m.form, &d.entry, m.plan}
+	faults := len(d.faults)
+	before := d.entry.Sentence.In(lang)
 	d.faults = slices.Clip(d.faults)
 	d.entry.Sentence = c.names(sentenceID, m.form.sentence)
 	d.entry = m.plan.Tidied(d.entry)
 	c.check()
-	after, isShown := d.entry.Sentence.In(lang), false
+	after := d.entry.Sentence.In(lang)
+	isShown := false
+	// Residents' lines end with the sentence, so only that end is replaced.
 	d.lines = builder.Map(d.lines, func(line string) string {
 		if ours, found := strings.CutSuffix(line, " "+before); found {
-			line, isShown = ours+" "+after, true
+			line = ours + " " + after
+			isShown = true
 		}
 		return line
 	})
@@ -110,8 +116,10 @@ func (c composer) span(id string) calendar.Span {
 		return span
 	}
 	h, ok := calendartext.ReadEntryHours(text)
-	isOneEnd, isWeekday := h.Opens+h.Closes > 0, strings.HasPrefix(id, hoursID)
-	c.require(ok && (h.Hours.Valid() || isOneEnd && !isWeekday), id, "problem.wrong_hours")
+	isOneEnd := h.Opens+h.Closes > 0
+	isWeekday := strings.HasPrefix(id, hoursID)
+	isAllowedEnd := isOneEnd && !isWeekday
+	c.require(ok && (h.Hours.Valid() || isAllowedEnd), id, "problem.wrong_hours")
 	return cmp.Or(h.Hours, calendar.Span{From: h.Opens, To: cmp.Or(h.Closes, calendar.AllDay().To)})
 }
 
@@ -125,7 +133,8 @@ func (c composer) readWhen() {
 	case f.is(plan.OtherRoom):
 		c.require(!f.typed.During.Valid(), daysID, "dates.fault_whole_days")
 	case f.givesHours():
-		c.require(!f.typed.During.Valid() || f.text(hoursID) == "" && !f.byWeekday, daysID, "dates.fault_hours_twice")
+		hasNoOtherHours := f.text(hoursID) == "" && !f.byWeekday
+		c.require(!f.typed.During.Valid() || hasNoOtherHours, daysID, "dates.fault_hours_twice")
 	default:
 		e.During = cmp.Or(f.typed.During, c.span(duringID))
 	}
@@ -159,7 +168,8 @@ func (c composer) readHours() {
 	default:
 		e.Hours = during
 	}
-	c.require(c.storesEntries() || e.Hours.Valid() && len(e.Hours.Breaks()) < 2, hoursID, "dates.needs_upgrade")
+	fitsOlderFields := e.Hours.Valid() && len(e.Hours.Breaks()) < 2
+	c.require(c.storesEntries() || fitsOlderFields, hoursID, "dates.needs_upgrade")
 }
 
 func (m *Model) asksHours() bool {
@@ -172,7 +182,8 @@ func (m *Model) hasQueues() bool {
 }
 
 func (m *Model) asksSentence() bool {
-	return m.storesEntries() || !m.form.is(plan.Away) && !slices.ContainsFunc(m.form.who, ofKind(serviceKind))
+	olderFieldsHoldOne := !m.form.is(plan.Away) && !slices.ContainsFunc(m.form.who, ofKind(serviceKind))
+	return m.storesEntries() || olderFieldsHoldOne
 }
 
 func (c composer) readDetails() {
@@ -181,12 +192,14 @@ func (c composer) readDetails() {
 		c.readAccess()
 	}
 	if f.is(plan.OtherRoom) {
-		e.Room, e.Floor = c.printable(roomID, f.text(roomID)), c.names(floorID, f.floor)
+		e.Room = c.printable(roomID, f.text(roomID))
+		e.Floor = c.names(floorID, f.floor)
 		e.Address = c.printable(addressID, f.text(addressID))
 		c.require(e.Address == "" || len(e.Who.Desks)+len(e.Except.Desks) == 0, addressID, "dates.fault_desk_address")
 	}
 	if f.is(plan.Away) && c.storesEntries() {
-		e.StandIns, e.Reason = joined(f.standIns...).Desks, f.text(reasonID)
+		e.StandIns = joined(f.standIns...).Desks
+		e.Reason = f.text(reasonID)
 	}
 	if c.asksSentence() {
 		e.Sentence = c.names(sentenceID, f.sentence)

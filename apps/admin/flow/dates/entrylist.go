@@ -41,7 +41,8 @@ func (m *Model) sentenceOf(e plan.CalendarEntry) string {
 
 // entryList lists the entries of the chosen days, or else all that still do something. Each leads to its form.
 func (pb *pageBuilder) entryList() {
-	chosen, today := pb.form.period(), pb.today()
+	chosen := pb.form.period()
+	today := pb.today()
 	head, empty := "dates.coming", "dates.none_coming"
 	if chosen.Days != nil {
 		head, empty = "dates.on_these_days", "dates.none_on_these_days"
@@ -50,8 +51,12 @@ func (pb *pageBuilder) entryList() {
 	for i := range pb.entries {
 		e := &pb.entries[i]
 		isOver := e.When.EndsBefore(today)
-		stillCloses := isOver && e.What == plan.OfferedOnly
-		if chosen.Days == nil && isOver && !stillCloses || chosen.Days != nil && !overlap(chosen, e.When) || !pb.isInScope(&e.CalendarEntry) {
+		stillCloses := isOver && e.What == plan.OfferedOnly // a service stays closed after its season
+		isListed := !isOver || stillCloses
+		if chosen.Days != nil {
+			isListed = overlap(chosen, e.When)
+		}
+		if !isListed || !pb.isInScope(&e.CalendarEntry) {
 			continue
 		}
 		text := phrase.Words(e.text)

@@ -17,7 +17,8 @@ import (
 func answer[T any](m *Model, change func(T)) func(T) {
 	return func(v T) {
 		change(v)
-		m.form.isTouched, m.form.warning = true, ""
+		m.form.isTouched = true
+		m.form.warning = ""
 		m.compose()
 	}
 }
@@ -29,7 +30,8 @@ func (pb *pageBuilder) fields() {
 		pb.Actions("stored", pb.Bind(page.Button(removeID, phrase.T("dates.do_remove"), "cross"), func() { pb.review(change{from: f.old}) }))
 	}
 	pb.whenFields()
-	kinds := builder.OneOf(f.what, answer(pb.Model, pb.chooseEffect), func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }, pb.offeredEffects()...)
+	effectName := func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }
+	kinds := builder.OneOf(f.what, answer(pb.Model, pb.chooseEffect), effectName, pb.offeredEffects()...)
 	if f.what == "" { // all are in sight until one is chosen
 		b := pb.Choice(kindID, "dates.what", kinds)
 		if !pb.storesEntries() {
@@ -47,10 +49,17 @@ func (pb *pageBuilder) fields() {
 		}
 		pb.rareFields()
 	}
+	pb.showFaults()
+}
+
+// showFaults puts each fault at its control, unless she is typing there or has yet to come to it.
+func (pb *pageBuilder) showFaults() {
+	f := &pb.form
 	for i := range pb.Page.Right {
 		b := &pb.Page.Right[i]
 		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
-		if at >= 0 && b.ID != f.editedField && (f.showsMissing || b.Value != "") {
+		isDue := f.showsMissing || b.Value != ""
+		if at >= 0 && b.ID != f.editedField && isDue {
 			b.Fault = pb.draft.faults[at].why
 			if b.Kind == page.Choice && !b.Hint.Empty() { // it takes the place of what the question is about
 				b.Fault = phrase.Words(pb.say(b.Fault) + " " + pb.say(b.Hint))
@@ -62,7 +71,8 @@ func (pb *pageBuilder) fields() {
 // sentenceField is left out of an absence that closes nothing, where it would only invite the reason.
 func (pb *pageBuilder) sentenceField() {
 	f := &pb.form
-	closes := f.standIns == nil && len(pb.draft.lines) > 0 || slices.ContainsFunc(pb.draft.notes, func(b page.Block) bool { return b.ID == "closes" })
+	isNoticedWithoutCover := f.standIns == nil && len(pb.draft.lines) > 0
+	closes := isNoticedWithoutCover || slices.ContainsFunc(pb.draft.notes, func(b page.Block) bool { return b.ID == "closes" })
 	if f.is(plan.Away) && !closes && f.sentence == (plan.Names{}) {
 		return
 	}
@@ -139,7 +149,10 @@ func (pb *pageBuilder) hoursFields() {
 			b.Empty = phrase.T("dates.hours_example")
 		}
 	}
-	if days := f.period().Bounds(); f.byWeekday || pb.storesEntries() && (days.From != days.To || days.From.IsZero()) && len(f.period().Weekdays) != 1 {
+	days := f.period().Bounds()
+	mayHaveSeveralDays := days.From != days.To || days.From.IsZero()
+	mayDifferByWeekday := pb.storesEntries() && mayHaveSeveralDays && len(f.period().Weekdays) != 1
+	if f.byWeekday || mayDifferByWeekday {
 		pb.Check(byWeekdayID, "dates.by_weekday", f.byWeekday, answer(pb.Model, pb.setByWeekday))
 	}
 	if !f.byWeekday {
@@ -159,7 +172,8 @@ func (m *Model) setByWeekday(on bool) {
 		return
 	}
 	typed, _ := calendartext.ReadEntryHours(f.text(hoursID))
-	week, hours := typed.Week, cmp.Or(typed.Hours, f.typed.During)
+	week := typed.Week
+	hours := cmp.Or(typed.Hours, f.typed.During)
 	for n := range len(week) {
 		d := cmp.Or(f.period().Bounds().From, m.today()).AddDays(n)
 		if _, usual := hoursOf(m.plan, m.plan.On(d), f.who[0]); usual.Valid() {
@@ -175,7 +189,8 @@ func (pb *pageBuilder) accessHoursFields() {
 	access := pb.form.access()
 	add := func(id, label string) {
 		b := pb.textField(id, phrase.T(label))
-		b.Half, b.Empty = access == plan.BothWays, answerName(asUsual)
+		b.Half = access == plan.BothWays
+		b.Empty = answerName(asUsual)
 	}
 	if access == plan.TicketsOnly || access == plan.BothWays {
 		add(ticketHoursID, "dates.ticket_hours")
@@ -198,11 +213,18 @@ func (f *form) shownLang(usual string) string { return cmp.Or(f.lang, usual) }
 
 // namesField has a tab for each language. An empty translation shows the main text, as residents would see it.
 func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
-	f, main := &pb.form, pb.plan.Lang()
+	f := &pb.form
+	main := pb.plan.Lang()
 	lang := f.shownLang(main)
 	b := pb.Field(id, phrase.T(label), names.Only(lang), func(text string) {
-		*names.At(lang), f.isTouched, f.warning = text, true, ""
-		if id != sentenceID || !pb.reword() {
+		*names.At(lang) = text
+		f.isTouched = true
+		f.warning = ""
+		isReworded := false
+		if id == sentenceID {
+			isReworded = pb.reword()
+		}
+		if !isReworded {
 			pb.compose()
 		}
 	})
@@ -237,7 +259,8 @@ func (pb *pageBuilder) questionFields() {
 	}
 	if pb.draft.asksWithdraw {
 		b := pb.textField(withdrawID, phrase.T("dates.withdraw"))
-		b.Today, b.Hint = pb.today().String(), phrase.T("dates.withdraw_hint")
+		b.Today = pb.today().String()
+		b.Hint = phrase.T("dates.withdraw_hint")
 		if pb.form.text(withdrawID) == "" {
 			pb.suggestWithdrawal()
 		}

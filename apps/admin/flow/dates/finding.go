@@ -29,7 +29,8 @@ func (m *Model) sharedDates(a, b calendar.Period) (all []calendar.Date) {
 	for d := range a.Dates(from, searchDays) {
 		if b.EndsBefore(d) || len(all) == most {
 			break
-		} else if b.Has(d) {
+		}
+		if b.Has(d) {
 			all = append(all, d)
 		}
 	}
@@ -39,7 +40,8 @@ func (m *Model) sharedDates(a, b calendar.Period) (all []calendar.Date) {
 // named returns the buildings, units and services whose hours an entry sets directly.
 func named(p *plan.Plan, e *plan.CalendarEntry) (all []subject) {
 	for _, s := range p.Sites {
-		if (e.Who.Office || slices.Contains(e.Who.Sites, s.ID)) && !slices.Contains(e.Except.Sites, s.ID) {
+		isIncluded := e.Who.Office || slices.Contains(e.Who.Sites, s.ID)
+		if isIncluded && !slices.Contains(e.Except.Sites, s.ID) {
 			all = append(all, subject{siteKind, string(s.ID)})
 		}
 	}
@@ -76,7 +78,7 @@ func findingOf(day plan.Day, s subject) finding {
 	id := plan.ServiceID(s.id)
 	if own := day.Service(id); own.Hours.Valid() {
 		at := day.Place(id)
-		return finding{own.Hours, own.Tickets, day.Appointments(id), at.Location, at.Address}
+		return finding{open: own.Hours, tickets: own.Tickets, appointments: day.Appointments(id), place: at.Location, address: at.Address}
 	}
 	return finding{}
 }

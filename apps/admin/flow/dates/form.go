@@ -62,7 +62,7 @@ type form struct {
 	showsRepeat, showsMore bool
 	showsMissing           bool   // empty fields count as faults
 	editedField            string // its fault waits until it is left
-	warning                string // the key of the last one that the entry would be lost
+	warning                string // the key of the last warning that the entry is unsaved
 	isTouched              bool
 	colleague              phrase.Text // what somebody else has done to the entry meanwhile
 }
@@ -97,7 +97,8 @@ func (f *form) setPeriod(p calendar.Period, lang string) {
 		f.set(hoursID, during)
 	}
 	f.weekdays, f.nth = p.Weekdays, p.Nth
-	f.typed = calendartext.When{Period: calendar.Period{Days: p.Days, FurtherNotice: p.FurtherNotice && !p.HasEnd()}, ForGood: f.typed.ForGood && !p.HasEnd()}
+	days := calendar.Period{Days: p.Days, FurtherNotice: p.FurtherNotice && !p.HasEnd()}
+	f.typed = calendartext.When{Period: days, ForGood: f.typed.ForGood && !p.HasEnd()}
 	f.showsRepeat = f.showsRepeat || f.weekdays != nil || f.text(duringID) != ""
 	if p.Days != nil {
 		f.set(daysID, calendartext.WriteWhen(f.typed, lang))
@@ -106,7 +107,8 @@ func (f *form) setPeriod(p calendar.Period, lang string) {
 
 // openEntry shows the form of a stored entry, or begins one with what is filled in.
 func (m *Model) openEntry(e plan.CalendarEntry) {
-	if next, warns := m.WarnOnce(phrase.T("dates.apply_first")); warns {
+	next, warns := m.WarnOnce(phrase.T("dates.apply_first"))
+	if warns {
 		*m = next
 		return
 	}
@@ -171,7 +173,9 @@ func formOf(e plan.CalendarEntry, lang string) form {
 	}
 	f.setPeriod(e.When, lang)
 	f.takeAnswers(&e)
-	f.showsMore = f.except != nil && !f.is(plan.Closed) || e.Access != "" && !f.is(plan.OtherAccess)
+	hasFoldedExceptions := f.except != nil && !f.is(plan.Closed)
+	hasFoldedAccess := e.Access != "" && !f.is(plan.OtherAccess)
+	f.showsMore = hasFoldedExceptions || hasFoldedAccess
 	return f
 }
 
@@ -184,7 +188,8 @@ func (f *form) setWeek(week calendar.Week) {
 // chooseEffect keeps the subjects of which the effect can be said. If none is left of those that she chose, she chooses again.
 func (m *Model) chooseEffect(what plan.Effect) {
 	f := &m.form
-	if f.who == nil || f.what != "" && slices.Equal(f.who, m.defaultWho(f.what)) {
+	isStillDefault := f.what != "" && slices.Equal(f.who, m.defaultWho(f.what))
+	if f.who == nil || isStillDefault {
 		f.who = m.defaultWho(what)
 	}
 	if f.what != what && f.what != "" { // it was the answer to another question
@@ -203,7 +208,8 @@ func (m *Model) tickWho(ticked subject) {
 	if slices.Contains(list, ticked) {
 		list = only(list, func(s subject) bool {
 			isBeside := ticked.is(officeKind) && s.is(siteKind) && m.form.givesHours() // the hours then replace its own week
-			return s == ticked || isBeside || !s.is(officeKind) && !s.isWithin(m.plan, ticked) && !ticked.isWithin(m.plan, s)
+			isUnrelated := !s.is(officeKind) && !s.isWithin(m.plan, ticked) && !ticked.isWithin(m.plan, s)
+			return s == ticked || isBeside || isUnrelated
 		})
 	}
 	m.setWho(list)
@@ -225,7 +231,9 @@ func (m *Model) closeForm() {
 func (m *Model) followColleagues() {
 	f := &m.form
 	exists := among(allSubjects(m.plan))
-	f.who, f.except, f.standIns = only(f.who, exists), only(f.except, exists), only(f.standIns, exists)
+	f.who = only(f.who, exists)
+	f.except = only(f.except, exists)
+	f.standIns = only(f.standIns, exists)
 	now, isThere := m.plan.Entry(cmp.Or(f.old.ID, f.id))
 	switch {
 	case isThere && isSame(now, f.old):
@@ -234,9 +242,12 @@ func (m *Model) followColleagues() {
 	case isThere && isSame(now, m.draft.entry): // the answer to saving it was lost
 		m.closeForm()
 	case isThere:
-		f.old, f.colleague = now, phrase.T("dates.changed_meanwhile", "Entry", m.sentenceOf(now))
+		f.old = now
+		f.colleague = phrase.T("dates.changed_meanwhile", "Entry", m.sentenceOf(now))
 	case f.old.ID != "":
-		f.old, f.id, f.colleague = plan.CalendarEntry{}, "", phrase.T("dates.removed_meanwhile")
+		f.old = plan.CalendarEntry{}
+		f.id = ""
+		f.colleague = phrase.T("dates.removed_meanwhile")
 	default:
 		return
 	}

@@ -30,10 +30,14 @@ func (m *Model) newGrid(first, last calendar.Date) grid {
 	g := grid{Model: m, days: m.actualDays()}
 	hasDraft := m.draft.next != nil
 	if hasDraft {
-		g.days, g.shown = m.draft.days, []*plan.CalendarEntry{&m.draft.entry}
+		g.days = m.draft.days
+		g.shown = []*plan.CalendarEntry{&m.draft.entry}
 	}
 	for i := range m.entries {
-		if e := &m.entries[i].CalendarEntry; !e.When.EndsBefore(first) && !last.Before(e.When.Bounds().From) && (!hasDraft || e.ID != m.form.old.ID) {
+		e := &m.entries[i].CalendarEntry
+		isInSight := !e.When.EndsBefore(first) && !last.Before(e.When.Bounds().From)
+		isReplaced := hasDraft && e.ID == m.form.old.ID
+		if isInSight && !isReplaced {
 			g.shown = append(g.shown, e)
 		}
 	}
@@ -55,7 +59,8 @@ var byWeight = []plan.Effect{plan.Closed, plan.OnDuty, plan.OtherHours, plan.Off
 func (g grid) closuresFirst(lines []page.Cell) {
 	prefix := g.briefly(calendar.Span{}) + ":"
 	closes := func(c page.Cell) bool { return c.Tone == page.Bad && strings.HasPrefix(g.say(c.Text), prefix) }
-	copy(lines, append(only(lines, closes), only(lines, func(c page.Cell) bool { return !closes(c) })...))
+	others := only(lines, func(c page.Cell) bool { return !closes(c) })
+	copy(lines, append(only(lines, closes), others...))
 }
 
 func cell(tone page.Tone, text string) page.Cell {
@@ -71,8 +76,10 @@ func (m *Model) briefly(s calendar.Span) string {
 	return strings.ReplaceAll(m.hoursOrClosed(s), ":00", "")
 }
 
+// dayRow returns one day of the grid: its hours, then what the entries say, and then what staff have done today.
 func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
-	lang, day := g.win.Lang, g.days.On(d)
+	lang := g.win.Lang
+	day := g.days.On(d)
 	row := page.Row{ID: d.String(), Text: phrase.Words(strconv.Itoa(d.Day)), Detail: phrase.Words(i18n.LongDate(lang, hours.Noon(d))), On: g.form.period().Has(d)}
 	if isFirst || d.Day == 1 {
 		row.Text = phrase.Words(i18n.DayOfMonth(lang, hours.Noon(d)))
@@ -88,7 +95,8 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 		return row
 	}
 	building := day.Site(g.scope.site(g.plan))
-	lines, fixed := []page.Cell{first}, 1
+	lines := []page.Cell{first}
+	fixed := 1 // the hours and the draft's lines stay on top
 	for _, e := range g.shown {
 		if len(lines) < maxLines && e.When.Has(d) {
 			lines = append(lines, g.labels(day, e)...)
@@ -109,7 +117,9 @@ func (g grid) dayRow(d calendar.Date, isFirst bool) page.Row {
 			lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.changed_today"))))
 		}
 	}
-	if row.On && g.Unsaved() && g.draft.next != nil && (open.Valid() || usual.Valid() && building.Holiday == "") {
+	showsDraft := row.On && g.Unsaved() && g.draft.next != nil
+	isWorkingDay := usual.Valid() && building.Holiday == ""
+	if showsDraft && (open.Valid() || isWorkingDay) {
 		lines = append(lines, cell(page.Dim, g.say(phrase.T("dates.not_applied"))))
 	}
 	row.Cells = only(lines, func(c page.Cell) bool { return !c.Text.Empty() })
@@ -128,7 +138,8 @@ func hoursOf(p *plan.Plan, day plan.Day, s subject) (open, usual calendar.Span) 
 	}
 	for _, id := range s.services(p) {
 		if own := day.Service(id); own.IsOffered() { // a stop shortens it, but hours for appointments alone do not
-			open, usual = open.Union(own.Tickets).Union(own.Hours.Outside(own.TicketLimit)), usual.Union(own.Usual)
+			open = open.Union(own.Tickets).Union(own.Hours.Outside(own.TicketLimit))
+			usual = usual.Union(own.Usual)
 		}
 	}
 	if s.is(deskKind) {
@@ -155,7 +166,8 @@ func (g grid) otherBuildings(day plan.Day, first plan.Opening) (lines []page.Cel
 	for i := 1; i < len(g.plan.Sites) && g.scope.is(officeKind); i++ {
 		s := &g.plan.Sites[i]
 		other := day.Site(s.ID)
-		isUsual, text := other.Hours == other.Usual, g.briefly(other.Hours)+": "+s.Name.In(g.win.Lang)
+		isUsual := other.Hours == other.Usual
+		text := g.briefly(other.Hours) + ": " + s.Name.In(g.win.Lang)
 		switch {
 		case other.Hours == first.Hours:
 		case !other.Open && isUsual && first.Usual.Valid(): // as in every week

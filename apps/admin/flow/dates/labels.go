@@ -14,7 +14,8 @@ import (
 	"okienko/office/plan"
 )
 
-// labels returns what a day's hours do not yet say of an entry. Hours come first, since a cell cuts the end.
+// labels returns the lines that an entry adds to a day's cell, such as "8–12: Cash desk". Hours come before names,
+// since a cell cuts the end of a line.
 func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 	if !g.holds(day, e) {
 		return nil
@@ -30,7 +31,8 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 	switch e.What {
 	case plan.Away:
 		add(g.absenceLabel(e), nil)
-		if unserved := only(g.plan.ServicesOf(*e), day.AllAbsent); unserved != nil && !g.days.OpenInAbsence && !g.scope.is(serviceKind) {
+		unserved := only(g.plan.ServicesOf(*e), day.AllAbsent)
+		if unserved != nil && !g.days.OpenInAbsence && !g.scope.is(serviceKind) {
 			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved))
 		}
 	case plan.OtherRoom:
@@ -65,12 +67,14 @@ func (g grid) holds(day plan.Day, e *plan.CalendarEntry) bool {
 	if e.ID.IsOld() || !g.storesEntries() {
 		other = day.Usual()
 	}
-	return slices.ContainsFunc(append(named(g.plan, e), named(g.plan, &plan.CalendarEntry{Who: e.Except})...), func(s subject) bool {
+	excepted := named(g.plan, &plan.CalendarEntry{Who: e.Except})
+	return slices.ContainsFunc(append(named(g.plan, e), excepted...), func(s subject) bool {
 		open := plannedHours(day, s)
+		isRoomOrAccess := e.What == plan.OtherRoom || e.What == plan.OtherAccess
 		switch {
 		case e.What == plan.Closed, e.What == plan.OtherHours, e.What == plan.OnDuty:
 			return open != plannedHours(other, s)
-		case s.is(serviceKind) && e.Who.Desks == nil && (e.What == plan.OtherRoom || e.What == plan.OtherAccess):
+		case s.is(serviceKind) && e.Who.Desks == nil && isRoomOrAccess:
 			return findingOf(day, s) != findingOf(other, s)
 		default:
 			return open.Valid()

@@ -27,7 +27,8 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	for i := 0; i < len(m.entries) && compared < maxCompared && len(lines) < maxMeetings; i++ {
 		other := &m.entries[i].CalendarEntry
 		isAsked := slices.ContainsFunc(m.draft.questions, func(q question) bool { return q.id == dutyID+string(other.ID) })
-		if other.ID == e.ID || other.ID == m.form.old.ID || other.What == plan.OnlySentence || isAsked {
+		isItself := other.ID == e.ID || other.ID == m.form.old.ID
+		if isItself || other.What == plan.OnlySentence || isAsked {
 			continue
 		}
 		days := m.sharedDates(e.When, other.When)
@@ -39,7 +40,8 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 			continue
 		}
 		compared++
-		if key := verdict(o.next, e.ID, other.ID, subjects, days); needsSaying(key, e, other) {
+		key := verdict(o.next, e.ID, other.ID, subjects, days)
+		if needsSaying(key, e, other) {
 			lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text)))
 			if key == otherHolds {
 				weight = page.Warning
@@ -53,10 +55,13 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 
 // needsSaying is false for a verdict on entries that do not contradict each other, such as two closures.
 func needsSaying(verdict string, e, other *plan.CalendarEntry) bool {
-	if verdict == thisHolds && e.What == plan.Closed && !e.HasHours() && other.What == plan.Closed && other.Except.IsZero() {
+	isPlainClosure := e.What == plan.Closed && !e.HasHours()
+	otherClosesAll := other.What == plan.Closed && other.Except.IsZero()
+	if verdict == thisHolds && isPlainClosure && otherClosesAll {
 		return false
 	}
-	return verdict == otherHolds || verdict != "" && isOfPlace(e) == isOfPlace(other)
+	areOfOneKind := isOfPlace(e) == isOfPlace(other)
+	return verdict == otherHolds || verdict != "" && areOfOneKind
 }
 
 // isOfPlace tells rooms and absences from hours. That one of each holds together needs no saying.
@@ -66,7 +71,9 @@ func isOfPlace(e *plan.CalendarEntry) bool { return e.What == plan.Away || e.Wha
 func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
 	const most = 12
 	all := slices.Concat(named(p, a), named(p, b), named(p, &plan.CalendarEntry{Who: a.Except}), named(p, &plan.CalendarEntry{Who: b.Except}))
-	if a.Access != "" || b.Access != "" || a.What == plan.OtherRoom || b.What == plan.OtherRoom {
+	changesAccess := a.Access != "" || b.Access != ""
+	changesRoom := a.What == plan.OtherRoom || b.What == plan.OtherRoom
+	if changesAccess || changesRoom {
 		all = append(all, subjectsOf(serviceKind, p.ServicesOf(*a))...)
 	}
 	for _, e := range []*plan.CalendarEntry{a, b} {
@@ -83,16 +90,23 @@ const (
 )
 
 // verdict compares the days that two entries give together and each alone. It is empty if they do not meet.
+// If this entry alone gives 8–12, the other alone closes the day, and together they close it, the other holds.
 func verdict(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) (key string) {
 	withoutOther := p.WithoutEntry(other)
 	for _, d := range days {
 		together, alone := p.On(d), withoutOther.On(d)
 		otherAlone, bare := together.Without(this), alone.Without(this)
 		for _, s := range subjects {
-			both, mine, theirs, neither := findingOf(together, s), findingOf(alone, s), findingOf(otherAlone, s), findingOf(bare, s)
+			both := findingOf(together, s)
+			mine := findingOf(alone, s)
+			theirs := findingOf(otherAlone, s)
+			neither := findingOf(bare, s)
 			found := bothHold
+			mineDoesNothing := mine == neither && both == theirs
+			theirsDoesNothing := theirs == neither && both == mine
+			agree := mine == theirs && both == mine
 			switch {
-			case mine == neither && both == theirs, theirs == neither && both == mine, mine == theirs && both == mine:
+			case mineDoesNothing, theirsDoesNothing, agree:
 				continue
 			case both == theirs:
 				found = otherHolds

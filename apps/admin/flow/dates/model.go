@@ -67,6 +67,7 @@ type Model struct {
 	idCount    int
 }
 
+// knownKey is all on which the worded entries and the permitted subjects depend. The zero value has them made anew.
 type knownKey struct {
 	version      plan.Version
 	count, level int // absences are erased without a new version
@@ -84,7 +85,11 @@ func New() Model {
 func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	if w.Who != m.win.Who { // the next person finds nothing of the last
 		m.nav.Reset()
-		m.form, m.draft, m.undo, m.scope, m.known = form{}, draft{}, change{}, subject{}, knownKey{}
+		m.form = form{}
+		m.draft = draft{}
+		m.undo = change{}
+		m.scope = subject{}
+		m.known = knownKey{}
 	}
 	m.win = w
 	news, isNews := msg.(feed.News)
@@ -96,7 +101,8 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m.onOutcome(*outcome)
 	}
 	if w.Entry != section.Hours || m.plan.Revision == 0 {
-		m.known, m.callList = knownKey{}, displaced.Model{}
+		m.known = knownKey{}
+		m.callList = displaced.Model{}
 		return m, nil
 	}
 	m.refresh(isNews)
@@ -122,20 +128,30 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 func (m *Model) onNews(n feed.News) {
 	p := n.State.Queue.Plan
 	m.win.Now, m.win.Zone = n.Now, n.In(m.win.Zone)
-	m.plan, m.level = &p, n.State.Machines.Level
+	m.plan = &p
+	m.level = n.State.Machines.Level
 	today := n.State.Queue.Days(n.Now, m.win.Zone).Today
-	if helpers := callingHelpers(&n.State.Queue, today, n.Now); !reflect.DeepEqual(today, m.staffsDay) || !reflect.DeepEqual(helpers, m.helpers) {
+	helpers := callingHelpers(&n.State.Queue, today, n.Now)
+	if !reflect.DeepEqual(today, m.staffsDay) || !reflect.DeepEqual(helpers, m.helpers) {
 		m.staffsDay, m.helpers = today, helpers
 		m.dayChanges++
 	}
 	m.waiting = waitingByService(&n.State.Queue)
 	m.closedUnits = n.State.Signage.Days(&n.State.Queue, m.win.Zone).ClosedUnits
-	m.appointments, m.displays = m.appointments.WithState(n.State, n.Now), screenform.DisplaysWithHours(n.State)
+	m.appointments = m.appointments.WithState(n.State, n.Now)
+	m.displays = screenform.DisplaysWithHours(n.State)
 }
 
 // refresh works out anew what follows from the plan, if that has changed.
 func (m *Model) refresh(isNews bool) {
-	key := knownKey{m.plan.Version(), len(m.plan.Calendar) + len(m.plan.OldEntries()), m.level, m.dayChanges, m.today(), m.win.Lang}
+	key := knownKey{
+		version:    m.plan.Version(),
+		count:      len(m.plan.Calendar) + len(m.plan.OldEntries()),
+		level:      m.level,
+		dayChanges: m.dayChanges,
+		today:      m.today(),
+		lang:       m.win.Lang,
+	}
 	if key == m.known {
 		return
 	}
@@ -143,7 +159,8 @@ func (m *Model) refresh(isNews bool) {
 	if isNews { // the window's check of rights learns of the news only after the sections
 		m.known = knownKey{}
 	}
-	m.entries, m.permitted = m.wordEntries(), m.permittedSubjects()
+	m.entries = m.wordEntries()
+	m.permitted = m.permittedSubjects()
 	if scopes := m.scopes(); !slices.Contains(scopes, m.scope) {
 		m.scope = scopes[0]
 	}
@@ -195,7 +212,7 @@ func (m Model) NotSaved() Model {
 	return m
 }
 
-// WarnOnce shows a warning if there is such an entry, unless it was shown since the last edit. It reports whether it has.
+// WarnOnce shows a warning if an entry is unsaved, unless it was shown since the last edit. It reports whether it has.
 func (m Model) WarnOnce(warning phrase.Text) (Model, bool) {
 	if !m.Unsaved() || m.form.warning == warning.Key || m.nav.Busy() {
 		return m, false

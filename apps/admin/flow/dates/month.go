@@ -38,9 +38,13 @@ func (m *Model) revealPeriod() {
 	if p.Days == nil {
 		return
 	}
-	first := append(m.firstDates(p), p.Bounds().From)[0]
+	first := p.Bounds().From
+	if coming := m.firstDates(p); len(coming) > 0 {
+		first = coming[0]
+	}
 	last := cmp.Or(p.Bounds().To, first)
-	m.monday, m.form.picked = calendar.Date{}, last.String()+page.RangeSeparator+first.String()
+	m.monday = calendar.Date{}
+	m.form.picked = last.String() + page.RangeSeparator + first.String()
 	m.revealDay(last)
 	m.revealDay(first)
 }

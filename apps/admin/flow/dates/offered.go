@@ -34,7 +34,9 @@ func (m *Model) permittedSubjects() []subject {
 	if !m.storesEntries() { // the review checks the whole plan
 		return only(allSubjects(m.plan), func(s subject) bool {
 			_, follows := s.parent(m.plan)
-			return s.is(officeKind, siteKind, deskKind) || s.is(unitKind) && !follows || s.is(serviceKind) && m.level >= plan.ExceptionLevel
+			isUnitWithOwnWeek := s.is(unitKind) && !follows
+			isServiceWithDates := s.is(serviceKind) && m.level >= plan.ExceptionLevel
+			return s.is(officeKind, siteKind, deskKind) || isUnitWithOwnWeek || isServiceWithDates
 		})
 	}
 	return only(allSubjects(m.plan), func(s subject) bool {
@@ -59,7 +61,8 @@ func (m *Model) offeredEffects() []plan.Effect {
 
 // keepsOnlyUnits reports whether the person is here for a library or the like, and has nothing to do with the queues.
 func (m *Model) keepsOnlyUnits() bool {
-	return m.win.OnlyEdits || m.permitted != nil && len(only(m.permitted, ofKind(unitKind))) == len(m.permitted)
+	hasOnlyUnits := m.permitted != nil && len(only(m.permitted, ofKind(unitKind))) == len(m.permitted)
+	return m.win.OnlyEdits || hasOnlyUnits
 }
 
 // scopes returns the subjects whose calendars can be shown. There is at least one.
@@ -77,6 +80,7 @@ func (m *Model) defaultWho(what plan.Effect) []subject {
 		return nil
 	}
 	own := only(m.subjectsFor(what), func(s subject) bool { return s.isWithin(m.plan, m.scope) })
+	// The widest comes first. It is proposed only if it holds all the others.
 	if own == nil || slices.ContainsFunc(own, func(s subject) bool { return !s.isWithin(m.plan, own[0]) }) {
 		return nil
 	}
@@ -89,7 +93,10 @@ func (m *Model) possibleExceptions() []subject {
 	return only(allSubjects(m.plan), func(s subject) bool {
 		isStorable := m.storesEntries() || s.is(siteKind)
 		isOnlyBuilding := s.is(siteKind) && len(m.plan.Sites) == 1
-		return isStorable && !isOnlyBuilding && takes(f.what, s) && !slices.Contains(f.who, s) && s.isWithin(m.plan, f.who...)
+		if !isStorable || isOnlyBuilding || !takes(f.what, s) {
+			return false
+		}
+		return !slices.Contains(f.who, s) && s.isWithin(m.plan, f.who...)
 	})
 }
 
@@ -98,7 +105,11 @@ func (m *Model) isInScope(e *plan.CalendarEntry) bool {
 	if m.win.OnlyEdits && e.What == plan.Away {
 		return false
 	}
-	return m.scope.is(officeKind) || slices.ContainsFunc(append(split(e.Who), subjectsOf(deskKind, e.StandIns)...), func(s subject) bool {
+	if m.scope.is(officeKind) {
+		return true
+	}
+	involved := append(split(e.Who), subjectsOf(deskKind, e.StandIns)...)
+	return slices.ContainsFunc(involved, func(s subject) bool {
 		if s.is(deskKind) && m.scope.is(serviceKind) {
 			desk, _ := m.plan.Desk(plan.DeskID(s.id))
 			return desk.Offers(plan.ServiceID(m.scope.id))

@@ -66,7 +66,8 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	}
 	if isThorough && e.When.Has(m.today()) {
 		key := "dates.from_today"
-		if !m.storesEntries() && m.staffsDay.ByHand && m.staffsDay.Date == m.today() && e.What != plan.Away {
+		isSetByHand := m.staffsDay.ByHand && m.staffsDay.Date == m.today()
+		if !m.storesEntries() && isSetByHand && e.What != plan.Away {
 			key = "dates.today_by_hand"
 		}
 		o.note("today", page.Warning, phrase.T(key))
@@ -74,8 +75,10 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	return o
 }
 
+// blockerOf says why a change cannot be applied, or is empty. The cases without a body let it pass.
 func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Text {
-	e, today := c.to, m.today()
+	e := c.to
+	today := m.today()
 	if r := m.win.Forbids(m.commandFor(c)); r != nil {
 		return refusal.Text(r)
 	}
@@ -84,7 +87,8 @@ func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Tex
 			return problemText(problems[0])
 		}
 	}
-	switch isOver := e.When.EndsBefore(today); {
+	isOver := e.When.EndsBefore(today)
+	switch {
 	case e.ID == "", c.isUndo:
 	case isOver && e.When.Bounds().From == c.from.When.Bounds().From: // it has ended early
 	case isOver:
@@ -141,7 +145,8 @@ func (m *Model) noteClosedDays(o *outlook, e *plan.CalendarEntry) {
 		return
 	}
 	opened := only(shifts(m.plan, o.next, named(o.next, e), m.firstDates(e.When)), func(s shift) bool { return !s.was.Valid() })
-	if days := slices.Compact(builder.Map(opened, func(s shift) string { return displaced.Day(m.win.Lang, s.date) })); len(days) > 0 {
+	days := slices.Compact(builder.Map(opened, func(s shift) string { return displaced.Day(m.win.Lang, s.date) }))
+	if len(days) > 0 {
 		o.note("opens", page.Info, phrase.T("dates.opens", "Names", shortList(days)))
 	}
 }
@@ -170,7 +175,8 @@ func (m *Model) noteAbsence(o *outlook, e *plan.CalendarEntry) {
 
 // noteUnbookable names the services for which an entry promises appointments that nobody can make.
 func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
-	open, p := *e, o.next
+	open := *e
+	p := o.next
 	if e.What == plan.Closed {
 		open = plan.CalendarEntry{Who: e.Except}
 	}
@@ -180,7 +186,9 @@ func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
 	day := p.On(m.today())
 	services := only(p.ServicesOf(open), func(id plan.ServiceID) bool { return !day.Rests(id) && p.Served(id) })
 	lacking := only(services, func(id plan.ServiceID) bool { return !p.TakesBookings(id) })
-	isHarmless := e.Access == plan.BothWays && !e.TicketHours.Valid() && open.Who.Services == nil && len(lacking) < len(services)
+	ticketsRemain := e.Access == plan.BothWays && !e.TicketHours.Valid()
+	isMeantForTheOthers := open.Who.Services == nil && len(lacking) < len(services)
+	isHarmless := ticketsRemain && isMeantForTheOthers
 	if lacking != nil && !isHarmless {
 		o.note("unbookable", page.Warning, phrase.T("dates.unbookable", "Names", m.namesOf(subjectsOf(serviceKind, lacking))))
 	}
@@ -229,10 +237,11 @@ func (m *Model) noteNoTurn(o *outlook, e *plan.CalendarEntry) {
 func (m *Model) noteDarkDisplays(o *outlook, e *plan.CalendarEntry) {
 	var names []string
 	for _, one := range m.displays {
-		if slices.ContainsFunc(m.firstDates(e.When), func(d calendar.Date) bool {
+		missesAddedHours := func(d calendar.Date) bool {
 			added := one.Settings.OpeningHours(o.next, d).Outside(one.Settings.OpeningHours(m.plan, d))
 			return added.Valid() && o.next.On(d).KeepsHours(one.Settings.Unit) && one.IsDarkWhileOpen(o.next, d, m.win.Zone)
-		}) {
+		}
+		if slices.ContainsFunc(m.firstDates(e.When), missesAddedHours) {
 			names = append(names, one.Name)
 		}
 	}

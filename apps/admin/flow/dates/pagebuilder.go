@@ -52,7 +52,8 @@ func (m Model) Page(w section.Window) page.Page {
 		return phrase.T("frame.hours")
 	})
 	if m.focus != "" && m.nav.AtHome() { // only a new name moves the focus
-		p.Name, p.Focus = p.Name+"-"+strconv.Itoa(m.focusCount), m.focus
+		p.Name = p.Name + "-" + strconv.Itoa(m.focusCount)
+		p.Focus = m.focus
 	}
 	return p
 }
@@ -70,7 +71,8 @@ func (pb *pageBuilder) button(id, label string, do func()) screen.Item {
 }
 
 func (pb *pageBuilder) calendarPage() {
-	pb.Page.Focus, pb.Page.Share = monthID, 0.67
+	pb.Page.Focus = monthID
+	pb.Page.Share = 0.67
 	if !pb.isForTyping {
 		pb.header()
 		pb.UseColumn(&pb.Page.Top)
@@ -127,7 +129,8 @@ func (pb *pageBuilder) toolbar() {
 // chooseScope turns to another calendar. A new entry that was only for the last one's subject follows.
 func (m *Model) chooseScope(s subject) {
 	f := &m.form
-	follows := f.what != "" && f.old.ID == "" && f.except == nil && slices.Equal(f.who, m.defaultWho(f.what))
+	isNewEntry := f.what != "" && f.old.ID == ""
+	follows := isNewEntry && f.except == nil && slices.Equal(f.who, m.defaultWho(f.what))
 	m.scope = s
 	if follows {
 		m.setWho(m.defaultWho(f.what))

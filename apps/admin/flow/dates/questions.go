@@ -23,7 +23,7 @@ const (
 	dutyID      = "duty " // before the duty's id
 )
 
-// Their answers, which the catalogue has under dates.answer. So it has each plan.Access.
+// Their answers. The catalogue has these, and each plan.Access, under dates.answer.
 const (
 	yes           = "yes"
 	no            = "no"
@@ -42,7 +42,7 @@ type question struct {
 }
 
 func yesOrNo(id, key string, hint phrase.Text, unsaid string) question {
-	return question{id, phrase.T(key), hint, []string{yes, no}, unsaid}
+	return question{id: id, text: phrase.T(key), hint: hint, answers: []string{yes, no}, unsaid: unsaid}
 }
 
 // takeAnswers fills in those that an entry holds.
@@ -61,7 +61,7 @@ func (f *form) takeAnswers(e *plan.CalendarEntry) {
 	}
 }
 
-// ask returns the answer, or "" while there is none.
+// ask adds a question to the form. It returns the answer, or "" while there is none.
 func (c composer) ask(q question) string {
 	c.draft.questions = append(c.draft.questions, q)
 	c.require(slices.Contains(q.answers, c.f.texts[q.id]), q.id, "dates.fault_answer")
@@ -77,8 +77,11 @@ func (c composer) askQuestions() {
 	c.askEnd()
 	c.askOtherDays()
 	c.askShorter()
-	if !c.e.OnlyShorter && !c.askAnyway() {
-		c.askBeyond()
+	if !c.e.OnlyShorter {
+		hasAsked := c.askAnyway()
+		if !hasAsked {
+			c.askBeyond()
+		}
 	}
 	c.askAccess()
 	c.askDuties()
@@ -97,7 +100,9 @@ func (c composer) shiftsBy(before *plan.Plan, e plan.CalendarEntry) []shift {
 // askEnd is for days without an end, unless she has typed the answer. A whole absence always reads "until further notice".
 func (c composer) askEnd() {
 	e := c.e
-	if e.When.HasEnd() || e.When.FurtherNotice || c.f.typed.ForGood || e.What == plan.Away && e.IsIndefinite() {
+	isTyped := e.When.HasEnd() || e.When.FurtherNotice || c.f.typed.ForGood
+	isWholeAbsence := e.What == plan.Away && e.IsIndefinite()
+	if isTyped || isWholeAbsence {
 		return
 	}
 	q := question{id: endID, text: phrase.T("dates.ask.end"), answers: []string{forGood, furtherNotice}, unsaid: forGood}
@@ -105,7 +110,8 @@ func (c composer) askEnd() {
 		q.unsaid = furtherNotice
 	}
 	answer := c.ask(q)
-	e.When.FurtherNotice = answer == furtherNotice || answer == "" && e.IsIndefinite() // no preview says "permanently" before she does
+	isUndecided := answer == "" && e.IsIndefinite()
+	e.When.FurtherNotice = answer == furtherNotice || isUndecided // no preview says "permanently" before she does
 }
 
 // lacksEnd reports whether askEnd still waits for its answer.
@@ -124,7 +130,11 @@ func (c composer) askOtherDays() {
 	})
 	closes := slices.ContainsFunc(c.shiftsBy(c.without(), *e), func(s shift) bool { return !e.Week[s.date.Weekday()].Valid() })
 	q := question{id: otherDaysID, text: phrase.T("dates.ask.other_days"), answers: []string{asUsual, closed}}
-	if closes && given != nil && c.ask(q) != closed {
+	if !closes || given == nil {
+		return
+	}
+	answer := c.ask(q)
+	if answer != closed {
 		e.When.Weekdays = given
 	}
 }
@@ -137,7 +147,8 @@ func (c composer) askShorter() {
 	all := c.shiftsBy(c.without(), *c.e)
 	longer := only(all, func(s shift) bool { return s.is.Minutes() > s.was.Minutes() || c.f.old.OnlyShorter && s.gains() })
 	isMixed := slices.ContainsFunc(all, func(s shift) bool { return s.is.Minutes() < s.was.Minutes() }) && c.e.Week == calendar.Week{}
-	if longer == nil || !isMixed && !c.f.old.OnlyShorter {
+	raisesNoDoubt := !isMixed && !c.f.old.OnlyShorter
+	if longer == nil || raisesNoDoubt {
 		c.e.OnlyShorter = c.f.old.OnlyShorter
 		return
 	}
@@ -151,12 +162,16 @@ func (c composer) askAnyway() bool {
 	if c.e.What != plan.OtherHours {
 		return false
 	}
-	free, duty, before := *c.e, *c.e, c.without()
-	free.Beyond, duty.What = true, plan.OnDuty
+	free := *c.e
+	free.Beyond = true
+	duty := *c.e
+	duty.What = plan.OnDuty
+	before := c.without()
 	if c.shiftsBy(before, free) != nil || c.shiftsBy(before, duty) == nil {
 		return false
 	}
-	if c.ask(yesOrNo(anywayID, "dates.ask.anyway", phrase.Text{}, no)) == yes {
+	answer := c.ask(yesOrNo(anywayID, "dates.ask.anyway", phrase.Text{}, no))
+	if answer == yes {
 		*c.e = duty
 	}
 	return true
@@ -165,14 +180,20 @@ func (c composer) askAnyway() bool {
 // askBeyond is for hours that a building's or a department's own would cut.
 func (c composer) askBeyond() {
 	e := c.e
-	if e.What != plan.OtherHours && e.What != plan.OfferedOnly || !e.HasHours() {
+	isOtherKind := e.What != plan.OtherHours && e.What != plan.OfferedOnly
+	if isOtherKind || !e.HasHours() {
 		return
 	}
+	// cutWithout returns the hours that a freer version of the entry would add. The first such version names each
+	// building, so that it replaces their own weeks. The second goes beyond the hours of whatever its subjects belong to.
 	cutWithout := func(free plan.CalendarEntry) []shift { return only(c.shiftsBy(c.with(*e), free), shift.gains) }
 	everywhere := *e
 	everywhere.Who.Sites = joined(named(c.base, e)...).Sites
-	if cut := only(subjectsIn(cutWithout(everywhere)), ofKind(siteKind)); cut != nil && c.ask(yesOrNo(ownWeekID, "dates.ask.own_week", phrase.Words(c.namesOf(cut)), no)) == yes {
-		e.Who.Sites = append(e.Who.Sites, joined(cut...).Sites...)
+	if cut := only(subjectsIn(cutWithout(everywhere)), ofKind(siteKind)); cut != nil {
+		answer := c.ask(yesOrNo(ownWeekID, "dates.ask.own_week", phrase.Words(c.namesOf(cut)), no))
+		if answer == yes {
+			e.Who.Sites = append(e.Who.Sites, joined(cut...).Sites...)
+		}
 	}
 	free := *e
 	free.Beyond = true
@@ -194,7 +215,9 @@ func (c composer) askAccess() {
 	if !c.f.givesHours() {
 		return
 	}
-	days, before, isWide := c.draft.dates, c.without(), e.Who.Office || e.Who.Sites != nil
+	days := c.draft.dates
+	before := c.without()
+	isWide := e.Who.Office || e.Who.Sites != nil
 	if isWide && e.What != plan.OnDuty {
 		opened := only(c.shiftsBy(before, *e), func(s shift) bool { return !s.was.Valid() })
 		days = slices.Compact(builder.Map(opened, func(s shift) calendar.Date { return s.date }))
@@ -209,13 +232,16 @@ func (c composer) askAccess() {
 	}
 	q := question{id: accessID, text: phrase.T("dates.access"), answers: accessAnswers, unsaid: asUsual}
 	hasUsualHours := slices.ContainsFunc(c.draft.dates, func(d calendar.Date) bool { return plannedHours(before.On(d), extra[0].subject).Valid() })
-	if hasUsualHours && e.What != plan.OnDuty || c.f.old.ID != "" { // any other answer holds for the usual hours too
+	extendsUsualHours := hasUsualHours && e.What != plan.OnDuty
+	if extendsUsualHours || c.f.old.ID != "" { // any other answer holds for the usual hours too
 		q.answers = append([]string{asUsual}, accessAnswers...)
 	}
 	c.ask(q)
 }
 
 // askDuties asks about each duty that a closure could end.
+// If the office closes for a week in which the registry has a duty, only she knows whether that stays. The closure is
+// tried with both answers, and she is asked if they give different hours.
 func (c composer) askDuties() {
 	if c.e.What != plan.Closed {
 		return
@@ -226,12 +252,14 @@ func (c composer) askDuties() {
 			continue
 		}
 		keeps, cancels := *c.e, *c.e
-		keeps.Keeps, cancels.Cancels = append(slices.Clip(c.e.Keeps), duty.ID), append(slices.Clip(c.e.Cancels), duty.ID)
+		keeps.Keeps = append(slices.Clip(c.e.Keeps), duty.ID)
+		cancels.Cancels = append(slices.Clip(c.e.Cancels), duty.ID)
 		days := c.sharedDates(duty.When, c.e.When)
 		differs := func(a, b plan.CalendarEntry) bool {
 			return days != nil && shifts(c.with(a), c.with(b), append(named(c.base, duty), named(c.base, c.e)...), days) != nil
 		}
-		id, old := dutyID+string(duty.ID), &c.f.old
+		id := dutyID + string(duty.ID)
+		old := &c.f.old
 		wasAnswered := slices.Contains(old.Keeps, duty.ID) || slices.Contains(old.Cancels, duty.ID)
 		if differs(keeps, cancels) {
 			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
@@ -239,7 +267,8 @@ func (c composer) askDuties() {
 				q.unsaid = no
 			}
 			isAsBefore := old.ID == c.e.ID && isSame(plan.CalendarEntry{Who: old.Who, When: old.When}, plan.CalendarEntry{Who: c.e.Who, When: c.e.When})
-			if c.ask(q) == q.unsaid && !wasAnswered && isAsBefore { // the duty may hold in part, which no answer says
+			answer := c.ask(q)
+			if answer == q.unsaid && !wasAnswered && isAsBefore { // the duty may hold in part, which no answer says
 				continue
 			}
 		} else if !wasAnswered {

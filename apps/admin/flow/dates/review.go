@@ -45,7 +45,8 @@ func (m *Model) reviewForm() {
 }
 
 func (m *Model) review(c change) {
-	m.reviewed, m.callList = c, displaced.Model{}
+	m.reviewed = c
+	m.callList = displaced.Model{}
 	m.nav.Open(reviewPlace)
 	m.renewReview()
 }
@@ -54,12 +55,14 @@ func (m *Model) review(c change) {
 func (m *Model) renewReview() {
 	c, isCurrent := m.current(m.reviewed)
 	isOfForm := c.to.ID != "" && !c.isUndo
-	if !isCurrent || isOfForm && (m.draft.faults != nil || !isSame(c.to, m.draft.entry)) {
+	formHasChanged := isOfForm && (m.draft.faults != nil || !isSame(c.to, m.draft.entry))
+	if !isCurrent || formHasChanged {
 		m.nav.GoHome()
 		m.nav.Warn(phrase.T("dates.look_again"))
 		return
 	}
-	m.reviewed, m.outlook = c, m.outlookOf(c, true)
+	m.reviewed = c
+	m.outlook = m.outlookOf(c, true)
 }
 
 // apply sends the reviewed change, unless somebody has meanwhile booked a time that it takes away.
@@ -67,7 +70,8 @@ func (m *Model) apply() {
 	isNew := func(b booking.Booking) bool {
 		return !slices.ContainsFunc(m.outlook.lost, func(seen booking.Booking) bool { return seen.ID == b.ID })
 	}
-	if lost, _ := m.appointments.Changes(m.queueAfter(m.reviewed), m.win.Now); slices.ContainsFunc(lost, isNew) {
+	lost, _ := m.appointments.Changes(m.queueAfter(m.reviewed), m.win.Now)
+	if slices.ContainsFunc(lost, isNew) {
 		m.nav.Warn(phrase.T("dates.booked_meanwhile"))
 		m.compose()
 		m.renewReview()
@@ -94,9 +98,11 @@ func (pb *pageBuilder) reviewPage() {
 		pb.Fact("dates.withdraw", phrase.Words(calendartext.Date(c.to.WithdrawUntil)))
 	}
 	pb.consequences(o, &c.to)
+	affectsNobody := len(o.lost)+len(o.restored) == 0 && o.blocker.Empty()
+	dealsWithAppointments := len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits()
 	if !c.to.WithdrawUntil.IsZero() {
 		pb.SmallPrint(phrase.T("dates.withdraw_hint"))
-	} else if len(o.lost)+len(o.restored) == 0 && o.blocker.Empty() && len(pb.plan.Appointments) > 0 && !pb.keepsOnlyUnits() {
+	} else if affectsNobody && dealsWithAppointments {
 		pb.SmallPrint(phrase.T("dates.nobody_loses"))
 	}
 	apply := pb.Bind(page.Primary(applyID, phrase.T("setup.do_apply"), ""), pb.apply)
@@ -114,7 +120,9 @@ func (pb *pageBuilder) peopleToCall(o *outlook) {
 	}
 	list := displaced.List{Calendar: pb.appointments, People: slices.Concat(o.lost, untold), Now: pb.win.Now, Lang: pb.win.Lang, Restored: untold}
 	pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.win.Who, pb.win.Forbids, func(ask displaced.OpenContacts) { pb.request(ask) })
-	pb.Page.Name, pb.Page.Title, pb.Page.Top = "", phrase.Text{}, nil
+	pb.Page.Name = ""
+	pb.Page.Title = phrase.Text{}
+	pb.Page.Top = nil
 	pb.UseColumn(&pb.Page.Top)
 }
 
@@ -138,7 +146,10 @@ func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
 	if len(o.lost) > 0 {
 		pb.Add(displaced.Warning(o.lost))
 	}
-	namesWaiting := o.next != nil && len(pb.waiting) > 0 && pb.waitingNotes(o.days) // which says that it holds today
+	namesWaiting := false // a note about those who wait already says that the change holds today
+	if o.next != nil && len(pb.waiting) > 0 {
+		namesWaiting = pb.waitingNotes(o.days)
+	}
 	pb.AddAll(only(o.notes, func(b page.Block) bool { return b.ID != "today" || !namesWaiting })...)
 	if slices.ContainsFunc(o.notes, func(b page.Block) bool { return b.ID == "own_times" }) {
 		pb.offersLink()
@@ -149,7 +160,8 @@ func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
 func (pb *pageBuilder) offersLink() {
 	pb.SmallPrint(phrase.T("dates.own_times_next"))
 	next := *pb.plan
-	next.Revision, next.Appointments = next.Revision+1, nil
+	next.Revision++
+	next.Appointments = nil // a trial change, to ask about her rights
 	if pb.win.Forbids(queue.AdoptPlan{Plan: next}) == nil {
 		pb.Actions("to_offers", pb.button("offers", "dates.do_offers", func() { pb.request(section.Open{Entry: section.Services, Item: "offers"}) }))
 	}

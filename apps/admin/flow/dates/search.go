@@ -36,7 +36,8 @@ var actions = []action{
 
 // Takes reports whether an Item of section.Hours is the calendar's. The others belong to the settings.
 func Takes(item string) bool {
-	return item == Item || item == AppliedItem || strings.HasPrefix(item, entryItem) || slices.ContainsFunc(actions, func(a action) bool { return a.item == item })
+	isAction := slices.ContainsFunc(actions, func(a action) bool { return a.item == item })
+	return item == Item || item == AppliedItem || strings.HasPrefix(item, entryItem) || isAction
 }
 
 // Hits returns a way into the form for each kind of entry that the person may make.

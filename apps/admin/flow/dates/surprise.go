@@ -35,17 +35,19 @@ func (m *Model) surpriseText(s exceptions.Surprise) phrase.Text {
 	return phrase.T(key, "Name", m.nameOf(subject{siteKind, string(s.Site)}), "Days", shortList(days))
 }
 
-// surpriseQuestion asks about one at a time.
+// surpriseQuestion asks whether the first such days are to be closed or stay open.
 func (pb *pageBuilder) surpriseQuestion() {
 	all := exceptions.Surprises(pb.plan, pb.today())
 	if all == nil || !slices.Contains(pb.permitted, subject{}) {
 		return
 	}
-	s, text := all[0], pb.surpriseText(all[0])
+	s := all[0]
+	text := pb.surpriseText(all[0])
 	button := func(id, label string, do func(*plan.Plan)) screen.Item {
 		return pb.button(id, label, func() {
 			pb.revealDay(s.Days[0])
-			pb.review(change{edit: do, revision: pb.plan.Revision, about: phrase.Words(pb.say(text) + "\n" + pb.say(phrase.T(label)))})
+			about := phrase.Words(pb.say(text) + "\n" + pb.say(phrase.T(label)))
+			pb.review(change{edit: do, revision: pb.plan.Revision, about: about})
 		})
 	}
 	pb.Note(page.Warning, text).ID = "surprise"

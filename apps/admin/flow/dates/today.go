@@ -28,6 +28,7 @@ func (m *Model) daysIn(q *queue.State) plan.Days {
 	days := m.daysOf(&q.Plan)
 	days.Today = q.Days(m.win.Now, m.win.Zone).Today
 	before, after := m.plan.On(days.Today.Date), q.Planned()
+	// Who is at work is copied from the real day. So is a service's absence, unless the change alters it and nobody helps.
 	days.Today.Present = m.staffsDay.Present
 	for _, was := range m.staffsDay.Services {
 		if i := slices.IndexFunc(days.Today.Services, func(s plan.ServiceToday) bool { return s.Service == was.Service }); i >= 0 {
@@ -87,8 +88,10 @@ func (pb *pageBuilder) waitingNotes(days plan.Days) (isShown bool) {
 
 // doneToday says in full what today's cell has to cut short, unless other days are chosen.
 func (pb *pageBuilder) doneToday() {
-	today, chosen := pb.today(), pb.form.period()
-	if pb.staffsDay.Date != today || chosen.Days != nil && !chosen.Has(today) {
+	today := pb.today()
+	chosen := pb.form.period()
+	showsOtherDays := chosen.Days != nil && !chosen.Has(today)
+	if pb.staffsDay.Date != today || showsOtherDays {
 		return
 	}
 	for i, line := range pb.staffLines(pb.actualDays()) {
@@ -115,11 +118,14 @@ func callingHelpers(q *queue.State, today plan.Today, now queue.Moment) map[plan
 
 // staffLines names today's stops and stand-ins, each with its services.
 func (m *Model) staffLines(days plan.Days) (lines []string) {
-	p, day, names := days.Plan, days.On(days.Today.Date), make(map[string][]string)
+	p := days.Plan
+	day := days.On(days.Today.Date)
+	names := make(map[string][]string)
 	for _, s := range days.Today.Services {
 		service := subject{serviceKind, string(s.Service)}
 		s.Helpers = m.helpers[s.Service]
-		if s.Stop == (calendar.Break{}) && len(s.Helpers) == 0 || !service.isWithin(p, m.scope) {
+		isAsPlanned := s.Stop == (calendar.Break{}) && len(s.Helpers) == 0
+		if isAsPlanned || !service.isWithin(p, m.scope) {
 			continue
 		}
 		for _, text := range staffTexts(day, s) {

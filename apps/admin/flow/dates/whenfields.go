@@ -41,15 +41,18 @@ func (pb *pageBuilder) whenFields() {
 	b.Hint = phrase.T("dates.when_hint")
 	if p.Days != nil { // how it was understood
 		b.Hint = phrase.Words(hours.When(p, pb.today(), pb.win.Lang))
-		if isAnswered := pb.draft.dates != nil && !pb.draft.lacksEnd(); isAnswered || f.typed.ForGood {
+		isAnswered := pb.draft.dates != nil && !pb.draft.lacksEnd()
+		if isAnswered || f.typed.ForGood {
 			b.Hint = phrase.Words(hours.WhenOf(pb.draft.entry, pb.today(), pb.win.Lang))
 		}
 	}
-	takesPart, label := !f.givesHours() && !f.is(plan.OtherRoom), "dates.repeat"
+	takesPart := !f.givesHours() && !f.is(plan.OtherRoom)
+	label := "dates.repeat"
 	if takesPart {
 		label = "dates.repeat_or_part"
 	}
-	if !pb.fold(repeatID, label, &f.showsRepeat) {
+	isOpen := pb.fold(repeatID, label, &f.showsRepeat)
+	if !isOpen {
 		return
 	}
 	ticks(pb, weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
@@ -73,7 +76,9 @@ func ticks[T ~int](pb *pageBuilder, id, label string, all []T, chosen *[]T, name
 	b := pb.Select(id, label, builder.Map(all, func(v T) builder.Option {
 		return builder.Option{ID: strconv.Itoa(int(v)), Label: name(v), On: slices.Contains(*chosen, v), Choose: func() { tick(v) }}
 	}))
-	b.Ticks, b.Half, b.Empty = true, true, phrase.T("dates.each")
+	b.Ticks = true
+	b.Half = true
+	b.Empty = phrase.T("dates.each")
 }
 
 func (m *Model) typeDays(text string) {
@@ -89,7 +94,8 @@ func (m *Model) typeDays(text string) {
 // daysFault says why the typed days cannot be read.
 func (m *Model) daysFault() phrase.Text {
 	text := m.form.text(daysID)
-	if when, ok := calendartext.ReadWhen(text+" "+strconv.Itoa(m.today().Year+1), m.today()); ok && len(when.Period.Days) > 1 {
+	withYear := text + " " + strconv.Itoa(m.today().Year+1) // a list may lack only its year
+	if when, ok := calendartext.ReadWhen(withYear, m.today()); ok && len(when.Period.Days) > 1 {
 		return phrase.T("dates.fault_year")
 	}
 	return phrase.T("dates.fault_days")
@@ -97,7 +103,8 @@ func (m *Model) daysFault() phrase.Text {
 
 // repeat takes a period from the controls. What repeats needs more than one day, so a single day is its first.
 func (m *Model) repeat(p calendar.Period) {
-	days, isUnread := p.Bounds(), p.Days == nil && m.form.text(daysID) != ""
+	days := p.Bounds()
+	isUnread := p.Days == nil && m.form.text(daysID) != ""
 	if days.From == days.To && len(p.Weekdays)+len(p.Nth) > 0 && !isUnread {
 		p.Days = []calendar.Range{{From: cmp.Or(days.From, m.today())}}
 	}

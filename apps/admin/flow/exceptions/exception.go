@@ -12,7 +12,10 @@ import (
 // Days returns the dates from first to last.
 func Days(first, last calendar.Date) iter.Seq[calendar.Date] {
 	return func(yield func(calendar.Date) bool) {
-		for d := first; !last.Before(d) && yield(d); d = d.AddDays(1) {
+		for d := first; !last.Before(d); d = d.AddDays(1) {
+			if !yield(d) {
+				return
+			}
 		}
 	}
 }

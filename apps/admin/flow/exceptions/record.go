@@ -119,5 +119,8 @@ func stayingOpen(p *plan.Plan, id plan.SiteID, d calendar.Date) record {
 }
 
 func (r record) isStayingOpen(p *plan.Plan) bool {
-	return r.site != wholeOffice && !r.isClosure() && r == stayingOpen(p, r.site, r.date) && p.Hours.Hours(r.date).Why == calendar.ByClosure
+	if r.site == wholeOffice || r.isClosure() {
+		return false
+	}
+	return r == stayingOpen(p, r.site, r.date) && p.Hours.Hours(r.date).Why == calendar.ByClosure
 }

@@ -68,7 +68,8 @@ func openedBy(p *plan.Plan, run []record) (days []calendar.Date) {
 		if day := p.HoursOf(r.site).Hours(r.date); usual(p, r.site, r.date).Valid() {
 			hasWorkingDay = true
 		} else if day.Open {
-			days, hasFeast = append(days, r.date), hasFeast || day.Holiday != "" || r.date.Weekday() == time.Sunday
+			days = append(days, r.date)
+			hasFeast = hasFeast || day.Holiday != "" || r.date.Weekday() == time.Sunday
 		}
 	}
 	if !hasWorkingDay || !hasFeast {

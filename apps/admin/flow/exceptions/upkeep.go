@@ -55,15 +55,17 @@ func dropOutdatedAnswers(before, p *plan.Plan) {
 // dates. inForce tells them from those whose week equals the office's just while that is being typed.
 func FollowWeek(inForce, before, edited *plan.Plan) {
 	for i, s := range edited.Sites {
-		if s.HasHours() && s.Hours.Week == before.Hours.Week && !isCopy(s.Hours, before.Hours) && !hasOwnWeek(inForce, s.ID) {
+		differsOnlyInDates := s.HasHours() && s.Hours.Week == before.Hours.Week && !isCopy(s.Hours, before.Hours)
+		if differsOnlyInDates && !hasOwnWeek(inForce, s.ID) {
 			edited.Sites[i].Hours.Week = edited.Hours.Week
 		}
 	}
 	dropOutdatedAnswers(before, edited)
 }
 
-// FitToWeeks takes the coming days of a range of special hours off a weekday that an edit closes, since they would open
-// it. They return if its hours are typed anew.
+// FitToWeeks keeps ranges of special hours in step with an edited week. Say July has the hours 7–15, and the office
+// stops working on Fridays. July's coming Fridays are dropped, since special hours would open them. They return if
+// Friday's hours are typed anew.
 func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
 	for _, id := range calendars(edited) {
 		if before.HoursOf(id).Week == edited.HoursOf(id).Week {
@@ -72,7 +74,8 @@ func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
 		all := inForce.HoursOf(id).Special
 		for _, s := range all {
 			r := record{id, s.Date, s.Hours, s.Reason}
-			if s.Date.Before(today) || !usual(inForce, id, s.Date).Valid() || !s.IsInRange(all) || r.isStayingOpen(inForce) {
+			isComingWorkingDay := !s.Date.Before(today) && usual(inForce, id, s.Date).Valid()
+			if !isComingWorkingDay || !s.IsInRange(all) || r.isStayingOpen(inForce) {
 				continue
 			}
 			wasOpen, isOpen := usual(before, id, s.Date).Valid(), usual(edited, id, s.Date).Valid()

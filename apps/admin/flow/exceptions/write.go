@@ -32,18 +32,22 @@ type writer struct {
 }
 
 func (w writer) includes(id plan.SiteID) bool {
-	return slices.Contains(w.entry.Who.Sites, id) || w.entry.Who.Office && !slices.Contains(w.entry.Except.Sites, id)
+	isWithOffice := w.entry.Who.Office && !slices.Contains(w.entry.Except.Sites, id)
+	return slices.Contains(w.entry.Who.Sites, id) || isWithOffice
 }
 
 func (w writer) buildings() {
-	p, inOffice := w.plan, w.separate()
+	p := w.plan
+	inOffice := w.separate()
 	for d := range Days(w.days.From, w.days.To) {
 		opensAll := !p.Hours.Hours(d).Open // else a building that is closed while the others work stays so
 		for _, id := range calendars(p) {
 			isNamed := slices.Contains(w.entry.Who.Sites, id)
 			switch {
 			case id == wholeOffice && inOffice, id != wholeOffice && w.includes(id):
-				w.date(calendarOf(p, id), d, !isNamed && len(p.Sites) > 1 && hasOwnWeek(p, id), isNamed || opensAll)
+				isLimited := !isNamed && len(p.Sites) > 1 && hasOwnWeek(p, id)
+				mayOpen := isNamed || opensAll
+				w.date(calendarOf(p, id), d, isLimited, mayOpen)
 			case w.entry.What == plan.Closed && inOffice && missesDayOff(p, id, d):
 				put(p, stayingOpen(p, id, d))
 			}
@@ -51,8 +55,9 @@ func (w writer) buildings() {
 	}
 }
 
-// separate reports whether the entry belongs into the office's calendar. That stays with the first building which
-// follows it. Any other that the entry treats differently gets a copy.
+// separate gives buildings their own calendars where the entry treats them differently, and reports whether the entry
+// belongs into the office's. The first building that follows the office's calendar keeps it. So if the town hall closes
+// and the annex does not, the annex gets a copy before the closure is written.
 func (w writer) separate() (inOffice bool) {
 	p := w.plan
 	first := slices.IndexFunc(p.Sites, func(s plan.Site) bool { return !s.HasHours() })
@@ -72,8 +77,10 @@ func (w writer) separate() (inOffice bool) {
 func (w writer) date(c *calendar.Calendar, d calendar.Date, isLimited, mayOpen bool) {
 	whole := *c
 	whole.Holidays = w.plan.Hours.Holidays
-	r, day := record{date: d, hours: w.entry.Hours, reason: w.entry.Sentence.Main()}, whole.Hours(d)
+	r := record{date: d, hours: w.entry.Hours, reason: w.entry.Sentence.Main()}
+	day := whole.Hours(d)
 	isWorkingDay := day.Open && day.Holiday == "" && c.Week[d.Weekday()].Valid()
+	isChosenAlone := w.days.From == w.days.To && (day.Open || mayOpen)
 	switch {
 	case r.isClosure():
 		if day.Why != calendar.ByClosure { // an earlier day off keeps its reason
@@ -84,9 +91,10 @@ func (w writer) date(c *calendar.Calendar, d calendar.Date, isLimited, mayOpen b
 		if isWorkingDay && r.hours != day.Hours {
 			r.putInto(c)
 		}
-	case isWorkingDay, w.days.From == w.days.To && (day.Open || mayOpen):
+	case isWorkingDay, isChosenAlone:
 		r.putInto(c)
-		record{date: d}.dropFrom(c)
+		closure := record{date: d}
+		closure.dropFrom(c)
 	}
 }
 
@@ -94,7 +102,8 @@ func (w writer) units() {
 	for i := range w.plan.Units {
 		if u := &w.plan.Units[i]; slices.Contains(w.entry.Who.Units, u.ID) {
 			for d := range Days(w.days.From, w.days.To) {
-				w.date(&u.Hours, d, false, true)
+				const isLimited, mayOpen = false, true
+				w.date(&u.Hours, d, isLimited, mayOpen)
 			}
 		}
 	}
@@ -109,7 +118,9 @@ func (w writer) services() {
 		}
 		// A range of other hours lifts no closure.
 		others := without(s.Exceptions, func(o plan.Exception) bool {
-			return o.From == x.From && o.To == x.To && (x.From == x.To || x.IsClosure() || !o.IsClosure())
+			hasSameDays := o.From == x.From && o.To == x.To
+			mayReplace := x.From == x.To || x.IsClosure() || !o.IsClosure()
+			return hasSameDays && mayReplace
 		})
 		s.Exceptions = append(slices.Clip(others), x)
 	}

@@ -9,6 +9,7 @@ import (
 const nameWord = `(?:nazwa|tytuł|wydarzenie|impreza|name|event|назва|подія)`
 
 var (
+	// headings matches a line such as "Data; Nazwa; Miejsce".
 	headings    = regexp.MustCompile(`(?i)^(?:[^\d;]*; ?)*"?(?:data|dzień|termin|kiedy|date|when|дата)"? ?(?:;\D*)?$`)
 	placeFirst  = regexp.MustCompile(`(?i)(?:miejsce|gdzie|place|venue|місце).*;.*` + nameWord)
 	nameHeading = regexp.MustCompile(`(?i)^` + nameWord)
@@ -19,7 +20,7 @@ var (
 type columns struct {
 	name    int          // -1 without a heading
 	swapped bool         // the place stands before the name
-	times   map[int]bool // these may be empty
+	times   map[int]bool // the columns that hold times; an empty cell there is no missing name
 }
 
 func columnsOf(lines []line) columns {
@@ -35,7 +36,8 @@ func columnsOf(lines []line) columns {
 }
 
 func (c *columns) readHeadings(text string) {
-	c.name, c.swapped = slices.IndexFunc(readCells(text), nameHeading.MatchString), placeFirst.MatchString(text)
+	c.name = slices.IndexFunc(readCells(text), nameHeading.MatchString)
+	c.swapped = placeFirst.MatchString(text)
 }
 
 // lacksName reports whether the name's cell is empty, so that the words found beside the date are only a place.
@@ -45,7 +47,12 @@ func (c columns) lacksName(text string, words []string) bool {
 		return cells[c.name] == ""
 	}
 	at := slices.Index(cells, words[0])
-	return len(words) == 1 && at > 0 && (cells[at-1] == "" && !c.times[at-1] || c.swapped && at == c.name-1)
+	if len(words) != 1 || at <= 0 {
+		return false
+	}
+	followsEmptyCell := cells[at-1] == "" && !c.times[at-1] // "16.04; ; Library"
+	isInPlaceColumn := c.swapped && at == c.name-1
+	return followsEmptyCell || isInPlaceColumn
 }
 
 // isPinned reports whether a line marks these words as a place.

@@ -28,9 +28,12 @@ var (
 		`|\d [^\P{Ll}g]\p{Ll}{2,}|\d grudnia|(?:` + hourWord + `| o| do| at| о) ?\d\d?(?: ?[-–] ?\d\d?)?|[ ,]\d\d?(?::\d\d)?[-–]\d\d?)$`)
 	// moreOfDate matches what is left of a date that was read only in part.
 	moreOfDate = regexp.MustCompile(`^(?:(?:i|oraz|lub|od|do|o|and|to) )?(?:` + hourWord + ` ?\d|\d\d?[:./]\d\d)|^(?:i|oraz|and) \d|^\(?` + weekday + `(?:[);,]| [-–\d])`)
-	lateTime   = regexp.MustCompile(`(?:(?:` + separator.String() + `)(?:o )?(\d\d?:\d\d(?: ?[-–] ?` + clock + `)?)|(?:` + separator.String() + `| o )` +
+	// lateTime matches a time that follows the name: "Koncert, godz. 18".
+	lateTime = regexp.MustCompile(`(?:(?:` + separator.String() + `)(?:o )?(\d\d?:\d\d(?: ?[-–] ?` + clock + `)?)|(?:` + separator.String() + `| o )` +
 		hourWord + ` ?(\d[\d:.–-]*))(;|$)`)
 
+	// These match what tables and posters add to a date: "18:00:00", the two ends in cells of their own, and the dashes
+	// of "16.04 – godz. 18" and "16.04 – piątek", which begin no range.
 	seconds         = regexp.MustCompile(`(\d:\d\d):00`)
 	twoCells        = regexp.MustCompile(`(\d:\d\d) ?; ?(\d\d?:\d\d|\d\d?\.\d\d\.\d{4}|\d{4}-)|(\.\d{4}|-\d\d) ?; ?(\d\d?\.\d\d\.\d{4}|\d{4}-)`)
 	dashThenTime    = regexp.MustCompile(`^([^:]*?) [-–—] (` + hourWord + `|\d\d?:\d\d|\d\d?\.(?:00|15|30|45))`)
@@ -42,13 +45,15 @@ var (
 // readPeriod reads days that are named by their dates. "Jutro" in a pasted post, or a time alone, may be any day.
 func readPeriod(text string, today calendar.Date) (calendartext.Period, bool) {
 	text = dashThenWeekday.ReplaceAllString(text, " $1")
-	text = twoCells.ReplaceAllString(seconds.ReplaceAllString(text, "$1"), "$1$3 - $2$4")
+	text = seconds.ReplaceAllString(text, "$1")
+	text = twoCells.ReplaceAllString(text, "$1$3 - $2$4")
 	if found := dashThenTime.FindStringSubmatch(text); found != nil && !dottedTime.MatchString(found[1]) {
 		text = dashThenTime.ReplaceAllString(text, "$1 $2")
 	}
 	text = spareInDate.ReplaceAllString(text, " ")
 	p, ok := calendartext.ReadPeriod(text, today)
 	if ok && p.From.Date.Before(today.AddDays(7)) {
+		// A day that moves by a week when today does was not named by its date.
 		later, _ := calendartext.ReadPeriod(text, today.AddDays(7))
 		ok = later.From.Date != p.From.Date.AddDays(7)
 	}
@@ -62,8 +67,10 @@ func cutDate(text string, today calendar.Date) (date, rest string) {
 		if len(head) > maxDateLength || len(digits.FindAllString(head, -1)) > maxDateNumbers {
 			break
 		}
+		// A date grows only up to a separator or a firm end, so "16.04 20 lat chóru" is not at 20:00.
 		isSetOff := separator.MatchString(text[at[0]:at[1]]) && !separator.MatchString(head[len(date):])
-		if !strings.ContainsAny(head, "0123456789") || date != "" && !isSetOff && !firmEnd.MatchString(head) {
+		mayBeName := date != "" && !isSetOff && !firmEnd.MatchString(head)
+		if !strings.ContainsAny(head, "0123456789") || mayBeName {
 			continue
 		}
 		if _, ok := readPeriod(head, today); ok {
@@ -98,6 +105,8 @@ func findDate(text string, today calendar.Date) (date, rest string) {
 	return date, rest
 }
 
+// findUnnumberedDate looks for the date at the beginning, and then after each of the first separators, as in
+// "Koncert – 16.04". A time that stands later in the line is added to it.
 func findUnnumberedDate(text string, today calendar.Date) (date, rest string) {
 	if twoDays.MatchString(text) {
 		return "", ""
@@ -116,9 +125,11 @@ func findUnnumberedDate(text string, today calendar.Date) (date, rest string) {
 		return "", ""
 	}
 	if late := lateTime.FindStringSubmatch(rest); late != nil && !quotedCell.MatchString(rest) {
-		timed := date + " " + late[1] + strings.TrimSuffix(late[2], ".")
+		whole, bareTime, afterHourWord, endOfCell := late[0], late[1], late[2], late[3]
+		timed := date + " " + bareTime + strings.TrimSuffix(afterHourWord, ".")
 		if _, ok := readPeriod(timed, today); ok {
-			date, rest = timed, strings.Replace(rest, late[0], late[3], 1)
+			date = timed
+			rest = strings.Replace(rest, whole, endOfCell, 1)
 		}
 	}
 	return date, name + rest

@@ -34,7 +34,8 @@ func (p Programme) Write(events []signage.Event) string {
 var likeDate = regexp.MustCompile(`^[\d\p{Ll}\p{Pd}(|]|` + clock + `|` + hourWord + ` ?\d|^\pL{1,3} \d`)
 
 func (p Programme) line(e signage.Event) string {
-	text := p.when(e) + "; " + writeCell(e.Title, e.Title == "" || likeDate.MatchString(e.Title) || lateTime.MatchString("; "+e.Place))
+	needsQuotes := e.Title == "" || likeDate.MatchString(e.Title) || lateTime.MatchString("; "+e.Place)
+	text := p.when(e) + "; " + writeCell(e.Title, needsQuotes)
 	if e.Place != "" {
 		text += "; " + writeCell(e.Place, false)
 	}
@@ -73,18 +74,23 @@ func (p Programme) Read(text string) (all []signage.Event, fault phrase.Text) {
 	lines = slices.DeleteFunc(lines, func(l line) bool { return strings.Trim(withoutBullet(l.text), "; ") == "" })
 	table := timetable{Programme: p, columns: columnsOf(lines)}
 	for i, l := range lines {
-		events, wrong := known[l.text], phrase.Text{}
+		events := known[l.text]
+		wrong := phrase.Text{}
 		switch {
 		case len(events) > 0:
-			events, table.day = events[:1], calendar.Date{}
+			events = events[:1]
+			table.day = calendar.Date{}
 		case headings.MatchString(l.text):
 			table.columns.readHeadings(l.text)
 		default:
 			events, wrong = table.read(lines, i)
 		}
 		for _, e := range events {
-			if same := known[p.line(e)]; len(same) > 0 {
-				e, known[p.line(e)] = same[0], same[1:]
+			// Each known event is used once, since two may have the same line.
+			written := p.line(e)
+			if same := known[written]; len(same) > 0 {
+				e = same[0]
+				known[written] = same[1:]
 			}
 			all = append(all, e)
 		}
@@ -109,7 +115,9 @@ var withYear = regexp.MustCompile(`\d{4}|\d[./]\d\d?[./]\d\d`)
 func (p Programme) needsYear(period calendartext.Period) bool {
 	const maxDaysBack = 31
 	from := period.From.Date
-	return p.Today.AddDays(maxDaysAhead).Before(from) || period.Open && from.Before(p.Today.AddDays(-maxDaysBack))
+	isFarAhead := p.Today.AddDays(maxDaysAhead).Before(from)
+	beganLongAgo := period.Open && from.Before(p.Today.AddDays(-maxDaysBack))
+	return isFarAhead || beganLongAgo
 }
 
 // readLine reads text, which is what a line says about one time.
@@ -117,17 +125,19 @@ func (p Programme) readLine(l line, text string, c columns) (events []signage.Ev
 	date, rest := findDate(text, p.Today)
 	period, ok := readPeriod(date, p.Today)
 	cells := slices.DeleteFunc(readCells(rest), func(cell string) bool { return cell == "" })
+	goesOn := period.Open && !period.From.Timed
+	hasOnlyPlace := len(cells) == 1 && isPinned(l.text, cells[0])
 	switch {
 	case !ok || p.at(period.From.Date, 0) <= 0:
 		if _, wrong := calendartext.WrongWeekday(l.text, p.Today); wrong {
 			return nil, l.fault("lines.weekday")
 		}
 		return nil, l.fault(undated(l, text))
-	case period.Open && !period.From.Timed || period.FurtherNotice:
+	case goesOn || period.FurtherNotice:
 		return nil, l.fault("lines.no_end")
 	case p.needsYear(period) && !withYear.MatchString(date):
 		return nil, l.fault("lines.no_year")
-	case len(cells) == 0 || len(cells) == 1 && isPinned(l.text, cells[0]):
+	case len(cells) == 0 || hasOnlyPlace:
 		return nil, l.fault("lines.no_name")
 	case c.lacksName(l.text, cells):
 		return nil, l.fault("lines.empty_name")
@@ -140,7 +150,9 @@ func (p Programme) readLine(l line, text string, c columns) (events []signage.Ev
 		return nil, fault
 	}
 	for _, e := range p.occurrences(period) {
-		e.Title, e.Place, e.Until = title, place, max(e.From, e.Until)
+		e.Title = title
+		e.Place = place
+		e.Until = max(e.From, e.Until)
 		events = append(events, e.WithRealEnd())
 	}
 	return events, fault

@@ -23,7 +23,8 @@ type line struct {
 // fault quotes the line too, since a box shows no numbers.
 func (l line) fault(key string, pairs ...string) phrase.Text {
 	const maxQuoted = 40
-	return phrase.T(key, append(pairs, "Line", strconv.Itoa(l.number), "Text", meaning.Shortened(plaintext.WithoutEmoji(l.text), maxQuoted))...)
+	quoted := meaning.Shortened(plaintext.WithoutEmoji(l.text), maxQuoted)
+	return phrase.T(key, append(pairs, "Line", strconv.Itoa(l.number), "Text", quoted)...)
 }
 
 func tooMany(limit int) phrase.Text {
@@ -67,7 +68,8 @@ func Plain(text string) string {
 	}
 	lines := strings.Split(text, "\n")
 	for i, one := range lines {
-		cells := strings.Split(strings.TrimRight(wordBullet.ReplaceAllString(one, "• "), "\t"), "\t")
+		one = wordBullet.ReplaceAllString(one, "• ")
+		cells := strings.Split(strings.TrimRight(one, "\t"), "\t")
 		for n, cell := range cells {
 			if read := readCells(cell); len(read) == 1 {
 				cell = read[0]
@@ -96,7 +98,10 @@ func readCells(text string) (cells []string) {
 	for more := true; more; {
 		var cell string
 		if found := quotedCell.FindStringSubmatch(text); found != nil {
-			cell, text, more = strings.ReplaceAll(found[1], `""`, `"`), text[len(found[0]):], strings.HasSuffix(found[0], ";")
+			whole, inside := found[0], found[1]
+			cell = strings.ReplaceAll(inside, `""`, `"`)
+			text = text[len(whole):]
+			more = strings.HasSuffix(whole, ";")
 		} else {
 			cell, text, more = strings.Cut(text, ";")
 		}

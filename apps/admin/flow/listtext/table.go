@@ -30,10 +30,11 @@ func isBlank(cells []string) bool { return strings.Join(cells, "") == "" }
 // WriteTable writes the headings, and then the rows.
 func WriteTable(g signage.Grid) string {
 	var lines []string
+	firstRowLooksLikeHeadings := len(g.Rows) > 0 && !isFigure(g.Rows[0])
 	switch {
-	case isFigure(g.Header):
+	case isFigure(g.Header): // quotation marks keep it from being read back as a row
 		lines = append(lines, writeRow(g.Header[:1])+"; "+writeCell(g.Header[1], true)+strings.Repeat(";", len(g.Header)-2))
-	case !isBlank(g.Header) || len(g.Rows) > 0 && !isFigure(g.Rows[0]):
+	case !isBlank(g.Header) || firstRowLooksLikeHeadings:
 		lines = append(lines, writeRow(g.Header))
 	}
 	for _, cells := range g.Rows {
@@ -48,11 +49,13 @@ func WriteTable(g signage.Grid) string {
 func writeRow(cells []string) string {
 	written := make([]string, len(cells))
 	for i, cell := range cells {
-		written[i] = writeCell(cell, strings.HasPrefix(cell, "•") || len(cells) == 1 && (cell == "" || readPair(cell, true) != nil))
+		isMisreadAlone := len(cells) == 1 && (cell == "" || readPair(cell, true) != nil)
+		written[i] = writeCell(cell, strings.HasPrefix(cell, "•") || isMisreadAlone)
 	}
 	return strings.TrimSpace(strings.Join(written, "; "))
 }
 
+// readPair divides "Urodzenia: 84" into a name and a value, and if mayBeBare also "Urodzenia 84". Otherwise it is nil.
 func readPair(text string, mayBeBare bool) []string {
 	found := markedPair.FindStringSubmatch(text)
 	if found == nil && mayBeBare {
@@ -77,13 +80,18 @@ func ReadTable(text string, level int) (g signage.Grid, fault phrase.Text) {
 		return g, lines[0].fault("lines.commas")
 	}
 	rows := readRows(lines)
-	if isFigure(rows[0]) && !strings.HasSuffix(strings.TrimRight(lines[0].text, ";"), `"`) || isPairOfValues(lines[0], rows[0]) {
-		rows, lines = slices.Insert(rows, 0, make([]string, len(rows[0]))), slices.Insert(lines, 0, lines[0])
+	// A list that begins with "Urodzenia; 84" has no headings, so it gets empty ones.
+	isQuoted := strings.HasSuffix(strings.TrimRight(lines[0].text, ";"), `"`)
+	beginsWithFigure := isFigure(rows[0]) && !isQuoted
+	if beginsWithFigure || isPairOfValues(lines[0], rows[0]) {
+		rows = slices.Insert(rows, 0, make([]string, len(rows[0])))
+		lines = slices.Insert(lines, 0, lines[0])
 	}
 	if len(rows) > signage.MaxRows+1 {
 		return g, tooMany(signage.MaxRows)
 	}
-	width, limit := 0, signage.MaxCell
+	width := 0               // up to the last column that holds anything
+	limit := signage.MaxCell // of a heading; the rows have that of the level
 	for i, cells := range rows {
 		for !isBlank(cells[min(width, len(cells)):]) {
 			width++
@@ -103,7 +111,7 @@ func ReadTable(text string, level int) (g signage.Grid, fault phrase.Text) {
 		limit = signage.CellLengthAt(level)
 	}
 	for i, cells := range rows {
-		cells = append(cells, make([]string, width)...)[:width:width]
+		cells = append(cells, make([]string, width)...)[:width:width] // padded or cut to the width
 		if i == 0 {
 			g.Header = cells
 		} else if !isBlank(cells) {
@@ -125,7 +133,8 @@ func hasCommaColumns(lines []line) bool {
 		return false
 	}
 	width := len(strings.Split(lines[0].text, ", "))
-	tight, spaced := tightComma.MatchString(lines[0].text), width > 2
+	tight := tightComma.MatchString(lines[0].text)
+	spaced := width > 2
 	for _, l := range lines[1:] {
 		cells := strings.Split(l.text, ", ")
 		tight = tight && (innerComma.MatchString(l.text) || strings.HasSuffix(l.text, ","))
@@ -146,7 +155,9 @@ func readRows(lines []line) (rows [][]string) {
 	for i, l := range lines {
 		cells := readCells(strings.TrimPrefix(l.text, "• "))
 		if len(cells) == 1 && (i == 0 || len(rows[0]) <= 2) {
-			if pair := readPair(numbering.ReplaceAllString(withoutBullet(l.text), ""), isProse); pair != nil && (isProse || isFigure(pair)) {
+			bare := numbering.ReplaceAllString(withoutBullet(l.text), "")
+			pair := readPair(bare, isProse)
+			if pair != nil && (isProse || isFigure(pair)) {
 				cells = pair
 			}
 		}
@@ -159,6 +170,7 @@ func readRows(lines []line) (rows [][]string) {
 // only one with its name or its values, or else the one that stood between the same neighbours.
 func Origins(before, after [][]string) []int {
 	origins := slices.Repeat([]int{-1}, len(after))
+	// origin also answers for the places above the first row and below the last, which are neighbours too.
 	origin := func(i int) int {
 		switch {
 		case i < 0:
@@ -170,15 +182,13 @@ func Origins(before, after [][]string) []int {
 		}
 		return origins[i]
 	}
-	for pass, matches := range []func(old, i int) bool{
-		func(old, i int) bool { return slices.Equal(before[old], after[i]) },
-		func(old, i int) bool {
-			return !isBlank(after[i][1:]) && len(after[i]) > 2 && slices.Equal(before[old][1:], after[i][1:])
-		},
-		func(old, i int) bool { return before[old][0] == after[i][0] },
-		func(old, i int) bool { return !isBlank(after[i][1:]) && slices.Equal(before[old][1:], after[i][1:]) },
-		func(old, i int) bool { return origin(i-1) == old-1 && origin(i+1) == old+1 },
-	} {
+	sameRow := func(old, i int) bool { return slices.Equal(before[old], after[i]) }
+	sameName := func(old, i int) bool { return before[old][0] == after[i][0] }
+	sameValues := func(old, i int) bool { return !isBlank(after[i][1:]) && slices.Equal(before[old][1:], after[i][1:]) }
+	severalSameValues := func(old, i int) bool { return len(after[i]) > 2 && sameValues(old, i) }
+	sameNeighbours := func(old, i int) bool { return origin(i-1) == old-1 && origin(i+1) == old+1 }
+	// The surest sign is tried first, and each earlier row is given away once.
+	for pass, matches := range []func(old, i int) bool{sameRow, severalSameValues, sameName, sameValues, sameNeighbours} {
 		for i := range after {
 			var found []int
 			for old := range before {
@@ -186,7 +196,8 @@ func Origins(before, after [][]string) []int {
 					found = append(found, old)
 				}
 			}
-			if len(found) == 1 || len(found) > 1 && pass == 0 {
+			areIdentical := len(found) > 1 && pass == 0
+			if len(found) == 1 || areIdentical {
 				origins[i] = found[0]
 			}
 		}

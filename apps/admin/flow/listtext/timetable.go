@@ -18,13 +18,16 @@ const (
 )
 
 var (
+	// leadingHour captures the hour and the minutes of "godz. 18" in its first two groups, or of "18:00" in the next two.
 	leadingHour = regexp.MustCompile(`^(?:(?i:o|od|at|о) )?(?:` + hourWord + ` ?(\d\d?)(?:[:.](\d\d))?|([01]?\d|2[0-3])[:.]([0-5]\d))(?:$|[^\d.]|\.\D)`)
+	// hourOrDate matches "12.05", dottedHours "12.05-13.30", and maybeHours also "od 12.05 do 13.30".
 	hourOrDate  = regexp.MustCompile(`(?i)^(?:od )?(?:0?[1-9]|[12]\d)\.(?:0[1-9]|1[0-2])`)
 	dottedHours = regexp.MustCompile(`^\d\d?\.\d\d[-–]` + sureClock)
 	maybeHours  = regexp.MustCompile(`^(?i:od )?\d\d?\.\d\d ?(?:[-–—]|do|i) ?` + sureClock)
 	oneShowing  = regexp.MustCompile(showing)
-	showings    = regexp.MustCompile(`(?:^|[^\d.]|\pL\.)(` + showing + `(?:, ` + showing + `)*(?: (?:i|oraz|and|і|та) (?:o )?(?:` + hourWord + ` ?)?` + showing + `)+)`)
-	eventSigns  = strings.NewReplacer("📍", ";", "\u00a0", " ", "\u202f", " ")
+	// showings captures "10:00, 12:00 i 16:00".
+	showings   = regexp.MustCompile(`(?:^|[^\d.]|\pL\.)(` + showing + `(?:, ` + showing + `)*(?: (?:i|oraz|and|і|та) (?:o )?(?:` + hourWord + ` ?)?` + showing + `)+)`)
+	eventSigns = strings.NewReplacer("📍", ";", "\u00a0", " ", "\u202f", " ")
 )
 
 // dawn ends the hours that may belong to the evening before.
@@ -51,8 +54,12 @@ func hourOf(text string) (calendar.TimeOfDay, bool) {
 	return calendar.TimeOfDay(60*hour + minute), true
 }
 
+// read returns the events of line i. A line is one of three things: a day alone above its hours ("16 kwietnia"), an
+// event with its own date ("17.04 18:00 Koncert"), or an hour of the day above ("10:00 Warsztaty").
 func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
-	l, text, next := lines[i], eventText(lines[i]), ""
+	l := lines[i]
+	text := eventText(lines[i])
+	next := ""
 	if len(l.text) > maxDateLength+8*signage.MaxCell { // not worth searching for a date
 		return nil, l.checkLength(signage.MaxCell, l.text)
 	}
@@ -60,7 +67,8 @@ func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 		next = eventText(lines[i+1])
 	}
 	if day, ok := t.loneDay(text); ok && t.lacksDay(next) {
-		t.day, t.last = day, 0
+		t.day = day
+		t.last = 0
 		if t.Today.AddDays(maxDaysAhead).Before(day) && !withYear.MatchString(text) {
 			return nil, l.fault("lines.no_year")
 		}
@@ -78,6 +86,7 @@ func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 		text = strings.Replace(text, ".", ":", 1)
 	}
 	events, fault := t.readShowings(l, calendartext.Date(t.day)+" "+text)
+	// "0:30" below "22:00" may be meant for the next day, which only she knows.
 	if len(events) > 0 && hour < t.last && events[0].From < t.at(t.day, dawn) {
 		return nil, l.fault("lines.night")
 	}
@@ -88,7 +97,10 @@ func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 // loneDay reads a text that holds one date and nothing else.
 func (t *timetable) loneDay(text string) (calendar.Date, bool) {
 	p, ok := readPeriod(strings.TrimRight(text, ":;, "), t.Today)
-	return p.From.Date, ok && !p.From.Timed && !p.Until.Timed && !p.Open && !p.FurtherNotice && (p.Until.Date.IsZero() || p.Until.Date == p.From.Date)
+	isWholeDays := !p.From.Timed && !p.Until.Timed
+	ends := !p.Open && !p.FurtherNotice
+	isOneDay := p.Until.Date.IsZero() || p.Until.Date == p.From.Date
+	return p.From.Date, ok && isWholeDays && ends && isOneDay
 }
 
 // lacksDay reports whether a text may begin with a time, and has no date beside that.
@@ -98,7 +110,8 @@ func (t *timetable) lacksDay(text string) bool {
 	}
 	date, _ := cutDate(text, t.Today)
 	p, _ := readPeriod(date, t.Today)
-	return maybeHours.MatchString(text) || !p.From.Timed && p.Daily == nil && !withYear.MatchString(date)
+	isOnlyANumber := !p.From.Timed && p.Daily == nil && !withYear.MatchString(date)
+	return maybeHours.MatchString(text) || isOnlyANumber
 }
 
 // isAmongHours reports whether "12.05" is a round time in its place before a later one, and far off as a date.
@@ -108,7 +121,10 @@ func (t *timetable) isAmongHours(text, next string) bool {
 	later, ok := hourOf(next)
 	date, _ := t.loneDay(text)
 	isFar := date.Before(t.day.AddDays(-nearDays)) || t.day.AddDays(nearDays).Before(date)
-	return ok && !hourOrDate.MatchString(next) && hour%5 == 0 && t.last <= hour && hour <= later && isFar
+	nextIsSurelyHour := ok && !hourOrDate.MatchString(next)
+	isRound := hour%5 == 0
+	isInOrder := t.last <= hour && hour <= later
+	return nextIsSurelyHour && isRound && isInOrder && isFar
 }
 
 // readShowings makes two events of "12:00 i 16:00", unless those hours are a part of the name or the place.
@@ -117,8 +133,9 @@ func (t *timetable) readShowings(l line, text string) (all []signage.Event, faul
 	if at == nil {
 		return t.readLine(l, text, t.columns)
 	}
-	for _, hours := range oneShowing.FindAllString(text[at[2]:at[3]], -1) {
-		events, wrong := t.readLine(l, text[:at[2]]+hours+text[at[3]:], t.columns)
+	before, times, after := text[:at[2]], text[at[2]:at[3]], text[at[3]:]
+	for _, hours := range oneShowing.FindAllString(times, -1) {
+		events, wrong := t.readLine(l, before+hours+after, t.columns)
 		if len(events) == 0 {
 			return nil, wrong
 		}

@@ -59,7 +59,11 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 // pastDaysNote questions the new days of a list if all are over.
 func (pb *pageBuilder) pastDaysNote(int) {
 	for _, t := range pb.typed {
-		if days := calendartext.ReadDays(t.text, pb.today()); t.id == pb.newItem+".date" && days != nil && days[len(days)-1].Before(pb.today()) {
+		if t.id != pb.newItem+".date" {
+			continue
+		}
+		days := calendartext.ReadDays(t.text, pb.today())
+		if days != nil && days[len(days)-1].Before(pb.today()) {
 			pb.pastNote(days[0], days[len(days)-1])
 		}
 	}

@@ -50,7 +50,8 @@ func (m *Model) write(f field, text string) {
 // choose selects an option, or toggles it if there may be several.
 func (m *Model) choose(f field, id string) {
 	was := m.draft
-	m.typed, m.isUnfolded = m.invalidInputs(), m.isUnfolded || f.rare
+	m.typed = m.invalidInputs()
+	m.isUnfolded = m.isUnfolded || f.rare
 	if f.label == "language" {
 		m.langTab = 0
 	}
