@@ -4,8 +4,23 @@ import (
 	"fmt"
 	"testing"
 
+	"okienko/internal/text/calendartext"
 	"okienko/test/kit/daywords"
 )
+
+func TestAFileKeepsItsReadingOfADottedTime(t *testing.T) {
+	for days, want := range map[string]string{
+		"15.01.2027 do godz. 12.10":     "15.01.2027–12.10.2027",
+		"15.01.2027 do godz. 12:10":     "15.01.2027, 0:00–12:10",
+		"15.01.2027 w godz. 8.05-12.10": "15.01.2027, 8:05–12:10",
+	} {
+		_, p := withEntries(t, fmt.Sprintf("days: %q, closed: true", days))
+		e := p.Calendar[0]
+		if got := calendartext.WriteWhen(calendartext.When{Period: e.When, During: e.During}, "en"); got != want {
+			t.Errorf("%q: got %s, want %s", days, got, want)
+		}
+	}
+}
 
 func TestAFileRefusesEveryPhraseForADay(t *testing.T) {
 	withEntries(t, "days: 1.03.2027, hours: 8-12", "from: 1.04.2027, hours: 8-12")
