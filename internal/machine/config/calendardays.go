@@ -3,7 +3,6 @@ package config
 import (
 	"cmp"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -89,32 +88,16 @@ func (e *fileEntry) readDays(v value) {
 func parseWhen(v value) calendartext.When {
 	before := len(v.mistakes)
 	s := strings.Join(oneOrList(value.text)(v), ", ")
-	// A file keeps the meaning that earlier releases gave it. They took the end of "15.01.2027 do godz. 12.10" for
-	// 12 October, where the form now reads a time.
-	if bare := hourWordBeforeDate.ReplaceAllString(s, " $1"); bare != s {
-		if when, ok := readFixedDays(bare); ok && !when.During.Valid() {
-			return when
-		}
+	anotherDay := sinceEver.AddDays(-1000)
+	when, ok := calendartext.ReadWhen(s, sinceEver)
+	again, _ := calendartext.ReadWhen(s, anotherDay)
+	if again.Period.Bounds().From == anotherDay {
+		again.Period.Days[0].From = sinceEver
 	}
-	when, ok := readFixedDays(s)
-	if !ok && len(v.mistakes) == before {
+	if (!ok || !reflect.DeepEqual(when, again)) && len(v.mistakes) == before {
 		v.reportInvalid(foundText(s), phrase.T("mistake.want_days"))
 	}
 	return when
-}
-
-// hourWordBeforeDate matches "godz." before a number that can be a day and a month, and captures that.
-var hourWordBeforeDate = regexp.MustCompile(`(?i)(?:godz(?:ina|iny|inach)?|год)\.?\pZ*(\d\d?\.(?:0[1-9]|1[0-2]))`)
-
-// readFixedDays reads a text as on two different days, and reports whether it meant the same on both.
-func readFixedDays(text string) (calendartext.When, bool) {
-	anotherDay := sinceEver.AddDays(-1000)
-	when, ok := calendartext.ReadWhen(text, sinceEver)
-	again, _ := calendartext.ReadWhen(text, anotherDay)
-	if again.Period.Bounds().From == anotherDay { // it names no first day
-		again.Period.Days[0].From = sinceEver
-	}
-	return when, ok && reflect.DeepEqual(when, again)
 }
 
 func parseLastDay(v value) lastDay {

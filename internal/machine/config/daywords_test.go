@@ -8,9 +8,9 @@ import (
 	"okienko/test/kit/daywords"
 )
 
-func TestAFileKeepsItsReadingOfADottedTime(t *testing.T) {
+func TestAFileReadsATimeAfterTheWordForHour(t *testing.T) {
 	for days, want := range map[string]string{
-		"15.01.2027 do godz. 12.10":     "15.01.2027–12.10.2027",
+		"15.01.2027 do godz. 12.10":     "15.01.2027, 0:00–12:10",
 		"15.01.2027 do godz. 12:10":     "15.01.2027, 0:00–12:10",
 		"15.01.2027 w godz. 8.05-12.10": "15.01.2027, 8:05–12:10",
 	} {
