@@ -45,16 +45,24 @@ type Executor struct {
 }
 
 // Do executes a request, and blocks until it has the answer.
-func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) {
-	asking, cancel := context.WithTimeout(ctx, answerTimeout)
-	defer cancel()
-	var err error
-	failure := "agenda.not_opened"
+func (e Executor) Do(ctx context.Context, r session.Request) session.Answer {
 	switch r := r.(type) {
 	case session.PrintSlip:
 		return e.print(ctx, r.Tag, r.Slip)
 	case session.PrintDay:
 		return e.print(ctx, r.Tag, r.List)
+	}
+	return e.askHolder(ctx, r)
+}
+
+// askHolder executes a request about contacts, which only a holder of their keys can answer.
+func (e Executor) askHolder(ctx context.Context, r session.Request) (a session.Answer) {
+	asking, cancel := context.WithTimeout(ctx, answerTimeout)
+	defer cancel()
+	go e.cancelIfHoldersAreOff(asking, cancel)
+	var err error
+	failure := "agenda.not_opened"
+	switch r := r.(type) {
 	case session.OpenContacts:
 		a.Tag = r.Tag
 		a.Contacts, err = e.Client.OpenContacts(asking, r.Bookings)

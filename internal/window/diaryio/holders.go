@@ -13,6 +13,13 @@ import (
 // healthTimeout is how long the explanation of missing contacts may delay an answer.
 const healthTimeout = 2 * time.Second
 
+// checkHoldersEvery is how often an unanswered request checks that some holder is on.
+const checkHoldersEvery = time.Second
+
+// minSilence is how long a holder must have been silent for a request to give up on it. A leader that has just been
+// elected has heard nobody yet.
+const minSilence = 2 * time.Second
+
 // mayLackContacts reports whether an answer may have left out boxes whose keys the member could not get.
 func mayLackContacts(r session.Request, a session.Answer) bool {
 	switch r := r.(type) {
@@ -29,6 +36,36 @@ func mayLackContacts(r session.Request, a session.Answer) bool {
 // holdersToSwitchOn returns the holders of keys that are off. It returns none if one that is on has every key, or the
 // office does not tell.
 func (e Executor) holdersToSwitchOn(ctx context.Context) (off []machines.ID) {
+	for _, h := range e.healthOfHolders(ctx) {
+		switch {
+		case !h.Reachable:
+			off = append(off, h.Machine)
+		case h.Keys.Counted && h.Keys.Lacks == 0:
+			return nil
+		}
+	}
+	return off
+}
+
+// cancelIfHoldersAreOff ends a request that nobody can answer, which the client would repeat until its deadline.
+func (e Executor) cancelIfHoldersAreOff(ctx context.Context, cancel context.CancelFunc) {
+	mayAnswer := func(h cluster.MachineHealth) bool { return h.Reachable || h.Silent < minSilence }
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(checkHoldersEvery):
+		}
+		holders := e.healthOfHolders(ctx)
+		if len(holders) > 0 && !slices.ContainsFunc(holders, mayAnswer) {
+			cancel()
+			return
+		}
+	}
+}
+
+// healthOfHolders returns what the leader knows of each holder of keys, or nothing if the office does not tell.
+func (e Executor) healthOfHolders(ctx context.Context) (all []cluster.MachineHealth) {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
 	var holders []cluster.Member
@@ -40,14 +77,9 @@ func (e Executor) holdersToSwitchOn(ctx context.Context) (off []machines.ID) {
 		return nil
 	}
 	for _, h := range health.Machines {
-		isHolder := slices.ContainsFunc(holders, func(m cluster.Member) bool { return m.ID == string(h.Machine) })
-		switch {
-		case !isHolder:
-		case !h.Reachable:
-			off = append(off, h.Machine)
-		case h.Keys.Counted && h.Keys.Lacks == 0:
-			return nil
+		if slices.ContainsFunc(holders, func(m cluster.Member) bool { return m.ID == string(h.Machine) }) {
+			all = append(all, h)
 		}
 	}
-	return off
+	return all
 }

@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"okienko/cluster"
 	"okienko/internal/ui/diary/session"
@@ -44,5 +46,39 @@ func TestAnAnswerNamesTheHoldersThatAreMissed(t *testing.T) {
 				t.Errorf("%s, %T: got %v, want %v", name, r, a.Off, c.want)
 			}
 		}
+	}
+}
+
+// silentMember never seals a contact.
+type silentMember struct{ member }
+
+func (*silentMember) SealContact(ctx context.Context, _ booking.Contact) (booking.Sealed, error) {
+	<-ctx.Done()
+	return booking.Sealed{}, ctx.Err()
+}
+
+func TestARequestGivesUpEarlyOnlyIfEveryHolderIsOff(t *testing.T) {
+	type health = []cluster.MachineHealth
+	off := cluster.MachineHealth{Machine: "manager", Silent: time.Minute}
+	for name, c := range map[string]struct {
+		health health
+		want   time.Duration
+	}{
+		"the only holder is off":   {health{off, {Machine: "kiosk", Reachable: true}}, time.Second},
+		"the second is slow":       {health{off, {Machine: "desk", Reachable: true}}, answerTimeout},
+		"the leader is new":        {health{{Machine: "manager", Silent: time.Millisecond}}, answerTimeout},
+		"the office does not tell": {nil, answerTimeout},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			e := Executor{Client: &silentMember{member{health: c.health}}, Log: slog.New(slog.DiscardHandler)}
+			began := time.Now()
+			a := e.Do(t.Context(), session.Seal{})
+			if got := time.Since(began); got != c.want {
+				t.Errorf("%s: waited %v, want %v", name, got, c.want)
+			}
+			if c.health != nil && !slices.Contains(a.Off, "manager") {
+				t.Errorf("%s: got %v, want the manager's computer named", name, a.Off)
+			}
+		})
 	}
 }
