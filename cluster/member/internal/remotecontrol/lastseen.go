@@ -20,7 +20,7 @@ import (
 const aboutLastSeen = "last_seen"
 
 const (
-	compareEvery   = time.Minute
+	compareEvery   = 15 * time.Second // a screen that runs for less, and dies with its own member, may go unnoticed
 	compareTimeout = 10 * time.Second
 	maxClockLead   = 5 * time.Second // by which another member's reading of the office's time may be ahead
 )

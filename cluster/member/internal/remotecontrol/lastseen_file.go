@@ -14,7 +14,7 @@ const lastSeenFormat = 1
 
 // maxUnsaved is how far the file may lag behind a program that runs. A screen that dies in the same power cut as
 // all members was last seen up to so much later than they say.
-const maxUnsaved = 10 * time.Minute
+const maxUnsaved = time.Minute
 
 // reportTimes holds when each program last reported, by the office's clock.
 type reportTimes map[programID]queue.Moment

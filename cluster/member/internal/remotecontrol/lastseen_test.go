@@ -119,13 +119,26 @@ func TestAScreenThatDiesWithItsOwnMemberIsRemembered(t *testing.T) {
 	})
 }
 
-func TestARunningScreenCostsSixWritesAnHour(t *testing.T) {
+func TestAScreenThatRunsForHalfAMinuteIsRemembered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := officeWithKiosk(time.Now())
+		own, other := startWithFile(t, o, "door", nil), startWithFile(t, o, "other", []byte(firstFormat))
+		reportFor(t, own, 30*time.Second)
+		own.CutOff.Store(true)
+		time.Sleep(time.Minute)
+		if got := silence(t, afterPowerCut(t, other)); got < time.Minute || got > 90*time.Second {
+			t.Errorf("last seen %v ago, want 60 to 90 seconds", got)
+		}
+	})
+}
+
+func TestARunningScreenCostsOneWriteAMinute(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := startWithFile(t, officeWithKiosk(time.Now()), "boss", nil)
 		time.Sleep(time.Second) // no report coincides with a round
 		versions := make(map[string]bool)
-		for range 60 {
-			reportFor(t, h, time.Minute)
+		for range 6 * time.Minute / compareEvery {
+			reportFor(t, h, compareEvery)
 			versions[string(fileOf(h))] = true
 		}
 		if len(versions) != 6 {
