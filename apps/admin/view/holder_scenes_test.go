@@ -3,6 +3,7 @@ package view_test
 import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/computers"
+	"okienko/internal/status/feed"
 	"okienko/internal/status/holders"
 	"okienko/internal/status/remote"
 	"okienko/internal/ui/page"
@@ -29,6 +30,17 @@ func withOneHolder(msgs ...flow.Msg) flow.Model {
 func choosingAHolder() flow.Model {
 	desks := computers.Programs{Running: []remote.Status{{Machine: "m-4", Program: "desk"}, {Machine: "m-5", Program: "desk"}}}
 	return withOneHolder(desks, press("tab_attention"), press("one_holder:0"), page.Picked{ID: "holder", Row: "m-4"})
+}
+
+// rejoiningAsAHolder has removed the chosen computer, and cancelled its code.
+func rejoiningAsAHolder() flow.Model {
+	s := town()
+	s.Machines.Machines[3].Revoked = 1
+	m := choosingAHolder()
+	for _, msg := range []flow.Msg{press("next"), feed.News{State: s, Now: s.Queue.Now}, computers.Invited{Invitation: "i"}, press("back")} {
+		m, _ = flow.Update(m, msg)
+	}
+	return m
 }
 
 func reviewingTheFirstOffer() flow.Model {

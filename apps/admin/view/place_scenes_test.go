@@ -71,6 +71,7 @@ func placeScenes() map[string]flow.Model {
 		"holder-alone":    withOneHolder(press("tab_attention")),
 		"holder-proposed": withOneHolder(press("add"), write("name", "Pokój 7, ewidencja ludności"), choose("role", 1), press("next")),
 		"holder-choice":   choosingAHolder(),
+		"holder-rejoin":   rejoiningAsAHolder(),
 		"holder-none":     withOneHolder(press("tab_attention"), press("one_holder:0")),
 		"holder-review":   reviewingTheFirstOffer(),
 	}

@@ -35,6 +35,10 @@ func TestAClerksComputerTakesTheSecondCopyLater(t *testing.T) {
 	o.step("add the second copy", func() {
 		manager.follows("holders.do_add")
 		manager.sees(label.Start(4, "holders.rejoins"))
+		must(t, lab.Until(anna.ctx, "the clerk to leave her desk", func() bool { // if the window asks, a second press answers
+			anna.presses("F12")
+			return anna.reads(label.Of("desk.title_sign_in"))
+		}))
 		manager.presses("Return")
 		anna.sees(removedText)
 		manager.passesCodeTo(anna)

@@ -198,3 +198,10 @@ func TestAnOlderMembersBackupIsNotSaidToLackContent(t *testing.T) {
 		}
 	}
 }
+
+func TestATrialSaysThatNoBackupHasContacts(t *testing.T) {
+	w, try := open(t), Try{"pc", files[0]}
+	w.tell(page.Pressed{ID: tryID}, try)
+	w.tell(Tried{Try: try})
+	w.shows("No backup brings back residents’ surnames")
+}

@@ -30,6 +30,7 @@ func (pb *pageBuilder) trialPage() {
 			pb.Facts(count("items", *items, 0))
 		}
 		pb.Facts(count("media", holds.Media, holds.MediaLack))
+		pb.Note(page.Info, phrase.T("holders.not_in_backup"))
 	}
 	pb.SmallPrint(phrase.T("backups.harmless"))
 	pb.FooterButton(pb.Button(builder.BackID, phrase.T("admin.do_back"), pb.nav.Back), page.BackKey)

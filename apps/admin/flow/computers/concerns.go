@@ -17,7 +17,7 @@ func (m Model) Concerns(w section.Window) []section.Concern {
 	if f.contact.RunsTwice() {
 		return f.runsTwiceConcern()
 	}
-	all := slices.Concat(f.ownConcerns(), f.outageConcern())
+	all := slices.Concat(f.ownConcerns(), f.outageConcern(), m.rejoinConcern(w))
 	if m.nav.Current() == comparingDigits && w.Entry != section.Computers {
 		all = append(all, section.NewConcern("digits", section.Risk, phrase.T("attention.awaits_digits"), remedy("attention.do_compare", "")))
 	}

@@ -31,6 +31,7 @@ func (f fleet) machineFacts(one machines.Machine) page.Block {
 	isExpiring := one.Expires > 0 && one.Expires < f.now.Add(certificateWarningPeriod)
 	return factsBlock(slices.Concat(
 		[]page.Row{{Text: phrase.T("admin.field_role"), End: purpose}, f.dataFact(one)},
+		contactsFact(one),
 		f.healthFacts(one),
 		[]page.Row{{Text: phrase.T("admin.fact_certificate"), End: f.certificateText(one), Warn: isExpiring}},
 	))

@@ -85,6 +85,14 @@ func (f fleet) contactsConcern() []section.Concern {
 	return []section.Concern{c}
 }
 
+// contactsFact returns the row that marks a holder in its details.
+func contactsFact(one machines.Machine) []page.Row {
+	if !one.Keeps || !one.Trusted() {
+		return nil
+	}
+	return []page.Row{{Text: phrase.T("holders.fact"), End: phrase.T("holders.fact_yes")}}
+}
+
 func secondCopyRemedy() section.Remedy {
 	r := remedy("holders.do_add", secondCopyID)
 	r.Needs = machines.InviteMachine{}

@@ -142,16 +142,16 @@ func TestAClerksComputerJoinsAgainAsAHolder(t *testing.T) {
 		w.tell(feed.News{State: s, Now: noon}, feed.Answered{Tag: removal.Tag}, InviteFailed{Why: "admin.line_no_code"})
 		w.press(nextID)
 		want := Invite{Name: "Room 2", Role: machines.Desk, Keeps: true}
-		if !slices.Equal(w.sent[1:], []any{want, want}) {
+		if !slices.Equal(w.sent[len(w.sent)-2:], []any{want, want}) {
 			t.Fatalf("got %+v, want %+v, and again after the failure", w.sent[1:], want)
 		}
 		s.Machines.Machines = append(s.Machines.Machines, machines.Machine{ID: "m-new", Name: "Room 2", Role: machines.Desk, Keeps: true})
 		s.Machines.Invitations = []machines.Invitation{{ID: "i", Machine: "m-new"}}
 		w.tell(Invited{Invitation: "i"}, feed.News{State: s, Now: noon})
 		w.on(overview)
-		_, isExcused := w.last().(feed.Send)
+		_, isExcused := w.sent[1].(feed.Send)
 		if isExcused == followsTheft || w.told("one_holder") != "" {
-			t.Errorf("after a theft: %t; got %+v and the warning %q", followsTheft, w.last(), w.told("one_holder"))
+			t.Errorf("after a theft: %t; got %+v and the warning %q", followsTheft, w.sent, w.told("one_holder"))
 		}
 	}
 }
@@ -161,6 +161,7 @@ func TestNoComputerIsRemovedThatWouldLoseByIt(t *testing.T) {
 		"it is off":              func(w *manager) { w.tell(Programs{}) },
 		"it drives a screen":     func(w *manager) { w.m.office.screens = []signage.Screen{{ID: "m-desk"}} },
 		"a resident is served":   func(w *manager) { w.m.office.shifts = []shift{{machine: "m-desk", ticket: "A001"}} },
+		"a clerk is at her desk": func(w *manager) { w.m.office.shifts = []shift{{machine: "m-desk", clerk: "Anna"}} },
 		"the manager sits at it": func(w *manager) { w.window.Self = "m-desk" },
 		"the manager has no right": func(w *manager) {
 			w.window.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NotAllowed} }
@@ -208,15 +209,25 @@ func TestTheWarningStaysWhileTheOnlyHolderIsOff(t *testing.T) {
 	}
 }
 
-func TestAHoldersSuccessorMustStandInAStaffRoom(t *testing.T) {
+func TestAHoldersSuccessorIsForStaffOnly(t *testing.T) {
 	for _, holds := range []bool{true, false} {
 		s := oneHolder()
 		desk := &s.Machines.Machines[1]
 		desk.Keeps = holds
 		w := openOn(t, s)
 		w.m.beginReplacing(*desk)
-		if got := w.textOf("holds"); strings.Contains(got, "staff room") != holds {
-			t.Errorf("got %q, want the staff room named: %t", got, holds)
+		if got := w.textOf("holds"); strings.Contains(got, "Only staff") != holds {
+			t.Errorf("got %q, want it kept to staff: %t", got, holds)
+		}
+	}
+}
+
+func TestOnlyAHoldersDetailsMentionContacts(t *testing.T) {
+	w := openOn(t, oneHolder())
+	for _, one := range w.m.list {
+		got := slices.ContainsFunc(w.m.machineFacts(one).Rows, func(r page.Row) bool { return r.Text.Key == "holders.fact" })
+		if want := one.ID == "a"; got != want {
+			t.Errorf("%s has the row: got %t, want %t", one.Name, got, want)
 		}
 	}
 }

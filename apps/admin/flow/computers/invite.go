@@ -72,6 +72,8 @@ func (pb *pageBuilder) invitePage() {
 		pb.proposalPage()
 	case pb.invite.copy.step == copyChoosing:
 		pb.holderChoicePage()
+	case pb.invite.copy.step == copyRejoining:
+		pb.rejoinPage()
 	default:
 		pb.inviteForm()
 	}

@@ -51,6 +51,8 @@ type Model struct {
 	key        keyDraft
 	lastBackup lastBackup
 
+	removedForCopy machines.Machine // outlasts its task; see awaitsRejoining
+
 	intents []Intent // of the message in hand
 }
 

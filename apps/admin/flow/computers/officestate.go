@@ -7,6 +7,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
+	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -31,6 +32,7 @@ type officeState struct {
 	hasContacts        bool // of residents
 	lastAppointment    queue.Moment
 	shifts             []shift
+	signedIn           []people.Presence
 	secrets            secretsState
 	fromFile           queue.FromFile
 	night              machines.Night
@@ -63,6 +65,7 @@ func newOfficeState(s *office.State) officeState {
 		hasContacts:        holders.HasContacts(s),
 		lastAppointment:    lastAppointmentIn(s.Bookings.Bookings),
 		shifts:             shiftsIn(q),
+		signedIn:           slices.Clone(s.People.SignedIn),
 		secrets:            newSecretsState(s),
 		fromFile:           q.FromFile,
 		night:              all.Nights(),

@@ -91,6 +91,8 @@ func (m *Model) open(item string) {
 		m.beginAdding(machines.Role(which))
 	case item == secondCopyID && m.isKnown:
 		m.beginSecondCopy()
+	case item == rejoinID && m.awaitsRejoining():
+		m.beginRejoining()
 	case item == returnBookingsID:
 		m.returnBookings()
 	case item == returnCalendarID:

@@ -31,7 +31,7 @@ func (m *Model) onInvited(code Invited) {
 
 func (pb *pageBuilder) codePage() {
 	pb.page.Title = phrase.T("admin.title_code", "Name", pb.invite.name)
-	pb.buttons(pb.Bind(page.Back(backID, phrase.T("admin.do_cancel"), "cross"), pb.leave))
+	pb.buttons(pb.Bind(page.Back(backID, phrase.T("admin.do_cancel"), "cross"), pb.cancelCode))
 	if pb.invite.role == machines.Web {
 		pb.webCode()
 		return
@@ -84,10 +84,26 @@ func (i invite) timeLeft(now queue.Moment) phrase.Text {
 func (m *Model) expireCode() {
 	hasExpired := m.invite.code.Expires > 0 && m.now > m.invite.code.Expires.Add(codeGracePeriod)
 	if m.nav.Current() == showingCode && hasExpired {
-		m.show(inviting)
+		m.dropCode()
 		m.warn("admin.line_code_over")
-		m.invite.isRequested, m.invite.code = false, Invited{}
 	}
+}
+
+// cancelCode withdraws the code. A computer that was removed to join again cannot work without one, so its task goes on.
+func (m *Model) cancelCode() {
+	if m.invite.copy.step != copyRejoining {
+		m.leave()
+		return
+	}
+	m.request(CancelInvite{Invitation: m.invite.code.Invitation})
+	m.dropCode()
+}
+
+// dropCode returns to the page that asks for a code.
+func (m *Model) dropCode() {
+	m.show(inviting)
+	m.invite.isRequested = false
+	m.invite.code = Invited{}
 }
 
 func (m *Model) onArrived(a Arrived) {
@@ -149,7 +165,6 @@ func (m *Model) checkInvitation() {
 	one, _ := m.selected()
 	m.show(overview)
 	welcome := phrase.T("admin.welcome_lead", "Name", one.Title())
-	m.excuseRemoval(welcome)
 	m.nav.SetNotice(page.Line{Text: welcome, Action: checkLink(one.ID)})
 	if m.invite.returnTo != "" && m.w.Entry == section.Computers {
 		m.request(section.Open{Entry: m.invite.returnTo})

@@ -56,7 +56,11 @@ func (f fleet) riskAmong(kind machines.NoticeKind, matters func(machines.Machine
 
 func (f fleet) isSilent(one machines.Machine) bool {
 	c, known := f.condition(one.ID)
-	return known && !c.Reachable && one.Keeps && one.StaysOn && !f.isNewcomer(one)
+	shouldAnswer := one.Keeps && one.StaysOn
+	if !shouldAnswer || !known || c.Reachable {
+		return false
+	}
+	return !f.isNewcomer(one) && !f.isStartingHere(one)
 }
 
 // isOnButSilent reports whether a machine's member does not answer, although a program has run there for a while.

@@ -2,7 +2,6 @@ package computers
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"okienko/internal/text/phrase"
@@ -13,9 +12,6 @@ import (
 
 // A clerk's computer can keep the second copy of residents' contacts. It joins as a member that does not stay on, so
 // it has no vote to take away in the evening.
-//
-// One that is in the office already is removed and joins again. Its present keys will not do, since every account of
-// the computer may have them.
 
 // The item that opens the choice of a computer, that choice, and the buttons that decline.
 const (
@@ -28,7 +24,7 @@ const (
 // secondCopy is the part of an invitation that makes a second holder.
 type secondCopy struct {
 	step     copyStep
-	isAgreed bool        // the manager has said that the computer stands in a staff room
+	isAgreed bool        // the manager has said that only staff can get at the computer
 	rejoins  machines.ID // the computer's former entry, if it was in the office already
 
 	followsRemoval bool // of another computer, which may have been stolen
@@ -37,9 +33,10 @@ type secondCopy struct {
 type copyStep int
 
 const (
-	copyUnasked  copyStep = iota
-	copyProposed          // for the computer that is being added
-	copyChoosing          // among the office's computers
+	copyUnasked   copyStep = iota
+	copyProposed           // for the computer that is being added
+	copyChoosing           // among the office's computers
+	copyRejoining          // the chosen one has been removed, and needs a code
 )
 
 func isStaffRole(r machines.Role) bool { return r == machines.Desk || r == machines.Admin }
@@ -57,9 +54,10 @@ func (m *Model) proposesCopy() bool {
 	return isAlone && !hasDeclined && couldHold && isOnForm
 }
 
-// explainCopy says why a second copy is needed, and what its computer will hold.
+// explainCopy says where the computer may stand, why a second copy is needed, and what it will hold.
 func (pb *pageBuilder) explainCopy() {
 	pb.page.Title, pb.page.Help = phrase.T("holders.title"), "plan"
+	pb.Body(phrase.T("holders.where"))
 	if sole, isAlone := pb.soleHolder(); isAlone {
 		pb.Body(phrase.T("holders.why", "Name", sole.Title()))
 	}
@@ -67,25 +65,25 @@ func (pb *pageBuilder) explainCopy() {
 	pb.Body(phrase.T("holders.needs"))
 }
 
-// proposalPage asks about the computer that is being added. The default button itself says where it stands.
+// proposalPage asks about the computer that is being added. The default button itself says who can get at it.
 func (pb *pageBuilder) proposalPage() {
-	answer := func(agrees bool) func() {
-		return func() {
-			if pb.invite.isRequested {
-				return
-			}
-			pb.invite.copy.isAgreed = agrees
-			pb.requestCode()
-		}
-	}
 	pb.page.Name, pb.page.Focus = "second-copy", nextID
 	pb.Heading(phrase.T("holders.ask_new", "Name", pb.invitedName()))
 	pb.explainCopy()
 	pb.buttons(
 		pb.backButton(func() { pb.invite.copy = secondCopy{} }),
-		pb.Button(noCopyID, phrase.T("holders.do_without"), answer(false)),
-		pb.nextButton("holders.do_agree", "arrow-right", answer(true)),
+		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(false) }),
+		pb.nextButton("holders.do_agree", "arrow-right", func() { pb.answerCopy(true) }),
 	)
+}
+
+// answerCopy asks for a code, with the copy or without. Only the first answer counts.
+func (m *Model) answerCopy(agrees bool) {
+	if m.invite.isRequested {
+		return
+	}
+	m.invite.copy.isAgreed = agrees
+	m.requestCode()
 }
 
 // possibleHolders returns the computers that can join again now, and lose nothing by it.
@@ -111,7 +109,7 @@ func (m *Model) beginSecondCopy() {
 	m.show(inviting)
 }
 
-// holderChoicePage asks which of the office's computers stands in a staff room.
+// holderChoicePage asks which of the office's computers only staff can get at.
 func (pb *pageBuilder) holderChoicePage() {
 	addNew := func() {
 		pb.invite = newInvite()
@@ -140,43 +138,8 @@ func (pb *pageBuilder) holderChoicePage() {
 		}
 		return builder.Option{ID: string(one.ID), Label: phrase.Words(one.Title()), On: one.ID == c.rejoins, Choose: choose}
 	}))
-	choice.Empty, choice.Hint = phrase.T("holders.choose"), phrase.T("holders.rejoins")
+	choice.Empty = phrase.T("holders.choose")
+	pb.Note(page.Warning, phrase.T("holders.rejoins"))
 	agree := pb.nextButton("holders.do_agree", "arrow-right", pb.removeToRejoin)
 	pb.buttons(pb.Button(newHolderID, phrase.T("holders.do_new"), addNew), pb.restrictedWithReason(agree, machines.RevokeMachine{}))
-}
-
-// removeToRejoin removes the chosen computer, unless a resident is being served there.
-func (m *Model) removeToRejoin() {
-	id := m.invite.copy.rejoins
-	if !slices.ContainsFunc(m.possibleHolders(), func(one machines.Machine) bool { return one.ID == id }) {
-		m.warn("holders.line_choose")
-		return
-	}
-	if on := m.shiftsOn(id); len(on) > 0 && on[0].ticket != "" {
-		m.warn("holders.line_serving", "Desk", strconv.Itoa(on[0].desk), "Number", on[0].ticket)
-		return
-	}
-	m.invite.copy.isAgreed = true
-	m.sendWithNotice(inviting, phrase.Text{}, machines.RevokeMachine{Machine: id})
-}
-
-// inviteRemoved asks for the chosen computer's code once it has been removed, which frees its name.
-func (m *Model) inviteRemoved() {
-	c := m.invite.copy
-	old, _ := m.office.machine(c.rejoins)
-	if c.step != copyChoosing || !c.isAgreed || old.Belongs() {
-		return
-	}
-	c.step = copyProposed // where a code that fails or expires is asked for again
-	m.invite = invite{name: m.freeName(old.Title()), role: old.Role, copy: c}
-	m.requestCode()
-}
-
-// excuseRemoval spares the manager the question whether a computer that has just joined again was stolen. That
-// notice also stands for earlier removals, so after one of those it stays.
-func (m *Model) excuseRemoval(done phrase.Text) {
-	old, hasRejoined := m.office.machine(m.invite.copy.rejoins)
-	if hasRejoined && !m.invite.copy.followsRemoval {
-		m.sendWithNotice(overview, done, machines.AcknowledgeNotice{Notice: removalNotice(old)})
-	}
 }

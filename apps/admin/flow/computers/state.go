@@ -39,6 +39,13 @@ func (f fleet) isNewcomer(one machines.Machine) bool {
 	return one.Joined > f.startedAt && f.now.Since(one.Joined) < timeout && !isHeard
 }
 
+// isStartingHere reports whether a machine is this window's own, just after the window has started. The leader takes
+// some seconds to notice that its member is back.
+func (f fleet) isStartingHere(one machines.Machine) bool {
+	hasJustStarted := f.startedAt == 0 || f.now.Since(f.startedAt).Abs() <= firstStartTimeout // news may precede the first tick
+	return one.ID == f.w.Self && hasJustStarted && !f.isOnButSilent(one)
+}
+
 // stateText returns a machine's status in a few words, and whether it is broken now.
 func (f fleet) stateText(one machines.Machine) (t phrase.Text, isBroken bool) {
 	if f.isCutOff() {
@@ -64,7 +71,7 @@ func (f fleet) state(one machines.Machine) phrase.Text {
 		return f.webState(one)
 	case !trouble.Empty() && (c.Reachable || !one.Keeps):
 		return trouble
-	case f.isNewcomer(one) && !f.isOnline(one):
+	case f.isNewcomer(one) && !f.isOnline(one), f.isStartingHere(one) && f.isAbsent(one):
 		return phrase.T("computers.state_starting")
 	case f.isAbsent(one) && !(one.Keeps && one.StaysOn):
 		return phrase.T("computers.state_absent")

@@ -33,3 +33,19 @@ func TestAKioskJustAdmittedHasTimeForItsQuestions(t *testing.T) {
 		}
 	}
 }
+
+func TestThisComputerHasAMinuteToAnswerAfterItsStart(t *testing.T) {
+	w := open(t, keeper("a", "Here"), keeper("b", "There"))
+	w.m.startedAt = 0
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a"}, {ID: "b"}}})
+	for _, when := range []string{"before the first tick", "after it"} {
+		if own, other := w.told("fault/a"), w.told("fault/b"); own != "" || other == "" {
+			t.Errorf("%s: got %q and %q, want only the other computer's fault", when, own, other)
+		}
+		w.m.onTick(noon)
+	}
+	w.m.onTick(noon.Add(2 * firstStartTimeout))
+	if w.told("fault/a") == "" {
+		t.Error("after two minutes: got no fault, want this computer's")
+	}
+}

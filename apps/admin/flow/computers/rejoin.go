@@ -1,0 +1,112 @@
+package computers
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+)
+
+// To take the second copy of contacts, a computer that is in the office already is removed and joins again. Its
+// present keys will not do, since every account of the computer may have them. Nor will a replacement: the successor
+// of a computer that keeps no data keeps none either.
+
+// rejoinID is the item that offers a new code for the removed computer.
+const rejoinID = "rejoin"
+
+// removeToRejoin removes the chosen computer, unless somebody works there.
+func (m *Model) removeToRejoin() {
+	id := m.invite.copy.rejoins
+	if !slices.ContainsFunc(m.possibleHolders(), func(one machines.Machine) bool { return one.ID == id }) {
+		m.warn("holders.line_choose")
+		return
+	}
+	if on := m.shiftsOn(id); len(on) > 0 {
+		m.warn("holders.at_desk", "Clerk", on[0].clerk)
+		return
+	}
+	if m.isManagerSignedIn(id) {
+		m.warn("holders.signed_in")
+		return
+	}
+	m.invite.copy.isAgreed = true
+	m.sendWithNotice(inviting, phrase.Text{}, machines.RevokeMachine{Machine: id})
+}
+
+// isManagerSignedIn reports whether somebody has signed in on a computer since Management started there. An earlier
+// sign-in was left by a window that has ended.
+func (f fleet) isManagerSignedIn(id machines.ID) bool {
+	window, runs := f.programs.report(id, string(machines.Admin))
+	if !runs {
+		return false
+	}
+	for _, presence := range f.office.signedIn {
+		if presence.Machine == string(id) && presence.Since >= window.Started {
+			return true
+		}
+	}
+	return false
+}
+
+// inviteRemoved asks for the chosen computer's code once it has been removed, which frees its name.
+func (m *Model) inviteRemoved() {
+	c := m.invite.copy
+	old, _ := m.office.machine(c.rejoins)
+	if c.step != copyChoosing || !c.isAgreed || old.Belongs() {
+		return
+	}
+	// The manager need not be asked whether this computer was stolen. But that notice also stands for earlier
+	// removals, so after one of those it stays. Nothing waits for the answer: a failure only leaves the notice.
+	if !c.followsRemoval {
+		m.request(feed.Send{Tag: rejoinID, Command: machines.AcknowledgeNotice{Notice: removalNotice(old)}})
+	}
+	m.removedForCopy = old
+	m.beginRejoining()
+	m.requestCode()
+}
+
+func (m *Model) beginRejoining() {
+	old := m.removedForCopy
+	m.invite = invite{name: m.freeName(old.Title()), role: old.Role}
+	m.invite.copy = secondCopy{step: copyRejoining, isAgreed: true, rejoins: old.ID}
+	m.show(inviting)
+}
+
+// awaitsRejoining reports whether the removed computer is still out. It may come back under another name, so any
+// later computer of its role counts.
+func (m Model) awaitsRejoining() bool {
+	old := m.removedForCopy
+	isBack := func(one machines.Machine) bool { return one.Role == old.Role && one.Joined >= old.Revoked }
+	return old.ID != "" && !slices.ContainsFunc(m.office.machines, isBack)
+}
+
+// rejoinPage follows a code that was cancelled, has expired or could not be made.
+func (pb *pageBuilder) rejoinPage() {
+	pb.page.Name = "second-copy-rejoin"
+	pb.page.Title = phrase.T("holders.title")
+	pb.page.Focus = nextID
+	pb.Note(page.Warning, phrase.T("holders.awaits_code", "Name", pb.invite.name))
+	pb.Body(phrase.T("holders.invite_keeper"))
+	pb.buttons(
+		pb.backButton(pb.leave),
+		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(false) }),
+		pb.nextButton("admin.do_code", "arrow-right", func() { pb.answerCopy(true) }),
+	)
+}
+
+// rejoinConcern leads a manager who has turned to something else back to a code.
+func (m Model) rejoinConcern(w section.Window) []section.Concern {
+	at := m.nav.Current()
+	hasCode := at == showingCode || at == comparingDigits
+	isOnPage := at == inviting && w.Entry == section.Computers
+	if hasCode || isOnPage || !m.awaitsRejoining() {
+		return nil
+	}
+	showCode := remedy("admin.do_code", rejoinID)
+	showCode.Needs = machines.InviteMachine{}
+	text := phrase.T("holders.awaits_code", "Name", m.removedForCopy.Title())
+	return []section.Concern{section.NewConcern(rejoinID, section.Broken, text, showCode)}
+}
