@@ -15,7 +15,8 @@ func (m Model) isListDue(w section.Window) bool {
 		return false
 	}
 	id := m.selectedComputer(w).id
-	return id != "" && (m.listing.Machine != id || w.Now.Since(m.listing.At).Abs() >= listPeriod) && forbids(w) == nil
+	isStale := m.listing.Machine != id || w.Now.Since(m.listing.At).Abs() >= listPeriod
+	return id != "" && isStale && forbids(w) == nil
 }
 
 // expireList has the list read again. The old one is shown meanwhile.

@@ -42,7 +42,8 @@ func (m Model) reportMove(r Made) []Intent {
 	if r.Away && r.Folder != m.officeFolder {
 		c = machines.SetBackupFolder{Folder: r.Folder}
 	}
-	if !r.Moves || r.Why != "" || r.Problem != "" || m.level < office.Needs(c) {
+	hasMoved := r.Moves && r.Why == "" && r.Problem == ""
+	if !hasMoved || m.level < office.Needs(c) {
 		return nil
 	}
 	return []Intent{feed.Send{Command: c}}

@@ -55,7 +55,8 @@ func (pb *pageBuilder) overviewPage() {
 func (pb *pageBuilder) tryButton(c computer) screen.Item {
 	file, hasFile := pb.selectedFile(pb.w)
 	b := pb.restricted(pb.Button(tryID, label(tryID), func() {
-		pb.trying, pb.tried = Try{c.id, file}, Tried{}
+		pb.trying = Try{c.id, file}
+		pb.tried = Tried{}
 		pb.nav.Open(trial)
 		pb.request(pb.trying)
 	}))
@@ -81,7 +82,8 @@ func (pb *pageBuilder) computersTable(selected computer) {
 	})
 	choose := func(i int) { pb.chosenComputer, pb.chosenFile = pb.computers[i].id, "" }
 	table := pb.Table(computersID, rows, choose, "backups.head.computer", "backups.head.newest", "backups.head.where")
-	table.Whole = len(rows) <= 7
+	const maxUnscrolledRows = 7
+	table.Whole = len(rows) <= maxUnscrolledRows
 }
 
 func (pb *pageBuilder) newestCell(id machines.ID) page.Cell {
@@ -110,7 +112,8 @@ func (pb *pageBuilder) filesTable(try screen.Item) {
 		if f.Update {
 			note = phrase.T("backups.before_upgrade")
 		}
-		size := i18n.Number(pb.w.Lang, int((f.Size+99_999)/100_000), 1) + " MB"
+		tenthsOfMB := int((f.Size + 99_999) / 100_000) // rounded up
+		size := i18n.Number(pb.w.Lang, tenthsOfMB, 1) + " MB"
 		return page.Row{
 			ID: f.Name, Text: phrase.Words(dateTime(f.Made, pb.w)), Order: int64(f.Made), On: f == selected,
 			Cells: []page.Cell{{Text: note}, {Text: phrase.Words(size), Order: f.Size}},
@@ -118,7 +121,8 @@ func (pb *pageBuilder) filesTable(try screen.Item) {
 	})
 	choose := func(i int) { pb.chosenFile = list.Files[i].Name }
 	table := pb.Table(filesID, rows, choose, "backups.head.backup", "now.head.note", "backups.head.size")
-	table.Columns[2].Number = true
+	const sizeColumn = 2
+	table.Columns[sizeColumn].Number = true
 	table.Items = []screen.Item{try}
 	pb.PressOnOpen(filesID, tryID)
 	switch why := forbids(pb.w); {

@@ -59,7 +59,8 @@ func fact(head, value string) page.Row {
 func count(head string, found, missing int) page.Row {
 	row := fact(head, strconv.Itoa(found))
 	if missing > 0 {
-		row.End, row.Warn = phrase.T("now.out_of", "Number", strconv.Itoa(found), "All", strconv.Itoa(found+missing)), true
+		row.End = phrase.T("now.out_of", "Number", strconv.Itoa(found), "All", strconv.Itoa(found+missing))
+		row.Warn = true
 	}
 	return row
 }

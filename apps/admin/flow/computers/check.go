@@ -63,7 +63,8 @@ func (f fleet) check(one machines.Machine) (lines []checkLine) {
 		}
 	}
 	s, _ := f.programs.report(one.ID, string(one.Role))
-	isKiosk, hasWindow := one.Role == machines.Kiosk, one.Role != machines.Web && !f.isScreenless(one)
+	isKiosk := one.Role == machines.Kiosk
+	hasWindow := one.Role != machines.Web && !f.isScreenless(one)
 	isDesk := one.Role == machines.Desk && hasWindow
 	speaks := isPublic(string(one.Role)) && !f.isMute(one)
 	isUnattended := one.StaysOn || isPublic(string(one.Role)) || one.Role == machines.Web
@@ -86,7 +87,8 @@ func (f fleet) check(one machines.Machine) (lines []checkLine) {
 // isMute reports whether a display announces no calls: it hangs over a desk, or in no hall.
 func (f fleet) isMute(one machines.Machine) bool {
 	setup, _ := (&machines.State{Setups: f.office.setups}).Setup(one.ID)
-	return setup.Layout == "desk" || setup.Layout == "information" && setup.Hall == ""
+	isInNoHall := setup.Layout == "information" && setup.Hall == ""
+	return setup.Layout == "desk" || isInNoHall
 }
 
 // checkGraphics relies on a window's own test of OpenGL before it opens, and on the watchdog's of its picture.
@@ -301,13 +303,15 @@ func (f fleet) checkNetwork(one machines.Machine) finding {
 	var failing, untried, callers []string
 	for _, other := range f.list {
 		// A member reports only the calls that failed, so it must have had time for one.
-		switch from, _ := f.condition(other.ID); {
+		from, _ := f.condition(other.ID)
+		isCalleeFresh := f.now.Since(cmp.Or(c.Started, f.now)) < remote.MembersCallEvery+firstStartTimeout
+		isCallerFresh := f.now.Since(from.Started) < firstStartTimeout
+		reportsCalls := from.Reachable && other.Level >= checkedLevel
+		switch {
 		case !other.Keeps || other.ID == one.ID:
 		case f.cannotCall(from, c):
 			failing = append(failing, other.Title())
-		case !from.Reachable || other.Level < checkedLevel || slices.Contains(from.Uncalled, one.ID),
-			f.now.Since(cmp.Or(c.Started, f.now)) < remote.MembersCallEvery+firstStartTimeout,
-			f.now.Since(from.Started) < firstStartTimeout:
+		case !reportsCalls, isCalleeFresh, isCallerFresh, slices.Contains(from.Uncalled, one.ID):
 			untried = append(untried, other.Title())
 		default:
 			callers = append(callers, other.Title())

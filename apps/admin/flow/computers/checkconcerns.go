@@ -29,12 +29,15 @@ func (f fleet) checkConcerns() (all []section.Concern) {
 			}
 			if names[cause] == nil {
 				c := section.NewConcern(cause, section.Risk, phrase.Text{}, remedy("attention.do_check", checkItem(one.ID)))
-				c.Detail, c.Lasts = l.text, true
+				c.Detail = l.text
+				c.Lasts = true
 				all = append(all, c)
 			}
 			names[cause] = append(names[cause], one.Title())
-			c := &all[slices.IndexFunc(all, func(c section.Concern) bool { return c.Cause == cause })]
-			c.Text = phrase.T("attention.check_failed", "Names", joinFewNames(names[cause]), "Topic", i18n.Say(f.w.Lang, phrase.T("check.topic."+l.topic)))
+			at := slices.IndexFunc(all, func(c section.Concern) bool { return c.Cause == cause })
+			c := &all[at]
+			topic := i18n.Say(f.w.Lang, phrase.T("check.topic."+l.topic))
+			c.Text = phrase.T("attention.check_failed", "Names", joinFewNames(names[cause]), "Topic", topic)
 			if kind, is := acceptable[l.text.Key]; is {
 				c.Risks = append(c.Risks, machines.Notice{Kind: kind, Machine: one.ID})
 			}
@@ -57,7 +60,7 @@ func (f fleet) hasOwnConcern(one machines.Machine, l checkLine) bool {
 		return !f.programs.printerTrouble(one).Empty()
 	case "clock", "disk":
 		return true
-	case "network": // a call that fails is told of the caller
+	case "network": // the concern about a failed call belongs to the caller
 		return f.isOnline(one) || f.isSilent(one)
 	}
 	return false

@@ -87,6 +87,8 @@ func (f fleet) faultConcern(one machines.Machine) []section.Concern {
 func (f fleet) faultText(one machines.Machine) phrase.Text {
 	c, _ := f.condition(one.ID)
 	_, isOn := f.programs.mainReport(one)
+	isKiosk := one.Role == machines.Kiosk
+	seemsOff := f.isSilent(one) && !isOn
 	var key string
 	switch {
 	case one.ID == f.w.Self && f.contact.Trouble.Hinders(): // ownConcerns has the cause
@@ -97,7 +99,7 @@ func (f fleet) faultText(one machines.Machine) phrase.Text {
 		key = "admin.alarm_out_of_order"
 	case f.isScreenDark(one) && isOn:
 		key = "admin.alarm_ended"
-	case (f.isScreenDark(one) || f.isSilent(one) && !isOn) && one.Role == machines.Kiosk:
+	case isKiosk && (f.isScreenDark(one) || seemsOff):
 		key = "computers.kiosk_silent"
 	case f.isSilent(one) && f.isOnButSilent(one):
 		key = "admin.alarm_closed"
@@ -149,7 +151,8 @@ func (f fleet) machineRisks(one machines.Machine) (all []section.Concern) {
 		add("clock", "admin.alarm_clock")
 	}
 	switch {
-	case !known || one.Expires == 0 || one.ID == f.w.Self && f.contact.Trouble == feed.CertificateExpired:
+	case !known || one.Expires == 0:
+	case one.ID == f.w.Self && f.contact.Trouble == feed.CertificateExpired: // ownConcerns tells of it
 	case one.Expires < f.now:
 		add("certificate", "admin.alarm_certificate_ended")
 	case one.Expires < f.now.Add(certificateWarningPeriod):

@@ -28,7 +28,8 @@ func (f *fleet) noteDamage() {
 // isStoppedByDamage reports whether this computer has lost its data and no office answers to reload
 // it from. If it cast the only vote, that does not pass by waiting.
 func (f fleet) isStoppedByDamage() bool {
-	return isDamaged(f.contact) && f.damagedAt != 0 && f.now.Since(f.damagedAt) >= repairTimeout && f.cfg.CanRescue
+	isRepairOverdue := f.damagedAt != 0 && f.now.Since(f.damagedAt) >= repairTimeout
+	return isDamaged(f.contact) && isRepairOverdue && f.cfg.CanRescue
 }
 
 func (f fleet) otherMemberNames() (names []string) {

@@ -42,7 +42,9 @@ func (pb *pageBuilder) details(one machines.Machine, buttons []screen.Item) {
 	if s, _ := pb.kioskReport(one); s.Printer == string(printerstate.Fault) || s.Printer == string(printerstate.NoAnswer) {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "change_printer", Text: phrase.T("computers.change_printer")})
 	}
-	if one.Keeps && pb.office.offersAppointments && (one.ID == pb.office.night.Machine || pb.health.Known && pb.health.Failures <= 0) {
+	isUnprotected := pb.health.Known && pb.health.Failures <= 0
+	mayWorkAlone := one.ID == pb.office.night.Machine || isUnprotected
+	if one.Keeps && pb.office.offersAppointments && mayWorkAlone {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "one_copy", Text: phrase.T("computers.one_copy")})
 	}
 	pb.nameButtons(one)

@@ -103,7 +103,8 @@ func (f fleet) addresses(one machines.Machine) (all []string) {
 	// A member keeps its registered addresses up to date. Any other machine's are those with which it joined.
 	reported := f.programs.addresses[one.ID]
 	ip, err := netip.ParseAddr(reported)
-	if len(one.Addresses) == 0 || !one.Keeps && err == nil && !ip.IsLoopback() {
+	isReportBetter := !one.Keeps && err == nil && !ip.IsLoopback()
+	if len(one.Addresses) == 0 || isReportBetter {
 		return []string{reported}
 	}
 	for _, host := range one.Addresses {

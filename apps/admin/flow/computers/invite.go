@@ -97,7 +97,8 @@ func (pb *pageBuilder) inviteForm() {
 // which could invite others.
 func (pb *pageBuilder) roles() []machines.Role {
 	return slices.DeleteFunc(append(machines.Roles(), machines.Web, machines.Editor), func(r machines.Role) bool {
-		return r == machines.Admin && pb.nav.Current() == rollingOut || r.FeatureLevel() > pb.office.level
+		isManagerByFile := r == machines.Admin && pb.nav.Current() == rollingOut
+		return isManagerByFile || r.FeatureLevel() > pb.office.level
 	})
 }
 
@@ -155,19 +156,24 @@ func (pb *pageBuilder) postQuestion() {
 	question.Empty, question.Hint = phrase.T("computers.post_asked"), phrase.T("computers.post_hint")
 }
 
-// nameAt returns a name that says a post, and no other. The rest of what was typed stays.
+// nameAt returns a name that says a post, and no other. The rest of what was typed stays: choosing the post
+// "First floor" turns "Kiosk – Entrance" into "Kiosk – First floor".
 func (f fleet) nameAt(typed, post string, posts []string) string {
 	const dash = " – "
 	words := strings.Fields(typed)
-	for _, old := range slices.SortedFunc(slices.Values(posts), func(a, b string) int { return len(b) - len(a) }) {
-		for i, n := 0, len(strings.Fields(old)); i+n <= len(words); i++ {
+	// One post's name may contain another's, so the longest is looked for first.
+	longestFirst := slices.SortedFunc(slices.Values(posts), func(a, b string) int { return len(b) - len(a) })
+	for _, old := range longestFirst {
+		n := len(strings.Fields(old))
+		for i := 0; i+n <= len(words); i++ {
 			if !machines.NameHas(strings.Join(words[i:i+n], " "), old) {
 				continue
 			}
 			if old == post {
 				return strings.Join(words, " ")
 			}
-			if typed == f.freeName(strings.Join(words[:i+n], " ")) { // its number only told it from another there
+			// The 2 in "Entrance 2" only told this computer from another at the old post, so it goes too.
+			if typed == f.freeName(strings.Join(words[:i+n], " ")) {
 				words = words[:i+n]
 			}
 			words = slices.Delete(words, i, i+n)
@@ -220,7 +226,8 @@ func (m *Model) requestCode() {
 	case m.invite.copy.step == copyUnasked && m.proposesCopy():
 		m.invite.copy.step = copyProposed
 	default:
-		m.invite.isRequested, m.invite.name = true, name
+		m.invite.isRequested = true
+		m.invite.name = name
 		m.requestAndWait(m.invitation(name))
 	}
 }

@@ -24,12 +24,14 @@ func (m *Model) followWindow(w section.Window) {
 	if isJustLocked || isOtherPerson || m.now.Since(m.lastInput) >= typedKeyLifetime {
 		m.dropTypedKey()
 	}
-	switch at := m.nav.Current(); {
+	at := m.nav.Current()
+	handlesRecoveryKey := m.Rescuing() || at == checkingKey || m.key.isNew()
+	switch {
 	case isOtherPerson && !m.Rescuing():
 		m.leave()
 		m.typedNames, m.pin = nil, kioskPIN{}
 		m.nav.Reset()
-	case isElsewhere && at != rescueRunning && (m.Rescuing() || at == checkingKey || m.key.isNew()):
+	case isElsewhere && at != rescueRunning && handlesRecoveryKey:
 		m.leave()
 	}
 }
@@ -52,7 +54,8 @@ func (m *Model) leave() {
 	case at == comparingDigits && !m.invite.isDecided:
 		m.request(m.invite.decision(false))
 	}
-	abandonsKey := m.key.isNew() && m.key.recipient != m.office.recovery && m.nav.Current() != keyConfirmed && !m.nav.Busy()
+	hasUnusedKey := m.key.isNew() && m.key.recipient != m.office.recovery
+	abandonsKey := hasUnusedKey && m.nav.Current() != keyConfirmed && !m.nav.Busy()
 	m.invite = newInvite()
 	m.rescue = rescue{}
 	m.screenshot = screenshot{}

@@ -10,8 +10,9 @@ import (
 	"okienko/office/machines"
 )
 
-// A member that is marked as switched off at times loses its vote, unless three must vote because none that stays on
-// may vote alone (cluster/member/voters). So either change of the mark can cost the office its protection.
+// A member that is marked as switched off at times usually loses its vote. But if none of those that stay on may vote
+// alone, three members vote whatever their marks (cluster/member/voters). So either change of the mark can cost the
+// office its protection.
 
 // staysOnCheck adds the tick box for the mark. It asks first if that can take a vote away.
 func (pb *pageBuilder) staysOnCheck(one machines.Machine) {
@@ -38,18 +39,24 @@ func (pb *pageBuilder) markPage() {
 	pb.page.Title = phrase.T("computers.title_mark", "Name", one.Title())
 	others := pb.otherAlwaysOn(one)
 	able := pb.namesOfSuitable(others)
-	lead, weight, after := phrase.T("computers.mark_lead"), page.Warning, phrase.Text{}
+	lead := phrase.T("computers.mark_lead")
+	weight := page.Warning
+	var after phrase.Text
 	switch {
 	case len(others) >= minAlwaysOn:
-		weight, after = page.Info, phrase.T("computers.mark_leaves_enough")
+		weight = page.Info
+		after = phrase.T("computers.mark_leaves_enough")
 	case len(able) == 1:
 		after = phrase.T("computers.mark_leaves_one", "Name", able[0])
 	case len(able) == 2:
 		after = phrase.T("computers.mark_leaves_two", "Names", strings.Join(able, ", "))
 	case len(pb.members()) >= minAlwaysOn:
-		lead, after = phrase.T("computers.mark_lead_needed"), phrase.T("computers.mark_leaves_three")
+		lead = phrase.T("computers.mark_lead_needed")
+		after = phrase.T("computers.mark_leaves_three")
 	default:
-		lead, weight, after = phrase.T("computers.mark_lead_needed"), page.Alarm, phrase.T("computers.mark_leaves_none")
+		lead = phrase.T("computers.mark_lead_needed")
+		weight = page.Alarm
+		after = phrase.T("computers.mark_leaves_none")
 	}
 	pb.Heading(lead)
 	note := pb.Add(page.Block{Kind: page.Note, ID: "after", Weight: weight, Text: after})
@@ -77,7 +84,9 @@ func (pb *pageBuilder) markOnPage() {
 // wouldVoteAlone reports whether marking a member as staying on would turn three voters into that one.
 func (f fleet) wouldVoteAlone(one machines.Machine) bool {
 	others := f.otherAlwaysOn(one)
-	return len(f.members()) >= minAlwaysOn && len(others)+1 < minAlwaysOn && len(f.namesOfSuitable(others)) == 0 && f.suitsVotingAlone(one)
+	threeMustVote := len(f.members()) >= minAlwaysOn && len(f.namesOfSuitable(others)) == 0
+	tooFewWouldStayOn := len(others)+1 < minAlwaysOn
+	return threeMustVote && tooFewWouldStayOn && f.suitsVotingAlone(one)
 }
 
 func (f fleet) members() []machines.Machine {

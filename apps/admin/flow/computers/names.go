@@ -60,7 +60,8 @@ func (pb *pageBuilder) nameButtons(one machines.Machine) {
 		return
 	}
 	cancel := pb.Bind(page.Back(backID, phrase.T("admin.do_cancel"), ""), pb.choosing(one, func() { pb.dropName(one.ID) }))
-	save := pb.nextButton("admin.do_save", "check", pb.choosing(one, func() { pb.send(machines.RenameMachine{Machine: one.ID, Name: name}, overview) }))
+	rename := func() { pb.send(machines.RenameMachine{Machine: one.ID, Name: name}, overview) }
+	save := pb.nextButton("admin.do_save", "check", pb.choosing(one, rename))
 	save.Off = !fault.Empty()
 	pb.buttons(cancel, save)
 	if n := len(pb.page.Header); n > 0 {

@@ -76,7 +76,8 @@ func asDisplay(one machines.Machine) machines.Machine {
 func (f fleet) screenOrdered(one machines.Machine, a remote.Action) (signage.Screen, bool) {
 	s, runs := f.programFor(one, a)
 	v, isScreen := f.screenOf(one)
-	return v, isScreen && runs && a != remote.NewStaffPIN && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog)
+	reachesDisplay := runs && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog)
+	return v, isScreen && reachesDisplay && a != remote.NewStaffPIN
 }
 
 func (f fleet) screenOf(one machines.Machine) (signage.Screen, bool) {
@@ -87,7 +88,8 @@ func (f fleet) screenOf(one machines.Machine) (signage.Screen, bool) {
 // whoever publishes there may see its picture.
 func (f fleet) rightFor(one machines.Machine, a remote.Action) office.Command {
 	v, isScreen := f.screenOrdered(one, a)
-	set, publish := signage.SetScreen{Screen: v.ID, Settings: v.Settings}, signage.OrderRound{Screen: v.ID}
+	set := signage.SetScreen{Screen: v.ID, Settings: v.Settings}
+	publish := signage.OrderRound{Screen: v.ID}
 	switch {
 	case isScreen && f.w.Forbids(set) == nil:
 		return set
@@ -165,8 +167,9 @@ func (pb *pageBuilder) bindConfirmation(one machines.Machine) {
 }
 
 func (m *Model) onOrdered(o Ordered) {
+	pageGivesOrders := m.Home() || m.nav.Current() == viewingScreen || m.nav.Current() == checking
 	switch {
-	case m.w.Entry != section.Computers || o.Machine != m.chosen || !m.Home() && m.nav.Current() != viewingScreen && m.nav.Current() != checking: // the user has moved on
+	case m.w.Entry != section.Computers || o.Machine != m.chosen || !pageGivesOrders: // the user has moved on
 	case o.Why != "":
 		m.warn(o.Why)
 	case o.Action == remote.Picture:

@@ -32,16 +32,21 @@ func (pb *pageBuilder) overviewPage() {
 		pb.connectingPage()
 		return
 	}
-	pb.page.Title, pb.page.Subtitle = phrase.T("frame.computers"), phrase.Words(strconv.Itoa(len(pb.list)))
-	pb.page.Share, pb.page.Focus = 0.66, listID
+	pb.page.Title = phrase.T("frame.computers")
+	pb.page.Subtitle = phrase.Words(strconv.Itoa(len(pb.list)))
+	pb.page.Share = 0.66
+	pb.page.Focus = listID
 	pb.page.Menu = builder.Map(pb.menu(), pb.opener)
 	if !pb.contact.RunsTwice() { // this side may be given up, with any computer that is added to it
 		pb.headerAndFoot()
 	}
 	table := pb.Table(listID, pb.rows(), func(i int) { pb.chosen = pb.list[i].ID },
 		"computers.computer", "admin.fact_state", "computers.fact_seen", "admin.fact_address", "admin.fact_version")
-	table.Text, table.Filter = pb.page.Title, true
-	table.Columns[3].Extra, table.Columns[4].Extra = true, true
+	table.Text = pb.page.Title
+	table.Filter = true
+	const addressColumn, versionColumn = 3, 4
+	table.Columns[addressColumn].Extra = true
+	table.Columns[versionColumn].Extra = true
 	if one, ok := pb.selected(); ok {
 		table.Items = pb.machineButtons(one)
 		pb.UseRightColumn()
@@ -88,9 +93,10 @@ func (f fleet) stateCell(one machines.Machine) page.Cell {
 // dottedNumberCell returns a cell that sorts by the numbers between its dots, as addresses and versions do.
 func dottedNumberCell(text string) page.Cell {
 	c := page.Cell{Text: phrase.Words(text)}
-	for _, part := range strings.SplitN(text, ".", 4) {
+	const maxParts, bitsPerPart = 4, 15 // together they fit Order
+	for _, part := range strings.SplitN(text, ".", maxParts) {
 		n, _ := strconv.Atoi(part)
-		c.Order = c.Order<<15 + int64(n)
+		c.Order = c.Order<<bitsPerPart + int64(n)
 	}
 	return c
 }
@@ -105,7 +111,8 @@ var roleGlyphs = map[machines.Role]string{
 // from one only in that no window has ever run on it.
 func (f fleet) isScreenless(one machines.Machine) bool {
 	_, hasWindow := f.programs.windowReport(one)
-	return one.Role == machines.Desk && one.Keeps && !hasWindow && !slices.ContainsFunc(machines.Roles(), one.HasRun)
+	everHadWindow := hasWindow || slices.ContainsFunc(machines.Roles(), one.HasRun)
+	return one.Role == machines.Desk && one.Keeps && !everHadWindow
 }
 
 // purpose returns what a machine is for, and its icon.

@@ -154,7 +154,8 @@ func (m *Model) decide(admit bool) {
 func (m *Model) checkInvitation() {
 	m.inviteRemoved()
 	at := slices.IndexFunc(m.office.invitations, func(i machines.Invitation) bool { return i.ID == m.invite.code.Invitation && i.Machine != "" })
-	if at < 0 || m.nav.Current() != showingCode && m.nav.Current() != comparingDigits {
+	isPairing := m.nav.Current() == showingCode || m.nav.Current() == comparingDigits
+	if at < 0 || !isPairing {
 		return
 	}
 	m.chosen = m.office.invitations[at].Machine

@@ -29,9 +29,11 @@ type programs struct {
 	at        queue.Moment
 }
 
+// onPrograms takes new reports. It copies the maps that it adds to, since older models share them.
 func (f *fleet) onPrograms(p Programs) {
 	var reporting []machines.ID
-	running, addresses := map[machines.ID][]remote.Status{}, map[machines.ID]string{}
+	running := map[machines.ID][]remote.Status{}
+	addresses := map[machines.ID]string{}
 	maps.Copy(addresses, f.programs.addresses)
 	hadOutput := map[machines.ID]queue.Moment{}
 	maps.Copy(hadOutput, f.programs.hadOutput)
@@ -102,7 +104,10 @@ func isPublic(program string) bool {
 func (f fleet) isScreenDark(one machines.Machine) bool {
 	allReport := f.office.level >= office.RollOutLevel // older programs do not
 	_, facesPublic := one.PublicWindow()
-	return facesPublic && allReport && f.hours.ShouldBeOn(one.ID, f.now) && f.contact.Current && f.programs.seen.IsSilent(one.ID, f.now) && !f.isNewcomer(one)
+	if !facesPublic || !allReport || !f.contact.Current {
+		return false
+	}
+	return f.hours.ShouldBeOn(one.ID, f.now) && f.programs.seen.IsSilent(one.ID, f.now) && !f.isNewcomer(one)
 }
 
 // printerTrouble returns what a machine's printer needs, if anything.

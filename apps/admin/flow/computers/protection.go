@@ -37,7 +37,8 @@ func (f fleet) protectionConcern() []section.Concern {
 		return nil
 	case missing > 0:
 		c := section.NewConcern("protection", section.Risk, phrase.Plural("admin.protected_none", missing), addRemedy("admin.do_add"))
-		c.Lasts, c.Risks = true, f.riskAmong(machines.FewComputers, func(one machines.Machine) bool { return one.Keeps && one.StaysOn })
+		c.Lasts = true
+		c.Risks = f.riskAmong(machines.FewComputers, func(one machines.Machine) bool { return one.Keeps && one.StaysOn })
 		return []section.Concern{c}
 	}
 	return []section.Concern{section.NewConcern("protection", section.Notice, phrase.T("admin.protected_soon"), remedy("attention.do_computers", ""))}
@@ -54,6 +55,7 @@ func (f fleet) riskAmong(kind machines.NoticeKind, matters func(machines.Machine
 	return []machines.Notice{n}
 }
 
+// isSilent reports whether a member that should be on does not answer, although it has had time to start.
 func (f fleet) isSilent(one machines.Machine) bool {
 	c, known := f.condition(one.ID)
 	shouldAnswer := one.Keeps && one.StaysOn
@@ -66,7 +68,9 @@ func (f fleet) isSilent(one machines.Machine) bool {
 // isOnButSilent reports whether a machine's member does not answer, although a program has run there for a while.
 func (f fleet) isOnButSilent(one machines.Machine) bool {
 	s, runs := f.programs.mainReport(one)
-	return one.Keeps && f.isAbsent(one) && runs && f.now.Since(s.Started) > firstStartTimeout && !f.isNewcomer(one)
+	isMemberSilent := one.Keeps && f.isAbsent(one)
+	hasRunAWhile := runs && f.now.Since(s.Started) > firstStartTimeout
+	return isMemberSilent && hasRunAWhile && !f.isNewcomer(one)
 }
 
 // minAlwaysOn is the number of always-on machines needed to tolerate one failure.
@@ -100,7 +104,8 @@ func (f fleet) oneManagerConcern() []section.Concern {
 	addManager := remedy("attention.do_add_manager", addID+":"+string(machines.Admin))
 	addManager.Needs = machines.InviteMachine{}
 	c := section.NewConcern("one_manager", section.Risk, phrase.Text{}, addManager)
-	c.Lasts, c.Risks = true, f.riskAmong(machines.OneManagerComputer, func(one machines.Machine) bool { return one.Role == machines.Admin })
+	c.Lasts = true
+	c.Risks = f.riskAmong(machines.OneManagerComputer, func(one machines.Machine) bool { return one.Role == machines.Admin })
 	switch {
 	case len(f.managerMachines()) == 1 && !slices.ContainsFunc(f.list, isSilentManager): // which has its own concern
 		c.Text = phrase.T("risk.one_manager")
@@ -126,7 +131,8 @@ func (f fleet) managerMachines() []machines.Machine {
 		}
 		seen, _ := f.lastSeen(one)
 		seen = cmp.Or(seen, f.earliestStart()) // members forget at a restart whom they have heard
-		isLongAbsent := f.isAbsent(one) && !f.isNewcomer(one) && seen != 0 && f.now.Since(seen) > maxManagerAbsence
+		wasSeenLongAgo := seen != 0 && f.now.Since(seen) > maxManagerAbsence
+		isLongAbsent := f.isAbsent(one) && !f.isNewcomer(one) && wasSeenLongAgo
 		return one.ID != f.w.Self && (f.isSilent(one) || isLongAbsent)
 	})
 }

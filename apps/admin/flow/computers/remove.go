@@ -46,7 +46,8 @@ func (f fleet) votersNeededToRemove(one machines.Machine) (off []string) {
 			}
 		}
 	}
-	if others-len(off) > others/2 {
+	answering := others - len(off)
+	if answering > others/2 {
 		return nil
 	}
 	return off
@@ -90,7 +91,9 @@ func (f fleet) replacedLossNote(one machines.Machine) []page.Block {
 	own, _ := f.condition(one.ID)
 	hasThemToo := func(other machines.Machine) bool {
 		c, _ := f.condition(other.ID)
-		return other.ID != one.ID && (c.Replaced.Bookings > 0 || own.Replaced.Bookings == 0) && c.Replaced.Until >= own.Replaced.Until
+		lacksBookings := own.Replaced.Bookings != 0 && c.Replaced.Bookings <= 0
+		isAsNew := c.Replaced.Until >= own.Replaced.Until
+		return other.ID != one.ID && isAsNew && !lacksBookings
 	}
 	if own.Replaced.Bookings+own.Replaced.Entries == 0 || slices.ContainsFunc(f.list, hasThemToo) {
 		return nil

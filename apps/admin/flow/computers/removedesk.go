@@ -43,7 +43,8 @@ func (f fleet) shiftsOn(id machines.ID) []shift {
 
 // hasDesk reports whether tickets are called from a machine, or it was added for that.
 func (f fleet) hasDesk(one machines.Machine) bool {
-	return one.Role == machines.Desk && !f.isScreenless(one) || one.HasRun(machines.Desk) || len(f.shiftsOn(one.ID)) > 0
+	wasAddedAsDesk := one.Role == machines.Desk && !f.isScreenless(one)
+	return wasAddedAsDesk || one.HasRun(machines.Desk) || len(f.shiftsOn(one.ID)) > 0
 }
 
 // deskLossNote warns of the work at desks that ends with a machine.

@@ -27,8 +27,10 @@ func (r *rescue) onSurveyed(s Surveyed) {
 
 // isPossible reports whether the office needs recovery and a machine with data is selected.
 func (r rescue) isPossible() bool {
-	return r.hasSurvey && !r.survey.Lives && r.from != "" &&
-		!slices.ContainsFunc(r.survey.Machines, func(s Survivor) bool { return s.ID == r.from && !s.hasData() })
+	if !r.hasSurvey || r.survey.Lives || r.from == "" {
+		return false
+	}
+	return !slices.ContainsFunc(r.survey.Machines, func(s Survivor) bool { return s.ID == r.from && !s.hasData() })
 }
 
 func (s Survivor) hasData() bool { return s.Answers && !s.Empty }
@@ -90,7 +92,8 @@ func (pb *pageBuilder) rescueSurveyPage() {
 		return
 	}
 	pb.Heading(phrase.Plural("rescue.answer", r.countAnswering()))
-	if r.isPossible() && r.allAnswer() && !pb.contact.Current && !pb.isStoppedByDamage() && !pb.contact.RunsTwice() {
+	isStopUnexplained := !pb.contact.Current && !pb.isStoppedByDamage() && !pb.contact.RunsTwice()
+	if r.isPossible() && r.allAnswer() && isStopUnexplained {
 		pb.Body(phrase.T("rescue.no_leader"))
 	}
 	list := page.Block{Kind: page.List, ID: "survivors", Rows: builder.Map(r.survey.Machines, pb.survivorRow)}

@@ -76,7 +76,8 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder),
 	}
 	if newest.Rescued { // it need not be newer than what the office kept
-		text, details = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until)), details[1:]
+		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
+		details = details[1:] // only where the data lies
 	}
 	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
 	if _, n := f.lostBookings(); n > 0 {
@@ -92,7 +93,7 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		r.Needs = officeEntry
 		c = section.NewConcern(c.Cause, section.Risk, text, r)
 		if f.w.Forbids(r.Needs) == nil {
-			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1} // not the plain one, which may have been read
+			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1} // a later time, since the plain notice may be acknowledged already
 		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_now")}, details...)
 	}
@@ -117,7 +118,9 @@ func (f fleet) lostEntries() (from machines.ID, n int) {
 func (f fleet) newestReplaced(matches func(Replaced) bool) (holder machines.ID, newest Replaced) {
 	for _, one := range f.list {
 		c, _ := f.condition(one.ID)
-		if matches(c.Replaced) && (c.Replaced.Until > newest.Until || c.Replaced.Until == newest.Until && c.Reachable) {
+		isNewer := c.Replaced.Until > newest.Until
+		isAsNewAndOn := c.Replaced.Until == newest.Until && c.Reachable
+		if matches(c.Replaced) && (isNewer || isAsNewAndOn) {
 			holder, newest = one.ID, c.Replaced
 		}
 	}

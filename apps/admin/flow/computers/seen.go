@@ -23,7 +23,8 @@ func (f fleet) isAbsent(one machines.Machine) bool {
 
 func (f fleet) isOnline(one machines.Machine) bool {
 	c, _ := f.condition(one.ID)
-	return f.contact.Current && (c.Reachable || f.programs.running[one.ID] != nil && !f.isAbsent(one))
+	isReporting := f.programs.running[one.ID] != nil && !f.isAbsent(one)
+	return f.contact.Current && (c.Reachable || isReporting)
 }
 
 // lastSeen returns when a machine was last heard. Unless it is a kiosk or display, members forget that when they
@@ -33,7 +34,10 @@ func (f fleet) lastSeen(one machines.Machine) (at queue.Moment, isExact bool) {
 	if ago, heard := f.programs.gone[one.ID]; heard {
 		at = max(at, f.programs.at.Add(-ago.Round(time.Second)))
 	}
-	if c, _ := f.condition(one.ID); c.Silent > 0 && (c.WasHeard || at == 0) { // its reports went to its own member
+	// A member's programs report to that member, so the leader may know a later time. A leader that has never heard
+	// it knows only how long it has tried.
+	c, _ := f.condition(one.ID)
+	if c.Silent > 0 && (c.WasHeard || at == 0) {
 		return max(at, f.healthAt.Add(-c.Silent.Round(time.Second))), c.WasHeard
 	}
 	return at, at != 0
@@ -63,7 +67,10 @@ func (f fleet) seenCell(one machines.Machine) page.Cell {
 // earliestStart returns since when the longest-running member has run, or zero if that is unknown.
 func (f fleet) earliestStart() (at queue.Moment) {
 	for _, c := range f.health.Machines {
-		if c.Reachable && c.Started != 0 && (at == 0 || c.Started < at) {
+		if !c.Reachable || c.Started == 0 {
+			continue
+		}
+		if at == 0 || c.Started < at {
 			at = c.Started
 		}
 	}

@@ -31,9 +31,11 @@ const kioskStartTimeout = 5 * time.Minute
 // silence is no fault.
 func (f fleet) isNewcomer(one machines.Machine) bool {
 	c, _ := f.condition(one.ID)
-	isHeard := f.programs.seen.Last(one.ID) != 0 && (!one.Keeps || c.Reachable || c.WasHeard)
+	isWindowHeard := f.programs.seen.Last(one.ID) != 0
+	awaitsMember := one.Keeps && !c.Reachable && !c.WasHeard
+	isHeard := isWindowHeard && !awaitsMember
 	timeout := firstStartTimeout
-	if one.Role == machines.Kiosk && f.programs.seen.Last(one.ID) == 0 {
+	if one.Role == machines.Kiosk && !isWindowHeard {
 		timeout = kioskStartTimeout
 	}
 	return one.Joined > f.startedAt && f.now.Since(one.Joined) < timeout && !isHeard
@@ -75,7 +77,7 @@ func (f fleet) state(one machines.Machine) phrase.Text {
 		return phrase.T("computers.state_starting")
 	case f.isAbsent(one) && !(one.Keeps && one.StaysOn):
 		return phrase.T("computers.state_absent")
-	case !one.Keeps && f.isOnline(one):
+	case !one.Keeps && f.isOnline(one): // all is well, and the cases below are about members or silence
 	case !one.Keeps:
 		return phrase.T("computers.state_not_known")
 	case !known:

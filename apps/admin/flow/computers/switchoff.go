@@ -39,13 +39,19 @@ func (pb *pageBuilder) switchOffPage() {
 // stopsWithoutSelf reports whether the office may stop working without this machine.
 func (f fleet) stopsWithoutSelf() bool {
 	c, known := f.condition(f.w.Self)
-	return !f.health.Known || f.health.Failures <= 0 && (!known || c.Votes) && !f.canAnotherGoOnAlone()
+	if !f.health.Known {
+		return true
+	}
+	mayVote := !known || c.Votes
+	return f.health.Failures <= 0 && mayVote && !f.canAnotherGoOnAlone()
 }
 
 // canAnotherGoOnAlone reports whether another member is ready to go on alone, which it does for those who wait.
 func (f fleet) canAnotherGoOnAlone() bool {
 	return f.office.waiting > 0 && slices.ContainsFunc(f.health.Machines, func(c Condition) bool {
 		one, _ := (&machines.State{Machines: f.list}).Machine(c.ID)
-		return c.ID != f.w.Self && f.suitsVotingAlone(one) && c.Votes && c.Reachable && c.Started > 0 && f.now.Since(c.Started) > time.Minute
+		isOtherVoter := c.ID != f.w.Self && c.Votes
+		hasRunAWhile := c.Reachable && c.Started > 0 && f.now.Since(c.Started) > time.Minute
+		return isOtherVoter && hasRunAWhile && f.suitsVotingAlone(one)
 	})
 }

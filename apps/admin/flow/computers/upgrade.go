@@ -74,13 +74,17 @@ func (g upgradeGroups) isFinished() bool  { return g.isInstalled() && len(g.rest
 func (f fleet) upgradeGroups() (g upgradeGroups) {
 	newest := f.newestVersion()
 	for _, one := range f.list {
-		switch c, _ := f.condition(one.ID); {
+		c, _ := f.condition(one.ID)
+		isVoteNeeded := c.Votes && f.office.isOpen
+		// Restarting an old member takes its vote away for a while, as installing does.
+		mustTakeTurn := isVoteNeeded && version.Compare(f.version(one), newest) < 0
+		switch {
 		case !one.RunsProgram():
 		case version.Compare(f.oldestVersion(one), newest) >= 0:
 			g.done = append(g.done, one)
-		case f.needsOnlyRestart(one, newest) && !(c.Votes && f.office.isOpen && version.Compare(f.version(one), newest) < 0): // a member takes its turn
+		case f.needsOnlyRestart(one, newest) && !mustTakeTurn:
 			g.restart = append(g.restart, one)
-		case c.Votes && f.office.isOpen:
+		case isVoteNeeded:
 			g.careful = append(g.careful, one)
 		default:
 			g.free = append(g.free, one)
@@ -89,7 +93,8 @@ func (f fleet) upgradeGroups() (g upgradeGroups) {
 	// The last voter waits for nobody if the office can do without it, or already does.
 	if len(g.careful) == 1 {
 		if c, _ := f.condition(g.careful[0].ID); f.health.Failures > 0 || !c.Reachable {
-			g.careful, g.free = nil, append(g.careful, g.free...)
+			g.free = append(g.careful, g.free...)
+			g.careful = nil
 		}
 	}
 	return g
@@ -104,7 +109,9 @@ func (f fleet) needsEveryVoter() bool {
 // unreadyVoter returns a voter that is away or has not caught up.
 func (f fleet) unreadyVoter() (machines.Machine, bool) {
 	for _, one := range f.list {
-		if c, _ := f.condition(one.ID); c.Votes && (!c.Reachable || c.Behind > maxLag || c.Repairing) {
+		c, _ := f.condition(one.ID)
+		isReady := c.Reachable && c.Behind <= maxLag && !c.Repairing
+		if c.Votes && !isReady {
 			return one, true
 		}
 	}
