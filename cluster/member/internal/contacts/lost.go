@@ -26,7 +26,8 @@ func (c *Keeper) watchContacts(ctx context.Context) {
 	every := c.cfg.Every
 	searching := service.Backoff{First: lostSearchPause * every, Longest: maxLostSearchPause * every}
 	for ; ctx.Err() == nil; sleep.For(ctx, lostSearchPause*every) {
-		if c.host.Trusted() && c.host.Current() && c.host.Level() >= queue.WayBackLevel && searching.IsDue() {
+		canJudge := c.host.Trusted() && c.host.Current() && c.host.Level() >= queue.WayBackLevel
+		if canJudge && searching.IsDue() {
 			searching.Record(c.reportContacts(ctx))
 		}
 	}

@@ -74,11 +74,16 @@ func (c *Keeper) searchContacts(ctx context.Context, from service.Asker, args js
 	}
 	found := make(map[booking.ID]string)
 	for id, one := range c.openAll(ctx, boxed) {
-		if address != "" && strings.EqualFold(one.Mail, address) || number != "" && one.Phone == number || contact.NameMatches(one.Name, typed) {
+		hasAddress := address != "" && strings.EqualFold(one.Mail, address)
+		hasNumber := number != "" && one.Phone == number
+		if hasAddress || hasNumber || contact.NameMatches(one.Name, typed) {
 			found[id] = one.Name
 		}
 	}
-	hits := slices.DeleteFunc(boxed, func(b booking.Booking) bool { _, isHit := found[b.ID]; return !isHit })
+	hits := slices.DeleteFunc(boxed, func(b booking.Booking) bool {
+		_, isHit := found[b.ID]
+		return !isHit
+	})
 	return found, c.recordUse(ctx, from, trace.ForSearch, hits)
 }
 
@@ -109,7 +114,7 @@ func (c *Keeper) permitted(from service.Asker, isWanted func(*booking.Booking) b
 			err = &cluster.RefusedError{Code: string(r.Code)}
 			return
 		}
-		may := make(map[plan.ServiceID]bool) // each check goes through all bookings
+		may := make(map[plan.ServiceID]bool) // a check goes through all bookings, so each service gets only one
 		for i := range s.Bookings.Bookings {
 			b := &s.Bookings.Bookings[i]
 			if !isWanted(b) {

@@ -73,11 +73,15 @@ func (c *Keeper) presentContact(ctx context.Context, id booking.ID) (booking.Con
 	var b booking.Booking
 	var known bool
 	c.host.Read(func(s *office.State) { b, known = s.Bookings.Booking(id) })
-	switch key := b.Contact.Key; {
-	case !known:
+	if !known {
 		return booking.Contact{}, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
-	case key != "" && !b.Lost && c.Lacks(key) && !c.Fetch(ctx, []string{key}) && c.Lacks(key):
-		return booking.Contact{}, &cluster.RefusedError{Code: contact.KeyAway}
+	}
+	key := b.Contact.Key
+	if key != "" && !b.Lost && c.Lacks(key) {
+		allAnswered := c.Fetch(ctx, []string{key})
+		if !allAnswered && c.Lacks(key) {
+			return booking.Contact{}, &cluster.RefusedError{Code: contact.KeyAway}
+		}
 	}
 	old, _ := c.wholeContact(b)
 	return old, nil
@@ -89,7 +93,9 @@ func (c *Keeper) seal(ctx context.Context, from service.Asker, id booking.ID, gi
 	var smsCountry string
 	c.host.Read(func(s *office.State) { takesNames, smsCountry = booking.TakesNames(&s.Queue), s.Bookings.SMS.Country })
 	// What was taken with the office's consent must not stand in the way of correcting a number later.
-	if !takesNames && (given.Name != "" && given.Name != old.Name || given.Remark != "" && given.Remark != old.Remark) {
+	hasNewName := given.Name != "" && given.Name != old.Name
+	hasNewRemark := given.Remark != "" && given.Remark != old.Remark
+	if !takesNames && (hasNewName || hasNewRemark) {
 		return booking.Sealed{}, &cluster.RefusedError{Code: contact.NoNames}
 	}
 	key := vault.NewKey(string(id), c.host.Now(), marksOf(given)...)
@@ -97,7 +103,8 @@ func (c *Keeper) seal(ctx context.Context, from service.Asker, id booking.ID, gi
 		return booking.Sealed{}, err
 	}
 	c.shareKey(ctx, key)
-	given.Token, given.Secret = old.Token, cmp.Or(old.Secret, rand.Text())
+	given.Token = old.Token
+	given.Secret = cmp.Or(old.Secret, rand.Text())
 	var link booking.ID
 	if given.Token != "" && given.Token.ID() != id {
 		link = given.Token.ID()

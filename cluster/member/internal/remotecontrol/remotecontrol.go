@@ -65,7 +65,8 @@ func (c *control) answerStatus(ctx context.Context, from service.Asker, args jso
 	s.Member = machines.ID(c.host.ID())
 	s.Address = from.Host
 	s.Started = queue.At(c.host.Now().Add(-s.Uptime))
-	id, wake := programID{s.Machine, s.Program}, c.Programs.storeReport(s)
+	id := programID{s.Machine, s.Program}
+	wake := c.Programs.storeReport(s)
 	c.lastSeen.note(id, queue.At(c.host.Now()))
 	timeout := time.NewTimer(cluster.ReportEvery)
 	defer timeout.Stop()
@@ -142,7 +143,8 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 		return nil
 	}
 	_, err = service.Permit(c.host, from, machines.RenameMachine{})
-	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart, remote.SetUpDisplay}, o.Action) {
+	looksAfterScreen := slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart, remote.SetUpDisplay}, o.Action)
+	if err == nil || !looksAfterScreen {
 		return err
 	}
 	if isScreen && (o.Program == string(machines.Hall) || o.Program == remote.Watchdog) {
@@ -154,13 +156,17 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 // answerOrder answers AboutOrder.
 func (c *control) answerOrder(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	o := &order{result: make(chan remote.Result, 1)}
-	if len(args) > maxOrder || json.Unmarshal(args, &o.Order) != nil || len(args) > maxStatus && o.Action != remote.ChangeWeb {
+	if len(args) > maxOrder || json.Unmarshal(args, &o.Order) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	if len(args) > maxStatus && o.Action != remote.ChangeWeb { // only that order carries certificates
 		return nil, service.ErrWrongRequest
 	}
 	if err := c.permitOrder(from, o.Order); err != nil {
 		return nil, err
 	}
-	if !c.Programs.post(o) {
+	isPosted := c.Programs.post(o)
+	if !isPosted {
 		return nil, errNotRunning
 	}
 	defer c.Programs.withdraw(o)
@@ -181,7 +187,8 @@ func (c *control) answerResult(_ context.Context, from service.Asker, args json.
 	if json.Unmarshal(args, &r) != nil {
 		return nil, service.ErrWrongRequest
 	}
-	if !c.Programs.finish(from.Machine, r) {
+	wasAwaited := c.Programs.finish(from.Machine, r)
+	if !wasAwaited {
 		return nil, service.ErrWrongRequest
 	}
 	return struct{}{}, nil
