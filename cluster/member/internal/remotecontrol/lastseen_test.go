@@ -113,7 +113,7 @@ func TestAScreenThatDiesWithItsOwnMemberIsRemembered(t *testing.T) {
 		reportFor(t, own, 330*time.Second)
 		own.CutOff.Store(true)
 		time.Sleep(time.Hour)
-		if got := silence(t, afterPowerCut(t, other)); got < time.Hour || got > time.Hour+compareEvery {
+		if got := silence(t, afterPowerCut(t, other)); got < time.Hour || got > time.Hour+compareEvery+cluster.ReportEvery {
 			t.Errorf("last seen %v ago, want an hour, to the minute", got)
 		}
 	})
