@@ -36,8 +36,10 @@ func choosingAHolder() flow.Model {
 func rejoiningAsAHolder() flow.Model {
 	s := town()
 	s.Machines.Machines[3].Revoked = 1
+	s.Machines.Acknowledged = []machines.Notice{{Kind: machines.HolderRemoved, Machine: "m-4", At: 1}}
+	removed := feed.News{State: s, Now: s.Queue.Now}
 	m := choosingAHolder()
-	for _, msg := range []flow.Msg{press("next"), feed.News{State: s, Now: s.Queue.Now}, computers.Invited{Invitation: "i"}, press("back")} {
+	for _, msg := range []flow.Msg{press("next"), removed, feed.Answered{Tag: "computers-1"}, computers.Invited{Invitation: "i"}, press("back")} {
 		m, _ = flow.Update(m, msg)
 	}
 	return m
