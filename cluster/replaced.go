@@ -28,7 +28,7 @@ type Replaced struct {
 // holders' contacts that long.
 const ReplacedFor = 7 * 24 * time.Hour
 
-// AboutReplaced asks one member for those appointments, as a []booking.Returned.
+// AboutReplaced asks one member for the appointments that Replaced.Bookings counts, as a []booking.Returned.
 const AboutReplaced = "replaced"
 
 // ReturnBookings brings those appointments of a member, which may be listed with several addresses, back into
@@ -39,7 +39,8 @@ func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
 		return err
 	}
 	for batch := range slices.Chunk(all, booking.MaxReturned/5) { // a surname, a remark, a reason and vacancies can multiply their size
-		switch answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: batch}); {
+		answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: batch})
+		switch {
 		case err != nil:
 			return err
 		case answer.Refusal != nil:

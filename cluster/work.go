@@ -49,8 +49,12 @@ func (s Spell) outlasts(in joining.Incarnation) bool {
 	if !in.Tentative {
 		return s.isLong() && min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted)) > forcedRestoreTerm
 	}
-	startedBefore, endedAfter := s.From.Before(in.Began), s.Until.After(in.Began.Add(time.Second)) // Began is in whole seconds
-	return startedBefore && s.Open || endedAfter && (startedBefore || s.isLong())
+	startedBefore := s.From.Before(in.Began)
+	endedAfter := s.Until.After(in.Began.Add(time.Second)) // Began is in whole seconds
+	if startedBefore {
+		return s.Open || endedAfter
+	}
+	return endedAfter && s.isLong()
 }
 
 // Outlasted reports whether a machine with these spells declines to follow an incarnation.

@@ -41,7 +41,8 @@ func (c *installedComputer) onOrder(ctx context.Context, call *accounts.Call) *a
 	if !c.isMovePending() {
 		_ = os.RemoveAll(c.arrivalDir())
 	}
-	if failed := c.offer(); call.Order.Do != accounts.Start { // which changes no offer, and would be given again
+	failed := c.offer()
+	if call.Order.Do != accounts.Start { // Start changes no offer, and would be given again after an error
 		err = errors.Join(err, failed)
 	}
 	if err == nil {

@@ -193,7 +193,8 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 			return Incarnation{}, fmt.Errorf("read the proof of an incarnation: its number is %q", c.Subject.SerialNumber)
 		case i.First():
 			i = Incarnation{Number: number, Machine: c.Subject.CommonName, Began: c.NotBefore, serial: c.SerialNumber}
-			i.Addresses, i.Tentative = c.Subject.StreetAddress, slices.Contains(c.Subject.Locality, tentativeMark)
+			i.Addresses = c.Subject.StreetAddress
+			i.Tentative = slices.Contains(c.Subject.Locality, tentativeMark)
 			if sighted, err := strconv.ParseInt(strings.Join(c.Subject.Locality, ""), 10, 64); err == nil {
 				i.Sighted = time.UnixMilli(sighted)
 			}

@@ -54,7 +54,12 @@ func (m *Member) watchDiskSpace(ctx context.Context) {
 // nothing, as leadership would only circulate.
 func (m *Member) handOverForSpace() {
 	for _, h := range m.allHealth() {
-		if h.Votes && h.Reachable && !h.Leads && h.DiskFree >= m.cfg.Room.HandOver && m.HandOver(string(h.Machine)) == nil {
+		isOtherVoter := h.Votes && h.Reachable && !h.Leads
+		canTakeLead := isOtherVoter && h.DiskFree >= m.cfg.Room.HandOver
+		if !canTakeLead {
+			continue
+		}
+		if err := m.HandOver(string(h.Machine)); err == nil {
 			return
 		}
 	}

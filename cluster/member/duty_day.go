@@ -21,18 +21,19 @@ const (
 // dayDuty returns the command, if any, that opens or closes the business day according to the
 // plan, or adjusts its hours to a new plan. A day that staff closed early stays closed, and one
 // opened or changed manually is left alone until its hours are over, unless a later entry changes it.
-// A day closed or opened
-// prematurely by a fast clock is corrected.
+// A day closed or opened prematurely by a fast clock is corrected.
 func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	if s.Plan.Revision == 0 || zone == nil {
 		return nil
 	}
 	date := calendar.DateOf(now, zone)
-	today, isDayInFuture := date.String(), s.Day.Opens > queue.At(now) && s.Day.Date > date.String()
+	today := date.String()
+	isDayInFuture := s.Day.Opens > queue.At(now) && s.Day.Date > today
 	if s.Day.Open && !isDayInFuture {
 		change := s.FollowCalendar(queue.At(now), zone)
 		hours, _ := change.(queue.ChangeHours)
-		if c := closeDuty(s, now); c != nil && hours.Closes <= queue.At(now) {
+		isExtended := hours.Closes > queue.At(now) // the calendar has moved the closing time past now
+		if c := closeDuty(s, now); c != nil && !isExtended {
 			return c
 		}
 		return change
@@ -44,7 +45,14 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 		return s.FollowCalendar(queue.At(now), zone)
 	}
 	day, open := queue.PlannedDay(&s.Plan, date, zone)
-	if !open || now.Before(day.Day().FirstTickets().Time().Add(-openEarlyBy)) || queue.At(now) >= day.Closes || today < s.Day.Date && !isDayInFuture {
+	if !open {
+		return nil
+	}
+	firstTickets := day.Day().FirstTickets().Time()
+	isTooEarly := now.Before(firstTickets.Add(-openEarlyBy))
+	isTooLate := queue.At(now) >= day.Closes
+	hasLaterDayBegun := today < s.Day.Date && !isDayInFuture
+	if isTooEarly || isTooLate || hasLaterDayBegun {
 		return nil
 	}
 	return day
@@ -57,7 +65,13 @@ func morningDuty(s *queue.State, now time.Time, zone *time.Location) queue.Comma
 		return nil
 	}
 	day, open := queue.PlannedDay(&s.Plan, calendar.DateOf(now, zone), zone)
-	if at := queue.At(now); !open || day.Date <= s.Day.Date || at < day.Day().FirstTickets() || at >= day.Closes {
+	isNewWorkingDay := open && day.Date > s.Day.Date
+	if !isNewWorkingDay {
+		return nil
+	}
+	at := queue.At(now)
+	areDoorsOpen := day.Day().FirstTickets() <= at && at < day.Closes
+	if !areDoorsOpen {
 		return nil
 	}
 	return dayDuty(s, now, zone)
@@ -66,7 +80,9 @@ func morningDuty(s *queue.State, now time.Time, zone *time.Location) queue.Comma
 // wasCutShort reports whether the log broke off before the day's last hour with people in the office, as in a power
 // cut.
 func wasCutShort(s *queue.State) bool {
-	brokeOff := s.Now // unless a command since the start has brought the gap into the log
+	// The log broke off at its last command. If another has come since the restart, the gap shows as a leap over
+	// closing time, and the log broke off where that leap began.
+	brokeOff := s.Now
 	for _, l := range s.Leaps {
 		if l.To > s.Day.Closes && !l.Joined {
 			brokeOff = min(brokeOff, l.From)
@@ -81,6 +97,8 @@ func hasVisitors(s *queue.State) (found bool) {
 	return found
 }
 
+// closeDuty returns the command that closes the day once the grace period is over, or nil. Visitors who are still
+// there put that off by up to maxOvertime.
 func closeDuty(s *queue.State, now time.Time) queue.Command {
 	graceEnds := s.Day.Closes.Time().Add(s.Plan.Rules.Grace())
 	if now.Before(graceEnds) {
@@ -95,7 +113,8 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 // zoneDuty returns the command, if any, that gives the rules of appointments their time zone.
 func zoneDuty(s *office.State, now time.Time, zone *time.Location) office.Command {
 	p := &s.Queue.Plan
-	canBook := len(p.Appointments) > 0 || p.Revision > 0 && s.Queue.AtLevel(plan.StaffLevel) // staff need no offer
+	staffCanBook := p.Revision > 0 && s.Queue.AtLevel(plan.StaffLevel) // they need no offer
+	canBook := len(p.Appointments) > 0 || staffCanBook
 	if !canBook || zone == nil || s.Bookings.Zone.Covers(p.Zone, queue.At(now)) {
 		return nil
 	}

@@ -27,12 +27,15 @@ func (m *Member) planDuty(s *office.State) office.Command {
 	allowed, held := m.allowedPlan(s, withoutErasedAbsences(file, &s.Queue))
 	m.setFileHeld(held)
 	switch {
-	case held == cluster.FileInPublic || held == cluster.FileLeftOut:
+	case held == cluster.FileInPublic || held == cluster.FileLeftOut: // nothing of the file may be adopted
 	case file.Revision == current.Revision:
 		if changesPlan(allowed, &s.Queue) {
 			m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", file.Revision)
 		}
-	case (m.isTrusted() || m.isLeader()) && m.planFitsLevel(&s.Machines):
+	case m.isTrusted() || m.isLeader():
+		if !m.planFitsLevel(&s.Machines) {
+			return nil
+		}
 		return adoptionOf(allowed, &s.Queue)
 	default:
 		return nil
@@ -57,11 +60,17 @@ func withoutErasedAbsences(file plan.Plan, q *queue.State) plan.Plan {
 // file needs no PIN, so a file may not change who has which rights. The exception is an office below WayBackLevel,
 // where a trusted computer's file is the only remedy for a forgotten PIN.
 func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluster.FileHeld) {
-	current, strict := s.Queue.Plan, s.Machines.Level >= queue.WayBackLevel
+	current := s.Queue.Plan
+	strict := s.Machines.Level >= queue.WayBackLevel
 	role := m.cfg.Identity.Self().Role
 	self, _ := s.Machines.Machine(machines.ID(m.cfg.ID))
+	// Anybody could have put a file on a computer that stands or stood in public. It may still give the first plan.
+	isSuspect := self.WasPublic
+	if !isSuspect && strict {
+		isSuspect = !m.isTrusted() && s.Machines.HasTrustedMember()
+	}
 	switch {
-	case (self.WasPublic || strict && !m.isTrusted() && s.Machines.HasTrustedMember()) && current.Revision > 0 && changesPlan(file, &s.Queue):
+	case isSuspect && current.Revision > 0 && changesPlan(file, &s.Queue):
 		return current, cluster.FileInPublic
 	case !s.ChangesWhoMay(file):
 		return file, ""
@@ -94,7 +103,8 @@ func (m *Member) setFileHeld(why cluster.FileHeld) {
 	if fromFiles := !m.cfg.Joined && m.cfg.Found == nil; fromFiles && why == cluster.FileInPublic {
 		why = cluster.FileToReplace
 	}
-	if was := m.place.fileHeld.Swap(why); was != why && why != "" {
+	was := m.place.fileHeld.Swap(why)
+	if was != why && why != "" {
 		m.cfg.Log.Warn(fileHeldRemedies[why], "revision", m.duties.plan.Revision)
 	}
 }

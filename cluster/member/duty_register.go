@@ -93,7 +93,8 @@ func (m *Member) reportDuty(s *machines.State) office.Command {
 		key.Recipient, keyMissing = recipient, true
 	}
 	changed := entry.Level != office.Level || entry.Version != m.cfg.Version || !slices.Equal(entry.Addresses, addresses)
-	if !known || !entry.Belongs() || !changed && !keyMissing {
+	isUpToDate := !changed && !keyMissing
+	if !known || !entry.Belongs() || isUpToDate {
 		return nil
 	}
 	return machines.ReportMachine{Machine: entry.ID, Addresses: addresses, Recipient: key.Recipient, Level: office.Level, Version: m.cfg.Version}

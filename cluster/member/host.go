@@ -57,6 +57,10 @@ func (m *Member) membersThat(matches func(machines.Machine) bool) []string {
 	slices.Sort(ids)
 	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool {
 		entry, known := m.directory.Machine(id)
-		return known && (!entry.Belongs() || !matches(entry) || entry.Copied > 0)
+		if !known {
+			return false
+		}
+		passes := entry.Belongs() && matches(entry)
+		return !passes || entry.Copied > 0
 	})
 }

@@ -32,7 +32,12 @@ func (m *Member) handOverForClock() {
 		return
 	}
 	for _, h := range m.allHealth() {
-		if h.Votes && h.Reachable && !h.Leads && !h.Leaving && clock.Agree(h.ClockOff, 0) && m.HandOver(string(h.Machine)) == nil {
+		isOtherVoter := h.Votes && h.Reachable && !h.Leads
+		canTakeLead := isOtherVoter && !h.Leaving && clock.Agree(h.ClockOff, 0)
+		if !canTakeLead {
+			continue
+		}
+		if err := m.HandOver(string(h.Machine)); err == nil {
 			m.cfg.Log.Warn("this machine's clock is wrong: another one takes the lead", "off", -m.clock.Offset())
 			return
 		}

@@ -75,7 +75,13 @@ func (m *Member) whileTrusted(work func(context.Context)) func(context.Context) 
 // mayRegisterOthers reports whether this member may enter other machines into the register. One in a public place
 // may only as the leader, and from WayBackLevel on only if the office has no trusted member.
 func (m *Member) mayRegisterOthers(s *machines.State) bool {
-	return m.isTrusted() || m.isLeader() && (s.Level < queue.WayBackLevel || !s.HasTrustedMember())
+	if m.isTrusted() {
+		return true
+	}
+	if !m.isLeader() {
+		return false
+	}
+	return s.Level < queue.WayBackLevel || !s.HasTrustedMember()
 }
 
 // needsTrustedRegistration reports whether a peer is unregistered, has a manually made certificate, and must
@@ -95,8 +101,13 @@ func (m *Member) mayBeForged(p cluster.Peer, leaf *x509.Certificate) (forged boo
 		return false
 	}
 	m.fsm.withState(func(s *office.State) {
-		for _, a := range s.Machines.Authorities[:max(0, len(s.Machines.Authorities)-1)] {
-			forged = forged || s.Machines.IsExposed(a) && signs(a, leaf)
+		all := s.Machines.Authorities
+		replaced := all[:max(0, len(all)-1)] // the last one is in use
+		for _, a := range replaced {
+			if s.Machines.IsExposed(a) && signs(a, leaf) {
+				forged = true
+				return
+			}
 		}
 	})
 	return forged
@@ -105,7 +116,12 @@ func (m *Member) mayBeForged(p cluster.Peer, leaf *x509.Certificate) (forged boo
 // isIsolatedInPublic reports whether a kiosk or public display, which an earlier release has left as the only voter,
 // hears no other computer while the doors are open. No desk could call its tickets, so it gives reserve numbers.
 func (m *Member) isIsolatedInPublic() (isolated bool) {
-	if m.isTrusted() || !m.isLeader() || m.port.hasOtherPeers() || len(m.servers()) == 1 || !m.votesAlone() {
+	leadsInPublic := !m.isTrusted() && m.isLeader()
+	if !leadsInPublic || m.port.hasOtherPeers() {
+		return false
+	}
+	isOnlyMember := len(m.servers()) == 1
+	if isOnlyMember || !m.votesAlone() {
 		return false
 	}
 	if incarnation := m.cfg.Identity.Incarnation(); incarnation.Number > 0 && incarnation.Machine == m.cfg.ID {

@@ -19,22 +19,35 @@ const maxErasurePause = 30
 
 // eraseInPublic makes a member in a public place forget what it held while it was trusted. Its log and
 // backups cannot forget, so it destroys the key that opens them.
+//
+// For example, a computer is moved from the back office to the waiting room. It first gives up the contacts that it
+// holds. Then it waits until no secret is encrypted to it any more, so that the office loses none. Only then does it
+// replace its key. A key that was made by hand cannot be replaced here, and is tried only once.
 func (m *Member) eraseInPublic(ctx context.Context) {
 	interval := m.cfg.Rehearsal.DutyEvery
 	backoff := service.Backoff{First: interval, Longest: maxErasurePause * interval}
 	backupsChecked, isManualKey := false, false
 	for ; ctx.Err() == nil; sleep.For(ctx, interval) {
-		if m.isTrusted() || !m.isCurrent() || m.level() < queue.WayBackLevel || !backoff.IsDue() {
+		mayErase := !m.isTrusted() && m.isCurrent() && m.level() >= queue.WayBackLevel
+		if !mayErase || !backoff.IsDue() {
 			continue
 		}
 		entry, _ := m.directory.Machine(m.cfg.ID)
 		exposed := entry.Exposed != "" && entry.Exposed == joining.RecipientOf(m.sealingKey())
 		done := m.contacts.GiveUp(ctx)
-		if done && !isManualKey && (exposed || !backupsChecked && m.backups.OpensWith(m.sealingKey())) {
-			done = !m.keyIsNeeded()
-			if done {
+		if done && !isManualKey {
+			opensOldData := exposed
+			if !exposed && !backupsChecked {
+				opensOldData = m.backups.OpensWith(m.sealingKey())
+			}
+			switch {
+			case !opensOldData: // the key may stay
+			case m.keyIsNeeded():
+				done = false
+			default:
 				err := m.replaceSealingKey()
-				done, isManualKey = err == nil, errors.Is(err, joining.ErrKeyElsewhere)
+				done = err == nil
+				isManualKey = errors.Is(err, joining.ErrKeyElsewhere)
 			}
 		}
 		backupsChecked = backupsChecked || done
@@ -47,8 +60,9 @@ func (m *Member) eraseInPublic(ctx context.Context) {
 func (m *Member) keyIsNeeded() (needed bool) {
 	own := joining.RecipientOf(m.sealingKey())
 	m.fsm.withState(func(s *office.State) {
-		needed = slices.Contains(slices.Concat(joining.SealedTo(s.Machines.SealedKey()), s.People.Pepper.To, s.People.DayKey.To), own) ||
-			slices.ContainsFunc(s.Signage.Sources, func(one signage.Source) bool { return slices.Contains(one.Link.To, own) })
+		keyHolders := slices.Concat(joining.SealedTo(s.Machines.SealedKey()), s.People.Pepper.To, s.People.DayKey.To)
+		opensLink := func(source signage.Source) bool { return slices.Contains(source.Link.To, own) }
+		needed = slices.Contains(keyHolders, own) || slices.ContainsFunc(s.Signage.Sources, opensLink)
 	})
 	return needed
 }
@@ -56,7 +70,8 @@ func (m *Member) keyIsNeeded() (needed bool) {
 // replaceSealingKey destroys this machine's sealing key, makes a new one and logs the result. reportDuty then
 // tells the register.
 func (m *Member) replaceSealingKey() error {
-	key, err := "", m.identityFolder().DestroyFormerSealingKey()
+	var key string
+	err := m.identityFolder().DestroyFormerSealingKey()
 	if err == nil {
 		m.keys.formerSealingKey.Store(nil)
 		key, err = m.identityFolder().ReplaceSealingKey(m.sealingKey())
@@ -75,7 +90,11 @@ func (m *Member) replaceSealingKey() error {
 
 // newRecipient returns the public half of a sealing key that has replaced the registered one, or "".
 func (m *Member) newRecipient(entry machines.Machine, level int) string {
-	if level < queue.WayBackLevel || entry.Recipient == "" || entry.Trusted() && entry.Exposed != entry.Recipient {
+	if level < queue.WayBackLevel || entry.Recipient == "" {
+		return ""
+	}
+	isExposed := entry.Exposed == entry.Recipient
+	if entry.Trusted() && !isExposed { // it has no reason to change its key
 		return ""
 	}
 	if own := joining.RecipientOf(m.sealingKey()); own != entry.Recipient {

@@ -166,7 +166,11 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 		return h, nil, fmt.Errorf("admit this machine into the office: %w", err)
 	}
 	if q := &s.Queue; q.Now > saved.Now { // BeginAnew must take the step to the present, to see how much is lost
-		q.Now, q.Leaps, q.RecentLeaps, q.Doubts, q.Level = saved.Now, saved.Leaps, saved.RecentLeaps, saved.Doubts, saved.Level
+		q.Now = saved.Now
+		q.Leaps = saved.Leaps
+		q.RecentLeaps = saved.RecentLeaps
+		q.Doubts = saved.Doubts
+		q.Level = saved.Level
 	}
 	entry, _ := s.Machines.Machine(machines.ID(papers.Machine)) // a name that was taken has a number now
 	incarnation.Machine = papers.Machine

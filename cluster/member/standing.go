@@ -34,7 +34,10 @@ func (m *Member) standingIn(e standing.Election) standing.Verdict {
 	f.IsElected = m.isLeader()
 	if f.IsElected {
 		f.IsReady = m.isReadyLeader()
-	} else if f.HearsLeader = m.hasLeader(); f.HearsLeader {
+		return standing.Judge(f)
+	}
+	f.HearsLeader = m.hasLeader()
+	if f.HearsLeader {
 		_, leader := m.raft.LeaderWithID()
 		f.MatchesLeader = m.forks.MatchingLeader().Leader == string(leader)
 		f.IsCaughtUp = m.forwarder.caughtUp(m.fsm.lastIndex.Load())

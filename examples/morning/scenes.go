@@ -317,7 +317,9 @@ func (m *morning) killLeader(ctx context.Context) error {
 		_ = m.Observer.Until(running, "a call", func(s *office.State) bool { return s.Queue.LastCall > before.Queue.LastCall })
 		stop()
 	}()
-	if err := m.runTown(running); running.Err() == nil || ctx.Err() != nil {
+	err = m.runTown(running)
+	stoppedByCall := running.Err() != nil && ctx.Err() == nil
+	if !stoppedByCall {
 		return err
 	}
 	fmt.Printf("%s\n%s was given all the same, and the colleagues call.\n", news.EN, ticket.Number())

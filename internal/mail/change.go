@@ -18,7 +18,10 @@ func (l Letter) isApology() bool {
 func (l Letter) isRetired() bool {
 	return slices.ContainsFunc(l.Booking.Services(), func(id plan.ServiceID) bool {
 		_, known := l.Plan.Service(id)
-		return !known || l.rests(id) || !l.Booking.Extra && !l.Plan.TakesBookings(id)
+		if !known || l.rests(id) {
+			return true
+		}
+		return !l.Booking.Extra && !l.Plan.TakesBookings(id)
 	})
 }
 
@@ -27,9 +30,16 @@ func (l Letter) rests(id plan.ServiceID) bool { return l.Plan.On(calendar.Date{}
 
 // hasTimesOnline reports whether the web pages offer other times for such a visit.
 func (l Letter) hasTimesOnline() bool {
-	return !l.Booking.IsLengthened(&l.Plan) && !slices.ContainsFunc(l.Booking.Services(), func(id plan.ServiceID) bool {
-		return l.rests(id) || !slices.ContainsFunc(l.Plan.OffersOf(id), func(o plan.Offer) bool { return o.Online > 0 })
-	})
+	if l.Booking.IsLengthened(&l.Plan) {
+		return false
+	}
+	isOnline := func(o plan.Offer) bool { return o.Online > 0 }
+	for _, id := range l.Booking.Services() {
+		if l.rests(id) || !slices.ContainsFunc(l.Plan.OffersOf(id), isOnline) {
+			return false
+		}
+	}
+	return true
 }
 
 // ownLink returns the address of the booking's page, or "". A contact that staff added later has no token.

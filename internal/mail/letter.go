@@ -92,7 +92,9 @@ func (w writer) calendarFile() []Attachment {
 		Title: w.withPeople(w.translate("mail.entry", "Office", w.office())), Place: w.location(), From: w.From, To: w.to.Mail,
 	}
 	if !e.Cancelled {
-		e.Details, e.Link = paragraphs(lines(w.code(), w.whereText()), w.arrivalText(), w.bringText(), w.changeText(), w.phone()), w.ownLink()
+		codeAndPlace := lines(w.code(), w.whereText())
+		e.Details = paragraphs(codeAndPlace, w.arrivalText(), w.bringText(), w.changeText(), w.phone())
+		e.Link = w.ownLink()
 	}
 	return []Attachment{{w.translate("mail.file") + ".ics", e.ContentType(), e.File()}}
 }

@@ -15,7 +15,8 @@ import (
 	"okienko/office/plan"
 )
 
-// An office pays for each part. Latin text fits one, and one other letter shortens a part to 67 places.
+// An office pays for each part of an SMS. A Latin text has 160 places in a single part, or 153 in each of several.
+// One letter of another alphabet shortens each of several parts to 67 places.
 const (
 	maxLatinLength = 160
 	maxOtherLength = 2 * 67
@@ -26,15 +27,18 @@ const (
 // SMS returns the text message to a number. It has no link, which gateways refuse, and does not name
 // the service, since it shows on locked telephones.
 func (l Letter) SMS(to string) SMS {
-	w, b := writer{Letter: l, lang: language(l.Booking.Lang, &l.Plan)}, l.Booking
-	key, phone := "sms.text."+string(l.Kind), plan.Dialled(w.Plan.PhoneOf(w.building().ID))
+	w := writer{Letter: l, lang: language(l.Booking.Lang, &l.Plan)}
+	b := l.Booking
+	phone := plan.Dialled(w.Plan.PhoneOf(w.building().ID))
+	key := "sms.text." + string(l.Kind)
 	if l.Kind == booking.WithdrawnMail && l.isRetired() {
 		key = "sms.text.retired"
 	}
 	if l.isApology() {
 		key += "_sorry"
 	}
-	if phone != "" && (l.Kind == booking.ReminderMail || l.isApology() || l.isCalledOff()) {
+	invitesCall := l.Kind == booking.ReminderMail || l.isApology() || l.isCalledOff()
+	if phone != "" && invitesCall {
 		key += "_call"
 	}
 	if l.Replaced && phone != "" {
@@ -43,12 +47,15 @@ func (l Letter) SMS(to string) SMS {
 		key = "rebooked.sms"
 	}
 	room := ""
-	if at := w.venue(); at.Room != "" && (b.NewRoom || at.Moved) && !l.isCalledOff() {
+	at := w.venue()
+	hasRoomChanged := b.NewRoom || at.Moved
+	if at.Room != "" && hasRoomChanged && !l.isCalledOff() {
 		room = i18n.Say(w.lang, i18n.Room(at.Room))
 	}
 	sender := join(", ", room, w.smsSender())
 	site := w.building()
-	if (b.Relocated || w.isInOtherBuilding()) && !l.isCalledOff() { // what is cut off must not be the address
+	needsAddress := b.Relocated || w.isInOtherBuilding()
+	if needsAddress && !l.isCalledOff() { // the address comes first, since fitToSMS cuts from the end
 		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), room, w.office())
 	}
 	text := w.fitToSMS(key, sender, "Date", i18n.DayOfMonth(w.lang, w.local(b.At)), "Time", w.withPeople(w.clock(b.At)), "Code", b.Code, "Phone", phone)
@@ -65,7 +72,11 @@ var webAddress = regexp.MustCompile(`(?i)://|www\.|[a-z0-9]\.[a-z]{2,4}\b`)
 // withReason adds the office's reason whole, or not at all: half of it could mislead, and a link would stop the SMS.
 func (w writer) withReason(text string) string {
 	reason := withoutDiacritics(w.reason())
-	if whole := strings.TrimSuffix(text, ".") + ". " + reason; reason != "" && !webAddress.MatchString(reason) && fitsSMS(whole, maxLatinWithReason) {
+	if reason == "" || webAddress.MatchString(reason) {
+		return text
+	}
+	whole := strings.TrimSuffix(text, ".") + ". " + reason
+	if fitsSMS(whole, maxLatinWithReason) {
 		return whole
 	}
 	return text
@@ -95,8 +106,10 @@ func (w writer) smsSender() string {
 
 // fitToSMS shortens the office's name, by words while it can, until the text costs the least.
 func (w writer) fitToSMS(key, office string, pairs ...string) string {
-	for name := []rune(withoutDiacritics(office)); ; {
-		text := withoutDiacritics(w.translate(key, append(pairs, "Office", strings.TrimRight(string(name), " ,-"))...))
+	name := []rune(withoutDiacritics(office))
+	for {
+		sender := strings.TrimRight(string(name), " ,-")
+		text := withoutDiacritics(w.translate(key, append(pairs, "Office", sender)...))
 		if fitsSMS(text, maxLatinLength) || len(name) == 0 {
 			return text
 		}
@@ -116,11 +129,13 @@ var signReplacer = strings.NewReplacer(
 
 // withoutDiacritics takes the marks off Latin letters.
 func withoutDiacritics(text string) string {
+	words := strings.Fields(norm.NFC.String(text))
+	oneLine := strings.Join(words, " ")
 	return strings.Map(func(r rune) rune {
 		base := []rune(norm.NFD.String(string(r)))[0]
 		if unicode.Is(unicode.Latin, r) {
 			return base
 		}
 		return r
-	}, signReplacer.Replace(strings.Join(strings.Fields(norm.NFC.String(text)), " ")))
+	}, signReplacer.Replace(oneLine))
 }

@@ -76,10 +76,14 @@ func (w writer) subject() string {
 
 func (w writer) text() string {
 	news := w.news()
-	isNew := w.Booking.Relocated || w.Kind == booking.ReminderMail && w.isInOtherBuilding()
-	if isNew && w.Kind != booking.RelocatedMail && !w.isCalledOff() {
+	remindsOfOtherBuilding := w.Kind == booking.ReminderMail && w.isInOtherBuilding()
+	hasNewAddress := w.Booking.Relocated || remindsOfOtherBuilding
+	hasOnlyNewRoom := !hasNewAddress && w.Booking.NewRoom && w.venue().Room != ""
+	switch {
+	case w.isCalledOff(): // the place no longer matters
+	case hasNewAddress && w.Kind != booking.RelocatedMail:
 		news += " " + w.translate("mail.new_address")
-	} else if w.Booking.NewRoom && w.venue().Room != "" && !isNew && w.Kind != booking.RoomMail && !w.isCalledOff() {
+	case hasOnlyNewRoom && w.Kind != booking.RoomMail:
 		news += " " + w.translate("mail.check_room")
 	}
 	return paragraphs(w.translate("mail.greeting"), lines(news, w.reason()), w.body(), w.signature()) + "\n"

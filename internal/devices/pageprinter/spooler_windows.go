@@ -58,8 +58,10 @@ func checkQueue(name *uint16) error {
 	}
 	defer func() { _ = call(winspool, "ClosePrinter", handle) }()
 	var size uint32
-	if err := call(winspool, "GetPrinterW", handle, 2, 0, 0, uintptr(unsafe.Pointer(&size))); size == 0 {
-		return err
+	// Without a buffer the call fails, but tells the size that it needs.
+	sizeErr := call(winspool, "GetPrinterW", handle, 2, 0, 0, uintptr(unsafe.Pointer(&size)))
+	if size == 0 {
+		return sizeErr
 	}
 	memory := make([]uint64, size/8+1) // without a type, because the collector must not take the strings for pointers
 	info := (*printerInfo)(unsafe.Pointer(&memory[0]))

@@ -68,8 +68,9 @@ func (f *Folder) failed(c Condition, cause error) error {
 func fileName(id string) string {
 	var name strings.Builder
 	for _, b := range []byte(id) {
-		plain := b == '-' || b >= '0' && b <= '9' || b >= 'A' && b <= 'Z' || b >= 'a' && b <= 'z'
-		if plain {
+		isDigit := '0' <= b && b <= '9'
+		isLetter := 'A' <= b && b <= 'Z' || 'a' <= b && b <= 'z'
+		if isLetter || isDigit || b == '-' {
 			name.WriteByte(b)
 			continue
 		}

@@ -90,7 +90,8 @@ func (f Folder) Ask(ctx context.Context, o Order, files Files, onLine func(line 
 	err = json.NewEncoder(conn).Encode(request{offer.Endpoint.Token, o})
 	for in := bufio.NewReaderSize(conn, maxLine); err == nil; {
 		var r reply
-		switch err = readLine(in, &r); {
+		err = readLine(in, &r)
+		switch {
 		case err != nil:
 		case r.Failed != nil:
 			return r.Failed

@@ -68,7 +68,8 @@ func (e *fileEntry) readDays(v value) {
 	var withHours []string
 	for key, hours := range map[string]calendar.Span{"days": e.days.During, "during": e.during.Hours, "closed": e.closed.Hours, "away": e.away.Hours} {
 		if hours.Valid() {
-			e.During, withHours = hours, append(withHours, key)
+			e.During = hours
+			withHours = append(withHours, key)
 		}
 	}
 	slices.Sort(withHours)
@@ -78,8 +79,10 @@ func (e *fileEntry) readDays(v value) {
 	if isClosure && v.written("days") == nil && v.written("to") == nil {
 		v.report(v.node, phrase.T("mistake.closure_end"))
 	}
-	isOpenEnded := e.days.Period.Days != nil && !e.When.HasEnd() && !e.When.FurtherNotice && !e.days.ForGood
-	if isOpenEnded && e.closed.isSet && len(e.When.Weekdays) == 0 && !e.During.Valid() {
+	saysHowLong := e.When.HasEnd() || e.When.FurtherNotice || e.days.ForGood
+	isOpenEnded := e.days.Period.Days != nil && !saysHowLong
+	closesAltogether := e.closed.isSet && len(e.When.Weekdays) == 0 && !e.During.Valid()
+	if isOpenEnded && closesAltogether {
 		v.report(v.written("days"), phrase.T("mistake.closure_for_good"))
 	}
 }

@@ -54,7 +54,12 @@ func (r *reader) warnOfEntries(p *plan.Plan, today calendar.Date) {
 				r.warnAt(n, phrase.T("mistake.no_such_duty", "Line", strconv.Itoa(n.Line), "Name", string(id)))
 			}
 		}
-		if idle < maxIdleEntries && !p.HasEffect(e, today) && !(e.When.HasEnd() && p.HasEffect(e, today.AddDays(-7))) { // only a weekend may be left
+		if idle >= maxIdleEntries || p.HasEffect(e, today) {
+			continue
+		}
+		// An entry of which only a weekend is left has no effect any more, but is no mistake.
+		isRunningOut := e.When.HasEnd() && p.HasEffect(e, today.AddDays(-7))
+		if !isRunningOut {
 			r.warnAt(n, phrase.T("mistake.idle_entry", "Line", strconv.Itoa(n.Line)))
 			idle++
 		}

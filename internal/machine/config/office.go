@@ -110,7 +110,9 @@ func parseStatusAddress(v value) string {
 		return s
 	}
 	u, err := url.Parse(s)
-	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
+	hasHost := err == nil && u.Host != ""
+	isWebAddress := hasHost && (u.Scheme == "https" || u.Scheme == "http")
+	if !isWebAddress {
 		v.reportInvalid(foundText(s), phrase.T("problem.not_address"))
 	} else if u.Path == "" && !strings.ContainsAny(s, "?#") {
 		return s + "/t/" // or a ticket's code would become part of the host's name

@@ -25,16 +25,19 @@ func (t *trimmer) trimmed(p plan.Plan, now queue.Moment) plan.Plan {
 }
 
 // trim drops what has ended, and the absences that begin after the memory expires, unless they put off a day of return.
+// If a service is closed on the memory's last day and its only clerk's leave follows, the kiosk needs that leave to say
+// when the service is back.
 func trim(p plan.Plan, first calendar.Date) plan.Plan {
 	last := first.AddDays(int(memoryLifetime/(24*time.Hour)) + 2)
-	returns := make(map[plan.ServiceID]calendar.Date)
+	returns := make(map[plan.ServiceID]calendar.Date) // when each service next opens, seen from last
 	delays := func(id plan.ServiceID, from calendar.Date) bool {
 		day, known := returns[id]
 		if !known {
 			day = plan.Days{Plan: &p}.NextOpen(id, last)
 			returns[id] = day
 		}
-		return (day.IsZero() || from.Before(day)) && p.On(from).Service(id).Why == plan.ByAbsence
+		isBeforeReturn := day.IsZero() || from.Before(day)
+		return isBeforeReturn && p.On(from).Service(id).Why == plan.ByAbsence
 	}
 	isFar := func(from calendar.Date) bool {
 		return last.Before(from) && !slices.ContainsFunc(p.Services, func(s plan.Service) bool { return delays(s.ID, from) })
@@ -44,7 +47,14 @@ func trim(p plan.Plan, first calendar.Date) plan.Plan {
 		p.Calendar[i].Reason = "" // it may tell of a clerk's health, and is never shown from memory
 	}
 	return p.Filtered(func(e plan.CalendarEntry) bool {
-		// A past season still says that its service has one.
-		return e.What == plan.OfferedOnly || !e.When.EndsBefore(first) && (e.What != plan.Away || !isFar(e.When.Bounds().From))
+		switch {
+		case e.What == plan.OfferedOnly: // even a past season says that its service is seasonal
+			return true
+		case e.When.EndsBefore(first):
+			return false
+		case e.What == plan.Away:
+			return !isFar(e.When.Bounds().From)
+		}
+		return true
 	})
 }

@@ -43,10 +43,15 @@ func (h Hours) IsLit(s signage.Screen, now queue.Moment) bool {
 // ShouldBeOn reports whether a kiosk or display should be on: in its lit hours if it has some or shows content, and
 // otherwise during the business day. A unit that is closed may switch off one that has only content, and no lit hours.
 func (h Hours) ShouldBeOn(id machines.ID, now queue.Moment) bool {
-	switch s, known := h.screen(id); {
-	case !known || s.Settings.Layout == signage.QueueAlone && s.Settings.AlwaysLit():
+	s, known := h.screen(id)
+	if !known {
 		return h.isDayOpen
-	case s.Settings.Layout == signage.ContentAlone && s.Settings.AlwaysLit() && s.Settings.Unit != "" && h.AreKnown(id):
+	}
+	showsOnlyUnitContent := s.Settings.Layout == signage.ContentAlone && s.Settings.Unit != ""
+	switch {
+	case s.Settings.Layout == signage.QueueAlone && s.Settings.AlwaysLit():
+		return h.isDayOpen
+	case showsOnlyUnitContent && s.Settings.AlwaysLit() && h.AreKnown(id):
 		return h.IsPlaceOpen(id, now)
 	default:
 		return h.IsLit(s, now)

@@ -65,7 +65,8 @@ func (m generator) dated(p *plan.Plan) {
 	if !m.flip("dated") {
 		return
 	}
-	p.Priority, p.Rules.TicketsBefore = m.maybeNames("priority"), m.number("tickets before", 0, plan.MaxTicketsBefore)
+	p.Priority = m.maybeNames("priority")
+	p.Rules.TicketsBefore = m.number("tickets before", 0, plan.MaxTicketsBefore)
 	for i := range p.Departments {
 		if m.seldom("department hours") {
 			p.Departments[i].Hours = m.week("department")

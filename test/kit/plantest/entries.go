@@ -38,7 +38,8 @@ func AnyEntry(t *rapid.T, p *plan.Plan, around calendar.Date) plan.CalendarEntry
 		e.Except = m.subjects(p, e.What)
 		e.Except.Office = false
 	}
-	takesHours := is(plan.OtherHours, plan.OnDuty, plan.OfferedOnly) || is(plan.Closed) && !e.Except.IsZero() && !e.During.Valid()
+	leavesSomeOpen := is(plan.Closed) && !e.Except.IsZero() && !e.During.Valid()
+	takesHours := is(plan.OtherHours, plan.OnDuty, plan.OfferedOnly) || leavesSomeOpen
 	if is(plan.OtherHours) || takesHours && !m.seldom("usual hours") {
 		m.entryHours(&e)
 	}
@@ -48,7 +49,8 @@ func AnyEntry(t *rapid.T, p *plan.Plan, around calendar.Date) plan.CalendarEntry
 	if is(plan.OtherRoom) {
 		e.Room, e.Floor = m.oneOf("room", "12", "012", "3a"), p.Named(m.oneOf("floor", "", "parter", "II"))
 		if len(e.Who.Desks)+len(e.Except.Desks) == 0 && m.seldom("address") {
-			e.Address, e.Room = m.oneOf("address", "ul. Polna 7", "Rynek 2, Lipno"), m.oneOf("room there", "", e.Room)
+			e.Address = m.oneOf("address", "ul. Polna 7", "Rynek 2, Lipno")
+			e.Room = m.oneOf("room there", "", e.Room)
 		}
 	}
 	if is(plan.OnlySentence) || m.seldom("sentence") {
@@ -79,7 +81,8 @@ func (m generator) period(around calendar.Date) (p calendar.Period) {
 	day := around.AddDays(m.number("first day", -7, 7))
 	for range pick(m, "ranges", []int{1, 1, 1, 2, 3}) {
 		last := day.AddDays(pick(m, "length", []int{0, 4, 0, 1, 13, 60}))
-		p.Days, day = append(p.Days, calendar.Range{From: day, To: last}), last.AddDays(m.number("gap", 1, 7))
+		p.Days = append(p.Days, calendar.Range{From: day, To: last})
+		day = last.AddDays(m.number("gap", 1, 7))
 	}
 	if m.seldom("no end") {
 		p.Days[len(p.Days)-1].To, p.FurtherNotice = calendar.Date{}, m.flip("further notice")

@@ -39,8 +39,11 @@ func main() {
 	var err error
 	if file := os.Getenv(outerFile); file != "" {
 		err = results.Keep(file, run(name, command, os.Stdout))
-	} else if total, err = collect(name, command); err == nil {
-		fmt.Print(total)
+	} else {
+		total, err = collect(name, command)
+		if err == nil {
+			fmt.Print(total)
+		}
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "tally:", err)

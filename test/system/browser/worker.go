@@ -31,8 +31,10 @@ func (tab *Tab) Worker(scope string) *Worker {
 	tab.listen(func(event any) {
 		if e, ok := event.(*serviceworker.EventWorkerVersionUpdated); ok {
 			for _, v := range e.Versions {
-				if script, _ := url.Parse(v.ScriptURL); script != nil && script.Host == address.Host && v.TargetID != "" &&
-					v.Status == serviceworker.VersionStatusActivated && v.RunningStatus == serviceworker.VersionRunningStatusRunning {
+				script, _ := url.Parse(v.ScriptURL)
+				isOurs := script != nil && script.Host == address.Host
+				isRunning := v.Status == serviceworker.VersionStatusActivated && v.RunningStatus == serviceworker.VersionRunningStatusRunning
+				if isOurs && isRunning && v.TargetID != "" {
 					once.Do(func() { w.version = v; close(running) })
 				}
 			}

@@ -13,6 +13,9 @@ import (
 
 // resubmitLostErasures records again in the log an erasure that the log has lost, as in a power cut or a restore.
 // The state then names a file with names that has been deleted here, and that nothing could make anew.
+//
+// For example, the names of 3 March are erased on Tuesday, and the office then goes back to Monday's state. That state
+// asks for the file with names, but this member has only the one without. So it tells the log to use that one.
 func (e *Eraser) resubmitLostErasures(ctx context.Context) {
 	var h history.State
 	level := 0
@@ -44,7 +47,10 @@ func (e *Eraser) erasedAlready(h *history.State, now queue.Moment) (days []histo
 			}
 			r := history.Replacement{Day: day, Erased: int(file.erased), Old: seal.Sum, New: other.String(), Already: true}
 			taken := slices.ContainsFunc(days, func(o history.Replacement) bool { return o.Day == day || o.New == r.New })
-			if !taken && len(days) < maxDaysPerCommand && h.CouldBeErased(r, now) && e.Days.Check(other) == nil {
+			if taken || len(days) >= maxDaysPerCommand {
+				continue
+			}
+			if h.CouldBeErased(r, now) && e.Days.Check(other) == nil {
 				days = append(days, r)
 			}
 		}

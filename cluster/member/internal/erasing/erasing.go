@@ -67,6 +67,7 @@ func (e *Eraser) Service() service.Service {
 	}}}
 }
 
+// runOnce is one round: it brings the log up to date, and then the files on this disk.
 func (e *Eraser) runOnce(ctx context.Context) {
 	e.resubmitLostErasures(ctx)
 	e.propose(ctx)
@@ -88,7 +89,11 @@ func (e *Eraser) propose(ctx context.Context) {
 		return
 	}
 	e.firstDueDay = due[0].Day + 1
-	if e.host.Leader() != e.host.ID() && firstDueBefore != e.firstDueDay {
+	// A member that does not lead waits one round. If a desk's computer finds 3 March due twice in a row, the leader
+	// has left that day, and the desk's computer proposes it.
+	leads := e.host.Leader() == e.host.ID()
+	wasLeftByLeader := firstDueBefore == e.firstDueDay
+	if !leads && !wasLeftByLeader {
 		return
 	}
 	var c history.EraseNames
@@ -110,6 +115,8 @@ func (e *Eraser) propose(ctx context.Context) {
 	}
 }
 
+// maySubmit reports whether this member may put erasures into the log. One in a public place may only if the office
+// has no trusted member.
 func (e *Eraser) maySubmit() bool {
 	may := e.host.Trusted()
 	e.host.Read(func(s *office.State) { may = may || !s.Machines.HasTrustedMember() })
@@ -162,20 +169,26 @@ func (e *Eraser) renew() (sealed, superseded []manifest.Sum) {
 	if err != nil {
 		e.Log.Warn("files with names may remain", "error", err)
 	}
+	// A readable file that the state does not name may go only when its successor is here. With names erased up to
+	// 3 March, the old file of 3 March goes once the new one is whole, and any file of 4 March stays.
 	for _, other := range others {
 		file, err := e.headOf(other)
-		switch {
-		case !e.Days.Has(other), errors.Is(err, blob.ErrDamaged): // of no use, but it may hold names
-		case err != nil, file.date > until: // a day that is being sealed, or one that a restore has left behind
-			continue
-		case !e.replace(other, file.date, &h, sealed):
+		if !e.Days.Has(other) || errors.Is(err, blob.ErrDamaged) { // it is of no use, but it may hold names
+			superseded = append(superseded, other)
 			continue
 		}
-		superseded = append(superseded, other)
+		if err != nil || file.date > until { // a day that is being sealed, or one that a restore has left behind
+			continue
+		}
+		isReplaced := e.replace(other, file.date, &h, sealed)
+		if isReplaced {
+			superseded = append(superseded, other)
+		}
 	}
 	return sealed, superseded
 }
 
+// headOf returns the header of a day's file, and remembers it. The caller holds mu.
 func (e *Eraser) headOf(address manifest.Sum) (head, error) {
 	if h, known := e.heads[address]; known {
 		return h, nil
@@ -208,7 +221,10 @@ func (e *Eraser) replace(old manifest.Sum, date string, h *history.State, sealed
 // sweep deletes the files that others have replaced, and their summaries.
 func (e *Eraser) sweep() {
 	sealed, superseded := e.renew()
-	if sealed == nil || !e.holdMu.TryLock() {
+	if sealed == nil {
+		return
+	}
+	if !e.holdMu.TryLock() { // a backup is reading the files, so a later round deletes them
 		return
 	}
 	defer e.holdMu.Unlock()

@@ -57,7 +57,9 @@ func (b *bookings) answerBooking(ctx context.Context, _ service.Asker, args json
 	if !known {
 		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
 	}
-	view.MailLate = view.MailLate || view.Mails && b.host.Trusted() && b.LacksKey(key) // only a computer that is off has it
+	if !view.MailLate && view.Mails && b.host.Trusted() {
+		view.MailLate = b.LacksKey(key) // then only a computer that is off can read the address
+	}
 	view.Unsealed = view.Phase == booking.Held && !q.LastKnown && !b.CanSeal(ctx)
 	return view, nil
 }

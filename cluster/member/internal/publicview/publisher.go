@@ -126,7 +126,8 @@ func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r
 	}
 	p.updateLive(live, read, f)
 	p.updateSetup() // afterwards, so that it knows every service of the live part
-	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}, queue.At(p.host.Now())
+	r.Version = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}
+	r.At = queue.At(p.host.Now())
 	p.host.Read(func(s *office.State) {
 		r.Lapsed, r.Reopened = s.Bookings.Lapsed(r.At), s.Bookings.Reopened
 		if known.LastKnown {
