@@ -47,7 +47,8 @@ func (s Spell) outlasts(in joining.Incarnation) bool {
 		return false
 	}
 	if !in.Tentative {
-		return s.isLong() && min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted)) > forcedRestoreTerm
+		workedOnFor := min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted)) // by the clocks of either side
+		return s.isLong() && workedOnFor > forcedRestoreTerm
 	}
 	startedBefore := s.From.Before(in.Began)
 	endedAfter := s.Until.After(in.Began.Add(time.Second)) // Began is in whole seconds
@@ -105,6 +106,7 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 	}
 }
 
+// update extends, ends or begins the latest spell, and returns it.
 func (w *workRecord) update(works bool, origin string, now time.Time) Spell {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -126,7 +128,9 @@ func (i *Identity) Spells() []Spell {
 		return nil
 	}
 	longSpell, err := record.lastLongSpell.Load()
-	if until := record.lastLongSpell.Written(); err != nil && !until.IsZero() { // it is written as a long spell goes on or ends
+	// If the file is unreadable, its time stands for the spell's end, since it is written as a long spell goes on or ends.
+	until := record.lastLongSpell.Written()
+	if err != nil && !until.IsZero() {
 		longSpell = Spell{Origin: i.Incarnation().Machine, From: until.Add(-minLongSpell), Until: until}
 	}
 	record.mu.Lock()

@@ -112,7 +112,8 @@ func (f Folder) writeVerified(ctx context.Context, path, recovery string, encode
 		return err
 	}
 	w := &throttledWriter{ctx: ctx, file: out, pace: f.Pace}
-	if err := errors.Join(encrypt(w, encode, recovery, ownKey.Recipient().String()), out.Sync(), out.Close()); err != nil {
+	writeErr := encrypt(w, encode, recovery, ownKey.Recipient().String())
+	if err := errors.Join(writeErr, out.Sync(), out.Close()); err != nil {
 		return err
 	}
 	if f.afterWrite != nil {

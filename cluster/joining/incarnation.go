@@ -68,8 +68,11 @@ func (a Authority) Incarnate(number int, machine string, now time.Time) (Incarna
 // Begin signs a new incarnation. Its serial number starts with the time, so that a second restore
 // from one backup supersedes the first.
 func (a Authority) Begin(i Incarnation) (Incarnation, error) {
-	i.serial, i.proof = serial(), nil
-	i.serial.Rsh(i.serial, 16).Or(i.serial, new(big.Int).Lsh(big.NewInt(max(0, i.Began.UnixMilli())), 104))
+	began := big.NewInt(max(0, i.Began.UnixMilli()))
+	timePart := new(big.Int).Lsh(began, 104)
+	randomPart := new(big.Int).Rsh(serial(), 16)
+	i.serial = new(big.Int).Or(timePart, randomPart)
+	i.proof = nil
 	return a.signIncarnation(i)
 }
 
@@ -95,7 +98,8 @@ func (a Authority) signIncarnation(i Incarnation) (Incarnation, error) {
 	}
 	var name, backup []string
 	if !i.Backup.IsZero() {
-		name, backup = []string{i.Name}, []string{strconv.FormatInt(i.Backup.UnixMilli(), 10)}
+		name = []string{i.Name}
+		backup = []string{strconv.FormatInt(i.Backup.UnixMilli(), 10)}
 	}
 	var until []string
 	if !i.Until.IsZero() {
@@ -191,7 +195,7 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 		switch {
 		case err != nil || number < 1:
 			return Incarnation{}, fmt.Errorf("read the proof of an incarnation: its number is %q", c.Subject.SerialNumber)
-		case i.First():
+		case i.First(): // no proof was read so far; signIncarnation says which field holds what
 			i = Incarnation{Number: number, Machine: c.Subject.CommonName, Began: c.NotBefore, serial: c.SerialNumber}
 			i.Addresses = c.Subject.StreetAddress
 			i.Tentative = slices.Contains(c.Subject.Locality, tentativeMark)
@@ -199,7 +203,8 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 				i.Sighted = time.UnixMilli(sighted)
 			}
 			if made, err := strconv.ParseInt(strings.Join(c.Subject.PostalCode, ""), 10, 64); err == nil {
-				i.Name, i.Backup = strings.Join(c.Subject.Province, ""), time.UnixMilli(made)
+				i.Name = strings.Join(c.Subject.Province, "")
+				i.Backup = time.UnixMilli(made)
 			}
 			if until, err := strconv.ParseInt(strings.Join(c.Subject.Country, ""), 10, 64); err == nil {
 				i.Until = time.UnixMilli(until)

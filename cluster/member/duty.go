@@ -82,8 +82,12 @@ func (m *Member) submitDueDuties(ctx context.Context) {
 		if time.Since(m.duties.refusedAt[c.Kind()]) < dutyRetryDelay {
 			continue
 		}
-		// SecretKept and DayIsAnother only mean that another command was quicker.
-		if refusal := m.submitDuty(ctx, c); refusal != nil && refusal.Code != people.SecretKept && refusal.Code != history.DayIsAnother {
+		refusal := m.submitDuty(ctx, c)
+		if refusal == nil {
+			continue
+		}
+		anotherWasQuicker := refusal.Code == people.SecretKept || refusal.Code == history.DayIsAnother
+		if !anotherWasQuicker {
 			m.cfg.Log.Warn("a duty was refused", "command", c.Kind(), "refusal", refusal.Code, "facts", withoutNames(refusal.Facts))
 			m.duties.refusedAt[c.Kind()] = time.Now()
 		}

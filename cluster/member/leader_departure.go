@@ -94,8 +94,14 @@ func (m *Member) handOverToHeir(ctx context.Context) bool {
 			}
 		}
 		othersAnswer := slices.ContainsFunc(v.Machines, func(one voters.Machine) bool { return one.ID != v.Self && one.Silent == 0 })
+		if round == maxRounds {
+			return false
+		}
+		if m.control.hasProbed() && !othersAnswer {
+			return false
+		}
 		// The round under way may have decided before this member began to leave.
-		if round == maxRounds || m.control.hasProbed() && !othersAnswer || !m.awaitRound(ctx) {
+		if !m.awaitRound(ctx) {
 			return false
 		}
 	}

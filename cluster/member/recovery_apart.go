@@ -49,7 +49,8 @@ func (m *Member) otherMemberAddresses() (all []string) {
 // although its office works.
 func (m *Member) hidesIncarnationFrom(p cluster.Peer) bool {
 	idle := m.idleOldMembers.Load()
-	return m.cfg.Identity.Incarnation().Tentative && (idle == nil || !slices.Contains(*idle, string(p.Machine)))
+	isKnownIdle := idle != nil && slices.Contains(*idle, string(p.Machine))
+	return m.cfg.Identity.Incarnation().Tentative && !isKnownIdle
 }
 
 // watchRival sets this member apart once it finds the old office working. An old member counts as idle
@@ -57,7 +58,8 @@ func (m *Member) hidesIncarnationFrom(p cluster.Peer) bool {
 func (m *Member) watchRival(ctx context.Context) {
 	id := m.cfg.Identity
 	var answeredBefore []string
-	for m.isApart.Store(id.Apart()); !m.isApart.Load() && ctx.Err() == nil; sleep.For(ctx, rivalCheckInterval) {
+	m.isApart.Store(id.Apart())
+	for ; !m.isApart.Load() && ctx.Err() == nil; sleep.For(ctx, rivalCheckInterval) {
 		var answered, idle []string
 		for _, sighting := range m.sightSilentMembers(ctx) {
 			if cluster.Outlasted(id.Incarnation(), sighting.Spells) {

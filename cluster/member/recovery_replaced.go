@@ -62,11 +62,19 @@ func noteReplaced(dir string, aside Aside) error {
 	}
 	old, err := Inspect(Config{Dir: aside.Where, ID: aside.Member, Log: slog.New(slog.DiscardHandler)})
 	keptUntil := queue.At(known.Keeps())
-	if err != nil || old.At <= keptUntil && known.Until.IsZero() {
+	if err != nil {
+		return nil
+	}
+	// A store that ends on Monday has nothing that Tuesday's backup lacks. After a rescue even an older store may
+	// have something, since its log may have forked.
+	isOlder := old.At <= keptUntil
+	isRescue := !known.Until.IsZero()
+	if isOlder && !isRescue {
 		return nil
 	}
 	return replacedFile(dir).Change(func(r *replacedData) {
-		now, bookings := min(queue.At(aside.When), old.At), &old.State.Bookings
+		now := min(queue.At(aside.When), old.At)
+		bookings := &old.State.Bookings
 		r.Coming = append(r.lacking(bookings, now), bookings.Returnable(now)...) // the office may be restored twice
 		if r.hasExpired(now) {
 			r.Calendar = queue.LostCalendar{}
@@ -77,11 +85,15 @@ func noteReplaced(dir string, aside Aside) error {
 				r.Removed = append(r.Removed, entry.ID)
 			}
 		}
-		r.Older = old.At <= keptUntil
+		r.Older = isOlder
 		r.Ticket = old.State.Queue.LastTicket()
 		r.Date = old.State.Queue.Day.Date
 		r.Replaced = cluster.Replaced{
-			Backup: min(keptUntil, old.At), Until: old.At, At: queue.At(aside.When), Folder: filepath.Base(aside.Where), Rescued: !known.Until.IsZero(),
+			Backup:  min(keptUntil, old.At),
+			Until:   old.At,
+			At:      queue.At(aside.When),
+			Folder:  filepath.Base(aside.Where),
+			Rescued: isRescue,
 		}
 		r.Undated = true
 	})
@@ -99,7 +111,8 @@ func (k replacedKeeper) lostBookings() (list []booking.Returned) {
 
 // lostChanges is like lostBookings, for the calendar.
 func (k replacedKeeper) lostChanges() (changes queue.CalendarChanges) {
-	r, now := k.m.replaced.Load(), queue.At(k.m.officeTime())
+	r := k.m.replaced.Load()
+	now := queue.At(k.m.officeTime())
 	k.m.fsm.withState(func(s *office.State) {
 		if now := s.Queue.Certain(now); !r.hasExpired(now) && s.Queue.AtLevel(plan.StaffLevel) {
 			changes = s.Queue.LostChanges(r.Calendar, now)

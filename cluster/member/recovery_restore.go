@@ -98,8 +98,11 @@ func checkOnlyBackups(dir string) error {
 func isUnusedIdentityFolder(dir, name string) bool {
 	folder := string(joining.FolderIn(dir))
 	files, err := os.ReadDir(folder)
-	return name == filepath.Base(folder) && err == nil &&
-		!slices.ContainsFunc(files, func(f fs.DirEntry) bool { return filepath.Ext(f.Name()) != ".key" })
+	if err != nil || name != filepath.Base(folder) {
+		return false
+	}
+	isNoKey := func(f fs.DirEntry) bool { return filepath.Ext(f.Name()) != ".key" }
+	return !slices.ContainsFunc(files, isNoKey)
 }
 
 // nextIncarnation returns the unsigned incarnation that supersedes the backup and what remains of the office.
@@ -115,7 +118,7 @@ func (r Restoring) nextIncarnation(h backup.Header, s *machines.State) (joining.
 	// the number is taken from the clock, one for every five seconds: that rises faster than anybody recovers, and
 	// fits 32 bits.
 	number := max(h.Incarnation+1, int(r.Now.Unix()/5))
-	// Anyway speaks of machines that answer. If none does, as when the cable was pulled after the warning, the office
+	// Anyway overrides only machines that answer. If none does, as when the cable was pulled after the warning, the office
 	// may work on for months, and must not yield to this copy then.
 	overrides := r.Anyway && len(remains) > 0
 	next := joining.Incarnation{Number: number, Began: r.Now, Addresses: r.Addresses, Tentative: !overrides}
@@ -165,7 +168,9 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	if err != nil {
 		return h, nil, fmt.Errorf("admit this machine into the office: %w", err)
 	}
-	if q := &s.Queue; q.Now > saved.Now { // BeginAnew must take the step to the present, to see how much is lost
+	// Admitting the machine has moved the state's time from the backup to the present. That is undone here, because
+	// BeginAnew must take this step itself to see how much is lost.
+	if q := &s.Queue; q.Now > saved.Now {
 		q.Now = saved.Now
 		q.Leaps = saved.Leaps
 		q.RecentLeaps = saved.RecentLeaps
@@ -272,6 +277,7 @@ func (r Restoring) moveIntoPlace(from string) error {
 			return err
 		}
 	}
+	// An empty or missing data folder is replaced whole. One that holds backups or logs is filled entry by entry.
 	if err := os.Remove(r.Dir); err == nil || errors.Is(err, fs.ErrNotExist) {
 		if err := durable.Rename(from, r.Dir); err != nil {
 			return err

@@ -121,7 +121,10 @@ func (c Changes) Deletes(index uint64) bool {
 func (c Changes) Behind(s Store) bool {
 	var l raft.Log
 	last, err := s.LastIndex()
-	if err != nil || last == 0 || c.newest == nil || s.GetLog(last, &l) != nil {
+	if err != nil || last == 0 || c.newest == nil {
+		return false
+	}
+	if err := s.GetLog(last, &l); err != nil {
 		return false
 	}
 	return isLater(&l, c.newest)

@@ -50,12 +50,13 @@ func (f *follower) device() string {
 	if parts == nil {
 		return f.named
 	}
-	root := parts[1] + "/"
-	present, _ := filepath.Glob(filepath.Join(root, parts[2]+"[0-9]*"))
-	return f.among(slices.DeleteFunc(present, func(path string) bool {
+	root, stem := parts[1]+"/", parts[2]
+	present, _ := filepath.Glob(filepath.Join(root, stem+"[0-9]*"))
+	isOtherKind := func(path string) bool {
 		id := DeviceID(root, path)
 		return otherLanguage.MatchString(id) && !ownLanguage.MatchString(id)
-	}))
+	}
+	return f.among(slices.DeleteFunc(present, isOtherKind))
 }
 
 // DeviceID returns what the USB printer behind a device file says of itself (IEEE 1284), or "". root is the file system's root.
@@ -76,9 +77,12 @@ type queueCopies struct {
 var copySuffix = regexp.MustCompile(` \(\pL+ \d+\)$`)
 
 func (c *queueCopies) current(ctx context.Context) Printer {
-	name := c.among(slices.DeleteFunc(c.online(ctx), func(name string) bool {
-		return !strings.EqualFold(copySuffix.ReplaceAllString(name, ""), copySuffix.ReplaceAllString(c.named, ""))
-	}))
+	original := copySuffix.ReplaceAllString(c.named, "")
+	isOtherPrinter := func(name string) bool {
+		return !strings.EqualFold(copySuffix.ReplaceAllString(name, ""), original)
+	}
+	copies := slices.DeleteFunc(c.online(ctx), isOtherPrinter)
+	name := c.among(copies)
 	queue, _ := c.queues.LoadOrStore(name, c.open(name))
 	return queue.(Printer)
 }

@@ -112,7 +112,10 @@ func (p *spooled) Condition(ctx context.Context) (Condition, error) {
 // cancelStale cancels this machine's jobs that nobody waits for, such as those of a kiosk that
 // crashed. A failure does not prevent printing: the next call tries again.
 func (p *spooled) cancelStale(ctx context.Context) {
-	if p.isQueueClean.Load() || !p.printing.TryLock() {
+	if p.isQueueClean.Load() {
+		return
+	}
+	if !p.printing.TryLock() { // a ticket is being printed, or another call is cleaning
 		return
 	}
 	defer p.printing.Unlock()

@@ -83,15 +83,19 @@ func layOutPages(d printable.Document) *pageBuilder {
 	return b
 }
 
+// add places a box with a gap above it, or on a new page if it does not fit.
 func (b *pageBuilder) add(above int, part box) {
 	if b.y+above+part.height() > pageBottom {
-		b.pages, b.y, above = append(b.pages, nil), pageMargin, 0
+		b.pages = append(b.pages, nil)
+		b.y = pageMargin
+		above = 0
 		if b.repeated != nil {
 			b.add(0, b.repeated)
 		}
 	}
 	last := &b.pages[len(b.pages)-1]
-	*last, b.y = append(*last, placed{part, above}), b.y+above+part.height()
+	*last = append(*last, placed{part, above})
+	b.y += above + part.height()
 }
 
 func (b *pageBuilder) addParagraph(p printable.Paragraph) {

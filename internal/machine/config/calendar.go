@@ -95,7 +95,8 @@ func parseCalendar(v value) (all []plan.CalendarEntry) {
 // written returns the value of a key, or nil.
 func (v value) written(key string) *yaml.Node { return v.nodes[v.path+"."+key] }
 
-// standsFor records where the file has what plan.Check calls by another name.
+// standsFor records where the file has what plan.Check calls by another name. A problem with "ticket_hours", for
+// example, is then reported at the line of the key "tickets".
 func (v value) standsFor(field string, n *yaml.Node) {
 	if n == nil {
 		return
@@ -119,17 +120,21 @@ func (v value) oneKeyOf(keys ...string) *yaml.Node {
 }
 
 func (e *fileEntry) readSubjects(v value) {
-	e.Who.Office = e.Who.Office || e.Who.IsZero() && v.written("office") == nil
+	if e.Who.IsZero() && v.written("office") == nil { // an entry that names nobody is for the whole office
+		e.Who.Office = true
+	}
 	v.standsFor("who", v.node)
 	for _, f := range subjectKeys(&e.Who) {
 		v.standsFor("who."+f.name, v.written(f.name))
 	}
 }
 
+// readEffect works out from the written keys what the entry does, and with which hours.
 func (e *fileEntry) readEffect(v value) {
 	v.oneKeyOf("closed", "away", "open", "offered")
+	closesOnlyDesks := e.closed.isSet && reflect.DeepEqual(e.Who, plan.Subjects{Desks: e.Who.Desks})
 	switch {
-	case e.away.isSet, e.closed.isSet && reflect.DeepEqual(e.Who, plan.Subjects{Desks: e.Who.Desks}):
+	case e.away.isSet, closesOnlyDesks:
 		e.What = plan.Away
 	case e.closed.isSet:
 		e.What = plan.Closed
@@ -148,6 +153,7 @@ func (e *fileEntry) readEffect(v value) {
 	default:
 		v.report(v.node, phrase.T("mistake.no_effect_key", "Names", "closed, hours, open, tickets, booking, room, away, offered, sentence"))
 	}
+	// The hours stand either after "open" or "offered", or under "hours", but not in both places.
 	hours := cmp.Or(e.open.EntryHours, e.offered.EntryHours)
 	if hours != (calendartext.EntryHours{}) {
 		v.standsFor("hours", v.oneKeyOf(string(e.What), "hours"))
@@ -195,13 +201,18 @@ func parsePartOfDay(v value) timed {
 	if h.Week != (calendar.Week{}) {
 		v.reportInvalid(phrase.T("mistake.no_week_here"))
 	}
-	return timedBy(cmp.Or(h.Hours, calendar.Span{From: h.Opens, To: cmp.Or(h.Closes, calendar.AllDay().To)}))
+	if h.Hours != (calendar.Span{}) {
+		return timedBy(h.Hours)
+	}
+	end := cmp.Or(h.Closes, calendar.AllDay().To)
+	return timedBy(calendar.Span{From: h.Opens, To: end})
 }
 
 func timedBy(hours calendar.Span) timed {
 	return timed{EntryHours: calendartext.EntryHours{Hours: hours}, isSet: true}
 }
 
+// trueOr returns a parser that takes the word "true" as well as the hours that read takes.
 func trueOr(read func(value) timed) func(value) timed {
 	return func(v value) timed {
 		if v.isWord("true") {

@@ -50,6 +50,8 @@ func daysKeys(d *fileDays) []field {
 	}
 }
 
+// readDays works out on which days and in which part of them the entry holds. It reports keys that say the same
+// thing twice, and closures whose end seems forgotten.
 func (e *fileEntry) readDays(v value) {
 	e.When = e.days.Period
 	if e.When.Days == nil {
@@ -91,13 +93,17 @@ func (e *fileEntry) readDays(v value) {
 func parseWhen(v value) calendartext.When {
 	before := len(v.mistakes)
 	s := strings.Join(oneOrList(value.text)(v), ", ")
+	// The text is read as if on two days that lie far apart. "24.12.2027" gives the same both times, and "tomorrow"
+	// does not. A period without a first day begins on the day of reading, which does not count as a difference.
 	anotherDay := sinceEver.AddDays(-1000)
 	when, ok := calendartext.ReadWhen(s, sinceEver)
 	again, _ := calendartext.ReadWhen(s, anotherDay)
 	if again.Period.Bounds().From == anotherDay {
 		again.Period.Days[0].From = sinceEver
 	}
-	if (!ok || !reflect.DeepEqual(when, again)) && len(v.mistakes) == before {
+	isFixed := ok && reflect.DeepEqual(when, again)
+	isReported := len(v.mistakes) != before
+	if !isFixed && !isReported {
 		v.reportInvalid(foundText(s), phrase.T("mistake.want_days"))
 	}
 	return when

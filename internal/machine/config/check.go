@@ -11,7 +11,8 @@ import (
 // check reports the problems found by plan.Check at their lines in the file. It omits those caused
 // by unreadable values, which are already reported.
 func (r *reader) check(p *plan.Plan) {
-	wrongDesks := false // then their services may be missing too
+	// After a mistake among the desks or services, a NotAtDesks may be a mere consequence of it.
+	wrongDesks := false
 	for _, problem := range append(p.Check(), p.TooLong()...) {
 		wrongDesks = wrongDesks || strings.HasPrefix(problem.Path, "desks") || strings.HasPrefix(problem.Path, "services")
 		if problem.Fault == plan.NotAtDesks && wrongDesks {
@@ -19,7 +20,8 @@ func (r *reader) check(p *plan.Plan) {
 		}
 		if !r.isUnusable(problem.Path) && !r.invalid[sectionFor(problem.Path)] {
 			r.report(r.nodeAt(problem.Path), r.explain(problem)...)
-			r.invalid[problem.Path] = problem.Fault == plan.TooLongText // both checks find an entry's
+			// Check and TooLong both find an entry's long text. Marking it keeps it from being reported twice.
+			r.invalid[problem.Path] = problem.Fault == plan.TooLongText
 		}
 	}
 }
@@ -40,7 +42,8 @@ func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
 	}
 	says = append(says, what)
 	if !isWritten {
-		says = append(says, addKey(p.Path[strings.LastIndex(p.Path, ".")+1:]))
+		key := p.Path[strings.LastIndex(p.Path, ".")+1:]
+		says = append(says, addKey(key))
 	}
 	if first, ok := r.nodes[p.First]; ok && p.First != "" {
 		says = append(says, phrase.T("mistake.see_line", "Line", strconv.Itoa(first.Line)))

@@ -17,7 +17,7 @@ func calendarNode(p *plan.Plan) *yaml.Node {
 	return listNode(p.Calendar, func(stored plan.CalendarEntry) *yaml.Node {
 		e := fileEntry{CalendarEntry: stored, fileDays: fileDaysOf(stored)}
 		if reflect.DeepEqual(e.Who, plan.Subjects{Office: true}) {
-			e.Who.Office = false
+			e.Who.Office = false // an entry that names nobody is for the whole office
 		}
 		for _, desks := range []*[]plan.DeskID{&e.Who.Desks, &e.Except.Desks, &e.StandIns} {
 			*desks = slices.Clone(*desks)
@@ -30,8 +30,10 @@ func calendarNode(p *plan.Plan) *yaml.Node {
 	})
 }
 
+// fileDaysOf spells a single day or several ranges with the key "days", and one range with "from" and "to".
 func fileDaysOf(e plan.CalendarEntry) fileDays {
-	d, all := fileDays{weekdays: e.When.Weekdays, nth: e.When.Nth}, e.When.Bounds()
+	d := fileDays{weekdays: e.When.Weekdays, nth: e.When.Nth}
+	all := e.When.Bounds()
 	switch {
 	case len(e.When.Days) > 1, all.From == all.To:
 		d.days.Period = calendar.Period{Days: e.When.Days, FurtherNotice: e.When.FurtherNotice}
@@ -70,8 +72,10 @@ func (e *fileEntry) spellEffect() {
 		e.during = timedBy(e.During)
 	}
 	if e.Access != "" {
-		e.tickets, e.booking = timedBy(e.TicketHours), timedBy(e.BookingHours)
-		e.tickets.isNone, e.booking.isNone = e.Access == plan.AppointmentsOnly, e.Access == plan.TicketsOnly
+		e.tickets = timedBy(e.TicketHours)
+		e.tickets.isNone = e.Access == plan.AppointmentsOnly
+		e.booking = timedBy(e.BookingHours)
+		e.booking.isNone = e.Access == plan.TicketsOnly
 	}
 }
 
@@ -100,7 +104,10 @@ func optionalDateNode(d calendar.Date) *yaml.Node {
 
 func lastDayNode(d lastDay) *yaml.Node { return cmp.Or(textNode(d.word), optionalDateNode(d.date)) }
 
-func weekdayNode(d time.Weekday) *yaml.Node { return textNode(weekdays[(d+6)%7].name) }
+func weekdayNode(d time.Weekday) *yaml.Node {
+	sinceMonday := (d + 6) % 7
+	return textNode(weekdays[sinceMonday].name)
+}
 
 func nthNode(n int) *yaml.Node {
 	if n == calendar.Last {

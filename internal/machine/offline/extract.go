@@ -39,7 +39,8 @@ func extractOf(s *office.State, machine string, now queue.Moment) *extract {
 		Standing: slices.DeleteFunc(q.StandingBlocks(), func(b queue.Block) bool { return b.Machine != machine }),
 		Zone:     s.Bookings.Zone,
 	}
-	e.Plan.People, e.Plan.Units = nil, slices.Clone(q.Plan.Units)
+	e.Plan.People = nil
+	e.Plan.Units = slices.Clone(q.Plan.Units)
 	for i := range e.Plan.Units {
 		e.Plan.Units[i].Crest = "" // only screens show them
 	}
@@ -80,7 +81,8 @@ func (e extract) asOf(now queue.Moment, zone *time.Location) extract {
 	if day, isWorkingDay := queue.PlannedDay(&e.Plan, today, zone); isWorkingDay {
 		e.Day = day.Day()
 		e.Stops = slices.DeleteFunc(slices.Clone(e.Stops), func(s queue.Stop) bool { return s.Until == 0 })
-		e.Blocks, e.UsedUp = e.Standing, nil
+		e.Blocks = e.Standing
+		e.UsedUp = nil
 	}
 	return e
 }

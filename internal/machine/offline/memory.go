@@ -129,7 +129,12 @@ func (m *Memory) News(s *office.State) {
 func (m *Memory) Recall(now queue.Moment) (Recalled, bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.latest == nil || now.Since(m.latest.Seen) > memoryLifetime || m.latest.Seen.Since(now) > maxClockLag {
+	if m.latest == nil {
+		return Recalled{}, false
+	}
+	isTooOld := now.Since(m.latest.Seen) > memoryLifetime
+	isClockBehind := m.latest.Seen.Since(now) > maxClockLag
+	if isTooOld || isClockBehind {
 		return Recalled{}, false
 	}
 	if name := m.latest.Plan.Zone; m.zone == nil || m.zone.String() != name {

@@ -180,7 +180,16 @@ func (k *Keeper) explain(ctx context.Context, t feed.Trouble) {
 		k.crashes++
 	}
 	isIsolatedCrash := t == feed.MemberStopped && k.crashes < crashThreshold
-	if !isIsolatedCrash && !(isConflict(t) && k.awaitOtherMember(ctx)) && ctx.Err() == nil {
+	if isIsolatedCrash {
+		return
+	}
+	if isConflict(t) {
+		hadOtherMember := k.awaitOtherMember(ctx)
+		if hadOtherMember {
+			return
+		}
+	}
+	if ctx.Err() == nil {
 		k.Tell(t)
 	}
 }

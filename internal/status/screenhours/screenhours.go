@@ -70,7 +70,8 @@ func (h Hours) IsPlaceOpen(id machines.ID, now queue.Moment) bool {
 	screen, _ := h.screen(id)
 	unit, _ := h.plan().Unit(screen.Settings.Unit)
 	site := h.site(id)
-	if h.dayOf(now).HasOwnWeek(unit.ID) || site != "" && site == unit.Site {
+	isInUnitsBuilding := site != "" && site == unit.Site
+	if h.dayOf(now).HasOwnWeek(unit.ID) || isInUnitsBuilding {
 		return h.dayOf(now).Unit(unit.ID).Includes(now.Time().In(h.zone))
 	}
 	if site != "" || len(h.plan().Sites) == 0 {
@@ -87,7 +88,8 @@ func (h Hours) AreKnown(id machines.ID) bool {
 	if screen.Settings.Layout != signage.ContentAlone || h.days.On(h.today).HasOwnWeek(unit.ID) {
 		return true
 	}
-	return h.plan().KeepsHours(unit.ID) && (h.site(id) != "" || len(h.plan().Sites) <= 1)
+	isBuildingKnown := h.site(id) != "" || len(h.plan().Sites) <= 1
+	return h.plan().KeepsHours(unit.ID) && isBuildingKnown
 }
 
 // IsSurelyNeeded reports whether a kiosk or display should be on, at a time when nobody would have switched it off at the wall.

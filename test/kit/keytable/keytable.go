@@ -48,7 +48,13 @@ func Read(t *testing.T, path string) (rows []Row) {
 			t.Fatalf("%s: got %d cells in %q, want 4", path, len(cells), line)
 		}
 		facts, still := strings.CutPrefix(cells[3], "still ")
-		rows = append(rows, Row{strings.Fields(cells[0]), cells[1], keyOrText.FindAllString(cells[2], -1), strings.Split(facts, "; "), still})
+		rows = append(rows, Row{
+			Pages: strings.Fields(cells[0]),
+			Scene: cells[1],
+			Keys:  keyOrText.FindAllString(cells[2], -1),
+			Facts: strings.Split(facts, "; "),
+			Still: still,
+		})
 	}
 	return rows
 }
@@ -82,7 +88,9 @@ func Run(t *testing.T, open func(t *testing.T, scene string) Window) {
 func (r Row) unmet(facts []string) (unmet []string) {
 	for _, want := range r.Facts {
 		start, isDenied := strings.CutPrefix(want, "!")
-		if slices.ContainsFunc(facts, func(fact string) bool { return strings.HasPrefix(fact+" ", start+" ") }) == isDenied {
+		holds := slices.ContainsFunc(facts, func(fact string) bool { return strings.HasPrefix(fact+" ", start+" ") })
+		shouldHold := !isDenied
+		if holds != shouldHold {
 			unmet = append(unmet, want)
 		}
 	}

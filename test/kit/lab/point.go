@@ -89,7 +89,8 @@ func boundsOf(words []word, text string) image.Rectangle {
 	for first := range words {
 		said, box := "", image.Rectangle{}
 		for _, w := range words[first:] {
-			said, box = said+normalizeOCR(w.text), box.Union(w.box)
+			said += normalizeOCR(w.text)
+			box = box.Union(w.box)
 			if said != "" && strings.HasPrefix(said, want) {
 				return box
 			}

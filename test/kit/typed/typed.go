@@ -30,7 +30,8 @@ type listed struct {
 // list returns the programs and all that they import, each package after its imports.
 var list = sync.OnceValues(func() (all []listed, err error) {
 	cmd := exec.Command("go", "list", "-e", "-deps", "-buildvcs=false", "-json=ImportPath,Dir,Standard,GoFiles,Deps,ImportMap", "okienko/apps/...")
-	cmd.Env, cmd.Stderr = append(os.Environ(), "CGO_ENABLED=1"), os.Stderr // windows always need cgo
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // windows always need cgo
+	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	for d := json.NewDecoder(bytes.NewReader(out)); err == nil && d.More(); {
 		var p listed
@@ -63,14 +64,18 @@ func Load(t *testing.T, packages *regexp.Regexp, edit func(path, text string) st
 	}
 	loaded := map[string]*types.Package{"unsafe": types.Unsafe}
 	for _, p := range all {
-		if loaded[p.ImportPath] != nil || !p.Standard && !strings.HasPrefix(p.ImportPath, "okienko/") {
+		isOtherModule := !p.Standard && !strings.HasPrefix(p.ImportPath, "okienko/")
+		if loaded[p.ImportPath] != nil || isOtherModule {
 			continue
 		}
-		files, whole := s.parse(t, p, edit), packages.MatchString(p.ImportPath)
+		files := s.parse(t, p, edit)
+		whole := packages.MatchString(p.ImportPath) // of the others only the declarations are needed
 		config := types.Config{IgnoreFuncBodies: !whole, Error: func(error) {}, Importer: importer{loaded, p.ImportMap}}
 		var info *types.Info
 		if whole {
-			info, s.Files[p.ImportPath], s.Deps[p.ImportPath] = s.Info, files, p.Deps
+			info = s.Info
+			s.Files[p.ImportPath] = files
+			s.Deps[p.ImportPath] = p.Deps
 		}
 		loaded[p.ImportPath], _ = config.Check(p.ImportPath, s.Positions, files, info)
 		s.Inspect(p.ImportPath, func(n ast.Node, _ []ast.Node) {

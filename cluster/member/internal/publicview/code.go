@@ -70,14 +70,16 @@ func (c *codes) find(q cluster.CodeQuestion) (id booking.ID, unreported bool, re
 		}
 	})
 	if search.Reopened != c.reopened {
-		c.misses, c.reopened = newMisses(), search.Reopened
+		c.misses = newMisses()
+		c.reopened = search.Reopened
 	}
 	switch {
 	case c.misses.Tokens() < 1: // a right code too, or the refusal would give it away
 		refused = cluster.TooManyGuesses
 	case id == "":
-		c.misses.Allow()
+		c.misses.Allow() // counts the miss
 		refused = string(booking.UnknownBooking)
 	}
-	return id, c.misses.Tokens() < 1 && !search.IsClosed(now), refused
+	unreported = c.misses.Tokens() < 1 && !search.IsClosed(now)
+	return id, unreported, refused
 }

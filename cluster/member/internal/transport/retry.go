@@ -38,7 +38,11 @@ func (t *retryTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, 
 		if err == nil {
 			t.onDelivered(id, args)
 		}
-		if err == nil || IsHeartbeat(args) || !t.wait(id, delivered) || tries == maxIdleConns {
+		if err == nil || IsHeartbeat(args) {
+			return err
+		}
+		mayRetry := t.wait(id, delivered)
+		if !mayRetry || tries == maxIdleConns {
 			return err
 		}
 	}
