@@ -70,11 +70,18 @@ func (f *collector) addBlock(kind, cipher, body string) string {
 	case cipher != "":
 		//lint:ignore SA1019 Hosting firms still hand out such keys, and we only read them.
 		der, err = x509.DecryptPEMBlock(&pem.Block{Headers: map[string]string{"DEK-Info": cipher}, Bytes: der}, []byte(f.password))
-		if err != nil || f.addDER(der) != "" {
+		if err != nil {
 			return wrongPassword
 		}
-	case f.addDER(der) != "":
-		return damaged
+		why := f.addDER(der)
+		if why != "" { // a wrong password may also decrypt to noise
+			return wrongPassword
+		}
+	default:
+		why := f.addDER(der)
+		if why != "" {
+			return damaged
+		}
 	}
 	return ""
 }

@@ -114,9 +114,11 @@ func withoutCueName(body []string, vtt bool) []string {
 		return body
 	}
 	_, err := strconv.Atoi(strings.TrimSuffix(body[last], "."))
-	apart := body[last-1] == ""
-	adjoins := last == len(body)-1
-	if err == nil && (apart || adjoins) || vtt && apart && adjoins {
+	followsBlankLine := body[last-1] == ""
+	adjoinsTimes := last == len(body)-1
+	isCueNumber := err == nil && (followsBlankLine || adjoinsTimes)
+	isCueName := vtt && followsBlankLine && adjoinsTimes
+	if isCueNumber || isCueName {
 		return body[:last]
 	}
 	return body

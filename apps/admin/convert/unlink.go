@@ -108,7 +108,12 @@ func xmlWithoutLinks(text []byte) ([]byte, error) {
 		if directive, is := token.(xml.Directive); is && bytes.ContainsRune(directive, '[') { // it could give any element an address
 			return nil, errUnlinking
 		}
-		if e, is := token.(xml.StartElement); is && unlink(e) {
+		e, isElement := token.(xml.StartElement)
+		if !isElement {
+			continue
+		}
+		hadLinks := unlink(e)
+		if hadLinks {
 			tag := text[from:d.InputOffset()]
 			out = appendTag(append(out, text[copied:from]...), e, bytes.HasSuffix(tag, []byte("/>")))
 			copied = d.InputOffset()

@@ -23,8 +23,10 @@ func (m Model) onCloseAsked() (Model, []Intent) {
 		case m.setup.Changed():
 			return m.warnInSetup(m.setup.NotApplied()), nil
 		case m.dates.Unsaved():
-			m.hasWarned, m.isBelowCalendar = true, false
-			m.tab, m.dates = section.Hours, m.dates.NotSaved()
+			m.hasWarned = true
+			m.tab = section.Hours
+			m.isBelowCalendar = false
+			m.dates = m.dates.NotSaved()
 			return m, nil
 		case m.setup.Answered():
 			return m.warnInSetup(m.setup.NotOpened()), nil
@@ -39,7 +41,7 @@ type pendingClose struct {
 	unsaved int // how many drafts are still being saved
 }
 
-// afterDrafts saves the drafts, and then asks for end. A repeated request does not wait.
+// afterDrafts saves the drafts, and then gives the intent that ends the window. A repeated request does not wait.
 func (m Model) afterDrafts(end Intent) (Model, []Intent) {
 	m, keep := m.keepDraft()
 	if m.closing.unsaved > 0 || keep == nil {
@@ -63,7 +65,8 @@ func (m Model) onDraftKept(msg DraftKept) (Model, []Intent) {
 		m.content = m.content.NotKept()
 		if m.closing.unsaved > 0 {
 			m.tab = section.Content
-			m.closing, m.hasCloseFailed = pendingClose{}, true
+			m.closing = pendingClose{}
+			m.hasCloseFailed = true
 		}
 		return m, nil
 	}

@@ -4,7 +4,8 @@ package flow
 func (m Model) forgetPrivate() Model {
 	if m.needsSignIn() {
 		m.dates = m.dates.WithoutContacts()
-		m.setup, m.online = m.setup.WithoutContacts(), m.online.WithoutSecrets()
+		m.setup = m.setup.WithoutContacts()
+		m.online = m.online.WithoutSecrets()
 	}
 	return m
 }

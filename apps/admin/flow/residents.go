@@ -32,7 +32,9 @@ func (m Model) bookingConcerns() (all []section.Concern) {
 	}
 	if o := c.Outage(); o.To != 0 && m.now.Since(o.To) <= outageNoticePeriod {
 		text := phrase.T("outage.note", "From", m.dateAndTime(o.From), "To", m.dateAndTime(o.To))
-		all = append(all, section.NewNotice(machines.Notice{Kind: machines.BookingPaused, At: o.To}, text, section.Link("attention.do_computers", section.Computers, "")))
+		notice := machines.Notice{Kind: machines.BookingPaused, At: o.To}
+		remedy := section.Link("attention.do_computers", section.Computers, "")
+		all = append(all, section.NewNotice(notice, text, remedy))
 	}
 	return all
 }

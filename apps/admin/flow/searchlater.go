@@ -9,11 +9,12 @@ import (
 )
 
 // laterFields are fields that no page has until something is chosen, added or loaded. The search does none of that for
-// the user, so it leads to where that is done.
+// the user, so it leads to where that is done. For example, a service has a field for Monday only once it has hours of
+// its own, so a search for "Monday" leads to that tick box.
 type laterFields struct {
 	entry   section.Entry
-	field   string   // the label of the field that brings them, or else
-	page    string   // the Item of the hit whose page does; "" is the entry itself
+	field   string   // the label of the field that makes them appear
+	page    string   // without such a field, the Item of the page to open; "" is the entry itself
 	control string   // on that page, if one control is the next step
 	labels  []string // in the catalogue
 }
@@ -93,8 +94,8 @@ var allLaterFields = []laterFields{
 	{entry: section.Computers, labels: []string{"rescue.field_key"}},
 }
 
-// withLaterFields adds the later fields that are not among the fields yet. Each takes the route of what brings it, and
-// is left out with it.
+// withLaterFields adds the later fields that are not among the fields yet. Each leads to the field or page that makes
+// it appear, and is left out if the user is not offered that.
 func (m Model) withLaterFields(fields []fieldHit, others []findable) []fieldHit {
 	lang := m.look.Lang
 	inOfficeLang := i18n.InLanguage(lang, m.office.plan.Lang())

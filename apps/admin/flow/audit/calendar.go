@@ -19,7 +19,7 @@ func isOfCalendar(e queue.Traced) bool { return strings.HasPrefix(e.About, trace
 // calendarSubject names an entry of the calendar by its days and what it does. Its sentence is left to the details.
 func (m Model) calendarSubject(e queue.Traced) subject {
 	var entry plan.CalendarEntry
-	if json.Unmarshal([]byte(cmp.Or(e.To, e.From)), &entry) != nil {
+	if err := json.Unmarshal([]byte(cmp.Or(e.To, e.From)), &entry); err != nil {
 		return subject{thing: m.say(phrase.T("trace.about.calendar"))}
 	}
 	if entry.What != plan.OnlySentence {
@@ -31,7 +31,7 @@ func (m Model) calendarSubject(e queue.Traced) subject {
 // calendarValue words a whole entry, with its sentence in every language, since only a translation may have changed.
 func (m Model) calendarValue(v string) phrase.Text {
 	var entry plan.CalendarEntry
-	if json.Unmarshal([]byte(v), &entry) != nil {
+	if err := json.Unmarshal([]byte(v), &entry); err != nil {
 		return phrase.T("trace.long_entry")
 	}
 	text := m.calendarLine(entry)

@@ -137,19 +137,24 @@ func nameIn(item, lang string) string {
 	for d.More() {
 		key, _ := d.Token()
 		var value json.RawMessage
-		if d.Decode(&value) != nil {
+		if err := d.Decode(&value); err != nil {
 			return ""
 		}
-		var names plan.Names
-		var name string
-		var number int
-		switch {
-		case key == "name" && json.Unmarshal(value, &name) == nil:
-			return name
-		case key == "name" && json.Unmarshal(value, &names) == nil:
-			return names.In(lang)
-		case key == "number" && json.Unmarshal(value, &number) == nil:
-			return deskName(number, lang)
+		switch key {
+		case "name": // a plain text, or one for each language
+			var name string
+			if err := json.Unmarshal(value, &name); err == nil {
+				return name
+			}
+			var names plan.Names
+			if err := json.Unmarshal(value, &names); err == nil {
+				return names.In(lang)
+			}
+		case "number":
+			var number int
+			if err := json.Unmarshal(value, &number); err == nil {
+				return deskName(number, lang)
+			}
 		}
 	}
 	return ""

@@ -67,7 +67,8 @@ func isGuess(e queue.Traced) bool {
 }
 
 func isByComputer(e queue.Traced) bool {
-	return e.Person == "" && e.Machine != "" && !isGuess(e) && !isByKey(e)
+	isByHuman := e.Person != "" || isGuess(e) || isByKey(e)
+	return e.Machine != "" && !isByHuman
 }
 
 // placeText returns the desk and machine of an entry.

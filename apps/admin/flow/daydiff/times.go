@@ -11,7 +11,7 @@ import (
 // times are parts of a day, each without a break. Several offers can leave more gaps than one Span holds.
 type times []calendar.Span
 
-// within returns those inside some hours, in order, and joined where they touch.
+// within returns the parts that lie inside some hours, in order, and joined where they touch.
 func (t times) within(hours calendar.Span) (joined times) {
 	var parts times
 	for _, s := range t {
@@ -30,6 +30,7 @@ func (t times) within(hours calendar.Span) (joined times) {
 	return joined
 }
 
+// fills reports whether the times are exactly these hours. Any times fill a closed day.
 func (t times) fills(hours calendar.Span) bool {
 	return !hours.Valid() || slices.Equal(t, hours.Parts())
 }

@@ -7,7 +7,7 @@ import (
 	"okienko/office/queue"
 )
 
-// bookingRules is the row beside the offers that has what holds for all appointments.
+// bookingRules is a row in the table of offers. Its form has the rules for all appointments.
 const bookingRules = "booking_rules"
 
 func bookingRulesList() list {
@@ -21,7 +21,8 @@ func bookingRulesList() list {
 			early := f.numberOrNone("early_minutes", func(p *plan.Plan) *int { return &p.Rules.EarlyMinutes })
 			early.minLevel, early.hintKey = queue.ChoiceLevel, "setup.early_hint"
 			f.numberOrNone("late_minutes", func(p *plan.Plan) *int { return &p.Rules.LateMinutes })
-			f.derivedCheck("come_back", func(p *plan.Plan) bool { return !p.Rules.NoComeBack }, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
+			offersComeBack := func(p *plan.Plan) bool { return !p.Rules.NoComeBack }
+			f.derivedCheck("come_back", offersComeBack, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
 			return f.asRules()
 		},
 		notes: func(pb *pageBuilder, _ int) {
