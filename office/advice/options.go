@@ -59,7 +59,11 @@ func Options(s *queue.State, at queue.Moment) (all []Option) {
 func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 	waiting, longest := make(map[plan.ServiceID]int), make(map[plan.ServiceID]time.Duration)
 	s.Live(func(t queue.Ticket) {
-		if t.Phase == queue.Waiting && !t.Held() && t.ForDesk == "" && t.ForPerson == "" && max(t.Reference, s.OfferedAgain(t)) <= at {
+		isForAnyDesk := !t.Held() && t.ForDesk == "" && t.ForPerson == ""
+		if t.Phase != queue.Waiting || !isForAnyDesk {
+			return
+		}
+		if callableFrom := max(t.Reference, s.OfferedAgain(t)); callableFrom <= at {
 			waiting[t.Service]++
 			longest[t.Service] = max(longest[t.Service], at.Since(t.Reference))
 		}
@@ -91,7 +95,9 @@ func ownDesks(s *queue.State, id plan.DepartmentID, l line, at queue.Moment) []f
 	for i, d := range s.Desks {
 		m := forecast.Move{Desk: d.ID, Department: id}
 		switch {
-		case s.Plan.Desks[i].Department != id || d.Open() && !isIdle(s, d, at) || !Possible(s, m, at):
+		case s.Plan.Desks[i].Department != id:
+		case d.Open() && !isIdle(s, d, at): // it is working already
+		case !Possible(s, m, at):
 		case !slices.ContainsFunc(l.services, func(v plan.ServiceID) bool { return s.Serves(d.ID, v, at) }):
 		case d.There():
 			staffed = append(staffed, m)
@@ -134,8 +140,9 @@ func hasClerkFor(s *queue.State, id plan.DepartmentID, services []plan.ServiceID
 // isIdle reports whether an open desk has called nobody for a while, although it could.
 func isIdle(s *queue.State, d queue.Desk, at queue.Moment) bool {
 	idleSince := at.Add(-idleAfter)
-	if d.Ticket != "" || d.Since > idleSince || d.Last != nil && d.Last.At > idleSince ||
-		slices.ContainsFunc(s.Attended, func(a queue.Attendance) bool { return a.Desk == d.ID && a.Began > idleSince }) {
+	actedLately := d.Since > idleSince || d.Last != nil && d.Last.At > idleSince
+	cameLately := func(a queue.Attendance) bool { return a.Desk == d.ID && a.Began > idleSince }
+	if d.Ticket != "" || actedLately || slices.ContainsFunc(s.Attended, cameLately) {
 		return false
 	}
 	next, found := s.Next(d.ID, at)

@@ -21,8 +21,13 @@ func Possible(s *queue.State, m forecast.Move, at queue.Moment) bool {
 	case m.Ends:
 		return isHelping(s, m.Department, m.Helps)
 	}
-	return helpedKnown && helper.AbleToHelp(helped.ID) && helper.Site == helped.Site && !isHelping(s, m.Department, m.Helps) &&
-		!awaitsDesk(s, m.Helps, at) && openDesks(s, m.Department) > 0 && s.Plan.Heard(helper.ID, helped.ID)
+	if !helpedKnown || !helper.AbleToHelp(helped.ID) || helper.Site != helped.Site {
+		return false
+	}
+	if isHelping(s, m.Department, m.Helps) || awaitsDesk(s, m.Helps, at) { // relief is already on its way
+		return false
+	}
+	return openDesks(s, m.Department) > 0 && s.Plan.Heard(helper.ID, helped.ID)
 }
 
 // mayAsk reports whether a desk may be asked to open. It may not if its clerk rests or serves, if its window has gone
@@ -31,8 +36,11 @@ func mayAsk(s *queue.State, id plan.DeskID, at queue.Moment) bool {
 	d, known := s.Desk(id)
 	r, asked := s.Request(id)
 	inVain := asked && r.Fate != queue.RequestMet && at.Since(r.Over()) < queue.RequestKept
-	isAbsent := !d.Taken() && s.IsAbsent(id, at) || d.Out.Until > at || d.Out.NotToday && d.Out.NoTickets
-	return known && !isAbsent && d.Break.What != queue.Rest && d.Ticket == "" && d.Silent == 0 && !d.Away && !inVain
+	isAbsent := !d.Taken() && s.IsAbsent(id, at)
+	isOut := d.Out.Until > at || d.Out.NotToday && d.Out.NoTickets
+	restsOrServes := d.Break.What == queue.Rest || d.Ticket != ""
+	isUnreachable := d.Silent != 0 || d.Away
+	return known && !isAbsent && !isOut && !restsOrServes && !isUnreachable && !inVain
 }
 
 // awaitsDesk reports whether one of a department's desks has been asked, and may yet open.

@@ -47,7 +47,8 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 	moves, from := withAssumedStarts(queue.CountedMoves(t.Moves)), 0
 	for i := 1; i <= len(moves) && len(stays) < len(t.Legs); i++ {
 		last := len(stays) == len(t.Legs)-1
-		if i < len(moves) && (last || !legStarts[moves[i].What] || moves[i-1].Phase == queue.Called) {
+		staysInLeg := i < len(moves) && (last || !legStarts[moves[i].What] || moves[i-1].Phase == queue.Called)
+		if staysInLeg {
 			continue
 		}
 		s := stay{leg: t.Legs[len(stays)], moves: moves[from:i], last: last}

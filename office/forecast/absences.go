@@ -35,7 +35,8 @@ func (m *model) isLastDesk(s *queue.State, index int, away []queue.Interval) boo
 			return firstOutside(h.Breaks(), int64(max(i.From, h.Opens))) < int64(min(i.To, h.Closes))
 		}
 		stays := func(d desk) bool { return d.Desk != own.Desk && d.serves(service) && d.absences == nil && works(&d) }
-		if own.serves(service) && (!works(own) || slices.ContainsFunc(away, isOpen)) && !slices.ContainsFunc(m.desks, stays) {
+		needsCover := own.serves(service) && (!works(own) || slices.ContainsFunc(away, isOpen))
+		if needsCover && !slices.ContainsFunc(m.desks, stays) {
 			return true
 		}
 	}

@@ -151,7 +151,8 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 	chosen, minScore := -1, int64(0)
 	for i := range m.desks {
 		d := &m.desks[i]
-		if !d.serves(service) || d.state == closed || d.state == paused && !d.willReopen {
+		staysShut := d.state == closed || d.state == paused && !d.willReopen
+		if !d.serves(service) || staysShut {
 			continue
 		}
 		score := m.leavingScore(i)
@@ -208,7 +209,9 @@ func (m *model) reopen(service int) {
 // isStaffed reports whether a desk serves a service now, or will at the end of its break.
 func (m *model) isStaffed(service int) bool {
 	for i := range m.desks {
-		if d := &m.desks[i]; (d.state != closed && d.state != paused || d.breakEnd > 0) && d.serves(service) {
+		d := &m.desks[i]
+		worksNow := d.state != closed && d.state != paused
+		if (worksNow || d.breakEnd > 0) && d.serves(service) {
 			return true
 		}
 	}

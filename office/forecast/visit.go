@@ -63,7 +63,8 @@ func (r *runner) remaining(t *distribution, spent int64, pace logValue, quantile
 func (r *runner) noShowChanceNow(d *desk) int {
 	spent := logOf(d.spent)
 	absent := r.noShowChance[min(1, max(0, r.people[d.person].calls-1))]
-	noShowWeight, walkingWeight := absent*r.absenceTimes.quantilesLongerThan(spent), (quantiles-absent)*r.walkTimes.quantilesLongerThan(spent)
+	noShowWeight := absent * r.absenceTimes.quantilesLongerThan(spent)
+	walkingWeight := (quantiles - absent) * r.walkTimes.quantilesLongerThan(spent)
 	if noShowWeight+walkingWeight == 0 {
 		return absent
 	}

@@ -81,7 +81,8 @@ func (s *State) checkPlanInUse(p *plan.Plan) *Refusal {
 	for _, i := range s.live {
 		t := s.Tickets[i]
 		_, known := p.Service(t.Service)
-		if !known || s.AtLevel(revisedRulesLevel) && s.Plan.Served(t.Service) && !p.Served(t.Service) {
+		losesLastDesk := known && s.AtLevel(revisedRulesLevel) && s.Plan.Served(t.Service) && !p.Served(t.Service)
+		if !known || losesLastDesk {
 			return refuse(PlanInUse, "what", string(t.Service), "by", t.Number())
 		}
 	}

@@ -37,7 +37,8 @@ func (s *State) AheadOfAll(at Moment) map[TicketID]int {
 			continue
 		}
 		for n, other := range s.upcomingCalls(t, at) {
-			if other == t || other.Service == t.Service && !t.isReservedOrHeld() && !other.isReservedOrHeld() {
+			sharesQueue := other.Service == t.Service && !t.isReservedOrHeld() && !other.isReservedOrHeld()
+			if other == t || sharesQueue {
 				ahead[other.ID] = n
 			}
 		}
@@ -65,23 +66,32 @@ func (s *State) upcomingCalls(t *Ticket, at Moment) []*Ticket {
 	candidate := s.Candidate(t)
 	shifts := s.shiftsFor(t.Service, &candidate)
 	shift := mergeShifts(shifts, len(s.Plan.Services))
-	if candidate.Service >= 0 && shift.Weights[candidate.Service] == 0 && !shift.MayHelp(candidate.Service) && candidate.Desk == "" && candidate.Person == "" {
+	isUnserved := candidate.Service >= 0 && shift.Weights[candidate.Service] == 0 && !shift.MayHelp(candidate.Service)
+	isReserved := candidate.Desk != "" || candidate.Person != ""
+	if isUnserved && !isReserved {
 		shift.Weights[candidate.Service] = usualWeight // no desk serves it now, but one will have to
 	}
 	var all []order.Candidate
 	var tickets []*Ticket
 	add := func(other *Ticket) {
-		if service := s.serviceIndex(other.Service); service < 0 || shift.Weights[service] == 0 && !shift.MayHelp(service) && !other.isReservedOrHeld() {
+		service := s.serviceIndex(other.Service)
+		if service < 0 {
 			return
 		}
-		all, tickets = append(all, forMergedShift(shifts, s.Candidate(other))), append(tickets, other)
+		isForOtherDesks := shift.Weights[service] == 0 && !shift.MayHelp(service)
+		if isForOtherDesks && !other.isReservedOrHeld() {
+			return
+		}
+		all = append(all, forMergedShift(shifts, s.Candidate(other)))
+		tickets = append(tickets, other)
 	}
 	for _, i := range s.live {
 		if other := &s.Tickets[i]; other.Phase == Waiting && !other.Held() && other.ID != t.ID {
 			add(other)
 		}
 	}
-	if len(shifts) > 1 && s.AtLevel(plan.StaffLevel) && t.Booked == 0 && candidate.NotBefore <= int64(at) && s.hasIdleDesk(shifts, all) {
+	isCallableWalkIn := t.Booked == 0 && candidate.NotBefore <= int64(at)
+	if len(shifts) > 1 && s.AtLevel(plan.StaffLevel) && isCallableWalkIn && s.hasIdleDesk(shifts, all) {
 		return []*Ticket{t}
 	}
 	add(t)

@@ -30,7 +30,8 @@ type AmendedService struct {
 // a day alone, but a new rule on tickets does not.
 func (s *State) noteAmendment(before *plan.Plan) {
 	d := &s.Day
-	if !s.AtLevel(plan.StaffLevel) || d.Date == "" || d.Sealed || d.Open && d.ByPlan {
+	followsPlan := d.Open && d.ByPlan
+	if !s.AtLevel(plan.StaffLevel) || d.Date == "" || d.Sealed || followsPlan {
 		return
 	}
 	a := Amendment{Before: d.Again()}
@@ -45,8 +46,11 @@ func (s *State) noteAmendment(before *plan.Plan) {
 	hasOtherLimit := func(v plan.Service) bool {
 		return ticketLimit(before, was, v.ID) != ticketLimit(&s.Plan, is, v.ID)
 	}
-	if changesHours || d.Open && (d.Noon == 0 && len(s.resolved().partDays) > 0 ||
-		before.Rules.TicketsBefore != s.Plan.Rules.TicketsBefore || slices.ContainsFunc(s.Plan.Services, hasOtherLimit)) {
+	lacksNoon := func() bool { return d.Noon == 0 && len(s.resolved().partDays) > 0 }
+	changesTickets := func() bool {
+		return before.Rules.TicketsBefore != s.Plan.Rules.TicketsBefore || slices.ContainsFunc(s.Plan.Services, hasOtherLimit)
+	}
+	if changesHours || d.Open && (lacksNoon() || changesTickets()) {
 		a.Changes++
 		d.Amended = &a
 	}

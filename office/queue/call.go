@@ -148,7 +148,9 @@ func (s *State) checkFree(t *Ticket) *Refusal {
 		return s.heldElsewhereRefusal(t)
 	case t.Held():
 		return refuse(HeldElsewhere, "number", t.Number(), "machine", t.HeldBy)
-	case t.Phase == Finished && !s.MayCallAgain(t) || !t.Phase.May(Called) || s.numberReissued(t):
+	case t.Phase == Finished && !s.MayCallAgain(t):
+		return t.wrongPhase()
+	case !t.Phase.May(Called), s.numberReissued(t):
 		return t.wrongPhase()
 	}
 	return nil

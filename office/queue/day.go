@@ -115,7 +115,8 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(DayIsOpen, "date", s.Day.Date)
 	case !validDate(c.Date):
 		return nil, refuse(WrongRequest, "field", "date")
-	case c.Date < s.Day.Date && !s.openedAhead(at) || c.Date == s.Day.Date && s.Day.Sealed:
+	case c.Date < s.Day.Date && !s.openedAhead(at),
+		c.Date == s.Day.Date && s.Day.Sealed:
 		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
 	}
 	if r := s.checkHours(c); r != nil {
@@ -198,7 +199,9 @@ func (s *State) resumeVisit(t *Ticket, entry Move) {
 		return
 	}
 	t.ServingSince = entry.At
-	if d := s.desk(t.Desk); d != nil && d.Open() && d.Ticket == "" && d.Clerk == t.Clerk {
+	d := s.desk(t.Desk)
+	isDeskFree := d != nil && d.Open() && d.Ticket == ""
+	if isDeskFree && d.Clerk == t.Clerk {
 		d.Ticket = t.ID
 		return
 	}

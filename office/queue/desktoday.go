@@ -57,7 +57,11 @@ func (s *State) HelpableAt(id plan.DeskID) (list []plan.DepartmentID) {
 		mayServe, isHeard := false, true
 		for i := range s.Plan.Services {
 			service := &s.Plan.Services[i]
-			if service.Department != other.ID || other.ID == own.ID && (planned.Offers(service.ID) || !s.Plan.Served(service.ID)) {
+			if service.Department != other.ID {
+				continue
+			}
+			// In her own department she can add only what other desks serve and hers does not.
+			if other.ID == own.ID && (planned.Offers(service.ID) || !s.Plan.Served(service.ID)) {
 				continue
 			}
 			if !isInPlan || person.MayServe(service.ID) {

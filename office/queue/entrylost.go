@@ -98,8 +98,9 @@ func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
 		stored, hasEnded := current[e.ID], e.When.EndsBefore(today)
 		isRemovedSince := removedHere[e.ID] > removedThere[e.ID] || e.Version <= s.CalendarMemory.Forgotten
 		isNew := stored == nil && !hasEnded && !isRemovedSince
-		isChanged := stored != nil && stored.Version < e.Version && mayChange(stored) && !SameEntry(*stored, e) &&
-			!(hasEnded && stored.When.EndsBefore(today))
+		isNewer := stored != nil && stored.Version < e.Version
+		bothHaveEnded := isNewer && hasEnded && stored.When.EndsBefore(today)
+		isChanged := isNewer && mayChange(stored) && !SameEntry(*stored, e) && !bothHaveEnded
 		switch {
 		case !isNew && !isChanged, len(s.Plan.CheckEntry(e)) > 0:
 		case !isRetyped[entryGist(e)]:

@@ -35,8 +35,10 @@ type calendarMerge struct {
 func (s *State) mergeCalendar(c AdoptPlan) *calendarMerge {
 	p := &c.Plan
 	m := s.newCalendarMerge(p)
-	isUndo := !c.OfMember && m.seen > 0 && m.seen == s.Previous.CalendarVersion && slices.EqualFunc(p.Calendar, s.Previous.Calendar, SameEntry)
-	file, edition := AdoptedFile{Version: p.CalendarVersion, OfMember: c.OfMember}, m.memory.fileOf(&c, m.lines)
+	hasPreviousVersion := m.seen > 0 && m.seen == s.Previous.CalendarVersion
+	isUndo := !c.OfMember && hasPreviousVersion && slices.EqualFunc(p.Calendar, s.Previous.Calendar, SameEntry)
+	file := AdoptedFile{Version: p.CalendarVersion, OfMember: c.OfMember}
+	edition := m.memory.fileOf(&c, m.lines)
 	if edition >= 0 && !isUndo {
 		file.OfMember = file.OfMember || m.memory.Files[edition].OfMember
 		for _, l := range m.memory.Files[edition].Lines {
@@ -67,7 +69,9 @@ func (s *State) newCalendarMerge(p *plan.Plan) *calendarMerge {
 		m.current = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.Version <= 0 || e.Version > m.seen })
 		m.result.CalendarVersion, m.memory.Forgotten = m.seen, m.seen
 	}
-	m.stored, m.lines, m.written = entriesByID(m.current), entriesByID(p.Calendar), make(map[plan.EntryID]FileLine)
+	m.stored = entriesByID(m.current)
+	m.lines = entriesByID(p.Calendar)
+	m.written = make(map[plan.EntryID]FileLine)
 	return m
 }
 

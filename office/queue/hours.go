@@ -82,8 +82,15 @@ func (s *State) setHours(c OpenDay) {
 }
 
 func (h Opening) isValid() bool {
-	return h.Opens <= h.Closes && h.Break.inside(h.Opens, h.Closes) && (h.Early == 0 || 0 < h.Early && h.Early < h.Opens) &&
-		(h.Later == "" || !h.Break.IsZero() && h.Later.isValid(h.Break.To, h.Closes)) && h.NoTickets.isValid(0, math.MaxInt64)
+	if h.Opens > h.Closes || !h.Break.inside(h.Opens, h.Closes) {
+		return false
+	}
+	earlyTicketsFit := h.Early == 0 || 0 < h.Early && h.Early < h.Opens
+	if !earlyTicketsFit {
+		return false
+	}
+	laterBreaksFit := h.Later == "" || !h.Break.IsZero() && h.Later.isValid(h.Break.To, h.Closes)
+	return laterBreaksFit && h.NoTickets.isValid(0, math.MaxInt64)
 }
 
 // checkHours refuses hours that end before they begin, breaks outside them, and services that are not
@@ -220,7 +227,10 @@ func staysClosed(p *plan.Plan, planned plan.Day, s plan.Service) bool {
 	d := planned.Date
 	building, own := p.ServiceHours(s, d)
 	closes := func(e plan.Exception) bool { return e.IsClosure() && e.Has(d) }
-	return !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) || !building.Valid() && planned.Span().Valid()
+	if !own.Valid() && slices.ContainsFunc(s.Exceptions, closes) {
+		return true
+	}
+	return !building.Valid() && planned.Span().Valid()
 }
 
 // openingOn converts local hours to moments. Those of a closed day are zero.

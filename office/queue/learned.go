@@ -136,7 +136,8 @@ func (l *Learned) learnTicket(p *plan.Plan, t *Ticket) {
 			continue
 		}
 		v := l.service(leg.Service)
-		if leg.ServedMillis > 0 && !leg.Flagged && leg.How != LegClosed && t.IsTypicalOf(leg.Service) {
+		isMeasured := leg.ServedMillis > 0 && !leg.Flagged && leg.How != LegClosed
+		if isMeasured && t.IsTypicalOf(leg.Service) {
 			v.Visits.add(time.Duration(leg.ServedMillis) * time.Millisecond / time.Duration(t.PeopleFor(leg.Service)))
 		}
 	}
@@ -246,8 +247,12 @@ func (l *Learned) learnGaps(changes []deskChange, day *Day) {
 		if !change.called && !change.left {
 			freeSince[change.desk] = change.at
 		}
-		known = known && change.called
-		if gap := change.at.Since(since); known && change.callableSince <= since && gap <= maxGap && !day.breakBetween(since, change.at) {
+		if !known || !change.called {
+			continue
+		}
+		gap := change.at.Since(since)
+		waitedThroughout := change.callableSince <= since
+		if waitedThroughout && gap <= maxGap && !day.breakBetween(since, change.at) {
 			l.Gaps.add(gap)
 		}
 	}

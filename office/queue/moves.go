@@ -41,7 +41,10 @@ func VoidMoves(moves []Move) []bool {
 		void[i], void[m.Undoes-1] = true, true
 		isCall := m.Through == 0 && moves[m.Undoes-1].Phase == Called
 		for j := m.Undoes; j < i; j++ {
-			void[j] = void[j] || j < m.Through || isCall && moves[j].What == Recall{}.Kind()
+			repeatsUndoneCall := isCall && moves[j].What == Recall{}.Kind()
+			if j < m.Through || repeatsUndoneCall {
+				void[j] = true
+			}
 		}
 	}
 	for i, m := range moves {

@@ -169,7 +169,8 @@ func (s *State) endTakenVisit(t *Ticket, step Move) {
 		s.enter(t, Finished, step)
 		return
 	}
-	step.What, step.To = TicketSentBack{}.Kind(), &Sent{Service: back.Service, Person: back.Person, Where: AtFront}
+	step.What = TicketSentBack{}.Kind()
+	step.To = &Sent{Service: back.Service, Person: back.Person, Where: AtFront}
 	s.enter(t, Waiting, step)
 	t.sendBack(back, step.At)
 }

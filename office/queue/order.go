@@ -72,7 +72,10 @@ func (s *State) isCalling(d *Desk) bool {
 // callsFrom reports whether a desk is calling tickets and, from level 2, is heard where the
 // service's residents wait.
 func (s *State) callsFrom(d *Desk, id plan.ServiceID) bool {
-	return s.isCalling(d) && (!s.AtLevel(revisedRulesLevel) || s.Plan.HeardFrom(d.ID, id) || s.StandsIn(d.ID, id))
+	if !s.isCalling(d) {
+		return false
+	}
+	return !s.AtLevel(revisedRulesLevel) || s.Plan.HeardFrom(d.ID, id) || s.StandsIn(d.ID, id)
 }
 
 // callsFor reports whether a person is at a desk that satisfies callsFrom.

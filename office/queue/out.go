@@ -81,7 +81,8 @@ func (s *State) ServedAt(id plan.DeskID) (list []plan.ServiceID) {
 	for i := range s.Plan.Services {
 		serves := shift.Weights[i] > 0
 		for _, h := range shift.Helps {
-			serves = serves || (h.Opened || h.After == 0) && h.Weights[i] > 0
+			helpsAtOnce := h.Opened || h.After == 0
+			serves = serves || helpsAtOnce && h.Weights[i] > 0
 		}
 		if serves {
 			list = append(list, s.Plan.Services[i].ID)
@@ -105,7 +106,9 @@ func (s *State) servicesOnLeaving(d *Desk) (decided, usual []plan.ServiceID) {
 
 // wantsNoTickets reports whether a desk's clerk has stepped away without tickets, and is not yet due back.
 func (d Desk) wantsNoTickets(at Moment) bool {
-	return d.Out.NoTickets && !hasPassed(d.Out.Until, at) || d.Break.NoTickets && d.Break.Until > at
+	whileOut := d.Out.NoTickets && !hasPassed(d.Out.Until, at)
+	duringBreak := d.Break.NoTickets && d.Break.Until > at
+	return whileOut || duringBreak
 }
 
 // servedAtOpenDesks returns the services of all open desks, some more than once.
@@ -188,7 +191,9 @@ func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 // and any that would change a ticket, but takes a visit for finished. The result shares the tickets with s.
 func (s *State) After(at Moment, commands ...Command) *State {
 	next := *s
-	next.Desks, next.Stops, next.Attended = slices.Clone(s.Desks), slices.Clone(s.Stops), slices.Clone(s.Attended)
+	next.Desks = slices.Clone(s.Desks)
+	next.Stops = slices.Clone(s.Stops)
+	next.Attended = slices.Clone(s.Attended)
 	next.CalendarMemory, next.Previous = CalendarMemory{}, plan.Plan{}
 	next.Own, next.HelpCalls = nil, nil
 	finish := func(id plan.DeskID) {

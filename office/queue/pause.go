@@ -15,7 +15,11 @@ func (stop Stop) IsByClerk() bool { return stop.Desk != "" || stop.Pause }
 // MayDelay reports whether a pause covers a booked time. One that only ends the day's tickets, with no reason given,
 // delays nobody.
 func (stop Stop) MayDelay(booked Moment) bool {
-	return stop.Pause && booked != 0 && (stop.NoEnd || booked < stop.Until || stop.Until == 0 && stop.Reason != plan.Names{})
+	if !stop.Pause || booked == 0 {
+		return false
+	}
+	endsDayWithReason := stop.Until == 0 && stop.Reason != plan.Names{}
+	return stop.NoEnd || booked < stop.Until || endsDayWithReason
 }
 
 // isLeftForDay reports whether a stop's clerk has gone home, and no stand-in holds a desk of its service.

@@ -32,8 +32,11 @@ func (s *State) resolved() *resolvedDay {
 	if len(entries) == 0 {
 		return &noEntries
 	}
-	if r := s.today; r != nil && r.date == s.Day.Date && len(r.entries) == len(entries) && &r.entries[0] == &entries[0] {
-		return r
+	// A calendar is replaced and never changed, so the same address and length mean the same entries.
+	cached := s.today
+	isForToday := cached != nil && cached.date == s.Day.Date
+	if isForToday && len(cached.entries) == len(entries) && &cached.entries[0] == &entries[0] {
+		return cached
 	}
 	day := plan.Days{}.Reusing((&plan.Plan{Calendar: entries}).On(s.Day.date()))
 	r := &resolvedDay{date: s.Day.Date, entries: entries, all: day, covers: make(map[plan.DeskID][]cover)}

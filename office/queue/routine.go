@@ -43,8 +43,10 @@ type visitKey struct {
 }
 
 func (t *Ticket) isRoutine() bool {
-	return t.Phase == Finished && len(t.Legs) == 0 && !t.Flagged && !t.AtClose &&
-		!t.Offline && t.HeldBy == "" && t.Source != FromBooking && t.Class != Booked && t.Joined.Booking == "" && t.Scope == Scope{}
+	endedPlainly := t.Phase == Finished && len(t.Legs) == 0 && !t.Flagged && !t.AtClose
+	isOnline := !t.Offline && t.HeldBy == ""
+	isWalkIn := t.Source != FromBooking && t.Class != Booked && t.Joined.Booking == ""
+	return endedPlainly && isOnline && isWalkIn && t.Scope == Scope{}
 }
 
 // add puts the newest ticket, t at index i, into its group or among the notable ones.
@@ -80,7 +82,8 @@ func (r *routine) group(t *Ticket) *Visits {
 	at, known := r.groupIndex[key]
 	if !known {
 		at = len(r.groups)
-		r.groupIndex[key], r.groups = at, append(r.groups, Visits{Service: t.Service, Desk: t.Desk, Clerk: t.Clerk})
+		r.groupIndex[key] = at
+		r.groups = append(r.groups, Visits{Service: t.Service, Desk: t.Desk, Clerk: t.Clerk})
 	}
 	return &r.groups[at]
 }

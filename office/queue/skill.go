@@ -84,7 +84,9 @@ func (s *State) helps(id plan.DepartmentID, person plan.Person, isInPlan bool, c
 // Serves reports whether a desk currently serves a service, considering the plan, its clerk and
 // overflow.
 func (s *State) Serves(id plan.DeskID, service plan.ServiceID, at Moment) bool {
-	if d := s.desk(id); !s.Offers(id, service) && (d == nil || d.Helps == nil) && len(s.overflowsOf(s.plannedDesk(id).Department)) == 0 {
+	d := s.desk(id)
+	choseToHelp := d != nil && d.Helps != nil
+	if !s.Offers(id, service) && !choseToHelp && len(s.overflowsOf(s.plannedDesk(id).Department)) == 0 {
 		return false
 	}
 	shift, candidate := s.Shift(id), order.Candidate{Service: s.serviceIndex(service)}

@@ -177,7 +177,8 @@ const callTimeout = 3 * time.Minute
 func (stages Stages) askFrom(d *Desk, c *order.Candidate, since Moment) Moment {
 	s := stages.state
 	from := max(since, s.signalsFrom(d))
-	if d.Taken() && d.Ticket == "" && !d.OnBreak() || d.Silent != 0 {
+	isFree := d.Taken() && d.Ticket == "" && !d.OnBreak()
+	if isFree || d.Silent != 0 {
 		return from
 	}
 	for i := range stages.present {
@@ -223,8 +224,17 @@ func (s *State) Unnoticed(at Moment) (list []Unnoticed) {
 func (s *State) FrontOfficeHears(id plan.DepartmentID) bool {
 	own, _ := s.Plan.Department(id)
 	front, exists := s.Plan.FrontDepartment()
-	return exists && front.ID != id && front.Site == own.Site && slices.ContainsFunc(s.Desks, func(d Desk) bool {
-		mayRun := d.IsWatched() || !s.AtLevel(WatchLevel)
-		return s.plannedDesk(d.ID).Department == front.ID && (d.There() || mayRun && !d.Away && !s.IsAbsent(d.ID, s.Now))
+	if !exists || front.ID == id || front.Site != own.Site {
+		return false
+	}
+	return slices.ContainsFunc(s.Desks, func(d Desk) bool {
+		if s.plannedDesk(d.ID).Department != front.ID {
+			return false
+		}
+		if d.There() {
+			return true
+		}
+		windowMayRun := d.IsWatched() || !s.AtLevel(WatchLevel)
+		return windowMayRun && !d.Away && !s.IsAbsent(d.ID, s.Now)
 	})
 }

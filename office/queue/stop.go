@@ -142,7 +142,8 @@ func (s *State) departmentStop(id plan.DepartmentID, at Moment) (first Stop, all
 		if !stopped || stop.ByDesks {
 			return Stop{}, false
 		}
-		if !allStopped || stop.Until != 0 && (first.Until == 0 || stop.Until < first.Until) {
+		endsSooner := stop.Until != 0 && (first.Until == 0 || stop.Until < first.Until)
+		if !allStopped || endsSooner {
 			first, allStopped = stop, true
 		}
 	}
@@ -176,7 +177,8 @@ func (s *State) dropStops(ends func(Stop) bool) (events []Event) {
 // Stopped returns the stop in effect for a service, if any. One that is ByDesks yields to another.
 func (s *State) Stopped(id plan.ServiceID, at Moment) (found Stop, stopped bool) {
 	for _, stop := range s.Stops {
-		if stop.Service == id && !hasPassed(stop.Until, at) && (!stopped || found.ByDesks) {
+		isInEffect := stop.Service == id && !hasPassed(stop.Until, at)
+		if isInEffect && (!stopped || found.ByDesks) {
 			found, stopped = stop, true
 		}
 	}

@@ -233,7 +233,9 @@ func (s *State) transition(t *Ticket, to Phase, m Move) *Refusal {
 
 // enter is transition without the check. Corrections use it, since they rewrite what the life cycle has recorded.
 func (s *State) enter(t *Ticket, to Phase, m Move) {
-	if t.Phase == Serving && s.longLeapSince(t.ServingSince) || m.FromCall && s.longLeapSince(t.CalledAt) || s.endsForgottenVisit(t, m) {
+	clockLeapt := t.Phase == Serving && s.longLeapSince(t.ServingSince) ||
+		m.FromCall && s.longLeapSince(t.CalledAt)
+	if clockLeapt || s.endsForgottenVisit(t, m) {
 		t.Flagged = true
 	}
 	if m.FromCall {

@@ -112,7 +112,9 @@ func (s *State) startEarlyWaits(since, at Moment) {
 	var behind Moment
 	for _, i := range slices.Backward(s.live) {
 		t := &s.Tickets[i]
-		if h := s.Day.Of(t.Service); hasOpened(h) && t.Phase == Waiting && t.Booked == 0 && h.BeforeOpening().Has(t.Reference) {
+		h := s.Day.Of(t.Service)
+		isWaitingWalkIn := t.Phase == Waiting && t.Booked == 0
+		if hasOpened(h) && isWaitingWalkIn && h.BeforeOpening().Has(t.Reference) {
 			behind++
 			t.Reference = h.Opens - behind
 		}

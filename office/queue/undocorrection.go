@@ -72,7 +72,10 @@ func (s *State) checkRevert(d *Desk, saved Saved) *Refusal {
 // revert puts a saved ticket back, and keeps what has happened since that was no step.
 func (s *State) revert(d *Desk, saved Saved, at Moment) {
 	t, before := s.ticket(saved.Before.ID), saved.Before
-	before.Moves, before.Print, before.Aliases, before.Postponed = t.Moves, t.Print, t.Aliases, t.Postponed
+	before.Moves = t.Moves
+	before.Print = t.Print
+	before.Aliases = t.Aliases
+	before.Postponed = t.Postponed
 	if t.Phase == Called { // it may have been recalled
 		before.CalledAt, before.Calls, before.LegCalls = t.CalledAt, t.Calls, t.LegCalls
 	}

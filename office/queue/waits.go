@@ -122,7 +122,8 @@ func (t *Ticket) endOfFirstWait() (Move, bool) {
 		}
 		if m.Phase != Waiting {
 			undone := slices.ContainsFunc(t.Moves, func(later Move) bool { return later.Undoes == i+1 || later.Strikes == i+1 })
-			return m, !undone && (m.Phase == Called || m.Phase == Left && !t.AtClose)
+			gaveUp := m.Phase == Left && !t.AtClose
+			return m, !undone && (m.Phase == Called || gaveUp)
 		}
 	}
 	return Move{}, false

@@ -57,7 +57,8 @@ func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
 
 // AwaitsOpening reports whether nobody has opened a desk today, although one of its services is offered now.
 func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
-	if !s.Day.Open || at < s.Day.Opens || at >= s.Day.Closes || s.lastAttendance(id) != nil || s.IsAbsent(id, at) {
+	isOfficeOpen := s.Day.Open && s.Day.Opens <= at && at < s.Day.Closes
+	if !isOfficeOpen || s.lastAttendance(id) != nil || s.IsAbsent(id, at) {
 		return false
 	}
 	desk, _ := s.DeskNow(id)

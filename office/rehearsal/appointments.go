@@ -115,8 +115,12 @@ func (r *rebooking) apply(all []forecast.Visitor, guess *guesses, chance forecas
 		v, best := &all[who], -1
 		wishedTime := max(v.Arrives, v.Reference)
 		for i, at := range r.slots {
-			if distance := at.Since(wishedTime).Abs(); wanted > 0 && taken[i]*len(r.slots) < r.after.people && distance <= maxNearbyShift &&
-				(best < 0 || distance < r.slots[best].Since(wishedTime).Abs()) {
+			distance := at.Since(wishedTime).Abs()
+			hasRoom := wanted > 0 && taken[i]*len(r.slots) < r.after.people
+			if !hasRoom || distance > maxNearbyShift {
+				continue
+			}
+			if best < 0 || distance < r.slots[best].Since(wishedTime).Abs() {
 				best = i
 			}
 		}

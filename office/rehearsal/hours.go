@@ -13,7 +13,8 @@ import (
 // changedHours returns the hours that a day would have had. A service whose hours the change leaves alone
 // keeps those that it really had.
 func (su *setup) changedHours(past *pastDay) queue.Day {
-	present, changed := plannedHours(su.Present, past.date, su.Zone), plannedHours(su.Changed, past.date, su.Zone)
+	present := plannedHours(su.Present, past.date, su.Zone)
+	changed := plannedHours(su.Changed, past.date, su.Zone)
 	day := queue.Day{Opens: past.hours.Opens, Closes: past.hours.Closes, Break: past.hours.Break, Later: past.hours.Later}
 	if changed.Closes > changed.Opens && (changed.Of("") != present.Of("")) {
 		day.Opens = changed.Opens
@@ -68,9 +69,13 @@ const closingMargin = 20 * time.Minute
 // shutsOut reports whether somebody who came at a time would have found the door closed. Whoever was let in
 // just outside the old hours counts as having come at their edge.
 func (change *hoursChange) shutsOut(at queue.Moment) bool {
-	return !isOpen(change.after, at) &&
-		!isOpen(change.after, max(change.before.Opens, min(at, change.before.Closes-1))) &&
-		!(change.before.BreakAt(at).Has(at) && change.after.BreakAt(at) == change.before.BreakAt(at))
+	withinOldHours := max(change.before.Opens, min(at, change.before.Closes-1))
+	if isOpen(change.after, at) || isOpen(change.after, withinOldHours) {
+		return false
+	}
+	oldBreak := change.before.BreakAt(at)
+	cameInSameBreak := oldBreak.Has(at) && change.after.BreakAt(at) == oldBreak
+	return !cameInSameBreak
 }
 
 // maxNearbyShift is the furthest that a visitor moves who wants to come near their original time.
@@ -132,7 +137,9 @@ func adaptStints(stints []forecast.Stint, before, after queue.Opening) []forecas
 	if last.To.Add(edgeMargin) >= before.Closes {
 		last.To = max(last.To+after.Closes-before.Closes, last.From+1)
 	}
-	stays, until := last.Stays || last.To.Add(edgeMargin) < before.Closes && last.To >= after.Closes, max(last.To, after.Closes)
+	leavesBeforeOldClose := last.To.Add(edgeMargin) < before.Closes
+	stays := last.Stays || leavesBeforeOldClose && last.To >= after.Closes
+	until := max(last.To, after.Closes)
 	if b := before.Break; b != after.Break && first.From < b.From && b.To < last.To {
 		gaps := []queue.Interval{b}
 		for _, s := range stints {
@@ -145,7 +152,9 @@ func adaptStints(stints []forecast.Stint, before, after queue.Opening) []forecas
 	}
 	stints = slices.DeleteFunc(stints, func(s forecast.Stint) bool { return s.To <= after.Opens || s.From >= after.Closes })
 	for i := range stints {
-		stints[i].From, stints[i].To, stints[i].Stays = max(stints[i].From, after.Opens), min(stints[i].To, until), stays && i == len(stints)-1
+		stints[i].From = max(stints[i].From, after.Opens)
+		stints[i].To = min(stints[i].To, until)
+		stints[i].Stays = stays && i == len(stints)-1
 	}
 	return stints
 }

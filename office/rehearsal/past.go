@@ -135,7 +135,8 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 	if len(holds) == 0 && leg.End != figures.Left { // cancelled, or sent on from the queue
 		return previous
 	}
-	if previous >= 0 && len(holds) > 0 && leg.FirstCalled == 0 && holds[0].From == leg.Began && holds[0].Served { // the desk went on with another service
+	servedAtOnce := len(holds) > 0 && holds[0].From == leg.Began && holds[0].Served
+	if previous >= 0 && leg.FirstCalled == 0 && servedAtOnce { // the desk went on with another service
 		past.visits[previous].Takes += holds[0].To.Since(holds[0].From)
 		past.visits[previous].isUntimed = past.visits[previous].isUntimed || leg.Untimed
 		past.visits[previous].actual.Ended = holds[0].To

@@ -163,7 +163,8 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 		courses := figures.Courses(ticket)
 		for n, leg := range ticket.Legs {
 			t := p.teamFor(leg.Service, leg.Desk)
-			if t == nil || leg.FirstCalled == 0 && (leg.How == queue.LegCancelled || leg.How == queue.LegTransferred) {
+			removedUncalled := leg.FirstCalled == 0 && (leg.How == queue.LegCancelled || leg.How == queue.LegTransferred)
+			if t == nil || removedUncalled {
 				continue
 			}
 			s, a := t.stream(leg.Service), arrival{len(p.dates) - 1, p.timeOfDay(leg.Began), queue.Ordinary}
@@ -334,7 +335,8 @@ func (t *team) openingOrder() (ids []plan.DeskID) {
 		for _, id := range best.Services {
 			sharing[id]++
 		}
-		ids, left = append(ids, best.ID), slices.DeleteFunc(left, func(d plan.Desk) bool { return d.ID == best.ID })
+		ids = append(ids, best.ID)
+		left = slices.DeleteFunc(left, func(d plan.Desk) bool { return d.ID == best.ID })
 	}
 	return ids
 }

@@ -172,7 +172,8 @@ func (s *search) try(desks []int) trial {
 				from := shift.From
 				for _, b := range d.breaks[place] {
 					if from <= b.From && b.To < shift.To {
-						d.Stints, from = append(d.Stints, forecast.Stint{Desk: id, From: from, To: b.From, Slower: s.slower}), b.To
+						d.Stints = append(d.Stints, forecast.Stint{Desk: id, From: from, To: b.From, Slower: s.slower})
+						from = b.To
 					}
 				}
 				d.Stints = append(d.Stints, forecast.Stint{Desk: id, From: from, To: shift.To, Stays: shift.To == closes, Slower: s.slower})
@@ -222,8 +223,10 @@ func (s *search) keepUsual() {
 // that misses the target. In an hour that has no usual number, the needed one stands in.
 func (s *search) run() (trial, Miss) {
 	usual := s.try(s.usual())
-	isNew, misses := slices.ContainsFunc(s.hours, func(h Hour) bool { return h.Usual == Unknown }), usual.waits.miss() != NoMiss
-	if missed := s.realWaits(s.date.Weekday()).miss() != NoMiss; s.isOrdinary && !isNew && misses != missed {
+	isNew := slices.ContainsFunc(s.hours, func(h Hour) bool { return h.Usual == Unknown })
+	misses := usual.waits.miss() != NoMiss
+	missedInPast := s.realWaits(s.date.Weekday()).miss() != NoMiss
+	if s.isOrdinary && !isNew && misses != missedInPast {
 		s.keepUsual() // the simulation and the past disagree, so neither is a reason to change the rota
 		return usual, NoMiss
 	}
@@ -251,7 +254,8 @@ func (s *search) addDesks(t trial) trial {
 	for h := 0; h < len(t.desks) && !s.cancelled(); {
 		best := t
 		for _, at := range []int{h, h + 1, h - 1} {
-			if t.late[h] <= targetLateShare || at < 0 || at >= len(t.desks) || t.desks[at] >= len(s.deskOrder) {
+			hasSpareDesk := 0 <= at && at < len(t.desks) && t.desks[at] < len(s.deskOrder)
+			if t.late[h] <= targetLateShare || !hasSpareDesk {
 				continue
 			}
 			if more := s.try(withDesksAdded(t.desks, at, at+1, 1)); at == h || more.excess < best.excess {
@@ -285,7 +289,8 @@ func (s *search) removeSpareDesks(t trial) trial {
 		again = false
 		for from := len(t.desks) - 1; from >= 0; from-- {
 			to := from + 1
-			if from > 0 && to < len(t.desks) && t.desks[from] <= min(t.desks[from-1], t.desks[to]) && t.desks[from] <= s.hours[from].Usual {
+			isMidStretch := from > 0 && to < len(t.desks) && t.desks[from] <= min(t.desks[from-1], t.desks[to])
+			if isMidStretch && t.desks[from] <= s.hours[from].Usual {
 				to++
 			}
 			if needed[[2]int{from, to}] || slices.Min(t.desks[from:to]) <= s.minDesks || slices.Max(t.late[from:to]) > targetLateShare {

@@ -86,7 +86,7 @@ func (u ContactUse) ToRecord(o Office, bookings []booking.Booking, by queue.Acto
 // Where nobody signs in, a computer counts as a person.
 func sawWeekToday(o Office, about string, by queue.Actor, at queue.Moment) bool {
 	return strings.HasPrefix(about, ForWeek.prefix()) && slices.ContainsFunc(o.Queue.Traced, func(e queue.Traced) bool {
-		return e.About == about && e.Person == by.Person && (by.Person != "" || e.Machine == by.Machine) &&
-			o.Bookings.Zone.Date(e.At) == o.Bookings.Zone.Date(at)
+		isSameViewer := e.Person == by.Person && (by.Person != "" || e.Machine == by.Machine)
+		return e.About == about && isSameViewer && o.Bookings.Zone.Date(e.At) == o.Bookings.Zone.Date(at)
 	})
 }
