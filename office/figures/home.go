@@ -30,7 +30,8 @@ func (s stay) millisAtHome(within interval, opens queue.Moment) (millis int64) {
 func (s stay) openingAwaited(t *history.Ticket, dayOpens queue.Moment) queue.Moment {
 	from := s.leg.Reference
 	isMoved := slices.ContainsFunc(s.moves, func(m queue.Move) bool { return m.At <= from && (m.Phase != queue.Waiting || m.To != nil) })
-	if isMoved || t.Booked != 0 || t.Nights > 0 || t.Offline && from > dayOpens {
+	placedLater := t.Offline && from > dayOpens
+	if isMoved || t.Booked != 0 || t.Nights > 0 || placedLater {
 		return 0
 	}
 	return from

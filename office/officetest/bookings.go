@@ -157,8 +157,8 @@ func (s *Script) formatBookings([]string) (string, error) {
 	for _, name := range holders {
 		if b, known := all.Booking(bookingsOf(name)[0]); known {
 			parts = append(parts, fmt.Sprintf("%s %s", name, b.Phase)+
-				map[bool]string{true: ", suspect"}[b.Suspect]+map[bool]string{true: ", no contact"}[b.Lost]+
-				map[bool]string{true: ", on the list"}[b.Trouble != ""])
+				textIf(b.Suspect, ", suspect")+textIf(b.Lost, ", no contact")+
+				textIf(b.Trouble != "", ", on the list"))
 		}
 	}
 	if all.SMS.On() {

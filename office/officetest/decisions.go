@@ -48,7 +48,7 @@ var decisionSentences = []sentence{
 	}),
 	newSentence(`what became of asking desk (\d+)`, func(s *Script, w []string) (string, error) {
 		r, _ := s.State.Queue.Request(deskOf(w))
-		return firstNonEmpty(string(r.Fate), "nothing") + map[bool]string{true: formatUntil(r.Over())}[r.Stands(s.now)], nil
+		return firstNonEmpty(string(r.Fate), "nothing") + textIf(r.Stands(s.now), formatUntil(r.Over())), nil
 	}),
 
 	queueSentence(aDesk+"takes a (break|nap)(?: for (.+))?", func(_ *Script, w []string) queue.Command {
@@ -144,7 +144,7 @@ func parseOpenings(text string) []queue.Opening {
 func (s *Script) formatHelping([]string) (string, error) {
 	parts := []string{}
 	for _, h := range s.State.Queue.HelpingNow(s.now) {
-		parts = append(parts, fmt.Sprintf("%s helps %s%s", h.Department, h.Helps, map[bool]string{true: ", as staff said"}[h.Opened]))
+		parts = append(parts, fmt.Sprintf("%s helps %s%s", h.Department, h.Helps, textIf(h.Opened, ", as staff said")))
 	}
 	return firstNonEmpty(strings.Join(parts, "; "), "nobody"), nil
 }
@@ -190,7 +190,7 @@ func formatDecision(e queue.Event) string {
 	case queue.ServiceResumed:
 		return string(e.Service) + " resumed"
 	case queue.OverflowChanged:
-		return fmt.Sprintf("%s helps %s%s", e.Department, e.Helps, map[bool]string{false: " no more"}[e.On])
+		return fmt.Sprintf("%s helps %s%s", e.Department, e.Helps, textIf(!e.On, " no more"))
 	case queue.RequestChanged:
 		return fmt.Sprintf("request to %s: %s", formatDesk(e.Desk), firstNonEmpty(string(e.Fate), "withdrawn"))
 	case queue.BreakBegun:

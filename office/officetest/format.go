@@ -44,7 +44,7 @@ func formatEvent(e queue.Event) string {
 		return fmt.Sprintf("call %d of %s withdrawn", e.Call, e.Number)
 	case queue.CallAcknowledged:
 		return fmt.Sprintf("call %d of %s shown at %s%s", e.Call, e.Number, e.Display,
-			map[bool]string{true: ", aloud"}[e.Sounded]+map[bool]string{true: ", spoken"}[e.Spoken])
+			textIf(e.Sounded, ", aloud")+textIf(e.Spoken, ", spoken"))
 	case queue.ServingStarted:
 		return fmt.Sprintf("%s served at %s", e.Number, formatDesk(e.Desk))
 	case queue.TicketFinished:
@@ -76,9 +76,9 @@ func formatEvent(e queue.Event) string {
 	case queue.PlanAdopted:
 		return fmt.Sprintf("plan %d adopted", e.Revision)
 	case queue.CalendarChanged:
-		return "entry " + string(e.Entry) + map[bool]string{false: " saved", true: " removed"}[e.Removed]
+		return "entry " + string(e.Entry) + either(e.Removed, " removed", " saved")
 	case queue.DayOpened:
-		return "day " + e.Date + " opened" + map[bool]string{true: " again"}[e.Again]
+		return "day " + e.Date + " opened" + textIf(e.Again, " again")
 	case queue.DayClosed:
 		text := fmt.Sprintf("day %s closed: %d issued, %d finished, %d missed, %d left", e.Date, e.Issued, e.Finished, e.Missed, e.Left)
 		return text + formatIfAny(e.Cancelled, "cancelled") + formatIfAny(e.Carried, "from before") + formatIfAny(e.Kept, "wait on")
@@ -118,7 +118,7 @@ func formatIfAny(n int, what string) string {
 	return fmt.Sprintf(", %d %s", n, what)
 }
 
-func formatAtClose(yes bool) string { return map[bool]string{true: " at close"}[yes] }
+func formatAtClose(yes bool) string { return textIf(yes, " at close") }
 
 func formatDesk(id plan.DeskID) string { return "desk " + strings.TrimPrefix(string(id), "d") }
 
@@ -161,4 +161,14 @@ func formatHistory(t queue.Ticket) string {
 		parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s %s %s", formatClock(m.At), m.What, m.Clerk)))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// textIf returns the text if the condition holds, and otherwise "".
+func textIf(holds bool, text string) string { return either(holds, text, "") }
+
+func either(holds bool, yes, no string) string {
+	if holds {
+		return yes
+	}
+	return no
 }

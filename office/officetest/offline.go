@@ -89,7 +89,7 @@ func (s *Script) formatBlocks([]string) (string, error) {
 }
 
 func formatBlock(b queue.Block) string {
-	return fmt.Sprintf("%s%03d-%03d for %s%s", b.Series, b.From, b.To, b.Machine, map[bool]string{true: ", ended"}[b.Ended])
+	return fmt.Sprintf("%s%03d-%03d for %s%s", b.Series, b.From, b.To, b.Machine, textIf(b.Ended, ", ended"))
 }
 
 // formatOffline formats an event of offline operation.
@@ -104,7 +104,7 @@ func formatOffline(e queue.Event) string {
 	case queue.TicketLate:
 		return e.Number + " of " + e.Date + " is too late"
 	case queue.CallReplayed:
-		return fmt.Sprintf("%s was called to %s, %s", e.Number, formatDesk(e.Desk), map[bool]string{true: "came", false: "did not come"}[e.Came])
+		return fmt.Sprintf("%s was called to %s, %s", e.Number, formatDesk(e.Desk), either(e.Came, "came", "did not come"))
 	case queue.TicketGivenBack:
 		return fmt.Sprintf("%s given back by %s", e.Number, e.Machine)
 	case queue.CallNotYours:

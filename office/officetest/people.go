@@ -237,13 +237,13 @@ func (s *Script) formatSecrets([]string) (string, error) {
 func formatPeople(e queue.Event) string {
 	switch e := e.(type) {
 	case people.PINSet:
-		return fmt.Sprintf("%s has %s PIN", e.Person, map[bool]string{true: "a given", false: "an own"}[e.Given])
+		return fmt.Sprintf("%s has %s PIN", e.Person, either(e.Given, "a given", "an own"))
 	case people.PINCleared:
 		return string(e.Person) + " has no PIN"
 	case people.PINUnlocked:
 		return string(e.Person) + " may try again"
 	case people.SignedIn:
-		return string(e.Person) + " is signed in" + map[bool]string{true: ", and is to choose a PIN"}[e.Given]
+		return string(e.Person) + " is signed in" + textIf(e.Given, ", and is to choose a PIN")
 	case people.SignInFailed:
 		if e.Until > 0 {
 			return fmt.Sprintf("wrong PIN of %s, locked until %s", e.Person, formatClock(e.Until))

@@ -236,7 +236,7 @@ func (s *Script) resend(groups []string) (string, error) {
 		i, _ = strconv.Atoi(groups[1])
 	}
 	step := s.send(s.Log[i-1])
-	return Tell(step) + map[bool]string{true: " (as before)"}[step.Repeat], nil
+	return Tell(step) + textIf(step.Repeat, " (as before)"), nil
 }
 
 // sendUnknownCommand sends a command that this release does not know, as a newer one would.

@@ -243,7 +243,7 @@ func formatSent(to queue.Sent) string {
 	if to.Person != "" {
 		text += ", " + to.Person
 	}
-	return text + ", " + string(to.Where) + map[bool]string{true: ", and back"}[to.Back]
+	return text + ", " + string(to.Where) + textIf(to.Back, ", and back")
 }
 
 // formatLegs formats a ticket's legs as the figures will count them.
@@ -267,7 +267,7 @@ func formatLegs(t queue.Ticket) string {
 		if l.Outcome != "" {
 			one += ", " + string(l.Outcome)
 		}
-		parts = append(parts, one+map[bool]string{true: ", flagged"}[l.Flagged])
+		parts = append(parts, one+textIf(l.Flagged, ", flagged"))
 	}
 	return strings.Join(parts, "; ")
 }

@@ -21,14 +21,17 @@ func Calls(all []Candidate, shift *Shift, rules *Rules, at int64) []int {
 				*c = all[next]
 				c.Ticket = next
 			} else {
-				*c, heads = heads[len(heads)-1], heads[:len(heads)-1]
+				// The lane is empty, so the last lane takes its place.
+				*c = heads[len(heads)-1]
+				heads = heads[:len(heads)-1]
 			}
 		case choice.Paused >= 0:
 			at = heads[choice.Paused].NotBefore
 		case helpsOpened:
 			return called
 		default: // the rest have yet to wait long enough for help
-			simulated.Helps, helpsOpened = slices.Clone(simulated.Helps), true
+			helpsOpened = true
+			simulated.Helps = slices.Clone(simulated.Helps)
 			for i := range simulated.Helps {
 				simulated.Helps[i].Opened = true
 			}
@@ -52,10 +55,12 @@ func laneHeads(all []Candidate, at int64) (heads []Candidate, behind []int) {
 		c := &all[i]
 		behind[i] = -1
 		if n := slices.IndexFunc(tails, func(tail int) bool { return all[tail].isEquivalent(c, at) }); n >= 0 {
-			behind[tails[n]], tails[n] = i, i
+			behind[tails[n]] = i
+			tails[n] = i
 			continue
 		}
-		tails, heads = append(tails, i), append(heads, *c)
+		tails = append(tails, i)
+		heads = append(heads, *c)
 		heads[len(heads)-1].Ticket = i
 	}
 	return heads, behind

@@ -45,12 +45,18 @@ func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
 // mayLackDesks is a quick check for each ticket: if it is false, no absence closes a service.
 func (s *State) mayLackDesks(id plan.ServiceID) bool {
 	away := s.resolved().away
-	for i := 0; i < len(s.Plan.Desks) && len(away) > 0 && len(s.Plan.Absences) == 0; i++ {
+	if len(s.Plan.Absences) > 0 { // these are no entries of the calendar, so away lacks them
+		return true
+	}
+	if len(away) == 0 {
+		return false
+	}
+	for i := range s.Plan.Desks {
 		if d := &s.Plan.Desks[i]; slices.Contains(d.Services, id) && !slices.Contains(away, d.ID) {
 			return false
 		}
 	}
-	return len(away)+len(s.Plan.Absences) > 0
+	return true
 }
 
 // markNewAbsences takes the clerk of a desk for away if the new plan makes it absent today: somebody who has gone

@@ -26,8 +26,8 @@ type AmendedService struct {
 	Planned calendar.Span  `json:"planned,omitzero"` // before that
 }
 
-// noteAmendment records what a new calendar changes of a day that does not follow the plan by itself. New weeks leave such
-// a day alone, but a new rule on tickets does not.
+// noteAmendment records what a new calendar changes of a day that does not follow the plan by itself. A change of the weekly
+// hours leaves such a day alone, but a new rule on tickets does not.
 func (s *State) noteAmendment(before *plan.Plan) {
 	d := &s.Day
 	followsPlan := d.Open && d.ByPlan
@@ -42,7 +42,10 @@ func (s *State) noteAmendment(before *plan.Plan) {
 	}
 	was, is := before.On(d.date()), s.Planned()
 	byEntry := before.Revision == s.Plan.Revision || !reflect.DeepEqual(was.Entries(), is.Entries())
-	changesHours := byEntry && a.note(&s.Plan, was, is)
+	changesHours := false
+	if byEntry {
+		changesHours = a.note(&s.Plan, was, is)
+	}
 	hasOtherLimit := func(v plan.Service) bool {
 		return ticketLimit(before, was, v.ID) != ticketLimit(&s.Plan, is, v.ID)
 	}
@@ -149,7 +152,8 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 	earlier.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool {
 		return slices.Contains(a.Entries, e.ID) && e.What != plan.OfferedOnly
 	})
-	byHand, rest := whole.Span(zone), earlier.On(planned.Date)
+	byHand := whole.Span(zone)
+	rest := earlier.On(planned.Date)
 	moved := movedHours(&earlier, before, planned.Date, byHand, zone)
 	var spans []calendar.Span
 	var isChanged bool
@@ -165,10 +169,13 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 				own = moved(p.Services[i]).Within(byHand)
 			}
 			if next := a.afterEntries(planned, id, own, is); next != span {
-				h, span, isChanged = openingOn(next, planned.Date, zone), next, true
+				h = openingOn(next, planned.Date, zone)
+				span = next
+				isChanged = true
 			}
 		}
-		openings[id], spans = h, append(spans, span)
+		openings[id] = h
+		spans = append(spans, span)
 	}
 	if cover := calendar.Cover(spans...); isChanged && cover != byHand {
 		whole = openingOn(cover, planned.Date, zone)
@@ -178,6 +185,9 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 
 // afterRemovals returns a service's own hours once removed entries have changed its plan from was to is. Time that returns
 // stays within the whole day's, at each end that staff have moved.
+//
+// For example, an entry closed a service at 13:00 instead of 16:00, and staff then ended the whole day at 12:00. Removing
+// the entry gives back 13:00 to 16:00 in the plan, but the service still closes at 12:00.
 func (a *Amendment) afterRemovals(own, whole, was, is calendar.Span) calendar.Span {
 	whole = calendar.Span{From: whole.From, To: whole.To}
 	if own.From == was.From {
@@ -186,7 +196,9 @@ func (a *Amendment) afterRemovals(own, whole, was, is calendar.Span) calendar.Sp
 	if own.To == was.To && a.Closed == 0 {
 		whole.To = midnight
 	}
-	return own.Outside(was.Outside(is)).Union(is.Outside(was).Within(whole))
+	lost := was.Outside(is)
+	regained := is.Outside(was).Within(whole)
+	return own.Outside(lost).Union(regained)
 }
 
 // afterEntries returns what the later entries make of a service's own hours. rest is its plan without them.

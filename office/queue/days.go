@@ -33,7 +33,8 @@ func (s *State) Days(now Moment, zone *time.Location) plan.Days {
 		today.Vacant = s.vacantDesks(service.ID)
 		today.Hours = s.Day.Of(service.ID).Span(zone).Within(whole)
 		if stop, stopped := s.WithoutTickets(service.ID, now); stopped {
-			today.Stop, today.Reason = calendar.Break{From: clock(stop.Since), To: midnight}, stop.Reason
+			today.Stop = calendar.Break{From: clock(stop.Since), To: midnight}
+			today.Reason = stop.Reason
 			if stop.Until != 0 {
 				today.Stop.To = clock(stop.Until)
 			} else if stop.NoEnd { // tickets may resume at any moment, so the day's hours stand
@@ -72,7 +73,11 @@ func (s *State) vacantDesks(id plan.ServiceID) (vacant []plan.DeskID) {
 		switch {
 		case d.isAttended():
 			room, _ := s.NamedRoom(desk, s.Day.date())
-			anyMoved, anyStayed = anyMoved || room != "", anyStayed || room == ""
+			if room != "" {
+				anyMoved = true
+			} else {
+				anyStayed = true
+			}
 		case d.Out.NotToday && d.Out.NoTickets:
 			vacant = append(vacant, desk)
 		case d.Out.Until <= s.Now:

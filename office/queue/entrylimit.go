@@ -20,6 +20,7 @@ const (
 
 // EarliestToday returns a date before which every day is over. These rules know no time zone.
 func (s *State) EarliestToday(at Moment) calendar.Date {
+	// No zone is more than 12 hours behind UTC. A business day on the next date shows that this date is over too.
 	date := calendar.DateOf(at.Add(-12*time.Hour).Time(), time.UTC)
 	if next := date.AddDays(1); s.Day.date() == next {
 		return next
@@ -33,14 +34,17 @@ func (s *State) limitCalendar(p *plan.Plan, at Moment) *Refusal {
 	ended := endedEntries(p, today)
 	count, size := len(p.Calendar), encodedSize(p.Calendar)
 	// A corrected clock can leave too many, which must not block other changes.
-	if count-len(ended) > max(plan.MaxEntries, len(s.Plan.Calendar)-len(endedEntries(&s.Plan, today))) {
+	unendedBefore := len(s.Plan.Calendar) - len(endedEntries(&s.Plan, today))
+	if count-len(ended) > max(plan.MaxEntries, unendedBefore) {
 		return refuse(CalendarFull, "most", decimal(plan.MaxEntries))
 	}
 	fits := func() bool { return count <= maxStoredEntries && size <= MaxCalendarBytes }
 	goes := make(map[plan.EntryID]bool)
 	for _, e := range ended {
 		if !fits() && !keepsClosed(p, e) {
-			goes[e.ID], count, size = true, count-1, size-encodedSize(e)-len(",")
+			goes[e.ID] = true
+			count--
+			size -= encodedSize(e) + len(",")
 		}
 	}
 	if !fits() {
@@ -111,7 +115,8 @@ func (s *State) EraseEntries(absences, others calendar.Date) {
 			records = append(records, r)
 		}
 	}
-	s.CalendarMemory.Old, s.Previous.Calendar = records, remaining(&s.Previous)
+	s.CalendarMemory.Old = records
+	s.Previous.Calendar = remaining(&s.Previous)
 	next := s.Plan
 	next.Calendar = remaining(&s.Plan)
 	if len(next.Calendar) < len(s.Plan.Calendar) {

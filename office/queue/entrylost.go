@@ -31,7 +31,9 @@ func (c CalendarChanges) Count() int { return len(c.Saved) + len(c.Removed) + le
 // Applied returns a plan with the changes, for an AdoptPlan. New entries stand before those made since the restore,
 // which therefore remain the stronger.
 func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
-	saved, stored, removed := entriesByID(c.Saved), entriesByID(p.Calendar), lastVersions(c.Removed)
+	saved := entriesByID(c.Saved)
+	stored := entriesByID(p.Calendar)
+	removed := lastVersions(c.Removed)
 	var kept, added []plan.CalendarEntry
 	var backupEnds int
 	for _, e := range p.Calendar {
@@ -77,13 +79,18 @@ func (s *State) LostCalendar(earlier LostCalendar, now Moment) LostCalendar {
 
 // LostChanges returns what was entered, changed or removed in a lost calendar, and matters from today on.
 // Whatever staff have said of an entry since the restore stays.
+//
+// For example, Monday's backup is restored on Wednesday. A closure for Friday that was entered on Tuesday is only in the
+// lost calendar, so it is proposed, unless somebody has already typed it again.
 func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
-	today, c := s.EarliestToday(now), CalendarChanges{Restored: s.CalendarMemory.Restored}
+	today := s.EarliestToday(now)
+	c := CalendarChanges{Restored: s.CalendarMemory.Restored}
 	current, stayed := entriesByID(s.Plan.Calendar), entriesByID(lost.Entries)
 	removedHere, removedThere := lastVersions(s.CalendarMemory.Removed), lastVersions(lost.Removed)
 	// A desk that was deleted after the backup is back, and needs the entries that went with it.
 	mayChange := func(e *plan.CalendarEntry) bool { return e.Version <= c.Restored && lost.Subjects.Includes(e.Who) }
 
+	// Among the office's entries, find those saved since the restore, and those that the lost calendar had removed.
 	isRetyped := make(map[string]bool)
 	for _, e := range s.Plan.Calendar {
 		switch {
@@ -94,6 +101,7 @@ func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
 			c.Removed = append(c.Removed, RemovedEntry{e.ID, e.Version})
 		}
 	}
+	// Among the lost entries, find those that the office lacks or has in an older version.
 	for _, e := range s.Plan.FittedEntries(lost.Entries) {
 		stored, hasEnded := current[e.ID], e.When.EndsBefore(today)
 		isRemovedSince := removedHere[e.ID] > removedThere[e.ID] || e.Version <= s.CalendarMemory.Forgotten

@@ -63,8 +63,9 @@ func (m *CalendarMemory) noteRemoved(before, after []plan.CalendarEntry) {
 			m.Removed = append(m.Removed, RemovedEntry{e.ID, e.Version})
 		}
 	}
-	for ; len(m.Removed) > maxRemovals; m.Removed = m.Removed[1:] {
+	for len(m.Removed) > maxRemovals {
 		m.Forgotten = max(m.Forgotten, m.Removed[0].Version)
+		m.Removed = m.Removed[1:]
 	}
 }
 

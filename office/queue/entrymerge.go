@@ -19,14 +19,17 @@ func (c AdoptPlan) Merged(s *State) plan.Plan {
 
 // calendarMerge joins the office's entries with those of a plan, which are here called lines. The plan's
 // CalendarVersion says which entries its author saw. The cases are in docs/reference/calendar.md.
+//
+// For example, a manager saves the plan at version 7 and deletes a closure from the file. Meanwhile a clerk enters an
+// absence, at version 8. The file lacks both. The closure goes, since the manager saw it, and the absence stays.
 type calendarMerge struct {
 	memory  CalendarMemory
 	current []plan.CalendarEntry
 
 	stored, lines map[plan.EntryID]*plan.CalendarEntry
 	written       map[plan.EntryID]FileLine // in the last edition of the same file
-	seen          int
-	isForeign     bool // the plan's versions are not this office's
+	seen          int                       // the calendar's version that the author saw
+	isForeign     bool                      // the plan's versions are not this office's
 
 	result  plan.Plan
 	orphans []plan.CalendarEntry // which the author did not see, and whose subjects the plan removes
@@ -93,6 +96,8 @@ func (m *calendarMerge) isSeen(e *plan.CalendarEntry) bool {
 	return e.Version <= m.seen || isWritten && l.Sum == entrySum(*e)
 }
 
+// mergeStored decides about each of the office's entries. One that the author saw follows the plan's line, or goes if
+// there is none. Any other stays, as far as the plan still has its subjects.
 func (m *calendarMerge) mergeStored(isUndo bool) {
 	for _, e := range m.current {
 		line, isSeen := m.lines[e.ID], m.isSeen(&e)
@@ -113,6 +118,7 @@ func (m *calendarMerge) mergeStored(isUndo bool) {
 	}
 }
 
+// isNew reports whether a line adds an entry. A line that only repeats what the office has since removed does not.
 func (m *calendarMerge) isNew(line *plan.CalendarEntry) bool {
 	if m.stored[line.ID] != nil {
 		return false
@@ -134,7 +140,8 @@ func (m *calendarMerge) addNew(lines []plan.CalendarEntry) {
 			added = append(added, e)
 		} else if len(added) > 0 {
 			if at := slices.IndexFunc(m.result.Calendar, func(e plan.CalendarEntry) bool { return e.ID == line.ID }); at >= 0 {
-				m.result.Calendar, added = slices.Insert(m.result.Calendar, at, added...), nil
+				m.result.Calendar = slices.Insert(m.result.Calendar, at, added...)
+				added = nil
 			}
 		}
 	}

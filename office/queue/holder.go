@@ -113,7 +113,8 @@ func (c CorrectHolder) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if r != nil {
 		return nil, r
 	}
-	t, entry := s.ticket(c.Ticket), s.historyEntry(d, at, HolderCorrected{})
+	t := s.ticket(c.Ticket)
+	entry := s.historyEntry(d, at, HolderCorrected{})
 	before, saved := *t, save(t)
 	s.giveVisitAway(t, v, entry) // first, so that a new ticket cannot get its number
 	reason := CameToDesk
@@ -145,7 +146,9 @@ func (s *State) issueForVisit(id TicketID, v visit, at Moment) *Refusal {
 		return r
 	}
 	t := s.ticket(id)
-	t.Told, t.Issued, t.Reference, t.Moves[0].Happened = nil, v.began, v.began, v.began
+	t.Told = nil
+	t.Issued, t.Reference = v.began, v.began
+	t.Moves[0].Happened = v.began
 	return nil
 }
 

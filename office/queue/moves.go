@@ -32,6 +32,9 @@ func (t *Ticket) remark(entry Move, what string) {
 
 // VoidMoves reports for each move of a history whether it no longer counts. Those are the undone moves, the undos
 // themselves, the recalls of an undone call, and what CorrectHolder struck out.
+//
+// Undoes, Through and Strikes count moves from 1. In the history "issued, called, recalled, undone", the last move has
+// Undoes = 2, and only the first still counts.
 func VoidMoves(moves []Move) []bool {
 	void := make([]bool, len(moves))
 	for i, m := range moves {

@@ -78,12 +78,14 @@ func (d *Day) intervalsOf(hours calendar.Span) (list []Interval) {
 		return nil
 	}
 	for _, part := range hours.Parts() {
-		list = append(list, Interval{d.Noon.Add(minutes(int(part.From - noon))), d.Noon.Add(minutes(int(part.To - noon)))})
+		from := d.Noon.Add(minutes(int(part.From - noon)))
+		to := d.Noon.Add(minutes(int(part.To - noon)))
+		list = append(list, Interval{from, to})
 	}
 	return list
 }
 
-// localTime needs the day's Noon.
+// localTime returns a moment's time of day in the office. It needs the day's Noon.
 func (d *Day) localTime(at Moment) calendar.TimeOfDay {
 	return calendar.TimeOfDay((at.Since(d.Noon) + minutes(int(noon))) / minutes(1))
 }

@@ -50,7 +50,11 @@ const AboutFlood = "day/flood"
 // floodFacts returns whether on-line booking is stopped, and a fact for each booking that is cancelled as it is opened again.
 func floodFacts(o Office, c booking.EndFlood) (facts []Fact) {
 	if o.Queue.AtLevel(completeLevel) {
-		facts = []Fact{{AboutFlood, map[bool]string{true: "flood_stopped", false: "flood_open"}[o.Bookings.Flood != 0]}}
+		flood := "flood_open"
+		if o.Bookings.Flood != 0 {
+			flood = "flood_stopped"
+		}
+		facts = []Fact{{AboutFlood, flood}}
 	}
 	for _, id := range c.Cancel {
 		facts = append(facts, bookingFacts(o, id, booking.ByStaff)...)

@@ -14,7 +14,9 @@ const AboutCalendar = "calendar/"
 const maxCalendarValue = 6000
 
 func calendarValue(e plan.CalendarEntry) string {
-	e.ID, e.Version, e.Floor, e.Sentence = "", 0, e.Floor.Marked(""), e.Sentence.Marked("")
+	e.ID, e.Version = "", 0
+	e.Floor = e.Floor.Marked("")
+	e.Sentence = e.Sentence.Marked("")
 	e.Reason = ""                 // it may tell of a clerk's health, and the history outlives the absence
 	encoded, _ := json.Marshal(e) // plain fields: it cannot fail
 	return string(encoded)

@@ -21,7 +21,10 @@ func dayFacts(o Office) []Fact {
 	if d.Date == "" {
 		return []Fact{{About: "day"}, {About: "day/hours"}}
 	}
-	state := map[bool]string{true: "open", false: "closed"}[d.Open]
+	state := "closed"
+	if d.Open {
+		state = "open"
+	}
 	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", openHours(d.Of(""))}}
 	for _, v := range d.Hours {
 		facts = append(facts, Fact{"day/hours/" + string(v.Service), openHours(v)})
@@ -353,6 +356,11 @@ func formatNumber(n int) string {
 	return strconv.Itoa(n)
 }
 
-func formatFlag(on bool) string { return map[bool]string{true: "yes"}[on] }
+func formatFlag(on bool) string {
+	if on {
+		return "yes"
+	}
+	return ""
+}
 
 func formatWords(list ...string) string { return strings.TrimSpace(strings.Join(list, " ")) }

@@ -92,7 +92,11 @@ func sourceFacts(o Office, id signage.SourceID) []Fact {
 func alertFacts(o Office, id signage.AlertID) []Fact {
 	f := Fact{About: "alert/" + shortHash([]byte(id))}
 	if a, known := o.Signage.Alert(id); known && a.Ended == 0 {
-		f.Value = formatWords(map[bool]string{false: "alert", true: "drill"}[a.Drill], formatMoment(a.Until),
+		kind := "alert"
+		if a.Drill {
+			kind = "drill"
+		}
+		f.Value = formatWords(kind, formatMoment(a.Until),
 			a.Title.In(signage.Variant(o.Queue.Plan.Language)))
 	}
 	return []Fact{f}
