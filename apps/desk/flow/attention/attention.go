@@ -67,10 +67,15 @@ func (m *Model) Refresh(w part.Window, desk plan.DeskID) {
 	m.waiting = queue.Signal{}
 	m.unnoticed = nil
 	m.deferred = nil
-	if desk != "" && w.Contact.Current && !w.InEmergency() && !w.CallsStopped() {
-		m.waiting, m.unnoticed = w.Office.SignalFor(desk, w.Now), unnoticedFor(w, desk)
-		m.deferred = deferredFor(w, desk)
+	if desk == "" || !w.Contact.Current {
+		return
 	}
+	if w.InEmergency() || w.CallsStopped() {
+		return
+	}
+	m.waiting = w.Office.SignalFor(desk, w.Now)
+	m.unnoticed = unnoticedFor(w, desk)
+	m.deferred = deferredFor(w, desk)
 }
 
 // maxInterruption is the longest sleep or loss of contact that a signal outlasts. After a longer one it begins anew.

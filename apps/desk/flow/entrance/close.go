@@ -16,7 +16,9 @@ type CloseWindow struct{}
 // still treat the desk as staffed. The window closes at once on a second request, or if it is
 // locked or cannot reach the office.
 func (m *Model) OnCloseAsked(w part.Window) []part.Intent {
-	if !w.IsSignedIn() || m.IsLocked(w) || isAsking(w, deskstatus.OnClosing) || !w.Contact.Current {
+	couldLeaveDesk := w.IsSignedIn() && !m.IsLocked(w) && w.Contact.Current
+	isSecondRequest := isAsking(w, deskstatus.OnClosing)
+	if !couldLeaveDesk || isSecondRequest {
 		return []part.Intent{CloseWindow{}}
 	}
 	askOn(w, deskstatus.OnClosing)

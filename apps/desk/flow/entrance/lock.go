@@ -53,7 +53,8 @@ func (m *Model) LockIfIdle(w part.Window) []part.Intent {
 
 // mayLock reports whether a PIN could unlock the window.
 func mayLock(w part.Window) bool {
-	return w.IsSignedIn() && w.Auth.NeedsPIN() && w.Seat.Person != "" && !finishesWithoutPIN(w)
+	isKnownPerson := w.IsSignedIn() && w.Seat.Person != ""
+	return isKnownPerson && w.Auth.NeedsPIN() && !finishesWithoutPIN(w)
 }
 
 // finishesWithoutPIN reports whether the clerk has not given a PIN, and is still in the visit during

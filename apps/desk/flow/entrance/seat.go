@@ -99,7 +99,8 @@ const heartbeatPeriod = 2 * queue.SilentAfter / 5
 // SendHeartbeat sends a heartbeat every heartbeatPeriod while the day is open, so that a desk whose computer has
 // failed does not count as open.
 func (m *Model) SendHeartbeat(w part.Window) []part.Intent {
-	if !w.Supports(queue.TakeDesk{Still: true}) || !w.IsSignedIn() || !w.Contact.Current || !w.Office.Day.Open {
+	takesHeartbeats := w.Supports(queue.TakeDesk{Still: true}) && w.Contact.Current
+	if !takesHeartbeats || !w.IsSignedIn() || !w.Office.Day.Open {
 		return nil
 	}
 	if gap := w.Now.Since(m.lastHeartbeatAt); gap >= 0 && gap < heartbeatPeriod {
