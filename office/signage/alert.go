@@ -103,10 +103,17 @@ func (s *State) putScreen(screen Screen, queueState *queue.State, now queue.Mome
 func (s *State) alertsOn(screen Screen, stable *stablePeriod) (alerts []Alert, fullScreen int) {
 	var bands []Alert
 	for _, a := range s.inForceOn(screen, stable) {
-		switch {
-		case a.Source != "" && stable.checkPassed(a.From.Add(warningFullScreenDuration)), a.AllClear && stable.checkPassed(a.From.Add(allClearFullScreenDuration)):
+		// Official warnings and all-clears have the whole screen only at first.
+		isBand := false
+		if a.Source != "" {
+			isBand = stable.checkPassed(a.From.Add(warningFullScreenDuration))
+		}
+		if a.AllClear && !isBand {
+			isBand = stable.checkPassed(a.From.Add(allClearFullScreenDuration))
+		}
+		if isBand {
 			bands = append(bands, a)
-		default:
+		} else {
 			alerts = append(alerts, a)
 		}
 	}

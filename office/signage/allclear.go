@@ -52,8 +52,15 @@ func (s *State) inForceOn(screen Screen, stable *stablePeriod) (alerts []Alert) 
 	var last Alert
 	forScreen := without(s.Alerts, func(a Alert) bool { return !a.Audience.Includes(screen) })
 	for _, a := range forScreen {
+		isOver := stable.checkPassed(earlier(a.Until, a.Ended))
+		if isOver {
+			continue
+		}
+		hasBegun := stable.checkPassed(a.From)
+		if !hasBegun {
+			continue
+		}
 		switch {
-		case stable.checkPassed(earlier(a.Until, a.Ended)) || !stable.checkPassed(a.From):
 		case !a.AllClear:
 			alerts = append(alerts, a)
 		case !slices.ContainsFunc(forScreen, func(other Alert) bool { return other.Contradicts(a) }):

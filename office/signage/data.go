@@ -176,9 +176,17 @@ func (d Data) current(k Kind, hasSource bool, stable *stablePeriod) (out Data, f
 		out.Warnings = without(d.Warnings, func(v Warning) bool { return stable.checkPassed(v.Until) })
 		return out, len(out.Warnings) > 0
 	case Weather:
-		return Data{Weather: d.Weather}, d.Weather != nil && !(hasSource && stable.checkPassed(d.Weather.At.Add(weatherLifetime)))
+		found = d.Weather != nil
+		if found && hasSource {
+			found = !stable.checkPassed(d.Weather.At.Add(weatherLifetime))
+		}
+		return Data{Weather: d.Weather}, found
 	case Air:
-		return Data{Air: d.Air}, d.Air != nil && !(hasSource && stable.checkPassed(d.Air.At.Add(airLifetime)))
+		found = d.Air != nil
+		if found && hasSource {
+			found = !stable.checkPassed(d.Air.At.Add(airLifetime))
+		}
+		return Data{Air: d.Air}, found
 	}
 	return Data{}, true
 }

@@ -38,7 +38,12 @@ func (d Data) WithPhotographs(has func(File) bool) Data {
 // recent returns d without the stories older than some days. One without a date stays.
 func (d Data) recent(days int, stable *stablePeriod) Data {
 	if days > 0 {
-		d.News = without(d.News, func(s Story) bool { return s.At != 0 && stable.checkPassed(s.At.Add(time.Duration(days)*day)) })
+		d.News = without(d.News, func(s Story) bool {
+			if s.At == 0 {
+				return false
+			}
+			return stable.checkPassed(s.At.Add(time.Duration(days) * day))
+		})
 	}
 	return d
 }

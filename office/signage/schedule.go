@@ -66,10 +66,12 @@ const (
 
 // verdict returns Shown if the schedule is on, or why it is not.
 func (s Schedule) verdict(q *Query, stable *stablePeriod) Verdict {
-	switch {
-	case s.From != 0 && !stable.checkPassed(s.From):
+	hasBegun := stable.checkPassed(s.From)
+	if s.From != 0 && !hasBegun {
 		return NotYet
-	case stable.checkPassed(s.Until):
+	}
+	isOver := stable.checkPassed(s.Until)
+	if isOver {
 		return Expired
 	}
 	c := wallClockAt(stable, q.Zone)
@@ -79,11 +81,21 @@ func (s Schedule) verdict(q *Query, stable *stablePeriod) Verdict {
 	}
 	on := false
 	for _, p := range s.PartsOn(c.date.Weekday()) {
-		begun, ended := c.checkPassed(p.From), c.checkPassed(p.To)
-		on = on || today == Shown && begun && (p.isOvernight() || !ended)
+		begun := c.checkPassed(p.From)
+		ended := c.checkPassed(p.To)
+		lasts := p.isOvernight() || !ended
+		if today == Shown && begun && lasts {
+			on = true
+		}
 	}
 	for _, p := range s.PartsOn(c.date.AddDays(-1).Weekday()) {
-		on = p.isOvernight() && !c.checkPassed(p.To) && yesterday == Shown || on
+		if !p.isOvernight() {
+			continue
+		}
+		ended := c.checkPassed(p.To)
+		if yesterday == Shown && !ended {
+			on = true
+		}
 	}
 	switch {
 	case on:

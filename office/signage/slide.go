@@ -42,8 +42,11 @@ func (s Source) credit(stable *stablePeriod) Credit {
 	c := Credit{Name: s.Name, IMGW: s.Format == IMGWWarnings || s.Format == IMGWWeather, Answered: s.Answered, Silent: s.Failing}
 	if s.Answered == 0 {
 		c.Silent = earlier(c.Silent, s.Changed)
-	} else if c.Silent == 0 && stable.checkPassed(s.Answered.Add(missedAnswers*s.Format.Every())) {
-		c.Silent = s.Answered
+	} else if c.Silent == 0 {
+		isOverdue := stable.checkPassed(s.Answered.Add(missedAnswers * s.Format.Every()))
+		if isOverdue {
+			c.Silent = s.Answered
+		}
 	}
 	return c
 }

@@ -38,7 +38,14 @@ func (d Data) withoutStaleStories(zone *time.Location, stable *stablePeriod) Dat
 		midnight := func(days int) queue.Moment {
 			return queue.At(time.Date(date.Year, date.Month, date.Day+days, 0, 0, 0, 0, zone))
 		}
-		return s.At == 0 || !stable.checkPassed(midnight(0)) || stable.checkPassed(midnight(1))
+		if s.At == 0 {
+			return true
+		}
+		hasDayBegun := stable.checkPassed(midnight(0))
+		if !hasDayBegun {
+			return true
+		}
+		return stable.checkPassed(midnight(1))
 	})
 	return d
 }

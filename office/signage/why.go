@@ -71,10 +71,12 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 		return OtherScreens
 	}
 	// Each check also narrows the period in which the verdict holds, so their order matters.
-	if stable.checkPassed(p.Consent.Until) {
+	hasConsentEnded := stable.checkPassed(p.Consent.Until)
+	if hasConsentEnded {
 		return ConsentEnded
 	}
-	if stable.checkPassed(c.item.End(p)) {
+	isOver := stable.checkPassed(c.item.End(p))
+	if isOver {
 		return Expired
 	}
 	if v := p.Schedule.verdict(&q, stable); v != Shown {
@@ -103,8 +105,10 @@ func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 	source, hasSource := s.Source(content.Source)
 	if hasSource {
 		stable.narrowAt(source.Changed)
-		staleAt := source.Answered.Add(formats[source.Format].lasts)
-		if source.Answered != 0 && !stable.checkPassed(staleAt) {
+	}
+	if hasSource && source.Answered != 0 {
+		isStale := stable.checkPassed(source.Answered.Add(formats[source.Format].lasts))
+		if !isStale {
 			recent := source.Data.recent(content.NewsDays, stable).withoutStaleStories(zone, stable)
 			c.data, found = recent.current(content.Kind, hasSource, stable)
 			c.asTable = found && content.Kind == Chart && source.Reshaped()
