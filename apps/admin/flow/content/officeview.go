@@ -43,10 +43,11 @@ func (ov *officeView) onNews(n feed.News) {
 		ov.version++
 	}
 	before, s := ov.signage, n.State.Signage
-	ov.signage, ov.level = s, n.State.Machines.Level
+	ov.signage = s
+	ov.level = n.State.Machines.Level
 	ov.announced.Signage = &s
-	if !isSameSlice(s.Items, before.Items) || !isSameSlice(s.Screens, before.Screens) ||
-		!isSameSlice(s.Sources, before.Sources) || !isSameSlice(s.Alerts, before.Alerts) {
+	hasSameContent := isSameSlice(s.Items, before.Items) && isSameSlice(s.Sources, before.Sources) && isSameSlice(s.Alerts, before.Alerts)
+	if !hasSameContent || !isSameSlice(s.Screens, before.Screens) {
 		ov.version++
 	}
 	ov.screenNames = make(map[signage.ScreenID]string, len(s.Screens))

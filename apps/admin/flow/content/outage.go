@@ -21,11 +21,14 @@ func outageTitle(c *signage.Content, t signage.Topic) string {
 
 func (pb *editorPages) topicChoice() {
 	c := &pb.editor.work.Post.Content
-	pb.Choice("topic", "editor.field.topic", workOptions(pb.editor, c.Topic, func(t signage.Topic) {
-		if title := pb.editor.mainText(&c.Title); *title == "" || *title == outageTitle(c, c.Topic) {
+	setTopic := func(t signage.Topic) {
+		title := pb.editor.mainText(&c.Title)
+		hasOwnTitle := *title != "" && *title != outageTitle(c, c.Topic)
+		if !hasOwnTitle {
 			*title = outageTitle(c, t)
 			delete(pb.editor.work.Typed, "title")
 		}
 		c.Topic = t
-	}, topicName, signage.Topics()...))
+	}
+	pb.Choice("topic", "editor.field.topic", workOptions(pb.editor, c.Topic, setTopic, topicName, signage.Topics()...))
 }

@@ -201,10 +201,13 @@ func (pv *previewer) forgetErased() {
 	if _, unsaved := pv.unsaved.unsavedWork(p.item); p.item == "" || p.item == pv.editor.work.Item || unsaved {
 		return
 	}
-	_, known := pv.office.signage.Item(p.item)
+	if _, known := pv.office.signage.Item(p.item); !known {
+		pv.requestDraw("", Draw{})
+		return
+	}
 	gone := func(f signage.File) bool { return !slices.Contains(pv.editor.filesOf(p.item), f) }
 	showsErasedFile := p.requested.Slide != nil && slices.ContainsFunc(p.requested.Slide.Content.Files(), gone)
-	if !known || showsErasedFile {
+	if showsErasedFile {
 		pv.requestDraw("", Draw{})
 	}
 }

@@ -48,7 +48,8 @@ func (pb *editorPages) styleChoice() {
 		return pb.thumbs.withPicture(page.Row{ID: "=" + string(v), Text: styleName(v), On: v == c.Style}, stylePicture+string(v))
 	})
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "style", Text: phrase.T("editor.field.style"), Rows: rows, Size: page.SmallThumbs, Whole: true}, func(i int) {
-		c.Style, pb.editor.work.StyleFollows = styles[i], false
+		c.Style = styles[i]
+		pb.editor.work.StyleFollows = false
 		pb.editor.markChanged()
 	})
 }
