@@ -114,7 +114,7 @@ func (b *Booking) noteWish(news MailKind, byOffice bool, reason string, was queu
 	b.Reason = oneLine(reason)
 	b.setNews(news)
 	if news == MovedMail {
-		// After several moves, both keep the time before the first.
+		// After several moves, Was is the last time that the holder was told, and Chosen the time before the first.
 		b.Was = cmp.Or(b.Was, was)
 		b.Chosen = cmp.Or(b.Chosen, was)
 	}

@@ -243,7 +243,7 @@ func (r *resolver) ofBuilding() outcome {
 		case e.depth == asSite, !r.hasOwnWeek, e.isStored():
 			r.give(&o, r.hoursBy(e, o.hours), e)
 		case e.IsLasting():
-		// The office's new week is not this building's.
+			// The office's new week is not this building's.
 		case e.givesWeek() && e.Week[r.weekday] == r.officeHours:
 			// The entry changes only other weekdays of the office.
 		default:

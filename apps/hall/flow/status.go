@@ -50,7 +50,7 @@ func (m Model) staleWarning(scene Scene) Stale {
 	return s
 }
 
-// faults returns what staff should know of the connection, the sound and this machine. Silence means well.
+// faults returns what staff should know of the connection, the sound and this machine. It is empty if all is well.
 func (m Model) faults() (list []phrase.Text) {
 	if !m.hasState || !m.isUpToDate() {
 		list = append(list, phrase.T("hall.not_connected"))

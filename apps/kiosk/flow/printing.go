@@ -97,7 +97,8 @@ func (m *Model) ticketToPrint(q *queue.State, t queue.Ticket) ticket {
 		entry = m.entryIn(q, service)
 	}
 	entry = entry.forTicket(q, m.facts.days.On(m.date(m.now)), &t, m.now)
-	if t.IsJoined() && t.Class != queue.Booked { // it keeps its own place, and must not read that it has lost its time
+	// A ticket that was joined to an appointment may keep its own place. Its paper must not say that the time is lost.
+	if t.IsJoined() && t.Class != queue.Booked {
 		t.Booked = 0
 	}
 	return ticket{

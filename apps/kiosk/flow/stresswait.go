@@ -31,7 +31,8 @@ func StressWait(it screen.Item, lang string, size, width float32) (StressedWait,
 	if parts == nil {
 		return StressedWait{}, false
 	}
-	w := StressedWait{Lead: parts[1], Time: parts[2], Size: size * maxWaitScale}
+	lead, time := parts[1], parts[2]
+	w := StressedWait{Lead: lead, Time: time, Size: size * maxWaitScale}
 	for w.Size > size && typeset.Lines(w.Time, w.Size, width) > 1 {
 		w.Size = max(size, w.Size*0.97)
 	}

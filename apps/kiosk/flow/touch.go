@@ -76,7 +76,9 @@ func (m *Model) onTouched(t Touched) []Intent {
 		return nil
 	}
 	isPrinted := m.visit.ticket.print == queue.Printed || m.booker.booked.printState(m.now) == queue.Printed
-	hasLeft := isWarning && isPrinted || m.isFinished() && m.hasSettled()
+	isIdleWithPaper := isWarning && isPrinted
+	isDone := m.isFinished() && m.hasSettled()
+	hasLeft := isIdleWithPaper || isDone
 	if hasLeft && strings.HasPrefix(t.ID, langPrefix) {
 		m.endVisit() // a newcomer, who must not take the last person's number for their own
 	}
@@ -112,8 +114,9 @@ func (m *Model) startAfresh() {
 // isDoubleTouch reports whether a touch is the second half of a double one: the same item
 // again, or whatever came under the finger when the screen changed.
 func (m Model) isDoubleTouch(id string) bool {
-	soon := m.now.Since(m.lastTouch.at) < m.cfg.repeatDelay(id)
-	return soon && m.lastTouch.id != "" && (m.lastTouch.id == id || m.lastTouch.changedScreen)
+	last := m.lastTouch
+	followsSoon := last.id != "" && m.now.Since(last.at) < m.cfg.repeatDelay(id)
+	return followsSoon && (last.id == id || last.changedScreen)
 }
 
 // tremorPause is the pause that must precede "Done" at a ticket. A hand that goes on trembling after

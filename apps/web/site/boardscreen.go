@@ -118,7 +118,9 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	notYetOpen := v.now() < day.Opens && !issues
 
 	// At night the members are switched off. Their silence is then no fault, and the board says "closed".
-	night := v.stale && v.isClosed(at.site) && (idle || day.Date != v.today().String())
+	isEarlierDay := day.Date != v.today().String()
+	nobodyIsLeft := idle || isEarlierDay
+	night := v.stale && nobodyIsLeft && v.isClosed(at.site)
 	isLost := v.stale && !night
 	alertFillsScreen := v.showDangers(&s, at)
 	switch {

@@ -126,7 +126,8 @@ func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
 		last = v.days.On(v.today()).Reception(id).To
 	}
 	isClosedToAll := o.Status == public.Closed && !o.ByAppointment
-	isOver := v.hasBegun() && (!v.live.Day.Open || isClosedToAll || o.Status == public.SoldOut)
+	givesNoTurns := !v.live.Day.Open || isClosedToAll || o.Status == public.SoldOut
+	isOver := v.hasBegun() && givesNoTurns
 	if !isOver && v.timeOfDay(v.now()) < last {
 		dates = append([]calendar.Date{v.today()}, dates...)
 	}
