@@ -46,7 +46,8 @@ func ProgramsAndGone(ctx context.Context, id *Identity, members []Member) (runni
 	newest := make(map[string]remote.Status)
 	eachMember(members, func(m Member) bool {
 		var list []remote.Status
-		if AskMember(ctx, id, m, AboutPrograms, true, &list) != nil {
+		const alsoGone = true
+		if err := AskMember(ctx, id, m, AboutPrograms, alsoGone, &list); err != nil {
 			return false
 		}
 		mu.Lock()
@@ -86,7 +87,13 @@ func eachMember(members []Member, ask func(Member) bool) {
 	}
 	var all sync.WaitGroup
 	for _, list := range addresses {
-		all.Go(func() { _ = slices.ContainsFunc(list, ask) })
+		all.Go(func() {
+			for _, m := range list {
+				if ask(m) {
+					return
+				}
+			}
+		})
 	}
 	all.Wait()
 }

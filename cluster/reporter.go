@@ -31,16 +31,19 @@ func (r *Reporter) Run(ctx context.Context) {
 	chime := openChimeRecord(r.Data, r.Status().Program)
 	for began := time.Now(); ctx.Err() == nil; {
 		status := r.Status()
-		status.Version, status.Uptime = version.Text(), time.Since(began)
+		status.Version = version.Text()
+		status.Uptime = time.Since(began)
 		status.DiskFree, _ = disk.Free(r.Data) // 0 means unknown
 		status.SoundWorked = sound.follow(status.Sound, time.Now())
 		status.ChimeWorked = chime.follow(status.Sound, time.Now())
 		var order *remote.Order
-		switch err := r.Ask(ctx, AboutStatus, status, &order); {
+		err := r.Ask(ctx, AboutStatus, status, &order)
+		switch {
 		case err != nil: // no contact, or a member of an older version
 			sleep.For(ctx, ReportEvery/2)
 		case order != nil:
-			_ = r.Ask(ctx, AboutResult, r.carryOut(ctx, *order), nil) // the manager sees if it is lost
+			result := r.carryOut(ctx, *order)
+			_ = r.Ask(ctx, AboutResult, result, nil) // the manager sees if it is lost
 			if order.Action == remote.Restart {
 				r.Restart()
 			}
@@ -51,7 +54,7 @@ func (r *Reporter) Run(ctx context.Context) {
 func (r *Reporter) carryOut(ctx context.Context, o remote.Order) remote.Result {
 	result := remote.Result{ID: o.ID, Done: true}
 	switch {
-	case o.Action == remote.Restart:
+	case o.Action == remote.Restart: // Run does that after it has sent the result
 	case o.Action == remote.Logs:
 		result.Data, _ = json.Marshal(logfile.Tails(r.Data)) // plain texts: it cannot fail
 	case r.Do != nil:

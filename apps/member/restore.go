@@ -71,7 +71,8 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files }, Beacons: true, Anyway: anyway,
 		Silent: func(names []string) { silent = names },
 	})
-	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {
+	var remains *cluster.RemainsError
+	if errors.As(err, &remains) {
 		return withAlternative(remains)
 	}
 	if err != nil {

@@ -39,8 +39,11 @@ func collectContent(header Header, raw []byte, s *office.State, blobs *blob.Stor
 	}
 	h := header
 	h.Office, h.Incarnation = s.Machines.Office, s.Machines.Incarnation
-	h.State, h.StateSum = Part{"state", int64(len(packed)), sum(packed)}, sum(raw)
-	h.Days, h.Lacks, h.Media = nil, 0, nil
+	h.State = Part{"state", int64(len(packed)), sum(packed)}
+	h.StateSum = sum(raw)
+	h.Days = nil
+	h.Lacks = 0
+	h.Media = nil
 	for _, file := range s.Signage.Files() {
 		h.Media = append(h.Media, mediaName(file, s.Machines.Recovery))
 	}

@@ -131,7 +131,9 @@ func OpenAuthority(sealed []byte, secret string, certificates []*x509.Certificat
 		return Authority{}, fmt.Errorf("the office's key: %w", err)
 	}
 	for _, c := range certificates {
-		if p, ok := c.PublicKey.(*ecdsa.PublicKey); ok && p.Equal(&key.PublicKey) && c.CheckSignatureFrom(c) == nil {
+		public, ok := c.PublicKey.(*ecdsa.PublicKey)
+		fitsKey := ok && public.Equal(&key.PublicKey)
+		if fitsKey && c.CheckSignatureFrom(c) == nil { // only the self-signed one counts
 			return Authority{c, key}, nil
 		}
 	}

@@ -108,11 +108,15 @@ func (client *clientConn) throttle(f cluster.Frame) bool {
 // restrictWeb enforces the web program's limits on an envelope, and overrides the fields that it may not choose.
 // It reports whether the envelope may go on; if not, answer has been called.
 func (client *clientConn) restrictWeb(e *office.Envelope, size int, answer reply) bool {
-	switch {
-	case size > maxWebCommandSize || len(e.Client) > maxWebClientName:
+	if size > maxWebCommandSize || len(e.Client) > maxWebClientName {
 		answer.reject("the command is larger than the web program may send")
 		return false
-	case !client.web.admitClient(e.Client) || !client.web.commands.Allow():
+	}
+	isWithinQuota := client.web.admitClient(e.Client)
+	if isWithinQuota {
+		isWithinQuota = client.web.commands.Allow()
+	}
+	if !isWithinQuota {
 		answer.retry()
 		return false
 	}

@@ -97,17 +97,22 @@ func (m *Member) ownHealth() cluster.MachineHealth {
 		CertEnds: certificateEnd(m.cfg.Identity.Proof()), Reachable: true,
 	}
 	h.Started = queue.At(m.officeTime().Add(-time.Since(m.started)))
-	h.ClockSetBack, h.ClockRan = m.clock.WasSetBack(), m.clock.KeptRunning()
-	h.Unled, h.Leaving = !m.hasLeader(), m.control.departures.Load() > 0
+	h.ClockSetBack = m.clock.WasSetBack()
+	h.ClockRan = m.clock.KeptRunning()
+	h.Unled = !m.hasLeader()
+	h.Leaving = m.control.departures.Load() > 0
 	h.Follows = machines.ID(m.forks.MatchingLeader().Leader)
 	verdict := m.standing()
 	h.Lacks = verdict.Serve != standing.Allowed || verdict.LacksEntries
-	h.DaysLack, h.FileHeld = int(m.days.missing.Load()), m.fileHeld()
-	h.Keys, h.Files = m.contacts.Copies(), m.media.Copies()
+	h.DaysLack = int(m.days.missing.Load())
+	h.FileHeld = m.fileHeld()
+	h.Keys = m.contacts.Copies()
+	h.Files = m.media.Copies()
 	if ids := m.unreachablePeers.Load(); ids != nil {
 		h.Uncalled = *ids
 	}
-	h.MaySleep, h.FastStartup = m.maySleep.Load(), m.hasFastStartup.Load()
+	h.MaySleep = m.maySleep.Load()
+	h.FastStartup = m.hasFastStartup.Load()
 	h.LeavesSleep = m.cfg.Power.KeepAwake == nil
 	m.backups.Report(&h)
 	h.Replaced = replacedKeeper{m}.report()

@@ -120,9 +120,11 @@ func Open(cfg Config) (*Member, error) {
 	cfg.Identity.Trusts, cfg.Identity.Knows = m.directory.CheckPeer, m.directory.Knows
 	m.fsm = newFSM(func(err error) { m.fail(fault.Storage(cfg.Dir, err)) }, m.directory.Update)
 	m.ownCommands = newOwnCommands(cfg.ID)
-	m.reception.Host, m.reception.Clock = joiningHost{m}, cfg.Clock
+	m.reception.Host = joiningHost{m}
+	m.reception.Clock = cfg.Clock
 	m.fsm.sumEvery = cfg.SumEvery
-	m.control, m.ready.wake = newControl(), make(chan struct{})
+	m.control = newControl()
+	m.ready.wake = make(chan struct{})
 	m.clock = clock.New(cfg.Clock, cfg.Rehearsal.OwnTime)
 	m.ctx, m.cancel = context.WithCancel(context.Background())
 	var err error

@@ -175,15 +175,22 @@ func (p *port) dispatch(raw net.Conn) {
 	if isMember {
 		p.onMemberCall(string(peer.Machine), raw.RemoteAddr())
 	}
+	isRival := err == nil && protocol == cluster.ProtocolSides
+	isOpen := false
+	if err == nil && !isRival {
+		isOpen = p.setPeer(raw, peer)
+	}
 	switch {
-	case err == nil && protocol == cluster.ProtocolSides: // also for a machine that was removed
+	case isRival: // also for a machine that was removed
 		p.serveRival(conn)
-	case err != nil || !p.setPeer(raw, peer):
+	case !isOpen:
 	case protocol == cluster.ProtocolWindow && p.removalReason(string(peer.Machine)) != feed.NoTrouble:
 		cluster.NewConnection(conn).SendRemoved(p.removalReason(string(peer.Machine)))
-	case protocol == cluster.ProtocolRaft && isMember && p.acceptRaft(peer.Incarnation):
-		p.raft <- trackedConn{conn, func() { p.untrack(raw) }}
-		return
+	case protocol == cluster.ProtocolRaft && isMember:
+		if p.acceptRaft(peer.Incarnation) {
+			p.raft <- trackedConn{conn, func() { p.untrack(raw) }}
+			return
+		}
 	case protocol == cluster.ProtocolBlob && isMember && p.sameIncarnation(peer.Incarnation):
 		p.serveBlobs(conn)
 	case protocol == cluster.ProtocolFiles:

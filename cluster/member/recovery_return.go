@@ -66,8 +66,9 @@ func (m *Member) introduceTo(ctx context.Context, id string) error {
 // members.
 func (m *Member) answerReturn(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var r cluster.Returning
+	decodeErr := json.Unmarshal(args, &r)
 	switch {
-	case json.Unmarshal(args, &r) != nil:
+	case decodeErr != nil:
 		return nil, service.ErrWrongRequest
 	case !m.isCurrent():
 		return nil, service.ErrRetry

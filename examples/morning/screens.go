@@ -105,9 +105,11 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 		return err
 	}
 	post := *item.Live
-	post.Priority, post.Audience = 1, signage.Audience{Everywhere: true, Tags: []string{name}}
+	post.Priority = 1
+	post.Audience = signage.Audience{Everywhere: true, Tags: []string{name}}
 	settings := m.screenSettings(unit, layout)
-	settings.Tags, settings.Still = []string{name}, true
+	settings.Tags = []string{name}
+	settings.Still = true
 	for _, c := range []office.Command{
 		signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published},
 		signage.SetScreen{Screen: signage.ScreenID(m.Hall.ID), Settings: settings},

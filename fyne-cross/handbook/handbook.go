@@ -85,7 +85,8 @@ func build(checkout fs.FS, version string) (site, error) {
 		}
 	}
 	data := pageData{Version: version, Languages: languages}
-	for _, data.Lang = range languages {
+	for _, lang := range languages {
+		data.Lang = lang
 		if err := s.addEdition(checkout, data); err != nil {
 			return nil, err
 		}
@@ -98,7 +99,8 @@ func (s site) addEdition(checkout fs.FS, data pageData) (err error) {
 	if err != nil {
 		return err
 	}
-	for _, data.Page = range data.Pages {
+	for _, current := range data.Pages {
+		data.Page = current
 		if err := s.render(path.Join(data.Lang.Code, data.Page.Name+".html"), "page", data); err != nil {
 			return err
 		}

@@ -118,7 +118,14 @@ func (p linuxProduct) conflicts() []string {
 // namesIn returns the dependencies as a format calls them.
 func namesIn(format string, dependencies []dependency) (names []string) {
 	for _, n := range dependencies {
-		if name := map[string]string{"deb": n.deb, "rpm": n.rpm}[format]; name != "" {
+		var name string
+		switch format {
+		case "deb":
+			name = n.deb
+		case "rpm":
+			name = n.rpm
+		}
+		if name != "" {
 			names = append(names, name)
 		}
 	}

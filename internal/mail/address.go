@@ -23,8 +23,8 @@ func (w writer) isInOtherBuilding() bool {
 	return at.Site != department.Site || at.Address != ""
 }
 
-// building returns that of the appointment. Whoever gets a link to confirm may be a stranger, and is not told
-// one of several, which could give the service away.
+// building returns the appointment's building. A mail with a link to confirm may reach a stranger, so it names none
+// if there are several: the building could give the service away.
 func (w writer) building() plan.Site {
 	if w.Kind == booking.ConfirmMail && (len(w.Plan.Sites) > 1 || w.venue().Address != "") {
 		return plan.Site{}

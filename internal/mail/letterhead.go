@@ -20,7 +20,8 @@ func (w writer) withLetterhead(m Message) Message {
 	if look == (brand.Look{}) {
 		return m
 	}
-	colour, ink := brand.ParseColour(look.Colour), brand.RGB(0x10233F)
+	colour := brand.ParseColour(look.Colour)
+	ink := brand.RGB(0x10233F)
 	strong := brand.Hex(colour.Strong(brand.RGB(0x0B4A6F)))
 	var b strings.Builder
 	fmt.Fprintf(&b, `<!doctype html><html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>%s</title></head>`+
@@ -29,7 +30,8 @@ func (w writer) withLetterhead(m Message) Message {
 		m.Lang, html.EscapeString(m.Subject), brand.Hex(colour.Muted(ink)), brand.Hex(colour.Trim(ink)))
 	if crest := look.CrestOn(brand.White); crest != nil {
 		const wide, high = 160, 56
-		m.Crest = brand.PNG(brand.Opaque(brand.Scaled(crest, 2*wide, 2*high)))
+		doubled := brand.Scaled(crest, 2*wide, 2*high) // to stay sharp on dense screens
+		m.Crest = brand.PNG(brand.Opaque(doubled))
 		width, height := brand.Fit(crest, wide, high)
 		fmt.Fprintf(&b, `<td width="%.0[1]f" style="padding:0 14px 12px 0"><img src="cid:%[3]s" width="%.0[1]f" height="%.0[2]f" alt="" style="display:block"></td>`,
 			width, height, crestName)

@@ -133,7 +133,8 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 		return &Error{NoDevice, err}
 	}
 	piece := make([]byte, bytesIn(sinkLatency))
-	var sent, length int64 // of the stream, and of the sound in it
+	// sent counts all bytes of the stream, and length those of the sound. They are equal until the sound ends.
+	var sent, length int64
 	ticks := time.NewTicker(2 * playPollInterval)
 	defer ticks.Stop()
 	for position, moved := int64(0), time.Now(); ; {
@@ -151,12 +152,14 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 			}
 			clear(piece[n:]) // silence follows the sound, since PipeWire keeps a rest that is shorter than its cycle
 			err = s.Send(stream.StreamIndex, piece)
-			sent, length = sent+int64(len(piece)), length+int64(n)
+			sent += int64(len(piece))
+			length += int64(n)
 		}
 		if err != nil {
 			return &Error{Lost, err}
 		}
-		if length < sent && played >= length {
+		isAllSent := length < sent
+		if isAllSent && played >= length {
 			hasPlayed.Store(true)
 			return pause(ctx, tail)
 		}

@@ -23,12 +23,15 @@ func Transient() Output {
 // transient opens the output for each sound. It never opens the library, and feeds no silence.
 type transient struct{ player *Player }
 
-func (t transient) State() State { return t.player.state(false) }
+// leaveClosed makes the player look for a loudspeaker without opening it.
+const leaveClosed = false
+
+func (t transient) State() State { return t.player.state(leaveClosed) }
 
 func (t transient) Play(ctx context.Context, sound sounds.PCM) error {
 	p := t.player
 	return p.inTurn(ctx, func() error {
-		if err := p.check(context.WithoutCancel(ctx), false); err != nil {
+		if err := p.check(context.WithoutCancel(ctx), leaveClosed); err != nil {
 			return err
 		}
 		return p.system.fallback.play(ctx, bytes.NewReader(sound.Bytes()))

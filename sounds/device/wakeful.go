@@ -44,11 +44,13 @@ func newWakeful(out Output, direct fallbackOutput) Output {
 }
 
 func (w wakeful) Play(ctx context.Context, sound sounds.PCM) error {
-	if left := w.lead - w.stream.hold(); left > 0 {
+	awakeFor := w.stream.hold()
+	if left := w.lead - awakeFor; left > 0 {
 		sound = slices.Concat(sounds.Silence(left), sound)
 	}
 	err := w.Output.Play(ctx, sound)
-	w.stream.release(err != nil && ctx.Err() == nil)
+	hasFailed := err != nil && ctx.Err() == nil
+	w.stream.release(hasFailed)
 	return err
 }
 

@@ -34,13 +34,17 @@ var directOutput fallbackOutput = &waveOutput{}
 // fall asleep, and miss the start of each chime.
 func (w *waveOutput) find() error {
 	err := findLoudspeaker()
-	if err == nil && !w.isFed.Swap(true) {
+	if err != nil {
+		return err
+	}
+	wasFed := w.isFed.Swap(true)
+	if !wasFed {
 		go func() {
 			defer w.isFed.Store(false)
 			_ = w.play(context.Background(), endlessSilence{}) // it ends when the output goes
 		}()
 	}
-	return err
+	return nil
 }
 
 // waveFormat is WAVEFORMATEX.
@@ -89,7 +93,9 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 	}()
 	for i := range headers {
 		h := &headers[i]
-		h.data, h.length = &make([]byte, wavePieceBytes)[0], wavePieceBytes
+		buffer := make([]byte, wavePieceBytes)
+		h.data = &buffer[0]
+		h.length = wavePieceBytes
 		pinned.Pin(h.data)
 		if err := h.pass(wavePrepare, out); err != nil {
 			return err
@@ -103,7 +109,8 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 				return err
 			}
 		}
-		piece, n := unsafe.Slice(h.data, h.length), 0
+		piece := unsafe.Slice(h.data, h.length)
+		n := 0
 		if silent == 0 {
 			n, _ = io.ReadFull(data, piece) // whatever ends the data ends the sound
 		}

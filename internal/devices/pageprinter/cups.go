@@ -55,10 +55,12 @@ func checkQueue(ctx context.Context, printer string) error {
 		return err
 	}
 	choices, _ := run(ctx, nil, "lpoptions", "-p", printer, "-l") // a printer that was only discovered may list none
-	switch sizes := sizesLine.FindString(choices); {
+	sizes := sizesLine.FindString(choices)
+	lacksOfficeSize := sizes != "" && !officeSize.MatchString(sizes)
+	switch {
 	case fileDevice.MatchString(options):
 		return errWritesFile
-	case rawQueue.MatchString(options), sizes != "" && !officeSize.MatchString(sizes):
+	case rawQueue.MatchString(options), lacksOfficeSize:
 		return errNarrow
 	case stoppedQueue.MatchString(options):
 		return errStopped

@@ -16,11 +16,14 @@ import (
 
 var gdi = windows.NewLazySystemDLL("gdi32.dll")
 
-// Indexes of GetDeviceCaps. The next index of each is for the vertical, but that of the resolution is two further.
+// Indexes of GetDeviceCaps.
 const (
-	capResolution = 88
-	capPaper      = 110
-	capOffset     = 112
+	capResolutionX = 88
+	capResolutionY = 90
+	capPaperWidth  = 110
+	capPaperHeight = 111
+	capOffsetX     = 112
+	capOffsetY     = 113
 )
 
 // minPaperInches lies between the widest labels and A5.
@@ -54,7 +57,7 @@ func printOn(ctx context.Context, printer string, d printable.Document) error {
 		return fmt.Errorf("CreateDCW: %w", err)
 	}
 	defer func() { _ = call(gdi, "DeleteDC", dc) }()
-	if capability(dc, capPaper) < minPaperInches*capability(dc, capResolution) {
+	if capability(dc, capPaperWidth) < minPaperInches*capability(dc, capResolutionX) {
 		return errNarrow
 	}
 	pages := ticket.Pages(d)
@@ -81,9 +84,11 @@ func printPage(dc uintptr, page *ticket.Raster) error {
 		return err
 	}
 	// The page keeps its shape on other paper, and with dots that are not square.
-	wide, high := page.Width*capability(dc, capResolution), page.Height*capability(dc, capResolution+2)
-	width := min(capability(dc, capPaper), capability(dc, capPaper+1)*wide/high)
-	area := image.Rect(0, 0, width, width*high/wide).Sub(image.Pt(capability(dc, capOffset), capability(dc, capOffset+1)))
+	wide := page.Width * capability(dc, capResolutionX)
+	high := page.Height * capability(dc, capResolutionY)
+	width := min(capability(dc, capPaperWidth), capability(dc, capPaperHeight)*wide/high)
+	margin := image.Pt(capability(dc, capOffsetX), capability(dc, capOffsetY)) // drawing starts inside it
+	area := image.Rect(0, 0, width, width*high/wide).Sub(margin)
 	if err := drawRaster(dc, page, area); err != nil {
 		return err
 	}
@@ -92,7 +97,7 @@ func printPage(dc uintptr, page *ticket.Raster) error {
 
 func drawRaster(dc uintptr, page *ticket.Raster, area image.Rectangle) error {
 	const sourceCopy = 0xcc0020
-	stride := (page.Stride() + 3) &^ 3
+	stride := (page.Stride() + 3) &^ 3 // Windows pads each row to a multiple of four bytes
 	rows := make([]byte, stride*page.Height)
 	for y := range page.Height { // from the bottom up, which every driver takes
 		copy(rows[(page.Height-1-y)*stride:], page.Rows[y*page.Stride():][:page.Stride()])

@@ -24,7 +24,9 @@ func encodePDF(pages []*ticket.Raster) []byte {
 	stream := func(keys string, data []byte) {
 		object("<<%s/Length %d>>\nstream\n%s\nendstream", keys, len(data), data)
 	}
-	const firstPage = 4 // each page is followed by its picture
+	// Objects are numbered as they are written: 1 is the catalogue, 2 the list of pages, and 3 the drawing command that
+	// all pages share. Then each page is followed by its picture.
+	const firstPage = 4
 	var kids []byte
 	for i := range pages {
 		kids = fmt.Appendf(kids, "%d 0 R ", firstPage+2*i)

@@ -50,7 +50,8 @@ func purgeRequest(job, owner string) []byte {
 	}
 	add(charsetTag, "attributes-charset", "utf-8")
 	add(languageTag, "attributes-natural-language", "en")
-	add(uriTag, "job-uri", "ipp://localhost/jobs/"+job[strings.LastIndex(job, "-")+1:])
+	number := job[strings.LastIndex(job, "-")+1:] // a job is named like "office-42"
+	add(uriTag, "job-uri", "ipp://localhost/jobs/"+number)
 	add(nameTag, "requesting-user-name", owner)
 	add(booleanTag, "purge-job", "\x01")
 	return append(request, endTag)

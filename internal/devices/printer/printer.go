@@ -84,7 +84,8 @@ func open(config string, m Model) (Printer, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.Model, p.Silent = m, m.Silent || silent
+	p.Model = m
+	p.Silent = m.Silent || silent
 	return p, nil
 }
 

@@ -226,9 +226,14 @@ func (s *session) await(isAnswer func(byte) bool) (byte, error) {
 		switch {
 		case err == nil && isAnswer(b):
 			return b, nil
-		case err != nil && (conditionOfIOError(err) != printerstate.Busy || !s.startForcedTransmission()):
+		case err == nil: // some other byte
+		case conditionOfIOError(err) != printerstate.Busy:
 			return b, err
-		case err != nil:
+		default:
+			hasStarted := s.startForcedTransmission()
+			if !hasStarted {
+				return b, err
+			}
 			deadline = time.Now().Add(s.answerTimeout)
 		}
 	}

@@ -42,12 +42,13 @@ func Draw(content Content, head Head) *Raster {
 // Preview draws only the top square of a ticket, in greyscale. It is fast enough to run on each
 // keystroke.
 func Preview(content Content, head Head) *image.Gray {
+	// The foot is slow to lay out, so it is left off unless the ticket is short enough to show it.
 	top := content
 	top.ScanHint = ""
 	top.Address = ""
 	top.CodeHint = ""
 	top.Code = ""
-	top.Issued = "" // slow, and often outside the preview
+	top.Issued = ""
 	boxes := layOut(top, head)
 	if bottom(boxes) < head.Dots {
 		boxes = layOut(content, head)

@@ -99,14 +99,16 @@ var binarySignatures = []string{"%PDF-", "\x89PNG", "\xff\xd8\xff", "age-encrypt
 // checkIsText detects files in other formats, such as workbooks and tables.
 func checkIsText(file string, text []byte) Mistakes {
 	first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
+	separators := max(bytes.Count(first, []byte(";")), bytes.Count(first, []byte("\t")))
+	looksLikeTable := separators >= 2 && !bytes.Contains(first, []byte(":"))
 	switch {
-	case bytes.HasPrefix(text, []byte("PK\x03\x04")), bytes.HasPrefix(text, []byte("\xd0\xcf\x11\xe0")):
+	case bytes.HasPrefix(text, []byte("PK\x03\x04")), bytes.HasPrefix(text, []byte("\xd0\xcf\x11\xe0")): // .xlsx or .ods, and .xls
 		return fileMistake(file, phrase.T("mistake.workbook"))
 	case slices.ContainsFunc(binarySignatures, func(begins string) bool { return bytes.HasPrefix(text, []byte(begins)) }):
 		return fileMistake(file, phrase.T("mistake.not_text"))
 	case bytes.IndexByte(text, 0) >= 0: // UTF-16 without a BOM, or binary
 		return fileMistake(file, phrase.T("mistake.not_utf8"))
-	case !bytes.Contains(first, []byte(":")) && max(bytes.Count(first, []byte(";")), bytes.Count(first, []byte("\t"))) >= 2:
+	case looksLikeTable:
 		return fileMistake(file, phrase.T("mistake.workbook"))
 	}
 	return nil

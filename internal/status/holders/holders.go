@@ -20,8 +20,9 @@ func Among(all []machines.Machine) (holders []machines.Machine) {
 	return holders
 }
 
-// Risk returns what an office acknowledges to live with a sole holder. It names that machine, so accepting one
-// computer with Management does not accept it. It must be accepted anew once another holder has come or gone.
+// Risk returns the notice that an office acknowledges to live with a sole holder. It has the same kind as the notice
+// about having only one computer with Management, but names the holder, so that each is acknowledged separately. Its
+// time is when a holder last came or went, so it must be acknowledged anew after that.
 func Risk(register []machines.Machine, sole machines.ID) machines.Notice {
 	n := machines.Notice{Kind: machines.OneManagerComputer, Machine: sole}
 	for _, one := range register {

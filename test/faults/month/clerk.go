@@ -50,7 +50,11 @@ func (c *clerk) shift(ctx context.Context) {
 		case c.now().After(breakAt):
 			breakAt = c.now().Add(24 * time.Hour)
 			c.takeBreak(ctx)
-		case c.serveNext(ctx):
+			continue
+		}
+		hasServed := c.serveNext(ctx)
+		switch {
+		case hasServed:
 		case c.now().After(closes):
 			c.send(ctx, c.window, queue.LeaveDesk{Desk: c.desk}, expected...)
 			c.waitForTicket(ctx, 2*time.Hour) // wait for the day to close

@@ -112,7 +112,10 @@ func (site *Site) removeComputer() {
 // replace puts a new computer in the place of one that keeps the log. The office removes the old one by itself.
 func (site *Site) replace(old machines.Machine) {
 	c := site.newComputer(old.Role)
-	if len(site.keepers()) > maxKeepers || site.admit(c, cluster.Wanted{Replaces: old.ID}) != nil {
+	if len(site.keepers()) > maxKeepers {
+		return
+	}
+	if err := site.admit(c, cluster.Wanted{Replaces: old.ID}); err != nil {
 		return
 	}
 	site.install(c)

@@ -51,7 +51,8 @@ func (k Keyboard) Press(keys ...string) {
 			"Ctrl+": fyne.KeyModifierControl, "Alt+": fyne.KeyModifierAlt, "Shift+": fyne.KeyModifierShift,
 		} {
 			if strings.Contains(key, prefix) {
-				key, held = strings.Replace(key, prefix, "", 1), held|modifier
+				key = strings.Replace(key, prefix, "", 1)
+				held |= modifier
 			}
 		}
 		fyne.SetCurrentApp(modifierApp{app, held})
@@ -66,7 +67,7 @@ func (k Keyboard) stroke(e *fyne.KeyEvent, held fyne.KeyModifier) {
 		k.OnKey(e)
 	}
 	switch focused := k.Canvas.Focused(); {
-	case held&^fyne.KeyModifierShift != 0:
+	case held&^fyne.KeyModifierShift != 0: // with Ctrl or Alt, a key types nothing
 	case e.Name == fyne.KeyTab && held == 0:
 		k.Canvas.FocusNext()
 	case e.Name == fyne.KeyTab:

@@ -38,7 +38,8 @@ func (c count) String() string {
 	for _, line := range c.Messages {
 		fmt.Fprintln(&text, line)
 	}
-	skipped, expected := 0, make([]int, len(expectedSkips))
+	skipped := 0
+	expected := make([]int, len(expectedSkips))
 	for _, reason := range slices.Sorted(maps.Keys(c.Skipped)) {
 		n := c.Skipped[reason]
 		skipped += n

@@ -151,7 +151,8 @@ func reasonIn(output []event) (reason string) {
 func (r *reader) status(packages int) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	all, running := count{}, slices.Sorted(maps.Keys(r.packages))
+	running := slices.Sorted(maps.Keys(r.packages))
+	var all count
 	all.add(r.total)
 	for _, p := range r.packages {
 		all.add(p.count)

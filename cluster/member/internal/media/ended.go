@@ -36,8 +36,9 @@ const (
 // answerHeldFiles answers aboutHeldFiles. A public display vouches for nothing, since it may be about to drop its copy.
 func (k *Keeper) answerHeldFiles(_ context.Context, _ service.Asker, args json.RawMessage) (any, error) {
 	var q heldQuestion
+	decodeErr := json.Unmarshal(args, &q)
 	switch {
-	case json.Unmarshal(args, &q) != nil || len(q.Files) > maxHeldFiles:
+	case decodeErr != nil || len(q.Files) > maxHeldFiles:
 		return nil, service.ErrWrongRequest
 	case !k.host.Trusted():
 		return nil, service.ErrNotAllowed

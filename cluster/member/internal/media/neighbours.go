@@ -58,8 +58,9 @@ type neighbourQuestion struct {
 // so the leader's list counts.
 func (k *Keeper) answerNeighbours(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var q neighbourQuestion
+	decodeErr := json.Unmarshal(args, &q)
 	switch {
-	case json.Unmarshal(args, &q) != nil || len(q.Addresses) > maxNeighbourAddresses:
+	case decodeErr != nil || len(q.Addresses) > maxNeighbourAddresses:
 		return nil, service.ErrWrongRequest
 	case !q.PassedOn || from.Window || !k.cfg.IsMember(string(from.Machine)):
 		q.Machine = string(from.Machine)

@@ -7,10 +7,12 @@ import "net"
 func (p *Printer) accept() {
 	for {
 		conn, err := p.listener.Accept()
-		switch {
-		case err != nil:
+		if err != nil {
 			return
-		case !p.register(conn): // the connection was dropped
+		}
+		isRegistered := p.register(conn)
+		switch {
+		case !isRegistered: // the connection was dropped
 		case p.ethernetBoard != nil:
 			p.serve(conn)
 		default:

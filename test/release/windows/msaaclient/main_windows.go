@@ -43,8 +43,12 @@ func main() {
 			fmt.Println(a)
 		}
 	default:
+		name, value := os.Args[3], os.Args[len(os.Args)-1]
 		for _, a := range open(os.Args[2]).branch() {
-			if strings.HasPrefix(a.text(getName), os.Args[3]) && a.act(verb, os.Args[len(os.Args)-1]) {
+			if !strings.HasPrefix(a.text(getName), name) {
+				continue
+			}
+			if a.act(verb, value) {
 				return
 			}
 		}

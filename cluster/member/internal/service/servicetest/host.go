@@ -161,7 +161,10 @@ func (h *Host) Ask(ctx context.Context, member, topic string, args, result any) 
 	hosts := h.hosts
 	h.mu.Unlock()
 	i := slices.IndexFunc(hosts, func(other *Host) bool { return other.id == member })
-	if i < 0 || h.CutOff.Load() || hosts[i].CutOff.Load() || hosts[i].running.Load() == nil {
+	if i < 0 || h.CutOff.Load() {
+		return context.DeadlineExceeded
+	}
+	if hosts[i].CutOff.Load() || hosts[i].running.Load() == nil {
 		return context.DeadlineExceeded
 	}
 	return hosts[i].Answer(ctx, service.Asker{Machine: machines.ID(h.id), Role: machines.Desk}, topic, args, result)
