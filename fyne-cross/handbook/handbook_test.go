@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io/fs"
 	"maps"
+	"net/url"
 	"os"
 	"path"
 	"path/filepath"
@@ -95,8 +96,16 @@ func TestEverythingThatPagesReferToIsShipped(t *testing.T) {
 		}
 		text := string(content)
 		for _, target := range captured(`(?:href="|src="|url\()([^")]*)`, text) {
-			id, inPage := strings.CutPrefix(target, "#")
-			if inPage && !strings.Contains(text, `id="`+id+`"`) || !inPage && s[path.Join(path.Dir(name), target)] == nil {
+			link, err := url.Parse(target)
+			if err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+			linked := content
+			if file, _, _ := strings.Cut(target, "#"); file != "" {
+				linked = s[path.Join(path.Dir(name), file)]
+			}
+			lacksAnchor := link.Fragment != "" && !strings.Contains(string(linked), `id="`+link.Fragment+`"`)
+			if target == "" || linked == nil || lacksAnchor {
 				t.Errorf("%s refers to %s, which is not there", name, target)
 			}
 		}
@@ -186,6 +195,7 @@ func TestTypeset(t *testing.T) {
 	for _, c := range []struct{ lang, html, want string }{
 		{"en", "take a <code>Ctrl+Z</code> <code>F2.txt</code>", "take a <kbd>Ctrl+Z</kbd> <code>F2.txt</code>"},
 		{"pl", "<p>W oknie i w\nsali <a href>", "<p>W\u00a0oknie i\u00a0w\u00a0sali <a href>"},
+		{"en", `<h2 id="a">A</h2>`, "</section>\n<section>\n<h2 "},
 		{"pl", "<code>msiexec i a</code>", "<code>msiexec i a</code>"},
 	} {
 		if got := typeset(c.html, c.lang); !strings.Contains(got, c.want) {

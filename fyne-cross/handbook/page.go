@@ -63,6 +63,8 @@ func readPage(checkout fs.FS, lang, name string) (*page, error) {
 			err = p.relink(link)
 		} else if picture, ok := n.(*ast.Image); ok && entering {
 			err = p.relinkPicture(picture, checkout, path.Dir(file))
+		} else if heading, ok := n.(*ast.Heading); ok && entering {
+			heading.SetAttributeString("id", anchorOf(string(heading.Lines().Value(source))))
 		}
 		return ast.WalkContinue, err
 	})
@@ -75,16 +77,28 @@ func readPage(checkout fs.FS, lang, name string) (*page, error) {
 	return p, err
 }
 
-var pageLink = regexp.MustCompile(`^([a-z-]+)\.md$`)
+var punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
+
+// anchorOf returns the name by which links refer to a heading: "B. Wymień komputer" becomes "b-wymień-komputer".
+func anchorOf(heading string) string {
+	words := punctuation.ReplaceAllString(strings.ToLower(heading), "")
+	return strings.ReplaceAll(words, " ", "-")
+}
+
+var pageLink = regexp.MustCompile(`^([a-z-]+)\.md(#.+)?$`)
 
 // relink points a link at the built page.
 func (p *page) relink(link *ast.Link) error {
+	if strings.HasPrefix(string(link.Destination), "#") { // a heading of this page
+		return nil
+	}
 	found := pageLink.FindSubmatch(link.Destination)
 	if found == nil {
 		return fmt.Errorf("%s is no page of the handbook, and nothing else is shipped with it", link.Destination)
 	}
-	name := string(found[1])
-	p.links, link.Destination = append(p.links, name), []byte(name+".html")
+	name, anchor := string(found[1]), string(found[2])
+	p.links = append(p.links, name)
+	link.Destination = []byte(name + ".html" + anchor)
 	return nil
 }
 

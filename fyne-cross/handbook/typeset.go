@@ -27,5 +27,5 @@ func typeset(html, lang string) string {
 			return found[:1] + space.ReplaceAllString(found[1:], "\u00a0")
 		})
 	}
-	return "<section>\n" + strings.ReplaceAll(html, "<h2>", "</section>\n<section>\n<h2>") + "</section>"
+	return "<section>\n" + strings.ReplaceAll(html, "<h2", "</section>\n<section>\n<h2") + "</section>"
 }
