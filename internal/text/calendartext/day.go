@@ -58,7 +58,7 @@ func (r reader) typedDay(text string, alsoLeading map[string]bool) (calendar.Dat
 	if everyWeek.MatchString(text) {
 		return calendar.Date{}, false
 	}
-	words := strings.Fields(plainDates(text, r.today))
+	words := Words(plainDates(text, r.today))
 	if len(words) > 0 && (leadsToDay(words[0]) || alsoLeading[words[0]]) {
 		words = words[1:]
 	}

@@ -74,13 +74,17 @@ func fieldsOf(text string) []string {
 
 var dottedTime = regexp.MustCompile(`^(\d\d?)\.(\d\d)\.?$`)
 
-// Words splits a text at its spaces. After "godz." comes a time, so "12.10" there becomes "12:10", which no reader
+// clockWords lead to a time, and never to a day.
+var clockWords = map[string]bool{"o": true, "at": true, "о": true, "об": true}
+
+// Words splits a text at its spaces. After "godz." or "o" comes a time, so "12.10" there becomes "12:10", which no reader
 // takes for 12 October.
 func Words(text string) []string {
 	words := strings.Fields(text)
 	for i := 1; i < len(words); i++ {
 		before := strings.ToLower(strings.TrimSuffix(words[i-1], "."))
-		if hourWords[before] && !leadsToDay(before) {
+		isHourWord := hourWords[before] && !leadsToDay(before)
+		if isHourWord || clockWords[before] {
 			words[i] = dottedTime.ReplaceAllString(words[i], "$1:$2")
 		}
 	}
@@ -95,6 +99,12 @@ func (r reader) moment(text string) (Moment, bool) {
 	}
 	last := parts[len(parts)-1]
 	day := strings.Join(parts[:len(parts)-1], " ")
+	// "Piątek 15.10" is a date if 15 October is a Friday, and otherwise ten past three.
+	if _, isNamed := weekdayNamed(day); isNamed && dottedTime.MatchString(last) {
+		if d, ok := ReadDate(day+" "+last, r.earliest); ok {
+			return Moment{Date: d}, true
+		}
+	}
 	if t, timed := readClock(last); timed && !looksLikeYear(last) {
 		if day == "" && strings.Contains(last, ":") {
 			return Moment{Date: r.today, Time: t, Timed: true}, true

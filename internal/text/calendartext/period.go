@@ -206,6 +206,12 @@ func (r reader) hoursOfDay(a, b string) (Period, bool) {
 	if !begins {
 		from, begins = r.moment("today " + a)
 	}
+	// "Piątek 8.10-9.30" ends with no date, so it begins with none either, even if 8 October is a Friday.
+	if _, endIsDate := ReadDate(b, r.earliest); !from.Timed && !endIsDate && dottedTime.MatchString(b) {
+		if timed, ok := ReadWeekday(strings.Replace(a, ".", ":", 1), r.today); ok {
+			from = timed
+		}
+	}
 	until, ends := readerFrom(from.Date).moment("today " + b)
 	if until.Time <= from.Time {
 		until.Date = until.Date.AddDays(1)

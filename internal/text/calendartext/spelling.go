@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	ordinal         = regexp.MustCompile(`(\d)(?:st|nd|rd|th)\b(?: of\b)?`)
+	ordinal         = regexp.MustCompile(`(\d)(?:st|nd|rd|th|-?go)\b(?: of\b)?`)
 	twelveHourTime  = regexp.MustCompile(`\b(\d\d?)(?:[:.](\d\d))? ?([ap])\.?m\b\.?`)
 	twelveHourRange = regexp.MustCompile(`(^|[ ,])(\d\d?)((?:[:.]\d\d)? ?(?:-|to) ?)(\d\d?)((?:[:.]\d\d)? ?p\.?m\b)`)
 	monthFirst      = regexp.MustCompile(`(^|\pL,? |- ?)(january|february|march|april|may|june|july|august|september|october|november|december|` +

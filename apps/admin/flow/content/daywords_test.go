@@ -1,6 +1,7 @@
 package content_test
 
 import (
+	"strings"
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
@@ -22,6 +23,28 @@ func TestTheEditorTakesEveryPhraseForADay(t *testing.T) {
 			if want := readBack(w, field); got != want || got == "" {
 				t.Errorf("%q in %s: got %q, want %q", p.Text, field, got, want)
 			}
+		}
+	}
+}
+
+// The field reads no day back, so it is asked about an item that is shown on that day alone.
+func TestTheMomentOfAPlaylistTakesEveryPhraseForADay(t *testing.T) {
+	const shown = "„Zapisy”: Jest wtedy w playliście"
+	for _, p := range daywords.On(daywords.Monday) {
+		w := as(t, contenttest.Editor)
+		w.Press("new")
+		w.Type("title", "Zapisy")
+		w.Press("part_when")
+		w.Type("from", calendartext.Date(p.Ahead))
+		w.Type("until", calendartext.Date(p.Ahead))
+		w.Press("publish")
+		w.Pick("items", "Zapisy")
+		w.Press("why")
+		w.Type("moment", calendartext.Date(p.Ahead.AddDays(1)))
+		equal(t, "shown a day later", strings.Contains(w.Text(), shown), false)
+		for _, text := range []string{p.Text, p.Text + " 13:00"} {
+			w.Type("moment", text)
+			equal(t, text, strings.Contains(w.Text(), shown), true)
 		}
 	}
 }
