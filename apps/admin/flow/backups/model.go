@@ -102,8 +102,11 @@ func (m *Model) resetFor(who plan.PersonID) {
 }
 
 func (m *Model) onMachines(s *machines.State) {
-	m.computers, m.hasKey = nil, s.Recovery != ""
-	m.isFounded, m.level, m.officeFolder = len(s.Authorities) > 0, s.Level, s.BackupFolder
+	m.computers = nil
+	m.hasKey = s.Recovery != ""
+	m.isFounded = len(s.Authorities) > 0
+	m.level = s.Level
+	m.officeFolder = s.BackupFolder
 	for i := range s.Machines {
 		if one := &s.Machines[i]; one.Keeps && one.Belongs() {
 			m.computers = append(m.computers, computer{one.ID, cmp.Or(strings.TrimSpace(one.Name), string(one.ID))})

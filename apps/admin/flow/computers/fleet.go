@@ -46,7 +46,8 @@ func (f fleet) withWindow(w section.Window) fleet {
 }
 
 func (f *fleet) onTick(now queue.Moment) {
-	f.now, f.startedAt = now, cmp.Or(f.startedAt, now)
+	f.now = now
+	f.startedAt = cmp.Or(f.startedAt, now)
 	f.noteDamage()
 }
 
@@ -60,7 +61,8 @@ func (f *fleet) onContact(c feed.Contact) {
 }
 
 func (f *fleet) setOffice(s *office.State) {
-	f.isKnown, f.office = true, newOfficeState(s)
+	f.isKnown = true
+	f.office = newOfficeState(s)
 	f.hours = screenhours.Of(s, f.w.Zone)
 	f.acknowledged = s.Machines.Acknowledged
 	f.relist()

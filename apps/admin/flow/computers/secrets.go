@@ -90,7 +90,8 @@ func (f fleet) pinsConcern() []section.Concern {
 	n := machines.Notice{Kind: machines.OpenWithoutPIN}
 	for _, one := range f.list {
 		if one.Role == machines.Admin && one.Keys.Windows != "" {
-			names, n.At = append(names, one.Title()), max(n.At, one.Joined)
+			names = append(names, one.Title())
+			n.At = max(n.At, one.Joined)
 		}
 	}
 	if names == nil || f.office.requiresPINs {
@@ -104,7 +105,8 @@ func (f fleet) removedWithSecrets() (last machines.Machine, ok bool) {
 	for _, one := range f.office.machines {
 		knew := one.Trusted() && (one.Keeps || one.Role != machines.Hall)
 		if knew && one.Revoked > max(f.office.secrets.exposure.At, last.Revoked) {
-			last, ok = one, f.office.level >= queue.WayBackLevel
+			last = one
+			ok = f.office.level >= queue.WayBackLevel
 		}
 	}
 	return last, ok
