@@ -19,6 +19,7 @@ type approval struct {
 }
 
 // publishableUnits returns those of some units for which the user can decide alone.
+// It is nil if there are none, or if the office's level has no approval by unit.
 func (ap *approval) publishableUnits(units []plan.UnitID) *signage.List[plan.UnitID] {
 	if ap.office.level < signage.ContentLevel {
 		return nil
@@ -38,6 +39,7 @@ func (ap *approval) approvableUnits(i signage.Item) *signage.List[plan.UnitID] {
 func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 	c := signage.ApproveItem{Ref: i.Ref()}
 	if ap.office.win.Forbids(c) != nil {
+		// She may not approve for all screens, so the command is limited to those of her units.
 		c.For = ap.approvableUnits(i)
 		first := signage.ApproveItem{Ref: c.Ref, For: c.For, WordsFirst: true}
 		ownerHasApproved := slices.Contains(i.Approved.All(), i.Unit)
@@ -49,6 +51,7 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 }
 
 // mayGoWordsFirst reports whether a post's words could reach other units before its pictures, given the right.
+// Only an outage's can: "no water tomorrow" is shown at once, while its map waits for approval.
 func mayGoWordsFirst(p *signage.Post, level int) bool {
 	if level < signage.PicturesLevel || p == nil {
 		return false
@@ -99,6 +102,7 @@ func (ap *approval) isUpForDecision(i signage.Item) bool {
 	return i.Phase == signage.Submitted && (!ap.office.onlyPicturesWait(i) || ap.awaitsUser(i))
 }
 
+// returnCommand sends an item back to its author: for its own unit if the user may, or else for her awaited units.
 func (ap *approval) returnCommand(i signage.Item) signage.ReturnItem {
 	c := signage.ReturnItem{Ref: i.Ref()}
 	if ap.office.win.Forbids(c) != nil {
@@ -107,6 +111,7 @@ func (ap *approval) returnCommand(i signage.Item) signage.ReturnItem {
 	return c
 }
 
+// withdrawCommand takes an item off all screens if the user may, or else off those of her units.
 func (ap *approval) withdrawCommand(i signage.Item) signage.WithdrawItem {
 	c := signage.WithdrawItem{Ref: i.Ref()}
 	if ap.office.win.Forbids(c) != nil {
@@ -222,6 +227,7 @@ func (ov *officeView) isStillLive(i signage.Item) bool {
 func (m Model) Awaiting(w section.Window) (n int, first section.Open) {
 	ps := m.parts()
 	ps.office.win = w
+	// The loop runs backwards, so that the first item is the last to be noted.
 	for _, i := range slices.Backward(ps.office.signage.Items) {
 		if ps.approval.awaitsUser(i) {
 			n++

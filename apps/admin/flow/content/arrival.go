@@ -82,7 +82,8 @@ func (a *arrival) note(b *builder.Builder, w *Work, changed func()) {
 	}
 	c := &w.Post.Content
 	had := len(a.before.Post.Content.Media)
-	// A single picture has its own button, and the note would push a new gallery's pictures out of sight.
+	// Two kinds of first upload get no note. A single picture has its own button to remove it,
+	// and the note would push a new gallery's pictures out of sight.
 	if had == 0 && (!listsPictures(c) || c.Kind.HasPages()) {
 		return
 	}
@@ -120,6 +121,7 @@ func (w *Work) setPictures(all []signage.Media) {
 		}
 	}
 	c.Media = all
+	// The fields of descriptions and translations may now belong to other pictures, so their typed texts are dropped.
 	maps.DeleteFunc(w.Typed, func(id string, _ Typing) bool { return id == "alt" || strings.HasPrefix(id, "translated") })
 }
 

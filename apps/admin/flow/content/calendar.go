@@ -137,6 +137,7 @@ func (pb *schedulePages) calendarPage() {
 		}
 		days = append(days, day)
 	}
+	// The ID of a period's row is the moment at which it begins.
 	explain := func(row string) {
 		at, _ := strconv.ParseInt(row, 10, 64)
 		pb.schedule.momentText = calendartext.Date(pb.office.dateOf(queue.Moment(at))) + " " + phrase.Clock(pb.office.local(queue.Moment(at)))
@@ -205,6 +206,7 @@ func (pb *schedulePages) whyPage() {
 	pb.verdicts(why)
 	pb.UseColumn(&pb.Page.Left)
 	for _, v := range why.Items {
+		// Whoever came from the calendar asked about a time, and not about the chosen item.
 		if v.Item == pb.list.chosen && !pb.route.nav.Contains(calendarPlace) {
 			answer := phrase.T("editor.answer", "Title", pb.office.say(titleOf(pb.list.item().Post())),
 				"Verdict", pb.office.say(pb.schedule.verdictText(v.Verdict, pb.list.item())))
@@ -267,6 +269,7 @@ func (pb *schedulePages) reachesScreen(item signage.Item) bool {
 
 // verdicts lists the items: those that are shown, then those that come nearest to it.
 func (pb *schedulePages) verdicts(why signage.Explanation) {
+	// After Shown, Verdicts runs from the furthest ("not published") to the nearest ("covered").
 	nearness := func(v signage.ItemVerdict) int {
 		if v.Verdict == signage.Shown {
 			return len(signage.Verdicts())

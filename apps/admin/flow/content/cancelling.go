@@ -60,6 +60,7 @@ func (pb *itemPages) cancelPage() {
 		}
 	}), mainKey)
 	pb.Page.Focus = builder.BackID
+	// The focus goes to the list of dates if the form has one, or else to the list of other items.
 	for _, list := range []string{"others", "dates"} {
 		if _, found := pb.Page.Block(list); found {
 			pb.Page.Focus = list

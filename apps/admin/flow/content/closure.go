@@ -30,7 +30,7 @@ func (ed *editor) setClosureTitle(c *signage.Content) {
 	setText(ed.mainText(&c.Title), sayFor(c, title), signage.MaxTitle)
 }
 
-// setCloses says whether the notice closes its unit. One that does comes often, and is for today unless it has a date.
+// setCloses sets whether the notice closes its unit. Screens repeat such a notice often. Without a date it is for today.
 func (ed *editor) setCloses(on bool) {
 	p := &ed.work.Post
 	p.Content.Closes = on

@@ -6,7 +6,7 @@ import (
 	"okienko/office/signage"
 )
 
-// consentPart returns the first part of the editor that asks for consent.
+// consentPart returns the first tab of the editor that asks for consent, such as a parent's to show a child's drawing.
 func consentPart(k signage.Kind) part {
 	if k.TakesPictures() || k == signage.Film {
 		return contentPart

@@ -93,7 +93,7 @@ func headedBy(words string) *regexp.Regexp {
 	return regexp.MustCompile(`^((nr|numer|adres)[. ]+)?(` + words + `)($|\PL)`)
 }
 
-// contactColumn has the label by which readContact knows the bare digits of a column.
+// contactColumn matches a column's heading. Its label is put before bare digits, so that readContact gets "pok. 12" for "12".
 type contactColumn struct {
 	*regexp.Regexp
 	label string
@@ -116,7 +116,8 @@ func columnOf(heading string) int {
 	return slices.IndexFunc(contactColumns, func(c contactColumn) bool { return c.MatchString(heading) })
 }
 
-// areContactHeadings wants two known headings, or one that says nothing else: "Telefon zaufania" is a contact.
+// areContactHeadings reports whether a line is a row of headings. One cell that is exactly a known heading is enough.
+// Of cells that only begin like one it takes two, since "Telefon zaufania" is a contact.
 func areContactHeadings(line string) bool {
 	known := 0
 	for _, cell := range builder.Map(strings.Split(textmatch.Fold(line), "\t"), strings.TrimSpace) {
@@ -174,6 +175,7 @@ func readContact(line string) (c signage.Contact, fault phrase.Text) {
 	parts = builder.Map(parts, strings.TrimSpace)
 	hasPhone := slices.ContainsFunc(parts, phonePart.MatchString)
 	for i, part := range parts {
+		// to is the field that gets the part. What is not recognised goes into the role.
 		to := &c.Role
 		phone := phonePart.FindStringSubmatch(part)
 		room := roomPart.FindStringSubmatch(part)
@@ -191,6 +193,7 @@ func readContact(line string) (c signage.Contact, fault phrase.Text) {
 		case room != nil && (room[afterLabel] != "" || hasPhone): // without a telephone, a bare number may be an extension
 			to, part = &c.Room, room[afterLabel]+room[withoutLabel]
 		}
+		// A second part for the same field, such as another telephone, follows after a comma.
 		fault = setText(to, strings.TrimPrefix(*to+", "+part, ", "), signage.MaxCell)
 		if !fault.Empty() {
 			break

@@ -16,6 +16,7 @@ func startsCropped(c *signage.Content, pictures []signage.Media) bool {
 	case len(c.Media) == 0:
 		return hasPhotoShape(pictures[0])
 	}
+	// A cropped picture is replaced. Cropping stays for the same file, or for another photograph.
 	return c.Cropped && (c.Media[0].File == pictures[0].File || hasPhotoShape(pictures[0]))
 }
 

@@ -33,7 +33,7 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 		{"editor.fact.link", func(p *signage.Post) string { return takeOut(&p.Content.Link) }},
 		{"editor.fact.where", func(p *signage.Post) string { return pb.office.say(pb.office.whereText(takeOut(&p.Audience))) }},
 		{"editor.fact.when", func(p *signage.Post) string {
-			p.ForEver = false
+			p.ForEver = false // it belongs to the schedule, so it is taken out too
 			return pb.office.say(pb.office.whenText(takeOut(&p.Schedule)))
 		}},
 		{"editor.field.importance", func(p *signage.Post) string {
@@ -61,7 +61,9 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 }
 
 // takeOut returns a value and leaves zero in its place.
-func takeOut[T any](from *T) (value T) {
-	value, *from = *from, value
+func takeOut[T any](from *T) T {
+	var zero T
+	value := *from
+	*from = zero
 	return value
 }

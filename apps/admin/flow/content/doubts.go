@@ -86,15 +86,17 @@ func (mo *monitor) doubtText(item signage.Item) phrase.Text {
 	return phrase.T("editor.overdue", "Day", mo.office.momentInSentence(published, dayStart))
 }
 
-// doubtNote asks it beside the item. The usual buttons take the item down or give it another end.
+// doubtNote asks that question beside the item. The usual buttons take the item down or give it another end.
 func (pb *itemPages) doubtNote(item signage.Item) {
 	if item.Live != nil && pb.monitor.upkeep.doubts[item.ID] != noDoubt && pb.office.worksFor(item.Unit) {
 		pb.Caution(pb.monitor.doubtText(item), pb.doubtAnswers(item)...)
 	}
 }
 
+// doubtAnswers returns the buttons that answer the question. Each saves the published edition again.
 func (pb *itemPages) doubtAnswers(item signage.Item) (all []screen.Item) {
 	p, d := *item.Live, pb.monitor.upkeep.doubts[item.ID]
+	// A newer edition that differs only in its screens does not count as a correction.
 	p.Audience = item.Post().Audience
 	isSent := item.Phase == signage.Published || item.Phase == signage.Submitted
 	if !samePost(&p, item.Post()) || !isSent {

@@ -119,7 +119,7 @@ func (ds *draftStore) erasedWith(w Work) []signage.ItemID {
 // As in erasedWith, the files of a draft count only for work that needs a consent itself.
 func (ds *draftStore) filesUnderConsent(w Work) []signage.File {
 	workNeedsConsent := w.Post.Consent.Until != 0
-	known := slices.Clone(w.Works)
+	known := slices.Clone(w.Works) // the files under consent that were noted earlier
 	for _, item := range ds.office.signage.Items {
 		for _, p := range append(item.Hanging(), item.Draft) {
 			if p == nil || p.Consent.Until == 0 {

@@ -57,6 +57,7 @@ func (pb *editorPages) editPage() {
 	pb.rowPages.removalOffer()
 	pb.conflictNote()
 	pb.postersQuestion()
+	// The note offers to undo the last import, which must not bring back an erased picture.
 	if last := &pb.importer.currentImport.last; !pb.unsaved.hasErasedFile(last.before) {
 		last.note(pb.Builder, w, pb.editor.markChanged)
 	}
@@ -181,7 +182,7 @@ func (pb *editorPages) conflictNote() {
 			pb.route.open(theirsPlace)
 		}),
 		pb.button("keep_mine", func() {
-			pb.editor.work.Ref = item.Ref()
+			pb.editor.work.Ref = item.Ref() // saving will now replace their revision
 			pb.editor.markChanged()
 		}),
 		pb.button("keep_both", func() {
@@ -241,6 +242,7 @@ func (pb *editorPages) kindForm() {
 
 func (pb *editorPages) weatherForm() {
 	d := &pb.editor.work.Post.Content.Data
+	// A new report joins the work with its first number, and leaves when the last is cleared.
 	r := cmp.Or(d.Weather, &signage.WeatherReport{})
 	for _, f := range []struct {
 		id       string
@@ -266,7 +268,7 @@ func (pb *editorPages) weatherForm() {
 
 func (pb *editorPages) airForm() {
 	d := &pb.editor.work.Post.Content.Data
-	r := cmp.Or(d.Air, &signage.AirReport{Index: -1})
+	r := cmp.Or(d.Air, &signage.AirReport{Index: -1}) // no option is chosen yet; 0 would be "very good"
 	b := pb.dropDown("air", pb.fields.airOptions(r.Index, func(index int) {
 		r.Index, r.At = index, pb.office.now
 		d.Air = r
@@ -296,7 +298,7 @@ func (ed *editor) translation() signage.Variant {
 	if v := ed.work.Variant; v != "" && v != ed.mainVariant() {
 		return v
 	}
-	return ed.variants()[1]
+	return ed.variants()[1] // the first language after the item's own
 }
 
 // upTo returns the numbers from zero to last.

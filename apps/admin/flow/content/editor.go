@@ -38,7 +38,7 @@ func (ed *editor) goHome() {
 	ed.work = Work{}
 }
 
-// openEditor opens the editor.
+// openEditor opens a copy of some work, at the tab and row where it was left.
 func (ed *editor) openEditor(w Work) {
 	ed.work = w.clone()
 	ed.listBox().closeOldRow()
@@ -48,7 +48,7 @@ func (ed *editor) openEditor(w Work) {
 	case "where": // in drafts of earlier versions
 		ed.work.Part = whenPart
 	}
-	ed.route.open(homePlace)
+	ed.route.open(homePlace) // closes other pages, so that the editor lies directly on the list
 	ed.route.open(editPlace)
 	if ed.work.List != "" {
 		ed.route.open(rowPlace)
@@ -127,6 +127,7 @@ func (ed *editor) dropErased() {
 			return hasConsentEnded && !isUnderConsent(item)
 		})
 	}
+	// remainder takes the erased pictures out. Work that would have nothing left keeps them, and so still counts as erased.
 	remainder := func(w Work) Work {
 		if ed.unsaved.hasErasedFile(w) {
 			if rest, isLeft := w.withoutErased(ed.office.signage.Files()); isLeft {

@@ -21,7 +21,7 @@ const (
 // reading. It is zero where only the editor knows.
 func (ov *officeView) impliedEnd(p *signage.Post, written queue.Moment) queue.Moment {
 	switch c := &p.Content; {
-	case !needsEnd(p):
+	case !needsEnd(p): // only its own date can end it
 	case c.Source == "" && (c.Kind == signage.Weather || c.Kind == signage.Air):
 		begins := max(measuredAt(&c.Data, written), p.Schedule.From)
 		return queue.At(begins.Add(readingLifetime).Time().Round(time.Hour))
@@ -42,6 +42,7 @@ func saysFurtherNotice(c *signage.Content) bool {
 	return isDatedFurtherNotice(c) || slices.ContainsFunc(textsOf(c), func(w *signage.Words) bool { return calendartext.SaysFurtherNotice(w.Own(c.Main())) })
 }
 
+// impliesNoEnd reports whether a post's date leaves it without an end. One that hides all others always needs an end.
 func impliesNoEnd(p *signage.Post) bool { return isDatedFurtherNotice(&p.Content) && !p.HidesOthers() }
 
 // beginning returns when a post that is published at some moment is both shown and in force.
@@ -92,6 +93,7 @@ func (w Work) inheritsEnd(item signage.Item, now queue.Moment) bool {
 	_, typed := w.Typed["until"]
 	isUntouched := !typed && !w.EndFollows
 	isEndOfLive := end != 0 && item.Live != nil && item.Live.Schedule.Until == end
+	// The answer "a week" does not count its first day, so that end is up to eight days away.
 	return w.NewFile && isUntouched && isEndOfLive && end.Since(now) <= (daysInWeek+1)*24*time.Hour
 }
 
@@ -124,6 +126,7 @@ func (w Work) looksBack(end, now queue.Moment) bool {
 	return c.At != 0 && !onlyAnnounces && !isStale && endedLately
 }
 
+// setEnd sets the work's end. Endless remembers "for ever" even where the office's level cannot store it in the post.
 func (ed *editor) setEnd(at queue.Moment, forEver bool) {
 	w := &ed.work
 	w.Post.Schedule.Until, w.Endless = at, forEver
@@ -139,7 +142,8 @@ func (ed *editor) chooseEnd(at queue.Moment, forEver bool) {
 }
 
 // endAfter reads "10 days", which begin when an item is first shown, and "in 10 days", which begin today. The first
-// day is not counted, so a notice that must hang for 21 days has 21 whole ones. A weekday is the first on which it is shown.
+// day is not counted, so a notice that must hang for 21 days has 21 whole ones.
+// "Friday" means the first Friday on which the item is shown.
 func (ov *officeView) endAfter(text string, shownFrom queue.Moment) (end queue.Moment, ok bool) {
 	from := max(ov.now, shownFrom)
 	if last, isWeekday := calendartext.ReadWeekday(text, ov.dateOf(from)); isWeekday {

@@ -56,7 +56,8 @@ func (pb *editorPages) endPage() {
 	pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(pb.Button("end_typed", phrase.T("screens.do_next"), pb.leaveDate), page.ForwardKey))
 }
 
-// leaveDate leads Enter from the date to the main button. The next control would replace that date with "today".
+// leaveDate leads Enter from the date to the main button.
+// Otherwise Enter would move to the answer "today", and a second Enter would replace the typed date.
 func (pb *editorPages) leaveDate() {
 	pb.route.editedField = ""
 	if pb.editor.work.awaitsEnd() {
@@ -79,7 +80,7 @@ func (pb *editorPages) endAnswers() []screen.Item {
 		})
 	}
 	after := func(id, key string, days int) screen.Item {
-		at := pb.office.momentOn(first.AddDays(days+1), 0)
+		at := pb.office.momentOn(first.AddDays(days+1), 0) // the midnight that ends the last day
 		return answer(id, phrase.T(key, "Day", pb.office.momentInSentence(at, dayEnd)), at)
 	}
 	all := []screen.Item{

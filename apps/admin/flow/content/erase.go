@@ -101,9 +101,11 @@ func canLosePictures(c signage.Content, level int) bool {
 // without their captions and descriptions. It reports whether anything is left.
 func (w Work) withoutErased(kept []signage.File) (rest Work, isLeft bool) {
 	isKept := func(f signage.File) bool { return slices.Contains(kept, f) }
+	// w.Works are the work's files under consent.
 	erased := slices.DeleteFunc(slices.Clone(w.Works), isKept)
 	w = w.clone()
 	c := &w.Post.Content
+	// Cropping was chosen for the first picture, and goes with it.
 	c.Cropped = c.Cropped && len(c.Media) > 0 && !slices.Contains(erased, c.Media[0].File)
 	w.setPictures(withoutFiles(c.Media, erased))
 	w.Works = slices.DeleteFunc(slices.Clone(w.Works), func(f signage.File) bool { return !isKept(f) })

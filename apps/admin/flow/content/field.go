@@ -46,6 +46,7 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 		}
 	}
 	if id == "title" && b.Value == "" {
+		// A whole post from social media may be pasted into an empty title. It is then divided into title and text.
 		b.MaxLength = textlimit.MaxPost
 	}
 	builder.On(pb.Builder, id, func(t page.Typed) {
@@ -74,6 +75,7 @@ func (pb *workFields) field(id, value string, set func(text string) (fault phras
 
 const tooLongKey = "editor.fault.too_long"
 
+// setText stores a text. If it is too long, nothing is stored, and the result says by how much.
 func setText(to *string, text string, maxLength int) phrase.Text {
 	if over := utf8.RuneCountInString(text) - maxLength; over > 0 {
 		return phrase.Plural(tooLongKey, over)
@@ -171,6 +173,7 @@ func (pb *workFields) dateHint(b *page.Block, inFull phrase.Text) {
 func (ov *officeView) withTimeOf(before, text string) string {
 	at, ok := ov.readMoment(before, dayStart)
 	hadTime := ok && at != 0 && !ov.isMidnight(at)
+	// Typing adds to the text's end or takes from it, while the calendar replaces the whole text.
 	isTyped := strings.HasPrefix(before, text) || strings.HasPrefix(text, before)
 	if _, err := time.Parse(page.DateLayout, text); err != nil || !hadTime || isTyped {
 		return text

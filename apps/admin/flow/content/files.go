@@ -61,7 +61,8 @@ type fileRequest struct {
 	name  string
 	kinds []signage.Kind
 
-	several, replaces bool
+	several  bool // more than one file may be chosen
+	replaces bool // the file takes the place of the work's picture
 }
 
 func (s fileRequest) label() phrase.Text { return phrase.T("editor.choose." + s.name) }
@@ -94,10 +95,10 @@ func (pb *fileControls) fileButtons() []screen.Item {
 	what.several = combines(c.Kind, pb.office.level)
 	if what.several {
 		what.kinds = []signage.Kind{signage.Picture, signage.Document}
-	} else if !takes || c.Kind == signage.Outage {
+	} else if !takes || c.Kind == signage.Outage { // below signage.PicturesLevel an outage has no pictures
 		return nil
 	}
-	request := what
+	request := what                                                  // for the first button; "replace" below keeps the unchanged request
 	adds := what.several && !isPictorial(c.Kind) && len(c.Media) > 0 // a further file joins the picture of a notice or an outage
 	if adds {
 		request.name = "pictures"

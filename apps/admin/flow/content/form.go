@@ -29,7 +29,8 @@ func fieldOrder(k signage.Kind) []fieldGroup {
 	} else if isPictorial(k) {
 		first = []fieldGroup{lastDayFields, pictureFields}
 	}
-	rest := slices.DeleteFunc(upTo(pictureFields), func(g fieldGroup) bool { return slices.Contains(first, g) })
+	all := upTo(pictureFields) // which is the last group
+	rest := slices.DeleteFunc(all, func(g fieldGroup) bool { return slices.Contains(first, g) })
 	return append(first, rest...)
 }
 
@@ -73,6 +74,7 @@ func (pb *editorPages) commonForm() {
 			pb.fields.link("link", &c.Link).Half = standsBesidePlace || pb.editor.offersClosure()
 			pb.closureCheck()
 			if pb.editor.offersClosure() {
+				// The check box that has just been added stands beside the link.
 				check := &pb.Page.Left[len(pb.Page.Left)-1]
 				check.Half = true
 			}

@@ -21,7 +21,8 @@ type chosenRow struct {
 func (r *chosenRow) follow(o cancelform.Office, id signage.ItemID) (row signage.Announcement, isNew bool) {
 	if item, known := o.Signage.Item(id); known && r.key != "" {
 		if row, found := o.Row(item, r.key); found {
-			isNew, r.isNew = r.isNew, false
+			isNew = r.isNew
+			r.isNew = false
 			return row, isNew
 		}
 	}

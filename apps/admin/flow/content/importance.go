@@ -62,6 +62,7 @@ func (ed *editor) setImportance(to importance) {
 	if to == alone {
 		p.Class = signage.Campaign
 		if p.Schedule.Until == 0 {
+			// What hides all others may not stay for ever, so that answer is taken back.
 			ed.chooseEnd(0, false)
 		}
 	}

@@ -28,7 +28,7 @@ type importer struct {
 
 type importerState struct {
 	currentImport importState
-	pastedTitle   string // what has filled the title, if that is why it is read
+	pastedTitle   string // the title's text, while askForLines waits for the clipboard
 	libraryQuery  string // among earlier uploads
 }
 
@@ -106,8 +106,9 @@ func (pb *fileControls) orStop(choose screen.Item) screen.Item {
 	return choose
 }
 
-// onImported puts the pictures, or else the first file, into the work that was open if it takes them, and makes new items
-// of the rest. The last is opened, unless the user is writing something else by now, or has dropped pictures on a form.
+// onImported takes the converted files. The work that was open gets the pictures, or else the first file, if it can
+// take them. Each other file becomes a new item. The last new item stays open, unless the user is writing something
+// else by now, or has dropped pictures on a form.
 func (im *importer) onImported(done Imported) {
 	if done.Tag != im.currentImport.Tag {
 		return
@@ -126,6 +127,7 @@ func (im *importer) onImported(done Imported) {
 	if im.editor.work.Item != "" && im.awaitsFile() {
 		target, isOpen = im.editor.work, true
 	}
+	// The import is over, but takeFile still has to know whether the user asked to replace a picture.
 	im.currentImport = importState{replaces: im.currentImport.replaces}
 	done.Files = im.attachSubtitles(done.Files, target.Post.Content)
 	kind := target.Post.Content.Kind
@@ -161,6 +163,7 @@ func (im *importer) onImported(done Imported) {
 			im.editor.markChanged()
 		}
 		if isTaken {
+			// takeFile has changed the work, and has noted in currentImport.last how to undo that.
 			target, last = im.editor.work, im.currentImport.last
 		} else if isForTarget && f.hasPictures() {
 			remarks = append(remarks, File{Remarks: []phrase.Text{notJoined(kind)}})
@@ -250,6 +253,7 @@ func (im *importer) takeFile(f File) (left int) {
 		im.editor.hideFileTitle()
 		a.title = c.MainTitle()
 	}
+	// Pictures that were placed can be taken back, unless they have changed the work's kind.
 	if a.result != nil && c.Kind == a.before.Post.Content.Kind {
 		im.currentImport.last = a
 		if im.preview.item == im.editor.work.Item { // a further page would go unseen
@@ -285,15 +289,15 @@ func (pb *fileControls) importRemarks() {
 
 // withPicturesJoined returns the files that were read, with all pictures as one gallery if there are several.
 func withPicturesJoined(files []File) (all []File) {
-	gallery := -1
+	gallery := -1 // the index of the first picture, which the others join
 	for _, f := range files {
 		switch {
-		case f.Kind == "":
+		case f.Kind == "": // it was refused, or has only subtitles
 		case f.Kind == signage.Picture && gallery >= 0:
 			all[gallery] = all[gallery].with(f)
 		case f.Kind == signage.Picture:
 			gallery = len(all)
-			fallthrough
+			all = append(all, f)
 		default:
 			all = append(all, f)
 		}
@@ -305,7 +309,7 @@ func withPicturesJoined(files []File) (all []File) {
 func withAllPagesFirst(files []File) (all []File) {
 	for _, f := range files {
 		switch {
-		case f.Kind == "":
+		case f.Kind == "": // it was refused, or has only subtitles
 		case !f.hasPictures():
 			all = append(all, f)
 		case len(all) > 0 && all[0].hasPictures():

@@ -49,7 +49,8 @@ func (pb *itemPages) details(c listItem) []screen.Item {
 		return nil
 	}
 	pb.Heading(titleOf(c.Post()))
-	pb.cancelledNote(c.ID, "", pb.cancelButton(c.Item, true)...)
+	restore := pb.cancelButton(c.Item, true)
+	pb.cancelledNote(c.ID, "", restore...)
 	if c.Phase == signage.Returned {
 		pb.Caution(phrase.T("editor.returned_with", "Note", c.Note))
 	}
@@ -82,7 +83,8 @@ func (pb *itemPages) rowDetails(a signage.Announcement) {
 	pb.Heading(phrase.Words(pb.office.announced.Name(a)))
 	rowOf := phrase.T("calloff.row_of", "Title", pb.office.say(titleOf(a.Item.Post())))
 	pb.SmallPrint(joinDetails(pb.office.say(rowOf), a.Row.Place))
-	pb.cancelledNote(a.Item.ID, pb.list.chosenRow.key, pb.cancelButton(a.Item, true)...)
+	restore := pb.cancelButton(a.Item, true)
+	pb.cancelledNote(a.Item.ID, pb.list.chosenRow.key, restore...)
 	pb.pane.previewColumn(a.Item)
 	pb.whereFact(a.Item)
 	pb.Page.Buttons = pb.cancelButton(a.Item, false)
@@ -167,6 +169,7 @@ func (pb *itemPages) command(id string, item signage.Item, c signage.Command) []
 	if pb.office.win.Forbids(c) != nil {
 		return nil
 	}
+	// done names the notice of success. An approval that publishes nothing yet is reported as "submitted".
 	done := string(signage.Submitted)
 	if !pb.office.onlyPassesOn(c, item) {
 		id = buttonID(c, id)
@@ -191,7 +194,7 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 		}
 	}
 	if pb.approval.isUpForDecision(item) {
-		all = append(all, pb.withdrawal(item)...)
+		all = append(all, pb.withdrawal(item)...) // other items have it among their buttons
 	}
 	if canRevert(item) {
 		all = append(all, pb.command("revert", item, signage.UndoItem{Ref: ref})...)
@@ -250,6 +253,7 @@ func (ov *officeView) canHangAgain(item signage.Item) bool {
 // still ahead, or zero if it has no dates.
 func (ov *officeView) daysToNextYear(p *signage.Post) int {
 	last := cmp.Or(p.Content.At, p.Schedule.Until, p.Schedule.From)
+	// A programme without dates of its own goes by its last event.
 	for _, e := range slices.Backward(p.Content.Data.Events) {
 		last = cmp.Or(last, e.From)
 	}

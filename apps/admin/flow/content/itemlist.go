@@ -22,7 +22,7 @@ type itemList struct {
 
 type listSelection struct {
 	shownGroup   group
-	unit         plan.UnitID // of the list; AnyUnit is the user's own
+	unit         plan.UnitID // the list's filter: one unit, AllUnits, or AnyUnit for "my units"
 	chosen       signage.ItemID
 	chosenRow    chosenRow
 	showsUnsaved bool           // the list shows the unsaved work on chosen, and not the office's item
@@ -84,8 +84,10 @@ func (il *itemList) selected() (listItem, bool) {
 	return listItem{Item: item}, found
 }
 
+// keepOneChosen selects the first row if the selected item is gone.
 func (il *itemList) keepOneChosen() {
-	isComing := il.undo.item == signage.Ref{Item: il.chosen, Revision: 1} // the answer can be here before the new item
+	// The office can confirm the saving of a new item before that item arrives in the state.
+	isComing := il.undo.item == signage.Ref{Item: il.chosen, Revision: 1}
 	if _, found := il.selected(); found || isComing {
 		return
 	}

@@ -28,7 +28,7 @@ func (im *importer) uploads() (all []upload) {
 	own := im.office.writableUnits()
 	for _, item := range slices.Backward(im.office.signage.Items) {
 		if !slices.Contains(own, item.Unit) {
-			item.Draft = nil
+			item.Draft = nil // in this copy only, so that Post returns the published edition
 		}
 		if item.Post() == nil || item.Phase == signage.Deleted || item.Post().Content.Kind == signage.Film {
 			continue
@@ -66,7 +66,7 @@ func (pb *fileControls) libraryPage() {
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "uploads", Rows: rows, Empty: phrase.T("editor.no_uploads")}, func(i int) {
 		one := all[i]
 		pb.route.back()
-		if !pb.editor.work.Post.Content.Kind.HasPages() { // only those always have a field for it
+		if !pb.editor.work.Post.Content.Kind.HasPages() { // only galleries and documents always have a field for a caption
 			one.Caption = signage.Words{}
 		}
 		file := File{Kind: signage.Picture, Title: one.item.Post().Content.MainTitle(), Media: []signage.Media{one.Media}}

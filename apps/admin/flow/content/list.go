@@ -123,6 +123,7 @@ func (pb *listPages) filters(cards []listItem) {
 			counts[one]++
 		}
 	}
+	// The group of overdue items is offered only while it has some, or is the one shown.
 	offered := slices.DeleteFunc(slices.Clone(groups), func(g group) bool { return g == overdueGroup && counts[g] == 0 && g != pb.list.shownGroup })
 	showGroup := func(one group) {
 		pb.list.shownGroup = one
@@ -170,9 +171,10 @@ func (pb *listPages) listButtons() {
 	if do := pb.saver.undoLast(); do != nil {
 		undo := pb.button("undo", do)
 		line := pb.route.nav.Line()
+		// "Undo" stands in the action's notice. Once that has gone, discarded work can be restored from the menu.
 		if reflect.DeepEqual(line.Text, pb.list.undo.notice) {
 			pb.Page.Line = page.Line{Text: line.Text, Action: undo}
-		} else if pb.list.undo.discarded != nil { // a saved item has its own entry
+		} else if pb.list.undo.discarded != nil { // a saved item has "revert" there already
 			undo.Label = phrase.T("editor.do.restore")
 			pb.Page.Menu = append(pb.Page.Menu, undo)
 		}
@@ -188,7 +190,7 @@ func (pb *listPages) listButtons() {
 	pb.HeaderButton(pb.files.orStop(pb.button("from_file", func() { pb.importer.browse(anyFile) })), "")
 	pb.HeaderButton(pb.button("other_kind", func() { pb.route.open(kindsPlace) }), "")
 	write := pb.button("new", func() { pb.editor.beginItem(signage.Notice) })
-	write.Primary = len(pb.Page.Right) == 0
+	write.Primary = len(pb.Page.Right) == 0 // no item's details are shown
 	pb.HeaderButton(write, keyIf(!pb.list.isPicked, newKey))
 	pb.Page.Keys = append(pb.Page.Keys, pb.files.pasteButton())
 }

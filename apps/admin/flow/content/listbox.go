@@ -21,7 +21,7 @@ const (
 	tableLines = "table_lines"
 )
 
-// listState is a work's list with all that its lines do not show.
+// listState is a work's events or table, including what the box's text does not show, such as hidden (spare) columns.
 type listState struct {
 	Events    []signage.Event `json:",omitempty"`
 	Table     signage.Grid    `json:",omitzero"`
@@ -43,13 +43,14 @@ func (w *Work) dropStaleLines() {
 	if w.Lines == nil {
 		return
 	}
-	now, left := w.list(), w.Lines.After
-	if !slices.Equal(now.Events, left.Events) || listtext.WriteTable(now.Table) != listtext.WriteTable(left.Table) {
-		w.Lines, w.Typed = nil, maps.Clone(w.Typed)
+	current, typed := w.list(), w.Lines.After
+	if !slices.Equal(current.Events, typed.Events) || listtext.WriteTable(current.Table) != listtext.WriteTable(typed.Table) {
+		w.Lines = nil
+		w.Typed = maps.Clone(w.Typed)
 		delete(w.Typed, eventLines)
 		delete(w.Typed, tableLines)
-	} else if !reflect.DeepEqual(now, left) {
-		w.Lines = &listEdit{now, now}
+	} else if !reflect.DeepEqual(current, typed) { // only something outside the text has changed, such as the highlight
+		w.Lines = &listEdit{Before: current, After: current}
 	}
 }
 
@@ -87,10 +88,11 @@ func (b listBox) text() string {
 
 // set keeps a text as it was typed, and puts what it says into the post.
 func (b listBox) set(text string) {
-	before, read := b.work.list(), b.setTable
+	before := b.work.list()
 	if b.work.Lines != nil {
 		before = b.work.Lines.Before
 	}
+	read := b.setTable
 	if b.id() == eventLines {
 		read = b.setEvents
 	}
@@ -126,6 +128,7 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 		return fault
 	}
 	old := meaning.Of(meaning.Typed(before.Table))
+	// Origins compares rows, so each heading is passed as a row of one cell.
 	alone := func(heading string) []string { return []string{heading} }
 	// These say for each new row and column which old one it was. One that has been added has -1.
 	rows := listtext.Origins(old.Rows, read.Rows)
@@ -146,7 +149,7 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 	g.Reading.Totals = builder.Map(g.Reading.Totals, row)
 	g.Reading.Parts = builder.Map(g.Reading.Parts, row)
 	c.Highlight = row(before.Highlight)
-	g, _ = meaning.Again(old, g)
+	g, _ = meaning.Again(old, g) // once more, now with the renamed totals and parts
 	if b.level < signage.ContentLevel {
 		g = meaning.Early(g)
 	}

@@ -50,7 +50,8 @@ func (pb *rowPages) mediaGrid(l listing) {
 	rows := make([]page.Row, len(all))
 	for i, m := range all {
 		rows[i] = pb.thumbs.withPicture(l.row(i), pictureOf(m.File, ""))
-		rows[i].ID = m.File.Sum + strconv.Itoa(copies[m.File]) // the keys follow it when it moves
+		// The ID names the picture and not its position, so that the keyboard's focus follows it when it moves.
+		rows[i].ID = m.File.Sum + strconv.Itoa(copies[m.File])
 		copies[m.File]++
 	}
 	hint := phrase.T("editor.gallery_hint")
@@ -64,6 +65,7 @@ func (pb *rowPages) mediaGrid(l listing) {
 		from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row })
 		if from >= 0 && 0 <= to.To && to.To < len(all) {
 			rearrange(&pb.editor.work.Post.Content, func() { move(all, from, to.To) })
+			// The fields of translations are numbered by position, so their typed texts would now be at the wrong pictures.
 			maps.DeleteFunc(pb.editor.work.Typed, func(id string, _ Typing) bool { return strings.HasPrefix(id, "translated") })
 			pb.editor.markChanged()
 		}
@@ -82,7 +84,7 @@ func (pb *rowPages) media() listing {
 	swap := l.swap
 	l.remove = func(i int) { rearrange(c, func() { remove(i) }) }
 	l.swap = func(i, j int) { rearrange(c, func() { swap(i, j) }) }
-	l.add = nil
+	l.add = nil // pictures come from files
 	l.row = func(i int) page.Row {
 		row := mediaRow(pb.editor.work.Post.Content, i)
 		if row.Detail.Empty() {
@@ -186,6 +188,7 @@ func (pb *rowPages) warnings() listing {
 }
 
 // warningEnd moves a time without a day, which is read as today's, to its first occurrence after the start.
+// For example, "6:00" ends a warning that begins at 22:00 on the next morning.
 func warningEnd(from, until queue.Moment, timed bool, now time.Time) queue.Moment {
 	zone := now.Location()
 	if !timed || until > from || calendar.DateOf(until.Time(), zone) != calendar.DateOf(now, zone) {
@@ -212,7 +215,7 @@ func (pb *rowPages) pollutants() listing {
 }
 
 func (pb *rowPages) marks() listing {
-	const middle = 500
+	const middle = 500 // marks are placed in thousandths of the map's width and height
 	meaning := func(id signage.ScreenID) phrase.Text {
 		if id == "" {
 			return phrase.T("editor.plain_mark")
@@ -265,7 +268,7 @@ func pointOf(m signage.Mark) image.Point { return image.Pt(m.X, m.Y) }
 // placeMark moves the open mark. Once that is placed and named, a click beside it begins the next, so that
 // a room takes one click.
 func (pb *rowPages) placeMark(p page.Pointed) {
-	const grip = 25
+	const grip = 25 // in thousandths of the map; a click this near is on the mark
 	marks := &pb.editor.work.Post.Content.Marks
 	l := pb.marks()
 	offset := p.Point.Sub(pointOf((*marks)[pb.editor.work.Row]))

@@ -22,6 +22,7 @@ func (lt localTime) momentOn(d calendar.Date, t calendar.TimeOfDay) queue.Moment
 // daysBetween returns by how many dates b is later than a.
 func (lt localTime) daysBetween(a, b queue.Moment) int {
 	const day = 24 * time.Hour
+	// Rounding allows for the days of 23 and 25 hours, when the clocks change.
 	return int(lt.momentOn(lt.dateOf(b), 0).Since(lt.momentOn(lt.dateOf(a), 0)).Round(day) / day)
 }
 

@@ -90,7 +90,7 @@ type Draw struct {
 	Slide  *signage.Slide // nil with Plain
 	Plain  signage.File   // a picture to show as it is
 	Others []Hanging      // the same slide on screens of other shapes
-	Checks []Hanging
+	Checks []Hanging      // all the item's slides, to be checked for legibility
 }
 
 // Hanging is an item's slides on a screen.

@@ -67,6 +67,7 @@ func (m Model) Page(w section.Window) page.Page {
 }
 
 // Update applies a message.
+// The parts point into m, so what they change is in the model that is returned.
 func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	ps := m.parts()
 	ps.setWindow(w)
@@ -119,7 +120,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	ps.schedule.sendOrder()
 	ps.refresh()
 	ps.thumbs.renewThumbs()
-	ps.office.win.Forbids = nil
+	ps.office.win.Forbids = nil // each call brings its own
 	return m.flush()
 }
 

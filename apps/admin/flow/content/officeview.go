@@ -57,6 +57,7 @@ func (ov *officeView) onNews(n feed.News) {
 }
 
 // may reports whether the user has a right in a unit.
+// In an office without PINs nobody is signed in, and everything is allowed.
 func (ov *officeView) may(r plan.Right, u plan.UnitID) bool {
 	return ov.win.Who == "" || ov.plan.MayInUnit(ov.win.Who, r, u)
 }

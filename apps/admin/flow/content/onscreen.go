@@ -131,6 +131,7 @@ func (pb *itemPages) noScreenNote(item signage.Item) {
 		return
 	}
 	var ways []screen.Item
+	// The item has no screen, so any that its audience reaches show only the queue.
 	reached := pb.office.signage.Reached(item.Live.Audience)
 	for _, v := range reached {
 		if len(ways) < maxButtons && pb.office.win.Forbids(signage.SetScreen{Screen: v.ID, Settings: v.Settings}) == nil {
@@ -175,6 +176,7 @@ func (mo *monitor) isOver(i signage.Item) bool {
 
 // status says how far an item has come, and stands out if somebody must act.
 func (mo *monitor) status(c listItem) page.Cell {
+	// name ends a catalogue key. It is that of the item's first group, unless there is something more exact to say.
 	name, tone := string(c.groups[0]), page.Plain
 	switch obstacle := mo.obstacle(c.Item); {
 	case mo.stock.lacksFile(c.Post()) && c.groups[0] != endedGroup:

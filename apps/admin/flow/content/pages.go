@@ -64,6 +64,7 @@ func (ps *parts) pages(pb *pageBuilder) (p pages) {
 
 // buildPage builds the page that is shown.
 func (ps *parts) buildPage() *pageBuilder {
+	// Focus is applied when a page's name changes, which is why the name includes focusCount.
 	pb := &pageBuilder{Page: page.Page{Name: "content_" + string(ps.route.at()) + "_" + strconv.Itoa(ps.route.focusCount)}}
 	pb.Builder = builder.New(&pb.Page)
 	pages := ps.pages(pb)

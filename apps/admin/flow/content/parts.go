@@ -143,7 +143,7 @@ func (ps *parts) refresh() {
 	ps.monitor.findUpkeep()
 	ps.schedule.dropStaleTurns()
 	ps.preview.forgetErased()
-	if ps.office.win.Entry != section.Content {
+	if ps.office.win.Entry != section.Content { // the rest is needed only while this section is shown
 		return
 	}
 	switch ps.route.at() {

@@ -23,7 +23,8 @@ type Pasted struct {
 	Text    string
 }
 
-// pasteButton also makes the page's fields hand over what is not text for them.
+// pasteButton returns the button "Paste". It also marks the page, so that a field passes on what it cannot take as text,
+// such as a picture.
 func (pb *fileControls) pasteButton() screen.Item {
 	pb.Page.Pastes = true
 	return builder.WithKey(pb.button("paste", func() {
@@ -49,11 +50,12 @@ func (im *importer) refusalOf(p Pasted) phrase.Text {
 
 func (im *importer) onPasted(p Pasted) {
 	refusal := im.refusalOf(p)
+	// Both hold for one reading of the clipboard, so takeOut clears them.
 	title := takeOut(&im.pastedTitle)
 	isAwaited := takeOut(&im.route.isPasting)
 	switch {
 	case !isAwaited: // another page has opened meanwhile
-	case title != "":
+	case title != "": // askForLines has asked, after a paste into the title
 		im.divideTitle(title, p.Text)
 	case len(p.Picture) > 0:
 		name := i18n.Say(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))

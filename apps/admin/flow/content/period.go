@@ -35,7 +35,7 @@ func (pb *workFields) eventField() {
 		case pb.office.level < signage.TimingLevel && next.Timing != signage.Timing{}:
 			fault = phrase.T("period.after_upgrade")
 		}
-		if !fault.Empty() { // or the preview would keep what half of the text meant
+		if !fault.Empty() { // otherwise the preview would keep the date that was read while the text was half typed
 			next = signage.Content{}
 		}
 		pb.editor.setEvent(next)

@@ -14,8 +14,8 @@ func isPictorial(k signage.Kind) bool {
 	return slices.Contains([]signage.Kind{signage.Picture, signage.Gallery, signage.Document, signage.Film, signage.Map}, k)
 }
 
-// hideFileTitle keeps a file's name off the screens, and asks for the end that no file tells.
-// If the file gave no name, the cursor stays in the name, which is required.
+// hideFileTitle keeps a title that is only a file's name off the screens. The cursor moves on to the last day, which a
+// file cannot supply. It stays if the required title is still empty, and in a map or a gallery.
 func (ed *editor) hideFileTitle() {
 	c := &ed.work.Post.Content
 	canHideTitle := isPictorial(c.Kind) || c.Kind == signage.Notice
@@ -128,6 +128,7 @@ func (im *importer) splitIntoPosters() {
 	gallery := im.editor.work
 	im.unsaved.forget(im.office.owner, gallery.Item)
 	var ids []signage.ItemID
+	// Each poster is opened in turn. Going backwards leaves the first one open.
 	for _, one := range slices.Backward(gallery.Post.Content.Media) {
 		w := gallery
 		w.Ref = signage.Ref{Item: im.ids.newID()}

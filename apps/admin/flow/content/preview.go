@@ -34,7 +34,7 @@ type preview struct {
 	screen    signage.ScreenID // that the user has chosen
 	slide     int
 	item      signage.ItemID
-	turnedFor signage.Ref // whose waiting picture it has been turned to
+	turnedFor signage.Ref // the edition for which showWaitingPicture has chosen the slide already
 	requested Draw
 	firstTag  int // the first request about this subject; earlier pictures show something else
 	drawn     Drawn
@@ -179,9 +179,10 @@ func (pv *previewer) redraw(item signage.Item) {
 	pv.requestDraw(item.ID, pv.drawRequest(item))
 }
 
+// requestDraw asks for a picture, unless it is the one last asked for. An empty Draw only has the last one forgotten.
 func (pv *previewer) requestDraw(id signage.ItemID, want Draw) {
 	p := pv.preview
-	want.Tag = p.requested.Tag
+	want.Tag = p.requested.Tag // so that the comparison ignores the tag
 	if reflect.DeepEqual(want, p.requested) {
 		return
 	}
@@ -214,6 +215,7 @@ func (pv *previewer) forgetErased() {
 
 func (pv *previewer) drawRequest(item signage.Item) Draw {
 	if media := item.Post().Content.Media; pv.route.at() == rowPlace && pv.editor.work.List == "marks" && len(media) > 0 {
+		// Marks are placed on the bare map, and not on its slide.
 		return Draw{Plain: media[0].File}
 	}
 	screens := pv.office.screensFor(item)
@@ -284,9 +286,10 @@ func (pv *previewer) illegible(screens []signage.Screen) (all []phrase.Text) {
 	problems := pv.drawn.Problems
 	for i, p := range problems {
 		similar := func(other Problem) bool { return reflect.DeepEqual(other.Text, p.Text) }
-		if slices.IndexFunc(problems, similar) < i {
+		if slices.IndexFunc(problems, similar) < i { // it has been said already
 			continue
 		}
+		// Only one of several equally legible screens was checked. Its problem holds for them all.
 		troubled := slices.DeleteFunc(slices.Clone(screens), func(v signage.Screen) bool {
 			return !slices.ContainsFunc(problems, func(other Problem) bool {
 				checked, _ := pv.office.signage.Screen(other.Screen)

@@ -27,6 +27,7 @@ type correction struct {
 
 // correctionBy returns the correction that a command publishes for the item's own unit, if it does.
 func correctionBy(command signage.Command, item signage.Item) (correction, bool) {
+	// keep is the command as it came. retract is a copy of it with Retracts set.
 	one := correction{item: item.Ref(), keep: command}
 	switch c := command.(type) {
 	case signage.SaveItem:
@@ -34,6 +35,7 @@ func correctionBy(command signage.Command, item signage.Item) (correction, bool)
 		one.draft = &c.Post
 		one.approved = c.For.All()
 		one.retract = c
+		// If the item's unit has approved this very content before, the question was put then.
 		wasAsked := item.Draft != nil && slices.Contains(item.Approved.All(), item.Unit) && sameContent(item.Draft, &c.Post)
 		return one, slices.Contains(c.For.All(), item.Unit) && !wasAsked
 	case signage.ApproveItem:
@@ -77,6 +79,7 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 	if newest == nil {
 		return item, ""
 	}
+	// The result is for the preview: the earlier edition alone, on the first screen that still has it.
 	shown := *newest
 	shown.Audience = signage.Audience{Screens: []signage.ScreenID{screens[0].ID}}
 	item.Version = signage.Version{Phase: signage.Published, Live: &shown}

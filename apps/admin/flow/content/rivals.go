@@ -10,9 +10,10 @@ import (
 
 // rivals are the published items that would hide an item, and those that it would hide.
 type rivals struct {
-	question     string // the item's ID and settings, for which they were found
-	version      int
-	above, below []signage.ItemID
+	question string // the item's ID and settings, for which they were found
+	version  int
+	above    []signage.ItemID // these would hide it
+	below    []signage.ItemID // it would hide these
 }
 
 // rivalsDuration is for how long after an item's beginning its rivals are sought.
@@ -43,7 +44,9 @@ func (mo *monitor) findRivals(item signage.Item) {
 		return
 	}
 	item.Version = signage.Version{Phase: signage.Published, Live: &post}
-	only, both := signage.State{Items: []signage.Item{item}}, others
+	// The item alone tells when it is due. For those times, the others are compared with and without it.
+	only := signage.State{Items: []signage.Item{item}}
+	both := others
 	both.Items = append(slices.Clip(others.Items), item)
 	for _, v := range distinctScreens(mo.office.screensOf(post.Audience), others.Items) {
 		q := mo.office.queryOn(v, max(mo.office.now, post.Schedule.From))

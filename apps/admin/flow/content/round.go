@@ -49,7 +49,7 @@ func (sc *scheduler) planRound() {
 	v := sc.roundScreen()
 	at, ok := sc.office.readMoment(sc.momentText, dayStart)
 	if !ok || at < sc.office.now {
-		at = 0
+		at = 0 // which stands for now
 	}
 	if key := (screenKey{v.ID, cmp.Or(at, sc.office.minute()), sc.office.version}); key != r.key {
 		r.key = key
@@ -87,7 +87,7 @@ func (r *round) withoutRepeats() (once signage.Round) {
 	for _, t := range r.turns {
 		last := len(once) - 1
 		switch {
-		case t.Again:
+		case t.Again: // an extra turn of an item that comes often
 		case t.Continues:
 			once[last].Slides = slices.Concat(once[last].Slides, t.Slides)
 		default:
@@ -116,7 +116,7 @@ func (sc *scheduler) nextSlide() {
 	}
 }
 
-// moveTurn puts an item in another's place. Those that are not on now keep theirs.
+// moveTurn puts an item in another's place. Items that are not in the present round keep their order.
 func (sc *scheduler) moveTurn(id signage.ItemID, to int) {
 	once := sc.round.withoutRepeats()
 	v := sc.roundScreen()
@@ -143,7 +143,7 @@ func (sc *scheduler) reorder(order []signage.ItemID) {
 	r.pendingOrder = signage.OrderRound{Screen: r.key.screen, Items: order}
 	r.isUnsent = true
 	r.playingSince = 0
-	sc.office.version++
+	sc.office.version++ // makes planRound compute the round anew
 }
 
 // sendOrder sends the newest order once the last is answered, so that quick keys are not refused.
@@ -156,6 +156,7 @@ func (sc *scheduler) sendOrder() {
 		r.isUnsent = false
 		sc.sender.send(r.pendingOrder, signage.Ref{}, phrase.T("editor.line_ordered"))
 	}
+	// Sending makes nav busy. If it is not, the order has been answered or could not be sent, and the office's is shown again.
 	if !sc.route.nav.Busy() {
 		r.pendingOrder = signage.OrderRound{}
 		sc.office.version++
@@ -198,7 +199,8 @@ func (pb *schedulePages) roundPage() {
 }
 
 func (pb *schedulePages) turnStrip(movable bool) {
-	r, times := &pb.schedule.round, map[signage.ItemID]int{}
+	r := &pb.schedule.round
+	times := map[signage.ItemID]int{} // how often each item comes in one round
 	for _, t := range r.turns {
 		if !t.Continues {
 			times[t.Item]++

@@ -34,8 +34,8 @@ type route struct {
 	nav         nav.State[place, job]
 	remarks     []File // the files of the last import that have remarks
 	focus       string
-	focusCount  int    // changes the page's name, and so applies focus
-	editedField string // the field whose fault waits until it is left
+	focusCount  int    // part of the page's name; raising it makes the view apply focus again
+	editedField string // the field being typed in; its fault is shown only once the user leaves it
 	isPasting   bool   // the clipboard is being read
 	markStage   markStage
 }
@@ -51,5 +51,5 @@ func (rt *route) open(p place) {
 
 func (rt *route) back() {
 	rt.nav.Back()
-	rt.open(rt.at())
+	rt.open(rt.at()) // clears what belonged to the page that was left
 }

@@ -78,7 +78,7 @@ func (pb *rowPages) rows(l listing) {
 
 func (ed *editor) addRow(l listing) {
 	l.add()
-	ed.openRow(l, l.count)
+	ed.openRow(l, l.count) // the count from before adding is the new row's index
 	ed.work.Fresh = true
 }
 
@@ -109,7 +109,7 @@ func (pb *rowPages) rowPage() {
 	l.form(i)
 	pb.Actions("order", pb.moves(l, i)...)
 	pb.UseRightColumn()
-	if len(pb.Page.Right) == 0 {
+	if len(pb.Page.Right) == 0 { // the form of a mark has put its map there
 		pb.pane.previewColumn(pb.editor.work.item())
 	}
 	pb.Escape(func() { pb.editor.finishRow(l) })
@@ -118,7 +118,7 @@ func (pb *rowPages) rowPage() {
 		l.remove(i)
 		pb.editor.closeRow()
 		pb.editor.markChanged()
-		pb.editor.work.removal = r
+		pb.editor.work.removal = r // after markChanged, which clears it
 		pb.route.nav.Inform(r.notice)
 	}), "")
 	if l.add != nil && l.count < l.maxCount {
@@ -131,7 +131,7 @@ func (pb *rowPages) rowPage() {
 				pb.editor.addRow(l)
 			}
 		}), newKey)
-	} else if l.add != nil && i+1 == l.count {
+	} else if l.add != nil && i+1 == l.count { // the last row of a full list: the button stays, disabled
 		pb.FooterButton(pb.buttonIf(false, "add_next", "editor.add."+l.id, nil), newKey)
 	} else {
 		pb.FooterButton(pb.buttonIf(i+1 < l.count, "next_slide", "editor.do.next_slide", func() {
@@ -175,7 +175,7 @@ func (pb *rowPages) removalOffer() {
 		before.Ref = pb.editor.work.Ref
 		pb.editor.openEditor(before)
 		pb.editor.markChanged()
-		pb.editor.work.Fresh = before.Fresh
+		pb.editor.work.Fresh = before.Fresh // markChanged has cleared it
 	}
 	if reflect.DeepEqual(pb.route.nav.Line().Text, r.notice) {
 		pb.Page.Line = page.Line{Text: r.notice, Action: pb.button("undo", undo)}

@@ -11,7 +11,7 @@ import (
 	"okienko/office/signage"
 )
 
-// What section.Open can name, besides unsavedRow, the round and the calendar.
+// The prefixes of section.Open's item, as in "new:notice". It may also begin with unsavedRow, or be roundPlace or calendarPlace.
 const (
 	itemHit    = "item:"
 	rowHit     = "row:"
@@ -26,7 +26,7 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 	add := func(item string, name phrase.Text, also string) {
 		all = append(all, section.Hit{Open: section.Open{Entry: section.Content, Item: item}, Name: name, Also: also})
 	}
-	ps.list.unit = plan.AllUnits
+	ps.list.unit = plan.AllUnits // only in this copy of the model; the user's filter stays
 	var rows []signage.Announcement
 	for _, c := range ps.list.listItems() {
 		prefix, p := itemHit, c.Post()

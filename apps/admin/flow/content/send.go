@@ -71,6 +71,7 @@ func (sv *saver) onSucceeded(s job) {
 		sv.onSourceSaved(s, c.Origin.ID)
 		return
 	}
+	// Any other command has changed an item, and so raised its revision. The user returns to the list if she is still at that item.
 	s.item.Revision++
 	finished := sv.list.chosen == s.item.Item && !sv.route.nav.Contains(editPlace)
 	if save, ok := s.command.(signage.SaveItem); ok && s.isOfWork {
@@ -92,7 +93,8 @@ func (sv *saver) onSucceeded(s job) {
 func (sv *saver) onSaved(s job, post *signage.Post) (shown bool) {
 	shown = s.by == sv.office.owner && sv.editor.work.Item == s.item.Item
 	w, found := sv.unsaved.drafts.find(s.by, s.item.Item)
-	w.Post.Reinstates = post.Reinstates // answered on the way, and not typed
+	// Reinstates comes from a question during saving. It must not count as something typed since.
+	w.Post.Reinstates = post.Reinstates
 	_, faulty := w.fault()
 	isAllSaved := !faulty && samePost(&w.Post, post)
 	if !found || isAllSaved {
@@ -120,6 +122,7 @@ func (ed *editor) conflictingItem() (signage.Item, bool) {
 func (ed *editor) saveCommand(phase signage.Phase) signage.SaveItem {
 	c := signage.SaveItem{Ref: ed.work.Ref, Unit: ed.work.Unit, Post: ed.work.Post, Phase: phase}
 	if item, known := ed.office.signage.Item(c.Item); known {
+		// save refuses a real conflict beforehand, so the command may name the newest revision.
 		c.Revision = max(c.Revision, item.Revision)
 	} else {
 		c.Revision = 0 // also if it was deleted long ago
@@ -238,6 +241,7 @@ func (sv *saver) showWrongField(field string) {
 		sv.route.nav.Warn(phrase.T("editor.line_too_much"))
 		return
 	}
+	// These are the fields of consent, which some kinds also have on their first tab.
 	if where.part == morePart && sv.editor.work.Part != morePart {
 		where.part = consentPart(sv.editor.work.Post.Content.Kind)
 	}

@@ -22,7 +22,7 @@ type senderState struct {
 
 // send sends a command about an item. done is said when it has succeeded.
 func (sn *sender) send(c office.Command, item signage.Ref, done phrase.Text) {
-	sn.unsaved.keep()
+	sn.unsaved.keep() // unsaved work is stored on this computer first
 	awaited := job{command: c, by: sn.office.owner, item: item, notice: done, isOfWork: sn.route.nav.Contains(editPlace)}
 	intents := sn.route.nav.Send(awaited, c)
 	sn.out.intents = append(sn.out.intents, intents...)

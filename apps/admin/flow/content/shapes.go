@@ -37,6 +37,8 @@ func (pv *previewer) shapes(item signage.Item) (all []signage.Screen) {
 }
 
 // counterpart returns the slide that comes nearest to one of another screen.
+// Screens divide an item into pages differently. Within the same variant, the slide with the same picture wins, or else
+// the last whose page number is not higher.
 func counterpart(to signage.Slide, among []signage.Slide) signage.Slide {
 	isPicturePage := to.Content.Kind != signage.Notice && to.Content.Kind.TakesPictures() && len(to.Content.Media) > 0
 	best := among[0]
@@ -57,7 +59,7 @@ func counterpart(to signage.Slide, among []signage.Slide) signage.Slide {
 
 // orBlank keeps the room of a screen's picture until it is drawn.
 func orBlank(drawn image.Image, v signage.Screen) image.Image {
-	const scale = 24
+	const scale = 24 // the blank needs only the screen's proportions
 	width, height := v.Zone()
 	if drawn == nil {
 		return image.NewAlpha(image.Rect(0, 0, max(1, width/scale), max(1, height/scale)))
@@ -134,6 +136,7 @@ func (pb *previewPane) previewChoices(item signage.Item) {
 		name := func(i int) phrase.Text {
 			return phrase.Words(fmt.Sprintf("%d/%d · %s", i+1, len(all), pb.office.say(variantName(all[i].Variant))))
 		}
+		// While a translation counts as being typed, redraw would turn the preview back to it.
 		show := func(i int) { pb.preview.slide, pb.route.editedField = i, "" }
 		pb.Select("slide", "editor.row.media", builder.OneOf(shown, show, name, upTo(len(all)-1)...)).Half = true
 	}

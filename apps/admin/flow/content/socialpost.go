@@ -35,7 +35,7 @@ func (im *importer) takePasted(before, after string) string {
 			return link
 		}
 		delete(im.editor.work.Typed, "link")
-		return strings.TrimPrefix(parsed.Hostname(), "www.") // so that its sentence stays whole
+		return strings.TrimPrefix(parsed.Hostname(), "www.") // the site's name stays in the text, so that the sentence is whole
 	})
 	if strings.Contains(pasted, "\n") {
 		pasted = hashtags.ReplaceAllString(pasted, "")
@@ -107,7 +107,8 @@ func insertion(before, after []rune) (head, added, tail string) {
 	for ; len(before) > 0 && from < to && before[len(before)-1] == after[to-1]; to-- {
 		before = before[:len(before)-1]
 	}
-	if len(before) > 0 && to-from > 1 { // it replaced a selection, and may share letters with that by chance
+	if len(before) > 0 && to-from > 1 {
+		// A paste has replaced a selection. The two may share their first or last letters by chance, so all counts as new.
 		from, to = 0, len(after)
 	}
 	return string(after[:from]), string(after[from:to]), string(after[to:])
@@ -128,5 +129,6 @@ func withoutTrackers(link string) string {
 	if query != "" {
 		path += "?" + query
 	}
-	return path + link[len(address):]
+	fragment := link[len(address):]
+	return path + fragment
 }

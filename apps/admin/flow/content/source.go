@@ -40,6 +40,7 @@ func (pb *sourcePages) sourceChoice() {
 		return
 	}
 	source, hasSource := pb.office.signage.Source(c.Source)
+	// An option's ID is "=" and the source's ID, so that "no source" has an ID too.
 	options := []builder.Option{{ID: "=", Label: phrase.T("editor.by_hand"), On: c.Source == "", Choose: func() { pb.editor.setSource("") }}}
 	for _, v := range pb.office.signage.Sources {
 		if v.Format.Feeds(c.Kind) {
@@ -165,7 +166,7 @@ func (pb *sourcePages) sourcePage() {
 	key := page.ForwardKey
 	if _, known := pb.office.signage.Source(pb.editor.sourceForm.ID); known {
 		pb.SmallPrint(phrase.T("feeds.shared"))
-		key = mainKey
+		key = mainKey // not Enter, since changing an existing source changes what screens show
 	}
 	if r := pb.office.win.Forbids(signage.SetSource{Origin: pb.editor.sourceForm.Origin}); r != nil {
 		pb.Caution(refusal.Text(r))

@@ -22,7 +22,7 @@ type stock struct {
 type fileStatus struct {
 	missing    []signage.File
 	lastCheck  fileCheckKey
-	items      []signage.Item // as they were then
+	items      []signage.Item // as they were at the last check
 	isChecking bool
 	isRenewing bool
 	renewedAt  queue.Moment
@@ -30,8 +30,8 @@ type fileStatus struct {
 
 // fileCheckKey changes whenever the files of the same items are to be checked again.
 type fileCheckKey struct {
-	writes bool
-	period time.Time
+	writes bool      // the user may write content
+	period time.Time // the beginning of the present checkPeriod
 }
 
 const (
@@ -39,8 +39,8 @@ const (
 	renewPeriod = 6 * time.Hour // members drop a file that no item names after a day
 )
 
-// checkFiles looks for lost files, and keeps those of unsaved work in the office. Members take files
-// only from a writer, so work that has waited over a weekend gets them back at the sign-in.
+// checkFiles looks for lost files, and uploads those of unsaved work again before the members drop them.
+// Only somebody who may write can upload. After a weekend, the files therefore return when she signs in.
 func (sk *stock) checkFiles() {
 	writes := sk.office.win.Forbids(signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}) == nil
 	key := fileCheckKey{writes, sk.office.now.Time().Truncate(checkPeriod)}

@@ -44,6 +44,7 @@ func (pb *editorPages) styleChoice() {
 	c := &pb.editor.work.Post.Content
 	suited := pb.office.templates.Styles(*c)
 	styles := slices.DeleteFunc(signage.Styles(), func(v signage.Style) bool { return v != c.Style && !slices.Contains(suited, v) })
+	// The coloured style is the empty string. The "=" gives its row an ID too.
 	rows := builder.Map(styles, func(v signage.Style) page.Row {
 		return pb.thumbs.withPicture(page.Row{ID: "=" + string(v), Text: styleName(v), On: v == c.Style}, stylePicture+string(v))
 	})

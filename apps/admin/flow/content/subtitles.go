@@ -47,6 +47,7 @@ func writeCues(cues []signage.Cue) string {
 	return strings.Join(lines, "\n")
 }
 
+// writeCueTime writes "1:05,25", without trailing zeros, and "1:05" for whole seconds.
 func writeCueTime(millis int) string {
 	return phrase.Stopwatch(time.Duration(millis)*time.Millisecond) + strings.TrimRight(fmt.Sprintf(",%03d", millis%1000), ",0")
 }
@@ -67,7 +68,7 @@ func readCues(text string) (cues []signage.Cue, fault phrase.Text) {
 			c = signage.Cue{From: readCueTime(from), Until: readCueTime(until), Text: tidyLines(strings.ReplaceAll(words, "|", "\n"))}
 		}
 		switch {
-		case c.From >= c.Until:
+		case c.From >= c.Until: // also a line that did not match, whose times are both zero
 			return nil, phrase.T("subtitles.wrong_line", "Line", strconv.Itoa(i+1))
 		case utf8.RuneCountInString(c.Text) > signage.MaxCell:
 			return nil, phrase.T("subtitles.long_line", "Line", strconv.Itoa(i+1))
@@ -92,6 +93,7 @@ func readCueTime(parts []string) int {
 func (im *importer) attachSubtitles(files []File, open signage.Content) []File {
 	files = slices.Clone(files)
 	remark := func(f *File, key string) { f.Remarks = append(slices.Clip(f.Remarks), phrase.T(key)) }
+	// loose are the files of subtitles alone. Both lists point into files, so changes through them are returned.
 	var films, loose []*File
 	for i := range files {
 		switch f := &files[i]; {

@@ -50,7 +50,7 @@ func (te *tableEditor) editGrid(change func(*signage.Grid)) {
 	te.editor.work.Post.Content.Data.Table = g
 }
 
-// renameColumn changes a heading. Corrections follow it.
+// renameColumn changes a heading. The editor's choices of labels and series name columns by heading, so they change too.
 func renameColumn(g *signage.Grid, n int, text string) phrase.Text {
 	before := meaning.Distinct(g.Header)
 	fault := setText(&g.Header[n], text, signage.MaxCell)
@@ -60,7 +60,7 @@ func renameColumn(g *signage.Grid, n int, text string) phrase.Text {
 	return fault
 }
 
-// column is a column of the work's table, or a spare one.
+// column is a column of the work's table, or a spare one: hidden from the screens, but kept so that it can be ticked again.
 type column struct {
 	table.Column
 	shown bool
@@ -120,7 +120,7 @@ func (te *tableEditor) tickColumn(i int) {
 	all := te.allColumns()
 	shown := len(te.editor.work.Post.Content.Data.Table.Header)
 	switch {
-	case !te.editor.work.Typed[tableLines].Fault.Empty(): // writing the lines anew would lose it
+	case !te.editor.work.Typed[tableLines].Fault.Empty(): // the box would be rewritten, and lose its faulty text
 		te.route.nav.Warn(phrase.T("editor.line_mend"))
 	case all[i].shown && shown == 1:
 		te.route.nav.Warn(phrase.T("editor.line_last_column"))
@@ -162,7 +162,8 @@ func (pb *rowPages) columns() listing {
 func (pb *tableControls) columnOpener() {
 	l := pb.rowPages.columns()
 	heading := func(n int) phrase.Text { return l.row(n).Text }
-	pb.Select(l.id, "table.field.column", builder.OneOf(-1, func(n int) {
+	const noneChosen = -1
+	pb.Select(l.id, "table.field.column", builder.OneOf(noneChosen, func(n int) {
 		if pb.editor.work.Typed[tableLines].Fault.Empty() {
 			pb.editor.openRow(l, n)
 		} else {

@@ -43,6 +43,7 @@ func (im *importer) pasteCells(text string) bool {
 func (te *tableEditor) takeTable(f File, had signage.Grid) {
 	before := te.editor.work.file.found
 	replaces := len(had.Rows) > 0
+	// If the replaced table has no file in memory, as in a saved item, its text counts as the editor's own.
 	ownText := replaces && (te.editor.work.file.ownText || len(before.Grid.Rows) == 0)
 	te.editor.work.Spare = nil
 	te.editor.work.file = tableFile{book: f.Book, replaces: replaces, ownText: ownText}
@@ -58,6 +59,7 @@ func (te *tableEditor) rereadTable(r signage.Reading) {
 	c := &te.editor.work.Post.Content
 	kind, shape := meaning.Shape(te.editor.work.file.found.Grid)
 	var had signage.Grid
+	// The choice of columns stays only while the sheet and the row of headings are the same.
 	if read := te.editor.work.file.found.Grid; r.Sheet == read.Outline.Sheet && r.HeadingRow == read.Reading.HeadingRow {
 		had = te.grid()
 	}
@@ -90,6 +92,7 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 	} else if suggest {
 		kind, shape := meaning.Shape(found.Grid)
 		hadSpecialShape := c.Shape == signage.Progress || c.Shape == signage.League
+		// Bars means that no special shape was recognised. That only ends a special one, and leaves any other choice alone.
 		if shape != signage.Bars || hadSpecialShape {
 			c.Kind, c.Shape = kind, shape
 		}
@@ -165,7 +168,7 @@ func (te *tableEditor) unsaidLines() (notes []signage.Note) {
 			notes = append(notes, signage.Note{Key: key, Pairs: []string{"Names", strings.Join(unsaid, "; ")}})
 		}
 	}
-	if !file.replaces { // or else it is offered
+	if !file.replaces { // otherwise titleOffer speaks of the title
 		note(table.NoteAside, file.found.Title)
 	}
 	note(table.NoteLines, file.untaken)
@@ -176,7 +179,7 @@ func (te *tableEditor) unsaidLines() (notes []signage.Note) {
 func (te *tableEditor) narrowTable() {
 	all := te.allColumns()
 	fit := meaning.Fitting(te.grid(), signage.MaxColumns)
-	n := 0
+	n := 0 // the index among the columns that were shown, which is what fit holds
 	for i, c := range all {
 		if c.shown {
 			all[i].shown = slices.Contains(fit, n)

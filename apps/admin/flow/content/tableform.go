@@ -34,7 +34,8 @@ func (pb *tableControls) tableForm() {
 	pb.titleOffer()
 	pb.sources.sourceQuestions(pb.editor.work.Post.Content.Source)
 	pb.shapeChoice(shown)
-	// What is typed comes before the remarks on it, which would move it. What came from elsewhere is checked first.
+	// The box of a typed table stands above the remarks, which would otherwise push it about during typing.
+	// For a file or a source the remarks stand first, to be checked.
 	isTyped := len(pb.editor.work.file.book) == 0 && pb.editor.work.Post.Content.Source == ""
 	if isTyped {
 		pb.rowPages.linesField()
@@ -77,7 +78,8 @@ func (pb *tableControls) onTopLineAnswer(r signage.Reading, h signage.Heads) {
 	}
 }
 
-// tableTexts adds the texts above and below a table. Both come before a file's cells, so that its private remark is seen.
+// tableTexts adds the texts above and below a table. They stand before the cells, so that the editor notices
+// a private remark that came with the file.
 func (pb *tableControls) tableTexts() {
 	c := &pb.editor.work.Post.Content
 	text := pb.fields.paragraph("text", pb.editor.mainText(&c.Text))
@@ -130,6 +132,7 @@ func (pb *tableControls) shapeChoice(g signage.Grid) {
 }
 
 // chartCheck says why screens would show a table in place of the chart, or else how the chart differs from what was chosen.
+// It returns the question asked in the first case, so that tableNotes does not repeat it.
 func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 	c := &pb.editor.work.Post.Content
 	if c.Kind != signage.Chart || len(g.Rows) == 0 {
@@ -140,6 +143,7 @@ func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 		pb.editor.markChanged()
 	}}
 	if source, _ := pb.office.signage.Source(c.Source); len(source.Data.Table.Rows) > 0 {
+		// The answers about a source's table are saved in that source, and only by somebody who may change it.
 		saveSource := pb.sources.sourceSaver(source)
 		save := func(r signage.Reading) {
 			source.Reading = r
@@ -192,7 +196,8 @@ func (te *tableEditor) dropUnfitShape() {
 }
 
 func (pb *tableControls) highlightChoice(g signage.Grid) {
-	c, labels := &pb.editor.work.Post.Content, []string{""}
+	c := &pb.editor.work.Post.Content
+	labels := []string{""} // the first option highlights no row
 	if c.Kind != signage.Table || len(g.Rows) == 0 || !pb.tables.supportsTypedTables() {
 		return
 	}
@@ -212,7 +217,7 @@ func (pb *tableControls) highlightChoice(g signage.Grid) {
 
 // tableNotes warns of what may be wrong, and mentions the rest in small print.
 func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
-	_, own := meaning.Again(g, g)
+	_, own := meaning.Again(g, g) // only for the notes on the table as it is now
 	var warnings, others []phrase.Text
 	for _, n := range slices.Concat(pb.editor.work.file.found.SheetNotes, pb.tables.unsaidLines(), own) {
 		switch {
@@ -247,6 +252,7 @@ func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
 	pb.SmallPrint(pb.office.sentences(others...))
 }
 
+// guessControls lets the editor correct what was guessed about the table's columns and rows.
 func (pb *tableControls) guessControls(g signage.Grid) {
 	if pb.tables.supportsTypedTables() {
 		tableform.Meaning(pb.Builder, g, g.Reading, pb.setReading)

@@ -83,14 +83,14 @@ type thumbs struct {
 	visible []string
 	spare   []string // the newest first
 	known   map[string]thumb
-	awaited []int
-	tags    int
+	awaited []int // the tags of the sketches being drawn
+	tags    int   // the last tag given out
 }
 
 type thumb struct {
 	sketch Sketch
-	image  image.Image // of an earlier sketch, until drawn
-	drawn  queue.Moment
+	image  image.Image  // of an earlier sketch, until drawn
+	drawn  queue.Moment // zero until this sketch is drawn
 }
 
 // withPicture gives a row a picture.
@@ -125,7 +125,7 @@ func (th *thumbnailer) renewThumbs() {
 	for i, name := range slices.Concat(t.visible, t.spare) {
 		was, inSight := t.known[name], i < len(t.visible)
 		want, exists := th.sketchOf(name)
-		want.Tag = was.sketch.Tag
+		want.Tag = was.sketch.Tag // so that the comparison ignores the tag
 		failed := was.drawn != 0 && was.image == nil && th.office.now.Since(was.drawn) >= time.Minute
 		stale := failed || !reflect.DeepEqual(want, was.sketch)
 		if !exists {
@@ -169,7 +169,7 @@ func (th *thumbnailer) sketchOf(name string) (s Sketch, exists bool) {
 	case stylePicture:
 		item = th.editor.work.item()
 		exists = th.editor.work.Item != ""
-		item.Draft.Content.Style = signage.Style(id)
+		item.Draft.Content.Style = signage.Style(id) // the item has a copy of the work's post
 		s.Side = listSide
 	case unsavedPicture:
 		w, found := th.unsaved.unsavedWork(signage.ItemID(id))
@@ -182,12 +182,14 @@ func (th *thumbnailer) sketchOf(name string) (s Sketch, exists bool) {
 		s.Screen, _ = th.office.signage.Screen(th.schedule.round.key.screen)
 		item, _ = th.office.signage.Item(signage.ItemID(id))
 		item.Version = signage.Version{Live: item.On(s.Screen).Live}
+		// These do not affect the picture, and each change of them would have it drawn again.
 		s.Screen.Order, s.Screen.Batch = nil, ""
 		exists = item.Live != nil
 	}
 	if !exists {
 		return Sketch{}, false
 	}
+	// An item that is over or yet to begin is drawn as of its own time.
 	if at := th.office.previewTime(item); at != th.office.minute() {
 		s.Now = at
 	}

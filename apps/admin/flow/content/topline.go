@@ -16,6 +16,8 @@ func isSectionName(cells []string) bool {
 }
 
 // topLineOf returns the doubtful line above an item's own table, unless the editor has settled that by changing its rows.
+// For example, "Parter" stands above a list of rooms that later has a section "I piętro". The line may head the whole
+// table, or only its first section.
 func topLineOf(c *signage.Content) signage.TopLine {
 	g := c.Data.Table
 	l := g.Reading.TopLine
@@ -44,7 +46,8 @@ func (w *Work) answerTopLine(h signage.Heads, level int) bool {
 		c.Data.Table = g
 		return true
 	case wasSection: // the first row leaves the table
-		line, g.Rows = cmp.Or(g.Rows[0]...), g.Rows[1:]
+		line = cmp.Or(g.Rows[0]...) // its only text
+		g.Rows = g.Rows[1:]
 		g.Reading.TopLine.Text = meaning.Cell(line)
 		for i, spare := range w.Spare {
 			w.Spare[i].Cells = spare.Cells[1:]

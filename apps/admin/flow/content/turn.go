@@ -8,6 +8,7 @@ import (
 // turnButton turns a picture of the work clockwise. That makes a new file, so screens need not know of it.
 func (pb *fileControls) turnButton(f signage.File) screen.Item {
 	return pb.button("turn", func() {
+		// No file is read from the path. It only names the picture in the line of progress.
 		pb.importer.startImport(Import{Paths: []string{pb.editor.work.Post.Content.MainTitle()}, Turn: f})
 	})
 }
@@ -17,7 +18,7 @@ func (im *importer) onTurned(f File) {
 	w, found := im.unsaved.unsavedWork(im.currentImport.into)
 	isOpen := im.awaitsFile()
 	old := im.currentImport.turned
-	im.currentImport = (importState{})
+	im.currentImport = importState{}
 	if len(f.Media) == 0 {
 		im.route.remarks = []File{f}
 		return
@@ -32,6 +33,7 @@ func (im *importer) onTurned(f File) {
 	}
 }
 
+// withTurned returns the work with a picture replaced by its turned copy. A map's marks turn clockwise with it.
 func (w Work) withTurned(old signage.File, turned signage.Media) Work {
 	const side = 1000 // of a map, in the units of its marks
 	w = w.clone()

@@ -26,7 +26,7 @@ func (ov *officeView) keepsDays(u plan.UnitID) bool {
 	return ov.level >= plan.StaffLevel && ov.canClose(u) && ov.may(plan.PublishContent, u)
 }
 
-// closureEntry returns the work as an entry of the calendar. It is false if that would lose anything that she has
+// closureEntry returns the work as an entry of the calendar. It is false if that would lose anything that the user has
 // given, such as a picture or other screens: the work then remains a notice that closes.
 func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 	w, c := &ed.work, &ed.work.Post.Content
@@ -39,10 +39,11 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 		Audience: signage.Audience{Units: []plan.UnitID{w.Unit}}, Schedule: signage.Schedule{Until: ed.office.eventEnd(c)}, Often: true,
 	}
 	ed.setClosureTitle(&plain.Content)
+	// The entry's ID is a hash of the work's, so the same work always makes the same entry.
 	id := fnv.New64a()
 	fmt.Fprint(id, w.Item)
 	first := ed.office.dateOf(c.At)
-	last := ed.office.dateOf(max(c.At, c.Until-1))
+	last := ed.office.dateOf(max(c.At, c.Until-1)) // an end at midnight belongs to the day before
 	e := plan.CalendarEntry{
 		ID: plan.EntryID(fmt.Sprintf("e%016x", id.Sum64())), What: plan.Closed, Who: onlyUnit(w.Unit), When: calendar.Between(first, last),
 		Sentence: plan.Names{PL: c.Text.PL, EN: c.Text.EN, UK: c.Text.UK}.Marked(ed.office.plan.Language),
@@ -63,6 +64,7 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 func (sv *saver) saveClosure(e plan.CalendarEntry) {
 	// A unit without hours is never open, so it counts as closed only if another closure covers these days and hours.
 	isClosed := func(o plan.CalendarEntry) bool {
+		// An entry without a valid During holds all day.
 		hasHours := !o.During.Valid() || e.During.Valid() && e.During.Within(o.During) == e.During
 		hasDays := o.When.Weekdays == nil && slices.ContainsFunc(o.When.Days, func(r calendar.Range) bool { return r.Includes(e.When.Bounds()) })
 		closesUnit := o.What == plan.Closed && slices.Contains(o.Who.Units, sv.editor.work.Unit)

@@ -36,6 +36,7 @@ func (mo *monitor) findUpkeep() {
 func (mo *monitor) hasRunOut(v signage.Screen) (hadContent bool) {
 	for _, item := range slices.Backward(mo.office.signage.Items) {
 		if !item.HangsOn(v) {
+			// The item hung here until its last change, such as a withdrawal.
 			if item.Before != nil && item.Before.HangsOn(v) {
 				hadContent = true
 			}

@@ -46,6 +46,8 @@ func (ed *editor) leftBehind(v signage.Variant) (texts []*string) {
 		return nil
 	}
 	earlier := textsOf(was)
+	// Pictures and marks may have moved, so a text is sought among all earlier ones. It is behind if its translation
+	// was there before, but never beside the present main text.
 	isBehind := func(w *signage.Words) bool {
 		sameVariant := func(old *signage.Words) bool { return old.Own(v) == w.Own(v) }
 		sameBoth := func(old *signage.Words) bool { return sameVariant(old) && old.Own(main) == w.Own(main) }
@@ -66,7 +68,8 @@ func (ed *editor) leftBehind(v signage.Variant) (texts []*string) {
 }
 
 func (ed *editor) variantsLeftBehind() []signage.Variant {
-	return slices.DeleteFunc(ed.variants()[1:], func(v signage.Variant) bool { return ed.leftBehind(v) == nil })
+	translations := ed.variants()[1:]
+	return slices.DeleteFunc(translations, func(v signage.Variant) bool { return ed.leftBehind(v) == nil })
 }
 
 // versionsPage shows the translations that were left behind, before the work is published. No button has the key that

@@ -65,6 +65,7 @@ func (pb *editorPages) dayChoice(when *signage.Schedule) {
 
 // setScheduleList changes a schedule's list if its text can be read and the rules take a list that long.
 func setScheduleList(when *signage.Schedule, fault string, read func(*signage.Schedule) bool) phrase.Text {
+	// The text is first read into an empty schedule, so that a wrong list never reaches the real one.
 	var alone signage.Schedule
 	isRead := read(&alone)
 	trial := signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}
@@ -92,7 +93,10 @@ func datesText(dates []calendar.Date) string {
 }
 
 // repeat is in which weeks something hangs.
-type repeat struct{ every, ofMonth int }
+type repeat struct {
+	every   int // 2 is every second week
+	ofMonth int // 2 is the second week of each month; 0 is any
+}
 
 func repeatOf(when signage.Schedule) repeat { return repeat{max(1, when.EveryWeeks), when.WeekOfMonth} }
 
@@ -134,6 +138,7 @@ func actualSchedule(item signage.Item) signage.Schedule {
 }
 
 // editionEnd returns when an edition has nothing more to show, or zero if it stays.
+// Typed warnings are over with the last of them, unless one has no end.
 func editionEnd(item signage.Item, p *signage.Post) queue.Moment {
 	var last queue.Moment
 	if c := &p.Content; c.Kind == signage.Warnings && c.Source == "" {
@@ -147,7 +152,7 @@ func editionEnd(item signage.Item, p *signage.Post) queue.Moment {
 	return earlierEnd(item.End(p), last)
 }
 
-// earlierEnd takes zero for no end.
+// earlierEnd returns the earlier of two ends. Zero means no end, so the other is returned.
 func earlierEnd(a, b queue.Moment) queue.Moment { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
 // spanText says from when until when something hangs.

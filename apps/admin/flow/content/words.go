@@ -39,7 +39,7 @@ func joinDetails(parts ...string) phrase.Text {
 	return phrase.Words(strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · "))
 }
 
-// joinFew lists names; of many, only the first.
+// joinFew lists up to four names. Of more, it lists three and counts the rest.
 func (ov *officeView) joinFew(names []string) string {
 	const maxNames = 4
 	if len(names) <= maxNames {

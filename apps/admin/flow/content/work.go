@@ -18,10 +18,10 @@ type Work struct {
 	Unit    plan.UnitID
 	Post    signage.Post
 	Typed   map[string]Typing // by field
-	Spare   []table.Column    // of its table; they are not saved in the office
-	Lines   *listEdit         `json:",omitempty"`
+	Spare   []table.Column    // the hidden columns of its table; they are not saved in the office
+	Lines   *listEdit         `json:",omitempty"` // set once its events or table are typed as text
 	file    tableFile
-	removal *removal // until the next change
+	removal *removal // undoes the removal of a row, until the next change
 	Position
 
 	EndFollows bool              // its end is the implied one, and moves with its kind and dates
@@ -32,8 +32,8 @@ type Work struct {
 
 	StyleFollows bool // its style is the one that it began with, which nobody has chosen
 
-	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file
-	Works      []signage.File   // those of its files that the office keeps under consent
+	ErasedWith []signage.ItemID // items under consent that it edits or shares a file with; erasing one erases it too
+	Works      []signage.File   // those of its files that the office keeps under consent, such as pupils' artworks
 }
 
 // Position is where in the editor somebody is.

@@ -22,7 +22,7 @@ const (
 	Moves
 	OtherHours
 	NoTickets
-	Tickets // in the hours Is, or without those whenever it is open
+	Tickets // tickets are issued in the hours Effect.Is; if those are zero, whenever it is open
 	Booking
 )
 
@@ -53,7 +53,7 @@ const (
 	service
 )
 
-// group is a Change whose days are not folded yet.
+// group is a Change whose days are not yet joined into Periods.
 type group struct {
 	Change
 	rank   rank
@@ -86,7 +86,7 @@ type subject struct {
 	name   plan.Names
 	closed daySet // under the next plan
 	groups []*group
-	today  *group
+	today  *group // the change of today's hours, if any; its set of days stays empty
 }
 
 // add notes an effect on the nth day from today, in the group of those that are like it.
@@ -132,7 +132,7 @@ func (g *group) fits(o *group) bool {
 	switch {
 	case g.rank != o.rank || !g.isLike(&o.Effect):
 		return false
-	case g.days == daySet{}: // today's, whose hours are held against the clock
+	case g.days == daySet{}: // a group of today's hours, which must agree exactly
 		return g.Effect == o.Effect
 	case g.Kind != Closes && g.Kind != Unstaffed && g.Kind != Moves:
 		return g.days == o.days
@@ -149,6 +149,7 @@ func (g *group) fits(o *group) bool {
 func (g *group) worksAsBefore(n int) bool { return !g.days[n] && !g.closed[n] }
 
 // sorted puts the first change of each kind before any second one, so that many of one kind hide no other.
+// If all fit into maxLines, they simply stay in order of kind. It also fills in IsWholeOffice and IsOfUnits.
 func (c collector) sorted(sites int) []*group {
 	slices.SortStableFunc(c, func(a, b *group) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.rank, b.rank), a.days.first()-b.days.first())

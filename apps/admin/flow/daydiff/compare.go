@@ -25,8 +25,8 @@ func (r Result) OpensHolidays() bool { return len(r.Changes) > 0 && r.Changes[0]
 // comparison gathers the differences between two years. Days are counted from today, which is day 0.
 type comparison struct {
 	before, after *year
-	isByHand      bool // today's hours
-	isHeld        bool
+	isByHand      bool // staff have set today's hours by hand
+	isHeld        bool // see Result.IsHeld
 	year, today   collector
 }
 
@@ -38,7 +38,7 @@ func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 		after:    newYear(plan.Days{Plan: next, OpenInAbsence: present.OpenInAbsence}, today),
 		isByHand: present.Today.Date == today && present.Today.ByHand,
 	}
-	// Hours set by hand yield to an entry.
+	// Hours set by hand hold only while today's calendar entries stay the same.
 	c.isByHand = c.isByHand && reflect.DeepEqual(c.before.days[0].Entries(), c.after.days[0].Entries())
 	for _, s := range next.Sites {
 		if _, existed := present.Plan.Site(s.ID); existed { // a new one shows in its services
@@ -136,6 +136,7 @@ func (c *comparison) service(v plan.Service) {
 		if was.IsOffered() && !isSamePlace(was.place, is.place) {
 			s.add(n, c.move(was.place, is.place))
 		}
+		// Ticket hours get a line only if the old limit, applied to the new hours, does not explain them.
 		if is.Tickets != is.Hours.Within(was.TicketLimit) && was.IsOffered() {
 			s.add(n, ticketsEffect(is.ServiceDay))
 		}

@@ -48,6 +48,7 @@ func (y *year) standInsFor(desks map[plan.DeskID]bool) (all []plan.DeskID) {
 }
 
 // mayBearOn reports whether an entry can concern the only service of a plan's part, or one of its desks.
+// A part is a plan cut down to one service; see partFor.
 func (e datedEntry) mayBearOn(part *plan.Plan, site plan.SiteID) bool {
 	who, s := &e.Who, &part.Services[0]
 	namesBuilding := who.Office || slices.Contains(who.Sites, site)
@@ -73,7 +74,8 @@ func (y *year) addEntries(part *plan.Plan, site plan.SiteID) (marks [yearDays][]
 		}
 		part.Calendar = append(part.Calendar, *e.CalendarEntry)
 		for _, day := range e.days {
-			marks[day.n] = binary.AppendUvarint(marks[day.n], uint64(i*plan.MaxRanges+day.inRange))
+			rangeID := i*plan.MaxRanges + day.inRange // unique among the ranges of all entries
+			marks[day.n] = binary.AppendUvarint(marks[day.n], uint64(rangeID))
 		}
 	}
 	return marks

@@ -8,11 +8,11 @@ import (
 
 // Period is a date, a run of dates, or some weekdays of each week.
 type Period struct {
-	From, To calendar.Date // of weekdays, each is zero if it is that end of the year
-	Days     int           // that change
-	HasGaps  bool          // a run passes over days that do not
+	From, To calendar.Date // a weekly pattern has no To if it runs to the end of the compared year, and neither if it fills it
+	Days     int           // how many days change
+	HasGaps  bool          // a run passes over days that do not change
 	Weekdays [7]bool       // by time.Weekday
-	Except   int           // open days among those that do not change in this way
+	Except   int           // how many open days on those weekdays do not follow the pattern
 }
 
 // daySet holds days of the year, counted from today.
@@ -35,6 +35,7 @@ func fold(days, passed daySet, today calendar.Date) []Period {
 	if pattern.Days == 0 || areRunsPlainer {
 		return all
 	}
+	// The pattern has covered these days. The rest are folded again, and may pass over them.
 	for _, n := range taken {
 		days[n], passed[n] = false, true
 	}
@@ -43,7 +44,7 @@ func fold(days, passed daySet, today calendar.Date) []Period {
 
 // runs joins days that follow each other, or have only passed days between them.
 func runs(days, passed *daySet, today calendar.Date) (all []Period) {
-	last := -1 // of the run that can go on
+	last := -1 // the last day of the current run, or -1 between runs
 	for n, changes := range days {
 		switch {
 		case changes && last >= 0:

@@ -12,7 +12,7 @@ import (
 	"okienko/internal/text/phrase"
 )
 
-// What goes beyond these is counted.
+// Lines, names and periods beyond these limits are only counted, as in "and 3 more".
 const (
 	maxLines   = 6
 	maxNames   = 3
@@ -102,7 +102,7 @@ func (c Change) when(lang string) string {
 			all = append(all, p.everyWeek(lang))
 		case p.Days > 1:
 			all = append(all, p.dates())
-		case len(c.Periods) <= maxRuns:
+		case len(c.Periods) <= maxRuns: // a short list has room for the weekdays
 			all = append(all, i18n.Weekday(lang, p.From.Weekday())+", "+calendartext.Date(p.From))
 		default:
 			all = append(all, calendartext.Date(p.From))

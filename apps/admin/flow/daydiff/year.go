@@ -74,6 +74,7 @@ type serviceDay struct {
 	bookable times
 }
 
+// isStaffed relies on the order of plan.Why: ByAbsence and the later reasons all mean that desks are absent or do not serve it.
 func (d *serviceDay) isStaffed() bool { return d.Why < plan.ByAbsence }
 
 // staffing is the part of a service's day that only absences and entries change.
@@ -86,10 +87,10 @@ type staffing struct {
 // resolved once, which is what makes a year of a large office affordable. Whatever gets dates in a plan belongs here.
 type circumstances struct {
 	building           calendar.Span
-	exceptions, absent string // a byte for each
+	exceptions, absent string // a byte for each exception or desk; see marks
 
-	entries string
-	stored  calendar.Day // the building's day without them, if there are any
+	entries string       // the day's calendar entries; see addEntries
+	stored  calendar.Day // the building's day without entries; set only on a day that has some
 }
 
 // service resolves the year of a service. A day shares the result of an earlier one with the same weekday and
@@ -143,7 +144,8 @@ func (y *year) service(id plan.ServiceID) *serviceYear {
 // partFor returns the days of a plan that has only what bears on one service, and so is quick to search. It also
 // returns the absences of each of its desks, and of those that may help or stand in.
 func (y *year) partFor(s plan.Service) (part plan.Days, own, helpers []*daySet) {
-	part, p := y.all, *y.plan
+	part = y.all
+	p := *y.plan // a copy, which is cut down below
 	part.Plan = &p
 	p.Services = []plan.Service{s}
 	p.Desks, p.Absences, p.Calendar = nil, nil, nil
@@ -153,7 +155,7 @@ func (y *year) partFor(s plan.Service) (part plan.Days, own, helpers []*daySet) 
 			helping = append(helping, d.ID)
 		}
 	}
-	calls := make(map[plan.DeskID]bool)
+	calls := make(map[plan.DeskID]bool) // the desks that may call the service's tickets
 	for i := range y.plan.Desks {
 		if desk := &y.plan.Desks[i]; slices.Contains(desk.Services, s.ID) || slices.Contains(helping, desk.Department) {
 			calls[desk.ID] = true
@@ -209,6 +211,7 @@ func resolve(day *plan.Day, id plan.ServiceID, s staffing) *serviceDay {
 	d := &serviceDay{ServiceDay: day.Service(id), staffing: s}
 	for _, o := range s.offers {
 		if hours := day.Bookable(o, id); o.WhenOpen && hours == d.Planned {
+			// The offer only follows the service's hours, so by itself it allows the whole day.
 			d.offered = append(d.offered, calendar.Span{To: 24 * 60})
 		} else {
 			d.offered = append(d.offered, hours.Parts()...)

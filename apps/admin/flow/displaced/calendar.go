@@ -29,12 +29,13 @@ type Calendar struct {
 func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 	c.told = s.Bookings.ToldOfWithdrawal(now)
 	c.usesPINs = s.People.Guarded(&s.Queue.Plan)
-	q, version := &s.Queue, c.queue.Plan.Version()
+	q := &s.Queue
+	oldVersion := c.queue.Plan.Version()
 	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops), Level: s.Machines.Level}
 	c.bookings.Zone = s.Bookings.Zone
 	c.bookings.Flood = s.Bookings.Flood
 	c.bookings.Outage = s.Bookings.Outage
-	if version != q.Plan.Version() || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, session.SameBooking) {
+	if oldVersion != q.Plan.Version() || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, session.SameBooking) {
 		c.bookings.Bookings = slices.Clone(s.Bookings.Bookings)
 		c.byPlan = c.bookings.Displaced(&q.Plan, now)
 	}
@@ -84,7 +85,8 @@ func (c Calendar) OutsideOffers(p *plan.Plan, now queue.Moment) int {
 	return c.bookings.OutsideOffers(p, now)
 }
 
-// outlasting returns the calendar with the appointments marked that the rules would let stand under another plan.
+// outlasting returns a copy of the calendar as the rules would mark it under another plan. A marked appointment stands
+// although that plan no longer offers its time.
 func (c Calendar) outlasting(p *plan.Plan, now queue.Moment) Calendar {
 	after := c.queue
 	after.Plan, after.Now = *p, now
@@ -93,6 +95,7 @@ func (c Calendar) outlasting(p *plan.Plan, now queue.Moment) Calendar {
 	return c
 }
 
+// moves returns the appointments that another plan sends to another building, and to another room.
 func (c Calendar) moves(p *plan.Plan, now queue.Moment) (toBuilding, toRoom []booking.Booking) {
 	after := c.queue
 	after.Plan, after.Now = *p, now

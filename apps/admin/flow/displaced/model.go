@@ -34,8 +34,8 @@ type List struct {
 // it. The zero value is ready for use.
 type Model struct {
 	chosen   booking.ID
-	contacts map[booking.ID]booking.Contact // has an entry for each that was asked for
-	awaited  []booking.ID                   // those whose contacts have been asked for
+	contacts map[booking.ID]booking.Contact // has an entry for each answered booking, even if nothing was found
+	awaited  []booking.ID                   // the bookings of the question that is not answered yet
 	failure  phrase.Text                    // why the last question brought no contacts
 }
 

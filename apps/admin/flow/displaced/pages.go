@@ -26,7 +26,7 @@ func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.Pe
 	losers := slices.DeleteFunc(slices.Clone(l.People), func(one booking.Booking) bool {
 		return slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == one.ID })
 	})
-	l.People = l.SeenBy(who, l.People) // the warning counts the others too
+	l.People = l.SeenBy(who, l.People) // only the table is limited to those; the warning above counts everybody
 	m.AddContactTable(b, l).Empty = phrase.T("appointments.none_of_yours")
 	b.UseRightColumn()
 	if len(losers) > 0 {

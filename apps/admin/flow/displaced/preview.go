@@ -19,8 +19,8 @@ func (c Calendar) After(command office.Command, p *plan.Plan, now queue.Moment, 
 	// A day that was closed or given its hours by hand does not follow the plan, but an entry's command may amend it.
 	followsPlan := q.Day.Open && q.Day.ByPlan
 	if !followsPlan && q.Day.Date != "" {
-		q.Index()
-		switch command := command.(type) { // a refused one amends nothing
+		q.Index()                          // Apply needs the index of the old plan
+		switch command := command.(type) { // a refusal can be ignored, since it leaves the day as it was
 		case queue.SaveEntry:
 			q.Apply(command, now)
 		case queue.RemoveEntry:
@@ -29,6 +29,7 @@ func (c Calendar) After(command office.Command, p *plan.Plan, now queue.Moment, 
 	}
 	q.Plan = *p
 	q.Index()
+	// FollowCalendar returns the command that the leader would send to bring the day into line with the new plan.
 	switch hours := q.FollowCalendar(now, zone).(type) {
 	case queue.ChangeHours:
 		q.Day = queue.OpenDay(hours).Day()

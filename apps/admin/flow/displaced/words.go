@@ -115,7 +115,7 @@ func (m Model) Reach(b booking.Booking) phrase.Text {
 		return phrase.T("displaced.no_contact")
 	case !asked:
 		return phrase.T("displaced.has_contact")
-	case len(given) == 0: // a computer that is off may have its key
+	case len(given) == 0: // the contact is encrypted, and its key may be on a computer that is off
 		return phrase.T("unreached.unreadable")
 	}
 	return phrase.Words(strings.Join(given, " · "))

@@ -24,7 +24,7 @@ type pendingJob[J any] struct {
 	rest      []office.Command
 	answers   []office.Answer
 	isLate    bool // the outbox has reported a timeout; the answer may still follow
-	isGivenUp bool // the user may do something else; an answer is accepted until then
+	isGivenUp bool // the user may begin another job; until she does, an answer is still accepted
 }
 
 // CommandTimeout is how long a command may hold up the next. The outbox withdraws it after a minute, and then says no more.
@@ -34,7 +34,7 @@ const CommandTimeout = 75 * time.Second
 type Outcome[J any] struct {
 	Job     J
 	Done    bool            // every command has succeeded; if not, the notice says why
-	Answers []office.Answer // of those that have
+	Answers []office.Answer // of the commands that have succeeded
 	Refusal *queue.Refusal
 }
 
@@ -61,7 +61,8 @@ func (s *State[P, J]) Send(job J, commands ...office.Command) []Intent {
 }
 
 func (s *State[P, J]) sendNext() []Intent {
-	f, command := &s.pending, s.pending.rest[0]
+	f := &s.pending
+	command := f.rest[0]
 	s.sent++
 	f.tag = s.name + "-" + strconv.Itoa(s.sent)
 	f.rest = f.rest[1:]
@@ -124,11 +125,12 @@ func (s *State[P, J]) onAnswered(a feed.Answered) (*Outcome[J], []Intent) {
 		s.Warn(refusal.Text(o.Refusal))
 	case len(f.rest) == 0:
 		o.Done = true
-	case f.isGivenUp:
+	case f.isGivenUp: // the answer came too late for the remaining commands to be sent
 		s.Warn(phrase.T("sending.partly"))
 	default:
 		return nil, s.sendNext()
 	}
-	o.Answers, s.pending = f.answers, pendingJob[J]{}
+	o.Answers = f.answers
+	s.pending = pendingJob[J]{}
 	return o, nil
 }

@@ -22,7 +22,7 @@ type Intent = any
 
 // Work asks to fetch the past days, which its request lacks, and to plan a week.
 type Work struct {
-	No int
+	No int // its serial number, which Progress and Done repeat
 	staffing.Request
 }
 
@@ -42,7 +42,7 @@ type Model struct {
 	w   section.Window            // as of the present call
 
 	plan       *plan.Plan
-	sealedDays int
+	sealedDays int                 // how many past days have their final statistics
 	booked     []queue.Appointment // of the next two weeks; replaced, never changed
 
 	lastWork   Work
@@ -71,7 +71,7 @@ const (
 func New() Model { return Model{nav: nav.New[string, Intent](name, name), plan: &plan.Plan{}} }
 
 // Awaits reports whether the result of a Work is still wanted.
-func (m Model) Awaits(no int) bool { return m.isWorking && m.lastWork.No == no }
+func (m Model) Awaits(number int) bool { return m.isWorking && m.lastWork.No == number }
 
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg any, w section.Window) (Model, []Intent) {
@@ -80,7 +80,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	}
 	m.w = w
 	o, _ := m.nav.Update(msg)
-	if o != nil && o.Done {
+	if o != nil && o.Done { // the audit trail has the export, so it may now be printed or saved
 		return m, []Intent{o.Job}
 	}
 	switch msg := msg.(type) {
@@ -128,7 +128,8 @@ func (m Model) onNews(n feed.News) Model {
 		p := n.State.Queue.Plan // replaced as a whole, and never changed
 		m.plan = &p
 	}
-	m.sealedDays, m.booked = len(n.State.History.Sealed), nil
+	m.sealedDays = len(n.State.History.Sealed)
+	m.booked = nil
 	today := n.State.Bookings.Zone.Date(n.Now)
 	for ahead := 0; ahead <= 15; ahead++ {
 		m.booked = append(m.booked, n.State.Bookings.Expected(today.AddDays(ahead))...)

@@ -118,7 +118,7 @@ func (m Model) weekTable() page.Block {
 	for i := range m.week.Departments {
 		d := &m.week.Departments[i]
 		row := page.Row{Text: phrase.Words(m.nameOf(d.ID)), Cells: make([]page.Cell, len(m.week.Days))}
-		if d.TooLittle {
+		if d.TooLittle { // too few past visits for a forecast
 			row.Cells[0] = page.Cell{Text: phrase.T("nextweek.few_visits"), Tone: page.Dim}
 		}
 		for day, o := range d.Days {

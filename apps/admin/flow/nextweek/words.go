@@ -57,7 +57,7 @@ func (m Model) inMinutes(wait time.Duration) string {
 	return m.say(phrase.Plural("common.minutes", minutes(wait)))
 }
 
-// redMark follows what is red, for those who cannot see the colour.
+// redMark is written after a red figure, for those who cannot see the colour.
 const redMark = " !"
 
 // waitsText sets a day's expected wait beside the real one.

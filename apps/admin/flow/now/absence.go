@@ -6,7 +6,7 @@ import (
 	"okienko/office/plan"
 )
 
-// closedByAbsence reports whether absences close all of these services that have a desk, and there is one.
+// closedByAbsence reports whether absences close at least one of these services today, and leave none of them staffed.
 func (m Model) closedByAbsence(services ...plan.ServiceID) bool {
 	s := &m.office.Queue
 	isStaffed := func(id plan.ServiceID) bool { return s.Plan.Served(id) && !s.ClosedByAbsence(id) }

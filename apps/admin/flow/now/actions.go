@@ -101,8 +101,8 @@ func (m Model) whyForbidden(d decision) phrase.Text {
 // whyForbiddenEverywhere returns why an action is forbidden everywhere, or empty text if it is allowed
 // somewhere.
 func (m Model) whyForbiddenEverywhere(a actionKind) (why phrase.Text) {
-	if !m.office.People.Guarded(&m.office.Queue.Plan) {
-		return why
+	if !m.office.People.Guarded(&m.office.Queue.Plan) { // an office without PINs forbids nothing
+		return phrase.Text{}
 	}
 	for target := range m.targetModels(a) {
 		why = target.whyForbidden(decisions[a](target))
@@ -161,6 +161,7 @@ func (pb *pageBuilder) actionPage() {
 	}
 	confirm := pb.Button("do", phrase.T("now.yes."+string(pb.action)), func() { pb.confirm(d) })
 	confirm.Primary = true
+	// A form with a fault keeps its button, so that pressing it says what is wrong.
 	confirm.Off = len(d.commands) == 0 && d.fault.Empty()
 	if why := pb.whyForbidden(d); !why.Empty() {
 		pb.Note(page.Warning, why).Glyph = "key"

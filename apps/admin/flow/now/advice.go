@@ -38,7 +38,7 @@ type advisorState struct {
 	tried    forecast.Move                      // the advised move, once its trial is back
 	askedAt  queue.Moment
 	hasNews  bool // since the last Try
-	isBusy   bool
+	isBusy   bool // a Try awaits its answer
 }
 
 func (c advisorState) withState(s *queue.State, level int) advisorState {
@@ -66,6 +66,7 @@ func (c advisorState) withTrial(t Tried) advisorState {
 func (c advisorState) isReady() bool { return c.Advice.Given() && c.tried == c.Advice.Move }
 
 // AskForAdvice chooses the advice, and asks what it would save if the overview is shown.
+// current says whether the window is up to date with the office.
 func (m Model) AskForAdvice(current bool) (Model, []Intent) {
 	c := &m.advisor
 	if m.office == nil {
@@ -76,7 +77,7 @@ func (m Model) AskForAdvice(current bool) (Model, []Intent) {
 		options = nil
 	}
 	c.Advisor = c.Choose(options, m.now)
-	if c.tried != c.Advice.Move {
+	if c.tried != c.Advice.Move { // the trial was of earlier advice
 		c.tried = forecast.Move{}
 	}
 	if m.isHidden || !current {
@@ -110,6 +111,7 @@ func (m Model) shortNameOf(id plan.DepartmentID) string {
 
 // moveDecision returns the decision that carries out a move.
 func (m Model) moveDecision(move forecast.Move) decision {
+	// The decisions about help read the form, so it is filled in, in this copy of the model only.
 	m.form.helper, m.department = move.Department, move.Helps
 	switch {
 	case move.Desk != "": // no notice is needed, since the overview reports the request

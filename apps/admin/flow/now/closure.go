@@ -49,7 +49,8 @@ func (m Model) closure() plan.CalendarEntry {
 
 // withClosure makes a decision close the department by an entry.
 func (m Model) withClosure(d decision) decision {
-	e, effect := m.closure(), phrase.T("now.effect.shut_unserved")
+	e := m.closure()
+	effect := phrase.T("now.effect.shut_unserved")
 	e.ID, e.Sentence = m.newEntryID(), m.sentence()
 	if m.until() > 0 && m.until() < m.departmentCloses() {
 		e.During = calendar.Span{From: calendar.TimeOfDay(m.minuteOfDay(m.now)), To: calendar.TimeOfDay(m.minuteOfDay(m.until()))}
@@ -59,7 +60,7 @@ func (m Model) withClosure(d decision) decision {
 	if m.hasDuration() {
 		d.effects = append(d.effects, effect)
 	}
-	version := m.office.Queue.Plan.CalendarVersion + 1
+	version := m.office.Queue.Plan.CalendarVersion + 1 // the version that the entry gets when it is saved
 	d.commands = []office.Command{queue.SaveEntry{Entry: e}}
 	d.undo = []office.Command{queue.RemoveEntry{Entry: e.ID, Version: version}}
 	d.isInEffect = func(s *queue.State) bool {
@@ -107,7 +108,8 @@ func (m Model) departmentCloses() (last queue.Moment) {
 
 // closuresNow returns the entries that close the department now, and say nothing of others or of another day.
 func (m Model) closuresNow() (all []plan.CalendarEntry) {
-	own, minute := m.closure(), calendar.TimeOfDay(m.minuteOfDay(m.now))
+	own := m.closure()
+	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
 	for _, e := range m.planned.Entries() {
 		closesOnlyToday := e.What == own.What && e.When.Bounds() == own.When.Bounds()
 		isOfDepartment := reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
@@ -119,16 +121,18 @@ func (m Model) closuresNow() (all []plan.CalendarEntry) {
 	return all
 }
 
-// withoutClosures makes a decision also remove those entries.
+// withoutClosures makes a decision also remove the entries of closuresNow.
 func (m Model) withoutClosures(d decision) decision {
-	closures, isResumed := m.closuresNow(), d.isInEffect
+	closures := m.closuresNow()
+	isResumed := d.isInEffect
 	for i, e := range closures {
 		d.commands = append(d.commands, queue.RemoveEntry{Entry: e.ID, Version: e.Version})
+		// Undoing saves the closure again, as a new entry.
 		e.ID, e.Version = m.newEntryID()+plan.EntryID("-"+itoa(i)), 0
 		d.undo = append(d.undo, queue.SaveEntry{Entry: e})
 	}
 	if closures != nil {
-		version := m.office.Queue.Plan.CalendarVersion + len(closures)
+		version := m.office.Queue.Plan.CalendarVersion + len(closures) // each removal raises it by one
 		d.effects = append(d.effects, phrase.T("now.effect.reopen_entry"))
 		d.isInEffect = func(s *queue.State) bool { return isResumed(s) && s.Plan.CalendarVersion == version }
 	}

@@ -36,6 +36,7 @@ func (m Model) hoursDecision() decision {
 			if s.Day.Amended != nil { // undoing would override a later entry
 				return false
 			}
+			// Break is the day's first break, and Later holds any after it.
 			hasSameBreaks := s.Day.Break == change.Break && s.Day.Later == change.Later
 			return hasSameBreaks && s.Day.Opens == change.Opens && s.Day.Closes == change.Closes
 		},

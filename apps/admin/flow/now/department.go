@@ -73,7 +73,7 @@ func (pb *pageBuilder) ticketTable(status departmentStatus, selected queue.Ticke
 		Columns: []page.Column{column("ticket"), numberColumn("waited"), column("note")},
 	}
 	for _, t := range status.waiting {
-		wait := pb.now.Since(t.Reference)
+		wait := pb.now.Since(t.Reference) // Reference is the moment from which a ticket's wait counts
 		b.Rows = append(b.Rows, page.Row{
 			ID: string(t.ID), Number: t.Number(), Text: phrase.Words(pb.serviceName(t.Service)), On: t.ID == selected,
 			Cells: []page.Cell{waitCell(wait, toneOf(wait, pb.office.Queue.WaitsTooLong(*t, pb.now))), {Text: pb.ticketNote(*t)}},
@@ -124,7 +124,7 @@ func (pb *pageBuilder) deskTable(selected plan.DeskID) page.Block {
 			b.Rows = append(b.Rows, pb.deskRow(place, selected))
 		}
 	}
-	b.Whole = selected == "" && len(b.Rows) <= 8 // more would push the services out of sight
+	b.Whole = selected == "" && len(b.Rows) <= 8 // more desks scroll, or they would push the services out of sight
 	onPick(pb, b.ID, pb.openDesk)
 	return b
 }

@@ -21,6 +21,7 @@ func (pb *pageBuilder) addDetails(table page.Block, name phrase.Text, facts []pa
 		ID:   "facts",
 		Rows: slices.DeleteFunc(facts, func(r page.Row) bool { return r.End.Empty() }),
 	})
+	// A disabled button has its reason in Detail. Neighbours with the same reason give it once.
 	lastReason := ""
 	for _, it := range actions {
 		if it.Detail != nil && it.Detail[0].Key != lastReason {
@@ -38,7 +39,7 @@ func (pb *pageBuilder) ticketPage() {
 	t, _ := pb.office.Queue.Ticket(pb.ticket)
 	status := pb.shownStatus()
 	since := t.Reference
-	if t.IsEarly(pb.now) {
+	if t.IsEarly(pb.now) { // the appointment is still ahead, so the time of arrival is shown
 		since = t.Issued
 	}
 	facts := []page.Row{

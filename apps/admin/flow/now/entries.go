@@ -39,9 +39,9 @@ func (pb *pageBuilder) entryNotes(concerns func(*plan.CalendarEntry) bool) (note
 	return notes
 }
 
-func (pb *pageBuilder) entryNote(id, key string, entries []*plan.CalendarEntry, most int) page.Block {
+func (pb *pageBuilder) entryNote(id, key string, entries []*plan.CalendarEntry, maxNamed int) page.Block {
 	var texts []string
-	for _, e := range entries[:min(len(entries), most)] {
+	for _, e := range entries[:min(len(entries), maxNamed)] {
 		brief := *e
 		if e.What != plan.OnlySentence {
 			brief.Sentence = plan.Names{}
@@ -49,7 +49,7 @@ func (pb *pageBuilder) entryNote(id, key string, entries []*plan.CalendarEntry, 
 		texts = append(texts, hours.Effect(&pb.office.Queue.Plan, brief, pb.lang, hours.In(pb.lang)))
 	}
 	text := strings.Join(texts, " · ")
-	if more := len(entries) - most; more > 0 {
+	if more := len(entries) - maxNamed; more > 0 {
 		text = pb.say(phrase.T("review.more_names", "Names", text, "Number", itoa(more)))
 	}
 	label, open := "frame.hours", Intent(section.Open{Entry: section.Hours})
@@ -75,6 +75,7 @@ func isAboutQueues(e *plan.CalendarEntry) bool {
 
 // isAboutDepartment reports whether an entry names the shown department or a part of it, also as a stand-in or an exception.
 func (m Model) isAboutDepartment(e *plan.CalendarEntry) bool {
+	// This copy has no exceptions and includes the stand-ins, so ServicesOf finds every service that is touched.
 	all := plan.CalendarEntry{Who: e.Who}
 	all.Who.Desks = slices.Concat(e.Who.Desks, e.StandIns)
 	return slices.ContainsFunc(m.office.Queue.Plan.ServicesOf(all), func(id plan.ServiceID) bool {
@@ -82,10 +83,11 @@ func (m Model) isAboutDepartment(e *plan.CalendarEntry) bool {
 	})
 }
 
-// longerEntry returns the entry that does for longer what the form does for today, and the label of the way there.
-// Its days are left to the user.
+// longerEntry turns the form, which holds only for today, into a calendar entry whose days the user will fill in.
+// It also returns the label of the button that opens the entry. What is empty if the action has no such entry.
 func (m Model) longerEntry() (e plan.CalendarEntry, label string) {
-	e.Sentence, label = m.sentence(), "now.do_longer"
+	e.Sentence = m.sentence()
+	label = "now.do_longer"
 	switch m.action {
 	case stopService:
 		e.What, e.Who.Services = plan.Closed, []plan.ServiceID{m.service}

@@ -45,7 +45,7 @@ func (m Model) newForm(a actionKind) form {
 	case showMessage:
 		f.duration = restOfDay // a harmless default for a message
 	case clearMessage:
-		f.hall = m.form.hall
+		f.hall = m.form.hall // it is opened from the message's form, and keeps that choice
 	}
 	return f
 }
@@ -100,7 +100,7 @@ func (m Model) stopFault() phrase.Text {
 func (pb *pageBuilder) addTextFields(label string) {
 	for i, lang := range plan.Languages(pb.office.Queue.Plan.Language) {
 		b := pb.Field("text_"+lang, phrase.T("now.field_in."+lang), pb.form.text.Only(lang), setter(pb, pb.form.text.At(lang)))
-		if i == 0 {
+		if i == 0 { // the office's own language
 			b.Text = phrase.T(label, "In", i18n.InLanguage(pb.lang, lang))
 		}
 		b.Half = i > 0

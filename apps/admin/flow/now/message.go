@@ -140,6 +140,7 @@ func (m Model) decisionToClear(messages []queue.Message) decision {
 }
 
 // messageMeasures returns a measure for each text that halls show, so that none is forgotten once it is untrue.
+// A measure is a note on the overview, with a button that ends what it reports.
 func (m Model) messageMeasures() (all []measure) {
 	var texts []string
 	byText := map[string][]queue.Message{}

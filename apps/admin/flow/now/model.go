@@ -60,7 +60,7 @@ type Model struct {
 	ranking   ranking
 	figures   dayFigures
 	advisor   advisorState
-	signalled map[plan.DepartmentID]bool // never modified in place
+	signalled map[plan.DepartmentID]bool // see signalUnnoticed; never modified in place
 
 	department    plan.DepartmentID
 	service       plan.ServiceID
@@ -82,7 +82,7 @@ func New(cfg Config) Model {
 // Update applies a message.
 func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	m.lang, m.client = w.Lang, w.Client
-	if w.Who != "" && w.Who != m.who {
+	if w.Who != "" && w.Who != m.who { // another person begins at the overview, with nothing to undo
 		m.who, m.last = w.Who, lastJob{}
 		m.nav.GoHome()
 	}

@@ -130,6 +130,7 @@ func (pb *pageBuilder) clerkTable() page.Block {
 
 func waitCell(d time.Duration, tone page.Tone) page.Cell {
 	minutes := int(max(0, d).Minutes())
+	// The 1 sorts a wait of 0 minutes after the empty cell of a department where nobody waits.
 	return page.Cell{Text: briefMinutes(minutes), Order: int64(minutes) + 1, Tone: tone}
 }
 

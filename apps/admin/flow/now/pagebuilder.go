@@ -27,7 +27,8 @@ type pageBuilder struct {
 
 // buildPage builds the page that is shown.
 func (m *Model) buildPage() *pageBuilder {
-	s, at := &pageBuilder{Model: m}, m.nav.Current()
+	s := &pageBuilder{Model: m}
+	at := m.nav.Current()
 	s.Builder = builder.New(&s.Page)
 	switch at {
 	case atOverview:
@@ -55,7 +56,7 @@ func (m *Model) buildPage() *pageBuilder {
 func (m Model) onInput(msg any) (Model, []Intent) {
 	m.ranking.touchedAt = m.now
 	pb := m.buildPage()
-	pb.Dispatch(msg)
+	pb.Dispatch(msg) // the control changes m, to which pb points
 	if _, isPick := msg.(page.Picked); isPick {
 		m = m.leaveWhatIsGone()
 	}

@@ -74,7 +74,7 @@ func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
 	days := plan.Days{Plan: &m.office.Queue.Plan}
 	text := phrase.T("now.state.closed")
 	var first calendar.Date
-	var gone int
+	var gone int // how many are closed for good
 	for _, id := range services {
 		s := m.planned.services[id]
 		switch {
@@ -85,7 +85,7 @@ func (m Model) reopeningText(services ...plan.ServiceID) phrase.Text {
 			}
 		case s.NoEnd && !s.ForGood: // until further notice
 			text = phrase.T("now.state.no_end")
-		case !s.isClosedByEntry(): // withPlannedDay has looked ahead only for the others
+		case !s.isClosedByEntry(): // withPlannedDay has found this day only for services that an entry closes
 			s.reopens = days.NextOpen(id, m.planned.Date)
 		}
 		if !s.reopens.IsZero() && (first.IsZero() || s.reopens.Before(first)) {

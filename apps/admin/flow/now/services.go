@@ -52,7 +52,7 @@ func (m Model) resumeDecision() decision {
 		commands: m.resumeCommands(id), done: phrase.T("now.done.resume", "Service", name),
 		isInEffect: func(s *queue.State) bool { return !isStopped(s, id) },
 	}
-	if stop, stopped := m.office.Queue.Stopped(m.service, m.now); stopped && !stop.ByDesks { // only a clerk can say that again
+	if stop, stopped := m.office.Queue.Stopped(m.service, m.now); stopped && !stop.ByDesks { // only clerks can restore their stop
 		d.undo = []office.Command{stopAgain(stop)}
 		d.undone = phrase.T("now.done.stop", "Service", name)
 	}
@@ -116,9 +116,9 @@ func (m Model) closeDepartmentDecision() decision {
 	}
 	running, stops := m.splitByStop()
 	for _, stop := range stops {
-		if stop.ByDesks { // it stays beside the new stop
+		if stop.ByDesks { // the clerks' own stop stays, and the manager's is added as for a running service
 			running = append(running, stop.Service)
-		} else if stop.Pause { // it could end sooner, and its appointments stand
+		} else if stop.Pause { // a pause may end sooner and keeps its appointments, so a full stop replaces it
 			d.commands = append(d.commands, queue.StopService{Service: stop.Service, Reason: m.form.text, Until: m.until()})
 			d.undo = append(d.undo, stopAgain(stop))
 		}
@@ -128,7 +128,8 @@ func (m Model) closeDepartmentDecision() decision {
 		d.undo = append(d.undo, queue.ResumeService{Service: id})
 	}
 	d.isInEffect = func(s *queue.State) bool {
-		return !slices.ContainsFunc(running, func(id plan.ServiceID) bool { return !isStopped(s, id) })
+		runsAgain := func(id plan.ServiceID) bool { return !isStopped(s, id) }
+		return !slices.ContainsFunc(running, runsAgain)
 	}
 	return d
 }

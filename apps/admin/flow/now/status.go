@@ -21,7 +21,7 @@ type departmentStatus struct {
 	isLate           bool // a wait exceeds its service's limit
 	desks, openDesks int
 	isServed         bool         // some desk can call its tickets
-	lastWorked       queue.Moment // when a desk last had a ticket
+	lastWorked       queue.Moment // idleness counts from here: the last ticket, the opening or a break's end
 	isUnnoticed      bool         // see Model.unnoticed
 	isAbsent         bool         // absences close all its services
 	isShut           bool         // entries have closed the services of all who wait
@@ -86,7 +86,8 @@ func (m Model) statusOf(d plan.Department) departmentStatus {
 }
 
 func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*queue.Ticket, isUnnoticed bool) departmentStatus {
-	s, status := &m.office.Queue, departmentStatus{Department: d, waiting: waiting}
+	s := &m.office.Queue
+	status := departmentStatus{Department: d, waiting: waiting}
 	for i := range s.Plan.Services {
 		if service := &s.Plan.Services[i]; service.Department == d.ID {
 			m.addService(&status, service)
@@ -111,7 +112,8 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 	status.lastWorked = max(status.lastWorked, s.Day.Opens)
 	status.isServed = status.openDesks > 0 || slices.ContainsFunc(status.services, callers.Serve) // another department may help
 	status.isAbsent = m.closedByAbsence(status.services...)
-	status.isShut = !slices.ContainsFunc(waiting, func(t *queue.Ticket) bool { return !m.isShut(t.Service) })
+	mayBeCalled := func(t *queue.Ticket) bool { return !m.isShut(t.Service) }
+	status.isShut = !slices.ContainsFunc(waiting, mayBeCalled)
 	status.isUnnoticed = isUnnoticed && !status.isShut
 	status.state = status.stateAt(m.now, &s.Day)
 	return status
@@ -143,6 +145,7 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 			status.breakEnds = b.To
 		}
 	}
+	// Nor is anybody idle while tickets are issued before the opening.
 	if early := m.office.Queue.Day.Of(service.ID).BeforeOpening(); !early.IsZero() && early.From <= m.now {
 		status.lastWorked = max(status.lastWorked, early.To)
 	}
@@ -159,6 +162,7 @@ func (m Model) addService(status *departmentStatus, service *plan.Service) {
 		return
 	}
 	// The slowest service speaks for all: "5–110 minutes" would say nothing.
+	// Comparing the sums compares the middles of the ranges.
 	if wait := m.waits.offers[service.ID].Wait; wait.From+wait.To >= status.wait.From+status.wait.To {
 		status.hasForecast, status.wait = true, wait
 	}
@@ -222,7 +226,8 @@ func (status *departmentStatus) longestTone() page.Tone {
 // outlookTone says how the prospects of a new ticket stand out. A forecast alone is never an alarm.
 func (status *departmentStatus) outlookTone() page.Tone {
 	switch {
-	case status.state == nobodyCalls, status.state == noTickets && status.medianWait > time.Hour: // shortly before closing it is usual
+	// Tickets usually run out shortly before closing, so that is an alarm only with a long wait.
+	case status.state == nobodyCalls, status.state == noTickets && status.medianWait > time.Hour:
 		return page.Bad
 	case !status.issuance.notice().Empty(), status.state == working && status.medianWait > longAfter:
 		return page.Strong

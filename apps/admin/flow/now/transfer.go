@@ -107,6 +107,7 @@ func (m Model) destinationRow(d destination.Place, statuses map[plan.DepartmentI
 func (m Model) deskOf(id plan.PersonID) (plan.Desk, bool) {
 	p, _ := m.office.Queue.Plan.Person(id)
 	for _, place := range m.office.Queue.Plan.Desks {
+		// A desk knows its clerk either by ID or only by name.
 		if d, _ := m.office.Queue.Desk(place.ID); d.Taken() && (d.Who() == string(id) || d.Who() == p.Name) {
 			return place, true
 		}
