@@ -21,7 +21,8 @@ func (h *hall) onSound(m flow.Msg) {
 	h.loop.Send(m)
 }
 
-// reportSound also names the voices again, since one that fails gives way to the next.
+// reportSound tells the manager's window how the sound is. It names the synthesisers again each time, since one that fails
+// gives way to the next.
 func (h *hall) reportSound(sound remote.Sound) {
 	level := systemvolume.Last()
 	h.link.Report(func(s *remote.Status) {

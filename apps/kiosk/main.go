@@ -86,6 +86,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	})
 	k.openVoice(s)
 	k.openCounter(s)
+	// A closure, because k.link is only set below.
 	send := func(c feed.Send, answered func(feed.Answered)) { k.link.Send(c, answered) }
 	k.setup = devicesetup.New(devicesetup.Window{
 		Send: send, App: a, Window: w, Monitors: screen,
@@ -93,7 +94,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 			a.Settings().SetTheme(v.Theme())
 			repaint.SetContent(w, v.Object())
 			k.setup.Keys(k.onKeyDown)
-			k.reportSettings() // not sooner, since the questions ask for one
+			k.reportSettings() // not sooner, since the set-up's questions ask for the staff PIN that this reports
 		}}, s, machines.Kiosk, k.applySetup)
 	k.link = s.Connect("kiosk", k.onNews, k.onContact)
 	defer k.link.Close()
@@ -129,8 +130,10 @@ func (k *kiosk) draw(m flow.Model) {
 		k.issuingSince = time.Time{}
 	case k.issuingSince.IsZero():
 		k.issuingSince = time.Now()
+		// The tick causes another draw when the delay is over.
 		time.AfterFunc(issuingScreenDelay, func() { k.loop.Send(feed.Tick{Now: k.link.Now()}) })
 	}
+	// While no ticket is pending, issuingSince is the zero time, so the screen is shown at once.
 	if time.Since(k.issuingSince) >= issuingScreenDelay {
 		k.view.Show(m.Screen(), m.Lang(), m.Look())
 	}

@@ -124,6 +124,7 @@ func (q *printQueue) newRoll() {
 func (q *printQueue) run(ctx context.Context) {
 	ask := time.NewTicker(printerPollInterval)
 	defer ask.Stop()
+	// Wait for the first printer.
 	select {
 	case <-ctx.Done():
 		return
@@ -135,7 +136,7 @@ func (q *printQueue) run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case q.loadedPrinter = <-q.changes:
-			q.lastCondition = ""
+			q.lastCondition = "" // so that poll reports the new printer's condition
 		case job := <-q.jobs:
 			q.print(ctx, job)
 		case <-q.newRolls:
@@ -160,15 +161,15 @@ func (q *printQueue) print(ctx context.Context, job printJob) {
 // poll polls the printer, reports a changed condition and stores a changed roll.
 func (q *printQueue) poll(ctx context.Context) {
 	q.log.Use(q.name)
-	now, cause := q.printer.Condition(ctx)
-	q.roll, now = q.roll.Observe(now)
+	condition, cause := q.printer.Condition(ctx)
+	q.roll, condition = q.roll.Observe(condition)
 	if ctx.Err() == nil {
-		q.log.Observe(now, cause)
+		q.log.Observe(condition, cause)
 	}
-	if now != q.lastCondition && ctx.Err() == nil {
-		q.lastCondition = now
-		q.report(now)
-		q.send(flow.PrinterChanged{Condition: string(now)})
+	if condition != q.lastCondition && ctx.Err() == nil {
+		q.lastCondition = condition
+		q.report(condition)
+		q.send(flow.PrinterChanged{Condition: string(condition)})
 	}
 	if q.roll != q.savedRoll {
 		q.savedRoll = q.roll

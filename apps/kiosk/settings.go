@@ -42,7 +42,8 @@ func recordOf(c flow.Controls) answers.Controls {
 	return answers.Controls{Volume: c.Volume, Keypad: c.Keypad, Keys: answers.FormatKeys(c.Keys)}
 }
 
-// useControls applies the record's controls, and copies inherited ones to where an older release finds them.
+// useControls applies the volume and keys from the kiosk's set-up record. If the settings file has others, as when the record
+// was inherited from a predecessor, it gets a copy: an older release looks only there.
 func (k *kiosk) useControls(recorded answers.Controls) {
 	c := flow.Controls{Volume: recorded.Volume, Keypad: recorded.Keypad, Keys: answers.ParseKeys[keypad.Stroke, keypad.Key](recorded.Keys)}
 	k.loop.Send(c)

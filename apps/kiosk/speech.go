@@ -50,7 +50,8 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 	}
 	check := time.NewTicker(speechCheckInterval)
 	defer check.Stop()
-	for hadOutput := true; ctx.Err() == nil; {
+	hadOutput := true // so that a loudspeaker that is missing from the start is logged too
+	for ctx.Err() == nil {
 		output := device.HasOutput()
 		level := systemvolume.Last()
 		if output && !hadOutput {
@@ -84,7 +85,7 @@ func (v *voice) speak(ctx context.Context, i flow.Speak) {
 	for _, s := range i.Sentences {
 		u.Sentences = append(u.Sentences, speech.Sentence{Lang: s.Lang, Text: s.Text, Rate: i.Rate})
 	}
-	if !i.After {
+	if !i.After { // it interrupts what is being said
 		v.Stop()
 	}
 	v.Say(ctx, u)

@@ -52,6 +52,7 @@ func (v *View) arrange(size fyne.Size) {
 		v.arrangeDesk(top, width, size.Height-footHeight)
 		return
 	}
+	// The other screens have the sign-in form, with the status line below its fields.
 	bottom := size.Height - margin
 	line := v.form.place(margin, top, width, bottom-top)
 	left := v.form.nameWidth(width)
@@ -62,22 +63,25 @@ func (v *View) arrange(size fyne.Size) {
 // and long messages take their room from the lists, so that the buttons of the visit stay in place.
 func (v *View) arrangeDesk(top, width, bottom float32) {
 	const visitShare, minVisitWidth, maxVisitWidth = 0.38, 350, 406
-	left := round(min(max(width*visitShare, minVisitWidth), maxVisitWidth))
-	v.arrangeVisit(margin, top, left, bottom-top)
-	x, right := margin+left+gap, width-left-gap
+	visitWidth := round(min(max(width*visitShare, minVisitWidth), maxVisitWidth))
+	v.arrangeVisit(margin, top, visitWidth, bottom-top)
+	x, rightWidth := margin+visitWidth+gap, width-visitWidth-gap
 	foot := bottom + 4
-	place(v.card.shield, x, top, right, bottom+footHeight-top)
-	if v.screen.Diary.IsOpen() { // the visit's buttons now lie where its row was clicked
+	// The shield swallows the second half of a double click where the first half has opened or closed a card.
+	place(v.card.shield, x, top, rightWidth, bottom+footHeight-top)
+	// A card has displaced the diary, so the visit's buttons lie where the diary's row was clicked. Shield them too.
+	if v.screen.Diary.IsOpen() {
 		place(v.card.shield, margin, top, width, bottom+footHeight-top)
 	}
-	if v.screen.Card.IsOpen() && bottom+footHeight < shortHeight { // a form needs the height
-		width, bottom = left, bottom+footHeight-gap
+	// In a low window the card also takes the foot below it, and the status line keeps only the part below the visit.
+	if v.screen.Card.IsOpen() && bottom+footHeight < shortHeight {
+		width, bottom = visitWidth, bottom+footHeight-gap
 	}
-	bottom = v.placeLine(foot, width, x, right, bottom)
-	lists := v.card.place(x, top, right, bottom-top)
-	v.lists.setRoom(v.screen, lists > 0)
-	v.lists.place(x, top, lists, bottom-top)
-	v.evacuation.place(x, top, right, bottom-top)
+	bottom = v.placeLine(foot, width, x, rightWidth, bottom)
+	listsWidth := v.card.place(x, top, rightWidth, bottom-top)
+	v.lists.setRoom(v.screen, listsWidth > 0)
+	v.lists.place(x, top, listsWidth, bottom-top)
+	v.evacuation.place(x, top, rightWidth, bottom-top)
 }
 
 // placeLine puts the status line into the foot, or else at the bottom of an area, and returns where that area then ends.
@@ -94,15 +98,15 @@ func (v *View) placeLine(foot, footWidth, x, width, bottom float32) float32 {
 func (v *View) arrangeVisit(x, y, width, height float32) {
 	place(v.current.card, x, y, width, height)
 	sizes := stepSizesFor(y + height + footHeight)
-	steps := y + height - sizes.gap - sizes.height()
+	stepsTop := y + height - sizes.gap - sizes.height()
 	x, y = x+cardPadding, y+cardPadding
 	width -= 2 * cardPadding
-	v.steps.place(x, steps, width, sizes)
-	room := steps - sizes.gap - 4 - y
-	next := v.next.heightFor(width, room-v.current.minHeight(width)-gap)
-	v.next.place(x, y+room-next, width, next)
-	if next > 0 {
-		room -= next + gap
+	v.steps.place(x, stepsTop, width, sizes)
+	room := stepsTop - sizes.gap - 4 - y
+	nextHeight := v.next.heightFor(width, room-v.current.minHeight(width)-gap)
+	v.next.place(x, y+room-nextHeight, width, nextHeight)
+	if nextHeight > 0 {
+		room -= nextHeight + gap
 	}
 	v.current.place(x, y, width, room)
 }

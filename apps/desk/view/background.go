@@ -27,6 +27,7 @@ var (
 )
 
 func newBackground(colours widgets.Palette) *background {
+	// Staff is Day with a blue focus ring. Recolouring now spares applyTheme a new theme, which would parse the fonts again.
 	if colours == widgets.Day {
 		colours = widgets.Staff
 		widgets.Recolour(colours)

@@ -27,7 +27,7 @@ type card struct {
 	name       string            // of the form that is shown
 	covered    string            // the name of the form that was open when an evacuation began
 	reported   framed.PanelFocus // what the flow knows
-	spentKey   string            // the last key, if it has acted
+	spentKey   string            // the last key, if it was a shortcut whose character must not be typed too
 	typedAhead bool              // characters have gone to the flow since the last screen
 }
 
@@ -81,6 +81,7 @@ func (c *card) withoutCovered(s viewmodel.Screen) viewmodel.Screen {
 }
 
 func (c *card) show(s viewmodel.Screen) {
+	// From here on s.Card is this card's own form, which may be the diary.
 	s.Card = c.form()
 	if c.isDiary() {
 		s.Choices = nil
@@ -113,7 +114,8 @@ func (c *card) pageOf(s viewmodel.Screen) page.Page {
 	for i := range p.Left {
 		b := &p.Left[i]
 		b.Items = withKeys(b.Items)
-		b.Amended = b.Amended || c.typedAhead || c.isDiary() // or the next letter would replace the first
+		// Focus selects a field's text unless it is Amended. The next letter would then replace those typed already.
+		b.Amended = b.Amended || c.typedAhead || c.isDiary()
 		if b.ID == viewmodel.ChoicesID {
 			fillChoices(b, s)
 		}
@@ -137,7 +139,7 @@ func fillChoices(b *page.Block, s viewmodel.Screen) {
 		b.Ticks = b.Ticks || c.Aim
 		row := page.Row{ID: c.ID, Number: c.Number, Text: c.Text, Detail: c.Detail, End: c.End, On: c.On, Off: c.Off}
 		switch {
-		case c.Number != "":
+		case c.Number != "": // the number stands in place of a glyph or a letter
 		case c.Glyph != "":
 			row.Glyph = c.Glyph
 		default:
@@ -148,6 +150,7 @@ func fillChoices(b *page.Block, s viewmodel.Screen) {
 }
 
 // markedChoice returns the ID of the choice that Enter would take, or "".
+// That is the one with the cursor (Aim), or else the first that is On. In a list of tick boxes, On only means ticked.
 func markedChoice(s viewmodel.Screen) (id string) {
 	list, _ := s.Card.Block(viewmodel.ChoicesID)
 	for _, c := range slices.Backward(s.Choices) {

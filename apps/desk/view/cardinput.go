@@ -36,6 +36,7 @@ func (c *card) onInput(input any) {
 			msg = flow.Chose{ID: in.Row}
 		}
 	}
+	// Typing and leaving a field have returned above. Any other input may change the form and move the focus.
 	c.v.noteInput(c.panel.ByKeys())
 	c.v.send(msg)
 	c.v.catchUp() // first, or the old focus would be reported after the flow has moved it
@@ -79,7 +80,8 @@ func (c *card) onKey(key string) {
 	}
 }
 
-// isSpent reports whether a character comes from a digit that has acted. Only now is its stroke over.
+// isSpent reports whether a character must be dropped because its key has acted as a shortcut. The toolkit sends the key first
+// and its character afterwards, so only now is it safe to show what the shortcut has changed.
 func (c *card) isSpent(r rune) bool {
 	if string(r) != c.spentKey {
 		return false
@@ -119,7 +121,7 @@ func (c *card) reportFocus() {
 		return
 	}
 	before := c.reported
-	now, isInside := c.panel.Keyboard()
+	current, isInside := c.panel.Keyboard()
 	if !isInside {
 		// The voice names a control again when Tab returns to it, and the flow must learn which of two forms has the keys.
 		// Noting the keyboard as on a nameless button makes its return count as a move.
@@ -129,12 +131,12 @@ func (c *card) reportFocus() {
 		}
 		return
 	}
-	c.reported = now
-	isBackFromButton := now.Label == "" && before.IsButton
-	if now.ID != before.ID || isBackFromButton {
-		c.v.send(flow.FormFocused{Form: c.name, ID: now.ID})
+	c.reported = current
+	isBackFromButton := current.Label == "" && before.IsButton
+	if current.ID != before.ID || isBackFromButton {
+		c.v.send(flow.FormFocused{Form: c.name, ID: current.ID})
 	}
-	if now.Label != before.Label && now.Label != "" && c.v.screen.SpeechOn {
-		c.v.send(speech.ControlFocused{Label: now.Label, Button: now.IsButton})
+	if current.Label != before.Label && current.Label != "" && c.v.screen.SpeechOn {
+		c.v.send(speech.ControlFocused{Label: current.Label, Button: current.IsButton})
 	}
 }

@@ -97,8 +97,9 @@ func capitalize(text string) string {
 }
 
 // minHeight returns the height that the texts need beside a small number.
+// It switches to small text in order to measure; place chooses the styles anew.
 func (h *currentCard) minHeight(width float32) float32 {
-	h.setTextStyles(true)
+	h.setTextStyles(smallText)
 	if h.isEmpty {
 		return heightOf([]text{h.state, h.service}, width)
 	}
@@ -121,27 +122,27 @@ func (h *currentCard) place(x, y, width, height float32) {
 		return
 	}
 	setVisible(!h.isEmpty, h.number)
-	h.setTextStyles(false)
+	h.setTextStyles(normalText)
 	if h.isEmpty {
 		setVisible(false, h.hallMark, h.marks, h.notes)
 		stack([]text{h.state, h.service}, x, y, width, y+height)
 		return
 	}
-	large := min(maxLargeNumberHeight, height-heightOf(h.texts(), width)-controlGap)
-	if large >= minLargeNumberHeight {
-		link := widthWithGap(h.link)
-		h.placeNumber(x, y, min(large*largeNumberAspect, width-link), large)
-		place(h.link, x+width-link+gap, y, link-gap, controlHeight)
-		stack(h.texts(), x, y+large+controlGap, width, y+height)
+	largeHeight := min(maxLargeNumberHeight, height-heightOf(h.texts(), width)-controlGap)
+	if largeHeight >= minLargeNumberHeight {
+		linkWidth := widthWithGap(h.link)
+		h.placeNumber(x, y, min(largeHeight*largeNumberAspect, width-linkWidth), largeHeight)
+		place(h.link, x+width-linkWidth+gap, y, linkWidth-gap, controlHeight)
+		stack(h.texts(), x, y+largeHeight+controlGap, width, y+height)
 		return
 	}
-	h.setTextStyles(true)
-	number := float32(smallNumberHeight)
+	h.setTextStyles(smallText)
+	numberHeight := float32(smallNumberHeight)
 	if h.link.Visible() {
-		number -= linkHeight
+		numberHeight -= linkHeight
 	}
-	h.placeNumber(x, y-controlGap, smallNumberWidth, number+controlGap)
-	place(h.link, x, y+number+2, smallNumberWidth, linkHeight+4)
+	h.placeNumber(x, y-controlGap, smallNumberWidth, numberHeight+controlGap)
+	place(h.link, x, y+numberHeight+2, smallNumberWidth, linkHeight+4)
 	end := stack(h.headTexts(), x+smallNumberWidth+gap, y, width-smallNumberWidth-gap, y+height)
 	top := max(end, y+smallNumberHeight+4)
 	stack(h.details(width, y+height-top), x, top, width, y+height)
@@ -164,6 +165,9 @@ func (h *currentCard) details(width, room float32) []text {
 func (h *currentCard) setNotes(lines int) {
 	h.notes.SetIn(h.notes.Text(), widgets.TextStyle{Size: 15, Colour: widgets.Ink, Lines: lines, Ellipsis: true})
 }
+
+// The arguments of setTextStyles.
+const smallText, normalText = true, false
 
 // setTextStyles selects normal or small text. Without a ticket the state is the headline.
 func (h *currentCard) setTextStyles(small bool) {
@@ -215,7 +219,8 @@ func heightOf(words []text, width float32) (all float32) {
 func stack(words []text, x, y, width, bottom float32) float32 {
 	for _, o := range words {
 		itemHeight := o.HeightFor(width)
-		if _, isSigns := o.(*widgets.Signs); isSigns && bottom+4-y >= signLineHeight { // some needs are better than none
+		// Signs, such as a resident's needs, are cut to the lines that fit: showing some is better than hiding all.
+		if _, isSigns := o.(*widgets.Signs); isSigns && bottom+4-y >= signLineHeight {
 			itemHeight = min(itemHeight, bottom+4-y)
 		}
 		fits := itemHeight > 0 && y+itemHeight <= bottom+4

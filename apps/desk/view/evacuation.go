@@ -47,16 +47,16 @@ func (e *evacuation) place(x, y, width, height float32) {
 	}
 	place(e.panel, x, y, width, height)
 	x, width = x+2*gap, width-4*gap
-	var title, text float32
+	var titleHeight, textHeight float32
 	for size := float32(56); size >= 20; size -= 6 {
 		e.title.SetIn(e.title.Text(), widgets.TextStyle{Size: size, Bold: true, Colour: widgets.OnAlert, Align: fyne.TextAlignCenter})
 		e.text.SetIn(e.text.Text(), widgets.TextStyle{Size: max(15, size/2), Colour: widgets.OnAlert, Align: fyne.TextAlignCenter})
-		title, text = e.title.HeightFor(width), e.text.HeightFor(width)
-		if e.title.Fits(fyne.NewSize(width, height-text-3*gap)) {
+		titleHeight, textHeight = e.title.HeightFor(width), e.text.HeightFor(width)
+		if e.title.Fits(fyne.NewSize(width, height-textHeight-3*gap)) {
 			break
 		}
 	}
-	y += max(0, height-title-text-gap) / 2
-	place(e.title, x, y, width, title)
-	place(e.text, x, y+title+gap, width, text)
+	y += max(0, height-titleHeight-textHeight-gap) / 2
+	place(e.title, x, y, width, titleHeight)
+	place(e.text, x, y+titleHeight+gap, width, textHeight)
 }

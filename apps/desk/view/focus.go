@@ -20,20 +20,20 @@ func (v *View) focus(o fyne.Focusable) {
 
 // keepFocus unfocuses a hidden widget, so that keys keep working, and focuses the name field of a
 // new sign-in.
-func (v *View) keepFocus(fresh bool) {
+func (v *View) keepFocus(isNewScreen bool) {
 	if v.canvas == nil {
 		return
 	}
 	if o, ok := v.canvas.Focused().(fyne.CanvasObject); ok {
 		isHidden := !o.Visible() && !hasForm(v.screen)
-		if fresh || isHidden {
+		if isNewScreen || isHidden {
 			v.canvas.Unfocus()
 		}
 	}
 	v.followQuestion()
 	stage := stageOf(v.screen)
 	lacksName := stage == typeName && v.screen.Form.Name == ""
-	if fresh && (stage == chooseName || lacksName) {
+	if isNewScreen && (stage == chooseName || lacksName) {
 		v.canvas.Focus(v.form.name.Focus())
 	}
 }
@@ -43,7 +43,7 @@ type questionFocus struct {
 	hasField bool   // it has a field
 	answers  string // their IDs, if Enter gives one of them
 	card     string // the name of its form
-	focusNo  int    // of that form
+	focusNo  int    // changes whenever the flow moves the focus within that form
 }
 
 func questionFocusOf(s viewmodel.Screen) (q questionFocus) {
@@ -67,9 +67,9 @@ func questionFocusOf(s viewmodel.Screen) (q questionFocus) {
 // followQuestion gives the keyboard to a question when it appears: typing goes to its field, and Enter to its
 // answer rather than to the button that was clicked last. The focus returns when the question disappears.
 func (v *View) followQuestion() {
-	before, now := v.question, questionFocusOf(v.screen)
-	v.question = now
-	if now == before {
+	before, current := v.question, questionFocusOf(v.screen)
+	v.question = current
+	if current == before {
 		return
 	}
 	field, focused := v.line.field.Focus(), v.canvas.Focused()
@@ -77,13 +77,13 @@ func (v *View) followQuestion() {
 		v.previousFocus = focused
 	}
 	switch {
-	case now.card != "":
+	case current.card != "":
 		v.frontForm().takeKeyboard()
-	case now.hasField:
+	case current.hasField:
 		v.canvas.Focus(field)
-	case now.answers != "":
+	case current.answers != "":
 		v.canvas.Unfocus()
-	case focused == field || focused == nil:
+	case focused == field || focused == nil: // the question is gone, and the clerk has not focused anything else
 		v.canvas.Unfocus()
 		if o, ok := v.previousFocus.(fyne.CanvasObject); ok && o.Visible() {
 			v.canvas.Focus(v.previousFocus)
@@ -93,7 +93,7 @@ func (v *View) followQuestion() {
 
 // leaveListOnCall ends the selection in the list at each call, or a later Enter would call somebody out of turn.
 func (v *View) leaveListOnCall(before viewmodel.Screen) {
-	if now := v.screen.Hand.Number; now != "" && now != before.Hand.Number {
+	if number := v.screen.Hand.Number; number != "" && number != before.Hand.Number {
 		v.leaveList()
 	}
 }

@@ -42,7 +42,7 @@ func stageOf(s viewmodel.Screen) stage {
 	switch f := s.Form; {
 	case s.Name != viewmodel.SigningIn && s.Name != viewmodel.Locked:
 		return noForm
-	case !f.Asks:
+	case !f.Asks: // the person is not chosen from the plan's staff
 		return typeName
 	case f.Who.Empty():
 		return chooseName
@@ -116,13 +116,13 @@ func (f *form) show(s viewmodel.Screen) {
 	setVisible(f.stage == typeName || f.stage == chooseName, f.name)
 	setVisible(f.stage == chooseName, f.people)
 	setVisible(f.stage == enterPIN, f.who)
-	_, starts := s.Item(string(action.SignIn))
-	setVisible(starts && (f.stage == typeName || f.stage == enterPIN), f.start)
+	_, offersSignIn := s.Item(string(action.SignIn))
+	setVisible(offersSignIn && (f.stage == typeName || f.stage == enterPIN), f.start)
 	setVisible(f.stage != noForm && f.hasDesks, f.desk, f.desks)
 	setVisible(f.stage != noForm && !s.Form.Hint.Empty(), f.hint)
 	f.pad.show(s)
-	back, some := s.Item(string(action.Cancel))
-	setVisible(f.stage != noForm && some, f.back)
+	back, offersBack := s.Item(string(action.Cancel))
+	setVisible(f.stage != noForm && offersBack, f.back)
 	if f.stage == noForm {
 		return
 	}
@@ -188,35 +188,35 @@ func (f *form) nameWidth(width float32) float32 {
 
 // place lays out the form and returns the position for messages, below the fields they concern.
 func (f *form) place(x, y, width, height float32) (line fyne.Position) {
-	left := f.nameWidth(width)
+	nameWidth := f.nameWidth(width)
 	y, height = y+gap, height-gap
-	right := x + left + 3*gap
+	rightX := x + nameWidth + 3*gap
 	below := y
 	switch f.stage {
 	case enterPIN:
-		below = f.placePIN(x, y, left)
+		below = f.placePIN(x, y, nameWidth)
 		if f.pad.dots.Visible() {
-			f.pad.place(right, y, height)
-			right += padWidth + 3*gap
+			f.pad.place(rightX, y, height)
+			rightX += padWidth + 3*gap
 		}
 	case chooseName:
 		below = y + f.name.MinSize().Height
-		place(f.name, x, y, left, f.name.MinSize().Height)
+		place(f.name, x, y, nameWidth, f.name.MinSize().Height)
 		room := height - (below - y) - messageHeight - gap
-		placeList(f.people, x, below, left, room)
+		placeList(f.people, x, below, nameWidth, room)
 		below += room + gap
 		if f.back.Visible() {
-			place(f.back, right, y+38, f.back.MinSize().Width, 44)
+			place(f.back, rightX, y+38, f.back.MinSize().Width, 44)
 		}
 	default:
-		place(f.name, x, y, left, f.name.MinSize().Height)
+		place(f.name, x, y, nameWidth, f.name.MinSize().Height)
 		below = y + f.name.MinSize().Height + gap
-		place(f.start, x, below, left, 56)
-		place(f.hint, x, below+56+gap+80, left, 80)
+		place(f.start, x, below, nameWidth, 56)
+		place(f.hint, x, below+56+gap+80, nameWidth, 80)
 		below += 56 + 2*gap
 	}
-	place(f.desk, right, y, x+width-right, 24)
-	placeList(f.desks, right, y+38, x+width-right, height-38) // level with the field of the name
+	place(f.desk, rightX, y, x+width-rightX, 24)
+	placeList(f.desks, rightX, y+38, x+width-rightX, height-38) // level with the field of the name
 	return fyne.NewPos(x, below)
 }
 
@@ -224,21 +224,21 @@ func (f *form) place(x, y, width, height float32) (line fyne.Position) {
 const messageHeight = 92
 
 // placePIN puts the name, the PIN and the buttons one below the other.
-func (f *form) placePIN(x, y, left float32) (below float32) {
-	itemHeight := f.who.HeightFor(left)
-	place(f.who, x, y, left, itemHeight)
+func (f *form) placePIN(x, y, width float32) (below float32) {
+	itemHeight := f.who.HeightFor(width)
+	place(f.who, x, y, width, itemHeight)
 	y += itemHeight + gap
 	if f.pad.dots.Visible() {
 		itemHeight = f.pad.dots.MinSize().Height
-		place(f.pad.dots, x, y, left, itemHeight)
+		place(f.pad.dots, x, y, width, itemHeight)
 		y += itemHeight + gap
 	}
 	if f.start.Visible() {
-		place(f.start, x, y, left, 52)
+		place(f.start, x, y, width, 52)
 		y += 52 + gap
 	}
 	if f.back.Visible() {
-		place(f.back, x, y, left, 44)
+		place(f.back, x, y, width, 44)
 		y += 44 + gap
 	}
 	return y

@@ -30,7 +30,8 @@ func newHeader(v *View) *header {
 	}
 	for _, a := range headerActions {
 		onClick := v.clickHandler(a)
-		if a == action.Break { // the desk's status stands in its place
+		// If the screen has a desk's status, this button shows that in place of Break, and sends the status's action.
+		if a == action.Break {
 			onClick = func() { v.clickHandler(cmp.Or(action.Action(v.screen.Status.ID), a))() }
 		}
 		h.actions = append(h.actions, v.newButton(onClick))
@@ -62,7 +63,7 @@ func (h *header) show(s viewmodel.Screen) {
 			shown = s.Name == viewmodel.Locked || s.Emergency
 		case action.Help:
 			view.Kind, view.Off = widgets.Danger, it.Off
-		default: // a click tells why it cannot be done now
+		default: // never drawn as disabled, since a click tells why the action cannot be done now
 			shown = shown && !s.Emergency && !it.Label.Empty()
 		}
 		if a == action.Agenda && it.On { // somebody is to be rung

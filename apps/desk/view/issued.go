@@ -54,9 +54,9 @@ func (g *issuedPanel) place(x, y, width, height float32) {
 		where = g.where.HeightFor(width)
 	}
 	room := height - service - ahead - where - 2*gap
-	window := min(room, width*0.45)
-	place(g.number, x, y, min(width, window*2.1), window)
-	y += window + gap
+	numberHeight := min(room, width*0.45)
+	place(g.number, x, y, min(width, numberHeight*2.1), numberHeight)
+	y += numberHeight + gap
 	place(g.service, x, y, width, service)
 	place(g.ahead, x, y+service+4, width, ahead)
 	place(g.where, x, y+service+ahead+4, width, where)

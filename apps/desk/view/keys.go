@@ -38,7 +38,8 @@ func (v *View) Key(name fyne.KeyName, modifier fyne.KeyModifier) bool {
 
 // press is Key for a key as it is printed. The open form has the first claim to it, and then the diary.
 func (v *View) press(key string) bool {
-	v.noteInput(true)
+	const byKeys = true
+	v.noteInput(byKeys)
 	actions := action.ByKey(key)
 	for _, c := range []*card{v.card, v.diary} {
 		for _, a := range actions {
@@ -47,8 +48,11 @@ func (v *View) press(key string) bool {
 				return true
 			}
 		}
+		// A form's own shortcuts press their buttons, except Enter (ForwardKey) and Esc (BackKey), which count only as
+		// actions.
 		if it, isBound := c.form().Bound(key); isBound && key != page.ForwardKey && key != page.BackKey {
-			v.send(c.pressOf(it.ID, false))
+			const isClick = false
+			v.send(c.pressOf(it.ID, isClick))
 			return true
 		}
 	}
@@ -76,6 +80,7 @@ func (v *View) isKeyActive(a action.Action) bool {
 			return true
 		}
 	}
+	// Otherwise a key is active if its action is offered anywhere on the screen.
 	if _, ok := v.screen.Item(string(a)); ok || string(a) == v.screen.Status.ID || string(a) == v.screen.OpenCard.ID {
 		return true
 	}
@@ -106,7 +111,8 @@ func (v *View) Attach(c fyne.Canvas) {
 		}
 	}
 	v.watchCursors()
-	v.keepFocus(true)
+	const isNewScreen = true
+	v.keepFocus(isNewScreen)
 }
 
 // onCanvasKey handles a key while nothing has the focus. An open form takes the keyboard back for it.
@@ -128,7 +134,7 @@ func (v *View) onKey(e *fyne.KeyEvent) {
 	v.keyWasUsed = v.Key(e.Name, modifiers())
 	if v.keyWasUsed {
 		isFunctionKey := len(e.Name) > 1 && e.Name[0] == 'F'
-		if modifiers() == fyne.KeyModifierControl || isFunctionKey { // these type nothing
+		if modifiers() == fyne.KeyModifierControl || isFunctionKey { // no character follows these keys; after the others, onRune catches up
 			v.catchUp()
 		}
 		return

@@ -61,7 +61,7 @@ func (l *lists) objects() []fyne.CanvasObject {
 }
 
 func (l *lists) show(s viewmodel.Screen) {
-	if s.Card.IsOpen() { // it shows the choices
+	if s.Card.IsOpen() { // the card shows the choices itself, so the lists leave them out
 		s.Heading = phrase.Text{}
 		s.Choices = nil
 		s.NoChoice = phrase.Text{}
@@ -101,7 +101,8 @@ func (l *lists) show(s viewmodel.Screen) {
 
 // setRoom hides the lists while a card leaves them no room, which depends on the window's width.
 func (l *lists) setRoom(s viewmodel.Screen, hasRoom bool) {
-	if l.hasNoRoom == hasRoom {
+	hadRoom := !l.hasNoRoom
+	if hasRoom != hadRoom {
 		l.hasNoRoom = !hasRoom
 		l.show(s)
 	}
@@ -153,7 +154,8 @@ func (l *lists) visibleList() fyne.Focusable {
 	return l.tickets
 }
 
-// waitText returns a line with this department's wait.
+// waitText returns a line with this department's wait, or "". Overrun, the warning that new tickets are refused as too late,
+// takes its place.
 func waitText(s viewmodel.Screen) string {
 	if !s.Overrun.Empty() || s.Wait.Empty() {
 		return say(s, s.Overrun)

@@ -71,7 +71,7 @@ func buttonView(s viewmodel.Screen, it screen.Item) widgets.ButtonView {
 	if len(view.Shortcut) == 1 { // "5 minutes 1" would read as one label
 		view.Shortcut = "[" + view.Shortcut + "]"
 	}
-	switch { // not by colour alone
+	switch { // an icon shows the state, so that colour is not the only cue
 	case it.Role == screen.Toggle && it.On:
 		view.Icon = widgets.IconSquareOn
 	case it.Role == screen.Toggle:
@@ -96,10 +96,11 @@ func (n *notices) place(x, y, width float32, count int) float32 {
 			setVisible(i < count && n.actions[i][j] != "", b)
 		}
 	}
+	// Each pass fills one row, with the bands from first to last.
 	for first := 0; first < count; {
 		last := min(first+noticeColumns, count) - 1
 		if n.hasTwoButtons(first) || n.hasTwoButtons(last) || n.isLowerStacked(first, last, width) {
-			last = first // it takes the whole row
+			last = first // the first band takes the whole row
 		}
 		height := n.placeRow(first, last, x, y, width)
 		y += height + controlGap

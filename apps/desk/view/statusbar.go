@@ -134,11 +134,11 @@ func (l *statusBar) heightFor(width, usual float32) float32 {
 	case l.fitsBeside(width):
 		return max(usual, fieldRowHeight)
 	}
-	_, answers := l.answerCells(width)
-	return l.questionHeight(width) + answers + 2*lineGap
+	_, answersHeight := l.answerCells(width)
+	return l.questionHeight(width) + answersHeight + 2*lineGap
 }
 
-// placeFoot places the button that undoes, and reports whether the line has fitted beside it.
+// placeFoot places the button that undoes. If the status line fits beside that, it places the line too and reports true.
 func (l *statusBar) placeFoot(x, y, width, height float32) bool {
 	if l.undo.Visible() {
 		undo := min(width, l.undo.MinSize().Width)
@@ -192,6 +192,7 @@ func (l *statusBar) questionFits(rest float32) bool {
 // answerCells returns the places of the answers below their question: one row at the right, or several that fill the width.
 func (l *statusBar) answerCells(width float32) (cells []surface.Rect, height float32) {
 	var widths []float32
+	// In one row, the answers begin after the width that they leave free.
 	x := l.remainingWidth(width)
 	fitsOneRow := x >= 0
 	for i := range l.count {
@@ -215,8 +216,8 @@ func (l *statusBar) place(x, y, width, height float32) {
 	if !l.hasQuestion {
 		return
 	}
-	cells, answers := l.answerCells(width)
-	top := y + (height-answers)/2
+	cells, answersHeight := l.answerCells(width)
+	top := y + (height-answersHeight)/2
 	if l.fitsBeside(width) {
 		l.placeQuestion(x+cardPadding, y, l.remainingWidth(width), height)
 	} else {

@@ -83,6 +83,7 @@ func (p *steps) show(s viewmodel.Screen) {
 func (p *steps) place(x, y, width float32, sizes stepSizes) {
 	place(p.main, x, y, width, sizes.main)
 	y += sizes.main + sizes.gap
+	// placeRow fills the rightmost of some equal columns, and moves y down to the next row.
 	placeRow := func(row []*widgets.DeskButton, columns int) {
 		each := (width + controlGap) / float32(max(1, columns))
 		for i, b := range row {
@@ -93,7 +94,9 @@ func (p *steps) place(x, y, width float32, sizes stepSizes) {
 	outlined := min(p.count, outlinedSteps)
 	placeRow(p.others[:outlined], outlined)
 	columns := p.count - outlined
-	if slices.Contains(p.actions[outlined:p.count], action.Transfer) { // Finish, to its left, comes and goes with the queue
+	// Finish, to the left of Transfer, comes and goes with the queue. The row keeps all its columns so that Transfer stays
+	// put.
+	if slices.Contains(p.actions[outlined:p.count], action.Transfer) {
 		columns = len(p.others) - outlinedSteps
 	}
 	placeRow(p.others[outlined:p.count], columns)

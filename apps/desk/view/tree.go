@@ -50,8 +50,9 @@ func (c *card) node() reader.Node {
 // AsksForPIN reports whether a typed digit would go to a PIN.
 func (v *View) AsksForPIN() bool { return !v.screen.Form.PIN.Label.Empty() }
 
-// keepFocusOnPassword lets a password stand in for the focused control, since that passes digits on to the PIN. A
-// reader may hear a key before the window does, and keeps quiet only if a password has the focus by then.
+// keepFocusOnPassword keeps a screen reader from saying the digits of a PIN. They reach the PIN even while a button has the
+// focus, but a reader may hear a key before the window does, and keeps quiet only in a password field. So the tree gets a copy
+// of the focused control with the role of a password.
 func keepFocusOnPassword(root *reader.Node) {
 	focus := reader.NewTree(*root).Focused()
 	if focus == nil || focus.Role == reader.Password {
@@ -79,6 +80,7 @@ func (v *View) knownNodes() map[fyne.CanvasObject]reader.Node {
 			tickets = tab.Label
 		}
 	}
+	// padKeys has a character for each key of the PIN pad, in their order.
 	erase := pad.keys[strings.Index(padKeys, "<")]
 	submit := pad.keys[strings.Index(padKeys, ">")]
 	return map[fyne.CanvasObject]reader.Node{

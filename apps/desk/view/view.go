@@ -132,8 +132,9 @@ func (v *View) Show(s viewmodel.Screen) {
 	v.card.reportFocus()
 }
 
-// catchUp shows a form's change at once. The usual drawing comes after the keys that already wait, which would go to
-// the wrong control. Call it only when the rest of a keystroke can do no harm there.
+// catchUp shows a form's change at once. The usual drawing comes only after the keys that are already queued, so those would
+// go to the wrong control. A keystroke is a key and then its character: do not call this between the two if the character
+// could land in a newly focused field.
 func (v *View) catchUp() {
 	if v.Newest == nil {
 		return
@@ -153,14 +154,16 @@ func (v *View) noteInput(byKeys bool) {
 
 // sendFromWidget sends the message of a button or a row. A click on one leaves nothing focused.
 func (v *View) sendFromWidget(msg flow.Msg) {
-	v.noteInput(v.canvas != nil && v.canvas.Focused() != nil)
+	byKeys := v.canvas != nil && v.canvas.Focused() != nil
+	v.noteInput(byKeys)
 	v.send(msg)
 	v.keepKeyboard()
 }
 
 func (v *View) keyHandler(a action.Action) func() {
 	return func() {
-		v.noteInput(true)
+		const byKeys = true
+		v.noteInput(byKeys)
 		v.send(flow.Acted{Action: a})
 		v.catchUp()
 	}

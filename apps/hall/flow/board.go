@@ -147,7 +147,7 @@ func (m Model) Board() Board {
 	switch layout := m.config.Layout; {
 	case layout == OverDesk:
 		b = m.overDesk(b)
-	case b.Stale.Long():
+	case b.Stale.Long(): // neither queues nor upcoming tickets are known any more
 	case layout == WholeHall:
 		b.Queues = m.listedQueues()
 		if len(b.Queues) > 1 {
@@ -240,7 +240,7 @@ func (m Model) shownCalls() []call {
 		case c.isAwaited(m.now):
 			awaited = append(awaited, c)
 		case c.state == absent: // it is in Board.Again
-		case showsParked && c.state == serving: // they need their rows least
+		case showsParked && c.state == serving: // those being served need their rows least, so they follow the parked
 			served = append(served, c)
 		case !c.isExpired(m.now):
 			others = append(others, c)
@@ -252,8 +252,8 @@ func (m Model) shownCalls() []call {
 	return append(awaited, others...)
 }
 
-// caption returns the heading of a call that stands alone. Where arrival is assumed, nobody knows that the
-// resident is being served.
+// caption returns the heading of a call that stands alone. In an office whose clerks do not confirm arrivals, nobody knows
+// that the resident is being served, so a call that is no longer awaited is only "previous".
 func (m Model) caption(c call) phrase.Text {
 	switch {
 	case c.state == parked:
@@ -264,7 +264,7 @@ func (m Model) caption(c call) phrase.Text {
 		return phrase.Words(c.department.In(m.config.Lang))
 	case c.state == missed:
 		return phrase.T("hall.missed")
-	case c.to.Stay: // its note says it all
+	case c.to.Stay: // the clerk comes to the resident, and the call's note says so
 		return phrase.Text{}
 	case c.isAwaited(m.now):
 		return phrase.T("hall.now")
@@ -294,7 +294,7 @@ func (m Model) formatCall(c call) Call {
 		v.Note = phrase.T("hall.previous")
 	case c.to.Stay:
 		v.Note, v.Place = phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
-		if c.wording.lang != m.config.Lang { // no number says this, so it must be understood
+		if c.wording.lang != m.config.Lang { // only words can say this, so they are in the ticket's language
 			v.Place = phrase.Words(i18n.Say(c.wording.lang, v.Place))
 		}
 	default:

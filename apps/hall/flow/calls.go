@@ -12,13 +12,13 @@ import (
 
 // call is a ticket at a desk of this hall, or a call that came to nothing a moment ago.
 type call struct {
-	no         uint64 // of its latest call; 0 once the office has forgotten that
+	no         uint64 // the serial number of its latest call; 0 once the office has forgotten that
 	ticket     queue.TicketID
 	number     string
 	to         public.Call
 	department plan.Names // the department of the desk
 	state      callState
-	answerBy   queue.Moment // where arrival is assumed
+	answerBy   queue.Moment // when it stops being awaited, in an office that assumes arrival; otherwise 0
 	since      queue.Moment // when it came on the board in this state; 0 if it was not news
 	wording    wording
 	silent     bool         // see public.Unannounced and public.LeftOpen
@@ -97,19 +97,20 @@ func (m Model) callsIn(s *queue.State) (list []call) {
 			list = append(list, c)
 		}
 	}
+	// A call that was on the board and is at no desk now may stay as a notice.
 	for _, c := range m.calls {
 		held := slices.ContainsFunc(list, func(o call) bool { return o.ticket == c.ticket })
 		if notice, due := m.noticeOf(s, c); due && !held {
 			list = append(list, notice)
 		}
 	}
-	changed := func(c call) queue.Moment {
+	changedAt := func(c call) queue.Moment {
 		if c.isAtDesk() {
 			return c.to.At
 		}
 		return c.since
 	}
-	slices.SortStableFunc(list, func(a, b call) int { return cmp.Or(cmp.Compare(changed(b), changed(a)), cmp.Compare(b.no, a.no)) })
+	slices.SortStableFunc(list, func(a, b call) int { return cmp.Or(cmp.Compare(changedAt(b), changedAt(a)), cmp.Compare(b.no, a.no)) })
 	return list
 }
 
@@ -145,7 +146,8 @@ func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
 	case slices.ContainsFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn }):
 		c.state = withdrawn
 		c.waits = t.Phase == queue.Waiting
-	case t.Phase == queue.Waiting && t.AbsentAt != 0 && t.AbsentAt >= c.to.At: // a second matter has no time of call
+	// The holder was marked absent after this call. Zero is ruled out first, since c.to.At is zero too for a second matter.
+	case t.Phase == queue.Waiting && t.AbsentAt != 0 && t.AbsentAt >= c.to.At:
 		c.state = absent
 	case t.Phase == queue.Missed:
 		c.state = missed
@@ -176,15 +178,15 @@ func (m Model) updateCalls(s *queue.State) Model {
 	if m.config.Layout == OverDesk {
 		return m
 	}
-	first := !m.hasState || s.LastCall < m.lastCallNo // a changed history counts as a first state too
-	if first || s.Day.Date != m.day.Date {
+	isFirstState := !m.hasState || s.LastCall < m.lastCallNo // a changed history counts as a first state too
+	if isFirstState || s.Day.Date != m.day.Date {
 		m.calls = nil
 		m.voiceQueue = nil
 		m.voice = voice{}
 		m.lastCallNo = 0
 	}
 	before := m
-	blinked := m.isBlinking()
+	wasBlinking := m.isBlinking()
 	m.calls = m.callsIn(s)
 	m.voiceQueue = slices.Clip(m.voiceQueue) // earlier models share the array
 	for _, c := range s.Calls {
@@ -197,11 +199,11 @@ func (m Model) updateCalls(s *queue.State) Model {
 			continue
 		}
 		t, _ := s.Ticket(c.Ticket)
-		endedBeforeStart := first && !isOnBoard
+		endedBeforeStart := isFirstState && !isOnBoard
 		if !s.CallsInto(c.Desk, t.Service, m.config.Hall) || endedBeforeStart {
 			continue
 		}
-		isJustMade := fresh && !first && m.now.Since(c.At) <= maxChimeAge
+		isJustMade := fresh && !isFirstState && m.now.Since(c.At) <= maxChimeAge
 		isNew := isJustMade && isOnBoard && m.calls[i].isAwaited(m.now)
 		if isNew {
 			m.calls[i].since = m.now
@@ -209,7 +211,7 @@ func (m Model) updateCalls(s *queue.State) Model {
 		m.voiceQueue = append(m.voiceQueue, queuedCall{call: c.No, aloud: isNew})
 	}
 	m.lastCallNo = s.LastCall
-	if !blinked {
+	if !wasBlinking { // a blink that is under way keeps its rhythm
 		m.blinkFrom = m.now
 	}
 	return m

@@ -77,7 +77,8 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	return d, intents
 }
 
-// repeatsWeek reports whether the picture of a screen without items has the hours that the closed board lists.
+// repeatsWeek reports whether the same opening hours would be shown twice: on the board of a closed hall, and in the picture
+// that the player shows when it has no items.
 func (d Display) repeatsWeek() bool {
 	m, main := d.Queue, d.Player.Frame().Main
 	if main.Kind != player.OfIdle || m.config.Layout.Alone() || m.scene(m.shownCalls()) != Closed {
@@ -93,7 +94,8 @@ func (d Display) repeatsWeek() bool {
 	return len(greeting.Dropped) == 0 && main.On(m.today()).KeepsHours(unit)
 }
 
-// awaitedText words the unanswered calls for the band under an alert. Only one or two leave space for the whole way.
+// awaitedText words the unanswered calls for the band under an alert. With more than two calls, the directions are shortened
+// to save space.
 func (m Model) awaitedText() string {
 	open := slices.DeleteFunc(slices.Clone(m.calls), func(c call) bool { return !c.isAwaited(m.now) })
 	var all []string

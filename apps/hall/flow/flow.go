@@ -58,7 +58,7 @@ type Model struct {
 	noVoice       bool
 
 	officeLang string // spoken first
-	langChosen bool   // config.Lang does not follow it
+	langChosen bool   // config.Lang was chosen, and so does not follow officeLang
 
 	officeName     plan.Names
 	hall           public.Hall
@@ -119,7 +119,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m = m.readState(msg.State)
 	case feed.Tick:
 		m = m.setTime(msg.Now)
-		m.forecasts, _ = m.forecasts.Refresh(m.now, true)
+		const isVisible = true
+		m.forecasts, _ = m.forecasts.Refresh(m.now, isVisible)
 	case feed.Contact:
 		m = m.updateContact(msg)
 	case Placed:

@@ -53,18 +53,19 @@ func (m Model) beginsAt(opens queue.Moment) phrase.Text {
 
 // invitation tells a newcomer what to do. It sends nobody for a ticket outside the hours of tickets.
 func (m Model) invitation() phrase.Text {
-	var from queue.Moment
+	var earliestStart queue.Moment
 	var isPaused bool
 	over := phrase.T("hall.welcome_over")
 	for _, l := range m.queues {
 		switch a := l.answer.With(m.forecasts.Forecast(), m.now); {
-		case a.ByAppointment && len(m.listeners) == 0: // those who hold a ticket would think it void
+		// "By appointment" is said only while nobody waits: those who hold a ticket would think it void.
+		case a.ByAppointment && len(m.listeners) == 0:
 			over = phrase.T("answer.whole.by_appointment")
 		case a.IsPausedWithoutEnd():
 			isPaused = true
 		case a.Status == public.NotYet, a.Status == public.Paused:
-			if from == 0 || a.From < from {
-				from = a.From
+			if earliestStart == 0 || a.From < earliestStart {
+				earliestStart = a.From
 			}
 		case a.Status != public.Closed && !m.ticketsOver():
 			return phrase.T("hall.welcome_take")
@@ -73,8 +74,8 @@ func (m Model) invitation() phrase.Text {
 	switch {
 	case isPaused: // a time would be taken for the end of the pause, although it is another queue's
 		return phrase.T("answer.stopped")
-	case from != 0:
-		return phrase.T("kiosk.off_stopped", "Time", phrase.Clock(from.Time().In(m.config.Zone)))
+	case earliestStart != 0:
+		return phrase.T("kiosk.off_stopped", "Time", phrase.Clock(earliestStart.Time().In(m.config.Zone)))
 	case len(m.queues) == 0 && !m.ticketsOver():
 		return phrase.T("hall.welcome_take")
 	}
@@ -104,6 +105,7 @@ func (m Model) closedGreeting() Greeting {
 	}
 	opens, ok := m.audience.Next(m.day, m.now, m.config.Zone)
 	switch date := calendar.DateOf(opens, m.config.Zone); {
+	// No opening is known. If the closure in force a week from now has no last day, that is said instead.
 	case !ok && m.audience.Opening(today.AddDays(7)).NoEnd:
 		g.Lines = append(g.Lines, answer.NoReturn(m.audience.Opening(today.AddDays(7)).ForGood))
 	case !ok:

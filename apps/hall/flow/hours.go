@@ -45,7 +45,7 @@ func (m Model) endOfTickets(department plan.DepartmentID) queue.Moment {
 	switch _, closes, ok := tickets.On(day.Date, m.config.Zone); {
 	case !ok:
 		return 0
-	case tickets.To == 24*60: // a day that was opened by hand may run past midnight
+	case tickets.To == 24*60: // until midnight; but a day that was opened by hand may run past midnight
 		return m.day.Closes
 	default:
 		return queue.At(closes)

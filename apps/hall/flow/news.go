@@ -104,7 +104,8 @@ func (m Model) closingNews() newsItem {
 			lines = append(lines, phrase.T("hall.say_ticket", "Number", number))
 		}
 	}
-	if len(numbers) > 0 { // the other tickets are kept for the next day
+	// The advice is only for dropped tickets. Any others are kept for the next day.
+	if len(numbers) > 0 {
 		lines = append(lines, phrase.T("hall.dropped_advice"))
 	}
 	n := m.hallNews("closed", lines...)
@@ -131,7 +132,7 @@ func (m Model) callNews() (all []newsItem) {
 		case c.state == withdrawn: // its holder is on the way
 			n.delay = 0
 			lines = append(lines, phrase.T("hall.withdrawn_advice"))
-		case m.config.Layout == OneNumber: // it shows no others
+		case m.config.Layout == OneNumber: // this layout does not show absent or missed calls
 			continue
 		case c.state == absent:
 			lines = append(lines, phrase.T("hall.say_again"))
@@ -164,14 +165,15 @@ func (m Model) queueNews() (all []newsItem) {
 	if m.now < m.day.Opens { // nobody expects a call yet
 		return nil
 	}
-	allRest := m.midday().Has(m.now)
-	if allRest {
+	isCommonBreak := m.midday().Has(m.now)
+	if isCommonBreak {
 		all = append(all, m.hallNews("midday", answer.BreakUntil(m.midday().To, m.config.Zone), phrase.T("answer.place_kept")))
 	}
 	for _, l := range m.queues {
 		for _, r := range l.answer.Rows(m.forecasts.Forecast(), m.now) {
-			// An advice is always told. Other news of a row is not, in a common break or where one number is shown.
-			isTold := r.Advice.Given() || !allRest && m.config.Layout != OneNumber
+			// Advice on where to ask is always said. A row's other news is left out during a break of the whole hall, and by
+			// the OneNumber layout.
+			isTold := r.Advice.Given() || !isCommonBreak && m.config.Layout != OneNumber
 			if r.People > 0 && isTold {
 				all = append(all, m.rowNews(l, r)...)
 			}
@@ -183,7 +185,7 @@ func (m Model) queueNews() (all []newsItem) {
 	return all
 }
 
-// newsOfRow returns news for those who wait in one line's queue.
+// newsOfRow makes one item of the given facts, headed by the row's letters and name, for those who wait in that row.
 func (m Model) newsOfRow(l departmentQueue, r public.Row, facts func(lang string) []phrase.Text) newsItem {
 	key := fmt.Sprint(l.department, " ", r.Service, r.Pool, facts(m.officeLang))
 	n := newsItem{key: key, delay: conditionDelay}
@@ -200,7 +202,8 @@ func (m Model) newsOfRow(l departmentQueue, r public.Row, facts func(lang string
 	return n
 }
 
-// rowNews returns the news in a queue's line. The risk stands apart, since it comes and goes with the forecast.
+// rowNews returns up to two items for a row: why nobody calls, and the risk of not being reached today. The risk stands apart,
+// since it comes and goes with the forecast.
 func (m Model) rowNews(l departmentQueue, r public.Row) (all []newsItem) {
 	add := func(facts func(lang string) []phrase.Text) { all = append(all, m.newsOfRow(l, r, facts)) }
 	zone := m.config.Zone
@@ -222,6 +225,7 @@ func (m Model) rowNews(l departmentQueue, r public.Row) (all []newsItem) {
 	return all
 }
 
+// showsRisk reports whether the board warns of that risk: in the row itself, or with NextTen beside an upcoming ticket.
 func (m Model) showsRisk(l departmentQueue, r public.Row) bool {
 	isRisk := func(t phrase.Text) bool { return t.Key == "answer.brief.may_not_reach" }
 	if m.config.Layout != NextTen {

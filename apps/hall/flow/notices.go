@@ -47,13 +47,15 @@ func (m Model) currentNotices() notices {
 			n.nextDuty = a.Sentence(duty.Bare(), n.lang, hours.In(n.lang))
 		}
 	}
+	// The turns begin anew when the lines change, or the clock has gone back.
 	if !slices.Equal(n.lines, old.lines) || m.now < n.since {
 		n.since = m.now
 	}
 	return n
 }
 
-// closedLines returns today's duty, and the lines beside it or beside the week: the office's sentences, and today's closures of services.
+// closedLines returns the sentence about today's duty, if there is one, and the lines for notices.whileClosed. Those are the
+// office's own sentences for the rest of today, or all the usual lines if the hall is shut in an open building.
 func (m Model) closedLines() (duty string, lines []string) {
 	a := m.audience
 	now := m.localTime()
@@ -78,7 +80,7 @@ func (m Model) closedLines() (duty string, lines []string) {
 	return duty, lines
 }
 
-// isShut reports whether entries have closed all of the hall's departments in an open building.
+// isShut reports whether calendar entries have closed all of the hall's departments in an open building.
 func (m Model) isShut() bool {
 	a, day := m.audience, m.audience.Days.Plan.On(m.today())
 	works := func(id plan.DepartmentID) bool { return !public.IsShut(a.Days.Plan, day, id) }

@@ -25,8 +25,8 @@ type departmentQueue struct {
 // copied.
 func (m Model) readState(whole *office.State) Model {
 	s := &whole.Queue
-	seen := m.lastCallNo
-	m = m.updateCalls(s)
+	previousCallNo := m.lastCallNo
+	m = m.updateCalls(s) // first, since it compares the state with the old m.hasState and m.day
 	if !m.hasState {
 		m.news.startedAt = m.now
 	}
@@ -43,17 +43,17 @@ func (m Model) readState(whole *office.State) Model {
 	m.hallSettings = hall
 	m.pronunciations = s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)
-	told := m.audience
+	previousAudience := m.audience
 	m.audience = hours.Audience{Days: s.Days(m.now, m.config.Zone), Site: hall.Site}
-	hasNewCall := m.lastCallNo != seen
+	hasNewCall := m.lastCallNo != previousCallNo
 	m.forecasts = m.forecasts.Update(s, m.now, !hasNewCall) // a call must not wait for a forecast
 	answers := public.Ask(s, m.forecasts.Forecast(), m.now)
 	m.queues = m.queuesIn(s, answers)
 	for _, l := range m.queues {
 		m.audience.Departments = append(m.audience.Departments, l.department)
 	}
-	if !reflect.DeepEqual(m.audience, told) { // quick, since an unchanged plan shares its lists
-		m.notices.minute = 0
+	if !reflect.DeepEqual(m.audience, previousAudience) { // quick, since an unchanged plan shares its lists
+		m.notices.minute = 0 // so that currentNotices makes them anew
 	}
 	m.breaks = m.breaksOf(m.audience.Departments...)
 	m.firstTicket = public.FirstTicket(&s.Day, m.servicesIn(s))

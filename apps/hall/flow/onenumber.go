@@ -16,18 +16,18 @@ const numberDuration = 8 * time.Second
 // oneNumber returns the calls of the OneNumber layout: those that are being announced. Between calls,
 // the unanswered ones and each department's newest take turns.
 func (m Model) oneNumber() []call {
-	var news, turns []call
+	var announced, turns []call
 	for _, c := range m.calls {
 		if m.isAnnouncing(c) {
-			news = append(news, c)
+			announced = append(announced, c)
 		}
 		departmentHasTurn := slices.ContainsFunc(turns, func(o call) bool { return o.department == c.department })
 		if c.isAtDesk() && (c.isAwaited(m.now) || !departmentHasTurn) {
 			turns = append(turns, c)
 		}
 	}
-	if len(news) > 0 || len(turns) == 0 {
-		return news
+	if len(announced) > 0 || len(turns) == 0 {
+		return announced
 	}
 	slices.SortFunc(turns, func(a, b call) int { return cmp.Compare(a.to.Desk, b.to.Desk) })
 	turn := int(m.now.Since(0)/numberDuration) % len(turns)
@@ -55,7 +55,7 @@ func (m Model) withAdvice(b Board) Board {
 	if greetings != nil && b.Scene == Welcome && !m.midday().Has(m.now) {
 		turn := int(m.now.Since(0)/rotationPeriod) % len(greetings)
 		b.Greeting = greetings[turn]
-		messages = nil
+		messages = nil // the greeting gives the advice already
 	}
 	return m.withMessages(b, append(messages, m.stopMessages()...))
 }

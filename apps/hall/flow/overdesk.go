@@ -17,7 +17,7 @@ type deskState struct {
 	open, onBreak bool
 	back          queue.Moment     // see public.DeskBack
 	breaks        []queue.Interval // of its department
-	opens         queue.Moment     // of its services, if they give tickets before
+	opens         queue.Moment     // when serving begins, if its services give tickets earlier; otherwise 0
 	movedTo       plan.Place       // where its services are today, if that is one other room
 	call          call             // its number is empty when the desk has none in hand
 	advice        public.DeskAdvice
@@ -34,7 +34,8 @@ func (m Model) readDesk(s *queue.State) deskState {
 		desk, _ := s.Desk(place.ID)
 		p.department = d.Brief()
 		p.ownRoom = public.OwnRoomOn(&s.Plan, m.businessDay(), place)
-		standsIn := m.businessDay().StandsIn(place.ID, func(*plan.Desk) bool { return true }).Valid()
+		anyDesk := func(*plan.Desk) bool { return true }
+		standsIn := m.businessDay().StandsIn(place.ID, anyDesk).Valid()
 		p.open = s.Day.Open && desk.Open()
 		if p.open && s.Day.ByPlan && !standsIn { // the calendar may have shut its department
 			p.open = !public.IsShut(&s.Plan, m.businessDay(), d.ID)
@@ -84,7 +85,7 @@ func (m Model) overDesk(b Board) Board {
 	shown := m.formatCall(c)
 	shown.Lit = shown.Awaited && m.isUpToDate()
 	shown.New = false
-	if shown.Note.Empty() { // or else the clerk comes to the resident
+	if shown.Note.Empty() { // a note means that the clerk comes to the resident, and Place is left as it is
 		shown.Place = department
 	}
 	b.Calls = []Call{shown}
@@ -103,6 +104,7 @@ func (m Model) deskGreeting(department phrase.Text) Greeting {
 	switch advice := p.advice.At(m.now); {
 	case advice.Given() && !p.open:
 		return Greeting{Title: phrase.T("hall.desk_closed"), Lines: append([]phrase.Text{desk}, answer.Advice(advice, m.config.Lang)...)}
+	// The clerk's own time of return is told, unless the department is on a break that lasts at least as long.
 	case p.back > m.now && (!midday.Has(m.now) || p.back > midday.To):
 		return Greeting{Title: answer.BreakUntil(p.back, m.config.Zone), Lines: []phrase.Text{desk, department, phrase.T("hall.desk_break_advice")}}
 	case midday.Has(m.now):

@@ -19,7 +19,8 @@ func (m Model) stopNews(l departmentQueue, r public.Row) newsItem {
 	n := m.newsOfRow(l, r, func(lang string) []phrase.Text {
 		return []phrase.Text{answer.Stopped(stop, zone), answer.Reason(stop.Reason.Only(lang)), delay, phrase.T("answer.place_kept")}
 	})
-	n.key = fmt.Sprint("stop ", l.department, stop.Until, stop.Reason, r.Service, r.Pool) // the end of the delay is no news
+	// The usual key holds all the facts. This one omits the delay, so that the stop is not said again when only that ends.
+	n.key = fmt.Sprint("stop ", l.department, stop.Until, stop.Reason, r.Service, r.Pool)
 	return n
 }
 

@@ -42,7 +42,8 @@ func (p *Playout) drawing(of player.Picture) *drawing {
 		if err != nil {
 			p.fail(of.Slide, err)
 		}
-		if err != nil && of.Kind == player.OfIdle { // what it replaces may have expired
+		// If even the idle picture fails, a blank one is shown: the slide that would otherwise stay may have expired.
+		if err != nil && of.Kind == player.OfIdle {
 			width, height := of.Screen.Zone()
 			d.pixels = image.NewRGBA(image.Rect(0, 0, width, height))
 		}
@@ -58,6 +59,7 @@ func (p *Playout) dropUnused(f player.Frame) {
 		return !reflect.DeepEqual(d.picture, f.Main) && !reflect.DeepEqual(d.picture, f.Next) && !reflect.DeepEqual(d.picture, f.Band)
 	})
 	p.reels = slices.DeleteFunc(p.reels, func(r *reel) bool {
+		// A reel with turn 0 was opened ahead of time, and still waits for its turn.
 		needed := r.plays(f.Main, f.Turn) || r.plays(f.Main, 0) || r.plays(f.Next, 0)
 		if !needed {
 			r.close()

@@ -17,7 +17,7 @@ import (
 // for which the screen is too slow.
 type reel struct {
 	file signage.File
-	turn int // zero while it waits for one
+	turn int // see player.Frame.Turn; zero while the reel is open ahead of its turn
 
 	ctx      context.Context
 	close    context.CancelFunc
@@ -42,8 +42,9 @@ func (r *reel) plays(p player.Picture, turn int) bool {
 
 // reel returns the reel of a film's turn. One that is not at hand is opened at a position.
 func (p *Playout) reel(ctx context.Context, of player.Picture, turn int, at time.Duration) *reel {
-	for _, its := range []int{turn, 0} {
-		if i := slices.IndexFunc(p.reels, func(r *reel) bool { return r.plays(of, its) }); i >= 0 {
+	// Prefer the reel that has this turn already, and else claim one that was opened ahead of time.
+	for _, wantedTurn := range []int{turn, 0} {
+		if i := slices.IndexFunc(p.reels, func(r *reel) bool { return r.plays(of, wantedTurn) }); i >= 0 {
 			p.reels[i].turn = turn
 			return p.reels[i]
 		}
@@ -83,6 +84,7 @@ func (p *Playout) decode(r *reel) error {
 		if err != nil {
 			return err
 		}
+		// The frame is copied into the oldest of the three buffers.
 		own := &pictures[n%len(pictures)]
 		own.Pix = append(own.Pix[:0], frame.Pix...)
 		own.Stride = frame.Stride
@@ -107,6 +109,7 @@ func (r *reel) advance(f timedFrame, busy bool) time.Duration {
 	isDue := !busy && !f.Paused && at >= r.next.at
 	if r.next.picture != nil && (isFirst || isDue) {
 		r.shown, r.next = r.next, decoded{}
+		// Ask for the frame after this one, or after the present position if the screen has fallen behind.
 		r.requests <- max(at, r.shown.at).Truncate(media.FrameTime) + media.FrameTime
 	}
 	if f.Paused {
@@ -114,7 +117,7 @@ func (r *reel) advance(f timedFrame, busy bool) time.Duration {
 		return 0
 	}
 	volume := f.Screen.Settings.Volume
-	if f.Main.Slide.Cancelled { // its sound would invite those who do not see the band
+	if f.Main.Slide.Cancelled { // the sound would still invite those who do not see that it is cancelled
 		volume = 0
 	}
 	r.setVolume(volume, at)

@@ -14,6 +14,7 @@ import (
 )
 
 // callList is the list of calls, as at an airport: the number, one large figure, and a quiet remark.
+// The number is the ticket's, and the figure is that of the room or desk to go to.
 type callList struct {
 	box     *fyne.Container
 	palette widgets.Palette
@@ -58,7 +59,7 @@ func (c *callList) row(i int) *callRow {
 	return c.rows[i]
 }
 
-// The proportions of a row.
+// The proportions of a row. A window is the frame around a number. A unit, u in this file, is a 1080th of the canvas.
 const (
 	rowHeightPerTextSize = 1.2  // an awaited row's height to the text size of its number
 	maxWindowShare       = 0.7  // of the row's width
@@ -73,6 +74,7 @@ const (
 )
 
 // listedSize returns the largest text size of a number in a row of that width.
+// widest is the width of the widest number, in ems.
 func listedSize(width, widest float32) float32 {
 	return width * maxWindowShare * textShareOfWidest / widest
 }
@@ -110,7 +112,7 @@ type grid struct {
 func gridFor(p layout, n constraints, all int) grid {
 	u, r := p.unit, p.calls
 	r.y, r.h = r.y+headHeight*u, r.h-headHeight*u
-	in := func(columns int) grid {
+	inColumns := func(columns int) grid {
 		g := grid{area: r, columns: columns, figureEms: n.figureEms, awaited: n.awaited, all: n.awaited}
 		g.area.w = (r.w - float32(columns-1)*40*u) / float32(columns)
 		g.columnStep = g.area.w + 40*u
@@ -124,19 +126,20 @@ func gridFor(p layout, n constraints, all int) grid {
 		g.windowWidth = min(g.textSize*n.numberEms/textShareOfNarrower, g.area.w*maxWindowShare)
 		return g
 	}
-	g := in(1)
-	if two := in(2); two.textSize > g.textSize*1.2 {
+	g := inColumns(1)
+	// Two columns hold only awaited calls, and are used only if they make the numbers over a fifth larger.
+	if two := inColumns(2); two.textSize > g.textSize*1.2 {
 		return two
 	}
-	left := r.h - float32(n.awaited)*g.textSize*rowHeightPerTextSize + 0.5
-	minSize := minPastRowHeight * u
+	spareHeight := r.h - float32(n.awaited)*g.textSize*rowHeightPerTextSize + 0.5
+	minHeight := minPastRowHeight * u
 	if _, _, _, narrow := g.cells(g.area, u); narrow {
-		minSize *= 1.3
+		minHeight *= 1.3
 	}
 	wantedHeight := max(pastRowHeight*u, g.textSize*0.7)
-	equalShare := left / float32(max(1, all-n.awaited))
-	g.pastRowHeight = min(wantedHeight, max(minSize, equalShare))
-	g.all = min(all, n.awaited+int(left/g.pastRowHeight+0.01))
+	equalShare := spareHeight / float32(max(1, all-n.awaited))
+	g.pastRowHeight = min(wantedHeight, max(minHeight, equalShare))
+	g.all = min(all, n.awaited+int(spareHeight/g.pastRowHeight+0.01))
 	return g
 }
 

@@ -52,23 +52,25 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 		}
 		return max(minMessageHeight*u, height+2*messagePad*u+1)
 	}
-	above := func(height float32) layout {
+	layoutAbove := func(height float32) layout {
 		n := n
 		n.bottom = height
 		return computeLayout(size, n)
 	}
-	needed := min(n.minNumberSize, awaitedSize(above(minMessageHeight*u), n))
+	// Awaited numbers must stay legible, or at least as large as the lowest band would leave them.
+	neededNumberSize := min(n.minNumberSize, awaitedSize(layoutAbove(minMessageHeight*u), n))
 	height := min(heightAt(size.Width), size.Height*0.45)
-	if p := above(0); p.lightPanel.x > 0 && awaitedSize(above(height), n) < needed {
+	// The light panel holds the queues. It can take the message only if it stands beside the calls.
+	if p := layoutAbove(0); p.lightPanel.x > 0 && awaitedSize(layoutAbove(height), n) < neededNumberSize {
 		n.aside = min(heightAt(p.lightPanel.w), p.head.h+p.list.h)
 		m.place(b.Message, style, rect{p.lightPanel.x, size.Height - n.aside, p.lightPanel.w, n.aside}, u)
-		return above(0)
+		return layoutAbove(0) // differs from p, since n.aside now reserves the message's room
 	}
-	for height > minMessageHeight*u && awaitedSize(above(height), n) < needed {
+	for height > minMessageHeight*u && awaitedSize(layoutAbove(height), n) < neededNumberSize {
 		height = max(minMessageHeight*u, height*0.95)
 	}
 	m.place(b.Message, style, rect{0, size.Height - height, size.Width, height}, u)
-	return above(height)
+	return layoutAbove(height)
 }
 
 // arrangeAhead lays out the canvas around the line about what differs. That can wait, so it gives way while
@@ -88,6 +90,7 @@ func (m *message) arrangeAhead(b flow.Board, size fyne.Size, n constraints, u fl
 	above := computeLayout(size, n)
 	keepsNumbers := awaitedSize(above, n) >= min(n.minNumberSize, awaitedSize(whole, n))
 	keepsQueues := whole.list.h == 0 || above.list.h > 0
+	// notes.again lists the numbers that will be called again.
 	keepsAgain := whole.notes.again.h == 0 || above.notes.again.h > 0 && above.list.h > 0
 	fits := keepsNumbers && keepsQueues && keepsAgain
 	setVisible(m.box, fits)

@@ -7,7 +7,8 @@ import (
 	"okienko/office/queue"
 )
 
-// A ticket's address is on its paper and in this model, and nowhere else. The office gets its digest.
+// A ticket's address is the secret that opens its status page. It is on the paper and in this model, and nowhere else.
+// The office gets its digest.
 
 // newTicket returns the identifier and the address that come from random bits. Programs of an older
 // level know only identifiers that are their own address.
@@ -25,9 +26,10 @@ func (sit situation) reprintAddress(id queue.TicketID) (_ queue.Address, alias q
 	switch {
 	case !id.IsDigest():
 		return queue.Address(queue.StatusCode(id)), ""
-	case sit.facts.level < queue.WayBackLevel: // it takes no alias, but the short code shows the page too
+	case sit.facts.level < queue.WayBackLevel: // an office of this level takes no alias, but the short code shows the page too
 		return queue.Address(queue.ShortCode(id)), ""
 	}
+	// A digest does not give its address back, so the reprint gets a new address, whose digest is the alias.
 	sum := sha256.Sum256([]byte(sit.cfg.Seed + string(id)))
 	address := queue.Address(queue.StatusCode(queue.TicketID(hex.EncodeToString(sum[:16]))))
 	return address, address.Digest()

@@ -26,7 +26,7 @@ func (m *Model) onCodeScanned(code string) {
 	if !isUnderWay {
 		isSamePerson := m.now.Since(v.langChosenAt) <= languageChoiceLifetime || v.voice.on || v.page == pageCode
 		if !isSamePerson {
-			v.langChosenAt = 0
+			v.langChosenAt = 0 // so that showAppointment switches to the appointment's language
 		}
 		m.goHome()
 		m.submitCode(code)
@@ -73,7 +73,7 @@ func (m *Model) findAppointment(s *office.State) {
 func (m *Model) showAppointment(answer appointment) {
 	before := m.checkIn.outcome
 	m.checkIn.accept(m.situation, answer)
-	found := m.checkIn.appointment
+	found := m.checkIn.appointment // the answer, as accept has corrected it for this kiosk
 
 	v := &m.visit
 	isJustFound := before == outcomeChecking && !m.checkIn.isMiss()
@@ -120,7 +120,7 @@ func (m *Model) queueInstead() {
 
 // leaveArrival handles Back. A mistyped code can be corrected.
 func (m *Model) leaveArrival() {
-	a := m.checkIn
+	a := m.checkIn // a copy, since goHome forgets the typed code
 	m.goHome()
 	if a.isMistyped() {
 		m.openCode(a.typed.digits)

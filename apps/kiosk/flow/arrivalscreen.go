@@ -47,19 +47,19 @@ func (m Model) alreadyArrivedMessage() (phrase.Text, screen.Item) {
 
 // appointmentActions adds the row of pageAppointment and pageNoCode.
 func (f *frame) appointmentActions() {
-	var ordinary screen.Item
+	var forward screen.Item
 	queuesWithoutCode := f.page == pageNoCode && f.m.canIssue()
 	if queuesWithoutCode || f.m.checkIn.offersOrdinary(f.m.situation, f.m.scannedTicket()) {
-		ordinary = button(idOrdinary, "ticket", "arrival.ordinary")
+		forward = button(idOrdinary, "ticket", "arrival.ordinary")
 	}
 	back := backButton()
 	if f.m.checkIn.isMistyped() {
 		back.Label = phrase.T("arrival.correct")
 	}
-	if again := f.m.reportBackButton(); again.ID != "" {
-		ordinary = again
+	if reportBack := f.m.reportBackButton(); reportBack.ID != "" {
+		forward = reportBack
 	}
-	f.actions(back, ordinary)
+	f.actions(back, forward)
 }
 
 // arrivalBlocks returns the blocks that open the screen before an appointment's ticket.
@@ -85,6 +85,7 @@ func (f *frame) arrivalBlocks(e entry, width float32) []block {
 	case f.m.issuesOffline():
 		return []block{notice("info", phrase.T("arrival.offline", "Time", f.m.formatTime(at)))}
 	}
+	// What is left is somebody who has come too late, and waits like everybody else.
 	late := []block{notice("clock", phrase.T("arrival.late", "Time", f.m.formatTime(at)))}
 	if e.offer.Refusal != nil { // there is no forecast for a ticket that others cannot take
 		return late
@@ -106,7 +107,7 @@ func (f *frame) bookedTimeBlock(at queue.Moment, width float32) block {
 // lostTimeNote explains why the ticket of an appointment is an ordinary one. It is empty for all others.
 func (m Model) lostTimeNote(t ticket) phrase.Text {
 	switch {
-	case t.bookedFor == 0 || t.onTime:
+	case t.bookedFor == 0 || t.onTime: // no booked time was lost
 	case t.offline:
 		return phrase.T("arrival.ticket_offline", "Time", m.formatTime(t.bookedFor))
 	case m.facts.isTooLate(t.bookedFor, t.issuedAt):

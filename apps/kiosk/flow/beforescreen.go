@@ -22,6 +22,7 @@ func (f *frame) beforePage() {
 		f.g.header.H = 0 // free the space; the office's name has been seen already
 	}
 	f.placeServiceTitle(e)
+	// Try to fit one screen, first as usual and then in the brief arrangement. If neither fits, the page is divided below.
 	for _, brief := range []bool{false, true} {
 		left, right := f.serviceBlocks(e, brief)
 		fitsOneScreen := !f.g.large && !f.g.isCrowded(f.g.body(true), left, right)
@@ -47,6 +48,7 @@ func (f *frame) beforePage() {
 }
 
 // makeRoomForNeeds keeps the button for needs easy to hit on a full page, at the cost of the large pictogram.
+// It changes the button's block in right, and takes that height from the title.
 func (g *grid) makeRoomForNeeds(left, right []block) {
 	if !g.hasLargePlate() || g.landscape {
 		return
@@ -91,8 +93,8 @@ func (f *frame) placeServiceTitle(e entry) {
 	f.g.makeRoomForPlate()
 }
 
-// serviceBlocks returns a service's facts, notices and controls, as two columns for landscape. If brief is set,
-// the left one takes more of them.
+// serviceBlocks returns a service's facts, notices and controls, as two columns for landscape. If brief is set, the notice
+// about paper moves to the left, and the toggle for priority neither grows nor shrinks.
 func (f *frame) serviceBlocks(e entry, brief bool) (left, right []block) {
 	width := f.columnWidth()
 	sentences := f.ownBlocks(sentencePrefix, "info", f.m.sentencesOf(e, f.m.now), width, f.g.h)
@@ -141,7 +143,7 @@ func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 		priority = f.priorityToggle(phrase.Text{}, width)
 		who = []plan.Names{own}
 	}
-	priority.maxHeight = 0
+	priority.maxHeight = 0 // it does not grow
 	if !f.g.landscape {
 		controls = f.comeBackBlocks()
 	}
@@ -151,10 +153,11 @@ func (f *frame) pagedServiceBlocks(e entry) (facts, controls []block) {
 	return slices.Concat(sentences, facts, f.ownBlocks("priority:", "star", who, width, height)), controls
 }
 
-// crowdsOut reports whether the office's own sentence makes the toggle for priority so high that it must go among the facts.
+// crowdsOut reports whether the office's own sentence on who has priority makes the toggle too high. That sentence then goes
+// among the facts.
 func (f *frame) crowdsOut(priority block) bool {
-	ours := f.priorityToggle(phrase.T("kiosk.favour_who"), f.columnWidth())
-	return priority.height > max(ours.height, below(f.g.body(true), f.g.reachY).H*0.4)
+	standard := f.priorityToggle(phrase.T("kiosk.favour_who"), f.columnWidth())
+	return priority.height > max(standard.height, below(f.g.body(true), f.g.reachY).H*0.4)
 }
 
 func (m Model) whoHasPriority() phrase.Text {

@@ -55,10 +55,12 @@ func (k *booker) updateOffer(sit situation, e entry, priority bool) []Intent {
 	times := k.freeTimes[e.service]
 	k.offer = times.timeToOffer(sit, e, priority, k.offer)
 	k.otherDay = 0
+	// An offer for today comes with a second one: the first free time on a later day.
 	if k.offer != 0 && k.offer != times.later {
 		k.otherDay = times.later
 	}
-	if !sit.isStale(times.checkedAt) || !sit.isStale(k.refreshedAt) {
+	needsNews := sit.isStale(times.checkedAt) && sit.isStale(k.refreshedAt)
+	if !needsNews {
 		return nil
 	}
 	k.refreshedAt = sit.now
@@ -95,6 +97,7 @@ func (k *booker) noteDelivered(id booking.ID) {
 
 // handOver makes a slip that of the person at the kiosk, and prints it if the printer can.
 func (k *booker) handOver(sit situation, s slip, h holder) []Intent {
+	// Only the last request's token is known. A slip that is delivered after a restart has none.
 	if k.id == s.id {
 		s.token = k.token
 	}

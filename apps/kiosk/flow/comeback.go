@@ -64,6 +64,7 @@ func (m *Model) onBookingAnswered(a feed.Answered) []Intent {
 	return nil
 }
 
+// deliverAnsweredSlip delivers the booking that is named among the events of the office's answer.
 func (m *Model) deliverAnsweredSlip(events []queue.Event) []Intent {
 	for _, e := range events {
 		if e, is := e.(booking.Changed); is {
@@ -75,6 +76,7 @@ func (m *Model) deliverAnsweredSlip(events []queue.Event) []Intent {
 
 // deliverMissedSlip delivers this kiosk's last booking, if no answer has done so.
 func (m *Model) deliverMissedSlip(s *office.State) []Intent {
+	// Kiosk.At is when a booking was made at a kiosk. If none was made here, last stays zero, and so is not Booked.
 	var last booking.Booking
 	for i := range s.Bookings.Bookings {
 		if b := &s.Bookings.Bookings[i]; b.Kiosk.At > last.Kiosk.At && b.Kiosk.Machine == m.cfg.Machine {

@@ -69,7 +69,8 @@ func (f *frame) comeBackBelow(column screen.Rect) screen.Rect {
 	return f.g.roomBeside(column, screen.Rect{}, offer)
 }
 
-// beforeActions adds the row before a ticket. For keys the offers come just before the ticket, wherever they are drawn.
+// beforeActions adds the bottom row of the page before a ticket. It also moves the offers of appointments into f.row, just
+// before "take a ticket". That changes the order in which keys reach them, and not where they are drawn.
 func (f *frame) beforeActions(back screen.Item, e entry) {
 	f.actions(back, f.takeButton(e))
 	for _, id := range []string{idOtherDay, idComeBack} {
@@ -84,7 +85,7 @@ func (f *frame) beforeActions(back screen.Item, e entry) {
 func (f *frame) bookedPage() {
 	s := f.m.booker.booked
 	if f.g.large {
-		f.g.header.H = 0
+		f.g.header.H = 0 // large text needs the height of the office's name
 	}
 	f.g.placeTitle(1)
 	width := f.columnWidth()
@@ -112,23 +113,23 @@ func (f *frame) bookedPage() {
 	right = append(right, f.ownBlocks(sentencePrefix, "info", s.sentences(f.m.cfg.Zone), width, f.heightBeside(nil))...)
 	body := f.reachableBody(left, right)
 	f.minorHeading(phrase.T("comeback.title"), "")
-	var more screen.Item
+	var leftButton screen.Item
 	if f.m.booker.canUnbook(f.m.situation) {
-		more = screen.Item{ID: idUnbook, Label: phrase.T("comeback.undo"), Glyph: "undo", Minor: true}
+		leftButton = screen.Item{ID: idUnbook, Label: phrase.T("comeback.undo"), Glyph: "undo", Minor: true}
 	}
 	switch {
 	case f.g.landscape && !f.g.isTooTight(body, left):
 		cells := columns(body, f.g.gap*1.6, 1, 1)
 		f.add(f.g.stack(cells[0], left)...)
-		more = f.paged(cells[1], screen.Rect{}, right, nil, more)
+		leftButton = f.paged(cells[1], screen.Rect{}, right, nil, leftButton)
 	case f.g.landscape: // each fact has a column, and the rest follows on further screens
 		cells := columns(body, f.g.gap*1.6, 1, 1)
 		f.add(f.g.stack(cells[0], left[:1])...)
-		more = f.paged(cells[1], screen.Rect{}, append(left[1:], right...), nil, more)
+		leftButton = f.paged(cells[1], screen.Rect{}, append(left[1:], right...), nil, leftButton)
 	default:
-		more = f.paged(body, screen.Rect{}, append(left, right...), nil, more)
+		leftButton = f.paged(body, screen.Rect{}, append(left, right...), nil, leftButton)
 	}
-	f.actions(more, doneButton())
+	f.actions(leftButton, doneButton())
 }
 
 func checkInHint() phrase.Text { return phrase.T("comeback.then") }

@@ -9,7 +9,7 @@ import (
 	"okienko/office/plan"
 )
 
-// nextDays are a service's first days after the business day. They may take a year to find, so they are kept.
+// nextDays are a service's first days after the business day. Finding them may mean searching a year of days, so they are kept.
 type nextDays struct{ served, withTickets calendar.Date }
 
 func (f facts) findNextDays(before facts) map[plan.ServiceID]nextDays {
@@ -42,12 +42,14 @@ const maxDutyTiles = 6
 // withDutyFirst puts the few services that are open in a closed building on the first page, and the rest into one group.
 func withDutyFirst(menu []entry) []entry {
 	var open []entry
+	// One walk takes the open services out of the menu and collects them in open, each once.
 	closed := menuWithout(menu, func(e entry) bool {
 		if _, listed := findService(open, e.service); e.day.Hours.Valid() && !listed {
 			open = append(open, e)
 		}
 		return e.day.Hours.Valid()
 	})
+	// A service is on duty here only while its building has no hours.
 	isOrdinary := func(e entry) bool { return e.day.Building.Valid() || !e.day.IsOnDuty() }
 	onlyFewAreOpen := len(open) > 0 && len(open) <= maxDutyTiles && len(closed) > 0
 	if !onlyFewAreOpen || slices.ContainsFunc(open, isOrdinary) {

@@ -44,6 +44,7 @@ func (k *booker) printRequestedSlip(sit situation, s *office.State, e booking.Sl
 	lang := cmp.Or(b.Lang, sit.cfg.Languages[0].Code)
 	printout := booked.printout(sit, holder{lang: lang, needs: b.Needs})
 	if b.People > 1 {
+		// A slip has no people ahead, so that line is free for the size of the party.
 		printout.Ahead = phrase.Plural("arrival.visit_for", b.People)
 	}
 	return []Intent{PrintSlip{b.ID, printout}}

@@ -46,8 +46,8 @@ type facts struct {
 // entry is a menu tile: a service with its current offer, or a group.
 type entry struct {
 	stepFree        bool // all the day's desks are on the ground floor
-	hasLeftBuilding bool // none is in its own
-	hasOtherAddress bool // by an entry, so its halls are no place to wait
+	hasLeftBuilding bool // none of the day's desks is in the service's own building
+	hasOtherAddress bool // a calendar entry has moved it, so its halls are no place to wait
 	isClosedGroup   bool // see withDutyFirst
 
 	service      plan.ServiceID // empty for a group
@@ -79,7 +79,7 @@ func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer of
 	if len(p.Sites) == 1 {
 		kiosk.Site = p.Sites[0].ID
 	}
-	front, staff := frontOffice(p, g.today)
+	frontName, frontPlaces := frontOffice(p, g.today)
 	return facts{
 		known:             p.Revision > 0,
 		officeName:        p.Name,
@@ -91,8 +91,8 @@ func extractFacts(s *queue.State, at queue.Moment, zone *time.Location, offer of
 		firstTicket:       public.FirstTicket(&s.Day, plan.ServicesOf(p.MenuAt(here))),
 		evacuation:        s.Evacuation,
 		plan:              *p,
-		frontOfficeName:   front,
-		frontOfficePlaces: staff,
+		frontOfficeName:   frontName,
+		frontOfficePlaces: frontPlaces,
 		menu:              g.menu(p.MenuAt(here)),
 	}
 }
@@ -115,10 +115,11 @@ func (sit situation) entryIn(q *queue.State, service plan.Service) entry {
 	return g.service(service)
 }
 
-// answerTo returns the answer for a waiting ticket. The last forecast may be older than the ticket, or
-// than a page that shows no waits, so it makes a new one.
+// answerTo returns the answer for a waiting ticket. It makes a new forecast: the last one may be older than the ticket, and is
+// not renewed on pages that show no waits.
 func (sit situation) answerTo(q *queue.State, id queue.TicketID) public.Answer {
-	fresh := forecastcache.New(sit.cfg.Read).Update(q, sit.now, true)
+	const isVisible = true
+	fresh := forecastcache.New(sit.cfg.Read).Update(q, sit.now, isVisible)
 	return public.Ask(q, fresh.Forecast(), max(sit.now, q.Now)).Ticket(id)
 }
 
@@ -161,6 +162,7 @@ func entryOn(p *plan.Plan, day plan.Day, service plan.Service) entry {
 	e.stepFree = len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !d.OnGroundFloor() })
 	e.hasOtherAddress = day.Place(service.ID).Address != ""
 	e.hasLeftBuilding = e.hasOtherAddress || public.HasLeftBuilding(p, service, desks)
+	// The hall is that of the first desk that offers the service itself, or else that of the first stand-in.
 	for _, d := range desks {
 		isFurtherStandIn := e.hall != (plan.Names{}) && !d.Offers(service.ID)
 		if e.hasOtherAddress || len(d.Halls) == 0 || isFurtherStandIn {
@@ -190,6 +192,7 @@ func waitingHall(d plan.Desk, desks []plan.Desk, service plan.ServiceID) plan.Ha
 func (e entry) withOffer(o forecast.Offer) entry {
 	e.offer = o
 	e.refusal = ""
+	// o.Refusal is the refusal of an ordinary ticket, and o.First that of a priority one.
 	e.priorityOnly = o.Refusal != nil && o.First == nil
 	if o.Refusal != nil && !e.priorityOnly {
 		e.refusal = o.Refusal.Code

@@ -55,7 +55,7 @@ func (sit situation) needsFreeTimes(e entry) bool {
 	return e.refusal == "" && e.mayWaitLong(priority)
 }
 
-// updateFreeTimes keeps the free times of such services. They are costly to compute, so only the
+// updateFreeTimes keeps the free times of the services that need them. They are costly to compute, so only the
 // chosen service is searched again at every news.
 func (k *booker) updateFreeTimes(sit situation, n feed.News, chosen plan.ServiceID) {
 	known := maps.Clone(k.freeTimes)
@@ -127,7 +127,7 @@ func (times freeTimes) timeToOffer(sit situation, e entry, priority bool, shown 
 	// appointments, or if only the quota has ended the tickets and it is known when the queue will be through.
 	onlyQuotaIsUsed := e.refusal == queue.QuotaUsed && e.ordinary.Wait.Known
 	switch {
-	case sit.now.Since(times.checkedAt).Abs() > freeTimesMargin:
+	case sit.now.Since(times.checkedAt).Abs() > freeTimesMargin: // the search is too old to offer anything
 		return 0
 	case over && !sit.isForBookedNow(e) && !onlyQuotaIsUsed:
 		return times.later
@@ -156,9 +156,9 @@ func (e entry) ordinaryWait(p *plan.Plan) time.Duration {
 	r := e.offer.Wait
 	if e.ordinary.Wait.Known {
 		r = e.ordinary.Wait.Range
-	} else if r.To == 0 || forecast.Never(r) {
+	} else if r.To == 0 || forecast.Never(r) { // no usable forecast: count the usual minutes for each person
 		service, _ := p.Service(e.service)
 		return time.Duration(e.ordinary.People*service.Minutes) * time.Minute
 	}
-	return time.Duration(r.From+r.To) * time.Minute / 2
+	return time.Duration(r.From+r.To) * time.Minute / 2 // the middle of the range
 }

@@ -66,11 +66,11 @@ func (m *Model) abandonRequest() {
 
 // onAnswered handles the answer to a command. It ignores timeouts, because the sender retries.
 func (m *Model) onAnswered(a feed.Answered) []Intent {
-	id, issue := strings.CutPrefix(a.Tag, issueTag)
+	id, isIssue := strings.CutPrefix(a.Tag, issueTag)
 	if a.Lost {
 		return nil
 	}
-	if issue && a.Answer.Refusal != nil {
+	if isIssue && a.Answer.Refusal != nil {
 		m.onTicketRefused(queue.TicketID(id), a.Answer.Refusal.Code)
 		return nil
 	}
@@ -100,11 +100,11 @@ func (m *Model) onTicketRefused(id queue.TicketID, code queue.Code) {
 	if m.requests.current.id != id || m.requests.current.offline {
 		return
 	}
-	left := m.requests.current.abandoned
+	wasAbandoned := m.requests.current.abandoned
 	m.requests.current = request{}
 	_, isAboutAppointment := refusalOutcomes[code]
 	switch {
-	case left:
+	case wasAbandoned: // nobody is there to be told
 	case m.checkIn.isDue() && (isAboutAppointment || code == queue.DayIsClosed): // it has changed since it was looked up
 		m.submitCode(m.checkIn.code)
 	default:
@@ -127,7 +127,8 @@ func (m *Model) onReprintRefused(code queue.Code) {
 // the first counts. The state comes only with the news, and is nil otherwise.
 func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 	if p, ok := m.requests.find(e.Ticket); ok && p.offline {
-		p.officeAnswer = e // the offline number is about to replace this one
+		// An offline number is about to replace this one. The stored request keeps the answer, in case that number is refused.
+		p.officeAnswer = e
 		return nil
 	}
 	p, ok := m.requests.remove(e.Ticket)
@@ -140,8 +141,8 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 		issuedAt: e.At, print: queue.PrintQueued, printChangedAt: m.now,
 	}
 	// An advice may have become due since that screen, merely because time has passed.
-	if now := t.answer.With(m.forecasts.Forecast(), e.At); now.Advice.Given() {
-		t.answer = now
+	if current := t.answer.With(m.forecasts.Forecast(), e.At); current.Advice.Given() {
+		t.answer = current
 	}
 	t.answer.Status = "" // only a service's answer has a status
 	t.answer.People = e.Ahead
@@ -152,6 +153,7 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 		t.answer.Delayed = p.entry.stop.MayDelay(p.appointment.at)
 		t.answer.Early = t.answer.MayCallEarly(p.appointment.at, e.At)
 	}
+	// For an appointment's ticket, the office's state gives a better answer than the estimate above.
 	if p.code != "" && q != nil {
 		if own, _ := q.Ticket(e.Ticket); own.Phase == queue.Waiting {
 			t.answer = m.answerTo(q, e.Ticket)

@@ -57,7 +57,7 @@ func (m *Model) onScanned(s Scanned) []Intent {
 	m.goHome()
 	m.openOverlay(pagePlace)
 	m.visit.touchedAt = m.now
-	m.visit.lookup = lookup{done: true}
+	m.visit.lookup = lookup{done: true} // a code without a ticket's address leaves nothing to look up
 	if address, ok := queue.AddressIn(s.Text); ok {
 		m.visit.lookup = lookup{address: address}
 	}
@@ -83,6 +83,7 @@ func (m *Model) updateLookup(q *queue.State) {
 		l.done = true
 		return
 	}
+	// The lookup is not yet done only at the first news after the scan.
 	if !l.done && m.offersLanguage(t.Lang) {
 		m.visit.lang = t.Lang
 	}

@@ -26,7 +26,7 @@ const (
 func (f *frame) messagePage() {
 	title, note := f.messageContent()
 	rows := 1
-	if title.Words != "" {
+	if title.Words != "" { // a service's name, rather than a title from the catalogue
 		rows = min(2, f.lineCount(title, f.g.titleText(), f.g.innerWidth()))
 	}
 	f.g.placeTitle(rows)
@@ -58,7 +58,7 @@ func (f *frame) messagePage() {
 	case pageAppointment, pageNoCode:
 		f.appointmentActions()
 	}
-	if f.page == pageHelp || f.page == pageNoCode { // where to go is the answer
+	if f.page == pageHelp || f.page == pageNoCode { // where to go is the answer, so those lines are large; see Headline
 		note.Value = strconv.Itoa(len(f.m.frontOfficeDirections()))
 	}
 	f.addMessage(note)
@@ -144,14 +144,15 @@ func (f *frame) closedPage() {
 	if offersArrival {
 		f.arrivalButton(screen.Item{})
 	}
-	body := f.g.body(f.g.landscape || !f.g.large || offersArrival)
+	keepsButtonRow := f.g.landscape || !f.g.large || offersArrival
+	body := f.g.body(keepsButtonRow)
 	next.Rect = body
 	if hasNews && !f.fitsBesideWeek(next) { // the news matters more
 		next.Rect = f.g.body(true)
 		parts := f.messageParts(next, next.Rect)
 		part := min(f.m.visit.menuPart, len(parts)-1)
 		f.add(parts[part])
-		f.row = nil
+		f.row = nil // the bottom row is built anew, with the paging buttons
 		back, more := pagingButtons(part, len(parts), screen.Item{}, screen.Item{})
 		if offersArrival && part == 0 {
 			f.arrivalButton(more)
@@ -219,6 +220,7 @@ const (
 )
 
 // DayLines returns the number of lines of a day's hours: those after a break stand below those before it.
+// A day's Detail holds its date, its hours and perhaps a reason; see week. A comma in the hours marks a break.
 func DayLines(day screen.Item) int { return 1 + strings.Count(day.Detail[1].Words, ",") }
 
 // dayRows lays out the week, one day per row. Large text leaves no space for reasons, and breaks may leave
@@ -230,7 +232,7 @@ func (f *frame) dayRows(r screen.Rect) []screen.Item {
 	hasBreaks := false
 	for i, day := range f.m.week() {
 		hasBreaks = hasBreaks || DayLines(day) > 1
-		day.ID = "day:" + string(rune('0'+i))
+		day.ID = "day:" + strconv.Itoa(i)
 		b := block{item: day, height: g.text * DayLine * float32(DayLines(day))}
 		if g.large {
 			b.item.Detail = day.Detail[:2]
@@ -241,7 +243,7 @@ func (f *frame) dayRows(r screen.Rect) []screen.Item {
 		blocks = append(blocks, b.growing(g.byTextSize(1.9, 1.4)))
 	}
 	if hasBreaks {
-		blocks = g.parts(r, blocks)[0]
+		blocks = g.parts(r, blocks)[0] // only the days that fit
 	}
 	return g.stack(r, blocks)
 }
@@ -265,6 +267,7 @@ func (sit situation) nextOpeningText() phrase.Text {
 		days++
 	}
 	switch {
+	// No opening is known. If the closure in force a week from now has no last day, that is said instead.
 	case !ok && sit.facts.audience().Opening(sit.date(sit.now).AddDays(7)).NoEnd:
 		return answer.NoReturn(sit.facts.audience().Opening(sit.date(sit.now).AddDays(7)).ForGood)
 	case !ok:
@@ -291,7 +294,7 @@ func (m Model) nextOpeningFor(id plan.ServiceID) phrase.Text {
 	if !ok || opensWithBuilding {
 		return m.nextOpeningText()
 	}
-	if day, ok := m.openDayAfter(id, date.AddDays(-1)); ok {
+	if day, ok := m.openDayAfter(id, date.AddDays(-1)); ok { // from date on
 		return day
 	}
 	return phrase.T("kiosk.help_staff")

@@ -36,18 +36,19 @@ func narrate(before, after Model) []Intent {
 		after.visit.voice.volume = after.settings.volume() // speech has failed or is off, but somebody listens
 		s := after.script()
 		s.alert()
-		return s.intents(false)
+		return s.intents(interrupting)
 	case !was.on:
 		return nil
 	case before.audio.headphones != after.audio.headphones || !after.audio.canSpeak() || after.cue.skipGoodbye:
 		return []Intent{StopSpeech{}}
 	}
+	// Speech has just been switched off. The goodbye keeps the language and volume from before.
 	s := before.script()
 	s.say(phrase.T("speech.goodbye"))
 	if after.audio.headphones {
 		s.say(phrase.T("speech.take_headphones"))
 	}
-	return s.intents(false)
+	return s.intents(interrupting)
 }
 
 // describeChange speaks to somebody who listens: a new screen whole, and otherwise only what has changed on it.
@@ -124,7 +125,7 @@ func (s *script) wholeScreen() {
 		s.alert()
 		return
 	}
-	if stay, warns := s.screen.Item(idStay); warns { // the page has been heard
+	if stay, warns := s.screen.Item(idStay); warns { // the idle warning; the page below it has been heard
 		s.say(s.screen.Title)
 		s.item(stay)
 		return
@@ -136,20 +137,20 @@ func (s *script) wholeScreen() {
 		return
 	}
 	focus, focused := s.screen.Item(s.screen.Focus)
-	first := focus.ID == idTake && s.screen.Name == string(pageBefore)
+	focusComesFirst := focus.ID == idTake && s.screen.Name == string(pageBefore)
 	for _, it := range s.screen.Items {
 		switch {
-		case it.Role == screen.Heading && first:
+		case it.Role == screen.Heading && focusComesFirst:
 			s.item(it)
 			e, _ := s.m.service()
-			if s.m.visit.part == 0 { // or the listener would take the ticket first
+			if s.m.visit.part == 0 { // the office's sentences precede the button, or the listener would take the ticket without them
 				s.say(ownWords(s.lang, s.m.sentencesOf(e, s.m.now)...)...)
 			}
 			s.say(focus.Label, phrase.T("speech.button"))
 			s.nameHiddenControls()
-		case first && s.m.visit.part == 0 && strings.HasPrefix(it.ID, sentencePrefix): // said after the heading
-		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // that has said what to do
-		case strings.HasPrefix(it.ID, newsPrefix) && s.screen.Name == string(pageStart): // it follows the first choice
+		case focusComesFirst && s.m.visit.part == 0 && strings.HasPrefix(it.ID, sentencePrefix): // said after the heading
+		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // the welcome has said what to do
+		case strings.HasPrefix(it.ID, newsPrefix) && s.screen.Name == string(pageStart): // buildingNews says it last
 		case it.Role == screen.Number:
 			s.fact(s.screen.Title, it.Label)
 		case it.Label.Key == "kiosk.printing", it.Label.Key == "comeback.printing": // out of date by the time it is said
@@ -171,7 +172,7 @@ func (s *script) wholeScreen() {
 			s.say(code.spoken())
 		}
 	}
-	if focused && !first {
+	if focused && !focusComesFirst {
 		s.item(focus)
 		s.nameHiddenControls()
 	}

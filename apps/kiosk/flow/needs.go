@@ -60,6 +60,7 @@ func (g grid) needTextSize() float32 {
 // availableNeeds omits the needs that some member of the office does not know yet.
 func availableNeeds(level int) []offeredNeed {
 	return slices.DeleteFunc(slices.Clone(offeredNeeds), func(n offeredNeed) bool {
+		// office.Needs is the feature level that a command requires, and has nothing to do with a resident's needs.
 		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > level
 	})
 }

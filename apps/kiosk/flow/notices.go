@@ -37,7 +37,7 @@ func (m *Model) refreshNotices() {
 	if !m.facts.known || minute.Equal(m.notices.minute) {
 		return
 	}
-	of := func(site plan.SiteID) []hours.Notice {
+	noticesOf := func(site plan.SiteID) []hours.Notice {
 		audience := hours.Audience{Days: m.facts.days, Site: site}
 		all := audience.Notices(minute.In(m.cfg.Zone))
 		if duty, is := audience.Duty(minute.In(m.cfg.Zone)); is && !slices.ContainsFunc(all, isTodaysDuty) {
@@ -47,15 +47,15 @@ func (m *Model) refreshNotices() {
 		}
 		return slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfWeekday })
 	}
-	m.notices = notices{minute, map[plan.SiteID][]hours.Notice{m.facts.site: of(m.facts.site)}}
+	m.notices = notices{minute, map[plan.SiteID][]hours.Notice{m.facts.site: noticesOf(m.facts.site)}}
 	for _, site := range m.facts.plan.Sites {
 		if site.ID != m.facts.site {
-			m.notices.bySite[site.ID] = of(site.ID)
+			m.notices.bySite[site.ID] = noticesOf(site.ID)
 		}
 	}
 }
 
-// first returns the most urgent of some of a building's notices.
+// first returns up to maxNews of a building's wanted notices, the most urgent first.
 func (n notices) first(site plan.SiteID, wanted func(hours.Notice) bool) (all []hours.Notice) {
 	for _, notice := range n.bySite[site] {
 		if len(all) < maxNews && wanted(notice) {
@@ -85,6 +85,7 @@ func isOfBuilding(n hours.Notice) bool { return len(n.Services) == 0 }
 func (f *frame) buildingNews(body screen.Rect, holdsTiles func(screen.Rect) bool) screen.Rect {
 	for i, n := range f.m.notices.first(f.m.facts.site, isOfBuilding) {
 		b := f.newsBlock(i, n, body.W)
+		// A notice that is too high is tried again without the office's own sentences.
 		if !holdsTiles(below(body, body.Y+b.height+f.g.gap)) && !n.IsOnlySentence() {
 			b = f.newsBlock(i, n.Bare(), body.W)
 		}
@@ -100,6 +101,7 @@ func (f *frame) buildingNews(body screen.Rect, holdsTiles func(screen.Rect) bool
 }
 
 // newsOnStart returns for how many sentences the first page has room.
+// It lays that page out on a copy of the model, and counts the notices.
 func (m Model) newsOnStart() int {
 	m.visit.path, m.visit.menuPart = nil, 0
 	f := frame{m: m, g: m.grid(), page: pageStart}
@@ -117,7 +119,7 @@ func (f *frame) serviceNews(e entry, width float32) (blocks []block) {
 	department, _ := f.m.facts.plan.Department(service.Department)
 	all := f.m.notices.first(department.Site, isOfBuilding)
 	if len(all) > 0 && department.Site == f.m.facts.site {
-		all = all[f.m.newsOnStart():]
+		all = all[f.m.newsOnStart():] // skip those that the first page has shown
 	}
 	all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Kind == hours.OfHoliday || n.IsOnlySentence() })
 	if site, _ := f.m.facts.plan.Site(department.Site); site.ID != f.m.facts.site { // or they would seem to be about this building

@@ -64,7 +64,8 @@ func (sit situation) offlineMenu(menu []entry) []entry {
 	return list
 }
 
-// timedRefusals are the refusals that begin and end without news.
+// timedRefusals are the refusals that begin and end with the time of day, so offlineRefusal works them out anew. The empty
+// code, for no refusal, can end in that way too.
 var timedRefusals = []queue.Code{"", queue.OutOfHours, queue.ServiceIsClosed, queue.ServiceIsStopped, queue.ByAppointment}
 
 // offlineRefusal returns why a service gives no offline ticket now, or "".
@@ -78,7 +79,7 @@ func (sit situation) offlineRefusal(e entry) queue.Code {
 		return queue.ServiceIsStopped
 	case sit.offlineLeft[e.letter] == 0:
 		return offlineUsedUp
-	case !gives:
+	case !gives: // only a break is left, which is told after a stop or a lack of numbers
 		return queue.ServiceIsClosed
 	}
 	return ""

@@ -18,8 +18,8 @@ import (
 
 const sentencePrefix = "sentence:"
 
-// quoting returns words that hold some of the office's sentences. Their With gives the language of each that the
-// office has not translated, for the voice.
+// quoting makes a text of words that include some of the office's sentences. The text's With maps each sentence that has no
+// translation into lang to the language that it is written in, so that cutQuote can choose its voice.
 func quoting(words, lang string, sentences ...plan.Names) phrase.Text {
 	t := phrase.Words(words)
 	for _, s := range sentences {
@@ -54,7 +54,7 @@ func (s slip) sentences(zone *time.Location) []plan.Names {
 func (t ticket) sentences(p *plan.Plan, zone *time.Location) []plan.Names {
 	service, _ := p.Service(t.entry.service)
 	wait := t.answer.Wait
-	minutes := int(calendar.AllDay().To)
+	minutes := int(calendar.AllDay().To) // a whole day
 	if t.onTime || wait.Known && wait.From <= wait.To {
 		minutes = int(wait.To) + service.Minutes*max(1, t.people)
 	}
@@ -79,6 +79,7 @@ func withSentences(text string, sentences []plan.Names, lang string) phrase.Text
 func (f *frame) ownBlocks(prefix, icon string, sentences []plan.Names, width, maxHeight float32) (blocks []block) {
 	lang := f.m.visit.lang
 	for _, s := range sentences {
+		// Each pass takes as many of the remaining words as fit into one block.
 		for words := strings.Fields(s.In(lang)); len(words) > 0; {
 			blockOf := func(n int) block {
 				part := plan.NameIn(s.LangIn(lang), strings.Join(words[:n], " "))
@@ -100,15 +101,16 @@ func (s *script) cutQuote(t phrase.Text) (before, quote, after phrase.Text, lang
 	if t.Key != "" {
 		return before, quote, after, ""
 	}
-	for words, written := range t.With {
+	// Of several quotes, the longest that has a voice is cut out; see quoting.
+	for words, writtenIn := range t.With {
 		pattern, err := regexp.Compile("(?i)" + regexp.QuoteMeta(words)) // a line may have given it a capital
-		if err != nil || !s.m.audio.hasVoice(written) || len(words) < len(quote.Words) {
+		if err != nil || !s.m.audio.hasVoice(writtenIn) || len(words) < len(quote.Words) {
 			continue
 		}
 		if at := pattern.FindStringIndex(t.Words); at != nil {
 			start, end := at[0], at[1]
 			quote = phrase.Words(words)
-			lang = written
+			lang = writtenIn
 			before, after = t, t // both keep With, since they may hold further quotes
 			before.Words = strings.TrimRight(t.Words[:start], " –")
 			after.Words = strings.TrimLeft(t.Words[end:], ". ")

@@ -12,6 +12,7 @@ import (
 // the paging button in that slot instead. It returns the button for the Back slot.
 func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back screen.Item) screen.Item {
 	if sidePanel.W == 0 {
+		// Controls below the facts take their share of the spare height first, since the facts get what they leave.
 		grown := f.g.withWantedHeights(below(r, f.g.reachY), slices.Concat(facts, controls))
 		controls = grown[len(facts):]
 	}
@@ -25,7 +26,7 @@ func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back sc
 
 	// The facts need several screens, so the paging button takes room too. It goes below the facts if the
 	// side panel is full.
-	more := []block{f.secondaryButton(screen.Item{})}
+	more := []block{f.secondaryButton(screen.Item{})} // its item is set once the screens are counted
 	moreBelowFacts := sidePanel.W > 0 && f.g.overflow(below(sidePanel, f.g.reachY), slices.Concat(more, controls)) > 0
 	areaWithPager := f.g.roomBeside(r, sidePanel, slices.Concat(more, controls))
 	if moreBelowFacts {
@@ -40,7 +41,7 @@ func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back sc
 	}
 	part := min(f.m.visit.part, len(parts)-1)
 	back, more[0].item = f.moreButton(part, len(parts), back)
-	if back.ID == "" {
+	if back.ID == "" { // the slot of Back is still free, so the paging button moves there
 		back = more[0].item
 		more = nil
 		areaWithPager = fullArea

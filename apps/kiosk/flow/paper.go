@@ -30,7 +30,9 @@ func (m Model) printout(t ticket, lang string) Printout {
 	if !t.called {
 		f.Wait = answer.Printed(t.answer, lang, m.cfg.Zone)
 	}
-	if t.answer.Booked != 0 { // the people ahead would be wrong after the next call
+	// For an appointment, Ahead tells its time. Other tickets omit the line: the people ahead would be wrong after the next
+	// call.
+	if t.answer.Booked != 0 {
 		f.Ahead = answer.Ahead(t.answer, m.cfg.Zone)
 	}
 	if hall := t.entry.hall.In(lang); hall != "" {
@@ -38,6 +40,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 	} else if t.isFetched() {
 		f.Call = phrase.Text{}
 	}
+	// The first case that applies corrects how the holder is called, and where to go.
 	if t.offline {
 		f.Call = phrase.Text{}
 		f.Ahead = phrase.T("kiosk.own_ask")

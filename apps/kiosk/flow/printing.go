@@ -32,7 +32,7 @@ func (m *Model) onPrinterChanged(msg PrinterChanged) []Intent {
 
 // onPrintDone reports a print's result to the office, even if its visit has ended.
 func (m *Model) onPrintDone(done PrintDone) []Intent {
-	if done.Ticket == "" { // a copy
+	if done.Ticket == "" { // the copy of a lost ticket; see onCopyRequested
 		return nil
 	}
 	if done.Err != "" {

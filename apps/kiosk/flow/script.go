@@ -26,6 +26,9 @@ func (m Model) script() *script {
 	return &script{m: m, lang: m.visit.lang, screen: m.Screen()}
 }
 
+// The arguments of intents.
+const interrupting, afterCurrentSpeech = false, true
+
 // intents returns the utterance. It interrupts what is being said, unless after is set.
 func (s *script) intents(after bool) []Intent {
 	if len(s.sentences) == 0 {
@@ -116,7 +119,8 @@ func (s *script) welcome() {
 	s.instructions("kiosk.say_keys", "kiosk.say_touch")
 }
 
-// otherLanguages says, in each of them, how to reach it.
+// otherLanguages says how to switch to each of the other languages, in that language. It does so only on the first screen,
+// while the kiosk speaks its first language.
 func (s *script) otherLanguages() {
 	if s.m.visit.page != pageStart || s.m.visit.menuPart > 0 || s.lang != s.m.cfg.Languages[0].Code {
 		return
@@ -134,7 +138,7 @@ func (s *script) otherLanguages() {
 
 // instructions says how to work the kiosk by keys, by touch, or both. The arguments are catalogue keys.
 func (s *script) instructions(keys, touch string) {
-	if !s.m.finger.down { // else it began by a finger, most likely for lack of a keypad
+	if !s.m.finger.down { // a finger that is down has begun the speech, most likely for lack of a keypad
 		s.say(phrase.T(keys))
 	}
 	v := s.m.visit
@@ -171,7 +175,7 @@ func (s *script) item(it screen.Item) {
 		s.say(it.Label, phrase.T("speech.button"))
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.isCalledAloud():
 		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
-	case it.Private && !s.m.maySayPrivate() && !it.Role.Operable():
+	case it.Private && !s.m.maySayPrivate() && !it.Role.Operable(): // bystanders must not hear it
 	case it.ID == idWait:
 		s.say(it.Label)
 		s.say(it.Detail...)
@@ -212,13 +216,13 @@ func (s *script) control(it screen.Item) {
 	case it.Role == screen.Toggle:
 		role = phrase.T("speech.switch")
 		state = s.state(it)
-		more = it.Detail[1:]
+		more = it.Detail[1:] // the first detail is the written state
 	case it.Role == screen.Tile && it.Value == groupTile:
 		role = phrase.T("speech.group")
 	case it.Role == screen.Tile:
 		role = phrase.T("speech.service")
 	case it.Private && !s.m.maySayPrivate():
-		name = phrase.T("kiosk.needs")
+		name = phrase.T("kiosk.needs") // its own label would tell that needs were chosen
 	}
 	if it.Off {
 		state = phrase.T("speech.unavailable")
@@ -249,6 +253,7 @@ func (s *script) change(it screen.Item) {
 
 // position returns "3 of 7" among the tiles of a menu, or among the controls of one kind on the screen.
 func (s *script) position(it screen.Item) phrase.Text {
+	// The kind is an ID's prefix, such as "lang:". All IDs without a colon are of one kind.
 	kind := func(id string) string { return id[:strings.Index(id, ":")+1] }
 	alike := slices.DeleteFunc(focusableIDs(s.screen), func(id string) bool { return kind(id) != kind(it.ID) })
 	at, of := slices.Index(alike, it.ID), len(alike)

@@ -26,26 +26,26 @@ type block struct {
 func (g grid) stack(r screen.Rect, blocks []block) []screen.Item {
 	blocks = g.withWantedHeights(r, blocks)
 	room := r.H - g.gap*float32(len(blocks)-1)
-	want := float32(0)
-	fixed := float32(0)
-	growth := float32(0)
+	naturalHeight := float32(0)
+	fixedHeight := float32(0)
+	possibleGrowth := float32(0)
 	for _, b := range blocks {
-		want += b.height
+		naturalHeight += b.height
 		if b.fixed {
-			fixed += b.height
+			fixedHeight += b.height
 		}
-		growth += max(0, b.maxHeight-b.height)
+		possibleGrowth += max(0, b.maxHeight-b.height)
 	}
-	shrink := float32(1)
-	grown := float32(0)
-	spare := room - want
+	shrink := float32(1) // the factor for the blocks that are not fixed
+	grown := float32(0)  // the share of its possible growth that each block gets
+	spare := room - naturalHeight
 	switch {
 	case spare < 0:
-		shrink = (room - fixed) / (want - fixed)
+		shrink = (room - fixedHeight) / (naturalHeight - fixedHeight)
 		spare = 0
-	case growth > 0:
-		grown = min(1, spare/growth)
-		spare -= grown * growth
+	case possibleGrowth > 0:
+		grown = min(1, spare/possibleGrowth)
+		spare -= grown * possibleGrowth
 	}
 	// A block that would get too low is fixed at its least height, and the others share the room anew.
 	getsTooLow := func(b block) bool { return !b.fixed && b.height*shrink < b.minHeight }
@@ -140,7 +140,7 @@ func (f *frame) reachableBody(left, right []block) screen.Rect {
 		leftHeight, leftGaps := f.g.totalHeight(left)
 		rightHeight, rightGaps := f.g.totalHeight(right)
 		height = max(leftHeight+leftGaps, rightHeight+rightGaps)
-		gaps = 0
+		gaps = 0 // height includes them
 	}
 	f.g.lowerIntoReach(height + gaps)
 	return f.g.body(true)
@@ -200,7 +200,7 @@ func (f *frame) fact(it screen.Item, width float32) block {
 		if !it.Label.Empty() {
 			height += f.textHeight(it.Label, caption, width)
 		}
-		if it.Minor { // its text cannot shrink with its block
+		if it.Minor { // its text cannot shrink, so the block must hold it even at minShrink
 			height /= minShrink
 		}
 		return block{item: it, height: height}.growing(1.2)

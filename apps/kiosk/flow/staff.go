@@ -26,8 +26,8 @@ type Settings struct {
 	Controls // a copy of the record's, where releases up to feature level 16 look for them
 }
 
-// Controls are the settings that belong to the kiosk's record, so that a successor inherits them. As a message, they
-// come from that record.
+// Controls are the settings that are kept in the kiosk's set-up record, so that a computer that replaces it inherits them.
+// Controls is also the message that brings them from that record.
 type Controls struct {
 	Volume int           `json:"volume,omitempty"` // at which speech begins
 	Keypad string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
@@ -132,6 +132,7 @@ func (f *frame) staffMenu() {
 // onStaffButton runs a button of the staff pages.
 func (m *Model) onStaffButton(name string) []Intent {
 	s := &m.visit.staff
+	// "end" and "dismiss" need two presses. The last result tells whether the first has just asked "are you sure?".
 	lastResult := s.result.Key
 	*s = staff{admitted: true, teaching: s.teaching}
 	if name == "end" && lastResult != "service.end_sure" { // only a keyboard or a restart brings the kiosk back
@@ -172,7 +173,7 @@ func (m *Model) onStaffButton(name string) []Intent {
 		}
 		return nil
 	}
-	return m.usePreset(name)
+	return m.usePreset(name) // the remaining buttons are named after keypads
 }
 
 var staffButtonPages = map[string]page{"loudness": pageLoudness, "keypad": pageKeypad, "teach": pageTeach, "touch": pageTouchTest, "pin": pagePIN}
@@ -188,7 +189,7 @@ func (m Model) onTestOrdered() []Intent {
 	for _, lang := range m.audio.ready.Languages {
 		sample.sayIn(lang, phrase.T("check.spoken"))
 	}
-	return append(sample.intents(true), m.testTicket())
+	return append(sample.intents(afterCurrentSpeech), m.testTicket())
 }
 
 func (m *Model) onTestPrinted(t TestPrinted) {
@@ -221,5 +222,5 @@ func (m Model) playSample() []Intent {
 	sample.m.visit.voice.volume = m.settings.volume()
 	sample.say(volumeText(m.settings.volume()))
 	sample.say(phrase.T("kiosk.question"))
-	return sample.intents(false)
+	return sample.intents(interrupting)
 }

@@ -30,7 +30,8 @@ func (e entry) within(p *plan.Plan, day plan.Day, scope queue.Scope) entry {
 	return e
 }
 
-// forTicket is within for a ticket's appointment, until its first visit has ended.
+// forTicket returns the entry with the further services and the rooms of a ticket's appointment. Those hold only until the
+// ticket's first visit to a desk has ended, which gives it its first leg.
 func (e entry) forTicket(q *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment) entry {
 	isWalkIn := t.Booked == 0 && t.Scope == (queue.Scope{})
 	if len(t.Legs) > 0 || isWalkIn {

@@ -31,7 +31,8 @@ func (sit situation) hasGivenLastTicket(e entry) bool {
 	return e.hasTicketHours() && sit.nextTickets(e) == 0 && sit.now < sit.facts.day.Of(e.service).Closes
 }
 
-// breakOf returns a service's present or next break. The refusal may be a little older or newer than the kiosk's clock.
+// breakOf returns a service's present or next break. The entry's refusal may be a little older or newer than the kiosk's
+// clock, so a break counts here until a minute after its end, and in isOnBreak from a minute before its start.
 func (sit situation) breakOf(e entry) queue.Interval {
 	return public.NextBreak(sit.facts.day.BreaksOf(e.service), sit.now.Add(-time.Minute))
 }

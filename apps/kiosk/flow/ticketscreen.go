@@ -39,6 +39,7 @@ func (f *frame) ticketPage() {
 	if showsQR {
 		right = append(right, f.qrBlock(t))
 	}
+	// again is the button to the left of Done: "print again" after a failure. paged may put a paging button in its place.
 	var again screen.Item
 	if t.print == queue.NotPrinted && !cannotPrint(f.m.printer) {
 		again = screen.Item{ID: idPrintAgain, Label: phrase.T("kiosk.print_again"), Glyph: "printer"}
@@ -110,6 +111,7 @@ func (f *frame) largeTicket(body screen.Rect, number, paper block, facts []block
 		paper.item.Role = it.Role
 	}
 	left := []block{number, paper}
+	// The notice about the paper stays below the number if that leaves the number high enough. Otherwise it leads the facts.
 	if room := body.H - f.g.gap - paper.minHeight; room >= cells[0].W*minNumberAspect {
 		left[0].height = min(number.height, room-1)
 	} else {
@@ -151,7 +153,7 @@ func (f *frame) essentialsFirst(r screen.Rect, blocks []block) []block {
 		case "number":
 			b.height = min(b.height, f.g.text*7, r.W*minNumberAspect)
 		case "where":
-			b.item.Value = ""
+			b.item.Value = "" // no longer Prominent
 			b = f.fact(b.item, r.W)
 		}
 		all = append(all, b)
@@ -212,7 +214,9 @@ func (f *frame) hallBlocks(t ticket, width float32) []block {
 	hall := t.entry.hall.In(f.m.visit.lang)
 	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Words(hall)}}
 	switch {
-	case t.mustAsk(), t.entry.hasOtherAddress, t.offline, t.isFetched() && hall == "": // without contact a hall shows no calls
+	// No hall is named to somebody who is sent elsewhere, nor for an offline ticket: without contact a hall shows no calls.
+	// For somebody who is fetched, there is nothing to say unless the hall has a name.
+	case t.mustAsk(), t.entry.hasOtherAddress, t.offline, t.isFetched() && hall == "":
 		return nil
 	case t.isFetched():
 		it.Glyph, it.Label = "door", phrase.T("kiosk.wait_where")
@@ -273,6 +277,7 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 }
 
 // codeShare is the QR code's size relative to the scanning distance: a tenth, plus its quiet zone.
+// A code of 33 modules has a blank margin of 4 on each side, which makes 41.
 const codeShare = 0.1 * 41 / 33
 
 // qrBlock returns the block for the status page's QR code; addWithQRHint divides it into code and hint.

@@ -60,7 +60,7 @@ func (f *frame) placeTiles(entries []entry) {
 	}
 	minSize := f.minTileHeight(entries, cols)
 	perPart := f.g.capacity(body, cols, minSize)
-	if perPart < len(entries) {
+	if perPart < len(entries) { // the paging buttons need the bottom row
 		body = f.g.body(true)
 		perPart = max(1, f.g.capacity(body, cols, minSize))
 	}
@@ -99,6 +99,7 @@ func (f *frame) placeTiles(entries []entry) {
 func (f *frame) menuPartStarts(entries []entry, body screen.Rect, perPart int) []int {
 	fit := func(tiles []entry) bool { return f.g.capacity(body, 1, f.minTileHeight(tiles, 1)) >= len(tiles) }
 	starts := []int{0}
+	// The loop runs at least once, so that an empty menu has one part too.
 	for first := 0; len(starts) == 1 || first < len(entries); {
 		end := min(first+perPart, len(entries))
 		for f.g.large && end < len(entries) && fit(entries[first:end+1]) {
@@ -121,10 +122,10 @@ func (f *frame) groupContents(group entry, tile screen.Item) []phrase.Text {
 	if group.isClosedGroup || group.serviceCount() > len(group.entries) {
 		return tile.Detail
 	}
-	name := max(f.g.text*f.g.byTextSize(1, f.g.largeTileScale()), min(tile.Rect.H*0.24, f.g.text*1.75)) // as the view sets it
-	size := max(f.g.minText, name*0.8)
-	width := tile.Rect.W - name*6.6
-	nameHeight := f.textHeight(tile.Label, name*1.12, width)
+	nameSize := max(f.g.text*f.g.byTextSize(1, f.g.largeTileScale()), min(tile.Rect.H*0.24, f.g.text*1.75)) // as the view sets it
+	size := max(f.g.minText, nameSize*0.8)
+	width := tile.Rect.W - nameSize*6.6
+	nameHeight := f.textHeight(tile.Label, nameSize*1.12, width)
 	lines := min(2, int((tile.Rect.H*0.87-nameHeight)/(size*1.25)))
 	var all []string
 	for _, e := range group.entries {
@@ -218,13 +219,13 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 	switch {
 	case e.service == "" && !large:
 		it.Detail = []phrase.Text{phrase.Plural("kiosk.matters", e.serviceCount())}
-	case e.service == "":
+	case e.service == "": // with large text a group has no count
 	case e.refusal != "":
 		it.Off = !m.needsAppointment(e)
 		it.Detail = []phrase.Text{m.briefRefusal(e)}
 	case e.priorityOnly:
 		it.Detail = []phrase.Text{phrase.T("kiosk.off_favour")}
-	case m.issuesOffline():
+	case m.issuesOffline(): // it is not known whether anybody serves
 	case !e.ordinary.Staffed:
 		it.Detail = []phrase.Text{answer.WholePause(e.ordinary, m.cfg.Zone)}
 	}

@@ -59,6 +59,8 @@ const (
 
 // onTouched handles a touch. IDs that the current screen does not offer are ignored.
 func (m *Model) onTouched(t Touched) []Intent {
+	// A touch that explores the screen by ear, or that is used up already, activates nothing. It stays used up until the
+	// finger is lifted.
 	if m.visit.voice.exploring || m.finger.consumed {
 		m.finger.consumed = m.finger.down
 		return nil
@@ -66,10 +68,13 @@ func (m *Model) onTouched(t Touched) []Intent {
 	it, _ := m.Screen().Item(t.ID)
 	_, isWarning := m.idleWarning()
 	dismissesResult := t.ID == idDone && m.visit.page.isResult()
+	// A negative DoubleTouch switches this guard off.
 	isTremor := dismissesResult && m.cfg.DoubleTouch >= 0 && m.now.Since(m.visit.touchedAt) < tremorPause
 	isRepeat := m.isDoubleTouch(t.ID) || isTremor
 	m.visit.touchedAt = m.now
-	if isWarning && (t.ID == idStay || !it.Role.Operable()) { // the page's buttons reappear under the finger
+	// This touch ends the idle warning, and the page's buttons reappear under the finger. Noting it as a touch of the whole
+	// screen makes isSameSpot guard them all for a moment.
+	if isWarning && (t.ID == idStay || !it.Role.Operable()) {
 		m.lastTouch = touch{id: idStay, at: m.now, rect: screen.Rect{W: m.cfg.W, H: m.cfg.H}, changedScreen: true}
 	}
 	if isRepeat || !it.Role.Operable() || m.isSameSpot(it.Rect) {
@@ -83,7 +88,7 @@ func (m *Model) onTouched(t Touched) []Intent {
 		m.endVisit() // a newcomer, who must not take the last person's number for their own
 	}
 	m.stopSpeechOnTouch(t.ID)
-	m.visit.usedKeys = m.visit.voice.on
+	m.visit.usedKeys = m.visit.voice.on // a touch hides the focus, except from a listener
 	m.visit.focus = ""
 	return m.activate(t.ID, t.NewID)
 }
@@ -191,7 +196,7 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 		v.part = 0
 		m.goTo(pageNeeds)
 		v.focus = idPriority
-		if m.checkIn.isDue() {
+		if m.checkIn.isDue() { // the page then has no toggle for priority
 			v.focus = needPrefix + string(offeredNeeds[0].need)
 		}
 	case idSign:

@@ -20,6 +20,7 @@ func Update(before Model, msg Msg) (Model, []Intent) {
 	m.syncAlertPage()
 	intents = append(intents, m.issueWithoutNews()...)
 	intents = append(intents, m.fallBackToOffline()...)
+	// checkCode and checkOffer may change the screen, so they run before narrate. Their requests for news follow the speech.
 	refresh := m.checkCode()
 	m.refreshForecast()
 	refresh = append(refresh, m.checkOffer()...)
@@ -174,7 +175,7 @@ func (m *Model) updateFacts(s *office.State, offer offerFunc) {
 	m.facts.next = m.facts.findNextDays(before)
 	m.facts.menu = withDutyFirst(m.facts.withoutPastSeasons(m.facts.menu))
 	if !m.facts.hasSameDays(before) {
-		m.notices = notices{}
+		m.notices = notices{} // so that refreshNotices makes them anew
 	}
 	m.updateAlerts(s)
 }
@@ -225,7 +226,7 @@ func (m Model) isPagePinned() bool {
 	switch p {
 	case pageAlert, pageTicket, pageBooked, pageIssuing, pageSorry, pageAppointment:
 		return true
-	case pageHelp:
+	case pageHelp: // the one overlay that gives way
 		return false
 	}
 	return p.isForStaff() || p.isOverlay()

@@ -46,7 +46,7 @@ func (m Model) explainRefusal(e entry) (phrase.Text, []phrase.Text) {
 		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notTodayKeys[e.refusal] != "":
 		if m.hasGivenLastTicket(e) {
-			e.refusal = queue.QuotaUsed
+			e.refusal = queue.QuotaUsed // the desks still serve, so "none left" is said rather than "not today"
 		}
 		if day, ok := m.nextOpenDay(e); ok {
 			return phrase.T(notTodayKeys[e.refusal]), []phrase.Text{day}
@@ -162,12 +162,13 @@ func saysWhenToReturn(t phrase.Text) bool {
 
 // nextOpenDay returns the next day on which a service gives tickets, with their hours.
 func (m Model) nextOpenDay(e entry) (phrase.Text, bool) {
-	return m.openDayAfter(e.service, m.date(max(m.now, e.stop.Until-1))) // a stop may outlast the day
+	// A stop may outlast today. Until-1 is its last moment, so a stop that ends at midnight does not cost the next day.
+	return m.openDayAfter(e.service, m.date(max(m.now, e.stop.Until-1)))
 }
 
 func (m Model) openDayAfter(id plan.ServiceID, after calendar.Date) (phrase.Text, bool) {
 	day := m.facts.next[id].withTickets
-	if after != m.facts.days.Today.Date {
+	if after != m.facts.days.Today.Date { // facts.next holds only the answer for the business day
 		day = m.facts.days.NextWithTickets(id, after)
 	}
 	if day.IsZero() {

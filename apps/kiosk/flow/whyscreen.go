@@ -35,7 +35,7 @@ func (f *frame) refusalMessage(note screen.Item) {
 	note.Rect = f.g.roomBeside(body, screen.Rect{}, buttons)
 	parts := []screen.Item{note}
 	if f.m.hasMoreToTell(e) {
-		afterAnswer := slices.IndexFunc(note.Detail, saysWhenToReturn) + 1
+		afterAnswer := slices.IndexFunc(note.Detail, saysWhenToReturn) + 1 // 0 if no line says when
 		sentences := ownWords(f.m.visit.lang, f.m.sentencesOf(e, f.m.now)...)
 		note.Detail = slices.Insert(note.Detail, afterAnswer, sentences...)
 		parts = f.messageParts(note, body)
@@ -53,7 +53,8 @@ func (f *frame) refusalMessage(note screen.Item) {
 	f.actions(pagingButtons(part, len(parts), back, offer))
 }
 
-// messageParts divides a message's lines among screens. Those after the first fill a rectangle.
+// messageParts divides a message's lines among screens. The first part keeps the message's own rectangle. Each later one fills
+// r, and has its first line as its label.
 func (f *frame) messageParts(note screen.Item, r screen.Rect) (parts []screen.Item) {
 	lines := note.Detail
 	note.Detail = nil

@@ -31,6 +31,7 @@ func (d Drawing) Tree() reader.Node {
 		if !o.Visible() {
 			continue
 		}
+		// A label without a name is mere decoration, and is left out.
 		if n := d.describe(strconv.Itoa(i), o); n.Name != "" || n.Role != reader.Label {
 			root.Children = append(root.Children, n)
 		}
@@ -105,6 +106,7 @@ func describeButton(n *reader.Node, b button) {
 func (d Drawing) describeList(n *reader.Node, list *widgets.QueueList) {
 	n.Role = reader.List
 	rows := list.Rows()
+	// Only a list of tick boxes uses Aim, which marks its selected row.
 	hasTicks := slices.ContainsFunc(rows, func(r widgets.ShownRow) bool { return r.Aim })
 	for _, row := range rows {
 		isSelected := row.On

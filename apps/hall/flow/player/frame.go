@@ -78,7 +78,7 @@ func (f Frame) MayBePlain() bool {
 // BoardSize returns the size of the board's zone, which is the screen's unless content stands beside it.
 func (f Frame) BoardSize() image.Point {
 	size := image.Pt(f.Screen.Panel.Width, f.Screen.Panel.Height)
-	width, height := f.Screen.Zone()
+	width, height := f.Screen.Zone() // of the content; the board gets the rest
 	if width < size.X {
 		size.X -= width
 	} else if height < size.Y {
@@ -111,6 +111,7 @@ func (m Model) decide() Model {
 	if screen.Settings.Layout != signage.QueueAlone {
 		m.frame.Shift = shiftAt(now)
 	}
+	// MaxInt64 means that no change is due.
 	if showing.Until < math.MaxInt64 && !m.calling {
 		next, screen := m.showingAt(&state, showing.Until)
 		m.frame.Next, _ = m.pictures(next, screen, showing.Until)
@@ -127,12 +128,13 @@ func (m Model) showingAt(s *signage.State, at queue.Moment) (signage.Showing, si
 	q.Place = m.roundPosition
 	q.Holidays = m.stock.Holidays()
 	showing := s.What(q)
-	first := q.Screen
+	wholeScreen := q.Screen
 
 	// The rules are asked a second time if the screen is kept awake, loses height to a band, or is calling.
 	mustStayLit := m.calling || at < m.awakeUntil || m.clock.isWrong
 	awake := showing.Reason == signage.Dark && mustStayLit
 	if awake {
+		// Without these two settings, the rules take the screen to be always on.
 		q.Screen.Settings.Lit, q.Screen.Settings.WhenOpen = signage.Schedule{}, false
 	} else if showing.Reason == signage.Dark {
 		return showing, q.Screen
@@ -141,7 +143,7 @@ func (m Model) showingAt(s *signage.State, at queue.Moment) (signage.Showing, si
 		q.Screen = screenAbove(m.config.BandHeight(q.Screen), q.Screen)
 	}
 	q.Calling = m.calling
-	if q.Calling || awake || q.Screen.Panel != first.Panel {
+	if q.Calling || awake || q.Screen.Panel != wholeScreen.Panel {
 		showing = s.What(q)
 	}
 	return showing, q.Screen
@@ -149,6 +151,7 @@ func (m Model) showingAt(s *signage.State, at queue.Moment) (signage.Showing, si
 
 // screenAbove returns the part of a screen above a strip, so that the band covers nothing.
 func screenAbove(strip int, s signage.Screen) signage.Screen {
+	// The diagonal shrinks with the height, so that a pixel keeps its size in millimetres.
 	p := &s.Panel
 	whole := math.Hypot(float64(p.Width), float64(p.Height))
 	p.Height = max(1, p.Height-strip)
@@ -156,6 +159,7 @@ func screenAbove(strip int, s signage.Screen) signage.Screen {
 	return s
 }
 
+// bandOf returns the alerts for the band. In an emergency the first alert is the main picture, so the band has the rest.
 func bandOf(s signage.Showing) []signage.Alert {
 	switch s.Reason {
 	case signage.Dark:
@@ -199,6 +203,7 @@ func (m Model) pictures(s signage.Showing, screen signage.Screen, at queue.Momen
 	if !m.clock.isWrong {
 		picture.Minute = minuteOf(at)
 	}
+	// screen lacks the band's height, so the band itself is drawn for the whole panel.
 	if m.showsCallUnderAlert(s) {
 		band = picture
 		band.Kind, band.Call = OfCall, m.awaited

@@ -61,7 +61,7 @@ type Model struct {
 	turns            int
 	fades            bool              // into the present play
 	unreportedAlerts []signage.AlertID // drawn, but the office does not know yet
-	dismissPressedAt queue.Moment      // the first of the two presses
+	dismissPressedAt queue.Moment      // the first of the two presses that dismiss an alert
 	ledger           Ledger
 	voice            voice
 	last             lastSent
@@ -81,6 +81,7 @@ type lastSent struct {
 func New(c Config) Model {
 	m := Model{config: c, stock: c.Stock, ledger: c.Ledger, clock: clock{now: c.Ledger.Seen}}
 	m.config.Zone = cmp.Or(c.Zone, time.UTC)
+	// From here on only m.stock and m.ledger count.
 	m.config.Stock = Stock{}
 	m.config.Ledger = Ledger{}
 	m.stock.Signage.Index()
@@ -108,7 +109,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case Placed:
 		m.placement = msg
 		m.isPlaced = true
-		m.last.files = 0
+		m.last.files = 0 // so that wantFiles looks again at once
 	case Resized:
 		m.size = msg
 	case Calling:

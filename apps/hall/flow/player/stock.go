@@ -24,6 +24,7 @@ type Stock struct {
 func (m Model) stockOf(s *office.State) *Stock {
 	stock := &Stock{Days: s.Signage.Days(&s.Queue, m.config.Zone)}
 	stock.Plan.People, stock.Plan.Roles = nil, nil
+	// An unchanged plan keeps its pointer, which withClosures compares.
 	if reflect.DeepEqual(stock.Plan, m.stock.Plan) {
 		stock.Plan = m.stock.Plan
 	}
@@ -67,6 +68,7 @@ func alertsOn(screen signage.Screen, all []signage.Alert) (alerts []signage.Aler
 		if !a.Audience.Includes(screen) {
 			continue
 		}
+		// Lit lists the screens that have shown the alert. Only this screen's own entry is kept.
 		lit := a.HasLit(screen.ID)
 		a.Lit = nil
 		if lit {
@@ -99,7 +101,8 @@ func (m Model) setStock(stock Stock) (Model, []Intent) {
 	return m, []Intent{KeepStock{stock}}
 }
 
-// expireOffline erases what the office would have, such as works whose consent has ended, while that cannot be reached.
+// expireOffline runs the content's timers while the office cannot be reached. It thus erases what the office would have
+// erased, such as works whose consent has ended.
 func (m Model) expireOffline() (Model, []Intent) {
 	if due, some := m.stock.Signage.NextTimer(); m.inContact || !some || m.clock.now < due {
 		return m, nil
@@ -127,14 +130,14 @@ func (m Model) wantFiles() (Model, []Intent) {
 	if m.wantedFiles != nil && slices.Equal(files, m.wantedFiles) {
 		return m, nil
 	}
-	m.wantedFiles = append([]signage.File{}, files...)
+	m.wantedFiles = append([]signage.File{}, files...) // never nil, which means "not asked yet"
 	return m, []Intent{Want{files}}
 }
 
 // fault is an edition that could not be shown. It is tried again later: the disk may only have been busy.
 type fault struct {
 	edition signage.Edition
-	picture signage.File // if only this is skipped
+	picture signage.File // if set, only this picture is skipped, and not the whole item
 	at      queue.Moment
 }
 
@@ -149,7 +152,7 @@ func (m Model) onFailed(f Failed) Model {
 	return m
 }
 
-// faults returns those that still count: they are recent, and their edition still hangs.
+// faults returns those that still count: they are recent, and their edition is still the published one.
 func (m Model) faults() []fault {
 	return slices.DeleteFunc(slices.Clone(m.broken), func(f fault) bool {
 		item, _ := m.stock.Signage.Item(f.edition.Item)
