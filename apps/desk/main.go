@@ -82,6 +82,7 @@ type desk struct {
 	caller *caller // nil when the desk cannot call without the office
 }
 
+// update runs the flow, and wakes the ticker if the new model needs the time more often.
 func (d *desk) update(before flow.Model, msg flow.Msg) (flow.Model, []flow.Intent) {
 	m, intents := flow.Update(before, msg)
 	if m.NextTick() < before.NextTick() {
@@ -131,7 +132,9 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		s.SetLanguage(shown.Lang)
 		full.retitle(shown)
 		showWindowOrBar(full, bar, m, shown)
-		fullReadable.onDrawn(shown.SpeechOn && !v.AsksForPIN()) // without a password, a reader would echo the digits
+		// While the desk speaks by itself, the window is hidden from screen readers. A PIN is the exception:
+		// a reader that found no password field would echo the digits.
+		fullReadable.onDrawn(shown.SpeechOn && !v.AsksForPIN())
 		bar.readable.onDrawn(shown.SpeechOn)
 		if m.UsesBar() && full.lostKeyboard() { // asking costs a trip to the display server
 			d.onInput(flow.KeyboardLost{})
@@ -173,12 +176,14 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	go d.caller.run(ctx)
 	go d.bell.Run(ctx, func(on bool) {
 		d.loop.Send(flow.SoundState{On: on})
-		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, true) })
+		const hasVoice = true // a desk reports only a missing loudspeaker
+		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, hasVoice) })
 	})
 	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk, framed.NewView)
 	go d.link.TakeOrders(ctx, w)
 	go d.link.WatchInstalled(ctx, s.Log, func(i feed.Installed) { d.loop.Send(i) })
 	go d.keys.begin(w, config.Keys)
+	// A second start of the program brings this window forward, or passes on a job such as -next.
 	go instance.Serve(ctx, func() { d.onInput(globalkeys.WindowJob) })
 	go instance.Obey(ctx, globalkeys.JobNames[:], func(name string) {
 		job := slices.Index(globalkeys.JobNames[:], name)
@@ -202,7 +207,7 @@ func (d *desk) onNotificationClicked() {
 func showWindowOrBar(full *window, bar *barWindow, m flow.Model, shown viewmodel.Screen) {
 	defer native.RecoverShutdown()
 	switch {
-	case !native.Exists(full.Window):
+	case !native.Exists(full.Window): // not open yet, or closed already
 	case shown.AsBar:
 		bar.show(m.BarScreen(shown))
 		full.hide()
@@ -262,7 +267,7 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 			return
 		}
 	}
-	if d.prover.Carry(i) {
+	if d.prover.Carry(i) { // it was about a PIN, and is dealt with
 		return
 	}
 	switch i := i.(type) {

@@ -35,10 +35,12 @@ type remembered struct {
 
 	KnowsCommands bool // see globalkeys.Config
 
-	Accounts map[string]personal `json:",omitempty"` // where they share the file; a new one begins with the fields above
+	// Accounts is used on Windows, where all accounts share this file. An account without an entry gets the fields above.
+	Accounts map[string]personal `json:",omitempty"`
 }
 
-// personal is what each account chooses for itself. The desk and the keys, which may be a button under it, are the computer's.
+// personal is what each account chooses for itself. The desk's number and the system-wide keys belong to the
+// computer, since a key may be a button mounted under the desk.
 type personal struct {
 	flow.RememberLook
 	Name       string
@@ -90,6 +92,8 @@ func (m memory) Change(change func(*remembered)) error {
 		return m.file.Change(change)
 	}
 	return m.file.Change(func(r *remembered) {
+		// change works on the top-level fields. So this account's choices are moved there, changed, and stored
+		// under its name. Then the top level gets back the values with which new accounts begin.
 		initial := r.personal()
 		*r = m.withOwnChoices(*r)
 		change(r)

@@ -32,6 +32,7 @@ func (d *desk) newVoice(ctx context.Context, s *appshell.Shell) voice {
 	})}
 }
 
+// speak interrupts what is being said, unless i is to come after it. Without sentences it only silences the voice.
 func (v voice) speak(i speech.Speak) {
 	if !i.After {
 		v.speaker().Stop()

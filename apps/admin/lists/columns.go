@@ -39,9 +39,9 @@ type headingStems struct {
 	words string
 }
 
-// headings lists the stems for each kind of column, most specific first: "Nazwa sprawy" is a
+// stemsByKind lists the stems for each kind of column, most specific first: "Nazwa sprawy" is a
 // service, "Dokumenty do sprawy" what to bring.
-var headings = []headingStems{
+var stemsByKind = []headingStems{
 	{english, "angielsk english англійськ"},
 	{ukrainian, "ukrain украін україн"},
 	{role, "rola role uprawnien funkcja job= position= designation occupation роль посад"},
@@ -64,7 +64,7 @@ var headings = []headingStems{
 const (
 	contactWords = "tel= telefon komorkow phone mobile mail email телефон"
 	dayWords     = "dni= dniach tygod miesi termin oczekiw ustawow days weeks днів"
-	staffWords   = "title= ext= extension " + contactWords // beside a name and a department
+	staffWords   = "title= ext= extension " + contactWords // these mark a list of staff; see guessSubject
 	codeWords    = "symbol kod= nr= numer znak= id= skrot liczba ilosc oplata code number код= номер"
 )
 
@@ -90,11 +90,11 @@ func headingWords(text string) []string {
 // headingScore rates how well a heading fits its kind: "Nazwa usługi" better than "Opis sprawy".
 func headingScore(text string, kind column) (score int) {
 	words := headingWords(text)
-	if slices.Equal(words, []string{"komorka"}) { // also a mobile telephone
+	if slices.Equal(words, []string{"komorka"}) { // "komórka" means a department, but also a mobile telephone
 		return 0
 	}
 	for _, w := range words {
-		namesKind := slices.ContainsFunc(headings, func(h headingStems) bool {
+		namesKind := slices.ContainsFunc(stemsByKind, func(h headingStems) bool {
 			return (h.kind == kind || h.kind == name) && matchesStem([]string{w}, h.words)
 		})
 		switch {
@@ -123,7 +123,7 @@ func headingKind(text string) column {
 	words := headingWords(text)
 	has := func(all string) bool { return matchesStem(words, all) }
 	var found []column
-	for _, h := range headings {
+	for _, h := range stemsByKind {
 		if has(h.words) {
 			found = append(found, h.kind)
 		}
@@ -162,9 +162,9 @@ var apostrophes = strings.NewReplacer("’", "", "'", "", "ʼ", "", "`", "")
 type list struct {
 	columns         []column
 	rows            []Row
-	about           column // service, department or person
-	header          []string
-	hasIgnoredCells bool // it has no headings, and extra cells were ignored
+	about           column   // service, department or person
+	header          []string // the cells of the heading row; nil if there is none
+	hasIgnoredCells bool     // it has no headings, and extra cells were ignored
 }
 
 // rowNumberHeadings holds the headings of row-number columns.
@@ -178,7 +178,7 @@ const maxHeadingRow = 20
 func hasOnlyHeadingWords(text string) bool {
 	words := headingWords(text)
 	for _, w := range words {
-		if !fillerWords[w] && !slices.ContainsFunc(headings, func(h headingStems) bool { return matchesStem([]string{w}, h.words) }) {
+		if !fillerWords[w] && !slices.ContainsFunc(stemsByKind, func(h headingStems) bool { return matchesStem([]string{w}, h.words) }) {
 			return false
 		}
 	}
@@ -208,18 +208,20 @@ func readWithoutHeadings(s Sheet) (t list, ok bool) {
 	for _, r := range s.Rows {
 		var texts []string
 		for _, c := range r.Cells {
+			// Numbering and bullets, as in "1. " or "- ", are dropped.
 			c = strings.TrimLeftFunc(c, func(r rune) bool { return !unicode.IsLetter(r) })
 			if c != "" {
 				texts = append(texts, c)
 			}
 		}
+		// The name is taken from the front of texts. What remains in texts is ignored.
 		entryName := ""
 		switch {
 		case len(texts) == 0:
 			continue
 		case kind == person && !strings.Contains(texts[0], " ") && len(texts) > 1: // first and last name
 			entryName, texts = texts[0]+" "+texts[1], texts[2:]
-		case s.Commas:
+		case s.Commas: // the commas that split the row were part of the name
 			entryName, texts = strings.Join(texts, ", "), nil
 		default:
 			entryName, texts = texts[0], texts[1:]
@@ -308,7 +310,7 @@ func (t *list) hasOnlyDigits(i int) bool {
 
 // isInDays reports whether most of a column tells how long a matter takes, and not a visit.
 func (t *list) isInDays(i int) bool {
-	balance := 0
+	balance := 0 // cells in days, less the other filled cells
 	for _, r := range t.rows {
 		switch {
 		case i >= len(r.Cells) || r.Cells[i] == "":
@@ -326,7 +328,8 @@ func (t *list) has(kinds ...column) bool {
 	return slices.ContainsFunc(kinds, func(c column) bool { return slices.Contains(t.columns, c) })
 }
 
-// guessSubject guesses what a list is of. Where its headings leave that open, the table that it was opened near decides.
+// guessSubject guesses what a list is of. Where its headings leave that open, near decides: the subject of
+// the table from which the user began the import.
 func (t *list) guessSubject(near Subject) column {
 	ofServices := t.has(minutes, bring, series)
 	switch {
@@ -367,6 +370,7 @@ func (t *list) fitColumnsToSubject() {
 			becomes(name, firstName)
 		}
 	}
+	// A bare "Name" names the subject, unless people already have columns for first or last names.
 	if t.about != person || !t.has(firstName, lastName) {
 		becomes(name, t.about)
 	}

@@ -87,7 +87,7 @@ func (in *importer) importSheet(s Sheet) {
 			departmentText = departmentAbove
 		}
 		departmentAbove = departmentText
-		in.importRow(&t, r, departmentText)
+		in.importRow(&t, r, departmentText) // fills in.line
 		if in.line.Fate == Added && t.standsAlone(r) {
 			in.remark("table.list.only_name", "")
 		}
@@ -117,7 +117,7 @@ type importer struct {
 	newID             func() string
 
 	departments, services, people nameIndex
-	hadDepartments                bool
+	hadDepartments                bool // before the import
 }
 
 func newImporter(p plan.Plan) importer {
@@ -165,7 +165,7 @@ func (in *importer) importRow(t *list, r Row, departmentText string) {
 		before := *d
 		in.setPlace(t, r, d)
 		setTranslations(t, r, &d.Name)
-		in.departments.add(i, d.Name)
+		in.departments.add(i, d.Name) // later rows may use its new translations
 		in.markChanged(!reflect.DeepEqual(*d, before))
 	}
 }
@@ -276,11 +276,13 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 		return isCalled(in.line.Name, p.Services[i].Name) && (departmentID == "" || p.Services[i].Department == departmentID)
 	})
 	isNew := i < 0
+	// The default department is only for new services. Applied earlier, it would have narrowed the search above.
 	if d, ok := p.Department(in.defaultDepartment); isNew && departmentID == "" && ok {
 		departmentID, in.line.Of = d.ID, d.Name.Main()
 	}
 	if isNew {
-		i, in.line.Fate = len(p.Services), Added
+		i = len(p.Services)
+		in.line.Fate = Added
 		p.Services = append(p.Services, plan.Service{
 			ID:         plan.ServiceID(in.newID()),
 			Department: departmentID,
@@ -289,7 +291,8 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 			Minutes:    usualMinutes,
 		})
 	}
-	s, before := &p.Services[i], p.Services[i]
+	s := &p.Services[i]
+	before := *s
 	setTranslations(t, r, &s.Name)
 	in.services.add(i, s.Name)
 	if text := t.cell(r, minutes); text != "" {
@@ -312,7 +315,7 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 		switch {
 		case !ok || week == (calendar.Week{}):
 			in.remark("lists.no_hours", text)
-		case week == p.Hours.Week:
+		case week == p.Hours.Week: // a service without hours of its own follows the office's
 			s.Hours = calendar.Week{}
 		default:
 			s.Hours = week
@@ -361,6 +364,7 @@ func (in *importer) assignDesks(t *list, r Row, s plan.Service, isNew bool) {
 	for i := range p.Desks {
 		d := &p.Desks[i]
 		isUnwanted := d.Offers(s.ID) && !slices.Contains(numbers, d.Number)
+		// edit.PlaceService has already given a new service to desks of its own choice.
 		if isNew && isUnwanted && len(d.Services) > 1 {
 			d.Services = slices.DeleteFunc(slices.Clone(d.Services), func(id plan.ServiceID) bool { return id == s.ID })
 		}

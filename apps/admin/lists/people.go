@@ -34,6 +34,7 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 		return
 	}
 
+	// "Kowalska Anna" may be the "Anna Kowalska" of the plan. She is added, but with a warning.
 	first, last, hasTwoParts := strings.Cut(in.line.Name, " ")
 	reversed := last + " " + first
 	if hasTwoParts && len(in.people[folded(reversed)]) > 0 {
@@ -59,11 +60,12 @@ func (in *importer) readGrant(t *list, r Row, departmentText string) (grant plan
 		in.remark("table.list.job_title", title)
 	}
 	if grant.Role == plan.Manager {
-		departmentText = t.cell(r, department) // a manager of the whole office has no department
+		departmentText = t.cell(r, department) // not inherited from above: an empty cell means the whole office
 	}
 	in.line.Role = grant.Role
-	if r, _ := p.Role(grant.Role); r.ByUnit() && len(p.Units) > 0 { // a grant without units would cover all
-		departmentText, grant.Units = "", []plan.UnitID{Unchosen}
+	if granted, _ := p.Role(grant.Role); granted.ByUnit() && len(p.Units) > 0 { // a grant without units would cover all
+		grant.Units = []plan.UnitID{Unchosen}
+		departmentText = "" // units limit this role, not departments
 	}
 	saysNoDepartment := departmentText != "" && meansNothing(departmentText)
 	if saysNoDepartment && grant.Role != plan.Manager {
@@ -108,7 +110,8 @@ func coversDepartments(held, wanted plan.Grant) bool {
 	return len(wanted.Departments) > 0 && !slices.ContainsFunc(wanted.Departments, isMissing)
 }
 
-// commonJobs are also names of the manager's role. A Ukrainian "адміністратор" serves at a counter.
+// commonJobs are job titles that happen to be names of the manager's role too.
+// A Ukrainian "адміністратор" serves at a counter.
 var commonJobs = []string{"manager", "адміністратор"}
 
 // namesRoles reports whether the list's column of roles is headed as such, and not as job titles.
@@ -135,7 +138,9 @@ func (in *importer) findRole(text string) plan.RoleID {
 			return r.ID
 		}
 	}
-	for _, id := range []plan.RoleID{plan.Clerk, plan.Supervisor, plan.Manager} { // a list names no units for the others
+	// The usual roles match in any language, also by their first word. Those that need units are not tried,
+	// since a list names none.
+	for _, id := range []plan.RoleID{plan.Clerk, plan.Supervisor, plan.Manager} {
 		for _, l := range i18n.Languages {
 			roleName := folded(i18n.Say(l.Code, phrase.T("usualrole."+string(id))))
 			if first, _, _ := strings.Cut(roleName, " "); folded(text) == roleName || folded(text) == first {

@@ -55,6 +55,7 @@ func (t *list) isRemark(r Row, text string) bool {
 	if slices.Equal(r.Cells, t.header) || !strings.ContainsFunc(text, unicode.IsLetter) {
 		return true
 	}
+	// A star begins a footnote, unless the row is filled like an entry. text is not empty here, since it has a letter.
 	isStarredEntry := text[0] == '*' && !t.standsAlone(r)
 	return table.IsRemark(text) && !isStarredEntry
 }
@@ -75,7 +76,7 @@ var (
 	smallNumber = regexp.MustCompile(`\b\d{1,3}\b`)
 )
 
-// looksLikeEntry reports whether a row has words of headings only as entries do: in "Referat Podatków", in
+// looksLikeEntry reports whether a row is data although it has heading words, as in "Referat Podatków", in
 // "10 min", or in what follows a person's name. Taken for headings, it would be lost with all the rows above it.
 func looksLikeEntry(r Row) bool {
 	texts := filledCells(r)
@@ -88,6 +89,7 @@ func looksLikeEntry(r Row) bool {
 		case hasOnlyHeadingWords(text):
 			return true
 		}
+		// The cell mixes heading words with others. It is a heading unless something marks it as data.
 		return !isOfPerson && !departmentName.MatchString(folded(text)) && !smallNumber.MatchString(text)
 	}
 	return !slices.ContainsFunc(texts, isHeading)
@@ -103,6 +105,7 @@ func (t *list) standsAlone(r Row) bool {
 // sectionName makes a department's name of a title such as "II. REFERAT PODATKÓW".
 func sectionName(text string) string {
 	name := []rune(strings.TrimSuffix(numbering.ReplaceAllString(text, ""), ":"))
+	// A single word keeps its capitals, since it may be an abbreviation such as "USC".
 	if text == strings.ToUpper(text) && slices.Contains(name, ' ') {
 		return string(name[0]) + strings.ToLower(string(name[1:]))
 	}

@@ -31,6 +31,7 @@ func New(fetch Fetch) *Previews {
 // Ask replaces the waiting request. Only one goroutine may call it.
 func (p *Previews) Ask(d content.Draw) { replace(p.requests, d) }
 
+// replace puts a request into a channel with room for one, and drops any that still waits there.
 func replace[T any](waiting chan T, request T) {
 	select {
 	case <-waiting:
@@ -60,14 +61,14 @@ func (p *Previews) Draw(ctx context.Context, d content.Draw) (drawn content.Draw
 	drawn = content.Drawn{Tag: d.Tag, Others: map[signage.ScreenID]image.Image{}}
 	if d.Slide != nil {
 		drawn.Image = reducedOrNil(slide.Draw(*d.Slide, look))
-	} else if d.Plain != (signage.File{}) {
+	} else if d.Plain != (signage.File{}) { // a picture to show as it is
 		drawn.Image = reducedOrNil(look.Picture(d.Plain))
 	}
-	for _, h := range d.Others {
+	for _, h := range d.Others { // the same slide on screens of other shapes
 		look.Screen = h.Screen
 		drawn.Others[h.Screen.ID] = reducedOrNil(slide.Draw(h.Slides[0], look))
 	}
-	for _, h := range d.Checks {
+	for _, h := range d.Checks { // these are only checked for problems
 		look.Screen = h.Screen
 		for _, problem := range slide.Check(h.Slides, look) {
 			drawn.Problems = append(drawn.Problems, content.Problem{Screen: h.Screen.ID, Text: problem.Text})

@@ -32,6 +32,7 @@ func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Loca
 	samples.Do(func() { makeSamples(now.Time().In(zone)) })
 	c := samples.byKind[k]
 	c.Kind = k
+	// The samples are written in Polish, the default language.
 	if office.Language != "" {
 		c = translated(c, office.Language)
 	}
@@ -48,7 +49,7 @@ func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Loca
 func translated(c signage.Content, lang string) signage.Content {
 	v := signage.Variant(lang)
 	say := func(key string) string { return i18n.Say(lang, phrase.T("sample."+key)) }
-	own := func(text string) (w signage.Words) {
+	inLang := func(text string) (w signage.Words) {
 		*w.At(v) = text
 		return w
 	}
@@ -56,8 +57,8 @@ func translated(c signage.Content, lang string) signage.Content {
 	c.Place, c.Highlight = "", ""
 	c.Marks = nil
 	kindName := i18n.Say(lang, phrase.T("editor.kind."+string(c.Kind)))
-	c.Title = own(cmp.Or(c.Title.Own(v), kindName))
-	c.Text = own(c.Text.Own(v))
+	c.Title = inLang(cmp.Or(c.Title.Own(v), kindName))
+	c.Text = inLang(c.Text.Own(v))
 	c.Media = slices.Clone(c.Media)
 	for i := range c.Media {
 		c.Media[i].Caption, c.Media[i].Description = signage.Words{}, signage.Words{}
@@ -71,7 +72,7 @@ func translated(c signage.Content, lang string) signage.Content {
 		c.Shape = signage.Bars
 		d.Table = signage.Grid{Header: strings.Split(say("headings"), ", ")}
 		for i, place := range places {
-			d.Table.Rows = append(d.Table.Rows, []string{place, strconv.Itoa(420 - 130*i)})
+			d.Table.Rows = append(d.Table.Rows, []string{place, strconv.Itoa(420 - 130*i)}) // made-up amounts
 		}
 	case signage.Events:
 		d.Events = slices.Clone(d.Events[:min(len(d.Events), len(places))])
@@ -87,7 +88,7 @@ func translated(c signage.Content, lang string) signage.Content {
 		d.News = []signage.Story{{Title: say("news"), At: d.News[0].At, Picture: d.News[0].Picture}}
 	case signage.Warnings:
 		d.Warnings = slices.Clone(d.Warnings)
-		d.Warnings[0].Title = own(say("warning"))
+		d.Warnings[0].Title = inLang(say("warning"))
 	}
 	return c
 }
@@ -111,6 +112,7 @@ func makeSamples(now time.Time) {
 	all[signage.Notice] = byID["concert"]
 	all[signage.Picture] = signage.Content{Untitled: true, Media: byID["picnic"].Media}
 	all[signage.Document] = signage.Content{Untitled: true, Media: byID["floor-plan"].Media}
+	// A film's media are the film and its still. Only the still is drawn, so one picture stands for both.
 	all[signage.Film] = signage.Content{Untitled: true, Media: []signage.Media{pictureOf("swimming"), pictureOf("swimming")}}
 	all[signage.Outage] = signage.Content{
 		Title:   signage.Words{PL: "Brak wody"},

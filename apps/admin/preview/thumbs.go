@@ -35,7 +35,7 @@ func (t *Thumbs) Ask(d content.DrawThumbs) { replace(t.requests, slices.Clone(d.
 // Run draws until ctx is done.
 func (t *Thumbs) Run(ctx context.Context, onDrawn func(content.ThumbDrawn)) {
 	var idle <-chan time.Time
-	var last int // a request repeats what was being drawn when it was made
+	var lastTag int // a request still lists the sketch that was being drawn when it was made, so that one is skipped
 	for {
 		select {
 		case <-ctx.Done():
@@ -44,8 +44,9 @@ func (t *Thumbs) Run(ctx context.Context, onDrawn func(content.ThumbDrawn)) {
 			t.pictures.kept = nil
 		case sketches := <-t.requests:
 			for _, s := range sketches {
-				if s.Tag != last && len(t.requests) == 0 && ctx.Err() == nil {
-					last = s.Tag
+				hasNewerRequest := len(t.requests) > 0
+				if s.Tag != lastTag && !hasNewerRequest && ctx.Err() == nil {
+					lastTag = s.Tag
 					onDrawn(t.Draw(ctx, s))
 				}
 			}
@@ -66,6 +67,7 @@ func (t *Thumbs) Draw(ctx context.Context, s content.Sketch) (drawn content.Thum
 	return drawn
 }
 
+// drawSketch draws a plain picture, or the first slide of an item or a sample.
 func drawSketch(s content.Sketch, load loader) (image.Image, error) {
 	switch {
 	case s.Sample != "":
@@ -78,6 +80,7 @@ func drawSketch(s content.Sketch, load loader) (image.Image, error) {
 		state.Sources = []signage.Source{s.Source}
 	}
 	first := state.Slides(s.Item, signage.Query{Screen: s.Screen, At: s.Now, Zone: s.Zone, Pager: slide.Pages})[0]
+	// The content was divided into slides for the real screen. Now s.Screen is shrunk, through p, to draw the first one small.
 	p := &s.Screen.Panel
 	if longer := max(p.Width, p.Height); longer > sketchSide {
 		p.Width, p.Height = p.Width*sketchSide/longer, p.Height*sketchSide/longer

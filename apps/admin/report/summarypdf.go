@@ -11,16 +11,16 @@ import (
 // Dimensions of a summary's upright A4 pages, in millimetres. Nothing on them flows: the chart and the
 // rows take what room is left, so there are always two pages.
 const (
-	summaryWidth  = 210 - 2*margin
-	summaryBottom = 297 - margin - 4
-	headingHeight = 8.0
-	headHeight    = 11.0 // three small lines
-	rowHeight     = 6.2
-	cardHeight    = 25.0
-	numberWidth   = 21.0
-	partGap       = 6.0
-	smallSize     = 8.0  // points
-	leading       = 0.42 // a line's height for each point of its size
+	summaryWidth     = 210 - 2*margin
+	summaryBottom    = 297 - margin - 4
+	headingHeight    = 8.0  // of a table's title
+	columnHeadHeight = 11.0 // three small lines above each column
+	rowHeight        = 6.2
+	cardHeight       = 25.0
+	numberWidth      = 21.0
+	partGap          = 6.0
+	smallSize        = 8.0  // points
+	leading          = 0.42 // a line's height for each point of its size
 )
 
 var (
@@ -59,13 +59,14 @@ type textStyle struct {
 
 // drawText sets a text in the middle of a box's height. One that does not fit gets up to a quarter smaller, and is then cut.
 func (p *pdfWriter) drawText(text string, f textStyle, b box) {
-	defer p.SetY(p.GetY())
+	defer p.SetY(p.GetY()) // puts the position back to where it is now
 	var lines []string
 	for minSize := f.size * 0.75; ; f.size -= 0.25 {
 		p.setFont(f.style, f.size, f.colour)
 		lines = p.SplitText(text, b.w)
 		maxLines := max(1, int(b.h/(f.size*leading)))
 		breaksWord := slices.ContainsFunc(strings.Fields(text), func(word string) bool { return p.GetStringWidth(word) > b.w })
+		// A word may be broken across lines only at the smallest size.
 		if len(lines) <= maxLines && (!breaksWord || f.size <= minSize) {
 			break
 		}
@@ -86,10 +87,10 @@ func (p *pdfWriter) drawMadeOn(s *screen.Summary) {
 }
 
 func (p *pdfWriter) firstPage(s *screen.Summary) {
-	crest, _ := p.putCrest(25)
+	crestWidth, _ := p.putCrest(25)
 	beside := func(height float64) box {
 		b := p.nextStrip(height)
-		b.w -= crest
+		b.w -= crestWidth
 		return b
 	}
 	p.drawText(p.say(s.Office), textStyle{"B", 12, p.accent, "L"}, beside(8))
@@ -108,13 +109,13 @@ func (p *pdfWriter) firstPage(s *screen.Summary) {
 
 	// The rankings' rows share the room that their headings leave.
 	room := summaryBottom - p.GetY() + partGap // the last table needs no gap
-	rows := 1
+	rows := 1                                  // one more than the tables have, which leaves room for a total
 	for _, t := range s.Rankings {
-		room = room - headingHeight - headHeight - partGap
+		room = room - headingHeight - columnHeadHeight - partGap
 		rows += len(t.Rows)
 	}
 	for _, t := range s.Rankings {
-		p.compactTable(t, numberWidth, headHeight, min(8, room/float64(rows)))
+		p.compactTable(t, numberWidth, columnHeadHeight, min(8, room/float64(rows)))
 		p.nextStrip(partGap)
 	}
 }
@@ -147,7 +148,8 @@ func (p *pdfWriter) heading(t screen.Table) {
 }
 
 func (p *pdfWriter) heat(t screen.Table) {
-	const label, seam = 24.0, 0.5
+	const label = 24.0 // the width of the rows' names
+	const seam = 0.5   // the gap between cells
 	p.heading(t)
 	width := min(numberWidth, (summaryWidth-label)/float64(len(t.Columns)-1))
 	largest := maxNumber(t)
@@ -223,9 +225,10 @@ func (p *pdfWriter) secondPage(s *screen.Summary) {
 	const termWidth, termHeight = 42.0, 5.6
 	p.drawText(joined(p.say, s.Office, s.Period, s.Subject), textStyle{"", bodySize, soft, "L"}, p.nextStrip(8))
 	rest := s.Numbers
-	rest.Rows = rest.Rows[len(s.Cards):]
+	rest.Rows = rest.Rows[len(s.Cards):] // the first numbers are on the cards of page one
 
 	// The chart gets the height that the three parts below it leave: the heat map, the other numbers and the terms.
+	// The two extra rows are the column heads of the heat map and of the numbers.
 	below := 3*(partGap+headingHeight) + termHeight*float64(len(s.Terms.Rows)) + rowHeight*float64(len(s.Heat.Rows)+len(rest.Rows)+2)
 	if hasChart(s.Timeline) {
 		p.heading(s.Timeline)

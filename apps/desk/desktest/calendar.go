@@ -16,7 +16,7 @@ func (d *Desk) Enter(e plan.CalendarEntry) *Desk {
 		e.When = calendar.Between(q.Planned().Date, q.Planned().Date)
 	}
 	before := q.Plan
-	if _, _, refusal := q.Apply(queue.SaveEntry{Entry: e}, d.Now); refusal != nil { // as in Adopt
+	if _, _, refusal := q.Apply(queue.SaveEntry{Entry: e}, d.Now); refusal != nil { // straight to the queue, so no sign-in is needed
 		panic(fmt.Sprintf("the entry is refused: %+v", *refusal))
 	}
 	d.Office.Bookings.FollowCalendar(q, before)

@@ -11,7 +11,8 @@ import (
 )
 
 // Correcting returns Anna's desk in an office with PINs. She has rights in her own department only: a clerk's, or
-// the given ones. Desks 2 and 3 are open, and five people wait. A003 is for the matter of an appointment at 11:00.
+// the given ones. Desks 2 and 3 are open, and five people wait. The last of them, A003, waits for an identity card,
+// for which there is also an appointment at 11:00.
 func Correcting(rights ...plan.Right) *Desk {
 	d := Guarded()
 	d.withoutPINs(func() { d.Offer().Book("id", At(0, 11, 0)) })
@@ -25,19 +26,20 @@ func Correcting(rights ...plan.Right) *Desk {
 	d.Unchecked(queue.TakeDesk{Desk: "d3", Clerk: "Maria Łoś"})
 	d.Wait(10 * time.Minute)
 	for i, service := range []plan.ServiceID{"car", "move", "tax", "tax", "id"} {
-		d.Issue(service, 5-i, queue.Ordinary)
+		minutesAgo := 5 - i
+		d.Issue(service, minutesAgo, queue.Ordinary)
 	}
 	d.Prove("anna", "d1")
 	return d
 }
 
-// Unchecked applies the command of a colleague who has the right to it.
+// Unchecked applies a colleague's command without checking any sign-in or right.
 func (d *Desk) Unchecked(c queue.Command) {
 	d.Office.Queue.By = queue.Actor{}
 	if _, _, r := d.Office.Queue.Apply(c, d.Now); r != nil {
 		panic(fmt.Sprintf("%s is refused: %+v", c.Kind(), *r))
 	}
-	d.Do(queue.PassTime{})
+	d.Do(queue.PassTime{}) // shows the window the new state
 }
 
 func (d *Desk) withoutPINs(do func()) {
@@ -51,7 +53,7 @@ func (d *Desk) withoutPINs(do func()) {
 func (d *Desk) WorkFor(t time.Duration) {
 	for range t / time.Minute {
 		d.Wait(time.Minute)
-		d.Send(flow.RowFocused{})
+		d.Send(flow.RowFocused{}) // counts as the clerk's input
 	}
 }
 

@@ -34,7 +34,7 @@ type Desk struct {
 	MakesForecasts bool              // forecast waits; costs some milliseconds per update
 	Forecasts      int               // number of forecasts computed
 
-	Contacts map[booking.ID]booking.Contact // that were sealed
+	Contacts map[booking.ID]booking.Contact // in plain text; the real desk has them encrypted
 
 	seq     uint64
 	tickets int
@@ -84,7 +84,7 @@ func (d *Desk) Adopt(change func(*plan.Plan)) {
 	if _, _, refusal := d.Office.Queue.Apply(queue.AdoptPlan{Plan: p}, d.Now); refusal != nil {
 		panic(fmt.Sprintf("the plan is refused: %+v", *refusal))
 	}
-	d.Do(queue.PassTime{})
+	d.Do(queue.PassTime{}) // shows the window the new state
 }
 
 func (d *Desk) apply(e office.Envelope) office.Answer {
@@ -114,6 +114,7 @@ func (d *Desk) Send(msg flow.Msg) {
 	var intents []flow.Intent
 	d.Model, intents = flow.Update(d.Model, msg)
 	for _, i := range intents {
+		// An intent either becomes a command for the office, or is recorded and perhaps answered as a member would.
 		send, ok := d.proven(i)
 		if !ok {
 			d.Intents = append(d.Intents, i)
@@ -122,7 +123,8 @@ func (d *Desk) Send(msg flow.Msg) {
 			}
 			continue
 		}
-		d.Sent, d.InFlight = append(d.Sent, send), append(d.InFlight, send)
+		d.Sent = append(d.Sent, send)
+		d.InFlight = append(d.InFlight, send)
 	}
 	if !d.Held {
 		d.Answer()

@@ -16,7 +16,7 @@ func (d *Desk) TakeSurnames() *Desk {
 	return d
 }
 
-// seal keeps a contact in Contacts, as a member keeps its key.
+// seal stands in for encrypting a contact. It keeps the plain contact in Contacts, and returns a dummy with true flags.
 func (d *Desk) seal(id booking.ID, c booking.Contact) booking.Sealed {
 	if d.Contacts == nil {
 		d.Contacts = make(map[booking.ID]booking.Contact)
@@ -37,10 +37,11 @@ func (d *Desk) MemberAnswer(i flow.Intent) flow.Msg {
 	a := session.Answer{Names: map[booking.ID]string{}, Contacts: map[booking.ID]booking.Contact{}}
 	switch i := i.(type) {
 	case session.Seal:
-		if i.Booking == "" {
+		if i.Booking == "" { // a new booking takes its ID from its token
 			i.Booking = i.Contact.Token.ID()
 		}
-		a.Tag, a.Sealed = i.Tag, d.seal(i.Booking, i.Contact)
+		a.Tag = i.Tag
+		a.Sealed = d.seal(i.Booking, i.Contact)
 	case session.OpenContacts:
 		a.Tag = i.Tag
 		for _, id := range i.Bookings {
@@ -55,7 +56,8 @@ func (d *Desk) MemberAnswer(i flow.Intent) flow.Msg {
 		a.Tag = i.Tag
 		for id, c := range d.Contacts {
 			if c.Phone == i.Text || c.Mail == i.Text || contact.NameMatches(c.Name, i.Text) {
-				a.Found, a.Names[id] = append(a.Found, id), c.Name
+				a.Found = append(a.Found, id)
+				a.Names[id] = c.Name
 			}
 		}
 	default:

@@ -19,7 +19,7 @@ import (
 	"okienko/office/queue"
 )
 
-// onAnswered handles the answer to a command.
+// onAnswered handles the answer to a command. An answer that is Lost only says that the office has not replied in time.
 func (m *Model) onAnswered(a feed.Answered) []Intent {
 	w := m.window()
 	switch {
@@ -65,7 +65,7 @@ func (m *Model) onResult(done part.Sent, a office.Answer) []Intent {
 	}
 	var intents []Intent
 	if len(done.Then) > 0 {
-		intents = w.SendInOrder(card.Unsaved(done), done.Then) // keeps a question opened meanwhile
+		intents = w.SendInOrder(card.Unsaved(done), done.Then) // unlike Send, it leaves the open question alone
 	}
 	isIdle := !w.HasPending() && !w.Question.IsOpen() && !w.IsLocked()
 	if isIdle && w.Status.Text.Empty() {
@@ -74,7 +74,8 @@ func (m *Model) onResult(done part.Sent, a office.Answer) []Intent {
 	}
 	switch c := done.Command.(type) {
 	case queue.IssueTicket, booking.Arrive:
-		if _, isServed := w.Pending.Command.(queue.ServeNow); !isServed { // who is served at once needs no number
+		// Pending is now the follow-up that was sent above. Somebody who is served at once needs no number.
+		if _, isServed := w.Pending.Command.(queue.ServeNow); !isServed {
 			walkin.ShowIssued(w, a)
 		}
 	case queue.ReportAbsent:
@@ -125,7 +126,7 @@ func (m *Model) onLateAnswer(a feed.Answered) []Intent {
 	w.TimedOut = slices.Delete(slices.Clone(w.TimedOut), i, i+1)
 	switch r := a.Answer.Refusal; {
 	case r != nil && r.Code == office.Expired && !w.IsOutcomeUnknown():
-		return nil // the clerk assumed so and has moved on
+		return nil // it never took effect, and the clerk has moved on from the warning
 	case r != nil:
 		m.showRefusal(r)
 		return nil
@@ -135,6 +136,7 @@ func (m *Model) onLateAnswer(a feed.Answered) []Intent {
 	w.CloseIfUnchanged(done.Question)
 	done.Then, done.Question = nil, question.State{} // too old to send its follow-up commands
 	intents := m.onResult(done, a.Answer)
+	// A late call gets a notice of its own. Any other confirmation, which onResult has put in Status, is marked as late.
 	for _, e := range a.Answer.Events {
 		if e, is := e.(queue.TicketCalled); is {
 			w.LateCall = part.LateCall{Ticket: e.Ticket, Number: e.Number, SentAt: done.SentAt}

@@ -14,7 +14,8 @@ import (
 	"okienko/office/plan"
 )
 
-// withStandInNotice tells the clerk for which desks she has yet to stand in today. Somebody else may have entered that.
+// withStandInNotice tells the clerk for which desks she has yet to stand in today. She may not know,
+// since somebody else may have put it in the calendar.
 func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice {
 	day, now := w.Office.Planned(), w.Now.Time().In(w.Zone)
 	if today := calendar.DateOf(now, w.Zone); day.Date != today { // she has come before the day opens
@@ -27,7 +28,7 @@ func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	for _, desk := range w.Office.Plan.Desks {
 		hours := day.StandsIn(w.Seat.Desk, func(d *plan.Desk) bool { return d.ID == desk.ID })
 		isOver := int(hours.To) <= 60*now.Hour()+now.Minute()
-		if isOver {
+		if isOver { // also if she does not stand in for this desk: the hours are then empty
 			continue
 		}
 		department, _ := w.Office.Plan.Department(desk.Department)

@@ -6,6 +6,7 @@ import (
 	"okienko/office/queue"
 )
 
+// Standing returns what a ticket's holder is told now, including that an alert has stopped the service.
 func (f frame) Standing(t queue.Ticket) public.Ticket {
 	w := f.m.window()
 	seen := f.m.walkin.Standing(w, t)

@@ -35,7 +35,7 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	})
 	// The services are grouped by their closed hours. The notice names only one group.
 	closed := make(map[calendar.Span][]plan.ServiceID)
-	var first plan.ServiceID
+	var chosen plan.ServiceID // the first closed service for which somebody waits, or else the first closed one
 	var during calendar.Span
 	for i := range w.Office.Plan.Services {
 		id := w.Office.Plan.Services[i].ID
@@ -44,18 +44,18 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 		}
 		if span := closedHours(w, day, id, awaited[id]); span.Valid() {
 			closed[span] = append(closed[span], id)
-			isMoreUrgent := awaited[id] && !awaited[first]
-			if first == "" || isMoreUrgent {
-				first, during = id, span
+			isMoreUrgent := awaited[id] && !awaited[chosen]
+			if chosen == "" || isMoreUrgent {
+				chosen, during = id, span
 			}
 		}
 	}
-	if first == "" {
+	if chosen == "" {
 		return all
 	}
 	text := closureText(w, day.Date, closed[during], during)
-	if awaited[first] && during == calendar.AllDay() {
-		if advice := public.Ask(w.Office, &forecast.Forecast{}, w.Now).Service(first, queue.Ordinary).Advice; advice.Given() {
+	if awaited[chosen] && during == calendar.AllDay() {
+		if advice := public.Ask(w.Office, &forecast.Forecast{}, w.Now).Service(chosen, queue.Ordinary).Advice; advice.Given() {
 			text = phrase.T("deskday.closed_told", "Closed", i18n.Say(w.Lang, text), "Told", w.JoinTexts(answer.Advice(advice, w.Lang)...).Words)
 		}
 	}
@@ -64,9 +64,10 @@ func withClosureNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 
 // closedHours returns the hours of a closure that holds now and is worth a notice, or an invalid span.
 func closedHours(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool) calendar.Span {
-	own := day.Service(id)
-	if !own.Planned.Valid() {
+	service := day.Service(id)
+	if !service.Planned.Valid() { // the plan gives it no hours today
 		_, closes := w.Office.HoursOf(id)
+		// If today's hours were set by hand, the service may be open in spite of the plan.
 		isInForce := w.Office.Day.ByPlan || closes <= w.Now
 		if isInForce && isClosedDayNews(w, day, id, isAwaited) {
 			return calendar.AllDay()
@@ -74,12 +75,13 @@ func closedHours(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool)
 		return calendar.Span{}
 	}
 	minute := calendar.TimeOf(w.Now.Time().In(w.Zone))
-	now := calendar.Span{From: minute, To: minute + 1}
+	thisMinute := calendar.Span{From: minute, To: minute + 1}
 	for _, e := range day.Entries() {
 		if e.What != plan.Closed || e.IsLasting() {
 			continue
 		}
-		holdsNow := e.During.Outside(own.Planned).Within(now).Valid()
+		// A closure counts only in those of its hours in which the service really is not open.
+		holdsNow := e.During.Outside(service.Planned).Within(thisMinute).Valid()
 		if holdsNow && slices.Contains(w.Office.Plan.ServicesOf(*e), id) {
 			return e.During
 		}
@@ -90,15 +92,15 @@ func closedHours(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool)
 // isClosedDayNews reports whether the clerk is told that a service has no hours today. A day of training is news. A
 // closure on every Friday, or out of season, is news only if somebody waits in vain.
 func isClosedDayNews(w part.Window, day plan.Day, id plan.ServiceID, isAwaited bool) bool {
-	own := day.Service(id)
-	if own.Why == plan.ByAbsence {
+	service := day.Service(id)
+	if service.Why == plan.ByAbsence {
 		return false
 	}
-	if own.Why == plan.OutOfSeason && isAwaited {
+	if service.Why == plan.OutOfSeason && isAwaited {
 		return true
 	}
-	e, byEntry := w.Office.Plan.Entry(own.Entry)
-	if !byEntry || !own.IsOffered() {
+	e, byEntry := w.Office.Plan.Entry(service.Entry)
+	if !byEntry || !service.IsOffered() {
 		return false
 	}
 	return isAwaited || !e.IsLasting()

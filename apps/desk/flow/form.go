@@ -20,6 +20,7 @@ func (m *Model) form() *part.Form {
 	f := part.NewForm(w)
 	f.Page.Name = fmt.Sprint(w.Question.Kind, "/", w.Question.Ticket)
 	m.currentPrompt().Form(w, f)
+	// The finder is the field that searches the form's choices. It has the keyboard by default.
 	if _, has := f.Page.Block(viewmodel.FinderID); has && f.Page.Focus == "" {
 		f.Page.Focus = viewmodel.FinderID
 	}
@@ -54,7 +55,8 @@ func (m *Model) onFormInput(msg FormInput) []Intent {
 
 func (m *Model) onFormFocused(msg FormFocused) {
 	if f := m.form(); f != nil && msg.Form == f.Page.Name && msg.ID != m.dialog.Question.Focus {
-		m.dialog.Question.Focus, m.dialog.Question.IsDetour = msg.ID, false
+		m.dialog.Question.Focus = msg.ID
+		m.dialog.Question.IsDetour = false // she went there herself, so Enter does not lead back to the finder
 	}
 }
 
@@ -74,7 +76,7 @@ func (m *Model) typeInForm(change func(string) string) (_ []Intent, done bool) {
 // isDigitOnDropDown reports whether an action's key was typed on a drop-down of a ticket's card. There 5 means desk 5,
 // and must not cancel the ticket.
 func (m *Model) isDigitOnDropDown(msg Acted) bool {
-	isDigit := !msg.Clicked && len(action.Shortcut(msg.Action)) == 1
+	isDigit := !msg.Clicked && len(action.Shortcut(msg.Action)) == 1 // all shortcuts of one character are digits
 	if !isDigit || m.dialog.Question.Kind != question.Card {
 		return false
 	}

@@ -11,7 +11,7 @@ import (
 const typingPause = 1500 * time.Millisecond
 
 // ignoresStray reports whether a message was meant for the program that an alarm has interrupted. Only
-// letters prolong that time, so somebody who keeps pressing the key for help gets through.
+// typing extends ignoreUntil, so somebody who keeps pressing the key for help gets through.
 func (m *Model) ignoresStray(msg Msg) bool {
 	if !isUserInput(msg) || m.station.Now >= m.ignoreUntil {
 		return false
@@ -33,6 +33,7 @@ func (m *Model) answerEndOfHelp(msg Msg) (intents []Intent, answered bool) {
 	acted, _ := msg.(Acted)
 	isYes := acted.Action == action.Accept
 	isNo := acted.Action == action.Cancel
+	// Anything but Enter closes the question as a no.
 	return m.help.AnswerEnd(w, isYes), isYes || isNo
 }
 

@@ -27,7 +27,7 @@ func (m *Model) keyChoices(w part.Window) (all []viewmodel.Choice) {
 			bySynonym = append(bySynonym, c)
 		}
 	}
-	if len(all) == 0 {
+	if len(all) == 0 { // synonyms count only if nothing else matches
 		return bySynonym
 	}
 	return all

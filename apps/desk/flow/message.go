@@ -101,7 +101,7 @@ type NotEncrypted struct{ Tag string }
 
 // RememberLook asks to store the window's form and language for the next start.
 type RememberLook struct {
-	Thin bool // as the bar; the name is stored
+	Thin bool // the window is shown as the bar; stored files have this field name
 	Lang string
 }
 

@@ -95,7 +95,7 @@ func New(cfg Config) Model {
 	lang := cfg.Lang
 	if !slices.Contains(cfg.Languages, lang) {
 		lang = cfg.Languages[0]
-		cfg.Lang = ""
+		cfg.Lang = "" // an unknown language is no choice, so the window follows the office
 	}
 	return Model{
 		station:    station.Station{Zone: cfg.Zone, Lang: lang, Machine: cfg.Machine, Auth: signin.NewModel(cfg.Machine, cfg.Zone)},
@@ -118,7 +118,7 @@ func New(cfg Config) Model {
 // UsesBar reports whether the clerk has chosen the bar. Only then does KeyboardLost matter.
 func (m Model) UsesBar() bool { return m.bar.IsChosen() }
 
-// activeDuration is how long after its start or any input the window may still be changing its form.
+// activeDuration is how long after its start or any input the window may still be switching to or from the bar.
 const activeDuration = 10 * time.Second
 
 // NextTick returns how soon the model needs the time again. An idle desk shows nothing finer than seconds.

@@ -54,6 +54,7 @@ func causeOf(msg Msg, isAtWork bool) speech.Cause {
 		if msg == globalkeys.StepJob && isAtWork {
 			return speech.Cause{IsInput: true, IsAction: true, Action: action.Step}
 		}
+		// The other system-wide keys bring the window forward, except the alarm's.
 		return speech.Cause{CameForward: msg != globalkeys.AlarmJob}
 	}
 	return speech.Cause{IsInput: isUserInput(msg)}

@@ -29,14 +29,16 @@ func (m *Model) onNews(n feed.News) []Intent {
 // copyOffice copies the relevant office state and drops window state that it invalidates.
 func (m *Model) copyOffice(n feed.News) {
 	w := m.window()
-	selection, seat := w.Selection(), m.entrance.IntendedSeat(w)
+	selection := w.Selection() // restored below, since the news may move the rows
+	seat := m.entrance.IntendedSeat(w)
 	w.Office = station.Excerpt(&n.State.Queue, seat)
 	if m.openNote != nil {
 		station.DecryptNotes(w.Office, n.State.People.DayKey, m.openNote)
 	}
 	w.Level = max(1, n.State.Machines.Level)
 	w.EmptyPlaces = paper.PlacesWithoutKiosk(&n.State.Queue.Plan, &n.State.Machines)
-	w.Zone, w.BookingZone = n.In(w.Zone), n.State.Bookings.Zone
+	w.Zone = n.In(w.Zone)
+	w.BookingZone = n.State.Bookings.Zone
 	w.Auth = w.Auth.In(w.Zone).WithState(n.State, w.Now)
 
 	m.appointments.OnNews(n.State)
@@ -61,7 +63,7 @@ func (m *Model) onTick(now queue.Moment) []Intent {
 	}
 	if m.health.StartedAt() == 0 {
 		m.health.OnFirstTick(now)
-		w.ContactLostAt = max(w.ContactLostAt, now)
+		w.ContactLostAt = max(w.ContactLostAt, now) // time without contact counts from the start at the earliest
 	}
 	forPIN := m.entrance.UpdateAuth(w, feed.Tick{Now: now})
 	return slices.Concat(forPIN, m.entrance.LockIfIdle(w), m.emergency.OnTick(w), m.help.Ring(w), m.entrance.SendHeartbeat(w), m.request.Report(w))

@@ -29,21 +29,22 @@ func (m *Model) window() part.Window {
 
 // rule returns the rule of an action, from the part that owns it.
 func (m *Model) rule(a action.Action) part.Rule {
-	if a == action.Duration && m.dialog.Question.Kind == question.Status {
+	// Three actions change their meaning with the open question.
+	if a == action.Duration && m.dialog.Question.Kind == question.Status { // that of a break, not of a hall's message
 		return status.DurationRule()
 	}
 	if a == action.Needs && m.dialog.Question.Kind == question.Diary { // those of the appointment, not of a ticket
 		return m.appointments.Rule(a)
 	}
 	if a == action.Print && m.dialog.Question.Kind == question.Card && !health.HasFailedPrint(m.window()) {
-		a = action.RowPrint
+		a = action.RowPrint // with no failed print to retry, the key prints the card's ticket
 	}
 	for _, ruleOf := range []func(action.Action) part.Rule{
 		card.Rule, status.Rule, m.visit.Rule, m.lists.Rule, m.ownRule, walkin.Rule, m.appointments.Rule, hallmessage.Rule,
 		m.help.Rule, m.entrance.Rule, openday.Rule, m.emergency.Rule, health.Rule, globalkeys.Rule, m.bar.Rule, m.speech.Rule,
 		m.attention.Rule, pause.Rule, m.restart.Rule,
 	} {
-		if r := ruleOf(a); r.When != nil {
+		if r := ruleOf(a); r.When != nil { // a part returns the zero Rule for the actions of others
 			return r
 		}
 	}

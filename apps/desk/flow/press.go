@@ -18,7 +18,8 @@ import (
 // F2 from confirming its own question.
 const doublePressPeriod = 300 * time.Millisecond
 
-// bouncePeriod takes its place after an Enter that was only a step in a form, where quick hands press again at once.
+// bouncePeriod replaces doublePressPeriod after an Enter that only ticked a row or moved to the next field.
+// There a quick clerk presses again at once, and means it.
 const bouncePeriod = 150 * time.Millisecond
 
 // onActed handles a key or a click on a button.
@@ -41,7 +42,7 @@ func (m *Model) onActed(msg Acted) []Intent {
 // press performs an action, or shows why it is not possible.
 func (m *Model) press(a action.Action) []Intent {
 	w := m.window()
-	if a == action.Step {
+	if a == action.Step { // one key that stands for whatever comes next in the visit
 		var ok bool
 		a, ok = m.visit.TakeStep(w)
 		if !ok {
@@ -54,7 +55,8 @@ func (m *Model) press(a action.Action) []Intent {
 	if m.isDoublePress(a) {
 		return nil
 	}
-	w.LastPress, w.WasStep = part.Press{Action: a, At: w.Now}, false
+	w.LastPress = part.Press{Action: a, At: w.Now}
+	w.WasStep = false // whether bouncePeriod applies to the next press; decided below
 	switch {
 	case request.IsAnswer(w, a):
 		return request.Answer(w, a == action.Agree)
@@ -74,14 +76,14 @@ func (m *Model) press(a action.Action) []Intent {
 	}
 	before := w.Question
 	intents := m.perform(a)
-	isEnterKey := a == action.Accept && w.LastClick != w.LastPress
-	w.WasStep = isEnterKey && w.Status.Text.Empty() && isStep(before, w.Question)
+	isEnterKey := a == action.Accept && w.LastClick != w.LastPress // a click would have set both alike
+	w.WasStep = isEnterKey && w.Status.Text.Empty() && isStepInForm(before, w.Question)
 	return intents
 }
 
-// isStep reports whether a question has only ticked a row or moved the keyboard.
-func isStep(from, to question.State) bool {
-	hasTicked := from.IsSelected && !to.IsSelected
+// isStepInForm reports whether a question has only ticked a row or moved the keyboard.
+func isStepInForm(from, to question.State) bool {
+	hasTicked := from.IsSelected && !to.IsSelected // ticking a row ends its selection
 	return from.Kind == to.Kind && (hasTicked || from.Focus != to.Focus)
 }
 
@@ -182,7 +184,7 @@ func (m *Model) isDoubleClick(a action.Action) bool {
 func (m *Model) explainKey(a action.Action, why phrase.Text) {
 	w := m.window()
 	switch {
-	case w.HasPending():
+	case w.HasPending(): // the status line belongs to the command on its way
 	case !why.Empty():
 		if w.Question.Kind == question.More { // the reason would read as the label of its field
 			w.CloseQuestion()
@@ -201,6 +203,7 @@ func (m *Model) dropStaleReason() {
 	if w.Status.Text.Key == part.AlertInFull {
 		stale = !w.CallsStopped()
 	} else if w.Status.Key != "" {
+		// Status.Key is the action that was refused. The reason is stale once that action is allowed.
 		_, stale = m.allows(w.Status.Key)
 	}
 	if stale {

@@ -48,7 +48,7 @@ func (m *Model) choices() []viewmodel.Choice {
 		return all
 	}
 	if q.IsMultiChoice() {
-		all[q.Cursor].Aim = true
+		all[q.Cursor].Aim = true // in such a list On means ticked
 	} else {
 		all[q.Cursor].On = true
 	}
@@ -63,6 +63,7 @@ func (m *Model) accept(w part.Window) []Intent {
 			return nil
 		}
 	}
+	// If a shortcut has led to another field, Enter only brings the keyboard back to the finder, the form's search field.
 	onlyReturned := w.EndDetour()
 	if onlyReturned {
 		return nil
@@ -117,6 +118,7 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 	if !textmatch.InWord(r) {
 		return nil
 	}
+	// A letter starts a search for a ticket, unless the open form claims it.
 	isForForm := false
 	if claim := m.currentPrompt().ClaimsLetter; claim != nil {
 		isForForm = claim(w)
@@ -136,6 +138,7 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 func (m *Model) onFieldChanged(text string) []Intent {
 	w := m.window()
 	if walkin.IsChoosingSupport(w) {
+		// Digits now tick the resident's needs, so only the newly typed text is passed on.
 		walkin.OnSupportTyped(w, strings.TrimPrefix(text, w.Question.Text))
 		return nil
 	}
@@ -144,6 +147,7 @@ func (m *Model) onFieldChanged(text string) []Intent {
 		q.Text = question.Truncate(text, question.MaxNoteBytes)
 		q.SelectionLost = false
 		globalkeys.ForgetNewKey(w)
+		// In a pause or a hall's message the text is for the public, and selects nothing. Elsewhere it searches the choices.
 		switch q.Kind {
 		case question.Pause:
 			q.Text = hallmessage.Truncate(q.Text)

@@ -93,6 +93,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	s.Heading, s.Choices = m.currentPrompt().Heading, m.choices()
 	if w.Question.HasChoices() && w.Question.Kind != question.Park && len(s.Choices) == 0 {
 		s.NoChoice = noChoice(w)
+		// The words find no ticket, but may name a service. The clerk then sees the state of its queue.
 		if w.Question.Kind == question.Search && !card.IsLookingForHolder(w) {
 			if service := m.walkin.SoughtService(w); !service.Empty() {
 				s.NoChoice = service
@@ -130,7 +131,7 @@ func (m *Model) notices() []viewmodel.Notice {
 			all, m.appointments.LateBookingNotice(w), openday.Notice(w), m.health.KioskNotices(w), m.globalkeys.Notices(w),
 			m.appointments.UncoveredNotices(w), m.appointments.InterpreterNotice(w, m.bar.IsShown()), status.ClosingNotice(w),
 		)
-	} else if w.HasSeat() { // a locked front desk counts as open, so no other is told
+	} else if w.HasSeat() { // a locked front desk counts as open, so no other desk hears of the kiosks
 		all = append(all, m.health.KioskNotices(w)...)
 	}
 	if len(all) > 0 { // leave the space to urgent notices
@@ -143,7 +144,7 @@ func (m *Model) notices() []viewmodel.Notice {
 	return m.withRestartOffer(all)
 }
 
-// withRestartOffer adds the offer last, and beside an alarm only if it is the remedy.
+// withRestartOffer appends the offer to restart the program. During an alarm it does so only if a restart is needed.
 func (m *Model) withRestartOffer(all []viewmodel.Notice) []viewmodel.Notice {
 	if !m.restart.IsNeeded(m.window()) && hasAlarm(all) {
 		return all

@@ -51,6 +51,7 @@ func (m *Model) hint() phrase.Text {
 		return breaks.Hint(w, b)
 	}
 	if _, ok := w.AllowsWhenIdle(a); !ok {
+		// The usual step is not possible, so the hint points to the list of keys, if that can be opened.
 		_, ok = m.allows(action.Keys)
 		if !ok {
 			return phrase.Text{}

@@ -19,6 +19,7 @@ import (
 
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
+	// Input that was meant for another program is dropped: a click as the bar pops up, or typing as an alarm comes forward.
 	msg, isMeant := m.translatePopUpClick(msg)
 	if !isMeant {
 		return m, nil
@@ -32,6 +33,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if showsPresence(msg) {
 		first = m.attention.OnInput(w)
 	}
+	// Two things may use up a key: the question whether to end a call for help, and the clerk's return to a
+	// desk that was away, where "press any key" must not end her visit.
 	intents, isHandled := m.answerEndOfHelp(msg)
 	if !isHandled {
 		isHandled = m.attention.KeepsVisit(w, pressedKey(msg))
@@ -41,10 +44,11 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		if isUserInput(msg) {
 			m.bar.CloseTray()
 		}
-		acted, _ := msg.(Acted)
+		acted, _ := msg.(Acted) // any other message gives an empty action
 		m.bar.Follow(w, acted.Action)
 	}
 	intents = append(first, intents...)
+	// Whatever the message was, the parts now catch up with the new state.
 	m.refreshAttention()
 	if _, isTick := msg.(feed.Tick); isTick {
 		intents = append(intents, m.attention.OnTick(w)...)

@@ -13,7 +13,8 @@ import (
 	"okienko/office/rehearsal"
 )
 
-// AddDetails fills p, the page of b, with each department's figures, but gives it no title or buttons. It needs HasDetails.
+// AddDetails fills p with each department's figures. b must be the builder of p, and HasDetails must be true.
+// The caller adds the title and the buttons.
 func (m *Model) AddDetails(b *builder.Builder, p *page.Page, lang string) {
 	const measureID = "simulation_measure"
 	*p = page.Page{Focus: measureID, Help: "waits", Share: 0.72, Top: m.headline(lang), Right: m.reliabilityBlocks(lang)}
@@ -45,10 +46,11 @@ func (m Model) table(lang string) page.Block {
 			Text:  phrase.Words(m.departmentName(d.Department, lang)),
 			Cells: cells(d, shown),
 		}
-		if d.Department == "" {
+		isWholeOffice := d.Department == ""
+		if isWholeOffice {
 			row.ID = page.TotalID
 		}
-		if d.Department == "" || isAffected(d) {
+		if isWholeOffice || isAffected(d) {
 			t.Rows = append(t.Rows, row)
 		} else {
 			others = append(others, row)
@@ -58,6 +60,7 @@ func (m Model) table(lang string) page.Block {
 	return t
 }
 
+// cells returns a row's four cells: what really happened, the simulation without and with the change, and the verdict.
 func cells(d rehearsal.Result, shown measure) []page.Cell {
 	if d.TooLittle {
 		return []page.Cell{{}, {}, {}, {Text: phrase.T("simulation.verdict.too_few"), Tone: page.Dim}}
@@ -113,7 +116,8 @@ func (m Model) reliabilityBlocks(lang string) []page.Block {
 	return blocks
 }
 
-// isRough reports whether the change bears on appointments. The benchmark's ranges miss far more often then.
+// isRough reports whether the change bears on appointments. In the simulator's benchmark, the true figure
+// lies outside the predicted range far more often for such changes.
 func (m Model) isRough() bool {
 	shiftsBookings := func(a rehearsal.Assumption) bool {
 		return a.Kind == rehearsal.MoreBook || a.Kind == rehearsal.FewerBook

@@ -53,10 +53,11 @@ func (m Model) whyNoDetails(lang string) (text, hint phrase.Text) {
 		return unknown, phrase.T("simulation.stopped")
 	case m.stage == failed:
 		return unknown, phrase.T(m.result.Why)
-	case m.stage == done:
+	case m.stage == done: // it ran, but had too little history to give figures
 		return tooLittle, sentences(lang, append(historyNeeded(m.result.Report.Days), m.missingDaysText()...))
+	// From here on, no simulation was started. Rehearsed lists the changes that can be simulated.
 	case len(m.changes.Rehearsed) == 0 && len(m.notSimulatedText()) == 0:
-		return text, hint
+		return phrase.Text{}, phrase.Text{}
 	case len(m.changes.Rehearsed) == 0:
 		return unknown, sentences(lang, m.notSimulatedText())
 	case m.subject.Forbidden:
@@ -91,7 +92,7 @@ func (m Model) notSimulatedText() (all []phrase.Text) {
 	return all
 }
 
-// headline says the result in a sentence, and its price, in the order of the findings.
+// headline returns one or two notes on the result: the largest gain, and a warning that lists the losses.
 func (m Model) headline(lang string) []page.Block {
 	r := m.result.Report
 	found := findings(r)
@@ -111,6 +112,7 @@ func (m Model) headline(lang string) []page.Block {
 			Weight: page.Warning,
 			Text:   phrase.Words(strings.Join(losses, "\n")),
 		})
+		// The warning goes first if the findings begin with a loss, as they do when more people are turned away.
 		if found[0].Verdict == rehearsal.Worse {
 			slices.Reverse(notes)
 		}

@@ -13,18 +13,20 @@ import (
 	"okienko/office/signage"
 )
 
-// Build adds the form's controls, which write into it, and returns the one to begin in.
+// Build adds the form's controls, which write into f, and returns the ID of the control that gets the keyboard.
+// A service here is a known provider of data, such as forecasts or warnings.
 func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
 	stored := slices.IndexFunc(o.Sources, func(s signage.Source) bool { return s.ID == f.ID })
+	isNew := stored < 0
 	if f.service < 0 { // no known service, so the editor types the address
 		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
-		if f.Format == signage.Spreadsheet && stored >= 0 {
+		if f.Format == signage.Spreadsheet && !isNew {
 			f.tableFields(b, o.Sources[stored], o)
 		}
 		return addressID
 	}
 	f.placeFields(b)
-	if stored < 0 {
+	if isNew {
 		f.serviceChoice(b, o.Level)
 	}
 	if f.Format.Feeds(signage.Warnings) {
@@ -41,6 +43,7 @@ func (f *Form) Build(b *builder.Builder, o Office) (focus string) {
 	return placeID
 }
 
+// field adds a text field, which shows the usual value while nothing is typed.
 func (f *Form) field(b *builder.Builder, id, label, usual string) *page.Block {
 	block := b.Field(id, phrase.T(label), f.typed[id], func(text string) { f.write(id, text) })
 	block.Fault = f.faults[id]
@@ -49,7 +52,7 @@ func (f *Form) field(b *builder.Builder, id, label, usual string) *page.Block {
 }
 
 func (f *Form) addressFields(b *builder.Builder, how phrase.Text) {
-	if signage.IsHint(f.Address) {
+	if signage.IsHint(f.Address) { // a part of the address is hidden
 		how = phrase.T("place.link_hidden")
 	}
 	f.field(b, addressID, "screens.field_address", f.defaults().Address).Hint = how
@@ -86,7 +89,7 @@ func placeName(p places.Place) phrase.Text {
 	return phrase.T("feeds.village", "Name", p.Name, "County", p.County, "Province", places.Province(p.Area.Code))
 }
 
-// serviceChoice offers the services that feed the same kind.
+// serviceChoice offers the services that give the same kind of content as the chosen one, such as the weather.
 func (f *Form) serviceChoice(b *builder.Builder, level int) {
 	kind := Kinds()[slices.IndexFunc(Kinds(), f.Format.Feeds)]
 	var options []builder.Option
@@ -103,13 +106,15 @@ func (f *Form) serviceChoice(b *builder.Builder, level int) {
 	}
 }
 
-// tableFields offers the guesses about the last answer. An office in an upgrade keeps none.
+// tableFields lets the editor correct what was guessed about the table that the source last gave. An office below
+// signage.ContentLevel stores no guesses, so there she types the columns' names.
 func (f *Form) tableFields(b *builder.Builder, s signage.Source, o Office) {
 	if o.Level >= signage.ContentLevel {
 		if s.Reshaped() {
 			b.Caution(phrase.T("table.form.reshaped_save"))
 		}
 		last := s.Data.Table
+		// s is a copy. It gets the unsaved corrections, so that a question disappears as soon as it is answered.
 		s.Data.Table = tableform.Corrected(last, f.Reading)
 		answers := tableform.Answers{Reading: f.Reading, Set: builder.Setter(&f.Reading), Level: o.Level}
 		tableform.Question(b, s.Data.Table, tableform.Doubted(s, o.Items), answers)

@@ -21,6 +21,7 @@ func LevelName(l signage.Level) phrase.Text { return phrase.T("screens.level." +
 // AreaName names a source's place, or else gives its code or coordinates.
 func AreaName(a signage.Area) phrase.Text {
 	p, known := places.At(a)
+	// The place's name would mislead if the source has the code of another district or of a river's basin.
 	hasOtherAreasCode := a.Code != p.Area.Code && areaCode.MatchString(a.Code)
 	if known && !hasOtherAreasCode {
 		return placeName(p)
@@ -45,7 +46,7 @@ func Remedy(s signage.Source) phrase.Text {
 	}
 }
 
-// Notes adds what was guessed or left out when an answer was read.
+// Notes adds what was guessed or left out when a source's data was read.
 func Notes(b *builder.Builder, d signage.Data) {
 	for _, n := range d.Notes {
 		if table.Routine(n) {

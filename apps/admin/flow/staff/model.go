@@ -31,13 +31,13 @@ type Model struct {
 
 	nav        nav.State[place, job]
 	chosen     plan.PersonID
-	draws      int    // its number is the tag of the last Draw
+	draws      int    // counts the requests for a random PIN (Draw); the count tags the latest
 	drawn      Drawn  // the PIN being issued
 	typed      string // the retyped PIN
-	isMistyped bool   // the last one was not the PIN
-	isSent     bool   // the office may have that PIN
+	isMistyped bool   // the last retyping did not match
+	isSent     bool   // the drawn PIN was sent, so the office may have stored it
 
-	intents []Intent // of the message in hand
+	intents []Intent // collected during one Update
 }
 
 // job is what must be known of a command when its answer comes.
@@ -149,7 +149,7 @@ func (m *Model) onNews(n feed.News) {
 	switch {
 	case becameRequired && !m.Home() && !m.ShowsNewPIN():
 		m.goToNextPerson()
-	case !isListed && m.nav.Current() != requiring:
+	case !isListed && m.nav.Current() != requiring: // the other tasks are about the selected person, who is gone
 		*m = m.Hide()
 	}
 }
@@ -173,16 +173,16 @@ func (m *Model) send(c office.Command) {
 	m.request(intents...)
 }
 
-// onAccepted shows a PIN only if the user is still waiting for it.
+// onAccepted moves on once the office has accepted a command. A new PIN is shown only if the user still waits for it.
 func (m *Model) onAccepted(j job) {
 	switch {
 	case j.from == giving && m.awaits(j.drawTag):
 		m.stepTo(given)
-	case j.from == giving:
+	case j.from == giving: // the PIN is set, but the user has left without seeing it
 		m.nav.Warn(phrase.T("staff.line_unseen", "Name", j.name))
 	case j.from == retyping && j.drawTag == m.drawn.Tag:
 		m.goToNextPerson()
-	case j.from == m.nav.Current() && j.drawTag == "":
+	case j.from == m.nav.Current() && j.drawTag == "": // a command that sets no PIN, whose page is still shown
 		m.open(home)
 	}
 }

@@ -24,7 +24,8 @@ const (
 	retyping place = "prove_pin"
 )
 
-// Page returns the step of a task. The first page is that of people: see Onto.
+// Page returns the current step of a task, such as giving a PIN. Tasks start from the page of people, which is
+// built elsewhere and completed by Onto.
 func (m Model) Page(w section.Window) page.Page {
 	p := m.buildPage(w).page
 	p.Help = "pins"
@@ -70,7 +71,8 @@ func (pb *pageBuilder) backButton(do func()) screen.Item {
 
 func (pb *pageBuilder) homeButton() screen.Item { return pb.backButton(func() { pb.open(home) }) }
 
-// nextButton waits for a command that is on its way, since a second PIN would replace the first.
+// nextButton returns the button that goes on. It only warns while a command is on its way,
+// since a second PIN would replace the first.
 func (pb *pageBuilder) nextButton(label string, do func()) screen.Item {
 	return pb.Bind(page.Forward("next", phrase.T(label), ""), func() {
 		if pb.nav.Busy() {

@@ -101,11 +101,12 @@ func (pb *pageBuilder) pinButtons(one plan.Person) {
 		label = "staff.do_give_again"
 	}
 	add(giveID, label, "key", people.SetPIN{Person: one.ID}, func() { pb.open(giving) })
-	buttons[0].Value = "F11" // a key spares the way through the form when many people get their PINs
+	buttons[0].Value = "F11" // its shortcut, which saves time when many people get their PINs
 	wouldStartPINs := !pb.pinsAreRequired() && !pb.isPreparing()
-	if wouldStartPINs && !pb.plan.MayEverywhere(one.ID, plan.EditPeople) { // such a PIN must be a manager's
+	if wouldStartPINs && !pb.plan.MayEverywhere(one.ID, plan.EditPeople) { // the PIN that turns PINs on must be a manager's
 		buttons[0].Off, why = true, phrase.T("refusal.first_pin")
 	}
+	// Wrong attempts at editors' computers have a lock of their own.
 	isLocked := pb.now < max(pin.LockedUntil, pin.AtEditors.LockedUntil)
 	if hasPIN && (isLocked || pin.Wrong > 0) {
 		unlock := people.UnlockPIN{Person: one.ID}
@@ -182,7 +183,7 @@ func (m Model) pinStatus(one plan.Person) (status phrase.Text, warn bool) {
 		return phrase.T("staff.pin_locked_outside", "Time", m.clock(p.AtEditors.LockedUntil)), true
 	case p.Wrong > 0:
 		return phrase.Plural("staff.pin_wrong", p.Wrong), false
-	case p.Given:
+	case p.Given: // somebody else set it, and its owner has yet to change it
 		return phrase.T("staff.pin_given"), false
 	}
 	return phrase.T("staff.pin_own"), false

@@ -93,9 +93,10 @@ func (m Model) unlistedClerks() (names []string) {
 	return names
 }
 
+// joinNames lists up to maxNames names. It counts the rest, as in "(+3)", which reads well before a full stop.
 func joinNames(names []string) string {
 	if len(names) > maxNames {
-		return strings.Join(names[:maxNames], ", ") + " (+" + strconv.Itoa(len(names)-maxNames) + ")" // a full stop may follow
+		return strings.Join(names[:maxNames], ", ") + " (+" + strconv.Itoa(len(names)-maxNames) + ")"
 	}
 	return strings.Join(names, ", ")
 }

@@ -39,12 +39,13 @@ func (pb *pageBuilder) addFilters() {
 	later.Off = pb.question.To >= pb.today().String()
 	pb.Add(page.Block{Kind: page.Actions, Bare: true, Items: []screen.Item{earlier, later}})
 	pb.addDepartmentSelect()
-	if pb.topic.columns != nil {
+	if pb.topic.columns != nil { // only such topics can be grouped
 		pb.addGroupingSelect()
 	}
 }
 
-// pickPeriod reads the dates from the row's ID, so that a row still works if midnight has replaced it.
+// pickPeriod reads the dates from the row's ID, which is "FROM/TO" or ownID. So a click on "Today" still works
+// if midnight has passed since the list was drawn.
 func (pb *pageBuilder) pickPeriod(p page.Picked) {
 	from, to, hasDates := strings.Cut(p.Row, "/")
 	pb.hasOwnDates = !hasDates
@@ -87,6 +88,7 @@ func (m Model) periods() []page.Row {
 	return rows
 }
 
+// addDepartmentSelect adds the choice of a department. Row IDs begin with "=", so that the one for all is not empty.
 func (pb *pageBuilder) addDepartmentSelect() {
 	departments := append([]plan.Department{{}}, pb.plan.Departments...) // the first stands for all
 	short := pb.withShortNames()
@@ -113,7 +115,8 @@ func (pb *pageBuilder) addGroupingSelect() {
 		return pb.guarded(row, figures.Question{Department: pb.question.Department, By: by})
 	})
 	pb.Rows(page.Block{Kind: page.Select, ID: "by", Bare: true, Text: phrase.T("figures.title_by"), Rows: rows}, func(i int) {
-		pb.by, pb.question.By = groupings[i], groupings[i]
+		pb.by = groupings[i] // remembered for the other topics
+		pb.question.By = groupings[i]
 		pb.apply(pb.count())
 	})
 }
@@ -128,14 +131,17 @@ func (m Model) guarded(row page.Row, q figures.Question) page.Row {
 
 // showPeriod turns to a period.
 func (m Model) showPeriod(p period) (Model, []Intent) {
-	m.question, m.hasWrongDates = p.in(m.question), false
+	m.question = p.in(m.question)
+	m.hasWrongDates = false
 	m.typedDates = page.Fields{fromID: calendartext.Date(p.from), toID: calendartext.Date(p.to)}
 	return m.count()
 }
 
 // showTypedPeriod turns to the typed dates. Without a last day, the period is the first alone.
 func (m Model) showTypedPeriod() (Model, []Intent) {
-	from, to, ok := calendartext.ReadPastRange(m.typedDates[fromID], cmp.Or(strings.TrimSpace(m.typedDates[toID]), m.typedDates[fromID]), m.today())
+	firstDay := m.typedDates[fromID]
+	lastDay := cmp.Or(strings.TrimSpace(m.typedDates[toID]), firstDay)
+	from, to, ok := calendartext.ReadPastRange(firstDay, lastDay, m.today())
 	m.hasWrongDates = !ok
 	if m.hasWrongDates || periodOf(m.question) == (period{from, to}) {
 		return m, nil

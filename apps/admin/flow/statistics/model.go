@@ -21,7 +21,7 @@ type Intent = any
 
 // Model is the state of the section.
 type Model struct {
-	nav nav.State[string, Intent] // a job is the intent that waits for its entry in the audit trail
+	nav nav.State[string, Intent] // holds an export's intent back until the audit trail has recorded it
 	w   section.Window            // as of the present call
 
 	plan         *plan.Plan
@@ -57,7 +57,7 @@ func New() Model {
 
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg any, w section.Window) (Model, []Intent) {
-	if w.Who != m.w.Who { // nothing opens in front of the next person
+	if w.Who != m.w.Who { // the next person must not get the last one's figures or export
 		m.nav.Reset()
 		m.shown, m.pendingExport = nil, ""
 	}
@@ -66,7 +66,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m.pendingExport = ""
 	}
 	o, _ := m.nav.Update(msg)
-	if o != nil && o.Done {
+	if o != nil && o.Done { // the export is recorded, and may go ahead
 		return m, []Intent{o.Job}
 	}
 	switch msg := msg.(type) {
@@ -82,6 +82,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 			m.nav.SetNotice(msg.Line())
 		}
 	case section.Open:
+		// The item names a topic or an export. It is tried as both, and an unknown ID does nothing.
 		m = m.withTopic(msg.Item)
 		m.pendingExport = msg.Item
 		if m.question.From == "" {
@@ -90,7 +91,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		return m.count()
 	case page.Pressed, page.Picked, page.Typed:
 		return m.onInput(msg)
-	case page.Left:
+	case page.Left: // the keyboard has left a field
 		return m.showTypedPeriod()
 	case page.FileChosen: // its button may be off the page by now
 		return m.save(msg)
@@ -117,7 +118,7 @@ func (m Model) onInput(msg any) (Model, []Intent) {
 		return m, []Intent{open}
 	}
 	pb := m.buildPage()
-	pb.Dispatch(msg)
+	pb.Dispatch(msg) // changes m, to which pb points
 	return m, pb.intents
 }
 
@@ -134,7 +135,7 @@ func (m Model) onNews(n feed.News) Model {
 		m.lastDay, m.businessDays = q.Day.Date, businessDays(n.State)
 	}
 	if mustReload || q.Plan.Revision != m.plan.Revision {
-		p := q.Plan // replaced as a whole, and never changed
+		p := q.Plan // a shallow copy is safe, since a plan is only ever replaced as a whole
 		m.plan, m.names = &p, namesIn(&p)
 	}
 	return m

@@ -33,7 +33,7 @@ func (pb *pageBuilder) apply(m Model, intents []Intent) {
 	pb.intents = append(pb.intents, intents...)
 }
 
-// buildPage builds the page.
+// buildPage first drops from m what the user may not see, and then builds the page.
 func (m *Model) buildPage() *pageBuilder {
 	*m = m.withoutForbidden()
 	pb := &pageBuilder{
@@ -62,8 +62,9 @@ func (pb *pageBuilder) addFigures() {
 		}
 		return
 	}
+	// After a change of filters the old figures stay until the reply arrives, so the subtitle says what they cover.
 	if q := pb.shown.Questions[detail]; periodOf(q) != periodOf(pb.question) || q.Department != pb.question.Department {
-		pb.Page.Subtitle = phrase.Words(pb.say(periodOf(q).text()) + " · " + pb.say(pb.department(q.Department))) // until the reply arrives
+		pb.Page.Subtitle = phrase.Words(pb.say(periodOf(q).text()) + " · " + pb.say(pb.department(q.Department)))
 	} else if pb.shown.isUnfinished {
 		pb.Page.Subtitle = pb.asOf()
 	}
@@ -106,7 +107,7 @@ func (pb *pageBuilder) addTabs() {
 func (pb *pageBuilder) addExportButtons() {
 	for i, e := range exports {
 		b := pb.Button(e.id, e.name(), func() {
-			if pb.hasOwnDates { // a key does not leave the field of a date
+			if pb.hasOwnDates { // dates are read on leaving their field, which a shortcut does not do
 				pb.apply(pb.showTypedPeriod())
 			}
 			pb.apply(pb.beginExport(e.id))
@@ -159,6 +160,7 @@ func (pb *pageBuilder) addSummary() {
 		}})
 	}
 
+	// The table lists all departments, or all services of the chosen department.
 	ranking := pb.withShortNames().ranking(parts, math.MaxInt)
 	ranking.Total = nil // it is on the cards
 	pb.UseColumn(&pb.Page.Bottom)
@@ -227,12 +229,12 @@ func (m Model) tableBlock(t screen.Table) page.Block {
 		row := page.Row{
 			ID:    id,
 			Text:  cells[0].Words,
-			Order: int64(24 * 60 * cells[0].Days),
+			Order: int64(24 * 60 * cells[0].Days), // a date or time sorts by its value in minutes
 			Cells: make([]page.Cell, 0, len(cells)-1),
 		}
 		for i, c := range cells[1:] {
 			cell := page.Cell{Text: phrase.Words(i18n.Cell(m.w.Lang, c)), Order: int64(c.Number), Tone: tone}
-			if c.Is == phrase.NoCell {
+			if c.Is == phrase.NoCell { // a missing figure sorts below every number
 				cell.Order, cell.Tone = math.MinInt32, page.Dim
 			} else if t.Columns[i+1].Signed {
 				cell.Text = phrase.Words(m.signed(c))

@@ -17,7 +17,7 @@ type topic struct {
 	columns          []measure // none if its rows do not follow the grouping
 	charted          []measure
 	unfitGroupings   []figures.By // groupings that cannot divide it
-	fallbackGrouping figures.By
+	fallbackGrouping figures.By   // used in place of an unfit one
 }
 
 // The topics that are treated in their own way.
@@ -26,7 +26,7 @@ const (
 	servingID = "serving"
 	desksID   = "desks"
 	queueID   = "queue"
-	fairID    = "fair"
+	fairID    = "fair" // waits by class of ticket, and who was overtaken
 )
 
 var topics = []topic{
@@ -105,6 +105,7 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 	case queueID:
 		t = queueTable(r.Queue)
 	case fairID:
+		// The waits are recast as a report by class, so that the usual table can show them.
 		classes := figures.Report{Question: figures.Question{By: figures.ByClass}, All: r.All}
 		for _, one := range r.Fair {
 			classes.Rows = append(classes.Rows, figures.Row{Key: one.Class, Figures: figures.Figures{Wait: one.Wait}})
@@ -120,9 +121,11 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 	return t
 }
 
+// queueTable shows the queue's length by quarter of an hour. The chart counts in tenths of a person,
+// whereas a quarter's Mean is in hundredths and its Most in whole people.
 func queueTable(quarters []figures.Quarter) screen.Table {
 	mean := screen.Series{Name: queueMean.head()}
-	most := screen.Series{Name: queueMax.head()}
+	longest := screen.Series{Name: queueMax.head()}
 	t := screen.Table{
 		Columns: []screen.Column{{Head: phrase.T("figures.from_time")}, queueMean.column(), queueMax.column()},
 		Chart:   screen.Chart{Form: screen.ColumnChart, Axis: byText(figures.ByHour), Digits: 1},
@@ -136,9 +139,9 @@ func queueTable(quarters []figures.Quarter) screen.Table {
 		})
 		t.Chart.Labels = append(t.Chart.Labels, at)
 		mean.Values = append(mean.Values, round(q.Mean, 10))
-		most.Values = append(most.Values, 10*q.Most)
+		longest.Values = append(longest.Values, 10*q.Most)
 	}
-	t.Chart.Series = []screen.Series{mean, most}
+	t.Chart.Series = []screen.Series{mean, longest}
 	return t
 }
 

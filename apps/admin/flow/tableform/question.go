@@ -16,7 +16,7 @@ type Answers struct {
 	Bars    func()                // draws bars in place of a line or of shares
 }
 
-// Question asks what the check of a grid's chart could not confirm, if anything.
+// Question asks the editor about a doubt that keeps a table from being charted, such as whether a row is a total.
 func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers) {
 	if !q.Asked() {
 		return
@@ -31,7 +31,9 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 			return
 		}
 		buttons = append(buttons, b.Button("table_"+id, phrase.T("table.answer."+string(q.Doubt)+"_"+id), func() {
-			r, given := a.Reading, meaning.Answer(g, q, yes)
+			// Only what an answer can settle is taken over. The editor's other corrections stay.
+			r := a.Reading
+			given := meaning.Answer(g, q, yes)
 			r.Totals, r.Parts = given.Totals, given.Parts
 			r.Periods = given.Periods
 			if q.Doubt == meaning.IsFraction {
@@ -40,11 +42,13 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 			a.Set(r)
 		}))
 	}
+	// level is the feature level from which the office can store the answer.
 	level := signage.ContentLevel
 	if q.Doubt == meaning.ArePeriods {
 		level = signage.ReshapeLevel
 	}
 	answer("yes", true, level)
+	// If the doubt is whether a line or shares suit the data, "no" stores nothing and switches to bars.
 	if !q.OfShape() {
 		answer("no", false, level)
 	} else if a.Bars != nil {
@@ -58,7 +62,7 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 	}
 }
 
-// Doubted returns a question that some item's chart of a source's table asks, if any does.
+// Doubted returns the first open question among the charts that are drawn from a source, if there is one.
 func Doubted(s signage.Source, items []signage.Item) (q meaning.Question) {
 	for _, shape := range chartsOf(s, items) {
 		q = meaning.Lay(s.Data.Table, shape).Question
@@ -77,6 +81,7 @@ func Unconfirmed(s signage.Source, items []signage.Item) bool {
 	return Doubted(s, items).Asked()
 }
 
+// chartsOf returns the shapes of the published charts of a source, each once.
 func chartsOf(s signage.Source, items []signage.Item) (shapes []signage.Shape) {
 	for _, item := range items {
 		for _, post := range item.Hanging() {

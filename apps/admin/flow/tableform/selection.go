@@ -14,7 +14,8 @@ import (
 	"okienko/office/signage"
 )
 
-// selection is a source with the columns and lines of its last answer.
+// selection is a source with the columns of the table that it last gave, and the lines of text around that table,
+// such as a title. Each is shown, hidden, or waiting for an editor to decide.
 type selection struct {
 	source         signage.Source
 	columns, lines table.Entries
@@ -23,13 +24,13 @@ type selection struct {
 func selectionOf(s signage.Source) selection {
 	g, selected := s.Data.Table, s.Selected()
 	lines := g.Outline.Lines
-	if len(lines) == 0 { // an answer from before signage.SelectionLevel
+	if len(lines) == 0 { // the table was read before signage.SelectionLevel
 		lines = g.CaptionLines()
 	}
 	return selection{s, table.ColumnsOf(g.Outline.Headings, s.Columns, selected.Columns), table.LinesOf(lines, selected.Lines)}
 }
 
-// withColumns returns the source's origin with an answer about some columns.
+// withColumns returns the source's settings (its Origin) with the named columns shown or hidden.
 func (s selection) withColumns(status table.Status, names ...string) signage.Origin {
 	o, selected := s.source.Origin, s.source.Selected()
 	selected.Columns = s.columns.Answered(selected.Columns, status, names...)
@@ -44,6 +45,7 @@ func (s selection) withColumns(status table.Status, names ...string) signage.Ori
 func (s selection) withLines(status table.Status, lines ...string) signage.Origin {
 	o, selected := s.source.Origin, s.source.Selected()
 	selected.Lines = s.lines.Answered(selected.Lines, status, lines...)
+	// The mark stays while any unreviewed line is not among those decided here.
 	selected.Unreviewed = slices.ContainsFunc(s.unreviewed(), func(line string) bool { return !slices.Contains(lines, line) })
 	o.Selection = &selected
 	return o
@@ -82,8 +84,9 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 		b.Caution(undecided)
 		return
 	}
-	s, asked := selectionOf(source), 0
+	s := selectionOf(source)
 	if line, asks := s.doubtfulLine(); asks { // alone, since its answer changes which lines there are
+		// Hiding is offered only if the doubtful text is the whole line, and not just the end of a longer title.
 		var hide []screen.Item
 		if line.Text == s.topLine().Text {
 			hide = append(hide, b.Button("table_heads_nothing", phrase.T("table.selection.hide"), func() { save(s.withLines(table.Hidden, line.Text)) }))
@@ -95,12 +98,13 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 		}, hide...)
 		return
 	}
+	questionCount := 0
 	ask := func(question string, answer func(table.Status, ...string) signage.Origin, texts ...string) {
-		if len(texts) == 0 || asked == maxQuestions {
+		if len(texts) == 0 || questionCount == maxQuestions {
 			return
 		}
-		asked++
-		id := strconv.Itoa(asked)
+		questionCount++
+		id := strconv.Itoa(questionCount)
 		// An answer has the sheet read again, and moves the next question under the pointer. The second half of a
 		// double click must not publish that one.
 		show := b.Button("table_show_"+id, phrase.T("table.selection.show"), func() {
@@ -121,6 +125,7 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 	}
 }
 
+// wasJustRead reports whether the sheet was read so recently that a click may be the second half of a double click.
 func wasJustRead(source signage.Source, now queue.Moment) bool {
 	const doubleClick = 500 * time.Millisecond
 	return slices.ContainsFunc(source.Tries, func(try signage.Try) bool { return now.Since(try.At).Abs() < doubleClick })
@@ -129,6 +134,7 @@ func wasJustRead(source signage.Source, now queue.Moment) bool {
 // selectionTicks lets any answer about a source's columns and lines be changed.
 func selectionTicks(b *builder.Builder, last signage.Grid, o *signage.Origin) {
 	s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
+	// A tick cannot be removed if no more than minShown are left: a table needs a column, but no line.
 	options := func(all table.Entries, minShown int, answer func(table.Status, ...string) signage.Origin) []builder.Option {
 		return builder.Map(all, func(e table.Entry) builder.Option {
 			return builder.Option{ID: "=" + e.Text, Label: phrase.Words(table.Cell(e.Text)), On: e.Status == table.Shown, Choose: func() {

@@ -18,7 +18,7 @@ import (
 func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int) {
 	setReading := func(r signage.Reading) {
 		if r.Sheet != cmp.Or(o.Reading.Sheet, last.Outline.Sheet) || r.HeadingRow != o.Reading.HeadingRow {
-			o.Columns = nil
+			o.Columns = nil // they were chosen by name, among other headings
 		}
 		o.Reading = r
 	}
@@ -28,7 +28,7 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int)
 	hasOtherHeadings := r.HeadingRow != 0 && r.HeadingRow != last.Outline.HeadingRow
 	switch {
 	case !last.Typed && len(last.Outline.Headings) == 0: // there are no guesses to offer
-	case hasOtherSheet || hasOtherHeadings:
+	case hasOtherSheet || hasOtherHeadings: // the guesses are about a table that is no longer the chosen one
 		b.SmallPrint(phrase.T("table.form.read_again"))
 	default:
 		s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
@@ -46,7 +46,7 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int)
 	}
 }
 
-// Corrected returns a source's last table as a reading that is not saved yet would have it.
+// Corrected returns a source's last table with the editor's unsaved corrections, r, applied.
 func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 	next := last
 	next.Reading = r
@@ -63,6 +63,7 @@ func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxC
 		if len(o.Columns) > 0 {
 			return table.ColumnIndex(o.Columns, name) >= 0
 		}
+		// Nothing is chosen yet. All columns are shown if they fit, and otherwise those that the last table had.
 		return len(all) <= maxColumns || slices.ContainsFunc(header, func(h string) bool { return h == name || meaning.Bare(h) == name })
 	}
 	columnTicks(b, builder.Map(all, func(name string) builder.Option {

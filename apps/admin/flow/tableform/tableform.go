@@ -1,5 +1,7 @@
 // Package tableform shows what was guessed about a table, and lets each guess be changed. An item's
 // editor and a source's page share it.
+//
+// A signage.Outline says where in a file the table was found, and a signage.Reading holds the editor's corrections.
 package tableform
 
 import (
@@ -35,8 +37,8 @@ func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(sig
 	if o.HeadingRow == 0 {
 		return
 	}
-	r.Sheet = cmp.Or(r.Sheet, o.Sheet) // lines mean nothing in another
-	starts := append(slices.Clone(o.Starts), signage.SheetRow{Line: -1})
+	r.Sheet = cmp.Or(r.Sheet, o.Sheet)                                   // row numbers hold only for this sheet
+	starts := append(slices.Clone(o.Starts), signage.SheetRow{Line: -1}) // -1 stands for "no headings"
 	options := builder.Map(starts, func(row signage.SheetRow) builder.Option {
 		return rowOption(row, row.Line == cmp.Or(r.HeadingRow, o.HeadingRow), func() {
 			set(signage.Reading{Sheet: r.Sheet, HeadingRow: row.Line, Decimal: r.Decimal, TopLine: r.TopLine})
@@ -46,6 +48,7 @@ func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(sig
 	if len(o.Aside) > 0 {
 		multiSelect(b, "table_aside", "table.field.aside", builder.Map(o.Aside, func(row signage.SheetRow) builder.Option {
 			kept := slices.Contains(r.Keep, row.Line)
+			// A tick means that the row is left out.
 			return rowOption(row, !kept, func() {
 				r.Keep = withMember(r.Keep, row.Line, !kept)
 				set(r)
@@ -73,11 +76,11 @@ func Meaning(b *builder.Builder, g signage.Grid, r signage.Reading, set func(sig
 	names := meaning.Distinct(g.Header)
 	setLabels := func(name string) {
 		r.Labels = name
-		r.Series = withMember(r.Series, name, false)
+		r.Series = withMember(r.Series, name, false) // the column of labels cannot be a series too
 		set(r)
 	}
 	b.Select("table_labels", "table.field.labels", builder.OneOf(names[meaning.Labels(g)], setLabels, phrase.Words, names...)).Half = true
-	var drawn []string
+	var drawn []string // the columns that are series now; complete by the time a Choose runs
 	var series []builder.Option
 	for n, c := range g.Columns {
 		on := c.Role == signage.SeriesColumn
@@ -109,6 +112,8 @@ func decimalName(sign string) phrase.Text {
 	return phrase.T("table.form.point")
 }
 
+// sumOptions ticks the rows that are sums. Ticking a row puts it in Totals. Unticking puts it in Parts, the
+// rows that only look like sums.
 func sumOptions(g signage.Grid, r signage.Reading, set func(signage.Reading)) (all []builder.Option) {
 	for i, name := range meaning.RowNames(g) {
 		kind, on := SumAt(g, i)
@@ -125,7 +130,7 @@ func sumOptions(g signage.Grid, r signage.Reading, set func(signage.Reading)) (a
 	return all
 }
 
-// SumAt returns how a row repeats others, if it does.
+// SumAt returns the kind of sum that a row is, or false for an ordinary row.
 func SumAt(g signage.Grid, row int) (signage.SumKind, bool) {
 	if at := slices.IndexFunc(g.Sums, func(s signage.Sum) bool { return s.Row == row }); at >= 0 {
 		return g.Sums[at].Kind, true
@@ -140,7 +145,7 @@ func multiSelect(b *builder.Builder, id, label string, options []builder.Option)
 	return block
 }
 
-// withMember returns a copy of a list that has a value, or lacks it.
+// withMember returns a copy of a list with v at its end if has is true, and without v otherwise.
 func withMember[T comparable](all []T, v T, has bool) (out []T) {
 	for _, one := range all {
 		if one != v {

@@ -11,7 +11,8 @@ import (
 	"okienko/office/signage"
 )
 
-// TopLine asks what a doubtful line above a table heads, and afterwards lets the answer be changed.
+// TopLine asks whether the last line above a table is the title of the whole table or of its first section.
+// Afterwards it lets the answer be changed.
 func TopLine(b *builder.Builder, l signage.TopLine, answer func(signage.Heads), otherWays ...screen.Item) {
 	name := func(h signage.Heads) phrase.Text { return phrase.T("topline.heads." + string(h)) }
 	all := []signage.Heads{signage.WholeTable, signage.FirstSection}
@@ -29,6 +30,7 @@ func TopLine(b *builder.Builder, l signage.TopLine, answer func(signage.Heads), 
 func (s selection) topLine() signage.TopLine {
 	l := s.source.Data.Table.Reading.TopLine
 	answer := s.source.Reading.TopLine
+	// The stored answer applies if the line counted as answered when it was read, or if the answer is about this very text.
 	if l.Heads != "" || l.Text == answer.Text {
 		l.Heads = answer.Heads
 	}
@@ -60,7 +62,7 @@ func (s selection) withTopLine(h signage.Heads) signage.Origin {
 	selected := s.source.Selected()
 	text := s.topLine().Text
 	o.Reading.TopLine = signage.TopLine{Text: text, Heads: h}
-	agreed := ""
+	agreed := "" // the text that now counts as agreed, if any
 	if line := s.lineEndingIn(text); h == signage.WholeTable && line.Status == table.Waiting {
 		agreed = text
 	} else if h == signage.FirstSection && line.Status == table.Shown {

@@ -62,10 +62,10 @@ const (
 
 	Restart Action = "restart" // start the version that has been installed
 
-	GoesOn  Action = "goes_on"  // the long visit in the notice is a true one
+	GoesOn  Action = "goes_on"  // the long visit in the notice is still going on
 	HasGone Action = "has_gone" // the second call in the notice is needless
 
-	Interpreter Action = "interpreter" // one is arranged for the appointment in the notice
+	Interpreter Action = "interpreter" // an interpreter is arranged for the appointment in the notice
 
 	DeskStatus Action = "desk_status" // open the form that says what the desk does
 
@@ -124,6 +124,7 @@ const (
 	CancelBooking   Action = "call_off"   // cancel it; asks first
 	ShowContact     Action = "reveal"     // show its contact
 
+	// The actions on the ticket whose card is open.
 	RowCall             Action = "row_call"
 	RowServe            Action = "row_serve" // serve another desk's ticket, without a call
 	RowTransfer         Action = "row_send"

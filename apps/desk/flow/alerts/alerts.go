@@ -46,21 +46,23 @@ func alertsIn(w part.Window, o *office.State, id plan.DeskID) (alerts []signage.
 	s, p := &o.Signage, &o.Queue.Plan
 	desk, _ := p.Desk(id)
 	department, _ := p.Department(desk.Department)
-	ours := func(v signage.Screen) bool { return v.Settings.Unit == "" || v.Settings.Layout != signage.ContentAlone }
-	here := func(a signage.Alert) bool {
+	// A screen counts if it belongs to the office itself rather than to a unit, or if it shows the queue.
+	isOfficeScreen := func(v signage.Screen) bool { return v.Settings.Unit == "" || v.Settings.Layout != signage.ContentAlone }
+	concernsDesk := func(a signage.Alert) bool {
 		if a.AllClear || a.StopsCalls() {
 			return s.Concerns(a, p, department.Site)
 		}
-		return slices.ContainsFunc(s.Reached(a.Audience), ours)
+		return slices.ContainsFunc(s.Reached(a.Audience), isOfficeScreen)
 	}
 	for _, a := range slices.Backward(s.Alerts) {
-		contradicts := func(other signage.Alert) bool { return other.Contradicts(a) && here(other) }
-		isStaffNotice := a.Source == "" && !a.StopsCalls()
+		// An all-clear is left out if another grave alert for this desk overlaps it in time.
+		contradicts := func(other signage.Alert) bool { return other.Contradicts(a) && concernsDesk(other) }
+		isStaffNotice := a.Source == "" && !a.StopsCalls() // those that stop the calls are added at the end
 		isRunning := a.Ended == 0 && w.Now < a.Until
 		if !isStaffNotice || !isRunning {
 			continue
 		}
-		if here(a) && !slices.ContainsFunc(s.Alerts, contradicts) {
+		if concernsDesk(a) && !slices.ContainsFunc(s.Alerts, contradicts) {
 			alerts = append(alerts, a)
 		}
 	}
@@ -117,13 +119,14 @@ func title(w part.Window, a signage.Alert) string {
 // Notices returns a notice for each alert that is still in force.
 func (m *Model) Notices(w part.Window) (all []viewmodel.Notice) {
 	for _, a := range m.alerts {
+		// An all-clear is not shown below another alert.
 		if !m.isInForce(w, a) || a.AllClear && len(all) > 0 {
 			continue
 		}
 		n := viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", title(w, a))}
 		if a.StopsCalls() {
 			n.Weight, n.Also = viewmodel.Alarm, phrase.T("alert.at_desk_stopped")
-			if len(all) == 0 && m.mayDismiss(w) {
+			if len(all) == 0 && m.mayDismiss(w) { // only the first notice has the button
 				n.Item = dismissButton(w)
 			}
 		} else if a.AllClear {

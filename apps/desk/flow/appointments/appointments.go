@@ -20,7 +20,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Model is the state of the appointments. The diary lies outside its question, so that other work only hides it.
+// Model is the state of the appointments. The diary is kept here and not in the open question, so that it
+// survives when the clerk turns to other work.
 type Model struct {
 	bookings session.Bookings
 	diary    diary.Model
@@ -32,7 +33,7 @@ type Model struct {
 	focus        string // the control that she has moved the keyboard to
 	focusNo      int    // the diary's count of its own moves, as last seen
 
-	restedCard  string       // the name of the last card that was at rest
+	restedCard  string       // the name of the last card that was only looked at, with no field in use
 	idleCheckIn []page.Block // see rememberCheckIn
 }
 
@@ -68,7 +69,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.Interpreter:
 		return part.Rule{When: part.WhileWorking(part.OnlyIf(m.lacksInterpreter)), Command: m.arrangeInterpreter}
 	case action.ShowContact:
-		if !m.isShown {
+		if !m.isShown { // outside the diary: the contacts of those whom a leaving clerk must ring
 			return part.Rule{When: m.mayShowToCall, Command: sampleChange, Do: m.toggleToCall}
 		}
 	}
@@ -95,6 +96,7 @@ func (m *Model) HasButton(w part.Window) bool {
 	return len(w.Office.Plan.Appointments) > 0 || len(m.bookings.Bookings) > 0
 }
 
+// takesBookings reports whether staff can book. From plan.StaffLevel on, they need no offer of bookable times.
 func takesBookings(w part.Window) bool {
 	return len(w.Office.Plan.Appointments) > 0 || w.Level >= plan.StaffLevel
 }
@@ -123,7 +125,8 @@ func isBookable(w part.Window, id plan.ServiceID) bool {
 	return w.Level >= plan.StaffLevel || w.Office.Plan.TakesBookings(id)
 }
 
-// sampleBooking returns a sample booking, for a service that the clerk may book if there is one.
+// sampleBooking returns a command that is never sent, but checked for the right to book. It names a service that
+// the clerk may book, or else the last bookable one, so that the check gives the refusal.
 func sampleBooking(w part.Window) (sample office.Command) {
 	for _, s := range w.Office.Plan.Services {
 		if isBookable(w, s.ID) {
@@ -155,7 +158,8 @@ func (m *Model) FillScreen(w part.Window, s *viewmodel.Screen) {
 		button.Label = phrase.T("agenda.next_short", "Time", w.Clock(b.At))
 		s.Appointment = phrase.T("agenda.next", "Time", w.Clock(b.At), "Service", m.session(w).Services(b))
 	}
-	if list := diary.ToRing(m.session(w)); len(list) > 0 && !isOpen(w) { // the diary counts them itself
+	// A count of residents who must be contacted takes the button's label from the next appointment.
+	if list := diary.ToRing(m.session(w)); len(list) > 0 && !isOpen(w) { // the open diary shows this count itself
 		key := "agenda.to_ring"
 		if slices.ContainsFunc(list, session.MayHaveOnlyMail) {
 			key = "agenda.to_tell"

@@ -35,6 +35,7 @@ func (m *Model) mayCheckIn(w part.Window) (phrase.Text, bool) {
 	case m.bookings.Past(b, w.Now):
 		return phrase.T("agenda.why.past"), false
 	}
+	// CheckIn only asks what the office would answer.
 	switch _, r := m.bookings.CheckIn(w.Office, b.Code, w.Now); {
 	case r == nil:
 		return phrase.Text{}, true
@@ -64,7 +65,7 @@ func (m *Model) checkIn(w part.Window) []part.Intent {
 // OffersPaper reports whether the open booking could be checked in with a printed ticket.
 func (m *Model) OffersPaper(w part.Window) bool {
 	_, ok := m.mayCheckIn(w)
-	return ok && w.PrinterFor("") != ""
+	return ok && w.PrinterFor("") != "" // any kiosk at this site
 }
 
 // Due returns the appointments that the clerk could find and check in now, by time.
@@ -124,7 +125,7 @@ func (m *Model) addCheckIn(w part.Window, p *page.Page) {
 	p.Left = slices.Concat(top, p.Left)
 }
 
-// keylessPrefix marks a button that no digit finds, since the digits are a field's.
+// keylessPrefix begins the ID of a button that has lost its digit key, because digits now go into a field.
 const keylessPrefix = "keyless/"
 
 // rememberCheckIn keeps the rows of addCheckIn, to show them while the card is edited. If they vanished, a field
@@ -132,13 +133,15 @@ const keylessPrefix = "keyless/"
 func (m *Model) rememberCheckIn(w part.Window) {
 	var p page.Page
 	m.addCheckIn(w, &p)
-	m.restedCard, m.idleCheckIn = card.Prefix+string(m.diary.Card.Booking()), p.Left
+	m.restedCard = card.Prefix + string(m.diary.Card.Booking())
+	m.idleCheckIn = p.Left
 }
 
-// keylessCheckIn returns the remembered rows. They work until something is changed, which checking in would lose.
+// keylessCheckIn returns the remembered rows. They are disabled once the card has edits, since checking in would lose those.
 func (m *Model) keylessCheckIn() (rows []page.Block) {
 	for _, b := range m.idleCheckIn {
-		b.Off, b.Items = !m.diary.Card.IsUntouched(), slices.Clone(b.Items)
+		b.Off = !m.diary.Card.IsUntouched()
+		b.Items = slices.Clone(b.Items)
 		for n, it := range b.Items {
 			b.Items[n] = screen.Item{ID: keylessPrefix + it.ID, Role: it.Role, Label: it.Label, Off: b.Off}
 		}
@@ -152,7 +155,7 @@ func (m *Model) performAtRest(w part.Window, a action.Action) (intents []part.In
 	if !m.diary.Card.IsUntouched() {
 		return nil
 	}
-	if !m.diary.Card.IsAtRest() {
+	if !m.diary.Card.IsAtRest() { // nothing is changed, but a field has the keyboard
 		intents = m.update(w, card.Focused{})
 		m.focus = ""
 		w.FocusNo++

@@ -33,9 +33,11 @@ func (m *Model) open(w part.Window) []part.Intent {
 	return intentsOf(m.diary.Show(m.session(w)))
 }
 
-// book returns to a half-made booking, or begins one. The person at the desk is only suggested: it may be for a caller.
+// book returns to a half-made booking, or begins one. The service and language of the ticket in hand are only
+// suggested, since the booking may be for somebody on the telephone.
 func (m *Model) book(w part.Window) (intents []part.Intent) {
 	t, hasTicket := w.CurrentTicket()
+	// If the open card is of a ticket that no staffed desk serves, the booking is for its holder.
 	if shown, _ := w.Office.Ticket(w.Question.Ticket); w.Question.Kind == question.Card && w.IsStranded(shown) {
 		t, hasTicket = shown, true
 	}
@@ -57,6 +59,7 @@ func (m *Model) HasUnsaved(w part.Window) bool {
 	if !w.IsAtWork() {
 		return false
 	}
+	// The key is tried on a copy of the diary.
 	trial := m.diary
 	trial.Book(m.session(w))
 	return trial.Card.HasChanges()
@@ -91,14 +94,14 @@ func (m *Model) OnMemberAnswered(w part.Window, a session.Answer) []part.Intent 
 	}
 	wasBusy := m.diary.Card.IsBusy()
 	intents := m.update(w, a)
-	if wasBusy && !m.diary.Card.IsBusy() && !isOpen(w) { // its contact was not sealed
+	if wasBusy && !m.diary.Card.IsBusy() && !isOpen(w) { // a save failed out of sight: the contact could not be encrypted
 		w.Status = part.Status{Weight: viewmodel.Warning, Text: m.cardPage(w).Line.Text}
 	}
 	return intents
 }
 
-// Follow keeps the diary in step with the window. It is called after every message, so no way of locking or
-// leaving can keep a name.
+// Follow keeps the diary in step with the window. It is called after every message, so the diary forgets residents'
+// names however the clerk locks the window or leaves.
 func (m *Model) Follow(w part.Window) (intents []part.Intent) {
 	var clerk string
 	if w.IsAtWork() {
@@ -106,7 +109,8 @@ func (m *Model) Follow(w part.Window) (intents []part.Intent) {
 	}
 	if clerk != m.clerk {
 		m.diary.Forget()
-		m.clerk, m.isShown = clerk, false
+		m.clerk = clerk
+		m.isShown = false
 		if isOpen(w) {
 			w.CloseQuestion()
 		}
@@ -121,15 +125,16 @@ func (m *Model) Follow(w part.Window) (intents []part.Intent) {
 		m.isShown = false
 		return nil
 	}
-	intents = m.update(w, nil)
+	intents = m.update(w, nil) // only brings the diary up to date
 	m.publish(w)
 	return intents
 }
 
 // publish tells the other parts what the card does.
 func (m *Model) publish(w part.Window) {
-	if no := m.diary.FocusNo() + m.diary.SideFocusNo(); no != m.focusNo {
-		m.focusNo = no
+	// When the diary or its card has moved the keyboard itself, the clerk's last move is forgotten.
+	if moves := m.diary.FocusNo() + m.diary.SideFocusNo(); moves != m.focusNo {
+		m.focusNo = moves
 		m.focus = ""
 		m.isBesideCard = false
 	}

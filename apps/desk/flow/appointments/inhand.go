@@ -31,7 +31,7 @@ func (m *Model) hasBookingInHand(w part.Window) bool {
 }
 
 // handHint returns the button that shows the surname or the remark. It goes by the contact's flags alone, since each
-// opening of a sealed contact is recorded.
+// decryption of a contact is recorded.
 func (m *Model) handHint(w part.Window) screen.Item {
 	b, has := m.bookingInHand(w)
 	if !has {

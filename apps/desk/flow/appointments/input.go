@@ -30,8 +30,11 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 	turnsDay := dayDirections[a] != 0 && !m.diary.Card.IsOpen()
 	return part.Rule{
 		When: func(w part.Window) (phrase.Text, bool) {
-			if !isOpen(w) || turnsDay {
-				return phrase.Text{}, isOpen(w)
+			if !isOpen(w) {
+				return phrase.Text{}, false
+			}
+			if turnsDay {
+				return phrase.Text{}, true
 			}
 			return m.diary.Card.Allows(m.session(w), key)
 		},
@@ -45,7 +48,7 @@ func (m *Model) keyRule(a action.Action) part.Rule {
 	}
 }
 
-// accept handles Enter. Beside a card it never checks in or saves.
+// accept handles Enter. While the keyboard is in the diary beside an open card, the key never checks in or saves.
 func (m *Model) accept(w part.Window) []part.Intent {
 	w.Status = part.Status{}
 	isClick := w.LastClick == part.Press{Action: action.Accept, At: w.Now}
@@ -71,7 +74,8 @@ func (m *Model) accept(w part.Window) []part.Intent {
 	return intents
 }
 
-// closeCard closes a card that is only looked at, and reports whether none is left. Any other gets the keyboard.
+// closeCard closes a card without changes, and reports whether the space beside the diary is now empty.
+// A card or form that stays open gets the keyboard.
 func (m *Model) closeCard(w part.Window) bool {
 	if c := m.diary.Card; c.IsOpen() && !c.HasChanges() {
 		m.diary.Escape(m.session(w))
@@ -84,7 +88,8 @@ func (m *Model) closeCard(w part.Window) bool {
 }
 
 func (m *Model) search(w part.Window, text string) []part.Intent {
-	m.focus, m.isOnlyCard = diary.SearchID, false
+	m.focus = diary.SearchID
+	m.isOnlyCard = false
 	w.FocusNo++
 	return intentsOf(m.diary.Search(m.session(w), text))
 }
@@ -105,7 +110,7 @@ func (m *Model) OnInput(w part.Window, form string, input any) []part.Intent {
 		return nil
 	}
 	switch in := input.(type) {
-	case page.Left:
+	case page.Left: // merely leaving a field keeps the status line
 		return m.update(w, input)
 	case page.Pressed:
 		if in.ID == paperID {
@@ -136,7 +141,7 @@ func (m *Model) OnFocused(w part.Window, form, id string) []part.Intent {
 	case side.Name:
 		m.focus, m.isBesideCard = id, false
 		if id == string(action.Accept) {
-			id = card.AcceptID
+			id = card.AcceptID // cardPage has renamed this button
 		}
 		return m.update(w, card.Focused{ID: id})
 	}
@@ -150,10 +155,12 @@ func (m *Model) Move(w part.Window, by int) []part.Intent {
 	return nil
 }
 
-// Type handles text that was typed outside any field, or ahead of the screen.
+// Type handles text that was typed outside any field, or before its field was drawn.
+// change turns a field's old text into the new one.
 func (m *Model) Type(w part.Window, change func(string) string) []part.Intent {
 	w.Status = part.Status{}
-	side, text := m.cardPage(w), change("")
+	side := m.cardPage(w)
+	text := change("") // only what was just typed
 	switch field, _ := side.Block(side.Focus); {
 	case !side.IsOpen() || m.isBesideCard:
 		return m.search(w, change(m.diary.Text()))
@@ -161,7 +168,8 @@ func (m *Model) Type(w part.Window, change func(string) string) []part.Intent {
 		digit, _ := strconv.Atoi(text)
 		return m.update(w, card.Digit(digit))
 	case field.Kind == page.Field:
-		if field.Amended || !field.Steps { // or else it shows a suggestion, which typing replaces
+		showsSuggestion := field.Steps && !field.Amended // typing replaces a suggestion
+		if !showsSuggestion {
 			text = change(field.Value)
 		}
 		return m.update(w, page.Typed{ID: field.ID, Text: text})

@@ -68,6 +68,7 @@ func (m *Model) UncoveredNotices(w part.Window) (all []viewmodel.Notice) {
 
 // CanCallOff reports whether leaving could withdraw any appointment. It cannot where a supervisor has stopped the service.
 func (m *Model) CanCallOff(w part.Window) bool {
+	// These are the services that the clerk may stop as she leaves.
 	ending := w.EndingWithShift()
 	return slices.ContainsFunc(m.leftBehind(w), func(b booking.Booking) bool { return slices.Contains(ending, b.Service) })
 }
@@ -108,7 +109,8 @@ func (m *Model) mayShowToCall(w part.Window) (phrase.Text, bool) {
 	return m.mayChangeCalendar(w)
 }
 
-// sampleChange returns a sample command for the right to see contacts in any department.
+// sampleChange returns a command that is only checked, never sent. Whoever may cancel appointments in some
+// department may ask for contacts.
 func sampleChange(part.Window) office.Command { return booking.Cancel{ByStaff: booking.ByStaff} }
 
 const toCallTag = "to-call"
@@ -120,8 +122,8 @@ func (m *Model) toggleToCall(w part.Window) []part.Intent {
 		setToCall(w, nil)
 		return nil
 	}
-	setToCall(w, map[booking.ID]booking.Contact{})
-	ids := slices.DeleteFunc(m.toCall(w), func(id booking.ID) bool { // one that is forbidden must not hide the others
+	setToCall(w, map[booking.ID]booking.Contact{})                   // empty means awaited, and nil hidden
+	ids := slices.DeleteFunc(m.toCall(w), func(id booking.ID) bool { // a forbidden contact would fail the whole request
 		return w.CheckRight(booking.Cancel{Booking: id, ByStaff: booking.ByStaff}) != nil
 	})
 	return []part.Intent{session.OpenContacts{Tag: toCallTag, Bookings: ids}}

@@ -42,7 +42,8 @@ func (m *Model) cardPage(w part.Window) viewmodel.Card {
 		return viewmodel.Card{}
 	}
 	for i, it := range p.Buttons {
-		if it.ID == card.AcceptID { // an action brings a token, and is guarded against a double press
+		// As the desk's own action, the button gets a token for a new booking and is guarded against a double press.
+		if it.ID == card.AcceptID {
 			p.Buttons[i].ID = string(action.Accept)
 		}
 	}
@@ -51,7 +52,7 @@ func (m *Model) cardPage(w part.Window) viewmodel.Card {
 	}
 	if m.diary.Card.IsAtRest() {
 		m.addCheckIn(w, &p)
-	} else if p.Name == m.restedCard {
+	} else if p.Name == m.restedCard { // the same card is now edited, and keeps its rows so that no field jumps
 		p.Left = slices.Concat(m.keylessCheckIn(), p.Left)
 	}
 	m.followFocus(&p)
@@ -66,7 +67,7 @@ func (m *Model) followFocus(p *page.Page) {
 	}
 }
 
-// addKeys adds the keys that work now. The others may share a key with them.
+// addKeys adds the keys that work now. A disabled action is left out, since it may share its key with one that works.
 func addKeys(w part.Window, p *page.Page, actions ...action.Action) {
 	for _, a := range actions {
 		if it := w.Button(a); !it.Off {

@@ -19,15 +19,15 @@ type Model struct {
 	// What the office says now.
 	desk      plan.DeskID // that the window signals for; may be empty
 	waiting   queue.Signal
-	unnoticed []queue.Unnoticed // those that are due, at a front desk
-	deferred  []queue.Unnoticed // likewise, those whose clerk has said when she is back
+	unnoticed []queue.Unnoticed // at a front desk: tickets that no desk attends to
+	deferred  []queue.Unnoticed // at a front desk: tickets whose clerk has said when she is back
 
-	signal   signal
-	second   secondCall
-	early    early
-	closed   closed
-	presence presence
-	front    front
+	signal   signal     // somebody waits for this desk
+	second   secondCall // somebody who did not come can be called again
+	early    early      // an appointment's holder is early, or has not checked in
+	closed   closed     // the desk does not count as open
+	presence presence   // what the office has been told of the clerk
+	front    front      // somebody waits unnoticed elsewhere
 
 	confirmed queue.TicketID // the long visit that goes on, as the clerk has said
 
@@ -61,7 +61,7 @@ type Signal struct {
 // Withdraw asks to take back a Signal that is answered, or no longer true.
 type Withdraw struct{ Topic Topic }
 
-// Refresh reads who waits for a desk, which is empty if the window has none.
+// Refresh reads who waits for a desk. The ID is empty if the window has no desk.
 func (m *Model) Refresh(w part.Window, desk plan.DeskID) {
 	m.desk = desk
 	m.waiting = queue.Signal{}

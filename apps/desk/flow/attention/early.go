@@ -15,10 +15,10 @@ const overdueAfter = 2 * time.Minute
 // early is the signal about an appointment that is not in the queue yet: its holder has come before the time, or has
 // not checked in by then. It is given once, and the clerk may ignore it.
 type early struct {
-	told        queue.TicketID
-	toldOverdue queue.Moment // the booked time
+	told        queue.TicketID // the last early ticket that was signalled
+	toldOverdue queue.Moment   // the booked time of the last overdue appointment that was signalled
 	isOn        bool
-	isOverdue   bool // which of the two is on
+	isOverdue   bool // the signal is about an overdue appointment, not an early one
 }
 
 // followEarly signals an overdue appointment, or else an early one, while nobody else waits.
@@ -36,8 +36,9 @@ func (m *Model) followEarly(w part.Window) []part.Intent {
 	}
 	t, isEarly := w.Office.EarlyFor(m.desk, w.Now)
 	switch {
-	case !isEarly, m.early.isOn && m.early.isOverdue:
+	case !isEarly, m.early.isOn && m.early.isOverdue: // nobody is early, or the signal for an overdue one is out of date
 		return m.early.withdraw()
+	// She has been told already, has a more urgent signal, or has just used the window.
 	case t.ID == m.early.told, m.signal.isOn(), w.Now.Since(m.lastInput) < queue.SignalPause:
 		return nil
 	}

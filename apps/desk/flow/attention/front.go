@@ -14,14 +14,15 @@ import (
 	"okienko/office/queue"
 )
 
-// front is the signal about other desks. It has no reminder, and ignoring it makes nobody away.
+// front is the signal about other desks. It has no reminder, and ignoring it does not mark this desk as away.
 type front struct {
 	told   []queue.Unnoticed
 	toldAt queue.Moment
 	isOn   bool
 }
 
-// unnoticedFor returns the tickets that a desk is to be told of, the longest wait first. Its own have their own signal.
+// unnoticedFor returns the tickets that a desk is to be told of, the longest wait first. It leaves out the desk's
+// own services, for which there is the usual signal.
 func unnoticedFor(w part.Window, id plan.DeskID) []queue.Unnoticed {
 	desk, _ := w.Office.DeskNow(id)
 	if !isFront(w, desk) {
@@ -40,7 +41,8 @@ func isFront(w part.Window, desk plan.Desk) bool {
 	return exists && department.ID == desk.Department
 }
 
-// followUnnoticed signals another department at once, and further tickets of the same one after a pause.
+// followUnnoticed signals at once for a department that the last signal did not name. A new ticket of a department
+// that it did name is signalled only after newcomerPause.
 func (m *Model) followUnnoticed(w part.Window) []part.Intent {
 	if len(m.unnoticed) == 0 {
 		m.front.told = nil
@@ -79,14 +81,14 @@ func (m *Model) FrontNotices(w part.Window) []viewmodel.Notice {
 	return append(noticesOf(w, m.unnoticed, viewmodel.Warning), noticesOf(w, m.deferred, viewmodel.Info)...)
 }
 
-// noticesOf returns a notice for each place of some tickets, and for each reason.
+// noticesOf returns one notice for each group of tickets that wait in the same place for the same reason.
 func noticesOf(w part.Window, tickets []queue.Unnoticed, weight viewmodel.Weight) (all []viewmodel.Notice) {
 	type cause struct {
 		place string
 		reason
 	}
 	numbers := make(map[cause][]string)
-	var firsts []queue.Unnoticed
+	var firsts []queue.Unnoticed // the first ticket of each group, in order
 	for _, u := range tickets {
 		c := cause{placeOf(w, u), reasonFor(w, u)}
 		if numbers[c] == nil {

@@ -42,12 +42,13 @@ func deferredFor(w part.Window, id plan.DeskID) (list []queue.Unnoticed) {
 // reason is why nobody calls.
 type reason struct {
 	lapse queue.Lapse
-	back  queue.Moment // that a clerk gave, if any; it may have passed
+	back  queue.Moment // when a clerk said that she would be back, or 0; it may have passed
 }
 
-// reasonFor adds to a closed desk what its clerks said on leaving. "Not today" holds only if all of them said so.
+// reasonFor returns why nobody calls a ticket. If its desks are closed, that includes what the clerks said on leaving.
+// "Not today" holds only if all of them said so.
 func reasonFor(w part.Window, u queue.Unnoticed) reason {
-	if u.Lapse > queue.DeskClosed {
+	if u.Lapse > queue.DeskClosed { // the higher lapses, such as DeskAway, say why by themselves
 		return reason{lapse: u.Lapse}
 	}
 	t, _ := w.Office.Ticket(u.Ticket)
@@ -60,7 +61,7 @@ func reasonFor(w part.Window, u queue.Unnoticed) reason {
 			} else {
 				anyMayReturn = true
 			}
-			if d.Out.Until <= w.Now {
+			if d.Out.Until <= w.Now { // a promised time that has passed; ExpectedBack gives only those ahead
 				r.back = max(r.back, d.Out.Until)
 			}
 		}

@@ -114,9 +114,9 @@ func (m *Model) OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen 
 	}
 	b.Signals = m.signal.isOn() || m.second.isOn || m.early.isOn || m.closed.isOn || m.front.isOn || m.isAway(w)
 	switch {
-	case w.Status.Text.Key == backKey:
+	case w.Status.Text.Key == backKey: // her key has only brought the desk back; see KeepsVisit
 		b.Words = []phrase.Text{w.Status.Text}
-	case m.isAway(w) && w.IsSignedIn(): // or else no click would bring it back
+	case m.isAway(w) && w.IsSignedIn(): // a click brings the desk back only if she is signed in
 		say(phrase.T("desk.signal.away_briefly"), summary)
 	case m.asksAboutVisit(w):
 		say(m.obstacle(w))

@@ -12,7 +12,7 @@ import (
 )
 
 // secondCall is the signal that somebody who did not come can be called again. It is repeated once, for the sake of
-// one who has come back. It gives way to every other signal, and ignoring it makes nobody away.
+// one who has come back. It gives way to every other signal, and ignoring it does not mark the desk as away.
 type secondCall struct {
 	ticket   queue.TicketID
 	remindAt queue.Moment // 0 once that is done
@@ -31,13 +31,13 @@ func (m *Model) followSecondCall(w part.Window) []part.Intent {
 	s := &m.second
 	t, isDue := m.dueSecondCall(w)
 	switch {
-	case m.signal.isOn() || m.early.isOn || m.closed.isOn: // it has replaced this one
+	case m.signal.isOn() || m.early.isOn || m.closed.isOn: // another signal has replaced this one, so nothing is withdrawn
 		s.isOn = false
 		return nil
 	case !isDue:
 		s.ticket = ""
 		return s.withdraw()
-	case w.Now.Since(m.lastInput) < queue.SignalPause:
+	case w.Now.Since(m.lastInput) < queue.SignalPause: // she has just used the window
 		return nil
 	case s.ticket != t.ID: // the first signal
 		s.ticket, s.remindAt = t.ID, w.Now.Add(queue.RemindAfter)
@@ -67,7 +67,8 @@ func (m *Model) secondCallTexts(w part.Window, t queue.Ticket) (what, why phrase
 	return phrase.T("desk.signal.second_call", "Number", t.Number()), why
 }
 
-// secondCallNotice stays after the signal has ended. Any key ends that, even the Ctrl of the notice's own key.
+// secondCallNotice stays after the signal has ended. Any key ends the signal, even the Ctrl of the notice's
+// shortcut, so the button would otherwise vanish before it could be used.
 func (m *Model) secondCallNotice(w part.Window) []viewmodel.Notice {
 	t, isDue := m.dueSecondCall(w)
 	if !isDue {

@@ -63,6 +63,7 @@ func (m *Model) Follow(w part.Window, pressed action.Action) {
 	case NeedsWindow(w, pressed):
 		m.isReady = false
 	case windowAsks(w):
+		// Nothing that was pressed needs the window. So a bar that is shown stays, and so does a full window.
 		m.isReady = m.IsShown()
 	case !w.HasPending():
 		m.isReady = true
@@ -78,6 +79,7 @@ func NeedsWindow(w part.Window, pressed action.Action) bool {
 	return windowAsks(w)
 }
 
+// windowAsks reports whether the full window waits for a sign-in, a PIN or an answer.
 func windowAsks(w part.Window) bool { return !w.IsAtWork() || w.Question.IsOpen() }
 
 // OnKeyboardLost gives up a question that was opened from the bar. The window stays while it holds what no draft

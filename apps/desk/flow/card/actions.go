@@ -41,7 +41,7 @@ func actionsOn(w part.Window, t queue.Ticket) (all []action.Action) {
 	return all
 }
 
-// applies reports whether an action of a ticket's phase makes sense at this desk.
+// applies reports whether an action that byPhase lists for the ticket makes sense at this desk.
 func applies(w part.Window, a action.Action, t queue.Ticket) bool {
 	switch a {
 	case action.RowCall:
@@ -112,6 +112,7 @@ func actionRule(a action.Action) part.Rule {
 			return phrase.Text{}, false
 		}
 		keepsEdits := a == action.RowNote || a == action.RowNeeds
+		// The reason counts only if the action is refused.
 		return phrase.T("ticketcard.save_first"), keepsEdits || !w.Question.HasInput()
 	})
 	return r
@@ -130,7 +131,7 @@ func commandOf(w part.Window, a action.Action) office.Command {
 		if lacksPaper(t) {
 			return queue.PrintAgain{Ticket: t.ID, Place: w.PrinterFor(t.Place)}
 		}
-		return queue.PrintCopy{Desk: desk, Ticket: t.ID, Place: cmp.Or(w.PrinterFor(""), t.Place)} // its holder stands here
+		return queue.PrintCopy{Desk: desk, Ticket: t.ID, Place: cmp.Or(w.PrinterFor(""), t.Place)} // at this site, where its holder is
 	case action.RowCancel:
 		return visit.Withdraw(w, t.ID)
 	case action.RowRelease:
@@ -167,15 +168,16 @@ func addButtons(w part.Window, f *part.Form, t queue.Ticket) {
 	}
 	addBookButton(w, f, t)
 	usual := usualAction(w, t)
-	var last []screen.Item
+	var last []screen.Item // the usual action's button stands at the end
 	for _, a := range all {
 		it := w.Button(a)
 		it.Glyph = ""
 		switch {
 		case a == usual && a != action.RowNote:
+			// The button is highlighted only while Enter would press it.
 			it.Primary = !it.Off && a == inputOf(w).OnEnter && w.Question.Focus == ""
 			last = append(last, it)
-		case slices.Contains(fieldKeys, a), w.CheckActionRight(a) != nil: // its key says why
+		case slices.Contains(fieldKeys, a), w.CheckActionRight(a) != nil: // no button; a forbidden action's key says why
 			f.Keys(a)
 		case a == action.RowServe, a == action.RowTransfer:
 			f.Page.Menu = append(f.Page.Menu, it)
@@ -196,8 +198,8 @@ func accept(w part.Window) []part.Intent {
 		return save(w)
 	case w.Question.Focus != "", c.IsForNote:
 		w.CloseQuestion()
-	case a == "":
-	case a != usualAction(w, shown(w)):
+	case a == "": // Enter has no action on this card
+	case a != usualAction(w, shown(w)): // the usual action has changed since the card was opened
 		part.EditInput(w, func(in *input) { in.OnEnter = "" })
 		w.Status = part.Warn("desk.line_changed_menu")
 	default:

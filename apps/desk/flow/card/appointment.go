@@ -11,7 +11,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Somebody who has booked may take a plain ticket. The clerk joins the two on the card, to which the appointment leads too.
+// Somebody who has booked may take a plain ticket. The clerk joins the two on the ticket's card.
+// She can also start from the appointment in the diary, and search for the ticket.
 
 // joinable returns today's appointments that the clerk sees and may give to a ticket.
 func joinable(w part.Window, t queue.Ticket) (ids []string) {
@@ -23,16 +24,18 @@ func joinable(w part.Window, t queue.Ticket) (ids []string) {
 	return ids
 }
 
+// addAppointment adds the choice of the ticket's appointment. The empty ID stands for none.
 func (f form) addAppointment() {
 	w, t := f.w, f.ticket
 	b, _ := w.Bookings().OfTicket(t.ID)
 	own := string(b.ID)
-	all, chosen := []string{own}, valueOr(f.edits.Appointment, own)
+	all := []string{own}
+	chosen := valueOr(f.edits.Appointment, own)
 	if own != "" && f.accepts(edits{Appointment: new("")}) {
 		all = append(all, "")
 	}
 	all = including(append(all, joinable(w, t)...), chosen)
-	if len(all) == 1 && own == "" {
+	if len(all) == 1 && own == "" { // "none" would be the only choice
 		return
 	}
 	name := func(id string) phrase.Text {
@@ -110,11 +113,11 @@ func askForTicket(w part.Window) {
 
 // OpenFound opens the card of a search's result. If the search began at an appointment, that is filled in.
 func OpenFound(w part.Window, id queue.TicketID) {
-	appointment := BookingToJoin(w)
+	appointment := BookingToJoin(w) // before Open replaces the search
 	if !Open(w, id) {
 		return
 	}
-	if appointment != "" && inputOf(w).Holder == nil {
+	if appointment != "" && inputOf(w).Holder == nil { // an unsaved change of holder allows no other edit
 		setAppointment(w, string(appointment))
 	}
 }

@@ -39,7 +39,8 @@ func Prompt(kind question.Kind) part.Prompt {
 	}
 }
 
-// claimsLetter holds once the clerk has turned to the fields.
+// claimsLetter reports whether a typed letter belongs to the card instead of starting a search. It does once the
+// clerk has turned to the fields. If the needs are listed, it also moves the keyboard to their search field.
 func claimsLetter(w part.Window) bool {
 	if inputOf(w).ListsNeeds {
 		w.FocusOn(findNeedID)
@@ -124,6 +125,8 @@ func mayOpen(w part.Window) (phrase.Text, bool) {
 	return why, ok || found(w) != ""
 }
 
+// openTarget opens the card that the key is meant for. A click on the link beside the ticket in hand, or
+// the key while a card is open, leads to the ticket in hand.
 func openTarget(w part.Window) {
 	t, busy := w.CurrentTicket()
 	isLink := w.LastClick == part.Press{Action: action.OpenCard, At: w.Now}
@@ -137,6 +140,7 @@ func openTarget(w part.Window) {
 	}
 }
 
+// sampleNote returns a command that is never sent, but checked for the right to write a note.
 func sampleNote(w part.Window) office.Command {
 	return queue.NoteTicket{Desk: w.Seat.Desk, Ticket: target(w), Note: notes.Placeholder}
 }
@@ -154,7 +158,7 @@ func openToEdit(w part.Window) bool {
 		return false
 	}
 	turnToFields(w)
-	if inputOf(w).Holder != nil {
+	if inputOf(w).Holder != nil { // an unsaved change of holder hides the other fields
 		w.Explain(phrase.T("ticketcard.save_first"))
 		return false
 	}

@@ -25,7 +25,7 @@ func (f form) dropDown(id, label string, options []builder.Option) {
 	f.Select(id, label, options).Off = len(options) < 2
 }
 
-// including returns a list that has a value.
+// including returns the list, with the value appended if it was missing.
 func including[T comparable](list []T, value T) []T {
 	if slices.Contains(list, value) {
 		return list
@@ -45,7 +45,7 @@ func (f form) service() plan.ServiceID {
 func (f form) addService() {
 	w, t := f.w, f.ticket
 	var all []plan.ServiceID
-	if valueOr(f.edits.Appointment, "") == "" {
+	if valueOr(f.edits.Appointment, "") == "" { // a newly joined appointment leaves no choice
 		all = append(all, t.Service)
 		for _, to := range destination.Services(w.Office, t, w.Desk().Department) {
 			if f.accepts(edits{Service: to.Service}) {
@@ -122,6 +122,7 @@ func (f form) staysInHand() bool { return f.ticket.InHand() && !f.sendsOn() }
 
 // dropIdlePlace forgets the place chosen for the ticket in hand once that stays at this desk after all.
 func (f form) dropIdlePlace() {
+	// f is a copy from before the edit. It gets the newest edits without the place, to see whether the rest sends the ticket on.
 	f.edits = inputOf(f.w).edits
 	f.edits.Where = ""
 	if f.staysInHand() {
@@ -135,7 +136,7 @@ func (f form) addPlace() {
 	if f.edits.Where == "" && (!f.can.Where || f.staysInHand()) {
 		return
 	}
-	own := t.Position()
+	own := t.Position() // empty if the ticket has no place in the queue
 	chosen := cmp.Or(f.edits.Where, own)
 	if chosen == "" && (f.putsBack() || f.sendsOn()) {
 		chosen = queue.ByArrival
@@ -144,7 +145,7 @@ func (f form) addPlace() {
 		return where != own && where != chosen && !f.offersPlace(where)
 	})
 	if own == "" && f.edits.Where != "" && !f.can.Where {
-		all = append(all, own)
+		all = append(all, own) // lets her take back a place that can no longer be saved
 	}
 	name := func(where queue.Where) phrase.Text {
 		if where == "" {
@@ -166,7 +167,8 @@ func (f form) addPlace() {
 }
 
 func (f form) offersPlace(where queue.Where) bool {
-	// The older commands put nobody back at the front, and take nobody from there.
+	// The commands of an office that is not upgraded yet (olderCommands) put
+	// nobody back at the front, and take nobody from there.
 	putsBackAtFront := !f.ticket.Live() && where == queue.AtFront
 	restoresTurn := f.ticket.Live() && where == queue.ByArrival
 	if (putsBackAtFront || restoresTurn) && !correctsAtOnce(f.w) {

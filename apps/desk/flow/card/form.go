@@ -98,6 +98,7 @@ func (f form) line() page.Line {
 	return page.Line{}
 }
 
+// putsBack reports whether saving would return the ticket to the queue.
 func (f form) putsBack() bool { return correction(f.w, f.ticket, f.edits).PutsBack(f.ticket) }
 
 // sendsOn reports whether saving would take the ticket in hand from this desk.
@@ -112,20 +113,22 @@ func (f form) addTold() {
 		return
 	}
 	service, _ := w.Office.Plan.Service(f.ticket.Service)
-	seen := w.Standing(f.ticket)
-	lines := answer.Standing(&seen, w.Lang, w.Zone)
+	standing := w.Standing(f.ticket)
+	lines := answer.Standing(&standing, w.Lang, w.Zone)
+	// Somebody who simply waits is told where to go, or to stay until the clerk comes. The latter reveals a need,
+	// so it is shown only to a clerk who may see needs.
 	switch {
-	case seen.Step() != public.StepWait || seen.Advice.Given():
-	case !seen.Stay:
+	case standing.Step() != public.StepWait || standing.Advice.Given():
+	case !standing.Stay:
 		lines = append(lines, answer.Places(public.PlacesNow(w.Office, service), w.Lang)...)
 	case describe.SeesNeeds(w, f.ticket):
 		lines = append(lines, phrase.T("answer.stay"))
 	}
-	if f.ticket.Live() && !seen.Alert {
+	if f.ticket.Live() && !standing.Alert {
 		for _, text := range public.Ask(w.Office, new(forecast.Forecast), w.Now).MessagesFor(service.Department) {
 			lines = append(lines, phrase.Words(text.In(w.Lang)))
 		}
-		if seen.Step() != public.StepNextDay { // today's would be false for that day
+		if standing.Step() != public.StepNextDay { // what staff wrote for today would be false for the next day
 			lines = append(lines, w.SentencesNow(service.ID)...)
 		}
 	}

@@ -22,7 +22,7 @@ type edits struct {
 	Service     plan.ServiceID
 	For         *queue.Recipient
 	Where       queue.Where
-	Appointment *string // empty takes a join back
+	Appointment *string // a booking's ID; empty parts the ticket from its appointment
 	Priority    *bool
 	Needs       []queue.Need
 	Note        string
@@ -63,8 +63,8 @@ func edit(w part.Window, change func(*edits)) {
 	part.EditInput(w, func(in *input) { change(&in.edits) })
 }
 
-// turnToFields takes the usual action from Enter, and bases the edits on the ticket as it is now, unless that has
-// changed under earlier ones.
+// turnToFields begins an edit: Enter no longer does the usual action, and the ticket's present revision counts as seen.
+// If the ticket has changed since earlier edits, the old revision stays, so that saving warns of the change.
 func turnToFields(w part.Window) {
 	if t := shown(w); !isOutdated(w, t) {
 		markSeen(w, t)

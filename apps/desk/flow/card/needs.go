@@ -17,7 +17,8 @@ import (
 	"okienko/office/queue"
 )
 
-// needsRule leaves the key to the question for a new ticket, whose holder is somebody else.
+// needsRule returns the rule of the key for needs. While a new ticket is being issued, the key sets that ticket's
+// needs. Otherwise it opens the list on a card. Which applies is known only once there is a window to ask.
 func needsRule() part.Rule {
 	rule := func(w part.Window) part.Rule {
 		if w.Question.Kind == question.Issue {
@@ -41,6 +42,7 @@ func maySetNeeds(w part.Window) (phrase.Text, bool) {
 	return hasTarget(w)
 }
 
+// sampleNeeds returns a command that is never sent, but checked for the right to set needs.
 func sampleNeeds(w part.Window) office.Command {
 	return queue.NoteTicket{Desk: w.Seat.Desk, Ticket: target(w)}
 }
@@ -68,7 +70,8 @@ func chosenNeeds(w part.Window) []queue.Need {
 
 // toggleNeed ticks or unticks a need. An empty list takes all needs away, while nil means that they are not edited.
 func toggleNeed(w part.Window, n queue.Need) {
-	list, own := append([]queue.Need{}, chosenNeeds(w)...), shown(w).Needs
+	list := append([]queue.Need{}, chosenNeeds(w)...) // a copy that is never nil
+	own := shown(w).Needs
 	if i := slices.Index(list, n); i >= 0 {
 		list = slices.Delete(list, i, i+1)
 	} else {

@@ -21,7 +21,7 @@ func save(w part.Window) []part.Intent {
 	}
 	t, c := shown(w), inputOf(w)
 	if isOutdated(w, t) {
-		markSeen(w, t)
+		markSeen(w, t) // she is being told, so the next Save goes through
 		w.Status = part.Status{Weight: viewmodel.Warning, Text: phrase.T("ticketcard.not_saved", "Number", t.Number())}
 		return nil
 	}
@@ -66,7 +66,7 @@ func WithChangeSeen(w part.Window, q question.State) question.State {
 	return q
 }
 
-// RemindOfDraft adds to the result of another action, once, that it has left edits unsaved.
+// RemindOfDraft adds a reminder to the status line, once, if the clerk's last action left a card's edits unsaved.
 func RemindOfDraft(w part.Window) {
 	if draft, isLeft := w.CardDraft(w.LeftUnsaved); isLeft {
 		t, _ := w.Office.Ticket(draft.Ticket)
@@ -78,7 +78,7 @@ func RemindOfDraft(w part.Window) {
 // isOutdated reports whether the ticket has changed since the edits began. A note is only added, so it is never outdated.
 func isOutdated(w part.Window, t queue.Ticket) bool {
 	c := inputOf(w)
-	c.Note = ""
+	c.Note = "" // in a copy, to count only the other edits
 	return c.Count() > 0 && c.Seen != t.Revision()
 }
 
@@ -90,6 +90,7 @@ func correctable(w part.Window, t queue.Ticket) queue.Correctable {
 	if correctsAtOnce(w) {
 		return w.Office.Correctable(w.Seat.Desk, t.ID)
 	}
+	// An office that is not upgraded yet can change only what olderCommands can express.
 	waits := t.Phase == queue.Waiting && !t.Held()
 	endedUnserved := !t.Live() && t.Phase != queue.Finished
 	return queue.Correctable{
@@ -124,7 +125,7 @@ func check(w part.Window, t queue.Ticket, e edits) *queue.Refusal {
 		if c, is := c.(queue.CorrectTicket); is {
 			return w.Office.CheckCorrection(c)
 		}
-		// A draft keeps its desk when somebody changes the ticket's service.
+		// A colleague may have changed the ticket's service since the desk was chosen, to one that the desk does not offer.
 		if c, is := c.(queue.TransferTicket); is && c.ToDesk != "" && !w.Office.Offers(c.ToDesk, c.Service) {
 			desk, _ := w.Office.Plan.Desk(c.ToDesk)
 			return &queue.Refusal{Code: queue.NotServedThere, Facts: map[string]string{"desk": strconv.Itoa(desk.Number)}}
@@ -142,7 +143,7 @@ func correction(w part.Window, t queue.Ticket, e edits) queue.CorrectTicket {
 
 func commands(w part.Window, t queue.Ticket, e edits) []office.Command {
 	switch {
-	case e.Holder != nil:
+	case e.Holder != nil: // saved by itself; somebody who came without a ticket gets a new one
 		return []office.Command{queue.CorrectHolder{
 			Desk: w.Seat.Desk, Ticket: t.ID, Seen: t.Revision(), Holder: cmp.Or(*e.Holder, w.NewTicketID()), NoTicket: *e.Holder == "",
 		}}

@@ -9,7 +9,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Somebody whom nobody calls is sent to ask a clerk, who may have no right to serve them.
+// A ticket is stranded if no staffed desk serves its service. Its holder is sent to ask any clerk, and that clerk may
+// have no right to serve them.
 
 // forbiddenText says who can do what this clerk may not.
 func forbiddenText(w part.Window, t queue.Ticket) phrase.Text {
@@ -22,7 +23,7 @@ func forbiddenText(w part.Window, t queue.Ticket) phrase.Text {
 	return phrase.T("desk.menu_forbidden")
 }
 
-// addBookButton offers an appointment in place of a wait for nobody.
+// addBookButton offers an appointment to the holder of a stranded ticket.
 func addBookButton(w part.Window, f *part.Form, t queue.Ticket) {
 	if !w.IsStranded(t) || w.Level < plan.StaffLevel || w.CheckRight(booking.BookByStaff{Service: t.Service}) != nil {
 		return
