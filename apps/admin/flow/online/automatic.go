@@ -62,7 +62,7 @@ func (pb *pageBuilder) automaticForm(r remote.WebReport) {
 	} else if r.Ordering.Held {
 		label = "online.do_save_test"
 	}
-	pb.guardedNext(label, func() { pb.saveServing(false) })
+	pb.guardedNext(label, func() { pb.saveServing(onlyTrusted) })
 }
 
 func (m *Model) setConsent(on bool) {

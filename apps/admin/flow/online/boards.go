@@ -26,7 +26,7 @@ func boardsHit(lang string) section.Hit {
 	}
 }
 
-// boardRows lists the halls and the desks by the names of their boards. The one that is shown is On.
+// boardRows lists the halls and the desks by the names of their boards. The chosen one, or else the first, is shown.
 func (m Model) boardRows() (rows []page.Row, shown page.Row) {
 	for _, h := range m.plan.Halls {
 		rows = append(rows, page.Row{ID: h.ID.Board(), Text: phrase.Words(h.Name.In(m.w.Lang))})
@@ -52,6 +52,7 @@ func (pb *pageBuilder) boardsPage() {
 	pb.FooterButton(pb.Button(builder.BackID, phrase.T("admin.do_back"), pb.nav.Back), page.BackKey)
 	rows, shown := pb.boardRows()
 	if pb.plan.WebAddress() == "" || pb.computers == nil || rows == nil {
+		// No board can be opened yet, so the page names the step of the checklist to do first.
 		first := addressStep
 		if pb.computers == nil {
 			first = computerStep

@@ -38,6 +38,7 @@ func (m Model) expiresSoon(t time.Time) bool {
 	return !t.IsZero() && t.Sub(m.w.Now.Time()) < remote.RenewBy
 }
 
+// certificateVerdict judges HTTPS by the web computer's own report, and then by the test visit to its pages.
 func (m Model) certificateVerdict() verdict {
 	r, _ := m.report()
 	order, ordering := m.orderVerdict(r)
@@ -46,7 +47,7 @@ func (m Model) certificateVerdict() verdict {
 		return v
 	case m.plan.WebAddress() == "":
 		return m.waitingFor(addressStep)
-	case !m.isReachable() && !r.Chosen:
+	case !m.isReachable() && !r.Chosen: // nobody has chosen a way to HTTPS yet
 		return toDo.because("online.certificate_none")
 	case r.Problem.Some():
 		return failure(r.Problem)
@@ -58,10 +59,10 @@ func (m Model) certificateVerdict() verdict {
 		return failure(m.tests.Visit.HTTPS)
 	}
 	c := m.tests.Visit.Certificate
-	if r.Ordering.Held {
+	if r.Ordering.Held { // the certificate is an automatic one
 		return working.because("acme.works", "Date", m.date(c.Ends))
 	}
-	if r.Serving.HTTPS && m.expiresSoon(c.Ends) { // a proxy may renew late by itself
+	if r.Serving.HTTPS && m.expiresSoon(c.Ends) { // no warning behind a proxy, which may renew its certificate late
 		return failing.because("online.certificate_ends", "Date", m.date(c.Ends))
 	}
 	return working.because("online.certificate_works", "Issuer", c.Issuer, "Date", m.date(c.Ends))
@@ -73,11 +74,11 @@ func (m Model) way() int {
 		return way
 	}
 	switch r, _ := m.report(); {
-	case !r.Serving.HTTPS && (r.Chosen || m.isReachable()):
+	case !r.Serving.HTTPS && (r.Chosen || m.isReachable()): // plain HTTP that was chosen, or that works, means a proxy
 		return behindProxy
-	case r.Serving.Automatic.Name != "":
+	case r.Serving.Automatic.Name != "": // in use
 		return automatic
-	case r.CanOrder && !r.Serving.HTTPS && remote.CertificateName(m.site().Hostname()) != "":
+	case r.CanOrder && !r.Serving.HTTPS && remote.CertificateName(m.site().Hostname()) != "": // proposed
 		return automatic
 	}
 	return ownCertificate
@@ -85,7 +86,7 @@ func (m Model) way() int {
 
 func (pb *pageBuilder) certificateForm() {
 	switch r, known := pb.report(); {
-	case !known || pb.plan.WebAddress() == "":
+	case !known || pb.plan.WebAddress() == "": // no form until the earlier steps are done
 	case r.ServingInFile:
 		pb.orderNotes(r)
 		pb.setInFile(r.File, "listen, certificate, key, acme, proxies")
@@ -111,7 +112,7 @@ func (pb *pageBuilder) proxyForm() {
 	proxies.Empty, proxies.Half = phrase.T("online.proxy_here"), true
 	pb.field(pb.savedPort()).Half = true
 	pb.SmallPrint(phrase.T("online.proxy_hint"))
-	pb.guardedNext("online.do_save_test", func() { pb.saveServing(false) })
+	pb.guardedNext("online.do_save_test", func() { pb.saveServing(onlyTrusted) })
 }
 
 func (pb *pageBuilder) ownCertificateForm() {
@@ -124,9 +125,9 @@ func (pb *pageBuilder) ownCertificateForm() {
 	pb.field(pb.savedPort()).Half = true
 	pb.SmallPrint(phrase.T("online.key_hint", "Name", pb.chosenComputer().Name))
 	if pb.mayOverrule() {
-		pb.guardedFoot("anyway", "online.do_anyway", func() { pb.saveServing(true) })
+		pb.guardedFoot("anyway", "online.do_anyway", func() { pb.saveServing(evenUntrusted) })
 	}
-	pb.guardedNext("online.do_save_test", func() { pb.saveServing(false) })
+	pb.guardedNext("online.do_save_test", func() { pb.saveServing(onlyTrusted) })
 }
 
 // mayOverrule reports whether these very files were refused because no known authority has signed them.
@@ -134,6 +135,8 @@ func (m Model) mayOverrule() bool {
 	return m.failedChange.Problem.Key == remote.Untrusted && slices.Equal(m.failedChange.Change.Files, m.certificateFiles())
 }
 
+// savedProxies returns the first text of the proxies' field. It is empty for a proxy on the web computer itself.
+// A single address is written without its "/32" or "/128".
 func (m Model) savedProxies() string {
 	var saved []string
 	if r, _ := m.report(); !slices.Equal(r.Serving.Proxies, loopback) {
@@ -158,7 +161,8 @@ func (m Model) savedPort() (id, port string) {
 	return id, port
 }
 
-// usualHost keeps plain HTTP off the network unless a proxy is there.
+// usualHost returns the host to listen on, where "" is every network card. If the proxy runs on the same computer,
+// plain HTTP is kept off the network.
 func usualHost(s remote.Serving) string {
 	if slices.Equal(s.Proxies, loopback) {
 		return "127.0.0.1"
@@ -175,7 +179,13 @@ func (m Model) certificateFiles() (paths []string) {
 	return paths
 }
 
-// saveServing sends the form to the web computer. With anyway, that takes a certificate which browsers may not trust.
+// The arguments of saveServing: whether to accept a certificate that browsers may not trust.
+const (
+	onlyTrusted   = false
+	evenUntrusted = true
+)
+
+// saveServing sends the form to the web computer.
 func (m *Model) saveServing(anyway bool) {
 	r, _ := m.report()
 	way := m.way()
@@ -233,7 +243,7 @@ func readListen(typed, host string) string {
 func readProxies(typed string) (all []netip.Prefix) {
 	for _, word := range strings.Fields(strings.NewReplacer(",", " ", ";", " ").Replace(typed)) {
 		network, err := netip.ParsePrefix(word)
-		if one, notOne := netip.ParseAddr(word); notOne == nil {
+		if one, addrErr := netip.ParseAddr(word); addrErr == nil { // a single address is a network of one
 			network, err = one.Unmap().Prefix(one.Unmap().BitLen())
 		}
 		if err != nil || network.Bits() == 0 {
@@ -241,7 +251,7 @@ func readProxies(typed string) (all []netip.Prefix) {
 		}
 		all = append(all, network.Masked())
 	}
-	if all == nil {
+	if all == nil { // an empty field means a proxy on the web computer itself
 		return loopback
 	}
 	return all

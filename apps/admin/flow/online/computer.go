@@ -41,7 +41,7 @@ func (m Model) status(c Computer) (remote.Status, bool) {
 // just joined must not get the private key unnoticed.
 func (m Model) chosenComputer() (c Computer) {
 	for i, one := range m.computers {
-		if i == 0 || one.ID == m.chosenID {
+		if i == 0 || one.ID == m.chosenID { // the first stands unless the chosen one follows
 			c = one
 		}
 	}
@@ -56,8 +56,8 @@ func (m Model) report() (remote.WebReport, bool) {
 }
 
 // verdictWithoutReport is the verdict of a step that needs the web computer's report, while there is no current one.
-func (m Model) verdictWithoutReport() (_ verdict, is bool) {
-	if v, is := m.verdictWithoutTest(); is && m.computers != nil {
+func (m Model) verdictWithoutReport() (_ verdict, applies bool) {
+	if v, untested := m.verdictWithoutTest(); untested && m.computers != nil {
 		return v, true
 	}
 	_, known := m.report()
@@ -72,7 +72,7 @@ func (pb *pageBuilder) computerSelect() {
 	pb.Select("computers", "online.step.computer", builder.Map(pb.computers, func(c Computer) builder.Option {
 		return builder.Option{ID: string(c.ID), Label: phrase.Words(c.Name), On: c.ID == pb.chosenComputer().ID, Choose: func() {
 			pb.chosenID = c.ID
-			pb.failedChange, pb.isWarned = Changed{}, false
+			pb.failedChange, pb.isWarned = Changed{}, false // both were about the previous computer
 		}}
 	}))
 }
@@ -130,7 +130,7 @@ func (m *Model) onJoinFileSaved(s JoinFileSaved) {
 	m.joinFile = s.Path
 	if s.Problem.Some() {
 		m.nav.Warn(failure(s.Problem).text)
-	} else if m.computers != nil {
+	} else if m.computers != nil { // for the first computer, computerVerdict says this
 		m.nav.Inform(phrase.T("online.computer_awaited", "Path", s.Path))
 	}
 }

@@ -71,18 +71,19 @@ func (s mailState) secretPlaceholder() phrase.Text {
 	return phrase.T("online.mail_password_kept")
 }
 
-// editMail begins a change of the form. The answer to a check that runs would be about other settings.
+// editMail begins a change of the form. It stops waiting for a running check, which tests the old settings.
 func (m *Model) editMail() {
 	m.clearFaults()
 	m.mail.form.isWarned, m.mail.form.checkTag = false, 0
 }
 
-// setAddress keeps the accepted fingerprint only for the saved server.
+// setAddress takes the typed address of the server.
 func (s *mailState) setAddress(text string) {
 	s.form.address = text
 	s.resetTrust()
 }
 
+// resetTrust drops the accepted fingerprint of a certificate. The saved server gets its saved fingerprint back.
 func (s *mailState) resetTrust() {
 	s.form.trust = ""
 	if s.typedServer().Address == s.server.Address {
@@ -96,7 +97,7 @@ func (m *Model) turnMailOff() {
 	isSecondPress := f.isWarned
 	f.isWarned = false
 	switch {
-	case f.checkTag != 0:
+	case f.checkTag != 0: // a check is running, so the press is ignored
 	case isSecondPress:
 		m.send(job{notice: phrase.T("online.line_mail_off")}, booking.SetMailServer{})
 	default:

@@ -77,7 +77,7 @@ func (pb *pageBuilder) guardedNext(label string, do func()) {
 	pb.refusalNote()
 }
 
-// guardedFoot adds a further button that needs the same right.
+// guardedFoot adds a button to the footer, disabled for the same people as that of guardedNext.
 func (pb *pageBuilder) guardedFoot(id, label string, do func()) {
 	button := pb.Button(id, phrase.T(label), do)
 	button.Off = pb.refusal() != nil

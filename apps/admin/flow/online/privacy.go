@@ -17,7 +17,8 @@ func (m Model) WithDraft(p *plan.Plan) Model {
 	return m
 }
 
-// missingInDraft returns what is missing even once the draft is applied.
+// missingInDraft returns what the privacy notice lacks even once the draft is applied. A plan.Untold is one such
+// fact, for example a building's address.
 func (m Model) missingInDraft() []plan.Untold {
 	if m.draft != nil {
 		return m.draft.Untold()
@@ -25,7 +26,8 @@ func (m Model) missingInDraft() []plan.Untold {
 	return m.plan.Untold()
 }
 
-// booksWithoutNotice reports whether residents book without being told all, and the office can mend that.
+// booksWithoutNotice reports whether residents book on-line under an incomplete privacy notice, at a feature level
+// that lets the office complete it.
 func (m Model) booksWithoutNotice() bool {
 	return m.level >= plan.TownLevel && m.plan.BooksOnline() && m.plan.Untold() != nil
 }

@@ -30,7 +30,7 @@ func mailFormOf(v booking.MailServer) mailForm {
 	return f
 }
 
-// chooseProvider forgets a secret that was typed for another.
+// chooseProvider switches the form to p, and forgets the password or key typed for the previous provider.
 func (m *Model) chooseProvider(p booking.MailProvider) {
 	m.editMail()
 	if f := &m.mail.form; p != f.company() {
@@ -48,6 +48,7 @@ func (f mailForm) company() booking.MailProvider {
 	return f.provider
 }
 
+// setSMTP switches between Microsoft's two ways of sending. Like editMail, it stops waiting for a running check.
 func (f *mailForm) setSMTP(on bool) {
 	f.isWarned, f.checkTag = false, 0
 	f.provider, f.trust = booking.Microsoft, ""
@@ -67,10 +68,10 @@ func (s mailState) typedProviderServer() booking.MailServer {
 	case f.provider != booking.Google:
 		v.OAuth.Tenant = strings.TrimSpace(f.tenant)
 		v.OAuth.Client = strings.TrimSpace(f.application)
-	case f.keyPath() == "":
+	case f.keyPath() == "": // Google without a new key file keeps the saved client
 		v.OAuth.Client = saved.OAuth.Client
 	}
-	if v.OAuth == saved.OAuth && v.From == saved.From {
+	if v.OAuth == saved.OAuth && v.From == saved.From { // the same account, so its secret need not be typed again
 		v.Address = saved.Address
 		v.User = saved.User
 		v.Password = saved.Password
@@ -93,7 +94,7 @@ func (s mailState) providerFault() (id, why string) {
 	case !google && v.Password.IsZero() && f.password == "":
 		return passwordID, "online.want_secret"
 	case strings.TrimSpace(f.testTo) == "":
-		return testToID, string(mailboxKind)
+		return testToID, string(mailboxKind) // the kind is also the catalogue key that asks for a mailbox
 	}
 	return "", ""
 }

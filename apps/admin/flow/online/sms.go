@@ -16,7 +16,7 @@ import (
 	"okienko/office/queue"
 )
 
-// CheckSMS asks a member to send a test message, and to seal a new token. The result is SMSChecked.
+// CheckSMS asks a member to send a test message, and to encrypt a new token. The result is SMSChecked.
 type CheckSMS struct {
 	Tag     int
 	Account booking.SMSAccount
@@ -120,7 +120,8 @@ func (pb *pageBuilder) smsForm() {
 	pb.Choice(smsSiteID, "online.field.sms_site", builder.OneOf(pb.smsSite(), chooseSite, phrase.Words, polishSite, foreignSite))
 	token := pb.field(smsTokenID, "")
 	token.Half, token.Secret = true, true
-	if account.On() && account.Abroad == (pb.smsSite() == foreignSite) {
+	isSavedSite := account.Abroad == (pb.smsSite() == foreignSite)
+	if account.On() && isSavedSite {
 		token.Empty = phrase.T("online.mail_password_kept")
 	}
 	for _, id := range []string{smsSenderID, smsCountryID, smsDailyID} {
@@ -145,6 +146,7 @@ func (m *Model) turnSMSOff() {
 	}
 }
 
+// senderName matches printable ASCII, from the space to the tilde.
 var senderName = regexp.MustCompile(`^[ -~]{0,` + strconv.Itoa(booking.MaxSMSSender) + `}$`)
 
 // saveSMS has the account tested first, unless only its daily limit has changed.
@@ -160,12 +162,13 @@ func (m *Model) saveSMS() {
 		Sender:  typed(smsSenderID),
 		Country: strings.TrimLeft(typed(smsCountryID), "+0 "),
 	}
-	if a.Abroad == saved.Abroad {
+	if a.Abroad == saved.Abroad { // the saved token is only for the saved site
 		a.Token = saved.Token
 	}
-	a.Daily, _ = strconv.Atoi(strings.ReplaceAll(typed(smsDailyID), " ", ""))
+	a.Daily, _ = strconv.Atoi(strings.ReplaceAll(typed(smsDailyID), " ", "")) // no number gives 0, rejected below
 	number, _ := contact.PhoneIn(typed(smsTestID), m.plan.CallingCode())
-	needsTest := typed(smsTokenID)+typed(smsTestID) != "" || a.Sender != saved.Sender || a.Country != saved.Country
+	hasTokenOrRecipient := typed(smsTokenID) != "" || typed(smsTestID) != ""
+	needsTest := hasTokenOrRecipient || a.Sender != saved.Sender || a.Country != saved.Country
 	switch {
 	case !a.On() && typed(smsTokenID) == "":
 		m.reject(smsTokenID, "online.want_sms_token")
@@ -189,7 +192,7 @@ func (m *Model) saveSMS() {
 	}
 }
 
-// submit remembers the texts of this form, so that those typed later outlive its saving.
+// submit remembers the SMS fields as they are sent. Saving clears only these texts, and not what is typed meanwhile.
 func (s *smsState) submit(typed page.Fields) {
 	s.failed, s.submitted = SMSChecked{}, maps.Clone(typed)
 	maps.DeleteFunc(s.submitted, func(id, _ string) bool { return !strings.HasPrefix(id, "sms_") })
@@ -207,7 +210,8 @@ func (m *Model) onSMSChecked(c SMSChecked) {
 	if c.Tag != s.checkTag {
 		return
 	}
-	s.checkTag, s.failed = 0, c
+	s.checkTag = 0
+	s.failed = c // counts as a failure only if it has a Why
 	if c.Why != "" {
 		s.submitted = nil
 		m.nav.Warn(phrase.T("online.line_sms_not_saved"))
@@ -216,7 +220,7 @@ func (m *Model) onSMSChecked(c SMSChecked) {
 	m.setSMS(c.Account, phrase.T("online.line_sms_tested", "To", strings.TrimSpace(s.submitted[smsTestID])))
 }
 
-// forgetSMSToken also forgets the check that would go on with it.
+// forgetSMSToken empties the token's field, and stops waiting for a check whose success would save the token.
 func (m *Model) forgetSMSToken() {
 	m.sms.checkTag, m.sms.submitted = 0, nil
 	if m.typed[smsTokenID] != "" {

@@ -26,7 +26,7 @@ type statementField struct {
 	value      *string
 }
 
-// valueKind is what an entry takes, as the catalogue key that asks for it.
+// valueKind is the kind of text that a field takes. Its value is the catalogue key of the message for a wrong text.
 type valueKind string
 
 const (
@@ -84,7 +84,7 @@ func (m Model) isReviewDue(date string) bool {
 	}
 }
 
-// savedText returns what an entry's field holds at first.
+// savedText returns what a field holds at first. A required date that is missing starts as today.
 func (m Model) savedText(e statementField) string {
 	if d, err := calendar.ParseDate(*e.value); e.kind == dateKind && err == nil {
 		return calendartext.Date(d)
@@ -134,31 +134,33 @@ func (pb *pageBuilder) statementForm() {
 	pb.guardedNext("online.do_publish", func() { pb.publish(r.Statement) })
 }
 
+// publish sends s with the form's texts in place of its own, or marks the first wrong field.
 func (m *Model) publish(s remote.Statement) {
 	var ids []string
 	for _, e := range statementFields(&s) {
 		text := plan.Tidy(plaintext.Decode(m.value(e.id, m.savedText(e))))
-		ok := !e.isRequired
+		ok := !e.isRequired // the verdict on an empty field
 		if text != "" {
 			text, ok = e.kind.read(text, m.today())
 		}
 		if !ok {
-			m.showsLinks = m.showsLinks || e.kind == linkKind
+			m.showsLinks = m.showsLinks || e.kind == linkKind // a wrong link must not stay folded away
 			m.reject(e.id, string(e.kind))
 			return
 		}
-		*e.value = text
+		*e.value = text // points into s
 		ids = append(ids, e.id)
 	}
 	m.sendChange(Change{Statement: &s}, ids...)
 }
 
-// The longest entries, in letters.
+// The longest texts, in letters.
 const (
 	maxWords = 200
 	maxLink  = 2000
 )
 
+// read returns a typed text as it is stored, and whether it is valid.
 func (k valueKind) read(text string, today calendar.Date) (string, bool) {
 	switch k {
 	case mailboxKind:

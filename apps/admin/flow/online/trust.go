@@ -17,7 +17,7 @@ func (pb *pageBuilder) trustPage() {
 		Focus:    builder.BackID,
 	}
 	lead := "online.trust_lead"
-	if pb.mail.form.trust != "" {
+	if pb.mail.form.trust != "" { // another certificate was accepted before
 		lead = "online.trust_changed"
 	}
 	pb.Note(page.Warning, phrase.T(lead))
@@ -37,7 +37,7 @@ func (m *Model) trustServer() {
 	m.checkMail()
 }
 
-// fingerprint writes hexadecimal digits in pairs, as servers show them, sixteen to a line.
+// fingerprint writes hexadecimal digits in pairs, as servers show them, sixteen pairs to a line.
 func fingerprint(digits string) string {
 	var b strings.Builder
 	for i, r := range strings.ToUpper(digits) {

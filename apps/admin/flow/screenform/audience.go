@@ -14,11 +14,11 @@ type Chooser struct {
 	Plan     *plan.Plan
 	Lang     string
 	Screens  []signage.Screen
-	Reached  func(signage.Audience) []signage.Screen // those that count
+	Reached  func(signage.Audience) []signage.Screen // the screens that are counted beside an option
 	Describe func(signage.Screen) (name string, detail phrase.Text)
 }
 
-// Options returns the options of a drop-down with ticks, which change a and then call changed.
+// Options returns the options of a drop-down with ticks. Choosing one edits the audience, and then calls changed.
 func (c Chooser) Options(a *signage.Audience, changed func()) (all []builder.Option) {
 	tick := func(id string, text, detail phrase.Text, on bool, toggle func()) {
 		all = append(all, builder.Option{ID: id, Label: text, Detail: detail, On: on, Choose: func() {
@@ -40,7 +40,7 @@ func (c Chooser) Options(a *signage.Audience, changed func()) (all []builder.Opt
 				func() { toggleScreen(a, s) })
 		}
 	}
-	tags := slices.Clone(a.Tags)
+	tags := slices.Clone(a.Tags) // a ticked tag stays listed even if no screen has it any more
 	for _, s := range c.Screens {
 		tags = append(tags, s.Settings.Tags...)
 	}
@@ -53,7 +53,8 @@ func (c Chooser) Options(a *signage.Audience, changed func()) (all []builder.Opt
 	return all
 }
 
-// toggleScreen also unticks the unit of a screen that is ticked, whose other screens would otherwise stay in the audience.
+// toggleScreen ticks or unticks a screen. Ticking it also unticks its unit, or the unit's other screens would stay
+// in the audience.
 func toggleScreen(a *signage.Audience, s signage.Screen) {
 	a.Screens = Toggled(a.Screens, s.ID)
 	if slices.Contains(a.Screens, s.ID) && slices.Contains(a.Units, s.Settings.Unit) {
@@ -61,7 +62,7 @@ func toggleScreen(a *signage.Audience, s signage.Screen) {
 	}
 }
 
-// Toggled returns a copy of list without v if it has it, and otherwise with it.
+// Toggled returns a copy of list with v removed if it was there, and added if it was not.
 func Toggled[T comparable](list []T, v T) []T {
 	i := slices.Index(list, v)
 	if i < 0 {

@@ -18,7 +18,8 @@ type Display struct {
 	Name string
 }
 
-// DisplaysWithHours returns the screens that have hours of their own. One in a hall gets that hall's building.
+// DisplaysWithHours returns the screens that have hours of their own. A screen that names no building gets the building
+// of the hall for which its computer runs a program.
 func DisplaysWithHours(s *office.State) (all []Display) {
 	for _, screen := range s.Signage.Screens {
 		if screen.Settings.AlwaysLit() || screen.Settings.WhenOpen {

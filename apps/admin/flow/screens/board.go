@@ -41,6 +41,7 @@ const (
 
 func (b board) needsHall() bool { return b != deskBoard && b != noBoard }
 
+// boardOf returns the board of a reported setup. An information display that has a hall counts as that hall's board.
 func boardOf(v machines.Setup) board {
 	informsInHall := board(v.Layout) == noBoard && v.Hall != ""
 	if v.Layout == mixedLayout || informsInHall {
@@ -55,14 +56,14 @@ type boardForm struct {
 	board   board
 	hall    plan.HallID
 	desk    int
-	answers form // the diagonal, and the faults of all
+	answers form // the typed diagonal, and the faults of the hall, the desk and the diagonal
 }
 
 func inchesText(tenths int) string { return strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64) }
 
 func (m *Model) boardFormOf(id signage.ScreenID) boardForm {
 	own, _ := (&machines.State{Setups: m.setups}).Setup(machines.ID(id))
-	if own.Layout == "" { // a kiosk's
+	if own.Layout == "" { // only a display's setup has a layout, and a kiosk's has none
 		return boardForm{}
 	}
 	f := boardForm{own: own, board: boardOf(own), hall: plan.HallID(own.Hall), desk: own.Desk}
@@ -73,7 +74,8 @@ func (m *Model) boardFormOf(id signage.ScreenID) boardForm {
 	return f
 }
 
-// boards returns those that go with the form's layout.
+// boards returns the boards on offer with the form's layout. The first is the default. Compact keeps the display's
+// present board from being listed twice.
 func (f settingsForm) boards() []board {
 	own := boardOf(f.own)
 	switch {
@@ -81,12 +83,13 @@ func (f settingsForm) boards() []board {
 		return []board{hallBoard, "window", deskBoard, "overflow"}
 	case f.Layout == signage.ContentAlone:
 		return slices.Compact([]board{own, noBoard})
-	case own == noBoard:
+	case own == noBoard: // from here on, the queue is shown beside content
 		return []board{hallBoard}
 	}
 	return slices.Compact([]board{own, hallBoard})
 }
 
+// shownBoard returns the chosen board, or the default if the choice does not go with the layout.
 func (f settingsForm) shownBoard() board {
 	if all := f.boards(); !slices.Contains(all, f.board) {
 		return all[0]
@@ -129,9 +132,10 @@ func (m *Model) wantedSetup() (machines.Setup, faults) {
 		}
 	}
 	if text := f.answers.typed[inchesID]; text != inchesText(v.Diagonal) {
+		// A decimal comma and the inch sign are accepted, as in 21,5".
 		inches, err := strconv.ParseFloat(strings.ReplaceAll(strings.Trim(text, ` "`), ",", "."), 64)
 		if err == nil && minInches <= inches && inches <= maxInches {
-			v.Diagonal = int(math.Round(inches * 10))
+			v.Diagonal = int(math.Round(inches * 10)) // in tenths of an inch
 		} else {
 			wrong[inchesID] = phrase.T("settings.line_inches")
 		}
@@ -146,6 +150,7 @@ func (pb *pageBuilder) boardFields() {
 	}
 	f := &pb.settings
 	isOff := !pb.display(pb.screen).Runs
+	// choice adds a drop-down. While the display is off, it is disabled unless it still lacks an answer.
 	choice := func(id, label string, options []builder.Option) {
 		b := pb.Select(id, label, options)
 		if !slices.ContainsFunc(options, func(o builder.Option) bool { return o.On }) {
@@ -167,7 +172,7 @@ func (pb *pageBuilder) boardFields() {
 		choice(deskID, "settings.which_desk", builder.OneOf(f.desk, builder.Setter(&f.desk), name, numbers...))
 	case b.needsHall() && len(pb.plan.Halls) != 1:
 		choice(hallID, "settings.which_hall", builder.Map(pb.plan.Halls, func(h plan.Hall) builder.Option {
-			choose := func() { f.hall, f.sound = h.ID, form{} }
+			choose := func() { f.hall, f.sound = h.ID, form{} } // the typed sound was for the previous hall
 			return builder.Option{ID: string(h.ID), Label: phrase.Words(h.Name.In(pb.win.Lang)), On: h.ID == f.hall, Choose: choose}
 		}))
 	}

@@ -22,7 +22,7 @@ type building struct {
 func (m *Model) buildings() []building {
 	all := builder.Map(m.plan.Sites, func(v plan.Site) building { return building{site: v.ID} })
 	if len(all) == 0 {
-		all = []building{{}}
+		all = []building{{}} // a plan without sites still has the office's own building
 	}
 	for _, v := range m.sortedByUnit(m.state.Screens) {
 		if b, known := m.buildingOf(v); known && !slices.Contains(all, b) {
@@ -76,6 +76,7 @@ func (m *Model) buildingName(b building) string {
 
 // alertIn addresses an alert to as much of a building as the person may warn.
 func (m *Model) alertIn(b building) (c signage.RaiseAlert, ok bool) {
+	// A unit whose screens all hang here is addressed as a whole, and any other screen by screen. The unit "" is the office.
 	for _, u := range m.units() {
 		whole := signage.Audience{Units: []plan.UnitID{u}}
 		if m.win.Forbids(signage.RaiseAlert{Audience: whole}) != nil {
@@ -145,6 +146,7 @@ func (m *Model) placesOf(a signage.Alert) phrase.Text {
 // buildingChoice lets a technician say where a screen hangs, if that could be more than one place.
 func (pb *pageBuilder) buildingChoice(v signage.Screen) {
 	f := &pb.settings
+	// The usual building is where the screen would be taken to hang if the form named none.
 	v.Settings = f.Settings
 	v.Settings.Site = ""
 	usual, known := pb.buildingOf(v)

@@ -26,7 +26,7 @@ type screenshot struct {
 
 // homePage says what each screen shows. The devices themselves are looked after in the list of computers.
 func (pb *pageBuilder) homePage() {
-	key, _ := pb.firstKeys()
+	key, _ := pb.firstKeys() // empty once a picked row has taken the key
 	links := []struct {
 		place
 		key string
@@ -66,7 +66,8 @@ func (pb *pageBuilder) homePage() {
 	}
 }
 
-// offers reports whether this computer has a page. An editor's gets no plays, and has no say in alerts.
+// offers reports whether this computer has a page. A computer that only edits content is not told what was played,
+// and has no say in alerts.
 func (m *Model) offers(p place) bool {
 	if m.win.OnlyEdits {
 		return p != playsPlace && p != alertsPlace
@@ -89,10 +90,10 @@ func (m *Model) sortedByUnit(list []signage.Screen) []signage.Screen {
 	})
 }
 
-// shownNow says what a screen shows, or what content it cannot show and somebody must see to.
+// shownNow says what a screen shows. If it has trouble that somebody must see to, it names that instead and sets warn.
 func (m *Model) shownNow(s signage.Screen, d computers.Display) (_ phrase.Text, warn bool) {
 	switch {
-	case m.win.Current && !d.Runs && !m.isLit(s):
+	case m.win.Current && !d.Runs && !m.isLit(s): // being off outside its lit hours is no trouble
 		return phrase.T("screens.shows.dark"), false
 	case d.IsDead:
 		return phrase.T("screens.state_dead"), true
@@ -146,7 +147,7 @@ func (pb *pageBuilder) screenDetails(v signage.Screen) []screen.Item {
 		pb.SmallPrint(taken)
 	}
 	pb.screenFacts(v, d)
-	if !why.Empty() && whyNoPicture.Empty() { // a publisher, who is no technician
+	if !why.Empty() && whyNoPicture.Empty() { // a publisher may look at the screen, but gets no button for its settings
 		return []screen.Item{look}
 	}
 	pb.SmallPrint(why)
@@ -162,11 +163,11 @@ func (m *Model) openSettings(v signage.Screen) {
 }
 
 func (pb *pageBuilder) screenFacts(v signage.Screen, d computers.Display) {
-	now, warn := pb.shownNow(v, d)
+	showing, warn := pb.shownNow(v, d)
 	if warn { // the facts below say what is wrong
-		now = showingText(d.Status)
+		showing = showingText(d.Status)
 	}
-	pb.Fact("screens.fact_now", now)
+	pb.Fact("screens.fact_now", showing)
 	if d.Status.Broken != "" {
 		pb.Facts(page.Row{Text: phrase.T("screens.head_state"), End: phrase.T("screens.state_broken", "Title", d.Status.Broken), Warn: true})
 		pb.Fact("screens.fact_remedy", phrase.T("screens.broken_how"))

@@ -69,7 +69,8 @@ func (m *Model) canFollowHours(u plan.UnitID) bool {
 }
 
 func (pb *pageBuilder) litChoice() {
-	f, modes := &pb.settings, []litMode{litAlways, litOwnHours}
+	f := &pb.settings
+	modes := []litMode{litAlways, litOwnHours}
 	if f.mode == litWhenOpen || pb.canFollowHours(f.Unit) {
 		modes = slices.Insert(modes, 1, litWhenOpen)
 	}
@@ -107,19 +108,19 @@ func readHours(days page.Fields) (signage.Schedule, faults) {
 	const maxParts = 4 // in a day
 	lit := signage.Schedule{Week: make([][]signage.DayPart, len(weekdays))}
 	wrong := faults{}
-	always, ever := true, false
+	isAlwaysLit, isEverLit := true, false
 	for _, d := range weekdays {
 		parts, ok := screenform.ReadParts(days[d.String()])
 		if !ok || len(parts) > maxParts {
 			wrong[d.String()] = phrase.T("screens.wrong_hours")
 		}
 		lit.Week[d] = parts
-		always = always && slices.Equal(parts, wholeDay)
-		ever = ever || len(parts) > 0
+		isAlwaysLit = isAlwaysLit && slices.Equal(parts, wholeDay)
+		isEverLit = isEverLit || len(parts) > 0
 	}
-	if always {
+	if isAlwaysLit { // stored as no schedule at all
 		lit = signage.Schedule{}
-	} else if !ever && len(wrong) == 0 {
+	} else if !isEverLit && len(wrong) == 0 {
 		wrong[weekdays[0].String()] = phrase.T("screens.never_lit")
 	}
 	return lit, wrong

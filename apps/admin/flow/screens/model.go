@@ -32,7 +32,7 @@ type Intent = any
 // Outside is what the pages need beyond the log.
 type Outside struct {
 	Computers    *computers.Model
-	HasComputers bool // the person at the window has their list
+	HasComputers bool // the person at the window may open the list of computers
 }
 
 // Model is the state of the pages. It is a value type.
@@ -49,7 +49,7 @@ type Model struct {
 	emergency  nav.State[place, job] // apart, so that an alert waits for no other command
 	isAlerting bool                  // the emergency covers the window
 	confirming string                // the button that must be pressed once more
-	isPicked   bool                  // the user has picked the table's row, so firstKey changes it
+	isPicked   bool                  // the user has picked the table's row, so firstKey acts on that row
 	idCount    int
 
 	screen         signage.ScreenID
@@ -70,7 +70,7 @@ type Model struct {
 // job is what follows when commands have succeeded.
 type job struct {
 	notice phrase.Text
-	form   any            // as it was sent; it closes unless it has changed since
+	form   any            // the form as sent, which closes unless edited since; or a soundTrial to play next
 	setup  machines.Setup // what a display is ordered to take next, if anything
 }
 
@@ -133,7 +133,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	default:
 		m.onInput(msg)
 	}
-	if m.shownNav().Line().Weight == page.Info { // a question counts only while it is in sight
+	if m.shownNav().Line().Weight == page.Info { // the warning that asked for a second press is gone
 		m.confirming = ""
 	}
 	m.followRaised()
@@ -159,6 +159,7 @@ func (m *Model) onInput(msg Msg) {
 	}
 }
 
+// updateNav passes a message to a stack of pages. If its commands have now succeeded, it does the rest of their job.
 func (m *Model) updateNav(n *nav.State[place, job], msg Msg) {
 	outcome, next := n.Update(msg)
 	m.request(next...)
@@ -184,12 +185,13 @@ func (m *Model) onNews(n feed.News) {
 	if n.State == nil {
 		return
 	}
-	p, before := n.State.Queue.Plan, m.state.Plays
+	playsBefore := m.state.Plays
+	p := n.State.Queue.Plan
 	m.plan, m.state = &p, n.State.Signage
 	m.hours = screenhours.Of(n.State, m.win.Zone)
 	m.setups = slices.Clone(n.State.Machines.Setups)
 	m.level = n.State.Machines.Level
-	if m.nav.Current() == playsPlace && !isSameSlice(before, m.state.Plays) {
+	if m.nav.Current() == playsPlace && !isSameSlice(playsBefore, m.state.Plays) {
 		m.recount()
 	}
 	if _, known := m.state.Screen(m.screen); !known && m.nav.Current() == settingsPlace {
@@ -200,7 +202,8 @@ func (m *Model) onNews(n feed.News) {
 	}
 }
 
-// isSameSlice reports whether the list of plays is still the same one. The rules replace what they change.
+// isSameSlice reports whether the list of plays is still the same one. Comparing addresses is enough, since the rules
+// make a new list for every change.
 func isSameSlice(a, b []signage.Record) bool {
 	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
 }

@@ -29,6 +29,7 @@ func (m *Model) sourceOffice() sourceform.Office {
 	return sourceform.Office{Plan: m.plan, Sources: m.state.Sources, Items: m.state.Items, Level: m.level}
 }
 
+// addSource, like editSource, opens the list of sources first, so that going back leads there.
 func (m *Model) addSource() {
 	m.open(sourcesPlace)
 	m.open(addSourcePlace)

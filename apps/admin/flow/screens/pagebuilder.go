@@ -80,9 +80,9 @@ func (m *Model) buildPage() *pageBuilder {
 	}
 	pb.Page = m.shownNav().Complete(pb.Page, title)
 	if at == proofPlace {
-		pb.Page.Path = nil // it returns to the section below
+		pb.Page.Path = nil // the proof leads back to the covered section, not to the alert's earlier pages
 	} else if at == confirmPlace {
-		pb.Page.Line = page.Line{} // it has the notice beside its button
+		pb.Page.Line = page.Line{} // confirmPage shows the notice itself, beside its button
 	}
 	return pb
 }
@@ -105,7 +105,7 @@ func (m *Model) firstKeys() (ofPage, ofRow string) {
 // selectedIndex returns the index of a table's selected thing, or else of the first.
 func selectedIndex[T any](all []T, is func(T) bool) int { return max(0, slices.IndexFunc(all, is)) }
 
-// stateCell sorts trouble first.
+// stateCell returns a table's cell for a state. A bad state is marked, and sorts before the others.
 func stateCell(t phrase.Text, bad bool) page.Cell {
 	if bad {
 		return page.Cell{Text: t, Tone: page.Bad, Order: -1}

@@ -29,6 +29,7 @@ const (
 	inDetail // a day, an item and a screen
 )
 
+// groupings holds the catalogue keys of the columns' heads, indexed by byItem, byScreen and byUnit.
 var groupings = []string{"plays.head_item", "plays.head_screen", "plays.head_unit"}
 
 // The periods on offer.
@@ -82,7 +83,7 @@ func (by grouping) subject(e signage.Edition, c signage.Count) playSubject {
 	return playSubject{c.Period, e.Item, e.Label, e.Unit, c.Screen}
 }
 
-// periodDays returns the first and the last day of a count's period.
+// periodDays returns the first and the last day of a count's period, which is a month ("2026-03") or a day.
 func periodDays(period string) (first, last string) {
 	if month, err := time.Parse("2006-01", period); err == nil {
 		return month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)
@@ -90,7 +91,7 @@ func periodDays(period string) (first, last string) {
 	return period, period
 }
 
-// countPlays sums up the plays between two days: by date, and then the longest shown first.
+// countPlays sums up the plays between two days. The lines are sorted by date, and then the longest shown first.
 func countPlays(records []signage.Record, from, to calendar.Date, by grouping) (lines []playTotal, partial bool) {
 	type days struct{ first, last string } // written year first, so that they compare as texts
 	sums := map[playSubject]signage.Tally{}
@@ -146,7 +147,8 @@ func (m *Model) recount() {
 	r.lines, r.isPartial = countPlays(m.state.Plays, r.from, r.to, r.by)
 }
 
-// table returns lines with their heads and their total.
+// table returns lines with their heads and their total. In detail it has columns for the day, item, screen and unit.
+// Any other grouping keeps just its own column, whose index is the value of by.
 func (m *Model) table(lines []playTotal, by grouping) screen.Table {
 	heads := groupings
 	if by == inDetail {
@@ -159,7 +161,7 @@ func (m *Model) table(lines []playTotal, by grouping) screen.Table {
 		t.Columns = append(t.Columns, screen.Column{Head: phrase.T(head)})
 	}
 	var total signage.Tally
-	names := map[signage.ScreenID]phrase.Text{"": {}}
+	names := map[signage.ScreenID]phrase.Text{"": {}} // a line about no single screen has no name to look up
 	for _, l := range lines {
 		if _, known := names[l.screen]; !known {
 			names[l.screen] = m.screenName(l.screen)
@@ -193,7 +195,8 @@ func periodCell(period string) phrase.Cell {
 
 func tallyCells(t signage.Tally) []phrase.Cell {
 	const secondsPerTenth = 6 // of a minute
-	return []phrase.Cell{phrase.Count(t.Times), phrase.Decimal((t.Seconds+secondsPerTenth/2)/secondsPerTenth, 1), phrase.Count(t.Cut)}
+	roundedTenths := (t.Seconds + secondsPerTenth/2) / secondsPerTenth
+	return []phrase.Cell{phrase.Count(t.Times), phrase.Decimal(roundedTenths, 1), phrase.Count(t.Cut)}
 }
 
 func (pb *pageBuilder) playsPage() {
@@ -211,6 +214,7 @@ func (pb *pageBuilder) playsPage() {
 		table.Columns = append(table.Columns, page.Column{Head: c.Head, Number: i > 0})
 	}
 	text := func(c phrase.Cell) phrase.Text { return phrase.Words(i18n.Cell(pb.win.Lang, c)) }
+	// add appends a row of a name and three numbers. sum gives the values by which those three columns sort.
 	add := func(id string, cells []phrase.Cell, sum signage.Tally) {
 		row := page.Row{ID: id, Text: text(cells[0])}
 		for n, order := range []int{sum.Times, sum.Seconds, sum.Cut} {
@@ -232,7 +236,7 @@ func (pb *pageBuilder) playsPage() {
 	pb.Page.Menu = []screen.Item{pb.saveButton("plays_sums", "plays.do_save_sums", r.by)}
 }
 
-// playFilters shows the period's days. Changing one makes the period the user's own.
+// playFilters shows the period's days. Typing into either switches the period to otherDays.
 func (pb *pageBuilder) playFilters() {
 	r := &pb.report
 	if r.period != otherDays {
@@ -263,6 +267,7 @@ func (pb *pageBuilder) playFilters() {
 	pb.Select("by", "plays.field_by", builder.OneOf(r.by, setGrouping, groupingName, byItem, byScreen, byUnit)).Half = true
 }
 
+// saveButton returns a button that asks for a file, and binds the dialog's answer to saving the plays there.
 func (pb *pageBuilder) saveButton(id, label string, by grouping) screen.Item {
 	r := pb.report
 	builder.On(pb.Builder, id, func(f page.FileChosen) {

@@ -15,12 +15,12 @@ import (
 	"okienko/office/signage"
 )
 
-// alertsInForce returns the alerts in force: those of people before warnings, and the newest first.
+// alertsInForce returns the alerts in force: those raised by people before official warnings, each newest first.
 func (m *Model) alertsInForce() (own []signage.Alert) {
 	var warnings []signage.Alert
 	for _, a := range slices.Backward(m.state.Alerts) {
 		switch {
-		case m.isOver(a) || m.isAhead(a) || a.AllClear:
+		case m.isOver(a) || m.isAhead(a) || a.AllClear: // not in force
 		case a.Source != "":
 			warnings = append(warnings, a)
 		default:
@@ -38,6 +38,7 @@ func (m *Model) titleOf(a signage.Alert) phrase.Text {
 	return phrase.Words(title)
 }
 
+// litText says how many of an alert's screens are "lit", which here means that they have shown it.
 func (m *Model) litText(a signage.Alert) phrase.Text {
 	if len(a.Lit) == 0 && m.hasNoScreens(a) {
 		return phrase.T("noscreens.none")
@@ -48,7 +49,7 @@ func (m *Model) litText(a signage.Alert) phrase.Text {
 // isOver reports whether an alert can no longer be shown.
 func (m *Model) isOver(a signage.Alert) bool { return a.Ended != 0 || a.Until <= m.win.Now }
 
-// isAhead reports whether an alert is a warning whose time has not come.
+// isAhead reports whether an alert is an official warning that has not begun, or was ended before it began.
 func (m *Model) isAhead(a signage.Alert) bool {
 	return a.Source != "" && a.From > cmp.Or(a.Ended, m.win.Now)
 }
@@ -71,7 +72,7 @@ func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID
 	rows := builder.Map(all, func(a signage.Alert) page.Row {
 		state := stateCell(pb.alertState(a), !pb.isOver(a))
 		lit := page.Cell{Order: int64(len(a.Lit))}
-		state.Order = int64(a.From)
+		state.Order = int64(a.From) // the column sorts by time, not trouble first
 		if !pb.isAhead(a) {
 			lit.Text = phrase.Words(strconv.Itoa(len(a.Lit)) + "/" + strconv.Itoa(len(a.Lit)+len(pb.state.Unlit(a))))
 		}
@@ -83,7 +84,8 @@ func (pb *pageBuilder) alertTable(all []signage.Alert, pick func(signage.AlertID
 	return table
 }
 
-// alertsPage cannot end an alert: the key for that also opens this page, and may still be held.
+// alertsPage lists past and present alerts. It has no button to end one: thirdKey both ends an alert and opens this
+// page, and may still be held down.
 func (pb *pageBuilder) alertsPage() {
 	all := slices.DeleteFunc(slices.Clone(pb.state.Alerts), func(a signage.Alert) bool { return a.AllClear })
 	slices.Reverse(all)
@@ -126,6 +128,7 @@ func (pb *pageBuilder) proofPage() {
 	}
 	end, question := signage.EndAlert{Alert: a.ID}, "alert.line_end_sure"
 	pb.SmallPrint(pb.refusalText(end))
+	// An alert that stops the calls gets two buttons: one ends it quietly, and the main one adds an all-clear.
 	if a.StopsCalls() && pb.level >= signage.ContentLevel {
 		pb.FooterButton(pb.endButton("end_quietly", "allclear.do_without", question, end), "")
 		end.AllClear = signage.AllClear{Title: translated("allclear.title"), Text: translated("allclear.text")}
@@ -152,6 +155,7 @@ func translated(key string) signage.Words {
 // proof lists the screens that have not shown an alert, and then the others, the slowest first.
 func (pb *pageBuilder) proof(a signage.Alert) {
 	unlit := pb.sortedByUnit(pb.state.Unlit(a))
+	// Unless a case below applies, the alert is over and some screens never showed it.
 	note := page.Block{Kind: page.Note, ID: "verdict", Weight: page.Warning, Glyph: "warning", Text: phrase.T("alert.unlit_past")}
 	switch {
 	case pb.isAhead(a):
@@ -212,7 +216,7 @@ func (m *Model) durationText(d time.Duration, decimals int) string {
 	if d >= 2*time.Minute {
 		return m.say(phrase.Plural("common.minutes", int(d/time.Minute)))
 	}
-	step := time.Second
+	step := time.Second // becomes the worth of the last digit: 100 ms for one decimal
 	for range decimals {
 		step /= 10
 	}

@@ -27,12 +27,12 @@ type alertTemplate struct {
 const evacuation, ownWords = "evacuation", "own"
 
 var alertTemplates = []alertTemplate{
-	{evacuation, "door", signage.Red, untilEnded, true},
-	{"shelter", "building", signage.Red, untilEnded, true},
-	{"storm", "warning", signage.Orange, 60, true},
-	{"outage", "info", signage.Yellow, 60, false},
-	{"closed", "calendar", signage.Advice, restOfDay, false},
-	{ownWords, "message", signage.Orange, 60, false},
+	{name: evacuation, glyph: "door", level: signage.Red, minutes: untilEnded, sound: true},
+	{name: "shelter", glyph: "building", level: signage.Red, minutes: untilEnded, sound: true},
+	{name: "storm", glyph: "warning", level: signage.Orange, minutes: 60, sound: true},
+	{name: "outage", glyph: "info", level: signage.Yellow, minutes: 60, sound: false},
+	{name: "closed", glyph: "calendar", level: signage.Advice, minutes: restOfDay, sound: false},
+	{name: ownWords, glyph: "message", level: signage.Orange, minutes: 60, sound: false},
 }
 
 // durations returns the minutes on offer.
@@ -44,7 +44,7 @@ func durations(l signage.Level) []int {
 }
 
 const (
-	restOfDay  = -1
+	restOfDay  = -1 // raiseCommand turns it into the minutes until midnight
 	untilEnded = int(signage.MaxAlertTime / time.Minute)
 )
 
@@ -80,7 +80,8 @@ func (m Model) Choosing() bool { return m.isAlerting && m.emergency.AtHome() }
 // Proving reports whether the page of an alert that has been raised is shown.
 func (m Model) Proving() bool { return m.isAlerting && m.emergency.Current() == proofPlace }
 
-// restartEmergency shows these pages and stops waiting for an answer, so that the next command goes at once.
+// restartEmergency opens the pages of trail, one above the other, and stops waiting for an answer,
+// so that the next command goes at once.
 func (m *Model) restartEmergency(trail ...place) {
 	m.emergency.Reset()
 	for _, p := range trail {
@@ -107,7 +108,8 @@ func (pb *pageBuilder) choosePage() {
 
 func (m *Model) beginAlert(r alertTemplate) {
 	own := r.name == ownWords
-	if !own || !m.draft.hasOwnWords { // what was typed before a step back stays
+	resumesOwnWords := own && m.draft.hasOwnWords // what was typed before a step back stays
+	if !resumesOwnWords {
 		m.draft = alertDraft{hasOwnWords: own, RaiseAlert: signage.RaiseAlert{Level: r.level, Sound: r.sound, Minutes: r.minutes, Audience: m.widestAudience()}}
 		m.preview = preview{isDrawing: m.preview.isDrawing}
 	}
@@ -164,7 +166,7 @@ func (pb *pageBuilder) wordsPage() {
 	pb.SmallPrint(phrase.T("alert.words_how", "In", i18n.InLanguage(pb.win.Lang, pb.plan.Lang())))
 	pb.previewColumn()
 	back := pb.back
-	if pb.emergency.Contains(preparePlace) {
+	if pb.emergency.Contains(preparePlace) { // going back leads on to sending, so the words are checked then too
 		back = pb.takeWords
 	}
 	pb.Page.Bar = phrase.T("alert.not_sent_yet")
@@ -172,6 +174,7 @@ func (pb *pageBuilder) wordsPage() {
 	pb.PrimaryButton(pb.Button(nextID, phrase.T("screens.do_next"), pb.takeWords), page.ForwardKey)
 }
 
+// takeWords checks the typed texts and goes on to preparePlace. Only the title in the office's language is required.
 func (m *Model) takeWords() {
 	d := &m.draft
 	d.faults = faults{}
@@ -228,13 +231,13 @@ func (m *Model) audienceText(alert signage.Alert) string {
 	if len(a.Screens)+len(a.Tags) == 0 {
 		names = builder.Map(a.Units, func(u plan.UnitID) string { return m.unitName(u).Words })
 	}
-	return strings.TrimSuffix(count+": "+strings.Join(names, ", "), ": ")
+	return strings.TrimSuffix(count+": "+strings.Join(names, ", "), ": ") // no colon without names
 }
 
 // hasNoScreens reports whether an alert is for an office or a building that has only desks and kiosks.
 func (m *Model) hasNoScreens(a signage.Alert) bool {
 	to := a.Audience
-	stopsOfficesCalls := a.StopsCalls() && slices.Contains(to.Units, "")
+	stopsOfficesCalls := a.StopsCalls() && slices.Contains(to.Units, "") // the unit "" is the office itself
 	isForWholePlace := len(a.Sites) > 0 || to.Everywhere || stopsOfficesCalls
 	return isForWholePlace && len(to.Tags) == 0 && len(m.state.Reached(to)) == 0
 }
@@ -259,6 +262,7 @@ func (pb *pageBuilder) preparePage() {
 	pb.Page.Bar = phrase.T("alert.not_sent_yet")
 	pb.Page.Subtitle = pb.placesOf(pb.draftAlert())
 	pb.Heading(pb.titleOf(pb.draftAlert()))
+	// Ticking screens by hand drops the building that was chosen on the page before.
 	where := pb.Select("audience", "alert.field_where", chooser.Options(&d.Audience, func() { d.Sites = nil }))
 	where.Ticks = true
 	where.Value = pb.audienceText(pb.draftAlert())
@@ -348,7 +352,7 @@ func (m *Model) followRaised() {
 	}
 	if _, raised := m.state.Alert(m.draft.Alert); raised {
 		m.showProof(m.draft.Alert)
-	} else if m.emergency.Busy() && m.emergency.Line().Weight == page.Warning {
+	} else if m.emergency.Busy() && m.emergency.Line().Weight == page.Warning { // the line warns of a late answer
 		m.restartEmergency(preparePlace, confirmPlace)
 		m.emergency.SetNotice(page.Line{Weight: page.Alarm, Text: phrase.T("alert.line_lost")})
 	}

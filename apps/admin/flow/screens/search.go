@@ -35,7 +35,7 @@ func (m Model) Hits(w section.Window) (all []section.Hit) {
 	return all
 }
 
-// onOpen opens a hit, unless that would lose what has been typed.
+// onOpen opens a hit, written "place:id", unless that would lose what has been typed.
 func (m *Model) onOpen(hit string) {
 	name, id, found := strings.Cut(hit, ":")
 	if !found {
@@ -64,7 +64,7 @@ func (m *Model) onOpen(hit string) {
 		m.addSource()
 	case sourcesPlace, playsPlace, alertsPlace:
 		m.open(place(name))
-		m.source = signage.SourceID(id)
+		m.source = signage.SourceID(id) // of these three, only a source's hit has an id
 		m.isPicked = id != ""
 	}
 }

@@ -50,6 +50,7 @@ func (f settingsForm) hoursChanged() bool {
 	return f.mode == litOwnHours && !maps.Equal(f.days.typed, typedHours(f.Lit))
 }
 
+// sameID is the button that gives the same settings to all screens of the unit.
 const sameID = "same"
 
 var (
@@ -85,7 +86,7 @@ func (pb *pageBuilder) settingsPage() {
 	tags := pb.Field("tags", phrase.T("screens.field_tags"), f.tags, builder.Setter(&f.tags))
 	tags.Hint = phrase.T("screens.tags_how")
 	tags.Fault = f.tagsFault()
-	setBrightness := func(n int) { f.Brightness = n % 100 } // zero is full
+	setBrightness := func(n int) { f.Brightness = n % 100 } // 100% is stored as zero
 	brightness := nearest(brightnesses, cmp.Or(f.Brightness, 100))
 	pb.Choice("brightness", "screens.field_brightness", builder.OneOf(brightness, setBrightness, percent, brightnesses...))
 	pb.Choice("volume", "screens.field_volume", builder.OneOf(nearest(volumes, f.Volume), builder.Setter(&f.Volume), volume, volumes...))
@@ -104,9 +105,9 @@ func (pb *pageBuilder) settingsPage() {
 	pb.soundFields()
 	pb.FooterButton(pb.Back(pb.leaveForm), page.BackKey)
 	if len(pb.copyToUnitCommands(f.Settings)) > 0 {
-		pb.FooterButton(pb.buttonUnless(why, sameID, "screens.do_same", func() { pb.saveSettings(true) }), secondKey)
+		pb.FooterButton(pb.buttonUnless(why, sameID, "screens.do_same", func() { pb.saveSettings(forWholeUnit) }), secondKey)
 	}
-	pb.PrimaryButton(pb.buttonUnless(why, nextID, "screens.do_save", func() { pb.saveSettings(false) }), page.ForwardKey)
+	pb.PrimaryButton(pb.buttonUnless(why, nextID, "screens.do_save", func() { pb.saveSettings(forThisScreen) }), page.ForwardKey)
 }
 
 func (f settingsForm) tagsFault() phrase.Text {
@@ -121,8 +122,9 @@ func (pb *pageBuilder) variantChoice() {
 	shows := func(v signage.Variant) bool { return len(f.Variants) == 0 || slices.Contains(f.Variants, v) }
 	pb.Select("versions", "screens.field_versions", builder.Map(signage.Variants(), func(v signage.Variant) builder.Option {
 		return builder.Option{ID: string(v), Label: phrase.T("editor.variant." + string(v)), On: shows(v), Choose: func() {
+			// after lists the variants that are ticked once v is toggled.
 			after := slices.DeleteFunc(signage.Variants(), func(one signage.Variant) bool {
-				if one == v { // the chosen one changes its tick
+				if one == v { // dropped if it was ticked
 					return shows(one)
 				}
 				return !shows(one)
@@ -131,7 +133,7 @@ func (pb *pageBuilder) variantChoice() {
 			case 0:
 				pb.nav.Warn(phrase.T("screens.line_one_variant"))
 			case len(signage.Variants()):
-				f.Variants = nil
+				f.Variants = nil // an empty list means all
 			default:
 				f.Variants = after
 			}
@@ -139,8 +141,15 @@ func (pb *pageBuilder) variantChoice() {
 	})).Ticks = true
 }
 
+// The arguments of saveSettings.
+const (
+	forThisScreen = false
+	forWholeUnit  = true
+)
+
 func (m *Model) saveSettings(wholeUnit bool) {
-	f, set := &m.settings, m.settings.Settings
+	f := &m.settings
+	set := f.Settings // a copy, completed below from the typed fields
 	set.Tags = screenform.Listed(f.tags)
 	f.days.faults = nil
 	if f.hoursChanged() {

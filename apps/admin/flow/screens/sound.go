@@ -39,7 +39,7 @@ func (m *Model) soundingHall() (plan.Hall, bool) {
 	return m.plan.Hall(f.hall)
 }
 
-// withSound returns a hall with what the user has changed, so that others' changes meanwhile stay.
+// withSound returns a hall with the typed fields applied. The rest is untouched, so a colleague's changes to it stay.
 func withSound(h plan.Hall, typed page.Fields) (plan.Hall, faults) {
 	wrong := faults{}
 	if text, has := typed[announceID]; has {
@@ -118,8 +118,8 @@ func (pb *pageBuilder) soundFields() {
 	}
 }
 
-// trialButton offers the trial of the computer's check, with the same right. A display plays by what the office
-// has, so a changed sound is saved first.
+// trialButton plays a test call, as the check in the list of computers does, and needs the right to manage computers.
+// A display uses the saved settings, so a changed sound is saved first.
 func (pb *pageBuilder) trialButton() {
 	if !pb.display(pb.screen).Runs || pb.win.Forbids(machines.RenameMachine{}) != nil {
 		return
@@ -133,14 +133,14 @@ func (pb *pageBuilder) trialButton() {
 		trial := soundTrial{pb.screen, pb.settings.sound.typed}
 		pb.settings.sound.faults = wrong
 		switch {
-		case len(wrong) > 0:
+		case len(wrong) > 0: // the fields show the faults
 		case len(commands) > 0:
 			pb.request(pb.nav.Send(job{form: trial}, commands...)...)
 		default:
 			pb.orderTrial(trial)
 		}
 	})
-	b.Off = pb.settings.own.Hall != "" && string(pb.settings.hall) != pb.settings.own.Hall // it still plays by its old hall
+	b.Off = pb.settings.own.Hall != "" && string(pb.settings.hall) != pb.settings.own.Hall // another hall is chosen, but not saved
 	pb.Actions("sound_trial", b)
 }
 
@@ -152,7 +152,7 @@ type soundTrial struct {
 
 func (m *Model) orderTrial(t soundTrial) {
 	if m.screen == t.screen && maps.Equal(t.typed, m.settings.sound.typed) {
-		m.settings.sound = form{}
+		m.settings.sound = form{} // all that was typed is saved now
 	}
 	s := m.display(t.screen).Status
 	m.awaitedTrial = t.screen

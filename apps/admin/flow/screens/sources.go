@@ -17,7 +17,7 @@ import (
 func (pb *pageBuilder) sourcesPage() {
 	all := pb.state.Sources
 	chosen := selectedIndex(all, func(v signage.Source) bool { return v.ID == pb.source })
-	key, _ := pb.firstKeys()
+	key, _ := pb.firstKeys() // empty once a picked row has taken the key
 	why := pb.refusalText(signage.SetSource{Origin: signage.Origin{Unit: pb.firstUnitForSources()}})
 	pb.HeaderButton(pb.buttonUnless(why, string(addSourcePlace), "screens.page.source_add", pb.addSource), key)
 	rows := builder.Map(all, func(v signage.Source) page.Row {
@@ -40,7 +40,7 @@ func (pb *pageBuilder) sourcesPage() {
 	pb.PressOnOpen(table.ID, string(sourcePlace))
 	pb.UseRightColumn()
 	pb.sourceDetails(all[chosen])
-	table.Items = pb.Page.Buttons
+	table.Items = pb.Page.Buttons // the row offers the buttons that sourceDetails has just added
 }
 
 // sourceState says what a source last answered, or since when it cannot be asked.
@@ -100,7 +100,8 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 	remove := signage.RemoveSource{Source: v.ID}
 	pb.SmallPrint(why)
 	pb.FooterButton(pb.buttonUnless(pb.refusalText(remove), "remove", "screens.do_remove", func() {
-		if pb.source != v.ID { // the one that was asked about is gone
+		// If the selected source has vanished, v is shown in its place. A first press for the old one must not remove v.
+		if pb.source != v.ID {
 			pb.source, pb.confirming = v.ID, ""
 		}
 		isConfirmed := pb.confirm("remove", phrase.T("screens.line_remove_sure"))

@@ -45,11 +45,11 @@ func withWaiting(desks []plan.Desk, hall plan.HallID, typed page.Fields) (all []
 // waitHereChoice asks only if some desk calls both into the display's hall and into another.
 func (pb *pageBuilder) waitHereChoice() {
 	hall, showsCalls := pb.soundingHall()
-	shared := slices.IndexFunc(pb.plan.Desks, func(d plan.Desk) bool { return len(d.Halls) > 1 && d.CallsInto(hall.ID) })
-	if !showsCalls || shared < 0 {
+	sharedDesk := slices.IndexFunc(pb.plan.Desks, func(d plan.Desk) bool { return len(d.Halls) > 1 && d.CallsInto(hall.ID) })
+	if !showsCalls || sharedDesk < 0 {
 		return
 	}
-	f := &pb.settings.sound
+	f := &pb.settings.sound // the ticks are kept and saved with the hall's sound
 	var options []builder.Option
 	for _, d := range pb.plan.Desks {
 		if !d.CallsInto(hall.ID) {
@@ -67,7 +67,7 @@ func (pb *pageBuilder) waitHereChoice() {
 	// Only a change needs the right, so the rules are asked about a made-up one.
 	trial := pb.hallCommand(hall)
 	trial.Plan.Desks = slices.Clone(trial.Plan.Desks)
-	trial.Plan.Desks[shared].Halls = []plan.HallID{hall.ID}
+	trial.Plan.Desks[sharedDesk].Halls = []plan.HallID{hall.ID}
 	why := pb.refusalText(trial)
 	b := pb.Select(waitHereID, "displayform.wait_here", options)
 	b.Ticks = true

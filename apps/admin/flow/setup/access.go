@@ -50,6 +50,7 @@ func setAccess(base, p *plan.Plan, i int, to plan.Access) {
 		leaveOffers(p, s.ID)
 		return
 	}
+	// The service gets its former offers back. Only if it had none does makeBookable add a new one.
 	if firstOffer(p, s.ID) < 0 {
 		rejoinOffers(base, p, s.ID)
 	}
@@ -76,7 +77,7 @@ func rejoinOffers(base, p *plan.Plan, id plan.ServiceID) {
 		}
 		i := slices.IndexFunc(p.Appointments, func(o plan.Offer) bool { return o.ID == old.ID })
 		if i >= 0 {
-			p.Appointments[i].Services = toggled(p.Appointments[i].Services, id, serviceOptions(p))
+			p.Appointments[i].Services = toggled(p.Appointments[i].Services, id, serviceOptions(p)) // adds it, in plan order
 		} else { // the draft has removed the offer, so it returns to its old place
 			old.Services = []plan.ServiceID{id}
 			p.Appointments = slices.Insert(p.Appointments, min(n, len(p.Appointments)), old)
@@ -101,7 +102,7 @@ func makeBookable(p *plan.Plan, id plan.ServiceID) {
 
 // followDepartmentOffers makes a new service bookable like its department, unless somebody has chosen otherwise.
 func followDepartmentOffers(p *plan.Plan, s plan.Service) {
-	if n := firstOffer(p, s.ID); n >= 0 && len(p.Appointments[n].Services) == 1 {
+	if n := firstOffer(p, s.ID); n >= 0 && len(p.Appointments[n].Services) == 1 { // an offer of its own is such a choice
 		return
 	}
 	edit.OfferLikeDepartment(p, s.ID)
@@ -110,8 +111,9 @@ func followDepartmentOffers(p *plan.Plan, s plan.Service) {
 	}
 }
 
-// newTimesNote says what the choice has just made bookable, and leads there. For a service that becomes one by
-// appointment only, it stays until that is applied or limited.
+// newTimesNote tells of the offer that choosing a service's access has just created, and leads to it. If the service
+// becomes appointment-only, the note stays until the draft is applied, or the offer gets hours of its own
+// or is closed to on-line booking.
 func (pb *pageBuilder) newTimesNote(i int, isJustChosen bool) {
 	s := &pb.draft.Services[i]
 	n := firstOffer(&pb.draft, s.ID)
@@ -121,7 +123,7 @@ func (pb *pageBuilder) newTimesNote(i int, isJustChosen bool) {
 	offer := &pb.draft.Appointments[n]
 	becomesByAppointment := s.ByAppointment && firstOffer(&pb.base, s.ID) < 0
 	isUnlimited := offer.WhenOpen && offer.Online != plan.None
-	isJustMade := isJustChosen && edit.IsNew(string(offer.ID)) && firstOffer(pb.untyped.draft, s.ID) < 0
+	isJustMade := isJustChosen && edit.IsNew(string(offer.ID)) && firstOffer(pb.beforeEdit.draft, s.ID) < 0
 	if isJustMade || (becomesByAppointment && isUnlimited) {
 		open := pb.button("show_times", "setup.part.appointments", "", func() { pb.goTo(itemPath("appointments", n)) })
 		pb.Add(page.Block{Kind: page.Note, ID: "new_times", Text: phrase.T("usual.new_times"), Items: []screen.Item{open}})

@@ -15,7 +15,7 @@ import (
 )
 
 // apply sends the draft to the office unless something blocks it. If the draft would turn
-// residents away, erase names or open Poland's holidays, it requires a second press.
+// residents away, erase names or open the office on Poland's holidays, it requires a second press.
 func (m *Model) apply(isSecondPress bool) {
 	m.openReview()
 	switch why := m.applyBlocker(); {
@@ -56,7 +56,7 @@ func (m *Model) applyBlocker() phrase.Text {
 // discard drops all changes, on the second press.
 func (m *Model) discard(isSecondPress bool) {
 	switch {
-	case m.nav.Busy(): // they may yet be applied
+	case m.nav.Busy(): // the changes have been sent, and may yet be applied
 		m.nav.Warn(phrase.T("sending.busy"))
 	case !isSecondPress:
 		m.askAgain(discardID, phrase.Plural("setup.line_discard_again", m.changeCount()))
@@ -84,7 +84,7 @@ func (m Model) nextPlan() plan.Plan {
 	return m.draft
 }
 
-// planToSend is like nextPlan, before the office merges its calendar.
+// planToSend returns nextPlan as it is sent: with its own calendar, which the office will merge with the one in force.
 func (m Model) planToSend() plan.Plan {
 	if m.isUndo() {
 		return m.plans.Previous
@@ -151,7 +151,7 @@ func (m *Model) onOutcome(o nav.Outcome[page.Line], shown section.Entry) {
 			}
 		}
 		m.files.isForCalendar = false
-		m.nav.SetNotice(o.Job)
+		m.nav.SetNotice(o.Job) // the line that adopt was given as done
 	case o.Refusal != nil && o.Refusal.Code == queue.OldPlan:
 		m.nav.Warn(phrase.T("setup.line_old"))
 	}

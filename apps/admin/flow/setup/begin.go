@@ -18,7 +18,7 @@ func (pb *pageBuilder) beginPage() {
 		{ID: "example", Glyph: "tiles", Text: phrase.T("setup.begin_example"), Detail: phrase.T("setup.begin_example_detail")},
 		{ID: importID, Glyph: "document", Text: phrase.T("setup.begin_file"), Detail: phrase.T("setup.begin_file_detail")},
 	}
-	actions := []func(){
+	actions := []func(){ // in the order of rows
 		func() { pb.turnTo(guidePlace) },
 		func() { pb.adoptFirst(edit.FromExample(pb.cfg.Example, pb.cfg.Office)) },
 		pb.chooseOfficeFile,
@@ -37,6 +37,7 @@ var readyOnWeekday = [...]string{
 // now.
 func (m Model) readyNotice(p plan.Plan) phrase.Text {
 	now, zone := m.now.Time(), m.cfg.Zone
+	// A plan has a Language only if that is not Polish, and only then does the guide ask for a time zone.
 	if own, err := time.LoadLocation(p.Zone); err == nil && p.Language != "" {
 		zone = own
 	}

@@ -32,10 +32,10 @@ func bookingRulesList() list {
 	})
 }
 
-// withoutIdleRules leaves that row out while nothing can be booked, so that the empty table says how to begin.
+// withoutIdleRules leaves out the bookingRules row while there is no offer, so that the empty table says how to begin.
 func (m Model) withoutIdleRules(lists []list) []list {
 	if m.trail[0].list == "appointments" && len(m.draft.Appointments) == 0 {
-		return lists[:1]
+		return lists[:1] // the offers alone
 	}
 	return lists
 }

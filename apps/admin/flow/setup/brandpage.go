@@ -28,13 +28,13 @@ func (pb *pageBuilder) brandPage(l list, i int) {
 	fields := l.form(&pb.draft, i)
 	faults := pb.faults(fields, pb.visibleProblems())
 	pb.crestControls(i, faults[crestField], needsUpgrade)
-	pb.swatchChoice(i).Off = needsUpgrade && i == 0
+	pb.swatchChoice(i).Off = needsUpgrade && i == 0 // only the office's own swatches wait for the upgrade
 	code := pb.control(fields[colourField])
 	code.Text, code.Empty = phrase.T("brand.code"), phrase.Words("#rrggbb")
 	code.Fault, code.Off = faults[colourField], needsUpgrade
 	hint := "brand.shades"
 	colour, _ := pb.draft.BrandOf(ownerAt(&pb.draft, i))
-	if brand.LikeACall(color.RGBA(brand.ParseColour(colour))) {
+	if brand.LikeACall(color.RGBA(brand.ParseColour(colour))) { // it resembles the amber that marks calls
 		hint = "brand.amber"
 	}
 	pb.Add(page.Block{Kind: page.Quiet, ID: "shades", Text: phrase.T(hint)})
@@ -88,7 +88,7 @@ func (pb *pageBuilder) swatchChoice(i int) *page.Block {
 	return b
 }
 
-// branded returns the previews. A unit has only screens.
+// branded returns the previews of a brand. Only the office, item 0, also gets a ticket and two sample services.
 func (v view) branded(l list, i int) []page.Block {
 	b := page.Block{
 		Kind:  page.Branded,

@@ -56,7 +56,7 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 	}, at, func(*plan.Plan, string, calendar.Closure) calendar.Closure { return calendar.Closure{} })
 }
 
-// pastDaysNote questions the new days of a list if all are over.
+// pastDaysNote warns if all the days typed for a new item are in the past.
 func (pb *pageBuilder) pastDaysNote(int) {
 	for _, t := range pb.typed {
 		if t.id != pb.newItem+".date" {
@@ -69,6 +69,7 @@ func (pb *pageBuilder) pastDaysNote(int) {
 	}
 }
 
+// dayOrder returns a number by which dates sort, such as 20260315.
 func dayOrder(d calendar.Date) int64 { return int64(d.Year*10000 + int(d.Month)*100 + d.Day) }
 
 func dayName(kind string, d calendar.Date) phrase.Text {
@@ -78,11 +79,12 @@ func dayName(kind string, d calendar.Date) phrase.Text {
 	return phrase.Words(calendartext.Date(d))
 }
 
-// copiesOf returns a list.copies function, which lets one form create entries for several days.
-// Days already in the list are left unchanged.
+// copiesOf returns a list.setCopies function, which lets one form create entries for several days.
+// That function drops the copies of its previous call, which are the last items, and appends a copy of item i for each
+// day that the list lacks. It returns the number of copies.
 func copiesOf[T any](at func(*plan.Plan) *[]T, date func(*T) *calendar.Date) func(*plan.Plan, int, int, []calendar.Date) int {
-	return func(p *plan.Plan, i, had int, days []calendar.Date) int {
-		all := slices.Clone((*at(p))[:len(*at(p))-had])
+	return func(p *plan.Plan, i, oldCopies int, days []calendar.Date) int {
+		all := slices.Clone((*at(p))[:len(*at(p))-oldCopies])
 		before := len(all)
 		for _, d := range days {
 			if !slices.ContainsFunc(all, func(one T) bool { return *date(&one) == d }) {
@@ -106,7 +108,7 @@ func (f *form) date(at func(*plan.Plan) *calendar.Date) {
 			return calendartext.Date(*at(p))
 		},
 		set: func(p *plan.Plan, text string, today calendar.Date) bool {
-			days := calendartext.ReadDays(text, today) // the others become copies
+			days := calendartext.ReadDays(text, today) // this item takes the first day, and copyDays adds the others
 			if days != nil {
 				*at(p) = days[0]
 			}

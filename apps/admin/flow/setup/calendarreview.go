@@ -45,7 +45,7 @@ func changedExceptions(before, p *plan.Plan) []plan.CalendarEntry {
 	removed := exceptions.Added(p, before)
 	return slices.DeleteFunc(exceptions.Added(before, p), func(e plan.CalendarEntry) bool {
 		return slices.ContainsFunc(removed, func(o plan.CalendarEntry) bool {
-			o.ID = e.ID
+			o.ID = e.ID // compare all but the IDs
 			return queue.SameEntry(o, e)
 		})
 	})
@@ -64,11 +64,12 @@ func (v view) exceptionText(e plan.CalendarEntry) string {
 	return hours.Effect(v.plan, e, v.lang, hours.In(v.lang))
 }
 
-// isIdle reports whether an entry's days would be the same without it. One that is over has a warning of its own.
+// isIdle reports whether an entry's days would be the same without it. A past entry is left to newPastNote.
 func isIdle(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool {
 	if e.When.EndsBefore(today) {
 		return false
 	}
+	// The date is of an older kind, so it is taken out and put back as a calendar entry, under a made-up ID.
 	without := p.WithoutEntry(e.ID)
 	e.ID = "idle"
 	return !without.WithEntry(e).HasEffect(e, today)
@@ -80,7 +81,7 @@ func (pb *pageBuilder) pastNote(from, to calendar.Date) {
 	pb.Note(page.Warning, phrase.T("dates.past", "Days", dateRange(from, to))).ID = pastID
 }
 
-// newPastNote questions new days that are over. A range that was only ended early is not new.
+// newPastNote warns of new days that are in the past. A range that was only ended early is not new.
 func (pb *pageBuilder) newPastNote() {
 	removed := exceptions.Added(&pb.draft, &pb.base)
 	for _, e := range exceptions.Added(&pb.base, &pb.draft) {
@@ -93,12 +94,13 @@ func (pb *pageBuilder) newPastNote() {
 	}
 }
 
-// pruneDays drops the distant past from a plan whose days are changed anyway, so that it takes no further right.
+// pruneDays drops the distant past from a plan, but only if the user has changed its dates anyway. Otherwise the
+// pruning would need a right that the user's own changes do not.
 func (m *Model) pruneDays(p *plan.Plan) {
 	if m.base.Revision > 0 && exceptions.Differ(&m.base, p) {
 		today := m.today()
 		if worked, err := calendar.ParseDate(m.past.Latest); err == nil && worked.Before(today) {
-			today = worked // the clock may be years ahead
+			today = worked // the last day worked is safer than a clock that may be years ahead
 		}
 		exceptions.Prune(p, today)
 	}

@@ -25,6 +25,7 @@ type dayCapacity struct {
 // capacity returns the first days after today on which an offer has places, at most n.
 func (v view) capacity(p *plan.Plan, o plan.Offer, n int) (days []dayCapacity) {
 	zone := booking.ZoneOf(v.m.cfg.Zone, v.now)
+	// The search covers the days that can be booked, and at least a week, so that every weekday is tried.
 	for ahead := 1; ahead <= max(7, o.Filled().Horizon) && len(days) < n; ahead++ {
 		day := dayCapacity{date: v.m.today().AddDays(ahead)}
 		day.times, day.people = booking.Room(p, o, zone, day.date)
@@ -35,6 +36,7 @@ func (v view) capacity(p *plan.Plan, o plan.Offer, n int) (days []dayCapacity) {
 	return days
 }
 
+// shortDay writes a weekday and its date without the year.
 func (v view) shortDay(d calendar.Date) string {
 	return strings.TrimSuffix(v.weekday(d), "."+itoa(d.Year))
 }
@@ -66,7 +68,7 @@ func (v view) comingDays(i int) []page.Block {
 // whyNoRoom lifts one limit after another, and names the one without which an offer has places.
 func (v view) whyNoRoom(o plan.Offer) phrase.Text {
 	p := *v.plan
-	o.WalkIn = plan.None
+	o.WalkIn = plan.None // no time is kept for walk-ins
 	if v.capacity(&p, o, 1) != nil {
 		return phrase.T("setup.no_room_share")
 	}
@@ -87,7 +89,7 @@ func (v view) firstTimes(i int) (blocks []page.Block) {
 	if !v.isValidOffer(i) {
 		return nil
 	}
-	for _, day := range v.capacity(v.plan, v.plan.Appointments[i], 1) {
+	for _, day := range v.capacity(v.plan, v.plan.Appointments[i], 1) { // one day, or none
 		times := make([]string, len(day.times))
 		for k, t := range day.times {
 			times[k] = calendartext.Time(t)

@@ -17,7 +17,7 @@ type Change struct {
 	Before, After string
 	Stops         bool // blocks applying the plan; Detail says why
 
-	fields func() []Change // the main ones of an added item; only the review needs them
+	fields func() []Change // lists an added item's main fields; a function, since only the review needs them
 }
 
 // Changes lists the differences between two plans, in page order and in language lang.
@@ -158,7 +158,7 @@ func (c *comparison) compareTiles() (found bool) {
 			one.Path = itemPath("menu", top)
 			one.Detail = phrase.T("setup.change_tile_first")
 		}
-		if len(is) > 0 {
+		if len(is) > 0 { // the tile lies within groups, not on the first page
 			var groups []string
 			for _, name := range is {
 				groups = append(groups, name.In(c.lang))
@@ -171,10 +171,10 @@ func (c *comparison) compareTiles() (found bool) {
 	return found
 }
 
-// addRemoved adds a change for each old item whose key is not in is.
-func (c *comparison) addRemoved(l list, is map[string]int) {
+// addRemoved adds a change for each old item whose key is not among newKeys.
+func (c *comparison) addRemoved(l list, newKeys map[string]int) {
 	for i := range l.size(c.old) {
-		if _, there := is[l.key(c.old, i)]; there {
+		if _, there := newKeys[l.key(c.old, i)]; there {
 			continue
 		}
 		one := Change{Path: l.path, What: l.fullName(c.old, i, c.lang), Detail: phrase.T("setup.change_removed")}
@@ -190,7 +190,7 @@ func (c *comparison) addRemoved(l list, is map[string]int) {
 	}
 }
 
-// compareItem compares one item field by field.
+// compareItem compares one item field by field. It has index i in the old plan, and j in the new.
 func (c *comparison) compareItem(l list, i, j int) {
 	if l.equal != nil && l.equal(c.old, c.new, i, j) {
 		return
@@ -201,7 +201,7 @@ func (c *comparison) compareItem(l list, i, j int) {
 			continue
 		}
 		name := f.relativeID(l, j)
-		from, shown := "", ""
+		from, shown := "", "" // the old value as compared, and as the user reads it
 		k := slices.IndexFunc(was, func(o field) bool { return o.relativeID(l, i) == name })
 		if k >= 0 {
 			from = c.value(l, was[k], c.old, i)
@@ -212,7 +212,8 @@ func (c *comparison) compareItem(l list, i, j int) {
 				Path: f.id, What: l.fullName(c.new, j, c.lang), Detail: c.fieldLabel(l, i, f),
 				Before: inOneLine(shown), After: inOneLine(f.displayText(c.new, c.lang)),
 			}
-			if f.kind == multiSelectField && from != "" && to != "" { // none may mean all
+			// Only the removed and added options are named, unless a side is empty: an empty selection may mean "all".
+			if f.kind == multiSelectField && from != "" && to != "" {
 				had := was[k].chosenNames(c.old, c.lang)
 				has := f.chosenNames(c.new, c.lang)
 				one.Before = missingFrom("−", had, has)
@@ -221,7 +222,9 @@ func (c *comparison) compareItem(l list, i, j int) {
 			c.add(one)
 		}
 	}
-	if l.kind == "offer" { // its weekdays go when it follows the opening hours, which must not read as closing them
+	// The rest reports fields that the form has lost. An offer is exempt: it loses its weekdays' fields when it starts
+	// to follow the opening hours, and that must not read as closing on those days.
+	if l.kind == "offer" {
 		return
 	}
 	for _, o := range was {
@@ -260,7 +263,7 @@ func (c *comparison) value(l list, f field, p *plan.Plan, i int) string {
 	case selectField, multiSelectField, checkField:
 		return strings.Join(f.chosen(p), ",") // IDs, so that a renamed option is not a change
 	}
-	inner, _ := l.nested(f.id[strings.LastIndex(f.id, ".")+1:], i)
+	inner, _ := l.nested(f.id[strings.LastIndex(f.id, ".")+1:], i) // "desks[0].weights" opens the list "weights"
 	return digest(inner, p)
 }
 

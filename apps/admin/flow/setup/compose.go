@@ -27,7 +27,7 @@ func (g Guide) compose() plan.Plan {
 		g.addPreset(&p, s)
 	}
 	p.Menu = g.menu()
-	for i, form := range g.Own {
+	for i, form := range g.Own { // the departments that the user has added
 		if desks := g.desksOf(ownID(i), numberIn(form, "desks")); desks > 0 {
 			addDepartment(&p, form, desks)
 		}
@@ -38,7 +38,7 @@ func (g Guide) compose() plan.Plan {
 		}
 		return n.Marked(p.Language)
 	})
-	edit.Name(&p)
+	edit.Name(&p) // gives the new items their IDs
 	return p
 }
 
@@ -55,9 +55,9 @@ func (g Guide) addPreset(p *plan.Plan, s presetDepartment) {
 		})
 	}
 	for range g.desksOf(s.id, 1) {
-		no := len(p.Desks) + 1
+		number := len(p.Desks) + 1
 		p.Desks = append(p.Desks, plan.Desk{
-			ID: plan.DeskID("desk-" + itoa(no)), Number: no, Department: d.ID, Halls: []plan.HallID{"main"}, Services: all,
+			ID: plan.DeskID("desk-" + itoa(number)), Number: number, Department: d.ID, Halls: []plan.HallID{"main"}, Services: all,
 		})
 	}
 }
@@ -68,7 +68,7 @@ func (g Guide) menu() (menu []plan.Entry) {
 	for _, s := range g.departments() {
 		for _, m := range s.services {
 			e := plan.Entry{Service: plan.ServiceID(m.id)}
-			if m.isCommon && len(menu) < plan.MaxTiles-1 {
+			if m.isCommon && len(menu) < plan.MaxTiles-1 { // one tile is kept for the group
 				menu = append(menu, e)
 			} else {
 				rest = append(rest, e)

@@ -11,7 +11,7 @@ import (
 // addDaysOff puts a calendar file's days into the draft, so that the review shows whom they displace.
 func (m *Model) addDaysOff(days []calendar.Closure) {
 	m.files.isForCalendar = true
-	if m.level < plan.StaffLevel {
+	if m.level < plan.StaffLevel { // the calendar has no entries yet, so the days become closures
 		m.editDraft(func(p *plan.Plan) { exceptions.CloseEverywhere(p, days) })
 		return
 	}
@@ -24,7 +24,7 @@ func (m *Model) addDaysOff(days []calendar.Closure) {
 func daysOffEntries(p *plan.Plan, days []calendar.Closure) (all []plan.CalendarEntry) {
 	for i, off := range days {
 		dayBefore := calendar.Closure{Date: off.Date.AddDays(-1), Reason: off.Reason}
-		if i > 0 && days[i-1] == dayBefore {
+		if i > 0 && days[i-1] == dayBefore { // the run goes on, so its entry is extended
 			all[len(all)-1].When.Days[0].To = off.Date
 			continue
 		}

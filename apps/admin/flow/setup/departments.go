@@ -35,9 +35,9 @@ func departmentsList() list {
 			buildingsWeek := func(p *plan.Plan) calendar.Week { return p.HoursOf(at(p, i).Site).Week }
 			week := f.narrowWeek(p, ownWeek, buildingsWeek)
 			for k := range week {
-				week[k].minLevel = plan.StaffLevel
+				week[k].minLevel = plan.StaffLevel // week is a part of f.fields
 			}
-			f.rare = true
+			f.rare = true // the fields from here on are folded away
 			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed }).half = false
 			f.canHelp(p, i)
 			f.nestedList("helps", func(p *plan.Plan, lang string) phrase.Text {
@@ -52,7 +52,7 @@ func departmentsList() list {
 		},
 		remove:  func(p *plan.Plan, i int) { edit.RemoveDepartment(p, p.Departments[i].ID) },
 		preview: func(v view, i int) []page.Block { return v.queues(v.plan.Departments[i]) },
-	}, func(p *plan.Plan) *[]plan.Department { return &p.Departments }, nil) // added by addDepartment
+	}, func(p *plan.Plan) *[]plan.Department { return &p.Departments }, nil) // no function for a new item: addDepartment makes it
 }
 
 func departmentCells(v view) (all [][]page.Cell) {
@@ -153,7 +153,7 @@ func desksIn(p *plan.Plan, id plan.DepartmentID) (n int) {
 	return n
 }
 
-// site adds a site field if there are several sites. Choosing one makes its desks call into halls
+// site adds a site field if there are several sites. Choosing a site makes the desks there call into halls
 // where they can be heard.
 func (f *form) site(p *plan.Plan, at func(*plan.Plan) *plan.SiteID) {
 	if len(p.Sites) > 1 {

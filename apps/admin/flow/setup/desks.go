@@ -30,6 +30,8 @@ func desksList() list {
 			})
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
 			selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
+			// f.rare folds away the fields added after it: the halls if there is no choice, the floor and the spoken name
+			// always, and the weights while there are none.
 			f.rare = len(p.Halls) == 1 && len(at(p, i).Halls) == 1
 			halls := selectMany(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
 			halls.choose = func(p *plan.Plan, id string) { toggleHall(p, i, plan.HallID(id)) }
@@ -68,7 +70,7 @@ func newDesk(p *plan.Plan, id string, beside plan.Desk) plan.Desk {
 	if len(d.Services) == 0 {
 		d.Services = slices.Clone(beside.Services)
 	}
-	if beside.ID == "" {
+	if beside.ID == "" { // no desk is selected, so the new one calls into every hall
 		for _, h := range p.Halls {
 			d.Halls = append(d.Halls, h.ID)
 		}
@@ -77,7 +79,7 @@ func newDesk(p *plan.Plan, id string, beside plan.Desk) plan.Desk {
 }
 
 // moveDesk moves a desk to another department. The desk takes that department's services, unless
-// its own were customised, and calls into halls at that department's site.
+// it is a saved desk whose own were customised. It calls into halls at that department's site.
 func moveDesk(p *plan.Plan, i int, to plan.DepartmentID) {
 	d := &p.Desks[i]
 	usual := slices.Equal(d.Services, edit.ServicesOf(p, d.Department))

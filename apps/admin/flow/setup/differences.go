@@ -20,14 +20,14 @@ import (
 
 // difference is a fact that the office keeps twice, with two values. Only the manager knows whether that is meant.
 type difference struct {
-	both phrase.Text
+	both phrase.Text  // a sentence that gives the two values
 	open section.Open // where it is mended
 }
 
-// Concerns shows the differences of the plan in force until they are mended or acknowledged. The review tells of later ones.
-// It also asks what that plan leaves open.
+// Concerns shows the differences of the plan in force until they are mended or acknowledged. The review shows a draft's.
+// It also asks the open questions about surnames and family bookings.
 func (m Model) Concerns(w section.Window) (all []section.Concern) {
-	if m.level < plan.FollowLevel { // they could not be acknowledged
+	if m.level < plan.FollowLevel { // below this level, the office cannot record an acknowledgement
 		return nil
 	}
 	m.lang = w.Lang
@@ -43,7 +43,7 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 		c.Detail = phrase.Words(i18n.SayAll(w.Lang, texts))
 		all = append(all, c)
 	}
-	noPlan := &plan.Plan{} // beside it, every difference is new
+	noPlan := &plan.Plan{} // compared with an empty plan, every difference is new
 	add(machines.RoomsDiffer, "facts.rooms_differ", m.twoRooms(&m.base, noPlan))
 	add(machines.TimesDiffer, "facts.times_differ", m.outdatedOffers())
 	add(machines.DarkWhileOpen, "facts.dark_while_open", m.darkDisplays(&m.base, noPlan))
@@ -64,10 +64,12 @@ func (pb *pageBuilder) newDifferenceNotes(next *plan.Plan) {
 	}
 }
 
-// twoRooms returns the departments that are apart from their desks in p, and were not before.
+// twoRooms returns the departments whose stated location differs from their desks' in p, and did not before.
 func (m *Model) twoRooms(p, before *plan.Plan) (all []difference) {
 	for _, d := range p.Departments {
-		if old, _ := before.Department(d.ID); !p.ApartFromDesks(d) || before.ApartFromDesks(old) {
+		old, _ := before.Department(d.ID)
+		isNewlyApart := p.ApartFromDesks(d) && !before.ApartFromDesks(old)
+		if !isNewlyApart {
 			continue
 		}
 		var places []string
@@ -93,7 +95,8 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 	building := func(d plan.Department) func(plan.Day) calendar.Span {
 		return func(day plan.Day) calendar.Span { return day.Site(d.Site).Hours }
 	}
-	// warn adds the first weekday whose changed hours reach beyond those above them, and reports whether there is one.
+	// warn adds the first weekday whose changed hours reach beyond the building's or department's, as given by above.
+	// It reports whether there is such a day.
 	warn := func(name plan.Names, own, old calendar.Week, above func(plan.Day) calendar.Span, why string) bool {
 		for _, d := range weekdays {
 			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above(usual[d.day])) {
@@ -117,6 +120,7 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []difference) {
 		d, _ := p.Department(s.Department)
 		hasWarned := warn(s.Name, s.Hours, old.Hours, building(d), "usual.within_building")
 		if !hasWarned && d.Hours != (calendar.Week{}) {
+			// Hours in which the service will in fact be open need no warning, even outside its department's week.
 			department := func(day plan.Day) calendar.Span { return d.Hours[day.Date.Weekday()].Union(day.Service(s.ID).Planned) }
 			warn(s.Name, s.Hours, old.Hours, department, "usual.within_department")
 		}
@@ -195,14 +199,14 @@ func daysToCompare(p *plan.Plan, today calendar.Date) (days []calendar.Date) {
 		special = append(special, u.Hours.Special...)
 	}
 	for _, s := range p.Services {
-		for _, e := range s.Exceptions {
+		for _, e := range s.Exceptions { // of a range with other hours, the first two weeks are taken
 			for n := 0; n < ahead && !e.IsClosure() && e.Has(e.From.AddDays(n)); n++ {
 				special = append(special, calendar.Special{Date: e.From.AddDays(n)})
 			}
 		}
 	}
 	for _, s := range special {
-		if days[ahead-1].Before(s.Date) {
+		if days[ahead-1].Before(s.Date) { // beyond the two weeks that are listed already
 			days = append(days, s.Date)
 		}
 	}
@@ -224,7 +228,7 @@ func daysOfNewEntries(p, before *plan.Plan, today calendar.Date) (days []calenda
 	return slices.Compact(days)
 }
 
-// darkDisplays returns the displays that are dark at the opening or the close of a day that p has longer than before.
+// darkDisplays returns the displays that are dark at the opening or the close of a day whose hours p has extended.
 func (m *Model) darkDisplays(p, before *plan.Plan) (all []difference) {
 	days := append(daysToCompare(p, m.today()), daysOfNewEntries(p, before, m.today())...)
 	for _, one := range m.displays {

@@ -17,7 +17,8 @@ func (m Model) callList() displaced.List {
 	return displaced.List{Calendar: m.calendar, People: m.displacedBookings(), Now: m.now, Lang: m.lang}
 }
 
-// displacementNote warns that the next plan displaces people, and says how many stay outside its offers.
+// displacementNote warns that the next plan displaces people, and counts the appointments that are kept
+// although it no longer offers their times.
 func (pb *pageBuilder) displacementNote() {
 	if bookings := pb.displacedBookings(); len(bookings) > 0 {
 		pb.Add(displaced.Warning(bookings))

@@ -14,7 +14,7 @@ import (
 // FileCalendar is the calendar of a loaded file, which the office merges with its own.
 type FileCalendar struct {
 	Entries []plan.CalendarEntry
-	Version int // that its author saw
+	Version int // of the office's calendar, as the file's author saw it
 }
 
 // asWritten returns a draft with the calendar that is sent to the office.
@@ -41,13 +41,14 @@ func (m *Model) withCalendar(p plan.Plan) plan.Plan {
 		return p.Marked()
 	}
 	merged := m.plans.Merged(m.asWritten(p))
-	merged.Rules = p.Rules // an emptied field stays empty
+	merged.Rules = p.Rules // merging fills in defaults, but a rule that the user has emptied must stay empty
 	return merged
 }
 
 // WithLostChanges returns the model with a draft that repeats what a restore has lost of the calendar.
 func (m Model) WithLostChanges(changes queue.CalendarChanges) Model {
-	if m.fileCalendar == m.files.withLost { // a newer answer replaces the earlier
+	// If the calendar is still as an earlier call left it, that call is taken back first.
+	if m.fileCalendar == m.files.withLost {
 		m.fileCalendar = m.files.beforeLost
 		m.draft = m.withCalendar(m.draft)
 	}
@@ -61,7 +62,7 @@ func (m Model) WithLostChanges(changes queue.CalendarChanges) Model {
 	return m
 }
 
-// droppedEntries counts the office's entries that the draft leaves without a subject.
+// droppedEntries counts the office's entries that would go, because the draft removes all that they are about.
 func (m *Model) droppedEntries() int {
 	return len(m.base.Calendar) - len(m.draft.FittedEntries(m.base.Calendar))
 }
@@ -82,7 +83,8 @@ func absencesIn(p *plan.Plan) []plan.CalendarEntry {
 	return slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !isAbsence(e) })
 }
 
-// withoutAbsences returns the draft as it may be stored. The office erases absences, and could not reach this copy.
+// withoutAbsences returns the draft as it may be stored. The office erases old absences, but could not erase them
+// from a draft on this computer's disk. LacksAbsences records that a change to them is lost in this way.
 // The office's other entries are left out too, since a restored draft gets them from the office again.
 func (d Draft) withoutAbsences() Draft {
 	isNew := func(a plan.Absence) bool { return !slices.Contains(d.Began.Absences, a) }

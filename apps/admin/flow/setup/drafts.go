@@ -18,7 +18,7 @@ type Draft struct {
 	Guide       Guide    `json:",omitzero"` // in an office without a plan
 
 	File          *FileCalendar `json:",omitempty"`
-	LacksAbsences bool          `json:",omitempty"` // it changed some, which are never stored
+	LacksAbsences bool          `json:",omitempty"` // the draft had changed absences, and those are never stored
 }
 
 // Unread is a field text that did not parse.
@@ -42,7 +42,7 @@ func (m Model) Keep() (Model, []Intent) {
 }
 
 func (m *Model) saveDrafts() []Intent {
-	if !m.isLoaded || !m.storedDraft.isEmpty() {
+	if !m.isLoaded || !m.storedDraft.isEmpty() { // saving now would overwrite a draft that is not restored yet
 		return nil
 	}
 	all := m.drafts()
@@ -85,7 +85,7 @@ func (m Model) For(who plan.PersonID) Model {
 		m.who = who
 		return m
 	}
-	if m.storedDraft.isEmpty() {
+	if m.storedDraft.isEmpty() { // otherwise the last person's draft was never restored, and stays as stored
 		m.otherDrafts = m.drafts()
 	}
 	m.who, m.storedDraft = who, m.otherDrafts[who]
@@ -94,7 +94,7 @@ func (m Model) For(who plan.PersonID) Model {
 	m.nav.Reset()
 	m.replaceDraft(m.base)
 	m.turnTo(homePlace)
-	m.rebase()
+	m.rebase() // restores storedDraft
 	return m
 }
 

@@ -11,15 +11,16 @@ import (
 	"okienko/office/plan/edit"
 )
 
-// editField changes the draft through a field. If that moves others, its last change is taken back first.
+// editField changes the draft through a field. A field that also changes other items starts each time from the draft
+// as it was before that field was touched, so a half-typed text or a corrected choice leaves no trace.
 func (m *Model) editField(f field, change func(*plan.Plan)) {
-	if m.untyped.field == f.id {
-		m.draft = *m.untyped.draft
+	if m.beforeEdit.field == f.id {
+		m.draft = *m.beforeEdit.draft
 	}
 	before := m.draft
 	m.editDraft(change)
 	if f.movesOthers {
-		m.untyped = untypedDraft{f.id, &before}
+		m.beforeEdit = draftBeforeEdit{f.id, &before}
 	}
 }
 
@@ -27,14 +28,16 @@ func (m *Model) editField(f field, change func(*plan.Plan)) {
 func (m *Model) write(f field, text string) {
 	var isValid bool
 	m.editField(f, func(p *plan.Plan) { isValid = f.set(p, text, m.today()) })
+	// In a service's list of what to bring, lines that were cut and pasted get their translations back from the plan in force.
 	if strings.HasSuffix(f.id, ".bring."+m.draft.Lang()) {
 		s := m.draft.Services[m.trail[0].i]
 		applied, _ := m.base.Service(s.ID)
-		restoreTranslations(s.Bring, applied.Bring, m.draft.Lang())
+		restoreTranslations(s.Bring, applied.Bring, m.draft.Lang()) // writes into the draft's slice
 	}
 	m.rememberTyped(f, text, isValid)
 	m.isUnfolded = m.isUnfolded || f.rare
-	for _, t := range m.invalidInputs() { // retry: Monday may close once Tuesday has hours
+	// Texts that were refused may be valid now: Monday, the only open day, can be emptied once Tuesday has hours.
+	for _, t := range m.invalidInputs() {
 		if other, isOnForm := m.fieldByID(t.id); isOnForm && t.id != f.id {
 			retried := edit.Clone(m.draft)
 			isTaken := other.set(&retried, t.text, m.today())
@@ -50,10 +53,10 @@ func (m *Model) write(f field, text string) {
 // choose selects an option, or toggles it if there may be several.
 func (m *Model) choose(f field, id string) {
 	was := m.draft
-	m.typed = m.invalidInputs()
+	m.typed = m.invalidInputs() // the other fields show the draft's values again
 	m.isUnfolded = m.isUnfolded || f.rare
 	if f.label == "language" {
-		m.langTab = 0
+		m.langTab = 0 // the first tab is the office's language
 	}
 	m.editField(f, func(p *plan.Plan) {
 		if f.chooseWithBase != nil {
@@ -82,7 +85,7 @@ func (m *Model) copyDays() {
 
 // addItem appends an item to a list, with defaults from the selected item, and opens its form.
 func (m *Model) addItem(l list) {
-	beside := -1
+	beside := -1 // no item of this list is selected
 	if selected, i, isSelected := m.selectedItem(); isSelected && selected.path == l.path {
 		beside = i
 	}
@@ -95,7 +98,7 @@ func (m *Model) addItem(l list) {
 	n := l.size(&m.draft) - 1
 	m.selectItem(itemRef{l.path, n})
 	m.newItem, m.langTab = l.item(n), 0
-	for _, f := range m.selectedFields() {
+	for _, f := range m.selectedFields() { // the focus goes to the first field that is not in another language
 		if f.lang == "" || f.lang == m.editedLang() {
 			m.focusOn(f.id)
 			return
@@ -113,7 +116,7 @@ func (m *Model) removeItem(l list, i int) {
 	was := m.draft
 	m.editDraft(func(p *plan.Plan) {
 		if l.setCopies != nil {
-			l.setCopies(p, i, m.dayCopies, nil)
+			l.setCopies(p, i, m.dayCopies, nil) // its copies for further days go too
 		}
 		l.remove(p, i)
 	})
@@ -140,8 +143,8 @@ func (m *Model) copyMonday(fields []field) {
 		m.nav.Warn(phrase.T("setup.line_problems"))
 		return
 	}
-	for _, day := range fields[first+1 : first+5] {
-		day, _ = m.fieldByID(day.id) // its error depends on the days that were copied before it
+	for _, day := range fields[first+1 : first+5] { // Tuesday to Friday
+		day, _ = m.fieldByID(day.id) // fetched anew, since its error text depends on the days that were copied before it
 		m.write(day, monday.get(&m.draft))
 	}
 	m.resetForm()

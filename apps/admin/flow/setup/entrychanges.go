@@ -12,14 +12,14 @@ func entryEffect(p *plan.Plan, e plan.CalendarEntry, lang string) string {
 	return hours.Effect(p, e, lang, hours.In(lang))
 }
 
-// entryText words an entry with its days.
+// entryText says what an entry does and on which days, without the office's own sentence about it.
 func entryText(p *plan.Plan, e plan.CalendarEntry, today calendar.Date, lang string) string {
 	e.Sentence = plan.Names{}
 	return entryEffect(p, e, lang) + " (" + hours.When(e.When, today, lang) + ")"
 }
 
 // compareEntries adds a change for each entry that a file or an undo brings, changes or removes, and for each that
-// goes or narrows with what it names.
+// is removed or narrowed because a desk or service that it names is removed.
 func (c *comparison) compareEntries() {
 	days := func(e plan.CalendarEntry) string { return hours.When(e.When, calendar.Date{}, c.lang) }
 	add := func(e plan.CalendarEntry, how, before, after string) {
@@ -32,6 +32,7 @@ func (c *comparison) compareEntries() {
 		})
 	}
 	before := c.old.Calendar
+	// gone starts with all old entries. Those that the new plan still has are struck off.
 	gone := make(map[plan.EntryID]*plan.CalendarEntry, len(before))
 	for i := range before {
 		gone[before[i].ID] = &before[i]
@@ -40,8 +41,8 @@ func (c *comparison) compareEntries() {
 		switch old := gone[e.ID]; {
 		case old == nil:
 			add(e, "setup.change_added", "", entryEffect(c.new, e, c.lang))
-		case queue.SameEntry(*old, e):
-		case days(*old) != days(e):
+		case queue.SameEntry(*old, e): // unchanged
+		case days(*old) != days(e): // the row is named after the new days, so its old text gives the old ones
 			add(e, "review.entry_changed", entryText(c.old, *old, calendar.Date{}, c.lang), entryEffect(c.new, e, c.lang))
 		default:
 			add(e, "review.entry_changed", entryEffect(c.old, *old, c.lang), entryEffect(c.new, e, c.lang))

@@ -14,7 +14,7 @@ import (
 // datedFacts says which facts of a form the calendar can change, and whose they are.
 type datedFacts struct {
 	who                 plan.Subjects
-	department          plan.DepartmentID // whose entries also hold for it
+	department          plan.DepartmentID // of a service or desk, for which the department's entries hold too
 	hours, room, access bool
 }
 
@@ -67,7 +67,7 @@ func (f datedFacts) isOverriddenBy(e *plan.CalendarEntry) bool {
 	switch e.What {
 	case plan.OtherHours, plan.OfferedOnly:
 		return f.hours && isNamed
-	case plan.Closed, plan.OnDuty: // nobody expects a form to show single days off
+	case plan.Closed, plan.OnDuty: // only those without an end: a form need not mention single days off
 		return f.hours && isNamed && !e.When.HasEnd()
 	case plan.OtherRoom:
 		return f.room && (isNamed || e.Who.Office)
@@ -87,7 +87,7 @@ func (pb *pageBuilder) entryLinks(l list, i int) {
 		return
 	}
 	isService := l.kind == "service"
-	if edit.IsNew(l.key(&pb.draft, i)) { // an entry can name only what the office has
+	if edit.IsNew(l.key(&pb.draft, i)) { // an entry cannot name an item that is only in the draft
 		return
 	}
 	var links []screen.Item
@@ -107,7 +107,8 @@ func (pb *pageBuilder) entryLinks(l list, i int) {
 // overrideNotes names the entries that hold in place of a form's values.
 func (pb *pageBuilder) overrideNotes(l list, item int) {
 	var found []plan.CalendarEntry
-	facts, today := datedFactsOf(&pb.draft, l.kind, item), pb.today()
+	facts := datedFactsOf(&pb.draft, l.kind, item)
+	today := pb.today()
 	for i := range pb.base.Calendar {
 		if e := &pb.base.Calendar[i]; facts.isOverriddenBy(e) && !e.When.EndsBefore(today) {
 			found = append(found, *e)

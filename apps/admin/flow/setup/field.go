@@ -24,13 +24,13 @@ const (
 
 // field describes one value of an item, apart from any page. Its path matches the paths that plan.Check reports.
 type field struct {
-	id, path    string
+	id, path    string // mostly equal; a name's fields share a path, and each id adds its language
 	label       string // its key in the catalogue, after "setup.field."
 	kind        fieldKind
 	half        bool   // two of these share a line
 	rare        bool   // folded away at first
 	long        bool   // has several lines
-	hasCalendar bool   // has a calendar
+	hasCalendar bool   // offers a calendar to pick a date from
 	isGrid      bool   // its options are pictures
 	lang        string // of a name; its fields follow each other in the order of languages
 	hintKey     string // catalogue key of the small print
@@ -40,7 +40,7 @@ type field struct {
 	set           setter                    // stores valid text
 	parseErrorKey string                    // catalogue key of the error for invalid text
 
-	movesOthers bool // it also changes other items, which a half-typed text or a corrected choice must not do
+	movesOthers bool // it also changes other items, so editField takes back each edit before the next
 
 	defaultText func(p *plan.Plan) string // the default, shown while the field is empty
 
@@ -69,7 +69,7 @@ func (f field) covers(path string) bool {
 		return isOfElement && (strings.HasSuffix(path, "]") || strings.HasSuffix(path, "."+f.lang))
 	}
 	if isOfElement {
-		return f.kind != textField
+		return f.kind != textField // a selection or a nested list has elements, and a line of text has none
 	}
 	return path == f.path || path == f.path+"."+f.lang
 }
@@ -100,7 +100,7 @@ func (o option) label(lang string) phrase.Text {
 type form struct {
 	path   string
 	fields []field
-	rare   bool // whether the fields that are added from now on are
+	rare   bool // while it is set, the fields that are added are folded away at first
 }
 
 func (f *form) add(name string, one field) *field {
@@ -156,12 +156,13 @@ func (f *form) numberOrZero(name string, at func(*plan.Plan) *int) *field {
 	one.defaultText = func(*plan.Plan) string { return "0" }
 	one.set = func(p *plan.Plan, text string, _ calendar.Date) bool {
 		isValid := setNumber(at(p), text, plan.None)
-		*at(p) = max(0, *at(p))
+		*at(p) = max(0, *at(p)) // a typed 0 was stored as plan.None, which is negative
 		return isValid
 	}
 	return one
 }
 
+// numberText is the reverse of setNumber: a stored 0 is an empty field, and plan.None is a typed 0.
 func numberText(n int) string {
 	switch n {
 	case 0:

@@ -51,11 +51,11 @@ type fileState struct {
 
 	crest ReadCrest // the one that is awaited
 
-	holidays HolidaysRead
-	unticked []string // the names of those that are no days off
-	areExtra bool     // they add to the public holidays, and do not replace them
+	holidays    HolidaysRead
+	unticked    []string // the names of the file's days that are not to be days off
+	addsDaysOff bool     // the file's days add to the public holidays, and do not replace them
 
-	isForCalendar bool // the draft has such days or lost entries, which only the calendar shows
+	isForCalendar bool // the draft has a file's days off, or entries lost in a restore; only the calendar shows those
 
 	beforeLost, withLost *FileCalendar // the draft's calendar before and after WithLostChanges
 }
@@ -84,7 +84,8 @@ func (m *Model) chooseExportFile() {
 	})
 }
 
-// onFileChosen is no control's action: a dialog may answer after its button has gone, and a crest may be dropped.
+// onFileChosen handles every chosen file. It is bound to no button, since a dialog may answer after its button has
+// gone, and a crest's file may be dragged onto the window.
 func (m *Model) onFileChosen(f page.FileChosen) {
 	switch f.ID {
 	case exportID:
@@ -127,7 +128,7 @@ func fileName(p plan.Plan) string {
 // nothing.
 func (m *Model) onFileRead(f FileRead) {
 	switch {
-	case !m.files.isAwaited:
+	case !m.files.isAwaited: // the user has left the page meanwhile
 	case len(f.Sheets) > 0:
 		m.previewList(f)
 	case len(f.Mistakes) > 0 && f.Path == "": // the clipboard holds no list

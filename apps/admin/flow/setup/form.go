@@ -49,7 +49,7 @@ func (m Model) nameFault(faults []phrase.Text, k int, lang string) phrase.Text {
 	if !faults[k].Empty() {
 		return faults[k]
 	}
-	first := k - slices.Index(languages, lang)
+	first := k - slices.Index(languages, lang) // a name's fields follow each other in the order of languages
 	for n, other := range languages {
 		if fault := faults[first+n]; !fault.Empty() {
 			return phrase.Words(say(m.lang, languageName(other)) + ": " + say(m.lang, fault))
@@ -72,13 +72,14 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 		main := fields[first+slices.Index(languages, pb.officeLang())]
 		pb.languageTabs(b, main.get(&pb.draft))
 	}
-	if f.label == offeredField && pb.untyped.field == f.id {
+	isJustChosen := pb.beforeEdit.field == f.id
+	if f.label == offeredField && isJustChosen {
 		pb.madeRoomNotes(indexIn(f.id, "services"))
 	}
 	if f.label == accessField {
-		pb.newTimesNote(indexIn(f.id, "services"), pb.untyped.field == f.id)
+		pb.newTimesNote(indexIn(f.id, "services"), isJustChosen)
 	}
-	if f.label == "sun" {
+	if f.label == "sun" { // Sunday ends a week's fields
 		pb.weekFoot(func() { pb.copyMonday(fields) })
 	}
 }
@@ -147,12 +148,12 @@ func (pb *pageBuilder) nestedListButton(f field, fault phrase.Text) {
 }
 
 // languageTabs gives the field of a name its tabs. An empty translation shows the main text, as residents would see it.
-// A tab turns all names, and stays from item to item for whoever translates a list.
+// A tab switches the language of all names. It stays chosen from item to item, which helps whoever translates a list.
 func (pb *pageBuilder) languageTabs(b *page.Block, main string) {
 	name := strings.TrimSuffix(b.ID, pb.editedLang())
 	pb.WithOptions(b, builder.OneOf(pb.editedLang(), func(lang string) {
 		pb.langTab = slices.Index(pb.tabLanguages(), lang)
-		pb.typed = pb.invalidInputs()
+		pb.typed = pb.invalidInputs() // the other fields show the draft's values again
 		pb.focusOn(name + lang)
 	}, languageName, pb.tabLanguages()...))
 	if pb.langTab > 0 {
@@ -175,7 +176,7 @@ func (m Model) faults(fields []field, problems []plan.Problem) []phrase.Text {
 		}
 	}
 	for _, t := range m.invalidInputs() {
-		if t.id != m.editedField {
+		if t.id != m.editedField { // no complaint while the user is still typing
 			put(t.id, phrase.T(t.fault))
 		}
 	}
@@ -190,7 +191,8 @@ func (m Model) faults(fields []field, problems []plan.Problem) []phrase.Text {
 	return faults
 }
 
-// fieldAt returns the index of the field that a path concerns, or -1. A whole name is that in the office's language.
+// fieldAt returns the index of the field that a path concerns, or -1. A path to a name without a language, such as
+// "services[0].name", leads to the field in the office's language.
 func (m Model) fieldAt(fields []field, path string) int {
 	if k := slices.IndexFunc(fields, func(f field) bool { return f.lang == m.officeLang() && f.covers(path) }); k >= 0 {
 		return k

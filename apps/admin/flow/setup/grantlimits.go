@@ -11,6 +11,8 @@ import (
 )
 
 const (
+	// A grant gives a person a role, and its limits are the departments and units in which it holds.
+	// unchosen stands in a limit until the user chooses. A draft that has it cannot be applied.
 	unchosen = lists.Unchosen
 	// everywhereID is the option for all departments, or all units.
 	everywhereID = string(plan.AllUnits)
@@ -34,7 +36,7 @@ func newGrant(p *plan.Plan, role plan.RoleID) plan.Grant {
 }
 
 // storedGrant returns the grant in force from which a person's grant j was made. Grants have no identifiers, so it is
-// empty unless their other grants leave no doubt.
+// found by striking off the person's other grants. If that leaves any doubt, the result is empty.
 func storedGrant(base *plan.Plan, person plan.Person, j int) plan.Grant {
 	stored, _ := base.Person(person.ID)
 	others := slices.Delete(slices.Clone(person.Grants), j, j+1)
@@ -59,7 +61,7 @@ func withRole(p *plan.Plan, draft, stored plan.Grant, role plan.RoleID) plan.Gra
 	if role == draft.Role {
 		return draft
 	}
-	untouched := askingForLimit(p, carriedOver(p, stored, draft.Role))
+	untouched := askingForLimit(p, carriedOver(p, stored, draft.Role)) // the draft, had only its role been changed
 	hasEditedLimits := !reflect.DeepEqual(draft, untouched)
 	carried := carriedOver(p, draft, role)
 	switch {
@@ -95,7 +97,7 @@ func carriedOver(p *plan.Plan, from plan.Grant, id plan.RoleID) plan.Grant {
 func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
 	unitsMatter := len(p.Units) > 0 && hasScreenRights(p, g.Role)
 	switch {
-	case g.Role == plan.Manager, len(g.Departments) > 0:
+	case g.Role == plan.Manager, len(g.Departments) > 0: // nothing to ask
 	case isScreenRole(p, g.Role):
 		if unitsMatter && len(g.Units) == 0 {
 			g.Units = []plan.UnitID{unchosen}
@@ -114,16 +116,16 @@ func (f *form) units(at func(*plan.Plan) *plan.Grant) {
 	limitField(f, "units", phrase.T("setup.all_units"), unitOptions, at, func(g *plan.Grant) *[]plan.UnitID { return &g.Units })
 }
 
-// limitField adds the field for one of a grant's two limits. All is an option like the others.
+// limitField adds the field for one of a grant's two limits. Its last option, labelled all, stands for everywhere.
 func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*plan.Plan) []option, at func(*plan.Plan) *plan.Grant, limit func(*plan.Grant) *[]ID) {
 	options := func(p *plan.Plan) []option { return append(each(p), option{id: everywhereID, text: all}) }
 	added := selectMany(f, label, options, func(p *plan.Plan) *[]ID { return limit(at(p)) })
-	named := added.chosen
+	tickedIDs := added.chosen
 	added.chosen = func(p *plan.Plan) []string {
 		if !isLimited(*at(p)) {
 			return []string{everywhereID}
 		}
-		return named(p)
+		return tickedIDs(p)
 	}
 	added.choose = func(p *plan.Plan, id string) {
 		g, ids := at(p), limit(at(p))
@@ -145,6 +147,7 @@ func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*p
 // withLimitRequests turns the problem of a limit that is not chosen yet into a request to choose it.
 func withLimitRequests(problems []plan.Problem) []plan.Problem {
 	for i, p := range problems {
+		// The plan's check takes unchosen for an unknown ID, at a path such as "people[2].grants[0].departments[0]".
 		if p.Fault == plan.Unknown && strings.Contains(p.Path, ".grants[") && strings.HasSuffix(p.Path, "[0]") {
 			problems[i].Path = strings.TrimSuffix(p.Path, "[0]")
 			problems[i].Fault = plan.NoneListed

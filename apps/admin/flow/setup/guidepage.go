@@ -50,7 +50,7 @@ func (pb *pageBuilder) guideOffice() {
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), pb.nextButton("setup.do_next", pb.finishGuideStep)}
 }
 
-// guideName asks for the office's name, unless the first start has been given a usable one.
+// guideName asks for the office's name, unless a usable one was typed when the program was first started.
 func (pb *pageBuilder) guideName() {
 	g := &pb.guide
 	fault := unprintableFault(g.Name)
@@ -78,7 +78,8 @@ func (pb *pageBuilder) guideHours(day string) {
 
 // guideDepartments is the second step: how many desks each department has.
 func (pb *pageBuilder) guideDepartments() {
-	g, composed := &pb.guide, pb.guide.compose()
+	g := &pb.guide
+	composed := g.compose()
 	pb.Page.Focus = nextID
 	pb.HeaderButton(pb.button(addID+"departments", "setup.add.department", "", pb.beginDepartment), addKey)
 	pb.Heading(phrase.T("setup.guide_desks_how"))
@@ -86,7 +87,7 @@ func (pb *pageBuilder) guideDepartments() {
 		services := builder.Map(d.services, func(one presetService) string { return one.name.In(pb.lang) })
 		pb.deskCount(d.id, cmp.Or(d.short, d.name).In(pb.lang), g.desksOf(d.id, 1), services...)
 	}
-	for i, form := range g.Own {
+	for i, form := range g.Own { // the departments that the user has added
 		desks := g.desksOf(ownID(i), numberIn(form, "desks"))
 		pb.deskCount(ownID(i), namesIn(form, "name").In(pb.lang), desks, namesIn(form, "first_service").In(pb.lang))
 	}
@@ -113,7 +114,7 @@ func (pb *pageBuilder) guideDepartments() {
 	}
 }
 
-// deskCount asks for a department's number of desks. None leaves it out.
+// deskCount asks for a department's number of desks. Choosing zero leaves the department out.
 func (pb *pageBuilder) deskCount(id, name string, desks int, services ...string) {
 	var options []option
 	for n := range maxDesks + 1 {
@@ -137,7 +138,7 @@ func (m *Model) finishGuideStep() {
 		m.adoptFirst(p)
 	default:
 		m.guide.Second = true
-		if len(m.guide.preset())+len(m.guide.Own) == 0 {
+		if len(m.guide.preset())+len(m.guide.Own) == 0 { // the second step would be empty
 			m.beginDepartment()
 		}
 	}

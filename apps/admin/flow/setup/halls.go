@@ -35,7 +35,7 @@ func hallsList() list {
 			return f.fields
 		},
 		inUse: func(p *plan.Plan, _ Live, i int) phrase.Text {
-			only := 0
+			only := 0 // desks that call into this hall alone
 			for _, d := range p.Desks {
 				if len(d.Halls) == 1 && d.Halls[0] == p.Halls[i].ID {
 					only++
@@ -47,7 +47,7 @@ func hallsList() list {
 		preview: func(v view, i int) []page.Block {
 			if desks := desksCalling(v.plan, v.plan.Halls[i].ID); len(desks) > 0 {
 				d := desks[0]
-				d.Halls = []plan.HallID{v.plan.Halls[i].ID}
+				d.Halls = []plan.HallID{v.plan.Halls[i].ID} // call previews a desk's first hall
 				return v.call(d)
 			}
 			return nil
@@ -55,6 +55,7 @@ func hallsList() list {
 	}, func(p *plan.Plan) *[]plan.Hall { return &p.Halls }, func(p *plan.Plan, id string, beside plan.Hall) plan.Hall {
 		return plan.Hall{ID: plan.HallID(id), Site: siteFor(p, beside.Site)}
 	})
+	// After adding a hall, desks of its building that call into no hall there get all the halls there.
 	add := l.add
 	l.add = func(p *plan.Plan, beside int) {
 		add(p, beside)
@@ -63,14 +64,16 @@ func hallsList() list {
 	return l
 }
 
-// toggleHall adds a hall to a desk's or removes it. One that was put first, as the place to wait, stays first.
+// toggleHall adds a hall to a desk's halls, or removes it. They are kept in the plan's order, except that a hall
+// which somebody has put first, as the place to wait, stays first.
 func toggleHall(p *plan.Plan, desk int, id plan.HallID) {
 	d := &p.Desks[desk]
 	options := hallOptions(p)
 	before := d.Halls
 	inPlanOrder := toggled(before, "", options) // toggling nothing only sorts
 	d.Halls = toggled(before, id, options)
-	if !slices.Equal(before, inPlanOrder) && d.CallsInto(before[0]) {
+	wasReordered := !slices.Equal(before, inPlanOrder)
+	if wasReordered && d.CallsInto(before[0]) {
 		others := toggled(d.Halls, before[0], options)
 		d.Halls = slices.Concat(before[:1], others)
 	}
@@ -92,8 +95,8 @@ func hallOptions(p *plan.Plan) (all []option) {
 	return all
 }
 
-// withoutOnlyPlace leaves the kiosk's place out of a table while there is nothing to tell apart, since it would pass
-// for a second name of the kiosk.
+// withoutOnlyPlace hides the list of kiosks' places in an office with one building and one such place, unless it is
+// selected. A single place would be mistaken for a second name of the kiosk.
 func (m Model) withoutOnlyPlace(lists []list) []list {
 	if selected, _, _ := m.selectedItem(); len(m.draft.Kiosks) > 1 || len(m.draft.Sites) > 1 || selected.path == "kiosks" {
 		return lists

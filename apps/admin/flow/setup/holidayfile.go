@@ -60,7 +60,8 @@ func (m *Model) onHolidaysRead(read HolidaysRead) {
 		m.nav.Warn(read.Fault)
 		return
 	}
-	m.files = fileState{holidays: read, areExtra: !m.draft.Abroad()}
+	// Poland's holidays are built in, so there a file is taken to add days off. Abroad it is taken to list the holidays.
+	m.files = fileState{holidays: read, addsDaysOff: !m.draft.Abroad()}
 	for _, h := range read.Days {
 		if h.Observance {
 			m.files.tickHoliday(h.Name, false)
@@ -106,8 +107,8 @@ func (m *Model) changesNothing(off calendar.Closure) bool {
 
 const fileHoldsID = "file_holds"
 
-func fileContentName(areExtra bool) phrase.Text {
-	if areExtra {
+func fileContentName(addsDaysOff bool) phrase.Text {
+	if addsDaysOff {
 		return phrase.T("holidays.extra")
 	}
 	return phrase.T("holidays.national")
@@ -115,12 +116,13 @@ func fileContentName(areExtra bool) phrase.Text {
 
 // holidaysPage asks what a file holds, and which of its days are off.
 func (pb *pageBuilder) holidaysPage() {
-	v, days := pb.view(), pb.files.chosenHolidays()
-	ticked := len(days)
+	v := pb.view()
+	days := pb.files.chosenHolidays()
+	ticked := len(days) // counted before the days that change nothing are dropped
 	how := "holidays.how"
 	label := "holidays.do_take"
 	use := pb.takeHolidays
-	if pb.files.areExtra {
+	if pb.files.addsDaysOff {
 		days = slices.DeleteFunc(days, pb.changesNothing)
 		how = "holidays.how_extra"
 		label = "holidays.do_add"
@@ -128,7 +130,9 @@ func (pb *pageBuilder) holidaysPage() {
 	}
 	pb.Page = page.Page{Focus: nextID, Share: 0.45}
 	pb.UseColumn(&pb.Page.Top)
-	pb.Choice(fileHoldsID, "holidays.holds", builder.OneOf(pb.files.areExtra, builder.Setter(&pb.files.areExtra), fileContentName, true, false))
+	const extraDays, nationalHolidays = true, false
+	pb.Choice(fileHoldsID, "holidays.holds", builder.OneOf(pb.files.addsDaysOff, builder.Setter(&pb.files.addsDaysOff),
+		fileContentName, extraDays, nationalHolidays))
 	pb.SmallPrint(phrase.T(how))
 	if n := pb.files.holidays.Timed; n > 0 {
 		pb.Note(page.Info, phrase.T("holidays.timed", "Number", itoa(n))).ID = "timed"

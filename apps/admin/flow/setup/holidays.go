@@ -23,7 +23,7 @@ const holidayWarningDays = 90
 func HolidayWarning(p *plan.Plan, today calendar.Date) phrase.Text {
 	ahead := holidayWarningDays
 	for _, o := range p.Appointments {
-		ahead = max(ahead, o.Horizon+holidayWarningDays/3)
+		ahead = max(ahead, o.Horizon+holidayWarningDays/3) // a month before residents can book beyond the list
 	}
 	switch l := p.Hours.Holidays; {
 	case !l.Own && p.Abroad():
@@ -51,7 +51,7 @@ func holidaysList() list {
 			f := &form{path: itemPath("holidays", 0)}
 			f.selectFixed("holidays_from", holidaySources, func(p *plan.Plan) string { return yesID(p.Hours.Holidays.Own) },
 				func(p *plan.Plan, id string) {
-					if own := id == yesID(true); own != p.Hours.Holidays.Own {
+					if own := id == yesID(true); own != p.Hours.Holidays.Own { // choosing the same again keeps the days
 						p.Hours.Holidays = calendar.HolidayList{Own: own}
 					}
 				}).minLevel = plan.TownLevel
@@ -65,6 +65,7 @@ func holidaysList() list {
 	})
 }
 
+// holidaySources answers the question whether the office has its own list, hence the IDs "no" and "yes".
 var holidaySources = []option{
 	{id: yesID(false), text: phrase.T("holidays.polish")},
 	{id: yesID(true), text: phrase.T("holidays.own")},

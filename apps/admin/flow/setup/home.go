@@ -70,6 +70,7 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	l, i, _ := pb.selectedItem()
 	problems := pb.visibleProblems()
 	pb.Page.Focus, pb.Page.Share = pb.Page.Name, 0.58
+	// A table with fewer columns gets a smaller share of the width.
 	if n := len(lists[0].columns); n == 1 {
 		pb.Page.Share = 0.3
 	} else if n == 2 && l.importSubject == "" {
@@ -88,7 +89,9 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	pb.Add(page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&pb.draft, i, pb.lang).Text})
 	pb.overrideNotes(l, i)
 	pb.itemForm(l, i, problems)
-	if l.hasTallForm || l.kind == "service" { // under its form, a warning would be out of sight
+	// Under a long form, warnings would be out of sight, so they go under the table on the left. The links and the
+	// preview follow them there for a tall form, and return to the right for a service.
+	if l.hasTallForm || l.kind == "service" {
 		pb.UseColumn(&pb.Page.Left)
 	}
 	pb.lackNotes(l.item(i))
@@ -130,12 +133,13 @@ func (pb *pageBuilder) tabs() {
 
 // nestedHeader gives the page of a list within an item its title, its path and the way back.
 func (pb *pageBuilder) nestedHeader() {
-	p, path := &pb.Page, pb.nav
+	p := &pb.Page
+	path := pb.nav // a copy, opened deeper only to give the page its path
 	names := map[place]phrase.Text{homePlace: partOf(pb.part).name()}
 	if pb.entry == section.Hours {
 		names[homePlace] = pb.title(homePlace)
 	}
-	for n, inner := range pb.trail[1:] {
+	for n, inner := range pb.trail[1:] { // the innermost list comes last, so its name and title stay on the page
 		owner, _ := pb.listAt(n)
 		p.Name = inner.list
 		p.Title = owner.row(&pb.draft, pb.trail[n].i, pb.lang).Text
@@ -162,7 +166,7 @@ func (pb *pageBuilder) headerButtons(lists []list) {
 			add = pb.beginDepartment
 		}
 		pb.HeaderButton(pb.button(addID+l.path, "setup.add."+l.kind, "", add), key)
-		key = ""
+		key = "" // only the first button has the key
 	}
 }
 

@@ -71,9 +71,10 @@ func (f *form) ownHours(p *plan.Plan, at week) {
 			if *at(p) != (calendar.Week{}) {
 				return isValid
 			}
-			*at(p) = was
+			*at(p) = was // the text would have closed the last open day
 			return false
 		}
+		// The field of the last open day explains that refusal, in place of the usual error.
 		otherDays := *at(p)
 		otherDays[weekdays[i].day] = calendar.Span{}
 		isLastOpenDay := *at(p) != (calendar.Week{}) && otherDays == (calendar.Week{})

@@ -27,18 +27,18 @@ func (m *Model) previewList(f FileRead) {
 	sheets := slices.Clone(f.Sheets)
 	l, at, selected := m.selectedItem()
 	for i := range sheets {
-		sheets[i].Near = l.importSubject
-		if f.Path != "" { // a file says by itself what it lists
+		sheets[i].Near = l.importSubject // what the table that is shown lists
+		if f.Path != "" {                // a file says by itself what it lists
 			continue
 		}
-		sheets[i].About = l.importSubject
+		sheets[i].About = l.importSubject // what to assume without headings
 		if selected && l.kind == "service" {
-			sheets[i].Beside = m.draft.Services[at].Department
+			sheets[i].Beside = m.draft.Services[at].Department // for new services that name none
 		}
 	}
 	m.files = fileState{sheets: sheets}
-	_, m.files.lines = lists.Into(m.draft, sheets)
-	m.turnTo(homePlace)
+	_, m.files.lines = lists.Into(m.draft, sheets) // a dry run: the resulting plan is dropped
+	m.turnTo(homePlace)                            // closes other pages, so that going back leads home
 	m.turnTo(importPlace)
 }
 
@@ -90,7 +90,7 @@ func (pb *pageBuilder) layoutForm() {
 	if layout.About == "" {
 		return
 	}
-	if layout.Unknown {
+	if layout.Unknown { // no heading was recognised
 		pb.Check("list_headings", "table.list.first_row", layout.FirstRow, func(on bool) { set(shown.WithFirstRow(on)) })
 	}
 	for _, c := range layout.Columns {

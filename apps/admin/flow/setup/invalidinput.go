@@ -59,7 +59,7 @@ func trailTo(all []list, p *plan.Plan, id string) []itemRef {
 // candidates returns the range of items whose forms may have a field, so that the other forms need not be built.
 func (l list) candidates(p *plan.Plan, id string) (from, to int) {
 	switch {
-	case l.isFixed:
+	case l.isFixed: // its fields' IDs need not have an index, as in "rules.order"
 		return 0, l.size(p)
 	case !isWithin(id, l.path):
 		return 0, 0
@@ -90,6 +90,7 @@ func (m *Model) remapTyped(was *plan.Plan) {
 // a is the list in the plan was, and b the same list in the plan is.
 func remapFieldID(a, b list, was, is *plan.Plan, id string) (string, bool) {
 	for i, end := a.candidates(was, id); i < end; i++ {
+		// Item i of the old list is item j of the new. It is found by its key, or keeps its index in a list without keys.
 		j := i
 		there := i < b.size(is)
 		if a.key != nil {
@@ -105,11 +106,11 @@ func remapFieldID(a, b list, was, is *plan.Plan, id string) (string, bool) {
 		for _, f := range a.form(was, i) {
 			name := f.relativeID(a, i)
 			if f.id == id {
-				now := slices.IndexFunc(b.form(is, j), func(g field) bool { return g.relativeID(b, j) == name })
-				if now < 0 {
+				k := slices.IndexFunc(b.form(is, j), func(g field) bool { return g.relativeID(b, j) == name })
+				if k < 0 {
 					return "", false
 				}
-				return b.form(is, j)[now].id, true
+				return b.form(is, j)[k].id, true
 			}
 			if f.kind == listField && strings.HasPrefix(id, f.id+"[") {
 				innerA, _ := a.nested(name, i)

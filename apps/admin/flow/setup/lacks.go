@@ -15,28 +15,30 @@ import (
 type lack struct {
 	path      string // of the item
 	key       string // stable identity of the item and the lack
-	what      string // its key in the catalogue, after "setup.lack." and "setup.lack_short."
+	what      string // its key in the catalogue, after "setup.lack." and "setup.lack_short."; for a lack of a text, that text
 	turnsAway bool   // residents are turned away
 }
 
 // lacksIn returns the lacks of a plan, in page order.
 func lacksIn(p *plan.Plan) (all []lack) {
+	const turnsResidentsAway, onlyWarns = true, false
 	add := func(path, id, what string, turnsAway bool) {
 		all = append(all, lack{path, id + " " + what, what, turnsAway})
 	}
 	for i, s := range p.Sites {
 		inside := func(d plan.Department) bool { return d.Site == s.ID }
 		if !slices.ContainsFunc(p.Departments, inside) && edit.Uses(p, s.ID) == 0 {
-			add(itemPath("sites", i), string(s.ID), "site", false)
+			add(itemPath("sites", i), string(s.ID), "site", onlyWarns)
 		}
 	}
 	services := serviceCounts(p)
 	for i, d := range p.Departments {
 		if services[d.ID] == 0 {
-			add(itemPath("departments", i), string(d.ID), "services", false)
+			add(itemPath("departments", i), string(d.ID), "services", onlyWarns)
 		}
 	}
-	offered, tiled := make(map[plan.ServiceID]bool), edit.Tiles(p.Menu)
+	tiled := edit.Tiles(p.Menu)
+	offered := make(map[plan.ServiceID]bool)
 	for _, d := range p.Desks {
 		for _, id := range d.Services {
 			offered[id] = true
@@ -47,18 +49,18 @@ func lacksIn(p *plan.Plan) (all []lack) {
 			add(itemPath("services", i), string(s.ID), "desk", !p.Served(s.ID)) // another department may help
 		}
 		if len(p.People) > 0 && !slices.ContainsFunc(p.People, func(one plan.Person) bool { return one.MayServe(s.ID) }) {
-			add(itemPath("services", i), string(s.ID), "person", false) // a person outside the plan might serve it
+			add(itemPath("services", i), string(s.ID), "person", onlyWarns) // a person outside the plan might serve it
 		}
 		if s.ByAppointment && !s.Resting && firstOffer(p, s.ID) < 0 {
-			add(itemPath("services", i), string(s.ID), "times", true)
+			add(itemPath("services", i), string(s.ID), "times", turnsResidentsAway)
 		}
 		if !tiled[s.ID] && !s.Resting {
-			add(itemPath("services", i), string(s.ID), "tile", true)
+			add(itemPath("services", i), string(s.ID), "tile", turnsResidentsAway)
 		}
 	}
 	for i, h := range p.Halls {
 		if len(desksCalling(p, h.ID)) == 0 {
-			add(itemPath("halls", i), string(h.ID), "calls", false)
+			add(itemPath("halls", i), string(h.ID), "calls", onlyWarns)
 		}
 	}
 	return append(all, offerLacks(p)...)

@@ -55,7 +55,7 @@ const (
 // Model is the state of the set-up. It is a value type: Update returns a new one.
 type Model struct {
 	cfg     Config
-	nav     nav.State[place, page.Line] // a job is the notice of its success
+	nav     nav.State[place, page.Line] // each command sent carries the line to show if it succeeds
 	intents []Intent                    // what Update will return
 	now     queue.Moment
 	lang    string
@@ -73,9 +73,9 @@ type Model struct {
 	base       plan.Plan // the plan in force
 	previous   plan.Plan // what undoing it would leave; revision 0 if it is the first
 	draftBase  plan.Plan // the plan that the draft is based on
-	draft      plan.Plan // shares memory with them: change it only through editDraft
+	draft      plan.Plan // shares memory with the plans above: change it only through editDraft
 	validation validation
-	untyped    untypedDraft
+	beforeEdit draftBeforeEdit
 
 	plans        *queue.State  // see plansOf
 	fileCalendar *FileCalendar // nil unless the draft brings entries
@@ -91,7 +91,7 @@ type Model struct {
 	editedField   string                     // its errors are deferred
 	newItem       string                     // the path of the item just added; its errors are deferred
 	visitedFields []string                   // its fields that the focus has left
-	dayCopies     int                        // trailing copies of the form's day
+	dayCopies     int                        // how many items copyDays has appended for the form's further days
 	focus         string                     // the block that was last given the focus
 	focusCount    int                        // how often that was done
 	confirming    string                     // the button awaiting a second press
@@ -116,8 +116,8 @@ type fieldText struct {
 	fault    string // catalogue key of the parse error; empty if valid
 }
 
-// untypedDraft is the draft as it was before typing began in a field that movesOthers.
-type untypedDraft struct {
+// draftBeforeEdit is the draft as it was before typing began in a field that movesOthers.
+type draftBeforeEdit struct {
 	field string
 	draft *plan.Plan
 }
@@ -152,7 +152,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 	}
 	entry := m.entry
 	m.handle(msg, w)
-	if m.entry != entry {
+	if m.entry != entry { // the message led to another entry, and the sidebar must follow
 		m.request(section.Open{Entry: m.entry})
 	}
 	m.validate()
@@ -229,7 +229,7 @@ func (m *Model) onNews(n feed.News) {
 func (m *Model) rebase() {
 	current := m.plans.Plan
 	previous := m.plans.Previous
-	lacksAbsences := m.storedDraft.LacksAbsences
+	lacksAbsences := m.storedDraft.LacksAbsences // read first, since restoreDraft clears storedDraft
 	isRestored := m.restoreDraft(current)
 	if m.isLoaded && isSamePlan(&current, &m.base) && !isRestored {
 		return
@@ -244,8 +244,8 @@ func (m *Model) rebase() {
 		previous = m.plans.Merged(previous)
 	}
 	was := m.draft
-	isOnlyCalendar := current.Revision == m.base.Revision
-	dropped := m.droppedEntries()
+	isOnlyCalendar := current.Revision == m.base.Revision // saving an entry makes no new revision
+	droppedBefore := m.droppedEntries()
 	m.base, m.previous = edit.Clone(current), edit.Clone(previous)
 	var conflicts []string
 	m.draft = m.base
@@ -255,7 +255,7 @@ func (m *Model) rebase() {
 	}
 	m.draftBase = m.base
 	m.dayCopies = 0
-	m.untyped = untypedDraft{}
+	m.beforeEdit = draftBeforeEdit{}
 	m.validation, m.countedField = validation{}, ""
 	// Only an invalid text and the one being edited stay. Other fields show what the plan has.
 	m.forgetTyped(func(t fieldText) bool { return t.fault == "" && t.id != m.editedField })
@@ -265,19 +265,20 @@ func (m *Model) rebase() {
 	switch {
 	case isRestored && lacksAbsences:
 		m.nav.Warn(phrase.T("usual.absences_not_kept"))
-	case !m.hasChanges():
+	case !m.hasChanges(): // nothing to tell
 	case len(conflicts) > 0:
 		m.nav.Warn(phrase.T("setup.line_merged_both"))
 	case isRestored:
 		m.nav.Inform(phrase.T("setup.line_again"))
-	case m.droppedEntries() > dropped:
+	case m.droppedEntries() > droppedBefore:
 		m.nav.Warn(phrase.T("usual.entry_goes"))
 	case !isOnlyCalendar, isListStale:
 		m.nav.Inform(phrase.T("setup.line_merged"))
 	}
 }
 
-// editDraft applies a change to a copy of the draft.
+// editDraft applies a change to a copy of the draft, adjusts the hours and dates that depend on it, and makes that
+// copy the draft.
 func (m *Model) editDraft(change func(*plan.Plan)) {
 	p := edit.Clone(m.draft)
 	change(&p)
@@ -287,7 +288,7 @@ func (m *Model) editDraft(change func(*plan.Plan)) {
 	m.keepSeasons(&p)
 	m.draft = m.withCalendar(p)
 	m.validation = validation{}
-	m.untyped = untypedDraft{}
+	m.beforeEdit = draftBeforeEdit{}
 }
 
 // replaceDraft drops the draft for another plan.
@@ -299,14 +300,14 @@ func (m *Model) replaceDraft(p plan.Plan) {
 	}
 	m.draft = p
 	m.validation = validation{}
-	m.untyped = untypedDraft{}
+	m.beforeEdit = draftBeforeEdit{}
 	m.typed, m.files.crest = nil, ReadCrest{}
 	m.resetForm()
 	m.clampSelection()
 	m.validate()
 }
 
-// turnTo goes to a page, above the present one unless it lies below.
+// turnTo opens a page above the present one, or returns to it if it is open already.
 func (m *Model) turnTo(to place) {
 	m.nav.Open(to)
 	m.focus = ""
@@ -315,11 +316,11 @@ func (m *Model) turnTo(to place) {
 
 // goBack goes to the page below.
 func (m *Model) goBack() {
-	if m.base.Revision == 0 { // a file that was not applied
+	if m.base.Revision == 0 { // an office without a plan drops a loaded file that was not applied
 		m.replaceDraft(m.base)
 	}
 	m.nav.Back()
-	m.turnTo(m.nav.Current())
+	m.turnTo(m.nav.Current()) // stays on this page, and clears what the closed one has left
 }
 
 func (m *Model) focusOn(id string) {

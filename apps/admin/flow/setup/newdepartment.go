@@ -35,7 +35,7 @@ func (m Model) departmentPlan() *plan.Plan {
 	if m.base.Revision > 0 {
 		return &m.draft
 	}
-	m.guide.Desks = nil
+	m.guide.Desks = nil // in this copy of the model, no department is left out for having zero desks
 	p := m.guide.compose()
 	return &p
 }
@@ -44,7 +44,7 @@ func (m Model) departmentPlan() *plan.Plan {
 func freeLetters(p *plan.Plan) string {
 	letters := edit.NextLetter(p)
 	for n := 0; letters == "" || servicesWith(p, letters) > 0; n++ {
-		letters = string([]rune{'A' + rune(n/26), 'A' + rune(n%26)})
+		letters = string([]rune{'A' + rune(n/26), 'A' + rune(n%26)}) // AA, AB, … AZ, BA
 	}
 	return letters
 }
@@ -77,7 +77,7 @@ func addDepartment(p *plan.Plan, f page.Fields, desks int) {
 	hasHall := slices.ContainsFunc(p.Halls, func(h plan.Hall) bool { return h.Site == d.Site })
 	for range desks {
 		desk := newDesk(p, newID(), plan.Desk{Department: d.ID})
-		if hasHall {
+		if hasHall { // newDesk gave it every hall; it keeps those of its own building
 			desk.Halls = slices.DeleteFunc(desk.Halls, func(id plan.HallID) bool {
 				h, _ := p.Hall(id)
 				return h.Site != d.Site
@@ -147,7 +147,7 @@ func (m Model) departmentFaults() map[string]phrase.Text {
 	return faults
 }
 
-// hasDepartmentLike reports whether d's building has a department of its name, which nobody could tell from it.
+// hasDepartmentLike reports whether d's building has a department of the same name.
 func (m Model) hasDepartmentLike(d plan.Department) bool {
 	all := m.draft.Departments
 	if m.base.Revision == 0 {
@@ -201,9 +201,10 @@ func (m *Model) finishDepartment() {
 	for _, f := range departmentFields {
 		if _, isWrong := faults[f.id]; isWrong {
 			if f.isName {
-				f.id, m.langTab = f.id+"."+m.officeLang(), 0
+				f.id += "." + m.officeLang()
+				m.langTab = 0 // the tab of that language
 			}
-			m.visitedFields = append(slices.Clip(m.visitedFields), f.id)
+			m.visitedFields = append(slices.Clip(m.visitedFields), f.id) // only a visited field shows its fault
 			m.focusOn(f.id)
 			return
 		}

@@ -60,7 +60,7 @@ func setOffered(p *plan.Plan, i int, where string) {
 
 // madeRoomNotes names the tiles that have just left the first page for service i.
 func (pb *pageBuilder) madeRoomNotes(i int) {
-	for n, e := range pb.draft.WithoutResting(pb.untyped.draft.Menu) {
+	for n, e := range pb.draft.WithoutResting(pb.beforeEdit.draft.Menu) {
 		stays := slices.ContainsFunc(pb.draft.Menu, func(o plan.Entry) bool { return o.Service == e.Service && o.Name == e.Name })
 		if stays || slices.Equal(plan.ServicesOf([]plan.Entry{e}), []plan.ServiceID{pb.draft.Services[i].ID}) {
 			continue

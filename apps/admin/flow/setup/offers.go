@@ -50,6 +50,7 @@ func offerName(p *plan.Plan, o plan.Offer, lang string) phrase.Text {
 }
 
 // lowerBookedWeight lowers the default weight of booked tickets before an office's first offer.
+// That keeps walk-ins from waiting longer; see plan.FairWeightBooked. Any weight other than the default stays.
 func lowerBookedWeight(p *plan.Plan) {
 	if len(p.Appointments) == 0 && p.Rules.Filled().WeightBooked == (plan.Rules{}).Filled().WeightBooked {
 		p.Rules.WeightBooked = plan.FairWeightBooked
@@ -73,12 +74,12 @@ func offerForm(p *plan.Plan, i int) []field {
 		}
 	})
 	f.fields[len(f.fields)-1].minLevel = plan.FollowLevel
-	monday := len(f.fields)
+	monday := len(f.fields) // the index that Monday's field is about to get
 	if !at(p).WhenOpen {
 		f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
 		f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
 	}
-	f.rare = true
+	f.rare = true // the fields from here on are folded away
 	// number adds a field by add, and shows the offer's default while it is empty.
 	number := func(add func(string, func(*plan.Plan) *int) *field, name string, of func(*plan.Offer) *int) {
 		added := add(name, func(p *plan.Plan) *int { return of(at(p)) })
@@ -116,7 +117,7 @@ func toggleService(p *plan.Plan, o *plan.Offer, id plan.ServiceID) {
 	}
 }
 
-// slotFor returns the round number of minutes in which each of the services is done.
+// slotFor returns the minutes of the longest of the services, rounded up to a multiple of five, and at least five.
 func slotFor(p *plan.Plan, services []plan.ServiceID) int {
 	const step = 5
 	return (max(step, longestOf(p, services)) + step - 1) / step * step
@@ -152,7 +153,7 @@ func deskNumbers(p *plan.Plan, o plan.Offer) string {
 func offerLacks(p *plan.Plan) (all []lack) {
 	for i, o := range p.Appointments {
 		add := func(what string) {
-			all = append(all, lack{itemPath("appointments", i), string(o.ID) + " " + what, what, false})
+			all = append(all, lack{path: itemPath("appointments", i), key: string(o.ID) + " " + what, what: what})
 		}
 		if o.Minutes < longestOf(p, o.Services) {
 			add("slot")

@@ -11,6 +11,7 @@ import (
 	"okienko/office/signage"
 )
 
+// currentPosts returns the published posts that have no end, or have not reached it.
 func currentPosts(s *signage.State, now queue.Moment) (all []*signage.Post) {
 	for _, item := range s.Items {
 		if p := item.Live; p != nil && (item.End(p) == 0 || item.End(p) > now) {
@@ -38,7 +39,7 @@ func (m *Model) oldPhones(p, before *plan.Plan) (all []difference) {
 
 // nationalNumber leaves out the country's code, as notices do.
 func nationalNumber(phone string) string {
-	const digits = 9
+	const digits = 9 // of a Polish number
 	number := plan.Dialled(phone)
 	return number[max(0, len(number)-digits):]
 }

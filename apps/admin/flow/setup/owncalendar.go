@@ -16,7 +16,7 @@ func siteHours(i int) ownCalendar {
 func (at ownCalendar) week(p *plan.Plan) *calendar.Week { return &at(p).Week }
 func (at ownCalendar) isUsed(p *plan.Plan) bool         { return plan.Site{Hours: *at(p)}.HasHours() }
 
-// use starts with the office's week, or removes the calendar.
+// use turns the own calendar on, as a copy of the office's week, or off.
 func (at ownCalendar) use(p *plan.Plan, own bool) {
 	*at(p) = calendar.Calendar{}
 	if own {
@@ -32,7 +32,7 @@ func (f *form) siteWeek(p *plan.Plan, at ownCalendar) {
 	f.derivedCheck("own_hours", at.isUsed, func(p *plan.Plan, own bool) {
 		*at(p) = calendar.Calendar{}
 		if own {
-			*at(p) = exceptions.CopyOfOffice(p)
+			*at(p) = exceptions.CopyOfOffice(p) // unlike a unit, a building also keeps the office's days off
 		}
 	})
 	if at.isUsed(p) {

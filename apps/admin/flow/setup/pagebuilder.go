@@ -26,7 +26,7 @@ type pageBuilder struct {
 	isForTyping bool // only its fields matter, so what is costly to build for each letter is left out
 }
 
-func (m *Model) newSheet(w section.Window) *pageBuilder {
+func (m *Model) newPageBuilder(w section.Window) *pageBuilder {
 	pb := &pageBuilder{Model: m, window: w}
 	pb.Builder = builder.New(&pb.Page)
 	return pb
@@ -56,10 +56,10 @@ func (pb *pageBuilder) build() {
 // Page describes what is shown now.
 func (m Model) Page(w section.Window) page.Page {
 	m.showEntry(w.Entry)
-	s := m.newSheet(w)
-	s.build()
-	p := m.nav.Complete(s.Page, m.title)
-	if m.focus != "" { // only a new name moves the focus
+	pb := m.newPageBuilder(w)
+	pb.build()
+	p := m.nav.Complete(pb.Page, m.title)
+	if m.focus != "" { // the view moves the focus only when the page's name changes, so the name gets a counter
 		p.Name, p.Focus = p.Name+"-"+itoa(m.focusCount), m.focus
 	}
 	if m.nav.Current() == guidePlace { // so that a click on the sidebar does not lead out of it
@@ -81,17 +81,18 @@ func (m Model) title(at place) phrase.Text {
 // onInput passes a message to its control, on the page as the user saw it.
 func (m *Model) onInput(msg Msg, w section.Window) {
 	typed, isTyped := msg.(page.Typed)
-	s := m.newSheet(w)
-	s.isForTyping = isTyped
-	s.build()
+	pb := m.newPageBuilder(w)
+	pb.isForTyping = isTyped
+	pb.build()
 	isNoticeUndo := m.nav.Line().Action.ID == undoID && msg == page.Pressed{ID: undoID}
-	m.editedField, m.confirming = typed.ID, ""
+	m.editedField = typed.ID // empty unless the message is typing
+	m.confirming = ""        // the page built above has already noted whether this is a second press
 	m.nav.Clear()
-	if isNoticeUndo { // the notice belongs to no page
+	if isNoticeUndo { // this button is in the notice line, so the page has no action for it
 		m.beginUndo()
 		return
 	}
-	s.Dispatch(msg)
+	pb.Dispatch(msg)
 }
 
 // button returns a button whose label is a key of the catalogue.

@@ -21,7 +21,7 @@ var (
 )
 
 // parts returns the parts of a plan, in the order of the window. They cannot simply be a variable, because their
-// buttons lead to other parts.
+// buttons lead to other parts, which would be an initialisation cycle.
 func parts() []part {
 	partsOnce.Do(func() { allParts = newParts() })
 	return allParts
@@ -56,6 +56,7 @@ var titles = map[section.Entry]string{
 	section.People: "frame.people", section.Settings: "frame.settings",
 }
 
+// partOf returns the part with an ID, or the first part if there is none.
 func partOf(id string) part {
 	all := parts()
 	return all[max(0, slices.IndexFunc(all, func(p part) bool { return p.id == id }))]

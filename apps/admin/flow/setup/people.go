@@ -31,7 +31,9 @@ func peopleList() list {
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: itemPath("people", i)}
 			f.text("name", func(p *plan.Plan) *string { return &at(p, i).Name }).label = "person_name"
-			if len(at(p, i).Grants) == 1 { // as most people have
+			// Most people have one role. Its fields are then repeated on this form, and the list of roles is folded away,
+			// as is every field that is added while f.rare is set.
+			if len(at(p, i).Grants) == 1 {
 				for _, one := range grantFields(p, i, 0) {
 					one.isMirror = true
 					f.fields = append(f.fields, one)
@@ -124,7 +126,7 @@ func grantFields(p *plan.Plan, i, j int) []field {
 	f := &form{path: itemPath(itemPath("people", i)+".grants", j)}
 	g := grant(p)
 	role := f.selectOne("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
-	role.movesOthers = true // its limits
+	role.movesOthers = true // another role changes the grant's departments and units too
 	role.chooseWithBase = func(base, p *plan.Plan, id string) {
 		*grant(p) = withRole(p, *grant(p), storedGrant(base, p.People[i], j), plan.RoleID(id))
 	}

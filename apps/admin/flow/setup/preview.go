@@ -54,6 +54,7 @@ func (v view) ticket(s plan.Service) []page.Block {
 func (v view) call(d plan.Desk) []page.Block {
 	var hall public.Hall
 	if len(d.Halls) > 0 {
+		// HallOf needs a queue's state, so it gets an empty day under the previewed plan.
 		hall = public.HallOf(&queue.State{Plan: *v.plan, Day: queue.Day{Date: v.m.today().String()}}, plan.Hall{ID: d.Halls[0]})
 	}
 	at := v.plan.On(v.m.today()).DeskLocation(d)
@@ -62,7 +63,7 @@ func (v view) call(d plan.Desk) []page.Block {
 		Room:      at.Room,
 		Floor:     at.Floor,
 		OwnRoom:   public.OwnRoom(v.plan, d) != "",
-		Elsewhere: true,
+		Elsewhere: true, // as for a resident whose ticket does not say the way
 		Moved:     at != v.plan.DeskLocation(d),
 	})
 	to := answer.DirectionsTo(call, hall.ByRoom, v.lang)
@@ -88,7 +89,8 @@ func (v view) sampleNumber(d plan.Desk) string {
 // queues returns a preview of a department's queue on the hall display.
 func (v view) queues(d plan.Department) []page.Block {
 	row := page.Row{
-		Text:   nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)),
+		Text: nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)),
+		// The wait of 15 minutes is only a sample.
 		Detail: phrase.BriefWithin(15), Letter: letterOf(v.plan, d.ID),
 	}
 	return []page.Block{{Kind: page.Queues, ID: "queues", Rows: []page.Row{row}}}

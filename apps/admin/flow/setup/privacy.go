@@ -37,7 +37,8 @@ func (f *form) surnames() {
 	consent.hintKey, consent.minLevel = "setup.surnames_hint", plan.StaffLevel
 }
 
-// surnamesQuestion asks for that consent, which an upgraded office lacks. Only those who may give it are asked, since
+// surnamesQuestion asks for the consent to surnames, which an upgraded office lacks.
+// Only those who may give it are asked, since
 // acknowledging the question ends it for everybody.
 func (m *Model) surnamesQuestion(w section.Window) []section.Concern {
 	if m.level < plan.StaffLevel || m.base.Privacy.Surnames || len(m.base.Appointments) == 0 {
@@ -67,11 +68,11 @@ func privacyList() list {
 		f.text("officer", func(p *plan.Plan) *string { return &p.Privacy.Officer })
 		f.link("link", func(p *plan.Plan) *string { return &p.Privacy.Link })
 		authority := func(p *plan.Plan) *string { return &p.Privacy.Authority }
-		if p.Abroad() { // it has no default there
+		if p.Abroad() { // only Poland has a default authority, so abroad the field is not folded away
 			f.text("authority", authority)
 		}
 		f.surnames()
-		f.rare = true
+		f.rare = true // the fields from here on are folded away
 		f.names("basis", func(p *plan.Plan) *plan.Names { return &p.Privacy.Basis })
 		f.names("recipients", func(p *plan.Plan) *plan.Names { return &p.Privacy.Recipients })
 		f.names("transfers", func(p *plan.Plan) *plan.Names { return &p.Privacy.Transfers })

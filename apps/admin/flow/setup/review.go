@@ -21,7 +21,7 @@ const (
 
 func (m *Model) openReview() {
 	m.resetForm()
-	m.turnTo(homePlace)
+	m.turnTo(homePlace) // closes other pages, so that going back leads home
 	m.turnTo(reviewPlace)
 }
 
@@ -64,7 +64,7 @@ func (pb *pageBuilder) ifAllowed(save screen.Item) screen.Item {
 	return save
 }
 
-// refusalNote says which right the user lacks for the next plan, and reports whether there is one.
+// refusalNote adds a note on the right that the user lacks for the next plan, and reports whether the plan is refused.
 func (pb *pageBuilder) refusalNote() bool {
 	r := pb.window.Forbids(pb.adoptCommand(pb.planToSend()))
 	if r != nil && r.Code != office.NotAllowed { // the frame says what this computer may not do
@@ -99,7 +99,7 @@ func (pb *pageBuilder) reviewPage(isSimulated bool) {
 	changes := changeRowsOf(Changes(&pb.base, &pb.draft, pb.live, pb.lang))
 	pb.changeTable(slices.Concat(pb.problemRows(), pb.lackRows(), pb.leftBehindRows(), changes), pb.goTo)
 	pb.UseColumn(&pb.Page.Top)
-	if pb.fileCalendar != nil && pb.fileCalendar == pb.files.withLost {
+	if pb.fileCalendar != nil && pb.fileCalendar == pb.files.withLost { // the draft repeats what a restore has lost
 		pb.Note(page.Info, phrase.T("restore.review"))
 	}
 	if pb.hasProblems() {
@@ -116,7 +116,8 @@ func (pb *pageBuilder) reviewPage(isSimulated bool) {
 	pb.applyBar()
 }
 
-// leftBehindRows returns what has not followed the changes. It stands out, since the manager knows only what she typed.
+// leftBehindRows returns the texts, hours and bookable times that have not followed the changes. These rows are
+// emphasised, since the manager knows only what she typed.
 func (pb *pageBuilder) leftBehindRows() []page.Row {
 	rows := slices.Concat(pb.unchangedTextRows(), pb.keptHoursRows(), pb.unbookableRows())
 	for _, row := range rows {
@@ -190,6 +191,7 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 
 // ownChangeReasons says why the program has changed something that nobody typed.
 func ownChangeReasons(old, new *plan.Plan) (all []phrase.Text) {
+	// Lowering the weight on a copy of the old plan shows whether the new weight is the program's doing.
 	lowered := *old
 	lowerBookedWeight(&lowered)
 	weight := lowered.Rules.WeightBooked
@@ -233,7 +235,7 @@ func (m Model) fieldOf(path string) (field, bool) {
 	if !found {
 		return field{}, false
 	}
-	m.part, m.trail = at.part, at.trail
+	m.part, m.trail = at.part, at.trail // selects the item only in this copy of the model
 	fields := m.selectedFields()
 	if k := m.fieldAt(fields, path); k >= 0 {
 		return fields[k], true

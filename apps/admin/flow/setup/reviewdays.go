@@ -37,7 +37,8 @@ type reviewKey struct {
 	isUndo, isByHand bool
 }
 
-// reviewDays compares the days, unless that has been done. A draft with problems has none.
+// reviewDays compares the coming days under the plan in force and under the next one, and caches the result.
+// For a draft with problems, the result is empty.
 func (m *Model) reviewDays() *reviewedDays {
 	key := reviewKey{
 		today:    m.today(),
@@ -57,7 +58,7 @@ func (m *Model) reviewDays() *reviewedDays {
 			return !isIdle(&next, e, key.today)
 		})
 		for _, e := range next.Calendar {
-			isFromDraft := e.Version == 0 && m.fileCalendar != nil
+			isFromDraft := e.Version == 0 && m.fileCalendar != nil // an entry has no version until it is stored
 			if isFromDraft && !e.When.EndsBefore(key.today) && !next.HasEffect(e, key.today) {
 				r.idle = append(r.idle, e)
 			}
@@ -83,7 +84,8 @@ func typedHours(p *plan.Plan) []calendar.Calendar {
 
 // dayNotes says what opens, closes or moves, and which entries do nothing.
 func (pb *pageBuilder) dayNotes(next *plan.Plan) {
-	r, weight := pb.reviewDays(), page.Info
+	r := pb.reviewDays()
+	weight := page.Info
 	if r.OpensHolidays() {
 		weight = page.Warning
 	}
@@ -105,7 +107,8 @@ func (pb *pageBuilder) dayNotes(next *plan.Plan) {
 	}
 }
 
-// todayText warns that new hours hold from today, since they can stop the kiosks at once, or that they do not.
+// todayText says what the new hours do today. It is a warning if they stop the kiosks at once, or if they do not
+// apply because today's hours were set by hand (IsHeld).
 func (m *Model) todayText(r daydiff.Result) (page.Weight, phrase.Text) {
 	if r.IsHeld {
 		return page.Warning, phrase.T("dates.today_by_hand")
@@ -115,6 +118,7 @@ func (m *Model) todayText(r daydiff.Result) (page.Weight, phrase.Text) {
 	var stopped daydiff.Change
 	var info phrase.Text
 	for _, c := range r.Today {
+		// A queue stops if it is open this minute under the old hours, and closed under the new.
 		stops := !c.IsOfUnits && c.Was.Holds(now, now+1) && !c.Is.Holds(now, now+1)
 		switch {
 		case c.IsWholeOffice && c.Kind == daydiff.Closes:

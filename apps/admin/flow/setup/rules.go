@@ -35,6 +35,7 @@ func rulesList() list {
 			rule := func(name string, at func(*plan.Rules) *int) *field {
 				return f.number(name, func(p *plan.Plan) *int { return at(&p.Rules) })
 			}
+			// orNone is like rule, for a number that may also be 0.
 			orNone := func(name string, at func(*plan.Rules) *int) *field {
 				return f.numberOrNone(name, func(p *plan.Plan) *int { return at(&p.Rules) })
 			}
@@ -44,7 +45,7 @@ func rulesList() list {
 				rule("longest_wait", func(r *plan.Rules) *int { return &r.LongestWait })
 				orNone("favoured_in_a_row", func(r *plan.Rules) *int { return &r.FavouredInARow })
 				f.priority()
-				f.rare = true
+				f.rare = true // the weights are folded away
 				rule("weight_preferential", func(r *plan.Rules) *int { return &r.WeightPreferential })
 				rule("weight_booked", func(r *plan.Rules) *int { return &r.WeightBooked }).hintKey = "setup.weights_hint"
 			case "calls":
@@ -69,7 +70,7 @@ func rulesList() list {
 	})
 }
 
-// asRules returns the fields with the labels of rules, each of which takes a line.
+// asRules returns the fields at full width, with "rule_" before the catalogue key of each label.
 func (f *form) asRules() []field {
 	for k := range f.fields {
 		f.fields[k].label, f.fields[k].half = "rule_"+f.fields[k].label, false
@@ -77,7 +78,7 @@ func (f *form) asRules() []field {
 	return f.fields
 }
 
-// priority adds the office's sentence on who is served first. While it is empty, the field shows ours.
+// priority adds the office's sentence on who is served first. While it is empty, the field shows the kiosk's default.
 func (f *form) priority() {
 	first := len(f.fields)
 	f.names("priority", func(p *plan.Plan) *plan.Names { return &p.Priority })

@@ -10,7 +10,7 @@ import (
 )
 
 // Hits returns the tabs, items and actions that the window's search finds. An Item is a part, and
-// then "/" with an item's key or "!" with a button.
+// then "/" with an item's key or "!" with a button: "desks", "desks/desk-3" or "desks!add desks".
 func (m Model) Hits() (all []section.Hit) {
 	if m.base.Revision == 0 {
 		return nil
@@ -23,6 +23,7 @@ func (m Model) Hits() (all []section.Hit) {
 		})
 	}
 	for _, p := range parts() {
+		// A tab that is named like its entry in the sidebar gets no hit of its own.
 		if say(m.lang, p.name()) != say(m.lang, phrase.T(titles[p.entry])) {
 			hit(p, "", p.name(), m.partWords(p)...)
 		}
@@ -38,8 +39,8 @@ func (m Model) Hits() (all []section.Hit) {
 			}
 		}
 	}
-	s := m.newSheet(section.Window{})
-	for _, it := range append(s.planActions(), s.reviewButton()) {
+	pb := m.newPageBuilder(section.Window{}) // only to learn the buttons' labels, and which are enabled
+	for _, it := range append(pb.planActions(), pb.reviewButton()) {
 		if !it.Off {
 			hit(partOf("office"), "!"+it.ID, it.Label)
 		}

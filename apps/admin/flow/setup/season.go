@@ -12,21 +12,23 @@ import (
 	"okienko/office/queue"
 )
 
-// A new service's days are an entry of the calendar. The draft brings it, so the office gets both at once.
+// A season is the days on which a service is offered, kept as an entry of the calendar. For a new service the draft
+// carries that entry, so the office gets the service and its season at once.
 const (
 	seasonField  = "season"
 	seasonPrefix = "first-season-" // begins the entry's ID
 )
 
 func isDraftSeason(e plan.CalendarEntry) bool {
-	return e.Version == 0 && strings.HasPrefix(string(e.ID), seasonPrefix)
+	return e.Version == 0 && strings.HasPrefix(string(e.ID), seasonPrefix) // no version: not stored yet
 }
 
 func draftSeasons(p *plan.Plan) []plan.CalendarEntry {
 	return slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !isDraftSeason(e) })
 }
 
-// season adds the field for the days of service i, until the office has it. The review tells of them by compareEntries.
+// season adds the field for the days of service i, while that service is only in the draft.
+// The field is marked isMirror, since compareEntries already lists the entry in the review.
 func (f *form) season(p *plan.Plan, i int) {
 	only := []plan.ServiceID{p.Services[i].ID}
 	isOwn := func(e plan.CalendarEntry) bool { return isDraftSeason(e) && slices.Equal(e.Who.Services, only) }
@@ -61,14 +63,15 @@ func (f *form) season(p *plan.Plan, i int) {
 	})
 }
 
-// keepSeasons makes the draft bring the seasons that an edited copy of it has.
+// keepSeasons copies the seasons of an edited draft into fileCalendar, from which the draft's calendar is rebuilt.
 func (m *Model) keepSeasons(edited *plan.Plan) {
 	seasons := draftSeasons(edited)
 	if slices.EqualFunc(seasons, draftSeasons(&m.draft), queue.SameEntry) {
 		return
 	}
 	for i := range seasons {
-		// A season that was just typed has the bare prefix for an ID. The time keeps its own apart from a colleague's.
+		// A season that was just typed has the bare prefix for an ID. It gets the first free ID counted from
+		// the present time, so that a colleague's draft does not pick the same.
 		for n := int64(m.now); seasons[i].ID == seasonPrefix; n++ {
 			id := plan.EntryID(seasonPrefix + strconv.FormatInt(n, 36))
 			if _, isTaken := edited.Entry(id); !isTaken {

@@ -82,8 +82,8 @@ func (m Model) fieldByID(id string) (field, bool) {
 	return field{}, false
 }
 
-// firstItem returns the position of the first item that was added to any of the lists, or the start of the first
-// list if all are empty.
+// firstItem returns the position of the first item in any list that is not fixed, or the start of the first
+// list if there is no such item.
 func firstItem(all []list, p *plan.Plan) itemRef {
 	if i := slices.IndexFunc(all, func(l list) bool { return l.size(p) > 0 && !l.isFixed }); i >= 0 {
 		return itemRef{list: all[i].path}
@@ -106,7 +106,7 @@ func (m Model) Entry() section.Entry { return m.entry }
 
 // showEntry turns to an entry of the set-up, as the user left it.
 func (m *Model) showEntry(e section.Entry) {
-	if e == m.entry || titles[e] == "" {
+	if e == m.entry || titles[e] == "" { // an entry without a title belongs to another section
 		return
 	}
 	if m.base.Revision == 0 { // every entry shows the guide
@@ -118,7 +118,7 @@ func (m *Model) showEntry(e section.Entry) {
 		at = m.startOf(partsOf(e)[0])
 	}
 	m.show(at)
-	if e == section.Departments && m.department != nil {
+	if e == section.Departments && m.department != nil { // a new department's form was left unfinished
 		m.turnTo(departmentPlace)
 	}
 }
@@ -148,7 +148,7 @@ func (m *Model) openNestedList(path string) {
 // closeNestedList returns to the form of the list's owner.
 func (m *Model) closeNestedList() {
 	last := len(m.trail) - 1
-	button := m.trail[last].list
+	button := m.trail[last].list // the button that opened the list has its path for an ID
 	m.trail = m.trail[:last]
 	m.resetForm()
 	m.turnTo(homePlace)
@@ -181,7 +181,7 @@ func (m *Model) clampSelection() {
 		if at.i < size {
 			continue
 		}
-		m.trail = m.trail[:n+1]
+		m.trail = m.trail[:n+1] // the item is gone, and so are the lists within it
 		if size == 0 {
 			m.selectItem(firstItem(m.lists(n), &m.draft))
 		} else {
@@ -197,10 +197,10 @@ func (m *Model) keepSelection(was *plan.Plan) {
 	if l, _ := m.listAt(0); l.key != nil && at.i < l.size(was) {
 		if i, there := indexByKey(l, &m.draft)[l.key(was, at.i)]; there && i != at.i {
 			m.trail = []itemRef{{at.list, i}}
-		} else if !there && m.nav.AtHome() { // further keys must not reach its neighbour
+		} else if !there && m.nav.AtHome() { // the item is gone, and further typing must not land in its neighbour
 			m.trail = m.trail[:1]
 			m.resetForm()
-			m.focusOn(m.part)
+			m.focusOn(m.part) // the table
 		}
 	}
 	m.clampSelection()

@@ -32,7 +32,7 @@ func servicesList() list {
 			})
 			department.half, department.movesOthers = true, true
 			department.choose = func(p *plan.Plan, id string) {
-				where := whereOffered(p, i)
+				where := whereOffered(p, i) // noted here, and restored after the move
 				edit.MoveService(p, at(p, i).ID, plan.DepartmentID(id))
 				setOffered(p, i, where)
 				if edit.IsNew(string(at(p, i).ID)) {
@@ -55,7 +55,7 @@ func servicesList() list {
 			}).half = true
 			f.pictogram(func(p *plan.Plan) *string { return &at(p, i).Pictogram }).half = true
 			f.bring(func(p *plan.Plan) *[]plan.Names { return &at(p, i).Bring })
-			f.rare = true
+			f.rare = true // the fields from here on are folded away
 			f.selectOne("series", seriesOptions, func(p *plan.Plan) *string { return &at(p, i).Series }).half = true
 			f.number("quota", func(p *plan.Plan) *int { return &at(p, i).Quota }).emptyKey = "setup.no_limit"
 			wait := f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait })
@@ -71,7 +71,7 @@ func servicesList() list {
 			return countReason("setup.stays_service", live.Waiting(p.Services[i].ID))
 		},
 		neededBy: func(p *plan.Plan, i int) phrase.Text {
-			only := edit.ServeOnly(p, p.Services[i].ID)
+			only := edit.ServeOnly(p, p.Services[i].ID) // the people who serve nothing else
 			if len(only) == 0 {
 				return phrase.Text{}
 			}
@@ -90,6 +90,7 @@ func servicesList() list {
 			return append(tile, v.ticket(s)...)
 		},
 	}, func(p *plan.Plan) *[]plan.Service { return &p.Services }, newService)
+	// A new service also gets desks, people and a tile, and is made bookable like the rest of its department.
 	add := l.add
 	l.add = func(p *plan.Plan, beside int) {
 		add(p, beside)

@@ -50,7 +50,7 @@ func unitHours(i int) ownCalendar {
 	return func(p *plan.Plan) *calendar.Calendar { return &p.Units[i].Hours }
 }
 
-// unitOptions begins with the office itself.
+// unitOptions begins with the office itself, which is the unit with the empty ID.
 func unitOptions(p *plan.Plan) []option {
 	all := []option{{name: p.Name}}
 	for _, u := range p.Units {

@@ -34,7 +34,7 @@ func (m *Model) validate() {
 		m.countedField = ""
 		m.fileCalendar = nil
 	case !m.validation.isCounted && !isStillTyping:
-		m.changes = max(1, len(Changes(&m.base, &m.draft, m.live, m.lang)))
+		m.changes = max(1, len(Changes(&m.base, &m.draft, m.live, m.lang))) // the plans differ, even if no form shows how
 		m.countedField, m.validation.isCounted = m.editedField, true
 	}
 }
@@ -65,6 +65,7 @@ func unprintableFault(text string) phrase.Text {
 	case before == "":
 		return phrase.T("setup.fault_first_sign")
 	default:
+		// The message quotes the last 20 letters before the character.
 		return phrase.T("setup.fault_sign", "Before", string(letters[max(0, len(letters)-20):]))
 	}
 }
@@ -72,20 +73,20 @@ func unprintableFault(text string) phrase.Text {
 // differ reports whether two plans differ, ignoring their revisions.
 func differ(a, b plan.Plan) bool {
 	a.Revision = b.Revision
-	a.Rules.Order, b.Rules.Order = orderOf(a.Rules), orderOf(b.Rules)
+	a.Rules.Order, b.Rules.Order = orderOf(a.Rules), orderOf(b.Rules) // an empty order equals the default
 	return !reflect.DeepEqual(a, b)
 }
 
 // findProblems returns the draft's validation errors.
 func (m Model) findProblems() []plan.Problem {
-	p := m.draft // Check does not modify it
-	p.Revision = max(1, p.Revision)
+	p := m.draft                    // Check does not modify it
+	p.Revision = max(1, p.Revision) // a first plan has no revision until it is sent
 	all := withHolidayPaths(withLimitRequests(p.Check()))
 	tooLong := p.TooLong()
 	if len(tooLong) == 0 {
 		return all
 	}
-	inForce := m.base.TooLong() // those may stay
+	inForce := m.base.TooLong() // overlong texts that the plan in force already has may stay
 	return append(all, slices.DeleteFunc(tooLong, func(long plan.Problem) bool {
 		return slices.ContainsFunc(inForce, func(b plan.Problem) bool { return b.Path == long.Path && b.Text == long.Text })
 	})...)
@@ -113,5 +114,6 @@ func (m Model) isDeferred(p plan.Problem, fields []field) bool {
 			return false
 		}
 	}
+	// Any other problem waits if it is of the new item, or of a field within it.
 	return m.newItem != "" && strings.HasPrefix(p.Path+".", m.newItem+".")
 }
