@@ -40,7 +40,8 @@ func backupStatus(h cluster.Health) backups.Status {
 	return s
 }
 
-// askBackupMaker is askAt with a time limit, and with the section's own words for a failure.
+// askBackupMaker puts a question to the member that makes backups on one computer, and fills in answer.
+// If that fails or takes longer than limit, it returns why, in the words of the section Backups.
 func (m *manager) askBackupMaker(ctx context.Context, limit time.Duration, id machines.ID, about string, question, answer any) (why string) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -59,7 +60,7 @@ func (m *manager) listBackups(ctx context.Context, i backups.List) {
 
 func (m *manager) backUp(ctx context.Context, i backups.Make) {
 	about := cluster.AboutBackupNow
-	if i.Moves {
+	if i.Moves { // this backup and all later ones go to i.Folder
 		about = cluster.AboutBackupFolder
 	}
 	var made cluster.BackupMade
@@ -68,6 +69,7 @@ func (m *manager) backUp(ctx context.Context, i backups.Make) {
 }
 
 func (m *manager) tryBackup(ctx context.Context, i backups.Try) {
+	// The member's one answer has the fields of both types.
 	var found struct {
 		cluster.BackupTrial
 		backupcontent.Count

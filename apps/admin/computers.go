@@ -61,8 +61,10 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 	return true
 }
 
-// switchOff stops this machine's member and quits. On a restored copy, the first start then says that it stays off.
+// switchOff stops this machine's member and quits. If the member is a restored copy that stands apart from the office,
+// the program restarts instead, so that its first page can say that the copy stays off.
 func (m *manager) switchOff() {
+	// If a system service runs the member, the window may stop only such a copy.
 	if !supervisor.ByWindow(m.data) {
 		hasStopped := m.link.StopCopy()
 		if !hasStopped {

@@ -20,7 +20,9 @@ const healthTimeout = 4 * time.Second
 func (m *manager) watchHealth(ctx context.Context) {
 	ticker := time.NewTicker(healthInterval)
 	defer ticker.Stop()
-	send := m.loop.Send // the first answer fills a blank, so it does not wait for a tick
+	// Send draws the first answer at once, since there is nothing to show without it.
+	// Later answers go by Note, which leaves the drawing to the window's next tick.
+	send := m.loop.Send
 	for {
 		if h, err := m.health(ctx); err == nil {
 			send(h)
@@ -35,6 +37,7 @@ func (m *manager) watchHealth(ctx context.Context) {
 }
 
 // health asks a member for the machines' health and converts it to a computers.Health.
+// It also tells the flow what the same answer says of backups.
 func (m *manager) health(ctx context.Context) (computers.Health, error) {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
@@ -53,7 +56,8 @@ func (m *manager) health(ctx context.Context) (computers.Health, error) {
 	return answer, nil
 }
 
-// commandsBehind returns how many commands a member lacks. One that has none is far behind, however short the log.
+// commandsBehind returns how many commands a member lacks. A member whose own log is empty counts as far behind,
+// however short the office's log is.
 func commandsBehind(h cluster.MachineHealth) uint64 {
 	if h.Reachable && h.Index == 0 {
 		return math.MaxUint32
@@ -89,6 +93,6 @@ func conditionOf(h cluster.MachineHealth) computers.Condition {
 		LeavesSleep: h.LeavesSleep,
 		FastStartup: h.FastStartup,
 		Silent:      h.Silent,
-		WasHeard:    h.Now != 0,
+		WasHeard:    h.Now != 0, // the computer has reported its clock
 	}
 }

@@ -89,7 +89,7 @@ type manager struct {
 	self        cluster.Member // the machine's own member
 	runsMember  bool
 
-	cancelSimulation context.CancelFunc // ends the last simulation of a change; only intents use it
+	cancelSimulation context.CancelFunc // ends the last simulation of a change; used only while performing intents
 }
 
 // tickInterval is the interval of clock updates, such as a code's countdown. healthInterval is the interval
@@ -109,6 +109,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		look:   statefile.Open[flow.RememberLook](s.Machine.Data, firststart.ManagerState),
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"),
 	}
+	// m.loop does not exist yet, so these two get a function that looks it up when they send.
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), send: func(msg flow.Msg) { m.loop.Send(msg) }}
 	m.editor = newEditor(s, func(msg flow.Msg) { m.loop.Send(msg) })
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
@@ -191,7 +192,8 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.Purpose = s.Identity.Self().Role
 	c.OnlyEdits = c.Purpose == machines.Editor
-	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
+	c.Build = version.This()
+	c.Handbook = handbookPage("", "") != "" // without a language and a name, this looks for the handbook's index
 	c.Office = os.Getenv(firststart.OfficeName)
 	c.Writings = m.editor.drafts.Read()
 	return c
@@ -204,7 +206,8 @@ func (m *manager) sendInput(msg flow.Msg) {
 	m.backlog.Add(msg)
 }
 
-// catchUp draws the page that a key is meant for.
+// catchUp runs before a key acts. If earlier input has not been drawn yet, it draws now,
+// so that a fast typist's key reaches the page that it is meant for.
 func (m *manager) catchUp(functionKey int, edits bool) {
 	mustDraw := m.backlog.OnKey(functionKey, edits)
 	if mustDraw {
@@ -240,6 +243,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.askForDiary(ctx, i.(session.Request))
 	case feed.Send:
 		m.link.Send(i, func(a feed.Answered) { m.loop.Send(a) })
+		// A new recovery key needs a backup that it can open.
 		if c, ok := i.Command.(machines.ConfirmRecoveryKey); ok && c.Recovery != m.rescuer.lastRegister().Recovery {
 			go m.backUpFor(ctx, c.Recovery)
 		}

@@ -31,7 +31,8 @@ func (m *manager) readLostCalendar(ctx context.Context, r computers.ReadCalendar
 	m.loop.Send(read)
 }
 
-// returnFrom brings back what a restore has replaced on one computer, or says why it could not.
+// returnFrom calls bringBack with the member of computer id, which still has data that a restore has replaced.
+// It returns why that failed, or an empty text.
 func (m *manager) returnFrom(ctx context.Context, id machines.ID, bringBack func(context.Context, []cluster.Member) error) phrase.Text {
 	ctx, cancel := context.WithTimeout(ctx, returnTimeout)
 	defer cancel()

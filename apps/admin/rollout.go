@@ -20,7 +20,7 @@ var exampleSettings = map[machines.Role]string{
 	machines.Hall:  "# hall:\n#   hall: main\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
 }
 
-// answersFor makes an invitation, and adds where else a computer can use it.
+// answersFor makes an invitation, and adds the addresses of the other trusted members that can admit a computer.
 func (m *manager) answersFor(ctx context.Context, w cluster.Wanted) (config.Answers, error) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
@@ -29,11 +29,12 @@ func (m *manager) answersFor(ctx context.Context, w cluster.Wanted) (config.Answ
 		return config.Answers{}, err
 	}
 	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[w.Role]}
-	for _, one := range m.rescuer.lastRegister().Machines { // the inviting one may be off tomorrow
+	for _, one := range m.rescuer.lastRegister().Machines { // the inviting member may be off tomorrow
 		if one.SharesSecrets() {
 			a.At = append(a.At, one.Addresses...)
 		}
 	}
+	// The addresses that the invitation already has are not repeated.
 	a.At = slices.DeleteFunc(a.At, func(address string) bool { return slices.Contains(made.Addresses, address) })
 	return a, nil
 }

@@ -23,7 +23,7 @@ import (
 	"okienko/office/machines"
 )
 
-// summary is "office.json" of a support file. It has no names, of computers either: they are often
+// summary is "office.json" of a support file. It names neither people nor computers, since computers are often
 // called after the people who use them.
 type summary struct {
 	Version  string             `json:"version"`
@@ -54,7 +54,8 @@ func (m *manager) saveSupport(ctx context.Context, s computers.SaveSupport) {
 	}
 	text, _ := json.MarshalIndent(m.summary(ctx), "", "  ") // plain fields: it cannot fail
 	all.Wait()
-	files["office.json"], files["check.txt"] = string(text), s.Checks
+	files["office.json"] = string(text)
+	files["check.txt"] = s.Checks
 	now := time.Now()
 	saved := m.saveDocument(logfile.SupportName(now), func(w io.Writer) error { return logfile.WriteZip(w, files, now) })
 	saved.ForSupport = true
@@ -80,7 +81,7 @@ func (m *manager) summary(ctx context.Context) summary {
 	}
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
-	_ = m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &s.Health) // a silent office is worth a file, too
+	_ = m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &s.Health) // the file is written even if no member answers
 	s.dropNames()
 	return s
 }

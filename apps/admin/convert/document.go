@@ -16,6 +16,7 @@ import (
 )
 
 // officeFile is the usual ending of a kind of file that office programs save.
+// A leading "f", as in "fodt", means flat OpenDocument: a single XML file instead of a ZIP archive.
 type officeFile string
 
 func (f officeFile) isWorkbook() bool {
@@ -37,8 +38,8 @@ var mainParts = map[string]officeFile{
 }
 
 var (
-	openType  = regexp.MustCompile(`application/vnd\.oasis\.opendocument\.(text|spreadsheet|presentation|graphics)`)
-	openFiles = map[string]officeFile{"text": "odt", "spreadsheet": "ods", "presentation": "odp", "graphics": "odg"}
+	openDocumentType  = regexp.MustCompile(`application/vnd\.oasis\.opendocument\.(text|spreadsheet|presentation|graphics)`)
+	openDocumentFiles = map[string]officeFile{"text": "odt", "spreadsheet": "ods", "presentation": "odp", "graphics": "odg"}
 )
 
 // readOfficeFile reads a workbook as a table, and anything else as pages.
@@ -58,7 +59,8 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 	if err != nil {
 		return Imported{}, withAdvice(err, pasteText)
 	}
-	if final != nil {
+	hasTrackedChanges := final != nil
+	if hasTrackedChanges {
 		data, kind = final, "fodt"
 	}
 	data, err = libreOffice(ctx, data, string(kind), "pdf")
@@ -66,7 +68,7 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 		return Imported{}, withAdvice(err, saveAsPDF)
 	}
 	imported, err := readPDF(ctx, data, progress)
-	if final != nil {
+	if hasTrackedChanges {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_changes"))
 	}
 	if kind == "ppt" || kind == "pptx" || kind == "odp" || kind == "fodp" {
@@ -79,7 +81,7 @@ func readOfficeFile(ctx context.Context, data []byte, progress func(done, total 
 var showsChanges = regexp.MustCompile(`(config:name="Show(?:Redline)?Changes"[^>]*>)(?:true|false)`)
 
 // finalText returns a text document as flat OpenDocument that hides its tracked changes, or nil if it has none.
-// LibreOffice prints deleted words unless the document itself says otherwise, which only this format can.
+// LibreOffice prints deleted words unless the document itself says otherwise, and only this format has a setting for that.
 func finalText(ctx context.Context, data []byte, kind officeFile) ([]byte, error) {
 	if !slices.Contains([]officeFile{"docx", "doc", "rtf", "odt", "fodt"}, kind) {
 		return nil, nil
@@ -146,10 +148,10 @@ func officeFileOf(data []byte) (officeFile, error) {
 	}
 	switch root := rootOf(data); root.Name.Local {
 	case "Workbook":
-		return "xml", nil
+		return "xml", nil // Excel 2003's XML format
 	case "document":
-		if m := openType.FindStringSubmatch(attribute(root, "mimetype")); m != nil {
-			return "f" + openFiles[m[1]], nil
+		if m := openDocumentType.FindStringSubmatch(attribute(root, "mimetype")); m != nil {
+			return "f" + openDocumentFiles[m[1]], nil // flat OpenDocument
 		}
 	}
 	return "", unknownFormat
@@ -165,8 +167,9 @@ func zippedFileOf(data []byte) (officeFile, error) {
 			return kind, part.Close()
 		}
 	}
-	switch m := openType.FindSubmatch(readPartHead(archive, "mimetype")); {
-	case m == nil && readPartHead(archive, "_rels/.rels") != nil: // the reader of tables knows workbooks with other parts
+	switch m := openDocumentType.FindSubmatch(readPartHead(archive, "mimetype")); {
+	case m == nil && readPartHead(archive, "_rels/.rels") != nil:
+		// This is Microsoft's format with an unusual main part. If it is a workbook, the reader of tables can still open it.
 		return "xlsx", nil
 	case m == nil && readPartHead(archive, "Index/Document.iwa") != nil: // from Keynote or Pages
 		return "", saveAsPDF
@@ -175,7 +178,7 @@ func zippedFileOf(data []byte) (officeFile, error) {
 	case bytes.Contains(readPartHead(archive, "META-INF/manifest.xml"), []byte("encryption-data")):
 		return "", lockedFile
 	default:
-		return openFiles[string(m[1])], nil
+		return openDocumentFiles[string(m[1])], nil
 	}
 }
 
@@ -191,7 +194,7 @@ func compoundFileOf(data []byte) (kind officeFile, err error) {
 	}
 	for _, part := range file.File {
 		switch {
-		case len(part.Path) > 0: // of an embedded object
+		case len(part.Path) > 0: // skipped, since it belongs to an embedded object
 		case part.Name == "EncryptedPackage":
 			return "", lockedFile
 		case mainParts[part.Name] != "":

@@ -46,7 +46,7 @@ const (
 
 func (f fault) Error() string { return string(f) }
 
-// faults words the errors of other packages.
+// faults says which reason the user reads for an error of another package.
 var faults = []struct {
 	cause error
 	fault fault

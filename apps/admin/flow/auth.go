@@ -16,7 +16,8 @@ import (
 	"okienko/office/signage"
 )
 
-// authState is the window's sign-in state.
+// authState is the window's sign-in state. The field who is the person whom this window takes to be signed in.
+// The method Present returns whom the office's log has signed in here, so the two can differ for a while.
 type authState struct {
 	signin.Model
 	who          plan.PersonID // the signed-in person
@@ -60,13 +61,13 @@ func (m Model) checkSession() Model {
 	if m.auth.Present() == "" { // the office has nobody signed in here, so a sign-out is complete
 		m.auth.isSigningOut = false
 	}
-	if !m.auth.isSigningOut && m.auth.who == "" && m.auth.Idle() {
+	if !m.auth.isSigningOut && m.auth.who == "" && m.auth.Idle() { // Idle means that no sign-in is under way
 		m.auth.who = m.auth.Present() // the sign-in succeeded, but its reply was lost
 	}
 	lockTimeout := m.auth.LockAfter()
-	isIdle := lockTimeout > 0 && m.now.Since(m.auth.lastInput) >= lockTimeout
-	if isIdle {
-		m.staff = m.staff.Hide()
+	isLeftAlone := lockTimeout > 0 && m.now.Since(m.auth.lastInput) >= lockTimeout
+	if isLeftAlone {
+		m.staff = m.staff.Hide() // a newly issued PIN must not stay on the screen
 	}
 	if !m.auth.NeedsPIN() {
 		return m
@@ -74,7 +75,7 @@ func (m Model) checkSession() Model {
 
 	// Somebody has given her PIN, is asked for a new one, and walks away. Back would let the next person in as her.
 	isChoosingPIN := m.auth.Choosing() || m.auth.Changing()
-	if isIdle && m.contact.Current && isChoosingPIN {
+	if isLeftAlone && m.contact.Current && isChoosingPIN {
 		m.auth.who = cmp.Or(m.auth.Present(), m.auth.who)
 		return m.lockWindow()
 	}
@@ -85,13 +86,14 @@ func (m Model) checkSession() Model {
 	case m.auth.Present() == m.auth.who:
 		m.auth.isConfirmed = true
 	case m.auth.isConfirmed && !m.auth.isSwitchingUser():
-		// The office had her signed in, and no longer has. Before that confirmation, its state may only be late.
+		// The office had her signed in, and no longer has. A sign-in that was never confirmed is kept,
+		// since the office's state may only be late.
 		m.auth.who = ""
 		m.auth.isConfirmed, m.auth.isLocked = false, false
 		m.auth.Model = m.auth.Begin("")
 		return m
 	}
-	if isIdle && !m.auth.isLocked && m.contact.Current {
+	if isLeftAlone && !m.auth.isLocked && m.contact.Current {
 		return m.lockWindow()
 	}
 	return m
@@ -143,6 +145,7 @@ func (m Model) accountActions() []accountAction {
 	}
 }
 
+// changeOwnPIN locks the window, because the pages that ask for PINs are those of a locked window.
 func (m Model) changeOwnPIN() (Model, []Intent) {
 	m.auth.isLocked = true
 	m.auth.Model = m.auth.Change(m.auth.who)
@@ -151,6 +154,7 @@ func (m Model) changeOwnPIN() (Model, []Intent) {
 }
 
 func (m Model) signOut() (Model, []Intent) {
+	// An unsaved entry of the calendar would be lost, so the first attempt only warns of it.
 	if m, warns := m.warnOfEntry(phrase.T("dates.not_signed_out")); warns {
 		return m, nil
 	}

@@ -44,10 +44,11 @@ type pendingClose struct {
 // afterDrafts saves the drafts, and then gives the intent that ends the window. A repeated request does not wait.
 func (m Model) afterDrafts(end Intent) (Model, []Intent) {
 	m, keep := m.keepDraft()
-	if m.closing.unsaved > 0 || keep == nil {
+	isRepeatedRequest := m.closing.unsaved > 0
+	if isRepeatedRequest || keep == nil {
 		return m, append(keep, end)
 	}
-	m.closing = pendingClose{end, len(keep)}
+	m.closing = pendingClose{intent: end, unsaved: len(keep)}
 	return m, keep
 }
 
@@ -61,18 +62,20 @@ func (m Model) warnInSetup(withWarning setup.Model) Model {
 // onDraftKept closes a window that was waiting for its draft to be saved. If saving failed, the
 // window stays open and shows a warning.
 func (m Model) onDraftKept(msg DraftKept) (Model, []Intent) {
+	isClosing := m.closing.unsaved > 0
 	if msg.Failed && msg.Content {
 		m.content = m.content.NotKept()
-		if m.closing.unsaved > 0 {
+		if isClosing {
 			m.tab = section.Content
 			m.closing = pendingClose{}
 			m.hasCloseFailed = true
 		}
 		return m, nil
 	}
-	if m.closing.unsaved == 0 {
+	// From here on, a failure is that of the set-up's draft.
+	if !isClosing {
 		if msg.Failed {
-			m.setup = m.setup.KeepAgain()
+			m.setup = m.setup.KeepAgain() // the next save tries again
 		}
 		return m, nil
 	}
@@ -88,6 +91,8 @@ func (m Model) onDraftKept(msg DraftKept) (Model, []Intent) {
 	return m, []Intent{m.closing.intent}
 }
 
+// keepDraft asks to save the drafts of the set-up and of content. Content that has failed to save at an earlier
+// attempt to close is left out, or the window could never be closed.
 func (m Model) keepDraft() (Model, []Intent) {
 	var keep, more []Intent
 	m.setup, keep = m.setup.Keep()

@@ -115,7 +115,7 @@ func (pb *pageBuilder) askForKey(f *forgotState) {
 	field := pb.Add(entry.Field("recovery_key"))
 	field.Fault = f.fault
 	builder.On(pb.Builder, field.ID, func(t page.Typed) {
-		if entry.IsEndedBy(t.Text) {
+		if entry.IsEndedBy(t.Text) { // Enter was pressed after a key of full length
 			next()
 		} else {
 			f.setTyped(t.Text)
@@ -155,7 +155,7 @@ func (m Model) candidates() []page.Row {
 	for _, one := range p.People {
 		row := page.Row{ID: string(one.ID), Glyph: "people", Text: phrase.Words(one.Name), Detail: phrase.T("bykey.is_manager")}
 		switch {
-		case !textmatch.Begins(one.Name, typed):
+		case !textmatch.Begins(one.Name, typed): // not listed
 		case p.MayEverywhere(one.ID, plan.EditPeople):
 			managers = append(managers, row)
 		default:
@@ -179,6 +179,7 @@ func (m Model) candidates() []page.Row {
 	return rows
 }
 
+// name returns the typed name without stray spaces.
 func (f *forgotState) name() string { return strings.Join(strings.Fields(f.typed), " ") }
 
 // onKeyRead goes on if k, which was read from the typed text, is the office's recovery key.
@@ -252,6 +253,7 @@ func (m Model) onKeyPINResult(msg Msg) Model {
 			break
 		}
 		if why := failure(msg); why.Empty() {
+			// The person is signed in now. Starting from a fresh state also forgets the key.
 			m.auth = authState{Model: m.auth.Begin(f.person.ID), who: f.person.ID, lastInput: m.now}
 		} else {
 			f.pendingTag, f.warning = "", why
@@ -260,7 +262,7 @@ func (m Model) onKeyPINResult(msg Msg) Model {
 		if msg.Tag == f.pendingTag {
 			f.pendingTag, f.warning = "", phrase.T("pin.not_shared")
 		}
-	case signin.Checked:
+	case signin.Checked: // the new PIN is the same as the old one
 		if msg.Tag == f.pendingTag {
 			f.turnTo(forgotNew)
 			f.pendingTag, f.fault = "", phrase.T("pin.same")

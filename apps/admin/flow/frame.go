@@ -13,8 +13,8 @@ import (
 // RememberLook asks to store how the window looks, for Config at the next start.
 type RememberLook struct {
 	Lang       string
-	Contrast   bool // with NoContrast, a contrast.Choice
-	NoContrast bool `json:",omitempty"`
+	Contrast   bool // the user has chosen high contrast
+	NoContrast bool `json:",omitempty"` // the user has turned it off; if neither is set, the system decides
 	Zoom       int  `json:",omitempty"` // steps from the usual size
 }
 
@@ -43,7 +43,7 @@ func (m Model) Page() page.Page {
 // tabPage returns the current page without its frame.
 func (m Model) tabPage() (p page.Page) {
 	switch {
-	case m.needsSignIn() && m.rescues():
+	case m.needsSignIn() && m.rescues(): // the rescue of a lost office needs no sign-in
 		p, _ = m.sectionPage()
 	case m.needsSignIn():
 		p = m.signInPage()
@@ -89,6 +89,7 @@ func (m Model) frame() *page.Frame {
 	if who, _ := m.auth.Who(); f.Menu != nil && who.Name != "" {
 		f.Account = phrase.Words(who.Name)
 	}
+	// The buttons for language and contrast are made for a page's header, so they are taken from an empty page.
 	lookButtons := m.look.On(page.Page{}).Header
 	f.Menu = append(f.Menu, lookButtons...)
 	f.Menu = append(f.Menu,
@@ -121,9 +122,9 @@ func (m Model) frame() *page.Frame {
 
 // hidesDraft reports whether there are unapplied changes that the page does not tell of.
 func (m Model) hidesDraft() bool {
-	editing := m.tab == section.People || m.showsSetup()
+	showsDraft := m.tab == section.People || m.showsSetup()
 	canReview := m.offers(section.Services) && !m.screens.Alerting()
-	return m.setup.Changed() && canReview && !editing
+	return m.setup.Changed() && canReview && !showsDraft
 }
 
 func frameButton(id, label, glyph, key string) screen.Item {
@@ -137,6 +138,7 @@ var zooms = []int{80, 90, 100, 110, 125, 150, 175, 200}
 
 const usualZoom = 2
 
+// zoomWithin limits a number of steps from the usual size to the sizes that zooms has.
 func zoomWithin(steps int) int { return min(max(steps, -usualZoom), len(zooms)-1-usualZoom) }
 
 // changeLook applies a button for language, contrast or zoom, and reports whether id is one.

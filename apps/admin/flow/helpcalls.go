@@ -21,10 +21,10 @@ import (
 type helpCalls struct {
 	open []queue.HelpCall
 	plan plan.Plan
-	rang helpcall.Rung
-	nav  nav.State[string, struct{}]
+	rang helpcall.Rung               // which call rang last, and when
+	nav  nav.State[string, struct{}] // sends the manager's answer, and tells if that fails
 
-	toEnd   uint64       // the call that the next press ends
+	toEnd   uint64       // the number of the call that the next press ends, or zero
 	askedAt queue.Moment // when the user was asked to confirm that
 }
 
@@ -59,11 +59,14 @@ func (m Model) updateHelp(msg Msg) (Model, []Intent) {
 }
 
 // helpButton returns what the manager can do about a call. Saying that one is coming takes no PIN, but ending the alarm does.
+// She can end only a call that was answered from a manager's window, which is what ByManager means.
 func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 	label := "desk.do.help_accept"
 	mayEnd := h.ByManager && !m.needsSignIn()
 	switch {
-	case m.office.level < office.Needs(queue.AnswerHelp{}), h.Accepted() && !mayEnd:
+	case m.office.level < office.Needs(queue.AnswerHelp{}):
+		return screen.Item{}, false
+	case h.Accepted() && !mayEnd:
 		return screen.Item{}, false
 	case m.help.toEnd == h.No:
 		label = "now.help.end_sure"
@@ -77,8 +80,8 @@ func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
 func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
 	for _, h := range m.help.open {
 		switch b, _ := m.helpButton(h); {
-		case b.ID != id:
-		case h.ByManager && m.help.toEnd != h.No:
+		case b.ID != id: // another call's button was pressed
+		case h.ByManager && m.help.toEnd != h.No: // the first press only asks whether to end it
 			m.help.toEnd, m.help.askedAt = h.No, m.now
 		default:
 			intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: h.No, End: h.ByManager})
@@ -116,6 +119,7 @@ func (m Model) helpTexts() (texts []phrase.Text, button screen.Item) {
 	for _, h := range calls {
 		texts = append(texts, helpcall.Text(&m.help.plan, h, m.look.Lang, m.cfg.Zone))
 	}
+	// A warning that the answer has failed stands right after the first call, whose button is shown.
 	if line := m.help.nav.Line(); line.Weight != page.Info {
 		texts = slices.Insert(texts, 1, line.Text)
 	}

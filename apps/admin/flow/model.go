@@ -45,7 +45,7 @@ type Config struct {
 	Templates   content.Templates
 	Read        forecastcache.Read // nil: forecast.Read
 	Build       version.Build      // of this program
-	Handbook    bool               // one is installed
+	Handbook    bool               // a handbook is installed
 	Purpose     machines.Role      // what this computer was added as; empty counts as Management
 	OnlyEdits   bool               // this is an editor's computer
 	Seed        string             // random and secret: new appointments get their tokens from it
@@ -68,14 +68,14 @@ type Model struct {
 
 	// The frame.
 	tab             section.Entry
-	openedTab       section.Entry // the last whose section was told that it is shown
+	openedTab       section.Entry // the last entry whose section got section.Open; see followOpens
 	search          searchState
 	help            helpCalls
 	visitors        visitors
 	wayBack         wayBack
 	restart         restartOffer
-	showsUpkeep     bool // that group of the sidebar is unfolded
-	isBelowCalendar bool // section.Hours shows a page of the set-up
+	showsUpkeep     bool // the sidebar's group Upkeep is unfolded
+	isBelowCalendar bool // section.Hours shows a page of the set-up, such as the usual week, instead of the calendar
 	hasInput        bool // there has been user input
 	isSteady        bool // see Steady
 
@@ -148,6 +148,6 @@ func New(cfg Config) Model {
 	if cfg.OnlyEdits {
 		m.tab = section.Content
 	}
-	m, _ = m.updateTabs(nil) // tells them the language
+	m, _ = m.updateTabs(nil) // an empty message lets every section learn the window's language
 	return m
 }

@@ -16,7 +16,8 @@ import (
 )
 
 // hasOtherPurpose reports whether this computer was added for another program, such as a desk's. The office then refuses
-// most of the window's commands, whoever has signed in. An editor's computer offers only what it may do.
+// most of the window's commands, whoever has signed in. An editor's computer does not count, since there the window
+// offers only what that computer may do.
 func (m Model) hasOtherPurpose() bool {
 	return m.cfg.Purpose != "" && m.cfg.Purpose != machines.Admin && !m.cfg.OnlyEdits
 }
@@ -48,11 +49,11 @@ func (m Model) showsDeskWork() bool {
 	if m.needsSignIn() || m.screens.Alerting() {
 		return false
 	}
-	savesEntries := m.tab == section.Hours && !m.showsSetup() && m.office.level >= plan.StaffLevel
-	return savesEntries || slices.Contains(deskEntries, m.tab)
+	mayEditCalendar := m.tab == section.Hours && !m.showsSetup() && m.office.level >= plan.StaffLevel
+	return mayEditCalendar || slices.Contains(deskEntries, m.tab)
 }
 
-// purposeNote says what this computer may not do, and which ones may, before anything is typed.
+// purposeNote says what this computer may not do, and which computers may, before anything is typed.
 func (m Model) purposeNote() []page.Block {
 	if !m.hasOtherPurpose() || m.showsDeskWork() {
 		return nil

@@ -27,9 +27,10 @@ func (m Model) bookingConcerns() (all []section.Concern) {
 	if n := len(m.appointments.Stranded(m.window())); n > 0 {
 		add(appointments.Stranded, section.Risk, phrase.Plural("displaced.are", n), "agenda.open")
 	}
-	if c.Flood() != 0 {
+	if c.Flood() != 0 { // on-line booking has been at its daily limit since then
 		add(appointments.Flooded, section.Broken, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open")
 	}
+	// An outage of on-line booking is told of for a while after it has ended.
 	if o := c.Outage(); o.To != 0 && m.now.Since(o.To) <= outageNoticePeriod {
 		text := phrase.T("outage.note", "From", m.dateAndTime(o.From), "To", m.dateAndTime(o.To))
 		notice := machines.Notice{Kind: machines.BookingPaused, At: o.To}

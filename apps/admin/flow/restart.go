@@ -28,7 +28,7 @@ const (
 type restartOffer struct {
 	version    string // empty if there is nothing to offer
 	isOpen     bool
-	unanswered []sentCommand // this window keeps them in no journal
+	unanswered []sentCommand // a restart would lose these, since this window does not store its commands
 }
 
 type sentCommand struct {
@@ -56,7 +56,7 @@ func (r restartOffer) follow(msg Msg, intents []Intent, now queue.Moment) restar
 }
 
 // offersRestart reports whether the window offers to start the installed version. A locked window may hide somebody's
-// work, so it does so only while the office is out of reach and nobody could sign in.
+// work, so it makes the offer only while the office is out of reach and nobody could sign in.
 func (m Model) offersRestart() bool {
 	if m.restart.version == "" || m.screens.Alerting() {
 		return false
@@ -66,7 +66,7 @@ func (m Model) offersRestart() bool {
 
 func (m Model) onRestartPressed(id string) (Model, []Intent) {
 	if id != restartID {
-		m.restart.isOpen = id == installedID
+		m.restart.isOpen = id == installedID // the sidebar's line opens the note, and Later closes it
 		return m, nil
 	}
 	if !m.offersRestart() || !m.restartObstacle().Empty() || m.closing.unsaved > 0 {
@@ -103,7 +103,8 @@ func (m Model) restartObstacle() phrase.Text {
 	for _, id := range taskEntries {
 		m.tab = id // in this copy of the model only, to see which page the entry has open
 		isReachable := m.offers(id) || m.rescues()
-		isInDraft := id == section.People && m.staff.Home() // its other pages are those of the set-up
+		// Unless a task with PINs is open, People shows pages of the set-up, whose draft survives a restart.
+		isInDraft := id == section.People && m.staff.Home()
 		if !isReachable || isInDraft || m.showsUpgrade() {
 			continue
 		}
@@ -135,7 +136,8 @@ func (m Model) restartNote() []page.Block {
 		Items: []screen.Item{page.Button(restartID, phrase.T("desk.do.restart"), "")},
 	}
 	if why := m.restartObstacle(); !why.Empty() {
-		note.Hint, note.Items[0].Off = why, true
+		note.Hint = why
+		note.Items[0].Off = true
 	}
 	if !m.showsUpgrade() {
 		note.Items = append(note.Items, page.Button(restartLaterID, phrase.T("restart.later"), ""))

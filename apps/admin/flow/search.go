@@ -20,7 +20,7 @@ type searchState struct {
 	found  []int      // indexes of all, the best first
 
 	fields      []fieldHit
-	foundFields []int  // likewise; they follow the other hits
+	foundFields []int  // indexes of fields, the best first; they are listed after the other hits
 	ledTo       string // the ID of the field that was picked, once the search is closed
 }
 
@@ -32,10 +32,10 @@ type findable struct {
 
 const (
 	maxHits      = 14 // as many as fit; typing on narrows them
-	minFieldHits = 4  // of these, so that a word in many names does not hide the fields
+	minFieldHits = 4  // places kept for fields, so that a word in many names does not hide the fields
 )
 
-// fieldRow begins the row of a field.
+// fieldRow begins the ID of a field's row.
 const fieldRow = "field "
 
 func isForSearch(msg Msg) bool {
@@ -50,7 +50,8 @@ func isForSearch(msg Msg) bool {
 	return false
 }
 
-// updateSearch opens, narrows or leaves the search. Picking no row picks the best, which the view may not have drawn yet.
+// updateSearch opens, narrows or leaves the search. A page.Picked without a row stands for the best hit,
+// since the view may not have drawn the newest hits yet.
 func (m Model) updateSearch(msg Msg) (Model, []Intent) {
 	s := m.search
 	switch msg := msg.(type) {
@@ -62,14 +63,15 @@ func (m Model) updateSearch(msg Msg) (Model, []Intent) {
 	case page.Typed:
 		m.search = s.withTicket(m, msg.Text).withAppointment(m, msg.Text).narrowed(msg.Text)
 	case page.Picked:
+		takesBest := msg.Row == ""
 		for _, i := range s.found {
-			if msg.Row == "" || msg.Row == strconv.Itoa(i) {
+			if takesBest || msg.Row == strconv.Itoa(i) {
 				m.search = searchState{}
 				return m.open(s.all[i].Open)
 			}
 		}
 		for _, i := range s.foundFields {
-			if msg.Row == "" || msg.Row == fieldRow+strconv.Itoa(i) {
+			if takesBest || msg.Row == fieldRow+strconv.Itoa(i) {
 				m.search = searchState{ledTo: s.fields[i].id}
 				return m.follow(s.fields[i].route...)
 			}
@@ -83,6 +85,7 @@ func (m Model) newSearch(text string) searchState {
 	return searchState{isOpen: true, all: all, fields: m.fieldHits(all)}.narrowed(text)
 }
 
+// findables returns the entries of the sidebar that the user is offered, and what their sections let be found.
 func (m Model) findables() (all []findable) {
 	var hits []section.Hit
 	offered := map[section.Entry]bool{}
@@ -126,10 +129,11 @@ func bestMatches[T any](all []T, typed string, words func(T) (name, also string)
 	stems := textmatch.Stems(typed)
 	for i, one := range all {
 		name, also := words(one)
-		rank := 0
+		var rank int
 		name = textmatch.Fold(name)
 		switch {
 		case name == typed:
+			rank = 0
 		case strings.HasPrefix(name, typed):
 			rank = 1
 		case textmatch.Begins(name, typed):

@@ -26,7 +26,7 @@ var waysToFields = map[section.Entry][]string{
 }
 
 // fieldFinder learns a section's fields from its pages, so that no list of them has to be kept. It turns the pages in
-// copies of the model, and drops what those ask for.
+// copies of the model, and drops the intents that this causes, so nothing really happens.
 type fieldFinder struct {
 	lang  string
 	entry entry
@@ -35,7 +35,8 @@ type fieldFinder struct {
 	hits  []fieldHit
 }
 
-// fieldHits returns the fields of the pages that the person at the window can open. others are the remaining hits.
+// fieldHits returns the fields of the pages that the person at the window can open.
+// others are the search's hits that are no fields, such as pages and people.
 func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	if !m.hasState {
 		return nil
@@ -53,7 +54,8 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 		if !slices.Contains(described, e.id) {
 			finder := fieldFinder{lang: lang, entry: e, known: map[string]bool{}, taken: map[Msg]bool{}}
 			pages := slices.DeleteFunc(slices.Clone(others), func(f findable) bool {
-				return f.Entry != e.id || f.Name.Key == "" // a page has its name from the catalogue
+				isPage := f.Name.Key != "" // unlike a person or a computer, a page has its name from the catalogue
+				return f.Entry != e.id || !isPage
 			})
 			finder.search(m, pages)
 			all = append(all, finder.hits...)
@@ -73,7 +75,9 @@ func (f *fieldFinder) search(m Model, pages []findable) {
 		toFirstPage := page.Pressed{ID: shown.Path[0].ID}
 		f.visit(asLeft, []Msg{open}, toFirstPage, phrase.Text{})
 	}
-	hasNoFields := map[string]bool{} // by the key of a name: of the departments' queues, one is enough to look at
+	// Pages whose names share a catalogue key are alike, as the departments' queues are.
+	// If one of them has no fields, the rest are skipped.
+	hasNoFields := map[string]bool{}
 	for _, hit := range pages {
 		if hit.Item != "" && !hasNoFields[hit.Name.Key] {
 			_, p := f.visit(m, nil, hit.Open, hit.Name)
@@ -101,11 +105,12 @@ func (f *fieldFinder) visit(m Model, route []Msg, step Msg, where phrase.Text) (
 			f.hits = append(f.hits, fieldHit{f.entry.id, label, placeName(f.lang, f.entry, where), route, b.ID})
 		}
 	}
-	isNew := len(f.hits) > before
+	hasNewFields := len(f.hits) > before
+	// All of this page's steps are marked as taken before any is followed, so that the deeper visits know of them.
 	var steps []Msg
 	for _, next := range stepsToFields(p, waysToFields[f.entry.id]) {
 		_, isPress := next.(page.Pressed)
-		isWorthRepeating := isNew && isPress && !slices.Contains(route, next)
+		isWorthRepeating := hasNewFields && isPress && !slices.Contains(route, next)
 		if !f.taken[next] || isWorthRepeating {
 			f.taken[next] = true
 			steps = append(steps, next)

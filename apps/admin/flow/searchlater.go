@@ -105,6 +105,7 @@ func (m Model) withLaterFields(fields []fieldHit, others []findable) []fieldHit 
 			continue
 		}
 		hit.where = i18n.Say(lang, phrase.T("search.later", "Place", hit.where))
+		// Each label gets its own copy of the hit, so all of them lead to the same place.
 		for _, key := range later.labels {
 			hit.label = i18n.Say(lang, phrase.T(key, "In", inOfficeLang))
 			if indexOfField(fields, later.entry, hit.label) < 0 {
@@ -115,7 +116,7 @@ func (m Model) withLaterFields(fields []fieldHit, others []findable) []fieldHit 
 	return fields
 }
 
-// origin returns a hit that leads to what brings the fields.
+// origin returns a hit that leads to the field or page that makes these fields appear.
 func (l laterFields) origin(lang string, fields []fieldHit, others []findable) (fieldHit, bool) {
 	if l.field != "" {
 		if i := indexOfField(fields, l.entry, i18n.Say(lang, phrase.T(l.field))); i >= 0 {

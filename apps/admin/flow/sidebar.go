@@ -12,8 +12,8 @@ import (
 // entry is a line of the sidebar.
 type entry struct {
 	id           section.Entry
-	label, group string // keys of the catalogue
-	key          string
+	label, group string           // keys of the catalogue
+	key          string           // its shortcut on the keyboard
 	help         string           // its page of the handbook
 	isOffered    func(Model) bool // to the person at the window
 }
@@ -21,7 +21,8 @@ type entry struct {
 // upkeepGroup is folded away until it is needed. It comes last, so that unfolding it moves nothing.
 const upkeepGroup = "frame.group_upkeep"
 
-// sidebar begins with the pages of every day. The list of what needs attention has the status line in place of a line here.
+// sidebar begins with the pages of every day. Its last entry, the list of what needs attention, is not drawn
+// in the sidebar: the status line opens it.
 var sidebar = []entry{
 	{id: section.Now, label: "frame.now", key: "F3", help: "now", isOffered: Model.runsOffice},
 	{id: section.Appointments, label: "frame.appointments", help: "appointments", isOffered: Model.runsOffice},
@@ -89,6 +90,7 @@ var sidebar = []entry{
 	{id: section.Attention, label: "attention.title", help: "monitoring", isOffered: func(Model) bool { return true }},
 }
 
+// entryOf finds an entry of the sidebar, and reports whether it exists and a section serves it.
 func entryOf(id section.Entry) (entry, bool) {
 	for _, e := range sidebar {
 		if e.id == id {
@@ -117,10 +119,11 @@ func (m Model) offeredEntries() []entry {
 	return slices.DeleteFunc(slices.Clone(sidebar), func(e entry) bool { return !m.offers(e.id) })
 }
 
-// entries returns the sidebar, and the line that folds its upkeep. It is disabled while an alert is being raised,
+// entries returns the sidebar, and the line that folds the group Upkeep. All is disabled while an alert is being raised,
 // so that no stray key leaves that half done.
 func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.Entry) {
-	group, alerting := "", m.screens.Alerting()
+	alerting := m.screens.Alerting()
+	lastGroup := ""
 	for _, e := range m.offeredEntries() {
 		if e.id == section.Attention {
 			continue
@@ -134,7 +137,7 @@ func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.
 			Off:   alerting,
 		}}
 		line.Badge, line.Weight = m.badge(e.id, concerns)
-		if line.Folds {
+		if line.Folds { // the folding line adds up the badges of the lines that it hides
 			fold.Item = screen.Item{
 				ID:    upkeepID,
 				Role:  screen.Button,
@@ -144,8 +147,9 @@ func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.
 			}
 			fold.Badge += line.Badge
 			fold.Weight = max(fold.Weight, line.Weight)
-		} else if e.group != group {
-			line.Group, group = phrase.T(e.group), e.group
+		} else if e.group != lastGroup { // the first line of a group carries its heading
+			line.Group = phrase.T(e.group)
+			lastGroup = e.group
 		}
 		all = append(all, line)
 	}
@@ -161,7 +165,7 @@ func (m Model) badge(e section.Entry, concerns []section.Concern) (n int, weight
 		}
 	}
 	if count := tabOf(e).badge; count != nil {
-		n = max(n, count(m, e))
+		n = max(n, count(m, e)) // not a sum, since the section's own count includes its concerns
 	}
 	return n, weight
 }

@@ -47,7 +47,7 @@ func (m Model) onSignInInput(msg Msg) (Model, []Intent) {
 		return m, nil
 	}
 	s := m.signInSheet()
-	s.Dispatch(msg)
+	s.Dispatch(msg) // s points to m, so the control's action changes m
 	return m, s.intents
 }
 

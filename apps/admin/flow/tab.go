@@ -77,8 +77,8 @@ func (m Model) open(o section.Open) (Model, []Intent) {
 		return m, nil
 	}
 	switch {
-	case o.Entry == m.openedTab:
-	case o.Entry == section.Attention:
+	case o.Entry == m.openedTab: // within one entry, the way back stays as it is
+	case o.Entry == section.Attention: // this list leads back to the entry from which it was opened
 		m.wayBack = wayBack{to: m.tab}
 	default:
 		m.wayBack = wayBack{}
@@ -90,7 +90,7 @@ func (m Model) open(o section.Open) (Model, []Intent) {
 	return m.updateShown(o)
 }
 
-// followOpens turns to the entries that sections ask for, and tells a section that the frame itself has turned to it.
+// followOpens turns to the entries that sections ask for, and returns the other intents.
 func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 	for _, i := range intents {
 		var more []Intent
@@ -104,6 +104,7 @@ func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 		}
 		rest = append(rest, more...)
 	}
+	// Where the frame has set m.tab directly, that section has yet to be told that it is shown.
 	if m.openedTab != m.tab && m.hasState {
 		m, intents = m.open(section.Open{Entry: m.tab})
 		rest = append(rest, intents...)
@@ -114,7 +115,8 @@ func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
 // backTo presses Back until the path is as short as depth, or a page has a question before it is left.
 func (m Model) backTo(depth int) (_ Model, all []Intent) {
 	for p := m.tabPage(); len(p.Path) > depth; {
-		items, before := p.Items(), len(p.Path)
+		items := p.Items()
+		depthBefore := len(p.Path)
 		at := slices.IndexFunc(items, func(it screen.Item) bool { return it.Value == page.BackKey && !it.Off })
 		if at < 0 {
 			break
@@ -124,7 +126,7 @@ func (m Model) backTo(depth int) (_ Model, all []Intent) {
 		m, more = m.followOpens(more)
 		all = append(all, more...)
 		p = m.tabPage()
-		if len(p.Path) >= before {
+		if len(p.Path) >= depthBefore { // Back has not left the page
 			break
 		}
 	}
@@ -144,12 +146,12 @@ func (m Model) leaveUnofferedTab() Model {
 // set-up again if the plan was only slow to load.
 func (m Model) selectInitialTab() Model {
 	switch {
-	case m.hasInput || !m.hasState || m.cfg.OnlyEdits:
+	case m.hasInput || !m.hasState || m.cfg.OnlyEdits: // the tab stays
 	case m.setup.Changed(): // a restored draft
 		m.tab = section.Services
 	case !m.hasNoPlan:
 		m.tab = section.Now
-	case m.cfg.Office != "" || m.now > m.startedAt.Add(emptyOfficeTimeout):
+	case m.cfg.Office != "" || m.now > m.startedAt.Add(emptyOfficeTimeout): // the office is new, or no plan has come in time
 		m.tab = section.Services
 	}
 	return m

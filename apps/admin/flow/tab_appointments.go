@@ -8,7 +8,7 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// appointmentsTab follows nowTab, whose calendar it shares.
+// appointmentsTab must come after nowTab in tabs, since it uses the calendar that nowTab has just updated.
 func appointmentsTab() tab {
 	return tab{
 		entries: []section.Entry{section.Appointments},
@@ -22,7 +22,8 @@ func appointmentsTab() tab {
 	}
 }
 
-// appointmentsPage proposes a second copy of contacts above the diary, since staff can book without any offer.
+// appointmentsPage adds the advice to keep residents' contacts on a second computer. The set-up gives that advice with
+// the first offer of bookable times, but staff can book in the diary without any offer.
 func (m Model) appointmentsPage() (page.Page, bool) {
 	p := m.appointments.Page(m.window())
 	p.Top = slices.Concat(p.Top, m.computers.SecondCopyNote(m.window()))
@@ -31,6 +32,7 @@ func (m Model) appointmentsPage() (page.Page, bool) {
 
 // withAppointment adds an appointment to what can be found, while text is its code or a telephone number.
 func (s searchState) withAppointment(m Model, text string) searchState {
+	// The hit for the previously typed text is dropped.
 	s.all = slices.DeleteFunc(slices.Clone(s.all), func(f findable) bool {
 		return f.Entry == section.Appointments && appointments.OfCode(f.Item)
 	})

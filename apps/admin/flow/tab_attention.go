@@ -41,12 +41,12 @@ func (m Model) concerns() (all []section.Concern) {
 		add(section.Now, m.overview.Concerns(w))
 		stillWorks := func(c section.Concern) bool { return c.Severity != section.Broken }
 		add(section.Computers, slices.DeleteFunc(m.computers.Concerns(w), stillWorks))
-	case !m.runsOffice():
+	case !m.runsOffice(): // the person is here only for what the screens show
 		add(section.Computers, m.computers.Outage(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreens(w), m.screenConcerns()))
 		add(section.Content, m.content.Concerns(w))
 		add(section.Hours, m.dates.Concerns(w))
-	case m.contact.RunsTwice(): // any other concern might be about the other side
+	case m.contact.RunsTwice(): // the office runs as two separate copies, and any other concern might be about the other copy
 		add(section.Computers, m.computers.Concerns(w))
 	default:
 		add(section.Now, m.overview.Concerns(w))
@@ -75,8 +75,8 @@ func (m Model) followConcerns() Model {
 	return m
 }
 
-// status returns the status line. Calls for help and alerts take it from everything else. It says that all is well
-// only to somebody who would be told if it were not, and does not repeat the open list.
+// status returns the status line. Calls for help and alerts come before everything else. It says that all is well
+// only to somebody who sees all concerns, and does not repeat the open list.
 func (m Model) status(concerns []section.Concern) *page.Status {
 	concerns = slices.DeleteFunc(slices.Clone(concerns), func(c section.Concern) bool { return c.IsAccepted })
 	s := &page.Status{Count: len(concerns), IsRare: !m.isSignedOut() && !m.runsOffice()}
@@ -92,14 +92,14 @@ func (m Model) status(concerns []section.Concern) *page.Status {
 	seesAllConcerns := !m.isSignedOut() && m.runsOffice()
 	switch {
 	case len(emergencies) > 0:
-		for _, c := range m.computers.Outage(m.window()) { // what is said of them may be old
+		for _, c := range m.computers.Outage(m.window()) { // during an outage, the calls and alerts shown may be out of date
 			emergencies = append(emergencies, c.Text)
 		}
 		s.Weight = page.Alarm
 		s.Text = phrase.Words(i18n.SayAll(m.look.Lang, emergencies))
 		s.IsEmergency, s.Action = true, answer
 		label = phrase.T("attention.do_show_others", "Number", number)
-	case isListOpen:
+	case isListOpen: // no text, since the list says it all
 	case len(concerns) > 0:
 		headline := attention.Headline(concerns)
 		s.Weight, s.Text = headline.Severity.Weight(), headline.Text

@@ -20,6 +20,7 @@ func computersTab() tab {
 
 func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {
 	m.computers, intents = computers.Update(m.computers, msg, m.window())
+	// Switching off ends the window, so it first warns of an unsaved entry of the calendar, and saves the drafts.
 	if slices.Contains(intents, Intent(computers.SwitchOff{})) {
 		if m, warns := m.warnOfEntry(phrase.T("dates.not_switched_off")); warns {
 			return m, nil

@@ -26,7 +26,8 @@ func hoursTab() tab {
 	}
 }
 
-// showsSetup reports whether the page is one of the set-up's. In an office without a plan that is its guide.
+// showsSetup reports whether the page is one of the set-up's. In an office without a plan,
+// Hours shows the set-up's guide instead of the calendar.
 func (m Model) showsSetup() bool {
 	if m.tab == section.Hours {
 		return (m.isBelowCalendar || m.hasNoPlan) && m.runsOffice()
@@ -34,10 +35,11 @@ func (m Model) showsSetup() bool {
 	return slices.Contains(setupTab().entries, m.tab)
 }
 
-// updateHours gives input to the page that is shown. The set-up gets events by its own tab.
+// updateHours gives input to the calendar or the set-up, whichever is shown. Other messages go only to the calendar,
+// since setupTab already passes them to the set-up.
 func (m Model) updateHours(msg Msg) (_ Model, intents []Intent) {
 	o, opens := msg.(section.Open)
-	if o.Item != "" {
+	if o.Item != "" { // a link to an item that is not the calendar's leads to a page of the set-up
 		m.isBelowCalendar = !dates.Takes(o.Item)
 	}
 	if m.showsSetup() && (opens || isUserInput(msg)) {

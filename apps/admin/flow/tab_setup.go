@@ -41,13 +41,15 @@ func (m Model) updateSetup(msg Msg) (_ Model, intents []Intent) {
 		return m, []Intent{section.Open{Entry: section.Computers, Item: "add"}}
 	}
 	m.setup, intents = setup.Update(m.setup, msg, m.windowOfSetup())
+	// When the set-up asks for Hours without an item, it means its own page there, and not the calendar.
 	if slices.Contains(intents, Intent(section.Open{Entry: section.Hours})) {
 		m.isBelowCalendar = true
 	}
 	return m, intents
 }
 
-// windowOfSetup keeps the set-up where it was while the calendar is shown.
+// windowOfSetup returns the window as the set-up sees it. While Hours shows the calendar, the set-up is told of no entry,
+// so that it stays on the page where it was.
 func (m Model) windowOfSetup() section.Window {
 	w := m.window()
 	if w.Entry == section.Hours && !m.showsSetup() {
@@ -57,19 +59,19 @@ func (m Model) windowOfSetup() section.Window {
 }
 
 func (m Model) setupPage() (page.Page, bool) {
-	p, first := m.setup.Page(m.window()), m.setup.Home()
-	if first {
-		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
+	p, isHome := m.setup.Page(m.window()), m.setup.Home()
+	if isHome {
+		p.Top = slices.Concat(m.readOnlyNote(), m.nextStep(), p.Top)
 	}
 	if m.setup.ReviewsFirstOffer() {
 		p.Top = slices.Concat(m.computers.SecondCopyNote(m.window()), p.Top)
 	}
-	return p, first
+	return p, isHome
 }
 
 const firstComputerID = "first_computer"
 
-// nextStep leads on from the guide, while the office has only this computer.
+// nextStep proposes adding a computer, once the guide has made a plan and while the office has only this one.
 func (m Model) nextStep() []page.Block {
 	if m.tab != section.Services || m.hasNoPlan {
 		return nil
@@ -88,7 +90,8 @@ func (m Model) nextStep() []page.Block {
 	}}
 }
 
-// updatePeople gives input to the PINs if it is theirs, and otherwise to the set-up, which gets events by its own tab.
+// updatePeople divides input between the two parts of People: m.staff has the tasks with PINs, and m.setup has the table
+// and the form. Other messages go only to m.staff, since setupTab already passes them to the set-up.
 func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 	o, opens := msg.(section.Open)
 	if opens {
@@ -99,6 +102,8 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 		msg = page.Pressed{ID: o.Item}
 	}
 	pressed, _ := msg.(page.Pressed)
+	// While no task with PINs is open, everything but the PINs' buttons goes to the set-up.
+	// Those buttons act on the person who is selected in the set-up's table.
 	if m.staff.Home() && (opens || isUserInput(msg)) {
 		selected, _ := m.setup.Person()
 		if isUserInput(msg) {
@@ -108,9 +113,10 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 			return m.updateSetup(msg)
 		}
 	}
-	was, inTask := m.staff.Chosen(), !m.staff.Home()
+	chosenBefore := m.staff.Chosen()
+	wasInTask := !m.staff.Home()
 	m.staff, intents = staff.Update(m.staff, msg, m.window())
-	if inTask && m.staff.Chosen() != was {
+	if wasInTask && m.staff.Chosen() != chosenBefore { // the task has gone on to another person, and the table follows
 		m.setup = m.setup.SelectPerson(m.staff.Chosen())
 	}
 	return m, intents
@@ -120,11 +126,11 @@ func (m Model) peoplePage() (page.Page, bool) {
 	if !m.staff.Home() {
 		return m.staff.Page(m.window()), false
 	}
-	p, first := m.setupPage()
+	p, isHome := m.setupPage()
 	if selected, shown := m.setup.Person(); shown {
 		p = m.staff.Onto(p, selected, m.window())
 	}
-	return p, first
+	return p, isHome
 }
 
 // ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes. It also hides
@@ -142,8 +148,8 @@ func (m Model) ownDraft() Model {
 	return m
 }
 
-// onlyRead returns a read-only notice if the user may not edit any part of the plan.
-func (m Model) onlyRead() []page.Block {
+// readOnlyNote returns a read-only notice if the user may not edit any part of the plan.
+func (m Model) readOnlyNote() []page.Block {
 	if !m.auth.NeedsPIN() || m.auth.MayAny(plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays) {
 		return nil
 	}

@@ -20,7 +20,8 @@ import (
 func Update(m Model, msg Msg) (Model, []Intent) {
 	_, isTick := msg.(feed.Tick)
 	wasResting := isTick && m.isResting()
-	before, hadState := m.now, m.hasState
+	timeBefore := m.now
+	hadState := m.hasState
 	m, intents := dispatch(m, msg)
 
 	// Any message may change who is signed in or which page is shown, and the rest of the window follows that.
@@ -30,14 +31,18 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m = m.followConcerns().dropAwaitedNote()
 	if m.isSignedOut() || m.screens.Alerting() {
 		m.search = searchState{}
-	} else if m.search.isOpen && m.hasState && !hadState {
+	} else if m.search.isOpen && m.hasState && !hadState { // the office's state has just come, so there is more to find
 		m.search = m.newSearch(m.search.text)
 	}
+
+	// Now that the page is settled, the diary and the overview ask for what they lack.
 	var forDiary, forFigures, forAdvice []Intent
 	m.appointments, forDiary = m.appointments.Follow(m.window())
 	m.overview, forFigures = m.overview.Shown(m.showsOverview()).AskForFigures(m.contact.Current)
 	m.overview, forAdvice = m.overview.AskForAdvice(m.contact.Current)
-	isRedrawDue := !before.Time().Truncate(restingRedrawInterval).Equal(m.now.Time().Truncate(restingRedrawInterval))
+
+	// A tick on the resting overview is drawn only when the clock enters a new interval.
+	isRedrawDue := !timeBefore.Time().Truncate(restingRedrawInterval).Equal(m.now.Time().Truncate(restingRedrawInterval))
 	m.isSteady = wasResting && m.isResting() && !isRedrawDue
 	intents = slices.Concat(intents, onReturn, forDiary, forFigures, forAdvice)
 	m.restart = m.restart.follow(msg, intents, m.now)
@@ -62,7 +67,7 @@ func (m Model) isResting() bool {
 func dispatch(m Model, msg Msg) (Model, []Intent) {
 	if pressed, ok := msg.(page.Pressed); ok {
 		if m, changed := m.changeLook(pressed.ID); changed {
-			m, intents := m.updateTabs(nil)
+			m, intents := m.updateTabs(nil) // an empty message lets every section learn the window's language
 			choice := m.look.Contrast.Choice
 			return m, append(intents, RememberLook{
 				Lang:       m.look.Chosen(),
@@ -84,7 +89,8 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 		return m.onCalendarRead(msg)
 	}
 	if isUserInput(msg) {
-		m.hasInput, m.hasWarned = true, false
+		m.hasInput = true
+		m.hasWarned = false // after further work, closing warns again
 		m.auth.lastInput = m.now
 		return m.handleInput(msg)
 	}
@@ -94,7 +100,7 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 // handleInput routes user input to the frame or the current page.
 func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	pressed, _ := msg.(page.Pressed)
-	if depth, ok := nav.Depth(pressed.ID); ok {
+	if depth, ok := nav.Depth(pressed.ID); ok { // an earlier page was pressed in the page's path
 		return m.backTo(depth)
 	}
 	for _, a := range m.accountActions() {
@@ -103,6 +109,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		}
 	}
 	linked, isLink := computers.Link(pressed.ID)
+	// The order matters: the cases above needsSignIn work at a locked window too.
 	switch id := pressed.ID; {
 	case id == helpID:
 		return m, []Intent{section.OpenHandbook{Lang: m.look.Lang, Page: m.Page().Help}}
@@ -124,7 +131,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: m.wayBack.to})
 	case id == awaitedID:
 		return m.showAwaited()
-	case id == draftID && !m.hidesDraft() && m.hidesEntry():
+	case id == draftID && !m.hidesDraft() && m.hidesEntry(): // the only hidden work is an unsaved entry of the calendar
 		return m.open(section.Open{Entry: section.Hours, Item: dates.Item})
 	case id == draftID:
 		return m.openReview()
@@ -132,7 +139,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(linked)
 	case id == aboutID:
 		return m.open(section.Open{Entry: section.Computers, Item: "about"})
-	case section.Entry(id) == m.tab && m.hasState:
+	case section.Entry(id) == m.tab && m.hasState: // the sidebar's current line leads to its first page
 		m.search = searchState{}
 		return m.backTo(0)
 	case m.offers(section.Entry(id)):
@@ -143,7 +150,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	}
 	switch msg := msg.(type) {
 	case content.Dropped:
-		if crest := m.setup.Dropped(m.tab, msg.Paths); crest != nil {
+		if crest := m.setup.Dropped(m.tab, msg.Paths); crest != nil { // dropped on the page where the office's crest is chosen
 			return m.updateShown(crest)
 		}
 		return m.onDropped(msg)

@@ -7,8 +7,8 @@ import (
 	"okienko/internal/ui/screen"
 )
 
-// wayBack leads from an errand to the page that it began on: from the list of what needs attention, and from the
-// pages that a step of Online sends one to.
+// wayBack leads from an errand to the entry at which it began. There are two errands: a look at the list of what needs
+// attention, and a visit to another entry that the section Online asks for, such as to change a setting.
 type wayBack struct {
 	to       section.Entry // empty if there is no errand
 	revision int           // of the plan, when the settings were first changed; zero until then
@@ -26,20 +26,23 @@ func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
 		back = wayBack{}
 	}
 	m, intents = m.open(o)
-	if m.tab == o.Entry && m.tab != back.to {
+	// open may have reset the way back. The errand goes on, unless it has arrived where it began.
+	hasOpened := m.tab == o.Entry
+	if hasOpened && m.tab != back.to {
 		m.wayBack = back
 	}
 	return m, intents
 }
 
-// returnOnceApplied turns back to Online when the settings that it sent for are in force, unless their page has more to say.
+// returnOnceApplied turns back to Online once the settings changed on its errand are in force,
+// and the set-up is back on its first page.
 func (m Model) returnOnceApplied() (Model, []Intent) {
 	back := m.wayBack
 	if back.to != section.Online || !m.showsSetup() {
 		return m, nil
 	}
 	if m.setup.Changed() {
-		if back.revision == 0 {
+		if back.revision == 0 { // a later revision than this will show that the changes were applied, and not discarded
 			m.wayBack.revision = m.office.plan.Revision
 		}
 		return m, nil
@@ -51,7 +54,8 @@ func (m Model) returnOnceApplied() (Model, []Intent) {
 	return m, nil
 }
 
-// withWayBack begins a page's path with the page that the errand began on. Esc leaves the list, which has no other use for it.
+// withWayBack begins a page's path with the page that the errand began on.
+// On the list of what needs attention, Esc leads there too, since the list has no other use for that key.
 func (m Model) withWayBack(p page.Page) page.Page {
 	if e, found := entryOf(m.wayBack.to); found && m.offers(e.id) && !m.screens.Alerting() {
 		back := page.Button(wayBackID, phrase.T(e.label), "")

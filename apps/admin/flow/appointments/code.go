@@ -14,7 +14,7 @@ const codeItem = "code:"
 // OfCode reports whether an item is that of a CodeHit.
 func OfCode(item string) bool { return strings.HasPrefix(item, codeItem) }
 
-// CodeHit returns the appointment whose code a text is, or the search for a telephone number.
+// CodeHit returns the search's hit for a text that is an appointment's code or a telephone number.
 func (m Model) CodeHit(text string, w section.Window) (section.Hit, bool) {
 	s := m.session(w)
 	open := section.Open{Entry: section.Appointments, Item: codeItem + text}

@@ -24,12 +24,15 @@ import (
 // diaryShare is the diary's part of the width beside a card.
 const diaryShare = 0.6
 
+// onNews copies what the diary needs of the office's state.
 func (m *Model) onNews(n feed.News) {
 	if n.State == nil {
 		return
 	}
-	q, bookings := &n.State.Queue, m.bookings.Updated(n.State)
-	m.bookings, m.usesPINs = &bookings, n.State.People.Guarded(&q.Plan)
+	q := &n.State.Queue
+	bookings := m.bookings.Updated(n.State)
+	m.bookings = &bookings
+	m.usesPINs = n.State.People.Guarded(&q.Plan)
 	m.office = &queue.State{
 		Now:        q.Now,
 		Plan:       q.Plan,
@@ -45,7 +48,7 @@ func (m *Model) onNews(n feed.News) {
 // session returns what the diary needs to know of the office and the user. The token for a new appointment comes
 // from the secret seed and the count of inputs, so that Update needs no randomness.
 func (m *Model) session(w section.Window) session.Session {
-	const tokenLength = 26 // as of crypto/rand.Text
+	const tokenLength = 26 // as long as the result of crypto/rand.Text
 	sum := sha256.Sum256(fmt.Append(nil, m.seed, "/", m.inputs))
 	token := booking.Token(base32.StdEncoding.EncodeToString(sum[:])[:tokenLength])
 	return session.Session{
@@ -73,16 +76,16 @@ func (m Model) Stranded(w section.Window) []booking.Booking {
 	})
 }
 
-// diaryPage puts the diary at the left, and what it has open at the right. The page's name changes whenever the focus
-// must move.
+// diaryPage puts the diary at the left, and what it has open at the right. A page with a new name gets its focus
+// anew, so the name holds a counter that rises whenever the focus must move.
 func (pb *pageBuilder) diaryPage() {
 	s := pb.session(pb.w)
-	wide := pb.diary.Page(s)
+	diaryPart := pb.diary.Page(s)
 	pb.Page = page.Page{
-		Name:  fmt.Sprintf("appointments-%s-%d", wide.Name, pb.finds),
-		Focus: wide.Focus,
-		Left:  wide.Left,
-		Line:  wide.Line,
+		Name:  fmt.Sprintf("appointments-%s-%d", diaryPart.Name, pb.findCount),
+		Focus: diaryPart.Focus,
+		Left:  diaryPart.Left,
+		Line:  diaryPart.Line,
 	}
 	side, isOpen := pb.diary.Side(s)
 	back := func() { pb.diary.Escape(s) }
@@ -94,7 +97,7 @@ func (pb *pageBuilder) diaryPage() {
 		if side.Focus == "" {
 			pb.Page.Focus = diary.GridID
 		}
-		if wide.Line.Text.Empty() {
+		if diaryPart.Line.Text.Empty() {
 			pb.Page.Line = side.Line
 		}
 		pb.UseRightColumn()
@@ -118,7 +121,7 @@ func (pb *pageBuilder) diaryPage() {
 	pb.addDiaryKeys(s, strings.HasSuffix(side.Name, "/cancel"))
 }
 
-// addDiaryKeys binds the keys. Those that move and cancel also confirm what they have begun.
+// addDiaryKeys binds the keys. The keys for moving and cancelling begin the action, and confirm it when pressed again.
 func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 	bind := func(id, label, key string, do func()) {
 		pb.Page.Keys = append(pb.Page.Keys, builder.WithKey(pb.Button(id, phrase.T(label), do), key))
@@ -130,7 +133,7 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 			}
 		}
 		bind("enter", "page.filter", page.ForwardKey, func() {
-			pb.inSearch = true
+			pb.inSearch = true // onInput has just cleared this, but the user is still in the field
 			pb.add(pb.diary.Search(s, pb.diary.Text()))
 		})
 	}
@@ -138,7 +141,7 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 		bind("enter", "agenda.open", page.ForwardKey, func() { pb.add(pb.diary.Enter(s)) })
 	}
 	bind("find", "page.filter", "Ctrl+F", func() {
-		pb.finds++
+		pb.findCount++
 		pb.add(pb.diary.Search(s, pb.diary.Text()))
 	})
 	bind("contacts", "appointments.do_contact", contactKey, func() {
@@ -149,14 +152,16 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 		}
 	})
 	bind("move", "displaced.do_move", moveKey, func() {
-		_, isMoving := pb.diary.Card.Allows(s, card.DayAfter)
+		_, isMoving := pb.diary.Card.Allows(s, card.DayAfter) // that key works only while the card offers times
 		b, _ := pb.diary.Selected(s)
 		isOnCallList := pb.diary.ShowsCalls() && !pb.diary.HasSide()
 		switch {
-		case isOnCallList && b.Trouble != "" && !s.IsDisplaced(s.SeatOf(b)): // it keeps its time, so the key ticks it off
+		case isOnCallList && b.Trouble != "" && !s.IsDisplaced(s.SeatOf(b)):
+			// This appointment keeps its time, so there is nothing to move. The key ticks it off the list of people to ring.
 			pb.add(pb.diary.Update(s, page.Pressed{ID: diary.TickID}))
-		case isMoving && pb.inputs == pb.movedAt+1: // a double press has chosen no time
-			pb.movedAt++
+		case isMoving && pb.inputs == pb.moveInputNo+1:
+			// The key was pressed twice in a row, so no time has been chosen. This press is ignored, and so is a third.
+			pb.moveInputNo++
 		case isMoving && !pb.diary.Card.IsNew():
 			pb.pressOnCard(s, card.Enter)
 		default:
@@ -175,7 +180,7 @@ func (pb *pageBuilder) addDiaryKeys(s session.Session, isCancelling bool) {
 // beginMove offers times from the appointment's own day. Whoever has booked for next week can seldom come today.
 func (pb *pageBuilder) beginMove(s session.Session) {
 	pb.pressOnCard(s, card.Move)
-	pb.movedAt = pb.inputs
+	pb.moveInputNo = pb.inputs
 	if _, ok := pb.diary.Card.Allows(s, card.Move); ok {
 		b, _ := s.Bookings.Booking(pb.diary.Card.Booking())
 		pb.add(pb.diary.Update(s, page.Typed{ID: card.WhenID, Text: calendartext.Date(s.Bookings.Zone.Date(b.At))}))
@@ -184,7 +189,7 @@ func (pb *pageBuilder) beginMove(s session.Session) {
 
 // pressOnCard presses a key on the open card, or on that of the selected appointment.
 func (pb *pageBuilder) pressOnCard(s session.Session, k card.Key) {
-	if pb.diary.Card.IsReadOut() {
+	if pb.diary.Card.IsReadOut() { // the card still shows what to tell the resident, so that is closed first
 		pb.diary.Escape(s)
 	}
 	if b, isSelected := pb.diary.Selected(s); isSelected && !pb.diary.HasSide() {

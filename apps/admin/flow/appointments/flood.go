@@ -11,9 +11,18 @@ import (
 	"okienko/office/booking"
 )
 
-// isTicked reports whether a booking is to be cancelled. Those under suspicion are, until the manager changes that.
-func (m Model) isTicked(b booking.Booking) bool { return b.Suspect != m.toggled[b.ID] }
+// A flood is when on-line booking reaches its daily limit, perhaps through a robot.
+// The manager ticks the bookings that are to be cancelled, and reopens booking.
 
+// isTicked reports whether a booking is to be cancelled. Those under suspicion are, until the manager changes that.
+func (m Model) isTicked(b booking.Booking) bool {
+	if m.toggled[b.ID] {
+		return !b.Suspect
+	}
+	return b.Suspect
+}
+
+// toggle returns a copy of m.toggled in which one booking's tick is reversed.
 func (m Model) toggle(id booking.ID) map[booking.ID]bool {
 	toggled := map[booking.ID]bool{}
 	maps.Copy(toggled, m.toggled)
@@ -21,6 +30,7 @@ func (m Model) toggle(id booking.ID) map[booking.ID]bool {
 	return toggled
 }
 
+// endFlood returns the command that reopens booking and cancels the ticked bookings.
 func (m Model) endFlood(people []booking.Booking) (c booking.EndFlood) {
 	for _, b := range people {
 		if m.isTicked(b) {
@@ -42,12 +52,13 @@ func (pb *pageBuilder) addFlood(l displaced.List) {
 		pb.Note(page.Info, pb.emptyText("flood.none"))
 	} else {
 		pb.addFloodList(l)
-		pb.FooterButton(pb.tickAllButton(l, len(c.Cancel) < len(l.People)), "")
+		hasUnticked := len(c.Cancel) < len(l.People)
+		pb.FooterButton(pb.tickAllButton(l, hasUnticked), "")
 		pb.UseRightColumn()
 		pb.Body(phrase.T("flood.how"))
 		pb.SmallPrint(phrase.T("flood.care"))
 	}
-	// Reopening ends the list for everybody, so the suspects that the user does not see count too.
+	// Reopening ends the list for everybody, so the user's rights must also cover the suspects that she does not see.
 	reopen, why := pb.w.Forbids.Allow(pb.reopenButton(c), pb.endFlood(l.Flooded(l.Now)))
 	pb.FooterButton(reopen, cancelKey)
 	pb.UseColumn(&pb.Page.Top)
@@ -74,7 +85,7 @@ func (pb *pageBuilder) tickAllButton(l displaced.List, on bool) screen.Item {
 	return pb.Bind(button, func() {
 		pb.toggled = map[booking.ID]bool{}
 		for _, b := range l.People {
-			pb.toggled[b.ID] = b.Suspect != on
+			pb.toggled[b.ID] = b.Suspect != on // toggled only where the wanted tick differs from the initial one
 		}
 	})
 }

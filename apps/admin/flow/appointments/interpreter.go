@@ -9,7 +9,7 @@ import (
 	"okienko/office/booking"
 )
 
-// addSigning lists those for whom an interpreter is still to be arranged.
+// addSigning lists those for whom a sign-language interpreter is still to be arranged.
 func (pb *pageBuilder) addSigning(l displaced.List) {
 	table := pb.people.AddContactTable(pb.Builder, l)
 	table.Empty = pb.emptyText("appointments.interpreter_none")
@@ -25,7 +25,7 @@ func (pb *pageBuilder) addSigning(l displaced.List) {
 		*pb.Model = pb.withList(inDiary)
 		s := pb.session(pb.w)
 		pb.add(pb.diary.Open(s, b.ID))
-		if pb.diary.Card.Booking() == b.ID {
+		if pb.diary.Card.Booking() == b.ID { // its card has really opened
 			pb.beginMove(s)
 		}
 	})

@@ -26,7 +26,7 @@ const (
 	inDiary  = "diary"
 	ToRing   = "to_ring"     // the diary's list of people to ring
 	Stranded = "stranded"    // the first appointment without a place that is not on that list
-	Signing  = "interpreter" // those for whom an interpreter is still to be arranged
+	Signing  = "interpreter" // those for whom a sign-language interpreter is still to be arranged
 	Flooded  = "flooded"     // those that may be a robot's
 )
 
@@ -48,15 +48,15 @@ type Model struct {
 	who  plan.PersonID
 	list string // the tab
 
-	diary    diary.Model
-	office   *queue.State // only the plans, the day and its stops
-	bookings *session.Bookings
-	usesPINs bool
-	seed     string // of the tokens
-	inputs   int    // so far; each has another token
-	movedAt  int    // the input that last began a move
-	finds    int    // how often the key for the search field was pressed
-	inSearch bool   // the last input was in that field
+	diary       diary.Model
+	office      *queue.State // only the plans, the day and its stops
+	bookings    *session.Bookings
+	usesPINs    bool
+	seed        string // the secret from which new appointments get their tokens
+	inputs      int    // counts the user's inputs, so that each gives another token
+	moveInputNo int    // the value of inputs when a move was last begun
+	findCount   int    // how often the key for the search field was pressed
+	inSearch    bool   // the last input was in that field
 
 	calendar  displaced.Calendar
 	people    displaced.Model
@@ -84,12 +84,13 @@ func (m Model) With(c displaced.Calendar) Model {
 // Follow must come after every message, once the window knows the time and who may do what. It forgets names and
 // contacts that are out of sight, and asks for those that are missing.
 func (m Model) Follow(w section.Window) (_ Model, intents []Intent) {
-	isOther := w.Who != "" && w.Who != m.who
-	if isOther {
+	isAnotherUser := w.Who != "" && w.Who != m.who
+	if isAnotherUser {
 		m = m.withList(inDiary)
 		m.who, m.toggled = w.Who, nil
 	}
-	if isOther || w.Entry == "" {
+	isLocked := w.Entry == ""
+	if isAnotherUser || isLocked {
 		m.diary.Forget()
 	}
 	switch {
@@ -151,6 +152,8 @@ func (m *Model) open(item string, w section.Window) []Intent {
 // onInput passes the user's input to its control. Any input withdraws a question whether to cancel.
 func (m Model) onInput(msg any, w section.Window) (Model, []Intent) {
 	m.inputs++
+	// The page is built first, as the user saw it, so a second press still finds the question that it confirms.
+	// pb points to m, so the action that Dispatch runs changes m.
 	pb := m.buildPage(w)
 	m.inSearch = builder.ControlID(msg) == diary.SearchID
 	m = m.withoutNotice()
@@ -174,7 +177,8 @@ func (m Model) withList(list string) Model {
 	return m.withoutNotice()
 }
 
-// visibilityFor returns how much of an appointment a list gives away. That for interpreters tells of a need.
+// visibilityFor returns how much of an appointment a list gives away. Being on the list for interpreters reveals
+// a resident's need, so only a user who sees appointments in full may read it.
 func visibilityFor(list string) booking.Visibility {
 	if list == Signing {
 		return booking.InFull

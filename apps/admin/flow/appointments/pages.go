@@ -17,7 +17,7 @@ const tableShare = 0.64
 // Home reports whether no unsaved work is open.
 func (m Model) Home() bool { return !m.diary.Card.HasChanges() }
 
-// Badge returns how many things wait. A flood is one.
+// Badge returns how many things wait. A flood of on-line bookings counts as one, however many it has.
 func (m Model) Badge(w section.Window) int {
 	n := len(m.ToRing(w)) + len(m.Stranded(w)) + len(m.peopleIn(Signing, w).People)
 	if m.calendar.Flood() != 0 {
@@ -75,7 +75,8 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 // addTabs adds tabs while a list is needed beside the diary.
 func (pb *pageBuilder) addTabs() {
 	add := func(list string, label phrase.Text) {
-		pb.Tab(list, label, list == pb.list, false, func() { *pb.Model = pb.withList(list) })
+		const isRare = false
+		pb.Tab(list, label, list == pb.list, isRare, func() { *pb.Model = pb.withList(list) })
 	}
 	for _, list := range []string{Signing, Flooded} {
 		label := phrase.T("appointments." + list)
@@ -88,7 +89,7 @@ func (pb *pageBuilder) addTabs() {
 		if count > 0 {
 			label = phrase.Words(fmt.Sprintf("%s (%d)", i18n.Say(pb.w.Lang, label), count))
 		}
-		if pb.Page.Tabs == nil {
+		if pb.Page.Tabs == nil { // the diary gets its tab only once there is a second one
 			add(inDiary, phrase.T("diary.tab"))
 		}
 		add(list, label)
@@ -100,7 +101,7 @@ func (pb *pageBuilder) add(intents []Intent) { pb.intents = append(pb.intents, i
 func (pb *pageBuilder) send(j job, c office.Command) { pb.intents = pb.nav.Send(j, c) }
 
 // onSecondPress returns an action that asks a question at the first press, and calls do at the second.
-// subject says what the question is about, so that it is asked again for another.
+// subject names what is to be confirmed, so that a first press of one button never confirms another.
 func (pb *pageBuilder) onSecondPress(subject string, question phrase.Text, do func()) func() {
 	if pb.toConfirm == subject {
 		return do
@@ -111,7 +112,8 @@ func (pb *pageBuilder) onSecondPress(subject string, question phrase.Text, do fu
 	}
 }
 
-// emptyText returns the text of key, which speaks of the whole office, unless the user sees only a part.
+// emptyText returns what an empty list says. The text of key speaks of the whole office,
+// so a user who sees only some appointments reads instead that none of hers is listed.
 func (pb *pageBuilder) emptyText(key string) phrase.Text {
 	if pb.calendar.SeesAll(pb.w.Who, visibilityFor(pb.list)) {
 		return phrase.T(key)

@@ -29,7 +29,7 @@ type Model struct {
 	level        int
 	acknowledged []machines.Notice
 	shown        []entry // while the list is open
-	isComplete   bool    // the open list would have any concern that there is
+	isComplete   bool    // no concern is unknown or hidden from the user, so an empty list means that all is well
 }
 
 // entry is a place in the open list. It stays when its concern is over, so that no other moves under the pointer.
@@ -51,15 +51,15 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		return m, next
 	}
 	pb := m.buildPage(w)
-	pb.Dispatch(msg)
+	pb.Dispatch(msg) // pb points to m, so the control's action changes m
 	return m, pb.intents
 }
 
 // Pending returns one concern for each cause that has not been acknowledged, the most severe first and
-// accepted risks last. It changes all.
+// accepted risks last. It reorders and overwrites the slice that it is given.
 func (m Model) Pending(all []section.Concern) []section.Concern {
 	for i, c := range all {
-		if c.Risks != nil && m.acceptance(c) == nil {
+		if c.Risks != nil && m.commandsToAccept(c) == nil {
 			all[i].IsAccepted, all[i].Severity = true, section.Notice
 		}
 	}
@@ -73,8 +73,8 @@ func (m Model) Pending(all []section.Concern) []section.Concern {
 	})
 }
 
-// acceptance returns the commands that it still takes to accept a concern.
-func (m Model) acceptance(c section.Concern) (all []office.Command) {
+// commandsToAccept returns the commands that acknowledge a concern's remaining risks, or nil if none remains.
+func (m Model) commandsToAccept(c section.Concern) (all []office.Command) {
 	for _, n := range c.Risks {
 		if !slices.Contains(m.acknowledged, n) {
 			all = append(all, machines.AcknowledgeNotice{Notice: n})
@@ -84,6 +84,7 @@ func (m Model) acceptance(c section.Concern) (all []office.Command) {
 }
 
 // rank is higher for a more severe concern. Within one severity, news ranks above what lasts.
+// Each severity therefore takes two numbers.
 func rank(c section.Concern) int {
 	switch {
 	case c.IsAccepted:
@@ -104,12 +105,13 @@ func Headline(pending []section.Concern) section.Concern {
 	return pending[0]
 }
 
-// Showing returns the open list with the pending concerns. Those that it has keep their places, and new ones follow.
-// One that is missing counts as over only if the window knows how the office is. Only a person who is told of
-// everything may read that all is well.
+// Showing returns the open list with the pending concerns. Those already listed keep their places, and new ones follow.
+// isKnown says that the window knows the office's present state: only then is a concern over when it is no longer pending.
+// isToldAll says that the user sees every kind of concern: only then may the list say that all is well.
 func (m Model) Showing(pending []section.Concern, isKnown, isToldAll bool) Model {
 	m.shown = slices.Clone(m.shown)
 	m.isComplete = isKnown && isToldAll
+	// If the state is known, every entry is first marked as over. The second loop renews those that are still pending.
 	for i := range m.shown {
 		m.shown[i].isOver = m.shown[i].isOver || isKnown
 	}
@@ -147,7 +149,7 @@ type pageBuilder struct {
 func (m *Model) buildPage(w section.Window) *pageBuilder {
 	pb := &pageBuilder{Model: m, w: w}
 	pb.Builder = builder.New(&pb.page)
-	pb.UseColumn(&pb.page.Top) // the whole width keeps each entry low
+	pb.UseColumn(&pb.page.Top) // across the whole width, each entry takes fewer lines
 	if m.shown == nil && m.isComplete {
 		pb.Body(phrase.T("attention.nothing"))
 	}
@@ -165,7 +167,7 @@ func (m *Model) buildPage(w section.Window) *pageBuilder {
 		}
 		if e.IsAccepted {
 			note.Text = phrase.T("attention.accepted", "Risk", i18n.Say(w.Lang, e.Text))
-		} else if all := m.acceptance(e.Concern); all != nil && m.level >= office.Needs(all[0]) {
+		} else if all := m.commandsToAccept(e.Concern); all != nil && m.level >= office.Needs(all[0]) {
 			accept := pb.Button(e.Cause+":accept", phrase.T("attention.do_accept"), func() {
 				pb.intents = pb.nav.Send(struct{}{}, all...)
 			})

@@ -44,7 +44,8 @@ func groupByAct(entries []queue.Traced) (all [][]queue.Traced) {
 	return all
 }
 
-// continues reports whether e is of the same command as group. One command changes nothing twice.
+// continues reports whether e is of the same command as group. One command changes nothing twice,
+// so a second entry about the same thing belongs to another command.
 func continues(group []queue.Traced, e queue.Traced) bool {
 	a := group[0]
 	isSameAuthor := a.Machine == e.Machine && a.Person == e.Person && a.Desk == e.Desk
@@ -54,7 +55,7 @@ func continues(group []queue.Traced, e queue.Traced) bool {
 	return !slices.ContainsFunc(group, func(other queue.Traced) bool { return other.About == e.About })
 }
 
-// isBookkeeping reports whether an entry only counts, or only follows from the rest of its act.
+// isBookkeeping reports whether an entry only advances a counter, or only follows from the rest of its act.
 func isBookkeeping(e queue.Traced) bool {
 	switch e.About {
 	case "plan/revision", "secret/changes", "office/incarnation":
@@ -65,7 +66,8 @@ func isBookkeeping(e queue.Traced) bool {
 
 // describeActs puts the results into words once for each search, since there may be a thousand.
 func (m *Model) describeActs() {
-	m.acts, m.formerNames = nil, formerNames(m.found.Entries, m.lang)
+	m.acts = nil
+	m.formerNames = formerNames(m.found.Entries, m.lang)
 	for i, entries := range groupByAct(m.found.Entries) {
 		a := m.describe(entries)
 		a.row.ID = strconv.Itoa(i)
@@ -75,6 +77,7 @@ func (m *Model) describeActs() {
 
 // describe puts the entries of one command into words: its row, its details, and the text that the search looks through.
 func (m Model) describe(entries []queue.Traced) act {
+	// Bookkeeping is left out, unless the command did nothing else.
 	if main := slices.DeleteFunc(slices.Clone(entries), isBookkeeping); len(main) > 0 {
 		entries = main
 	}
@@ -106,7 +109,7 @@ func (m Model) describe(entries []queue.Traced) act {
 	return a
 }
 
-// maxNamed is more things than a cell can show.
+// maxNamed is how many things a summary names. That is already more than a cell can show.
 const maxNamed = 8
 
 // summary names the field that an act changed, or else each thing once.
@@ -130,7 +133,7 @@ func summary(changes []subject) string {
 // shownActs returns the indexes of the acts that have all the typed words.
 func (m Model) shownActs() (shown []int) {
 	var words []string
-	if m.typedTicket() == "" {
+	if m.typedTicket() == "" { // a ticket's number has already narrowed the search itself
 		words = strings.Fields(textmatch.Fold(m.words))
 	}
 	for i, a := range m.acts {
@@ -142,7 +145,7 @@ func (m Model) shownActs() (shown []int) {
 	return shown
 }
 
-// selected returns the act whose details are shown: the chosen one, or the first while that is hidden.
+// selected returns the act whose details are shown: the chosen one, or the first row while the typed words hide that one.
 func (m Model) selected(shown []int) int {
 	if len(shown) == 0 || slices.Contains(shown, m.chosen) {
 		return m.chosen
@@ -153,7 +156,7 @@ func (m Model) selected(shown []int) int {
 // actionText returns a short description of an entry's action.
 func actionText(e queue.Traced) phrase.Text {
 	switch {
-	case e.What == "sign_in" && e.To != trace.SignedIn && e.To != "":
+	case e.What == "sign_in" && e.To != trace.SignedIn && e.To != "": // a failed attempt, whose outcome is in To
 		return phrase.T("trace.try." + e.To)
 	case contactUse(e) != "":
 		return phrase.T("trace.contact." + string(contactUse(e)))

@@ -43,6 +43,7 @@ func (m Model) calendarValue(v string) phrase.Text {
 	return phrase.Words(text)
 }
 
+// calendarLine says when an entry holds and what it does. It overwrites the IDs of removed things in e's lists with names.
 func (m Model) calendarLine(e plan.CalendarEntry) string {
 	for _, s := range []plan.Subjects{e.Who, e.Except, {Desks: e.StandIns}} {
 		nameRemoved(m, "sites", s.Sites)
@@ -52,6 +53,7 @@ func (m Model) calendarLine(e plan.CalendarEntry) string {
 		nameRemoved(m, "desks", s.Desks)
 	}
 	effect := hours.Effect(m.plan, e, m.lang, func(n plan.Names) string { return n.In(m.lang) })
+	// With a zero date for today, every date is written with its year.
 	return capitalised(hours.When(e.When, calendar.Date{}, m.lang) + ", " + effect)
 }
 
@@ -62,7 +64,7 @@ func nameRemoved[ID ~string](m Model, list string, ids []ID) {
 			continue
 		}
 		name := m.nameOf(list, string(id))
-		if list == "desks" && m.formerNames["plan/desks/"+string(id)] != "" { // only its number is wanted
+		if list == "desks" && m.formerNames["plan/desks/"+string(id)] != "" { // of "Desk 3", only the number is wanted
 			name = strings.TrimFunc(name, func(r rune) bool { return !unicode.IsDigit(r) })
 		}
 		ids[i] = ID(name)

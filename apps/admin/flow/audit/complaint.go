@@ -32,7 +32,8 @@ type Explained struct {
 	Why    phrase.Text
 }
 
-// complaint is the tab that answers "I was skipped". It shares the first day with the search.
+// complaint is the tab that answers "I was skipped". It shows a ticket's account, which can be printed for the resident.
+// Its field for the day is also the first day of the other tab's search.
 type complaint struct {
 	isShown    bool
 	ticket     string // as typed
@@ -41,7 +42,7 @@ type complaint struct {
 
 	answer *account.Answer // set only once viewing it is recorded
 	filter trace.Filter    // as it was recorded
-	lang   string          // of the paper
+	lang   string          // of the printed account
 }
 
 func (c *complaint) forget() { *c = complaint{isShown: c.isShown, ticket: c.ticket} }
@@ -80,7 +81,8 @@ func (m *Model) onOpen(item string, w section.Window) {
 	if number, is := strings.CutPrefix(item, complaintItem); is {
 		m.complaint.isShown = true
 		if number != "" {
-			m.complaint.ticket, m.hasTypedDays = number, false
+			m.complaint.ticket = number
+			m.hasTypedDays = false // the ticket is looked for today
 		}
 	}
 	if m.complaint.isShown {
@@ -94,6 +96,7 @@ func (pb *pageBuilder) tabs(w section.Window) {
 	for i, label := range []string{"skipped.tab_changes", "skipped.tab"} {
 		isComplaint := label == "skipped.tab"
 		tab := pb.Button("tab"+strconv.Itoa(i), phrase.T(label), func() {
+			// A ticket's number that was typed into the search is carried over to the complaint.
 			if number := pb.typedTicket(); number != "" && !pb.complaint.isShown {
 				pb.complaint.ticket = number
 			}
@@ -106,12 +109,13 @@ func (pb *pageBuilder) tabs(w section.Window) {
 }
 
 // question returns what the form asks for. Without a number, that is the day's list.
-func (m Model) question(nth int) (_ account.Question, dated bool) {
-	date, dated := calendartext.ReadPastDate(m.typedDays()[0], m.today())
+// nth chooses among the day's tickets with that number, from 0.
+func (m Model) question(nth int) (_ account.Question, hasValidDate bool) {
+	date, hasValidDate := calendartext.ReadPastDate(m.typedDays()[0], m.today())
 	if !strings.ContainsAny(m.complaint.ticket, "0123456789") {
-		return account.Question{Date: date.String()}, dated
+		return account.Question{Date: date.String()}, hasValidDate
 	}
-	return account.Question{Date: date.String(), Number: ticketNumber(m.complaint.ticket), Nth: nth}, dated
+	return account.Question{Date: date.String(), Number: ticketNumber(m.complaint.ticket), Nth: nth}, hasValidDate
 }
 
 func (m *Model) explainIfChanged(w section.Window) {
@@ -122,15 +126,15 @@ func (m *Model) explainIfChanged(w section.Window) {
 
 // explain asks a member about the typed ticket. nth chooses among the day's tickets with that number, from 0.
 func (m *Model) explain(nth int, w section.Window) {
-	isFree := m.cancelSearch()
-	if !isFree {
+	mayBegin := m.cancelSearch()
+	if !mayBegin {
 		return
 	}
 	c := &m.complaint
 	c.forget()
-	q, dated := m.question(nth)
+	q, hasValidDate := m.question(nth)
 	m.fault = ""
-	if !dated {
+	if !hasValidDate {
 		m.fault = fromID
 	} else if w.Forbids(trace.RecordAuditView{}) == nil {
 		m.searchCount++
@@ -165,7 +169,8 @@ func (m *Model) onExplained(e Explained) {
 
 func (pb *pageBuilder) complaintPage(w section.Window) {
 	pb.Page.Name, pb.Page.Help = "skipped", "skipped"
-	pb.Page.Focus, pb.Page.Share = ticketID, 0
+	pb.Page.Focus = ticketID
+	pb.Page.Share = 0 // drops the column widths that buildPage has set for the other tab
 	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), func() { pb.explain(0, w) }), trace.RecordAuditView{})
 	pb.UseColumn(&pb.Page.Top)
 	pb.Caution(why)
@@ -188,7 +193,7 @@ func (pb *pageBuilder) complaintPage(w section.Window) {
 		pb.Caution(phrase.T("skipped.missing"))
 	case a.List != nil:
 		pb.dayTickets(*a.List, w)
-	case pb.complaint.question.Number == "": // the member is of an earlier release
+	case pb.complaint.question.Number == "": // the day's list was asked for, but a member of an earlier release sends none
 		pb.SmallPrint(phrase.T("skipped.how"))
 	case a.Account == nil && len(a.Gaps) > 0:
 		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.question.Number))
@@ -236,7 +241,7 @@ func (pb *pageBuilder) account(a account.Account) {
 	pb.Add(page.Block{Kind: page.Body, Text: statement.Body})
 	for i, part := range statement.Parts {
 		pb.UseColumn(&pb.Page.Left)
-		if i == len(statement.Parts)-1 {
+		if i == len(statement.Parts)-1 { // the last part lists the ticket's steps
 			pb.UseRightColumn()
 		}
 		pb.Heading(part.Title)
@@ -249,6 +254,7 @@ func (pb *pageBuilder) printButtons(a account.Account, w section.Window) {
 	lang := pb.paperLang()
 	name := pb.say(phrase.T("skipped.file_name")) + "-" + a.Number + "-" + pb.complaint.question.Date
 	document := func() screen.Document { return pb.statementWriter(a, lang).document() }
+	// Printing or saving is first recorded in the audit trail, and happens only after that.
 	export := func(i Intent) {
 		pb.record(access{results: results{filter: pb.complaint.filter, found: Found{Found: 1}}, export: i})
 	}

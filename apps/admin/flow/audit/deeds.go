@@ -61,13 +61,13 @@ func precedence(e queue.Traced) int {
 	case isPruning(e):
 		return math.MaxInt
 	case isWholeItem(e) && len(path) == 2 && slices.Contains(leadingLists, path[0]):
-		return slices.Index(leadingLists, path[0]) - len(leadingLists)
+		return slices.Index(leadingLists, path[0]) - len(leadingLists) // below zero, in the order of leadingLists
 	case isWholeItem(e):
 		return 0
 	case path == nil || path[0] != "menu":
 		return 1
 	default:
-		return 1 + len(path)
+		return 1 + len(path) // a tile; the deeper it lies in the menu, the later it comes
 	}
 }
 
@@ -80,6 +80,8 @@ func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
 	var causes []queue.Traced
 	placesTile := slices.ContainsFunc(entries, func(e queue.Traced) bool { return placedTile(e) != "" })
 	for _, e := range entries {
+		// When a tile is placed, the menu's other changes only make room for it. Pruning is the window's own dropping of
+		// dates that are over a year old, so it counts as done only if nothing else was.
 		makesRoom := placesTile && strings.HasPrefix(e.About, "plan/menu") && placedTile(e) == ""
 		isTidying := isPruning(e) && len(done) > 0
 		hasCause := slices.ContainsFunc(causes, func(cause queue.Traced) bool { return followsFrom(e, cause) })
@@ -97,19 +99,21 @@ func splitEffects(entries []queue.Traced) (done, effects []queue.Traced) {
 
 // followsFrom reports whether an entry gains or loses a reference to the item that cause adds or removes.
 func followsFrom(e, cause queue.Traced) bool {
-	item, path := planPath(cause), planPath(e)
-	list, id := item[0], item[1]
+	causePath, path := planPath(cause), planPath(e)
+	list, id := causePath[0], causePath[1]
 	quoted := `"` + id + `"` // as it stands in a value, which is JSON
 	if isOfCalendar(e) {
-		return strings.Contains(e.From, quoted) && cause.To == ""
+		isRemoval := cause.To == ""
+		return strings.Contains(e.From, quoted) && isRemoval
 	}
 	if path == nil || path[0] == list {
 		return false
 	}
-	if list == "services" && path[0] == "menu" {
+	if list == "services" && path[0] == "menu" { // any change of tiles is put down to the service that comes or goes
 		return true
 	}
-	return strings.Contains(e.From, quoted) != strings.Contains(e.To, quoted)
+	referredBefore, refersNow := strings.Contains(e.From, quoted), strings.Contains(e.To, quoted)
+	return referredBefore != refersNow
 }
 
 // placedTile returns the service whose tile an entry puts on a page, or "".
@@ -134,19 +138,20 @@ func (m Model) deedOf(e queue.Traced) deed {
 		about = m.planSubject("services/" + string(tile))
 	}
 	var outcome phrase.Text
-	isRest := len(path) == 3 && path[0] == "services" && path[2] == "resting"
+	isAboutResting := len(path) == 3 && path[0] == "services" && path[2] == "resting" // a resting service is not offered for now
 	switch {
 	case isWholeItem(e) && e.To == "":
 		outcome = phrase.T("setup.change_removed")
 	case isWholeItem(e):
 		outcome = phrase.T("setup.change_added")
-	case isRest && e.To == "":
+	case isAboutResting && e.To == "":
 		outcome = phrase.T("offered.again")
-	case isRest:
+	case isAboutResting:
 		outcome = phrase.T("offered.resting")
-	case tile != "" && len(path) == 2:
+	case tile != "" && len(path) == 2: // on the menu's first page
 		outcome = phrase.T("setup.change_tile_first")
 	case tile != "":
+		// The path "menu/A/entries/B/entries/TILE" gives the place "A › B".
 		groups := strings.Join(path[1:len(path)-2], "/")
 		outcome = phrase.T("setup.change_tile", "Place", strings.ReplaceAll(groups, "/entries/", " › "))
 	default:

@@ -56,7 +56,7 @@ type Model struct {
 	plan     *plan.Plan
 	level    int
 	machines []machines.Machine
-	kiosks   map[string]string // the names of their computers
+	kiosks   map[string]string // the names of the kiosks' computers
 	reader   plan.PersonID     // the signed-in person
 	nav      nav.State[string, access]
 
@@ -69,11 +69,11 @@ type Model struct {
 	fault        string     // ID of the invalid field
 
 	results                       // that are shown
-	acts        []act             // of found, in lang
-	formerNames map[string]string // of what the plan no longer has, by its path, as far as found tells
+	acts        []act             // the rows: the entries found, grouped by command and put into words
+	formerNames map[string]string // names of things removed from the plan, by their path, taken from the entries found
 	chosen      int               // index into acts
 	findCount   int               // how often the key that leads to the words was pressed
-	lastSearch  results           // it awaits a member's answer while found has a tag
+	lastSearch  results           // what was last asked for; its found.Tag is set until a member answers
 	searchCount int
 
 	complaint complaint // the second tab
@@ -88,7 +88,7 @@ type results struct {
 	found  Found
 }
 
-// access is what may be shown or saved once that has been recorded.
+// access is a viewing or an export of the trail. It is itself recorded in the trail, and takes place only after that.
 type access struct {
 	results
 	export    Intent     // saves or prints
@@ -131,7 +131,7 @@ func Update(m Model, msg Msg, w section.Window) (Model, []Intent) {
 		}
 	case section.Open:
 		m.onOpen(msg.Item, w)
-	case page.Left:
+	case page.Left: // the focus has left a field
 		if m.complaint.isShown {
 			m.explainIfChanged(w)
 		} else if f, fault := m.typedFilter(); f != m.lastSearch.filter || fault != "" {
@@ -164,6 +164,7 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 			nav: m.nav, searchCount: m.searchCount, reader: who,
 		}
 	}
+	// Every search has an end, and every complaint a date, so these are zero only if nothing was asked.
 	hasAsked := m.lastSearch.filter.To != 0 || m.complaint.question.Date != ""
 	if hasAsked && forbids(trace.RecordAuditView{}) != nil {
 		m.nav.Reset()
@@ -220,7 +221,8 @@ func (m Model) typedFilter() (f trace.Filter, fault string) {
 // allKinds is the category that lets tickets pass too.
 const allKinds trace.Kind = "all"
 
-// typedTicket returns the ticket's number that the words are, or "". Among tickets, it may be of a series that is gone.
+// typedTicket returns the ticket's number that the words are, or "". While the category of tickets is chosen,
+// anything shaped like a number counts, since its series may have been removed.
 func (m Model) typedTicket() string {
 	number := ticketNumber(m.words)
 	if m.isOfASeries(number) || m.kind == trace.OfTickets && ticketShape.MatchString(number) {
@@ -250,8 +252,8 @@ func (m *Model) cancelSearch() bool {
 
 // requestSearch searches from the last cursor in pages.
 func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
-	isFree := m.cancelSearch()
-	if !isFree {
+	mayBegin := m.cancelSearch()
+	if !mayBegin {
 		return
 	}
 	if f != m.filter { // what is shown must match the filters
@@ -295,6 +297,7 @@ func (m *Model) onFound(f Found) {
 }
 
 // record puts an access into the audit trail. Filters that the office's level does not know are dropped, the newest first.
+// Dropping a filter lowers the level that the command needs, so the level is checked again after it.
 func (m *Model) record(a access) {
 	c := trace.RecordAuditView{Filter: question(a.filter, a.pages).Filter, Found: a.found.Found, Exported: a.export != nil}
 	if m.level < office.Needs(c) {

@@ -14,7 +14,7 @@ import (
 	"okienko/office/trace"
 )
 
-// The controls that more than the page refers to.
+// The controls whose IDs are needed in several places.
 const (
 	fromID  = "from"
 	toID    = "to"
@@ -73,7 +73,7 @@ func (pb *pageBuilder) filters(search func()) {
 	dayFields := []struct{ id, label string }{{fromID, "trace.field_from"}, {toID, "trace.field_to"}}
 	for i, f := range dayFields {
 		b := pb.Field(f.id, phrase.T(f.label), pb.typedDays()[i], func(text string) {
-			pb.days = pb.typedDays()
+			pb.days = pb.typedDays() // the other field keeps the day that it shows
 			pb.days[i], pb.hasTypedDays = text, true
 			pb.fault = ""
 		})
@@ -87,7 +87,7 @@ func (pb *pageBuilder) filters(search func()) {
 	people := builder.Map(pb.plan.People, func(p plan.Person) plan.PersonID { return p.ID })
 	pb.Select("person", "trace.field_person", anyOr(&pb.person, search, pb.personText, people)).Half = true
 	desks := anyOr(&pb.desk, search, pb.deskText, builder.Map(pb.plan.Desks, func(d plan.Desk) plan.DeskID { return d.ID }))
-	for i, d := range pb.plan.Desks {
+	for i, d := range pb.plan.Desks { // option 0 stands for any desk
 		desks[i+1].Detail = phrase.Words(pb.nameOf("departments", string(d.Department)))
 	}
 	pb.Select("desk", "trace.field_desk", desks).Half = true
@@ -105,7 +105,8 @@ func (pb *pageBuilder) wordsField() {
 	}
 }
 
-// anyOr returns the options of a filter, of which the first is the zero value.
+// anyOr returns the options of a filter, of which the first is the zero value, such as "anybody".
+// Choosing an option stores it in *to, and searches again.
 func anyOr[T ~string](to *T, search func(), name func(T) phrase.Text, values []T) []builder.Option {
 	return builder.OneOf(*to, func(v T) {
 		*to = v
@@ -124,7 +125,7 @@ func (pb *pageBuilder) entries(shown []int) {
 	table := pb.Table("found", rows, func(i int) { pb.chosen = shown[i] }, "trace.head_when", "trace.head_what", "trace.head_about", "trace.head_who")
 	if pb.isSearching() {
 		pb.Page.Subtitle = phrase.T("trace.searching")
-	} else if pb.filter.To != 0 {
+	} else if pb.filter.To != 0 { // a search has been answered
 		pb.Page.Subtitle = pb.foundText(len(shown))
 		table.Empty = phrase.T("trace.nothing")
 	}
@@ -174,7 +175,8 @@ func (pb *pageBuilder) details(a act) {
 	pb.Heading(actionText(a.first))
 	pb.Fact("trace.head_when", phrase.Words(pb.longMoment(a.first.At)))
 	pb.Fact("trace.head_who", pb.authorText(a.first))
-	if a.first.Person != "" || a.first.Desk != "" || !isByComputer(a.first) {
+	placeRepeatsAuthor := a.first.Person == "" && a.first.Desk == "" && isByComputer(a.first)
+	if !placeRepeatsAuthor {
 		pb.Fact("trace.head_where", pb.placeText(a.first))
 	}
 	for i, c := range a.changes {

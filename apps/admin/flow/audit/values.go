@@ -20,52 +20,53 @@ func (m Model) valueText(e queue.Traced, v string) phrase.Text {
 	if v == "" || hasOpaqueValues(e) || holdsAComputer(e) || isOfSurnames(e) {
 		return phrase.Text{}
 	}
-	of, rest, _ := strings.Cut(e.About, "/")
+	kind, rest, _ := strings.Cut(e.About, "/")
 	_, field, _ := strings.Cut(rest, "/")
 	words := strings.Split(v, " ")
 	switch {
 	case e.What == (trace.RecordAuditView{}).Kind():
 		return m.filterText(v)
-	case of == "plan" && rest != "":
+	case kind == "plan" && rest != "":
 		return phrase.Words(m.planValue(strings.Split(rest, "/"), v))
 	case isOfCalendar(e):
 		return m.calendarValue(v)
-	case of == "booking", of == "contact":
+	case kind == "booking", kind == "contact":
 		return m.appointment(v)
 	case e.About == trace.AboutGap:
 		gap, _ := trace.GapOf(e)
 		from, to := gapTimes(gap, m.zone)
 		return phrase.T("trace.gap", "From", from, "To", to)
-	case of == "day" && len(words) == 1 && isEmptyRange(v):
+	case kind == "day" && len(words) == 1 && isEmptyRange(v):
 		return closedText
-	case of == "export":
+	case kind == "export":
 		return phrase.Words(m.localTimes(strings.ReplaceAll(v, "..", "/")))
-	case of == "source":
-		return phrase.Words(strings.Join(words[1:], " ")) // after a fingerprint
-	case of == "invitation" && len(words) == 2:
+	case kind == "source":
+		return phrase.Words(strings.Join(words[1:], " ")) // the first word is a fingerprint
+	case kind == "invitation" && len(words) == 2:
 		return phrase.T("trace.code_open", "Tries", words[1])
-	case of == "help":
+	case kind == "help":
 		return m.helpText(words)
-	case of == "person" && field == "pin":
+	case kind == "person" && field == "pin":
 		return m.pinText(words)
-	case of == "screen" && field == "unit":
+	case kind == "screen" && field == "unit":
 		return phrase.Words(m.nameOf("units", v))
-	case of == "machine" && field == "role":
+	case kind == "machine" && field == "role":
 		return phrase.T("role." + v)
-	case of == "machine" && field == "setup":
+	case kind == "machine" && field == "setup":
 		return m.setupText(v)
-	case of == "machine" && strings.HasSuffix(field, "_mm"):
+	case kind == "machine" && strings.HasSuffix(field, "_mm"):
 		return phrase.T("trace.millimetres", "Number", v)
-	case of == "service" && field == "stopped" && words[0] != "paused":
-		words[0] = "stopped"
-	case of == "item" && len(words) > 1:
-		words = slices.Delete(words, 1, 2) // the revision
+	case kind == "service" && field == "stopped" && words[0] != "paused":
+		words[0] = "stopped" // every stop but a pause reads alike; generatedText words it below
+	case kind == "item" && len(words) > 1:
+		// The value has a state, a revision and perhaps a title. The revision is not shown.
+		words = slices.Delete(words, 1, 2)
 		if len(words) > 1 {
 			return phrase.Words(m.word(words[0]) + ": " + strings.Join(words[1:], " "))
 		}
-	case of == "alert" && len(words) > 1:
+	case kind == "alert" && len(words) > 1:
 		return phrase.Words(m.word(words[0]) + " " + m.localTimes(words[1]))
-	case of == "ticket" && len(words) > 1:
+	case kind == "ticket" && len(words) > 1:
 		return phrase.Words(m.word(words[0]) + ": " + m.word(strings.Join(words[1:], " ")))
 	}
 	return m.generatedText(e.About, words)
@@ -104,19 +105,20 @@ func (m Model) generatedText(about string, words []string) phrase.Text {
 	// generated is how many words at the start are the program's. hasEnd means that the last may be a time.
 	// A stopped service, for example, has one generated word, then the reason as it was typed, and then its end.
 	generated, hasEnd := len(words), false
-	of, _, _ := strings.Cut(about, "/")
+	kind, _, _ := strings.Cut(about, "/")
 	switch what := path.Base(about); {
-	case about == of && of != "day" && of != "pins": // a single setting
+	case about == kind && kind != "day" && kind != "pins": // a single setting
 		generated = 0
-	case of == "mail", of == "machine" && what == "name", about == "office/night", about == "desk/"+what:
+	case kind == "mail", kind == "machine" && what == "name", about == "office/night", about == "desk/"+what:
+		// The last of these is "desk/ID" without a field, whose value is the clerk's name.
 		generated = 0
-	case of == "desk" && (what == "also_calls" || what == "room_today"):
+	case kind == "desk" && (what == "also_calls" || what == "room_today"):
 		generated = 0
-	case of == "hall" && what == "message":
+	case kind == "hall" && what == "message":
 		generated, hasEnd = 0, true
-	case of == "service" && what == "stopped", of == "desk" && what == "no_tickets":
+	case kind == "service" && what == "stopped", kind == "desk" && what == "no_tickets":
 		generated, hasEnd = 1, true
-	case of == "desk" && what == "break":
+	case kind == "desk" && what == "break":
 		generated = 1
 	}
 	for i, word := range words {
@@ -134,6 +136,7 @@ func (m Model) generatedText(about string, words []string) phrase.Text {
 }
 
 // helpText names the desk that calls for help, and who answers.
+// The words are "desk/A", then "desk/B" if that desk has answered, or "answered" if a manager has.
 func (m Model) helpText(words []string) phrase.Text {
 	desk := func(word string) string { return m.nameOf("desks", strings.TrimPrefix(word, "desk/")) }
 	switch {
@@ -146,6 +149,7 @@ func (m Model) helpText(words []string) phrase.Text {
 }
 
 // pinText says whose choice a PIN is, how often a wrong one was typed, and whether it is locked.
+// The word trace.WrongPIN is followed by the number of tries, and the two become one phrase.
 func (m Model) pinText(words []string) phrase.Text {
 	var parts []string
 	for i, word := range words {
@@ -163,6 +167,7 @@ func (m Model) pinText(words []string) phrase.Text {
 func (m Model) setupText(v string) phrase.Text {
 	parts := strings.Split(v, ", ")
 	for i, part := range parts {
+		// The parts have no labels, so each is looked up: the first as a kiosk's place or a hall, and the others as units.
 		lists := []string{"units"}
 		if i == 0 {
 			lists = []string{"kiosks", "halls"}

@@ -31,6 +31,7 @@ func capitalised(text string) string {
 }
 
 // WhyFirst explains why a ticket of a class was called before an earlier one.
+// rail is the reason that was recorded with the call: see order.Rail.
 func WhyFirst(rail, class string) phrase.Text {
 	if rail == "score" || rail == "class" || rail == "priority" {
 		return phrase.T("rail.by_class." + class)
@@ -43,7 +44,7 @@ func WhyFirst(rail, class string) phrase.Text {
 func (m Model) authorText(e queue.Traced) phrase.Text {
 	_, isListed := m.plan.Person(plan.PersonID(e.Person))
 	switch {
-	case e.Person != "" && trace.IsOfTicket(e) && !isListed: // a ticket's moves hold names
+	case e.Person != "" && trace.IsOfTicket(e) && !isListed: // a ticket's entries hold the clerk's name, and not an ID
 		return phrase.Words(e.Person)
 	case e.Person != "":
 		return m.personText(plan.PersonID(e.Person))
@@ -53,12 +54,13 @@ func (m Model) authorText(e queue.Traced) phrase.Text {
 		return phrase.T("trace.by_resident")
 	case isByComputer(e):
 		return phrase.T("trace.by_computer", "Name", m.machineName(e.Machine))
-	case isGuess(e), trace.IsOfTicket(e): // a ticket's computers are erased with the names
+	case isGuess(e), trace.IsOfTicket(e): // erasing the clerks' names from old tickets erases the computers too
 		return phrase.T("trace.unknown")
 	}
 	return phrase.T("trace.by_program")
 }
 
+// isByKey reports whether the recovery key authorised an entry's command.
 func isByKey(e queue.Traced) bool { return strings.HasSuffix(e.What, "_with_key") }
 
 // isGuess reports whether an entry is of a PIN or a code, which anybody could have typed.
@@ -162,9 +164,9 @@ func holdsAComputer(e queue.Traced) bool {
 
 // titleOf returns the title of a content item, a source or an alert. It follows the generated words of a value.
 func titleOf(e queue.Traced) string {
-	generated := 2
+	generated := 2 // such as an item's state and revision
 	if strings.HasPrefix(e.About, "source/") {
-		generated = 1
+		generated = 1 // a fingerprint
 	}
 	if words := strings.SplitN(cmp.Or(e.To, e.From), " ", generated+1); len(words) > generated {
 		return words[generated]
@@ -206,12 +208,12 @@ func (m Model) planSubject(path string) subject {
 			list = ""
 			switch kind := itemKinds[words[0]]; {
 			case i > 0: // an item of an inner list is part of the field
-			case words[0] == "desks", words[0] == "people": // the name says what it is
+			case words[0] == "desks", words[0] == "people": // "Desk 3" or a person's name needs no name of the list before it
 				texts = texts[1:]
-			case kind != "":
+			case kind != "": // one phrase names both the kind and the item
 				texts = []string{m.say(phrase.T("setup.thing."+kind, "Name", texts[1]))}
 			default:
-				thingEnds = 2
+				thingEnds = 2 // the list's name and the item's
 			}
 		case i == 0 && words[0] == "rules":
 			texts = append(texts, m.say(ruleText(word)))

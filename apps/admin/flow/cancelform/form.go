@@ -15,11 +15,12 @@ import (
 	"okienko/office/signage"
 )
 
-// Form asks what is to be marked together. Only the editor knows which announcements are of one event, so it ticks
-// nothing but what she came from and, for restoring, what she cancelled with it.
+// Form asks which announcements to mark as cancelled, or to restore. A concert, for example, may have both a poster and
+// a row in a programme. Only the editor knows which belong together, so the form ticks just its subject: the announcement
+// for which she opened it. For restoring, it also ticks what was cancelled at the same moment.
 type Form struct {
 	item    signage.ItemID
-	subject string // the Key of what she came from; empty for a whole programme
+	subject string // the Key of that announcement; empty for a whole programme
 	restore bool
 	ticked  []string
 }
@@ -27,7 +28,7 @@ type Form struct {
 // New returns the form for an item, or for its row with some Key, and whether there is anything to cancel or restore.
 func New(o Office, i signage.Item, row string, restore bool) (Form, bool) {
 	f := Form{item: i.ID, subject: row, restore: restore}
-	if shown(i).Kind != signage.Events {
+	if shown(i).Kind != signage.Events { // only a programme has rows
 		f.subject = Key(signage.Announcement{Item: i})
 	}
 	f.ticked = []string{f.subject}
@@ -42,8 +43,8 @@ func New(o Office, i signage.Item, row string, restore bool) (Form, bool) {
 	return f, len(subjects) > 0
 }
 
-// cancelledAt returns when something got its mark, or zero. A row's mark has no time, so that is known only while it is
-// the programme's last change.
+// cancelledAt returns when something was marked as cancelled, or zero. No time is stored for a row,
+// so it is known only if cancelling the row was the programme's last change.
 func cancelledAt(a signage.Announcement) queue.Moment {
 	i := a.Item
 	if !a.IsRow() {
@@ -52,8 +53,9 @@ func cancelledAt(a signage.Announcement) queue.Moment {
 	if i.Before == nil || !i.DiffersOnlyInMarks(*i.Before) {
 		return 0
 	}
-	a.Item.Version = *i.Before
-	if a.IsCancelled() {
+	beforeLastChange := a
+	beforeLastChange.Item.Version = *i.Before
+	if beforeLastChange.IsCancelled() {
 		return 0
 	}
 	return i.Changed
@@ -101,8 +103,8 @@ func (f Form) others(o Office) []signage.Announcement {
 	})
 }
 
-// beside returns what of the unit may announce the same, by date. A poster often has its date only in its picture,
-// so what is undated goes with every day, and comes last.
+// beside returns the unit's announcements that may be of the same event as the chosen ones: those of the same days, by date.
+// A poster often has its date only in its picture, so what is undated goes with every day, and comes last.
 func (o Office) beside(chosen []signage.Announcement) (all []signage.Announcement) {
 	if len(chosen) == 0 {
 		return nil
@@ -178,7 +180,7 @@ func (o Office) listRow(a signage.Announcement) page.Row {
 	return page.Row{ID: Key(a), Text: phrase.Words(title(a)), Detail: phrase.Words(detail)}
 }
 
-// Command returns the command for what is ticked, and what to say after it. If nothing is, the text says so.
+// Command returns the command for what is ticked, and what to say after it. If nothing is ticked, the text says so.
 func (f Form) Command(o Office) (c signage.CancelItems, text phrase.Text, ok bool) {
 	all := f.tickedOf(append(f.subjects(o), f.others(o)...))
 	if len(all) == 0 {

@@ -13,7 +13,7 @@ import (
 )
 
 // mayMention reports whether content without a date may tell of some events. A plain notice must name the day or
-// a word of the title. What a poster says, only a person can see.
+// a word of the title. A poster or any other content always may, since the program cannot read it.
 func (o Office) mayMention(c *signage.Content, events []signage.Announcement) bool {
 	if c.Kind != signage.Notice || len(c.Media) > 0 {
 		return true

@@ -6,7 +6,8 @@ import (
 	"okienko/office/signage"
 )
 
-// NewDate asks about an edition that changes what is cancelled. It may be a postponement, or only a correction.
+// NewDate asks an editor who has changed a cancelled event whether it now takes place.
+// The change may be a postponement, or only a correction.
 type NewDate struct {
 	Save signage.SaveItem
 	Done phrase.Text // said once it is saved
@@ -18,7 +19,8 @@ func (q NewDate) IsNeeded(o Office) bool {
 	return known && (item.MovesCancelled(&q.Save.Post) || len(o.Signage.UnmarkedBy(item, &q.Save.Post, o.Now)) > 0)
 }
 
-// Build adds the question and its answers to a page. No answer has a key, since what led here may be pressed twice.
+// Build adds the question and its answers to a page. No answer has a shortcut,
+// so that a double press of the key that saves cannot answer the question unread.
 func (q NewDate) Build(b *builder.Builder, o Office, send func(signage.SaveItem)) {
 	answer := func(id string, c signage.SaveItem) {
 		b.FooterButton(b.Button(id, phrase.T("calloff.do."+id), func() { send(c) }), "")
@@ -37,6 +39,8 @@ func (q NewDate) Build(b *builder.Builder, o Office, send func(signage.SaveItem)
 		answer("takes_place", reinstated)
 		return
 	}
+	// Otherwise the item is a programme, whose cancelled rows would lose their marks by being renamed or moved.
+	// Each is shown with the new rows that may replace it: those with the same name or the same beginning.
 	added := except(o.datesIn(item, &q.Save.Post), o.Rows(item))
 	for _, row := range o.Signage.UnmarkedBy(item, &q.Save.Post, o.Now) {
 		b.Heading(phrase.Words(o.Name(signage.Announcement{Item: item, Row: row})))

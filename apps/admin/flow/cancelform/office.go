@@ -23,7 +23,8 @@ type Office struct {
 	Lang    string
 }
 
-// Key names an announcement while it keeps its title and its date, so that a tick never passes to another.
+// Key identifies an announcement, which is an item or one row of a programme. The key changes with the title, date and place,
+// so that a tick in the form never passes to another event when somebody edits the programme.
 func Key(a signage.Announcement) string {
 	return fmt.Sprintf("%s\n%d\n%s\n%s", a.Item.ID, beginning(a), title(a), a.Row.Place)
 }
@@ -74,6 +75,7 @@ func (o Office) Hangs(i signage.Item) bool {
 	return slices.ContainsFunc(i.Hanging(), func(p *signage.Post) bool { return o.isAhead(i.End(p)) })
 }
 
+// isAhead reports whether an end is still to come. Zero means that there is no end.
 func (o Office) isAhead(end queue.Moment) bool { return end == 0 || end > o.Now }
 
 // announcements returns what can be marked of an item: itself or its rows. A cancelled item that has left the screens
@@ -85,7 +87,7 @@ func (o Office) announcements(i signage.Item) []signage.Announcement {
 	case i.Live == nil:
 		return nil
 	}
-	ownEnd := signage.Version{}.End(i.Live) // as if it were not cancelled
+	ownEnd := signage.Version{}.End(i.Live) // an empty Version has no cancellation that could bring the end forward
 	if i.Live.Content.Kind.CanBeCancelled() && (o.Hangs(i) || o.isAhead(ownEnd)) {
 		return []signage.Announcement{{Item: i}}
 	}
@@ -99,7 +101,7 @@ func (o Office) When(a signage.Announcement) string {
 		return periodtext.Typed(*c, o.Lang, o.Zone)
 	}
 	at := beginning(a).Time().In(o.Zone)
-	if at.Hour()+at.Minute() == 0 {
+	if at.Hour() == 0 && at.Minute() == 0 { // midnight stands for a date without a time
 		return i18n.DayOfMonth(o.Lang, at)
 	}
 	return i18n.DayOfMonth(o.Lang, at) + ", " + phrase.Clock(at)
@@ -110,7 +112,7 @@ func (o Office) isWithinOneDay(c *signage.Content) bool {
 	return c.At != 0 && c.Timing == signage.Timing{} && c.Until <= periodtext.EndOfDay(c.At, o.Zone)
 }
 
-// Name tells an announcement from the other dates of its series.
+// Name returns an announcement's title with its date, which tells it from the others of a series.
 func (o Office) Name(a signage.Announcement) string {
 	return periodtext.Join(" · ", title(a), o.When(a))
 }
@@ -119,7 +121,7 @@ func (o Office) Name(a signage.Announcement) string {
 func (o Office) Undo(done signage.CancelItems) (undo signage.CancelItems, ok bool) {
 	undo.Restore = !done.Restore
 	for _, one := range done.Items {
-		one.Revision++
+		one.Revision++ // the command itself has raised the item's revision by one
 		if item, _ := o.Signage.Item(one.Item); item.Ref() != one.Ref {
 			return undo, false
 		}

@@ -12,14 +12,16 @@ import (
 	"okienko/office/signage"
 )
 
-// namedMoves is how many old dates the question names.
-const namedMoves = 3
+// maxNamedDates is how many old dates the question names.
+const maxNamedDates = 3
 
 // OfferOldDay lists what else may still announce the date that an item's last change has left. It is derived from the
 // stored editions, so it outlasts the window, and whoever approves the change sees it too.
 // For example, a concert is moved from Friday to Sunday in the programme, while its poster still says Friday.
 func (o Office) OfferOldDay(b *builder.Builder, i signage.Item, open func(signage.Item)) {
 	old, added := o.lastMove(i)
+	// Not listed are the item itself, whatever has the new date already, and undated content that is newer than the move
+	// or does not seem to mention the event.
 	others := slices.DeleteFunc(o.beside(old), func(a signage.Announcement) bool {
 		hasFollowed := slices.ContainsFunc(added, func(moved signage.Announcement) bool { return beginning(moved) == beginning(a) })
 		if a.Item.ID == i.ID || hasFollowed {
@@ -35,8 +37,8 @@ func (o Office) OfferOldDay(b *builder.Builder, i signage.Item, open func(signag
 		return
 	}
 	names := builder.Map(old, o.Name)
-	if len(names) > namedMoves {
-		names = append(names[:namedMoves], "…")
+	if len(names) > maxNamedDates {
+		names = append(names[:maxNamedDates], "…")
 	}
 	b.Caution(phrase.T("calloff.old_day", "Names", strings.Join(names, "; ")))
 	rows := builder.Map(others, func(a signage.Announcement) page.Row {
@@ -77,10 +79,12 @@ func (o Office) datesIn(i signage.Item, p *signage.Post) []signage.Announcement 
 	if p == nil {
 		return nil
 	}
+	// This copy of the item is made to look as if p were its published edition.
 	i.Version = signage.Version{Phase: signage.Published, Live: p}
 	return slices.DeleteFunc(o.announcements(i), isUndated)
 }
 
+// except returns the announcements of all that are not among others.
 func except(all, others []signage.Announcement) []signage.Announcement {
 	known := map[string]bool{}
 	for _, a := range others {
