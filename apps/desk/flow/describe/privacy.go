@@ -25,6 +25,7 @@ func SeesNotes(w part.Window, t queue.Ticket) bool {
 	return w.HasRight(plan.SeeNotes) && comesHere(w, t)
 }
 
+// comesHere reports whether the desk serves a ticket's service, has handled the ticket, or its clerk is asked for by name.
 func comesHere(w part.Window, t queue.Ticket) bool {
 	if w.Serves(t.Service) {
 		return true

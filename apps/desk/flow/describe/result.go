@@ -24,7 +24,9 @@ func Confirmation(w part.Window, done part.Sent, events []queue.Event) part.Stat
 		case queue.HolderCorrected:
 			text = phrase.T("desk.did.holder", "Number", e.Number, "Holder", e.HolderNumber)
 		case queue.TicketCorrected:
-			if c, _ := done.Command.(queue.CorrectTicket); e.To != nil && (c.Service != "" || c.For != nil) {
+			c, _ := done.Command.(queue.CorrectTicket)
+			hasNewTarget := c.Service != "" || c.For != nil
+			if e.To != nil && hasNewTarget { // such a correction is confirmed in the words of a transfer
 				done.Command = queue.TransferTicket{Ticket: e.Ticket, Service: e.To.Service, ToDesk: e.To.Desk, ToPerson: e.To.Person}
 				text = resultText(w, done)
 			}
@@ -52,8 +54,8 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 		return about("park_until", "Time", w.Clock(c.Until))
 	case queue.TransferTicket:
 		t, _ := w.Office.Ticket(c.Ticket)
-		t.Service = c.Service
-		if public.StaysNow(w.Office, t) { // naming the room would send them there
+		t.Service = c.Service             // on a copy, to ask about the new service
+		if public.StaysNow(w.Office, t) { // the holder is to stay put, so no room is named
 			return about("transfer_stay", "Service", w.ServiceName(c.Service).Words)
 		}
 		return about("transfer", "Where", transferTarget(w, c))
@@ -110,7 +112,8 @@ func roomsOf(w part.Window, id plan.ServiceID) string {
 	return wayTo(w, open, id)
 }
 
-// wayTo returns a suffix with the rooms of some desks. If none is in this building, it names the first one's too.
+// wayTo returns a suffix with the rooms of some desks. If none of the desks is in this building, the suffix also
+// names the building of the first.
 func wayTo(w part.Window, desks []plan.Desk, id plan.ServiceID) (suffix string) {
 	site, rooms := public.WayTo(w.Office, desks, id, w.Desk().Department)
 	if len(rooms) > 0 {

@@ -62,7 +62,7 @@ func NeedMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 // who has not arrived yet.
 func InstructionMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 	marks := positionMarks(w, t)
-	for i, how := range NeedInstructions(w, t) {
+	for i, how := range NeedInstructions(w, t) { // one for each of t.Needs, or none if she may not see them
 		marks = append(marks, viewmodel.Mark{Glyph: NeedGlyphs[t.Needs[i]], Text: how})
 	}
 	return marks
@@ -79,6 +79,7 @@ func positionMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 	for _, id := range w.Office.FurtherServices(&t) {
 		add("plus", phrase.T("paper.also", "Service", w.ServiceName(id).Words))
 	}
+	// Legs are the ticket's earlier stages, so a ticket without any is still in its first queue.
 	if length := w.Office.BookedLength(&t); length > 0 && len(t.Legs) == 0 {
 		add("calendar", phrase.T("paper.booked_length", "Length", i18n.Say(w.Lang, Minutes(MinutesUp(length)))))
 	}
@@ -165,7 +166,7 @@ func RecordMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 		marks = append(marks, viewmodel.Mark{Glyph: outcomeGlyphs[t.Outcome], Text: phrase.T("desk.outcome." + string(t.Outcome))})
 	}
 	for _, d := range t.Done {
-		if d.Service == t.Service && d.Count == 1 {
+		if d.Service == t.Service && d.Count == 1 { // the usual visit needs no mark
 			continue
 		}
 		text := w.ServiceName(d.Service).Words
@@ -179,7 +180,7 @@ func RecordMarks(w part.Window, t queue.Ticket) []viewmodel.Mark {
 
 // noteText formats a note with its author and time.
 func noteText(w part.Window, n queue.Note) phrase.Text {
-	if len(n.Text) == 0 {
+	if len(n.Text) == 0 { // this computer could not decrypt it
 		return phrase.T("desk.note_closed", "Clerk", n.By, "Time", w.Clock(n.At))
 	}
 	return phrase.T("desk.note", "Clerk", n.By, "Time", w.Clock(n.At), "Text", string(n.Text))

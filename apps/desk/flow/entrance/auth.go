@@ -19,7 +19,7 @@ func (m *Model) UpdateAuth(w part.Window, msg signin.Msg) []part.Intent {
 	var outcome signin.Outcome
 	w.Auth, asked, outcome = w.Auth.Tick(w.Now, w.Contact.Current).Update(msg)
 	var intents []part.Intent
-	for _, i := range asked {
+	for _, i := range asked { // one by one, since the slices differ in type
 		intents = append(intents, i)
 	}
 	var more []part.Intent
@@ -41,17 +41,17 @@ func (m *Model) onAuthenticated(w part.Window) []part.Intent {
 	who, _ := w.Auth.Who()
 	m.lastInputAt = w.Now
 	if w.IsSignedIn() && who.ID == w.Seat.Person {
-		changed := m.lock == changingPIN
+		hasChangedPIN := m.lock == changingPIN
 		m.lock = unlocked
 		w.Status = part.Status{}
-		if changed {
+		if hasChangedPIN {
 			w.Status = part.Note("desk.line_new_pin")
 		}
 		return nil
 	}
 	if w.IsSignedIn() { // somebody else came to a locked window
 		m.form.desk = w.Seat.Desk
-		m.lastHeartbeatAt = 0 // one is sent at once, since her own desk may count as silent
+		m.lastHeartbeatAt = 0 // makes a heartbeat due at once, since the newcomer's desk may have timed out
 		w.Seat = station.Seat{}
 		w.CloseQuestion()
 		m.lock = unlocked
@@ -73,12 +73,12 @@ func (m *Model) StepBack(w part.Window) []part.Intent {
 	w.Status = part.Status{}
 	m.form.askedToFree = false
 	switch {
-	case w.Auth.Running():
+	case w.Auth.Running(): // the office has yet to answer
 		return nil
-	case m.IsLocked(w) && w.Auth.Step() == signin.Name:
+	case m.IsLocked(w) && w.Auth.Step() == signin.Name: // from the list of staff back to the seated clerk's PIN
 		w.Auth = w.Auth.Begin(w.Seat.Person)
 		return nil
-	case w.Auth.Step() == signin.New && !w.Auth.Changing():
+	case w.Auth.Step() == signin.New && !w.Auth.Changing(): // she puts off choosing a PIN of her own
 		return m.UpdateAuth(w, signin.Later{})
 	case m.form.signedIn != "":
 		return m.signOut(w)
@@ -88,7 +88,7 @@ func (m *Model) StepBack(w part.Window) []part.Intent {
 
 // SubmitAuth handles Enter on the sign-in and lock screens.
 func (m *Model) SubmitAuth(w part.Window) []part.Intent {
-	if m.form.signedIn != "" && w.Auth.Step() == signin.PIN {
+	if m.form.signedIn != "" && w.Auth.Step() == signin.PIN { // she has been let in already, and lacks only a desk
 		if why, ok := w.MaySend(); !ok {
 			w.Explain(why)
 			return nil

@@ -28,12 +28,12 @@ func (m *Model) OnCloseAsked(w part.Window) []part.Intent {
 // closeLine returns the question whether to leave the desk as well. Leaving finishes a ticket
 // being served. A called ticket stays in hand until the window is reopened.
 func closeLine(w part.Window) viewmodel.Line {
-	yes, only := w.Button(action.Accept), w.Button(action.CloseOnly)
+	yes, onlyClose := w.Button(action.Accept), w.Button(action.CloseOnly)
 	yes.Primary = true
 	t, busy := w.CurrentTicket()
 	if !busy {
 		yes.Label = phrase.T("desk.do.leave_and_close")
-		return viewmodel.Line{Text: phrase.T("desk.ask_leave"), Items: []screen.Item{yes, only, w.CancelButton()}}
+		return viewmodel.Line{Text: phrase.T("desk.ask_leave"), Items: []screen.Item{yes, onlyClose, w.CancelButton()}}
 	}
 	l := viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T("desk.ask_close.serving", "Number", t.Number())}
 	if !w.IsAtDesk(t) {
@@ -43,7 +43,7 @@ func closeLine(w part.Window) viewmodel.Line {
 		return l
 	}
 	yes.Label = phrase.T("desk.do.finish_and_leave")
-	l.Items = []screen.Item{yes, only, w.CancelButton()}
+	l.Items = []screen.Item{yes, onlyClose, w.CancelButton()}
 	return l
 }
 

@@ -25,7 +25,8 @@ func endsTickets(w part.Window) bool {
 	return in.Back == deskstatus.NotToday && in.Meanwhile == deskstatus.NoTickets
 }
 
-// mayDepart is MayLeave, except that a visit is finished where the button says so.
+// mayDepart is MayLeave, except that a visit in progress is no obstacle if the button reads "finish and leave".
+// It reads so on every occasion but OnLeaving.
 func mayDepart(w part.Window) (phrase.Text, bool) {
 	if t, busy := w.CurrentTicket(); busy && w.IsAtDesk(t) && deskstatus.Of(w.Question).Occasion != deskstatus.OnLeaving {
 		return w.MaySend()
@@ -48,17 +49,25 @@ func mayTellAndLeave(w part.Window) (phrase.Text, bool) {
 	return mayDepart(w)
 }
 
+// The values of the parameter keepsAppointments.
+const (
+	keepAppointments     = true
+	withdrawAppointments = false
+)
+
 // stopCommands returns the stops for the rest of the day. An office without pauses cannot keep the appointments.
 func stopCommands(w part.Window, keepsAppointments bool) (commands []office.Command) {
 	for _, id := range w.EndingWithShift() {
-		paused, _ := w.Office.Stopped(id, w.Now)
-		stop := queue.StopService{Service: id, Reason: paused.Reason}
+		earlier, _ := w.Office.Stopped(id, w.Now) // if tickets are paused already, the reason is kept
+		stop := queue.StopService{Service: id, Reason: earlier.Reason}
 		if w.SupportsPause() {
 			stop.Desk = w.Seat.Desk
+			// Pause lets booked appointments stand. A service without offers has none to withdraw.
 			stop.Pause = keepsAppointments || len(w.Office.Plan.OffersOf(id)) == 0
 			stop.Leaves = true
 		}
-		if !stop.Pause || !w.SupportsStatus() { // otherwise it follows from what the desk has stored
+		isImpliedByLeaving := stop.Pause && w.SupportsStatus() // the office derives the pause from LeaveDesk.NoTickets
+		if !isImpliedByLeaving {
 			commands = append(commands, stop)
 		}
 	}
@@ -86,10 +95,12 @@ func (m *Model) stopAndLeave(w part.Window) []part.Intent {
 	return m.Leave(w)
 }
 
+// tellAndLeave withdraws the day's appointments, so that their holders are told, and gives up the desk.
 func (m *Model) tellAndLeave(w part.Window) []part.Intent {
-	return m.depart(w, append(stopCommands(w, false), leaveCommand(w))...)
+	return m.depart(w, append(stopCommands(w, withdrawAppointments), leaveCommand(w))...)
 }
 
+// keepAndLeave gives up the desk and lets the appointments stand. In an office without pauses, tickets must then go on.
 func (m *Model) keepAndLeave(w part.Window) []part.Intent {
 	if !w.SupportsPause() {
 		return m.depart(w, leaveCommand(w))
@@ -104,7 +115,7 @@ func tellLine(w part.Window) viewmodel.Line {
 	}
 	items := []screen.Item{w.AcceptButton(keep), w.Button(action.TellLeave)}
 	if reveal := w.Button(action.ShowContact); !reveal.Off {
-		reveal.On = deskstatus.Of(w.Question).ToCall != nil
+		reveal.On = deskstatus.Of(w.Question).ToCall != nil // nil while the holders' contacts are hidden
 		items = append(items, reveal)
 	}
 	return viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T(text), Items: append(items, w.BackButton("desk.do.back"))}

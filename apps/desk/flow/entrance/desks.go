@@ -12,10 +12,10 @@ import (
 	"okienko/office/queue"
 )
 
-// offerDesk preselects the last name and desk. It does so again until the window has been current, because
-// a member's first state may be from before they were added.
+// offerDesk preselects the last name and desk. It repeats that until the window has once caught up with the office,
+// because the first state received may be older than that person or desk.
 func (m *Model) offerDesk(w part.Window) {
-	caughtUp := w.Contact.Current || w.Contact.Since > 0
+	caughtUp := w.Contact.Current || w.Contact.Since > 0 // now, or at some earlier time
 	isSettled := m.form.isPreselected && caughtUp
 	if isSettled || w.Office.Plan.Revision == 0 {
 		return
@@ -94,23 +94,23 @@ func (m *Model) ChooseDesk(w part.Window, id plan.DeskID) {
 // MoveDeskChoice moves the selection among the desks available to this clerk, starting at the first
 // that is nobody else's.
 func (m *Model) MoveDeskChoice(w part.Window, by int) {
-	free := slices.DeleteFunc(slices.Clone(offeredDesks(w)), func(p plan.Desk) bool {
+	available := slices.DeleteFunc(slices.Clone(offeredDesks(w)), func(p plan.Desk) bool {
 		d, _ := w.Office.Desk(p.ID)
 		return m.isBarred(w, d)
 	})
-	if len(free) == 0 {
+	if len(available) == 0 {
 		return
 	}
-	at := slices.IndexFunc(free, func(p plan.Desk) bool { return p.ID == m.ChosenDesk(w) })
+	at := slices.IndexFunc(available, func(p plan.Desk) bool { return p.ID == m.ChosenDesk(w) })
 	if at < 0 {
-		firstUntaken := slices.IndexFunc(free, func(p plan.Desk) bool {
+		firstUntaken := slices.IndexFunc(available, func(p plan.Desk) bool {
 			d, _ := w.Office.Desk(p.ID)
 			return !m.isTakenByOther(w, d)
 		})
 		at = max(0, firstUntaken)
-		by = 0
+		by = 0 // the first press only selects
 	}
-	m.ChooseDesk(w, free[max(0, min(at+by, len(free)-1))].ID)
+	m.ChooseDesk(w, available[max(0, min(at+by, len(available)-1))].ID)
 }
 
 // ExplainBarredDesk explains a click on a barred desk.
@@ -175,7 +175,7 @@ func (m *Model) isBarred(w part.Window, d queue.Desk) bool {
 
 // whyBarred says who has a desk, and who can free it.
 func whyBarred(w part.Window, d queue.Desk) phrase.Text {
-	if d.On(w.Machine) && d.Heard != 0 {
+	if d.On(w.Machine) && d.Heard != 0 { // her window sent heartbeats from here, so the desk will time out
 		return phrase.T("takendesk.times_out", "Clerk", d.Clerk)
 	}
 	return phrase.T("desk.reason_taken", "Clerk", d.Clerk)

@@ -23,7 +23,7 @@ type Model struct {
 	isClosing       bool // the window is closed when the desk has been left
 }
 
-// New returns the initial model, which offers a name and the desk with a number.
+// New returns the initial model, whose sign-in suggests the given name and desk number.
 func New(name string, desk int) Model {
 	return Model{lastName: name, lastDesk: desk, form: form{name: name}}
 }
@@ -40,9 +40,9 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.Leave:
 		return part.Rule{When: mayAskLeaving, Do: askLeaving}
 	case action.StopLeave:
-		return part.Rule{When: mayStopAndLeave, Command: forbiddenStop(true), Do: m.stopAndLeave}
+		return part.Rule{When: mayStopAndLeave, Command: forbiddenStop(keepAppointments), Do: m.stopAndLeave}
 	case action.TellLeave:
-		return part.Rule{When: mayTellAndLeave, Command: forbiddenStop(false), Do: m.tellAndLeave}
+		return part.Rule{When: mayTellAndLeave, Command: forbiddenStop(withdrawAppointments), Do: m.tellAndLeave}
 	case action.CloseOnly:
 		return part.Rule{When: part.OnlyIf(func(w part.Window) bool { return isAsking(w, deskstatus.OnClosing) }), Do: closeOnly}
 	}

@@ -25,7 +25,7 @@ func isAsking(w part.Window, on deskstatus.Occasion) bool {
 // askOn opens the question Status afresh. A draft of it is about staying, and is kept for later.
 func askOn(w part.Window, on deskstatus.Occasion) {
 	w.SuspendQuestion()
-	draft := w.Draft
+	draft := w.Draft // Ask would use it up
 	w.Ask(question.Status, "")
 	w.Draft = draft
 	fresh := deskstatus.Input{Occasion: on}
@@ -34,7 +34,7 @@ func askOn(w part.Window, on deskstatus.Occasion) {
 	w.FocusOn("")
 }
 
-// mayAskLeaving also holds during a visit if the question would offer to lock the window.
+// mayAskLeaving is MayLeave, except that the question opens even during a visit if it can offer to lock the window.
 func mayAskLeaving(w part.Window) (phrase.Text, bool) {
 	if mayLock(w) && !isAsking(w, deskstatus.OnLeaving) {
 		return phrase.Text{}, true
@@ -66,7 +66,7 @@ func isMissed(w part.Window) bool {
 		stop, stopped := w.Office.Stopped(id, w.Now)
 		next, issues := w.Office.Day.NextTickets(id, w.Now.Add(closingMargin))
 		hasTicketsToCome := issues && next < w.ClosingOf(id)
-		isStoppedForDay := stopped && stop.Until == 0 && !stop.NoEnd
+		isStoppedForDay := stopped && stop.Until == 0 && !stop.NoEnd // a pause with NoEnd may be over any minute
 		return hasTicketsToCome && !isStoppedForDay && !w.Office.Planned().Rests(id)
 	})
 }
@@ -105,10 +105,10 @@ func LeaveLine(w part.Window) viewmodel.Line {
 // Leave carries out an answer that gives up the desk. If that ends the day's tickets, it first asks about appointments.
 func (m *Model) Leave(w part.Window) []part.Intent {
 	switch t, busy := w.CurrentTicket(); {
-	case closesWindow(w) && busy && !w.IsAtDesk(t):
+	case closesWindow(w) && busy && !w.IsAtDesk(t): // a called ticket stays in hand until the window is reopened
 		return closeOnly(w)
 	case endsTickets(w) && w.CanCallOffBookings():
-		w.Question.Kind = question.TellHolders
+		w.Question.Kind = question.TellHolders // the next question keeps the answers given so far
 		return nil
 	}
 	return m.depart(w, Departure(w)...)
@@ -117,15 +117,17 @@ func (m *Model) Leave(w part.Window) []part.Intent {
 // Departure returns the commands that give up the desk as the clerk has answered. They keep the appointments.
 func Departure(w part.Window) []office.Command {
 	if endsTickets(w) {
-		return append(stopCommands(w, true), leaveCommand(w))
+		return append(stopCommands(w, keepAppointments), leaveCommand(w))
 	}
 	return []office.Command{leaveCommand(w)}
 }
 
 func leaveCommand(w part.Window) queue.LeaveDesk {
-	c, in := queue.LeaveDesk{Desk: w.Seat.Desk}, deskstatus.Of(w.Question)
+	c := queue.LeaveDesk{Desk: w.Seat.Desk}
+	in := deskstatus.Of(w.Question)
 	if w.SupportsStatus() {
-		c.Until, c.NotToday = w.BackAt(in.Absence), in.Back == deskstatus.NotToday
+		c.Until = w.BackAt(in.Absence)
+		c.NotToday = in.Back == deskstatus.NotToday
 		c.NoTickets = in.Meanwhile == deskstatus.NoTickets && (c.Until != 0 || c.NotToday)
 	}
 	return c

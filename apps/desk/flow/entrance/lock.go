@@ -40,7 +40,7 @@ func (m *Model) LockIfIdle(w part.Window) []part.Intent {
 		return nil
 	}
 	switch {
-	case m.lock == locked && w.Auth.Choosing():
+	case m.lock == locked && w.Auth.Choosing(): // somebody gave the right PIN, and left while choosing a new one
 		w.Auth = w.Auth.Begin(w.Seat.Person)
 	case m.lock != locked && mayLock(w):
 		m.lockWindow(w)
@@ -68,7 +68,7 @@ func (m *Model) lockWindow(w part.Window) {
 	m.lock = locked
 	w.Auth = w.Auth.Begin(w.Seat.Person)
 	w.Status = part.Status{}
-	if w.Question.Kind == question.TellHolders { // contacts do not outlast the lock
+	if w.Question.Kind == question.TellHolders { // hide the residents' contact details again
 		part.EditInput(w, func(in *deskstatus.Input) { in.ToCall = nil })
 	}
 }
@@ -94,9 +94,10 @@ func (m *Model) checkProof(w part.Window) {
 	switch {
 	case isPresent:
 		w.Seat.IsProven = true
-	case !w.Auth.NeedsPIN():
+	case !w.Auth.NeedsPIN(): // there is nothing to prove
 	case finishesWithoutPIN(w):
-		replacesInfo := !w.Seat.IsWarned && w.Status.Weight == viewmodel.Info // an old explanation must not hide it
+		// The first time, this note displaces other information. Later it only fills an empty status line.
+		replacesInfo := !w.Seat.IsWarned && w.Status.Weight == viewmodel.Info
 		if w.Status.Text.Empty() || replacesInfo {
 			w.Status = part.Note("desk.line_pins_after_visit")
 			w.Seat.IsWarned = true
@@ -112,7 +113,7 @@ func (m *Model) checkProof(w part.Window) {
 		w.Seat = station.Seat{}
 		w.CloseQuestion()
 		w.Status = part.Note("desk.line_pins_began")
-	case w.Seat.IsProven:
+	case w.Seat.IsProven: // the office counted her as signed in, and no longer does
 		w.Seat.IsProven = false
 		if m.lock != locked { // if locked, someone else may be signing in
 			m.lockWindow(w)

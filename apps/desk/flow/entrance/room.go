@@ -6,12 +6,14 @@ import (
 	"okienko/apps/desk/flow/part"
 )
 
-// askAboutRoom opens the desk's status if the clerk's only desk has replaced the selected one, which is in another
-// room. That happens at a colleague's computer, and only she knows where it stands.
+// askAboutRoom opens the desk's status if the clerk may be sitting in another room than her desk's. At a colleague's
+// computer the form preselects the colleague's desk, but a clerk who may work at only one desk gets her own.
+// Only she knows to which room people should then be called.
 func (m *Model) askAboutRoom(w part.Window) {
 	today := w.PlannedToday()
 	selected, isSelected := w.Office.Plan.Desk(m.form.desk)
-	if room := today.DeskLocation(w.Desk()).Room; isSelected && room != "" && room != today.DeskLocation(selected).Room {
+	ownRoom := today.DeskLocation(w.Desk()).Room
+	if isSelected && ownRoom != "" && ownRoom != today.DeskLocation(selected).Room {
 		w.Perform(action.DeskStatus)
 		part.EditInput(w, func(in *deskstatus.Input) { in.Computer = selected.ID })
 	}

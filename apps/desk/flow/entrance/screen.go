@@ -95,7 +95,8 @@ func (m *Model) describeDesk(w part.Window, place plan.Desk) viewmodel.Desk {
 
 // fillStaff fills in the sign-in form for an office whose plan lists its staff.
 func (m *Model) fillStaff(w part.Window, f *viewmodel.Form) {
-	f.Asks, f.Name = true, w.Auth.Typed()
+	f.Asks = true // the person is chosen from a list
+	f.Name = w.Auth.Typed()
 	if w.Auth.Step() == signin.Name {
 		for _, one := range w.Auth.Names() {
 			f.People = append(f.People, viewmodel.Choice{
@@ -114,8 +115,11 @@ func (m *Model) fillStaff(w part.Window, f *viewmodel.Form) {
 // authButtons returns the forward and back buttons of the sign-in.
 func (m *Model) authButtons(w part.Window) []screen.Item {
 	forward := w.Button(action.SignIn)
-	forward.Label, forward.Detail = phrase.T(m.enterLabel(w)), nil
-	forward.Off, forward.Primary = false, true
+	forward.Label = phrase.T(m.enterLabel(w))
+	forward.Primary = true
+	// The button serves every step, so it is enabled even while no desk could be taken yet.
+	forward.Off = false
+	forward.Detail = nil
 	items := []screen.Item{forward}
 	if key := m.escLabel(w); key != "" {
 		back := w.Button(action.Cancel)

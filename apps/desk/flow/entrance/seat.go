@@ -81,7 +81,7 @@ func (m *Model) checkSeat(w part.Window) {
 	switch {
 	case ok && d.Clerk == w.Seat.Clerk:
 		w.Seat.IsConfirmed = true
-	case w.Seat.IsConfirmed:
+	case w.Seat.IsConfirmed: // she has lost the desk; before the confirmation, the state may merely lag behind
 		w.Status = part.Note("desk.line_signed_out")
 		if w.Auth.NeedsPIN() && w.Seat.Person == "" {
 			w.Status = part.Note("desk.line_pins_began")
@@ -99,11 +99,12 @@ const heartbeatPeriod = 2 * queue.SilentAfter / 5
 // SendHeartbeat sends a heartbeat every heartbeatPeriod while the day is open, so that a desk whose computer has
 // failed does not count as open.
 func (m *Model) SendHeartbeat(w part.Window) []part.Intent {
+	// A heartbeat is a TakeDesk with Still set: "I am still here".
 	takesHeartbeats := w.Supports(queue.TakeDesk{Still: true}) && w.Contact.Current
 	if !takesHeartbeats || !w.IsSignedIn() || !w.Office.Day.Open {
 		return nil
 	}
-	if gap := w.Now.Since(m.lastHeartbeatAt); gap >= 0 && gap < heartbeatPeriod {
+	if gap := w.Now.Since(m.lastHeartbeatAt); gap >= 0 && gap < heartbeatPeriod { // negative if the clock was set back
 		return nil
 	}
 	m.lastHeartbeatAt = w.Now

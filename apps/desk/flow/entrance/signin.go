@@ -112,6 +112,7 @@ func (m *Model) lacksOnlyContact(w part.Window) bool {
 	if w.Office == nil || w.Contact.Current || w.Contact.Trouble.TurnedAway() {
 		return false
 	}
+	// Ask again on a copy of the station that pretends to have contact. The caller's window is not changed.
 	inContact := *w.Station
 	inContact.Contact.Current = true
 	w.Station = &inContact

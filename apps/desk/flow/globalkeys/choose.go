@@ -48,6 +48,7 @@ func (m *Model) Prompt(kind question.Kind) part.Prompt {
 	return part.Prompt{Form: m.form, Choices: m.jobChoices, Click: m.onJobClicked, Move: m.onArrow, Accept: m.accept, AnyTime: true}
 }
 
+// areForbidden reports whether the desktop allows no system-wide keys at all.
 func (m *Model) areForbidden() bool { return slices.Contains(m.held[:], KeysForbidden) }
 
 // jobChoices lists the jobs with their keys, or with their commands where the desktop allows no keys.
@@ -55,12 +56,12 @@ func (m *Model) jobChoices(w part.Window) (all []viewmodel.Choice) {
 	for job, key := range m.config.Keys() {
 		c := viewmodel.Choice{ID: JobNames[job], Glyph: "key", Text: JobText(Job(job)), End: keyText(key), Detail: m.trouble(Job(job))}
 		if name := m.WorkingKey(Job(job)); name != "" {
-			c.End = phrase.Words(name)
+			c.End = phrase.Words(name) // the desktop may have given another key than was asked for
 		}
 		switch {
 		case m.areForbidden():
 			c.End, c.Detail = phrase.Text{}, phrase.Words(m.config.Commands[job])
-		case !c.Detail.Empty():
+		case !c.Detail.Empty(): // the key has some trouble
 			c.Glyph = "warning"
 		case m.config.Fixed[job] != "":
 			c.Detail = phrase.T("desk.anywhere.fixed")
@@ -91,7 +92,7 @@ func selectedJob(w part.Window) (Job, bool) {
 	return 0, false
 }
 
-// isTaken reports whether another job has a key.
+// isTaken reports whether key belongs to a job other than the given one. The zero Key means "none", which jobs may share.
 func (m *Model) isTaken(key shortcut.Key, job Job) bool {
 	keys := m.config.Keys()
 	return key != shortcut.Key{} && key != keys[job] && slices.Contains(keys[:], key)
@@ -100,7 +101,8 @@ func (m *Model) isTaken(key shortcut.Key, job Job) bool {
 // suggestions offers a job's usual key, none, and keys that nothing is likely to need.
 func (m *Model) suggestions(w part.Window, job Job) (all []builder.Option) {
 	usual, _ := shortcut.Parse(usualKeys[job]) // a test parses them
-	for _, key := range append([]shortcut.Key{usual, {}}, shortcut.Spare()...) {
+	none := shortcut.Key{}
+	for _, key := range append([]shortcut.Key{usual, none}, shortcut.Spare()...) {
 		name := key.String()
 		o := builder.Option{ID: name, Label: keyText(key), On: name == newKey(w), Choose: func() { setNewKey(w, name) }}
 		switch {
@@ -173,7 +175,7 @@ func (m *Model) accept(w part.Window) []part.Intent {
 	default:
 		m.config.Chosen[job] = key.String()
 		m.held[job] = NotTried
-		w.Ask(question.GlobalKeys, "")
+		w.Ask(question.GlobalKeys, "") // opening the form anew empties its fields
 		w.FocusOnFinder()
 		return []part.Intent{HoldKeys{m.config}}
 	}

@@ -47,21 +47,22 @@ var JobNames = [jobCount]string{"next", "alarm", "window"}
 // KeyNames holds the name of a key for each job. An empty one is not set.
 type KeyNames [jobCount]string
 
-// usualKeys hold Win, which word processors and browsers leave alone. Ctrl+Alt would be AltGr.
+// usualKeys all use the Windows key, which word processors and browsers leave alone. Ctrl+Alt would be AltGr.
 var usualKeys = KeyNames{"Win+F8", "Win+F12", "Win+F9"}
 
 // Config says where the system-wide keys come from.
 type Config struct {
-	Fixed    KeyNames // by the machine file
-	Chosen   KeyNames // by the clerk
-	Commands [jobCount]string
+	Fixed    KeyNames         // by the machine file
+	Chosen   KeyNames         // by the clerk
+	Commands [jobCount]string // command lines that do the jobs, for a desktop that allows no keys
 
 	// KnowsCommands ends the warning that the desktop allows no keys. The clerk has copied a command, or called for
 	// help by one.
 	KnowsCommands bool
 }
 
-// Keys returns the key of each job. One that is wanted twice goes to the machine file, and then to the clerk's choice.
+// Keys returns the key of each job. The machine file comes first, then the clerk's choice, then the usual key.
+// If two jobs want the same key, the one that comes later in this order gets none.
 func (c Config) Keys() (keys [jobCount]shortcut.Key) {
 	var settled [jobCount]bool
 	for _, names := range []KeyNames{c.Fixed, c.Chosen, usualKeys} {
@@ -88,7 +89,7 @@ const (
 	KeyHeld
 	KeyTaken      // by another program
 	KeyMissing    // on this keyboard
-	KeyRefused    // by the desktop or its user, who gave the others
+	KeyRefused    // by the desktop or its user, although the other keys were granted
 	KeysForbidden // by the desktop
 )
 

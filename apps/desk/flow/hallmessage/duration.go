@@ -9,8 +9,8 @@ import (
 	"okienko/office/queue"
 )
 
-// durations are in the order of their key. The first is the default, so that a forgotten message expires; 0 is
-// the rest of the day.
+// durations are in the order in which action.Duration steps through them.
+// The first is the default, so that a forgotten message expires; 0 is the rest of the day.
 var durations = []time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, 0, 15 * time.Minute}
 
 func nextDuration(w part.Window) {
@@ -27,9 +27,11 @@ func durationEnd(w part.Window) queue.Moment {
 
 // durationOptions returns the durations, the shortest first.
 func durationOptions(w part.Window) (all []builder.Option) {
+	shortest := len(durations) - 1
 	for step := range durations {
-		i := (step + len(durations) - 1) % len(durations) // begins with the last, which is the shortest
-		d, label := durations[i], phrase.T("desk.message_today")
+		i := (shortest + step) % len(durations) // wraps round: 15, 30, 60 and 120 minutes, then the rest of the day
+		d := durations[i]
+		label := phrase.T("desk.message_today")
 		if d != 0 {
 			label = phrase.Plural("common.minutes", int(d.Minutes()))
 		}

@@ -33,7 +33,7 @@ func typedMessage(w part.Window) plan.Names {
 	return text
 }
 
-// fieldID returns the field of a language.
+// fieldID returns the field of a language. The office's language uses the question's own field, Question.Text.
 func fieldID(w part.Window, lang string) string {
 	if lang == w.OfficeLang() {
 		return viewmodel.FinderID
@@ -52,13 +52,13 @@ func nextLanguage(w part.Window) {
 
 func lengthFault(text string) phrase.Text { return part.TooLong(text, Truncate(text)) }
 
-// ask asks for a message to show in this desk's halls.
+// ask asks for a message to show in this desk's halls. A second press shows it.
 func ask(w part.Window) []part.Intent {
 	if w.Question.Kind == question.HallMessage {
 		return show(w)
 	}
 	w.Ask(question.HallMessage, "")
-	if w.Question.HasInput() {
+	if w.Question.HasInput() { // Ask has restored a draft, with its halls
 		return nil
 	}
 	halls := slices.Clone(w.Desk().Halls)
@@ -172,7 +172,8 @@ func form(w part.Window, f *part.Form) {
 			part.EditInput(w, func(in *input) { *in.Translations.At(lang) = typed })
 			w.Question.IsSelected = false
 		})
-		b.Amended, b.Fault = true, lengthFault(b.Value)
+		b.Amended = true
+		b.Fault = lengthFault(b.Value)
 		if lang != w.OfficeLang() {
 			b.Empty = phrase.T("deskforms.optional")
 		}

@@ -33,7 +33,7 @@ func Prompt(kind question.Kind) part.Prompt {
 	return part.Prompt{Form: form, Choices: hallChoices, Accept: accept, AnyTime: true}
 }
 
-// mayShow also holds before the day is open.
+// mayShow reports whether a message can be sent. Unlike a call, that is possible before the day is open.
 func mayShow(w part.Window) (phrase.Text, bool) {
 	if !w.IsSignedIn() {
 		return phrase.Text{}, false
@@ -51,7 +51,7 @@ func mayClear(w part.Window) (phrase.Text, bool) {
 	return why, ok && len(hallsWithMessage(w)) > 0
 }
 
-// sampleCommand returns a sample ShowMessage for one of the desk's halls.
+// sampleCommand returns a sample ShowMessage for one of the desk's halls. It serves only to check the right.
 func sampleCommand(w part.Window) office.Command {
 	if list := w.Desk().Halls; len(list) > 0 {
 		return queue.ShowMessage{Hall: list[0]}

@@ -60,7 +60,8 @@ func keepersIn(s *machines.State, self string) (names []string) {
 			names = append(names, one.Name)
 		}
 	}
-	return names[max(0, len(names)-maxKeepers):] // the newest: after a restore, the office is on the last one
+	// Keep the end of the list, since after a restore the office runs on the computer that was added last.
+	return names[max(0, len(names)-maxKeepers):]
 }
 
 // SoundNotice says that calls for help make no sound here, if that is so.

@@ -63,7 +63,7 @@ func (m *Model) OnPrograms(w part.Window, p Programs) {
 
 // trouble is the worst fault of one kiosk.
 type trouble struct {
-	place  string // empty if it is not known
+	place  string // the kiosk's ID in the plan; empty if it is not known
 	notice viewmodel.Notice
 }
 
@@ -78,10 +78,11 @@ func (m *Model) KioskNotices(w part.Window) (all []viewmodel.Notice) {
 		hasTickets := len(tickets) > 0 && tickets[0].Place == t.place
 		if hasTickets {
 			n := unprintedNotice(w, tickets)
-			t.notice.Text = phrase.Words(strings.TrimSuffix(i18n.Say(w.Lang, t.notice.Text), ".") + ".") // a printer's has no full stop
+			// A second sentence follows, so the first needs a full stop, which a printer's fault lacks.
+			t.notice.Text = phrase.Words(strings.TrimSuffix(i18n.Say(w.Lang, t.notice.Text), ".") + ".")
 			t.notice.Also = n.Text
 			t.notice.Item = n.Item
-			tickets = nil
+			tickets = nil // they need no notice of their own
 		}
 		if hasTickets || looksAfter(w, t.place) {
 			all = append(all, t.notice)
@@ -122,13 +123,13 @@ func (m *Model) deadKiosks(w part.Window) (all []trouble) {
 	if !w.Contact.Current {
 		return nil
 	}
-	expected := w.Office.Day.Open && w.Level >= office.RollOutLevel // older programs do not report
+	expectsReports := w.Office.Day.Open && w.Level >= office.RollOutLevel // older programs do not report
 	for _, one := range m.kiosks.machines {
 		n := viewmodel.Notice{Weight: viewmodel.Warning, Glyph: "warning", Where: cmp.Or(one.Name, string(one.ID))}
 		switch {
 		case slices.Contains(m.kiosks.gaveUp, one.ID):
 			n.Text = phrase.T("desk.kiosk_dead")
-		case expected && m.kiosks.seen.Misses(one, w.Now):
+		case expectsReports && m.kiosks.seen.Misses(one, w.Now):
 			n.Text = phrase.T("computers.desk_kiosk_silent")
 		default:
 			continue

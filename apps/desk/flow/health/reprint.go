@@ -48,9 +48,12 @@ func wasCalled(t queue.Ticket) bool {
 	return t.FirstCalled != 0 || slices.ContainsFunc(t.Legs, func(l queue.Leg) bool { return l.FirstCalled != 0 })
 }
 
-// ownUnprinted returns those of the kiosks that this desk looks after, and the one that its clerk is handing out.
+// ownUnprinted returns the unprinted tickets of the kiosks that this desk looks after, and the one just issued here.
 func ownUnprinted(w part.Window) []queue.Ticket {
-	return slices.DeleteFunc(unprinted(w), func(t queue.Ticket) bool { return t.ID != walkin.JustIssued(w).Ticket && !looksAfter(w, t.Place) })
+	return slices.DeleteFunc(unprinted(w), func(t queue.Ticket) bool {
+		isOwn := t.ID == walkin.JustIssued(w).Ticket || looksAfter(w, t.Place)
+		return !isOwn
+	})
 }
 
 func unprintedNotice(w part.Window, list []queue.Ticket) viewmodel.Notice {

@@ -38,7 +38,9 @@ func (m *Model) AnswerEnd(w part.Window, yes bool) []part.Intent {
 	if !yes {
 		return nil
 	}
-	w.LastPress, w.WasStep = part.Press{Action: action.Accept, At: w.Now}, false
+	// Record the press, so that a doubled Enter is ignored and does not answer the question beneath.
+	w.LastPress = part.Press{Action: action.Accept, At: w.Now}
+	w.WasStep = false
 	return w.SendBeside(end)
 }
 

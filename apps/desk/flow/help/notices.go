@@ -16,10 +16,10 @@ import (
 // Notices returns the site's calls for help, which precede all other notices.
 func Notices(w part.Window) []viewmodel.Notice {
 	var all []viewmodel.Notice
-	about, _ := currentCall(w)
+	current, _ := currentCall(w) // the Help key acts on this call, so no other gets the button
 	for _, h := range calls(w) {
 		n := viewmodel.Notice{Weight: viewmodel.Alarm, Glyph: "warning", Text: callText(w, h)}
-		if h.No == about.No {
+		if h.No == current.No {
 			n.Item = w.Button(action.Help)
 		}
 		all = append(all, n)

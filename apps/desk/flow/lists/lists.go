@@ -18,7 +18,7 @@ type Model struct {
 	openTab action.Action  // "" is the first
 	focus   queue.TicketID // of the focused row
 
-	// As Follow last saw them.
+	// The clerk and her ticket at the last call of Follow, which looks for a change in them.
 	clerk  string
 	inHand queue.TicketID
 }
@@ -75,7 +75,8 @@ func FocusHint(w part.Window, t queue.Ticket) phrase.Text {
 // Select calls a ticket from a list. If the ticket has details that the clerk should read before
 // calling and they are not visible yet, it shows them first.
 func (m *Model) Select(w part.Window, id queue.TicketID) []part.Intent {
-	return callOrOpenCard(w, id, m.focus == id)
+	detailsShown := m.focus == id
+	return callOrOpenCard(w, id, detailsShown)
 }
 
 func callOrOpenCard(w part.Window, id queue.TicketID, detailsShown bool) []part.Intent {

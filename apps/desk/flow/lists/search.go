@@ -22,7 +22,7 @@ import (
 // matches returns the tickets that match the typed text, best match first.
 func matches(w part.Window) []queue.Ticket {
 	typed := strings.TrimSpace(w.Question.Text)
-	isForHolder := card.IsLookingForHolder(w)
+	isForHolder := card.IsLookingForHolder(w) // she seeks the ticket of somebody who has an appointment
 	if typed == "" && isForHolder {
 		return likelyHolders(w)
 	}
@@ -32,7 +32,7 @@ func matches(w part.Window) []queue.Ticket {
 	var hits []hit
 	for _, t := range w.Office.Tickets {
 		rank, ok := rankMatch(w, t, typed)
-		if !ok || t.AtClose {
+		if !ok || t.AtClose { // AtClose: the day's closing has ended the ticket
 			continue
 		}
 		if !isForHolder || card.MayHold(w, t) {
@@ -81,7 +81,7 @@ const (
 // equal matches waiting tickets come first.
 func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) {
 	if matchesShortCode(t, typed) {
-		return 0, true
+		return 0, true // the best rank
 	}
 	rank, ok = rankNumber(t, typed)
 	if !ok {
@@ -98,6 +98,7 @@ func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) 
 	return rank, ok
 }
 
+// matchesShortCode reports whether typed is the code on the ticket's paper, such as "ABCD-EFGH", with or without the dash.
 func matchesShortCode(t queue.Ticket, typed string) bool {
 	letters, digits := splitNumber(strings.ReplaceAll(typed, "-", ""))
 	return len(letters) == 8 && digits == "" && letters[:4]+"-"+letters[4:] == queue.ShortCode(t.ID)
@@ -156,7 +157,7 @@ func stateText(w part.Window, t queue.Ticket) phrase.Text {
 	case queue.Called, queue.Serving, queue.Parked, queue.Finished:
 		return phrase.T("desk.state." + string(t.Phase))
 	}
-	return why
+	return phrase.Text{}
 }
 
 // whyNotCallable returns a brief reason why a search result cannot be called here.
@@ -187,5 +188,6 @@ func acceptSearch(w part.Window) []part.Intent {
 		openSelected(w)
 		return nil
 	}
-	return callOrOpenCard(w, found[w.Question.Cursor].ID, true)
+	const detailsShown = true
+	return callOrOpenCard(w, found[w.Question.Cursor].ID, detailsShown)
 }

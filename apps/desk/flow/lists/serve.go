@@ -15,7 +15,7 @@ import (
 	"okienko/office/queue"
 )
 
-// askWhomToServe takes over the text of a search.
+// askWhomToServe asks who stands at the desk. If a search is open, its text is carried over.
 func askWhomToServe(w part.Window) {
 	typed := ""
 	if w.Question.Kind == question.Search {
@@ -38,8 +38,8 @@ func visitors(w part.Window) (all []visitor) {
 	if isSearch {
 		_, digits := splitNumber(w.Question.Text)
 		tickets = slices.DeleteFunc(matches(w), func(t queue.Ticket) bool {
-			isNamed := digits != "" || matchesShortCode(t, w.Question.Text)
-			return !w.IsFree(t) || !isNamed
+			isByNumberOrCode := digits != "" || matchesShortCode(t, w.Question.Text)
+			return !w.IsFree(t) || !isByNumberOrCode
 		})
 	}
 	for _, t := range tickets {
@@ -52,6 +52,7 @@ func visitors(w part.Window) (all []visitor) {
 	}
 	code := strings.Join(strings.Fields(w.Question.Text), "")
 	for _, b := range w.DueBookings() { // last, so that a habitual Enter takes nobody's appointment
+		// An appointment is listed if its code was typed, or if its service was listed above.
 		isItsService := func(v visitor) bool { return v.Service == b.Service && v.appointment.ID == "" }
 		if b.Code == code || slices.ContainsFunc(all, isItsService) {
 			all = append(all, visitor{queue.ServeNow{Desk: w.Seat.Desk, Service: b.Service}, b})
@@ -101,7 +102,7 @@ func serveSelected(w part.Window) []part.Intent {
 	if v.appointment.ID != "" {
 		return visit.ServeBooking(w, v.appointment)
 	}
-	if v.Service != "" {
+	if v.Service != "" { // a service was chosen, so the visitor has no ticket yet
 		v.Ticket = w.NewTicketID()
 	}
 	return visit.ServeNow(w, v.ServeNow)

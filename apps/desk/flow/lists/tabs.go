@@ -22,10 +22,11 @@ func (m *Model) OpenTab() action.Action {
 	return m.openTab
 }
 
-// Follow returns to the queue for a new clerk, and from an empty list when a visit begins.
+// Follow opens the tab of those waiting when the clerk changes, or when a visit begins while an empty list is open.
 func (m *Model) Follow(w part.Window) {
 	if m.clerk != w.Seat.Clerk {
-		m.clerk, m.openTab = w.Seat.Clerk, ""
+		m.clerk = w.Seat.Clerk
+		m.openTab = ""
 	}
 	if w.Office == nil || !w.IsSignedIn() {
 		return
@@ -121,15 +122,15 @@ func waiting(w part.Window) (list []*queue.Ticket) {
 // inPhase returns the tickets in the given phases, for the services that this desk serves or
 // currently helps with.
 func inPhase(w part.Window, phases ...queue.Phase) []*queue.Ticket {
-	here := make(map[plan.ServiceID]bool)
+	servesCache := make(map[plan.ServiceID]bool)
 	return ticketsWhere(w, func(t *queue.Ticket) bool {
 		if !slices.Contains(phases, t.Phase) {
 			return false
 		}
-		served, asked := here[t.Service]
-		if !asked {
+		served, isCached := servesCache[t.Service]
+		if !isCached {
 			served = w.Serves(t.Service)
-			here[t.Service] = served
+			servesCache[t.Service] = served
 		}
 		return served
 	})

@@ -14,7 +14,7 @@ var Placeholder = queue.Sealed("…")
 func Unsent(w part.Window) queue.Sealed {
 	t, _ := w.CurrentTicket()
 	card := w.Question
-	if card.Kind == question.FinishAndCall { // it has taken the card's place
+	if card.Kind == question.FinishAndCall { // opening this question has turned the card into a draft
 		card, _ = w.CardDraft(t.ID)
 	}
 	if card.Ticket != t.ID || part.CardNote(card) == "" {

@@ -23,7 +23,8 @@ func (d *Dialog) CardDraft(id queue.TicketID) (question.State, bool) {
 func (d *Dialog) keepCardDraft(q question.State) {
 	d.dropCardDraft(q.Ticket)
 	if q.HasInput() {
-		d.CardDrafts, d.LeftUnsaved = append(d.CardDrafts, q), q.Ticket
+		d.CardDrafts = append(d.CardDrafts, q)
+		d.LeftUnsaved = q.Ticket
 	}
 }
 
@@ -46,10 +47,10 @@ func (w Window) PruneCardDrafts() {
 	}
 }
 
-// takeFinishedNote takes out of its draft the note that a command saves with the end of a visit. It returns the draft
-// as it was, for the case of a refusal.
+// takeFinishedNote removes the note from the card's draft if c finishes the visit and saves that same note.
+// It returns the draft as it was before, so that a refusal can bring the note back.
 func (w Window) takeFinishedNote(c office.Command) (question.State, bool) {
-	finish, _ := c.(queue.FinishServing)
+	finish, _ := c.(queue.FinishServing) // any other command yields an empty note
 	t, _ := w.CurrentTicket()
 	draft, _ := w.CardDraft(t.ID)
 	if note := CardNote(draft); note == "" || note != string(finish.Note) {

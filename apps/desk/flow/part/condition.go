@@ -10,7 +10,7 @@ import (
 )
 
 // A Condition reports whether an action is possible now, and if not, why. The reason is empty for an action that
-// does not belong on this screen.
+// does not belong on this screen. It means nothing if ok is true.
 type Condition func(Window) (why phrase.Text, ok bool)
 
 // OnlyIf returns a condition that gives no reason, for actions that are hidden unless it holds.

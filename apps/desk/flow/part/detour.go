@@ -5,8 +5,8 @@ import (
 	"okienko/apps/desk/flow/viewmodel"
 )
 
-// A key such as Ctrl+D takes the keyboard from a form's finder to another field, and Enter brings it back. In a field
-// that was reached by Tab or a click, Enter does what the form's button says.
+// A key such as Ctrl+D takes the keyboard from a form's search field, the finder, to another field, and Enter brings it
+// back. That is a detour. In a field that was reached by Tab or a click, Enter does what the form's button says.
 
 // BeginDetour gives the keyboard to a block until the next Enter.
 func (w Window) BeginDetour(id string) {
@@ -21,7 +21,8 @@ func (w Window) EndDetour() bool {
 		return false
 	}
 	w.FocusOnFinder()
-	return w.LastClick != Press{Action: action.Accept, At: w.Now}
+	isClick := w.LastClick == Press{Action: action.Accept, At: w.Now}
+	return !isClick
 }
 
 // FocusOnFinder gives the keyboard to the question's own field.

@@ -18,10 +18,10 @@ type Dialog struct {
 
 	RecordDraft question.State   // what was done in a visit that is not finished yet
 	CardDrafts  []question.State // at most one for each ticket
-	LeftUnsaved queue.TicketID   // of the latest of them, until the clerk has been reminded
+	LeftUnsaved queue.TicketID   // the ticket of the newest card draft, until the clerk has been reminded of it
 
 	LastPress  Press          // the last key or button
-	WasStep    bool           // it was an Enter that only turned a page or ticked a row
+	WasStep    bool           // LastPress was an Enter that only turned a page or ticked a row
 	LastClick  Press          // the last button
 	NewID      queue.TicketID // came with the last key, for a ticket that it may issue
 	NewToken   booking.Token  // likewise, for an appointment
@@ -37,7 +37,7 @@ type Press struct {
 // DoubleClick is how long systems wait for the second click of a double click.
 const DoubleClick = 500 * time.Millisecond
 
-// Ask opens a question about the ticket in hand, or about another.
+// Ask opens a question about the ticket in hand, or about another. It restores the question's draft, if there is one.
 func (w Window) Ask(kind question.Kind, ticket queue.TicketID) {
 	t, _ := w.CurrentTicket()
 	w.Status = Status{}

@@ -51,17 +51,18 @@ func (w Window) SuspendQuestion() {
 
 // open opens a question, restoring its draft if there is one.
 func (w Window) open(fresh question.State) {
-	left, kept := w.Question, *w.draftOf(fresh)
+	current := w.Question
+	kept := *w.draftOf(fresh)
 	card, _ := w.CardDraft(fresh.Ticket)
 	switch {
-	case left.HasInput() && left.CanResume(fresh):
-		w.Question = left.Resumed(fresh)
+	case current.HasInput() && current.CanResume(fresh):
+		w.Question = current.Resumed(fresh)
 	case card.CanResume(fresh):
 		w.dropCardDraft(card.Ticket)
 		w.saveDraft()
 		w.Question = card.Resumed(fresh)
 	case kept.CanResume(fresh):
-		*w.draftOf(fresh) = question.State{}
+		*w.draftOf(fresh) = question.State{} // first, since saveDraft may put the current question in the same place
 		w.saveDraft()
 		w.Question = kept.Resumed(fresh)
 	default:

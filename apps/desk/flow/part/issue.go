@@ -9,10 +9,11 @@ import (
 )
 
 // PrintsTickets reports whether tickets issued here are printed.
+// No kiosk has issued them, so PrinterFor gets "" and picks one in this building.
 func (w Window) PrintsTickets() bool { return w.WantsPaper && w.PrinterFor("") != "" }
 
-// NewTicketID returns the identifier for a new ticket. Every machine can read it, so where the office's
-// level allows, it is not the ticket's address: the kiosk that prints the ticket makes one.
+// NewTicketID returns the identifier for a new ticket. Below WayBackLevel it doubles as the ticket's web address.
+// Since every machine can read identifiers, newer offices use a digest, and the kiosk that prints makes the address.
 func (w Window) NewTicketID() queue.TicketID {
 	if w.Level < queue.WayBackLevel {
 		return w.NewID

@@ -58,7 +58,7 @@ func (w Window) Send(commands ...office.Command) []Intent {
 	// The question that is answered goes with the command, so that a refusal can reopen it.
 	var asked question.State
 	switch first := commands[0]; {
-	case w.staysOpenFor(first):
+	case w.staysOpenFor(first): // the question is left alone
 	case w.Question.IsAnsweredBy(first):
 		asked = w.Question
 		w.CloseQuestion()
@@ -70,7 +70,7 @@ func (w Window) Send(commands ...office.Command) []Intent {
 		commands = w.withRecord(commands)
 		card, taken := w.takeFinishedNote(commands[0])
 		if taken {
-			asked = card
+			asked = card // a refusal then reopens the card with its note
 		}
 	}
 	w.Status = Status{}

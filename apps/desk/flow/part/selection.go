@@ -14,7 +14,7 @@ import (
 // Selection is one of the choices.
 type Selection struct {
 	id      string
-	isFirst bool
+	isFirst bool // it stood at the top of the list
 }
 
 // Selection returns the item that Enter would choose. The id is empty if Enter does not depend on a
@@ -35,13 +35,14 @@ func (w Window) RestoreSelection(was Selection) {
 	at := slices.IndexFunc(all, func(c viewmodel.Choice) bool { return c.ID == was.id })
 	lost := false
 	switch {
-	case was.id == "" || !w.Question.IsOpen():
+	case was.id == "" || !w.Question.IsOpen(): // there is no selection to follow
 		at = w.Question.Cursor
 		lost = !w.Question.IsSelected && w.Selection().id != "" // only one is left, and nobody has chosen it
-	case at < 0:
-		at, lost = w.Question.Cursor, true
+	case at < 0: // the selected item has gone
+		at = w.Question.Cursor
+		lost = true
 	default:
-		// A clerk who stayed on the first search result may not have read further.
+		// If a new search result has pushed hers from the top, it is unclear which of the two Enter would mean.
 		lost = w.Question.Kind == question.Search && was.isFirst && at > 0
 	}
 	w.Question.Cursor = max(0, min(at, len(all)-1))

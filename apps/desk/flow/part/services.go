@@ -13,7 +13,7 @@ import (
 )
 
 // MatchingServices returns the services that match the typed text. Among those that match equally well, this
-// department's come first and resting ones last.
+// department's come first and those not offered at present ("resting") last.
 func (w Window) MatchingServices() []plan.Service {
 	var near, far, resting []plan.Service
 	day := w.Office.Planned()
@@ -40,12 +40,12 @@ func (w Window) OtherDepartment(s plan.Service) phrase.Text {
 	return phrase.Words(w.DepartmentName(s.ID))
 }
 
-// minKeywordLength keeps the list for one typed letter to the names that have it.
+// minKeywordLength is the shortest text that is looked up in keywords. A single letter searches only the labels.
 const minKeywordLength = 2
 
 // Matching searches rows that each have a service and a label. Those found by label come before those found by the
 // service's keywords, so that a new keyword never changes what habitual keys choose. If neither finds any, the text is
-// read as the web pages read a resident's.
+// matched loosely, like a resident's search on the web pages.
 func Matching[Row any](w Window, typed string, rows []Row, describe func(Row) (plan.ServiceID, string)) []Row {
 	isWord := utf8.RuneCountInString(strings.TrimSpace(typed)) >= minKeywordLength
 	var byLabel, byKeyword []Row
@@ -70,7 +70,8 @@ func Matching[Row any](w Window, typed string, rows []Row, describe func(Row) (p
 
 // closestServices returns the services that fit the most words, in any language, form or synonym.
 func closestServices(p *plan.Plan, typed string) (closest []plan.ServiceID) {
-	query, top := search.Parse(typed), 1
+	query := search.Parse(typed)
+	top := 1 // the best score so far; starting at 1 leaves out services that fit no word
 	for _, s := range p.Services {
 		switch score := query.Score(search.Text(s.Name, s.Keywords)); {
 		case score > top:

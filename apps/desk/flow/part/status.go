@@ -55,7 +55,7 @@ func (w Window) Explain(why phrase.Text) {
 	}
 }
 
-// Why nobody may be called: on a button, and in the status line.
+// The catalogue keys that say that an alert forbids calls: on a button, and in the status line.
 const AlertInBrief, AlertInFull = "alert.at_desk_brief", "alert.at_desk_refused"
 
 // BriefRefusal returns a refusal's reason, short enough for a button.

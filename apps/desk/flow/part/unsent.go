@@ -70,6 +70,7 @@ func (w Window) strandedNote(c office.Command, asked question.State) []office.Co
 		leaves = c.Ticket == t.ID
 	}
 	note := CardNote(card)
+	// A note that was copied into the answered form is saved by that form's own command.
 	if !leaves || note == "" || note == carriedNote(asked) {
 		return nil
 	}
@@ -81,7 +82,7 @@ func (w Window) ForgetSaved(done Sent) {
 	switch c := done.Command.(type) {
 	case queue.NoteTicket:
 		w.forgetNote(c.Ticket, string(c.Note))
-		w.forgetNote(c.Ticket, carriedNote(done.Question))
+		w.forgetNote(c.Ticket, carriedNote(done.Question)) // the card's original, if she edited its copy in a form
 	case queue.TransferTicket:
 		w.forgetNote(c.Ticket, carriedNote(done.Question))
 		if w.RecordDraft.CurrentTicket == c.Ticket {

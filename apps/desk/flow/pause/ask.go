@@ -24,11 +24,11 @@ const (
 	sendID = "pause_now"
 )
 
-// ask ticks the services that no other open desk serves, or all if there are none.
+// ask opens the form. It ticks the services that no other open desk serves, or all if there are none.
 func ask(w part.Window) {
 	w.Ask(question.Pause, "")
 	w.FocusOn(viewmodel.FinderID)
-	if w.Question.HasInput() {
+	if w.Question.HasInput() { // Ask has restored a draft
 		return
 	}
 	alone := slices.DeleteFunc(w.Office.StoppableAt(w.Seat.Desk, w.Now), w.Office.Planned().Rests)
@@ -74,6 +74,7 @@ func hasNoEnd(w part.Window) bool {
 }
 
 // chosenEnd returns the typed time, or else the one from the list, and reports whether it is still to come.
+// The time is zero for the rest of the day, and also if the end is unknown.
 func chosenEnd(w part.Window) (queue.Moment, bool) {
 	if hasNoEnd(w) {
 		return 0, true
@@ -101,8 +102,8 @@ func endOptions(w part.Window) []builder.Option {
 func timeOptions(w part.Window) []builder.Option {
 	ends := listedEnds(w)
 	chosen, ok := chosenEnd(w)
-	if ok && !slices.Contains(ends, chosen) {
-		at, _ := slices.BinarySearch(ends[:len(ends)-1], chosen)
+	if ok && !slices.Contains(ends, chosen) { // a typed time, such as 11:10, joins the list
+		at, _ := slices.BinarySearch(ends[:len(ends)-1], chosen) // the final zero is out of order
 		ends = slices.Insert(ends, at, chosen)
 	}
 	return builder.Map(ends, func(end queue.Moment) builder.Option {
@@ -117,7 +118,7 @@ func timeOptions(w part.Window) []builder.Option {
 }
 
 func choices(w part.Window) (all []viewmodel.Choice) {
-	alone := w.Office.StoppableAt(w.Seat.Desk, w.Now)
+	servedOnlyHere := w.Office.StoppableAt(w.Seat.Desk, w.Now)
 	for _, id := range pausable(w) {
 		service, _ := w.Office.Plan.Service(id)
 		c := viewmodel.Choice{ID: string(id), Letter: service.Series, Text: w.ServiceName(id), Detail: phrase.T("pause.unchanged")}
@@ -125,7 +126,7 @@ func choices(w part.Window) (all []viewmodel.Choice) {
 		if c.On {
 			c.Detail = phrase.T("pause.will_pause")
 		}
-		if !slices.Contains(alone, id) {
+		if !slices.Contains(servedOnlyHere, id) {
 			c.Detail = w.JoinTexts(c.Detail, phrase.T("pause.shared"))
 		}
 		all = append(all, c)
@@ -172,7 +173,7 @@ func accept(w part.Window) []part.Intent {
 	switch {
 	case w.Question.IsSelected:
 		toggleSelected(w)
-	case isAtTime(w) || len(ticked(w)) == 0:
+	case isAtTime(w) || len(ticked(w)) == 0: // with nothing ticked, send only warns
 		return send(w)
 	default:
 		w.Status = part.Status{}

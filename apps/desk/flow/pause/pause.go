@@ -35,9 +35,10 @@ func Prompt(kind question.Kind) part.Prompt {
 // FillScreen adds the notice of stopped tickets. A clerk whose own break stops them reads that on her panel, and gets
 // only the key.
 func FillScreen(w part.Window, s *viewmodel.Screen) {
+	isExplicit := func(stop queue.Stop) bool { return !stop.ByDesks } // not merely the result of clerks' stepping away
 	switch {
-	case w.Question.Kind == question.Pause:
-	case w.BreakStopsTickets() && !slices.ContainsFunc(ownStops(w), func(stop queue.Stop) bool { return !stop.ByDesks }):
+	case w.Question.Kind == question.Pause: // no notice beside the open form
+	case w.BreakStopsTickets() && !slices.ContainsFunc(ownStops(w), isExplicit):
 		s.Items = append(s.Items, w.Button(action.ResumeTickets))
 	default:
 		s.Notices = append(s.Notices, notice(w)...)
@@ -51,6 +52,7 @@ func mayPause(w part.Window) (phrase.Text, bool) {
 	case len(pausable(w)) > 0:
 		return phrase.Text{}, true
 	}
+	// Nothing can be paused here. The reason depends on whether any of her services still issues tickets.
 	for _, id := range w.Desk().Services {
 		if w.Office.Refuses(id, w.Now) == nil {
 			return phrase.T("refusal." + string(queue.ServedElsewhere)), false
@@ -103,10 +105,12 @@ func resume(w part.Window) []part.Intent { return w.Send(resumeCommands(w)...) }
 
 // notice stands at every desk of a stopped service, so that a clerk who returns, or her stand-in, does not wait in vain.
 func notice(w part.Window) []viewmodel.Notice {
-	n, stops := viewmodel.Notice{Glyph: "pause"}, resumable(w)
-	if len(stops) > 0 {
+	n := viewmodel.Notice{Glyph: "pause"}
+	stops := resumable(w)
+	canResume := len(stops) > 0
+	if canResume {
 		n.Item = w.Button(action.ResumeTickets)
-		if len(w.CallOrder()) == 0 { // on the bar, a warning hides those who wait
+		if len(w.CallOrder()) == 0 { // only then, since on the bar a warning would hide who waits
 			n.Weight = viewmodel.Warning
 		}
 	} else {
@@ -115,7 +119,8 @@ func notice(w part.Window) []viewmodel.Notice {
 	if len(stops) == 0 {
 		return nil
 	}
-	first, what := stops[0], w.ServiceName(stops[0].Service).Words
+	first := stops[0]
+	what := w.ServiceName(first.Service).Words
 	if len(stops) > 1 {
 		what = w.JoinTexts(phrase.Plural("kiosk.matters", len(stops))).Words
 	}
@@ -128,8 +133,9 @@ func notice(w part.Window) []viewmodel.Notice {
 		n.Text = phrase.T("pause.notice_until", "What", what, "Time", w.Clock(first.Until))
 	}
 	n.Also = phrase.Words(first.Reason.In(w.Lang))
+	// A stop that is no pause also withdraws the service's appointments.
 	withdraws := func(stop queue.Stop) bool { return !stop.Pause && len(w.Office.Plan.OffersOf(stop.Service)) > 0 }
-	if n.Item.ID != "" && slices.ContainsFunc(stops, withdraws) {
+	if canResume && slices.ContainsFunc(stops, withdraws) {
 		n.Also = phrase.T("pause.restores")
 	}
 	return []viewmodel.Notice{n}

@@ -40,7 +40,7 @@ func (q State) Resumed(fresh State) State {
 	q.CurrentTicket, q.CurrentPhase = fresh.CurrentTicket, fresh.CurrentPhase
 	q.Cursor = 0
 	q.SelectionLost = false
-	q.IsSelected = !q.isTextAnAnswer() && IsSearchText(q.Text)
+	q.IsSelected = !q.isTextAnAnswer() && IsSearchText(q.Text) // a search selects its first result
 	if in, ok := q.Input.(Resumer); ok {
 		q.Input = in.Resumed()
 	}
@@ -48,6 +48,7 @@ func (q State) Resumed(fresh State) State {
 }
 
 // IsAnsweredBy reports whether a command answers the open question.
+// Where no command is singled out below, any will do, provided that closing the question loses no input.
 func (q State) IsAnsweredBy(c office.Command) bool {
 	switch q.Kind {
 	case Card:

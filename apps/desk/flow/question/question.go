@@ -51,7 +51,7 @@ type State struct {
 	IsSelected    bool   // the clerk has selected, by arrow key or by typing
 	SelectionLost bool   // the selected item vanished and nothing was selected since
 	Focus         string // the block of its form that has the keyboard
-	IsDetour      bool   // a key led there, so Enter leads back to the finder
+	IsDetour      bool   // a shortcut moved the Focus, so Enter leads back to the question's own field
 
 	Input Input // the rest of the answer; nil until its part has entered something
 }
@@ -87,7 +87,7 @@ func (q State) HasChoices() bool {
 
 // NeedsSelection reports whether Enter requires a selected choice.
 func (q State) NeedsSelection() bool {
-	return q.HasChoices() && !q.IsMultiChoice() && q.Kind != KeyList // may be opened just for reading
+	return q.HasChoices() && !q.IsMultiChoice() && q.Kind != KeyList // the key list may be opened just for reading
 }
 
 // IsMultiChoice reports whether the question is multiple-choice. Enter then ticks the selected choice, or

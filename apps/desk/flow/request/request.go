@@ -51,14 +51,14 @@ func current(w part.Window) (queue.Request, bool) {
 // Report tells the manager that the request has reached a screen.
 func (m *Model) Report(w part.Window) []part.Intent {
 	r, some := current(w)
-	first := r.At != m.requestedAt
-	isJustReported := !first && w.Now.Since(m.reportedAt).Abs() < reportRetryPeriod
+	isNew := r.At != m.requestedAt
+	isJustReported := !isNew && w.Now.Since(m.reportedAt).Abs() < reportRetryPeriod
 	if !some || r.Fate != queue.RequestSent || isJustReported {
 		return nil
 	}
 	m.requestedAt, m.reportedAt = r.At, w.Now
 	intents := []part.Intent{feed.Send{Tag: "request-shown", Command: queue.RequestShown{Desk: r.Desk}}}
-	if first {
+	if isNew {
 		intents = append(intents, DrawAttention{})
 	}
 	return intents
@@ -84,7 +84,7 @@ func Notice(w part.Window) []viewmodel.Notice {
 	if waiting > 0 {
 		n.Also = phrase.Plural("desk.request.waiting", waiting)
 	}
-	if r.Idle {
+	if r.Idle { // the desk is open already, so she is asked to call somebody
 		n.Text = phrase.T("desk.request.call")
 		n.Item.Label = phrase.T("desk.request.will_call")
 	}
@@ -101,7 +101,8 @@ func OnBar(w part.Window, b viewmodel.BarScreen) viewmodel.BarScreen {
 	yes.Label = phrase.T("desk.request.yes")
 	no.Label = phrase.T("desk.request.no")
 	place, _ := w.Office.DeskNow(r.Desk)
-	b.Weight, b.Answers = viewmodel.Warning, []screen.Item{yes, no}
+	b.Weight = viewmodel.Warning
+	b.Answers = []screen.Item{yes, no}
 	b.Words = []phrase.Text{phrase.T("desk.request.open_briefly", "Desk", strconv.Itoa(place.Number))}
 	if r.Idle {
 		b.Words[0] = phrase.T("desk.request.call_briefly")
@@ -138,6 +139,7 @@ func Answer(w part.Window, yes bool) []part.Intent {
 func OnAnswered(w part.Window, a feed.Answered) {
 	switch {
 	case len(a.Answer.Events) == 0 || w.Question.IsOpen() || w.IsOutcomeUnknown():
+		// There is nothing to confirm, or the status line is needed for something else.
 	case a.Tag == agreeTag:
 		w.Status = w.BriefStatus(phrase.T("desk.request.accepted"))
 	default:

@@ -27,7 +27,7 @@ func (m *Model) OnInstalled(msg feed.Installed) { *m = Model{version: msg.Versio
 
 // Follow notes that the clerk works on in spite of the offer, or has asked for the restart when it was not possible.
 func (m *Model) Follow(w part.Window) {
-	if w.Status.Key == action.Restart {
+	if w.Status.Key == action.Restart { // she has pressed the disabled key, so she wants the offer again
 		m.wasFree, m.isPutOff = false, false
 	}
 	if m.isOffered(w) && w.HasSeat() {
@@ -74,18 +74,18 @@ func (m *Model) mayRestart(w part.Window) (phrase.Text, bool) {
 
 // restart first shows the clerk an answer that she has not finished, since only this window has it.
 func restart(w part.Window) []part.Intent {
-	if w.Question.Kind == question.More {
+	if w.Question.Kind == question.More { // the menu is no unfinished answer
 		w.CloseQuestion()
 	}
 	if draft := w.AnyDraft(); w.HasSeat() && !w.Question.IsOpen() && draft.IsOpen() {
-		w.Ask(draft.Kind, draft.Ticket)
+		w.Ask(draft.Kind, draft.Ticket) // restores the draft
 		if !w.Question.HasInput() || !w.IsQuestionValid() {
 			w.CloseQuestion() // its ticket has gone
 		}
 	}
 	var intents []part.Intent
 	if !w.Question.IsOpen() && w.HasUnsavedBooking() {
-		intents = w.Perform(action.Book)
+		intents = w.Perform(action.Book) // reopens the unsaved appointment as a question
 	}
 	if w.Question.IsOpen() {
 		w.Explain(phrase.T("restart.finish_first", "Key", action.Shortcut(action.Cancel)))

@@ -17,8 +17,8 @@ import (
 type cardScript struct {
 	*script
 	card    viewmodel.Card
-	suffix  string // sets its facts apart from those of the previous form
-	opens   bool
+	suffix  string         // sets its facts apart from those of the previous form
+	opens   bool           // the form has only just appeared
 	reached string         // the control that has just got the keyboard
 	counts  map[string]int // numbers the blocks that have no ID
 }
@@ -26,6 +26,7 @@ type cardScript struct {
 // addCard tells a form's title, sentences, focus and keys when it opens, and then whatever changes.
 func (s *script) addCard(card viewmodel.Card) {
 	c := cardScript{script: s, card: card, suffix: " " + card.Name + s.w.Lang, counts: map[string]int{}}
+	// This fact has no words. It only lets the next script see that the form was open, and where the keyboard was.
 	focus := fact{about: "focus" + c.suffix, state: fmt.Sprint(card.FocusNo, " ", card.Focus), when: onRequest}
 	old, wasOpen := find(s.m.heard, focus.about)
 	c.opens = !wasOpen
@@ -43,7 +44,8 @@ func (s *script) addCard(card viewmodel.Card) {
 	c.addButtons()
 }
 
-// onceOpen says when a detail is told: not as the form opens, which would take too long, unless it is to be read out.
+// onceOpen returns the occasion for a detail. Details are skipped as the form opens, since they would take too long.
+// The exception is an appointment's card that the clerk must read out to the resident.
 func (c cardScript) onceOpen() occasion {
 	if c.opens && !c.w.DiaryCard().IsReadOut {
 		return onRequest
@@ -86,7 +88,7 @@ func (c cardScript) addBlock(b page.Block) {
 		if c.opens && c.showsAppointment() && action.Shortcut(action.Action(it.ID)) != "" {
 			c.addButton(it, whenNew)
 		}
-		c.addButton(it, onRequest)
+		c.addButton(it, onRequest) // does nothing if the button was added above
 	}
 }
 
@@ -102,7 +104,7 @@ func (c cardScript) addRows(b page.Block) {
 	f := fact{about: aboutChoice, says: c.say(b.Empty)}
 	if at := slices.IndexFunc(b.Rows, func(r page.Row) bool { return r.On }); at >= 0 {
 		r := b.Rows[at]
-		f.state = fmt.Sprint(b.ID, r.ID, r.Text, c.suffix) // a surname comes later than its row
+		f.state = fmt.Sprint(b.ID, r.ID, r.Text, c.suffix) // with the text, so that a surname that arrives later is told
 		f.says = c.say(phrase.Words(r.Number), r.Text, r.Detail, r.End, positionText(at, len(b.Rows)))
 	} else if len(b.Rows) > 0 {
 		f.says = c.say(phrase.T("desk.voice.choices", "Number", strconv.Itoa(len(b.Rows))))
@@ -110,7 +112,8 @@ func (c cardScript) addRows(b page.Block) {
 	c.add(f)
 }
 
-// addText adds a sentence. Waits and times in it run, so only the clerk's own change repeats it, or another warning.
+// addText adds a sentence. It may hold a time that changes by itself, so it is repeated only if the clerk has caused
+// the change. Each warning is a fact of its own, so a new one is always told.
 func (c cardScript) addText(name string, weight page.Weight, when occasion, pieces ...phrase.Text) {
 	says := c.say(pieces...)
 	if len(says) == 0 {
@@ -132,8 +135,10 @@ func (c cardScript) addControl(b page.Block) {
 	isOpenChoice := b.Kind == page.Choice && !b.Off
 	switch {
 	case b.ID == c.reached:
-		f.when, f.leads = atOnce, !c.opens
-	case c.showsAppointment() && b.Kind == page.Field && !b.Steps: // others may hear a contact, so it waits for its key
+		f.when = atOnce
+		f.leads = !c.opens // in a new form, the title comes first
+	case c.showsAppointment() && b.Kind == page.Field && !b.Steps:
+		// Bystanders could overhear the resident's contact details, so they are said only when asked for.
 		f.when = onRequest
 		if c.cause.Action == action.ShowContact && b.Value != "" {
 			f.when, f.changed = atOnce, c.sayValue(b)
@@ -141,8 +146,9 @@ func (c cardScript) addControl(b page.Block) {
 	case c.skipsFocus && hasFocus && isInUse: // the screen reader tells it
 		f.when = onRequest
 	case known && old.state != f.state:
-		f.changed, f.leads = c.sayChange(b, old.state, hasFocus), true
-	case c.opens && c.showsAppointment() && b.Steps: // its service and time
+		f.changed = c.sayChange(b, old.state, hasFocus)
+		f.leads = true
+	case c.opens && c.showsAppointment() && b.Steps: // the fields that arrows step through: service and time
 		f.when, f.changed = whenNew, c.sayValue(b)
 	case c.opens && isOpenChoice && c.hasAccept(): // Enter would take it unheard
 		f.when, f.changed = whenNew, c.sayValue(b)
@@ -198,6 +204,7 @@ func (c cardScript) addButtons() {
 	}
 }
 
+// addButton adds a button once: the first call decides when it is told.
 func (c cardScript) addButton(it screen.Item, when occasion) {
 	f := fact{about: "button " + it.ID + c.suffix, says: c.sayButton(it), when: when, drifts: true}
 	if _, twice := find(c.facts, f.about); twice {
@@ -212,13 +219,13 @@ func (c cardScript) addButton(it screen.Item, when occasion) {
 // addStatus tells what the desk does, once the clerk has changed that.
 func (s *script) addStatus() {
 	f := fact{about: "status", says: s.say(s.screen.Status.Label), drifts: true}
-	if _, known := find(s.m.heard, f.about); !known {
+	if _, known := find(s.m.heard, f.about); !known { // the initial status is no change
 		f.when = onRequest
 	}
 	label := strings.TrimSuffix(strings.Join(f.says, ""), ".")
 	inHand := strings.Join(s.first(aboutHand), "")
 	if strings.HasPrefix(inHand, label) {
-		f.says = nil // a break also stands in the ticket's place
+		f.says = nil // during a break, the panel of the ticket in hand has said the same
 	}
 	s.add(f)
 }

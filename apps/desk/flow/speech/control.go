@@ -52,14 +52,15 @@ func (s *script) sayControl(b page.Block) []string {
 func (s *script) sayChange(b page.Block, was string, hasFocus bool) (said []string) {
 	was = strings.TrimPrefix(was, valueMark)
 	switch {
-	case b.Secret:
+	case b.Secret: // never echoed; sayValue gives only the label
 	case b.Kind == page.Field && hasFocus:
 		return s.echo(was, b.Value)
 	case b.Kind == page.Field && b.Value == "":
 		return s.say(b.Text, phrase.T("desk.voice.empty"))
 	case b.Ticks:
 		for _, r := range b.Rows {
-			if r.On != slices.Contains(strings.Split(was, valueMark), r.ID) {
+			wasOn := slices.Contains(strings.Split(was, valueMark), r.ID)
+			if r.On != wasOn {
 				said = append(said, s.say(r.Text, checkText(r.On))...)
 			}
 		}
@@ -104,6 +105,7 @@ func valueOf(b page.Block) (value []phrase.Text) {
 func (s *script) isTicked(label string) bool {
 	b, _ := s.screen.Card.Block(s.screen.Card.Focus)
 	return b.Ticks && slices.ContainsFunc(b.Rows, func(r page.Row) bool {
+		// The label is the row's text, alone or followed by a comma and more.
 		return r.On && strings.HasPrefix(label+", ", i18n.Say(s.w.Lang, r.Text)+", ")
 	})
 }

@@ -50,22 +50,27 @@ func (s *script) addNotices() {
 			}
 		}
 		switch {
-		case discreetTexts[n.Text.Key] != "":
+		case discreetTexts[n.Text.Key] != "": // this desk's own call for help
 			f = fact{about: "own help", says: s.say(n.Text), gone: s.say(phrase.T("desk.voice.ended")), isUrgent: true}
 		case strings.HasPrefix(n.Text.Key, "desk.help."):
-			f.about, f.state = "help "+strconv.Itoa(i), i18n.Say(s.w.Lang, n.Text)
-			f.isUrgent, f.repeatsWithBell = true, n.Text.Key == "desk.help.calls"
+			f.about = "help " + strconv.Itoa(i)
+			f.state = i18n.Say(s.w.Lang, n.Text)
+			f.isUrgent = true
+			f.repeatsWithBell = n.Text.Key == "desk.help.calls"
 			f.gone = s.say(phrase.T("desk.voice.help_over"))
 		case n.Text.Key == "alert.at_desk":
 			f.about += n.Text.With["Title"]
 			f.isUrgent = n.Weight == viewmodel.Alarm
 			f.gone = s.say(phrase.T("desk.voice.alert_over", "Title", n.Text.With["Title"]))
 			if f.isUrgent && s.screen.Evacuation.Title == n.Text.With["Title"] {
-				f.says = f.says[len(s.say(phrase.Words(n.Where), n.Text)):] // the title has been said
+				title := s.say(phrase.Words(n.Where), n.Text)
+				f.says = f.says[len(title):] // the evacuation's fact above has said it
 			}
 			f.state = f.about + n.Item.ID
 		case n.Text.Key == s.scene.NoContactKey:
-			f.about, f.state = "contact", n.Item.ID+"."
+			f.about = "contact"
+			// Only a change of its button repeats it. Without the dot, add would replace an empty state by the words.
+			f.state = n.Item.ID + "."
 			f.isUrgent = true
 			if s.w.Office != nil {
 				f.gone = s.say(phrase.T("desk.voice.contact_back"))
@@ -75,7 +80,7 @@ func (s *script) addNotices() {
 		case n.Weight == viewmodel.Info:
 			f.when = onRequest
 		default:
-			f.state = strconv.Itoa(n.Text.N) // not its words, which may hold a time that runs
+			f.state = strconv.Itoa(n.Text.N) // the count in its text, rather than its words, which may hold a time that runs
 			f.isUrgent = n.Weight == viewmodel.Alarm
 		}
 		s.add(f)
@@ -87,14 +92,15 @@ func (s *script) addNotices() {
 
 // addResult tells how the last action went.
 func (s *script) addResult() {
-	text, l := s.w.Status.Text, s.screen.Line
+	text := s.w.Status.Text
+	l := s.screen.Line
 	says := s.say(text)
 	switch {
 	case s.scene.AsksToEndHelp:
 		return
 	case s.scene.IsAuthenticating:
 		says = s.sayEach(append([]phrase.Text{l.Text}, l.Also...)...)
-	case !l.Field.Label.Empty(): // it stands in place of the label
+	case !l.Field.Label.Empty(): // the result replaces the field's label, and is told with that
 		return
 	case text.Empty() && breaks.IsOverdue(s.w):
 		says = s.say(l.Text)
@@ -138,7 +144,7 @@ func (s *script) addQuestion() {
 	}
 	says := s.sayEach(append([]phrase.Text{s.screen.Heading, l.Text, label}, l.Also...)...)
 	s.add(fact{about: aboutQuestion, says: says})
-	// A page is read anew, with its choices and keys.
+	// This suffix makes the facts of each kind of question distinct, so a new question's choices and keys are all read.
 	page := fmt.Sprint(" ", q.Kind)
 	if l.Field.Label.Empty() {
 		s.addAnswers(page)
@@ -155,7 +161,7 @@ func (s *script) addAnswers(page string) {
 		about := "answer " + it.ID + page
 		says := s.sayButton(it)
 		old, _ := find(s.m.heard, about)
-		wasOn := old.state == fmt.Sprint(it.Label, true)
+		wasOn := old.state == fmt.Sprint(it.Label, true) // the state is the label and On, as below
 		if wasOn && !it.On {
 			says = s.say(it.Label, phrase.T("speech.is_off"))
 		}
@@ -165,7 +171,8 @@ func (s *script) addAnswers(page string) {
 
 // addChoices tells the selected choice and how many there are, and reads a short list whole.
 func (s *script) addChoices(page string) {
-	all, multiple := s.screen.Choices, s.w.Question.IsMultiChoice()
+	all := s.screen.Choices
+	multiple := s.w.Question.IsMultiChoice()
 	switch {
 	case !s.screen.NoChoice.Empty():
 		s.add(fact{about: aboutChoice, says: s.say(s.screen.NoChoice)})
@@ -179,6 +186,7 @@ func (s *script) addChoices(page string) {
 		}
 		return
 	}
+	// The selected row has On, or Aim in a list where On means ticked.
 	at := slices.IndexFunc(all, func(c viewmodel.Choice) bool { return c.Aim || c.On && !multiple })
 	overview := s.say(phrase.T("desk.voice.choices", "Number", strconv.Itoa(len(all))))
 	for i, c := range all {
@@ -215,7 +223,8 @@ func (s *script) addCurrentTicket() {
 	f := fact{about: aboutHand, state: s.w.Lang + h.Number + string(t.Phase)}
 	switch {
 	case h.Number == "":
-		f.state, f.says = s.w.Lang+h.State.Key, s.say(h.State, h.Service)
+		f.state = s.w.Lang + h.State.Key
+		f.says = s.say(h.State, h.Service)
 	case s.screen.Emergency:
 		f.says = s.say(h.State, phrase.Words(h.Number))
 	case t.Phase == queue.Called:
@@ -254,16 +263,17 @@ func marksOf(marks []viewmodel.Mark) (all []phrase.Text) {
 
 // addStep tells what the main key does. A newcomer is announced only to a clerk who has nobody.
 func (s *script) addStep() {
-	it, next := s.screen.Step, s.screen.Next
+	it := s.screen.Step
+	next := s.screen.Next
 	hand, _ := find(s.facts, aboutHand)
 	f := fact{about: aboutStep, state: hand.state}
 	if s.screen.Hand.Number == "" {
-		f.state += fmt.Sprint(next.Number == "")
+		f.state += fmt.Sprint(next.Number == "") // changes when the queue empties, or ceases to be empty
 	}
 	label := phrase.T("desk.voice.step", "What", i18n.Say(s.w.Lang, it.Label))
 	switch {
 	case it.Off && s.screen.Hand.Number == "" && next.Number == "":
-		f.says = s.say(next.Service)
+		f.says = s.say(next.Service) // without a next ticket, this field says why there is none
 	case it.Off:
 		f.says = s.sayButton(it)
 	case s.m.isElsewhere:
@@ -313,6 +323,7 @@ func (s *script) addList() {
 	if at := slices.IndexFunc(s.screen.Tabs, func(tab screen.Item) bool { return tab.On }); at >= 0 {
 		says = s.say(s.screen.Tabs[at].Label, phrase.Words(s.screen.Tabs[at].Value))
 	}
+	// The same words serve twice: when she changes the tab, and for SayAgain, which skips onChange facts.
 	s.add(fact{about: aboutList, state: string(s.scene.OpenTab), says: says, when: onChange})
 	s.add(fact{about: "count", says: says, when: onRequest})
 }

@@ -51,12 +51,12 @@ func (m *Model) IsActive() bool { return m.voice.On || m.hasReader || m.cue != "
 
 // Narrate returns the speech for what a message has changed. It compares screens, so no change can be forgotten.
 func (m *Model) Narrate(w part.Window, scene Scene, cause Cause) []part.Intent {
-	cue := m.cue
+	cue := m.cue // the key about speech itself, if OnKey has just handled one
 	m.cue = ""
 	if cause.CameForward {
 		m.isElsewhere = false
 	} else if cause.IsAction && cue == "" {
-		m.isElsewhere = cause.Action == action.Step
+		m.isElsewhere = cause.Action == action.Step // the system-wide key, which is pressed in other programs
 	}
 	if cue == action.Speech {
 		m.heard = nil
@@ -70,13 +70,16 @@ func (m *Model) Narrate(w part.Window, scene Scene, cause Cause) []part.Intent {
 	switch {
 	case cause.CameForward:
 		m.heard = s.facts
-		return s.tell(s.orientation(), w.Now.Since(m.urgentAt) < urgentDuration)
+		yieldsToAlarm := w.Now.Since(m.urgentAt) < urgentDuration
+		return s.tell(s.orientation(), yieldsToAlarm)
 	case cue != "":
-		m.heard, m.awaitsAnswer = s.facts, false
-		return s.tell(s.answerCue(cue), false)
+		m.heard = s.facts
+		m.awaitsAnswer = false
+		const waitsItsTurn = false
+		return s.tell(s.answerCue(cue), waitsItsTurn)
 	}
 	said, after := m.whatChanged(s, cause)
-	if len(said) == 0 && cause.Action != action.Cancel {
+	if len(said) == 0 && cause.Action != action.Cancel { // Esc goes on without sentences, which silences the voice
 		return nil
 	}
 	return s.tell(said, after)
@@ -102,23 +105,24 @@ func (s *script) answerCue(a action.Action) []string {
 	}
 	key := action.Shortcut
 	howTo := phrase.T("desk.voice.how", "Again", key(action.SayAgain), "Keys", key(action.Keys), "Off", key(action.Speech))
-	return slices.Concat(
-		s.say(phrase.T("desk.voice.on")), s.changes(nil, true).all(),
-		s.say(howTo),
-	)
+	const asked = true
+	wholeScreen := s.changes(nil, asked).all() // with nothing heard before, all of it is new
+	return slices.Concat(s.say(phrase.T("desk.voice.on")), wholeScreen, s.say(howTo))
 }
 
 // whatChanged returns the sentences for a message, and whether they wait for what is being said. The
 // clerk's own keys, alarms and a new ticket interrupt; other news waits.
 func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) {
 	w := s.w
-	if cause.Rang { // as often as the bell
+	if cause.Rang { // forgetting a call for help makes it news again at each ring
 		m.heard = slices.DeleteFunc(slices.Clone(m.heard), func(f fact) bool { return f.repeatsWithBell })
 	}
 	isAutomaticMove := cause.IsFocus && w.Now.Since(m.calledAt) < focusSettleDuration
+	// asked means that the speech answers the clerk's input. While a command is in flight, awaitsAnswer holds that over.
 	asked := cause.IsInput && !isAutomaticMove
 	if w.HasPending() { // "finish and call" is told once, when both are done
-		s.facts = slices.Concat(byUrgency(s.facts, true), byUrgency(m.heard, false))
+		// Only urgent facts are brought up to date. The others stay as last heard, and so make no news yet.
+		s.facts = slices.Concat(onlyUrgent(s.facts), withoutUrgent(m.heard))
 		m.awaitsAnswer = m.awaitsAnswer || asked
 		asked = false
 	} else {
@@ -140,7 +144,7 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 		said = append(said, s.say(phrase.T("desk.voice.slow"))...)
 	case c.hasNewTicket:
 		m.calledAt = w.Now
-		asked = true
+		asked = true // a new ticket interrupts, as an answer does
 	case asked && len(said) == 0 && hasClosedQuestion:
 		said = slices.Concat(s.say(phrase.T("desk.voice.closed")), s.first(aboutStep))
 	case cause.IsAction && hasOnlyCleared:
@@ -152,9 +156,12 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 	return said, !asked || yieldsToAlarm
 }
 
-// byUrgency returns the facts that are urgent, or those that are not.
-func byUrgency(all []fact, urgent bool) []fact {
-	return slices.DeleteFunc(slices.Clone(all), func(f fact) bool { return f.isUrgent != urgent })
+func onlyUrgent(all []fact) []fact {
+	return slices.DeleteFunc(slices.Clone(all), func(f fact) bool { return !f.isUrgent })
+}
+
+func withoutUrgent(all []fact) []fact {
+	return slices.DeleteFunc(slices.Clone(all), func(f fact) bool { return f.isUrgent })
 }
 
 // unchanged answers input that changed nothing to tell, so that no key seems dead.

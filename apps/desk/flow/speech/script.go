@@ -10,9 +10,9 @@ import (
 
 // fact is one thing that the window shows. It is said when it appears, and when its state changes.
 type fact struct {
-	about   string
-	state   string
-	says    []string
+	about   string   // identifies the fact from one screen to the next
+	state   string   // compared to detect a change; if empty, add fills in the words
+	says    []string // its sentences
 	changed []string // if set, said of a change in place of says
 	gone    []string // said when it disappears
 	cleared []string // said when a key removes it, and does nothing else
@@ -29,7 +29,7 @@ type fact struct {
 type occasion int
 
 const (
-	whenNew   occasion = iota // or changed, or asked for
+	whenNew   occasion = iota // when it appears or changes, and by SayAgain
 	onChange                  // only when its state changes
 	onRequest                 // only by SayAgain
 	atOnce                    // whether it has changed or not
@@ -113,7 +113,8 @@ func (s *script) changes(heard []fact, asked bool) (c changes) {
 			continue
 		}
 		c.cleared = append(c.cleared, f.cleared...)
-		if s.screen.Name != viewmodel.SigningIn && !slices.Equal(c.others, f.gone) {
+		isSaidAlready := slices.Equal(c.others, f.gone) // as when two calls for help end together
+		if s.screen.Name != viewmodel.SigningIn && !isSaidAlready {
 			c.others = append(c.others, f.gone...)
 		}
 	}

@@ -15,9 +15,9 @@ import (
 // Model is what the desk has said, and how it speaks.
 type Model struct {
 	voice        Voice
-	hasReader    bool
-	news         newsBoard
-	heard        []fact
+	hasReader    bool          // a screen reader is running
+	news         newsBoard     // the sentences handed to the screen reader
+	heard        []fact        // those of the previous screen
 	awaitsAnswer bool          // the clerk has acted, and the office has not answered
 	saidSlow     bool          // the voice has said that the answer is slow
 	hasFailed    bool          // the last utterance could not be played
@@ -81,7 +81,7 @@ func (m *Model) OnKey(a action.Action) []part.Intent {
 		m.voice.On = !m.voice.On
 		m.hasFailed = false
 		if m.usesReader() {
-			return []part.Intent{m.voice, Speak{}} // the voice stops before the reader begins
+			return []part.Intent{m.voice, Speak{}} // an empty Speak silences the voice before the reader begins
 		}
 	case action.SpeechRate:
 		m.voice.Rate = rates[(slices.Index(rates, m.voice.Rate)+1)%len(rates)]

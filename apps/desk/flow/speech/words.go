@@ -15,8 +15,9 @@ import (
 // echo says how the text of a field has changed: the character, the finished word, or else all of it.
 func (s *script) echo(was, is string) []string {
 	if added, grew := strings.CutPrefix(is, was); grew && utf8.RuneCountInString(added) == 1 {
-		if word := was[strings.LastIndex(was, " ")+1:]; added == " " && word != "" {
-			return s.say(phrase.Words(word))
+		lastWord := was[strings.LastIndex(was, " ")+1:]
+		if added == " " && lastWord != "" {
+			return s.say(phrase.Words(lastWord))
 		}
 		return s.say(s.character(added))
 	}
@@ -91,6 +92,7 @@ func (s *script) sayButton(it screen.Item, afterLabel ...phrase.Text) []string {
 	return s.say(append(pieces, key)...)
 }
 
+// spokenKeyNames spells out keys. "Esc." has the full stop that ends a button's sentence, so longer words do not match.
 var spokenKeyNames = strings.NewReplacer("Ctrl+", "Control ", "Shift+", "Shift ", "Esc.", "Escape.", " · ", ", ")
 
 // speak rewrites sentences for the voice.

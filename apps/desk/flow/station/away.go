@@ -33,7 +33,7 @@ func (s *Station) BackAt(a deskstatus.Absence) queue.Moment {
 		return s.Now.Add(30 * time.Minute)
 	case a.Back != deskstatus.AtHour:
 		return 0
-	case a.Hour == "":
+	case a.Hour == "": // the empty field suggests an hour from now
 		return s.Now.Add(time.Hour)
 	}
 	at, _ := s.LaterToday(a.Hour)
@@ -53,6 +53,7 @@ func (s *Station) ClosingOf(services ...plan.ServiceID) (last queue.Moment) {
 func (s *Station) BreakStopsTickets() bool {
 	b, _ := s.CurrentBreak()
 	return b.NoTickets && b.Until > s.Now && slices.ContainsFunc(s.Office.Stops, func(stop queue.Stop) bool {
+		// ByDesks marks a stop that follows from what clerks said on stepping away.
 		return stop.ByDesks && s.Desk().Offers(stop.Service)
 	})
 }

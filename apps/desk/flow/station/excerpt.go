@@ -19,7 +19,7 @@ func Excerpt(s *queue.State, here Seat) *queue.State {
 		Messages: slices.Clone(s.Messages), HelpCalls: slices.Clone(s.HelpCalls), Requests: slices.Clone(s.Requests),
 		Attended: slices.Clone(s.Attended), Evacuation: s.Evacuation,
 	}
-	for _, l := range s.Learned.Services { // they say when a visit counts as forgotten
+	for _, l := range s.Learned.Services { // past visits tell how long one may run before it counts as forgotten
 		c.Learned.Services = append(c.Learned.Services, queue.LearnedService{Service: l.Service, Visits: slices.Clone(l.Visits)})
 	}
 	for i, d := range c.Desks {
@@ -47,6 +47,7 @@ func relevantTickets(s *queue.State, here Seat) (relevant []int) {
 		d, _ := s.Desk(desk)
 		return place.Offers(service) && (d.Clerk != clerk || !d.There())
 	}
+	// The state divides its tickets in two: routine visits, which are judged a group at a time, and the notable rest.
 	for _, v := range s.Routine() {
 		if here.matches(v.Desk, v.Clerk) || inherits(v.Service, v.Desk, v.Clerk) {
 			relevant = append(relevant, v.Tickets...)
@@ -84,13 +85,14 @@ func (s Seat) mayList(t *queue.Ticket) bool {
 // lastMove returns the only move that the desk needs: the one by which a person began to wait or gave up, or a
 // visit was finished.
 func lastMove(t *queue.Ticket) []queue.Move {
-	ending := queue.TicketFinished{}.Kind()
+	var ending string
 	switch t.Phase {
 	case queue.Waiting:
 		return startOfWait(t)
 	case queue.Left:
 		ending = queue.TicketLeft{}.Kind()
 	case queue.Finished:
+		ending = queue.TicketFinished{}.Kind()
 	default:
 		return nil
 	}
@@ -102,7 +104,8 @@ func lastMove(t *queue.Ticket) []queue.Move {
 	return nil
 }
 
-// startOfWait returns what State.CallableSince reads of a waiting ticket's moves.
+// startOfWait returns the move with which a ticket's present wait began, which is all that State.CallableSince needs.
+// A ticket that has waited since its issue needs none.
 func startOfWait(t *queue.Ticket) []queue.Move {
 	first := len(t.Moves)
 	for first > 0 && t.Moves[first-1].Phase == queue.Waiting {

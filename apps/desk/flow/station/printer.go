@@ -11,7 +11,7 @@ import (
 // noPrinter is the condition of a kiosk that has none.
 const noPrinter = string(printerstate.NoPrinter)
 
-// LacksKiosk reports whether a place has lost its kiosk.
+// LacksKiosk reports whether a kiosk of the plan no longer has a computer.
 func (s *Station) LacksKiosk(id plan.KioskID) bool { return slices.Contains(s.EmptyPlaces, id) }
 
 // LacksPrinter reports whether a kiosk has no printer.
@@ -29,6 +29,7 @@ func (s *Station) PrinterFor(issuedAt string) string {
 	for _, k := range s.Office.Plan.Kiosks {
 		switch {
 		case s.LacksPrinter(k.ID) || s.LacksKiosk(k.ID):
+			continue
 		case string(k.ID) == issuedAt:
 			return issuedAt
 		case first == "" && k.Site == department.Site:

@@ -32,7 +32,7 @@ type Station struct {
 	Seat          Seat
 	Auth          signin.Model
 
-	order *callOrder // only while a screen is made
+	order *callOrder // caches the order of calling while a screen is made; otherwise nil
 }
 
 // Seat is where the clerk works; it is empty before the sign-in.
@@ -85,7 +85,8 @@ func (s *Station) HasRight(r plan.Right) bool {
 
 // Viewer returns the clerk as one who looks at appointments.
 func (s *Station) Viewer() booking.Viewer {
-	desk, _ := s.Office.Plan.Desk(s.Seat.Desk) // standing in today shows her no other day
+	// s.Desk would add the services for which she stands in today, and so reveal their appointments on every day.
+	desk, _ := s.Office.Plan.Desk(s.Seat.Desk)
 	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Seat.Person, Desk: desk, Zone: &s.BookingZone}
 }
 
@@ -97,7 +98,7 @@ func (s *Station) Sees(b booking.Booking) booking.Visibility {
 // OfficeLang returns the language of residents who have not chosen one.
 func (s *Station) OfficeLang() string { return s.OfficeLanguages()[0] }
 
-// OfficeLanguages returns those of tickets, appointments and messages, the office's first.
+// OfficeLanguages returns the languages of tickets, appointments and messages, the office's first.
 func (s *Station) OfficeLanguages() []string {
 	if s.Office == nil {
 		return plan.Languages("")
@@ -138,4 +139,5 @@ func (s *Station) JoinTexts(texts ...phrase.Text) phrase.Text {
 }
 
 // HasWindow reports whether a clerk's window runs at a desk, even if she is away from it.
+// Desk.Silent is set once the window's heartbeats have timed out.
 func HasWindow(d queue.Desk) bool { return d.Taken() && d.Silent == 0 }

@@ -81,7 +81,7 @@ func (s *Station) ServedOnlyHere() (services []plan.ServiceID, waiting int) {
 	return s.LeftUnserved(func(d queue.Desk) bool { return d.There() })
 }
 
-// LeftUnserved is like ServedOnlyHere, counting only the other desks that are at work.
+// LeftUnserved is like ServedOnlyHere, but atWork decides which of the other desks count.
 func (s *Station) LeftUnserved(atWork func(queue.Desk) bool) (services []plan.ServiceID, waiting int) {
 	if s.Office == nil || !s.IsSignedIn() {
 		return nil, 0
@@ -94,7 +94,8 @@ func (s *Station) LeftUnserved(atWork func(queue.Desk) bool) (services []plan.Se
 	})
 	for _, id := range s.Desk().Services {
 		if count[id] > 0 && !s.isServedElsewhere(id, atWork) {
-			services, waiting = append(services, id), waiting+count[id]
+			services = append(services, id)
+			waiting += count[id]
 		}
 	}
 	return services, waiting

@@ -23,7 +23,7 @@ func offersDurations(w part.Window) bool {
 	if w.SupportsStatus() {
 		return true
 	}
-	// An older office stores at most the end of a break.
+	// An older office stores at most the end of a break. Any time but zero will do to ask whether it does.
 	return !inputOf(w).IsDeparture() && w.Supports(queue.BeginBreak{Until: 1})
 }
 
@@ -36,7 +36,7 @@ func nextDuration(w part.Window) {
 	}
 }
 
-// returns lists the answers that the occasion and the office allow.
+// returns lists the answers to "when are you back?" that the occasion and the office allow.
 func returns(w part.Window) (all []deskstatus.Return) {
 	if inputOf(w).Occasion == deskstatus.OnRequest {
 		all = append(all, deskstatus.Serving)
@@ -47,7 +47,8 @@ func returns(w part.Window) (all []deskstatus.Return) {
 	return append(all, deskstatus.Unstated, deskstatus.NotToday)
 }
 
-// setReturn forgets what was said of the meantime if that becomes, or ceases to be, the rest of the day.
+// setReturn records when she is back. A change to or from "not today" clears Meanwhile, the answer to what newcomers
+// get in her absence, since the options differ.
 func setReturn(w part.Window, r deskstatus.Return) {
 	part.EditInput(w, func(in *deskstatus.Input) {
 		wasForDay := in.Back == deskstatus.NotToday
@@ -98,7 +99,8 @@ func lacksHour(w part.Window) bool {
 	return in.IsTimed() && w.BackAt(in.Absence) == 0 && in.Absence != in.Was.Absence
 }
 
-// asksMeanwhile reports whether the answer matters: some of her services would have no open desk.
+// asksMeanwhile reports whether the form asks what newcomers get. It does if some of her services would have no
+// open desk, or if she has answered already.
 func asksMeanwhile(w part.Window) bool {
 	switch in := inputOf(w); {
 	case in.Back == deskstatus.NotToday:
@@ -121,10 +123,11 @@ func addMeanwhile(w part.Window, f *part.Form) {
 	}
 	in := inputOf(w)
 	label := "deskstatus.label_meanwhile"
-	goesOn := deskstatus.PeopleWait
+	goesOn := deskstatus.PeopleWait // the option under which tickets are still issued
 	chosen := in.Meanwhile
 	if in.Back == deskstatus.NotToday {
-		label, goesOn = "deskstatus.label_then", deskstatus.TakenOver
+		label = "deskstatus.label_then"
+		goesOn = deskstatus.TakenOver
 	} else if chosen == "" {
 		chosen = goesOn
 	}
@@ -178,7 +181,8 @@ func move(w part.Window, by int) {
 	}
 }
 
-// claimsLetter sends what is typed to the remark, if the form has one.
+// claimsLetter sends what is typed to the remark, if the form has one. It claims the letter either way, so that
+// no search begins.
 func claimsLetter(w part.Window) bool {
 	if takesBreak(inputOf(w)) {
 		w.FocusOn(remarkID)

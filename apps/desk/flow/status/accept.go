@@ -32,7 +32,8 @@ func showFault(w part.Window, id string) {
 
 // save sends an answer that keeps the desk. After a refusal the form returns with its input.
 func save(w part.Window) []part.Intent {
-	asked, all := w.Question, commands(w)
+	asked := w.Question
+	all := commands(w)
 	if len(all) == 0 {
 		w.CloseQuestion()
 		return nil
@@ -45,6 +46,8 @@ func save(w part.Window) []part.Intent {
 		w.Explain(why)
 		return nil
 	}
+	// Send cannot tell that these commands answer the form, since other keys send them too. So the form is closed
+	// here, and attached to the pending command afterwards.
 	w.CloseQuestion()
 	intents := w.Send(all...)
 	w.Pending.Question = asked
@@ -53,7 +56,8 @@ func save(w part.Window) []part.Intent {
 
 // commands returns what the answer changes.
 func commands(w part.Window) (all []office.Command) {
-	in, desk := inputOf(w), w.Seat.Desk
+	in := inputOf(w)
+	desk := w.Seat.Desk
 	if _, busy := w.CurrentTicket(); busy && in.Back != deskstatus.Serving {
 		all = append(all, queue.FinishServing{Desk: desk})
 	}
@@ -68,7 +72,7 @@ func commands(w part.Window) (all []office.Command) {
 	}
 	until := w.BackAt(in.Absence)
 	switch {
-	case takesBreak(in) && (in.Absence != in.Was.Absence || !w.IsOnBreak()):
+	case takesBreak(in) && (in.Absence != in.Was.Absence || !w.IsOnBreak()): // a changed break, or a new one
 		noTickets := in.Meanwhile == deskstatus.NoTickets && until != 0
 		all = append(all, queue.BeginBreak{Desk: desk, What: in.What, Why: in.Why, Reason: in.Remark, Until: until, NoTickets: noTickets})
 	case !takesBreak(in) && w.IsOnBreak():

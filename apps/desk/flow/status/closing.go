@@ -15,8 +15,8 @@ const closingSoon = 15 * time.Minute
 
 // runsOutOfTime reports whether closing is near, and the last in her queue is told that his turn may not come.
 func runsOutOfTime(w part.Window) bool {
-	mayPromise := w.SupportsStatus() && w.Office.Day.Open && !w.IsOnBreak()
-	if !mayPromise || !w.Contact.Current {
+	mayPromiseToStay := w.SupportsStatus() && w.Office.Day.Open && !w.IsOnBreak()
+	if !mayPromiseToStay || !w.Contact.Current {
 		return false
 	}
 	if w.Now.Add(closingSoon) < w.ClosingOf(w.Desk().Services...) {
@@ -26,7 +26,7 @@ func runsOutOfTime(w part.Window) bool {
 	return len(order) > 0 && w.Standing(order[len(order)-1]).Risk == public.MayNotReach
 }
 
-// ClosingNotice leads to the promise to serve everybody, at the time when it matters.
+// ClosingNotice suggests, shortly before closing, that the clerk promise to serve everybody who still waits.
 func ClosingNotice(w part.Window) []viewmodel.Notice {
 	if w.Question.IsOpen() || w.CallsStopped() || w.InEmergency() || !runsOutOfTime(w) {
 		return nil

@@ -48,6 +48,7 @@ func warning(w part.Window) phrase.Text {
 		add(phrase.Plural("desk.break_alone", waiting))
 	}
 	if booked := w.BookingsLeftBehind(); len(booked) > 0 && in.IsTimed() {
+		// An appointment's row has its time in Number.
 		times := slices.Compact(builder.Map(booked, func(c viewmodel.Choice) string { return c.Number }))
 		add(phrase.T("deskstatus.booked_meanwhile", "Times", strings.Join(times, ", ")))
 	}
@@ -75,8 +76,11 @@ func residentsLine(w part.Window) string {
 		}
 		a.Wait, a.Last = public.Wait{}, public.Wait{}
 		inHall := answer.Displayed(a, w.Lang, w.Zone)
-		a.Back = 0 // unlike the hall, the kiosk says when tickets resume even if a break ends then
-		for _, t := range append(inHall, answer.Refusal(a, w.Zone)) {
+		// The hall omits when tickets resume if the break ends at the same time. The kiosk always says it, so its
+		// sentence is made without the break's end.
+		a.Back = 0
+		atKiosk := answer.Refusal(a, w.Zone)
+		for _, t := range append(inHall, atKiosk) {
 			if line := i18n.Say(w.Lang, t); line != "" && !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}

@@ -9,10 +9,12 @@ import (
 	"okienko/internal/text/phrase"
 )
 
-// FillScreen adds the header's control. Today's room stays in sight, so that she does not forget it on moving back.
+// FillScreen adds the header's control. A room that the clerk has named for today stays in the subtitle, so that she
+// remembers to clear it when she returns to her usual one.
 func FillScreen(w part.Window, s *viewmodel.Screen) {
 	s.Status = w.Button(action.DeskStatus)
-	s.Status.Label, s.Status.On = summary(w), w.Question.Kind == question.Status
+	s.Status.Label = summary(w)
+	s.Status.On = w.Question.Kind == question.Status
 	if room, _ := w.Office.NamedRoom(w.Seat.Desk, w.PlannedToday().Date); room != "" {
 		s.Subtitle = w.JoinTexts(i18n.Room(room), s.Subtitle)
 	}

@@ -64,7 +64,7 @@ func adjustBreak(w part.Window, it *screen.Item) {
 
 func sampleBreak(w part.Window) office.Command { return queue.BeginBreak{Desk: w.Seat.Desk} }
 
-// mayStepAway also holds during a visit, which is then finished first.
+// mayStepAway reports whether a break may begin. It may during a visit too, which is then finished first.
 func mayStepAway(w part.Window) (phrase.Text, bool) {
 	if t, busy := w.CurrentTicket(); busy && w.IsAtDesk(t) {
 		return w.Allows(action.Finish)
@@ -88,6 +88,7 @@ func toggleBreak(w part.Window) []part.Intent {
 	}
 	open(w, deskstatus.OnBreak)
 	if inputOf(w).Back == deskstatus.Serving {
+		// "Serving" is no answer for a break, so the first one on offer is preselected.
 		part.EditInput(w, func(in *deskstatus.Input) { in.Back = returns(w)[0] })
 	}
 	w.FocusOn(remarkID)
@@ -98,10 +99,11 @@ func toggleBreak(w part.Window) []part.Intent {
 // is stored has not changed since.
 func open(w part.Window, on deskstatus.Occasion) {
 	w.Ask(question.Status, "")
-	in, now := inputOf(w), stored(w)
-	isUpToDate := in.Was.Absence == now.Absence && in.Was.SameRoom(now) && in.Was.SameCalls(now)
+	in := inputOf(w)
+	current := stored(w)
+	isUpToDate := in.Was.Absence == current.Absence && in.Was.SameRoom(current) && in.Was.SameCalls(current)
 	if in.Occasion != on || !isUpToDate {
-		w.Question.Input = deskstatus.Input{Status: now, Was: now, Occasion: on}
+		w.Question.Input = deskstatus.Input{Status: current, Was: current, Occasion: on}
 	}
 }
 

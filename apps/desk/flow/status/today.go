@@ -24,7 +24,8 @@ const maxHelpBoxes = 3
 func addToday(w part.Window, f *part.Form) {
 	in := inputOf(w)
 	serves := in.Back == deskstatus.Serving
-	if serves || in.Computer != "" || !in.SameRoom(in.Was) {
+	isAtColleaguesComputer := in.Computer != ""
+	if serves || isAtColleaguesComputer || !in.SameRoom(in.Was) {
 		addRoom(w, f)
 	}
 	showsCalls := serves || !in.SameCalls(in.Was)
@@ -33,7 +34,8 @@ func addToday(w part.Window, f *part.Form) {
 	}
 	if others := helpOptions(w); len(others) > maxHelpBoxes {
 		b := f.Select(helpsID, "deskstatus.label_helps", others)
-		b.Ticks, b.Empty = true, phrase.T("deskstatus.helps_nobody")
+		b.Ticks = true
+		b.Empty = phrase.T("deskstatus.helps_nobody")
 	} else {
 		for _, o := range others {
 			b := f.Check(helpsID+"/"+o.ID, "deskstatus.label_helps", o.On, func(bool) { o.Choose() })
@@ -45,7 +47,8 @@ func addToday(w part.Window, f *part.Form) {
 	addWhoArrangesHelp(w, f)
 }
 
-// addWhoArrangesHelp says who can let her call people who wait for nobody, in a queue that she cannot choose herself.
+// addWhoArrangesHelp names the colleagues who can let her help another department. It does so if people wait there
+// with no desk staffed, they would hear her calls, and she may not tick that department herself.
 func addWhoArrangesHelp(w part.Window, f *part.Form) {
 	p := &w.Office.Plan
 	own, _ := p.Department(w.Desk().Department)
@@ -112,7 +115,7 @@ func setRoom(w part.Window, room string) {
 
 // floorOf returns the floor of a room in the desk's building, if the plan has a desk there.
 func floorOf(w part.Window, room string) plan.Names {
-	usual := w.Office.Plan.On(calendar.Date{}) // a room keeps its floor when its desks move out
+	usual := w.Office.Plan.On(calendar.Date{}) // no date, so that desks are in their usual rooms even if moved today
 	for _, d := range w.Office.Plan.Desks {
 		if at := usual.DeskLocation(d); at.Room != "" && strings.EqualFold(at.Room, strings.TrimSpace(room)) && isInBuilding(w, d) {
 			return at.Floor
@@ -127,7 +130,7 @@ func isInBuilding(w part.Window, d plan.Desk) bool {
 	return own.Site == other.Site
 }
 
-// typedFloor returns the floor with the plan's translations, if it is the plan's.
+// typedFloor returns the floor that she has entered. If the plan gives the room that same floor, its translations come too.
 func typedFloor(w part.Window) (floor plan.Names) {
 	in := inputOf(w)
 	if known := floorOf(w, in.Room); known.Main() == in.Floor {
@@ -139,7 +142,8 @@ func typedFloor(w part.Window) (floor plan.Names) {
 
 // addOtherRoom tells a clerk at a colleague's computer where she calls people to, and offers that colleague's room.
 func addOtherRoom(w part.Window, f *part.Form) {
-	in, today := inputOf(w), w.PlannedToday()
+	in := inputOf(w)
+	today := w.PlannedToday()
 	colleague, isElsewhere := w.Office.Plan.Desk(in.Computer)
 	own, here := today.DeskLocation(w.Desk()), today.DeskLocation(colleague)
 	isInOtherRoom := isElsewhere && own.Room != here.Room

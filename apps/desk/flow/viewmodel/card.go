@@ -6,7 +6,7 @@ import "okienko/internal/ui/page"
 // Line, and a button that closes it. Keys work without being drawn. There is none if Name is empty.
 type Card struct {
 	page.Page
-	FocusNo int  // when it or Name changes, the keyboard goes to Focus, or to the card itself if that is empty
+	FocusNo int  // a counter; when it or Name changes, the keyboard goes to Focus, or to the card itself if that is empty
 	Beside  bool // it leaves the lists in sight where there is room
 }
 

@@ -146,7 +146,7 @@ type Given struct {
 	Wait    phrase.Text
 	Where   phrase.Text // on the visit's day
 
-	Sentence phrase.Text // that staff have written for its time; a notice shows it
+	Sentence phrase.Text // what staff have written about the service for today; a notice shows it
 }
 
 // Mark is an attribute of a ticket, shown as an icon with a label.

@@ -31,6 +31,8 @@ func mayCallNext(w part.Window) (phrase.Text, bool) {
 	if _, ok := nextOnKey(w); ok || byHand {
 		return phrase.Text{}, true
 	}
+	// Nobody can be called; the rest finds the reason. If there is a next ticket all the same, nextOnKey has passed it
+	// over because its appointment is still far off.
 	if t, isEarly := w.NextTicket(); isEarly {
 		return phrase.T("desk.reason_early", "Number", t.Number(), "Time", w.Clock(t.Booked)), false
 	}
@@ -68,6 +70,7 @@ func isPostponed(w part.Window, t queue.Ticket) bool {
 }
 
 // firstPaused returns the absent or postponed ticket that will be offered again first.
+// It is meant for when nobody can be called, so that every ticket in the call order is held back.
 func firstPaused(w part.Window) (first queue.Ticket, found bool) {
 	for _, t := range w.CallOrder() {
 		if !found || w.Office.OfferedAgain(t) < w.Office.OfferedAgain(first) {
@@ -155,7 +158,7 @@ func finishThen(w part.Window, next ...office.Command) []part.Intent {
 		return nil
 	}
 	intents := finishNow(w)
-	if len(intents) > 0 {
+	if len(intents) > 0 { // the finish was sent and is now w.Pending, so the call is queued behind it
 		w.Pending.Then = append(slices.Clone(w.Pending.Then), next...)
 	}
 	return intents
@@ -176,22 +179,23 @@ func mayCallChosen(w part.Window) bool {
 	return w.IsTicketUnchanged() && (w.Question.Ticket == "" || w.CanCall(w.Question.Ticket))
 }
 
-// finishAndCallLine returns the question whether to release the ticket in hand and call another. The key
-// that asked finishes; only the key for it reports an absence.
+// finishAndCallLine returns the question whether to release the ticket in hand and call another. Pressing Next
+// again finishes the visit. Only the key Absent reports that the person has not come.
 func finishAndCallLine(w part.Window) viewmodel.Line {
 	t, _ := w.Office.Ticket(w.Question.CurrentTicket)
-	yes, no := w.Button(action.Next), w.Button(action.Absent)
-	yes.Primary, yes.Detail = true, nil
-	yes.Label = phrase.T("desk.do.switch.serving_next")
-	no.Label = phrase.T("desk.do.switch.called_next")
+	finish, absent := w.Button(action.Next), w.Button(action.Absent)
+	finish.Primary = true
+	finish.Detail = nil
+	finish.Label = phrase.T("desk.do.switch.serving_next")
+	absent.Label = phrase.T("desk.do.switch.called_next")
 	if other, byHand := w.Office.Ticket(w.Question.Ticket); byHand {
-		yes.Label = phrase.T("desk.do.switch.serving_other", "Number", other.Number())
-		no.Label = phrase.T("desk.do.switch.called_other", "Number", other.Number())
+		finish.Label = phrase.T("desk.do.switch.serving_other", "Number", other.Number())
+		absent.Label = phrase.T("desk.do.switch.called_other", "Number", other.Number())
 	}
-	l := viewmodel.Line{Text: phrase.T("desk.ask_switch.serving", "Number", t.Number()), Items: []screen.Item{yes}}
+	l := viewmodel.Line{Text: phrase.T("desk.ask_switch.serving", "Number", t.Number()), Items: []screen.Item{finish}}
 	if t.Phase == queue.Called {
 		l.Text = phrase.T("desk.ask_switch.called", "Number", t.Number())
-		l.Items = append(l.Items, no)
+		l.Items = append(l.Items, absent)
 	}
 	l.Items = append(l.Items, w.Button(action.Cancel))
 	return l

@@ -15,6 +15,7 @@ import (
 
 // A clerk sends people to the cash desk whether or not it has a queue. Where it has none, the visit is parked.
 
+// errandPrefix marks the ID of a choice that parks the visit for such an errand, rather than transferring it.
 const errandPrefix = "errand:"
 
 // errandChoices returns the reasons for parking that match the search for a transfer's destination.
@@ -31,7 +32,8 @@ func errandChoices(w part.Window) (all []viewmodel.Choice) {
 			words += " " + i18n.Say(w.Lang, phrase.T("synonyms.desk_payment"))
 		}
 		if textmatch.Begins(words, typed) || search.Parse(typed).Score(name) > 0 {
-			c.ID, c.Text = errandPrefix+c.ID, phrase.T("deskhints.park", "Reason", name)
+			c.ID = errandPrefix + c.ID
+			c.Text = phrase.T("deskhints.park", "Reason", name)
 			all = append(all, c)
 		}
 	}

@@ -73,7 +73,7 @@ func CanCorrect(w part.Window, id queue.TicketID) bool {
 func AskCorrection(w part.Window, id queue.TicketID) {
 	t, _ := w.Office.Ticket(id)
 	w.Ask(question.Finish, id)
-	if w.Question.HasInput() {
+	if w.Question.HasInput() { // Ask has restored a draft
 		return
 	}
 	w.Question.Input = recordInput{Done: t.Done, IsEntered: len(t.Done) > 0, Outcome: t.Outcome, IsCorrection: true}
@@ -102,7 +102,7 @@ func nextOutcome(w part.Window) {
 func splitCount(typed string) (words string, n int, given bool) {
 	var rest []string
 	for _, word := range strings.Fields(typed) {
-		if i, err := strconv.Atoi(word); err == nil && unicode.IsDigit([]rune(word)[0]) {
+		if i, err := strconv.Atoi(word); err == nil && unicode.IsDigit([]rune(word)[0]) { // Atoi alone would take "-2" or "+2"
 			n, given = min(i, maxServiceCount), true
 			continue
 		}
@@ -128,8 +128,8 @@ func offeredServices(w part.Window) []plan.ServiceID {
 	for _, id := range w.Desk().Services {
 		add(id)
 	}
-	for _, s := range w.Office.Plan.Services {
-		if words != "" {
+	if words != "" {
+		for _, s := range w.Office.Plan.Services {
 			add(s.ID)
 		}
 	}
@@ -173,7 +173,8 @@ func countSelected(w part.Window) {
 
 // tickSelected handles a click, which adds a service or takes it away. A typed number still sets its count.
 func tickSelected(w part.Window) {
-	w.LastClick = part.Press{Action: action.Accept, At: w.Now} // the rows move, so a double click would tick another
+	// Recording the click makes the window ignore the second of a double click. The rows move, so it would tick another.
+	w.LastClick = part.Press{Action: action.Accept, At: w.Now}
 	id := offeredServices(w)[w.Question.Cursor]
 	if _, _, given := splitCount(w.Question.Text); given || countOf(servicesDone(w), id) == 0 {
 		countSelected(w)
@@ -182,7 +183,7 @@ func tickSelected(w part.Window) {
 	}
 }
 
-// setCount records how often a service was done, and empties the finder.
+// setCount records how often a service was done, and empties the search field.
 func setCount(w part.Window, id plan.ServiceID, n int) {
 	done := slices.Clone(servicesDone(w))
 	i := slices.IndexFunc(done, func(d queue.Done) bool { return d.Service == id })
@@ -216,7 +217,7 @@ func acceptRecord(w part.Window) []part.Intent {
 	})
 }
 
-// completeRecord counts what is still in the finder, and reports whether the record can be stored.
+// completeRecord counts the service that is still selected, and reports whether the record can be stored.
 func completeRecord(w part.Window) bool {
 	if w.Question.SelectionLost {
 		w.WarnListChanged()

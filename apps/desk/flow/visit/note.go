@@ -59,7 +59,7 @@ func takesNote(w part.Window) bool {
 	return w.Question.Kind == question.Transfer || w.Question.IsFinishing()
 }
 
-// commandWithNote returns the open question's command with a placeholder note.
+// commandWithNote returns the open question's command with a placeholder note, to check the right to write one.
 func commandWithNote(w part.Window) office.Command {
 	switch {
 	case w.Question.IsFinishing():
@@ -81,7 +81,8 @@ func addNote(w part.Window, f *part.Form) {
 	b := f.Field(noteID, phrase.T("desk.do.note_along"), typedNote(w), func(text string) {
 		editNote(w, func(n *noteInput) { n.Note = text })
 	})
-	b.Amended, b.Fault = true, noteFault(w)
+	b.Amended = true
+	b.Fault = noteFault(w)
 	b.MaxLength = question.MaxNoteBytes
 }
 

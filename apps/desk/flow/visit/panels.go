@@ -31,9 +31,11 @@ func CurrentPanel(w part.Window) viewmodel.Hand {
 	if t.Phase == queue.Serving {
 		// The person has come, so the needs about getting here no longer matter.
 		t.Needs = slices.DeleteFunc(slices.Clone(t.Needs), func(n queue.Need) bool { return n == queue.FetchMe || n == queue.TimeToWalk })
-		h.Lit, h.Marks = false, describe.NeedMarks(w, t)
+		h.Lit = false
+		h.Marks = describe.NeedMarks(w, t)
 		h.Waited = phrase.Text{}
-		h.State = phrase.T("desk.hand_serving", "Ago", w.Elapsed(w.Now.Add(-t.Served(w.Now))))
+		start := w.Now.Add(-t.Served(w.Now)) // as if the visit had never been interrupted
+		h.State = phrase.T("desk.hand_serving", "Ago", w.Elapsed(start))
 		return h
 	}
 	h.Marks = describe.InstructionMarks(w, t)
@@ -55,9 +57,11 @@ func NextPanel(w part.Window) viewmodel.Person {
 	t, ok := w.NextTicket()
 	if ok {
 		p := describe.Person(w, t)
-		p.Title, p.Marks = phrase.T("desk.next_title"), describe.InstructionMarks(w, t)
+		p.Title = phrase.T("desk.next_title")
+		p.Marks = describe.InstructionMarks(w, t)
 		return p
 	}
+	// Nobody is next, so the panel gives the reason in place of a service.
 	why, _ := mayCallNext(w)
 	if t, ok := firstPaused(w); ok && isPostponed(w, t) {
 		why = phrase.T("desk.next_postponed", "Number", t.Number(), "Time", w.Clock(t.PostponedUntil()))
@@ -110,7 +114,8 @@ func speechTimeout(w part.Window, call queue.Call) time.Duration {
 	return min(within, 80*time.Second)
 }
 
-// expectsSpeech reports whether some hall should speak a desk's call of a ticket, and can say so.
+// expectsSpeech reports whether some hall should speak a desk's call of a ticket, and whether the office's level
+// lets displays report that they have spoken.
 func expectsSpeech(w part.Window, t queue.Ticket, desk plan.Desk) bool {
 	return w.Supports(queue.CallShown{Spoken: true}) && !t.Needing(queue.WithoutVoice) &&
 		slices.ContainsFunc(w.Office.Plan.Halls, func(h plan.Hall) bool { return desk.CallsInto(h.ID) && h.Announce != plan.ChimeOnly })

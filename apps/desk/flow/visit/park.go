@@ -19,6 +19,7 @@ import (
 )
 
 // parkDurations holds the durations for which a ticket can be parked.
+// ParkBack, "until the holder is back", has no entry and so reads as zero.
 var parkDurations = map[action.Action]time.Duration{
 	action.Park5: 5 * time.Minute, action.Park15: 15 * time.Minute, action.Park30: 30 * time.Minute, action.Park60: time.Hour,
 }
@@ -31,7 +32,8 @@ func parkFor(a action.Action) func(part.Window) office.Command {
 	return func(w part.Window) office.Command {
 		c := queue.ParkTicket{Desk: w.Seat.Desk, Mine: true, Reason: parkOf(w).Reason}
 		if d, timed := parkDurations[a]; timed {
-			c.Until, c.Mine = w.Now.Add(d), parkOf(w).ForMe
+			c.Until = w.Now.Add(d)
+			c.Mine = parkOf(w).ForMe
 		}
 		return c
 	}
@@ -142,7 +144,7 @@ func parkText(d time.Duration) phrase.Text {
 	return describe.Minutes(int(d.Minutes()))
 }
 
-// parkKeys returns the digits of question.Park. That of a duration parks at once.
+// parkKeys returns the digit keys of question.Park. A duration's key parks at once, without Enter.
 func parkKeys(w part.Window) (all []screen.Item) {
 	untilBack, timed := parkAnswers[:1], parkAnswers[1:]
 	for _, a := range slices.Concat(timed, untilBack) {

@@ -40,7 +40,7 @@ func (m *Model) TakeStep(w part.Window) (action.Action, bool) {
 	}
 	m.lastStepAt = w.Now
 	if w.Question.Kind == question.FinishAndCall {
-		w.CloseQuestion() // whoever presses from elsewhere has not read it
+		w.CloseQuestion() // Step is a system-wide key, so she may not have seen the question
 	}
 	step := NextStep(w)
 	if _, ok := w.Allows(step); ok && m.hasJustBegun(w) {

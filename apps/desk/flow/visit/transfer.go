@@ -27,6 +27,12 @@ func canTransfer(w part.Window) bool {
 	return t.Phase == queue.Waiting && !transferOf(w).StaysHere
 }
 
+// The arguments of asksTransfer.
+const (
+	continueHere  = true
+	sendElsewhere = false
+)
+
 // asksTransfer makes a handler that asks about the next matter of the ticket in hand.
 func asksTransfer(stays bool) part.Handler {
 	return part.Edits(func(w part.Window) {
@@ -99,7 +105,7 @@ func destinationChoices(w part.Window) []viewmodel.Choice {
 			all = append(all, c)
 		}
 	}
-	if len(all) == 0 {
+	if len(all) == 0 { // she may mean a place without a queue, such as the cash desk
 		return errandChoices(w)
 	}
 	return all
@@ -114,7 +120,8 @@ func destinationChoice(w part.Window, d destination.Place) viewmodel.Choice {
 		desk, _ := w.Office.Desk(d.Desk)
 		c.Text = phrase.T("desk.title_desk", "Number", strconv.Itoa(place.Number))
 		c.Glyph = "screen"
-		c.Detail, c.End = w.ServiceName(d.Service), phrase.Words(desk.Clerk)
+		c.Detail = w.ServiceName(d.Service)
+		c.End = phrase.Words(desk.Clerk)
 	case d.Person != "":
 		p, _ := w.Office.Plan.Person(d.Person)
 		c.Text = phrase.Words(p.Name)
@@ -140,7 +147,7 @@ func transferSelected(w part.Window) []part.Intent {
 		return nil
 	}
 	all := destinations(w)
-	if w.Question.Cursor >= len(all) {
+	if w.Question.Cursor >= len(all) { // no row, or one of the closed services that follow the destinations
 		return nil
 	}
 	to := all[w.Question.Cursor]
@@ -188,7 +195,8 @@ func transferForm(w part.Window, f *part.Form) {
 	f.ListKeys()
 }
 
-// addStaysHere adds the box that turns the form into that of the other action, if the clerk could perform that.
+// addStaysHere adds the tick box that switches the form between Transfer and Continue. other is the one of the two
+// that is not shown now; the box is left out if the clerk could not perform it.
 func addStaysHere(w part.Window, f *part.Form, other action.Action) {
 	if !isInHand(w) || w.CheckActionRight(other) != nil {
 		return

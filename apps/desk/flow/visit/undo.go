@@ -29,13 +29,15 @@ func mayUndo(w part.Window) (phrase.Text, bool) {
 	if _, on := w.CurrentBreak(); on && last.Before.InHand() {
 		return phrase.T("desk.reason_break"), false
 	}
+	// last.Before is the ticket as it was before the move. Steps counts a ticket's changes of phase, so a count other
+	// than last.Steps means that somebody has acted on it since.
 	t, ok := w.Office.Ticket(last.Before.ID)
 	switch {
 	case !ok:
 		return phrase.T("desk.reason_no_move"), false
 	case t.Steps != last.Steps, !last.IsCorrection() && !t.Phase.May(last.Before.Phase):
 		return phrase.T("desk.reason_elsewhere", "Number", t.Number()), false
-	case last.Holder != nil:
+	case last.Holder != nil: // the correction changed a second ticket, which must be untouched too
 		if other, known := w.Office.Ticket(last.Holder.Before.ID); known && other.Steps != last.Holder.Steps {
 			return phrase.T("desk.reason_elsewhere", "Number", other.Number()), false
 		}
@@ -76,9 +78,9 @@ func skippedTicket(w part.Window) (queue.TicketID, bool) {
 	if call.What != "call" || len(d.Before) == 0 {
 		return "", false
 	}
-	finish := d.Before[len(d.Before)-1]
-	t := finish.Before
-	if now, _ := w.Office.Ticket(t.ID); now.Steps != finish.Steps { // it has been called again since
+	finish := d.Before[len(d.Before)-1]                                     // the desk's move before the call
+	t := finish.Before                                                      // the ticket as it was before that move
+	if current, _ := w.Office.Ticket(t.ID); current.Steps != finish.Steps { // it has been called again since
 		return "", false
 	}
 	wasWalking := t.Phase == queue.Called && finish.At.Since(t.CalledAt) <= walkToDesk

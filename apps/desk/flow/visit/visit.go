@@ -56,13 +56,13 @@ func (m *Model) Rule(a action.Action) part.Rule {
 		return part.Rule{When: working(part.OnlyIf(isParking)), Do: part.Edits(nextParkReason)}
 
 	case action.Transfer:
-		return part.Rule{When: working(mayParkOrTransfer), Command: transferCurrent, Do: asksTransfer(false)}
+		return part.Rule{When: working(mayParkOrTransfer), Command: transferCurrent, Do: asksTransfer(sendElsewhere)}
 	case action.TransferPosition:
 		return part.Rule{When: working(part.OnlyIf(isSendingOn)), Do: part.Edits(nextPosition)}
 	case action.TransferBack:
 		return part.Rule{When: working(part.OnlyIf(isSendingOn)), Do: part.Edits(toggleComesBack)}
 	case action.Continue:
-		return part.Rule{When: working(mayParkOrTransfer), Command: continueWith, Do: asksTransfer(true)}
+		return part.Rule{When: working(mayParkOrTransfer), Command: continueWith, Do: asksTransfer(continueHere)}
 	}
 	return part.Rule{}
 }
@@ -88,6 +88,8 @@ func Prompt(kind question.Kind) part.Prompt {
 	return part.Prompt{}
 }
 
+// hasCalled reports whether the ticket in hand is called, but not yet served. Here and below, the reason counts only
+// if the result is false.
 func hasCalled(w part.Window) (phrase.Text, bool) {
 	t, busy := w.CurrentTicket()
 	if busy && t.Phase == queue.Serving {

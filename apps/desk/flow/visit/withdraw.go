@@ -17,8 +17,8 @@ func Withdraw(w part.Window, id queue.TicketID) office.Command {
 	return cancel
 }
 
-// justGivenUp returns the ticket that this desk has given up, if that is what Undo would be meant for. The office keeps
-// no undo record of it, and would undo the move before.
+// justGivenUp returns a ticket's number if giving it up was the last thing that this desk did. The office cannot undo
+// a GiveUp, so Undo would take back the move before it, which the clerk does not mean.
 func justGivenUp(w part.Window) (number string, found bool) {
 	since := w.Now.Add(-w.Office.Plan.Rules.UndoFor())
 	if last, ok := w.UndoableMove(); ok {
@@ -27,7 +27,8 @@ func justGivenUp(w part.Window) (number string, found bool) {
 	for i := range w.Office.Tickets {
 		if t := &w.Office.Tickets[i]; t.Phase == queue.Left && len(t.Moves) > 0 {
 			if left := t.Moves[len(t.Moves)-1]; left.Place == string(w.Seat.Desk) && left.At >= since {
-				number, since = t.Number(), left.At
+				number = t.Number()
+				since = left.At // only a later one can replace it
 			}
 		}
 	}

@@ -23,13 +23,15 @@ func togglePriority(w part.Window) {
 // tickets. A desk may issue tickets that the kiosk currently does not.
 func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 	var all []viewmodel.Choice
-	answers, today := m.publicAnswers(w), w.Office.Planned()
+	answers := m.publicAnswers(w)
+	today := w.Office.Planned()
 	for _, s := range w.MatchingServices() {
 		c := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: w.OtherDepartment(s)}
 		c.Sentence = w.SentenceNow(s.ID)
 		offer := w.Office.OfferAtDesk(s.ID, w.Now)
 		state := queueText(w, answers.Service(s.ID, queue.Ordinary), offer.Waiting)
-		remarks, refused := w.Remarks(s.ID), w.Office.Refuses(s.ID, w.Now)
+		remarks := w.Remarks(s.ID)
+		kioskRefusal := w.Office.Refuses(s.ID, w.Now)
 		switch reopening := w.Reopening(s.ID); {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
@@ -37,7 +39,8 @@ func (m *Model) serviceChoices(w part.Window) []viewmodel.Choice {
 			c.Detail, c.End = phrase.T("offered.resting"), aheadText(offer.Waiting)
 		case !reopening.Empty():
 			c.Detail, c.End = w.Followed(reopening, remarks), phrase.T("desk.nobody_there")
-		case refused != nil && (refused.Code != queue.ByAppointment || len(remarks) == 0):
+		case kioskRefusal != nil && (kioskRefusal.Code != queue.ByAppointment || len(remarks) == 0):
+			// Only a desk issues tickets now. "By appointment" is left to the next case, where the remarks explain it.
 			c.Detail, c.End = w.Followed(phrase.T("desk.only_here"), remarks), state
 		case len(remarks) > 0:
 			c.Detail, c.End = w.JoinTexts(remarks...), state
@@ -59,7 +62,8 @@ func (m *Model) issue(w part.Window) []part.Intent {
 	if offer := w.Office.OfferAtDesk(s.ID, w.Now); offer.Refusal != nil {
 		return nil // its row shows why
 	}
-	if found := bookingsAtHour(w, s.ID); len(found) == 1 { // or its holder would be listed as absent
+	// If the typed time identifies an appointment, check that in. With a plain ticket its holder would be listed as absent.
+	if found := bookingsAtHour(w, s.ID); len(found) == 1 {
 		arrive := w.Arrival(found[0])
 		arrive.Needs, arrive.Priority = inputOf(w).Needs, inputOf(w).HasPriority
 		return w.Issue(arrive, arrive.Ticket)
@@ -140,7 +144,7 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	answers := m.publicAnswers(w)
 	a := answers.Ticket(e.Ticket)
 	t, _ := w.Office.Ticket(e.Ticket)
-	if t.Phase != queue.Waiting { // the news of it may come after the answer
+	if t.Phase != queue.Waiting { // the window's copy of the office may not have the new ticket yet
 		a = answers.Service(e.Service, e.Class)
 		a.People = e.Ahead
 	}
@@ -153,8 +157,8 @@ func (m *Model) IssuedPanel(w part.Window) viewmodel.Given {
 	if a.Booked != 0 {
 		given.Ahead = answer.Ahead(a, w.Zone)
 	}
-	a.Status = ""
-	if a.Wait.Known || !a.Staffed || a.Early { // it has its ticket, whatever the kiosk would say
+	a.Status = "" // this person has a ticket, so the summary must not say why the kiosk gives none
+	if a.Wait.Known || !a.Staffed || a.Early {
 		given.Wait = answer.Line(w.Lang, answer.Summary(a, w.Zone)...)
 	}
 	if reopening := w.Reopening(e.Service); !reopening.Empty() {
@@ -183,6 +187,6 @@ func TogglePaper(w part.Window) []part.Intent {
 	}
 	asked := w.Question
 	intents := w.Send(queue.PrintAgain{Ticket: JustIssued(w).Ticket, Place: w.PrinterFor("")})
-	w.Question = asked
+	w.Question = asked // Send has closed the question, but the number must stay in sight
 	return intents
 }

@@ -14,8 +14,8 @@ import (
 // minSoughtLength keeps the letters of a ticket's number from being taken for a service.
 const minSoughtLength = 3
 
-// SoughtService tells what a caller asks of the service that the typed words find best: its queue, whether somebody
-// serves it, and until when.
+// SoughtService describes the service that best matches the typed words, so that the clerk can answer an enquiry:
+// how many wait, whether somebody serves it, and until when.
 func (m *Model) SoughtService(w part.Window) phrase.Text {
 	typed := strings.TrimSpace(w.Question.Text)
 	if !w.Office.Day.Open || utf8.RuneCountInString(typed) < minSoughtLength || strings.ContainsFunc(typed, unicode.IsDigit) {

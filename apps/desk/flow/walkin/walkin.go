@@ -19,7 +19,7 @@ type Model struct {
 	issuing   []plan.ServiceID // the services that are issuing tickets
 }
 
-// New returns the initial model. A nil read is forecast.Read.
+// New returns the initial model. If read is nil, forecast.Read is used.
 func New(read forecastcache.Read) Model { return Model{forecasts: forecastcache.New(read)} }
 
 // Rule returns the rule of an action that issues a ticket.
@@ -46,7 +46,7 @@ func (m *Model) Prompt(kind question.Kind) part.Prompt {
 	return part.Prompt{}
 }
 
-// sampleIssue returns a sample IssueTicket for one of the desk's services.
+// sampleIssue returns a sample IssueTicket for one of the desk's services. It serves only to check the right.
 func sampleIssue(w part.Window) office.Command {
 	if list := w.Desk().Services; len(list) > 0 {
 		return queue.IssueTicket{Service: list[0], Source: queue.FromClerk}
