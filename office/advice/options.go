@@ -72,7 +72,8 @@ func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 	for i := range s.Plan.Services {
 		if v := &s.Plan.Services[i]; waiting[v.ID] > 0 && !s.Day.Of(v.ID).HoldAt(at).Has(at) {
 			l := lines[v.Department]
-			l.waiting, l.services = l.waiting+waiting[v.ID], append(l.services, v.ID)
+			l.waiting += waiting[v.ID]
+			l.services = append(l.services, v.ID)
 			l.longest = max(l.longest, longest[v.ID])
 			lines[v.Department] = l
 		}
@@ -112,10 +113,14 @@ func ownDesks(s *queue.State, id plan.DepartmentID, l line, at queue.Moment) []f
 func helpers(s *queue.State, id plan.DepartmentID, lines map[plan.DepartmentID]line, at queue.Moment) (moves []forecast.Move) {
 	for _, d := range s.Plan.Departments {
 		m := forecast.Move{Department: d.ID, Helps: id}
-		if !d.AbleToHelp(id) || lines[d.ID].perDesk() >= crowdPerDesk || !Possible(s, m, at) || !hasClerkFor(s, d.ID, lines[id].services) {
+		if !d.AbleToHelp(id) || lines[d.ID].perDesk() >= crowdPerDesk {
 			continue
 		}
-		if !d.MayHelp(id) || !slices.Contains(s.HelpingNow(at), queue.Helping{Department: d.ID, Helps: id}) { // or it has started by itself
+		if !Possible(s, m, at) || !hasClerkFor(s, d.ID, lines[id].services) {
+			continue
+		}
+		startedByItself := d.MayHelp(id) && slices.Contains(s.HelpingNow(at), queue.Helping{Department: d.ID, Helps: id})
+		if !startedByItself {
 			moves = append(moves, m)
 		}
 	}
@@ -147,5 +152,6 @@ func isIdle(s *queue.State, d queue.Desk, at queue.Moment) bool {
 	}
 	next, found := s.Next(d.ID, at)
 	midday := s.BreakOf(next.Service)
-	return found && max(next.Reference, s.OfferedAgain(next)) <= idleSince && !midday.Has(at) && !midday.Has(idleSince)
+	waitedThroughout := found && max(next.Reference, s.OfferedAgain(next)) <= idleSince
+	return waitedThroughout && !midday.Has(at) && !midday.Has(idleSince)
 }

@@ -36,12 +36,14 @@ func (b *builder) addAppointments(d history.Day) {
 		if t.Booked == 0 || len(t.Legs) == 0 {
 			continue
 		}
-		switch join, isJoined := lastJoin(t); {
+		join, isJoined := lastJoin(t)
+		lostBookedTime := t.Issued > t.Booked && t.Class != queue.Booked && t.Legs[0].Reference != t.Booked
+		switch {
 		case isJoined && join.Reason == queue.JoinedLate:
 			add(join.To.Service, queue.FromBooking, t.Booked, Late)
 		case isJoined:
 			add(join.To.Service, queue.FromBooking, t.Booked, OnTime)
-		case t.Issued > t.Booked && t.Class != queue.Booked && t.Legs[0].Reference != t.Booked:
+		case lostBookedTime:
 			add(t.Legs[0].Service, t.Source, t.Booked, Late)
 		default:
 			add(t.Legs[0].Service, t.Source, t.Booked, OnTime)

@@ -280,5 +280,8 @@ func (r *reader) visit(v *Visit) {
 	if v.Told {
 		v.From, v.To = r.number(), r.number()
 	}
-	r.failed = r.failed || v.End >= endCount || v.Result >= outcomeCount || bits >= 2*bitCombined
+	hasUnknownFlag := bits >= 2*bitCombined
+	if v.End >= endCount || v.Result >= outcomeCount || hasUnknownFlag {
+		r.failed = true
+	}
 }

@@ -13,20 +13,23 @@ var keptKind = queue.TicketKept{}.Kind()
 // wait that was kept overnight. Nobody knows when its holder went home, so such a wait counts from when the day opens.
 // The time before opening counts likewise, since nobody has to be there.
 func (s stay) millisAtHome(within interval, opens queue.Moment) (millis int64) {
-	millis = int64(max(0, min(s.opened, within.to)-max(s.from, within.from)))
+	overlap := func(from, to queue.Moment) int64 { return int64(max(0, min(to, within.to)-max(from, within.from))) }
+	millis = overlap(s.from, s.opened)
 	s.eachSpan(func(p span) {
 		if p.move.What == keptKind || p.endedBy == keptKind {
 			p.to = min(p.to, opens)
 		} else if p.move.Phase.Live() {
 			return
 		}
-		millis += int64(max(0, min(p.to, within.to)-max(p.from, within.from)))
+		millis += overlap(p.from, p.to)
 	})
 	return millis
 }
 
-// openingAwaited returns when the service opened, if a ticket's first stay began before that. Nothing else moves the start of
-// a wait in which nothing has happened, except that a ticket from an offline kiosk may get a later place.
+// openingAwaited returns when the service opened, if a ticket's first stay began before that.
+//
+// It reads that from the reference time: a ticket taken at 7:50 for an opening at 8:00 waits from 8:00. It returns zero
+// if something else may have set that time: a move, an appointment, a night, or the later place of an offline ticket.
 func (s stay) openingAwaited(t *history.Ticket, dayOpens queue.Moment) queue.Moment {
 	from := s.leg.Reference
 	isMoved := slices.ContainsFunc(s.moves, func(m queue.Move) bool { return m.At <= from && (m.Phase != queue.Waiting || m.To != nil) })

@@ -44,7 +44,8 @@ var legStarts = map[string]bool{
 // staysOf splits a ticket's history into legs.
 func (b *builder) staysOf(t *history.Ticket) []stay {
 	stays := make([]stay, 0, len(t.Legs))
-	moves, from := withAssumedStarts(queue.CountedMoves(t.Moves)), 0
+	moves := withAssumedStarts(queue.CountedMoves(t.Moves))
+	from := 0 // the index of the leg's first move
 	for i := 1; i <= len(moves) && len(stays) < len(t.Legs); i++ {
 		last := len(stays) == len(t.Legs)-1
 		staysInLeg := i < len(moves) && (last || !legStarts[moves[i].What] || moves[i-1].Phase == queue.Called)
@@ -60,9 +61,11 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 			s.from = s.startOfEarlyWait()
 			s.notBefore = s.from
 		} else if len(stays) == 0 {
-			s.from, s.opened = max(s.from, t.Booked), s.openingAwaited(t, b.opens)
+			s.opened = s.openingAwaited(t, b.opens)
+			s.from = max(s.from, t.Booked)
 		}
-		stays, from = append(stays, s), i
+		stays = append(stays, s)
+		from = i
 	}
 	return stays
 }
@@ -89,7 +92,9 @@ func (s stay) eachSpan(yield func(span)) {
 	for i, m := range s.moves {
 		p := span{move: m, from: m.At, to: max(s.until, m.At)}
 		if i+1 < len(s.moves) {
-			p.to, p.next, p.endedBy = s.moves[i+1].At, s.moves[i+1].Phase, s.moves[i+1].What
+			p.to = s.moves[i+1].At
+			p.next = s.moves[i+1].Phase
+			p.endedBy = s.moves[i+1].What
 		}
 		yield(p)
 	}
@@ -117,7 +122,9 @@ func (s stay) totals() stayTotals {
 			case totals.served: // no wait: the desk continued with another service
 				totals.called, totals.firstCall = true, s.from
 			default:
-				totals.called, totals.firstCall, totals.callReason = true, p.from, p.move.Reason
+				totals.called = true
+				totals.firstCall = p.from
+				totals.callReason = p.move.Reason
 			}
 			totals.desk, totals.clerk = p.move.Desk, p.move.Clerk
 			if p.next == queue.Serving {

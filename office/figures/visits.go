@@ -18,7 +18,8 @@ func (b *builder) addTicket(t *history.Ticket) {
 			v.To = t.Told.To
 		}
 		if v.Untimed {
-			b.untimed, isTimed = append(b.untimed, s), false
+			b.untimed = append(b.untimed, s)
+			isTimed = false
 		}
 		atHome += s.millisAtHome(interval{stays[0].from, s.until}, b.opens)
 		if s.last && v.End == Served && isTimed {

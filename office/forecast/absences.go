@@ -7,7 +7,7 @@ import (
 	"okienko/office/queue"
 )
 
-// absencesAhead returns a desk's absences of some hours that are not over, but for one in which somebody works there.
+// absencesAhead returns a desk's part-day absences that are not over. It omits the present one if a clerk is there anyway.
 func absencesAhead(s *queue.State, id plan.DeskID, at queue.Moment) []queue.Interval {
 	return slices.DeleteFunc(s.HoursAway(id), func(away queue.Interval) bool {
 		d, _ := s.Desk(id)
@@ -34,9 +34,12 @@ func (m *model) isLastDesk(s *queue.State, index int, away []queue.Interval) boo
 		isOpen := func(i queue.Interval) bool {
 			return firstOutside(h.Breaks(), int64(max(i.From, h.Opens))) < int64(min(i.To, h.Closes))
 		}
-		stays := func(d desk) bool { return d.Desk != own.Desk && d.serves(service) && d.absences == nil && works(&d) }
+		takesOver := func(d desk) bool {
+			isColleague := d.Desk != own.Desk && d.serves(service)
+			return isColleague && d.absences == nil && works(&d)
+		}
 		needsCover := own.serves(service) && (!works(own) || slices.ContainsFunc(away, isOpen))
-		if needsCover && !slices.ContainsFunc(m.desks, stays) {
+		if needsCover && !slices.ContainsFunc(m.desks, takesOver) {
 			return true
 		}
 	}

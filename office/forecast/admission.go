@@ -14,8 +14,12 @@ type admission struct {
 	visits, visitTime int64 // number and total milliseconds of the whole day's visits, for their mean
 }
 
-func (d *admission) countVisit(takes int64) { d.visits, d.visitTime = d.visits+1, d.visitTime+takes }
-func (d *admission) meanVisit() int64       { return d.visitTime / max(1, d.visits) }
+func (d *admission) countVisit(takes int64) {
+	d.visits++
+	d.visitTime += takes
+}
+
+func (d *admission) meanVisit() int64 { return d.visitTime / max(1, d.visits) }
 
 // setOpeningHours sets each service's opening hours and breaks from the script.
 func (p *player) setOpeningHours() {
@@ -31,7 +35,8 @@ func (p *player) setOpeningHours() {
 
 // admit gives a visitor a ticket and returns true, unless the kiosk would refuse it.
 func (p *player) admit(v *Visitor, service int, o *Outcome) bool {
-	admission, quota := &p.admissions[service], int64(p.plan.Services[service].Quota)
+	admission := &p.admissions[service]
+	quota := int64(p.plan.Services[service].Quota)
 	switch {
 	case v.Promised:
 	case !admission.hours.GivesTickets(v.Arrives):
@@ -74,7 +79,9 @@ func (p *player) overrun(v *Visitor, service int) int64 {
 		work = admission.meanVisit()
 	}
 	for _, l := range p.pool.queues {
-		if other := p.queues[l].service; p.queues[l].class == order.Ordinary && p.admissions[other].waiting > 0 && !v.Class.Favoured() {
+		other := p.queues[l].service
+		goesFirst := p.queues[l].class == order.Ordinary && !v.Class.Favoured()
+		if goesFirst && p.admissions[other].waiting > 0 {
 			work += p.workFor(service, other)
 		}
 	}

@@ -41,7 +41,8 @@ const (
 func (m *model) learnStepIn(learned *queue.Learned) {
 	var all queue.Stepping
 	for _, v := range learned.Services {
-		all.Calls, all.Waited = all.Calls+v.Stepping.Calls, all.Waited+v.Stepping.Waited
+		all.Calls += v.Stepping.Calls
+		all.Waited += v.Stepping.Waited
 	}
 	if all.Calls == 0 {
 		return
@@ -68,7 +69,8 @@ func (r *runner) applyStepIn(p *person, waits []int32) {
 	if svc.meanStepInWait == 0 {
 		return
 	}
-	from, stepSeed := r.at+r.certainWait(p), r.seed.derive(seedStepIn)
+	from := r.at + r.certainWait(p)
+	stepSeed := r.seed.derive(seedStepIn)
 	for run, wait := range waits {
 		at := from + svc.meanStepInWait*exponential[r.quantile(stepSeed, visitBits, run)]/1024
 		for _, b := range svc.holds {

@@ -108,12 +108,15 @@ func longestPauseOf(s *queue.State, id plan.DeskID) time.Duration {
 
 // read sets the desk's state. Its current ticket is set by readPeople.
 func (d *desk) read(m *model, current *queue.Desk) {
-	d.priorityInARow, d.willReopen = current.InARow, current.OnBreak() && !current.Away
+	d.priorityInARow = current.InARow
+	d.willReopen = current.OnBreak() && !current.Away
 	if m.rules.Crowd && d.willReopen && int64(current.Break.Until) > m.at {
 		d.state, d.breakEnd = paused, int64(current.Break.Until)
 	}
 	if back := int64(current.Out.Until); back > m.at {
-		d.state, d.breakEnd, d.willReopen = paused, back, true
+		d.state = paused
+		d.breakEnd = back
+		d.willReopen = true
 	}
 	if !current.Open() {
 		return
@@ -180,7 +183,8 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 func (m *model) longestWaitFor(d *desk) (longest int64, found bool) {
 	for i := range m.queues {
 		if l := &m.queues[i]; d.serves(l.service) && len(l.people) > 0 {
-			longest, found = max(longest, m.at-m.people[l.people[0]].Reference), true
+			longest = max(longest, m.at-m.people[l.people[0]].Reference)
+			found = true
 		}
 	}
 	return longest, found
@@ -195,7 +199,9 @@ func (m *model) reopen(service int) {
 		if d := &m.desks[i]; d.serves(service) {
 			switch {
 			case d.state == closed:
-				d.state, d.spent, d.leftInHalfHour = paused, 0, m.halfHourNow
+				d.state = paused
+				d.spent = 0
+				d.leftInHalfHour = m.halfHourNow
 				m.limitToUnstaffed(d)
 			case m.limitsReopenedDesks && !d.willReopen: // its clerk has left, and may have gone home
 				m.limitToUnstaffed(d)

@@ -122,7 +122,8 @@ func newModel(s *queue.State, at queue.Moment) *model {
 		m.services[i].safeMargin = workload.safeMargin(s, m.services[i].id, at)
 		for _, b := range s.Day.Of(m.services[i].id).Holds() {
 			if b.To > at {
-				m.services[i].holds, m.hasHolds = append(m.services[i].holds, b), true
+				m.services[i].holds = append(m.services[i].holds, b)
+				m.hasHolds = true
 			}
 		}
 	}

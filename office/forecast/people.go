@@ -32,7 +32,9 @@ func (m *model) readPeople(s *queue.State) {
 // absence.
 func (m *model) readPerson(s *queue.State, t *queue.Ticket) person {
 	absent := *t
-	absent.AbsentAt, absent.Postponed, absent.CameEarly = 1, 0, false
+	absent.AbsentAt = 1
+	absent.Postponed = 0
+	absent.CameEarly = false
 	p := person{
 		Candidate: s.Candidate(t), id: t.ID, calls: t.Calls, absencePause: int64(s.OfferedAgain(absent)), target: -1,
 		seed: m.seed.derive(uint64(t.Issued)).derive(uint64(t.No)),
@@ -74,7 +76,10 @@ func (m *model) place(s *queue.State, personIndex int, t *queue.Ticket) {
 
 // isUnqueued reports whether anything other than queue order decides when the ticket is called.
 func (p *person) isUnqueued(at int64) bool {
-	return p.Back || p.Sent || p.NotBefore > at || p.Desk != "" || p.Person != "" || p.Also[0] != 0 || p.holdsEnd != 0
+	goesFirst := p.Back || p.Sent
+	hasOwnTime := p.NotBefore > at || p.holdsEnd != 0
+	needsCertainDesks := p.Desk != "" || p.Person != "" || p.Also[0] != 0
+	return goesFirst || hasOwnTime || needsCertainDesks
 }
 
 // assignToDesk makes a person the current ticket of their desk.
@@ -92,7 +97,8 @@ func (m *model) assignToDesk(s *queue.State, personIndex int, t *queue.Ticket) {
 	d.state = calling
 	d.spent = m.since(t.CalledAt)
 	if t.Phase == queue.Serving || s.ArrivalAssumed() {
-		d.state, d.spent = serving, s.VisitTime(*t, queue.Moment(m.at)).Milliseconds()
+		d.state = serving
+		d.spent = s.VisitTime(*t, queue.Moment(m.at)).Milliseconds()
 	}
 }
 

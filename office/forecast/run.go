@@ -201,7 +201,8 @@ func (r *runner) preparePool(p *pool) {
 
 // addCandidate adds a candidate as the head of a queue, or as an unqueued ticket if queueIndex is -1.
 func (r *runner) addCandidate(c order.Candidate, queueIndex int) {
-	r.waiting, r.queueIndexes = append(r.waiting, c), append(r.queueIndexes, queueIndex)
+	r.waiting = append(r.waiting, c)
+	r.queueIndexes = append(r.queueIndexes, queueIndex)
 }
 
 // advanceQueue makes the next person in a queue a candidate. If there is none, it samples the next

@@ -148,17 +148,20 @@ func (t *Trials) addArrivals(coming []demand) {
 		department := t.departmentOf(service)
 		carried[department] += d.thousandths
 		s := stream{within: d.within}
-		for ; d.thousandths > 0 && carried[department] >= 500; carried[department] -= 1000 {
+		for d.thousandths > 0 && carried[department] >= 500 { // half a person is rounded up
+			carried[department] -= 1000
 			p := person{
 				Candidate: m.arrivalCandidate(service, order.Ordinary, m.at), target: m.targets, absencePause: minutes(t.staff.Plan.Rules.AbsentPause),
 				seed: m.seed.derive(seedTrialArrival).derive(uint64(service)).derive(uint64(len(s.people))),
 			}
 			p.Ticket = len(m.people)
-			s.people, m.people = append(s.people, p.Ticket), append(m.people, p)
+			s.people = append(s.people, p.Ticket)
+			m.people = append(m.people, p)
 			m.targets++
 		}
 		line := m.queueOf(service, order.Ordinary)
-		line.people, line.arrivalInterval = append(line.people, s.people...), 0
+		line.people = append(line.people, s.people...)
+		line.arrivalInterval = 0
 		t.streams = append(t.streams, s)
 	}
 }
@@ -258,9 +261,9 @@ func (t *Trials) compare(with *runner) (trial Trial) {
 		}
 		for run := range gains {
 			before, after := wait(t.baseline.waits[p.target][run]), wait(with.waits[p.target][run])
-			e.Without = e.Without + before
-			e.With = e.With + after
-			gains[run] = gains[run] + before - after
+			e.Without += before
+			e.With += after
+			gains[run] += before - after
 		}
 	}
 	for i := range trial.Effects {
@@ -269,14 +272,16 @@ func (t *Trials) compare(with *runner) (trial Trial) {
 		e.Without, e.With = e.Without/n, e.With/n
 	}
 	slices.SortStableFunc(trial.Effects, func(a, b Effect) int { return cmp.Compare(b.Total(), a.Total()) })
-	trial.Better = 100 * len(slices.DeleteFunc(gains, func(gain time.Duration) bool { return gain <= 0 })) / with.runCount
+	betterRuns := slices.DeleteFunc(gains, func(gain time.Duration) bool { return gain <= 0 })
+	trial.Better = 100 * len(betterRuns) / with.runCount
 	return trial
 }
 
 func (t *Trial) effectOn(id plan.DepartmentID) *Effect {
 	i := slices.IndexFunc(t.Effects, func(e Effect) bool { return e.Department == id })
 	if i < 0 {
-		i, t.Effects = len(t.Effects), append(t.Effects, Effect{Department: id})
+		i = len(t.Effects)
+		t.Effects = append(t.Effects, Effect{Department: id})
 	}
 	return &t.Effects[i]
 }

@@ -44,7 +44,9 @@ var bookingSentences = []sentence{
 	officeSentence(`the office moves `+aHolder+` to `+aTime+` tomorrow`, func(s *Script, w []string) office.Command {
 		b, _ := s.State.Bookings.Booking(bookingsOf(w[0])[0])
 		c := booking.AmendOf(b)
-		c.At, c.ByOffice, c.Accepted = onDay("2", parseClock(w[1])), true, booking.OutsideOffer
+		c.At = onDay("2", parseClock(w[1]))
+		c.ByOffice = true
+		c.Accepted = booking.OutsideOffer
 		return c
 	}),
 	officeSentence(aHolder+` is rung`, func(s *Script, w []string) office.Command {
@@ -117,16 +119,18 @@ func (s *Script) offerAppointments([]string) (string, error) {
 }
 
 func (s *Script) book(groups []string) (string, error) {
-	id, at := bookingsOf(groups[0])[0], onDay("2", parseClock(groups[1]))
-	if groups[2] == " at the kiosk" {
+	holder, clock, channel := groups[0], groups[1], groups[2]
+	id := bookingsOf(holder)[0]
+	at := onDay("2", parseClock(clock))
+	if channel == " at the kiosk" {
 		return "", s.mustApply(booking.BookAtKiosk{Booking: id, Service: "id-card", At: at, Lang: "pl"})
 	}
 	var contact booking.Sealed
-	if groups[2] != "" {
-		contact = booking.Sealed{Key: booking.Digest("key " + groups[0]), Box: []byte("sealed"), HasMail: true, Proof: booking.Digest(groups[0])}
+	if channel != "" {
+		contact = booking.Sealed{Key: booking.Digest("key " + holder), Box: []byte("sealed"), HasMail: true, Proof: booking.Digest(holder)}
 		contact.Mobile = s.State.Bookings.SMS.On()
 	}
-	if groups[2] == " by telephone" {
+	if channel == " by telephone" {
 		return "", s.mustApply(booking.BookByStaff{Booking: id, Service: "id-card", At: at, Lang: "pl", Contact: contact})
 	}
 	return "", s.mustApply(booking.Hold{Booking: id, Service: "id-card", At: at}, booking.Book{Booking: id, Lang: "pl", Contact: contact})

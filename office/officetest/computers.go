@@ -137,9 +137,11 @@ func (s *Script) admitWithKey(groups []string) office.Command {
 }
 
 func (s *Script) pinWithKey(groups []string) office.Command {
-	pin := SetPIN(plan.PersonID(groups[0]), s.State.People.Pepper.ID, groups[2])
-	c := people.SetPINWithKey{Person: pin.Person, Name: groups[1], Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
-	c.Proof = s.keyProof(groups[3], groups[4] != "", c.Terms(s.sender, s.sender))
+	person, name, typed, key := groups[0], groups[1], groups[2], groups[3]
+	isProofUsed := groups[4] != ""
+	pin := SetPIN(plan.PersonID(person), s.State.People.Pepper.ID, typed)
+	c := people.SetPINWithKey{Person: pin.Person, Name: name, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
+	c.Proof = s.keyProof(key, isProofUsed, c.Terms(s.sender, s.sender))
 	return c
 }
 
@@ -175,13 +177,16 @@ func (s *Script) reportKeys(groups []string) office.Command {
 }
 
 func (s *Script) sealLink(groups []string) office.Command {
-	source, _ := s.State.Signage.Source(signage.SourceID(groups[1]))
-	if groups[0] != "" {
+	isFormer := groups[0] != ""
+	id := signage.SourceID(groups[1])
+	readers := groups[2]
+	source, _ := s.State.Signage.Source(id)
+	if isFormer {
 		source.Address += "/former"
 	}
-	c := signage.SealLink{Source: signage.SourceID(groups[1]), Was: source.Version()}
-	if groups[2] != "nobody" {
-		c.Link = signage.Link{To: strings.Split(groups[2], ","), Box: []byte("sealed to " + groups[2])}
+	c := signage.SealLink{Source: id, Was: source.Version()}
+	if readers != "nobody" {
+		c.Link = signage.Link{To: strings.Split(readers, ","), Box: []byte("sealed to " + readers)}
 	}
 	return c
 }

@@ -34,7 +34,9 @@ var calendarSentences = []sentence{
 	}),
 	queueSentence(`a file brings (\d+) entries on (\S+)`, func(s *Script, w []string) queue.Command {
 		p := s.State.Queue.Plan
-		p.Revision, p.Calendar, p.CalendarVersion = p.Revision+1, nil, 0
+		p.Revision++
+		p.Calendar = nil
+		p.CalendarVersion = 0
 		for i := range parseInt(w[0]) {
 			p.Calendar = append(p.Calendar, saveEntry([]string{fmt.Sprint("line", i), "", "", w[1]}, plan.Closed, plan.Subjects{Office: true}).Entry)
 		}

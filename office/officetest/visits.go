@@ -131,7 +131,7 @@ func onDay(day string, at queue.Moment) queue.Moment {
 	return at.Add(time.Duration(n-1) * 24 * time.Hour)
 }
 
-// optionalDesk returns the desk named by w[0], or "".
+// optionalDesk returns the desk named by the first group, or "".
 func optionalDesk(groups []string) plan.DeskID {
 	if groups[0] == "" {
 		return ""
@@ -154,19 +154,19 @@ func parseNote(text string) queue.Sealed {
 
 // walkIn returns an IssueTicket with the optional details that a clerk or a booking adds.
 func (s *Script) walkIn(groups []string) queue.Command {
-	c := s.issue([]string{groups[0], groups[1], groups[2], "", ""}).(queue.IssueTicket)
-	if groups[3] != "" {
-		c.Booked = parseClock(groups[3])
-		if groups[2] == "" {
+	place, service, class, booked := groups[0], groups[1], groups[2], groups[3]
+	toldFrom, toldTo, withoutPaper := groups[4], groups[5], groups[6]
+	c := s.issue([]string{place, service, class, "", ""}).(queue.IssueTicket)
+	if booked != "" {
+		c.Booked = parseClock(booked)
+		if class == "" {
 			c.Class = queue.Booked
 		}
 	}
-	if groups[4] != "" {
-		c.Told = &queue.Range{}
-		c.Told.From, _ = strconv.Atoi(groups[4])
-		c.Told.To, _ = strconv.Atoi(groups[5])
+	if toldFrom != "" {
+		c.Told = &queue.Range{From: parseInt(toldFrom), To: parseInt(toldTo)}
 	}
-	c.NoPaper = groups[6] != ""
+	c.NoPaper = withoutPaper != ""
 	return c
 }
 

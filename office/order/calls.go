@@ -68,8 +68,13 @@ func laneHeads(all []Candidate, at int64) (heads []Candidate, behind []int) {
 
 // isEquivalent reports whether c and o differ, from now on, only in their reference time and number.
 func (c *Candidate) isEquivalent(o *Candidate, now int64) bool {
-	return c.Service == o.Service && c.Class == o.Class && c.LongestWait == o.LongestWait && max(c.NotBefore, now) == max(o.NotBefore, now) &&
-		c.Back == o.Back && c.Sent == o.Sent && c.BackFor == o.BackFor && c.Desk == o.Desk && c.Person == o.Person && c.Also == o.Also
+	if c.Service != o.Service || c.Class != o.Class || c.LongestWait != o.LongestWait {
+		return false
+	}
+	sameStart := max(c.NotBefore, now) == max(o.NotBefore, now)
+	samePlace := c.Back == o.Back && c.Sent == o.Sent && c.BackFor == o.BackFor
+	sameDesks := c.Desk == o.Desk && c.Person == o.Person && c.Also == o.Also
+	return sameStart && samePlace && sameDesks
 }
 
 func sortByReference(all []Candidate, indices []int) {

@@ -49,7 +49,7 @@ func (shift *Shift) activeHelps(all []Candidate, at int64) (activeMask uint64) {
 	return activeMask
 }
 
-// isNeeded reports whether a ticket that sh could call through h has waited longer than h.After.
+// isNeeded reports whether a ticket that the shift could call through h has waited longer than h.After.
 func (h *Help) isNeeded(all []Candidate, shift *Shift, at int64) bool {
 	for i := range all {
 		if c := &all[i]; shift.Allows(c) && h.isNeededBy(c, at) {

@@ -117,7 +117,10 @@ func (s *State) outdatePINs(former []Former) {
 
 // Exposed reports whether the pepper or the day's key is still to be replaced after an exposure.
 func (s *State) Exposed(m *machines.State) bool {
-	return s.Pepper.Shared() && s.Pepper.Exposure < m.Exposure.Count || s.DayKey.Shared() && s.DayKey.Exposure < m.Exposure.Count
+	if s.Pepper.Shared() && s.Pepper.Exposure < m.Exposure.Count {
+		return true
+	}
+	return s.DayKey.Shared() && s.DayKey.Exposure < m.Exposure.Count
 }
 
 // OldPINs counts the PINs that were chosen before the pepper was last replaced.
@@ -166,7 +169,9 @@ func Entitled(s *machines.State) []string {
 	var recipients []string
 	for _, m := range s.Present() {
 		isStaffMachine := m.Role == machines.Desk || m.Role == machines.Admin
-		if m.Recipient != "" && m.Copied == 0 && (isStaffMachine || m.Keeps && m.Trusted()) {
+		isTrustedMember := m.Keeps && m.Trusted()
+		hasOwnKey := m.Recipient != "" && m.Copied == 0
+		if hasOwnKey && (isStaffMachine || isTrustedMember) {
 			recipients = append(recipients, m.Recipient)
 		}
 		if m.Keys.Windows != "" && m.Copied == 0 && isStaffMachine {

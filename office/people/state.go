@@ -74,7 +74,8 @@ func (s *State) Guarded(p *plan.Plan) bool { return s.guardedWithout(p, "") }
 // guardedWithout is like Guarded but ignores one person's PIN.
 func (s *State) guardedWithout(p *plan.Plan, except plan.PersonID) bool {
 	return slices.ContainsFunc(s.PINs, func(v PIN) bool {
-		return !v.Prepared && v.Person != except && p.MayEverywhere(v.Person, plan.EditPeople) && len(p.People) > 0
+		isInForce := !v.Prepared && v.Person != except
+		return isInForce && p.MayEverywhere(v.Person, plan.EditPeople) && len(p.People) > 0
 	})
 }
 

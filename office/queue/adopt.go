@@ -55,7 +55,9 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	before := *s
 	merge.memory.noteRemoved(s.Plan.Calendar, c.Plan.Calendar)
-	s.Previous, s.Plan, s.CalendarMemory = undoOf(s.Plan, &c.Plan), c.Plan, merge.memory
+	s.Previous = undoOf(s.Plan, &c.Plan)
+	s.Plan = c.Plan
+	s.CalendarMemory = merge.memory
 	if s.AtLevel(plan.TownLevel) {
 		s.Plan = c.Plan.Marked()
 	}

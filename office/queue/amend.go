@@ -106,7 +106,10 @@ func (a *Amendment) indexOf(id plan.ServiceID) int {
 
 // isStale reports whether staff or another entry have overtaken a command that amends the day.
 func (d *Day) isStale(c OpenDay) bool {
-	return c.Amends != 0 && (d.Amended == nil || d.Amended.Changes != c.Amends || c.Date != d.Date)
+	if c.Amends == 0 {
+		return false
+	}
+	return d.Amended == nil || d.Amended.Changes != c.Amends || c.Date != d.Date
 }
 
 // FollowCalendar returns the command, if any, that brings the business day into line with the plan and its entries: a
@@ -148,7 +151,8 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 	if a.Closed != 0 {
 		whole = whole.between(whole.Opens, a.Closed)
 	}
-	earlier := *p // a season counts as earlier, since it gives no hours by itself
+	// earlier is the plan without the entries made since. It keeps every season, since a season gives no hours by itself.
+	earlier := *p
 	earlier.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool {
 		return slices.Contains(a.Entries, e.ID) && e.What != plan.OfferedOnly
 	})

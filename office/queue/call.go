@@ -115,8 +115,10 @@ func (c Recall) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if d.Last != nil && d.Last.Before.ID == t.ID {
 		d.Last.Steps = t.Steps // undoing a call also undoes its recalls
 	}
-	t.CalledAt, d.Away = at, false
-	t.Calls, t.LegCalls = t.Calls+1, t.LegCalls+1
+	d.Away = false
+	t.CalledAt = at
+	t.Calls++
+	t.LegCalls++
 	return []Event{s.announce(t, at)}, nil
 }
 
@@ -173,7 +175,9 @@ func (s *State) callTo(d *Desk, t *Ticket, why Reason, at Moment) ([]Event, *Ref
 
 // takeInHand makes t the desk's current ticket, by the call in entry.
 func (s *State) takeInHand(d *Desk, t *Ticket, entry Move) *Refusal {
-	at, wasFinished, endedAt := entry.At, t.Phase == Finished, t.EndedAt
+	at := entry.At
+	wasFinished := t.Phase == Finished
+	endedAt := t.EndedAt
 	if r := s.move("call", d, t, Called, entry); r != nil {
 		return r
 	}
@@ -187,7 +191,8 @@ func (s *State) takeInHand(d *Desk, t *Ticket, entry Move) *Refusal {
 	t.BackFirst = false
 	t.BackFor = ""
 	t.SentFirst = false
-	t.Calls, t.LegCalls = t.Calls+1, t.LegCalls+1
+	t.Calls++
+	t.LegCalls++
 	if t.FirstCalled == 0 {
 		t.FirstCalled = at
 	}

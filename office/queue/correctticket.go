@@ -51,7 +51,10 @@ func (TicketCorrected) Kind() string { return "ticket_corrected" }
 // recall and the start of the visit. It reads neither the history nor the notes' texts, which differ in a window's copy.
 func (t Ticket) Revision() int {
 	if t.InHand() {
-		t.Phase, t.Steps, t.ForDesk, t.ForPerson = Serving, 0, "", ""
+		t.Phase = Serving
+		t.Steps = 0
+		t.ForDesk = ""
+		t.ForPerson = ""
 	}
 	sum := sha256.Sum256(fmt.Appendln(nil,
 		t.Phase, t.Steps, t.Desk, len(t.Legs), t.Service, t.ForDesk, t.ForPerson, t.Position(), t.Joined.Booking, t.HasPriority(), t.Needs, len(t.Notes)))
@@ -78,10 +81,17 @@ func (s *State) Correctable(desk plan.DeskID, id TicketID) Correctable {
 	}
 	isFree := s.checkWithinReach(&t, desk) == nil
 	moves := isFree && t.Phase != Finished
+	isWalkIn := t.Booked == 0 && t.Class != Booked
 	return Correctable{
-		Service: moves, For: moves, Where: moves, Priority: moves && t.Class != Booked,
-		Appointment: isFree && (t.IsJoined() || t.Booked == 0 && t.Class != Booked),
-		Needs:       true, Note: len(t.Notes) < maxNotes, Holder: s.checkOwnVisit(&t, d) == nil, Copy: t.Live(),
+		Service:     moves,
+		For:         moves,
+		Where:       moves,
+		Priority:    moves && t.Class != Booked,
+		Appointment: isFree && (t.IsJoined() || isWalkIn),
+		Needs:       true,
+		Note:        len(t.Notes) < maxNotes,
+		Holder:      s.checkOwnVisit(&t, d) == nil,
+		Copy:        t.Live(),
 	}
 }
 
@@ -147,13 +157,18 @@ func (s *State) CheckCorrection(c CorrectTicket) *Refusal {
 	}
 	c = c.changesTo(t)
 	may := s.Correctable(c.Desk, c.Ticket)
-	may.Priority = may.Priority || may.Where && c.Appointment != nil // the old appointment goes first
+	if may.Where && c.Appointment != nil { // the old appointment is taken back before the priority is set
+		may.Priority = true
+	}
+	changesNothing := !c.Redirects() && !c.annotates() && c.Appointment == nil && c.Priority == nil
 	switch {
-	case !c.Redirects() && !c.annotates() && c.Appointment == nil && c.Priority == nil:
+	case changesNothing:
 		return refuse(WrongRequest, "field", "ticket")
 	case !validNeeds(c.Needs):
 		return refuse(WrongRequest, "field", "needs")
-	case c.Redirects() && !may.Where, c.Appointment != nil && !may.Appointment, c.Priority != nil && !may.Priority:
+	case c.Redirects() && !may.Where,
+		c.Appointment != nil && !may.Appointment,
+		c.Priority != nil && !may.Priority:
 		return cmp.Or(s.checkWithinReach(t, c.Desk), t.wrongPhase())
 	}
 	return cmp.Or(s.checkRedirection(c, t), t.checkNote(c.Note))
@@ -201,7 +216,8 @@ func (k BookedCorrection) apply(s *State, at Moment) ([]Event, *Refusal) {
 		s.joinAppointment(t, *c.Appointment, k.Booking, ownService, entry)
 	}
 	s.favourIfDue(t, at)
-	s.saveCorrection("correct", d, saved.until(t), nil, at)
+	saved = saved.completed(t)
+	s.saveCorrection("correct", d, saved, nil, at)
 	return []Event{done}, nil
 }
 

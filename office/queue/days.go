@@ -82,7 +82,8 @@ func (s *State) vacantDesks(id plan.ServiceID) (vacant []plan.DeskID) {
 			vacant = append(vacant, desk)
 		case d.Out.Until <= s.Now:
 			empty = append(empty, desk)
-			if d.Out.NotToday || !d.IsWatched() && s.lastAttendance(desk) == nil && len(s.HoursAway(desk)) == 0 {
+			nobodyCame := func() bool { return !d.IsWatched() && s.lastAttendance(desk) == nil }
+			if d.Out.NotToday || nobodyCame() && len(s.HoursAway(desk)) == 0 {
 				unused = append(unused, desk)
 			}
 		}

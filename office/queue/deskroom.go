@@ -74,8 +74,11 @@ func (c MoveDesk) entry(s *State, stored plan.CalendarEntry) plan.CalendarEntry 
 func (s *State) roomEntry(id plan.DeskID, date calendar.Date) plan.CalendarEntry {
 	for i := range s.Plan.Calendar {
 		e := &s.Plan.Calendar[i]
-		if strings.HasPrefix(string(e.ID), deskRoomPrefix) && e.When.Bounds().From == date &&
-			SameEntry(*e, MoveDesk{Desk: id, Date: date, Room: e.Room, Floor: e.Floor}.entry(s, *e)) {
+		if !strings.HasPrefix(string(e.ID), deskRoomPrefix) || e.When.Bounds().From != date {
+			continue
+		}
+		asClerkMadeIt := MoveDesk{Desk: id, Date: date, Room: e.Room, Floor: e.Floor}.entry(s, *e)
+		if SameEntry(*e, asClerkMadeIt) {
 			return *e
 		}
 	}

@@ -65,7 +65,8 @@ func (s *State) HelpableAt(id plan.DeskID) (list []plan.DepartmentID) {
 				continue
 			}
 			if !isInPlan || person.MayServe(service.ID) {
-				mayServe, isHeard = true, isHeard && s.Plan.HeardFrom(id, service.ID)
+				mayServe = true
+				isHeard = isHeard && s.Plan.HeardFrom(id, service.ID)
 			}
 		}
 		if mayServe && isHeard {

@@ -34,7 +34,8 @@ func (s *State) EarlyFor(id plan.DeskID, at Moment) (Ticket, bool) {
 // whose holder may still come.
 func (s *State) delaysAppointment(id plan.DeskID, t *Ticket, at Moment) bool {
 	return t.IsLongEarly(at) && slices.ContainsFunc(s.Expected, func(a Appointment) bool {
-		return a.Booked < min(t.Booked, at.Add(s.UsualVisitOf(t))) && at <= s.LastCheckIn(a.Booked) && s.Serves(id, a.Service, at)
+		isInTheWay := a.Booked < min(t.Booked, at.Add(s.UsualVisitOf(t)))
+		return isInTheWay && at <= s.LastCheckIn(a.Booked) && s.Serves(id, a.Service, at)
 	})
 }
 
@@ -45,7 +46,8 @@ func (s *State) noteEarlyArrival(t *Ticket) {
 // classInOrder returns the class by which a ticket is called. An appointment that joins a queue long before its time,
 // as when it was served early and sent on, waits there like anybody else.
 func (s *State) classInOrder(t *Ticket) Class {
-	if t.CameEarly && t.Class == Booked && !t.IsJoined() && s.LongBefore(t.Booked, t.Reference) {
+	checkedInEarly := t.CameEarly && t.Class == Booked && !t.IsJoined()
+	if checkedInEarly && s.LongBefore(t.Booked, t.Reference) {
 		return Ordinary
 	}
 	return t.Class

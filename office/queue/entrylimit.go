@@ -77,7 +77,8 @@ func keepsClosed(p *plan.Plan, e *plan.CalendarEntry) bool {
 	if e.What != plan.OfferedOnly {
 		return false
 	}
-	services, after := p.ServicesOf(*e), e.When.Bounds().To.AddDays(1)
+	services := p.ServicesOf(*e)
+	after := e.When.Bounds().To.AddDays(1)
 	for i := 0; i < len(p.Calendar) && len(services) > 0; i++ {
 		if later := &p.Calendar[i]; later.What == plan.OfferedOnly && !later.When.EndsBefore(after) {
 			covered := p.ServicesOf(*later)

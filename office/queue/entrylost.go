@@ -67,7 +67,8 @@ func (s *State) NoteRestored() { s.CalendarMemory.Restored = s.Plan.CalendarVers
 // LostCalendar returns the calendar of a replaced state, with what that state still lacked of an earlier loss.
 func (s *State) LostCalendar(earlier LostCalendar, now Moment) LostCalendar {
 	lacking := s.LostChanges(earlier, now)
-	saved, removed := entriesByID(lacking.Saved), lastVersions(lacking.Removed)
+	saved := entriesByID(lacking.Saved)
+	removed := lastVersions(lacking.Removed)
 	isOutdated := func(e *plan.CalendarEntry) bool { return saved[e.ID] != nil || removed[e.ID] > 0 }
 	return LostCalendar{
 		Entries:  slices.Concat(entriesWithout(s.Plan.Calendar, isOutdated), lacking.Saved),

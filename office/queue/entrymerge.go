@@ -204,7 +204,8 @@ func undoOf(before plan.Plan, after *plan.Plan) plan.Plan {
 		return before
 	}
 	stays := entriesByID(after.Calendar)
-	before.Calendar, before.CalendarVersion = slices.Clone(before.Calendar), after.CalendarVersion
+	before.Calendar = slices.Clone(before.Calendar)
+	before.CalendarVersion = after.CalendarVersion
 	for i := range before.Calendar {
 		if e := &before.Calendar[i]; stays[e.ID] == nil {
 			e.Version = 0

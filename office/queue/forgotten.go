@@ -54,5 +54,6 @@ func (s *State) ForgottenAt(t *Ticket) Moment {
 
 // endsForgottenVisit reports whether a move ends a visit that was left open.
 func (s *State) endsForgottenVisit(t *Ticket, m Move) bool {
-	return s.AtLevel(QuietLevel) && (t.Phase == Serving || m.FromCall) && m.At >= s.ForgottenAt(t)
+	endsVisit := t.Phase == Serving || m.FromCall
+	return s.AtLevel(QuietLevel) && endsVisit && m.At >= s.ForgottenAt(t)
 }

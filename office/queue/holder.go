@@ -125,7 +125,8 @@ func (c CorrectHolder) apply(s *State, at Moment) ([]Event, *Refusal) {
 		}
 		reason = CameWithoutTicket
 	}
-	t, holder := s.ticket(c.Ticket), s.ticket(c.Holder)
+	t = s.ticket(c.Ticket) // a new ticket may have moved the list
+	holder := s.ticket(c.Holder)
 	if v.call.Reason == CameWithoutTicket { // nobody holds it
 		s.enter(t, Cancelled, s.historyEntry(d, at, TicketCancelled{}))
 	}
@@ -134,7 +135,9 @@ func (c CorrectHolder) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if holder.InHand() {
 		d.Ticket = holder.ID
 	}
-	s.saveCorrection("holder", d, saved.until(t), new(savedHolder.until(holder)), at)
+	saved = saved.completed(t)
+	savedHolder = savedHolder.completed(holder)
+	s.saveCorrection("holder", d, saved, &savedHolder, at)
 	done := HolderCorrected{Ticket: t.ID, Number: t.Number(), Holder: holder.ID, HolderNumber: holder.Number(), Desk: d.ID}
 	return append(s.withdraw(t.ID, v.call.Desk, v.call.At), done), nil
 }

@@ -187,7 +187,8 @@ const (
 func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 	date := calendar.DateOf(now.Time(), zone)
 	planned := p.On(date)
-	day, reopened := plannedDay(p, planned, zone).Day(), planned.Reopened()
+	day := plannedDay(p, planned, zone).Day()
+	reopened := planned.Reopened()
 	usual, isOver := day.whole(), day.Closes <= now
 	// Whoever opens during the break means to work.
 	begun := slices.DeleteFunc(usual.Breaks(), func(b Interval) bool { return now < b.From })

@@ -33,7 +33,8 @@ func (list Intervals) cut() (Interval, Intervals) {
 func (list Intervals) All() (all []Interval) {
 	for list != "" {
 		first, rest := list.cut()
-		all, list = append(all, first), rest
+		all = append(all, first)
+		list = rest
 	}
 	return all
 }

@@ -127,7 +127,9 @@ func isHex(s string, n int) bool {
 		return false
 	}
 	for _, r := range s {
-		if (r < '0' || r > '9') && (r < 'a' || r > 'f') {
+		isDigit := '0' <= r && r <= '9'
+		isLetter := 'a' <= r && r <= 'f'
+		if !isDigit && !isLetter {
 			return false
 		}
 	}
@@ -197,10 +199,12 @@ func (s *State) checkKioskLimits(id plan.ServiceID, at Moment) *Refusal {
 	hours := s.Day.Of(id)
 	isEarly := hours.BeforeOpening().Has(at)
 	_, stopped := s.Stopped(id, at)
+	isOutsideOfficeHours := at < s.Day.Opens && !isEarly || at >= s.Day.Closes
+	isOutsideOwnHours := at < hours.Opens && !isEarly || at >= hours.Closes
 	switch {
-	case at < s.Day.Opens && !isEarly || at >= s.Day.Closes:
+	case isOutsideOfficeHours:
 		return refuse(OutOfHours)
-	case at < hours.Opens && !isEarly || at >= hours.Closes, service.Resting, s.ClosedByAbsence(id):
+	case isOutsideOwnHours, service.Resting, s.ClosedByAbsence(id):
 		return refuse(ServiceIsClosed, "service", string(id))
 	case stopped:
 		return refuse(ServiceIsStopped, "service", string(id))

@@ -53,7 +53,8 @@ func (s *State) withImpliedService(k BookedCorrection) CorrectTicket {
 	t, _ := s.Ticket(c.Ticket)
 	booked, own := k.Booking.Service, t.Joined.Service
 	switch {
-	case c.Service != "" || c.changesTo(&t).Appointment == nil:
+	case c.Service != "": // the clerk chose one
+	case c.changesTo(&t).Appointment == nil: // the appointment stays as it is
 	case c.Joins() && !t.isAbout(booked) && s.MayJoin(t, booked):
 		c.Service = booked
 	case !c.Joins() && t.awaitsFirstVisit() && s.checkDestination(&t, Sent{Service: own, Where: ByArrival}, nil) == nil:
@@ -80,7 +81,8 @@ func (s *State) joinAppointment(t *Ticket, id string, b BookingFacts, ownService
 	t.Joined = Joined{Booking: id, Service: ownService, Reference: t.Reference, Priority: b.Priority && !t.HasPriority()}
 	for _, n := range b.Needs {
 		if !t.Needing(n) {
-			t.Needs, t.Joined.Needs = append(slices.Clip(t.Needs), n), append(t.Joined.Needs, n)
+			t.Needs = append(slices.Clip(t.Needs), n)
+			t.Joined.Needs = append(t.Joined.Needs, n)
 		}
 	}
 	if b.Priority {
@@ -92,7 +94,8 @@ func (s *State) joinAppointment(t *Ticket, id string, b BookingFacts, ownService
 	t.Booked = b.Booked
 	s.noteEarlyArrival(t)
 	if t.Issued <= s.LastCheckIn(b.Booked) {
-		t.Reference, t.Joined.Due = min(t.Reference, b.Booked), b.Booked.Add(-appointmentLead)
+		t.Reference = min(t.Reference, b.Booked)
+		t.Joined.Due = b.Booked.Add(-appointmentLead)
 	} else {
 		entry.Reason = JoinedLate
 	}
@@ -100,6 +103,7 @@ func (s *State) joinAppointment(t *Ticket, id string, b BookingFacts, ownService
 	t.remark(entry, AppointmentJoined)
 }
 
+// leaveAppointment takes back what joinAppointment gave a ticket.
 func (t *Ticket) leaveAppointment(entry Move) {
 	if t.Class == Booked || t.Joined.Priority {
 		t.Class = Ordinary
@@ -110,7 +114,11 @@ func (t *Ticket) leaveAppointment(entry Move) {
 		}
 	}
 	t.setNeeds(slices.DeleteFunc(slices.Clone(t.Needs), func(n Need) bool { return slices.Contains(t.Joined.Needs, n) }))
-	t.Booked, t.People, t.CameEarly, t.Joined, t.Scope = 0, 0, false, Joined{}, Scope{}
+	t.Booked = 0
+	t.People = 0
+	t.CameEarly = false
+	t.Joined = Joined{}
+	t.Scope = Scope{}
 	t.remark(entry, AppointmentDetached)
 }
 
@@ -131,7 +139,7 @@ func (s *State) favourIfDue(t *Ticket, at Moment) {
 	}
 }
 
-// CloseTo ends what OpenTo began.
+// CloseTo undoes OpenTo: it removes the booking from a ticket's aliases.
 func (s *State) CloseTo(id TicketID) {
 	if t := s.ticket(id); t != nil {
 		t.Aliases.Booking = ""

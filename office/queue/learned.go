@@ -226,7 +226,8 @@ func effectiveMoves(moves []Move) []Move {
 	list := make([]Move, 0, len(moves))
 	for i, m := range moves {
 		m.At = m.When()
-		if !undone[i] && !m.Remark && (m.Clerk != "" || m.What == ParkedReturned{}.Kind()) {
+		isByClerkOrTimer := m.Clerk != "" || m.What == ParkedReturned{}.Kind()
+		if !undone[i] && !m.Remark && isByClerkOrTimer {
 			list = append(list, m)
 		}
 	}

@@ -51,7 +51,10 @@ func VoidMoves(moves []Move) []bool {
 		}
 	}
 	for i, m := range moves {
-		for j := m.Strikes - 1; j >= 0 && j < i && !void[i]; j++ {
+		if m.Strikes < 1 || void[i] {
+			continue
+		}
+		for j := m.Strikes - 1; j < i; j++ {
 			void[j] = void[j] || !moves[j].IsRemark()
 		}
 	}

@@ -8,6 +8,9 @@ import (
 )
 
 // visit is what has happened at a desk since a ticket's last call. CorrectHolder moves it to another ticket.
+//
+// For example, a desk calls A012, but the holder of A021 comes and is served. A012 then waits again (giveVisitAway), and
+// the visit is written into A021 with the times at which it took place (takeVisitOver).
 type visit struct {
 	call       Move
 	line       int // of the call in the history, from 1
@@ -32,10 +35,14 @@ func (t *Ticket) lastVisit() (v visit, isWhole bool) {
 		case m.What == ServingStarted{}.Kind():
 			v.began = m.At
 		case m.What == Recall{}.Kind():
-			v.calls, v.lastCalled = v.calls+1, max(v.lastCalled, m.At)
+			v.calls++
+			v.lastCalled = max(v.lastCalled, m.At)
 		case m.What == TicketCalled{}.Kind():
-			v.call, v.line, v.legs = m, i+1, t.AllLegs()[firstLeg:]
-			v.calls, v.lastCalled = v.calls+1, max(v.lastCalled, m.At)
+			v.call = m
+			v.line = i + 1
+			v.legs = t.AllLegs()[firstLeg:]
+			v.calls++
+			v.lastCalled = max(v.lastCalled, m.At)
 			v.began, v.calledFor = cmp.Or(v.began, v.lastCalled), cmp.Or(v.calledFor, v.legs[0].Service)
 			return v, true
 		default:
@@ -53,7 +60,8 @@ func (t *Ticket) inVainSince(began Moment) (line, calls int) {
 		if void[i] || m.IsRemark() {
 			continue
 		}
-		if t.StartedAt != 0 || m.When() < began && m.Phase != Called {
+		precedesVisit := m.When() < began && m.Phase != Called
+		if t.StartedAt != 0 || precedesVisit {
 			break
 		}
 		switch m.What {
@@ -72,23 +80,34 @@ func (t *Ticket) inVainSince(began Moment) (line, calls int) {
 func (s *State) giveVisitAway(t *Ticket, v visit, entry Move) {
 	leg := v.legs[0]
 	if kept := len(t.Legs) + 1 - len(v.legs); kept < len(t.Legs) {
-		t.Service, t.Legs = leg.Service, append([]Leg(nil), t.Legs[:kept]...)
+		t.Service = leg.Service
+		t.Legs = append([]Leg(nil), t.Legs[:kept]...)
 	}
 	s.setService(t, v.calledFor)
-	entry.What, entry.Remark, entry.Strikes = VisitGivenAway, true, v.line
+	entry.What = VisitGivenAway
+	entry.Remark = true
+	entry.Strikes = v.line
 	s.enter(t, Waiting, entry)
-	t.FirstCalled, t.LegCalls, t.ParkedMillis = leg.FirstCalled, leg.Calls, leg.ParkedMillis
-	t.StartedAt, t.WayMillis, t.ServedMillis = 0, 0, 0
-	t.Outcome, t.Done, t.Flagged = "", nil, false
+	t.FirstCalled = leg.FirstCalled
+	t.LegCalls = leg.Calls
+	t.ParkedMillis = leg.ParkedMillis
+	t.StartedAt = 0
+	t.WayMillis = 0
+	t.ServedMillis = 0
+	t.Outcome = ""
+	t.Done = nil
+	t.Flagged = false
 	counted := CountedMoves(t.Moves)
 	if leg.StartedAt != 0 && leg.StartedAt < v.call.At { // its holder had been at a desk before
-		t.StartedAt, t.WayMillis = leg.StartedAt, max(0, leg.WayMillis-int64(v.began-v.lastCalled))
+		t.StartedAt = leg.StartedAt
+		t.WayMillis = max(0, leg.WayMillis-int64(v.began-v.lastCalled))
 		t.ServedMillis = max(0, leg.ServedMillis-int64(cmp.Or(leg.Ended, v.began)-v.began))
 	} else {
 		t.ForDesk, t.ForPerson = reservationAfter(counted)
 	}
 	t.uncountCalls(v.calls)
-	t.BackFirst = v.call.Reason == "" && !t.IsEarly(entry.At)
+	wasAnnounced := v.call.Reason == "" // only the silent call of ServeNow has a reason
+	t.BackFirst = wasAnnounced && !t.IsEarly(entry.At)
 	if counted[len(counted)-1].Phase != Waiting {
 		t.appendMove(Move{At: entry.At, Happened: v.call.At, What: TicketWaitsAgain{}.Kind(), Machine: entry.Machine, Desk: entry.Desk, Clerk: entry.Clerk})
 	}
@@ -106,9 +125,14 @@ func reservationAfter(moves []Move) (plan.DeskID, string) {
 
 // uncountCalls forgets the last n calls of the current leg, and any absence.
 func (t *Ticket) uncountCalls(n int) {
-	t.Calls, t.AbsentAt, t.LegCalls = 0, 0, max(0, t.LegCalls-n)
+	t.Calls = 0
+	t.AbsentAt = 0
+	t.LegCalls = max(0, t.LegCalls-n)
 	if t.LegCalls == 0 && t.StartedAt == 0 {
-		t.FirstCalled, t.CalledAt, t.Desk, t.Clerk = 0, 0, "", ""
+		t.FirstCalled = 0
+		t.CalledAt = 0
+		t.Desk = ""
+		t.Clerk = ""
 	}
 }
 
@@ -130,7 +154,9 @@ func (s *State) takeVisitOver(t *Ticket, v visit, reason string, entry Move) {
 		s.correctService(t, v.legs[0].Service, step)
 	}
 	for i, leg := range v.legs {
-		step.At, step.Outcome, step.Done = max(began, leg.Ended), leg.Outcome, leg.Done
+		step.At = max(began, leg.Ended)
+		step.Outcome = leg.Outcome
+		step.Done = leg.Done
 		switch {
 		case i+1 < len(v.legs):
 			s.continueVisit(t, v.legs[i+1].Service, step)
@@ -138,24 +164,36 @@ func (s *State) takeVisitOver(t *Ticket, v visit, reason string, entry Move) {
 			s.endTakenVisit(t, step)
 		}
 	}
+	// The new moves are recorded now, and remember when they took place.
 	for i := firstNew; i < len(t.Moves); i++ {
 		t.Moves[i].Happened, t.Moves[i].At = t.Moves[i].At, entry.At
 	}
 }
 
+// beginSilently calls a ticket and starts its visit, without an announcement.
 func (s *State) beginSilently(t *Ticket, reason string, step Move) {
 	call := step
-	call.What, call.Reason, step.What = TicketCalled{}.Kind(), reason, ServingStarted{}.Kind()
+	call.What = TicketCalled{}.Kind()
+	call.Reason = reason
+	step.What = ServingStarted{}.Kind()
 	s.enter(t, Called, call)
 	s.enter(t, Serving, step)
-	t.Desk, t.Clerk, t.CalledAt, t.ServingSince = step.Desk, step.Clerk, step.At, step.At
-	t.Calls, t.LegCalls, t.FirstCalled = 1, t.LegCalls+1, cmp.Or(t.FirstCalled, step.At)
-	t.BackFirst, t.BackFor, t.SentFirst = false, "", false
+	t.Desk = step.Desk
+	t.Clerk = step.Clerk
+	t.CalledAt = step.At
+	t.ServingSince = step.At
+	t.Calls = 1
+	t.LegCalls++
+	t.FirstCalled = cmp.Or(t.FirstCalled, step.At)
+	t.BackFirst = false
+	t.BackFor = ""
+	t.SentFirst = false
 	t.markStarted(step.At)
 }
 
 func (s *State) continueVisit(t *Ticket, service plan.ServiceID, step Move) {
-	step.What, step.To = VisitContinued{}.Kind(), &Sent{Service: service, Desk: step.Desk}
+	step.What = VisitContinued{}.Kind()
+	step.To = &Sent{Service: service, Desk: step.Desk}
 	s.enter(t, Serving, step)
 	t.continueAfter(step)
 }

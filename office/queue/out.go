@@ -97,11 +97,11 @@ func (s *State) servicesOnLeaving(d *Desk) (decided, usual []plan.ServiceID) {
 	served := s.ServedAt(d.ID)
 	d.Helps = nil
 	usual = s.ServedAt(d.ID)
-	return slices.DeleteFunc(served, func(id plan.ServiceID) bool {
-		return !slices.Contains(usual, id) && !slices.ContainsFunc(s.Desks, func(other Desk) bool {
-			return other.wantsNoTickets(s.Now) && s.Offers(other.ID, id)
-		})
-	}), usual
+	decided = slices.DeleteFunc(served, func(id plan.ServiceID) bool {
+		askedForStop := func(other Desk) bool { return other.wantsNoTickets(s.Now) && s.Offers(other.ID, id) }
+		return !slices.Contains(usual, id) && !slices.ContainsFunc(s.Desks, askedForStop)
+	})
+	return decided, usual
 }
 
 // wantsNoTickets reports whether a desk's clerk has stepped away without tickets, and is not yet due back.
@@ -144,7 +144,8 @@ func (s *State) stepAway(desk plan.DeskID, services []plan.ServiceID, noTickets 
 	for _, id := range services {
 		back := s.firstBack(id, at)
 		other, _ := s.Stopped(id, at)
-		if other.Leaves || slices.Contains(served, id) || hasPassed(back, at) || at >= min(s.Day.Of(id).Closes, s.Day.Closes) {
+		isOverForToday := other.Leaves || at >= min(s.Day.Of(id).Closes, s.Day.Closes)
+		if isOverForToday || slices.Contains(served, id) || hasPassed(back, at) {
 			continue
 		}
 		until := s.endOfPause(id, back)
@@ -176,7 +177,8 @@ func mayOpenDesk(c Command) bool {
 func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 	stop, stopped := s.Stopped(id, at)
 	for _, next := range s.Stops {
-		if stopped && next.Service == id && next.ByDesks && !hasPassed(next.Until, max(at, stop.Until)) {
+		desksAreAway := next.Service == id && next.ByDesks
+		if stopped && desksAreAway && !hasPassed(next.Until, max(at, stop.Until)) {
 			stop.Leaves = stop.Leaves || next.Leaves
 			if stop.Until != 0 {
 				stop.Until = next.Until

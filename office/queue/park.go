@@ -154,7 +154,8 @@ func (s *State) fireTimers(at Moment) []Event {
 	for _, i := range s.live {
 		s.favourIfDue(&s.Tickets[i], at)
 	}
-	return append(append(events, s.endStops(at)...), s.endMessages(at)...)
+	events = append(events, s.endStops(at)...)
+	return append(events, s.endMessages(at)...)
 }
 
 // NextTimer returns when the next timer is due, if there is one. The cluster's leader sends

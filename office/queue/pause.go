@@ -29,7 +29,8 @@ func (s *State) isLeftForDay(stop Stop) bool {
 	}
 	return stop.Leaves && !slices.ContainsFunc(s.Desks, func(d Desk) bool {
 		a := s.lastAttendance(d.ID)
-		return d.Taken() && s.Offers(d.ID, stop.Service) && a != nil && a.Began >= stop.Since
+		cameAfterStop := a != nil && a.Began >= stop.Since
+		return d.Taken() && cameAfterStop && s.Offers(d.ID, stop.Service)
 	})
 }
 
@@ -38,14 +39,16 @@ func (s *State) StoppableAt(id plan.DeskID, at Moment) []plan.ServiceID {
 	return s.servicesFor(StopService{Desk: id}, at)
 }
 
-// PausableAt is like StoppableAt for a pause. A register fails at every desk, so it includes what colleagues serve too.
+// PausableAt is like StoppableAt for a pause. It includes what colleagues serve too, since a cause such as a failed
+// register stops every desk.
 func (s *State) PausableAt(id plan.DeskID, at Moment) []plan.ServiceID {
 	return s.servicesFor(StopService{Desk: id, Pause: true}, at)
 }
 
 func (s *State) servicesFor(c StopService, at Moment) (services []plan.ServiceID) {
 	desk, _ := s.DeskNow(c.Desk)
-	for _, c.Service = range desk.Services {
+	for _, service := range desk.Services {
+		c.Service = service
 		if s.checkStopAt(c, at) == nil {
 			services = append(services, c.Service)
 		}

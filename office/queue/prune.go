@@ -30,9 +30,10 @@ func (s *State) dropStateNotInPlan() {
 // into the same halls.
 func (s *State) forgetOverflows() {
 	for _, o := range s.Overflows {
-		helper, ok := s.Plan.Department(o.Department)
-		helped, known := s.Plan.Department(o.Helps)
-		if !ok || !known || helper.Site != helped.Site || !s.Plan.Heard(o.Department, o.Helps) {
+		helper, helperKnown := s.Plan.Department(o.Department)
+		helped, helpedKnown := s.Plan.Department(o.Helps)
+		shareBuilding := helperKnown && helpedKnown && helper.Site == helped.Site
+		if !shareBuilding || !s.Plan.Heard(o.Department, o.Helps) {
 			s.closeOverflow(o.Department, o.Helps)
 		}
 	}
@@ -44,7 +45,9 @@ func (s *State) forgetToday() {
 	s.Overflows, s.Visitors = nil, nil
 	for i := range s.Desks {
 		d := &s.Desks[i]
-		d.Break, d.InARow, d.Helped = Break{}, 0, false
+		d.Break = Break{}
+		d.InARow = 0
+		d.Helped = false
 		d.ServesAll, d.Helps = false, nil
 		d.Out, d.OutFrom = Out{}, nil
 	}

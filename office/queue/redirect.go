@@ -32,7 +32,10 @@ func (s *State) SendsOn(c CorrectTicket) bool {
 		return false
 	}
 	c = c.changesTo(&t)
-	return c.Where != "" || c.For != nil || c.Service != "" && !s.handles(c.Desk, c.Service)
+	if c.Where != "" || c.For != nil {
+		return true
+	}
+	return c.Service != "" && !s.handles(c.Desk, c.Service)
 }
 
 // handles reports whether a desk has a service as its own, or helps with it now.
@@ -96,8 +99,10 @@ func (s *State) redirect(c CorrectTicket, d *Desk, t *Ticket, entry Move) *Sent 
 		s.correctService(t, to.Service, entry)
 	}
 	entry.To = &to
-	if t.InHand() || to.Service != t.Service {
-		entry.What, entry.FromCall = TicketTransferred{}.Kind(), t.Phase == Called
+	startsNewLeg := t.InHand() || to.Service != t.Service
+	if startsNewLeg {
+		entry.What = TicketTransferred{}.Kind()
+		entry.FromCall = t.Phase == Called
 		s.enter(t, Waiting, entry)
 		d.release(t)
 		t.send(to, entry.At)
@@ -106,7 +111,9 @@ func (s *State) redirect(c CorrectTicket, d *Desk, t *Ticket, entry Move) *Sent 
 	}
 	entry.What = PlaceCorrected
 	t.appendMove(entry)
-	t.ForDesk, t.ForPerson, t.BackFor = to.Desk, to.Person, ""
+	t.ForDesk = to.Desk
+	t.ForPerson = to.Person
+	t.BackFor = ""
 	if c.Where != "" {
 		t.place(c.Where, entry.At)
 	}
@@ -137,7 +144,9 @@ func (s *State) putBack(t *Ticket, where Where, entry Move) {
 // place moves a waiting ticket within its queue.
 func (t *Ticket) place(where Where, at Moment) {
 	t.Reference = t.arrivalReference()
-	t.SentFirst, t.BackFirst, t.BackFor = where == AtFront, false, ""
+	t.SentFirst = where == AtFront
+	t.BackFirst = false
+	t.BackFor = ""
 	switch where {
 	case AtFront: // or the pause after a call in vain would hold it back
 		t.Calls, t.AbsentAt = 0, 0

@@ -62,7 +62,8 @@ func (r *routine) add(i int, t *Ticket) {
 func (r *routine) release(i int, t *Ticket) {
 	if position, notable := slices.BinarySearch(r.notable, i); !notable {
 		r.group(t).remove(i, t)
-		r.notable, r.touched = slices.Insert(r.notable, position, i), append(r.touched, i)
+		r.notable = slices.Insert(r.notable, position, i)
+		r.touched = append(r.touched, i)
 	}
 }
 
@@ -89,7 +90,8 @@ func (r *routine) group(t *Ticket) *Visits {
 }
 
 func (v *Visits) add(i int, t *Ticket) {
-	v.Tickets, v.Millis = append(v.Tickets, i), append(v.Millis, t.ServedMillis)
+	v.Tickets = append(v.Tickets, i)
+	v.Millis = append(v.Millis, t.ServedMillis)
 	if t.Class == Preferential {
 		v.Preferential++
 	}

@@ -90,7 +90,8 @@ func (s *State) limitToScope(c *order.Candidate, t *Ticket) {
 	for i := range s.Desks {
 		d := &s.Desks[i]
 		// A short break is worth waiting for.
-		if isAwaited := d.Open() || d.There() && !c.WaitsTooLong(int64(s.Now)); !isAwaited || !s.Offers(d.ID, t.Service) {
+		isAwaited := d.Open() || d.There() && !c.WaitsTooLong(int64(s.Now))
+		if !isAwaited || !s.Offers(d.ID, t.Service) {
 			continue
 		}
 		if shift := s.Shift(d.ID); shift.Owns(&whole) {
@@ -108,7 +109,8 @@ func (scope *Scope) limitsDesks() bool { return scope.Also[0] != "" || scope.Des
 // BookedOutsideHours reports whether a ticket's appointment lies in its service's break, or before it opens, and that
 // period is not over. It then waits only for its own time. A later break holds it like any other ticket.
 func (s *State) BookedOutsideHours(t *Ticket) bool {
-	if t.Booked == 0 || len(t.Legs) > 0 || t.Nights > 0 || !s.AtLevel(plan.StaffLevel) {
+	isBookedVisit := t.Booked != 0 && len(t.Legs) == 0 && t.Nights == 0
+	if !isBookedVisit || !s.AtLevel(plan.StaffLevel) {
 		return false
 	}
 	hours, from := s.Day.Of(t.Service), max(t.Booked, s.Now)

@@ -5,7 +5,9 @@ import "okienko/office/plan"
 // AwaitsSecondCall reports whether a ticket waits after a call in vain, and nothing has been heard of its holder since.
 // A call at a time when nobody had to be there does not count.
 func (t *Ticket) AwaitsSecondCall() bool {
-	return t.Phase == Waiting && t.AbsentAt != 0 && t.Calls > 0 && t.Postponed < t.AbsentAt
+	calledInVain := t.AbsentAt != 0 && t.Calls > 0
+	askedForTimeSince := t.Postponed >= t.AbsentAt
+	return t.Phase == Waiting && calledInVain && !askedForTimeSince
 }
 
 // reportGone ends a ticket as a second call in vain would, at a free desk that could make that call.

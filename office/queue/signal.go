@@ -136,10 +136,11 @@ func (s *State) CallableSince(t *Ticket, at Moment) Moment {
 		}
 		since = m.At
 	}
+	awaitsFirstCall := t.FirstCalled == 0 && len(t.Legs) == 0
 	switch {
 	case t.IsEarly(since):
 		since = t.Reference
-	case !t.CameEarly && t.Class == Booked && t.FirstCalled == 0 && len(t.Legs) == 0:
+	case !t.CameEarly && t.Class == Booked && awaitsFirstCall:
 		since = max(since, t.Booked)
 	}
 	if s.BookedOutsideHours(t) {

@@ -89,9 +89,13 @@ func (s *State) Serves(id plan.DeskID, service plan.ServiceID, at Moment) bool {
 	if !s.Offers(id, service) && !choseToHelp && len(s.overflowsOf(s.plannedDesk(id).Department)) == 0 {
 		return false
 	}
-	shift, candidate := s.Shift(id), order.Candidate{Service: s.serviceIndex(service)}
+	shift := s.Shift(id)
+	candidate := order.Candidate{Service: s.serviceIndex(service)}
+	if shift.MayCall(nil, &candidate, int64(at)) {
+		return true
+	}
 	// Only help that opens by itself depends on who is waiting.
-	return shift.MayCall(nil, &candidate, int64(at)) || shift.MayHelp(candidate.Service) && shift.MayCall(s.Candidates(), &candidate, int64(at))
+	return shift.MayHelp(candidate.Service) && shift.MayCall(s.Candidates(), &candidate, int64(at))
 }
 
 // isStaffed reports whether an open desk serves a service. Callers is quicker for many services.

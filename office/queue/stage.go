@@ -78,6 +78,8 @@ func (stages Stages) OfService(id plan.ServiceID) Stage {
 	return stage
 }
 
+// decide works out OfService. For example, somebody takes a ticket at 9:00 for a desk at which nobody has signed in. If
+// its window runs, it rings, and the others are told at 9:10. If no window can ring, they are told at 9:00.
 func (stages Stages) decide(id plan.ServiceID) Stage {
 	s := stages.state
 	switch {
@@ -101,10 +103,12 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 		}
 		stage.Lapse = max(stage.Lapse, d.lapse())
 		switch {
-		case d.Away || d.There() || !d.Taken() && s.IsAbsent(d.ID, stages.at):
+		case d.Away, d.There(): // ringing would bring nobody new
+		case !d.Taken() && s.IsAbsent(d.ID, stages.at):
 		case !s.AtLevel(WatchLevel): // no window can say that it runs, so any may
 			rings = rings || isAwaited
-		case d.IsWatched() && (!isAwaited || d.Watch.Since <= asked.Add(SignalPause)): // a later start takes no advice back
+		case d.IsWatched() && (!isAwaited || d.Watch.Since <= asked.Add(SignalPause)):
+			// A window that started later does not count, since the resident has been told by then.
 			rings = true
 			stage.Invites = stage.Invites || d.Taken() || s.lastAttendance(d.ID) == nil // whoever signed out meant it
 		}

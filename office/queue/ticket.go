@@ -242,7 +242,9 @@ func (s *State) enter(t *Ticket, to Phase, m Move) {
 		t.countFromCall(m.At)
 	}
 	t.leavePhase(m.At)
-	t.Phase, t.EndedAt, t.AtClose = to, 0, false
+	t.Phase = to
+	t.EndedAt = 0
+	t.AtClose = false
 	t.Steps++
 	if !to.Live() {
 		t.EndedAt = m.At

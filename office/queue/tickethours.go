@@ -19,7 +19,8 @@ func (d *Day) GivesTickets(id plan.ServiceID, at Moment) bool {
 // NextTickets returns the first moment from at on for which GivesTickets holds, or false if the day has none left.
 func (d *Day) NextTickets(id plan.ServiceID, at Moment) (Moment, bool) {
 	h := d.Of(id)
-	h.Opens, h.Closes = max(h.Opens, d.Opens), min(h.Closes, d.Closes)
+	h.Opens = max(h.Opens, d.Opens)
+	h.Closes = min(h.Closes, d.Closes)
 	if !d.Open {
 		return 0, false
 	}

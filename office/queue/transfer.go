@@ -113,7 +113,8 @@ func (c TransferTicket) destination(t *Ticket) Sent {
 // transferableTicket returns a ticket if it is waiting or being served at d, or else a refusal.
 func (s *State) transferableTicket(id TicketID, d *Desk) (*Ticket, *Refusal) {
 	t := s.ticket(id)
-	if t != nil && t.InHand() && d != nil && d.Ticket == id {
+	isAtOwnDesk := d != nil && d.Ticket == id
+	if t != nil && t.InHand() && isAtOwnDesk {
 		if t.Phase == Called && !s.AtLevel(CrowdLevel) {
 			return nil, t.wrongPhase()
 		}

@@ -252,12 +252,14 @@ func (c Undo) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 // checkUndo refuses to undo a move that later changes depend on.
 func (s *State) checkUndo(d *Desk, t *Ticket, last LastMove) *Refusal {
+	hasMovedSince := t.Steps != last.Steps
+	isAtOtherDesk := t.InHand() && (d == nil || t.Desk != d.ID)
 	switch {
 	case last.Before.InHand() && d.Ticket != "" && d.Ticket != t.ID:
 		return s.busyRefusal(d)
-	case t.Steps != last.Steps && (d == nil || t.Desk != d.ID) && t.InHand():
+	case hasMovedSince && isAtOtherDesk:
 		return s.heldElsewhereRefusal(t)
-	case t.Steps != last.Steps, s.numberReissued(t):
+	case hasMovedSince, s.numberReissued(t):
 		return t.wrongPhase()
 	}
 	return nil

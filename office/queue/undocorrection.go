@@ -16,8 +16,9 @@ func save(t *Ticket) Saved {
 	return saved
 }
 
-// until completes the record. The correction counts as a step, so that no earlier move is undone past it.
-func (saved Saved) until(t *Ticket) Saved {
+// completed returns the record once t is corrected. It also counts the correction as a step of t, so that no earlier
+// move is undone past it.
+func (saved Saved) completed(t *Ticket) Saved {
 	t.Steps++
 	saved.Steps, saved.Through = t.Steps, len(t.Moves)
 	return saved
@@ -37,7 +38,9 @@ func (s *State) undoCorrection(d *Desk, last LastMove, at Moment) ([]Event, *Ref
 	if last.Holder != nil {
 		all = append(all, *last.Holder)
 	}
-	if last.Before.InHand() && d.Ticket != "" && !slices.ContainsFunc(all, func(one Saved) bool { return one.Before.ID == d.Ticket }) {
+	isAtDesk := func(one Saved) bool { return one.Before.ID == d.Ticket }
+	holdsAnother := d.Ticket != "" && !slices.ContainsFunc(all, isAtDesk)
+	if last.Before.InHand() && holdsAnother {
 		return nil, s.busyRefusal(d)
 	}
 	for _, saved := range all {
@@ -69,7 +72,7 @@ func (s *State) checkRevert(d *Desk, saved Saved) *Refusal {
 	return nil
 }
 
-// revert puts a saved ticket back, and keeps what has happened since that was no step.
+// revert puts a saved ticket back. It keeps the history, the paper, the aliases, a postponement and any recalls.
 func (s *State) revert(d *Desk, saved Saved, at Moment) {
 	t, before := s.ticket(saved.Before.ID), saved.Before
 	before.Moves = t.Moves
@@ -77,7 +80,9 @@ func (s *State) revert(d *Desk, saved Saved, at Moment) {
 	before.Aliases = t.Aliases
 	before.Postponed = t.Postponed
 	if t.Phase == Called { // it may have been recalled
-		before.CalledAt, before.Calls, before.LegCalls = t.CalledAt, t.Calls, t.LegCalls
+		before.CalledAt = t.CalledAt
+		before.Calls = t.Calls
+		before.LegCalls = t.LegCalls
 	}
 	s.replace(t, before)
 	entry := s.historyEntry(d, at, MoveUndone{})

@@ -70,7 +70,8 @@ const halfWeightTickets = 30
 // the share of misses is the allowed one.
 func (rule correctionRule) adjust(correction int, m missCount) int {
 	change := rule.gain * (100*m.missed - rule.allowedMisses*m.told) / (100 * (m.told + halfWeightTickets))
-	return min(max(correction+min(max(change, -rule.maxStep), rule.maxStep), -rule.maxStep), rule.limit)
+	step := min(max(change, -rule.maxStep), rule.maxStep)
+	return min(max(correction+step, -rule.maxStep), rule.limit)
 }
 
 // maxPromptWait is the longest wait that counts as "at once".
@@ -117,7 +118,9 @@ func (t *Ticket) endOfFirstWait() (Move, bool) {
 		return Move{}, false
 	}
 	for i, m := range t.Moves {
-		if m.To != nil || m.Happened != 0 || m.Phase == Called && m.Reason == CameWithoutTicket {
+		isSentOrCorrected := m.To != nil || m.Happened != 0
+		hadNoTicket := m.Phase == Called && m.Reason == CameWithoutTicket
+		if isSentOrCorrected || hadNoTicket {
 			break
 		}
 		if m.Phase != Waiting {

@@ -64,6 +64,7 @@ func (s *State) AwaitsOpening(id plan.DeskID, at Moment) bool {
 	desk, _ := s.DeskNow(id)
 	return slices.ContainsFunc(desk.Services, func(service plan.ServiceID) bool {
 		opens, closes := s.HoursOf(service)
-		return opens <= at && at < closes && !s.BreakOf(service).Has(at) && !s.Plan.Rests(service)
+		isOpen := opens <= at && at < closes && !s.BreakOf(service).Has(at)
+		return isOpen && !s.Plan.Rests(service)
 	})
 }

@@ -21,7 +21,8 @@ type capacity struct {
 
 // capacities returns each department's capacity on a date.
 func (su *setup) capacities(p *plan.Plan, date calendar.Date, zone booking.Zone) []capacity {
-	all, usual := make([]capacity, len(su.Changed.Departments)+1), *p
+	all := make([]capacity, len(su.Changed.Departments)+1)
+	usual := *p
 	usual.Absences = nil
 	usual.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !e.IsLasting() })
 	var offers []plan.Offer
@@ -54,13 +55,19 @@ func (su *setup) rebookings(past *pastDay) (list []*rebooking) {
 	if !slices.Contains(su.changes.Rehearsed, Appointments) {
 		return nil
 	}
-	zone, weekday := booking.ZoneOf(su.Zone, past.hours.Opens), past.date.Weekday()
-	if su.usualCapacities[weekday][0] == nil { // it costs as much as playing a day many times
-		su.usualCapacities[weekday] = [2][]capacity{su.capacities(su.Present, past.date, zone), su.capacities(su.Changed, past.date, zone)}
+	zone := booking.ZoneOf(su.Zone, past.hours.Opens)
+	weekday := past.date.Weekday()
+	// The capacities are kept for each weekday, since finding them costs as much as playing a day many times.
+	const present, changed = 0, 1
+	if su.usualCapacities[weekday][present] == nil {
+		su.usualCapacities[weekday] = [2][]capacity{
+			present: su.capacities(su.Present, past.date, zone),
+			changed: su.capacities(su.Changed, past.date, zone),
+		}
 	}
 	byDepartment := make(map[int]*rebooking)
-	for i, after := range su.usualCapacities[weekday][1] {
-		before := su.usualCapacities[weekday][0][i]
+	for i, after := range su.usualCapacities[weekday][changed] {
+		before := su.usualCapacities[weekday][present][i]
 		if before.people == after.people && slices.Equal(before.times, after.times) && slices.Equal(before.services, after.services) {
 			continue
 		}
@@ -72,11 +79,13 @@ func (su *setup) rebookings(past *pastDay) (list []*rebooking) {
 		list = append(list, byDepartment[i])
 	}
 	for i := range past.visits {
-		v, r := &past.visits[i], byDepartment[past.visits[i].department]
+		v := &past.visits[i]
+		r := byDepartment[past.visits[i].department]
 		switch {
 		case r == nil || v.previous >= 0:
 		case v.Class == queue.Booked:
-			r.booked, r.came = append(r.booked, i), r.came+v.People
+			r.booked = append(r.booked, i)
+			r.came += v.People
 		case v.Class == queue.Ordinary && slices.Contains(r.after.services, v.Service):
 			r.walkIns = append(r.walkIns, i)
 		}
@@ -100,7 +109,9 @@ func (r *rebooking) expectedBookings(uptake float64) int {
 		full = min(1, float64(came+r.noShows)/float64(r.before.people))
 	}
 	if r.after.people <= r.before.people {
-		return min(came, r.after.people*came/max(1, r.before.people, came+r.noShows)+int((1-full)*float64(r.after.people)))
+		inProportion := r.after.people * came / max(1, r.before.people, came+r.noShows)
+		sparePlaces := int((1 - full) * float64(r.after.people))
+		return min(came, inProportion+sparePlaces)
 	}
 	return came + int(uptake*min(full*float64(r.after.people-r.before.people), float64(len(r.walkIns))/2))
 }
@@ -110,7 +121,8 @@ const arrivalLead = 5 * time.Minute
 
 // apply gives the day's places to those who had one, then to walk-ins, each near their own time.
 func (r *rebooking) apply(all []forecast.Visitor, guess *guesses, chance forecast.Chance) {
-	wanted, taken := r.expectedBookings(guess.uptake), make([]int, len(r.slots))
+	wanted := r.expectedBookings(guess.uptake)
+	taken := make([]int, len(r.slots))
 	for _, who := range slices.Concat(shuffled(r.booked, chance), shuffled(r.walkIns, chance)) {
 		v, best := &all[who], -1
 		wishedTime := max(v.Arrives, v.Reference)

@@ -80,7 +80,8 @@ func (su *setup) extraServiceHolds(desk *plan.Desk, holds []hold) (extra []hold)
 	department, _ := su.Present.Department(desk.Department)
 	for _, h := range holds {
 		if !desk.Offers(h.service) && !department.MayHelp(su.Present.Services[su.services[h.service]].Department) {
-			h.From, h.To = h.From.Add(-stepInMargin), h.To.Add(stepInMargin)
+			h.From = h.From.Add(-stepInMargin)
+			h.To = h.To.Add(stepInMargin)
 			extra = append(extra, h)
 		}
 	}
@@ -101,10 +102,12 @@ func (past *pastDay) stintsOf(desk *plan.Desk, staffed []queue.Interval, extra [
 					break
 				}
 				if h.To > s.From {
-					s.To, s.Also = min(s.To, h.To), append(s.Also, h.service)
+					s.To = min(s.To, h.To)
+					s.Also = append(s.Also, h.service)
 				}
 			}
-			stints, i.From = append(stints, s), s.To
+			stints = append(stints, s)
+			i.From = s.To
 		}
 	}
 	if n := len(stints); n > 0 && !slices.ContainsFunc(desk.Services, func(id plan.ServiceID) bool { return past.hadUnserved[id] }) {
@@ -121,7 +124,8 @@ func deskHours(day *queue.Day, desk *plan.Desk) (all queue.Opening) {
 		case all.Closes == 0:
 			all = h
 		default:
-			all.Opens, all.Closes = min(all.Opens, h.Opens), max(all.Closes, h.Closes)
+			all.Opens = min(all.Opens, h.Opens)
+			all.Closes = max(all.Closes, h.Closes)
 			if h.Break != all.Break {
 				all.Break, all.Later = queue.Interval{}, ""
 			}

@@ -84,10 +84,14 @@ const maxNearbyShift = 2 * time.Hour
 // arrivalTime returns the time at which a visitor comes under the new hours, or false if they do not.
 func (change *hoursChange) arrivalTime(v *forecast.Visitor, guess *guesses, chance forecast.Chance) (queue.Moment, bool) {
 	const staysNearDraw, movesDraw, timeDraw = 0, 1, 2 // keys of independent random draws
-	at, near := v.Arrives, uniform(chance.With(staysNearDraw)) < guess.nearbyShare
+	at := v.Arrives
+	near := uniform(chance.With(staysNearDraw)) < guess.nearbyShare
 	if !change.shutsOut(at) {
-		if v.Class != queue.Booked &&
-			uniform(chance.With(movesDraw)) < guess.addedHoursFill*float64(totalLength(change.added))/float64(totalLength(openPeriods(change.after))) {
+		if v.Class == queue.Booked {
+			return at, true
+		}
+		movingShare := guess.addedHoursFill * float64(totalLength(change.added)) / float64(totalLength(openPeriods(change.after)))
+		if uniform(chance.With(movesDraw)) < movingShare {
 			return randomTimeIn(change.added, chance.With(timeDraw)), true
 		}
 		return at, true
@@ -100,7 +104,8 @@ func (change *hoursChange) arrivalTime(v *forecast.Visitor, guess *guesses, chan
 		at = max(change.after.Opens, min(at, change.after.Closes))
 		from, to := at.Add(-maxNearbyShift), at.Add(maxNearbyShift)
 		if b := change.after.BreakAt(at); b.Has(at) {
-			from, to = b.From.Add(-maxNearbyShift), b.To.Add(maxNearbyShift)
+			from = b.From.Add(-maxNearbyShift)
+			to = b.To.Add(maxNearbyShift)
 		}
 		choice = without(without(choice, queue.Interval{To: from}), queue.Interval{From: to, To: change.after.Closes})
 	}
@@ -117,8 +122,9 @@ func totalLength(list []queue.Interval) (sum queue.Moment) {
 // randomTimeIn returns a random moment within the intervals.
 func randomTimeIn(list []queue.Interval, chance forecast.Chance) queue.Moment {
 	at := queue.Moment(chance.Below(int(totalLength(list))))
-	for ; len(list) > 1 && at >= list[0].To-list[0].From; list = list[1:] {
+	for len(list) > 1 && at >= list[0].To-list[0].From {
 		at -= list[0].To - list[0].From
+		list = list[1:]
 	}
 	return list[0].From + at
 }

@@ -125,7 +125,9 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 		if leg.Untimed {
 			holds[i].To = min(holds[i].To, holds[i].From.Add(unendedVisitLength))
 		}
-		past.holds[holds[i].Desk] = append(past.holds[holds[i].Desk], hold{holds[i], leg.Service, holds[0].From.Since(leg.From)-leg.AtHome >= forecast.Crowded, leg.Untimed})
+		waited := holds[0].From.Since(leg.From) - leg.AtHome
+		h := hold{Hold: holds[i], service: leg.Service, crowded: waited >= forecast.Crowded, isUntimed: leg.Untimed}
+		past.holds[h.Desk] = append(past.holds[h.Desk], h)
 	}
 	var notBefore queue.Moment
 	if t.CameEarly {
@@ -148,6 +150,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 		v.waitEnded, v.actual.Called = holds[0].From, holds[0].From
 	}
 	v.actual.Wait = max(0, v.waitEnded.Since(max(leg.From, v.Arrives)))
+	// Each hold before the first served one was a call in vain.
 	v.Absent = slices.IndexFunc(holds, func(h figures.Hold) bool { return h.Served })
 	switch {
 	case v.Absent >= 0:
@@ -176,7 +179,8 @@ func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Vis
 	if t.Nights > 0 && v.Arrives < past.hours.Opens {
 		v.Arrives = past.hours.Opens
 	}
-	v.Promised = t.Source == queue.FromClerk || t.Source == queue.FromBooking || t.Nights > 0 || !isOpen(past.hours.Of(v.Service), v.Arrives)
+	needsNoKiosk := t.Source == queue.FromClerk || t.Source == queue.FromBooking || t.Nights > 0
+	v.Promised = needsNoKiosk || !isOpen(past.hours.Of(v.Service), v.Arrives)
 	return v
 }
 

@@ -39,7 +39,8 @@ func (t *team) rates(s *stream, booked bool) (rates [slotsPerDay]float64) {
 	for day, span := range s.open {
 		for i := 0; i < slotsPerDay && !t.days[day].isAfterClosure; i++ {
 			minutes := float64(partOf(span, i*slotMinutes, slotMinutes).Minutes())
-			open[i], allOpen = open[i]+minutes, allOpen+minutes
+			open[i] += minutes
+			allOpen += minutes
 		}
 	}
 	for i := range rates {
@@ -102,7 +103,8 @@ func (t *team) weekdayFactors(w time.Weekday) (whole float64, hours [24]float64)
 		if t.dates[i].Weekday() == w && !d.isAfterClosure {
 			days++
 			for h := range 24 {
-				came[h], mean[h] = came[h]+p.came[i][h], mean[h]+p.expected[i][h]
+				came[h] += p.came[i][h]
+				mean[h] += p.expected[i][h]
 			}
 		}
 	}
@@ -143,7 +145,8 @@ func (p *past) rushFactor() float64 {
 		t.eachDay(func(d teamDay, c, e float64) {
 			all += e
 			if d.isAfterClosure {
-				came, expected = came+c, expected+e
+				came += c
+				expected += e
 			}
 		})
 	}
@@ -213,7 +216,8 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 	day := t.plan.On(date)
 	for n, s := range t.streams {
 		service := day.Service(s.ID)
-		open, usual := service.Planned, service.Usual.Within(day.Usual().Service(s.ID).TicketLimit)
+		open := service.Planned
+		usual := service.Usual.Within(day.Usual().Service(s.ID).TicketLimit)
 		var bookable calendar.Span
 		for _, o := range t.plan.OffersOf(s.ID) {
 			bookable = bookable.Union(day.Bookable(o, s.ID))
@@ -265,7 +269,7 @@ func (d *random) below(n int) int {
 // fraction returns a number from 0 up to 1.
 func (d *random) fraction() float64 { return float64(d.below(1<<30)) / (1 << 30) }
 
-// drawVisitors returns the visitors of one possible day, on which swing times as many walk in as expected.
+// drawVisitors returns the visitors of one possible day, on which dayFactor times as many walk in as expected.
 func (t *team) drawVisitors(d *demand, dayFactor float64, rng *random) (all []forecast.Visitor) {
 	add := func(s *stream, at queue.Moment, class queue.Class, people, bookedMinutes int) {
 		var v forecast.Visitor

@@ -71,7 +71,8 @@ func readPast(p *plan.Plan, zone *time.Location, days []history.Day) *past {
 		t := &team{past: all, id: d.ID, site: d.Site, seated: map[plan.DeskID]int{}}
 		for _, desk := range p.Desks {
 			if desk.Department == d.ID {
-				t.desks, all.teamOf[desk.ID] = append(t.desks, desk), t
+				t.desks = append(t.desks, desk)
+				all.teamOf[desk.ID] = t
 			}
 		}
 		for _, s := range p.Services {
@@ -117,7 +118,8 @@ func (p *past) readHours(d history.Day, date calendar.Date) {
 			if planned { // otherwise it was opened by hand, or the plan has changed
 				open = whole.Within(resolved.Service(s.ID).Planned)
 			}
-			s.open, spans = append(s.open, open), append(spans, open)
+			s.open = append(s.open, open)
+			spans = append(spans, open)
 		}
 		t.days = append(t.days, teamDay{
 			seated: map[plan.DeskID][24]int{}, open: calendar.Cover(spans...),
@@ -138,9 +140,16 @@ func (p *past) readHours(d history.Day, date calendar.Date) {
 // hadOtherDesks reports whether a desk that the team had on a past day is gone, or offers other services.
 func (t *team) hadOtherDesks(past *queue.Arrangement) bool {
 	return slices.ContainsFunc(past.Desks, func(was queue.ArrangedDesk) bool {
+		if was.Department != t.id {
+			return false
+		}
+		if t.teamOf[was.ID] != t {
+			return true
+		}
 		now, _ := t.plan.Desk(was.ID)
-		return was.Department == t.id &&
-			(t.teamOf[was.ID] != t || !slices.Equal(slices.Sorted(slices.Values(was.Services)), slices.Sorted(slices.Values(now.Services))))
+		offered := slices.Sorted(slices.Values(was.Services))
+		offers := slices.Sorted(slices.Values(now.Services))
+		return !slices.Equal(offered, offers)
 	})
 }
 
@@ -167,18 +176,21 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 			if t == nil || removedUncalled {
 				continue
 			}
-			s, a := t.stream(leg.Service), arrival{len(p.dates) - 1, p.timeOfDay(leg.Began), queue.Ordinary}
+			s := t.stream(leg.Service)
+			a := arrival{len(p.dates) - 1, p.timeOfDay(leg.Began), queue.Ordinary}
 			switch {
 			case n == 0 && ticket.Booked != 0:
 				a.at, a.class = p.timeOfDay(ticket.Booked), queue.Booked
-				t.keptAppointments, t.allAppointments = t.keptAppointments+1, t.allAppointments+1
+				t.keptAppointments++
+				t.allAppointments++
 			case ticket.Class == queue.Preferential:
 				a.class = queue.Preferential
 			}
 			people := ticket.PeopleFor(leg.Service)
 			if calendar.DateOf(leg.Began.Time(), p.zone) == date { // or it waited overnight
 				for range people {
-					s.arrivals, t.visits = append(s.arrivals, a), t.visits+1
+					s.arrivals = append(s.arrivals, a)
+					t.visits++
 					a.at += calendar.TimeOfDay(s.Minutes) // a family is served one after another
 				}
 			}
@@ -212,7 +224,8 @@ func (p *past) readBreaks(d history.Day) {
 		var breaks []calendar.Break
 		var seated time.Duration
 		for _, a := range d.Attended {
-			from, to := max(a.Began, d.Opens), min(cmp.Or(a.Ended, d.Closes), d.Closes)
+			from := max(a.Began, d.Opens)
+			to := min(cmp.Or(a.Ended, d.Closes), d.Closes)
 			if a.Desk != desk.ID || from >= to {
 				continue
 			}
@@ -248,7 +261,8 @@ func (p *past) readGaps(d history.Day) {
 		for n := 1; n < len(moves); n++ {
 			if m := moves[n]; isAtDesk(m) && !isAtDesk(moves[n-1]) {
 				if end := slices.IndexFunc(moves[n:], func(m queue.Move) bool { return !isAtDesk(m) }); end > 0 {
-					holds[m.Desk] = append(holds[m.Desk], hold{m.At, moves[n+end].At, max(moves[n-1].At, min(m.At, d.Tickets[i].Booked))})
+					callableSince := max(moves[n-1].At, min(m.At, d.Tickets[i].Booked))
+					holds[m.Desk] = append(holds[m.Desk], hold{from: m.At, to: moves[n+end].At, callableSince: callableSince})
 				}
 			}
 		}
@@ -258,8 +272,10 @@ func (p *past) readGaps(d history.Day) {
 		slices.SortStableFunc(list, func(a, b hold) int { return cmp.Compare(a.from, b.from) })
 		for i := 1; i < len(list); i++ {
 			before, h := list[i-1], list[i]
-			switch took := h.from.Since(max(before.to, h.callableSince)); {
-			case before.callableSince == 0 || h.callableSince == 0 || took < 0 || took > queue.LongestPause:
+			took := h.from.Since(max(before.to, h.callableSince))
+			bothAreTickets := before.callableSince != 0 && h.callableSince != 0
+			switch {
+			case !bothAreTickets, took < 0, took > queue.LongestPause:
 			case h.callableSince <= before.to:
 				t.gaps = append(t.gaps, took)
 			case took < maxAnswerDelay: // longer ones are tickets that could not be called yet
@@ -289,7 +305,8 @@ func (t *team) usualDesks(weekday time.Weekday, hour int) int {
 		return Unknown
 	}
 	slices.Sort(all)
-	return min(len(t.desks), int((all[len(all)/2]+all[(len(all)-1)/2])/2+0.5))
+	median := (all[len(all)/2] + all[(len(all)-1)/2]) / 2
+	return min(len(t.desks), int(median+0.5))
 }
 
 // staffedShare returns the share of some hours of a weekday in which a desk was staffed.
@@ -298,7 +315,8 @@ func (t *team) staffedShare(desk plan.DeskID, weekday time.Weekday, hours []Hour
 	for i, d := range t.days {
 		for _, h := range hours {
 			if t.dates[i].Weekday() == weekday {
-				seated, open = seated+d.seated[desk][h.Clock()], open+60*partOf(d.open, 60*h.Clock(), 60).Minutes()
+				seated += d.seated[desk][h.Clock()]
+				open += 60 * partOf(d.open, 60*h.Clock(), 60).Minutes()
 			}
 		}
 	}
@@ -313,7 +331,8 @@ func partOf(s calendar.Span, from, minutes int) calendar.Span {
 // openingOrder returns the desks as they should be opened: first those that add a service, and among equals those
 // that are staffed most. So the first desks are the usual ones, and a simulated day with them is like a real one.
 func (t *team) openingOrder() (ids []plan.DeskID) {
-	left, sharing := slices.Clone(t.desks), map[plan.ServiceID]int{}
+	left := slices.Clone(t.desks)
+	sharing := map[plan.ServiceID]int{}
 	worth := func(d plan.Desk) (adds, shares int) {
 		for _, s := range t.streams {
 			work := len(s.arrivals) * s.Minutes

@@ -51,7 +51,7 @@ type search struct {
 type drawnDay struct {
 	forecast.Script
 	deadlines []deadline         // parallel to Visitors
-	breaks    [][]queue.Interval // parallel to search.openingOrder
+	breaks    [][]queue.Interval // parallel to search.deskOrder
 }
 
 // deadline is the last moment at which a visitor is called in time.
@@ -82,9 +82,12 @@ func newSearch(t *team, order []plan.DeskID, d demand, cancelled func() bool) *s
 	const playDraw = -1 // a key that rng, which counts upwards, never uses
 	for i := range n {
 		rng := &random{Chance: forecast.Chance(1).With(i)} // not seeded by the date, so that similar days get similar answers
-		s.addDay(forecast.Script{
-			Day: day, Visitors: t.drawVisitors(&d, dayFactors[(2*i+1)*len(dayFactors)/(2*n)], rng), Chance: rng.With(playDraw), Gaps: t.gaps, Answers: t.answers,
-		}, d.date, rng)
+
+		// The draws are spread evenly from the quietest past days to the busiest.
+		dayFactor := dayFactors[(2*i+1)*len(dayFactors)/(2*n)]
+		visitors := t.drawVisitors(&d, dayFactor, rng)
+		script := forecast.Script{Day: day, Visitors: visitors, Chance: rng.With(playDraw), Gaps: t.gaps, Answers: t.answers}
+		s.addDay(script, d.date, rng)
 	}
 	return s
 }
@@ -120,16 +123,18 @@ func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random)
 		}
 		due.byTarget = due.at
 		// Whoever would be served long after closing gets no ticket.
-		due.at = min(due.at, max(v.Arrives.Add(negligibleWait), hours.Closes.Add(rules.Grace()-time.Duration(service.Minutes)*time.Minute)))
+		lastCall := hours.Closes.Add(rules.Grace() - time.Duration(service.Minutes)*time.Minute)
+		due.at = min(due.at, max(v.Arrives.Add(negligibleWait), lastCall))
 		for due.hour < len(s.open)-1 && v.Arrives >= s.open[due.hour].To {
 			due.hour++
 		}
 		s.arrivals[due.hour]++
 		s.work[due.hour] += v.Takes.Minutes()
 		d.deadlines = append(d.deadlines, due)
-		s.minDesks = max(s.minDesks, 1+slices.IndexFunc(s.deskOrder, func(id plan.DeskID) bool {
+		firstOffering := slices.IndexFunc(s.deskOrder, func(id plan.DeskID) bool {
 			return slices.ContainsFunc(s.desks, func(d plan.Desk) bool { return d.ID == id && d.Offers(v.Service) })
-		}))
+		})
+		s.minDesks = max(s.minDesks, firstOffering+1)
 	}
 	d.breaks = make([][]queue.Interval, len(s.deskOrder))
 	for i := 0; i < len(s.deskOrder) && len(s.breaks) > 0; i++ {
@@ -163,7 +168,8 @@ type trial struct {
 }
 
 func (s *search) try(desks []int) trial {
-	t, closes := trial{desks: desks, late: make([]float64, len(desks))}, s.open[len(s.open)-1].To
+	t := trial{desks: desks, late: make([]float64, len(desks))}
+	closes := s.open[len(s.open)-1].To
 	var stints []forecast.Stint
 	for _, d := range s.draws {
 		d.Stints = stints[:0]
@@ -181,7 +187,8 @@ func (s *search) try(desks []int) trial {
 		}
 		stints = d.Stints
 		for i, o := range s.stage.Play(&d.Script) {
-			due, called := d.deadlines[i], cmp.Or(o.Called, closes.Add(12*time.Hour))
+			due := d.deadlines[i]
+			called := cmp.Or(o.Called, closes.Add(12*time.Hour))
 			if o.Called != 0 {
 				t.waits.add(o.Wait, called > due.byTarget)
 			}
@@ -238,7 +245,8 @@ func (s *search) run() (trial, Miss) {
 	desks := s.usual()
 	for i := range s.hours {
 		h := &s.hours[i]
-		h.Needed, h.Short = t.desks[i], t.waits.miss() != NoMiss && t.late[i] > allowedLateShare
+		h.Needed = t.desks[i]
+		h.Short = t.waits.miss() != NoMiss && t.late[i] > allowedLateShare
 		if h.Usual == Unknown {
 			desks[i] = h.Needed
 		}

@@ -151,8 +151,9 @@ func Plan(request Request) (Week, bool) {
 		d := Department{ID: t.id, Desks: t.openingOrder(), TooLittle: t.visits < FewestVisits}
 		if !d.TooLittle {
 			d.Missed = t.allRealWaits().miss()
+			fits := t.fitPace(d.Desks, request.Cancelled)
+			d.Unexplained = !fits
 		}
-		d.Unexplained = !d.TooLittle && !t.fitPace(d.Desks, request.Cancelled)
 		for i := 0; i < len(w.Days) && !d.TooLittle; i++ {
 			s := newSearch(t, d.Desks, t.expectedDemand(w.Days[i].Date, rush, request.bookedOn(w.Days[i].Date)), request.Cancelled)
 			w.addDay(&d, s)
@@ -170,7 +171,8 @@ func Plan(request Request) (Week, bool) {
 
 // addDay works out a department's next day, and keeps its moves if they are the best so far.
 func (w *Week) addDay(d *Department, s *search) {
-	day, outlook := len(d.Days), Outlook{Expected: Unknown, Real: s.realWaits(s.date.Weekday()).mean()}
+	day := len(d.Days)
+	outlook := Outlook{Expected: Unknown, Real: s.realWaits(s.date.Weekday()).mean()}
 	switch {
 	case s.hours == nil:
 	case d.Unexplained:
@@ -184,12 +186,14 @@ func (w *Week) addDay(d *Department, s *search) {
 			}
 		}
 		for _, m := range s.moves(day, usual, -1) {
-			if cmp.Or(cmp.Compare(m.To-m.From, w.Spare.To-w.Spare.From), cmp.Compare(m.Saved, w.Spare.Saved)) > 0 {
+			byLength := cmp.Compare(m.To-m.From, w.Spare.To-w.Spare.From)
+			if byLength > 0 || byLength == 0 && m.Saved > w.Spare.Saved {
 				w.Spare = m
 			}
 		}
 	}
-	d.Hours, d.Days = append(d.Hours, s.hours), append(d.Days, outlook)
+	d.Hours = append(d.Hours, s.hours)
+	d.Days = append(d.Days, outlook)
 }
 
 func (request *Request) bookedOn(date calendar.Date) (all []queue.Appointment) {

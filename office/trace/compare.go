@@ -57,7 +57,8 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 		entry.Person = ""
 		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(byDateLevel), add)
 	case machines.InviteMachine: // sent by a member on behalf of a window's user
-		entry.Machine, entry.Person = string(c.Invitation.By), c.Invitation.Person
+		entry.Machine = string(c.Invitation.By)
+		entry.Person = c.Invitation.Person
 	case machines.AdmitMachine: // sent by a member, for whoever made the invitation
 		if i, _ := o.Machines.Invitation(c.Invitation); i.By != "" && o.Queue.AtLevel(completeLevel) {
 			entry.Machine, entry.Person = string(i.By), i.Person

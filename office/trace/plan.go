@@ -43,7 +43,8 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 func toJSONValues(p plan.Plan) any {
 	p.Calendar, p.CalendarVersion = nil, 0                                 // see compareCalendars
 	p = p.WithNames(func(n plan.Names) plan.Names { return n.Marked("") }) // marks follow from the language
-	p.Crest, p.Units = plan.Crest(p.Crest.Fingerprint()), slices.Clone(p.Units)
+	p.Crest = plan.Crest(p.Crest.Fingerprint())
+	p.Units = slices.Clone(p.Units)
 	for i, u := range p.Units {
 		p.Units[i].Crest = plan.Crest(u.Crest.Fingerprint())
 	}

@@ -130,8 +130,10 @@ func OfTicket(t history.Ticket) []queue.Traced {
 	var entries []queue.Traced
 	phase := queue.Phase("")
 	for i, m := range t.Moves {
+		// Undoes counts from 1, so Undoes-2 is the move before the undone one.
+		undoesSilentStart := m.Undoes > 1 && m.Undoes <= i && IsSilentCall(t.Moves[m.Undoes-2])
 		switch {
-		case IsSilentCall(m), m.Undoes > 1 && m.Undoes <= i && IsSilentCall(t.Moves[m.Undoes-2]):
+		case IsSilentCall(m), undoesSilentStart:
 			continue // the ticket only passed through being called
 		case i > 0 && IsSilentCall(t.Moves[i-1]):
 			m.What = silentStarts[t.Moves[i-1].Reason]
