@@ -12,6 +12,7 @@ import (
 // Ask says where to ask: "Zapytaj: pokój 1, parter".
 func Ask(a public.Advice, lang string) phrase.Text { return whole(ask(a, lang)) }
 
+// ask is Ask as part of a line.
 func ask(a public.Advice, lang string) phrase.Text {
 	switch where := frontOffice(a, lang); {
 	case !a.Given():
@@ -60,7 +61,7 @@ func Advice(a public.Advice, lang string) []phrase.Text {
 
 // Displayed is Brief for a hall. An advice takes the place of all else, since a row has two lines.
 func Displayed(a public.Answer, lang string, zone *time.Location) []phrase.Text {
-	a.Advice.Floor = plan.Names{}
+	a.Advice.Floor = plan.Names{} // the row names the room without its floor
 	switch {
 	case a.Advice.Cause == public.Absence && a.Risk == public.NotToday:
 		return append(Brief(a, zone), Returns(a.Advice, lang))

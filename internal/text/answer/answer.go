@@ -25,7 +25,7 @@ func Ahead(a public.Answer, zone *time.Location) phrase.Text {
 		return phrase.Plural("answer.ahead", a.People)
 	case a.Unattended():
 		return phrase.Text{}
-	case a.Status == "" && a.Busy:
+	case a.Status == "" && a.Busy: // the answer for a ticket has no status
 		return phrase.T("answer.next")
 	}
 	return phrase.T("answer.nobody_ahead")
@@ -64,6 +64,7 @@ var wholeLineKeys = map[string]string{
 // WholePause is Pause as a line of its own: "Przerwa do 11:00".
 func WholePause(a public.Answer, zone *time.Location) phrase.Text { return whole(Pause(a, zone)) }
 
+// whole turns part of a line into a line of its own.
 func whole(t phrase.Text) phrase.Text {
 	t.Key = wholeLineKeys[t.Key]
 	return t
@@ -167,6 +168,7 @@ func Brief(a public.Answer, zone *time.Location) []phrase.Text {
 func summary(a public.Answer, within func(minutes int) phrase.Text, zone *time.Location) []phrase.Text {
 	pause, refusal := Pause(a, zone), Refusal(a, zone)
 	var wait, risk phrase.Text
+	// While no tickets are issued, the wait shown is that of the last person in the queue.
 	if w := cmp.Or(a.Wait, a.Last); w.Known {
 		wait = within(w.To)
 	} else if a.Early && !a.Delayed && a.Risk == "" {
@@ -174,7 +176,8 @@ func summary(a public.Answer, within func(minutes int) phrase.Text, zone *time.L
 	} else if a.Stop.Delays && TellsStop(a) {
 		wait = phrase.T("answer.may_delay")
 	}
-	if a.Risk == public.MayNotReach && (a.People > 0 || a.Status == "") {
+	somebodyWaits := a.People > 0 || a.Status == "" // the answer for a ticket has no status
+	if a.Risk == public.MayNotReach && somebodyWaits {
 		risk = phrase.T("answer.brief.may_not_reach")
 	}
 	switch {
@@ -182,11 +185,11 @@ func summary(a public.Answer, within func(minutes int) phrase.Text, zone *time.L
 		return nonEmpty(phrase.T("answer.brief.not_today"))
 	case refusal.Empty():
 		return nonEmpty(pause, wait, risk)
-	case refusal.Key == pause.Key:
+	case refusal.Key == pause.Key: // the pause is the reason for the refusal, and is said once
 		return nonEmpty(refusal, risk)
 	case a.People == 0 && !a.Break: // the pause matters only to those who wait
 		return nonEmpty(refusal)
-	case a.Status == public.Closed && !risk.Empty(): // after closing time that matters more than new tickets
+	case a.Status == public.Closed && !risk.Empty(): // after closing time the risk matters more than new tickets
 		return nonEmpty(pause, wait, risk)
 	}
 	return nonEmpty(pause, wait, refusal)

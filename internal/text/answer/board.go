@@ -23,7 +23,7 @@ type Directions struct {
 // roomNumber matches a room that fits the column of figures: "7", "104a" or "B12", but not "Kasa".
 var roomNumber = regexp.MustCompile(`^\pL?\d[\pL\d./]{0,3}$`)
 
-// DirectionsTo divides a call. byRoom is public.CallsByRoom.
+// DirectionsTo divides a call. byRoom says that the display's large figures are rooms; see public.CallsByRoom.
 func DirectionsTo(c public.Call, byRoom bool, lang string) (d Directions) {
 	d.Floor = join(lang, ", ", phrase.Words(c.Address), Location("", c.Floor, lang))
 	leadsToDesk := !byRoom && !c.OwnRoom
@@ -92,6 +92,7 @@ func Row(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, n
 		}
 		notes = append(notes, stop...)
 	}
+	// The column gets the wait only if Displayed has it, and the notes then lose it.
 	i := slices.IndexFunc(notes, func(t phrase.Text) bool { return t.Key == wait.Key })
 	if i < 0 {
 		return phrase.Text{}, notes

@@ -38,7 +38,7 @@ func Sign(number int, ownRoom string) phrase.Text {
 	switch {
 	case room.Empty():
 		return phrase.T("hall.desk", "Number", strconv.Itoa(number))
-	case room.Key != "":
+	case room.Key != "": // a numbered room; a name such as "Kasa" has no key and stays as it is
 		room.Key = "answer.whole.room"
 	}
 	return room
@@ -48,7 +48,7 @@ func Sign(number int, ownRoom string) phrase.Text {
 // may say the room already, so the room is added only where the paper does not say the way.
 func Spoken(c public.Call, own plan.Names, lang string) phrase.Text {
 	name := own.In(lang)
-	isUntranslated := lang != own.LangIn("") && name == own.Main()
+	isUntranslated := lang != own.LangIn("") && name == own.Main() // LangIn("") is the name's main language
 	switch {
 	case name == "" || isUntranslated: // a voice reads only its own language
 		return Destination(c, lang)
@@ -78,10 +78,10 @@ func Places(places []public.Place, lang string) []phrase.Text {
 	list := make([]phrase.Text, len(places))
 	for i, p := range places {
 		floor := i18n.Floor(lang, p.Floor.In(lang))
-		signed := " (" + p.Floor.Main() + ")"
+		asOnSigns := " (" + p.Floor.Main() + ")"
 		isTranslated := p.Floor.In(lang) != p.Floor.Main()
-		if isTranslated && !strings.Contains(floor, signed) {
-			floor += signed // as on the signs: some languages number floors differently
+		if isTranslated && !strings.Contains(floor, asOnSigns) {
+			floor += asOnSigns // some languages number floors differently
 		}
 		list[i] = join(lang, ", ", i18n.Room(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)), phrase.Words(p.Address))
 		if i > 0 {

@@ -45,7 +45,7 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 	case public.StepMissed:
 		return texts("standing.missed", "standing.missed_advice")
 	case public.StepDone:
-		if t.AskAt != 0 {
+		if t.AskAt != 0 { // a desk can still call it again
 			return texts("standing.done", "standing.not_served")
 		}
 		return texts("standing.done")
@@ -55,7 +55,7 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 	return texts("standing.cancelled", "kiosk.help_staff")
 }
 
-// waiting begins with what its reader must not miss, which is the people ahead only if all is well.
+// waiting returns the lines of a waiting ticket. Any warning comes first; otherwise they begin with the people ahead.
 func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	a := t.Answer()
 	switch {
@@ -73,7 +73,7 @@ func waiting(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	switch {
 	case t.Risk != "":
 		advice = riskAdvice(t)
-	case t.Early:
+	case t.Early: // no advice for somebody who is early for an appointment
 	case !a.Staffed, TellsStop(a):
 		advice = phrase.T("standing.place_kept")
 	case backIn(t.Wait) >= 120:
@@ -134,7 +134,7 @@ func parked(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	switch {
 	case t.ReturnTo != 0:
 		back := public.Call{Desk: t.ReturnTo, Room: t.ReturnRoom, OwnRoom: t.ReturnRoom != ""}
-		lines = nonEmpty(comeBack(back, lang), lines[0])
+		lines = nonEmpty(comeBack(back, lang), lines[0]) // where to return is the headline, and no time is named
 	case t.MayReportBack:
 		lines = append(lines, phrase.T("standing.report"))
 	case t.Resumes == 0 || t.Risk != "":

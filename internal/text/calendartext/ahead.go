@@ -12,6 +12,7 @@ var (
 	nextWord   = regexp.MustCompile(`^(next|przysz[łl]\pL+|nast[ęe]pn\pL+|наступн\pL+)$`)
 	comingWord = regexp.MustCompile(`^((this )?coming|najbli[żz]sz\pL+|nadchodz[ąa]c\pL+|найближч\pL+)$`)
 	thisWord   = regexp.MustCompile(`^(this|ten|t[aąeę]|цей|ця|цю|цього|цієї)$`)
+	// followWeek matches "next week".
 	followWeek = regexp.MustCompile(`^(next week|(przysz[łl]|nast[ęe]pn)\pL+ (tydzie[ńn]|tygodni[au])|наступн\pL+ (тиждень|тижн[яі]))$`)
 )
 

@@ -183,7 +183,7 @@ func readPartialDate(text string) (w partialDate, ok bool) {
 			return " " + strconv.Itoa(month) + " ", true
 		case yearWords[word]:
 			return "", true
-		case w.weekday == "":
+		case w.weekday == "": // one other word is taken for the weekday, which resolve checks
 			w.weekday = word
 			return "", true
 		}
@@ -196,6 +196,7 @@ func readPartialDate(text string) (w partialDate, ok bool) {
 	if len(numbers) == 3 && len(numbers[0]) == 4 { // "2026-12-24"
 		slices.Reverse(numbers)
 	}
+	// The numbers fill day, month and year in that order, as far as they go.
 	for i, to := range []*int{&w.day, &w.month, &w.year}[:len(numbers)] {
 		*to, _ = strconv.Atoi(numbers[i])
 		isDayOrMonth := i < 2
@@ -214,6 +215,7 @@ func readPartialDate(text string) (w partialDate, ok bool) {
 // isOneDate reports whether the separators in text make its n numbers a single date. Hyphens are
 // allowed only in a full date: "1-3.05" and "1-3" are ranges.
 func isOneDate(text string, n int) bool {
+	// signs is the separators alone: "--" for "2026-12-24", and "//" for "24/12/26".
 	signs := strings.Trim(strings.Map(func(r rune) rune {
 		if unicode.IsDigit(r) || r == ' ' || r == ',' {
 			return -1

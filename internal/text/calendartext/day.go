@@ -55,7 +55,7 @@ func (r reader) typedDay(text string, alsoLeading map[string]bool) (calendar.Dat
 	if d, ok := ReadDate(text, r.earliest); ok {
 		return d, true
 	}
-	if everyWeek.MatchString(text) {
+	if everyWeek.MatchString(text) { // "wtorki" is no single day
 		return calendar.Date{}, false
 	}
 	words := Words(plainDates(text, r.today))

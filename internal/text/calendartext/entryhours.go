@@ -29,6 +29,7 @@ func ReadEntryHours(text string) (EntryHours, bool) {
 	if found := closedDays.FindStringSubmatch(text); found != nil { // "pn-sb 8-16, w środy nieczynne"
 		hoursText, closedText := found[1], found[2]
 		h, _ := ReadEntryHours(hoursText)
+		// ReadWeek needs hours, so the closed days are read as whole days, and then taken out of the week.
 		closed, ok := ReadWeek(closedText+" 0-24", calendar.Week{})
 		for day := range closed {
 			h.Week[day] = h.Week[day].Outside(closed[day])
@@ -50,7 +51,7 @@ func readDayHours(text string) (h EntryHours, ok bool) {
 		at, isTime := readClock(parts[0])
 		opens, closes := hasWord(text, fromWords), hasWord(text, toWords)
 		switch {
-		case !isTime || at == 0 || opens == closes:
+		case !isTime || at == 0 || opens == closes: // one end needs a time, and either "od" or "do"
 		case closes:
 			return EntryHours{Closes: at}, true
 		case at < wholeDay:

@@ -38,7 +38,7 @@ var (
 )
 
 func withoutSpareWords(text string) string {
-	for range 2 { // two of them share the space between them
+	for range 2 { // neighbours share a space, which only one match can take in a pass
 		text = spareWords.ReplaceAllString(text, "$1$2")
 	}
 	return afterTime.ReplaceAllString(strings.Join(strings.Fields(text), " "), "${1}od $2")
@@ -50,6 +50,7 @@ func plainDays(text string, today calendar.Date) string {
 	text = asOf.ReplaceAllString(text, "${1}od$2")
 	text = workingDays.ReplaceAllString(text, "${1}poniedziałki-piątki$2")
 	for date, name := range namedDays {
+		// If the date follows the name, the name is dropped. date[:2] is the day of the month.
 		if at := name.FindStringIndex(text); at != nil && strings.HasPrefix(strings.TrimLeft(text[at[1]:], " ("), date[:2]) { // "w Wigilię, 24 grudnia"
 			text = strings.TrimSpace(text[:at[0]] + " " + strings.Trim(text[at[1]:], " ()"))
 		}
@@ -93,6 +94,7 @@ func plainMonths(text string, today calendar.Date) string {
 	firstMonth, secondMonth := found[1], cmp.Or(found[2], found[1])
 	endOfFirst := lastDayOf(firstMonth, today)
 	last := lastDayOf(secondMonth, endOfFirst)
+	// Going back by its day of the month takes a date to the end of the month before.
 	areNeighbours := last.AddDays(-last.Day) == endOfFirst
 	if last != endOfFirst && !areNeighbours {
 		return text
@@ -140,20 +142,20 @@ func readRestated(text string, today calendar.Date) (When, bool) {
 		ends = append(ends, days.From, cmp.Or(days.To, days.From))
 	}
 	ends = slices.Compact(ends)
-	// A remark is read anew for each day that it may be about. Remarks mostly come in the order of their days, so
-	// each search begins where the last one ended. The spare bytes are for those that do not.
+	// Each remark, such as "(piątek)", must fit one of the ends. Remarks mostly come in the order of their days, so each
+	// search begins where the last one ended, and wraps round. bytesLeft bounds the rereading in a long pasted text.
 	const spareBytes = 8000
 	bytesLeft := 2*len(text) + spareBytes
 	at := 0
 	for _, found := range restated.FindAllStringSubmatch(text, -1) {
-		again := besideHoliday.ReplaceAllString(found[1]+found[2], "")
+		remark := besideHoliday.ReplaceAllString(found[1]+found[2], "")
 		// With hours added, ReadWeek says which weekdays the remark names.
-		week, _ := ReadWeek(again+" 0-24", calendar.Week{})
+		week, _ := ReadWeek(remark+" 0-24", calendar.Week{})
 		if slices.ContainsFunc(ends, func(end calendar.Date) bool { return week[end.Weekday()].Valid() }) {
 			continue
 		}
-		for tried := 1; !restates(again, ends[at], w.Period); tried++ {
-			bytesLeft -= len(again)
+		for tried := 1; !restates(remark, ends[at], w.Period); tried++ {
+			bytesLeft -= len(remark)
 			if tried == len(ends) || bytesLeft < 0 {
 				return When{}, false
 			}
@@ -175,6 +177,7 @@ func monthIn(word string) int {
 	if _, isDay := weekdayOf(word); isDay {
 		return 0
 	}
+	// Without its ending, the word abbreviates the month: "lipc-u", "listopad-zie".
 	letters := []rune(word)
 	return cmp.Or(monthOf(word), monthOf(string(letters[:len(letters)-1])), monthOf(strings.TrimSuffix(word, "zie")))
 }
@@ -196,10 +199,12 @@ func lastDayOf(word string, from calendar.Date) calendar.Date {
 	if month < from.Month {
 		month += 12
 	}
+	// Day 0 of a month is the last day of the month before.
 	return calendar.DateOf(time.Date(from.Year, month+1, 0, 0, 0, 0, 0, time.UTC), time.UTC)
 }
 
 var (
+	// butOn matches the end of some hours and the first letter of what may be a weekday: "5, a w p" in "8-15, a w piątki".
 	butOn       = regexp.MustCompile(`(\d)(?:[,;] *| +)(?:(?:a|zaś|natomiast|but|and|а) )?((?:we?|on|[ув]) )?(\pL)`)
 	daysThenEnd = regexp.MustCompile(`^(\D+?) ((?:\pL+ )?(?:godz\pL*\.? )?\d.*)$`)
 )
@@ -229,10 +234,11 @@ func readWeekWithOthers(text string) (week calendar.Week, ok bool) {
 			return week, false
 		}
 		daysText, hoursText := found[1], found[2]
+		// With hours added, ReadWeek says which weekdays the text names.
 		named, hasDays := ReadWeek(strings.ReplaceAll(daysText, " we ", " ")+" 0-24", calendar.Week{})
 		hours, hasHours := readDayHours(hoursText)
 		ok = ok && hasDays && hasHours
-		leavesOthers := false // otherwise it would only name the same days twice
+		leavesOthers := false // an exception must leave at least one day at the usual hours
 		for d, before := range usual {
 			if !named[d].Valid() {
 				leavesOthers = leavesOthers || before.Valid()

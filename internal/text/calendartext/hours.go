@@ -54,10 +54,10 @@ func readRange(text string) (span calendar.Span, ok bool) {
 		}
 		return "", fromWords[word] || hourWords[word]
 	})
-	from, to, two := strings.Cut(strings.TrimLeft(text, ". "), "-")
+	from, to, hasDash := strings.Cut(strings.TrimLeft(text, ". "), "-")
 	opens, ok1 := ReadTime(from)
 	closes, ok2 := ReadTime(to)
-	if !known || !two || !ok1 || !ok2 {
+	if !known || !hasDash || !ok1 || !ok2 {
 		return span, false
 	}
 	span = calendar.Span{From: opens, To: closes}
@@ -69,7 +69,7 @@ var timeSigns = strings.NewReplacer(" ", "", ".", ":", ",", ":")
 // ReadTime reads "8", "8:30", "8.30", "0830" and "24:00".
 func ReadTime(text string) (calendar.TimeOfDay, bool) {
 	text = timeSigns.Replace(normalise(text))
-	if _, err := strconv.Atoi(text); err == nil {
+	if _, err := strconv.Atoi(text); err == nil { // digits alone: "830" is 8:30, and "8" is 8:00
 		if len(text) > 2 {
 			text = text[:len(text)-2] + ":" + text[len(text)-2:]
 		} else {

@@ -83,7 +83,7 @@ func Words(text string) []string {
 	words := strings.Fields(text)
 	for i := 1; i < len(words); i++ {
 		before := strings.ToLower(strings.TrimSuffix(words[i-1], "."))
-		isHourWord := hourWords[before] && !leadsToDay(before)
+		isHourWord := hourWords[before] && !leadsToDay(before) // "w" may lead to either
 		if isHourWord || clockWords[before] {
 			words[i] = dottedTime.ReplaceAllString(words[i], "$1:$2")
 		}

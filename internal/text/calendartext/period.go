@@ -61,6 +61,7 @@ func ReadPeriod(text string, today calendar.Date) (p Period, ok bool) {
 	} else if first.IsZero() {
 		first = p.Until.Date
 	}
+	// maxDays-2 is 364 days, one short of an ordinary year.
 	isNearlyAYearAhead := today.AddDays(maxDays - 2 - daysBack).Before(first)
 	if !ok || isNearlyAYearAhead {
 		p, ok = read(daysBack)
@@ -84,7 +85,7 @@ func (r reader) period(text string, further, daily bool) (Period, bool) {
 		case daily: // "codziennie" leaves no doubt
 		case single && (p.Open || p.From.Date.IsZero()): // the time of that one day
 			continue
-		case p.Open && !further && r.isEndOfPeriod(text[i:]):
+		case p.Open && !further && r.isEndOfPeriod(text[i:]): // "od 4.05 8:00 do 15:00" is one stretch
 			continue
 		case single && !sharesMonth(text[:i]): // in "30.12-2.01, godz. 18" it may be each day's hour, or the last day's
 			return p, false
@@ -92,7 +93,7 @@ func (r reader) period(text string, further, daily bool) (Period, bool) {
 			return p, false
 		}
 		p.Daily = &hours
-		return p, hours != Daily{}
+		return p, hours != Daily{} // a lone 0:00 is refused
 	}
 	p, ok := r.continuous(text, further)
 	return p, ok && !daily
@@ -129,11 +130,12 @@ const wholeDay = 24 * 60
 // isEndOfPeriod reports whether what looks like hours after "od 4.05" is the rest of one period: "8:00 do 15:00", or "8:00 - 15.05".
 func (r reader) isEndOfPeriod(hours string) bool {
 	a, b, dashed := strings.Cut(hours, "-")
+	// Without "od", as in "8:00 do 15:00", it is. "Od 8 do 15" is judged like "8 - 15".
 	if !dashed {
 		return !hasWord(hours, fromWords) || r.isEndOfPeriod(withDashes(hours))
 	}
-	_, date := r.day(strings.TrimSpace(b))
-	return date && !looksLikeTime(a, b)
+	_, endsWithDay := r.day(strings.TrimSpace(b))
+	return endsWithDay && !looksLikeTime(a, b)
 }
 
 func hasWord(text string, among map[string]bool) (has bool) {
@@ -170,9 +172,9 @@ func (r reader) continuous(text string, further bool) (Period, bool) {
 	parts := strings.Fields(text)
 	beginsWithFrom := len(parts) > 0 && fromWords[parts[0]]
 	open := further || beginsWithFrom
-	closed := hasWord(text, toWords)
+	namesEnd := hasWord(text, toWords)
 	text = withDashes(text)
-	if at, ok := r.moment(text); ok && !closed {
+	if at, ok := r.moment(text); ok && !namesEnd {
 		return Period{From: at, Open: open}, true
 	}
 	for _, i := range rangeSplits(text) {
@@ -212,6 +214,7 @@ func (r reader) hoursOfDay(a, b string) (Period, bool) {
 			from = timed
 		}
 	}
+	// This reader's "today" is the first day, so the end is read as a time on that day.
 	until, ends := readerFrom(from.Date).moment("today " + b)
 	if until.Time <= from.Time {
 		until.Date = until.Date.AddDays(1)

@@ -13,6 +13,7 @@ func hourSplits[H any](text string, readHours func(string) (H, bool)) (places []
 		maxTried  = 256 // enough for a hundred ranges in one day
 		maxPlaces = 8   // later ones lie within the hours
 	)
+	// The gaps are tried from the right. Each counts as a miss until the text after it is read as hours.
 	misses, tried := 0, 0
 	for i := len(text) - 1; i >= 0 && misses < maxMisses && tried < maxTried; i-- {
 		isGap := text[i] == ' ' || text[i] == ','

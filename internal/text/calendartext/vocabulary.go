@@ -65,7 +65,7 @@ func (v *vocabulary) weekdays(p calendar.Period) string {
 		forms = v.feminine
 	}
 	for _, n := range p.Nth {
-		ordinals = append(ordinals, forms[max(n, 0)])
+		ordinals = append(ordinals, forms[max(n, 0)]) // calendar.Last is negative, and its word is at 0
 	}
 	return v.list(ordinals) + " " + v.list(names) + " " + v.ofMonth
 }

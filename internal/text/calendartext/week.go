@@ -60,13 +60,13 @@ var daysWithHours = regexp.MustCompile(`([A-G][A-G ,.:-]*)([0-9][^A-G]*[0-9]\)?)
 
 // daysIn expands placeholders such as "B-F" or "C, E" into weekdays.
 func daysIn(signs string) (days []time.Weekday) {
-	through := false
+	through := false // a hyphen has just been passed
 	for _, r := range signs {
 		d := strings.IndexRune(dayPlaceholders, r)
 		switch {
 		case r == '-':
 			through = len(days) > 0
-		case d >= 0 && through:
+		case d >= 0 && through: // the days in between, perhaps over Sunday, and then d itself
 			for next := (days[len(days)-1] + 1) % 7; next != time.Weekday(d); next = (next + 1) % 7 {
 				days = append(days, next)
 			}
@@ -87,6 +87,7 @@ var weekdayAbbreviations = [7][]string{
 	{"nd", "ndz", "нд"}, {"pn", "пн"}, {"wt", "вт"}, {"śr", "sr", "ср"}, {"cz", "чт"}, {"pt", "пт"}, {"sb", "so", "сб"},
 }
 
+// weekdayOf recognises a weekday by its first letters, or by its abbreviation.
 func weekdayOf(word string) (time.Weekday, bool) {
 	if letters := []rune(word); len(letters) > stem { // "poniedziałku" is Monday, too
 		word = string(letters[:stem])

@@ -47,6 +47,7 @@ func cutWeekdays(text string, today calendar.Date) (p calendar.Period, rest stri
 		p = periodOf(kinds[from:to], values[from:to])
 		repeats := strings.ContainsAny(kinds[from:to], "PECM")
 		otherWords := len(kinds) - (to - from)
+		// Several weekdays that do not say "every" count only beside a range of dates. The length just bounds the work.
 		mayNarrowRange := len(p.Weekdays) > 1 && otherWords <= maxPeriodLength
 		if !repeats && !mayNarrowRange {
 			continue
@@ -120,7 +121,7 @@ func kindOf(word string) (kind string, value int) {
 			return "N", n
 		}
 	}
-	name, isEach := strings.CutPrefix(word, "що")
+	name, isEach := strings.CutPrefix(word, "що") // Ukrainian joins "every" to the day: "щосуботи"
 	day, isDay := weekdayOf(friday.ReplaceAllString(name, "friday"))
 	switch {
 	case isDay && monthOf(word) == 0 && (isEach || everyWeek.MatchString(word)):
@@ -149,7 +150,7 @@ func kindOf(word string) (kind string, value int) {
 
 // periodOf returns the weekdays and ordinals of some classified words, from Monday and from the first on.
 func periodOf(kinds string, values []int) (p calendar.Period) {
-	var signs []byte
+	var signs []byte // the weekdays as daysIn reads them: "B-F" is Monday to Friday
 	var ordinals []int
 	for i, kind := range kinds {
 		switch kind {

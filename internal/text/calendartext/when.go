@@ -23,7 +23,7 @@ func ReadWhen(text string, today calendar.Date) (When, bool) {
 	text = normalise(romanJanuary.ReplaceAllString(text, "$1 stycznia $2"))
 	if forGood.MatchString(text) { // beside a last day it is refused: "24.12 na stałe" may mean every year
 		days := strings.Trim(forGood.ReplaceAllString(text, "$1$2"), " ,-()")
-		w, ok := ReadWhen(cmp.Or(days, "daily"), today)
+		w, ok := ReadWhen(cmp.Or(days, "daily"), today) // "na stałe" alone means every day from today on
 		w.ForGood = true
 		if !ok || w.Period.HasEnd() || w.Period.FurtherNotice {
 			return When{}, false
@@ -110,7 +110,8 @@ func readWholeDays(text string, today calendar.Date) (p calendar.Period, ok bool
 		}
 		p.Days = []calendar.Range{days}
 	}
-	for range p.Dates(calendar.Date{}, maxDays) { // it needs one day at least, which "w soboty 4-8.01" may lack
+	// The period is valid as soon as it yields one date. "W soboty 4-8.01" may have none.
+	for range p.Dates(calendar.Date{}, maxDays) {
 		return p, true
 	}
 	return p, false
@@ -121,7 +122,9 @@ func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
 	if exceedsPeriod(text) {
 		return calendar.Range{}, false
 	}
-	var plain calendar.Range // it also takes numbers that look like times, such as "4 10 - 8 10"
+	// Two readers are tried. readDates knows only dates, but also takes those that look like times: "4 10 - 8 10".
+	// Its result, plain, is used if it includes today, or if ReadPeriod finds no whole days.
+	var plain calendar.Range
 	if days := readDates(text, today); days != nil && !twoDays.MatchString(text) {
 		plain = calendar.Range{From: days[0], To: days[len(days)-1]}
 	}
@@ -138,6 +141,7 @@ func readRangeOfDays(text string, today calendar.Date) (calendar.Range, bool) {
 	}
 	isNearlyAYear := looksSwapped(days.From, days.To) && days.From.DaysUntil(days.To) < maxDays
 	isSwapped := plain.From.IsZero() && days.From.Before(today) && isNearlyAYear
+	// A range that ends before it begins does not have its own first day.
 	return days, days.Has(days.From) && !isSwapped
 }
 
@@ -167,7 +171,7 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 		if !ok {
 			return nil
 		}
-		if readDates(item, calendar.Date{}) != nil {
+		if readDates(item, calendar.Date{}) != nil { // without a today, only a date with its year is read
 			isYearKnown = true
 		} else if isYearKnown {
 			days = cmp.Or(inYearOf(item, next), days)
@@ -185,7 +189,7 @@ func readList(text string, today calendar.Date) (list []calendar.Range) {
 // isSplitYear reports whether days that are listed as those of one year have fallen into two. Either may be meant.
 func isSplitYear(list []calendar.Range) bool {
 	return list[0].From.Year != list[len(list)-1].From.Year && slices.IsSortedFunc(list, func(a, b calendar.Range) int {
-		a.From.Year = b.From.Year
+		a.From.Year = b.From.Year // compares only month and day
 		return a.From.Compare(b.From)
 	})
 }

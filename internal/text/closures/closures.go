@@ -19,7 +19,7 @@ import (
 // NoticeDays is how long before its first day a closure is announced.
 const NoticeDays = 7
 
-// maxRunDays is how far its end is looked for.
+// maxRunDays is how far a closure's end is looked for.
 const maxRunDays = 366
 
 // Announced yields the closures that a unit's screens tell of on a date, each with its next day. What is closed every
@@ -59,7 +59,7 @@ type closure struct {
 
 func (c closure) hours() calendar.Span { return cmp.Or(c.entry.During, calendar.AllDay()) }
 
-// holdsOn is false also where another entry opens the unit after all.
+// holdsOn reports whether the entry closes the unit on a date, and no other entry opens it after all.
 func (c closure) holdsOn(date calendar.Date) bool {
 	return c.entry.When.Has(date) && !c.plan.On(date).Unit(c.unit).Hours.Within(c.hours()).Valid()
 }
@@ -75,6 +75,7 @@ func (c closure) nextDay(today calendar.Date) (calendar.Date, bool) {
 
 // notice tells of the unbroken time that begins on a date.
 func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
+	// Only whole days run on into the next. A closure of some hours ends on its own day.
 	last := first
 	for n := 0; n < maxRunDays && !c.entry.During.Valid() && c.holdsOn(last.AddDays(1)); n++ {
 		last = last.AddDays(1)

@@ -114,6 +114,7 @@ func Phone(typed string) (number string, ok bool) {
 	if isBlank(typed) {
 		return "", true
 	}
+	// The zero of "+49 (0)30…" is not dialled from abroad.
 	s := strings.Map(dropSeparator, strings.Replace(visible(typed), "(0)", "", 1))
 	s, international := strings.CutPrefix(s, "+")
 	if !international {
@@ -127,7 +128,7 @@ func Phone(typed string) (number string, ok bool) {
 		return formatPolish(s[len(poland):])
 	case !international:
 		return formatPolish(s)
-	case len(s) < 8 || len(s) > 15 || s[0] == '0':
+	case len(s) < 8 || len(s) > 15 || s[0] == '0': // no international number is so short or long, or begins with 0
 		return "", false
 	}
 	return "+" + s, true

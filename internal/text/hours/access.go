@@ -9,7 +9,7 @@ import (
 
 // access says when a service gives tickets. The zero value says nothing.
 type access struct {
-	differs bool
+	differs bool          // from the usual day, so there is something to say
 	tickets calendar.Span // the whole day if it gives them whenever it is open
 }
 

@@ -63,6 +63,7 @@ func (d *audienceDay) ofBuilding(within calendar.Span) Notice {
 	}
 	n.isLonger = n.Hours.Valid() && !d.building.Usual.Outside(n.Hours).Valid()
 
+	// Hours without a sentence of their own take that of another entry of the building, if it still fits them.
 	mayBorrowSentence := len(d.entries) > 0 && (d.building.Open || d.building.ByHand)
 	if n.Sentence.Main() == "" && mayBorrowSentence {
 		n.Sentence = stillTrue(d.SiteSentences(d.audience.Site), n.Hours, within)
@@ -105,7 +106,7 @@ func firstSentence(all []*plan.CalendarEntry, match func(*plan.CalendarEntry) bo
 func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []Notice) {
 	own := d.Service(id)
 	open := d.building.Hours.Within(within)
-	left := own.Hours.Within(open)
+	left := own.Hours.Within(open) // what remains of the service's hours; only a duty goes beyond the building's
 	if own.IsOnDuty() {
 		left = own.Hours.Within(within)
 	}
@@ -142,6 +143,8 @@ func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 	n := d.notice(OfService, id)
 	n.Hours = own.Hours
 	n.access = d.accessWithin(id, own, own.Hours)
+	// The building's entry is told in the building's notice. The service's own explains its hours if they are as planned.
+	// If staff or an absence have changed them since, its sentence is kept only while it is still true.
 	if own.Entry != d.building.Entry && own.Hours == own.Planned {
 		n.Sentence = d.sentenceOf(own.Entry)
 		n.cause = d.entry(own.Entry)
@@ -172,7 +175,8 @@ func (d *audienceDay) ofAccess(id plan.ServiceID, own plan.ServiceDay) Notice {
 	return n
 }
 
-// accessWithin returns a service's access if that is unusual in some of its hours. Extra hours say it in any case.
+// accessWithin returns a service's access if that is unusual in some of its hours. A duty or an extra day has no usual
+// access, so there any limit on tickets counts as unusual.
 func (d *audienceDay) accessWithin(id plan.ServiceID, own plan.ServiceDay, hours calendar.Span) access {
 	if len(d.entries) == 0 || !hours.Valid() {
 		return access{}
@@ -198,13 +202,14 @@ func (d *audienceDay) repeated(within calendar.Span) (all []Notice) {
 			continue
 		}
 		n := d.notice(OfBuilding)
+		// An entry that is not about the whole building names those of its services that this audience can use.
 		hasExceptions := len(e.Except.Departments)+len(e.Except.Services) > 0
 		if hasExceptions || !slices.Contains(d.SiteSentences(a.Site), e) {
 			served := a.services()
 			n = d.notice(OfService, slices.DeleteFunc(a.Days.Plan.ServicesOf(*e), func(id plan.ServiceID) bool {
 				own := d.Service(id)
 				isClosedInSeason := isSeason && !own.Hours.Within(within).Valid()
-				return !slices.Contains(served, id) || own.Why > plan.NoDesk || isClosedInSeason
+				return !slices.Contains(served, id) || own.Why >= plan.NotOffered || isClosedInSeason
 			})...)
 		}
 		n.Sentence, n.entry = e.Sentence, e

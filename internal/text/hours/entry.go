@@ -122,7 +122,7 @@ const announcedWeeks = 3
 // There are none if they notice nothing, as of a colleague's leave. It compares the days with the entry and without it.
 func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.Date, lang string) (lines []string) {
 	var weeks int
-	var next calendar.Date
+	var next calendar.Date // the day after the week that was last tried
 	for date := range e.When.Dates(today, maxRangeDays) {
 		if date.Before(next) {
 			continue
@@ -134,6 +134,7 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 			break
 		}
 	}
+	// The lines so far are about buildings and services. Units, such as a library, get one worded from the entry itself.
 	if len(e.Who.Units) > 0 {
 		e.Who, e.Except = plan.Subjects{Units: e.Who.Units}, plan.Subjects{}
 		line := phrase.T("differs.line", "Days", WhenOf(e, today, lang), "What", Effect(with.Plan, e, lang, In(lang)))
@@ -146,7 +147,7 @@ func Announcement(with, without plan.Days, e plan.CalendarEntry, today calendar.
 // line that only some of them have begins with their names.
 func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today calendar.Date, lang string) (all []string) {
 	p := with.Plan
-	sites := make(map[string][]plan.Names)
+	sites := make(map[string][]plan.Names) // the buildings that have each line
 	for _, site := range p.Sites {
 		departments := departmentsOf(p, e, site.ID)
 		linesBy := func(days plan.Days) (lines []string) {
@@ -176,7 +177,8 @@ func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today c
 	return all
 }
 
-// departmentsOf returns the departments of a building that an entry can change. It is never nil.
+// departmentsOf returns the departments of a building that an entry can change. It is never nil, which an Audience
+// would take for all departments.
 func departmentsOf(p *plan.Plan, e plan.CalendarEntry, site plan.SiteID) []plan.DepartmentID {
 	list := []plan.DepartmentID{}
 	e.Except = plan.Subjects{}

@@ -35,8 +35,8 @@ func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 	return a.linesOf(a.narrowed(a.worthALine(now), isKnown), lang)
 }
 
-// worthALine leaves out hours that staff have already ended. They may only have stopped the tickets, and those who
-// wait would read that they will not be served.
+// worthALine leaves out hours that staff have already ended. Staff may have meant only to stop the tickets, and
+// those who wait would read that they will not be served. A notice of several days then begins tomorrow.
 func (a Audience) worthALine(now time.Time) []Notice {
 	minute := calendar.TimeOf(now)
 	var kept []Notice
@@ -111,6 +111,7 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 			lines = append(lines, a.Sentence(n, lang, In(lang)))
 		case free > 0:
 			waiting--
+			// One line is kept back for each notice that still waits.
 			for _, names := range nameLists(n.Subjects, lang, max(1, free-waiting)) {
 				n.Subjects = []plan.Names{plan.NameIn(lang, names)}
 				lines = append(lines, a.Sentence(n, lang, In(lang)))
@@ -123,14 +124,14 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 
 // nameLists divides names into at most so many lists, of which the last says if some are left out. No name is cut,
 // since its beginning may be another service's too.
-func nameLists(subjects []plan.Names, lang string, most int) (lists []string) {
+func nameLists(subjects []plan.Names, lang string, limit int) (lists []string) {
 	for _, subject := range subjects {
 		name := strings.TrimSpace(subject.In(lang))
 		last := len(lists) - 1
 		switch {
 		case last >= 0 && utf8.RuneCountInString(lists[last]+name) <= maxNameLetters:
 			lists[last] += "; " + name
-		case len(lists) < most:
+		case len(lists) < limit:
 			lists = append(lists, name)
 		default:
 			lists[last] = i18n.Say(lang, phrase.T("differs.among_others", "Names", lists[last]))

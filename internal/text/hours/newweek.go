@@ -16,13 +16,14 @@ const newsDays = 14
 
 // change is what has become of one weekday.
 type change struct {
-	isWorking bool // before or after
-	hasHours  bool
+	isWorking bool // it is open before the change, or after it
+	hasHours  bool // the hours have changed; zero hours then mean closed
 	hours     calendar.Span
 	access    access
 	place     plan.Place
 }
 
+// isNew reports whether the hours, the access or the place have changed.
 func (c change) isNew() bool { return c != change{isWorking: c.isWorking} }
 
 func (c *change) omitHours() { c.hasHours, c.hours = false, calendar.Span{} }
@@ -55,6 +56,7 @@ func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Noti
 	}
 	for i := range len(building.week) {
 		after := a.Days.On(from.AddDays(i)).Usual().Only(begunBy(from))
+		// atFirst lacks the entries that began later than e. Where it differs from after, they have changed the hours again.
 		atFirst := after.Only(begunBy(first))
 		before := after.Without(e.ID)
 		weekday := after.Date.Weekday()

@@ -44,7 +44,7 @@ type Notice struct {
 	access     access              // if it differs
 	skipsDays  bool                // its range has days that are closed anyway
 	weekdays   []time.Weekday      // on which its hours hold, if "working days" would promise more
-	hasBegun   bool                // what holds for good did so before First
+	hasBegun   bool                // it holds for good, and did so already before First
 	onlyAccess bool                // the access differs, but not the hours
 	week       [7]change           // of OfNewWeek, and of what repeats for some weeks
 	season     calendar.Week       // when a season's service receives, if not whenever the building is open
@@ -65,6 +65,7 @@ func (n Notice) isLike(o Notice) bool {
 		n.Sentence == o.Sentence && n.entry == o.entry && n.week == o.week && slices.EqualFunc(n.Duties, o.Duties, Notice.isSame)
 }
 
+// isSame is isLike for notices that must also be about the same services.
 func (n Notice) isSame(o Notice) bool { return slices.Equal(n.Services, o.Services) && n.isLike(o) }
 
 // Audience is those for whom notices are meant.
@@ -104,7 +105,7 @@ func (a Audience) Notices(now time.Time) []Notice {
 func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (all []Notice) {
 	days := &dayCache{Audience: a, first: first}
 	rest := calendar.Span{From: begins, To: wholeDay.To}
-	workingDays := 0
+	workingDays := 0 // passed so far, not counting the first day
 	for n := range noticeDays + 1 {
 		day := days.on(first.AddDays(n))
 		var duties []Notice
@@ -118,7 +119,7 @@ func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (a
 			notice.Today = day.Date == today
 			all = append(all, days.withWeekdays(days.withRun(notice)))
 		}
-		rest = wholeDay
+		rest = wholeDay // only the first day is partly over
 		if n > 0 && day.building.Open {
 			workingDays++
 		}
@@ -150,7 +151,7 @@ func (n Notice) rank() int {
 	case isStanding, n.isLonger && !n.Today:
 		return 2*int(n.Kind) + 1
 	case n.Today && n.Kind != OfWeekday:
-		return int(n.Kind - OfWeekday)
+		return int(n.Kind - OfWeekday) // negative, since OfWeekday is the last kind
 	}
 	return 2 * int(n.Kind)
 }
@@ -209,7 +210,7 @@ func Subjects(days plan.Days, date calendar.Date, services []plan.ServiceID) (al
 			case s.Department != d.ID:
 			case slices.Contains(services, s.ID):
 				names = append(names, s.Name)
-			case isWhole:
+			case isWhole: // a service that is left out matters only if it is offered that day
 				isWhole = !day.Service(s.ID).IsOffered()
 			}
 		}

@@ -46,6 +46,7 @@ func (a Audience) BreakReason(now time.Time) plan.Names {
 			return false
 		}
 		closed := a.Days.Plan.ServicesOf(*e)
+		// No service that works today may be left out of the closure.
 		return !slices.ContainsFunc(a.services(), func(id plan.ServiceID) bool {
 			return !slices.Contains(closed, id) && day.Service(id).Hours.Valid()
 		})
@@ -97,6 +98,7 @@ func stillTrue(entries []*plan.CalendarEntry, open, within calendar.Span) plan.N
 	for _, e := range entries {
 		switch {
 		case e.IsLasting() || !touches(e, within):
+		// A closure of some hours explains a day that is otherwise open, and one of the whole day explains a closed day.
 		case e.What == plan.Closed && !touches(e, open) && open.Valid() == e.During.Valid():
 			return withFact(e, open)
 		case e.What == plan.OtherHours && open.Valid() && keepsEnds(e, open):
@@ -111,5 +113,6 @@ func keepsEnds(e *plan.CalendarEntry, open calendar.Span) bool {
 	from, to := cmp.Or(e.Opens, e.Hours.From), cmp.Or(e.Closes, e.Hours.To)
 	keepsOpening := from == 0 || from == open.From
 	keepsClosing := to == 0 || to == open.To
-	return from+to > 0 && keepsOpening && keepsClosing
+	namesAnEnd := from+to > 0
+	return namesAnEnd && keepsOpening && keepsClosing
 }

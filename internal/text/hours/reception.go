@@ -17,6 +17,7 @@ func (c *dayCache) withSeason(n Notice) Notice {
 	var own, building calendar.Week
 	for i := range min(len(own), n.First.DaysUntil(n.Last)+1) {
 		day := c.on(n.First.AddDays(i)).Day
+		// A season of several days is told by its usual week, whatever else happens on these dates.
 		if n.First != n.Last {
 			day = day.UsualWith(n.entry.ID)
 		}
@@ -54,8 +55,8 @@ func (w writer) season(n Notice) string {
 
 // invitesInVain reports whether a notice gives hours of services that always need an appointment, and does not say so.
 func (a Audience) invitesInVain(n Notice) bool {
-	isSilent := func(c change) bool { return c.hours.Valid() && !c.access.differs }
-	givesBareHours := isSilent(change{hours: n.Hours, access: n.access}) || slices.ContainsFunc(n.week[:], isSilent)
+	omitsAccess := func(c change) bool { return c.hours.Valid() && !c.access.differs }
+	givesBareHours := omitsAccess(change{hours: n.Hours, access: n.access}) || slices.ContainsFunc(n.week[:], omitsAccess)
 	if !givesBareHours && n.season == (calendar.Week{}) {
 		return false
 	}
@@ -100,7 +101,7 @@ func (a Audience) reception(w writer, n Notice) string {
 		return w.newWeek(a.receptionByRule(n))
 	}
 	var texts [7]string
-	var kinds []calendar.Span
+	var eachDay []calendar.Span
 	found := make(map[time.Weekday]calendar.Span)
 	for i := range min(2*len(texts), n.First.DaysUntil(n.Last)+1) { // the first week may have a holiday
 		day := a.Days.On(n.First.AddDays(i))
@@ -109,17 +110,18 @@ func (a Audience) reception(w writer, n Notice) string {
 		}
 		weekday := day.Date.Weekday()
 		hours := sharedReception(day, n.Services)
-		if earlier, is := found[weekday]; is && earlier != hours {
+		if earlier, seen := found[weekday]; seen && earlier != hours {
 			return ""
 		}
 		found[weekday] = hours
-		kinds = append(kinds, hours)
+		eachDay = append(eachDay, hours)
 		if hours.Valid() {
 			texts[weekday] = w.hours(hours)
 		}
 	}
-	if len(slices.Compact(kinds)) == 1 && kinds[0].Valid() {
-		n.Hours = kinds[0]
+	// Hours that are the same on every day are said once.
+	if len(slices.Compact(eachDay)) == 1 && eachDay[0].Valid() {
+		n.Hours = eachDay[0]
 		return w.what(n)
 	}
 	return w.byWeekday(texts)
@@ -133,10 +135,10 @@ func (a Audience) receptionByRule(n Notice) [7]change {
 	}
 	for i := range len(n.week) {
 		day := a.Days.On(n.First.AddDays(i)).UsualWith(cause)
-		if made := &n.week[day.Date.Weekday()]; made.hours.Valid() {
-			made.hours = made.hours.Within(sharedReception(day, n.Services))
-			if !made.hours.Valid() {
-				*made = change{isWorking: true}
+		if changed := &n.week[day.Date.Weekday()]; changed.hours.Valid() {
+			changed.hours = changed.hours.Within(sharedReception(day, n.Services))
+			if !changed.hours.Valid() {
+				*changed = change{isWorking: true}
 			}
 		}
 	}

@@ -51,6 +51,7 @@ func (c *dayCache) withRun(n Notice) Notice {
 			n.skipsDays = n.skipsDays || n.Last.AddDays(1) != day.Date
 			n.Last = day.Date
 		}
+		// A holiday that runs on into the office's own day off becomes a notice OfBuilding.
 		if isLike && n.Kind == OfHoliday {
 			n.Kind = day.ofBuilding(wholeDay).Kind
 		}
@@ -58,7 +59,8 @@ func (c *dayCache) withRun(n Notice) Notice {
 			continue
 		}
 		if cause := day.causeOf(n); cause.NoEnd {
-			first := c.on(n.First).causeOf(n) // if that holds until further notice, it may yet open in between
+			// It is not for good if its first day holds only until further notice, since it may yet open in between.
+			first := c.on(n.First).causeOf(n)
 			n.ForGood = cause.ForGood && (first.ForGood || !first.NoEnd)
 			n.hasBegun = n.ForGood && n.cause != nil && n.cause.When.Has(c.first.AddDays(-1)) && n.cause.When.Has(c.first)
 			return n.withoutEnd()
@@ -67,7 +69,7 @@ func (c *dayCache) withRun(n Notice) Notice {
 	return n
 }
 
-// withWeekdays names the days of a run's hours if its building is always closed on one of its days from Monday to Friday.
+// withWeekdays lists the weekdays of a run where "on working days" would mislead, as in a building that never opens on Mondays.
 func (c *dayCache) withWeekdays(n Notice) Notice {
 	isAllClosed := !n.Hours.Valid() && n.Duties == nil
 	if !n.skipsDays || isAllClosed {
@@ -85,7 +87,7 @@ func (c *dayCache) withWeekdays(n Notice) Notice {
 			skipsWorkingDay = true
 		}
 	}
-	for i := 1; i <= len(isOpen) && skipsWorkingDay; i++ {
+	for i := 1; i <= len(isOpen) && skipsWorkingDay; i++ { // from Monday (1) to Sunday (7)
 		if isOpen[i%7] {
 			n.weekdays = append(n.weekdays, time.Weekday(i%7))
 		}
@@ -99,6 +101,7 @@ func (n Notice) withoutEnd() Notice {
 	return n
 }
 
+// withDaysOfEntry extends a notice to the end of its entry's present range of days.
 func (n Notice) withDaysOfEntry() Notice {
 	days, _ := n.entry.When.RangeOf(n.First)
 	for _, next := range n.entry.When.Days { // a list of days in a row

@@ -60,6 +60,7 @@ type writer struct {
 
 func (w writer) say(t phrase.Text) string { return i18n.Say(w.lang, t) }
 
+// own writes a text of the office's own, which may be empty.
 func (w writer) own(text plan.Names) string {
 	if text.Main() == "" {
 		return ""
@@ -75,6 +76,7 @@ func (w writer) names(subjects []plan.Names) string {
 	return strings.Join(names, "; ")
 }
 
+// of puts the subjects' names, if any, before what is said of them.
 func (w writer) of(names, what string) string {
 	if names == "" {
 		return what
@@ -87,11 +89,12 @@ func join(separator string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), separator)
 }
 
+// what words the difference itself, without days, subjects or the office's sentence.
 func (w writer) what(n Notice) string {
 	switch {
 	case n.entry != nil && n.entry.What == plan.OfferedOnly:
 		return w.season(n)
-	case n.entry != nil:
+	case n.entry != nil: // the entry is only a sentence, which What adds
 		return ""
 	case n.isWeekly():
 		return w.newWeek(n.week)

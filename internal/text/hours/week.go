@@ -20,12 +20,12 @@ func (a Audience) Week(first time.Time) (week [7]Day) {
 }
 
 // Next returns when the building next opens, which in a break is the break's end. It returns now if the day is due but
-// not open yet, as after a late start of the computers. business is the office's present or last day.
-func (a Audience) Next(business queue.Day, now queue.Moment, zone *time.Location) (time.Time, bool) {
+// not open yet, as after a late start of the computers. businessDay is the office's present or last day.
+func (a Audience) Next(businessDay queue.Day, now queue.Moment, zone *time.Location) (time.Time, bool) {
 	today := calendar.DateOf(now.Time(), zone)
 	for n := range 2 * maxRangeDays {
 		date := today.AddDays(n)
-		if n == 0 && !business.Open && business.Date == date.String() { // a day that staff have closed stays closed
+		if n == 0 && !businessDay.Open && businessDay.Date == date.String() { // a day that staff have closed stays closed
 			continue
 		}
 		for _, part := range a.Opening(date).Hours.Parts() {
@@ -34,7 +34,7 @@ func (a Audience) Next(business queue.Day, now queue.Moment, zone *time.Location
 			case !part.Valid():
 			case now < queue.At(opens):
 				return opens, true
-			case now < queue.At(closes) && business.Date < date.String(): // after a power cut, an earlier day may still be open
+			case now < queue.At(closes) && businessDay.Date < date.String(): // after a power cut, an earlier day may still be open
 				return now.Time().In(zone), true
 			}
 		}

@@ -40,27 +40,29 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 		return n, false
 	}
 	// Each weekday is compared with and without the entry.
-	var kinds []change
+	var ofWorkingDays []change
 	var opensFreeDay bool // which "on working days" would leave out
 	for i := range len(n.week) {
 		day := c.on(days.From.AddDays(i))
 		with := day.UsualWith(e.ID)
-		made := changeOfHours(day.usual.Site(c.Site).Hours, with.Site(c.Site).Hours)
+		changed := changeOfHours(day.usual.Site(c.Site).Hours, with.Site(c.Site).Hours)
 		if n.Services != nil {
-			made = changeOfService(day.usual, with, n.Services[0], false)
+			const hasNewBuildingHours = false
+			changed = changeOfService(day.usual, with, n.Services[0], hasNewBuildingHours)
 		}
-		if made.hours.Valid() && !day.building.Usual.Valid() {
+		if changed.hours.Valid() && !day.building.Usual.Valid() {
 			opensFreeDay = true
 		}
-		n.week[day.Date.Weekday()] = made
-		if made.isWorking {
-			kinds = append(kinds, made)
+		n.week[day.Date.Weekday()] = changed
+		if changed.isWorking {
+			ofWorkingDays = append(ofWorkingDays, changed)
 		}
 	}
+	// The week may replace the notice only if it says the same of the notice's own days.
 	for date := n.First; date != n.Last.AddDays(1) && n.First.DaysUntil(date) <= noticeDays; date = date.AddDays(1) {
-		made := n.week[date.Weekday()]
-		counts := made.isWorking || date == n.First
-		differsFromNotice := !made.hasHours || made.hours != n.Hours || made.access != n.access
+		changed := n.week[date.Weekday()]
+		counts := changed.isWorking || date == n.First
+		differsFromNotice := !changed.hasHours || changed.hours != n.Hours || changed.access != n.access
 		if counts && differsFromNotice {
 			return n, false // something else changes these days too
 		}
@@ -70,11 +72,12 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	if days.To.IsZero() {
 		n = n.withoutEnd()
 	}
-	hasDifferentDays := opensFreeDay || len(slices.Compact(kinds)) > 1
+	hasDifferentDays := opensFreeDay || len(slices.Compact(ofWorkingDays)) > 1
 	return n, hasDifferentDays && c.isKept(n)
 }
 
-// isKept reports whether no coming day is put back to its usual hours, of which no notice would tell.
+// isKept reports whether residents can rely on a rule in the coming week. They cannot if one Friday of "Fridays until 14"
+// is back at its usual hours, since a usual day gets no notice that would correct the rule.
 func (c *dayCache) isKept(rule Notice) bool {
 	for i := range noticeDays + 1 {
 		day := c.on(c.first.AddDays(i))
@@ -85,9 +88,9 @@ func (c *dayCache) isKept(rule Notice) bool {
 			hours = own.Hours
 			hasNoNotice = hours == own.Usual || hours == day.building.Hours
 		}
-		made := rule.week[day.Date.Weekday()]
+		changed := rule.week[day.Date.Weekday()]
 		isHoliday := day.building.Why == calendar.ByHoliday && day.building.Usual.Valid()
-		breaksRule := made.hasHours && made.hours != hours && !day.Date.Before(rule.First)
+		breaksRule := changed.hasHours && changed.hours != hours && !day.Date.Before(rule.First)
 		if breaksRule && hasNoNotice && !isHoliday {
 			return false
 		}

@@ -85,6 +85,7 @@ func (w writer) weekdays(p calendar.Period) string {
 		}
 		var nth []string
 		for _, n := range p.Nth {
+			// calendar.Last is negative, so it takes the key at 0.
 			nth = append(nth, i18n.Translate(w.lang, keys[max(0, n)], 0, nil))
 		}
 		if nth == nil {

@@ -32,6 +32,7 @@ func (v Visit) WhyWithdrawn(written plan.Names, lang string, name func(plan.Name
 
 // ClosureWithoutEnd returns the notice of a closure that leaves a service no day after the date, or "".
 func (v Visit) ClosureWithoutEnd(lang string, name func(plan.Names) string) string {
+	// Only the services that are closed without an end, and have no later open day, are kept.
 	v.Services = slices.DeleteFunc(slices.Clone(v.Services), func(id plan.ServiceID) bool {
 		return !v.Days.On(v.Date).Service(id).NoEnd || !v.Days.NextOpen(id, v.Date).IsZero()
 	})

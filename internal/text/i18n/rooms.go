@@ -17,17 +17,17 @@ func IsRoomName(room string) bool { return !roomNumber.MatchString(room) }
 // Room names one room or several. Only numbers get the noun: "pokój 12", but "hol ratusza".
 func Room(rooms ...string) phrase.Text {
 	numbers := slices.DeleteFunc(slices.Clone(rooms), IsRoomName)
-	named := slices.DeleteFunc(slices.Clone(rooms), roomNumber.MatchString)
-	list, names := strings.Join(numbers, ", "), strings.Join(named, ", ")
+	inWords := slices.DeleteFunc(slices.Clone(rooms), roomNumber.MatchString)
+	numberList, nameList := strings.Join(numbers, ", "), strings.Join(inWords, ", ")
 	switch {
-	case list == "":
-		return phrase.Words(names)
-	case names != "" && len(numbers) > 1:
-		return phrase.T("answer.rooms_or", "Rooms", list, "Names", names)
-	case names != "":
-		return phrase.T("answer.room_or", "Rooms", list, "Names", names)
+	case numberList == "":
+		return phrase.Words(nameList)
+	case nameList != "" && len(numbers) > 1:
+		return phrase.T("answer.rooms_or", "Rooms", numberList, "Names", nameList)
+	case nameList != "":
+		return phrase.T("answer.room_or", "Rooms", numberList, "Names", nameList)
 	case len(numbers) > 1:
-		return phrase.T("answer.rooms", "Rooms", list)
+		return phrase.T("answer.rooms", "Rooms", numberList)
 	}
-	return phrase.T("answer.room", "Rooms", list)
+	return phrase.T("answer.room", "Rooms", numberList)
 }

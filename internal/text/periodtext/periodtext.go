@@ -26,6 +26,7 @@ func Read(c signage.Content, text string, now time.Time) (_ signage.Content, ok 
 	if !ok || !Likely(p.From.Date) || !Likely(p.Until.Date) {
 		return c, false
 	}
+	// Daily hours give the first day its beginning and the last its end, which overnight falls on the next morning.
 	if d := p.Daily; d != nil {
 		c.Timing.Daily = signage.DayPart{From: d.From, To: d.To}
 		p.From.Time, p.Until.Time = d.From, d.To
@@ -39,6 +40,7 @@ func Read(c signage.Content, text string, now time.Time) (_ signage.Content, ok 
 	}
 	c.At = momentOn(p.From.Date, p.From.Time, zone)
 	c.Until = momentOn(p.Until.Date, p.Until.Time, zone)
+	// A day without a time is stored as its midnight too, so a typed "0:00" needs a mark.
 	beginsAtMidnight := p.From.Timed && p.From.Time%wholeDay == 0
 	c.Timing.Midnight = beginsAtMidnight && c.Until == 0 && !p.Open
 	outage := c.Kind == signage.Outage && c.At != 0
@@ -95,6 +97,7 @@ type Parts struct {
 // PartsOf returns the parts of a content's period. An end at midnight belongs to the day before.
 func PartsOf(c signage.Content, zone *time.Location) Parts {
 	p := Parts{Daily: c.Timing.Daily, Ending: c.Ending()}
+	// clock is empty for midnight, which usually stands for a whole day.
 	clock := func(at queue.Moment) string {
 		if t := at.Time().In(zone); at != 0 && t.Hour()+t.Minute() > 0 {
 			return phrase.Clock(t)

@@ -11,6 +11,7 @@ import (
 // beyond the first 65,536.
 func Text(s string) string {
 	return strings.Map(func(r rune) rune {
+		// U+200D and the variation selectors are the invisible parts of emoji.
 		if r > 0xffff || r == '\u200d' || unicode.Is(unicode.Variation_Selector, r) {
 			return -1
 		}

@@ -17,7 +17,7 @@ type Query struct{ words []word }
 type word struct {
 	typed, stem string
 	meanings    []string // beginnings of the words that mean the same
-	vague       bool
+	vague       bool     // it fits many services, as "wniosek" does
 }
 
 // maxWords bounds the work for one request.
@@ -54,12 +54,12 @@ func Text(names ...plan.Names) string {
 func (q Query) Score(text string) int {
 	words := split(text)
 	specific := 0
-	others := 0
+	vagueHits := 0
 	for _, w := range q.words {
 		switch {
 		case !slices.ContainsFunc(words, w.matches):
 		case w.vague:
-			others++
+			vagueHits++
 		default:
 			specific++
 		}
@@ -67,7 +67,7 @@ func (q Query) Score(text string) int {
 	if specific == 0 && slices.ContainsFunc(q.words, func(w word) bool { return !w.vague }) {
 		return 0 // "odebrać paszport" is not "Odebrać pismo"
 	}
-	return specific*maxWords + others // one specific word outweighs all the vague ones
+	return specific*maxWords + vagueHits // one specific word outweighs all the vague ones
 }
 
 func (w word) matches(other string) bool {
@@ -94,7 +94,8 @@ func stem(w string) string {
 			return rest
 		}
 	}
-	for _, fleeting := range []struct{ ending, inStem string }{{"ek", "k"}, {"iec", "c"}, {"ок", "к"}} { // podatek, podatku
+	// Some words lose a vowel when they are declined: "podatek" and "podatku" both have the stem "podatk".
+	for _, fleeting := range []struct{ ending, inStem string }{{"ek", "k"}, {"iec", "c"}, {"ок", "к"}} {
 		if rest, cut := strings.CutSuffix(w, fleeting.ending); cut && utf8.RuneCountInString(rest) >= minStemLength {
 			return rest + fleeting.inStem
 		}

@@ -64,10 +64,10 @@ func endOfFloors(words []string, i int) int {
 		next, _ := wordAt(words, at+1)
 		second, _ := wordAt(words, at+2)
 		if end == "" && slices.Contains(floorJoiners, strings.ToLower(next)) && slices.Contains(romanNumbers, second) {
-			return at + 3
+			return at + 3 // past the conjunction and the last number
 		}
 		if end != "," || !slices.Contains(romanNumbers, next) {
-			return i + 1
+			return i + 1 // no list: the number stands alone
 		}
 	}
 }
@@ -91,6 +91,7 @@ func isAndAfter(noun string, words []string, i int) bool {
 	if _, end := wordAt(words, i); next == "" || end != "" {
 		return false
 	}
+	// After "PIĘTRO", it is "and" only if the floor has its number already, or another storey follows: "PIĘTRO I PARTER".
 	number, _ := wordAt(words, i-2)
 	return noun != "PIĘTRO" || slices.Contains(romanNumbers, number) || storey.MatchString(strings.ToLower(next))
 }

@@ -48,6 +48,7 @@ var polish = language{
 	date: func(day int, month string) string { return polishOrdinal(day, "ego") + " " + month },
 }
 
+// polishOrdinals holds stems, to which polishOrdinal adds the ending of a case.
 var polishOrdinals = numberWords(
 	"zerow pierwsz drugi trzeci czwart piąt szóst siódm ósm dziewiąt dziesiąt jedenast dwunast trzynast czternast piętnast szesnast siedemnast osiemnast dziewiętnast",
 	"dwudziest trzydziest", "")

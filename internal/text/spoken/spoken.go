@@ -91,7 +91,7 @@ func Text(lang, text string, own []Pronunciation) string {
 			said = append(said, full)
 			continue
 		}
-		if words[i] == "–" && at.isBetweenDates() { // a pause would make two days of a range
+		if words[i] == "–" && at.isBetweenDates() { // with a pause, the range would sound like two separate days
 			said = append(said, l.to)
 			continue
 		}
@@ -99,6 +99,7 @@ func Text(lang, text string, own []Pronunciation) string {
 		if other, has := l.afterRange[word]; has && strings.Contains(at.before, "–") {
 			word = other
 		}
+		// After a number, as in "8 -15", the dash is no minus.
 		if isNegative.MatchString(words[i]) && !strings.ContainsAny(at.before, "0123456789") {
 			open = l.minus + " "
 		}
@@ -138,9 +139,12 @@ func replaceWord(text, written, said string) string {
 type context struct {
 	*language
 	before, after string
-	mayBeWord     bool
+	mayBeWord     bool   // a single capital here may be a word, such as "W", and not a letter
 	floor         string // the word as an ordinal, if it numbers a floor
 }
+
+// The cases in which count says a number.
+const inNominative, inGenitive = false, true
 
 // rules are tried in order on each word.
 var rules = []struct {
@@ -156,6 +160,7 @@ var rules = []struct {
 	}},
 	// A date: 24.12.2026.
 	{regexp.MustCompile(`^(0?[1-9]|[12]\d|3[01])\.(0?[1-9]|1[0-2])\.(\d{4})r?$`), func(c context, p []string) string {
+		// The year gets a context without neighbours, so that they do not inflect it.
 		return c.date(atoi(p[1]), c.months[atoi(p[2])-1]) + " " + context{language: c.language}.integer(p[3])
 	}},
 	// Without a year, 1.05 may be a room, a time, a price or a day. Its two numbers are right for each.
@@ -165,7 +170,7 @@ var rules = []struct {
 	}},
 	// A range, a size and a plain number: 5–10, 35x45mm and 120.
 	{regexp.MustCompile(`^(\d{1,3})–(\d{1,3})$`), func(c context, p []string) string {
-		return c.between(c.count(atoi(p[1]), true), c.count(atoi(p[2]), true))
+		return c.between(c.count(atoi(p[1]), inGenitive), c.count(atoi(p[2]), inGenitive))
 	}},
 	{regexp.MustCompile(`^(\d{1,3})[x×](\d{1,3})(mm|cm)?$`), context.dimensions},
 	{regexp.MustCompile(`^\d+$`), func(c context, p []string) string { return c.integer(p[0]) }},
@@ -190,8 +195,8 @@ func (c context) say(word string) string {
 }
 
 func (c context) dimensions(parts []string) string {
-	width := c.count(atoi(parts[1]), false)
-	height := c.count(atoi(parts[2]), false)
+	width := c.count(atoi(parts[1]), inNominative)
+	height := c.count(atoi(parts[2]), inNominative)
 	unit := c.abbreviations[parts[3]]
 	return strings.TrimSpace(width + " " + c.by + " " + height + " " + unit)
 }
@@ -204,12 +209,12 @@ func (c context) roman(parts []string) string {
 	switch {
 	case c.floor != "":
 		return c.floor
-	case parts[0] == "I":
+	case parts[0] == "I": // a word in Polish and in English
 		return parts[0]
 	case len(parts[0]) == 1:
 		return c.spell(parts[0])
 	default:
-		return c.count(i+1, false)
+		return c.count(i+1, inNominative)
 	}
 }
 

@@ -43,6 +43,7 @@ var ukrainian = language{
 	date: func(day int, month string) string { return ukrainianOrdinal(day, "ого") + " " + month },
 }
 
+// ukrainianOrdinals holds stems, to which ukrainianOrdinal adds the ending of a case.
 var ukrainianOrdinals = numberWords(
 	"нульов перш друг трет четверт п'ят шост сьом восьм дев'ят десят одинадцят дванадцят тринадцят чотирнадцят п'ятнадцят шістнадцят сімнадцят вісімнадцят дев'ятнадцят",
 	"двадцят тридцят", "")

@@ -12,7 +12,7 @@ import (
 
 // The limits, in characters unless they are named otherwise.
 const (
-	// A click in a line takes the square of its length, so only a field that can use more than MaxLine takes more.
+	// The time to handle a click grows with the square of a line's length, so fields keep to MaxLine unless they need more.
 	MaxLine = 1000
 	MaxList = 2500 // holds the longest list of days
 	MaxPost = 3500 // holds a whole notice, which is pasted into its title and then divided
@@ -49,7 +49,8 @@ func (e Edit) Refusal() phrase.Text {
 func (e Edit) exceeds(limit int, count func(string) int) bool {
 	held := count(e.Text)
 	growth := count(e.Added) - count(e.Replaced)
-	if held > limit { // it was stored or came from a file, and can still be corrected
+	// A text that was stored or came from a file may be too long already. It can still be corrected, in small edits.
+	if held > limit {
 		return growth > limit/10
 	}
 	return held+growth > limit
@@ -60,7 +61,7 @@ func countBreaks(text string) (n int) {
 	for _, sign := range []string{"\n", "\r", "\v", "\u2028"} {
 		n += strings.Count(text, sign)
 	}
-	return n - strings.Count(text, "\r\n")
+	return n - strings.Count(text, "\r\n") // one break, but counted twice above
 }
 
 // CellsRefusal says why copied cells are not read, or is empty.

@@ -34,6 +34,7 @@ func wrapParagraph(paragraph string, fits func(string) bool) []string {
 			if to > from {
 				lines = append(lines, whole[from:to])
 			}
+			// The word begins a new line. If it needs several, its last piece begins the line that the next words join.
 			pieces := split(word, fits)
 			lines = append(lines, pieces[:len(pieces)-1]...)
 			from = end - len(pieces[len(pieces)-1])
@@ -51,7 +52,7 @@ func Words(text string) []string { return TiedWords(text, keepsTogether) }
 // TiedWords is Words with the caller's rule for which word stays with the next.
 func TiedWords(text string, tied func(word, next string) bool) []string {
 	words := strings.Fields(text)
-	bound := words[:0]
+	bound := words[:0] // overwrites only words that have been read
 	first := 0
 	for i, word := range words {
 		if i+1 < len(words) && tied(word, words[i+1]) {

@@ -41,7 +41,7 @@ func entryOfRow(row string) (plan.EntryID, bool) {
 // blockForm blocks some hours of one desk, or shows such a block.
 type blockForm struct {
 	entry      plan.EntryID // the same on a second try, which then cannot block twice
-	isStored   bool
+	isStored   bool         // the form shows a saved block
 	desk       plan.DeskID
 	day, hours string
 	reason     string
@@ -67,6 +67,7 @@ func blockEntry(s session.Session, id plan.EntryID, desk plan.DeskID, day calend
 // blockableDesks returns the viewer's own desk, or in Management all within her rights.
 func blockableDesks(s session.Session) []plan.Desk {
 	return slices.DeleteFunc(slices.Clone(s.Office.Plan.Desks), func(d plan.Desk) bool {
+		// The rights are tested with a made-up block, which is never sent.
 		trial := blockEntry(s, "trial", d.ID, s.Today(), calendar.Span{From: 10 * 60, To: 11 * 60})
 		isColleagues := s.AtDesk() && d.ID != s.Viewer.Desk.ID
 		return !s.AtLevel(plan.StaffLevel) || isColleagues || s.Forbids(queue.SaveEntry{Entry: trial}) != nil
@@ -103,6 +104,7 @@ func (m *Model) refreshBlock(s session.Session) {
 	if !m.block.isOpen() {
 		return
 	}
+	// A removed entry comes back as zero, which is no block.
 	switch e, exists := s.Office.Plan.Entry(m.block.entry); {
 	case m.block.isStored && !isBlock(&e):
 		m.block, m.selected = blockForm{}, ""
@@ -113,7 +115,7 @@ func (m *Model) refreshBlock(s session.Session) {
 }
 
 // read returns the form's entry, or else the first field that is wrong, and why.
-func (f blockForm) read(s session.Session) (e plan.CalendarEntry, field string, fault phrase.Text) {
+func (f blockForm) read(s session.Session) (e plan.CalendarEntry, wrongField string, fault phrase.Text) {
 	day, isDay := calendartext.ReadDay(f.day, s.Today(), firstKeptDay(s))
 	if !isDay {
 		day, isDay = halfTypedDay(s, f.day)
@@ -150,8 +152,8 @@ func (m *Model) wantedNames(s session.Session, c *content) []boxID {
 	if !m.block.isOpen() || m.block.isStored {
 		return wanted
 	}
-	if e, field, _ := m.block.read(s); field == "" {
-		for _, seat := range slices.Concat(hits(s, e)) {
+	if e, wrongField, _ := m.block.read(s); wrongField == "" {
+		for _, seat := range slices.Concat(hits(s, e)) { // both the lost and the passed
 			b := seat.Booking
 			lacksName := b.Contact.HasName && !c.isNamed[b.ID]
 			if lacksName && s.Sees(b) >= booking.InOutline && c.mayOpen(s, b) {
@@ -187,7 +189,7 @@ func (m *Model) enterBlock(s session.Session) []Intent {
 	if m.block.isStored || !m.block.reasonFault().Empty() {
 		return nil
 	}
-	if e, field, _ := m.block.read(s); field == "" {
+	if e, wrongField, _ := m.block.read(s); wrongField == "" {
 		lost, _ := hits(s, e)
 		ids := builder.Map(lost, func(seat booking.Seat) booking.ID { return seat.ID })
 		if len(ids) > 0 && !slices.Equal(ids, m.block.warnedOf) {
@@ -200,9 +202,9 @@ func (m *Model) enterBlock(s session.Session) []Intent {
 }
 
 func (m *Model) saveBlock(s session.Session) []Intent {
-	e, field, _ := m.block.read(s)
+	e, wrongField, _ := m.block.read(s)
 	m.block.wasTried = true
-	if field != "" || !m.block.reasonFault().Empty() {
+	if wrongField != "" || !m.block.reasonFault().Empty() {
 		return nil
 	}
 	return m.send(s, queue.SaveEntry{Entry: e}, phrase.T("diary.block_saved"))
@@ -230,14 +232,14 @@ func (pb *pageBuilder) blockPage() {
 	}
 	pb.Field(BlockDayID, phrase.T("appointments.date"), f.day, builder.Setter(&f.day)).Today = s.Today().String()
 	pb.Field(BlockHoursID, phrase.T("diary.hours"), f.hours, builder.Setter(&f.hours)).Empty = phrase.T("diary.hours_example")
-	e, field, fault := f.read(s)
+	e, wrongField, fault := f.read(s)
 	for i := range pb.page.Left {
-		if b := &pb.page.Left[i]; b.ID == field && f.wasTried {
+		if b := &pb.page.Left[i]; b.ID == wrongField && f.wasTried {
 			b.Fault = fault
 		}
 	}
 	var lost, passed []booking.Seat
-	if field == "" {
+	if wrongField == "" {
 		lost, passed = hits(s, e)
 	}
 	if len(lost) > 0 || f.hadReason {
@@ -247,7 +249,7 @@ func (pb *pageBuilder) blockPage() {
 		b.Hint = phrase.T("blocked.reason_is_read")
 		b.Fault = f.reasonFault()
 	}
-	if field == "" {
+	if wrongField == "" {
 		pb.addHits(e, lost, passed)
 	}
 	save := pb.Button(BlockSaveID, phrase.T("diary.block_save"), func() { pb.intents = pb.saveBlock(s) })

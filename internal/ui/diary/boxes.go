@@ -12,10 +12,10 @@ import (
 	"okienko/office/queue"
 )
 
-// askAgainAfter is how long a box that did not open is left alone. The computer with its key may be off.
+// askAgainAfter is how long a box (an encrypted contact) that did not open is left alone. The computer with its key may be off.
 const askAgainAfter = time.Minute
 
-// boxID names one content of a box: a corrected one has another key.
+// boxID names one version of a booking's encrypted contact. A corrected contact has another key.
 type boxID struct {
 	booking booking.ID
 	key     string
@@ -30,8 +30,8 @@ type boxes struct {
 	failedAt queue.Moment              // when a box last failed to open
 	off      []machines.ID             // the computers that were then found off
 	asked    []boxID
-	tag      string // while they are awaited
-	revision int
+	tag      string // of the request for asked, until it is answered
+	revision int    // rises with each answer, so that the cached content is made anew
 }
 
 // take stores the answer for the boxes that were asked for. It keeps no remarks, which only the card shows.
@@ -118,7 +118,8 @@ func (m *Model) askForBoxes(s session.Session, c *content) (intents []Intent) {
 	if ids != nil {
 		intents = append(intents, session.OpenNames{Tag: m.names.tag, Bookings: ids})
 	}
-	ids = m.numbers.ask(c.numbered, false, m.newTag)
+	const retriesNumbers = false
+	ids = m.numbers.ask(c.numbered, retriesNumbers, m.newTag)
 	if ids != nil {
 		intents = append(intents, session.OpenContacts{Tag: m.numbers.tag, Bookings: ids})
 	}

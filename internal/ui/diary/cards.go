@@ -71,7 +71,7 @@ func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 		m.Card = m.aside
 		m.cardNo = m.asideNo
 		m.aside = card.Model{}
-		if start.At != 0 {
+		if start.At != 0 { // the chosen time is not taken, so the clerk is told why
 			m.line = page.Warn("diary.finish_card")
 		}
 	default:
@@ -137,6 +137,7 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 		return nil
 	}
 	intents := m.fromCard(m.cardNo, m.Card.Refresh(s))
+	// The card now shows the saved appointment, and with it the code.
 	if i := slices.Index(m.unseen, m.Card.Booking()); i >= 0 && !m.Card.IsNew() {
 		m.unseen = slices.Delete(slices.Clone(m.unseen), i, i+1)
 	}
@@ -155,20 +156,20 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 func (m *Model) tellCard(s session.Session, msg any) []Intent { return m.answerCard(s, m.cardNo, msg) }
 
 // answerCard hands a message to the card with a number, whether that is in sight or put aside.
-func (m *Model) answerCard(s session.Session, no int, msg any) []Intent {
+func (m *Model) answerCard(s session.Session, cardNo int, msg any) []Intent {
 	switch {
-	case no == m.cardNo && m.Card.IsOpen():
-		return m.fromCard(no, m.Card.Update(s, msg))
-	case no == m.asideNo && m.aside.IsOpen():
-		return m.fromCard(no, m.aside.Update(s, msg))
+	case cardNo == m.cardNo && m.Card.IsOpen():
+		return m.fromCard(cardNo, m.Card.Update(s, msg))
+	case cardNo == m.asideNo && m.aside.IsOpen():
+		return m.fromCard(cardNo, m.aside.Update(s, msg))
 	}
 	return nil
 }
 
 // fromCard adds a card's number to the tags of its intents, so that a late answer cannot reach the next caller's card.
 // It also notes each new booking as unseen, until a card has shown it.
-func (m *Model) fromCard(no int, intents []Intent) []Intent {
-	suffix := "#" + strconv.Itoa(no)
+func (m *Model) fromCard(cardNo int, intents []Intent) []Intent {
+	suffix := "#" + strconv.Itoa(cardNo)
 	for n, i := range intents {
 		switch i := i.(type) {
 		case feed.Send:
@@ -194,8 +195,8 @@ func (m *Model) fromCard(no int, intents []Intent) []Intent {
 // cutCardNo undoes fromCard. A tag has no number if the host has called the card itself.
 func (m *Model) cutCardNo(tag string) (string, int) {
 	tag, digits, _ := strings.Cut(tag, "#")
-	if no, err := strconv.Atoi(digits); err == nil {
-		return tag, no
+	if cardNo, err := strconv.Atoi(digits); err == nil {
+		return tag, cardNo
 	}
 	return tag, m.cardNo
 }

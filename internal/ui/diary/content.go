@@ -30,8 +30,8 @@ type content struct {
 	calls          []call
 	scopes         []page.Row
 
-	named, numbered []boxID // whose surnames and numbers are to be shown
-	isNamed         map[booking.ID]bool
+	named, numbered []boxID                 // the encrypted contacts whose surnames, and whose telephone numbers, are to be shown
+	isNamed         map[booking.ID]bool     // the bookings in named
 	opens           map[plan.ServiceID]bool // see mayOpen
 
 	canBook, canBlock, hasNames bool
@@ -77,8 +77,10 @@ func (m *Model) content(s session.Session) *content {
 		hasNames: hasNames(s),
 	}
 	for _, one := range scopes(s) {
+		// The usual scope is "", so "=" keeps its row's ID from being empty.
 		c.scopes = append(c.scopes, page.Row{ID: "=" + string(one), Text: one.name(s), On: one == m.scope})
 	}
+	// fillWeek and listCalls replace this title with their own.
 	c.title = weekTitle(s, mondayOf(c.query.day), mondayOf(c.query.day).AddDays(6))
 	switch {
 	case m.ringing:
@@ -113,7 +115,7 @@ func mayOpen(s session.Session, b booking.Booking) bool {
 	return s.Forbids(trace.RecordContactView{Bookings: []booking.ID{b.ID}}) == nil
 }
 
-// mayOpen reports whether the viewer may read a booking's box.
+// mayOpen reports whether the viewer may read a booking's contact. The right is checked once for each service.
 func (c *content) mayOpen(s session.Session, b booking.Booking) bool {
 	if _, known := c.opens[b.Service]; !known {
 		c.opens[b.Service] = mayOpen(s, b)
@@ -214,6 +216,7 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 		details = append(details, phrase.Words(words))
 	}
 	r.Detail = s.Join(details...)
+	// The first detail, the state or the date, is in another column of the table already.
 	r.Cells = c.cells(s, seat.Booking, m.surname(s, c, seat.Booking), state.Text, s.Join(details[1:]...))
 	return r
 }

@@ -87,7 +87,8 @@ func (m *Model) step(s session.Session, by int) {
 	}
 }
 
-// Enter accepts what is open beside the diary. Otherwise it opens the selected row, or searches the boxes if there is none.
+// Enter accepts what is open beside the diary. Otherwise it opens the selected row, or if there is none
+// searches the residents' encrypted contacts.
 func (m *Model) Enter(s session.Session) []Intent {
 	m.line = page.Line{}
 	switch c := m.content(s); {

@@ -44,9 +44,9 @@ type Model struct {
 	ringing  bool // the list to ring is shown
 	line     page.Line
 
-	search   boxSearch
-	names    boxes
-	numbers  boxes
+	search   boxSearch // in the residents' encrypted contacts, which are called boxes
+	names    boxes     // decrypted surnames
+	numbers  boxes     // decrypted telephone numbers
 	printing printJob
 	command  sentCommand
 
@@ -64,7 +64,7 @@ type sentCommand struct {
 
 // Show brings the diary into sight, on today or on a LateBooking.
 func (m *Model) Show(s session.Session) []Intent {
-	m.Hide()
+	m.Hide() // clears what the last use has left
 	m.putAside()
 	m.isShown = true
 	m.day = calendar.Date{}
@@ -84,7 +84,7 @@ func (m *Model) Resume(s session.Session) []Intent {
 	return m.refresh(s)
 }
 
-// Hide drops all that was read from the boxes. Only a card with unsaved work stays.
+// Hide drops all that was decrypted of residents' contacts. Only a card with unsaved work stays.
 func (m *Model) Hide() {
 	m.isShown = false
 	m.ringing = false
@@ -131,7 +131,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 			return m.tellCard(s, msg)
 		}
 	case card.Key, card.Digit:
-		id = card.Prefix
+		id = card.Prefix // keys name no control, and belong to the card
 	}
 	if id == "" {
 		return nil
@@ -153,7 +153,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 // onAnswer takes the result of a session.Request. A tag that the diary does not await may be a card's.
 func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	switch a.Tag {
-	case "":
+	case "": // would match any of the tags below that awaits nothing
 	case m.names.tag:
 		m.names.take(a, s.Now)
 	case m.numbers.tag:
@@ -163,9 +163,9 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	case m.printing.tag:
 		return m.onPrintAnswer(s, a)
 	default:
-		var no int
-		a.Tag, no = m.cutCardNo(a.Tag)
-		return m.answerCard(s, no, a)
+		var cardNo int
+		a.Tag, cardNo = m.cutCardNo(a.Tag)
+		return m.answerCard(s, cardNo, a)
 	}
 	return nil
 }
@@ -175,20 +175,22 @@ func (m *Model) onAnswered(s session.Session, a feed.Answered) []Intent {
 	switch {
 	case !session.OwnsTag(a.Tag):
 	case a.Tag != m.command.tag:
-		var no int
-		a.Tag, no = m.cutCardNo(a.Tag)
-		isCardInSight := no == m.cardNo && m.Card.IsOpen()
+		var cardNo int
+		a.Tag, cardNo = m.cutCardNo(a.Tag)
+		isCardInSight := cardNo == m.cardNo && m.Card.IsOpen()
 		if a.Answer.Refusal != nil && !isCardInSight {
 			m.warn(refusal.Text(a.Answer.Refusal))
 		}
-		return m.answerCard(s, no, a)
+		return m.answerCard(s, cardNo, a)
 	case a.Lost:
-		m.command.isLate, m.line = true, page.Warn("sending.late")
+		m.command.isLate = true
+		m.line = page.Warn("sending.late")
 	case a.Answer.Refusal != nil:
 		m.command = sentCommand{}
 		m.warn(refusal.Text(a.Answer.Refusal))
 	default:
-		m.command, m.line = sentCommand{}, page.Line{Text: m.command.done}
+		m.line = page.Line{Text: m.command.done}
+		m.command = sentCommand{}
 	}
 	return nil
 }

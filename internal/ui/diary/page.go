@@ -61,7 +61,7 @@ func (pb *pageBuilder) diaryPage() {
 	pb.page.Name = "diary"
 	pb.page.Title = c.title
 	pb.page.Focus = SearchID
-	if !pb.block.isOpen() {
+	if !pb.block.isOpen() { // an open form shows the message itself
 		pb.page.Line = pb.line
 	}
 	if pb.ringing {
@@ -87,7 +87,8 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	s, day := pb.s, c.query.day
 	add(EarlierID, "diary.week_before", page.PreviousGlyph, func() { pb.showDay(s, day.AddDays(-7)) })
 	add(LaterID, "diary.week_after", page.NextGlyph, func() { pb.showDay(s, day.AddDays(7)) })
-	if len(c.calls) > 0 && len(stillOpen(c.calls)) == 0 { // so that a tick can be taken back
+	// Once everybody has been rung, the note that leads to the list is gone. This button lets a tick be taken back.
+	if len(c.calls) > 0 && len(stillOpen(c.calls)) == 0 {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
 	if !pb.asList {
@@ -107,6 +108,7 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 	if len(c.scopes) > 0 {
 		pb.Rows(page.Block{Kind: page.Select, ID: ScopeID, Text: phrase.T("diary.department"), Rows: c.scopes, Inline: true, Bare: true}, func(i int) {
+			// A row's ID is "=" and its scope.
 			pb.scope = scope(strings.TrimPrefix(c.scopes[i].ID, "="))
 			pb.selected = ""
 		})

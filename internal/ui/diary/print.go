@@ -17,7 +17,7 @@ type printJob struct {
 	tag        string
 	day        calendar.Date
 	scope      scope
-	isSent     bool
+	isSent     bool // to the printer; until then, the awaited answer is the surnames
 	lacksNames bool
 }
 
@@ -31,10 +31,10 @@ func (j printJob) entries(s session.Session, names map[booking.ID]string) (all [
 }
 
 // Print prints the whole of the chosen day. Its surnames are asked for anew, so that the history records the print.
-// Without the office it is printed without them, since that is when paper is needed most.
+// While the office cannot be reached, the list is printed without surnames, since that is when paper is needed most.
 func (m *Model) Print(s session.Session) []Intent {
 	m.line = page.Line{Text: phrase.T("diary.printing")}
-	if m.printing.tag != "" {
+	if m.printing.tag != "" { // a print is under way
 		return nil
 	}
 	m.printing = printJob{day: m.Day(s), scope: m.scope}
@@ -67,13 +67,13 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 	}
 	j.tag, j.isSent = m.newTag(), true
 	department, _ := j.scope.department(s)
-	// The list shows its times in the zone of now. The clocks may change before the printed day, so now is what the
-	// clock reads today, but in that day's zone.
+	// DayList takes the zone for all its times from the time of printing. Summer time may begin or end before the printed
+	// day, so printedAt is what the clock reads now, but in that day's zone.
 	noon, _ := s.Bookings.Zone.Moment(j.day, 12*60)
 	today := s.Today()
 	minute := int(s.Bookings.Zone.TimeOfDay(s.Now))
-	now := time.Date(today.Year, today.Month, today.Day, 0, minute, 0, 0, s.Location(noon))
-	list := paper.DayList(s.Office, j.day, department.Name.In(s.Lang), entries, s.Lang, now)
+	printedAt := time.Date(today.Year, today.Month, today.Day, 0, minute, 0, 0, s.Location(noon))
+	list := paper.DayList(s.Office, j.day, department.Name.In(s.Lang), entries, s.Lang, printedAt)
 	return []Intent{session.PrintDay{Tag: j.tag, List: list}}
 }
 

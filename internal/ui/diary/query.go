@@ -97,7 +97,8 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 			rest = append(rest, word)
 		}
 	}
-	for turn := range min(2, len(rest)) { // the second turn puts a leading time last
+	// The words are tried as typed, and then with the first one last, so that "10:00 jutro" becomes "jutro 10:00".
+	for turn := range min(2, len(rest)) {
 		turned := slices.Concat(rest[turn:], rest[:turn])
 		if q, dated := readDay(s, strings.Join(turned, " ")); dated {
 			q.words = strings.Join(service, " ")
@@ -127,7 +128,7 @@ func firstKeptDay(s session.Session) calendar.Date { return s.Today().AddDays(-k
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
 
-// meansService reports whether a typed word is about a service. Its name goes before the name of a day, but a mere
+// meansService reports whether a typed word is about a service. A service's name wins over a day's name, but its
 // keyword does not: "mon" is Monday, whatever "money" finds.
 func meansService(s session.Session, word string) bool {
 	if hasDigit(word) {

@@ -17,7 +17,7 @@ import (
 type call struct {
 	booking.Booking
 	news   phrase.Text    // what to say
-	tick   office.Command // nil if only moving or cancelling ends it
+	tick   office.Command // sent by the row's tick box; nil if only moving or cancelling takes the row off the list
 	isDone bool
 }
 
@@ -124,10 +124,11 @@ func (c *content) state(s session.Session, seat booking.Seat) (session.Mark, boo
 // ShowCalls turns to the list to ring, and asks for its numbers.
 func (m *Model) ShowCalls(s session.Session) []Intent {
 	if !m.ringing {
-		m.showDay(s, m.Day(s))
+		m.showDay(s, m.Day(s)) // ends any search
 	}
 	m.isShown = true
 	m.ringing = true
+	// Forgetting the numbers makes refresh ask again, also for those that could not be decrypted.
 	m.numbers = boxes{revision: m.numbers.revision + 1}
 	m.focusNo++
 	m.clearSide()

@@ -73,7 +73,7 @@ func scopes(s session.Session) []scope {
 	switch {
 	case hasOwn && len(others) > 0:
 		return append([]scope{usualScope, wholeScope}, others...)
-	case len(others) > 1:
+	case len(others) > 1: // without a department of one's own, the usual scope stands for all
 		return append([]scope{usualScope}, others...)
 	}
 	return nil

@@ -15,7 +15,8 @@ import (
 	"okienko/office/trace"
 )
 
-// boxSearch is a search in the sealed boxes. A member does it and the history records it, so it waits for Enter.
+// boxSearch is a search in the boxes, which are the residents' encrypted contacts.
+// A member does it and the history records it, so it waits for Enter.
 type boxSearch struct {
 	searchState
 	found []booking.ID
@@ -24,7 +25,7 @@ type boxSearch struct {
 
 // searchState is the part of a search that can be compared, for contentKey.
 type searchState struct {
-	no  int    // zero unless the present text was searched for
+	no  int    // the search's serial number; zero unless the present text was searched for
 	tag string // while its answer is awaited
 }
 
@@ -47,6 +48,8 @@ func hasNames(s session.Session) bool { return booking.TakesNames(s.Office) || s
 
 // boxText returns what the boxes could be searched for, or "".
 func (m *Model) boxText(s session.Session, q query) string {
+	// A telephone number can always be searched for, and a surname or an address only from plan.StaffLevel on.
+	// q.phone is empty unless a number was typed.
 	isMail := q.mail != ""
 	isWords := m.text != "" && !isMail && !hasDigit(m.text)
 	isName := isWords && hasNames(s)
@@ -64,7 +67,7 @@ func (m *Model) searchBoxes(s session.Session) []Intent {
 	if text == "" || m.search.tag != "" {
 		return nil
 	}
-	tag := m.newTag()
+	tag := m.newTag() // also advances m.serial
 	m.search = boxSearch{searchState: searchState{no: m.serial}}
 	switch r := s.Forbids(trace.RecordContactView{}); {
 	case r != nil:

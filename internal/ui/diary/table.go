@@ -29,7 +29,7 @@ const nameColumn = 2
 // cells returns an appointment's row of that table. The text for the desk includes details such as requested support.
 func (c *content) cells(s session.Session, b booking.Booking, name, state, desk phrase.Text) []page.Cell {
 	when, code := s.Clock(b.At), ""
-	if c.days == nil {
+	if c.days == nil { // no week is shown, and the rows may be of any day
 		when = calendartext.Date(s.Bookings.Zone.Date(b.At)) + " " + when
 	}
 	if !c.key.ringing && c.showsCode(s, b) {

@@ -70,7 +70,7 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 		}
 		slices.SortStableFunc(day.Boxes, func(a, b page.Box) int { return a.From - b.From })
 		c.days = append(c.days, day)
-		c.title = weekTitle(s, monday, date)
+		c.title = weekTitle(s, monday, date) // the title ends with the last day that gets a column
 		if !day.On {
 			continue
 		}
@@ -129,7 +129,7 @@ func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, s
 		switch {
 		case !isOpen[from]:
 			day.Boxes = append(day.Boxes, page.Box{Kind: page.Closed, From: from, To: to, Text: phrase.T("diary.closed")})
-		case day.To == 0:
+		case day.To == 0: // the first open run
 			day.From, day.To = from, to
 		default:
 			day.To = to
@@ -159,6 +159,7 @@ func blockedBoxes(s session.Session, date calendar.Date, services []plan.Service
 	if s.AtDesk() {
 		others := day.Only(func(e *plan.CalendarEntry) bool { return !isBlock(e) })
 		for _, part := range others.Away(s.Viewer.Desk.ID).Within(day.Span()).Parts() {
+			// Without an ID, the box cannot be opened. Such absences are changed in the calendar.
 			add("", s.Viewer.Desk, part)
 		}
 	}

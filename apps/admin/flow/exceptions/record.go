@@ -37,6 +37,7 @@ func calendars(p *plan.Plan) []plan.SiteID {
 	return all
 }
 
+// calendarOf returns a building's calendar for editing, or the office's for wholeOffice.
 func calendarOf(p *plan.Plan, id plan.SiteID) *calendar.Calendar {
 	for i := range p.Sites {
 		if p.Sites[i].ID == id {

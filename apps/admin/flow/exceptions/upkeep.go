@@ -25,7 +25,7 @@ func change(p *plan.Plan, edit func()) {
 	before := *p
 	p.Sites, p.Services = slices.Clone(p.Sites), slices.Clone(p.Services)
 	edit()
-	dropOutdatedAnswers(&before, p)
+	dropOutdatedStayingOpen(&before, p)
 	for i, s := range p.Sites {
 		if isCopy(s.Hours, p.Hours) && !isCopy(before.Sites[i].Hours, before.Hours) {
 			p.Sites[i].Hours = calendar.Calendar{}
@@ -42,8 +42,8 @@ func CopyOfOffice(p *plan.Plan) calendar.Calendar {
 	return calendar.Calendar{Week: p.Hours.Week, Closures: slices.Clone(p.Hours.Closures), Special: slices.Clone(p.Hours.Special)}
 }
 
-// dropOutdatedAnswers removes the records of stayingOpen that an edit has turned into real special hours.
-func dropOutdatedAnswers(before, p *plan.Plan) {
+// dropOutdatedStayingOpen removes the records of stayingOpen that an edit has turned into real special hours.
+func dropOutdatedStayingOpen(before, p *plan.Plan) {
 	for _, r := range recordsOf(before) {
 		if r.isStayingOpen(before) && !r.isStayingOpen(p) && slices.Contains(recordsOf(p), r) {
 			drop(p, r)
@@ -52,7 +52,8 @@ func dropOutdatedAnswers(before, p *plan.Plan) {
 }
 
 // FollowWeek passes an edit of the office's week on to the buildings that have a calendar only for the sake of some
-// dates. inForce tells them from those whose week equals the office's just while that is being typed.
+// dates. inForce is the saved plan. A building that has its own week there is left alone, even if the office's week
+// happens to equal it in the middle of typing.
 func FollowWeek(inForce, before, edited *plan.Plan) {
 	for i, s := range edited.Sites {
 		differsOnlyInDates := s.HasHours() && s.Hours.Week == before.Hours.Week && !isCopy(s.Hours, before.Hours)
@@ -60,12 +61,13 @@ func FollowWeek(inForce, before, edited *plan.Plan) {
 			edited.Sites[i].Hours.Week = edited.Hours.Week
 		}
 	}
-	dropOutdatedAnswers(before, edited)
+	dropOutdatedStayingOpen(before, edited)
 }
 
 // FitToWeeks keeps ranges of special hours in step with an edited week. Say July has the hours 7–15, and the office
 // stops working on Fridays. July's coming Fridays are dropped, since special hours would open them. They return if
 // Friday's hours are typed anew.
+// inForce is the saved plan; before and edited are the draft before and after this edit.
 func FitToWeeks(inForce, before, edited *plan.Plan, today calendar.Date) {
 	for _, id := range calendars(edited) {
 		if before.HoursOf(id).Week == edited.HoursOf(id).Week {

@@ -40,15 +40,18 @@ func (w writer) buildings() {
 	p := w.plan
 	inOffice := w.separate()
 	for d := range Days(w.days.From, w.days.To) {
-		opensAll := !p.Hours.Hours(d).Open // else a building that is closed while the others work stays so
+		isOfficeClosed := !p.Hours.Hours(d).Open
 		for _, id := range calendars(p) {
 			isNamed := slices.Contains(w.entry.Who.Sites, id)
 			switch {
 			case id == wholeOffice && inOffice, id != wholeOffice && w.includes(id):
-				isLimited := !isNamed && len(p.Sites) > 1 && hasOwnWeek(p, id)
-				mayOpen := isNamed || opensAll
-				w.date(calendarOf(p, id), d, isLimited, mayOpen)
+				// Hours for the whole office do not lengthen the day of a building that has its own week.
+				onlyShortens := !isNamed && len(p.Sites) > 1 && hasOwnWeek(p, id)
+				// A building that is closed while the others work stays closed, unless the entry names it.
+				mayOpen := isNamed || isOfficeClosed
+				w.date(calendarOf(p, id), d, onlyShortens, mayOpen)
 			case w.entry.What == plan.Closed && inOffice && missesDayOff(p, id, d):
+				// The closure leaves this building out, so record that it is open on purpose.
 				put(p, stayingOpen(p, id, d))
 			}
 		}
@@ -73,8 +76,9 @@ func (w writer) separate() (inOffice bool) {
 	return inOffice
 }
 
-// date writes one date into a calendar. A range opens no closed day, and limited hours only shorten it.
-func (w writer) date(c *calendar.Calendar, d calendar.Date, isLimited, mayOpen bool) {
+// date writes one date into a calendar. With onlyShortens, the hours are cut to those that the day already has.
+// A closed day is opened only with mayOpen, and only if the entry names that date alone and not in a range.
+func (w writer) date(c *calendar.Calendar, d calendar.Date, onlyShortens, mayOpen bool) {
 	whole := *c
 	whole.Holidays = w.plan.Hours.Holidays
 	r := record{date: d, hours: w.entry.Hours, reason: w.entry.Sentence.Main()}
@@ -86,7 +90,7 @@ func (w writer) date(c *calendar.Calendar, d calendar.Date, isLimited, mayOpen b
 		if day.Why != calendar.ByClosure { // an earlier day off keeps its reason
 			r.putInto(c)
 		}
-	case isLimited:
+	case onlyShortens:
 		r.hours = r.hours.Within(day.Hours)
 		if isWorkingDay && r.hours != day.Hours {
 			r.putInto(c)
@@ -102,8 +106,8 @@ func (w writer) units() {
 	for i := range w.plan.Units {
 		if u := &w.plan.Units[i]; slices.Contains(w.entry.Who.Units, u.ID) {
 			for d := range Days(w.days.From, w.days.To) {
-				const isLimited, mayOpen = false, true
-				w.date(&u.Hours, d, isLimited, mayOpen)
+				const onlyShortens, mayOpen = false, true
+				w.date(&u.Hours, d, onlyShortens, mayOpen)
 			}
 		}
 	}

@@ -13,12 +13,13 @@ var (
 	headings    = regexp.MustCompile(`(?i)^(?:[^\d;]*; ?)*"?(?:data|dzień|termin|kiedy|date|when|дата)"? ?(?:;\D*)?$`)
 	placeFirst  = regexp.MustCompile(`(?i)(?:miejsce|gdzie|place|venue|місце).*;.*` + nameWord)
 	nameHeading = regexp.MustCompile(`(?i)^` + nameWord)
-	timeCell    = regexp.MustCompile(`^` + clock + `[\d:. –-]*$|^\d+[-–][\d-]+$`)
+	// timeCell matches a cell such as "18:00", "18.00–20.00" or "18-20".
+	timeCell = regexp.MustCompile(`^` + clock + `[\d:. –-]*$|^\d+[-–][\d-]+$`)
 )
 
 // columns is what is known about the columns of copied events.
 type columns struct {
-	name    int          // -1 without a heading
+	name    int          // the index of the column with the events' names; -1 without a heading
 	swapped bool         // the place stands before the name
 	times   map[int]bool // the columns that hold times; an empty cell there is no missing name
 }

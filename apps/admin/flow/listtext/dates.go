@@ -47,6 +47,7 @@ func readPeriod(text string, today calendar.Date) (calendartext.Period, bool) {
 	text = dashThenWeekday.ReplaceAllString(text, " $1")
 	text = seconds.ReplaceAllString(text, "$1")
 	text = twoCells.ReplaceAllString(text, "$1$3 - $2$4")
+	// The dash stays if a time stands before it too, as in "16.04 18.00 – 20.00".
 	if found := dashThenTime.FindStringSubmatch(text); found != nil && !dottedTime.MatchString(found[1]) {
 		text = dashThenTime.ReplaceAllString(text, "$1 $2")
 	}
@@ -96,6 +97,7 @@ func findDate(text string, today calendar.Date) (date, rest string) {
 		text = numbering.ReplaceAllString(text, "")
 		readings = append(readings, text)
 	}
+	// Each reading has lost one more leading number. The shortest that still has a date wins.
 	for _, bare := range slices.Backward(readings) {
 		date, rest = findUnnumberedDate(bare, today)
 		if date != "" {

@@ -48,6 +48,7 @@ func (p Programme) when(e signage.Event) string {
 	day := calendartext.Date(first)
 	begins := day + " " + phrase.Clock(from)
 	switch {
+	// An event of whole days ends at midnight, so its last day is the one before last.
 	case e.AllDay && first.Before(last.AddDays(-1)):
 		return day + " – " + calendartext.Date(last.AddDays(-1))
 	case e.AllDay:
@@ -78,6 +79,7 @@ func (p Programme) Read(text string) (all []signage.Event, fault phrase.Text) {
 		wrong := phrase.Text{}
 		switch {
 		case len(events) > 0:
+			// The line is unchanged. It has its own date, which ends the hours of any day above it.
 			events = events[:1]
 			table.day = calendar.Date{}
 		case headings.MatchString(l.text):
@@ -128,7 +130,7 @@ func (p Programme) readLine(l line, text string, c columns) (events []signage.Ev
 	goesOn := period.Open && !period.From.Timed
 	hasOnlyPlace := len(cells) == 1 && isPinned(l.text, cells[0])
 	switch {
-	case !ok || p.at(period.From.Date, 0) <= 0:
+	case !ok || p.at(period.From.Date, 0) <= 0: // no date, or one before 1970
 		if _, wrong := calendartext.WrongWeekday(l.text, p.Today); wrong {
 			return nil, l.fault("lines.weekday")
 		}
@@ -152,6 +154,7 @@ func (p Programme) readLine(l line, text string, c columns) (events []signage.Ev
 	for _, e := range p.occurrences(period) {
 		e.Title = title
 		e.Place = place
+		// An event without an end has a zero Until so far.
 		e.Until = max(e.From, e.Until)
 		events = append(events, e.WithRealEnd())
 	}
@@ -182,7 +185,7 @@ func (p Programme) occurrences(period calendartext.Period) (all []signage.Event)
 	if hours := period.Daily; hours != nil {
 		for d := from.Date; !until.Date.Before(d) && len(all) <= signage.MaxEntries; d = d.AddDays(1) {
 			e := signage.Event{From: p.at(d, hours.From), Until: p.at(d, hours.To)}
-			if hours.To < hours.From {
+			if hours.To < hours.From { // overnight
 				e.Until = p.at(d.AddDays(1), hours.To)
 			}
 			all = append(all, e)

@@ -20,7 +20,7 @@ type line struct {
 	text   string
 }
 
-// fault quotes the line too, since a box shows no numbers.
+// fault words an error in the line. It quotes the line too, since the text box shows no line numbers.
 func (l line) fault(key string, pairs ...string) phrase.Text {
 	const maxQuoted = 40
 	quoted := meaning.Shortened(plaintext.WithoutEmoji(l.text), maxQuoted)
@@ -63,7 +63,8 @@ func Plain(text string) string {
 	if !strings.Contains(text, "\t") {
 		return plaintext.Unstyled(text)
 	}
-	for range 2 { // neighbours share their tab
+	// Two neighbouring cells share a tab, which only one match can take. A second pass gets the other cell.
+	for range 2 {
 		text = brokenCell.ReplaceAllStringFunc(text, func(cell string) string { return strings.ReplaceAll(cell, "\n", " ") })
 	}
 	lines := strings.Split(text, "\n")
@@ -71,7 +72,7 @@ func Plain(text string) string {
 		one = wordBullet.ReplaceAllString(one, "• ")
 		cells := strings.Split(strings.TrimRight(one, "\t"), "\t")
 		for n, cell := range cells {
-			if read := readCells(cell); len(read) == 1 {
+			if read := readCells(cell); len(read) == 1 { // drops the spreadsheet's own quotation marks
 				cell = read[0]
 			}
 			if len(cells) > 1 {
@@ -110,6 +111,7 @@ func readCells(text string) (cells []string) {
 	return cells
 }
 
+// writeCell puts a cell in quotation marks if readCells needs them, or if the caller asks for them.
 func writeCell(text string, quoted bool) string {
 	text = plan.Tidy(text)
 	if quoted || strings.Contains(text, ";") || strings.HasPrefix(text, `"`) {

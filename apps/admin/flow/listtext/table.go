@@ -41,6 +41,7 @@ func WriteTable(g signage.Grid) string {
 		lines = append(lines, writeRow(cells))
 	}
 	if written, _ := linesOf(strings.Join(lines, "\n"), len(lines)); hasCommaColumns(written) {
+		// ReadTable would refuse these lines as CSV, unless the first is in quotation marks.
 		lines[0] = writeCell(lines[0], true)
 	}
 	return strings.Join(lines, "\n")
@@ -85,7 +86,7 @@ func ReadTable(text string, level int) (g signage.Grid, fault phrase.Text) {
 	beginsWithFigure := isFigure(rows[0]) && !isQuoted
 	if beginsWithFigure || isPairOfValues(lines[0], rows[0]) {
 		rows = slices.Insert(rows, 0, make([]string, len(rows[0])))
-		lines = slices.Insert(lines, 0, lines[0])
+		lines = slices.Insert(lines, 0, lines[0]) // keeps lines[i] the source of rows[i]
 	}
 	if len(rows) > signage.MaxRows+1 {
 		return g, tooMany(signage.MaxRows)
@@ -154,6 +155,7 @@ func readRows(lines []line) (rows [][]string) {
 	isProse := !slices.ContainsFunc(lines[1:], func(l line) bool { return strings.Contains(l.text, ";") })
 	for i, l := range lines {
 		cells := readCells(strings.TrimPrefix(l.text, "• "))
+		// In a table of up to two columns, a line without a semicolon may still be a name and a value.
 		if len(cells) == 1 && (i == 0 || len(rows[0]) <= 2) {
 			bare := numbering.ReplaceAllString(withoutBullet(l.text), "")
 			pair := readPair(bare, isProse)
@@ -178,7 +180,7 @@ func Origins(before, after [][]string) []int {
 		case i == len(after):
 			return len(before)
 		case origins[i] < 0:
-			return -2 // beside no row
+			return -2 // not matched yet; no neighbour has this index
 		}
 		return origins[i]
 	}
@@ -196,7 +198,7 @@ func Origins(before, after [][]string) []int {
 					found = append(found, old)
 				}
 			}
-			areIdentical := len(found) > 1 && pass == 0
+			areIdentical := len(found) > 1 && pass == 0 // by sameRow, so any of them will do
 			if len(found) == 1 || areIdentical {
 				origins[i] = found[0]
 			}

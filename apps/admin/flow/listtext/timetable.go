@@ -86,7 +86,7 @@ func (t *timetable) read(lines []line, i int) ([]signage.Event, phrase.Text) {
 		text = strings.Replace(text, ".", ":", 1)
 	}
 	events, fault := t.readShowings(l, calendartext.Date(t.day)+" "+text)
-	// "0:30" below "22:00" may be meant for the next day, which only she knows.
+	// "0:30" below "22:00" may be meant for the next day, which only the editor knows.
 	if len(events) > 0 && hour < t.last && events[0].From < t.at(t.day, dawn) {
 		return nil, l.fault("lines.night")
 	}
@@ -114,7 +114,8 @@ func (t *timetable) lacksDay(text string) bool {
 	return maybeHours.MatchString(text) || isOnlyANumber
 }
 
-// isAmongHours reports whether "12.05" is a round time in its place before a later one, and far off as a date.
+// isAmongHours reports whether "12.05" is a time and not 12 May. It must be a multiple of five minutes, lie between the
+// hours above and below it, and as a date be over a month from the timetable's day.
 func (t *timetable) isAmongHours(text, next string) bool {
 	const nearDays = 31
 	hour, _ := hourOf(text)
@@ -139,7 +140,7 @@ func (t *timetable) readShowings(l line, text string) (all []signage.Event, faul
 		if len(events) == 0 {
 			return nil, wrong
 		}
-		if len(all) > 0 && all[0].From == events[0].From {
+		if len(all) > 0 && all[0].From == events[0].From { // another hour changed nothing, so it is in the name or the place
 			return t.readLine(l, text, t.columns)
 		}
 		if from := events[0].From; len(all) > 0 && from < all[0].From { // "22:00 i 0:30", "11:00 and 2:00 pm"

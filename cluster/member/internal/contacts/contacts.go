@@ -110,7 +110,8 @@ func (c *Keeper) Ready() error {
 // Seal encrypts a secret of the office with a new key, which the other holders get first.
 func (c *Keeper) Seal(ctx context.Context, secret []byte, owner string) (booking.Sealed, error) {
 	key := vault.NewKey(owner, c.host.Now())
-	if err := c.admitKey(key, false); err != nil {
+	const fromWeb = false
+	if err := c.admitKey(key, fromWeb); err != nil {
 		return booking.Sealed{}, err
 	}
 	c.shareKey(ctx, key)
@@ -133,6 +134,7 @@ func (c *Keeper) Contact(b booking.Booking) (booking.Contact, bool) {
 	return booking.Contact{Mail: whole.Mail, Phone: whole.Phone, Token: whole.Token, Secret: whole.Secret}, opened
 }
 
+// wholeContact decrypts all of a booking's contact, with the surname and the remark.
 func (c *Keeper) wholeContact(b booking.Booking) (contact booking.Contact, opened bool) {
 	plain, opened := c.Unseal(b.Contact, string(b.ID))
 	return contact, opened && json.Unmarshal(plain, &contact) == nil

@@ -56,7 +56,8 @@ func (c *Keeper) namesOf(ctx context.Context, bookings []booking.Booking) map[bo
 	return names
 }
 
-// searchContacts answers cluster.AboutSearchContacts. It opens the boxes, since a digest of a surname is easy to guess.
+// searchContacts answers cluster.AboutSearchContacts. It decrypts every contact that the asker may read.
+// There is no index of hashed surnames, since those would be easy to guess.
 func (c *Keeper) searchContacts(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var typed, country string
 	if json.Unmarshal(args, &typed) != nil || len(typed) > 2*contact.MaxMail {
@@ -68,19 +69,19 @@ func (c *Keeper) searchContacts(ctx context.Context, from service.Asker, args js
 	if number == "" && !contact.Searchable(typed) {
 		return nil, &cluster.RefusedError{Code: contact.ShortSearch}
 	}
-	boxed, err := c.permitted(from, func(b *booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost })
+	withContact, err := c.permitted(from, func(b *booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost })
 	if err != nil {
 		return nil, err
 	}
 	found := make(map[booking.ID]string)
-	for id, one := range c.openAll(ctx, boxed) {
+	for id, one := range c.openAll(ctx, withContact) {
 		hasAddress := address != "" && strings.EqualFold(one.Mail, address)
 		hasNumber := number != "" && one.Phone == number
 		if hasAddress || hasNumber || contact.NameMatches(one.Name, typed) {
 			found[id] = one.Name
 		}
 	}
-	hits := slices.DeleteFunc(boxed, func(b booking.Booking) bool {
+	hits := slices.DeleteFunc(withContact, func(b booking.Booking) bool {
 		_, isHit := found[b.ID]
 		return !isHit
 	})
@@ -110,6 +111,7 @@ func (c *Keeper) permitted(from service.Asker, isWanted func(*booking.Booking) b
 		forbids := func(id booking.ID) *queue.Refusal {
 			return s.Forbids(string(from.Machine), from.Client, trace.RecordContactView{Bookings: []booking.ID{id}}, at)
 		}
+		// Asking about no booking in particular shows whether the asker must sign in.
 		if r := forbids(""); r != nil && r.Code == office.NotSignedIn {
 			err = &cluster.RefusedError{Code: string(r.Code)}
 			return

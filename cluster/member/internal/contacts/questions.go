@@ -57,19 +57,21 @@ func (c *Keeper) findPhone(ctx context.Context, from service.Asker, args json.Ra
 		_, err := service.Permit(c.host, from, trace.RecordContactView{Bookings: []booking.ID{id}})
 		return err
 	}
-	if err := mayOpen(""); err != nil { // in any department
+	if err := mayOpen(""); err != nil { // no booking is named, so the right in any department will do
 		return nil, err
 	}
 	ids := slices.DeleteFunc(c.bookingsWith(number), func(id booking.ID) bool { return mayOpen(id) != nil })
 	if len(ids) == 0 {
 		return ids, nil
 	}
+	// One record of the audit trail holds only so many bookings. The latest are kept.
 	ids = ids[max(0, len(ids)-trace.MaxContacts):]
 	return ids, c.recordContactView(ctx, from, trace.RecordContactView{Bookings: ids})
 }
 
 // bookingsWith returns the bookings that have a tidy telephone number, earliest first.
 func (c *Keeper) bookingsWith(number string) (ids []booking.ID) {
+	// A contact's key is marked with a digest of its number, so only the matching contacts need decrypting.
 	marked := make(map[string]bool)
 	for _, k := range c.vault.Marked(phoneMark + booking.Digest(number)) {
 		marked[k.Name()] = true
@@ -79,7 +81,7 @@ func (c *Keeper) bookingsWith(number string) (ids []booking.ID) {
 			if !marked[b.Contact.Key] {
 				continue
 			}
-			if _, own := c.Contact(b); own {
+			if _, opened := c.Contact(b); opened {
 				ids = append(ids, b.ID)
 			}
 		}

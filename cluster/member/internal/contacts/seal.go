@@ -60,7 +60,8 @@ func (c *Keeper) resealContact(ctx context.Context, from service.Asker, args jso
 	if err != nil {
 		return nil, err
 	}
-	// The old address may be a stranger's. Only mail carries the link, so another number changes nothing.
+	// The old address may be a stranger's, who has been mailed the link to the booking. A new token voids that link.
+	// Only mail carries the link, so a corrected telephone number needs no new token.
 	if old.Token != "" && old.Mail != "" && !strings.EqualFold(old.Mail, given.Mail) {
 		old.Token = booking.Token(rand.Text())
 	}
@@ -68,7 +69,7 @@ func (c *Keeper) resealContact(ctx context.Context, from service.Asker, args jso
 }
 
 // presentContact returns all of a booking's contact, or zero if it has none or its key is lost. It fails while a
-// computer that is off may have the key, since a new box without the token would break the holder's links for good.
+// computer that is off may have the key, since a contact sealed anew without the token would break the holder's links for good.
 func (c *Keeper) presentContact(ctx context.Context, id booking.ID) (booking.Contact, error) {
 	var b booking.Booking
 	var known bool
@@ -92,7 +93,7 @@ func (c *Keeper) seal(ctx context.Context, from service.Asker, id booking.ID, gi
 	var takesNames bool
 	var smsCountry string
 	c.host.Read(func(s *office.State) { takesNames, smsCountry = booking.TakesNames(&s.Queue), s.Bookings.SMS.Country })
-	// What was taken with the office's consent must not stand in the way of correcting a number later.
+	// If the office no longer takes surnames and remarks, the old ones may stay, so that a number can still be corrected.
 	hasNewName := given.Name != "" && given.Name != old.Name
 	hasNewRemark := given.Remark != "" && given.Remark != old.Remark
 	if !takesNames && (hasNewName || hasNewRemark) {
@@ -105,6 +106,7 @@ func (c *Keeper) seal(ctx context.Context, from service.Asker, id booking.ID, gi
 	c.shareKey(ctx, key)
 	given.Token = old.Token
 	given.Secret = cmp.Or(old.Secret, rand.Text())
+	// A booking's ID is the digest of its first token. The digest of a later token has to be stored beside it.
 	var link booking.ID
 	if given.Token != "" && given.Token.ID() != id {
 		link = given.Token.ID()
@@ -116,7 +118,7 @@ func (c *Keeper) seal(ctx context.Context, from service.Asker, id booking.ID, gi
 	}, nil
 }
 
-// encode leaves & and < unescaped. At six bytes each, they could overfill the box.
+// encode leaves & and < unescaped. At six bytes each, they could make the sealed contact too long.
 func encode(c booking.Contact) []byte {
 	var plain bytes.Buffer
 	e := json.NewEncoder(&plain)

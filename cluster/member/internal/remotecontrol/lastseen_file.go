@@ -12,8 +12,8 @@ import (
 // lastSeenFormat is the version of the file. One in another version counts as missing, as does a damaged one.
 const lastSeenFormat = 1
 
-// maxUnsaved is how far the file may lag behind a program that runs. A screen that dies in the same power cut as
-// all members was last seen up to so much later than they say.
+// maxUnsaved is how far the file may lag behind a program that runs. After a power cut that stops a screen and
+// all members at once, the screen's "last seen" may be too early by this much.
 const maxUnsaved = time.Minute
 
 // reportTimes holds when each program last reported, by the office's clock.
@@ -67,7 +67,7 @@ func (f *lastSeenFile) isDue(times, previous reportTimes) bool {
 			return true
 		}
 	}
-	return len(times) != len(f.saved)
+	return len(times) != len(f.saved) // a program has been forgotten
 }
 
 func (f *lastSeenFile) save(times reportTimes) error {

@@ -55,7 +55,8 @@ func New(host service.Host, cfg Config) service.Service {
 
 var errNotRunning = &cluster.RefusedError{Code: cluster.NotRunning}
 
-// answerStatus answers AboutStatus.
+// answerStatus answers AboutStatus. It stores a program's report, and holds the answer back until there is an order
+// for the program or its next report is due.
 func (c *control) answerStatus(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var s remote.Status
 	if len(args) > maxStatus || json.Unmarshal(args, &s) != nil || !mayRun(from.Role, s.Program) {
@@ -132,9 +133,11 @@ func (c *control) screen(id machines.ID) (screen signage.Screen, isScreen bool) 
 // editor's computer may do only that. Every manager's window may see how the web pages are set up.
 func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 	screen, isScreen := c.screen(o.Machine)
+	// An order is no command, so each right is tested with a command that needs it. None of them is sent.
+	// The first right that suffices ends the search; otherwise the last refusal is returned.
 	err := error(service.ErrNotAllowed)
 	if isScreen && o.Action == remote.Picture && o.Program == string(machines.Hall) {
-		_, err = service.Permit(c.host, from, signage.OrderRound{Screen: screen.ID})
+		_, err = service.Permit(c.host, from, signage.OrderRound{Screen: screen.ID}) // may publish there
 	}
 	if err == nil || from.Role == machines.Editor {
 		return err
@@ -142,7 +145,7 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 	if o.Action == remote.ReportWeb {
 		return nil
 	}
-	_, err = service.Permit(c.host, from, machines.RenameMachine{})
+	_, err = service.Permit(c.host, from, machines.RenameMachine{}) // may change computers
 	looksAfterScreen := slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart, remote.SetUpDisplay}, o.Action)
 	if err == nil || !looksAfterScreen {
 		return err
