@@ -5,11 +5,12 @@ import (
 	"okienko/office/queue"
 )
 
-// whyAway returns the reason of an absence that takes a desk from an appointment. Each is tried without the others that
-// have a reason, since two may cover the same hour.
+// whyAway returns the reason of an absence that takes a desk from an appointment. Two absences may cover the same hour,
+// and removing either would then change nothing. So each is tried alone, and compared with a day that has neither.
 func (s *State) whyAway(q *queue.State, b Booking) plan.Names {
 	day := q.Plan.On(s.Zone.Date(b.At))
-	// desksWith counts the appointment's desks if, of the absences with a reason, only one held, or for "" none.
+	// desksWith counts the appointment's desks on a trial day. Of the absences with a reason, that day has only
+	// the given one, or none at all for "".
 	desksWith := func(id plan.EntryID) int {
 		trial := day.Only(func(e *plan.CalendarEntry) bool { return e.Reason == "" || e.ID == id })
 		return len(s.emptySchedule(&q.Plan, trial).visit(b).desks)

@@ -44,7 +44,7 @@ func (a Also) validAfter(first plan.ServiceID) bool {
 			return false
 		}
 	}
-	return a == AlsoOf(a[:]...)
+	return a == AlsoOf(a[:]...) // AlsoOf closes gaps, so a list with one differs
 }
 
 // Services returns all services of the booking, beginning with Service.
@@ -93,7 +93,7 @@ func Addable(q *queue.State, service plan.ServiceID, also Also, channel Channel)
 	}
 	for i := range q.Plan.Services {
 		next := &q.Plan.Services[i]
-		b.Also[n] = next.ID
+		b.Also[n] = next.ID // each candidate is tried in the first unused position; suits reads b
 		if !next.Resting && b.Also.validAfter(service) && slices.ContainsFunc(q.Plan.Desks, suits) {
 			list = append(list, next.ID)
 		}
@@ -177,7 +177,8 @@ func (s *State) fitsAlso(q *queue.State, sched *schedule, search Search, slot *B
 	return true
 }
 
-// keepShared leaves a visit the desks that another has too.
+// keepShared narrows a visit's desks to those that the other visit has too. A desk that only stands in for either
+// of them counts as a stand-in.
 func (v *visit) keepShared(other visit) {
 	var own, standIns []int
 	for i, desk := range v.desks {

@@ -103,11 +103,12 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 	b.Edits++
 	b.Lang = c.Lang
 	b.Needs = joinNeeds(c.Needs, nil)
+	// An interpreter was arranged for one time, so a move needs a new arrangement.
 	b.Interpreter = b.Interpreter && b.At == old.At && slices.Contains(b.Needs, queue.SignLanguage)
 	if c.Contact != nil {
 		c.replaceContact(s, &b, now)
 	}
-	if !b.isVisitOf(&old) {
+	if !b.isSameVisit(&old) {
 		c.tellHolder(s, &b, old, now)
 	}
 	if b.At == old.At {
@@ -119,13 +120,13 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		s.useVacancies(q, b)
 		s.put(b)
 	}
-	if b.isVisitOf(&old) && b.Desk != old.Desk {
+	if b.isSameVisit(&old) && b.Desk != old.Desk {
 		s.tellOfDesk(q, old, b)
 	}
-	if !b.isVisitOf(&old) || b.Earlier == 0 {
+	if !b.isSameVisit(&old) || b.Earlier == 0 { // the visit has changed, or is not on the waiting list
 		s.endProposal(q, b.ID, now)
 	}
-	if !b.hasSlotOf(&old) {
+	if !b.isSameVisitAndDesk(&old) {
 		s.proposePlacesOf(q, old, waitlistPosition{}, now)
 	}
 	return changedEvents(b), nil
@@ -145,7 +146,8 @@ func (c Amend) onlyErases(b Booking) bool {
 // eraseContact erases a booking's contact, and drops the messages and calls that were still due.
 func (s *State) eraseContact(b *Booking) {
 	b.Edits++
-	b.noteReaddressing(Sealed{}, false, false)
+	const isNewMail, isNewPhone = false, false
+	b.noteReaddressing(Sealed{}, isNewMail, isNewPhone)
 	b.relink(Sealed{})
 	b.Contact, b.Lost = Sealed{}, false
 	b.Trouble = ""
@@ -154,7 +156,8 @@ func (s *State) eraseContact(b *Booking) {
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID })
 }
 
-// tellHolder notifies the holder that the visit has changed. If its time stays, that is mostly just a new confirmation.
+// tellHolder notifies the holder that the visit has changed. A new time, or other services at the office's wish, is
+// announced as a move. Any other change gets a new confirmation.
 func (c Amend) tellHolder(s *State, b *Booking, old Booking, now queue.Moment) {
 	hasOtherServices := b.Service != old.Service || b.Also != old.Also
 	switch {
@@ -162,7 +165,7 @@ func (c Amend) tellHolder(s *State, b *Booking, old Booking, now queue.Moment) {
 		b.Withdrawn, b.NewRoom = false, false
 		b.noteWish(MovedMail, c.ByOffice, c.Reason, old.At)
 		s.notifyOfChange(b, MovedMail, now)
-	case !b.Withdrawn: // otherwise the review restores it, and says so
+	case !b.Withdrawn: // the holder of a withdrawn booking is told when ReviewDay restores it
 		s.notifyOfChange(b, b.statusMail(), now)
 	}
 }
@@ -207,7 +210,7 @@ func (c Amend) replaceContact(s *State, b *Booking, now queue.Moment) {
 			s.queueSMS(*b, ReminderMail, remind, ByStaff, now)
 		}
 	}
-	if !b.Contact.HasMail {
+	if !b.Contact.HasMail { // the waiting list works only by mail
 		b.Earlier = 0
 	}
 }

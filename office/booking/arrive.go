@@ -69,7 +69,7 @@ func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	if r != nil {
 		return nil, r
 	}
-	if class == queue.Preferential {
+	if class == queue.Preferential { // IssueTicket counts the wait from the booked time only for class Booked
 		q.KeepHour(c.Ticket, b.At)
 	}
 	return append(events, s.recordArrival(q, b, c.Ticket, now)...), nil
@@ -116,19 +116,20 @@ func (s *State) recordArrival(q *queue.State, b Booking, ticket queue.TicketID, 
 	return s.markArrived(q, b, ticket, now)
 }
 
-// markArrived is the part of recordArrival that a joined ticket shares.
+// markArrived ties a booking to its ticket. It is also used when staff join a booking to a ticket that exists already.
 func (s *State) markArrived(q *queue.State, b Booking, ticket queue.TicketID, now queue.Moment) []queue.Event {
 	b.Phase = Arrived
 	b.Ticket = ticket
 	b.Earlier = 0
-	q.OpenTo(ticket, string(b.link()))
+	q.OpenTo(ticket, string(b.link())) // the appointment's link now opens the ticket too
 	s.dropMail(func(m Mail) bool { return m.isWaitingFor(b.ID) })
 	*s.booking(b.ID) = b
 	s.endProposal(q, b.ID, now)
 	return changedEvents(b)
 }
 
-// scope returns what the queue must know of a booking. The length of a slot says nothing of one visit.
+// scope returns what the queue must know of a booking. Minutes is left out for ordinary slots, whose length is
+// the offer's and says nothing of how long this visit will take.
 func (b Booking) scope() queue.Scope {
 	scope := queue.Scope{Also: b.Also, Desk: b.Desk}
 	if !b.isInSlots() {

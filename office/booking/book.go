@@ -17,8 +17,8 @@ type Hold struct {
 	Also Also `json:"also,omitzero" level:"17"`
 }
 
-// Book turns a hold into a booking. With a mail address, in an office that sends mail and has a
-// web address for the link, it is Unconfirmed first, unless mail is stuck. A repeat changes nothing.
+// Book turns a hold into a booking. It is Unconfirmed first if a link to confirm can be sent: the holder gave a mail
+// address, the office has a web address, and its mail works. A repeat changes nothing.
 type Book struct {
 	Booking ID     `json:"booking"`
 	Lang    string `json:"lang"`
@@ -111,17 +111,18 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		return nil, r
 	case b == nil || b.Phase == Proposed:
 		return nil, refuse(HoldExpired)
-	case b.Phase != Held:
+	case b.Phase != Held: // a repeat
 		return changedEvents(*b), nil
 	case s.isWithdrawn(q, *b):
 		return nil, refuse(PlaceTaken)
 	}
 	b.Lang = c.Lang
 	b.Contact = c.Contact
-	b.Needs = joinNeeds(c.Needs, nil)
+	b.Needs = joinNeeds(c.Needs, nil) // a copy without repeats
 	mailStuck := false
 	if q.AtLevel(queue.WayBackLevel) {
 		b.Made = now
+		// In older logs, a mail that is too late to be of use also counts as stuck.
 		countsOutdated := !q.AtLevel(queue.QuietLevel)
 		mailStuck = s.isMailStuck(now, countsOutdated)
 	}
@@ -207,7 +208,8 @@ func (c BookByStaff) apply(s *State, q *queue.State, now queue.Moment) ([]queue.
 	return changedEvents(b), nil
 }
 
-// place returns the new booking. A command that asks for no more than a slot is answered as in older logs.
+// place returns the new booking. A command with only a service, a time and people must find a free slot of the
+// offers, as in older logs. Any other may go beyond the offers, if staff have accepted the warning.
 func (c BookByStaff) place(s *State, q *queue.State, now queue.Moment) (Booking, *queue.Refusal) {
 	b := Booking{ID: c.Booking, Service: c.Service, At: c.At, People: c.People, Lang: c.Lang, Contact: c.Contact}
 	asksOnlyForSlot := c.Request() == Request{Service: c.Service, At: c.At, People: c.People}

@@ -93,7 +93,7 @@ type Booking struct {
 	Rung   bool         `json:"rung,omitempty"` // staff have told the holder
 	RungAt queue.Moment `json:"rung_at,omitempty"`
 
-	ReviewFrom queue.Moment `json:"review_from,omitempty"` // one that came back after a restore is not withdrawn earlier
+	ReviewFrom queue.Moment `json:"review_from,omitempty"` // after a restore: it is not withdrawn before this
 }
 
 // ServiceName returns the name of the booking's service, also if that has been removed. It is empty if none was kept.
@@ -119,7 +119,7 @@ func (b Booking) untilPlace(n int) time.Duration {
 // Ends returns the end of the booked slot.
 func (b Booking) Ends() queue.Moment { return b.ends() }
 
-// ends does not copy the booking, which counts in the search for free times.
+// ends is Ends without copying the booking. Copies would slow down the search for free times.
 func (b *Booking) ends() queue.Moment { return b.At.Add(time.Duration(b.Minutes) * time.Minute) }
 
 // overlap returns how much of the slot lies between two moments.
@@ -129,7 +129,7 @@ func (b *Booking) overlap(from, to queue.Moment) time.Duration {
 
 // blocksSlot reports whether the booking is in the way of a new one made through a channel.
 func (b Booking) blocksSlot(channel Channel) bool {
-	if b.Phase == Cancelled { // see ReopenAfter
+	if b.Phase == Cancelled { // its place is kept from the public while Until is set; see ReopenAfter
 		return b.Until != 0 && channel == Online
 	}
 	return true

@@ -46,7 +46,8 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	}
 	b.Changes++
 	b.Trouble = b.troubleAfter(c.ByStaff)
-	b.noteWish(MovedMail, false, "", old.At)
+	const byOffice, reason = false, ""
+	b.noteWish(MovedMail, byOffice, reason, old.At)
 	s.notifyHolder(&b, MovedMail, c.ByStaff, now)
 	if c.ByStaff == ByStaff {
 		s.useVacancies(q, b)
@@ -60,7 +61,7 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 // upcomingBooking returns a booking that can still be changed or used, or why it cannot.
 func (s *State) upcomingBooking(q *queue.State, b *Booking, now queue.Moment) (Booking, *queue.Refusal) {
 	switch {
-	case b == nil || b.Code == "" || s.Past(*b, now):
+	case b == nil || b.Code == "" || s.Past(*b, now): // only a completed booking has a code
 		return Booking{}, refuse(UnknownBooking)
 	case b.Phase == Cancelled:
 		return Booking{}, refuse(WasCancelled)
@@ -76,7 +77,7 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	switch r := checkReason(c.Reason); {
 	case r != nil:
 		return nil, r
-	case c.ByOffice && c.ByStaff == Online:
+	case c.ByOffice && c.ByStaff == Online: // a resident cannot cancel in the office's name
 		return nil, wrongField("by_office")
 	case b == nil:
 		return nil, refuse(UnknownBooking)
@@ -109,7 +110,7 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	b.noteWish(CancelledMail, c.ByOffice, c.Reason, b.At)
 	s.notifyHolder(b, CancelledMail, c.ByStaff, now)
 	s.dropIdleContact(b)
-	events := changedEvents(*b)
+	events := changedEvents(*b) // before endProposal, which may shift the list that b points into
 	s.endProposal(q, c.Booking, now)
 	return events, nil
 }

@@ -16,7 +16,7 @@ type CodeSearch struct {
 	Reopened queue.Moment `json:"reopened,omitempty"` // by staff
 }
 
-// IsClosed reports whether residents are turned away.
+// IsClosed reports whether residents are turned away. A clock that is set far back ends the pause too.
 func (s CodeSearch) IsClosed(now queue.Moment) bool {
 	return s.Closed != 0 && now.Since(s.Closed).Abs() < CodeSearchPause
 }
@@ -25,7 +25,8 @@ func (s CodeSearch) IsClosed(now queue.Moment) bool {
 // office, so it also finds one that the office has cancelled, or moved from that day.
 func (s *State) ByCodeAndDay(code string, day calendar.Date, now queue.Moment) (Booking, bool) {
 	b, _ := s.ByCode(code)
-	wasOnDay := func(at queue.Moment) bool { // a past day, typed without its year, is read as next year's
+	// The year is not compared: the old day may be past, and is then read as next year's if typed without a year.
+	wasOnDay := func(at queue.Moment) bool {
 		date := s.Zone.Date(at)
 		return at != 0 && date.Month == day.Month && date.Day == day.Day
 	}

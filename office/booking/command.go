@@ -43,6 +43,7 @@ func changedEvents(b Booking) []queue.Event {
 
 // Apply applies a command. The timers of s and q must have fired.
 func (s *State) Apply(c Command, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	// After any command, the copies that it has outdated are dropped (see Leap), and then the timers are derived anew.
 	defer s.Index()
 	defer s.dropOutdatedCopies()
 	return c.apply(s, q, now)

@@ -42,7 +42,7 @@ type Sealed struct {
 	HasMail bool   `json:"has_mail,omitempty"`
 	Proof   string `json:"proof,omitempty"` // Digest of the contact's Secret
 
-	Mobile bool `json:"mobile,omitempty" level:"12"` // it has a number to which the office sent SMS when it was given
+	Mobile bool `json:"mobile,omitempty" level:"12"` // when it was given, its number was one that could get SMS
 
 	HasName     bool `json:"has_name,omitempty" level:"17"`
 	HasRemark   bool `json:"has_remark,omitempty" level:"17"`
@@ -93,6 +93,7 @@ func (s *State) Keys() []string {
 	if s.SMS.On() {
 		keys = append(keys, s.SMS.Token.Key)
 	}
+	// An erased booking may have a hidden copy that can still come back; see Leap.
 	for _, bookings := range [][]Booking{s.Bookings, s.onlyHidden()} {
 		for _, b := range bookings {
 			if !b.Contact.IsZero() {

@@ -56,8 +56,8 @@ func standing(all []visit) []visit {
 	return slices.DeleteFunc(slices.Clone(all), isWithdrawn)
 }
 
-// unseatReplaced takes their desks from the withdrawn visits whose time staff have since given to an extra appointment,
-// unless there is room for both.
+// unseatReplaced handles the withdrawn visits whose time staff have since given to an extra appointment. Unless there
+// is room for both, such a visit loses its desks in the list, and so stays withdrawn.
 func unseatReplaced(all []visit) {
 	var replaced []ID
 	for i := range all {
@@ -85,7 +85,7 @@ func unseatReplaced(all []visit) {
 func (sched *schedule) extraVisit(b Booking) visit {
 	known := cmp.Or(b.Despite, &Obstacles{})
 	if sched.isNewlyClosed(&b, known) {
-		return visit{Booking: b}
+		return visit{Booking: b} // without any desk
 	}
 	if v := sched.staffed(&b); len(v.desks) > 0 || len(known.Absences) == 0 {
 		return v
@@ -129,7 +129,7 @@ func (sched *schedule) letsIn(q *queue.State, b *Booking) bool {
 	switch date := sched.day.Date.String(); {
 	case q.Day.Date == date && !q.Day.Open:
 		return false
-	case q.Day.Date == date && !q.Day.ByPlan:
+	case q.Day.Date == date && !q.Day.ByPlan: // staff have set today's hours by hand
 		opens, closes := q.HoursOf(b.Service)
 		isServed := opens <= b.At && b.At < closes && !q.Day.Of(b.Service).BreakAt(b.At).Has(b.At)
 		isWithinDay := q.Day.Opens <= b.At && b.At < q.Day.Closes
@@ -221,12 +221,13 @@ func seatExtras(p *plan.Plan, all []visit, desks map[ID]plan.DeskID) {
 	}
 	for i := range all {
 		if v := &all[i]; v.Extra && len(v.desks) > 0 {
-			desks[v.ID] = p.Desks[v.desks[0]].ID
+			desks[v.ID] = p.Desks[v.desks[0]].ID // it shares this one, unless it gets its own below
 			if hasDeskBeside(alone, *v) {
 				alone[i] = *v
 			}
 		}
 	}
+	// All who can have a desk to themselves are seated anew. The rest keep what they have.
 	better, _ := assignDesks(p, slices.DeleteFunc(alone, func(v visit) bool { return v.ID == "" }))
 	for i := range all {
 		desks[all[i].ID] = cmp.Or(better[all[i].ID], desks[all[i].ID])

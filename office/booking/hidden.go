@@ -71,8 +71,11 @@ func (s *State) countDay() {
 // too, since a date that is one day ahead leaps from noon to noon.
 func (s *State) skipsWorkingDay(q *queue.State, from, to queue.Moment) bool {
 	first, last := s.Zone.Date(from), s.Zone.Date(to)
-	if !first.Before(last) || to.Since(from) > year {
-		return first.Before(last)
+	if !first.Before(last) {
+		return false
+	}
+	if to.Since(from) > year {
+		return true
 	}
 	for d := first.AddDays(1); d.Before(last); d = d.AddDays(1) {
 		if openingHours(q, d).Minutes() > 0 {
@@ -83,6 +86,7 @@ func (s *State) skipsWorkingDay(q *queue.State, from, to queue.Moment) bool {
 	restOfFirst := max(0, left.To-max(left.From, s.Zone.TimeOfDay(from)))
 	startOfLast := max(0, min(reached.To, s.Zone.TimeOfDay(to))-reached.From)
 	skipped := restOfFirst + startOfLast
+	// A working day is as long as the first day, or as the last if the first is closed.
 	workingDay := cmp.Or(left.To-left.From, reached.To-reached.From)
 	return skipped > 0 && skipped >= workingDay
 }
@@ -107,7 +111,7 @@ func (s *State) copyPassed(l *Leap, now queue.Moment) {
 		}
 	}
 	for _, m := range s.Outbox {
-		if added[m.Booking] && m.By == "" {
+		if added[m.Booking] && m.By == "" { // no machine is sending it yet
 			l.Outbox = append(l.Outbox, m)
 		}
 	}
@@ -129,7 +133,7 @@ func (s *State) dropOutdatedCopies() {
 
 // restoreHidden brings back what lies ahead again, and forgets the leaps that the correction has undone.
 func (s *State) restoreHidden(q *queue.State, now queue.Moment) {
-	for i := range slices.Backward(s.Leaps) { // of two copies, the older is the more complete
+	for i := range slices.Backward(s.Leaps) { // the oldest copy is the most complete, so it is put back last
 		l := &s.Leaps[i]
 		isUndone := !s.skipsWorkingDay(q, l.From, now)
 		bookings, outbox := l.take(func(b Booking) bool { return isUndone || b.At > now })
@@ -202,7 +206,8 @@ func (s *State) onlyHidden() (hidden []Booking) {
 	return hidden
 }
 
-// erasingTime returns the time by which appointments and needs are erased. Before there were copies, it had to be certain.
+// erasingTime returns the time by which appointments and needs are erased. The clock will do where copies can undo
+// a leap. Older logs have no copies, and use the latest moment that has surely come.
 func erasingTime(q *queue.State, now queue.Moment) queue.Moment {
 	if q.LeapsOnlyHide() {
 		return now

@@ -23,11 +23,11 @@ func (b *Booking) mayGoTo(desk *plan.Desk) bool {
 	return b.Desk == "" && b.isServedAt(desk)
 }
 
-// PlaceOn returns where the holder is sent, given the day during the booking's hours. That is the service's place,
-// unless its desk or its further services leave only one of that building's rooms.
+// PlaceOn returns where the holder is sent. The caller narrows day to the booking's hours, with Day.During.
+// The result is the service's place. If all desks that may take the booking share a room there, it names that room.
 func (b Booking) PlaceOn(p *plan.Plan, day plan.Day) plan.Place {
 	place := day.Place(b.Service)
-	if !b.narrowsDesks() || place.Address != "" {
+	if !b.narrowsDesks() || place.Address != "" { // Address is set if the service has moved out of its building
 		return place
 	}
 	var rooms []plan.Location

@@ -66,10 +66,10 @@ func (s *State) bookingToJoin(q *queue.State, id ID, now queue.Moment) (Booking,
 func (s *State) applyAndFollow(c queue.Command, before queue.Ticket, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	_, events, r := q.Apply(c, now)
 	t, _ := q.Ticket(before.ID)
-	if t.Joined.Booking == before.Joined.Booking {
+	if t.Joined.Booking == before.Joined.Booking { // also if the command was refused
 		return events, r
 	}
-	q.CloseTo(t.ID)
+	q.CloseTo(t.ID) // the former booking's link no longer opens the ticket
 	if b := s.booking(ID(before.Joined.Booking)); b != nil {
 		b.Phase, b.Ticket = Booked, ""
 		events = append(events, changedEvents(*b)...)
@@ -77,7 +77,8 @@ func (s *State) applyAndFollow(c queue.Command, before queue.Ticket, q *queue.St
 	if b, known := s.Booking(ID(t.Joined.Booking)); known { // it keeps its needs for the day, since the join may be wrong
 		events = append(events, s.markArrived(q, b, t.ID, now)...)
 	}
-	q.Apply(queue.PassTime{}, now) // a finished ticket may be routine again
+	// Changing a ticket takes it out of queue.State.Routine. An empty command lets the queue sort it in again.
+	q.Apply(queue.PassTime{}, now)
 	s.dropOutdatedCopies()
 	s.Index()
 	return events, nil

@@ -67,7 +67,7 @@ func (s *State) RefusesKiosk(q *queue.State, machine string, service plan.Servic
 }
 
 // needsAppointment reports whether the plan limits a service's tickets, and today has no more of them. Booking is then
-// the way to the service, and no escape from its queue.
+// the only way to be served, so it is allowed even where Rules.NoComeBack forbids booking instead of waiting.
 func needsAppointment(q *queue.State, service plan.ServiceID, now queue.Moment) bool {
 	_, hasTickets := q.Day.NextTickets(service, now)
 	day := q.Planned().Service(service)
@@ -93,7 +93,7 @@ func (c BookAtKiosk) apply(s *State, q *queue.State, now queue.Moment) ([]queue.
 		return nil, wrongField("machine")
 	case old != nil && !old.Kiosk.isBy(c.Machine):
 		return nil, refuse(BookedAlready)
-	case old != nil:
+	case old != nil: // a repeat
 		return changedEvents(*old), nil
 	}
 	if r := s.RefusesKiosk(q, c.Machine, c.Service, now); r != nil {

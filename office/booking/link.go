@@ -5,15 +5,15 @@ import "cmp"
 // link returns the digest of the one token that opens the booking.
 func (b *Booking) link() ID { return cmp.Or(b.Link, b.ID) }
 
-// relink ends a link that was mailed to an address which the next contact drops, since that may be a stranger's. The
-// next contact's link takes its place. If the contact is erased, no link opens the booking any more.
+// relink updates the booking's link before its contact is replaced by next. The old link may have gone to a mistyped
+// address, and so to a stranger. A new link in next replaces it. If the contact is erased, a mailed link stops working.
 func (b *Booking) relink(next Sealed) {
 	wasMailed := b.Contact.HasMail && b.Kiosk.At == 0 // the link on a kiosk's slip is never mailed
 	switch {
 	case next.Link != "":
 		b.Link = next.Link
 	case next.IsZero() && wasMailed && !b.Lost:
-		b.Link = ID(Digest("closed " + string(b.ID))) // no token has a space
+		b.Link = ID(Digest("closed " + string(b.ID))) // this matches no token, since none has a space
 	}
 }
 
@@ -27,7 +27,8 @@ func (b *Booking) noteReaddressing(next Sealed, isNewMail, isNewPhone bool) {
 	}
 }
 
-// Linked returns the booking that a later token with this digest opens, and otherwise the digest itself.
+// Linked returns the ID of the booking that a token's digest opens. The two differ once the first token is replaced.
+// A digest that opens nothing is returned as it is.
 func (s *State) Linked(digest ID) ID {
 	for i := range s.Bookings {
 		if b := &s.Bookings[i]; b.link() == digest {

@@ -148,10 +148,11 @@ func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Ev
 	}
 	m.By, m.Claimed = q.By.Machine, now
 	s.countSMS(m, now)
-	if b := s.booking(m.Booking); b != nil && b.Unsent && m.Tries == 0 {
+	if b := s.booking(m.Booking); b != nil && b.Unsent && m.Tries == 0 { // the first try to send its link to confirm
 		b.Until = m.claimEnds().Add(MailLate) // time to send the link again if this machine dies
 	}
-	s.dropMailAndIdleContacts(func(other Mail) bool { return other.isAbandoned(now) }) // from queue.WayBackLevel on, a timer has ended these already
+	// This is for older logs. From queue.WayBackLevel on, a timer has ended abandoned claims already.
+	s.dropMailAndIdleContacts(func(other Mail) bool { return other.isAbandoned(now) })
 	return nil, nil
 }
 
@@ -190,9 +191,9 @@ func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Even
 	switch {
 	case c.Again && m.Tries < maxTries && !s.isSuperseded(*m):
 		m.postpone(now)
-	case !q.AtLevel(queue.WayBackLevel):
+	case !q.AtLevel(queue.WayBackLevel): // older logs record no result
 		s.dropMailAndIdleContacts(func(other Mail) bool { return other.No == c.Mail })
-	case c.Again:
+	case c.Again: // but its tries are used up, or it is superseded
 		s.finishMail(*m, cmp.Or(c.Trouble, MailRefused), now)
 	case c.Trouble == MailDoubtful:
 		s.endDoubtfulClaim(m, now)
@@ -260,7 +261,7 @@ func (s *State) notifyHolder(b *Booking, kind MailKind, by Channel, now queue.Mo
 	}
 }
 
-// reminderAt returns when the holder is reminded, if at all.
+// reminderAt returns when the holder is reminded, and false if not at all. A reminder due within the hour is left out.
 func (b *Booking) reminderAt(now queue.Moment) (queue.Moment, bool) {
 	at := b.At.Add(-RemindAhead)
 	return at, b.Phase == Booked && !b.Withdrawn && at.Since(now) > time.Hour

@@ -24,9 +24,10 @@ func (s *State) OutlastOffers(q *queue.State, before *plan.Plan) {
 // outlastOn marks as OutsideOffers the appointments of a date that have a desk under the earlier offers, and none under
 // the new ones. For example, the offer now ends at 12:00 instead of 15:00. An appointment at 14:00 stands.
 func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Date) {
-	unaided := s.SeatsAt(&q.Plan, date, q.Now) // by the new offers, before any is marked
+	// SeatsAt lists the same bookings in the same order under any plan, so its results share their indexes.
+	byNewOffers := s.SeatsAt(&q.Plan, date, q.Now) // before any is marked
 	loses := func(seat Seat) bool { return seat.Desk == "" && !seat.Withdrawn && !seat.OutsideOffers }
-	if !slices.ContainsFunc(unaided, loses) {
+	if !slices.ContainsFunc(byNewOffers, loses) {
 		return
 	}
 	day := q.Plan.On(date)
@@ -34,13 +35,13 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 	asOffered.Appointments = offers
 	var kept []*Booking
 	for i, seat := range s.SeatsAt(&asOffered, date, q.Now) {
-		if seat.Desk != "" && loses(unaided[i]) && s.isReceived(day.Certain(), seat.Booking) {
+		if seat.Desk != "" && loses(byNewOffers[i]) && s.isReceived(day.Certain(), seat.Booking) {
 			b := s.booking(seat.ID)
 			b.OutsideOffers = true
 			kept = append(kept, b)
 		}
 	}
-	// None may stay without a desk, or at the cost of an appointment that the new offers hold.
+	// A mark is taken back if its booking still has no desk, or takes the desk of one that fits the new offers.
 	// Taking one mark back changes the seats, so this repeats until no more is taken.
 	for count := 0; count != len(kept); {
 		count = len(kept)
@@ -48,7 +49,7 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 			if seat.Desk != "" {
 				continue
 			}
-			isOusted := unaided[i].Desk != "" && !seat.Withdrawn
+			isOusted := byNewOffers[i].Desk != "" && !seat.Withdrawn
 			for _, b := range kept {
 				isInItsWay := isOusted && b.overlap(seat.At, seat.Ends()) > 0
 				if b.ID == seat.ID || isInItsWay {
@@ -64,7 +65,8 @@ func (s *State) outlastOn(q *queue.State, offers []plan.Offer, date calendar.Dat
 // appointment only are its offers.
 func (s *State) isReceived(day plan.Day, b Booking) bool {
 	at := s.Zone.Hours(b)
-	return !b.anyService(func(id plan.ServiceID) bool { return !day.Reception(id).Holds(at.From, at.To) })
+	isClosedThen := func(id plan.ServiceID) bool { return !day.Reception(id).Holds(at.From, at.To) }
+	return !b.anyService(isClosedThen)
 }
 
 // OutsideOffers counts the coming appointments that stand at a time which was offered, and which a plan does not offer.

@@ -63,8 +63,8 @@ func (sched *schedule) fits(offer pool, b Booking) bool {
 	return true
 }
 
-// dropTiedDesks takes from a new visit the desks that staff or several services have tied up for any of its time. Each
-// moment alone might find it a desk, but a visit cannot change desks halfway.
+// dropTiedDesks takes from a new visit each desk that is the only possible one for an overlapping visit which is extra,
+// has a chosen desk or has several services. fitsAt checks single moments, but a visit cannot change desks halfway.
 func (sched *schedule) dropTiedDesks(v *visit) {
 	for i := range sched.visits {
 		other := &sched.visits[i]
@@ -107,15 +107,17 @@ func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
 	for hour := begins - begins%60; hour < begins+calendar.TimeOfDay(b.Minutes); hour += 60 {
 		from := b.At.Add(time.Duration(hour-begins) * time.Minute)
 		booked := b.overlap(from, from.Add(time.Hour))
+		// A single slot that is alone in its hour is measured against the desks of the whole offer. Otherwise a long
+		// slot would never fit a department of one desk.
 		desks := offer.desks
 		if b.Minutes == offer.Minutes {
-			desks = offer.allDesks // for the hour's first slot, or a long one would never fit a department of one desk
+			desks = offer.allDesks
 		}
 		for i := range sched.visits {
 			other := &sched.visits[i]
 			if t := other.overlap(from, from.Add(time.Hour)); t > 0 && shareAny(other.desks, offer.desks) {
 				booked += t
-				desks = offer.desks
+				desks = offer.desks // b is not alone in this hour
 			}
 		}
 		if !sched.hasTime(desks, calendar.Span{From: hour, To: hour + 60}, b.Service, booked, offer.WalkIn) {
@@ -131,6 +133,7 @@ func (sched *schedule) hasTime(desks []deskTime, hour calendar.Span, service pla
 	for i := range desks {
 		working += desks[i].working.Within(hour).Minutes()
 	}
+	// fits keeps the percentage of walkIns minutes free. Both sides are multiplied by 100, to avoid rounding.
 	fits := func(walkIns int) bool { return booked*100 <= time.Duration(working*100-walkIns*percent)*time.Minute }
 	hours := sched.hoursOf(service)
 	if fits(working) {

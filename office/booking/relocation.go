@@ -13,7 +13,7 @@ import (
 type relocation struct {
 	id       ID
 	kind     MailKind // RelocatedMail or RoomMail
-	isSilent bool     // it has no time, or had none: the message that restores it, or its reminder, names the place
+	isSilent bool     // it is withdrawn or has no desk, so only a later message names the new place
 }
 
 // relocations compares the place of each coming appointment, on its own date, with that under an earlier plan.
@@ -30,7 +30,7 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 		isHourly := slices.ContainsFunc(append(was.Entries(), is.Entries()...), func(e *plan.CalendarEntry) bool {
 			return e.What == plan.Away && e.During.Valid()
 		})
-		changes := make(map[plan.ServiceID]MailKind)
+		changes := make(map[plan.ServiceID]MailKind) // a cache; "" means that the place stays
 		for _, seat := range s.seats(&q.Plan, is) {
 			if seat.Phase != Booked || seat.At < q.Now {
 				continue
@@ -94,9 +94,10 @@ func (s *State) tellOfRelocation(q *queue.State, moved relocation) {
 	if !isRoom {
 		s.noteReview(q, b, RelocatedMail)
 	}
+	// notifyOfChange replaces unsent messages. If one of those names the place anyway, its kind is kept with its news.
 	namingPlace := []MailKind{BookedMail, MovedMail, RestoredMail, RelocatedMail}
 	kind := moved.kind
-	for _, m := range s.Outbox { // news that has not gone out must not be lost, and will name the new place
+	for _, m := range s.Outbox {
 		if m.isWaitingFor(b.ID) && q.AtLevel(plan.StaffLevel) && slices.Contains(namingPlace, m.Kind) {
 			kind = m.Kind
 		}
@@ -207,6 +208,6 @@ func alphanumeric(text string) string {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return unicode.ToLower(r)
 		}
-		return -1
+		return -1 // drops the character
 	}, text)
 }

@@ -63,6 +63,7 @@ func (s *State) DeskFor(q *queue.State, r Request, now queue.Moment) plan.DeskID
 	if refusal != nil {
 		return ""
 	}
+	// The booking is seated in a copy of its day. A new one needs some identifier to be found there.
 	b.ID = cmp.Or(b.ID, "new")
 	b.Phase, b.Withdrawn = Booked, false
 	date := s.Zone.Date(b.At)
@@ -100,31 +101,32 @@ func (r Request) appliedTo(q *queue.State, b Booking) Booking {
 	return b
 }
 
-// hasSlotOf reports whether two bookings take the same time from the same desks.
-func (b *Booking) hasSlotOf(o *Booking) bool { return b.isVisitOf(o) && b.Desk == o.Desk }
+// isSameVisitAndDesk reports whether two bookings take the same time from the same desks.
+func (b *Booking) isSameVisitAndDesk(o *Booking) bool { return b.isSameVisit(o) && b.Desk == o.Desk }
 
-// isVisitOf reports whether two bookings are the same to their holder.
-func (b *Booking) isVisitOf(o *Booking) bool {
+// isSameVisit reports whether two bookings are the same to their holder.
+func (b *Booking) isSameVisit(o *Booking) bool {
 	return b.Service == o.Service && b.Also == o.Also && b.At == o.At && b.Minutes == o.Minutes && b.People == o.People
 }
 
 // place returns a booking at the time of a request: in a slot of the offers if one is free, and else as Extra.
 func (s *State) place(q *queue.State, old Booking, r Request, now queue.Moment) (Booking, Warning, *queue.Refusal) {
 	b := r.appliedTo(q, old)
-	if b.hasSlotOf(&old) {
+	if b.isSameVisitAndDesk(&old) {
 		return old, "", nil
 	}
 	if refusal := s.checkServices(q, b); refusal != nil {
 		return b, "", refusal
 	}
-	b.Retired, b.RetiredAlso = nil, nil
+	b.Retired, b.RetiredAlso = nil, nil // all its services are in the plan, as just checked
+	// Below plan.StaffLevel there is nothing beyond the offers, so a refusal is final.
 	if slotted, refusal := s.slotFor(q, b, r.search(), r.Minutes, now); refusal == nil || !q.AtLevel(plan.StaffLevel) {
 		return slotted, "", refusal
 	}
 	if slotted, warning := s.vacatedSlot(q, b, r, now); warning != "" {
 		return slotted, warning, nil
 	}
-	if b.At != old.At && b.At.Add(time.Minute) <= now {
+	if b.At != old.At && b.At.Add(time.Minute) <= now { // the current minute can still be booked
 		return b, "", refuse(TimePassed)
 	}
 	sched := s.schedule(&q.Plan, s.Zone.Date(b.At), r.search().isBlockedBy)
@@ -132,8 +134,8 @@ func (s *State) place(q *queue.State, old Booking, r Request, now queue.Moment) 
 	if refusal != nil {
 		return b, warning, refusal
 	}
-	isGraver := warning == Overlaps || warning == DeskAway
-	if !isGraver && s.needsVacancy(sched, b, r.search()) {
+	isGraverThanVacated := warning == Overlaps || warning == DeskAway
+	if !isGraverThanVacated && s.needsVacancy(sched, b, r.search()) {
 		warning = Vacated
 	}
 	if warning == "" {

@@ -74,7 +74,7 @@ func (s *State) Returnable(now queue.Moment) (list []Returned) {
 			Chosen: b.Chosen, Replaces: b.Replaces, Link: b.Link, Readdressed: b.Readdressed,
 			OutsideOffers: b.OutsideOffers, Vacancies: vacancies[b.ID],
 		}
-		if !r.Cancelled || r.Untold {
+		if !r.Cancelled || r.Untold { // a cancelled booking needs its contact only until the holder is told
 			r.Contact = b.Contact
 			r.Needs = b.Needs
 			r.Priority = b.Priority
@@ -121,7 +121,7 @@ func (s *State) isNewer(r Returned, old Booking, now queue.Moment) bool {
 }
 
 func (r Returned) valid(now queue.Moment) bool {
-	_, isCode := CodeOfScan(ScanText(r.Code))
+	_, isCode := CodeOfScan(ScanText(r.Code)) // a well-formed code survives the round trip
 	validIDs := isDigest(string(r.Booking)) && r.Replaces.isEmptyOrDigest() && r.Link.isEmptyOrDigest()
 	validTime := r.At < now.Add(2*year) && r.Minutes > 0 && r.Minutes <= 24*60
 	validPlace := len(r.Service) <= maxSetting && r.Also.validAfter(r.Service) && len(r.Desk) <= maxSetting
@@ -156,7 +156,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queue.Moment) {
 	b := old
 	var mailKind MailKind
-	if old.Code == "" {
+	if old.Code == "" { // it is missing here, or was not completed
 		b = Booking{ID: r.Booking, Service: r.Service, Phase: Booked, Code: r.Code, Lang: r.Lang, Contact: r.Contact, Needs: r.Needs, Priority: r.Priority}
 		if _, taken := s.ByCode(b.Code); taken {
 			b.Code = s.newCode(b.ID)
@@ -204,12 +204,13 @@ func (r Returned) restoreAmendments(b *Booking) {
 			b.Contact, b.Lost = r.Contact, false
 		}
 	}
-	if b.Edits > 0 {
+	if b.Edits > 0 { // only Amend changes the service
 		b.Service = r.Service
 	}
 	b.Also, b.Desk = r.Also, r.Desk
 	b.Despite = r.Despite
 	b.Extra = r.Despite != nil
+	// noteWish records a change by the office as news for the holder. That is taken back if the holder knows already.
 	news := MovedMail
 	if r.Cancelled {
 		news = CancelledMail

@@ -20,10 +20,10 @@ type ReturnedVacancy struct {
 	Desks         []plan.DeskID  `json:"desks"`
 }
 
-// maxReturnedVacancies is the most of one appointment, so that it fits into a command.
+// maxReturnedVacancies limits the vacancies of one appointment, so that the appointment fits into a command.
 const maxReturnedVacancies = 8
 
-// returnableVacancies returns those that are not over, by the appointment that left them.
+// returnableVacancies returns the vacancies that are not over, by the appointment that left them.
 func (s *State) returnableVacancies(now queue.Moment) map[ID][]ReturnedVacancy {
 	all := make(map[ID][]ReturnedVacancy)
 	for _, v := range s.Vacancies {
@@ -48,8 +48,8 @@ func validVacancies(list []ReturnedVacancy, now queue.Moment) bool {
 	return len(list) <= maxReturnedVacancies
 }
 
-// restoreVacancies withholds again the places that a booking had left. Of those that it has here, each stays unless
-// its time would then be taken twice.
+// restoreVacancies adds the vacancies that a returned booking had left. A vacancy that the state already has for
+// this booking is dropped if it overlaps a returned one, or the time that the booking now takes.
 func (s *State) restoreVacancies(b Booking, list []ReturnedVacancy) {
 	var kept, returned []Vacancy
 	for _, v := range list {

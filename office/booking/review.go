@@ -26,7 +26,7 @@ func (s *State) FollowPlan(q *queue.State) {
 
 // FollowCalendar is like FollowPlan, after an entry was saved or removed. It takes the plan as it was until then.
 func (s *State) FollowCalendar(q *queue.State, before plan.Plan) {
-	relocations := s.relocations(q, &before)
+	relocations := s.relocations(q, &before) // before Review changes which appointments are withdrawn
 	s.Review(q)
 	for _, moved := range relocations {
 		s.tellOfRelocation(q, moved)
@@ -49,7 +49,7 @@ func (s *State) keepRetiredNames(q *queue.State) {
 				s.Bookings[i].Retired = &service.Name
 			}
 			if b := &s.Bookings[i]; slices.Contains(b.Also.used(), service.ID) {
-				names := b.ServiceNames(q)[1:]
+				names := b.ServiceNames(q)[1:] // the first is that of b.Service
 				names[slices.Index(b.Also[:], service.ID)] = service.Name
 				b.RetiredAlso = names
 			}
@@ -67,7 +67,8 @@ func (s *State) review(q *queue.State, now queue.Moment) {
 	}
 }
 
-// reviewSoon is for appointments that come back from a copy. During a closure no day opens, which would review them.
+// reviewSoon makes a review due at once, for appointments that come back from a copy. The opening of a day would
+// review them too, but no day opens during a closure.
 func (s *State) reviewSoon(q *queue.State, now queue.Moment) {
 	if usesCalendar(&q.Plan) {
 		s.ReviewAt = now
@@ -83,7 +84,7 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 		return
 	}
 	for _, seat := range s.SeatsAt(&q.Plan, date, now) {
-		if seat.Undecided {
+		if seat.Undecided { // another review must run when it is decided
 			due := s.decidedAt(&q.Plan, date)
 			if now < seat.ReviewFrom {
 				due = seat.ReviewFrom
@@ -96,7 +97,7 @@ func (s *State) reviewDay(q *queue.State, date calendar.Date, now queue.Moment) 
 		if seat.Phase != Booked || seat.At < now {
 			continue
 		}
-		if lost == seat.Withdrawn {
+		if lost == seat.Withdrawn { // nothing has changed
 			s.noteOldWithdrawal(q, &seat.Booking)
 			continue
 		}

@@ -94,7 +94,7 @@ func (s *State) ForgetRung(now queue.Moment) {
 	}
 }
 
-// setNews replaces what the holder has yet to learn. Was stays for as long as he has heard nothing.
+// setNews replaces what the holder has yet to learn. Booking.Was, the time that he knows, stays until he is told.
 func (b *Booking) setNews(news MailKind) {
 	if b.Rung || news == "" {
 		b.Was = 0
@@ -137,7 +137,7 @@ func (s *State) noteReview(q *queue.State, b *Booking, news MailKind) {
 	case mayCancelOut && b.News == WithdrawnMail && news == RestoredMail:
 		b.setNews("")
 	case mayCancelOut && b.News == RestoredMail && news == WithdrawnMail:
-		b.News, b.Rung = "", true // the last call said just that
+		b.News, b.Rung = "", true // staff last told the holder that it is withdrawn, which is true again
 	default:
 		b.setNews(news)
 	}

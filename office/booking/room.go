@@ -15,8 +15,10 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 	onlyThisOffer.Appointments = []plan.Offer{offer}
 	s := State{Zone: zone}
 	q := queue.State{Plan: onlyThisOffer}
+	// The state has no bookings, so the schedules need no filter for them.
 	empty := s.schedule(&onlyThisOffer, date, nil)  // finds the times
 	filled := s.schedule(&onlyThisOffer, date, nil) // counts the people
+	// The search is made as of the day before, so that all slots of the date lie ahead.
 	noonBefore, _ := zone.Moment(date.AddDays(-1), 12*60)
 	offer = offer.Filled()
 	for _, service := range offer.Services {
@@ -25,7 +27,7 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 			if empty.fits(pool, b) {
 				times = append(times, zone.TimeOfDay(b.At))
 			}
-			for filled.fits(pool, b) {
+			for filled.fits(pool, b) { // one time may have several places
 				filled.visits = append(filled.visits, filled.visit(b))
 			}
 		}

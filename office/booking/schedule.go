@@ -64,9 +64,10 @@ func (s *State) schedule(p *plan.Plan, date calendar.Date, include func(Booking)
 	return sched
 }
 
-// fill adds its bookings to an empty schedule. Those that are undecided keep their desks, which they may yet need.
+// fill adds its bookings to an empty schedule. A booking is undecided if it lacks a desk only by a closure or an
+// absence that may be over by then. It keeps the desks that it would have without that entry.
 func (s *State) fill(sched *schedule, include func(Booking) bool) {
-	var certain *schedule
+	var certain *schedule // the day without such entries, made when first needed
 	bookings := s.On(sched.day.Date)
 	sched.visits = slices.Grow(sched.visits, len(bookings))
 	for _, b := range bookings {
@@ -114,8 +115,8 @@ func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 			v.addDesks(sched.shiftsFor(offer, id), at)
 		}
 	}
-	if v.OutsideOffers && len(sched.plan.OffersOf(id)) == 0 { // it has outlasted them all
-		if anyDesk := (&plan.Offer{Services: []plan.ServiceID{id}}); sched.isBookable(anyDesk, id, at, true) {
+	if v.OutsideOffers && len(sched.plan.OffersOf(id)) == 0 { // all offers of its service have been removed since
+		if anyDesk := (&plan.Offer{Services: []plan.ServiceID{id}}); sched.isBookable(anyDesk, id, at, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(anyDesk, id), at)
 		}
 	}
@@ -136,7 +137,7 @@ func (v *visit) addDesks(shifts []shift, at calendar.Span) {
 	}
 }
 
-// isBookable reports whether an offer has the hours of a booking.
+// isBookable reports whether an offer has the hours of a booking. With outsideOffers, the service's opening hours do too.
 func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, at calendar.Span, outsideOffers bool) bool {
 	if sched.offerOf(offer, id).bookable.Holds(at.From, at.To) {
 		return true

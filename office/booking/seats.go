@@ -14,8 +14,8 @@ type Seat struct {
 	Booking
 	Desk plan.DeskID // "" if the plan has no place for it
 
-	// Undecided is set if it has its desk only should a closure or an absence without an end be over by then, or
-	// should the calendar that a restore has lost give it one.
+	// Undecided is set if Desk is only hoped for. Either a closure or an absence without an end must be over by
+	// then, or staff must bring back the calendar that a restore has lost.
 	Undecided bool
 }
 
@@ -62,7 +62,7 @@ const maxDecideDays = 7
 // decidedAt returns when the undecided appointments of a date are withdrawn. It is at noon, so that staff have the
 // morning to end the entry. A working day must remain, since on the others no computer may be on to tell the holders.
 func (s *State) decidedAt(p *plan.Plan, date calendar.Date) queue.Moment {
-	days := 1
+	days := 1 // back to the last working day before the date
 	for days < maxDecideDays && !p.Hours.Hours(date.AddDays(-days)).Open {
 		days++
 	}
@@ -85,7 +85,7 @@ func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 		offered = slices.DeleteFunc(slices.Clone(offered), isExtra)
 	}
 	desks, isShort := assignDesks(p, offered)
-	if isShort && usesCalendar(p) {
+	if isShort && usesCalendar(p) { // in older logs the earlier visit simply wins
 		desks, _ = assignDesks(p, admitted(offered))
 	}
 	if len(offered) < len(sched.visits) {
@@ -108,7 +108,7 @@ func assignDesks(p *plan.Plan, visits []visit) (desks map[ID]plan.DeskID, isShor
 		if !isSeated && len(v.desks) > 0 {
 			isShort = true
 		}
-		for _, s := range m.seats {
+		for _, s := range m.seats { // add may have moved the others too
 			desks[s.ID] = p.Desks[s.desk].ID
 		}
 	}

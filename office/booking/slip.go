@@ -30,12 +30,13 @@ func (SlipRequested) Kind() string { return "slip_requested" }
 
 func (c PrintSlip) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	b, r := s.upcomingBooking(q, s.booking(c.Booking), now)
-	switch _, known := q.Plan.Kiosk(plan.KioskID(c.Place)); {
+	_, isKiosk := q.Plan.Kiosk(plan.KioskID(c.Place))
+	switch {
 	case r != nil:
 		return nil, r
 	case b.Withdrawn:
 		return nil, refuse(WasCancelled)
-	case !known:
+	case !isKiosk:
 		return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "place"}}
 	}
 	return []queue.Event{SlipRequested{Booking: b.ID, Place: c.Place, Asked: now}}, nil

@@ -24,9 +24,9 @@ type Search struct {
 	Also    Also           `json:"also,omitzero"`     // likewise its own services
 
 	desk    plan.DeskID // that staff have chosen
-	isExact bool        // People and Also hold for a booking that is moved too
+	isExact bool        // People and Also replace those of the booking that is moved
 
-	takesVacancy bool // staff are warned instead
+	takesVacancy bool // a Vacancy does not block a slot; staff get a warning about it
 }
 
 // withOwnServices gives a search the further services of the booking that it would move.
@@ -50,7 +50,7 @@ func (s *State) moved(search Search) *Booking {
 // FreeDays returns the days within the horizon that have free times.
 func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day {
 	search = s.withOwnServices(search)
-	horizon := -1
+	horizon := -1 // without an offer, not even today is searched
 	for _, offer := range q.Plan.OffersOf(search.Service) {
 		horizon = max(horizon, offer.Horizon)
 	}
@@ -75,7 +75,7 @@ func (s *State) free(q *queue.State, search Search, day plan.Day, now queue.Mome
 		if len(slots) == 0 {
 			continue
 		}
-		if schedule.visits == nil { // a day without slots needs none
+		if schedule.visits == nil { // filled only now, since a day without slots needs no visits
 			s.fill(schedule, search.isBlockedBy)
 			s.addVacancies(schedule, search)
 		}
@@ -162,7 +162,8 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 		return nil
 	}
 	open := sched.hoursOf(search.Service).Open
-	// An offer with a break of its own keeps its times, unless the calendar has changed the day.
+	// The service's breaks are cut out of the offer's hours. That is skipped for an offer with a break of its own,
+	// unless the calendar has changed the day.
 	if !hours.HasBreak() || (open.HasBreak() && sched.isChangedByEntries(&offer, search.Service)) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap) // so that the next slots begin when it ends
@@ -236,7 +237,8 @@ func isServiceCalledOff(q *queue.State, b *Booking, id plan.ServiceID) bool {
 	if stop, stopped := q.Stopped(id, b.At); stopped && !stop.Pause {
 		return true
 	}
-	if q.Day.ByPlan && usesCalendar(&q.Plan) { // the day's hours lag behind an entry until the leader has changed them
+	// Staff have set no hours, so the plan decides. q.Day is not asked: it lags behind a new entry until the leader acts.
+	if q.Day.ByPlan && usesCalendar(&q.Plan) {
 		return false
 	}
 	opens, closes := q.HoursOf(id)
@@ -256,11 +258,12 @@ func isStopped(q *queue.State, b *Booking, date calendar.Date) bool {
 	})
 }
 
-// onlineUntil returns until when the notices of all a service's offers let a time be booked online.
+// onlineUntil returns the deadline for booking a time on-line, by the longest notice that the service's offers require.
 func (s *State) onlineUntil(q *queue.State, id plan.ServiceID, at, now queue.Moment) queue.Moment {
 	until := at
 	for _, offer := range q.Plan.OffersOf(id) {
 		until = min(until, at.Add(-time.Duration(offer.Notice)*time.Minute))
+		// With NoticeDays of 2, a Friday can be booked until Wednesday ends, so Thursday is too late.
 		firstDayTooLate := s.Zone.Date(at).AddDays(1 - offer.NoticeDays)
 		midnight, _ := s.Zone.Moment(firstDayTooLate, 0)
 		if offer.NoticeDays > 0 && midnight > now {

@@ -19,7 +19,7 @@ type State struct {
 	LastSent queue.Moment `json:"last_sent,omitempty"` // when the server last took a mail
 	Outage   Outage       `json:"outage,omitzero"`     // the latest outage of the web pages
 	Flood    queue.Moment `json:"flood,omitempty"`     // since when a ReportFlood waits for a manager
-	Reopened queue.Moment `json:"reopened,omitempty"`  // when the last one was ended
+	Reopened queue.Moment `json:"reopened,omitempty"`  // when the last flood was ended
 
 	CodeSearch CodeSearch `json:"code_search,omitzero"`
 
@@ -33,7 +33,7 @@ type State struct {
 	ReviewAt queue.Moment `json:"review_at,omitempty"` // when the next undecided appointment is decided; see Seat
 
 	nextExpiry queue.Moment // the earliest Until, or zero
-	claimEnds  queue.Moment // when the earliest claim is abandoned, or zero
+	claimEnds  queue.Moment // when the earliest ClaimMail runs out, or zero
 }
 
 // MaxBookings is the most bookings that the state holds, including those of the past week.

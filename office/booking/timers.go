@@ -11,7 +11,8 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	if len(s.Bookings) == 0 {
 		return 0, false
 	}
-	next := s.Bookings[0].At.Add(KeepFor)
+	next := s.Bookings[0].At.Add(KeepFor) // when the oldest booking is erased
+	// Where no hidden copy could undo it (see Leap), erasing waits until the clock is beyond doubt.
 	if !q.LeapsOnlyHide() {
 		next = q.WhenCertain(next)
 	}
@@ -24,7 +25,7 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	return next, true
 }
 
-// nextEnd returns when the next phase or claim ends, or zero.
+// nextEnd returns when the next temporary phase of a booking, or the next claim on a mail, ends, or zero.
 func (s *State) nextEnd(q *queue.State) queue.Moment {
 	claimEndsFirst := s.claimEnds != 0 && (s.nextExpiry == 0 || s.claimEnds < s.nextExpiry)
 	if claimEndsFirst && q.AtLevel(queue.WayBackLevel) {
@@ -33,7 +34,7 @@ func (s *State) nextEnd(q *queue.State) queue.Moment {
 	return s.nextExpiry
 }
 
-// FireTimers ends the phases and claims whose time is up, each at its due time, decides the undecided, and
+// FireTimers ends the phases and claims whose time is up, each at its due time, runs a review that is due, and
 // erases old bookings.
 func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 	for end := s.nextEnd(q); end != 0 && end <= now; end = s.nextEnd(q) {
@@ -43,11 +44,12 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 			i := slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.isAbandoned(end) })
 			s.endDoubtfulClaim(&s.Outbox[i], end)
 		}
-		s.Index()
+		s.Index() // finds the next end
 	}
 	if s.ReviewAt != 0 && s.ReviewAt <= now {
 		s.review(q, now)
 	}
+	// All other timers have fired, so one that is still due is that of erasing.
 	if next, found := s.NextTimer(q); found && next <= now {
 		s.eraseBefore(erasingTime(q, now).Add(-KeepFor))
 	}

@@ -52,6 +52,7 @@ func (t Token) ScanPage(code, lang string) string {
 // CodeOfScan returns the code that ends a scanned text.
 func CodeOfScan(text string) (string, bool) {
 	start := max(0, len(text)-len(scanPrefix)-CodeDigits)
+	// A ticket's address is letters and digits, and may by chance end like a booking's code.
 	if _, isTicket := queue.AddressIn(text); isTicket {
 		return "", false
 	}
@@ -61,6 +62,7 @@ func CodeOfScan(text string) (string, bool) {
 
 // newCode returns a code that no other booking has. There are far more codes than bookings.
 func (s *State) newCode(id ID) string {
+	// The rules have no randomness, so the identifier is hashed again and again until the code is free.
 	for sum := sha256.Sum256([]byte(id)); ; sum = sha256.Sum256(sum[:]) {
 		code := fmt.Sprintf("%06d", binary.BigEndian.Uint64(sum[:])%1_000_000)
 		_, taken := s.ByCode(code)

@@ -91,17 +91,19 @@ func (s *State) recordMailResult(m Mail, trouble Trouble, now queue.Moment) {
 	switch b := s.booking(m.Booking); {
 	case b == nil:
 	case m.Kind == ConfirmMail:
-		if trouble == "" || trouble == MailRefused { // a wrong address is not the office's fault
+		// The time to confirm starts once the office has done its part, even if the address was wrong.
+		if trouble == "" || trouble == MailRefused {
 			b.startConfirmPeriod(now)
 		}
-	case b.Lost || s.isSuperseded(m):
-	case trouble != "" || m.Kind != EarlierMail: // any other mail has the booking's full details, so it clears the trouble
+	case b.Lost || s.isSuperseded(m): // this mail's result no longer matters
+	case trouble != "" || m.Kind != EarlierMail:
+		// A failure is always recorded. A sent mail clears the trouble, except a proposal, which lacks the full details.
 		b.Trouble = trouble
 	}
 }
 
 // endDoubtfulClaim ends a claim of which nobody knows whether its mail went out. A link to confirm is sent again,
-// since getting that twice does no harm, and an SMS, since its gateway refuses a repeat.
+// since getting it twice does no harm. So is an SMS, since its gateway refuses a repeat.
 func (s *State) endDoubtfulClaim(m *Mail, now queue.Moment) {
 	b, _ := s.Booking(m.Booking)
 	isAwaitedLink := m.Kind == ConfirmMail && b.Unsent

@@ -12,7 +12,7 @@ import (
 // serve it, so for the public it stays as taken as it was. It displaces nobody, and staff may book it after a warning.
 type Vacancy struct {
 	Place Booking       `json:"place"` // only what says which time and desks it took
-	Desks []plan.DeskID `json:"desks"` // that could serve it then, if no hours were blocked
+	Desks []plan.DeskID `json:"desks"` // that could serve it then, ignoring blocks (absences of some hours)
 }
 
 // vacancyOf returns what a booking would leave. It leaves nothing if its time is over, or the calendar has taken it.
@@ -37,6 +37,7 @@ func (s *State) WouldVacate(q *queue.State, b Booking, to, now queue.Moment) boo
 		return false
 	}
 	sched := s.emptySchedule(&q.Plan, q.Plan.On(s.Zone.Date(b.At)))
+	// An absence may take the place already, and the new vacancy then adds nothing; see vacantVisits.
 	withIt := append(slices.Clip(s.Vacancies), v)
 	return len(sched.vacantVisits(withIt)) > len(sched.vacantVisits(s.Vacancies))
 }
@@ -122,7 +123,7 @@ func (s *State) addVacancies(sched *schedule, search Search) {
 	}
 }
 
-// vacanciesFor leaves out those to which staff would move their own holder back.
+// vacanciesFor returns the vacancies that block a search. Staff may move a booking back into one that it left itself.
 func (s *State) vacanciesFor(search Search) []Vacancy {
 	if search.ByStaff == Online || search.Booking == "" {
 		return s.Vacancies
@@ -130,7 +131,8 @@ func (s *State) vacanciesFor(search Search) []Vacancy {
 	return slices.DeleteFunc(slices.Clone(s.Vacancies), func(v Vacancy) bool { return v.Place.ID == search.Booking })
 }
 
-// vacatedSlot returns a booking in a slot from which only vacancies keep it, or else no warning.
+// vacatedSlot returns a booking in a slot that is free if vacancies are ignored, and the warning for taking it.
+// An empty warning means that there is no such slot.
 func (s *State) vacatedSlot(q *queue.State, b Booking, r Request, now queue.Moment) (Booking, Warning) {
 	search := r.search()
 	search.takesVacancy = true
@@ -156,7 +158,7 @@ func (s *State) needsVacancy(sched *schedule, b Booking, search Search) bool {
 // For example, a clerk moves her 10:00 appointment for a meeting, and also blocks that hour. The block takes her desk
 // already, so the vacancy must not take her colleague's too.
 func (sched *schedule) vacantVisits(all []Vacancy) (visits []visit) {
-	var explained []Booking // each with the Desk that is gone
+	var explained []Booking // the vacancies for which a missing desk stands, each with that Desk
 	for i := range all {
 		if sched.zone.Date(all[i].Place.At) != sched.day.Date {
 			continue

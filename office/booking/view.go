@@ -73,8 +73,9 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	}
 	_, isReplaced := s.Replacement(b, now)
 	isWithdrawn := b.Phase == Booked && b.Withdrawn
+	// Below queue.WayBackLevel, somebody who is still filling in the form gets no warning of late mail.
 	mayWarnOfMail := b.Phase != Held || q.AtLevel(queue.WayBackLevel)
-	var relinked ID
+	var relinked ID // a later token's digest is not the booking's ID, so the view must name that
 	if b.Link != "" {
 		relinked = b.ID
 	}
@@ -99,7 +100,8 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	}, true
 }
 
-// ownPlace returns the place of an appointment, if its desk or a stand-in for some hours makes it another than its day's.
+// ownPlace returns the place of an appointment, or zero if that is where its service is served that day.
+// The two can differ through a chosen desk, or a stand-in for some hours.
 func (s *State) ownPlace(q *queue.State, b Booking) plan.Place {
 	day := q.Plan.On(s.Zone.Date(b.At))
 	if place := b.PlaceOn(&q.Plan, day.During(s.Zone.Hours(b))); place != day.Place(b.Service) {

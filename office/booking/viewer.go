@@ -60,7 +60,8 @@ func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
 		return false
 	}
 	date, at := v.Zone.Date(b.At), v.Zone.Hours(b)
-	for i := range p.Calendar { // lists ask about every appointment, so only a stand-in's days are resolved
+	// Lists ask about every appointment, and p.On is costly. So it is called only if the desk stands in on that date.
+	for i := range p.Calendar {
 		if e := &p.Calendar[i]; slices.Contains(e.StandIns, v.Desk.ID) && e.When.Has(date) {
 			hours := p.On(date).StandsIn(v.Desk.ID, func(d *plan.Desk) bool { return d.Offers(b.Service) })
 			return hours.Holds(at.From, at.To)
@@ -69,7 +70,8 @@ func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
 	return false
 }
 
-// isOwn reports whether a service belongs to the viewer's desk or its department. One that is gone is every desk's.
+// isOwn reports whether a service belongs to the viewer's desk or its department. A removed service
+// belongs to every desk.
 func (v Viewer) isOwn(p *plan.Plan, id plan.ServiceID) bool {
 	if v.Desk.ID == "" {
 		return false

@@ -39,7 +39,7 @@ func (c WaitForEarlier) apply(s *State, q *queue.State, now queue.Moment) ([]que
 	case !s.canMailHolder(b):
 		return nil, refuse(NeedsMail)
 	default:
-		s.booking(b.ID).Earlier = cmp.Or(b.Earlier, now)
+		s.booking(b.ID).Earlier = cmp.Or(b.Earlier, now) // a repeat keeps its position
 	}
 	return changedEvents(b), nil
 }
@@ -91,7 +91,7 @@ func (s *State) endLostProposals(q *queue.State) {
 
 // proposePlacesOf proposes each of the places that a booking has given up.
 func (s *State) proposePlacesOf(q *queue.State, b Booking, after waitlistPosition, now queue.Moment) {
-	if !b.isInSlots() {
+	if !b.isInSlots() { // its time does not divide into slots, so everybody who waits is tried within it
 		for _, w := range s.waitlistAfter(b.At, after) {
 			s.proposeWithin(q, *s.booking(w.id), queue.Interval{From: b.At, To: b.Ends()}, now)
 		}
@@ -103,12 +103,12 @@ func (s *State) proposePlacesOf(q *queue.State, b Booking, after waitlistPositio
 }
 
 // propose reserves a time that has become free for the first booking on the waiting list, behind the given position,
-// that can use it. For a family it may be any of their places.
+// that can use it. A family takes several places in a row, and the free time may become any one of them.
 func (s *State) propose(q *queue.State, at queue.Moment, after waitlistPosition, now queue.Moment) {
 	for _, w := range s.waitlistAfter(at, after) {
 		b, _ := s.Booking(w.id)
 		if !b.isInSlots() {
-			isProposed := s.proposeWithin(q, b, queue.Interval{From: at, To: at + 1}, now)
+			isProposed := s.proposeWithin(q, b, queue.Interval{From: at, To: at + 1}, now) // just that instant
 			if isProposed {
 				return
 			}
@@ -158,7 +158,7 @@ func (s *State) proposeTo(q *queue.State, b Booking, at, now queue.Moment) bool 
 // For example, a proposal that is made an hour before the night has the rest of ProposeFor in the morning.
 func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Moment {
 	end := now.Add(ProposeFor)
-	nextDay := s.Zone.Date(now)
+	nextDay := s.Zone.Date(now) // the day of the next morning, which in the small hours is today
 	if s.Zone.TimeOfDay(now) >= nightTo {
 		nextDay = nextDay.AddDays(1)
 	}
@@ -168,7 +168,8 @@ func (s *State) proposalEnd(q *queue.State, place, now queue.Moment) queue.Momen
 	if !q.AtLevel(queue.ChoiceLevel) || end <= evening || place < noon {
 		return end
 	}
-	return morning.Add(end.Since(max(now, evening)))
+	leftForMorning := end.Since(max(now, evening))
+	return morning.Add(leftForMorning)
 }
 
 // proposeNewPlaces proposes the times that the plan has and the one before it had not, earliest first. Those who

@@ -42,7 +42,7 @@ func endOfOffset(t time.Time) time.Time {
 	if _, end := t.ZoneBounds(); end.IsZero() || end.After(t) {
 		return end
 	}
-	return t.Add(day)
+	return t.Add(day) // steps over that last day, on which ZoneOf would loop for ever
 }
 
 // Covers reports whether z is the named zone and knows the coming year.
@@ -54,7 +54,7 @@ func (z Zone) Covers(name string, now queue.Moment) bool {
 func (z Zone) wallClock(m queue.Moment) time.Time {
 	seconds := 0
 	for i, o := range z.Offsets {
-		if i == 0 || o.Since <= m {
+		if i == 0 || o.Since <= m { // the first offset also covers all time before it
 			seconds = o.Seconds
 		}
 	}
@@ -80,6 +80,7 @@ func (z Zone) Hours(b Booking) calendar.Span {
 // is skipped when the clocks go forward.
 func (z Zone) Moment(d calendar.Date, t calendar.TimeOfDay) (queue.Moment, bool) {
 	wall := time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, time.UTC)
+	// Each offset is tried. Two of them fit in the hour that repeats when the clocks go back.
 	var first queue.Moment
 	for _, o := range z.Offsets {
 		m := queue.At(wall).Add(-time.Duration(o.Seconds) * time.Second)

@@ -55,7 +55,8 @@ func (s Span) Parts() (all []Span) {
 	return append(all, Span{From: from, To: s.To})
 }
 
-// extended returns s, also open between two times. They must not begin before its last part does.
+// extended returns s with the hours from..to added, after a break if there is a gap. They must not begin before the
+// last part of s does. On the zero Span it returns just those hours, or zero if they are empty.
 func (s Span) extended(from, to TimeOfDay) Span {
 	switch {
 	case to <= from:
@@ -108,7 +109,7 @@ func (s Span) Minutes() int {
 
 // Without returns the span closed during b too. A break at either end shortens the hours instead.
 func (s Span) Without(b Break) Span {
-	if b.To <= b.From {
+	if b.To <= b.From { // an empty break takes nothing away
 		return s.Within(AllDay())
 	}
 	restOfDay := Span{}.extended(0, b.From).extended(b.To, endOfDay)
@@ -177,10 +178,12 @@ func (s Span) BreaksApart(o Span) bool {
 }
 
 // Cover returns the hours from the first opening to the last closing. A break is a time in which one span has its
-// break and no other is open. The result has several only if one of the spans has.
+// break and no other is open. The result has several breaks only if one of the spans has several.
+// For example, 8:00-12:00 and 13:00-16:00 as two spans give 8:00-16:00, since neither has a break.
 func Cover(spans ...Span) (cover Span) {
 	hasSeveral := slices.ContainsFunc(spans, func(s Span) bool { return s.Later != "" })
 	for i, part := range sortedParts(spans...) {
+		// onBreak reports whether a break of s covers the gap between the cover so far and this part.
 		onBreak := func(s Span) bool {
 			return slices.ContainsFunc(s.Breaks(), func(b Break) bool { return b.From <= cover.To && part.From <= b.To })
 		}

@@ -52,6 +52,7 @@ func (d Date) Before(other Date) bool { return d.utc().Before(other.utc()) }
 func (d Date) Compare(other Date) int { return cmp.Compare(d.key(), other.key()) }
 
 // key returns a number that sorts like the date, and is quicker to get than its time.
+// The day takes five bits, and the month the four above them.
 func (d Date) key() int { return d.Year<<9 + int(d.Month)<<5 + d.Day }
 
 // DaysUntil returns how many days later another date is.

@@ -2,8 +2,8 @@ package calendar
 
 import "slices"
 
-// IsInRange reports whether a list has the same special hours on another date, at most a week away. A range is stored
-// only as its working days.
+// IsInRange reports whether a special day seems part of a range, such as summer hours. A range is stored only as its
+// single working days, so this looks for the same hours and reason on another date, at most a week away.
 func (s Special) IsInRange(all []Special) bool {
 	return slices.ContainsFunc(all, func(o Special) bool {
 		days := s.Date.DaysUntil(o.Date)

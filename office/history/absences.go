@@ -16,11 +16,12 @@ const absenceMonths = 13
 const entryDays = 400
 
 // eraseEntries takes old entries out of the plan and its predecessor. Absences are a record of leave, so they go no later
-// than clerks' names. The revision stays, or the next one of an office file would be refused.
+// than clerks' names. The plan's revision is not raised, or an office file with the next revision would be refused.
 func (s *State) eraseEntries(q *queue.State) {
 	if !q.AtLevel(queue.ChoiceLevel) {
 		return
 	}
+	// s.Months is how long names are kept, with zero for ever.
 	months := min(cmp.Or(s.Months, absenceMonths), absenceMonths)
 	last := s.lastDayThat(q, func(age dayAge) bool { return age.isOver(months) })
 	if !last.IsZero() {
@@ -41,7 +42,7 @@ func (s *State) lastDayThat(q *queue.State, isOld func(dayAge) bool) calendar.Da
 	return calendar.Date{}
 }
 
-// endingAfter returns a new list, since copies of a plan share the old one.
+// endingAfter returns the absences that end after a day. The list is new, since copies of a plan share the old one.
 func endingAfter(all []plan.Absence, day calendar.Date) (kept []plan.Absence) {
 	for _, a := range all {
 		if day.Before(a.To) {

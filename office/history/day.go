@@ -1,6 +1,8 @@
 package history
 
 import (
+	"slices"
+
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -76,7 +78,8 @@ type Ticket struct {
 
 // Combines reports whether a service was one of several that the ticket's appointment was for.
 func (t *Ticket) Combines(service plan.ServiceID) bool {
-	return t.Scope.Also[0] != "" && (&queue.Ticket{Scope: t.Scope, Legs: t.Legs}).Combines(service)
+	hasSeveral := t.Scope.Also[0] != ""
+	return hasSeveral && (&queue.Ticket{Scope: t.Scope, Legs: t.Legs}).Combines(service)
 }
 
 // PeopleFor returns how many people the ticket brought to a service.
@@ -119,14 +122,11 @@ func Of(p queue.PastDay) Day {
 
 // countNeeds adds a ticket's needs to the totals, which are in order of first occurrence.
 func (d *Day) countNeeds(needs []queue.Need) {
-next:
 	for _, n := range needs {
-		for i := range d.Needs {
-			if d.Needs[i].Need == n {
-				d.Needs[i].Count++
-				continue next
-			}
+		if i := slices.IndexFunc(d.Needs, func(total Needed) bool { return total.Need == n }); i >= 0 {
+			d.Needs[i].Count++
+		} else {
+			d.Needs = append(d.Needs, Needed{n, 1})
 		}
-		d.Needs = append(d.Needs, Needed{n, 1})
 	}
 }

@@ -56,7 +56,7 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 		if _, err := manifest.ParseSum(r.New); err != nil {
 			return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "new"}}
 		}
-		r.New = "" // as Due lists it
+		r.New = "" // only in this copy, to compare it with those of Due
 		wasErasedBeforeRestore := r.Already && s.CouldBeErased(r, q.Now)
 		if !slices.Contains(due, r) && !wasErasedBeforeRestore {
 			return nil, &queue.Refusal{Code: NamesAreKept}
@@ -119,7 +119,7 @@ func (s *State) ErasedUntil(step Erased) (date string) {
 func (s *State) Due(q *queue.State, now queue.Moment) (due []Replacement) {
 	months := q.Plan.Rules.KeepNamesMonths
 	now = q.Certain(now)
-	if months == 0 || s.Months == 0 {
+	if months == 0 || s.Months == 0 { // names are kept for ever
 		return nil
 	}
 	months = max(months, s.Months)
@@ -164,6 +164,7 @@ func (s *State) ages(now queue.Moment) func(yield func(int, dayAge) bool) {
 			if err != nil {
 				continue
 			}
+			// age.date is still that of the day sealed after this one, or zero in the first round.
 			if gap := age.date.Sub(date); !age.date.IsZero() && gap.Abs() < maxClosure {
 				age.sealedSince += gap
 			}

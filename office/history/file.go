@@ -19,6 +19,7 @@ const (
 	correctedMagic      = "okienko day 5\n" // it has a correction or an appointment's scope, which an older program would count wrongly
 )
 
+// isCorrection reports whether a move records a correction of its ticket, which needs format 5.
 func isCorrection(m queue.Move) bool {
 	return m.Remark || m.Through != 0 || m.What == queue.PlaceCorrected
 }
@@ -36,7 +37,7 @@ func (d Day) magic() string {
 		return familyMagic
 	}
 	for _, t := range d.Tickets {
-		if slices.ContainsFunc(t.Moves, func(m queue.Move) bool { return m.Call != 0 }) {
+		if slices.ContainsFunc(t.Moves, func(m queue.Move) bool { return m.Call != 0 }) { // a display's report
 			return displayReportsMagic
 		}
 	}

@@ -98,6 +98,7 @@ func (c AcknowledgeNotice) apply(s *State, _ queue.Moment) ([]queue.Event, *queu
 	case n.Machine != "" && s.machine(n.Machine) == nil:
 		return nil, refuse(UnknownMachine, "machine", string(n.Machine))
 	}
+	// The notice replaces an earlier one on the same matter, which differs only in At.
 	others := slices.DeleteFunc(slices.Clone(s.Acknowledged), func(old Notice) bool {
 		return old.Kind == n.Kind && old.Machine == n.Machine && old.For == n.For
 	})

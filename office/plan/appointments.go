@@ -50,7 +50,7 @@ const MaxPeople = 5
 const MaxHorizon = 180
 
 // Filled returns the offer with defaults in place of zero values, and zero in place of None. It
-// must not be applied twice.
+// must not be applied twice, since a zero that stood for None would then become the default.
 func (o Offer) Filled() Offer {
 	o.Places = cmp.Or(o.Places, 1)
 	o.Online = max(0, cmp.Or(o.Online, o.Places))
@@ -74,7 +74,7 @@ func (p *Plan) OffersOf(id ServiceID) []Offer {
 	return offers
 }
 
-// BookableHours returns an offer's hours for a service on a date. Its own are not yet narrowed to the service's.
+// BookableHours returns an offer's hours for a service on a date. They may reach beyond the service's opening hours.
 func (p *Plan) BookableHours(o Offer, id ServiceID, d calendar.Date) calendar.Span {
 	return p.On(d).Bookable(o, id)
 }
@@ -123,6 +123,7 @@ func (p *Plan) Absent(id DeskID, d calendar.Date) bool { return p.On(d).Absent(i
 
 // WebAddress returns the address of the office's web pages, ending in a slash, or "" if it has none.
 func (p *Plan) WebAddress() string {
+	// The tickets' status page lies at /t/ below that address.
 	root, found := strings.CutSuffix(p.StatusPage(), "/t/")
 	if !found {
 		return ""

@@ -4,7 +4,7 @@ package plan
 func (e *CalendarEntry) IsBlock() bool {
 	when := &e.When
 	isOneDay := len(when.Days) == 1 && when.Days[0].From == when.Days[0].To && len(when.Weekdays)+len(when.Nth) == 0
-	others := e.Who
+	others := e.Who // whatever it names besides desks
 	others.Desks = nil
 	isOneDesk := len(e.Who.Desks) == 1 && others.IsZero()
 	isSomeHours := isOneDay && e.During.Valid()

@@ -60,7 +60,11 @@ func (c *checker) oneBreak(path string, s Service) {
 
 // oneBreakDuring reports an exception that gives a service two breaks on any of its days.
 func (c *checker) oneBreakDuring(path string, s Service, e Exception) {
-	for d := e.From; e.Hours.HasBreak() && e.Has(d); d = d.AddDays(1) {
+	if !e.Hours.HasBreak() {
+		return
+	}
+	for d := e.From; e.Has(d); d = d.AddDays(1) {
+		// If own differs from e.Hours, another exception decides that day.
 		if building, own := c.plan.storedHours(s, d); own == e.Hours && own.BreaksApart(building) {
 			c.report(path, TwoBreaks, twoBreaksText, s.ID, own, building)
 			return

@@ -429,6 +429,7 @@ func (c *checker) rules() {
 		{"keep_names_months", r.KeepNamesMonths, 0, MaxKeepNames, ""},
 		{"tickets_before", r.TicketsBefore, 0, MaxTicketsBefore, ""},
 	} {
+		// Zero means the default, and from may be None. Any other value must be at least 1.
 		if v.value != 0 && v.value != v.from {
 			c.inRange("rules."+v.name, v.value, max(v.from, 1), v.to, "%d is not allowed: use %d to %d%s, or leave it out for the default",
 				v.value, max(v.from, 1), v.to, v.hint)

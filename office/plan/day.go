@@ -58,7 +58,7 @@ type Opening struct {
 	Cause
 }
 
-// openingBy returns the day by a week, its holidays and its older dates, without any entry.
+// openingBy returns the day by a week, its holidays, closures and special days, without any CalendarEntry.
 func (d Day) openingBy(c calendar.Calendar) Opening {
 	if d.isUsual {
 		hours := c.Week[d.Date.Weekday()]
@@ -164,7 +164,7 @@ func (d Day) Span() calendar.Span {
 const searchDays = 366
 
 // NextOpen returns the first day after a date on which a service has a Reception. It is zero if none can be promised within
-// a year: a duty some weeks into a closure without an end is not the end of that.
+// a year. The search stops a week into a closure without an end, so a later duty is not taken for the reopening.
 func (all Days) NextOpen(id ServiceID, after calendar.Date) calendar.Date {
 	return all.next(id, after, func(d Day, day ServiceDay) bool { return d.reception(id, day).Valid() })
 }
@@ -181,6 +181,7 @@ func (all Days) IsClosedForGood(id ServiceID, after calendar.Date) bool {
 	if !slices.ContainsFunc(inAYear.Entries(), (*CalendarEntry).IsClosedForGood) {
 		return false
 	}
+	// The search notes whether any day is closed until further notice, and whether its last day is closed for good.
 	var awaitsEnd, isForGood bool
 	opens := all.next(id, after, func(_ Day, day ServiceDay) bool {
 		if day.NoEnd && !day.ForGood {
@@ -194,7 +195,8 @@ func (all Days) IsClosedForGood(id ServiceID, after calendar.Date) bool {
 
 // next returns the first day after a date that suits, or zero if the service has none in sight.
 func (all Days) next(id ServiceID, date calendar.Date, suits func(Day, ServiceDay) bool) calendar.Date {
-	// A whole week tells a closure without an end from one that holds only on some weekdays.
+	// withoutEnd counts the days in a row that are closed without an end. The search gives up only after a whole week
+	// of them, since such a closure may hold on just some weekdays.
 	for n, withoutEnd := 0, 0; n < searchDays && withoutEnd < len(calendar.Week{}); n++ {
 		date = date.AddDays(1)
 		d := all.On(date)

@@ -20,6 +20,7 @@ func (d Day) AbsenceSentences(id ServiceID) []*CalendarEntry {
 	}
 	open := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(service).Planned
 	left := d.Service(id).Hours // somebody may have come after all
+	// An absence is left out if the service would be closed then anyway, or is open in spite of it.
 	return without(all, func(e *CalendarEntry) bool {
 		isClosedAnyway := !open.Within(e.during()).Valid()
 		return isClosedAnyway || left.Within(e.during()).Valid()
@@ -43,6 +44,7 @@ func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 			}
 		}
 		next := &CalendarEntry{ID: e.ID, What: Away, When: e.When, During: closed, Sentence: e.Sentence}
+		// Of two absences with the same sentence, one that covers the other's hours is enough.
 		if !slices.ContainsFunc(list, func(o *CalendarEntry) bool { return o.saysAllOf(next) }) {
 			list = slices.DeleteFunc(list, next.saysAllOf)
 			list = append(list, next)

@@ -15,13 +15,14 @@ func (r *resolver) accessHours(e *dayEntry) calendar.Span {
 	switch {
 	case e.what != OnDuty || !e.HasHours():
 		return e.during()
-	case e.givesOneEnd():
+	case e.givesOneEnd(): // a duty such as "until 18:00" decides only outside the ordinary hours
 		return calendar.AllDay().Outside(r.withoutDuties().hours)
 	}
 	return cmp.Or(e.Hours, e.Week[r.weekday])
 }
 
-// replaced returns some hours with a part of the day taken from others.
+// replaced returns hours in which one part of the day follows by instead. For example, 8:00-16:00 with the afternoon
+// replaced by 14:00-15:00 gives 8:00-12:00 and 14:00-15:00.
 func replaced(hours, part, by calendar.Span) calendar.Span {
 	return hours.Outside(part).Union(by.Within(part))
 }
@@ -45,7 +46,7 @@ func (r *resolver) ticketLimit() calendar.Span {
 		if e.Access != AppointmentsOnly {
 			hours = cmp.Or(e.TicketHours, calendar.AllDay())
 		}
-		if e.depth < setBy {
+		if e.depth < setBy { // the entry is for a wider subject
 			hours = hours.Within(limit)
 		}
 		limit = replaced(limit, r.accessHours(e), hours)
@@ -83,7 +84,7 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 		if !e.setsAccess() {
 			continue
 		}
-		if e.depth < needsBooking {
+		if e.depth < needsBooking { // the entry is for a wider subject
 			mayTakeTimesAway := e.Access == TicketsOnly || e.what == OtherAccess
 			if mayTakeTimesAway || d.plan.booksOnlySomeDays(id, &r.calendar.Week) {
 				continue
@@ -101,7 +102,9 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 			hours = replaced(hours, part, e.BookingHours.Within(open))
 		case e.what != OtherAccess: // such as a duty, all of whose hours can be booked
 			hours = hours.Union(open.Within(part))
-		case !hours.Valid(): // only the offer's times come back, since the author may mean appointments by telephone
+		case !hours.Valid():
+			// The entry allows appointments, and no times are left. Only the offer's come back, and not all opening
+			// hours, since the author may mean appointments by telephone.
 			hours = offered.Within(part)
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// Barred returns the hours in which entries keep a service closed, whatever hours staff set by hand. A duty may be made
-// longer, and so may a day that only has other hours.
+// Barred returns the hours in which entries keep a service closed, whatever hours staff set by hand. Only closures,
+// seasons and absences bar hours: staff may still lengthen a duty, or a day that an entry has given other hours.
 func (d Day) Barred(id ServiceID) calendar.Span {
 	if len(d.entries)+len(d.seasons) == 0 {
 		return calendar.Span{}
@@ -29,7 +29,7 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 
 // Reopened returns the day without the entries that make it a day off for the whole office, since staff have opened it.
 func (d Day) Reopened() Day {
-	if d.Span().Valid() {
+	if d.Span().Valid() { // something is open, so it is no day off
 		return d
 	}
 	return d.without(func(e *CalendarEntry) bool {
@@ -59,9 +59,9 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Spa
 			// It changes no planned hours, and so leaves the staff's alone.
 		case e.OnlyShorter:
 			hours = r.hoursBy(&e, hours)
-		case e.Closes > 0:
+		case e.Closes > 0: // the plan holds from the earlier of the two closings on
 			hours = replaced(hours, calendar.Span{From: min(hours.To, e.Closes), To: calendar.AllDay().To}, planned)
-		case e.Opens > 0:
+		case e.Opens > 0: // the plan holds until the later of the two openings
 			hours = replaced(hours, calendar.Span{To: max(hours.From, e.Opens)}, planned)
 		default:
 			hours = planned
@@ -70,7 +70,8 @@ func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Spa
 	return hours.Outside(d.Barred(id))
 }
 
-// Reusing is like On for the date of a day that was resolved from the same calendar. It does not search that again.
+// Reusing is like On for the date of a day that was resolved from the same calendar. It keeps that day's entries,
+// which saves searching the calendar again.
 func (all Days) Reusing(d Day) Day {
 	d.plan = all.Plan
 	d.openInAbsence = all.OpenInAbsence

@@ -17,7 +17,7 @@ func (d Day) Away(id DeskID) (hours calendar.Span) {
 			hours = hours.Union(e.during())
 		}
 	}
-	if slices.Contains(d.today.Present, id) {
+	if slices.Contains(d.today.Present, id) { // somebody works there in spite of the absence
 		return calendar.Span{}
 	}
 	return hours
@@ -79,7 +79,7 @@ func (d Day) DeskHours(desk *Desk, match func(*Desk) bool) calendar.Span {
 
 // AllAbsent reports whether every desk of a service is absent, and so is every desk that stands in or that the plan
 // lets help.
-func (d Day) AllAbsent(id ServiceID) (absent bool) {
+func (d Day) AllAbsent(id ServiceID) bool {
 	if !d.HasAbsences() {
 		return false
 	}
@@ -89,15 +89,16 @@ func (d Day) AllAbsent(id ServiceID) (absent bool) {
 		}
 	}
 	service, _ := d.plan.Service(id)
+	hasDesk := false
 	for i := range d.plan.Desks {
 		if desk := &d.plan.Desks[i]; d.Serves(desk, id) || d.plan.helps(desk, service.Department) {
-			absent = d.Absent(desk.ID)
-			if !absent {
-				break
+			if !d.Absent(desk.ID) {
+				return false
 			}
+			hasDesk = true
 		}
 	}
-	return absent
+	return hasDesk // a service without any desk has nobody who could be absent
 }
 
 // isAbsentWithoutEnd reports whether the absences without an end alone close a service.
@@ -111,7 +112,7 @@ func (d Day) isAbsentWithoutEnd(id ServiceID) bool {
 //
 // For example, one of two desks is on leave and the other is away 10:00-12:00. The result is all day but 10:00-12:00.
 func (d Day) staffedHours(s *Service) (hours calendar.Span) {
-	d.today = Today{}
+	d.today = Today{} // only the plan counts, whoever has come in today
 	counts := func(desk *Desk) bool {
 		return slices.Contains(desk.Services, s.ID) || slices.Contains(d.StandIns(), desk.ID) || d.plan.helps(desk, s.Department)
 	}

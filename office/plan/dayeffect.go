@@ -25,7 +25,7 @@ func (d Day) found(id ServiceID) found {
 func (d Day) ServiceSentences(id ServiceID) []*CalendarEntry {
 	service, _ := d.plan.Service(id)
 	absences := d.AbsenceSentences(id)
-	d.today = Today{}
+	d.today = Today{} // unlike absences, the other entries are judged by the plan alone
 	others := d.sentences(d.plan.ofService(&service), func(e *dayEntry) bool {
 		switch day := d.Service(id); {
 		case day.Entry == e.ID:
@@ -47,7 +47,7 @@ func (d Day) UnitSentences(id UnitID) []*CalendarEntry { return d.openingSentenc
 func (d Day) openingSentences(who subject) []*CalendarEntry {
 	return d.sentences(who, func(e *dayEntry) bool {
 		o := d.opening(who)
-		if e.what == OtherAccess || e.what == OtherRoom {
+		if e.what == OtherAccess || e.what == OtherRoom { // these change no hours, and do not apply to units
 			return o.Open && who.unit == ""
 		}
 		return o.Entry == e.ID || o.Hours != d.Without(e.ID).opening(who).Hours
@@ -76,6 +76,7 @@ func (d Day) sentences(who subject, holds func(*dayEntry) bool) (list []*Calenda
 
 // HasEffect reports whether one of the plan's entries changes anything, within a year of its days from a date on.
 func (p *Plan) HasEffect(e CalendarEntry, from calendar.Date) bool {
+	// The excepted services are compared too, since a closure can give them other hours.
 	all := e
 	all.Except = Subjects{}
 	services := p.ServicesOf(all)

@@ -112,8 +112,8 @@ type dayEntry struct {
 
 	// These say what the entry means for one subject. entriesFor sets them.
 	depth  depth
-	what   Effect // What, unless the entry spares the subject
-	beyond bool   // likewise, Beyond
+	what   Effect // the entry's What, but OtherHours for a subject that a closure excepts
+	beyond bool   // the entry's Beyond, but true for a subject that stays open in a closed building
 }
 
 // sparesSubject reports whether the entry is a closure in which the subject stays open.
@@ -127,6 +127,7 @@ const (
 	lastingLength = math.MaxInt32
 )
 
+// lengthOf returns the length by which one range of an entry is ranked; see byStrength.
 func lengthOf(e *CalendarEntry, days calendar.Range) int {
 	length := noEndLength
 	switch {
@@ -228,7 +229,8 @@ func (d Day) UsualWith(id EntryID) Day {
 	return d.without(func(e *CalendarEntry) bool { return !e.IsLasting() && (id == "" || e.ID != id) })
 }
 
-// Certain returns the day without the indefinite entries whose authors have left its appointments standing.
+// Certain returns the day without the closures and absences that may be over by then. Those have no end, and
+// withdraw appointments only until an earlier date.
 func (d Day) Certain() Day {
 	return d.without(func(e *CalendarEntry) bool { return !e.WithdrawUntil.IsZero() && e.WithdrawUntil.Before(d.Date) })
 }

@@ -48,7 +48,7 @@ type resolver struct {
 	entries []dayEntry // the weakest first
 
 	calendar     calendar.Calendar // of the building or unit
-	stored       Opening           // by that alone
+	stored       Opening           // the day by that calendar alone, without entries
 	hasOwnWeek   bool              // it is one of several buildings, and does not keep the office's week
 	officeHours  calendar.Span     // on this weekday
 	hasException bool              // the service has an exception of the older kind on this date
@@ -141,7 +141,7 @@ func (r *resolver) ofDuties() (duties outcome) {
 		if !overlaps {
 			duty.hours = duty.hours.Union(duties.hours)
 		}
-		if duty.hours != duties.hours {
+		if duty.hours != duties.hours { // a duty that changes nothing does not become the cause
 			duties = duty
 		}
 	}
@@ -186,6 +186,7 @@ func (r *resolver) byWeek(own *calendar.Week, level depth) calendar.Span {
 // addStored puts the date's closure, special hours and exceptions among the entries, as the oldest.
 func (r *resolver) addStored() {
 	add := func(level depth, days calendar.Range, hours calendar.Span) {
+		// Naming every weekday lets the hours open a day that is usually closed; see hoursBy.
 		e := &CalendarEntry{Hours: hours, When: calendar.Period{Weekdays: everyWeekday}}
 		r.entries = append(r.entries, dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: -1, depth: level, what: effectOf(hours)})
 	}
@@ -281,7 +282,7 @@ func (r *resolver) narrow(o *outcome, from, until depth) {
 			}
 			if e.beyond || level == asUnit {
 				r.give(o, hours.Within(r.limitOf(e, level-1)), e)
-				above = above.Union(o.hours)
+				above = above.Union(o.hours) // stronger entries of this level may use the added hours
 			} else {
 				o.set(hours.Within(above), e)
 			}
@@ -302,7 +303,7 @@ func (r *resolver) hoursBy(e *dayEntry, before calendar.Span) (hours calendar.Sp
 	case before.Valid():
 		opens := cmp.Or(e.Opens, before.From)
 		closes := cmp.Or(e.Closes, before.To)
-		hours = calendar.Span{From: opens, To: closes}.Within(calendar.AllDay())
+		hours = calendar.Span{From: opens, To: closes}.Within(calendar.AllDay()) // zero if it would close before it opens
 		for _, b := range before.Breaks() {
 			hours = hours.Without(b)
 		}

@@ -151,7 +151,7 @@ func isSameAbsence(a, b *CalendarEntry) bool {
 // For example, a service's only desk is away from a Saturday until the Sunday 15 days later. The result is one range, from
 // the first Monday to the last Friday.
 func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.Date) (list []CalendarEntry) {
-	found := make(map[string][]CalendarEntry)
+	found := make(map[string][]CalendarEntry)    // a cache of noticedOn, by entriesKey
 	unbrokenUntil := make(map[int]calendar.Date) // by place in the list
 	for n := range days {
 		day := f.withPublic(f.days.On(first.AddDays(n)))
@@ -162,6 +162,7 @@ func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.D
 		open := f.open.On(day.Date)
 		for _, e := range found[key] {
 			i := slices.IndexFunc(list, func(o CalendarEntry) bool { return isSameAbsence(&o, &e) })
+			// For an absence that is not listed yet, i is -1 and has no date in the map.
 			continues := unbrokenUntil[i] == day.Date.AddDays(-1)
 			wouldBeOpen := day.Date == business || f.isOpenDuring(day, open, &e)
 			if !wouldBeOpen && !continues {
@@ -185,7 +186,7 @@ func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.D
 	return list
 }
 
-// withPublic adds the absences that are public already. Their order is negative.
+// withPublic adds the absences that are public already. A negative order marks them for isPrivateAbsence.
 func (f *absenceFilter) withPublic(d Day) Day {
 	for i := range f.public {
 		if e := &f.public[i]; e.When.Has(d.Date) {
@@ -203,7 +204,7 @@ func (d Day) entriesKey() string {
 	var key []byte
 	for _, e := range d.entries {
 		key = append(strconv.AppendInt(key, int64(e.order), 10), ' ')
-		if len(e.When.Days) > 1 {
+		if len(e.When.Days) > 1 { // each range has a strength of its own
 			key = append(key, e.days.From.String()...)
 		}
 	}
@@ -283,7 +284,7 @@ func (d Day) lastingStaffing(s *Service) staffing {
 // without its sentence, and with fewer hours. For example, of two desks in one room, one is away 8:00-12:00 and the other
 // 11:00-14:00. Their service closes only 11:00-12:00, so both absences are cut to that hour.
 func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (noticed []CalendarEntry) {
-	wanted := make(map[*Service]staffing)
+	wanted := make(map[*Service]staffing) // what residents find before anything is taken away
 	// try puts less in the place of an absence, unless residents would notice that. It reports whether it did.
 	try := func(e *dayEntry, less CalendarEntry) bool {
 		before := e.CalendarEntry
@@ -320,6 +321,7 @@ func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (n
 			less.Sentence = Names{}
 			try(e, less)
 		}
+		// Last, it is cut to the hours in which one of its services has no desk.
 		less := *e.CalendarEntry
 		less.When.FurtherNotice = e.IsIndefinite() // some hours without an end would count as usual
 		less.During = calendar.Span{}

@@ -107,6 +107,7 @@ func (d Day) DepartmentLocation(department Department) Location {
 func (d Day) Desks(id ServiceID) []Desk {
 	today, _ := d.today.service(id)
 	desks := d.presentDesks(id, func(desk *Desk) bool { return d.Serves(desk, id) || slices.Contains(today.Helpers, desk.ID) })
+	// Vacant desks are left out, unless all are vacant.
 	isVacant := func(desk Desk) bool { return slices.Contains(today.Vacant, desk.ID) }
 	if slices.ContainsFunc(desks, func(desk Desk) bool { return !isVacant(desk) }) {
 		return slices.DeleteFunc(desks, isVacant)
@@ -205,7 +206,7 @@ func (d Day) place(id ServiceID) Place {
 	if isUsualInUse && (usual.Room != "" || hasOwnDesk) {
 		return usual
 	}
-	if hasOwnDesk && p.ApartFromDesks(department) {
+	if hasOwnDesk && p.ApartFromDesks(department) { // its usual place never was that of its desks
 		return usual
 	}
 	place.Location = sharedLocation(open)

@@ -7,7 +7,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// publicDays is how far ahead absences are public. A day of return is looked for from any day that can be booked.
+// publicDays is how far ahead absences are public. A day that can be booked may be a year away, and the search for
+// a day of return goes a year further.
 const publicDays = 2 * searchDays
 
 // Public returns what anybody may know, without Today. From the first date on, it gives the same hours and sentences of
@@ -26,7 +27,8 @@ func (all Days) Public(first calendar.Date) Days {
 	}
 	for _, s := range p.Sites {
 		site := Site{ID: s.ID, Name: s.Name, Hours: calendarFrom(s.Hours, first)}
-		if s.HasHours() && !site.HasHours() { // it had only dates, and must not fall back on the office's week
+		if s.HasHours() && !site.HasHours() {
+			// It had only past dates, and no week. One closure keeps it from falling back on the office's week.
 			site.Hours.Closures = []calendar.Closure{{Date: first}}
 		}
 		shown.Sites = append(shown.Sites, site)
@@ -62,6 +64,7 @@ func (all Days) PublicToday() Today {
 	if len(all.Today.Present) == 0 {
 		return shown
 	}
+	// Present would give an absence away, so it lists only the desks whose absence is public.
 	noticed := all.noticedAbsences(date, 1)
 	for _, id := range all.Today.Present {
 		if slices.ContainsFunc(noticed, func(e CalendarEntry) bool { return e.Who.Desks[0] == id }) {
@@ -147,7 +150,7 @@ func (p *Plan) publicDesk(id DeskID) DeskID {
 func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 	isPast := func(v calendar.Closure) bool { return v.Date.Before(first) }
 	coming := without(c.Special, func(v calendar.Special) bool { return v.Date.Before(first) })
-	// A range's last day must not look like a single date.
+	// Past days of a range that still runs are kept, or IsInRange would take its last day for a single date.
 	isOver := func(v calendar.Special) bool { return v.Date.Before(first) && !v.IsInRange(coming) }
 	return calendar.Calendar{
 		Week:     c.Week,

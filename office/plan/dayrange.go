@@ -64,7 +64,7 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 			}
 			one := nearEntry{
 				from:     first.DaysUntil(days.From),
-				to:       count,
+				to:       count, // past the last date, unless the range has an end
 				weekdays: bitsOf(e.When.Weekdays),
 				dayEntry: dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: i},
 			}

@@ -43,7 +43,8 @@ func (d Day) withNotices(id UnitID, o Opening) Opening {
 	return o
 }
 
-// WithoutClosures returns the day that people expect who have heard of no day off, notice or change by staff.
+// WithoutClosures returns the day without days off, units' notices and today's changes by staff. It is what somebody
+// expects who has heard of none of them.
 func (d Day) WithoutClosures() Day {
 	d = Day{Date: d.Date, plan: d.plan, entries: d.entries, seasons: d.seasons, noClosures: true}
 	return d.without(func(e *CalendarEntry) bool { return e.What == Closed && !e.IsLasting() })
@@ -83,7 +84,7 @@ func (t Today) ForBuildings() Today {
 	matters := t.ByHand
 	for _, s := range t.Services {
 		bare := ServiceToday{Service: s.Service, Hours: s.Hours}
-		if tickets, _ := s.tickets(); tickets != s.Hours {
+		if tickets, _ := s.tickets(); tickets != s.Hours { // a stop lasts until closing
 			bare.Stop = s.Stop
 			matters = true
 		}

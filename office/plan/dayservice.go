@@ -59,7 +59,8 @@ func (d Day) Service(id ServiceID) ServiceDay {
 	}
 	day := d.planned(service)
 	today, isToday := d.today.service(id)
-	if isToday && (d.today.ByHand || day.Planned.Valid()) { // a day that a new plan has closed keeps its past hours in the log
+	// If a new plan has closed today, the log still has the earlier hours. They count only if staff set them by hand.
+	if isToday && (d.today.ByHand || day.Planned.Valid()) {
 		day.Hours, day.Reason = today.Hours, today.Reason
 		day.Tickets, day.Pause = today.tickets()
 		day.Tickets = day.Tickets.Within(day.TicketLimit)
@@ -84,6 +85,7 @@ func (d Day) Service(id ServiceID) ServiceDay {
 		day.Early = d.early(day)
 		return day
 	}
+	// Every case but the default closes the service.
 	day.Hours, day.Tickets, day.Pause = calendar.Span{}, calendar.Span{}, calendar.Break{}
 	return day
 }
@@ -134,6 +136,7 @@ func (d Day) planned(s Service) ServiceDay {
 // it has none. ServiceDay.Planned is what they share, so the building's include the service's duty.
 func (p *Plan) ServiceHours(s Service, d calendar.Date) (building, own calendar.Span) {
 	building, own = p.storedHours(s, d)
+	// The stored hours will do, unless entries or the department's week have changed the day.
 	if day := p.On(d).planned(s); day.Building != building || day.Planned != building.Within(own) {
 		return day.Building.Union(day.Planned), day.Planned
 	}

@@ -23,7 +23,7 @@ type ServiceToday struct {
 
 // tickets returns when the service gives tickets, and the pause within that. A stop that lasts until closing is no pause.
 func (s ServiceToday) tickets() (hours calendar.Span, pause calendar.Break) {
-	if s.Stop.To < s.Hours.To {
+	if s.Stop.To < s.Hours.To { // a pause, or no stop at all
 		return s.Hours, s.Stop
 	}
 	return s.Hours.Without(s.Stop), calendar.Break{}
@@ -44,5 +44,6 @@ func (t Today) hoursOf(p *Plan, has func(Service) bool) (hours calendar.Span, ch
 		}
 	}
 	hours = calendar.Cover(issued...)
+	// Staff change them by setting hours, or by a stop that ends the tickets before closing.
 	return hours, len(served) > 0 && (t.ByHand || hours != calendar.Cover(served...))
 }

@@ -3,7 +3,7 @@ package plan
 // HasOwnWeek reports whether a unit follows neither office nor building on this day, by the plan or by an entry.
 func (d Day) HasOwnWeek(id UnitID) bool { return d.ofUnit(id).isApart }
 
-// WithoutAbsences returns a copy of the plan that says of nobody that she is away.
+// WithoutAbsences returns a copy of the plan without any desk's absence.
 func (p *Plan) WithoutAbsences() *Plan {
 	next := *p
 	next.Absences = nil

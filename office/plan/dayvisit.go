@@ -8,7 +8,7 @@ func (d Day) During(hours calendar.Span) Day {
 	d = d.without(func(e *CalendarEntry) bool { return e.What == Away && !e.during().Within(hours).Valid() })
 	for i, e := range d.entries {
 		if e.What == Away && e.During.Valid() {
-			whole := *e.CalendarEntry
+			whole := *e.CalendarEntry // a copy, since the entry itself belongs to the plan
 			whole.During = calendar.Span{}
 			d.entries[i].CalendarEntry = &whole
 		}
@@ -35,7 +35,7 @@ type PlannedHours struct{ Open, Tickets calendar.Span }
 // PlannedHours is all that booking needs of Service. It is quicker, since it does not work out what is usual, or why.
 func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	who := d.plan.ofServiceID(id)
-	if who.planned == nil {
+	if who.planned == nil { // the service is unknown
 		return PlannedHours{}
 	}
 	r := d.resolver(who)

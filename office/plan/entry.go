@@ -24,8 +24,8 @@ type CalendarEntry struct {
 	// The hours are given in one of three ways. In a closure they are those of Except.
 	Hours  calendar.Span      `json:"hours,omitzero"`
 	Week   calendar.Week      `json:"week,omitzero"`    // as other hours, it closes the weekdays that it omits
-	Opens  calendar.TimeOfDay `json:"opens,omitempty"`  // one end alone
-	Closes calendar.TimeOfDay `json:"closes,omitempty"` // likewise
+	Opens  calendar.TimeOfDay `json:"opens,omitempty"`  // only the opening changes
+	Closes calendar.TimeOfDay `json:"closes,omitempty"` // only the closing changes
 
 	OnlyShorter bool `json:"only_shorter,omitempty"` // the hours make no day longer
 	Beyond      bool `json:"beyond,omitempty"`       // they hold beyond those of department and building
@@ -44,7 +44,7 @@ type CalendarEntry struct {
 	ByDesk bool   `json:"by_desk,omitempty"` // the absent desk has blocked these hours itself, so its clerk may free them
 	Reason string `json:"reason,omitempty"`  // of an absence, only for those who lose an appointment by it
 
-	// The duties under a closure, by its author's answer. For any other, see resolver.lifts.
+	// A closure's author may say which duties on its days stay, and which go. resolver.lifts decides for the rest.
 	Keeps   []EntryID `json:"keeps,omitempty"`
 	Cancels []EntryID `json:"cancels,omitempty"`
 

@@ -118,6 +118,7 @@ func (c *checker) entryValues(path string, e *CalendarEntry) {
 	optional(".hours", e.Hours)
 	optional(".ticket_hours", e.TicketHours)
 	optional(".booking_hours", e.BookingHours)
+	// A single time is checked as the span from the day's start to it, or from it to the day's end.
 	optional(".closes", calendar.Span{To: e.Closes})
 	if e.Opens != 0 {
 		optional(".opens", calendar.Span{From: e.Opens, To: calendar.AllDay().To})
@@ -138,7 +139,7 @@ func (c *checker) entryValues(path string, e *CalendarEntry) {
 	}
 }
 
-// entryText also checks the length, since entries come from more computers than plans do. Any language will do, or
+// entryText checks a text's length, since entries come from more computers than plans do. It requires no language, or
 // a colleague's entry could keep the office from changing its language.
 func (c *checker) entryText(path string, n Names, limit int) {
 	if length := max(utf8.RuneCountInString(n.PL), utf8.RuneCountInString(n.EN), utf8.RuneCountInString(n.UK)); length > limit {

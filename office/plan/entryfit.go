@@ -23,7 +23,7 @@ func (p *Plan) Fitted(e CalendarEntry) (CalendarEntry, bool) {
 	e.Who = p.knownSubjects(e.Who)
 	e.Except = p.knownSubjects(e.Except)
 	e.StandIns = onlyKnown(e.StandIns, p.Desk)
-	// A closure's hours and access are those of what stays open, and go with the last of that.
+	// A closure's hours and access apply to its exceptions, so they are dropped when no exception is left.
 	if e.What == Closed && hadException && e.Except.IsZero() {
 		e.Hours, e.Week, e.Opens, e.Closes = calendar.Span{}, calendar.Week{}, 0, 0
 		e.Access, e.TicketHours, e.BookingHours = "", calendar.Span{}, calendar.Span{}
@@ -89,7 +89,7 @@ func onlyKnown[ID, T any](list []ID, lookUp func(ID) (T, bool)) []ID {
 // OldRecord stands for one closed or special day, exception or absence. Unlike the id of one of OldEntries, it does
 // not depend on the days beside it.
 type OldRecord struct {
-	Sum       string        `json:"sum"`
+	Sum       string        `json:"sum"`                 // a hash of its content
 	AwayUntil calendar.Date `json:"away_until,omitzero"` // of an absence, to erase it by
 }
 
@@ -114,6 +114,7 @@ func (p *Plan) WithoutOldRecords(goes func(OldRecord) bool) Plan {
 
 // OldRecords returns all that OldEntries are made of.
 func (p *Plan) OldRecords() (all []OldRecord) {
+	// WithoutOldRecords serves only to visit each record. Nothing is removed.
 	p.WithoutOldRecords(func(r OldRecord) bool {
 		all = append(all, r)
 		return false

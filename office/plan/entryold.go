@@ -56,6 +56,7 @@ func (p *Plan) removeOld(id EntryID) {
 		if oldID(run) != id {
 			continue
 		}
+		// A closure is matched as a special day without hours.
 		goes := func(s calendar.Special) bool { return run.Days.Has(s.Date) && s.Hours == run.Hours }
 		p.eachCalendar(func(owner calendarOwner, c *calendar.Calendar) {
 			if slices.Contains(run.Owners, owner) {
@@ -87,7 +88,8 @@ func (p *Plan) eachCalendar(visit func(calendarOwner, *calendar.Calendar)) {
 	}
 }
 
-// oldRun is consecutive dates that some calendars store alike. Each unit has its own, since its editors may change them.
+// oldRun is consecutive dates that some calendars store alike. A unit shares no run with others, since its editors
+// may change its dates.
 type oldRun struct {
 	Days   calendar.Range
 	Hours  calendar.Span
@@ -128,7 +130,7 @@ func (p *Plan) oldRuns() (runs []oldRun) {
 			continue
 		}
 		run := oldRun{calendar.Range{From: r.Date}, r.Hours, r.Reason, owners[r]}
-		for more := true; more; r, more = beside(r, 1) {
+		for more := true; more; r, more = beside(r, 1) { // walks to the run's last day
 			run.Days.To = r.Date
 		}
 		runs = append(runs, run)

@@ -25,7 +25,7 @@ func (p *Plan) DeskLocation(desk Desk) Location {
 	switch {
 	case desk.Room == "" && (desk.Floor == Names{} || desk.Floor == d.Floor):
 		return Location{d.Room, d.Floor}
-	case d.Room == "" || d.Room == desk.Room:
+	case d.Room == "" || d.Room == desk.Room: // the department names no other room, so its floor can fill in
 		return Location{desk.Room, cmp.Or(desk.Floor, d.Floor)}
 	}
 	return Location{desk.Room, desk.Floor}
@@ -80,6 +80,7 @@ func (p *Plan) deskLocations(id DepartmentID, service ServiceID) (all []Location
 	return all
 }
 
+// sharedLocation returns what all locations have in common: room and floor, only the floor, or nothing.
 func sharedLocation(all []Location) (shared Location) {
 	for i, l := range all {
 		switch {

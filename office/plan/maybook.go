@@ -1,7 +1,7 @@
 package plan
 
 // MayBook reports whether a person may book, change and cancel a department's appointments, and see their contacts. She
-// needs Issue there, or a grant of it that Books for all departments, as a front office does.
+// needs the right Issue in that department. If her grant has Books set, as in a front office, Issue in any one will do.
 func (p *Plan) MayBook(id PersonID, d DepartmentID) bool {
 	person, _ := p.Person(id)
 	for _, g := range person.Grants {

@@ -140,7 +140,7 @@ func (p *Plan) MayEverywhere(id PersonID, r Right) bool {
 			return false
 		}
 	}
-	return p.May(id, r, "")
+	return p.May(id, r, "") // decides if the plan has no departments
 }
 
 func contains[T comparable](list []T, v T) bool {

@@ -69,7 +69,7 @@ type Plan struct {
 	CalendarVersion int             `json:"calendar_version,omitempty" level:"17"`
 }
 
-// Version tells an office's plans apart. Whatever is worked out from hours, rooms or absences is kept by it.
+// Version tells an office's plans apart. It is the key for every cache of hours, rooms or absences.
 type Version struct{ Revision, Calendar int }
 
 // Version returns the plan's version.

@@ -53,7 +53,7 @@ func (p *Plan) Untold() (all []Untold) {
 		if hasDepartment || isControllersAddress {
 			require(s.Address, s.ID, "address")
 		}
-		if i == 0 {
+		if i == 0 { // one number is enough for the whole office
 			require(p.PhoneOf(s.ID), s.ID, "phone")
 		}
 	}

@@ -86,7 +86,7 @@ func (r Rules) UndoFor() time.Duration { return time.Duration(r.UndoSeconds) * t
 func (r Rules) Grace() time.Duration { return time.Duration(max(0, r.GraceMinutes)) * time.Minute }
 
 // LimitsEarly reports whether the office has chosen how early a booking may check in. Every plan stores the default,
-// so that value is no choice, and means any time of the day.
+// so only another value shows a choice. With the default, a holder may check in at any earlier time of the day.
 func (r Rules) LimitsEarly() bool { return r.Filled().EarlyMinutes != defaults.EarlyMinutes }
 
 // Early returns how long before its time a booking may check in.
