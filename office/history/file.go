@@ -37,7 +37,7 @@ func (d Day) magic() string {
 		return familyMagic
 	}
 	for _, t := range d.Tickets {
-		if slices.ContainsFunc(t.Moves, func(m queue.Move) bool { return m.Call != 0 }) { // a display's report
+		if slices.ContainsFunc(t.Moves, func(m queue.Move) bool { return m.Call != 0 }) { // Call is set where the displays' reports are kept
 			return displayReportsMagic
 		}
 	}
