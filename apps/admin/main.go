@@ -218,19 +218,23 @@ func (m *manager) catchUp(functionKey int, edits bool) {
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	// Each of these performs the intents that are its own, and reports whether i was one.
-	performers := []func(context.Context, flow.Intent) bool{
-		func(_ context.Context, i flow.Intent) bool { return m.prover.Carry(i) },
-		m.editor.perform,
-		m.performComputers,
-		m.performOnline,
-		m.performSetup,
-		m.performBackups,
+	if isDone := m.prover.Carry(i); isDone {
+		return
 	}
-	for _, perform := range performers {
-		isDone := perform(ctx, i)
-		if isDone {
-			return
-		}
+	if isDone := m.editor.perform(ctx, i); isDone {
+		return
+	}
+	if isDone := m.performComputers(ctx, i); isDone {
+		return
+	}
+	if isDone := m.performOnline(ctx, i); isDone {
+		return
+	}
+	if isDone := m.performSetup(ctx, i); isDone {
+		return
+	}
+	if isDone := m.performBackups(ctx, i); isDone {
+		return
 	}
 	switch i := i.(type) {
 	case audit.Search:
