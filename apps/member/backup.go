@@ -76,7 +76,7 @@ func copyBackup(s settings, path, to string) error {
 	if err == nil {
 		h, _, err = readBackup(copied, s.identity.SealingKey())
 	}
-	if errors.Is(err, backup.ErrKey) { // a public computer cannot open its own
+	if errors.Is(err, backup.ErrKey) { // a computer in a public place cannot decrypt its own backup
 		return compareCopy(path, copied)
 	}
 	if err == nil {
@@ -85,8 +85,8 @@ func copyBackup(s settings, path, to string) error {
 	if err != nil {
 		return fmt.Errorf("the backup was made, and was not copied: %w", err)
 	}
-	lacks, _ := backup.ReadMedia(to, h, s.identity.SealingKey(), nil) // only storing can fail
-	fmt.Print(mediaLine(h, lacks))
+	missingMedia, _ := backup.ReadMedia(to, h, s.identity.SealingKey(), nil) // given no store to fill, it cannot fail
+	fmt.Print(mediaLine(h, missingMedia))
 	fmt.Printf("The copy is proven, too:\n%s\n", copied)
 	return nil
 }
@@ -128,8 +128,8 @@ func verifyBackup(file, path, key string) error {
 	if err != nil {
 		return err
 	}
-	lacks, _ := backup.ReadMedia(filepath.Dir(path), h, secret, nil) // only storing can fail
-	fmt.Printf("The backup is whole.\n%s", backupSummary(h, s, lacks))
+	missingMedia, _ := backup.ReadMedia(filepath.Dir(path), h, secret, nil) // given no store to fill, it cannot fail
+	fmt.Printf("The backup is whole.\n%s", backupSummary(h, s, missingMedia))
 	return nil
 }
 
@@ -156,7 +156,8 @@ func explainBackupError(path string, err error) error {
 	return nil
 }
 
-// keyFor returns the recovery key from where key says, or else the key of this machine.
+// keyFor returns the key with which to open a backup. key is the value of -key: a file or "-" from which to read the
+// recovery key, or empty for this machine's own key.
 func keyFor(m config.Machine, key string) (string, error) {
 	if key != "" {
 		return recoveryKey(key)
@@ -206,7 +207,7 @@ func isWholeKey(text string) bool {
 }
 
 // backupSummary returns a short summary of a backup.
-func backupSummary(h backup.Header, s *office.State, mediaLacks int) string {
+func backupSummary(h backup.Header, s *office.State, missingMedia int) string {
 	name := s.Queue.Plan.Name.In("en")
 	if name == "" {
 		name = h.Office
@@ -217,7 +218,7 @@ func backupSummary(h backup.Header, s *office.State, mediaLacks int) string {
 		text += fmt.Sprintf("Earlier days that are not in it, because that machine did not have them: %d\n", h.Lacks)
 	}
 	text += fmt.Sprintf("Items of content for screens: %d\n", backupcontent.Items(&s.Signage))
-	return text + mediaLine(h, mediaLacks)
+	return text + mediaLine(h, missingMedia)
 }
 
 // mediaLine says how many of a backup's pictures and films were found beside it.

@@ -33,10 +33,10 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 		if err != nil {
 			return err
 		}
-		if !m.Joins {
+		if !m.Joins { // a restore gives a new identity, but this machine file fixes one
 			return errNamedInFile
 		}
-		if *stage { // the old member runs until then
+		if *stage { // the old member keeps its folder and port until Management's next start
 			m.Data = rejoin.Restored(m)
 		} else if err := checkPortFree(m.Listen); err != nil {
 			return err
@@ -55,7 +55,7 @@ func printProgress(percent int) error {
 }
 
 func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
-	typed, err := recoveryKey(key)
+	secret, err := recoveryKey(key)
 	if err != nil {
 		return err
 	}
@@ -64,11 +64,11 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		return err
 	}
 	defer in.Close()
-	var lacks int
-	var silent []string
+	var missingMedia int
+	var silent []string // the members that did not answer
 	h, s, err := member.Restore(backup.Watched(in, printProgress), member.Restoring{
-		Dir: m.Data, Key: typed, Machine: name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(), Now: time.Now(),
-		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files }, Beacons: true, Anyway: anyway,
+		Dir: m.Data, Key: secret, Machine: name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(), Now: time.Now(),
+		Beside: filepath.Dir(from), Lacks: func(files int) { missingMedia = files }, Beacons: true, Anyway: anyway,
 		Silent: func(names []string) { silent = names },
 	})
 	var remains *cluster.RemainsError
@@ -83,7 +83,7 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
 		"Bring newer appointments and calendar entries back under \"Needs attention\" in Management, or enter them again.\n"+
 		"Type the mail password and the SMS token again. Residents' addresses and numbers come back only from an old machine that had them.\n",
-		backupSummary(h, s, lacks))
+		backupSummary(h, s, missingMedia))
 	if anyway {
 		fmt.Println("Start it within 24 hours. An office that has worked later does not follow it.")
 	}
@@ -93,8 +93,8 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 	return nil
 }
 
-// warnOfSilent asks nothing, since scripts restore too. The old machines learn of a restore only when its
-// member starts, so there is still time to think again.
+// warnOfSilent names the machines that did not answer. It asks for no confirmation, since scripts restore too.
+// The old machines learn of a restore only when its member starts, so there is still time to think again.
 func warnOfSilent(names []string, data string) {
 	fmt.Printf("\nWARNING: these machines did not answer, and may have newer data than the backup: %s.\n"+
 		"If they are only switched off, do not start this machine. Move its folder %s away\n"+

@@ -26,6 +26,7 @@ const (
 )
 
 // At returns a time of the day on which the scenes play.
+// Hours from 24 on reach into later days: At(24+11, 0) is tomorrow at 11:00.
 func At(hour, minute int) queue.Moment {
 	return queue.At(time.Date(2026, time.November, 24, hour, minute, 0, 0, Zone))
 }
@@ -138,7 +139,7 @@ func arrivalScenes() []Scene {
 			k.arrive(OnTime)
 		}},
 		{"too-early", "appointment", func(k *Kiosk) {
-			k.SetLevel(queue.FamilyLevel - 1)
+			k.SetLevel(queue.FamilyLevel - 1) // an office that is not yet upgraded
 			k.Show(TooEarly)
 		}},
 		{"arrival-family", "before", func(k *Kiosk) { k.Show(k.BookFamily()) }},
@@ -168,6 +169,7 @@ func arrivalScenes() []Scene {
 			k.Show(Friday)
 		}},
 	}
+	// Each scene first exchanges the usual office for Booked, keeping the feature level.
 	for i, s := range scenes {
 		scenes[i].play = func(k *Kiosk) {
 			level := k.Office.Machines.Level
@@ -185,12 +187,12 @@ func (k *Kiosk) submit(digits string) {
 	k.Touch("check")
 }
 
-// Show scans an appointment that was booked in the language on the screen.
+// Show scans an appointment. It first gives all bookings the language on the screen, so that the scene stays in it.
 func (k *Kiosk) Show(t booking.Token) {
 	for i := range k.Office.Bookings.Bookings {
 		k.Office.Bookings.Bookings[i].Lang = k.Lang()
 	}
-	if k.Left > 0 { // cut off: the kiosk answers from the last news
+	if k.Left > 0 { // it has offline numbers from cutOff, and answers from the last news that it got
 		k.TellEvents()
 	}
 	k.ScanCode(t)

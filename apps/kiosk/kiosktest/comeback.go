@@ -19,8 +19,8 @@ func Queued() *office.State { return queued() }
 
 var queued = buildOnce(func() *office.State {
 	s := Booked()
-	for no := range 7 {
-		Do(s, queue.IssueTicket{Ticket: ID(3000 + no), Service: "dowody", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "k1"}, Morning)
+	for i := range 7 {
+		Do(s, queue.IssueTicket{Ticket: ID(3000 + i), Service: "dowody", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "k1"}, Morning)
 	}
 	p, day := edit.Clone(s.Queue.Plan), s.Queue.Day
 	p.Revision++
@@ -29,6 +29,7 @@ var queued = buildOnce(func() *office.State {
 		{ID: "registry", Services: []plan.ServiceID{"usc"}, Hours: calendar.Week{time.Friday: {From: 10 * 60, To: 14 * 60}}, Minutes: 15},
 	}
 	Do(s, queue.AdoptPlan{Plan: p}, Morning)
+	// An Opening without times closes its service all day.
 	Do(s, queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: day.Closes, Hours: []queue.Opening{{Service: "usc"}}}, Morning)
 	return s
 })
@@ -85,7 +86,7 @@ func comeBackScenes() []Scene {
 		{"place-not-today", "place", func(k *Kiosk) {
 			Do(k.Office, queue.ChangeHours{Date: "2026-11-24", Opens: At(8, 0), Closes: At(16, 0), Hours: []queue.Opening{{Service: "usc"}}}, k.Now)
 			Do(k.Office, queue.LeaveDesk{Desk: "d1"}, k.Now)
-			k.Scan(ID(1001))
+			k.Scan(ID(1001)) // the first who waits for the civil registry
 		}},
 		{"booked-failed", "booked", func(k *Kiosk) {
 			book(k, "tile:1")
@@ -93,6 +94,7 @@ func comeBackScenes() []Scene {
 			k.Tell(flow.SlipPrinted{Booking: k.Slips[0].Booking, Failed: true})
 		}},
 	}
+	// Each scene first exchanges the usual office for Queued.
 	for i, s := range scenes {
 		scenes[i].play = func(k *Kiosk) {
 			k.Office = Queued()

@@ -43,7 +43,7 @@ func (k *Kiosk) Announce(entries ...plan.CalendarEntry) {
 	q := &k.Office.Queue
 	var events []queue.Event
 	for _, e := range entries {
-		e.ID = plan.EntryID(fmt.Sprint("entry", q.Plan.CalendarVersion))
+		e.ID = plan.EntryID(fmt.Sprint("entry", q.Plan.CalendarVersion)) // unique, since each save raises the version
 		if e.Who.IsZero() {
 			e.Who = Services("dowody")
 		}
@@ -71,7 +71,7 @@ func Duty(hours calendar.Span) plan.CalendarEntry {
 // OpenAtTen opens the office at 10:00, with tickets some minutes before.
 func (k *Kiosk) OpenAtTen(minutes int) {
 	k.Adopt(func(p *plan.Plan) { p.Rules.TicketsBefore, p.Hours.Week[Date(0).Weekday()] = minutes, Hours(10, 16) })
-	k.Announce()
+	k.Announce() // without entries, it only gives today the new hours
 }
 
 // Bookable returns the test office with appointments and clerks, and nobody waiting.
@@ -82,6 +82,7 @@ var bookable = buildOnce(func() *office.State { return openIn(BookedIn(Plan(), "
 func entryScenes() []Scene {
 	type entry = plan.CalendarEntry
 	all := plan.Subjects{Office: true}
+	// after plays a scene that announces the entries, and then touches an item unless touch is "".
 	after := func(touch string, entries ...entry) func(*Kiosk) {
 		return func(k *Kiosk) {
 			k.Announce(entries...)
@@ -123,6 +124,7 @@ func entryScenes() []Scene {
 			k.ticket()
 		}},
 	}
+	// Each scene first exchanges the usual office for Bookable.
 	for i, s := range scenes {
 		scenes[i].play = func(k *Kiosk) {
 			k.Office = Bookable()

@@ -20,6 +20,8 @@ type Scene struct {
 }
 
 // Scenes returns all kiosk screens and their visually distinct variants.
+// Tiles are numbered as in the menu of Plan: 0 is identity cards, 1 the civil registry, 2 taxes, 4 land survey (sold out), 5
+// a group, and 6 external funds.
 func Scenes() []Scene {
 	return append([]Scene{
 		{"start", "start", func(*Kiosk) {}},
@@ -106,6 +108,7 @@ func Scenes() []Scene {
 		}},
 		{"sorry", "sorry", func(k *Kiosk) {
 			k.take()
+			// In place of its own answer, the kiosk gets the refusal of a service that is sold out.
 			tag := k.Sent[len(k.Sent)-1].Tag
 			k.unanswered = nil
 			answer := Try(k.Office, queue.IssueTicket{
@@ -128,6 +131,7 @@ func Scenes() []Scene {
 			k.TellEvents()
 		}},
 		{"contact", "contact", func(k *Kiosk) { k.Tell(feed.Contact{}) }},
+		// In the "own" scenes the kiosk is cut off, and issues its own offline numbers.
 		{"own-start", "start", func(k *Kiosk) { k.cutOff() }},
 		{"own-before", "before", func(k *Kiosk) {
 			k.cutOff()
@@ -235,7 +239,8 @@ func (s Scene) Listening() Scene {
 
 // touchOnAnyPart touches an item, on this or a later part of the page.
 func (k *Kiosk) touchOnAnyPart(id string) {
-	for range 8 {
+	const maxParts = 8
+	for range maxParts {
 		if _, ok := k.Screen().Item(id); ok {
 			k.Touch(id)
 			return
@@ -302,11 +307,13 @@ func (k *Kiosk) cutOff() {
 	k.Tell(feed.Contact{Since: k.Now})
 }
 
+// take asks for a ticket for identity cards, and leaves the request unanswered.
 func (k *Kiosk) take() {
 	k.touchOnAnyPart("tile:0")
 	k.touchOnAnyPart("take")
 }
 
+// ticket is like take, but the office answers.
 func (k *Kiosk) ticket() {
 	k.take()
 	k.Settle()

@@ -13,6 +13,7 @@ func (k *Kiosk) BookByStaff(c booking.BookByStaff) booking.Token {
 	zone.Name = k.Office.Queue.Plan.Zone
 	Do(k.Office, booking.SetZone{Zone: zone}, k.Now)
 	c.Booking = token.ID()
+	// The command accepts exactly the warnings that it would raise.
 	c.Accepted, _ = k.Office.Bookings.Check(&k.Office.Queue, c.Request(), k.Now)
 	k.TellEvents(Do(k.Office, c, k.Now)...)
 	return token

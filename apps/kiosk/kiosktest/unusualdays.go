@@ -22,7 +22,7 @@ func (k *Kiosk) Adopt(changes ...func(*plan.Plan)) {
 	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
 }
 
-// Cover gives the registrar in room 1 leave, in days from Morning. The clerk for roads, upstairs in room 17, has her service too.
+// Cover gives the registrar in room 1 leave, in days from Morning. The clerk for roads, upstairs in room 17, covers for her.
 func Cover(from, to int) func(*plan.Plan) {
 	return func(p *plan.Plan) {
 		p.Absences = append(p.Absences, plan.Absence{Desk: "d1", From: Date(from), To: Date(to)})
@@ -30,7 +30,7 @@ func Cover(from, to int) func(*plan.Plan) {
 	}
 }
 
-// RoadsInAnnex moves that clerk to another building, which has the kiosk k2.
+// RoadsInAnnex moves the clerk for roads to another building, which has the kiosk k2.
 func RoadsInAnnex(p *plan.Plan) {
 	name := names("Filia", "Annex", "Філія")
 	p.Sites = append(p.Sites, plan.Site{ID: "annex", Name: name, Address: "ul. Polna 5, 05-500 Mysiadło"})
@@ -46,7 +46,7 @@ func (k *Kiosk) UnusualWeek() {
 	Do(k.Office, queue.ChangeHours(day), k.Now)
 	k.Adopt(func(p *plan.Plan) {
 		p.Hours.Closures = []calendar.Closure{{Date: Date(3)}}
-		p.Services[1].Exceptions = []plan.Exception{{From: Date(1), To: Date(2)}}
+		p.Services[1].Exceptions = []plan.Exception{{From: Date(1), To: Date(2)}} // an exception without hours closes
 	})
 }
 

@@ -34,8 +34,10 @@ func (p *factPiece) show(v *View, it screen.Item) {
 	view := widgets.FactView{
 		Icon: widgets.Icon(it.Glyph), Caption: v.say(it.Label), Text: v.lines(it.Detail), Least: v.look.MinText,
 	}
-	grown := it.Rect.H / (flow.FactLines*float32(len(it.Detail)) + flow.FactFrame)
-	view.Size = max(text, min(grown, text*1.5)) * 1.15
+	sizeByHeight := it.Rect.H / (flow.FactLines*float32(len(it.Detail)) + flow.FactFrame)
+	// A tall fact gets larger text. Size is that of the bold text, and Quiet that of the lines around it. The special kinds
+	// of fact below replace both.
+	view.Size = max(text, min(sizeByHeight, text*1.5)) * 1.15
 	view.Quiet = view.Size * 0.72
 	switch {
 	case it.Role == screen.Caption:
@@ -43,6 +45,7 @@ func (p *factPiece) show(v *View, it screen.Item) {
 		if it.Value == flow.Prominent {
 			view.Size = max(view.Size, min(it.Rect.H*0.4, it.Rect.W/8))
 		}
+		// Only the last detail is bold. The others join the label above it.
 		last := len(it.Detail) - 1
 		view.Text = v.say(it.Detail[last])
 		view.Caption = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...))
@@ -53,6 +56,7 @@ func (p *factPiece) show(v *View, it screen.Item) {
 	case it.Value == flow.Leading || it.Minor:
 		view.Size, view.Quiet = flow.PlainFact(it, text, it.Rect.W)
 	}
+	// Of a fact that tells only the wait, the time alone is bold, and the words before it join the caption.
 	if w, ok := flow.StressWait(it, v.lang, view.Size, it.Rect.W); ok {
 		view.Caption = strings.TrimSpace(view.Caption + "\n" + w.Lead)
 		view.Text = w.Time
@@ -112,10 +116,11 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 		view.Weight = widgets.Alarm
 		maxSize = max(v.look.MinText, it.Rect.H/2.2)
 	}
+	// Shrink the text until it fits, or has the smallest size allowed.
 	for size := maxSize; ; size = max(v.look.MinText, size*0.97) {
 		view.Size = size
-		lacks := widgets.NewNoticeBand(view).HeightFor(it.Rect.W) - it.Rect.H
-		p.textFits = lacks <= size*noticeSqueeze
+		overflow := widgets.NewNoticeBand(view).HeightFor(it.Rect.W) - it.Rect.H
+		p.textFits = overflow <= size*noticeSqueeze
 		if p.textFits || size <= v.look.MinText {
 			break
 		}
@@ -196,12 +201,14 @@ func (p *dayPiece) hide() {
 
 // show lays out the day, in bold if it is today.
 func (p *dayPiece) show(v *View, it screen.Item) {
+	// r becomes the row of the name and the hours, and below the rest, for the reason.
 	r, below := it.Rect, it.Rect
 	lines := float32(flow.DayLines(it))
 	date, hours, why := it.Detail[0], it.Detail[1], it.Detail[2:]
 	if len(why) > 0 {
 		r.H *= lines * flow.DayLine / (lines*flow.DayLine + flow.DayWhy)
 	}
+	// ems is the width that the row needs, as a multiple of the text size.
 	ems := float32(15.6)
 	if lines > 1 { // an afternoon's hours have a digit more
 		ems = 16.5

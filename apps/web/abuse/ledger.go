@@ -19,9 +19,9 @@ const (
 	PerAddress         = 8 // a family, or strangers behind one address of a mobile network
 	PerAddressUnproved = 3 // appointments without a proof of work; their places are limited to one family's
 
-	budgetDays    = 2  // a calendar's budget, in its days: more than residents can book for long
-	minBudget     = 24 // so that a few addresses cannot use up that of a small calendar
-	unprovedShare = 4  // one in so many may be without proof, so cheap robots do not lock out everybody
+	budgetDays    = 2  // so many days' worth of a calendar's places may be taken in a day: more than residents book for long
+	minBudget     = 24 // so that a few addresses cannot use up the budget of a small calendar
+	unprovedShare = 4  // a quarter of a budget may go without proof, so cheap robots do not lock out everybody
 
 	holdLifetime    = booking.HoldFor + time.Minute // the office starts its clock a little later
 	bookingLifetime = 24 * time.Hour
@@ -42,27 +42,28 @@ func Budget(placesADay int) int { return max(minBudget, budgetDays*placesADay) }
 type Claim struct {
 	Booking  booking.ID
 	Address  netip.Addr
-	Proved   bool
+	Proved   bool   // the browser has done the proof of work
 	Calendar string // services that share places have the same
-	Budget   int
-	Places   int // one for each person and service
+	Budget   int    // of that calendar; see Budget
+	Places   int    // one for each person and service
 	Day      Day
 }
 
 // Day is the day of an appointment, as the visitor found it.
 type Day struct {
 	Date calendar.Date
-	// FreeHours counts the clock hours that have a free time. Each has a place of its own, whereas one booking may
-	// close all the times of its hour, for the walk-ins' share.
+	// FreeHours counts the clock hours that have a free time. Free times would overstate the room: one booking may close all
+	// the other times of its hour, to keep a share for walk-ins.
 	FreeHours int
 }
 
+// entry is what counts for one booking. Its Claim is zero until a first one has been granted.
 type entry struct {
 	Claim
 	until    time.Time
 	pending  *Claim // what the office has not answered yet
-	tries    int
-	pardoned bool // it counts for its address alone, since a manager has reopened booking
+	tries    int    // calls of Book
+	pardoned bool   // it counts for its address alone, since a manager has reopened booking
 }
 
 // Ledger counts the places taken on-line. The budgets bound its size. Its zero value is empty.
@@ -116,7 +117,7 @@ func (l *Ledger) claim(ctx context.Context, c Claim, now time.Time, take func() 
 		}
 	}
 	taken := false
-	defer func() { l.settle(c.Booking, now, taken) }()
+	defer func() { l.settle(c.Booking, now, taken) }() // even if take panics, since others may wait
 	taken = take()
 	return nil
 }
@@ -135,21 +136,27 @@ func (l *Ledger) begin(c Claim, now time.Time) (wait <-chan struct{}, err error)
 		return l.settled, nil
 	case known && e.Calendar != c.Calendar:
 		return nil, ErrAddress // no page does this; the old place would go uncounted
-	case known:
+	case known: // a booking stays with the address and the proof of its first claim
 		c.Address, c.Proved = e.Address, e.Proved
 	}
 	// A claim that is over a limit by the settled claims alone is refused. One that is over it only with the
 	// pending claims waits, since the office may yet refuse those.
-	if err := l.checkLimits(c, false); err != nil {
+	if err := l.checkLimits(c, settledOnly); err != nil {
 		return nil, err
 	}
-	if l.checkLimits(c, true) != nil {
+	if l.checkLimits(c, pendingToo) != nil {
 		return l.settled, nil
 	}
 	e.pending = &c
 	l.entries[c.Booking] = e
 	return nil, nil
 }
+
+// Which claims checkLimits counts.
+const (
+	settledOnly = false
+	pendingToo  = true
+)
 
 // checkLimits refuses only what a claim asks beyond what its booking has: more places, or another day.
 func (l *Ledger) checkLimits(c Claim, withPending bool) error {
@@ -196,7 +203,7 @@ func (c Claim) leavesRoom(taken int) bool {
 	switch {
 	case taken == 0:
 		return true
-	case taken+c.Places <= plan.MaxPeople: // a family that found no row of places comes on one day all the same
+	case taken+c.Places <= plan.MaxPeople: // perhaps a family that books one by one, so its earlier places are not counted
 		return max(2, c.Places) < c.Day.FreeHours // even one place may reach into two hours
 	}
 	return taken+c.Places < c.Day.FreeHours
@@ -216,8 +223,10 @@ func (t *tally) add(c Claim) {
 	}
 }
 
+// isFull reports whether a limit refuses a claim. The last claim may overstep the limit by a family's size, so only its
+// places beyond that size are added.
 func (t tally) isFull(c Claim, limit, maxUnproved int) bool {
-	beyond := max(0, c.Places-plan.MaxPeople) // further services overstep a limit no more than a family does
+	beyond := max(0, c.Places-plan.MaxPeople)
 	return t.all+beyond >= limit || !c.Proved && t.unproved+beyond >= maxUnproved
 }
 
@@ -232,12 +241,13 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 		e.until = until
 	}
 	e.pending = nil
-	l.entries[id] = e // if it never held a place, it has run out already
+	l.entries[id] = e // if it never held a place, until is zero and the next begin deletes it
 	close(l.settled)
 	l.settled = make(chan struct{})
 }
 
-// Cancel makes a booking count as one place, on no day. So a family can book again, but nobody can for ever.
+// Cancel makes a booking count as one place, on no day. So a family can book again, but nobody can
+// book and cancel without end.
 func (l *Ledger) Cancel(id booking.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -272,9 +282,9 @@ func (l *Ledger) Crowded() (ids []booking.ID) {
 			booked[e.Address] = append(booked[e.Address], id)
 		}
 	}
-	for _, of := range booked {
-		if len(of) >= PerAddressUnproved {
-			ids = append(ids, of...)
+	for _, ofAddress := range booked {
+		if len(ofAddress) >= PerAddressUnproved {
+			ids = append(ids, ofAddress...)
 		}
 	}
 	return ids

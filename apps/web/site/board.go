@@ -16,6 +16,8 @@ import (
 	"okienko/office/public"
 )
 
+// A board is a page that shows the calls on a television, in a hall or over a desk.
+//
 // A board asks again and again, where other pages listen to a stream. An answer is never older than its
 // question, so the board knows the age of its numbers without trusting a clock, a proxy or the line.
 
@@ -28,7 +30,8 @@ func (s *Site) boardRoutes() {
 	s.mux.HandleFunc("GET /"+plan.BoardsPath+"/{name}/next", s.serveNextBoard)
 }
 
-// inOwnLanguage prefers the office's language to the browser's, which on a television is the factory's.
+// inOwnLanguage switches the visit to the office's language, unless the address names one. The browser's is ignored: on a
+// television it is the factory's.
 func (v *visit) inOwnLanguage() *visit {
 	v.lang = cmp.Or(chosenLanguage(v.r), ownLanguage(v.office))
 	return v
@@ -71,8 +74,10 @@ func (v *visit) sendBoardPage(status int, layout string, p page) {
 
 // boardPage is the data of the template "board".
 type boardPage struct {
-	Screen, Lost boardScreen
-	Next, Made   string
+	Screen boardScreen
+	Lost   boardScreen // shown in place of Screen when the site stops answering
+	Next   string      // link to serveNextBoard
+	Made   string      // see boardVersion
 }
 
 // showBoard is not added with handle: a television that is on before the office needs the script that waits for it.
@@ -92,15 +97,15 @@ func (v *visit) boardVersion() string { return v.site.assets.version + v.brand.v
 
 // boardAnswer is what assets/board.js gets.
 type boardAnswer struct {
-	Made string `json:"made"`
-	Seen string `json:"seen"`           // names the HTML in the next question
+	Made string `json:"made"`           // see boardVersion
+	Seen string `json:"seen"`           // a hash of the HTML, which the board sends with its next question
 	HTML string `json:"html,omitempty"` // unless the board has it
 }
 
 // serveNextBoard answers when the board differs from what the asker has seen, or after streamTimes.hold.
 func (s *Site) serveNextBoard(w http.ResponseWriter, r *http.Request) {
 	v := s.visit(w, r).inOwnLanguage()
-	if v.office == nil { // an open board knows more: its language, its look, perhaps an alert
+	if v.office == nil { // send no screen, so that the board keeps its language, its look and any alert
 		v.showUnavailable(nil)
 		return
 	}
@@ -112,18 +117,18 @@ func (s *Site) serveNextBoard(w http.ResponseWriter, r *http.Request) {
 	}
 	defer s.streams.release(quotas)
 	seen := r.URL.Query().Get("seen")
-	held := time.After(s.times.hold)
-	over := false
+	timeout := time.After(s.times.hold)
+	timedOut := false
 	a, err := v.boardAnswer()
-	for err == nil && a.Seen == seen && !over {
+	for err == nil && a.Seen == seen && !timedOut {
 		select {
 		case <-r.Context().Done():
 			return
 		case <-s.stopped:
 			v.showUnavailable(nil)
 			return
-		case <-held:
-			over = true
+		case <-timeout:
+			timedOut = true
 		case <-v.replaced:
 			v.refresh()
 		}
@@ -157,6 +162,7 @@ func (v *visit) boardAnswer() (boardAnswer, error) {
 // turnSeconds is how long each page of a long list is shown, as on the hall's own display.
 const turnSeconds = 10
 
+// currentTurn returns a counter that rises every turnSeconds. A list of n pages shows page turn%n.
 func currentTurn() int { return int(time.Now().Unix() / turnSeconds) }
 
 // boardPlace is where a board hangs: in a hall, or over a desk. It is zero while the office is not known.

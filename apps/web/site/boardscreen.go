@@ -21,7 +21,7 @@ import (
 type boardScreen struct {
 	Office, Hall, Clock string
 	Alarm               bool      // the greeting is a red alert's
-	Warning             boardText // a red one from outside
+	Warning             boardText // the title of a red alert that does not stop the queue
 	Ahead               boardText // what differs from the usual days
 
 	// One of these three.
@@ -83,7 +83,7 @@ func greeting(title string, lines ...string) boardGreeting {
 	return g
 }
 
-// lostScreen has nothing that could go out of date.
+// lostScreen is what a board shows without contact to the office. It has nothing that could go out of date.
 func (v *visit) lostScreen(at boardPlace) boardScreen {
 	s := boardScreen{Greeting: greeting(v.t("hall.reconnecting"), v.t("hall.stale_advice"), v.t("hall.aloud_advice"))}
 	if v.office != nil {
@@ -109,13 +109,13 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	s.Clock = v.clock(v.now())
 	calls, queues := v.callsAt(at), v.queuesAt(at)
 	isOverDesk := at.desk.Number != 0
-	held := slices.ContainsFunc(calls, func(c public.Shown) bool { return c.Stage.InHand() })
+	deskHasTicket := slices.ContainsFunc(calls, func(c public.Shown) bool { return c.Stage.InHand() })
 	somebodyWaits := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Waiting > 0 && q.Risk != public.NotToday })
-	idle := !held && !somebodyWaits
+	idle := !deskHasTicket && !somebodyWaits
 	allClosed := !slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status != public.Closed || v.servesBooked(q) })
-	issues := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status == public.Open })
+	givesTickets := slices.ContainsFunc(queues, func(q public.Queue) bool { return q.Status == public.Open })
 	day := v.live.Day
-	notYetOpen := v.now() < day.Opens && !issues
+	notYetOpen := v.now() < day.Opens && !givesTickets
 
 	// At night the members are switched off. Their silence is then no fault, and the board says "closed".
 	isEarlierDay := day.Date != v.today().String()
@@ -124,12 +124,12 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	isLost := v.stale && !night
 	alertFillsScreen := v.showDangers(&s, at)
 	switch {
-	case alertFillsScreen, isLost:
+	case alertFillsScreen, isLost: // s already has the greeting of showDangers or lostScreen
 	case isOverDesk && night:
 		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, v.shortName(at.desk.Department))
 	case isOverDesk:
 		v.showDesk(&s, at, calls, queues)
-	case night, !held && !day.Open, idle && (allClosed || notYetOpen):
+	case night, !deskHasTicket && !day.Open, idle && (allClosed || notYetOpen):
 		s.Greeting = v.closedGreeting(at, queues)
 		v.showDropped(&s.Greeting, queues)
 	default:
@@ -141,6 +141,7 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	}
 	hasUrgentNews := s.Alarm || s.Warning != "" || s.Greeting.Dropped != ""
 	if !isOverDesk && !isLost && !hasUrgentNews {
+		// The lines about unusual days take turns, except those that the greeting already shows.
 		isShown := func(line string) bool { return len(s.Calls) == 0 && slices.Contains(s.Greeting.Lines, boardText(line)) }
 		lines := v.differences(at.site, v.departmentsAt(at), s.Aside)
 		lines = slices.DeleteFunc(slices.Clone(lines), isShown)
@@ -190,11 +191,11 @@ func (v *visit) showDangers(s *boardScreen, at boardPlace) bool {
 			drill = v.t("viewer.drill")
 		}
 		switch {
-		case d.Site != at.site, v.now().Since(v.asOf) >= alarmLifetime:
+		case d.Site != at.site, v.now().Since(v.asOf) >= alarmLifetime: // another building's, or too old
 		case d.Stops:
 			s.Alarm = true
 			s.Greeting = greeting(v.t("board.alarm"), drill, v.t("board.alarm_advice"), v.t("board.alarm_stopped"))
-			for _, lang := range plan.Languages(v.lang)[1:] {
+			for _, lang := range plan.Languages(v.lang)[1:] { // all but the board's own
 				s.Greeting.Foreign = append(s.Greeting.Foreign, foreignAlarm(lang, d.Drill))
 			}
 			return true
@@ -227,6 +228,7 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 		returns := v.say(answer.WholeReturns(at.desk.Advice, v.lang))
 		ask := v.say(answer.Ask(v.marker().advice(at.desk.Advice), v.lang))
 		s.Greeting = greeting(v.t("hall.desk_closed"), at.name, returns, ask)
+	// The desk's own break is named, unless the midday break lasts at least as long.
 	case at.desk.Back > v.now() && (midday == "" || at.desk.Back > queues[0].Back):
 		s.Greeting = greeting(v.say(answer.BreakUntil(at.desk.Back, v.zone)), at.name, department, v.t("hall.desk_break_advice"))
 	case midday != "":
@@ -242,11 +244,11 @@ func (v *visit) showDesk(s *boardScreen, at boardPlace, calls []public.Shown, qu
 
 // middayBreak names the break that all the queues have now, if they do.
 func (v *visit) middayBreak(queues []public.Queue) string {
-	works := func(q public.Queue) bool {
+	differs := func(q public.Queue) bool {
 		isOnBreak := q.Status == public.Paused && q.Break && q.Back != 0
 		return !isOnBreak || q.Back != queues[0].Back
 	}
-	if len(queues) == 0 || slices.ContainsFunc(queues, works) {
+	if len(queues) == 0 || slices.ContainsFunc(queues, differs) {
 		return ""
 	}
 	return v.say(answer.BreakUntil(queues[0].Back, v.zone))
@@ -257,7 +259,8 @@ func (v *visit) closedGreeting(at boardPlace, queues []public.Queue) boardGreeti
 	opens := v.nextOpening(at.site)
 	if next, ok := v.opening(at.site); ok && len(queues) > 0 {
 		day := v.days.On(calendar.DateOf(next, v.zone))
-		if !slices.ContainsFunc(queues, func(q public.Queue) bool { return !public.IsShut(v.days.Plan, day, q.Department) }) {
+		opensThatDay := func(q public.Queue) bool { return !public.IsShut(v.days.Plan, day, q.Department) }
+		if !slices.ContainsFunc(queues, opensThatDay) {
 			opens = "" // the building's next opening is not this hall's
 		}
 	}
@@ -279,7 +282,7 @@ func (v *visit) welcome(at boardPlace, queues []public.Queue) boardGreeting {
 
 // invitation tells a newcomer what to do. It sends nobody for a ticket outside the hours of tickets.
 func (v *visit) invitation(queues []public.Queue) string {
-	var from queue.Moment
+	var from queue.Moment // the earliest time at which tickets begin, or zero
 	var waiting int
 	for _, q := range queues {
 		waiting += q.Waiting
@@ -292,11 +295,11 @@ func (v *visit) invitation(queues []public.Queue) string {
 		}
 	}
 	switch {
-	case slices.ContainsFunc(queues, public.Queue.IsPausedWithoutEnd): // another queue's time would read as its own
+	case slices.ContainsFunc(queues, public.Queue.IsPausedWithoutEnd): // any time shown would be taken for the end of that pause
 		return v.t("answer.stopped")
 	case from != 0:
 		return v.t("kiosk.off_stopped", "Time", v.clock(from))
-	case waiting == 0 && slices.ContainsFunc(queues, v.servesBooked): // those who hold a ticket would think it void
+	case waiting == 0 && slices.ContainsFunc(queues, v.servesBooked): // not while people wait: they would think their tickets void
 		return v.t("answer.whole.by_appointment")
 	}
 	return v.t("hall.welcome_over")
@@ -305,6 +308,7 @@ func (v *visit) invitation(queues []public.Queue) string {
 // maxDropped numbers can be read; more get one sentence.
 const maxDropped = 12
 
+// showDropped tells those who have waited in vain that they will not be called.
 func (v *visit) showDropped(g *boardGreeting, queues []public.Queue) {
 	var numbers []string
 	for _, c := range v.live.Board.Dropped {
@@ -332,19 +336,20 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, hall public.Hall
 	anyParked := slices.ContainsFunc(calls, isParked)
 	for _, c := range calls {
 		switch {
-		case c.Silent, c.Stage == public.Absent:
+		case c.Silent, c.Stage == public.Absent: // no row; showAgain lists the absent
 		case c.Stage == public.Awaited:
 			awaited = append(awaited, v.boardCall(c, hall))
 			if c.New && len(awaited) == 1 {
 				awaited[0].Look += " newest"
 			}
-		case c.Stage == public.Served && anyParked: // they need their rows least
+		case c.Stage == public.Served && anyParked: // listed last, so that tickets on hold get rows first
 			served = append(served, v.boardCall(c, hall))
 		default:
 			others = append(others, v.boardCall(c, hall))
 		}
 	}
 	others = append(others, served...)
+	// Take the smallest layout that holds all awaited calls, or else the largest.
 	crowd := callLayouts[0]
 	for _, larger := range callLayouts {
 		if len(awaited) > crowd.most {
@@ -390,7 +395,7 @@ func (v *visit) boardCall(c public.Shown, hall public.Hall) boardCall {
 		note(v.t("hall.serving"), "")
 	case c.Stay && c.Stage == public.Answered: // the clerk is taken to have come
 		note(v.t("hall.previous"), "")
-	case c.Stay: // no figure tells this, so the advice is in the ticket's language
+	case c.Stay: // the clerk will fetch the holder; only words can say so, hence the ticket's language
 		advice := i18n.Say(cmp.Or(c.Lang, v.lang), phrase.T("hall.fetched_advice"))
 		note(v.t("hall.fetched"), v.marker().text(c.Lang, advice))
 	default:

@@ -22,7 +22,7 @@ type boardQueue struct {
 const (
 	waitsHeight   = 12
 	queueHeight   = 1.5
-	lettersInName = 22 // in that height
+	lettersInName = 22 // so many fit within queueHeight
 	lettersInNote = 24
 	numbersInLine = 4
 	maxAgain      = 3 * numbersInLine // more take turns
@@ -56,10 +56,10 @@ func (s *boardScreen) showAgain(calls []public.Shown, turn int) {
 // showQueues fills the room that showAgain has left.
 func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 	var all []boardQueue
-	allRest := v.middayBreak(queues) != ""
+	allOnBreak := v.middayBreak(queues) != ""
 	for _, q := range queues {
 		for _, row := range q.Rows() {
-			if answer.IsDisplayed(row.Answer, allRest) {
+			if answer.IsDisplayed(row.Answer, allOnBreak) {
 				all = append(all, v.boardQueue(q, row))
 			}
 		}
@@ -74,7 +74,7 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 	pages := paging.Divide(all, height, 1)
 	s.Aside = true
 	if len(pages) > 0 {
-		s.Queues = pages[turn%len(pages)][0]
+		s.Queues = pages[turn%len(pages)][0] // the pages take turns, and each has one column
 	}
 	if len(pages) > 1 {
 		s.Part = v.t("hall.part", "Part", strconv.Itoa(turn%len(pages)+1), "Parts", strconv.Itoa(len(pages)))
@@ -83,7 +83,7 @@ func (v *visit) showQueues(s *boardScreen, queues []public.Queue, turn int) {
 
 func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
 	letters, name := v.letters(q, row), v.shortName(q.Department)
-	if service, isApart := v.office.Service(row.Service); isApart {
+	if service, isApart := v.office.Service(row.Service); isApart { // a row for one service, not its department
 		letters, name = []string{service.Series}, v.name(service.Name)
 	}
 	row.Answer.Advice = v.marker().advice(row.Answer.Advice)
@@ -96,6 +96,7 @@ func (v *visit) boardQueue(q public.Queue, row public.Row) boardQueue {
 	return line
 }
 
+// letters returns the letters with which the ticket numbers of a row begin.
 func (v *visit) letters(q public.Queue, row public.Row) (all []string) {
 	for _, o := range q.Services {
 		if service, _ := v.office.Service(o.Service); row.Covers(o.Service) && !slices.Contains(all, service.Series) {

@@ -43,6 +43,8 @@ func newBooker(office bookingOffice) *booker {
 }
 
 // bookingVisit is a request for a booking page.
+// A token is the secret in a booking's link, and the booking's ID follows from its first token. Two other kinds need looking
+// up: a pass, lent for an hour to somebody who typed the code, and a token that has replaced the first.
 type bookingVisit struct {
 	*visit
 	booker *booker
@@ -62,6 +64,7 @@ func (v *bookingVisit) id() booking.ID { return cmp.Or(v.linked, v.askedID()) }
 func (v *bookingVisit) askedID() booking.ID { return cmp.Or(v.found, v.token.ID()) }
 
 // admit lets the visitor at a loaded booking, or answers that the link was replaced and returns false.
+// It notes the booking in v.linked, for id.
 func (v *bookingVisit) admit(view booking.View) bool {
 	isOldLink := v.found == "" && view.IsClosedTo(v.token)
 	if isOldLink || v.pass.isOutdatedBy(view) {
@@ -106,7 +109,7 @@ func (s *Site) bookingRoutes() {
 	}
 }
 
-// viewingRoutes are all that a code opens without the contact.
+// viewingRoutes are open to somebody who typed a booking's code, but not its mail address or phone number.
 var viewingRoutes = []string{"GET /b/{token}", "GET /b/{token}/visit.ics"}
 
 func (b *booker) serve(v *visit, page func(*bookingVisit)) {
@@ -179,6 +182,7 @@ type bookingStop struct {
 	Find        bool // offers to look for an appointment by its code
 }
 
+// showStop shows a bookingStop with a link to path. The title, the advice and the label are keys.
 func (v *bookingVisit) showStop(status int, title, advice, path, label string) {
 	v.render(status, "booking_stop", page{Title: v.t(title), Data: bookingStop{Advice: v.t(advice), Link: v.link(path), Label: v.t(label)}})
 }

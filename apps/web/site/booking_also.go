@@ -24,14 +24,14 @@ func formatAlso(also booking.Also) string {
 	return strings.Join(ids, ".")
 }
 
-// askedAlso is like askedPeople for the further services.
+// askedAlso returns the further services that the request names, or soFar if it has no such field.
 func (v *bookingVisit) askedAlso(soFar booking.Also) booking.Also {
 	if !v.r.Form.Has("also") {
 		return soFar
 	}
 	var ids []plan.ServiceID
 	for id := range strings.SplitSeq(v.r.Form.Get("also"), ".") {
-		ids = append(ids, plan.ServiceID(strings.Clone(id)))
+		ids = append(ids, plan.ServiceID(strings.Clone(id))) // a copy, so that a draft does not keep the request in memory
 	}
 	return booking.AlsoOf(ids...)
 }

@@ -40,7 +40,7 @@ type appointmentFacts struct {
 func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	service, _ := v.office.Service(view.Service)
 	at := v.venueOn(view.Service, v.dateOf(view.At))
-	if view.Place.Site != "" {
+	if view.Place.Site != "" { // it is not at the service's place of that day
 		at = v.venueAt(view.Service, view.Place)
 	}
 	var party string
@@ -68,7 +68,7 @@ func (v *bookingVisit) deadline(end queue.Moment) string {
 
 // lastingPage returns the path at which the appointment can be reached until its day.
 func (v *bookingVisit) lastingPage() string {
-	if v.found != "" {
+	if v.found != "" { // a pass expires, so lead to the form that asks for the code
 		return "b/"
 	}
 	return v.token.Page()
@@ -83,14 +83,14 @@ type appointmentPage struct {
 	Found      bool   // by its code: the page's address will not last
 	ViewOnly   bool   // see pass.mayChange
 	Lasting    string // see lastingPage
-	Ended      bool   // its ticket has
+	Ended      bool   // its ticket has ended
 	ComeBack   string // while the office has no majority: when the appointment can be changed again
 
 	QR            qrPicture
 	Come, Last    string // when to come, and until when checking in keeps the time
 	Late          bool
 	Unattended    bool // it is today, and its clerk has left
-	Uncertain     bool // a closure without an end has not withdrawn it yet
+	Uncertain     bool // it still stands, but falls into a closure until further notice
 	WhyWithdrawn  string
 	Notes         []string // the office's sentences for its day
 	CanWait       bool     // for an earlier day
@@ -103,11 +103,11 @@ type appointmentPage struct {
 func (v *bookingVisit) showOwnPage() {
 	view, ok := v.loadForReading()
 	_, drafted := v.booker.drafts.get(v.id())
-	if view.Code != "" {
+	if view.Code != "" { // only a final booking has a code
 		v.booker.drafts.erase(v.id())
 	}
 	switch {
-	case !ok:
+	case !ok: // the visitor has been answered
 	case view.Phase == noBooking && drafted:
 		v.redirect(v.token.Page() + "/time")
 	case view.Phase == noBooking:
@@ -229,6 +229,7 @@ func qrOf(text string) qrPicture {
 		for x := 0; x < len(row); x++ {
 			if row[x] {
 				run := slices.Index(row[x:], false) // the margin ends every run
+				// One line draws a run of dark dots, along the middle of their row.
 				fmt.Fprintf(&path, "M%d %d.5h%d", x, y, run)
 				x += run
 			}

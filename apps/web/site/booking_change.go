@@ -10,6 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
+// moveChooser prepares the choice of another time, or answers why there is none and returns false.
 func (v *bookingVisit) moveChooser() (c chooser, ok bool) {
 	c.own, ok = v.loadInPhase(booking.Booked)
 	if !ok {
@@ -55,17 +56,18 @@ func (v *bookingVisit) move() {
 		v.showUnavailable(err)
 		return
 	}
-	limit := v.booker.ledger.Move(v.ctx, v.id(), day, v.booker.office.Now().Time(), func() bool {
+	// limitErr is the ledger's refusal. If there is none, the function runs and leaves the office's answer in err.
+	limitErr := v.booker.ledger.Move(v.ctx, v.id(), day, v.booker.office.Now().Time(), func() bool {
 		err = v.moveTo(at)
-		return refusalOf(err) == ""
+		return refusalOf(err) == "" // an unanswered command counts too: it may have taken effect
 	})
 	switch {
-	case errors.Is(limit, abuse.ErrDay):
+	case errors.Is(limitErr, abuse.ErrDay):
 		v.showDayLimit(c, at)
 	case refusalOf(err) == booking.PlaceTaken:
 		v.showTaken(c, at)
 	default:
-		v.finish(errors.Join(limit, err), "note", "moved")
+		v.finish(errors.Join(limitErr, err), "note", "moved")
 	}
 }
 
@@ -82,7 +84,7 @@ func (v *bookingVisit) onButton() {
 	switch do := v.field("do"); do {
 	case "correct":
 		v.correctMail(view)
-	case "wait", "leave":
+	case "wait", "leave": // the waiting list for an earlier day
 		wanted := do == "wait"
 		err := v.submit(booking.WaitForEarlier{Booking: v.id(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted })
 		v.finish(err)
@@ -100,7 +102,7 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 	case accepted:
 		if err := v.moveTo(at); refusalOf(err) == booking.PlaceTaken {
 			if view.ProposedAt == at {
-				view.ProposedAt = 0
+				view.ProposedAt = 0 // so that the page does not offer it again
 			}
 			v.showAppointment(http.StatusConflict, "booking_booked", "book.booked_heading", view, "book.proposal_gone")
 		} else {
@@ -117,7 +119,7 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 func (v *bookingVisit) askToCancel() {
 	view, ok := v.loadBooking()
 	switch {
-	case !ok:
+	case !ok: // the visitor has been answered
 	case view.Phase == booking.Held || view.Phase == booking.Unconfirmed || view.Phase == booking.Booked:
 		v.showAppointment(http.StatusOK, "booking_cancel", "book.cancel_heading", view, "")
 	default:

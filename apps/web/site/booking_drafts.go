@@ -19,10 +19,10 @@ type draft struct {
 	Mail, Phone string
 	Surname     string
 	Needs       []queue.Need
-	Refusals    []fieldRefusal // of the typed fields as they are
+	Refusals    []fieldRefusal // cleared when the form is sent again
 }
 
-// choose notes what is held.
+// choose copies the services, the time and the people from a hold.
 func (d *draft) choose(hold booking.View) {
 	d.Service = hold.Service
 	d.Also = hold.Also
@@ -30,7 +30,7 @@ func (d *draft) choose(hold booking.View) {
 	d.People = hold.People
 }
 
-// hasContact reports whether there is anything to seal.
+// hasContact reports whether the resident has given any personal data, which must be encrypted.
 func (d *draft) hasContact() bool { return d.Mail != "" || d.Phone != "" || d.Surname != "" }
 
 // fieldRefusal is why the text in a field was not accepted.

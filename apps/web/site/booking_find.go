@@ -15,7 +15,7 @@ import (
 	"okienko/office/calendar"
 )
 
-// One address cannot use up the wrong codes that a member allows to all.
+// A member allows only so many wrong codes from all visitors together. These limits keep one address from using them up.
 const (
 	codeMissBurst    = 5
 	codeMissInterval = 24 * time.Hour
@@ -25,12 +25,13 @@ const (
 type findPage struct {
 	Code, Day, Contact, Example string
 	NotFound                    bool
-	NeedsContact                bool // staff have corrected it
+	NeedsContact                bool // staff have corrected the contact, so the code alone opens nothing
 }
 
 // parseBookingCode returns the six digits of a typed code.
 func parseBookingCode(typed string) (string, bool) {
-	return booking.CodeOfScan(booking.ScanText(strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")))
+	digits := strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")
+	return booking.CodeOfScan(booking.ScanText(digits)) // checked as if they had been scanned
 }
 
 func (v *visit) showFind(status int, form findPage, mistakes ...formError) {
@@ -54,6 +55,7 @@ func (v *bookingVisit) parseFindForm(form findPage) (q cluster.CodeQuestion, mis
 	return cluster.CodeQuestion{Code: code, Date: day.Date}, mistakes
 }
 
+// findByCode answers the form with a pass: a token that opens the appointment for an hour.
 func (v *bookingVisit) findByCode() {
 	form := findPage{Code: v.field("code"), Day: v.field("day"), Contact: strings.TrimSpace(v.field("contact"))}
 	q, mistakes := v.parseFindForm(form)
@@ -65,16 +67,18 @@ func (v *bookingVisit) findByCode() {
 		return
 	}
 	id, err := v.lookUp(q)
-	own := false
+	knowsContact := false
 	var view booking.View
-	if err == nil { // first, so that a correction during the check ends the pass
-		v.found = id
+	// The booking is read before the contact is checked. If staff correct the contact in between, the pass gets
+	// the old count of corrections (Readdressed), and so is outdated at once.
+	if err == nil {
+		v.found = id // queryBooking asks for this
 		view, err = v.queryBooking()
 	}
 	if err == nil && form.Contact != "" {
-		own, err = v.booker.office.IsOwnContact(v.ctx, cluster.OwnContact{Booking: id, Typed: form.Contact, Country: v.office.CallingCode()})
+		knowsContact, err = v.booker.office.IsOwnContact(v.ctx, cluster.OwnContact{Booking: id, Typed: form.Contact, Country: v.office.CallingCode()})
 	}
-	needsContact := err == nil && !own && view.Readdressed > 0
+	needsContact := err == nil && !knowsContact && view.Readdressed > 0
 	// Cancelling erases the contact, so asking for it again would not help.
 	isHidden := needsContact && view.Phase == booking.Cancelled
 	form.NotFound = refusalOf(err) == booking.UnknownBooking || isHidden
@@ -84,10 +88,10 @@ func (v *bookingVisit) findByCode() {
 	case needsContact:
 		form.NeedsContact = true
 		v.showFind(http.StatusForbidden, form, formError{"contact", v.t("book.find_contact_needed")})
-	case err == nil && form.Contact != "" && !own:
+	case err == nil && form.Contact != "" && !knowsContact:
 		v.showWithoutContact(id, form)
 	case err == nil:
-		token := v.booker.passes.issue(pass{booking: id, mayChange: own, readdressed: view.Readdressed})
+		token := v.booker.passes.issue(pass{booking: id, mayChange: knowsContact, readdressed: view.Readdressed})
 		v.redirect(token.Page())
 	case form.NotFound && q.Date.Before(v.dateOf(v.booker.office.Now())):
 		v.showFind(http.StatusUnprocessableEntity, form, formError{"day", v.t("book.find_day_past")})
@@ -119,12 +123,12 @@ func (v *bookingVisit) lookUp(q cluster.CodeQuestion) (booking.ID, error) {
 	b := v.booker
 	b.findMu.Lock()
 	defer b.findMu.Unlock()
-	if !b.misses.AllowN(v.address(), time.Now(), 0) {
+	if !b.misses.AllowN(v.address(), time.Now(), 0) { // only asks, and counts nothing
 		return "", &cluster.RefusedError{Code: cluster.TooManyGuesses}
 	}
 	id, err := b.office.FindBooking(v.ctx, q)
 	if refusalOf(err) == booking.UnknownBooking {
-		b.misses.Allow(v.address(), time.Now())
+		b.misses.Allow(v.address(), time.Now()) // counts the miss
 	}
 	return id, err
 }
@@ -142,7 +146,7 @@ type passes struct {
 type pass struct {
 	booking     booking.ID
 	mayChange   bool // its holder knows the contact too. Any kiosk knows the code, so that alone changes nothing.
-	readdressed int  // the booking's count when it was found
+	readdressed int  // how often staff had corrected the contact when the booking was found
 	expires     time.Time
 }
 

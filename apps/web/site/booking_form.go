@@ -29,7 +29,7 @@ func (v *bookingVisit) loadHold() (booking.View, bool) {
 	if ok {
 		_, ok = v.requireBookable(view.Service)
 	}
-	if ok && v.allowedAlso(view.Service, view.Also) != view.Also {
+	if ok && v.allowedAlso(view.Service, view.Also) != view.Also { // a further service can no longer be booked with it
 		v.redirect(v.token.Page() + "/time")
 		return view, false
 	}
@@ -43,7 +43,7 @@ func (v *bookingVisit) showContactForm() {
 	}
 	d, _ := v.booker.drafts.get(v.id())
 	status, heading := http.StatusOK, "book.contact_heading"
-	if view.Unsealed { // the form has no fields
+	if view.Unsealed { // no computer could store a contact, so the form asks for none
 		heading = "unsent.no_contact_heading"
 		d.Refusals = nil
 	}
@@ -60,8 +60,8 @@ func (v *bookingVisit) showContactForm() {
 	v.render(status, "booking_contact", p)
 }
 
-// refuseContact returns to the form. It redirects because the browser may keep the answer to a
-// form, but not what was typed.
+// refuseContact returns to the form by a redirect. The browser may cache the direct answer to a form, so that answer must
+// not hold the typed contact.
 func (v *bookingVisit) refuseContact(refusals ...fieldRefusal) {
 	v.booker.drafts.edit(v.id(), func(d *draft) { d.Refusals = refusals })
 	v.redirect(v.token.Page() + "/contact")
@@ -89,7 +89,7 @@ func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) 
 		v.booker.drafts.edit(v.id(), keep)
 	}
 	view, ok = v.loadHold()
-	if ok { // after a restart it has no draft
+	if ok { // again, since a hold from before a restart of this program had no draft above
 		v.booker.drafts.edit(v.id(), func(d *draft) { keep(d); d.choose(view) })
 	}
 	return typed, view, ok
@@ -147,7 +147,7 @@ func (v *bookingVisit) book() {
 // requireStorable returns to the form, which offers to go on without a contact, if no computer could store one.
 func (v *bookingVisit) requireStorable(d draft, view booking.View) bool {
 	if view.Unsealed && d.hasContact() {
-		v.refuseContact()
+		v.refuseContact() // no field is at fault
 		return false
 	}
 	return true
@@ -169,6 +169,7 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 		d.Surname = ""
 		return v.seal(d)
 	}
+	// Any failure that is not about what was typed is shown as vaultFull.
 	if code != contact.WrongMail && code != contact.WrongPhone && code != contact.TooManyBookings {
 		v.site.cfg.Log.Warn("no member has stored a contact, so booking is offered without", "error", err)
 		code = vaultFull
@@ -181,7 +182,8 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	if d.Mail != "" && code != contact.WrongPhone {
 		field = "mail"
 	}
-	if d.Mail+d.Phone != "" || refusals == nil {
+	hasMailOrPhone := d.Mail != "" || d.Phone != ""
+	if hasMailOrPhone || refusals == nil {
 		refusals = append(refusals, fieldRefusal{field, code})
 	}
 	if _, held := v.loadInPhase(booking.Held); held { // unless a second click has booked it
@@ -212,7 +214,7 @@ func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed, need
 func (v *bookingVisit) askToConfirm() {
 	view, ok := v.loadForReading()
 	switch {
-	case !ok:
+	case !ok: // the visitor has been answered
 	case v.stale:
 		v.redirect(v.token.Page())
 	case view.Phase == booking.Unconfirmed || view.Phase == booking.Held: // a lagging member still says Held

@@ -17,8 +17,8 @@ func (v *bookingVisit) firstChooser() (chooser, bool) {
 	return chooser{service: s, also: v.askedAlso(booking.Also{}), people: v.askedPeople(1), path: "book/" + string(s.ID), back: "book"}, ok
 }
 
-// chooseFirst puts a new token into the form, so that sending it twice holds one place. It is not
-// in the address, which people pass on.
+// chooseFirst shows the times for a new booking. The form carries a new token, so sending it twice holds only one place. The
+// token is kept out of the address, which people pass on.
 func (v *bookingVisit) chooseFirst() {
 	if s, known := v.office.Service(plan.ServiceID(v.r.PathValue("service"))); known && (!s.Bookable || v.stale) {
 		v.showService(s)
@@ -44,7 +44,8 @@ func (v *bookingVisit) holdFirst() {
 	if !ok {
 		return
 	}
-	if c.own.Phase == booking.Held && c.own.Service == c.service.ID { // after the back button: the next page keeps the token
+	// The visitor has gone back and sent the form again. Further pages of times must keep the token that holds her place.
+	if c.own.Phase == booking.Held && c.own.Service == c.service.ID {
 		c.path = v.token.Page() + "/time"
 	}
 	v.hold(c)
@@ -63,7 +64,7 @@ func (v *bookingVisit) againChooser() (c chooser, ok bool) {
 	case c.own.Phase != noBooking:
 		v.redirect(v.token.Page(), "note", "already")
 		return c, false
-	case drafted:
+	case drafted: // the hold has run out, but the draft remembers the choice
 		service, also, people = d.Service, d.Also, d.People
 		c.lapsedHold = d.At
 		c.back = "book"
@@ -150,13 +151,14 @@ func (v *bookingVisit) takePlace(c chooser, at queue.Moment) error {
 		Booking: id, Address: v.address(), Proved: v.booker.prover.Proves(v.field("proof"), string(v.token), now),
 		Calendar: string(c.service.Offer) + "/" + string(c.service.Department), Budget: abuse.Budget(c.service.Places), Places: c.places(), Day: day,
 	}
-	limit := v.booker.ledger.Hold(v.ctx, claim, now, func() bool {
+	// limitErr is the ledger's refusal. If there is none, the function runs and leaves the office's answer in err.
+	limitErr := v.booker.ledger.Hold(v.ctx, claim, now, func() bool {
 		err = v.submit(booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People}, func(view booking.View) bool {
 			return view.At == at && view.People == wanted.People && view.Also == c.also
 		})
-		return refusalOf(err) == ""
+		return refusalOf(err) == "" // an unanswered command counts too: it may have taken effect
 	})
-	err = errors.Join(limit, err)
+	err = errors.Join(limitErr, err)
 	if err == nil {
 		v.booker.drafts.edit(id, func(d *draft) { d.choose(wanted) })
 	}

@@ -18,13 +18,14 @@ type shownBookings struct {
 	pruned    queue.Moment
 }
 
+// note remembers a booking that is more than a hold. Once an hour it forgets those that are past or were never confirmed.
 func (all *shownBookings) note(id booking.ID, view booking.View, now queue.Moment) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.byBooking == nil {
 		all.byBooking = make(map[booking.ID]booking.View)
 	}
-	if now.Since(all.pruned).Abs() > time.Hour {
+	if now.Since(all.pruned).Abs() > time.Hour { // Abs, since the clock may be set back
 		all.pruned = now
 		maps.DeleteFunc(all.byBooking, func(_ booking.ID, view booking.View) bool {
 			hasLapsed := view.Code == "" && view.Until < now
@@ -51,6 +52,7 @@ func (v *bookingVisit) loadForReading() (booking.View, bool) {
 	}
 	view := v.lastKnown()
 	isFinal := view.Code != ""
+	// Kept means that the office books it without confirmation, if its own outage prevents confirming.
 	isStillKept := view.Kept && view.Until > v.asOf
 	if !isFinal && !isStillKept {
 		v.showUnavailable(nil)

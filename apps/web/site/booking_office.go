@@ -80,11 +80,12 @@ func refusalOf(err error) queue.Code {
 	return ""
 }
 
-// submit sends a command, and then waits until the member's replies show it, according to shown. They
-// may lag a moment behind its answer, and the next page must not show the state before.
-// If the error is no refusal, the command may have taken effect.
-func (v *bookingVisit) submit(c booking.Command, shown func(booking.View) bool) error {
-	answer, err := v.booker.office.DoWithDeadline(v.ctx, c, func([]byte) error { return nil })
+// submit sends a command, and then reads the booking until hasEffect sees the change in it. Reads may lag a moment behind
+// the command's answer, and the next page must not show the old state. If the error is no refusal, the command may have
+// taken effect.
+func (v *bookingVisit) submit(c booking.Command, hasEffect func(booking.View) bool) error {
+	keepNothing := func([]byte) error { return nil } // the command is not stored for a retry after a crash
+	answer, err := v.booker.office.DoWithDeadline(v.ctx, c, keepNothing)
 	if err != nil {
 		return err
 	}
@@ -93,7 +94,7 @@ func (v *bookingVisit) submit(c booking.Command, shown func(booking.View) bool) 
 	}
 	defer v.booker.freeTimes.forget()
 	for pause := 5 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
-		if view, err := v.queryBooking(); err != nil || shown(view) {
+		if view, err := v.queryBooking(); err != nil || hasEffect(view) {
 			return err
 		}
 		select {
@@ -104,11 +105,11 @@ func (v *bookingVisit) submit(c booking.Command, shown func(booking.View) bool) 
 	}
 }
 
-// finish answers a command about an existing booking. Its page explains the refusals that mean
-// that it has changed meanwhile.
+// finish answers the visitor after a command about an existing booking. If the command was refused because the booking has
+// changed meanwhile, the booking's own page explains that.
 func (v *bookingVisit) finish(err error, query ...string) {
 	switch refusalOf(err) {
-	case "":
+	case "": // success, or no answer at all
 		if err != nil {
 			v.site.cfg.Log.Warn("the office did not answer a booking's command", "route", v.r.Pattern, "error", err)
 			v.showStop(http.StatusServiceUnavailable, "book.unsure", "book.unsure_advice", v.token.Page(), "book.look")
@@ -137,7 +138,7 @@ type freeTimesReply struct {
 }
 
 func (f *freeTimesCache) of(ctx context.Context, o bookingOffice, search booking.Search) ([]booking.Day, error) {
-	if search.Booking != "" {
+	if search.Booking != "" { // nobody else makes a search for this booking
 		return o.FreeTimes(ctx, search)
 	}
 	f.mu.Lock()

@@ -39,9 +39,9 @@ type serviceChoice struct {
 func (v *bookingVisit) showServices() {
 	data := servicesPage{Search: len(v.office.Services) >= minServicesForSearch, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
 	day := v.days.On(v.today())
-	books := v.office.Bookable()
-	isFirst := func(s public.Service) bool {
-		if !books { // an office without on-line booking folds nothing
+	booksOnline := v.office.Bookable()
+	isUnfolded := func(s public.Service) bool {
+		if !booksOnline { // an office without on-line booking folds nothing
 			return true
 		}
 		return s.Bookable || s.ByStaff || s.NoTile || v.isByAppointment(s.ID)
@@ -49,15 +49,15 @@ func (v *bookingVisit) showServices() {
 	if data.Query != "" {
 		data.Groups = v.search(data.Query)
 	} else {
-		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && isFirst(s) })
-		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && !isFirst(s) })
+		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && isUnfolded(s) })
+		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && !isUnfolded(s) })
 	}
 	p := page{Indexed: data.Query == ""}
 	status := http.StatusOK
 	var caption string
-	if books && v.stale {
+	if booksOnline && v.stale {
 		status, data.ComeBack = v.bookingOutage()
-	} else if books {
+	} else if booksOnline {
 		caption = v.t("book.start")
 	}
 	data.bookingHead, p.Title = v.head("book.service_heading", caption)
@@ -97,7 +97,7 @@ func (v *bookingVisit) search(query string) []serviceGroup {
 // bestMatches lists the services with the highest score, if that is above zero.
 func (v *bookingVisit) bestMatches(score func(public.Service, public.Department) int) []serviceGroup {
 	scores := make(map[plan.ServiceID]int)
-	top := 1
+	top := 1 // so that a score of zero never matches
 	for _, s := range v.office.Services {
 		d, _ := v.office.Department(s.Department)
 		scores[s.ID] = score(s, d)

@@ -28,15 +28,16 @@ type chooser struct {
 
 func (c chooser) isMove() bool { return c.own.Phase == booking.Booked }
 
+// places counts one for each person and service.
 func (c chooser) places() int { return c.people * (1 + len(c.also.List())) }
 
 // maxPeople returns how many people all the chosen services take, within the places that one address may have.
 func (v *bookingVisit) maxPeople(c chooser) int {
-	most := abuse.PerAddress / (1 + len(c.also.List()))
+	limit := abuse.PerAddress / (1 + len(c.also.List()))
 	for _, s := range v.servicesOf(c.service.ID, c.also) {
-		most = min(most, s.People)
+		limit = min(limit, s.People)
 	}
-	return max(1, most)
+	return max(1, limit)
 }
 
 // hasTooMany reports whether the people are over the office's limit, which does not bind a family that has booked.
@@ -136,7 +137,7 @@ func (v *bookingVisit) choose(c chooser) {
 	if !ok {
 		return
 	}
-	v.allowBackCache() // with its token, so that it takes no second place
+	v.allowBackCache() // going back then shows the form with the same token, which takes no second place
 	switch date := v.r.PathValue("date"); {
 	case wrongAlso:
 		v.showTimes(http.StatusConflict, c, days, timesFocus{refusal: "book.also_refused", why: "book.also_refused_why"})
@@ -159,7 +160,7 @@ func (v *bookingVisit) showDay(c chooser, days []booking.Day, written string) {
 	case err != nil:
 		v.showTimes(http.StatusNotFound, c, days, timesFocus{refusal: "book.no_such_date"})
 	case indexOfDate(days, date) < 0:
-		begins, _, _ := calendar.Span{To: 1}.On(date, v.zone)
+		begins, _, _ := calendar.Span{To: 1}.On(date, v.zone) // the day's first minute
 		v.showTimes(http.StatusOK, c, days, timesFocus{refusal: "book.day_full", near: queue.At(begins)})
 	default:
 		v.showTimes(http.StatusOK, c, days, timesFocus{day: date})
@@ -177,7 +178,8 @@ type movePage struct {
 func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 	n, _ := strconv.ParseInt(v.r.URL.Query().Get("at"), 10, 64)
 	at := queue.Moment(n)
-	if !slices.Contains(timesFrom(days, at, 1), at) {
+	isFree := slices.Contains(timesFrom(days, at, 1), at)
+	if !isFree {
 		v.showTaken(c, at)
 		return
 	}

@@ -33,11 +33,11 @@ type timesPage struct {
 	Action  string
 	Why     string // a key
 	Current string // what is said about the time of the booking that is being moved
-	Closure string // has no end, so that no new times can be promised
+	Closure string // words a closure without an end, during which no new times can be promised
 
 	Token     booking.Token // only where the address has none
-	Challenge string
-	Bits      int
+	Challenge string        // for the browser's proof of work
+	Bits      int           // how hard that proof is
 
 	People        int
 	PeopleOptions []int
@@ -101,7 +101,7 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 
 func (data *timesPage) heading(c chooser, focus timesFocus) string {
 	switch {
-	case data.FewerFit && c.places() > c.people:
+	case data.FewerFit && c.places() > c.people: // there are further services
 		return "book.also_full"
 	case data.FewerFit:
 		return "book.full_together"
@@ -122,6 +122,7 @@ func (v *bookingVisit) addHoldForm(data *timesPage, c chooser) {
 		data.Token = v.token
 	}
 	data.Added, data.Addable = v.alsoOptions(c)
+	// StoredPeople turns 1 into 0, so no choice is offered where only one person may come.
 	for n := range queue.StoredPeople(v.maxPeople(c)) {
 		data.PeopleOptions = append(data.PeopleOptions, n+1)
 	}
@@ -133,14 +134,14 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 	if first < 0 {
 		from, _ := calendar.ParseDate(v.r.URL.Query().Get("from"))
 		first = max(0, slices.IndexFunc(days, func(d booking.Day) bool { return !d.Date.Before(from) }))
-		if first == 0 {
+		if first == 0 { // only the first page suggests times
 			data.Suggested = v.byDay(c, timesFrom(days, focus.near, suggestedTimes))
 			data.WalkInDay = v.walkInDay(c, days)
 		}
 	}
 	end := min(first+daysPerPage, len(days))
 	for _, d := range days[first:end] {
-		option := v.byDay(c, d.Free)[0]
+		option := v.byDay(c, d.Free)[0] // the times are all of one day
 		option.Open = d.Date == focus.day
 		data.Days = append(data.Days, option)
 	}
@@ -168,7 +169,7 @@ func (v *bookingVisit) walkInDay(c chooser, days []booking.Day) string {
 // mayWalkIn reports whether a ticket can be had now, and would be served.
 func (v *bookingVisit) mayWalkIn(s public.Service) bool {
 	o, _ := v.offerOf(s.ID)
-	hasTickets := !s.NoTile && !v.days.On(v.today()).Service(s.ID).IsByAppointment() // the queue follows a new plan a moment later
+	hasTickets := !s.NoTile && !v.days.On(v.today()).Service(s.ID).IsByAppointment() // by the plan, since o may lag behind it
 	wouldBeServed := !o.Unattended() && o.Risk == "" && !o.Advice.Given()
 	return !v.stale && hasTickets && o.Status == public.Open && wouldBeServed
 }

@@ -28,10 +28,12 @@ func (v *visit) hasWeek(site plan.SiteID) bool {
 	return false
 }
 
-// opening returns when a building next opens. If it were to give tickets again today, its queues would say so.
+// opening returns when a building next opens.
 func (v *visit) opening(site plan.SiteID) (time.Time, bool) {
 	a := hours.Audience{Days: v.days, Site: site}
 	day := v.live.Day
+	// Once today's opening time has passed, this copy of the day is marked closed, which makes Next skip today. If tickets
+	// resume today, as after a break, the queues say so themselves.
 	if v.hasBegun() && a.Opening(v.today()).Hours.From <= v.timeOfDay(v.now()) {
 		day.Open = false
 	}
@@ -48,7 +50,7 @@ func (v *visit) hasNoReturn(site plan.SiteID) bool {
 	return v.days.On(v.today().AddDays(maxDaysOff)).Site(site).NoEnd
 }
 
-// isClosedForGood reports whether the first such closure of a building is for good.
+// isClosedForGood reports whether the building's first closure without a last day is for good.
 func (v *visit) isClosedForGood(site plan.SiteID) bool {
 	for n := range maxDaysOff {
 		if day := v.days.On(v.today().AddDays(n + 1)).Site(site); day.NoEnd && !day.Open {
@@ -75,7 +77,8 @@ func (v *visit) siteOf(id plan.ServiceID) plan.SiteID {
 	return department.Site
 }
 
-// closureOf returns the advice for a service that misses its next usual day. While it has tickets, that is today.
+// closureOf returns the advice for a service that is closed on the next day on which people would expect it. That is today
+// while it has tickets, and a later day once today's are over.
 func (v *visit) closureOf(o public.ServiceOffer) public.Advice {
 	today := v.today()
 	switch day := v.live.Day; {
@@ -85,7 +88,7 @@ func (v *visit) closureOf(o public.ServiceOffer) public.Advice {
 		}
 	case o.Advice.Cause == public.Absence:
 		return o.Advice
-	case o.ByAppointment:
+	case o.ByAppointment: // it gives no tickets, but is not closed
 	case o.Status == public.Closed, o.Status == public.SoldOut, o.Status == public.TooLate && o.Staffed:
 		if advice := v.closureFrom(o.Service, today); advice.Given() {
 			return advice
@@ -136,7 +139,7 @@ type venue struct {
 // where names the building and the room.
 func (v *visit) where(at venue) string { return commaList(v.name(at.Building.Name), at.Room) }
 
-// whereAlone is where for a line below which no address stands.
+// whereAlone is like where, but begins with the address to which the service has moved, if it has.
 func (v *visit) whereAlone(at venue) string { return commaList(at.Address, v.where(at)) }
 
 // withAddress returns a building with the address and map of the place to which it has moved, if it has.

@@ -11,8 +11,8 @@ import (
 
 // A member of release 0.3.2201 or earlier sends no plan. This file reads what it does send.
 
-// releasedDays knows the buildings' hours, the services' rooms and their closed days. It knows neither today's changes
-// nor, unless it has quiet hours, a service's week.
+// releasedDays rebuilds a plan from what such a member sends: the buildings' hours, the services' rooms and their closed
+// days. Today's changes are missing. A service's own week is known only if it came with the service's quiet hours.
 func releasedDays(o *public.Office, quiet []public.Quiet) plan.Days {
 	p := new(plan.Plan)
 	for _, s := range o.Sites {
@@ -29,10 +29,11 @@ func releasedDays(o *public.Office, quiet []public.Quiet) plan.Days {
 			service.Hours, service.Exceptions = quiet[i].Own, slices.Clone(s.Exceptions)
 		}
 		for _, c := range s.Closures {
-			returns := cmp.Or(c.Advice.Returns, c.From.AddDays(366))
+			returns := cmp.Or(c.Advice.Returns, c.From.AddDays(366)) // a closure without an end counts as a year
 			service.Exceptions = append(service.Exceptions, plan.Exception{From: c.From, To: returns.AddDays(-1)})
 		}
 		p.Services = append(p.Services, service)
+		// A made-up desk gives the service its room.
 		p.Desks = append(p.Desks, plan.Desk{Department: s.Department, Room: at.Room, Floor: at.Floor, Services: []plan.ServiceID{s.ID}})
 	}
 	return plan.Days{Plan: p}

@@ -10,7 +10,8 @@ import (
 	"okienko/office/plan"
 )
 
-// audience gives the words of its sentences their language's marks.
+// audience returns those for whom hours are worded: the visitors of a building, or of some departments in it. Names and
+// rooms in another language than the page's are marked; see marker.
 func (v *visit) audience(site plan.SiteID, departments []plan.DepartmentID) hours.Audience {
 	return hours.Audience{Days: v.days.Reworded(v.marker().names, v.marker().room), Site: site, Departments: departments}
 }
@@ -45,10 +46,10 @@ func (v *visit) duty(site plan.SiteID, departments []plan.DepartmentID) string {
 type openingDay struct {
 	ID               string
 	Date, Hours, Why string
-	Dated, Weekly    []string // what differs for its services; that of every week is folded
+	Dated, Weekly    []string // what differs for its services on this date, and every week; Weekly is folded
 }
 
-// comingDays returns the hours of seven days. Once today has begun, the queues tell of it.
+// comingDays returns the hours of seven days. Once today has begun they start tomorrow, since the queues tell of today.
 func (v *visit) comingDays(site plan.SiteID) []openingDay {
 	return cachedForMinute(v, "days "+string(site), func() (days []openingDay) {
 		if !v.hasWeek(site) {
@@ -73,7 +74,7 @@ func (v *visit) openingDay(a hours.Audience, d hours.Day) openingDay {
 	}
 	for _, n := range a.On(date) {
 		switch {
-		case n.Kind == hours.OfService, n.Kind == hours.OfWeekday && d.Span == "": // a duty is never folded
+		case n.Kind == hours.OfService, n.Kind == hours.OfWeekday && d.Span == "": // on a closed day it is a duty, which must be seen
 			day.Dated = append(day.Dated, a.What(n, v.lang, hours.In(v.lang)))
 		case n.Kind == hours.OfWeekday:
 			day.Weekly = append(day.Weekly, a.What(n, v.lang, hours.In(v.lang)))

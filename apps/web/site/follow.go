@@ -77,6 +77,7 @@ func (s *Site) Run(ctx context.Context) {
 // Ready reports whether the site has heard from the office.
 func (s *Site) Ready() bool { return s.latest.Load() != nil }
 
+// onPublic publishes a member's answer as a new snapshot, unless the pages would stay the same.
 func (s *Site) onPublic(known, latest cluster.Public) {
 	var n snapshot
 	if last := s.latest.Load(); last != nil {
@@ -167,11 +168,11 @@ func (n *snapshot) setLive(live *public.Live) {
 		t := &live.Tickets[i]
 		n.tickets[t.Key], n.tickets[t.ShortKey] = t, t
 	}
-	for i := range live.Tickets { // an alias goes before an identifier, as in the rules
+	for i := range live.Tickets { // aliases come second, so that they win over another ticket's identifier, as in the rules
 		t := &live.Tickets[i]
 		n.tickets[t.PaperKey], n.tickets[t.BookingKey] = t, t
 	}
-	delete(n.tickets, "")
+	delete(n.tickets, "") // entered above for every key that a ticket lacks
 }
 
 // root returns the path under which the pages are published.

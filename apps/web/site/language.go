@@ -45,6 +45,7 @@ func chosenLanguage(r *http.Request) string {
 }
 
 // acceptedLanguage returns the language that the browser likes best among ours, or "".
+// The header reads like "uk-UA,pl;q=0.8,en;q=0.5", where q is the weight.
 func acceptedLanguage(header string) (best string) {
 	bestWeight := 0.0
 	for item := range strings.SplitSeq(strings.ToLower(header), ",") {

@@ -20,11 +20,11 @@ const (
 )
 
 // marker marks the office's words for a page in one language.
-type marker struct{ page, office string }
+type marker struct{ page, office string } // the language of each
 
 func (v *visit) marker() marker { return marker{v.lang, ownLanguage(v.office)} }
 
-// name returns a name for a page. What is no HTML takes Names.In, or unmarked.
+// name returns a name for a page. It may have marks, so for plain text use Names.In or unmarked.
 func (v *visit) name(n plan.Names) string { return v.marker().name(n) }
 
 func (m marker) name(n plan.Names) string { return m.text(n.LangIn(m.page), n.In(m.page)) }
@@ -48,7 +48,8 @@ func (m marker) names(n plan.Names) plan.Names {
 	return n
 }
 
-// floor leaves alone a floor that we translate, and one whose translation repeats the office's signs.
+// floor marks a floor's name, with two exceptions: a name that i18n.Floor translates, and a translation that quotes the
+// office's own wording, as on its signs.
 func (m marker) floor(n plan.Names) plan.Names {
 	if text := n.In(m.page); i18n.Floor(m.page, text) != text || strings.Contains(n.Only(m.page), n.Main()) {
 		return n
@@ -96,10 +97,11 @@ func unmarked(text string) string {
 // countLetters returns the length of a text as it is shown.
 func countLetters(text string) int { return utf8.RuneCountInString(unmarked(text)) }
 
-// markedOrTag matches marked words, and the places that can hold no element.
+// markedOrTag matches marked words. It also matches the title and tags whole, so that marks inside them, where no element
+// may stand, are passed over.
 var markedOrTag = regexp.MustCompile(`<title>[^<]*|<[^>]*>|[\x{fdd0}-\x{fdee}][^<\x{fdd0}-\x{fdef}]*\x{fdef}`)
 
-// withLanguages turns the marks in finished HTML into elements. No style sheet gives bdi a look, as they do span.
+// withLanguages turns the marks in finished HTML into elements. It uses bdi, since the style sheets give span a look.
 func withLanguages(html []byte) []byte {
 	if !bytes.ContainsRune(html, endMark) {
 		return html

@@ -22,7 +22,7 @@ func (s *Site) useLastKnown(ctx context.Context, known cluster.Public) cluster.P
 	latest, err := s.cfg.Client.LastKnownPublic(ctx, known)
 	s.allOff.Store(err != nil)
 	if last := s.latest.Load(); last != nil {
-		s.publish(*last) // "today" and "tomorrow" go by the clock
+		s.publish(*last) // the same data with empty caches, since "today" and "tomorrow" go by the clock
 	} else if err == nil {
 		n := snapshot{asOf: latest.At, stale: true}
 		n.setSetup(latest.Setup)
@@ -44,6 +44,7 @@ func (v *visit) now() queue.Moment {
 // isClosed reports whether a building is closed now, by its hours or because staff have ended the day.
 // The breaks of an open day do not close it, and a duty opens it.
 func (v *visit) isClosed(site plan.SiteID) bool {
+	// Staff have ended the day, or the building has no weekly hours to go by.
 	if day := v.live.Day; v.hasBegun() && (!day.Open || !v.hasWeek(site)) {
 		return !day.Open
 	}

@@ -33,7 +33,7 @@ type building struct {
 	Closed      bool   // it issues no tickets, and nobody waits
 	Alert       bool   // an alert has stopped it
 	Duty        string // what is open although it is closed today
-	Why         string // it is closed today, unless Differences say that
+	Why         string // the reason for which it is closed today, unless Differences say that
 	EmbeddedWhy string // the same, for the page that has no Differences
 	Opens       string
 	Until       string // when its last tickets are issued
@@ -58,7 +58,7 @@ func showNow(v *visit) {
 
 // showEmbed serves the only page that other sites may frame. It has no form to lure anybody into.
 func showEmbed(v *visit) {
-	v.w.Header().Set("Content-Security-Policy", policy+"*")
+	v.w.Header().Set("Content-Security-Policy", policy+"*") // policy ends with "frame-ancestors "
 	v.sendCached("embed", page{Title: v.t("site.now")}, "embedded", "embed", "embed/events")
 }
 
@@ -88,7 +88,7 @@ func (v *visit) sendPage(key, name, layout string, build func() page) {
 	c.send(v.w, v.r, http.StatusOK)
 }
 
-// queuesPage is a page whose queues, and coming days if it has them, follow the office.
+// queuesPage is the name of a livePage whose queues, and coming days if it has them, follow the office.
 type queuesPage string
 
 func (name queuesPage) follow(v *visit) { v.stream(name, v.officeQuotas()...) }
@@ -124,6 +124,7 @@ func (v *visit) nowPage() nowPage {
 }
 
 func (v *visit) building(site public.Site) building {
+	// It counts as closed until one of its queues shows otherwise.
 	b := building{Name: v.name(site.Name), Closed: true, Duty: v.duty(site.ID, nil), Days: v.comingDays(site.ID)}
 	admits := false // a newcomer may still get a turn today
 	var queues []public.Queue
@@ -136,7 +137,7 @@ func (v *visit) building(site public.Site) building {
 			if mayGiveTickets || v.servesBooked(q) {
 				admits = true
 			}
-			b.Alert = q.Status == public.Alert
+			b.Alert = q.Status == public.Alert // an alert stops all of a building's queues
 			hasPeopleToCall := q.Waiting != 0 && q.Risk != public.NotToday
 			if q.Status != public.Closed || v.servesBooked(q) || hasPeopleToCall {
 				b.Closed = false
@@ -144,8 +145,10 @@ func (v *visit) building(site public.Site) building {
 		}
 	}
 	v.listServices(&b, queues)
-	b.Differences = v.differences(site.ID, nil, false)
-	if b.Duty != "" && v.days.On(v.today()).Site(site.ID).Usual.To <= v.timeOfDay(v.now()) { // or the closure's line names it
+	const besideQueues = false // that form is for boards
+	b.Differences = v.differences(site.ID, nil, besideQueues)
+	// Until the usual closing time, the line about today's closure names the duty. After that the duty needs its own line.
+	if b.Duty != "" && v.days.On(v.today()).Site(site.ID).Usual.To <= v.timeOfDay(v.now()) {
 		b.Differences = append([]string{b.Duty}, b.Differences...)
 	}
 	if v.stale && v.isClosed(site.ID) { // the last that was heard may be from before closing time
@@ -201,7 +204,7 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 		for _, o := range q.Services {
 			line := v.serviceLine(o)
 			switch {
-			case o.Advice.Concerns(o.Waiting):
+			case o.Advice.Concerns(o.Waiting): // the note of serviceLine stays
 			case o.Sooner != 0:
 				line.Note = v.t("site.sooner", "Time", v.clock(o.Sooner))
 			case o.Status == public.Open && !hours.Access(today, o.Service).Empty():
@@ -217,7 +220,7 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 				lines = withLine(lines, line)
 			}
 		}
-		if b.Duty == "" { // or a department's name would promise all its services
+		if b.Duty == "" { // during a duty, a department's name would promise all its services
 			lines = v.underShortHeading(q, lines)
 		}
 		b.Services = append(b.Services, lines...)
@@ -241,10 +244,11 @@ func withLine(lines []queueLine, line queueLine) []queueLine {
 // underShortHeading gives the line that most of a department's services share the department's name. The exceptions
 // keep their own names and come first, so that nobody takes the department's answer for theirs.
 func (v *visit) underShortHeading(q public.Queue, lines []queueLine) []queueLine {
-	at, most := -1, 1
+	at := -1
+	sharers := 1 // a line needs at least two services
 	for i, l := range lines {
-		if len(l.Services) > most {
-			at, most = i, len(l.Services)
+		if len(l.Services) > sharers {
+			at, sharers = i, len(l.Services)
 		}
 	}
 	if at < 0 {
@@ -252,7 +256,7 @@ func (v *visit) underShortHeading(q public.Queue, lines []queueLine) []queueLine
 	}
 	shared := lines[at]
 	shared.Department, shared.Name = q.Department, v.shortName(q.Department)
-	if most < len(q.Services) {
+	if sharers < len(q.Services) {
 		shared.Name = v.t("site.other_services", "Department", shared.Name)
 	}
 	return append(slices.Delete(lines, at, at+1), shared)

@@ -80,7 +80,7 @@ type usualJSON struct {
 	Minutes int    `json:"minutes"`
 }
 
-// serveJSON is not added with handle, since a program wants no page when the office is away.
+// serveJSON is not added with handle, which would answer in HTML while the office is not known.
 func (s *Site) serveJSON(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Access-Control-Allow-Origin", "*")
 	v := s.visit(w, r)
@@ -105,7 +105,7 @@ func (s *Site) serveJSON(w http.ResponseWriter, r *http.Request) {
 func (v *visit) officeJSON() officeJSON {
 	o := officeJSON{
 		Name: v.office.Name.In(v.lang), AsOf: v.local(v.asOf), Current: !v.stale,
-		Departments: []departmentJSON{}, Usual: []usualJSON{},
+		Departments: []departmentJSON{}, Usual: []usualJSON{}, // empty lists are written as [], not null
 	}
 	for _, q := range v.live.Queues {
 		o.Departments = append(o.Departments, v.departmentJSON(q))
@@ -156,7 +156,7 @@ func (v *visit) openDesks(id plan.DepartmentID) *int {
 	return &n
 }
 
-// ticketsLeft promises none of a quota that can no longer be used.
+// ticketsLeft returns the rest of a service's daily quota, or nil if it has none. It is zero once issuing has ended.
 func (v *visit) ticketsLeft(o public.ServiceOffer) *int {
 	left, limited := v.live.Board.Left[o.Service]
 	if !limited {

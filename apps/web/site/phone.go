@@ -30,8 +30,9 @@ type phoneVisit struct {
 	ticket holder // of the ticket that this page gives
 }
 
-// The page's address ends with that of its future ticket. So it gives one ticket however often, and in
-// however many tabs, it is loaded or sent, with neither cookie nor script.
+// phoneRoutes adds the page on which a phone takes a ticket. A scan is redirected to an address that ends with the random
+// secret of the future ticket. So the page gives one ticket however often, and in however many tabs, it is loaded or sent,
+// with neither cookie nor script.
 func (s *Site) phoneRoutes() {
 	requests := abuse.NewLimiter(300, 200*time.Millisecond) // a hall on its Wi-Fi is one address
 	route := func(pattern string, page func(*phoneVisit)) {
@@ -41,6 +42,7 @@ func (s *Site) phoneRoutes() {
 			address := v.r.PathValue("ticket")
 			p := &phoneVisit{visit: v, ctx: ctx, code: queue.PhoneCode(strings.ToUpper(v.r.PathValue("code")))}
 			p.ticket, _ = v.holderOf(address)
+			// A phone's ticket is identified by the digest of its secret. Other codes, such as a short one, will not do.
 			hasWrongTicket := address != "" && !p.ticket.id.IsDigest()
 			if !p.code.WellFormed() || hasWrongTicket {
 				v.showNotFound()
@@ -140,6 +142,7 @@ func (v *phoneVisit) list(status int, offer cluster.PhoneOffer, mistakes ...form
 		p.Building = v.name(site.Name)
 	}
 	ungrouped := slices.DeleteFunc(slices.Clone(offer.Menu), func(e plan.Entry) bool { return e.Service == "" })
+	// The single services form a first group without a name. Met again in the menu, they have no Entries and add nothing.
 	groups := []plan.Entry{{Entries: ungrouped}}
 	for _, e := range append(groups, offer.Menu...) {
 		group := phoneGroup{Name: v.name(e.Name)}
@@ -191,12 +194,12 @@ func (v *phoneVisit) issue() {
 		if answered {
 			return
 		}
-		v.refresh()
+		v.refresh() // so that the list shows what has changed
 	}
 	v.list(http.StatusConflict, offer, formError{Text: v.t("phone.refused")})
 }
 
-// sendIssue leaves the visitor out for an office that is not yet upgraded.
+// sendIssue sends the command, and again without its field Visitor if the office is not yet upgraded for that.
 func (v *phoneVisit) sendIssue(c queue.IssueToPhone) (office.Answer, error) {
 	answer, err := v.site.cfg.Client.Do(v.ctx, c)
 	if errors.Is(err, cluster.ErrLevelTooLow) {

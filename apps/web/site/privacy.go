@@ -17,7 +17,7 @@ type privacyPage struct {
 	Mails, Texts, Pushes   bool
 	Abroad                 bool // Polish law does not apply, and the office may itself be outside the EEA
 	Days                   int  // for which an appointment outlasts its time
-	LeapWorkDays, LeapDays int  // for which it stays hidden after a leap of the date
+	LeapWorkDays, LeapDays int  // for which it stays hidden after the office's clock has leapt ahead
 }
 
 func showPrivacy(v *visit) {
@@ -27,11 +27,11 @@ func showPrivacy(v *visit) {
 	p.Texts = v.office.SMSCountry != ""
 	p.Pushes = v.offersPush()
 	p.Abroad = v.office.Abroad()
-	own := v.marker().own
-	p.Address = own(p.Address)
-	p.Officer = own(p.Officer)
-	p.Authority = own(p.Authority)
-	p.Controller = cmp.Or(own(p.Controller), v.name(v.office.Name))
+	markLanguage := v.marker().own
+	p.Address = markLanguage(p.Address)
+	p.Officer = markLanguage(p.Officer)
+	p.Authority = markLanguage(p.Authority)
+	p.Controller = cmp.Or(markLanguage(p.Controller), v.name(v.office.Name))
 	v.render(http.StatusOK, "privacy."+v.lang, page{Title: v.t("site.privacy"), Indexed: true, Data: p})
 }
 
@@ -44,7 +44,7 @@ func (v *visit) officePhone() string {
 	return v.site.settings().Statement.Phone
 }
 
-// footerBuildings returns those that the footer lists, at today's addresses.
+// footerBuildings returns the buildings that the footer lists, at today's addresses.
 func (v *visit) footerBuildings() (list []public.Site) {
 	if v.office == nil {
 		return nil

@@ -71,7 +71,8 @@ func showQuiet(v *visit) {
 // closedOn returns the next date of a weekday, and whether every building is closed on it.
 func (v *visit) closedOn(day time.Weekday) (time.Time, bool) {
 	now := v.local(v.now())
-	at := now.AddDate(0, 0, int(7+day-now.Weekday())%7)
+	daysAhead := int(7+day-now.Weekday()) % 7
+	at := now.AddDate(0, 0, daysAhead)
 	date := calendar.DateOf(at, v.zone)
 	return at, !slices.ContainsFunc(v.office.Sites, func(s public.Site) bool { return v.days.On(date).Doors(s.ID).Valid() })
 }
@@ -133,7 +134,7 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 		f.open = own.Planned.Within(own.TicketLimit)
 		// A service that shares no hours with the others, such as a stopped one, is left out.
 		left := v.stillIssued(id, f.open, date, today)
-		shared := left.Within(cmp.Or(coming, left))
+		shared := left.Within(cmp.Or(coming, left)) // coming is zero until a first service is taken
 		if shared.Valid() {
 			coming = shared
 			f.services = append(f.services, service)
@@ -141,18 +142,20 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 	}
 	for _, h := range q.Days[day].Hours {
 		if partOf(f.open, h.Hour).Valid() {
-			h.Quiet = h.Quiet && partOf(coming, h.Hour).Minutes() >= 15 // or nobody could get here
+			h.Quiet = h.Quiet && partOf(coming, h.Hour).Minutes() >= 15 // with less left, nobody could arrive in time
 			f.hours = append(f.hours, h)
 		}
 	}
 	run := quietestRun(f.hours)
-	if run == nil || slices.MaxFunc(f.hours, byMinutes).Quiet { // shorter hours may leave nothing busier
+	// If even the busiest hour is quiet, as on a shortened day, no hour is worth recommending over another.
+	if run == nil || slices.MaxFunc(f.hours, byMinutes).Quiet {
 		return f, false
 	}
 	for _, h := range run {
 		f.minutes += h.Minutes
 	}
 	f.minutes = (f.minutes + len(run)/2) / len(run) // the mean, rounded
+	// The advice begins on the hour even if that has just passed, but not before tickets begin or resume today.
 	issued := calendar.Span{From: f.open.From, To: coming.To}
 	if today && coming.From > v.timeOfDay(v.now()) {
 		issued.From = coming.From
@@ -167,14 +170,14 @@ func (v *visit) quietOn(q public.Quiet, date calendar.Date, today bool) (f quiet
 }
 
 // stillIssued narrows a day's hours to those in which a ticket can still be had. Staff may have changed today's.
-func (v *visit) stillIssued(id plan.ServiceID, open calendar.Span, date calendar.Date, today bool) (none calendar.Span) {
+func (v *visit) stillIssued(id plan.ServiceID, open calendar.Span, date calendar.Date, today bool) calendar.Span {
 	for _, q := range v.live.Queues {
 		for _, o := range q.Services {
 			switch {
 			case o.Service != id:
 			case !today:
 				return open
-			case v.live.Day.Date != date.String():
+			case v.live.Day.Date != date.String(): // today has not been opened yet
 				return open.Within(calendar.Span{From: v.timeOfDay(v.now()), To: open.To})
 			case o.Status == public.Open, o.From != 0:
 				from := max(v.now(), o.From)
@@ -187,7 +190,7 @@ func (v *visit) stillIssued(id plan.ServiceID, open calendar.Span, date calendar
 			}
 		}
 	}
-	return none
+	return calendar.Span{}
 }
 
 func (v *visit) timeOfDay(m queue.Moment) calendar.TimeOfDay {
@@ -203,6 +206,7 @@ func byMinutes(a, b public.QuietHour) int { return cmp.Compare(a.Minutes, b.Minu
 
 // quietestRun returns the quietest hour with the quiet ones that adjoin it.
 func quietestRun(hours []public.QuietHour) (best []public.QuietHour) {
+	// Each round extends hours[from:to] over one run of quiet hours. The next round begins where that ended.
 	for from, to := 0, 1; from < len(hours); from, to = to, to+1 {
 		if !hours[from].Quiet {
 			continue
@@ -229,6 +233,7 @@ func (v *visit) quietQueue(f quietFound) quietQueue {
 		Quiet:    v.t("quiet.come", "Hours", spanText(f.best), "Wait", wait(f.minutes)),
 		Busiest:  v.t("quiet.busiest", "Hours", spanText(partOf(f.open, worst.Hour)), "Wait", wait(worst.Minutes)),
 	}
+	// The chart has a column for each clock hour that is open at least in part.
 	first := int(f.open.From) / 60
 	columns := int(f.open.To+59)/60 - first
 	step := 100 / float64(columns)

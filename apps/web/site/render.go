@@ -53,7 +53,7 @@ func (p page) ErrorOf(field string) string {
 	return ""
 }
 
-// document is the dot of a page's template.
+// document is what a page's template gets as ".".
 type document struct {
 	page
 	FullTitle    string
@@ -137,6 +137,7 @@ func (v *visit) fullTitle(title string) string {
 }
 
 func (v *visit) document(p page) document {
+	// The links to other languages lead to p.Here, if it is given. Its root is cut off, since link adds that again.
 	here := v.r.URL
 	if given, err := url.Parse(p.Here); p.Here != "" && err == nil {
 		given.Path = strings.TrimPrefix(given.Path, v.site.root())

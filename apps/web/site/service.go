@@ -55,7 +55,7 @@ type servicePage struct {
 func (v *visit) showService(s public.Service) {
 	data := servicePage{Service: s, Rests: v.days.On(v.today()).Rests(s.ID), Facts: v.serviceFacts(s)}
 	status := http.StatusOK
-	if s.Bookable {
+	if s.Bookable { // such a service gets this page only while the office does not answer
 		status, data.ComeBack = v.bookingOutage()
 	}
 	v.render(status, "service", page{Title: v.name(s.Name), Back: v.link("book"), Phone: data.Facts.Building.Phone, Data: data})
@@ -75,7 +75,7 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	isServedToday := v.hasBegun() && v.live.Day.Open && today.Hours.Valid()
 	switch {
 	case v.stale || !isListed: // its queue is not known
-	case o.Status == public.Closed && today.Why == plan.OutOfSeason:
+	case o.Status == public.Closed && today.Why == plan.OutOfSeason: // the notes name its season
 	case o.Status == public.Alert:
 		f.Alert = true
 	case o.Status == public.Closed && !isServedToday:
@@ -83,7 +83,8 @@ func (v *visit) serviceFacts(s public.Service) serviceFacts {
 	default:
 		f.Now = v.serviceLine(o)
 	}
-	withClosures := f.Now.Says == "" || !v.closureOf(o).Given() // or the wait has named the day of return
+	// The notes name coming closures, unless f.Now already gives the day of return.
+	withClosures := f.Now.Says == "" || !v.closureOf(o).Given()
 	first := v.today()
 	dates := v.openDates(s.ID, o.Offer)
 	f.Notes = cachedForMinute(v, fmt.Sprint("notes ", s.ID, dates, withClosures), func() []string { return v.serviceNotes(s, dates, withClosures) })
@@ -116,7 +117,7 @@ func (v *visit) closedLine(o public.ServiceOffer) queueLine {
 
 // openDates returns the next days on which a service is served. Today counts while somebody can still get a turn.
 func (v *visit) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
-	if v.olderMember { // it does not tell a service's week
+	if v.olderMember { // a member of an older release does not tell a service's week
 		return nil
 	}
 	dates := v.laterDates(id)
@@ -164,7 +165,7 @@ func (v *visit) serviceDays(id plan.ServiceID, dates []calendar.Date) (days []se
 		if moves {
 			at := v.venueOn(id, date)
 			day.Where = at.Room
-			if at.Address+first.Address != "" || len(v.office.Sites) > 1 {
+			if at.Address != "" || first.Address != "" || len(v.office.Sites) > 1 {
 				day.Where = v.whereAlone(at)
 			}
 			if at.Address == "" && first.Address != "" { // the page's address is not that day's

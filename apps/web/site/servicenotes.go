@@ -69,8 +69,8 @@ func (v *visit) comingWeek() (dates []calendar.Date) {
 	return dates
 }
 
-// sentencesOn returns the entries whose sentences somebody should read who comes for a service on a date. That of new
-// usual hours is left to their announcement, which ends.
+// sentencesOn returns the entries whose sentences concern a visit for a service on a date. An entry of new usual hours is
+// left out: it never ends, so its sentence is shown only while the change is announced.
 func (v *visit) sentencesOn(id plan.ServiceID, date calendar.Date) []*plan.CalendarEntry {
 	return slices.DeleteFunc(v.days.On(date).ServiceSentences(id), func(e *plan.CalendarEntry) bool {
 		isOver := date == v.today() && e.During.Valid() && e.During.To <= v.timeOfDay(v.now())
@@ -88,7 +88,7 @@ func isSaid(lines []string, sentence string) bool {
 func (v *visit) withDays(e *plan.CalendarEntry, text string) string {
 	days := calendartext.Hours(e.During)
 	when := e.When
-	when.FurtherNotice = e.AwaitsEnd()
+	when.FurtherNotice = e.AwaitsEnd() // also for an entry that is open-ended without this flag
 	holdsAlways := e.IsLasting() && len(e.When.Weekdays) == 0 && e.When.Has(v.today())
 	if !holdsAlways {
 		days = commaList(v.comingPart(when), days)
@@ -111,7 +111,7 @@ func (v *visit) comingPart(p calendar.Period) string {
 	return hours.When(p, v.today(), v.lang)
 }
 
-// comingEntries returns those of a service that match and have not ended.
+// comingEntries returns the calendar entries of a service that match and have not ended.
 func (v *visit) comingEntries(id plan.ServiceID, match func(*plan.CalendarEntry) bool) (all []*plan.CalendarEntry) {
 	p := v.days.Plan
 	for i := range p.Calendar {
@@ -134,13 +134,14 @@ func (v *visit) seasons(id plan.ServiceID) []string {
 	return []string{v.t("servicepage.season", "Days", strings.Join(days, "; "))}
 }
 
-// monthlySearchDays is long enough for a fifth Saturday.
+// monthlySearchDays reaches the next month that has a fifth Saturday.
 const monthlySearchDays = 125
 
 // monthlyDays words the days of each month on which a service has other hours. The next may be weeks away.
 func (v *visit) monthlyDays(id plan.ServiceID) (lines []string) {
 	isMonthly := func(e *plan.CalendarEntry) bool { return len(e.When.Nth) > 0 && e.What != plan.OfferedOnly }
 	for _, e := range v.comingEntries(id, isMonthly) {
+		// One line for each entry, worded from the first date on which it alone changes the hours.
 		for date := range e.When.Dates(v.today(), monthlySearchDays) {
 			day := v.days.Plan.On(date)
 			own := day.Service(id)

@@ -109,6 +109,7 @@ func (s *Site) routes() {
 	s.handle("GET /privacy", showPrivacy)
 	s.handle("GET /t/{$}", findTicket)
 	s.handle("GET /t/{code}", withTicket(showTicket))
+	// The same page, for an address in capitals.
 	s.handle("GET /T/{code}", withTicket(showTicket))
 	s.handle("POST /t/{code}", withTicket(changeTicket))
 	s.handle("GET /t/{code}/events", withCode(followTicket))
@@ -154,14 +155,14 @@ const maxBody = 16 << 10
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	setSecurityHeaders(w.Header())
 	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
-	if root := s.root(); root != "/" && strings.HasPrefix(r.URL.Path, root) { // unless a proxy has cut it off
+	if root := s.root(); root != "/" && strings.HasPrefix(r.URL.Path, root) { // a proxy may have removed the root already
 		http.StripPrefix(strings.TrimSuffix(root, "/"), s.mux).ServeHTTP(w, r)
 		return
 	}
 	s.mux.ServeHTTP(w, r)
 }
 
-// policy is the content security policy, up to who may frame the page.
+// policy is the content security policy. Whoever uses it appends who may frame the page.
 const policy = "default-src 'none'; style-src 'self'; script-src 'self'; font-src 'self'; img-src 'self'; " +
 	"connect-src 'self'; worker-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
 

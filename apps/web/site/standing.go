@@ -15,19 +15,19 @@ type standing struct {
 // standing words a ticket. One that will not be called today is also told when its service next opens, or
 // that the service stays closed when the building opens.
 func (v *visit) standing(t *public.Ticket) standing {
-	t = v.marker().ticket(*t)
+	t = v.marker().ticket(*t) // a copy, whose Advice may be set below
 	var opens string
 	if isOverForToday(t) && !t.Advice.Given() {
 		next, ok := v.opening(v.siteOf(t.Service))
 		date := calendar.DateOf(next, v.zone)
 		// A service on duty may open before its building does.
-		if own := v.laterDates(t.Service); len(own) > 0 && (!ok || own[0].Before(date)) {
-			date, ok = own[0], true
+		if serviceDates := v.laterDates(t.Service); len(serviceDates) > 0 && (!ok || serviceDates[0].Before(date)) {
+			date, ok = serviceDates[0], true
 		}
 		switch {
 		case !ok && v.hasNoReturn(v.siteOf(t.Service)):
 			t.Advice = public.Advice{Cause: public.Absence, ForGood: v.isClosedForGood(v.siteOf(t.Service))}
-		case !ok:
+		case !ok: // no opening is known, so none is promised
 		case !v.days.On(date).Service(t.Service).Hours.Valid():
 			t.Advice = v.closedAdvice(t.Service, date)
 		case date.String() != v.live.Day.Date:

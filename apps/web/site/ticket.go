@@ -28,7 +28,7 @@ type holder struct {
 func (v *visit) holderOf(code string) (holder, bool) {
 	code = strings.ToUpper(code)
 	if address, ok := queue.AddressIn(code); ok && string(address) == code {
-		ids := address.Opens()
+		ids := address.Opens() // the identifiers that its ticket may have
 		known := slices.IndexFunc(ids, func(id queue.TicketID) bool { return v.tickets[public.KeyOf(id)] != nil })
 		id := ids[max(0, known)] // the first, if the office knows none of them
 		return holder{public.KeyOf(id), id, "t/" + code}, true
@@ -38,6 +38,7 @@ func (v *visit) holderOf(code string) (holder, bool) {
 }
 
 // bookedTicketPath returns the path of the page of an appointment's ticket.
+// A ticket whose identifier is only a digest has no status code, so the booking's token opens it.
 func bookedTicketPath(token booking.Token, id queue.TicketID) string {
 	if id.IsDigest() {
 		return "t/" + string(token)
@@ -99,9 +100,9 @@ type ticketPage struct {
 	Push        pushLinks // zero if the office offers no notifications
 	Soon        bool      // it is time to come back
 	Over        bool      // the phone may forget its subscription
-	Lit         bool
-	Live        bool // it has not ended
-	NeedsScan   bool // it could be given up, but not by the short code
+	Lit         bool      // it is being called, and there is no alert
+	Live        bool      // it has not ended
+	NeedsScan   bool      // it could be given up, but not by the short code
 }
 
 // pushLinks are what a browser needs for notifications.
@@ -126,6 +127,7 @@ func (v *visit) ticketPage(h holder) ticketPage {
 	p.ServiceInfo.Bring = v.papersFor(services)
 	date := v.dayOfVisit(t)
 	at := v.venueOn(t.Service, date)
+	// Today the place is known more exactly: by the time of day, or from the ticket itself.
 	if date == v.today() {
 		at = v.venueFor(t.Service, max(v.now(), v.live.Day.Opens))
 		if t.Place.Site != "" {
@@ -224,7 +226,7 @@ func (p ticketPage) title() string {
 	return p.Number + ": " + p.Headline
 }
 
-// SaysSoon reports whether Soon needs words of its own. Without them the page still rings.
+// SaysSoon reports whether the page says in words that it is time to come back, once Soon is set. It rings either way.
 func (p ticketPage) SaysSoon() bool {
 	hasOtherNews := p.Stay || p.Delayed || p.Risk != ""
 	return (p.Ahead > 0 || p.Booked != 0) && !hasOtherNews

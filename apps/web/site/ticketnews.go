@@ -18,7 +18,8 @@ const (
 	newsLifetime = 10 * time.Minute
 )
 
-// The marks of notifications. That of a call also has its time, and that of an advice its cause.
+// A mark names what a notification is about, and a phone is notified whenever its ticket's mark changes.
+// markCall is followed by the call's time, and markAdvice by the cause.
 const (
 	markWaiting   = "waiting"
 	markSoon      = "soon"
@@ -45,6 +46,7 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return markMissed
 	case step == public.StepAlert:
 		return markAlert
+	// An old call is told only to replace an alert that the phone still shows.
 	case t.Phase == queue.Called && (now.Since(t.Call.At) <= callLifetime || told == markAlert):
 		return markCall + strconv.FormatInt(int64(t.Call.At), 10)
 	case t.Phase != queue.Waiting: // after an older call, its holder may be at the desk
@@ -57,9 +59,9 @@ func markOf(t *public.Ticket, told string, now queue.Moment) string {
 		return markAbsent
 	case t.Near():
 		return markSoon
-	case told == markSoon && t.Wait.From < public.FarFrom && t.Risk == "": // a slightly longer wait does not take it back
+	case told == markSoon && t.Wait.From < public.FarFrom && t.Risk == "": // "soon" outlasts a slightly longer wait
 		return told
-	case told == markKept, told == markRisk:
+	case told == markKept, told == markRisk: // these stand until one of the cases above replaces them
 		return told
 	case t.Risk != "":
 		return markRisk
@@ -82,7 +84,7 @@ func (v *visit) notification(t *public.Ticket, mark, lead string) notify.Notific
 	return n
 }
 
-// news is the notify.News of a snapshot, which may be nil. What is not current tells nothing.
+// news is the notify.News of a snapshot, which may be nil. A stale snapshot notifies nobody.
 func (n *snapshot) news(l notify.Listener) (tell *notify.Notification, ended bool) {
 	if n == nil || n.stale {
 		return nil, false
@@ -104,7 +106,7 @@ func (n *snapshot) news(l notify.Listener) (tell *notify.Notification, ended boo
 	case markSoon:
 		lead = v.t("push.come_back")
 	case markWaiting:
-		// The forecast may still be the one from before the change, and a notification is not corrected as a page is.
+		// The body names no wait: the forecast may be from before the change, and a notification cannot be corrected.
 		tell = new(v.notification(t, mark, ""))
 		tell.Body = v.t("push.not_yet")
 		return tell, false

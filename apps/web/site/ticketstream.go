@@ -8,11 +8,10 @@ import (
 // ticketStream is a ticket's page on one phone.
 type ticketStream struct {
 	holder
-	sent ticketFrame
+	sent ticketFrame // as last sent whole, without the position and the wait
 }
 
-// ticketFrame is all that the page shows apart from the place and the wait. Those change for a
-// whole queue at every call, and the rest seldom does.
+// ticketFrame is what the page is drawn from, in a form that can be compared.
 type ticketFrame struct {
 	ticket   public.Ticket
 	office   *public.Office
@@ -42,7 +41,8 @@ func (s *ticketStream) state(v *visit) (urgent, rest any) {
 }
 
 func (s *ticketStream) update(v *visit) (update, error) {
-	// The standing is always sent. The other parts are sent only if more than the place and the wait has changed.
+	// The standing is always sent. The position in the queue and the wait change at every call, so they are blanked here:
+	// the other parts are sent only if something else has changed.
 	ids := []string{"standing"}
 	f := s.frame(v)
 	f.ticket.Ahead = 0
@@ -54,7 +54,8 @@ func (s *ticketStream) update(v *visit) (update, error) {
 	}
 	p := v.ticketPage(s.holder)
 	parts, err := v.parts("ticket", p, ids...)
-	messages := parts["messages"]
+	messages := parts["messages"] // sent apart; see update.Messages
 	delete(parts, "messages")
-	return update{Title: v.fullTitle(p.title()), Parts: parts, Messages: messages, Call: p.CallMark(), End: p.Number == ""}, err
+	isGone := p.Number == ""
+	return update{Title: v.fullTitle(p.title()), Parts: parts, Messages: messages, Call: p.CallMark(), End: isGone}, err
 }
