@@ -106,11 +106,12 @@ func IsShut(p *plan.Plan, day plan.Day, id plan.DepartmentID) bool {
 		return false
 	}
 	department, _ := p.Department(id)
+	// Doors that open while the building is closed mean a duty.
 	isShut := !day.Site(department.Site).Open && day.Doors(department.Site).Valid()
 	for i := range p.Services {
 		if s := &p.Services[i]; s.Department == id {
 			own := day.Service(s.ID)
-			if own.Planned.Valid() {
+			if own.Planned.Valid() { // one service with hours is enough to find somebody there
 				return false
 			}
 			isShut = isShut || own.Entry != ""
@@ -124,7 +125,7 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	switch {
 	case stage.Lapse == queue.DeskAbsent:
 		return AbsenceOf(s, id)
-	case stage.Tell == 0:
+	case stage.Tell == 0: // residents are not to be told
 		return Advice{}
 	}
 	cause := NobodyAttends
@@ -135,7 +136,7 @@ func readAdvice(s *queue.State, id plan.ServiceID, stage queue.Stage) Advice {
 	front, _ := s.Plan.FrontDepartment()
 	hasDesk := slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return d.Department == front.ID })
 	if service, _ := s.Plan.Service(id); hasDesk && !s.FrontOfficeHears(service.Department) {
-		return Advice{Cause: cause}
+		return Advice{Cause: cause} // it names no place, so any member of staff will do
 	}
 	return adviceOn(&s.Plan, id, s.Planned().Date, cause)
 }

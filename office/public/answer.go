@@ -15,7 +15,8 @@ type Answer struct {
 	People int          // ahead; of a department, in its longest queue
 	Booked queue.Moment // the time of a ticket's appointment, if that counts
 
-	services []serviceReading // what With recomputes the offer from: these for a queue, or ticket for a ticket
+	// With recomputes the offer from one of these: services in the answer for a queue, ticket in that for a ticket.
+	services []serviceReading
 	ticket   *ticketReading
 }
 
@@ -139,7 +140,7 @@ type staffing struct {
 	midday queue.Interval   // the present or next of those; set by at
 
 	opens         queue.Moment
-	awaitsOpening bool // people wait before that, and are told when serving begins
+	awaitsOpening bool // people wait before it opens, and are told when serving begins
 	endsSharp     bool // a closure or an absence ends its hours, so nobody stays on for those who wait
 	staysForAll   bool // see queue.State.StaysForAll
 
@@ -219,7 +220,7 @@ func (answers Answers) withIdleDesks(staff staffing, id plan.ServiceID) staffing
 			}
 		}
 	}
-	mayReturnAnyTime := staff.onBreak && staff.back == 0
+	mayReturnAnyTime := staff.onBreak && staff.back == 0 // a clerk is on a break with no known end
 	if back := answers.state.ExpectedBack(id, answers.at); back != 0 && !mayReturnAnyTime {
 		staff.onBreak = true
 		staff.back = earlier(staff.back, back)
@@ -243,6 +244,7 @@ func (staff staffing) at(now queue.Moment) staffing {
 	if until := staff.stop.Until; until != 0 && until <= now {
 		staff.stop = Stop{}
 	}
+	// A ticket rings a clerk who has yet to sign in, so the service counts as staffed.
 	if staff.stage.Invites && !staff.advice.Given() && now < staff.closes {
 		staff.isCalling = true
 	}
@@ -251,7 +253,7 @@ func (staff staffing) at(now queue.Moment) staffing {
 		staff.onBreak = true
 		staff.back = max(staff.back, staff.midday.To)
 	}
-	if staff.awaitsOpening {
+	if staff.awaitsOpening { // the time before opening is told as a break that ends at the opening
 		staff.isCalling = false
 		staff.onBreak = true
 		staff.back = max(staff.back, staff.opens)
@@ -304,7 +306,7 @@ func (staff staffing) wait(expected forecast.Wait, since queue.Moment) Wait {
 		r.From = max(r.From, roundedDown)
 		r.To = max(r.To, roundedUp)
 	}
-	deniesBreak := staff.onBreak && r.AtOnce()
+	deniesBreak := staff.onBreak && r.AtOnce() // "at once" would contradict the break
 	mayBeCutOff := staff.endsSharp && latestCall(r, since) >= staff.closes
 	if deniesBreak || mayBeCutOff {
 		return Wait{}

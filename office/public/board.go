@@ -89,7 +89,7 @@ type Danger struct {
 	Site    plan.SiteID   `json:"site"`
 	Stops   bool          `json:"stops,omitempty"` // it stops the queue, as an evacuation does; its text is not published
 	Drill   bool          `json:"drill,omitempty"`
-	Warning signage.Words `json:"warning,omitzero"` // otherwise the title that an outside source has published
+	Warning signage.Words `json:"warning,omitzero"` // unless it Stops: the title that an outside source has published
 }
 
 const (
@@ -144,7 +144,7 @@ func LeftOpen(q *queue.State, t queue.Ticket) bool { return t.InHand() && q.Now 
 // Unannounced reports whether a visit began with queue.ServeNow. Only the display over its desk shows it.
 func Unannounced(t queue.Ticket) bool {
 	for _, m := range slices.Backward(t.Moves) {
-		if m.What == (queue.TicketCalled{}).Kind() {
+		if m.What == (queue.TicketCalled{}).Kind() { // the latest call decides
 			return t.Phase == queue.Serving && (m.Reason == queue.CameToDesk || m.Reason == queue.CameWithoutTicket)
 		}
 	}
@@ -187,7 +187,7 @@ func (b *Board) readCalls(q *queue.State, at queue.Moment) {
 			}
 		}
 		switch {
-		case t.InHand():
+		case t.InHand(): // a ticket at a desk needs no notice
 		case c.Withdrawn:
 			addNotice(Withdrawn, c.At, q.Plan.Rules.UndoFor()+withdrawnDuration)
 		case t.Phase == queue.Missed:

@@ -4,8 +4,8 @@ import (
 	"okienko/office/plan"
 )
 
-// withCalendar returns a service's staffing with what entries do to those who wait. A clerk may stay signed in to a
-// closed service, so the desks do not tell.
+// withCalendar returns a service's staffing with what the calendar means for those who wait. A clerk may stay signed in to a
+// closed service, so the closure cannot be read from the desks.
 func (answers Answers) withCalendar(staff staffing, id plan.ServiceID) staffing {
 	s := answers.state
 	isAwaited := answers.waiting[id] > 0
@@ -29,7 +29,7 @@ func (answers Answers) withCalendar(staff staffing, id plan.ServiceID) staffing 
 		entry, _ := s.Plan.Entry(day.Entry)
 		closesEarly := day.Planned.To < day.Usual.To
 		staff.endsSharp = closesEarly && (entry.What == plan.Closed || day.Why == plan.ByAbsence)
-		staff.awaitsOpening = true
+		staff.awaitsOpening = true // the day may begin late; staffing.at clears this from the opening on
 	}
 	return staff
 }

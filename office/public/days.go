@@ -18,11 +18,11 @@ func Days(o *Office, l *Live, zone *time.Location) plan.Days {
 // ClosedOn returns the advice for a service that is closed on a date: when it returns, and where to ask.
 func ClosedOn(days plan.Days, id plan.ServiceID, date calendar.Date) Advice {
 	a := adviceOn(days.Plan, id, date, Absence)
-	a.Returns = days.NextOpen(id, date)
+	a.Returns = days.NextOpen(id, date) // adviceOn goes by the plan alone, without what staff have changed today
 	return a
 }
 
-// Today is a plan.Today that needs no time zone, which only the state of an office with appointments has.
+// Today is a plan.Today that can be read without a time zone. The state has a zone only if the office takes appointments.
 type Today struct {
 	Origin  queue.Moment `json:"origin"`
 	Counted plan.Today   `json:"counted"` // its times are minutes since Origin
@@ -35,6 +35,8 @@ func readToday(q *queue.State, at queue.Moment) Today {
 	if date.IsZero() {
 		return Today{}
 	}
+	// Times of day cover only 24 hours. The made-up day ends at closing, which leaves room for what precedes the opening.
+	// If the business day is longer than 24 hours, the made-up one begins at the opening.
 	origin := min(q.Day.Opens, q.Day.Closes.Add(-24*time.Hour)).Time().Truncate(time.Minute)
 	offset := time.Date(date.Year, date.Month, date.Day, 0, 0, 0, 0, time.UTC).Sub(origin)
 	madeUp := time.FixedZone("", int(offset.Seconds()))
@@ -43,6 +45,7 @@ func readToday(q *queue.State, at queue.Moment) Today {
 
 // In returns the day by the clock of the office's zone.
 func (t Today) In(zone *time.Location) plan.Today {
+	// clock turns minutes since Origin into local time. A time on an earlier date becomes 0:00, and on a later one 24:00.
 	clock := func(minutes calendar.TimeOfDay) calendar.TimeOfDay {
 		at := t.Origin.Time().Add(time.Duration(minutes) * time.Minute).In(zone)
 		switch date := calendar.DateOf(at, zone); {
@@ -74,7 +77,8 @@ func (t Today) In(zone *time.Location) plan.Today {
 	return today
 }
 
-// firstPublicDate returns the business day. Before the first, it is the earliest date that it can be in any zone.
+// firstPublicDate returns the business day. If there has been none yet, or its date is still to come in every time zone,
+// it returns yesterday by UTC: the earliest date that today can have anywhere.
 func firstPublicDate(q *queue.State) calendar.Date {
 	first := q.Planned().Date
 	if utc := calendar.DateOf(q.Now.Time(), time.UTC); first.IsZero() || utc.AddDays(1).Before(first) {

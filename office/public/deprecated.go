@@ -86,6 +86,7 @@ const (
 // releasedOf resolves the coming days for those programs. whole has the office's plan, and shown its public part.
 func releasedOf(whole, shown plan.Days, first calendar.Date) (r released) {
 	p := whole.Plan
+	// The coming days are needed only if the plan has what those programs do not know: entries, or departments' own weeks.
 	var coming []plan.Day
 	hasWeek := func(d plan.Department) bool { return d.Hours != calendar.Week{} }
 	if len(p.Calendar) > 0 || slices.ContainsFunc(p.Departments, hasWeek) {
@@ -164,6 +165,7 @@ func releasedHours(stored calendar.Calendar, id plan.SiteID, coming []plan.Day) 
 }
 
 // addDay adds what entries make of a service's day, unless the building's hours say it already.
+// older is the same date by the plan without entries.
 func (s *releasedService) addDay(days plan.Days, id plan.ServiceID, day, older plan.Day) {
 	is, was := day.Service(id), older.Service(id)
 	for i, c := range s.closures { // one without an end would hide a later day that is open
@@ -185,7 +187,7 @@ func (s *releasedService) addDay(days plan.Days, id plan.ServiceID, day, older p
 	}
 }
 
-// storedClosures returns those that come from the plan's absences and exceptions.
+// storedClosures returns a service's closures, from today on, that come from the plan's absences and exceptions.
 func storedClosures(p *plan.Plan, id plan.ServiceID, today calendar.Date) (all []Closure) {
 	for _, a := range p.Absences {
 		if a.From.Before(today) {
@@ -234,7 +236,8 @@ func daysOfMoves(days plan.Days, first calendar.Date) map[plan.ServiceID][]plan.
 	return moves
 }
 
-// lastingLocation returns what holds of a service's place on every coming day, for a reader that has one for all.
+// lastingLocation returns what holds of a service's place on every coming day, since older programs know only one place.
+// After a move within the floor, the floor still holds. After any other move nothing does.
 func lastingLocation(p *plan.Plan, service plan.Service, moves []plan.Day) plan.Location {
 	usual := p.ServiceLocation(service)
 	at := usual
@@ -242,7 +245,7 @@ func lastingLocation(p *plan.Plan, service plan.Service, moves []plan.Day) plan.
 		switch place := day.Place(service.ID); {
 		case place.Address != "":
 			return plan.Location{}
-		case !place.Moved && place.Location == usual:
+		case !place.Moved && place.Location == usual: // nothing changes on this day
 		case place.Floor == at.Floor:
 			at.Room = ""
 		default:

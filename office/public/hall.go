@@ -26,6 +26,7 @@ func HallOf(q *queue.State, h plan.Hall) Hall {
 	p := &q.Plan
 	day := q.Planned()
 	rules := q.OrderRules()
+	// Crowd lets tickets with priority go first however long the others have waited, and InARow is how many may do so.
 	hall := Hall{ID: h.ID, Site: h.Site, Name: h.Name, ByRoom: callsByRoom(p, day, h.ID), PriorityFirst: rules.Crowd && rules.InARow > 0}
 	isBookable := func(id plan.ServiceID) bool { return !day.Rests(id) && len(p.OffersOf(id)) > 0 }
 	var floors []plan.Names

@@ -112,21 +112,22 @@ func OfficeOf(s *office.State) Office { return new(OfficeReader).Read(s)() }
 type OfficeReader struct {
 	basis    daysBasis
 	days     plan.Days
-	released released
+	released released // the same days for older web programs
 	addable  addableCache
 }
 
 // daysBasis is all on which the coming days depend. They are resolved again when it changes.
 type daysBasis struct {
-	version         plan.Version
-	first, business calendar.Date
-	openInAbsence   bool
+	version       plan.Version
+	first         calendar.Date // see firstPublicDate
+	business      calendar.Date // of the business day
+	openInAbsence bool
 }
 
 // Read copies what it needs of the state. The function that it returns does the rest of the work, and needs no state.
 func (r *OfficeReader) Read(s *office.State) func() Office {
 	o := undatedOffice(s)
-	whole := s.Queue.Days(s.Queue.Now, time.UTC)
+	whole := s.Queue.Days(s.Queue.Now, time.UTC) // with the private parts of the plan too
 	r.addable.fill(o.Services, &s.Queue)
 	basis := daysBasis{whole.Plan.Version(), firstPublicDate(&s.Queue), whole.Today.Date, whole.OpenInAbsence}
 	return func() Office {

@@ -95,9 +95,11 @@ func PlacesOfDepartmentOn(p *plan.Plan, day plan.Day, d plan.Department) []Place
 	if own.Room != "" && !isEmptied {
 		return roomOf(p, d.ID, own, day.Address(d.ID, ""))
 	}
-	return placesOf(p, day, "", open, false)
+	const withAddress = false
+	return placesOf(p, day, "", open, withAddress)
 }
 
+// roomOf returns one location as a list of places. address is set only if an entry has moved it out of its building.
 func roomOf(p *plan.Plan, id plan.DepartmentID, at plan.Location, address string) []Place {
 	if address != "" {
 		place := Place{Floor: at.Floor, Address: address}
@@ -161,8 +163,8 @@ type Call struct {
 	Floor plan.Names   `json:"floor,omitzero"`
 	Stay  bool         `json:"stay,omitempty"` // the clerk comes to the resident
 
-	// Elsewhere is set where the paper may not say the way: after a transfer, at a desk that helps
-	// out from another room, at one that was not expected, or if it names several floors.
+	// Elsewhere is set where the printed ticket ("the paper") may not say the way: after a transfer, at a desk that helps
+	// out from another room, at one that was not expected, or if the paper names several floors.
 	Elsewhere bool `json:"elsewhere,omitempty"`
 
 	OwnRoom bool `json:"own_room,omitempty"` // the room alone names the place; see OwnRoomOn
@@ -178,6 +180,7 @@ func OwnRoomOn(p *plan.Plan, day plan.Day, desk plan.Desk) string {
 	return ownRoomFor(p, day, desk, "")
 }
 
+// ownRoomFor is OwnRoomOn for the room in which the desk serves one service. With an empty id, it is the desk's own.
 func ownRoomFor(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.ServiceID) string {
 	room := day.LocationFor(desk, id).Room
 	isInRoom := func(other *plan.Desk) bool {
@@ -192,7 +195,7 @@ func ownRoomFor(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.ServiceID) s
 		if other.ID == desk.ID || !isInRoom(other) {
 			continue
 		}
-		if d, _ := p.Department(other.Department); d.Site == own.Site {
+		if d, _ := p.Department(other.Department); d.Site == own.Site { // another building may have a room of that number
 			return ""
 		}
 	}
@@ -224,9 +227,11 @@ func CallOn(p *plan.Plan, day plan.Day, t queue.Ticket, id plan.DeskID) Call {
 	if !isMoved && len(p.Calendar) > 0 {
 		isMoved = at != undated(p).DeskLocation(desk)
 	}
-	// The paper may be older than an absence, so it may name any of the usual rooms. That of another day may name none.
-	usual := placesOf(p, day, t.Service, usualDesks(p, day, t.Service), false)
+	const withAddress = false
+	// The paper may have been printed before an absence began, so it may name any of the usual rooms.
+	usual := placesOf(p, day, t.Service, usualDesks(p, day, t.Service), withAddress)
 	isUsual := len(usual) == 1 && usual[0].Floor == at.Floor && slices.Contains(usual[0].Rooms, at.Room)
+	// After a transfer or a night, the paper is for another service or day.
 	isPaperOld := len(t.Legs) > 0 || t.Nights > 0
 	return Call{
 		At: t.CalledAt, Desk: desk.Number, Room: at.Room, Floor: at.Floor, OwnRoom: ownRoomFor(p, day, desk, t.Service) != "", Moved: isMoved,
@@ -247,6 +252,7 @@ func StaysNow(s *queue.State, t queue.Ticket) bool {
 	return stays(t, desks) && !HasLeftBuilding(&s.Plan, service, desks) && s.Planned().Place(t.Service).Address == ""
 }
 
+// stays reports whether there are desks, and the clerk of each would come to the ticket's holder.
 func stays(t queue.Ticket, desks []plan.Desk) bool {
 	return len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return !t.AwaitsClerkOf(d) })
 }

@@ -105,7 +105,7 @@ type serviceReading struct {
 	staffing      staffing
 	hours         queue.Opening // zero unless the day is open
 	lastTicket    queue.Moment  // when its tickets end; zero if it has none
-	byAppointment bool          // after that
+	byAppointment bool          // after lastTicket, those who have booked are still served
 	grace         time.Duration // how long after closing tickets are still served
 	stop          queue.Stop    // zero unless staff have stopped issuing
 }
@@ -193,7 +193,7 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	refusal := offer.Refusal
 	o.Status = Closed
 	if r.class == queue.Preferential {
-		refusal = offer.First
+		refusal = offer.First // why even a preferential ticket is refused, or nil
 	}
 	stopped := r.stop.Service != ""
 	stoppedWithoutTime := stopped && r.stop.Until == 0
@@ -201,7 +201,8 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	resumes := ticketsFrom(r.hours, max(at, r.stop.Until))
 	switch {
 	case o.Advice.Cause == Absence: // it stays Closed
-	case at >= r.lastTicket && at < r.hours.Closes:
+	case at >= r.lastTicket && at < r.hours.Closes: // the tickets have ended, but not the hours
+		// A stop for the rest of the day ends the appointments too, unless it is only a pause.
 		o.ByAppointment = r.byAppointment && (!stoppedWithoutTime || r.stop.Pause)
 	case refusal == nil && gives:
 		o.Status, o.Until = Open, r.ticketsUntil(at)
@@ -211,17 +212,17 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	case stoppedWithoutTime && !r.stop.NoEnd: // likewise, since the stop is for the rest of the day
 	case r.stop.NoEnd:
 		o.Status = Paused
-	case at < ticketsFrom(r.hours, 0):
+	case at < ticketsFrom(r.hours, 0): // before the day's first ticket
 		o.Status, o.From = NotYet, resumes
 	case stopped:
 		o.Status, o.From = Paused, resumes
 	case refusal != nil && refusal.Code == queue.QuotaUsed:
 		o.Status = SoldOut
-	case !gives:
+	case !gives: // between two periods with tickets
 		o.Status, o.From = Paused, resumes
-	case !r.hours.GivesTickets(r.at): // only a new reading can say what is offered now
+	case !r.hours.GivesTickets(r.at): // it was read in a gap that has ended since; only a new reading can say what is offered now
 		o.Status, o.From = Paused, ticketsFrom(r.hours, r.at)
-	case refusal.Code == queue.TooLate:
+	case refusal.Code == queue.TooLate: // the cases above have covered a nil refusal
 		o.Status, o.PriorityOnly = TooLate, offer.First == nil
 	}
 	if o.Status == Open || o.PriorityOnly || r.ahead > 0 {
@@ -257,6 +258,7 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 	if !known || !wait.Known {
 		return Wait{}, 0
 	}
+	// A new ticket takes this long until its visit ends. Issuing stops when that no longer fits before closing and its grace.
 	takes := expected.Ends.Since(f.At)
 	if b := r.staffing.midday; at < b.From && b.To < expected.Ends { // the afternoon's tickets do not wait through it
 		takes -= b.To.Since(b.From)
@@ -280,6 +282,7 @@ func (o Offer) merge(other Offer) Offer {
 	if o.Stop != other.Stop {
 		o.Stop, other.Stop = Stop{}, Stop{}
 	}
+	// The staffing and the risk are those of both together. They are worked out first, since the switch may replace o.
 	staffed := o.Staffed || other.Staffed
 	onBreak := o.Break || other.Break
 	inVisit := o.InVisit || other.InVisit
@@ -309,7 +312,7 @@ func (o Offer) merge(other Offer) Offer {
 		}
 	}
 	o.Risk, o.Last, o.Busy = risk, lastWait, busy
-	if risk == NotToday && staffed {
+	if risk == NotToday && staffed { // "not today" is too strong while a desk of the department calls
 		o.Risk = MayNotReach
 	}
 	o.Staffed, o.Break, o.Back = staffed, onBreak, back

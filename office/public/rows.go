@@ -23,7 +23,7 @@ func (r Row) Covers(id plan.ServiceID) bool {
 	return r.Service == "" && (r.Pool == nil || slices.Contains(r.Pool, id))
 }
 
-// Rows returns a department's line, or one for each of its pools; see ServiceOffer.Pool.
+// Rows returns a department's line, or one for each of its pools; a pool is the services that a desk or a letter links.
 func (q Queue) Rows() (rows []Row) {
 	pools := q.pools()
 	if len(pools) < 2 {
@@ -56,7 +56,7 @@ func (q Queue) rowsOfPool() (rows []Row) {
 		}
 	}
 	switch others := together(rest); {
-	case rows == nil:
+	case rows == nil: // no service has a line of its own
 		return []Row{{Answer: Answer{Offer: q.Offer, People: q.Ahead}}}
 	case rest == nil, others.People == 0 && q.Waiting > 0: // "no queue" would mislead those who wait
 		return rows
@@ -78,7 +78,7 @@ func (a Answer) Rows(f *forecast.Forecast, now queue.Moment) []Row {
 func together(offers []ServiceOffer) Answer {
 	a := Answer{Offer: Offer{Status: Closed}}
 	for i, o := range offers {
-		if i == 0 {
+		if i == 0 { // merge keeps an advice or a stop only if both sides have the same
 			a.Advice, a.Stop = o.Advice, o.Stop
 		}
 		a.Offer = a.merge(o.Offer)

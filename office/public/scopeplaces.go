@@ -34,7 +34,7 @@ func DuringVisit(s *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment
 	}
 	from := max(now, booked)
 	bookedEnd := booked.Add(time.Duration(minutes) * time.Minute)
-	to := max(from.Add(time.Minute), bookedEnd)
+	to := max(from.Add(time.Minute), bookedEnd) // at least a minute, also without an appointment
 	return day.During(s.Day.HoursOf(queue.Interval{From: from, To: to}))
 }
 
@@ -49,6 +49,7 @@ func (answers Answers) bookedPlace(t *queue.Ticket, also booking.Also) plan.Plac
 		return plan.Place{}
 	}
 	visit := DuringVisit(s, answers.day, t, answers.at)
+	// Unless the visit's hours move it, the service's place holds if any of its desks may call, or if another stands in.
 	if !HasOtherPlace(&s.Plan, visit, t.Service) && (!isNarrowed || answers.hasStandIn(t.Service)) {
 		return plan.Place{}
 	}

@@ -41,6 +41,7 @@ func (staff staffing) risk(call, now queue.Moment) Risk {
 		return NotToday
 	case unattended && (staff.stopped || staff.advice.Cause == Absence):
 		return MayNotReach
+		// A free desk still calls at once after hours, unless a closure or an absence has ended them.
 	case call > staff.closes && (!isCalledAtOnce || staff.endsSharp):
 		return MayNotReach
 	}

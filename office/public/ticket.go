@@ -169,6 +169,7 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.Ahead = ahead
 	r.staffing = answers.staffingOf(t.Service)
 	if t.ForDesk != "" || t.ForPerson != "" {
+		// The candidate keeps the reservation only while that desk or person is calling.
 		if c := answers.state.Candidate(t); c.Desk != "" || c.Person != "" {
 			r.staffing = r.staffing.withOwnClerk()
 		}
@@ -182,7 +183,7 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.staffing.stage = answers.stages.OfTicket(t)
 	r.KeptToNext = !answers.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
-	r.MayGiveUp = !t.Held()
+	r.MayGiveUp = !t.Held() // a machine that calls offline may have called it already
 	r.Stay = StaysNow(answers.state, *t)
 	r.StandIn = answers.hasStandIn(t.Service)
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
@@ -208,7 +209,7 @@ func (answers Answers) hasStandIn(id plan.ServiceID) bool {
 	return has
 }
 
-// bookedTime returns the time of a ticket's appointment while that counts, and else zero.
+// bookedTime returns the time of a ticket's appointment or zero if it has none or has been sent on since.
 func bookedTime(t *queue.Ticket) queue.Moment {
 	if t.Class == queue.Booked && len(t.Legs) == 0 {
 		return t.Booked
@@ -267,7 +268,7 @@ func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
 	wait, known := f.Ticket(r.id)
 	since := f.At
 	isNewerThanForecast := !known && f.At <= r.issued
-	if isNewerThanForecast && r.told != nil && r.Booked == 0 {
+	if isNewerThanForecast && r.told != nil && r.Booked == 0 { // repeat the wait that was told when it was issued
 		wait = forecast.Wait{Range: *r.told}
 		known = true
 		since = r.issued

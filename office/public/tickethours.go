@@ -28,13 +28,14 @@ func ticketsFrom(h queue.Opening, at queue.Moment) queue.Moment {
 
 // endOfTickets returns when some hours give their last ticket, or zero if they give none.
 func endOfTickets(h queue.Opening) (end queue.Moment) {
+	// Tickets may be given in several periods. Step from each to the next, and keep the end of the last.
 	for next, more := h.NextTickets(0); more; next, more = h.NextTickets(end) {
 		end = h.TicketsUntil(next)
 	}
 	return end
 }
 
-// ticketsUntil returns Offer.Until. A break in the hours is told apart, and so does not count.
+// ticketsUntil returns Offer.Until. A break in the hours is told separately (Offer.Midday), so it does not end the tickets.
 func (r serviceReading) ticketsUntil(at queue.Moment) queue.Moment {
 	until := r.hours.TicketsUntil(at)
 	if b := r.hours.BreakAt(until); b.Has(until) && r.hours.GivesTickets(b.To) {

@@ -8,8 +8,8 @@ import (
 )
 
 // WayTo returns the building and rooms in which some desks serve a service on the business day, for somebody who is
-// sent there from a department. If any is in that department's building, the others are left out, and the building is
-// zero. Otherwise it is the first one's.
+// sent there from a department. If a desk is in that department's building, only the rooms there are returned, and other is
+// zero. Otherwise other is the first desk's building, and the rooms are those in it.
 func WayTo(s *queue.State, desks []plan.Desk, id plan.ServiceID, from plan.DepartmentID) (other plan.Site, rooms []string) {
 	day := s.Planned()
 	placeOf := func(department plan.DepartmentID, id plan.ServiceID) plan.Place {

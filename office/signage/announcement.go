@@ -33,6 +33,7 @@ func (a Announcement) days(zone *time.Location) (first, last calendar.Date, date
 		c := &cmp.Or(a.Item.Live, a.Item.Draft).Content
 		from, until = c.At, c.Until
 	}
+	// until-1 is the last moment of the event, so one that ends at midnight does not reach the next day.
 	return calendar.DateOf(from.Time(), zone), calendar.DateOf(max(from, until-1).Time(), zone), from != 0
 }
 

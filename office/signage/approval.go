@@ -58,6 +58,7 @@ func (s *State) Awaited(p *plan.Plan, i Item) []plan.UnitID {
 		return nil
 	}
 	units := s.undecidedUnits(p, i)
+	// Somebody must always approve: if no unit's screens are left to decide for, the item's own unit does.
 	if (len(units) == 0 || i.AwaitsOwner()) && !slices.Contains(units, i.Unit) {
 		units = append(units, i.Unit)
 	}
@@ -96,8 +97,8 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 		return v, false
 	}
 	others := except(p.UnitIDs(), slices.Concat(i.Approved.All(), units))
-	i.Approved = ListOf(except(p.UnitIDs(), others)...)
-	approved := s.excludingUnits(p, others, i.Draft)
+	i.Approved = ListOf(except(p.UnitIDs(), others)...) // the earlier and the new ones, each once and in plan order
+	approved := s.excludingUnits(p, others, i.Draft)    // the draft for their screens alone: one post, or none
 	if queueState.AtLevel(RetractionLevel) && slices.Contains(units, i.Unit) {
 		i.Version = i.withPublished(afterCorrection(i.Hanging(), i.Draft, retracts))
 	}
@@ -112,11 +113,11 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	return Version{Phase: Published, Live: approved[0]}, true
 }
 
-// withdrawnFrom takes an item off the screens of some units.
+// withdrawnFrom takes an item off the screens of some units. That is allowed only if all of them show it.
 func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
 	v = i.withPublished(s.excludingUnits(p, units, i.Hanging()...))
 	v.Approved = ListOf(except(v.Approved.All(), units)...)
-	if v.Post() == nil {
+	if v.Post() == nil { // it hangs nowhere now, and has no draft
 		v = Version{Phase: Withdrawn, Draft: i.Live}
 	}
 	showing := s.UnitsShowing(p, i.Hanging()...)
@@ -162,7 +163,8 @@ func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
 	return without(p.UnitIDs(), func(u plan.UnitID) bool {
 		others := except(p.UnitIDs(), []plan.UnitID{u})
 		before := s.excludingUnits(p, others, i.Before.Hanging()...)
-		return len(before) == 0 || reflect.DeepEqual(before, s.excludingUnits(p, others, i.Hanging()...))
+		getsNothingNew := len(before) == 0 || reflect.DeepEqual(before, s.excludingUnits(p, others, i.Hanging()...))
+		return getsNothingNew
 	})
 }
 

@@ -13,11 +13,12 @@ const CancelLevel = 17
 
 // Cancelled says what of an item does not take place. It stands beside the editions, so it holds for all of them, and
 // neither a saved draft nor a copy carries it.
+// Its entries are called marks.
 type Cancelled struct {
 	At   queue.Moment `json:"at,omitempty"`   // when the whole item was cancelled
 	Rows *List[Event] `json:"rows,omitempty"` // of a programme, each until it is over
 
-	Renamed *List[Renaming] `json:"renamed,omitempty"` // each goes with its mark
+	Renamed *List[Renaming] `json:"renamed,omitempty"` // rows that a source has retitled; each is dropped with its entry in Rows
 }
 
 // CanBeCancelled reports whether an item of this kind can be cancelled as a whole. A programme is cancelled by rows.
@@ -75,7 +76,7 @@ func (c CancelItems) apply(s *State, queueState *queue.State, now queue.Moment) 
 	if r := check.refusal(); r != nil {
 		return r
 	}
-	changed := *s
+	changed := *s // a copy, so that a refusal halfway leaves the state as it was
 	for _, one := range c.Items {
 		item, r := changed.itemAt(one.Ref)
 		if r != nil {
@@ -101,10 +102,11 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 	case len(rows) > 0:
 		lists := append(s.programmes(i.editions()), marks.keptRows())
 		for _, row := range rows {
-			forms := formsOf(row, lists)
+			forms := formsOf(row, lists) // the row as each edition and source words it
 			if len(forms) == 0 {
 				return marks, refuse(ItemChanged)
 			}
+			// Restoring only drops the row's marks. Cancelling then adds them anew, and keeps the renamings that went with them.
 			marks = marks.withoutRows(forms, lists)
 			if !c.Restore {
 				marks.Rows = ListOf(slices.Concat(marks.Rows.All(), forms)...)
@@ -117,7 +119,7 @@ func (c CancelItems) marks(s *State, i Item, rows []Event, now queue.Moment) (Ca
 		}
 	case c.Restore && marks.At != 0:
 		marks.At = i.formerCancellation()
-	case c.Restore, !i.Live.Content.Kind.CanBeCancelled():
+	case c.Restore, !i.Live.Content.Kind.CanBeCancelled(): // there is nothing to restore, or to cancel as a whole
 		return marks, refuse(WrongPhase)
 	case !i.IsCancelled(i.Live):
 		marks.At = now

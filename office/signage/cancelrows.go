@@ -26,8 +26,9 @@ func (e Event) isSameRow(other Event) bool {
 
 func (e Event) isIn(rows []Event) bool { return slices.ContainsFunc(rows, e.isSameRow) }
 
-// successor returns what a row has become in another list: the same row, or else the only new one at its time with its
-// identity or, failing identities, its title, perhaps respelled. A row that stood beside it before is another event.
+// successor returns what a row has become when the list before turned into the list after. That is the same row, or else
+// the only new row with its time and ID. If either has no ID, the titles must match instead, apart from spelling.
+// A row that was already in the earlier list is another event.
 func (e Event) successor(before, after []Event) (Event, bool) {
 	if n := slices.IndexFunc(after, e.isSameRow); n >= 0 {
 		return after[n], true
@@ -78,7 +79,7 @@ func formsOf(row Event, lists [][]Event) (forms []Event) {
 	return forms
 }
 
-// withMark returns a copy of marks that has a row once, for as long as any edition lists it.
+// withMark returns a copy of marks with exactly one mark for a row. If the row had one already, the later end holds.
 func withMark(marks []Event, row Event) []Event {
 	mark := Event{ID: row.ID, Title: row.Title, Place: row.Place, From: row.From, Until: row.ListedUntil()}
 	marks = slices.Clone(marks)
@@ -102,6 +103,7 @@ func (c Cancelled) withoutMarks(match func(Event) bool) Cancelled {
 // withoutRows drops the marks of rows, and those of their former wordings, which an edit could bring back.
 func (c Cancelled) withoutRows(rows []Event, lists [][]Event) Cancelled {
 	return c.withoutMarks(func(mark Event) bool {
+		// A mark is a former wording if one of the rows would succeed it. It stays while a list still has that wording.
 		_, isFormer := mark.successor([]Event{mark}, rows)
 		return mark.isIn(rows) || isFormer && !slices.ContainsFunc(lists, mark.isIn)
 	})
@@ -153,7 +155,7 @@ func (s *State) followRows(source Source, before []Event) {
 // changeMarks changes the marks of rows, also in the versions that undo returns to. No editor did it, so revisions stay.
 func (s *State) changeMarks(change func(Version) Cancelled) {
 	for _, i := range s.Items {
-		if i.firstMarkEnds() == 0 {
+		if i.firstMarkEnds() == 0 { // it has no cancelled rows
 			continue
 		}
 		i.Cancelled = change(i.Version)
@@ -198,6 +200,7 @@ func (s *State) UnmarkedBy(i Item, p *Post, now queue.Moment) []Event {
 	marks := s.marksAfterEdit(i.Version, Version{Draft: p})
 	after := marks.marked(s.programmeRows(p))
 	added := without(after, func(row Event) bool { return row.Cancelled || row.isIn(before) })
+	// Keep the rows that lose their mark while a new row has their time or their title.
 	return without(before, func(old Event) bool {
 		next, stays := old.successor(before, after)
 		staysCancelled := stays && next.Cancelled

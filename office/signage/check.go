@@ -88,7 +88,7 @@ func (check *checker) link(field, link string) {
 	check.text(field, link, MaxLink)
 }
 
-// moments checks that adding years to them cannot overflow.
+// moments checks that moments lie before the year 3000, so that adding years to them cannot overflow.
 func (check *checker) moments(field string, moments ...queue.Moment) {
 	const year3000 = 32503680000000
 	for _, m := range moments {
@@ -129,8 +129,9 @@ func (check *checker) complete(p Post) {
 	case Countdown:
 		check.require("at", c.At != 0)
 	}
-	stable := stablePeriodAt(0)
-	_, found := c.Data.current(c.Kind, false, &stable)
+	stable := stablePeriodAt(0) // at moment zero nothing has ended yet, so any typed data count
+	const hasSource = false
+	_, found := c.Data.current(c.Kind, hasSource, &stable)
 	check.require("data", found || c.Source != "")
 	check.require("audience", !p.Audience.isEmpty())
 	check.require("consent", p.Consent.Until == 0 || p.Consent.Record != "")
@@ -156,7 +157,7 @@ func (check *checker) content(c Content) {
 	check.require("media", len(c.Media) <= MaxMedia)
 	for i, m := range c.Media {
 		check.media(m)
-		isFilm := c.Kind == Film && i == 0
+		isFilm := c.Kind == Film && i == 0 // a still may follow the film
 		hasLength := m.Millis > 0
 		check.require("media", hasLength == isFilm)
 	}
@@ -187,6 +188,7 @@ func (check *checker) content(c Content) {
 func (check *checker) media(m Media) {
 	const sumBytes = 32
 	sum, err := hex.DecodeString(m.File.Sum)
+	// Encoding the sum again rules out capital letters.
 	check.require("media", err == nil && len(sum) == sumBytes && hex.EncodeToString(sum) == m.File.Sum)
 	check.require("media", 0 < m.File.Size && m.File.Size <= MaxFile)
 	check.between("media", m.Width, 1, maxPixels)

@@ -28,6 +28,7 @@ func (s *State) closedUnits(p *plan.Plan, zone *time.Location) (all []plan.UnitC
 			continue
 		}
 		c := item.Live.Content.closureOf(item.Unit, zone)
+		// A unit that only shows the office's hours has none of its own to close.
 		if p.On(c.First).KeepsHours(c.Unit) || p.On(c.Last).KeepsHours(c.Unit) {
 			all = append(all, c)
 		}
@@ -42,6 +43,7 @@ func (c Content) closureOf(unit plan.UnitID, zone *time.Location) plan.UnitClosu
 		hour, minute, _ := m.Time().In(zone).Clock()
 		return calendar.TimeOfDay(hour*60 + minute)
 	}
+	// Until-1 is the last closed moment, so a closure until midnight ends on the day before, at 24:00.
 	closure := plan.UnitClosure{Unit: unit, First: date(c.At), Last: date(max(c.At, c.Until-1)), From: clock(c.At), To: 24 * 60}
 	if date(c.Until) == closure.Last {
 		closure.To = clock(c.Until)

@@ -72,7 +72,7 @@ func (i Item) lapsedFiles(now queue.Moment) (files []File) {
 		}
 	}
 	approved := i.Hanging()
-	if approved == nil {
+	if approved == nil { // nothing hangs now, but undo could bring these back
 		approved = i.Before.Hanging()
 	}
 	for _, p := range approved {
@@ -214,7 +214,7 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 				i.Switched = now
 			}
 			i.Draft = draft
-			if draft == nil {
+			if draft == nil { // its phase, note and approvals go with it
 				i.Version = Version{Phase: Published, Cancelled: i.Cancelled}
 			}
 			i.Version = i.withPublished(hanging)
@@ -243,7 +243,7 @@ func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
 		affectedFiles = without(affectedFiles, func(f File) bool { return slices.Contains(files, f) })
 	}
 	loses := func(p *Post) bool {
-		outlastsConsent := earlier(p.Consent.Until, ends) != p.Consent.Until
+		outlastsConsent := p.Consent.Until == 0 || p.Consent.Until > ends
 		return outlastsConsent && slices.ContainsFunc(affectedFiles, p.hasFile)
 	}
 	for _, i := range s.Items {

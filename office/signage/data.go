@@ -59,7 +59,7 @@ func (e Event) KnownEnd() queue.Moment {
 
 // WithRealEnd returns the event with Until marked as given by its author.
 func (e Event) WithRealEnd() Event {
-	e.RealEnd = e.hasDefaultLength()
+	e.RealEnd = e.hasDefaultLength() // any other length is believed without the mark
 	return e
 }
 
@@ -188,7 +188,7 @@ func (d Data) current(k Kind, hasSource bool, stable *stablePeriod) (out Data, f
 		}
 		return Data{Air: d.Air}, found
 	}
-	return Data{}, true
+	return Data{}, true // the other kinds need no data
 }
 
 // without returns a copy of list without the matching elements.

@@ -23,7 +23,7 @@ func withDescription(pages []Slide, q Query) (all []Slide) {
 				page.Content.Timing = c.Timing
 				page.Content.Timing.Ending = c.Ending()
 			}
-			page.TypeSize, page.FirstRow = 0, 0
+			page.TypeSize, page.FirstRow = 0, 0 // the description is laid out afresh
 			all = append(all, page.pages(q)...)
 		}
 	}

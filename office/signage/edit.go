@@ -70,7 +70,7 @@ func (s *State) store(item Item, next Version, queueState *queue.State, now queu
 		item.Switched = now
 	}
 	before := item.Version
-	if item.Revision == 0 {
+	if item.Revision == 0 { // undoing the creation of an item leaves it as a draft
 		before = Version{Phase: Draft, Draft: next.Post()}
 	}
 	item.Version = next
@@ -116,7 +116,7 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 		}
 		return item.Version, true
 	}
-	if _, known := s.Item(c.Item); known || c.Revision != 0 {
+	if _, known := s.Item(c.Item); known || c.Revision != 0 { // edit refuses a revision of an item that has gone
 		return s.edit(c.Ref, queueState, now, saved)
 	}
 	if len(s.Items) >= MaxItems {
@@ -215,6 +215,7 @@ func (c ReturnItem) apply(s *State, queueState *queue.State, now queue.Moment) *
 	return s.editFor(c.For.All(), c.Ref, queueState, now, func(i Item) (Version, bool) {
 		v := i.Version
 		v.Phase, v.Note = Returned, c.Note
+		// Only units whose approval is awaited may return it.
 		return v, i.Phase == Submitted && len(except(c.For.All(), s.Awaited(&queueState.Plan, i))) == 0
 	})
 }
@@ -259,6 +260,7 @@ func (c UndoItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 	item, refusal := s.itemAt(c.Ref)
 	if refusal == nil {
 		s.store(item, *item.Before, queueState, now)
+		// store has cleared ChangedFor. It is put back, so that the same units may undo the undo.
 		s.noteChangedFor(item.ChangedFor.All(), c.Item, &queueState.Plan)
 	}
 	return refusal

@@ -25,7 +25,7 @@ func (v Version) scheduledEnd(p *Post) queue.Moment {
 	switch {
 	case p.Schedule.Until != 0 || !v.IsCancelled(p):
 		return p.Schedule.Until
-	case p.Content.Until > v.Cancelled.At:
+	case p.Content.Until > v.Cancelled.At: // the cancellation hangs until the event would have ended
 		return p.Content.Until
 	}
 	return max(v.Cancelled.At, p.Content.At, p.Schedule.From).Add(cancelledLifetime)

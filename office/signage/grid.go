@@ -21,11 +21,13 @@ type Grid struct {
 
 	Omitted Omitted `json:"omitted,omitzero" level:"14"`
 
-	// Caption has the selected lines around a source's table. Those of a file become the item's own title, text and footnote.
+	// Caption has the lines above and below a source's table that the editor chose to show. A table from an imported file
+	// has none: there such lines become the item's own title, text and footnote.
 	Caption string `json:"caption,omitempty" level:"15"`
 }
 
-// Unsaid returns those of some lines that are neither the content's title nor a line of its text or footnote, in a variant.
+// Unsaid splits a text into lines, and returns those that the content does not show yet in variant v: as its title,
+// or as a line of its text or footnote.
 func (c Content) Unsaid(lines string, v Variant) []string {
 	said := strings.Split(c.Text.In(v)+"\n"+c.Footnote.In(v), "\n")
 	if !c.Untitled {
@@ -63,7 +65,7 @@ type Outline struct {
 	HeadingRow int        `json:"heading_row,omitempty"` // as in Reading
 	Starts     []SheetRow `json:"starts,omitempty"`      // rows that could hold the headings
 	Aside      []SheetRow `json:"aside,omitempty"`       // rows that are left out unless Reading.Keep names them
-	Headings   []string   `json:"headings,omitempty"`    // of all columns, shown or not
+	Headings   []string   `json:"headings,omitempty"`    // of all the sheet's columns; Grid.Header has only the shown ones
 
 	Lines []string `json:"lines,omitempty" level:"16"` // above and below a source's table, shown or not
 	Below int      `json:"below,omitempty" level:"16"` // how many of Lines are below it

@@ -39,6 +39,7 @@ const (
 )
 
 // rank orders posts: a screen shows only those of the highest rank among those that are on.
+// Fallbacks have rank 0. Each priority then takes two ranks, the higher for campaigns: 1 and 2, 3 and 4, and so on.
 func (p *Post) rank() int {
 	switch p.Class {
 	case Fallback:
@@ -80,7 +81,9 @@ func (p Post) Shifted(days int, loc *time.Location) Post {
 	later(&p.Content.Until)
 	later(&p.Schedule.From)
 	later(&p.Schedule.Until)
-	p.Schedule.Except, p.Reinstates = nil, 0
+	// Excluded days and the answer to a cancellation belong to the old dates.
+	p.Schedule.Except = nil
+	p.Reinstates = 0
 	p.Content.Data.Events = append([]Event(nil), p.Content.Data.Events...)
 	for i := range p.Content.Data.Events {
 		later(&p.Content.Data.Events[i].From)

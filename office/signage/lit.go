@@ -15,7 +15,7 @@ const (
 
 // OpeningHoursOn returns when the place in which a screen hangs is open on a date. A screen of no known building gets
 // the hours of all. Days that the place has chosen to close count as open, since people come and must read why.
-// So do a building's duties.
+// The hours of a duty in the building count as open too.
 func (s Settings) OpeningHoursOn(days plan.Days, date calendar.Date) calendar.Span {
 	day := days.On(date)
 	expected := day.WithoutClosures()
@@ -56,7 +56,7 @@ func (q *Query) checkLit(stable *stablePeriod) bool {
 	}
 	open := s.OpeningHoursOn(days, c.date)
 	before := calendar.TimeOfDay(litBeforeOpening)
-	if s.Unit == "" || s.Layout != ContentAlone {
+	if s.Unit == "" || s.Layout != ContentAlone { // the office's own screens, and those with a queue, are lit for early tickets too
 		before += calendar.TimeOfDay(days.Plan.Rules.TicketsBefore)
 	}
 	if !open.Valid() {

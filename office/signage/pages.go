@@ -19,6 +19,7 @@ func pagesByRowCount(whole Slide, _ Screen, _ *time.Location) []Slide {
 	if n <= rowsPerPage || whole.Content.Kind == Chart {
 		return []Slide{whole}
 	}
+	// The rows are spread evenly: nine make pages of four and five.
 	pages := make([]Slide, (n+rowsPerPage-1)/rowsPerPage)
 	for i := range pages {
 		pages[i] = whole.Cut(i*n/len(pages), (i+1)*n/len(pages))
@@ -37,7 +38,7 @@ func (s Slide) pages(q Query) []Slide {
 	case Picture, Gallery, Document:
 		return s.picturePages(q)
 	case News, Warnings:
-		pages := make([]Slide, max(1, s.Rows()))
+		pages := make([]Slide, max(1, s.Rows())) // an empty list still gets a page
 		for i := range pages {
 			pages[i] = s.Cut(i, min(i+1, s.Rows()))
 		}
@@ -89,6 +90,7 @@ func rowsOf(g Grid, from, to int) Grid {
 	g.Rows = g.Rows[from:to]
 	g.Columns = slices.Clone(g.Columns)
 	for i, c := range g.Columns {
+		// A column has a value for each row, or none at all.
 		g.Columns[i].Values = c.Values[min(from, len(c.Values)):min(to, len(c.Values))]
 	}
 	g.Sums = without(g.Sums, func(s Sum) bool { return s.Row < from || s.Row >= to })

@@ -28,7 +28,8 @@ func (s Slide) messagePages(q Query) []Slide {
 	words := s
 	words.Content.Media = c.Media[:withWords]
 	pages := q.Pager(words, q.Screen, q.Zone)
-	if len(c.Media) > 1 && pages[0].Content.Kind == Picture { // the pager has set the first apart, so it is labelled like the rest
+	if len(c.Media) > 1 && pages[0].Content.Kind == Picture {
+		// The pager has given the first picture a page of its own. Make it look like the pages of the other pictures.
 		pages[0] = s.picturePage(0)
 	}
 	for n := withWords; n < len(c.Media); n++ {
@@ -67,7 +68,7 @@ func (s Slide) picturePage(n int) Slide {
 	c := &s.Content
 	c.Media = c.Media[n : n+1]
 	c.Text, c.Streets = Words{}, ""
-	c.Cropped = c.Cropped && n == 0
+	c.Cropped = c.Cropped && n == 0 // cropping was chosen for the first picture
 	if c.Kind == Notice {
 		c.Kind = Picture
 	}
@@ -89,7 +90,7 @@ func (c Content) withOnlyPictures(kept []Media) Content {
 	c.Media = kept
 	if len(kept) == 0 {
 		c.Media = nil
-		if c.Kind != Outage { // the other kinds could not be published again
+		if c.Kind != Outage { // a poster, gallery or document without pictures could not be published again
 			c.Kind = Notice
 		}
 	}

@@ -2,7 +2,7 @@ package signage
 
 import "slices"
 
-// Renaming is a row that a source without identities has put where a cancelled one with a like title was. It may be the
+// Renaming is a row that a source without event IDs has put where a cancelled one with a like title was. It may be the
 // same event or another, so screens neither invite to it nor call it cancelled: they keep the row that the editor marked.
 //
 // For example, the editor cancels "Koncert kolęd", and the calendar then lists "Koncert noworoczny" at the same time and
@@ -59,6 +59,7 @@ func sharesWords(a, b Event) bool {
 
 // withRenamings notes what a source's new answer has made of cancelled rows. A mark has at most one renaming.
 func (c Cancelled) withRenamings(before, after []Event) Cancelled {
+	// before[n] is the row as the source worded it, and shown the same row as screens word it.
 	for n, shown := range c.marked(before) {
 		if !shown.Cancelled {
 			continue
@@ -69,7 +70,8 @@ func (c Cancelled) withRenamings(before, after []Event) Cancelled {
 		}
 		if found {
 			all := without(c.Renamed.All(), func(r Renaming) bool { return r.Marked.isSameRow(shown) })
-			shown.Cancelled = false
+			shown.Cancelled = false // the flag is derived, and must not be stored
+			// No renaming is needed if the new row has a mark itself, or if the source lists the marked wording.
 			if !row.isIn(c.Rows.All()) && !shown.isIn(after) {
 				all = append(slices.Clone(all), Renaming{Marked: shown, Row: row})
 			}

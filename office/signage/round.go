@@ -53,8 +53,8 @@ func (s *State) Round(q Query) Round {
 	return withoutAlerts.rotation(q).cycle(q).firstRound()
 }
 
-// isFrequent reports whether the editor wishes so, or the item is a warning or an outage of today or
-// tomorrow. One that is under way, or has no date, is of today. A cancelled outage is not urgent.
+// isFrequent reports whether an item gets extra turns: by its editor's wish, as a warning, or as an outage of today or
+// tomorrow. An outage that is under way, or has no date, counts as today's. A cancelled outage is not urgent.
 func (c *candidate) isFrequent(q Query) bool {
 	post := c.item.Live
 	if post.Often || len(c.data.Warnings) > 0 {
@@ -75,7 +75,7 @@ func (c *candidate) isFrequent(q Query) bool {
 func arrange(items []candidate, order []ItemID) {
 	place := make(map[ItemID]int, len(order))
 	for i, id := range order {
-		place[id] = i + 1
+		place[id] = i + 1 // zero is left for the items that the order does not name
 	}
 	slices.SortStableFunc(items, func(a, b candidate) int {
 		return cmp.Or(cmp.Compare(place[a.item.ID], place[b.item.ID]), cmp.Compare(b.item.Switched, a.item.Switched))
@@ -90,6 +90,7 @@ func (p *Post) MayWarn() bool {
 	return p.Content.Kind == Warnings || p.Content.Kind == Outage || p.Content.Closes
 }
 
+// isWarning is MayWarn, except that an empty list of warnings does not count.
 func (c candidate) isWarning() bool {
 	return c.item.Live.MayWarn() && (c.item.Live.Content.Kind != Warnings || len(c.data.Warnings) > 0)
 }

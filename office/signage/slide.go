@@ -40,7 +40,7 @@ type Credit struct {
 func (s Source) credit(stable *stablePeriod) Credit {
 	const missedAnswers = 3
 	c := Credit{Name: s.Name, IMGW: s.Format == IMGWWarnings || s.Format == IMGWWeather, Answered: s.Answered, Silent: s.Failing}
-	if s.Answered == 0 {
+	if s.Answered == 0 { // it has not answered since it was set up
 		c.Silent = earlier(c.Silent, s.Changed)
 	} else if c.Silent == 0 {
 		isOverdue := stable.checkPassed(s.Answered.Add(missedAnswers * s.Format.Every()))
@@ -92,7 +92,7 @@ func (c candidate) slides(q Query) (slides []Slide) {
 	return slides
 }
 
-// variants returns those in which the content was written and that a screen wants. Films and
+// variants returns those in which the content was written and that a screen wants. Films, galleries and
 // documents are the same in all, and are shown once.
 func (c Content) variants(wanted []Variant) []Variant {
 	available := without(VariantsIn(c.Main()), func(v Variant) bool {
@@ -112,7 +112,7 @@ func (c Content) variants(wanted []Variant) []Variant {
 // ShortestPage is the least time for which a page stands, since its readers cannot stop it.
 const ShortestPage = 10 * time.Second
 
-// readingTime returns how long a page stays: 2.5 words a second, and longer in plain words.
+// readingTime returns how long a page stays: 2.5 words a second, and longer in the easy-to-read variant.
 func (c Content) readingTime(v Variant) time.Duration {
 	const uncounted, longest = 16 * time.Second, time.Minute
 	perWord := 400 * time.Millisecond
@@ -129,7 +129,7 @@ func (c Content) readingTime(v Variant) time.Duration {
 		}
 	}
 	for _, e := range c.Data.Events {
-		texts = append(texts, e.Title, e.Place, "date time")
+		texts = append(texts, e.Title, e.Place, "date time") // two words stand for its date and its time
 	}
 	for _, p := range c.Data.Contacts {
 		texts = append(texts, p.Name, p.Role, p.Phone, p.Mail, p.Room)

@@ -65,7 +65,7 @@ type Origin struct {
 	Unit    plan.UnitID `json:"unit,omitempty"`
 	Name    string      `json:"name"` // credited on the screen
 	Format  Format      `json:"format"`
-	Address string      `json:"address"` // only its Hint, if the source has a Link
+	Address string      `json:"address"` // shortened by Hint, if the whole address is encrypted in Source.Link
 	Area    Area        `json:"area,omitzero"`
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
 	Reading Reading     `json:"reading,omitzero" level:"11"`
@@ -145,7 +145,8 @@ func (s Source) Due() queue.Moment {
 }
 
 // SetSource adds or changes a source. Without a Link, an unchanged address keeps the one it has.
-// Whoever saves a source has seen its table, which is no longer Reshaped, unless she changes only its Selection.
+// Saving also says that the editor has seen the table's present shape, so the source is no longer Reshaped.
+// A save that changes only the Selection does not say so.
 type SetSource struct {
 	Origin Origin `json:"origin"`
 	Link   Link   `json:"link,omitzero"` // the client adds it
@@ -216,7 +217,7 @@ func (c RemoveSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.R
 		}
 	}
 	s.Sources = remove(s.Sources, c.Source)
-	s.followWarnings(Source{Origin: Origin{ID: c.Source}}, now)
+	s.followWarnings(Source{Origin: Origin{ID: c.Source}}, now) // it lists no warnings, so its alerts end
 	return nil
 }
 
@@ -298,7 +299,7 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		return r
 	}
 	rowsBefore := source.Data.Events
-	keptTries := source.Tries[max(0, len(source.Tries)-maxTries+1):]
+	keptTries := source.Tries[max(0, len(source.Tries)-maxTries+1):] // leaves room for this one
 	source.Tries = append(slices.Clone(keptTries), Try{now, c.Failure})
 	if c.Failure != "" {
 		source.Failing = earlier(source.Failing, now)
@@ -309,13 +310,15 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		if queueState.AtLevel(ReshapeLevel) {
 			source.updateSeenShape(c.Data.Table)
 		}
+		// The selection is stored twice. The old data decide it for a source that has answered before SelectionLevel,
+		// and the new data for one that answers for the first time.
 		selects := source.Format == Spreadsheet && queueState.AtLevel(SelectionLevel)
 		if selects {
-			source.storeSelection() // of an answer from before that level
+			source.storeSelection()
 		}
 		source.Data, source.Changed = *c.Data, now
 		if selects {
-			source.storeSelection() // of the first answer
+			source.storeSelection()
 		}
 	}
 	s.Sources = put(s.Sources, source)

@@ -123,10 +123,10 @@ func (s *State) TurnBack(now queue.Moment, correct func(*queue.Moment)) {
 	for i := range s.Alerts {
 		a := &s.Alerts[i]
 		length := a.Until.Since(a.From)
-		if a.From <= now {
+		if a.From <= now { // a start that is still to come was not stamped by that clock
 			correct(&a.From)
 		}
-		if a.Source == "" { // a warning ends when its issuer says
+		if a.Source == "" { // an alert raised by staff keeps its length; a source's warning ends when its issuer says
 			a.Until = a.From.Add(length)
 		}
 		correct(&a.Ended)

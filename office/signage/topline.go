@@ -4,6 +4,7 @@ package signage
 const TopLineLevel = 17
 
 // TopLine is the last line above a table whose later rows have sections, while its first rows have none.
+// The layout then does not tell whether the line heads the whole table, or only its first section.
 type TopLine struct {
 	Text  string `json:"text,omitempty"`
 	Heads Heads  `json:"heads,omitempty"` // empty until an editor has answered

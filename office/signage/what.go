@@ -98,6 +98,8 @@ type rotation struct {
 // rotation evaluates every item for a screen at a moment, and selects those of the highest rank and the warnings.
 func (s *State) rotation(q Query) rotation {
 	r := rotation{reason: Nothing}
+	// These are the periods around q.At in which nothing changes, and each check narrows them. scheduleStable counts
+	// editions and schedules; stable also counts data and alerts.
 	scheduleStable := stablePeriodAt(q.At)
 	stable := stablePeriodAt(q.At)
 	lit := q.checkLit(&scheduleStable)
@@ -118,6 +120,7 @@ func (s *State) rotation(q Query) rotation {
 		case c.verdict == Shown:
 			r.shown = append(r.shown, c)
 		}
+		// Changes of an item that a higher rank hides anyway must not restart the round.
 		if !outranked || c.item.Live.MayWarn() {
 			scheduleStable.narrowTo(c.scheduleStable)
 			stable.narrowTo(c.dataStable)
@@ -125,7 +128,8 @@ func (s *State) rotation(q Query) rotation {
 	}
 	arrange(r.shown, q.Screen.Order)
 	stable.narrowTo(scheduleStable)
-	r.since, r.changed = scheduleStable.since, stable.since
+	r.since = scheduleStable.since
+	r.changed = stable.since // taken before the alerts narrow the period: they count only for until
 	alerts, fullScreen := s.alertsOn(q.Screen, &stable)
 	r.alerts, r.until = alerts, stable.until
 	switch {

@@ -61,7 +61,7 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 	p, stable := c.item.Live, &c.scheduleStable
 	hung := c.item.Before != nil && c.item.Before.HangsOn(q.Screen)
 	hangs := p != nil && p.Audience.Includes(q.Screen)
-	if hung || hangs {
+	if hung || hangs { // the last change concerns this screen, also if it took the item away
 		stable.narrowAt(c.item.Switched)
 	}
 	switch {
@@ -101,6 +101,7 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 // reports whether there is anything to show.
 func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 	content, stable := c.item.Live.Content, &c.dataStable
+	// Whichever data are found below, their cancelled rows are marked.
 	defer func() { c.data.Events = c.item.Cancelled.marked(c.data.Events) }()
 	source, hasSource := s.Source(content.Source)
 	if hasSource {
@@ -123,7 +124,8 @@ func (s *State) fillData(c *candidate, zone *time.Location) (found bool) {
 			return found
 		}
 	}
-	// With no warnings to show, "there are none" and "we could not ask" are both worth saying.
+	// Either the source's data are shown, or its list of warnings is empty. Such a list still gets a slide, since
+	// "there are none" and "we could not ask" are both worth saying.
 	c.credit = source.credit(stable)
 	return true
 }

@@ -18,6 +18,7 @@ func (s *State) HasApprovedPictures(p *plan.Plan, i Item, next *Post, unit plan.
 
 // approvedPictures returns the pictures of a post that the item shows, as an outage, to the post's whole audience.
 func (s *State) approvedPictures(i Item, next *Post) []Media {
+	// A picture is kept if some edition that hangs shows it wherever the new one would.
 	return without(next.Content.Media, func(m Media) bool {
 		return !slices.ContainsFunc(i.Hanging(), func(old *Post) bool {
 			return old.Content.Kind == Outage && old.hasFile(m.File) && s.isWithin(next.Audience, old.Audience)
@@ -51,17 +52,17 @@ func (s *State) withWordsFirst(p *plan.Plan, i Item, units []plan.UnitID) (v Ver
 		return v, false
 	}
 	var approved []plan.UnitID
-	var meanwhile []*Post
+	var meanwhile []*Post // the copies with fewer pictures, for units that have yet to approve
 	showing := s.UnitsShowing(p, i.Draft)
 	for _, unit := range p.UnitIDs() {
 		if unit == i.Unit || slices.Contains(units, unit) || slices.Contains(i.Approved.All(), unit) {
 			approved = append(approved, unit)
 			continue
 		}
-		if !slices.Contains(showing, unit) { // it has no screen, and would be awaited if an edition named it
+		if !slices.Contains(showing, unit) { // no screen there shows it; a copy that named the unit would make it awaited
 			continue
 		}
-		for _, there := range s.onlyIn(p, []plan.UnitID{unit}, i.Draft) {
+		for _, there := range s.onlyIn(p, []plan.UnitID{unit}, i.Draft) { // at most one: the draft for this unit
 			if kept := s.approvedPictures(i, there); len(kept) < len(there.Content.Media) {
 				there.Content = there.Content.withOnlyPictures(kept)
 				meanwhile = append(meanwhile, there)

@@ -23,6 +23,7 @@ var (
 type object struct{ methods *[16]uintptr }
 
 const (
+	// Positions in the method tables.
 	methodRelease         = 2
 	methodDefaultEndpoint = 4 // of the enumerator
 	methodActivate        = 3 // of an output
@@ -30,8 +31,8 @@ const (
 	methodMute            = 15
 
 	anyServer = 0x17 // CLSCTX_ALL
-	render    = 0
-	console   = 0
+	render    = 0    // eRender: an output, and not a microphone
+	console   = 0    // eConsole: the default device for ordinary sounds
 )
 
 func (o *object) release() { syscall.SyscallN(o.methods[methodRelease], uintptr(unsafe.Pointer(o))) }
@@ -39,9 +40,10 @@ func (o *object) release() { syscall.SyscallN(o.methods[methodRelease], uintptr(
 // findLoudspeaker asks Windows for its default output.
 func findLoudspeaker() error {
 	var level systemvolume.Level
-	defer func() { systemvolume.Record(level) }()
+	defer func() { systemvolume.Record(level) }() // also after a failure, so that no old level stays
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+	// S_FALSE means that this thread had COM already. Such a call must be undone too.
 	if err := windows.CoInitializeEx(0, windows.COINIT_MULTITHREADED); err == nil || err == syscall.Errno(windows.S_FALSE) {
 		defer windows.CoUninitialize()
 	}

@@ -94,7 +94,7 @@ func (s *server) defaultSink() (uint32, error) {
 	err := s.Request(&proto.GetSinkInfo{SinkIndex: proto.Undefined}, &sink)
 	var level systemvolume.Level
 	switch {
-	case err != nil:
+	case err != nil: // the level stays unknown
 	case isDummy(sink.SinkName):
 		err = errNoLoudspeaker
 	case len(sink.ChannelVolumes) == 0:
@@ -124,6 +124,7 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 	var stream proto.CreatePlaybackStreamReply
 	err := s.Request(&proto.CreatePlaybackStream{
 		SampleSpec: proto.SampleSpec{Format: proto.FormatFloat32LE, Channels: sounds.Channels, Rate: sounds.Rate},
+		// 0x100 is the volume that the library's own streams send.
 		ChannelMap: proto.ChannelMap{proto.ChannelLeft, proto.ChannelRight}, ChannelVolumes: proto.ChannelVolumes{0x100, 0x100},
 		SinkIndex: sink, NoMove: true, // not to the loudspeaker when the headset is pulled out
 		BufferMaxLength: bytesIn(4 * streamLead), BufferTargetLength: bytesIn(2 * sinkLatency), AdjustLatency: true,
@@ -137,7 +138,9 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 	var sent, length int64
 	ticks := time.NewTicker(2 * playPollInterval)
 	defer ticks.Stop()
-	for position, moved := int64(0), time.Now(); ; {
+	var position int64  // how far the server had played at the last look
+	moved := time.Now() // when that last changed
+	for {
 		played, err := s.played(stream.StreamIndex)
 		if played != position {
 			position, moved = played, time.Now()
@@ -146,7 +149,7 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 		}
 		for err == nil && sent-played < int64(bytesIn(streamLead)) {
 			n := 0
-			if length == sent {
+			if length == sent { // the sound has not ended yet
 				n, _ = io.ReadFull(data, piece) // whatever ends the data ends the sound
 				n -= n % frameBytes
 			}
@@ -161,7 +164,7 @@ func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 		isAllSent := length < sent
 		if isAllSent && played >= length {
 			hasPlayed.Store(true)
-			return pause(ctx, tail)
+			return pause(ctx, tail) // the card has yet to play what it holds
 		}
 		select {
 		case <-ctx.Done():

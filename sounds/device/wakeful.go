@@ -58,7 +58,7 @@ func (w wakeful) Play(ctx context.Context, sound sounds.PCM) error {
 // one does not close the output.
 type silentStream struct {
 	to    fallbackOutput
-	feeds atomic.Int32 // those that are running
+	feeds atomic.Int32 // how many goroutines are playing silence
 
 	mu               sync.Mutex // guards what follows
 	stop             func()     // nil while it is closed
@@ -75,7 +75,9 @@ func (s *silentStream) hold() time.Duration {
 	case s.stop == nil:
 		s.opened = time.Now()
 		s.feed()
-	case s.feeds.Load() == 0: // no new lead, or each word would get one where there is no sound server
+	case s.feeds.Load() == 0:
+		// The silence has broken off, as it always does without a sound server. It is restarted, but s.opened stays,
+		// or else each spoken word would wait for the loudspeaker to wake up.
 		s.stop()
 		s.feed()
 	}

@@ -30,7 +30,7 @@ type waveOutput struct{ isFed atomic.Bool }
 
 var directOutput fallbackOutput = &waveOutput{}
 
-// find also feeds the output silence for as long as it stays, as the library did. A television's sound would otherwise
+// find checks for a default output, and feeds it silence for as long as it exists. A television's sound would otherwise
 // fall asleep, and miss the start of each chime.
 func (w *waveOutput) find() error {
 	err := findLoudspeaker()
@@ -101,7 +101,8 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 			return err
 		}
 	}
-	// Silence follows the sound until its last piece has come back, and one more.
+	// The pieces are used in a ring, each refilled once Windows has played it. silent counts the pieces of silence after
+	// the sound. When they have gone round the whole ring and one further, the sound has been played to its end.
 	for sent, silent := 0, 0; silent <= wavePieces; sent++ {
 		h := &headers[sent%wavePieces]
 		if sent >= wavePieces {
@@ -114,7 +115,7 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 		if silent == 0 {
 			n, _ = io.ReadFull(data, piece) // whatever ends the data ends the sound
 		}
-		clear(piece[n-n%frameBytes:])
+		clear(piece[n-n%frameBytes:]) // silence after the last whole frame
 		if n == 0 {
 			silent++
 		}
@@ -126,6 +127,7 @@ func (*waveOutput) play(ctx context.Context, data io.Reader) error {
 	return nil
 }
 
+// pass calls a waveOut function with the device and this header.
 func (h *waveHeader) pass(to *windows.LazyProc, out uintptr) error {
 	if result, _, _ := to.Call(out, uintptr(unsafe.Pointer(h)), unsafe.Sizeof(*h)); uint32(result) != 0 {
 		return &Error{Lost, fmt.Errorf("%s: error %d", to.Name, uint32(result))}

@@ -7,7 +7,7 @@ import "okienko/office/plan"
 func letterAfterMove(p *plan.Plan, moved plan.Service, to plan.DepartmentID) string {
 	// These count, by letter, the other services of the department that it leaves, and those of the one that it joins.
 	left, joined := make(map[string]int), make(map[string]int)
-	var usual string // in the new department
+	var usual string // the commonest letter in the new department
 	for _, s := range p.Services {
 		switch {
 		case s.ID == moved.ID:
@@ -26,7 +26,7 @@ func letterAfterMove(p *plan.Plan, moved plan.Service, to plan.DepartmentID) str
 	switch {
 	case joined[moved.Series] > 0, hasOwnLetter && !mergesIntoOneLetter:
 		return moved.Series
-	case usual == "":
+	case usual == "": // the new department has no services yet
 		return SeriesFor(p, to)
 	}
 	return usual

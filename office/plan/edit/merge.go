@@ -9,8 +9,8 @@ import (
 )
 
 // Merge performs a three-way merge of mine and theirs, whose common ancestor is base. In a
-// conflict mine wins, and the path is listed in both. Of a calendar entry that both have changed, theirs stays.
-func Merge(base, mine, theirs plan.Plan) (merged plan.Plan, both []string) {
+// conflict mine wins, and the field's path is listed in conflicts. Of a calendar entry that both have changed, theirs stays.
+func Merge(base, mine, theirs plan.Plan) (merged plan.Plan, conflicts []string) {
 	m := merger{}
 	out := m.merge("", reflect.ValueOf(base), reflect.ValueOf(mine), reflect.ValueOf(theirs))
 	merged = out.Interface().(plan.Plan)
@@ -24,7 +24,9 @@ type merger struct{ conflicts []string }
 // merge merges one value. If only one side changed it, that side wins.
 func (m *merger) merge(path string, base, mine, theirs reflect.Value) reflect.Value {
 	switch {
-	case path == ".Revision", path == ".Calendar", path == ".CalendarVersion", equal(mine, base):
+	case path == ".Revision", path == ".Calendar", path == ".CalendarVersion": // Merge sets these afterwards
+		return theirs
+	case equal(mine, base):
 		return theirs
 	case equal(theirs, base), equal(mine, theirs):
 		return mine
@@ -53,7 +55,8 @@ func (m *merger) fields(path string, base, mine, theirs reflect.Value) reflect.V
 	return out
 }
 
-// days merges a week day by day. A week that one side has emptied is no longer an own one, and is merged as a unit.
+// days merges a week day by day. An empty week means "no hours of its own", and not seven closed days. So if either
+// side or the result is empty, the whole week is a conflict.
 func (m *merger) days(path string, base, mine, theirs reflect.Value) reflect.Value {
 	out := reflect.New(mine.Type()).Elem()
 	for i := range mine.Len() {
@@ -74,14 +77,14 @@ func (m *merger) mergeKeyed(path string, base, mine, theirs reflect.Value) refle
 	for i := range mine.Len() {
 		own := mine.Index(i)
 		was, inBase := find(base, key, key(own))
-		now, found := find(theirs, key, key(own))
+		other, inTheirs := find(theirs, key, key(own))
 		at := fmt.Sprintf("%s[%s]", path, key(own))
 		switch {
-		case inBase && found:
-			own = m.merge(at, was, own, now)
+		case inBase && inTheirs:
+			own = m.merge(at, was, own, other)
 		case inBase && equal(own, was):
 			continue // removed in theirs
-		case inBase, found && !equal(own, now):
+		case inBase, inTheirs && !equal(own, other): // I changed what they removed, or we both added it differently
 			m.conflicts = append(m.conflicts, at)
 		}
 		out = reflect.Append(out, own)
@@ -123,6 +126,7 @@ func keyOf(t reflect.Type) func(reflect.Value) string {
 	if t == reflect.TypeFor[plan.Absence]() || t == reflect.TypeFor[plan.Exception]() { // it has no identity besides its content
 		return func(v reflect.Value) string { return fmt.Sprint(v.Interface()) }
 	}
+	// The key is the first of these fields that the type has. Tiles (plan.Entry) have no key: a group's Service is empty.
 	for _, name := range []string{"ID", "Letters", "Date", "Service", "Department", "Written"} {
 		if t.Kind() == reflect.Struct && t != reflect.TypeFor[plan.Entry]() {
 			if _, ok := t.FieldByName(name); ok {

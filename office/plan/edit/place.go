@@ -31,17 +31,18 @@ func PlaceService(p *plan.Plan, id plan.ServiceID) {
 // offer all its other services. If the department has no desks, it returns other departments'
 // desks that do.
 func desksFor(p *plan.Plan, service plan.Service) []int {
+	// own has the department's desks, and whole those of them that offer all its other services.
 	var own, whole, elsewhere []int
 	rest := slices.DeleteFunc(ServicesOf(p, service.Department), func(s plan.ServiceID) bool { return s == service.ID })
 	for i, d := range p.Desks {
-		all := !slices.ContainsFunc(rest, func(s plan.ServiceID) bool { return !d.Offers(s) })
+		offersRest := !slices.ContainsFunc(rest, func(s plan.ServiceID) bool { return !d.Offers(s) })
 		switch {
 		case d.Department != service.Department:
-			if all && len(rest) > 0 {
+			if offersRest && len(rest) > 0 {
 				elsewhere = append(elsewhere, i)
 			}
 			continue
-		case all:
+		case offersRest:
 			whole = append(whole, i)
 		}
 		own = append(own, i)
@@ -94,8 +95,9 @@ func Serve(p *plan.Plan, desk int, id plan.ServiceID) {
 	if d.Offers(id) {
 		return
 	}
+	// It goes before the first of the desk's services that follows it in the plan.
 	at := len(d.Services)
-	for i := len(p.Services) - 1; i >= 0 && p.Services[i].ID != id; i-- { // services that follow it
+	for i := len(p.Services) - 1; i >= 0 && p.Services[i].ID != id; i-- {
 		if n := slices.Index(d.Services, p.Services[i].ID); n >= 0 {
 			at = min(at, n)
 		}
@@ -116,11 +118,11 @@ func MoveService(p *plan.Plan, id plan.ServiceID, to plan.DepartmentID) {
 			d.Weights = without(d.Weights, func(w plan.Weight) bool { return w.Service == id })
 		}
 	}
-	if !IsNew(string(id)) {
+	if !IsNew(string(id)) { // letterAfterMove must still see the old department
 		p.Services[i].Series = letterAfterMove(p, p.Services[i], to)
 	}
 	p.Services[i].Department = to
-	if IsNew(string(id)) {
+	if IsNew(string(id)) { // it has not been saved yet, so it is placed afresh, as if it had been created there
 		p.Menu = withoutTile(p.Menu, id)
 		for j := range p.People {
 			if one := &p.People[j]; len(one.Serves) > 1 {
@@ -213,6 +215,7 @@ func TilePlace(menu []plan.Entry, id plan.ServiceID) (groups []plan.Names, found
 // addTile adds a tile after the other services of a page and before its groups. If all pages are
 // full, it moves a department into a group of its own.
 func addTile(p *plan.Plan, service plan.Service) {
+	// Of the pages that have room, take the one with the most tiles of the service's department.
 	var to *[]plan.Entry
 	of := departments(p)
 	most := -1
@@ -268,7 +271,7 @@ func groupDepartment(p *plan.Plan, of departmentIndex, page *[]plan.Entry, servi
 		return true
 	}
 	var largest plan.DepartmentID
-	most := 1
+	most := 1 // grouping a single tile would make no space
 	for _, d := range p.Departments {
 		if n := tilesOf(of, *page, d.ID); n > most {
 			largest, most = d.ID, n
@@ -306,11 +309,12 @@ func grouped(p *plan.Plan, page []plan.Entry, id plan.DepartmentID, more ...plan
 }
 
 // pages returns top and all pages below it, breadth first.
+// They are pointers into the menu, so assigning to a page changes the menu.
 func pages(top *[]plan.Entry) []*[]plan.Entry {
 	all := []*[]plan.Entry{top}
 	for i := 0; i < len(all); i++ {
 		for j := range *all[i] {
-			if e := &(*all[i])[j]; e.Name != (plan.Names{}) || len(e.Entries) > 0 {
+			if e := &(*all[i])[j]; e.Name != (plan.Names{}) || len(e.Entries) > 0 { // a group, perhaps still empty
 				all = append(all, &e.Entries)
 			}
 		}

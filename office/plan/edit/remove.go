@@ -37,7 +37,8 @@ func RemoveDesk(p *plan.Plan, id plan.DeskID) {
 	p.Desks = without(p.Desks, func(d plan.Desk) bool { return d.ID == id })
 	p.Absences = without(p.Absences, func(a plan.Absence) bool { return a.Desk == id })
 	FitCalendar(p)
-	withdraw(p, func(o plan.Offer, s plan.ServiceID) bool { // first, because no desks would mean all
+	// This must come before the desk leaves the offers' lists, since an offer with an empty list includes all desks.
+	withdraw(p, func(o plan.Offer, s plan.ServiceID) bool {
 		return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return o.Includes(d) && d.Offers(s) })
 	})
 	for i := range p.Appointments {
@@ -121,7 +122,7 @@ func Uses[T ~string](p *plan.Plan, id T) int {
 		}
 		return s
 	})
-	return max(0, n-1)
+	return max(0, n-1) // one occurrence is the definition itself
 }
 
 // without returns list without the matching elements, or nil if none remain.

@@ -69,7 +69,7 @@ var chores = []chore{
 	{"a backup", (*Site).backUp},
 }
 
-// anyChore does the next chore. Like removal, it has the signature of a fault so that overlap can take it, and reverts
+// anyChore does the next chore. Like removal below, it has the signature of a fault, so that overlap can take it. It reverts
 // nothing.
 func (site *Site) anyChore() (revert func()) {
 	c := nextFromDeck(site, &site.chores, chores)
@@ -132,6 +132,7 @@ func (site *Site) replace(old machines.Machine) {
 		site.failf("the replacement is %+v, want a keeper with the name of %+v", newEntry, old)
 	case done:
 		site.totals.Actions[ComputerReplaced]++
+		// The replacement must finish in time only if nothing disturbs the office and no computer is off.
 	case !site.isDisturbed && !slices.ContainsFunc(site.machines, func(m *machine) bool { return m.uptime == nil }):
 		site.failf("%s still belongs to the office, %v after %s has begun to replace it", old.ID, timeout, c.name)
 	}

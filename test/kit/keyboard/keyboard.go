@@ -22,6 +22,7 @@ type modifierApp struct {
 }
 
 type (
+	// The alias lets modifierDriver embed two interfaces that are both named Driver.
 	desktopDriver  = desktop.Driver
 	modifierDriver struct {
 		fyne.Driver
@@ -66,6 +67,7 @@ func (k Keyboard) stroke(e *fyne.KeyEvent, held fyne.KeyModifier) {
 	} else {
 		k.OnKey(e)
 	}
+	// The focus is read again, since the key may have moved it.
 	switch focused := k.Canvas.Focused(); {
 	case held&^fyne.KeyModifierShift != 0: // with Ctrl or Alt, a key types nothing
 	case e.Name == fyne.KeyTab && held == 0:

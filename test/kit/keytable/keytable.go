@@ -88,6 +88,7 @@ func Run(t *testing.T, open func(t *testing.T, scene string) Window) {
 func (r Row) unmet(facts []string) (unmet []string) {
 	for _, want := range r.Facts {
 		start, isDenied := strings.CutPrefix(want, "!")
+		// The added spaces make only whole words match.
 		holds := slices.ContainsFunc(facts, func(fact string) bool { return strings.HasPrefix(fact+" ", start+" ") })
 		shouldHold := !isDenied
 		if holds != shouldHold {

@@ -27,12 +27,14 @@ type finder func(words []word, text string) image.Rectangle
 func (d *Display) touchText(ctx context.Context, name, text string, find finder) error {
 	var where image.Rectangle
 	var failed error
-	isAwaited := false
+	isRetry := false
 	_ = Until(ctx, "", func() bool {
-		if isAwaited { // the first response may have been only the look of a pressed button
+		// Touch waits a person's reaction time from d.responded. If the text was not there at once, that time starts anew:
+		// the screen's first response may have been only the look of a pressed button.
+		if isRetry {
 			d.responded = time.Now()
 		}
-		isAwaited = true
+		isRetry = true
 		where, failed = d.locate(ctx, name, text, find)
 		return !where.Empty() || failed != nil
 	})
@@ -50,12 +52,12 @@ func (d *Display) locate(ctx context.Context, name, text string, find finder) (i
 	if err != nil {
 		return image.Rectangle{}, err
 	}
-	found := cmp.Or(find(read.primary, text), find(read.words, text))
+	found := cmp.Or(find(read.primary, text), find(read.words, text)) // the main action's button goes first
 	if found.Empty() {
 		return image.Rectangle{}, nil
 	}
-	now, err := d.captureScreen(ctx)
-	if err != nil || !samePixels(read.picture, now.picture, found) {
+	latest, err := d.captureScreen(ctx)
+	if err != nil || !samePixels(read.picture, latest.picture, found) {
 		return image.Rectangle{}, err
 	}
 	return found, nil

@@ -113,6 +113,7 @@ func (s *Sound) SamplesFrom(n int) ([]float64, error) {
 	}
 	samples := make([]float64, len(b)/2)
 	for i := range samples {
+		// Each sample is a signed 16-bit number, with the low byte first.
 		samples[i] = float64(int16(uint16(b[2*i])|uint16(b[2*i+1])<<8)) / 32768
 	}
 	return samples, nil

@@ -98,7 +98,7 @@ func (m generator) departments(p *plan.Plan) {
 // halls.
 func (m generator) helps(p *plan.Plan) {
 	for i, helped := range p.Departments[1:] {
-		helper := &p.Departments[i]
+		helper := &p.Departments[i] // the one before helped, since the range skips the first
 		if helper.Site == helped.Site && p.Heard(helper.ID, helped.ID) && m.flip("helps") {
 			helper.Helps = []plan.Help{{Department: helped.ID, After: m.number("after", 1, 480)}}
 			if m.flip("can help") {
@@ -122,6 +122,7 @@ func (m generator) services(p *plan.Plan) {
 			s.Hours = m.week(id)
 		}
 		p.Services = append(p.Services, s)
+		// Drop the service's own hours if their break makes the plan invalid.
 		if s.Hours.HasBreak() && slices.ContainsFunc(p.Check(), func(p plan.Problem) bool { return p.Fault == plan.TwoBreaks }) {
 			p.Services[len(p.Services)-1].Hours = calendar.Week{}
 		}
@@ -188,6 +189,7 @@ func (m generator) menu(p plan.Plan, depth int) (menu []plan.Entry) {
 
 // rules draws rules with the defaults filled in, as in an adopted plan.
 func (m generator) rules() plan.Rules {
+	// In the rules, 0 asks for the default, and plan.None stands for a real zero.
 	maybe := func(name string, from, to int) int {
 		if m.flip(name + "-usual") {
 			return 0

@@ -15,7 +15,8 @@ import (
 func AnyEntries(t *rapid.T, p *plan.Plan, around calendar.Date) (all []plan.CalendarEntry) {
 	for range (generator{t}).number("entries", 0, 6) {
 		e := AnyEntry(t, p, around)
-		p, all = p.WithEntry(e), append(all, e)
+		all = append(all, e)
+		p = p.WithEntry(e) // the next entry must be valid beside this one
 	}
 	return all
 }
@@ -60,8 +61,10 @@ func AnyEntry(t *rapid.T, p *plan.Plan, around calendar.Date) plan.CalendarEntry
 		e.WithdrawUntil = e.When.Bounds().From.AddDays(m.number("withdraw until", 0, 7))
 	}
 	m.others(p, &e)
-	if is(plan.Away) && e.During.Valid() { // a further draw would change every kept case
-		e.ByDesk, e.Reason = len(e.Who.Desks) == 1 && e.Sentence.Main() == "", "Narada"
+	if is(plan.Away) && e.During.Valid() {
+		// These are derived and not drawn, since one more draw would change what every recorded seed generates.
+		e.ByDesk = len(e.Who.Desks) == 1 && e.Sentence.Main() == ""
+		e.Reason = "Narada"
 	}
 	return e
 }
@@ -79,25 +82,29 @@ func (m generator) seldom(name string) bool { return m.flip(name) && m.flip(name
 
 func (m generator) period(around calendar.Date) (p calendar.Period) {
 	day := around.AddDays(m.number("first day", -7, 7))
-	for range pick(m, "ranges", []int{1, 1, 1, 2, 3}) {
+	for range pick(m, "ranges", []int{1, 1, 1, 2, 3}) { // a repeated value is drawn more often
 		last := day.AddDays(pick(m, "length", []int{0, 4, 0, 1, 13, 60}))
 		p.Days = append(p.Days, calendar.Range{From: day, To: last})
 		day = last.AddDays(m.number("gap", 1, 7))
 	}
 	if m.seldom("no end") {
-		p.Days[len(p.Days)-1].To, p.FurtherNotice = calendar.Date{}, m.flip("further notice")
+		p.Days[len(p.Days)-1].To = calendar.Date{}
+		p.FurtherNotice = m.flip("further notice")
 	}
 	if !m.seldom("repeats") {
 		return p
 	}
-	first, isMonthly := p.Days[0].From, m.seldom("monthly") // it keeps this day, so that it has one
+	// The repetition always includes the first day, so that the period is never empty.
+	first := p.Days[0].From
+	weekOfFirst := (first.Day + 6) / 7
+	isMonthly := m.seldom("monthly")
 	for _, weekday := range []time.Weekday{1, 2, 3, 4, 5, 6, 0} {
 		if weekday == first.Weekday() || m.seldom("weekday") {
 			p.Weekdays = append(p.Weekdays, weekday)
 		}
 	}
 	for _, n := range []int{1, 2, 3, 4, 5, calendar.Last} {
-		if isMonthly && (n == (first.Day+6)/7 || m.seldom("nth")) {
+		if isMonthly && (n == weekOfFirst || m.seldom("nth")) {
 			p.Nth = append(p.Nth, n)
 		}
 	}
@@ -137,6 +144,7 @@ func addOnce[T comparable](list *[]T, item T) {
 
 // officeHours draws half hours between 6:00 and 20:00, at times with a break.
 func (m generator) officeHours(name string) calendar.Span {
+	// from and to count half hours since midnight: 18 is 9:00.
 	from := pick(m, name+"-from", []int{18, 16, 20, 24, 15, 12, 28})
 	to := from + pick(m, name+"-length", []int{6, 12, 8, 3, 1})
 	hours := calendar.Span{From: calendar.TimeOfDay(30 * from), To: calendar.TimeOfDay(30 * to)}

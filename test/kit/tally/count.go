@@ -60,6 +60,7 @@ func (c count) String() string {
 // expectedSkip is a kind of test that is skipped on every machine. Its reason holds the mark.
 type expectedSkip struct{ mark, summary string }
 
+// expectedSkips are tried in order, so the bare `"make ` takes every target that is not named before it.
 var expectedSkips = []expectedSkip{
 	{`"make test-system"`, `in "make test-system" (windows, sound, real processes)`},
 	{`"make test-sweeps"`, `in "make test-sweeps" (slow cases)`},

@@ -103,10 +103,10 @@ func (r *reader) onEvent(e event) {
 
 func (r *reader) onTestEvent(p *progress, e event) {
 	var output []event
-	if e.Action == "pass" || e.Action == "skip" {
+	if e.Action == "pass" || e.Action == "skip" { // its output is taken away, so that no later failure shows it
 		output = p.take(e.Test)
 	}
-	if strings.Contains(e.Test, "/") {
+	if strings.Contains(e.Test, "/") { // a subtest counts as part of its test
 		return
 	}
 	switch e.Action {
@@ -128,7 +128,7 @@ func (r *reader) onTestEvent(p *progress, e event) {
 		if at := slices.IndexFunc(output, func(e event) bool { return e.OutputType == "error" }); at >= 0 {
 			p.Messages = append(p.Messages, fmt.Sprintf("%s: %.900s", e.Test, strings.TrimSpace(output[at].Output)))
 		}
-	case "pause":
+	case "pause": // it waits for its turn, and so leaves the running ones too
 	default:
 		return
 	}

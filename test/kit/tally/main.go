@@ -37,7 +37,7 @@ func main() {
 	name, command := os.Args[1], exec.Command(os.Args[2], os.Args[3:]...)
 	var total count
 	var err error
-	if file := os.Getenv(outerFile); file != "" {
+	if file := os.Getenv(outerFile); file != "" { // under another tally, total stays empty
 		err = results.Keep(file, run(name, command, os.Stdout))
 	} else {
 		total, err = collect(name, command)
@@ -77,7 +77,8 @@ func collect(name string, command *exec.Cmd) (total count, err error) {
 func run(name string, command *exec.Cmd, out io.Writer) count {
 	events := newReader(out)
 	command.Stdin, command.Stdout, command.Stderr = os.Stdin, events, os.Stderr
-	began, ended := time.Now(), make(chan error)
+	began := time.Now()
+	ended := make(chan error)
 	go func() { ended <- command.Run() }()
 	var err error
 	for running := true; running; {

@@ -50,8 +50,8 @@ type Source struct {
 	Funcs     map[string]*ast.FuncDecl // by full name
 }
 
-// Load reads the programs' packages that match a pattern, each file through edit. It leaves out other modules,
-// which need cgo, and so must overlook type errors.
+// Load reads the programs' packages that match a pattern, and lets edit change each file's text first. It leaves out
+// other modules, since they need cgo. Their absence causes type errors, so all such errors are ignored.
 func Load(t *testing.T, packages *regexp.Regexp, edit func(path, text string) string) *Source {
 	t.Helper()
 	all, err := list()

@@ -25,7 +25,7 @@ var (
 	oleaut32 = windows.NewLazySystemDLL("oleaut32.dll")
 )
 
-const objidClient = 0xFFFFFFFC
+const objidClient = 0xFFFFFFFC // OBJID_CLIENT: a window's content, without its frame
 
 func main() {
 	runtime.LockOSThread()
@@ -43,7 +43,7 @@ func main() {
 			fmt.Println(a)
 		}
 	default:
-		name, value := os.Args[3], os.Args[len(os.Args)-1]
+		name, value := os.Args[3], os.Args[len(os.Args)-1] // only "set" has a value
 		for _, a := range open(os.Args[2]).branch() {
 			if !strings.HasPrefix(a.text(getName), name) {
 				continue
@@ -63,7 +63,7 @@ func open(title string) (root *accessible) {
 		if windows.IsWindowVisible(window) && strings.HasSuffix(windows.UTF16ToString(text[:]), title) {
 			root = clientOf(uintptr(window))
 		}
-		return 1
+		return 1 // go on to the next window
 	}), nil)
 	if root == nil {
 		log.Fatalf("no window's title ends with %q", title)
@@ -81,8 +81,10 @@ func listen() {
 		}
 		return 0
 	}
+	// The hook takes a range of events: from the lowest in names to the highest.
 	user32.NewProc("SetWinEventHook").Call(0x2, 0x800E, 0, windows.NewCallback(onEvent), 0, 0, 0)
 	fmt.Println("listening")
+	// Windows delivers the events only while this thread reads its messages. The array is room for a MSG.
 	for message := new([8]uintptr); ; {
 		user32.NewProc("GetMessageW").Call(uintptr(unsafe.Pointer(message)), 0, 0, 0)
 		user32.NewProc("DispatchMessageW").Call(uintptr(unsafe.Pointer(message)))
