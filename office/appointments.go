@@ -81,7 +81,8 @@ func rightsToBook(check permissionCheck, c Command) []requiredRight {
 	return needs
 }
 
-// toBookAll returns the rights for the services of a request, except the further ones that its booking has already.
+// toBookAll returns the rights for the services of a request, but not for a further service (r.Also) that is in has,
+// the services that are booked already.
 func (check permissionCheck) toBookAll(r booking.Request, has []plan.ServiceID) []requiredRight {
 	needs := check.toBook(r.Service)
 	for _, id := range r.Also.List() {
@@ -102,7 +103,7 @@ func rightsToMarkRung(check permissionCheck, c Command) []requiredRight {
 	return check.forBooking(c.(booking.MarkRung).Booking)
 }
 
-// forBookings requires Issue in the departments of all the bookings, and in at least one.
+// forBookings requires Issue in the department of each booking. Even with no bookings, it requires Issue somewhere.
 func (check permissionCheck) forBookings(ids []booking.ID) []requiredRight {
 	needs := []requiredRight{{right: plan.Issue, department: anyDepartment}}
 	for _, id := range ids {

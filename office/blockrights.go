@@ -6,8 +6,9 @@ import (
 )
 
 // blockedDesk returns the sender's own desk, if a change of the calendar only blocks or frees some of its hours.
-// What a supervisor has blocked is hers to change, as are leave, weekly hours and stand-ins.
+// A clerk gets no say this way over a supervisor's blocks, or over leave, weekly hours and stand-ins.
 func (check permissionCheck) blockedDesk(c Command) (id plan.DeskID, isOwn bool) {
+	// A block replaces no other entry. It must have an ID too, or the loop below would skip it unchecked.
 	if save, is := c.(queue.SaveEntry); is && (save.Replaces != "" || save.Entry.ID == "") {
 		return "", false
 	}
@@ -18,6 +19,7 @@ func (check permissionCheck) blockedDesk(c Command) (id plan.DeskID, isOwn bool)
 		if !e.ByDesk || !e.IsBlock() {
 			return "", false
 		}
+		// A block names exactly one desk, which must be the same before and after the change.
 		namesSecondDesk := id != "" && id != e.Who.Desks[0]
 		if namesSecondDesk {
 			return "", false

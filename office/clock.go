@@ -14,6 +14,7 @@ func (s *State) advanceClock(e Envelope) queue.Moment {
 	if e.Level < clockCorrectionLevel || e.MaySkip {
 		return max(e.At, s.Queue.Now)
 	}
+	// A leap is a jump forward in log time. A step back is believed only if a leap, or several joined, can explain it.
 	s.Queue.JoinLeaps(e.At)
 	if since, wrong := s.Queue.AheadSince(e.At); wrong {
 		s.correctClock(since, s.Queue.Now-e.At)
@@ -36,6 +37,7 @@ func (s *State) correctClock(since, ahead queue.Moment) {
 	for i := range s.Sessions {
 		c.shiftMoment(reflect.ValueOf(&s.Sessions[i].Last).Elem())
 	}
+	// shiftFields has skipped Day, but the moments below did come from the clock.
 	day := &s.Queue.Day
 	c.shiftMoment(reflect.ValueOf(&day.Closed).Elem())
 	if !day.ByPlan {
@@ -98,14 +100,15 @@ func (c clockCorrection) shiftTicket(v reflect.Value) {
 	if waitsFromBooked {
 		t.Reference = t.Booked
 	}
-	t.Joined.Due = due // it follows from the booked time
+	t.Joined.Due = due // undo its shift: it follows from the booked time, not from the clock
 }
 
 // shiftMoment corrects one moment. A timer that expired during the clock jump was stamped with its due
 // time, which is now in the future, so it is clamped to the corrected end of the jump.
+// For example, after a wrong jump from 9:00 to 12:00, 12:10 becomes 9:10, 10:30 becomes 9:00, and 8:45 stays.
 func (c clockCorrection) shiftMoment(v reflect.Value) {
 	switch m, ok := v.Addr().Interface().(*queue.Moment); {
-	case !ok:
+	case !ok: // some other int64
 	case *m >= c.since:
 		*m -= c.ahead
 	default:
@@ -125,7 +128,7 @@ func (s *State) NextTimer() (next queue.Moment, found bool) {
 	consider(s.People.RequiredFrom, s.People.RequiredFrom != 0)
 	due, ok := s.Signage.NextTimer()
 	if s.Queue.AtLevel(signage.ErasingLevel) {
-		due = s.Queue.WhenCertain(due)
+		due = s.Queue.WhenCertain(due) // erasing waits while the clock is in doubt
 	}
 	consider(due, ok)
 	return next, found

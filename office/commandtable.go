@@ -35,7 +35,7 @@ var rowByKind = func() map[string]commandRow {
 //   - permission: free needs no sign-in; everywhere, atDesk, inService and inHall need one right in that scope;
 //     byFields has a function that chooses among the listed rights.
 //   - senders: the roles of the machines that may send it. With onlyMembers, no window may.
-//   - needsTrust: whether anyMember, or only a trusted one, may send it automatically.
+//   - needsTrust: with anyMember, every member may send it automatically; with trusted, none in a public place may.
 //   - retry: briefly is ten seconds, awaited a minute, and asFact twelve hours.
 var commandTable = []commandRow{
 	// Commands from residents, printers, displays and timers.

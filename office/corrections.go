@@ -7,6 +7,7 @@ import (
 )
 
 // applyToQueue applies a command of package queue. A correction and its undo may also change appointments.
+// woken are the events of the timers that were due by then; PassTime does nothing but fire those.
 func (s *State) applyToQueue(c queue.Command, at queue.Moment) (woken, events []queue.Event, refusal *queue.Refusal) {
 	switch c := c.(type) {
 	case queue.CorrectTicket:
@@ -23,7 +24,8 @@ func (s *State) applyToQueue(c queue.Command, at queue.Moment) (woken, events []
 	return s.Queue.Apply(c, at)
 }
 
-// rightsToCorrectTicket requires for each field what the command that changes it alone requires.
+// rightsToCorrectTicket requires, for each corrected field, the right of the ordinary command that changes that field.
+// For example, a new priority needs Issue, as ChangeClass does.
 func rightsToCorrectTicket(check permissionCheck, command Command) []requiredRight {
 	c := command.(queue.CorrectTicket)
 	t, _ := check.Queue.Ticket(c.Ticket)
@@ -36,7 +38,7 @@ func rightsToCorrectTicket(check permissionCheck, command Command) []requiredRig
 		rights = append(rights, plan.Serve)
 	}
 	needs := check.forTicket(c.Desk, c.Ticket, withNoteRight(c.Note, rights...)...)
-	if c.Joins() {
+	if c.Joins() { // the ticket is joined to an appointment, which may be another department's
 		if b, known := check.Bookings.Booking(booking.ID(*c.Appointment)); known && b.Service != t.Service {
 			needs = append(needs, check.forBooking(b.ID)...)
 		}
@@ -51,7 +53,7 @@ func rightsToCorrectTicket(check permissionCheck, command Command) []requiredRig
 func (check permissionCheck) toRedirect(c queue.CorrectTicket, t queue.Ticket) (rights []plan.Right) {
 	transfers := c.Service != "" || c.For != nil
 	switch {
-	case c.PutsBack(t) && t.Phase == queue.Parked:
+	case c.PutsBack(t) && t.Phase == queue.Parked: // unlike a missed ticket, it needs Transfer for any place but the front
 		rights = []plan.Right{plan.Serve}
 		transfers = transfers || c.Where != queue.AtFront
 	case c.PutsBack(t) && c.Where == queue.AtEnd:
@@ -59,7 +61,7 @@ func (check permissionCheck) toRedirect(c queue.CorrectTicket, t queue.Ticket) (
 	case c.PutsBack(t):
 		rights = []plan.Right{plan.Serve, plan.RecallMissed}
 		transfers = transfers || c.Where == queue.AtFront
-	case c.Redirects() && t.InHand() && !check.Queue.SendsOn(c):
+	case c.Redirects() && t.InHand() && !check.Queue.SendsOn(c): // the resident stays at this desk
 		return []plan.Right{plan.Serve}
 	default:
 		transfers = c.Redirects()

@@ -15,9 +15,10 @@ import (
 // change a source that raises alerts (one whose AlertFrom is not Advice), or an entry for anything but units.
 func (s *State) ForbidsEditor(machine machines.ID, by plan.PersonID, c Command) *queue.Refusal {
 	allowed := May(machine, machines.Editor, c)
-	var source signage.Source
+	var source signage.Source // stays zero, and so raises no alerts, unless c changes a stored source
 	switch c := c.(type) {
 	case people.SetPIN:
+		// Only one's own PIN, and only once signing in requires a PIN.
 		allowed = c.Person == by && s.People.Guarded(&s.Queue.Plan)
 	case queue.SaveEntry, queue.RemoveEntry:
 		allowed = allowed && !slices.ContainsFunc(touchedEntries(&s.Queue.Plan, c), namesMoreThanUnits)

@@ -21,10 +21,11 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 		return check.sittingAt(desk, plan.Serve)
 	}
 	p := &check.Queue.Plan
-	forAll := []requiredRight{{right: plan.EditHours}}
+	forAnyEntry := []requiredRight{{right: plan.EditHours}}
 	mayChangeSome := p.May(check.by, plan.StopIssuing, "") || p.MayInUnit(check.by, plan.PublishContent, plan.AnyUnit)
-	if !mayChangeSome || check.hasRight(check.by, forAll[0]) {
-		return forAll
+	// Who has EditHours passes with it. Who has none of the narrower rights either is refused for lack of it.
+	if !mayChangeSome || check.hasRight(check.by, forAnyEntry[0]) {
+		return forAnyEntry
 	}
 	var needs []requiredRight
 	for _, e := range touchedEntries(p, c) {
@@ -49,7 +50,7 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 		needs = append(needs, check.forSubjects(parts)...)
 	}
 	if opensBuilding(p, p.Tidied(save.Entry), check.Queue.EarliestToday(check.at)) {
-		return forAll
+		return forAnyEntry
 	}
 	return needs
 }
@@ -61,7 +62,8 @@ func onlyLosesDays(stored, e plan.CalendarEntry) bool {
 			return false
 		}
 	}
-	if e.When.HasEnd() { // these two are said only of days without an end
+	// To compare all else, give this copy of e the stored days.
+	if e.When.HasEnd() { // only an entry without an end has these two fields, so losing them is no change
 		e.When.FurtherNotice, e.WithdrawUntil = stored.When.FurtherNotice, stored.WithdrawUntil
 	}
 	e.When.Days = stored.When.Days
@@ -155,6 +157,7 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 		part.Days = part.Days[i : i+1]
 		for date := range part.Dates(today, maxDaysOfRange) {
 			day := next.On(date)
+			// adds reports whether a service gets hours that lie outside both its building's and its own earlier ones.
 			adds := func(id plan.ServiceID) bool {
 				s := day.Service(id)
 				if !s.IsOnDuty() {

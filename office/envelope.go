@@ -37,6 +37,7 @@ func listedLevel(c Command) int {
 	if usesPlacesOrSecretChange(c) {
 		return queue.WayBackLevel
 	}
+	// Within a case the highest level is tested first. A command that uses nothing newer needs only firstLevel.
 	switch c := c.(type) {
 	case signage.EndConsent:
 		if len(c.Files) > 0 {

@@ -10,6 +10,7 @@ const HandoverLevel = 16
 
 // mayTakeOver reports whether a colleague at a machine may free a desk as if it were her own. After "Switch user" the
 // first clerk's window runs on, where nobody else can close it.
+// Before HandoverLevel, she may do so only once that window's heartbeat has timed out.
 func (s *State) mayTakeOver(d queue.Desk, machine string) bool {
 	return d.On(machine) && (d.Silent != 0 || s.Queue.AtLevel(HandoverLevel))
 }
@@ -23,7 +24,7 @@ func (s *State) silenceDisplaced(machine string) {
 	for i := range s.Queue.Desks {
 		d := &s.Queue.Desks[i]
 		if d.On(machine) && d.Person != "" && !s.People.Here(machine, plan.PersonID(d.Person), s.Queue.Now) {
-			d.Silent = d.Heard
+			d.Silent = d.Heard // as if the last heartbeat had timed out already
 		}
 	}
 }

@@ -29,6 +29,7 @@ func (check permissionCheck) unitsToApproveUndo(item signage.Item) []plan.UnitID
 		needsApproval := func(p *signage.Post) bool {
 			return !check.skipsApproval(item.Unit, p) || !check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u)
 		}
-		return !slices.ContainsFunc(item.Before.Hanging(), needsApproval)
+		broughtBack := item.Before.Hanging() // the editions that the screens showed before the last change
+		return !slices.ContainsFunc(broughtBack, needsApproval)
 	})
 }

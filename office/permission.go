@@ -57,7 +57,7 @@ func kind[C Command]() string {
 // free returns a permission that needs no sign-in.
 func free[C Command]() Permission { return Permission{Command: kind[C]()} }
 
-// byFields returns a permission for which needs chooses among the rights, by the command's fields.
+// byFields returns a permission that depends on the command's fields. The function needs picks from the listed rights.
 func byFields[C Command](needs func(permissionCheck, Command) []requiredRight, rights ...plan.Right) Permission {
 	return Permission{kind[C](), rights, needs}
 }
@@ -90,7 +90,7 @@ func inHall[C Command](r plan.Right, hall func(C) plan.HallID) Permission {
 			if !d.CallsInto(hall(c.(C))) {
 				continue
 			}
-			// A department in which the sender has the right is preferred to the first.
+			// Require a department in which the sender has the right. If there is none, the first stays, and the check fails.
 			if required.department == "" || check.Queue.Plan.May(check.by, r, d.Department) {
 				required.department = d.Department
 			}
@@ -219,6 +219,7 @@ func rightsToLeaveDesk(check permissionCheck, c Command) []requiredRight {
 		return check.inDepartmentOf(id, plan.Serve)
 	}
 	saysWhenClerkReturns := leave.Until != 0 || leave.NotToday
+	// A colleague may free the desk, but needs StopIssuing to say when its clerk will be back.
 	if !saysWhenClerkReturns && check.mayTakeOver(d, check.machine) {
 		return check.inDepartmentOf(id, plan.Serve)
 	}
@@ -252,7 +253,7 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.ServeNow)
 	t, _ := check.Queue.Ticket(command.Ticket)
 	var needs []requiredRight
-	if command.Service != "" {
+	if command.Service != "" { // there is no ticket yet, so judge the one that would be issued
 		t = queue.Ticket{Service: command.Service, Phase: queue.Waiting}
 		needs = rightsToIssue(check, queue.IssueTicket{Service: command.Service, Source: queue.FromClerk})
 		if check.Queue.StandsIn(command.Desk, command.Service) {
@@ -266,7 +267,9 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	case t.Phase == queue.Missed:
 		rights = append(rights, plan.RecallMissed)
 	case t.Phase != queue.Waiting || isNext: // nobody is passed over
-	case hasQueue, t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // out of turn here, or in another desk's queue
+	case hasQueue: // somebody else is next at this desk
+		rights = append(rights, plan.CherryPick)
+	case t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // the ticket waits in another desk's queue
 		rights = append(rights, plan.CherryPick)
 	}
 	waitsForSender := check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
@@ -287,7 +290,7 @@ func rightsToExport(_ permissionCheck, c Command) []requiredRight {
 	case "":
 		required.department = anyDepartment
 	case trace.WholeOffice:
-		required.department = ""
+		required.department = "" // in a requiredRight, this means all departments
 	}
 	return []requiredRight{required}
 }
@@ -348,7 +351,7 @@ func rightsToStop(check permissionCheck, c Command) []requiredRight {
 	switch stop := c.(queue.StopService); {
 	case stop.Desk == "":
 		return check.inService(stop.Service, plan.StopIssuing)
-	case stop.Pause:
+	case stop.Pause: // booked appointments stand
 		return check.sittingAt(stop.Desk, plan.Serve)
 	default:
 		return append(check.sittingAt(stop.Desk, plan.Serve), check.inService(stop.Service, plan.Issue)...)

@@ -64,7 +64,7 @@ func (s *State) hasRight(by plan.PersonID, n requiredRight) bool {
 	case "":
 		return s.Queue.Plan.MayEverywhere(by, n.right)
 	case anyDepartment:
-		return s.Queue.Plan.May(by, n.right, "")
+		return s.Queue.Plan.May(by, n.right, "") // to May, "" means any department
 	}
 	return s.Queue.Plan.May(by, n.right, n.department)
 }
@@ -89,6 +89,7 @@ func (s *State) checkLastManager(c Command) *queue.Refusal {
 			names = append(names, p.Name)
 		}
 	}
+	// names is not empty: this check runs only while PINs are required, and that takes such a person.
 	slices.Sort(names)
 	return &queue.Refusal{Code: people.LastManager, Facts: map[string]string{"name": names[0]}}
 }

@@ -18,6 +18,7 @@ func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 	before := check.Queue.Plan
 	after := c.(queue.AdoptPlan).Merged(&check.Queue)
 	var needs []requiredRight
+	// Each row extracts one part of a plan, and names the right that a change of that part needs.
 	for _, part := range []struct {
 		right   plan.Right
 		extract func(plan.Plan) plan.Plan
@@ -36,7 +37,8 @@ func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 			needs = append(needs, requiredRight{right: part.right})
 		}
 	}
-	// What entries lose with a removed subject is covered by the right to remove it.
+	// A change of the calendar needs EditHours. Removing a desk, say, also drops it from the entries, but that needs no
+	// further right. So the old entries are fitted to the new plan before they are compared.
 	if !slices.EqualFunc(after.FittedEntries(before.Calendar), after.Calendar, queue.SameEntry) {
 		needs = append(needs, requiredRight{right: plan.EditHours})
 	}
@@ -46,8 +48,8 @@ func rightsToAdoptPlan(check permissionCheck, c Command) []requiredRight {
 	return needs
 }
 
-// unlistedDepartment matches no department, so a right held there also covers any department that a plan
-// may add.
+// unlistedDepartment is the ID of no department. Only a right that is not limited to certain departments holds
+// there, and such a right also covers any department that a plan may add.
 const unlistedDepartment plan.DepartmentID = "\x00"
 
 // mayChangeAll reports whether the person has every right that a plan change can require.
@@ -98,6 +100,7 @@ func commonParts(p plan.Plan) plan.Plan {
 func departmentsChanged(before, after plan.Plan) []plan.DepartmentID {
 	var changed []plan.DepartmentID
 	oldParts, newParts := partsOf(before), partsOf(after)
+	// A part that only one of the plans has was removed, added or changed.
 	for _, side := range []struct{ list, other []planPart }{{oldParts, newParts}, {newParts, oldParts}} {
 		inOther := make(map[planPart]bool, len(side.other))
 		for _, v := range side.other {

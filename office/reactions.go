@@ -9,7 +9,7 @@ import (
 )
 
 // react applies the events of one part of the office to the others: removing a machine
-// also signs its user out. The plan is that from before the events.
+// also signs its user out. before is the plan as it was before the events.
 func (s *State) react(events []queue.Event, before *plan.Plan) {
 	for _, e := range events {
 		s.noteServed(e)
@@ -78,7 +78,7 @@ func (s *State) hasRemovedClerk(d queue.Desk) bool {
 	return isRemoved && s.Queue.AtLevel(plan.RestLevel) && s.People.Guarded(&s.Queue.Plan)
 }
 
-// evict ends the number blocks and sign-ins of a removed or cloned machine.
+// evict ends the leased blocks of ticket numbers, and the sign-ins, of a removed or cloned machine.
 func (s *State) evict(m machines.ID) {
 	s.Queue.EndBlocks(string(m))
 	s.People.Leave(string(m))

@@ -13,7 +13,7 @@ func (s *State) requireDuePINs(at queue.Moment) bool {
 	if due := s.People.RequiredFrom; due != 0 && at >= due {
 		s.traceAutomatic(people.RequirePINs{}, at, func() { s.People.FireTimer(&s.Queue.Plan, &s.Machines, at) })
 		if s.People.Guarded(&s.Queue.Plan) {
-			s.People.Begin(s.Queue.Desks)
+			s.People.Begin(s.Queue.Desks) // notes the visits under way in People.Finishing
 		}
 	}
 	return s.People.Guarded(&s.Queue.Plan)
@@ -35,9 +35,9 @@ func (s *State) endVisitsWithoutPIN(wereRequired bool, step *Step) {
 		clerk, listed := people.PersonAt(&s.Queue.Plan, d)
 		_, hasPIN := s.People.PIN(clerk.ID)
 		switch inSameVisit := s.People.Finishes(d); {
-		case inSameVisit && (d.Silent == 0 || hasPIN):
+		case inSameVisit && (d.Silent == 0 || hasPIN): // the window is alive, or the clerk can sign in again
 			stillFinishing = append(stillFinishing, v)
-		case inSameVisit || !listed:
+		case inSameVisit || !listed: // the window of a clerk without a PIN has died, or the clerk is not in the plan
 			s.vacate(d.ID, step)
 		}
 	}
@@ -95,10 +95,11 @@ func (s *State) finishesVisit(c Command) bool {
 	case queue.NoteTicket:
 		desk, ticket = c.Desk, c.Ticket
 	case queue.TakeDesk:
-		if c.Still {
+		if c.Still { // only the window's heartbeat
 			desk = c.Desk
 		}
 	}
+	// For any other command desk is empty, and no visit matches.
 	d, _ := s.Queue.Desk(desk)
 	return s.People.Finishes(d) && (ticket == "" || ticket == d.Ticket)
 }

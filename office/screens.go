@@ -114,6 +114,7 @@ func rightsToCancelItems(check permissionCheck, c Command) (needs []requiredRigh
 	return needs
 }
 
+// rightsToSetScreen requires EditDisplays both in the screen's present unit and in its new one.
 func rightsToSetScreen(check permissionCheck, c Command) []requiredRight {
 	set := c.(signage.SetScreen)
 	screen, _ := check.Signage.Screen(set.Screen)
@@ -129,7 +130,7 @@ func rightsToSaveItem(check permissionCheck, c Command) []requiredRight {
 	needs := append(inUnits(plan.WriteContent, item.Unit), rightsInDecidingUnits(c)...)
 	if save.Phase == signage.Published {
 		needs = append(needs, check.toPublish(item, &save.Post)...)
-	} else if save.WordsFirst {
+	} else if save.WordsFirst { // an outage's words are published at once, while its pictures await approval
 		needs = append(needs, check.toPublishWords(item.Unit, &save.Post)...)
 	}
 	return needs
@@ -153,7 +154,7 @@ func rightsToDeleteItem(check permissionCheck, c Command) []requiredRight {
 	switch {
 	case !known:
 		return nil
-	case item.Live != nil:
+	case item.Live != nil: // it is published
 		return inUnits(plan.PublishContent, item.Unit)
 	}
 	return inUnits(plan.WriteContent, item.Unit)
@@ -165,13 +166,16 @@ func rightsToUndoItem(check permissionCheck, c Command) []requiredRight {
 	switch {
 	case !known:
 		return nil
-	case item.ChangedFor != nil:
+	case item.ChangedFor != nil: // some units made the last change, for their own screens only
 		return inUnits(plan.PublishContent, check.Signage.UndoneBy(&check.Queue.Plan, item)...)
 	case item.Divided() && !reflect.DeepEqual(item.Hanging(), item.Before.Hanging()):
+		// Units differ about the item, and the undo changes the editions that hang on their screens.
 		return inUnits(plan.PublishContent, append(check.unitsToApproveUndo(item), item.Unit)...)
 	case !reflect.DeepEqual(item.Live, item.Before.Live):
 		return check.toPublish(item, item.Before.Live)
-	case item.DiffersOnlyInMarks(*item.Before), check.Queue.Plan.MayInUnit(check.by, plan.PublishContent, item.Unit):
+	case item.DiffersOnlyInMarks(*item.Before): // the last change only cancelled or restored something
+		return inUnits(plan.PublishContent, item.Unit)
+	case check.Queue.Plan.MayInUnit(check.by, plan.PublishContent, item.Unit): // either right will do, and she has this one
 		return inUnits(plan.PublishContent, item.Unit)
 	}
 	return inUnits(plan.WriteContent, item.Unit)
@@ -191,6 +195,7 @@ func rightsToChangeSource(origin signage.Origin) []requiredRight {
 // PublishContent for the audience of every published post that uses the source.
 func (check permissionCheck) toChangeAddress(c signage.SetSource) (needs []requiredRight) {
 	source, known := check.Signage.Source(c.Origin.ID)
+	// A sealed link is encrypted and cannot be compared, so it counts as another address.
 	keepsAddress := source.Address == c.Origin.Address && !c.Link.Sealed()
 	if !known || keepsAddress || !check.Queue.AtLevel(signage.ContentLevel) {
 		return nil

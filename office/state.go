@@ -61,7 +61,7 @@ func (s *State) Apply(e Envelope) Step {
 		step.Answer = Answer{Refusal: &queue.Refusal{Code: queue.NeedsUpdate, Facts: map[string]string{"kind": s.stopped}}}
 		return step
 	}
-	if answer, known := s.storedAnswer(e.Client, e.Seq); known {
+	if answer, isRepeat := s.storedAnswer(e.Client, e.Seq); isRepeat {
 		step.Answer, step.Repeat = answer, true
 		return step
 	}
@@ -76,15 +76,15 @@ func (s *State) Apply(e Envelope) Step {
 	s.Bookings.FollowClock(&s.Queue, before, step.At)
 	refusal := s.authorize(e, step.At)
 	if refusal != nil {
-		e.Command = queue.PassTime{}
+		e.Command = queue.PassTime{} // timers fire even if the command is refused
 	}
-	pinsWereOn := s.canSwitchPINsOff(e.Command)
+	maySwitchPINsOff := s.canSwitchPINsOff(e.Command)
 	revision := s.Queue.Plan.Revision
 	s.run(e.Command, &step)
 	s.notePlanSource(e, revision, step.At)
-	s.notePINsOff(pinsWereOn, e.Command, step.At)
+	s.notePINsOff(maySwitchPINsOff, e.Command, step.At)
 	if refusal != nil {
-		step.Answer.Refusal = refusal
+		step.Answer.Refusal = refusal // only now, since run overwrites the answer
 	}
 	s.vacateRemoved(&step)
 	s.endVisitsWithoutPIN(pinsWereRequired, &step)
@@ -96,7 +96,7 @@ func (s *State) Apply(e Envelope) Step {
 func (s *State) actor(e Envelope, at queue.Moment) queue.Actor {
 	by := queue.Actor{Machine: e.Origin}
 	if view, ok := e.Command.(trace.RecordContactView); ok && view.Client != "" {
-		e.Client = view.Client
+		e.Client = view.Client // a member sends this command for the window that asked
 	}
 	if !e.Own {
 		by.Person = string(s.People.Who(e.Origin, e.Client, at))
@@ -144,7 +144,7 @@ func (s *State) checkReader(c Command) *queue.Refusal {
 // stop stops the state and records the kind of the unsupported command.
 func (s *State) stop(e Envelope) {
 	switch {
-	case s.stopped != "":
+	case s.stopped != "": // the first reason stays
 	case e.Unread != "":
 		s.stopped = e.Unread
 	case e.Command != nil:
@@ -165,14 +165,15 @@ func (s *State) run(c Command, step *Step) {
 			step.Answer = Answer{Refusal: &queue.Refusal{Code: queue.NeedsUpdate, Facts: map[string]string{"kind": c.Kind()}}}
 		}
 	}()
-	// An office without a register predates sealed days.
+	// Past days are kept until they are sealed into files. An office without a register of machines predates that.
 	s.Queue.KeepsPast = s.Machines.Founded()
 	s.Bookings.FireTimers(&s.Queue, step.At)
 	s.Signage.FireTimersIn(&s.Queue, step.At)
 	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings, Signage: &s.Signage}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
-	before := trace.Look(office, c)
+	before := trace.Look(office, c) // for the audit trail
 	planBefore := s.Queue.Plan
+	// Every case first fires the queue's due timers, by PassTime or within applyToQueue. Their events are step.Woken.
 	switch c := c.(type) {
 	case queue.IssueTicket:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)

@@ -34,7 +34,7 @@ type Answer struct {
 type Account struct {
 	Number  string       `json:"number"`
 	Lang    string       `json:"lang"`
-	Service plan.Names   `json:"service"` // the first
+	Service plan.Names   `json:"service"` // the first, if it had several
 	Issued  queue.Moment `json:"issued"`
 	Booked  queue.Moment `json:"booked,omitempty"`
 	Told    *queue.Range `json:"told,omitempty"` // the wait that the resident was shown
@@ -73,7 +73,7 @@ func (a Account) Unanswered() (calls []Step) {
 		case s.What == Absent, s.What == Missed:
 			calls = append(calls, pending...)
 			pending = nil
-		default:
+		default: // something other than an absence followed these calls
 			pending = nil
 		}
 	}
@@ -106,7 +106,7 @@ func (days dayNames) service(id plan.ServiceID) plan.Names {
 	return plan.Names{PL: string(id)}
 }
 
-// legAt returns the leg that a ticket was in at a time, or else its first.
+// legAt returns the leg that a ticket was in at a time, or else its first. A leg is its stay with one service.
 func legAt(t history.Ticket, at queue.Moment) (leg queue.Leg) {
 	for i, l := range t.Legs {
 		if i == 0 || l.Began <= at {

@@ -79,6 +79,7 @@ type span struct {
 
 const forever = queue.Moment(1<<63 - 1)
 
+// waitsOf finds the times at which a ticket waited. Each step ends the wait under way, and may begin another.
 func waitsOf(t history.Ticket) waitingTicket {
 	undone := queue.VoidMoves(t.Moves)
 	w := waitingTicket{Ticket: t}
@@ -93,7 +94,7 @@ func waitsOf(t history.Ticket) waitingTicket {
 		if undone[i] || what == "" || m.Remark {
 			continue
 		}
-		last.to = min(last.to, m.At)
+		last.to = min(last.to, m.At) // a wait that ended earlier keeps its end
 		if m.Phase == queue.Waiting {
 			w.spans = append(w.spans, span{from: m.At, to: forever, paused: what == Absent || what == Postponed})
 		}
@@ -106,6 +107,7 @@ func waitsOf(t history.Ticket) waitingTicket {
 func (w waitingTicket) passedBy(other history.Ticket) (_ Ahead, elsewhere bool) {
 	undone := queue.VoidMoves(other.Moves)
 	for i, m := range other.Moves {
+		// Only calls count. For one that was recorded late, this copy of the move gets the time at which it took place.
 		switch {
 		case isReplayed(m) && m.Phase == queue.Called:
 			m.At = calledAloudAt(other, m)
@@ -168,20 +170,20 @@ func hadPriorityAt(t history.Ticket, i int) bool {
 // notOfferedReason explains the call of a later ticket of w's service at which the rules did not weigh w against it.
 func (w waitingTicket) notOfferedReason(other history.Ticket, i int, during span) Why {
 	m := other.Moves[i]
-	if m.Happened != 0 {
+	if m.Happened != 0 { // the visit was recorded afterwards
 		return AtDesk
 	}
-	if m.Why == nil {
+	if m.Why == nil { // the rules did not choose it: a desk without a connection reported the call
 		return Aloud
 	}
 	switch why := recordedReason(other, i); {
-	case m.At <= w.Moves[0].At:
+	case m.At <= w.Moves[0].At: // w had been issued, but the office had not heard of it yet
 		return Unknown
 	case why == Favoured, why == Returned, why == Sent, why == ByHand, why == AtDesk:
 		return why
 	case w.Class == queue.Booked && m.At < w.Booked:
 		return Early
-	case legAt(other, m.At).Reference <= legAt(w.Ticket, m.At).Reference:
+	case legAt(other, m.At).Reference <= legAt(w.Ticket, m.At).Reference: // Reference is when a wait counts from
 		return Behind
 	case during.paused:
 		return Paused

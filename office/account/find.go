@@ -42,9 +42,10 @@ func (s Shelf) findTicket(q Question) Answer {
 	}
 	var a Answer
 	var found []history.Ticket
-	var endedOn []int
+	var endedOn []int // for each ticket found, an index into Dates
 	for i := first; i < len(s.Dates) && i <= first+maxNights; i++ {
-		// The day after the date is always read, since another ticket of that number may have stayed overnight.
+		// Stop once a ticket is found, but not before the day after the date has been read: another ticket of that
+		// number may have stayed overnight.
 		if len(found) > 0 && s.Dates[i-1] != q.Date {
 			break
 		}
@@ -81,7 +82,7 @@ func (s Shelf) findTicket(q Question) Answer {
 	return Answer{Issued: a.Issued, Account: &account}
 }
 
-// wasQueuedOn reports whether a ticket that is kept with Dates[i] was in the queue on that or an earlier date.
+// wasQueuedOn reports whether a ticket that is kept with Dates[i] was in the queue on date, which is no later.
 func (s Shelf) wasQueuedOn(date string, t history.Ticket, i int) bool {
 	return s.Dates[i] == date || t.Nights > 0 && s.issuedOn(t) <= date
 }
@@ -90,7 +91,8 @@ func (s Shelf) issuedOn(t history.Ticket) string {
 	return calendar.DateOf(t.Issued.Time(), s.Zone).String()
 }
 
-// Unsealed returns the days that are still in the state, with today's tickets that wait overnight. They
+// Unsealed returns the days that are still in the state and not yet in files. Today has all its tickets, including
+// those that wait overnight. The days
 // share with q only what the rules never change in place.
 func Unsealed(q *queue.State) (days []history.Day) {
 	today := q.Today()

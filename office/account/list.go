@@ -19,7 +19,7 @@ type List struct {
 type Listed struct {
 	Number  string         `json:"number"`
 	Nth     int            `json:"nth,omitempty"` // as in Question
-	Service plan.ServiceID `json:"service"`       // the first
+	Service plan.ServiceID `json:"service"`       // the first, if it had several
 	Issued  queue.Moment   `json:"issued"`
 	Called  queue.Moment   `json:"called,omitempty"` // for the first time
 }
@@ -38,6 +38,7 @@ func (s Shelf) list(date string) Answer {
 	if first < 0 {
 		return Answer{List: &l}
 	}
+	// A ticket that stayed overnight is kept with the day on which it ended, so later days are read too.
 	for i := first; i < len(s.Dates) && i <= first+maxNights; i++ {
 		d, hasFile := s.Read(i)
 		if !hasFile && s.Dates[i] == date {

@@ -117,7 +117,7 @@ func stepKindOf(t history.Ticket, i int) What {
 	case isReplayed(m):
 		return replayedSteps[m.Phase]
 	case !m.Phase.Live() && isByDayClose(t, i):
-		if t.Emergency { // it was called before, and the office learned that later
+		if t.Emergency { // a desk without a connection had called it, and reported that only after the close
 			return ""
 		}
 		return Closed
@@ -139,6 +139,8 @@ func isByDayClose(t history.Ticket, i int) bool {
 	if i == 0 || t.Moves[i].Undoes > 0 || t.Moves[i].Phase == t.Moves[i-1].Phase {
 		return false
 	}
+	// AtClose tells only of the ticket's last phase. If the phase changed again, the move that changed it tells instead:
+	// a ticket that the close has ended is taken up by reopening the day, or by a desk's late report.
 	for _, next := range t.Moves[i+1:] {
 		if next.Phase != t.Moves[i].Phase {
 			return next.What == queue.DayOpened{}.Kind() || isReplayed(next)
@@ -153,6 +155,7 @@ func isReplayed(m queue.Move) bool { return m.What == queue.CallReplayed{}.Kind(
 // calledAloudAt returns when a desk without a connection made the call that it reported by m.
 func calledAloudAt(t history.Ticket, m queue.Move) queue.Moment {
 	for _, leg := range t.Legs {
+		// The leg of such a call is Flagged, which keeps it out of averages.
 		if leg.Flagged && leg.FirstCalled != 0 {
 			return min(leg.FirstCalled, m.At)
 		}

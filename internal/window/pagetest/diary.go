@@ -14,6 +14,7 @@ func Diary() []page.Block {
 	box := func(kind page.BoxKind, from, minutes int, text, detail string) page.Box {
 		return page.Box{ID: text, Kind: kind, From: from, To: from + minutes, Text: words(text), Detail: words(detail), On: text == "Kowalska"}
 	}
+	// One list for each day from Monday to Friday. Times are minutes after midnight: 480 is 8:00.
 	boxes := [][]page.Box{
 		{{Kind: page.Closed, To: 570, Text: words("Closed")}, box(page.Arrived, 480, 30, "Nowak", "has come"), box(page.Missed, 780, 60, "Wójcik", "did not come")},
 		{box(page.Booked, 660, 45, "Kowalska", "Divide a plot"), box(page.Booked, 675, 60, "Brzęczyszczykiewicz", "House number"), box(page.Booked, 840, 10, "Lis", "")},
@@ -21,7 +22,7 @@ func Diary() []page.Block {
 		nil,
 		{{Kind: page.Closed, From: 720, To: 1440, Text: words("Closed")}},
 	}
-	for i := range 60 {
+	for i := range 60 { // Thursday has three appointments every twenty minutes
 		boxes[3] = append(boxes[3], box(page.Booked, 480+i/3*20, 20, fmt.Sprint("Mazur ", i), ""))
 	}
 	week := page.Block{Kind: page.Diary, ID: "week", Text: words("Tuesday"), Today: "2027-01-11"}

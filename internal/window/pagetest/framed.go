@@ -28,7 +28,7 @@ func (w *Window) Framed() *framed.Window {
 // Show draws a page. One with a Frame chooses its own colours, and has its tooltips without a pause.
 func (w *Window) Show(p page.Page) {
 	if _, framed := framedTheme(); framed && p.Frame == nil {
-		w.Recolour(w.palette)
+		w.Recolour(w.palette) // an earlier page with a Frame has left its theme
 	}
 	w.View.Show(p)
 	if p.Frame != nil {
@@ -75,7 +75,7 @@ func checkCuts(t *testing.T, s *surface.Surface, where string) {
 // checkMarks reports what cannot be scrolled into the window, a text on a text, and a control on a control.
 func checkMarks(t *testing.T, s *surface.Surface, where string) {
 	t.Helper()
-	const touch = 2
+	const touch = 2 // an overlap or overhang up to this size is tolerated
 	all, window := s.Marks(), s.Window()
 	for i, a := range all {
 		in := a.Intersect(window)
@@ -86,11 +86,11 @@ func checkMarks(t *testing.T, s *surface.Surface, where string) {
 		}
 		for _, b := range all[i+1:] {
 			both := a.Seen().Intersect(b.Seen())
-			if a.Pane == b.Pane {
+			if a.Pane == b.Pane { // they scroll together, so an overlap counts even while out of sight
 				both = a.Intersect(b.Rect)
 			}
 			areTexts := a.Text != "" && b.Text != ""
-			areControls := a.Stop && b.Stop && a.Key != framed.PanelKey
+			areControls := a.Stop && b.Stop && a.Key != framed.PanelKey // a panel's own stop lies under all its controls
 			overlaps := a.Layer == b.Layer && min(both.W, both.H) > touch
 			if overlaps && (areTexts || areControls) {
 				t.Errorf("%s: %q at %v lies on %q at %v", where, a.Key+a.Text, a.Rect, b.Key+b.Text, b.Rect)

@@ -20,7 +20,7 @@ func (w *Window) Press(keys ...string) {
 // Type types where the focus is.
 func (w *Window) Type(text string) { keyboard.Keyboard{Canvas: w.Canvas}.Type(text) }
 
-// Find returns the highest text or target of this name that is in sight on a page with a Frame.
+// Find returns the topmost text or target of this name that is in sight on a page with a Frame.
 func (w *Window) Find(name string) (surface.Mark, bool) {
 	for _, m := range slices.Backward(w.Framed().Marks()) {
 		if (m.Key == name || m.Text == name) && !m.Seen().Empty() {
@@ -41,7 +41,7 @@ func (w *Window) middleOf(name string) fyne.PointEvent {
 	return fyne.PointEvent{Position: at, AbsolutePosition: at}
 }
 
-// objectsAt returns the objects of a type at a point, the highest last.
+// objectsAt returns the objects of a type at a point, the topmost last.
 func objectsAt[T any](o fyne.CanvasObject, at fyne.Position) (all []T) {
 	at = at.Subtract(o.Position())
 	if !o.Visible() || at.X < 0 || at.Y < 0 || at.X >= o.Size().Width || at.Y >= o.Size().Height {
@@ -112,6 +112,7 @@ func ClickAt(c fyne.Canvas, at fyne.Position, button desktop.MouseButton) {
 	if isMouseable {
 		mouseable.MouseDown(e)
 	}
+	// As in a real window, a click anywhere but on the focused object takes the focus away.
 	if top == nil || !slices.Contains(objectsAt[fyne.Focusable](c.Content(), at), c.Focused()) {
 		c.Unfocus()
 	}

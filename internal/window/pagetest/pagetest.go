@@ -85,7 +85,8 @@ func (w *Window) Recolour(palette widgets.Palette) {
 
 // Picture returns a screenshot of the window.
 func (w *Window) Picture() *image.NRGBA {
-	defer w.hideUnseen()()
+	showAgain := w.hideUnseen()
+	defer showAgain()
 	return golden.Paint(w.Canvas)
 }
 
@@ -146,7 +147,8 @@ func (w *Window) checkLines(t *testing.T, where string) {
 		if need := line.MinSize().Width; need > line.Size().Width+1.5 {
 			t.Errorf("%s: %q needs %.0f, has %.0f", where, line.Text, need, line.Size().Width)
 		}
-		if strings.HasSuffix(line.Text, "…") && line.TextSize == 16.5 {
+		const listTextSize = 16.5 // of the rows of a widgets.QueueList, which cut long names
+		if strings.HasSuffix(line.Text, "…") && line.TextSize == listTextSize {
 			t.Errorf("%s: cut: %q", where, line.Text)
 		}
 	}
@@ -194,7 +196,8 @@ func (w *Window) Missing(texts ...string) []string {
 // Scrolls reports whether a column is too tall to fit.
 func (w *Window) Scrolls() bool {
 	if w.Framed() != nil {
-		return slices.ContainsFunc(w.Framed().Marks(), func(m surface.Mark) bool { return m.Pane.X > 0 }) // not the sidebar
+		// Only what scrolls has a Pane. The one at X = 0 is the sidebar's, and does not count.
+		return slices.ContainsFunc(w.Framed().Marks(), func(m surface.Mark) bool { return m.Pane.X > 0 })
 	}
 	for _, o := range w.Content().(*fyne.Container).Objects {
 		if s, ok := o.(*container.Scroll); ok && s.Visible() && s.Content.MinSize().Height > s.Size().Height+1 {

@@ -30,7 +30,7 @@ type MembershipChecked struct{ Belongs bool }
 // AnswersChecked says why the machine has not joined with an answer file. It is zero if nothing has failed.
 type AnswersChecked struct {
 	File  string
-	First Detail // the page has room for one
+	First Detail // the first mistake in the file; the page has room for no more
 }
 
 // Join asks to join with a code or with the text of an invitation.
@@ -67,13 +67,13 @@ type Detail struct {
 // Cancel cancels the operation in progress.
 type Cancel struct{}
 
-// Found asks for a new office.
+// Found asks to found, that is to create, a new office.
 type Found struct {
 	Office   string // its name
 	Machine  string // this machine's name
 	Empty    bool   // start without departments; the manager's window sets them up
 	File     string // office file; if empty, the example is used
-	SetAside bool
+	SetAside bool   // as in Join
 }
 
 // Founded reports that the office was created and carries its recovery key, which is stored
@@ -126,13 +126,13 @@ type BackupSummary struct {
 
 	Items          int  // of the screens' content
 	Media          int  // pictures and films that it names
-	MediaLacks     int  // those that are not beside it
+	MediaLacks     int  // how many of those are missing beside the backup file
 	MediaUnchecked bool // their folder is closed to this account
 
-	NoPINs bool // it requires none, though the office may have done so later
+	NoPINs bool // PINs were not required when it was made, though they may have been later
 
 	Secrets bool    // the office has a mail password or residents' contacts, which no backup opens
-	Remains Remains // zero unless they speak against a restore
+	Remains Remains // zero unless the office still works, or has newer data than the backup
 
 	Silent []string // names of the computers that store the office's data and do not answer
 }
@@ -147,7 +147,7 @@ type Remains struct {
 // Restore asks to restore the office from a backup on this machine.
 type Restore struct {
 	Path, Key, Machine string
-	Anyway             bool // the remains of the office are to follow
+	Anyway             bool // restore although there are Remains; those machines are to follow the restored office
 	SetAside           bool // the data on this machine is kept in another folder, once the restored office is whole
 }
 

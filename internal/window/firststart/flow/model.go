@@ -65,7 +65,7 @@ type Model struct {
 	pendingOffice   Found          // the pending office, if created in this run
 	keyReplaced     bool           // a key shown earlier is now invalid
 
-	idleTicks int // MembershipChecked since the last input or page
+	idleTicks int // counts the MembershipChecked messages since the last input or page; see closeIfIdle
 
 	device      deviceSetup
 	admission   admission
@@ -112,8 +112,10 @@ func New(cfg Config) Model {
 		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered("", cfg.Contrast), step: stepStart,
 		fields: page.Fields{machineID: cfg.Machine},
 	}
+	// Choose the first page. If several of these cases hold, the last one decides.
 	if cfg.Key != "" {
-		m.step, m.fields[officeID] = stepShowKey, cfg.Office
+		m.step = stepShowKey
+		m.fields[officeID] = cfg.Office
 		m.paper = keypaper.Model{Key: cfg.Key, Random: cfg.Random}
 		m.keyReplaced = true
 	}
@@ -162,7 +164,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 	case page.Picked:
 		return m.onPicked(msg)
 	case page.Chose:
-		m.planChoice, m.line = msg.Option, page.Line{}
+		m.planChoice = msg.Option
+		m.line = page.Line{}
 	case Discovered:
 		return m.onDiscovered(msg), nil
 	case AnswersChecked:
@@ -173,11 +176,13 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		}
 		return m.closeIfIdle(), nil
 	case Replaces:
+		// The printer comes from the replaced kiosk, so only the PIN is left to ask for.
 		m.device.onlyPIN = m.step == stepJoining
 	case Compare:
 		if m.step == stepJoining {
 			m = m.goTo(stepCompareDigits)
-			m.digits, m.start.Alone = msg.Digits, m.cfg.isPublic() && !m.cfg.Lost
+			m.digits = msg.Digits
+			m.start.Alone = m.cfg.isPublic() && !m.cfg.Lost
 		}
 	case Joined:
 		return m.onJoined(msg)
@@ -218,11 +223,9 @@ func update(m Model, msg Msg) (Model, []Intent) {
 			return m.onEnterBackupKey(nextID) // looks again, and says what it finds
 		}
 		if m.isBusy() {
-			from := m.returnTo
 			m = m.goTo(stepFailed)
 			m.failureKey = msg.Why
 			m.failureDetails = msg.Details
-			m.returnTo = from
 		}
 	}
 	return m, nil
@@ -247,6 +250,7 @@ func (m Model) goTo(to step) Model {
 		to = stepStoppedCopy
 	}
 	if to == stepEnterCode || to == stepFailed {
+		// Forget what an earlier attempt to join has set, but keep the user's language and contrast.
 		m.device = deviceSetup{}
 		m.start = Start{Lang: m.start.Lang, Contrast: m.start.Contrast}
 	}
@@ -267,12 +271,14 @@ func (m Model) warnAt(id, key string, pairs ...string) Model {
 	return m
 }
 
-// fieldFault ties the line of a catalogue key to a field.
+// fieldFault says that the warning with this catalogue key belongs under the field with this ID.
 type fieldFault struct{ id, key string }
 
 func (m Model) onTyped(t page.Typed) Model {
-	m.paper, m.fields = m.paper.Write(t), m.fields.With(t)
-	m.line, m.idleTicks = page.Line{}, 0
+	m.paper = m.paper.Write(t)
+	m.fields = m.fields.With(t)
+	m.line = page.Line{}
+	m.idleTicks = 0
 	return m
 }
 
@@ -357,6 +363,7 @@ func (m Model) Page() page.Page {
 		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}
 	p.Line = m.line
+	// A warning about a field of this page moves from the status line to that field.
 	for _, column := range [][]page.Block{p.Left, p.Right} {
 		for i, b := range column {
 			if b.Kind == page.Field && m.fault == (fieldFault{b.ID, m.line.Text.Key}) {

@@ -13,28 +13,29 @@ const anywayID = "anyway"
 // overridesLiveOffice reports whether a restore would replace a working office, or newer data.
 func (m Model) overridesLiveOffice() bool { return len(m.restore.summary.Remains.Addresses) > 0 }
 
-// officeRemainsPage says why the office is not restored, and leads to the way that loses less.
+// officeRemainsPage says why a restore is a bad idea: the office still works, or has newer data. It leads to what
+// loses less, which is to manage the working office or to rescue the newer data.
 func (m Model) officeRemainsPage() page.Page {
-	h := m.restore.summary
+	backup := m.restore.summary
 	why := "restore.runs"
 	instead := "restore.runs_instead"
 	do := "restore.do_manage"
-	if !h.Remains.Works {
+	if !backup.Remains.Works {
 		why = "restore.newer"
 		instead = "restore.newer_instead"
 		do = "restore.do_rescue"
 	}
 	var hosts []string
-	for _, a := range h.Remains.Addresses[:min(len(h.Remains.Addresses), 3)] {
+	for _, a := range backup.Remains.Addresses[:min(len(backup.Remains.Addresses), 3)] {
 		hosts = append(hosts, hostOf(a))
 	}
 	facts := []page.Row{
-		{Text: phrase.T("welcome.fact_office"), End: phrase.Words(h.name(m.look.Lang))},
-		{Text: phrase.T("welcome.fact_made"), End: m.momentText(h.Made)},
+		{Text: phrase.T("welcome.fact_office"), End: phrase.Words(backup.name(m.look.Lang))},
+		{Text: phrase.T("welcome.fact_made"), End: m.momentText(backup.Made)},
 		{Text: phrase.T("restore.fact_answers"), End: phrase.Words(strings.Join(hosts, ", "))},
 	}
-	if !h.Remains.Newest.IsZero() {
-		facts = append(facts, page.Row{Text: phrase.T("restore.fact_newest"), End: m.momentText(h.Remains.Newest)})
+	if !backup.Remains.Newest.IsZero() {
+		facts = append(facts, page.Row{Text: phrase.T("restore.fact_newest"), End: m.momentText(backup.Remains.Newest)})
 	}
 	return page.Page{
 		Title: phrase.T("welcome.title_restore"),
@@ -57,6 +58,7 @@ func (m Model) onOfficeRemains(id string) (Model, []Intent) {
 	case anywayID:
 		return m.goTo(stepConfirmRestore), nil
 	case nextID:
+		// The next page opens with the address of a surviving machine filled in.
 		return m.onTyped(page.Typed{ID: addressID, Text: m.restore.summary.Remains.Addresses[0]}).goTo(stepEnterRecoveryKey), nil
 	}
 	return m, nil
@@ -65,13 +67,13 @@ func (m Model) onOfficeRemains(id string) (Model, []Intent) {
 // silentMembersPage names the computers that the restore could not ask. If they are only switched off, they have
 // newer data than the backup.
 func (m Model) silentMembersPage() page.Page {
-	h := m.restore.summary
+	backup := m.restore.summary
 	return page.Page{
 		Title: phrase.T("welcome.title_restore"),
 		Left: []page.Block{
 			backupIntactNote(),
-			{Kind: page.Lead, Text: phrase.T("restore.silent", "Names", strings.Join(h.Silent, ", "))},
-			{Kind: page.Note, ID: "replaced", Weight: page.Alarm, Text: phrase.T("restore.silent_replaced", "Time", m.formatMoment(h.Made))},
+			{Kind: page.Lead, Text: phrase.T("restore.silent", "Names", strings.Join(backup.Silent, ", "))},
+			{Kind: page.Note, ID: "replaced", Weight: page.Alarm, Text: phrase.T("restore.silent_replaced", "Time", m.formatMoment(backup.Made))},
 			{Kind: page.Body, Text: phrase.T("restore.silent_instead")},
 		},
 		Buttons: []screen.Item{backButton(), trialButton(), page.Button(anywayID, phrase.T("restore.do_without"), "warning"), nextButton("restore.do_look", "arrow-right")},
@@ -87,5 +89,6 @@ func (m Model) onSilentMembers(id string) (Model, []Intent) {
 	case anywayID:
 		return m.goTo(stepConfirmRestore), nil
 	}
+	// Next reads the backup again, and so asks the silent computers once more.
 	return m.onEnterBackupKey(id)
 }

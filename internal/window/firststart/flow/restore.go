@@ -16,7 +16,7 @@ const (
 	pathID    = "path"
 	backupsID = "backups"
 	aboutID   = "about"
-	sureID    = "sure"
+	sureID    = "sure" // the field in which the office's name is typed to confirm
 )
 
 // restoreState is the state of the restore pages.
@@ -131,7 +131,8 @@ func (m Model) onEnterBackupKey(id string) (Model, []Intent) {
 		return m.warn("rescue.line_key_short"), nil
 	}
 	m = m.goTo(stepReadingBackup)
-	m.returnTo, m.restore.percent = stepEnterBackupKey, 0
+	m.returnTo = stepEnterBackupKey
+	m.restore.percent = 0
 	return m, []Intent{OpenBackup{Path: m.restore.path, Key: m.keyEntry().Key()}}
 }
 
@@ -160,7 +161,7 @@ func (m Model) onReadingBackup(id string) (Model, []Intent) {
 
 // confirmRestorePage summarises the backup and asks for confirmation. Nothing has been written yet.
 func (m Model) confirmRestorePage() page.Page {
-	h := m.restore.summary
+	backup := m.restore.summary
 	yes := nextButton("welcome.do_restore", "warning")
 	yes.Primary = false
 	p := page.Page{
@@ -176,13 +177,14 @@ func (m Model) confirmRestorePage() page.Page {
 	if m.holdsOldData() {
 		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "aside", Weight: page.Warning, Text: phrase.T("computers.restore_sets_aside")})
 	}
-	if h.Secrets {
+	if backup.Secrets {
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("restore.secrets")})
 	}
 	if m.overridesLiveOffice() {
+		// The usual warning becomes an alarm, and the office's name must be typed below it.
 		warning := &p.Right[1]
 		warning.Weight, warning.Text = page.Alarm, phrase.T("restore.anyway")
-		p.Right = slices.Insert(p.Right, 2, page.Block{Kind: page.Field, ID: sureID, Text: phrase.T("admin.field_type_name", "Name", h.name(m.look.Lang)), Value: m.fields[sureID]})
+		p.Right = slices.Insert(p.Right, 2, page.Block{Kind: page.Field, ID: sureID, Text: phrase.T("admin.field_type_name", "Name", backup.name(m.look.Lang)), Value: m.fields[sureID]})
 	}
 	return p
 }
@@ -212,7 +214,8 @@ func (m Model) onConfirmRestore(id string) (Model, []Intent) {
 		return m.warnAt(machineID, "welcome.line_no_machine"), nil
 	}
 	m = m.goTo(stepRestoring)
-	m.returnTo, m.restore.percent = stepConfirmRestore, 0
+	m.returnTo = stepConfirmRestore
+	m.restore.percent = 0
 	return m, []Intent{Restore{
 		Path: m.restore.path, Key: m.keyEntry().Key(), Machine: m.field(machineID), Anyway: m.overridesLiveOffice(),
 		SetAside: m.holdsOldData(),
@@ -230,18 +233,19 @@ func (m Model) onProgress(p Progress) Model {
 }
 
 // onBackupSummary shows the backup's summary, unless reading was cancelled.
-func (m Model) onBackupSummary(h BackupSummary) Model {
+func (m Model) onBackupSummary(backup BackupSummary) Model {
 	if m.step != stepReadingBackup {
 		return m
 	}
-	m.restore.summary = h
+	m.restore.summary = backup
 	return m.afterReading()
 }
 
 // afterReading opens the first page about a backup that has been read.
 func (m Model) afterReading() Model {
 	if m.overridesLiveOffice() {
-		return m.onTyped(page.Typed{ID: sureID}).goTo(stepOfficeRemains)
+		m = m.onTyped(page.Typed{ID: sureID}) // empties the field, so that an earlier confirmation does not count
+		return m.goTo(stepOfficeRemains)
 	}
 	if len(m.restore.summary.Silent) > 0 {
 		return m.goTo(stepSilentMembers)
@@ -280,9 +284,9 @@ func (m Model) failedInRestore() bool {
 }
 
 // name returns the office's name in a language, falling back to Polish.
-func (h BackupSummary) name(lang string) string {
-	if name := h.Office[lang]; name != "" {
+func (backup BackupSummary) name(lang string) string {
+	if name := backup.Office[lang]; name != "" {
 		return name
 	}
-	return h.Office["pl"]
+	return backup.Office["pl"]
 }

@@ -38,11 +38,12 @@ func isOneCard(blocks []page.Block) bool {
 		isWithinForm := isForm && !hasStretchingTable && blocks[0].Kind != page.Table
 		return hasOnlyTables && (isUnderHeadline || isWithinForm)
 	}
-	return len(idsOf(blocks, page.Note, page.List, page.Thumbs, page.Actions)) < len(blocks)
+	needingNoCard := idsOf(blocks, page.Note, page.List, page.Thumbs, page.Actions)
+	return len(needingNoCard) < len(blocks)
 }
 
 // body draws the blocks. Columns scroll each by itself, so that a table stays beside its form.
-// It returns the room above the footer, and where the page ends.
+// It returns what a notice needs to find its place: the room above the footer, and the Y at which the page ends.
 func (w *Window) body(r rect) (room rect, end float32) {
 	const above, below = 4, 16 // above is for a focus ring
 	p, width := w.page, r.W-2*margin
@@ -54,6 +55,7 @@ func (w *Window) body(r rect) (room rect, end float32) {
 	columnsScroll := !hasKind(p.Top, panelKinds...) && !hasKind(p.Bottom, panelKinds...)
 	all := stack(gap, top, w.columns(width, columnsScroll), bottom)
 	if all.minHeight+above+below > r.H {
+		// The window is too low for columns that scroll, so the page scrolls as a whole.
 		all = stack(gap, top, w.columns(width, false), bottom)
 	}
 	w.Scroll("page "+pageKey(p), r, all.minHeight+above+below, func(r rect) {
@@ -111,6 +113,7 @@ func (w *Window) column(key string, blocks []page.Block, items []screen.Item, wi
 	isCard := isOneCard(blocks)
 	where := onGround
 	inset := float32(0)
+	// The scrolling area reaches beyond the blocks by these overhangs, so it does not clip their focus rings.
 	overhangX := float32(gap - 1)
 	overhangY := float32(4)
 	if isCard {
@@ -124,6 +127,7 @@ func (w *Window) column(key string, blocks []page.Block, items []screen.Item, wi
 	if len(items) > 0 && content.stretch == stretchIfSpare {
 		content.stretch = stretchNever
 	}
+	// If the column scrolls, content becomes a view onto the blocks, which keep this height and drawing.
 	height, draw := content.minHeight, content.draw
 	if scroll {
 		content.wantedHeight = content.fullHeight()
@@ -181,7 +185,7 @@ func (w *Window) blocks(blocks []page.Block, width float32, where placement) pie
 		widths := w.firstRowWidths(blocks, width, where)
 		row := w.row(blocks[:len(widths)], widths, where)
 		if blocks[0].Kind == page.Lead && len(rows) > 0 {
-			row = stack(0, fixed(4, func(rect) {}), row)
+			row = stack(0, fixed(4, func(rect) {}), row) // extra space above a heading
 		}
 		rows = append(rows, row)
 		blocks = blocks[len(widths):]
@@ -196,7 +200,7 @@ func (w *Window) firstRowWidths(blocks []page.Block, width float32, where placem
 	}
 	half := columnWidth(width, 2)
 	switch b := blocks[0]; {
-	case !b.Half || half < minHalfWidth:
+	case !b.Half || half < minHalfWidth: // it takes the whole row
 	case slices.Contains(panelKinds, b.Kind) && half < minFormWidth: // a table or a chart needs more than a field
 	case len(blocks) > 1 && blocks[1].Half:
 		return []float32{half, half}
@@ -210,7 +214,7 @@ func (w *Window) firstRowWidths(blocks []page.Block, width float32, where placem
 func (w *Window) toolbarWidths(blocks []page.Block, width float32) (widths []float32) {
 	remaining, flexibleCount := width+gap, float32(0)
 	for _, b := range blocks {
-		var fixedWidth float32
+		var fixedWidth float32 // stays 0 for a flexible control, whose width the second loop sets
 		switch b.Kind {
 		case page.Choice:
 			fixedWidth = min(width, max(w.segmentsWidth(w.sayAll(b.Options)), w.Width(w.labelOf(b), labelStyle)))

@@ -11,7 +11,8 @@ import (
 	"okienko/widgets"
 )
 
-// isFilledButton reports whether an item is the page's one filled button.
+// isFilledButton reports whether an item is the page's one filled button: the first Primary one among the page's
+// buttons, those of its blocks, and those of its header.
 func (w *Window) isFilledButton(it screen.Item) bool {
 	if !it.Primary {
 		return false
@@ -27,7 +28,7 @@ func (w *Window) isFilledButton(it screen.Item) bool {
 	return first >= 0 && all[first].ID == it.ID
 }
 
-// tip returns what a button does not show: its key, and why it is disabled.
+// tip returns what a button does not show: its keyboard shortcut, which is the item's Value, and why it is disabled.
 func (w *Window) tip(it screen.Item) string {
 	lines := w.sayAll(it.Detail)
 	if it.Value != "" && !it.Off {
@@ -106,6 +107,7 @@ func (w *Window) button(r rect, it screen.Item, quiet bool) {
 	w.Box(r, fill, edge, radius)
 	w.focusRing(r, s)
 	r = r.Inset(gap, 0)
+	// A button that has been squeezed leaves out its shortcut.
 	if keyWidth := w.keyWidth(it); keyWidth > 0 && r.W+2*gap >= w.buttonWidth(it)-1 {
 		w.Text(r.CutRight(keyWidth), it.Value, tinyStyle.In(ink).Trailing())
 	}
@@ -168,8 +170,9 @@ func (w *Window) buttons(items []screen.Item, width float32, style rowStyle) pie
 func (w *Window) textWithButtons(text string, t surface.Type, items []screen.Item, width float32) piece {
 	style := rowStyle{right: true, quiet: true}
 	buttonsWidth := w.buttonsWidth(items)
-	room := width - buttonsWidth - min(buttonsWidth, gap)
-	if room < min(w.Width(text, t), max(240, width*0.4)) && len(items) > 0 {
+	room := width - buttonsWidth - min(buttonsWidth, gap) // no gap without buttons
+	comfortableWidth := max(240, width*0.4)
+	if room < min(w.Width(text, t), comfortableWidth) && len(items) > 0 {
 		return stack(0, w.textWithButtons(text, t, nil, width), w.buttons(items, width, style))
 	}
 	return fixed(max(rowHeight, w.Height(text, t, room)+gap), func(r rect) {

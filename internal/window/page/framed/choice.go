@@ -22,8 +22,10 @@ func (w *Window) chooser(key string, b page.Block) target {
 	}
 	return w.control(b, reader.Group, target{Key: key, Stop: !b.Off, Keys: func(pressed string) bool {
 		to, moves := stepByKey(sideways(pressed), highlighted.option, len(b.Options), 1)
+		// Space matters only while nothing is chosen: it then takes the first option.
 		if (moves || pressed == surface.Space) && to != highlighted.option {
-			highlighted.option, w.choosingKey = to, key
+			highlighted.option = to
+			w.choosingKey = key
 			w.send(page.Chose{ID: b.ID, Option: to})
 		}
 		return moves
@@ -68,8 +70,8 @@ func (w *Window) choice(b page.Block, width float32) piece {
 		for i, c := range cells {
 			segment := area(r.X+segmentInset+c.X, r.Y+segmentInset+c.Y, c.W, c.H)
 			t := bodyStyle.In(w.inkOf(b.Off))
-			reach := segment
-			if height == rowHeight {
+			reach := segment         // what a click may hit
+			if height == rowHeight { // the bar has one row
 				reach = segment.Inset(0, -segmentInset)
 			} else {
 				w.segmentRules(segment, c)
@@ -111,7 +113,7 @@ func (w *Window) segmentCells(options []string, width float32) (cells []rect, he
 	}
 	if w.isPanel && len(options) > 1 {
 		cells, height = surface.EvenRows(widths, width-2*segmentInset, cellHeight, 0)
-		if cells[1].Y > 0 {
+		if cells[1].Y > 0 { // not even two options share a row
 			return nil, 0
 		}
 		return cells, height + 2*segmentInset
@@ -151,6 +153,7 @@ func (w *Window) labelAfterSign(label string, off bool, width float32, drawSign 
 func (w *Window) check(b page.Block, width float32) piece {
 	box := w.labelAfterSign(w.say(b.Text), b.Off, width, func(row, sign rect) {
 		t := target{Key: b.ID, States: reader.Checked.If(b.On), Stop: !b.Off}
+		// Enter presses the page's default button, and ticks the box only if there is none.
 		t.Keys = func(key string) bool {
 			if key != surface.Enter {
 				return false

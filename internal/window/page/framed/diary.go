@@ -33,8 +33,8 @@ type diaryGrid struct {
 	from, to        int  // the minutes in sight
 	hours           rect // where they are drawn
 
-	pressedAt, clickedAt fyne.Position
-	clickedWidth         float32 // of hours, at the last click
+	pressedAt, clickedAt fyne.Position // of the click under way, and of the one before; see picking
+	clickedWidth         float32       // of hours, at the last click
 }
 
 // diary returns a week of appointments, or its list.
@@ -59,6 +59,7 @@ func hoursOf(days []page.DiaryDay) (from, to int) {
 		}
 		for _, box := range d.Boxes {
 			if box.IsAppointment() {
+				// An appointment without a length counts as one minute, so that its hour is shown.
 				from, to = min(from, box.From), max(to, box.To, box.From+1)
 			}
 		}
@@ -73,7 +74,8 @@ func clockText(minute int) string { return phrase.HourMinute(minute/60, minute%6
 
 func (g *diaryGrid) draw(r rect) {
 	w, b := g.w, g.block
-	g.table, w.lastDiary = nil, g
+	g.table = nil // drawTable sets it again
+	w.lastDiary = g
 	g.hours = area(r.X+hoursWidth, r.Y+dayHeadHeight, r.W-hoursWidth, r.H-dayHeadHeight)
 	days := len(b.Diary)
 	isTooNarrow := g.hours.W < float32(days*minDayWidth)
@@ -85,7 +87,8 @@ func (g *diaryGrid) draw(r rect) {
 	}
 	w.focusRing(r, g.stop(r))
 	w.Mute(func() {
-		width, hasScale := float32(int(g.hours.W)/days), false
+		width := float32(int(g.hours.W) / days)
+		hasScale := false // the hours are labelled only if some day is drawn by them
 		for i, d := range b.Diary {
 			column := area(g.hours.X+float32(i)*width, r.Y, width, r.H)
 			g.head(column.CutTop(dayHeadHeight), d)
@@ -116,18 +119,18 @@ func (g *diaryGrid) yOf(minute int) float32 {
 // list draws the rows below the days' heads, or below their heading if there are no days.
 func (g *diaryGrid) list(r rect) {
 	w, b := g.w, g.block
-	whole := r
+	ringed := r // what the focus ring surrounds
 	heads := r.CutTop(dayHeadHeight)
 	isTable := !w.isPanel && len(b.Diary) > 0 && len(b.Columns) > 0
 	if isTable {
-		whole = r
+		ringed = r // without the heads, which have been cut off
 	}
-	stop := whole
+	stop := ringed
 	if len(g.controls) > 0 {
 		stop.CutRight(rowControlsWidth(r))
 	}
 	state := g.stop(stop)
-	w.focusRing(whole, state)
+	w.focusRing(ringed, state)
 	if isTable { // in a table Left and Right choose a column, so the days need a stop of their own
 		w.focusRing(heads, w.Target(heads, target{Key: b.ID + " days", Stop: true, Role: reader.Group, Label: w.say(b.Text), Keys: g.onDayKey}))
 	}
@@ -151,7 +154,8 @@ func (g *diaryGrid) list(r rect) {
 	w.markedRows(r, b, g.controls)
 }
 
-// head draws a day's name, underlined if the day is chosen. Today says so, or is framed where that has no room.
+// head draws a day's name, underlined if the day is chosen. Today's has the word "today" beside it, or a frame if
+// there is no room for the word.
 func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 	w, id := g.w, g.block.ID
 	name := w.say(d.Name)
@@ -221,7 +225,8 @@ func (g *diaryGrid) onDayKey(key string) bool {
 	return true
 }
 
-// turnDay picks the neighbouring column, which at an edge is the far column of the neighbouring week.
+// turnDay picks the day before (by is -1) or after (+1). From the last column it goes on to the first of the next
+// week, as from Friday to Monday, and likewise backwards.
 func (g *diaryGrid) turnDay(by int) {
 	days := g.block.Diary
 	to := max(0, slices.IndexFunc(days, func(d page.DiaryDay) bool { return d.On })) + by
@@ -238,8 +243,8 @@ func (g *diaryGrid) picking(t target, message func(at fyne.Position) any) target
 	t.Owner = g.block.ID
 	t.Point = func(at fyne.Position) { g.pressedAt = at }
 	t.Press = func() {
-		const tremor = 6
-		at := g.pressedAt
+		const tremor = 6  // how far the mouse may move within a double click
+		at := g.pressedAt // zero if the press did not come from the mouse
 		near := area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
 		isEcho := !at.IsZero() && g.hours.W < g.clickedWidth && !near.Intersect(area(at.X, at.Y, 1, 1)).Empty()
 		g.pressedAt = fyne.Position{}

@@ -35,7 +35,7 @@ type placedBox struct {
 // other in the right. One at 10:00 overlaps none of them, and has the whole width again.
 func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, fit bool) {
 	var ends []float32 // of the lanes in the present group of overlapping boxes
-	first := 0         // of that group
+	first := 0         // the index in places of that group's first box
 	for _, box := range d.Boxes {
 		if !box.IsAppointment() {
 			continue
@@ -55,6 +55,7 @@ func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, 
 		if width < minBoxWidth || len(places) > maxDayBoxes {
 			return nil, false
 		}
+		// This box may have added a lane, so all boxes of the group share the width anew.
 		for i := first; i < len(places); i++ {
 			places[i].area.X = column.X + 2 + float32(places[i].lane)*width
 			places[i].area.W = width - 2
@@ -75,6 +76,7 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 	for minute := g.from; minute < g.to; minute += 60 {
 		w.Fill(area(r.X, g.yOf(minute), r.W, 1), w.Rule, 0)
 	}
+	// Blocked hours are drawn over closed ones, and appointments over both.
 	var pauses []placedBox
 	for _, kind := range []page.BoxKind{page.Closed, page.Blocked} {
 		for _, box := range d.Boxes {
@@ -87,7 +89,7 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 	for i, p := range pauses {
 		g.pause(p, d, slices.Concat(pauses[i+1:], places))
 	}
-	if g.from < d.Past && d.Past < g.to {
+	if g.from < d.Past && d.Past < g.to { // a line marks the present time
 		w.Fill(area(r.X, g.yOf(d.Past)-1, r.W, 2), w.Action, 0)
 	}
 	for _, p := range places {
@@ -95,7 +97,7 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 	}
 }
 
-// past shades the hours that are over. High contrast has no shades, and rules them.
+// past shades the hours that are over. High contrast has no shades, so it hatches them with lines.
 func (g *diaryGrid) past(r rect, d page.DiaryDay) {
 	const pitch = 6
 	w := g.w
@@ -122,7 +124,8 @@ func (g *diaryGrid) pause(p placedBox, d page.DiaryDay, above []placedBox) {
 	}
 }
 
-// fullDay draws a list of as many boxes as fit, the selected one among them, and what leads to them all.
+// fullDay draws a day that is too crowded for the scale of hours. It lists as many boxes as fit, the selected one
+// among them, above a link to the whole day.
 func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
 	const pitch, linkHeight = 26, 56 // a narrow link has two lines
 	w, id := g.w, g.block.ID
@@ -142,7 +145,9 @@ func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
 	}
 	w.Fill(r.CutTop(1), w.Rule, 0)
 	rows := max(1, int(r.H-linkHeight)/pitch)
-	r, listed = r.Inset(2, 2), listed[selected-selected%rows:]
+	r = r.Inset(2, 2)
+	selectedPage := selected / rows // the list is shown a page at a time
+	listed = listed[selectedPage*rows:]
 	for _, box := range listed[:min(len(listed), rows)] {
 		g.appointment(r.CutTop(pitch).Inset(0, 1), d, *box, false)
 	}
@@ -199,7 +204,7 @@ func (g *diaryGrid) plate(r rect, d page.DiaryDay, box page.Box) (ink colour) {
 }
 
 // appointment draws a box with as much as fits: the sign of its state, its time, its text and its detail. Where
-// its place on the scale tells the time, that gives way to the text.
+// the box stands on the scale of hours and has one line, the time is left out if it would crowd the text.
 func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale bool) {
 	const space, minTextWidth, pitch = 4, 24, minBoxHeight - 1
 	w := g.w

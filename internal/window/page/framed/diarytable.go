@@ -11,7 +11,7 @@ import (
 // diaryTable returns a Diary's list as a table of its Cells. A row without any has its text in the second column.
 func diaryTable(b page.Block) page.Block {
 	t := page.Block{Kind: page.Table, ID: b.ID, Columns: b.Columns}
-	if len(b.Diary) == 0 { // such a list is not sorted with the day's
+	if len(b.Diary) == 0 { // a list without days gets its own ID, and so keeps its own sorting
 		t.ID += " list"
 	}
 	for _, r := range b.Rows {
@@ -32,7 +32,8 @@ func (g *diaryGrid) drawTable(r rect, hasFocusRing bool) {
 	g.spans, g.scrollsSideways = w.spans(t, r.W-gap-pad)
 	w.heads(r.CutTop(rowHeight), t, g.spans, g.scrollsSideways, hasFocusRing)
 	w.rows(t.block.ID, r, &t.cursor, len(t.shown), evenRows, func(position int, row rect) {
-		w.Mute(func() { w.tableRow(row, t, position, g.spans, false, false) })
+		const isLast, isRowRinged = false, false
+		w.Mute(func() { w.tableRow(row, t, position, g.spans, isLast, isRowRinged) })
 	})
 }
 
@@ -48,6 +49,7 @@ func (g *diaryGrid) onHeadKey(key string) bool {
 	case key == surface.Space || key == surface.Enter:
 		t.sortBy(t.headCursor)
 	default:
+		// Any other key leaves the headings. Esc does only that; the rest go on to do their usual work.
 		t.headCursor = -1
 		return key == surface.Esc
 	}
@@ -65,7 +67,8 @@ func (g *diaryGrid) steps(by int) int {
 	return t.shown[position] - selectedIndex(t.block.Rows)
 }
 
-// stepsBelow is steps for the arrows of a field in the diary's column. Those of any other field stay as they are.
+// stepsBelow converts the arrow keys of a field in the diary's column, as [diaryGrid.steps] does. For any other
+// field it returns by unchanged.
 func (w *Window) stepsBelow(field page.Block, by int) int {
 	if w.lastDiary == nil || !hasKind(w.page.Left, page.Diary) || !slices.Contains(idsOf(w.page.Left, page.Field), field.ID) {
 		return by

@@ -40,6 +40,7 @@ func (w *Window) label(b page.Block, width float32) piece {
 		return stack(0)
 	}
 	words := w.text(name, labelStyle.In(w.Ink), width)
+	// The tabs take a line below the name, unless they leave it enough room beside them.
 	below := float32(labelHeight)
 	if tabsWidth == 0 || width-tabsWidth >= min(w.Width(name, labelStyle), 140) {
 		words = w.text(name, labelStyle.In(w.Ink), width-tabsWidth)
@@ -53,8 +54,8 @@ func (w *Window) label(b page.Block, width float32) piece {
 	})
 }
 
-// fieldTabs draws the tabs beside a field's label. Tab passes them by, so that what is typed next goes into a field. The
-// tabs of a page turn together, so keys need only the first: Shift+Tab leads there from their field.
+// fieldTabs draws the tabs beside a field's label. The Tab key skips them, so that what is typed next goes into a field.
+// The tabs of all fields switch together, so the keyboard needs to reach only the first field's, by Shift+Tab from it.
 func (w *Window) fieldTabs(r rect, b page.Block) {
 	key := b.ID + " tabs"
 	tabs := w.chooser(key, b)
@@ -94,7 +95,7 @@ func (w *Window) labelled(b page.Block, width float32, control piece) piece {
 func (w *Window) hintOrError(b page.Block, width float32) piece {
 	const above = 2
 	words := w.text(w.say(b.Hint), smallStyle.In(w.Soft), width)
-	height := words.minHeight + min(words.minHeight, above)
+	height := words.minHeight + min(words.minHeight, above) // 0 without a hint
 	if b.Form {
 		height = max(height, tinyStyle.Pitch()-gap)
 	}
@@ -136,7 +137,7 @@ func (w *Window) field(b page.Block, width float32) piece {
 		}
 		w.input(r, w.entryOf(b), w.say(b.Empty))
 		switch {
-		case b.Today != "":
+		case b.Today != "": // a field for a date
 			w.iconButton(buttonArea, widgets.IconCalendar, true, target{
 				Key: b.ID + " calendar", Tip: w.sayKey("page.calendar"), Press: func() { w.openPopup(b.ID) },
 			})
@@ -175,7 +176,7 @@ func (w *Window) input(r rect, e surface.Entry, placeholder string) {
 	e.Refused = func(refused textlimit.Refused) { w.onRefused(e.Key, refused) }
 	text := w.Entry(r, e)
 	if e.Key == w.refusal.key && text == w.refusal.text {
-		w.refusal.field = r
+		w.refusal.field = r // tells drawRefusal that the refusal still holds, and where
 	}
 	if text == "" {
 		w.Mute(func() {
@@ -223,6 +224,7 @@ func (w *Window) entryOf(b page.Block) surface.Entry {
 		e.Match = w.spokenMatch(b)
 	}
 	if b.Secret || w.isPanel {
+		// On another page the entry then forgets its undo history, and hides a revealed secret.
 		e.Subject = pageKey(w.page)
 	}
 	if b.Form {

@@ -78,7 +78,7 @@ func New(send func(any)) *Window {
 	w := &Window{translations: map[translationKey]string{}, tables: map[string]*table{}}
 	w.send = func(msg any) {
 		switch msg.(type) {
-		case page.Typed, page.PicturesVisible:
+		case page.Typed, page.PicturesVisible: // neither counts as an input or an action
 		case page.Picked, page.PickedDay, page.Stepped:
 			w.news.inputs++
 		default:
@@ -95,6 +95,7 @@ func New(send func(any)) *Window {
 func (w *Window) Show(p page.Page) {
 	previous, choosingKey := w.flowPage, w.choosingKey
 	w.choosingKey = ""
+	// An unchanged page is not drawn again, unless it answers an action or the search has to open or close.
 	isSearchInStep := (w.search != nil) == p.Frame.Search.IsOpen()
 	if !w.hasSentAction && isSearchInStep && reflect.DeepEqual(p, previous) {
 		return
@@ -125,8 +126,9 @@ func (w *Window) Show(p page.Page) {
 		w.revealSelection()
 	}
 	found := w.syncSearch()
+	// Decide where the focus goes.
 	switch {
-	case w.search != nil || w.popup != nil:
+	case w.search != nil || w.popup != nil: // these keep it
 	case found != "":
 		w.Restart(append(stopsOf(p, found), firstStops(p)...)...)
 	case pageChanged:
@@ -160,8 +162,10 @@ func (w *Window) draw(r rect) {
 	if w.popup != nil {
 		w.popup.draw = nil // its owner sets it, if it is still there
 	}
+	// Each part that is given &r cuts its own area off r.
 	w.sidebar(&r)
-	whole, bar := r, w.bar(r.W)
+	whole := r
+	bar := w.bar(r.W)
 	status, foot := w.footAreas(&r, bar.minHeight)
 	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 { // signing in is all that there is to do
 		r = r.Inset(max(0, float32(int(r.W-signInWidth)/2)), 0)

@@ -72,7 +72,8 @@ func (w *Window) press(id string) {
 	if !isEnabled && !w.isPanel { // a panel's host hears of every press
 		return
 	}
-	w.choosingKey, w.hasPressed = "", true
+	w.choosingKey = ""
+	w.hasPressed = true
 	w.closePopup()
 	if id == w.page.Frame.Find.ID {
 		w.openSearch()
@@ -101,7 +102,7 @@ func stopsOf(p page.Page, id string) []string {
 // among them, unless the page names another, is the primary one.
 func firstStops(p page.Page) []string {
 	stops, blocks := namedStops(p), p.Blocks()
-	if len(p.Right) > 0 {
+	if len(p.Right) > 0 { // a table comes before the form beside it
 		stops = append(stops, idsOf(p.Left, page.Table)...)
 	}
 	for _, kind := range []page.Kind{page.Field, page.Diary, page.Table, page.List, page.Thumbs, page.Choice, page.Select, page.Check} {
@@ -142,7 +143,7 @@ func stepByKey(key string, from, n, rowsPerPage int) (to int, moves bool) {
 	return max(0, min(from+by, n-1)), moves && n > 0
 }
 
-// sideways lets Left and Right do what Up and Down do.
+// sideways lets Left and Right do what Up and Down do. It drops Page Up and Page Down, which are left to scroll the page.
 func sideways(key string) string {
 	switch key {
 	case surface.Left:

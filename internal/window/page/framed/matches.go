@@ -19,7 +19,7 @@ func (w *Window) matches(b page.Block, width float32) piece {
 	if len(b.Rows) == 0 {
 		return w.text(w.say(b.Empty), bodyStyle.In(w.Soft), width)
 	}
-	height := float32(2)
+	height := float32(2) // the box's edges
 	for _, row := range b.Rows[:min(len(b.Rows), maxMatches)] {
 		height += w.markedRow(row, width-2).minHeight
 	}
@@ -33,9 +33,11 @@ func (w *Window) matches(b page.Block, width float32) piece {
 // markedRows draws rows of which the flow marks one, and brings that into sight when it changes. The marked row
 // holds the controls that act on it.
 func (w *Window) markedRows(r rect, b page.Block, controls []page.Block) {
-	l, at := stateOf[list](w, "marked "+b.ID), selectedIndex(b.Rows)
+	l := stateOf[list](w, "marked "+b.ID)
+	at := selectedIndex(b.Rows)
 	first := b.Rows[0].ID
-	if first != l.cursorID { // another first row means another list, which starts afresh
+	// Here cursorID remembers the first row. Another first row means another list, which starts afresh.
+	if first != l.cursorID {
 		*l = list{cursorID: first}
 	}
 	isNew := at >= 0 && b.Rows[at].ID != l.selectedID
@@ -85,6 +87,7 @@ func (w *Window) markedRow(row page.Row, width float32) piece {
 
 // spokenMatch returns the row that a field's arrows have marked, which a screen reader's focus never reaches.
 func (w *Window) spokenMatch(field page.Block) string {
+	// The field steps through the first list after it, unless another field with Steps begins a line in between.
 	isBelow := false
 	for _, b := range w.page.Blocks() {
 		switch {

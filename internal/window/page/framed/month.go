@@ -37,6 +37,7 @@ func (g *monthGrid) sync(b page.Block, version int) {
 		g.anchor, g.cursor, _ = strings.Cut(b.Value, page.RangeSeparator)
 	}
 	g.block, g.version = b, version
+	// The cursor takes the first of these dates that is in sight.
 	for _, date := range []string{g.cursor, b.Today, b.Rows[0].ID} {
 		if slices.ContainsFunc(b.Rows, func(r page.Row) bool { return r.ID == date }) {
 			g.moveTo(date, b.Value != "" || g.isDragged)
@@ -45,6 +46,7 @@ func (g *monthGrid) sync(b page.Block, version int) {
 	}
 }
 
+// moveTo puts the cursor on a date. The range extends to that date, or else shrinks to it alone.
 func (g *monthGrid) moveTo(date string, extends bool) {
 	g.cursor = date
 	if !extends {
@@ -97,9 +99,10 @@ func monthAbove(month, below piece) piece {
 	return all
 }
 
-// dayWidths gives less room to a weekday that is closed in all the weeks, as usual.
+// dayWidths gives less room to a weekday such as Sunday, which is closed and unmarked in all the weeks shown.
 func dayWidths(days []page.Row, width float32) (widths [weekDays]float32) {
 	const closedShare = 0.72
+	// widths first holds each weekday's share, and is scaled to the width at the end.
 	for i, day := range days {
 		isMarked := slices.ContainsFunc(day.Cells, func(c page.Cell) bool { return c.Tone == page.Bad || c.Tone == page.Strong })
 		widths[i%weekDays] = max(widths[i%weekDays], closedShare)
@@ -223,9 +226,10 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		}
 		t := tinyStyle.In(w.Ink).Cuttable()
 		t.Bold = day.Cells[i].Tone == page.Strong
-		below := float32(len(lines)-1-i) * pitch
-		if i == 0 { // the day's hours come before all else
-			text, below = w.fittedHours(text, t, r.W), 0
+		below := float32(len(lines)-1-i) * pitch // the room that is kept for the later lines
+		if i == 0 {                              // the day's hours come before all else
+			text = w.fittedHours(text, t, r.W)
+			below = 0
 		}
 		height := w.Height(text, t, r.W)
 		wraps := height > pitch && height+below <= r.H && w.widest(strings.Fields(text), t) <= r.W
@@ -274,7 +278,7 @@ func (w *Window) cutBeforeFigures(text string, t surface.Type, width float32) st
 		if kept != "" && strings.ContainsAny(word, "0123456789") {
 			return strings.TrimSpace(kept) + "…"
 		}
-		break
+		break // the cut falls in the first word or in one without digits, and is left to Text
 	}
 	return text
 }

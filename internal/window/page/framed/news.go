@@ -30,7 +30,7 @@ type news struct {
 	presses int // of buttons that the flow has answered; after each, an error that remains is said again
 
 	page      string // the key of the last tree's page
-	saysTitle bool   // of that page
+	saysTitle bool   // that page's title is news, since the reader would not say it; see focusHidesPage
 }
 
 // Describe returns the window for a screen reader. All news shares one node, since a second would cut the first short.
@@ -90,7 +90,9 @@ func subjectOf(t phrase.Text) string { return t.Key + surface.WithoutDigits(t.Wo
 
 // messages returns what the window shows apart from its controls, the most urgent first.
 func (w *Window) messages() (all []message) {
-	p, attempt := w.page, strconv.Itoa(w.news.presses)
+	p := w.page
+	// A subject that includes attempt is new after each press, so its message is said again.
+	attempt := strconv.Itoa(w.news.presses)
 	status := p.Frame.Status
 	if status != nil && status.IsEmergency {
 		all = append(all, message{w.say(status.Text), w.say(status.Text)})
@@ -129,7 +131,7 @@ func (w *Window) pageMessages() (all []message) {
 		switch {
 		case b.Kind == page.Stats, b.Kind == page.Facts && isProse:
 			for _, row := range b.Rows {
-				if row.End.Words != "–" { // a figure is said once it has come
+				if row.End.Words != "–" { // a dash stands for a figure that has not come yet
 					all = append(all, message{pageKey(w.page) + subjectOf(row.Text), w.spokenFact(row)})
 				}
 			}
@@ -140,7 +142,8 @@ func (w *Window) pageMessages() (all []message) {
 	return all
 }
 
-// searchResult returns what typing has found while the focus stays in a field: the hit that Enter opens, or nothing.
+// searchResult returns what typing has found while the focus stays in a field: the hit that Enter opens, or the
+// words for "no match" if they are drawn.
 func (w *Window) searchResult() string {
 	if s := w.page.Frame.Search; s.IsOpen() && len(s.Hits) > 0 {
 		return join(", ", w.say(s.Hits[0].Text), w.say(s.Hits[0].Detail))

@@ -103,7 +103,7 @@ func (p *Panel) followFocus() {
 		p.focusedPopup = p.w.popup
 	case key != "":
 		p.lastStop = key
-	case p.w.popup == p.focusedPopup && !p.HasKeyboard():
+	case p.w.popup == p.focusedPopup && !p.HasKeyboard(): // a pop-up that has yet to get the focus stays open
 		p.w.popup = nil
 	}
 }
@@ -133,7 +133,7 @@ func (p *Panel) takeKey(key string) (used bool) {
 
 // onUnusedKey passes a key to the host. An open pop-up lets only shortcuts through, since digits narrow it.
 func (p *Panel) onUnusedKey(key string) {
-	isShortcut := len(key) > 1 && (key[0] == 'F' || strings.Contains(key, "+"))
+	isShortcut := len(key) > 1 && (key[0] == 'F' || strings.Contains(key, "+")) // such as F2 or Ctrl+K
 	if p.w.popup != nil {
 		if !isShortcut {
 			return
@@ -144,8 +144,8 @@ func (p *Panel) onUnusedKey(key string) {
 	p.host.Key(key)
 }
 
-// takeLetter gives the host a character, unless it is for finding a row of a drop-down or the menu. The host may have
-// numbered the rows that are ticked.
+// takeLetter gives the host a character, unless it is for finding a row of a drop-down or the menu. On a closed
+// drop-down with tick boxes, a digit goes to the host too, since the host may have numbered those rows.
 func (p *Panel) takeLetter(c rune) (used bool) {
 	if p.w.popup != nil {
 		return false

@@ -65,6 +65,7 @@ func (p *Panel) content(r rect) {
 	if body.fullHeight()+2*ringRoom > r.H {
 		body = stack(tightGap, rows...)
 	}
+	// The scrolling area reaches to just within the panel's edge, and the body is inset again by as much.
 	w.Scroll(w.page.Name, r.Inset(1-pad, 0), body.minHeight+2*ringRoom, func(in rect) { body.draw(in.Inset(pad-1, ringRoom)) })
 	foot.draw(footArea)
 	w.iconButton(closeArea, widgets.IconCross, false, target{
@@ -92,7 +93,8 @@ func (p *Panel) title(width float32) piece {
 
 // foot returns the page's Line above the menu and the buttons.
 func (p *Panel) foot(width float32, hasMenu bool) piece {
-	w, line := p.w, stack(0)
+	w := p.w
+	line := stack(0) // empty
 	if l := w.page.Line; !l.Text.Empty() {
 		note := page.Block{Text: l.Text, Weight: l.Weight}
 		if l.Action.ID != "" {
@@ -167,14 +169,14 @@ func (p *Panel) labelWidth(width float32) float32 {
 func (p *Panel) rows(blocks []page.Block, width float32) (rows []piece) {
 	labelWidth, half := p.labelWidth(width), columnWidth(width, 2)
 	isHalf := func(b page.Block) bool { return b.Kind == page.Check && b.Half }
-	for ; len(blocks) > 0; blocks = blocks[1:] {
+	for len(blocks) > 0 {
 		if len(blocks) > 1 && isHalf(blocks[0]) && isHalf(blocks[1]) {
 			rows = append(rows, p.w.row(blocks[:2], []float32{half, half}, onCard))
-			blocks = blocks[1:]
+			blocks = blocks[2:]
 		} else {
 			line := lineOf(blocks)
 			rows = append(rows, p.row(line, labelWidth, width))
-			blocks = blocks[len(line)-1:]
+			blocks = blocks[len(line):]
 		}
 	}
 	return rows
@@ -182,8 +184,9 @@ func (p *Panel) rows(blocks []page.Block, width float32) (rows []piece) {
 
 // row returns a block and those that share its line, with its label to the left.
 func (p *Panel) row(line []page.Block, labelWidth, width float32) piece {
-	w, b, rest := p.w, line[0], width-labelWidth-gap
-	b.Long = false // Enter belongs to the host
+	w, b := p.w, line[0]
+	rest := width - labelWidth - gap
+	b.Long = false // no field has several lines here, since Enter belongs to the host
 	isWholeCheck := b.Kind == page.Check && !b.Half
 	label := w.muted(w.text(w.labelOf(b), bodyStyle.In(w.inkOf(b.Off)), labelWidth))
 	switch {
@@ -201,7 +204,7 @@ func (p *Panel) row(line []page.Block, labelWidth, width float32) piece {
 	default:
 		label = label.padded(0, max(0, rowHeight-label.minHeight)/2, nil)
 	}
-	b.Bare = true
+	b.Bare = true // the label stands at the left, so the control must not draw it again
 	if len(line) > 1 {
 		return sideBySide([]float32{labelWidth, rest}, []piece{label, w.withInline(append([]page.Block{b}, line[1:]...), rest)})
 	}

@@ -23,11 +23,11 @@ func (p *Panel) list(b page.Block, width float32) piece {
 		c.moveTo(at)
 	}
 	rowAt := func(i int) piece { return w.compactRow(b.Rows[i], b.Ticks, width-smallGap-pad) }
-	least := float32(minListRows * rowHeight)
+	minHeight := float32(minListRows * rowHeight)
 	if len(b.Rows) > 0 {
-		least = max(least, rowAt(max(0, c.row)).minHeight)
+		minHeight = max(minHeight, rowAt(max(0, c.row)).minHeight)
 	}
-	return piece{minHeight: least + 2, wantedHeight: float32(len(b.Rows) * rowHeight), stretch: stretchFirst, draw: func(r rect) {
+	return piece{minHeight: minHeight + 2, wantedHeight: float32(len(b.Rows) * rowHeight), stretch: stretchFirst, draw: func(r rect) {
 		w.Box(r, w.Card, w.Rule, radius)
 		if len(b.Rows) == 0 {
 			w.Paragraph(r.Inset(smallGap, smallGap), w.say(b.Empty), bodyStyle.In(w.Soft))
@@ -56,6 +56,7 @@ func (p *Panel) listTarget(b page.Block, c *cursor) target {
 			return true
 		}
 		top, moves := stepByKey(key, c.top, len(b.Rows), c.visibleRows)
+		// If any row can be picked, the arrows are left to the host, which moves the cursor.
 		if !moves || slices.ContainsFunc(b.Rows, func(r page.Row) bool { return !r.Off }) {
 			return false
 		}
@@ -67,7 +68,8 @@ func (p *Panel) listTarget(b page.Block, c *cursor) target {
 // compactRow returns a row whose texts wrap. The detail stands beside the text if it fits there.
 func (w *Window) compactRow(row page.Row, ticks bool, width float32) piece {
 	if ticks {
-		row.Glyph, width = "", width-iconRoom
+		row.Glyph = "" // the tick box takes its place
+		width -= iconRoom
 	}
 	text := w.say(row.Text)
 	detail := w.say(row.Detail)

@@ -23,7 +23,7 @@ type popup struct {
 	query   string    // narrows a drop-down
 	rowText string    // of the row that the keys are on
 	typing  bool      // the query was edited last, so a space belongs to it
-	picked  bool      // an option was picked since then
+	picked  bool      // an option was picked since the query last changed
 	day     time.Time // where the keys are in a calendar
 }
 
@@ -66,7 +66,7 @@ func (w *Window) drawPopup() {
 	}
 }
 
-// modalBox draws a box that blocks the mouse for everything below. A click beyond the box presses outside.
+// modalBox draws a box that blocks the mouse for everything below. A click beyond the box goes to the target outside.
 func (w *Window) modalBox(r rect, outside target) {
 	w.Float(r, w.Card)
 	w.Cover()
@@ -75,11 +75,13 @@ func (w *Window) modalBox(r rect, outside target) {
 	}
 	w.Target(w.Window(), outside)
 	w.Wheel(w.Window(), func(float32) bool { return true })
+	// This target does nothing. It keeps a click within the box from reaching the one outside.
 	w.Target(r, target{Key: outside.Key + " box"})
 }
 
 // popupBox draws the box of the pop-up, which takes the keys.
 func (w *Window) popupBox(r rect, role reader.Role, label string, keys func(string) bool, letter func(rune)) {
+	// One target covers the window: it takes both the pop-up's keys and the clicks outside its box.
 	outside := target{Key: PopupKey, Role: role, Label: label, Stop: true, Press: w.closePopup, Letter: letter, Keys: func(key string) bool {
 		if key == surface.Esc || key == surface.Tab {
 			w.closePopup()
@@ -139,6 +141,7 @@ func (w *Window) menuLines(key string, r rect, c *cursor, n int, lineAt func(int
 		t.Tip = l.tip
 		t.Press = func() { choose(i) }
 		t.Parent = key
+		// In the search, a screen reader stays on the field until the arrows have moved to a hit.
 		t.HasCursor = i == c.row && (w.search == nil || w.search.chosen)
 		s := w.Target(r, t)
 		if i == c.row {
@@ -169,7 +172,9 @@ func (w *Window) menuTarget(r rect, key, label string, items []screen.Item) targ
 }
 
 func (w *Window) menu(anchor rect, items []screen.Item) {
-	p, width := w.popup, float32(188)
+	const minWidth = 188
+	p := w.popup
+	width := float32(minWidth)
 	if len(items) == 0 {
 		return
 	}

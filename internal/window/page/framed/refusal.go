@@ -20,13 +20,14 @@ func (w *Window) onRefused(key string, r textlimit.Refused) {
 		return
 	}
 	w.refusal = refusal{why: r.Why, key: key, text: w.Typed(key)}
-	w.news.presses++
+	w.news.presses++ // so that a screen reader says a repeated refusal again
 	w.Draw()
 }
 
 // drawRefusal floats the refusal below its field. A filter and the search have no room for a fault of their own.
 func (w *Window) drawRefusal() {
 	const minWidth = 320
+	// Window.input sets field in each drawing while the text is unchanged. If it has not, the refusal is over.
 	field := w.refusal.field
 	w.refusal.field = rect{}
 	if field.Empty() || w.Focused() != w.refusal.key {

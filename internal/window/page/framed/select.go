@@ -32,7 +32,7 @@ func (w *Window) dropDown(b page.Block) piece {
 	}
 	return fixed(rowHeight, func(r rect) {
 		var s surface.State
-		anchor := r
+		anchor := r // a copy, since r is cut up before the pop-up is drawn
 		if !b.Off {
 			s = w.Target(r, w.control(b, reader.ComboBox, target{
 				Key: b.ID, Value: text, States: w.popupStates(b.ID), Stop: true, Press: open,
@@ -88,7 +88,9 @@ func (w *Window) matching(rows []page.Row, query string) []page.Row {
 // Enter closes. If the user has searched but picked nothing, Enter first ticks the marked match.
 func (w *Window) options(anchor rect, b page.Block) {
 	p := w.popup
-	rows, width := w.matching(b.Rows, p.query), anchor.W
+	rows := w.matching(b.Rows, p.query)
+	// The width follows the first rows of the whole list, so it does not change while the user types.
+	width := anchor.W
 	for _, r := range b.Rows[:min(len(b.Rows), 2*maxOptions)] {
 		const maxWidth = 460
 		textsWidth := w.rowPrefixWidth(r) + w.Width(w.say(r.Text), bodyStyle) + w.Width(w.optionDetail(r), smallStyle)
@@ -102,7 +104,8 @@ func (w *Window) options(anchor rect, b page.Block) {
 	if showsQuery {
 		height += rowHeight
 	}
-	if w.isPanel && !b.Grid { // over its own control, it would take the second half of a double click
+	if w.isPanel && !b.Grid {
+		// The list must fit above or below its control. If it covered that, a double click there would pick an option.
 		room := max(anchor.Y, w.Window().H-anchor.Bottom()) - gap - 2*cardInset
 		height = min(height, float32(max(2, int(room/rowHeight)))*rowHeight)
 	}
@@ -111,7 +114,8 @@ func (w *Window) options(anchor rect, b page.Block) {
 		if i >= len(rows) || rows[i].Off {
 			return
 		}
-		p.row, w.choosingKey = i, b.ID
+		p.row = i
+		w.choosingKey = b.ID
 		p.typing, p.picked = false, true
 		if !b.Ticks {
 			w.closePopup()

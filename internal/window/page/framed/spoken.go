@@ -24,7 +24,8 @@ func join(separator string, texts ...string) string {
 // sentences joins texts, and ends each so that a voice pauses.
 func sentences(texts ...string) string {
 	for i, text := range texts {
-		if text != "" && strings.TrimRight(text, ".?!…:") == text {
+		lacksPunctuation := strings.TrimRight(text, ".?!…:") == text
+		if text != "" && lacksPunctuation {
 			texts[i] += "."
 		}
 	}
@@ -93,6 +94,7 @@ func (w *Window) spokenText(b page.Block) string {
 }
 
 // spelled parts the characters of a code, whose groups a voice would pronounce as words. A line's number stays whole.
+// For example, "2. AB CD" becomes "2: A, B. C, D".
 // Spaces would not do: a Polish voice then takes Z and W for prepositions, and may say S and F.
 func spelled(code string) string {
 	number := ""
@@ -209,7 +211,7 @@ func (w *Window) chartFigures(b page.Block) (lines []string) {
 
 func (w *Window) heatFigures(b page.Block) (lines []string) {
 	heads := w.sayAll(b.Sheet.Heads)
-	heads[0] = "" // a row's name needs none
+	heads[0] = "" // the first cell names the row, and is said without a heading
 	for _, row := range b.Sheet.Rows {
 		var cells []string
 		for c, cell := range row.Cells[:min(len(heads), len(row.Cells))] {

@@ -27,7 +27,7 @@ func (w *Window) copyTable() {
 	fyne.CurrentApp().Clipboard().SetContent(w.tableText(t))
 }
 
-// copiedTable leaves out those rows of a Diary that have no Cells.
+// copiedTable returns the table to copy for a Table or a Diary. Rows of a Diary that have no Cells are left out.
 func (w *Window) copiedTable(b page.Block) *table {
 	if b.Kind == page.Table {
 		return w.tableOf(b)

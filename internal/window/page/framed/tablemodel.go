@@ -86,7 +86,8 @@ func inOrderOf(old, rows []page.Row) (ordered []page.Row) {
 	}
 	for _, o := range old {
 		r, found := byID[o.ID]
-		if !found || len(byID) < len(rows) {
+		hasRepeatedIDs := len(byID) < len(rows)
+		if !found || hasRepeatedIDs {
 			return rows
 		}
 		ordered = append(ordered, r)
@@ -128,15 +129,18 @@ func (t *table) set(b page.Block, texts [][]string) {
 	t.arrange()
 	isNewSelection := t.selectedID != "" && t.selectedID != oldSelectedID
 	hidesNewSelection := isNewSelection && t.positionOf(t.selectedID) < 0
+	// The filter is emptied if the table no longer offers one, or if it hides the row that the flow has just selected.
 	if t.filter != "" && (!b.Filter || hidesNewSelection) {
 		t.filter, t.cleared = "", t.cleared+1
 		t.arrange()
 	}
+	// A scrolled table follows its top row to that row's new position, unless that row is the selected one.
 	if i := t.positionOf(topID); i >= 0 && t.top > 0 && topID != t.selectedID {
 		t.top = i
 	} else if i < 0 && topID != cursorID && t.positionOf(cursorID) < 0 { // these are other rows altogether
 		t.top, t.row = 0, 0
 	}
+	// The cursor goes to the selected row. Without a selection it follows its own row, or stays in place if that is gone.
 	oldRow := t.row
 	t.row = t.positionOf(cmp.Or(t.selectedID, cursorID))
 	if t.row < 0 && t.selectedID == "" {
@@ -197,6 +201,7 @@ func (t *table) arrange() {
 		}
 		return cmp.Or(cmp.Compare(order(a), order(b)), slices.Compare(keys[a], keys[b]))
 	})
+	// Totals are not sorted. They stay on top if the flow has put one first, and otherwise come last.
 	if len(totals) > 0 && totals[0] == 0 {
 		t.shown = append(totals, t.shown...)
 	} else {

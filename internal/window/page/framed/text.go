@@ -28,6 +28,7 @@ func (w *Window) facts(b page.Block, width float32) piece {
 	return w.factsAfter(min(max(labelWidth, 110), float32(int(width*0.42))), b, width)
 }
 
+// factsAfter is like facts, with a given width for the labels.
 func (w *Window) factsAfter(labelWidth float32, b page.Block, width float32) piece {
 	valueWidth := width - labelWidth - gap
 	var rows []piece
@@ -91,10 +92,13 @@ func (w *Window) stats(b page.Block, width float32) piece {
 	if len(b.Rows) == 0 {
 		return stack(0)
 	}
+	// If five cards fit across, six need two lines, and are then spread as three and three.
 	perRow := max(1, int((width+gap)/(minCardWidth+gap)))
 	lines := (len(b.Rows) + perRow - 1) / perRow
 	perRow = (len(b.Rows) + lines - 1) / lines
-	itemWidth, figure := columnWidth(width, perRow), figureStyle
+	itemWidth := columnWidth(width, perRow)
+	// All figures share one size, which shrinks until the longest fits its card.
+	figure := figureStyle
 	for _, r := range b.Rows {
 		for figure.Size > leadStyle.Size && w.Width(w.say(r.End), figure) > itemWidth-2*pad {
 			figure.Size -= 2
@@ -117,7 +121,8 @@ func (w *Window) stats(b page.Block, width float32) piece {
 	}
 	all := stack(gap, rows...)
 	right := w.page.Right
-	if len(right) != 1 || right[0].ID != b.ID { // it stretches only to match its neighbour
+	isWholeRightColumn := len(right) == 1 && right[0].ID == b.ID
+	if !isWholeRightColumn { // the cards stretch only to match the height of the left column
 		all.stretch = stretchNever
 	}
 	return all

@@ -35,6 +35,7 @@ func (w *Window) withInline(line []page.Block, width float32) piece {
 	}
 	var controls, below []piece
 	for i, b := range line {
+		// Form reserves room for a fault. The line needs that room once, and not if the second control's fault is shown.
 		b.Form = b.Form && i == 0 && line[1].Fault.Empty()
 		controls = append(controls, w.bareControl(line[i], widths[i]))
 		below = append(below, w.hintOrError(b, width))
@@ -78,7 +79,7 @@ func (w *Window) toolbar(line []page.Block, menuKey string, menu []screen.Item, 
 	return stack(smallGap, first, fixed(rowHeight, func(r rect) { w.toolbarControls(r, line[1:]) }))
 }
 
-// overflowed moves buttons into the menu until the toolbar fits, but keeps some.
+// overflowed moves buttons into the menu until the toolbar fits, but leaves the last keep of them in place.
 func (w *Window) overflowed(t toolbar, width float32, keep int) toolbar {
 	all, menu := t.buttons, t.menu
 	for n := 1; n <= len(all)-keep && w.toolbarWidth(t) > width; n++ {
@@ -88,7 +89,7 @@ func (w *Window) overflowed(t toolbar, width float32, keep int) toolbar {
 }
 
 func (w *Window) toolbarWidth(t toolbar) float32 {
-	icons := len(t.arrows) + min(1, len(t.menu))
+	icons := len(t.arrows) + min(1, len(t.menu)) // a menu has one icon, however many items
 	width := w.Width(t.title, panelTitleStyle) + gap + float32(icons*(rowHeight+smallGap)) + w.buttonsWidth(t.buttons)
 	for _, b := range t.controls {
 		width += w.toolWidth(b) + smallGap
@@ -112,7 +113,8 @@ func (w *Window) drawToolbar(r rect, t toolbar) {
 		})
 		r.CutLeft(smallGap)
 	}
-	menu := r.CutRight(float32(min(1, len(t.menu)) * (rowHeight + smallGap)))
+	menuIcons := min(1, len(t.menu))
+	menu := r.CutRight(float32(menuIcons * (rowHeight + smallGap)))
 	buttons := r.CutRight(w.buttonsWidth(t.buttons))
 	title := r.CutLeft(min(r.W, w.Width(t.title, panelTitleStyle)+gap))
 	w.Tell(title, target{Role: reader.Label, Label: t.title})

@@ -17,7 +17,7 @@ type description struct {
 	byKey   map[string]*part // by the keys of targets
 	last    *part            // the last target; texts drawn on it belong to it
 	focused *part
-	muted   int
+	muted   int // how many calls of Mute are under way
 }
 
 // part is a node that is being built.
@@ -75,7 +75,7 @@ func (s *Surface) TargetGroup(r Rect, t Target, subject string, draw func()) Sta
 	state := s.Target(r, t)
 	if d := s.description; d != nil {
 		outer := d.group
-		d.group = d.last
+		d.group = d.last // the node that Target has just added
 		d.group.Key += " " + subject
 		defer func() { d.group = outer }()
 	}
@@ -172,6 +172,7 @@ func (s *Surface) describeText(r Rect, text string) {
 	case !takesTexts || on.area.Intersect(textStart).Empty():
 		s.addPart(r, Target{Role: reader.Label, Label: text})
 	case !strings.Contains(on.Name, text) && text != on.Value && !strings.HasPrefix(on.Description, text):
+		// The target does not say this text yet, in its name, value or description.
 		on.Name += ", " + text
 	}
 }
@@ -200,6 +201,7 @@ func (s *Surface) describeEntry(r Rect, ed *editor) {
 	if ed.field.Text() == "" && ed.Placeholder != ed.Label {
 		hint = strings.TrimSpace(hint + " " + ed.Placeholder)
 	}
+	// While the user types, a hint in which only numbers change is not renewed.
 	if !s.holdsFocus(ed.Key) || WithoutDigits(hint) != WithoutDigits(ed.spokenHint) { // or a count of characters would be said at each letter
 		ed.spokenHint = hint
 	}
@@ -213,6 +215,7 @@ func (s *Surface) describeEntry(r Rect, ed *editor) {
 	isDrawn := func() bool { return s.focus.stops[ed.Key] == ed.field.Focus() }
 	p := s.addControl(r, t, isDrawn)
 	p.Caret = ed.field.Focus().(interface{ CursorTextOffset() int }).CursorTextOffset()
+	// An action takes no argument, so the new text reaches it through value.
 	var value string
 	set := s.action(ed.Key, isDrawn, func() { ed.field.Focus().(textlimit.Field).ReplaceText(value) })
 	p.SetValue = func(text string) { value = text; set() }

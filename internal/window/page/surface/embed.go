@@ -22,7 +22,7 @@ func (s *Surface) SetPalette(p widgets.Palette) { s.setLook(p, 1) }
 // SetOrigin says where in its window an embedded surface lies.
 func (s *Surface) SetOrigin(at fyne.Position) { s.origin = at }
 
-// UseSmallEntries gives the entries of a host's theme the size that a surface needs, or their own again. A second
+// UseSmallEntries switches the host's theme to the sizes that a surface's entries need, or back to its own. A second
 // theme would make the toolkit parse and keep the fonts once more.
 func UseSmallEntries(on bool) {
 	switch t, ours := fyne.CurrentApp().Settings().Theme().(*widgets.Theme); {

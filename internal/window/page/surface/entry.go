@@ -55,9 +55,10 @@ func (s *Surface) Entry(r Rect, e Entry) string {
 	inside := s.visiblePart(r.Inset(edge, edge))
 	ed.clipped = inside.H < r.H-2*edge-widthTolerance
 	if inside.Empty() {
-		inside = Rect{X: -2 * s.Window().W} // it stays in the order of Tab
+		inside = Rect{X: -2 * s.Window().W} // placed off the window rather than left out, so that Tab still reaches it
 	}
 	s.Place(inside, ed.clip)
+	// The entry keeps its full size, and is shifted within the clip so that only the visible inside shows.
 	whole, shown := s.placed(r), s.placed(inside)
 	o := ed.clip.content.Objects[0]
 	o.Move(fyne.NewPos(whole.X-s.placed(r.Inset(edge, edge)).X, whole.Y-shown.Y))
@@ -86,7 +87,7 @@ func (s *Surface) Typed(key string) string {
 }
 
 func (s *Surface) newEditor(e Entry) *editor {
-	ed := &editor{Entry: Entry{Version: e.Version - 1}}
+	ed := &editor{Entry: Entry{Version: e.Version - 1}} // an older version, so that the first drawing sets the text
 	onKey := func(k *fyne.KeyEvent) { s.onKey(Target{Keys: ed.Keys}, KeyName(k)) }
 	if e.Long {
 		ed.field = widgets.NewTextArea("")
@@ -117,7 +118,8 @@ func (s *Surface) newEditor(e Entry) *editor {
 		default:
 			f.SelectAll()
 		}
-		if f.Pressed() { // scrolled from under the pointer, it would lose the focus
+		if f.Pressed() {
+			// This keeps onFocusGained from scrolling. A field that moved from under the pointer would lose the focus.
 			s.focus.lastKey = ed.Key
 		}
 		s.onFocusGained(ed.Key, false)

@@ -23,6 +23,7 @@ type focus struct {
 func (s *Surface) Focused() string { return s.focus.key }
 
 // Focus gives the focus to the first of these targets that the next drawing has, or else to none.
+// Even without keys it sets wanted to a list, since nil there means that nothing was asked for.
 func (s *Surface) Focus(keys ...string) { s.focus.wanted = append([]string{}, keys...) }
 
 // Restart is like Focus, but for a new page. Its fields may reuse the keys of the old page's, so Entry.Left is not
@@ -55,11 +56,14 @@ func (s *Surface) settleFocus() {
 	if s.canvas == nil || s.canvas.Overlays().Top() != nil {
 		return
 	}
-	if gone := f.key != "" && f.stops[f.key] != s.canvas.Focused(); gone || f.suppressLeft {
+	isGone := f.key != "" && f.stops[f.key] != s.canvas.Focused()
+	isRestarting := f.suppressLeft // Restart has set it
+	if isGone || isRestarting {
 		if f.wanted == nil {
-			f.wanted = []string{f.key}
+			f.wanted = []string{f.key} // a new target may have the same key
 		}
-		f.suppressLeft, s.needsRedraw = true, true
+		s.needsRedraw = true
+		f.suppressLeft = true // it is not the user who leaves the field
 		s.focusOn("")
 		f.suppressLeft = false
 		f.key = ""
@@ -76,6 +80,7 @@ func (s *Surface) settleFocus() {
 	}
 }
 
+// focusOn moves the toolkit's focus to a stop at once. With "" or an unknown key, nothing has the focus.
 func (s *Surface) focusOn(key string) {
 	s.focus.movedByProgram = true
 	if o := s.focus.stops[key]; o != nil {

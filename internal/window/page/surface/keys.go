@@ -26,6 +26,7 @@ const (
 
 var repeatingKeys = map[string]bool{Up: true, Down: true, Left: true, Right: true, Home: true, End: true, PageUp: true, PageDown: true, Backspace: true}
 
+// keyNames has the keys that we name differently from the toolkit. "=" shares its key with "+"; modifiers have no name.
 var keyNames = map[fyne.KeyName]string{
 	fyne.KeyEscape: Esc, fyne.KeyReturn: Enter, fyne.KeyEnter: Enter, fyne.KeyPageUp: PageUp, fyne.KeyPageDown: PageDown,
 	fyne.KeyBackspace: Backspace, fyne.KeyEqual: "+",
@@ -45,7 +46,8 @@ func KeyName(e *fyne.KeyEvent) string {
 		return key
 	}
 	held := d.CurrentKeyModifiers()
-	if held&fyne.KeyModifierShift != 0 && strings.HasPrefix(key, "F") && len(key) > 1 {
+	isFunctionKey := strings.HasPrefix(key, "F") && len(key) > 1
+	if held&fyne.KeyModifierShift != 0 && isFunctionKey { // Shift is ignored with all other keys
 		key = "Shift+" + key
 	}
 	switch held &^ fyne.KeyModifierShift {

@@ -49,7 +49,8 @@ func New(scene func(window Rect), shortcut func(key string)) *Surface {
 		scene: scene, shortcut: shortcut, wrapped: map[wrapKey][]string{},
 		After: func(pause time.Duration, f func()) { time.AfterFunc(pause, func() { fyne.Do(f) }) },
 	}
-	s.pointer, s.root = newPointer(s), container.New(fillLayout{s})
+	s.pointer = newPointer(s)
+	s.root = container.New(fillLayout{s})
 	return s
 }
 
@@ -79,7 +80,7 @@ const maxPasses = 5
 
 // Draw brings the window up to date.
 func (s *Surface) Draw() {
-	s.needsRedraw = true
+	s.needsRedraw = true // if a drawing is under way, this asks it for another pass
 	isReady := s.zoom != 0 && s.size.Width > 0 && s.size.Height > 0
 	if s.drawing || !isReady {
 		return
@@ -135,7 +136,7 @@ type Mark struct {
 	Text    string // in full
 	Stop    bool   // Tab stops here
 	Cut     bool   // it ends in an ellipsis
-	Elastic bool   // see Type
+	Elastic bool   // the text is allowed to be cut; see Type
 	Layer   int    // 0 is the page; each floating box has its own
 	Pane    Rect   // through which it is seen, if it scrolls
 }

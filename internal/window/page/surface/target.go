@@ -20,7 +20,7 @@ type Target struct {
 	KeysOnly bool   // a click does not focus this stop
 
 	// For a screen reader, which also gets the texts that are drawn on the target.
-	Label     string      // without one, only a stop is a node
+	Label     string      // without one, the reader gets the target only if it is a Stop
 	Role      reader.Role // a button if empty
 	Value     string
 	Hint      string // Tip if empty
@@ -45,7 +45,7 @@ type State struct {
 
 // Target adds a target above those before it.
 func (s *Surface) Target(r Rect, t Target) State {
-	for s.currentState["target "+t.Key] != nil { // one action may be offered twice
+	for s.currentState["target "+t.Key] != nil { // one action may be offered twice, and each target needs its own key
 		t.Key += "'"
 	}
 	c := Keep(s, "target "+t.Key, func() *control {
@@ -60,6 +60,7 @@ func (s *Surface) Target(r Rect, t Target) State {
 	return State{Hovered: s.Hovered(t.Key), Ringed: s.focus.byKeys && s.focus.key == t.Key}
 }
 
+// register makes a target known to Marks, the pointer and Tab, and scrolls to it if it has just got the focus.
 func (s *Surface) register(r Rect, t Target, o fyne.Focusable) {
 	m := s.mark(Mark{Rect: r, Key: t.Key, Stop: t.Stop})
 	s.pointer.zones = append(s.pointer.zones, zone{area: m.Seen(), key: t.Key, tip: t.Tip})
@@ -147,7 +148,7 @@ func (c *control) TappedSecondary(e *fyne.PointEvent) {
 func (c *control) KeyDown(e *fyne.KeyEvent) {
 	if key := KeyName(e); key == Enter || key == Space {
 		c.down = key
-	} else if !repeatingKeys[key] {
+	} else if !repeatingKeys[key] { // those act in TypedKey, which comes again while the key is held
 		c.s.onKey(c.Target, key)
 	}
 }

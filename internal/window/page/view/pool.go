@@ -20,7 +20,7 @@ type pool struct {
 	allNotes   []*widgets.NoticeBand
 	allFields  []*field
 	allSecrets []*field // separate: the reveal button is fixed at creation
-	allAreas   []*field // separate too: so is having several lines
+	allAreas   []*field // separate: having several lines is fixed at creation too
 	allChoices []*choice
 	allLists   []*list
 	allButtons []*button

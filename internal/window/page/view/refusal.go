@@ -13,7 +13,7 @@ func (v *View) onRefused(r textlimit.Refused) {
 }
 
 // withRefusal returns a page with the refusal as its status line. That ends when a field is edited, the page turns,
-// or the flow has something else to say.
+// or the flow has something else to say. It also keeps p as flowPage, for onRefused to show again.
 func (v *View) withRefusal(p page.Page) page.Page {
 	if p.Name != v.flowPage.Name || p.Line.Text.Key != v.flowPage.Line.Text.Key {
 		v.refusal = phrase.Text{}

@@ -146,7 +146,7 @@ func (v *View) Framed() Framed {
 	return v.framed
 }
 
-// Describe returns the window for a screen reader. Pages for fingers are on closed devices, and give nothing.
+// Describe returns the window for a screen reader. Pages for fingers run on locked-down devices, and give an empty window.
 func (v *View) Describe() reader.Node {
 	if v.Framed() == nil {
 		return reader.Node{Role: reader.Window}
