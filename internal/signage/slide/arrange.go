@@ -23,6 +23,7 @@ type arrangement struct{ picture, words rect }
 // illustrate sets a picture from edge to edge, above its words or beside them: wherever it is larger.
 func (p *page) illustrate(m signage.Media, words block, b pictureShare) {
 	a, fits := p.arrange(m, words, b, p.minStep())
+	// The smallest words leave the largest picture. Take the largest words that cost it no more than maxLoss of that area.
 	enough := (1 - b.maxLoss) * a.picture.contain(m).area()
 	for step := p.usualSize; fits && step > p.minStep(); step *= 0.87 {
 		if roomier, ok := p.arrange(m, words, b, step); ok && roomier.picture.contain(m).area() >= enough {
@@ -57,11 +58,12 @@ func (p *page) arrange(m signage.Media, words block, b pictureShare, step float6
 			}
 		}
 	}
+	// If the words fit nowhere, the picture keeps its smallest share.
 	best = above(min(whole.h, b.minShare*stage.h))
 	if p.isWide() {
 		best = aside(min(whole.w, b.minShare*stage.w))
 	}
-	if p.Content.Kind == signage.News && p.isTall() { // its photograph may be cropped
+	if p.Content.Kind == signage.News && p.isTall() { // a story's photograph may be cropped, so it can fill a taller area
 		whole.h = max(whole.h, min(1.5*whole.h, 0.5*stage.h))
 	}
 	isPanorama := m.Width > 2*m.Height
@@ -99,6 +101,7 @@ func (p *page) fits(b block, area rect, step float64) bool {
 // clearOfCode lets a block at the top of an area reach down beside the QR code, if its last lines are short.
 func (p *page) clearOfCode(b block, area rect) block {
 	code := p.codeArea.inset(-p.smallPrintSize/2, -p.smallPrintSize/3)
+	// A block's elements are placed relative to its own corner, so the code must be too.
 	code.x, code.y = code.x-area.x, code.y-area.y
 	return func(width float64, s sizes) box {
 		laid := b.layOut(width, s)
@@ -138,14 +141,15 @@ func (p *page) setUnderBand(c colourPair, sign pictogram, words, body block, max
 	area := rect{p.free.x, 0, p.free.w, p.free.bottom()}
 	head := padded(0, 0.7, beside(sign.in(c.ink), steps(3.2), 0.7, middle, words))
 	drop := 0.0 // the share of the spare height that goes to the band, so that few words leave no half of the page empty
-	grand := padded(0, 1.2, p.withLargeSign(sign.in(c.ink), words))
-	if p.isTall() && p.Pages <= 1 && p.fits(stack(0.7, grand, body), area, p.usualSize) {
-		head, drop = grand, 0.5
+	largeHead := padded(0, 1.2, p.withLargeSign(sign.in(c.ink), words))
+	if p.isTall() && p.Pages <= 1 && p.fits(stack(0.7, largeHead, body), area, p.usualSize) {
+		head, drop = largeHead, 0.5
 	}
 	laid := p.fit(stack(0.7, head, body), area, maxScale)
 	if p.isTrial {
 		return
 	}
+	// The head is laid out again, alone, to learn how tall its band must be.
 	band := head(area.w, sizes{step: p.step, legible: p.minText()})
 	top := drop * (area.h - laid.height)
 	p.add(filled(rect{0, 0, p.whole.w, min(top+band.height, area.h)}, c.ground, 0))

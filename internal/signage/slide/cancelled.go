@@ -42,7 +42,8 @@ func (p *page) mutedIfCancelled(c colourPair) colourPair {
 	return c
 }
 
-// cancelledWord is the fixed word after its cross, in one line.
+// cancelledWord is a cross and the word "cancelled", in one line.
+// Its size is in steps.
 func (p *page) cancelledWord(size float64) piece {
 	const gap = 0.3 // of the size
 	t := bold(size, p.cancelledColours().ink)
@@ -53,7 +54,7 @@ func (p *page) cancelledWord(size float64) piece {
 	}
 }
 
-// setTemplate lays the page out. A cancelled one is laid out as for a lower zone and moved below its band, which
+// setTemplate lays the page out. A cancelled one is laid out as for a shorter zone and moved below its band, which
 // therefore covers nothing, not even the lettering of a poster.
 func (p *page) setTemplate(template func(*page)) {
 	if !p.isCancelled() {
@@ -68,8 +69,10 @@ func (p *page) setTemplate(template func(*page)) {
 	p.whole.h -= band.height
 	p.sheet, p.free = p.whole, p.whole
 	template(p)
+	// Take all that the template has set off the page, and put it back lower down.
 	below := p.box
-	p.whole, p.box = whole, box{}
+	p.whole = whole
+	p.box = box{}
 	p.put(below, 0, band.height)
 	p.put(band, 0, 0) // last, since a photograph's veil fades upwards
 }
@@ -77,7 +80,8 @@ func (p *page) setTemplate(template func(*page)) {
 // cancelledBand is as wide as the page. Its edge parts it from a ground or a poster that is red too.
 func (p *page) cancelledBand() (band box) {
 	const leading, share = 1.5, 0.17 // its height in ems, and as a share of the page's shorter side
-	c, word := p.cancelledColours(), p.cancelledWord(1)
+	c := p.cancelledColours()
+	word := p.cancelledWord(1)
 	size := max(share*min(p.whole.w, p.whole.h)/leading, 1.2*p.minText())
 	maxByWidth := 0.9 * p.whole.w / word.width(sizes{step: 1})
 	maxByHeight := 0.3 * p.whole.h / leading

@@ -41,6 +41,7 @@ func (p *page) seriesOf(l plot, n int, rows []int) series {
 		s.rounded = s.rounded || math.Abs(v) >= million
 		s.grouped = s.grouped || math.Abs(v) >= 10_000
 	}
+	// The texts need a second pass, since the largest amount decides how all are written.
 	for at, i := range rows {
 		text := p.amount(s, s.values[at])
 		cell := l.Rows[i][n]
@@ -76,7 +77,7 @@ func extent(all []series) (lowest, highest float64) {
 			}
 		}
 	}
-	if highest-lowest < 1e-9 {
+	if highest-lowest < 1e-9 { // all are zero, but a scale needs some length
 		highest = lowest + 1
 	}
 	return lowest, highest
@@ -106,8 +107,8 @@ func (p *page) chart() {
 			p.setWithHeading(p.measuredHeading(l), stack(0.5, p.seriesKey(l, all), upright), 1.1)
 			return
 		}
-		areLarge := p.setFewFigures(l, all)
-		if !areLarge {
+		wereSetLarge := p.setFewFigures(l, all)
+		if !wereSetLarge {
 			p.setWithHeading(p.chartHeading(l, all), p.bars(l, all), 1.4)
 		}
 	}
@@ -117,7 +118,7 @@ func (p *page) totalName(l plot) string {
 	return cmp.Or(l.TotalName, p.say("slide.data.total"))
 }
 
-// measuredHeading adds to the title what the headings of a chart's times had in common.
+// measuredHeading adds to the title what the chart measures: "Visits", if its columns were "Visits 2025" and "Visits 2026".
 func (p *page) measuredHeading(l plot) block {
 	return stack(0.1, p.heading(), light(0.9, p.soft).text(l.Measure))
 }
@@ -127,9 +128,10 @@ var namesNoMeasure = setOf("liczba ilość wartość number count value кіль
 
 // chartHeading adds to the title what is measured, and the total as a headline.
 func (p *page) chartHeading(l plot, all []series) block {
-	s, caption := all[0], light(0.9, p.soft)
+	s := all[0]
+	caption := light(0.9, p.soft)
 	if name := strings.ToLower(s.name); namesNoMeasure[name] || strings.Contains(strings.ToLower(p.title()), name) {
-		s.name = ""
+		s.name = "" // it would add nothing to the title
 	}
 	s.name = joinWithDots(s.name, l.Measure)
 	switch {
@@ -141,7 +143,7 @@ func (p *page) chartHeading(l plot, all []series) block {
 		return stack(0.1, p.heading(), caption.text(joinWithDots(l.TotalName, s.name)))
 	case len(all) == 1:
 		return stack(0.1, p.heading(), caption.text(s.name))
-	case isKnown(s.total) && l.from == 0:
+	case isKnown(s.total) && l.from == 0: // only the first page gives the totals of several series
 		return stack(0.2, p.heading(), p.seriesKey(l, all))
 	}
 	return p.measuredHeading(l)

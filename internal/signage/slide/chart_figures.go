@@ -8,7 +8,8 @@ import (
 
 const maxLargeFigures = 4
 
-// hasFewFigures reports whether a chart is a few amounts of one rank. A total is the headline, so its parts stay smaller.
+// hasFewFigures reports whether a chart is one short series, without groups or a total. A total would be the headline,
+// and its parts must stay smaller than that.
 // A loss or a missing amount is read better from ordinary bars.
 func hasFewFigures(l plot, all []series) bool {
 	if len(all) != 1 || len(l.Lines) > maxLargeFigures {
@@ -26,7 +27,7 @@ func (p *page) setFewFigures(l plot, all []series) bool {
 	if p.TypeSize > 0 || p.Pages > 1 || !hasFewFigures(l, all) {
 		return false
 	}
-	before := *p
+	before := *p // to undo all that is set below, if no size fits
 	p.setAtTop(p.chartHeading(l, all), 0.36, 1.15)
 	p.setAtBottom(p.footnote(), 0.25, 1)
 	for size := float64(maxSteps); size >= minSteps && !p.isCrowded(); size *= 0.93 {
@@ -59,27 +60,27 @@ func (p *page) largeFigures(l plot, all []series, size float64, stacked bool) bl
 			b.colour = mixed(b.colour, p.ground, 0.35)
 			figure.colour = p.soft
 		}
-		var drawn block
+		var barBlock block
 		if len(l.Lines) > 1 {
-			drawn = func(width float64, s sizes) box {
+			barBlock = func(width float64, s sizes) box {
 				h := 0.14 * size * s.step
 				return box{1.3 * h, []element{b.in(rect{0, 0, width, h})}}
 			}
 		}
 		label := name.text(line.Name)
-		if stacked || drawn == nil {
-			rows = append(rows, padded(0, 0.4, stack(0.1, label, figure.line(b.value), drawn)))
+		if stacked || barBlock == nil {
+			rows = append(rows, padded(0, 0.4, stack(0.1, label, figure.line(b.value), barBlock)))
 			continue
 		}
 		rows = append(rows, func(width float64, s sizes) (out box) {
 			indent := widest(s) + max(1, 0.5*size)*s.step
-			named := stack(0.05, label, drawn)(width-indent, s)
+			labelAndBar := stack(0.05, label, barBlock)(width-indent, s)
 			amount := figure.aligned(end).line(b.value)(widest(s), s)
-			if indent > width/2 || named.height == tooWide.height {
+			if indent > width/2 || labelAndBar.height == tooWide.height {
 				return tooWide
 			}
-			height := max(named.height, amount.height)
-			out.put(named, indent, (height-named.height)/2)
+			height := max(labelAndBar.height, amount.height)
+			out.put(labelAndBar, indent, (height-labelAndBar.height)/2)
 			out.put(amount, 0, (height-amount.height)/2)
 			return out
 		})

@@ -16,6 +16,7 @@ func (p *page) local(m queue.Moment) time.Time { return m.Time().In(p.look.Zone)
 
 // daysTo returns how many midnights lie between now and t.
 func (p *page) daysTo(t time.Time) int {
+	// Dates are compared in UTC, where no change of the clocks makes a day longer or shorter.
 	noon := func(t time.Time) int64 {
 		d := calendar.DateOf(t, p.look.Zone)
 		return time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC).Unix()
@@ -35,7 +36,7 @@ func (p *page) moment(m queue.Moment) string {
 // weekday returns "today", "tomorrow" or the name of the day.
 func (p *page) weekday(t time.Time) string {
 	switch days := p.daysTo(t); {
-	case p.isCancelled(): // "today" would still invite
+	case p.isCancelled(): // the day gets its plain name, since "today" would read as an invitation
 	case days == 0:
 		return p.say("slide.today")
 	case days == 1:
@@ -44,7 +45,7 @@ func (p *page) weekday(t time.Time) string {
 	return i18n.Weekday(p.lang, t.Weekday())
 }
 
-// needsYear reports whether a day needs its year.
+// needsYear reports whether a day is so far from today, either way, that it is written with its year.
 func (p *page) needsYear(t time.Time) bool {
 	const days = 300
 	return distance(p.daysTo(t), 0) > days
@@ -64,7 +65,8 @@ func (p *page) period(c signage.Content) string {
 		return c.Timing.AsTyped
 	}
 	v := periodtext.PartsOf(c, p.look.Zone)
-	end := func(key string, day time.Time, clock string) string {
+	// bound words one end of the period, as "from" or "until" a day and time. It is empty if there is no such end.
+	bound := func(key string, day time.Time, clock string) string {
 		if day.IsZero() {
 			return ""
 		}
@@ -72,7 +74,7 @@ func (p *page) period(c signage.Content) string {
 	}
 	isWholeDays := !v.First.IsZero() && v.Begins == "" && v.Ends == ""
 	isInOneMonth := v.First.Month() == v.Last.Month() && v.First.Year() == v.Last.Year()
-	days := periodtext.Join(" ", end("period.from", v.First, v.Begins), end("period.until", v.Last, v.Ends))
+	days := periodtext.Join(" ", bound("period.from", v.First, v.Begins), bound("period.until", v.Last, v.Ends))
 	switch {
 	case v.OneDay():
 		days = periodtext.Join(", ", p.weekday(v.First), p.dayOfMonth(v.First), v.Hours())

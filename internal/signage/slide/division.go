@@ -35,7 +35,7 @@ func divisionOf(s signage.Slide, on signage.Panel) division {
 func textDivision(whole signage.Slide, on signage.Panel) division {
 	const maxWords = 55 // on a page; up to twice as many on a screen that is read from near by
 	const sentenceEndCost, midListCost, commaCost, midSentenceCost = 4, 12, 15, 20
-	parts := []string{"\n"}
+	parts := []string{"\n"} // a blank that stands for the headline
 	if whole.Content.Kind == signage.Outage {
 		for _, street := range streetsOf(whole.Content.Streets) {
 			parts = append(parts, street+"\n")
@@ -57,6 +57,7 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 			return midListCost
 		case end == len(parts), end == firstWord, endsLineOfText:
 			return 0
+		// A break between two streets is as good as one between sentences.
 		case end < firstWord || endsSentence(word, parts[end]):
 			return sentenceEndCost
 		case strings.HasSuffix(word, ",") || strings.HasSuffix(word, ";"):
@@ -68,12 +69,14 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 		s := whole
 		text := func(from, to int) string { return strings.TrimSpace(strings.Join(parts[from:to], "")) }
 		c := &s.Content
+		// Of the page's parts, those before firstWord are streets and the others are text.
 		c.Streets = text(min(from, firstWord), min(to, firstWord))
 		c.Text = signage.Words{PL: text(max(from, firstWord), max(to, firstWord))}
 		if d.breakCost(to) == midSentenceCost && !strings.HasSuffix(c.Text.PL, ".") {
 			c.Text.PL += "…"
 		}
 		s.FirstRow = from
+		// Only a notice's first page says when and where.
 		if from > 0 && c.Kind == signage.Notice {
 			c.At = 0
 			c.Until = 0
@@ -88,16 +91,19 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 // tiedPoints says before which words a page should not end: those that begin the points of a short list. So "Zabierz:"
 // stays on one page with the "– dowód" and "– zdjęcie" below it.
 func tiedPoints(words []string, maxWords int) map[int]bool {
-	tied, from := map[int]bool{}, 0
-	var points []int
+	tied := map[int]bool{}
+	from := 0        // the first word of the line that is being read
+	var points []int // the first word of each point in the list so far
 	endList := func() {
 		for _, at := range points {
-			tied[at] = at > 0 && from-points[0] <= maxWords
+			isShortList := from-points[0] <= maxWords
+			tied[at] = at > 0 && isShortList
 		}
 		points = nil
 	}
 	for i, word := range words {
-		if i < len(words)-1 && !strings.Contains(word, "\n") {
+		endsLine := i == len(words)-1 || strings.Contains(word, "\n")
+		if !endsLine {
 			continue
 		}
 		if listMarker.MatchString(strings.Join(words[from:i+1], "")) {

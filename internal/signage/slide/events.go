@@ -19,6 +19,7 @@ func (p *page) events() {
 	for _, e := range p.Content.Data.Events {
 		rows = append(rows, p.eventRow(e))
 	}
+	// The last page says so if some events were left out.
 	if p.FirstRow+len(rows) == len(p.Whole.Events) {
 		var names []string
 		for _, e := range p.Agenda.LeftOut {
@@ -33,9 +34,9 @@ func (p *page) events() {
 	p.fillingList(rows)
 }
 
-// eventRow sets an event beside its leaf. A cancelled one says so before its name.
+// eventRow sets an event beside a calendar leaf with its date. A cancelled one says so before its name.
 func (p *page) eventRow(e signage.Event) block {
-	row := *p // its dates are worded like those of a cancelled item
+	row := *p // a copy of the page, so that one event can be worded and coloured as cancelled
 	row.Cancelled = e.Cancelled
 	name, when, others := row.wordsOf(e, row.hoursOf(e))
 	accent := light(0.9, p.accent)
@@ -51,7 +52,7 @@ func (p *page) eventRow(e signage.Event) block {
 	return beside(row.calendarLeaf(p.local(e.From)), ems(2.5), 0.7, start, words)
 }
 
-// onlyEvent sets a calendar's last event like an invitation.
+// onlyEvent sets the one event that a calendar has left like an invitation.
 func (p *page) onlyEvent(e signage.Event) {
 	fact := bold(1, p.accent)
 	name, when, others := p.wordsOf(e, p.period(asNotice(e)))
@@ -66,7 +67,8 @@ func (p *page) onlyEvent(e signage.Event) {
 	), p.free, p.fillingScale(1.5), optical)
 }
 
-// wordsOf returns a row's name and its occurrences. That it is tentative stands with its time, which is never cut.
+// wordsOf returns a row's name and its occurrences. next is the wording of the nearest one.
+// The word "tentative" goes with the time, since a long name may be cut short.
 func (p *page) wordsOf(row signage.Event, next string) (name, when, others string) {
 	name, tentative := row.Name()
 	when, others = p.occurrences(row, next)
@@ -90,7 +92,7 @@ func (p *page) calendarLeaf(day time.Time) block {
 	return tile(c.ground, 0, 0.12, stack(-0.25, dayLine, monthLine))
 }
 
-// asNotice returns an event's time as that of a notice. Unless it takes whole days, its midnight is a time.
+// asNotice returns an event's time as that of a notice. Midnight is shown as a time, unless the event takes whole days.
 func asNotice(e signage.Event) signage.Content {
 	return signage.Content{At: e.From, Until: e.KnownEnd(), Timing: signage.Timing{Midnight: !e.AllDay}}
 }
@@ -116,7 +118,7 @@ func (p *page) hoursOf(e signage.Event) string {
 	switch {
 	case v.OneDay():
 		return periodtext.Join(", ", day, v.Hours())
-	case p.daysTo(from) < 0:
+	case p.daysTo(from) < 0: // it began before today, so only its end matters
 		return p.period(signage.Content{Until: e.Until})
 	case v.Begins != "" && v.Ends != "" && p.daysTo(v.Last)-p.daysTo(from) == 1:
 		return day + ", " + v.Begins + " – " + p.weekday(v.Last) + ", " + v.Ends

@@ -56,6 +56,7 @@ func (p *page) setFooter() {
 func (p *page) setFooterWith(words string) {
 	size, c := p.smallPrintSize, p.forFooter()
 	left := stack(0, p.smallPrint(bold(1, c.ink), words), p.reference())
+	// Small print is equally tall in any width, so it can be measured before its width is known.
 	height := math.Round(left(0, sizes{}).height + size)
 	p.free.h -= height
 	bar := rect{p.sheet.x, p.free.bottom(), p.sheet.w, height}
@@ -82,20 +83,20 @@ func (p *page) setFooterWith(words string) {
 			row.w -= w + 0.8*size
 		}
 	}
-	count := ""
+	pageNumber := ""
 	if p.Pages > 1 {
-		count = strconv.Itoa(p.Page) + "/" + strconv.Itoa(p.Pages)
+		pageNumber = strconv.Itoa(p.Page) + "/" + strconv.Itoa(p.Pages)
 	}
 	if p.look.Now != 0 {
-		names := semiBold().width(words)
+		nameEms := semiBold().width(words)
 		if p.Content.Kind == signage.News {
-			names = max(names, regular().width(p.sourceName()))
+			nameEms = max(nameEms, regular().width(p.sourceName()))
 		}
-		roomForNames := min(20, 0.8*names+float64(len(count)+1)) // the clock is left out rather than a name cut
+		roomForNames := min(20, 0.8*nameEms+float64(len(pageNumber)+1)) // the clock is left out rather than a name cut
 		addOnRight(bold(1, c.ink), phrase.Clock(p.now), roomForNames)
 	}
-	if count != "" {
-		addOnRight(light(1, c.ink), count, 0)
+	if pageNumber != "" {
+		addOnRight(light(1, c.ink), pageNumber, 0)
 	}
 	p.put(left(row.w, sizes{}), row.x, row.y+size/2)
 	p.put(right, 0, 0)
@@ -137,6 +138,7 @@ func (p *page) sourceName() string {
 	return p.say("slide.source", "Name", p.Credit.Name)
 }
 
+// staleSince says how old the data are, if their source has stopped answering.
 func (p *page) staleSince() string {
 	if p.Credit.Silent == 0 || p.Credit.Answered == 0 {
 		return ""
@@ -144,7 +146,8 @@ func (p *page) staleSince() string {
 	return p.say("slide.as_of", "When", p.moment(p.Credit.Answered))
 }
 
-// imgwTerms is the credit that IMGW prescribes, so it is not translated. Texts are cut and units converted.
+// imgwTerms is the credit that IMGW prescribes, so it is not translated. Its second sentence says that the data
+// were processed: we cut texts and convert units.
 const imgwTerms = "Źródłem pochodzenia danych jest Instytut Meteorologii i Gospodarki Wodnej – Państwowy Instytut Badawczy. " +
 	"Dane Instytutu Meteorologii i Gospodarki Wodnej – Państwowego Instytutu Badawczego zostały przetworzone."
 
@@ -170,7 +173,7 @@ func (p *page) setCredit(fresh string) {
 	if p.Credit.IMGW {
 		terms = p.legalText(t, imgwTerms)
 		if strings.HasPrefix(p.Credit.Name, "IMGW") {
-			source = ""
+			source = "" // the terms name it already
 		}
 	}
 	if fresh+source == "" && terms == nil {

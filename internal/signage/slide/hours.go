@@ -14,7 +14,8 @@ import (
 	"okienko/office/plan"
 )
 
-// A crowded page keeps page.maxLines rows; with more room it adds their reasons, and then exceptions.
+// Here page.maxLines says how much a crowded page keeps, and is 0 on a page that keeps all. Up to daysShown it counts the
+// week's rows. At withReasons the days also say why they differ, and each line beyond that adds one later exception.
 const (
 	daysShown   = 7
 	withReasons = daysShown + 1
@@ -44,6 +45,7 @@ func (p *page) dayAhead(days int) plan.Day {
 	return p.look.On(calendar.DateOf(p.now, p.look.Zone).AddDays(days))
 }
 
+// keepsHours reports whether the slide's unit has hours of its own, so many days after today.
 func (p *page) keepsHours(ahead int) bool { return p.dayAhead(ahead).KeepsHours(p.Edition.Unit) }
 
 // keeper returns the unit whose hours are shown: the slide's, or the office if that has none.
@@ -54,7 +56,8 @@ func (p *page) keeper() plan.UnitID {
 	return ""
 }
 
-// unitDays yields some days from today on, with the keeper's hours. It stops where an entry's week leaves a unit without any.
+// unitDays yields some days from today on, with the keeper's hours. A unit may have hours only from a calendar entry,
+// and then the days stop when that entry ends.
 func (p *page) unitDays(count int) iter.Seq2[plan.Day, plan.Opening] {
 	return func(yield func(plan.Day, plan.Opening) bool) {
 		unit := p.keeper()
@@ -103,7 +106,8 @@ func (p *page) whoseHours() string {
 	return ""
 }
 
-// openNow says nothing for a unit that only passes on the office's hours: it may itself be closed.
+// openNow is the banner that says whether the unit is open. A unit that only shows the office's hours gets none, since
+// it may be closed while the office is open.
 func (p *page) openNow() block {
 	if !p.keepsHours(0) {
 		return nil
@@ -113,6 +117,7 @@ func (p *page) openNow() block {
 	opening := today.Unit(p.Edition.Unit)
 	state := p.say("slide.closed_now")
 	detail := p.reopening(opening)
+	// Each of the next three checks overrides those before it: a break, a duty, and being open.
 	for _, b := range opening.Hours.Breaks() {
 		if begins, ends, ok := b.On(today.Date, p.look.Zone); ok && !p.now.Before(begins) && p.now.Before(ends) {
 			state = p.say("answer.whole.break")
@@ -123,7 +128,7 @@ func (p *page) openNow() block {
 		detail = p.say("slide.until", "When", calendartext.Time(ends))
 	}
 	for _, part := range opening.Hours.Parts() {
-		opening.Hours = part
+		opening.Hours = part // one stretch between breaks, so that "until" names the next break
 		if opening.Includes(p.now.In(p.look.Zone)) {
 			sign, colour = checkSign, openColours
 			state = p.say("slide.open_now")
@@ -170,6 +175,7 @@ func (p *page) reopening(today plan.Opening) string {
 }
 
 // why returns what stands under a day: a duty, a holiday, and the entries' sentences that no earlier day has told.
+// It adds the sentences that it uses to told.
 func (p *page) why(day plan.Day, opening plan.Opening, told map[plan.Names]bool) phrase.Text {
 	var all []string
 	if p.keeper() == "" && !opening.Open {
@@ -195,7 +201,7 @@ func (p *page) duties(day plan.Day) (all []string) {
 		}
 		a := hours.Audience{Days: p.look.Days, Site: site.ID}
 		for _, n := range a.On(day.Date) {
-			n.Sentence = (plan.Names{})
+			n.Sentence = plan.Names{} // only what is open and when, without the entry's own sentence
 			if n.Hours.Valid() {
 				all = append(all, a.What(n, p.lang, hours.In(p.lang)))
 			}
@@ -273,6 +279,7 @@ func (p *page) dayRow(d dayRange) block {
 func (p *page) week() block {
 	all := p.dayRanges()
 	var rows []block
+	// Today is all[0], and gets a tile of its own above these rows.
 	for i, d := range all[1:] {
 		if p.maxLines == 0 || i+1 < p.maxLines {
 			rows = append(rows, padded(0.6, 0.2, p.dayRow(d)))
@@ -284,15 +291,16 @@ func (p *page) week() block {
 // laterChanges returns the days after this week, within a month, that differ from the usual ones.
 func (p *page) laterChanges() (names, spans []string) {
 	const ahead = 31
-	if _, opens := p.nextOpening(); !opens { // a list of closed days would suggest an end
+	if _, opens := p.nextOpening(); !opens { // a list of closed days would suggest that it opens after them
 		return nil, nil
 	}
-	var usual []calendar.Span // as this week shows them, since new ones may begin later
+	// A later day is compared with the usual hours of its weekday in the week shown, so new usual hours count as a change too.
+	var usual []calendar.Span
 	for day, opening := range p.unitDays(ahead + 1) {
-		i := len(usual)
+		i := len(usual) // days from today
 		usual = append(usual, opening.Usual)
 		if !p.look.Plan.KeepsHours(p.keeper()) && !opening.Usual.Valid() {
-			usual[i] = opening.Hours // an entry's week is all that it has
+			usual[i] = opening.Hours // this unit has hours only from a calendar entry, so those count as usual
 		}
 		if i >= daysShown && opening.Hours != usual[i%daysShown] {
 			names = append(names, i18n.DayOfMonth(p.lang, hours.Noon(day.Date)))

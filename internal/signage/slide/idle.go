@@ -14,6 +14,7 @@ import (
 func Idle(l Look) *image.RGBA { return composeIdle(l).paint(nil) }
 
 func composeIdle(l Look) *page {
+	// The page is in the office's language if the screen shows that, and otherwise in the screen's first.
 	s := signage.Slide{Edition: signage.Edition{Unit: l.Screen.Settings.Unit}, Variant: first(l.Screen.Settings.Variants)}
 	if l.Plan != nil && slices.Contains(l.Screen.Settings.Variants, signage.Variant(l.Plan.Language)) {
 		s.Variant = signage.Variant(l.Plan.Language)

@@ -14,6 +14,7 @@ import (
 
 func (p *page) link() string { return cmp.Or(first(p.Content.Data.News).Link, p.Content.Link) }
 
+// qrCodes remembers each link's code as rows of modules, which are its black and white squares.
 var qrCodes = memo[string, [][]bool]{size: 64}
 
 // setCode sets the page's link, if it has one, as a QR code with its lower right corner at a point.
@@ -27,6 +28,7 @@ func (p *page) setCode(corner point) {
 	})
 	if n := float64(len(modules)); n > 0 {
 		minSide := max(0.12*float64(p.look.Screen.Panel.Height), 0.18*min(p.whole.w, p.whole.h), 2*n)
+		// Each module takes a whole number of pixels.
 		side := (math.Ceil(minSide/n) + p.codeGrowth) * n
 		p.codeArea = rect{math.Round(corner.x) - side, math.Round(corner.y) - side, side, side}
 		p.add(element{rect: p.codeArea, code: modules})
@@ -50,6 +52,7 @@ func (p *page) withLargerCode() *page {
 	room := min(p.whole.w, p.whole.h)
 	largestModule := math.Floor(min(room/modulesAcross, maxShare*room/n))
 	presentModule := p.codeArea.w / n
+	// Take the largest code that leaves the words legible, cuts no more of them, and does not push them below their usual size.
 	for growth := largestModule - presentModule; growth > 0; growth-- {
 		larger := laidOut(p.Slide, p.look, func(q *page) {
 			q.codeGrowth = growth

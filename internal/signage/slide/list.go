@@ -41,19 +41,19 @@ func (p *page) contacts() {
 	name := bold(1.15, p.ink)
 	phone := bold(1.15, p.accent)
 	detail := light(0.9, p.soft)
-	upper := func(c signage.Contact) block { return atEnds(name.piece(c.Name), phone.piece(c.Phone)) }
-	narrow := slices.ContainsFunc(p.Whole.Contacts, func(c signage.Contact) bool {
-		return upper(c)(p.free.w, p.usualSizes()).height == tooWide.height
+	nameAndPhone := func(c signage.Contact) block { return atEnds(name.piece(c.Name), phone.piece(c.Phone)) }
+	isPhoneBelow := slices.ContainsFunc(p.Whole.Contacts, func(c signage.Contact) bool {
+		return nameAndPhone(c)(p.free.w, p.usualSizes()).height == tooWide.height
 	})
 	var rows []block
 	for _, c := range p.Content.Data.Contacts {
 		room := i18n.Say(p.lang, i18n.Room(c.Room))
 		about := detail.piece(capitalize(joinWithDots(c.Role, room)))
 		mail := detail.piece(c.Mail)
-		if narrow {
+		if isPhoneBelow {
 			rows = append(rows, stack(0, name.text(c.Name), flowing(0.8, phone.piece(c.Phone), about, mail)))
 		} else {
-			rows = append(rows, stack(0, upper(c), firstThatFits(atEnds(about, mail), flowing(0.8, about, mail))))
+			rows = append(rows, stack(0, nameAndPhone(c), firstThatFits(atEnds(about, mail), flowing(0.8, about, mail))))
 		}
 	}
 	p.list(rows)

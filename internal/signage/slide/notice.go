@@ -18,22 +18,22 @@ const optical = 0.4
 
 func (p *page) notice() {
 	const manyLines = 5
-	title := 2.1
+	titleSteps := 2.1
 	if p.Pages <= 1 && strings.Count(p.text(), "\n") >= manyLines { // the text needs the height more
-		title = 1.6
+		titleSteps = 1.6
 	}
-	message := looseStack(0.6, 0.25, p.headline(title, p.ink), p.prose(p.text()), p.whenAndWhere())
+	message := looseStack(0.6, 0.25, p.headline(titleSteps, p.ink), p.prose(p.text()), p.whenAndWhere())
 	if p.FirstRow > 0 && p.TypeSize > 0 && !p.isTrial { // a later page with room to spare has the whole title
 		whole := looseStack(0.6, 0.25, bold(1.2, p.ink).asHeadline().text(p.title()), p.prose(p.text()))
 		if p.fits(whole, p.padding(p.free), p.TypeSize) {
 			message = whole
 		}
 	}
-	p.dateLeaf(message)
+	p.dateLeaf(message) // may take a part of the free area
 	p.setMessage(message)
 }
 
-// headline sets the title. On the later pages of a text it only reminds of the first.
+// headline sets the title. On the later pages of a text it is only a reminder: smaller, and at most two lines.
 func (p *page) headline(steps float64, c color.RGBA) block {
 	const long = 60 // letters
 	t := bold(steps, c).asHeadline()
@@ -67,6 +67,7 @@ func (p *page) dateLeaf(message block) {
 		return
 	}
 	number := strconv.Itoa(day.Day())
+	// The month is cut from the whole date to keep its grammatical case: "stycznia", not "styczeń".
 	month := strings.Replace(i18n.DayOfMonth(p.lang, day), number, "", 1)
 	colours := p.mutedIfCancelled(p.highlight())
 	p.add(filled(leaf, colours.ground, 0))
@@ -83,7 +84,7 @@ func (p *page) setMessage(message block) {
 		p.overPhotograph(m, message)
 	case found:
 		p.illustrate(m, message, withMessage)
-	case p.Pages > 1 && p.TypeSize > 0:
+	case p.Pages > 1 && p.TypeSize > 0: // a text that the pager has divided begins at the top of each page
 		p.setAroundCode(message, p.padding(p.free), 1.75, start)
 	default:
 		p.ornament()
@@ -114,13 +115,13 @@ func (p *page) ornament() {
 		e.isBackground = true
 		rings = append(rings, e)
 	}
-	p.elements = append(rings, p.elements...)
+	p.elements = append(rings, p.elements...) // first, to lie behind all else
 }
 
 func (p *page) countdown() {
 	t := bold(3.6, p.accent)
 	words := i18n.Say(p.lang, p.timeLeft())
-	left := func(width float64, s sizes) box { // shrinks alone
+	left := func(width float64, s sizes) box { // it shrinks to the width by itself, so other text keeps its size
 		e := t.at(words, rect{}, min(s.fontSize(t.steps), width/t.face.width(words)))
 		return box{height: e.h, elements: []element{e}}
 	}

@@ -35,7 +35,9 @@ func (p *page) outage() {
 		return
 	}
 	pages := p.Pages
-	if p.TypeSize == 0 { // the other pages are pictures, and the pager has measured this one alone
+	// Without a TypeSize the text was not divided, and any other pages are pictures. It is laid out as a single page,
+	// just as the pager measured it.
+	if p.TypeSize == 0 {
 		p.Pages = 1
 		defer func() { p.Pages = pages }()
 	}
@@ -88,9 +90,11 @@ func (p *page) streets() block {
 	return columned(0.12, list)
 }
 
+// nextStreet matches a comma or semicolon before a capital letter, or before a Polish abbreviation such as "ul." (street).
 var nextStreet = regexp.MustCompile(`[,;] +(\p{Lu}|(?:ul|al|pl|os)\.)`)
 
-// streetsOf returns a street for each line. A long line is a pasted list, unless it begins with its village.
+// streetsOf returns a street for each line. A long line is taken for a pasted list, and divided.
+// One with a colon, such as "Zalesie: Polna, Leśna", stays whole, so that its streets keep their village.
 func streetsOf(text string) (streets []string) {
 	const long = 120 // bytes
 	for line := range strings.Lines(text) {

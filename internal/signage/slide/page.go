@@ -14,6 +14,7 @@ import (
 )
 
 // page is a picture that is being laid out.
+// Sizes of text and spaces are given in steps. A block is fitted to its area by choosing the step, in pixels.
 type page struct {
 	signage.Slide
 	palette
@@ -32,7 +33,7 @@ type page struct {
 	usualSize     float64 // the usual size of small text, and the measure of margins
 	maxLines      int     // if not 0, how many lines or rows to keep of content that no editor can shorten
 
-	smallPrintSize float64     // of small print
+	smallPrintSize float64     // the font size of the footer and of credits
 	step           float64     // the smallest step at which a block has been fitted
 	tableCache     *tableCache // nil outside a pager
 	isTrial        bool        // the pager only asks whether all fits at TypeSize; if not, step is 0
@@ -54,7 +55,7 @@ func newPage(s signage.Slide, l Look, width, height int) *page {
 	}
 	colours := l.palette(s.Edition.Unit, s.Content.Style)
 	showsLevels := s.Content.Kind == signage.Warnings || s.Content.Kind == signage.Air
-	if showsLevels && colours.isLight() { // a bright town's ground would read as a level
+	if showsLevels && colours.isLight() { // a bright town's ground would read as the colour of a warning's level
 		colours = l.palette(s.Edition.Unit, signage.Light)
 	}
 	whole := rect{0, 0, float64(width), float64(height)}
@@ -88,6 +89,7 @@ func (p *page) addMargins() {
 }
 
 // fit lays out a block for an area, with a step of at most maxScale times the usual size.
+// It keeps the page's smallest step in p.step. A trial tries only the largest step, and records 0 if that does not fit.
 func (p *page) fit(b block, area rect, maxScale float64) box {
 	maxStep := min(maxScale*p.usualSize, cmp.Or(p.TypeSize, math.Inf(1)))
 	if p.isTrial {
@@ -150,7 +152,7 @@ func (p *page) setAlertFooter(ground, ink color.RGBA, words, count string) {
 	height := math.Round(laid.height + 0.8*p.usualSize)
 	p.free.h -= height
 	p.add(filled(rect{p.sheet.x, p.free.bottom(), p.sheet.w, height}, ground, 0))
-	if ground == p.ground {
+	if ground == p.ground { // the bar would not show, so a line sets it off
 		p.add(filled(rect{area.x, p.free.bottom(), area.w, math.Ceil(p.usualSize / 16)}, ink, 0))
 	}
 	p.put(laid, area.x, p.free.bottom()+0.4*p.usualSize)
@@ -171,5 +173,7 @@ func (p *page) text() string { return p.Content.Text.In(p.Variant) }
 
 // isCrowded reports whether some text had to be made too small, broken or left out.
 func (p *page) isCrowded() bool {
-	return p.smallest() < 0.999*p.minText() || p.step < 1 || slices.ContainsFunc(p.elements, func(e element) bool { return e.broken })
+	isTooSmall := p.smallest() < 0.999*p.minText() // with a tolerance for rounding
+	foundNoRoom := p.step < 1                      // some block did not fit even at a step of one pixel, or failed its trial
+	return isTooSmall || foundNoRoom || slices.ContainsFunc(p.elements, func(e element) bool { return e.broken })
 }

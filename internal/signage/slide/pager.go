@@ -16,7 +16,8 @@ import (
 // one page evenly over the fewest. Neither the time nor the plan counts, so pages do not change in
 // the middle of a round, and answers are remembered.
 func Pages(whole signage.Slide, on signage.Screen, zone *time.Location) (pages []signage.Slide) {
-	defer func() { // a hall asks in the loop that shows its calls; drawing then reports the fault
+	// A panic here would stop the loop that shows a hall's calls. The slide stays undivided, and drawing it reports the fault.
+	defer func() {
 		if recover() != nil {
 			pages = []signage.Slide{whole}
 		}
@@ -97,8 +98,9 @@ func paginate(whole signage.Slide, on signage.Screen, zone *time.Location) (page
 	pages = make([]signage.Slide, len(found.ends))
 	from := 0
 	for i, to := range found.ends {
-		pages[i], from = d.cut(from, to), to
+		pages[i] = d.cut(from, to)
 		pages[i].TypeSize = found.step
+		from = to
 	}
 	return pages
 }
@@ -132,7 +134,8 @@ type pager struct {
 }
 
 func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
-	const ahead = 8 * 24 * time.Hour // from so far, days have their full names
+	// Pages are measured as if seen so long before their date, when no day is yet called "today" or "tomorrow".
+	const ahead = 8 * 24 * time.Hour
 	if len(s.Whole.Table.Rows) > 0 {
 		s.Whole.Table = meaning.Of(s.Whole.Table) // once, and not at every trial
 	}
@@ -141,12 +144,13 @@ func newPager(s signage.Slide, on signage.Screen, zone *time.Location) pager {
 	on.ID = "" // screens of one shape share the answer
 	g := pager{divisionOf(s, on.Panel), Look{Screen: on, Zone: zone, Now: seen}, minLegibleStep * on.Panel.UsualText(), &tableCache{}}
 	if c.Kind == signage.Events {
-		g.targetStep *= 1.05 // their words change as they come near
+		g.targetStep *= 1.05 // room to spare, since the wording of a date changes as it comes near
 	}
 	return g
 }
 
 // layOut returns the page of some parts, at steps up to a limit.
+// A trial only tells whether they fit at the limit itself; see page.isTrial.
 func (g pager) layOut(from, to int, limit float64, trial bool) *page {
 	s := g.cut(from, to)
 	s.TypeSize = limit
@@ -235,16 +239,19 @@ func asTable(s signage.Slide, g signage.Grid) signage.Slide {
 // greedyEnds fills each page in turn. If one part alone is too much, as in a table that is too wide, more
 // pages would not help: the target step is lowered, and Check tells of it.
 func (g *pager) greedyEnds() (ends []int) {
+	// n is how many parts fit on a page. Each page's count is the first guess for the next.
 	for from, n := 0, g.minParts; from < g.parts; {
 		n = largestThat(g.parts-from, n, func(n int) bool { return g.fits(from, from+n) })
 		if n == 0 {
 			if step := 0.98 * g.stepOf(from, min(g.parts, from+g.minParts), g.targetStep); step > 1 && step < g.targetStep {
 				g.targetStep = step
+				// Begin again from the first page, at the lower step.
 				ends, from, n = nil, 0, g.minParts
 				continue
 			}
 			n = min(g.maxParts, g.parts-from)
 		}
+		// The page may give up half of its parts to end at a better place.
 		from = g.bestEnd(from+(n+1)/2, from+n, float64(from+n))
 		ends = append(ends, from)
 	}
@@ -281,6 +288,7 @@ func (g pager) bestEnd(earliest, latest int, ideal float64) int {
 
 // largestThat returns the largest number up to a limit that fits, or 0. It searches outwards from a guess.
 func largestThat(limit, guess int, fits func(n int) bool) int {
+	// Strides double until the answer lies between a number that fits and one that does not. A binary search does the rest.
 	good, bad := 0, limit+1
 	for n, stride := min(guess, limit), 1; good < n && n < bad; stride *= 2 {
 		if fits(n) {

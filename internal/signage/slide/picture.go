@@ -78,13 +78,14 @@ func (p *page) setUprightPicture() {
 // setPicture sets a picture in an area. What it leaves free has the slide's own colour.
 func (p *page) setPicture(m signage.Media, area rect) {
 	at := area.contain(m)
-	if at.overlaps(p.codeArea) {
+	if at.overlaps(p.codeArea) { // it moves above the QR code or to its left, wherever it is larger
 		left, _ := area.splitLeft(p.codeArea.x - area.x - p.smallPrintSize/2)
 		at = p.aboveCode(area).contain(m)
 		if left.contain(m).w > at.w {
 			at = left.contain(m)
 		}
 	} else if at.area() > p.minKept(m)*area.area() && !area.overlaps(p.codeArea) {
+		// Cropping loses little enough, so the picture fills the whole area.
 		p.add(element{rect: area, picture: &m, colour: black, cropped: true})
 		return
 	}
@@ -93,6 +94,7 @@ func (p *page) setPicture(m signage.Media, area rect) {
 
 // minKept is the share of a picture that cropping must leave. Only a story's photograph, and one whose editor wants
 // it, loses more than a sliver: any other may be a poster or somebody's work.
+// Infinity forbids any cropping.
 func (p *page) minKept(m signage.Media) float64 {
 	switch kind := p.Content.Kind; {
 	case p.Content.Cropped, kind == signage.News && m.Width > m.Height:
@@ -118,6 +120,7 @@ func (p *page) pictureSlide() {
 			large = light(1.3, p.ink)
 		}
 		label := p.pictureLabel(light(1, p.accent), large.asHeadline(), caption)
+		// Try the large caption, first without a narrow column. An attempt that crowds the page is undone.
 		for _, label := range []block{p.inNoNarrowColumn(label), label} {
 			p.setLabelledPicture(label)
 			if !p.isCrowded() {
@@ -133,22 +136,22 @@ func (p *page) pictureSlide() {
 func (p *page) pictureLabel(title, caption style, words string) block {
 	name := title.text(p.title())
 	about := caption.text(words)
-	needed := title.widest(p.title())
-	inLine := sum(needed, caption.widest(words))
+	titleWidth := title.widest(p.title())
+	oneLineWidth := sum(titleWidth, caption.widest(words))
 	label := looseStack(0.2, 0.4, name, about)
 	stacked := label
 	if name != nil && about != nil {
 		// Later pages only remind of a long title, which the first had whole.
-		reminded := stack(0.1, p.smallPrint(light(1, p.soft), p.title()), bold(1.2, p.ink).asHeadline().text(words))
+		withSmallTitle := stack(0.1, p.smallPrint(light(1, p.soft), p.title()), bold(1.2, p.ink).asHeadline().text(words))
 		label = func(width float64, s sizes) box {
-			if inLine(s)+s.step <= width {
-				return beside(name, needed, 1, 0.7, about)(width, s)
+			if oneLineWidth(s)+s.step <= width {
+				return beside(name, titleWidth, 1, 0.7, about)(width, s)
 			}
 			isLaterInGallery := p.Content.Kind == signage.Gallery && p.Page > 1
-			titleWraps := needed(sizes{step: p.minStep(), legible: s.legible}) > width
+			titleWraps := titleWidth(sizes{step: p.minStep(), legible: s.legible}) > width
 			isWideLabel := width > 0.6*p.whole.w
 			if isLaterInGallery && titleWraps && isWideLabel {
-				return reminded(width, s)
+				return withSmallTitle(width, s)
 			}
 			return stacked(width, s)
 		}
@@ -186,6 +189,7 @@ func (p *page) overPhotograph(m signage.Media, message block) {
 	if p.isWide() && p.codeArea.w > 0 {
 		area.w = p.codeArea.x - area.x - p.usualSize
 	}
+	// The message gets the lower half, or as much more as it needs.
 	for share := 0.5; share > 0; share -= 0.1 {
 		if _, lower := area.splitTop(share * area.h); p.fits(message, lower, 0.7*p.usualSize) {
 			area = lower

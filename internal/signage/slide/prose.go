@@ -21,7 +21,7 @@ const (
 	wordsEnd
 )
 
-// prose sets the main text. In plain words each sentence begins a paragraph. The points of a list hang
+// prose sets the main text. In the easy-to-read variant each sentence begins a paragraph. The points of a list hang
 // beside their markers.
 func (p *page) prose(text string) block {
 	if p.Variant == signage.Easy {
@@ -38,11 +38,13 @@ func (p *page) prose(text string) block {
 		markers = append(markers, text[at[markerStart]:at[markerEnd]])
 	}
 	var parts []block
-	marker, from := bold(1, p.accent), 0
+	marker := bold(1, p.accent)
 	indent := marker.widest(markers...)
+	// between sets ordinary text around the points. It gets a gap above it, unless it opens the page or, beginning in
+	// lower case, goes on with the point above.
 	between := func(from, to int) block {
 		words := t.text(text[from:to])
-		if words == nil || from == 0 || beginsInLowerCase(text[from:to]) { // then it goes on with the point above
+		if words == nil || from == 0 || beginsInLowerCase(text[from:to]) {
 			return words
 		}
 		return func(width float64, s sizes) (out box) {
@@ -50,6 +52,7 @@ func (p *page) prose(text string) block {
 			return out
 		}
 	}
+	from := 0
 	for i, at := range points {
 		words := t.text(text[at[wordsStart]:at[wordsEnd]])
 		parts = append(parts, between(from, at[pointStart]), beside(marker.line(markers[i]), indent, 0.4, start, words))
@@ -73,6 +76,7 @@ func endsParagraph(line, next []run) bool {
 	tied := strings.Split(line[len(line)-1].text, noBreak)
 	word := strings.TrimRight(tied[len(tied)-1], `)”"»`)
 	last, _ := utf8.DecodeLastRuneInString(word)
+	// The dot of an abbreviation in beforeAnything ends no sentence.
 	return strings.ContainsRune(".!?…", last) && !beforeAnything[strings.ToLower(word)]
 }
 

@@ -12,11 +12,13 @@ import (
 )
 
 // occurrences says when a row's series takes place: by its rule and the exceptions, or else as its next
-// occurrence and the dates after that. Read from now on, a rule gives exactly the days of the series.
+// occurrence and the dates after that. A rule such as "on Tuesdays" gets "from", "until" and "except" as needed,
+// so that it promises no coming day wrongly. next is the wording of the next occurrence.
 func (p *page) occurrences(row signage.Event, next string) (when, others string) {
 	series := p.Agenda.Occurrences(row)
 	last := series[len(series)-1]
 	hours, _ := p.clockHours(row)
+	// alike reports whether an occurrence has the row's hours, and is over within a day or a night.
 	alike := func(e signage.Event) bool {
 		own, short := p.clockHours(e)
 		return short && own == hours
@@ -65,8 +67,8 @@ func (p *page) skippedDays(row signage.Event, skipped []time.Time, alike func(si
 		key := off
 		for _, e := range all {
 			switch {
-			case p.daysTo(p.local(e.From)) != p.daysTo(day) || !alike(e) || e.Cancelled:
-			case e.Title == row.Title:
+			case p.daysTo(p.local(e.From)) != p.daysTo(day) || !alike(e) || e.Cancelled: // e does not take the skipped one's place
+			case e.Title == row.Title: // the same event outside this series, so at another place
 				key = elsewhere
 			case e.Title == row.Title+signage.TentativeMark:
 				key = tentative
@@ -110,41 +112,41 @@ func (p *page) nextDates(dates []string, more bool) string {
 // weekly returns the weekdays of a series, which are empty if it is daily, and the days that it skips.
 // It is regular if it takes place once on nearly all such days.
 func (p *page) weekly(series []signage.Event) (weekdays string, skipped []time.Time, regular bool) {
-	var times [7]int
+	var perWeekday [7]int // how many occurrences each weekday has
 	held := make(map[calendar.Date]bool)
 	for _, e := range series {
 		day := calendar.DateOf(e.From.Time(), p.look.Zone)
 		held[day] = true
-		times[day.Weekday()]++
+		perWeekday[day.Weekday()]++
 	}
 	const maxDays, maxSkipped = 2 * 366, 4
 	from := p.local(series[0].From)
 	until := p.local(series[len(series)-1].From)
 	days := p.daysTo(until) - p.daysTo(from) + 1
-	cutShort := series[len(series)-1].Continues && days < len(times) // its other weekdays are unknown
+	cutShort := series[len(series)-1].Continues && days < len(perWeekday) // its other weekdays are unknown
 	isTwiceOnSomeDay := len(held) < len(series)
 	if len(series) < 3 || cutShort || isTwiceOnSomeDay || days > maxDays {
 		return "", nil, false
 	}
-	if days == len(series) {
+	if days == len(series) { // daily, without a gap
 		return "", nil, true
 	}
 	for n := range days {
-		if day := from.AddDate(0, 0, n); times[day.Weekday()] > 0 && !held[calendar.DateOf(day, p.look.Zone)] {
+		if day := from.AddDate(0, 0, n); perWeekday[day.Weekday()] > 0 && !held[calendar.DateOf(day, p.look.Zone)] {
 			skipped = append(skipped, day)
 		}
 	}
 	var names []string
-	for n := range times {
-		day := (n + 1) % len(times) // Monday first
-		if times[day] > 0 {
+	for n := range perWeekday {
+		day := (n + 1) % len(perWeekday) // Monday first
+		if perWeekday[day] > 0 {
 			names = append(names, p.say("slide.series."+strconv.Itoa(day)))
 		}
 	}
 	switch n := len(names) - 1; {
 	case n == 0:
 		weekdays = names[0]
-	case len(names) < len(times):
+	case len(names) < len(perWeekday): // all seven would be "daily", and are not named
 		weekdays = p.say("slide.series.and", "Others", strings.Join(names[:n], ", "), "Last", names[n])
 	}
 	fillsTwoWeeks := len(series) >= 2*len(names)

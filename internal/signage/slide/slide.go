@@ -93,7 +93,7 @@ func (p *page) slide() {
 	if !known {
 		template = (*page).notice
 	}
-	bare := *p
+	bare := *p // the page while still empty, for the second attempt below
 	p.setUprightPicture()
 	p.setFooter()
 	template(p)

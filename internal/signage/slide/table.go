@@ -33,6 +33,7 @@ func (p *page) tableData() tableData {
 	}
 	l.to = l.from + len(own.Rows)
 	if l.from < l.to {
+		// The page's first row names its group again. The rows are shared with other pages, so a copy is changed.
 		l.Rows = slices.Clone(l.Rows)
 		l.Rows[l.from] = meaning.Resumed(l.Grid, l.places, l.from)
 	}
@@ -55,7 +56,7 @@ func (p *page) readTable(g signage.Grid) tableData {
 	return l
 }
 
-// rowsNamed returns the rows with a cell that is a name, or else those with a cell that holds it.
+// rowsNamed returns the rows with a cell equal to name or, if there are none, those with a cell that contains it.
 func rowsNamed(rows [][]string, name string) map[int]bool {
 	name = textmatch.Fold(oneLine(name))
 	if name == "" {
@@ -78,6 +79,7 @@ func rowsNamed(rows [][]string, name string) map[int]bool {
 	return partial
 }
 
+// is reports whether a row is a sum of one of these kinds.
 func (l tableData) is(row int, kinds ...signage.SumKind) bool {
 	kind, found := l.sums[row]
 	return found && slices.Contains(kinds, kind)
@@ -90,7 +92,7 @@ func (p *page) table() {
 	heading := p.heading()
 	if l := p.tableData(); len(l.Rows) > 0 {
 		body = p.league(l)
-		if body == nil {
+		if body == nil { // it is no league table
 			var shared string
 			l.headings, shared = l.shortHeadings()
 			if shared != "" {
@@ -113,10 +115,11 @@ func (p *page) grid(l tableData) block {
 	case len(rest) > 1 && p.hasRoom(rest):
 		return p.rowsOf(l, names, rest)
 	}
+	// The table is too wide. It becomes a few narrower ones, one below another, which all repeat the key columns.
 	const maxStacked = 3
 	keys := measured.keys()
 	groups := p.columnGroups(all[:keys], all[keys:])
-	p.columnPages = groups
+	p.columnPages = groups // the pager may give each group its own pages instead
 	if len(groups) == 0 || len(groups) > maxStacked {
 		return p.records(l, names, rest)
 	}
@@ -141,6 +144,7 @@ func (p *page) rowStyle(l tableData, row int) (ground color.RGBA, t style) {
 	if isParent(l.places, row) {
 		t.face = semiBold()
 	}
+	// Every other row is shaded, unless shading already marks the table's subtotals.
 	if (row-l.from)%2 == 0 && !slices.ContainsFunc(l.Sums, func(s signage.Sum) bool { return s.Kind == signage.Subtotal }) {
 		ground = mixed(p.ground, p.surface, 0.65)
 	}
@@ -203,6 +207,7 @@ func (p *page) records(l tableData, names, rest []column) block {
 					line = stack(0, heading.block, t.atMost(p.maxLines).text(c.cells[i]))
 				}
 				lines = append(lines, line)
+				// 0.61 steps are just over the gap that atEnds needs.
 				pieces = append(pieces, piece{line, func(s sizes) float64 { return heading.width(s) + 0.61*s.step + cell.width(s) }})
 			}
 		}

@@ -43,6 +43,8 @@ func (p *page) measureColumns(l tableData) *tableColumns {
 	return c
 }
 
+// cachedColumns measures the columns once for all pages. A page whose first row was reworded to name its group again
+// (see meaning.Resumed) has other cells, and is measured separately.
 func (p *page) cachedColumns(l tableData) *tableColumns {
 	if l.cache == nil {
 		return p.measureColumns(l)

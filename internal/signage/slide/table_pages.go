@@ -22,7 +22,7 @@ func rowPlaces(g signage.Grid) []meaning.Place {
 // tableDivision lets no page end with a section's title, nor with a parent row unless there is no room below it.
 func tableDivision(s signage.Slide) division {
 	places := rowPlaces(meaning.Of(s.Content.Data.Table))
-	var starts []int
+	var starts []int // the first row of each part; a title and the row below it are one part
 	for row := range places {
 		if row == 0 || !places[row-1].IsTitle {
 			starts = append(starts, row)
@@ -36,15 +36,15 @@ func tableDivision(s signage.Slide) division {
 		case end == d.parts:
 			return 0
 		case isParent(places, starts[end]-1):
-			return signage.MaxRows
+			return signage.MaxRows // so costly that any other end is preferred
 		}
 		return 2 * float64(len(places[starts[end]].Under)) // so many sections would be split
 	}
 	return d
 }
 
-// withRoomForTitle gives a table one page more if its title would otherwise be hardly larger than its rows. A league
-// is read as a whole, and beside the queue pages hold too few rows already.
+// withRoomForTitle gives a table one page more if its title would otherwise be hardly larger than its rows.
+// It leaves alone a league, which is read as a whole, and a table beside the queue, whose pages hold few rows already.
 func (g pager) withRoomForTitle(tight paging) paging {
 	const (
 		roomyStep = 0.72 // of the legible size
@@ -63,7 +63,7 @@ func (g pager) withRoomForTitle(tight paging) paging {
 	if before.step >= g.targetStep || before.isCrowded() {
 		return tight
 	}
-	ends := g.greedyEnds()
+	ends := g.greedyEnds() // at the roomier targetStep
 	if len(ends) == pages {
 		roomy := g.evenPaging(ends)
 		after := g.layOut(0, roomy.ends[0], roomy.step, false)
@@ -126,6 +126,7 @@ func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
 		return grid, false
 	}
 	grid = meaning.Of(whole.Data.Table)
+	// Go from the end, so that a new row does not shift those still to be looked at.
 	for part := g.parts - 1; part >= 0 && len(grid.Rows) < maxRows; part-- {
 		s := g.cut(part, part+1)
 		if row := s.FirstRow + s.Rows() - 1; isWorthHalving(grid.Rows[row]) && !g.fits(part, part+1) {
@@ -152,6 +153,7 @@ func withRowHalved(g signage.Grid, row int) signage.Grid {
 	g.Rows = slices.Concat(g.Rows[:row], [][]string{upper, lower}, g.Rows[row+1:])
 	g.Columns = slices.Clone(g.Columns)
 	g.Sums = slices.Clone(g.Sums)
+	// The lower half gets no numeric values of its own, and the sums below it move down a row.
 	for i, c := range g.Columns {
 		if len(c.Values) > 0 {
 			g.Columns[i].Values = slices.Concat(c.Values[:row+1], []string{""}, c.Values[row+1:])

@@ -95,6 +95,7 @@ func (t style) text(text string) block {
 	var widest [oneLetter]float64 // the widest run at each granularity that is coarser than letters
 	for line := range strings.Lines(text) {
 		runs := t.face.paragraph(line)
+		// Several empty lines count as one. The text is trimmed, so its first line is never empty.
 		if len(runs) > 0 || len(paragraphs[len(paragraphs)-1]) > 0 {
 			paragraphs = append(paragraphs, runs)
 		}
@@ -116,7 +117,8 @@ func (t style) text(text string) block {
 
 // sizeFor returns the size of a text in a width, given its widest run at each granularity.
 func (t style) sizeFor(widest [oneLetter]float64, width float64, s sizes) float64 {
-	floor := s.fontSize(0)
+	floor := s.fontSize(0) // the size of the smallest text at this step
+	// Shrink as far as the floor to keep tied words together, or else whole words. Go below it only to keep a word's part whole.
 	minSizes := [oneLetter]float64{tiedWords: floor, oneWord: floor, wordPart: 0.55 * floor}
 	for g, minSize := range minSizes {
 		if size := min(t.size(s), width/widest[g]); size >= 0.9999*minSize {
@@ -127,7 +129,7 @@ func (t style) sizeFor(widest [oneLetter]float64, width float64, s sizes) float6
 }
 
 func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
-	ems := 1.0001 * width / size
+	ems := 1.0001 * width / size // a little more, so that rounding breaks no line that just fits
 	var lines [][]run
 	var spaced []int // the lines that begin a paragraph without an empty line before them
 	for i, runs := range all {
@@ -144,19 +146,21 @@ func (t style) paragraphs(all [][]run, width, size float64, s sizes) (out box) {
 		if slices.Contains(spaced, i) {
 			out.height += t.paragraphGap(s)
 		}
-		text, more := lineText(line), i+1 < len(lines)
-		last := more && len(out.elements)+1 == t.maxLines
-		if last {
+		text := lineText(line)
+		more := i+1 < len(lines)
+		isCutHere := more && len(out.elements)+1 == t.maxLines
+		if isCutHere {
 			text = t.face.elided(line, ems)
 		}
 		e := t.at(text, rect{0, out.height, width, 0}, size)
-		if last {
+		if isCutHere {
 			e.omits = []string{lineText(slices.Concat(all...))}
 		}
+		// A word is broken if the next line begins with a single letter from its middle.
 		e.broken = more && first(lines[i+1]).granularity == oneLetter && !lines[i+1][0].spaced
 		out.add(e)
 		out.height += e.h
-		if last {
+		if isCutHere {
 			break
 		}
 	}

@@ -20,7 +20,7 @@ type run struct {
 type granularity int
 
 const (
-	tiedWords granularity = iota
+	tiedWords granularity = iota // words joined by no-break spaces, such as "ul. Polna"
 	oneWord
 	wordPart // up to a hyphen or a slash, or a part of an address
 	oneLetter
@@ -33,7 +33,7 @@ var wordParts = regexp.MustCompile(`.{2,}?[-–/@_?&=]+|.+`)
 func (f face) runs(texts []string, g granularity) []run {
 	all := make([]run, len(texts))
 	for i, text := range texts {
-		all[i] = run{text, f.width(text), g <= oneWord, g}
+		all[i] = run{text: text, width: f.width(text), spaced: g <= oneWord, granularity: g}
 	}
 	return all
 }
@@ -44,7 +44,8 @@ func (f face) split(r run, width float64) []run {
 	switch r.granularity {
 	case tiedWords:
 		texts = strings.Split(r.text, noBreak)
-		if len(texts) > 2 { // "na ul. Polnej" gives up its first tie first
+		if len(texts) > 2 {
+			// Words are freed from the front until the rest fits, or only two are left: "na ul. Polnej" becomes "na" and "ul. Polnej".
 			rest := func(from int) string { return strings.Join(texts[from:], noBreak) }
 			freed := 1 + sort.Search(len(texts)-3, func(i int) bool { return f.width(rest(1+i)) <= width })
 			return f.runs(append(texts[:freed:freed], rest(freed)), tiedWords)
@@ -171,7 +172,7 @@ func (t style) endsPhrase(word, next string) bool {
 	return strings.HasPrefix(next, "·") || endsLeadOfHeadline || endsSentence(word, next)
 }
 
-// lineText returns the text of a line. A break takes the place of a dot.
+// lineText returns the text of a line. A dot of joinWithDots is dropped at its start, where the break separates enough.
 func lineText(line []run) string {
 	var text strings.Builder
 	for i, r := range line {

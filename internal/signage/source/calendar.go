@@ -24,7 +24,7 @@ type calendar struct {
 	uses       map[string]int         // how many events or series have a UID
 	daysWalked int                    // see maxDaysWalked
 	events     []signage.Event
-	horizon    queue.Moment               // no later event is among the first; zero while there are few
+	horizon    queue.Moment               // events that begin after it would not be kept; zero while there is room
 	cutOffAt   map[[2]string]queue.Moment // by title and place: the first occurrence that was dropped
 }
 
@@ -59,7 +59,7 @@ func openCalendar(body []byte, now time.Time, loc *time.Location) (*calendar, []
 	return c, events, nil
 }
 
-// readCalendar returns the first of the public events that have not ended.
+// readCalendar returns the earliest of the public events that have not ended.
 func readCalendar(body []byte, now time.Time, loc *time.Location) (d signage.Data, err error) {
 	c, events, err := openCalendar(body, now, loc)
 	if err != nil {
@@ -143,7 +143,8 @@ func (c component) inherit(series component) {
 func (c *calendar) cancellations(events []component) (notes []signage.Note) {
 	var coming []eventDetails
 	for _, e := range events {
-		if !e.isPublic() || e.isShown() {
+		isCancelled := e.isPublic() && !e.isShown()
+		if !isCancelled {
 			continue
 		}
 		if f, err := c.detailsOf(e); err == nil && f.start.instant().Add(f.length).After(c.now) {
@@ -181,6 +182,7 @@ func (c *calendar) add(e component) error {
 	// visit adds one occurrence, and reports whether later ones are wanted.
 	visit := func(wall time.Time) bool {
 		if event, isComing := s.occurrence(wall, c.now); isComing {
+			// Nothing beyond the horizon is kept. A series with changes goes on, since one may make later occurrences earlier.
 			if c.horizon != 0 && event.From > c.horizon && s.changes == nil {
 				c.cutOff(event)
 				return false
@@ -191,12 +193,12 @@ func (c *calendar) add(e component) error {
 		if wall.Before(c.now) {
 			return true
 		}
-		return added <= signage.MaxEntries && moment(wall) != 0
+		return added <= signage.MaxEntries && moment(wall) != 0 // zero is a year that the log cannot hold
 	}
 	for _, wall := range s.dates {
 		visit(wall)
 	}
-	added = 0
+	added = 0 // the listed dates do not count against the rule's occurrences
 	if e.has("RRULE") && !e.has("RECURRENCE-ID") {
 		err = c.repeat(e.first("RRULE").value, s, visit)
 	}

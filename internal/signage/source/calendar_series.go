@@ -30,7 +30,7 @@ type eventDetails struct {
 	daysIn       *time.Location // set if it lasts whole days there, though written in another zone
 }
 
-// change alters all occurrences from one on.
+// change alters one occurrence and all that follow it.
 type change struct {
 	eventDetails
 	from  time.Time
@@ -47,7 +47,7 @@ func (c *calendar) seriesOf(e component) (s series, err error) {
 	s.skipped = make(map[time.Time]bool)
 	s.skipDays = make(map[time.Time]bool)
 	if e.has("RECURRENCE-ID") {
-		return s, nil
+		return s, nil // one changed occurrence, which has no further dates
 	}
 	addDate := func(at dateTime) { s.dates = append(s.dates, s.wallOf(at)) }
 	if err := c.eachDateTime(e["RDATE"], s.start, addDate); err != nil {
@@ -84,7 +84,7 @@ func (c *calendar) addChange(s *series, changed component, at dateTime) {
 func (c *calendar) eachDateTime(list []icalProperty, start dateTime, use func(dateTime)) error {
 	for _, p := range list {
 		for value := range strings.FieldsFuncSeq(p.value, func(r rune) bool { return r == ',' }) {
-			value, _, _ = strings.Cut(value, "/") // of a period
+			value, _, _ = strings.Cut(value, "/") // a period is "start/end", and only its start counts
 			at, err := c.parseDateTime(p, value, start.zone)
 			if err != nil {
 				return err
@@ -98,7 +98,7 @@ func (c *calendar) eachDateTime(list []icalProperty, start dateTime, use func(da
 // wallOf returns the occurrence that a date or time means. Exchange names a whole day by its midnight.
 func (s *series) wallOf(at dateTime) time.Time {
 	switch {
-	case at.isDate:
+	case at.isDate: // that day, at the series' time of day
 		return at.wall.Add(s.start.wall.Sub(s.start.wall.Truncate(day)))
 	case s.start.isDate && at.zone != time.UTC:
 		return at.wall.Truncate(day)
@@ -138,6 +138,7 @@ func (c *calendar) detailsOf(e component) (f eventDetails, err error) {
 	fillsDays := fromMidnight && f.length > 0 && toEndOfDay
 	if f.start.isDate || fillsDays {
 		f.start.isDate, f.start.zone = true, c.office
+		// The added hour rounds an end at 23:00 or later up to a whole day.
 		f.length = max(day, (f.length + time.Hour).Truncate(day))
 	}
 	if !f.start.isDate && f.fillsDaysIn(c.office) {
@@ -157,6 +158,7 @@ func (f eventDetails) fillsDaysIn(loc *time.Location) bool {
 	return beginsAtMidnight && endsAtMidnight && lastMidnight.After(from)
 }
 
+// duration matches iCalendar's lengths, such as "P1DT2H30M". Its groups are weeks, days, hours, minutes and seconds.
 var duration = regexp.MustCompile(`^\+?P(?:(\d{1,3})W)?(?:(\d{1,4})D)?(?:T(?:(\d{1,5})H)?(?:(\d{1,7})M)?(?:(\d{1,9})S)?)?$`)
 
 func (c *calendar) lengthOf(e component, start dateTime) (length time.Duration, err error) {
@@ -187,6 +189,7 @@ func (s *series) occurrence(wall, now time.Time) (e signage.Event, isComing bool
 		return e, false
 	}
 	f := s.eventDetails
+	// The last change that began before this occurrence gives it its details, and moves it as far as it moved its own start.
 	if n, _ := slices.BinarySearchFunc(s.changes, wall, func(c change, t time.Time) int { return c.from.Compare(t) }); n > 0 {
 		last := s.changes[n-1]
 		if !last.shown {
@@ -195,7 +198,7 @@ func (s *series) occurrence(wall, now time.Time) (e signage.Event, isComing bool
 		f = last.eventDetails
 		wall = last.start.wall.Add(wall.Sub(last.from))
 	}
-	if wall.Add(f.length + day).Before(now) { // in any zone
+	if wall.Add(f.length + day).Before(now) { // with a day added, it is over whatever its zone
 		return e, false
 	}
 	from, _ := instants(wall, f.start.zone)

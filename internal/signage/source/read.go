@@ -87,13 +87,13 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 	if isWebPage(body) {
 		return r, errors.New("the answer is a web page: give the address of the data itself")
 	}
-	d := &r.Data
+	d := &r.Data // shorthand: it also sees what is assigned to r or r.Data below
 	switch o.Format {
 	case signage.Feed:
 		r, err = readFeed(decodeIn(body, o.Reading.Language), o.Address, loc)
 	case signage.ICalendar:
 		r.Data, err = readCalendar(body, now.Time(), loc)
-		if o.Reading.Level < signage.CancelLevel { // the office would refuse the whole answer
+		if o.Reading.Level < signage.CancelLevel { // an office at an older level refuses an answer whose events have IDs
 			for i := range d.Events {
 				d.Events[i].ID = ""
 			}
@@ -119,6 +119,7 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 	return r, err
 }
 
+// pageStart matches the opening of HTML, after any byte order mark, spaces, XML declaration and comments.
 var pageStart = regexp.MustCompile(`(?i)^(\x{feff}|\s|<\?xml[^>]*>|<!--([^-]|-[^-])*-->)*<(!doctype html|html|head[\s>])`)
 
 func isWebPage(body []byte) bool { return pageStart.Match(body[:min(len(body), 4096)]) }

@@ -46,7 +46,7 @@ const (
 	NoPIN  StaffPIN = "none"
 )
 
-// Trial is how something went that only using it can show. It is empty until it has been used.
+// Trial says whether something works that can only be checked by using it, such as a touch screen. It is empty until then.
 type Trial string
 
 // The results of a trial.
@@ -93,7 +93,7 @@ type Status struct {
 	Voices     string `json:"voices,omitempty"`      // the languages that a voice has spoken, separated by spaces
 	Keys       Trial  `json:"keys,omitempty"`        // a desk has taken its system-wide keys, or a key has reached a kiosk
 	Touch      Trial  `json:"touch,omitempty"`       // a kiosk's last touch test
-	TestTicket Trial  `json:"test_ticket,omitempty"` // the last one since Printer changed
+	TestTicket Trial  `json:"test_ticket,omitempty"` // the last test print; empty again when Printer changes
 	HasPlayed  bool   `json:"has_played,omitempty"`  // a sound has been played to its end
 	NoMonitor  bool   `json:"no_monitor,omitempty"`  // the watchdog finds none switched on
 

@@ -41,7 +41,8 @@ func (h Hours) IsLit(s signage.Screen, now queue.Moment) bool {
 }
 
 // ShouldBeOn reports whether a kiosk or display should be on: in its lit hours if it has some or shows content, and
-// otherwise during the business day. A unit that is closed may switch off one that has only content, and no lit hours.
+// otherwise during the business day. Lit hours are those set for the screen itself. A unit's screen that has none,
+// and shows no queue, need only be on while that unit is open.
 func (h Hours) ShouldBeOn(id machines.ID, now queue.Moment) bool {
 	s, known := h.screen(id)
 	if !known {
@@ -98,9 +99,10 @@ func (h Hours) IsSurelyNeeded(id machines.ID, now queue.Moment) bool {
 	switch lit := screen.Settings.Lit; {
 	case !h.ShouldBeOn(id, now):
 		return false
-	case h.AreKnown(id) || len(lit.Parts)+len(lit.Week) > 0:
+	case h.AreKnown(id) || len(lit.Parts)+len(lit.Week) > 0: // its place has known hours, or the screen has times of day set
 		return h.IsPlaceOpen(id, now)
 	}
+	// The screen may hang in any building, so it is surely needed only while all are open.
 	isClosed := func(s plan.Site) bool { return !h.isOpen(s.ID, now) }
 	return h.plan().KeepsHours(screen.Settings.Unit) && !slices.ContainsFunc(h.plan().Sites, isClosed)
 }

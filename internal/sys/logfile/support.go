@@ -39,6 +39,7 @@ func tail(path string) string {
 	newer, _ := os.ReadFile(path)
 	text := append(older, newer...)
 	if len(text) > tailSize {
+		// The cut may fall inside a line, so the rest of that line is dropped.
 		_, text, _ = bytes.Cut(text[len(text)-tailSize:], []byte("\n"))
 	}
 	return string(text)
@@ -46,7 +47,7 @@ func tail(path string) string {
 
 func withoutHome(text string) string {
 	home, err := os.UserHomeDir()
-	if err != nil || filepath.Dir(home) == home {
+	if err != nil || filepath.Dir(home) == home { // a home that is the root folder would match every path
 		return text
 	}
 	quoted := strings.Trim(strconv.Quote(home), `"`) // as the logger writes backslashes

@@ -51,8 +51,9 @@ type installation struct {
 	running string
 	ask     func(ctx context.Context, program string) (string, error)
 
-	asked  os.FileInfo // the file that gave answer
-	answer string
+	// The new file is run only once for its version.
+	asked  os.FileInfo // the file that was last run
+	answer string      // the version that it printed
 }
 
 func (i *installation) otherVersion(ctx context.Context) (string, error) {

@@ -27,19 +27,20 @@ type winEvent struct {
 }
 
 // winEventsBetween returns the events that lead from one snapshot, which may be nil, to the next.
-func winEventsBetween(old, now *snapshot) (events []winEvent) {
+func winEventsBetween(old, current *snapshot) (events []winEvent) {
 	if old == nil {
 		old = &snapshot{}
 	}
 	about := func(kind uintptr, n *reader.Node) winEvent {
-		if n == nil || n == now.tree.Root() {
+		if n == nil || n == current.tree.Root() {
 			return winEvent{kind, 0}
 		}
-		return winEvent{kind, -now.ids[n.Key]}
+		return winEvent{kind, -current.ids[n.Key]}
 	}
 	var news []winEvent
-	reordered, focusMoved := false, !old.active
-	for _, c := range reader.Diff(old.tree, now.tree) {
+	reordered := false
+	focusMoved := !old.active // a window that becomes active must announce its focus, even if that has not moved
+	for _, c := range reader.Diff(old.tree, current.tree) {
 		switch {
 		case c.Kind == reader.Added || c.Kind == reader.Removed:
 			reordered = true
@@ -47,7 +48,7 @@ func winEventsBetween(old, now *snapshot) (events []winEvent) {
 			focusMoved = true
 		case c.Kind == reader.Announced:
 			news = append(news, about(eventAlert, c.New))
-		case now.followsKey && c.IsTyping():
+		case current.followsKey && c.IsTyping():
 			// Without a text interface, NVDA would say the whole value at each letter. After this event it says only
 			// the states that have changed, which is none, and refreshes the braille display all the same.
 			events = append(events, about(eventStateChange, c.New))
@@ -58,8 +59,8 @@ func winEventsBetween(old, now *snapshot) (events []winEvent) {
 	if reordered {
 		events = append(events, about(eventReorder, nil))
 	}
-	if focusMoved && now.active { // or the reader would leave the program in which its user works
-		events = append(events, about(eventFocus, now.tree.Focused()))
+	if focusMoved && current.active { // from an inactive window, it would pull the reader away from the user's work
+		events = append(events, about(eventFocus, current.tree.Focused()))
 	}
 	return append(events, news...)
 }
@@ -77,7 +78,7 @@ const maxWaitingBatches = 256
 func startEventQueue() eventQueue {
 	q := make(eventQueue, maxWaitingBatches)
 	go func() {
-		object := int32(objidClient)
+		object := int32(objidClient) // a variable, since a negative constant cannot be converted to uintptr
 		for batch := range q {
 			for _, e := range batch.events {
 				notifyWinEvent.Call(e.kind, batch.window, uintptr(object), uintptr(e.child))

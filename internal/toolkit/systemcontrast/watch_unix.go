@@ -40,7 +40,7 @@ func watch(ctx context.Context, onRead func(high bool)) {
 	if err != nil {
 		return
 	}
-	var flags dbus.Flags
+	var flags dbus.Flags // none at first, so only the first call may start a portal
 	for {
 		var all map[string]portal.Values
 		call := bus.Object(portal.Name, portal.Path).CallWithContext(ctx, settings+".ReadAll", flags, []string{appearance, gnome})
@@ -57,7 +57,7 @@ func watch(ctx context.Context, onRead func(high bool)) {
 // isHigh prefers the key that all desktops share. Older portals have only GNOME's.
 func isHigh(all map[string]portal.Values) bool {
 	if level, has := all[appearance]["contrast"].Value().(uint32); has {
-		return level == 1
+		return level == 1 // 0 is "no preference", 1 is "higher contrast"
 	}
 	high, _ := all[gnome]["high-contrast"].Value().(bool)
 	return high

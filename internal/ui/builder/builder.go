@@ -17,7 +17,7 @@ import (
 type Builder struct {
 	page     *page.Page
 	column   *[]page.Block
-	handlers map[string][]func(any) bool
+	handlers map[string][]func(any) bool // by control ID; each reports whether the message was of its type
 }
 
 // New returns the builder of a page.
@@ -119,14 +119,14 @@ func (b *Builder) SmallPrint(t phrase.Text) {
 	}
 }
 
-// Caution adds a warning with its ways out, unless it is empty.
+// Caution adds a warning with buttons that remedy it, unless its text is empty.
 func (b *Builder) Caution(t phrase.Text, ways ...screen.Item) {
 	if !t.Empty() {
 		b.Add(page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: t, Items: ways})
 	}
 }
 
-// Fact adds a row to the facts that end the column, or begins them. An empty value is left out.
+// Fact adds a row to the column's last block if that is Facts, or else to a new one. An empty value is left out.
 func (b *Builder) Fact(label string, value phrase.Text) {
 	if !value.Empty() {
 		b.Facts(page.Row{Text: phrase.T(label), End: value})
@@ -183,7 +183,7 @@ func Cells(texts ...phrase.Text) []page.Cell {
 
 // Map maps a list.
 func Map[T, U any](list []T, f func(T) U) []U {
-	all := slices.Grow([]U(nil), len(list))
+	all := slices.Grow([]U(nil), len(list)) // unlike make, it gives nil for an empty list
 	for _, v := range list {
 		all = append(all, f(v))
 	}

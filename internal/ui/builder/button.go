@@ -20,13 +20,13 @@ func (b *Builder) Bind(it screen.Item, do func()) screen.Item {
 // OnPress sets what a button or a tick box does that is already part of a block.
 func (b *Builder) OnPress(id string, do func()) { On(b, id, func(page.Pressed) { do() }) }
 
-// Danger makes a button red.
+// Danger makes a button red: the view takes the warning glyph to mean that.
 func Danger(it screen.Item) screen.Item {
 	it.Glyph = "warning"
 	return it
 }
 
-// WithKey gives a button its key.
+// WithKey gives a button its keyboard shortcut.
 func WithKey(it screen.Item, key string) screen.Item {
 	it.Value = key
 	return it
@@ -58,10 +58,10 @@ func (b *Builder) PrimaryButton(it screen.Item, key string) {
 // BackID is the button that leaves a page.
 const BackID = "back"
 
-// Back returns that button.
+// Back returns the button that leaves a page.
 func (b *Builder) Back(do func()) screen.Item {
 	return WithKey(b.Button(BackID, phrase.T("editor.do.back"), do), page.BackKey)
 }
 
-// Escape lets Esc and the path leave a page that needs no button for it.
+// Escape lets Esc and the breadcrumbs leave a page that shows no Back button.
 func (b *Builder) Escape(do func()) { b.page.Keys = append(b.page.Keys, b.Back(do)) }

@@ -17,9 +17,9 @@ type Option struct {
 }
 
 // OneOf returns options of which one is chosen. Each ID is "=" and the value.
-func OneOf[T comparable](now T, set func(T), name func(T) phrase.Text, values ...T) []Option {
+func OneOf[T comparable](chosen T, set func(T), name func(T) phrase.Text, values ...T) []Option {
 	return Map(values, func(v T) Option {
-		return Option{ID: "=" + fmt.Sprint(v), Label: name(v), On: v == now, Choose: func() { set(v) }}
+		return Option{ID: "=" + fmt.Sprint(v), Label: name(v), On: v == chosen, Choose: func() { set(v) }}
 	})
 }
 

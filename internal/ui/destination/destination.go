@@ -30,7 +30,7 @@ func Services(s *queue.State, t queue.Ticket, ownDepartment plan.DepartmentID) [
 	var first, others []Place
 	for _, service := range s.Plan.Services {
 		switch {
-		case service.ID == t.Service, !s.Served(service.ID), s.OverToday(service.ID):
+		case service.ID == t.Service, !s.Served(service.ID), s.OverToday(service.ID): // not offered
 		case service.Department == ownDepartment:
 			first = append(first, Place{Service: service.ID})
 		default:
@@ -48,7 +48,7 @@ func Desks(s *queue.State, t queue.Ticket, except plan.DeskID) []Place {
 		if state, _ := s.Desk(desk.ID); !state.Taken() || desk.ID == except {
 			continue
 		}
-		desk, _ = s.DeskNow(desk.ID)
+		desk, _ = s.DeskNow(desk.ID) // adds the services for which it stands in at present
 		services := desk.Services
 		if desk.Offers(t.Service) {
 			services = []plan.ServiceID{t.Service}

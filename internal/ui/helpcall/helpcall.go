@@ -54,13 +54,13 @@ func Text(p *plan.Plan, call queue.HelpCall, lang string, zone *time.Location) p
 		day := p.On(calendar.DateOf(call.At.Time(), zone))
 		return phrase.T("desk.help.calls", "Where", where(p, day, call.Desk, lang), "Clerk", call.Clerk)
 	}
-	from, _ := p.Desk(call.Desk)
+	callingDesk, _ := p.Desk(call.Desk)
 	if call.ByManager {
-		return phrase.T("now.help.accepted", "Desk", strconv.Itoa(from.Number), "Clerk", call.Clerk, "ByClerk", Manager(call, lang))
+		return phrase.T("now.help.accepted", "Desk", strconv.Itoa(callingDesk.Number), "Clerk", call.Clerk, "ByClerk", Manager(call, lang))
 	}
 	by, _ := p.Desk(call.By)
 	return phrase.T("desk.help.accepted",
-		"Desk", strconv.Itoa(from.Number), "Clerk", call.Clerk, "ByDesk", strconv.Itoa(by.Number), "ByClerk", call.ByClerk)
+		"Desk", strconv.Itoa(callingDesk.Number), "Clerk", call.Clerk, "ByDesk", strconv.Itoa(by.Number), "ByClerk", call.ByClerk)
 }
 
 // Manager names who has answered a call from a manager's window, where nobody need be signed in.
@@ -75,6 +75,7 @@ func where(p *plan.Plan, day plan.Day, id plan.DeskID, lang string) string {
 	if room := day.DeskLocation(d).Room; room != "" {
 		parts = append(parts, i18n.Say(lang, i18n.Room(room)))
 	}
+	// A department that has moved out of its building has an address. Otherwise the building is named, if there are several.
 	if address := day.Address(d.Department, ""); address != "" {
 		parts = append(parts, address)
 	} else if len(p.Sites) > 1 {

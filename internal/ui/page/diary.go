@@ -2,7 +2,7 @@ package page
 
 import "okienko/internal/text/phrase"
 
-// A Diary block draws Diary with days as columns and hours as rows. Its Rows are a plain list named Text,
+// A Diary block draws its field Diary with days as columns and hours as rows. Its Rows are a plain list named Text,
 // usually of the chosen day. The view shows that list instead where the week has no room, while the block is On, and if
 // it has no days.
 //
@@ -39,7 +39,7 @@ type BoxKind int
 // The kinds of boxes.
 const (
 	Booked BoxKind = iota
-	ToRing
+	ToRing         // staff have to telephone its holder
 	Arrived
 	Missed
 	Closed  // lies behind the appointments, and is cut to the hours in sight
@@ -67,8 +67,9 @@ type Stepped struct {
 	By int
 }
 
-// A Toolbar is one line: those Items that have one of these glyphs, as icons, then Text as a title, then the Inline
-// blocks that follow it. The other Items stand at the right, and the first of them go into a menu if room is short.
+// A Toolbar is one line. Items with one of these two glyphs stand at its left, as icons. Then come its Text, as a title,
+// and the Inline blocks that follow it.
+// The other Items stand at the right, and the first of them go into a menu if room is short.
 const (
 	PreviousGlyph = "chevron-left"
 	NextGlyph     = "chevron-right"

@@ -73,6 +73,7 @@ func (l Look) Pressed(id string) (Look, bool) {
 	return l, false
 }
 
+// next returns the language after the present one, or the first after the last.
 func (l Look) next() string {
 	return l.Languages[(slices.Index(l.Languages, l.Lang)+1)%len(l.Languages)]
 }
@@ -80,13 +81,13 @@ func (l Look) next() string {
 // On returns p with this look and the buttons that change it.
 func (l Look) On(p Page) Page {
 	p.Lang, p.Contrast = l.Lang, l.Contrast.IsHigh()
-	colours := Button(ContrastID, phrase.T("page.contrast_on"), "contrast")
+	contrastButton := Button(ContrastID, phrase.T("page.contrast_on"), "contrast")
 	if p.Contrast {
-		colours.Label, colours.On = phrase.T("page.contrast_off"), true
+		contrastButton.Label, contrastButton.On = phrase.T("page.contrast_off"), true
 	}
-	colours.Value = ContrastKey
+	contrastButton.Value = ContrastKey
 	language := Button(LanguageID, phrase.T("page.language"), "globe")
 	language.Value = LanguageKey
-	p.Header = append([]screen.Item{colours, language}, p.Header...)
+	p.Header = append([]screen.Item{contrastButton, language}, p.Header...)
 	return p
 }

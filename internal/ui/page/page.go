@@ -36,8 +36,8 @@ type Page struct {
 	Line     Line
 	Buttons  []screen.Item // the last, the usual next step, goes on the right
 
-	// A page with a Frame is drawn for a mouse and keys, and one without for fingers. Only the
-	// former has what follows.
+	// A page with a Frame is drawn for a mouse and keys, and one without for fingers. The fields
+	// below apply only to a page with a Frame.
 	Frame  *Frame
 	Path   []screen.Item // breadcrumbs: the pages above this one, shown before the title
 	Tabs   []screen.Item // the parts of a section; the one that is shown is On
@@ -104,7 +104,7 @@ type Block struct {
 	Long     bool        // a field of several lines
 	Amended  bool        // a field that is corrected rather than retyped: focus does not select its text
 	Form     bool        // part of a form: reserves space for Fault, sends Left on losing focus
-	Required bool        // required: while it is empty, Enter in another field focuses it
+	Required bool        // while it is empty, Enter in another field focuses it
 	Weight   Weight      // of a Note
 	Glyph    string      // the name of an icon
 	Rows     []Row
@@ -254,7 +254,7 @@ type Picked struct{ ID, Row string }
 type Pointed struct {
 	ID      string
 	Point   image.Point
-	Dragged bool // the button has been held since the last
+	Dragged bool // the mouse button has been held since the previous Pointed
 }
 
 // Button returns a button with a label and an icon.
@@ -297,7 +297,7 @@ func (p Page) Item(id string) (screen.Item, bool) {
 func (p Page) Items() []screen.Item {
 	all := slices.Concat(p.Path, p.Header, p.Tabs, p.More)
 	for _, b := range p.Blocks() {
-		if b.Kind != Tiles {
+		if b.Kind != Tiles { // their Items are only a preview of a kiosk's buttons
 			all = append(all, b.Items...)
 		}
 	}
@@ -362,7 +362,9 @@ func IsCells(text string) bool {
 		line = strings.TrimSpace(line)
 		if line != "" {
 			lines++
-			tabbed += min(1, strings.Count(line, "\t"))
+			if strings.Contains(line, "\t") {
+				tabbed++
+			}
 		}
 	}
 	return lines > 1 && 2*tabbed >= lines && utf8.ValidString(text)

@@ -29,20 +29,20 @@ func (e Entry) isVoid() bool {
 	switch b.Phase {
 	case booking.Arrived:
 		return false
-	case booking.Booked, booking.Unconfirmed: // it may be confirmed after the list is printed
+	case booking.Booked, booking.Unconfirmed: // an unconfirmed one may be confirmed after the list is printed
 		return b.Withdrawn
 	}
 	return true
 }
 
 // DayList returns the appointments that stand, by time. It has no codes, since whoever reads one can use it.
-// of names the department or desk, if any, and now is in the office's zone.
-func DayList(q *queue.State, date calendar.Date, of string, entries []Entry, lang string, now time.Time) Document {
+// subject names the department or desk, if any, and now is in the office's zone.
+func DayList(q *queue.State, date calendar.Date, subject string, entries []Entry, lang string, now time.Time) Document {
 	w := writer{lang: lang}
 	noon := time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, now.Location())
 	w.addNames(printable.Body, q.Plan.Name)
 	w.add(printable.Title, phrase.T("paper.list", "Date", i18n.LongDate(lang, noon)))
-	w.add(printable.Body, phrase.Words(of))
+	w.add(printable.Body, phrase.Words(subject))
 	column := func(key string, percent int) printable.Column {
 		return printable.Column{Title: w.say(phrase.T(key)), Percent: percent}
 	}
@@ -67,13 +67,14 @@ func (w *writer) row(q *queue.State, e Entry, zone *time.Location) []string {
 	for _, name := range b.ServiceNames(q) {
 		names = append(names, name.In(w.lang))
 	}
-	services, desk := strings.Join(names, "\n+\u00a0"), ""
+	services := strings.Join(names, "\n+\u00a0")
 	if b.People > 1 {
 		services += " (" + w.say(phrase.Plural("common.people", b.People)) + ")"
 	}
 	if b.Phase == booking.Unconfirmed {
 		services += "\n(" + w.say(phrase.T("agenda.state.unconfirmed")) + ")"
 	}
+	desk := ""
 	if d, known := q.Plan.Desk(e.Desk); known {
 		desk = strconv.Itoa(d.Number)
 	}

@@ -43,8 +43,10 @@ func (w *writer) addNames(style printable.Style, names ...plan.Names) {
 
 // Slip returns an appointment as its holder takes it home, in the holder's language.
 func Slip(q *queue.State, b booking.Booking, zone *time.Location) Document {
-	p, at := &q.Plan, b.At.Time().In(zone)
+	p := &q.Plan
+	at := b.At.Time().In(zone)
 	w := writer{lang: cmp.Or(b.Lang, p.Name.LangIn(""))}
+	// Rooms and announcements may hold for only part of a day, so the slip goes by the visit's own minutes.
 	visit := hours.RestOfDay(at)
 	visit.To = min(visit.To, visit.From+calendar.TimeOfDay(b.Minutes))
 	day := p.On(calendar.DateOf(at, zone)).During(visit)
@@ -70,6 +72,7 @@ func Slip(q *queue.State, b booking.Booking, zone *time.Location) Document {
 		w.addNames(printable.Item, things...)
 	}
 	w.add(printable.Title, phrase.T("comeback.your_code", "Digits", phrase.Code(b.Code)))
+	// A service that has moved to another address is away from its building's kiosks.
 	hasKiosk := place.Address == "" && slices.ContainsFunc(p.Kiosks, func(k plan.Kiosk) bool { return k.Site == place.Site })
 	if hasKiosk {
 		w.add(printable.QRCode, phrase.Words(booking.ScanText(b.Code)))

@@ -21,9 +21,9 @@ const (
 	aboutEntry        = "entry"
 )
 
-// Of returns a command's refusal, which may be nil, with what Text must know of the command. For example, booking needs
-// the right to issue tickets. A clerk who lacks it is told about appointments and not about tickets, since she can
-// still give an appointment its ticket.
+// Of returns a command's refusal, which may be nil, ready for Text. Where naming the missing right would mislead, it adds
+// a fact that says what the command was about. For example, booking needs the right to issue tickets, but a clerk who
+// lacks that right is told that she may not change appointments.
 func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
 	if r == nil || r.Code != office.NoRight {
 		return r
@@ -35,6 +35,7 @@ func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
 			return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": right, aboutAppointments: "yes"}}
 		}
 	case queue.SaveEntry, queue.RemoveEntry:
+		// The sentence for EditHours suits a calendar entry already. Any other right gets a sentence about entries.
 		if right != string(plan.EditHours) {
 			return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": right, aboutEntry: "yes"}}
 		}
@@ -58,7 +59,7 @@ func Text(r *queue.Refusal) phrase.Text {
 		date, _ := calendar.ParseDate(r.Facts["date"])
 		t.With = map[string]string{"date": calendartext.Date(date)}
 	}
-	t.N, _ = strconv.Atoi(r.Facts["minutes"])
+	t.N, _ = strconv.Atoi(r.Facts["minutes"]) // chooses the plural form, in a sentence that counts minutes
 	return t
 }
 

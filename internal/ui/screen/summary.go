@@ -18,7 +18,8 @@ type Summary struct {
 	Terms                 Table   // a word and its meaning in each row
 }
 
-// RankingRows is how many rows the first page holds. Each further table takes the room of RankingHead rows.
+// RankingRows is how many rows of Rankings the first page holds. The heading of each table after the first takes
+// the room of RankingHead rows.
 const (
 	RankingRows = 30
 	RankingHead = 4

@@ -77,7 +77,7 @@ func (m Model) Named(client string) Model {
 
 // WithState returns m with a copy of what decides people's rights.
 func (m Model) WithState(s *office.State, now queue.Moment) Model {
-	p := s.Queue.Plan // replaced as a whole, and never changed
+	p := s.Queue.Plan // a shallow copy will do: a plan is replaced as a whole, and never changed
 	m.plan = &p
 	m.screens = s.Signage
 	m.now = now
@@ -89,7 +89,7 @@ func (m Model) WithState(s *office.State, now queue.Moment) Model {
 		m.bookings = slices.Clone(s.Bookings.Bookings)
 	}
 	if _, known := p.Person(m.who); !known && m.who != "" {
-		m = m.Begin("")
+		m = m.Begin("") // the person who was signing in has been removed
 	}
 	m.highlight = max(0, min(m.highlight, len(m.Names())-1))
 	return m.clearStaleMessage()
@@ -117,7 +117,8 @@ func (m Model) clearStaleMessage() Model {
 	case "pin.no_office", "pin.alone_locked":
 		isStale = m.inContact
 	case "pin.none":
-		_, isStale = m.staff.PIN(m.withoutPIN)
+		_, hasPINNow := m.staff.PIN(m.withoutPIN)
+		isStale = hasPINNow
 	}
 	if isStale {
 		m.status = Says{}
@@ -131,8 +132,10 @@ func (m Model) Begin(who plan.PersonID) Model {
 	m.typed = ""
 	m.highlight, m.showsHighlight = 0, false
 	m.digits, m.oldPIN = "", ""
-	m.firstEntry, m.isChanging = "", false
-	m.status, m.pendingTag = Says{}, ""
+	m.firstEntry = ""
+	m.isChanging = false
+	m.status = Says{}
+	m.pendingTag = ""
 	if m.plan == nil {
 		return m
 	}
@@ -306,7 +309,7 @@ func (m Model) Says() Says {
 			return Says{Warn: true, Texts: m.lockedTexts(p.LockedUntil)}
 		}
 	case New, Again:
-		if !m.isChanging {
+		if !m.isChanging { // the person did not ask for this: a PIN that somebody gave them must be replaced
 			return Says{Texts: []phrase.Text{phrase.T("pin.given")}}
 		}
 		return Says{Texts: []phrase.Text{phrase.T("pin.rule")}}

@@ -10,7 +10,7 @@ import (
 	"okienko/internal/sys/version"
 )
 
-// WatchInstalled tells a staff window and the manager of another version in the place of this program, until ctx
+// WatchInstalled tells a staff window and the manager when another version is installed over this program, until ctx
 // is done. Kiosks and displays leave that to their watchdog.
 func (l *Link) WatchInstalled(ctx context.Context, log *slog.Logger, tell func(feed.Installed)) {
 	replaced.FollowInstalled(ctx, log, func(text string) {

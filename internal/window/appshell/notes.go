@@ -19,7 +19,7 @@ type Notes struct {
 
 	mu          sync.Mutex // guards what follows
 	dayKey      people.Secret
-	plain       bool // no member can share a key: all are kiosks, or not upgraded yet
+	plain       bool // notes go unencrypted, since no member can share a key: all are kiosks, or not upgraded yet
 	deskTickets map[plan.DeskID]queue.TicketID
 }
 
@@ -28,6 +28,7 @@ func (n *Notes) Learn(s *office.State) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.dayKey.ID != s.People.DayKey.ID {
+		// Forget erases every secret except these two, and so the previous day's key.
 		n.Keeper.Forget(s.People.Pepper, s.People.DayKey)
 	}
 	n.dayKey = s.People.DayKey
@@ -60,7 +61,7 @@ func (n *Notes) Seal(c office.Command) (office.Command, error) {
 	case queue.TransferTicket:
 		k.Note, err = n.encrypt(k.Ticket, k.Note)
 		return k, err
-	case queue.FinishServing:
+	case queue.FinishServing: // it names only the desk, but a note is encrypted for its ticket
 		n.mu.Lock()
 		ticket := n.deskTickets[k.Desk]
 		n.mu.Unlock()

@@ -74,7 +74,8 @@ const (
 // whenever there are new settings to apply.
 func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)) *Questions {
 	q := &Questions{window: w, shell: s, role: role, apply: use}
-	first := Load(&s.Machine, role, w.KeepPIN != nil)
+	needsPIN := w.KeepPIN != nil
+	first := Load(&s.Machine, role, needsPIN)
 	w.Monitors.Choose(first.Monitor())
 	q.view = view.New(func(m any) { q.loop.Send(m) })
 	q.loop = apploop.New(first, flow.Update, q.draw)
@@ -160,7 +161,7 @@ func (q *Questions) draw(m flow.Model) {
 	if q.showing != contentQuestion {
 		q.showing = contentQuestion
 		c := q.window.Window.Canvas()
-		c.SetOnTypedKey(nil)
+		c.SetOnTypedKey(nil) // takes the keys from the program's own screen
 		repaint.SetContent(q.window.Window, q.view.Content())
 		q.view.Attach(c)
 	}
@@ -172,7 +173,7 @@ func (q *Questions) Open(lang string) {
 	q.loop.Send(flow.Change{Lang: lang})
 }
 
-// OnOrder takes answers that were given in Management, and reports whether it has.
+// OnOrder takes answers that were given in Management, and reports whether they were accepted.
 func (q *Questions) OnOrder(o remote.Order) (isTaken bool) {
 	var ordered flow.Ordered
 	if o.Action != remote.SetUpDisplay {
@@ -182,7 +183,7 @@ func (q *Questions) OnOrder(o remote.Order) (isTaken bool) {
 		return false
 	}
 	q.loop.Read(func(m flow.Model) { isTaken = m.Takes(ordered) })
-	q.loop.Send(ordered)
+	q.loop.Send(ordered) // the flow itself ignores an order that it does not take
 	return isTaken
 }
 

@@ -14,7 +14,7 @@ import (
 // maxSpokenRows bounds the work for each key in a large folder: only the rows around the cursor are nodes.
 const maxSpokenRows = 200
 
-// describe returns the dialog for a screen reader. Of the page beneath it, only news gets through.
+// describe returns the dialog for a screen reader. Of the page beneath it, only announcements (reader.News) are kept.
 func (f *fallbackDialog) describe(beneath func() reader.Node) reader.Node {
 	fault := f.errorLabel.Text
 	path := f.control(f.path, "path", reader.Field, f.say("filedialog.path"))
@@ -62,10 +62,12 @@ func (f *fallbackDialog) describeList() reader.Node {
 		}
 		if i == f.list.cursor {
 			row.Bounds = list.Bounds // the toolkit does not say where a row is
+			// If the list has the focus, the reader is told that this row has it instead.
 			row.States |= list.States
 			list.States &^= reader.Focused
 		}
 		row.Press = f.whileOpen(func() {
+			// The list may have changed since it was described, so the entry is looked up again.
 			if at := slices.Index(f.entries, e); at >= 0 && f.request.Folder == folder {
 				f.pick(at)
 			}

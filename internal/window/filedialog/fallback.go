@@ -30,10 +30,10 @@ type fallbackDialog struct {
 	path           *pathEntry
 	errorLabel     *widget.Label
 	up, cancel, ok *widget.Button
-	uncover        func()
-	warned         bool // the user was told that the file would be replaced
+	uncover        func() // undims the page, and gives it back to the screen reader
+	warned         bool   // the user was told that the file would be replaced
 
-	ticked     []string // paths, until one is typed
+	ticked     []string // the paths of the ticked files; typing a path clears them
 	thumbnails thumbnails
 }
 
@@ -132,7 +132,8 @@ func (f *fallbackDialog) close() {
 	f.fallback = nil
 }
 
-// showError shows the text with a key, or none.
+// showError shows the message with a catalogue key, or clears it if key is empty. It also labels the OK button, which
+// reads "Replace" after the warning that a file exists.
 func (f *fallbackDialog) showError(key string) {
 	defer screenreader.Changed(f.window)
 	f.errorLabel.SetText(f.say(key))
@@ -148,7 +149,7 @@ func (f *fallbackDialog) showError(key string) {
 }
 
 func (f *fallbackDialog) showRefusal(why phrase.Text) {
-	f.showError("")
+	f.showError("") // withdraws any offer to replace a file
 	f.errorLabel.SetText(i18n.Say(f.lang, why))
 	screenreader.Changed(f.window)
 }
@@ -162,6 +163,7 @@ func (f *fallbackDialog) typedPath() string {
 	return filepath.Join(f.request.Folder, path)
 }
 
+// submitTicked chooses the ticked files, and reports whether there were any.
 func (f *fallbackDialog) submitTicked() bool {
 	if len(f.ticked) > 0 {
 		f.close()
@@ -180,7 +182,7 @@ func (f *fallbackDialog) submit() {
 	var fault string
 	f.inBackground(func() { fault = pathError(q, typed) }, func() {
 		switch {
-		case f.fallback != f || f.typedPath() != typed: // the user has not waited
+		case f.fallback != f || f.typedPath() != typed: // the dialog was closed or the path changed during the check
 		case fault == "", fault == keyWouldReplace && warned:
 			f.close()
 			f.sendChosen(q, withEnding(q, typed))

@@ -43,8 +43,8 @@ func (s *wizard) backupFolders() []string {
 	return appshell.WithDrives(folders...)
 }
 
-// findBackups lists the file or the backups in the folder named by in, or those in the default
-// folders if in is empty.
+// findBackups lists the backups at a typed path, which may be a folder or one file. Without a path it searches
+// the default folders.
 func (s *wizard) findBackups(ctx context.Context, in string) flow.BackupsFound {
 	found := flow.BackupsFound{In: in}
 	folders := s.backupFolders()
@@ -124,7 +124,7 @@ func madeAt(name string, modified time.Time) time.Time {
 	return modified
 }
 
-// hasAgeHeader reports whether a file starts with the age header, as every backup does.
+// hasAgeHeader reports whether a file starts with the header of the encryption format "age", as every backup does.
 func hasAgeHeader(path string) bool {
 	const begins = "age-encryption.org/"
 	f, err := os.Open(path)
@@ -151,7 +151,9 @@ func (s *wizard) openBackup(ctx context.Context, o flow.OpenBackup) {
 			summary.MediaLacks = 0 // they cannot be counted from here
 			summary.MediaUnchecked = summary.Media > 0
 		}
-		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
+		// Remains are members of the backup's office that still answer.
+		const searchLocalNetwork = true
+		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, searchLocalNetwork) // the restore looks again, and reports any error
 		summary.Remains = remainsOutweighing(found, h)
 		summary.Silent = found.Silent(&state.Machines)
 		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
@@ -165,7 +167,7 @@ func (s *wizard) openBackup(ctx context.Context, o flow.OpenBackup) {
 	}
 }
 
-// remainsOutweighing describes the remains of an office, if they outweigh its backup.
+// remainsOutweighing describes the members that still answer, if their office works or they have newer data than the backup.
 func remainsOutweighing(found cluster.Remains, h backup.Header) (r flow.Remains) {
 	if !found.Outweigh(h.Made) {
 		return r
@@ -231,6 +233,7 @@ func summarise(path string, h backup.Header, s *office.State) flow.BackupSummary
 func (s *wizard) restore(ctx context.Context, r flow.Restore) {
 	files := accounts.Files{accounts.BackupFile: r.Path}
 	order := accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway, SetAside: s.overProgram || r.SetAside}
+	// The system service opens a backup that this account cannot read. Any other is handed to it, along with its media.
 	if s.onlyServiceReads(r.Path) {
 		order.Backup, files = r.Path, nil
 	} else if _, serves := s.service(); serves {
@@ -253,7 +256,7 @@ func (s *wizard) restore(ctx context.Context, r flow.Restore) {
 
 // parseProgress parses a progress line from the member program.
 func parseProgress(line string) (percent int, ok bool) {
-	_, onLine, found := strings.Cut(line, "Read: ")
-	n, err := strconv.Atoi(strings.TrimSuffix(onLine, " %"))
+	_, figure, found := strings.Cut(line, "Read: ")
+	n, err := strconv.Atoi(strings.TrimSuffix(figure, " %"))
 	return n, found && err == nil
 }

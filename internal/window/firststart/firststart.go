@@ -63,7 +63,7 @@ func Begin(a fyne.App, args []string, role machines.Role, views view.Maker) bool
 	if err := finishJoining(args); err != nil {
 		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
 	}
-	file, machine, newcomer := appshell.Newcomer(args, role) // or a stopped copy
+	file, machine, newcomer := appshell.Newcomer(args, role) // a restored copy that was stopped counts as one too
 	if !newcomer {
 		return false
 	}
@@ -140,21 +140,21 @@ func (s *wizard) run(views view.Maker) {
 	w.SetFullScreen(isFullScreen())
 	workarea.Show(w, fyne.NewSize(1100, 720))
 	s.app.Run()
-	cancel()
-	s.cancel()
+	cancel()   // ends the loops above
+	s.cancel() // ends the running task, which has a context of its own
 	s.tasks.Wait()
 }
 
 // checkMembership notices that the machine has joined by an answer file, or under another account.
 func (s *wizard) checkMembership() flow.Msg {
-	_ = accounts.Of(s.file).Follow(s.machine) // an order, or the next start, reports it
+	_ = accounts.Of(s.file).Follow(s.machine) // a failure is reported by the next order to the service, or the next start
 	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine) && !appshell.CopyIsStopped(s.machine)}
 }
 
 // checkAnswers reads what the service says about the answer file.
 func (s *wizard) checkAnswers() flow.Msg {
 	mistakes := machinefile.AnswersFailure(s.machine.Data).Read()
-	if o, some := accounts.Of(s.file).Offer(); some {
+	if o, found := accounts.Of(s.file).Offer(); found {
 		mistakes = o.Answers
 	}
 	if len(mistakes) == 0 {
@@ -166,6 +166,7 @@ func (s *wizard) checkAnswers() flow.Msg {
 // isFullScreen reports whether the program will run full screen. If so, the first start does too,
 // because the screen's shape may differ from a window's.
 func isFullScreen() bool {
+	// Only programs that run full screen by default define this flag.
 	windowed := flag.Lookup("windowed")
 	return windowed != nil && windowed.Value.String() == "false"
 }
@@ -180,7 +181,8 @@ func (s *wizard) flowConfig() flow.Config {
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
 	if service, serves := s.service(); serves {
 		o, _ := service.Offer()
-		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
+		c.Belongs = c.Belongs || o.Holds
+		c.Removed = c.Removed || o.Removed
 		c.StartsOver = c.StartsOver || o.StartsOver
 	}
 	if s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "") {
@@ -229,7 +231,7 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.resumeCopy()
 	case flow.Admit:
 		s.runTask(func(ctx context.Context) { s.admit(ctx, i) })
-	case flow.Found:
+	case flow.Found: // to found a new office
 		s.runTask(func(ctx context.Context) { s.createOffice(ctx, i) })
 	case flow.FindBackups:
 		s.runTask(func(ctx context.Context) { s.loop.Send(s.findBackups(ctx, i.In)) })

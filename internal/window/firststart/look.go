@@ -29,6 +29,7 @@ func handOverLook(data string, role machines.Role, chosen flow.Start) error {
 	if !hasChosen || !isForStaff {
 		return nil
 	}
+	// The files are read as maps, so that the windows' other keys are kept.
 	set := func(state *map[string]any) {
 		if *state == nil {
 			*state = make(map[string]any)
@@ -47,7 +48,7 @@ func handOverLook(data string, role machines.Role, chosen flow.Start) error {
 func lastLanguage(args []string, role machines.Role) string {
 	lang, _ := lastLook(machinefile.Data(args), role)
 	file, _ := machinefile.Find(args)
-	machine, _ := config.ReadMachine(file) // may be the file with the mistake
+	machine, _ := config.ReadMachine(file) // a mistake in this file may be the very error that is to be shown
 	return cmp.Or(lang, machine.Language, i18n.Fallback)
 }
 

@@ -60,7 +60,7 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 	show := func() {
 		lang := i18n.LanguagesFrom(s.Language())[0].Code
 		label := i18n.Translate(lang, "rejoin.offer", 0, nil)
-		if label != labelled {
+		if label != labelled { // the first time, or the language has changed
 			if offer != nil {
 				offer.Hide()
 			}
@@ -129,7 +129,8 @@ func (r *rejoining) showPages(program context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		p, first := m.Page(), uncover == nil
+		p := m.Page()
+		first := uncover == nil // the pages do not cover the program's screen yet
 		if first {
 			restore := r.saveWindow()
 			resume := s.loop.Cover()
@@ -152,7 +153,7 @@ func (r *rejoining) showPages(program context.Context) {
 	go s.discoverOffices(ctx)
 	go s.loop.Tick(ctx, pollInterval, func() flow.Msg {
 		awaitsRestore := cfg.Damaged && r.link.Absent()
-		if !r.link.Lost() && !awaitsRestore {
+		if !r.link.Lost() && !awaitsRestore { // the office is back
 			leave()
 		}
 		return flow.MembershipChecked{}
@@ -172,13 +173,13 @@ func (r *rejoining) showPages(program context.Context) {
 	})
 	s.cancel()
 	s.tasks.Wait()
-	if rejoin.Waits(r.shell.Machine) {
+	if rejoin.Waits(r.shell.Machine) { // new keys or restored data are ready, and the next start puts them in place
 		r.link.StopMember()
 		r.link.Restart()
 	}
 	onToolkit(program, func() {
 		if uncover != nil {
-			s.files.Follow(page.Page{})
+			s.files.Follow(page.Page{}) // closes any file dialog
 			uncover()
 		}
 	})
@@ -217,7 +218,8 @@ func (r *rejoining) saveWindow() (restore func()) {
 
 // join asks an office to admit the machine under new keys, and tells the flow the result.
 func (r *rejoining) join(ctx context.Context, j flow.Join, s *wizard) {
-	// A passer-by could bring an office of their own, but has no code of this one.
+	// A kiosk or display stands in public, where a passer-by could join it to an office of their own. So it accepts only
+	// its former office, until it has been without that for a week.
 	anyOffice := r.role == machines.Admin || r.role == machines.Desk || r.link.Abandoned()
 	if _, serves := s.service(); serves {
 		s.joinByService(ctx, j, anyOffice)

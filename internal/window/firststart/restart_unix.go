@@ -14,7 +14,7 @@ import (
 func replaceProcess() {
 	self, err := replaced.Self()
 	if err == nil {
-		err = syscall.Exec(self, os.Args, os.Environ())
+		err = syscall.Exec(self, os.Args, os.Environ()) // returns only if it fails
 	}
 	fmt.Fprintln(os.Stderr, "begin anew:", err)
 	os.Exit(1)

@@ -10,14 +10,14 @@ import (
 // Answers is the record of a kiosk's or display's settings, also on disk. A zero field is unset.
 type Answers struct {
 	Kiosk       plan.KioskID `json:"kiosk,omitempty"`               // its ID in the plan
-	KioskInches float64      `json:"kiosk_diagonal_inch,omitempty"` // not Inches, in which every kiosk has saved a display's default
+	KioskInches float64      `json:"kiosk_diagonal_inch,omitempty"` // apart from Inches, where kiosks have saved a display's default size
 	Mount       int          `json:"mount_bottom_mm,omitempty"`     // from the floor to the screen's lower edge
 	Controls
 
 	Printer       string `json:"printer,omitempty"`        // as in a machine file: "tcp:10.0.0.9:9100", or NoPrinter
 	Paper         int    `json:"paper_mm,omitempty"`       // its width
 	PrinterModel  string `json:"printer_model,omitempty"`  // one of PrinterModels, or what the machine file names
-	ReportsStatus bool   `json:"reports_status,omitempty"` // it did so for a test ticket, although its model need not
+	ReportsStatus bool   `json:"reports_status,omitempty"` // a test showed that this printer does, though not all of its model do
 
 	Hall     plan.HallID `json:"hall,omitempty"`
 	Layout   string      `json:"layout,omitempty"` // one of Layouts
@@ -68,16 +68,16 @@ func (a Answers) or(b Answers) Answers {
 		b.PrinterModel, b.ReportsStatus = "", false // they are another printer's
 	}
 	a.Controls = a.Controls.Or(b.Controls)
-	return b.replacing(a, a)
+	return b.replacing(a, a) // b, overwritten by every field that a sets
 }
 
 // without returns a with those fields unset that b sets.
 func (a Answers) without(b Answers) Answers { return a.replacing(b, Answers{}) }
 
-// replacing returns a with some fields copied from values: those that are not zero in which.
-func (a Answers) replacing(which, values Answers) Answers {
+// replacing returns a with each field that is set in mask replaced by the same field of values.
+func (a Answers) replacing(mask, values Answers) Answers {
 	to := reflect.ValueOf(&a).Elem()
-	set := reflect.ValueOf(which)
+	set := reflect.ValueOf(mask)
 	from := reflect.ValueOf(values)
 	for i := range to.NumField() {
 		if !set.Field(i).IsZero() {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Controls are the settings that staff choose in a kiosk's own menu, and not by the questions. As a message, they have
-// just been chosen.
+// Controls are the settings that staff choose in a kiosk's own menu, and not by the questions. The kiosk also sends
+// them to the flow as a message, whenever staff change them.
 type Controls struct {
 	Volume int    `json:"volume,omitempty"` // at which speech begins
 	Keypad string `json:"keypad,omitempty"` // a preset, or empty for keys that were taught

@@ -18,7 +18,7 @@ const (
 	inchesID  = "inches"
 )
 
-// Rows that no id of the plan can be.
+// The IDs of the rows "no hall" and "the office itself". No hall or unit can have such an ID.
 const (
 	noHallRow = "(none)"
 	officeRow = "(office)"
@@ -31,7 +31,7 @@ func (m Model) decideHall() (Model, []Intent) {
 	if m.matchesPlan(m.settings()) {
 		return m.apply()
 	}
-	if a, ok := m.hallByName(); ok && !m.hasApplied && !m.copy.isStaffs {
+	if a, ok := m.hallByName(); ok && !m.hasApplied && !m.copy.isStaffComputer {
 		m.draft = a
 		return m.finish()
 	}
@@ -114,12 +114,12 @@ func (m Model) pickHall(row string) (Model, []Intent) {
 	if m.draft.Layout == layoutInformation {
 		m.draft.Layout = Layouts[0]
 	}
-	return m.keepBoard().goTo(stepChooseLayout), nil
+	return m.keepHallAndLayout().goTo(stepChooseLayout), nil
 }
 
 func (m Model) withoutHall() (Model, []Intent) {
 	m.draft.Layout = layoutInformation
-	return m.keepBoard().goTo(stepChooseLayout), nil
+	return m.keepHallAndLayout().goTo(stepChooseLayout), nil
 }
 
 func (m Model) chooseLayoutPage() page.Page {
@@ -137,7 +137,7 @@ func (m Model) chooseLayoutPage() page.Page {
 	if m.cfg.FromFile.Distance == 0 {
 		size = append(size, distance.Question(m.draft.Distance))
 	}
-	if p.Left == nil {
+	if p.Left == nil { // the machine file sets the layout, so there is no list
 		p.Left = size
 	} else if size != nil { // below the list it would be scrolled away
 		p.Right, p.Share = size, 0.6
@@ -168,7 +168,7 @@ func (m Model) pickLayout(row string) (Model, []Intent) {
 	if len(m.office.halls) == 1 {
 		m.draft.Hall = plan.HallID(m.office.halls[0].id)
 	}
-	return m.keepBoard(), nil
+	return m.keepHallAndLayout(), nil
 }
 
 // The same limits as in a machine file.
@@ -186,7 +186,7 @@ func (m Model) onChooseLayout(id string) (Model, []Intent) {
 		return m.warn("settings.line_inches"), nil
 	}
 	m.draft.Inches, m.saved.Inches = inches, inches
-	m, _ = m.pickLayout(m.draft.Layout) // the proposed one needs no touch
+	m, _ = m.pickLayout(m.draft.Layout) // Next accepts the proposed layout as if its row had been touched
 	switch {
 	case m.draft.Layout == layoutOverDesk:
 		return m.goTo(stepChooseDesk), nil

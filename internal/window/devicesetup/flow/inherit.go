@@ -16,21 +16,23 @@ import (
 
 // officeCopy is what the office has of this machine's answers.
 type officeCopy struct {
-	setup      machines.Setup
-	isAccepted bool   // the office accepts a copy: its level allows it, and this window is what the machine is for, or a staff computer's display
-	name       string // the machine's
-	level      int
-	isStaffs   bool // the name is that of a staff computer, and says nothing of its display
+	setup           machines.Setup
+	isAccepted      bool   // the office accepts a copy from this window; see copyIn
+	name            string // the machine's
+	level           int    // the office's feature level
+	isStaffComputer bool   // the name is that of a staff computer, and says nothing of its display
 }
 
+// copyIn reads the office's copy. At a high enough feature level, the office accepts one from the program of the
+// machine's own role, and from a display that runs on a staff computer.
 func (m Model) copyIn(s *machines.State) officeCopy {
 	id := machines.ID(m.cfg.Machine)
 	entry, _ := s.Machine(id)
 	kept, _ := s.Setup(id)
-	isStaffs := entry.Role == machines.Desk || entry.Role == machines.Admin
-	isItsDisplay := isStaffs && m.cfg.Role == string(machines.Hall) && s.Level >= remote.SetUpLevel
+	isStaffComputer := entry.Role == machines.Desk || entry.Role == machines.Admin
+	isItsDisplay := isStaffComputer && m.cfg.Role == string(machines.Hall) && s.Level >= remote.SetUpLevel
 	isItsOwnRole := string(entry.Role) == m.cfg.Role && s.Level >= queue.WayBackLevel
-	return officeCopy{setup: kept, isAccepted: isItsOwnRole || isItsDisplay, name: entry.Name, level: s.Level, isStaffs: isStaffs}
+	return officeCopy{setup: kept, isAccepted: isItsOwnRole || isItsDisplay, name: entry.Name, level: s.Level, isStaffComputer: isStaffComputer}
 }
 
 // inherit completes a new record from the office's copy, field by field. It does so only once, since from then on
@@ -41,7 +43,8 @@ func (m Model) inherit() Model {
 	}
 	a := m.answersIn(m.copy.setup).without(m.cfg.FromFile)
 	if a.PrinterModel != "" {
-		a.Printer = m.copy.setup.Printer // the model is only for that one
+		// The model stays paired with its printer, so that Answers.or drops it if this machine has another printer.
+		a.Printer = m.copy.setup.Printer
 	} else {
 		a.ReportsStatus = false
 	}
@@ -62,6 +65,7 @@ func (m Model) answersIn(v machines.Setup) Answers {
 	if slices.Contains(Layouts, v.Layout) {
 		a.Layout = v.Layout
 	}
+	// The copy's diagonal is in tenths of an inch.
 	if inches := float64(v.Diagonal) / 10; inches >= minInches && inches <= maxInches {
 		a.Inches = inches
 	}
@@ -89,7 +93,7 @@ func (m Model) setupOf(a Answers) machines.Setup {
 			v.PrinterModel = a.PrinterModel
 		}
 	}
-	if m.cfg.Role != "kiosk" {
+	if m.cfg.Role != "kiosk" { // a display has none of the kiosk's fields above
 		v = machines.Setup{
 			Machine: v.Machine, Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Unit: string(a.Unit),
 			Diagonal: int(math.Round(a.Inches * 10)),
@@ -114,7 +118,7 @@ func (m Model) setupOf(a Answers) machines.Setup {
 
 // reportSetup appends the command that updates the office's copy, once for each change.
 func reportSetup(m Model, intents []Intent) (Model, []Intent) {
-	hasAnswers := m.saved != Answers{WasAbandoned: m.saved.WasAbandoned}
+	hasAnswers := m.saved != Answers{WasAbandoned: m.saved.WasAbandoned} // any field but that one is set
 	hasSettings := m.hasApplied || hasAnswers
 	if !hasSettings || !m.contact.Current || !m.copy.isAccepted {
 		return m, intents

@@ -18,7 +18,7 @@ func (m Model) settings() Answers {
 			a = recordFirst
 		}
 	}
-	if a.Layout == layoutInformation { // only its file can give it a hall
+	if a.Layout == layoutInformation { // an information screen has a hall only if its machine file names one
 		a.Hall = m.cfg.FromFile.Hall
 	}
 	a.IsNew = false
@@ -66,8 +66,8 @@ func (m Model) replacePrinter() Model {
 	return m
 }
 
-// keepBoard records the draft's hall and layout, unless a working display would be left without calls.
-func (m Model) keepBoard() Model {
+// keepHallAndLayout records the draft's hall and layout, unless a working display would be left without calls.
+func (m Model) keepHallAndLayout() Model {
 	showsCalls := m.draft.Layout != layoutInformation && m.matchesPlan(m.draft)
 	if !m.hasApplied || showsCalls {
 		m.saved.Hall, m.saved.Layout = m.draft.Hall, m.draft.Layout
@@ -77,10 +77,11 @@ func (m Model) keepBoard() Model {
 
 // finish records the whole draft, and ends the questions.
 func (m Model) finish() (Model, []Intent) {
+	// Outputs, controls and IsNew are written straight to the record, so the draft's may be out of date.
 	before := m.saved
 	m.saved = m.draft.WithOutputsOf(before)
 	m.saved.IsNew, m.saved.Controls = before.IsNew, before.Controls
-	return m.replacePrinter().apply()
+	return m.replacePrinter().apply() // replacePrinter keeps a machine file's model out of the record
 }
 
 // apply shows the program's own screen, with the settings so far. The outputs are not the program's to set.
@@ -88,7 +89,7 @@ func (m Model) apply() (Model, []Intent) {
 	m = m.goTo(stepNone)
 	a := m.settings().WithOutputsOf(Answers{})
 	isInEffect := m.hasApplied && a == m.applied
-	if m.early || isInEffect {
+	if m.early || isInEffect { // early questions come before joining an office, when no program runs yet
 		return m, nil
 	}
 	m.applied, m.hasApplied = a, true

@@ -23,15 +23,16 @@ func (m Model) decideKiosk() (Model, []Intent) {
 	case m.hasApplied:
 		return m.apply()
 	case m.draft.Printer != "":
-		// It is inherited. Its cable may be in another socket, so somebody tries it.
+		// The printer is inherited from a replaced kiosk. Its cable may be in another socket, so somebody tries it.
 		m.guardsPrinter = m.draft.hasPrinter()
 		m, intents := m.pickPrinter(m.draft.Printer)
-		return m, append(intents, FindPrinters{}) // for the way back
+		return m, append(intents, FindPrinters{}) // fills the list of printers, in case the user goes back to it
 	}
 	_, sure := m.guessKiosk(m.draft.Kiosk)
 	m.asksKiosk = !sure
-	if called, _ := namedIn(m.copy.name, m.office.kiosks); !sure && called != "" {
-		return m.pickKiosk(called)
+	// The computer's name may mention one of the plan's kiosks, which saves the question.
+	if mentioned, _ := namedIn(m.copy.name, m.office.kiosks); !sure && mentioned != "" {
+		return m.pickKiosk(mentioned)
 	}
 	if !sure {
 		return m.goTo(stepChooseKiosk), nil
@@ -50,7 +51,7 @@ func (m Model) guessKiosk(configured plan.KioskID) (id plan.KioskID, sure bool) 
 	case len(all) == 1:
 		return plan.KioskID(all[0].id), true
 	}
-	return firstSet(configured, machine), len(all) == 0
+	return firstSet(configured, machine), len(all) == 0 // a plan without kiosks leaves nothing to choose
 }
 
 func (m Model) chooseKioskPage() page.Page {
@@ -72,7 +73,8 @@ func (m Model) pickKiosk(row string) (Model, []Intent) {
 	return m.askPrinter()
 }
 
-// laterSteps returns the open questions that follow the printer. The measures come last, since people walk off for a tape.
+// laterSteps returns the open questions that follow the printer. The screen's diagonal and height come last,
+// since people walk off to fetch a tape measure.
 func (m Model) laterSteps() (steps []step) {
 	if m.asksPIN() {
 		steps = append(steps, stepStaffPIN)

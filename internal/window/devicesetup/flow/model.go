@@ -36,8 +36,8 @@ type Model struct {
 	saved      Answers // the record
 	applied    Answers // the settings in effect
 	hasApplied bool    // applied is set
-	early      bool    // see Early
-	onlyPIN    bool    // see EarlyPIN
+	early      bool    // the questions come before the kiosk has an office; see Early
+	onlyPIN    bool    // only the staff PIN is asked for; see EarlyPIN
 	isAnswered bool    // the questions were followed to their end
 
 	copy     officeCopy
@@ -149,7 +149,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 			m.draft.Distance = signage.Distances()[msg.Option]
 			m.saved.Distance = m.draft.Distance
 		} else {
-			m.draft.Paper, m.test = paperWidths[msg.Option], testPrint{}
+			m.draft.Paper = paperWidths[msg.Option]
+			m.test = testPrint{} // any test was of the previous paper
 			m = m.keepPrinter()
 		}
 	case Printers:
@@ -164,6 +165,7 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 
 // onBegin lets the program start with what is known, without waiting for the office.
 func (m Model) onBegin() (Model, []Intent) {
+	// A kiosk that was set up before it joined has a printer, but needs the plan to learn which kiosk it is.
 	awaitsPlace := m.cfg.Unattended && m.saved.Printer != "" && m.saved.Kiosk == ""
 	if awaitsPlace || !m.isComplete(m.settings()) {
 		return m, nil
@@ -217,7 +219,7 @@ func (m Model) onWaited() (Model, []Intent) {
 		return m, nil
 	case !m.hasApplied && !isKiosk: // a new display has no screen to return to
 		return m, nil
-	case m.step == stepChooseKiosk: // only a person knows that, and a later set-up does not ask
+	case m.step == stepChooseKiosk: // it stays open: only a person can answer it, and a later set-up does not ask it
 		m.saved.WasAbandoned = true
 		return m, nil
 	case isKiosk && m.settings().Printer == "":
@@ -239,7 +241,8 @@ func (m Model) isAsking() bool {
 
 func (m Model) goTo(to step) Model {
 	if to == stepStaffPIN {
-		m.firstPIN, m.fields = "", m.fields.With(page.Typed{ID: pinID})
+		m.firstPIN = ""
+		m.fields = m.fields.With(page.Typed{ID: pinID}) // empties the field
 	}
 	m.step, m.line = to, page.Line{}
 	return m
@@ -260,7 +263,8 @@ func (m Model) onChange() (Model, []Intent) {
 	if m.isAsking() || !m.hasApplied || !m.office.hasPlan {
 		return m, nil
 	}
-	m.draft, m.guardsPrinter = m.applied, m.applied.hasPrinter()
+	m.draft = m.applied
+	m.guardsPrinter = m.applied.hasPrinter()
 	m.fields = nil
 	m.asksKiosk = false
 	switch {
@@ -379,12 +383,13 @@ const (
 )
 
 // buttons returns the given buttons, preceded by Back if going back is possible.
-func (m Model) buttons(on ...screen.Item) []screen.Item {
-	if m.previousStep() == stepNone && !m.hasApplied && !m.early {
-		return on
+func (m Model) buttons(others ...screen.Item) []screen.Item {
+	canGoBack := m.previousStep() != stepNone || m.hasApplied || m.early
+	if !canGoBack {
+		return others
 	}
 	b := page.Back(backID, phrase.T("welcome.do_back"), "arrow-left")
-	return append([]screen.Item{b}, on...)
+	return append([]screen.Item{b}, others...)
 }
 
 // previousStep returns the previous question, or stepNone for the program's own screen.

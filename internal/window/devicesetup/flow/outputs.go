@@ -48,7 +48,7 @@ func (m Model) openOutputs() (Model, []Intent) {
 	}
 	m.beforeOutputs = m.step
 	m.workingOutputs = SetOutputs{m.saved.Rotation, m.saved.Loudspeaker}
-	return m.goTo(stepOutputs), []Intent{SetOutputs{}}
+	return m.goTo(stepOutputs), []Intent{SetOutputs{}} // changes nothing, and only asks what there is
 }
 
 func (m Model) outputsPage() page.Page {
@@ -59,9 +59,10 @@ func (m Model) outputsPage() page.Page {
 		},
 		Buttons: m.buttons(),
 	}
-	if len(m.outputs.Loudspeakers) == 0 { // a single one is listed, since choosing it is the way to its full volume
+	if len(m.outputs.Loudspeakers) == 0 {
 		return p
 	}
+	// Even a single loudspeaker is listed, since choosing it turns it up to full volume.
 	list := page.Block{Kind: page.List, ID: loudspeakersID}
 	for i, l := range m.outputs.Loudspeakers {
 		list.Rows = append(list.Rows, page.Row{ID: l.ID, Letter: strconv.Itoa(i + 1), Text: phrase.Words(l.Name), On: l.InUse})
@@ -74,8 +75,8 @@ func (m Model) onTurn(id string) (Model, []Intent) {
 	if id != turnID {
 		return m, nil
 	}
-	now := slices.Index(rotations, firstSet(m.saved.Rotation, m.outputs.Rotation, rotations[0]))
-	m.saved.Rotation = rotations[(now+1)%len(rotations)]
+	current := slices.Index(rotations, firstSet(m.saved.Rotation, m.outputs.Rotation, rotations[0]))
+	m.saved.Rotation = rotations[(current+1)%len(rotations)]
 	return m.goTo(stepOutputs), []Intent{SetOutputs{Rotation: m.saved.Rotation}}
 }
 

@@ -34,7 +34,7 @@ const (
 // testPrint is the state of the test print.
 type testPrint struct {
 	isRunning bool
-	isMute    bool
+	isMute    bool                   // the printer is connected, but has not answered
 	condition printerstate.Condition // the printer's condition after it
 }
 
@@ -64,7 +64,7 @@ func (m Model) choosePaperPage() page.Page {
 		}
 		p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: question}, page.Block{Kind: page.Body, Text: phrase.T("check.printer.blank")})
 		p.Buttons = m.buttons(nextButton("settings.do_yes", "check"))
-		p.Name, p.Focus = "paper-tried", nextID // Enter continues instead of printing again
+		p.Name, p.Focus = "paper-tried", nextID // a new name resets the focus, so Enter continues instead of printing again
 	case m.test.condition != "":
 		advice := phrase.T("check.printer.failed")
 		if m.test.isSilent() {
@@ -133,7 +133,8 @@ func (m Model) printTest() (Model, []Intent) {
 	}}
 }
 
-// triesStatus reports whether only a test can tell that the printer reports its status. A machine file's model is taken as it is.
+// triesStatus reports whether the test should also find out if the printer reports its status, as only some printers of
+// these two models do. A model that the machine file names is not tested for that.
 func (m Model) triesStatus() bool {
 	return m.cfg.FromFile.PrinterModel == "" && (m.draft.PrinterModel == modelClone || m.draft.PrinterModel == modelWithoutCutter)
 }

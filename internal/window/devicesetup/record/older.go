@@ -15,7 +15,7 @@ import (
 type olderFiles struct {
 	firstStart *statefile.File[flow.Answers]
 	monitor    *statefile.File[int]
-	// outputs is nil on a desktop. It lies outside the data folder, so the picture also stays upright when that is set aside.
+	// outputs is nil on a desktop. It lies outside the data folder, so the rotation survives when the data are set aside.
 	outputs *statefile.File[flow.Answers]
 	// staff is only read here. It also holds the PIN, so the kiosk alone writes it, and copies the controls there itself.
 	staff *statefile.File[staffFile]
