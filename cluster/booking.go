@@ -43,7 +43,7 @@ func (c *Client) FindBooking(ctx context.Context, q CodeQuestion) (id booking.ID
 	return id, err
 }
 
-// BookingQuestion is the long form of the question AboutBooking.
+// BookingQuestion is the long form of the question AboutBooking. The short form is the booking's ID alone.
 type BookingQuestion struct {
 	Booking   booking.ID `json:"booking"`
 	LastKnown bool       `json:"last_known,omitempty"` // a member without a majority answers too
@@ -51,6 +51,6 @@ type BookingQuestion struct {
 
 // LastKnownBooking is like Booking, but also accepts an answer from a member whose state may be out of date.
 func (c *Client) LastKnownBooking(ctx context.Context, id booking.ID) (view booking.View, err error) {
-	err = c.Ask(ctx, AboutBooking, BookingQuestion{id, true}, &view)
+	err = c.Ask(ctx, AboutBooking, BookingQuestion{Booking: id, LastKnown: true}, &view)
 	return view, err
 }

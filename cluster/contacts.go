@@ -23,8 +23,8 @@ const (
 	AboutSearchContacts = "search_contacts"
 )
 
-// SealContact encrypts a contact for the booking of its token, with a new key. With nothing but
-// the token, the result is zero. Package internal/text/contact has the codes of its refusals.
+// SealContact encrypts a contact with a new key. The contact's token, which is the secret in the resident's links, says whose
+// booking it is. A contact that has only a token gives the zero result. Package internal/text/contact has the refusal codes.
 func (c *Client) SealContact(ctx context.Context, contact booking.Contact) (sealed booking.Sealed, err error) {
 	err = c.askKeyHolder(ctx, AboutSealContact, contact, &sealed)
 	return sealed, err
@@ -60,6 +60,7 @@ func (c *Client) NamesToPrint(ctx context.Context, ids []booking.ID) (map[bookin
 func (c *Client) askNames(ctx context.Context, topic string, ids []booking.ID) (map[booking.ID]string, error) {
 	names := make(map[booking.ID]string)
 	for batch := range slices.Chunk(ids, MaxNames) {
+		// Decoding an answer adds to the map, so the names of earlier batches stay.
 		if err := c.askKeyHolder(ctx, topic, batch, &names); err != nil {
 			return nil, err
 		}
@@ -101,7 +102,8 @@ type OwnContact struct {
 	Country string     `json:"country,omitempty"` // the calling code of a number without one
 }
 
-// IsOwnContact reports whether a contact is the one given with a booking. It is refused with TooManyGuesses.
+// IsOwnContact reports whether a contact is the one given with a booking. After many wrong guesses it is refused
+// with TooManyGuesses.
 func (c *Client) IsOwnContact(ctx context.Context, q OwnContact) (isOwn bool, err error) {
 	err = c.askKeyHolder(ctx, AboutOwnContact, q, &isOwn)
 	return isOwn, err

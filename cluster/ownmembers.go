@@ -18,15 +18,14 @@ type ownMembers struct {
 	addresses func() []string
 }
 
-// Consult names the members that are asked before the machine follows a restored incarnation. Once
-// ctx has ended, it follows none. Like Outlasted, this counts only after RememberIn.
+// Consult names the members that are asked before the machine follows a restored incarnation. Once ctx has ended, the machine
+// follows no restored incarnation. Consult has an effect only if RememberIn is called too.
 func (i *Identity) Consult(ctx context.Context, addresses func() []string) {
 	i.ownMembers.Store(&ownMembers{ctx, addresses})
 }
 
-// ownMembersOutlasted reports whether one of those members knows that the office went on working after an
-// incarnation began. Silent members delay it by sightingTimeout; the first handshake may then time out, but the
-// answer is right.
+// ownMembersOutlasted reports whether one of those members knows that the office went on working after an incarnation began.
+// It waits up to sightingTimeout for silent members, even if the first handshake with the copy times out meanwhile.
 func (i *Identity) ownMembersOutlasted(in joining.Incarnation) bool {
 	members := i.ownMembers.Load()
 	if !in.Restored() || members == nil || i.workRecord.Load() == nil {
@@ -45,6 +44,7 @@ func (i *Identity) ownMembersOutlasted(in joining.Incarnation) bool {
 		})
 	}
 	asking.Wait()
+	// If the asking was cut short, silence proves nothing, and the machine must not follow the copy.
 	return outlasted.Load() || members.ctx.Err() != nil
 }
 

@@ -76,8 +76,8 @@ func ComparePrograms(a, b remote.Status) int {
 	return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
 }
 
-// eachMember calls ask for all members at once, and for each one's addresses in turn until it
-// returns true.
+// eachMember calls ask for all members at once. A member with several addresses is listed once for each. Its addresses are
+// tried in turn, until ask returns true.
 func eachMember(members []Member, ask func(Member) bool) {
 	addresses := make(map[string][]Member)
 	for _, m := range members {

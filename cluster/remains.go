@@ -76,6 +76,7 @@ func sightWithProtocol(ctx context.Context, via Network, roots []*x509.Certifica
 	if err := conn.Handshake(); err != nil {
 		return Sighting{}, err
 	}
+	// Works stays true for an older member, which sends nothing. A newer member's answer overwrites it.
 	s := Sighting{Machine: PeerOf(conn).Machine, Address: address, Works: true}
 	if protocol == ProtocolSighting {
 		err = json.NewDecoder(io.LimitReader(conn, maxSightingSize)).Decode(&s)
@@ -114,7 +115,7 @@ func FindRemains(ctx context.Context, via Network, s *machines.State, beacons bo
 	if err != nil {
 		return nil, err
 	}
-	network := &Identity{Network: via}
+	network := &Identity{Network: via} // without keys: it serves only to dial and to hear beacons
 	var (
 		asking  sync.WaitGroup
 		mu      sync.Mutex // guards found
@@ -147,10 +148,11 @@ func FindRemains(ctx context.Context, via Network, s *machines.State, beacons bo
 }
 
 // listenForOffice passes on the addresses in one round of an office's beacons.
-func listenForOffice(ctx context.Context, only netip.Addr, office string, roots []*x509.Certificate, onAddress func(address string)) {
+func listenForOffice(ctx context.Context, listenAddr netip.Addr, office string, roots []*x509.Certificate, onAddress func(address string)) {
 	ctx, cancel := context.WithTimeout(ctx, beaconTimeout)
 	defer cancel()
-	joining.ListenAt(ctx, only, func() bool { return true }, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
+	alwaysWanted := func() bool { return true }
+	joining.ListenAt(ctx, listenAddr, alwaysWanted, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
 		if b.Office == office || signedByOffice([]*x509.Certificate{cert}, roots) == nil {
 			for _, address := range b.Addresses {
 				onAddress(address)

@@ -38,7 +38,9 @@ func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
 	if err := c.AskAt(ctx, from, AboutReplaced, nil, &all); err != nil {
 		return err
 	}
-	for batch := range slices.Chunk(all, booking.MaxReturned/5) { // a surname, a remark, a reason and vacancies can multiply their size
+	// A command's size is limited. A surname, a remark, a reason and vacancies can make a booking several times larger, so a
+	// batch takes only a fifth of the allowed number.
+	for batch := range slices.Chunk(all, booking.MaxReturned/5) {
 		answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: batch})
 		switch {
 		case err != nil:

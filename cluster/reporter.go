@@ -29,7 +29,8 @@ type Reporter struct {
 func (r *Reporter) Run(ctx context.Context) {
 	sound := openSoundRecord(r.Data, r.Status().Program)
 	chime := openChimeRecord(r.Data, r.Status().Program)
-	for began := time.Now(); ctx.Err() == nil; {
+	began := time.Now()
+	for ctx.Err() == nil {
 		status := r.Status()
 		status.Version = version.Text()
 		status.Uptime = time.Since(began)
@@ -37,6 +38,7 @@ func (r *Reporter) Run(ctx context.Context) {
 		status.SoundWorked = sound.follow(status.Sound, time.Now())
 		status.ChimeWorked = chime.follow(status.Sound, time.Now())
 		var order *remote.Order
+		// The member answers once it has an order, or after ReportEvery, so the loop needs no pause of its own.
 		err := r.Ask(ctx, AboutStatus, status, &order)
 		switch {
 		case err != nil: // no contact, or a member of an older version

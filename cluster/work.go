@@ -47,7 +47,8 @@ func (s Spell) outlasts(in joining.Incarnation) bool {
 		return false
 	}
 	if !in.Tentative {
-		workedOnFor := min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted)) // by the clocks of either side
+		// Began is by the restored machine's clock, and Sighted by the old office's. The term must have passed by both.
+		workedOnFor := min(s.Until.Sub(in.Began), s.Until.Sub(in.Sighted))
 		return s.isLong() && workedOnFor > forcedRestoreTerm
 	}
 	startedBefore := s.From.Before(in.Began)
@@ -91,11 +92,13 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 		log.Warn("a restored office counts here as a copy that stands apart; rescue it if it is the one to keep", "error", err)
 	}
 	var savedUntil time.Time
+	// One more round runs after ctx has ended, to save the end of the spell.
 	for ended := false; !ended; sleep.For(ctx, workCheckInterval) {
 		ended = ctx.Err() != nil
+		// Round(0) drops the monotonic reading, so that spells are measured by the wall clock.
 		spell := record.update(works(), i.Incarnation().Machine, i.now().Round(0))
 		due := ended || !spell.Open || spell.Until.Sub(savedUntil).Abs() >= workSaveInterval
-		spell.Open = false
+		spell.Open = false // the file outlives this program, so it must not say that the spell goes on
 		if !due || !spell.isLong() || spell.Until.Equal(savedUntil) {
 			continue
 		}

@@ -5,7 +5,7 @@ import (
 	"okienko/office/booking"
 )
 
-// Appointments counts those in a backup's state that were still to come when it was made.
+// Appointments counts the appointments in a backup's state that were still to come when it was made.
 func (h Header) Appointments(s *office.State) (n int) {
 	for _, one := range s.Bookings.Bookings {
 		if one.Phase == booking.Booked && one.At >= h.Made {

@@ -44,7 +44,7 @@ const (
 
 // setMode sets the permissions whatever the umask.
 func setMode(path string, mode os.FileMode) {
-	_ = os.Chmod(path, mode) // sticks and shares may have none
+	_ = os.Chmod(path, mode) // USB sticks and network shares may have no permissions
 }
 
 // minFree is the disk space that a backup must leave free for the log.
@@ -56,6 +56,7 @@ const minFree = 300 << 20
 // error.
 func (f Folder) Make(ctx context.Context, header Header, state []byte, blobs *blob.Store) (File, error) {
 	header.Machine = f.Machine
+	// The test restore needs a key that opens the backup. f is a copy, so this one is forgotten afterwards.
 	if f.Secret == "" {
 		//lint:ignore SA1019 stored keys and older members use X25519
 		testKey, err := age.GenerateX25519Identity()

@@ -41,6 +41,7 @@ func collectContent(header Header, raw []byte, s *office.State, blobs *blob.Stor
 	h.Office, h.Incarnation = s.Machines.Office, s.Machines.Incarnation
 	h.State = Part{"state", int64(len(packed)), sum(packed)}
 	h.StateSum = sum(raw)
+	// Whatever the caller's header says of days and media is replaced by what is found below.
 	h.Days = nil
 	h.Lacks = 0
 	h.Media = nil

@@ -55,7 +55,8 @@ func (f Folder) Joined() bool {
 // SaveRemoval records why the office no longer accepts the machine. The record stays until
 // the folder is set aside, so the machine has to join again.
 func (f Folder) SaveRemoval(why string) error {
-	if f.StartsOver() { // its windows hear only of a removal
+	// When the office is given up, its windows are told only of a removal. They must not overwrite the real reason with that.
+	if f.StartsOver() {
 		return nil
 	}
 	if err := durable.WriteFile(filepath.Join(string(f), removalFile), []byte(why), 0o600); err != nil {

@@ -68,6 +68,7 @@ func (a Authority) Incarnate(number int, machine string, now time.Time) (Incarna
 // Begin signs a new incarnation. Its serial number starts with the time, so that a second restore
 // from one backup supersedes the first.
 func (a Authority) Begin(i Incarnation) (Incarnation, error) {
+	// The low 104 bits are random, and the time stands above them. serial gives 120 random bits, so 16 are dropped.
 	began := big.NewInt(max(0, i.Began.UnixMilli()))
 	timePart := new(big.Int).Lsh(began, 104)
 	randomPart := new(big.Int).Rsh(serial(), 16)
@@ -138,7 +139,7 @@ func (i Incarnation) Keeps() time.Time { return cmp.Or(i.Backup, i.Until, i.Bega
 // Compare orders incarnations by number. If two machines started the same number by mistake, the
 // serial number breaks the tie in favour of the later one, identically on every machine.
 func (i Incarnation) Compare(other Incarnation) int {
-	if c := cmp.Compare(i.Number, other.Number); c != 0 || i.First() {
+	if c := cmp.Compare(i.Number, other.Number); c != 0 || i.First() { // the first incarnation has no serial number
 		return c
 	}
 	return i.serial.Cmp(other.serial)
@@ -171,7 +172,7 @@ func (i Incarnation) SignedBy(roots []*x509.Certificate) bool {
 			}
 		}
 	}
-	return i.First()
+	return i.First() // the first incarnation needs no proof
 }
 
 // ParseIncarnation decodes a proof without verifying its signatures.

@@ -59,7 +59,7 @@ func Seal(text []byte, recipients ...string) ([]byte, error) {
 // maxSealed limits the plaintext that Open reads.
 const maxSealed = 1 << 20
 
-// Open decrypts the output of Seal with a secret key, or with any of several, one a line.
+// Open decrypts the output of Seal with a secret key. secret may hold several keys, one per line; any of them will do.
 func Open(sealed []byte, secret string) ([]byte, error) {
 	var keys []age.Identity
 	for line := range strings.SplitSeq(secret, "\n") {

@@ -58,7 +58,7 @@ func signageExcerpt(s *signage.State) signage.State {
 		excerpt.Screens[i].Batch = "" // it changes with every report of plays
 	}
 	for i := range excerpt.Sources {
-		excerpt.Sources[i].Link = signage.Link{}
+		excerpt.Sources[i].Link = signage.Link{} // the encrypted address, which may be the key to a private calendar
 	}
 	return excerpt
 }
@@ -73,7 +73,7 @@ func registerExcerpt(reader machines.ID, s *office.State) machines.State {
 	}
 	for _, m := range register.Machines {
 		entry := machines.Machine{ID: m.ID, Name: m.Name, Role: m.Role, Revoked: m.Revoked, Joined: m.Joined, Level: m.Level, Version: m.Version}
-		if m.Keeps {
+		if m.Keeps { // it keeps the data, so it is a member
 			entry.Keeps = true
 			entry.StaysOn = m.StaysOn
 			entry.Place = m.Place

@@ -37,7 +37,7 @@ func (m *Member) watchDiskSpace(ctx context.Context) {
 			warned = scarce
 			m.isDiskLow.Store(scarce)
 			if free < m.cfg.Room.HandOver && m.isLeader() {
-				m.handOverForSpace() // tried again while it leads
+				m.handOverForSpace() // if this fails, the next round tries again
 			} else if !scarce {
 				m.ensureReserve()
 			}

@@ -27,7 +27,7 @@ type duties struct {
 	client          string
 	seq             uint64
 	plan            plan.Plan            // from the office file; zero if there is nothing to adopt
-	loggedPlanWaits bool                 // the log says that the plan waits for an upgrade
+	loggedPlanWaits bool                 // the warning that the plan waits for an upgrade has been written
 	refusedAt       map[string]time.Time // when each kind of command was last refused
 	zones           map[string]*time.Location
 }
@@ -69,6 +69,7 @@ func (m *Member) doDuties(ctx context.Context) {
 func (m *Member) submitDueDuties(ctx context.Context) {
 	var due []office.Command
 	m.fsm.withState(func(s *office.State) {
+		// The trial of a new version must be updated and saved before a duty reports this member's version; see Trial.Follow.
 		m.trial.Follow(&s.Machines)
 		due = m.dueDuties(s)
 	})
@@ -116,7 +117,8 @@ func (m *Member) dueDuties(s *office.State) []office.Command {
 		due = append(due, c)
 	}
 	due = append(due, m.secretDuties(s)...)
-	due = append(due, m.authorityDuties(&s.Machines)...) // after the secrets: backups wait for this
+	// Backups wait for the authority's duties. These come after the secrets, so that a backup has the secrets too.
+	due = append(due, m.authorityDuties(&s.Machines)...)
 	if !m.isReadyLeader() {
 		return due
 	}
@@ -132,6 +134,8 @@ func (m *Member) dueDuties(s *office.State) []office.Command {
 		}
 		return due // a wrong clock could close the day for everybody
 	}
+	// After a leap of the clock the rules doubt the time. The doubt ends when a second clock agrees. Until then, regular
+	// PassTime commands show that time runs on without further leaps.
 	isTimeConfirmed := m.clock.IsConfirmed()
 	if s.Queue.Doubted() && isTimeConfirmed {
 		due = append(due, queue.ConfirmTime{})

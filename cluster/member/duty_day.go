@@ -31,7 +31,7 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	isDayInFuture := s.Day.Opens > queue.At(now) && s.Day.Date > today
 	if s.Day.Open && !isDayInFuture {
 		change := s.FollowCalendar(queue.At(now), zone)
-		hours, _ := change.(queue.ChangeHours)
+		hours, _ := change.(queue.ChangeHours)     // zero if the calendar asks for no change of hours
 		isExtended := hours.Closes > queue.At(now) // the calendar has moved the closing time past now
 		if c := closeDuty(s, now); c != nil && !isExtended {
 			return c
@@ -39,6 +39,7 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 		return change
 	}
 	if d := s.Day; d.Date == today {
+		// The day was closed because its hours seemed over, yet they are not: the clock was fast. It is opened again.
 		if d.Over && !d.Sealed && queue.At(now) < d.Closes {
 			return d.Again()
 		}
@@ -84,7 +85,7 @@ func wasCutShort(s *queue.State) bool {
 	// closing time, and the log broke off where that leap began.
 	brokeOff := s.Now
 	for _, l := range s.Leaps {
-		if l.To > s.Day.Closes && !l.Joined {
+		if l.To > s.Day.Closes && !l.Joined { // a joined leap merges several, so it is not one gap
 			brokeOff = min(brokeOff, l.From)
 		}
 	}
@@ -113,7 +114,7 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 // zoneDuty returns the command, if any, that gives the rules of appointments their time zone.
 func zoneDuty(s *office.State, now time.Time, zone *time.Location) office.Command {
 	p := &s.Queue.Plan
-	staffCanBook := p.Revision > 0 && s.Queue.AtLevel(plan.StaffLevel) // they need no offer
+	staffCanBook := p.Revision > 0 && s.Queue.AtLevel(plan.StaffLevel) // staff can book even if the plan offers no times
 	canBook := len(p.Appointments) > 0 || staffCanBook
 	if !canBook || zone == nil || s.Bookings.Zone.Covers(p.Zone, queue.At(now)) {
 		return nil

@@ -23,8 +23,8 @@ func (m *Member) upgradeDuty(s *office.State) office.Command {
 	return raise
 }
 
-// levelDuty returns a command that raises the feature level once every member supports it, and
-// every machine that has run a window: an older one would stop.
+// levelDuty returns a command that raises the feature level, or nil. Every member, and every machine that has run a window,
+// must support the new level first, because an older program would stop.
 func levelDuty(s *machines.State) office.Command {
 	if !s.Founded() || s.Level >= office.Level || !trial.AllUpgraded(s.Machines) {
 		return nil

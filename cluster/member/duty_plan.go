@@ -20,7 +20,7 @@ func (m *Member) planDuty(s *office.State) office.Command {
 	if m.place.checkedRevision == current.Revision && m.place.checkedRevision > 0 {
 		return nil
 	}
-	if file.Revision < max(1, current.Revision) {
+	if file.Revision < max(1, current.Revision) { // there is no file, or it is older than the office's plan
 		m.setFileHeld("")
 		return nil
 	}
@@ -37,10 +37,12 @@ func (m *Member) planDuty(s *office.State) office.Command {
 			return nil
 		}
 		return adoptionOf(allowed, &s.Queue)
-	default:
+	default: // a member in public submits its file only as the leader, so it looks again in the next round
 		return nil
 	}
-	m.place.checkedRevision = current.Revision // comparing large plans is slow, and entries made since do not change the result
+	// There is nothing to adopt. Comparing large plans is slow, so it is not repeated for this revision. Calendar entries that
+	// staff make meanwhile do not change the result.
+	m.place.checkedRevision = current.Revision
 	return nil
 }
 
@@ -61,12 +63,12 @@ func withoutErasedAbsences(file plan.Plan, q *queue.State) plan.Plan {
 // where a trusted computer's file is the only remedy for a forgotten PIN.
 func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluster.FileHeld) {
 	current := s.Queue.Plan
-	strict := s.Machines.Level >= queue.WayBackLevel
+	hasWayBackLevel := s.Machines.Level >= queue.WayBackLevel
 	role := m.cfg.Identity.Self().Role
 	self, _ := s.Machines.Machine(machines.ID(m.cfg.ID))
 	// Anybody could have put a file on a computer that stands or stood in public. It may still give the first plan.
 	isSuspect := self.WasPublic
-	if !isSuspect && strict {
+	if !isSuspect && hasWayBackLevel {
 		isSuspect = !m.isTrusted() && s.Machines.HasTrustedMember()
 	}
 	switch {
@@ -74,11 +76,12 @@ func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluste
 		return current, cluster.FileInPublic
 	case !s.ChangesWhoMay(file):
 		return file, ""
-	case !strict && (role == machines.Kiosk || role == machines.Hall):
+	case !hasWayBackLevel && (role == machines.Kiosk || role == machines.Hall):
 		return current, cluster.FileLeftOut
-	case !strict:
+	case !hasWayBackLevel:
 		return file, ""
 	}
+	// Try the file with the office's present people and rights in place of its own.
 	file.People = current.People
 	file.Roles = current.Roles
 	file.Rules.LockMinutes = current.Rules.LockMinutes
@@ -100,6 +103,7 @@ var fileHeldRemedies = map[cluster.FileHeld]string{
 // setFileHeld records for the health report why the office file is not adopted in full, and logs a new reason. The
 // empty reason clears it.
 func (m *Member) setFileHeld(why cluster.FileHeld) {
+	// A member that was set up from files cannot start without an office file, so the advice must not be to delete it.
 	if fromFiles := !m.cfg.Joined && m.cfg.Found == nil; fromFiles && why == cluster.FileInPublic {
 		why = cluster.FileToReplace
 	}

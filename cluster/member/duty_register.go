@@ -80,7 +80,7 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 		}
 		due = append(due, machines.RegisterMachine{Machine: m.newRegisterEntry(p, level)})
 	}
-	m.unregistered.list = unregistered
+	m.unregistered.list = unregistered // a peer stays listed until the register shows it
 	return append(due, m.removalDuties(s)...)
 }
 
@@ -88,6 +88,7 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 func (m *Member) reportDuty(s *machines.State) office.Command {
 	entry, known := s.Machine(machines.ID(m.cfg.ID))
 	addresses := m.ownAddresses()
+	// The public sealing key is reported if the register has none, or has one that this machine has since replaced.
 	key, keyMissing := m.cfg.Identity.SealingReport(s)
 	if recipient := m.newRecipient(entry, s.Level); recipient != "" {
 		key.Recipient, keyMissing = recipient, true
@@ -102,7 +103,8 @@ func (m *Member) reportDuty(s *machines.State) office.Command {
 
 // newRegisterEntry builds a register entry from a peer's certificate.
 func (m *Member) newRegisterEntry(p cluster.Peer, level int) machines.Machine {
-	keeps := !p.Role.Confined() && m.directory.IsListed(string(p.Machine)) || p.Machine == m.cfg.Identity.Self().Machine
+	isListedMember := !p.Role.Confined() && m.directory.IsListed(string(p.Machine))
+	keeps := isListedMember || p.Machine == m.cfg.Identity.Self().Machine
 	return machines.Machine{
 		ID: p.Machine, Name: string(p.Machine), Role: p.Role, Keeps: keeps, StaysOn: keeps,
 		Key: p.Key, Level: level,

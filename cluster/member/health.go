@@ -73,7 +73,7 @@ func (d *diskLatency) add(took time.Duration) {
 	}
 }
 
-// slowFlush returns the second slowest of the recent samples.
+// slowFlush returns the second slowest of the recent samples, so that a single slow one does not count.
 func (d *diskLatency) slowFlush() time.Duration {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -61,6 +61,7 @@ func (m *Member) membersThat(matches func(machines.Machine) bool) []string {
 			return false
 		}
 		passes := entry.Belongs() && matches(entry)
-		return !passes || entry.Copied > 0
+		isKeyOnTwoMachines := entry.Copied > 0
+		return !passes || isKeyOnTwoMachines
 	})
 }

@@ -41,12 +41,12 @@ type Member struct {
 	port               *port
 	raft               *raft.Raft
 	net                *transport.Transport
-	runningRaft        atomic.Pointer[raft.Raft] // raft, for goroutines that run during start-up
+	runningRaft        atomic.Pointer[raft.Raft] // the same as raft, but safe to read while the member is still starting
 	fsm                *fsm
 	directory          *peers.Directory
 	forwarder          forwarder
 	incoming           chan submission
-	isBusy             atomic.Bool // the last entry had at least minBusyCommands commands in it or behind it
+	isBusy             atomic.Bool // the last entry had at least minBusyCommands commands, counting those that still waited
 	duties             duties
 	questions          questions
 	unregistered       unregisteredPeers
@@ -246,6 +246,7 @@ func (m *Member) bootstrap(logs journal.Store) error {
 		}
 		servers = append(servers, raft.Server{ID: raft.ServerID(peer.ID), Address: raft.ServerAddress(peer.ID)})
 	}
+	// logs serves Raft twice: as its log, and as the store of its term and vote.
 	err := raft.BootstrapCluster(m.raftConfig(), logs, logs, m.store.Snapshots(), m.net, raft.Configuration{Servers: servers})
 	if errors.Is(err, raft.ErrCantBootstrap) {
 		return nil // the store is not empty
@@ -310,6 +311,8 @@ func (m *Member) fail(f *Fault) {
 	}
 }
 
+// isMember reports whether the list of known members, the register or Raft's configuration has a machine as a member. A
+// machine that was removed never counts.
 func (m *Member) isMember(machine string) bool {
 	entry, known := m.directory.Machine(machine)
 	switch {

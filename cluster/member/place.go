@@ -37,8 +37,8 @@ func (m *Member) sealingKey() string {
 	return m.cfg.Sealing
 }
 
-// secretKey returns the key that opens secrets. A member in a public place has none, even while some are
-// still encrypted to it.
+// secretKey returns the keys that open secrets, one per line as joining.Open takes them: the present key, and the former one
+// if there is any. A member in a public place gets none, even while some secrets are still encrypted to it.
 func (m *Member) secretKey() string {
 	key := m.backupKey()
 	if former := m.keys.formerSealingKey.Load(); key != "" && former != nil && *former != "" {
@@ -60,7 +60,7 @@ func (m *Member) backupKey() string {
 func (m *Member) whileTrusted(work func(context.Context)) func(context.Context) {
 	return func(ctx context.Context) {
 		for ctx.Err() == nil {
-			changed := m.directory.Changed()
+			changed := m.directory.Changed() // taken first, so that no change during the work is missed
 			if m.isTrusted() {
 				work(ctx)
 			}
@@ -87,7 +87,7 @@ func (m *Member) mayRegisterOthers(s *machines.State) bool {
 // needsTrustedRegistration reports whether a peer is unregistered, has a manually made certificate, and must
 // connect to another member because this one may not register it.
 func (m *Member) needsTrustedRegistration(p cluster.Peer) (needs bool) {
-	if _, known := m.directory.Machine(string(p.Machine)); known || p.Office != "" {
+	if _, known := m.directory.Machine(string(p.Machine)); known || p.Office != "" { // a manually made certificate names no office
 		return false
 	}
 	m.fsm.withState(func(s *office.State) { needs = !m.mayRegisterOthers(&s.Machines) })

@@ -75,7 +75,7 @@ func (a Anew) write(dir string) error {
 		return fmt.Errorf("it is refused: %w", r)
 	}
 	if a.State.Machines.Level >= queue.WayBackLevel {
-		a.State.Queue.Resume(lastCommandAt)
+		a.State.Queue.Resume(lastCommandAt) // skips the numbers of lost tickets, whose holders may still be waiting
 	}
 	if err := a.Incarnation.Write(joining.LivedFile(dir)); err != nil {
 		return err
@@ -84,8 +84,8 @@ func (a Anew) write(dir string) error {
 	return store.Create(dir, a.Machine, logpos.At(a.Term+1, a.Index+1), a.State)
 }
 
-// recoveryLevel returns the level whose rules apply to the commands of a restore or rescue. While the office can go
-// back, the newest rules must leave nothing in its state.
+// recoveryLevel returns the level whose rules apply to the commands of a restore or rescue. An office at the previous level
+// can still go back to the previous release, so the newest rules must leave nothing in its state.
 func recoveryLevel(s *office.State) int {
 	if s.Machines.Level == trial.PreviousLevel {
 		return trial.PreviousLevel

@@ -53,8 +53,9 @@ func (m *Member) hidesIncarnationFrom(p cluster.Peer) bool {
 	return m.cfg.Identity.Incarnation().Tentative && !isKnownIdle
 }
 
-// watchRival sets this member apart once it finds the old office working. An old member counts as idle
-// after two rounds without that, since the first may have begun before the cable was plugged in.
+// watchRival sets this member apart once it finds the old office working. An old member counts as idle when it has answered in
+// two rounds in a row, and neither round found the office working. One round is not enough: it may have begun before the
+// network cable was plugged in, and so have missed the members that work.
 func (m *Member) watchRival(ctx context.Context) {
 	id := m.cfg.Identity
 	var answeredBefore []string

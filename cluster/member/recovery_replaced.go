@@ -57,7 +57,7 @@ func (r replacedData) lacking(s *booking.State, now queue.Moment) []booking.Retu
 // manager learns of it. A store that cannot be read has nothing to report.
 func noteReplaced(dir string, aside Aside) error {
 	known, err := joining.Known(dir)
-	if err != nil || store.CheckIncarnation(dir) == nil {
+	if err != nil || store.CheckIncarnation(dir) == nil { // nil means that no newer incarnation supersedes the store
 		return nil
 	}
 	old, err := Inspect(Config{Dir: aside.Where, ID: aside.Member, Log: slog.New(slog.DiscardHandler)})
@@ -73,13 +73,16 @@ func noteReplaced(dir string, aside Aside) error {
 		return nil
 	}
 	return replacedFile(dir).Change(func(r *replacedData) {
+		// This computer's clock may be wrong, so no time after the store's last command is taken to have passed.
 		now := min(queue.At(aside.When), old.At)
 		bookings := &old.State.Bookings
-		r.Coming = append(r.lacking(bookings, now), bookings.Returnable(now)...) // the office may be restored twice
+		// The office may be restored twice. What r has saved from the first time stays, if this store lacks it.
+		r.Coming = append(r.lacking(bookings, now), bookings.Returnable(now)...)
 		if r.hasExpired(now) {
 			r.Calendar = queue.LostCalendar{}
 		}
 		r.Calendar = old.State.Queue.LostCalendar(r.Calendar, now)
+		// A backup brings back the machines that were removed after it was made. removalDuties removes them again.
 		for _, entry := range old.State.Machines.Machines {
 			if !entry.Belongs() && !known.Backup.IsZero() && !slices.Contains(r.Removed, entry.ID) {
 				r.Removed = append(r.Removed, entry.ID)
@@ -132,9 +135,9 @@ func (k replacedKeeper) eraseLostCalendar() {
 	}
 }
 
-// date sets the record's At by the office's time, once this member has caught up. The week in which
+// setDateOnce sets the record's At by the office's time, once this member has caught up. The week in which
 // appointments can be brought back starts then.
-func (k replacedKeeper) date() {
+func (k replacedKeeper) setDateOnce() {
 	r := *k.m.replaced.Load()
 	if !r.Undated || !k.m.isCurrent() {
 		return
@@ -144,16 +147,17 @@ func (k replacedKeeper) date() {
 	k.save(r)
 }
 
+// save stores r on disk and then in memory. After a failure the old record stays, so the next report tries again.
 func (k replacedKeeper) save(r replacedData) {
-	if err := replacedFile(k.m.cfg.Dir).Change(func(stored *replacedData) { *stored = r }); err == nil { // else at the next round
+	if err := replacedFile(k.m.cfg.Dir).Change(func(stored *replacedData) { *stored = r }); err == nil {
 		k.m.replaced.Store(&r)
 	}
 }
 
-// report returns the record for the health report. It counts what was lost only once this member
-// has caught up.
+// report returns the record for the health report. It counts what was lost only once this member has caught up. On the way it
+// dates a new record, and erases a calendar whose week is over.
 func (k replacedKeeper) report() cluster.Replaced {
-	k.date()
+	k.setDateOnce()
 	data := k.m.replaced.Load()
 	r := data.Replaced
 	if len(data.Coming) > 0 && k.m.isCurrent() {
@@ -185,6 +189,7 @@ func (k replacedKeeper) answerReplaced(_ context.Context, from service.Asker, _ 
 
 // answerLostCalendar answers AboutLostCalendar.
 func (k replacedKeeper) answerLostCalendar(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
+	// The command is not sent. It only tests whether the asker may change the whole office's calendar.
 	if _, err := k.m.permit(from, queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}); err != nil {
 		return nil, err
 	}

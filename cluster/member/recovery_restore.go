@@ -94,7 +94,7 @@ func checkOnlyBackups(dir string) error {
 	return nil
 }
 
-// isUnusedIdentityFolder reports whether name is an identity folder as a failed join leaves it.
+// isUnusedIdentityFolder reports whether name is an identity folder as a failed join leaves it: with nothing but keys.
 func isUnusedIdentityFolder(dir, name string) bool {
 	folder := string(joining.FolderIn(dir))
 	files, err := os.ReadDir(folder)
@@ -177,7 +177,7 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 		q.Doubts = saved.Doubts
 		q.Level = saved.Level
 	}
-	entry, _ := s.Machines.Machine(machines.ID(papers.Machine)) // a name that was taken has a number now
+	entry, _ := s.Machines.Machine(machines.ID(papers.Machine)) // the register adds a number to a name that is taken
 	incarnation.Machine = papers.Machine
 	incarnation.Name = entry.Name
 	incarnation.Backup = h.Made.Time()
@@ -246,11 +246,12 @@ func (r Restoring) admit(s *office.State, authority joining.Authority, keys join
 	if err != nil {
 		return p, err
 	}
+	// The recovery key counts as confirmed, since a person has just typed it.
 	due := append([]office.Command{
-		machines.SealAuthority{Sealed: sealed}, machines.ConfirmRecoveryKey{Recovery: s.Machines.Recovery}, // it was just typed
+		machines.SealAuthority{Sealed: sealed}, machines.ConfirmRecoveryKey{Recovery: s.Machines.Recovery},
 	}, reshare(s, secret)...)
 	for i, c := range due {
-		if err := r.apply(s, p.Machine, uint64(i+2), c); err != nil {
+		if err := r.apply(s, p.Machine, uint64(i+2), c); err != nil { // RegisterMachine was command 1
 			return p, err
 		}
 	}
@@ -288,6 +289,7 @@ func (r Restoring) moveIntoPlace(from string) error {
 	if err != nil {
 		return err
 	}
+	// The first pass moves everything but the identity, and the second only the identity.
 	for _, identityPass := range []bool{false, true} {
 		for _, e := range entries {
 			if (e.Name() == identity) != identityPass {

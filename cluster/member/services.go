@@ -22,7 +22,7 @@ type (
 	questions = map[string]service.Question
 )
 
-// services lists everything that a member does: first what stands beside the log, then replication.
+// services lists everything that a member does: first the jobs such as mail and backups, then replication.
 func (m *Member) services() []service.Service {
 	fetcher := source.NewFetcher(m.cfg.LocalSources)
 	return append([]service.Service{

@@ -51,8 +51,8 @@ func (e *example) publishContent(ctx context.Context) error {
 	return e.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: e.screenSettings(ownUnit, signage.Beside)})
 }
 
-// showFirstNotice brings the hall forward when the visitor first publishes. The display shows a new notice at once, so
-// its turn would pass behind Management.
+// showFirstNotice brings the hall's window forward when the visitor first publishes. The display shows a new notice at once,
+// and the visitor would miss it while Management's window covers the hall.
 func (d *desktop) showFirstNotice(ctx context.Context) error {
 	if err := d.Observer.Until(ctx, "the visitor's notice", func(s *office.State) bool {
 		return slices.ContainsFunc(s.Signage.Items, func(i signage.Item) bool { return i.Unit == ownUnit && i.Live != nil })
@@ -104,6 +104,7 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 	}); err != nil {
 		return err
 	}
+	// A screen shows only its items of the highest priority. The tag keeps this item off the display in later pictures.
 	post := *item.Live
 	post.Priority = 1
 	post.Audience = signage.Audience{Everywhere: true, Tags: []string{name}}
@@ -141,6 +142,7 @@ func (m *morning) waitPainted(ctx context.Context, name string, style signage.St
 	y := blank.Rect.Dy() - inset
 	return lab.Until(ctx, name+" to be painted", func() bool {
 		picture, err := m.hall.Picture(ctx, name)
+		// The slide lies at the display's right edge, since the queue may stand to its left.
 		return err == nil && picture.RGBAAt(m.hall.Width-blank.Rect.Dx()+inset, y) == blank.RGBAAt(inset, y)
 	})
 }

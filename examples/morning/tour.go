@@ -86,7 +86,7 @@ func move(from int, press string) (to int, view string) {
 		to = max(from-1, 0)
 	case panel.Next:
 		to = min(from+1, len(tour)-1)
-	default:
+	default: // the press names a view, and the step stays
 		return from, press
 	}
 	return to, tour[to].view

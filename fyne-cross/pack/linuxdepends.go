@@ -26,7 +26,7 @@ var (
 	// On ARM, Fyne draws with OpenGL ES.
 	armDependencies = []dependency{library("libegl1", "libEGL.so.1"), library("libgles2", "libGLESv2.so.2")}
 
-	// These are in Debian's non-free. In Debian 12's version, 1.8, the Polish voices forbid commercial use.
+	// These are in Debian's non-free. The minimum version keeps out Debian 12's 1.8, whose Polish voices forbid commercial use.
 	rhVoiceDependencies = []dependency{
 		{deb: "rhvoice (>= 1.14)"}, {deb: "rhvoice-polish (>= 1.14)"}, {deb: "rhvoice-english (>= 1.14)"}, {deb: "rhvoice-ukrainian (>= 1.14)"},
 	}
@@ -38,7 +38,7 @@ var (
 
 	// Any member may be the one that asks sources and sends mail, and the web program sends notifications.
 	certificatesDependency = dependency{"ca-certificates", "ca-certificates"}
-	// SUSE has the authorities themselves in a package apart.
+	// SUSE has the root certificates themselves in a separate package.
 	suseCertificatesDependency = dependency{rpm: "(ca-certificates-mozilla if suse-release)"}
 
 	sessionDependencies = []dependency{
@@ -67,7 +67,7 @@ func (p linuxProduct) depends(target platform) []dependency {
 			all = append(all, armDependencies...)
 		}
 	}
-	if p.System() {
+	if p.System() { // it runs under an account of its own
 		all = append(all, dependency{"systemd", "systemd"})
 	} else {
 		all = append(all, dependency{"polkitd | policykit-1", "polkit"}) // lets a user's member start at boot

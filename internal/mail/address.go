@@ -23,8 +23,8 @@ func (w writer) isInOtherBuilding() bool {
 	return at.Site != department.Site || at.Address != ""
 }
 
-// building returns the appointment's building. A mail with a link to confirm may reach a stranger, so it names none
-// if there are several: the building could give the service away.
+// building returns the appointment's building. A mail with a link to confirm may reach a stranger. It names no building if the
+// office has several, or if the service has moved to another address: the building could give the service away.
 func (w writer) building() plan.Site {
 	if w.Kind == booking.ConfirmMail && (len(w.Plan.Sites) > 1 || w.venue().Address != "") {
 		return plan.Site{}
@@ -39,10 +39,10 @@ func (w writer) address() string {
 	return ""
 }
 
-// whereText leads to the room. A cancelled appointment needs no map.
+// whereText returns the place, its address and a link to a map. A cancelled appointment needs no map.
 func (w writer) whereText() string {
 	where := w.translate("mail.place", "Place", w.place())
-	if w.venue().Address == "" { // otherwise the place begins with it
+	if w.venue().Address == "" { // a venue's own address is already part of place()
 		where = lines(where, w.address())
 	}
 	if link := w.building().MapLink(); link != "" && !w.isCalledOff() {

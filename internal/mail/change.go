@@ -21,6 +21,7 @@ func (l Letter) isRetired() bool {
 		if !known || l.rests(id) {
 			return true
 		}
+		// Staff make an Extra booking beyond the offers, so it does not depend on the service having any.
 		return !l.Booking.Extra && !l.Plan.TakesBookings(id)
 	})
 }
@@ -50,12 +51,12 @@ func (w writer) ownLink() string {
 	return w.link(w.to.Token.Page())
 }
 
-// newTimeText leads to a page only if that has times to offer.
-func (w writer) newTimeText(withLink, link, without string) string {
+// newTimeText tells how to get another time. It is linkOrCall, but gives the link only if the web pages have times to offer.
+func (w writer) newTimeText(linkKey, link, callKey string) string {
 	if !w.hasTimesOnline() {
 		link = ""
 	}
-	return w.linkOrCall(withLink, link, without)
+	return w.linkOrCall(linkKey, link, callKey)
 }
 
 func (w writer) changeText() string {

@@ -28,6 +28,7 @@ type Letter struct {
 // LetterOf collects what a mail needs from the state.
 func LetterOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment) Letter {
 	l := Letter{Kind: m.Kind, Plan: q.Plan, Zone: s.Zone, From: s.Server.From, Now: now}
+	// local gives the office's wall clock, in whole minutes, as if it were UTC. So the difference is the zone's offset.
 	offset := l.local(now).Sub(now.Time().Truncate(time.Minute))
 	l.Today = q.Days(now, time.FixedZone("", int(offset.Seconds()))).Today
 	l.Booking, _ = s.Booking(m.Booking)
@@ -52,7 +53,11 @@ func (l Letter) Stale() bool {
 	case l.Kind == booking.EarlierMail && l.Now >= l.Proposal.Until:
 		return true
 	}
-	return b.Phase != booking.Booked || l.Kind != booking.EarlierMail && b.Withdrawn != (l.Kind == booking.WithdrawnMail)
+	// The other letters need a booked appointment, and must be right about whether its time is withdrawn.
+	// Only the offer of an earlier time holds either way.
+	saysWithdrawn := l.Kind == booking.WithdrawnMail
+	isWrongAboutWithdrawal := l.Kind != booking.EarlierMail && b.Withdrawn != saysWithdrawn
+	return b.Phase != booking.Booked || isWrongAboutWithdrawal
 }
 
 // isCalledOff reports whether the letter tells its reader not to come.
@@ -103,6 +108,7 @@ func (w writer) calendarFile() []Attachment {
 const qrPixels = 12
 
 func (w writer) codePicture() []Attachment {
+	// The library takes a negative size as that of one square, and not of the whole picture.
 	picture, err := qrcode.Encode(booking.ScanText(w.Booking.Code), qrcode.High, -qrPixels)
 	if err != nil {
 		return nil // the text has the digits

@@ -16,7 +16,7 @@ const crestName = "crest.png"
 
 // withLetterhead adds the same text as HTML, under the office's crest and colour. Without either, mail is plain text.
 func (w writer) withLetterhead(m Message) Message {
-	look := brand.Of(w.Plan.BrandOf(""))
+	look := brand.Of(w.Plan.BrandOf("")) // no unit: the office's own
 	if look == (brand.Look{}) {
 		return m
 	}

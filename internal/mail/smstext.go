@@ -52,6 +52,7 @@ func (l Letter) SMS(to string) SMS {
 	if at.Room != "" && hasRoomChanged && !l.isCalledOff() {
 		room = i18n.Say(w.lang, i18n.Room(at.Room))
 	}
+	// sender fills the text's slot for the office's name. A changed room or address travels in that slot too.
 	sender := join(", ", room, w.smsSender())
 	site := w.building()
 	needsAddress := b.Relocated || w.isInOtherBuilding()
@@ -104,7 +105,8 @@ func (w writer) smsSender() string {
 	return w.office()
 }
 
-// fitToSMS shortens the office's name, by words while it can, until the text costs the least.
+// fitToSMS translates key, and shortens the office's name in it until the text fits one part, or two in another alphabet. It
+// drops words from the end of the name, and then the letters of the only word left.
 func (w writer) fitToSMS(key, office string, pairs ...string) string {
 	name := []rune(withoutDiacritics(office))
 	for {
@@ -132,6 +134,7 @@ func withoutDiacritics(text string) string {
 	words := strings.Fields(norm.NFC.String(text))
 	oneLine := strings.Join(words, " ")
 	return strings.Map(func(r rune) rune {
+		// NFD splits "ó" into "o" and its accent. Cyrillic letters such as "й" must stay whole.
 		base := []rune(norm.NFD.String(string(r)))[0]
 		if unicode.Is(unicode.Latin, r) {
 			return base

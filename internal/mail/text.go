@@ -89,7 +89,7 @@ func (w writer) text() string {
 	return paragraphs(w.translate("mail.greeting"), lines(news, w.reason()), w.body(), w.signature()) + "\n"
 }
 
-// signature also reaches those whom staff have booked, and who have seen no page.
+// signature ends every letter. It links to the privacy notice, since residents whom staff have booked have seen no web page.
 func (w writer) signature() string {
 	privacy := ""
 	if link := w.link("privacy"); link != "" {
@@ -127,7 +127,7 @@ func (w writer) time() string {
 	return w.withPeople(w.translate("mail.time", "When", w.when(w.Booking.At, i18n.LongDate)))
 }
 
-// withPeople adds to a text for how many a family's appointment is.
+// withPeople adds the number of people to a text, if the appointment is for more than one.
 func (w writer) withPeople(text string) string {
 	if w.Booking.Places() == 1 {
 		return text
@@ -136,7 +136,8 @@ func (w writer) withPeople(text string) string {
 }
 
 func (w writer) facts() string {
-	b, all := w.Booking, []string{w.time()}
+	b := w.Booking
+	all := []string{w.time()}
 	for _, id := range b.Services() {
 		if s, known := w.Plan.Service(id); known {
 			all = append(all, w.translate("mail.service", "Service", s.Name.In(w.lang)))
@@ -162,7 +163,7 @@ func (w writer) place() string {
 	return join(", ", append(parts, i18n.Floor(w.lang, d.Floor.In(w.lang)))...)
 }
 
-// sentences returns what staff have written for the appointment's day, except on hours that it does not touch.
+// sentences returns what staff have written for the appointment's day. Sentences about other hours of that day are left out.
 func (w writer) sentences() string {
 	var all []string
 	for _, id := range w.Booking.Services() {
@@ -200,8 +201,10 @@ func (w writer) bringText() string {
 	return lines(list...)
 }
 
+// proposal offers an earlier time. If that is served elsewhere, each of the two times gets its own place.
 func (w writer) proposal() string {
-	p, accepted := w.Proposal, w
+	p := w.Proposal
+	accepted := w // a copy that words the booking as if the earlier time were accepted
 	accepted.Booking.At, accepted.Booking.Desk = p.At, ""
 	earlier := w.withPeople(w.translate("mail.earlier_time", "When", w.when(p.At, i18n.LongDate)))
 	present := w.translate("mail.present_time", "When", w.when(w.Booking.At, i18n.LongDate))
@@ -229,9 +232,10 @@ func (w writer) link(page string) string {
 }
 
 // linkOrCall puts a link on a line of its own, below the words that say what it is for.
-func (w writer) linkOrCall(withLink, link, without string) string {
+// If there is no link, it returns the text of callKey, which asks the reader to call.
+func (w writer) linkOrCall(linkKey, link, callKey string) string {
 	if link != "" {
-		return lines(w.translate(withLink), link)
+		return lines(w.translate(linkKey), link)
 	}
-	return w.translate(without)
+	return w.translate(callKey)
 }

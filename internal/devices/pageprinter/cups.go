@@ -22,7 +22,7 @@ var (
 	jobLine      = regexp.MustCompile(`request id is (\S+)`)
 	fileDevice   = regexp.MustCompile(`(?i)device-uri=(file:|/|[\w-]*pdf[\w-]*:|boomaga:|cups-brf:)`)
 	rawQueue     = regexp.MustCompile(`Local Raw Printer|Generic Text-Only`)
-	stoppedQueue = regexp.MustCompile(`printer-state=5|printer-is-accepting-jobs=false`)
+	stoppedQueue = regexp.MustCompile(`printer-state=5|printer-is-accepting-jobs=false`) // state 5 is "stopped"
 	sizesLine    = regexp.MustCompile(`(?m)^PageSize/.*`)
 	officeSize   = regexp.MustCompile(`(?i)[ *_](A4|Letter)`)
 )
@@ -49,6 +49,8 @@ func printOn(ctx context.Context, printer string, d printable.Document) error {
 	return err
 }
 
+// checkQueue refuses a printer that writes files, takes no office paper, or is stopped. A raw or text-only queue cannot print
+// a PDF, so it counts as taking no A4 pages.
 func checkQueue(ctx context.Context, printer string) error {
 	options, err := run(ctx, nil, "lpoptions", "-p", printer)
 	if err != nil {

@@ -83,12 +83,13 @@ func printPage(dc uintptr, page *ticket.Raster) error {
 	if err := call(gdi, "StartPage", dc); err != nil {
 		return err
 	}
-	// The page keeps its shape on other paper, and with dots that are not square.
-	wide := page.Width * capability(dc, capResolutionX)
-	high := page.Height * capability(dc, capResolutionY)
-	width := min(capability(dc, capPaperWidth), capability(dc, capPaperHeight)*wide/high)
-	margin := image.Pt(capability(dc, capOffsetX), capability(dc, capOffsetY)) // drawing starts inside it
-	area := image.Rect(0, 0, width, width*high/wide).Sub(margin)
+	// The page is drawn as large as the paper allows, and keeps its shape. aspectX to aspectY is that shape in the printer's
+	// dots, which need not be square.
+	aspectX := page.Width * capability(dc, capResolutionX)
+	aspectY := page.Height * capability(dc, capResolutionY)
+	width := min(capability(dc, capPaperWidth), capability(dc, capPaperHeight)*aspectX/aspectY)
+	margin := image.Pt(capability(dc, capOffsetX), capability(dc, capOffsetY)) // the printer's 0,0 lies this far inside the paper
+	area := image.Rect(0, 0, width, width*aspectY/aspectX).Sub(margin)
 	if err := drawRaster(dc, page, area); err != nil {
 		return err
 	}
@@ -103,7 +104,7 @@ func drawRaster(dc uintptr, page *ticket.Raster, area image.Rectangle) error {
 		copy(rows[(page.Height-1-y)*stride:], page.Rows[y*page.Stride():][:page.Stride()])
 	}
 	info := bitmapInfo{width: int32(page.Width), height: int32(page.Height), planes: 1, bits: 1, colours: [2]uint32{0xffffff, 0}}
-	info.size = int32(unsafe.Offsetof(info.colours))
+	info.size = int32(unsafe.Offsetof(info.colours)) // the size of the header, which ends before the colours
 	return call(gdi, "StretchDIBits", dc, uintptr(area.Min.X), uintptr(area.Min.Y), uintptr(area.Dx()), uintptr(area.Dy()),
 		0, 0, uintptr(page.Width), uintptr(page.Height), uintptr(unsafe.Pointer(&rows[0])), uintptr(unsafe.Pointer(&info)), 0, sourceCopy)
 }

@@ -39,6 +39,7 @@ func encodePDF(pages []*ticket.Raster) []byte {
 		const picture = "/Type/XObject/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceGray/BitsPerComponent 1/Decode[1 0]/Filter/FlateDecode"
 		stream(fmt.Sprintf(picture, page.Width, page.Height), deflate(page.Rows))
 	}
+	// A PDF ends with a table of where each object begins, and then says where that table begins.
 	table := out.Len()
 	fmt.Fprintf(out, "xref\n0 %d\n0000000000 65535 f \n", len(offsets)+1)
 	for _, offset := range offsets {

@@ -26,6 +26,7 @@ func purge(job string, lifetime time.Duration) {
 		defer cancel()
 		return run(ctx, nil, "lpstat", option)
 	}
+	// "lpstat -o" lists the jobs that have not ended, and "lpstat -H" names the server.
 	for end := time.Now().Add(lifetime); time.Now().Before(end); time.Sleep(pollInterval) {
 		if waiting, err := lpstat("-o"); err == nil && !slices.Contains(strings.Fields(waiting), job) {
 			break

@@ -57,15 +57,18 @@ func checkQueue(name *uint16) error {
 		return err
 	}
 	defer func() { _ = call(winspool, "ClosePrinter", handle) }()
+	const infoLevel = 2 // asks for a PRINTER_INFO_2
 	var size uint32
 	// Without a buffer the call fails, but tells the size that it needs.
-	sizeErr := call(winspool, "GetPrinterW", handle, 2, 0, 0, uintptr(unsafe.Pointer(&size)))
+	sizeErr := call(winspool, "GetPrinterW", handle, infoLevel, 0, 0, uintptr(unsafe.Pointer(&size)))
 	if size == 0 {
 		return sizeErr
 	}
-	memory := make([]uint64, size/8+1) // without a type, because the collector must not take the strings for pointers
+	// Windows writes the structure and its strings into one buffer. That is made of plain numbers, so that the garbage collector
+	// does not take the strings' bytes for pointers.
+	memory := make([]uint64, size/8+1)
 	info := (*printerInfo)(unsafe.Pointer(&memory[0]))
-	if err := call(winspool, "GetPrinterW", handle, 2, uintptr(unsafe.Pointer(info)), uintptr(size), uintptr(unsafe.Pointer(&size))); err != nil {
+	if err := call(winspool, "GetPrinterW", handle, infoLevel, uintptr(unsafe.Pointer(info)), uintptr(size), uintptr(unsafe.Pointer(&size))); err != nil {
 		return err
 	}
 	return info.check()

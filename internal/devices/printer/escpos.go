@@ -80,7 +80,7 @@ func (p *ESCPOS) Print(ctx context.Context, job Job) error {
 func (p *ESCPOS) Condition(ctx context.Context) (Condition, error) {
 	s, err := p.dial(ctx)
 	if err != nil {
-		return printerstate.NoAnswer, errors.Unwrap(err)
+		return printerstate.NoAnswer, errors.Unwrap(err) // only the cause, without dial's *Error around it
 	}
 	defer s.close()
 	s.clearFailedTicket()

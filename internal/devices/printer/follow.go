@@ -13,7 +13,7 @@ import (
 // follower finds a printer that has come back under another name. Linux numbers USB devices in the order in which
 // they appear, and Windows makes a copy of a printer's queue for each socket.
 type follower struct {
-	named string // in the settings
+	named string // the printer's name in the settings
 
 	mu     sync.Mutex
 	others []string // seen together with the printer, so they are other devices
@@ -27,6 +27,8 @@ func (f *follower) among(present []string) string {
 		f.others = slices.Clone(present)
 		return f.named
 	}
+	// The printer's name is gone. If exactly one device is not known to be another, that is the printer. Devices that were
+	// unplugged are forgotten first, since the printer may get one of their names.
 	f.others = slices.DeleteFunc(f.others, func(name string) bool { return !slices.Contains(present, name) })
 	unknown := slices.DeleteFunc(slices.Clone(present), func(name string) bool { return slices.Contains(f.others, name) })
 	if len(unknown) != 1 {
@@ -39,7 +41,8 @@ var (
 	// numberedDevice divides the path of a USB device into the file system's root and the part before the number.
 	numberedDevice = regexp.MustCompile(`^(.*)(/dev/(?:usb/lp|ttyUSB|ttyACM))\d+$`)
 
-	// The languages in a device ID by which office and label printers differ from receipt printers. Many of the latter name none.
+	// A device ID lists the printer's languages. otherLanguage matches those of office and label printers, and ownLanguage that
+	// of receipt printers. Many receipt printers list none, so a device is ruled out only by another language.
 	otherLanguage = regexp.MustCompile(`(?i)(CMD|COMMAND SET):[^;]*(PCL|PJL|POSTSCRIPT|PDF|URF|PWG|ESCPL|ESCPR|BJL|SPL|GDI|CAPT|ZPL|EPL)`)
 	ownLanguage   = regexp.MustCompile(`(?i)ESC.?POS`)
 )

@@ -45,6 +45,7 @@ func (l *Log) Use(printer string) {
 	default:
 		l.out.Info("the printer was changed", "was", l.printer, "is", printer)
 	}
+	// Another printer starts afresh. Only the count of failed tickets stays, for Printed to log when printing works again.
 	next := NewLog(l.out)
 	next.printer, next.failed = printer, l.failed
 	*l = *next

@@ -42,7 +42,7 @@ type Job struct {
 // ctx is done.
 type Printer interface {
 	Print(ctx context.Context, job Job) error
-	// Condition always returns one. The error is its cause, if the printer could not be asked.
+	// Condition returns a valid status even with an error. The error is its cause, if the printer could not be asked.
 	Condition(ctx context.Context) (Condition, error)
 }
 
@@ -104,6 +104,7 @@ func openDirect(kind, target string) (*ESCPOS, error) {
 func openTCP(address string) (*ESCPOS, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
+		// The address names no port. JoinHostPort puts the brackets of an IPv6 address back.
 		host, port, err = net.SplitHostPort(net.JoinHostPort(strings.Trim(address, "[]"), defaultPort))
 	}
 	if err == nil && strings.ContainsAny(host, ", /") {

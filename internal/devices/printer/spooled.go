@@ -76,6 +76,7 @@ func (p *spooled) deliver(ctx context.Context, job Job) error {
 	if err = p.await(ctx, id); err == nil {
 		return nil
 	}
+	// The job was not printed. Ask why, and then cancel it. A queue that reports no trouble counts as busy.
 	c, _ := p.Condition(detached)
 	cancelCtx, stop := context.WithTimeout(detached, dialTimeout)
 	defer stop()
@@ -124,7 +125,7 @@ func (p *spooled) cancelStale(ctx context.Context) {
 	for id, name := range jobs {
 		if strings.HasPrefix(name, jobPrefix()) {
 			p.queue.cancel(ctx, id)
-			clean = false
+			clean = false // cancelling may fail, so the next call looks again
 		}
 	}
 	p.isQueueClean.Store(clean)

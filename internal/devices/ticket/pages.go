@@ -37,6 +37,7 @@ func Pages(d printable.Document) []*Raster {
 			y += part.above + part.height()
 		}
 		foot := pageBottom + b.cell.leading
+		// The last tenth of the foot's width is left for the page number.
 		paragraph{b.cell, b.cell.wrap(plain(d.Foot), pageColumn*9/10), pageMargin}.draw(c, foot)
 		number := fmt.Sprintf("%d/%d", i+1, len(pages))
 		if len(pages) > 1 {
@@ -57,11 +58,12 @@ type pageBuilder struct {
 }
 
 func layOutPages(d printable.Document) *pageBuilder {
-	open := func(family typeface, capHeight int) style {
+	styleOf := func(family typeface, capHeight int) style {
 		return style{face: family.face(capHeight), cap: capHeight, leading: capHeight * 15 / 8}
 	}
 	b := &pageBuilder{
-		body: open(regular, 42), heading: open(semibold, 42), title: open(semibold, 62), cell: open(regular, 31), columnTitle: open(semibold, 31),
+		body: styleOf(regular, 42), heading: styleOf(semibold, 42), title: styleOf(semibold, 62),
+		cell: styleOf(regular, 31), columnTitle: styleOf(semibold, 31),
 		pages: make([][]placed, 1), y: pageMargin,
 	}
 	for _, p := range d.Paragraphs {
@@ -102,7 +104,7 @@ func (b *pageBuilder) addParagraph(p printable.Paragraph) {
 	textStyle, above, indent := b.body, cellPad, 0
 	switch p.Style {
 	case printable.QRCode:
-		if code, err := qrcode.New(p.Text, qrcode.Medium); err == nil { // the digits can be typed instead
+		if code, err := qrcode.New(p.Text, qrcode.Medium); err == nil { // without the QR code, its digits can be typed
 			b.add(0, modules(code.Bitmap()))
 		}
 		return
@@ -119,7 +121,7 @@ func (b *pageBuilder) addParagraph(p printable.Paragraph) {
 			line = append(line, paragraph{textStyle, []string{"–"}, pageMargin})
 		}
 		b.add(above, line)
-		above = 0
+		above = 0 // only the first line has a gap above it
 	}
 }
 
@@ -139,11 +141,11 @@ func plain(text string) string {
 // sideBySide is paragraphs that begin at one height.
 type sideBySide []paragraph
 
-func (all sideBySide) height() (most int) {
+func (all sideBySide) height() (tallest int) {
 	for _, p := range all {
-		most = max(most, p.height())
+		tallest = max(tallest, p.height())
 	}
-	return most
+	return tallest
 }
 
 func (all sideBySide) draw(c *canvas, y int) {
@@ -172,7 +174,8 @@ func (r tableRow) draw(c *canvas, y int) {
 	c.fill(pageMargin, y+r.height()-ruleHeight, pageColumn, ruleHeight, 0, black)
 }
 
-// modules is a QR code with its quiet zone, whose left part lies in the margin.
+// modules is the squares of a QR code, with the blank border that is called its quiet zone. The left border is drawn in the
+// page's margin, so that the code lines up with the text.
 type modules [][]bool
 
 func (m modules) height() int { return len(m) * moduleSide }

@@ -1,4 +1,4 @@
-// Package ticket draws the paper ticket, and with the same type the pages of an ordinary printer.
+// Package ticket draws the paper ticket, and with the same fonts the pages of an ordinary printer.
 //
 // Draw turns a Content, whose texts are already translated, into a black and white Raster that any
 // thermal printer can print. Text is rendered here rather than sent as characters, because
@@ -50,7 +50,7 @@ func Preview(content Content, head Head) *image.Gray {
 	top.Code = ""
 	top.Issued = ""
 	boxes := layOut(top, head)
-	if bottom(boxes) < head.Dots {
+	if bottom(boxes) < head.Dots { // the head's width is also the height of the square
 		boxes = layOut(content, head)
 	}
 	return paint(boxes, head.Dots, head.Dots).Gray

@@ -15,6 +15,7 @@ func parseOffers(v value) []plan.Offer {
 	return parseEntries(v, func(e namedEntry) plan.Offer {
 		o := plan.Offer{ID: parseNewID[plan.OfferID](e.id)}
 		e.body.fields(offerKeys(&o)...)
+		// An offer without hours of its own follows the opening hours.
 		o.WhenOpen = o.Hours == calendar.Week{}
 		return o
 	})
@@ -71,8 +72,8 @@ func resolveDeskNumbers(p *plan.Plan) {
 	}
 }
 
-// deskNumber returns the number by which a file refers to a desk, or its identifier if the number
-// would be taken for that of another desk.
+// deskNumber returns the number by which a file refers to a desk. It returns the identifier instead if the desk is unknown, or
+// if some desk has that number as its identifier.
 func deskNumber(p *plan.Plan, id plan.DeskID) plan.DeskID {
 	d, known := p.Desk(id)
 	number := plan.DeskID(strconv.Itoa(d.Number))

@@ -24,7 +24,8 @@ type fileEntry struct {
 	closed, away, open, offered, hours, tickets, booking timed
 }
 
-// timed is the value of a key that takes true, hours, or at times none.
+// timed is the value of a key such as "closed", which takes the word "true" or hours. The keys "tickets" and "booking" also
+// take the word "none".
 type timed struct {
 	calendartext.EntryHours
 	isSet, isNone bool
@@ -69,7 +70,7 @@ func subjectKeys(s *plan.Subjects) []field {
 }
 
 func parseSubjects(v value) (s plan.Subjects) {
-	v.fields(subjectKeys(&s)[1:]...) // the office is no exception to anything
+	v.fields(subjectKeys(&s)[1:]...) // without the first key, "office": the whole office cannot be excepted
 	return s
 }
 
@@ -86,6 +87,7 @@ func parseCalendar(v value) (all []plan.CalendarEntry) {
 			}
 		}
 		v.invalid[item.path] = len(v.mistakes) > before
+		// If no id is written, a problem with the generated one is reported at the entry itself.
 		item.standsFor("id", item.nodeAt(item.path+".id"))
 		all = append(all, e.CalendarEntry)
 	}
@@ -101,13 +103,13 @@ func (v value) standsFor(field string, n *yaml.Node) {
 	if n == nil {
 		return
 	}
-	at := v.key(field, n)
+	at := v.key(field, n) // key and item record the node under its path
 	for i := 0; n.Kind == yaml.SequenceNode && i < len(n.Content); i++ {
 		at.item(i, n.Content[i])
 	}
 }
 
-// oneKeyOf returns the value of whichever of some keys is written, and reports a second.
+// oneKeyOf returns the value of whichever of some keys is written, and reports a mistake if several are.
 func (v value) oneKeyOf(keys ...string) *yaml.Node {
 	keys = slices.DeleteFunc(keys, func(key string) bool { return v.written(key) == nil })
 	if len(keys) == 0 {
@@ -131,7 +133,7 @@ func (e *fileEntry) readSubjects(v value) {
 
 // readEffect works out from the written keys what the entry does, and with which hours.
 func (e *fileEntry) readEffect(v value) {
-	v.oneKeyOf("closed", "away", "open", "offered")
+	v.oneKeyOf("closed", "away", "open", "offered") // called only to report a second one
 	closesOnlyDesks := e.closed.isSet && reflect.DeepEqual(e.Who, plan.Subjects{Desks: e.Who.Desks})
 	switch {
 	case e.away.isSet, closesOnlyDesks:
@@ -240,7 +242,7 @@ func (v value) isWord(words ...string) bool {
 // nameEntries gives each entry without an id one that follows from what it says, and so is the same at every reading.
 func nameEntries(p *plan.Plan) {
 	for i, e := range p.Calendar {
-		e.Version = 0
+		e.Version = 0 // in this copy only, so that the id does not depend on the version
 		if e.ID == "" {
 			content, _ := json.Marshal(e) // plain data: it cannot fail
 			p.Calendar[i].ID = plan.EntryID(fmt.Sprintf("%.6x", sha256.Sum256(content)))
@@ -248,7 +250,7 @@ func nameEntries(p *plan.Plan) {
 	}
 }
 
-// strayHint explains the parts of an entry whose fault the key alone does not show.
+// strayHint returns advice for a key that its kind of entry does not allow, where naming the key would not explain why.
 func strayHint(path string) []phrase.Text {
 	switch path[strings.Index(path, ".")+1:] {
 	case "who", "who.desks", "who.units":

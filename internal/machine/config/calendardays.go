@@ -53,6 +53,7 @@ func daysKeys(d *fileDays) []field {
 // readDays works out on which days and in which part of them the entry holds. It reports keys that say the same
 // thing twice, and closures whose end seems forgotten.
 func (e *fileEntry) readDays(v value) {
+	// The dates stand either under "days", or under "from" and "to".
 	e.When = e.days.Period
 	if e.When.Days == nil {
 		e.When = calendar.Between(cmp.Or(e.from, sinceEver), e.to.date)
@@ -63,10 +64,12 @@ func (e *fileEntry) readDays(v value) {
 	if e.When.Weekdays == nil {
 		e.When.Weekdays, e.When.Nth = e.weekdays, e.nth
 	} else {
+		// "days" names weekdays already, so either of the other keys is reported as a mistake.
 		v.oneKeyOf("days", "weekdays", "nth")
 	}
 	v.standsFor("when.weekdays", v.written("weekdays"))
 	v.standsFor("when.nth", v.written("nth"))
+	// Four keys can give the part of the day. Using more than one is a mistake, so the map's order does not matter.
 	var withHours []string
 	for key, hours := range map[string]calendar.Span{"days": e.days.During, "during": e.during.Hours, "closed": e.closed.Hours, "away": e.away.Hours} {
 		if hours.Valid() {
@@ -127,13 +130,13 @@ func parseWeekday(v value) time.Weekday {
 			return d.day
 		}
 	}
-	v.oneOf(names...)
+	v.oneOf(names...) // reports the mistake, with the allowed names
 	return 0
 }
 
 func parseNth(v value) int {
 	n, _ := strconv.Atoi(v.oneOf("1", "2", "3", "4", "5", lastWord))
-	return cmp.Or(n, calendar.Last)
+	return cmp.Or(n, calendar.Last) // lastWord is no number, and leaves n zero
 }
 
 // oneOrList returns a parser for a list that is not empty. A single item needs no brackets.

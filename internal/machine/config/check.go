@@ -29,7 +29,8 @@ func (r *reader) check(p *plan.Plan) {
 // explain describes a problem in the same words as the forms, plus hints for editing a file: the
 // key to add, the allowed names and the conflicting line.
 func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
-	if p.From == plan.None { // in a file that is the word "none", so the numbers begin at 1
+	// From and To are the allowed range. A file spells plan.None as the word "none", so its lowest number is 1.
+	if p.From == plan.None {
 		p.From = 1
 	}
 	what := phrase.T("problem."+string(p.Fault), "From", strconv.Itoa(p.From), "To", strconv.Itoa(p.To))
@@ -62,6 +63,7 @@ func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
 }
 
 // sectionFor returns the section of the file that defines the item path refers to, or "".
+// For example, "services[2].department" refers to something under "departments".
 func sectionFor(path string) string {
 	path = strings.TrimRight(path, "[]0123456789")
 	switch list := path[strings.LastIndex(path, ".")+1:]; list {

@@ -30,7 +30,7 @@ func officeDoubts(file string, text []byte, today calendar.Date) Mistakes {
 	return r.warnings
 }
 
-// maxIdleEntries is after how many entries without effect the search ends, since each costs up to two years of days.
+// maxIdleEntries limits the warnings about entries without effect. Finding one means looking at each day of up to two years.
 const maxIdleEntries = 5
 
 // warnOfEntries warns of what is no mistake, because it depends on the day of reading or on colleagues' entries.
@@ -41,16 +41,18 @@ func (r *reader) warnOfEntries(p *plan.Plan, today calendar.Date) {
 			current = append(current, i)
 		}
 	}
-	nodes, idle := r.nodeAt("calendar").Content, 0
+	nodes := r.nodeAt("calendar").Content
 	if len(current) > plan.MaxEntries {
 		n := nodes[current[plan.MaxEntries]]
 		r.warnAt(n, phrase.T("mistake.many_entries", "Line", strconv.Itoa(n.Line), "To", strconv.Itoa(plan.MaxEntries)))
 		return
 	}
+	idle := 0
 	for _, i := range current {
 		e, n := p.Calendar[i], nodes[i]
 		for _, id := range slices.Concat(e.Keeps, e.Cancels) {
-			if duty, _ := p.Entry(id); duty.What != plan.OnDuty && e.Version == 0 { // a stored closure may outlive its duty
+			// Only a new entry, which has no version, is doubted. One that the office has stored may outlive the duty that it names.
+			if duty, _ := p.Entry(id); duty.What != plan.OnDuty && e.Version == 0 {
 				r.warnAt(n, phrase.T("mistake.no_such_duty", "Line", strconv.Itoa(n.Line), "Name", string(id)))
 			}
 		}
@@ -75,14 +77,17 @@ var (
 	startsClause    = regexp.MustCompile(`^(\pL+ )?(któr|jeśli|jeżeli|gdy|o ile|np\.)`) // Polish words that begin a subordinate clause
 )
 
-// warnOfCommas warns of a sentence in brackets that its comma has cut in two.
+// warnOfCommas warns of a sentence in brackets that its comma has cut in two. YAML reads
+// [Stary dowód, jeśli go masz] as a list of two items.
 func (v value) warnOfCommas() {
 	if v.node.Kind != yaml.SequenceNode || v.node.Style&yaml.FlowStyle == 0 {
 		return
 	}
 	for i, n := range v.node.Content {
-		continuesSentence := startsClause.MatchString(n.Value) || startsLowerCase.MatchString(n.Value) && !startsLowerCase.MatchString(v.node.Content[0].Value)
-		if i > 0 && n.Style == 0 && continuesSentence {
+		lacksCapital := startsLowerCase.MatchString(n.Value) && !startsLowerCase.MatchString(v.node.Content[0].Value)
+		continuesSentence := startsClause.MatchString(n.Value) || lacksCapital
+		isUnquoted := n.Style == 0
+		if i > 0 && isUnquoted && continuesSentence {
 			v.warnAt(n, phrase.T("mistake.cut_at_comma", "Written", n.Value))
 		}
 	}

@@ -161,9 +161,10 @@ func grantKeys(g *plan.Grant) []field {
 }
 
 func ruleKeys(r *plan.Rules) []field {
-	usual, percent := plan.Rules{}.Filled(), intBetween(100, 1000)
+	usual := plan.Rules{}.Filled()
+	percent := intBetween(100, 1000)
 	return []field{
-		readWrite("weight_booked", &r.WeightBooked, percent, numberNode),
+		readWrite("weight_booked", &r.WeightBooked, percent, numberNode), // its default depends on the offers; see rulesNode
 		readWrite("weight_preferential", &r.WeightPreferential, percent, numberUnless(usual.WeightPreferential)),
 		readWrite("longest_wait", &r.LongestWait, intBetween(1, 1440), numberUnless(usual.LongestWait)),
 		readWrite("favoured_in_a_row", &r.FavouredInARow, noneOr(intBetween(1, 100)), numberUnless(usual.FavouredInARow)),

@@ -25,7 +25,7 @@ func load(path string) ([]byte, error) {
 		return nil, unreadable(path, err)
 	}
 	defer f.Close()
-	if info, err := f.Stat(); err == nil && info.IsDir() { // permanent, unlike an access error
+	if info, err := f.Stat(); err == nil && info.IsDir() { // reported apart from failed reads, which may be temporary
 		return nil, fileMistake(path, phrase.T("mistake.folder"))
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFileSize+1))
@@ -119,15 +119,15 @@ func checkUTF8(file string, text []byte) Mistakes {
 		if utf8.Valid(line) {
 			continue
 		}
-		good := 0
-		for good < len(line) {
-			r, size := utf8.DecodeRune(line[good:])
+		validBytes := 0
+		for validBytes < len(line) {
+			r, size := utf8.DecodeRune(line[validBytes:])
 			if r == utf8.RuneError && size == 1 {
 				break
 			}
-			good += size
+			validBytes += size
 		}
-		column := utf8.RuneCount(line[:good]) + 1
+		column := utf8.RuneCount(line[:validBytes]) + 1
 		return Mistakes{mistakeAt(file, i+1, column, phrase.T("mistake.not_utf8"))}
 	}
 	return nil

@@ -43,13 +43,13 @@ func parseAndCheck(file string, text []byte) (*plan.Plan, *reader) {
 	})
 }
 
-// defaultZone is the default time zone.
+// defaultZone is the time zone of a file that names none.
 const defaultZone = "Europe/Warsaw"
 
 // parseOffice parses the top-level keys, listed here in their recommended order.
 func parseOffice(v value, p *plan.Plan) {
-	p.StatusAddress = plan.PageToCome
-	var own calendar.HolidayList
+	p.StatusAddress = plan.PageToCome // a placeholder, unless the file gives an address
+	var holidays calendar.HolidayList
 	v.fields(
 		readInto("revision", &p.Revision, value.number),
 		readInto("name", &p.Name, value.names),
@@ -58,7 +58,7 @@ func parseOffice(v value, p *plan.Plan) {
 		readInto("status_address", &p.StatusAddress, parseStatusAddress),
 		readInto("front_office", &p.FrontOffice, parseRef[plan.DepartmentID]),
 		readInto("hours", &p.Hours, parseHours),
-		readInto("holidays", &own, parseHolidays),
+		readInto("holidays", &holidays, parseHolidays),
 		readInto("sites", &p.Sites, parseSites),
 		readInto("departments", &p.Departments, parseDepartments),
 		readInto("series", &p.Series, parseSeries),
@@ -83,8 +83,9 @@ func parseOffice(v value, p *plan.Plan) {
 		readInto("colour", &p.Colour, parseColour),
 		readInto("crest", &p.Crest, parseCrest),
 	)
-	p.Hours.Holidays = own
-	// The language does not tell the country, and a wrong guess would move the opening hours.
+	p.Hours.Holidays = holidays // only now, since reading "hours" replaces all of p.Hours
+	// An office in another language than Polish must name its zone. The language does not tell the country, and a wrong guess
+	// would move the opening hours.
 	if _, written := v.nodes["zone"]; !written && p.Language != "" && !v.isUnusable("zone") {
 		v.report(v.node, missingKey("zone", plan.UsualZone(p.Language))...)
 	}

@@ -36,7 +36,7 @@ func parseSeries(v value) (all []plan.Series) {
 		s := plan.Series{Letters: item.key("letters", letters).text(), First: 1, Last: 999}
 		if numbers != nil && !isNull(numbers) {
 			s.First, s.Last = item.key("numbers", numbers).numbers()
-			v.nodes[item.path] = numbers
+			v.nodes[item.path] = numbers // a problem with the series is then reported at its numbers
 		}
 		all = append(all, s)
 	}
@@ -47,7 +47,7 @@ func parseSeries(v value) (all []plan.Series) {
 		return all
 	}
 	for _, item := range v.items() {
-		if n := item.node; n.Kind == yaml.MappingNode && len(n.Content) == 2 {
+		if n := item.node; n.Kind == yaml.MappingNode && len(n.Content) == 2 { // one key and its value, as in "A: 1-500"
 			add(n.Content[0], n.Content[1])
 		} else {
 			add(n, nil)
@@ -59,10 +59,10 @@ func parseSeries(v value) (all []plan.Series) {
 // numbers parses a range such as "1-999". An invalid range is reported and treated as 1-999.
 func (v value) numbers() (first, last int) {
 	s := v.text()
-	from, to, two := strings.Cut(s, "-")
+	from, to, hasDash := strings.Cut(s, "-")
 	first, err1 := strconv.Atoi(strings.TrimSpace(from))
 	last, err2 := strconv.Atoi(strings.TrimSpace(to))
-	if two && err1 == nil && err2 == nil {
+	if hasDash && err1 == nil && err2 == nil {
 		return first, last
 	}
 	if s != "" {
@@ -79,7 +79,7 @@ func parseMenu(v value) []plan.Entry {
 		if item.node.Kind == yaml.MappingNode {
 			item.fields(readInto("name", &e.Name, value.names), readInto("pictogram", &e.Pictogram, parsePictogram), readInto("entries", &e.Entries, parseMenu))
 		} else {
-			item.key("service", item.node) // the path that plan.Check uses
+			item.key("service", item.node) // records the node under the path that plan.Check uses
 			e.Service = plan.ServiceID(item.tile())
 		}
 		all = append(all, e)

@@ -19,7 +19,7 @@ func WriteOffice(p plan.Plan) []byte {
 	file.put("revision", numberNode(p.Revision))
 	file.put("name", namesNode(p.Name))
 	file.put("language", textNode(p.Language))
-	if p.Zone != defaultZone || p.Language != "" {
+	if p.Zone != defaultZone || p.Language != "" { // parseOffice demands a zone beside a language
 		file.put("zone", textNode(p.Zone))
 	}
 	file.put("status_address", textNode(p.StatusAddress))
@@ -43,7 +43,8 @@ func WriteOffice(p plan.Plan) []byte {
 	file.putCommented("appointments", "What can be booked, when, and at which desks.", offersNode(&p))
 	file.putCommented("absences", "Days on which nobody is expected at a desk.", absencesNode(&p))
 	file.putCommented("calendar", "Days off, other hours and the like. A new entry needs no id and no version.", calendarNode(&p))
-	if len(p.Calendar) > 0 { // alone, it would tell another office that its entries were deleted
+	// A version without a calendar would tell another office that loads this file that its own entries were deleted.
+	if len(p.Calendar) > 0 {
 		file.putCommented("calendar_version", "Leave this as it is: it tells which entries were made after this file.", numberNode(p.CalendarVersion))
 	}
 	file.putCommented("priority", "Who is served first, as residents read it.", namesNode(p.Priority))
@@ -84,13 +85,13 @@ func spaceSections(text []byte) []byte {
 	return out.Bytes()
 }
 
-// rulesNode omits default values and writes plan.None as a word. The weight of booked tickets is
-// always written beside offers, where a file has another default.
+// rulesNode omits default values and writes plan.None as a word. If the plan offers appointments, the weight of booked tickets
+// is always written, because a missing one would be read as plan.FairWeightBooked.
 func rulesNode(p *plan.Plan) *yaml.Node {
 	r := p.Rules
 	r.WeightBooked = r.Filled().WeightBooked
 	if len(p.Appointments) == 0 && r.WeightBooked == (plan.Rules{}).Filled().WeightBooked {
-		r.WeightBooked = 0
+		r.WeightBooked = 0 // zero is not written
 	}
 	return mappingOf(ruleKeys(&r)).nodeOrNil()
 }

@@ -20,7 +20,7 @@ func calendarNode(p *plan.Plan) *yaml.Node {
 			e.Who.Office = false // an entry that names nobody is for the whole office
 		}
 		for _, desks := range []*[]plan.DeskID{&e.Who.Desks, &e.Except.Desks, &e.StandIns} {
-			*desks = slices.Clone(*desks)
+			*desks = slices.Clone(*desks) // the plan's own list must keep its identifiers
 			for i, id := range *desks {
 				(*desks)[i] = deskNumber(p, id)
 			}
@@ -44,7 +44,7 @@ func fileDaysOf(e plan.CalendarEntry) fileDays {
 	case e.When.FurtherNotice:
 		d.to.word = furtherNoticeWords
 	case e.What == plan.Closed, e.What == plan.Away:
-		d.to.word = noneWord
+		d.to.word = noneWord // otherwise readDays would take the end for forgotten
 	}
 	if all.From != sinceEver {
 		d.from = all.From
@@ -83,6 +83,7 @@ func timedNode(t timed) *yaml.Node {
 	if t.isNone {
 		return textNode(noneWord)
 	}
+	// Each writer returns nil if it has nothing to write, so the first form that applies is taken.
 	return cmp.Or(spanNode(t.Hours), weekNode(t.Week), textNode(calendartext.WriteEntryHours(t.EntryHours, "en")), trueNode(t.isSet))
 }
 

@@ -12,7 +12,7 @@ import (
 
 // trimmer keeps of a plan's entries and absences those that a kiosk can need. Finding them is costly, so it remembers the last result.
 type trimmer struct {
-	first        calendar.Date
+	first        calendar.Date // the first day for which kept was made
 	source, kept plan.Plan
 }
 
@@ -28,9 +28,11 @@ func (t *trimmer) trimmed(p plan.Plan, now queue.Moment) plan.Plan {
 // If a service is closed on the memory's last day and its only clerk's leave follows, the kiosk needs that leave to say
 // when the service is back.
 func trim(p plan.Plan, first calendar.Date) plan.Plan {
+	// last is the memory's last day in any zone: first lies a day before the date in UTC, and a zone may be a day after it.
 	last := first.AddDays(int(memoryLifetime/(24*time.Hour)) + 2)
 	returns := make(map[plan.ServiceID]calendar.Date) // when each service next opens, seen from last
-	delays := func(id plan.ServiceID, from calendar.Date) bool {
+	// delaysReturn reports whether an absence closes a service on the day from, before the service has opened again.
+	delaysReturn := func(id plan.ServiceID, from calendar.Date) bool {
 		day, known := returns[id]
 		if !known {
 			day = plan.Days{Plan: &p}.NextOpen(id, last)
@@ -39,8 +41,8 @@ func trim(p plan.Plan, first calendar.Date) plan.Plan {
 		isBeforeReturn := day.IsZero() || from.Before(day)
 		return isBeforeReturn && p.On(from).Service(id).Why == plan.ByAbsence
 	}
-	isFar := func(from calendar.Date) bool {
-		return last.Before(from) && !slices.ContainsFunc(p.Services, func(s plan.Service) bool { return delays(s.ID, from) })
+	isNeedless := func(from calendar.Date) bool {
+		return last.Before(from) && !slices.ContainsFunc(p.Services, func(s plan.Service) bool { return delaysReturn(s.ID, from) })
 	}
 	p.Calendar = slices.Clone(p.Calendar)
 	for i := range p.Calendar {
@@ -53,7 +55,7 @@ func trim(p plan.Plan, first calendar.Date) plan.Plan {
 		case e.When.EndsBefore(first):
 			return false
 		case e.What == plan.Away:
-			return !isFar(e.When.Bounds().From)
+			return !isNeedless(e.When.Bounds().From)
 		}
 		return true
 	})

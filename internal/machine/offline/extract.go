@@ -42,7 +42,7 @@ func extractOf(s *office.State, machine string, now queue.Moment) *extract {
 	e.Plan.People = nil
 	e.Plan.Units = slices.Clone(q.Plan.Units)
 	for i := range e.Plan.Units {
-		e.Plan.Units[i].Crest = "" // only screens show them
+		e.Plan.Units[i].Crest = "" // only screens show a unit's crest
 	}
 	for _, service := range q.Plan.Services {
 		if r := q.Refuses(service.ID, now); r != nil && r.Code == queue.QuotaUsed {
@@ -80,6 +80,7 @@ func (e extract) asOf(now queue.Moment, zone *time.Location) extract {
 	}
 	if day, isWorkingDay := queue.PlannedDay(&e.Plan, today, zone); isWorkingDay {
 		e.Day = day.Day()
+		// A stop without an end of its own has ended with its day.
 		e.Stops = slices.DeleteFunc(slices.Clone(e.Stops), func(s queue.Stop) bool { return s.Until == 0 })
 		e.Blocks = e.Standing
 		e.UsedUp = nil

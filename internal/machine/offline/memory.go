@@ -81,7 +81,7 @@ func (m *Memory) read() (*extract, error) {
 	if err != nil {
 		return nil, err
 	}
-	var compact bytes.Buffer // the sum is of that form, and an editor may have saved another
+	var compact bytes.Buffer // the sum is of compact JSON, and a text editor may have added spaces or a BOM
 	if err := json.Compact(&compact, bytes.TrimPrefix(text, []byte("\ufeff"))); err != nil {
 		return nil, err
 	}
@@ -148,7 +148,7 @@ func (m *Memory) Recall(now queue.Moment) (Recalled, bool) {
 	if m.windowDate != nil && *m.windowDate == e.Day.Date {
 		return Recalled{}, false
 	}
-	m.windowDate = &e.Day.Date
+	m.windowDate = &e.Day.Date // the window takes this state, so each day is recalled only once
 	return Recalled{State: e.state(), UsedUp: e.UsedUp, Zone: m.zone}, true
 }
 
@@ -182,6 +182,7 @@ func (m *Memory) Save() {
 	m.mu.Lock()
 	latest := m.latest
 	m.mu.Unlock()
+	// Skip the write if only the time has moved on. A time that went back is written, or Recall would take the clock for slow.
 	if latest != nil && m.saved != nil && m.saved.Seen <= latest.Seen {
 		same := *m.saved
 		same.Seen = latest.Seen

@@ -54,6 +54,7 @@ func Supervised(data string) bool {
 	if _, err := os.Stat(path); err != nil {
 		return false
 	}
+	// A running supervisor holds this lock. It is taken here only to see whether it is free.
 	held, err := lock.File(path)
 	if err == nil {
 		held.Close()

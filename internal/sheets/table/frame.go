@@ -21,7 +21,7 @@ type frame struct {
 	headerCandidates     []row // rows that the editor may choose as the headings
 	nextTableLine        int   // the line of another table's headings
 
-	topLine signage.TopLine // answered, or doubtful if the body turns out to have sections
+	topLine signage.TopLine // the last line above the table, if the editor was or may be asked about it; see topline.go
 }
 
 // frame finds the table in a sheet: first its headings, then where it ends, and last which rows in between are no data.
@@ -54,14 +54,15 @@ func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 	if len(data) == 0 {
 		return f
 	}
-	numbered := len(data) > 1 && data[0].isColumnNumbers() && beginWithNames(data[1:])
+	hasColumnNumbers := len(data) > 1 && data[0].isColumnNumbers() && beginWithNames(data[1:])
+	// Go through all rows, now with the hidden ones, since the editor may choose to keep any row that is left out.
 	for _, r := range s.rows {
 		aboveBody := r.line < rows[top].line || depth > 0 && r.line <= f.header[depth-1].line
 		inNextTable := f.nextTableLine > 0 && r.line > body[len(body)-1].line
 		if aboveBody || inNextTable {
 			continue
 		}
-		isHeader := f.repeatsHeader(r) || numbered && r.isColumnNumbers()
+		isHeader := f.repeatsHeader(r) || hasColumnNumbers && r.isColumnNumbers()
 		isFootnote := r.line > data[len(data)-1].line
 		leftOut := r.hidden || isHeader || isFootnote
 		if leftOut {
@@ -83,14 +84,15 @@ func (r row) hasOneText() bool { return count(r.cells, cell.hasOwnText) == 1 }
 // mayBeTitle reports whether a row is a lone text that is no footnote or signature.
 func (r row) mayBeTitle() bool { return r.hasOneText() && !IsRemark(r.String()) }
 
-// namesFirstSection reports whether the last line above a table is to its first rows what a later line is to the next
-// ones. As the table's text, it would stand above the other sections too.
+// namesFirstSection reports whether the last line above a table names only its first section. The sign is a later section's
+// name that is worded or placed alike. Shown as the table's text, the line would seem to hold for all sections.
 //
 // For example, a timetable of waste collection has "Rejon 1" above its headings and "Rejon 2" among its rows. The two
 // are worded alike, so "Rejon 1" names a section.
 func (f frame) namesFirstSection(line row, data []row) bool {
 	own := meaning.Wording(line.String())
 	ownStart, _, _ := strings.Cut(own, " ")
+	// The line stands below a title, and does not just continue it, as "w 2026 r." would.
 	belowTitle := len(f.titles) > 1 && !openStart.MatchString(line.String())
 	for i, r := range data[:len(data)-1] {
 		if !f.isName(r) || f.isRunningTitle(r.String()) {
@@ -162,7 +164,7 @@ func (r row) isColumnNumbers() bool {
 	return !ahead || numbers > 3 && jumps == 1
 }
 
-// columnLetters are Latin and Cyrillic.
+// columnLetters may mark the first three columns before the numbers begin. Each is given in Latin and in Cyrillic.
 var columnLetters = [][]string{{"a", "а"}, {"b", "б"}, {"c", "в"}}
 
 // beginWithNames reports whether the first rows are named by words or years, so that 1, 2, 3 is not like them.
@@ -172,6 +174,7 @@ func beginWithNames(rows []row) bool {
 }
 
 var (
+	// columnNumber matches "3", "3.", "(3)", "-3-", "3,00" and "6=5:4".
 	columnNumber     = regexp.MustCompile(`^[-(]?(\d\d?)(?:[.,]0+|[-.)])?( ?[=(].*)?$`)
 	startsWithLetter = regexp.MustCompile(`^\pL`)
 	remark           = regexp.MustCompile(`^(\*|[¹²³]|(sporzadzil|opracowal|zatwierdzil)a?\b|(zrodlo|uwag[ai]|objasnienia|legenda|source|notes?|увага|примітк[аи]|джерело|data|podpis) ?[:!]|stan na |dane w )`)
@@ -228,6 +231,7 @@ func (r row) isHeaderOf(next row) bool {
 
 // titlesIn divides the rows above some headings into an earlier table, with its own lines, and the titles of this one.
 func titlesIn(above []row) (earlier, titles []row) {
+	// A record is a row of several texts, other than a label and its value such as "Stan na:;1.10.2026".
 	isRecord := func(r row) bool { return r.caption() == "" && !strings.HasSuffix(r.at(0).text, ":") }
 	for i, r := range slices.Backward(above) {
 		if i == 0 || !isRecord(r) || !slices.ContainsFunc(above[:i], isRecord) {
@@ -288,11 +292,11 @@ func (f frame) outline() signage.Outline {
 func (f frame) shiftedLines() (lines []string) {
 	names := joinHeadings(f.header)
 	for _, r := range f.body {
-		headed := false
+		headingsBegan := false // columns to the left of the first heading do not count
 		for i, c := range r.cells {
-			named := names[i] != ""
-			headed = headed || named
-			if headed && !named && c.isFilled() {
+			hasHeading := names[i] != ""
+			headingsBegan = headingsBegan || hasHeading
+			if headingsBegan && !hasHeading && c.isFilled() {
 				lines = append(lines, strconv.Itoa(r.line))
 				break
 			}
@@ -308,7 +312,7 @@ type column struct {
 	cells []cell
 }
 
-// columns leaves out those that are empty.
+// columns returns the table's columns, without those that are empty.
 func (f frame) columns() (all []column) {
 	for i, name := range joinHeadings(f.header) {
 		if !slices.ContainsFunc(slices.Concat(f.header, f.body), func(r row) bool { return r.at(i).hasOwnText() }) {

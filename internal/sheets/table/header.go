@@ -13,12 +13,13 @@ import (
 // signage.Reading's HeadingRow: the line that the editor chose, zero if she chose none, or -1 if she says that the table
 // has no headings. Her choice comes first, then a row with all the known names, and only then a guess.
 func placeHeader(rows []row, names []string, line int) (top, depth int) {
+	saysNoHeadings := line < 0
 	top = slices.IndexFunc(rows, func(r row) bool { return r.line == line })
 	if top >= 0 {
 		return top, headerDepth(rows[top:])
 	}
 	top = slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.hasAllNames(names) })
-	if top >= 0 && line >= 0 {
+	if top >= 0 && !saysNoHeadings {
 		depth = headerDepth(rows[top:])
 		joined := joinHeadings(rows[top : top+depth])
 		isLost := func(name string) bool { return ColumnIndex(joined, name) < 0 }
@@ -28,7 +29,7 @@ func placeHeader(rows []row, names []string, line int) (top, depth int) {
 		return top, depth
 	}
 	top = findHeader(rows, usualCellCount(rows))
-	if top < 0 || line < 0 {
+	if top < 0 || saysNoHeadings {
 		return top, 0
 	}
 	first, minDepth := headerStart(rows, top)
@@ -88,6 +89,7 @@ func (r row) isData(next row) bool {
 // symbols returns what a number has besides digits: "120 l" above "12 zł" is a heading.
 func (c cell) symbols() string { return digitsAndScale.ReplaceAllString(c.text, "") }
 
+// timeOfDay matches "8:00" and ranges such as "8.00-15.30". A lone "8.00" could be an amount.
 var timeOfDay = regexp.MustCompile(`^\d\d?(:\d\d|([.:]\d\d)? ?[-–] ?\d\d?[.:]\d\d)$`)
 
 var digitsAndScale = regexp.MustCompile(`\.\d{3}|[-\d, *]|tys\.?|mln`)
@@ -103,6 +105,7 @@ func (r row) isHeadings() bool {
 }
 
 // isUnit reports whether a text, such as "tys. zł", would be taken for a unit if it stood in brackets after a heading.
+// meaning.Bare strips such a unit, so it is tried on the made-up heading "x".
 func isUnit(text string) bool { return meaning.Bare("x ("+strings.Trim(text, "()")+")") == "x" }
 
 // isUnits recognises a row such as ";w tys. zł;%".
@@ -129,6 +132,7 @@ func (r row) hasAllNames(names []string) bool {
 }
 
 // usualCellCount returns the usual length of a row: that length whose rows have the most cells together.
+// So three rows of five cells outweigh four rows of two. Rows of one cell do not count.
 func usualCellCount(rows []row) (usual int) {
 	var cellsByLength [maxColumns + 1]int
 	for _, r := range rows {
@@ -181,16 +185,18 @@ func (r row) isWords() bool {
 	return words > 1 && words == count(r.cells, cell.isFilled)
 }
 
-// sentence matches three words or more with a stop that is no short abbreviation's.
+// sentence matches three words or more that begin with a capital, and end in "!" or a full stop. The stop of a short
+// abbreviation, such as "r." or "tys.", does not count.
 var sentence = regexp.MustCompile(`^\p{Lu}\S* \S+ .*(!|(\pL{4}|\p{Lu}{2}|[\d%)]|zł)\.)$`)
 
 // withoutFootnotes ends the body at the first remark, lone sentence, or lone cell after an empty line, that follows all
 // full rows and all figures. It reads upwards from the end. For example, it passes "Sporządził: skarbnik" and
 // "* dane wstępne", stops at "Razem;700", and so ends the body after that total.
 func withoutFootnotes(body []row, usual int) []row {
-	end, left := len(body), 0
+	end := len(body)
+	left := 0 // the table's first column; a footnote's mark to the left of it is ignored
 	if len(body) > 0 {
-		left = max(0, slices.IndexFunc(body[0].cells, cell.isFilled)) // footnotes have their marks in the margin
+		left = max(0, slices.IndexFunc(body[0].cells, cell.isFilled))
 	}
 	for i := len(body) - 1; i > 0; i-- {
 		cells := body[i].cells[min(left, len(body[i].cells)):]
@@ -204,6 +210,7 @@ func withoutFootnotes(body []row, usual int) []row {
 		if isFull(count(cells, cell.hasOwnText), usual) || hasFigures {
 			break
 		}
+		// A sentence is no sign of a footnote in a table whose first row begins with one too.
 		isSentence := sentence.MatchString(body[i].at(left).text) && !sentence.MatchString(body[0].at(left).text)
 		afterGap := body[i].line > body[i-1].line+1
 		if body[i].hasOneText() && (afterGap || isSentence) {

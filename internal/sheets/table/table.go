@@ -19,7 +19,7 @@ import (
 // MissingColumn is the error for a column that was asked for and is not there.
 type MissingColumn struct {
 	Name   string
-	Header []string // the columns that are
+	Header []string // the columns that the table has
 }
 
 func (e *MissingColumn) Error() string {
@@ -77,7 +77,8 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 	}
 	tried = append(tried, frontMatter...)
 	err := ErrNoTable
-	if len(tried) == 0 && len(b) > 0 { // another year's figures must not stand in
+	// The chosen sheet is gone. No other stands in for it, since that might hold another year's figures.
+	if len(tried) == 0 && len(b) > 0 {
 		err = fmt.Errorf("the workbook has no sheet %q; it has %q", r.Sheet, names)
 	}
 	for _, s := range tried {
@@ -85,7 +86,7 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 		if failure == nil {
 			return t, nil
 		}
-		if errors.Is(err, ErrNoTable) {
+		if errors.Is(err, ErrNoTable) { // keep the first error that says more than "no table"
 			err = failure
 		}
 	}
@@ -101,8 +102,9 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
 	}
+	// No headings were recognised, but the first row has the names that the editor once chose to show. It is the headings.
 	if shown := selection.Columns.Shown; len(f.header) == 0 && len(shown) > 1 && f.body[0].hasAllNames(shown) {
-		if agreed := s.frame(shown, r); len(agreed.body) > 0 { // a source keeps the headings that its editor has agreed to
+		if agreed := s.frame(shown, r); len(agreed.body) > 0 {
 			f = agreed
 		}
 	}
@@ -117,7 +119,8 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	var cut []row
 	f.body, cut = fittingRows(f.body, s.More)
 	all := f.columns()
-	if s.Name == "" && len(f.header) > 0 {
+	isWorkbook := s.Name != ""
+	if !isWorkbook && len(f.header) > 0 {
 		t.note("table.note.shifted", f.shiftedLines()...)
 	}
 	outline.Headings = meaning.Distinct(namesOf(all))
@@ -125,24 +128,27 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	if err != nil {
 		return Table{}, err
 	}
-	if len(names) > 0 || len(all) < len(outline.Headings) { // cells of the other columns stay out of the log
+	// The outline quotes whole rows, and goes into the log. If only some columns are wanted, it must quote no rows of data.
+	if len(names) > 0 || len(all) < len(outline.Headings) {
 		outline.Starts = slices.DeleteFunc(outline.Starts, func(r signage.SheetRow) bool { return firstLine <= r.Line && r.Line != f.nextTableLine })
 		if len(outline.Starts) == 0 {
-			outline.Starts = nil // as the log returns it
+			outline.Starts = nil // an empty list comes back from the log as nil
 		}
 	}
-	if len(all) == 0 {
+	if len(all) == 0 { // the table waits for the editor to accept a column; see selectColumns
 		return Table{Grid: signage.Grid{Outline: outline}}, nil
 	}
 	if s.Commas || s.usesDecimalPoint {
 		r.Decimal = cmp.Or(r.Decimal, ".")
-	} else if s.Name != "" { // a workbook's numbers were written here
+	} else if isWorkbook { // this package has formatted its numbers, with a decimal comma
 		r.Decimal = cmp.Or(r.Decimal, ",")
 	}
-	for n := range all { // only now, since a source has stored the names as the file has them
+	// Headings are rewritten only after the selection, since a source has stored the names as the file has them.
+	for n := range all {
 		all[n].name = unpackHeading(all[n].name)
 	}
 	whole, _ := gridOf(all, r)
+	// addUnit and showLayout change the columns in all, from which the second grid is built.
 	unit := t.addUnit(all, whole, f.unit())
 	showLayout(all, whole)
 	fitting := t.keepFitting(all, whole, r.Level)
@@ -164,6 +170,7 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	return t, nil
 }
 
+// note adds a note that lists names. Without names it adds nothing.
 func (t *Table) note(key string, names ...string) {
 	if len(names) > 0 {
 		t.SheetNotes = append(t.SheetNotes, noteOf(key, names))
@@ -201,7 +208,8 @@ func (t *Table) noteLeftOut(s Sheet, f frame) {
 	}
 }
 
-// fittingRows cuts a long table. It keeps the total that ends it, and of many years the newest.
+// fittingRows cuts a long table. It keeps the total that ends it, and the newest rows if they are a run of years. more says
+// that the sheet has further rows that were not read: the end is then unknown, and the first rows are kept.
 func fittingRows(body []row, more bool) (kept, cut []row) {
 	if len(body) <= signage.MaxRows {
 		return body, nil

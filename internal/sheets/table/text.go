@@ -48,7 +48,8 @@ func split(text, separator string, line int) (s Sheet, alike int) {
 	lengths := map[int]int{} // how many rows have each number of cells
 	width := 0               // of the last row that counted
 	for ; text != "" && !s.More; line++ {
-		r, n := row{line: line}, 0
+		r := row{line: line}
+		n := 0                  // the fields read in this row
 		otherSeparator := false // the row seems to use another separator
 		for more := true; more; n++ {
 			var field string
@@ -106,17 +107,19 @@ func cutField(text, separator string, before, width int) (field, rest string) {
 	return text, ""
 }
 
+// punctuation matches commas and semicolons that belong to a text: before a space, at a line's end, or as a decimal comma.
 var punctuation = regexp.MustCompile(`[,;]( |\n|$)|\d,\d`)
 
 // joinsRows reports whether a quote was left open and a later row happens to close it: both lines are
 // whole rows by themselves, and the separators between the quotes are not just punctuation.
 func joinsRows(field, after, separator string, before, width int) bool {
-	first, _, several := strings.Cut(field, "\n")
-	if !several {
+	first, _, spansLines := strings.Cut(field, "\n")
+	if !spansLines {
 		return false
 	}
 	after, _, _ = strings.Cut(after, "\n")
 	last := field[strings.LastIndex(field, "\n"):] + after
+	// Count the cells that the field's first and last line would have if the quotes meant nothing.
 	cells := before + strings.Count(first, separator) + 1
 	return cells >= width && cells == strings.Count(last, separator)+1 && hasSeparator(field, separator)
 }
@@ -167,6 +170,7 @@ func isProse(text, separator string, rows []row) bool {
 		if last := r.cells[len(r.cells)-1]; strings.TrimRight(last.text, ".!?") != last.text && !last.isNumber() {
 			stops++
 		}
+		// In a longer file with semicolons, a line of one cell is taken for a title, and is no sign of prose.
 		isTitle := len(r.cells) == 1 && separator == ";" && len(rows) > 3
 		if len(r.cells) != usual && !isTitle {
 			unequal++

@@ -24,8 +24,8 @@ func (f frame) isRunningTitle(text string) bool {
 	return slices.ContainsFunc(f.titles, func(title row) bool { return strings.HasPrefix(text+" ", title.String()+" ") })
 }
 
-// placeTopLine makes the last line above the table its first row, if that names the first section. An answer holds
-// while the line keeps its wording, since another line in its place may be a private remark.
+// placeTopLine makes the last line above the table its first row, if that names the first section. The editor's answer holds
+// only while the line keeps its wording, since another line in its place may be a private remark.
 func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	last := len(f.titles) - 1
 	for last >= 0 && saysNothing(f.titles[last], "") {
@@ -36,6 +36,7 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	}
 	line := f.titles[last]
 	text := Cell(line.String())
+	fitsInCell := text == line.String()
 	isSection := false
 	switch {
 	case answer.Heads != "" && sameWording(answer.Text, text):
@@ -43,7 +44,7 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 		isSection = answer.Heads == signage.FirstSection
 	case last == len(f.titles)-1 && f.namesFirstSection(line, data):
 		isSection = true
-	case text == line.String() && f.mayNameSection(last, data):
+	case fitsInCell && f.mayNameSection(last, data):
 		f.topLine.Text = text // doubtful; topLineOf decides whether to ask
 	}
 	if isSection {
@@ -52,8 +53,10 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	}
 }
 
-// mayNameSection rules out a unit, a formality, and the only title above headings that all sections share.
+// mayNameSection reports whether the title with this index could name the first section. A unit or a formality cannot, nor can
+// the only title above headings that all sections share.
 func (f frame) mayNameSection(title int, data []row) bool {
+	// Sort the titles twice, without this line and with it. If the line is set aside, it is a formality like "Załącznik nr 2".
 	var before, with lines
 	before.addAbove(f.titles[:title], "")
 	with.addAbove(f.titles[:title+1], "")
@@ -65,7 +68,8 @@ func (f frame) mayNameSection(title int, data []row) bool {
 
 var startsSmall = regexp.MustCompile(`^\p{Ll}`)
 
-// topLineOf returns the line that was answered, or that is doubtful because its grid has later sections.
+// topLineOf returns the top line to store with a grid. One that the editor has answered for stays. An unanswered one is
+// returned, so that she is asked, only if a later row names a section.
 func (f frame) topLineOf(g signage.Grid) signage.TopLine {
 	if !f.topLine.Unanswered() {
 		return f.topLine
@@ -96,5 +100,6 @@ func opensRows(g signage.Grid, at int) bool {
 	}
 	n := slices.IndexFunc(g.Rows[at], isFilled)
 	isAlike := func(cells []string) bool { return isFull(cells) && sameWording(cells[n], g.Rows[at][n]) }
+	// A section's name stands in the column of the rows' labels, or to the left of it.
 	return n <= meaning.Labels(g) && !slices.ContainsFunc(g.Rows, isAlike)
 }

@@ -19,6 +19,7 @@ import (
 // forManagers returns a question that needs a manager's computer, and the right to edit computers there.
 func (m *Maker) forManagers(answer func(context.Context, json.RawMessage) (any, error)) service.Question {
 	return service.Question{Roles: service.Managers, Answer: func(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
+		// Nothing is renamed: the command only stands for the right to edit computers.
 		if _, err := service.Permit(m.host, from, machines.RenameMachine{}); err != nil {
 			return nil, err
 		}

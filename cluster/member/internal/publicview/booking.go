@@ -37,7 +37,8 @@ func (b *bookings) answerFreeTimes(_ context.Context, _ service.Asker, args json
 
 func (b *bookings) answerBooking(ctx context.Context, _ service.Asker, args json.RawMessage) (any, error) {
 	var q cluster.BookingQuestion
-	if json.Unmarshal(args, &q.Booking) != nil && json.Unmarshal(args, &q) != nil { // most ask with the identifier alone
+	// The question is either a booking's ID alone, or a whole BookingQuestion.
+	if json.Unmarshal(args, &q.Booking) != nil && json.Unmarshal(args, &q) != nil {
 		return nil, service.ErrWrongRequest
 	}
 	if !q.LastKnown && !b.host.Current() {
@@ -58,8 +59,10 @@ func (b *bookings) answerBooking(ctx context.Context, _ service.Asker, args json
 		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
 	}
 	if !view.MailLate && view.Mails && b.host.Trusted() {
-		view.MailLate = b.LacksKey(key) // then only a computer that is off can read the address
+		// If this member lacks the contact's key, only a computer that is off can read the address, so mail must wait.
+		view.MailLate = b.LacksKey(key)
 	}
+	// A resident who is still booking is told if no computer is on that could encrypt and store a contact.
 	view.Unsealed = view.Phase == booking.Held && !q.LastKnown && !b.CanSeal(ctx)
 	return view, nil
 }

@@ -48,7 +48,7 @@ func (c *codes) answer(ctx context.Context, _ service.Asker, args json.RawMessag
 	if unreported && c.host.Level() >= office.Needs(booking.ReportGuesses{}) {
 		ctx, cancel := context.WithTimeout(ctx, service.SubmitTimeout)
 		defer cancel()
-		_, _ = c.host.Submit(ctx, booking.ReportGuesses{}) // else the next refusal tells staff
+		_, _ = c.host.Submit(ctx, booking.ReportGuesses{}) // if this fails, the next refusal reports it again
 	}
 	if refused != "" {
 		return nil, &cluster.RefusedError{Code: refused}
@@ -74,7 +74,7 @@ func (c *codes) find(q cluster.CodeQuestion) (id booking.ID, unreported bool, re
 		c.reopened = search.Reopened
 	}
 	switch {
-	case c.misses.Tokens() < 1: // a right code too, or the refusal would give it away
+	case c.misses.Tokens() < 1: // a right code is refused too, or the guessing could go on
 		refused = cluster.TooManyGuesses
 	case id == "":
 		c.misses.Allow() // counts the miss

@@ -16,9 +16,10 @@ import (
 	"okienko/office/queue"
 )
 
-// The public view is computed only while somebody asks, and once for all who do.
+// The public view is computed only while somebody asks, and once for all who do. It has two parts: the setup, which seldom
+// changes, and the live part with the queues. Each is computed again when its basis changes or its lifetime ends.
 const (
-	liveLifetime     = 5 * time.Second // without a command; opening hours and postponements end by the clock
+	liveLifetime     = 5 * time.Second // opening hours and postponements end by the clock, without any command
 	setupLifetime    = time.Minute     // summaries of past days arrive in the background
 	minLivePause     = 20 * time.Millisecond
 	minForecastPause = time.Second
@@ -92,24 +93,25 @@ func (p *publisher) answer(ctx context.Context, _ service.Asker, args json.RawMe
 		return nil, service.ErrWrongRequest
 	}
 	timeout := time.After(cluster.PublicPoll)
-	for timedOut := known.LastKnown; ; {
+	mustAnswer := known.LastKnown // such an asker does not wait for a change
+	for {
 		applied := p.Changed()
 		latest, forecasted := p.latestForecast()
 		if !known.LastKnown && !p.host.Current() {
 			return nil, service.ErrRetry
 		}
-		reply, planned := p.reply(known, latest)
-		if !planned {
+		reply, hasPlan := p.reply(known, latest)
+		if !hasPlan {
 			return nil, service.ErrRetry
 		}
-		if timedOut || reply.Version != known.PublicVersion {
+		if mustAnswer || reply.Version != known.PublicVersion {
 			return reply, nil
 		}
 		select {
 		case <-applied:
 		case <-forecasted:
 		case <-timeout:
-			timedOut = true
+			mustAnswer = true
 		case <-ctx.Done():
 			return nil, service.ErrRetry
 		}
@@ -117,11 +119,11 @@ func (p *publisher) answer(ctx context.Context, _ service.Asker, args json.RawMe
 }
 
 // reply brings the view up to date. It returns false while the office has no plan.
-func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r publicReply, planned bool) {
+func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r publicReply, hasPlan bool) {
 	p.computing <- struct{}{}
 	defer func() { <-p.computing }()
 	live, read := &p.whole, public.Read
-	if known.Apart {
+	if known.Apart { // the asker takes the ended tickets separately
 		live, read = &p.live, p.ended.Read
 	}
 	p.updateLive(live, read, f)
@@ -165,11 +167,13 @@ func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.St
 	var reading public.Reading
 	p.host.Read(func(s *office.State) { reading = read(s, max(now, s.Queue.Now)) })
 	live.set(liveBasis{index, f}, reading.With(f), liveLifetime)
-	p.pausedUntil = time.Now().Add(min(max(minLivePause, pauseFactor*time.Since(began)), cluster.PublicPoll/4))
+	pause := max(minLivePause, pauseFactor*time.Since(began))
+	p.pausedUntil = time.Now().Add(min(pause, cluster.PublicPoll/4))
 }
 
 func (p *publisher) updateSetup() {
 	var basis setupBasis
+	// These two do the slow work once the state is unlocked. They stay nil if the setup part is still valid.
 	var finishOffice func() public.Office
 	var updateUsual func()
 	p.host.Read(func(s *office.State) {
@@ -215,6 +219,7 @@ func (p *publisher) makeForecasts(ctx context.Context) {
 
 func (p *publisher) makeForecast(ctx context.Context) {
 	began := time.Now()
+	// compute runs once the state is unlocked. While no day is open, it gives an empty forecast.
 	compute := forecast.Later(func() (none forecast.Forecast) { return none })
 	p.host.Read(func(s *office.State) {
 		if s.Queue.Day.Open {

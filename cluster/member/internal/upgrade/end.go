@@ -18,10 +18,12 @@ const maxTrial = 4 * 24 * time.Hour
 // opens by hand to print a ticket does not count.
 func endOf(s *office.State, began, now queue.Moment, zone *time.Location) (ends queue.Moment, isOver bool) {
 	q := &s.Queue
-	certain := q.Certain(now) // like erasing, the end cannot be undone
+	// The end cannot be undone, so it goes by the time that has surely come, even if the clock has leapt ahead.
+	certain := q.Certain(now)
 	limit := began.Add(maxTrial)
 	isPastLimit := certain >= limit
 	last := calendar.DateOf(limit.Time(), zone)
+	// Skip to the first whole working day. That day alone decides.
 	for date := calendar.DateOf(began.Time(), zone); !last.Before(date); date = date.AddDays(1) {
 		day, isWorked := queue.PlannedDay(&q.Plan, date, zone)
 		if !isWorked || day.Opens < began {

@@ -20,6 +20,7 @@ type record struct {
 // upgrade gets a whole one.
 func (r record) within(s *machines.State, self machines.ID) record {
 	own, _ := s.Machine(self)
+	// Nothing holds if the office has no level to try, or if the register shows that this computer last ran an older release.
 	if s.Level != trial.PreviousLevel || trial.HoldsLevel(own) {
 		return record{}
 	}
@@ -29,8 +30,8 @@ func (r record) within(s *machines.State, self machines.ID) record {
 	return r
 }
 
-// isCancelledBy spares a computer that was added with keys from files. It is registered at the office's level, and
-// reports its own a moment later.
+// isCancelledBy reports whether a computer cancels the trial by running an older release. One that was just added with keys
+// from files only seems to: it is registered at the office's level, and reports its own a moment later.
 func (r record) isCancelledBy(m machines.Machine) bool {
 	isYetToReport := m.Joined >= r.Began && m.Version == ""
 	return trial.HoldsLevel(m) && !isYetToReport
@@ -72,7 +73,8 @@ func (r record) write(dir string) error {
 	return recordFile(dir).Change(func(stored *storedRecord) { *stored = storedRecord{fileFormat, office.Level, r} })
 }
 
-// SkipTrial marks the data folder of an office that is being restored. Its backup is its way back.
+// SkipTrial notes in the data folder of an office that is being restored that it needs no trial. It can return to the previous
+// release by restoring the same backup there.
 func SkipTrial(dir string, s *machines.State) error {
 	if s.Level != trial.PreviousLevel {
 		return nil

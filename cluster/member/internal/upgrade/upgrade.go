@@ -1,7 +1,7 @@
 // Package upgrade times the trial of a new version, for which the feature level waits.
 //
-// The previous release must get the same state from the log, so the trial's beginning cannot be there. The leader notes
-// it in a file, and the other members copy it in case they come to lead.
+// The trial's beginning cannot be in the log, because the previous release must still get the same state from that log. The
+// leader notes the beginning in a file, and the other members copy it in case they come to lead.
 package upgrade
 
 import (
@@ -78,7 +78,7 @@ func (t *Trial) HoldsLevel(s *office.State, now queue.Moment, isTimeSure bool) b
 	return getsTrial && !hasEnded
 }
 
-// Save brings the file up to date. It is a step of its own, since the others run while the state is locked.
+// Save brings the file up to date. It is a step of its own, since Follow and Begin run while the state is locked.
 func (t *Trial) Save() {
 	t.saving.Lock()
 	defer t.saving.Unlock()
