@@ -45,7 +45,7 @@ func (s *State) ClosedByAbsence(id plan.ServiceID) bool {
 // mayLackDesks is a quick check for each ticket: if it is false, no absence closes a service.
 func (s *State) mayLackDesks(id plan.ServiceID) bool {
 	away := s.resolved().away
-	if len(s.Plan.Absences) > 0 { // these are no entries of the calendar, so away lacks them
+	if len(s.Plan.Absences) > 0 { // away lists only the calendar's absences, and not those in this older field
 		return true
 	}
 	if len(away) == 0 {
@@ -59,7 +59,7 @@ func (s *State) mayLackDesks(id plan.ServiceID) bool {
 	return true
 }
 
-// markNewAbsences takes the clerk of a desk for away if the new plan makes it absent today: somebody who has gone
+// markNewAbsences marks a signed-in clerk as away if the new plan makes her desk absent now: somebody who has gone
 // home ill rarely signs out.
 func (s *State) markNewAbsences(before *plan.Plan) {
 	if !s.AtLevel(QuietLevel) || !s.Day.Open {
@@ -103,7 +103,7 @@ func (s *State) HoursAway(id plan.DeskID) []Interval {
 	return s.Day.intervalsOf(hours)
 }
 
-// date returns the zero date before the first day.
+// date returns the business day's date. It is zero before the first day.
 func (d *Day) date() calendar.Date {
 	date, _ := calendar.ParseDate(d.Date)
 	return date

@@ -49,7 +49,9 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, r
 	}
 	if c.Plan.CalendarVersion == s.Plan.CalendarVersion {
-		merge.memory.PreviousFiles = merge.memory.Files // every draft will look like the undo
+		// The calendar is unchanged, so mergeCalendar may take the next plan for an undo, and go back to PreviousFiles. That must
+		// not lose a file.
+		merge.memory.PreviousFiles = merge.memory.Files
 	} else if r := s.limitCalendar(&c.Plan, at); r != nil {
 		return nil, r
 	}
@@ -59,7 +61,7 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 	s.Plan = c.Plan
 	s.CalendarMemory = merge.memory
 	if s.AtLevel(plan.TownLevel) {
-		s.Plan = c.Plan.Marked()
+		s.Plan = c.Plan.Marked() // records the main language of each name
 	}
 	s.Plan.Rules = s.Plan.Rules.Filled()
 	if !s.AtLevel(revisedRulesLevel) {
@@ -96,7 +98,8 @@ func (s *State) checkPlanInUse(p *plan.Plan) *Refusal {
 	return nil
 }
 
-// checkOrphans refuses a plan that would take a colleague's entry along with its subjects, unless it has ended.
+// checkOrphans refuses a plan that removes all the desks or services of a calendar entry which the plan's author has
+// not seen. An entry that has ended is no obstacle.
 func (s *State) checkOrphans(orphans []plan.CalendarEntry, at Moment) *Refusal {
 	for _, e := range orphans {
 		if !e.When.EndsBefore(s.EarliestToday(at)) {

@@ -36,6 +36,7 @@ func (s *State) AheadOfAll(at Moment) map[TicketID]int {
 		if _, known := ahead[t.ID]; known || t.Phase != Waiting {
 			continue
 		}
+		// The calls played for t also give the place of every ticket that shares its queue.
 		for n, other := range s.upcomingCalls(t, at) {
 			sharesQueue := other.Service == t.Service && !t.isReservedOrHeld() && !other.isReservedOrHeld()
 			if other == t || sharesQueue {
@@ -92,7 +93,7 @@ func (s *State) upcomingCalls(t *Ticket, at Moment) []*Ticket {
 	}
 	isCallableWalkIn := t.Booked == 0 && candidate.NotBefore <= int64(at)
 	if len(shifts) > 1 && s.AtLevel(plan.StaffLevel) && isCallableWalkIn && s.hasIdleDesk(shifts, all) {
-		return []*Ticket{t}
+		return []*Ticket{t} // the idle desk calls t at once
 	}
 	add(t)
 	shift.Takes = s.visitMillis(all)
@@ -123,7 +124,8 @@ func (s *State) shiftsFor(id plan.ServiceID, c *order.Candidate) []order.Shift {
 		func(d *Desk) bool { return d.Open() && (reserved || s.Offers(d.ID, id)) },
 		func(shift *order.Shift) bool { return shift.Owns(c) },
 	)
-	if len(own) == 0 && (reserved || c.Also[0] != 0) { // it waits for the end of a break
+	hasSeveralServices := c.Also[0] != 0
+	if len(own) == 0 && (reserved || hasSeveralServices) { // such a ticket waits for its desk's break to end
 		own = s.shiftsWhere(func(d *Desk) bool { return d.There() }, func(shift *order.Shift) bool { return shift.Owns(c) })
 	}
 	if len(own) > 0 {
@@ -160,7 +162,7 @@ func mergeShifts(shifts []order.Shift, services int) order.Shift {
 		}
 		merged.Helps = append(merged.Helps, shift.Helps...)
 		merged.InARow = max(merged.InARow, shift.InARow)
-		merged.Runs = shift.Runs
+		merged.Runs = shift.Runs // the same in every shift
 		merged.Helped = merged.Helped && shift.Helped
 	}
 	if len(shifts) > 1 {

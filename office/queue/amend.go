@@ -41,6 +41,7 @@ func (s *State) noteAmendment(before *plan.Plan) {
 		a.Closed = d.Closed
 	}
 	was, is := before.On(d.date()), s.Planned()
+	// Saving or removing an entry keeps the plan's revision. A new revision counts only if the day's entries differ.
 	byEntry := before.Revision == s.Plan.Revision || !reflect.DeepEqual(was.Entries(), is.Entries())
 	changesHours := false
 	if byEntry {
@@ -49,6 +50,7 @@ func (s *State) noteAmendment(before *plan.Plan) {
 	hasOtherLimit := func(v plan.Service) bool {
 		return ticketLimit(before, was, v.ID) != ticketLimit(&s.Plan, is, v.ID)
 	}
+	// An absence of some hours takes effect only once the leader has supplied Day.Noon.
 	lacksNoon := func() bool { return d.Noon == 0 && len(s.resolved().partDays) > 0 }
 	changesTickets := func() bool {
 		return before.Rules.TicketsBefore != s.Plan.Rules.TicketsBefore || slices.ContainsFunc(s.Plan.Services, hasOtherLimit)
@@ -59,6 +61,7 @@ func (s *State) noteAmendment(before *plan.Plan) {
 	}
 }
 
+// ticketLimit returns the hours in which a service may give tickets. One that the plan lacks has no limit.
 func ticketLimit(p *plan.Plan, day plan.Day, id plan.ServiceID) calendar.Span {
 	if _, known := p.Service(id); !known {
 		return calendar.AllDay()
@@ -117,11 +120,12 @@ func (d *Day) isStale(c OpenDay) bool {
 // any more, no tickets are issued from now on.
 func (s *State) FollowCalendar(now Moment, zone *time.Location) Command {
 	d := &s.Day
-	var day OpenDay
+	followsPlan := d.Open && d.ByPlan
+	var day OpenDay // the hours that the day should have
 	switch a := d.Amended; {
-	case d.date().IsZero(), d.Sealed, a == nil && !(d.Open && d.ByPlan):
+	case d.date().IsZero(), d.Sealed, a == nil && !followsPlan:
 		return nil
-	case a == nil || a.Before.ByPlan && a.Closed == 0:
+	case a == nil || a.Before.ByPlan && a.Closed == 0: // staff have neither set hours nor closed early
 		day = plannedDay(&s.Plan, s.Planned(), zone)
 	default:
 		day = a.hours(&s.Plan, s.Planned(), zone)
@@ -129,12 +133,12 @@ func (s *State) FollowCalendar(now Moment, zone *time.Location) Command {
 	if d.Amended != nil {
 		day.Amends = d.Amended.Changes
 	}
-	switch isClosed := day.Closes <= day.Opens; {
-	case !d.Open && max(now, d.Closed) < day.Closes:
+	switch hasNoHours := day.Closes <= day.Opens; {
+	case !d.Open && max(now, d.Closed) < day.Closes: // a closed day has gained hours, and opens again
 		return day
-	case !d.Open, isClosed && d.Closes <= now:
+	case !d.Open, hasNoHours && d.Closes <= now:
 		return nil
-	case isClosed:
+	case hasNoHours: // the hours end now; they must begin earlier, since empty hours are refused
 		day.Opens, day.Closes = min(d.Opens, now-1), now
 		day.Hours = nil
 	}
@@ -157,7 +161,7 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 		return slices.Contains(a.Entries, e.ID) && e.What != plan.OfferedOnly
 	})
 	byHand := whole.Span(zone)
-	rest := earlier.On(planned.Date)
+	earlierDay := earlier.On(planned.Date)
 	moved := movedHours(&earlier, before, planned.Date, byHand, zone)
 	var spans []calendar.Span
 	var isChanged bool
@@ -167,9 +171,10 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 		h := before.Of(id).between(whole.Opens, whole.Closes)
 		span := h.Span(zone)
 		if at := a.indexOf(id); at >= 0 {
-			was, is := a.Services[at].Planned, rest.Service(id).Planned
+			was, is := a.Services[at].Planned, earlierDay.Service(id).Planned
 			own := a.afterRemovals(span, byHand, was, is)
-			if !span.Valid() && !was.Valid() { // as if its closure had gone before the hours were set
+			if !span.Valid() && !was.Valid() {
+				// The service was closed all day when staff set the hours. It gets those that it would have got otherwise.
 				own = moved(p.Services[i]).Within(byHand)
 			}
 			if next := a.afterEntries(planned, id, own, is); next != span {
@@ -193,6 +198,7 @@ func (a *Amendment) hours(p *plan.Plan, planned plan.Day, zone *time.Location) O
 // For example, an entry closed a service at 13:00 instead of 16:00, and staff then ended the whole day at 12:00. Removing
 // the entry gives back 13:00 to 16:00 in the plan, but the service still closes at 12:00.
 func (a *Amendment) afterRemovals(own, whole, was, is calendar.Span) calendar.Span {
+	// From here on, whole is the limit for returning time: without breaks, and open at each end that staff left alone.
 	whole = calendar.Span{From: whole.From, To: whole.To}
 	if own.From == was.From {
 		whole.From = 0

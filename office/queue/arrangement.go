@@ -68,6 +68,8 @@ func keepMissing[T any](next, before []T, id func(T) string) []T {
 func (s *State) updateArrangement() {
 	if s.Day.Date != "" && !s.Day.Sealed {
 		s.Arranged = s.Arranged.with(&s.Plan)
+		// A desk that stands in all day also counts for the absent desk's services. Arranged.Desks begins with the plan's desks,
+		// in the same order.
 		for i := range s.Plan.Desks {
 			if d := &s.Arranged.Desks[i]; len(s.resolved().covers[d.ID]) > 0 {
 				d.Services = s.servicesAllDay(d.ID)

@@ -33,7 +33,7 @@ type BeginBreak struct {
 	Why    plan.ReasonID `json:"why,omitempty"`
 	Until  Moment        `json:"until,omitempty"`
 
-	NoTickets bool `json:"no_tickets,omitempty" level:"17"` // before Until, for the services that no other desk serves
+	NoTickets bool `json:"no_tickets,omitempty" level:"17"` // until she is back, no tickets for what no other desk serves
 }
 
 // EndBreak opens a desk again.
@@ -89,7 +89,7 @@ func (c BeginBreak) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case d.Ticket != "":
 		return nil, s.busyRefusal(d)
 	case d.Break == (Break{What: c.What, Reason: c.Reason, Why: c.Why, Since: d.Break.Since, Until: c.Until, NoTickets: c.NoTickets}):
-		return nil, nil
+		return nil, nil // the same break again changes nothing
 	}
 	s.endAttendance(d.ID, at)
 	d.Away = false

@@ -72,6 +72,7 @@ func (c CallNext) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, r
 	}
 	planned, _ := s.Plan.Desk(c.Desk)
+	// paused is a ticket that waits but may not be called yet. It explains why nobody is called.
 	next, why, paused := s.pick(planned, at)
 	switch {
 	case next != nil && !(c.DueOnly && next.IsLongEarly(at)):
@@ -137,8 +138,11 @@ func (s *State) idleDesk(id plan.DeskID) (*Desk, *Refusal) {
 
 // checkCallable refuses a ticket that this desk may not pick manually.
 func (s *State) checkCallable(t *Ticket, d *Desk, at Moment) *Refusal {
-	if r := s.checkFree(t); r != nil || s.mayCall(d.ID, t, at) {
+	if r := s.checkFree(t); r != nil {
 		return r
+	}
+	if s.mayCall(d.ID, t, at) {
+		return nil
 	}
 	return refuse(NotServedHere, "number", t.Number())
 }
@@ -176,6 +180,7 @@ func (s *State) callTo(d *Desk, t *Ticket, why Reason, at Moment) ([]Event, *Ref
 // takeInHand makes t the desk's current ticket, by the call in entry.
 func (s *State) takeInHand(d *Desk, t *Ticket, entry Move) *Refusal {
 	at := entry.At
+	// Both are read first, because the move overwrites them.
 	wasFinished := t.Phase == Finished
 	endedAt := t.EndedAt
 	if r := s.move("call", d, t, Called, entry); r != nil {

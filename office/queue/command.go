@@ -53,7 +53,7 @@ func Events() []Event {
 }
 
 // Apply fires the timers that are due at the given moment and then applies c. If c is refused,
-// only the timers take effect.
+// only the timers take effect. woken holds the timers' events, and events those of c.
 func (s *State) Apply(c Command, at Moment) (woken, events []Event, refusal *Refusal) {
 	if at < s.Now {
 		at = s.Now

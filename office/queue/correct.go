@@ -45,6 +45,7 @@ func (c CorrectFinish) apply(s *State, at Moment) ([]Event, *Refusal) {
 	entry.Outcome, entry.Done = c.Outcome, c.Done
 	t.Outcome, t.Done = c.Outcome, c.Done
 	if s.AtLevel(plan.StaffLevel) {
+		// Undoing a later move must not bring the old record back.
 		s.eachUndoCopy(t.ID, func(saved *Ticket) {
 			if saved.Phase == Finished {
 				saved.Outcome, saved.Done = c.Outcome, c.Done

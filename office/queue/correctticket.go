@@ -50,7 +50,7 @@ func (TicketCorrected) Kind() string { return "ticket_corrected" }
 // Revision is a digest of what a correction relies on. Reports of printers and displays leave it alone, and so do a
 // recall and the start of the visit. It reads neither the history nor the notes' texts, which differ in a window's copy.
 func (t Ticket) Revision() int {
-	if t.InHand() {
+	if t.InHand() { // t is a copy, changed so that a called and a served ticket have the same digest
 		t.Phase = Serving
 		t.Steps = 0
 		t.ForDesk = ""
@@ -80,13 +80,13 @@ func (s *State) Correctable(desk plan.DeskID, id TicketID) Correctable {
 		return Correctable{}
 	}
 	isFree := s.checkWithinReach(&t, desk) == nil
-	moves := isFree && t.Phase != Finished
+	mayMove := isFree && t.Phase != Finished
 	isWalkIn := t.Booked == 0 && t.Class != Booked
 	return Correctable{
-		Service:     moves,
-		For:         moves,
-		Where:       moves,
-		Priority:    moves && t.Class != Booked,
+		Service:     mayMove,
+		For:         mayMove,
+		Where:       mayMove,
+		Priority:    mayMove && t.Class != Booked,
 		Appointment: isFree && (t.IsJoined() || isWalkIn),
 		Needs:       true,
 		Note:        len(t.Notes) < maxNotes,
@@ -194,7 +194,9 @@ func (k BookedCorrection) apply(s *State, at Moment) ([]Event, *Refusal) {
 	c = c.changesTo(t)
 	done := TicketCorrected{Ticket: t.ID, Number: t.Number(), Desk: d.ID}
 	entry := s.historyEntry(d, at, done)
-	if s.checkWithinReach(t, d.ID) != nil { // a step here would take the undo away from the desk that holds it
+	if s.checkWithinReach(t, d.ID) != nil {
+		// The ticket is held elsewhere, so only its needs and notes change. That counts as no step, since a step would keep the
+		// desk that holds it from undoing its last move.
 		s.updateWithUndoCopies(t, func(t *Ticket) { s.annotate(c, t, entry) })
 		t.remark(entry, TicketNoted{}.Kind())
 		return []Event{done}, nil
@@ -204,6 +206,7 @@ func (k BookedCorrection) apply(s *State, at Moment) ([]Event, *Refusal) {
 		s.annotate(c, t, entry)
 		t.remark(entry, TicketNoted{}.Kind())
 	}
+	// This is the service from before any join. It is read now, because the steps below overwrite both fields.
 	ownService := cmp.Or(t.Joined.Service, t.Service)
 	if c.Appointment != nil && t.IsJoined() {
 		t.leaveAppointment(entry)
@@ -227,7 +230,7 @@ func (s *State) annotate(c CorrectTicket, t *Ticket, entry Move) {
 }
 
 func (s *State) setPriority(t *Ticket, has bool, entry Move) {
-	t.Joined.Priority = false
+	t.Joined.Priority = false // the clerk has decided, so taking a join back leaves the priority alone
 	if has {
 		t.Class = Preferential
 		t.remark(entry, TicketFavoured{}.Kind())
@@ -235,6 +238,7 @@ func (s *State) setPriority(t *Ticket, has bool, entry Move) {
 	}
 	t.Class = Ordinary
 	t.remark(entry, FavourEnded{}.Kind())
+	// Whoever came in time for an appointment still gets its priority; see favourIfDue.
 	if t.IsJoined() && t.Issued <= s.LastCheckIn(t.Booked) {
 		t.Joined.Due = t.Booked.Add(-appointmentLead)
 	}

@@ -131,7 +131,7 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	switch {
 	case misdated: // a wrong clock opened the day: only its date changes, and tickets and numbering stay
 		s.endAttendances(at)
-	case c.Amends != 0: // the close was no mistake, so those whom it sent home do not come back
+	case c.Amends != 0: // a calendar entry reopens the day; the close was no mistake, so ended tickets stay ended
 	case isReopened:
 		s.resumeDay(at)
 	default:
@@ -140,6 +140,7 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	s.setHours(c)
 	if !isReopened {
+		// After a restore, residents may hold numbers that the log has lost. Zero counts from the day's opening.
 		s.skipLostNumbers(0)
 		s.Resumed = 0
 	}
@@ -175,7 +176,7 @@ func (s *State) resumeDay(at Moment) {
 // A called ticket waits to be called again.
 func (s *State) restoreAfterClose(t *Ticket, entry Move) {
 	switch before := t.phaseBefore(); {
-	case before == Serving || before == Called && t.Phase == Finished: // the latter where arrival is assumed
+	case before == Serving || before == Called && t.Phase == Finished: // where arrival is assumed, a call counts as a visit
 		s.resumeVisit(t, entry)
 	case before == Parked:
 		if s.transition(t, Parked, entry) == nil {
@@ -234,8 +235,9 @@ func (s *State) clearDay() {
 	s.Attended = nil
 	s.Arranged = Arrangement{}
 	s.Expected = nil
+	// These records go with the day that ends. If it was sealed already, or there was none, they stay for the new day.
 	if !s.Day.Sealed && s.Day.Date != "" {
-		s.Late, s.Traced = nil, nil // entries from before the first day or after the seal go with the next day
+		s.Late, s.Traced = nil, nil
 	}
 	s.clearDesks()
 	s.Day = Day{Carried: len(s.Tickets)}
@@ -254,7 +256,7 @@ func (c CloseDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 func (s *State) closeDay(at Moment) []Event {
 	var events []Event
-	for _, i := range append([]int(nil), s.live...) {
+	for _, i := range append([]int(nil), s.live...) { // a copy, since ending a ticket changes the list
 		if e, r := s.closeTicket(&s.Tickets[i], at); r == nil {
 			events = append(events, e)
 		}
@@ -286,6 +288,7 @@ func (s *State) closeTicket(t *Ticket, at Moment) (Event, *Refusal) {
 		r := s.endAtClose(t, Left, Move{At: at, What: TicketLeft{}.Kind()})
 		return TicketLeft{Ticket: t.ID, Number: t.Number(), AtClose: true}, r
 	}
+	// The ticket is called or parked. Ending it clears the details of its parking.
 	before := *t
 	r := s.endAtClose(t, Missed, Move{At: at, What: TicketMissed{}.Kind(), Desk: t.Desk})
 	if s.AtLevel(revisedRulesLevel) { // in case the day is reopened

@@ -20,6 +20,7 @@ func (s *State) Days(now Moment, zone *time.Location) plan.Days {
 	}
 	clock := func(m Moment) calendar.TimeOfDay { return timeOfDay(m, date, zone) }
 	whole := calendar.Span{From: clock(s.Day.Opens), To: clock(s.Day.Closes)}
+	// At level 1 a close records neither Closed nor Over, so the present time decides.
 	closedEarly := !s.Day.Open && !s.Day.Over && (s.Day.Closed > 0 || now < s.Day.Closes)
 	if closedEarly {
 		whole.To = min(whole.To, clock(s.Day.Closed))
@@ -61,8 +62,10 @@ func (s *State) vacantDesks(id plan.ServiceID) (vacant []plan.DeskID) {
 	if !s.Day.Open {
 		return nil
 	}
+	// Nobody is at the empty desks, or has promised to return. The unused ones are those of them whose clerk has gone home or
+	// never came.
 	var empty, unused []plan.DeskID
-	var anyMoved, anyStayed, anyGone bool
+	var anyMoved, anyStayed, anyGone bool // a clerk is in another room, is in her usual one, has gone home
 	for i := range s.Plan.Desks {
 		desk := s.Plan.Desks[i].ID
 		if !s.Offers(desk, id) {
@@ -106,6 +109,8 @@ func (s *State) IsHelpedToday(id plan.ServiceID) bool {
 	})
 }
 
+// desksWithout returns a service's desks, less the vacant ones. On a day with absences of some hours, which is when Noon
+// is set, it prefers the desks that serve at this time.
 func (s *State) desksWithout(id plan.ServiceID, vacant []plan.DeskID) []plan.Desk {
 	today := plan.Today{Date: s.Day.date(), Present: s.presentInAbsence(), Services: []plan.ServiceToday{s.staffingToday(id)}}
 	today.Services[0].Vacant = vacant

@@ -25,7 +25,7 @@ func (MoveDesk) FeatureLevel() int { return plan.StaffLevel }
 const deskRoomPrefix = "desk-room-"
 
 func (c MoveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
-	if _, r := s.staffedDesk(c.Desk); r != nil && r.Code != DayIsClosed {
+	if _, r := s.staffedDesk(c.Desk); r != nil && r.Code != DayIsClosed { // she may name her room before the day opens
 		return nil, r
 	}
 	if !s.mayBeToday(c.Date, at) {
@@ -44,7 +44,8 @@ func (c MoveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	return SaveEntry{Entry: c.entry(s, stored)}.apply(s, at)
 }
 
-// mayBeToday allows for any time zone, unless the business day's hours say which day it is.
+// mayBeToday reports whether a date can be today's. Until closing time only the open day's date can. Otherwise two
+// dates can, since the rules know no time zone.
 func (s *State) mayBeToday(date calendar.Date, at Moment) bool {
 	if s.Day.Open && at < s.Day.Closes {
 		return date == s.Day.date()

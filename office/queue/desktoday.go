@@ -34,7 +34,7 @@ func (c SetDeskToday) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	}
 	helps := s.helpableOf(d.ID, c.Helps)
 	switch {
-	case len(helps) != len(c.Helps):
+	case len(helps) != len(c.Helps): // she may not help one of them, or it is named twice
 		return nil, refuse(WrongRequest, "field", "helps")
 	case d.ServesAll == c.ServesAll && slices.Equal(d.Helps, helps):
 		return nil, nil
@@ -43,8 +43,9 @@ func (c SetDeskToday) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	return []Event{DeskTodaySet{Desk: d.ID}}, nil
 }
 
-// HelpableAt returns the departments that a desk's clerk may choose to help. Hers is able to help them, she may serve
-// one of their services, and those who wait there would hear her calls. Her own counts for the services that her desk lacks.
+// HelpableAt returns the departments that a desk's clerk may choose to help. Her department must be able to help
+// them, she must be allowed one of their services, and those who wait there must hear her calls. Her own department is
+// listed too, if it has such a service that her desk lacks.
 func (s *State) HelpableAt(id plan.DeskID) (list []plan.DepartmentID) {
 	desk, _ := s.Desk(id)
 	planned := s.plannedDesk(id)

@@ -70,6 +70,7 @@ func (s *State) checkSavedEntry(e plan.CalendarEntry, replaces plan.EntryID) *Re
 		return nil
 	}
 	code := WrongEntry
+	// Fitted drops the names that the plan lacks, so a difference means that the entry has such a name.
 	if fitted, _ := s.Plan.Fitted(e); !SameEntry(fitted, e) {
 		code = UnknownSubject
 	}
@@ -83,7 +84,8 @@ func (c RemoveEntry) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case stored.Version != c.Version:
 		return nil, refuse(EntryChanged)
 	}
-	if e, has := s.Previous.Entry(c.Entry); has && e.Version == 0 && !c.Entry.IsOld() { // an undo would bring it anew
+	// Going back to the previous plan adds its entries of version 0 as new ones (see undoOf). It must not add this one.
+	if e, has := s.Previous.Entry(c.Entry); has && e.Version == 0 && !c.Entry.IsOld() {
 		s.Previous = *s.Previous.WithoutEntry(c.Entry)
 	}
 	s.changeCalendar(s.Plan.WithoutEntry(c.Entry), c.Entry, at)

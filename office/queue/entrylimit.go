@@ -28,12 +28,12 @@ func (s *State) EarliestToday(at Moment) calendar.Date {
 	return date
 }
 
-// limitCalendar refuses a calendar that is too large. Ended entries make room first, from the oldest on.
+// limitCalendar refuses a calendar that is too large. It first makes room by removing ended entries from p, oldest first.
 func (s *State) limitCalendar(p *plan.Plan, at Moment) *Refusal {
 	today := s.EarliestToday(at)
 	ended := endedEntries(p, today)
 	count, size := len(p.Calendar), encodedSize(p.Calendar)
-	// A corrected clock can leave too many, which must not block other changes.
+	// After a clock is set back, more entries than allowed may be unended. Only a further increase is refused then.
 	unendedBefore := len(s.Plan.Calendar) - len(endedEntries(&s.Plan, today))
 	if count-len(ended) > max(plan.MaxEntries, unendedBefore) {
 		return refuse(CalendarFull, "most", decimal(plan.MaxEntries))
@@ -77,6 +77,7 @@ func keepsClosed(p *plan.Plan, e *plan.CalendarEntry) bool {
 	if e.What != plan.OfferedOnly {
 		return false
 	}
+	// Strike out each service that has a season ending later. For those that remain, e is the last.
 	services := p.ServicesOf(*e)
 	after := e.When.Bounds().To.AddDays(1)
 	for i := 0; i < len(p.Calendar) && len(services) > 0; i++ {

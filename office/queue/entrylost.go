@@ -35,7 +35,7 @@ func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
 	stored := entriesByID(p.Calendar)
 	removed := lastVersions(c.Removed)
 	var kept, added []plan.CalendarEntry
-	var backupEnds int
+	var backupEnds int // the position in kept after the last entry that came from the backup
 	for _, e := range p.Calendar {
 		next, version := saved[e.ID], e.Version
 		if next != nil {
@@ -50,7 +50,7 @@ func (c CalendarChanges) Applied(p plan.Plan) plan.Plan {
 		}
 	}
 	for _, e := range c.Saved {
-		e.Version = 0
+		e.Version = 0 // AdoptPlan takes an entry without a version for a new one
 		if stored[e.ID] == nil {
 			added = append(added, e)
 		}
@@ -86,16 +86,18 @@ func (s *State) LostCalendar(earlier LostCalendar, now Moment) LostCalendar {
 func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
 	today := s.EarliestToday(now)
 	c := CalendarChanges{Restored: s.CalendarMemory.Restored}
-	current, stayed := entriesByID(s.Plan.Calendar), entriesByID(lost.Entries)
+	current, inLost := entriesByID(s.Plan.Calendar), entriesByID(lost.Entries)
+	// "Here" is the office's calendar, and "there" the lost one.
 	removedHere, removedThere := lastVersions(s.CalendarMemory.Removed), lastVersions(lost.Removed)
-	// A desk that was deleted after the backup is back, and needs the entries that went with it.
+	// An entry may change only if nobody has saved it since the restore, and the lost plan still had its subjects.
+	// A desk that was deleted after the backup is back now, and needs the entries that were deleted with it.
 	mayChange := func(e *plan.CalendarEntry) bool { return e.Version <= c.Restored && lost.Subjects.Includes(e.Who) }
 
 	// Among the office's entries, find those saved since the restore, and those that the lost calendar had removed.
 	isRetyped := make(map[string]bool)
 	for _, e := range s.Plan.Calendar {
 		switch {
-		case e.When.EndsBefore(today) || stayed[e.ID] != nil:
+		case e.When.EndsBefore(today) || inLost[e.ID] != nil:
 		case e.Version > c.Restored:
 			isRetyped[entryGist(e)] = true
 		case removedThere[e.ID] >= e.Version && mayChange(&e):
@@ -114,7 +116,7 @@ func (s *State) LostChanges(lost LostCalendar, now Moment) CalendarChanges {
 		case !isNew && !isChanged, len(s.Plan.CheckEntry(e)) > 0:
 		case !isRetyped[entryGist(e)]:
 			c.Saved = append(c.Saved, e)
-		case isChanged:
+		case isChanged: // the newer version was typed again as another entry, so the old one goes
 			c.Removed = append(c.Removed, RemovedEntry{e.ID, stored.Version})
 		}
 	}

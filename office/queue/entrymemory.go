@@ -45,7 +45,7 @@ type AdoptedFile struct {
 type FileLine struct {
 	ID    plan.EntryID `json:"id"`
 	Sum   string       `json:"sum"`
-	Saved string       `json:"saved,omitempty"` // before it was edited, if the file was saved with it
+	Saved string       `json:"saved,omitempty"` // the sum before the edit, if the line began as one of the office's entries
 }
 
 // The limits of a CalendarMemory.
@@ -57,7 +57,7 @@ const (
 // noteRemoved remembers the entries that a change has removed.
 func (m *CalendarMemory) noteRemoved(before, after []plan.CalendarEntry) {
 	stays := entriesByID(after)
-	m.Removed = slices.Clip(m.Removed)
+	m.Removed = slices.Clip(m.Removed) // so that append copies the list
 	for i := range before {
 		if e := &before[i]; stays[e.ID] == nil {
 			m.Removed = append(m.Removed, RemovedEntry{e.ID, e.Version})
@@ -69,7 +69,7 @@ func (m *CalendarMemory) noteRemoved(before, after []plan.CalendarEntry) {
 	}
 }
 
-// noteRemovedRecords is like noteRemoved, for the plan's own fields.
+// noteRemovedRecords is like noteRemoved, for the closures, absences and the like of plan.Plan.OldEntries.
 func (m *CalendarMemory) noteRemovedRecords(before, after *plan.Plan) {
 	stay := after.OldRecords()
 	m.Old = slices.Clip(m.Old)
@@ -86,7 +86,8 @@ func (m *CalendarMemory) wasRemoved(e *plan.CalendarEntry) bool {
 }
 
 // fileOf returns the index of the file of which a plan is the next edition, or -1. Files have no names here, so it is
-// the one that shares a written line, or for a member's file the last such.
+// the newest that states the same version and shares a line that somebody wrote. Failing that, a member's file
+// follows the newest member's file of that version.
 func (m *CalendarMemory) fileOf(c *AdoptPlan, lines map[plan.EntryID]*plan.CalendarEntry) int {
 	isShared := func(l FileLine) bool { return lines[l.ID] != nil && entrySum(*lines[l.ID]) != l.Saved }
 	found := -1
@@ -112,7 +113,7 @@ func (m *CalendarMemory) filesWith(file AdoptedFile, replaced int) (files []Adop
 	if len(file.Lines) == 0 {
 		return files
 	}
-	if len(files) >= maxAdoptedFiles { // a member's file is the likeliest to come again
+	if len(files) >= maxAdoptedFiles { // drop the oldest, but spare members' files, which are the likeliest to come again
 		i := max(0, slices.IndexFunc(files, func(f AdoptedFile) bool { return !f.OfMember }))
 		files = slices.Delete(files, i, i+1)
 	}

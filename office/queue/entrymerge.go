@@ -41,7 +41,7 @@ func (s *State) mergeCalendar(c AdoptPlan) *calendarMerge {
 	hasPreviousVersion := m.seen > 0 && m.seen == s.Previous.CalendarVersion
 	isUndo := !c.OfMember && hasPreviousVersion && slices.EqualFunc(p.Calendar, s.Previous.Calendar, SameEntry)
 	file := AdoptedFile{Version: p.CalendarVersion, OfMember: c.OfMember}
-	edition := m.memory.fileOf(&c, m.lines)
+	edition := m.memory.fileOf(&c, m.lines) // the index of this file's last edition, or -1
 	if edition >= 0 && !isUndo {
 		file.OfMember = file.OfMember || m.memory.Files[edition].OfMember
 		for _, l := range m.memory.Files[edition].Lines {
@@ -56,6 +56,7 @@ func (s *State) mergeCalendar(c AdoptPlan) *calendarMerge {
 	m.addNew(p.Calendar)
 	m.dropRemovedRecords(&s.Plan)
 
+	// An undo goes back to the files remembered before. Any other plan is remembered as its file's newest edition.
 	files := m.memory.PreviousFiles
 	if !isUndo {
 		file.Lines = m.writtenLines(p.Calendar)
@@ -68,7 +69,7 @@ func (s *State) mergeCalendar(c AdoptPlan) *calendarMerge {
 func (s *State) newCalendarMerge(p *plan.Plan) *calendarMerge {
 	m := &calendarMerge{memory: s.CalendarMemory, current: s.Plan.Calendar, seen: p.CalendarVersion, result: *p}
 	m.result.Calendar, m.result.CalendarVersion = nil, s.Plan.CalendarVersion
-	if s.Plan.Revision == 0 { // an office that a saved file founds goes on with its versions
+	if s.Plan.Revision == 0 { // a new office that starts from a saved file takes over the file's versions
 		m.current = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.Version <= 0 || e.Version > m.seen })
 		m.result.CalendarVersion, m.memory.Forgotten = m.seen, m.seen
 	}
@@ -134,7 +135,8 @@ func (m *calendarMerge) addNew(lines []plan.CalendarEntry) {
 	var added []plan.CalendarEntry
 	for i := range lines {
 		line := &lines[i]
-		if isRepeated := m.lines[line.ID] != line; isRepeated || m.isNew(line) { // the check reports a repeated one
+		// A line whose id occurs twice is added too, so that the plan's check reports it.
+		if isRepeated := m.lines[line.ID] != line; isRepeated || m.isNew(line) {
 			e := m.result.Tidied(*line)
 			e.Version = 0
 			added = append(added, e)
@@ -160,12 +162,12 @@ func (m *calendarMerge) dropRemovedRecords(current *plan.Plan) {
 		return
 	}
 	for _, r := range current.OldRecords() {
-		delete(isGone, r)
+		delete(isGone, r) // it was removed once, but the office has it again
 	}
 	m.result = m.result.WithoutOldRecords(func(r plan.OldRecord) bool { return isGone[r] })
 }
 
-// writtenLines returns the lines that do not just repeat what the office has told their author.
+// writtenLines returns the lines that the author added or edited, without those only copied from the office's calendar.
 func (m *calendarMerge) writtenLines(lines []plan.CalendarEntry) (all []FileLine) {
 	for _, line := range lines {
 		l, isWritten := m.written[line.ID]
@@ -198,7 +200,8 @@ func (m *calendarMerge) raiseVersions(stated int) {
 	}
 }
 
-// undoOf returns the plan that takes an adoption back: it has seen what that brought, and brings anew what that removed.
+// undoOf returns the plan that takes an adoption back. It states the new calendar version, so the added entries count
+// as seen, and go. The removed entries get version 0, so they come back as new ones.
 func undoOf(before plan.Plan, after *plan.Plan) plan.Plan {
 	if before.Revision == 0 {
 		return before

@@ -15,7 +15,8 @@ func (s *State) followPlan(before *plan.Plan, _ Moment) {
 // advanceTo moves the time on, past any opening or beginning of an absence.
 func (s *State) advanceTo(at Moment) {
 	since := s.Now
-	s.Now, s.today = at, s.resolved()
+	s.Now = at
+	s.today = s.resolved()
 	if s.Day.Open && since < at {
 		s.startEarlyWaits(since, at)
 		s.markBegunAbsences(since, at)

@@ -28,6 +28,7 @@ const (
 func (s *State) UsualVisit(id plan.ServiceID) time.Duration {
 	service, _ := s.Plan.Service(id)
 	visits := s.Learned.Service(id).Visits
+	// visits is a histogram by length. Its buckets above maxUsualVisit are cut off.
 	for len(visits) > 0 && TimesFrom(len(visits)-1) > maxUsualVisit {
 		visits = visits[:len(visits)-1]
 	}

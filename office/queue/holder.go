@@ -49,7 +49,7 @@ func (s *State) checkOwnVisit(t *Ticket, d *Desk) *Refusal {
 // checkHolder refuses a ticket whose holder cannot have had the visit of the called one. Whoever waits for a service
 // of other desks keeps that turn, and counts here as somebody without a ticket.
 func (s *State) checkHolder(called, holder *Ticket) *Refusal {
-	switch r := s.checkWithinReach(holder, ""); {
+	switch r := s.checkWithinReach(holder, ""); { // "" is no desk, so a ticket in hand anywhere is refused
 	case r != nil:
 		return r
 	case holder.Phase == Finished, holder.AtClose, holder.Emergency, s.numberReissued(holder):
@@ -115,8 +115,9 @@ func (c CorrectHolder) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	t := s.ticket(c.Ticket)
 	entry := s.historyEntry(d, at, HolderCorrected{})
-	before, saved := *t, save(t)
-	s.giveVisitAway(t, v, entry) // first, so that a new ticket cannot get its number
+	before := *t                 // to put back if no ticket can be issued
+	saved := save(t)             // for Undo
+	s.giveVisitAway(t, v, entry) // t waits again from here on, so a new ticket cannot get its number
 	reason := CameToDesk
 	if c.NoTicket {
 		if r := s.issueForVisit(c.Holder, v, at); r != nil {
@@ -127,7 +128,7 @@ func (c CorrectHolder) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	t = s.ticket(c.Ticket) // a new ticket may have moved the list
 	holder := s.ticket(c.Holder)
-	if v.call.Reason == CameWithoutTicket { // nobody holds it
+	if v.call.Reason == CameWithoutTicket { // t was made only for this visit, so nobody waits with it
 		s.enter(t, Cancelled, s.historyEntry(d, at, TicketCancelled{}))
 	}
 	savedHolder := save(holder)
@@ -149,7 +150,7 @@ func (s *State) issueForVisit(id TicketID, v visit, at Moment) *Refusal {
 		return r
 	}
 	t := s.ticket(id)
-	t.Told = nil
+	t.Told = nil // nobody was shown a wait
 	t.Issued, t.Reference = v.began, v.began
 	t.Moves[0].Happened = v.began
 	return nil

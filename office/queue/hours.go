@@ -70,12 +70,14 @@ func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 func (s *State) setHours(c OpenDay) {
 	day := c.Day()
 	day.Carried = s.Day.Carried
+	// Hours set by hand keep their amendment while the leader adjusts them, so that removing an entry can restore them.
 	if c.Amends != 0 && !c.ByPlan {
 		day.Amended = s.Day.Amended
 	}
 	hadNoon := s.Day.Noon != 0
 	s.Day = day
 	s.today = s.resolved()
+	// Without Noon no absence of some hours could begin, so those under way are marked now.
 	if !hadNoon {
 		s.markBegunAbsences(0, s.Now)
 	}
@@ -162,7 +164,7 @@ func openDayCommand(p *plan.Plan, planned plan.Day, whole Opening, zone *time.Lo
 	day := OpenDay{Date: d.String(), Opens: whole.Opens, Closes: whole.Closes, Break: whole.Break, Later: whole.Later}
 	for _, service := range p.Services {
 		h := serviceHours(service).withTickets(planned.Service(service.ID).TicketLimit, p.Rules.TicketsBefore, d, zone)
-		h.Service = ""
+		h.Service = "" // whole names no service, and only the hours are compared
 		if h != whole {
 			h.Service = service.ID
 			day.Hours = append(day.Hours, h)
@@ -182,15 +184,16 @@ const (
 )
 
 // OpenedByHand returns the command that opens the day manually, starting now. It uses the planned
-// closing time if that is still ahead. It ends the office's day off, but what else an entry has closed stays closed.
-// Later weeks do not change these hours, but later entries do.
+// closing time if that is still ahead. It overrules a day off of the whole office, but no other closure in the calendar.
+// A later change of the weekly hours leaves these hours alone, but later entries change them.
 func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 	date := calendar.DateOf(now.Time(), zone)
 	planned := p.On(date)
 	day := plannedDay(p, planned, zone).Day()
 	reopened := planned.Reopened()
-	usual, isOver := day.whole(), day.Closes <= now
-	// Whoever opens during the break means to work.
+	usual := day.whole()
+	isOver := day.Closes <= now // also on a day without planned hours
+	// Whoever opens during a break means to work, so the breaks that have begun are dropped.
 	begun := slices.DeleteFunc(usual.Breaks(), func(b Interval) bool { return now < b.From })
 	withoutBegun := func(h Opening) Opening {
 		return h.withBreaks(slices.DeleteFunc(h.Breaks(), func(b Interval) bool { return slices.Contains(begun, b) }))
@@ -254,7 +257,7 @@ func (h Opening) between(from, to Moment) Opening {
 			breaks = append(breaks, b)
 		case b.Has(h.Opens):
 			h.Opens = b.To
-		case b.Has(h.Closes - 1):
+		case b.Has(h.Closes - 1): // the last moment before closing
 			h.Closes = b.From
 		}
 	}

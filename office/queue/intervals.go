@@ -59,6 +59,7 @@ func (list Intervals) isValid(after, before Moment) bool {
 		}
 		after = i.To
 	}
+	// Malformed text does not come out the same when it is written again.
 	return len(all) <= maxIntervals && IntervalsOf(all...) == list
 }
 

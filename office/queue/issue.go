@@ -51,6 +51,7 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if s.ticket(c.Ticket) != nil {
 		return nil, refuse(TicketExists)
 	}
+	// A promised ticket needs only a working service. Any other must also pass the kiosk's limits, which Refuses adds.
 	refusal := s.checkService(c.Service)
 	if !s.Promised(c, at) {
 		refusal = s.Refuses(c.Service, at)
@@ -77,7 +78,7 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	e := s.issuedEvent(&t, at)
 	t.Outlook = s.outlook(c, e.Ahead)
 	t.Told = c.Told
-	switch { // the wait shown before the ticket was taken
+	switch { // the ticket and the event give the same wait: the one already shown, or else the estimate
 	case c.Told != nil:
 		e.Wait = *c.Told
 	case !e.Unserved:
@@ -227,6 +228,7 @@ func (s *State) Promised(c IssueTicket, at Moment) bool {
 
 // quotaUsed reports whether a service's daily quota is exhausted.
 func (s *State) quotaUsed(service plan.Service) bool {
+	// issuedCount is a cheap upper bound, which usually saves the counting in QuotaLeft.
 	return service.Quota != 0 && s.issuedCount[service.ID] >= service.Quota && s.QuotaLeft(service) == 0
 }
 
@@ -252,8 +254,12 @@ func (s *State) QuotaLeft(service plan.Service) int {
 // countsForQuota reports whether the ticket counts towards its first service's quota: it was served there
 // or still may be. One cancelled, given up or transferred before being served does not count.
 func (t *Ticket) countsForQuota() bool {
-	if first := t.AllLegs()[0]; first.StartedAt != 0 || len(t.Legs) > 0 {
-		return first.StartedAt != 0
+	if t.AllLegs()[0].StartedAt != 0 {
+		return true
 	}
-	return t.Phase != Cancelled && (t.Phase != Left || t.AtClose)
+	if len(t.Legs) > 0 { // it was sent on unserved
+		return false
+	}
+	gaveUp := t.Phase == Left && !t.AtClose
+	return t.Phase != Cancelled && !gaveUp
 }

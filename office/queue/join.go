@@ -58,7 +58,7 @@ func (s *State) withImpliedService(k BookedCorrection) CorrectTicket {
 	case c.Joins() && !t.isAbout(booked) && s.MayJoin(t, booked):
 		c.Service = booked
 	case !c.Joins() && t.awaitsFirstVisit() && s.checkDestination(&t, Sent{Service: own, Where: ByArrival}, nil) == nil:
-		c.Service = own
+		c.Service = own // the join is taken back, and the ticket can still return to its first queue
 	}
 	return c
 }
@@ -108,6 +108,7 @@ func (t *Ticket) leaveAppointment(entry Move) {
 	if t.Class == Booked || t.Joined.Priority {
 		t.Class = Ordinary
 	}
+	// A wait that counts from the booked time counts again from where it did before the join.
 	for _, reference := range []*Moment{&t.Reference, &t.PutLastFrom} {
 		if *reference == t.Booked {
 			*reference = t.Joined.Reference
@@ -132,6 +133,7 @@ func (s *State) favourIfDue(t *Ticket, at Moment) {
 	if t.Class != Ordinary {
 		return
 	}
+	// Try the new class, and take it back if more tickets would be ahead.
 	asOrdinary := s.Ahead(t.ID, at)
 	t.Class = Booked
 	if s.Ahead(t.ID, at) > asOrdinary {

@@ -54,6 +54,7 @@ func (l *Learned) Service(id plan.ServiceID) LearnedService {
 	return LearnedService{Service: id}
 }
 
+// service returns a service's statistics for changing them, and adds them if they are missing.
 func (l *Learned) service(id plan.ServiceID) *LearnedService {
 	for i := range l.Services {
 		if l.Services[i].Service == id {
@@ -97,7 +98,7 @@ func (s *State) learn() {
 
 // decay reduces the daily counts and drops services and desks that are no longer in the plan.
 func (l *Learned) decay(p *plan.Plan) {
-	l.Open -= l.Open / oneObservation
+	l.Open -= l.Open / oneObservation // as fade does, for an int64
 	fade(&l.Days, &l.First.Calls, &l.First.Absent, &l.Later.Calls, &l.Later.Absent)
 	for i := range l.Habits {
 		h := &l.Habits[i]
@@ -167,10 +168,12 @@ type deskChange struct {
 const afterAllGaps Moment = 1 << 62
 
 // learnMoves learns walking times and no-shows from a ticket's history. It appends the desks'
-// changes of activity to changes.
+// changes of activity to changes. With skipsForgotten, the length of a call that was left open is not learned.
 func (l *Learned) learnMoves(t *Ticket, changes []deskChange, skipsForgotten bool) []deskChange {
-	previous, calledAt := Move{Phase: Waiting}, Moment(0)
-	wasAbsent, callableSince := false, t.Issued
+	previous := Move{Phase: Waiting}
+	var calledAt Moment
+	wasAbsent := false
+	callableSince := t.Issued
 	if t.CameEarly {
 		callableSince = t.firstReference()
 	}
@@ -196,7 +199,7 @@ func (l *Learned) learnMoves(t *Ticket, changes []deskChange, skipsForgotten boo
 		case m.Phase == Serving && previous.Phase == Called:
 			addCall(&l.Ways, m.At)
 			wasAbsent = false
-		case previous.Phase == Called && m.Desk != "":
+		case previous.Phase == Called && m.Desk != "": // the desk ended the call without a visit
 			addCall(&l.Absences, m.At)
 			l.showing(wasAbsent).Absent += oneObservation
 			wasAbsent = true

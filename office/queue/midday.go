@@ -85,7 +85,7 @@ func (h Opening) HoldAt(at Moment) Interval {
 // holdOverBreak keeps the tickets whose service has its break, or has yet to open, from being called: their
 // holders were told that they need not be here. An appointment within the break waits only for its own time.
 func (s *State) holdOverBreak(all []order.Candidate, at Moment) {
-	if !s.Day.breakBetween(at, at+1) {
+	if !s.Day.breakBetween(at, at+1) { // no service is held at this very moment
 		return
 	}
 	for i := range all {
@@ -104,8 +104,8 @@ func (d *Day) breakBetween(from, to Moment) bool {
 	return d.BreakAt(from).Overlaps(from, to) || slices.ContainsFunc(d.Hours, func(h Opening) bool { return h.HoldAt(from).Overlaps(from, to) })
 }
 
-// nextChange returns when a service next opens, or a break, its tickets or an absence begin or end, or 0. Windows read
-// the office anew only after a command, and in an empty office there may be none.
+// nextChange returns the next moment at which hours, a break, the issuing of tickets or an absence begin or end, or 0.
+// That needs a timer: windows read the office anew only after a command, and in an empty office there may be none.
 func (s *State) nextChange() (next Moment) {
 	d, now := &s.Day, s.Now
 	consider := func(edges ...Moment) {
@@ -118,8 +118,8 @@ func (s *State) nextChange() (next Moment) {
 	considerHours := func(h Opening) {
 		b := h.BreakAt(now)
 		consider(h.Early, h.Opens, b.From, b.To)
-		if none := h.NoTickets.firstAfter(now); none.Overlaps(h.Opens, h.Closes) {
-			consider(none.From, min(none.To, h.Closes))
+		if noTickets := h.NoTickets.firstAfter(now); noTickets.Overlaps(h.Opens, h.Closes) {
+			consider(noTickets.From, min(noTickets.To, h.Closes))
 		}
 		if s.AtLevel(plan.StaffLevel) && h.Closes < d.Closes {
 			consider(h.Closes)
@@ -149,6 +149,7 @@ func (r Range) extendedByHolds(h Opening, at Moment) Range {
 // reaches it. The ends stay multiples of five minutes.
 func (r Range) extendedByBreak(b Interval, at Moment) Range {
 	left := minutesUp(b.To.Since(max(at, b.From)))
+	// The added millisecond includes a wait that ends just as the break begins. From rounds down, and To rounds up.
 	if b.Overlaps(at, at.Add(minutes(r.From))+1) {
 		r.From += left / 5 * 5
 	}

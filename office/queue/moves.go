@@ -42,6 +42,7 @@ func VoidMoves(moves []Move) []bool {
 			continue
 		}
 		void[i], void[m.Undoes-1] = true, true
+		// Only the undo of a correction has Through. It voids all of that correction's moves.
 		isCall := m.Through == 0 && moves[m.Undoes-1].Phase == Called
 		for j := m.Undoes; j < i; j++ {
 			repeatsUndoneCall := isCall && moves[j].What == Recall{}.Kind()

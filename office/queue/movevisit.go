@@ -13,9 +13,9 @@ import (
 // the visit is written into A021 with the times at which it took place (takeVisitOver).
 type visit struct {
 	call       Move
-	line       int // of the call in the history, from 1
-	calls      int // with recalls
-	calledFor  plan.ServiceID
+	line       int            // of the call in the history, from 1
+	calls      int            // with recalls
+	calledFor  plan.ServiceID // the ticket's service at the call, before any correction
 	lastCalled Moment
 	began      Moment // the marked start, or else the last call
 	legs       []Leg  // several if the desk continued with other services
@@ -23,7 +23,8 @@ type visit struct {
 
 // lastVisit reads the visit from the history. It returns false if something interrupted it, such as the day's close.
 func (t *Ticket) lastVisit() (v visit, isWhole bool) {
-	void, firstLeg := VoidMoves(t.Moves), len(t.Legs)
+	void := VoidMoves(t.Moves)
+	firstLeg := len(t.Legs) // an index into AllLegs, at first that of the current leg
 	for i, m := range slices.Backward(t.Moves) {
 		m.At = m.When()
 		switch {
@@ -31,7 +32,8 @@ func (t *Ticket) lastVisit() (v visit, isWhole bool) {
 		case m.IsRemark():
 			v.calledFor = cmp.Or(m.Was, v.calledFor)
 		case m.What == VisitContinued{}.Kind():
-			firstLeg, v.calledFor = firstLeg-1, ""
+			firstLeg--
+			v.calledFor = "" // any correction seen so far was of a later leg
 		case m.What == ServingStarted{}.Kind():
 			v.began = m.At
 		case m.What == Recall{}.Kind():
@@ -43,7 +45,8 @@ func (t *Ticket) lastVisit() (v visit, isWhole bool) {
 			v.legs = t.AllLegs()[firstLeg:]
 			v.calls++
 			v.lastCalled = max(v.lastCalled, m.At)
-			v.began, v.calledFor = cmp.Or(v.began, v.lastCalled), cmp.Or(v.calledFor, v.legs[0].Service)
+			v.began = cmp.Or(v.began, v.lastCalled)
+			v.calledFor = cmp.Or(v.calledFor, v.legs[0].Service)
 			return v, true
 		default:
 			return v, false
@@ -79,6 +82,7 @@ func (t *Ticket) inVainSince(began Moment) (line, calls int) {
 // giveVisitAway makes a ticket wait as it did before the call, and first if it was its turn.
 func (s *State) giveVisitAway(t *Ticket, v visit, entry Move) {
 	leg := v.legs[0]
+	// If the desk continued with other services, their legs go. The 1 is the current leg, which t.Legs lacks.
 	if kept := len(t.Legs) + 1 - len(v.legs); kept < len(t.Legs) {
 		t.Service = leg.Service
 		t.Legs = append([]Leg(nil), t.Legs[:kept]...)
@@ -108,6 +112,7 @@ func (s *State) giveVisitAway(t *Ticket, v visit, entry Move) {
 	t.uncountCalls(v.calls)
 	wasAnnounced := v.call.Reason == "" // only the silent call of ServeNow has a reason
 	t.BackFirst = wasAnnounced && !t.IsEarly(entry.At)
+	// A ticket that was called while parked or ended needs a move that shows it waiting.
 	if counted[len(counted)-1].Phase != Waiting {
 		t.appendMove(Move{At: entry.At, Happened: v.call.At, What: TicketWaitsAgain{}.Kind(), Machine: entry.Machine, Desk: entry.Desk, Clerk: entry.Clerk})
 	}
@@ -144,7 +149,9 @@ func (s *State) takeVisitOver(t *Ticket, v visit, reason string, entry Move) {
 	t.remark(note, VisitTakenOver)
 	t.uncountCalls(calls)
 	counted, firstNew := CountedMoves(t.Moves), len(t.Moves)
+	// To keep the history in order, the visit begins no earlier than this ticket's last move, and no later than now.
 	began := min(entry.At, max(v.began, t.LegBegan(), counted[len(counted)-1].At))
+	// A wait cannot count from after the visit began, as it would if the ticket was put last meanwhile.
 	if t.Reference > began && !t.CameEarly {
 		t.Reference = min(t.arrivalReference(), t.LegBegan())
 	}

@@ -53,7 +53,7 @@ func (s *State) isLastClerkMissing(id plan.ServiceID) bool {
 		case !s.Offers(d.ID, id) && !slices.Contains(d.OutFrom, id):
 		case !d.Taken():
 			signedOut = max(signedOut, d.Out.Since)
-		case !d.There() && !(d.Away && d.Gone):
+		case !d.There() && d.isAttended(): // silent or away, and no absence explains it
 			lastSeen = max(lastSeen, d.Since, d.silentSince())
 			if d.Last != nil {
 				lastSeen = max(lastSeen, d.Last.At)
@@ -92,11 +92,12 @@ func (s *State) ServedAt(id plan.DeskID) (list []plan.ServiceID) {
 }
 
 // servicesOnLeaving returns the services about whose tickets a leaving clerk decides, and those to which she would return.
-// The help that she chose ends here. It stops another department's tickets only if a clerk there has asked for that.
+// It clears d.Helps, the help that she chose for today. She decides about a service that she only helped with only if one
+// of its own clerks has asked for no tickets.
 func (s *State) servicesOnLeaving(d *Desk) (decided, usual []plan.ServiceID) {
 	served := s.ServedAt(d.ID)
 	d.Helps = nil
-	usual = s.ServedAt(d.ID)
+	usual = s.ServedAt(d.ID) // now without that help
 	decided = slices.DeleteFunc(served, func(id plan.ServiceID) bool {
 		askedForStop := func(other Desk) bool { return other.wantsNoTickets(s.Now) && s.Offers(other.ID, id) }
 		return !slices.Contains(usual, id) && !slices.ContainsFunc(s.Desks, askedForStop)
@@ -148,7 +149,7 @@ func (s *State) stepAway(desk plan.DeskID, services []plan.ServiceID, noTickets 
 		if isOverForToday || slices.Contains(served, id) || hasPassed(back, at) {
 			continue
 		}
-		until := s.endOfPause(id, back)
+		until := s.endOfPause(id, back) // zero if nobody is back today
 		s.Stops = append(s.Stops, Stop{Service: id, Since: at, Until: until, Desk: desk, Pause: true, Leaves: until == 0, ByDesks: true})
 		events = append(events, ServiceStopped{Service: id, Until: until})
 	}
@@ -176,6 +177,7 @@ func mayOpenDesk(c Command) bool {
 // WithoutTickets is Stopped with the time from which residents really get tickets: the desks may be away for longer.
 func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 	stop, stopped := s.Stopped(id, at)
+	// If a supervisor's stop ends at 11:00 and the only clerk has stopped tickets until 12:00, they resume at 12:00.
 	for _, next := range s.Stops {
 		desksAreAway := next.Service == id && next.ByDesks
 		if stopped && desksAreAway && !hasPassed(next.Until, max(at, stop.Until)) {
@@ -190,7 +192,8 @@ func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 }
 
 // After returns the state as it would be after some commands about desks, for a preview. It skips those that are refused,
-// and any that would change a ticket, but takes a visit for finished. The result shares the tickets with s.
+// and any that would change a ticket, but a desk that pauses or is left counts as having finished its visit.
+// The result shares the tickets with s.
 func (s *State) After(at Moment, commands ...Command) *State {
 	next := *s
 	next.Desks = slices.Clone(s.Desks)

@@ -120,6 +120,7 @@ func (c ReportBack) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 // unpark returns a parked ticket to the front of the queue.
 func (s *State) unpark(t *Ticket, entry Move) (Event, *Refusal) {
+	// These are read first, because the transition clears them.
 	owner := t.ParkedBy
 	mine := t.ParkedMine
 	untilCalled := t.ParkedUntil == 0

@@ -9,7 +9,8 @@ import (
 // A clerk may pause the tickets of her services, and stop those that only she would call, at most for the rest of the day.
 // Any desk of the service may resume them. What a supervisor has stopped is not theirs to change.
 
-// IsByClerk reports whether a stop began at a desk. A pause that a supervisor has ended and put back names none.
+// IsByClerk reports whether a stop began at a desk. Every pause counts: one that a supervisor has ended and then
+// restored no longer names its desk.
 func (stop Stop) IsByClerk() bool { return stop.Desk != "" || stop.Pause }
 
 // MayDelay reports whether a pause covers a booked time. One that only ends the day's tickets, with no reason given,
@@ -45,6 +46,7 @@ func (s *State) PausableAt(id plan.DeskID, at Moment) []plan.ServiceID {
 	return s.servicesFor(StopService{Desk: id, Pause: true}, at)
 }
 
+// servicesFor returns the services of c's desk for which c would be accepted.
 func (s *State) servicesFor(c StopService, at Moment) (services []plan.ServiceID) {
 	desk, _ := s.DeskNow(c.Desk)
 	for _, service := range desk.Services {
@@ -64,9 +66,10 @@ func (s *State) checkStopAt(c StopService, at Moment) *Refusal {
 	if _, closes := s.HoursOf(service); !s.Day.Open || at >= min(closes, s.Day.Closes) {
 		return refuse(ServiceIsClosed, "service", string(service))
 	}
-	if stop, stopped := s.Stopped(service, at); stopped && !stop.Pause { // replacing it could restore appointments
+	if stop, stopped := s.Stopped(service, at); stopped && !stop.Pause { // replacing a full stop could restore withdrawn appointments
 		return refuse(ServiceIsStopped, "service", string(service))
 	}
+	// A clerk who stays may pause even what colleagues serve too; see PausableAt.
 	if c.Pause && !c.Leaves && s.AtLevel(plan.StaffLevel) {
 		return nil
 	}

@@ -12,10 +12,10 @@ type resolvedDay struct {
 	date    string
 	entries []plan.CalendarEntry // the whole calendar, which is replaced and never changed
 
-	all, absences plan.Day // without their plan, since a state is copied
-	covers        map[plan.DeskID][]cover
-	away          []plan.DeskID         // for any time
-	partDays      []*plan.CalendarEntry // the absences of some hours
+	all, absences plan.Day                // without their plan, since a state is copied
+	covers        map[plan.DeskID][]cover // by the desk that stands in
+	away          []plan.DeskID           // the desks that are absent for all or part of the day
+	partDays      []*plan.CalendarEntry   // the absences of some hours
 }
 
 // cover is an absent desk for which another stands in.
@@ -38,6 +38,7 @@ func (s *State) resolved() *resolvedDay {
 	if isForToday && len(cached.entries) == len(entries) && &cached.entries[0] == &entries[0] {
 		return cached
 	}
+	// Find the day's entries. Reusing with empty Days then drops the pointer to the plan, which withPlan supplies later.
 	day := plan.Days{}.Reusing((&plan.Plan{Calendar: entries}).On(s.Day.date()))
 	r := &resolvedDay{date: s.Day.Date, entries: entries, all: day, covers: make(map[plan.DeskID][]cover)}
 	r.absences = day.Only(func(e *plan.CalendarEntry) bool { return e.What == plan.Away })

@@ -68,6 +68,7 @@ func (s *State) checkRedirection(c CorrectTicket, t *Ticket) *Refusal {
 	case to.Where != AtFront && to.Where != ByArrival && to.Where != AtEnd:
 		return refuse(WrongRequest, "field", "where")
 	case s.SendsOn(c), !t.InHand() && (c.Service != "" || c.For != nil):
+		// The empty ticket skips the refusal of one that already waits there. No sending desk is needed, as there is no return.
 		return s.checkDestination(&Ticket{}, to, nil)
 	case c.PutsBack(*t) && s.serviceIndex(t.Service) < 0:
 		return refuse(UnknownService, "service", string(t.Service))
@@ -92,7 +93,7 @@ func (s *State) redirect(c CorrectTicket, d *Desk, t *Ticket, entry Move) *Sent 
 	case !c.Redirects():
 		return nil
 	}
-	if c.Service == "" && c.For == nil && !t.InHand() {
+	if c.Service == "" && c.For == nil && !t.InHand() { // only the place changes, so the reservation stays
 		to.Desk, to.Person = t.ForDesk, t.ForPerson
 	}
 	if c.Appointment != nil && t.awaitsFirstVisit() { // as if it had been issued for that service
@@ -130,7 +131,7 @@ func (s *State) putBack(t *Ticket, where Where, entry Move) {
 	if t.Phase == Parked {
 		entry.What = ParkedReturned{}.Kind()
 		s.unpark(t, entry)
-		if where == AtFront {
+		if where == AtFront { // unpark has already put it first
 			return
 		}
 	} else {
@@ -167,6 +168,7 @@ func (s *State) correctService(t *Ticket, service plan.ServiceID, entry Move) {
 
 // setService changes the service of the current leg, and keeps the count for quotas.
 func (s *State) setService(t *Ticket, service plan.ServiceID) {
+	// On the first leg, firstService changes with t.Service. On a later one, the two counts cancel out.
 	s.issuedCount[t.firstService()]--
 	t.Service = service
 	s.issuedCount[t.firstService()]++

@@ -71,6 +71,7 @@ func movedHours(p *plan.Plan, day Day, date calendar.Date, hours calendar.Span, 
 			return hours
 		}
 	}
+	// The office's planned breaks are filled in, since the new hours bring their own.
 	withoutOfficeBreak := func(s calendar.Span) calendar.Span {
 		for _, b := range s.Breaks() {
 			if slices.Contains(planned.Breaks(), b) {

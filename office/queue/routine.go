@@ -58,7 +58,7 @@ func (r *routine) add(i int, t *Ticket) {
 	}
 }
 
-// release makes ticket i notable, before it is changed.
+// release takes ticket i out of its group and makes it notable, before it is changed.
 func (r *routine) release(i int, t *Ticket) {
 	if position, notable := slices.BinarySearch(r.notable, i); !notable {
 		r.group(t).remove(i, t)

@@ -61,6 +61,7 @@ func (s *State) BookedLength(t *Ticket) time.Duration {
 			used += time.Duration(leg.ServedMillis) * time.Millisecond
 		}
 	}
+	// The first visit gets the booked length, however short. A later one gets the rest only if that is longer than usual.
 	if left := minutes(t.Scope.Minutes) - used; used == 0 || left > s.UsualVisit(t.Service) {
 		return left
 	}
@@ -84,9 +85,9 @@ func (s *State) UsualDone(t *Ticket) []Done {
 func (s *State) limitToScope(c *order.Candidate, t *Ticket) {
 	var also [order.MaxAlso]uint16
 	for i, id := range s.FurtherServices(t) {
-		also[i] = uint16(s.serviceIndex(id) + 1)
+		also[i] = uint16(s.serviceIndex(id) + 1) // zero marks an unused element
 	}
-	whole := order.Candidate{Service: c.Service, Also: also}
+	allServices := order.Candidate{Service: c.Service, Also: also}
 	for i := range s.Desks {
 		d := &s.Desks[i]
 		// A short break is worth waiting for.
@@ -94,7 +95,7 @@ func (s *State) limitToScope(c *order.Candidate, t *Ticket) {
 		if !isAwaited || !s.Offers(d.ID, t.Service) {
 			continue
 		}
-		if shift := s.Shift(d.ID); shift.Owns(&whole) {
+		if shift := s.Shift(d.ID); shift.Owns(&allServices) {
 			c.Also = also
 			if d.ID == t.Scope.Desk && len(t.Legs) == 0 {
 				c.Desk = string(d.ID)
@@ -113,7 +114,8 @@ func (s *State) BookedOutsideHours(t *Ticket) bool {
 	if !isBookedVisit || !s.AtLevel(plan.StaffLevel) {
 		return false
 	}
-	hours, from := s.Day.Of(t.Service), max(t.Booked, s.Now)
-	own := hours.BreakAt(t.Booked)
-	return from < hours.Opens || own.Has(t.Booked) && own.Has(from)
+	hours := s.Day.Of(t.Service)
+	from := max(t.Booked, s.Now)
+	bookedBreak := hours.BreakAt(t.Booked)
+	return from < hours.Opens || bookedBreak.Has(t.Booked) && bookedBreak.Has(from)
 }

@@ -16,7 +16,7 @@ type StartServing struct {
 // waits for the clerk who sent it. From CrowdLevel the ticket may be only called.
 type FinishServing struct {
 	Desk    plan.DeskID `json:"desk"`
-	Done    []Done      `json:"done,omitempty"` // if empty, at most the ticket's own services
+	Done    []Done      `json:"done,omitempty"` // empty means that nothing beyond the ticket's own services was done
 	Outcome Outcome     `json:"outcome,omitempty"`
 	Note    Sealed      `json:"note,omitempty"`
 }
@@ -143,7 +143,9 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 	to := Waiting
 	entry := s.historyEntry(d, at, TicketAbsent{})
 	calls := t.Calls - s.quickRecalls(t)
-	if s.Day.Of(t.Service).HoldAt(t.CalledAt).Has(t.CalledAt) || t.IsEarly(t.CalledAt) { // nobody has to be here then
+	// Nobody has to be here in a break, before opening or before the booked time, so such calls do not count.
+	calledWhileClosed := s.Day.Of(t.Service).HoldAt(t.CalledAt).Has(t.CalledAt)
+	if calledWhileClosed || t.IsEarly(t.CalledAt) {
 		calls = 0
 	} else if calls > s.callsBeforeMissed(d) {
 		to, entry = Missed, s.historyEntry(d, at, TicketMissed{})

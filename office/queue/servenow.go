@@ -38,7 +38,8 @@ func (c ServeNow) apply(s *State, at Moment) (events []Event, r *Refusal) {
 		if r != nil {
 			return nil, r
 		}
-		s.ticket(c.Ticket).Told, entry.Reason = nil, CameWithoutTicket
+		s.ticket(c.Ticket).Told = nil // nobody was shown a wait
+		entry.Reason = CameWithoutTicket
 	}
 	t := s.ticket(c.Ticket)
 	entry.Why = new(s.manualReason(t, d, at))
@@ -58,8 +59,11 @@ func (s *State) RefusesServeNow(c ServeNow) *Refusal {
 		if !known {
 			return refuse(UnknownTicket)
 		}
-		if r := s.checkFree(&t); r != nil || t.ParkedBy == d.Who() || t.ForPerson == d.Who() {
+		if r := s.checkFree(&t); r != nil {
 			return r
+		}
+		if t.ParkedBy == d.Who() || t.ForPerson == d.Who() { // the ticket is hers, whatever its service
+			return nil
 		}
 		service = t.Service
 	} else if r := s.checkService(service); r != nil {
@@ -81,11 +85,14 @@ func (s *State) undoSilentCall(d *Desk, t *Ticket, at Moment) *Refusal {
 		return nil
 	}
 	reason := t.Moves[d.Last.Line-1].Reason
-	if reason == "" {
+	if reason == "" { // an ordinary call, which is undone separately
 		return nil
 	}
-	if r := s.restore(d, t, *d.Last, at); r != nil || reason != CameWithoutTicket {
+	if r := s.restore(d, t, *d.Last, at); r != nil {
 		return r
+	}
+	if reason != CameWithoutTicket {
+		return nil
 	}
 	return s.transition(t, Cancelled, s.historyEntry(d, at, TicketCancelled{}))
 }

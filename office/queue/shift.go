@@ -109,14 +109,14 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case c.Still:
 		if d.Taken() && d.hasClerk(c.Clerk, person) {
 			d.Heard, d.Silent = at, 0
-			d.Gone = d.Gone && d.Away
-			d.Away = c.Presence == Away || d.Away && c.Presence != Here
+			d.Gone = d.Gone && d.Away                                   // forget the absence if she has come back since
+			d.Away = c.Presence == Away || d.Away && c.Presence != Here // without a Presence it stays as it is
 			s.noteMachine(d)
 		}
 		return nil, nil
 	case d.Taken() && (d.Clerk != c.Clerk || !d.hasClerk(c.Clerk, person)):
 		return nil, refuse(DeskTakenBy, "clerk", d.Clerk)
-	case d.Taken():
+	case d.Taken(): // she takes her own desk again
 		if person != "" { // the desk may have been taken by name alone
 			d.Person = person
 		}
@@ -211,7 +211,8 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(DeskEmpty)
 	case d.Ticket != "" && !c.LetGo:
 		return nil, s.busyRefusal(d)
-	case c.NotToday && c.Until != 0, c.NoTickets && c.out(at) == Out{}:
+	case c.NotToday && c.Until != 0, // these contradict each other
+		c.NoTickets && c.out(at) == Out{}: // stopping tickets needs one of them
 		return nil, refuse(WrongRequest, "field", "until")
 	}
 	var events []Event
@@ -222,6 +223,7 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 			return nil, r
 		}
 	}
+	// endShift resets the desk, so what outlasts the shift is worked out first.
 	watch := s.watchAfterLeaving(d, at)
 	decided, usual := s.servicesOnLeaving(d)
 	events = append(events, s.endShift(d, at))
@@ -254,6 +256,7 @@ func (s *State) requeueCurrent(d *Desk, at Moment) ([]Event, *Refusal) {
 		t.send(to, at)
 		return events, nil
 	}
+	// Nobody has come yet. The calls since the last reported absence are withdrawn, and do not count.
 	events = append(s.withdraw(t.ID, d.ID, t.AbsentAt), events...)
 	t.SentFirst = true
 	t.Calls = 0

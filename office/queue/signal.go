@@ -7,8 +7,8 @@ import (
 	"okienko/office/plan"
 )
 
-// The course of a signal. Only the desk's window knows that it gave one, and that nobody answered, so it reports
-// that with its heartbeat.
+// A signal tells a clerk that somebody waits. Only the desk's window knows that it gave one, and that nobody answered, so
+// it reports that with its heartbeat.
 const (
 	// SignalPause is how long after a clerk's last step no signal comes. It keeps a busy counter quiet.
 	SignalPause = 2 * time.Minute
@@ -42,7 +42,7 @@ type Signal struct {
 	SecondCall TicketID
 }
 
-// SignalFor returns who waits for a desk, and from when Stages has its clerk asked.
+// SignalFor returns who waits for a desk, and from when its clerk should be told.
 func (s *State) SignalFor(id plan.DeskID, at Moment) (signal Signal) {
 	d := s.desk(id)
 	if d == nil || !s.Day.Open {
@@ -130,6 +130,7 @@ func (b Break) ExpectedEnd() Moment {
 func (s *State) CallableSince(t *Ticket, at Moment) Moment {
 	hours := s.Day.Of(t.Service)
 	since := t.Issued
+	// Find the move with which the present wait began.
 	for _, m := range slices.Backward(t.Moves) {
 		if m.Phase != Waiting {
 			break

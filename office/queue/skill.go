@@ -16,7 +16,7 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 		Desk: string(id), Person: desk.Who(), Weights: make([]int64, len(s.Plan.Services)),
 		InARow: max(desk.InARow, s.favouredInARow(planned.Department)),
 	}
-	if s.AtLevel(CrowdLevel) {
+	if s.AtLevel(CrowdLevel) { // priority calls in a row are counted by service, and no longer by department
 		shift.InARow = desk.InARow
 		shift.Runs = s.runs()
 		shift.Helped = desk.Helped
@@ -26,6 +26,7 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 			shift.Weights[i] = s.combinePercents(weightPercent(planned.Weights, service), weightPercent(person.Weights, service))
 		}
 	}
+	// A stand-in also serves the absent desk's services, whatever her own list says.
 	for _, c := range s.resolved().covers[id] {
 		if !s.Day.isWithin(c.hours, s.Now) {
 			continue
@@ -86,6 +87,7 @@ func (s *State) helps(id plan.DepartmentID, person plan.Person, isInPlan bool, c
 func (s *State) Serves(id plan.DeskID, service plan.ServiceID, at Moment) bool {
 	d := s.desk(id)
 	choseToHelp := d != nil && d.Helps != nil
+	// This quick answer saves the cost of making a shift.
 	if !s.Offers(id, service) && !choseToHelp && len(s.overflowsOf(s.plannedDesk(id).Department)) == 0 {
 		return false
 	}

@@ -60,7 +60,7 @@ func (stages Stages) OfTicket(t *Ticket) Stage {
 	switch {
 	case stage.Lapse == NoLapse, stages.isAttended(stages.state.Candidate(t)):
 		return Stage{}
-	case stage.Lapse == DeskVacated: // nobody need wait for their time to learn it
+	case stage.Lapse == DeskVacated: // told at once, even if the appointment is later
 		stage.Tell = max(stage.Tell, t.Issued)
 	case stage.Tell != 0 && stage.Lapse != DeskAbsent:
 		stage.Tell = max(stage.Tell, stages.state.CallableSince(t, stages.at))
@@ -86,7 +86,7 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 	case !s.Day.Open:
 		return Stage{}
 	case s.ClosedByAbsence(id):
-		return Stage{Lapse: DeskAbsent, Tell: min(stages.at, s.Day.Opens)}
+		return Stage{Lapse: DeskAbsent, Tell: min(stages.at, s.Day.Opens)} // told at once, even before opening
 	case stages.isAttended(order.Candidate{Service: s.serviceIndex(id)}), s.ExpectedBack(id, stages.at) != 0:
 		return Stage{}
 	}
@@ -94,8 +94,9 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 		return Stage{Lapse: DeskVacated, Tell: stop.Since}
 	}
 	since, isAwaited := stages.firstUnattended(id)
-	asked := max(since, s.lastLeft(id))
-	stage, rings := Stage{Lapse: DeskClosed}, false
+	asked := max(since, s.lastLeft(id)) // from when a clerk could have been asked
+	stage := Stage{Lapse: DeskClosed}
+	rings := false // whether any window can ring for a clerk
 	for i := range s.Desks {
 		d := &s.Desks[i]
 		if !s.Offers(d.ID, id) {
@@ -110,7 +111,8 @@ func (stages Stages) decide(id plan.ServiceID) Stage {
 		case d.IsWatched() && (!isAwaited || d.Watch.Since <= asked.Add(SignalPause)):
 			// A window that started later does not count, since the resident has been told by then.
 			rings = true
-			stage.Invites = stage.Invites || d.Taken() || s.lastAttendance(d.ID) == nil // whoever signed out meant it
+			// A clerk who has signed out today meant to leave, so her window does not count as inviting.
+			stage.Invites = stage.Invites || d.Taken() || s.lastAttendance(d.ID) == nil
 		}
 	}
 	switch {
@@ -189,7 +191,7 @@ func (stages Stages) askFrom(d *Desk, c *order.Candidate, since Moment) Moment {
 		shift := &stages.present[i]
 		switch other := s.desk(plan.DeskID(shift.Desk)); {
 		case other == d, other.OnBreak(), !shift.Allows(c), !shift.MayCall(stages.all, c, int64(stages.at)):
-		case !d.Taken():
+		case !d.Taken(): // a colleague can call, so nobody is asked to sign in
 			return 0
 		case other.Ticket != "":
 			from = max(from, s.signalsFrom(other))

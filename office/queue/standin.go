@@ -13,6 +13,8 @@ func (s *State) DeskNow(id plan.DeskID) (plan.Desk, bool) {
 	return desk, desk.ID != ""
 }
 
+// deskWith returns a copy of a desk of the plan, with the services of the absent desks that it covers. counts selects
+// among those covers.
 func (s *State) deskWith(id plan.DeskID, counts func(cover) bool) plan.Desk {
 	desk := *s.plannedDesk(id)
 	desk.Services = slices.Clip(desk.Services)

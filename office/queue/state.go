@@ -52,7 +52,7 @@ type State struct {
 	Evacuation Interval `json:"evacuation,omitzero"` // the last time that alerts stopped calls; see LastCheckIn
 
 	FromFile FromFile `json:"from_file,omitzero"` // zero unless an office file made the last change of the plan
-	Resumed  Moment   `json:"resumed,omitempty"`  // of a restore or recovery, until the next day opens
+	Resumed  Moment   `json:"resumed,omitempty"`  // when data were restored or recovered; kept until the next day opens
 
 	CalendarMemory CalendarMemory `json:"calendar_memory,omitzero"`
 
@@ -222,7 +222,8 @@ func (s *State) add(t Ticket) {
 func (s *State) reindex(id TicketID) {
 	i := s.byID[id]
 	phase := s.Tickets[i].Phase
-	s.live, s.parked = setListed(phase.Live(), s.live, i), setListed(phase == Parked, s.parked, i)
+	s.live = setListed(phase.Live(), s.live, i)
+	s.parked = setListed(phase == Parked, s.parked, i)
 	s.routine.touched = append(s.routine.touched, i)
 }
 

@@ -77,7 +77,7 @@ func (c StopService) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(WrongRequest, "field", "reason")
 	case c.Until != 0 && c.Until <= at:
 		return nil, refuse(WrongRequest, "field", "until")
-	case c.NoEnd && (!c.Pause || c.Leaves || c.Until != 0):
+	case c.NoEnd && (!c.Pause || c.Leaves || c.Until != 0): // NoEnd fits only a pause with no end time, whose clerk stays
 		return nil, refuse(WrongRequest, "field", "no_end")
 	case !s.Day.Open:
 		return nil, refuse(DayIsClosed)
@@ -134,6 +134,7 @@ func (s *State) stopAddedServices(before *State, at Moment) []Event {
 // departmentStop reports whether all of a department's services are stopped, and returns the stop that ends
 // first.
 func (s *State) departmentStop(id plan.DepartmentID, at Moment) (first Stop, allStopped bool) {
+	found := false
 	for _, service := range s.Plan.Services {
 		if service.Department != id {
 			continue
@@ -143,11 +144,11 @@ func (s *State) departmentStop(id plan.DepartmentID, at Moment) (first Stop, all
 			return Stop{}, false
 		}
 		endsSooner := stop.Until != 0 && (first.Until == 0 || stop.Until < first.Until)
-		if !allStopped || endsSooner {
-			first, allStopped = stop, true
+		if !found || endsSooner {
+			first, found = stop, true
 		}
 	}
-	return first, allStopped
+	return first, found
 }
 
 // dropStops ends some stops. Where a service has another, the event reports that one.

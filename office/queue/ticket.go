@@ -78,7 +78,7 @@ type Ticket struct {
 	Machine   string         `json:"machine,omitempty"`   // the issuing machine, if stated
 	Offline   bool           `json:"offline,omitempty"`   // its number is from the machine's own block
 	HeldBy    string         `json:"held_by,omitempty"`   // the machine holding it for offline calling
-	Emergency bool           `json:"emergency,omitempty"` // the result of that call is known
+	Emergency bool           `json:"emergency,omitempty"` // it was called offline, and the result is known
 	Phase     Phase          `json:"phase"`
 	Issued    Moment         `json:"issued"`
 	Reference Moment         `json:"reference"` // waiting time counts from here
@@ -98,7 +98,7 @@ type Ticket struct {
 
 	Outlook Outlook `json:"outlook,omitzero"` // how the queue stood at its issue
 
-	// The current or final leg.
+	// The current or final leg. A leg is the ticket's stay with one service.
 	Desk         plan.DeskID `json:"desk,omitempty"` // the desk that holds it, or last did
 	Clerk        string      `json:"clerk,omitempty"`
 	Calls        int         `json:"calls,omitempty"`     // since the resident was last here

@@ -36,12 +36,12 @@ func (h Opening) GivesTickets(at Moment) bool {
 // NextTickets is like Day.NextTickets.
 func (h Opening) NextTickets(at Moment) (Moment, bool) {
 	for at = max(at, cmp.Or(h.Early, h.Opens)); at < h.Closes; {
-		b, none := h.BreakAt(at), h.NoTickets.firstAfter(at)
+		b, noTickets := h.BreakAt(at), h.NoTickets.firstAfter(at)
 		switch {
 		case b.Has(at):
 			at = b.To
-		case none.Has(at):
-			at = none.To
+		case noTickets.Has(at):
+			at = noTickets.To
 		default:
 			return at, true
 		}
@@ -86,7 +86,7 @@ func (h Opening) BeforeOpening() Interval {
 }
 
 // withTickets returns the hours with the plan's limit on tickets, and its minutes of tickets before opening.
-func (h Opening) withTickets(limit calendar.Span, ahead int, d calendar.Date, zone *time.Location) Opening {
+func (h Opening) withTickets(limit calendar.Span, minutesBefore int, d calendar.Date, zone *time.Location) Opening {
 	h.Early, h.NoTickets = 0, ""
 	if h.Closes <= h.Opens {
 		return h
@@ -96,9 +96,9 @@ func (h Opening) withTickets(limit calendar.Span, ahead int, d calendar.Date, zo
 		closed = append(closed, calendar.Break{From: part.From, To: part.To})
 	}
 	h.NoTickets = IntervalsOf(closedOn(closed, d, zone)...)
-	if ahead > 0 && h.GivesTickets(h.Opens) {
+	if minutesBefore > 0 && h.GivesTickets(h.Opens) {
 		opens := timeOfDay(h.Opens, d, zone)
-		h.Early = openingOn(calendar.Span{From: opens - calendar.TimeOfDay(ahead), To: opens}.Within(limit), d, zone).Opens
+		h.Early = openingOn(calendar.Span{From: opens - calendar.TimeOfDay(minutesBefore), To: opens}.Within(limit), d, zone).Opens
 	}
 	return h
 }
@@ -110,7 +110,7 @@ func (s *State) startEarlyWaits(since, at Moment) {
 	if s.Plan.Rules.TicketsBefore == 0 || !slices.ContainsFunc(s.Day.Hours, hasOpened) {
 		return
 	}
-	var behind Moment
+	var behind Moment // milliseconds before the opening: 1 for the newest ticket, 2 for the one before it, and so on
 	for _, i := range slices.Backward(s.live) {
 		t := &s.Tickets[i]
 		h := s.Day.Of(t.Service)

@@ -84,7 +84,7 @@ func (c TransferTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	entry := s.historyEntry(d, at, TicketTransferred{})
 	entry.To, entry.FromCall = &to, t.Phase == Called
-	back := Return{Service: t.Service}
+	back := Return{Service: t.Service} // read before send changes the service
 	if r := s.move("transfer", d, t, Waiting, entry); r != nil {
 		return nil, r
 	}
@@ -93,6 +93,7 @@ func (c TransferTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	t.send(to, at)
 	if to.Back {
 		back.Person = d.Who()
+		// The limited capacity makes append copy the list, which the undo record shares.
 		t.Returns = append(t.Returns[:len(t.Returns):len(t.Returns)], back)
 	}
 	return []Event{TicketTransferred{Ticket: t.ID, Number: t.Number(), Desk: c.Desk, To: to}}, nil

@@ -87,7 +87,7 @@ const maxUndoMoves = 4
 
 // stillUndoable returns the moves that a desk can still undo, oldest first.
 func (s *State) stillUndoable(d *Desk, at Moment) []LastMove {
-	all := d.Before[:len(d.Before):len(d.Before)]
+	all := d.Before[:len(d.Before):len(d.Before)] // so that append copies the list
 	if d.Last != nil {
 		all = append(all, *d.Last)
 	}
@@ -141,7 +141,7 @@ const minStartUndoPeriod = 5 * time.Minute
 
 // undoPeriod returns how long a move can be undone.
 func (s *State) undoPeriod(last LastMove) time.Duration {
-	usual := s.Plan.Rules.UndoFor()
+	usual := s.Plan.Rules.UndoFor() // negative if undo is switched off
 	if last.What == "start" && usual >= 0 && s.AtLevel(revisedRulesLevel) {
 		return max(usual, minStartUndoPeriod)
 	}
@@ -165,7 +165,8 @@ func (s *State) lastMoves(f func(*LastMove)) {
 	}
 }
 
-// eachUndoCopy calls f for each copy of a ticket saved for undo.
+// eachUndoCopy calls f for each copy of a ticket saved for undo. f may change it, so LastMove.Holder and Desk.Before,
+// which are never modified in place, are cloned first.
 func (s *State) eachUndoCopy(id TicketID, f func(*Ticket)) {
 	visit := func(last *LastMove) {
 		if last.Before.ID == id {

@@ -10,6 +10,7 @@ type Saved struct {
 	Through int    `json:"through"`
 }
 
+// save begins the undo record of a correction, before t is changed. Line is where the correction's first move will stand.
 func save(t *Ticket) Saved {
 	saved := Saved{Before: *t, Line: len(t.Moves) + 1}
 	saved.Before.Moves = nil
@@ -25,7 +26,8 @@ func (saved Saved) completed(t *Ticket) Saved {
 }
 
 func (s *State) saveCorrection(what string, d *Desk, saved Saved, holder *Saved, at Moment) {
-	d.Before, d.Away = s.stillUndoable(d, at), false
+	d.Before = s.stillUndoable(d, at)
+	d.Away = false // the clerk has just acted
 	d.Last = &LastMove{What: what, At: at, Before: saved.Before, Steps: saved.Steps, Line: saved.Line, Through: saved.Through, Holder: holder}
 	s.reindex(saved.Before.ID)
 }
@@ -94,7 +96,7 @@ func (s *State) revert(d *Desk, saved Saved, at Moment) {
 	}
 }
 
-// replace overwrites a ticket with another version of itself.
+// replace overwrites a ticket with another version of itself. Its first service may differ, so its count moves along.
 func (s *State) replace(t *Ticket, with Ticket) {
 	s.issuedCount[t.firstService()]--
 	*t = with

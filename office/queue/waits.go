@@ -69,6 +69,7 @@ const halfWeightTickets = 30
 // adjust returns the correction after a day's misses. The told ranges were already corrected, so it settles where
 // the share of misses is the allowed one.
 func (rule correctionRule) adjust(correction int, m missCount) int {
+	// This is gain × (share missed − share allowed), weighted by told / (told + halfWeightTickets).
 	change := rule.gain * (100*m.missed - rule.allowedMisses*m.told) / (100 * (m.told + halfWeightTickets))
 	step := min(max(change, -rule.maxStep), rule.maxStep)
 	return min(max(correction+step, -rule.maxStep), rule.limit)
@@ -94,7 +95,8 @@ func (s *State) learnWaits(tickets []Ticket) {
 		if t.Class == Ordinary && hasNoBreak {
 			stepping := &l.service(t.firstService()).Stepping
 			stepping.Waited += int(wait * oneObservation / time.Minute)
-			if s.wasPickedOutOfTurn(t, end) && (wait > maxPromptWait || !t.Outlook.FreeDesk) {
+			calledAtOnce := t.Outlook.FreeDesk && wait <= maxPromptWait
+			if s.wasPickedOutOfTurn(t, end) && !calledAtOnce {
 				stepping.Calls += oneObservation
 			}
 		}
@@ -124,6 +126,7 @@ func (t *Ticket) endOfFirstWait() (Move, bool) {
 			break
 		}
 		if m.Phase != Waiting {
+			// Undoes and Strikes count moves from 1.
 			undone := slices.ContainsFunc(t.Moves, func(later Move) bool { return later.Undoes == i+1 || later.Strikes == i+1 })
 			gaveUp := m.Phase == Left && !t.AtClose
 			return m, !undone && (m.Phase == Called || gaveUp)

@@ -49,7 +49,7 @@ func (c WatchDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 // watchAfterLeaving returns the watch of a desk that its clerk leaves. Her window goes on running, so a change of
 // shift alarms nobody.
 func (s *State) watchAfterLeaving(d *Desk, at Moment) Watch {
-	if !s.AtLevel(WatchLevel) || !d.There() || d.Heard == 0 {
+	if !s.AtLevel(WatchLevel) || !d.There() || d.Heard == 0 { // no window is known to be running
 		return d.Watch
 	}
 	return Watch{Since: at, Heard: at}

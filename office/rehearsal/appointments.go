@@ -21,7 +21,8 @@ type capacity struct {
 
 // capacities returns each department's capacity on a date.
 func (su *setup) capacities(p *plan.Plan, date calendar.Date, zone booking.Zone) []capacity {
-	all := make([]capacity, len(su.Changed.Departments)+1)
+	all := make([]capacity, len(su.Changed.Departments)+1) // the last is for removed departments
+	// The result stands for every such weekday, so absences and passing entries are left out.
 	usual := *p
 	usual.Absences = nil
 	usual.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return !e.IsLasting() })
@@ -33,7 +34,7 @@ func (su *setup) capacities(p *plan.Plan, date calendar.Date, zone booking.Zone)
 		r := &all[su.department(o.Services[0])]
 		times, people := booking.Room(&usual, o, zone, date)
 		r.times = append(r.times, times...)
-		r.people = r.people + people
+		r.people += people
 		r.services = append(r.services, o.Services...)
 		slices.Sort(r.times)
 		r.times = slices.Compact(r.times)
@@ -82,7 +83,7 @@ func (su *setup) rebookings(past *pastDay) (list []*rebooking) {
 		v := &past.visits[i]
 		r := byDepartment[past.visits[i].department]
 		switch {
-		case r == nil || v.previous >= 0:
+		case r == nil || v.previous >= 0: // only a ticket's first visit can be booked
 		case v.Class == queue.Booked:
 			r.booked = append(r.booked, i)
 			r.came += v.People
@@ -104,11 +105,13 @@ const minUptake = 0.5
 // expectedBookings returns how many people would come with an appointment after the change. New places get no fuller than the
 // old ones were, and no more than half of the walk-ins take one.
 func (r *rebooking) expectedBookings(uptake float64) int {
-	came, full := r.came, 1.0
+	came := r.came
+	full := 1.0 // the share of the old places that were booked
 	if r.before.people > 0 {
 		full = min(1, float64(came+r.noShows)/float64(r.before.people))
 	}
 	if r.after.people <= r.before.people {
+		// With fewer places, bookings shrink in proportion, but may also fill the share that used to stay empty.
 		inProportion := r.after.people * came / max(1, r.before.people, came+r.noShows)
 		sparePlaces := int((1 - full) * float64(r.after.people))
 		return min(came, inProportion+sparePlaces)
@@ -124,10 +127,12 @@ func (r *rebooking) apply(all []forecast.Visitor, guess *guesses, chance forecas
 	wanted := r.expectedBookings(guess.uptake)
 	taken := make([]int, len(r.slots))
 	for _, who := range slices.Concat(shuffled(r.booked, chance), shuffled(r.walkIns, chance)) {
-		v, best := &all[who], -1
+		v := &all[who]
+		best := -1 // the nearest slot with room
 		wishedTime := max(v.Arrives, v.Reference)
 		for i, at := range r.slots {
 			distance := at.Since(wishedTime).Abs()
+			// Each slot holds an equal share of the day's places.
 			hasRoom := wanted > 0 && taken[i]*len(r.slots) < r.after.people
 			if !hasRoom || distance > maxNearbyShift {
 				continue
@@ -138,7 +143,7 @@ func (r *rebooking) apply(all []forecast.Visitor, guess *guesses, chance forecas
 		}
 		switch {
 		case best >= 0 && slices.Contains(r.after.services, v.Service):
-			for place := range v.People {
+			for place := range v.People { // a family takes consecutive slots
 				taken[min(best+place, len(taken)-1)]++
 			}
 			wanted -= v.People
@@ -146,7 +151,7 @@ func (r *rebooking) apply(all []forecast.Visitor, guess *guesses, chance forecas
 			v.Promised = true
 			v.Reference = r.slots[best]
 			v.Arrives = r.slots[best].Add(-arrivalLead)
-		case v.Class == queue.Booked:
+		case v.Class == queue.Booked: // no place is left, so they walk in
 			v.Class = queue.Ordinary
 			v.Promised = false
 			v.Reference = 0

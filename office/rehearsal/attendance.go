@@ -30,6 +30,7 @@ func (past *pastDay) findPresence(d *history.Day, su *setup) {
 	if past.isEstimated {
 		past.guessPresence(d, su.Zone, present)
 	}
+	// Find when somebody waited for each service, outside the times in which nobody is called.
 	waits := make(map[plan.ServiceID][]queue.Interval)
 	for i := range past.visits {
 		v := &past.visits[i]
@@ -60,13 +61,13 @@ func (past *pastDay) findPresence(d *history.Day, su *setup) {
 // the hours in which it mostly was, and between calls that are close. Its pauses show as time away.
 func (past *pastDay) guessPresence(d *history.Day, zone *time.Location, present map[plan.DeskID][]queue.Interval) {
 	for _, h := range d.DeskHours {
-		if h.Busy+h.Idle+h.Empty >= 50*60 { // seconds
+		if h.Busy+h.Idle+h.Empty >= 50*60 { // at least 50 minutes, in seconds
 			from := queue.At(time.Date(past.date.Year, past.date.Month, past.date.Day, h.Hour, 0, 0, 0, zone))
 			present[h.Desk] = append(present[h.Desk], queue.Interval{From: from, To: from.Add(time.Hour)})
 		}
 	}
 	for desk, holds := range past.holds {
-		for i, h := range holds[1:] {
+		for i, h := range holds[1:] { // holds[i] is the one before h
 			if h.From.Since(holds[i].To) < time.Hour {
 				present[desk] = append(present[desk], queue.Interval{From: holds[i].To, To: h.From})
 			}
@@ -110,6 +111,7 @@ func (past *pastDay) stintsOf(desk *plan.Desk, staffed []queue.Interval, extra [
 			i.From = s.To
 		}
 	}
+	// A clerk who was there at closing stays until nobody waits, unless people were in fact left unserved that day.
 	if n := len(stints); n > 0 && !slices.ContainsFunc(desk.Services, func(id plan.ServiceID) bool { return past.hadUnserved[id] }) {
 		stints[n-1].Stays = stints[n-1].To.Add(edgeMargin) >= deskHours(&past.hours, desk).Closes
 	}
@@ -120,8 +122,8 @@ func (past *pastDay) stintsOf(desk *plan.Desk, staffed []queue.Interval, extra [
 func deskHours(day *queue.Day, desk *plan.Desk) (all queue.Opening) {
 	for _, id := range desk.Services {
 		switch h := day.Of(id); {
-		case h.Closes <= h.Opens:
-		case all.Closes == 0:
+		case h.Closes <= h.Opens: // closed all day
+		case all.Closes == 0: // the first open service
 			all = h
 		default:
 			all.Opens = min(all.Opens, h.Opens)
@@ -132,7 +134,7 @@ func deskHours(day *queue.Day, desk *plan.Desk) (all queue.Opening) {
 		}
 	}
 	if len(desk.Services) == 0 {
-		all = day.Of("")
+		all = day.Of("") // the hours of the whole office
 	}
 	all.Service = ""
 	return all

@@ -130,6 +130,7 @@ func aspects(p, other *plan.Plan) map[Kind]aspect {
 	return all
 }
 
+// hoursOf returns the hours of a service's building.
 func hoursOf(p *plan.Plan, s plan.Service) calendar.Calendar {
 	department, _ := p.Department(s.Department)
 	return p.HoursOf(department.Site)
@@ -143,6 +144,7 @@ func departmentWeek(p *plan.Plan, s plan.Service) calendar.Week {
 // opensNewDay reports whether a service opens on a weekday on which it was closed.
 func opensNewDay(present, changed *plan.Plan) bool {
 	opens := func(p *plan.Plan, s plan.Service, weekday int) bool {
+		// A department or service without a week of its own sets no limit.
 		allows := func(own calendar.Week) bool { return own == calendar.Week{} || own[weekday].Valid() }
 		return hoursOf(p, s).Week[weekday].Valid() && allows(departmentWeek(p, s)) && allows(s.Hours)
 	}

@@ -16,6 +16,7 @@ func (su *setup) changedHours(past *pastDay) queue.Day {
 	present := plannedHours(su.Present, past.date, su.Zone)
 	changed := plannedHours(su.Changed, past.date, su.Zone)
 	day := queue.Day{Opens: past.hours.Opens, Closes: past.hours.Closes, Break: past.hours.Break, Later: past.hours.Later}
+	// Of("") gives the hours of the whole office.
 	if changed.Closes > changed.Opens && (changed.Of("") != present.Of("")) {
 		day.Opens = changed.Opens
 		day.Closes = changed.Closes
@@ -41,6 +42,7 @@ type hoursChange struct {
 
 // openPeriods returns the opening hours as intervals, without the breaks.
 func openPeriods(h queue.Opening) []queue.Interval {
+	// union drops the empty interval of a closed day.
 	return withoutAll(union([]queue.Interval{{From: h.Opens, To: h.Closes}}), h.Breaks())
 }
 
@@ -90,6 +92,7 @@ func (change *hoursChange) arrivalTime(v *forecast.Visitor, guess *guesses, chan
 		if v.Class == queue.Booked {
 			return at, true
 		}
+		// Some who could still come at their old time prefer the added hours.
 		movingShare := guess.addedHoursFill * float64(totalLength(change.added)) / float64(totalLength(openPeriods(change.after)))
 		if uniform(chance.With(movesDraw)) < movingShare {
 			return randomTimeIn(change.added, chance.With(timeDraw)), true
@@ -107,6 +110,7 @@ func (change *hoursChange) arrivalTime(v *forecast.Visitor, guess *guesses, chan
 			from = b.From.Add(-maxNearbyShift)
 			to = b.To.Add(maxNearbyShift)
 		}
+		// Keep only what lies between from and to.
 		choice = without(without(choice, queue.Interval{To: from}), queue.Interval{From: to, To: change.after.Closes})
 	}
 	return randomTimeIn(choice, chance.With(timeDraw)), true
@@ -141,11 +145,13 @@ func adaptStints(stints []forecast.Stint, before, after queue.Opening) []forecas
 		first.From += after.Opens - before.Opens
 	}
 	if last.To.Add(edgeMargin) >= before.Closes {
-		last.To = max(last.To+after.Closes-before.Closes, last.From+1)
+		last.To = max(last.To+after.Closes-before.Closes, last.From+1) // the stint never becomes empty
 	}
+	// A clerk who left before the old closing time, but is there at the new one, now stays until nobody waits.
 	leavesBeforeOldClose := last.To.Add(edgeMargin) < before.Closes
 	stays := last.Stays || leavesBeforeOldClose && last.To >= after.Closes
 	until := max(last.To, after.Closes)
+	// The old break has moved or gone, so the desk's gaps within it are filled.
 	if b := before.Break; b != after.Break && first.From < b.From && b.To < last.To {
 		gaps := []queue.Interval{b}
 		for _, s := range stints {
@@ -179,7 +185,7 @@ func stintsAlongside(template []forecast.Stint, id plan.DeskID) (stints []foreca
 			s.To = min(s.To.Add(pauseStagger), template[len(template)-1].To)
 		}
 		if s.Stays {
-			s.To = max(s.To, s.From+1)
+			s.To = max(s.To, s.From+1) // the later start must not leave the closing stint empty
 		}
 		stints = append(stints, s)
 	}

@@ -93,6 +93,7 @@ func (su *setup) hoursOf(d *history.Day, date calendar.Date) queue.Day {
 	day.Break, day.Later = planned.Break, planned.Later
 	for _, h := range planned.Hours {
 		h.Opens = max(h.Opens, d.Opens)
+		// A service that closes with the office follows the real closing time, and none closes later.
 		if h.Closes == planned.Closes || h.Closes > d.Closes {
 			h.Closes = d.Closes
 		}
@@ -132,6 +133,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 	var notBefore queue.Moment
 	if t.CameEarly {
 		notBefore = leg.From
+		// A call in vain before the booked time does not count: nobody had to be there.
 		holds = slices.DeleteFunc(holds, func(h figures.Hold) bool { return !h.Served && h.From < notBefore })
 	}
 	if len(holds) == 0 && leg.End != figures.Left { // cancelled, or sent on from the queue
@@ -168,7 +170,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 	default:
 		v.actual.Fate = forecast.GaveUp
 	}
-	v.Absent = 0
+	v.Absent = 0 // never served, so IndexFunc gave -1
 	past.visits = append(past.visits, v)
 	return previous
 }
@@ -180,6 +182,7 @@ func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Vis
 		v.Arrives = past.hours.Opens
 	}
 	needsNoKiosk := t.Source == queue.FromClerk || t.Source == queue.FromBooking || t.Nights > 0
+	// Whoever really got a ticket outside the hours must not be refused in the rehearsal.
 	v.Promised = needsNoKiosk || !isOpen(past.hours.Of(v.Service), v.Arrives)
 	return v
 }

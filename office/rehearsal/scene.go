@@ -31,14 +31,19 @@ type guesses struct {
 // drawGuesses returns the guesses of one run. Each value takes the runs in an order of its own, so that values do not
 // correlate.
 func (su *setup) drawGuesses(run int) *guesses {
-	order, n := make([]int, runCount), 0
+	order := make([]int, runCount)
 	for i := range order {
 		order[i] = i
 	}
+	// between cuts a range into runCount equal parts, and returns the middle of this run's part. Each call shuffles
+	// the parts with the next seed, so the order of the calls below matters.
+	seed := 0
 	between := func(low, high float64) float64 {
-		n++
-		return low + (high-low)*(float64(shuffled(order, forecast.Chance(n))[run])+0.5)/runCount
+		seed++
+		part := shuffled(order, forecast.Chance(seed))[run]
+		return low + (high-low)*(float64(part)+0.5)/runCount
 	}
+	// An even spread over ±√3 standard errors has a standard deviation of one such error.
 	hurryRange := math.Sqrt(3) * su.habits.hurryError
 	return &guesses{
 		chance:           forecast.Chance(0).With(run),
@@ -57,6 +62,7 @@ func (su *setup) drawGuesses(run int) *guesses {
 // applyBalking makes some people give up who would wait longer than they really did. The rate is a guess, because
 // those who see a long queue and take no ticket leave no record.
 func (guess *guesses) applyBalking(v *forecast.Visitor, waited time.Duration, chance forecast.Chance) {
+	// The further hours that the visitor puts up with are drawn from an exponential distribution.
 	hours := -math.Log(1-uniform(chance)) / guess.balkingRate
 	limit := max(waited, 40*time.Minute) + time.Duration(min(hours, 24)*float64(time.Hour))
 	if !v.Promised && (v.Patience == 0 || limit < v.Patience) {
@@ -128,7 +134,7 @@ func (su *setup) play(s *scene, stage *forecast.Stage, guess *guesses, t *tally)
 		stint := &script.Stints[i]
 		stint.Slower, stint.Delays = su.habits.slowdown[stint.Desk], su.habits.delays[stint.Desk]
 		if _, added := su.templateDesk[stint.Desk]; added {
-			stint.Slower, stint.Delays = guess.newClerkSlowdown, su.habits.delays[""]
+			stint.Slower, stint.Delays = guess.newClerkSlowdown, su.habits.delays[""] // those of the whole office
 		}
 	}
 	s.lastOutcomes = stage.Play(&script)
@@ -182,6 +188,7 @@ func (s *scene) placeFollowUp(all []forecast.Visitor, i int) {
 	}
 	before, v := &s.visits[previous], &all[i]
 	keepsPlace := v.Reference != 0 && v.Reference < v.Arrives
+	// The visit moves as far as the previous one has moved, and then by the change in that one's wait.
 	shiftArrival(v, max(all[previous].Arrives, all[previous].Reference).Since(max(before.Arrives, before.Reference)))
 	if s.lastOutcomes != nil {
 		v.Arrives = v.Arrives.Add(s.lastOutcomes[previous].Wait - before.actual.Wait)

@@ -25,8 +25,11 @@ const (
 	hourPriorVisits    = 40  // with so many visits, a weekday's own hour weighs as much as the general pattern
 )
 
+// The values of the argument booked of rates.
+const withAppointment, withoutAppointment = true, false
+
 // rates returns a stream's arrivals per open minute in each slot, on a weekday like any other. A slot
-// that was never open gets the mean.
+// that was never open gets the mean. It counts those with an appointment if booked is set, and otherwise the walk-ins.
 func (t *team) rates(s *stream, booked bool) (rates [slotsPerDay]float64) {
 	var arrived, open [slotsPerDay]float64
 	var allCame, allOpen float64
@@ -37,7 +40,10 @@ func (t *team) rates(s *stream, booked bool) (rates [slotsPerDay]float64) {
 		}
 	}
 	for day, span := range s.open {
-		for i := 0; i < slotsPerDay && !t.days[day].isAfterClosure; i++ {
+		if t.days[day].isAfterClosure {
+			continue
+		}
+		for i := range slotsPerDay {
 			minutes := float64(partOf(span, i*slotMinutes, slotMinutes).Minutes())
 			open[i] += minutes
 			allOpen += minutes
@@ -77,7 +83,7 @@ func (t *team) walkInPattern() *pattern {
 	}
 	p := &pattern{came: make([][24]float64, len(t.days)), expected: make([][24]float64, len(t.days))}
 	for _, s := range t.streams {
-		rates := t.rates(s, false)
+		rates := t.rates(s, withoutAppointment)
 		p.rates = append(p.rates, rates)
 		for _, a := range s.arrivals {
 			if a.class != queue.Booked && s.open[a.day].Valid() {
@@ -97,7 +103,8 @@ func (t *team) walkInPattern() *pattern {
 // weekdayFactors returns the factors by which a weekday as a whole, and each of its hours, differs from the general rates.
 // With few observations they stay close to 1.
 func (t *team) weekdayFactors(w time.Weekday) (whole float64, hours [24]float64) {
-	p, days := t.walkInPattern(), 0.0
+	p := t.walkInPattern()
+	days := 0.0
 	var came, mean [24]float64
 	for i, d := range t.days {
 		if t.dates[i].Weekday() == w && !d.isAfterClosure {
@@ -156,7 +163,7 @@ func (p *past) rushFactor() float64 {
 
 // dayFactors returns, in ascending order, the ratio of real to expected arrivals on each ordinary past day.
 func (t *team) dayFactors() (all []float64) {
-	weeks := max(2, float64(len(t.days))/5)
+	weeks := max(2, float64(len(t.days))/5) // of five working days
 	t.eachDay(func(d teamDay, came, expected float64) {
 		// A past day contributed to its weekday's mean and a coming day does not, so the deviation is scaled up.
 		part := expected / (weeks*expected + dayPriorVisits(expected))
@@ -212,7 +219,7 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 	d.booked = slices.DeleteFunc(booked, func(a queue.Appointment) bool { return t.homeTeam[a.Service] != t })
 	_, hours := t.weekdayFactors(date.Weekday())
 	var spans []calendar.Span
-	var cutArrivals float64
+	var cutArrivals float64 // those who usually come at times that give no tickets on this date
 	day := t.plan.On(date)
 	for n, s := range t.streams {
 		service := day.Service(s.ID)
@@ -223,7 +230,7 @@ func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.A
 			bookable = bookable.Union(day.Bookable(o, s.ID))
 		}
 		spans = append(spans, open)
-		bookings := t.rates(s, true)
+		bookings := t.rates(s, withAppointment)
 		for i, rate := range t.walkInPattern().rates[n] {
 			part := partOf(open, i*slotMinutes, slotMinutes)
 			tickets := part.Within(service.TicketLimit)
@@ -252,7 +259,7 @@ func (d *demand) bookedPeople() (people int) {
 	return people
 }
 
-// turnout returns the share of appointments that are kept.
+// turnout returns the share of appointments that are kept. One kept appointment is added, so that without any it is 1.
 func (t *team) turnout() float64 { return float64(t.keptAppointments+1) / float64(t.allAppointments+1) }
 
 // random is a deterministic sequence of random numbers.
@@ -287,11 +294,13 @@ func (t *team) drawVisitors(d *demand, dayFactor float64, rng *random) (all []fo
 		all = append(all, v)
 	}
 	addFrom := func(from sources, factor float64, class func(*stream) queue.Class) {
+		// The random fraction rounds fairly: 2.3 expected people become 3 in three draws of ten.
 		for range int(from.expected()*factor + rng.fraction()) {
 			point := rng.fraction() * from.expected()
 			s := from[sort.Search(len(from)-1, func(i int) bool { return from[i].cumulative > point })]
 			into := time.Duration(rng.below(60*s.span.Minutes())) * time.Second
-			add(s.stream, t.moment(d.date, s.span.From).Add(into), class(s.stream), 1, 0)
+			const onePerson, noBookedLength = 1, 0
+			add(s.stream, t.moment(d.date, s.span.From).Add(into), class(s.stream), onePerson, noBookedLength)
 		}
 	}
 	addFrom(d.walkIns, d.walkInFactor*dayFactor, func(s *stream) queue.Class {

@@ -107,6 +107,7 @@ func (p *past) timeOfDay(m queue.Moment) calendar.TimeOfDay {
 
 // readHours notes when each service was open, and the desks were staffed.
 func (p *past) readHours(d history.Day, date calendar.Date) {
+	// Going by the last open moment makes a close at midnight 24:00, and not 0:00.
 	whole := calendar.Span{From: p.timeOfDay(d.Opens), To: p.timeOfDay(d.Closes-1) + 1}
 	day, planned := queue.PlannedDay(p.plan, date, p.zone)
 	resolved := p.plan.On(date)
@@ -146,9 +147,9 @@ func (t *team) hadOtherDesks(past *queue.Arrangement) bool {
 		if t.teamOf[was.ID] != t {
 			return true
 		}
-		now, _ := t.plan.Desk(was.ID)
+		current, _ := t.plan.Desk(was.ID)
 		offered := slices.Sorted(slices.Values(was.Services))
-		offers := slices.Sorted(slices.Values(now.Services))
+		offers := slices.Sorted(slices.Values(current.Services))
 		return !slices.Equal(offered, offers)
 	})
 }
@@ -187,7 +188,7 @@ func (p *past) readVisits(d history.Day, date calendar.Date) {
 				a.class = queue.Preferential
 			}
 			people := ticket.PeopleFor(leg.Service)
-			if calendar.DateOf(leg.Began.Time(), p.zone) == date { // or it waited overnight
+			if calendar.DateOf(leg.Began.Time(), p.zone) == date { // a ticket kept overnight is no arrival of this day
 				for range people {
 					s.arrivals = append(s.arrivals, a)
 					t.visits++
@@ -235,7 +236,7 @@ func (p *past) readBreaks(d history.Day) {
 			}
 		}
 		t := p.teamOf[desk.ID]
-		if 3*seated >= 2*d.Closes.Since(d.Opens) {
+		if 3*seated >= 2*d.Closes.Since(d.Opens) { // at least two thirds of the day
 			t.breaks = append(t.breaks, breaks)
 		}
 	}
@@ -247,7 +248,8 @@ type hold struct {
 	callableSince queue.Moment // since when the ticket could be called; 0 for an attendance
 }
 
-// readGaps measures how soon desks call while somebody waits.
+// readGaps measures how soon desks call while somebody waits. A gap runs from the end of one ticket to the call of another
+// that was already waiting. An answer runs from an arrival at a free desk to its call.
 func (p *past) readGaps(d history.Day) {
 	holds := make(map[plan.DeskID][]hold)
 	for _, a := range d.Attended {
@@ -261,6 +263,7 @@ func (p *past) readGaps(d history.Day) {
 		for n := 1; n < len(moves); n++ {
 			if m := moves[n]; isAtDesk(m) && !isAtDesk(moves[n-1]) {
 				if end := slices.IndexFunc(moves[n:], func(m queue.Move) bool { return !isAtDesk(m) }); end > 0 {
+					// An appointment counts from its booked time, or from its call if that came sooner.
 					callableSince := max(moves[n-1].At, min(m.At, d.Tickets[i].Booked))
 					holds[m.Desk] = append(holds[m.Desk], hold{from: m.At, to: moves[n+end].At, callableSince: callableSince})
 				}
@@ -332,7 +335,9 @@ func partOf(s calendar.Span, from, minutes int) calendar.Span {
 // that are staffed most. So the first desks are the usual ones, and a simulated day with them is like a real one.
 func (t *team) openingOrder() (ids []plan.DeskID) {
 	left := slices.Clone(t.desks)
-	sharing := map[plan.ServiceID]int{}
+	sharing := map[plan.ServiceID]int{} // how many of the desks chosen so far offer each service
+	// adds is 1 if the desk brings a service in demand that no chosen desk offers. shares is the minutes of work that would
+	// fall to the desk.
 	worth := func(d plan.Desk) (adds, shares int) {
 		for _, s := range t.streams {
 			work := len(s.arrivals) * s.Minutes

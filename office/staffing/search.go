@@ -114,7 +114,7 @@ const negligibleWait = 5 * time.Minute
 // addDay stores a drawn day, with each visitor's deadline and random breaks for each desk.
 func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random) {
 	d, rules := drawnDay{Script: script}, s.plan.Rules.Filled()
-	day := d.Day.Day()
+	day := d.Day.Day() // the script holds the command that opens the day
 	for _, v := range d.Visitors {
 		service, hours := s.stream(v.Service), day.Of(v.Service)
 		due := deadline{at: v.Arrives.Add(s.longestWait(v.Service))}
@@ -149,8 +149,8 @@ func (s *search) addDay(script forecast.Script, date calendar.Date, rng *random)
 func (s *search) shifts(desks []int, place int) (all []queue.Interval) {
 	for h, n := range desks {
 		switch {
-		case n <= place:
-		case h > 0 && desks[h-1] > place:
+		case n <= place: // the desk is closed in this hour
+		case h > 0 && desks[h-1] > place: // its shift goes on from the hour before
 			all[len(all)-1].To = s.open[h].To
 		default:
 			all = append(all, s.open[h])
@@ -172,7 +172,7 @@ func (s *search) try(desks []int) trial {
 	closes := s.open[len(s.open)-1].To
 	var stints []forecast.Stint
 	for _, d := range s.draws {
-		d.Stints = stints[:0]
+		d.Stints = stints[:0] // d is a copy, and all draws reuse one buffer
 		for place, id := range s.deskOrder {
 			for _, shift := range s.shifts(desks, place) {
 				from := shift.From
@@ -188,7 +188,7 @@ func (s *search) try(desks []int) trial {
 		stints = d.Stints
 		for i, o := range s.stage.Play(&d.Script) {
 			due := d.deadlines[i]
-			called := cmp.Or(o.Called, closes.Add(12*time.Hour))
+			called := cmp.Or(o.Called, closes.Add(12*time.Hour)) // whoever was never called counts as very late
 			if o.Called != 0 {
 				t.waits.add(o.Wait, called > due.byTarget)
 			}
@@ -201,7 +201,7 @@ func (s *search) try(desks []int) trial {
 	return t
 }
 
-// withDesksAdded returns desks with some hours changed.
+// withDesksAdded returns a copy of desks, with by added to each hour of desks[from:to]. A negative by takes desks away.
 func withDesksAdded(desks []int, from, to, by int) []int {
 	desks = slices.Clone(desks)
 	for h := from; h < to; h++ {
@@ -230,15 +230,15 @@ func (s *search) keepUsual() {
 // that misses the target. In an hour that has no usual number, the needed one stands in.
 func (s *search) run() (trial, Miss) {
 	usual := s.try(s.usual())
-	isNew := slices.ContainsFunc(s.hours, func(h Hour) bool { return h.Usual == Unknown })
+	hasNewHours := slices.ContainsFunc(s.hours, func(h Hour) bool { return h.Usual == Unknown })
 	misses := usual.waits.miss() != NoMiss
 	missedInPast := s.realWaits(s.date.Weekday()).miss() != NoMiss
-	if s.isOrdinary && !isNew && misses != missedInPast {
+	if s.isOrdinary && !hasNewHours && misses != missedInPast {
 		s.keepUsual() // the simulation and the past disagree, so neither is a reason to change the rota
 		return usual, NoMiss
 	}
 	t := usual
-	if isNew || misses {
+	if hasNewHours || misses {
 		t = s.addDesks(t)
 	}
 	t = s.fillGaps(s.removeSpareDesks(t))
@@ -251,7 +251,7 @@ func (s *search) run() (trial, Miss) {
 			desks[i] = h.Needed
 		}
 	}
-	if isNew {
+	if hasNewHours {
 		usual = s.try(desks)
 	}
 	return usual, usual.waits.miss()
@@ -266,11 +266,12 @@ func (s *search) addDesks(t trial) trial {
 			if t.late[h] <= targetLateShare || !hasSpareDesk {
 				continue
 			}
+			// A desk in the hour itself is always accepted. One in a neighbouring hour must do better.
 			if more := s.try(withDesksAdded(t.desks, at, at+1, 1)); at == h || more.excess < best.excess {
 				best = more
 			}
 		}
-		if slices.Equal(best.desks, t.desks) {
+		if slices.Equal(best.desks, t.desks) { // stay with an hour until nothing more is added for it
 			h++
 		}
 		t = best
@@ -292,14 +293,15 @@ func (s *search) fillGaps(t trial) trial {
 
 // removeSpareDesks takes away the desks that are clearly not needed. In the middle of a stretch it tries two hours at once.
 func (s *search) removeSpareDesks(t trial) trial {
-	needed := make(map[[2]int]bool) // fewer desks elsewhere cannot change that
+	// needed holds the ranges of hours that could not spare a desk. Fewer desks elsewhere cannot change that.
+	needed := make(map[[2]int]bool)
 	for again := true; again && !s.cancelled(); {
 		again = false
 		for from := len(t.desks) - 1; from >= 0; from-- {
 			to := from + 1
 			isMidStretch := from > 0 && to < len(t.desks) && t.desks[from] <= min(t.desks[from-1], t.desks[to])
 			if isMidStretch && t.desks[from] <= s.hours[from].Usual {
-				to++
+				to++ // fillGaps would undo a dip of a single hour
 			}
 			if needed[[2]int{from, to}] || slices.Min(t.desks[from:to]) <= s.minDesks || slices.Max(t.late[from:to]) > targetLateShare {
 				continue

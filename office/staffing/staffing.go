@@ -125,14 +125,16 @@ func (h Hour) Missing() (n int) {
 
 // NextMonday returns the first day of the week after today's.
 func NextMonday(today calendar.Date) calendar.Date {
-	return today.AddDays(7 - int(today.Weekday()+6)%7)
+	sinceMonday := int(today.Weekday()+6) % 7 // Weekday counts from Sunday
+	return today.AddDays(7 - sinceMonday)
 }
 
 // Plan works out the desks that are needed in a week, which takes a few seconds for a town hall. It returns false if
 // it was cancelled.
 func Plan(request Request) (Week, bool) {
 	past := readPast(request.Plan, request.Zone, request.Past[max(0, len(request.Past)-PastDays):])
-	w, rush := Week{PastDays: len(past.dates)}, past.rushFactor()
+	w := Week{PastDays: len(past.dates)}
+	rush := past.rushFactor()
 	for i := range 7 {
 		d := Day{Date: request.First.AddDays(i)}
 		if _, open := queue.PlannedDay(request.Plan, d.Date, request.Zone); !open {
@@ -174,18 +176,19 @@ func (w *Week) addDay(d *Department, s *search) {
 	day := len(d.Days)
 	outlook := Outlook{Expected: Unknown, Real: s.realWaits(s.date.Weekday()).mean()}
 	switch {
-	case s.hours == nil:
+	case s.hours == nil: // the department is closed
 	case d.Unexplained:
 		s.keepUsual()
 	default:
 		usual, miss := s.run()
 		outlook.Expected, outlook.Miss = usual.waits.mean(), miss
-		for _, m := range s.moves(day, usual, 1) {
+		const oneDeskMore, oneDeskFewer = 1, -1
+		for _, m := range s.moves(day, usual, oneDeskMore) {
 			if m.Saved > w.Open.Saved && m.Wait.Round(time.Minute) < outlook.Expected.Round(time.Minute) {
 				w.Open = m
 			}
 		}
-		for _, m := range s.moves(day, usual, -1) {
+		for _, m := range s.moves(day, usual, oneDeskFewer) {
 			byLength := cmp.Compare(m.To-m.From, w.Spare.To-w.Spare.From)
 			if byLength > 0 || byLength == 0 && m.Saved > w.Spare.Saved {
 				w.Spare = m
@@ -207,8 +210,13 @@ func (request *Request) bookedOn(date calendar.Date) (all []queue.Appointment) {
 
 // followsClosure reports whether a building is open on a date, and was closed on the last working day before it.
 func followsClosure(p *plan.Plan, site plan.SiteID, date calendar.Date) bool {
-	for back := 1; back <= 7 && p.On(date).Site(site).Open; back++ {
-		if before := p.On(date.AddDays(-back)).Site(site); before.Open || before.Usual.Valid() {
+	if !p.On(date).Site(site).Open {
+		return false
+	}
+	for back := 1; back <= 7; back++ {
+		before := p.On(date.AddDays(-back)).Site(site)
+		isWorkingDay := before.Open || before.Usual.Valid()
+		if isWorkingDay {
 			return !before.Open
 		}
 	}

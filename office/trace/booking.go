@@ -37,7 +37,8 @@ func mailFacts(o Office) []Fact {
 }
 
 func smsFacts(o Office) []Fact {
-	a, daily := o.Bookings.SMS, ""
+	a := o.Bookings.SMS
+	daily := ""
 	if a.On() {
 		daily = strconv.Itoa(a.Daily)
 	}
@@ -47,7 +48,7 @@ func smsFacts(o Office) []Fact {
 // AboutFlood is the subject of the entry that ends an alarm about a flood of on-line bookings.
 const AboutFlood = "day/flood"
 
-// floodFacts returns whether on-line booking is stopped, and a fact for each booking that is cancelled as it is opened again.
+// floodFacts returns whether on-line booking is stopped, and a fact for each booking that the command cancels.
 func floodFacts(o Office, c booking.EndFlood) (facts []Fact) {
 	if o.Queue.AtLevel(completeLevel) {
 		flood := "flood_open"

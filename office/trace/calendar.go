@@ -13,6 +13,7 @@ const AboutCalendar = "calendar/"
 // maxCalendarValue is longer than other values, since only a whole entry can be put into words.
 const maxCalendarValue = 6000
 
+// calendarValue returns what an entry says, as JSON. It omits the id, the version and the marks of the main language.
 func calendarValue(e plan.CalendarEntry) string {
 	e.ID, e.Version = "", 0
 	e.Floor = e.Floor.Marked("")
@@ -33,6 +34,7 @@ func calendarFacts(o Office, ids ...plan.EntryID) (all []Fact) {
 
 // compareCalendars reports each entry that a plan has brought, changed or removed.
 func (d differ) compareCalendars(before, after []plan.CalendarEntry) {
+	// left holds the old entries that have not been matched yet. Those that remain in the end were removed.
 	left := make(map[plan.EntryID]string, len(before))
 	for _, e := range before {
 		left[e.ID] = calendarValue(e)

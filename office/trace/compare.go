@@ -40,6 +40,7 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 	}
 	entry := queue.Traced{At: at, Machine: b.by.Machine, Person: b.by.Person, What: c.Kind()}
 	var entries []queue.Traced
+	// add appends a copy of entry as it is at that time. The switch below may first change whom entry names.
 	add := func(about, from, to string) {
 		limit := maxValueLength
 		if strings.HasPrefix(about, AboutCalendar) {
@@ -63,7 +64,7 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 		if i, _ := o.Machines.Invitation(c.Invitation); i.By != "" && o.Queue.AtLevel(completeLevel) {
 			entry.Machine, entry.Person = string(i.By), i.Person
 		}
-	case machines.BeginIncarnation:
+	case machines.BeginIncarnation: // after a restore or rescue, nothing is known of the time since the previous command
 		if b.since < at && o.Queue.AtLevel(completeLevel) {
 			add(AboutGap, "", formatGap(queue.Interval{From: b.since, To: at}))
 		}
@@ -75,7 +76,7 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 		switch from := factValue(b.facts, f.About); {
 		case from != f.Value:
 			add(f.About, from, f.Value)
-		case b.rule.always && !sawWeekToday(o, f.About, b.by, at):
+		case b.rule.always && !sawWeekToday(o, f.About, b.by, at): // a look at a diary's week is recorded once a day
 			add(f.About, "", f.Value)
 		}
 	}

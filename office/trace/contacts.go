@@ -62,7 +62,8 @@ func (u ContactUse) fact(o Office, b booking.Booking) Fact {
 	}
 	date := o.Bookings.Zone.Date(b.At)
 	if u == ForWeek {
-		date = date.AddDays(-(int(date.Weekday()) + 6) % 7) // its Monday
+		sinceMonday := (int(date.Weekday()) + 6) % 7 // Weekday counts from Sunday
+		date = date.AddDays(-sinceMonday)
 	}
 	service, _ := o.Queue.Plan.Service(b.Service)
 	return Fact{u.prefix() + string(service.Department) + "/" + date.String(), date.String()}
@@ -82,7 +83,7 @@ func (u ContactUse) ToRecord(o Office, bookings []booking.Booking, by queue.Acto
 	return ids
 }
 
-// sawWeekToday reports whether a subject is a week's surnames, and the trail has that look by a person on this date.
+// sawWeekToday reports whether about names a look at a week of the diary that is already recorded for this person today.
 // Where nobody signs in, a computer counts as a person.
 func sawWeekToday(o Office, about string, by queue.Actor, at queue.Moment) bool {
 	return strings.HasPrefix(about, ForWeek.prefix()) && slices.ContainsFunc(o.Queue.Traced, func(e queue.Traced) bool {

@@ -25,6 +25,7 @@ func dayFacts(o Office) []Fact {
 	if d.Open {
 		state = "open"
 	}
+	// Of("") gives the hours of the whole office.
 	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", openHours(d.Of(""))}}
 	for _, v := range d.Hours {
 		facts = append(facts, Fact{"day/hours/" + string(v.Service), openHours(v)})
@@ -32,7 +33,7 @@ func dayFacts(o Office) []Fact {
 	return facts
 }
 
-// openHours returns one range of moments, or those around the breaks.
+// openHours returns the open periods as "from/to", with a space for each break: "from/to from/to".
 func openHours(h queue.Opening) string {
 	text := formatMoment(h.Opens)
 	for _, b := range h.Breaks() {
@@ -44,6 +45,7 @@ func openHours(h queue.Opening) string {
 func stopFacts(o Office, id plan.ServiceID) []Fact {
 	f := Fact{About: "service/" + string(id) + "/stopped"}
 	for _, v := range o.Queue.Stops {
+		// A service may have two stops. As in State.Stopped, one that is ByDesks yields to the other.
 		if v.Service == id && (f.Value == "" || !v.ByDesks) {
 			what := "yes"
 			if v.Pause {
@@ -249,6 +251,8 @@ func pinFacts(o Office, id plan.PersonID) []Fact {
 	return []Fact{{about, value}}
 }
 
+// secretFacts describes a shared secret without revealing it: the start of its id, the number of its recipients, and a
+// hash of its encrypted form.
 func secretFacts(o Office, use people.Use) []Fact {
 	v := o.People.Pepper
 	if use == people.ForNotes {
@@ -268,7 +272,7 @@ func officeFacts(o Office) []Fact {
 	seal := ""
 	for _, a := range m.Authorities {
 		roots = append(roots, shortHash(a.Certificate))
-		seal = shortHash(a.Sealed)
+		seal = shortHash(a.Sealed) // only the last authority's is recorded
 	}
 	return []Fact{
 		{"office", m.Office}, {"office/authority", strings.Join(roots, ", ")}, {"office/authority/sealed", seal},
@@ -309,9 +313,10 @@ func setupFacts(o Office, id machines.ID) []Fact {
 	path := "machine/" + string(id)
 	facts := []Fact{{path + "/setup", strings.Join(parts, ", ")}}
 	if o.Queue.AtLevel(completeLevel) {
+		diagonalMM := v.Diagonal * 254 / 100 // from tenths of an inch
 		facts = append(facts,
 			Fact{path + "/paper_mm", formatNumber(v.Paper)}, Fact{path + "/over_desk", formatNumber(v.Desk)},
-			Fact{path + "/diagonal_mm", formatNumber(v.Diagonal * 254 / 100)}, Fact{path + "/distance_mm", formatNumber(v.Distance)})
+			Fact{path + "/diagonal_mm", formatNumber(diagonalMM)}, Fact{path + "/distance_mm", formatNumber(v.Distance)})
 	}
 	return facts
 }

@@ -14,7 +14,7 @@ import (
 const maxPlanChanges = 300
 
 // comparePlans calls add for each difference between two plans, such as
-// "plan/services/id-card/minutes" from "10" to "12". An office's first plan is a single entry.
+// "plan/services/id-card/minutes" from "10" to "12". An office's first plan is a single entry. For byDate, see nameByDate.
 func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to string)) {
 	if before.Revision == 0 {
 		add("plan", "", strconv.Itoa(after.Revision))
@@ -72,14 +72,14 @@ func nameByDate(v any) {
 			nameByDate(v[key])
 		}
 		switch {
-		case v["Date"] != nil:
+		case v["Date"] != nil: // a day off or a special day
 			v["id"] = v["Date"]
-		case v["from"] == nil:
-		case v["desk"] != nil:
+		case v["from"] == nil: // nothing that has dates
+		case v["desk"] != nil: // an absence
 			v["id"] = fmt.Sprint(v["from"], " ", v["desk"])
-		case v["hours"] != nil:
+		case v["hours"] != nil: // an exception with other hours
 			v["id"] = fmt.Sprint(v["from"], " ", v["to"], " hours")
-		default:
+		default: // an exception that closes
 			v["id"] = fmt.Sprint(v["from"], " ", v["to"])
 		}
 	}

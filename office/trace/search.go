@@ -150,16 +150,19 @@ func OfTicket(t history.Ticket) []queue.Traced {
 // concerns reports whether an entry is by a person or about one.
 func (f Filter) concerns(e queue.Traced) bool {
 	by := e.Person != "" && (e.Person == f.Person || e.Person == f.Name)
-	return by || f.Person != "" && strings.HasPrefix(e.About+"/", "person/"+f.Person+"/")
+	return by || f.Person != "" && isAbout(e, "person/"+f.Person)
 }
+
+// isAbout reports whether an entry's subject is a path or lies below it: "desk/d1" covers "desk/d1/break", but not "desk/d10".
+func isAbout(e queue.Traced, path string) bool { return strings.HasPrefix(e.About+"/", path+"/") }
 
 func (f Filter) matches(e queue.Traced) bool {
 	switch {
-	case f.Person+f.Name != "" && !f.concerns(e):
+	case f.Person+f.Name != "" && !f.concerns(e): // a person is asked for by id, by name or by both
 		return false
-	case f.Machine != "" && e.Machine != f.Machine && !strings.HasPrefix(e.About+"/", "machine/"+f.Machine+"/"):
+	case f.Machine != "" && e.Machine != f.Machine && !isAbout(e, "machine/"+f.Machine):
 		return false
-	case f.Desk != "" && e.Desk != f.Desk && !strings.HasPrefix(e.About+"/", "desk/"+f.Desk+"/"):
+	case f.Desk != "" && e.Desk != f.Desk && !isAbout(e, "desk/"+f.Desk):
 		return false
 	case f.Kind != "" && KindOf(e) != f.Kind, f.NoTickets && IsOfTicket(e), f.OnlyChanges && !IsChange(e):
 		return false

@@ -44,7 +44,7 @@ func cancelledFacts(o Office, c signage.CancelItems) (facts []Fact) {
 		}
 		for _, row := range one.Rows {
 			title := ""
-			if label != "" { // otherwise a row, too, may name a child
+			if label != "" { // an item's label is withheld if it may name a child, and so are its rows' titles
 				title = row.Title + ", " + formatBeginning(o, row) + " (" + label + ")"
 			}
 			add(digest(row), title, signage.Announcement{Item: item, Row: row}.IsCancelled())
@@ -67,7 +67,8 @@ func screenFacts(o Office, id signage.ScreenID) []Fact {
 	screen, _ := o.Signage.Screen(id)
 	s, path := screen.Settings, "screen/"+string(id)
 	more := []any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still}
-	if s.Distance != 0 || s.Site != "" { // older logs keep their digests
+	// Newer settings are added only when set, so that replaying an older log gives the same digests.
+	if s.Distance != 0 || s.Site != "" {
 		more = append(more, s.Distance, s.Site)
 	}
 	if s.WhenOpen {
