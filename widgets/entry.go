@@ -48,7 +48,7 @@ func (e *entry) KeyDown(k *fyne.KeyEvent) {
 	e.Entry.KeyDown(k)
 	e.isShiftHeld = e.isShiftHeld || isShift(k)
 	e.isEnterFresh = k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter
-	isFunctionKey := len(k.Name) > 1 && k.Name[0] == 'F'
+	isFunctionKey := len(k.Name) > 1 && k.Name[0] == 'F' // "F1" and so on, but not the letter F
 	if e.onKey == nil {
 		return
 	}
@@ -68,7 +68,7 @@ func isShift(k *fyne.KeyEvent) bool {
 	return k.Name == desktop.KeyShiftLeft || k.Name == desktop.KeyShiftRight
 }
 
-// AcceptsTab lets Tab leave a field of several lines too.
+// AcceptsTab is false, so that Tab moves the focus on even from a field of several lines.
 func (e *entry) AcceptsTab() bool { return false }
 
 // editingKeys is the set of keys that form editing shortcuts with Ctrl.
@@ -101,7 +101,7 @@ func (e *entry) TypedKey(k *fyne.KeyEvent) {
 	e.press(k.Name)
 }
 
-// TypedShortcut forwards a multi-line paste, which would be unreadable on one line.
+// TypedShortcut offers a paste to the callbacks first, since several lines would be unreadable on one.
 func (e *entry) TypedShortcut(s fyne.Shortcut) {
 	paste, ok := s.(*fyne.ShortcutPaste)
 	if ok {
@@ -150,7 +150,7 @@ func (e *entry) FocusLost() {
 
 func (e *entry) selectAll() {
 	e.TypedShortcut(&fyne.ShortcutSelectAll{})
-	e.selectsAllOnMouseUp = e.inMouseDown
+	e.selectsAllOnMouseUp = e.inMouseDown // a click in progress will clear this selection, so MouseUp repeats it
 }
 
 // MouseDown moves the cursor to the pointer, which clears the selection.

@@ -25,6 +25,7 @@ func (e *entry) caret() caret { return caret{e.CursorTextOffset(), e.hiddenSpace
 // setRowAndColumn sets the toolkit's cursor from an offset in runes. After a hidden space the column lies beyond
 // its row, which lasts for one edit only.
 func (e *entry) setRowAndColumn(at int) {
+	// To learn where each row starts, the cursor is put at its first column and asked for its offset.
 	row, start := 0, 0
 	for e.CursorRow, e.CursorColumn = 1, 0; ; e.CursorRow++ {
 		next := e.CursorTextOffset() // 0 below the last row
@@ -45,9 +46,10 @@ func (e *entry) moveCursorTo(at int) {
 
 // Resize keeps the cursor at its place in a text that wraps anew.
 func (e *entry) Resize(size fyne.Size) {
-	at, wraps := e.caret().at(), e.MultiLine && size != e.Size()
+	at := e.caret().at()
+	wrapsAnew := e.MultiLine && size != e.Size()
 	e.Entry.Resize(size)
-	if wraps {
+	if wrapsAnew {
 		e.moveCursorTo(at)
 		e.dropAnchor()
 	}
@@ -103,7 +105,7 @@ func (e *entry) shortcut(s fyne.Shortcut) {
 		e.revert(do)
 	case *fyne.ShortcutSelectAll:
 		e.move(do)
-		e.anchor = caret{}
+		e.anchor = caret{} // the start of the text
 	case *desktop.CustomShortcut:
 		e.byWord(s.KeyName, do)
 	default:
@@ -136,6 +138,7 @@ func (e *entry) move(do func()) {
 	do()
 	e.hiddenSpaces = 0
 	if at := e.CursorTextOffset(); afterLastSpace([]rune(e.Text), at+1) {
+		// Only moving past the space shows whether it is hidden. If it is visible, the cursor goes back.
 		e.moveCursorTo(at + 1)
 		if e.hiddenSpaces == 0 {
 			e.moveCursorTo(at)
@@ -152,7 +155,8 @@ func (e *entry) dropAnchor() {
 
 // step runs a movement by one character.
 func (e *entry) step(by int, do func()) {
-	at, selected := e.caret().at(), e.SelectedText() != ""
+	at := e.caret().at()
+	selected := e.SelectedText() != ""
 	e.move(do)
 	if e.MultiLine && (!selected || e.isShiftHeld) { // else the key only ends a selection
 		e.moveCursorTo(min(max(at+by, 0), utf8.RuneCountInString(e.Text)))
@@ -192,7 +196,7 @@ func (e *entry) edit(kind editKind, do func()) {
 		length := utf8.RuneCountInString(e.Text)
 		e.setRowAndColumn(at)
 		do()
-		if kind != erasesAhead {
+		if kind != erasesAhead { // the cursor moves by as much as the text has grown or shrunk
 			at += utf8.RuneCountInString(e.Text) - length
 		}
 	}
@@ -222,11 +226,11 @@ func (e *entry) erase(from, to caret) {
 	if from == to {
 		return
 	}
-	if to.hidden > 0 {
+	if to.hidden > 0 { // that hidden space was selected, but the toolkit has left it
 		e.setRowAndColumn(from.shown)
 		e.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDelete})
 	}
-	if from.hidden > 0 {
+	if from.hidden > 0 { // that hidden space was not selected, but the toolkit has erased it
 		e.setRowAndColumn(from.shown)
 		e.Entry.TypedRune(' ')
 	}
@@ -234,6 +238,7 @@ func (e *entry) erase(from, to caret) {
 
 // unselect ends a selection. Even an empty one would grow over the next character typed.
 func (e *entry) unselect() {
+	// Ctrl+Left makes the toolkit drop its selection. It also moves the cursor, so that is put back.
 	row, column := e.CursorRow, e.CursorColumn
 	e.Entry.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierShortcutDefault})
 	e.CursorRow, e.CursorColumn = row, column
@@ -249,7 +254,8 @@ func (e *entry) selection() (from, to caret) {
 	startsAt := func(at int) bool {
 		return at >= 0 && at+length <= len(text) && string(text[at:at+length]) == selected
 	}
-	other := func(shown int) caret {
+	// otherEnd prefers the anchor, which also knows whether it is after a hidden space.
+	otherEnd := func(shown int) caret {
 		if e.anchor.shown == shown {
 			return e.anchor
 		}
@@ -257,9 +263,9 @@ func (e *entry) selection() (from, to caret) {
 	}
 	// The selected text may stand on both sides of the cursor, as in "ab|ab". The anchor then decides.
 	if startsAt(cursor.shown) && (e.anchor.at() > cursor.at() || !startsAt(cursor.shown-length)) {
-		return cursor, other(cursor.shown + length)
+		return cursor, otherEnd(cursor.shown + length)
 	}
-	return other(cursor.shown - length), cursor
+	return otherEnd(cursor.shown - length), cursor
 }
 
 // revert runs an undo or a redo, and leaves the cursor after what has changed.
@@ -273,11 +279,11 @@ func (e *entry) revert(do func()) {
 	e.unselect()
 	do()
 	if text := []rune(e.Text); len(text) != len(old) {
-		same := 0
-		for same < min(len(old), len(text)) && old[same] == text[same] {
-			same++
+		commonPrefix := 0
+		for commonPrefix < min(len(old), len(text)) && old[commonPrefix] == text[commonPrefix] {
+			commonPrefix++
 		}
-		at = same + max(0, len(text)-len(old))
+		at = commonPrefix + max(0, len(text)-len(old))
 	}
 	e.moveCursorTo(at)
 	e.anchor = e.caret()

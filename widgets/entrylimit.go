@@ -18,7 +18,7 @@ func (e *entry) SetMaxLength(n int) { e.maxLength = n }
 func (e *entry) ReplaceText(text string) {
 	if e.admit(text, e.Text) {
 		e.SetText(text)
-		e.press(fyne.KeyPageDown)
+		e.press(fyne.KeyPageDown) // moves the cursor to the end, and ends any selection
 	}
 }
 

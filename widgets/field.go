@@ -90,7 +90,7 @@ func NewTextArea(label string) *Field {
 // IgnoreHeldEnter makes Enter act once, and only if it was pressed in this field.
 func (f *Field) IgnoreHeldEnter() {
 	submit := f.entry.OnSubmitted
-	if submit == nil {
+	if submit == nil { // a text area
 		return
 	}
 	f.entry.OnSubmitted = func(text string) {
@@ -107,7 +107,7 @@ func (f *Field) Text() string { return f.entry.Text }
 // SetText replaces the text and moves the cursor to its end.
 func (f *Field) SetText(text string) {
 	f.entry.SetText(text)
-	// A selection left from the old text would swallow a character of the new one.
+	// PageDown also ends a selection left from the old text, which would swallow a character of the new one.
 	f.entry.press(fyne.KeyPageDown)
 }
 

@@ -77,7 +77,7 @@ func (f *LineField) minSize() fyne.Size         { return fyne.NewSize(120, 44) }
 
 func (f *LineField) arrange(size fyne.Size) {
 	placeRing(f.ring, size, 8)
-	if size.Height <= compactHeight { // among controls for a mouse
+	if size.Height <= compactHeight { // a low field stands among compact controls, so it gets their ring instead
 		f.ring.CornerRadius, f.ring.StrokeWidth = compactRadius+2, compactRing
 		place(f.ring, -2, -2, size.Width+4, size.Height+4)
 	}

@@ -144,11 +144,13 @@ const (
 
 func (t *ListTabs) minSize() fyne.Size { return fyne.NewSize(300, tabHeight) }
 
-// widths returns what each tab needs at a text size, and their sum. Unless they are tight, there is room for two
+// widths returns what each tab needs at a text size, and their sum. Unless isTight is set, each has room for two
 // digits and bold type, so that a tab seldom moves.
 func (t *ListTabs) widths(textSize float32, isTight bool) (tabWidths []float32, total float32) {
 	for _, v := range t.views {
-		width := float32(int(measure(v.Label+" ", textSize, true)+measure("0", textSize, true)*float32(max(2, len(v.Count))))) + 2*tabPad
+		const bold = true
+		digits := float32(max(2, len(v.Count)))
+		width := float32(int(measure(v.Label+" ", textSize, bold)+measure("0", textSize, bold)*digits)) + 2*tabPad
 		if isTight {
 			width = float32(int(measure(v.Label+" "+v.Count, textSize, v.On))) + 1.5*tabPad
 		}
@@ -159,14 +161,16 @@ func (t *ListTabs) widths(textSize float32, isTight bool) (tabWidths []float32, 
 }
 
 func (t *ListTabs) arrange(size fyne.Size) {
+	// Tabs that do not fit first lose their spare room, and then get smaller text.
+	const roomy, tight = false, true
 	textSize := float32(tabText)
-	tabWidths, total := t.widths(textSize, false)
+	tabWidths, total := t.widths(textSize, roomy)
 	if total > size.Width {
-		tabWidths, total = t.widths(textSize, true)
+		tabWidths, total = t.widths(textSize, tight)
 	}
 	for total > size.Width && textSize > 9 {
 		textSize--
-		tabWidths, total = t.widths(textSize, true)
+		tabWidths, total = t.widths(textSize, tight)
 	}
 	x := float32(0)
 	for i, width := range tabWidths {

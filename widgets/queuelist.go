@@ -77,10 +77,11 @@ func (l *QueueList) Set(views []LineView) {
 	if l.Dense {
 		l.columns = columnsOf(views)
 	}
-	l.boldNames = slices.ContainsFunc(views, func(v LineView) bool { return v.Detail != "" }) &&
-		!slices.ContainsFunc(views, func(v LineView) bool { return v.Number != "" })
+	hasDetail := func(v LineView) bool { return v.Detail != "" }
+	hasNumber := func(v LineView) bool { return v.Number != "" }
+	l.boldNames = slices.ContainsFunc(views, hasDetail) && !slices.ContainsFunc(views, hasNumber)
 	switch {
-	case l.cursorIndex() >= 0:
+	case l.cursorIndex() >= 0: // its row is still there
 	case wasEmpty && l.focused:
 		l.placeCursor()
 	default:
@@ -131,7 +132,8 @@ func (l *QueueList) minPitch() float32 {
 // LineWidth returns the width of the rows in a list of the given size.
 func (l *QueueList) LineWidth(size fyne.Size) float32 {
 	width := size.Width - 2*RingReach
-	if n := max(1, int((size.Height-2*RingReach+l.gap())/l.minPitch())); len(l.views) > n {
+	rowsThatFit := max(1, int((size.Height-2*RingReach+l.gap())/l.minPitch()))
+	if len(l.views) > rowsThatFit { // the scroll bar needs room
 		width -= trackWidth + 6
 	}
 	return width
@@ -161,9 +163,10 @@ func (l *QueueList) CreateRenderer() fyne.WidgetRenderer {
 // also calls this when the window is activated again.
 func (l *QueueList) FocusGained() {
 	l.focused = true
+	staysWithoutCursor := l.Wary && l.hadNoCursor
 	if l.cursorIndex() >= 0 {
 		l.notifyMoved(l.cursor)
-	} else if !l.Wary || !l.hadNoCursor {
+	} else if !staysWithoutCursor {
 		l.placeCursor()
 	}
 	l.Refresh()
@@ -180,7 +183,7 @@ func (l *QueueList) placeCursor() {
 	at := min(l.top, len(l.views)-1)
 	if i := l.selectedIndex(); i >= 0 {
 		at = i
-		l.top = max(min(l.top, i), i-l.visibleRows()+1)
+		l.reveal(i)
 	}
 	l.setCursor(l.views[at].ID)
 }
@@ -326,6 +329,8 @@ func (l *QueueList) onRowTapped(id string) {
 		l.choose(id)
 		return
 	}
+	// The cursor is set before the focus comes, or FocusGained would report another row. setCursor then reports this row
+	// even if the list had the focus already.
 	l.cursor = id
 	if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil {
 		c.Focus(l)
@@ -390,7 +395,8 @@ func (l *QueueList) arrange(size fyne.Size) {
 		}
 		r, v := l.rows[at], l.views[i]
 		place(r, RingReach, RingReach+float32(at)*l.pitch(), width, l.pitch()-l.gap())
-		r.set(v, l.focused && v.ID == l.cursor)
+		hasCursor := l.focused && v.ID == l.cursor
+		r.set(v, hasCursor)
 		l.objects = append(l.objects, r)
 	}
 	l.arrangeBar(size, visible, isScrollable)

@@ -105,8 +105,8 @@ func (t *Theme) Font(style fyne.TextStyle) fyne.Resource {
 	return regular
 }
 
-// OverrideSizes replaces some of the theme's sizes, or none for nil; the caller must refresh its objects. Like
-// Recolour, it spares a new theme.
+// OverrideSizes replaces some of the theme's sizes; nil restores the usual ones. The caller must refresh its objects. Like
+// Recolour, it avoids the cost of making a new theme.
 func (t *Theme) OverrideSizes(sizes map[fyne.ThemeSizeName]float32) { t.sizes = &sizes }
 
 // Size returns sizes suited to touch input and easy reading.
@@ -144,6 +144,7 @@ func paletteOf(o drawable) Palette {
 	if own := o.ownPalette(); own != nil {
 		return *own
 	}
+	// Our theme hands its palette over as the shadow colour; see paletteCarrier.
 	if c, ok := theme.CurrentForWidget(o).Color(theme.ColorNameShadow, theme.VariantLight).(paletteCarrier); ok {
 		return c.palette
 	}

@@ -24,7 +24,7 @@ var holdScript string
 var axeScript = sync.OnceValues(func() ([]byte, error) {
 	const file = "build/axe/axe.min.js"
 	folder, err := os.Getwd()
-	for ; err == nil && folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+	for ; err == nil && folder != filepath.Dir(folder); folder = filepath.Dir(folder) { // only the root is its own parent
 		if script, err := os.ReadFile(filepath.Join(folder, file)); !errors.Is(err, fs.ErrNotExist) {
 			return script, err
 		}
@@ -49,7 +49,8 @@ func (s screen) set() step {
 	return command(emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: s.width, Height: s.height, DeviceScaleFactor: 1})
 }
 
-// media emulates the given pairs of media feature and value, and no others.
+// media emulates reduced motion and the given pairs of media feature and value. It ends any earlier emulation, so media()
+// returns to the usual colours.
 func media(pairs ...string) step {
 	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
 	for i := 0; i < len(pairs); i += 2 {
@@ -97,6 +98,7 @@ func (tab *Tab) beginAudit() (end func()) {
 	return func() { tab.Eval("void window.releaseUpdates?.()", nil) }
 }
 
+// check runs a script that returns faults, and puts the condition, such as "at 320 px", before each.
 func (tab *Tab) check(condition, script string) (faults []string) {
 	tab.t.Helper()
 	tab.Eval(script, &faults)

@@ -19,16 +19,16 @@ import (
 )
 
 var (
-	shared = sync.OnceValues(start)
-	stop   = func() {}
+	shared = sync.OnceValues(start) // the browser, started by the first test that needs it
+	stop   = func() {}              // start replaces it with a function that closes the browser
 )
 
 // Main is m.Run, after which it closes the browser if a test has opened it.
 func Main(m *testing.M) int {
-	if flag.Lookup("gallery") == nil { // package golden has the same
+	if flag.Lookup("gallery") == nil { // package golden defines this flag too
 		flag.String("gallery", "", "folder that gets pictures of every audited page, to look at")
 	}
-	defer func() { stop() }()
+	defer func() { stop() }() // "defer stop()" would take the function before start has replaced it
 	return m.Run()
 }
 
@@ -49,10 +49,10 @@ func start() (context.Context, error) {
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost"),
 	)
 	allocator, release := chromedp.NewExecAllocator(context.Background(), options...)
-	// chromedp complains of every event that is newer than itself.
+	// Its error log is silenced, since chromedp complains of every event that a newer browser has added.
 	ctx, cancel := chromedp.NewContext(allocator, chromedp.WithErrorf(func(string, ...any) {}))
 	stop = func() {
-		_ = chromedp.Cancel(ctx) // asks first, so that the profile can be removed
+		_ = chromedp.Cancel(ctx) // lets the browser close by itself first, so that its profile can be removed
 		cancel()
 		release()
 	}

@@ -56,7 +56,7 @@ func (tab *Tab) load(s step) int {
 	return int(response.Status)
 }
 
-// ignoringNavigation lets a step lose its reply, as it does when the next page is there first.
+// ignoringNavigation ignores the error that a step gets if the next page arrives before the browser's reply to that step.
 func ignoringNavigation(s step) step {
 	return chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		if _, err := s(ctx, target); err != nil && !strings.Contains(err.Error(), "target navigated or closed") {

@@ -86,7 +86,7 @@ func (tab *Tab) onEvent(event any) {
 	}
 }
 
-// WithoutScript switches the pages' scripts off. Audit then leaves out axe-core, which is one.
+// WithoutScript switches the pages' scripts off. Audit then leaves out axe-core, which is a script too.
 func (tab *Tab) WithoutScript() *Tab {
 	tab.t.Helper()
 	tab.noScript = true
@@ -159,7 +159,8 @@ func (tab *Tab) Press(keys string) {
 		tab.run(chromedp.KeyEvent(keys))
 		return
 	}
-	// KeyEvent sends the character apart from the key, so it would also reach where a link has moved the focus.
+	// chromedp.KeyEvent sends a key and its character as separate events. If Enter on a link moved the focus, the character
+	// would reach the newly focused element. So both are sent in one event here.
 	for _, kind := range []input.DispatchKeyEventType{kb.KeyDown, kb.KeyUp} {
 		tab.run(command(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kind, Key: "Enter", Code: "Enter", Text: Enter, WindowsVirtualKeyCode: '\r'}))
 	}
@@ -249,6 +250,6 @@ func (tab *Tab) Address() (address string) {
 func element(selector string) string { return "document.querySelector(" + quote(selector) + ")" }
 
 func quote(s string) string {
-	quoted, _ := json.Marshal(s) // a string always can be
+	quoted, _ := json.Marshal(s) // encoding a string cannot fail
 	return string(quoted)
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Worker is a running service worker. Of a Tab's methods, those that only evaluate work in it.
+// Worker is a running service worker. It has no page, so use only the methods of Tab that evaluate JavaScript, such as Eval.
 type Worker struct {
 	*Tab
-	page    *Tab
+	page    *Tab // the tab from which the worker was found
 	origin  string
 	version *serviceworker.Version
 }
@@ -55,7 +55,7 @@ func (tab *Tab) Worker(scope string) *Worker {
 		tab.t.Fatalf("attach to the service worker: %v", err)
 	}
 	w.Tab = &Tab{t: tab.t, ctx: ctx}
-	w.listen(tab.onEvent)
+	w.listen(tab.onEvent) // the worker's errors fail the test, as the page's do
 	return w
 }
 

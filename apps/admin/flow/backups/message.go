@@ -21,7 +21,7 @@ type Maker struct {
 	Folder         string
 	Local          bool // Folder is on its own disk
 	Newest         queue.Moment
-	Fails, NoSpace bool // its last attempt, and why
+	Fails, NoSpace bool // its last attempt has failed; the cause was a lack of space
 }
 
 // List asks a member for its backups.
@@ -80,8 +80,8 @@ type Tried struct {
 type Holds struct {
 	Office                                  plan.Names
 	Services, People, Tickets, Appointments int
-	Days, DaysLack, Media, MediaLack        int
-	OldKey                                  bool
+	Days, DaysLack, Media, MediaLack        int  // finished days, and pictures and films: those found, and those lacking
+	OldKey                                  bool // the office has had a new recovery key since
 }
 
 // Reason turns the catalogue key of a member's refusal into this section's, where it has one.

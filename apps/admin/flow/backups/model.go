@@ -111,18 +111,18 @@ func (m *Model) onMachines(s *machines.State) {
 		if one := &s.Machines[i]; one.Keeps && one.Belongs() {
 			m.computers = append(m.computers, computer{one.ID, cmp.Or(strings.TrimSpace(one.Name), string(one.ID))})
 		}
-		m.founded = s.Machines[0].Joined
+		m.founded = s.Machines[0].Joined // the first machine has founded the office
 	}
 }
 
 func (m *Model) onStatus(s Status) {
-	if listed := m.listing.Machine; s[listed] != m.status[listed] {
+	if listed := m.listing.Machine; s[listed] != m.status[listed] { // that member may have other files now
 		m.expireList()
 	}
 	m.status = s
 }
 
-// open takes a machine's ID or a control's, which gets the focus.
+// open takes either a control's ID, and focuses that control, or a machine's ID, and selects that computer.
 func (m *Model) open(item string) {
 	m.expireList()
 	switch item {
@@ -148,5 +148,6 @@ func (m Model) findComputer(id machines.ID) computer {
 	return computer{}
 }
 
-// forbids checks the right that the member asks for.
+// forbids says why the user may not handle backups, or is nil. The member asks for the same right as for renaming a
+// computer.
 func forbids(w section.Window) *queue.Refusal { return w.Forbids(machines.RenameMachine{}) }

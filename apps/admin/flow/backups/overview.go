@@ -26,7 +26,7 @@ func (pb *pageBuilder) overviewPage() {
 		pb.Body(phrase.T("admin.connecting"))
 		return
 	}
-	pb.page.Name = string(overview) + pb.focus // another name moves the focus
+	pb.page.Name = string(overview) + pb.focus // the window applies Focus only when the page's name changes
 	pb.page.Focus = cmp.Or(pb.focus, computersID)
 	pb.page.Share = 0.6
 	if newest := pb.newest(); newest > 0 {
@@ -34,8 +34,9 @@ func (pb *pageBuilder) overviewPage() {
 	}
 	try := pb.tryButton(c)
 	_, isNewFolder := pb.folder(c.id)
-	pb.HeaderButton(try, try.Value)
-	pb.HeaderButton(pb.makeButton(makeID, Make{Machine: c.id}, !isNewFolder), "F2")
+	pb.HeaderButton(try, try.Value) // Value is its shortcut key
+	isPrimary := !isNewFolder       // once a folder is typed, the button that moves the backups is the primary one
+	pb.HeaderButton(pb.makeButton(makeID, Make{Machine: c.id}, isPrimary), "F2")
 
 	pb.computersTable(c)
 	pb.filesTable(try)
@@ -128,7 +129,7 @@ func (pb *pageBuilder) filesTable(try screen.Item) {
 	switch why := forbids(pb.w); {
 	case why != nil:
 		table.Empty = refusal.Text(why)
-	case list.Machine == "":
+	case list.Machine == "": // no answer yet
 		table.Empty = phrase.T("sending.running")
 	case list.Why != "":
 		table.Empty = phrase.T(list.Why)
@@ -155,7 +156,7 @@ func (pb *pageBuilder) folderForm(c computer) {
 	}
 }
 
-// folderField has a dialog only for this computer: it would show another one the wrong disks.
+// folderField offers to browse only for this computer's folder, since the dialog cannot show another computer's disks.
 func (pb *pageBuilder) folderField(c computer, folder string) {
 	field := pb.Field(folderID, label(folderID), folder, func(text string) {
 		pb.typedFolders = pb.typedFolders.With(page.Typed{ID: string(c.id), Text: text})

@@ -17,7 +17,8 @@ func (pb *pageBuilder) trialPage() {
 	}
 	pb.Add(page.Block{Kind: page.Facts, ID: "holds"})
 	pb.Facts(fact("computer", pb.findComputer(pb.trying.Machine).name), fact("made", dateTime(pb.trying.File.Made, pb.w)))
-	if pb.tried.Try == pb.trying && pb.tried.Why == "" {
+	isAnswered := pb.tried.Try == pb.trying
+	if isAnswered && pb.tried.Why == "" {
 		pb.Facts(
 			fact("office", holds.Office.In(pb.w.Lang)),
 			count("services", holds.Services, 0),
@@ -40,7 +41,7 @@ func (pb *pageBuilder) trialPage() {
 func (m Model) verdict() page.Block {
 	b := page.Block{Kind: page.Note, ID: "verdict"}
 	switch holds := m.tried.Holds; {
-	case m.tried.Try != m.trying:
+	case m.tried.Try != m.trying: // no answer yet
 		b.Text = phrase.T("backups.reading")
 	case m.tried.Why != "":
 		b.Text, b.Weight = phrase.T(m.tried.Why), page.Warning
@@ -56,6 +57,7 @@ func fact(head, value string) page.Row {
 	return page.Row{Text: phrase.T("backups.head." + head), End: phrase.Words(value)}
 }
 
+// count returns a fact with a number. If some are missing, it warns and also gives the total.
 func count(head string, found, missing int) page.Row {
 	row := fact(head, strconv.Itoa(found))
 	if missing > 0 {

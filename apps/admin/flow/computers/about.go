@@ -15,7 +15,8 @@ import (
 const supportContactID = "support_contact"
 
 func (pb *pageBuilder) aboutPage() {
-	pb.page.Title, pb.page.Header = phrase.T("frame.about"), link(supportID, "admin.way_support")
+	pb.page.Title = phrase.T("frame.about")
+	pb.page.Header = link(supportID, "admin.way_support")
 	pb.Heading(phrase.T("admin.about_lead"))
 	pb.Add(factsBlock(append(pb.versionFacts(), fact("admin.fact_commit", pb.cfg.Build.Commit), fact("admin.fact_licence", "EUPL-1.2"))))
 	pb.buttons(pb.backButton(pb.leave))
@@ -57,7 +58,7 @@ func (f fleet) buildAge() phrase.Text {
 		return phrase.Text{}
 	case days < 1:
 		return phrase.Words(date)
-	case days < 61:
+	case days < 61: // under two months
 		return phrase.Plural("computers.days_ago", days, "Date", date)
 	default:
 		return phrase.Plural("computers.months_ago", days*12/365, "Date", date)

@@ -48,7 +48,8 @@ type checkLine struct {
 	finding
 }
 
-// checkedLevel is the feature level from which a member reports its sleep and its calls.
+// checkedLevel is the feature level from which a member reports whether its computer may fall asleep, and
+// which other members it has failed to call over the network.
 const checkedLevel = 14
 
 // check returns a line for each thing that a machine's job needs. Of a machine that does not answer it says only
@@ -229,7 +230,7 @@ func (f fleet) checkClock(one machines.Machine) finding {
 		return notReported
 	case hasWrongClock(c):
 		return faulty.because("check.clock.off", "By", i18n.Say(f.w.Lang, phrase.Difference(c.ClockOff)))
-	case f.majorityOff != 0:
+	case f.majorityOff != 0: // it agrees with most clocks, although the office's time does not
 		return good.because("check.clock.like_most")
 	}
 	return good.because("check.clock.good", "Time", f.clock(f.now))
@@ -249,13 +250,14 @@ func (f fleet) checkDisk(one machines.Machine) finding {
 
 // checkStart is never good: no program can see whether the computer switches itself on.
 func (f fleet) checkStart(one machines.Machine) finding {
+	// A starter is the system service or the watchdog. While no program at all has reported, nothing is known to be lacking.
 	lacks := func(starter string) bool {
 		_, runs := f.programs.report(one.ID, starter)
 		return !runs && len(f.programs.running) > 0
 	}
 	c, _ := f.condition(one.ID)
 	s, isOpen := f.programs.report(one.ID, string(one.Role))
-	lacksStarter := func(started queue.Moment, key string) finding {
+	faultyUnlessStarting := func(started queue.Moment, key string) finding {
 		if f.now.Since(started) <= firstStartTimeout { // its report may be on the way
 			return starting
 		}
@@ -263,9 +265,9 @@ func (f fleet) checkStart(one machines.Machine) finding {
 	}
 	switch {
 	case c.Reachable && lacks(remote.Service):
-		return lacksStarter(c.Started, "check.start.no_service")
+		return faultyUnlessStarting(c.Started, "check.start.no_service")
 	case isOpen && isPublic(s.Program) && lacks(remote.Watchdog):
-		return lacksStarter(s.Started, "check.start.no_watchdog")
+		return faultyUnlessStarting(s.Started, "check.start.no_watchdog")
 	}
 	return unknown.because("check.start.try")
 }
@@ -300,6 +302,7 @@ func (f fleet) checkNetwork(one machines.Machine) finding {
 	case other != "":
 		return faulty.because("check.network.cannot_call", "Name", other)
 	}
+	// The rest is about the opposite direction: whether each other member can call this one.
 	var failing, untried, callers []string
 	for _, other := range f.list {
 		// A member reports only the calls that failed, so it must have had time for one.
@@ -311,6 +314,7 @@ func (f fleet) checkNetwork(one machines.Machine) finding {
 		case !other.Keeps || other.ID == one.ID:
 		case f.cannotCall(from, c):
 			failing = append(failing, other.Title())
+		// A failed call that cannotCall does not count yet proves nothing either way.
 		case !reportsCalls, isCalleeFresh, isCallerFresh, slices.Contains(from.Uncalled, one.ID):
 			untried = append(untried, other.Title())
 		default:

@@ -9,13 +9,14 @@ import (
 	"okienko/office/machines"
 )
 
-// acceptable holds the faults of a check with which an office may choose to live, by their texts.
+// acceptable holds the faults of a check with which an office may choose to live, by their catalogue keys.
 var acceptable = map[string]machines.NoticeKind{
 	"check.start.no_service": machines.NoAutostart, "check.start.no_watchdog": machines.NoAutostart,
 	"check.sleep.may": machines.MaySleep, "check.printer.none": machines.NoPrinter, "check.voice.missing": machines.VoiceMissing,
 }
 
-// checkConcerns returns the red lines of all checks that no other concern tells. Machines with the same fault share one.
+// checkConcerns returns a concern for each faulty line of a check, unless another concern tells of it. Machines with
+// the same fault share a concern, whose text is written anew as each name is added.
 func (f fleet) checkConcerns() (all []section.Concern) {
 	names := map[string][]string{}
 	for _, one := range f.list {
@@ -46,7 +47,7 @@ func (f fleet) checkConcerns() (all []section.Concern) {
 	return all
 }
 
-// hasOwnConcern reports whether another concern tells of a red line, or of its cause.
+// hasOwnConcern reports whether another concern tells of a faulty line, or of its cause.
 func (f fleet) hasOwnConcern(one machines.Machine, l checkLine) bool {
 	if s, _ := f.programs.windowReport(one); s.InSetUp {
 		return true
@@ -58,7 +59,7 @@ func (f fleet) hasOwnConcern(one machines.Machine, l checkLine) bool {
 		return !f.soundTrouble(one).Empty()
 	case "printer":
 		return !f.programs.printerTrouble(one).Empty()
-	case "clock", "disk":
+	case "clock", "disk": // see machineRisks and machineNotices
 		return true
 	case "network": // the concern about a failed call belongs to the caller
 		return f.isOnline(one) || f.isSilent(one)

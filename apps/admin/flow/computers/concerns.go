@@ -14,7 +14,7 @@ import (
 // Concerns returns what needs attention among the computers.
 func (m Model) Concerns(w section.Window) []section.Concern {
 	f := m.withWindow(w)
-	if f.contact.RunsTwice() {
+	if f.contact.RunsTwice() { // the office has split into two sides; nothing else is told until that is mended
 		return f.runsTwiceConcern()
 	}
 	all := slices.Concat(f.ownConcerns(), f.outageConcern(), m.rejoinConcern(w))
@@ -52,7 +52,7 @@ func (f fleet) ownConcerns() (all []section.Concern) {
 	if trouble := f.contact.Trouble; trouble != feed.NoTrouble && !f.isStoppedByDamage() { // noContactText tells of damage
 		c := section.NewConcern("trouble", section.Risk, phrase.T("trouble."+string(trouble)), show)
 		if trouble == feed.DiskFull || trouble == feed.DiskScarce {
-			c.Cause = "disk/" + string(f.w.Self)
+			c.Cause = "disk/" + string(f.w.Self) // the same cause as in machineRisks
 		}
 		if trouble.Hinders() && !f.contact.ViaOtherMembers() {
 			c.Severity = section.Broken
@@ -62,7 +62,8 @@ func (f fleet) ownConcerns() (all []section.Concern) {
 	if f.contact.LostTickets {
 		all = append(all, section.NewConcern("lost_tickets", section.Risk, phrase.T("twice.lost_tickets"), remedy("attention.do_computers", "")))
 	}
-	if f.contact.ClockIsWrong() && f.majorityOff == 0 { // otherwise machineRisks knows better
+	// If most clocks differ from the office's time, this one may be right. machineRisks then compares it with those.
+	if f.contact.ClockIsWrong() && f.majorityOff == 0 {
 		text := phrase.T("desk.clock_off", "By", i18n.Say(f.w.Lang, phrase.Difference(f.contact.ClockOff)))
 		all = append(all, section.NewConcern("clock/"+string(f.w.Self), section.Risk, text, show))
 	}
@@ -76,7 +77,7 @@ func (f fleet) faultConcern(one machines.Machine) []section.Concern {
 		return nil
 	}
 	c := section.NewConcern("fault/"+string(one.ID), section.Broken, text, showRemedy(one))
-	if f.isSilent(one) && f.health.Failures <= 0 {
+	if f.isSilent(one) && f.health.Failures <= 0 { // the office would survive no further failure
 		c.Detail = phrase.T("attention.next_failure")
 	} else if f.isScreenDark(one) && !f.isSilent(one) && f.hours.AreMissing(one.ID) {
 		c.Detail = phrase.T("screens.give_hours")
@@ -93,7 +94,7 @@ func (f fleet) faultText(one machines.Machine) phrase.Text {
 	switch {
 	case one.ID == f.w.Self && f.contact.Trouble.Hinders(): // ownConcerns has the cause
 		return phrase.Text{}
-	case one.Copied > 0:
+	case one.Copied > 0: // its key was found in use on two machines
 		key = "admin.alarm_copied"
 	case f.programs.isOutOfOrder(one):
 		key = "admin.alarm_out_of_order"
@@ -125,7 +126,8 @@ func (f fleet) printerText(one machines.Machine) phrase.Text {
 	return phrase.T("admin.alarm_printer", "Name", one.Title(), "Trouble", i18n.Say(f.w.Lang, f.programs.printerTrouble(one)))
 }
 
-// machineRisks returns what can do harm on a machine. What this computer reports of itself has the same cause.
+// machineRisks returns what can do harm on a machine. For disk and clock it uses the same Cause as ownConcerns, since both
+// may tell of one fault.
 func (f fleet) machineRisks(one machines.Machine) (all []section.Concern) {
 	c, known := f.condition(one.ID)
 	add := func(cause, key string, pairs ...string) {
@@ -134,7 +136,7 @@ func (f fleet) machineRisks(one machines.Machine) (all []section.Concern) {
 	}
 	switch {
 	case !f.mustStayOn(one):
-	case len(f.members()) < minAlwaysOn && len(f.namesOfSuitable(f.otherAlwaysOn(one))) == 0:
+	case len(f.members()) < minAlwaysOn && len(f.namesOfSuitable(f.otherAlwaysOn(one))) == 0: // no others could take over
 		add("keep_on", "computers.keep_on_alone")
 	default:
 		add("keep_on", "computers.keep_on_until")

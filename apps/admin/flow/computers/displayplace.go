@@ -21,6 +21,7 @@ func placeText(p machines.Place) phrase.Text {
 
 // hasPlace reports whether it matters where a machine stands: only a display that keeps the office's data
 // may or may not hold secrets.
+// An office knows such places from WayBackLevel on.
 func (f fleet) hasPlace(role machines.Role, keeps bool) bool {
 	return role == machines.Hall && keeps && f.office.level >= queue.WayBackLevel
 }
@@ -52,14 +53,15 @@ func (f fleet) placeFact(one machines.Machine) []page.Row {
 	return []page.Row{{Text: phrase.T("place.fact"), End: placeText(one.Place), Warn: one.PlaceUnsaid()}}
 }
 
-// displayPlacePage has a column for each place. A display that goes into public takes the secrets along, so they are changed next.
+// displayPlacePage has a column for each place where a display can stand. A trusted display that goes into public takes the
+// office's secrets along, so the page for changing them follows.
 func (pb *pageBuilder) displayPlacePage() {
 	one, _ := pb.selected()
 	pb.page.Title, pb.page.Focus = phrase.T("place.field"), backID
 	pb.page.Subtitle = phrase.Words(one.Title() + " · " + i18n.Say(pb.w.Lang, placeText(one.Place)))
-	column := func(p machines.Place, next place) {
+	column := func(p machines.Place, nextPage place) {
 		set := machines.SetPlace{Machine: one.ID, Place: p}
-		choose := pb.restricted(pb.Button(string(p), phrase.T("place.do."+string(p)), func() { pb.send(set, next) }), machines.SetPlace{})
+		choose := pb.restricted(pb.Button(string(p), phrase.T("place.do."+string(p)), func() { pb.send(set, nextPage) }), machines.SetPlace{})
 		choose.Off = choose.Off || one.Place == p
 		pb.Heading(placeText(p))
 		pb.Body(phrase.T("place.means." + string(p)))

@@ -39,6 +39,7 @@ func (f fleet) machineFacts(one machines.Machine) page.Block {
 
 // healthFacts returns what is known about a machine's health.
 func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
+	// add leaves out an unknown value, and marks the row as a warning if warn is set.
 	add := func(label string, value phrase.Text, warn bool) {
 		if !value.Empty() {
 			rows = append(rows, page.Row{Text: phrase.T(label), End: value, Warn: warn})
@@ -68,7 +69,8 @@ func (f fleet) healthFacts(one machines.Machine) (rows []page.Row) {
 	return append(rows, f.placeFact(one)...)
 }
 
-// measured returns a machine's condition, with its program's disk and clock unless a member has told them.
+// measured returns a machine's condition. If no member answers there, disk and clock are taken from its program's report.
+// ClockOff is counted from the time of most clocks, where that differs from the office's.
 func (f fleet) measured(one machines.Machine) Condition {
 	c, _ := f.condition(one.ID)
 	s, _ := f.programs.mainReport(one)

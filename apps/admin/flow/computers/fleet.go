@@ -30,9 +30,9 @@ type fleet struct {
 	healthAt queue.Moment // when that came
 	programs programs
 
-	acknowledged []machines.Notice // the rules replace it as a whole
+	acknowledged []machines.Notice // safe to share: the rules replace the list, and never change it
 
-	majorityOff time.Duration // of most clocks from the office's time; see compareClocks
+	majorityOff time.Duration // how far most clocks are from the office's time; see compareClocks
 }
 
 // withWindow returns the fleet as the window is now.
@@ -51,10 +51,11 @@ func (f *fleet) onTick(now queue.Moment) {
 	f.noteDamage()
 }
 
-// onContact forgets the machines' health with the contact: it described an office that worked.
+// onContact forgets the machines' health when contact is lost, since that health described an office that worked.
 func (f *fleet) onContact(c feed.Contact) {
 	f.contact = c
-	if !c.Current && (c.Since > 0 || c.Awaits != "") {
+	isLost := !c.Current && (c.Since > 0 || c.Awaits != "") // otherwise the window may still be connecting
+	if isLost {
 		f.health = Health{}
 	}
 	f.noteDamage()
@@ -75,7 +76,8 @@ func (f *fleet) relist() {
 	for _, keeps := range []bool{true, false} {
 		for _, one := range f.office.machines {
 			if one.Belongs() && one.Keeps == keeps {
-				one.Name = f.displayName(one.Name, f.isBeingReplaced(one.ID) && register.Outgoing(one.ID))
+				sharesNameWithSuccessor := f.isBeingReplaced(one.ID) && register.Outgoing(one.ID)
+				one.Name = f.displayName(one.Name, sharesNameWithSuccessor)
 				f.list = append(f.list, one)
 			}
 		}

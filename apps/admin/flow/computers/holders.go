@@ -12,11 +12,13 @@ import (
 	"okienko/office/machines"
 )
 
+// A holder is a trusted member. Only holders can keep residents' contacts.
+
 // maxHolderAbsence is how long a holder may be off and still count as a copy. It outlasts Christmas.
 const maxHolderAbsence = 7 * 24 * time.Hour
 
-// maxUnheardAbsence replaces it if nobody knows when the holder was last on. Members that lose power every night
-// would never count to a week.
+// maxUnheardAbsence applies instead, on an open day, if nobody knows when the holder was last on. Members count such an
+// absence from their own start, so those that lose power every night would never reach a week.
 const maxUnheardAbsence = 4 * time.Hour
 
 // splitHolders returns the holders that get new contacts, and those that have stopped getting them.
@@ -65,8 +67,8 @@ func (f fleet) acceptsSoleHolder(sole machines.Machine) bool {
 
 func (f fleet) takesContacts() bool { return f.office.hasContacts || f.office.offersAppointments }
 
-// contactsConcern warns that one disk has residents' contacts. It does not count as lasting, since any notice would
-// then take the status line from it.
+// contactsConcern warns that only one disk has residents' contacts. It leaves Lasts unset, since any notice would displace a
+// lasting concern from the status line.
 func (f fleet) contactsConcern() []section.Concern {
 	working, lapsed := f.splitHolders()
 	if len(working) != 1 || !f.takesContacts() {
@@ -80,7 +82,8 @@ func (f fleet) contactsConcern() []section.Concern {
 		c.Text = phrase.T("holders.alarm_new", "Name", sole.Title())
 		c.Detail = phrase.T("holders.lapsed", "Names", joinFewNames(builder.Map(lapsed, machines.Machine.Title)))
 		c.Remedies = append(c.Remedies, showRemedy(lapsed[0]))
-		c.Risks = nil // to accept one clerk's leave would also accept her computer's death next year
+		// This cannot be accepted: a risk accepted during a clerk's leave would stay so when her computer dies next year.
+		c.Risks = nil
 	}
 	return []section.Concern{c}
 }

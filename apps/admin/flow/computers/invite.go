@@ -19,10 +19,10 @@ type invite struct {
 	staysOn     bool
 	saidStaysOn *bool // nil until the manager has answered
 	inStaffRoom bool  // a display will not stand in public
-	isForCopy   bool  // the manager has come to add a second holder
+	isForCopy   bool  // the manager has come to add a computer for a second copy of residents' contacts
 	copy        secondCopy
 	replaces    machines.ID
-	returnTo    section.Entry // that asked for it, if another did
+	returnTo    section.Entry // the section that has sent the user here, if any
 
 	isRequested bool // a code has been asked for
 	code        Invited
@@ -39,7 +39,8 @@ var staysOnByDefault = map[machines.Role]bool{machines.Kiosk: true, machines.Hal
 // corrected by removing the machine.
 func newInvite() invite { return invite{staysOn: true} }
 
-// setRole proposes whether the machine stays on. An answer stands, for every role that has the question.
+// setRole also proposes whether the machine stays on. The manager's own answer comes first, except for the two roles about
+// which she is not asked.
 func (i *invite) setRole(r machines.Role) {
 	i.role, i.staysOn = r, staysOnByDefault[r]
 	if i.saidStaysOn != nil && r != machines.Web && r != machines.Editor {
@@ -53,7 +54,7 @@ func (i invite) decision(yes bool) Decide {
 	return Decide{Invitation: i.code.Invitation, Machine: i.arrival.Machine, Yes: yes}
 }
 
-// beginAdding opens the form. A step of Online or a remedy may name the role.
+// beginAdding opens the form. The role is empty unless the section Online or a concern's button has named it.
 func (m *Model) beginAdding(role machines.Role) {
 	if role != "" {
 		m.invite.setRole(role)
@@ -133,8 +134,8 @@ func (pb *pageBuilder) roleQuestions() {
 	pb.placeQuestion()
 }
 
-// postQuestion offers the plan's kiosks, or its halls and units, if there are several. The answer becomes part of
-// the name, by which the new computer finds its place without asking.
+// postQuestion asks at which post the computer will serve, if there are several. A post is one of the plan's kiosks, halls
+// or units. The answer becomes part of the name, by which the new computer finds its post without asking.
 func (pb *pageBuilder) postQuestion() {
 	posts := pb.postNames(pb.invite.role)
 	if len(posts) < 2 {
@@ -143,7 +144,7 @@ func (pb *pageBuilder) postQuestion() {
 	options := builder.Map(posts, func(post string) builder.Option {
 		return builder.Option{ID: post, Label: phrase.Words(post), Choose: func() { pb.invite.name = pb.nameAt(pb.invite.name, post, posts) }}
 	})
-	longestMatch := -1
+	longestMatch := -1 // the name "Kiosk – Side entrance" selects the post "Side entrance", not "Entrance"
 	for i, post := range posts {
 		if machines.NameHas(pb.invite.name, post) && (longestMatch < 0 || len(post) > len(posts[longestMatch])) {
 			longestMatch = i
@@ -180,7 +181,7 @@ func (f fleet) nameAt(typed, post string, posts []string) string {
 		}
 	}
 	if own := strings.Trim(strings.Join(words, " "), " –"); own != "" {
-		post = own + dash + post
+		return f.freeName(own + dash + post)
 	}
 	return f.freeName(post)
 }
@@ -217,7 +218,7 @@ func (m *Model) invitedName() string {
 func (m *Model) requestCode() {
 	name := m.invitedName()
 	switch fault := m.nameFault(name, ""); {
-	case m.invite.isRequested:
+	case m.invite.isRequested: // a code is on its way already
 	case m.invite.role == "":
 		m.warn("admin.line_no_role")
 	case m.invite.replaces == "" && !fault.Empty():

@@ -34,11 +34,12 @@ func (pb *pageBuilder) staysOnCheck(one machines.Machine) {
 	}))
 }
 
+// markPage says what the office will depend on once a computer is marked as switched off at times.
 func (pb *pageBuilder) markPage() {
 	one, _ := pb.selected()
 	pb.page.Title = phrase.T("computers.title_mark", "Name", one.Title())
 	others := pb.otherAlwaysOn(one)
-	able := pb.namesOfSuitable(others)
+	couldVoteAlone := pb.namesOfSuitable(others)
 	lead := phrase.T("computers.mark_lead")
 	weight := page.Warning
 	var after phrase.Text
@@ -46,10 +47,10 @@ func (pb *pageBuilder) markPage() {
 	case len(others) >= minAlwaysOn:
 		weight = page.Info
 		after = phrase.T("computers.mark_leaves_enough")
-	case len(able) == 1:
-		after = phrase.T("computers.mark_leaves_one", "Name", able[0])
-	case len(able) == 2:
-		after = phrase.T("computers.mark_leaves_two", "Names", strings.Join(able, ", "))
+	case len(couldVoteAlone) == 1:
+		after = phrase.T("computers.mark_leaves_one", "Name", couldVoteAlone[0])
+	case len(couldVoteAlone) == 2:
+		after = phrase.T("computers.mark_leaves_two", "Names", strings.Join(couldVoteAlone, ", "))
 	case len(pb.members()) >= minAlwaysOn:
 		lead = phrase.T("computers.mark_lead_needed")
 		after = phrase.T("computers.mark_leaves_three")
@@ -67,7 +68,7 @@ func (pb *pageBuilder) markPage() {
 		pb.Note(page.Warning, phrase.T("computers.mark_wait")).ID = "needed"
 	}
 	pb.Body(phrase.T("computers.mark_undo"))
-	pb.buttons(pb.backTo(overview), pb.dangerButton("computers.do_mark", func() { pb.send(machines.MarkStaysOn{Machine: one.ID}, overview) }))
+	pb.buttons(pb.backTo(overview), pb.dangerButton("computers.do_mark", func() { pb.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: false}, overview) }))
 }
 
 // markOnPage warns that the mark will leave a computer with the only vote.

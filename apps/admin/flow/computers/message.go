@@ -18,7 +18,7 @@ type Health struct {
 	Machines []Condition
 	Backup   queue.Moment // when the newest backup was made; zero when none is found
 
-	BackupFails bool // on some member, whose earlier backups may be on a disk that is away
+	BackupFails bool // backups fail on some member, so its earlier ones may be on a disk that cannot be reached
 
 	Trial trial.Status // of a new version
 }
@@ -46,10 +46,10 @@ type Condition struct {
 	Adrift      time.Duration // how long it has answered without following the office
 	Uncalled    []machines.ID // members that it has failed to call
 	MaySleep    bool          // it should stay on, and could not keep its computer awake
-	LeavesSleep bool          // it does not try to
+	LeavesSleep bool          // it does not try to keep its computer awake
 	FastStartup bool          // Windows would shut down without letting it hand its vote over
 	OnlyKeys    bool          // no other computer that is on is sure to have all its keys of contacts
-	OnlyFiles   bool          // or all its pictures and films
+	OnlyFiles   bool          // like OnlyKeys, for its pictures and films
 	Silent      time.Duration // how long it has not answered the leader
 	WasHeard    bool          // it has answered this leader; otherwise its silence may be longer
 }
@@ -126,7 +126,7 @@ type Surveyed struct {
 	Best     machines.ID // has the most recent data
 	Expected int         // number of machines that stored the data
 	Lives    bool        // the office has a leader: nothing is lost
-	Twice    bool        // the office runs twice
+	Twice    bool        // the office has split into two sides
 }
 
 // Rescue asks to recover the office from one machine's data.

@@ -51,7 +51,7 @@ type Model struct {
 	key        keyDraft
 	lastBackup lastBackup
 
-	removedForCopy machines.Machine // outlasts its task; see awaitsRejoining
+	removedForCopy machines.Machine // removed in order to join again; remembered after that task is left (see rejoin.go)
 
 	intents []Intent // of the message in hand
 }
@@ -106,7 +106,7 @@ func (m *Model) onEvent(msg any) {
 		m.expireCode()
 	case feed.Contact:
 		m.onContact(msg)
-		if msg.Current && m.nav.Line().Text.Key == "admin.line_no_code" {
+		if msg.Current && m.nav.Line().Text.Key == "admin.line_no_code" { // with contact back, that warning is out of date
 			m.nav.Clear()
 		}
 	case section.Open:
@@ -176,11 +176,12 @@ func (m Model) selected() (machines.Machine, bool) {
 	return machines.Machine{}, false
 }
 
-// show turns to another page. All lie directly above the list.
+// show turns to another page. Pages do not nest: each is opened from the list of computers.
 func (m *Model) show(to place) {
 	m.nav.GoHome()
 	m.nav.Open(to)
-	m.typed, m.fault, m.lastBackup = "", phrase.Text{}, lastBackup{}
+	m.typed, m.fault = "", phrase.Text{}
+	m.lastBackup = lastBackup{}
 }
 
 func (m *Model) warn(key string, pairs ...string) { m.nav.Warn(phrase.T(key, pairs...)) }
@@ -204,9 +205,9 @@ func (m *Model) requestAndWait(i Intent) {
 
 // job is what follows a command that has succeeded.
 type job struct {
-	from, next place
+	from, next place       // the page that has sent the command, and the one to show afterwards
 	machine    machines.ID // that was chosen
-	done       phrase.Text
+	done       phrase.Text // the notice of success
 }
 
 // send sends a command to the office. next is the page to show if it succeeds.

@@ -41,7 +41,7 @@ func (m *Model) typedName(one machines.Machine) (string, phrase.Text) {
 	return name, m.nameFault(name, one.ID)
 }
 
-// nameField adds the selected machine's field. It listens for every machine, since a letter may come after
+// nameField adds the selected machine's field. It listens for every machine, since a typed letter may arrive after
 // another row was picked.
 func (pb *pageBuilder) nameField(selected machines.Machine) *page.Block {
 	for _, one := range pb.list {
@@ -69,6 +69,7 @@ func (pb *pageBuilder) nameButtons(one machines.Machine) {
 	}
 }
 
+// dropName forgets what was typed for a machine. It copies the map, which older models share.
 func (m *Model) dropName(id machines.ID) {
 	m.typedNames = maps.Clone(m.typedNames)
 	delete(m.typedNames, string(id))
@@ -90,6 +91,7 @@ func (f fleet) proposedName(role machines.Role) string {
 	return f.freeName(i18n.Say(f.w.Lang, roleText(role)))
 }
 
+// freeName numbers a name that is taken: "Kiosk", "Kiosk 2", "Kiosk 3".
 func (f fleet) freeName(plain string) string {
 	name := plain
 	for n := 2; f.isNameTaken(name, ""); n++ {

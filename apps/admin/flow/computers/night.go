@@ -19,7 +19,7 @@ func (f fleet) nightConcern() []section.Concern {
 	var text phrase.Text
 	named, _ := f.office.machine(f.office.night.Machine)
 	switch c, _ := f.condition(named.ID); {
-	case f.office.level < queue.AloneLevel:
+	case f.office.level < queue.AloneLevel: // the choice needs an upgrade
 		return nil
 	case f.office.night.Unasked:
 		text = phrase.T("nights.unasked")
@@ -39,7 +39,7 @@ func (f fleet) nightConcern() []section.Concern {
 
 // nightChoices returns the answers: nobody, and then each computer that may be named.
 func (f fleet) nightChoices() []machines.Machine {
-	all := []machines.Machine{{}}
+	all := []machines.Machine{{}} // the zero machine stands for nobody
 	for _, one := range f.list {
 		if c, _ := f.condition(one.ID); one.SuitsNights() && !c.DiskWarning {
 			all = append(all, one)

@@ -23,8 +23,8 @@ type officeState struct {
 	technician         string
 	hasMail            bool
 	requiresPINs       bool
-	hasKeyInLog        bool   // the log holds a key for a recovery key to decrypt
-	recovery           string // the recipient of the recovery key; without one there are no backups
+	hasKeyInLog        bool   // the log holds the office's key, encrypted
+	recovery           string // the recovery key's public half; without one there are no backups
 	paperConfirmedAt   queue.Moment
 	waiting            int  // how many people wait
 	isOpen             bool // the business day has begun
@@ -37,7 +37,7 @@ type officeState struct {
 	fromFile           queue.FromFile
 	night              machines.Night
 
-	// The rules replace these as a whole, and never change them.
+	// The rules replace these as a whole, and never change them, so they need no copy.
 	plan         plan.Plan
 	screens      []signage.Screen
 	acknowledged []machines.Notice

@@ -13,8 +13,8 @@ import (
 	"okienko/office/queue"
 )
 
-// What section.Open can name, besides the pages of the menu. After a colon, addID may have a role, and
-// machineItem and the page checking have an ID.
+// Items that section.Open can name, besides the pages of the menu. Some items have an argument after a colon: "add:ROLE",
+// "machine:ID" and "check:ID".
 const (
 	addID       = "add"
 	supportID   = "support"
@@ -55,6 +55,7 @@ func (f fleet) menu() (all []screen.Item) {
 			all = append(all, b)
 		}
 	}
+	const always = true
 	isMember := f.isKnown && f.cfg.CanRescue
 	add(f.isKnown, rollingOut, "admin.way_roll_out", "plus", nil)
 	add(f.office.level >= queue.AloneLevel, choosingNight, "nights.way", "clock", machines.SetNight{})
@@ -63,8 +64,8 @@ func (f fleet) menu() (all []screen.Item) {
 	add(isMember, replacingKey, "admin.way_new_key", "key", machines.ConfirmRecoveryKey{})
 	add(f.office.level >= queue.WayBackLevel, changingSecrets, "place.way", "key", nil)
 	add(f.office.level >= machines.TechnicianLevel, mailingOutages, "technician.way", "message", machines.SetTechnician{})
-	add(true, supportID, "admin.way_support", "save", nil)
-	add(true, about, "frame.about", "info", nil)
+	add(always, supportID, "admin.way_support", "save", nil)
+	add(always, about, "frame.about", "info", nil)
 	add(f.cfg.CanRescue, rescueIntro, "admin.do_rescue", "warning", nil)
 	add(isMember, switchingOff, "admin.way_off", "cross", nil)
 	add(f.canStartOver(), startingOver, "startover.way", "warning", machines.StartOver{})
@@ -108,9 +109,9 @@ func (m *Model) open(item string) {
 		m.show(mailingOutages)
 		m.typed = m.office.technician
 	case m.isInMenu(item):
-		m.pickNight(m.office.night.Machine)
+		m.pickNight(m.office.night.Machine) // matters only if the page is choosingNight
 		m.show(place(item))
-	case item == string(checkingKey) || item == string(replacingKey):
+	case item == string(checkingKey) || item == string(replacingKey): // Backups links to these even if the menu lacks them
 		m.nav.Warn(m.whyNoKeyPage())
 	}
 }

@@ -37,7 +37,7 @@ func (pb *pageBuilder) overviewPage() {
 	pb.page.Share = 0.66
 	pb.page.Focus = listID
 	pb.page.Menu = builder.Map(pb.menu(), pb.opener)
-	if !pb.contact.RunsTwice() { // this side may be given up, with any computer that is added to it
+	if !pb.contact.RunsTwice() { // one side of a split office will be given up, so no computer is added meanwhile
 		pb.headerAndFoot()
 	}
 	table := pb.Table(listID, pb.rows(), func(i int) { pb.chosen = pb.list[i].ID },
@@ -107,8 +107,8 @@ var roleGlyphs = map[machines.Role]string{
 	machines.Editor: "message",
 }
 
-// isScreenless reports whether a machine is a member without a screen. That joins as a desk, and differs
-// from one only in that no window has ever run on it.
+// isScreenless reports whether a machine is a member without a screen. Such a machine joins as a desk, and differs from a
+// desk only in that no window has ever run on it.
 func (f fleet) isScreenless(one machines.Machine) bool {
 	_, hasWindow := f.programs.windowReport(one)
 	everHadWindow := hasWindow || slices.ContainsFunc(machines.Roles(), one.HasRun)

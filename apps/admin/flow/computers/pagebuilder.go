@@ -112,22 +112,25 @@ type pageBuilder struct {
 }
 
 func (m *Model) buildPage() *pageBuilder {
-	s, at := &pageBuilder{Model: m}, m.nav.Current()
-	s.Builder = builder.New(&s.page)
-	pages[at].build(s)
-	s.page.Help = cmp.Or(s.page.Help, pages[at].help)
-	if s.page.Line.Text.Empty() {
-		s.page.Line = m.statusLine()
+	at := m.nav.Current()
+	pb := &pageBuilder{Model: m}
+	pb.Builder = builder.New(&pb.page)
+	pages[at].build(pb)
+	pb.page.Help = cmp.Or(pb.page.Help, pages[at].help)
+	if pb.page.Line.Text.Empty() {
+		pb.page.Line = m.statusLine()
 	}
-	s.page = m.nav.Complete(s.page, func(place) phrase.Text { return phrase.T("frame.computers") })
+	pb.page = m.nav.Complete(pb.page, func(place) phrase.Text { return phrase.T("frame.computers") })
 	if at == overview || at == rescueRunning {
-		s.page.Path = nil
+		pb.page.Path = nil
 	} else {
-		s.page.Path[0].ID = "home" // the window would press Back, which goes one step, and which not every step has
-		s.Bind(s.page.Path[0], m.leave)
+		// The path's first link gets an action of its own. The window would otherwise press Back, but that goes only
+		// one step back, and some pages lack it.
+		pb.page.Path[0].ID = "home"
+		pb.Bind(pb.page.Path[0], m.leave)
 	}
-	s.bindLinks()
-	return s
+	pb.bindLinks()
+	return pb
 }
 
 func (pb *pageBuilder) buttons(all ...screen.Item) { pb.page.Buttons = append(pb.page.Buttons, all...) }

@@ -36,8 +36,9 @@ func (pb *pageBuilder) codePage() {
 		pb.webCode()
 		return
 	}
-	code, program := pb.invite.code, pb.invite.role
-	if program == machines.Editor {
+	code := pb.invite.code
+	program := pb.invite.role
+	if program == machines.Editor { // editors use the manager's program
 		program = machines.Admin
 	}
 	pb.page.Share = 0.66
@@ -51,7 +52,7 @@ func (pb *pageBuilder) codePage() {
 	pb.Add(page.Block{Kind: page.Code, ID: "code", Value: code.Code})
 	pb.SmallPrint(pb.invite.timeLeft(pb.now))
 	pb.Body(phrase.T("admin.code_then"))
-	if pb.invite.copy.isAgreed { // a double click may have agreed
+	if pb.invite.copy.isAgreed { // say again what the computer will hold: a double click may have skipped that page
 		pb.Note(page.Info, phrase.T("holders.invite_keeper")).Glyph = "key"
 	}
 	if code.Address != "" {
@@ -77,7 +78,7 @@ func (i invite) timeLeft(now queue.Moment) phrase.Text {
 	if left <= 0 {
 		return phrase.T("admin.code_over")
 	}
-	return phrase.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute))
+	return phrase.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute)) // rounded up
 }
 
 // expireCode returns to the invitation form when the code has expired.
@@ -150,7 +151,8 @@ func (m *Model) decide(admit bool) {
 	}
 }
 
-// checkInvitation follows the register, and ends the task once the invited machine has joined.
+// checkInvitation moves the task on after news from the office. It asks for a code once a computer that is to join again has
+// been removed, and ends the task once the invited machine has joined.
 func (m *Model) checkInvitation() {
 	m.inviteRemoved()
 	at := slices.IndexFunc(m.office.invitations, func(i machines.Invitation) bool { return i.ID == m.invite.code.Invitation && i.Machine != "" })

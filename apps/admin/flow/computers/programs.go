@@ -16,7 +16,7 @@ import (
 // Programs is what the programs that run now have reported. It is not in the log.
 type Programs struct {
 	Running []remote.Status
-	Gone    map[machines.ID]time.Duration // how long ago a program last reported that does not now
+	Gone    map[machines.ID]time.Duration // for programs that have stopped reporting: how long ago they last did
 }
 
 // programs holds the last reports.
@@ -47,8 +47,10 @@ func (f *fleet) onPrograms(p Programs) {
 			reporting = append(reporting, s.Machine)
 		}
 	}
-	cutOff := !f.contact.Current || len(p.Running) == 0 // not even this window's own report came back
-	if f.now < f.programs.at {                          // the office's time has replaced a fast clock of this computer
+	cutOff := !f.contact.Current || len(p.Running) == 0 // with contact, at least this window's own report comes back
+
+	// Time goes back when the office's time replaces a fast clock of this computer. The times noted so far are then wrong.
+	if f.now < f.programs.at {
 		f.programs.seen = machines.Sightings{}
 		clear(hadOutput)
 	}
@@ -62,7 +64,7 @@ func isWindow(s remote.Status) bool {
 	return s.Program != remote.Watchdog && s.Program != remote.Service
 }
 
-// report returns the report of a machine's program with the first of the names that runs.
+// report tries the named programs in order, and returns the report of the first that runs on a machine.
 func (p programs) report(id machines.ID, names ...string) (remote.Status, bool) {
 	for _, name := range names {
 		for _, s := range p.running[id] {
@@ -102,7 +104,7 @@ func isPublic(program string) bool {
 
 // isScreenDark reports whether a kiosk or display that has run before is missing while it is needed.
 func (f fleet) isScreenDark(one machines.Machine) bool {
-	allReport := f.office.level >= office.RollOutLevel // older programs do not
+	allReport := f.office.level >= office.RollOutLevel // older programs send no reports
 	_, facesPublic := one.PublicWindow()
 	if !facesPublic || !allReport || !f.contact.Current {
 		return false

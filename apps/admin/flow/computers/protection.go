@@ -25,15 +25,15 @@ func (f fleet) protectionText() phrase.Text {
 	return phrase.T("attention.one_failure")
 }
 
-// protectionConcern warns that one failure would stop the office. A machine that is silent, or must stay on, has
-// its own concern, and is to be seen to before any is added.
+// protectionConcern warns that one failure would stop the office. It says nothing while a machine's trouble explains that:
+// such a machine has its own concern, and is to be seen to before another is added.
 func (f fleet) protectionConcern() []section.Concern {
-	hasCause := func(one machines.Machine) bool {
+	explainsRisk := func(one machines.Machine) bool {
 		c, _ := f.condition(one.ID)
 		return f.isSilent(one) || f.mustStayOn(one) || c.NeedsUpdate || isAdrift(c)
 	}
 	switch missing := minAlwaysOn - f.countAlwaysOn(); {
-	case !f.health.Known || f.health.Failures > 0 || slices.ContainsFunc(f.list, hasCause):
+	case !f.health.Known || f.health.Failures > 0 || slices.ContainsFunc(f.list, explainsRisk):
 		return nil
 	case missing > 0:
 		c := section.NewConcern("protection", section.Risk, phrase.Plural("admin.protected_none", missing), addRemedy("admin.do_add"))
@@ -87,8 +87,8 @@ func (f fleet) countAlwaysOn() int {
 	return n
 }
 
-// managerConcern warns of what depends on one staff computer. The loss of contacts is a concern of its own, so that
-// the lesser risk neither hides nor accepts it.
+// managerConcern warns of what depends on one staff computer. The loss of contacts is a concern of its own, so that it still
+// shows when the office has accepted the lesser risk of a single manager's computer.
 func (f fleet) managerConcern() []section.Concern {
 	if !f.health.Known {
 		return nil
@@ -107,9 +107,9 @@ func (f fleet) oneManagerConcern() []section.Concern {
 	c.Lasts = true
 	c.Risks = f.riskAmong(machines.OneManagerComputer, func(one machines.Machine) bool { return one.Role == machines.Admin })
 	switch {
-	case len(f.managerMachines()) == 1 && !slices.ContainsFunc(f.list, isSilentManager): // which has its own concern
+	case len(f.managerMachines()) == 1 && !slices.ContainsFunc(f.list, isSilentManager): // a silent one has its own concern
 		c.Text = phrase.T("risk.one_manager")
-		if f.office.level >= queue.WayBackLevel && f.office.recovery != "" {
+		if f.office.level >= queue.WayBackLevel && f.office.recovery != "" { // the recovery key can admit another
 			c.Detail = phrase.T("attention.one_manager_loss")
 		}
 	case holdsAlone && !f.takesContacts() && f.office.level >= queue.WayBackLevel:

@@ -20,7 +20,8 @@ type MakeKey struct{}
 // ReadKey asks to parse a typed or pasted recovery key.
 type ReadKey struct{ Text string }
 
-// Key is the result of MakeKey or ReadKey. The office identifies a recovery key by its recipient.
+// Key is the result of MakeKey or ReadKey. The office identifies a recovery key by its recipient,
+// which is the key's public half.
 type Key struct {
 	Printed   string // set only for a new key
 	Recipient string
@@ -36,7 +37,8 @@ type keyDraft struct {
 
 func (k keyDraft) isNew() bool { return k.paper.Key != "" }
 
-// paperConcern warns until a paper copy of the recovery key has been confirmed. Backups tells of an office without a key.
+// paperConcern warns until a paper copy of the recovery key has been confirmed.
+// If the office has no key at all, the section Backups warns instead.
 func (f fleet) paperConcern() []section.Concern {
 	if f.office.paperConfirmedAt > 0 || !f.cfg.CanRescue || f.office.recovery == "" {
 		return nil
@@ -80,7 +82,7 @@ func (pb *pageBuilder) askForKey(back screen.Item, label, glyph string, take fun
 	}
 	pb.Add(entry.Field(keyID)).Fault = pb.fault
 	builder.On(pb.Builder, keyID, func(t page.Typed) {
-		if entry.IsEndedBy(t.Text) {
+		if entry.IsEndedBy(t.Text) { // Enter was pressed after a whole key
 			next()
 		} else {
 			pb.typed = t.Text
@@ -117,13 +119,14 @@ func (pb *pageBuilder) replaceKeyPage() {
 // onKey shows a new key, or compares a typed one with the office's.
 func (m *Model) onKey(k Key) {
 	switch at := m.nav.Current(); {
-	case m.w.Entry != section.Computers: // the sign-in reads keys too
+	case m.w.Entry != section.Computers: // this result is for the sign-in page, which reads keys too
 	case k.Why != "" && at == checkingKey:
 		m.reject(k.Why)
 	case k.Why != "":
 		m.warn(k.Why)
 	case at == replacingKey:
 		m.show(copyingKey)
+		// Random selects the groups of the key that must be typed back. A flow has no randomness, so the time serves.
 		m.key = keyDraft{recipient: k.Recipient, paper: keypaper.Model{Key: k.Printed, Random: int(m.now)}, replacesOld: m.office.recovery != ""}
 	case at == checkingKey && k.Recipient != m.office.recovery:
 		m.reject("admin.line_other_key")

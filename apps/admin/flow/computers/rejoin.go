@@ -58,8 +58,8 @@ func (m *Model) inviteRemoved() {
 	if c.step != copyChoosing || !c.isAgreed || old.Belongs() {
 		return
 	}
-	// The manager need not be asked whether this computer was stolen. But that notice also stands for earlier
-	// removals, so after one of those it stays. Nothing waits for the answer: a failure only leaves the notice.
+	// A removal raises a notice that asks whether the computer was stolen. This one was not, so the notice is acknowledged,
+	// unless it also stands for an earlier removal. Nothing waits for the answer: a failure only leaves the notice.
 	if !c.followsRemoval {
 		m.request(feed.Send{Tag: rejoinID, Command: machines.AcknowledgeNotice{Notice: removalNotice(old)}})
 	}
@@ -92,8 +92,8 @@ func (pb *pageBuilder) rejoinPage() {
 	pb.Body(phrase.T("holders.invite_keeper"))
 	pb.buttons(
 		pb.backButton(pb.leave),
-		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(false) }),
-		pb.nextButton("admin.do_code", "arrow-right", func() { pb.answerCopy(true) }),
+		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(withoutCopy) }),
+		pb.nextButton("admin.do_code", "arrow-right", func() { pb.answerCopy(withCopy) }),
 	)
 }
 

@@ -26,7 +26,8 @@ func (pb *pageBuilder) removePage() {
 	pb.Add(pb.noUndoNote(one))
 	losses := slices.Concat(pb.onlyCopyNote(one), pb.deskLossNote(one), pb.replacedLossNote(one), webSettingsLossNote(one.Role), pb.residentLossNote(one))
 	pb.AddAll(losses...)
-	if one.Keeps || len(losses) == 0 { // otherwise it would say that nothing changes
+	// For a machine without data this note says that nothing changes, which would contradict any loss above.
+	if one.Keeps || len(losses) == 0 {
 		pb.Note(page.Warning, pb.afterRemovalText(one)).ID = "after"
 	}
 	pb.page.Focus = nameID
@@ -35,7 +36,8 @@ func (pb *pageBuilder) removePage() {
 	})
 }
 
-// votersNeededToRemove returns the names of the voters that do not answer, if the rest have no majority without one.
+// votersNeededToRemove returns the names of the voters that do not answer, if removing the machine would leave the office
+// without a majority that does.
 func (f fleet) votersNeededToRemove(one machines.Machine) (off []string) {
 	others := 0
 	for _, other := range f.list {
@@ -137,11 +139,13 @@ func (f fleet) afterRemovalText(one machines.Machine) phrase.Text {
 // noUndoNote says that a removal cannot be undone, and how the machine could come back. Without
 // a manager's computer nobody can invite one.
 func (f fleet) noUndoNote(one machines.Machine) page.Block {
-	if all := f.managerMachines(); len(all) != 1 || all[0].ID != one.ID {
+	managers := f.managerMachines()
+	isLastManager := len(managers) == 1 && managers[0].ID == one.ID
+	if !isLastManager {
 		return page.Block{Kind: page.Body, Text: phrase.T("admin.remove_for_good")}
 	}
 	key := "bykey.remove_last_manager_for_good"
-	if f.office.level >= queue.WayBackLevel && f.office.recovery != "" {
+	if f.office.level >= queue.WayBackLevel && f.office.recovery != "" { // the recovery key can admit another
 		key = "bykey.remove_last_manager"
 	}
 	return page.Block{Kind: page.Note, ID: "last_manager", Weight: page.Alarm, Text: phrase.T(key)}

@@ -49,7 +49,8 @@ func (r rescue) allAnswer() bool { return r.countAnswering() == len(r.survey.Mac
 // RescueButton returns the button that starts recovery, if this machine supports it.
 func (m Model) RescueButton() []screen.Item { return m.rescueLink() }
 
-// rescueLink gives an office that is only starting time to answer first.
+// rescueLink returns the button that starts a rescue. There is none while the window is still starting, since the office may
+// yet answer, unless damaged data is known to have stopped it.
 func (f fleet) rescueLink() []screen.Item {
 	if !f.cfg.CanRescue || f.isStarting() && !f.isStoppedByDamage() {
 		return nil
@@ -64,17 +65,17 @@ func (m Model) Rescuing() bool {
 }
 
 func (pb *pageBuilder) rescueIntroPage() {
-	lead, when, first := "rescue.lead", "rescue.when", "rescue.not_when"
+	lead, when, warning := "rescue.lead", "rescue.when", "rescue.not_when"
 	switch {
 	case pb.contact.RunsTwice():
-		lead, when, first = "twice.rescue_lead", "twice.rescue_when", "twice.rescue_first"
+		lead, when, warning = "twice.rescue_lead", "twice.rescue_when", "twice.rescue_first"
 	case pb.isStoppedByDamage():
-		lead, when, first = "rescue.damaged_lead", "rescue.damaged_when", "rescue.damaged_first"
+		lead, when, warning = "rescue.damaged_lead", "rescue.damaged_when", "rescue.damaged_first"
 	}
 	pb.page.Title = phrase.T("rescue.title")
 	pb.Heading(phrase.T(lead))
 	pb.Body(phrase.T(when))
-	pb.Note(page.Warning, phrase.T(first))
+	pb.Note(page.Warning, phrase.T(warning))
 	pb.Body(phrase.T("rescue.need"))
 	pb.buttons(pb.backTo(overview), pb.nextButton("rescue.do_look", "arrow-right", func() {
 		pb.rescue = rescue{}
@@ -188,7 +189,8 @@ func (pb *pageBuilder) rescueRunningPage() {
 func (m *Model) onRescued(r Rescued) {
 	if m.nav.Current() == rescueRunning {
 		m.show(rescueResult)
-		m.rescue.failure, m.rescue.key = r.Why, ""
+		m.rescue.failure = r.Why
+		m.rescue.key = ""
 	}
 }
 
@@ -201,7 +203,7 @@ func (pb *pageBuilder) rescueResultPage() {
 		return
 	}
 	pb.Note(page.Info, phrase.T("rescue.done")).Glyph = "check"
-	if !pb.rescue.survey.Twice { // two sides have lost no computer
+	if !pb.rescue.survey.Twice { // an office that had only split in two has lost no computer
 		pb.Body(phrase.T("rescue.done_next"))
 	}
 	pb.buttons(pb.nextButton("admin.do_machines", "arrow-right", pb.leave))

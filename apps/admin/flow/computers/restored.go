@@ -47,7 +47,7 @@ const (
 	returnCalendarID = "return_calendar"
 )
 
-// officeEntry stands for the right to bring the calendar back.
+// officeEntry is never sent. Whoever may save such an entry for the whole office may bring the calendar back.
 var officeEntry = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
 
 // replacedDataConcern says which computers have lost data to a restore, and where the newest of it lies. It cannot
@@ -75,11 +75,12 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),
 		phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder),
 	}
-	if newest.Rescued { // it need not be newer than what the office kept
+	if newest.Rescued { // after a rescue the data need not be newer than the office's, so no span is named
 		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
 		details = details[1:] // only where the data lies
 	}
 	c := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
+	// While something can be brought back, a risk with the button for that takes the place of the plain notice.
 	if _, n := f.lostBookings(); n > 0 {
 		r, how := remedy("admin.way_upgrade", string(upgrading)), "restore.bookings_upgrade"
 		if f.canReturnBookings() {
@@ -93,7 +94,8 @@ func (f fleet) replacedDataConcern() []section.Concern {
 		r.Needs = officeEntry
 		c = section.NewConcern(c.Cause, section.Risk, text, r)
 		if f.w.Forbids(r.Needs) == nil {
-			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1} // a later time, since the plain notice may be acknowledged already
+			// Acknowledging this declines the entries. The +1 tells it from the plain notice, which may be acknowledged already.
+			c.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1}
 		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", n), phrase.T("restore.entries_now")}, details...)
 	}

@@ -27,7 +27,7 @@ type secondCopy struct {
 	isAgreed bool        // the manager has said that only staff can get at the computer
 	rejoins  machines.ID // the computer's former entry, if it was in the office already
 
-	followsRemoval bool // of another computer, which may have been stolen
+	followsRemoval bool // another computer that knew the secrets was removed before, and may have been stolen
 }
 
 type copyStep int
@@ -44,8 +44,8 @@ func isStaffRole(r machines.Role) bool { return r == machines.Desk || r == machi
 // keepsNothing reports whether a machine is a staff computer without the office's data.
 func keepsNothing(one machines.Machine) bool { return isStaffRole(one.Role) && !one.Keeps }
 
-// proposesCopy reports whether the computer on the form would be the missing second holder. An office that has
-// accepted the risk is asked only about its first further staff computer, since it had no choice before.
+// proposesCopy reports whether the computer on the form would be the missing second holder. To have accepted the risk counts
+// as declining only if the office has a staff computer that could have held the copy. Otherwise it had no choice.
 func (m *Model) proposesCopy() bool {
 	sole, isAlone := m.soleHolder()
 	hasDeclined := !m.invite.isForCopy && m.acceptsSoleHolder(sole) && slices.ContainsFunc(m.list, keepsNothing)
@@ -65,17 +65,21 @@ func (pb *pageBuilder) explainCopy() {
 	pb.Body(phrase.T("holders.needs"))
 }
 
-// proposalPage asks about the computer that is being added. The default button itself says who can get at it.
+// proposalPage asks about the computer that is being added. The default button's label
+// confirms that only staff can get at that computer.
 func (pb *pageBuilder) proposalPage() {
 	pb.page.Name, pb.page.Focus = "second-copy", nextID
 	pb.Heading(phrase.T("holders.ask_new", "Name", pb.invitedName()))
 	pb.explainCopy()
 	pb.buttons(
 		pb.backButton(func() { pb.invite.copy = secondCopy{} }),
-		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(false) }),
-		pb.nextButton("holders.do_agree", "arrow-right", func() { pb.answerCopy(true) }),
+		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(withoutCopy) }),
+		pb.nextButton("holders.do_agree", "arrow-right", func() { pb.answerCopy(withCopy) }),
 	)
 }
+
+// The answers that answerCopy takes.
+const withCopy, withoutCopy = true, false
 
 // answerCopy asks for a code, with the copy or without. Only the first answer counts.
 func (m *Model) answerCopy(agrees bool) {
@@ -91,7 +95,7 @@ func (f fleet) possibleHolders() (all []machines.Machine) {
 	for _, one := range f.list {
 		_, hasScreenSettings := f.screenOf(one)
 		drivesScreen := hasScreenSettings || one.HasRun(machines.Hall)
-		joinedByCode := strings.HasPrefix(string(one.ID), "m-") // key files give other IDs, and take no code
+		joinedByCode := strings.HasPrefix(string(one.ID), "m-") // one that was set up by key files cannot take a code
 		isFree := one.ID != f.w.Self && !f.isBeingReplaced(one.ID) && !drivesScreen
 		if keepsNothing(one) && joinedByCode && isFree && f.isOnline(one) {
 			all = append(all, one)
@@ -127,7 +131,7 @@ func (pb *pageBuilder) holderChoicePage() {
 		return
 	}
 	c := &pb.invite.copy
-	if len(all) == 1 && c.rejoins != "" { // on the list, Enter would only open it
+	if len(all) == 1 && c.rejoins != "" { // the choice is made, so Enter should go on instead of opening the list
 		pb.page.Focus = nextID
 	}
 	choice := pb.Select(holderID, "computers.computer", builder.Map(all, func(one machines.Machine) builder.Option {

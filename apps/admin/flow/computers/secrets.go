@@ -21,15 +21,16 @@ const (
 )
 
 // secretsState is what the window knows of the office's secrets.
+// An exposure is the moment at which they were declared known to others, as after a theft. "Old" means not replaced since.
 type secretsState struct {
 	exposure          machines.Exposure
 	isOfficeKeyOld    bool     // the office's key is still the exposed one
-	arePINKeysOld     bool     // so is the pepper or the day's key
+	arePINKeysOld     bool     // so is a key that protects the PINs
 	notRenewed        []string // the machines for whose sake the exposed key is still trusted
 	oldPINs           int
 	isMailPasswordOld bool // the mail password is the one of before
 	isSMSTokenOld     bool // so is the SMS token
-	links             int  // sources with an address of the office's own
+	links             int  // how many of the screens' sources have an address that is kept secret
 	keyEnd            queue.Moment
 	pinsOffAt         queue.Moment
 }
@@ -39,7 +40,7 @@ func newSecretsState(s *office.State) secretsState {
 	if !s.People.Guarded(&s.Queue.Plan) {
 		v.pinsOffAt = s.People.SwitchedOff
 	}
-	roots := s.Machines.Authorities
+	roots := s.Machines.Authorities // the office's keys, oldest first
 	if v.exposure.Count == 0 || len(roots) == 0 {
 		return v
 	}
@@ -79,8 +80,9 @@ func removalNotice(gone machines.Machine) machines.Notice {
 	return machines.Notice{Kind: machines.HolderRemoved, Machine: gone.ID, At: gone.Revoked}
 }
 
-// pinsConcern tells that PINs were switched off. That cannot be acknowledged, since anybody could do it now. Otherwise
-// it says that without PINs an installed Management is open to every account of its computer.
+// pinsConcern tells that PINs were switched off. The warning cannot be acknowledged, since without PINs anybody
+// could acknowledge it. At other times it warns that without PINs an installed Management is open to every account
+// of its computer.
 func (f fleet) pinsConcern() []section.Concern {
 	switchOn := section.Link("attention.do_pins", section.People, "")
 	if at := f.office.secrets.pinsOffAt; at != 0 && f.now.Since(at) <= pinsOffNoticePeriod {
@@ -89,7 +91,7 @@ func (f fleet) pinsConcern() []section.Concern {
 	var names []string
 	n := machines.Notice{Kind: machines.OpenWithoutPIN}
 	for _, one := range f.list {
-		if one.Role == machines.Admin && one.Keys.Windows != "" {
+		if one.Role == machines.Admin && one.Keys.Windows != "" { // its windows (programs, not the system) have their own key
 			names = append(names, one.Title())
 			n.At = max(n.At, one.Joined)
 		}
@@ -103,10 +105,11 @@ func (f fleet) pinsConcern() []section.Concern {
 // removedWithSecrets returns the last removed machine that knew the present secrets.
 func (f fleet) removedWithSecrets() (last machines.Machine, ok bool) {
 	for _, one := range f.office.machines {
+		// A display knows the secrets only if it keeps the office's data.
 		knew := one.Trusted() && (one.Keeps || one.Role != machines.Hall)
 		if knew && one.Revoked > max(f.office.secrets.exposure.At, last.Revoked) {
 			last = one
-			ok = f.office.level >= queue.WayBackLevel
+			ok = f.office.level >= queue.WayBackLevel // below that level the secrets cannot be changed
 		}
 	}
 	return last, ok
@@ -118,6 +121,7 @@ func (f fleet) secretSteps() []page.Row {
 	if v.exposure.Count == 0 {
 		return nil
 	}
+	const stillOpen = true
 	var rows []page.Row
 	step := func(what string, open bool, todo phrase.Text) {
 		row := page.Row{ID: what, Glyph: "check", Text: phrase.T("place.step." + what), Detail: phrase.T("place.step_done")}
@@ -129,14 +133,14 @@ func (f fleet) secretSteps() []page.Row {
 	}
 	switch {
 	case v.isOfficeKeyOld && f.office.recovery == "":
-		step("key", true, phrase.T("place.todo_recovery"))
+		step("key", stillOpen, phrase.T("place.todo_recovery"))
 	case len(v.notRenewed) > 0:
-		step("key", true, phrase.T("place.todo_renew", "Names", joinFewNames(v.notRenewed)))
+		step("key", stillOpen, phrase.T("place.todo_renew", "Names", joinFewNames(v.notRenewed)))
 	default:
 		step("key", v.isOfficeKeyOld, phrase.T("place.todo_holder"))
 	}
 	if v.arePINKeysOld {
-		step("pins", true, phrase.T("place.todo_holder"))
+		step("pins", stillOpen, phrase.T("place.todo_holder"))
 	} else {
 		step("pins", v.oldPINs > 0, phrase.Plural("place.todo_pins", v.oldPINs))
 	}
@@ -147,7 +151,7 @@ func (f fleet) secretSteps() []page.Row {
 		}
 	}
 	if len(erasing) > 0 {
-		step("erase", true, phrase.T("place.todo_erase", "Names", joinFewNames(erasing)))
+		step("erase", stillOpen, phrase.T("place.todo_erase", "Names", joinFewNames(erasing)))
 	}
 	if v.exposure.MailKey != "" {
 		step("mail", v.isMailPasswordOld, phrase.T("place.todo_mail"))
@@ -177,7 +181,7 @@ func (pb *pageBuilder) secretsPage() {
 	pb.Body(phrase.T("place.change_how"))
 	pb.Body(phrase.T("place.change_pins"))
 	change := pb.Bind(page.Button(nextID, phrase.T("place.do_change"), "key"), func() {
-		if !pb.isAsking("place.line_sure") { // it costs everybody a new PIN
+		if !pb.isAsking("place.line_sure") { // the first press only warns, since the change costs everybody a new PIN
 			pb.warn("place.line_sure")
 			return
 		}

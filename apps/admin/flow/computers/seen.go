@@ -17,8 +17,9 @@ func (f fleet) isAbsent(one machines.Machine) bool {
 	if one.Keeps {
 		return known && !c.Reachable
 	}
-	heard := f.contact.Current && len(f.programs.running) > 0 && f.office.level >= office.RollOutLevel // older programs do not report
-	return heard && f.programs.running[one.ID] == nil
+	allReport := f.office.level >= office.RollOutLevel // older programs send no reports
+	reportsArrive := f.contact.Current && len(f.programs.running) > 0
+	return allReport && reportsArrive && f.programs.running[one.ID] == nil
 }
 
 func (f fleet) isOnline(one machines.Machine) bool {
@@ -27,8 +28,8 @@ func (f fleet) isOnline(one machines.Machine) bool {
 	return f.contact.Current && (c.Reachable || isReporting)
 }
 
-// lastSeen returns when a machine was last heard. Unless it is a kiosk or display, members forget that when they
-// restart, so it may be known only to lie before that time, or not at all.
+// lastSeen returns when a machine was last heard, or zero if nobody knows. Members forget this when they restart, except for
+// kiosks and displays. If isExact is false, the machine was last heard at some time before the one returned.
 func (f fleet) lastSeen(one machines.Machine) (at queue.Moment, isExact bool) {
 	at = f.programs.seen.Last(one.ID)
 	if ago, heard := f.programs.gone[one.ID]; heard {

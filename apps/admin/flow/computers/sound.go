@@ -46,7 +46,7 @@ func soundAdvice(s remote.Status) phrase.Text {
 	switch {
 	case s.Sound == remote.NoSound && s.Muted:
 		return phrase.T("check.sound.muted")
-	case s.Sound == remote.NoSound: // an earlier release, as display or as member, does not pass on that it is muted
+	case s.Sound == remote.NoSound: // it may be muted all the same: earlier releases do not report that
 		return phrase.T("check.sound.none")
 	case isTurnedDown(s):
 		return phrase.T("check.sound.low", "Percent", strconv.Itoa(s.Volume))
@@ -54,7 +54,7 @@ func soundAdvice(s remote.Status) phrase.Text {
 	return phrase.Text{}
 }
 
-// SystemSound says what the display's computer makes of its hall's volume, and whether calls may go unheard for that.
+// SystemSound describes the volume that is set in the display's operating system, and warns if calls may go unheard.
 func (d Display) SystemSound() (_ phrase.Text, warn bool) {
 	if advice := soundAdvice(d.Status); !advice.Empty() {
 		return advice, true
@@ -67,7 +67,7 @@ func (d Display) SystemSound() (_ phrase.Text, warn bool) {
 
 // soundTrouble returns why a kiosk or display that is meant to speak cannot, if it cannot.
 func (f fleet) soundTrouble(one machines.Machine) phrase.Text {
-	if f.isSoundBroken(one) { // also on a clerk's computer, which otherwise goes by her window
+	if f.isSoundBroken(one) { // this also finds a display on a clerk's computer, where windowReport returns her desk
 		return soundState(f.announcerReport(one))
 	}
 	s, _ := f.programs.windowReport(one)
@@ -90,7 +90,8 @@ func (f fleet) announcerReport(one machines.Machine) remote.Status {
 // outputWorked returns when a program last began to sound, with or without a voice.
 func outputWorked(s remote.Status) queue.Moment { return max(s.SoundWorked, s.ChimeWorked) }
 
-// hasLostSound relies on the program's own disk, so no restart makes it forget that the sound has worked.
+// hasLostSound reports whether a program is silent although its sound has worked before. The program notes that on its own
+// disk, so no restart makes it forget.
 func hasLostSound(s remote.Status) bool { return s.Sound == remote.NoSound && outputWorked(s) != 0 }
 
 // missingSound names one spell without sound. If it is acknowledged, the office does without until the sound has worked again.
@@ -115,7 +116,8 @@ func (f fleet) isSoundBroken(one machines.Machine) bool {
 
 // soundConcern returns why a kiosk or display is not heard, or hardly.
 func (f fleet) soundConcern(one machines.Machine) []section.Concern {
-	display, trouble := f.announcerReport(one), i18n.Say(f.w.Lang, f.soundTrouble(one))
+	display := f.announcerReport(one)
+	trouble := i18n.Say(f.w.Lang, f.soundTrouble(one))
 	var c section.Concern
 	switch {
 	case f.isSoundBroken(one):
@@ -123,7 +125,8 @@ func (f fleet) soundConcern(one machines.Machine) []section.Concern {
 		leave := section.Remedy{Label: phrase.T("check.sound.do_leave"), Command: machines.AcknowledgeNotice{Notice: missingSound(display)}}
 		c = section.NewConcern("sound/"+string(one.ID), section.Broken, text, showRemedy(one), leave)
 		c.Detail = soundAdvice(display)
-	case hasLostSound(display): // a notice that was acknowledged at night would hide the morning's fault
+	case hasLostSound(display):
+		// The loss is no fault just now, as at night. It gets no notice, since acknowledging that would hide the morning's fault.
 		return nil
 	case trouble != "": // an office may do without sound
 		s, _ := f.programs.windowReport(one)

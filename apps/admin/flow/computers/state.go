@@ -56,10 +56,12 @@ func (f fleet) stateText(one machines.Machine) (t phrase.Text, isBroken bool) {
 	return f.state(one), !f.faultText(one).Empty() || f.isSoundBroken(one)
 }
 
+// state returns the first status that applies. While the window is cut off from the office, it knows little more than the
+// name of the computer for which the office waits.
 func (f fleet) state(one machines.Machine) phrase.Text {
 	c, known := f.condition(one.ID)
 	switch trouble := f.programState(one); {
-	case one.Copied > 0:
+	case one.Copied > 0: // its key was found in use on two machines
 		return phrase.T("admin.state_copied")
 	case f.isCutOff() && f.awaitedName() == one.Title():
 		return phrase.T("admin.state_silent")
@@ -77,7 +79,7 @@ func (f fleet) state(one machines.Machine) phrase.Text {
 		return phrase.T("computers.state_starting")
 	case f.isAbsent(one) && !(one.Keeps && one.StaysOn):
 		return phrase.T("computers.state_absent")
-	case !one.Keeps && f.isOnline(one): // all is well, and the cases below are about members or silence
+	case !one.Keeps && f.isOnline(one): // all is well, so go on after the switch
 	case !one.Keeps:
 		return phrase.T("computers.state_not_known")
 	case !known:

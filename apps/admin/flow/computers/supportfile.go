@@ -26,6 +26,7 @@ type FileSaved struct {
 
 func (f fleet) supportRequest() (s SaveSupport) {
 	s.Checks = f.checksForSupport()
+	// Reading other computers' logs takes the same right as renaming them.
 	if f.w.Forbids(machines.RenameMachine{}) != nil {
 		return s // only this computer's logs
 	}
@@ -45,7 +46,8 @@ func (f fleet) supportRequest() (s SaveSupport) {
 
 // checksForSupport calls the computers by their IDs, since they are often named after people.
 func (f fleet) checksForSupport() string {
-	f.w.Lang, f.list = "en", slices.Clone(f.list)
+	f.w.Lang = "en" // f is a copy
+	f.list = slices.Clone(f.list)
 	for i, one := range f.list {
 		f.list[i].Name = string(one.ID)
 	}
@@ -60,7 +62,7 @@ func (f fleet) checksForSupport() string {
 }
 
 func (m *Model) onFileSaved(f FileSaved) {
-	if at := m.nav.Current(); at == rollingOut || at == inviting {
+	if at := m.nav.Current(); at == rollingOut || at == inviting { // these pages save an invitation as a file
 		m.invite.isRequested = false
 	}
 	if f.Why != "" {

@@ -22,7 +22,7 @@ func (f fleet) newestLevel() int {
 	return newest
 }
 
-// isOnTrial also looks at the state, which is newer than the members' last answer.
+// isOnTrial does not rely on the members' report alone, since the office's state may be newer.
 func (f fleet) isOnTrial() bool {
 	return f.health.Trial.Ends != 0 && f.office.level == trial.PreviousLevel && trial.AllUpgraded(f.list)
 }
@@ -38,9 +38,9 @@ func (f fleet) goingBack() page.Block {
 	switch {
 	case levelsBehind <= 0:
 		b.Text = phrase.T("admin.upgrade_back_closed")
-	case levelsBehind > 1 || f.health.Trial.Skipped:
+	case levelsBehind > 1 || f.health.Trial.Skipped: // there will be no trial
 		b.Text = phrase.T("admin.upgrade_back_open")
-	case !f.isOnTrial():
+	case !f.isOnTrial(): // the trial has yet to begin
 		b.Text = phrase.T("admin.upgrade_back_trial")
 	case ends <= f.now:
 		b.Text = phrase.T("admin.upgrade_trial_ending")

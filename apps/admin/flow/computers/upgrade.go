@@ -47,7 +47,7 @@ func (f fleet) oldestVersion(one machines.Machine) string {
 // needsOnlyRestart reports whether every old program of a machine has found the newest version in its place. Each
 // must say so itself, since two windows on one computer come from two packages.
 func (f fleet) needsOnlyRestart(one machines.Machine, newest string) bool {
-	found := false
+	hasOldProgram := false
 	for _, s := range f.programs.running[one.ID] {
 		if s.Program == remote.Watchdog || version.Compare(s.Version, newest) >= 0 {
 			continue
@@ -55,20 +55,20 @@ func (f fleet) needsOnlyRestart(one machines.Machine, newest string) bool {
 		if version.Compare(s.Installed, newest) < 0 {
 			return false
 		}
-		found = true
+		hasOldProgram = true
 	}
-	return found
+	return hasOldProgram
 }
 
 // upgradeGroups sorts the machines that run a program.
 type upgradeGroups struct {
-	careful []machines.Machine // due, and the open office needs their votes
-	free    []machines.Machine // due, and can be upgraded at any time
-	restart []machines.Machine // installed, but an open window still runs the old version
-	done    []machines.Machine
+	oneByOne []machines.Machine // due, and the open office needs their votes
+	anyTime  []machines.Machine // due, and can be upgraded at any time
+	restart  []machines.Machine // installed, but an open window still runs the old version
+	done     []machines.Machine
 }
 
-func (g upgradeGroups) isInstalled() bool { return len(g.careful)+len(g.free) == 0 }
+func (g upgradeGroups) isInstalled() bool { return len(g.oneByOne)+len(g.anyTime) == 0 }
 func (g upgradeGroups) isFinished() bool  { return g.isInstalled() && len(g.restart) == 0 }
 
 func (f fleet) upgradeGroups() (g upgradeGroups) {
@@ -85,16 +85,16 @@ func (f fleet) upgradeGroups() (g upgradeGroups) {
 		case f.needsOnlyRestart(one, newest) && !mustTakeTurn:
 			g.restart = append(g.restart, one)
 		case isVoteNeeded:
-			g.careful = append(g.careful, one)
+			g.oneByOne = append(g.oneByOne, one)
 		default:
-			g.free = append(g.free, one)
+			g.anyTime = append(g.anyTime, one)
 		}
 	}
 	// The last voter waits for nobody if the office can do without it, or already does.
-	if len(g.careful) == 1 {
-		if c, _ := f.condition(g.careful[0].ID); f.health.Failures > 0 || !c.Reachable {
-			g.free = append(g.careful, g.free...)
-			g.careful = nil
+	if len(g.oneByOne) == 1 {
+		if c, _ := f.condition(g.oneByOne[0].ID); f.health.Failures > 0 || !c.Reachable {
+			g.anyTime = append(g.oneByOne, g.anyTime...)
+			g.oneByOne = nil
 		}
 	}
 	return g
@@ -122,7 +122,7 @@ func (f fleet) unreadyVoter() (machines.Machine, bool) {
 func (f fleet) upgradeAdvice(g upgradeGroups) page.Block {
 	b := page.Block{Kind: page.Note, ID: "advice", Glyph: "arrow-right"}
 	number := version.Short(f.newestVersion())
-	names := strings.Join(builder.Map(g.careful, machines.Machine.Title), "; ") // a name may have a comma
+	names := strings.Join(builder.Map(g.oneByOne, machines.Machine.Title), "; ") // a name may have a comma
 	away, _ := f.unreadyVoter()
 	switch {
 	case g.isFinished():
@@ -133,7 +133,7 @@ func (f fleet) upgradeAdvice(g upgradeGroups) page.Block {
 		b.Text = phrase.T("admin.upgrade_closed", "Version", number)
 	case !f.health.Known || !f.contact.Current:
 		b.Glyph, b.Text = "clock", phrase.T("admin.protection_unknown")
-	case len(g.careful) == 0:
+	case len(g.oneByOne) == 0:
 		b.Text = phrase.T("admin.upgrade_any", "Version", number)
 	case f.needsEveryVoter():
 		b.Weight, b.Glyph = page.Warning, "warning"
@@ -181,7 +181,7 @@ func (pb *pageBuilder) upgradePage() {
 	pb.SmallPrint(pb.lastBackupText())
 }
 
-// restartSteps replace a voter's step once the new version is installed there.
+// restartSteps maps the text of a step to the one that is shown instead if only a restart is left to do.
 var restartSteps = map[string]string{
 	"admin.upgrade_step_singly": "computers.upgrade_step_restart_singly",
 	"admin.upgrade_step_later":  "computers.upgrade_step_restart_later",
@@ -193,20 +193,20 @@ func (f fleet) upgradeRows(g upgradeGroups) (rows []page.Row) {
 	add := func(group []machines.Machine, glyph, step string) {
 		for _, one := range group {
 			todo := phrase.T(step)
-			if inTurn, has := restartSteps[step]; has && f.needsOnlyRestart(one, newest) {
-				todo = phrase.T(inTurn)
+			if restartStep, has := restartSteps[step]; has && f.needsOnlyRestart(one, newest) {
+				todo = phrase.T(restartStep)
 			}
 			rows = append(rows, page.Row{ID: string(one.ID), Glyph: glyph, Text: phrase.Words(one.Title()), Cells: []page.Cell{
 				dottedNumberCell(version.Short(f.oldestVersion(one))), {Text: todo, Order: int64(len(rows))}, f.stateCell(one),
 			}})
 		}
 	}
-	care := "admin.upgrade_step_singly"
+	votersStep := "admin.upgrade_step_singly"
 	if f.needsEveryVoter() {
-		care = "admin.upgrade_step_later"
+		votersStep = "admin.upgrade_step_later"
 	}
-	add(g.careful, "clock", care)
-	add(g.free, "arrow-right", "admin.upgrade_due")
+	add(g.oneByOne, "clock", votersStep)
+	add(g.anyTime, "arrow-right", "admin.upgrade_due")
 	add(g.restart, "repeat", "computers.upgrade_step_restart")
 	add(g.done, "check", "admin.upgrade_installed")
 	return rows

@@ -13,17 +13,19 @@ import (
 	"okienko/office/queue"
 )
 
-// change puts one entry in the place of another. Either may be zero.
+// change puts one entry in the place of another. A zero from adds an entry, and a zero to removes one. The plan's "older
+// fields" are the closures, special hours and absences that it held before it had a calendar.
 type change struct {
 	from, to plan.CalendarEntry
 	isUndo   bool
 
-	// An answer about the plan's older fields edits them directly, and so does undoing anything that was written there.
+	// If edit is set, it changes the older fields directly instead. It serves surpriseQuestion, and undoes changes to those
+	// fields.
 	edit     func(*plan.Plan)
-	about    phrase.Text
-	revision int // of the plan that the edit is meant for
+	about    phrase.Text // describes the edit in the review
+	revision int         // of the plan that the edit is meant for
 
-	before *plan.Plan // set when it is sent as a whole plan
+	before *plan.Plan // the plan to go back to; set only if the change is sent as a whole plan
 }
 
 func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edit == nil }
@@ -81,7 +83,7 @@ func (m *Model) send(c change) {
 }
 
 func (m *Model) onOutcome(o nav.Outcome[change]) {
-	m.known = knownKey{}
+	m.known = knownKey{} // makes refresh work everything out anew
 	if !o.Done {
 		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
 			m.nav.Warn(phrase.T("setup.line_old"))
@@ -92,7 +94,7 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 	savedForm := c.to.ID != "" && isSame(c.to, m.draft.entry)
 	removedForm := c.to.ID == "" && c.from.ID == m.form.old.ID && c.edit == nil
 	isOfForm := savedForm || removedForm
-	if isOfForm { // after a late answer she may be writing the next
+	if isOfForm { // if the answer is late, the form may hold the next entry already
 		m.closeForm()
 	}
 	m.nav.GoHome()
@@ -118,7 +120,7 @@ func (m *Model) reverse(c change) change {
 		}}
 	}
 	back := change{from: c.to, to: c.from, isUndo: true}
-	if c.from.ID.IsOld() {
+	if c.from.ID.IsOld() { // dates from the older fields come back as an entry of the calendar, which needs an ID
 		back.to = m.plan.Tidied(back.to)
 		back.to.ID = cmp.Or(c.to.ID, m.newID())
 	}

@@ -11,7 +11,11 @@ func (m Model) Concerns(w section.Window) (all []section.Concern) {
 	today := m.today()
 	for i := range m.plan.Calendar {
 		e := &m.plan.Calendar[i]
-		if !e.AwaitsEnd() || today.Before(e.When.Bounds().From) || w.Forbids(m.commandFor(change{from: *e, to: *e})) != nil {
+		if !e.AwaitsEnd() || today.Before(e.When.Bounds().From) {
+			continue
+		}
+		mayEdit := w.Forbids(m.commandFor(change{from: *e, to: *e})) == nil
+		if !mayEdit {
 			continue
 		}
 		item := entryItem + string(e.ID)

@@ -32,11 +32,12 @@ type fault struct {
 }
 
 // composer turns the form into the draft.
+// Its methods fill in the entry through e, and add what is wrong to the draft's faults.
 type composer struct {
 	*Model
-	f    *form
-	e    *plan.CalendarEntry
-	base *plan.Plan // without what the entry replaces
+	f    *form               // points at the model's form
+	e    *plan.CalendarEntry // points at the draft's entry
+	base *plan.Plan          // without what the entry replaces
 }
 
 // compose makes the draft anew. Pages only read it.
@@ -66,7 +67,7 @@ func (m *Model) compose() {
 	}
 	m.draft.dates = m.firstDates(c.e.When)
 	c.askQuestions()
-	m.draft.outlook = m.outlookOf(m.formChange(), false)
+	m.draft.outlook = m.outlookOf(m.formChange(), quickLook)
 }
 
 // reword puts a changed sentence into the draft without comparing any days, which is slow in a large office.
@@ -78,9 +79,9 @@ func (m *Model) reword() bool {
 		return false
 	}
 	c := composer{m, &m.form, &d.entry, m.plan}
-	faults := len(d.faults)
+	faultsBefore := len(d.faults)
 	before := d.entry.Sentence.In(lang)
-	d.faults = slices.Clip(d.faults)
+	d.faults = slices.Clip(d.faults) // new faults must not be written into a list that older models share
 	d.entry.Sentence = c.names(sentenceID, m.form.sentence)
 	d.entry = m.plan.Tidied(d.entry)
 	c.check()
@@ -88,13 +89,13 @@ func (m *Model) reword() bool {
 	isShown := false
 	// Residents' lines end with the sentence, so only that end is replaced.
 	d.lines = builder.Map(d.lines, func(line string) string {
-		if ours, found := strings.CutSuffix(line, " "+before); found {
-			line = ours + " " + after
+		if start, found := strings.CutSuffix(line, " "+before); found {
+			line = start + " " + after
 			isShown = true
 		}
 		return line
 	})
-	return isShown && after != "" && len(d.faults) == faults
+	return isShown && after != "" && len(d.faults) == faultsBefore
 }
 
 func (m *Model) formChange() change { return change{from: m.form.old, to: m.draft.entry} }
@@ -115,6 +116,8 @@ func (c composer) span(id string) calendar.Span {
 	if span, ok := calendartext.ReadHours(text); ok {
 		return span
 	}
+	// One end alone, such as "until 15", runs from or to midnight. A weekday's field, whose ID begins with hoursID, needs
+	// both.
 	h, ok := calendartext.ReadEntryHours(text)
 	isOneEnd := h.Opens+h.Closes > 0
 	isWeekday := strings.HasPrefix(id, hoursID)
@@ -161,7 +164,8 @@ func (c composer) readHours() {
 		c.require(ok, hoursID, "dates.fault_hours")
 	case !during.Valid():
 		c.require(!f.is(plan.OtherHours), hoursID, "dates.fault_hours")
-	case during.From == 0: // the hours were typed with the days
+		// In the remaining cases the hours were typed with the days. An end at midnight was left unsaid, as in "until 15".
+	case during.From == 0:
 		e.Closes = during.To
 	case during.To == calendar.AllDay().To:
 		e.Opens = during.From
@@ -178,6 +182,7 @@ func (m *Model) asksHours() bool {
 
 // hasQueues reports whether the form is about anything that has tickets and rooms.
 func (m *Model) hasQueues() bool {
+	// Units have no queues, so at least one subject must be something else.
 	return m.storesEntries() && len(only(m.form.who, ofKind(unitKind))) < len(m.form.who)
 }
 
@@ -225,6 +230,7 @@ func (c composer) readAccess() {
 	}
 }
 
+// names tidies a text in each language. Unless all are empty, the one in the office's main language is required.
 func (c composer) names(id string, typed plan.Names) plan.Names {
 	n := plan.Names{PL: c.printable(id, typed.PL), EN: c.printable(id, typed.EN), UK: c.printable(id, typed.UK)}
 	if n == (plan.Names{}) {
@@ -236,7 +242,7 @@ func (c composer) names(id string, typed plan.Names) plan.Names {
 
 // printable tidies a text, and refuses one with a character that residents would not see.
 func (c composer) printable(id, text string) string {
-	const quoted = 20
+	const quoted = 20 // so many letters before that character help the user to find it
 	text = plan.Tidy(text)
 	before, found := plan.Unshown(text)
 	letters := []rune(before)

@@ -27,7 +27,7 @@ func (m *Model) wordEntries() []wordedEntry {
 }
 
 func (m *Model) worded(e plan.CalendarEntry) wordedEntry {
-	for d := range e.When.Dates(m.today(), searchDays) {
+	for d := range e.When.Dates(m.today(), searchDays) { // only the first date is wanted, if there is one
 		return wordedEntry{e, m.sentenceOf(e), d}
 	}
 	return wordedEntry{e, m.sentenceOf(e), e.When.Bounds().From}
@@ -75,8 +75,11 @@ func (pb *pageBuilder) entryList() {
 
 func overlap(a, b calendar.Period) bool {
 	for d := range a.Dates(b.Bounds().From, searchDays) {
-		if b.Has(d) || b.EndsBefore(d) {
-			return b.Has(d)
+		if b.Has(d) {
+			return true
+		}
+		if b.EndsBefore(d) {
+			return false
 		}
 	}
 	return false

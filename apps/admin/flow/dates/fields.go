@@ -44,7 +44,8 @@ func (pb *pageBuilder) fields() {
 		if pb.asksSentence() {
 			pb.sentenceField()
 		}
-		if f.is(plan.Away) && f.old.Reason+f.text(reasonID) != "" { // given in the diary
+		hasReason := f.old.Reason != "" || f.text(reasonID) != ""
+		if f.is(plan.Away) && hasReason { // only the diary asks for a reason; here it can be corrected
 			pb.textField(reasonID, phrase.T("bookingcard.reason")).Hint = phrase.T("blocked.reason_is_read")
 		}
 		pb.rareFields()
@@ -52,7 +53,7 @@ func (pb *pageBuilder) fields() {
 	pb.showFaults()
 }
 
-// showFaults puts each fault at its control, unless she is typing there or has yet to come to it.
+// showFaults puts each fault at its control, unless the user is typing there or has yet to come to it.
 func (pb *pageBuilder) showFaults() {
 	f := &pb.form
 	for i := range pb.Page.Right {
@@ -61,14 +62,15 @@ func (pb *pageBuilder) showFaults() {
 		isDue := f.showsMissing || b.Value != ""
 		if at >= 0 && b.ID != f.editedField && isDue {
 			b.Fault = pb.draft.faults[at].why
-			if b.Kind == page.Choice && !b.Hint.Empty() { // it takes the place of what the question is about
+			if b.Kind == page.Choice && !b.Hint.Empty() { // a fault hides the hint, which says what the question is about
 				b.Fault = phrase.Words(pb.say(b.Fault) + " " + pb.say(b.Hint))
 			}
 		}
 	}
 }
 
-// sentenceField is left out of an absence that closes nothing, where it would only invite the reason.
+// sentenceField adds the sentence that residents will read. An absence that closes nothing has no such field, since it would
+// only tempt the user to publish why somebody is away.
 func (pb *pageBuilder) sentenceField() {
 	f := &pb.form
 	isNoticedWithoutCover := f.standIns == nil && len(pb.draft.lines) > 0
@@ -122,7 +124,7 @@ func (pb *pageBuilder) textField(id string, label phrase.Text) *page.Block {
 
 // subjectField adds a drop-down with ticks, unless there is nothing to tick.
 func (pb *pageBuilder) subjectField(id, label, empty string, offered func() []subject, chosen []subject, tick func(subject)) {
-	if pb.isForTyping {
+	if pb.isForTyping { // the page is built only to pass a typed letter to its text field
 		return
 	}
 	list := offered()
@@ -176,6 +178,8 @@ func (m *Model) setByWeekday(on bool) {
 	hours := cmp.Or(typed.Hours, f.typed.During)
 	for n := range len(week) {
 		d := cmp.Or(f.period().Bounds().From, m.today()).AddDays(n)
+		// An open day gets the hours typed for that weekday, or else those typed for all days, or else its usual hours and
+		// breaks with any end that was typed, as in "until 15".
 		if _, usual := hoursOf(m.plan, m.plan.On(d), f.who[0]); usual.Valid() {
 			ends := calendar.Span{From: cmp.Or(typed.Opens, usual.From), To: cmp.Or(typed.Closes, usual.To)}
 			breaks := calendar.Span{From: usual.From, To: usual.To}.Outside(usual)
@@ -281,6 +285,7 @@ func (pb *pageBuilder) suggestWithdrawal() {
 	}))
 }
 
+// fold adds a heading that opens and closes a part of the form, and reports whether that part is open.
 func (pb *pageBuilder) fold(id, label string, isOpen *bool) bool {
 	pb.Add(page.Block{Kind: page.Fold, ID: id, Text: phrase.T(label), On: *isOpen})
 	pb.OnPress(id, func() { *isOpen = !*isOpen })
@@ -301,7 +306,7 @@ func (pb *pageBuilder) rareFields() {
 	if hasParts {
 		label = "dates.more_except"
 	}
-	isAsked := slices.ContainsFunc(pb.draft.questions, func(q question) bool { return q.id == accessID })
+	isAsked := slices.ContainsFunc(pb.draft.questions, func(q question) bool { return q.id == accessID }) // see questionFields
 	isOpen := pb.fold(moreID, label, &f.showsMore)
 	if hasParts && (isOpen || f.except != nil) {
 		pb.exceptField("dates.except")

@@ -9,7 +9,7 @@ import (
 
 const (
 	searchDays  = 366 // how far into an entry's days anything is looked for
-	sampleDates = 14  // how many of them are compared for each typed letter; a holiday then hides no weekday
+	sampleDates = 14  // how many days are compared after each typed letter: each weekday twice, in case one is a holiday
 )
 
 func (m *Model) firstDates(p calendar.Period) (all []calendar.Date) {
@@ -24,10 +24,10 @@ func (m *Model) firstDates(p calendar.Period) (all []calendar.Date) {
 
 // sharedDates returns the first few days, from today on, that two periods have in common.
 func (m *Model) sharedDates(a, b calendar.Period) (all []calendar.Date) {
-	const most = 4 // more than a long weekend
+	const maxDates = 4 // more than a long weekend
 	from := slices.MaxFunc([]calendar.Date{m.today(), a.Bounds().From, b.Bounds().From}, calendar.Date.Compare)
 	for d := range a.Dates(from, searchDays) {
-		if b.EndsBefore(d) || len(all) == most {
+		if b.EndsBefore(d) || len(all) == maxDates {
 			break
 		}
 		if b.Has(d) {
@@ -45,6 +45,7 @@ func named(p *plan.Plan, e *plan.CalendarEntry) (all []subject) {
 			all = append(all, subject{siteKind, string(s.ID)})
 		}
 	}
+	// Services are listed only if the entry names them, their department or their desk, not merely their building.
 	narrow := plan.CalendarEntry{Who: plan.Subjects{Departments: e.Who.Departments, Services: e.Who.Services, Desks: e.Who.Desks}, Except: e.Except}
 	all = append(all, subjectsOf(unitKind, e.Who.Units)...)
 	if narrow.Who.IsZero() {
@@ -53,7 +54,7 @@ func named(p *plan.Plan, e *plan.CalendarEntry) (all []subject) {
 	return append(all, subjectsOf(serviceKind, p.ServicesOf(narrow))...)
 }
 
-// plannedHours returns the hours of a building, a unit or a service, whoever is absent.
+// plannedHours returns the hours of a building, a unit or a service, without regard to absences.
 func plannedHours(day plan.Day, s subject) calendar.Span {
 	switch s.kind {
 	case siteKind:

@@ -42,7 +42,8 @@ const (
 
 func weekdayID(day time.Weekday) string { return hoursID + " " + strconv.Itoa(int(day)) }
 
-// form is what has been typed and chosen. It keeps answers that the chosen effect has no use for, in case she goes back.
+// form is what has been typed and chosen. It keeps answers that the chosen effect has no use for, in case
+// the user returns to another effect.
 type form struct {
 	id  plan.EntryID       // under which it will be stored
 	old plan.CalendarEntry // what it changes, as that was last shown; zero for a new one
@@ -53,9 +54,9 @@ type form struct {
 	sentence, floor       plan.Names
 
 	typed     calendartext.When // read from the field of days
-	weekdays  []time.Weekday    // from the controls below it; what is typed comes first
-	nth       []int
-	picked    string // the days, as page.Month takes them
+	weekdays  []time.Weekday    // from the controls below that field; weekdays typed into it overrule these
+	nth       []int             // weeks of the month, as in "the second Tuesday"
+	picked    string            // the days, as page.Month takes them
 	byWeekday bool
 
 	lang                   string // of the sentence and floor that are shown; empty for the office's
@@ -91,6 +92,7 @@ func (f *form) period() calendar.Period {
 
 // setPeriod writes the days into their field, and all else into the controls below it.
 func (f *form) setPeriod(p calendar.Period, lang string) {
+	// Hours that were typed with the days move to their own field, since the days' text is about to be written anew.
 	if during := calendartext.Hours(f.typed.During); during != "" && !f.givesHours() {
 		f.set(duringID, during)
 	} else if during != "" && f.text(hoursID) == "" {
@@ -131,8 +133,9 @@ func (m *Model) openEntry(e plan.CalendarEntry) {
 	if e.Who.IsZero() && f.what != "" {
 		m.chooseEffect(f.what)
 	}
+	// The draft is composed twice: first to learn its questions, and then with the answers that a stored entry implies.
 	m.compose()
-	for _, q := range m.draft.questions { // a stored entry has answered them by what it leaves out
+	for _, q := range m.draft.questions {
 		if isStored && f.texts[q.id] == "" && q.unsaid != "" {
 			f.set(q.id, q.unsaid)
 		}
@@ -192,7 +195,7 @@ func (m *Model) chooseEffect(what plan.Effect) {
 	if f.who == nil || isStillDefault {
 		f.who = m.defaultWho(what)
 	}
-	if f.what != what && f.what != "" { // it was the answer to another question
+	if f.what != what && f.what != "" { // the access that was chosen for one effect does not carry over
 		f.set(accessID, "")
 	}
 	f.what = what
@@ -207,7 +210,8 @@ func (m *Model) tickWho(ticked subject) {
 	list := toggled(m.form.who, ticked)
 	if slices.Contains(list, ticked) {
 		list = only(list, func(s subject) bool {
-			isBeside := ticked.is(officeKind) && s.is(siteKind) && m.form.givesHours() // the hours then replace its own week
+			// A building may stay ticked beside the whole office: the entry's hours then replace that building's own week.
+			isBeside := ticked.is(officeKind) && s.is(siteKind) && m.form.givesHours()
 			isUnrelated := !s.is(officeKind) && !s.isWithin(m.plan, ticked) && !ticked.isWithin(m.plan, s)
 			return s == ticked || isBeside || isUnrelated
 		})
@@ -234,16 +238,16 @@ func (m *Model) followColleagues() {
 	f.who = only(f.who, exists)
 	f.except = only(f.except, exists)
 	f.standIns = only(f.standIns, exists)
-	now, isThere := m.plan.Entry(cmp.Or(f.old.ID, f.id))
+	stored, isThere := m.plan.Entry(cmp.Or(f.old.ID, f.id))
 	switch {
-	case isThere && isSame(now, f.old):
-		f.old = now
+	case isThere && isSame(stored, f.old): // unchanged, except perhaps for its version
+		f.old = stored
 		return
-	case isThere && isSame(now, m.draft.entry): // the answer to saving it was lost
+	case isThere && isSame(stored, m.draft.entry): // this window has saved it, but the office's answer was lost
 		m.closeForm()
 	case isThere:
-		f.old = now
-		f.colleague = phrase.T("dates.changed_meanwhile", "Entry", m.sentenceOf(now))
+		f.old = stored
+		f.colleague = phrase.T("dates.changed_meanwhile", "Entry", m.sentenceOf(stored))
 	case f.old.ID != "":
 		f.old = plan.CalendarEntry{}
 		f.id = ""

@@ -20,7 +20,7 @@ import (
 type grid struct {
 	*Model
 	days  plan.Days
-	shown []*plan.CalendarEntry // the form's first, so that a full cell does not hide it
+	shown []*plan.CalendarEntry // the form's entry comes first, so that a full cell does not hide it
 }
 
 // maxLines bounds the work for a day. Its cell shows fewer, and the list has all its entries.
@@ -57,7 +57,7 @@ var byWeight = []plan.Effect{plan.Closed, plan.OnDuty, plan.OtherHours, plan.Off
 
 // closuresFirst moves the lines that say what is closed to the front.
 func (g grid) closuresFirst(lines []page.Cell) {
-	prefix := g.briefly(calendar.Span{}) + ":"
+	prefix := g.briefly(calendar.Span{}) + ":" // empty hours read "closed"
 	closes := func(c page.Cell) bool { return c.Tone == page.Bad && strings.HasPrefix(g.say(c.Text), prefix) }
 	others := only(lines, func(c page.Cell) bool { return !closes(c) })
 	copy(lines, append(only(lines, closes), others...))
@@ -71,7 +71,7 @@ func (m *Model) hoursOrClosed(s calendar.Span) string {
 	return cmp.Or(calendartext.Hours(s), m.say(phrase.T("setup.closed")))
 }
 
-// briefly leaves room for a name after the hours.
+// briefly shortens "8:00–12:00" to "8–12", to leave room for a name after the hours.
 func (m *Model) briefly(s calendar.Span) string {
 	return strings.ReplaceAll(m.hoursOrClosed(s), ":00", "")
 }
@@ -137,7 +137,9 @@ func hoursOf(p *plan.Plan, day plan.Day, s subject) (open, usual calendar.Span) 
 		return o.Hours, o.Usual
 	}
 	for _, id := range s.services(p) {
-		if own := day.Service(id); own.IsOffered() { // a stop shortens it, but hours for appointments alone do not
+		if own := day.Service(id); own.IsOffered() {
+			// A service counts as open while it gives tickets, and in the hours for which the plan allows none. So a stop by
+			// staff shortens the day, but hours for appointments alone do not.
 			open = open.Union(own.Tickets).Union(own.Hours.Outside(own.TicketLimit))
 			usual = usual.Union(own.Usual)
 		}
@@ -161,16 +163,20 @@ func (g grid) accessLine(day plan.Day) string {
 	return strings.ReplaceAll(g.say(text), ":00", "")
 }
 
-// otherBuildings names those that depart from the first, in the whole office's calendar.
+// otherBuildings names the buildings whose hours differ from the first one's. Only the whole office's calendar has these
+// lines.
 func (g grid) otherBuildings(day plan.Day, first plan.Opening) (lines []page.Cell) {
-	for i := 1; i < len(g.plan.Sites) && g.scope.is(officeKind); i++ {
+	if !g.scope.is(officeKind) {
+		return nil
+	}
+	for i := 1; i < len(g.plan.Sites); i++ {
 		s := &g.plan.Sites[i]
 		other := day.Site(s.ID)
 		isUsual := other.Hours == other.Usual
 		text := g.briefly(other.Hours) + ": " + s.Name.In(g.win.Lang)
 		switch {
 		case other.Hours == first.Hours:
-		case !other.Open && isUsual && first.Usual.Valid(): // as in every week
+		case !other.Open && isUsual && first.Usual.Valid(): // it is closed on this day of every week, which needs no line
 		case isUsual && first.Hours == first.Usual:
 			lines = append(lines, cell(page.Dim, text))
 		default:

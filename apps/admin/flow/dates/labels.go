@@ -33,7 +33,7 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 		add(g.absenceLabel(e), nil)
 		unserved := only(g.plan.ServicesOf(*e), day.AllAbsent)
 		if unserved != nil && !g.days.OpenInAbsence && !g.scope.is(serviceKind) {
-			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved))
+			add(g.briefly(calendar.Span{}), subjectsOf(serviceKind, unserved)) // empty hours read "closed"
 		}
 	case plan.OtherRoom:
 		add(periodtext.Join(", ", e.Address, g.say(i18n.Room(e.Room))), parts)
@@ -45,7 +45,7 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 		add(e.Sentence.In(g.win.Lang), nil)
 	default:
 		for _, s := range slices.Concat(parts, g.partsOfScope(e.Except)) {
-			if !s.is(siteKind) && len(lines) < maxLines { // otherBuildings has those
+			if !s.is(siteKind) && len(lines) < maxLines { // buildings get their lines from otherBuildings
 				open, _ := hoursOf(g.plan, day, s)
 				add(g.briefly(open), []subject{s})
 			}
@@ -57,15 +57,16 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 	return lines
 }
 
+// partsOfScope returns the subjects that lie within the one whose calendar is shown, without that one itself.
 func (g grid) partsOfScope(all plan.Subjects) []subject {
 	return only(split(all), func(s subject) bool { return s != g.scope && (g.scope.is(officeKind) || s.isWithin(g.plan, g.scope)) })
 }
 
 // holds is false on the days of an entry that are closed anyway, or that another entry decides.
 func (g grid) holds(day plan.Day, e *plan.CalendarEntry) bool {
-	other := day.Without(e.ID)
+	withoutEntry := day.Without(e.ID)
 	if e.ID.IsOld() || !g.storesEntries() {
-		other = day.Usual()
+		withoutEntry = day.Usual()
 	}
 	excepted := named(g.plan, &plan.CalendarEntry{Who: e.Except})
 	return slices.ContainsFunc(append(named(g.plan, e), excepted...), func(s subject) bool {
@@ -73,9 +74,9 @@ func (g grid) holds(day plan.Day, e *plan.CalendarEntry) bool {
 		isRoomOrAccess := e.What == plan.OtherRoom || e.What == plan.OtherAccess
 		switch {
 		case e.What == plan.Closed, e.What == plan.OtherHours, e.What == plan.OnDuty:
-			return open != plannedHours(other, s)
+			return open != plannedHours(withoutEntry, s)
 		case s.is(serviceKind) && e.Who.Desks == nil && isRoomOrAccess:
-			return findingOf(day, s) != findingOf(other, s)
+			return findingOf(day, s) != findingOf(withoutEntry, s)
 		default:
 			return open.Valid()
 		}

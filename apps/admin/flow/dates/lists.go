@@ -20,7 +20,7 @@ func among[T comparable](list []T) func(T) bool {
 	return func(item T) bool { return slices.Contains(list, item) }
 }
 
-// toggled returns a copy of a list that has an item if the list has not, and the reverse.
+// toggled returns a copy of a list with the item removed if it was there, and added if not.
 func toggled[T comparable](list []T, item T) []T {
 	if slices.Contains(list, item) {
 		return only(list, func(other T) bool { return other != item })

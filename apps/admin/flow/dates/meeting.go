@@ -16,7 +16,7 @@ const (
 	maxMeetings = 3
 )
 
-// noteMeetings says which entry holds wherever another has the same day and subject.
+// noteMeetings says which entry holds wherever e meets another, that is, where both have the same day and subject.
 func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	if e.What == plan.OnlySentence {
 		return
@@ -64,23 +64,25 @@ func needsSaying(verdict string, e, other *plan.CalendarEntry) bool {
 	return verdict == otherHolds || verdict != "" && areOfOneKind
 }
 
-// isOfPlace tells rooms and absences from hours. That one of each holds together needs no saying.
+// isOfPlace tells entries about rooms and absences from those about hours. That a new room and new hours both hold needs no
+// saying.
 func isOfPlace(e *plan.CalendarEntry) bool { return e.What == plan.Away || e.What == plan.OtherRoom }
 
 // sharedSubjects returns some of the buildings, units and services that both entries speak of.
 func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
-	const most = 12
+	const maxSubjects = 12
 	all := slices.Concat(named(p, a), named(p, b), named(p, &plan.CalendarEntry{Who: a.Except}), named(p, &plan.CalendarEntry{Who: b.Except}))
 	changesAccess := a.Access != "" || b.Access != ""
 	changesRoom := a.What == plan.OtherRoom || b.What == plan.OtherRoom
 	if changesAccess || changesRoom {
 		all = append(all, subjectsOf(serviceKind, p.ServicesOf(*a))...)
 	}
+	// Of these candidates, keep those that lie within both entries.
 	for _, e := range []*plan.CalendarEntry{a, b} {
 		who := append(split(e.Who), named(p, e)...)
 		all = only(all, func(s subject) bool { return s.isWithin(p, who...) })
 	}
-	return all[:min(len(all), most)]
+	return all[:min(len(all), maxSubjects)]
 }
 
 const (
@@ -113,7 +115,7 @@ func verdict(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []
 			case both == mine:
 				found = thisHolds
 			}
-			if key != "" && key != found {
+			if key != "" && key != found { // each entry decides some day or subject
 				return bothHold
 			}
 			key = found

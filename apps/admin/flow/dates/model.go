@@ -40,7 +40,7 @@ type Model struct {
 
 	plan         *plan.Plan // never changed in place
 	level        int
-	staffsDay    plan.Today
+	staffsDay    plan.Today                       // what staff have done today, such as stops and stand-ins
 	helpers      map[plan.ServiceID][]plan.DeskID // see callingHelpers
 	dayChanges   int                              // how often those two have changed
 	waiting      map[plan.ServiceID]int
@@ -63,17 +63,18 @@ type Model struct {
 	undo     change // reverses the last one from this window
 
 	focus      string
-	focusCount int
+	focusCount int // rises with each request for the focus; see Page
 	idCount    int
 }
 
 // knownKey is all on which the worded entries and the permitted subjects depend. The zero value has them made anew.
 type knownKey struct {
-	version      plan.Version
-	count, level int // absences are erased without a new version
-	dayChanges   int
-	today        calendar.Date
-	lang         string
+	version    plan.Version
+	count      int // of entries, since absences are erased without a new version
+	level      int
+	dayChanges int
+	today      calendar.Date
+	lang       string
 }
 
 // New returns the initial model.
@@ -96,11 +97,11 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	if isNews && news.State != nil {
 		m.onNews(news)
 	}
-	outcome, _ := m.nav.Update(msg) // a job has one command
+	outcome, _ := m.nav.Update(msg) // a change is one command, so no next one waits to be sent
 	if outcome != nil {
 		m.onOutcome(*outcome)
 	}
-	if w.Entry != section.Hours || m.plan.Revision == 0 {
+	if w.Entry != section.Hours || m.plan.Revision == 0 { // another section is shown, or no plan has arrived
 		m.known = knownKey{}
 		m.callList = displaced.Model{}
 		return m, nil
@@ -156,7 +157,9 @@ func (m *Model) refresh(isNews bool) {
 		return
 	}
 	m.known = key
-	if isNews { // the window's check of rights learns of the news only after the sections
+	if isNews {
+		// The window updates its check of rights only after the sections have had the news. What is worked out now
+		// may rest on the old rights, so the next message must work it out again.
 		m.known = knownKey{}
 	}
 	m.entries = m.wordEntries()
@@ -203,10 +206,11 @@ func (m *Model) newID() plan.EntryID {
 // Home reports whether the calendar itself is shown.
 func (m Model) Home() bool { return m.nav.AtHome() }
 
-// Unsaved reports whether the form holds an entry, finished or not, that the office does not have. Days alone are none.
+// Unsaved reports whether the form holds an entry, finished or not, that the office does not have.
+// Days without an effect are no entry yet.
 func (m Model) Unsaved() bool { return m.form.what != "" && m.form.isTouched }
 
-// NotSaved warns of that before the window closes.
+// NotSaved warns of an unsaved entry before the window closes.
 func (m Model) NotSaved() Model {
 	m.nav.Warn(phrase.T("dates.not_saved"))
 	return m

@@ -17,11 +17,15 @@ const (
 	shownWeeks = 5
 )
 
-func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-(int(d.Weekday()) + 6) % 7) }
+func mondayOf(d calendar.Date) calendar.Date {
+	sinceMonday := (int(d.Weekday()) + 6) % 7 // Weekday counts from Sunday
+	return d.AddDays(-sinceMonday)
+}
 
 func (m *Model) firstShownDay() calendar.Date { return cmp.Or(m.monday, mondayOf(m.today())) }
 
-// revealDay turns the calendar to a day. One just below it moves it by a week, as an arrow key should.
+// revealDay turns the calendar to a day. For a day in the week just below the grid it turns one week, as an arrow key
+// should.
 func (m *Model) revealDay(d calendar.Date) {
 	first := m.firstShownDay()
 	switch below := first.AddDays(7 * shownWeeks); {
@@ -43,8 +47,9 @@ func (m *Model) revealPeriod() {
 		first = coming[0]
 	}
 	last := cmp.Or(p.Bounds().To, first)
+	// Start from the present week, and reveal the first day last, so that it is in sight if not all days fit.
 	m.monday = calendar.Date{}
-	m.form.picked = last.String() + page.RangeSeparator + first.String()
+	m.form.picked = last.String() + page.RangeSeparator + first.String() // the date after the separator gets the cursor
 	m.revealDay(last)
 	m.revealDay(first)
 }
@@ -63,7 +68,7 @@ func (pb *pageBuilder) month() {
 	builder.On(pb.Builder, monthID, func(page.Opened) { pb.focusOn(kindID) })
 }
 
-// pickDays gives the form its days. A stored entry that she has only looked at is left as it is.
+// pickDays gives the form its days. A stored entry that the user has only looked at is left as it is.
 func (m *Model) pickDays(picked page.Picked) {
 	a, b, _ := strings.Cut(picked.Row, page.RangeSeparator)
 	from, errFrom := calendar.ParseDate(a)

@@ -29,9 +29,10 @@ func takes(what plan.Effect, s subject) bool {
 	return !s.is(deskKind)
 }
 
-// permittedSubjects asks the office's rules about a day off, or an absence, of each subject.
+// permittedSubjects returns those for which the user may make entries. It asks the office's rules whether she could save a
+// day off for each, or for a desk an absence.
 func (m *Model) permittedSubjects() []subject {
-	if !m.storesEntries() { // the review checks the whole plan
+	if !m.storesEntries() { // offer what the older fields can hold; the review checks her right to the whole change
 		return only(allSubjects(m.plan), func(s subject) bool {
 			_, follows := s.parent(m.plan)
 			isUnitWithOwnWeek := s.is(unitKind) && !follows
@@ -76,6 +77,7 @@ func (m *Model) scopes() []subject {
 // defaultWho returns the subject whose calendar is shown, or else the one part of it that is the person's own.
 // It never returns anything wider.
 func (m *Model) defaultWho(what plan.Effect) []subject {
+	// The whole office is not proposed for another room.
 	if m.scope.is(officeKind) && what == plan.OtherRoom && slices.Contains(m.permitted, m.scope) {
 		return nil
 	}
@@ -114,6 +116,7 @@ func (m *Model) isInScope(e *plan.CalendarEntry) bool {
 			desk, _ := m.plan.Desk(plan.DeskID(s.id))
 			return desk.Offers(plan.ServiceID(m.scope.id))
 		}
+		// A department's calendar shows entries about its parts, and those about its building whose effect can apply to it.
 		return s.isWithin(m.plan, m.scope) || takes(e.What, m.scope) && m.scope.isWithin(m.plan, s)
 	})
 }

@@ -19,18 +19,21 @@ import (
 
 // outlook is what a change would do.
 type outlook struct {
-	next     *plan.Plan
-	days     plan.Days // with what the rules will make of today
-	lines    []string  // that residents will read
+	next     *plan.Plan // the plan after the change
+	days     plan.Days  // with what the rules will make of today
+	lines    []string   // that residents will read
 	notes    []page.Block
-	lost     []booking.Booking
-	restored []booking.Booking
-	blocker  phrase.Text // why it cannot be applied
+	lost     []booking.Booking // appointments that lose their time
+	restored []booking.Booking // appointments that get it back
+	blocker  phrase.Text       // why it cannot be applied
 }
 
 func (o *outlook) note(id string, weight page.Weight, text phrase.Text) {
 	o.notes = append(o.notes, page.Block{Kind: page.Note, ID: id, Weight: weight, Text: text})
 }
+
+// How closely outlookOf looks: quickly after each typed letter, and thoroughly for the review.
+const quickLook, thoroughLook = false, true
 
 // outlookOf looks at a change. Only a thorough look searches a long entry's whole year for an effect.
 func (m *Model) outlookOf(c change, isThorough bool) outlook {
@@ -89,14 +92,16 @@ func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Tex
 	}
 	isOver := e.When.EndsBefore(today)
 	switch {
-	case e.ID == "", c.isUndo:
+	case e.ID == "", c.isUndo: // no new entry is to be judged
 	case isOver && e.When.Bounds().From == c.from.When.Bounds().From: // it has ended early
 	case isOver:
 		return phrase.T("dates.past", "Days", calendartext.WriteWhen(calendartext.When{Period: e.When}, m.win.Lang))
+	// A calendar that is over the limit already may still change, as long as it does not grow.
 	case comingCount(next, today) > max(plan.MaxEntries, comingCount(m.plan, today)):
 		return phrase.T("dates.too_many", "Number", strconv.Itoa(plan.MaxEntries))
-	case c.from.ID != "" && e.When.Bounds().From.Before(today): // what is left of it may be a weekend
+	case c.from.ID != "" && e.When.Bounds().From.Before(today): // it has begun, and needs no effect: only a weekend may be left
 	case !isThorough && m.draft.faults != nil: // an answer may yet give it an effect
+	// A quick look searches for an effect only in a short entry.
 	case (isThorough || len(m.firstDates(e.When)) < sampleDates) && !m.hasEffect(c, next):
 		return m.noEffectText(&e)
 	}
@@ -175,7 +180,7 @@ func (m *Model) noteAbsence(o *outlook, e *plan.CalendarEntry) {
 
 // noteUnbookable names the services for which an entry promises appointments that nobody can make.
 func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
-	open := *e
+	open := *e // its subjects are those that stay open: of a closure, the exceptions
 	p := o.next
 	if e.What == plan.Closed {
 		open = plan.CalendarEntry{Who: e.Except}
@@ -186,6 +191,8 @@ func (m *Model) noteUnbookable(o *outlook, e *plan.CalendarEntry) {
 	day := p.On(m.today())
 	services := only(p.ServicesOf(open), func(id plan.ServiceID) bool { return !day.Rests(id) && p.Served(id) })
 	lacking := only(services, func(id plan.ServiceID) bool { return !p.TakesBookings(id) })
+	// "Tickets and appointments" for a whole department needs no warning just because some of its services have only
+	// tickets.
 	ticketsRemain := e.Access == plan.BothWays && !e.TicketHours.Valid()
 	isMeantForTheOthers := open.Who.Services == nil && len(lacking) < len(services)
 	isHarmless := ticketsRemain && isMeantForTheOthers

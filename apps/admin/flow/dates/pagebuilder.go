@@ -25,7 +25,7 @@ type pageBuilder struct {
 	*builder.Builder
 	Page page.Page
 
-	isForTyping bool // only its fields matter
+	isForTyping bool // it is built only to pass on a typed letter, so it needs just its text fields
 }
 
 func (m *Model) build(isForTyping bool) *pageBuilder {
@@ -45,13 +45,14 @@ func (m Model) Page(w section.Window) page.Page {
 		m, _ = Update(m, nil, w)
 	}
 	m.win = w
-	p := m.nav.Complete(m.build(false).Page, func(at place) phrase.Text {
+	const isForTyping = false
+	p := m.nav.Complete(m.build(isForTyping).Page, func(at place) phrase.Text {
 		if at == reviewPlace {
 			return phrase.T("setup.page.review")
 		}
 		return phrase.T("frame.hours")
 	})
-	if m.focus != "" && m.nav.AtHome() { // only a new name moves the focus
+	if m.focus != "" && m.nav.AtHome() { // the window applies Focus only when the page's name changes
 		p.Name = p.Name + "-" + strconv.Itoa(m.focusCount)
 		p.Focus = m.focus
 	}
@@ -61,7 +62,7 @@ func (m Model) Page(w section.Window) page.Page {
 func (m *Model) onInput(msg any) {
 	typed, isTyped := msg.(page.Typed)
 	pb := m.build(isTyped)
-	m.form.editedField = typed.ID
+	m.form.editedField = typed.ID // empty for any input but typing
 	m.nav.Clear()
 	pb.Dispatch(msg)
 }
@@ -104,7 +105,7 @@ func (pb *pageBuilder) calendarPage() {
 }
 
 func (pb *pageBuilder) header() {
-	if pb.scope.is(officeKind) && !pb.keepsOnlyUnits() { // above another calendar they would seem to be its own
+	if pb.scope.is(officeKind) && !pb.keepsOnlyUnits() { // above a service's calendar, these buttons would seem to edit that service
 		for _, item := range []string{weekItem, holidaysItem} {
 			pb.HeaderButton(pb.button("part "+item, "setup.part."+item, func() { pb.request(section.Open{Entry: section.Hours, Item: item}) }), "")
 		}
@@ -119,6 +120,7 @@ func (pb *pageBuilder) header() {
 
 func (pb *pageBuilder) toolbar() {
 	pb.Select("scope", "dates.scope", pb.subjectOptions(pb.scopes(), []subject{pb.scope}, pb.chooseScope)).Bare = true
+	// A turn is one week shorter than the grid, so that one row stays in sight.
 	turn := func(weeks int) func() { return func() { pb.monday = pb.firstShownDay().AddDays(7 * weeks) } }
 	pb.Actions("turn",
 		pb.button("earlier", "dates.do_earlier", turn(1-shownWeeks)),
@@ -126,7 +128,8 @@ func (pb *pageBuilder) toolbar() {
 		pb.button("later", "dates.do_later", turn(shownWeeks-1)))
 }
 
-// chooseScope turns to another calendar. A new entry that was only for the last one's subject follows.
+// chooseScope turns to another subject's calendar. A new entry that still has the subject proposed by the last calendar gets
+// the one that this calendar proposes.
 func (m *Model) chooseScope(s subject) {
 	f := &m.form
 	isNewEntry := f.what != "" && f.old.ID == ""

@@ -48,7 +48,7 @@ func yesOrNo(id, key string, hint phrase.Text, unsaid string) question {
 // takeAnswers fills in those that an entry holds.
 func (f *form) takeAnswers(e *plan.CalendarEntry) {
 	if e.OnlyShorter {
-		f.set(shorterID, no)
+		f.set(shorterID, no) // the question is whether days may become longer too
 	}
 	if e.Beyond {
 		f.set(beyondID, yes)
@@ -88,6 +88,7 @@ func (c composer) askQuestions() {
 	c.askWithdrawal()
 }
 
+// with returns the plan with a version of the entry. Questions compare such plans to see whether an answer matters.
 func (c composer) with(e plan.CalendarEntry) *plan.Plan { return c.base.WithEntry(e) }
 
 func (c composer) without() *plan.Plan { return c.base.WithoutEntry(c.e.ID) }
@@ -134,7 +135,7 @@ func (c composer) askOtherDays() {
 		return
 	}
 	answer := c.ask(q)
-	if answer != closed {
+	if answer != closed { // the entry keeps to the weekdays that it names, so the others stay as usual
 		e.When.Weekdays = given
 	}
 }
@@ -146,6 +147,8 @@ func (c composer) askShorter() {
 	}
 	all := c.shiftsBy(c.without(), *c.e)
 	longer := only(all, func(s shift) bool { return s.is.Minutes() > s.was.Minutes() || c.f.old.OnlyShorter && s.gains() })
+	// There is doubt if the same hours lengthen some days and shorten others, or if the stored entry was set only to
+	// shorten.
 	isMixed := slices.ContainsFunc(all, func(s shift) bool { return s.is.Minutes() < s.was.Minutes() }) && c.e.Week == calendar.Week{}
 	raisesNoDoubt := !isMixed && !c.f.old.OnlyShorter
 	if longer == nil || raisesNoDoubt {
@@ -167,6 +170,7 @@ func (c composer) askAnyway() bool {
 	duty := *c.e
 	duty.What = plan.OnDuty
 	before := c.without()
+	// Ask only if other hours would change nothing even beyond the building's own, while a duty would.
 	if c.shiftsBy(before, free) != nil || c.shiftsBy(before, duty) == nil {
 		return false
 	}
@@ -184,20 +188,21 @@ func (c composer) askBeyond() {
 	if isOtherKind || !e.HasHours() {
 		return
 	}
-	// cutWithout returns the hours that a freer version of the entry would add. The first such version names each
-	// building, so that it replaces their own weeks. The second goes beyond the hours of whatever its subjects belong to.
-	cutWithout := func(free plan.CalendarEntry) []shift { return only(c.shiftsBy(c.with(*e), free), shift.gains) }
+	// gainedBy returns the hours that a freer version of the entry would add.
+	gainedBy := func(free plan.CalendarEntry) []shift { return only(c.shiftsBy(c.with(*e), free), shift.gains) }
+	// First try naming each building, so that the entry replaces their own weeks.
 	everywhere := *e
 	everywhere.Who.Sites = joined(named(c.base, e)...).Sites
-	if cut := only(subjectsIn(cutWithout(everywhere)), ofKind(siteKind)); cut != nil {
+	if cut := only(subjectsIn(gainedBy(everywhere)), ofKind(siteKind)); cut != nil {
 		answer := c.ask(yesOrNo(ownWeekID, "dates.ask.own_week", phrase.Words(c.namesOf(cut)), no))
 		if answer == yes {
 			e.Who.Sites = append(e.Who.Sites, joined(cut...).Sites...)
 		}
 	}
+	// Then try going beyond the hours of whatever the entry's subjects belong to.
 	free := *e
 	free.Beyond = true
-	if cut := cutWithout(free); c.storesEntries() && cut != nil {
+	if cut := gainedBy(free); c.storesEntries() && cut != nil {
 		first := cut[0]
 		hint := phrase.T("dates.ask.beyond_hint", "Day", displaced.Day(c.win.Lang, first.date), "Yes", c.hoursOrClosed(first.is), "No", c.hoursOrClosed(first.was))
 		e.Beyond = c.ask(yesOrNo(beyondID, "dates.ask.beyond", hint, no)) == yes
@@ -233,7 +238,8 @@ func (c composer) askAccess() {
 	q := question{id: accessID, text: phrase.T("dates.access"), answers: accessAnswers, unsaid: asUsual}
 	hasUsualHours := slices.ContainsFunc(c.draft.dates, func(d calendar.Date) bool { return plannedHours(before.On(d), extra[0].subject).Valid() })
 	extendsUsualHours := hasUsualHours && e.What != plan.OnDuty
-	if extendsUsualHours || c.f.old.ID != "" { // any other answer holds for the usual hours too
+	// Any answer but "as usual" would hold for the usual hours too. And a stored entry may have left the access unsaid.
+	if extendsUsualHours || c.f.old.ID != "" {
 		q.answers = append([]string{asUsual}, accessAnswers...)
 	}
 	c.ask(q)
@@ -263,12 +269,13 @@ func (c composer) askDuties() {
 		wasAnswered := slices.Contains(old.Keeps, duty.ID) || slices.Contains(old.Cancels, duty.ID)
 		if differs(keeps, cancels) {
 			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
-			if differs(keeps, *c.e) {
+			if differs(keeps, *c.e) { // a closure that does not mention the duty would cut it
 				q.unsaid = no
 			}
 			isAsBefore := old.ID == c.e.ID && isSame(plan.CalendarEntry{Who: old.Who, When: old.When}, plan.CalendarEntry{Who: c.e.Who, When: c.e.When})
 			answer := c.ask(q)
-			if answer == q.unsaid && !wasAnswered && isAsBefore { // the duty may hold in part, which no answer says
+			// An unchanged closure that never mentioned the duty stays so: the duty may hold in part, and neither answer says that.
+			if answer == q.unsaid && !wasAnswered && isAsBefore {
 				continue
 			}
 		} else if !wasAnswered {
@@ -283,7 +290,8 @@ func (c composer) askDuties() {
 	}
 }
 
-// askWithdrawal is for an entry until further notice, which may well be over before the later appointments.
+// askWithdrawal asks up to which day appointments are to be withdrawn. It is for an entry until further notice, which may
+// well be over before the later ones.
 func (c composer) askWithdrawal() {
 	if !c.e.IsIndefinite() || c.e.IsClosedForGood() || c.draft.lacksEnd() {
 		return

@@ -51,7 +51,7 @@ func (m *Model) review(c change) {
 	m.renewReview()
 }
 
-// renewReview looks at the change again. It returns to the calendar if that now needs another word from her.
+// renewReview looks at the change again. It returns to the calendar if the stored entry or the draft has changed.
 func (m *Model) renewReview() {
 	c, isCurrent := m.current(m.reviewed)
 	isOfForm := c.to.ID != "" && !c.isUndo
@@ -62,7 +62,7 @@ func (m *Model) renewReview() {
 		return
 	}
 	m.reviewed = c
-	m.outlook = m.outlookOf(c, true)
+	m.outlook = m.outlookOf(c, thoroughLook)
 }
 
 // apply sends the reviewed change, unless somebody has meanwhile booked a time that it takes away.
@@ -120,6 +120,7 @@ func (pb *pageBuilder) peopleToCall(o *outlook) {
 	}
 	list := displaced.List{Calendar: pb.appointments, People: slices.Concat(o.lost, untold), Now: pb.win.Now, Lang: pb.win.Lang, Restored: untold}
 	pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.win.Who, pb.win.Forbids, func(ask displaced.OpenContacts) { pb.request(ask) })
+	// AddPreview has made a whole page. The review keeps its columns, but has its own name, title and top.
 	pb.Page.Name = ""
 	pb.Page.Title = phrase.Text{}
 	pb.Page.Top = nil
@@ -131,7 +132,8 @@ func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
 	const maxLines = 3
 	lines := o.lines
 	if len(lines) > maxLines && pb.nav.AtHome() {
-		lines = append(lines[:maxLines-1:maxLines-1], lines[maxLines-1]+" …")
+		lines = slices.Clone(lines[:maxLines])
+		lines[maxLines-1] += " …"
 	}
 	switch {
 	case !o.blocker.Empty():
@@ -146,11 +148,11 @@ func (pb *pageBuilder) consequences(o *outlook, e *plan.CalendarEntry) {
 	if len(o.lost) > 0 {
 		pb.Add(displaced.Warning(o.lost))
 	}
-	namesWaiting := false // a note about those who wait already says that the change holds today
+	hasWaitingNote := false // a note about those who wait already says that the change holds today
 	if o.next != nil && len(pb.waiting) > 0 {
-		namesWaiting = pb.waitingNotes(o.days)
+		hasWaitingNote = pb.waitingNotes(o.days)
 	}
-	pb.AddAll(only(o.notes, func(b page.Block) bool { return b.ID != "today" || !namesWaiting })...)
+	pb.AddAll(only(o.notes, func(b page.Block) bool { return b.ID != "today" || !hasWaitingNote })...)
 	if slices.ContainsFunc(o.notes, func(b page.Block) bool { return b.ID == "own_times" }) {
 		pb.offersLink()
 	}

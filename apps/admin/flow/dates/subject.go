@@ -37,9 +37,10 @@ func subjectsOf[ID ~string](kind subjectKind, ids []ID) []subject {
 	return builder.Map(ids, func(id ID) subject { return subject{kind, string(id)} })
 }
 
+// split turns the plan's lists by kind into one list, and joined does the reverse.
 func split(s plan.Subjects) (all []subject) {
 	if s.Office {
-		all = []subject{{}}
+		all = []subject{{kind: officeKind}}
 	}
 	return slices.Concat(all, subjectsOf(siteKind, s.Sites), subjectsOf(unitKind, s.Units),
 		subjectsOf(departmentKind, s.Departments), subjectsOf(serviceKind, s.Services), subjectsOf(deskKind, s.Desks))
@@ -96,15 +97,15 @@ func (s subject) parent(p *plan.Plan) (subject, bool) {
 		desk, _ := p.Desk(plan.DeskID(s.id))
 		return subject{departmentKind, string(desk.Department)}, true
 	}
-	return subject{}, s.is(siteKind)
+	return subject{}, s.is(siteKind) // a building follows the office
 }
 
 // isWithin reports whether a subject is one of some others, or a part of one.
 func (s subject) isWithin(p *plan.Plan, others ...subject) bool {
-	if !s.is(unitKind) && slices.Contains(others, subject{}) {
+	if !s.is(unitKind) && slices.Contains(others, subject{}) { // only a unit can be apart from the office
 		return true
 	}
-	for goesOn := true; goesOn; s, goesOn = s.parent(p) {
+	for exists := true; exists; s, exists = s.parent(p) {
 		if slices.Contains(others, s) {
 			return true
 		}
@@ -114,7 +115,7 @@ func (s subject) isWithin(p *plan.Plan, others ...subject) bool {
 
 // site returns a subject's building. For the whole office that is the first.
 func (s subject) site(p *plan.Plan) plan.SiteID {
-	for goesOn := true; goesOn; s, goesOn = s.parent(p) {
+	for exists := true; exists; s, exists = s.parent(p) {
 		if s.is(siteKind) {
 			return plan.SiteID(s.id)
 		}
@@ -157,7 +158,7 @@ func (m *Model) nameOf(s subject) string {
 		service, _ := p.Service(plan.ServiceID(s.id))
 		name = service.Name
 	}
-	return cmp.Or(name.In(m.win.Lang), m.plan.Name.In(m.win.Lang))
+	return cmp.Or(name.In(m.win.Lang), m.plan.Name.In(m.win.Lang)) // one without a name goes by the office's
 }
 
 func (m *Model) namesOf(list []subject) string { return shortList(builder.Map(list, m.nameOf)) }

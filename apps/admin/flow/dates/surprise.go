@@ -38,11 +38,11 @@ func (m *Model) surpriseText(s exceptions.Surprise) phrase.Text {
 // surpriseQuestion asks whether the first such days are to be closed or stay open.
 func (pb *pageBuilder) surpriseQuestion() {
 	all := exceptions.Surprises(pb.plan, pb.today())
-	if all == nil || !slices.Contains(pb.permitted, subject{}) {
+	if all == nil || !slices.Contains(pb.permitted, subject{kind: officeKind}) {
 		return
 	}
 	s := all[0]
-	text := pb.surpriseText(all[0])
+	text := pb.surpriseText(s)
 	button := func(id, label string, do func(*plan.Plan)) screen.Item {
 		return pb.button(id, label, func() {
 			pb.revealDay(s.Days[0])

@@ -28,7 +28,8 @@ func (m *Model) daysIn(q *queue.State) plan.Days {
 	days := m.daysOf(&q.Plan)
 	days.Today = q.Days(m.win.Now, m.win.Zone).Today
 	before, after := m.plan.On(days.Today.Date), q.Planned()
-	// Who is at work is copied from the real day. So is a service's absence, unless the change alters it and nobody helps.
+	// Who is at work is copied from the real day. So is whether a service's clerks are absent, except where the change
+	// alters their planned absence and no other desk helps out.
 	days.Today.Present = m.staffsDay.Present
 	for _, was := range m.staffsDay.Services {
 		if i := slices.IndexFunc(days.Today.Services, func(s plan.ServiceToday) bool { return s.Service == was.Service }); i >= 0 {
@@ -64,11 +65,11 @@ func waitingByService(q *queue.State) map[plan.ServiceID]int {
 // waitingNotes counts those who wait for a service that a change closes at once, for the day or for a while.
 func (pb *pageBuilder) waitingNotes(days plan.Days) (isShown bool) {
 	clock := pb.win.Now.Time().In(pb.win.Zone)
-	rest := calendar.Span{From: calendar.TimeOfDay(clock.Hour()*60 + clock.Minute()), To: calendar.AllDay().To}
+	restOfDay := calendar.Span{From: calendar.TimeOfDay(clock.Hour()*60 + clock.Minute()), To: calendar.AllDay().To}
 	before, after := pb.actualDays().On(pb.today()), days.On(pb.today())
 	var shut, delayed int
 	for id, n := range pb.waiting {
-		was, is := before.Service(id).Hours.Within(rest), after.Service(id).Hours.Within(rest)
+		was, is := before.Service(id).Hours.Within(restOfDay), after.Service(id).Hours.Within(restOfDay)
 		switch {
 		case !was.Valid():
 		case !is.Valid():
@@ -120,10 +121,10 @@ func callingHelpers(q *queue.State, today plan.Today, now queue.Moment) map[plan
 func (m *Model) staffLines(days plan.Days) (lines []string) {
 	p := days.Plan
 	day := days.On(days.Today.Date)
-	names := make(map[string][]string)
+	names := make(map[string][]string) // for each line, the services of which it is said
 	for _, s := range days.Today.Services {
 		service := subject{serviceKind, string(s.Service)}
-		s.Helpers = m.helpers[s.Service]
+		s.Helpers = m.helpers[s.Service] // s is a copy; only the helpers who call now are named
 		isAsPlanned := s.Stop == (calendar.Break{}) && len(s.Helpers) == 0
 		if isAsPlanned || !service.isWithin(p, m.scope) {
 			continue
@@ -150,7 +151,7 @@ func staffTexts(day plan.Day, s plan.ServiceToday) (all []phrase.Text) {
 		return nil
 	case own.Pause != calendar.Break{}:
 		all = append(all, phrase.T("dates.paused", "Time", calendartext.Time(own.Pause.To)))
-	case own.Tickets != own.Hours.Within(own.TicketLimit):
+	case own.Tickets != own.Hours.Within(own.TicketLimit): // staff have stopped the tickets earlier than planned
 		all = append(all, phrase.T("dates.stopped", "Time", calendartext.Time(max(own.Tickets.To, own.Hours.From))))
 	}
 	for _, desk := range day.Desks(s.Service) {

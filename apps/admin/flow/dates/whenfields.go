@@ -26,6 +26,7 @@ func weekdayName(day time.Weekday) phrase.Text {
 }
 
 func nthName(n int) phrase.Text {
+	// calendar.Last is negative, and so gets the first word.
 	return phrase.T("dates.nth." + []string{"last", "first", "second", "third", "fourth", "fifth"}[max(0, n)])
 }
 
@@ -46,18 +47,19 @@ func (pb *pageBuilder) whenFields() {
 			b.Hint = phrase.Words(hours.WhenOf(pb.draft.entry, pb.today(), pb.win.Lang))
 		}
 	}
-	takesPart := !f.givesHours() && !f.is(plan.OtherRoom)
+	allowsPartOfDay := !f.givesHours() && !f.is(plan.OtherRoom)
 	label := "dates.repeat"
-	if takesPart {
+	if allowsPartOfDay {
 		label = "dates.repeat_or_part"
 	}
 	isOpen := pb.fold(repeatID, label, &f.showsRepeat)
 	if !isOpen {
 		return
 	}
+	// A tick changes the local period p, and repeat then writes p into the form.
 	ticks(pb, weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
 	ticks(pb, nthID, "dates.weeks", weeksOfMonth, &p.Nth, nthName, func() { pb.repeat(p) })
-	if takesPart {
+	if allowsPartOfDay {
 		text := cmp.Or(calendartext.Hours(f.typed.During), f.texts[duringID])
 		b = pb.Field(duringID, phrase.T("dates.during"), text, answer(pb.Model, func(text string) {
 			f.setPeriod(p, pb.win.Lang)
@@ -70,7 +72,7 @@ func (pb *pageBuilder) whenFields() {
 // ticks adds a narrow drop-down in which no tick means all.
 func ticks[T ~int](pb *pageBuilder, id, label string, all []T, chosen *[]T, name func(T) phrase.Text, then func()) {
 	tick := answer(pb.Model, func(v T) {
-		*chosen = only(all, among(toggled(*chosen, v)))
+		*chosen = only(all, among(toggled(*chosen, v))) // keeps the order of all
 		then()
 	})
 	b := pb.Select(id, label, builder.Map(all, func(v T) builder.Option {
@@ -101,7 +103,8 @@ func (m *Model) daysFault() phrase.Text {
 	return phrase.T("dates.fault_days")
 }
 
-// repeat takes a period from the controls. What repeats needs more than one day, so a single day is its first.
+// repeat gives the form a period from the controls. If it has weekdays or weeks but at most one date, it runs from that
+// date, or from today, without an end: "4 May" with Fridays ticked means every Friday from 4 May on.
 func (m *Model) repeat(p calendar.Period) {
 	days := p.Bounds()
 	isUnread := p.Days == nil && m.form.text(daysID) != ""
