@@ -21,7 +21,7 @@ const (
 type Option struct {
 	forecast.Move
 	Waiting int           // people whom a desk could call now
-	Open    int           // the department's desks
+	Open    int           // the department's open desks
 	Longest time.Duration // of those people's waits
 }
 
@@ -39,8 +39,8 @@ func perDesk(waiting, open int) float64 { return float64(waiting) / float64(max(
 
 func (l line) perDesk() float64 { return perDesk(l.waiting, l.open) }
 
-// Options returns what could be done for each queue in which somebody waits for every open desk. A department's own
-// desks come before any help.
+// Options returns what could be done for each queue that has at least one waiting person per open desk.
+// A department's own desks come before any help.
 func Options(s *queue.State, at queue.Moment) (all []Option) {
 	if !s.Day.Open || at < s.Day.Opens {
 		return nil
@@ -70,6 +70,7 @@ func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 	})
 	lines := make(map[plan.DepartmentID]line)
 	for i := range s.Plan.Services {
+		// Those who wait through a break, or for the opening, do not count: no desk could call them.
 		if v := &s.Plan.Services[i]; waiting[v.ID] > 0 && !s.Day.Of(v.ID).HoldAt(at).Has(at) {
 			l := lines[v.Department]
 			l.waiting += waiting[v.ID]
@@ -79,7 +80,7 @@ func linesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]line {
 		}
 	}
 	for i := range s.Desks {
-		id := s.Plan.Desks[i].Department
+		id := s.Plan.Desks[i].Department // both lists of desks have the same order
 		if s.Desks[i].Open() {
 			l := lines[id]
 			l.open++
@@ -99,7 +100,7 @@ func ownDesks(s *queue.State, id plan.DepartmentID, l line, at queue.Moment) []f
 		case s.Plan.Desks[i].Department != id:
 		case d.Open() && !isIdle(s, d, at): // it is working already
 		case !Possible(s, m, at):
-		case !slices.ContainsFunc(l.services, func(v plan.ServiceID) bool { return s.Serves(d.ID, v, at) }):
+		case !slices.ContainsFunc(l.services, func(v plan.ServiceID) bool { return s.Serves(d.ID, v, at) }): // it would have nobody to call
 		case d.There():
 			staffed = append(staffed, m)
 		default:
@@ -119,6 +120,7 @@ func helpers(s *queue.State, id plan.DepartmentID, lines map[plan.DepartmentID]l
 		if !Possible(s, m, at) || !hasClerkFor(s, d.ID, lines[id].services) {
 			continue
 		}
+		// The plan can start such help by itself after a long wait. Then there is nothing to advise.
 		startedByItself := d.MayHelp(id) && slices.Contains(s.HelpingNow(at), queue.Helping{Department: d.ID, Helps: id})
 		if !startedByItself {
 			moves = append(moves, m)
@@ -134,6 +136,7 @@ func helpers(s *queue.State, id plan.DepartmentID, lines map[plan.DepartmentID]l
 func hasClerkFor(s *queue.State, id plan.DepartmentID, services []plan.ServiceID) bool {
 	for i, d := range s.Desks {
 		if d.Open() && s.Plan.Desks[i].Department == id {
+			// A clerk whom the plan does not list may serve anything.
 			if person, isInPlan := s.Plan.Person(plan.PersonID(d.Who())); !isInPlan || slices.ContainsFunc(services, person.MayServe) {
 				return true
 			}

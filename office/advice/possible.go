@@ -16,17 +16,19 @@ func Possible(s *queue.State, m forecast.Move, at queue.Moment) bool {
 	switch {
 	case !s.Day.Open || !known:
 		return false
-	case m.Desk != "":
+	case m.Desk != "": // the move opens a desk
 		return mayAsk(s, m.Desk, at) && !awaitsDesk(s, m.Department, at)
-	case m.Ends:
+	case m.Ends: // it ends a department's help
 		return isHelping(s, m.Department, m.Helps)
 	}
+	// Otherwise it starts such help.
 	if !helpedKnown || !helper.AbleToHelp(helped.ID) || helper.Site != helped.Site {
 		return false
 	}
 	if isHelping(s, m.Department, m.Helps) || awaitsDesk(s, m.Helps, at) { // relief is already on its way
 		return false
 	}
+	// Those who wait must be able to hear the helper's calls in their own hall.
 	return openDesks(s, m.Department) > 0 && s.Plan.Heard(helper.ID, helped.ID)
 }
 

@@ -37,6 +37,7 @@ func (b *builder) addAppointments(d history.Day) {
 			continue
 		}
 		join, isJoined := lastJoin(t)
+		// Whoever checks in too late gets a ticket that waits from the arrival, and not from the booked time.
 		lostBookedTime := t.Issued > t.Booked && t.Class != queue.Booked && t.Legs[0].Reference != t.Booked
 		switch {
 		case isJoined && join.Reason == queue.JoinedLate:

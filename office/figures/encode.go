@@ -78,7 +78,7 @@ func (w *writer) text(s string) {
 
 // The flags of a visit, packed into one number with its End, which takes the lowest three bits, and its Outcome.
 const (
-	bitFirst = 1 << (3 + iota)
+	bitFirst = 1 << (3 + iota) // bits 3 to 7
 	bitCalled
 	bitFlagged
 	bitTold
@@ -108,7 +108,7 @@ func (w *writer) visit(v *Visit) {
 		bitIf(bitFromCall, v.FromCall) | bitIf(bitUntimed, v.Untimed) | bitIf(bitAtDesk, v.AtDesk) | bitIf(bitAtHome, v.AtHome > 0) |
 		bitIf(bitFamily, v.Companions > 0) | bitIf(bitCombined, v.Combined)
 	w.numbers(bits, v.Service, v.Department, v.Desk, v.Clerk, v.Class, v.Source)
-	*w = binary.AppendVarint(*w, int64(v.Began))
+	*w = binary.AppendVarint(*w, int64(v.Began)) // signed: it is negative for a ticket that waited overnight
 	w.numbers(v.Wait, v.Way, v.Serving, v.Parked)
 	if v.AtHome > 0 {
 		w.number(v.AtHome)
@@ -194,7 +194,7 @@ func (r *reader) remaining() int { return len(r.b) - r.at }
 func (r *reader) fail() { r.failed, r.at = true, len(r.b) }
 
 func (r *reader) number() int {
-	if r.at < len(r.b) && r.b[r.at] < 0x80 { // fast path: most numbers are small
+	if r.at < len(r.b) && r.b[r.at] < 0x80 { // fast path: most numbers fit one byte
 		r.at++
 		return int(r.b[r.at-1])
 	}
@@ -261,6 +261,7 @@ func readList[T any](r *reader, buf []T, read func(*T)) []T {
 
 func (r *reader) visit(v *Visit) {
 	bits := r.number()
+	// The calls in this literal read the input in the order in which they stand, which must be that of writer.visit.
 	*v = Visit{
 		End: End(bits & endMask), First: bits&bitFirst != 0, Called: bits&bitCalled != 0,
 		Flag: bits&bitFlagged != 0, Told: bits&bitTold != 0, Result: Outcome(bits >> resultShift & resultMask), Stay: -1,
@@ -280,7 +281,7 @@ func (r *reader) visit(v *Visit) {
 	if v.Told {
 		v.From, v.To = r.number(), r.number()
 	}
-	hasUnknownFlag := bits >= 2*bitCombined
+	hasUnknownFlag := bits >= 2*bitCombined // bitCombined is the highest
 	if v.End >= endCount || v.Result >= outcomeCount || hasUnknownFlag {
 		r.failed = true
 	}

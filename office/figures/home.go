@@ -9,17 +9,17 @@ import (
 
 var keptKind = queue.TicketKept{}.Kind()
 
-// millisAtHome returns how much of a period the resident was not in the office: while the ticket had ended, and in a
-// wait that was kept overnight. Nobody knows when its holder went home, so such a wait counts from when the day opens.
-// The time before opening counts likewise, since nobody has to be there.
+// millisAtHome returns how much of a period the resident is taken not to have been in the office. That is the time before
+// the service opened, any time in which the ticket had ended, and a wait that was kept overnight. Nobody knows when the
+// resident went home, so all of that wait counts as at home, until the day opens.
 func (s stay) millisAtHome(within interval, opens queue.Moment) (millis int64) {
 	overlap := func(from, to queue.Moment) int64 { return int64(max(0, min(to, within.to)-max(from, within.from))) }
-	millis = overlap(s.from, s.opened)
+	millis = overlap(s.from, s.opened) // zero unless the ticket was taken before the opening
 	s.eachSpan(func(p span) {
 		if p.move.What == keptKind || p.endedBy == keptKind {
 			p.to = min(p.to, opens)
 		} else if p.move.Phase.Live() {
-			return
+			return // in the office
 		}
 		millis += overlap(p.from, p.to)
 	})

@@ -34,14 +34,14 @@ func (b *builder) findOvertakings(tickets []history.Ticket) {
 	slices.SortFunc(b.summary.Overs, func(a, b Over) int { return a.Visit - b.Visit })
 }
 
-// overtakingOf returns how much later first arrived than passed, which it was called ahead of at the given
-// moment. It returns false if first did not arrive later, or if passed is in another day's file.
-func (b *builder) overtakingOf(first, passed queue.TicketID, at queue.Moment) (Over, bool) {
-	mine, theirs := b.legAt(first, at), b.legAt(passed, at)
-	if mine == nil || theirs == nil || theirs.reference >= mine.reference {
+// overtakingOf returns how much later the called ticket arrived than the one that it passed at the given moment. It returns
+// false if it did not arrive later, or if the passed ticket is in another day's file.
+func (b *builder) overtakingOf(called, passed queue.TicketID, at queue.Moment) (Over, bool) {
+	calledLeg, passedLeg := b.legAt(called, at), b.legAt(passed, at)
+	if calledLeg == nil || passedLeg == nil || passedLeg.reference >= calledLeg.reference {
 		return Over{}, false
 	}
-	return Over{Visit: theirs.visit, Seconds: seconds(int64(mine.reference - theirs.reference))}, true
+	return Over{Visit: passedLeg.visit, Seconds: seconds(int64(calledLeg.reference - passedLeg.reference))}, true
 }
 
 // keepLongest stores over if it is the longest for its visit so far.
@@ -58,10 +58,10 @@ func (b *builder) keepLongest(over Over, longest map[int]int) {
 
 // legAt returns the leg that a ticket was in at m, or nil.
 func (b *builder) legAt(id queue.TicketID, m queue.Moment) *legIndex {
-	stays := b.legs[id]
-	for i := len(stays) - 1; i >= 0; i-- {
-		if stays[i].began <= m {
-			return &stays[i]
+	legs := b.legs[id]
+	for i := len(legs) - 1; i >= 0; i-- {
+		if legs[i].began <= m {
+			return &legs[i]
 		}
 	}
 	return nil

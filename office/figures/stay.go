@@ -9,6 +9,7 @@ import (
 )
 
 // stay is one leg of a ticket together with its moves.
+// A leg is the ticket's time with one service, and a move is one step in its history, such as a call.
 type stay struct {
 	leg   queue.Leg
 	moves []queue.Move // excluding undone moves
@@ -16,7 +17,7 @@ type stay struct {
 	from  queue.Moment // start of the wait: the leg's start or the booked time
 	last  bool         // the ticket's last leg
 
-	notBefore queue.Moment // from, if its holder came early: until then nobody waits, and a call in vain ends no wait
+	notBefore queue.Moment // equals from if the holder came early for an appointment; an earlier call does not end the wait
 	opened    queue.Moment // see openingAwaited
 }
 
@@ -24,7 +25,7 @@ type stay struct {
 func withAssumedStarts(moves []queue.Move) []queue.Move {
 	for i := len(moves) - 1; i > 0; i-- {
 		if moves[i].FromCall {
-			start := moves[i-1]
+			start := moves[i-1] // the call
 			start.What, start.Phase = startAssumed, queue.Serving
 			moves = slices.Insert(moves, i, start)
 		}
@@ -48,8 +49,9 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 	from := 0 // the index of the leg's first move
 	for i := 1; i <= len(moves) && len(stays) < len(t.Legs); i++ {
 		last := len(stays) == len(t.Legs)-1
-		staysInLeg := i < len(moves) && (last || !legStarts[moves[i].What] || moves[i-1].Phase == queue.Called)
-		if staysInLeg {
+		// A leg ends before the move that starts the next one, or with the ticket's last move.
+		legContinues := i < len(moves) && (last || !legStarts[moves[i].What] || moves[i-1].Phase == queue.Called)
+		if legContinues {
 			continue
 		}
 		s := stay{leg: t.Legs[len(stays)], moves: moves[from:i], last: last}
@@ -74,7 +76,7 @@ func (b *builder) staysOf(t *history.Ticket) []stay {
 func (s stay) startOfEarlyWait() queue.Moment {
 	until := s.until
 	if i := slices.IndexFunc(s.moves, func(m queue.Move) bool { return m.Phase == queue.Serving }); i >= 0 {
-		until = s.moves[max(0, i-1)].At
+		until = s.moves[max(0, i-1)].At // the call that led to the serving, if there was one
 	}
 	return max(s.leg.Began, min(s.leg.Reference, until))
 }
@@ -118,7 +120,7 @@ func (s stay) totals() stayTotals {
 		switch p.move.Phase {
 		case queue.Called:
 			switch {
-			case totals.called, p.from < s.notBefore:
+			case totals.called, p.from < s.notBefore: // neither a repeated call nor one before the booked time ends the wait
 			case totals.served: // no wait: the desk continued with another service
 				totals.called, totals.firstCall = true, s.from
 			default:

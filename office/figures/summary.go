@@ -14,7 +14,7 @@ type Summary struct {
 	Date     string // "2026-11-23"
 	Words    []string
 	Visits   []Visit
-	Overs    []Over
+	Overs    []Over // overtakings
 	Presence []Presence
 	Done     []Done
 
@@ -62,7 +62,7 @@ type Visit struct {
 	First  bool // the ticket's first visit, where it counts as issued
 	Called bool // it was called, so Wait counts as a waiting time
 	Result Outcome
-	Flag   bool // called offline: all its durations are ignored, the wait too
+	Flag   bool // it was called offline, so all its durations are ignored, the wait too
 
 	Untimed  bool // left open or interrupted: of its durations only the wait counts
 	AtDesk   bool // the resident stood at the desk already, so there is no Way
@@ -70,8 +70,10 @@ type Visit struct {
 
 	// In seconds. Wait lasts until the call, or else until the end. Way is the walk from the call to the desk.
 	Wait, Way, Serving, Parked int
-	AtHome                     int // seconds between Began and the end of the wait that are not part of Wait
-	Stay                       int // seconds for the whole ticket, on its last visit if served and all were timed; otherwise -1
+	AtHome                     int // seconds left out of Wait because the resident was away, as overnight
+	// Stay is the whole ticket's time in seconds. It is -1 except on a ticket's last visit, if that was served and all its
+	// visits were timed.
+	Stay int
 
 	Told     bool // the resident was shown an estimate
 	From, To int  // that estimate, in minutes

@@ -54,7 +54,7 @@ type Desks struct {
 // Visit adds a visit.
 func (t *Tally) Visit(v *Visit) {
 	t.counts.addVisit(v)
-	if v.Flag {
+	if v.Flag { // called offline, so none of its durations count
 		return
 	}
 	if v.Called {
@@ -63,24 +63,24 @@ func (t *Tally) Visit(v *Visit) {
 	if v.Called && v.Told {
 		t.estimate.add(v)
 	}
-	if v.Untimed {
+	if v.Untimed { // left open or interrupted, so only the wait counts
 		return
 	}
 	if v.End == Served {
-		if !v.Combined {
-			t.serving.Add(v.Serving / (1 + v.Companions))
+		if !v.Combined { // a visit for several services does not show how long one takes
+			t.serving.Add(v.Serving / (1 + v.Companions)) // per person
 		}
 		if v.FromCall && !v.Combined {
 			t.counts.FromCall++
 		}
-		if v.Called && !v.FromCall && !v.AtDesk {
+		if v.Called && !v.FromCall && !v.AtDesk { // only then was there a walk to the desk, and was it measured
 			t.way.Add(v.Way)
 		}
 	}
 	if v.Parked > 0 && v.End != Open {
 		t.parked.Add(v.Parked)
 	}
-	if v.Stay >= 0 {
+	if v.Stay >= 0 { // set only on a ticket's last visit
 		t.stay.Add(v.Stay)
 	}
 }

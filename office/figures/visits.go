@@ -8,10 +8,13 @@ import (
 // addTicket adds the visits of a ticket.
 func (b *builder) addTicket(t *history.Ticket) {
 	stays := b.staysOf(t)
-	atHome, isTimed := int64(0), true
+	var atHome int64 // milliseconds, in all visits so far
+	isTimed := true  // all visits so far were timed
 	for i, s := range stays {
 		v := b.visit(t, s)
-		v.First, v.Stay = i == 0, -1
+		v.First = i == 0
+		v.Stay = -1 // none, unless it is set below
+		// The estimate on the ticket is compared only with the first wait, and only if all of that was spent in the office.
 		if i == 0 && t.Told != nil && v.AtHome == 0 {
 			v.Told = true
 			v.From = t.Told.From

@@ -15,8 +15,8 @@ func absencesAhead(s *queue.State, id plan.DeskID, at queue.Moment) []queue.Inte
 	})
 }
 
-// readAbsences keeps desks from calling while they are away. The last desk of a service that stays open goes on,
-// in the place of whoever takes over.
+// readAbsences keeps desks from calling while they are away. But if a service stays open and has no other desk, somebody is
+// assumed to take over, so that desk goes on calling in the model.
 func (m *model) readAbsences(s *queue.State) {
 	for i := range m.desks {
 		if away := absencesAhead(s, s.Plan.Desks[i].ID, queue.Moment(m.at)); len(away) > 0 && !m.isLastDesk(s, i, away) {
@@ -36,6 +36,8 @@ func (m *model) isLastDesk(s *queue.State, index int, away []queue.Interval) boo
 		}
 		takesOver := func(d desk) bool {
 			isColleague := d.Desk != own.Desk && d.serves(service)
+			// Only the desks that readAbsences has passed have absences yet. So of two absent colleagues, the second goes
+			// on.
 			return isColleague && d.absences == nil && works(&d)
 		}
 		needsCover := own.serves(service) && (!works(own) || slices.ContainsFunc(away, isOpen))

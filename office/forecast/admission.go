@@ -38,7 +38,7 @@ func (p *player) admit(v *Visitor, service int, o *Outcome) bool {
 	admission := &p.admissions[service]
 	quota := int64(p.plan.Services[service].Quota)
 	switch {
-	case v.Promised:
+	case v.Promised: // booked, transferred or let in by staff, so no limit applies
 	case !admission.hours.GivesTickets(v.Arrives):
 		return false
 	case quota > 0 && admission.issued >= quota:
@@ -60,7 +60,7 @@ func (p *player) admit(v *Visitor, service int, o *Outcome) bool {
 func (p *player) overrun(v *Visitor, service int) int64 {
 	admission, at := &p.admissions[service], int64(v.Arrives)
 	timeLeft := int64(admission.hours.Closes.Add(p.plan.Rules.Grace())) - at
-	if timeLeft > minutes(180) {
+	if timeLeft > minutes(180) { // so long before closing, every visit is taken to fit
 		return 0
 	}
 	var desks, idle, work int64
@@ -75,11 +75,12 @@ func (p *player) overrun(v *Visitor, service int) int64 {
 	if desks == 0 {
 		return 0
 	}
-	if idle == 0 {
+	if idle == 0 { // a visit in progress must end first
 		work = admission.meanVisit()
 	}
 	for _, l := range p.pool.queues {
 		other := p.queues[l].service
+		// Each service has one ordinary queue, so its work is counted once. A visitor with priority waits for none of it.
 		goesFirst := p.queues[l].class == order.Ordinary && !v.Class.Favoured()
 		if goesFirst && p.admissions[other].waiting > 0 {
 			work += p.workFor(service, other)

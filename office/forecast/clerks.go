@@ -47,6 +47,7 @@ func (m *model) learnStepIn(learned *queue.Learned) {
 	if all.Calls == 0 {
 		return
 	}
+	// usual is the whole office's waiting time for each call out of turn. The learned sums are scaled by countScale.
 	usual := (minutes(all.Waited) + priorUnaidedWait*countScale) / int64(all.Calls)
 	for _, p := range m.pools {
 		if !slices.ContainsFunc(p.desks, func(i int) bool { return m.desks[i].state != closed && m.desks[i].state != paused }) {
@@ -56,6 +57,7 @@ func (m *model) learnStepIn(learned *queue.Learned) {
 			if m.queues[queueIndex].class == order.Ordinary {
 				svc := &m.services[m.queues[queueIndex].service]
 				seen := learned.Service(svc.id).Stepping
+				// The service's own figure is blended with the office's, so that a few calls do not decide it.
 				svc.meanStepInWait = stepInsPerGain * (minutes(seen.Waited) + usual*officeRateWeight) / int64(seen.Calls+officeRateWeight)
 			}
 		}
@@ -72,8 +74,8 @@ func (r *runner) applyStepIn(p *person, waits []int32) {
 	from := r.at + r.certainWait(p)
 	stepSeed := r.seed.derive(seedStepIn)
 	for run, wait := range waits {
-		at := from + svc.meanStepInWait*exponential[r.quantile(stepSeed, visitBits, run)]/1024
-		for _, b := range svc.holds {
+		at := from + svc.meanStepInWait*exponential[r.quantile(stepSeed, visitBits, run)]/1024 // the table is in 1024ths
+		for _, b := range svc.holds {                                                          // nobody steps in during a break, so each one on the way postpones the call
 			if at >= int64(b.From) {
 				at += max(0, int64(b.To)-max(from, int64(b.From)))
 			}
@@ -91,7 +93,7 @@ func (m *model) certainWait(p *person) int64 {
 	if p.Class == order.Booked {
 		until = max(until, p.Reference)
 	}
-	if p.holdsEnd != 0 {
+	if p.holdsEnd != 0 { // an appointment outside the hours, which no break delays
 		return max(until, p.holdsEnd) - m.at
 	}
 	return firstOutside(m.services[p.Service].holds, until) - m.at
@@ -101,6 +103,7 @@ func (m *model) certainWait(p *person) int64 {
 // reach the horizon.
 func (m *model) corrected(p *person, low, high int32) (int32, int32) {
 	certain := m.certainWait(p)
+	// Both are in per cent. At 100, earlier halves the uncertain part of low, and later doubles that of high.
 	earlier, later := int64(max(0, m.correction.Earlier)), int64(max(0, m.correction.Later))
 	from := int64(low) - max(0, int64(low)-certain)*earlier/(100+earlier)
 	to := int64(high) + max(0, int64(high)-certain)*later/100

@@ -26,7 +26,7 @@ type desk struct {
 	wasStaffed     bool  // was staffed earlier today
 	willReopen     bool  // will reopen: on a break, or needed for a service that no other desk serves
 
-	absences []queue.Interval // of some hours; see readAbsences
+	absences []queue.Interval // for parts of the day; see readAbsences
 }
 
 // deskState is a desk's current activity.
@@ -83,7 +83,8 @@ func (m *model) readPauses(s *queue.State) {
 		if lastLeft[i] > 0 && a.Began.Since(lastLeft[i]) <= queue.LongestPause {
 			d.restedUntil = int64(a.Began.Add(queue.Rested))
 		}
-		lastLeft[i], d.wasStaffed = a.Ended, true
+		lastLeft[i] = a.Ended
+		d.wasStaffed = true
 		if d.state == closed && a.Ended > 0 && s.Now.Since(a.Ended) <= longestPauseOf(s, a.Desk) {
 			d.state = paused
 			d.spent = m.since(a.Ended)
@@ -110,7 +111,7 @@ func longestPauseOf(s *queue.State, id plan.DeskID) time.Duration {
 func (d *desk) read(m *model, current *queue.Desk) {
 	d.priorityInARow = current.InARow
 	d.willReopen = current.OnBreak() && !current.Away
-	if m.rules.Crowd && d.willReopen && int64(current.Break.Until) > m.at {
+	if m.rules.Crowd && d.willReopen && int64(current.Break.Until) > m.at { // Crowd stands for feature level 9
 		d.state, d.breakEnd = paused, int64(current.Break.Until)
 	}
 	if back := int64(current.Out.Until); back > m.at {
@@ -133,7 +134,7 @@ func (m *model) settleDesks(s *queue.State) {
 	for i := range m.desks {
 		if d := &m.desks[i]; d.state == free {
 			switch waits, found := m.longestWaitFor(d); {
-			case found && waits < d.spent && m.answerTimes != nil:
+			case found && waits < d.spent && m.answerTimes != nil: // the desk was free before that resident came
 				d.state, d.spent = answering, waits
 			case found:
 				d.state, d.spent = betweenVisits, min(d.spent, waits)
@@ -160,16 +161,17 @@ func (m *model) keepOneDeskOpen(s *queue.State, service int) {
 		}
 		score := m.leavingScore(i)
 		if d.absences != nil {
-			score = 1 << 62 // only if there is no other
+			score = 1 << 62 // a desk that will be away is chosen only if there is no other
 		}
 		if chosen < 0 || score < minScore {
 			chosen, minScore = i, score
 		}
 	}
 	if chosen >= 0 {
-		m.staffing[chosen].left = nil
+		m.staffing[chosen].left = nil // it now has no chance of being left early
 		return
 	}
+	// No desk will call the service, so the first that offers it is assumed to.
 	for i, planned := range s.Plan.Desks {
 		if s.Offers(planned.ID, m.services[service].id) {
 			m.desks[i].Weights[service] = fullWeight

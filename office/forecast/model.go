@@ -20,7 +20,7 @@ type model struct {
 	callsBeforeMissed   int  // a ticket with more unanswered calls than this is not called again
 	limitsReopenedDesks bool // from feature level 14: a desk assumed to reopen serves only unstaffed services
 	hasLevel2Rules      bool // false only when a log of the first release is replayed
-	hasHolds            bool // some service has holds
+	hasHolds            bool // some service has holds: breaks, or a wait for its opening, in which nobody is called
 	services            []service
 	desks               []desk
 	departmentInARow    []int        // priority tickets called in a row so far, by department
@@ -56,7 +56,7 @@ type service struct {
 	longestWait    int64            // the plan's longest acceptable wait
 	safeMargin     time.Duration    // see load.safeMargin
 	holds          []queue.Interval // those of queue.Opening.Holds that are not over
-	meanStepInWait int64            // mean milliseconds of waiting until somebody steps in; 0 for never
+	meanStepInWait int64            // mean milliseconds of waiting until a call out of turn; 0 for never
 }
 
 // classQueue holds the people waiting for one service in one class, ordered by reference time.
@@ -80,7 +80,7 @@ type person struct {
 	target       int   // index into the results; -1 if the wait is not needed
 	isProbe      bool  // a probe uses no desk time
 	isEarly      bool  // it has checked in long before its time
-	holdsEnd     int64 // the time of an appointment outside the hours, from which no break holds it; else 0
+	holdsEnd     int64 // for an appointment outside the hours, its time: from then on no break delays it. Otherwise 0
 	extraPercent int64 // by how much the visit is longer than a usual one: 100 for each companion
 	seed         seed
 }
@@ -96,7 +96,9 @@ func (v *service) extraPercent(people int, booked time.Duration) int64 {
 	if booked == 0 {
 		return 100 * int64(people-1)
 	}
-	return max(1, 100*booked.Milliseconds()/max(1, v.visits.draw(0, quantiles/2))) - 100
+	median := max(1, v.visits.draw(0, quantiles/2))
+	percentOfMedian := max(1, 100*booked.Milliseconds()/median)
+	return percentOfMedian - 100
 }
 
 func newModel(s *queue.State, at queue.Moment) *model {

@@ -66,7 +66,7 @@ func lastEnd(s *queue.State, id plan.ServiceID) queue.Moment {
 // TooLate reports whether a ticket taken now has at least a one-in-five risk of not being served
 // by closing time plus grace. It skips the simulation if there is plenty of time.
 func TooLate(s *queue.State, id plan.ServiceID, class queue.Class, at queue.Moment) bool {
-	s = withAllBack(s)
+	s = withAllBack(s) // desks that are away count as present here
 	last := lastEnd(s, id)
 	if at.Add(expectedLoad(s).safeMargin(s, id, at)) <= last {
 		return false
@@ -83,6 +83,7 @@ func (v Service) tooLate(class queue.Class, at, last queue.Moment) bool {
 	if class == queue.Preferential {
 		ends = v.Preferential.Ends
 	}
+	// TooLate skips the simulation if the safe margin fits. The same test here makes the kiosk's offer agree with it.
 	return ends > last && at.Add(v.safeMargin) > last
 }
 
@@ -90,7 +91,8 @@ func (v Service) tooLate(class queue.Class, at, last queue.Moment) bool {
 type load map[plan.ServiceID]int
 
 func expectedLoad(s *queue.State) load {
-	workload, minutes := make(load), make(map[plan.ServiceID]int, len(s.Plan.Services))
+	workload := make(load)
+	minutes := make(map[plan.ServiceID]int, len(s.Plan.Services))
 	for i := range s.Plan.Services {
 		minutes[s.Plan.Services[i].ID] = s.Plan.Services[i].Minutes
 	}
@@ -109,18 +111,18 @@ func expectedLoad(s *queue.State) load {
 func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) time.Duration {
 	planned, _ := s.Plan.Service(id)
 	desks, minutes := 0, planned.Minutes
-	pool := make(map[plan.ServiceID]bool)
+	isCounted := make(map[plan.ServiceID]bool)
 	for i := range s.Plan.Desks {
 		if !slices.Contains(s.Plan.Desks[i].Services, id) && !s.StandsIn(s.Plan.Desks[i].ID, id) {
 			continue
 		}
-		d, _ := s.DeskNow(s.Plan.Desks[i].ID)
-		if now, _ := s.Desk(d.ID); now.Open() && len(absencesAhead(s, d.ID, at)) == 0 {
+		d, _ := s.DeskNow(s.Plan.Desks[i].ID) // its services at present
+		if state, _ := s.Desk(d.ID); state.Open() && len(absencesAhead(s, d.ID, at)) == 0 {
 			desks++
 		}
 		for _, other := range d.Services {
-			if !pool[other] {
-				pool[other] = true
+			if !isCounted[other] {
+				isCounted[other] = true
 				minutes += l[other]
 			}
 		}

@@ -18,6 +18,7 @@ type estimate struct{ mean, deviation logValue }
 
 // Prior variances of the paces. Days and clerks deviate by about a ninth, a service known only
 // from the plan's minutes by a third, and a well-known service by a twentieth.
+// Each is a squared logValue, which counts 256ths of a doubling: 44 is a factor of 1.13.
 const (
 	dayVariance          = 44 * 44
 	deskVariance         = 44 * 44
@@ -25,7 +26,7 @@ const (
 	knownServiceVariance = 18 * 18
 )
 
-// precision returns the inverse of a variance, for use as a weight.
+// precision returns the inverse of a variance, for use as a weight. It is scaled by 2^32 to stay an integer.
 func precision(variance int64) int64 { return (1 << 32) / max(1, variance) }
 
 // cell aggregates today's visits for one service at one desk.
@@ -40,8 +41,8 @@ type cell struct {
 // turn, weighing the visits against the priors.
 func (m *model) paceOf(cells []cell) pace {
 	p := pace{services: make([]estimate, len(m.services)), desks: make([]estimate, len(m.desks))}
-	day := []estimate{{}}
-	for range 4 {
+	day := []estimate{{}} // a list of one, since fit takes lists
+	for range 4 {         // each round refines one effect by the latest values of the other two
 		m.fit(day, cells,
 			func(cell) int { return 0 }, func(int) int64 { return dayVariance },
 			func(c cell) logValue { return p.services[c.service].mean + p.desks[c.desk].mean })
@@ -67,13 +68,15 @@ func (m *model) fit(effects []estimate, cells []cell, indexOf func(cell) int, pr
 	}
 	for i := range effects {
 		weight := precision(priorVariance(i)) + weights[i]
-		effects[i] = estimate{mean: logValue(sums[i] / weight), deviation: logValue(squareRoot(uint64((1 << 32) / weight)))}
+		variance := (1 << 32) / weight // undoes precision
+		effects[i] = estimate{mean: logValue(sums[i] / weight), deviation: logValue(squareRoot(uint64(variance)))}
 	}
 }
 
 // visitsToday compares today's visits, per person, with what was learned.
 func (m *model) visitsToday(s *queue.State) []cell {
 	all := make([]cell, len(m.services)*len(m.desks))
+	// The state keeps routine visits in groups. Notable lists all other tickets.
 	for _, v := range s.Routine() {
 		m.addToCell(all, v.Service, v.Desk, v.Millis...)
 	}

@@ -28,9 +28,10 @@ func (m *model) readPeople(s *queue.State) {
 	}
 }
 
-// readPerson converts a ticket. It asks the rules about a copy marked absent at moment 1, to learn the delay after an
-// absence.
+// readPerson converts a ticket.
 func (m *model) readPerson(s *queue.State, t *queue.Ticket) person {
+	// To learn the pause after an absence, ask the rules when a copy would be offered again that was absent at the start of
+	// time. That is moment 1, since 0 means "not absent".
 	absent := *t
 	absent.AbsentAt = 1
 	absent.Postponed = 0
@@ -44,7 +45,7 @@ func (m *model) readPerson(s *queue.State, t *queue.Ticket) person {
 		p.holdsEnd = int64(t.Booked)
 	}
 	p.isEarly = t.IsEarly(queue.Moment(m.at + m.rules.Lead))
-	if p.isEarly && !p.Sent { // no desk has to call it sooner
+	if p.isEarly && !p.Sent { // no desk has to call an early appointment before it gains priority
 		p.NotBefore = max(p.NotBefore, p.Reference-m.rules.Lead)
 	}
 	return p
@@ -117,7 +118,7 @@ const afterAllNumbers = 1 << 20
 func (m *model) arrivalCandidate(service int, class order.Class, at int64) order.Candidate {
 	svc, no := &m.services[service], afterAllNumbers
 	if m.rules.Crowd {
-		no += service // a tie between two services would decide whose turn it is
+		no += service // keeps arrivals for two services from tying
 	}
 	return order.Candidate{
 		Ticket: -1, Service: service, Class: class, Series: svc.series, No: no, Reference: at, LongestWait: svc.longestWait, NotBefore: at,
@@ -138,7 +139,7 @@ func (m *model) addProbes() {
 		}
 	}
 	for i := range m.people {
-		m.people[i].Ticket = i
+		m.people[i].Ticket = i // the list is complete, so each candidate can now name its person
 	}
 }
 
@@ -168,6 +169,7 @@ func (m *model) estimateArrivals(s *queue.State) {
 		}
 	}
 	openMillis := min(m.since(s.Day.Opens), int64(s.Day.Closes-s.Day.Opens))
+	// The learned figures are scaled by countScale, so today's are too.
 	observed := countScale*openMillis + minutes(int(s.Learned.Open))
 	if s.AtLevel(plan.StaffLevel) {
 		observed = max(observed, countScale*minutes(minObservedMinutes))
@@ -177,7 +179,7 @@ func (m *model) estimateArrivals(s *queue.State) {
 		before := [classes]int{order.Booked: seen.Booked, order.Preferential: seen.Preferential}
 		for _, class := range []order.Class{order.Booked, order.Preferential} {
 			if class == order.Booked && len(s.Plan.OffersOf(v.ID)) > 0 {
-				continue // the calendar says who comes
+				continue // readAppointments has added those who will come
 			}
 			if came := int64(before[class]) + countScale*today[i*classes+int(class)]; came > 0 {
 				m.queueOf(i, class).arrivalInterval = observed / came

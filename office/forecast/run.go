@@ -39,6 +39,9 @@ type runner struct {
 // horizonMillis is how far ahead the forecast looks, in milliseconds. A later time means never.
 const horizonMillis = int64(12 * 60 * 60_000)
 
+// neverMillis is the delay of something that does not happen in a run.
+const neverMillis = 2 * horizonMillis
+
 func newRunner(m *model, s strata) *runner {
 	r := &runner{
 		model: m, strata: s, freeAt: make([]int64, len(m.desks)), called: make([]int, len(m.queues)),
@@ -49,6 +52,7 @@ func newRunner(m *model, s strata) *runner {
 		servicePace: make([]logValue, len(m.services)), deskPace: make([]logValue, len(m.desks)),
 		waits: make([][]int32, m.targets), ends: make([][]int32, m.targets),
 	}
+	// All waits and ends share one allocation. Each begins as the horizon, which means "not called".
 	memory := make([]int32, 2*m.targets*s.runCount)
 	for i := range memory {
 		memory[i] = int32(horizonMillis)
@@ -66,7 +70,7 @@ func (r *runner) simulate(run int) {
 	for i := range r.pools {
 		p := &r.pools[i]
 		r.preparePool(p)
-		r.callAll(p, r)
+		r.callAll(p, r) // the runner is its own world: it draws the events at random
 	}
 }
 
@@ -97,7 +101,7 @@ func (r *runner) callAll(p *pool, w world) {
 		switch {
 		case choice.Index >= 0:
 			w.call(desk, choice.Index, now)
-		case choice.Paused >= 0:
+		case choice.Paused >= 0: // nobody can be called yet, but this candidate can be later
 			r.freeAt[desk] = min(r.nextArrival, r.waiting[choice.Paused].NotBefore)
 		default:
 			r.freeAt[desk] = r.nextArrival
@@ -114,7 +118,9 @@ func (r *runner) holdOverBreak(now int64) {
 	for i := range r.waiting {
 		c := &r.waiting[i]
 		if end := firstOutside(r.services[c.Service].holds, now); end > now {
-			if 0 <= c.Ticket && c.Ticket < len(r.people) && r.people[c.Ticket].holdsEnd != 0 { // a played day has no people
+			// Simulated arrivals are not in r.people, nor is anybody in a day played from a Script.
+			isPerson := 0 <= c.Ticket && c.Ticket < len(r.people)
+			if isPerson && r.people[c.Ticket].holdsEnd != 0 {
 				end = min(end, r.people[c.Ticket].holdsEnd)
 			}
 			c.NotBefore = max(c.NotBefore, end)
@@ -125,7 +131,7 @@ func (r *runner) holdOverBreak(now int64) {
 // shiftOf returns a desk's shift as the calls of this run have left it.
 func (r *runner) shiftOf(desk int) *order.Shift {
 	sh := &r.shifts[desk]
-	if !r.rules.Crowd {
+	if !r.rules.Crowd { // before level 9; later the shift counts for itself
 		sh.InARow = max(r.runDepartmentInARow[r.desks[desk].department], r.deskInARow[desk])
 	}
 	return sh
@@ -138,7 +144,7 @@ func (r *runner) helpStart(d *desk, now int64) int64 {
 	for _, h := range d.Helps {
 		for i := range r.waiting {
 			c := &r.waiting[i]
-			if at := c.Reference + h.After + 1; at > now && h.Weights[c.Service] > 0 {
+			if at := c.Reference + h.After + 1; at > now && h.Weights[c.Service] > 0 { // +1: the wait must exceed h.After
 				first = min(first, at)
 			}
 		}
@@ -189,7 +195,7 @@ func (r *runner) preparePool(p *pool) {
 		r.deskInARow[i] = r.desks[i].priorityInARow
 		r.shifts[i] = r.desks[i].Shift
 		r.shifts[i].Runs = r.serviceInARow
-		r.leavesAt[i] = r.at + 2*horizonMillis
+		r.leavesAt[i] = r.at + neverMillis
 		if d := &r.desks[i]; d.breakEnd > 0 {
 			r.samplePause(i, d.breakEnd, d.breakEnd+queue.Rested.Milliseconds())
 		} else {
@@ -209,7 +215,7 @@ func (r *runner) addCandidate(c order.Candidate, queueIndex int) {
 // arrival after the given moment.
 func (r *runner) advanceQueue(queueIndex int, after int64) {
 	line := &r.queues[queueIndex]
-	r.queueArrival[queueIndex] = r.at + 2*horizonMillis
+	r.queueArrival[queueIndex] = r.at + neverMillis
 	if i := r.called[queueIndex]; i < len(line.people) {
 		r.called[queueIndex]++
 		r.addCandidate(r.people[line.people[i]].Candidate, queueIndex)
@@ -218,7 +224,7 @@ func (r *runner) advanceQueue(queueIndex int, after int64) {
 	if line.arrivalInterval > 0 {
 		r.arrivals[queueIndex]++
 		quantile := r.seed.derive(seedArrivalTime).derive(uint64(queueIndex)).derive(uint64(r.arrivals[queueIndex])).derive(uint64(r.run)) % quantiles
-		r.queueArrival[queueIndex] = after + line.arrivalInterval*exponential[quantile]/1024
+		r.queueArrival[queueIndex] = after + line.arrivalInterval*exponential[quantile]/1024 // the table is in 1024ths
 		r.nextArrival = min(r.nextArrival, r.queueArrival[queueIndex])
 	}
 }
@@ -230,7 +236,7 @@ func (r *runner) arrive(p *pool, now int64) {
 		line := &r.queues[l]
 		if r.queueArrival[l] <= now {
 			r.addCandidate(r.arrivalCandidate(line.service, line.class, r.queueArrival[l]), l)
-			r.queueArrival[l] = r.at + 2*horizonMillis
+			r.queueArrival[l] = r.at + neverMillis
 		}
 		r.nextArrival = min(r.nextArrival, r.queueArrival[l])
 	}
@@ -252,9 +258,10 @@ func (r *runner) removeCalled(i int) {
 	queueIndex := r.queueIndexes[i]
 	last := len(r.waiting) - 1
 	came := r.at
-	if r.waiting[i].Ticket < 0 {
+	if r.waiting[i].Ticket < 0 { // a simulated arrival; the next one is timed from it
 		came = r.waiting[i].Reference
 	}
+	// The last candidate fills the gap.
 	r.waiting[i], r.queueIndexes[i] = r.waiting[last], r.queueIndexes[last]
 	r.waiting, r.queueIndexes = r.waiting[:last], r.queueIndexes[:last]
 	if queueIndex >= 0 {

@@ -67,8 +67,8 @@ type stream struct {
 	within int64 // they arrive within so many milliseconds
 }
 
-// ReadTrials copies what trials need from s, as Read does. The desks in away are taken to call nobody
-// unless they are asked, or are the last of a service.
+// ReadTrials copies what trials need from s, and returns a function that simulates without touching s.
+// The desks in away are taken to call nobody unless they are asked, or are the last of a service.
 func ReadTrials(s *queue.State, at queue.Moment, away []plan.DeskID) func() *Trials {
 	m, coming := newModel(s, at), expectedDemand(s, at)
 	staff := queue.State{
@@ -101,9 +101,9 @@ func (m *model) closeDesks(desks []plan.DeskID) {
 		if i, known := m.desk(id); known {
 			d := &m.desks[i]
 			d.state = closed
-			d.wasStaffed = true
+			d.wasStaffed = true // so that no run has a clerk take it later
 			d.willReopen = false
-			d.Weights = slices.Clone(d.Weights)
+			d.Weights = slices.Clone(d.Weights) // reopen may change them, and the original model shares them
 		}
 	}
 	for service := range m.services {
@@ -111,11 +111,11 @@ func (m *model) closeDesks(desks []plan.DeskID) {
 	}
 }
 
-// demand is how many ordinary tickets a service expects, and within how many milliseconds.
+// demand is how many ordinary tickets a service expects, in thousandths of a ticket, and within how many milliseconds.
 type demand struct{ thousandths, within int64 }
 
 // expectedDemand expects each service to be asked for as in the last hour and a half, while it issues tickets.
-// The crowd at the opening says nothing of the pace after it.
+// The crowd at the opening says nothing of the pace after it, so the first ten minutes are left out.
 func expectedDemand(s *queue.State, at queue.Moment) []demand {
 	from := max(at.Add(-90*time.Minute), s.Day.Opens.Add(10*time.Minute))
 	came := make(map[plan.ServiceID]int64)
@@ -130,7 +130,8 @@ func expectedDemand(s *queue.State, at queue.Moment) []demand {
 		until := s.Day.Of(id).TicketsUntil(at)
 		if _, stopped := s.Stopped(id, at); !stopped && until > at {
 			within := min(until.Since(at), TrialSpan).Milliseconds()
-			all[i] = demand{1000 * came[id] * within / max(int64(at-from), minutes(30)), within}
+			observed := max(int64(at-from), minutes(30))
+			all[i] = demand{thousandths: 1000 * came[id] * within / observed, within: within}
 		}
 	}
 	return all
@@ -176,6 +177,7 @@ func (t *Trials) simulate(m *model) *runner {
 	var times []int64
 	for run := range r.runCount {
 		for _, s := range t.streams {
+			// Draw a random arrival for each person, and hand the times out in order, since a queue is sorted by arrival.
 			times = times[:0]
 			for _, personIndex := range s.people {
 				times = append(times, m.at+int64(uint64(m.people[personIndex].seed.derive(uint64(run)))%uint64(s.within)))
@@ -200,13 +202,14 @@ func (t *Trials) Unchanged() []Effect { return t.compare(t.baseline).Effects }
 
 // Try simulates a move.
 func (t *Trials) Try(move Move) Trial {
-	m, staff := t.base.variant(), t.staff
+	m := t.base.variant()
+	staff := t.staff
 	if i, opens := m.desk(move.Desk); opens {
 		d := &m.desks[i]
 		d.Shift = staff.Shift(move.Desk)
-		d.state = paused
+		d.state = paused // opening is modelled as a short break
 		d.breakEnd = m.at + deskOpeningTime.Milliseconds()
-		m.staffing[i].left = nil
+		m.staffing[i].left = nil // and its clerk does not leave early
 	} else {
 		staff.Overflows = slices.DeleteFunc(slices.Clone(staff.Overflows), func(o queue.Overflow) bool {
 			return o.Department == move.Department && o.Helps == move.Helps
@@ -254,7 +257,7 @@ func (t *Trials) compare(with *runner) (trial Trial) {
 			continue
 		}
 		e := trial.effectOn(t.departmentOf(p.Service))
-		if p.id == "" {
+		if p.id == "" { // no ticket yet
 			e.Coming++
 		} else {
 			e.Waiting++
@@ -269,7 +272,7 @@ func (t *Trials) compare(with *runner) (trial Trial) {
 	for i := range trial.Effects {
 		e := &trial.Effects[i]
 		n := time.Duration((e.Waiting + e.Coming) * len(gains))
-		e.Without, e.With = e.Without/n, e.With/n
+		e.Without, e.With = e.Without/n, e.With/n // the sums become means
 	}
 	slices.SortStableFunc(trial.Effects, func(a, b Effect) int { return cmp.Compare(b.Total(), a.Total()) })
 	betterRuns := slices.DeleteFunc(gains, func(gain time.Duration) bool { return gain <= 0 })

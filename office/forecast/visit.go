@@ -26,10 +26,11 @@ func (r *runner) firstCall(i int) int64 {
 		}
 		returnQuantile := r.quantile(r.seed.derive(seedFirstCall).derive(uint64(i)), noShowBits, r.run)
 		if !d.willReopen && returnQuantile >= r.habits[d.leftInHalfHour].returnChance {
-			return r.at + horizonMillis
+			return r.at + horizonMillis // the clerk does not come back
 		}
 		return r.at + r.remaining(&r.pauseTimes, d.spent, r.habits[d.leftInHalfHour].pauseLength-pauseTableCentre, gapQuantile)
 	}
+	// The desk is calling or serving somebody.
 	p := &r.people[d.person]
 	pace := r.visitPace(i, p.Service)
 	visits := &r.services[p.Service].visits
@@ -62,19 +63,21 @@ func (r *runner) remaining(t *distribution, spent int64, pace logValue, quantile
 // how long ago it was called.
 func (r *runner) noShowChanceNow(d *desk) int {
 	spent := logOf(d.spent)
-	absent := r.noShowChance[min(1, max(0, r.people[d.person].calls-1))]
-	noShowWeight := absent * r.absenceTimes.quantilesLongerThan(spent)
-	walkingWeight := (quantiles - absent) * r.walkTimes.quantilesLongerThan(spent)
+	earlierCalls := max(0, r.people[d.person].calls-1)
+	chance := r.noShowChance[min(1, earlierCalls)] // one chance for a first call, and one for all later calls
+	// By Bayes' rule, each explanation is weighed by how often it lasts this long.
+	noShowWeight := chance * r.absenceTimes.quantilesLongerThan(spent)
+	walkingWeight := (quantiles - chance) * r.walkTimes.quantilesLongerThan(spent)
 	if noShowWeight+walkingWeight == 0 {
-		return absent
+		return chance
 	}
 	return quantiles * noShowWeight / (noShowWeight + walkingWeight)
 }
 
 // isNoShow reports whether a person is a no-show in this run, given the probability in 256ths. The offset of 97 runs
 // for each earlier call gives every call a different draw.
-func (r *runner) isNoShow(personIndex, absent int) bool {
-	return r.quantile(r.people[personIndex].seed, noShowBits, r.run+97*r.calls[personIndex]) < absent
+func (r *runner) isNoShow(personIndex, chance int) bool {
+	return r.quantile(r.people[personIndex].seed, noShowBits, r.run+97*r.calls[personIndex]) < chance
 }
 
 // call simulates a call and its visit, and sets when the desk is next free.
@@ -82,26 +85,27 @@ func (r *runner) call(desk, i int, now int64) {
 	called := r.waiting[i]
 	service, personIndex := called.Service, called.Ticket
 	r.removeCalled(i)
-	visitSeed := seed(0)
-	if personIndex >= 0 {
+	isPerson := personIndex >= 0 // otherwise it is a simulated arrival
+	var visitSeed seed
+	if isPerson {
 		visitSeed = r.people[personIndex].seed
 	} else {
 		visitSeed = r.seed.derive(seedArrivalVisit).derive(uint64(now)).derive(uint64(r.run))
 	}
 	walkQuantile := r.quantile(visitSeed, walkBits, r.run)
 	visit := r.services[service].visits.draw(r.visitPace(desk, service), r.quantile(visitSeed, visitBits, r.run))
-	if personIndex >= 0 {
+	if isPerson {
 		visit = r.people[personIndex].lengthForAll(visit)
 	}
 	end := now + r.walkTimes.draw(0, walkQuantile) + visit
-	if personIndex >= 0 {
+	if isPerson {
 		r.recordFirstCall(personIndex, now, end)
-		if r.people[personIndex].isProbe {
+		if r.people[personIndex].isProbe { // an imagined ticket leaves the desk free
 			return
 		}
-		absent := r.noShowChance[min(1, r.calls[personIndex])]
+		chance := r.noShowChance[min(1, r.calls[personIndex])]
 		r.calls[personIndex]++
-		if r.isNoShow(personIndex, absent) {
+		if r.isNoShow(personIndex, chance) {
 			end = now + r.absenceTimes.draw(0, walkQuantile)
 			r.putBack(personIndex, end)
 		}
@@ -113,7 +117,7 @@ func (r *runner) call(desk, i int, now int64) {
 // recordFirstCall records the time of a target's first call.
 func (r *runner) recordFirstCall(personIndex int, now, end int64) {
 	p := &r.people[personIndex]
-	if p.target < 0 || r.waits[p.target][r.run] != int32(horizonMillis) {
+	if p.target < 0 || r.waits[p.target][r.run] != int32(horizonMillis) { // its wait is not wanted, or is recorded already
 		return
 	}
 	r.targetsLeft--
@@ -138,7 +142,8 @@ func (r *runner) countPick(desk int, c *order.Candidate) {
 		return
 	}
 	row := &r.runDepartmentInARow[r.desks[desk].department]
-	*row, r.deskInARow[desk] = order.After(*row, c.Class), order.After(r.deskInARow[desk], c.Class)
+	*row = order.After(*row, c.Class)
+	r.deskInARow[desk] = order.After(r.deskInARow[desk], c.Class)
 }
 
 // firstTaken returns when a desk that has been unstaffed all day is taken.
@@ -148,5 +153,5 @@ func (r *runner) firstTaken(i int) int64 {
 		return r.at + horizonMillis
 	}
 	quantile := r.quantile(r.seed.derive(seedDeskTaken).derive(uint64(i)), visitBits, r.run)
-	return min(r.at+horizonMillis, r.sampleTime(r.at, quantile, func(i int, _ int64) int64 { return taken[i] }))
+	return min(r.at+horizonMillis, r.sampleTime(r.at, quantile, func(halfHour int, _ int64) int64 { return taken[halfHour] }))
 }

@@ -23,6 +23,7 @@ const (
 )
 
 // bookingSentences lists the sentences about appointments.
+// In each, w holds the groups that its pattern has captured.
 var bookingSentences = []sentence{
 	newSentence(`identity cards can be booked`, (*Script).offerAppointments),
 	newSentence(aHolder+` books `+aTime+` tomorrow( by mail| by telephone| at the kiosk)?`, (*Script).book),
@@ -94,6 +95,7 @@ func clockOrZero(text string) queue.Moment {
 	return parseClock(text)
 }
 
+// bookingsOf returns the IDs for names such as "ola and piotr". Each holder has one booking, whose token is the name.
 func bookingsOf(names string) (ids []booking.ID) {
 	for _, name := range strings.Fields(strings.ReplaceAll(names, " and ", " ")) {
 		ids = append(ids, booking.Token(name).ID())
@@ -157,7 +159,8 @@ func (s *Script) sendMail([]string) (string, error) {
 
 // formatBookings formats what the manager would be told of the calendar.
 func (s *Script) formatBookings([]string) (string, error) {
-	all, parts := &s.State.Bookings, []string{}
+	all := &s.State.Bookings
+	parts := []string{}
 	for _, name := range holders {
 		if b, known := all.Booking(bookingsOf(name)[0]); known {
 			parts = append(parts, fmt.Sprintf("%s %s", name, b.Phase)+

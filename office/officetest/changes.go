@@ -22,6 +22,7 @@ func newChange(form string, run func(p *plan.Plan, groups []string)) change {
 	return change{regexp.MustCompile("^" + form + "$"), run}
 }
 
+// changes lists the phrases. In each, w holds the groups that its pattern has captured.
 var changes = []change{
 	newChange("tickets are given 15 min before opening", func(p *plan.Plan, _ []string) { p.Rules.TicketsBefore = 15 }),
 	newChange("passports are by appointment", func(p *plan.Plan, _ []string) { p.Services[1].ByAppointment = true }),
@@ -126,7 +127,7 @@ func department(p *plan.Plan, id string) *plan.Department {
 			return &p.Departments[i]
 		}
 	}
-	return &plan.Department{}
+	return &plan.Department{} // a change to an unknown department has no effect
 }
 
 func service(p *plan.Plan, id string) *plan.Service {
@@ -135,7 +136,7 @@ func service(p *plan.Plan, id string) *plan.Service {
 			return &p.Services[i]
 		}
 	}
-	return &plan.Service{}
+	return &plan.Service{} // a change to an unknown service has no effect
 }
 
 // person returns the person with the given ID, adding them as a manager if necessary.
@@ -149,7 +150,7 @@ func person(p *plan.Plan, id string) *plan.Person {
 	return &p.People[len(p.People)-1]
 }
 
-// parseWeek reads "8:00-16:00 on weekdays", "9:00-13:00 on saturdays" or "on all days".
+// parseWeek reads "8:00-16:00 on weekdays", "9:00-13:00 on saturdays" or "8:00-16:00 on all days".
 func parseWeek(text string) (w calendar.Week) {
 	hours, days, _ := strings.Cut(text, " on ")
 	span, _ := calendar.ParseSpan(hours)

@@ -16,6 +16,7 @@ import (
 const aMachine = `(pc\d|boss|door|tv\d?|spare)`
 
 // computerSentences lists the sentences about the register of machines, and about what only trusted ones may read.
+// In each, w holds the groups that its pattern has captured.
 var computerSentences = []sentence{
 	newSentence(`people work here, with a display and a recovery key`, func(s *Script, _ []string) (string, error) {
 		c := officeWithMachines
@@ -29,7 +30,7 @@ var computerSentences = []sentence{
 
 	officeSentence(aMachine+` reports the hall (\w+)(?: over desk (-?\d+))?`, func(_ *Script, w []string) office.Command {
 		c := machines.ReportSetup{Setup: machines.Setup{Machine: machines.ID(w[0]), Hall: w[1]}}
-		_, _ = fmt.Sscan(w[2], &c.Setup.Desk) // optional
+		_, _ = fmt.Sscan(w[2], &c.Setup.Desk) // the desk is optional, and stays 0 without one
 		return c
 	}),
 	officeSentence(`a successor of `+aMachine+` is invited`, func(s *Script, w []string) office.Command {
@@ -124,7 +125,7 @@ func testMachine(id string, role machines.Role) machines.Machine {
 func (s *Script) keyProof(key string, used bool, terms []string) []byte {
 	known := s.State.Machines
 	if used {
-		known.KeyProofs--
+		known.KeyProofs-- // in a copy; the signed statement includes this count
 	}
 	return paperKey(key).sign(known.KeyStatement(terms))
 }
@@ -169,7 +170,7 @@ func (s *Script) reportKeys(groups []string) office.Command {
 		c.Open = true
 	case "new keys":
 		c.Key, c.Recipient = digestOf(m.Key), m.Recipient+"-new"
-	default:
+	default: // "the keys of" another machine
 		other, _ := s.State.Machines.Machine(machines.ID(groups[2]))
 		c.Key = other.Key
 	}
@@ -182,7 +183,7 @@ func (s *Script) sealLink(groups []string) office.Command {
 	readers := groups[2]
 	source, _ := s.State.Signage.Source(id)
 	if isFormer {
-		source.Address += "/former"
+		source.Address += "/former" // in a copy, so that Was below names another version than the stored one
 	}
 	c := signage.SealLink{Source: id, Was: source.Version()}
 	if readers != "nobody" {

@@ -8,7 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// correctionSentences lists the sentences about a ticket's card. A desk that has not looked sees the ticket as it is.
+// correctionSentences lists the sentences about a ticket's card. "Looks at" remembers the ticket as it is then, so that a
+// scenario can make a correction from an outdated view.
 var correctionSentences = []sentence{
 	newSentence(aDesk+`looks at `+aTicket, func(s *Script, w []string) (string, error) {
 		s.seen[deskOf(w)] = s.findTicket(w[1])
@@ -18,7 +19,7 @@ var correctionSentences = []sentence{
 	queueSentence(aDesk+`had (?:`+aTicket+`|no ticket) in place of `+aTicket, func(s *Script, w []string) queue.Command {
 		t := s.seenAt(deskOf(w), w[2])
 		c := queue.CorrectHolder{Desk: deskOf(w), Ticket: t.ID, Seen: t.Revision(), Holder: s.findTicket(w[1]).ID}
-		if w[1] == "" {
+		if w[1] == "" { // "no ticket": the visitor gets a new one
 			s.ticketCount++
 			c.Holder, c.NoTicket = ID(s.ticketCount), true
 		}
@@ -29,6 +30,8 @@ var correctionSentences = []sentence{
 	}),
 }
 
+// seenAt returns the ticket that the desk has looked at, and forgets that look. Without one it returns the ticket as it is
+// now.
 func (s *Script) seenAt(desk plan.DeskID, number string) queue.Ticket {
 	t, hasLooked := s.seen[desk]
 	delete(s.seen, desk)
@@ -79,5 +82,5 @@ func formatCorrection(e queue.Event) string {
 	case queue.CopyRequested:
 		return fmt.Sprintf("a copy of %s at %s", e.Number, e.Place)
 	}
-	return formatOffline(e)
+	return formatOffline(e) // the next in the chain of formatters
 }

@@ -14,13 +14,14 @@ import (
 
 const (
 	aService    = `([a-z]+(?:-[a-z]+)*)`
-	aDepartment = `(civil|tax|cash|moon)`
+	aDepartment = `(civil|tax|cash|moon)` // moon is a department that does not exist
 	noTickets   = `( without tickets)?`
 	toTime      = `(?: until ` + aTime + `)?`
 )
 
 // decisionSentences lists the sentences for staff decisions during the day: stopped services, overflow,
 // breaks, hall messages and calls for help.
+// In each, w holds the groups that its pattern has captured.
 var decisionSentences = []sentence{
 	queueSentence("stop "+aService+toTime+"(?: because (.+))?", func(_ *Script, w []string) queue.Command {
 		return queue.StopService{Service: plan.ServiceID(w[0]), Until: optionalTime(w[1]), Reason: plan.Names{PL: w[2]}}
@@ -194,6 +195,7 @@ func formatDecision(e queue.Event) string {
 	case queue.RequestChanged:
 		return fmt.Sprintf("request to %s: %s", formatDesk(e.Desk), firstNonEmpty(string(e.Fate), "withdrawn"))
 	case queue.BreakBegun:
+		// Fields drops the spaces that empty parts would leave.
 		return strings.Join(strings.Fields(fmt.Sprintf("%s: %s %s %s", formatDesk(e.Desk), e.What, e.Why, e.Reason)), " ")
 	case queue.DeskTodaySet:
 		return formatDesk(e.Desk) + " set for today"

@@ -10,6 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
+// anEntry captures an entry's id and its optional version, so a sentence's own groups begin at w[2].
 const anEntry = `entry (\w+)(?: of version (\d+))? `
 
 // calendarSentences lists the sentences that change the calendar.
@@ -38,7 +39,9 @@ var calendarSentences = []sentence{
 		p.Calendar = nil
 		p.CalendarVersion = 0
 		for i := range parseInt(w[0]) {
-			p.Calendar = append(p.Calendar, saveEntry([]string{fmt.Sprint("line", i), "", "", w[1]}, plan.Closed, plan.Subjects{Office: true}).Entry)
+			id, date := fmt.Sprint("line", i), w[1]
+			groups := []string{id, "", "", date} // as a sentence without version and subject would give them
+			p.Calendar = append(p.Calendar, saveEntry(groups, plan.Closed, plan.Subjects{Office: true}).Entry)
 		}
 		return queue.AdoptPlan{Plan: p}
 	}),

@@ -2,6 +2,7 @@ package officetest
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 // Tell formats the result of a step as one line.
 func Tell(step office.Step) string {
 	var parts []string
-	for _, e := range append(append([]queue.Event(nil), step.Woken...), step.Answer.Events...) {
+	for _, e := range slices.Concat(step.Woken, step.Answer.Events) {
 		parts = append(parts, formatEvent(e))
 	}
 	if r := step.Answer.Refusal; r != nil {
@@ -83,7 +84,7 @@ func formatEvent(e queue.Event) string {
 		text := fmt.Sprintf("day %s closed: %d issued, %d finished, %d missed, %d left", e.Date, e.Issued, e.Finished, e.Missed, e.Left)
 		return text + formatIfAny(e.Cancelled, "cancelled") + formatIfAny(e.Carried, "from before") + formatIfAny(e.Kept, "wait on")
 	}
-	return formatVisit(e)
+	return formatVisit(e) // the next in the chain of formatters
 }
 
 func formatNthTime(n int) string {

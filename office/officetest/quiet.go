@@ -30,7 +30,7 @@ func (s *Script) formatSignal(groups []string) (string, error) {
 	if t, early := s.State.Queue.EarlyFor(deskOf(groups), s.now); early {
 		return t.Number() + " is early", nil
 	}
-	if t, isDue := s.State.Queue.Ticket(signal.SecondCall); isDue && signal.Waiting == 0 {
+	if t, isDue := s.State.Queue.Ticket(signal.SecondCall); isDue && signal.Waiting == 0 { // SecondCall names a ticket only when its second call is due
 		return "second call of " + t.Number(), nil
 	}
 	if signal.Due == 0 {
@@ -44,5 +44,5 @@ func (s *Script) formatUnnoticed([]string) (string, error) {
 	for _, u := range s.State.Queue.Unnoticed(s.now) {
 		parts = append(parts, u.Number+" from "+formatClock(u.Due))
 	}
-	return strings.Join(append(parts, "."), " "), nil
+	return strings.Join(append(parts, "."), " "), nil // the dot gives an empty list a visible result too
 }

@@ -48,7 +48,7 @@ func NewScript() *Script {
 func (s *Script) Run(text string) (string, error) {
 	var out strings.Builder
 	for i, line := range strings.Split(strings.TrimRight(text, "\n"), "\n") {
-		statement, _, _ := strings.Cut(line, "->")
+		statement, _, _ := strings.Cut(line, "->") // drops the result of an earlier run
 		statement = strings.TrimSpace(statement)
 		if strings.HasPrefix(strings.TrimLeft(line, " "), "->") {
 			continue // part of a multi-line result
@@ -69,7 +69,8 @@ func (s *Script) Run(text string) (string, error) {
 	return out.String(), nil
 }
 
-// appendResult appends a result to its line, or below it if the result has several lines.
+// appendResult appends a result to its line, or below it if the result has several lines. Such a result begins
+// with a line break.
 func appendResult(statement, result string) string {
 	if strings.HasPrefix(result, "\n") {
 		return statement + result
@@ -79,7 +80,7 @@ func appendResult(statement, result string) string {
 
 // runLine executes one line.
 func (s *Script) runLine(statement string) (string, error) {
-	if words := senderPrefix.FindStringSubmatch(statement); words != nil {
+	if words := senderPrefix.FindStringSubmatch(statement); words != nil { // a named sender holds for this line only
 		before := s.sender
 		s.sender, statement = words[1], words[2]
 		defer func() { s.sender = before }()

@@ -15,6 +15,7 @@ import (
 const aStaff = `(?:desk (\d+)|the supervisor) `
 
 // visitSentences lists the sentences about visits and waiting tickets.
+// In each, w holds the groups that its pattern has captured.
 var visitSentences = []sentence{
 	queueSentence(`(\S+|desk \d+) issues ([a-z-]+)(?: (preferential|ordinary))?(?: booked for `+aTime+`)?(?: told (\d+)-(\d+) min)?( without paper)?`,
 		(*Script).walkIn),
@@ -110,11 +111,13 @@ func (s *Script) dayOpens(groups []string) (string, error) {
 	return Tell(s.Do(day)), nil
 }
 
+// deskLine captures a desk's number and the next one or two words.
 var deskLine = regexp.MustCompile(`^desk (\d+) (\S+ ?\S*)`)
 
 // reseatClerk seats a clerk who has gone home at their desk again as soon as a line uses it.
 func (s *Script) reseatClerk(statement string) {
 	groups := deskLine.FindStringSubmatch(statement)
+	// "Desk 1 taken …" and "desk 1 is still …" say themselves who sits there.
 	if groups == nil || strings.HasPrefix(groups[2], "taken") || groups[2] == "is still" {
 		return
 	}
@@ -171,12 +174,14 @@ func (s *Script) walkIn(groups []string) queue.Command {
 }
 
 func (s *Script) transfer(groups []string) queue.Command {
+	ticket, service, toDesk, toPerson := groups[1], groups[2], groups[3], groups[4]
+	where, thenBack, note := groups[5], groups[6], groups[7]
 	c := queue.TransferTicket{
-		Desk: optionalDesk(groups), Ticket: s.findTicket(groups[1]).ID, Service: plan.ServiceID(groups[2]), ToPerson: groups[4],
-		Where: parseWhere(groups[5]), Back: groups[6] != "", Note: parseNote(groups[7]),
+		Desk: optionalDesk(groups), Ticket: s.findTicket(ticket).ID, Service: plan.ServiceID(service), ToPerson: toPerson,
+		Where: parseWhere(where), Back: thenBack != "", Note: parseNote(note),
 	}
-	if groups[3] != "" {
-		c.ToDesk = deskOf(groups[3:])
+	if toDesk != "" {
+		c.ToDesk = deskOf([]string{toDesk})
 	}
 	return c
 }
@@ -192,7 +197,7 @@ func parseReport(text string) (done []queue.Done, outcome queue.Outcome, note qu
 		case part == "could not be done":
 			outcome = queue.NotPossible
 		case part == "who knows":
-			outcome = "who_knows"
+			outcome = "who_knows" // no valid outcome, so that scenarios can see it refused
 		case strings.HasPrefix(part, "note "):
 			note = parseNote(strings.TrimPrefix(part, "note "))
 		}
@@ -232,7 +237,7 @@ func formatVisit(e queue.Event) string {
 	case queue.TicketKept:
 		return e.Number + " waits on overnight"
 	}
-	return formatCorrection(e)
+	return formatCorrection(e) // the next in the chain of formatters
 }
 
 func formatSent(to queue.Sent) string {
@@ -287,5 +292,5 @@ func formatNotes(t queue.Ticket) string {
 	for _, n := range t.Needs {
 		parts = append(parts, "needs "+string(n))
 	}
-	return strings.Join(append(parts, "."), "; ")
+	return strings.Join(append(parts, "."), "; ") // the dot gives an empty list a visible result too
 }

@@ -9,7 +9,8 @@ func Calls(all []Candidate, shift *Shift, rules *Rules, at int64) []int {
 	simulated := *shift
 	simulated.Runs = slices.Clone(shift.Runs)
 	heads, behind := laneHeads(all, at)
-	called, helpsOpened := make([]int, 0, len(all)), false
+	called := make([]int, 0, len(all))
+	helpsOpened := false
 	for len(heads) > 0 {
 		switch choice := Choose(heads, &simulated, rules, at); {
 		case choice.Index >= 0:
@@ -18,6 +19,7 @@ func Calls(all []Candidate, shift *Shift, rules *Rules, at int64) []int {
 			simulated.Count(c)
 			at += valueFor(simulated.Takes, c.Service)
 			if next := behind[c.Ticket]; next >= 0 {
+				// The next in this lane becomes its head.
 				*c = all[next]
 				c.Ticket = next
 			} else {
@@ -25,11 +27,11 @@ func Calls(all []Candidate, shift *Shift, rules *Rules, at int64) []int {
 				*c = heads[len(heads)-1]
 				heads = heads[:len(heads)-1]
 			}
-		case choice.Paused >= 0:
+		case choice.Paused >= 0: // nobody can be called now, so skip to when an absent ticket returns
 			at = heads[choice.Paused].NotBefore
-		case helpsOpened:
+		case helpsOpened: // the shift never calls the rest
 			return called
-		default: // the rest have yet to wait long enough for help
+		default: // other departments' tickets would be called once they have waited long enough, so open every help
 			helpsOpened = true
 			simulated.Helps = slices.Clone(simulated.Helps)
 			for i := range simulated.Helps {
@@ -50,7 +52,7 @@ func laneHeads(all []Candidate, at int64) (heads []Candidate, behind []int) {
 	}
 	sortByReference(all, sorted)
 	behind = make([]int, len(all))
-	var tails []int
+	var tails []int // the last candidate of each lane so far
 	for _, i := range sorted {
 		c := &all[i]
 		behind[i] = -1

@@ -62,6 +62,7 @@ func (c *Candidate) WaitsTooLong(at int64) bool { return at-c.Reference > c.Long
 const usualWeight = 100
 
 // Rules holds the office's settings for the calling order.
+// A level in brackets is the feature level that the rule belongs to.
 type Rules struct {
 	Booked       int64 // weight of a booked ticket, in percent of an ordinary one's
 	Preferential int64 // likewise for a preferential ticket
@@ -74,7 +75,9 @@ type Rules struct {
 	Crowd bool
 	Lead  int64 // with Crowd, a booked ticket has priority from this long before its time
 
-	EarlyYields bool // before its Lead, a desk's own ticket does not go before those that the desk helps with (level 15)
+	// EarlyYields keeps an appointment that is more than Lead early from going before the tickets of a department that
+	// its desk helps (level 15).
+	EarlyYields bool
 }
 
 // yields reports whether c is too early to go before anybody.
@@ -103,7 +106,7 @@ func (rules *Rules) weight(c Class) int64 {
 func (rules *Rules) Score(c *Candidate, weightPercent, at int64) int64 {
 	wait := max(0, at-c.Reference)
 	if rules.Strict {
-		return 100 * wait
+		return usualWeight * wait
 	}
 	return max(1, rules.weight(c.Class)*weightPercent/100) * wait
 }

@@ -7,7 +7,8 @@ func (shift *Shift) Owns(c *Candidate) bool {
 
 // runLength returns the number of priority tickets called in a row by the desks that could have called c.
 func (shift *Shift) runLength(c *Candidate) int {
-	if uint(c.Service) >= uint(len(shift.Runs)) || shift.isReservedHere(c) {
+	hasSharedCount := c.Service >= 0 && c.Service < len(shift.Runs)
+	if !hasSharedCount || shift.isReservedHere(c) { // only this desk's own calls count then
 		return shift.InARow
 	}
 	return shift.Runs[c.Service]
@@ -17,7 +18,7 @@ func (shift *Shift) runLength(c *Candidate) int {
 // c competed with: the shift's own, or those of the department that it helps. Runs is changed in
 // place, so shifts can share it.
 func (shift *Shift) Count(c *Candidate) {
-	rivals := shift.Weights
+	rivals := shift.Weights // by service; above 0 for those that c competed with
 	shift.Helped = valueFor(shift.Weights, c.Service) == 0 && !shift.isReservedHere(c)
 	if shift.Helped {
 		rivals = shift.helpWith(c.Service)

@@ -5,7 +5,7 @@ type Shift struct {
 	Desk    string
 	Person  string
 	Weights []int64 // percent, by service; 0 if not served
-	Helps   []Help  // only the first 64 are used
+	Helps   []Help  // only the first 64 are used, since activeHelps has a bit for each
 	InARow  int     // priority tickets called in a row so far
 
 	// These are used only with Rules.Crowd. Count updates Runs, Helped and InARow.
@@ -25,7 +25,7 @@ type Help struct {
 // Allows reports whether c is not reserved for another desk or person, and has no further service that the shift lacks.
 func (shift *Shift) Allows(c *Candidate) bool {
 	for i := 0; i < MaxAlso && c.Also[i] != 0; i++ {
-		if valueFor(shift.Weights, int(c.Also[i])-1) == 0 {
+		if valueFor(shift.Weights, int(c.Also[i])-1) == 0 { // Also holds each index plus one
 			return false
 		}
 	}
@@ -69,7 +69,7 @@ func (h *Help) isNeededBy(c *Candidate, at int64) bool {
 
 // valueFor returns a service's entry in a list indexed by service, or 0 if the list has none.
 func valueFor(weights []int64, service int) int64 {
-	if uint(service) >= uint(len(weights)) {
+	if uint(service) >= uint(len(weights)) { // as a uint, a negative index is too large as well
 		return 0
 	}
 	return weights[service]
@@ -84,7 +84,7 @@ func (shift *Shift) weight(c *Candidate, activeMask uint64) (weight int64, help 
 	if w := valueFor(shift.Weights, c.Service); w > 0 {
 		return w, -1
 	}
-	for n := 0; activeMask != 0; n, activeMask = n+1, activeMask>>1 {
+	for n := 0; activeMask != 0; n, activeMask = n+1, activeMask>>1 { // bit n stands for Helps[n]
 		if activeMask&1 != 0 {
 			if w := valueFor(shift.Helps[n].Weights, c.Service); w > 0 {
 				return w, n
@@ -106,9 +106,13 @@ func (shift *Shift) MayCall(all []Candidate, c *Candidate, at int64) bool {
 	if shift.isReservedHere(c) {
 		return true
 	}
-	if own := valueFor(shift.Weights, c.Service) > 0; own || !shift.MayHelp(c.Service) {
-		return own
+	if valueFor(shift.Weights, c.Service) > 0 {
+		return true
 	}
+	if !shift.MayHelp(c.Service) {
+		return false
+	}
+	// A help must be active. Asking about a bare candidate ignores for whom c is reserved.
 	weight, _ := shift.weight(&Candidate{Service: c.Service}, shift.activeHelps(all, at))
 	return weight > 0
 }

@@ -20,7 +20,7 @@ import (
 	"okienko/office/booking"
 )
 
-// Client is the part of cluster.Client that seals and opens the boxes.
+// Client is the part of cluster.Client that encrypts ("seals") and decrypts residents' contacts.
 type Client interface {
 	Ask(ctx context.Context, topic string, args, result any) error
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
@@ -57,37 +57,39 @@ func (e Executor) Do(ctx context.Context, r session.Request) session.Answer {
 
 // askHolder executes a request about contacts, which only a holder of their keys can answer.
 func (e Executor) askHolder(ctx context.Context, r session.Request) (a session.Answer) {
-	asking, cancel := context.WithTimeout(ctx, answerTimeout)
+	requestCtx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
-	go e.cancelIfHoldersAreOff(asking, cancel)
+	go e.cancelIfHoldersAreOff(requestCtx, cancel)
 	var err error
-	failure := "agenda.not_opened"
+	failure := "agenda.not_opened" // the catalogue key for an error; searching and sealing have their own
 	switch r := r.(type) {
 	case session.OpenContacts:
 		a.Tag = r.Tag
-		a.Contacts, err = e.Client.OpenContacts(asking, r.Bookings)
+		a.Contacts, err = e.Client.OpenContacts(requestCtx, r.Bookings)
 	case session.OpenNames:
 		a.Tag = r.Tag
 		if r.ToPrint {
-			a.Names, err = e.Client.NamesToPrint(asking, r.Bookings)
+			a.Names, err = e.Client.NamesToPrint(requestCtx, r.Bookings)
 		} else {
-			a.Names, err = e.Client.WeekNames(asking, r.Bookings)
+			a.Names, err = e.Client.WeekNames(requestCtx, r.Bookings)
 		}
 	case session.Find:
-		a.Tag, failure = r.Tag, "diary.not_searched"
+		a.Tag = r.Tag
+		failure = "diary.not_searched"
 		if r.OnlyPhone {
-			a.Found, err = e.Client.FindPhone(asking, r.Text)
+			a.Found, err = e.Client.FindPhone(requestCtx, r.Text)
 		} else {
-			a.Names, err = e.Client.SearchContacts(asking, r.Text)
+			a.Names, err = e.Client.SearchContacts(requestCtx, r.Text)
 			a.Found = slices.Sorted(maps.Keys(a.Names))
 		}
 	case session.Seal:
-		a.Tag, failure = r.Tag, "agenda.not_sealed"
-		if r.Booking == "" {
-			a.Sealed, err = e.Client.SealContact(asking, r.Contact)
+		a.Tag = r.Tag
+		failure = "agenda.not_sealed"
+		if r.Booking == "" { // a new appointment
+			a.Sealed, err = e.Client.SealContact(requestCtx, r.Contact)
 		} else {
 			failure = "diary.not_resealed"
-			a.Sealed, err = e.Client.ResealContact(asking, r.Booking, r.Contact)
+			a.Sealed, err = e.Client.ResealContact(requestCtx, r.Booking, r.Contact)
 		}
 	}
 	if err == nil {
@@ -109,10 +111,10 @@ func (e Executor) print(ctx context.Context, tag string, d paper.Document) sessi
 	if e.Print == nil {
 		e.Print = pageprinter.Print
 	}
-	says, err := e.Print(ctx, d)
+	message, err := e.Print(ctx, d)
 	if err != nil {
 		cmp.Or(e.Log, slog.Default()).Warn("a page is not printed", "error", err)
-		return session.Answer{Tag: tag, Why: says}
+		return session.Answer{Tag: tag, Why: message}
 	}
-	return session.Answer{Tag: tag, Done: says}
+	return session.Answer{Tag: tag, Done: message}
 }

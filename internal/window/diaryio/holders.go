@@ -10,6 +10,8 @@ import (
 	"okienko/office/machines"
 )
 
+// A holder is a member that has the keys to residents' contacts.
+
 // healthTimeout is how long the explanation of missing contacts may delay an answer.
 const healthTimeout = 2 * time.Second
 
@@ -20,7 +22,7 @@ const checkHoldersEvery = time.Second
 // elected has heard nobody yet.
 const minSilence = 2 * time.Second
 
-// mayLackContacts reports whether an answer may have left out boxes whose keys the member could not get.
+// mayLackContacts reports whether an answer may have left out contacts whose keys the member could not get.
 func mayLackContacts(r session.Request, a session.Answer) bool {
 	switch r := r.(type) {
 	case session.OpenContacts:
@@ -47,7 +49,7 @@ func (e Executor) holdersToSwitchOn(ctx context.Context) (off []machines.ID) {
 	return off
 }
 
-// cancelIfHoldersAreOff ends a request that nobody can answer, which the client would repeat until its deadline.
+// cancelIfHoldersAreOff ends a request that nobody can answer. The client would otherwise repeat it until its deadline.
 func (e Executor) cancelIfHoldersAreOff(ctx context.Context, cancel context.CancelFunc) {
 	mayAnswer := func(h cluster.MachineHealth) bool { return h.Reachable || h.Silent < minSilence }
 	for {

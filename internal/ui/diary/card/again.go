@@ -21,7 +21,7 @@ func (v *view) offerAgain(b booking.Booking) {
 		return
 	}
 	it := v.Button(AgainID, phrase.T("bookingcard.again"), func() { v.bookAgain(b) })
-	it.Off = v.box.state == opening // the contact would be left behind
+	it.Off = v.box.state == opening // the old contact is still being decrypted, so it could not be copied
 	v.FooterButton(it, "")
 }
 
@@ -30,23 +30,24 @@ func (e *editor) bookAgain(old booking.Booking) {
 	if e.box.state == opening {
 		return
 	}
-	was := *e.Model
+	oldCard := *e.Model
 	*e.Model = New(e.s, Start{Date: e.dateOf(old.At)})
 	e.replaces = old.ID
-	e.sent.tags = was.sent.tags
-	e.focus.moves = was.focus.moves + 1
+	// These two counters go on, so that no tag is used twice and the host sees that the focus has moved.
+	e.sent.tags = oldCard.sent.tags
+	e.focus.moves = oldCard.focus.moves + 1
 	f := &e.form
 	f.people = old.Places()
-	f.needs = was.lastNeeds.list
-	f.contact = was.base.contact
+	f.needs = oldCard.lastNeeds.list
+	f.contact = oldCard.base.contact
 	if slices.Contains(e.languages(), old.Lang) {
 		f.lang = old.Lang
 	}
 	if !e.takesNames() {
 		f.contact.Name, f.contact.Remark = "", ""
 	}
-	e.isUnfolded = was.isUnfolded
-	if !was.lastNeeds.isKnown {
+	e.isUnfolded = oldCard.isUnfolded
+	if !oldCard.lastNeeds.isKnown {
 		e.isUnfolded = true
 		e.line = page.Line{Text: phrase.T("bookingcard.ask_needs")}
 	}
@@ -59,17 +60,17 @@ func (e *editor) bookAgain(old booking.Booking) {
 			f.also = booking.AlsoOf(append(f.also.List(), id)...)
 		}
 	}
-	if f.also == old.Also {
-		f.length = was.base.length
+	if f.also == old.Also { // the old length suits only the same services
+		f.length = oldCard.base.length
 	}
 	e.askTime()
 	// The office has cancelled 10:00–10:20, so that time is free, but known not to suit. The card proposes the first
 	// free time from 10:20 on, or none.
 	isCancelledTime := old.At <= f.at && f.at < old.Ends()
 	if old.ByOffice && isCancelledTime {
-		f.at = old.Ends() - 1
+		f.at = old.Ends() - 1 // takeNextFree looks strictly after f.at
 		e.takeNextFree()
-		if f.at < old.Ends() {
+		if f.at < old.Ends() { // it has found nothing
 			f.at = 0
 		}
 	}

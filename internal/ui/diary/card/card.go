@@ -76,7 +76,7 @@ type Model struct {
 	form      fields // as shown
 	base      fields // as saved; what differs from it is the clerk's change
 	stored    visit  // as in the office's last news, which may lag behind an answer
-	box       box
+	box       box    // the state of the encrypted contact
 	lastNeeds lastNeeds
 
 	// What the clerk types and decides on the way to saving.
@@ -98,7 +98,7 @@ type Model struct {
 type focus struct {
 	id       string // of the control; empty for none
 	moves    int    // how often the card itself has moved it
-	returnTo string // where Enter leads after the key for support
+	returnTo string // the field to return to after a jump to the resident's needs; see askNeeds
 }
 
 // lastNeeds is the support that the resident had asked for. Cancelling erases it in the office, so the card
@@ -115,13 +115,13 @@ type Start struct {
 	At      queue.Moment
 	IsRough bool // At was clicked, and gives way to an offered time near it
 	Desk    plan.DeskID
-	Lang    string // holds only if Service is taken without typing: the booking may be for somebody else
+	Lang    string // used only if the clerk accepts Service as proposed; otherwise she may be booking for somebody else
 }
 
 // Focused says that the user has moved the focus.
 type Focused struct{ ID string }
 
-// editor is a card during one call.
+// editor is a card together with the session of one call to New, Update or Page. It changes the model in place.
 type editor struct {
 	*Model
 	s       session.Session
@@ -164,7 +164,7 @@ func (m Model) IsOpen() bool { return m.stage != closed }
 // IsNew reports whether the appointment has yet to be booked.
 func (m Model) IsNew() bool { return m.isNew }
 
-// IsAtRest reports whether an appointment is only being looked at. Digits and Enter are then the host's.
+// IsAtRest reports whether an appointment is only being looked at. Digits and Enter then go to the hosting window.
 func (m Model) IsAtRest() bool {
 	isOutsideFields := m.focus.id == "" || m.focus.id == MoreID || m.focus.id == RungID
 	return m.IsUntouched() && isOutsideFields
@@ -196,13 +196,13 @@ func (m Model) HasChanges() bool {
 	return !m.form.equal(m.base) || hasTypedReason
 }
 
-// Booking returns the appointment. A new one has none before the first try.
+// Booking returns the appointment. A new one has none before the first try to save it.
 func (m Model) Booking() booking.ID { return m.id }
 
 // FocusNo grows whenever the card moves the focus.
 func (m Model) FocusNo() int { return m.focus.moves }
 
-// Update takes input and answers. It ignores those of others.
+// Update takes input and answers. It ignores messages that are not meant for the card.
 func (m *Model) Update(s session.Session, msg any) []session.Intent {
 	if !m.IsOpen() {
 		return nil
@@ -253,7 +253,7 @@ func (e *editor) onInput(msg any) {
 func (e *editor) onFocused(id string) {
 	switch id {
 	case e.focus.id, AcceptID, BackID, DayBeforeID, DayAfterID, ServicesID, TimesID:
-		return // they act on the field that had the focus
+		return // these controls act on the focused field, so it stays the focused one
 	}
 	e.leaveField()
 	e.focus.id, e.focus.returnTo = "", ""

@@ -23,7 +23,7 @@ func (e *editor) onClicked(at queue.Moment) {
 	if !e.IsMoving() {
 		return
 	}
-	if !e.passes(e.whyFixed()) {
+	if !e.passes(e.whyFixed()) { // shows why the appointment cannot be changed
 		return
 	}
 	e.focusOn(WhenID)
@@ -35,10 +35,10 @@ func (e *editor) onClicked(at queue.Moment) {
 // offeredNear returns the nearest offered time within maxSnap, or else at. Of two equally near, the earlier wins: a
 // click on 10:10 lies within the visit at 10:00, and not within that at 10:20.
 func (e *editor) offeredNear(at queue.Moment) queue.Moment {
-	best, least := at, maxSnap+1
+	best, bestDistance := at, maxSnap+1 // the +1 admits a distance of exactly maxSnap
 	for _, free := range e.offeredOn(e.dateOf(at)) {
-		if distance := free.Time().Sub(at.Time()).Abs(); distance < least {
-			best, least = free, distance
+		if distance := free.Time().Sub(at.Time()).Abs(); distance < bestDistance {
+			best, bestDistance = free, distance
 		}
 	}
 	return best

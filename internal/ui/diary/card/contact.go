@@ -18,9 +18,9 @@ import (
 // must open the box before the clerk can read or change the contact.
 type box struct {
 	state boxState
-	key   string // as in the last news
-	saved string // the key of the box that this card has saved, and need not open
-	tag   string
+	key   string        // identifies the box, as in the office's last news
+	saved string        // the key of the box that this card has saved, and need not open
+	tag   string        // of the request that is opening it
 	off   []machines.ID // the computers that were off when it did not open
 }
 
@@ -55,7 +55,7 @@ func (e *editor) openBox() {
 }
 
 func (e *editor) onOpened(a session.Answer) {
-	e.box.state = unreadable
+	e.box.state = unreadable // unless takeContact below makes it known
 	e.box.tag = ""
 	e.box.off = a.Off
 	if c := a.Contacts[e.id]; c != (booking.Contact{}) {
@@ -67,13 +67,13 @@ func (e *editor) onOpened(a session.Answer) {
 }
 
 // takeContact fills in the saved contact, except in the fields that the clerk has changed.
-func (e *editor) takeContact(now booking.Contact) {
+func (e *editor) takeContact(latest booking.Contact) {
 	c, old := &e.form.contact, e.base.contact
-	merge(&c.Phone, old.Phone, now.Phone)
-	merge(&c.Mail, old.Mail, now.Mail)
-	merge(&c.Name, old.Name, now.Name)
-	merge(&c.Remark, old.Remark, now.Remark)
-	e.base.contact, e.box.state = now, known
+	merge(&c.Phone, old.Phone, latest.Phone)
+	merge(&c.Mail, old.Mail, latest.Mail)
+	merge(&c.Name, old.Name, latest.Name)
+	merge(&c.Remark, old.Remark, latest.Remark)
+	e.base.contact, e.box.state = latest, known
 }
 
 func (e *editor) whyNotOpened() phrase.Text {
@@ -199,7 +199,8 @@ func (v *view) addContactFields() {
 	if tidy.Mail != "" && !v.s.Bookings.SendsMail {
 		mail.Hint = phrase.T("agenda.no_mail")
 	}
-	if v.takesNames() || c.Name != "" || old.Name != "" { // below the telephone, to which Enter leads from the time
+	// The name stands below the telephone number, since Enter leads from the time straight to that number.
+	if v.takesNames() || c.Name != "" || old.Name != "" {
 		field(NameID, "bookingcard.name", &c.Name).Fault = faults[NameID]
 	}
 	if v.takesNames() || c.Remark != "" || old.Remark != "" {
@@ -210,8 +211,9 @@ func (v *view) addContactFields() {
 			remark.Hint = phrase.Words(c.Remark)
 		}
 	}
+	// Say so if only one computer would hold the office's first contact. Management has its own warning for that.
 	sole := v.s.Bookings.SoleHolder
-	if sole != "" && *c != old && v.s.AtDesk() { // Management warns of a sole holder of keys in its own way
+	if sole != "" && *c != old && v.s.AtDesk() {
 		v.SmallPrint(phrase.T("holders.first_at_desk", "Name", sole))
 	}
 	v.addBoxState()
@@ -241,7 +243,7 @@ func (v *view) addBoxState() {
 		v.Caution(v.whyNotOpened(), v.Button(ContactID, phrase.T("bookingcard.show_contact"), v.openBox))
 	case v.isAmendable():
 		v.Caution(phrase.T("unreached.why_lost"), v.Button(NewContactID, phrase.T("bookingcard.new_contact"), func() {
-			v.box.state = known
+			v.box.state = known // the lost contact is given up, so the fields appear
 			v.focusOn(PhoneID)
 		}))
 	default:

@@ -14,7 +14,7 @@ import (
 	"okienko/office/queue"
 )
 
-// AllNeeds lists the kinds of support in the order of their digits.
+// AllNeeds lists the kinds of support that a resident can ask for. The clerk ticks the first with the key 1, and so on.
 var AllNeeds = []queue.Need{
 	queue.WriteAndSpeakSlowly, queue.SignLanguage, queue.HearingLoop, queue.TimeToWalk,
 	queue.GroundFloor, queue.FetchMe, queue.LargePrint, queue.WithoutVoice,
@@ -44,7 +44,8 @@ func (e *editor) offeredPeople() int {
 	return booking.MostPeople(e.s.Office, e.form.service, booking.ByStaff)
 }
 
-// addPerson counts up to the offer's limit, and then returns to one. The line repeats the field, which may be out of sight.
+// addPerson counts up to the offer's limit, and then returns to one. The card's message line repeats the
+// number, since its field may be out of sight.
 func (e *editor) addPerson() {
 	e.form.people++
 	if e.form.people > e.offeredPeople() {
@@ -52,7 +53,7 @@ func (e *editor) addPerson() {
 	}
 	// More people need a longer visit, so the search begins again, from the start of the day that is shown.
 	if e.isNew && e.focus.id == WhenID && !e.when.isExact {
-		from := e.when.from
+		from := e.when.from // replaced for this one search only
 		e.when.from = e.dateOf(e.form.at)
 		e.findTime()
 		e.when.from = from
@@ -103,9 +104,9 @@ func (e *editor) onDigit(digit int) {
 }
 
 func (v *view) addLengthAndPeople() {
-	most := max(v.offeredPeople(), v.form.people)
+	maxPeople := max(v.offeredPeople(), v.form.people)
 	if v.isUpgraded() {
-		most = plan.MaxPeople
+		maxPeople = plan.MaxPeople // staff may go beyond the offer
 		length := v.Field(LengthID, phrase.T("bookingcard.minutes"), v.form.length, builder.Setter(&v.form.length))
 		if !v.isNew && v.form.hasSlotOf(v.base.visit) {
 			length.Empty = phrase.Words(strconv.Itoa(v.booking().Minutes))
@@ -113,11 +114,11 @@ func (v *view) addLengthAndPeople() {
 			length.Empty = phrase.Words(strconv.Itoa(v.usualMinutes(v.form.visit)))
 		}
 	}
-	if most == 1 {
+	if maxPeople == 1 {
 		return
 	}
 	var counts []int
-	for n := range most {
+	for n := range maxPeople {
 		counts = append(counts, n+1)
 	}
 	set := func(n int) {
@@ -131,7 +132,8 @@ func (v *view) addLengthAndPeople() {
 }
 
 func (v *view) addRareFields() {
-	desks, label := v.desks(), "bookingcard.more"
+	desks := v.desks()
+	label := "bookingcard.more"
 	if len(desks) > 0 {
 		label = "bookingcard.more_with_desk"
 	}

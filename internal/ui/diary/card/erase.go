@@ -8,13 +8,13 @@ import (
 	"okienko/office/booking"
 )
 
-// addRetention says when the contact of an appointment that is over goes, and offers to erase it sooner.
+// addRetention says when the contact of a past appointment will be erased, and offers to erase it sooner.
 func (v *view) addRetention(b booking.Booking) {
 	if b.Contact.IsZero() || !v.s.Bookings.IsOver(b, v.s.Now) || !v.s.MayBook(b.Service) {
 		return
 	}
-	goes := b.At.Add(booking.KeepFor)
-	text := phrase.T("bookingcard.erased_on", "Day", i18n.DayOfMonth(v.s.Lang, goes.Time().In(v.s.Location(goes))))
+	erasedAt := b.At.Add(booking.KeepFor)
+	text := phrase.T("bookingcard.erased_on", "Day", i18n.DayOfMonth(v.s.Lang, erasedAt.Time().In(v.s.Location(erasedAt))))
 	note := v.Note(page.Info, text)
 	if v.isUpgraded() && v.IsUntouched() {
 		note.Items = append(note.Items, v.Button(EraseID, phrase.T("bookingcard.erase"), func() {
@@ -35,7 +35,7 @@ func (v *view) addErasure() {
 func (e *editor) erase() {
 	if e.checkOnline() {
 		c := booking.AmendOf(e.booking())
-		c.Contact = &booking.Sealed{}
+		c.Contact = &booking.Sealed{} // an empty contact erases the stored one
 		e.send(c)
 	}
 }

@@ -18,10 +18,10 @@ type fields struct {
 	contact booking.Contact
 }
 
-// visit is the part that is not sealed.
+// visit is all of that but the contact, which the office keeps encrypted.
 type visit struct {
 	service plan.ServiceID
-	also    booking.Also
+	also    booking.Also // further services in the same visit
 	at      queue.Moment
 	length  string // minutes as typed; empty for the usual length
 	people  int
@@ -45,16 +45,16 @@ func (v visit) isMovedFrom(w visit) bool {
 	return v.at != w.at || v.service != w.service || v.also != w.also
 }
 
-// minutes reads the length, as in "45" or "45 min". Zero is the usual one.
+// minutes reads the length, as in "45" or "45 min". Zero stands for the usual length.
 func (v visit) minutes() (n int, ok bool) {
 	text := strings.ToLower(strings.TrimSpace(v.length))
 	digits := strings.TrimRightFunc(text, unicode.IsLetter)
 	unit := text[len(digits):]
 	n, err := strconv.Atoi(strings.TrimSpace(digits))
 	isInRange := err == nil && n >= 1 && n <= booking.MaxMinutes
-	isInMinutes := unit == "" || strings.HasPrefix(unit, "m") || strings.HasPrefix(unit, "хв")
+	isInMinutes := unit == "" || strings.HasPrefix(unit, "m") || strings.HasPrefix(unit, "хв") // the last is Ukrainian
 	if !isInRange || !isInMinutes {
-		return 0, text == ""
+		return 0, text == "" // an empty field is no fault
 	}
 	return n, true
 }
@@ -103,9 +103,9 @@ func (e *editor) refresh() {
 			e.lastNeeds.list, e.lastNeeds.isKnown = b.Needs, true
 		}
 		if e.stage == readingOut && b.Phase == booking.Cancelled {
-			e.rest()
+			e.rest() // there is nothing left to read out
 		}
-	} else if e.stored.at != 0 && len(e.sent.tries) == 0 && !e.HasChanges() { // it was erased
+	} else if e.stored.at != 0 && len(e.sent.tries) == 0 && !e.HasChanges() { // the office has erased it
 		*e.Model = Model{}
 		return
 	}
@@ -115,35 +115,35 @@ func (e *editor) refresh() {
 // followVisit takes over a change that was made elsewhere, field by field. For example, the clerk is changing the
 // language while the resident moves the visit on the web. The card then shows the new time, keeps the clerk's language,
 // and warns her.
-func (e *editor) followVisit(now visit) {
-	if now.equal(e.stored) {
+func (e *editor) followVisit(latest visit) {
+	if latest.equal(e.stored) {
 		return
 	}
-	if !now.equal(e.base.visit) && (e.HasChanges() || e.stage == cancelling) {
+	if !latest.equal(e.base.visit) && (e.HasChanges() || e.stage == cancelling) {
 		e.line = page.Warn("bookingcard.changed")
 	}
 	f, old := &e.form, e.base
-	merge(&f.service, old.service, now.service)
-	merge(&f.also, old.also, now.also)
-	merge(&f.at, old.at, now.at)
-	merge(&f.length, old.length, now.length)
-	merge(&f.people, old.people, now.people)
-	merge(&f.desk, old.desk, now.desk)
-	merge(&f.lang, old.lang, now.lang)
+	merge(&f.service, old.service, latest.service)
+	merge(&f.also, old.also, latest.also)
+	merge(&f.at, old.at, latest.at)
+	merge(&f.length, old.length, latest.length)
+	merge(&f.people, old.people, latest.people)
+	merge(&f.desk, old.desk, latest.desk)
+	merge(&f.lang, old.lang, latest.lang)
 	if slices.Equal(f.needs, old.needs) {
-		f.needs = now.needs
+		f.needs = latest.needs
 	}
-	e.base.visit, e.stored = now, now
-	hasOtherLanguage := now.lang != "" && now.lang != e.languages()[0]
-	if len(now.needs) > 0 || now.desk != "" || hasOtherLanguage {
+	e.base.visit, e.stored = latest, latest
+	hasOtherLanguage := latest.lang != "" && latest.lang != e.languages()[0]
+	if len(latest.needs) > 0 || latest.desk != "" || hasOtherLanguage {
 		e.isUnfolded = true
 	}
 }
 
 // merge gives a field its new value, unless the clerk has changed it.
-func merge[T comparable](field *T, old, now T) {
+func merge[T comparable](field *T, old, latest T) {
 	if *field == old {
-		*field = now
+		*field = latest
 	}
 }
 

@@ -10,7 +10,8 @@ import (
 // Key is what one of the host's keys means.
 type Key int
 
-// The keys. Move and Cancel take the change as the resident's wish, which their buttons do not.
+// The keys. The keys Move and Cancel assume that the resident wants the change. The buttons of those names leave
+// that question open.
 const (
 	Enter Key = iota
 	Escape
@@ -104,6 +105,7 @@ func (e *editor) whyFixed() phrase.Text {
 	return phrase.Text{}
 }
 
+// whyNotCancel is like whyFixed, except that an unconfirmed appointment can be cancelled.
 func (e *editor) whyNotCancel() phrase.Text {
 	if e.booking().Phase == booking.Unconfirmed {
 		return phrase.Text{}
@@ -124,7 +126,7 @@ func (e *editor) tryKey(k Key) bool {
 	if ok {
 		e.line = page.Line{}
 	}
-	return e.passes(why) && ok
+	return e.passes(why) && ok // a key can also be refused without a reason
 }
 
 // passes reports whether the obstacle is empty. If not, it shows it as a warning on the card's line.
@@ -184,7 +186,7 @@ func (e *editor) onKey(k Key) {
 func (e *editor) onEnter() {
 	switch {
 	case e.stage == readingOut:
-		*e.Model = Model{}
+		*e.Model = Model{} // closes the card
 	case e.stage == cancelling:
 		e.cancel()
 	case e.stage == erasing:
@@ -207,10 +209,10 @@ func (e *editor) onEscape() {
 	case e.stage == cancelling, e.stage == erasing:
 		e.rest()
 	case e.isNew || e.stage == readingOut || e.IsUntouched():
-		*e.Model = Model{}
+		*e.Model = Model{} // closes the card
 	default:
 		e.rest()
-		e.form = e.base
+		e.form = e.base // discards the clerk's changes
 	}
 }
 

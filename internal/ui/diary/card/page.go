@@ -62,7 +62,7 @@ func (v *view) addTitle(b booking.Booking) {
 	if name := v.base.contact.Name; name != "" && v.s.MayBook(b.Service) {
 		v.page.Title = phrase.Words(name)
 	}
-	if b.ID == "" {
+	if b.ID == "" { // the office does not have the appointment
 		return
 	}
 	var code phrase.Text
@@ -116,7 +116,7 @@ func (v *view) addFields(b booking.Booking) {
 		v.addRareFields()
 		return
 	}
-	if b.ID == "" {
+	if b.ID == "" { // the office does not have the appointment
 		v.addContactFacts()
 		return
 	}
@@ -138,7 +138,7 @@ func (v *view) addButtons() {
 	if v.IsUntouched() {
 		v.offer(PrintID, "bookingcard.print", Print, v.printSlip)
 		v.offer(MoveID, "desk.do.rebook", Move, func() {
-			v.when.from = v.dateOf(v.base.at) // whoever has booked for next week can seldom come today
+			v.when.from = v.dateOf(v.base.at) // search from its own day: whoever has booked for next week can seldom come today
 			v.beginMove(nobody)
 		})
 		v.offer(CancelID, "desk.do.call_off", Cancel, func() { v.beginCancel(nobody) })
@@ -153,7 +153,7 @@ func (v *view) addButtons() {
 	label := "bookingcard.save"
 	switch {
 	case v.focus.returnTo != "", v.isNew && v.isSearching(), v.focus.id == ServiceID && v.search.isTyped:
-		label = "agenda.onward"
+		label = "agenda.onward" // Enter only goes on to another field
 	case v.isNew:
 		label = "desk.do.book"
 	case v.form.at != v.base.at:
@@ -180,7 +180,8 @@ func (v *view) addCancellation(b booking.Booking) {
 	v.Body(phrase.T("agenda.ask_call_off", "When", v.s.When(v.base.at)))
 	v.Fact("deskforms.service", phrase.Words(v.s.Services(b)))
 	v.addWho()
-	// Such a cancellation erases the number at once, so a resident who may not know yet must be rung first.
+	// A cancellation at the resident's wish erases the telephone number at once, and before the upgrade every one does.
+	// So a resident who has yet to hear of a change must be rung first.
 	hasUntoldNews := v.motive.who == resident && v.s.Bookings.MustRing(b, v.s.Now)
 	mayNotKnow := !v.isUpgraded() || hasUntoldNews
 	needsCall := b.Phase == booking.Booked && b.Contact.CanReach() && !v.s.GetsMessage(b)

@@ -20,11 +20,12 @@ func (v *view) addReadOut(b booking.Booking) {
 	if v.wasMoved {
 		v.page.Title = phrase.T("bookingcard.moved")
 	}
-	if v.stored.isMovedFrom(v.base.visit) { // the news may come after the answer
+	if v.stored.isMovedFrom(v.base.visit) { // the save is confirmed, but the office's news of it has yet to arrive
 		v.SmallPrint(phrase.T("desk.line_running"))
 	} else {
 		v.addRing(b)
 		v.addDirections(b)
+		// The clerk is talking to the resident now, so she can also tick off the call about the cancelled appointment.
 		if old, exists := v.s.Bookings.Booking(v.replaces); exists && v.isToRing(old) {
 			v.addRung(old)
 		}
@@ -43,7 +44,7 @@ func (v *view) addDirections(b booking.Booking) {
 	label := phrase.T("bookingcard.bring")
 	for _, thing := range paper.ToBring(p, b.Services()) {
 		v.Facts(page.Row{Text: label, End: phrase.Words(thing.In(v.s.Lang))})
-		label = phrase.Text{}
+		label = phrase.Text{} // only the first row is labelled
 	}
 	for _, sentence := range hours.ServiceSentences(p.On(v.dateOf(b.At)), b.Service, v.s.Bookings.Zone.Hours(b)) {
 		v.Note(page.Info, phrase.Words(sentence.In(v.s.Lang)))
@@ -74,7 +75,7 @@ func (e *editor) printSlip() {
 		return
 	}
 	e.line = page.Line{Text: phrase.T("desk.line_running")}
-	if e.sent.printTag == "" {
+	if e.sent.printTag == "" { // otherwise a slip is being printed already
 		e.sent.printTag = e.newTag()
 		e.intents = append(e.intents, session.PrintSlip{Tag: e.sent.printTag, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
 	}

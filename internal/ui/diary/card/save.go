@@ -28,8 +28,8 @@ type try struct {
 	tag       string
 	command   office.Command
 	form      fields // what it saves
-	key       string // of the box that it leaves
-	isSealing bool   // it has yet to be sent
+	key       string // identifies the encrypted contact that the appointment will have
+	isSealing bool   // its contact is being encrypted, so it has yet to be sent
 	isMove    bool
 	isErasure bool
 }
@@ -84,7 +84,7 @@ func (e *editor) save() {
 	if e.isNew {
 		e.sent.token = cmp.Or(e.sent.token, e.s.NewToken)
 		e.id = e.sent.token.ID()
-		seal.Booking = ""
+		seal.Booking = "" // a new appointment is named by its token instead
 		seal.Contact.Token = e.sent.token
 	}
 	if e.form.contact == e.base.contact {
@@ -127,7 +127,7 @@ func (e *editor) command(accepted booking.Warning) office.Command {
 }
 
 func (e *editor) cancel() {
-	if why := e.whyNotCancel(); !why.Empty() { // its holder was faster
+	if why := e.whyNotCancel(); !why.Empty() { // for example, the resident has cancelled or arrived meanwhile
 		e.rest()
 		return
 	}
@@ -176,8 +176,9 @@ func (e *editor) onAnswer(a session.Answer) {
 	case a.Tag == e.box.tag:
 		e.onOpened(a)
 	case a.Tag == e.sent.printTag:
-		e.sent.printTag, e.line = "", page.Line{Text: a.Done}
-		e.passes(a.Why)
+		e.sent.printTag = ""
+		e.line = page.Line{Text: a.Done}
+		e.passes(a.Why) // shows the failure instead, if there is one
 	case i >= 0 && e.sent.tries[i].isSealing:
 		e.onSealed(i, a)
 	}
@@ -227,17 +228,19 @@ func (e *editor) onAnswered(a feed.Answered) {
 	switch r := a.Answer.Refusal; {
 	case i < 0:
 	case a.Lost:
-		e.sent.awaited, e.line = "", page.Warn("agenda.lost")
+		e.sent.awaited = ""
+		e.line = page.Warn("agenda.lost")
 	case r == nil:
 		e.finish(e.sent.tries[i])
 	default:
-		c, wasAwaited := e.sent.tries[i].command, a.Tag == e.sent.awaited
+		c := e.sent.tries[i].command
+		wasAwaited := a.Tag == e.sent.awaited
 		e.dropTry(i)
 		switch {
 		case r.Code == booking.BookedAlready: // by an earlier try, which the news will show
 		case r.Code == booking.PlaceTaken && wasAwaited:
 			e.onTaken()
-		case !e.IsBusy():
+		case !e.IsBusy(): // an earlier try's refusal is not shown while a later try runs
 			e.passes(refusal.Text(refusal.Of(c, r)))
 		}
 	}
@@ -252,7 +255,7 @@ func (e *editor) followTries(b booking.Booking) {
 			return
 		}
 	}
-	if e.isNew { // booked, and changed by somebody since
+	if e.isNew { // it exists, so some try has booked it, but somebody has changed it since
 		e.finish(try{form: e.form})
 	}
 }
@@ -272,7 +275,7 @@ func (t try) isShownBy(b booking.Booking) bool {
 	case booking.MarkRung:
 		return b.ID == c.Booking && b.Rung == c.Rung
 	case booking.PrintSlip:
-		return false
+		return false // printing leaves no trace in the appointment
 	case booking.Amend:
 		if t.isErasure {
 			return b.Contact.IsZero()
@@ -304,7 +307,8 @@ func (e *editor) finish(t try) {
 		return
 	}
 	wasNew := e.isNew
-	if t.key == e.box.key && !wasNew { // the contact may have been opened meanwhile
+	// This try left the contact alone. It may have been decrypted since the try was sent, so the card's copy counts.
+	if t.key == e.box.key && !wasNew {
 		t.form.contact = e.base.contact
 	}
 	e.isNew = false

@@ -16,7 +16,7 @@ type serviceSearch struct {
 	text    string
 	isTyped bool
 	cursor  int
-	lang    string // goes with the suggested service
+	lang    string // Start.Lang; typing clears it
 }
 
 // foundServices returns the services that the typed words find, or else those of the departments that they name best.
@@ -27,13 +27,13 @@ func (e *editor) foundServices() []plan.Service {
 	}
 	p := &e.s.Office.Plan
 	query := search.Parse(e.search.text)
-	top := 1
+	bestScore := 1 // a score of 0 is no match
 	for _, s := range p.Services {
 		d, _ := p.Department(s.Department)
 		switch score := query.Score(search.Text(d.Name, d.Short)); {
-		case score > top:
-			found, top = []plan.Service{s}, score
-		case score == top:
+		case score > bestScore:
+			found, bestScore = []plan.Service{s}, score
+		case score == bestScore:
 			found = append(found, s)
 		}
 	}
@@ -76,7 +76,9 @@ func (e *editor) takeService() bool {
 	if e.search.cursor >= len(all) {
 		return false
 	}
-	id, f := all[e.search.cursor].ID, &e.form
+	id := all[e.search.cursor].ID
+	f := &e.form
+	// The proposed service brings the proposed language along. The rare fields unfold, so that the clerk sees it.
 	if lang := e.search.lang; id == f.service && lang != f.lang && slices.Contains(e.languages(), lang) {
 		f.lang, e.isUnfolded = lang, true
 	}
@@ -84,6 +86,7 @@ func (e *editor) takeService() bool {
 	if id == f.service {
 		return true
 	}
+	// Further services are put back one by one, since what can be added depends on those that are there.
 	further := f.also.List()
 	f.service, f.also = id, booking.Also{}
 	for _, other := range further {
@@ -129,7 +132,7 @@ func (e *editor) serviceName(id plan.ServiceID) string {
 	if s, known := e.s.Office.Plan.Service(id); known || id == "" {
 		return s.Name.In(e.s.Lang)
 	}
-	if b := e.booking(); id == b.Service && b.Retired != nil {
+	if b := e.booking(); id == b.Service && b.Retired != nil { // the name that the service had before it was removed
 		return b.Retired.In(e.s.Lang)
 	}
 	return e.s.Say(phrase.T("offered.removed"))

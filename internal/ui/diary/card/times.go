@@ -23,7 +23,7 @@ type timeSearch struct {
 	clicked  queue.Moment    // in the diary, before the service was known
 	isExact  bool            // the clerk has named this very time, so nothing replaces it
 	isAgreed bool            // she has gone on with it
-	wasFree  booking.Request // the last one that was seen to be free
+	wasFree  booking.Request // the last request that was seen to be free; see checkSlot
 
 	free []queue.Moment // of one day
 	key  freeKey
@@ -54,7 +54,8 @@ func (e *editor) offeredOn(d calendar.Date) []queue.Moment {
 	return e.s.Bookings.Free(e.s.Office, search, d, e.s.Now)
 }
 
-// firstFree returns the free times, from an hour on, of the first of some days that has any. Offered ones go first.
+// firstFree returns the free times, from an hour on, of the first of some days that has any.
+// Only if the offers have none does it suggest times outside them.
 func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
 	isTooEarly := func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }
 	first := func(days []calendar.Date, on func(calendar.Date) []queue.Moment) []queue.Moment {
@@ -81,7 +82,7 @@ func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queu
 
 // withinHorizon returns the days up to the first that no offer reaches.
 func (e *editor) withinHorizon(days []calendar.Date) []calendar.Date {
-	horizon := -1
+	horizon := -1 // without an offer, not even today is reached
 	for _, o := range e.s.Office.Plan.OffersOf(e.form.service) {
 		horizon = max(horizon, o.Horizon)
 	}
@@ -105,7 +106,7 @@ func (e *editor) findTime() {
 	e.when.isAgreed = false
 	days := w.days
 	near := e.withinHorizon(days)
-	if w.hasHour && len(near) > 0 { // an hour that no offer has is not meant for weeks ahead
+	if w.hasHour && len(near) > 0 { // with a typed hour, search only as far as the offers reach
 		days = near
 	}
 	if e.form.service != "" {
@@ -117,7 +118,8 @@ func (e *editor) findTime() {
 		return
 	}
 	// The time as typed is on the first day that suits. If it is past, the next such day is meant: "Friday 9", typed on
-	// Friday at noon, is in a week. Only a date stays as typed. It is known by its days, which follow without a gap.
+	// Friday at noon, is in a week. Only a typed date stays as it is. A date gives consecutive days in w.days, whereas a
+	// weekday gives days a week apart.
 	e.when.asked, _ = zone.Moment(w.days[0], w.hour)
 	hasNextDay := len(w.days) > 1
 	isDate := w.hasDay && hasNextDay && w.days[1] == w.days[0].AddDays(1)
@@ -175,7 +177,8 @@ func (e *editor) refreshTimes() {
 	if e.form.at == 0 {
 		return
 	}
-	days, hour := daysFrom(e.s, e.dateOf(e.form.at)), e.wish().hour
+	days := daysFrom(e.s, e.dateOf(e.form.at))
+	hour := e.wish().hour
 	e.when.free = e.firstFree(days[:1], hour)
 	if e.when.free == nil {
 		e.when.free = e.firstFree(days[1:], 0)
@@ -225,7 +228,8 @@ func (e *editor) turnDay(direction int) {
 	w := readWish(e.s, e.when.text, e.s.Today())
 	shown := e.dateOf(e.form.at)
 	goesBack := direction < 0
-	days := slices.DeleteFunc(w.days, func(d calendar.Date) bool { return d == shown || d.Before(shown) != goesBack })
+	isOnWrongSide := func(d calendar.Date) bool { return d.Before(shown) != goesBack }
+	days := slices.DeleteFunc(w.days, func(d calendar.Date) bool { return d == shown || isOnWrongSide(d) })
 	if goesBack {
 		slices.Reverse(days)
 	}
@@ -284,7 +288,8 @@ func (v *view) addWhen() {
 	case !v.isNew && v.form.at != v.base.at:
 		field.Hint = phrase.T("bookingcard.until_now", "When", v.s.When(v.base.at))
 	}
-	if v.showsTimes() && v.asksWho() && v.motive.who != nobody { // in a small window, the times push that choice out of sight
+	// The hint repeats who wants the move, since in a small window the list of times pushes that choice out of sight.
+	if v.showsTimes() && v.asksWho() && v.motive.who != nobody {
 		field.Hint = v.s.Join(field.Hint, phrase.Words(v.s.Say(phrase.T("bookingcard.who"))+" "+v.s.Say(v.motive.who.name())))
 	}
 	builder.On(v.Builder, WhenID, func(s page.Stepped) { v.stepTime(s.By) })

@@ -10,7 +10,8 @@ import (
 	"okienko/office/booking"
 )
 
-// acceptance is the clerk's tick. It holds for one warning about one request, so any change takes it away.
+// acceptance is the clerk's tick to book despite a warning.
+// It holds for one warning about one request, so any change takes it away.
 type acceptance struct {
 	request booking.Request
 	warning booking.Warning
@@ -28,6 +29,7 @@ var warningTexts = map[booking.Warning]string{
 	booking.OutsideOffer:  "bookingcard.warning.outside_offer",
 }
 
+// warningText words a warning. For OutsideOffer it names the cause, if that is the number of people or the length.
 func (e *editor) warningText(w booking.Warning) phrase.Text {
 	switch minutes, _ := e.form.minutes(); {
 	case w != booking.OutsideOffer:
@@ -88,7 +90,8 @@ func (e *editor) checkSlot() bool {
 	return e.passesAt(WhenID, obstacle)
 }
 
-// onTaken answers a time that somebody has taken first with the next free one, unless the clerk had named it.
+// onTaken warns that somebody has taken the form's time first. It proposes the next free one, unless the clerk has named
+// this very time or ticked its warning.
 func (e *editor) onTaken() {
 	e.askTime()
 	if !e.when.isExact && e.accepted.request != e.request() {
@@ -108,7 +111,7 @@ func (e *editor) lengthFault() phrase.Text {
 func (v *view) addWarning() {
 	warning, obstacle := v.verdict()
 	if warning == "" {
-		if obstacle.Key != v.line.Text.Key {
+		if obstacle.Key != v.line.Text.Key { // unless the card's message line says it already
 			v.Caution(obstacle)
 		}
 		return

@@ -21,7 +21,7 @@ type motive struct {
 type wisher int
 
 const (
-	nobody wisher = iota
+	nobody wisher = iota // the clerk has not said yet
 	resident
 	theOffice
 )
@@ -98,13 +98,14 @@ func (v *view) addWho() {
 func (v *view) addVacancy() {
 	to := v.form.at
 	if v.stage == cancelling {
-		to = 0
+		to = 0 // there is no new time
 	}
 	if v.s.Bookings.WouldVacate(v.s.Office, v.booking(), to, v.s.Now) {
 		v.SmallPrint(phrase.T("bookingcard.vacated"))
 	}
 }
 
+// isToRing reports whether the appointment is on the clerk's list of residents to telephone, ticked off or not.
 func (e *editor) isToRing(b booking.Booking) bool {
 	return e.s.MayBook(b.Service) && slices.ContainsFunc(e.s.Bookings.ToRing(e.s.Now), func(o booking.Booking) bool { return o.ID == b.ID })
 }
@@ -134,6 +135,7 @@ func (v *view) addReach() {
 // addRing asks the clerk to tell somebody whom no message reaches. It reports whether there is such a need.
 func (v *view) addRing(b booking.Booking) bool {
 	isToRing := v.isToRing(b)
+	// While a call is still due, the replacement is named in that call's note below instead.
 	if text := v.replacementText(b); !text.Empty() && (!isToRing || b.Rung) {
 		v.Note(page.Info, text)
 	}
@@ -156,6 +158,7 @@ func (v *view) addRing(b booking.Booking) bool {
 	return true
 }
 
+// addRung adds the tick box with which the clerk records that she has told the resident.
 func (v *view) addRung(b booking.Booking) {
 	v.Check(RungID, "bookingcard.rung", b.Rung, func(on bool) {
 		if v.IsBusy() {

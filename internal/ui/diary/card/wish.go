@@ -44,18 +44,19 @@ func readDays(s session.Session, text string, from calendar.Date) []calendar.Dat
 	}
 	today := s.Today()
 	date, ok := calendartext.ReadFirstDay(text, today, today)
-	if !ok || date.Before(today) { // "25.11 14" ends with an hour, not with a year
+	// "25.11 14" could read as a date in 2014. Refusing past dates lets readWish take the 14 as an hour.
+	if !ok || date.Before(today) {
 		return nil
 	}
 	days := daysFrom(s, date)
 	_, isWeekday := calendartext.ReadWeekday(text, today)
-	if isWeekday && !strings.Contains(text, " ") { // "od środy" means any day from then on
+	if isWeekday && !strings.Contains(text, " ") { // "od środy" (from Wednesday) means any day from then on
 		return slices.DeleteFunc(days, func(d calendar.Date) bool { return d.Weekday() != date.Weekday() })
 	}
 	return days
 }
 
-// halfTypedDays returns the days whose names begin with a text, such as "czw" or "grud".
+// halfTypedDays returns the days whose names begin with a text, such as "czw" (Thursday) or "grud" (December).
 func halfTypedDays(s session.Session, text string) []calendar.Date {
 	if strings.ContainsAny(text, "0123456789") {
 		return nil

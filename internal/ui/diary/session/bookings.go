@@ -25,13 +25,14 @@ type Bookings struct {
 	// SoleHolder names the one computer that would hold the office's first contact, unless that risk is accepted.
 	SoleHolder string
 
-	// Placeless are those without hours or a desk, in an office whose rules keep no list to ring yet.
+	// Placeless are the bookings that have lost their hours or their desk. It is filled only below plan.StaffLevel, where
+	// the rules keep no list of residents to telephone.
 	Placeless []booking.Booking
 
-	byPlan  []booking.Booking // those of Placeless that the plan has displaced, which are costly to find
-	version plan.Version      // of the plan
-	toRing  int
-	holders []machines.Machine
+	byPlan  []booking.Booking  // those of Placeless that the plan has displaced, which are costly to find
+	version plan.Version       // of the plan
+	toRing  int                // the length of the list of residents to telephone
+	holders []machines.Machine // the computers that can read contacts
 	kiosks  map[plan.SiteID]string
 	tickets map[queue.TicketID]arrival // of those who have come today, whoever has served them
 }
@@ -49,6 +50,8 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		SendsMail: s.Bookings.Server.Address != "", SendsSMS: s.Bookings.SMSWorks(booking.ByStaff, s.Queue.Now),
 		tickets: make(map[queue.TicketID]arrival),
 	}
+	// The office changes these three lists in place, so the copy must not share them. The old copy of the bookings stays
+	// unless it turns out to differ.
 	c.Bookings = old.Bookings
 	c.Outbox = slices.Clone(c.Outbox)
 	c.Leaps = nil
@@ -61,8 +64,8 @@ func (old Bookings) Updated(s *office.State) Bookings {
 			c.tickets[t.ID] = arrival{t.Number(), t.Phase}
 		}
 	}
-	isSame := slices.EqualFunc(old.Bookings, s.Bookings.Bookings, SameBooking)
-	if !isSame {
+	sameBookings := slices.EqualFunc(old.Bookings, s.Bookings.Bookings, SameBooking)
+	if !sameBookings {
 		c.Bookings = slices.Clone(s.Bookings.Bookings)
 	}
 	c.version = s.Queue.Plan.Version()
@@ -73,7 +76,7 @@ func (old Bookings) Updated(s *office.State) Bookings {
 	}
 	if c.Level < plan.StaffLevel {
 		c.byPlan = old.byPlan
-		if !isSame || c.version != old.version {
+		if !sameBookings || c.version != old.version {
 			c.byPlan = c.Displaced(&s.Queue.Plan, s.Queue.Now)
 		}
 		c.Placeless = append(c.CalledOff(&s.Queue, s.Queue.Now), c.byPlan...)
@@ -81,7 +84,7 @@ func (old Bookings) Updated(s *office.State) Bookings {
 	sameCalls := c.toRing == old.toRing && len(c.Placeless) == len(old.Placeless) && c.Flood == old.Flood
 	sameOffice := c.Level == old.Level && c.Zone.Name == old.Zone.Name
 	sameOutcomes := maps.Equal(c.Told, old.Told) && maps.Equal(c.tickets, old.tickets)
-	isUnchanged := isSame && sameCalls && sameOffice && sameOutcomes
+	isUnchanged := sameBookings && sameCalls && sameOffice && sameOutcomes
 	if !isUnchanged {
 		c.Revision++
 	}

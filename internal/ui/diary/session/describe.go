@@ -76,7 +76,7 @@ func (s Session) State(seat booking.Seat) Mark {
 		return Mark{"ticket", phrase.T("agenda.state.here", "Number", t.number)}
 	case seat.Phase == booking.Arrived:
 		return Mark{"ticket", phrase.T("agenda.state.came")}
-	case seat.Withdrawn && (seat.Rung || !s.IsDisplaced(seat)), s.Bookings.Told[seat.ID]:
+	case seat.Withdrawn && (seat.Rung || !s.IsDisplaced(seat)), s.Bookings.Told[seat.ID]: // told by telephone or message, or not displaced
 		return Mark{"dash", phrase.T("agenda.state.withdrawn")}
 	case s.IsDisplaced(seat) && (seat.Lost || !seat.Contact.CanReach()):
 		return Mark{"warning", phrase.T("agenda.state.no_contact")}
@@ -110,7 +110,7 @@ func (s Session) Reach(b booking.Booking) phrase.Text {
 	return phrase.T("pause.reach_call")
 }
 
-// MayHaveOnlyMail reports whether a holder gave a mail address and gets no SMS. Only the sealed box knows whether
+// MayHaveOnlyMail reports whether a holder gave a mail address and gets no SMS. Only the encrypted contact tells whether
 // there is a number too.
 func MayHaveOnlyMail(b booking.Booking) bool { return b.Contact.HasMail && !b.Contact.Mobile }
 

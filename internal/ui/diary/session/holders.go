@@ -8,8 +8,8 @@ import (
 	"okienko/office/machines"
 )
 
-// SwitchOn names the computers that an answer has found off, or is empty. One that is meant to stay on is named
-// first, since it also has the night's bookings.
+// SwitchOn advises which computers to switch on, of those that hold the keys to contacts and are off. It is empty if there
+// are none. One that is meant to stay on is named first, since it also has the bookings made at night.
 func (s Session) SwitchOn(off []machines.ID) phrase.Text {
 	var names, alwaysOn []string
 	for _, one := range s.Bookings.holders {

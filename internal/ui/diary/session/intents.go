@@ -40,16 +40,16 @@ type OpenNames struct {
 	ToPrint  bool // the history records each print, but a look only once a day
 }
 
-// OpenContacts asks for the whole boxes of some appointments.
+// OpenContacts asks for the whole decrypted contacts of some appointments.
 type OpenContacts struct {
 	Tag      string
 	Bookings []booking.ID
 }
 
-// Find searches the boxes for a surname, a mail address or a telephone number.
+// Find searches the contacts for a surname, a mail address or a telephone number.
 type Find struct {
 	Tag, Text string
-	OnlyPhone bool // the office is too old for more
+	OnlyPhone bool // the office's feature level allows only a search by number
 }
 
 // Seal asks for a contact to be encrypted: for the new booking of its Token, or else for Booking.
@@ -65,7 +65,7 @@ type PrintSlip struct {
 	Slip paper.Document
 }
 
-// PrintDay prints a day's list there.
+// PrintDay prints a day's list on the computer's printer.
 type PrintDay struct {
 	Tag  string
 	List paper.Document

@@ -22,7 +22,7 @@ type Session struct {
 	Now      queue.Moment
 	Lang     string
 	Current  bool          // the window is in contact with the office
-	NewToken booking.Token // unused so far; set at least with each press of a button or key
+	NewToken booking.Token // a fresh token for a new appointment; set at least with each press of a button or key
 }
 
 // AtLevel reports whether the office has reached a feature level.
@@ -62,7 +62,7 @@ func (s Session) When(at queue.Moment) string {
 func (s Session) Location(at queue.Moment) *time.Location {
 	seconds := 0
 	for i, o := range s.Bookings.Zone.Offsets {
-		if i == 0 || o.Since <= at {
+		if i == 0 || o.Since <= at { // the first offset also covers all earlier times
 			seconds = o.Seconds
 		}
 	}

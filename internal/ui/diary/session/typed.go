@@ -20,7 +20,8 @@ func Hour(t calendar.TimeOfDay) string { return calendartext.Time(t) }
 // CallingCode returns the country code that is assumed for a telephone number typed without one.
 func (s Session) CallingCode() string { return s.Office.Plan.CallingCode() }
 
-// Phone returns a tidy number as it is dialled and typed in this office. A tidy Polish one lacks its calling code.
+// Phone returns a stored ("tidy") number as it is dialled and typed in this office. Polish numbers are stored without their
+// calling code, so an office abroad needs it added.
 func (s Session) Phone(tidy string) string {
 	if tidy == "" || tidy[0] == '+' || s.CallingCode() == "48" {
 		return tidy
@@ -28,7 +29,8 @@ func (s Session) Phone(tidy string) string {
 	return "+48 " + tidy
 }
 
-// NamesDay reports whether half-typed words, such as "czw" or "jut", begin a date's name in the window's language.
+// NamesDay reports whether half-typed words, such as "czw" (Thursday) or "jut" (tomorrow),
+// begin a date's name in the window's language.
 func (s Session) NamesDay(typed string, d calendar.Date) bool {
 	name := s.DayName(d)
 	switch d {
@@ -66,8 +68,8 @@ func CutHour(typed string) (before string, hour calendar.TimeOfDay, found bool) 
 	return typed, 0, false
 }
 
-// MatchingServices returns the services that words find by name, and then by keyword. If there are none, it reads the
-// words as the web pages read a resident's.
+// MatchingServices returns the services that words find by name, and then by keyword. If there are none, it returns the
+// best matches of the looser search that the web pages use.
 func (s Session) MatchingServices(typed string) []plan.Service {
 	isWord := utf8.RuneCountInString(strings.TrimSpace(typed)) > 1
 	var byName, byKeyword, closest []plan.Service
@@ -83,12 +85,12 @@ func (s Session) MatchingServices(typed string) []plan.Service {
 		return found
 	}
 	query := search.Parse(typed)
-	top := 1
+	bestScore := 1 // a score of 0 is no match
 	for _, v := range s.Office.Plan.Services {
 		switch score := query.Score(search.Text(v.Name, v.Keywords)); {
-		case score > top:
-			closest, top = []plan.Service{v}, score
-		case score == top:
+		case score > bestScore:
+			closest, bestScore = []plan.Service{v}, score
+		case score == bestScore:
 			closest = append(closest, v)
 		}
 	}
