@@ -24,7 +24,7 @@ func (b *Booking) mayGoTo(desk *plan.Desk) bool {
 }
 
 // PlaceOn returns where the holder is sent. The caller narrows day to the booking's hours, with Day.During.
-// The result is the service's place. If all desks that may take the booking share a room there, it names that room.
+// The result is the service's place, unless a chosen desk or further services leave only one of that building's rooms.
 func (b Booking) PlaceOn(p *plan.Plan, day plan.Day) plan.Place {
 	place := day.Place(b.Service)
 	if !b.narrowsDesks() || place.Address != "" { // Address is set if the service has moved out of its building

@@ -75,7 +75,8 @@ func (r *runner) applyStepIn(p *person, waits []int32) {
 	stepSeed := r.seed.derive(seedStepIn)
 	for run, wait := range waits {
 		at := from + svc.meanStepInWait*exponential[r.quantile(stepSeed, visitBits, run)]/1024 // the table is in 1024ths
-		for _, b := range svc.holds {                                                          // nobody steps in during a break, so each one on the way postpones the call
+		// Nobody steps in during a break, so each one on the way postpones the call.
+		for _, b := range svc.holds {
 			if at >= int64(b.From) {
 				at += max(0, int64(b.To)-max(from, int64(b.From)))
 			}

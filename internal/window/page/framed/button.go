@@ -12,7 +12,7 @@ import (
 )
 
 // isFilledButton reports whether an item is the page's one filled button: the first Primary one among the page's
-// buttons, those of its blocks, and those of its header.
+// buttons, those of its Note and Actions blocks, and those of its header.
 func (w *Window) isFilledButton(it screen.Item) bool {
 	if !it.Primary {
 		return false

@@ -172,7 +172,6 @@ func (s *Surface) describeText(r Rect, text string) {
 	case !takesTexts || on.area.Intersect(textStart).Empty():
 		s.addPart(r, Target{Role: reader.Label, Label: text})
 	case !strings.Contains(on.Name, text) && text != on.Value && !strings.HasPrefix(on.Description, text):
-		// The target does not say this text yet, in its name, value or description.
 		on.Name += ", " + text
 	}
 }
