@@ -188,7 +188,7 @@ func (pb *rowPages) warnings() listing {
 }
 
 // warningEnd moves a time without a day, which is read as today's, to its first occurrence after the start.
-// For example, "6:00" ends a warning that begins at 22:00 on the next morning.
+// For a warning that begins at 22:00, "6:00" means the next morning.
 func warningEnd(from, until queue.Moment, timed bool, now time.Time) queue.Moment {
 	zone := now.Location()
 	if !timed || until > from || calendar.DateOf(until.Time(), zone) != calendar.DateOf(now, zone) {

@@ -164,7 +164,7 @@ func (c composer) readHours() {
 		c.require(ok, hoursID, "dates.fault_hours")
 	case !during.Valid():
 		c.require(!f.is(plan.OtherHours), hoursID, "dates.fault_hours")
-		// In the remaining cases the hours were typed with the days. An end at midnight was left unsaid, as in "until 15".
+	// In the remaining cases the hours were typed with the days. An end at midnight was left unsaid, as in "until 15".
 	case during.From == 0:
 		e.Closes = during.To
 	case during.To == calendar.AllDay().To:

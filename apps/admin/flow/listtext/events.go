@@ -48,7 +48,7 @@ func (p Programme) when(e signage.Event) string {
 	day := calendartext.Date(first)
 	begins := day + " " + phrase.Clock(from)
 	switch {
-	// An event of whole days ends at midnight, so its last day is the one before last.
+	// An event of whole days ends at midnight, which already has the next day's date.
 	case e.AllDay && first.Before(last.AddDays(-1)):
 		return day + " – " + calendartext.Date(last.AddDays(-1))
 	case e.AllDay:
