@@ -68,7 +68,7 @@ func (a Authority) Incarnate(number int, machine string, now time.Time) (Incarna
 // Begin signs a new incarnation. Its serial number starts with the time, so that a second restore
 // from one backup supersedes the first.
 func (a Authority) Begin(i Incarnation) (Incarnation, error) {
-	// The low 104 bits are random, and the time stands above them. serial gives 120 random bits, so 16 are dropped.
+	// The random part takes the low 104 bits, and the time stands above them. serial is 120 bits long, so 16 are dropped.
 	began := big.NewInt(max(0, i.Began.UnixMilli()))
 	timePart := new(big.Int).Lsh(began, 104)
 	randomPart := new(big.Int).Rsh(serial(), 16)
