@@ -16,7 +16,8 @@ func (d *Desk) TakeSurnames() *Desk {
 	return d
 }
 
-// seal stands in for encrypting a contact. It keeps the plain contact in Contacts, and returns a dummy with true flags.
+// seal stands in for encrypting a contact. It keeps the plain contact in Contacts, and returns a dummy whose flags
+// say what the contact holds.
 func (d *Desk) seal(id booking.ID, c booking.Contact) booking.Sealed {
 	if d.Contacts == nil {
 		d.Contacts = make(map[booking.ID]booking.Contact)

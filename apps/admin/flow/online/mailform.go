@@ -77,7 +77,6 @@ func (m *Model) editMail() {
 	m.mail.form.isWarned, m.mail.form.checkTag = false, 0
 }
 
-// setAddress takes the typed address of the server.
 func (s *mailState) setAddress(text string) {
 	s.form.address = text
 	s.resetTrust()
