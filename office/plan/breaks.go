@@ -18,8 +18,9 @@ func (p *Plan) HasBreaks() bool {
 		slices.ContainsFunc(p.Halls, func(h Hall) bool { return h.QuietHours.HasBreak() })
 }
 
-// storedHours returns the hours of a service's building and its own, without its department's week and the entries.
-func (p *Plan) storedHours(s Service, d calendar.Date) (building, own calendar.Span) {
+// baseHours returns the hours of a service's building on a date, and the service's own. It ignores both the department's
+// week and the calendar's entries.
+func (p *Plan) baseHours(s Service, d calendar.Date) (building, own calendar.Span) {
 	department, _ := p.Department(s.Department)
 	hours := p.HoursOf(department.Site)
 	building = hours.Hours(d).Hours
@@ -32,8 +33,8 @@ func (p *Plan) storedHours(s Service, d calendar.Date) (building, own calendar.S
 
 const twoBreaksText = "the service %q (%s) and its building (%s) have separate breaks: make them meet, or remove one"
 
-// oneBreak reports the days on which a service would have two breaks, its own and its building's.
-// A special day is reported once, at its own hours.
+// oneBreak reports the days on which a service would have two separate breaks, its own and its building's. It checks each
+// weekday, and then each date on which the building has special hours.
 func (c *checker) oneBreak(path string, s Service) {
 	if !s.Hours.HasBreak() {
 		return
@@ -51,7 +52,8 @@ func (c *checker) oneBreak(path string, s Service) {
 	}
 	for i, special := range hours.Special {
 		at := itemPath(hoursPath+".special", i) + ".hours"
-		building, own := p.storedHours(s, special.Date)
+		building, own := p.baseHours(s, special.Date)
+		// The problem is shown at the special day, so the check of another service may have reported it already.
 		if own.BreaksApart(building) && !slices.ContainsFunc(c.problems, func(p Problem) bool { return p.Path == at }) {
 			c.report(at, TwoBreaks, twoBreaksText, s.ID, own, building)
 		}
@@ -65,7 +67,7 @@ func (c *checker) oneBreakDuring(path string, s Service, e Exception) {
 	}
 	for d := e.From; e.Has(d); d = d.AddDays(1) {
 		// If own differs from e.Hours, another exception decides that day.
-		if building, own := c.plan.storedHours(s, d); own == e.Hours && own.BreaksApart(building) {
+		if building, own := c.plan.baseHours(s, d); own == e.Hours && own.BreaksApart(building) {
 			c.report(path, TwoBreaks, twoBreaksText, s.ID, own, building)
 			return
 		}

@@ -12,14 +12,15 @@ type Days struct {
 	Plan  *Plan `json:"plan"`
 	Today Today `json:"today,omitzero"`
 
-	ClosedUnits []UnitClosure `json:"closed_units,omitempty"` // by their notices; see signage.State.Days
+	ClosedUnits []UnitClosure `json:"closed_units,omitempty"` // the times for which notices on screens close units
 
-	// OpenInAbsence is set below the feature level at which an absence closes a service.
+	// OpenInAbsence keeps a service open although all its desks are absent. Older releases did so, and it is set until the
+	// office has been upgraded to queue.QuietLevel.
 	OpenInAbsence bool `json:"open_in_absence,omitempty"`
 }
 
-// Day answers every question about one date. It picks the date's entries when it is made, and works each answer out
-// when it is asked.
+// Day says whether, when and where the office serves on one date. It picks the date's calendar entries when it is made, and
+// works everything else out on demand. The rules are in docs/reference/calendar.md.
 type Day struct {
 	Date calendar.Date
 
@@ -31,7 +32,7 @@ type Day struct {
 	isUsual       bool // see Usual
 
 	entries []dayEntry       // of this date
-	seasons []*CalendarEntry // all that offer something only at times, of any date
+	seasons []*CalendarEntry // the entries "offered only then" of all dates, since they close a service on its other days
 }
 
 // On resolves a date. Whatever tells residents of hours or rooms reads its result, and not the plan's fields.
@@ -83,7 +84,9 @@ func (d Day) Site(id SiteID) Opening {
 // PartOf returns a building's day for those who come to some departments, such as those of one hall.
 func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
 	o := d.opening(subject{site: id})
-	// Staff change the hours of services, and the building follows those. A service on duty does not open it.
+	// Staff set hours and stop tickets for services, not for buildings. Once they have, the building is open while its
+	// services give tickets. A service on duty does not count, since it works while the building is closed. Only an entry
+	// makes a duty, so a day without entries skips that check.
 	counts := func(s Service) bool {
 		return has(s.Department) && (len(d.entries) == 0 || !d.planned(s).IsOnDuty())
 	}
@@ -96,7 +99,7 @@ func (d Day) PartOf(id SiteID, has func(DepartmentID) bool) Opening {
 // opening returns the planned day of a building, or of a unit.
 func (d Day) opening(who subject) Opening {
 	r := d.resolver(who)
-	o := r.stored
+	o := r.base
 	if len(r.entries) == 0 {
 		return o
 	}
@@ -105,7 +108,7 @@ func (d Day) opening(who subject) Opening {
 	o.Hours, o.Open = hours, hours.Valid()
 	o.Cause = cause
 	switch {
-	case cause.Entry == "": // the stored reason stands
+	case cause.Entry == "": // no entry is the cause, so Why and Reason stay as they were, such as a holiday
 	case o.Open:
 		o.Why, o.Reason = calendar.BySpecial, ""
 	default:
@@ -114,18 +117,20 @@ func (d Day) opening(who subject) Opening {
 	return o
 }
 
-// Unit returns a unit's day. Without hours of its own, that is its building's or the office's, with its own entries.
+// Unit returns a unit's day. A unit without a week of its own starts from its building's day, or the office's. Entries and
+// notices for the unit then change that.
 func (d Day) Unit(id UnitID) Opening {
 	who := d.ofUnit(id)
 	o := d.opening(who)
-	if !who.isApart && o == d.opening(subject{site: who.site}) {
-		o = d.Site(who.site) // it has its building's day, and so follows what staff have changed there
+	if !who.isIndependent && o == d.opening(subject{site: who.site}) {
+		o = d.Site(who.site) // it is planned exactly like its building, so today's changes by staff apply to it too
 	}
 	return d.withNotices(id, o)
 }
 
-// KeepsHours is like Plan.KeepsHours, but also counts a week that an entry gives a unit.
-func (d Day) KeepsHours(id UnitID) bool { return d.plan.KeepsHours(id) || d.ofUnit(id).isApart }
+// KeepsHours reports whether the hours that Unit returns may be shown under the unit's name. Unlike Plan.KeepsHours, it also
+// counts a week that an entry gives the unit.
+func (d Day) KeepsHours(id UnitID) bool { return d.plan.KeepsHours(id) || d.ofUnit(id).isIndependent }
 
 // Doors returns when a building is open or has a service on duty. Its kiosks and displays must work then.
 func (d Day) Doors(id SiteID) calendar.Span {
@@ -138,14 +143,15 @@ func (d Day) Doors(id SiteID) calendar.Span {
 		if s.Resting || d.plan.ofService(s).site != id {
 			continue
 		}
-		own := d.Service(s.ID)
-		if !own.IsOnDuty() {
+		day := d.Service(s.ID)
+		if !day.IsOnDuty() {
 			continue
 		}
-		if own.Why == ByHand {
-			hours = hours.Union(own.Hours)
+		// Hours set by hand replace the duty's. Otherwise the planned ones count, even if an absence has closed the service.
+		if day.Why == ByHand {
+			hours = hours.Union(day.Hours)
 		} else {
-			hours = hours.Union(own.Planned)
+			hours = hours.Union(day.Planned)
 		}
 	}
 	return hours
@@ -181,16 +187,17 @@ func (all Days) IsClosedForGood(id ServiceID, after calendar.Date) bool {
 	if !slices.ContainsFunc(inAYear.Entries(), (*CalendarEntry).IsClosedForGood) {
 		return false
 	}
-	// The search notes whether any day is closed until further notice, and whether its last day is closed for good.
-	var awaitsEnd, isForGood bool
+	// Search for an open day. On the way, note whether any day is closed until further notice, and whether the last day
+	// searched is closed for good.
+	var anyAwaitsEnd, lastIsForGood bool
 	opens := all.next(id, after, func(_ Day, day ServiceDay) bool {
 		if day.NoEnd && !day.ForGood {
-			awaitsEnd = true
+			anyAwaitsEnd = true
 		}
-		isForGood = day.ForGood
+		lastIsForGood = day.ForGood
 		return day.Hours.Valid()
 	})
-	return opens.IsZero() && isForGood && !awaitsEnd
+	return opens.IsZero() && lastIsForGood && !anyAwaitsEnd
 }
 
 // next returns the first day after a date that suits, or zero if the service has none in sight.
@@ -203,7 +210,7 @@ func (all Days) next(id ServiceID, date calendar.Date, suits func(Day, ServiceDa
 		switch day := d.Service(id); {
 		case suits(d, day):
 			return date
-		case day.Why > OutOfSeason: // it rests or has no desk, on any day
+		case day.Why > OutOfSeason: // NoDesk or NotOffered, which no later date changes
 			return calendar.Date{}
 		case day.NoEnd && !day.Hours.Valid():
 			withoutEnd++

@@ -7,33 +7,33 @@ import (
 	"okienko/office/calendar"
 )
 
-// AbsenceSentences returns the absences with a sentence that close a service, for the day or for some hours. Each has
-// only those hours, and neither desks nor a reason.
+// AbsenceSentences returns the absences that close a service, for the day or for some hours, and have a sentence for
+// residents. Each is a copy that is cut to the closed hours, and names neither desks nor a reason.
 func (d Day) AbsenceSentences(id ServiceID) []*CalendarEntry {
 	if !slices.ContainsFunc(d.entries, isWordedAbsence) {
 		return nil
 	}
 	service, _ := d.plan.Service(id)
-	all := d.closingAbsences(&service)
-	if all == nil || service.Resting {
+	absences := d.closingAbsences(&service)
+	if absences == nil || service.Resting {
 		return nil
 	}
-	open := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(service).Planned
-	left := d.Service(id).Hours // somebody may have come after all
+	withoutAbsences := d.without(func(e *CalendarEntry) bool { return e.What == Away }).planned(service).Planned
+	actual := d.Service(id).Hours // an absent clerk may have come in after all
 	// An absence is left out if the service would be closed then anyway, or is open in spite of it.
-	return without(all, func(e *CalendarEntry) bool {
-		isClosedAnyway := !open.Within(e.during()).Valid()
-		return isClosedAnyway || left.Within(e.during()).Valid()
+	return without(absences, func(e *CalendarEntry) bool {
+		isClosedAnyway := !withoutAbsences.Within(e.during()).Valid()
+		return isClosedAnyway || actual.Within(e.during()).Valid()
 	})
 }
 
 func isWordedAbsence(e dayEntry) bool { return e.What == Away && e.Sentence.Main() != "" }
 
-// closingAbsences is like AbsenceSentences, but asks only whether a desk is left, and not whether the service would be
-// open. It sorts by the words, since a public plan has its absences in another order.
+// closingAbsences is like AbsenceSentences, but asks only whether a desk is left, and not whether the service would be open.
+// It sorts by sentence, so that the result is the same for Days.Public, which reorders the absences.
 func (d Day) closingAbsences(s *Service) (list []*CalendarEntry) {
 	for _, e := range d.entries {
-		if !isWordedAbsence(e) || !d.plan.anyOffers(e.Who.Desks, s.ID) {
+		if !isWordedAbsence(e) || !d.plan.anyDeskHas(e.Who.Desks, s.ID) {
 			continue
 		}
 		var closed calendar.Span // zero stands for the whole day

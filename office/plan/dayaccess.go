@@ -7,7 +7,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// setsAccess reports whether an entry says how residents get their turn: by ticket, by appointment or both.
+// setsAccess reports whether an entry says how residents get their turn: by ticket, by appointment or both. A closure says
+// that only for the subjects that it leaves open, and for those e.what is OtherHours.
 func (e *dayEntry) setsAccess() bool { return e.Access != "" && e.what != Closed }
 
 // accessHours returns the part of the day whose access an entry decides. An evening's duty says nothing of the morning.
@@ -27,15 +28,16 @@ func replaced(hours, part, by calendar.Span) calendar.Span {
 	return hours.Outside(part).Union(by.Within(part))
 }
 
-// ticketLimit returns the hours outside which a service gives no tickets. What is said of a wider subject can only
-// take away from what was said of a narrower one.
+// ticketLimit returns the hours outside which a service gives no tickets. An entry for a wider subject, such as the office,
+// cannot give tickets that were withheld for a narrower one, such as the service (rule 6 of docs/reference/calendar.md).
 //
 // For example, passports are always by appointment. A working Saturday of the whole office "with tickets" gives none
 // for passports. An entry that names passports does.
 func (r *resolver) ticketLimit() calendar.Span {
-	limit, setBy := calendar.AllDay(), unnamed
-	if r.who.planned.ByAppointment {
-		limit, setBy = calendar.Span{}, asService
+	// limitDepth is the depth of the narrowest subject that has set the limit so far, or unnamed while none has.
+	limit, limitDepth := calendar.AllDay(), unnamed
+	if r.who.settings.ByAppointment {
+		limit, limitDepth = calendar.Span{}, asService
 	}
 	for i := range r.entries {
 		e := &r.entries[i]
@@ -46,17 +48,17 @@ func (r *resolver) ticketLimit() calendar.Span {
 		if e.Access != AppointmentsOnly {
 			hours = cmp.Or(e.TicketHours, calendar.AllDay())
 		}
-		if e.depth < setBy { // the entry is for a wider subject
+		if e.depth < limitDepth { // the entry is for a wider subject
 			hours = hours.Within(limit)
 		}
 		limit = replaced(limit, r.accessHours(e), hours)
-		setBy = max(setBy, e.depth)
+		limitDepth = max(limitDepth, e.depth)
 	}
 	return limit
 }
 
-// Bookable returns the hours from whose start an offer's slots for a service are counted. A slot must also lie
-// within the service's hours.
+// Bookable returns the hours in which a service can be booked through one Offer: the offer's weekly hours, as the day's
+// entries change them. Slots are counted from their start. The caller must still check that the service is open for a slot.
 func (d Day) Bookable(o Offer, id ServiceID) calendar.Span {
 	return d.BookableBy(o, id, d.PlannedHours)
 }
@@ -70,21 +72,23 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 	if !d.hasAccessEntry(id) {
 		return hours
 	}
-	offered := hours
+	beforeEntries := hours
 	open := planned(id).Open
 	r := d.resolver(d.plan.ofServiceID(id))
 
-	// A service that has hours without tickets depends on its appointments. So "tickets only" for the whole office
-	// leaves passports by appointment alone. needsBooking is the narrowest subject that was given such hours.
-	needsBooking := unnamed
-	if s := r.who.planned; s != nil && s.ByAppointment {
-		needsBooking = asService
+	// A service that has hours without tickets depends on its appointments, so they are protected from entries for wider
+	// subjects. For example, "tickets only" for the whole office does not apply to passports that are always by appointment.
+	// protectedAt is the depth of the narrowest subject that was given hours without tickets, or unnamed while none was.
+	protectedAt := unnamed
+	if s := r.who.settings; s != nil && s.ByAppointment {
+		protectedAt = asService
 	}
 	for _, e := range r.entries {
 		if !e.setsAccess() {
 			continue
 		}
-		if e.depth < needsBooking { // the entry is for a wider subject
+		if e.depth < protectedAt { // the entry is for a wider subject
+			// It may only add times, and not even that if the service is booked on just some weekdays (rule 6).
 			mayTakeTimesAway := e.Access == TicketsOnly || e.what == OtherAccess
 			if mayTakeTimesAway || d.plan.booksOnlySomeDays(id, &r.calendar.Week) {
 				continue
@@ -92,7 +96,7 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 		}
 		limitsTickets := e.Access == BothWays && e.TicketHours.Valid()
 		if e.Access == AppointmentsOnly || limitsTickets {
-			needsBooking = max(needsBooking, e.depth)
+			protectedAt = max(protectedAt, e.depth)
 		}
 		part := r.accessHours(&e)
 		switch {
@@ -103,23 +107,23 @@ func (d Day) BookableBy(o Offer, id ServiceID, planned func(ServiceID) PlannedHo
 		case e.what != OtherAccess: // such as a duty, all of whose hours can be booked
 			hours = hours.Union(open.Within(part))
 		case !hours.Valid():
-			// The entry allows appointments, and no times are left. Only the offer's come back, and not all opening
-			// hours, since the author may mean appointments by telephone.
-			hours = offered.Within(part)
+			// The entry allows appointments without naming hours, and no bookable times are left. The offer's own times come
+			// back, but not all opening hours, since the author may mean appointments by telephone.
+			hours = beforeEntries.Within(part)
 		}
 	}
 	return hours
 }
 
-// booksOnlySomeDays reports whether a service's offers have some of a week's working days, and omit others. Like a
-// service with such a week of its own, it has no part in a working Saturday.
+// booksOnlySomeDays reports whether a service can be booked on some weekdays, but not on every working day. A service that
+// is booked only on Tuesdays, say, gets no appointments when the office works on a Saturday.
 func (p *Plan) booksOnlySomeDays(id ServiceID, working *calendar.Week) bool {
 	var has, omits bool
 	for day := range working {
-		isOffered := slices.ContainsFunc(p.Appointments, func(o Offer) bool {
+		isBookable := slices.ContainsFunc(p.Appointments, func(o Offer) bool {
 			return (o.WhenOpen || o.Hours[day].Valid()) && slices.Contains(o.Services, id)
 		})
-		if isOffered {
+		if isBookable {
 			has = true
 		} else if working[day].Valid() {
 			omits = true
@@ -157,11 +161,12 @@ func (d Day) Appointments(id ServiceID) (hours calendar.Span) {
 	return hours.Within(d.Service(id).Hours)
 }
 
-// Reception returns when residents can come for a service. That is its hours, or those of its appointments if it
-// is always by appointment. Without an offer, staff arrange those in any of its hours.
+// Reception returns when residents can come for a service. That is its opening hours, unless it is always by appointment and
+// has bookable times: then it is those times. If it has none, staff arrange appointments in any of its hours.
 func (d Day) Reception(id ServiceID) calendar.Span { return d.reception(id, d.Service(id)) }
 
 func (d Day) reception(id ServiceID, day ServiceDay) calendar.Span {
+	// It is by appointment on this date, has bookable times, and gives no tickets on the usual day either.
 	if day.IsByAppointment() && len(d.plan.OffersOf(id)) > 0 && !d.Usual().Service(id).TicketLimit.Valid() {
 		return d.Appointments(id)
 	}

@@ -18,8 +18,10 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 	if day.Why == OutOfSeason || isClosedByEntry {
 		return calendar.AllDay()
 	}
+	// Barred are the hours without a desk and those of closures, less what the plan opens in spite of them, such as a duty.
 	hours := calendar.AllDay().Outside(d.staffedHours(&service))
 	for _, e := range d.entriesFor(d.plan.ofService(&service)) {
+		// A closure of the whole day bars nothing if a duty has opened the service, so that staff can lengthen the duty.
 		if e.what == Closed && (e.During.Valid() || !day.Planned.Valid()) {
 			hours = hours.Union(e.during())
 		}
@@ -27,7 +29,8 @@ func (d Day) Barred(id ServiceID) calendar.Span {
 	return hours.Outside(day.Planned)
 }
 
-// Reopened returns the day without the entries that make it a day off for the whole office, since staff have opened it.
+// Reopened returns the day without the entries that make it a day off for the whole office. Staff who open the office by
+// hand on such a day overrule those entries, but no other closure.
 func (d Day) Reopened() Day {
 	if d.Span().Valid() { // something is open, so it is no day off
 		return d
@@ -39,24 +42,24 @@ func (d Day) Reopened() Day {
 	})
 }
 
-// Amend returns what some entries make of the hours that staff have given a service by hand. Each entry decides only the
-// part of the day of which it speaks.
+// Amend applies later entries to the hours that staff have given a service by hand. Each entry decides only the part of the
+// day of which it speaks.
 //
 // For example, staff have opened at 7:00 instead of 8:00. Then an entry closes the office at 13:00. The day is now
 // 7:00-13:00, since the entry says nothing of the morning.
-func (d Day) Amend(id ServiceID, hours calendar.Span, by []EntryID) calendar.Span {
+func (d Day) Amend(id ServiceID, hours calendar.Span, later []EntryID) calendar.Span {
 	service, _ := d.plan.Service(id)
 	planned := d.planned(service).Planned
 	r := d.resolver(d.plan.ofService(&service))
 	for _, e := range r.entries {
-		if !slices.Contains(by, e.ID) {
+		if !slices.Contains(later, e.ID) {
 			continue
 		}
 		switch {
 		case e.what == OnDuty:
 			hours = hours.Union(planned.Within(r.accessHours(&e)))
 		case !e.setsHours(), d.Without(e.ID).planned(service).Planned == planned:
-			// It changes no planned hours, and so leaves the staff's alone.
+			// The entry gives no hours, or the plan is the same without it. The hours set by hand stay.
 		case e.OnlyShorter:
 			hours = r.hoursBy(&e, hours)
 		case e.Closes > 0: // the plan holds from the earlier of the two closings on

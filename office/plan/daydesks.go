@@ -8,6 +8,7 @@ import (
 
 // Away returns the hours in which nobody is expected at a desk.
 func (d Day) Away(id DeskID) (hours calendar.Span) {
+	// Plan.Absences is how absences were kept before the calendar had entries. They all end, so the usual day ignores them.
 	covers := func(a Absence) bool { return a.Desk == id && !d.Date.Before(a.From) && !a.To.Before(d.Date) }
 	if !d.isUsual && slices.ContainsFunc(d.plan.Absences, covers) {
 		hours = calendar.AllDay()
@@ -51,15 +52,18 @@ func (p *Plan) anyDesk(among []DeskID, match func(*Desk) bool) bool {
 	return false
 }
 
-func (p *Plan) anyOffers(among []DeskID, id ServiceID) bool { return p.anyDesk(among, offering(id)) }
+// anyDeskHas reports whether any of some desks has a service as its own.
+func (p *Plan) anyDeskHas(among []DeskID, id ServiceID) bool {
+	return p.anyDesk(among, havingService(id))
+}
 
-func offering(id ServiceID) func(*Desk) bool {
+func havingService(id ServiceID) func(*Desk) bool {
 	return func(desk *Desk) bool { return slices.Contains(desk.Services, id) }
 }
 
 // Serves reports whether a desk has a service on this day, as its own or as a stand-in. It may be away itself.
 func (d Day) Serves(desk *Desk, id ServiceID) bool {
-	return slices.Contains(desk.Services, id) || d.StandsIn(desk.ID, offering(id)).Valid()
+	return slices.Contains(desk.Services, id) || d.StandsIn(desk.ID, havingService(id)).Valid()
 }
 
 // DeskHours returns when somebody is expected at a desk that matches, or that stands in for one that does.
@@ -77,8 +81,8 @@ func (d Day) DeskHours(desk *Desk, match func(*Desk) bool) calendar.Span {
 	return hours
 }
 
-// AllAbsent reports whether every desk of a service is absent, and so is every desk that stands in or that the plan
-// lets help.
+// AllAbsent reports whether every desk that could call a service is absent all day. Those are its own desks, their
+// stand-ins, and the desks of departments that the plan lets help with its queue.
 func (d Day) AllAbsent(id ServiceID) bool {
 	if !d.HasAbsences() {
 		return false
@@ -103,37 +107,39 @@ func (d Day) AllAbsent(id ServiceID) bool {
 
 // isAbsentWithoutEnd reports whether the absences without an end alone close a service.
 func (d Day) isAbsentWithoutEnd(id ServiceID) bool {
-	d.isUsual = true // leaves out the plan's older absences, which all end
+	d.isUsual = true // makes Away ignore Plan.Absences, which all end
 	return d.without(func(e *CalendarEntry) bool { return !e.IsIndefinite() }).AllAbsent(id)
 }
 
-// staffedHours returns when a service has a desk, if absences of some hours leave it without one for a part of the day.
-// A whole day without one is left to AllAbsent, since whoever signs in then opens the service.
+// staffedHours returns the whole day, less the hours in which absences for part of the day leave a service without a desk.
+// If all its desks are absent all day, nothing is taken away: AllAbsent reports that, and a clerk who comes in after all can
+// still open the service.
 //
 // For example, one of two desks is on leave and the other is away 10:00-12:00. The result is all day but 10:00-12:00.
 func (d Day) staffedHours(s *Service) (hours calendar.Span) {
 	d.today = Today{} // only the plan counts, whoever has come in today
-	counts := func(desk *Desk) bool {
+	mayCall := func(desk *Desk) bool {
 		return slices.Contains(desk.Services, s.ID) || slices.Contains(d.StandIns(), desk.ID) || d.plan.helps(desk, s.Department)
 	}
 	isAwayForSomeHours := func(e dayEntry) bool {
-		return e.What == Away && e.During.Valid() && d.plan.anyDesk(e.Who.Desks, counts)
+		return e.What == Away && e.During.Valid() && d.plan.anyDesk(e.Who.Desks, mayCall)
 	}
 	if !slices.ContainsFunc(d.entries, isAwayForSomeHours) {
 		return calendar.AllDay()
 	}
 	helping := func(desk *Desk) bool { return d.plan.helps(desk, s.Department) }
-	for _, match := range [...]func(*Desk) bool{offering(s.ID), helping} {
+	for _, match := range [...]func(*Desk) bool{havingService(s.ID), helping} {
 		for i := range d.plan.Desks {
-			at := d.DeskHours(&d.plan.Desks[i], match)
-			if at == calendar.AllDay() {
-				return at
+			expected := d.DeskHours(&d.plan.Desks[i], match)
+			if expected == calendar.AllDay() {
+				return expected
 			}
-			if at.Valid() {
-				hours = hours.Union(at)
+			if expected.Valid() {
+				hours = hours.Union(expected)
 			}
 		}
 	}
+	// Day.Service itself closes a service whose desks are all absent all day, or that has no desk in the plan.
 	if !hours.Valid() && (d.AllAbsent(s.ID) || !d.plan.Served(s.ID)) {
 		return calendar.AllDay()
 	}

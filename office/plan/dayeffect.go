@@ -6,18 +6,19 @@ import (
 	"okienko/office/calendar"
 )
 
-// found is all that residents find of a service on a day.
-type found struct {
+// residentView is all that residents can see of a service's day. Comparing it with and without an entry shows whether the
+// entry changes anything for them.
+type residentView struct {
 	hours, tickets, appointments calendar.Span
 	place                        Place
 }
 
-func (d Day) found(id ServiceID) found {
+func (d Day) residentView(id ServiceID) residentView {
 	day := d.Service(id)
 	if !day.Hours.Valid() {
-		return found{}
+		return residentView{}
 	}
-	return found{day.Hours, day.Tickets, d.Appointments(id), d.place(id)}
+	return residentView{day.Hours, day.Tickets, d.Appointments(id), d.place(id)}
 }
 
 // ServiceSentences returns the entries with a sentence that hold for a service, the strongest first. They include
@@ -28,12 +29,13 @@ func (d Day) ServiceSentences(id ServiceID) []*CalendarEntry {
 	d.today = Today{} // unlike absences, the other entries are judged by the plan alone
 	others := d.sentences(d.plan.ofService(&service), func(e *dayEntry) bool {
 		switch day := d.Service(id); {
-		case day.Entry == e.ID:
+		case day.Entry == e.ID: // the entry has decided the day's hours
 			return true
 		case e.what == OfferedOnly, e.sparesSubject():
+			// A season, or a closure that excepts this service, says that it is open. That holds whenever it is.
 			return day.Hours.Valid()
 		}
-		return d.found(id) != d.Without(e.ID).found(id)
+		return d.residentView(id) != d.Without(e.ID).residentView(id)
 	})
 	return append(absences, others...)
 }
@@ -54,8 +56,8 @@ func (d Day) openingSentences(who subject) []*CalendarEntry {
 	})
 }
 
-// sentences returns a subject's entries whose sentence is said, the strongest first. An entry that changes something is
-// said if it holds. A mere sentence always is, except that a unit does not repeat the whole office's.
+// sentences returns the entries whose sentence residents read for a subject, the strongest first. An entry that is only a
+// sentence is always included, except that a unit does not repeat the whole office's. For any other, holds decides.
 func (d Day) sentences(who subject, holds func(*dayEntry) bool) (list []*CalendarEntry) {
 	for _, e := range slices.Backward(d.entriesFor(who)) {
 		if e.Sentence == (Names{}) {
@@ -74,12 +76,13 @@ func (d Day) sentences(who subject, holds func(*dayEntry) bool) (list []*Calenda
 	return list
 }
 
-// HasEffect reports whether one of the plan's entries changes anything, within a year of its days from a date on.
+// HasEffect reports whether one of the plan's entries changes anything. It tries up to a year of the entry's days, none of
+// them earlier than from.
 func (p *Plan) HasEffect(e CalendarEntry, from calendar.Date) bool {
 	// The excepted services are compared too, since a closure can give them other hours.
-	all := e
-	all.Except = Subjects{}
-	services := p.ServicesOf(all)
+	withExcepted := e
+	withExcepted.Except = Subjects{}
+	services := p.ServicesOf(withExcepted)
 	for date := range e.When.Dates(from, searchDays) {
 		if p.On(date).isChangedBy(&e, services) {
 			return true
@@ -94,18 +97,19 @@ func (d Day) isChangedBy(e *CalendarEntry, services []ServiceID) bool {
 	switch e.What {
 	case OnlySentence:
 		return true
-	case OfferedOnly:
+	case OfferedOnly: // a season counts if any of its services is open on this day of it
 		return slices.ContainsFunc(services, func(id ServiceID) bool { return !d.Rests(id) && d.Service(id).Planned.Valid() })
 	case Away:
-		isNew := len(e.StandIns) > 0 || slices.ContainsFunc(e.Who.Desks, func(id DeskID) bool { return d.Away(id) != other.Away(id) })
-		return isNew && other.Span().Within(e.during()).Valid()
+		// An absence counts if it names a stand-in or adds to a desk's hours away, at a time when the office would be open.
+		changesDesks := len(e.StandIns) > 0 || slices.ContainsFunc(e.Who.Desks, func(id DeskID) bool { return d.Away(id) != other.Away(id) })
+		return changesDesks && other.Span().Within(e.during()).Valid()
 	}
 	changesBuilding := func(s Site) bool { return d.Site(s.ID).Hours != other.Site(s.ID).Hours }
 	changesUnit := func(u Unit) bool {
 		return d.Unit(u.ID).Hours != other.Unit(u.ID).Hours || d.KeepsHours(u.ID) != other.KeepsHours(u.ID)
 	}
 	changesService := func(id ServiceID) bool {
-		return d.Service(id).Planned != other.Service(id).Planned || d.found(id) != other.found(id)
+		return d.Service(id).Planned != other.Service(id).Planned || d.residentView(id) != other.residentView(id)
 	}
 	movesDesk := func(desk *Desk) bool { return d.DeskLocation(*desk) != other.DeskLocation(*desk) }
 	return slices.ContainsFunc(d.plan.Sites, changesBuilding) ||

@@ -8,7 +8,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// depth says how narrowly an entry names a subject.
+// depth says how narrowly an entry names a subject: the greater, the narrower. For the passport service, an entry for the
+// whole office has the depth asOffice, one for passports asService, and one for taxes unnamed.
 type depth int
 
 const (
@@ -21,7 +22,8 @@ const (
 	asDesk
 )
 
-// subject is something whose day is asked for, with all that it is part of.
+// subject is something whose day is asked for, with all that it is part of. A service, for example, has site, department and
+// service set.
 type subject struct {
 	site       SiteID
 	unit       UnitID
@@ -29,9 +31,9 @@ type subject struct {
 	service    ServiceID
 	desk       DeskID
 
-	isApart        bool           // a unit with a week of its own, which follows neither office nor building
+	isIndependent  bool           // a unit with a week of its own, which ignores entries for office and building
 	departmentWeek *calendar.Week // nil if it has none
-	planned        *Service       // nil unless the subject is a service
+	settings       *Service       // the service as the plan has it; nil for other subjects
 }
 
 func (p *Plan) ofDepartment(id DepartmentID) subject {
@@ -50,7 +52,7 @@ func (p *Plan) ofDepartment(id DepartmentID) subject {
 
 func (p *Plan) ofService(s *Service) subject {
 	who := p.ofDepartment(s.Department)
-	who.service, who.planned = s.ID, s
+	who.service, who.settings = s.ID, s
 	return who
 }
 
@@ -59,9 +61,9 @@ func (d Day) ofUnit(id UnitID) subject {
 	givesWeek := func(e dayEntry) bool {
 		return e.What == OtherHours && e.Week != calendar.Week{} && slices.Contains(e.Who.Units, id)
 	}
-	who := subject{site: u.Site, unit: id, isApart: u.HasHours()}
-	if !who.isApart && u.Site == "" { // a unit in none of the buildings may get its week from an entry
-		who.isApart = slices.ContainsFunc(d.entries, givesWeek)
+	who := subject{site: u.Site, unit: id, isIndependent: u.HasHours()}
+	if !who.isIndependent && u.Site == "" { // a unit in none of the buildings may get its week from an entry
+		who.isIndependent = slices.ContainsFunc(d.entries, givesWeek)
 	}
 	return who
 }
@@ -77,7 +79,7 @@ func (s *Subjects) depthOf(who *subject) depth {
 		return asDepartment
 	case slices.Contains(s.Units, who.unit):
 		return asUnit
-	case who.isApart:
+	case who.isIndependent:
 		return unnamed
 	case slices.Contains(s.Sites, who.site):
 		return asSite
@@ -96,7 +98,7 @@ func (e *CalendarEntry) holdsFor(who *subject) bool {
 func (p *Plan) ServicesOf(e CalendarEntry) (list []ServiceID) {
 	for i := range p.Services {
 		who := p.ofService(&p.Services[i])
-		if e.holdsFor(&who) || p.anyOffers(e.Who.Desks, who.service) {
+		if e.holdsFor(&who) || p.anyDeskHas(e.Who.Desks, who.service) {
 			list = append(list, who.service)
 		}
 	}
@@ -106,9 +108,9 @@ func (p *Plan) ServicesOf(e CalendarEntry) (list []ServiceID) {
 // dayEntry is an entry on one of its dates.
 type dayEntry struct {
 	*CalendarEntry
-	days   calendar.Range // that has the date
-	length int            // in days; the shorter entry is the stronger
-	order  int            // in the calendar
+	days   calendar.Range // the one of the entry's ranges that includes the date
+	length int            // of that range, in days; the shorter entry is the stronger
+	order  int            // its index in Plan.Calendar; the higher is the newer
 
 	// These say what the entry means for one subject. entriesFor sets them.
 	depth  depth
@@ -119,12 +121,11 @@ type dayEntry struct {
 // sparesSubject reports whether the entry is a closure in which the subject stays open.
 func (e *dayEntry) sparesSubject() bool { return e.what != e.What }
 
-// The lengths that stand in where counting days would mislead. What happens once a month outweighs a summer's hours,
-// and yields to a week's.
+// Some entries are ranked by a fixed length, since their days cannot simply be counted.
 const (
-	monthlyLength = 14
-	noEndLength   = math.MaxInt32 - 1
-	lastingLength = math.MaxInt32
+	monthlyLength = 14                // a monthly day outweighs a summer's hours, and yields to a week's
+	noEndLength   = math.MaxInt32 - 1 // an entry without a last day yields to any that has one
+	lastingLength = math.MaxInt32     // a change of the usual week for good is the weakest of all
 )
 
 // lengthOf returns the length by which one range of an entry is ranked; see byStrength.
@@ -154,8 +155,8 @@ func (d *Day) pickEntries() {
 	}
 }
 
-// byStrength puts the weaker entry first: the longer, the wider, the one that begins earlier, the one with more
-// weekdays, and at last the older.
+// byStrength sorts the weaker entry first (rule 2 of docs/reference/calendar.md). The shorter entry wins, and then the one
+// for the narrower subject, the one that begins later, the one with fewer weekdays, and the newer.
 func byStrength(a, b dayEntry) int {
 	weekdays := func(e dayEntry) int { return cmp.Or(len(e.When.Weekdays), 7) }
 	return cmp.Or(
@@ -229,8 +230,8 @@ func (d Day) UsualWith(id EntryID) Day {
 	return d.without(func(e *CalendarEntry) bool { return !e.IsLasting() && (id == "" || e.ID != id) })
 }
 
-// Certain returns the day without the closures and absences that may be over by then. Those have no end, and
-// withdraw appointments only until an earlier date.
+// Certain returns the day without the closures and absences that may be over by its date. For example, a clerk is ill until
+// further notice, and her appointments are withdrawn only until Friday. Next Monday's certain day has her at her desk.
 func (d Day) Certain() Day {
 	return d.without(func(e *CalendarEntry) bool { return !e.WithdrawUntil.IsZero() && e.WithdrawUntil.Before(d.Date) })
 }

@@ -8,7 +8,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// Cause names the entry that has decided some hours. It is zero if the usual day, a holiday or an older exception has.
+// Cause names the calendar entry that has decided some hours. It is zero if they come from the usual day, a holiday or one
+// of Service.Exceptions.
 type Cause struct {
 	Entry   EntryID
 	NoEnd   bool // it has no last day, so no day of return may be promised
@@ -16,16 +17,18 @@ type Cause struct {
 	isOwn   bool // it names the service or its department
 }
 
-// isStored reports whether the entry stands for a closure, special day or exception of the older kind; see addStored.
-func (e *dayEntry) isStored() bool { return e.ID == "" }
+// isOlderKind reports whether the entry stands for a closure, special day or exception as plans kept them before the
+// calendar had entries. addOlderKind makes such entries, and gives them no id.
+func (e *dayEntry) isOlderKind() bool { return e.ID == "" }
 
 // givesOneEnd reports whether the entry says only when the day opens, or only when it closes.
 func (e *dayEntry) givesOneEnd() bool { return e.Opens+e.Closes > 0 }
 
 func (e *dayEntry) givesWeek() bool { return e.Week != calendar.Week{} }
 
+// cause returns the entry as a Cause. One of the older kind has no id to name, and one for good is part of the usual day.
 func (e *dayEntry) cause() Cause {
-	if e.isStored() || e.IsLasting() {
+	if e.isOlderKind() || e.IsLasting() {
 		return Cause{}
 	}
 	return Cause{
@@ -47,33 +50,35 @@ type resolver struct {
 	who     subject
 	entries []dayEntry // the weakest first
 
-	calendar     calendar.Calendar // of the building or unit
-	stored       Opening           // the day by that calendar alone, without entries
-	hasOwnWeek   bool              // it is one of several buildings, and does not keep the office's week
+	calendar     calendar.Calendar // the week, holidays, closures and special days of the building or unit
+	base         Opening           // the day by that calendar alone, without entries
+	hasOwnWeek   bool              // the building is one of several, and does not keep the office's week
 	officeHours  calendar.Span     // on this weekday
-	hasException bool              // the service has an exception of the older kind on this date
+	hasException bool              // one of Service.Exceptions includes this date
 }
 
 func (d Day) resolver(who subject) resolver {
 	p := d.plan
 	r := resolver{date: d.Date, weekday: d.Date.Weekday(), who: who, entries: d.entriesFor(who), calendar: p.HoursOf(who.site)}
-	if who.isApart {
+	if who.isIndependent {
 		u, _ := p.Unit(who.unit)
 		r.calendar, r.calendar.Holidays = u.Hours, p.Hours.Holidays
 	}
-	r.stored = d.openingBy(r.calendar)
+	r.base = d.openingBy(r.calendar)
 	r.officeHours = p.Hours.Week[r.weekday]
+	// A building has a week of its own by its settings, or by an entry that gives it both opening and closing times for
+	// good.
 	givesBuildingAWeek := func(e dayEntry) bool {
 		return e.depth == asSite && e.setsHours() && e.IsLasting() && e.Opens+e.Closes == 0
 	}
 	if len(r.entries) > 0 && len(p.Sites) > 1 {
 		r.hasOwnWeek = r.calendar.Week != p.Hours.Week || slices.ContainsFunc(r.entries, givesBuildingAWeek)
 	}
-	if who.planned != nil && !d.isUsual {
-		r.hasException = slices.ContainsFunc(who.planned.Exceptions, func(x Exception) bool { return x.Has(d.Date) })
+	if who.settings != nil && !d.isUsual {
+		r.hasException = slices.ContainsFunc(who.settings.Exceptions, func(x Exception) bool { return x.Has(d.Date) })
 	}
 	if len(r.entries) > 0 {
-		r.addStored()
+		r.addOlderKind()
 	}
 	return r
 }
@@ -84,12 +89,12 @@ func (d Day) usualHours(who subject) calendar.Span {
 	r := usual.resolver(who)
 	hours, _ := r.resolve()
 	switch {
-	case who.planned == nil:
+	case who.settings == nil: // only a service has seasons and desks
 		return hours
 	case usual.isSeasonal(who) && !r.isInSeason(), usual.AllAbsent(who.service):
 		return calendar.Span{}
 	}
-	return hours.Within(usual.staffedHours(who.planned))
+	return hours.Within(usual.staffedHours(who.settings))
 }
 
 func (r *resolver) isInSeason() bool {
@@ -100,8 +105,8 @@ func (r *resolver) isInSeason() bool {
 type outcome struct {
 	hours     calendar.Span
 	cause     Cause
-	length    int  // of the entry that is the cause
-	onHoliday bool // they were given for this very date
+	length    int  // of the entry that is the cause; zero until an entry has changed the hours
+	onHoliday bool // the hours were given for this very date, so a holiday does not close them
 }
 
 // set changes the hours. An entry that closes the day becomes their cause. Otherwise the shorter entry is the cause,
@@ -148,6 +153,7 @@ func (r *resolver) ofDuties() (duties outcome) {
 	return duties
 }
 
+// withoutDuties takes the building's hours, narrows them down to the subject, and takes holidays and closures away.
 func (r *resolver) withoutDuties() outcome {
 	o := r.ofBuilding()
 	r.narrow(&o, asUnit, asDesk)
@@ -158,14 +164,14 @@ func (r *resolver) withoutDuties() outcome {
 func (r *resolver) withoutEntries() calendar.Span {
 	own := r.ownHours(asService)
 	if r.hasException {
-		own = withExceptions(own, r.who.planned.Exceptions, r.date)
+		own = withExceptions(own, r.who.settings.Exceptions, r.date)
 	}
-	return r.stored.Hours.Within(r.ownHours(asDepartment)).Within(own)
+	return r.base.Hours.Within(r.ownHours(asDepartment)).Within(own)
 }
 
 // ownHours returns what the week of the department, or of the service, allows.
 func (r *resolver) ownHours(level depth) calendar.Span {
-	switch s := r.who.planned; {
+	switch s := r.who.settings; {
 	case level == asDepartment && r.who.departmentWeek != nil:
 		return r.byWeek(r.who.departmentWeek, level)
 	case level == asService && s != nil && s.Hours != calendar.Week{}:
@@ -174,7 +180,8 @@ func (r *resolver) ownHours(level depth) calendar.Span {
 	return calendar.AllDay()
 }
 
-// byWeek returns what a department's or a service's week gives for this weekday; see ownSpan.
+// byWeek returns what a department's or a service's week gives for this weekday. The week of the level above tells ownSpan
+// whether this is an extra working day, such as a Saturday.
 func (r *resolver) byWeek(own *calendar.Week, level depth) calendar.Span {
 	above := r.calendar.Week
 	if level == asService && r.who.departmentWeek != nil {
@@ -183,42 +190,46 @@ func (r *resolver) byWeek(own *calendar.Week, level depth) calendar.Span {
 	return ownSpan(&above, own, r.weekday)
 }
 
-// addStored puts the date's closure, special hours and exceptions among the entries, as the oldest.
-func (r *resolver) addStored() {
+// addOlderKind turns the building's closure or special hours on this date, and the service's exceptions, into entries. They
+// are then ranked with the real entries, and count as the oldest.
+func (r *resolver) addOlderKind() {
 	add := func(level depth, days calendar.Range, hours calendar.Span) {
 		// Naming every weekday lets the hours open a day that is usually closed; see hoursBy.
 		e := &CalendarEntry{Hours: hours, When: calendar.Period{Weekdays: everyWeekday}}
 		r.entries = append(r.entries, dayEntry{CalendarEntry: e, days: days, length: lengthOf(e, days), order: -1, depth: level, what: effectOf(hours)})
 	}
-	hasSpecialHours := r.stored.Why == calendar.BySpecial && !r.isSpecialOutdated()
-	if r.stored.Why == calendar.ByClosure || hasSpecialHours {
-		add(asOffice, calendar.Range{From: r.date, To: r.date}, r.stored.Hours)
+	hasSpecialHours := r.base.Why == calendar.BySpecial && !r.isSpecialOutdated()
+	if r.base.Why == calendar.ByClosure || hasSpecialHours {
+		add(asOffice, calendar.Range{From: r.date, To: r.date}, r.base.Hours)
 	}
 	if r.hasException {
 		var days calendar.Range
 		var closes bool
-		for _, x := range r.who.planned.Exceptions {
+		for _, x := range r.who.settings.Exceptions {
 			if x.Has(r.date) {
 				days = calendar.Range{From: x.From, To: x.To}
 				closes = closes || x.IsClosure()
 			}
 		}
-		if hours := withExceptions(r.ownHours(asService), r.who.planned.Exceptions, r.date); hours.Valid() || closes {
+		// An exception with hours for a range opens no closed weekday. It then adds no entry, which would count as a
+		// closure.
+		if hours := withExceptions(r.ownHours(asService), r.who.settings.Exceptions, r.date); hours.Valid() || closes {
 			add(asService, days, hours)
 		}
 	}
 	slices.SortFunc(r.entries, byStrength)
 }
 
-// isSpecialOutdated reports whether the date's special hours are a range's, on a working day that a new week has closed.
+// isSpecialOutdated reports whether the date's special hours must be ignored: they are part of a range, and a new usual week
+// has since closed this weekday.
 //
 // For example, summer hours were stored as one special day for each working day of July. Then an entry gives the office
 // a week without Fridays. The special hours of July's Fridays must not open them again.
 func (r *resolver) isSpecialOutdated() bool {
 	usual := *r
 	usual.entries = without(r.entries, func(e dayEntry) bool { return !e.IsLasting() })
-	special := calendar.Special{Date: r.date, Hours: r.stored.Hours, Reason: r.stored.Reason}
-	wasWorkingDay := r.stored.Usual.Valid() && r.stored.Holiday == ""
+	special := calendar.Special{Date: r.date, Hours: r.base.Hours, Reason: r.base.Reason}
+	wasWorkingDay := r.base.Usual.Valid() && r.base.Holiday == ""
 	isClosedByNewWeek := wasWorkingDay && !usual.ofBuilding().hours.Valid()
 	return isClosedByNewWeek && special.IsInRange(r.calendar.Special)
 }
@@ -241,28 +252,32 @@ func (r *resolver) ofBuilding() outcome {
 			continue
 		}
 		switch {
-		case e.depth == asSite, !r.hasOwnWeek, e.isStored():
-			r.give(&o, r.hoursBy(e, o.hours), e)
+		case e.depth == asSite, !r.hasOwnWeek, e.isOlderKind():
+			// The entry holds in full: it names this building, or the building keeps the office's week, or it comes from the
+			// building's own special days. The other cases are entries of the office for a building with a week of its own.
+			r.setAndOpen(&o, r.hoursBy(e, o.hours), e)
 		case e.IsLasting():
 			// The office's new week is not this building's.
 		case e.givesWeek() && e.Week[r.weekday] == r.officeHours:
 			// The entry changes only other weekdays of the office.
-		default:
+		default: // the office's other hours can only shorten this building's
 			o.set(o.hours.Within(r.hoursBy(e, o.hours)), e)
 		}
 	}
 	return o
 }
 
-// give sets hours that nothing above limits. Those for a named date also hold on a holiday.
-func (r *resolver) give(o *outcome, hours calendar.Span, e *dayEntry) {
+// setAndOpen is like outcome.set, for an entry that may open a day off. If the date is a holiday or otherwise not an
+// ordinary day of the week, an entry that names it becomes the cause and holds in spite of the holiday (rule 3). An entry
+// that may only shorten hours opens nothing.
+func (r *resolver) setAndOpen(o *outcome, hours calendar.Span, e *dayEntry) {
 	o.set(hours, e)
-	if !e.OnlyShorter && r.stored.Why != calendar.ByWeek && r.namesDate(e) {
+	if !e.OnlyShorter && r.base.Why != calendar.ByWeek && r.namesDate(e) {
 		o.onHoliday, o.cause = true, e.cause()
 	}
 }
 
-// narrow applies the weeks and other hours of the levels from one depth until just before another.
+// narrow applies weeks and other hours level by level: unit, department, service. It includes from, and excludes until.
 //
 // Each level stays within the one above, unless its entry says that it goes beyond (rule 1). For example, the building
 // closes at 16:00 and an entry gives the registry 10:00-18:00. It works until 16:00, or with Beyond until 18:00.
@@ -280,8 +295,8 @@ func (r *resolver) narrow(o *outcome, from, until depth) {
 				// A week closes the days that it omits, but may still take part in a working Saturday; see ownSpan.
 				hours = o.hours.Within(r.byWeek(&e.Week, level))
 			}
-			if e.beyond || level == asUnit {
-				r.give(o, hours.Within(r.limitOf(e, level-1)), e)
+			if e.beyond || level == asUnit { // a unit's entry may always go beyond its building's hours
+				r.setAndOpen(o, hours.Within(r.limitOf(e, level-1)), e)
 				above = above.Union(o.hours) // stronger entries of this level may use the added hours
 			} else {
 				o.set(hours.Within(above), e)
@@ -335,22 +350,22 @@ func (r *resolver) namesDate(e *dayEntry) bool {
 	return true
 }
 
-// limitOf returns the hours within which a duty, or an entry that goes beyond its building, must stay today. Other hours
-// for fewer days win, if their subject is no narrower than level.
+// limitOf returns the hours within which an extension must stay: a duty, or an entry that goes beyond its building's hours.
+// Other hours for fewer days still cut it (rule 1). Only entries from the office down to the given level count.
 //
 // For example, the registry works until 18:00 every Tuesday, beyond the building's hours. In a heat wave the whole
 // office closes at 14:00 for three days. On that Tuesday the registry closes at 14:00 too.
-func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
+func (r *resolver) limitOf(extension *dayEntry, level depth) calendar.Span {
 	limit := calendar.AllDay()
 	for i := range r.entries {
 		e := &r.entries[i]
 		if !e.setsHours() || e.depth > level {
 			continue
 		}
-		// On a day off, newer hours for as many days and as narrow a subject correct the duty that opens it.
-		isNewerOfEquals := e.depth == long.depth && e.length == long.length && e.order > long.order
-		correctsDayOff := isNewerOfEquals && !r.stored.Open
-		isStronger := e.length < long.length || correctsDayOff
+		// A duty opens a day off, and somebody then enters other hours of the same depth and length. They correct the duty.
+		isNewerOfEquals := e.depth == extension.depth && e.length == extension.length && e.order > extension.order
+		correctsDayOff := isNewerOfEquals && !r.base.Open
+		isStronger := e.length < extension.length || correctsDayOff
 		if !isStronger {
 			continue
 		}
@@ -359,7 +374,7 @@ func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
 			continue
 		}
 		// "7:00-15:00 in July" says nothing of Saturdays, and so does not cut a Saturday's duty.
-		skipsThisDay := e.Hours.Valid() && !r.hoursBy(e, r.stored.Usual).Valid()
+		skipsThisDay := e.Hours.Valid() && !r.hoursBy(e, r.base.Usual).Valid()
 		if !skipsThisDay {
 			limit = hours
 		}
@@ -372,6 +387,7 @@ func (r *resolver) limitOf(long *dayEntry, level depth) calendar.Span {
 // For example, a department that closes at 16:00 is on duty "until 18:00". The duty begins when the department opens.
 // A service of it whose own week ends at 14:00 still closes then.
 func (r *resolver) ofDuty(duty *dayEntry) outcome {
+	// Start from the hours that the duty's subject would have without it.
 	o := r.ofBuilding()
 	r.narrow(&o, asUnit, duty.depth+1)
 	opensClosedDay := !o.hours.Valid() && (r.namesDate(duty) || len(duty.When.Weekdays) > 0)
@@ -391,9 +407,10 @@ func (r *resolver) ofDuty(duty *dayEntry) outcome {
 	return o
 }
 
-// close takes holidays and closures out of some hours, which may be those of a duty.
+// close takes holidays and closures out of some hours. If those are a duty's, it skips the closures in spite of which the
+// duty stays. For ordinary hours, duty is nil.
 func (r *resolver) close(o *outcome, duty *dayEntry) {
-	if r.stored.Holiday != "" && !o.onHoliday {
+	if r.base.Holiday != "" && !o.onHoliday {
 		*o = outcome{}
 	}
 	for i := range r.entries { // the longest comes first, and so is the one that residents are told of
@@ -419,8 +436,8 @@ func (r *resolver) close(o *outcome, duty *dayEntry) {
 // during returns the part of the day for which an entry holds.
 func (e *CalendarEntry) during() calendar.Span { return cmp.Or(e.During, calendar.AllDay()) }
 
-// lifts reports whether a duty holds in spite of a closure. Unless the closure's author has said so, it does if it is
-// meant for the closed days, and names a part of what is closed or is the newer.
+// lifts reports whether a duty stays in spite of a closure. The closure may say so itself. If it does not, a duty stays that
+// is meant for the closed days. It must also name only a part of what is closed, or be the newer.
 //
 // For example, the office is closed on Monday, 2 May. The registry's duty for that date stays. Its duty on every Monday
 // evening was not meant for a day off, and goes (rule 5).
@@ -431,6 +448,8 @@ func (r *resolver) lifts(duty, closure *dayEntry) bool {
 	case slices.Contains(closure.Keeps, duty.ID):
 		return true
 	}
+	// A duty is meant for the closed days if it lasts at most a week, or lies within the closure. So is any duty on days
+	// that are closed as part of the usual week, as by "closed on Fridays".
 	isMeant := duty.length <= maxShortDays || closure.days.Includes(duty.days) || closure.IsLasting()
 	namesPart := duty.depth > closure.depth
 	isNewer := duty.depth == closure.depth && duty.order > closure.order

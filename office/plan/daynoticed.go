@@ -15,27 +15,27 @@ import (
 // For example, desks 1 and 2 serve passports in one room. Desk 1 is on leave from Monday to Friday, and desk 2 is away
 // on Wednesday. Passports close only on Wednesday, so the result has both desks away on that day, and nothing of the rest.
 type absenceFilter struct {
-	days     Days                  // its calendar has only rooms and absences, each absence for one desk
-	open     Plan                  // the whole plan, without absences
-	services map[DeskID][]*Service // on which a desk's absence can bear
-	public   []CalendarEntry       // the absences without an end that are noticed by themselves
+	days         Days                  // the plan with only moves and absences in its calendar, each absence for one desk
+	fullyStaffed Plan                  // the plan with everything but absences
+	services     map[DeskID][]*Service // for each desk with an absence, the services that it can affect
+	public       []CalendarEntry       // the absences without an end that findWithoutEnd has chosen to publish
 }
 
 // noticedAbsences returns as much of the absences as closes, shortens or moves a service, within some days from a date
 // on. Each is for one desk, and has no id.
-func (all Days) noticedAbsences(first calendar.Date, days int) []CalendarEntry {
+func (all Days) noticedAbsences(first calendar.Date, count int) []CalendarEntry {
 	f := newAbsenceFilter(all, first)
 	if len(f.services) == 0 {
 		return nil
 	}
-	f.findWithoutEnd(first, days)
-	return slices.Concat(f.public, f.dated(first, days, all.Today.Date))
+	f.findWithoutEnd(first, count)
+	return slices.Concat(f.public, f.dated(first, count, all.Today.Date))
 }
 
 func newAbsenceFilter(all Days, first calendar.Date) *absenceFilter {
 	p := *all.Plan
 	p.Absences, p.Calendar = nil, nil
-	f := &absenceFilter{days: Days{Plan: &p, OpenInAbsence: all.OpenInAbsence}, open: p, services: make(map[DeskID][]*Service)}
+	f := &absenceFilter{days: Days{Plan: &p, OpenInAbsence: all.OpenInAbsence}, fullyStaffed: p, services: make(map[DeskID][]*Service)}
 	add := func(id DeskID, e CalendarEntry) {
 		if e.When.EndsBefore(first) {
 			return
@@ -58,7 +58,7 @@ func newAbsenceFilter(all Days, first calendar.Date) *absenceFilter {
 			}
 			continue
 		}
-		f.open.Calendar = append(f.open.Calendar, e)
+		f.fullyStaffed.Calendar = append(f.fullyStaffed.Calendar, e)
 		if e.What == OtherRoom {
 			p.Calendar = append(p.Calendar, e)
 		}
@@ -66,8 +66,8 @@ func newAbsenceFilter(all Days, first calendar.Date) *absenceFilter {
 	return f
 }
 
-// servicesAt returns the services that a desk serves or helps with, also as a stand-in. A resting one may still have
-// appointments.
+// servicesAt returns the services that a desk serves or helps with, also as a stand-in. It includes resting services, since
+// they may still have appointments.
 func (p *Plan) servicesAt(id DeskID) (list []*Service) {
 	desks := []DeskID{id}
 	for i := range p.Calendar {
@@ -85,16 +85,17 @@ func (p *Plan) servicesAt(id DeskID) (list []*Service) {
 	return list
 }
 
-// findWithoutEnd finds the absences that residents notice even when all that has an end is over. Only these are said to
-// have no end.
+// findWithoutEnd fills f.public with the absences that residents would still notice once every entry with a last day is
+// over. Only these are published as having no end.
 //
 // For example, desk 1 is away until further notice. If it is a service's only desk, that is published. If desk 2 serves
 // it too, residents notice only during desk 2's leave, and dated gives desk 1 just those days.
-func (f *absenceFilter) findWithoutEnd(first calendar.Date, days int) {
+func (f *absenceFilter) findWithoutEnd(first calendar.Date, count int) {
 	seen := make(map[string]bool)
-	for n := range days {
+	for n := range count {
 		day := f.withPublic(f.days.On(first.AddDays(n)))
 		day = day.without(func(e *CalendarEntry) bool { return e.When.HasEnd() })
+		// Dates with the same entries and weekday give the same result, so only the first of them is examined.
 		key := day.entriesKey() + day.Date.Weekday().String()
 		if seen[key] {
 			continue
@@ -104,6 +105,7 @@ func (f *absenceFilter) findWithoutEnd(first calendar.Date, days int) {
 			f.public = withWeekday(f.public, e, day.Date)
 		}
 	}
+	// An absence that is noticed on all seven weekdays needs no list of them, unless Nth picks monthly days from that list.
 	for i := range f.public {
 		if when := &f.public[i].When; len(when.Weekdays) == len(everyWeekday) && when.Nth == nil {
 			when.Weekdays = nil
@@ -111,7 +113,8 @@ func (f *absenceFilter) findWithoutEnd(first calendar.Date, days int) {
 	}
 }
 
-// withWeekday adds an absence without an end to a list, for the weekday of a date on which it is noticed.
+// withWeekday records in a list that an absence without an end is noticed on a date's weekday. If the absence is listed
+// already, it gains that weekday. Otherwise it is added with that weekday alone.
 func withWeekday(list []CalendarEntry, e CalendarEntry, date calendar.Date) []CalendarEntry {
 	e.When.FurtherNotice = e.IsIndefinite()
 	for i := range list {
@@ -127,7 +130,8 @@ func withWeekday(list []CalendarEntry, e CalendarEntry, date calendar.Date) []Ca
 			return list
 		}
 	}
-	// It is said to begin when it is first noticed. Usual hours keep their first day, or they would always seem new.
+	// If the date lies in the absence's last range, the one without an end, it is published as beginning on that date. A
+	// lasting absence, such as free Fridays, keeps its real first day, or it would be announced as new every week.
 	if !e.IsLasting() && e.When.Days[len(e.When.Days)-1].Has(date) {
 		e.When.Days = []calendar.Range{{From: date}}
 	}
@@ -135,6 +139,7 @@ func withWeekday(list []CalendarEntry, e CalendarEntry, date calendar.Date) []Ca
 	return append(list, e)
 }
 
+// includesDays reports whether part has the same ranges as whole, or lies within the last range of whole.
 func includesDays(whole, part calendar.Period) bool {
 	return slices.Equal(whole.Days, part.Days) || whole.Days[len(whole.Days)-1].Includes(part.Bounds())
 }
@@ -144,27 +149,27 @@ func isSameAbsence(a, b *CalendarEntry) bool {
 	return a.Who.Desks[0] == b.Who.Desks[0] && a.During == b.During && a.Sentence == b.Sentence && slices.Equal(a.StandIns, b.StandIns)
 }
 
-// dated returns the other absences, for the days on which they are noticed. A range neither begins nor ends on a day
-// that is closed anyway, except the business day, which staff may open by hand. Days in a row form one range, since a
-// division would give away the date of somebody else's absence.
+// dated returns the absences that are not in f.public, cut to the days on which residents notice them. A range neither
+// begins nor ends on a day that is closed anyway. Today always counts as open, since staff may open it by hand. Days in a
+// row form one range, since splitting it would give away the date of somebody else's absence.
 //
 // For example, a service's only desk is away from a Saturday until the Sunday 15 days later. The result is one range, from
 // the first Monday to the last Friday.
-func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.Date) (list []CalendarEntry) {
+func (f *absenceFilter) dated(first calendar.Date, count int, today calendar.Date) (list []CalendarEntry) {
 	found := make(map[string][]CalendarEntry)    // a cache of noticedOn, by entriesKey
-	unbrokenUntil := make(map[int]calendar.Date) // by place in the list
-	for n := range days {
+	unbrokenUntil := make(map[int]calendar.Date) // by index in list: the last date reached without a gap, closed days included
+	for n := range count {
 		day := f.withPublic(f.days.On(first.AddDays(n)))
 		key := day.entriesKey()
 		if _, known := found[key]; !known {
 			found[key] = f.noticedOn(day, Day.staffing)
 		}
-		open := f.open.On(day.Date)
+		fullyStaffed := f.fullyStaffed.On(day.Date)
 		for _, e := range found[key] {
 			i := slices.IndexFunc(list, func(o CalendarEntry) bool { return isSameAbsence(&o, &e) })
 			// For an absence that is not listed yet, i is -1 and has no date in the map.
 			continues := unbrokenUntil[i] == day.Date.AddDays(-1)
-			wouldBeOpen := day.Date == business || f.isOpenDuring(day, open, &e)
+			wouldBeOpen := day.Date == today || f.isOpenDuring(day, fullyStaffed, &e)
 			if !wouldBeOpen && !continues {
 				continue
 			}
@@ -186,7 +191,7 @@ func (f *absenceFilter) dated(first calendar.Date, days int, business calendar.D
 	return list
 }
 
-// withPublic adds the absences that are public already. A negative order marks them for isPrivateAbsence.
+// withPublic adds the absences of f.public to a day. It gives them a negative order, by which isPrivateAbsence knows them.
 func (f *absenceFilter) withPublic(d Day) Day {
 	for i := range f.public {
 		if e := &f.public[i]; e.When.Has(d.Date) {
@@ -211,17 +216,21 @@ func (d Day) entriesKey() string {
 	return string(key)
 }
 
-// isOpenDuring reports whether an absence bears on a service that would be open. open is the day without absences.
-func (f *absenceFilter) isOpenDuring(day, open Day, e *CalendarEntry) bool {
+// isOpenDuring reports whether an absence affects a service that would otherwise be open. fullyStaffed is the same day
+// without absences.
+func (f *absenceFilter) isOpenDuring(day, fullyStaffed Day, e *CalendarEntry) bool {
 	return slices.ContainsFunc(f.services[e.Who.Desks[0]], func(s *Service) bool {
-		hours := open.planned(*s).Planned
+		hours := fullyStaffed.planned(*s).Planned
+		// Even an absence outside the service's hours can show on an open day: through its stand-in, or through its sentence
+		// if the service has no desk all day.
 		isToldAllDay := e.Sentence.Main() != "" && day.AllAbsent(s.ID)
 		showsInOtherHours := hours.Valid() && (len(e.StandIns) > 0 || isToldAllDay)
 		return hours.Within(e.during()).Valid() || showsInOtherHours
 	})
 }
 
-// staffing is all that absences decide of a service's day.
+// staffing is all that absences decide of a service's day. If two are equal, residents notice no difference. Lists are kept
+// as text, so that == compares them. Only lastingStaffing sets hasNoEnd and the fields about the usual day.
 type staffing struct {
 	isClosed, hasNoEnd, isUsuallyClosed bool
 	hours, usualHours                   calendar.Span
@@ -268,7 +277,8 @@ func (d Day) moves(id ServiceID) (list string) {
 	return list
 }
 
-// lastingStaffing adds what only absences without an end decide.
+// lastingStaffing is like staffing, and adds what only absences without an end can change: the usual day, and whether the
+// service is closed without a day of return.
 func (d Day) lastingStaffing(s *Service) staffing {
 	all, usual := d.staffing(s), d.Usual().staffing(s)
 	all.hasNoEnd = d.isAbsentWithoutEnd(s.ID)
@@ -278,24 +288,26 @@ func (d Day) lastingStaffing(s *Service) staffing {
 	return all
 }
 
-// noticedOn returns the least of a day's absences that has the same result. It changes the day's list of entries.
+// noticedOn cuts a day's absences down to what residents notice, and returns what is left. result says what they see of a
+// service. The cuts are made in d.entries, which the caller's day shares.
 //
 // It first tries the day without an absence. If residents would notice that, it tries the absence without each stand-in,
 // without its sentence, and with fewer hours. For example, of two desks in one room, one is away 8:00-12:00 and the other
 // 11:00-14:00. Their service closes only 11:00-12:00, so both absences are cut to that hour.
 func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (noticed []CalendarEntry) {
-	wanted := make(map[*Service]staffing) // what residents find before anything is taken away
-	// try puts less in the place of an absence, unless residents would notice that. It reports whether it did.
-	try := func(e *dayEntry, less CalendarEntry) bool {
+	original := make(map[*Service]staffing) // what residents find before anything is taken away
+	// try replaces an absence by a reduced one, and takes that back if residents would notice. It reports whether the
+	// replacement stays. e points into d.entries, so writing to it changes what result(d, s) returns.
+	try := func(e *dayEntry, reduced CalendarEntry) bool {
 		before := e.CalendarEntry
 		services := f.services[e.Who.Desks[0]]
 		for _, s := range services {
-			if _, known := wanted[s]; !known {
-				wanted[s] = result(d, s)
+			if _, known := original[s]; !known {
+				original[s] = result(d, s)
 			}
 		}
-		e.CalendarEntry = &less
-		if slices.ContainsFunc(services, func(s *Service) bool { return result(d, s) != wanted[s] }) {
+		e.CalendarEntry = &reduced
+		if slices.ContainsFunc(services, func(s *Service) bool { return result(d, s) != original[s] }) {
 			e.CalendarEntry = before
 		}
 		return e.CalendarEntry != before
@@ -305,36 +317,36 @@ func (f *absenceFilter) noticedOn(d Day, result func(Day, *Service) staffing) (n
 		if !e.isPrivateAbsence() {
 			continue
 		}
-		isDropped := try(e, CalendarEntry{})
+		isDropped := try(e, CalendarEntry{}) // an empty entry has no effect
 		if isDropped {
 			continue
 		}
 		for _, id := range e.StandIns {
 			if e.When.HasEnd() { // an absence without an end is also published for other days, which may need the stand-in
-				less := *e.CalendarEntry
-				less.StandIns = without(less.StandIns, func(other DeskID) bool { return other == id })
-				try(e, less)
+				reduced := *e.CalendarEntry
+				reduced.StandIns = without(reduced.StandIns, func(other DeskID) bool { return other == id })
+				try(e, reduced)
 			}
 		}
 		if isWordedAbsence(*e) {
-			less := *e.CalendarEntry
-			less.Sentence = Names{}
-			try(e, less)
+			reduced := *e.CalendarEntry
+			reduced.Sentence = Names{}
+			try(e, reduced)
 		}
 		// Last, it is cut to the hours in which one of its services has no desk.
-		less := *e.CalendarEntry
-		less.When.FurtherNotice = e.IsIndefinite() // some hours without an end would count as usual
-		less.During = calendar.Span{}
+		reduced := *e.CalendarEntry
+		reduced.When.FurtherNotice = e.IsIndefinite() // or, cut to some hours, it would count as part of the usual week
+		reduced.During = calendar.Span{}
 		for _, s := range f.services[e.Who.Desks[0]] {
-			less.During = less.During.Union(e.during().Outside(wanted[s].hours))
+			reduced.During = reduced.During.Union(e.during().Outside(original[s].hours))
 		}
 		before := e.CalendarEntry
-		if !less.During.Valid() || less.During == e.during() {
+		if !reduced.During.Valid() || reduced.During == e.during() {
 			continue
 		}
-		isShortened := try(e, less)
+		isShortened := try(e, reduced)
 		if isShortened && d.Absent(e.Who.Desks[0]) {
-			e.CalendarEntry = before // together with another it still fills the day
+			e.CalendarEntry = before // with its other absences the desk is still away all day, so the cut is undone
 		}
 	}
 	for i := range d.entries { // an absence may have mattered only beside one that has gone since

@@ -6,34 +6,35 @@ import (
 	"okienko/office/calendar"
 )
 
-// move returns the strongest entry that gives a subject a place, if any does, and the address of that place. A room
-// that is given after a move is at the new address, and one from before it stays behind.
+// move returns the strongest entry that moves a subject to another room or address, or nil. address is "" if the subject
+// stays in its building. After a change of address, a room counts only if its entry begins with that change or later.
 //
 // For example, a department is at another address from 1 March. "Room 5 on 10 March" is a room there. "Room 5 from
 // 20 February" was one in the old building, and no longer holds.
 func (d Day) move(who subject) (strongest *CalendarEntry, address string) {
-	var since calendar.Date
+	var atAddressSince calendar.Date
 	for _, e := range d.entriesFor(who) {
 		switch {
 		case e.Address != "":
 			strongest, address = e.CalendarEntry, e.Address
-			since = e.When.Bounds().From
-		case e.Room != "" && (address == "" || !e.When.Bounds().From.Before(since)):
+			atAddressSince = e.When.Bounds().From
+		case e.Room != "" && (address == "" || !e.When.Bounds().From.Before(atAddressSince)):
 			strongest = e.CalendarEntry
 		}
 	}
 	return strongest, address
 }
 
-func (d Day) roomOr(who subject, usual Location) Location {
+// roomOr returns the room and floor to which an entry has moved a subject, or unmoved if no entry has.
+func (d Day) roomOr(who subject, unmoved Location) Location {
 	if e, _ := d.move(who); e != nil {
 		return Location{e.Room, e.Floor}
 	}
-	return usual
+	return unmoved
 }
 
-// Address returns the address to which an entry has moved a department, or its work on one service. It is "" for one
-// that is in its building.
+// Address returns the address to which an entry has moved a department, or just its work on the given service. It is "" if
+// that work stays in the department's building.
 func (d Day) Address(department DepartmentID, id ServiceID) string {
 	if !slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.Address != "" }) {
 		return ""
@@ -83,7 +84,8 @@ func (d Day) LocationFor(desk Desk, id ServiceID) Location {
 	return Location{desk.Room, desk.Floor}
 }
 
-// DepartmentLocation returns a department's room and floor. It moves with its desks, once they have all left.
+// DepartmentLocation returns a department's room and floor. If entries have moved all its desks out of there, it returns
+// what their new locations share. A department whose room never had any of its desks does not move with them.
 func (d Day) DepartmentLocation(department Department) Location {
 	at := d.roomOr(d.plan.ofDepartment(department.ID), d.plan.DepartmentLocation(department))
 	hasMoves := slices.ContainsFunc(d.entries, func(e dayEntry) bool { return e.What == OtherRoom })
@@ -102,12 +104,12 @@ func (d Day) DepartmentLocation(department Department) Location {
 	return sharedLocation(desks)
 }
 
-// Desks returns the desks that are expected to call a service, in the plan's order, each with its room and floor.
-// Those that only help count while they stand in, or if all of its own are absent.
+// Desks returns the desks that are expected to call a service, in the plan's order, each with its room and floor. Desks of a
+// helping department count only while they stand in today, or if the service has no other desk left.
 func (d Day) Desks(id ServiceID) []Desk {
 	today, _ := d.today.service(id)
 	desks := d.presentDesks(id, func(desk *Desk) bool { return d.Serves(desk, id) || slices.Contains(today.Helpers, desk.ID) })
-	// Vacant desks are left out, unless all are vacant.
+	// A vacant desk has no absence, but no clerk either: she has closed it for the day, say. It is left out unless all are.
 	isVacant := func(desk Desk) bool { return slices.Contains(today.Vacant, desk.ID) }
 	if slices.ContainsFunc(desks, func(desk Desk) bool { return !isVacant(desk) }) {
 		return slices.DeleteFunc(desks, isVacant)
@@ -138,20 +140,21 @@ func (p *Plan) helps(desk *Desk, id DepartmentID) bool {
 type Place struct {
 	Site SiteID
 	Location
-	Moved bool // it is not the usual one
+	Moved bool // it differs from the service's place on the usual day; see Day.Usual
 
 	Address string `json:",omitempty"` // set if an entry has moved it out of Site; see Plan.Building
 }
 
-// Place returns where a service is served. That is its usual place or the one that an entry names, unless absences or
-// moved desks have emptied that: then it is what the remaining desks share. Those in its own building come first.
+// Place returns where a service is served. That is the place that the settings or an entry assign to it, unless all desks
+// there are absent, vacant or moved. Then it is the room or floor that the remaining desks share.
 func (d Day) Place(id ServiceID) Place {
 	place := d.place(id)
 	mayDiffer := len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0
 	if !mayDiffer || place == d.Usual().place(id) {
 		return place
 	}
-	// A service without a desk of its own is usually wherever somebody helps. Only an entry moves that one.
+	// The place differs from the usual day's. A service without a desk of its own is always wherever somebody helps, so it
+	// counts as moved only if a temporary entry has moved it.
 	hasOwnDesk := slices.ContainsFunc(d.plan.Desks, func(desk Desk) bool { return desk.Offers(id) })
 	isTemporaryMove := func(e *CalendarEntry) bool { return e.What == OtherRoom && !e.IsLasting() }
 	place.Moved = hasOwnDesk || place != d.without(isTemporaryMove).place(id)
@@ -164,8 +167,10 @@ func (d Day) place(id ServiceID) Place {
 	p := d.plan
 	service, _ := p.Service(id)
 	department, _ := p.Department(service.Department)
-	usual := Place{Site: department.Site, Location: d.roomOr(p.ofService(&service), p.ServiceLocation(service))}
-	usual.Address = d.Address(department.ID, id)
+	// The assigned place is where the settings, or an entry that moves the service, put it. It holds while the service has
+	// desks and none of them is vacant, moved or absent. It also holds if no desk is left to send anybody to.
+	assigned := Place{Site: department.Site, Location: d.roomOr(p.ofService(&service), p.ServiceLocation(service))}
+	assigned.Address = d.Address(department.ID, id)
 	today, _ := d.today.service(id)
 	hasDesk := false
 	isAnyDeskGone := len(today.Vacant) > 0
@@ -177,38 +182,43 @@ func (d Day) place(id ServiceID) Place {
 		}
 	}
 	if hasDesk && !isAnyDeskGone {
-		return usual
+		return assigned
 	}
-	desks := d.Desks(id)
-	if len(desks) == 0 {
-		return usual
+	remaining := d.Desks(id)
+	if len(remaining) == 0 {
+		return assigned
 	}
 
-	// The building is chosen first, and then the room among the desks in it.
+	// Residents are sent to the remaining desks. First choose the destination's building, as a Place without room or floor.
+	// It is the assigned building if a desk remains there, and otherwise that of the first remaining desk.
 	buildingOf := func(desk Desk) Place {
 		in, _ := p.Department(desk.Department)
 		return Place{Site: in.Site, Address: d.Address(in.ID, id)}
 	}
-	isOwn := func(desk Desk) bool { return desk.Department == department.ID }
-	home := Place{Site: usual.Site, Address: usual.Address}
-	place := home
-	if !slices.ContainsFunc(desks, func(desk Desk) bool { return buildingOf(desk) == home }) {
-		place = buildingOf(desks[0])
+	isOfDepartment := func(desk Desk) bool { return desk.Department == department.ID }
+	assignedBuilding := Place{Site: assigned.Site, Address: assigned.Address}
+	destination := assignedBuilding
+	if !slices.ContainsFunc(remaining, func(desk Desk) bool { return buildingOf(desk) == assignedBuilding }) {
+		destination = buildingOf(remaining[0])
 	}
-	var open []Location
-	for _, desk := range desks {
-		if buildingOf(desk) == place {
-			open = append(open, Location{desk.Room, desk.Floor})
+
+	// Then choose the room and floor, from the desks in that building.
+	var deskLocations []Location
+	for _, desk := range remaining {
+		if buildingOf(desk) == destination {
+			deskLocations = append(deskLocations, Location{desk.Room, desk.Floor})
 		}
 	}
-	hasOwnDesk := slices.ContainsFunc(desks, isOwn)
-	isUsualInUse := place == home && slices.ContainsFunc(open, usual.Includes)
-	if isUsualInUse && (usual.Room != "" || hasOwnDesk) {
-		return usual
+	hasDepartmentDesk := slices.ContainsFunc(remaining, isOfDepartment)
+	isAssignedInUse := destination == assignedBuilding && slices.ContainsFunc(deskLocations, assigned.Includes)
+	// The assigned place still holds if a desk remains in it. But if it names no room, and only other departments' desks
+	// remain, residents need the location of those desks.
+	if isAssignedInUse && (assigned.Room != "" || hasDepartmentDesk) {
+		return assigned
 	}
-	if hasOwnDesk && p.ApartFromDesks(department) { // its usual place never was that of its desks
-		return usual
+	if hasDepartmentDesk && p.ApartFromDesks(department) { // its room never had its desks, so it does not move with them
+		return assigned
 	}
-	place.Location = sharedLocation(open)
-	return place
+	destination.Location = sharedLocation(deskLocations)
+	return destination
 }

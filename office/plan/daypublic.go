@@ -11,9 +11,9 @@ import (
 // a day of return goes a year further.
 const publicDays = 2 * searchDays
 
-// Public returns what anybody may know, without Today. From the first date on, it gives the same hours and sentences of
-// buildings and services, and the same place of each open service. It copies field by field, so that a field which is
-// added to the plan is not published by accident.
+// Public returns a copy with only what anybody may know, and without Today. From the date first on, the copy resolves like
+// the original: to the same hours and sentences of buildings and services, and the same place of each open service. It is
+// made field by field, so that a field which is added to the plan is not published by accident.
 func (all Days) Public(first calendar.Date) Days {
 	p := all.Plan
 	shown := &Plan{FrontOffice: p.FrontOffice, Hours: calendarFrom(p.Hours, first), Rules: Rules{TicketsBefore: p.Rules.TicketsBefore}}
@@ -28,7 +28,8 @@ func (all Days) Public(first calendar.Date) Days {
 	for _, s := range p.Sites {
 		site := Site{ID: s.ID, Name: s.Name, Hours: calendarFrom(s.Hours, first)}
 		if s.HasHours() && !site.HasHours() {
-			// It had only past dates, and no week. One closure keeps it from falling back on the office's week.
+			// The building has no week, and its only closures and special days were past ones, which are now dropped. With
+			// nothing left it would take the office's week. One closure prevents that, so it stays closed.
 			site.Hours.Closures = []calendar.Closure{{Date: first}}
 		}
 		shown.Sites = append(shown.Sites, site)
@@ -77,20 +78,20 @@ func (all Days) PublicToday() Today {
 // publicEntries returns the entries that matter from a date on, except absences and those of units. Their days stay
 // whole, since the length of a range decides which entry holds.
 func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
-	ids := make(map[EntryID]EntryID)
+	publicIDs := make(map[EntryID]EntryID)
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
 		who := p.publicSubjects(e.Who)
 		hasEnded := e.When.EndsBefore(first)
-		stillMatters := !hasEnded || e.What == OfferedOnly
+		stillMatters := !hasEnded || e.What == OfferedOnly // a past season still keeps its services closed
 		if e.What == Away || who.IsZero() || !stillMatters {
 			continue
 		}
-		ids[e.ID] = publicEntryID(len(shown))
-		c := CalendarEntry{ID: ids[e.ID], What: e.What, When: e.When, Who: who, Except: p.publicSubjects(e.Except)}
-		c.When.FurtherNotice = e.AwaitsEnd() // also where only WithdrawUntil says so
+		publicIDs[e.ID] = publicEntryID(len(shown))
+		c := CalendarEntry{ID: publicIDs[e.ID], What: e.What, When: e.When, Who: who, Except: p.publicSubjects(e.Except)}
+		c.When.FurtherNotice = e.AwaitsEnd() // WithdrawUntil can imply this too, and is not published
 
-		if !hasEnded { // a past season only keeps its services closed
+		if !hasEnded { // a past season needs no details
 			c.During, c.Hours, c.Week, c.Opens, c.Closes = e.During, e.Hours, e.Week, e.Opens, e.Closes
 			c.OnlyShorter, c.Beyond, c.Keeps, c.Cancels = e.OnlyShorter, e.Beyond, e.Keeps, e.Cancels
 			c.Access, c.TicketHours, c.BookingHours = e.Access, e.TicketHours, e.BookingHours
@@ -98,10 +99,11 @@ func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
 		}
 		shown = append(shown, c)
 	}
+	// A closure lists the duties that it keeps or cancels. They get their public ids, and unpublished ones are dropped.
 	renamed := func(duties []EntryID) (list []EntryID) {
 		for _, id := range duties {
-			if ids[id] != "" {
-				list = append(list, ids[id])
+			if publicIDs[id] != "" {
+				list = append(list, publicIDs[id])
 			}
 		}
 		return list
@@ -112,14 +114,15 @@ func (p *Plan) publicEntries(first calendar.Date) (shown []CalendarEntry) {
 	return shown
 }
 
-// publicEntryID names an entry by its place, since its author's name for it may say anything.
+// publicEntryID names an entry by its index, since the id that its author chose may say something private.
 func publicEntryID(index int) EntryID { return EntryID("e" + strconv.Itoa(index+1)) }
 
 func (p *Plan) publicSubjects(s Subjects) Subjects {
 	return Subjects{Office: s.Office, Sites: s.Sites, Departments: s.Departments, Services: s.Services, Desks: p.publicDesks(s.Desks)}
 }
 
-// addAbsence adds one desk's absence to a public plan, in the shortest form that can say it.
+// addAbsence adds one desk's absence to a public plan. Plain whole days with an end go into Plan.Absences, which is the
+// shorter form. Anything else needs a calendar entry.
 func (p *Plan) addAbsence(e CalendarEntry) {
 	isSomeWholeDays := e.When.HasEnd() && !e.During.Valid()
 	saysMore := len(e.StandIns) > 0 || e.Sentence != (Names{})
@@ -150,7 +153,8 @@ func (p *Plan) publicDesk(id DeskID) DeskID {
 func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 	isPast := func(v calendar.Closure) bool { return v.Date.Before(first) }
 	coming := without(c.Special, func(v calendar.Special) bool { return v.Date.Before(first) })
-	// Past days of a range that still runs are kept, or IsInRange would take its last day for a single date.
+	// A range such as summer hours is kept as single special days, which IsInRange recognises by their neighbours. So recent
+	// days of a range that still runs are kept, or its last day would be taken for a single date.
 	isOver := func(v calendar.Special) bool { return v.Date.Before(first) && !v.IsInRange(coming) }
 	return calendar.Calendar{
 		Week:     c.Week,
@@ -160,7 +164,8 @@ func calendarFrom(c calendar.Calendar, first calendar.Date) calendar.Calendar {
 	}
 }
 
-// OnlinePlacesADay returns a filled offer's on-line places for a service, on its longest usual weekday.
+// OnlinePlacesADay returns how many appointments for a service residents can book on-line through an offer, on its longest
+// usual weekday. The offer must have its defaults already; see Offer.Filled.
 func (p *Plan) OnlinePlacesADay(o Offer, id ServiceID) (most int) {
 	if o.WhenOpen {
 		o.Hours = p.UsualWeek(id)

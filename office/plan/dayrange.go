@@ -7,8 +7,9 @@ import (
 	"okienko/office/calendar"
 )
 
-// HoursFrom resolves the hours and desks of some dates in a row as On does, but reads the whole calendar only once. The
-// days lack the entries that give only a room or a sentence. Each is valid until the next is yielded.
+// HoursFrom yields the days of count dates in a row, as On would, but reads the whole calendar only once. Ask them only for
+// hours and desks: they lack the entries that give only a room or a sentence. They share one buffer, so each day is valid
+// only until the next is yielded.
 func (p *Plan) HoursFrom(first calendar.Date, count int) func(yield func(Day) bool) {
 	return func(yield func(Day) bool) {
 		day := Day{plan: p}
@@ -25,6 +26,7 @@ func (p *Plan) HoursFrom(first calendar.Date, count int) func(yield func(Day) bo
 				if !isInRange || !hasWeekday {
 					continue
 				}
+				// Only a monthly entry, such as "the first Monday", needs the full check of its date.
 				if len(e.When.Nth) == 0 || e.When.Has(day.Date) {
 					day.entries = append(day.entries, e.dayEntry)
 				}
@@ -48,7 +50,7 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 	if count <= 0 {
 		return nil, nil
 	}
-	all := calendar.Range{From: first, To: first.AddDays(count - 1)}
+	wanted := calendar.Range{From: first, To: first.AddDays(count - 1)}
 	near = make([]nearEntry, 0, len(p.Calendar)/6) // a guess, since most entries lie on other dates
 	for i := range p.Calendar {
 		e := &p.Calendar[i]
@@ -59,7 +61,8 @@ func (p *Plan) entriesNear(first calendar.Date, count int) (near []nearEntry, se
 			continue
 		}
 		for _, days := range e.When.Days {
-			if !days.Has(first) && !all.Has(days.From) {
+			// Two ranges overlap only if one of them includes the other's first day.
+			if !days.Has(first) && !wanted.Has(days.From) {
 				continue
 			}
 			one := nearEntry{

@@ -6,7 +6,8 @@ import (
 	"okienko/office/calendar"
 )
 
-// UnitClosure is a time for which a notice closes a unit: from a time on its first day to one on its last.
+// UnitClosure is a time for which a notice on the screens says that a unit is closed. It lasts without a break from the time
+// From on the day First until the time To on the day Last.
 type UnitClosure struct {
 	Unit  UnitID             `json:"unit"`
 	First calendar.Date      `json:"first"`
@@ -15,7 +16,7 @@ type UnitClosure struct {
 	To    calendar.TimeOfDay `json:"to"`
 }
 
-// on returns the part of a date that is closed.
+// on returns the part of a date that is closed. That part means nothing unless the closure covers the date.
 func (c UnitClosure) on(date calendar.Date) (closed calendar.Break, covers bool) {
 	closed.To = 24 * 60
 	if date == c.First {
@@ -56,8 +57,8 @@ func (o Opening) Includes(t time.Time) bool {
 	return o.Open && o.Hours.Holds(minute, minute+1)
 }
 
-// QueueHours returns when some departments work and when they give tickets, whoever is absent. Both are zero unless
-// this is the business day.
+// QueueHours returns when some departments work and when they give tickets, regardless of absences. It reads Days.Today, so
+// both are zero on any other date.
 func (d Day) QueueHours(has func(DepartmentID) bool) (work, tickets calendar.Span) {
 	var spans []calendar.Span
 	for _, s := range d.today.Services {
@@ -77,8 +78,8 @@ func (all Days) Holidays() (list calendar.HolidayList) {
 	return list
 }
 
-// ForBuildings returns only what Day.Site and Day.Unit need. That is nothing on an ordinary day, so a screen does not
-// store and draw its content anew for each pause or stand-in.
+// ForBuildings returns only the part of Today that Day.Site and Day.Unit need. It is zero unless staff have set hours by
+// hand or stopped tickets until closing. So a screen does not store and draw its content anew for each pause or stand-in.
 func (t Today) ForBuildings() Today {
 	kept := Today{Date: t.Date, ByHand: t.ByHand}
 	matters := t.ByHand

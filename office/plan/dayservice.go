@@ -18,20 +18,20 @@ const (
 	ByAbsence              // all its desks are absent, for the day or some hours, and nobody stands in
 	OutOfSeason            // it is offered only on other days
 	NoDesk                 // no desk serves it, so it needs no ticket
-	NotOffered             // it rests, or is unknown
+	NotOffered             // it is taken out of use (Service.Resting), or is unknown
 )
 
 // ServiceDay says whether and when a service is served on one date.
 type ServiceDay struct {
 	Hours   calendar.Span  // zero if it is closed
-	Tickets calendar.Span  // when the public gets tickets, but for Pause
-	Pause   calendar.Break // a stop that ends before closing
+	Tickets calendar.Span  // when the public gets tickets; Pause is not taken out
+	Pause   calendar.Break // when staff have stopped tickets, if they resume before closing
 	Why     Why
 	Reason  Names // that staff gave for a stop
 
 	Usual    calendar.Span // on that weekday
-	Planned  calendar.Span // if somebody served it, and staff changed nothing today
-	Building calendar.Span // likewise, of its building
+	Planned  calendar.Span // the hours before today's changes by staff, even if all its desks are absent all day
+	Building calendar.Span // the planned hours of its building
 
 	TicketLimit calendar.Span // outside it the plan gives no tickets, whatever the hours are
 	Early       calendar.Span // before opening, when kiosks already give tickets; not part of Tickets
@@ -58,9 +58,11 @@ func (d Day) Service(id ServiceID) ServiceDay {
 		return ServiceDay{Why: NotOffered}
 	}
 	day := d.planned(service)
-	today, isToday := d.today.service(id)
-	// If a new plan has closed today, the log still has the earlier hours. They count only if staff set them by hand.
-	if isToday && (d.today.ByHand || day.Planned.Valid()) {
+	// hasQueueToday is false on any date but today's, and for a service whose queue residents do not see.
+	today, hasQueueToday := d.today.service(id)
+	// The queue's hours replace the planned ones. But if a new plan has closed the service today, the queue may still have
+	// its earlier hours. Those count only if staff set them by hand.
+	if hasQueueToday && (d.today.ByHand || day.Planned.Valid()) {
 		day.Hours, day.Reason = today.Hours, today.Reason
 		day.Tickets, day.Pause = today.tickets()
 		day.Tickets = day.Tickets.Within(day.TicketLimit)
@@ -68,14 +70,16 @@ func (d Day) Service(id ServiceID) ServiceDay {
 	if day.Hours != day.Planned {
 		day.Why = ByHand
 	}
+	// Today's queue knows who really serves, such as a department that helps just today. Only without it does the plan say
+	// whether the service has a desk, and whether all its desks are absent.
 	switch {
 	case service.Resting:
 		day.Why = NotOffered
-	case !isToday && !d.plan.Served(id):
+	case !hasQueueToday && !d.plan.Served(id):
 		day.Why = NoDesk
 	case day.Why == OutOfSeason: // an absence adds nothing to that
-	case today.Absent, !isToday && !d.openInAbsence && d.AllAbsent(id):
-		// What an entry says of its end counts only if that entry closes the service too.
+	case today.Absent, !hasQueueToday && !d.openInAbsence && d.AllAbsent(id):
+		// So far NoEnd and ForGood describe the entry that decided the hours. They stay only if it closes the service too.
 		isClosedAnyway := !day.Planned.Valid()
 		isClosedWithoutEnd := isClosedAnyway && day.NoEnd
 		day.Why = ByAbsence
@@ -90,7 +94,8 @@ func (d Day) Service(id ServiceID) ServiceDay {
 	return day
 }
 
-// early returns the minutes before a service opens in which kiosks give its tickets.
+// early returns the minutes before a service opens in which kiosks give its tickets. There are none unless it gives tickets
+// right from its opening.
 func (d Day) early(day ServiceDay) calendar.Span {
 	if !day.Tickets.Valid() || day.Tickets.From != day.Hours.From {
 		return calendar.Span{}
@@ -103,17 +108,18 @@ func (d Day) early(day ServiceDay) calendar.Span {
 func (d Day) planned(s Service) ServiceDay {
 	who := d.plan.ofService(&s)
 	r := d.resolver(who)
-	day := ServiceDay{Building: r.stored.Hours, Usual: d.usualHours(who), TicketLimit: r.ticketLimit()}
+	day := ServiceDay{Building: r.base.Hours, Usual: d.usualHours(who), TicketLimit: r.ticketLimit()}
 	if d.hasBuildingEntry() {
 		day.Building = d.opening(subject{site: who.site}).Hours
 	}
 	day.Planned, day.Cause = r.resolve()
 	byOwnEntry := day.Entry != "" && day.isOwn
-	byOlderException := r.hasException && day.Entry == "" && day.Building.Valid()
+	// One of Service.Exceptions is the reason only if no entry is, and the building is not closed anyway.
+	byServiceException := r.hasException && day.Entry == "" && day.Building.Valid()
 	switch {
 	case day.Planned == day.Usual:
 		day.Why = AsUsual
-	case byOwnEntry, byOlderException:
+	case byOwnEntry, byServiceException:
 		day.Why = ByException
 	default:
 		day.Why = ByBuilding
@@ -132,18 +138,18 @@ func (d Day) planned(s Service) ServiceDay {
 	return day
 }
 
-// ServiceHours returns the hours of a service's building on d, and its own, which are the building's if
-// it has none. ServiceDay.Planned is what they share, so the building's include the service's duty.
+// ServiceHours returns the hours of a service's building on d, and the service's own, which default to the building's.
+// Callers intersect the two to get ServiceDay.Planned. So that a duty survives this, it is added to the building's hours.
 func (p *Plan) ServiceHours(s Service, d calendar.Date) (building, own calendar.Span) {
-	building, own = p.storedHours(s, d)
-	// The stored hours will do, unless entries or the department's week have changed the day.
+	building, own = p.baseHours(s, d)
+	// Those hours will do, unless entries or the department's week have changed the day.
 	if day := p.On(d).planned(s); day.Building != building || day.Planned != building.Within(own) {
 		return day.Building.Union(day.Planned), day.Planned
 	}
 	return building, own
 }
 
-// Rests reports whether a service is not offered.
+// Rests reports whether the settings have taken a service out of use.
 func (d Day) Rests(id ServiceID) bool { return d.plan.Rests(id) }
 
 // ownSpan returns the hours that a service's own week gives for a weekday. On an exceptional opening

@@ -2,7 +2,8 @@ package plan
 
 import "okienko/office/calendar"
 
-// Today is the business day as staff have made it. Days.On lays it over the plan.
+// Today is what staff have made of the day on which the queue is working: its hours, stops of tickets and who is at the
+// desks. Days.On lays it over the plan.
 type Today struct {
 	Date     calendar.Date  `json:"date"`
 	ByHand   bool           `json:"by_hand,omitempty"`  // its hours were set by hand, or it was closed early
@@ -14,11 +15,11 @@ type Today struct {
 type ServiceToday struct {
 	Service ServiceID      `json:"service"`
 	Hours   calendar.Span  `json:"hours,omitzero"`
-	Stop    calendar.Break `json:"stop,omitzero"`     // when staff have it give no tickets
-	Reason  Names          `json:"reason,omitzero"`   // for that
+	Stop    calendar.Break `json:"stop,omitzero"`     // the time for which staff have stopped its tickets; zero if none
+	Reason  Names          `json:"reason,omitzero"`   // that staff gave for the stop
 	Absent  bool           `json:"absent,omitempty"`  // an absence closes it, and nobody stands in
-	Helpers []DeskID       `json:"helpers,omitempty"` // the desks that stand in, while nobody is at its own
-	Vacant  []DeskID       `json:"vacant,omitempty"`  // the desks to which nobody is sent while another remains
+	Helpers []DeskID       `json:"helpers,omitempty"` // other departments' desks that call it while nobody is at its own
+	Vacant  []DeskID       `json:"vacant,omitempty"`  // desks without a clerk; residents are sent there only if no other is left
 }
 
 // tickets returns when the service gives tickets, and the pause within that. A stop that lasts until closing is no pause.
@@ -35,15 +36,15 @@ func (t Today) service(id ServiceID) (ServiceToday, bool) {
 
 // hoursOf returns when some services give tickets, and whether staff have changed that.
 func (t Today) hoursOf(p *Plan, has func(Service) bool) (hours calendar.Span, changed bool) {
-	var served, issued []calendar.Span
+	var openHours, ticketHours []calendar.Span
 	for _, s := range t.Services {
 		if service, _ := p.Service(s.Service); has(service) {
 			tickets, _ := s.tickets()
-			served = append(served, s.Hours)
-			issued = append(issued, tickets)
+			openHours = append(openHours, s.Hours)
+			ticketHours = append(ticketHours, tickets)
 		}
 	}
-	hours = calendar.Cover(issued...)
+	hours = calendar.Cover(ticketHours...)
 	// Staff change them by setting hours, or by a stop that ends the tickets before closing.
-	return hours, len(served) > 0 && (t.ByHand || hours != calendar.Cover(served...))
+	return hours, len(openHours) > 0 && (t.ByHand || hours != calendar.Cover(openHours...))
 }

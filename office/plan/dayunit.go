@@ -1,7 +1,8 @@
 package plan
 
-// HasOwnWeek reports whether a unit follows neither office nor building on this day, by the plan or by an entry.
-func (d Day) HasOwnWeek(id UnitID) bool { return d.ofUnit(id).isApart }
+// HasOwnWeek reports whether the settings, or an entry of this day, give a unit a week of its own. Such a unit ignores the
+// hours and entries of the office and of its building.
+func (d Day) HasOwnWeek(id UnitID) bool { return d.ofUnit(id).isIndependent }
 
 // WithoutAbsences returns a copy of the plan without any desk's absence.
 func (p *Plan) WithoutAbsences() *Plan {

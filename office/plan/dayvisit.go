@@ -19,7 +19,8 @@ func (d Day) During(hours calendar.Span) Day {
 // At is like During, for somebody who comes at one time.
 func (d Day) At(t calendar.TimeOfDay) Day { return d.During(calendar.Span{From: t, To: t + 1}) }
 
-// IsCertain reports whether Certain would leave the day as it is.
+// IsCertain reports whether the day has no closure or absence that may be over by its date, such as an illness until further
+// notice whose appointments are withdrawn only up to an earlier day. Certain removes such entries.
 func (d Day) IsCertain() bool {
 	for i := range d.entries {
 		if until := d.entries[i].WithdrawUntil; !until.IsZero() && until.Before(d.Date) {
@@ -32,10 +33,10 @@ func (d Day) IsCertain() bool {
 // PlannedHours is ServiceDay.Planned, with the part of it that has tickets.
 type PlannedHours struct{ Open, Tickets calendar.Span }
 
-// PlannedHours is all that booking needs of Service. It is quicker, since it does not work out what is usual, or why.
+// PlannedHours is all that booking needs of Day.Service. It is quicker, since it works out neither the usual hours nor Why.
 func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	who := d.plan.ofServiceID(id)
-	if who.planned == nil { // the service is unknown
+	if who.settings == nil { // the service is unknown
 		return PlannedHours{}
 	}
 	r := d.resolver(who)
@@ -47,11 +48,11 @@ func (d Day) PlannedHours(id ServiceID) PlannedHours {
 	if d.isSeasonal(who) && !r.isInSeason() {
 		return PlannedHours{}
 	}
-	open = open.Within(d.staffedHours(who.planned))
+	open = open.Within(d.staffedHours(who.settings))
 	return PlannedHours{open, open.Within(limit)}
 }
 
-// ofServiceID is like ofService, and copies no service.
+// ofServiceID returns a service as a subject. It points into the plan, which saves the copy that Plan.Service would make.
 func (p *Plan) ofServiceID(id ServiceID) subject {
 	for i := range p.Services {
 		if p.Services[i].ID == id {
