@@ -11,21 +11,22 @@ import (
 
 var entryRights = []plan.Right{plan.EditHours, plan.StopIssuing, plan.PublishContent, plan.Serve}
 
-// rightsToChangeEntry returns the rights for SaveEntry and RemoveEntry. EditHours is enough for any entry.
+// rightsToChangeEntry returns the rights to save or remove an entry of the calendar, such as a closure, an absence or a
+// duty (hours in which something is open although the rest is closed). EditHours is enough for any entry.
 //
-// Without it, a person needs a right for each subject of the entry, as it was and as it will be. For example, the head
-// of the registry may close the registry for a day. She may not name a stand-in from another department, or give the
-// registry a duty while its building is closed.
+// Without it, a person needs a right for each subject of the entry, that is each unit, department, service or desk that
+// it names before or after the change. For example, the head of the registry may close the registry for a day. She may
+// not name a stand-in from another department, or give the registry a duty while its building is closed.
 func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
-	if desk, isOwn := check.blockedDesk(c); isOwn {
+	if desk, isOwn := check.blockedDesk(c); isOwn { // a clerk blocks or frees some hours of her own desk
 		return check.sittingAt(desk, plan.Serve)
 	}
 	p := &check.Queue.Plan
-	forAnyEntry := []requiredRight{{right: plan.EditHours}}
-	mayChangeSome := p.May(check.by, plan.StopIssuing, "") || p.MayInUnit(check.by, plan.PublishContent, plan.AnyUnit)
-	// Who has EditHours passes with it. Who has none of the narrower rights either is refused for lack of it.
-	if !mayChangeSome || check.hasRight(check.by, forAnyEntry[0]) {
-		return forAnyEntry
+	needsEditHours := []requiredRight{{right: plan.EditHours}}
+	hasNarrowerRight := p.May(check.by, plan.StopIssuing, "") || p.MayInUnit(check.by, plan.PublishContent, plan.AnyUnit)
+	// The subjects do not matter for a sender who has no narrower right anywhere, or who has EditHours.
+	if !hasNarrowerRight || check.hasRight(check.by, needsEditHours[0]) {
+		return needsEditHours
 	}
 	var needs []requiredRight
 	for _, e := range touchedEntries(p, c) {
@@ -35,35 +36,38 @@ func rightsToChangeEntry(check permissionCheck, c Command) []requiredRight {
 	if !isSave {
 		return needs
 	}
-	// A stand-in is lent by the head of its own department, as with OpenOverflow. Ending the loan needs no consent.
+	// Naming a desk as a stand-in needs the right in that desk's department. Merely shortening the entry does not.
 	if stored, _ := p.Entry(save.Entry.ID); !onlyLosesDays(stored, p.Tidied(save.Entry)) {
 		needs = append(needs, check.forSubjects(plan.Subjects{Desks: save.Entry.StandIns})...)
-		// An absence's sentence is said of its desks' services, which may be another department's.
+		// An absence can carry a sentence for residents. It appears with the services of the absent desks, which may
+		// belong to another department, so it needs the right for those services.
 		if e := save.Entry; e.What == plan.Away && e.Sentence != (plan.Names{}) {
 			needs = append(needs, check.forSubjects(plan.Subjects{Services: p.ServicesOf(e)})...)
 		}
 	}
-	// Cancelling a duty needs the right for its subjects. A whole building's duty yields to the closure of a part anyway.
+	// A closure can cancel the duties on its days, which needs the right for their subjects. The office and its buildings
+	// are left out: a closed department stays closed during a duty of its whole building anyway.
 	for _, id := range save.Entry.Cancels {
 		duty, _ := p.Entry(id)
 		parts := plan.Subjects{Units: duty.Who.Units, Departments: duty.Who.Departments, Services: duty.Who.Services}
 		needs = append(needs, check.forSubjects(parts)...)
 	}
 	if opensBuilding(p, p.Tidied(save.Entry), check.Queue.EarliestToday(check.at)) {
-		return forAnyEntry
+		return needsEditHours
 	}
 	return needs
 }
 
-// onlyLosesDays reports whether an entry says what a stored one does, on no other days.
+// onlyLosesDays reports whether e is the same as the stored entry, except that it may cover fewer days.
 func onlyLosesDays(stored, e plan.CalendarEntry) bool {
 	for _, days := range e.When.Days {
 		if !slices.ContainsFunc(stored.When.Days, func(r calendar.Range) bool { return r.Includes(days) }) {
 			return false
 		}
 	}
-	// To compare all else, give this copy of e the stored days.
-	if e.When.HasEnd() { // only an entry without an end has these two fields, so losing them is no change
+	// Now compare the rest, after making this copy of e equal where it may differ. Besides the days, that is
+	// FurtherNotice and WithdrawUntil, which an open-ended entry loses when it is given a last day.
+	if e.When.HasEnd() {
 		e.When.FurtherNotice, e.WithdrawUntil = stored.When.FurtherNotice, stored.WithdrawUntil
 	}
 	e.When.Days = stored.When.Days
@@ -116,9 +120,9 @@ func opensBuilding(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool
 	if len(p.CheckEntry(e)) > 0 { // the rules will refuse it, and say why
 		return false
 	}
-	// A head could hide a Saturday's duty under a closure of her department, and remove that afterwards. So the entry
-	// is also tried with only the entries of the office and its buildings.
-	if mayPassBuilding(&e) {
+	// A head could close her department on a Saturday, add a duty that has no effect because of that closure, and then
+	// remove the closure. So the entry is also tried in a plan with only the entries of the office and its buildings.
+	if mayOverrideBuilding(&e) {
 		bare := *p
 		bare.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(o plan.CalendarEntry) bool { return !namesBuilding(o) })
 		bare.Services = slices.Clone(p.Services)
@@ -134,14 +138,15 @@ func opensBuilding(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bool
 
 func namesBuilding(e plan.CalendarEntry) bool { return e.Who.Office || len(e.Who.Sites) > 0 }
 
-// mayPassBuilding reports whether an entry is of a kind that can keep a service open in a closed building.
-func mayPassBuilding(e *plan.CalendarEntry) bool {
+// mayOverrideBuilding reports whether an entry can keep a service open in a closed building. Three kinds can: a duty,
+// hours marked as holding beyond the building's, and an entry for the building that makes an exception for a part of it.
+func mayOverrideBuilding(e *plan.CalendarEntry) bool {
 	exceptsPartOfBuilding := !e.Except.IsZero() && namesBuilding(*e)
 	return e.What == plan.OnDuty || e.Beyond || exceptsPartOfBuilding
 }
 
-// Windows ask on every keystroke, so only the first year of each range is compared. An entry with more days than
-// maxComparedDays counts as opening the building.
+// Forms check rights on every keystroke, so addsClosedHours compares only the first year of each range of dates.
+// An entry with more days than maxComparedDays counts as opening the building.
 const (
 	maxDaysOfRange  = 366
 	maxComparedDays = 3 * maxDaysOfRange
@@ -153,9 +158,9 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 	services := p.ServicesOf(plan.CalendarEntry{Who: e.Who})
 	compared := 0
 	for i := range e.When.Days {
-		part := e.When
-		part.Days = part.Days[i : i+1]
-		for date := range part.Dates(today, maxDaysOfRange) {
+		oneRange := e.When
+		oneRange.Days = oneRange.Days[i : i+1]
+		for date := range oneRange.Dates(today, maxDaysOfRange) {
 			day := next.On(date)
 			// adds reports whether a service gets hours that lie outside both its building's and its own earlier ones.
 			adds := func(id plan.ServiceID) bool {
@@ -164,13 +169,13 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 					return false
 				}
 				before := p.On(date).Service(id).Planned
-				return s.Planned.Outside(s.Building).Outside(before).Valid()
+				return s.Planned.Outside(s.Building).Outside(before).Valid() // Valid means that some time is left
 			}
 			compared++
 			if compared > maxComparedDays {
 				return true
 			}
-			if slices.ContainsFunc(day.Entries(), mayPassBuilding) && slices.ContainsFunc(services, adds) {
+			if slices.ContainsFunc(day.Entries(), mayOverrideBuilding) && slices.ContainsFunc(services, adds) {
 				return true
 			}
 		}
@@ -178,7 +183,8 @@ func addsClosedHours(p *plan.Plan, e plan.CalendarEntry, today calendar.Date) bo
 	return false
 }
 
-// editorForUnits lets an editor's computer save an entry for units. ForbidsEditor checks the one that it replaces.
+// editorForUnits lets an editor's computer save an entry that names only units, such as a library. The stored entry that
+// would be overwritten is not known here, so ForbidsEditor checks that.
 func editorForUnits(_ machines.ID, role machines.Role, c Command) bool {
 	save, ok := c.(queue.SaveEntry)
 	return ok && role == machines.Editor && !namesMoreThanUnits(save.Entry)

@@ -7,9 +7,12 @@ import (
 	"okienko/office/signage"
 )
 
-// toPublishPictures returns the further rights that an outage needs for its pictures: only its words skip approval.
-// For example, the waterworks announce a burst main on the library's screens at once. A new map with it needs the
-// right to publish in the library.
+// An outage is a notice of something like a burst water main. It is urgent, so somebody entitled to announce outages
+// may put its words on the screens of other units, such as the library, without their approval. Its pictures do need
+// approval. Older releases made no such distinction, so it holds only once the office is upgraded to PicturesLevel.
+
+// toPublishPictures requires the right to publish in each unit where an outage would show a picture not yet approved
+// there. It adds nothing for a post that goes through approval anyway.
 func (check permissionCheck) toPublishPictures(item signage.Item, p *signage.Post) []requiredRight {
 	if p == nil || !check.Queue.AtLevel(signage.PicturesLevel) || !check.skipsApproval(item.Unit, p) {
 		return nil
@@ -19,7 +22,8 @@ func (check permissionCheck) toPublishPictures(item signage.Item, p *signage.Pos
 	return inUnits(plan.PublishContent, unapproved...)
 }
 
-// unitsToApproveUndo returns the units that an undo reaches, less those in which it brings back only an outage's words.
+// unitsToApproveUndo returns the units that must approve undoing an item's last change. These are the units whose screens
+// it affects, except where all that comes back is an outage without unapproved pictures.
 func (check permissionCheck) unitsToApproveUndo(item signage.Item) []plan.UnitID {
 	reached := check.Signage.UndoReaches(&check.Queue.Plan, item)
 	if !check.Queue.AtLevel(signage.PicturesLevel) {

@@ -33,7 +33,7 @@ type requiredRight struct {
 	department plan.DepartmentID // "" for all departments, anyDepartment for at least one
 	desk       plan.DeskID       // the person has to sit there
 	unit       *plan.UnitID      // if set, the right is needed in this unit and department is ignored
-	books      bool              // for an appointment; see plan.Plan.MayBook
+	books      bool              // the command is about an appointment, so plan.Plan.MayBook decides
 }
 
 // Permissions returns the permissions of all commands. See also docs/reference/rights.md.
@@ -131,7 +131,8 @@ func (check permissionCheck) forTicket(desk plan.DeskID, id queue.TicketID, righ
 	return check.forService(desk, id, rights...)
 }
 
-// forService requires the rights in the department of a ticket's service, or in the desk's if that stands in for it.
+// forService requires the rights in the department of a ticket's service. The desk's own department counts instead if the
+// service is unknown, or if the desk serves it as the stand-in for an absent colleague.
 func (check permissionCheck) forService(desk plan.DeskID, id queue.TicketID, rights ...plan.Right) []requiredRight {
 	t, _ := check.Queue.Ticket(id)
 	service, known := check.Queue.Plan.Service(t.Service)
@@ -185,12 +186,14 @@ func rightsToFinish(check permissionCheck, c Command) []requiredRight {
 // resident.
 func rightsToGiveUp(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.GiveUp)
-	if command.Machine != "" {
+	if command.Machine != "" { // only a kiosk sets it
 		return nil
 	}
 	return check.forService("", command.Ticket, plan.Serve)
 }
 
+// rightsToWaitAgain returns the rights to put a ticket back into the queue. Ranking it by its first arrival, as if it had
+// waited all along, also requires RecallMissed.
 func rightsToWaitAgain(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.WaitAgain)
 	if command.Where == queue.ByArrival {
@@ -256,6 +259,7 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	if command.Service != "" { // there is no ticket yet, so judge the one that would be issued
 		t = queue.Ticket{Service: command.Service, Phase: queue.Waiting}
 		needs = rightsToIssue(check, queue.IssueTicket{Service: command.Service, Source: queue.FromClerk})
+		// A stand-in needs Issue in her own department, instead of in the absent colleague's.
 		if check.Queue.StandsIn(command.Desk, command.Service) {
 			needs = check.sittingAt(command.Desk, plan.Issue)
 		}
@@ -272,6 +276,8 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	case t.ID != "" && check.Queue.Callers(check.at).Serve(t.Service): // the ticket waits in another desk's queue
 		rights = append(rights, plan.CherryPick)
 	}
+	// A ticket that is neither meant for this clerk nor of a service that her desk calls needs Serve in its own
+	// department.
 	waitsForSender := check.by != "" && (t.ParkedBy == string(check.by) || t.ForPerson == string(check.by))
 	isHers := t.ForDesk == command.Desk || waitsForSender
 	service, known := check.Queue.Plan.Service(t.Service)
@@ -281,8 +287,8 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 	return append(check.sittingAt(command.Desk, rights...), needs...)
 }
 
-// rightsToExport returns the rights for RecordExport: in the exported department, or everywhere for the
-// whole office. Log entries without a department were written when any department sufficed.
+// rightsToExport returns the rights for RecordExport: in the exported department, or everywhere for the whole office.
+// Older releases named no department and accepted the right in any. Their commands are still judged that way.
 func rightsToExport(_ permissionCheck, c Command) []requiredRight {
 	export := c.(trace.RecordExport)
 	required := requiredRight{right: export.RightOf(), department: export.Department}
@@ -307,10 +313,12 @@ func rightsToTakeDesk(check permissionCheck, c Command) []requiredRight {
 	return check.inDepartmentOf(c.(queue.TakeDesk).Desk, plan.Serve)
 }
 
-// rightsToCancelTicket returns the rights for CancelTicket: StopIssuing in the ticket's department. From
-// plan.StaffLevel, Serve there is enough for a clerk who may issue tickets at her desk.
+// rightsToCancelTicket returns the rights for CancelTicket: StopIssuing in the ticket's department. A clerk may instead
+// have Issue at her desk and Serve in the ticket's department. Older releases refuse that, so it holds only once the
+// office is upgraded to plan.StaffLevel.
 func rightsToCancelTicket(check permissionCheck, c Command) []requiredRight {
 	command := c.(queue.CancelTicket)
+	// toIssue is empty if the command names no known desk.
 	if toIssue := check.sittingAt(command.Desk, plan.Issue); len(toIssue) > 0 && check.Queue.AtLevel(plan.StaffLevel) {
 		asClerk := append(toIssue, check.forService(command.Desk, command.Ticket, plan.Serve)...)
 		isLacking := func(n requiredRight) bool { return !check.hasRight(check.by, n) }
@@ -346,12 +354,13 @@ func rightsToReleaseParked(check permissionCheck, c Command) []requiredRight {
 	return check.forTicket(command.Desk, command.Ticket, plan.Serve)
 }
 
-// rightsToStop returns the rights for StopService. A clerk who withdraws appointments needs the right to cancel them.
+// rightsToStop returns the rights for StopService. A clerk may pause a service from her desk. A full stop also withdraws
+// its appointments, so for that she needs Issue, the right with which appointments are cancelled.
 func rightsToStop(check permissionCheck, c Command) []requiredRight {
 	switch stop := c.(queue.StopService); {
-	case stop.Desk == "":
+	case stop.Desk == "": // not sent from a desk
 		return check.inService(stop.Service, plan.StopIssuing)
-	case stop.Pause: // booked appointments stand
+	case stop.Pause: // booked appointments are kept
 		return check.sittingAt(stop.Desk, plan.Serve)
 	default:
 		return append(check.sittingAt(stop.Desk, plan.Serve), check.inService(stop.Service, plan.Issue)...)

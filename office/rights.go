@@ -16,10 +16,12 @@ const NotAllowed queue.Code = "not_allowed"
 // from the sender's certificate, never from the sender's own claims.
 //
 // A kiosk is in a public place and may be stolen, so it is limited to issuing tickets, reporting
-// on printing, passing on that somebody is back, and giving up tickets that it issued. The web program faces the internet: it sends
-// what residents do on-line, and nothing else.
+// on printing, reporting that a ticket's holder has come back, and giving up tickets that it issued.
+// The web program faces the internet: it sends what residents do on-line, and nothing else.
 func May(machine machines.ID, role machines.Role, c Command) bool {
-	if c == nil { // a command of a newer program, which this one cannot read
+	// During an upgrade, a newer release may send a command that this one cannot read, and c is then nil. Its rule is
+	// unknown here, so only a manager's computer is trusted with it.
+	if c == nil {
 		return role == machines.Admin
 	}
 	row, listed := rowByKind[c.Kind()]
@@ -29,7 +31,7 @@ func May(machine machines.ID, role machines.Role, c Command) bool {
 // senderRule reports whether a machine may send a command.
 type senderRule func(machine machines.ID, role machines.Role, c Command) bool
 
-// The usual senders. A clerk's or a manager's computer may also run a kiosk or a display.
+// The rules that many commands share. A clerk's or a manager's computer may also run a kiosk or a display.
 var (
 	managers        = roles(machines.Admin)
 	staff           = roles(machines.Admin, machines.Desk)
@@ -70,7 +72,8 @@ func aboutItself(senders senderRule) senderRule {
 	}
 }
 
-// registeringItself lets a machine enter the register with the role of its certificate.
+// registeringItself lets a machine add itself to the office's register of machines, with the role of its certificate. The
+// confined roles, the web program and editors' computers, may not.
 func registeringItself(machine machines.ID, role machines.Role, c Command) bool {
 	register, ok := c.(machines.RegisterMachine)
 	isItself := ok && register.Machine.ID == machine && register.Machine.Role == role
@@ -87,13 +90,15 @@ func kioskIssuing(machine machines.ID, role machines.Role, c Command) bool {
 	return issue.Source == queue.FromKiosk && namesNoOtherKiosk
 }
 
-// editorWithoutAlerts lets an editor's computer set a source that raises no alerts.
+// editorWithoutAlerts lets an editor's computer set an outside source for the screens, such as weather warnings, if it
+// raises no alerts. AlertFrom is the severity from which a warning raises one, and the value Advice there means never.
 func editorWithoutAlerts(_ machines.ID, role machines.Role, c Command) bool {
 	set, ok := c.(signage.SetSource)
 	return ok && role == machines.Editor && set.Origin.AlertFrom == signage.Advice
 }
 
-// byChannel lets the web program move or cancel a booking on-line, and staff do so otherwise.
+// byChannel lets only the web program move or cancel a booking in a command marked as on-line, and only staff in any
+// other. The commands' field ByStaff holds that mark: booking.Online or booking.ByStaff.
 func byChannel(machine machines.ID, role machines.Role, c Command) bool {
 	channel := booking.ByStaff
 	switch c := c.(type) {

@@ -8,8 +8,12 @@ import (
 	"okienko/office/queue"
 )
 
-// mustStayAvailable reports whether any suitable computer may become the only voter when the others shut down. That is
-// so while residents wait for an attended desk, and until the office has chosen which computer stays on at night.
+// mustStayAvailable reports whether the office must keep working while its computers are shut down one by one, even if
+// that leaves any suitable one as the only voter. There are two such cases.
+//
+// An office that took on-line bookings under an older release goes on taking them at night, until it has chosen a
+// computer for the night (Unasked). And during the business day, residents may still wait for a desk whose clerk is at
+// work.
 func mustStayAvailable(s *office.State, now queue.Moment, members []voters.Machine) bool {
 	q := &s.Queue
 	return s.Machines.Nights().Unasked || q.Day.Open && now < q.Day.Closes && slices.ContainsFunc(q.Desks, func(d queue.Desk) bool {
@@ -18,9 +22,10 @@ func mustStayAvailable(s *office.State, now queue.Moment, members []voters.Machi
 }
 
 // isAttended reports whether a desk's clerk is at work, if only on a break. Clerks shut down without signing out, which
-// the rules notice after minutes. Of a member's computer the leader knows it at once.
+// d.There shows only after minutes. If the desk's computer is a member, the leader knows sooner.
 func isAttended(d queue.Desk, members []voters.Machine) bool {
 	return d.There() && !slices.ContainsFunc(members, func(m voters.Machine) bool {
+		// The desk's computer is shutting down, or has missed so many probes that it is off beyond doubt.
 		return d.On(m.ID) && (m.Leaving || m.Missed && !m.Doubted)
 	})
 }

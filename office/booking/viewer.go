@@ -12,9 +12,9 @@ type Visibility int
 
 // The visibilities.
 const (
-	OnlyByCode Visibility = iota // no list has it; its whole code finds its outline
+	OnlyByCode Visibility = iota // it is in no list, but typing its whole booking code shows as much as InOutline
 	InOutline                    // its time, service, number of people and state
-	InFull                       // also its code and needs
+	InFull                       // also its booking code and the visitor's needs
 )
 
 // Viewer is a member of staff who looks at appointments.
@@ -22,15 +22,16 @@ type Viewer struct {
 	NoPINs bool          // the office does not use PINs, so everybody has every right
 	Person plan.PersonID // who is signed in
 	Desk   plan.Desk     // zero in the manager's window
-	Zone   *Zone         // that of the appointments; without it, nobody counts as a stand-in
+	Zone   *Zone         // the appointments' time zone; if nil, TakesOver is always false
 }
 
-// outlineRights are those of people who serve a department's appointments, or can take their places away.
+// outlineRights are the rights that show a department's appointments in outline. Their holders either serve the visitors,
+// or can make an appointment impossible, as by shortening the hours.
 var outlineRights = []plan.Right{plan.Serve, plan.StopIssuing, plan.EditHours, plan.EditServices}
 
 // Sees returns how much of an appointment the staff's lists and searches may show.
 func (v Viewer) Sees(q *queue.State, b Booking, now queue.Moment) Visibility {
-	service, _ := q.Plan.Service(b.Service) // if it is gone, a right in any department will do
+	service, _ := q.Plan.Service(b.Service) // a removed service has the department "", which to May means any
 	may := func(r plan.Right) bool { return q.Plan.May(v.Person, r, service.Department) }
 	switch {
 	case v.NoPINs, v.isOwn(&q.Plan, b.Service), q.Plan.MayBook(v.Person, service.Department), v.TakesOver(&q.Plan, b):
@@ -54,13 +55,15 @@ func (v Viewer) Receives(p *plan.Plan, id plan.ServiceID) bool {
 	return exists && front.ID == v.Desk.Department
 }
 
-// TakesOver reports whether an appointment stands, and the viewer's desk stands in for its service at its time.
+// TakesOver reports whether the viewer's desk will serve an appointment as the stand-in for an absent colleague. Nobody
+// takes over an appointment that the office has withdrawn.
 func (v Viewer) TakesOver(p *plan.Plan, b Booking) bool {
 	if v.Zone == nil || b.Withdrawn {
 		return false
 	}
 	date, at := v.Zone.Date(b.At), v.Zone.Hours(b)
-	// Lists ask about every appointment, and p.On is costly. So it is called only if the desk stands in on that date.
+	// Lists ask about every appointment, and working out a day with p.On is costly. So the loop first looks for any entry
+	// that makes this desk a stand-in on that date. p.On then takes all entries into account.
 	for i := range p.Calendar {
 		if e := &p.Calendar[i]; slices.Contains(e.StandIns, v.Desk.ID) && e.When.Has(date) {
 			hours := p.On(date).StandsIn(v.Desk.ID, func(d *plan.Desk) bool { return d.Offers(b.Service) })

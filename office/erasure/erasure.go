@@ -22,8 +22,9 @@ func Erase(d history.Day, step history.Erased, zone *time.Location) history.Day 
 	if step <= d.Erased {
 		return d
 	}
-	goes := func(e queue.Traced) bool { return step >= history.Trail || isDailyWork(e) }
-	trail := slices.DeleteFunc(slices.Clone(d.Traced), goes)
+	isErased := func(e queue.Traced) bool { return step >= history.Trail || isDailyWork(e) }
+	trail := slices.DeleteFunc(slices.Clone(d.Traced), isErased)
+	// Attended says who sat at which desk and when. Totals by desk and hour replace it, so add them up before it goes.
 	hours := figures.DeskHours(d, zone)
 	d = d.Nameless()
 	d.Erased = step
@@ -40,10 +41,10 @@ func Erase(d history.Day, step history.Erased, zone *time.Location) history.Day 
 	return d
 }
 
-// isDailyWork reports whether an entry tells who sat where, and when. A failed sign-in is a matter of
-// security, and stays.
+// isDailyWork reports whether an entry of the audit trail tells who sat where, and when. Its About is a path such as
+// "desk/d1". A failed sign-in does not count: it is a matter of security, and is kept longer.
 func isDailyWork(e queue.Traced) bool {
-	switch first, _, _ := strings.Cut(e.About, "/"); first {
+	switch topic, _, _ := strings.Cut(e.About, "/"); topic {
 	case "desk", "help", "ticket", "booking":
 		return true
 	case "person":

@@ -28,10 +28,11 @@ const TrailMonths = 24
 type Replacement struct {
 	Day    int    `json:"day"`    // index into State.Sealed
 	Erased int    `json:"erased"` // the step reached, a value of the type Erased
-	Old    string `json:"old"`    // the files' addresses
+	Old    string `json:"old"`    // Old and New are the checksums under which the two files are stored
 	New    string `json:"new"`
 
-	// Already says that the old file is gone. An earlier command replaced it, and a restore has since lost that command.
+	// Already marks a replacement that is recorded for the second time. The names were erased and the old file deleted,
+	// but then the office was restored from an earlier backup, whose state refers to the old file again.
 	Already bool `json:"already,omitempty" level:"13"`
 }
 
@@ -56,7 +57,7 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 		if _, err := manifest.ParseSum(r.New); err != nil {
 			return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "new"}}
 		}
-		r.New = "" // only in this copy, to compare it with those of Due
+		r.New = "" // Due leaves New empty, so clear it in this copy before comparing
 		wasErasedBeforeRestore := r.Already && s.CouldBeErased(r, q.Now)
 		if !slices.Contains(due, r) && !wasErasedBeforeRestore {
 			return nil, &queue.Refusal{Code: NamesAreKept}
@@ -73,8 +74,8 @@ func (c EraseNames) apply(s *State, q *queue.State) ([]queue.Event, *queue.Refus
 	return nil, nil
 }
 
-// CouldBeErased reports whether the shortest possible retention period would have called for a replacement by now. The
-// office's own period is not used, since it may have been lost together with the command.
+// CouldBeErased checks a replacement that is marked Already. It reports whether the day is old enough under the shortest
+// period that an office can set. The office's own setting is not used, since the restore may have undone that too.
 func (s *State) CouldBeErased(r Replacement, now queue.Moment) bool {
 	if r.Day < 0 || r.Day >= len(s.Sealed) {
 		return false
@@ -113,13 +114,13 @@ func (s *State) ErasedUntil(step Erased) (date string) {
 
 // Due returns the replacements that the office's retention period calls for, oldest first and without New.
 //
-// A new or shorter period holds only from the next sealing, which leaves time to take a mistake back.
-// For example, a manager types 1 month instead of 12. Until a day is sealed with that setting, s.Months is still 12,
-// and the longer of the two counts.
+// The plan has the period as it is set now, and s.Months as it was when the last day was sealed. The longer one counts,
+// which leaves time to take a mistake back. If a manager types 1 month instead of 12, then 12 holds until the next
+// sealing.
 func (s *State) Due(q *queue.State, now queue.Moment) (due []Replacement) {
 	months := q.Plan.Rules.KeepNamesMonths
-	now = q.Certain(now)
-	if months == 0 || s.Months == 0 { // names are kept for ever
+	now = q.Certain(now)              // after a suspicious jump of the clock, count only the time that has surely passed
+	if months == 0 || s.Months == 0 { // a period of zero keeps names for ever
 		return nil
 	}
 	months = max(months, s.Months)
@@ -145,8 +146,8 @@ type dayAge struct {
 	sealedSince time.Duration // from the day to the last sealed one
 }
 
-// isOver reports whether a period has passed since the day. Erasing cannot be undone, so it must have by two measures:
-// by the log's clock, and by the days that were sealed since, which a clock that jumps cannot supply.
+// isOver reports whether a period has passed since the day. Erasing cannot be undone, so two measures must agree:
+// the log's clock, and the days that were sealed since, which a clock that jumps cannot supply.
 // For example, a clock that is set a year ahead makes last week look a year old. But only a week has been sealed since,
 // so its names stay.
 func (a dayAge) isOver(months int) bool { return a.hasReached(a.date.AddDate(0, months, 0)) }
@@ -164,7 +165,8 @@ func (s *State) ages(now queue.Moment) func(yield func(int, dayAge) bool) {
 			if err != nil {
 				continue
 			}
-			// age.date is still that of the day sealed after this one, or zero in the first round.
+			// Add the gap to the day that was sealed next, whose date is still in age.date. The last sealed day has no
+			// such day. The gap is negative if the clock was set back in between.
 			if gap := age.date.Sub(date); !age.date.IsZero() && gap.Abs() < maxClosure {
 				age.sealedSince += gap
 			}
@@ -176,8 +178,8 @@ func (s *State) ages(now queue.Moment) func(yield func(int, dayAge) bool) {
 	}
 }
 
-// maxClosure is the gap between two sealed days from which a wrong clock is likelier than a holiday.
-// Such a gap does not count, so a true one only delays the erasing.
+// maxClosure is the gap between two sealed days from which a wrong clock is likelier than a holiday. Such a gap adds
+// nothing to a day's age. If the office really was closed for that long, names are merely erased later.
 const maxClosure = 21 * 24 * time.Hour
 
 // KeptSince returns the first date whose names a period of months would keep today.

@@ -6,13 +6,21 @@ import (
 	"okienko/office/queue"
 )
 
-// A consent lets screens show children or their works until a date. When it ends, by that date or by EndConsent, the
-// pictures are erased for good. Two things make this hard. An item holds several editions, each with a consent of its
-// own: those that hang, a draft, and those that undo returns to. And other items may use the same files.
+// A consent lets screens show children or their works until a date, Consent.Until. Zero there means that no consent is
+// needed. When a consent ends, by its date or by EndConsent, the pictures are erased for good.
+//
+// Other items may use the same files, and each item holds several editions (Post), each with a consent of its own:
+//   - Live is the newest published edition, or nil if the item is not published.
+//   - Earlier are older ones, still shown by units (such as a library) that have not approved Live.
+//     Live and Earlier are said to hang, like posters, and Hanging returns both.
+//   - Draft is not published yet.
+//   - Before holds the editions that undo returns to.
+//
 // So the end of a consent is first described as an erasure, which State.erase then applies to every edition of every item.
 
-// ErasingLevel is the feature level from which the end of a consent erases only what it must, erasing pauses after a
-// leap of the clock, and an alert that is over keeps its list of the screens that missed it.
+// ErasingLevel is the feature level from which an edition can lose single pictures. Older releases erase every edition
+// that has one of the files, and an office keeps to their rule until it is upgraded. The same level made erasing pause
+// after a leap of the clock, and let an alert that is over keep its list of the screens that missed it.
 const ErasingLevel = 7
 
 // consentEnds returns when the consent of the item ends, or zero. The published edition decides,
@@ -36,7 +44,7 @@ func (i Item) consentEnds() queue.Moment {
 // consent until June. If the draft still waits in June, the photograph is erased and the crest stays.
 func (i Item) expiringFiles() []File {
 	files := i.filesUnderConsent()
-	if i.Live == nil || i.Live.Consent.Until != 0 {
+	if i.Live == nil || i.Live.Consent.Until != 0 { // the item is unpublished, or was published under the consent
 		return files
 	}
 	for _, p := range i.Hanging() {
@@ -101,14 +109,14 @@ func (i Item) publishedUnderConsent() (files []File) {
 
 // erasure describes what is erased when an item's consent ends.
 type erasure struct {
-	item                Item
-	files               []File
-	wholeEditions       bool         // erase the item's editions that need consent, whatever files they have
-	lapsedBy            queue.Moment // if set, also erase its editions whose consent has ended by then
-	byHand              bool         // by EndConsent, and not by the consent's date
-	beforeErasingLevel  bool         // the old rule applies: erase every edition that has one of the files
-	ofChosenFiles       bool         // the editor has named the files, so she wants the rest of the item
-	beforePicturesLevel bool         // only galleries and documents outlive the loss of a picture
+	item                Item         // whose consent ends
+	files               []File       // the pictures and films to erase
+	wholeEditions       bool         // the date of the item's own consent has come, so its editions under consent go, words and all
+	lapsedBy            queue.Moment // if set, an older edition's date has come: the editions whose consent has ended by then go
+	byHand              bool         // no date has come, but an editor has sent EndConsent
+	beforeErasingLevel  bool         // the office is not upgraded to ErasingLevel, so no edition outlives the loss of a picture
+	ofChosenFiles       bool         // with byHand: the editor has picked single files, so she wants the rest of the item
+	beforePicturesLevel bool         // the office is not upgraded to PicturesLevel, so at most galleries and documents outlive it
 }
 
 // lostFiles returns the files that an edition of an item loses. Other items lose only the files that were published
@@ -145,6 +153,7 @@ func (e erasure) remainder(i Item, p *Post) *Post {
 	if !e.spares(i, p, rest.Content) {
 		return nil
 	}
+	// Also reset the cropping and style that were chosen for a lost picture. Older releases leave them.
 	if !e.beforePicturesLevel {
 		rest.Content = p.Content.withOnlyPictures(rest.Content.Media)
 	}
@@ -176,14 +185,17 @@ func (e erasure) spares(i Item, p *Post, c Content) bool {
 	case e.beforeErasingLevel:
 		return false
 	case e.beforePicturesLevel || isOwn && !e.ofChosenFiles:
+		// Only a gallery or a document with pictures left stays. Older releases treat all items so. Newer ones still do
+		// with the item whose consent ends, unless the editor has picked single files.
 		return len(c.Media) > 0 && c.Kind.HasPages()
 	case len(c.Media) > 0:
 		return c.Kind.TakesPictures()
-	case c.Kind == Outage:
+	case c.Kind == Outage: // from here on no picture is left; the words of an outage always stay
 		return true
-	case isOwn: // the editor's choice does not cover older words that other units have kept, since she does not see them
+	case isOwn:
+		// The editor chose to keep the words. That does not cover the Earlier editions, since she does not see them.
 		return c.StandsWithoutPictures() && !slices.Contains(i.Earlier.All(), p)
-	default:
+	default: // another item has lost its last picture
 		hasWords := c.Text.Own(c.Main())+c.Timing.AsTyped+c.Place != ""
 		hasDate := c.At+c.Until != 0
 		saysMoreThanTitle := hasWords || hasDate
@@ -211,10 +223,10 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 		losesSomething := func(p *Post) bool { return e.remainder(i, p) != p }
 		if slices.ContainsFunc(i.posts(), losesSomething) {
 			if !slices.Equal(hanging, i.Hanging()) {
-				i.Switched = now
+				i.Switched = now // what the screens show has changed
 			}
 			i.Draft = draft
-			if draft == nil { // its phase, note and approvals go with it
+			if draft == nil { // only published editions are left, so drop the draft's phase, note and approvals
 				i.Version = Version{Phase: Published, Cancelled: i.Cancelled}
 			}
 			i.Version = i.withPublished(hanging)
@@ -236,10 +248,10 @@ func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
 	}
 	item, _ := s.Item(id)
 	files := item.filesUnderConsent()
-	endedBefore := item.consentEnds()
-	ends := earlier(endedBefore, p.Consent.Until)
+	storedEnd := item.consentEnds()
+	ends := earlier(storedEnd, p.Consent.Until)
 	affectedFiles := slices.Concat(files, p.Content.Files())
-	if ends == endedBefore { // the date stays, so only files that come newly under the consent go sooner
+	if ends == storedEnd { // the date stays, so only files that come newly under the consent go sooner
 		affectedFiles = without(affectedFiles, func(f File) bool { return slices.Contains(files, f) })
 	}
 	loses := func(p *Post) bool {
@@ -254,9 +266,9 @@ func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
 	return Item{}, false
 }
 
-// EndConsent erases an item that needed consent, or only some of its files, and takes those files from
-// other items. From RetractionLevel on it also erases a deleted item that needed none, whose files other items keep.
-// It cannot be undone.
+// EndConsent erases an item that needed consent, or only some of its files, and takes those files from other items. It
+// cannot be undone. Once the office is upgraded to RetractionLevel, it can also erase a deleted item that needed no
+// consent. Other items then keep the files that they share with it.
 type EndConsent struct {
 	Item  ItemID `json:"item"`
 	Files []File `json:"files,omitempty"` // the works of one child; if empty, the whole item. Needs ErasingLevel
@@ -280,10 +292,10 @@ func (c EndConsent) apply(s *State, queueState *queue.State, now queue.Moment) *
 	}
 	e := erasure{item: item, files: item.filesUnderConsent(), byHand: true, beforeErasingLevel: !queueState.AtLevel(ErasingLevel)}
 	switch {
-	case e.beforeErasingLevel || len(c.Files) == 0:
+	case e.beforeErasingLevel || len(c.Files) == 0: // the whole item goes; older releases know nothing of Files
 		s.Items = remove(s.Items, item.ID)
 	case slices.ContainsFunc(c.Files, func(f File) bool { return !slices.Contains(e.files, f) }):
-		return refuse(ItemChanged)
+		return refuse(ItemChanged) // a picked file is not among the item's files under consent
 	default:
 		e.files, e.ofChosenFiles = c.Files, true
 	}

@@ -2,7 +2,8 @@ package trace
 
 import "okienko/office/history"
 
-// erasureFacts returns the address of each day's file that is to be replaced.
+// erasureFacts returns what the audit trail compares before and after clerks' names are erased: the checksum of the file
+// of each day that the command lists.
 func erasureFacts(o Office, c history.EraseNames) (all []Fact) {
 	for _, r := range c.Days {
 		if r.Day >= 0 && r.Day < len(o.History.Sealed) {

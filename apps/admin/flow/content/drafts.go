@@ -10,7 +10,8 @@ import (
 	"okienko/office/signage"
 )
 
-// Drafts holds each person's unsaved work. In an office without PINs the key is "".
+// Drafts holds what each person has edited for the screens and not saved yet. Where nobody signs in, the person's ID is
+// "".
 type Drafts map[plan.PersonID][]Work
 
 // Files returns the pictures and films of all unsaved work.
@@ -75,15 +76,19 @@ func (ds *draftStore) setDrafts(who plan.PersonID, works []Work) {
 
 // inheritDrafts gives what was written before anybody had a PIN to the first writer who signs in.
 func (ds *draftStore) inheritDrafts() {
-	if early := ds.drafts[""]; len(early) > 0 && len(ds.office.writableUnits()) > 0 {
-		ds.setDrafts(ds.office.owner, slices.Concat(ds.drafts[ds.office.owner], early))
+	if anonymous := ds.drafts[""]; len(anonymous) > 0 && len(ds.office.writableUnits()) > 0 {
+		ds.setDrafts(ds.office.owner, slices.Concat(ds.drafts[ds.office.owner], anonymous))
 		ds.setDrafts("", nil)
 	}
 }
 
-// Unsaved work lies on this computer, where the office's erasing does not reach it. Once an item is erased, the office
-// no longer tells which files it had. So each change of some work notes beforehand which items and files under consent
-// it depends on, and editor.dropErased acts when one of them is gone.
+// An item for the screens has editions: the published ones, which Hanging returns, and a saved Draft. An edition is
+// under consent if its Consent.Until is set, as when parents allow their children's drawings to be shown until June.
+// When the consent ends, the office erases those pictures.
+//
+// That does not reach unsaved work, which lies on this computer. And once an item is erased, the office no longer tells
+// which files it had. So whenever some work is edited, the items under consent that it depends on are noted in
+// Work.ErasedWith, and its files under consent in Work.Works. editor.dropErased acts when one of them is gone.
 
 // erasedWith returns the items whose end of consent must also erase some unsaved work, including those whose
 // consent has ended already.
@@ -92,10 +97,11 @@ func (ds *draftStore) inheritDrafts() {
 // erased, her copy goes too. A file that is only in somebody's draft counts only if her work needs a consent itself.
 // Otherwise a draft with the school's crest could erase everybody's work that has the crest.
 func (ds *draftStore) erasedWith(w Work) []signage.ItemID {
-	// Items that are gone stay noted. The others are found anew, since the work may have lost their files.
+	// Of the items noted earlier, keep those that the office no longer has, since the loop below cannot find them. The
+	// others are looked for anew, since the user may have removed the shared picture meanwhile.
 	ids := slices.DeleteFunc(slices.Clone(w.ErasedWith), func(id signage.ItemID) bool {
-		_, stays := ds.office.signage.Item(id)
-		return stays
+		_, exists := ds.office.signage.Item(id)
+		return exists
 	})
 	files := w.Post.Content.Files()
 	shares := func(p *signage.Post) bool {

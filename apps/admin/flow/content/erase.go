@@ -17,8 +17,10 @@ func (il *itemList) askToErase() {
 	il.route.open(erasePlace)
 }
 
-// isDeletedWithoutConsent reports whether an item is deleted, and erasing it would take no file from another.
+// isDeletedWithoutConsent reports whether an item is deleted and has nothing that is shown by a consent, such as a
+// parent's. Erasing such an item leaves other items alone, whereas files under consent are erased from them too.
 func isDeletedWithoutConsent(item signage.Item) bool {
+	// FilesUnderConsent also covers the editions kept for undo. It is a method of the state, hence a state of one item.
 	alone := signage.State{Items: []signage.Item{item}}
 	return item.Phase == signage.Deleted && !isUnderConsent(item) && len(alone.FilesUnderConsent()) == 0
 }
@@ -30,12 +32,13 @@ func eraseWarning(item signage.Item) phrase.Text {
 	return phrase.T("editor.erase_warning")
 }
 
-// withAllConsentFiles returns an item whose newest edition has the pictures of all its editions under consent.
+// withAllConsentFiles returns a copy of an item, for display only. Its Draft gathers the pictures under consent from the
+// real draft and from every published edition, so that the user can pick any of them for erasing.
 func withAllConsentFiles(item signage.Item) signage.Item {
 	all := *item.Post()
 	all.Content.Media = nil
 	for _, p := range append([]*signage.Post{item.Draft}, item.Hanging()...) {
-		if p == nil || p.Consent.Until == 0 {
+		if p == nil || p.Consent.Until == 0 { // there is no draft, or this edition needs no consent
 			continue
 		}
 		for _, m := range p.Content.Media {
@@ -89,16 +92,19 @@ func (pb *itemPages) eraseList(c signage.Content) {
 	}).Ticks = true
 }
 
-// canLosePictures reports whether something is left of some content when one of its pictures is erased.
+// canLosePictures reports whether something is left of some content when one of its pictures is erased. That depends on
+// the office's feature level, which stays low while some of its computers run an older release.
 func canLosePictures(c signage.Content, level int) bool {
-	if combines(c.Kind, level) {
+	if combines(c.Kind, level) { // the item can have both words and pictures, so the words alone may be left
 		return len(c.Media) > 1 || len(c.Media) == 1 && c.StandsWithoutPictures()
 	}
+	// Otherwise only a gallery or a document outlives one of its pictures. Releases older than ErasingLevel erase even
+	// those whole.
 	return c.Kind.HasPages() && len(c.Media) > 1 && level >= signage.ErasingLevel
 }
 
-// withoutErased returns the work without those of its pictures under consent that the office no longer keeps, and
-// without their captions and descriptions. It reports whether anything is left.
+// withoutErased takes the pictures that the office has erased out of some unsaved work, with their captions and
+// descriptions. kept lists the files that the office still has. isLeft says whether the rest has anything to show.
 func (w Work) withoutErased(kept []signage.File) (rest Work, isLeft bool) {
 	isKept := func(f signage.File) bool { return slices.Contains(kept, f) }
 	// w.Works are the work's files under consent.
@@ -109,10 +115,12 @@ func (w Work) withoutErased(kept []signage.File) (rest Work, isLeft bool) {
 	c.Cropped = c.Cropped && len(c.Media) > 0 && !slices.Contains(erased, c.Media[0].File)
 	w.setPictures(withoutFiles(c.Media, erased))
 	w.Works = slices.DeleteFunc(slices.Clone(w.Works), func(f signage.File) bool { return !isKept(f) })
-	// The open row may be an erased picture's, so it is closed and what was typed there is forgotten.
+	// The user may be typing in a row of a list, such as the caption of an erased picture. So forget what was typed in
+	// any list, and keep of her position only the tab and the language.
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.List != "" })
 	w.Position = Position{Part: w.Part, Variant: w.Variant}
-	w.Posters = nil
+	w.Posters = nil // it holds the titles of pictures
+	// Work that began as a copy remembers the original, which must lose the pictures too.
 	if w.CopyOf != nil {
 		original := *w.CopyOf
 		original.Media = withoutFiles(original.Media, erased)

@@ -5,19 +5,22 @@ import (
 	"okienko/office/plan"
 )
 
-// lockOutReason returns why the signed-in person may not put the next plan in force: they could not take it
-// back. A plan without people ends PINs, and so locks nobody out.
+// lockOutReason returns why the signed-in person may not put the edited plan in force, or an empty text if she may. She
+// must not remove herself or her right to edit people, since she could not take that back.
 func (m Model) lockOutReason() phrase.Text {
 	next := m.nextPlan()
+	// Only somebody who has signed in with a PIN can be locked out. A plan without people ends the use of PINs.
 	if !m.needsPINs || m.who == "" || len(next.People) == 0 {
 		return phrase.Text{}
 	}
 	if _, stays := next.Person(m.who); !stays {
 		return phrase.T("setup.line_removes_you")
 	}
-	losesEverywhere := m.base.MayEverywhere(m.who, plan.EditPeople) && !next.MayEverywhere(m.who, plan.EditPeople)
-	losesRight := m.base.May(m.who, plan.EditPeople, "") && !next.May(m.who, plan.EditPeople, "")
-	if losesEverywhere || losesRight {
+	// Either she had the right in all departments and no longer has, or she had it in some and now has it in none. To
+	// May, "" means any department.
+	isNarrowed := m.base.MayEverywhere(m.who, plan.EditPeople) && !next.MayEverywhere(m.who, plan.EditPeople)
+	isLostAltogether := m.base.May(m.who, plan.EditPeople, "") && !next.May(m.who, plan.EditPeople, "")
+	if isNarrowed || isLostAltogether {
 		return phrase.T("setup.line_demotes_you")
 	}
 	return phrase.Text{}

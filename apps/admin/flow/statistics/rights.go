@@ -6,7 +6,7 @@ import (
 	"okienko/office/trace"
 )
 
-// exportRecord returns the audit trail's record of an export. Seeing figures takes the same right as giving this command.
+// exportRecord returns the command that notes in the audit trail that the figures selected by q were exported.
 func exportRecord(q figures.Question) trace.RecordExport {
 	what := trace.Figures
 	if q.By == figures.ByClerk {
@@ -17,10 +17,12 @@ func exportRecord(q figures.Question) trace.RecordExport {
 	return record
 }
 
-// forbids returns why the user may not ask q, or nil. A member would refuse it too.
+// forbids returns why the user may not see the figures selected by q, or nil. Seeing them takes the same right as
+// exporting them. The member that computes the figures checks this too.
 func (m Model) forbids(q figures.Question) *queue.Refusal { return m.w.Forbids(exportRecord(q)) }
 
-// withoutForbidden discards figures that the user may not see, and abandons a question that they may not ask.
+// withoutForbidden discards the shown figures if the user may not see their detailed report, and changes her selection to
+// one that she may see.
 func (m Model) withoutForbidden() Model {
 	if m.shown != nil && m.forbids(m.shown.Questions[detail]) != nil {
 		m.shown = nil
@@ -29,7 +31,8 @@ func (m Model) withoutForbidden() Model {
 	return m
 }
 
-// nearestAllowed returns q, or else q grouped by service, or for a department in which the user has the right.
+// nearestAllowed changes a forbidden q into one that the user may see. It first groups by service instead of by clerk,
+// and then tries each single department. If nothing helps, the result is still forbidden.
 func (m Model) nearestAllowed(q figures.Question) figures.Question {
 	if q.By == figures.ByClerk && m.forbids(q) != nil {
 		q.By = figures.ByService
@@ -38,10 +41,10 @@ func (m Model) nearestAllowed(q figures.Question) figures.Question {
 		return q
 	}
 	for _, d := range m.plan.Departments {
-		there := q
-		there.Department = d.ID
-		if m.forbids(there) == nil {
-			return there
+		inDepartment := q
+		inDepartment.Department = d.ID
+		if m.forbids(inDepartment) == nil {
+			return inDepartment
 		}
 	}
 	return q

@@ -1,8 +1,9 @@
-// Package erasing takes clerks' names out of past days once the office's period is over.
+// Package erasing takes clerks' names out of past days, once the time for which the office keeps them is over.
 //
-// A trusted member works the new file out and puts its address into the log. Each member then makes
-// the same file from its own, or fetches it, and only then deletes the old one. All of that follows
-// from the state and the folder, so it goes on after any restart, absence or restore.
+// Each past day is sealed into a file, which the state refers to by its address, a checksum of its content. A trusted
+// member works out the file without names, and puts the new address into the log. Each member then makes the same file
+// from its old one, or fetches it, and only then deletes the old one. All of that follows from the state and the files on
+// disk, so it goes on after any restart, absence or restore.
 package erasing
 
 import (
@@ -28,7 +29,7 @@ type Config struct {
 	Days      *blob.Store
 	Summaries *summary.Store // they name clerks too
 	Every     time.Duration
-	Idle      bool // it submits nothing
+	Idle      bool // the eraser submits no commands, and only keeps its own files up to date
 	Log       *slog.Logger
 }
 
@@ -36,12 +37,12 @@ type Config struct {
 type Eraser struct {
 	Config
 	host        service.Host
-	firstDueDay int // the first day that was due in the last round, plus one; zero if none was
+	firstDueDay int // the oldest sealed day that awaited erasing in the last round, counted from 1; zero if none did
 
 	holdMu sync.Mutex // while it is locked by Hold, no file is deleted
 
 	mu    sync.Mutex            // guards heads, and is held while files are made
-	heads map[manifest.Sum]head // of files that the state does not name
+	heads map[manifest.Sum]head // a cache, for the files that the state does not refer to
 }
 
 // head is the header of a day's file: its date, its number of tickets, and how much is erased.
@@ -56,7 +57,7 @@ func New(host service.Host, cfg Config) *Eraser {
 	return &Eraser{Config: cfg, host: host, heads: make(map[manifest.Sum]head)}
 }
 
-// Service returns its loop.
+// Service returns the eraser's loop, which works only while the member has caught up with the log.
 func (e *Eraser) Service() service.Service {
 	return service.Service{Name: "erasing", Loops: []func(context.Context){func(ctx context.Context) {
 		for ; ctx.Err() == nil; sleep.For(ctx, e.Every) {
@@ -77,8 +78,8 @@ func (e *Eraser) runOnce(ctx context.Context) {
 // maxDaysPerCommand is how many days one command replaces.
 const maxDaysPerCommand = 31
 
-// propose asks for the replacements that are due. The leader goes first; others step in for the days
-// that it leaves, since it may stand in public or lack their files.
+// propose submits the replacements of files that are due. That is first of all the leader's job. But the leader may lack
+// a day's file, or be an untrusted computer in a waiting room, so other members step in for the days that it skips.
 func (e *Eraser) propose(ctx context.Context) {
 	var due []history.Replacement
 	now := queue.At(e.host.Now())
@@ -90,10 +91,10 @@ func (e *Eraser) propose(ctx context.Context) {
 	}
 	e.firstDueDay = due[0].Day + 1
 	// A member that does not lead waits one round. If a desk's computer finds 3 March due twice in a row, the leader
-	// has left that day, and the desk's computer proposes it.
+	// has skipped that day, and the desk's computer proposes it.
 	leads := e.host.Leader() == e.host.ID()
-	wasLeftByLeader := firstDueBefore == e.firstDueDay
-	if !leads && !wasLeftByLeader {
+	wasSkippedByLeader := firstDueBefore == e.firstDueDay
+	if !leads && !wasSkippedByLeader {
 		return
 	}
 	var c history.EraseNames
@@ -150,7 +151,7 @@ func (e *Eraser) Hold() (release func()) {
 	return e.holdMu.Unlock
 }
 
-// Renew makes the erased files that the state names, from the older files on this disk.
+// Renew makes the files without names that the state refers to, from the older files on this disk.
 func (e *Eraser) Renew() { e.renew() }
 
 // renew is Renew, and also returns the addresses of all sealed days and of the files that can be deleted. Both are
@@ -159,30 +160,32 @@ func (e *Eraser) renew() (sealed, superseded []manifest.Sum) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	var h history.State
-	e.host.Read(func(s *office.State) { h = s.History }) // its lists are replaced or appended to
-	until := h.ErasedUntil(history.Names)
-	if until == "" {
+	e.host.Read(func(s *office.State) { h = s.History }) // a shallow copy is safe: no element of its lists is overwritten
+	erasedUntil := h.ErasedUntil(history.Names)
+	if erasedUntil == "" {
 		return nil, nil
 	}
 	sealed = addresses(&h)
-	others, err := e.Days.Unwanted(sealed)
+	unlisted, err := e.Days.Unwanted(sealed)
 	if err != nil {
 		e.Log.Warn("files with names may remain", "error", err)
 	}
-	// A readable file that the state does not name may go only when its successor is here. With names erased up to
+	// A readable file that the state does not refer to may go only when its successor is here. With names erased up to
 	// 3 March, the old file of 3 March goes once the new one is whole, and any file of 4 March stays.
-	for _, other := range others {
-		file, err := e.headOf(other)
-		if !e.Days.Has(other) || errors.Is(err, blob.ErrDamaged) { // it is of no use, but it may hold names
-			superseded = append(superseded, other)
+	for _, old := range unlisted {
+		file, err := e.headOf(old)
+		if !e.Days.Has(old) || errors.Is(err, blob.ErrDamaged) { // a partial or damaged file is useless, and may hold names
+			superseded = append(superseded, old)
 			continue
 		}
-		if err != nil || file.date > until { // a day that is being sealed, or one that a restore has left behind
+		// Keep a file that cannot be read now. Also keep one of a later date: its day is just being sealed, or a restore
+		// has made the state forget it.
+		if err != nil || file.date > erasedUntil {
 			continue
 		}
-		isReplaced := e.replace(other, file.date, &h, sealed)
+		isReplaced := e.replace(old, file.date, &h, sealed)
 		if isReplaced {
-			superseded = append(superseded, other)
+			superseded = append(superseded, old)
 		}
 	}
 	return sealed, superseded
@@ -200,7 +203,8 @@ func (e *Eraser) headOf(address manifest.Sum) (head, error) {
 	return e.heads[address], err
 }
 
-// replace makes the files of a date from an old one, and reports whether they are all here and whole.
+// replace makes a date's missing file by erasing names from the old one. Several sealed days can share a date, so it
+// reports whether the files of all of them are now here and undamaged.
 func (e *Eraser) replace(old manifest.Sum, date string, h *history.State, sealed []manifest.Sum) (whole bool) {
 	whole = true
 	for day, seal := range h.Sealed {
@@ -208,7 +212,7 @@ func (e *Eraser) replace(old manifest.Sum, date string, h *history.State, sealed
 			continue
 		}
 		file, err := e.erasedFile(old, h.ErasedOf(day))
-		if err != nil || manifest.Of(file).Address() != sealed[day] { // the member fetches it
+		if err != nil || manifest.Of(file).Address() != sealed[day] { // the right file must be fetched from another member
 			whole = false
 		} else if _, err := e.Days.Put(file); err != nil {
 			e.Log.Warn("names stay in a past day, since its new file cannot be written", "date", date, "error", err)
@@ -221,7 +225,7 @@ func (e *Eraser) replace(old manifest.Sum, date string, h *history.State, sealed
 // sweep deletes the files that others have replaced, and their summaries.
 func (e *Eraser) sweep() {
 	sealed, superseded := e.renew()
-	if sealed == nil {
+	if sealed == nil { // the office has erased nothing yet
 		return
 	}
 	if !e.holdMu.TryLock() { // a backup is reading the files, so a later round deletes them
