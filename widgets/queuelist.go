@@ -25,7 +25,7 @@ type QueueList struct {
 	Reached        func()               // called on gaining focus; may be nil
 	Ticks          bool                 // several rows can be ticked: Space selects a row, and Enter goes to Keys
 	Twice          bool                 // selecting takes two taps: the first only moves the cursor
-	Wary           bool                 // a list that had no cursor when it lost the focus does not place one when the focus returns
+	Wary           bool                 // a list left without a cursor stays so when the focus returns, as by a click on its window
 	Dense          bool                 // low rows in columns, for a mouse; set it before the first rows
 	Wraps          bool                 // dense rows take two lines if one would cut a text
 	views          []LineView
@@ -91,7 +91,8 @@ func (l *QueueList) Set(views []LineView) {
 	l.Refresh()
 }
 
-// selectedIndex returns the index of the row with Aim set, else of the first selected row, or -1.
+// selectedIndex returns the index of the row on which the window's shortcuts act (Aim), else of the first selected row
+// (On), or -1.
 func (l *QueueList) selectedIndex() int {
 	if i := slices.IndexFunc(l.views, func(v LineView) bool { return v.Aim }); i >= 0 {
 		return i
@@ -99,7 +100,7 @@ func (l *QueueList) selectedIndex() int {
 	return slices.IndexFunc(l.views, func(v LineView) bool { return v.On })
 }
 
-// reveal scrolls row i into view.
+// reveal scrolls row i into view: up if it is above the visible rows, and down if it is below them.
 func (l *QueueList) reveal(i int) {
 	l.top = min(l.top, i)
 	l.top = max(l.top, i-l.visibleRows()+1)
@@ -120,7 +121,7 @@ func (l *QueueList) gap() float32 {
 
 // minPitch returns the minimum distance between rows.
 func (l *QueueList) minPitch() float32 {
-	if len(l.views) > 0 && l.views[0].hasColumns() {
+	if len(l.views) > 0 && l.views[0].hasColumns() { // the rows are WatchViews, which have a height of their own
 		return minWatchHeight + lineGap
 	}
 	if l.Dense {
@@ -221,6 +222,7 @@ func (l *QueueList) Rewind() {
 // KeyDown selects a row or opens its menu, once per press, and forwards unused keys to Keys. A row
 // that is out of sight is only scrolled into view.
 func (l *QueueList) KeyDown(e *fyne.KeyEvent) {
+	// Enter and Space both select, but in a list with Ticks only Space does.
 	selects := isActivationKey(e) && (e.Name == fyne.KeySpace || !l.Ticks)
 	i := l.cursorIndex()
 	isInSight := i >= l.top && i < l.top+l.visibleRows()

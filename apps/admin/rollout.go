@@ -13,14 +13,16 @@ import (
 	"okienko/office/machines"
 )
 
-// exampleSettings shows, as comments, what an answer file can say besides the invitation.
+// exampleSettings shows, as comments, what an answer file can say besides the invitation. An answer file lets a new
+// computer join the office without anybody answering the questions of its first start.
 var exampleSettings = map[machines.Role]string{
 	machines.Kiosk: "# kiosk:\n#   printer: tcp:10.0.0.9:9100\n#   head: 80\n",
 	machines.Desk:  "# desk:\n#   number: 3\n",
 	machines.Hall:  "# hall:\n#   hall: main\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
 }
 
-// answersFor makes an invitation, and adds the addresses of the other trusted members that can admit a computer.
+// answersFor returns the content of an answer file: a new invitation, and the addresses of all trusted members. Any of
+// them can admit the new computer, which matters if the inviting member is switched off by then.
 func (m *manager) answersFor(ctx context.Context, w cluster.Wanted) (config.Answers, error) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
@@ -29,7 +31,7 @@ func (m *manager) answersFor(ctx context.Context, w cluster.Wanted) (config.Answ
 		return config.Answers{}, err
 	}
 	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[w.Role]}
-	for _, one := range m.rescuer.lastRegister().Machines { // the inviting member may be off tomorrow
+	for _, one := range m.rescuer.lastRegister().Machines {
 		if one.SharesSecrets() {
 			a.At = append(a.At, one.Addresses...)
 		}

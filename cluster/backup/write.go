@@ -30,8 +30,9 @@ type content struct {
 	blobs  *blob.Store
 }
 
-// collectContent builds the content and header of a backup, reading every day once. Days that this machine
-// lacks are only counted; other machines have them.
+// collectContent builds the content and header of a backup. raw is the state s in encoded form. Each finished ("sealed")
+// day of the office's history is a file in blobs, and is read once here for its checksum. Days that this machine lacks are
+// only counted; other machines have them.
 func collectContent(header Header, raw []byte, s *office.State, blobs *blob.Store) (content, error) {
 	packed, err := pack(raw)
 	if err != nil {
@@ -100,14 +101,14 @@ func encrypt(w io.Writer, encode func(io.Writer) error, recipients ...string) er
 		}
 		to = append(to, one)
 	}
-	sealed, err := age.Encrypt(w, to...)
+	encrypted, err := age.Encrypt(w, to...)
 	if err != nil {
 		return fmt.Errorf("seal: %w", err)
 	}
-	if err := encode(sealed); err != nil {
+	if err := encode(encrypted); err != nil {
 		return err
 	}
-	return sealed.Close()
+	return encrypted.Close()
 }
 
 func (c content) encode(w io.Writer) error {

@@ -38,7 +38,9 @@ func planExcerpt(p *plan.Plan) plan.Plan {
 		Colour: p.Colour, Crest: p.Crest, Roles: p.Roles, Rules: plan.Rules{LockMinutes: p.Rules.LockMinutes}, Language: p.Language,
 		CalendarVersion: p.CalendarVersion,
 	}
-	for _, e := range p.Calendar { // an absence names only desks, and so stays out
+	// Only entries about the whole office, a building or a unit are copied. A clerk's absence names only desks, and so
+	// stays out.
+	for _, e := range p.Calendar {
 		if e.Who.Office || len(e.Who.Sites)+len(e.Who.Units) > 0 {
 			excerpt.Calendar = append(excerpt.Calendar, e)
 		}
@@ -55,16 +57,17 @@ func planExcerpt(p *plan.Plan) plan.Plan {
 func signageExcerpt(s *signage.State) signage.State {
 	excerpt := signage.State{Items: s.Items, Screens: slices.Clone(s.Screens), Sources: slices.Clone(s.Sources), Alerts: s.Alerts}
 	for i := range excerpt.Screens {
-		excerpt.Screens[i].Batch = "" // it changes with every report of plays
+		excerpt.Screens[i].Batch = "" // it changes whenever the screen reports what it has shown
 	}
 	for i := range excerpt.Sources {
-		excerpt.Sources[i].Link = signage.Link{} // the encrypted address, which may be the key to a private calendar
+		excerpt.Sources[i].Link = signage.Link{} // the encrypted address, which may give access to a private calendar
 	}
 	return excerpt
 }
 
-// registerExcerpt returns the names of screens, the members' addresses, and the public keys to which a source's
-// address is encrypted.
+// registerExcerpt returns what an editor needs from the register, which is the office's list of its computers: the names
+// of screens, the members' addresses, and the public keys with which the editor's program encrypts the address of an
+// outside source.
 func registerExcerpt(reader machines.ID, s *office.State) machines.State {
 	register := &s.Machines
 	excerpt := machines.State{Office: register.Office, Incarnation: register.Incarnation, Proof: register.Proof, Level: register.Level, Recovery: register.Recovery}

@@ -7,7 +7,9 @@ import (
 	"okienko/office/queue"
 )
 
-// upgradeDuty returns levelDuty's command, unless the office is trying the new version.
+// upgradeDuty returns the command that raises the feature level after an upgrade, or nil. (A duty is a command that a
+// member issues by itself.) It first begins the new version's trial and waits for its end, since the office can go back to
+// the previous release only while the level is unchanged.
 func (m *Member) upgradeDuty(s *office.State) office.Command {
 	raise := levelDuty(&s.Machines)
 	if raise == nil {

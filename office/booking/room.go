@@ -8,8 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Room returns the capacity of a valid offer on a date: its bookable times, and how many people get a place if they
-// fill an empty calendar from the morning on.
+// Room returns how many appointments a valid offer (some services with their desks and bookable hours) has room for on a
+// date. It gives the bookable times, and how many people can book if they fill an empty day from the morning on.
 func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times []calendar.TimeOfDay, people int) {
 	onlyThisOffer := *p
 	onlyThisOffer.Appointments = []plan.Offer{offer}
@@ -20,14 +20,14 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 	filled := s.schedule(&onlyThisOffer, date, nil) // counts the people
 	// The search is made as of the day before, so that all slots of the date lie ahead.
 	noonBefore, _ := zone.Moment(date.AddDays(-1), 12*60)
-	offer = offer.Filled()
+	offer = offer.Filled() // with defaults for what is not set
 	for _, service := range offer.Services {
-		pool := empty.poolOf(&q, offer, service)
+		pool := empty.poolOf(&q, offer, service) // the capacity that this service shares with others
 		for _, b := range s.slots(&q, empty, offer, Search{Service: service, ByStaff: ByStaff}, noonBefore) {
 			if empty.fits(pool, b) {
 				times = append(times, zone.TimeOfDay(b.At))
 			}
-			for filled.fits(pool, b) { // one time may have several places
+			for filled.fits(pool, b) { // several people may book the same time
 				filled.visits = append(filled.visits, filled.visit(b))
 			}
 		}
@@ -36,8 +36,8 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 	return slices.Compact(times), len(filled.visits)
 }
 
-// CalledOff returns today's coming appointments that a stop, shorter hours or the close of the day
-// have left without a place. Like those of Displaced, they are not cancelled.
+// CalledOff returns today's coming appointments that cannot take place, because their service was stopped, the hours were
+// shortened or the day was closed. They stay booked: nothing cancels them here.
 func (s *State) CalledOff(q *queue.State, now queue.Moment) []Booking {
 	var list []Booking
 	today := s.Zone.Date(now)

@@ -66,7 +66,7 @@ func lastEnd(s *queue.State, id plan.ServiceID) queue.Moment {
 // TooLate reports whether a ticket taken now has at least a one-in-five risk of not being served
 // by closing time plus grace. It skips the simulation if there is plenty of time.
 func TooLate(s *queue.State, id plan.ServiceID, class queue.Class, at queue.Moment) bool {
-	s = withAllBack(s) // desks that are away count as present here
+	s = withAllBack(s) // a desk whose clerk has stepped away counts as staffed here
 	last := lastEnd(s, id)
 	if at.Add(expectedLoad(s).safeMargin(s, id, at)) <= last {
 		return false
@@ -83,7 +83,8 @@ func (v Service) tooLate(class queue.Class, at, last queue.Moment) bool {
 	if class == queue.Preferential {
 		ends = v.Preferential.Ends
 	}
-	// TooLate skips the simulation if the safe margin fits. The same test here makes the kiosk's offer agree with it.
+	// The function TooLate accepts a ticket without simulating if the safe margin ends in time. The second term repeats
+	// that test, so that the kiosk never refuses a ticket that the rules would issue.
 	return ends > last && at.Add(v.safeMargin) > last
 }
 
@@ -96,6 +97,7 @@ func expectedLoad(s *queue.State) load {
 	for i := range s.Plan.Services {
 		minutes[s.Plan.Services[i].ID] = s.Plan.Services[i].Minutes
 	}
+	// A visit takes its booked length if it has one, and otherwise the service's planned minutes for each person.
 	s.Live(func(t queue.Ticket) {
 		workload[t.Service] += cmp.Or(int(s.BookedLength(&t)/time.Minute), t.PeopleFor(t.Service)*minutes[t.Service])
 	})
@@ -105,12 +107,15 @@ func expectedLoad(s *queue.State) load {
 	return workload
 }
 
-// safeMargin returns a time within which a new ticket can be assumed to be served without simulating.
-// It takes the planned load of the service's desks per open desk plus the new visit, triples that,
-// and adds an hour for pauses and what is left of the breaks.
+// safeMargin returns a generous time within which a new ticket can be assumed to be served, without simulating:
+//
+//	3 × (work / open desks + the new visit) + an hour for pauses + the breaks still to come
+//
+// The work is the planned minutes of all services that share a desk with this one, including the new visit. That visit
+// thus counts twice, which errs on the safe side: a longer margin only leaves more cases to the simulation.
 func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) time.Duration {
-	planned, _ := s.Plan.Service(id)
-	desks, minutes := 0, planned.Minutes
+	service, _ := s.Plan.Service(id)
+	openDesks, workMinutes := 0, service.Minutes
 	isCounted := make(map[plan.ServiceID]bool)
 	for i := range s.Plan.Desks {
 		if !slices.Contains(s.Plan.Desks[i].Services, id) && !s.StandsIn(s.Plan.Desks[i].ID, id) {
@@ -118,18 +123,18 @@ func (l load) safeMargin(s *queue.State, id plan.ServiceID, at queue.Moment) tim
 		}
 		d, _ := s.DeskNow(s.Plan.Desks[i].ID) // its services at present
 		if state, _ := s.Desk(d.ID); state.Open() && len(absencesAhead(s, d.ID, at)) == 0 {
-			desks++
+			openDesks++
 		}
 		for _, other := range d.Services {
 			if !isCounted[other] {
 				isCounted[other] = true
-				minutes += l[other]
+				workMinutes += l[other]
 			}
 		}
 	}
-	var held time.Duration
-	for _, b := range s.Day.Of(id).Holds() {
-		held += max(0, b.To.Since(max(at, b.From)))
+	var breaksLeft time.Duration
+	for _, b := range s.Day.Of(id).Holds() { // the breaks, and the time before opening
+		breaksLeft += max(0, b.To.Since(max(at, b.From)))
 	}
-	return held + time.Duration(3*(minutes/max(1, desks)+planned.Minutes)+60)*time.Minute
+	return breaksLeft + time.Duration(3*(workMinutes/max(1, openDesks)+service.Minutes)+60)*time.Minute
 }

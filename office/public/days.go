@@ -8,7 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Days joins the two parts of the view. Its Plan is nil if they come from a member of release 0.3.2201 or earlier.
+// Days returns when and where services are served: the planned days from o, with what staff have changed today from l. The
+// result's Plan is nil if o comes from a member of release 0.3.2201 or earlier, which sends no planned days.
 func Days(o *Office, l *Live, zone *time.Location) plan.Days {
 	days := o.Days
 	days.Today = l.Today.In(zone)
@@ -35,8 +36,8 @@ func readToday(q *queue.State, at queue.Moment) Today {
 	if date.IsZero() {
 		return Today{}
 	}
-	// Times of day cover only 24 hours. The made-up day ends at closing, which leaves room for what precedes the opening.
-	// If the business day is longer than 24 hours, the made-up one begins at the opening.
+	// Times of day cover only 24 hours, so the origin is put 24 hours before closing. That leaves the most room for times
+	// before the opening. If the business day is longer than 24 hours, the origin is its opening.
 	origin := min(q.Day.Opens, q.Day.Closes.Add(-24*time.Hour)).Time().Truncate(time.Minute)
 	offset := time.Date(date.Year, date.Month, date.Day, 0, 0, 0, 0, time.UTC).Sub(origin)
 	madeUp := time.FixedZone("", int(offset.Seconds()))

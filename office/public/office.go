@@ -12,7 +12,10 @@ import (
 	"okienko/office/queue"
 )
 
-// Office is the public part of the set-up. It changes seldom.
+// Office is the public part of the set-up, which a member sends to the web program. It changes seldom.
+//
+// Web programs of release 0.3.2201 and earlier do not know the field Days. For them, the same hours and closures are
+// repeated in older fields of Site and Service.
 type Office struct {
 	Name         plan.Names   `json:"name"`
 	Language     string       `json:"language,omitempty"` // see Lang
@@ -30,9 +33,11 @@ type Office struct {
 
 	Privacy Privacy `json:"privacy,omitzero"`
 
-	SMSCountry string `json:"sms_country,omitempty"` // if it sends SMS, through SMSAPI: the calling code of those who get them
+	SMSCountry string `json:"sms_country,omitempty"` // the calling code of the numbers to which it sends SMS; empty if it sends none
 
-	Days plan.Days `json:"days,omitzero"` // the public part of the plan; the function Days adds today
+	// Days says when and where each service is planned to be served. It lacks what staff have changed today, which comes
+	// in Live.
+	Days plan.Days `json:"days,omitzero"`
 }
 
 // Lang returns the office's language: "pl", "en" or "uk".
@@ -74,12 +79,14 @@ type Service struct {
 	Name       plan.Names        `json:"name"`
 	Bring      []plan.Names      `json:"bring,omitempty"`
 	Minutes    int               `json:"minutes"`            // expected length of a visit
-	Bookable   bool              `json:"bookable,omitempty"` // on-line
+	Bookable   bool              `json:"bookable,omitempty"` // residents can book it on-line
 	ByStaff    bool              `json:"by_staff,omitempty"` // staff can book it for those who call
 	Horizon    int               `json:"horizon,omitempty"`  // days ahead that can be booked on-line
 
-	Offer  plan.OfferID `json:"offer,omitempty"`  // the first with places on-line; a department's services that share it share places
-	Places int          `json:"places,omitempty"` // on-line, at most, on the busiest day of the week
+	// An offer is a set of bookable hours at some desks. Offer names the first in which this service can be booked
+	// on-line. Services of one department with the same Offer compete for the same appointments.
+	Offer  plan.OfferID `json:"offer,omitempty"`
+	Places int          `json:"places,omitempty"` // how many appointments a day can be booked on-line, at most
 
 	People int `json:"people,omitempty"` // the most in one on-line appointment; zero means one
 
@@ -90,7 +97,7 @@ type Service struct {
 
 	Pictogram string `json:"pictogram,omitempty"`
 
-	Resting bool `json:"resting,omitempty"` // it is not offered now, but may still have tickets and appointments
+	Resting bool `json:"resting,omitempty"` // it is not provided at present, but may still have tickets and appointments
 
 	NoTile bool `json:"no_tile,omitempty"` // the office has kiosks, and their menu lacks it
 	Quota  int  `json:"quota,omitempty"`   // tickets a day; 0 is no limit
@@ -110,34 +117,34 @@ func OfficeOf(s *office.State) Office { return new(OfficeReader).Read(s)() }
 
 // OfficeReader is OfficeOf for a caller that asks often. It goes through the coming days only for a new plan or date.
 type OfficeReader struct {
-	basis    daysBasis
-	days     plan.Days
-	released released // the same days for older web programs
-	addable  addableCache
+	basis   daysBasis
+	days    plan.Days
+	legacy  released // the same days in the form that older web programs read
+	addable addableCache
 }
 
 // daysBasis is all on which the coming days depend. They are resolved again when it changes.
 type daysBasis struct {
 	version       plan.Version
-	first         calendar.Date // see firstPublicDate
+	first         calendar.Date // the first date that is published
 	business      calendar.Date // of the business day
-	openInAbsence bool
+	openInAbsence bool          // the older rule holds, by which a clerk's absence closes no service
 }
 
 // Read copies what it needs of the state. The function that it returns does the rest of the work, and needs no state.
 func (r *OfficeReader) Read(s *office.State) func() Office {
 	o := undatedOffice(s)
-	whole := s.Queue.Days(s.Queue.Now, time.UTC) // with the private parts of the plan too
+	unfiltered := s.Queue.Days(s.Queue.Now, time.UTC) // with the private parts of the plan too
 	r.addable.fill(o.Services, &s.Queue)
-	basis := daysBasis{whole.Plan.Version(), firstPublicDate(&s.Queue), whole.Today.Date, whole.OpenInAbsence}
+	basis := daysBasis{unfiltered.Plan.Version(), firstPublicDate(&s.Queue), unfiltered.Today.Date, unfiltered.OpenInAbsence}
 	return func() Office {
 		if basis != r.basis {
 			r.basis = basis
-			r.days = whole.Public(basis.first)
-			r.released = releasedOf(whole, r.days, basis.first)
+			r.days = unfiltered.Public(basis.first)
+			r.legacy = releasedOf(unfiltered, r.days, basis.first)
 		}
 		o.Days = r.days
-		o.addReleased(r.released)
+		o.addReleased(r.legacy) // fills the older fields of Site and Service
 		return o
 	}
 }
@@ -185,7 +192,7 @@ func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	}
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
-		if offer.Online > 0 {
+		if offer.Online > 0 { // some of its appointments can be booked on-line
 			service.Bookable = true
 			service.Horizon = max(service.Horizon, offer.Horizon)
 			service.Offer = cmp.Or(service.Offer, offer.ID)

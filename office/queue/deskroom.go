@@ -25,7 +25,7 @@ func (MoveDesk) FeatureLevel() int { return plan.StaffLevel }
 const deskRoomPrefix = "desk-room-"
 
 func (c MoveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
-	if _, r := s.staffedDesk(c.Desk); r != nil && r.Code != DayIsClosed { // she may name her room before the day opens
+	if _, r := s.staffedDesk(c.Desk); r != nil && r.Code != DayIsClosed { // the clerk may name her room before the day opens
 		return nil, r
 	}
 	if !s.mayBeToday(c.Date, at) {
@@ -71,7 +71,8 @@ func (c MoveDesk) entry(s *State, stored plan.CalendarEntry) plan.CalendarEntry 
 	})
 }
 
-// roomEntry returns the entry that MoveDesk has made for a date, or zero. One that a manager has widened is no longer the clerk's.
+// roomEntry returns the calendar entry that MoveDesk has made for a desk and date, or the zero entry. If a manager has
+// since extended the entry, say to more days or desks, it is not returned, so that the clerk cannot overwrite it.
 func (s *State) roomEntry(id plan.DeskID, date calendar.Date) plan.CalendarEntry {
 	for i := range s.Plan.Calendar {
 		e := &s.Plan.Calendar[i]

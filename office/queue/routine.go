@@ -43,8 +43,11 @@ type visitKey struct {
 }
 
 func (t *Ticket) isRoutine() bool {
+	// The visit had no earlier service (Legs), is not marked as atypical (Flagged), and was not ended by the day's close.
 	endedPlainly := t.Phase == Finished && len(t.Legs) == 0 && !t.Flagged && !t.AtClose
+	// No computer has issued it offline, or holds it for calling offline.
 	isOnline := !t.Offline && t.HeldBy == ""
+	// It did not come from an appointment, and staff have not joined it to one. Only an appointment gives a Scope.
 	isWalkIn := t.Source != FromBooking && t.Class != Booked && t.Joined.Booking == ""
 	return endedPlainly && isOnline && isWalkIn && t.Scope == Scope{}
 }

@@ -2,15 +2,18 @@ package queue
 
 import "okienko/office/plan"
 
-// AwaitsSecondCall reports whether a ticket waits after a call in vain, and nothing has been heard of its holder since.
-// A call at a time when nobody had to be there does not count.
+// AwaitsSecondCall reports whether a ticket is waiting again because its resident was called and did not come, and has not
+// asked for more time since.
 func (t *Ticket) AwaitsSecondCall() bool {
+	// AbsentAt is when the clerk reported that nobody came, or zero. That report resets Calls to zero if nobody had to be
+	// there, as in a break, so such a call does not count.
 	calledInVain := t.AbsentAt != 0 && t.Calls > 0
-	askedForTimeSince := t.Postponed >= t.AbsentAt
+	askedForTimeSince := t.Postponed >= t.AbsentAt // Postponed is when the resident asked for more time
 	return t.Phase == Waiting && calledInVain && !askedForTimeSince
 }
 
-// reportGone ends a ticket as a second call in vain would, at a free desk that could make that call.
+// reportGone ends a ticket as missed without its second call, when a clerk reports that the resident has left. Her desk
+// must be free, and allowed to make that call now.
 func (s *State) reportGone(desk plan.DeskID, id TicketID, at Moment) ([]Event, *Refusal) {
 	d, t, r := s.deskAndTicket(desk, id)
 	switch {
@@ -20,7 +23,7 @@ func (s *State) reportGone(desk plan.DeskID, id TicketID, at Moment) ([]Event, *
 		return nil, refuse(WrongRequest, "field", "desk")
 	case d.Ticket != "":
 		return nil, s.busyRefusal(d)
-	case !t.AwaitsSecondCall(), at < s.offeredAgain(t):
+	case !t.AwaitsSecondCall(), at < s.offeredAgain(t): // the second call is due only after a pause
 		return nil, t.wrongPhase()
 	}
 	shift, c := s.Shift(desk), s.Candidate(t)

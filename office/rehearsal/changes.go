@@ -11,13 +11,13 @@ import (
 // Kind is a kind of change that bears on waits.
 type Kind string
 
-// The kinds that can be rehearsed.
+// The kinds that can be rehearsed, which is to simulate past days under the changed plan.
 const (
 	Hours        Kind = "hours"        // the usual week of the office, a building or a service, with its breaks
 	Desks        Kind = "desks"        // added, removed, or with other services
 	Help         Kind = "help"         // between departments
 	Priorities   Kind = "priorities"   // weights and the rules of the calling order
-	Appointments Kind = "appointments" // their hours and places
+	Appointments Kind = "appointments" // their hours, and how many can be booked
 	Limits       Kind = "limits"       // daily quotas, and the grace after closing
 )
 
@@ -55,7 +55,8 @@ func Compare(present, changed *plan.Plan) (c Changes) {
 // that the order of a plan's lists does not count.
 type aspect map[[3]any]bool
 
-// aspects returns what p says of each kind. Details of what the other plan lacks are left out.
+// aspects returns what p says of each kind. It skips the details of services and people that the other plan lacks, so that
+// a new service counts only under Services, and not under Hours or Desks too.
 func aspects(p, other *plan.Plan) map[Kind]aspect {
 	all := make(map[Kind]aspect)
 	add := func(k Kind, fact ...any) {
@@ -159,8 +160,9 @@ func opensNewDay(present, changed *plan.Plan) bool {
 	})
 }
 
-// rehearsable returns the changed plan with the present one's dates and rules on tickets, and with the
-// services that it removes still at their desks.
+// rehearsable returns a copy of the changed plan in which changes that cannot be rehearsed are taken back. Closures,
+// special hours and the rules on when tickets are issued are those of the present plan. A removed service is put back, at
+// the desks that had it.
 func rehearsable(present, changed *plan.Plan) *plan.Plan {
 	p := *changed
 	p.Calendar, p.Rules.TicketsBefore = present.Calendar, present.Rules.TicketsBefore

@@ -28,14 +28,15 @@ func (a Agenda) Occurrences(row Event) []Event {
 	return []Event{row}
 }
 
-// InSeries groups events into series: those with the same title and place. Their order stays. A cancelled date
-// stands alone.
+// InSeries groups events into series: those with the same title and place. Their order stays. A cancelled date is taken
+// out of its series, and forms a group of its own.
 func InSeries(events []Event) (all [][]Event) {
 	index := make(map[[2]string]int)
 	for _, e := range events {
 		key := [2]string{e.Title, e.Place}
 		if e.Cancelled {
-			// The series goes on beyond this date, so its last date that takes place must say so.
+			// Continues marks the last stored date of a series that has further dates. If that very date is cancelled, the
+			// mark moves to the last date left in the series, which would otherwise seem to end there.
 			if n, known := index[key]; known && e.Continues {
 				all[n][len(all[n])-1].Continues = true
 			}
@@ -67,16 +68,19 @@ func rowsOfCalendar(coming []Event) (rows []Event, a Agenda) {
 	return rows, a
 }
 
-// markedEvents returns the events, with Continues set on the last one of each series that may have more. Data stored
-// below TimingLevel lack that mark, so in a full list every series may have been cut off.
+// markedEvents returns the events, with Continues set on the last one of each series that may have further dates.
+//
+// At most MaxEntries events are stored, and a series that is cut off normally gets its mark then. But older releases do
+// not know the mark, so an office stores none until its feature level reaches TimingLevel. If the list is full and has no
+// mark at all, every series is therefore taken to be cut off.
 func (d Data) markedEvents() []Event {
 	if len(d.Events) < MaxEntries || slices.ContainsFunc(d.Events, func(e Event) bool { return e.Continues }) {
-		return d.Events
+		return d.Events // nothing was cut off, or the marks are there already
 	}
 	events := slices.Clone(d.Events)
 	for _, series := range InSeries(events) {
 		last := slices.Index(events, series[len(series)-1])
-		events[last].Continues = len(series) > 1
+		events[last].Continues = len(series) > 1 // a single date is no series
 	}
 	return events
 }

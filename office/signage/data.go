@@ -19,11 +19,11 @@ type Data struct {
 	Notes    []Note         `json:"notes,omitempty" level:"11"` // never on a screen
 }
 
-// Note tells the editor what a reader guessed or left out, as a text of the catalogue.
+// Note tells the editor what was guessed or left out when a source's data were parsed. Key names a translated text.
 type Note struct {
 	Key   string   `json:"key"`
 	Count int      `json:"count,omitempty"`
-	Pairs []string `json:"pairs,omitempty"` // names and values
+	Pairs []string `json:"pairs,omitempty"` // the text's arguments: name, value, name, value
 }
 
 // Event is one occurrence in a calendar.
@@ -34,14 +34,14 @@ type Event struct {
 	Until  queue.Moment `json:"until"`             // From, if no end is known
 	AllDay bool         `json:"all_day,omitempty"` // From and Until are local midnights
 
-	// RealEnd says that a length of exactly one or two hours is real. Earlier releases gave such lengths to events without
-	// an end.
+	// Earlier releases made up an end for an event that had none, one or two hours after its beginning. An event of
+	// exactly that length is therefore doubted, unless RealEnd says that its author gave the end.
 	RealEnd bool `json:"real_end,omitempty" level:"11"`
 
-	// Continues marks the last occurrence that was kept of a series that has more.
+	// A long series of repeating events is cut off when it is stored. Continues marks its last stored occurrence.
 	Continues bool `json:"continues,omitempty" level:"14"`
 
-	ID        string `json:"id,omitempty" level:"17"` // the same in each answer of its source, and for all dates of a series
+	ID        string `json:"id,omitempty" level:"17"` // the same each time the source is fetched, and for all dates of a series
 	Cancelled bool   `json:"-"`                       // derived for slides and State.Rows, from the item's marks
 }
 
@@ -63,7 +63,8 @@ func (e Event) WithRealEnd() Event {
 	return e
 }
 
-// EarlyEvents returns events as an office below ContentLevel stores them.
+// EarlyEvents returns the events without RealEnd. An office whose feature level is below ContentLevel must store them so,
+// because its computers may run a release that does not know that field.
 func EarlyEvents(all []Event) (early []Event) {
 	for _, e := range all {
 		e.RealEnd = false
@@ -99,7 +100,7 @@ type Story struct {
 	Picture Media `json:"picture,omitzero" level:"11"`
 }
 
-// Level is the severity of a warning, as IMGW counts it.
+// Level is the severity of a warning, as IMGW, the Polish weather service, counts it.
 type Level int
 
 // The levels.
@@ -112,7 +113,7 @@ const (
 
 // Warning is an official warning.
 type Warning struct {
-	ID     string       `json:"id"` // the same in each answer of its source
+	ID     string       `json:"id"` // the same each time the source is fetched
 	Title  Words        `json:"title"`
 	Text   Words        `json:"text,omitzero"`
 	Level  Level        `json:"level,omitempty"`
@@ -159,8 +160,11 @@ const (
 	airLifetime     = 3 * time.Hour
 )
 
-// current returns the part of d that a kind shows and that has not ended. Measurements expire only in an item with a
-// source. It narrows stable to the time in which the result stays the same.
+// current returns the part of d that an item of kind k shows, without what has ended. Measurements expire only in an item
+// with a source.
+//
+// stable holds the present moment. Each checkPassed compares an end with it, and also notes that end in stable, so that
+// the screen knows when to ask again.
 func (d Data) current(k Kind, hasSource bool, stable *stablePeriod) (out Data, found bool) {
 	switch k {
 	case Table, Chart:

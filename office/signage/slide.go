@@ -8,7 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Slide is one page of an item in one variant: all that a template needs to draw it.
+// Slide is one page of an item in one variant, which is a language or the easy-to-read text. It holds all that a template
+// needs to draw it.
 type Slide struct {
 	Edition     Edition
 	Content     Content // Text, Streets, Media and Data hold only what is on this page
@@ -16,11 +17,11 @@ type Slide struct {
 	Page, Pages int // the first is 1
 	Credit      Credit
 	Length      time.Duration
-	Cancelled   bool // the whole item; a row says so itself
+	Cancelled   bool // the whole item is cancelled; a single event has Event.Cancelled
 
 	Whole    Data    // of all pages, which share a scale, a total and the widths of columns
 	FirstRow int     // where in Whole this page begins
-	TypeSize float64 // if not zero, the pager's limit in pixels, which makes all pages alike
+	TypeSize float64 // if not zero, the largest type in pixels, so that all pages look alike
 	ForChart bool    // a table that stands in for a chart, which this screen cannot show legibly
 	Reshaped bool    // a table that stands in for a chart of Content.Shape, whose source has changed its shape
 
@@ -30,19 +31,19 @@ type Slide struct {
 // Credit says where a slide's data come from. It is zero for data typed by hand.
 type Credit struct {
 	Name     string
-	IMGW     bool         // its terms prescribe the wording
-	Answered queue.Moment // the last good answer, or zero
-	Silent   queue.Moment // since when there has been none; zero while the source answers
+	IMGW     bool         // the source is the Polish weather service, whose terms prescribe the credit's wording
+	Answered queue.Moment // when the source was last fetched successfully; zero if never
+	Silent   queue.Moment // since when fetching has not succeeded; zero while all is well
 }
 
-// credit returns the credit of a source. A screen that is cut off from the office hears of no failure, so an answer
-// that is long overdue counts as one.
+// credit returns the credit of a source, at the moment that stable holds. A screen that is cut off from the office is not
+// told when fetching fails, so a source also counts as silent once three fetches are overdue.
 func (s Source) credit(stable *stablePeriod) Credit {
 	const missedAnswers = 3
 	c := Credit{Name: s.Name, IMGW: s.Format == IMGWWarnings || s.Format == IMGWWeather, Answered: s.Answered, Silent: s.Failing}
 	if s.Answered == 0 { // it has not answered since it was set up
 		c.Silent = earlier(c.Silent, s.Changed)
-	} else if c.Silent == 0 {
+	} else if c.Silent == 0 { // no failure is known
 		isOverdue := stable.checkPassed(s.Answered.Add(missedAnswers * s.Format.Every()))
 		if isOverdue {
 			c.Silent = s.Answered
@@ -51,7 +52,8 @@ func (s Source) credit(stable *stablePeriod) Credit {
 	return c
 }
 
-// Preview is Slides without a pager.
+// Preview is Slides for a caller that has no pager, the function in a Query that divides content into pages by laying it
+// out.
 func (s *State) Preview(item Item, screen Screen, at queue.Moment) []Slide {
 	return s.Slides(item, Query{Screen: screen, At: at})
 }
@@ -59,7 +61,7 @@ func (s *State) Preview(item Item, screen Screen, at queue.Moment) []Slide {
 // Slides returns the slides that an item's newest edition would have on a screen at a moment, whatever its audience
 // and schedule.
 func (s *State) Slides(item Item, q Query) []Slide {
-	item.Live = item.Post()
+	item.Live = item.Post() // in this copy, the newest edition counts as published
 	c := candidate{item: item, dataStable: stablePeriodAt(q.At)}
 	s.fillData(&c, q.Zone)
 	return c.slides(q)
@@ -114,7 +116,7 @@ const ShortestPage = 10 * time.Second
 
 // readingTime returns how long a page stays: 2.5 words a second, and longer in the easy-to-read variant.
 func (c Content) readingTime(v Variant) time.Duration {
-	const uncounted, longest = 16 * time.Second, time.Minute
+	const timeForPicture, longest = 16 * time.Second, time.Minute
 	perWord := 400 * time.Millisecond
 	if v == Easy {
 		perWord = 600 * time.Millisecond
@@ -144,7 +146,7 @@ func (c Content) readingTime(v Variant) time.Duration {
 	length := time.Duration(len(words)) * perWord
 	isOutageMap := c.Kind == Outage && len(c.Media) > 0
 	if c.Kind == Document || c.Kind == Map || c.Kind == Chart || c.Kind == Hours || isOutageMap {
-		length = max(length, uncounted) // their words cannot be counted
+		length = max(length, timeForPicture) // their words cannot be counted
 	}
 	return max(ShortestPage, min(length, longest)).Round(time.Second)
 }

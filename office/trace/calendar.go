@@ -13,7 +13,8 @@ const AboutCalendar = "calendar/"
 // maxCalendarValue is longer than other values, since only a whole entry can be put into words.
 const maxCalendarValue = 6000
 
-// calendarValue returns what an entry says, as JSON. It omits the id, the version and the marks of the main language.
+// calendarValue returns what an entry says, as JSON. It clears the bookkeeping, which is no part of that: the id, the
+// version, and each text's note of its main language, which Marked sets.
 func calendarValue(e plan.CalendarEntry) string {
 	e.ID, e.Version = "", 0
 	e.Floor = e.Floor.Marked("")

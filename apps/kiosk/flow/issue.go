@@ -9,7 +9,12 @@ import (
 	"okienko/office/queue"
 )
 
+// The office tells the kiosk of a new ticket twice, in either order: in the answer to the kiosk's command, and in the
+// news, which brings every window the changed state. A ticket's field "answer" is something else: what the resident is
+// told about the wait.
+
 const (
+	// issueTag and a ticket's ID label the command that requests the ticket. The answer carries the same label.
 	issueTag = "issue:"
 	// slowIssueAfter is how long issuing may take before the screen reports a delay.
 	slowIssueAfter = 5 * time.Second
@@ -18,11 +23,12 @@ const (
 	// ticketSettleDuration is how long the ticket screen ignores touches, so that a second tap on "take a
 	// ticket" does not dismiss the number unseen.
 	ticketSettleDuration = 2 * time.Second
-	// newsTimeout is how long the ticket of an appointment waits for the state that tells its delay.
+	// newsTimeout is how long the ticket of an appointment is held back for the news.
 	newsTimeout = time.Second
 )
 
-// requestTicket asks the office for a ticket.
+// requestTicket asks the office for a ticket, or takes an offline number if the kiosk is cut off from it. m.checkIn.isDue
+// means that the resident is checking in for an appointment.
 func (m *Model) requestTicket(random queue.TicketID) []Intent {
 	e, ok := m.service()
 	if !ok || random == "" || m.requests.isWaiting() {
@@ -74,7 +80,7 @@ func (m *Model) onAnswered(a feed.Answered) []Intent {
 		m.onTicketRefused(queue.TicketID(id), a.Answer.Refusal.Code)
 		return nil
 	}
-	if a.Tag == "again" && a.Answer.Refusal != nil {
+	if a.Tag == "again" && a.Answer.Refusal != nil { // the command was to print a ticket again
 		m.onReprintRefused(a.Answer.Refusal.Code)
 	}
 	var intents []Intent
@@ -83,11 +89,11 @@ func (m *Model) onAnswered(a feed.Answered) []Intent {
 		if !ok {
 			continue
 		}
-		p := &m.requests.current
-		isAwaitedCheckIn := p.id == e.Ticket && p.code != "" && !p.offline && !p.abandoned
-		if isAwaitedCheckIn { // its ticket waits for the news; see newsTimeout
-			p.officeAnswer = e
-			p.checkedInAt = m.now
+		req := &m.requests.current
+		isAwaitedCheckIn := req.id == e.Ticket && req.code != "" && !req.offline && !req.abandoned
+		if isAwaitedCheckIn { // the ticket is held back, since only the state in the news tells how late its appointment runs
+			req.officeAnswer = e
+			req.checkedInAt = m.now
 			intents = append(intents, Refresh{})
 		} else {
 			intents = append(intents, m.onTicketIssued(e, nil)...)
@@ -105,7 +111,7 @@ func (m *Model) onTicketRefused(id queue.TicketID, code queue.Code) {
 	_, isAboutAppointment := refusalOutcomes[code]
 	switch {
 	case wasAbandoned: // nobody is there to be told
-	case m.checkIn.isDue() && (isAboutAppointment || code == queue.DayIsClosed): // it has changed since it was looked up
+	case m.checkIn.isDue() && (isAboutAppointment || code == queue.DayIsClosed): // the appointment has changed, so look it up again
 		m.submitCode(m.checkIn.code)
 	default:
 		m.visit.refusal = code
@@ -126,63 +132,65 @@ func (m *Model) onReprintRefused(code queue.Code) {
 // onTicketIssued handles a requested ticket. The event arrives twice, in the answer and in the news; only
 // the first counts. The state comes only with the news, and is nil otherwise.
 func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
-	if p, ok := m.requests.find(e.Ticket); ok && p.offline {
-		// An offline number is about to replace this one. The stored request keeps the answer, in case that number is refused.
-		p.officeAnswer = e
+	if req, ok := m.requests.find(e.Ticket); ok && req.offline {
+		// The kiosk has stopped waiting for the office and asked for an offline number. The office's late ticket is
+		// kept in the stored request, and is used only if no offline number can be had.
+		req.officeAnswer = e
 		return nil
 	}
-	p, ok := m.requests.remove(e.Ticket)
+	req, ok := m.requests.remove(e.Ticket)
 	if !ok {
 		return nil
 	}
 	t := ticket{
-		id: e.Ticket, number: e.Number, entry: p.entry, priority: p.priority, onTime: e.Class == queue.Booked,
-		answer:   p.entry.answer(p.priority), // as on the previous screen
+		id: e.Ticket, number: e.Number, entry: req.entry, priority: req.priority, onTime: e.Class == queue.Booked,
+		answer:   req.entry.answer(req.priority), // as on the previous screen
 		issuedAt: e.At, print: queue.PrintQueued, printChangedAt: m.now,
 	}
-	// An advice may have become due since that screen, merely because time has passed.
+	// Time has passed since the previous screen, so the forecast may now have advice for the resident that it lacked then.
 	if current := t.answer.With(m.forecasts.Forecast(), e.At); current.Advice.Given() {
 		t.answer = current
 	}
 	t.answer.Status = "" // only a service's answer has a status
 	t.answer.People = e.Ahead
-	if t.onTime { // the wait of people without an appointment says nothing of it
-		t.answer.Booked = p.appointment.at
+	if t.onTime { // an appointment goes by its booked time, so the wait in the ordinary queue does not apply
+		t.answer.Booked = req.appointment.at
 		t.answer.Wait = public.Wait{}
 		t.answer.Risk = ""
-		t.answer.Delayed = p.entry.stop.MayDelay(p.appointment.at)
-		t.answer.Early = t.answer.MayCallEarly(p.appointment.at, e.At)
+		t.answer.Delayed = req.entry.stop.MayDelay(req.appointment.at)
+		t.answer.Early = t.answer.MayCallEarly(req.appointment.at, e.At)
 	}
 	// For an appointment's ticket, the office's state gives a better answer than the estimate above.
-	if p.code != "" && q != nil {
+	if req.code != "" && q != nil {
 		if own, _ := q.Ticket(e.Ticket); own.Phase == queue.Waiting {
 			t.answer = m.answerTo(q, e.Ticket)
 		}
 	}
-	return m.deliverTicket(p, t)
+	return m.deliverTicket(req, t)
 }
 
-// issueWithoutNews gives an appointment its ticket although the office's state has not followed.
+// issueWithoutNews delivers the ticket that onAnswered has held back, if the news has not come within newsTimeout.
+// checkedInAt is zero unless a ticket is held back.
 func (m *Model) issueWithoutNews() []Intent {
-	if p := m.requests.current; p.checkedInAt != 0 && m.now.Since(p.checkedInAt) >= newsTimeout {
-		return m.onTicketIssued(p.officeAnswer, nil)
+	if req := m.requests.current; req.checkedInAt != 0 && m.now.Since(req.checkedInAt) >= newsTimeout {
+		return m.onTicketIssued(req.officeAnswer, nil)
 	}
 	return nil
 }
 
 // deliverTicket shows and prints a ticket for its requester.
-func (m *Model) deliverTicket(p request, t ticket) []Intent {
-	t.address = p.address
-	t.needs = p.needs
-	t.largePrint = p.largePrint
-	t.bookedFor = p.appointment.at
-	t.people = p.appointment.people
+func (m *Model) deliverTicket(req request, t ticket) []Intent {
+	t.address = req.address
+	t.needs = req.needs
+	t.largePrint = req.largePrint
+	t.bookedFor = req.appointment.at
+	t.people = req.appointment.people
 	if m.printer == noPrinter {
 		t.print = queue.NoPaper
 	}
-	mayStillBeNear := m.isUntouched() && m.now.Since(p.askedAt) < abandonedTicketLifetime
-	if !p.abandoned || mayStillBeNear {
-		m.visit.lang = p.lang
+	mayStillBeNear := m.isUntouched() && m.now.Since(req.askedAt) < abandonedTicketLifetime
+	if !req.abandoned || mayStillBeNear {
+		m.visit.lang = req.lang
 		m.visit.ticket = t
 		m.visit.part = 0
 		m.goTo(pageTicket)
@@ -190,7 +198,7 @@ func (m *Model) deliverTicket(p request, t ticket) []Intent {
 	if t.print == queue.NoPaper {
 		return nil
 	}
-	return []Intent{m.print(t, p.lang, "")}
+	return []Intent{m.print(t, req.lang, "")}
 }
 
 // hasSettled reports whether the ticket screen accepts touches yet.

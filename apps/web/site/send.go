@@ -25,7 +25,7 @@ func newContent(kind string, body []byte) content {
 	return content{kind, body, sync.OnceValue(func() []byte { return compress(body) })}
 }
 
-// gzipWriters compress at the default level. At the fastest, the page of times would be too large for a slow line.
+// gzipWriters compress at the default level. At the fastest, the page of free appointment times would be too large for a slow line.
 var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 func compress(body []byte) []byte {

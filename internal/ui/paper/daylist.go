@@ -35,8 +35,9 @@ func (e Entry) isVoid() bool {
 	return true
 }
 
-// DayList returns the appointments that stand, by time. It has no codes, since whoever reads one can use it.
-// subject names the department or desk, if any, and now is in the office's zone.
+// DayList returns a printable list of a day's appointments by time, without the void ones. It leaves out their codes,
+// since whoever reads a code can use that appointment. subject names the department or desk, if any, and now is in the
+// office's zone.
 func DayList(q *queue.State, date calendar.Date, subject string, entries []Entry, lang string, now time.Time) Document {
 	w := writer{lang: lang}
 	noon := time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, now.Location())

@@ -37,6 +37,10 @@ import (
 )
 
 // wizard runs the first-start window and executes its intents.
+//
+// An installed computer has a system service, which founds or joins an office on behalf of all its user accounts. The
+// wizard sends it orders, and reads the status that it publishes, called its Offer (see package accounts). Without such a
+// service, the wizard does the work itself.
 type wizard struct {
 	app         fyne.App
 	role        machines.Role
@@ -49,8 +53,11 @@ type wizard struct {
 	overProgram bool // the pages cover a program that has lost its office
 	tasks       sync.WaitGroup
 
-	dialled                   []string // by the last attempt to join
-	pendingOffice, pendingKey string   // the name of the office that waits at the service, and its recovery key
+	dialled []string // the addresses that the last attempt to join has tried
+
+	// Founding an office takes two orders to the system service, and the user is shown the recovery key between them.
+	// These keep the office's name and that key until the second.
+	pendingOffice, pendingKey string
 
 	mu         sync.Mutex // guards cancelTask
 	cancelTask context.CancelFunc
@@ -63,7 +70,9 @@ func Begin(a fyne.App, args []string, role machines.Role, views view.Maker) bool
 	if err := finishJoining(args); err != nil {
 		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
 	}
-	file, machine, newcomer := appshell.Newcomer(args, role) // a restored copy that was stopped counts as one too
+	// A machine with a stopped copy counts as a newcomer too. Such a copy of the office was restored from a backup while
+	// the real office still worked, and was then switched off.
+	file, machine, newcomer := appshell.Newcomer(args, role)
 	if !newcomer {
 		return false
 	}
@@ -145,17 +154,22 @@ func (s *wizard) run(views view.Maker) {
 	s.tasks.Wait()
 }
 
-// checkMembership notices that the machine has joined by an answer file, or under another account.
+// checkMembership notices that the machine has joined an office without this window: unattended, or under another user
+// account.
 func (s *wizard) checkMembership() flow.Msg {
-	_ = accounts.Of(s.file).Follow(s.machine) // a failure is reported by the next order to the service, or the next start
+	// Follow copies the system service's membership into this account's folder. A failure is reported by the next order to
+	// the service, or at the next start.
+	_ = accounts.Of(s.file).Follow(s.machine)
 	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine) && !appshell.CopyIsStopped(s.machine)}
 }
 
-// checkAnswers reads what the service says about the answer file.
+// checkAnswers reports the first mistake in the answer file, if any. An administrator supplies that file so that the
+// system service joins an office unattended. If joining fails, the service leaves the reasons in the data folder or in its
+// published status. The status takes precedence.
 func (s *wizard) checkAnswers() flow.Msg {
 	mistakes := machinefile.AnswersFailure(s.machine.Data).Read()
-	if o, found := accounts.Of(s.file).Offer(); found {
-		mistakes = o.Answers
+	if status, found := accounts.Of(s.file).Offer(); found {
+		mistakes = status.Answers
 	}
 	if len(mistakes) == 0 {
 		return flow.AnswersChecked{}
@@ -180,10 +194,10 @@ func (s *wizard) flowConfig() flow.Config {
 	c.Stopped = appshell.CopyIsStopped(s.machine)
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
 	if service, serves := s.service(); serves {
-		o, _ := service.Offer()
-		c.Belongs = c.Belongs || o.Holds
-		c.Removed = c.Removed || o.Removed
-		c.StartsOver = c.StartsOver || o.StartsOver
+		status, _ := service.Offer()
+		c.Belongs = c.Belongs || status.Holds // the system service has an office's data
+		c.Removed = c.Removed || status.Removed
+		c.StartsOver = c.StartsOver || status.StartsOver
 	}
 	if s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "") {
 		c.AskDevice = s.askDevice
@@ -255,12 +269,12 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.files.Choose(i)
 	case flow.ForDevice:
 		s.forDevice(ctx, i.Wanted)
-	case flow.KeepAnswers:
+	case flow.KeepAnswers: // these answers are the settings chosen on screen for a kiosk, not the answer file
 		warnIfUnsaved(s.newcomer.HandOver())
 	case flow.ForgetAnswers:
 		warnIfUnsaved(s.newcomer.Forget())
 	case flow.Start:
-		if i.Alone {
+		if i.Alone { // a kiosk or display was admitted from afar, and must begin by itself
 			warnIfUnsaved(s.newcomer.HandOver())
 		}
 		if err := handOverLook(s.machine.Data, s.role, i); err != nil {

@@ -6,7 +6,8 @@
 // hold. Text in quotes is typed. A fact may be cut short after any word, and "!" denies it. The last key must bring
 // the facts about, unless they begin with "still".
 //
-// A released row is a promise, so no flag rewrites a table. Package docs checks that the handbook's keys have rows.
+// Users rely on the keys of a published version, so the tables are edited by hand: no test flag regenerates them.
+// Package docs checks that the handbook's keys have rows.
 package keytable
 
 import (

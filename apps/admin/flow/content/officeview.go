@@ -21,17 +21,18 @@ type officeView struct {
 	now         queue.Moment
 	level       int // the office's feature level
 	plan        *plan.Plan
-	days        plan.Days // as the screens have them
+	days        plan.Days // opening days and hours, as the screens show them
 	signage     signage.State
 	version     int // counts the changes of signage and of the plan
 	screenNames map[signage.ScreenID]string
-	displays    map[signage.ScreenID]computers.Display // see With
-	announced   cancelform.Office
+	displays    map[signage.ScreenID]computers.Display // what each screen reports; set by Model.With
+	announced   cancelform.Office                      // the same content and time, for the form that cancels an event
 	templates   Templates
 	win         section.Window
-	owner       plan.PersonID // whose pages these are; it outlasts a sign-out
+	owner       plan.PersonID // the user who opened the pages; kept after she signs out
 }
 
+// onNews takes over the office's time and, if the message has one, its new state.
 func (ov *officeView) onNews(n feed.News) {
 	ov.now, ov.zone = n.Now, n.In(ov.zone)
 	ov.announced.Now, ov.announced.Zone = ov.now, ov.zone

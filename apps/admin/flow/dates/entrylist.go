@@ -19,7 +19,8 @@ type wordedEntry struct {
 	next calendar.Date // its next day, or its first if it is over
 }
 
-// wordEntries returns the calendar's entries and the plan's older ones, by their next days.
+// wordEntries returns the calendar's entries, sorted by their next days. It includes the closures, special days and
+// absences that the plan holds in an older form, outside its calendar.
 func (m *Model) wordEntries() []wordedEntry {
 	all := builder.Map(slices.Concat(m.plan.Calendar, m.plan.OldEntries()), m.worded)
 	slices.SortStableFunc(all, func(a, b wordedEntry) int { return a.next.Compare(b.next) })
@@ -65,6 +66,7 @@ func (pb *pageBuilder) entryList() {
 		}
 		rows = append(rows, page.Row{ID: string(e.ID), Text: text})
 	}
+	// The ID is enough, since openEntry looks up the stored entry.
 	open := func(i int) { pb.openEntry(plan.CalendarEntry{ID: plan.EntryID(rows[i].ID)}) }
 	if rows == nil {
 		pb.Note(page.Info, phrase.T(empty))

@@ -14,12 +14,17 @@ import (
 	"okienko/office/signage"
 )
 
+// sourcesPage lists the outside sources from which screens get data, such as weather or a calendar, beside the details of
+// the selected one. If the selected source is gone, the first takes its place.
 func (pb *pageBuilder) sourcesPage() {
 	all := pb.state.Sources
 	chosen := selectedIndex(all, func(v signage.Source) bool { return v.ID == pb.source })
-	key, _ := pb.firstKeys() // empty once a picked row has taken the key
-	why := pb.refusalText(signage.SetSource{Origin: signage.Origin{Unit: pb.firstUnitForSources()}})
-	pb.HeaderButton(pb.buttonUnless(why, string(addSourcePlace), "screens.page.source_add", pb.addSource), key)
+	// The buttons "add" and "change" share one keyboard shortcut. It is "add" that has it until the user picks a row.
+	addShortcut, _ := pb.firstKeys()
+	whyNot := pb.refusalText(signage.SetSource{Origin: signage.Origin{Unit: pb.firstUnitForSources()}})
+	pb.HeaderButton(pb.buttonUnless(whyNot, string(addSourcePlace), "screens.page.source_add", pb.addSource), addShortcut)
+	// A row warns if its source is failing or unconfirmed. Unconfirmed means that screens show its table in place of a
+	// chart, until an editor has checked the data.
 	rows := builder.Map(all, func(v signage.Source) page.Row {
 		return page.Row{ID: string(v.ID), Text: phrase.Words(v.Name), On: v.ID == all[chosen].ID, Cells: []page.Cell{
 			stateCell(pb.sourceState(v), v.Failing != 0 || pb.isUnconfirmed(v)),
@@ -33,7 +38,7 @@ func (pb *pageBuilder) sourcesPage() {
 	table.Empty = phrase.T("screens.sources_how")
 	table.Filter = len(all) > maxUnfilteredRows
 	if len(all) == 0 {
-		pb.SmallPrint(why)
+		pb.SmallPrint(whyNot)
 		return
 	}
 	pb.Page.Share, pb.Page.Focus = 0.6, table.ID
@@ -43,7 +48,8 @@ func (pb *pageBuilder) sourcesPage() {
 	table.Items = pb.Page.Buttons // the row offers the buttons that sourceDetails has just added
 }
 
-// sourceState says what a source last answered, or since when it cannot be asked.
+// sourceState says what a source last answered, or since when it cannot be asked. s.Failing is the time since which
+// fetching fails, and s.Answered that of the last success. Each is zero if there is no such time.
 func (m *Model) sourceState(s signage.Source) phrase.Text {
 	const overdue = 10 * time.Minute
 	switch {
@@ -96,11 +102,12 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 	for _, t := range slices.Backward(v.Tries) {
 		pb.Facts(pb.tryRow(t))
 	}
-	why := pb.refusalText(signage.SetSource{Origin: v.Origin})
+	whyNot := pb.refusalText(signage.SetSource{Origin: v.Origin})
 	remove := signage.RemoveSource{Source: v.ID}
-	pb.SmallPrint(why)
+	pb.SmallPrint(whyNot)
 	pb.FooterButton(pb.buttonUnless(pb.refusalText(remove), "remove", "screens.do_remove", func() {
-		// If the selected source has vanished, v is shown in its place. A first press for the old one must not remove v.
+		// Removing takes two presses, and pb.confirming remembers the first. If somebody else removes the selected source
+		// between them, the page shows another one, v. The first press was not meant for v, so it is forgotten.
 		if pb.source != v.ID {
 			pb.source, pb.confirming = v.ID, ""
 		}
@@ -109,8 +116,8 @@ func (pb *pageBuilder) sourceDetails(v signage.Source) {
 			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_removed")}, remove)...)
 		}
 	}), "")
-	_, key := pb.firstKeys()
-	pb.FooterButton(pb.buttonUnless(why, string(sourcePlace), "screens.do_change", func() { pb.editSource(sourceform.Edit(v.Origin)) }), key)
+	_, changeShortcut := pb.firstKeys()
+	pb.FooterButton(pb.buttonUnless(whyNot, string(sourcePlace), "screens.do_change", func() { pb.editSource(sourceform.Edit(v.Origin)) }), changeShortcut)
 }
 
 func (m *Model) tryRow(t signage.Try) page.Row {
@@ -126,7 +133,7 @@ func (m *Model) mayChange(s signage.Source) bool {
 	return m.win.Forbids(signage.SetSource{Origin: s.Origin}) == nil
 }
 
-// addressOf gives only the host to those who may not change a source. The rest may be the key to a
+// addressOf gives only the host to those who may not change a source. The rest may give access to a
 // private calendar.
 func (m *Model) addressOf(s signage.Source) string {
 	if m.mayChange(s) {

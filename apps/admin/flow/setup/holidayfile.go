@@ -53,7 +53,7 @@ func (m *Model) readHolidays(path string) {
 
 // onHolidaysRead opens the preview of a calendar file. Its observances are left out at first.
 func (m *Model) onHolidaysRead(read HolidaysRead) {
-	if !m.files.isAwaited {
+	if !m.files.isAwaited { // the user has left the page while the file was read
 		return
 	}
 	if !read.Fault.Empty() {
@@ -119,21 +119,21 @@ func (pb *pageBuilder) holidaysPage() {
 	v := pb.view()
 	days := pb.files.chosenHolidays()
 	ticked := len(days) // counted before the days that change nothing are dropped
-	how := "holidays.how"
+	explanation := "holidays.how"
 	label := "holidays.do_take"
-	use := pb.takeHolidays
+	putInDraft := pb.takeHolidays
 	if pb.files.addsDaysOff {
 		days = slices.DeleteFunc(days, pb.changesNothing)
-		how = "holidays.how_extra"
+		explanation = "holidays.how_extra"
 		label = "holidays.do_add"
-		use = pb.addDaysOff
+		putInDraft = pb.addDaysOff
 	}
 	pb.Page = page.Page{Focus: nextID, Share: 0.45}
 	pb.UseColumn(&pb.Page.Top)
 	const extraDays, nationalHolidays = true, false
 	pb.Choice(fileHoldsID, "holidays.holds", builder.OneOf(pb.files.addsDaysOff, builder.Setter(&pb.files.addsDaysOff),
 		fileContentName, extraDays, nationalHolidays))
-	pb.SmallPrint(phrase.T(how))
+	pb.SmallPrint(phrase.T(explanation))
 	if n := pb.files.holidays.Timed; n > 0 {
 		pb.Note(page.Info, phrase.T("holidays.timed", "Number", itoa(n))).ID = "timed"
 	}
@@ -153,23 +153,23 @@ func (pb *pageBuilder) holidaysPage() {
 			return page.Row{Text: holidayName(calendar.OwnHoliday, d.Reason), End: phrase.Words(v.weekday(d.Date))}
 		}),
 	})
-	take := pb.nextButton(label, func() {
-		use(days)
+	next := pb.nextButton(label, func() {
+		putInDraft(days)
 		pb.openReview()
 		pb.focusOn(applyID)
 	})
 	switch {
 	case ticked == 0:
-		pb.Page.Bar, take.Off = phrase.T("holidays.none_ticked"), true
+		pb.Page.Bar, next.Off = phrase.T("holidays.none_ticked"), true
 	case len(days) == 0:
-		pb.Page.Bar, take.Off = phrase.T("holidays.none_new"), true
+		pb.Page.Bar, next.Off = phrase.T("holidays.none_new"), true
 	case len(days) > calendar.MaxHolidays:
 		pb.Page.Bar = phrase.T("holidays.too_many", "Most", itoa(calendar.MaxHolidays))
-		take.Off = true
+		next.Off = true
 	default:
 		pb.Page.Bar = phrase.T("holidays.until", "Days", say(pb.lang, phrase.Plural("setup.days", len(days))), "Date", v.date(days[len(days)-1].Date))
 	}
-	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), take}
+	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack), next}
 }
 
 // takeHolidays makes days the office's own holidays in the draft.

@@ -11,18 +11,25 @@ import (
 	"okienko/internal/ui/screen"
 )
 
+// Each entry of the sidebar opens on its home page, which has a tab for each part of the plan that is edited there.
+// A part has lists of items, and an item may have a list of its own, as a group in the kiosk's menu has tiles.
+// Model.trail holds the selected item at each depth, so its length is 1 unless such a nested list is open.
+//
+// The page is also built just to handle a letter typed into a field. isForTyping is then set, and what is costly to
+// build is left out, since only the fields matter.
+
 // The beginnings of IDs.
 const (
 	partID = "part " // of a tab, before the part's ID
 	addID  = "add "  // of a button, before the list's path
 )
 
-// Home reports whether the first page of an entry is shown.
+// Home reports whether the home page is shown, with no nested list open.
 func (m Model) Home() bool { return m.nav.AtHome() && len(m.trail) == 1 }
 
 // homePage shows a part of the plan, or a list within one of its items.
 func (pb *pageBuilder) homePage() {
-	if pb.base.Revision == 0 {
+	if pb.base.Revision == 0 { // the office has no plan yet
 		pb.beginPage()
 		return
 	}
@@ -30,7 +37,7 @@ func (pb *pageBuilder) homePage() {
 	l, i, isSelected := pb.selectedItem()
 	pb.Page.Name = pb.part
 	pb.headerButtons(lists)
-	if l.importSubject != "" {
+	if l.importSubject != "" { // the list can be imported
 		paste := pb.button("paste", "setup.do_paste", "document", func() { pb.awaitFile(ReadCopied{}) })
 		pb.Page.Menu = append(pb.Page.Menu, builder.WithKey(paste, page.PasteKey))
 	}
@@ -52,13 +59,13 @@ func (pb *pageBuilder) homePage() {
 	}
 	if pb.hasChanges() && !pb.isForTyping {
 		pb.changesBar(pb.reviewButton())
-		pb.refusalNote() // reviewing needs no right, so the button stays enabled
+		pb.refusalNote() // warns a user who may not apply the changes; she can still review them
 	}
 }
 
 // singleForm shows the form of a list's only item beside its preview.
 func (pb *pageBuilder) singleForm(l list, i int) {
-	pb.Page.Focus = partID + pb.part // in a field, a stray key would replace what is in force
+	pb.Page.Focus = partID + pb.part // on the tab, since in a field a stray keystroke would overwrite a setting
 	pb.itemForm(l, i, pb.visibleProblems())
 	pb.UseRightColumn()
 	pb.overrideNotes(l, i)
@@ -89,12 +96,13 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	pb.Add(page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&pb.draft, i, pb.lang).Text})
 	pb.overrideNotes(l, i)
 	pb.itemForm(l, i, problems)
-	// Under a long form, warnings would be out of sight, so they go under the table on the left. The links and the
-	// preview follow them there for a tall form, and return to the right for a service.
+	// Warnings of what the item lacks would be out of sight under a long form, so they go to the left, under the table.
 	if l.hasTallForm || l.kind == "service" {
 		pb.UseColumn(&pb.Page.Left)
 	}
 	pb.lackNotes(l.item(i))
+	// The links and the preview go under the form, unless it fills its whole column (hasTallForm). A service's form is
+	// long, but does not.
 	if !l.hasTallForm {
 		pb.UseRightColumn()
 	}
@@ -131,23 +139,28 @@ func (pb *pageBuilder) tabs() {
 	}
 }
 
-// nestedHeader gives the page of a list within an item its title, its path and the way back.
+// nestedHeader gives the page of a nested list its title, its breadcrumbs (Path) and the way back.
 func (pb *pageBuilder) nestedHeader() {
 	p := &pb.Page
-	path := pb.nav // a copy, opened deeper only to give the page its path
-	names := map[place]phrase.Text{homePlace: partOf(pb.part).name()}
+	// pb.nav makes breadcrumbs from its stack of open pages, but nested lists are not on that stack. So each is opened as
+	// a page in a copy of it. A value of type place identifies a page.
+	crumbs := pb.nav
+	titles := map[place]phrase.Text{homePlace: partOf(pb.part).name()}
 	if pb.entry == section.Hours {
-		names[homePlace] = pb.title(homePlace)
+		titles[homePlace] = pb.title(homePlace)
 	}
-	for n, inner := range pb.trail[1:] { // the innermost list comes last, so its name and title stay on the page
-		owner, _ := pb.listAt(n)
+	// Each nested list is titled after the item that contains it, which is trail[n], one step further out. The page keeps
+	// the name and title from the last round: those of the innermost list.
+	for n, inner := range pb.trail[1:] {
+		outerList, _ := pb.listAt(n)
 		p.Name = inner.list
-		p.Title = owner.row(&pb.draft, pb.trail[n].i, pb.lang).Text
-		names[place(p.Name)] = p.Title
-		path.Open(place(p.Name))
+		p.Title = outerList.row(&pb.draft, pb.trail[n].i, pb.lang).Text
+		titles[place(p.Name)] = p.Title
+		crumbs.Open(place(p.Name))
 	}
+	// A list's name is its dotted path in the plan, whose last word says what it holds.
 	p.Subtitle = phrase.T("setup.field." + p.Name[strings.LastIndex(p.Name, ".")+1:])
-	p.Path = path.Complete(page.Page{}, func(at place) phrase.Text { return names[at] }).Path
+	p.Path = crumbs.Complete(page.Page{}, func(at place) phrase.Text { return titles[at] }).Path
 	p.Keys = []screen.Item{pb.backButton(pb.closeNestedList)}
 }
 
@@ -156,7 +169,7 @@ func (pb *pageBuilder) headerButtons(lists []list) {
 	if lists[0].importSubject != "" {
 		pb.HeaderButton(pb.button(importListID, "setup.do_import_list", "", pb.chooseListFile), "")
 	}
-	key := addKey
+	shortcut := addKey
 	for _, l := range lists {
 		if l.isFixed {
 			continue
@@ -165,8 +178,8 @@ func (pb *pageBuilder) headerButtons(lists []list) {
 		if l.kind == "department" {
 			add = pb.beginDepartment
 		}
-		pb.HeaderButton(pb.button(addID+l.path, "setup.add."+l.kind, "", add), key)
-		key = "" // only the first button has the key
+		pb.HeaderButton(pb.button(addID+l.path, "setup.add."+l.kind, "", add), shortcut)
+		shortcut = "" // only the first button has the shortcut
 	}
 }
 

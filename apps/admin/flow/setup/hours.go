@@ -40,15 +40,16 @@ func (f *form) hours(name string, at week) {
 	}
 }
 
-// narrowWeek asks whether a department or service has a week of its own, and returns the fields that it has added.
-// Ticking the box fills in kept, the week that the item has followed so far.
-func (f *form) narrowWeek(p *plan.Plan, at week, kept func(*plan.Plan) calendar.Week) []field {
+// narrowWeek adds a tick box that gives a department or service weekly hours of its own, and their fields if it is ticked.
+// It returns the fields that it has added. The own hours start as a copy of inherited, the week that the item has followed
+// so far, or of the office's week if that is empty.
+func (f *form) narrowWeek(p *plan.Plan, at week, inherited func(*plan.Plan) calendar.Week) []field {
 	first := len(f.fields)
 	isOwn := func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
 	f.derivedCheck("own_hours", isOwn, func(p *plan.Plan, own bool) {
 		*at(p) = calendar.Week{}
 		if own {
-			*at(p) = cmp.Or(kept(p), p.Hours.Week)
+			*at(p) = cmp.Or(inherited(p), p.Hours.Week)
 		}
 	})
 	if isOwn(p) {

@@ -12,12 +12,12 @@ import (
 	"okienko/office/queue"
 )
 
-// offerDesk preselects the last name and desk. It repeats that until the window has once caught up with the office,
-// because the first state received may be older than that person or desk.
+// offerDesk preselects the name and desk last used on this computer. It does so anew for each state received until the
+// window has caught up with the office, because an old state may not have that person or desk yet.
 func (m *Model) offerDesk(w part.Window) {
-	caughtUp := w.Contact.Current || w.Contact.Since > 0 // now, or at some earlier time
+	caughtUp := w.Contact.Current || w.Contact.Since > 0 // Since is when it was last up to date, if ever
 	isSettled := m.form.isPreselected && caughtUp
-	if isSettled || w.Office.Plan.Revision == 0 {
+	if isSettled || w.Office.Plan.Revision == 0 { // at revision 0 the office has no plan yet
 		return
 	}
 	m.form.isPreselected = true
@@ -29,7 +29,7 @@ func (m *Model) offerDesk(w part.Window) {
 	}
 }
 
-// offeredDesks returns the desks offered at sign-in: those where the person may work, or all if the
+// offeredDesks returns the desks listed at sign-in: those where the person may work, or all if the
 // person is unknown.
 func offeredDesks(w part.Window) []plan.Desk {
 	all := w.Office.Plan.Desks
@@ -41,12 +41,12 @@ func offeredDesks(w part.Window) []plan.Desk {
 		return !w.Office.Plan.May(who.ID, plan.Serve, d.Department)
 	})
 	if len(theirs) == 0 {
-		return all // the refusal says why
+		return all // she may work nowhere, and is told so when she tries to take one
 	}
 	return theirs
 }
 
-// ChosenDesk returns the chosen desk, or the only one on offer.
+// ChosenDesk returns the chosen desk, or the only one listed.
 func (m *Model) ChosenDesk(w part.Window) plan.DeskID {
 	all := offeredDesks(w)
 	if len(all) == 1 {
@@ -60,15 +60,15 @@ func (m *Model) ChosenDesk(w part.Window) plan.DeskID {
 
 // heldDesk returns the desk that whoever has just signed in still holds, as after a power cut.
 func (m *Model) heldDesk(w part.Window) (plan.Desk, bool) {
-	for _, place := range offeredDesks(w) {
-		if d, _ := w.Office.Desk(place.ID); m.form.signedIn != "" && w.Auth.NeedsPIN() && d.Person == string(m.form.signedIn) {
-			return place, true
+	for _, planned := range offeredDesks(w) {
+		if d, _ := w.Office.Desk(planned.ID); m.form.signedIn != "" && w.Auth.NeedsPIN() && d.Person == string(m.form.signedIn) {
+			return planned, true
 		}
 	}
 	return plan.Desk{}, false
 }
 
-// soleFreeDesk returns the only desk on offer and reports whether it is free, so that no choice is
+// soleFreeDesk returns the only desk listed and reports whether it is free, so that no choice is
 // needed.
 func (m *Model) soleFreeDesk(w part.Window) (plan.Desk, bool) {
 	all := offeredDesks(w)
@@ -138,7 +138,7 @@ func (m *Model) takeDesk(w part.Window) []part.Intent {
 	case m.isBarred(w, d):
 		w.Status = part.Status{Weight: viewmodel.Warning, Text: whyBarred(w, d)}
 		return nil
-	case m.isTakenByOther(w, d) && !m.form.askedToFree:
+	case m.isTakenByOther(w, d) && !m.form.askedToFree: // the first press asks, and the second takes the desk
 		m.form.askedToFree = true
 		w.Status = part.Status{Weight: viewmodel.Warning, Text: phrase.T("desk.ask_free", "Clerk", d.Clerk)}
 		if t, busy := w.Office.InHand(d.ID); busy {
@@ -157,15 +157,19 @@ func (m *Model) isTakenByOther(w part.Window, d queue.Desk) bool {
 	return d.Taken() && d.Clerk != m.clerkName(w)
 }
 
-// mayFree reports whether another clerk's desk may be freed from here. Anybody may free one that was
-// taken on this computer. With PINs, an office before HandoverLevel first waits for its window to time out.
+// mayFree reports whether the user may sign another clerk out of desk d. Anybody may if that clerk took the desk on this
+// computer. Otherwise the user must have signed in with a PIN, and have the right to manage the queue of the desk's
+// department, which is named StopIssuing.
 func (m *Model) mayFree(w part.Window, d queue.Desk) bool {
+	// Older releases have a stricter rule for offices with PINs, which holds until the feature level reaches
+	// HandoverLevel: even on this computer, the other clerk's window must have stopped sending heartbeats first. d.Silent
+	// is zero until they have timed out.
 	awaitsTimeout := w.Auth.NeedsPIN() && d.Silent == 0 && w.Level < office.HandoverLevel
 	if d.On(w.Machine) && !awaitsTimeout {
 		return true
 	}
-	place, _ := w.Office.Plan.Desk(d.ID)
-	return w.Auth.NeedsPIN() && w.Office.Plan.May(m.form.signedIn, plan.StopIssuing, place.Department)
+	planned, _ := w.Office.Plan.Desk(d.ID)
+	return w.Auth.NeedsPIN() && w.Office.Plan.May(m.form.signedIn, plan.StopIssuing, planned.Department)
 }
 
 // isBarred reports whether a desk is another clerk's, and cannot be freed from here.
@@ -175,7 +179,9 @@ func (m *Model) isBarred(w part.Window, d queue.Desk) bool {
 
 // whyBarred says who has a desk, and who can free it.
 func whyBarred(w part.Window, d queue.Desk) phrase.Text {
-	if d.On(w.Machine) && d.Heard != 0 { // her window sent heartbeats from here, so the desk will time out
+	// A desk taken on this computer is barred only until its heartbeats time out. d.Heard is zero if its window sends
+	// none.
+	if d.On(w.Machine) && d.Heard != 0 {
 		return phrase.T("takendesk.times_out", "Clerk", d.Clerk)
 	}
 	return phrase.T("desk.reason_taken", "Clerk", d.Clerk)

@@ -18,11 +18,14 @@ import (
 // A search matches a whole or partial ticket number, the eight letters on the paper, or the start of
 // a word in the service's name. It covers all tickets that the window knows, not only the open list.
 // Enter calls the selected result if this desk can, and a click opens its card.
+//
+// The search has a second use. The holder of an appointment may have taken an ordinary ticket instead of checking in.
+// The clerk then looks for that ticket, to join it to the appointment, and finds only those that can be joined.
 
 // matches returns the tickets that match the typed text, best match first.
 func matches(w part.Window) []queue.Ticket {
 	typed := strings.TrimSpace(w.Question.Text)
-	isForHolder := card.IsLookingForHolder(w) // she seeks the ticket of somebody who has an appointment
+	isForHolder := card.IsLookingForHolder(w)
 	if typed == "" && isForHolder {
 		return likelyHolders(w)
 	}
@@ -47,7 +50,7 @@ func matches(w part.Window) []queue.Ticket {
 	return list
 }
 
-// likelyHolders returns the tickets that the holder of an appointment may have, those for its matter first.
+// likelyHolders returns the tickets that the holder of an appointment may have, those for the booked service first.
 func likelyHolders(w part.Window) []queue.Ticket {
 	b, _ := w.Bookings().Booking(card.BookingToJoin(w))
 	var same, others []queue.Ticket
@@ -106,13 +109,13 @@ func matchesShortCode(t queue.Ticket, typed string) bool {
 
 func rankNumber(t queue.Ticket, typed string) (rank int, ok bool) {
 	letters, digits := splitNumber(typed)
-	no, err := strconv.Atoi(digits)
+	number, err := strconv.Atoi(digits)
 	switch {
 	case digits == "":
 		return bySeries, letters == t.Series
 	case err != nil, letters != "" && letters != t.Series:
 		return 0, false
-	case no == t.No:
+	case number == t.No:
 		return byWholeNumber, true
 	}
 	return byPartOfNumber, strings.Contains(t.Number()[len(t.Series):], digits)
@@ -178,7 +181,7 @@ func searchLine(w part.Window) viewmodel.Line {
 
 func openSelected(w part.Window) { card.OpenFound(w, matches(w)[w.Question.Cursor].ID) }
 
-// acceptSearch calls the selected result, whose needs count as already shown.
+// acceptSearch calls the selected result, or opens its card if it cannot be called or is to be joined to an appointment.
 func acceptSearch(w part.Window) []part.Intent {
 	found := matches(w)
 	if w.Question.Cursor >= len(found) {
@@ -188,6 +191,6 @@ func acceptSearch(w part.Window) []part.Intent {
 		openSelected(w)
 		return nil
 	}
-	const detailsShown = true
+	const detailsShown = true // otherwise a ticket with needs or notes would open its card first
 	return callOrOpenCard(w, found[w.Question.Cursor].ID, detailsShown)
 }

@@ -12,7 +12,8 @@ import (
 	"okienko/internal/ui/screen"
 )
 
-// echo says how the text of a field has changed: the character, the finished word, or else all of it.
+// echo says how the text of a field has changed. It names a single typed or deleted character, but after a space it reads
+// the word just finished. After any other change it reads the whole text.
 func (s *script) echo(was, is string) []string {
 	if added, grew := strings.CutPrefix(is, was); grew && utf8.RuneCountInString(added) == 1 {
 		lastWord := was[strings.LastIndex(was, " ")+1:]
@@ -45,7 +46,8 @@ func (s *script) character(c string) phrase.Text {
 
 func isReadable(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// say makes one sentence of its pieces, or none if there is nothing to hear in them.
+// say makes one sentence of its pieces, or none if there is nothing to hear in them. Discreet replaces any text about this
+// desk's call for help, since an aggressor may hear the voice.
 func (s *script) say(pieces ...phrase.Text) []string {
 	var text string
 	for _, piece := range pieces {
@@ -95,21 +97,22 @@ func (s *script) sayButton(it screen.Item, afterLabel ...phrase.Text) []string {
 // spokenKeyNames spells out keys. "Esc." has the full stop that ends a button's sentence, so longer words do not match.
 var spokenKeyNames = strings.NewReplacer("Ctrl+", "Control ", "Shift+", "Shift ", "Esc.", "Escape.", " · ", ", ")
 
-// speak rewrites sentences for the voice.
-func (s *script) speak(said []string, after bool) Speak {
+// speak returns the intent to say sentences, respelled for the voice. Unless waitsItsTurn is set, they interrupt what is
+// being said.
+func (s *script) speak(said []string, waitsItsTurn bool) Speak {
 	lang := s.w.Lang
-	var own []spoken.Pronunciation
+	var spellings []spoken.Pronunciation
 	if s.w.Office != nil {
-		own = spoken.Own(s.w.Office.Plan.Pronunciations, lang)
+		spellings = spoken.Own(s.w.Office.Plan.Pronunciations, lang)
 	}
 	for _, l := range i18n.Languages { // a voice cannot read what another language calls itself
 		if l.Code != lang {
-			own = append(own, spoken.Pronunciation{Written: l.Name, Said: i18n.Say(lang, phrase.T("desk.voice.language."+l.Code))})
+			spellings = append(spellings, spoken.Pronunciation{Written: l.Name, Said: i18n.Say(lang, phrase.T("desk.voice.language."+l.Code))})
 		}
 	}
-	i := Speak{Lang: lang, Rate: s.m.voice.Rate, After: after}
+	intent := Speak{Lang: lang, Rate: s.m.voice.Rate, After: waitsItsTurn}
 	for _, text := range said {
-		i.Sentences = append(i.Sentences, spoken.Text(lang, spokenKeyNames.Replace(text), own))
+		intent.Sentences = append(intent.Sentences, spoken.Text(lang, spokenKeyNames.Replace(text), spellings))
 	}
-	return i
+	return intent
 }

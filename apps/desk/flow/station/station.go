@@ -17,11 +17,12 @@ import (
 	"okienko/office/queue"
 )
 
-// Station is the desk's place in the office. Parts only read it, except that the entrance sets Seat and Auth.
+// Station is what the desk's window knows of the office and of its clerk. The window's parts only read it, except that
+// package entrance sets Seat and Auth.
 type Station struct {
-	Office        *queue.State   // an Excerpt; nil until the first news
+	Office        *queue.State   // the window's copy of the queue; nil until the first state arrives
 	Level         int            // the feature level of the office
-	EmptyPlaces   []plan.KioskID // see paper.PlacesWithoutKiosk
+	EmptyPlaces   []plan.KioskID // kiosks of the plan whose computers have been removed
 	Contact       feed.Contact
 	ContactLostAt queue.Moment
 	Now           queue.Moment
@@ -42,7 +43,7 @@ type Seat struct {
 	IsConfirmed bool // the office's state has shown the clerk at this desk
 
 	Person   plan.PersonID // set if the plan lists the staff
-	IsProven bool          // the office has shown that this person is signed in here
+	IsProven bool          // the office's state has shown Person signed in on this computer
 	IsWarned bool          // the window has said that PINs are required after this visit
 }
 
@@ -62,8 +63,8 @@ func (s *Station) HasSeat() bool { return s.Office != nil && s.IsSignedIn() }
 
 // Desk returns the plan's entry for the clerk's desk, with the services for which it stands in.
 func (s *Station) Desk() plan.Desk {
-	place, _ := s.Office.DeskNow(s.Seat.Desk)
-	return place
+	desk, _ := s.Office.DeskNow(s.Seat.Desk)
+	return desk
 }
 
 // Supports reports whether all members of the office understand a command.
@@ -138,6 +139,6 @@ func (s *Station) JoinTexts(texts ...phrase.Text) phrase.Text {
 	return phrase.Words(strings.Join(all, " · "))
 }
 
-// HasWindow reports whether a clerk's window runs at a desk, even if she is away from it.
-// Desk.Silent is set once the window's heartbeats have timed out.
+// HasWindow reports whether a clerk's window runs at a desk, even if she is away from it. The window sends heartbeats, and
+// d.Silent stays zero until they time out.
 func HasWindow(d queue.Desk) bool { return d.Taken() && d.Silent == 0 }

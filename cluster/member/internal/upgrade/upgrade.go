@@ -1,4 +1,5 @@
-// Package upgrade times the trial of a new version, for which the feature level waits.
+// Package upgrade times the trial of a new version. The trial begins once all computers are upgraded. Until it ends, the
+// office keeps the previous release's feature level (the log's format), so that it can still go back to that release.
 //
 // The trial's beginning cannot be in the log, because the previous release must still get the same state from that log. The
 // leader notes the beginning in a file, and the other members copy it in case they come to lead.
@@ -19,7 +20,7 @@ import (
 	"okienko/office/queue"
 )
 
-// A follower asks the leader every copyRetry while it expects news, and otherwise every copyInterval.
+// The other members ask the leader every copyRetry while the trial is about to begin, and otherwise every copyInterval.
 const (
 	copyRetry    = 2 * time.Second
 	copyInterval = time.Minute
@@ -46,7 +47,7 @@ func Open(host service.Host, dir string, log *slog.Logger) *Trial {
 	return &Trial{host: host, dir: dir, log: log, saved: r, record: r, zone: time.UTC}
 }
 
-// Service answers the question about the trial, and keeps a follower's copy.
+// Service returns the member's job that tells other computers the trial's status, and copies the leader's record.
 func (t *Trial) Service() service.Service {
 	return service.Service{
 		Name:      "upgrade",
@@ -55,8 +56,12 @@ func (t *Trial) Service() service.Service {
 	}
 }
 
-// Follow forgets a trial that has ended or was cancelled. A member must call it, and Save, before it reports its
-// version: its old entry in the register is the only sign that it has run the previous release meanwhile.
+// Follow brings the record into line with s, the office's list of computers: it forgets a trial that has ended, or that
+// was cancelled because a computer went back to the previous release.
+//
+// A member must call Follow and Save before it reports its version to the office. Suppose that it went back during a
+// trial, and has now been upgraded again. Its file still holds the cancelled trial. The only sign of the cancellation is
+// the older version that s lists for this member, and the report overwrites that.
 func (t *Trial) Follow(s *machines.State) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -70,9 +75,10 @@ func (t *Trial) Begin(s *machines.State, now queue.Moment) {
 	t.record = t.record.begun(s, now)
 }
 
-// HoldsLevel reports whether the office's trial is running or still to come.
+// HoldsLevel reports whether the feature level must not be raised yet, because the trial is running or still to come.
 func (t *Trial) HoldsLevel(s *office.State, now queue.Moment, isTimeSure bool) bool {
 	status, isOver := t.status(s, now)
+	// There is no trial for an office that comes from a still older level, or that this version has restored (Skipped).
 	getsTrial := s.Machines.Level == trial.PreviousLevel && !status.Skipped
 	hasEnded := isOver && isTimeSure
 	return getsTrial && !hasEnded
@@ -102,7 +108,7 @@ func (t *Trial) status(s *office.State, now queue.Moment) (status trial.Status, 
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	r := t.record.within(&s.Machines, machines.ID(t.host.ID()))
-	if r.Began == 0 {
+	if r.Began == 0 { // no trial is running
 		return trial.Status{Skipped: r.Skipped}, false
 	}
 	if name := s.Queue.Plan.Zone; name != t.zone.String() {
@@ -115,7 +121,7 @@ func (t *Trial) status(s *office.State, now queue.Moment) (status trial.Status, 
 }
 
 func (t *Trial) answer(context.Context, service.Asker, json.RawMessage) (any, error) {
-	if !t.host.Current() {
+	if !t.host.Current() { // this member is cut off or catching up, so its state may be old
 		return nil, service.ErrRetry
 	}
 	var status trial.Status
@@ -124,13 +130,15 @@ func (t *Trial) answer(context.Context, service.Asker, json.RawMessage) (any, er
 	return status, nil
 }
 
-// copyFromLeader lets the leader's record replace this member's, which may be from before a long time switched off.
+// copyFromLeader keeps replacing this member's record with the leader's. Its own may be stale, as after a long time
+// switched off.
 func (t *Trial) copyFromLeader(ctx context.Context) {
 	var copiedAt time.Time
 	for ; ctx.Err() == nil; sleep.For(ctx, copyRetry) {
 		leader := t.host.Leader()
-		follows := leader != "" && leader != t.host.ID() && t.host.Current()
-		if !follows || t.host.Level() != trial.PreviousLevel {
+		// Copying needs another member as leader, and this one up to date. Only an office at PreviousLevel has a trial.
+		canCopy := leader != "" && leader != t.host.ID() && t.host.Current()
+		if !canCopy || t.host.Level() != trial.PreviousLevel {
 			continue
 		}
 		if time.Since(copiedAt) < copyInterval && !t.expectsBeginning() {
@@ -141,6 +149,7 @@ func (t *Trial) copyFromLeader(ctx context.Context) {
 	}
 }
 
+// expectsBeginning reports whether all computers are upgraded, but this member has not heard of a trial yet.
 func (t *Trial) expectsBeginning() bool {
 	var allUpgraded bool
 	t.host.Read(func(s *office.State) { allUpgraded = trial.AllUpgraded(s.Machines.Machines) })
@@ -152,7 +161,7 @@ func (t *Trial) copyFrom(ctx context.Context, leader string) {
 	defer cancel()
 	var status trial.Status
 	if err := t.host.Ask(ctx, leader, trial.Topic, nil, &status); err != nil {
-		return // it may still run the previous release
+		return // the leader may still run the previous release
 	}
 	t.mu.Lock()
 	t.record = record{Began: status.Began, Skipped: status.Skipped}

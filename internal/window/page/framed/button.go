@@ -45,9 +45,9 @@ func statesOf(it screen.Item) reader.State {
 func (w *Window) itemTarget(r rect, it screen.Item) surface.State {
 	s := w.Target(r, target{
 		Key: ButtonKey(it.ID), Label: w.say(it.Label), States: statesOf(it), Tip: w.tip(it), Stop: true, Press: func() { w.press(it.ID) },
-		KeysOnly: w.isPanel, // so that Enter after a click still accepts the form
+		KeysOnly: w.isPanel, // in a panel a click does not focus the button, so that Enter still accepts the form
 	})
-	if s.Ringed && it.Off {
+	if s.Ringed && it.Off { // it was reached by keyboard, so the reason is shown without waiting for the mouse
 		w.Explain(r, w.tip(it))
 	}
 	s.Hovered = s.Hovered && !it.Off

@@ -33,39 +33,40 @@ type placedBox struct {
 // placesOf puts appointments side by side where their boxes would overlap, and reports whether all can be read. Each
 // takes the first free lane. For example, 9:00–10:00 takes the left half, and 9:00–9:30 and 9:30–10:00 follow each
 // other in the right. One at 10:00 overlaps none of them, and has the whole width again.
-func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (places []placedBox, fit bool) {
-	var ends []float32 // of the lanes in the present group of overlapping boxes
-	first := 0         // the index in places of that group's first box
+func (g *diaryGrid) placesOf(d page.DiaryDay, column rect) (placed []placedBox, fit bool) {
+	var laneEnds []float32 // the bottom of each lane in the present group of overlapping boxes
+	first := 0             // the index in placed of that group's first box
 	for _, box := range d.Boxes {
 		if !box.IsAppointment() {
 			continue
 		}
 		top := min(g.yOf(box.From), column.Bottom()-minBoxHeight)
-		if len(ends) > 0 && slices.Max(ends) <= top {
-			ends, first = nil, len(places)
+		if len(laneEnds) > 0 && slices.Max(laneEnds) <= top { // it begins below all lanes, and so starts a new group
+			laneEnds, first = nil, len(placed)
 		}
-		lane := slices.IndexFunc(ends, func(end float32) bool { return end <= top })
+		lane := slices.IndexFunc(laneEnds, func(end float32) bool { return end <= top })
 		if lane < 0 {
-			lane = len(ends)
-			ends = append(ends, 0)
+			lane = len(laneEnds)
+			laneEnds = append(laneEnds, 0)
 		}
-		ends[lane] = max(g.yOf(box.To), top+minBoxHeight)
-		places = append(places, placedBox{box, area(0, top+1, 0, ends[lane]-top-1), lane})
-		width := float32(int(column.W-freeMargin) / len(ends))
-		if width < minBoxWidth || len(places) > maxDayBoxes {
+		laneEnds[lane] = max(g.yOf(box.To), top+minBoxHeight)
+		placed = append(placed, placedBox{box, area(0, top+1, 0, laneEnds[lane]-top-1), lane})
+		width := float32(int(column.W-freeMargin) / len(laneEnds))
+		if width < minBoxWidth || len(placed) > maxDayBoxes {
 			return nil, false
 		}
 		// This box may have added a lane, so all boxes of the group share the width anew.
-		for i := first; i < len(places); i++ {
-			places[i].area.X = column.X + 2 + float32(places[i].lane)*width
-			places[i].area.W = width - 2
+		for i := first; i < len(placed); i++ {
+			placed[i].area.X = column.X + 2 + float32(placed[i].lane)*width
+			placed[i].area.W = width - 2
 		}
 	}
-	return places, true
+	return placed, true
 }
 
-// day draws a column by its hours.
-func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
+// day draws a day's column on the scale of hours. A click beside the boxes picks the time under it. d.Past is the minute
+// up to which the day is over.
+func (g *diaryGrid) day(r rect, d page.DiaryDay, placed []placedBox) {
 	w, id := g.w, g.block.ID
 	w.Target(r, g.picking(target{Key: id + " free " + d.Date}, func(at fyne.Position) any {
 		minute := g.from + int((at.Y-r.Y)*float32(g.to-g.from)/r.H)
@@ -87,13 +88,13 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, places []placedBox) {
 		}
 	}
 	for i, p := range pauses {
-		g.pause(p, d, slices.Concat(pauses[i+1:], places))
+		g.pause(p, d, slices.Concat(pauses[i+1:], placed))
 	}
 	if g.from < d.Past && d.Past < g.to { // a line marks the present time
 		w.Fill(area(r.X, g.yOf(d.Past)-1, r.W, 2), w.Action, 0)
 	}
-	for _, p := range places {
-		g.appointment(p.area, d, p.box, true)
+	for _, p := range placed {
+		g.appointment(p.area, d, p.box, true) // on the scale of hours
 	}
 }
 
@@ -139,7 +140,7 @@ func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
 		if box.IsAppointment() {
 			count++
 		}
-		if box.ID != "" {
+		if box.ID != "" { // only a box with an ID can be selected
 			listed = append(listed, box)
 		}
 	}
@@ -149,7 +150,7 @@ func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
 	selectedPage := selected / rows // the list is shown a page at a time
 	listed = listed[selectedPage*rows:]
 	for _, box := range listed[:min(len(listed), rows)] {
-		g.appointment(r.CutTop(pitch).Inset(0, 1), d, *box, false)
+		g.appointment(r.CutTop(pitch).Inset(0, 1), d, *box, false) // in a list, not on the scale of hours
 	}
 	label := w.say(phrase.T("page.whole_day", "Number", strconv.Itoa(count)))
 	style := labelStyle.In(w.Action)
@@ -171,7 +172,7 @@ func (g *diaryGrid) plate(r rect, d page.DiaryDay, box page.Box) (ink colour) {
 	words := join(", ", clockText(box.From)+"–"+clockText(box.To), w.say(box.Text), w.say(box.Detail))
 	t := target{Role: reader.ListItem, Label: join(", ", words, w.say(d.FullName)), States: reader.Selected.If(box.On), HasCursor: box.On}
 	var state surface.State
-	if box.ID == "" {
+	if box.ID == "" { // it cannot be selected, so it is only described to a screen reader
 		w.Tell(r, target{Role: reader.Label, Label: t.Label, Parent: id})
 	} else {
 		t.Key = RowKey(id, box.ID)
@@ -224,6 +225,7 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale
 	if needed <= line.W {
 		line.CutLeft(w.Text(line, clock, labelStyle.In(ink)) + space)
 	}
+	// The text goes beside the time if it fits there, or cut short if no line follows. The rest goes on the lines below.
 	fitsWhole := w.Width(texts[0], plain) <= line.W
 	isWorthCutting := hasOneLine && line.W >= minTextWidth
 	if fitsWhole || isWorthCutting {
