@@ -38,16 +38,17 @@ func entryOfRow(row string) (plan.EntryID, bool) {
 	return plan.EntryID(id), is
 }
 
-// blockForm blocks some hours of one desk, or shows such a block.
+// blockForm makes a block, or shows a saved one. A block is a calendar entry that keeps some hours of one desk free of
+// appointments, for example for a meeting.
 type blockForm struct {
-	entry      plan.EntryID // the same on a second try, which then cannot block twice
+	entry      plan.EntryID // chosen when the form opens, so that saving twice makes only one block
 	isStored   bool         // the form shows a saved block
 	desk       plan.DeskID
 	day, hours string
 	reason     string
-	hadReason  bool         // one was typed, so its field stays even if no appointment is hit any more
+	hadReason  bool         // a reason was typed, so its field stays even if the block no longer calls anybody off
 	wasTried   bool         // faults are shown only after a try to save
-	warnedOf   []booking.ID // those whom the last Enter would have called off
+	warnedOf   []booking.ID // the appointments of which the first Enter has warned; see enterBlock
 }
 
 func (f blockForm) isOpen() bool { return f.entry != "" }
@@ -64,7 +65,8 @@ func blockEntry(s session.Session, id plan.EntryID, desk plan.DeskID, day calend
 	}
 }
 
-// blockableDesks returns the viewer's own desk, or in Management all within her rights.
+// blockableDesks returns the viewer's own desk, or in Management all desks within her rights. An office that has not yet been
+// upgraded to plan.StaffLevel knows no blocks, and gets no desks.
 func blockableDesks(s session.Session) []plan.Desk {
 	return slices.DeleteFunc(slices.Clone(s.Office.Plan.Desks), func(d plan.Desk) bool {
 		// The rights are tested with a made-up block, which is never sent.
@@ -78,6 +80,7 @@ func (m *Model) newBlock(s session.Session, day calendar.Date) {
 	if !m.clearSide() {
 		return
 	}
+	// The model has no randomness, so a unique ID is made from the time, the clerk and a counter.
 	id := booking.Digest(fmt.Sprint(int64(s.Now), s.Viewer.Desk.ID, s.Viewer.Person, m.newTag()))
 	m.block = blockForm{entry: plan.EntryID("block-" + id[:12]), day: calendartext.Date(day)}
 	if desks := blockableDesks(s); len(desks) == 1 {
@@ -99,7 +102,7 @@ func (m *Model) openBlock(s session.Session, id plan.EntryID) {
 	m.selected = blockRow + string(id)
 }
 
-// refreshBlock closes the form once its entry is saved or gone.
+// refreshBlock closes the form when its new block appears in the plan, or when the saved block that it shows is removed.
 func (m *Model) refreshBlock(s session.Session) {
 	if !m.block.isOpen() {
 		return
@@ -146,16 +149,17 @@ func (f blockForm) reasonFault() phrase.Text {
 	return phrase.Text{}
 }
 
-// wantedNames adds to the surnames in sight those that the form lists, which may be of another week or department.
+// wantedNames returns the encrypted contacts whose surnames are needed: those that the diary shows, and those of the
+// appointments that a new block would affect. The latter may be of another week or department.
 func (m *Model) wantedNames(s session.Session, c *content) []boxID {
-	wanted := slices.Clip(c.named)
+	wanted := slices.Clip(c.namesToOpen)
 	if !m.block.isOpen() || m.block.isStored {
 		return wanted
 	}
 	if e, wrongField, _ := m.block.read(s); wrongField == "" {
-		for _, seat := range slices.Concat(hits(s, e)) { // both the lost and the passed
+		for _, seat := range slices.Concat(hits(s, e)) { // joins the two lists that hits returns
 			b := seat.Booking
-			lacksName := b.Contact.HasName && !c.isNamed[b.ID]
+			lacksName := b.Contact.HasName && !c.wantsName[b.ID]
 			if lacksName && s.Sees(b) >= booking.InOutline && c.mayOpen(s, b) {
 				wanted = append(wanted, boxOf(b))
 			}
@@ -164,16 +168,16 @@ func (m *Model) wantedNames(s session.Session, c *content) []boxID {
 	return wanted
 }
 
-// hits returns the appointments that a block would leave without a desk, and those that a colleague would get. It seats
-// the day twice, without the block and with it. For example, desk 1 blocks 10:00–12:00. Its 10:00 is passed to desk 2,
-// which is free then. Its 11:00 is lost, because desk 2 has an appointment of its own.
+// hits returns the appointments that a block would leave without a desk, and those that a colleague would get. It assigns the
+// day's appointments to desks twice, without the block and with it. For example, desk 1 blocks 10:00–12:00. Its 10:00 is
+// passed to desk 2, which is free then. Its 11:00 is lost, because desk 2 has an appointment of its own.
 func hits(s session.Session, e plan.CalendarEntry) (lost, passed []booking.Seat) {
 	p, day := &s.Office.Plan, e.When.Bounds().From
-	e.Version = p.CalendarVersion + 1
+	e.Version = p.CalendarVersion + 1 // the version that saving would give the entry
 	before := s.Bookings.SeatsAt(p, day, s.Now)
 	for i, after := range s.Bookings.SeatsAt(p.WithEntry(e), day, s.Now) {
 		switch was := before[i].Desk; {
-		case was == "" || after.Withdrawn || after.At < s.Now: // it has no place to lose
+		case was == "" || after.Withdrawn || after.At < s.Now: // it had no desk anyway, is called off already, or is past
 		case s.IsDisplaced(after):
 			lost = append(lost, after)
 		case was == e.Who.Desks[0] && after.Desk != was && after.Desk != "":
@@ -254,7 +258,8 @@ func (pb *pageBuilder) blockPage() {
 	}
 	save := pb.Button(BlockSaveID, phrase.T("diary.block_save"), func() { pb.intents = pb.saveBlock(s) })
 	if len(lost) > 0 {
-		pb.FooterButton(builder.Danger(save), "") // Enter in a field would press a primary one unasked
+		// Enter in a field presses the primary button. This one calls appointments off, so it must not be primary.
+		pb.FooterButton(builder.Danger(save), "")
 	} else {
 		pb.PrimaryButton(save, "")
 	}
@@ -302,7 +307,8 @@ func (pb *pageBuilder) storedBlockPage() {
 	if e.Reason != "" {
 		pb.Body(phrase.T("pause.reason", "Reason", e.Reason))
 	}
-	if !e.ByDesk && pb.s.AtDesk() { // Management made it; without PINs, only this note keeps a clerk from removing it
+	// Tell the clerk if Management made the block. In an office without PINs, nothing else keeps her from removing it.
+	if !e.ByDesk && pb.s.AtDesk() {
 		pb.Body(phrase.T("blocked.from_above"))
 	}
 	c := queue.RemoveEntry{Entry: e.ID, Version: e.Version}
@@ -311,7 +317,7 @@ func (pb *pageBuilder) storedBlockPage() {
 	switch r := pb.s.Forbids(c); {
 	case r == nil:
 		why = phrase.T("diary.block_restores")
-	case r.Code != office.NoRight: // the refusal's own text stays
+	case r.Code != office.NoRight: // rights are not the obstacle, so why keeps the text from Allow
 	case e.Who.Desks[0] != pb.s.Viewer.Desk.ID && e.ByDesk:
 		why = phrase.T("blocked.ask_desk")
 	case !e.ByDesk && pb.s.AtDesk():

@@ -12,10 +12,11 @@ import (
 	"okienko/office/queue"
 )
 
-// askAgainAfter is how long a box (an encrypted contact) that did not open is left alone. The computer with its key may be off.
+// askAgainAfter is the wait before another try to decrypt a surname. The computer that can decrypt it may be off.
 const askAgainAfter = time.Minute
 
-// boxID names one version of a booking's encrypted contact. A corrected contact has another key.
+// boxID names a box: a resident's contact, encrypted with a key of its own. A corrected contact is encrypted with a new key,
+// so the key's name tells the versions apart.
 type boxID struct {
 	booking booking.ID
 	key     string
@@ -23,15 +24,14 @@ type boxID struct {
 
 func boxOf(b booking.Booking) boxID { return boxID{b.ID, b.Contact.Key} }
 
-// boxes holds what members have read from the sealed boxes that are in sight. A box is a resident's encrypted contact,
-// which only a computer with its key can open.
+// boxes holds the decrypted contacts of the appointments on screen. The window asks a member to open (decrypt) them.
 type boxes struct {
-	opened   map[boxID]booking.Contact // zero for one that did not open
-	failedAt queue.Moment              // when a box last failed to open
+	opened   map[boxID]booking.Contact // an empty Contact means that the box could not be opened
+	failedAt queue.Moment              // when a box last failed to open; zero if none has
 	off      []machines.ID             // the computers that were then found off
-	asked    []boxID
-	tag      string // of the request for asked, until it is answered
-	revision int    // rises with each answer, so that the cached content is made anew
+	asked    []boxID                   // the boxes of the request that is under way
+	tag      string                    // identifies that request; empty if none is under way
+	revision int                       // rises with each answer, so that the cached content is made anew
 }
 
 // take stores the answer for the boxes that were asked for. It keeps no remarks, which only the card shows.
@@ -39,6 +39,7 @@ func (x *boxes) take(a session.Answer, now queue.Moment) {
 	opened := make(map[boxID]booking.Contact, len(x.opened)+len(x.asked))
 	maps.Copy(opened, x.opened)
 	for _, id := range x.asked {
+		// The answer to OpenContacts has whole contacts. The others have only surnames.
 		c, isWhole := a.Contacts[id.booking]
 		c.Remark = ""
 		if !isWhole {
@@ -53,7 +54,7 @@ func (x *boxes) take(a session.Answer, now queue.Moment) {
 	x.revision++
 }
 
-// keepOnly forgets what is out of sight, corrected, erased or no longer permitted.
+// keepOnly forgets all but the wanted contacts, so that none stays in memory once it has left the screen.
 func (x *boxes) keepOnly(wanted []boxID) {
 	kept := make(map[boxID]booking.Contact)
 	for _, id := range wanted {
@@ -113,13 +114,14 @@ func (m *Model) askForBoxes(s session.Session, c *content) (intents []Intent) {
 	if !s.Current {
 		return nil
 	}
+	// With Abs, a clock that was set far back does not put off the next try.
 	retries := m.names.failedAt != 0 && s.Now.Since(m.names.failedAt).Abs() >= askAgainAfter
 	ids := m.names.ask(m.wantedNames(s, c), retries, m.newTag)
 	if ids != nil {
 		intents = append(intents, session.OpenNames{Tag: m.names.tag, Bookings: ids})
 	}
 	const retriesNumbers = false
-	ids = m.numbers.ask(c.numbered, retriesNumbers, m.newTag)
+	ids = m.numbers.ask(c.numbersToOpen, retriesNumbers, m.newTag)
 	if ids != nil {
 		intents = append(intents, session.OpenContacts{Tag: m.numbers.tag, Bookings: ids})
 	}

@@ -30,7 +30,7 @@ func (m Model) Side(s session.Session) (page.Page, bool) {
 
 // SideFocusNo is FocusNo for the page beside the diary. It changes with each new card, and when a card moves its focus.
 func (m Model) SideFocusNo() int {
-	const movesPerCard = 1024
+	const movesPerCard = 1024 // more than a card is likely to make, so that two cards give different results
 	return m.cardNo*movesPerCard + m.Card.FocusNo()
 }
 
@@ -45,7 +45,9 @@ func (m *Model) Open(s session.Session, id booking.ID) []Intent {
 	if !m.clearSide() {
 		return m.refresh(s)
 	}
-	if m.aside.Booking() == id { // it was booked after all
+	// The clerk may have put a new appointment's card aside before the office confirmed it. The appointment now exists, so
+	// that card is no longer needed.
+	if m.aside.Booking() == id {
 		m.aside = card.Model{}
 	}
 	m.turnTo(s, b)
@@ -57,7 +59,8 @@ func (m *Model) Open(s session.Session, id booking.ID) []Intent {
 // Book begins a new appointment, or returns to a half-made one.
 func (m *Model) Book(s session.Session) []Intent { return m.BookFrom(s, card.Start{}) }
 
-// BookFrom is Book with something chosen already. A half-made appointment goes first, since it would be lost.
+// BookFrom is Book with something chosen already. If the clerk has put a half-made appointment aside, that one reopens instead
+// and start is ignored, so that her work is not lost.
 func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 	m.isShown = true
 	if why := whyNoBooking(s); !why.Empty() {
@@ -71,7 +74,7 @@ func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 		m.Card = m.aside
 		m.cardNo = m.asideNo
 		m.aside = card.Model{}
-		if start.At != 0 { // the chosen time is not taken, so the clerk is told why
+		if start.At != 0 { // she has clicked on a time, and must learn why the card shows another
 			m.line = page.Warn("diary.finish_card")
 		}
 	default:
@@ -80,7 +83,8 @@ func (m *Model) BookFrom(s session.Session, start card.Start) []Intent {
 	return m.refresh(s)
 }
 
-// LateBooking returns an appointment that was booked from here, but whose code nobody has seen.
+// LateBooking returns an appointment that was booked from this window, but whose code nobody has seen. That happens when the
+// clerk leaves the card before the office confirms the booking.
 func (m Model) LateBooking(s session.Session) (booking.Booking, bool) {
 	for _, id := range m.unseen {
 		isInSight := m.isShown && m.Card.IsOpen() && m.Card.Booking() == id
@@ -110,7 +114,8 @@ func (m *Model) putAside() {
 	m.Card = card.Model{}
 }
 
-// clearSide makes room beside the diary, unless that would lose a correction.
+// clearSide closes the card or form beside the diary, and reports whether it could. If an existing appointment's card has
+// unsaved work, it stays open and the clerk is warned.
 func (m *Model) clearSide() bool {
 	m.putAside()
 	if m.holdsWork() {
@@ -121,7 +126,7 @@ func (m *Model) clearSide() bool {
 	return true
 }
 
-// turnTo selects an appointment.
+// turnTo selects an appointment, and turns to its day unless it is listed already.
 func (m *Model) turnTo(s session.Session, b booking.Booking) {
 	if m.content(s).index(string(b.ID)) < 0 {
 		m.showDay(s, s.Bookings.Zone.Date(b.At))
@@ -137,7 +142,7 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 		return nil
 	}
 	intents := m.fromCard(m.cardNo, m.Card.Refresh(s))
-	// The card now shows the saved appointment, and with it the code.
+	// Once the card shows the saved appointment, the clerk has seen its code.
 	if i := slices.Index(m.unseen, m.Card.Booking()); i >= 0 && !m.Card.IsNew() {
 		m.unseen = slices.Delete(slices.Clone(m.unseen), i, i+1)
 	}
@@ -145,9 +150,9 @@ func (m *Model) refreshCard(s session.Session) []Intent {
 		return intents
 	}
 	b, exists := s.Bookings.Booking(m.Card.Booking())
-	hasTurned := m.followed.ID == b.ID && m.followed.At == b.At
+	hasTurned := m.turnedTo.ID == b.ID && m.turnedTo.At == b.At
 	if exists && !hasTurned {
-		m.followed.ID, m.followed.At = b.ID, b.At
+		m.turnedTo.ID, m.turnedTo.At = b.ID, b.At
 		m.turnTo(s, b)
 	}
 	return intents
@@ -192,7 +197,8 @@ func (m *Model) fromCard(cardNo int, intents []Intent) []Intent {
 	return intents
 }
 
-// cutCardNo undoes fromCard. A tag has no number if the host has called the card itself.
+// cutCardNo splits a tag from fromCard into the card's own tag and its number. If the hosting window has called Model.Card
+// directly, the tag has no number and belongs to the present card.
 func (m *Model) cutCardNo(tag string) (string, int) {
 	tag, digits, _ := strings.Cut(tag, "#")
 	if cardNo, err := strconv.Atoi(digits); err == nil {

@@ -22,7 +22,7 @@ type content struct {
 	query query
 
 	title          phrase.Text
-	days           []page.DiaryDay // none beside what a search has found
+	days           []page.DiaryDay // the week's columns; nil while search results or the list to ring are shown
 	heading, empty phrase.Text
 	seats          []booking.Seat
 	rows           []page.Row // of the seats and of the day's blocks
@@ -30,9 +30,9 @@ type content struct {
 	calls          []call
 	scopes         []page.Row
 
-	named, numbered []boxID                 // the encrypted contacts whose surnames, and whose telephone numbers, are to be shown
-	isNamed         map[booking.ID]bool     // the bookings in named
-	opens           map[plan.ServiceID]bool // see mayOpen
+	namesToOpen, numbersToOpen []boxID                 // the encrypted contacts to decrypt for surnames, and for telephone numbers
+	wantsName                  map[booking.ID]bool     // the bookings in namesToOpen
+	opens                      map[plan.ServiceID]bool // the cache of mayOpen
 
 	canBook, canBlock, hasNames bool
 }
@@ -59,7 +59,8 @@ func (c *content) index(row string) int {
 func (m *Model) content(s session.Session) *content {
 	key := contentKey{
 		bookings: s.Bookings.Revision, names: m.names.revision, numbers: m.numbers.revision, plan: s.Office.Plan.Version(),
-		minute: (s.Now - 1).Time().Truncate(time.Minute), // people are late just after a whole minute
+		// A resident due at 10:00 is late only after 10:00 sharp. The -1 makes the key change then, and not a moment before.
+		minute: (s.Now - 1).Time().Truncate(time.Minute),
 		person: s.Viewer.Person, desk: s.Viewer.Desk.ID, noPINs: s.Viewer.NoPINs, lang: s.Lang,
 		text: m.text, day: cmp.Or(m.day, s.Today()), scope: m.scope, search: m.search.searchState, ringing: m.ringing,
 	}
@@ -67,17 +68,17 @@ func (m *Model) content(s session.Session) *content {
 		return m.cache
 	}
 	c := &content{
-		key:      key,
-		query:    readQuery(s, m.text, key.day),
-		calls:    calls(s, m.scope),
-		isNamed:  map[booking.ID]bool{},
-		opens:    map[plan.ServiceID]bool{},
-		canBook:  whyNoBooking(s).Empty(),
-		canBlock: len(blockableDesks(s)) > 0,
-		hasNames: hasNames(s),
+		key:       key,
+		query:     readQuery(s, m.text, key.day),
+		calls:     calls(s, m.scope),
+		wantsName: map[booking.ID]bool{},
+		opens:     map[plan.ServiceID]bool{},
+		canBook:   whyNoBooking(s).Empty(),
+		canBlock:  len(blockableDesks(s)) > 0,
+		hasNames:  hasNames(s),
 	}
 	for _, one := range scopes(s) {
-		// The usual scope is "", so "=" keeps its row's ID from being empty.
+		// The default scope is "", so "=" keeps its row's ID from being empty.
 		c.scopes = append(c.scopes, page.Row{ID: "=" + string(one), Text: one.name(s), On: one == m.scope})
 	}
 	// fillWeek and listCalls replace this title with their own.
@@ -86,7 +87,7 @@ func (m *Model) content(s session.Session) *content {
 	case m.ringing:
 		m.listCalls(s, c)
 		return c
-	case c.query.code != "" || c.query.isContact() || m.search.no != 0:
+	case c.query.code != "" || c.query.isContact() || m.search.serial != 0: // the last: a search of the contacts has been started
 		m.listFound(s, c)
 	default:
 		m.fillWeek(s, c)
@@ -100,7 +101,7 @@ func (m *Model) content(s session.Session) *content {
 // likeliest returns the appointment to select: the first whose holder is still expected. A clerk who has typed a time
 // or a code means the very first, even if its holder is late.
 func (m *Model) likeliest(s session.Session, seats []booking.Seat) booking.Seat {
-	if m.text != "" && m.search.no == 0 {
+	if m.text != "" && m.search.serial == 0 { // she has typed something, but has not searched the contacts for it
 		return seats[0]
 	}
 	for _, seat := range seats {
@@ -123,20 +124,20 @@ func (c *content) mayOpen(s session.Session, b booking.Booking) bool {
 	return c.opens[b.Service] && !b.Lost
 }
 
-// surname returns a booking's surname if that has come, and notes that it is wanted.
+// surname returns a booking's surname if it has been decrypted. It also lists the contact in c, so that refresh asks for it.
 func (m *Model) surname(s session.Session, c *content, b booking.Booking) phrase.Text {
 	if !b.Contact.HasName || !c.mayOpen(s, b) {
 		return phrase.Text{}
 	}
-	if !c.isNamed[b.ID] {
-		c.named = append(c.named, boxOf(b))
-		c.isNamed[b.ID] = true
+	if !c.wantsName[b.ID] {
+		c.namesToOpen = append(c.namesToOpen, boxOf(b))
+		c.wantsName[b.ID] = true
 	}
 	return phrase.Words(m.names.opened[boxOf(b)].Name)
 }
 
-// listDay lists this desk's appointments, those without a place and the blocks by time, then other desks'
-// appointments. After a typed time, and in Management, all go by time alone.
+// listDay lists the chosen day. First come, by time, this desk's appointments, those that have lost their desk, and the
+// blocked hours. Other desks' appointments come after them. In Management, or if a time was typed, only the time counts.
 func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blocks []page.Box) {
 	q := c.query
 	c.heading = phrase.Words(s.DayName(q.day))
@@ -156,7 +157,7 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	})
 	const (
 		own = iota
-		placeless
+		withoutDesk
 		ofOtherDesk
 	)
 	byTimeAlone := q.from != 0 || !s.AtDesk()
@@ -165,15 +166,16 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 		case byTimeAlone || seat.Desk == s.Viewer.Desk.ID:
 			return own
 		case s.IsDisplaced(seat):
-			return placeless
+			return withoutDesk
 		}
 		return ofOtherDesk
 	}
-	slices.SortStableFunc(c.seats, func(a, b booking.Seat) int { return rank(a) - rank(b) }) // the selection prefers her own
+	// likeliest selects from the front of c.seats, so the clerk's own appointments go there.
+	slices.SortStableFunc(c.seats, func(a, b booking.Seat) int { return rank(a) - rank(b) })
 	// Rows are sorted by their minute. Other desks' rows count as a day later, so her own 14:00 precedes their 9:00.
 	order := map[string]int{}
 	for _, b := range blocks {
-		if b.ID != "" && !q.narrowsDay() {
+		if b.ID != "" && !q.narrowsDay() { // a box without an ID is an absence that cannot be opened here
 			c.rows = append(c.rows, page.Row{ID: b.ID, Glyph: "dash", Number: session.Hour(calendar.TimeOfDay(b.From)), Text: b.Text})
 			order[b.ID] = b.From
 		}
@@ -189,7 +191,7 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	slices.SortStableFunc(c.rows, func(a, b page.Row) int { return order[a.ID] - order[b.ID] })
 }
 
-// row returns an appointment's row, with its desk or, without a week above it, its day.
+// row returns an appointment's row. Under a week the row names the desk, and among search results the date.
 func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	state, mustRing := c.state(s, seat)
 	r := page.Row{
@@ -221,6 +223,7 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	return r
 }
 
+// showsCode reports whether the viewer may see a booking's code: she has the right, or has just typed all of it herself.
 func (c *content) showsCode(s session.Session, b booking.Booking) bool {
 	return s.Sees(b) == booking.InFull || b.Code == c.query.code
 }

@@ -30,6 +30,7 @@ func (m Model) Selected(s session.Session) (booking.Booking, bool) {
 // TurnDay shows the nearest earlier (-1) or later (1) day that is today or has appointments.
 func (m *Model) TurnDay(s session.Session, direction int) []Intent {
 	from, best := m.Day(s), calendar.Date{}
+	// Compare returns -1 or 1, like direction. A nearer day lies between the shown day and the best one so far.
 	isNearer := func(d calendar.Date) bool {
 		isOnTheWay := d.Compare(from) == direction
 		comesBeforeBest := best.IsZero() || best.Compare(d) == direction
@@ -40,7 +41,7 @@ func (m *Model) TurnDay(s session.Session, direction int) []Intent {
 	}
 	for _, b := range s.Bookings.Bookings {
 		d := s.Bookings.Zone.Date(b.At)
-		stands := b.Code != "" && b.Phase != booking.Cancelled
+		stands := b.Code != "" && b.Phase != booking.Cancelled // a time that is only held has no code yet
 		if stands && isNearer(d) && m.scope.has(s, b) {
 			best = d
 		}
@@ -62,7 +63,7 @@ func (m *Model) showDay(s session.Session, d calendar.Date) {
 	m.day = d
 	m.selected = ""
 	m.text = ""
-	m.search = boxSearch{}
+	m.search = contactSearch{}
 	m.ringing = false
 }
 
@@ -97,7 +98,7 @@ func (m *Model) Enter(s session.Session) []Intent {
 	case m.block.isOpen():
 		return m.enterBlock(s)
 	case len(c.rows) == 0:
-		return m.searchBoxes(s)
+		return m.searchContacts(s)
 	}
 	return m.openRow(s, m.selected)
 }

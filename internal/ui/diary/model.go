@@ -31,35 +31,37 @@ type Model struct {
 	cardNo   int        // the number of Card, which tells its answers from those of earlier cards
 	aside    card.Model // a half-made booking, while something else is open
 	asideNo  int
-	unseen   []booking.ID // sent from here, but their codes have not been shown
+	unseen   []booking.ID // booked from this window, but the clerk has yet to see their codes
 	block    blockForm
-	followed booking.Booking // the ID and time that the week has last turned to after saving
+	turnedTo booking.Booking // only ID and At: the saved appointment that the week has last turned to
 
 	isShown  bool
-	day      calendar.Date // zero follows today
+	day      calendar.Date // the chosen day; zero stands for today, whichever day that is
 	scope    scope
 	text     string // in the search field
 	selected string // the ID of a row; "" until there is one
 	asList   bool
-	ringing  bool // the list to ring is shown
+	ringing  bool // the list of residents to telephone is shown
 	line     page.Line
 
-	search   boxSearch // in the residents' encrypted contacts, which are called boxes
-	names    boxes     // decrypted surnames
-	numbers  boxes     // decrypted telephone numbers
+	search   contactSearch // in the residents' encrypted contacts
+	names    boxes         // decrypted surnames
+	numbers  boxes         // decrypted telephone numbers
 	printing printJob
 	command  sentCommand
 
-	serial  int // numbers tags and cards; it outlives Forget, so that no late answer fits
+	// serial numbers the cards, and the tags that match answers to requests. Forget keeps it, so that a late answer is never
+	// taken for that of a newer request.
+	serial  int
 	focusNo int
 	cache   *content
 }
 
 // sentCommand is the diary's own last command.
 type sentCommand struct {
-	tag    string
-	done   phrase.Text
-	isLate bool
+	tag    string      // empty once the office has answered
+	done   phrase.Text // the message for its success
+	isLate bool        // it has timed out, so the clerk may send another
 }
 
 // Show brings the diary into sight, on today or on a LateBooking.
@@ -70,7 +72,7 @@ func (m *Model) Show(s session.Session) []Intent {
 	m.day = calendar.Date{}
 	m.selected = ""
 	m.asList = false
-	m.scope = usualScope
+	m.scope = defaultScope
 	m.focusNo++
 	if b, waits := m.LateBooking(s); waits {
 		return m.Open(s, b.ID)
@@ -84,14 +86,14 @@ func (m *Model) Resume(s session.Session) []Intent {
 	return m.refresh(s)
 }
 
-// Hide drops all that was decrypted of residents' contacts. Only a card with unsaved work stays.
+// Hide drops the decrypted contacts. The card stays only if it is for a new appointment or has unsaved work.
 func (m *Model) Hide() {
 	m.isShown = false
 	m.ringing = false
 	m.text = ""
 	m.line = page.Line{}
 	m.cache = nil
-	m.search = boxSearch{}
+	m.search = contactSearch{}
 	m.names = boxes{}
 	m.numbers = boxes{}
 	m.block = blockForm{}
@@ -109,7 +111,8 @@ func (m Model) Line() page.Line { return m.line }
 // FocusNo changes whenever the keyboard must go to the page's Focus.
 func (m Model) FocusNo() int { return m.focusNo }
 
-// Update applies the input of both pages, and answers. Any other message only brings the diary up to date.
+// Update applies a message: input on the diary or on the page beside it, or the result of a request or command. Any other
+// message only brings the diary up to date.
 func (m *Model) Update(s session.Session, msg any) []Intent {
 	intents := m.apply(s, msg)
 	return append(intents, m.refresh(s)...)
@@ -153,7 +156,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 // onAnswer takes the result of a session.Request. A tag that the diary does not await may be a card's.
 func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	switch a.Tag {
-	case "": // would match any of the tags below that awaits nothing
+	case "": // the tags below are empty while nothing is awaited, and must not match then
 	case m.names.tag:
 		m.names.take(a, s.Now)
 	case m.numbers.tag:
@@ -174,7 +177,7 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 func (m *Model) onAnswered(s session.Session, a feed.Answered) []Intent {
 	switch {
 	case !session.OwnsTag(a.Tag):
-	case a.Tag != m.command.tag:
+	case a.Tag != m.command.tag: // a card sent the command
 		var cardNo int
 		a.Tag, cardNo = m.cutCardNo(a.Tag)
 		isCardInSight := cardNo == m.cardNo && m.Card.IsOpen()
@@ -195,7 +198,7 @@ func (m *Model) onAnswered(s session.Session, a feed.Answered) []Intent {
 	return nil
 }
 
-// refresh follows the office, and asks for the names and numbers that are missing.
+// refresh brings the diary up to date with the office, and asks for the surnames and telephone numbers that are missing.
 func (m *Model) refresh(s session.Session) []Intent {
 	if !m.isShown {
 		return nil
@@ -205,11 +208,11 @@ func (m *Model) refresh(s session.Session) []Intent {
 	c := m.content(s)
 	if c != m.cache {
 		m.names.keepOnly(m.wantedNames(s, c))
-		m.numbers.keepOnly(c.numbered)
+		m.numbers.keepOnly(c.numbersToOpen)
 	}
 	m.cache = c
-	hasLeftCalls := m.ringing && c.index(m.selected) < 0
-	if m.selected == "" || hasLeftCalls {
+	isSelectedCallGone := m.ringing && c.index(m.selected) < 0
+	if m.selected == "" || isSelectedCallGone {
 		m.selected = c.first
 	}
 	return slices.Concat(intents, m.askForBoxes(s, c))
@@ -222,7 +225,8 @@ func (m *Model) newTag() string {
 
 func (m *Model) warn(t phrase.Text) { m.line = page.Line{Weight: page.Warning, Text: t} }
 
-// send gives a command, unless it cannot be answered now. All of the diary's own can be repeated without harm.
+// send sends a command, or tells the clerk why it cannot. A command that has timed out does not hold up the next: it may still
+// take effect, but the diary's commands do no harm when repeated.
 func (m *Model) send(s session.Session, c office.Command, done phrase.Text) []Intent {
 	switch r := s.Forbids(c); {
 	case r != nil:

@@ -87,7 +87,8 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	s, day := pb.s, c.query.day
 	add(EarlierID, "diary.week_before", page.PreviousGlyph, func() { pb.showDay(s, day.AddDays(-7)) })
 	add(LaterID, "diary.week_after", page.NextGlyph, func() { pb.showDay(s, day.AddDays(7)) })
-	// Once everybody has been rung, the note that leads to the list is gone. This button lets a tick be taken back.
+	// A note leads to the list of residents to ring, but only until all are ticked off as told. This button then takes over,
+	// so that the clerk can still undo a wrong tick.
 	if len(c.calls) > 0 && len(stillOpen(c.calls)) == 0 {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
@@ -99,7 +100,8 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	if c.canBlock {
 		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
 	}
-	if pb.asList { // near the end, since a narrow toolbar moves its first buttons into a menu
+	// A narrow toolbar moves its first buttons into a menu. The way back to the week stands near the end to stay in sight.
+	if pb.asList {
 		add(WeekID, "diary.show_week", "", func() { pb.asList = false })
 	}
 	if c.canBook {
@@ -127,8 +129,10 @@ func (pb *pageBuilder) addSearch(c *content) {
 	field.Bare = true
 	field.Amended = true
 	builder.On(pb.Builder, SearchID, func(by page.Stepped) { pb.step(pb.s, by.By) })
-	if c.days != nil && pb.boxText(pb.s, c.query) != "" { // "Piątek" was read as Friday, but may be a surname
-		pb.Actions("diary/ways", pb.Button(SurnameID, phrase.T("diary.find_surname"), func() { pb.intents = pb.searchBoxes(pb.s) }))
+	// The week is still shown, although the text could be a surname: "Piątek" is both a name and Friday. This button searches
+	// for it as a name.
+	if c.days != nil && pb.contactToFind(pb.s, c.query) != "" {
+		pb.Actions("diary/ways", pb.Button(SurnameID, phrase.T("diary.find_surname"), func() { pb.intents = pb.searchContacts(pb.s) }))
 	}
 }
 
@@ -184,6 +188,8 @@ func (pb *pageBuilder) bookAt(p page.PickedTime) {
 // whyNoBooking says why the viewer can book nothing at all.
 func whyNoBooking(s session.Session) phrase.Text {
 	p := &s.Office.Plan
+	// Until the office is upgraded to plan.StaffLevel, staff can book only services that have an offer: hours set up for
+	// appointments.
 	needsOffer := !s.AtLevel(plan.StaffLevel)
 	isBookable := func(v plan.Service) bool {
 		if needsOffer && !p.TakesBookings(v.ID) {

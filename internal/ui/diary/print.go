@@ -14,10 +14,10 @@ import (
 
 // printJob is a day's list that waits for its surnames, and then for the printer.
 type printJob struct {
-	tag        string
+	tag        string // identifies the awaited request; empty if no print is under way
 	day        calendar.Date
 	scope      scope
-	isSent     bool // to the printer; until then, the awaited answer is the surnames
+	isSent     bool // the list has gone to the printer; until then, the surnames are awaited
 	lacksNames bool
 }
 
@@ -49,6 +49,8 @@ func (m *Model) Print(s session.Session) []Intent {
 	case len(entries) == 0:
 		m.line = page.Warn("diary.nothing_to_print")
 		return nil
+	// Print without surnames if the clerk may read none, the office is out of reach, or it has not yet been upgraded to the
+	// feature level that stores them.
 	case ids == nil || !s.Current || !s.AtLevel(plan.StaffLevel):
 		return m.printList(s, nil)
 	}
@@ -67,8 +69,8 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 	}
 	j.tag, j.isSent = m.newTag(), true
 	department, _ := j.scope.department(s)
-	// DayList takes the zone for all its times from the time of printing. Summer time may begin or end before the printed
-	// day, so printedAt is what the clock reads now, but in that day's zone.
+	// DayList shows every time with the UTC offset of printedAt. A list printed on Friday for a Monday after the clocks change
+	// would be an hour off. So printedAt is what the clock reads now, but with the offset of the listed day.
 	noon, _ := s.Bookings.Zone.Moment(j.day, 12*60)
 	today := s.Today()
 	minute := int(s.Bookings.Zone.TimeOfDay(s.Now))

@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	minCodeDigits   = 3  // begin a search by code
+	minCodeDigits   = 3  // so many digits begin a search by code
 	keptDays        = 7  // how far back a date without a year may lie
-	maxAbbreviation = 3  // letters of a weekday
+	maxAbbreviation = 3  // the letters in a weekday's short name, such as "Wed"
 	maxQueryWords   = 40 // more are a pasted text, in which it is not worth comparing each word with each service
 )
 
@@ -62,7 +62,7 @@ func typedPhone(s session.Session, typed string) string {
 	return s.Phone(number)
 }
 
-// readQuery reads the field. day holds unless the text names another.
+// readQuery reads the search field. The result has the given day, unless the text names another.
 func readQuery(s session.Session, typed string, day calendar.Date) query {
 	phone, code := typedPhone(s, typed), typedCode(typed)
 	switch {
@@ -84,7 +84,9 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 	if len(words) > maxQueryWords {
 		return query{day: day, words: strings.Join(words, " ")}
 	}
-	for _, whole := range []string{typed, strings.Join(words, " ")} { // first, since a month may begin like a service
+	// Try the whole text as a date first, with and without its prepositions. Word by word, a month could be mistaken for a
+	// service whose name begins alike.
+	for _, whole := range []string{typed, strings.Join(words, " ")} {
 		if q, dated := readDay(s, whole); dated {
 			return q
 		}
@@ -97,7 +99,8 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 			rest = append(rest, word)
 		}
 	}
-	// The words are tried as typed, and then with the first one last, so that "10:00 jutro" becomes "jutro 10:00".
+	// readDay wants the day before the time. Turn 0 tries the words as typed. Turn 1 moves the first word to the end, so that
+	// "10:00 tomorrow" becomes "tomorrow 10:00".
 	for turn := range min(2, len(rest)) {
 		turned := slices.Concat(rest[turn:], rest[:turn])
 		if q, dated := readDay(s, strings.Join(turned, " ")); dated {
@@ -106,7 +109,8 @@ func readWords(s session.Session, typed string, day calendar.Date) query {
 		}
 	}
 	text, from, _ := session.CutHour(strings.Join(rest, " "))
-	if !hasDigit(text) { // otherwise an unfinished code or date
+	// What is left may be a surname. With digits it is an unfinished code or date, and is ignored.
+	if !hasDigit(text) {
 		service = append(service, text)
 	}
 	return query{day: day, words: strings.Join(service, " "), from: from}
@@ -128,8 +132,8 @@ func firstKeptDay(s session.Session) calendar.Date { return s.Today().AddDays(-k
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
 
-// meansService reports whether a typed word is about a service. A service's name wins over a day's name, but its
-// keyword does not: "mon" is Monday, whatever "money" finds.
+// meansService reports whether a typed word is about a service. A word that fits a service's name always is. One that fits
+// only a keyword must not also name a day or a month: "mon" is Monday, even if a service has the keyword "money".
 func meansService(s session.Session, word string) bool {
 	if hasDigit(word) {
 		return false
@@ -156,7 +160,9 @@ func searchedDay(s session.Session, words string) (calendar.Date, bool) {
 		return day, true
 	}
 	isShort := utf8.RuneCountInString(strings.TrimSpace(words)) <= maxAbbreviation
-	if isShort && !hasDigit(words) && len(s.MatchingServices(words)) > 0 { // in Polish, "węd" begins "wędkarska", not "Wednesday"
+	// ReadFirstDay would take "węd" for the English "Wed". A Polish clerk is typing "wędkarska" (fishing), so a short word
+	// that finds a service is no day.
+	if isShort && !hasDigit(words) && len(s.MatchingServices(words)) > 0 {
 		return calendar.Date{}, false
 	}
 	return calendartext.ReadFirstDay(words, s.Today(), firstKeptDay(s))

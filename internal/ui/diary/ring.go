@@ -13,7 +13,7 @@ import (
 	"okienko/office/booking"
 )
 
-// call is somebody on the list to ring.
+// call is a row of the list to ring: a resident whom staff must telephone about an appointment.
 type call struct {
 	booking.Booking
 	news   phrase.Text    // what to say
@@ -22,7 +22,7 @@ type call struct {
 }
 
 // ToRing returns those whom the viewer has still to ring.
-func ToRing(s session.Session) []booking.Booking { return stillOpen(calls(s, usualScope)) }
+func ToRing(s session.Session) []booking.Booking { return stillOpen(calls(s, defaultScope)) }
 
 // CallsText asks to ring some people, or to tell them if one may have no number.
 func CallsText(list []booking.Booking) phrase.Text {
@@ -41,16 +41,16 @@ func stillOpen(all []call) (list []booking.Booking) {
 	return list
 }
 
-// calls returns the list to ring, by time: who has not learnt of a change, has no place, or may have missed a message.
-// Each is listed once, for the first of these reasons. A clerk who looks at another department keeps her own calls, and
-// gets that department's too if she may book for it.
+// calls returns the list to ring, by time. A resident is listed once, for the first reason that applies: she has not learnt of
+// a change, her appointment has lost its hours or desk, or she may have missed a message. A clerk who looks at another
+// department keeps her own calls, and gets that department's too if she may book for it.
 func calls(s session.Session, shown scope) (all []call) {
 	isListed := map[booking.ID]bool{}
 	add := func(c call) {
 		if replacement := s.Replacement(c.Booking); !replacement.Empty() {
 			c.news = s.Join(c.news, replacement)
 		}
-		isInScope := usualScope.has(s, c.Booking) || shown.has(s, c.Booking)
+		isInScope := defaultScope.has(s, c.Booking) || shown.has(s, c.Booking)
 		if isListed[c.ID] || !isInScope {
 			return
 		}
@@ -69,7 +69,8 @@ func calls(s session.Session, shown scope) (all []call) {
 		}
 	}
 	for _, b := range s.Bookings.Troubled(s.Now) {
-		if s.Bookings.Flood != 0 && s.Bookings.InFlood(b, s.Now) { // probably a robot's booking, with nobody to ring
+		// Flood is set after a suspicious rush of on-line bookings. Those are probably a robot's, with nobody to ring.
+		if s.Bookings.Flood != 0 && s.Bookings.InFlood(b, s.Now) {
 			continue
 		}
 		news := phrase.T("unreached." + string(b.Trouble))
@@ -84,7 +85,7 @@ func calls(s session.Session, shown scope) (all []call) {
 
 func newsText(s session.Session, b booking.Booking) phrase.Text {
 	switch {
-	case b.News == booking.MovedMail && b.Was != 0 && b.Was != b.At:
+	case b.News == booking.MovedMail && b.Was != 0 && b.Was != b.At: // Was, if set, is the time that the resident still expects
 		return phrase.T("diary.moved_from", "When", calendartext.Date(s.Bookings.Zone.Date(b.Was))+" "+s.Clock(b.Was))
 	case b.News == booking.MovedMail:
 		return phrase.T("diary.changed")
@@ -109,6 +110,8 @@ func (c *content) call(id booking.ID) (call, bool) {
 func (c *content) state(s session.Session, seat booking.Seat) (session.Mark, bool) {
 	one, isListed := c.call(seat.ID)
 	mustRing := isListed && !one.isDone
+	// A call that is due replaces the state of a coming appointment. For one that has lost its desk, s.State has its own
+	// warning.
 	if mustRing && !s.IsDisplaced(seat) && seat.At >= s.Now {
 		if seat.Lost || !seat.Contact.CanReach() {
 			return session.Mark{Glyph: "warning", Text: s.Join(one.news, s.Reach(seat.Booking))}, true
@@ -148,7 +151,8 @@ func (m *Model) listCalls(s session.Session, c *content) {
 		name, number := m.nameAndNumber(s, c, one.Booking)
 		r := page.Row{ID: string(one.ID), Glyph: "phone", Number: s.Clock(one.At), Warn: !one.isDone, Text: s.Join(number, name)}
 		reason := s.Bookings.WhyWithdrawn(s.Office, one.Booking).In(s.Lang)
-		// The booking's own reason counts only if it explains this news. Otherwise it is left from an earlier move.
+		// one.Reason is what staff typed when they last moved or cancelled the appointment. If they moved it and a closure
+		// then took the new time away, that text is out of date, and the closure's reason stays.
 		wasMoved := one.News == booking.MovedMail && !one.Withdrawn
 		if one.Phase == booking.Cancelled || wasMoved {
 			reason = cmp.Or(one.Reason, reason)
@@ -166,7 +170,8 @@ func (m *Model) listCalls(s session.Session, c *content) {
 	}
 }
 
-// nameAndNumber says how somebody can be reached, as far as that is known, and notes that it is wanted.
+// nameAndNumber returns a resident's surname and her number or mail address, or a text that stands in for a missing number. It
+// also lists the contact in c, so that refresh has it decrypted.
 func (m *Model) nameAndNumber(s session.Session, c *content, b booking.Booking) (name, number phrase.Text) {
 	switch {
 	case b.Lost:
@@ -176,7 +181,7 @@ func (m *Model) nameAndNumber(s session.Session, c *content, b booking.Booking) 
 	case !c.mayOpen(s, b):
 		return name, phrase.T("displaced.has_contact")
 	}
-	c.numbered = append(c.numbered, boxOf(b))
+	c.numbersToOpen = append(c.numbersToOpen, boxOf(b))
 	switch opened, has := m.numbers.opened[boxOf(b)]; {
 	case !has:
 		return name, phrase.T("displaced.has_contact")
@@ -201,7 +206,8 @@ func (pb *pageBuilder) addCallsNote(c *content) {
 	}
 }
 
-// callsTitle returns the key of the list's name.
+// callsTitle returns the catalogue key of the list's title, which says "tell" instead of "ring" if somebody may have no
+// number.
 func (c *content) callsTitle() string {
 	if slices.ContainsFunc(c.calls, func(one call) bool { return session.MayHaveOnlyMail(one.Booking) }) {
 		return "diary.to_tell"
@@ -222,7 +228,7 @@ func (pb *pageBuilder) addCallsToolbar(c *content) {
 		dismissAll := func() { pb.intents = pb.send(pb.s, troubles, phrase.T("unreached.line_done")) }
 		items = append(items, pb.Button(DismissID, phrase.T("diary.dismiss_all"), dismissAll))
 	}
-	if slices.ContainsFunc(c.numbered, pb.numbers.hasFailed) {
+	if slices.ContainsFunc(c.numbersToOpen, pb.numbers.hasFailed) {
 		items = append(items, pb.callsButton("diary.show_numbers"))
 	}
 	items = append(items, pb.Button(WeekID, phrase.T("diary.show_week"), func() { pb.showDay(pb.s, c.query.day) }))
@@ -233,7 +239,7 @@ func (pb *pageBuilder) addCallsToolbar(c *content) {
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 }
 
-// addTick adds the tick of the selected person, which stands in that person's row.
+// addTick adds to the selected row the tick box for "told". A row that cannot be ticked off gets advice instead.
 func (pb *pageBuilder) addTick(c *content) {
 	switch one, isSelected := c.call(booking.ID(pb.selected)); {
 	case one.tick != nil:

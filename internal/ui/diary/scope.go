@@ -10,21 +10,21 @@ import (
 	"okienko/office/plan"
 )
 
-// scope says whose appointments the week has: one of these two, or a department's ID.
+// scope says whose appointments the diary shows. It is a department's ID, or one of the two constants below.
 type scope string
 
 const (
-	usualScope scope = ""  // at a desk, the residents whom it receives or takes over; in Management, all
-	wholeScope scope = "*" // all that the viewer sees
+	defaultScope scope = ""  // at a desk, the residents whom it receives or takes over; in Management, all
+	wholeScope   scope = "*" // all that the viewer sees
 )
 
 // has reports whether an appointment belongs to the scope.
 func (c scope) has(s session.Session, b booking.Booking) bool {
 	p := &s.Office.Plan
 	switch {
-	case c == usualScope && s.AtDesk():
+	case c == defaultScope && s.AtDesk():
 		return s.Viewer.Receives(p, b.Service) || s.Viewer.TakesOver(p, b)
-	case c != usualScope && c != wholeScope:
+	case c != defaultScope && c != wholeScope:
 		if service, _ := p.Service(b.Service); service.Department != plan.DepartmentID(c) {
 			return false
 		}
@@ -38,12 +38,12 @@ func (c scope) services(s session.Session) []plan.Service {
 	})
 }
 
-// department returns the one department that the scope stands for, if any. The usual scope stands for the desk's own,
-// except in the front office, which receives everybody.
+// department returns the one department that the scope stands for, if any. The default scope stands for the desk's own, except
+// in the front office, which receives everybody.
 func (c scope) department(s session.Session) (plan.Department, bool) {
-	id := plan.DepartmentID(c)
+	id := plan.DepartmentID(c) // the two constants match no department
 	front, _ := s.Office.Plan.FrontDepartment()
-	if c == usualScope && front.ID != s.Viewer.Desk.Department {
+	if c == defaultScope && front.ID != s.Viewer.Desk.Department {
 		id = s.Viewer.Desk.Department
 	}
 	return s.Office.Plan.Department(id)
@@ -51,7 +51,7 @@ func (c scope) department(s session.Session) (plan.Department, bool) {
 
 func (c scope) name(s session.Session) phrase.Text {
 	switch d, isOne := c.department(s); {
-	case isOne && c == usualScope:
+	case isOne && c == defaultScope:
 		return phrase.T("diary.my_department")
 	case isOne:
 		return phrase.Words(cmp.Or(d.Short.In(s.Lang), d.Name.In(s.Lang)))
@@ -63,7 +63,7 @@ func (c scope) name(s session.Session) phrase.Text {
 
 // scopes returns those among which the viewer can choose.
 func scopes(s session.Session) []scope {
-	own, hasOwn := usualScope.department(s)
+	own, hasOwn := defaultScope.department(s)
 	var others []scope
 	for _, v := range wholeScope.services(s) {
 		if v.Department != own.ID && !slices.Contains(others, scope(v.Department)) {
@@ -72,9 +72,9 @@ func scopes(s session.Session) []scope {
 	}
 	switch {
 	case hasOwn && len(others) > 0:
-		return append([]scope{usualScope, wholeScope}, others...)
-	case len(others) > 1: // without a department of one's own, the usual scope stands for all
-		return append([]scope{usualScope}, others...)
+		return append([]scope{defaultScope, wholeScope}, others...)
+	case len(others) > 1: // the viewer has no department of her own, so the default scope shows all already
+		return append([]scope{defaultScope}, others...)
 	}
 	return nil
 }

@@ -15,18 +15,18 @@ import (
 	"okienko/office/trace"
 )
 
-// boxSearch is a search in the boxes, which are the residents' encrypted contacts.
-// A member does it and the history records it, so it waits for Enter.
-type boxSearch struct {
+// contactSearch is a search for a surname, a mail address or a telephone number. Residents' contacts are encrypted, so a
+// member must do it, and the office's history records each one. It therefore starts on Enter, and not with each letter.
+type contactSearch struct {
 	searchState
 	found []booking.ID
-	why   phrase.Text // it has failed
+	why   phrase.Text // why the search has failed, if it has
 }
 
-// searchState is the part of a search that can be compared, for contentKey.
+// searchState is how far a search has come. It is a type of its own so that contentKey can compare it with ==.
 type searchState struct {
-	no  int    // the search's serial number; zero unless the present text was searched for
-	tag string // while its answer is awaited
+	serial int    // numbers the search; zero until the clerk starts one for the text that is in the field
+	tag    string // identifies the request to the member; empty unless its result is awaited
 }
 
 // Text returns what the search field holds.
@@ -38,37 +38,39 @@ func (m *Model) Search(s session.Session, text string) []Intent {
 	m.text = text
 	m.selected = ""
 	m.ringing = false
-	m.search = boxSearch{}
+	m.search = contactSearch{}
 	m.line = page.Line{}
 	m.clearSide()
 	return m.refresh(s)
 }
 
+// hasNames reports whether the office takes surnames with appointments, or still has some from when it did.
 func hasNames(s session.Session) bool { return booking.TakesNames(s.Office) || s.Bookings.HoldsNames() }
 
-// boxText returns what the boxes could be searched for, or "".
-func (m *Model) boxText(s session.Session, q query) string {
-	// A telephone number can always be searched for, and a surname or an address only from plan.StaffLevel on.
-	// q.phone is empty unless a number was typed.
+// contactToFind returns the typed surname, mail address or telephone number, or "" if there is none to search for.
+func (m *Model) contactToFind(s session.Session, q query) string {
 	isMail := q.mail != ""
 	isWords := m.text != "" && !isMail && !hasDigit(m.text)
 	isName := isWords && hasNames(s)
+	// q.phone is empty unless a telephone number was typed.
 	if !isName && !isMail {
 		return q.phone
 	}
+	// An office that has not yet been upgraded to plan.StaffLevel can search only for telephone numbers.
 	if s.AtLevel(plan.StaffLevel) && contact.Searchable(m.text) {
 		return strings.TrimSpace(m.text)
 	}
 	return q.phone
 }
 
-func (m *Model) searchBoxes(s session.Session) []Intent {
-	text := m.boxText(s, m.content(s).query)
+// searchContacts asks a member to search the contacts, unless there is nothing to find or a search is still running.
+func (m *Model) searchContacts(s session.Session) []Intent {
+	text := m.contactToFind(s, m.content(s).query)
 	if text == "" || m.search.tag != "" {
 		return nil
 	}
 	tag := m.newTag() // also advances m.serial
-	m.search = boxSearch{searchState: searchState{no: m.serial}}
+	m.search = contactSearch{searchState: searchState{serial: m.serial}}
 	switch r := s.Forbids(trace.RecordContactView{}); {
 	case r != nil:
 		m.search.why = refusal.Text(r)
@@ -87,8 +89,9 @@ func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
 	m.search.found = a.Found
 	m.search.why = s.SwitchOnOr(a.Off, a.Why)
 	m.selected = ""
-	// The answer brings the surnames along, so it is taken as if they had been asked for.
-	m.names = boxes{asked: m.content(s).named, revision: m.names.revision}
+	// The result includes the surnames of the found appointments, which saves a second request. take stores only surnames that
+	// are marked as asked for, so those of the new list are marked first.
+	m.names = boxes{asked: m.content(s).namesToOpen, revision: m.names.revision}
 	m.names.take(a, s.Now)
 	if c := m.content(s); c.query.phone != "" && len(c.seats) == 1 && !m.HasSide() {
 		return m.Open(s, c.seats[0].ID)
@@ -100,7 +103,8 @@ func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
 func (m *Model) listFound(s session.Session, c *content) {
 	q := c.query
 	for _, b := range s.Bookings.Bookings {
-		// A hidden code must be typed whole, or it could be found digit by digit.
+		// A clerk who may not see an appointment's code finds it only by typing all of it (see showsCode). Otherwise she could
+		// work the code out digit by digit.
 		hasCode := q.code != "" && strings.HasPrefix(b.Code, q.code) && c.showsCode(s, b)
 		isFound := slices.Contains(m.search.found, b.ID) && s.Sees(b) >= booking.InOutline
 		if hasCode || isFound {
@@ -121,18 +125,19 @@ func (m *Model) whyNoneFound(s session.Session, q query) phrase.Text {
 	switch {
 	case len(q.code) >= booking.CodeDigits:
 		return phrase.T("agenda.no_such_code")
-	case q.code != "": // it may be one that the viewer does not see
+	case q.code != "": // only part of a code, which does not find the codes hidden from this clerk
 		return phrase.T("agenda.type_whole_code")
 	case q.mail != "" && !s.AtLevel(plan.StaffLevel):
 		return phrase.T("agenda.not_upgraded")
-	case m.boxText(s, q) == "":
+	case m.contactToFind(s, q) == "": // the mail address is unfinished
 		return phrase.T("diary.type_whole_mail")
-	case m.search.no == 0:
+	case m.search.serial == 0: // no search has been started
 		return phrase.T("diary.press_enter")
-	case m.search.tag != "":
+	case m.search.tag != "": // the result is awaited
 		return phrase.T("diary.searching")
 	case !m.search.why.Empty():
 		return m.search.why
+	// Without PINs everybody sees all appointments. With them, the text adds that only the clerk's services were searched.
 	case q.phone != "" && s.Viewer.NoPINs:
 		return phrase.T("agenda.no_such_phone")
 	case q.phone != "":
@@ -147,7 +152,7 @@ func (m *Model) whyNoneFound(s session.Session, q query) phrase.Text {
 func (m *Model) whyNoneOnDay(s session.Session, q query) phrase.Text {
 	isListed := func(v plan.Service) bool { return m.scope.has(s, booking.Booking{Service: v.ID}) }
 	switch services := s.MatchingServices(q.words); {
-	case q.day.Before(s.Today().AddDays(1 - keptDays)):
+	case q.day.Before(s.Today().AddDays(1 - keptDays)): // keptDays ago or earlier, so its appointments may have been erased
 		return phrase.T("appointments.none_kept")
 	case !q.hasWords():
 		return phrase.T("agenda.none")

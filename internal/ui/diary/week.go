@@ -60,7 +60,7 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 		seats := s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now)
 		seats = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
 		isWeekend := i >= workingDays
-		isClosedAndEmpty := day.To == 0 && len(seats) == 0
+		isClosedAndEmpty := day.To == 0 && len(seats) == 0 // addClosedHours leaves To at zero if nothing opens that day
 		if isWeekend && isClosedAndEmpty && !day.On {
 			continue
 		}
@@ -100,9 +100,10 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 	return b
 }
 
-// addClosedHours shades the time in which none of the services is open, unless a block says why.
+// addClosedHours shades the time in which none of the services is open, and sets the day's first and last open minute.
 func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, services []plan.Service, blocks []page.Box) {
-	var isOpen [minutesPerDay]bool // a Span holds too few breaks for many services
+	// A flag for each minute, because the hours of many services together may have more breaks than a calendar.Span holds.
+	var isOpen [minutesPerDay]bool
 	open := func(from, to int) {
 		for minute := from; minute < min(to, len(isOpen)); minute++ {
 			isOpen[minute] = true
@@ -117,6 +118,7 @@ func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, s
 			open(int(part.From), int(part.To))
 		}
 	}
+	// Blocked hours are drawn as boxes of their own. They count as open here, so that they are not shaded twice.
 	for _, b := range blocks {
 		open(b.From, b.To)
 	}
@@ -137,14 +139,15 @@ func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, s
 	}
 }
 
-// blockedBoxes returns the blocks of the services' desks, and any other absence of the viewer's own. A colleague's leave
-// would shade days on which the others work.
+// blockedBoxes returns the hours that are blocked at the services' desks, and other absences, such as leave, of the viewer's
+// own desk. A colleague's leave is left out, since it would shade whole days on which the others work.
 func blockedBoxes(s session.Session, date calendar.Date, services []plan.Service) (all []page.Box) {
 	day := s.Office.Plan.On(date)
 	add := func(id string, desk plan.Desk, hours calendar.Span) {
 		if hours.Valid() && slices.ContainsFunc(services, func(v plan.Service) bool { return desk.Offers(v.ID) }) {
 			text := phrase.T("diary.blocked", "Hours", calendartext.Hours(hours))
-			if desk.ID != s.Viewer.Desk.ID { // first, or a narrow column would read as if everybody were away
+			// The desk's name goes in front. If a narrow column cut it off, all desks would seem blocked.
+			if desk.ID != s.Viewer.Desk.ID {
 				text = s.Join(deskName(s, desk.ID), text)
 			}
 			all = append(all, page.Box{ID: id, Kind: page.Blocked, From: int(hours.From), To: int(hours.To), Text: text})

@@ -8,12 +8,13 @@ import (
 	"okienko/office/booking"
 )
 
-// offerAgain adds the button that books anew for the holder of a cancelled appointment.
-func (v *view) offerAgain(b booking.Booking) {
+// addBookAgain adds the button that books anew for the holder of a cancelled appointment.
+func (v *view) addBookAgain(b booking.Booking) {
 	if b.Phase != booking.Cancelled || !v.s.MayBook(b.Service) || !v.s.Current {
 		return
 	}
-	isBookable := v.isUpgraded() || v.s.Office.Plan.TakesBookings(b.Service)
+	// An office on an older feature level books only services that have hours set up for appointments.
+	isBookable := v.isOfficeUpgraded() || v.s.Office.Plan.TakesBookings(b.Service)
 	if !isBookable {
 		return
 	}
@@ -33,7 +34,8 @@ func (e *editor) bookAgain(old booking.Booking) {
 	oldCard := *e.Model
 	*e.Model = New(e.s, Start{Date: e.dateOf(old.At)})
 	e.replaces = old.ID
-	// These two counters go on, so that no tag is used twice and the host sees that the focus has moved.
+	// Two counters carry over. The first keeps the new card's requests apart from the old one's. The second must grow for the
+	// window to move the focus.
 	e.sent.tags = oldCard.sent.tags
 	e.focus.moves = oldCard.focus.moves + 1
 	f := &e.form
@@ -63,9 +65,9 @@ func (e *editor) bookAgain(old booking.Booking) {
 	if f.also == old.Also { // the old length suits only the same services
 		f.length = oldCard.base.length
 	}
-	e.askTime()
-	// The office has cancelled 10:00–10:20, so that time is free, but known not to suit. The card proposes the first
-	// free time from 10:20 on, or none.
+	e.askTime() // also sets f.at to the first free time
+	// Suppose the office has cancelled 10:00–10:20. That time is free again, but known not to suit the office. So the card
+	// proposes the first free time from 10:20 on, or none.
 	isCancelledTime := old.At <= f.at && f.at < old.Ends()
 	if old.ByOffice && isCancelledTime {
 		f.at = old.Ends() - 1 // takeNextFree looks strictly after f.at

@@ -75,7 +75,7 @@ type Model struct {
 	// What the appointment holds.
 	form      fields // as shown
 	base      fields // as saved; what differs from it is the clerk's change
-	stored    visit  // as in the office's last news, which may lag behind an answer
+	stored    visit  // as last seen in the window's copy of the office; just after a save, it may be older than base
 	box       box    // the state of the encrypted contact
 	lastNeeds lastNeeds
 
@@ -113,9 +113,11 @@ type Start struct {
 	Service plan.ServiceID
 	Date    calendar.Date
 	At      queue.Moment
-	IsRough bool // At was clicked, and gives way to an offered time near it
+	IsRough bool // At comes from a click in the week, so a free time near it is preferred
 	Desk    plan.DeskID
-	Lang    string // used only if the clerk accepts Service as proposed; otherwise she may be booking for somebody else
+	// Lang is the language of the resident at the desk, whose ticket also gave Service. It is used only if the clerk keeps
+	// that service, since otherwise she may be booking for somebody else.
+	Lang string
 }
 
 // Focused says that the user has moved the focus.
@@ -135,12 +137,12 @@ func New(s session.Session, start Start) Model {
 	m := Model{stage: editing, isNew: true}
 	e := m.in(s)
 	m.form.visit = visit{service: start.Service, at: start.At, people: 1, lang: e.languages()[0]}
-	if e.isUpgraded() {
+	if e.isOfficeUpgraded() {
 		m.form.desk = start.Desk
 	}
 	m.base = m.form
 	m.search.lang = start.Lang
-	m.when = timeSearch{from: start.Date, isExact: start.At != 0}
+	m.when = timeSearch{from: start.Date, isToTheMinute: start.At != 0}
 	if start.IsRough {
 		m.when.clicked = start.At
 	}
@@ -202,7 +204,7 @@ func (m Model) Booking() booking.ID { return m.id }
 // FocusNo grows whenever the card moves the focus.
 func (m Model) FocusNo() int { return m.focus.moves }
 
-// Update takes input and answers. It ignores messages that are not meant for the card.
+// Update takes the clerk's input, and the results of the card's requests and commands. It ignores other messages.
 func (m *Model) Update(s session.Session, msg any) []session.Intent {
 	if !m.IsOpen() {
 		return nil
@@ -228,7 +230,7 @@ func (m *Model) Update(s session.Session, msg any) []session.Intent {
 	return e.intents
 }
 
-// Refresh follows the office and the clock.
+// Refresh brings the card up to date with the office and the clock.
 func (m *Model) Refresh(s session.Session) []session.Intent { return m.Update(s, nil) }
 
 func (e *editor) onInput(msg any) {
@@ -280,7 +282,7 @@ func (e *editor) leaveField() {
 			e.search = serviceSearch{}
 		}
 	case WhenID:
-		if e.form.at != 0 {
+		if e.form.at != 0 { // a text that has found no time stays, to be corrected
 			e.when.text, e.when.isTyped = "", false
 		}
 	case PhoneID:
@@ -293,8 +295,8 @@ func (e *editor) booking() booking.Booking {
 	return b
 }
 
-// isUpgraded reports whether the office's level lets staff book outside the offers and amend an appointment. Below it,
-// they can only book and move to offered times, and cancel.
-func (e *editor) isUpgraded() bool { return e.s.AtLevel(plan.StaffLevel) }
+// isOfficeUpgraded reports whether the office has reached the feature level at which staff may book any time and change any
+// field. On older levels they can only book or move to the times that are set up for appointments, and cancel.
+func (e *editor) isOfficeUpgraded() bool { return e.s.AtLevel(plan.StaffLevel) }
 
 func (e *editor) languages() []string { return plan.Languages(e.s.Office.Plan.Language) }

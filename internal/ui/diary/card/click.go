@@ -7,7 +7,7 @@ import (
 	"okienko/office/queue"
 )
 
-// maxSnap is how far a click may miss an offered time.
+// maxSnap is how far a click may miss an offered time: a free start within the hours set up for appointments.
 const maxSnap = 20 * time.Minute
 
 // Clicked is a click on free time in the diary, for a card that IsMoving.
@@ -15,6 +15,7 @@ type Clicked struct{ At queue.Moment }
 
 // IsMoving reports whether the clerk is choosing another time for an appointment.
 func (m Model) IsMoving() bool {
+	// She is in the field for the time, has said who wants the move, or has picked a new time.
 	hasBegunMove := m.focus.id == WhenID || m.motive.who != nobody || m.form.at != m.base.at
 	return m.isEditingSaved() && hasBegunMove
 }
@@ -28,7 +29,7 @@ func (e *editor) onClicked(at queue.Moment) {
 	}
 	e.focusOn(WhenID)
 	e.form.at = e.offeredNear(at)
-	e.when = timeSearch{from: e.dateOf(at), isExact: true}
+	e.when = timeSearch{from: e.dateOf(at), isToTheMinute: true}
 	e.line = page.Line{}
 }
 

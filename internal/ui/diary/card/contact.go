@@ -18,8 +18,9 @@ import (
 // must open the box before the clerk can read or change the contact.
 type box struct {
 	state boxState
-	key   string        // identifies the box, as in the office's last news
-	saved string        // the key of the box that this card has saved, and need not open
+	// Each version of a contact is encrypted with a key of its own, so the key's name tells the versions apart.
+	key   string        // names the version that the card has last seen in the office
+	saved string        // names the version that this card has saved, and so need not open
 	tag   string        // of the request that is opening it
 	off   []machines.ID // the computers that were off when it did not open
 }
@@ -32,8 +33,8 @@ const (
 	unreadable
 )
 
-// followBox has the box opened when the card first sees it, and again when somebody else has changed the contact.
-func (e *editor) followBox(b booking.Booking) {
+// refreshBox has the box opened when the card first sees it, and again when somebody else has changed the contact.
+func (e *editor) refreshBox(b booking.Booking) {
 	if b.Contact.Key == e.box.key || !e.s.MayBook(b.Service) {
 		return
 	}
@@ -42,7 +43,7 @@ func (e *editor) followBox(b booking.Booking) {
 	case b.Contact.IsZero():
 		e.takeContact(booking.Contact{})
 	case b.Contact.Key == e.box.saved: // the card knows what it has saved
-	case b.Lost || !e.s.Current:
+	case b.Lost || !e.s.Current: // no computer can decrypt it, or the office is out of reach
 		e.box.state, e.box.off = unreadable, nil
 	default:
 		e.openBox()
@@ -59,7 +60,7 @@ func (e *editor) onOpened(a session.Answer) {
 	e.box.tag = ""
 	e.box.off = a.Off
 	if c := a.Contacts[e.id]; c != (booking.Contact{}) {
-		if e.form.contact != e.base.contact {
+		if e.form.contact != e.base.contact { // somebody else has changed the contact while the clerk was editing it
 			e.line = page.Warn("bookingcard.changed")
 		}
 		e.takeContact(booking.Contact{Phone: e.s.Phone(c.Phone), Mail: c.Mail, Name: c.Name, Remark: c.Remark})
@@ -138,7 +139,7 @@ func (e *editor) readContact() (booking.Contact, map[string]phrase.Text) {
 	return c, faults
 }
 
-func (e *editor) takesNames() bool { return e.isUpgraded() && booking.TakesNames(e.s.Office) }
+func (e *editor) takesNames() bool { return e.isOfficeUpgraded() && booking.TakesNames(e.s.Office) }
 
 func (e *editor) textFault(text, old string, limit int) phrase.Text {
 	if text != "" && text != old && !e.takesNames() {
@@ -211,7 +212,8 @@ func (v *view) addContactFields() {
 			remark.Hint = phrase.Words(c.Remark)
 		}
 	}
-	// Say so if only one computer would hold the office's first contact. Management has its own warning for that.
+	// The clerk is entering the office's first contact, and only one computer could decrypt it. She is told to ask for a
+	// second copy. Management has its own warning for that.
 	sole := v.s.Bookings.SoleHolder
 	if sole != "" && *c != old && v.s.AtDesk() {
 		v.SmallPrint(phrase.T("holders.first_at_desk", "Name", sole))

@@ -33,12 +33,13 @@ func languageName(code string) phrase.Text {
 
 func peopleText(n int) phrase.Text { return phrase.Plural("common.people", n) }
 
-// offeredPeople returns for how many people the service is usually booked at most.
+// offeredPeople returns the largest group that the service's offers (its hours set up for appointments) admit. A service
+// without an offer has only the general limit.
 func (e *editor) offeredPeople() int {
-	if e.isUpgraded() && !e.s.Office.Plan.TakesBookings(e.form.service) {
+	if e.isOfficeUpgraded() && !e.s.Office.Plan.TakesBookings(e.form.service) {
 		return plan.MaxPeople
 	}
-	if !e.s.AtLevel(queue.FamilyLevel) {
+	if !e.s.AtLevel(queue.FamilyLevel) { // older feature levels know no appointments for groups
 		return 1
 	}
 	return booking.MostPeople(e.s.Office, e.form.service, booking.ByStaff)
@@ -51,9 +52,10 @@ func (e *editor) addPerson() {
 	if e.form.people > e.offeredPeople() {
 		e.form.people = 1
 	}
-	// More people need a longer visit, so the search begins again, from the start of the day that is shown.
-	if e.isNew && e.focus.id == WhenID && !e.when.isExact {
-		from := e.when.from // replaced for this one search only
+	// The number of people changes the visit's length. If the clerk is still choosing a new appointment's time, and has not
+	// named an exact one, search again from the start of the day that is shown.
+	if e.isNew && e.focus.id == WhenID && !e.when.isToTheMinute {
+		from := e.when.from // findTime starts at when.from, which is put back afterwards
 		e.when.from = e.dateOf(e.form.at)
 		e.findTime()
 		e.when.from = from
@@ -77,12 +79,13 @@ func (e *editor) askNeeds() {
 	}
 	e.isUnfolded = true
 	e.focus.returnTo = e.focus.id
-	e.focus.id = NeedsID // not by focusOn, so that what is half typed stays so
+	e.focus.id = NeedsID // focusOn would replace what is half typed in the field that she leaves
 	e.focus.moves++
 }
 
-// offeredNeeds returns the kinds of support that the office's level knows.
-func (e *editor) offeredNeeds() []queue.Need {
+// availableNeeds returns the kinds of support that the office can store. office.Needs, despite its name, is not about support:
+// it returns the feature level that a command requires.
+func (e *editor) availableNeeds() []queue.Need {
 	return slices.DeleteFunc(slices.Clone(AllNeeds), func(n queue.Need) bool {
 		return !e.s.AtLevel(office.Needs(booking.BookByStaff{Needs: []queue.Need{n}}))
 	})
@@ -95,7 +98,7 @@ func (e *editor) onDigit(digit int) {
 	if !e.tryKey(Needs) {
 		return
 	}
-	all := e.offeredNeeds()
+	all := e.availableNeeds()
 	if digit < 1 || digit > len(all) {
 		e.line = page.Line{Text: phrase.T("deskforms.support_digit")}
 		return
@@ -105,9 +108,10 @@ func (e *editor) onDigit(digit int) {
 
 func (v *view) addLengthAndPeople() {
 	maxPeople := max(v.offeredPeople(), v.form.people)
-	if v.isUpgraded() {
+	if v.isOfficeUpgraded() {
 		maxPeople = plan.MaxPeople // staff may go beyond the offer
 		length := v.Field(LengthID, phrase.T("bookingcard.minutes"), v.form.length, builder.Setter(&v.form.length))
+		// The empty field shows the length that applies if the clerk types none.
 		if !v.isNew && v.form.hasSlotOf(v.base.visit) {
 			length.Empty = phrase.Words(strconv.Itoa(v.booking().Minutes))
 		} else if v.form.service != "" {
@@ -123,7 +127,7 @@ func (v *view) addLengthAndPeople() {
 	}
 	set := func(n int) {
 		v.form.people = n
-		v.followLength()
+		v.refitTime()
 		if n > 1 {
 			v.line = page.Line{Text: phrase.T("deskforms.no_companions")}
 		}
@@ -153,7 +157,7 @@ func (v *view) addRareFields() {
 func (v *view) addNeeds() {
 	var options []builder.Option
 	var digits []phrase.Text
-	for i, n := range v.offeredNeeds() {
+	for i, n := range v.availableNeeds() {
 		options = append(options, builder.Option{
 			ID: string(n), Label: needName(n), On: slices.Contains(v.form.needs, n), Choose: func() { v.form.needs = toggled(v.form.needs, n) },
 		})
@@ -166,7 +170,8 @@ func (v *view) addNeeds() {
 	}
 }
 
-// desks returns the desks that have all the services, if there is a choice to make or to take back.
+// desks returns the chosen desk and those that serve all of the visit's services. It returns none if there is no choice to
+// make or take back, or if the office's feature level is too old to store a desk.
 func (e *editor) desks() (all []plan.DeskID) {
 	for _, d := range e.s.Office.Plan.Desks {
 		lacks := func(id plan.ServiceID) bool { return !d.Offers(id) }
@@ -176,7 +181,7 @@ func (e *editor) desks() (all []plan.DeskID) {
 		}
 	}
 	hasChoice := len(all) > 1 || e.form.desk != ""
-	if !e.isUpgraded() || !hasChoice {
+	if !e.isOfficeUpgraded() || !hasChoice {
 		return nil
 	}
 	return all

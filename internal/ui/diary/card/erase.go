@@ -16,7 +16,8 @@ func (v *view) addRetention(b booking.Booking) {
 	erasedAt := b.At.Add(booking.KeepFor)
 	text := phrase.T("bookingcard.erased_on", "Day", i18n.DayOfMonth(v.s.Lang, erasedAt.Time().In(v.s.Location(erasedAt))))
 	note := v.Note(page.Info, text)
-	if v.isUpgraded() && v.IsUntouched() {
+	// Older feature levels cannot erase on request. The button is also hidden while the clerk is changing the card.
+	if v.isOfficeUpgraded() && v.IsUntouched() {
 		note.Items = append(note.Items, v.Button(EraseID, phrase.T("bookingcard.erase"), func() {
 			v.stage = erasing
 			v.focusOn("")

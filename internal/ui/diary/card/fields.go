@@ -36,7 +36,7 @@ func (v visit) equal(w visit) bool {
 	return v.hasSlotOf(w) && v.lang == w.lang && slices.Equal(v.needs, w.needs)
 }
 
-// hasSlotOf reports whether two visits take up the same place in the diary. Language and support may differ.
+// hasSlotOf reports whether two visits agree in time, services, length, people and desk. Language and support may differ.
 func (v visit) hasSlotOf(w visit) bool {
 	return !v.isMovedFrom(w) && v.length == w.length && v.people == w.people && v.desk == w.desk
 }
@@ -63,20 +63,22 @@ func (e *editor) usualMinutes(v visit) int {
 	return booking.UsualMinutes(e.s.Office, v.service, v.also, v.people)
 }
 
-// visitOf returns the fields of a saved appointment. The length stays empty if it is the usual one or that of an offer,
-// so that it follows when the clerk changes the service or the number of people.
+// visitOf returns the fields of a saved appointment. The length is filled in only if staff chose it by hand. Otherwise it
+// stays empty, so that it is worked out anew when the clerk changes the service or the number of people.
 func (e *editor) visitOf(b booking.Booking) visit {
 	v := visit{service: b.Service, also: b.Also, at: b.At, people: b.Places(), desk: b.Desk, lang: b.Lang, needs: b.Needs}
-	isOffered := func(o plan.Offer) bool {
+	// Each offer (hours set up for appointments) has its own minutes per person. They explain the length only of a visit for
+	// one service that was not booked outside the offers (Extra).
+	explainsLength := func(o plan.Offer) bool {
 		return b.Also == booking.Also{} && !b.Extra && o.Minutes*v.people == b.Minutes
 	}
-	if e.isUpgraded() && b.Minutes != e.usualMinutes(v) && !slices.ContainsFunc(e.s.Office.Plan.OffersOf(b.Service), isOffered) {
+	if e.isOfficeUpgraded() && b.Minutes != e.usualMinutes(v) && !slices.ContainsFunc(e.s.Office.Plan.OffersOf(b.Service), explainsLength) {
 		v.length = strconv.Itoa(b.Minutes)
 	}
 	return v
 }
 
-// request returns the place that the form asks for. An appointment that stays in its slot keeps its length.
+// request returns what the form asks to book. A saved appointment keeps its length while hasSlotOf holds.
 func (e *editor) request() booking.Request {
 	f := e.form
 	r := booking.Request{Service: f.service, Also: f.also, At: f.at, People: queue.StoredPeople(f.people), Desk: f.desk}
@@ -96,29 +98,32 @@ func (e *editor) refresh() {
 		return
 	}
 	if b, exists := e.s.Bookings.Booking(e.id); exists {
-		e.followTries(b)
-		e.followVisit(e.visitOf(b))
-		e.followBox(b)
+		e.finishAppliedTry(b)
+		e.mergeVisit(e.visitOf(b))
+		e.refreshBox(b)
 		if b.Phase != booking.Cancelled {
 			e.lastNeeds.list, e.lastNeeds.isKnown = b.Needs, true
 		}
 		if e.stage == readingOut && b.Phase == booking.Cancelled {
 			e.rest() // there is nothing left to read out
 		}
-	} else if e.stored.at != 0 && len(e.sent.tries) == 0 && !e.HasChanges() { // the office has erased it
+	} else if e.stored.at != 0 && len(e.sent.tries) == 0 && !e.HasChanges() {
+		// The card has seen this appointment before (stored has a time), so the office has erased it. No command is pending
+		// and no change would be lost, so the card closes.
 		*e.Model = Model{}
 		return
 	}
 	e.refreshTimes()
 }
 
-// followVisit takes over a change that was made elsewhere, field by field. For example, the clerk is changing the
+// mergeVisit takes over a change that was made elsewhere, field by field. For example, the clerk is changing the
 // language while the resident moves the visit on the web. The card then shows the new time, keeps the clerk's language,
 // and warns her.
-func (e *editor) followVisit(latest visit) {
-	if latest.equal(e.stored) {
+func (e *editor) mergeVisit(latest visit) {
+	if latest.equal(e.stored) { // nothing has changed since the card last looked
 		return
 	}
+	// If latest equals base, the change is this card's own save, and needs no warning.
 	if !latest.equal(e.base.visit) && (e.HasChanges() || e.stage == cancelling) {
 		e.line = page.Warn("bookingcard.changed")
 	}

@@ -75,7 +75,7 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 		why = whyNoContact(b)
 	case k == Print && !e.form.visit.equal(e.base.visit): // the slip would differ from the card
 		why = phrase.T("diary.finish_card")
-	case k == Print && b.Withdrawn:
+	case k == Print && b.Withdrawn: // the office has called that time off
 		why = phrase.T("agenda.advice_displaced")
 	case k == Cancel:
 		why = e.whyNotCancel()
@@ -115,9 +115,11 @@ func (e *editor) whyNotCancel() phrase.Text {
 
 func (e *editor) isEditable() bool { return e.stage == editing && e.whyFixed().Empty() }
 
-// isAmendable reports whether more than the time can be changed.
-func (e *editor) isAmendable() bool { return e.isEditable() && (e.isNew || e.isUpgraded()) }
+// isAmendable reports whether more than the time can be changed. On older feature levels, a saved appointment can only be
+// moved.
+func (e *editor) isAmendable() bool { return e.isEditable() && (e.isNew || e.isOfficeUpgraded()) }
 
+// isSearching reports whether the clerk is in one of the two fields that list suggestions.
 func (e *editor) isSearching() bool { return e.focus.id == ServiceID || e.focus.id == WhenID }
 
 // tryKey reports whether a key works. It clears the card's line if so, and otherwise shows the reason there, if any.
@@ -191,7 +193,7 @@ func (e *editor) onEnter() {
 		e.cancel()
 	case e.stage == erasing:
 		e.erase()
-	case e.focus.returnTo != "":
+	case e.focus.returnTo != "": // the clerk has jumped to the field for support, and now goes back
 		e.focusOn(e.focus.returnTo)
 	case e.focus.id == ServiceID && (e.isNew || e.search.isTyped):
 		e.acceptService()
@@ -216,7 +218,7 @@ func (e *editor) onEscape() {
 	}
 }
 
-// rest ends whatever the card was asking.
+// rest ends any search or question, and shows the card's fields with none focused.
 func (e *editor) rest() {
 	e.stage = editing
 	e.motive.who = nobody
@@ -229,7 +231,7 @@ func (e *editor) rest() {
 
 func (e *editor) step(by int) {
 	if e.focus.id == ServiceID {
-		e.search.cursor = max(0, min(e.search.cursor+by, len(e.matchingServices())-1))
+		e.search.cursor = max(0, min(e.search.cursor+by, len(e.bookableMatches())-1))
 	} else {
 		e.stepTime(by)
 	}

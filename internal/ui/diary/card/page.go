@@ -50,6 +50,7 @@ func (e *editor) build() *view {
 	case !p.Line.Text.Empty(): // the card's own message stays
 	case e.IsUnsure():
 		p.Line = page.Warn("agenda.lost")
+	// Warn that the office is out of reach. Reading out needs no connection, and the list of times has its own warning.
 	case !e.s.Current && e.stage != readingOut && !e.showsTimes():
 		p.Line = page.Warn("agenda.not_now")
 	}
@@ -80,18 +81,19 @@ func (v *view) addState(b booking.Booking) {
 	isToRing := v.addRing(b)
 	why := v.whyFixed()
 	isComing := b.Phase == booking.Booked && b.At >= v.s.Now
-	isPlaceless := isComing && (b.Withdrawn || v.s.IsDisplaced(v.s.SeatOf(b)))
+	hasLostSlot := isComing && (b.Withdrawn || v.s.IsDisplaced(v.s.SeatOf(b)))
 	switch {
 	case isToRing: // addRing has said what to do
-	case isPlaceless && why.Empty():
+	case hasLostSlot && why.Empty():
 		v.Caution(phrase.T("agenda.advice_displaced"))
-	case isPlaceless:
+	case hasLostSlot:
 		v.Caution(phrase.T("agenda.advice_displaced_ask"))
 	case !why.Empty():
 		v.Note(page.Info, why)
 	}
 	words, isReason := v.s.WhyWithdrawn(b)
-	// The office's reason for a move is out of date once the new time has been withdrawn too.
+	// b.Reason is what staff typed when the office moved or cancelled the appointment. If they moved it and a closure then
+	// withdrew the new time, that text is out of date, and the closure's words stay.
 	hasOwnReason := b.ByOffice && (!b.Withdrawn || b.Phase == booking.Cancelled)
 	if hasOwnReason && v.s.Sees(b) == booking.InFull {
 		words, isReason = b.Reason, true
@@ -136,17 +138,17 @@ func (v *view) addFields(b booking.Booking) {
 
 func (v *view) addButtons() {
 	if v.IsUntouched() {
-		v.offer(PrintID, "bookingcard.print", Print, v.printSlip)
-		v.offer(MoveID, "desk.do.rebook", Move, func() {
+		v.addIfAllowed(PrintID, "bookingcard.print", Print, v.printSlip)
+		v.addIfAllowed(MoveID, "desk.do.rebook", Move, func() {
 			v.when.from = v.dateOf(v.base.at) // search from its own day: whoever has booked for next week can seldom come today
 			v.beginMove(nobody)
 		})
-		v.offer(CancelID, "desk.do.call_off", Cancel, func() { v.beginCancel(nobody) })
-		v.offerAgain(v.booking())
+		v.addIfAllowed(CancelID, "desk.do.call_off", Cancel, func() { v.beginCancel(nobody) })
+		v.addBookAgain(v.booking())
 		return
 	}
-	v.offer(DayBeforeID, "desk.do.day_before", DayBefore, func() { v.turnDay(-1) })
-	v.offer(DayAfterID, "desk.do.day_after", DayAfter, func() { v.turnDay(1) })
+	v.addIfAllowed(DayBeforeID, "desk.do.day_before", DayBefore, func() { v.turnDay(-1) })
+	v.addIfAllowed(DayAfterID, "desk.do.day_after", DayAfter, func() { v.turnDay(1) })
 	if !v.isNew && !v.showsTimes() {
 		v.FooterButton(v.keyButton(BackID, "bookingcard.discard", Escape), page.BackKey)
 	}
@@ -162,8 +164,8 @@ func (v *view) addButtons() {
 	v.PrimaryButton(v.keyButton(AcceptID, label, Enter), page.ForwardKey)
 }
 
-// offer adds a button if its key would work.
-func (v *view) offer(id, label string, k Key, do func()) {
+// addIfAllowed adds a button if its key would work.
+func (v *view) addIfAllowed(id, label string, k Key, do func()) {
 	if _, ok := v.allows(k); ok {
 		v.FooterButton(v.Button(id, phrase.T(label), do), "")
 	}
@@ -180,10 +182,11 @@ func (v *view) addCancellation(b booking.Booking) {
 	v.Body(phrase.T("agenda.ask_call_off", "When", v.s.When(v.base.at)))
 	v.Fact("deskforms.service", phrase.Words(v.s.Services(b)))
 	v.addWho()
-	// A cancellation at the resident's wish erases the telephone number at once, and before the upgrade every one does.
-	// So a resident who has yet to hear of a change must be rung first.
+	// Cancelling at the resident's wish erases her telephone number at once, so she must first be rung about any change that
+	// she has not heard of. On older feature levels every cancellation erases the number, and the card does not ask who wants
+	// it, so she may not know of the cancellation itself.
 	hasUntoldNews := v.motive.who == resident && v.s.Bookings.MustRing(b, v.s.Now)
-	mayNotKnow := !v.isUpgraded() || hasUntoldNews
+	mayNotKnow := !v.isOfficeUpgraded() || hasUntoldNews
 	needsCall := b.Phase == booking.Booked && b.Contact.CanReach() && !v.s.GetsMessage(b)
 	if mayNotKnow && needsCall {
 		v.Caution(phrase.T("bookingcard.ring_first"))

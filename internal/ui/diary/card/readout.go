@@ -20,16 +20,19 @@ func (v *view) addReadOut(b booking.Booking) {
 	if v.wasMoved {
 		v.page.Title = phrase.T("bookingcard.moved")
 	}
-	if v.stored.isMovedFrom(v.base.visit) { // the save is confirmed, but the office's news of it has yet to arrive
+	// The office may confirm a save (base) before the window's copy of the appointment (stored) shows it. Until then b is out
+	// of date, and must not be read out.
+	if v.stored.isMovedFrom(v.base.visit) {
 		v.SmallPrint(phrase.T("desk.line_running"))
 	} else {
 		v.addRing(b)
 		v.addDirections(b)
-		// The clerk is talking to the resident now, so she can also tick off the call about the cancelled appointment.
+		// If this appointment replaces one that the office cancelled, the resident may be listed to be rung about that. The
+		// clerk is talking to her now, and can tick that call off.
 		if old, exists := v.s.Bookings.Booking(v.replaces); exists && v.isToRing(old) {
 			v.addRung(old)
 		}
-		v.offer(PrintID, "bookingcard.print", Print, v.printSlip)
+		v.addIfAllowed(PrintID, "bookingcard.print", Print, v.printSlip)
 	}
 	v.PrimaryButton(v.keyButton(AcceptID, "desk.do.told", Enter), page.ForwardKey)
 }
@@ -58,7 +61,8 @@ func (e *editor) where(b booking.Booking) phrase.Text {
 	visitHours := e.s.Bookings.Zone.Hours(b)
 	days := e.s.Office.Days(e.s.Now, e.s.Location(e.s.Now))
 	day := days.On(e.dateOf(b.At)).During(visitHours)
-	// A desk that helps out at this minute is no place for a later visit, unless the service has moved there.
+	// day includes today's changes, such as a desk that helps out for now and may have stopped by the time of the visit. So
+	// the plan without those changes is used, unless they have moved the service to another room.
 	planned := p.On(day.Date).During(visitHours)
 	if planned.Place(b.Service) == day.Place(b.Service) {
 		day = planned

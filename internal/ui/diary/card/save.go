@@ -28,7 +28,7 @@ type try struct {
 	tag       string
 	command   office.Command
 	form      fields // what it saves
-	key       string // identifies the encrypted contact that the appointment will have
+	key       string // names the version of the encrypted contact that the appointment will have
 	isSealing bool   // its contact is being encrypted, so it has yet to be sent
 	isMove    bool
 	isErasure bool
@@ -62,8 +62,8 @@ func (e *editor) checkForm() bool {
 	return e.checkSlot()
 }
 
-// save checks the form and sends it. Commands are saved to disk, so none may hold a contact in the clear: a changed
-// contact first goes to be sealed, and onSealed then sends the command.
+// save checks the form and sends it. Commands are written to disk, so none may hold a readable contact. A changed contact
+// first goes to be sealed (encrypted), and onSealed then sends the command.
 func (e *editor) save() {
 	if !e.isNew && !e.HasChanges() && !e.search.isTyped {
 		e.rest()
@@ -103,11 +103,11 @@ func (e *editor) command(accepted booking.Warning) office.Command {
 			Booking: e.id, Service: r.Service, Also: r.Also, At: r.At, Minutes: r.Minutes, People: r.People, Desk: r.Desk,
 			Lang: f.lang, Needs: f.needs, Accepted: accepted,
 		}
-		if e.isUpgraded() {
+		if e.isOfficeUpgraded() {
 			c.Replaces = e.replaces
 		}
 		return c
-	case !e.isUpgraded():
+	case !e.isOfficeUpgraded(): // older feature levels can change only the time
 		return booking.Move{Booking: e.id, At: r.At, ByStaff: booking.ByStaff}
 	}
 	c := booking.AmendOf(e.booking())
@@ -237,7 +237,7 @@ func (e *editor) onAnswered(a feed.Answered) {
 		wasAwaited := a.Tag == e.sent.awaited
 		e.dropTry(i)
 		switch {
-		case r.Code == booking.BookedAlready: // by an earlier try, which the news will show
+		case r.Code == booking.BookedAlready: // an earlier try has succeeded, which finishAppliedTry will notice
 		case r.Code == booking.PlaceTaken && wasAwaited:
 			e.onTaken()
 		case !e.IsBusy(): // an earlier try's refusal is not shown while a later try runs
@@ -246,16 +246,17 @@ func (e *editor) onAnswered(a feed.Answered) {
 	}
 }
 
-// followTries ends a try whose effect shows in the office's news before its answer comes. For example, the clerk books
-// 10:30 and the answer is lost. When the appointment appears in the diary, the card goes on to its code.
-func (e *editor) followTries(b booking.Booking) {
+// finishAppliedTry ends a try whose effect shows in the appointment before the office's answer comes. For example, the clerk
+// books 10:30 and the answer is lost. When the appointment appears in the diary, the card goes on to its code.
+func (e *editor) finishAppliedTry(b booking.Booking) {
 	for _, t := range e.sent.tries {
 		if !t.isSealing && t.isShownBy(b) {
 			e.finish(t)
 			return
 		}
 	}
-	if e.isNew { // it exists, so some try has booked it, but somebody has changed it since
+	// The new appointment exists, but matches no try. So one of them has booked it, and somebody has changed it since.
+	if e.isNew {
 		e.finish(try{form: e.form})
 	}
 }
@@ -280,7 +281,7 @@ func (t try) isShownBy(b booking.Booking) bool {
 		if t.isErasure {
 			return b.Contact.IsZero()
 		}
-		return isSame && b.Version() != c.Version
+		return isSame && b.Version() != c.Version // c.Version is the version before the change
 	}
 	return isSame
 }
@@ -307,7 +308,8 @@ func (e *editor) finish(t try) {
 		return
 	}
 	wasNew := e.isNew
-	// This try left the contact alone. It may have been decrypted since the try was sent, so the card's copy counts.
+	// The clerk may save a new time while the contact is still being decrypted, and t.form then has an empty contact. So if
+	// the try has not changed the contact (its key is the same), keep the one that the card has by now.
 	if t.key == e.box.key && !wasNew {
 		t.form.contact = e.base.contact
 	}

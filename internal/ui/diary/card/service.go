@@ -14,9 +14,9 @@ import (
 // serviceSearch is the field for the service, until a suggestion is taken.
 type serviceSearch struct {
 	text    string
-	isTyped bool
-	cursor  int
-	lang    string // Start.Lang; typing clears it
+	isTyped bool   // the field shows text, and not the name of the form's service
+	cursor  int    // the index of the marked suggestion
+	lang    string // the language of the resident at the desk, if any; typing clears it
 }
 
 // foundServices returns the services that the typed words find, or else those of the departments that they name best.
@@ -40,29 +40,29 @@ func (e *editor) foundServices() []plan.Service {
 	return found
 }
 
-// matchingServices returns the found services that the clerk may book. Those with an offer are likelier, so they come
-// before the others. Until she types, the form's own service heads the list.
-func (e *editor) matchingServices() []plan.Service {
-	var present, offered, others []plan.Service
+// bookableMatches returns the found services that the clerk may book. Those with hours set up for appointments are likelier,
+// so they come before the others. Until she types, the form's own service heads the list.
+func (e *editor) bookableMatches() []plan.Service {
+	var present, withHours, others []plan.Service
 	for _, s := range e.foundServices() {
 		switch {
 		case !e.s.MayBook(s.ID):
 		case s.ID == e.form.service && !e.search.isTyped:
 			present = append(present, s)
 		case e.s.Office.Plan.TakesBookings(s.ID):
-			offered = append(offered, s)
-		case e.isUpgraded():
+			withHours = append(withHours, s)
+		case e.isOfficeUpgraded(): // older feature levels cannot book a service without such hours
 			others = append(others, s)
 		}
 	}
-	return slices.Concat(present, offered, others)
+	return slices.Concat(present, withHours, others)
 }
 
 func (e *editor) whyNoService() phrase.Text {
 	switch found := e.foundServices(); {
 	case len(found) == 0:
 		return phrase.T("bookingcard.no_service")
-	case len(e.matchingServices()) > 0:
+	case len(e.bookableMatches()) > 0:
 		return phrase.T("bookingcard.choose_service")
 	case !e.s.MayBook(found[0].ID):
 		return phrase.T("agenda.forbidden")
@@ -70,15 +70,17 @@ func (e *editor) whyNoService() phrase.Text {
 	return phrase.T("bookingcard.warning.no_offer")
 }
 
-// takeService takes the marked suggestion, with those further services and the desk that still suit it.
+// takeService puts the marked suggestion into the form, and reports whether there was one. If the service changes, the further
+// services, the desk and the time are adjusted to it.
 func (e *editor) takeService() bool {
-	all := e.matchingServices()
+	all := e.bookableMatches()
 	if e.search.cursor >= len(all) {
 		return false
 	}
 	id := all[e.search.cursor].ID
 	f := &e.form
-	// The proposed service brings the proposed language along. The rare fields unfold, so that the clerk sees it.
+	// A card opened during a visit starts with the service of the resident's ticket. If the clerk keeps it, she is booking for
+	// that resident, so the ticket's language is taken too, if the office has it. Its field unfolds to show the change.
 	if lang := e.search.lang; id == f.service && lang != f.lang && slices.Contains(e.languages(), lang) {
 		f.lang, e.isUnfolded = lang, true
 	}
@@ -86,7 +88,8 @@ func (e *editor) takeService() bool {
 	if id == f.service {
 		return true
 	}
-	// Further services are put back one by one, since what can be added depends on those that are there.
+	// Keep the visit's further services that go with the new one. They are added back one at a time, because each limits which
+	// others can be added.
 	further := f.also.List()
 	f.service, f.also = id, booking.Also{}
 	for _, other := range further {
@@ -97,13 +100,16 @@ func (e *editor) takeService() bool {
 	if desk, _ := e.s.Office.Plan.Desk(f.desk); !desk.Offers(id) {
 		f.desk = ""
 	}
-	// A click on 10:07 can become the offered 10:00 only now that the service is known.
+	// The clerk may have begun with a click on 10:07 in the week. Free times depend on the service, so only now can that be
+	// rounded to a free 10:00. A time that she has confirmed since stays as it is.
 	isAsClicked := f.at != 0 && f.at == e.when.clicked
-	if isAsClicked && !e.when.isAgreed {
+	if isAsClicked && !e.when.isConfirmed {
 		f.at = e.offeredNear(f.at)
 	}
-	isSettled := e.when.isExact || e.when.isAgreed || e.when.asked != 0
-	if e.isNew && !isSettled {
+	// A new appointment gets the service's first free time, unless the clerk has chosen one: by naming it to the minute, by
+	// confirming a suggestion, or by typing an hour (typedAt is zero otherwise).
+	hasChosenTime := e.when.isToTheMinute || e.when.isConfirmed || e.when.typedAt != 0
+	if e.isNew && !hasChosenTime {
 		e.findTime()
 	}
 	return true
@@ -114,11 +120,11 @@ func (e *editor) acceptService() {
 	isTaken := e.takeService()
 	switch {
 	case !isTaken:
-		e.passes(e.whyNoService())
+		e.passes(e.whyNoService()) // shows the reason as a warning
 	case e.isNew:
 		e.askTime()
 	default:
-		e.focusOn(WhoID)
+		e.focusOn(WhoID) // asks whether the resident or the office wants the change
 	}
 }
 
@@ -150,7 +156,7 @@ func (v *view) addService() {
 		return
 	}
 	list := page.Block{Kind: page.Matches, ID: ServicesID}
-	for i, s := range v.matchingServices() {
+	for i, s := range v.bookableMatches() {
 		department, _ := v.s.Office.Plan.Department(s.Department)
 		list.Rows = append(list.Rows, page.Row{
 			ID: string(s.ID), Letter: s.Series, Text: phrase.Words(s.Name.In(v.s.Lang)),
@@ -167,19 +173,20 @@ func (v *view) addService() {
 }
 
 func (v *view) addFurtherServices() {
-	if v.form.service == "" || !v.isUpgraded() {
+	if v.form.service == "" || !v.isOfficeUpgraded() {
 		return
 	}
 	chosen := v.form.also.List()
 	all := slices.Concat(chosen, v.addable())
-	place := func(id plan.ServiceID) int {
+	position := func(id plan.ServiceID) int {
 		return slices.IndexFunc(v.s.Office.Plan.Services, func(s plan.Service) bool { return s.ID == id })
 	}
-	slices.SortFunc(all, func(a, b plan.ServiceID) int { return place(a) - place(b) }) // a tick must not move its row
+	// Keep the plan's order, so that a row does not move when the clerk ticks it.
+	slices.SortFunc(all, func(a, b plan.ServiceID) int { return position(a) - position(b) })
 	options := builder.Map(all, func(id plan.ServiceID) builder.Option {
 		return builder.Option{ID: string(id), Label: phrase.Words(v.serviceName(id)), On: slices.Contains(chosen, id), Choose: func() {
 			v.form.also = booking.AlsoOf(toggled(chosen, id)...)
-			v.followLength()
+			v.refitTime()
 		}}
 	})
 	if len(options) > 0 {

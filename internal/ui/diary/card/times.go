@@ -13,20 +13,21 @@ import (
 	"okienko/office/queue"
 )
 
-// timeSearch is the field for the time, with its suggestions. The marked one is the form's time.
+// timeSearch is the field for the time, with its suggestions. The marked one is form.at, which is zero if there is none.
+// Suggestions come first from the service's offers: the hours that are set up for appointments.
 type timeSearch struct {
 	text    string
 	isTyped bool
 	from    calendar.Date // where a text without a day begins to look
 
-	asked    queue.Moment    // the text taken literally, free or not
-	clicked  queue.Moment    // in the diary, before the service was known
-	isExact  bool            // the clerk has named this very time, so nothing replaces it
-	isAgreed bool            // she has gone on with it
-	wasFree  booking.Request // the last request that was seen to be free; see checkSlot
+	typedAt       queue.Moment    // the typed day and hour, free or not; zero if no hour was typed
+	clicked       queue.Moment    // where the clerk clicked in the week to begin this card; zero if she did not
+	isToTheMinute bool            // she gave the time to the minute, as "14:00" or by a click, and not as "14" or "Friday"
+	isConfirmed   bool            // she has accepted the marked time, and gone on to the telephone number
+	wasFree       booking.Request // the last request that was seen to be free; see checkSlot
 
-	free []queue.Moment // of one day
-	key  freeKey
+	free []queue.Moment // the suggestions, all of one day
+	key  freeKey        // what they were computed for
 }
 
 // freeKey is what the suggestions depend on: they are computed again when it changes. It holds the minute, so that they
@@ -54,8 +55,8 @@ func (e *editor) offeredOn(d calendar.Date) []queue.Moment {
 	return e.s.Bookings.Free(e.s.Office, search, d, e.s.Now)
 }
 
-// firstFree returns the free times, from an hour on, of the first of some days that has any.
-// Only if the offers have none does it suggest times outside them.
+// firstFree finds the first of the days that has free times at or after hour, and returns those times. It looks outside the
+// offers only if they have none, and only in an upgraded office, since older feature levels cannot book there.
 func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
 	isTooEarly := func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }
 	first := func(days []calendar.Date, on func(calendar.Date) []queue.Moment) []queue.Moment {
@@ -67,11 +68,12 @@ func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queu
 		}
 		return nil
 	}
-	// The offers know no typed length and no chosen desk, and move an appointment only with the people that it has.
+	// offeredOn cannot allow for a typed length, a chosen desk, or a changed number of people in a saved appointment. Such
+	// visits go straight to Suggest.
 	isUsualVisit := e.form.length == "" && e.form.desk == ""
 	keepsPeople := e.isNew || e.form.people == e.base.people
 	if isUsualVisit && keepsPeople {
-		if free := first(e.withinHorizon(days), e.offeredOn); free != nil || !e.isUpgraded() {
+		if free := first(e.withinHorizon(days), e.offeredOn); free != nil || !e.isOfficeUpgraded() {
 			return free
 		}
 	}
@@ -80,7 +82,7 @@ func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queu
 	})
 }
 
-// withinHorizon returns the days up to the first that no offer reaches.
+// withinHorizon cuts the days off at the first that lies further ahead than any of the service's offers can be booked.
 func (e *editor) withinHorizon(days []calendar.Date) []calendar.Date {
 	horizon := -1 // without an offer, not even today is reached
 	for _, o := range e.s.Office.Plan.OffersOf(e.form.service) {
@@ -101,9 +103,9 @@ func (e *editor) wish() wish { return readWish(e.s, e.when.text, e.when.from) }
 func (e *editor) findTime() {
 	w, zone := e.wish(), e.s.Bookings.Zone
 	e.form.at = 0
-	e.when.asked = 0
-	e.when.isExact = w.isExact
-	e.when.isAgreed = false
+	e.when.typedAt = 0
+	e.when.isToTheMinute = w.isToTheMinute
+	e.when.isConfirmed = false
 	days := w.days
 	near := e.withinHorizon(days)
 	if w.hasHour && len(near) > 0 { // with a typed hour, search only as far as the offers reach
@@ -117,29 +119,29 @@ func (e *editor) findTime() {
 	if !w.hasHour || len(w.days) == 0 {
 		return
 	}
-	// The time as typed is on the first day that suits. If it is past, the next such day is meant: "Friday 9", typed on
-	// Friday at noon, is in a week. Only a typed date stays as it is. A date gives consecutive days in w.days, whereas a
-	// weekday gives days a week apart.
-	e.when.asked, _ = zone.Moment(w.days[0], w.hour)
+	e.when.typedAt, _ = zone.Moment(w.days[0], w.hour)
+	// If the typed time is past, the next suitable day is meant: "Friday 9", typed on Friday at noon, is in a week. Only a
+	// typed date is never moved. It is recognised by w.days, which are consecutive for a date and a week apart for a weekday.
 	hasNextDay := len(w.days) > 1
 	isDate := w.hasDay && hasNextDay && w.days[1] == w.days[0].AddDays(1)
-	if e.when.asked < e.s.Now && hasNextDay && !isDate {
-		e.when.asked, _ = zone.Moment(w.days[1], w.hour)
+	if e.when.typedAt < e.s.Now && hasNextDay && !isDate {
+		e.when.typedAt, _ = zone.Moment(w.days[1], w.hour)
 	}
 	switch {
-	case e.form.at == 0, w.isExact && w.hasDay:
-		e.form.at = e.when.asked
-	case w.isExact:
+	case e.form.at == 0, w.isToTheMinute && w.hasDay: // nothing is free, or she typed "Friday 14:00"
+		e.form.at = e.when.typedAt
+	case w.isToTheMinute: // "14:00" alone, on the day that was found
 		e.form.at, _ = zone.Moment(e.dateOf(e.form.at), w.hour)
-	case e.when.asked > e.form.at: // "14", typed at 14:05, has found a time today, so tomorrow's 14:00 is not meant
-		e.when.asked = 0
+	case e.when.typedAt > e.form.at: // "14", typed at 14:05, has found a time today, so tomorrow's 14:00 is not meant
+		e.when.typedAt = 0
 	}
 }
 
-// followLength looks again after the length has changed, unless the time is settled.
-func (e *editor) followLength() {
-	isSettled := e.when.isExact || e.when.isAgreed
-	if e.isNew && !isSettled && !e.isFree() {
+// refitTime moves a new appointment to the next free time if its changed length no longer fits. A time that the clerk has
+// named or confirmed stays.
+func (e *editor) refitTime() {
+	hasChosenTime := e.when.isToTheMinute || e.when.isConfirmed
+	if e.isNew && !hasChosenTime && !e.isFree() {
 		e.takeNextFree()
 	}
 }
@@ -153,7 +155,7 @@ func (e *editor) takeNextFree() {
 	}
 	if len(free) > 0 {
 		e.form.at = free[0]
-	} else if !e.isUpgraded() {
+	} else if !e.isOfficeUpgraded() { // older feature levels cannot book a time that is not free, so search from the start
 		e.findTime()
 	}
 }
@@ -192,8 +194,8 @@ func (e *editor) listedTimes() []queue.Moment {
 		return nil
 	}
 	all := append([]queue.Moment{e.form.at}, e.when.free...)
-	if e.isUpgraded() {
-		all = append(all, e.when.asked)
+	if e.isOfficeUpgraded() {
+		all = append(all, e.when.typedAt)
 	}
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(at queue.Moment) bool { return at == 0 })
@@ -204,8 +206,8 @@ func (e *editor) askTime() {
 	e.focusOn(WhenID)
 	e.when.text = ""
 	e.when.isTyped = true
-	e.when.asked = 0
-	e.when.isAgreed = false
+	e.when.typedAt = 0
+	e.when.isConfirmed = false
 	if e.form.at == 0 {
 		e.findTime()
 	}
@@ -213,7 +215,7 @@ func (e *editor) askTime() {
 
 func (e *editor) markTime(at queue.Moment) {
 	e.form.at = at
-	e.when.isExact = at == e.when.asked
+	e.when.isToTheMinute = at == e.when.typedAt
 }
 
 func (e *editor) stepTime(by int) {
@@ -234,7 +236,7 @@ func (e *editor) turnDay(direction int) {
 		slices.Reverse(days)
 	}
 	if free := e.firstFree(days, w.hour); free != nil {
-		e.when.asked = 0
+		e.when.typedAt = 0
 		e.markTime(free[0])
 	} else {
 		e.line = page.Line{Text: phrase.T("agenda.no_other_day")}
@@ -246,7 +248,7 @@ func (e *editor) acceptTime() {
 		return
 	}
 	if e.checkSlot() {
-		e.when.isAgreed = true
+		e.when.isConfirmed = true
 		e.focusOn(PhoneID)
 	}
 }
@@ -257,9 +259,9 @@ func (e *editor) whyNoTime() phrase.Text {
 		return phrase.T("agenda.not_now")
 	case len(e.wish().days) == 0:
 		return phrase.T("agenda.time_not_understood")
-	case e.when.text != "" && !e.isUpgraded():
+	case e.when.text != "" && !e.isOfficeUpgraded():
 		return phrase.T("agenda.no_such_time")
-	case e.isUpgraded():
+	case e.isOfficeUpgraded():
 		return phrase.T("bookingcard.no_times")
 	case e.form.people > 1:
 		return phrase.T("agenda.no_times_together")
@@ -282,9 +284,10 @@ func (v *view) addWhen() {
 	field.Amended = v.when.isTyped
 	field.Today = v.s.Today().String()
 	field.Empty = phrase.T("bookingcard.when_example")
-	switch asked := v.when.asked; {
-	case asked != 0 && asked != v.form.at && !slices.Contains(v.when.free, asked):
-		field.Hint = phrase.T("bookingcard.not_as_typed", "When", v.s.When(asked))
+	// The hint says that the typed time is not free and another is marked, or else recalls the time before the move.
+	switch typedAt := v.when.typedAt; {
+	case typedAt != 0 && typedAt != v.form.at && !slices.Contains(v.when.free, typedAt):
+		field.Hint = phrase.T("bookingcard.not_as_typed", "When", v.s.When(typedAt))
 	case !v.isNew && v.form.at != v.base.at:
 		field.Hint = phrase.T("bookingcard.until_now", "When", v.s.When(v.base.at))
 	}

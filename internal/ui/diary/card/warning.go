@@ -29,7 +29,8 @@ var warningTexts = map[booking.Warning]string{
 	booking.OutsideOffer:  "bookingcard.warning.outside_offer",
 }
 
-// warningText words a warning. For OutsideOffer it names the cause, if that is the number of people or the length.
+// warningText words a warning. OutsideOffer means that the visit does not fit the times set up for appointments. If the number
+// of people or the length is the cause, the text says so.
 func (e *editor) warningText(w booking.Warning) phrase.Text {
 	switch minutes, _ := e.form.minutes(); {
 	case w != booking.OutsideOffer:
@@ -48,12 +49,13 @@ func (e *editor) verdict() (warning booking.Warning, obstacle phrase.Text) {
 	keepsSlot := !e.isNew && f.hasSlotOf(e.base.visit)
 	switch {
 	case isIncomplete || keepsSlot: // there is nothing to judge
-	case e.isUpgraded():
+	case e.isOfficeUpgraded():
 		w, r := e.s.Bookings.Check(e.s.Office, e.request(), e.s.Now)
 		if r != nil {
 			return "", refusal.Text(r)
 		}
 		warning = w
+	// Older feature levels cannot book despite a warning, so any time but a free one is an obstacle.
 	case !slices.Contains(e.offeredOn(e.dateOf(f.at)), f.at):
 		obstacle = phrase.T("bookingcard.not_free")
 	}
@@ -79,10 +81,10 @@ func (e *editor) checkSlot() bool {
 	case e.form.at == 0:
 		return e.passesAt(WhenID, e.whyNoTime())
 	}
-	// The clerk chose a free 10:30, and somebody booked it on the web while she typed the telephone number. She gets
-	// the next free time, unless she has named this very one or ticked its warning.
+	// Suppose the clerk chose a free 10:30, which wasFree remembers, and somebody booked it on the web while she typed the
+	// telephone number. She gets the next free time, unless she has named this very one or ticked its warning.
 	wasTakenMeanwhile := e.when.wasFree == e.request() && !e.isFree()
-	insists := e.when.isExact || e.isAccepted(warning)
+	insists := e.when.isToTheMinute || e.isAccepted(warning)
 	if wasTakenMeanwhile && !insists {
 		e.onTaken()
 		return false
@@ -94,7 +96,7 @@ func (e *editor) checkSlot() bool {
 // this very time or ticked its warning.
 func (e *editor) onTaken() {
 	e.askTime()
-	if !e.when.isExact && e.accepted.request != e.request() {
+	if !e.when.isToTheMinute && e.accepted.request != e.request() {
 		e.takeNextFree()
 	}
 	e.line = page.Warn("agenda.taken")
@@ -107,7 +109,8 @@ func (e *editor) lengthFault() phrase.Text {
 	return phrase.T("bookingcard.wrong_length", "Most", strconv.Itoa(booking.MaxMinutes))
 }
 
-// addWarning asks with a tick box, which neither Enter nor a second click on the button can answer.
+// addWarning shows what is wrong with the time. Booking despite a warning takes a tick box, so that the clerk cannot do it by
+// accident, by pressing Enter or the button twice.
 func (v *view) addWarning() {
 	warning, obstacle := v.verdict()
 	if warning == "" {
@@ -132,7 +135,7 @@ func (e *editor) withDesk(warning phrase.Text) phrase.Text {
 		return warning
 	}
 	isOwnOrChosen := d.ID == e.s.Viewer.Desk.ID || d.ID == e.form.desk
-	isOnlyDesk := len(e.desks()) == 0 && d.Offers(e.form.service)
+	isOnlyDesk := len(e.desks()) == 0 && d.Offers(e.form.service) // desks is empty if there is no choice
 	if isOwnOrChosen || isOnlyDesk {
 		return warning
 	}

@@ -48,9 +48,10 @@ func (e *editor) beginCancel(who wisher) {
 	}
 }
 
-// asksWho reports whether the clerk must say who wants the change: the resident or the office.
+// asksWho reports whether the clerk must say who wants a booked appointment moved or cancelled: the resident or the office. An
+// office on an older feature level cannot store that.
 func (e *editor) asksWho() bool {
-	if !e.isUpgraded() || e.isNew || e.booking().Phase != booking.Booked {
+	if !e.isOfficeUpgraded() || e.isNew || e.booking().Phase != booking.Booked {
 		return false
 	}
 	isMoving := e.when.isTyped || e.form.isMovedFrom(e.base.visit)
@@ -94,7 +95,7 @@ func (v *view) addWho() {
 	}
 }
 
-// addVacancy says what becomes of the place that the office takes away.
+// addVacancy tells the clerk if the time that the office takes from this resident will stay closed to the public.
 func (v *view) addVacancy() {
 	to := v.form.at
 	if v.stage == cancelling {
@@ -132,10 +133,11 @@ func (v *view) addReach() {
 	}
 }
 
-// addRing asks the clerk to tell somebody whom no message reaches. It reports whether there is such a need.
+// addRing asks the clerk to telephone a resident whom no message reaches. It reports whether the resident is on the list to
+// ring.
 func (v *view) addRing(b booking.Booking) bool {
 	isToRing := v.isToRing(b)
-	// While a call is still due, the replacement is named in that call's note below instead.
+	// If a cancelled appointment was booked again, say for when. While a call is still due, the note below says it instead.
 	if text := v.replacementText(b); !text.Empty() && (!isToRing || b.Rung) {
 		v.Note(page.Info, text)
 	}
@@ -181,7 +183,7 @@ func (v *view) news(b booking.Booking) phrase.Text {
 		return phrase.T("bookingcard.news_restored")
 	case b.News == booking.RelocatedMail:
 		return phrase.T("bookingcard.news_relocated", "Where", v.s.Say(v.where(b)))
-	case b.Was != 0 && b.Was != b.At:
+	case b.Was != 0 && b.Was != b.At: // it was moved, and Was is the time that the resident still expects
 		return phrase.T("bookingcard.until_now", "When", v.s.When(b.Was))
 	}
 	return phrase.Text{}

@@ -10,16 +10,16 @@ import (
 	"okienko/office/calendar"
 )
 
-// wish is a typed time: a date from which to look or a day's name, and then an hour. Each part may be missing.
+// wish is what the clerk typed for the time, such as "25.11", "Friday 14" or "14:00". Both the day and the hour are optional.
 type wish struct {
-	days    []calendar.Date // those that suit it, in order; none if it was not understood
-	hour    calendar.TimeOfDay
-	hasDay  bool
-	hasHour bool
-	isExact bool // "14:00" means that time, and "14" any from then on
+	days          []calendar.Date // those that suit it, in order; none if it was not understood
+	hour          calendar.TimeOfDay
+	hasDay        bool
+	hasHour       bool
+	isToTheMinute bool // "14:00" means that time, and "14" any from then on
 }
 
-// readWish reads a typed time. One without a day is looked for from a date on.
+// readWish reads a typed time. If the text names no day, every day on or after from suits it.
 func readWish(s session.Session, text string, from calendar.Date) wish {
 	words := session.WithoutPrepositions(strings.ReplaceAll(text, ",", " "))
 	text = strings.Join(words, " ")
@@ -31,7 +31,7 @@ func readWish(s session.Session, text string, from calendar.Date) wish {
 		return wish{}
 	}
 	hasMinutes := len(words[len(words)-1]) > len("14")
-	return wish{days: readDays(s, day, from), hour: hour, hasDay: day != "", hasHour: true, isExact: hasMinutes}
+	return wish{days: readDays(s, day, from), hour: hour, hasDay: day != "", hasHour: true, isToTheMinute: hasMinutes}
 }
 
 // readDays returns the days that suit a text: every Wednesday for "środa", and for a date that day and the later ones.
@@ -50,7 +50,8 @@ func readDays(s session.Session, text string, from calendar.Date) []calendar.Dat
 	}
 	days := daysFrom(s, date)
 	_, isWeekday := calendartext.ReadWeekday(text, today)
-	if isWeekday && !strings.Contains(text, " ") { // "od środy" (from Wednesday) means any day from then on
+	// A weekday alone means only such days. With a further word, as in "od środy" (from Wednesday), any later day suits too.
+	if isWeekday && !strings.Contains(text, " ") {
 		return slices.DeleteFunc(days, func(d calendar.Date) bool { return d.Weekday() != date.Weekday() })
 	}
 	return days

@@ -17,19 +17,20 @@ import (
 type Bookings struct {
 	booking.State
 	Level     int                 // the office's feature level
-	Told      map[booking.ID]bool // see ToldOfWithdrawal
+	Told      map[booking.ID]bool // called-off appointments whose holders learn of it by mail or SMS
 	SendsMail bool                // the office sends mail
 	SendsSMS  bool                // an SMS would go out now
 	Revision  int                 // counts the changes of the bookings and of what has become of them
 
-	// SoleHolder names the one computer that would hold the office's first contact, unless that risk is accepted.
+	// SoleHolder names the only computer that could decrypt contacts, for a warning before the first one is stored. It is
+	// empty if the office has contacts already, has several such computers, or has accepted the risk.
 	SoleHolder string
 
-	// Placeless are the bookings that have lost their hours or their desk. It is filled only below plan.StaffLevel, where
-	// the rules keep no list of residents to telephone.
+	// Placeless are the bookings that have lost their hours or their desk. It is filled only in an office that has not yet
+	// been upgraded to plan.StaffLevel. From that level on, the office itself lists the residents to telephone.
 	Placeless []booking.Booking
 
-	byPlan  []booking.Booking  // those of Placeless that the plan has displaced, which are costly to find
+	byPlan  []booking.Booking  // the part of Placeless that the plan causes; kept because it is costly to find
 	version plan.Version       // of the plan
 	toRing  int                // the length of the list of residents to telephone
 	holders []machines.Machine // the computers that can read contacts
@@ -50,8 +51,8 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		SendsMail: s.Bookings.Server.Address != "", SendsSMS: s.Bookings.SMSWorks(booking.ByStaff, s.Queue.Now),
 		tickets: make(map[queue.TicketID]arrival),
 	}
-	// The office changes these three lists in place, so the copy must not share them. The old copy of the bookings stays
-	// unless it turns out to differ.
+	// The office changes Bookings, Outbox and Leaps in place, so c must not share them. The previous copy of the bookings is
+	// reused, and replaced below if it is out of date.
 	c.Bookings = old.Bookings
 	c.Outbox = slices.Clone(c.Outbox)
 	c.Leaps = nil

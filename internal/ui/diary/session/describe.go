@@ -62,8 +62,7 @@ type Mark struct {
 	Text  phrase.Text
 }
 
-// State returns the state of an appointment. Once its holder has come, the ticket decides. A withdrawn appointment
-// without a place shows a warning until its holder has been told.
+// State returns the state of an appointment. Once its holder has come, her ticket decides.
 func (s Session) State(seat booking.Seat) Mark {
 	switch t := s.Bookings.tickets[seat.Ticket]; {
 	case seat.Phase == booking.Cancelled:
@@ -76,7 +75,9 @@ func (s Session) State(seat booking.Seat) Mark {
 		return Mark{"ticket", phrase.T("agenda.state.here", "Number", t.number)}
 	case seat.Phase == booking.Arrived:
 		return Mark{"ticket", phrase.T("agenda.state.came")}
-	case seat.Withdrawn && (seat.Rung || !s.IsDisplaced(seat)), s.Bookings.Told[seat.ID]: // told by telephone or message, or not displaced
+	// The office has called the appointment off. That needs no warning if staff have rung the holder, if it is past or has a
+	// desk again (not displaced), or if a message tells her (Told).
+	case seat.Withdrawn && (seat.Rung || !s.IsDisplaced(seat)), s.Bookings.Told[seat.ID]:
 		return Mark{"dash", phrase.T("agenda.state.withdrawn")}
 	case s.IsDisplaced(seat) && (seat.Lost || !seat.Contact.CanReach()):
 		return Mark{"warning", phrase.T("agenda.state.no_contact")}
@@ -114,8 +115,8 @@ func (s Session) Reach(b booking.Booking) phrase.Text {
 // there is a number too.
 func MayHaveOnlyMail(b booking.Booking) bool { return b.Contact.HasMail && !b.Contact.Mobile }
 
-// WhyWithdrawn returns what staff wrote when they took an appointment's time, and whether it can be labelled as a
-// reason. A calendar entry's public sentence cannot, since it may be advice, such as "Please use the town hall".
+// WhyWithdrawn returns what staff wrote on the closure or absence that called an appointment off, and whether to label it as a
+// reason. A calendar entry's public sentence gets no such label, since it may be advice: "Please use the town hall".
 func (s Session) WhyWithdrawn(b booking.Booking) (words string, isReason bool) {
 	written := s.Bookings.WhyWithdrawn(s.Office, b)
 	words = written.In(s.Lang)

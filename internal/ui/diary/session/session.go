@@ -69,7 +69,7 @@ func (s Session) Location(at queue.Moment) *time.Location {
 	return time.FixedZone(s.Bookings.Zone.Name, seconds)
 }
 
-// Kiosk returns the place of a kiosk in the desk's building that can print a slip now, or "".
+// Kiosk returns a kiosk in the desk's building that can print a slip now, as booking.PrintSlip names it, or "".
 func (s Session) Kiosk() string {
 	if d, atDesk := s.Office.Plan.Department(s.Viewer.Desk.Department); atDesk {
 		return s.Bookings.kiosks[d.Site]
