@@ -89,7 +89,8 @@ func (r row) at(column int) cell {
 	return cell{}
 }
 
-// bodyCell returns a cell of a table's body. What is merged across columns holds for each, unless it names the row.
+// bodyCell returns a cell of a table's body. A text that is merged across columns, such as one price for two days, is
+// repeated in each. A row's name is not repeated: that is the row's first text, or a word for "total".
 func (r row) bodyCell(column int) cell {
 	c := r.at(column)
 	if c.mergedLeft && (count(r.cells[:column], cell.hasOwnText) == 1 || meaning.IsTotal(c.text)) {
@@ -117,6 +118,7 @@ func trimEmptyCells(cells []cell) []cell {
 	return cells
 }
 
+// add appends a row unless it is empty. If the sheet is full, it drops the row and sets More.
 func (s *Sheet) add(r row) {
 	r.cells = trimEmptyCells(r.cells)
 	if len(r.cells) == 0 {
@@ -147,7 +149,7 @@ func (s Sheet) Rows() (all []Row) {
 	return all
 }
 
-// IsWorkbook reports whether a file is packed as workbooks are, and so is no text.
+// IsWorkbook reports whether a file begins like a ZIP archive (XLSX) or an OLE container (XLS, or XLSX with a password).
 func IsWorkbook(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0"))
 }

@@ -12,10 +12,12 @@ import (
 	"okienko/office/signage"
 )
 
-// unit returns the unit that the nearest title or a remark states for the whole table.
+// unit returns the unit that a line around the table, such as "Dane w tys. zł", states for all of it. The last match wins,
+// so a title goes before a footnote, and a lower title before a higher one.
 func (f frame) unit() (unit string) {
 	for _, r := range slices.Concat(f.leftOut, f.titles) {
 		text := r.String()
+		// Above the body any visible row may state it; further down, only a row with a single text.
 		if !r.hidden && (r.line < f.body[0].line || count(r.cells, cell.hasOwnText) == 1) {
 			unit = cmp.Or(statedUnit(text), unit)
 		}
@@ -29,31 +31,36 @@ var (
 	afterFigure = regexp.MustCompile(`^\S*\d `)
 )
 
-// statedUnit returns a caption's unit if it certainly holds for all that the caption names. A unit may
-// also be a mere word of it, one of two, or a percentage that belongs to the last thing of a list.
+// statedUnit returns a caption's unit if it certainly holds for all that the caption names:
+//
+//	Wydatki w tys. zł                   "tys. zł"
+//	Wydatki (zł) i ich udział (%)       none: there are two units
+//	Wydatki i ich udział w %            none: the percentage may belong only to the last thing listed
+//	Dodatek 500 zł                      none: the unit belongs to an amount
 func statedUnit(caption string) string {
 	unit := meaning.UnitIn(caption)
-	rest := meaning.Bare(caption)
-	switch other := meaning.UnitIn(rest); {
-	case unit == "", other != "" && other != unit:
+	unitless := meaning.Bare(caption)
+	switch secondUnit := meaning.UnitIn(unitless); {
+	case unit == "", secondUnit != "" && secondUnit != unit:
 		return ""
-	case unit == "%" && enumeration.MatchString(rest):
+	case unit == "%" && enumeration.MatchString(unitless):
 		return ""
 	case len(unit) == 1 && unit != strings.ToLower(unit): // "Racibórz (M)" is a town
 		return ""
 	}
-	// The unit is words[from:to], which is what remains once the words at both ends are matched.
+	// Find where the unit stands. Skip the words that the caption shares with its unitless form, first from the end and then
+	// from the start. What remains, words[from:to], is the unit.
 	words := strings.Fields(caption)
-	others := strings.Fields(rest)
+	unitlessWords := strings.Fields(unitless)
 	from, to := 0, len(words)
-	for n := len(others); n > 0 && to > 0 && others[n-1] == words[to-1]; n-- {
-		to, others = to-1, others[:n-1]
+	for n := len(unitlessWords); n > 0 && to > 0 && unitlessWords[n-1] == words[to-1]; n-- {
+		to, unitlessWords = to-1, unitlessWords[:n-1]
 	}
-	for from < min(to, len(others)) && others[from] == words[from] {
+	for from < min(to, len(unitlessWords)) && unitlessWords[from] == words[from] {
 		from++
 	}
 	withWordBefore := strings.Join(words[max(from-1, 0):to], " ")
-	isWholeCaption := from == 0 && len(others) == 0
+	isWholeCaption := from == 0 && len(unitlessWords) == 0
 	endsClause := to == len(words) || strings.HasSuffix(withWordBefore, ",")
 	standsAlone := endsClause && !afterFigure.MatchString(withWordBefore) // "500 zł" is an amount
 	if isWholeCaption || unitMarker.MatchString(withWordBefore) || standsAlone {
@@ -64,8 +71,11 @@ func statedUnit(caption string) string {
 
 var quotient = regexp.MustCompile(`\( ?(kol\. ?)?\d\d? ?[:/] ?(kol\. ?)?\d\d? ?\)`)
 
-// hasOtherUnit reports whether a column is likely in another unit than its table: it divides two columns,
-// as in "(7:3)", or has whole numbers beside fractions a thousand times larger, and so counts things.
+// hasOtherUnit reports whether column n is likely not in the unit of its table. There are two signs. A heading with "(7:3)"
+// means column 7 divided by column 3. And small whole numbers beside fractions over a thousand times larger count things:
+//
+//	Zadanie;Umowy;Kwota
+//	Drogi;12;480 250,75      "Umowy" is not in złoty
 func hasOtherUnit(g signage.Grid, n int) bool {
 	measure := func(c signage.Column) (largest float64, fractions bool) {
 		for _, text := range c.Values {
@@ -94,7 +104,8 @@ func localUnit(unit string) string {
 	return strings.NewReplacer("tys.", "тис.", "mln", "млн", "mld", "млрд").Replace(unit)
 }
 
-// withoutUnit takes the unit out of a caption if it was added to the headings. Any other unit stays.
+// withoutUnit drops a caption's unit if the columns' headings now show it; added is the unit that they were given. A caption
+// that is nothing but a unit becomes empty.
 func withoutUnit(caption, added string) string {
 	if bare := meaning.Bare(caption); bare == "" || added != "" && statedUnit(caption) == added {
 		return bare
@@ -102,7 +113,8 @@ func withoutUnit(caption, added string) string {
 	return caption
 }
 
-// caption returns a row's only text, apart from a unit or a formality beside it, or "".
+// caption returns a row's only text, or "" if it has several. Side notes after it, such as "w zł" or "Załącznik nr 2", do
+// not count.
 func (r row) caption() string {
 	isSideNote := func(text string) bool { return isUnit(text) || isFormality(text) || IsRemark(text) }
 	var texts []string

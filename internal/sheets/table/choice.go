@@ -8,7 +8,8 @@ import (
 	"okienko/office/signage"
 )
 
-// Status says whether screens show a column or a line of a source.
+// Status says whether screens show a column of a fetched spreadsheet, or a line of text around its table. An editor is asked
+// about each, and a signage.Choice stores her answers as two lists of texts: Shown and Hidden.
 type Status int
 
 // The statuses.
@@ -46,6 +47,7 @@ func (all Entries) Answered(c signage.Choice, s Status, texts ...string) signage
 			all[i].Status = s
 		}
 	}
+	// renew lists the sheet's present texts that have a status, and then the old texts that resemble none in the sheet.
 	renew := func(old []string, s Status) []string {
 		list := append(all.With(s), slices.DeleteFunc(slices.Clone(old), func(text string) bool {
 			return slices.ContainsFunc(all, func(e Entry) bool { return sameWording(e.Text, text) })
@@ -63,7 +65,8 @@ func sameWording(a, b string) bool {
 	return numberedName.FindString(a) == numberedName.FindString(b) && meaning.Wording(a) == meaning.Wording(b)
 }
 
-// countReplaced counts the old texts that are no longer present, and were worded like a new one.
+// countReplaced counts the old texts that text may have replaced: those that are worded like it and are no longer present.
+// For example, "Stan na 1 czerwca" replaces "Stan na 30 maja".
 func countReplaced(old, present []string, text string) (n int) {
 	for _, one := range old {
 		if sameWording(one, text) && ColumnIndex(present, one) < 0 {
@@ -73,7 +76,8 @@ func countReplaced(old, present []string, text string) (n int) {
 	return n
 }
 
-// entriesOf gives each text the answer about that very text.
+// entriesOf gives each text the status that c stores for it, or Waiting. An exact match in Shown comes first. Then case and
+// accents are ignored, as ColumnIndex does, and Hidden goes before Shown.
 func entriesOf(texts []string, c signage.Choice) Entries {
 	all := make(Entries, len(texts))
 	for i, text := range texts {
@@ -94,25 +98,27 @@ func entriesOf(texts []string, c signage.Choice) Entries {
 // but an additional line waits, however it is worded.
 func LinesOf(lines []string, c signage.Choice) Entries {
 	all := entriesOf(lines, c)
-	unknown := all.With(Waiting)
+	newLines := all.With(Waiting)
 	for i, e := range all {
 		if e.Status != Waiting {
 			continue
 		}
-		shown := countReplaced(c.Shown, lines, e.Text)
-		hidden := countReplaced(c.Hidden, lines, e.Text)
+		shownGone := countReplaced(c.Shown, lines, e.Text)
+		hiddenGone := countReplaced(c.Hidden, lines, e.Text)
 		switch {
-		case hidden > 0 && shown == 0:
+		case hiddenGone > 0 && shownGone == 0:
 			all[i].Status = Hidden
-		case hidden == 0 && shown >= countReplaced(unknown, nil, e.Text):
+		// With nil, countReplaced counts all new lines of this wording. Each needs a shown line that it replaces.
+		case hiddenGone == 0 && shownGone >= countReplaced(newLines, nil, e.Text):
 			all[i].Status = Shown
 		}
 	}
 	return all
 }
 
-// ColumnsOf applies a choice to a table's headings. A further year or month is treated like the nearest one. Named
-// columns are those of signage.Origin, which are always shown.
+// ColumnsOf gives each of a table's headings its status. named is signage.Origin's Columns, which are always shown. A new
+// heading such as "Plan 2027" takes the status of the nearest one like it, "Plan 2026". If none is left, it takes the status
+// of those that it replaces, provided that they agree.
 func ColumnsOf(headings, named []string, c signage.Choice) Entries {
 	known := entriesOf(headings, c)
 	for _, name := range named {
@@ -129,19 +135,19 @@ func ColumnsOf(headings, named []string, c signage.Choice) Entries {
 		if all[i].Status != Waiting {
 			continue
 		}
-		shown := countReplaced(c.Shown, headings, e.Text)
-		hidden := countReplaced(c.Hidden, headings, e.Text)
+		shownGone := countReplaced(c.Shown, headings, e.Text)
+		hiddenGone := countReplaced(c.Hidden, headings, e.Text)
 		switch {
-		case hidden > 0 && shown == 0:
+		case hiddenGone > 0 && shownGone == 0:
 			all[i].Status = Hidden
-		case hidden == 0 && shown > 0:
+		case hiddenGone == 0 && shownGone > 0:
 			all[i].Status = Shown
 		}
 	}
 	return all
 }
 
-// nearestAlike returns the answer about the nearest entry that is worded like the one at a place.
+// nearestAlike returns the status of the nearest decided entry that is worded like all[at], or Waiting.
 func (all Entries) nearestAlike(at int) Status {
 	for distance := 1; distance < len(all); distance++ {
 		for _, i := range []int{at - distance, at + distance} {
@@ -166,16 +172,18 @@ func Renamed(old, headings []string) (names []string) {
 
 // Successors reports which columns of a new file stand for those of the table that it replaces. It returns nil if the
 // file holds another table.
-func Successors(headings, old []string) (follows []bool) {
+func Successors(headings, old []string) (isSuccessor []bool) {
 	headings = meaning.Distinct(headings)
 	old = meaning.Distinct(old)
 	found := Renamed(old, headings)
+	// It is the same table if two of the old headings are found, or the only one that it had.
 	if len(found) == 0 || len(found) < min(2, len(old)) {
 		return nil
 	}
 	for i, name := range headings {
+		// The number of columns is unchanged and the old heading at this position is gone, so the column was just renamed.
 		retitled := len(headings) == len(old) && ColumnIndex(headings, old[i]) < 0
-		follows = append(follows, retitled || slices.Contains(found, name))
+		isSuccessor = append(isSuccessor, retitled || slices.Contains(found, name))
 	}
-	return follows
+	return isSuccessor
 }

@@ -17,17 +17,19 @@ var systemFormats = map[string]string{
 	"[$-f800]": "dddd, d mmmm yyyy", "[$-x-sysdate]": "dddd, d mmmm yyyy", "[$-f400]": "h:mm:ss", "[$-x-systime]": "h:mm:ss",
 }
 
-// formatDate shows a workbook's count of days.
+// formatDate writes a date, which a workbook stores as a count of days. tokens are the pieces of its format, such as "dd",
+// ".", "mm". from1904 is the workbook's setting that starts the count in 1904.
 func (l locale) formatDate(days float64, tokens []string, from1904 bool) string {
+	// Excel's day 1 is 1 January 1900, but it also counts a 29 February 1900. Starting a day early makes later dates right.
 	start := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
 	if from1904 {
 		start = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
 	}
 	at := time.Unix(start.Unix()+int64(math.Round(days*24*60*60)), 0).UTC()
 	if code, is := systemFormats[strings.ToLower(tokens[0])]; is {
-		tokens, _ = formatSection(code, 1)
+		tokens, _ = formatSection(code, 1) // only splits the code into tokens; any value would do
 	}
-	if l.lang != "en" { // there the file's own order is the one that its readers expect
+	if l.lang != "en" { // an English office keeps the file's order of day and month
 		tokens = dayFirst(tokens)
 	}
 	var parts []string
@@ -40,7 +42,7 @@ func (l locale) formatDate(days float64, tokens []string, from1904 bool) string 
 	for _, t := range tokens {
 		if isDatePart(t) {
 			text, n = text+l.datePart(at, parts, n), n+1
-		} else if !strings.EqualFold(t, "am/pm") {
+		} else if !strings.EqualFold(t, "am/pm") { // hours are always written from 0 to 23
 			text += literal(t)
 		}
 	}
@@ -49,13 +51,15 @@ func (l locale) formatDate(days float64, tokens []string, from1904 bool) string 
 
 // dayFirst replaces m/d/yyyy, in which a Pole would read 5 January as 1 May.
 func dayFirst(tokens []string) []string {
-	short := func(i int, letter string) bool { return strings.HasPrefix(letter+letter, strings.ToLower(tokens[i])) }
-	if i := slices.IndexFunc(tokens, isDatePart); i+4 < len(tokens) && short(i, "m") && short(i+2, "d") && strings.ContainsAny(tokens[i+4], "yY") {
+	isOnceOrTwice := func(i int, letter string) bool { return strings.HasPrefix(letter+letter, strings.ToLower(tokens[i])) }
+	// Look for five tokens: "m" or "mm", a separator, "d" or "dd", a separator, and the year.
+	if i := slices.IndexFunc(tokens, isDatePart); i+4 < len(tokens) && isOnceOrTwice(i, "m") && isOnceOrTwice(i+2, "d") && strings.ContainsAny(tokens[i+4], "yY") {
 		return slices.Concat([]string{"dd", ".", "mm", ".", "yyyy"}, tokens[i+5:])
 	}
 	return tokens
 }
 
+// datePart writes what parts[n] stands for. parts are a format's runs of letters, such as "dd", "mmmm", "yyyy".
 func (l locale) datePart(at time.Time, parts []string, n int) string {
 	part := parts[n]
 	number := func(v int) string { return fmt.Sprintf("%0*d", min(len(part), 2), v) }
@@ -74,6 +78,7 @@ func (l locale) datePart(at time.Time, parts []string, n int) string {
 		return l.weekday(at.Weekday())
 	case letter == 'd':
 		return number(at.Day())
+	// Only runs of "m" are left. A short one means minutes after hours or before seconds, and otherwise the month.
 	case len(part) <= 2 && (n > 0 && parts[n-1][0] == 'h' || n+1 < len(parts) && parts[n+1][0] == 's'):
 		return number(at.Minute())
 	case len(part) <= 2:
@@ -81,6 +86,7 @@ func (l locale) datePart(at time.Time, parts []string, n int) string {
 	case part == "mmm":
 		return string([]rune(l.months[at.Month()-1])[:3])
 	case slices.Contains(parts, "d") || slices.Contains(parts, "dd"):
+		// Beside a day, the month's name is inflected. Take it from "5 stycznia" by cutting off the number.
 		return strings.TrimLeft(i18n.DayOfMonth(l.lang, at), "0123456789 \u00a0")
 	}
 	return l.months[at.Month()-1]

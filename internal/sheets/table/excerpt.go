@@ -10,17 +10,22 @@ import (
 	"strconv"
 )
 
-// The library unpacks and decodes a whole workbook, which takes fifty times the file's size. So it gets an excerpt:
+// Package excelize unpacks and decodes a whole workbook, which takes fifty times the file's size. So it gets an excerpt:
 // the first rows of each sheet, and the shared texts that those use.
 
 const (
-	maxExcerptRows = 5 * MaxRows // with cells, since formulas may show nothing
+	maxExcerptRows = 5 * MaxRows // more than MaxRows, since a row of formulas may turn out to show nothing
 	maxPartTags    = 3_000_000   // kept of one sheet, or of the shared texts
 	maxOtherTags   = 1_000_000
 	maxTagBytes    = 1 << 20 // bytes, with the text before it
 )
 
-// excerpt is the state of making an excerpt. A part is a file in the workbook's archive.
+// excerpt is the state of making an excerpt. A workbook is a ZIP archive of XML files, called parts. A sheet's part has rows
+// of cells (c) with values (v). In a cell of type "s" the value is the number of a text (si) in a part that all sheets
+// share:
+//
+//	a sheet:             <sheetData><row r="1"><c t="s"><v>0</v></c></row></sheetData>
+//	the shared texts:    <sst><si><t>Oświata</t></si></sst>
 type excerpt struct {
 	textNumbers map[int]int     // the new number of each shared text that is used
 	truncated   map[string]bool // the parts that had more rows
@@ -67,6 +72,7 @@ func excerptOf(data []byte, limit int) ([]byte, map[string]bool, error) {
 
 var firstElement = regexp.MustCompile(`<(?:\w+:)?(\w+)[\s/>]`)
 
+// rootOf returns the name of a part's outermost XML element, or "".
 func rootOf(f *zip.File) string {
 	r, err := f.Open()
 	if err != nil {
@@ -80,14 +86,15 @@ func rootOf(f *zip.File) string {
 	return ""
 }
 
-// copyPart adds what keep returns of a part.
-func (e *excerpt) copyPart(to *zip.Writer, f *zip.File, tags int, keep func(name string) []byte) error {
+// copyPart writes a shortened part to the new archive. It points e.tags at the part, and then calls keep, which reads it
+// with e.next and returns the bytes to write. Keeping more than maxTags tags is an error.
+func (e *excerpt) copyPart(to *zip.Writer, f *zip.File, maxTags int, keep func(name string) []byte) error {
 	r, err := f.Open()
 	if err != nil {
 		return ErrWorkbook
 	}
 	defer r.Close()
-	e.tags, e.tagsLeft = bufio.NewScanner(r), tags
+	e.tags, e.tagsLeft = bufio.NewScanner(r), maxTags
 	e.tags.Buffer(nil, maxTagBytes)
 	e.tags.Split(func(data []byte, ended bool) (int, []byte, error) {
 		if end := bytes.IndexByte(data, '>'); end >= 0 {
@@ -113,11 +120,11 @@ func (e *excerpt) copyPart(to *zip.Writer, f *zip.File, tags int, keep func(name
 // token is a tag with the text before it.
 type token struct {
 	text, tag   []byte
-	name        string // without a prefix, and with "/" in front if it closes. Only for the names that matter here.
+	name        string // without a prefix, and with "/" in front if it closes. Empty unless it is one of knownTags.
 	selfClosing bool   // it closes itself
 }
 
-var followedTags = []string{"row", "/row", "c", "/c", "/v", "si", "/si", "/sheetData", "/sst"}
+var knownTags = []string{"row", "/row", "c", "/c", "/v", "si", "/si", "/sheetData", "/sst"}
 
 // next returns false at the part's end, and once too much was kept. The token is valid until the next call.
 func (e *excerpt) next() (p token, more bool) {
@@ -130,10 +137,11 @@ func (e *excerpt) next() (p token, more bool) {
 		return token{text: all}, true
 	}
 	p = token{text: all[:start], tag: all[start:], selfClosing: bytes.HasSuffix(all, []byte("/>"))}
+	// Reduce a tag such as <x:row r="1"> or </x:row> to "row".
 	name, closes := bytes.CutPrefix(p.tag[1:], []byte("/"))
 	name = name[:bytes.IndexAny(name, " \t\r\n/>")]
 	name = name[bytes.IndexByte(name, ':')+1:]
-	for _, known := range followedTags {
+	for _, known := range knownTags {
 		if closing := known[0] == '/'; closes == closing && (closing && known[1:] == string(name) || known == string(name)) {
 			p.name = known
 		}
@@ -189,13 +197,13 @@ var (
 	sharedType   = regexp.MustCompile(`\st\s*=\s*["']s["']`)
 )
 
-// appendRow adds a row without its empty cells beyond the last column that is read. Of an empty row it adds only what
-// keeps the next in its place.
+// appendRow copies the row that start opens, without its empty cells beyond maxColumns. An empty row is taken back out. If
+// it has no number of its own, rows are numbered by counting, so a bare <row/> stays to keep the later numbers right.
 func (e *excerpt) appendRow(kept []byte, start token) (_ []byte, filled bool) {
 	lengthBefore, tagsBefore := len(kept), e.tagsLeft
 	needsPlaceholder := !hasRowNumber.Match(start.tag)
 	kept = e.add(kept, start)
-	cells, shared := 0, false
+	cells, hasSharedText := 0, false
 	for ended := start.selfClosing; !ended; {
 		p, more := e.next()
 		ended = !more || p.name == "/row"
@@ -205,10 +213,11 @@ func (e *excerpt) appendRow(kept []byte, start token) (_ []byte, filled bool) {
 			if cells > maxColumns && p.selfClosing {
 				continue
 			}
-			shared = !p.selfClosing && bytes.IndexByte(p.tag, 't') >= 0 && sharedType.Match(p.tag)
-		case "/c", "/row":
+			// The search for 't' only spares most cells the slower pattern.
+			hasSharedText = !p.selfClosing && bytes.IndexByte(p.tag, 't') >= 0 && sharedType.Match(p.tag)
+		case "/c", "/row": // unlike a tag inside a cell, these are no sign of content
 		case "/v":
-			if shared {
+			if hasSharedText {
 				p.text = e.renumber(p.text)
 			}
 			fallthrough
@@ -227,6 +236,7 @@ func (e *excerpt) appendRow(kept []byte, start token) (_ []byte, filled bool) {
 	return kept, false
 }
 
+// renumber turns a shared text's number in the workbook into its number in the excerpt, given in the order of first use.
 func (e *excerpt) renumber(text []byte) []byte {
 	old, err := strconv.Atoi(string(bytes.TrimSpace(text)))
 	if err != nil {
@@ -238,9 +248,10 @@ func (e *excerpt) renumber(text []byte) []byte {
 	return strconv.AppendInt(nil, int64(e.textNumbers[old]), 10)
 }
 
+// keepUsedTexts returns the part of the shared texts with only those that renumber has met, in their new order.
 func (e *excerpt) keepUsedTexts(string) (kept []byte) {
 	texts := slices.Repeat([][]byte{[]byte("<si/>")}, len(e.textNumbers))
-	n := -1
+	n := -1 // the old number of the text being read; -1 during the tags before the first text
 	for p, more := e.next(); more; p, more = e.next() {
 		if p.name == "si" {
 			n++

@@ -25,13 +25,15 @@ var (
 	englishNumber = regexp.MustCompile(`\d(,\d{3})*(\.\d+)?`)
 )
 
-// formatNumber returns a number as Excel shows it in the locale. The library knows only English, so its text
-// serves just for rare formats: fractions, exponents, durations, telephone numbers.
+// formatNumber returns a number as Excel shows it in the locale. code is the cell's format, such as `#,##0.00" zł"`, in
+// which "#,##0.00" is a placeholder for digits. english is the cell as the library excelize formats it. That is used only
+// for unknown and rare formats: fractions, exponents, durations, telephone numbers.
 func (l locale) formatNumber(value float64, code, english string, from1904 bool) string {
 	tokens, needsSign := formatSection(code, value)
 	placeholders := len(slices.DeleteFunc(slices.Clone(tokens), func(t string) bool { return !isPlaceholder(t) }))
 	switch {
 	case code == "" || placeholders > 1 || libraryOnly.MatchString(code) || math.IsInf(value, 0) || math.IsNaN(value):
+		// An escaped or quoted dot is plain text, and must not become a decimal comma.
 		if strings.Contains(code, `\.`) || strings.Contains(code, `"."`) {
 			return english
 		}
@@ -50,37 +52,43 @@ func (l locale) formatNumber(value float64, code, english string, from1904 bool)
 			text += literal(t)
 		}
 	}
-	// A format may show a loss only by its colour, which a grid lacks.
+	// The digits were written without a sign. Add a minus if the format leaves that to us, or shows neither a dash nor a
+	// bracket: it may mark a loss only by colour, which is lost here. A number that was rounded to zero gets none.
 	if value < 0 && (needsSign || !strings.ContainsAny(text, "-−–(")) && strings.ContainsAny(text, "123456789") {
 		return "-" + strings.TrimSpace(text)
 	}
 	return text
 }
 
-// formatSection returns the part of a format that is for a value, and whether it leaves the sign to us.
+// formatSection returns the tokens of the section of a format that applies to a value. Semicolons divide the sections:
+//
+//	0.00;(0.00);"-"          for positive numbers; for negative ones; for zero
+//	[>=1000]0," tys.";0      the first section whose condition the value does not fail
+//
+// needsSign is false if the section was chosen by sign or by condition, and so may write a minus in its own way.
 func formatSection(code string, value float64) (tokens []string, needsSign bool) {
-	all := [][]string{nil}
+	sections := [][]string{nil}
 	for _, t := range formatToken.FindAllString(code, -1) {
 		if t == ";" {
-			all = append(all, nil)
+			sections = append(sections, nil)
 		} else {
-			all[len(all)-1] = append(all[len(all)-1], t)
+			sections[len(sections)-1] = append(sections[len(sections)-1], t)
 		}
 	}
 	switch {
-	case slices.ContainsFunc(all[0], condition.MatchString):
-		for _, tokens := range all {
+	case slices.ContainsFunc(sections[0], condition.MatchString):
+		for _, tokens := range sections {
 			if !slices.ContainsFunc(tokens, func(t string) bool { return excludes(t, value) }) {
 				return tokens, false
 			}
 		}
 		return []string{"General"}, true
-	case value < 0 && len(all) > 1:
-		return all[1], false
-	case value == 0 && len(all) > 2:
-		return all[2], false
+	case value < 0 && len(sections) > 1:
+		return sections[1], false
+	case value == 0 && len(sections) > 2:
+		return sections[2], false
 	}
-	return all[0], true
+	return sections[0], true
 }
 
 // excludes reports whether a token is a condition, such as [>=1000], that a value fails.
@@ -114,7 +122,8 @@ func literal(token string) string {
 	return token
 }
 
-// formatGeneral keeps the digits that somebody has typed, and cuts those that a division has left.
+// formatGeneral writes a number that has no format. Up to six decimals are taken for typed, and stay. More are taken for the
+// result of a division, and are rounded: 3,33333333 to 3,33, and 0,03333333 to 0,033. Numbers below 0,01 keep them.
 func formatGeneral(value float64) string {
 	const maxTypedDecimals = 6
 	text := fillPlaceholder(value, "0.############", false)
@@ -127,11 +136,14 @@ func formatGeneral(value float64) string {
 }
 
 // fillPlaceholder fills a placeholder such as #,##0.00. Like Excel, it keeps 15 digits and rounds halves up.
+// "0" is a digit that is always written, and "#" one that is written if needed. The result has Polish separators: "1
+// 234,50".
 func fillPlaceholder(value float64, placeholder string, percent bool) string {
 	exact, _ := new(big.Rat).SetString(strconv.FormatFloat(value, 'g', 15, 64))
 	if percent {
 		exact.Mul(exact, big.NewRat(100, 1))
 	}
+	// Each comma at the end of a placeholder divides by a thousand.
 	for ; strings.HasSuffix(placeholder, ","); placeholder = placeholder[:len(placeholder)-1] {
 		exact.Mul(exact, big.NewRat(1, 1000))
 	}
@@ -141,6 +153,7 @@ func fillPlaceholder(value float64, placeholder string, percent bool) string {
 		return ""
 	}
 	whole = strings.Repeat("0", max(0, strings.Count(before, "0")-len(whole))) + whole
+	// A comma within it asks for groups of three digits.
 	for at := len(whole) - 3; at > 0 && strings.Contains(before, ","); at -= 3 {
 		whole = whole[:at] + " " + whole[at:]
 	}

@@ -42,39 +42,39 @@ func (s Sheet) frame(names []string, reading signage.Reading) (f frame) {
 	f.earlier, f.titles = titlesIn(rows[:top])
 	f.header = rows[top : top+depth]
 	f.headerCandidates = headerCandidatesIn(rows, top)
-	body := rows[top+depth:]
-	if at := f.nextTable(body); at > 0 {
-		f.nextTableLine = body[at].line
-		body = body[:at]
-		for len(body) > 1 && body[len(body)-1].mayBeTitle() {
-			body = body[:len(body)-1] // the next table's title
+	belowHeader := rows[top+depth:]
+	if at := f.nextTable(belowHeader); at > 0 {
+		f.nextTableLine = belowHeader[at].line
+		belowHeader = belowHeader[:at]
+		for len(belowHeader) > 1 && belowHeader[len(belowHeader)-1].mayBeTitle() {
+			belowHeader = belowHeader[:len(belowHeader)-1] // the next table's title
 		}
 	}
-	data := withoutFootnotes(body, usualCellCount(slices.Concat(f.header, body)))
-	if len(data) == 0 {
+	dataRows := withoutFootnotes(belowHeader, usualCellCount(slices.Concat(f.header, belowHeader)))
+	if len(dataRows) == 0 {
 		return f
 	}
-	hasColumnNumbers := len(data) > 1 && data[0].isColumnNumbers() && beginWithNames(data[1:])
+	hasColumnNumbers := len(dataRows) > 1 && dataRows[0].isColumnNumbers() && beginWithNames(dataRows[1:])
 	// Go through all rows, now with the hidden ones, since the editor may choose to keep any row that is left out.
 	for _, r := range s.rows {
 		aboveBody := r.line < rows[top].line || depth > 0 && r.line <= f.header[depth-1].line
-		inNextTable := f.nextTableLine > 0 && r.line > body[len(body)-1].line
+		inNextTable := f.nextTableLine > 0 && r.line > belowHeader[len(belowHeader)-1].line
 		if aboveBody || inNextTable {
 			continue
 		}
-		isHeader := f.repeatsHeader(r) || hasColumnNumbers && r.isColumnNumbers()
-		isFootnote := r.line > data[len(data)-1].line
-		leftOut := r.hidden || isHeader || isFootnote
+		isLikeHeader := f.repeatsHeader(r) || hasColumnNumbers && r.isColumnNumbers()
+		isFootnote := r.line > dataRows[len(dataRows)-1].line
+		leftOut := r.hidden || isLikeHeader || isFootnote
 		if leftOut {
 			f.leftOut = append(f.leftOut, r)
 		}
 		if !leftOut || slices.Contains(reading.Keep, r.line) {
 			f.body = append(f.body, r)
-		} else if !r.hidden && !isHeader {
+		} else if !r.hidden && !isLikeHeader {
 			f.footnotes = append(f.footnotes, r)
 		}
 	}
-	f.placeTopLine(data, reading.TopLine)
+	f.placeTopLine(dataRows, reading.TopLine)
 	return f
 }
 
@@ -101,7 +101,9 @@ func (f frame) namesFirstSection(line row, data []row) bool {
 		other := meaning.Wording(r.String())
 		otherStart, _, _ := strings.Cut(other, " ")
 		aboveHeadings := f.repeatsHeader(data[i+1])
-		hasNumbers := strings.Contains(own+other, "#") // as Wording writes them
+		hasNumbers := strings.Contains(own+other, "#") // Wording writes "#" for each number or date
+		// Short of the same wording, there are two weaker signs. Both begin with the same word, as "Rejon Lipowo" and "Rejon
+		// Dębowo" do, and one of them stands where a section's name would. Or both stand so, and neither has a number.
 		beginsAlike := ownStart == otherStart && (aboveHeadings || belowTitle)
 		standsAlike := aboveHeadings && belowTitle && !hasNumbers
 		if own == other || beginsAlike || standsAlike {
@@ -124,11 +126,15 @@ func (f frame) repeatsHeader(r row) bool {
 	return slices.ContainsFunc(f.header, func(h row) bool { return slices.Equal(h.cells, r.cells) })
 }
 
-// isColumnNumbers recognises the row 1, 2, 3 below the headings of an annex, also with "6=5:4" at its end,
-// letters above the labels, or the numbers of hidden columns missing.
+// isColumnNumbers recognises the row that numbers the columns below the headings of an official table:
+//
+//	1;2;3;4
+//	1;2;3;4=3:2      with a formula
+//	a;b;1;2          with letters for the first columns
+//	1;2;;4           with a hidden column, whose cell is empty here
 func (r row) isColumnNumbers() bool {
 	var last, numbers, jumps, letters int
-	ahead := false // a number is beyond its column's position
+	exceedsPosition := false // as 4 would in the third column
 	for i, c := range r.cells {
 		if !c.hasOwnText() {
 			continue
@@ -150,7 +156,7 @@ func (r row) isColumnNumbers() bool {
 		}
 		last = number
 		numbers++
-		ahead = ahead || number > i+1
+		exceedsPosition = exceedsPosition || number > i+1
 	}
 	switch {
 	case numbers < 2:
@@ -161,13 +167,14 @@ func (r row) isColumnNumbers() bool {
 		return false
 	}
 	// Numbers are missing. That is believable if hidden columns leave room for them, or once in a long row: 1, 2, 3, 5.
-	return !ahead || numbers > 3 && jumps == 1
+	return !exceedsPosition || numbers > 3 && jumps == 1
 }
 
 // columnLetters may mark the first three columns before the numbers begin. Each is given in Latin and in Cyrillic.
 var columnLetters = [][]string{{"a", "а"}, {"b", "б"}, {"c", "в"}}
 
-// beginWithNames reports whether the first rows are named by words or years, so that 1, 2, 3 is not like them.
+// beginWithNames reports whether one of the first two rows has a word, or begins with a year. Above rows of bare numbers,
+// "1;2;3" could be data as well.
 func beginWithNames(rows []row) bool {
 	name := func(c cell) bool { return c.isWord() && utf8.RuneCountInString(c.text) > 1 }
 	return slices.ContainsFunc(rows[:min(len(rows), 2)], func(r row) bool { return r.at(0).isYear() || slices.ContainsFunc(r.cells, name) })
@@ -183,7 +190,9 @@ var (
 // IsRemark reports whether a text begins as a footnote or a signature does.
 func IsRemark(text string) bool { return remark.MatchString(textmatch.Fold(text)) }
 
-// nextTable returns where headings begin again after an empty line or a title, or zero.
+// nextTable returns the index in body of a second table's headings, or zero if there is none. They come after some figures,
+// and are either this table's headings again below a new title, or other headings after an empty line. Empty rows are not
+// stored, so an empty line shows as a jump in the line numbers.
 func (f frame) nextTable(body []row) int {
 	seenFigures := false
 	for i, r := range body {
@@ -234,6 +243,7 @@ func titlesIn(above []row) (earlier, titles []row) {
 	// A record is a row of several texts, other than a label and its value such as "Stan na:;1.10.2026".
 	isRecord := func(r row) bool { return r.caption() == "" && !strings.HasSuffix(r.at(0).text, ":") }
 	for i, r := range slices.Backward(above) {
+		// Search upwards for a record that has another somewhere above it.
 		if i == 0 || !isRecord(r) || !slices.ContainsFunc(above[:i], isRecord) {
 			continue
 		}
@@ -273,7 +283,7 @@ func headerCandidatesIn(rows []row, top int) (starts []row) {
 func (f frame) outline() signage.Outline {
 	brief := func(rows []row) (all []signage.SheetRow) {
 		for _, r := range rows {
-			if r.hidden { // its cells must not reach the log
+			if r.hidden { // the outline goes to every computer of the office, so it must not quote a hidden row
 				r.cells = nil
 			}
 			all = append(all, signage.SheetRow{Line: r.line, Text: Cell(r.String())})

@@ -28,6 +28,8 @@ func placeHeader(rows []row, names []string, line int) (top, depth int) {
 		}
 		return top, depth
 	}
+	// Guess. top is now the first row that has most of its cells. The headings may begin above it, in rows with gaps. If
+	// they do not, and that row already looks like data, the table has no headings.
 	top = findHeader(rows, usualCellCount(rows))
 	if top < 0 || saysNoHeadings {
 		return top, 0
@@ -42,7 +44,8 @@ func placeHeader(rows []row, names []string, line int) (top, depth int) {
 	return first, max(minDepth, headerDepth(rows[first:]))
 }
 
-// narrowerTable returns where a table begins among what was taken for titles, or -1.
+// narrowerTable returns the first row that heads two rows of figures, or -1. A narrow table above a wide one has too few
+// cells for findHeader, which passes over it like a title.
 func narrowerTable(rows []row) int {
 	for i := range max(len(rows)-2, 0) {
 		if rows[i].isHeaderOf(rows[i+1]) && rows[i].isHeaderOf(rows[i+2]) {
@@ -52,13 +55,19 @@ func narrowerTable(rows []row) int {
 	return -1
 }
 
-// beginsData recognises the first row of cells that were copied without their headings. The next row alone cannot tell,
-// since it may have a gap or a word such as "free" for its amount.
+// beginsData reports whether r is already data, as when cells were copied without their headings. It is compared with
+// several rows below, since the next one may lack its amount:
+//
+//	Basen;12 zł            r
+//	Szatnia;bezpłatnie
+//	Sauna;20 zł            like r, so r is data
 func (r row) beginsData(below []row) bool {
 	const sampleRows = 5
 	hasUnit := slices.ContainsFunc(r.cells, func(c cell) bool { return c.isAmount() && c.symbols() != "" && !c.isSize() })
 	switch {
-	case !hasUnit && count(r.cells, cell.isNumber) > 1: // bare numbers may name columns, as those of bus lines do
+	// Several bare numbers may be headings, such as those of bus lines. They are data only if the very next row is like
+	// them.
+	case !hasUnit && count(r.cells, cell.isNumber) > 1:
 		return r.isData(below[0])
 	case hasUnit && usualCellCount(below) == 0: // no other row has a value yet
 		return true
@@ -83,10 +92,12 @@ func (r row) isData(next row) bool {
 			figures++
 		}
 	}
+	// A row without a name in its first cell, or one such as "Miesiąc;1;2;3", is headings in spite of its figures.
 	return figures > 0 && r.at(0).isFilled() && !(row{cells: r.cells[1:]}).isColumnNumbers()
 }
 
-// symbols returns what a number has besides digits: "120 l" above "12 zł" is a heading.
+// symbols returns what a number has besides its digits and scale, such as "zł". It tells the heading "120 l" from "12 zł"
+// below it.
 func (c cell) symbols() string { return digitsAndScale.ReplaceAllString(c.text, "") }
 
 // timeOfDay matches "8:00" and ranges such as "8.00-15.30". A lone "8.00" could be an amount.
@@ -146,22 +157,23 @@ func usualCellCount(rows []row) (usual int) {
 	return usual
 }
 
-// isFull reports whether so many cells are most of a row: at least two, and three fifths of the usual number.
-func isFull(cells, usual int) bool { return cells >= 2 && 5*cells >= 3*usual }
+// isFull reports whether so many cells are most of a row: at least two, and three fifths of rowWidth, the usualCellCount.
+func isFull(cells, rowWidth int) bool { return cells >= 2 && 5*cells >= 3*rowWidth }
 
-// findHeader returns the first full row that is not a line such as "Stan na:;1.10.2026", or -1.
-func findHeader(rows []row, usual int) int {
+// findHeader returns the first row that is full (see isFull) or a corner (see isCorner), or -1. It passes over a label with
+// its value, such as "Stan na:;1.10.2026", and a short row above a wider one that is all words or comes after an empty line.
+func findHeader(rows []row, rowWidth int) int {
 	for i, r := range rows[:max(len(rows)-1, 0)] {
 		cells := count(r.cells, cell.hasOwnText)
 		next := rows[i+1]
 		if cells < 2 && !r.isCorner(next) {
 			continue
 		}
-		if cells >= 2 && !isFull(count(r.cells, cell.isFilled), usual) {
+		if cells >= 2 && !isFull(count(r.cells, cell.isFilled), rowWidth) {
 			continue
 		}
 		isLabelAndValue := cells == 2 && strings.HasSuffix(r.at(0).text, ":") && !strings.HasSuffix(r.at(1).text, ":")
-		nextIsWider := cells < usual && len(next.cells) > len(r.cells)
+		nextIsWider := cells < rowWidth && len(next.cells) > len(r.cells)
 		gapFollows := next.line > r.line+1
 		nextFitsBetter := nextIsWider && (next.isWords() || gapFollows)
 		if !isLabelAndValue && !nextFitsBetter {
@@ -172,6 +184,9 @@ func findHeader(rows []row, usual int) int {
 }
 
 // isCorner reports whether r heads two columns and leaves the first without a name.
+//
+//	;Cena          r
+//	Basen;12 zł    next
 func (r row) isCorner(next row) bool {
 	if len(r.cells) != 2 || len(next.cells) != 2 {
 		return false
@@ -192,7 +207,7 @@ var sentence = regexp.MustCompile(`^\p{Lu}\S* \S+ .*(!|(\pL{4}|\p{Lu}{2}|[\d%)]|
 // withoutFootnotes ends the body at the first remark, lone sentence, or lone cell after an empty line, that follows all
 // full rows and all figures. It reads upwards from the end. For example, it passes "Sporządził: skarbnik" and
 // "* dane wstępne", stops at "Razem;700", and so ends the body after that total.
-func withoutFootnotes(body []row, usual int) []row {
+func withoutFootnotes(body []row, rowWidth int) []row {
 	end := len(body)
 	left := 0 // the table's first column; a footnote's mark to the left of it is ignored
 	if len(body) > 0 {
@@ -201,13 +216,14 @@ func withoutFootnotes(body []row, usual int) []row {
 	for i := len(body) - 1; i > 0; i-- {
 		cells := body[i].cells[min(left, len(body[i].cells)):]
 		text := body[i].String()
-		isStarredRecord := strings.HasPrefix(text, "*") && count(cells, cell.hasOwnText) >= usual
+		// A star begins a footnote, unless the row has as many cells as a row of data.
+		isStarredRecord := strings.HasPrefix(text, "*") && count(cells, cell.hasOwnText) >= rowWidth
 		if IsRemark(text) && count(cells, cell.isNumber) == 0 && !isStarredRecord {
 			end = i
 			continue
 		}
 		hasFigures := len(cells) > 1 && slices.ContainsFunc(cells[1:], cell.isNumber)
-		if isFull(count(cells, cell.hasOwnText), usual) || hasFigures {
+		if isFull(count(cells, cell.hasOwnText), rowWidth) || hasFigures {
 			break
 		}
 		// A sentence is no sign of a footnote in a table whose first row begins with one too.

@@ -15,10 +15,11 @@ import (
 const maxHeadingRows = 30
 
 // dataSample is what a table's first rows of data look like. Headings are told by how they differ from it.
+// In this file a record is a row of data, and its label is the cell that names it, such as "Oświata".
 type dataSample struct {
-	firstColumn   int            // the first column
-	labelColumn   int            // the first column of words, or else left
-	amountSymbols map[int]string // the symbols of each column of amounts
+	firstColumn   int            // the first column that is not empty
+	labelColumn   int            // the column that names the rows: the first of words, or else firstColumn
+	amountSymbols map[int]string // for each column of amounts, what stands beside its digits: "zł", or ""
 }
 
 func (c cell) isAmount() bool { return c.isNumber() && !c.isYear() }
@@ -63,9 +64,9 @@ func (d dataSample) hasAmounts(r row) bool {
 		if !c.isOriginal() || !c.isAmount() {
 			continue
 		}
-		own, usual := c.symbols(), d.amountSymbols[i]
-		standsForBareNumbers := usual == "" && !c.isSize() // "12 zł" above "15"
-		if own == "" || own == usual || standsForBareNumbers {
+		own, ofColumn := c.symbols(), d.amountSymbols[i]
+		standsForBareNumbers := ofColumn == "" && !c.isSize() // "12 zł" above "15"
+		if own == "" || own == ofColumn || standsForBareNumbers {
 			return true
 		}
 	}
@@ -89,6 +90,7 @@ func (d dataSample) headsAmounts(r row) bool {
 			continue
 		}
 		isWord := utf8.RuneCountInString(c.text) > 1 && strings.ContainsFunc(c.text, textmatch.InWord)
+		// "K" and "M" are headings, but "X" stands for a missing amount.
 		isInitial := strings.ContainsFunc(c.text, unicode.IsUpper) && c.text != "X"
 		if isWord || isInitial {
 			return true
@@ -119,11 +121,13 @@ func (d dataSample) isUnlabelled(r, above row) bool {
 //	Oświata;50;48;500;480
 func headerStart(rows []row, full int) (top, minDepth int) {
 	d, r := sampleData(rows[full:]), rows[full]
-	// The labels' heading stands in the first row of the headings, or in the last.
+	// The full row is the last row of the headings if it heads both the labels and the amounts, as "Dział;plan" does. If it
+	// has no label, or numbers the columns, it is somewhere within the headings.
 	endsHeader := r.at(d.labelColumn).isOriginal() && !d.hasAmounts(r) && d.headsAmounts(r)
 	inHeader := d.isUnlabelled(r, row{}) || r.isColumnNumbers()
 
-	// If the full row is data, section titles and records with gaps may lie between it and the headings.
+	// Otherwise it may be data. Climb past what can lie between it and the headings: section titles, which have one text,
+	// and records with gaps, which have amounts as it does.
 	at := full
 	for ; !inHeader && !endsHeader && at > 0 && !d.isUnlabelled(rows[at-1], row{}); at-- {
 		above := rows[at-1]
@@ -132,6 +136,8 @@ func headerStart(rows []row, full int) (top, minDepth int) {
 		}
 	}
 
+	// Climb on through the unlabelled rows, such as ";Dochody;;Wydatki;". Each becomes the top of the headings if it has
+	// several texts and no empty line separates it from the full row.
 	top = full
 	for i := at - 1; i >= max(at-maxHeadingRows, 0); i-- {
 		above := rows[i]
@@ -141,6 +147,11 @@ func headerStart(rows []row, full int) (top, minDepth int) {
 		if endsHeader && above.caption() != "" && beginsOverLabels && r.at(first).isOriginal() {
 			break // a section's title, perhaps with a unit beside it
 		}
+		// A row with a label ends the climb. It is itself the top if it brings the labels' heading, which the rows below
+		// lack:
+		//
+		//	Dział;Dochody;;Wydatki;
+		//	;plan;wykonanie;plan;wykonanie
 		if !d.isUnlabelled(above, row{}) {
 			isWords := cells > 1 && !d.hasAmounts(above) && !strings.HasSuffix(above.at(d.firstColumn).text, ":")
 			adjacent := above.line+1 == rows[i+1].line
@@ -170,10 +181,12 @@ func headerDepth(rows []row) int {
 	rows = rows[:min(len(rows), maxHeadingRows+1)]
 	depth := 1
 	hasFigures := func(r row) bool { return r.isColumnNumbers() || d.hasAmounts(r) }
+	// at is the first later row with figures, or zero if there is none. If it numbers the columns (1;2;3), all above it is
+	// headings.
 	at := 1 + slices.IndexFunc(rows[1:], hasFigures)
 	if 0 < at && at < len(rows)-1 {
 		if r := rows[at]; r.isColumnNumbers() && r.at(d.labelColumn).isFilled() && beginWithNames(rows[at+1:]) {
-			depth = at // whatever stands above the columns' numbers
+			depth = at
 		}
 	}
 	for depth < len(rows)-1 && d.continuesHeader(rows[:depth], rows[depth], rows[depth+1:]) {
@@ -204,7 +217,9 @@ func (d dataSample) continuesHeader(header []row, next row, below []row) bool {
 	switch {
 	case next.at(d.labelColumn).mergedUp, next.isUnits():
 		return true
-	case next.isColumnNumbers(): // of months, say, if nothing else tells the columns apart
+	// ";1;2;3" below "Dział;Miesiąc" names columns that would have no name. A row that numbers the labels' column too does
+	// not.
+	case next.isColumnNumbers():
 		return namesUnnamed && !next.at(d.labelColumn).isOriginal() && !next.at(d.firstColumn).isOriginal()
 	case d.hasAmounts(next):
 		return false
@@ -236,11 +251,13 @@ func joinHeadings(header []row) []string {
 		}
 	}
 	var parts [maxColumns][]string
-	var begins [maxColumns]bool // a heading in this row or above
+	var begins [maxColumns]bool // the column has a text of its own in this row or above, which ends the group to its left
 	for i, r := range header {
 		units := i > 0 && r.isUnits()
 		merged := slices.ContainsFunc(r.cells, func(c cell) bool { return c.mergedLeft })
-		group := "" // in a text file, a heading that was merged across stands only above its first column
+		// A text file has lost its merged cells: in ";Dochody;;Wydatki;" each heading stands only above its first column.
+		// group carries such a heading to the right. A row that has real merged cells needs none.
+		group := ""
 		for n := range maxColumns {
 			c := r.at(n)
 			begins[n] = begins[n] || c.hasOwnText()
@@ -253,7 +270,7 @@ func joinHeadings(header []row) []string {
 				group = c.text
 			}
 			switch {
-			case c.mergedUp && i > 0:
+			case c.mergedUp && i > 0: // the row above has added this text
 			case c.isFilled() && units:
 				parts[n] = append(parts[n], "("+strings.Trim(c.text, "()[]")+")")
 			case c.isFilled():
@@ -272,7 +289,8 @@ func joinHeadings(header []row) []string {
 
 var ofWhich = regexp.MustCompile(`^(z tego|w tym|z czego|of which|including|з них|у тому числі|в тому числі)( na)?:?$`)
 
-// joinParts says "of which" once, and gives up the middle of a name whose end would be cut off.
+// joinParts joins a column's headings into one name. Of several that say "of which", it keeps the last. While the name is
+// too long for a cell, it drops the second heading, so that the first and the last survive.
 func joinParts(parts []string) string {
 	seen := false
 	for i, part := range slices.Backward(parts) {

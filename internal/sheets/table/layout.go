@@ -8,8 +8,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// layout is a sheet's hidden columns, stored cells and merged ranges. It is read here because the library,
-// if asked for it, makes a cell for every position up to the last.
+// layout is a sheet's hidden columns, stored cells and merged ranges. It is decoded straight from the sheet's XML, because
+// package excelize, if asked for it, makes a cell for every position up to the last. Rows and columns count from one.
 type layout struct {
 	Columns []struct {
 		First  int  `xml:"min,attr"`
@@ -44,13 +44,15 @@ func (l layout) byLine() map[int][]storedCell {
 	return all
 }
 
+// apply fills in a sheet's merged cells, empties its hidden columns, and drops the rows that are then empty.
 func (l layout) apply(s *Sheet) {
 	for _, m := range l.Merged[:min(len(l.Merged), 10*MaxRows)] {
 		s.merge(m.Range)
 	}
 	for i := range s.rows {
 		r := &s.rows[i]
-		for _, c := range l.Columns[:min(len(l.Columns), maxColumns)] { // they are in order
+		// The ranges run from left to right, so any after the first maxColumns lie beyond what is read.
+		for _, c := range l.Columns[:min(len(l.Columns), maxColumns)] {
 			first := max(c.First-1, 0)
 			last := min(c.Last, len(r.cells))
 			if c.Hidden && first < last {
@@ -58,7 +60,9 @@ func (l layout) apply(s *Sheet) {
 				clear(r.cells[first:last])
 			}
 		}
-		for n := range r.cells { // the first of merged cells may have been hidden
+		// If B1:D1 is merged and column B is hidden, C1 is now the first cell with the text. So a cell stays mergedLeft only
+		// while a cell to its left still has that text.
+		for n := range r.cells {
 			r.cells[n].mergedLeft = r.cells[n].mergedLeft && n > 0 && slices.ContainsFunc(r.cells[:n], func(c cell) bool { return c.text == r.cells[n].text })
 		}
 		r.cells = trimEmptyCells(r.cells)

@@ -19,6 +19,7 @@ type lines struct {
 }
 
 var (
+	// A formality says which document the table belongs to, such as "Załącznik nr 2", and nothing about its contents.
 	formality = regexp.MustCompile(`^(zalacznik|tabela( nr)? \d+\.?$|do (uchwaly|zarzadzenia)|додаток|annex\b)`)
 	// What goes on after the first line of a formality.
 	ofFormality = regexp.MustCompile(`^(nr|do|z dnia|w sprawie|rady|wojta|burmistrza|prezydenta|zarzadu|starosty|до|від) `)
@@ -32,7 +33,8 @@ var (
 
 func isFormality(text string) bool { return formality.MatchString(textmatch.Fold(text)) }
 
-// isSignature tells "Wójt Gminy" from "Wójt przyjmuje w środy". A bare name is one only below another.
+// isSignature tells the signature "Wójt Gminy" from the remark "Wójt przyjmuje w środy". A bare name, such as "Jan Nowak",
+// is a signature only if the line above is one.
 func isSignature(text string, belowSignature bool) bool {
 	folded := textmatch.Fold(text)
 	if signed.MatchString(folded) {
@@ -42,7 +44,8 @@ func isSignature(text string, belowSignature bool) bool {
 	return mayBeSigner && properName.MatchString(text)
 }
 
-// saysNothing recognises a ruled line, the repetition of a merged cell, and the unit that the headings got.
+// saysNothing reports whether a row is a ruled line ("-----"), only repeats merged cells, or only states unit. Throughout
+// this file, unit is one such as "tys. zł" that addUnit has already put into the columns' headings, or "".
 func saysNothing(r row, unit string) bool {
 	text := r.String()
 	isRuledLine := !strings.ContainsFunc(text, textmatch.InWord)
@@ -57,7 +60,9 @@ func saysNothing(r row, unit string) bool {
 // For example, "Załącznik nr 2" is set aside, "Wydatki gminy" and "w 2026 r." make one title, and "Stan na 30 czerwca"
 // becomes the text.
 func (l *lines) addAbove(rows []row, unit string) {
-	titleEnd, inFormality := 0, false // the title's last line, while it can go on
+	// titleEnd is the sheet's line on which the title ends so far. It is zero before the title, and once another line has
+	// closed it.
+	titleEnd, inFormality := 0, false
 	for _, r := range rows {
 		if saysNothing(r, unit) {
 			continue
@@ -68,8 +73,9 @@ func (l *lines) addAbove(rows []row, unit string) {
 			text = whole
 		}
 		inFormality = isFormality(whole) || inFormality && ofFormality.MatchString(textmatch.Fold(whole))
-		capitalI := strings.HasPrefix(text, "I ") && l.title == strings.ToUpper(l.title) // "and", unless it numbers a section
-		isNearTitle := titleEnd > 0 && r.line <= titleEnd+2
+		// After a title in capitals, "I WYDATKI" begins with the Polish "and". After any other, "I" is a Roman numeral.
+		capitalI := strings.HasPrefix(text, "I ") && l.title == strings.ToUpper(l.title)
+		isNearTitle := titleEnd > 0 && r.line <= titleEnd+2 // one empty line may lie between
 		joinsSentence := openEnd.MatchString(l.title) || openStart.MatchString(text) || capitalI
 		goesOn := isNearTitle && joinsSentence
 		isTitleComplete := l.title != "" && !goesOn
@@ -83,6 +89,7 @@ func (l *lines) addAbove(rows []row, unit string) {
 		default:
 			l.title = strings.TrimSpace(l.title + " " + text)
 			titleEnd = r.line
+			// A remark in a cell beside the title, such as "Stan na 30 czerwca", goes into the text.
 			for _, c := range r.cells {
 				if c.hasOwnText() && IsRemark(c.text) && !isSignature(c.text, false) {
 					l.text = append(l.text, c.text)
@@ -115,24 +122,25 @@ func (l *lines) addBelow(rows []row, unit string, unchosen []column) {
 	}
 }
 
-// takeLines gives a table its title and text, and notes what is in neither. unit is what the headings got.
+// takeLines sets a table's Title, Text and Below, and adds notes that name the lines which were set aside or had no room.
 func (t *Table) takeLines(f frame, shown []column, unit string) {
 	var l lines
 	for _, r := range f.earlier {
 		l.aside = append(l.aside, r.String())
 	}
 	l.addAbove(f.titles, unit)
-	// Lines begin under the first column, whether it is shown or not.
+	// Pass the columns that are not shown, except the first: ordinary footnotes begin there, and must be kept.
 	l.addBelow(f.footnotes, unit, slices.DeleteFunc(f.columns()[1:], func(c column) bool {
 		return slices.ContainsFunc(shown, func(s column) bool { return s.index == c.index })
 	}))
 	t.Title = meaning.Shortened(l.title, signage.MaxTitle)
-	if t.Title != l.title {
+	if t.Title != l.title { // what was cut off a long title opens the text
 		rest := strings.TrimPrefix(l.title, strings.TrimSuffix(t.Title, "…"))
 		l.text = slices.Insert(l.text, 0, "…"+strings.TrimLeft(rest, ",;:. "))
 	}
-	room := signage.MaxText - len([]rune(t.Title+"\n")) // a source keeps both in one text
+	room := signage.MaxText - len([]rune(t.Title+"\n")) // setCaption joins title and text, so they share one limit
 	t.Text = meaning.Shortened(strings.Join(l.text, "\n"), room)
+	// Below is what Text has after the lines from above the table. The shortening may have left nothing of it, or just "…".
 	if rest, found := strings.CutPrefix(t.Text, strings.Join(l.text[:len(l.text)-l.below], "\n")); found && rest != "…" {
 		t.Below = strings.TrimSpace(rest)
 	}
@@ -140,7 +148,8 @@ func (t *Table) takeLines(f frame, shown []column, unit string) {
 	t.note(NoteLines, slices.DeleteFunc(l.text, func(line string) bool { return strings.Contains(t.Text, line) })...)
 }
 
-// TextsAt returns the text and the footnote of the table's item in an office at a feature level.
+// TextsAt returns the texts to show above and below the table. An office whose feature level is too old to store a footnote
+// gets all lines in the first.
 func (t Table) TextsAt(level int) (text, footnote string) {
 	if level < signage.FootnoteLevel {
 		return t.Text, ""

@@ -13,10 +13,10 @@ type locale struct {
 	lang             string
 	point, thousands string
 	dateMark         string // between day, month and year
-	currency         string // of the formats that name none; English is spoken where there are many
+	currency         string // for Excel's built-in money formats; none for English, which implies no one currency
 	no, yes          string
 	weekdays         []string // short, from Sunday
-	months           []string // without a day
+	months           []string // as written alone: "styczeń", not the "stycznia" of a date
 }
 
 var locales = map[string]locale{
@@ -34,9 +34,11 @@ var locales = map[string]locale{
 	},
 }
 
+// localeOf returns the locale of a language. plan.Languages puts lang first if it knows it, and Polish otherwise.
 func localeOf(lang string) locale { return locales[plan.Languages(lang)[0]] }
 
 // builtInFormats returns the formats that a workbook names only by number.
+// It adapts the package's table of the same name, which is Polish, to the locale's currency and dates.
 func (l locale) builtInFormats() map[int]string {
 	all := make(map[int]string)
 	local := strings.NewReplacer(" zł", l.currency, "dd.mm.", "dd"+l.dateMark+"mm"+l.dateMark)

@@ -10,8 +10,10 @@ import (
 	"okienko/office/signage"
 )
 
-// ReadSource returns a file's table as a source reports it at the level of its Reading. With a Selection, it has only
-// the columns and lines that screens may show, and its outline names the others.
+// ReadSource reads the table of a source, which is a spreadsheet that the office fetches again and again. o.Selection has
+// the columns, and the lines of text around the table, that an editor has agreed to show. The others are only named in the
+// outline, so that she can be asked. o.Reading.Level is the office's feature level, which limits what it can store; zero is
+// the newest.
 func ReadSource(data []byte, o signage.Origin) (signage.Data, error) {
 	b, err := OpenIn(data, o.Reading.Language)
 	if err != nil {
@@ -19,7 +21,8 @@ func ReadSource(data []byte, o signage.Origin) (signage.Data, error) {
 	}
 	level := cmp.Or(o.Reading.Level, signage.SelectionLevel)
 	var selection signage.Selection
-	if o.Selection != nil && level >= signage.SelectionLevel { // below it, nobody could agree to a further column
+	// At an older feature level an editor cannot agree to a new column, which would wait for ever. So no selection applies.
+	if o.Selection != nil && level >= signage.SelectionLevel {
 		selection = *o.Selection
 	}
 	t, err := b.table(o.Columns, selection, o.Reading)
@@ -30,7 +33,14 @@ func ReadSource(data []byte, o signage.Origin) (signage.Data, error) {
 	return signage.Data{Table: t.Grid, Notes: t.Notes[:min(len(t.Notes), signage.MaxNotes)]}, nil
 }
 
-// setCaption gives the grid the lines that are selected. An office that cannot ask about the others yet is warned of them.
+// setCaption puts the lines around the table into the grid, as far as the office's feature level can store them:
+//
+//	level                   shown                the others
+//	before CaptionLevel     none                 a warning names them, except the title
+//	from CaptionLevel       the agreed lines     a warning names the undecided ones
+//	from SelectionLevel     the agreed lines     the outline lists all lines, and the editor is asked
+//
+// Without a selection, all lines count as agreed.
 func (t *Table) setCaption(selection *signage.Selection, level int) {
 	g := &t.Grid
 	g.Caption = strings.TrimSpace(t.Title + "\n" + t.Text)
@@ -56,14 +66,17 @@ func (t *Table) setCaption(selection *signage.Selection, level int) {
 // severalWords matches a phrase, but no date or grouped number.
 var severalWords = regexp.MustCompile(`\pL\pL.* .*\pL\pL`)
 
-// takeOutLines keeps a source's remarks out of its table, unless the editor keeps their rows. Those are the hidden
-// lines that the table has grown up to, and the phrases that stand alone among rows with values. Between rows, one that
-// she has agreed to keeps its place. So does any in a table of sections, or its rows would fall under another name.
+// takeOutLines moves remarks from the table's body to its footnotes, which are shown only if the editor agrees:
 //
-// For example, somebody types "zapytać panią Anię" below a published price list. It becomes a line that waits for the
-// editor, and no row on the screens.
+//	Basen;12 zł
+//	Sauna;20 zł
+//	zapytać panią Anię      typed later below a published price list
+//
+// A row with a single text is moved if she has hidden that text, or if it is a phrase among rows that have values. keep has
+// the line numbers of rows that she wants in the table anyway.
 func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
 	isAlone := func(r row) bool { return count(r.cells, cell.hasOwnText) == 1 }
+	// Phrases are moved only once columns have been selected, and only if most rows have more than one text.
 	rowsHaveValues := len(selection.Columns.Shown) > 0 && 2*count(f.body, isAlone) < len(f.body)
 	for i := len(f.body) - 1; i > 0; i-- {
 		r := f.body[i]
@@ -72,9 +85,11 @@ func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
 		}
 		text := r.String()
 		isAgreed := slices.ContainsFunc(selection.Lines.Shown, func(line string) bool { return sameWording(line, text) })
-		keepsPlace := i < len(f.body)-1 && (isAgreed || isAlone(f.body[0]))
+		// A phrase between rows stays if she has agreed to it. It also stays if the table begins with a section's name: it
+		// may name the next section, whose rows would otherwise fall under the previous name.
+		staysInBody := i < len(f.body)-1 && (isAgreed || isAlone(f.body[0]))
 		isHidden := slices.ContainsFunc(selection.Lines.Hidden, func(line string) bool { return sameName(line, text) })
-		isRemark := rowsHaveValues && severalWords.MatchString(text) && !keepsPlace
+		isRemark := rowsHaveValues && severalWords.MatchString(text) && !staysInBody
 		if isHidden || isRemark {
 			f.body = slices.Delete(f.body, i, i+1)
 			f.footnotes = slices.Insert(f.footnotes, 0, r)
@@ -83,19 +98,20 @@ func (f *frame) takeOutLines(selection signage.Selection, keep []int) {
 	}
 }
 
-// selectColumns returns the named columns, and the others that a choice shows. It returns none while the table would
-// make no sense without a column that waits, as when its labels or its only figures have a new heading.
+// selectColumns returns the columns in names, and the others that the editor's choice c shows. It returns no columns and no
+// error if the whole table has to wait for her decision on a new heading.
 func selectColumns(all []column, headings, names []string, c signage.Choice, r signage.Reading) ([]column, error) {
 	chosen, err := chooseColumns(all, headings, names)
 	if err != nil || len(c.Shown) == 0 {
 		return chosen, err
 	}
 	if len(names) == 0 {
-		chosen = nil
+		chosen = nil // without names, chooseColumns has returned all columns
 	}
 	entries := ColumnsOf(headings, names, c)
 	for i, e := range entries {
 		if e.Status == Shown && ColumnIndex(names, e.Text) < 0 {
+			// Insert it before the last chosen columns, as far as they stand to its right in the sheet.
 			at := len(chosen)
 			for at > 0 && chosen[at-1].index > all[i].index {
 				at--
@@ -105,6 +121,8 @@ func selectColumns(all []column, headings, names []string, c signage.Choice, r s
 	}
 	isGone := func(name string) bool { return len(Renamed([]string{name}, headings)) == 0 }
 	switch {
+	// A shown heading is gone and a new one waits, so a column may have been renamed. The table makes no sense without it if
+	// fewer than two columns are left, or if it is the one that names the rows.
 	case len(entries.With(Waiting)) > 0 && slices.ContainsFunc(c.Shown, isGone):
 		if whole, _ := gridOf(all, r); len(chosen) < 2 || entries[meaning.Labels(whole)].Status == Waiting {
 			return nil, nil

@@ -34,7 +34,7 @@ func (f font) isStruck() bool {
 	return f.Strike != nil && f.Strike.Value != "0" && f.Strike.Value != "false"
 }
 
-// cellStyle is one style, with its references followed.
+// cellStyle is one of styles.Cells, with the numbers of its format and font looked up.
 type cellStyle struct {
 	format           string
 	indented, struck bool
@@ -64,7 +64,12 @@ var (
 	superscripts = strings.NewReplacer("1", "¹", "2", "²", "3", "³")
 )
 
-// joinRuns keeps raised minutes and footnote marks from running into the digits before them.
+// joinRuns returns a cell's text, and separately what is struck out in it. Superscript, marked here with ^, must not run
+// into the digits before it:
+//
+//	8^30      8:30     minutes
+//	120^1     120¹     a footnote's mark
+//	120^a     120 a    anything else
 func joinRuns(runs []run, cellStruck bool) (text, struck string) {
 	var kept, struckOut strings.Builder
 	for i, r := range runs {

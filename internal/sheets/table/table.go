@@ -35,7 +35,7 @@ type Table struct {
 	Below string   // the end of Text, which stands below the table
 
 	Notes      []signage.Note
-	SheetNotes []signage.Note // those of Notes that cannot be told from the grid alone
+	SheetNotes []signage.Note // those of Notes that need the file, such as one about hidden rows
 }
 
 // Column is a column outside a grid, with a cell for each of its rows.
@@ -62,7 +62,7 @@ func (b Book) Table(columns []string, r signage.Reading) (Table, error) {
 
 func (b Book) table(columns []string, selection signage.Selection, r signage.Reading) (Table, error) {
 	var names []string
-	var tried, frontMatter Book
+	var candidates, frontMatter Book
 	for _, s := range b {
 		names = append(names, s.Name)
 		switch {
@@ -70,18 +70,18 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 		case s.isFrontMatter(b):
 			frontMatter = append(frontMatter, s)
 		case s.isActive:
-			tried = slices.Insert(tried, 0, s)
+			candidates = slices.Insert(candidates, 0, s)
 		default:
-			tried = append(tried, s)
+			candidates = append(candidates, s)
 		}
 	}
-	tried = append(tried, frontMatter...)
+	candidates = append(candidates, frontMatter...)
 	err := ErrNoTable
 	// The chosen sheet is gone. No other stands in for it, since that might hold another year's figures.
-	if len(tried) == 0 && len(b) > 0 {
+	if len(candidates) == 0 && len(b) > 0 {
 		err = fmt.Errorf("the workbook has no sheet %q; it has %q", r.Sheet, names)
 	}
-	for _, s := range tried {
+	for _, s := range candidates {
 		t, failure := s.table(columns, selection, r, names)
 		if failure == nil {
 			return t, nil
@@ -97,7 +97,7 @@ func (b Book) table(columns []string, selection signage.Selection, r signage.Rea
 // columns. It then builds a grid twice: of all those columns, to learn what they mean, and of the ones that fit.
 // What it guesses or leaves out becomes a note. sheets has the names of all sheets of the workbook.
 func (s Sheet) table(names []string, selection signage.Selection, r signage.Reading, sheets []string) (t Table, err error) {
-	r.Level = cmp.Or(r.Level, signage.TopLineLevel)
+	r.Level = cmp.Or(r.Level, signage.TopLineLevel) // a caller that gives no feature level gets all features
 	f := s.frame(names, r)
 	if s.isProse || len(f.body) == 0 {
 		return t, ErrNoTable
@@ -119,16 +119,19 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	var cut []row
 	f.body, cut = fittingRows(f.body, s.More)
 	all := f.columns()
-	isWorkbook := s.Name != ""
+	isWorkbook := s.Name != "" // the one sheet of a text file has no name
 	if !isWorkbook && len(f.header) > 0 {
 		t.note("table.note.shifted", f.shiftedLines()...)
 	}
 	outline.Headings = meaning.Distinct(namesOf(all))
+	// From here on, all has only the wanted columns.
 	all, err = selectColumns(all, outline.Headings, names, selection.Columns, r)
 	if err != nil {
 		return Table{}, err
 	}
-	// The outline quotes whole rows, and goes into the log. If only some columns are wanted, it must quote no rows of data.
+	// outline.Starts quotes whole rows that could be headings, and goes to every computer of the office. If only some
+	// columns are wanted, it must not give away the others. So it keeps only the rows above the data, and the next table's
+	// headings.
 	if len(names) > 0 || len(all) < len(outline.Headings) {
 		outline.Starts = slices.DeleteFunc(outline.Starts, func(r signage.SheetRow) bool { return firstLine <= r.Line && r.Line != f.nextTableLine })
 		if len(outline.Starts) == 0 {
@@ -153,6 +156,7 @@ func (s Sheet) table(names []string, selection signage.Selection, r signage.Read
 	showLayout(all, whole)
 	fitting := t.keepFitting(all, whole, r.Level)
 	t.Grid, t.Notes = gridOf(fitting, r)
+	// An office at an older feature level cannot store the question about the line above the table; see topline.go.
 	if r.Level >= signage.TopLineLevel {
 		t.Grid.Reading.TopLine = f.topLineOf(t.Grid)
 	}
@@ -296,7 +300,7 @@ func (t *Table) addUnit(all []column, g signage.Grid, unit string) (added string
 		return ""
 	}
 	if unit == "%" && slices.ContainsFunc(g.Columns, func(c signage.Column) bool { return c.Unit == unit }) {
-		return "" // the title speaks of that column
+		return "" // a column is in percent already, and the title's "%" means only that one
 	}
 	for n := range all {
 		if meaning.TakesUnit(g, n, unit) && (unit == "%" || !hasOtherUnit(g, n)) {
@@ -310,8 +314,8 @@ func (t *Table) addUnit(all []column, g signage.Grid, unit string) (added string
 	return added
 }
 
-// showLayout puts into the cells what a grid cannot show otherwise: a dash for an indented label, and an
-// amount only once beside a label that is merged with it.
+// showLayout rewrites cells to make up for formatting that a grid lacks. An indented label gets a dash: "– szkoły". Where a
+// label and its amount are both merged over several rows, the amount stays only in the first.
 func showLayout(all []column, g signage.Grid) {
 	labels := all[meaning.Labels(g)].cells
 	for i, label := range labels {

@@ -31,6 +31,7 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	for last >= 0 && saysNothing(f.titles[last], "") {
 		last--
 	}
+	// There is nothing to decide if no line could be a name, or if the first section has its name among the rows.
 	if last < 0 || !f.isName(f.titles[last]) || f.isName(data[0]) {
 		return
 	}
@@ -45,7 +46,7 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 	case last == len(f.titles)-1 && f.namesFirstSection(line, data):
 		isSection = true
 	case fitsInCell && f.mayNameSection(last, data):
-		f.topLine.Text = text // doubtful; topLineOf decides whether to ask
+		f.topLine.Text = text // left without Heads, it is unanswered; topLineOf decides whether to ask
 	}
 	if isSection {
 		f.titles = f.titles[:last]
@@ -56,7 +57,8 @@ func (f *frame) placeTopLine(data []row, answer signage.TopLine) {
 // mayNameSection reports whether the title with this index could name the first section. A unit or a formality cannot, nor can
 // the only title above headings that all sections share.
 func (f frame) mayNameSection(title int, data []row) bool {
-	// Sort the titles twice, without this line and with it. If the line is set aside, it is a formality like "Załącznik nr 2".
+	// Let addAbove classify the titles without this line, and with it. If it sets one more aside, the line is a formality
+	// like "Załącznik nr 2".
 	var before, with lines
 	before.addAbove(f.titles[:title], "")
 	with.addAbove(f.titles[:title+1], "")
@@ -76,12 +78,12 @@ func (f frame) topLineOf(g signage.Grid) signage.TopLine {
 	}
 	for i, place := range meaning.Places(g) {
 		name := strings.TrimSpace(strings.Join(g.Rows[i], " "))
-		endsSentence := startsSmall.MatchString(f.topLine.Text) && !startsSmall.MatchString(name)
+		continuesTitle := startsSmall.MatchString(f.topLine.Text) && !startsSmall.MatchString(name)
 		switch {
 		case !place.IsTitle && !opensRows(g, i): // an ordinary row
 		case i == 0: // the first section has a name already
 			return signage.TopLine{}
-		case endsSentence: // the top line only goes on with the title
+		case continuesTitle: // unlike this name, the top line begins in lower case, as "w 2026 r." does
 		case IsRemark(name), f.isRunningTitle(name), ofWhich.MatchString(strings.ToLower(name)): // no section's name
 		default:
 			return f.topLine
@@ -90,8 +92,12 @@ func (f frame) topLineOf(g signage.Grid) signage.TopLine {
 	return signage.TopLine{}
 }
 
-// opensRows recognises a section's name that nothing else marks: a lone text above several full rows. One that is worded
-// like another cell of its column, as a free day in a rota is, only lacks its values.
+// opensRows reports whether a row looks like a section's name: a lone text above two rows that have several. It is none if a
+// row with values is worded like it:
+//
+//	4 maja                   only a free day in a rota
+//	5 maja;Apteka Miejska
+//	6 maja;Apteka Nowa
 func opensRows(g signage.Grid, at int) bool {
 	isFilled := func(text string) bool { return text != "" }
 	isFull := func(cells []string) bool { return count(cells, isFilled) > 1 }

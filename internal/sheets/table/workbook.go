@@ -13,10 +13,11 @@ import (
 	"okienko/internal/text/plaintext"
 )
 
-// sheetCost is what opening a sheet counts for, in bytes.
+// sheetCost is what spend is charged for opening a sheet, in bytes, on top of the sheet's size.
 const sheetCost = 64 << 10
 
-// workbook is the reading of one file.
+// workbook is an XLSX file while it is read with the library excelize. The file is an archive of XML files, called parts.
+// Its cells refer by number to shared texts, each of which is stored once.
 type workbook struct {
 	*excelize.File
 	locale      locale
@@ -44,7 +45,7 @@ func readWorkbook(data []byte, limit int, l locale) (all Book, err error) {
 			all, err = nil, ErrWorkbook
 		}
 	}()
-	data, cut, err := excerptOf(data, limit)
+	data, truncatedParts, err := excerptOf(data, limit)
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +69,7 @@ func readWorkbook(data []byte, limit int, l locale) (all Book, err error) {
 		if err != nil {
 			return nil, err
 		}
-		s.More = s.More || cut[w.parts[listed.ID]]
+		s.More = s.More || truncatedParts[w.parts[listed.ID]]
 		s.Name = Cell(listed.Name)
 		s.isActive = i == book.GetActiveSheetIndex()
 		all = append(all, s)
@@ -88,6 +89,7 @@ func (w *workbook) readIndex() {
 			Runs   []run  `xml:"r"`
 		} `xml:"si"`
 	}
+	// The first file fills index.Parts, and the second index.Texts.
 	w.decode("xl/_rels/workbook.xml.rels", &index)
 	w.decode("xl/sharedStrings.xml", &index)
 	for _, p := range index.Parts {
@@ -118,7 +120,9 @@ func (w *workbook) readSheet(name, part string) (s Sheet, err error) {
 		return s, err
 	}
 	for _, r := range l.Rows {
-		if len(r.Cells) > w.limit/(w.longestText+1) { // the library reads a row at once
+		// The library builds a whole row before spend can count it. So refuse a row that would pass the limit if each of its
+		// cells had the longest text.
+		if len(r.Cells) > w.limit/(w.longestText+1) {
 			return s, ErrTooLarge
 		}
 	}
@@ -154,15 +158,19 @@ func (w *workbook) readRows(name string, byLine map[int][]storedCell) (s Sheet, 
 	return s, nil
 }
 
-// addRow treats a row whose words are all struck out as hidden.
-func (w *workbook) addRow(s *Sheet, r row, texts []string, all []storedCell) {
+// addRow fills r with its cells and adds it to the sheet. texts are the cells as the library shows them, and stored as the
+// file has them. Text that is struck out is dropped and noted. If all words of the row are, they stay, and the row is marked
+// hidden.
+func (w *workbook) addRow(s *Sheet, r row, texts []string, stored []storedCell) {
 	r.cells = make([]cell, min(len(texts), maxColumns))
 	struck, column := slices.Clone(r.cells), 0
-	for _, c := range all {
+	for _, c := range stored {
+		// A cell comes next after the previous one, unless it has a name such as "D7".
 		column++
 		if c.Name != "" {
 			column, _, _ = excelize.CellNameToCoordinates(c.Name)
 		}
+		// A formula without a value was never computed. One of type "str" gives a text, which may rightly be empty.
 		if c.Formula != nil && c.Value == "" && c.Type != "str" && !r.hidden {
 			s.uncomputedCells = append(s.uncomputedCells, c.Name)
 		}
@@ -183,24 +191,25 @@ func (w *workbook) addRow(s *Sheet, r row, texts []string, all []storedCell) {
 
 // readCell returns what a cell says and what is struck out in it. text is the library's, in English.
 func (w *workbook) readCell(c storedCell, text string) (kept, struck cell) {
-	l := cellStyle{format: builtInFormats[0]}
+	style := cellStyle{format: builtInFormats[0]}
 	if c.Style < uint(len(w.styles)) {
-		l = w.styles[c.Style]
+		style = w.styles[c.Style]
 	}
+	// A cell's type is "b" for true or false, "n" or none for a number, and "s" for a shared text.
 	switch value, err := strconv.ParseFloat(c.Value, 64); {
 	case c.Type == "b" && value == 0:
 		text = w.locale.no
 	case c.Type == "b":
 		text = w.locale.yes
 	case err == nil && (c.Type == "" || c.Type == "n"):
-		text = w.locale.formatNumber(value, l.format, text, w.WorkBook.WorkbookPr != nil && w.WorkBook.WorkbookPr.Date1904)
+		text = w.locale.formatNumber(value, style.format, text, w.WorkBook.WorkbookPr != nil && w.WorkBook.WorkbookPr.Date1904)
 	}
 	runs := []run{{Text: plaintext.Decode(text)}}
 	if several := w.runs[c.Value]; c.Type == "s" && several != nil {
 		runs = several
 	}
-	text, struckText := joinRuns(runs, l.struck)
-	kept = cellOf(strings.ReplaceAll(text, "_x000D_", ""))
-	kept.indented = kept.indented || l.indented
+	text, struckText := joinRuns(runs, style.struck)
+	kept = cellOf(strings.ReplaceAll(text, "_x000D_", "")) // a carriage return, as XLSX escapes it
+	kept.indented = kept.indented || style.indented
 	return kept, cellOf(struckText)
 }

@@ -8,12 +8,12 @@ import (
 	"okienko/office/signage"
 )
 
-// Answers is what an editor can do about a chart's question. What is nil is not offered.
+// Answers is what the buttons under a chart's question act on. If Set or Bars is nil, its buttons are left out.
 type Answers struct {
-	Reading signage.Reading       // as it is stored
-	Set     func(signage.Reading) // stores it with the answer
-	Level   int                   // of the office
-	Bars    func()                // draws bars in place of a line or of shares
+	Reading signage.Reading       // the editor's corrections of the table so far
+	Set     func(signage.Reading) // stores those corrections with her answer added
+	Level   int                   // the office's feature level, which limits what it can store
+	Bars    func()                // turns a line chart or a chart of shares into a bar chart
 }
 
 // Question asks the editor about a doubt that keeps a table from being charted, such as whether a row is a total.
@@ -26,18 +26,18 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 		return
 	}
 	var buttons []screen.Item
-	answer := func(id string, yes bool, level int) {
-		if a.Set == nil || a.Level < level {
+	addButton := func(id string, yes bool, neededLevel int) {
+		if a.Set == nil || a.Level < neededLevel {
 			return
 		}
 		buttons = append(buttons, b.Button("table_"+id, phrase.T("table.answer."+string(q.Doubt)+"_"+id), func() {
 			// Only what an answer can settle is taken over. The editor's other corrections stay.
 			r := a.Reading
-			given := meaning.Answer(g, q, yes)
-			r.Totals, r.Parts = given.Totals, given.Parts
-			r.Periods = given.Periods
+			answered := meaning.Answer(g, q, yes)
+			r.Totals, r.Parts = answered.Totals, answered.Parts
+			r.Periods = answered.Periods
 			if q.Doubt == meaning.IsFraction {
-				r.Decimal = given.Decimal
+				r.Decimal = answered.Decimal
 			}
 			a.Set(r)
 		}))
@@ -47,14 +47,15 @@ func Question(b *builder.Builder, g signage.Grid, q meaning.Question, a Answers)
 	if q.Doubt == meaning.ArePeriods {
 		level = signage.ReshapeLevel
 	}
-	answer("yes", true, level)
+	addButton("yes", true, level)
 	// If the doubt is whether a line or shares suit the data, "no" stores nothing and switches to bars.
 	if !q.OfShape() {
-		answer("no", false, level)
+		addButton("no", false, level)
 	} else if a.Bars != nil {
 		buttons = append(buttons, b.Button("table_no", phrase.T("table.answer.periods_no"), a.Bars))
 	}
 	b.Caution(Note(q.Note()), buttons...)
+	// One answer covers all the named rows. If only some of them are sums, she has to tick those in the form instead.
 	if q.Doubt == meaning.AreSums && len(q.Names) > 1 {
 		b.SmallPrint(phrase.T("table.form.plain_until_ticked"))
 	} else {
@@ -74,6 +75,7 @@ func Doubted(s signage.Source, items []signage.Item) (q meaning.Question) {
 }
 
 // Unconfirmed reports whether screens show a source's table in place of a chart.
+// They do while a question is open, or after the table's columns or totals have changed and no editor has seen that.
 func Unconfirmed(s signage.Source, items []signage.Item) bool {
 	if s.Reshaped() && len(chartsOf(s, items)) > 0 {
 		return true

@@ -14,8 +14,10 @@ import (
 	"okienko/office/signage"
 )
 
-// selection is a source with the columns of the table that it last gave, and the lines of text around that table,
-// such as a title. Each is shown, hidden, or waiting for an editor to decide.
+// A source is a spreadsheet that the office fetches again and again. Somebody may add a private column or remark to it, so
+// new columns and new lines of text around its table stay off the screens until an editor agrees to them.
+
+// selection is a source with the columns and lines that its sheet last had. Each is shown, hidden, or waiting for her.
 type selection struct {
 	source         signage.Source
 	columns, lines table.Entries
@@ -24,7 +26,8 @@ type selection struct {
 func selectionOf(s signage.Source) selection {
 	g, selected := s.Data.Table, s.Selected()
 	lines := g.Outline.Lines
-	if len(lines) == 0 { // the table was read before signage.SelectionLevel
+	// Older releases did not list the lines in the outline. Of a table that they read, only the shown lines are known.
+	if len(lines) == 0 {
 		lines = g.CaptionLines()
 	}
 	return selection{s, table.ColumnsOf(g.Outline.Headings, s.Columns, selected.Columns), table.LinesOf(lines, selected.Lines)}
@@ -35,6 +38,7 @@ func (s selection) withColumns(status table.Status, names ...string) signage.Ori
 	o, selected := s.source.Origin, s.source.Selected()
 	selected.Columns = s.columns.Answered(selected.Columns, status, names...)
 	o.Selection = &selected
+	// A column that o.Columns names is always shown, so a hidden one has to leave that list too.
 	if status == table.Hidden {
 		o.Columns = slices.DeleteFunc(slices.Clone(o.Columns), func(name string) bool { return table.ColumnIndex(names, name) >= 0 })
 	}
@@ -45,13 +49,13 @@ func (s selection) withColumns(status table.Status, names ...string) signage.Ori
 func (s selection) withLines(status table.Status, lines ...string) signage.Origin {
 	o, selected := s.source.Origin, s.source.Selected()
 	selected.Lines = s.lines.Answered(selected.Lines, status, lines...)
-	// The mark stays while any unreviewed line is not among those decided here.
+	// The source stays Unreviewed until the editor has decided on every line that is shown without her consent.
 	selected.Unreviewed = slices.ContainsFunc(s.unreviewed(), func(line string) bool { return !slices.Contains(lines, line) })
 	o.Selection = &selected
 	return o
 }
 
-// unreviewed returns the lines that screens show although no editor has agreed to them.
+// unreviewed returns the lines that are on the screens only because an older release showed them without asking.
 func (s selection) unreviewed() []string {
 	if s.source.Selected().Unreviewed {
 		return s.lines.With(table.Shown)
@@ -63,8 +67,8 @@ func (s selection) unreviewed() []string {
 func Undecided(source signage.Source, level int) phrase.Text {
 	s := selectionOf(source)
 	switch _, isDoubtful := s.doubtfulLine(); {
-	case level < signage.SelectionLevel:
-	case len(s.columns.With(table.Waiting)) > 0 && len(source.Data.Table.Rows) == 0:
+	case level < signage.SelectionLevel: // the office's feature level is too old to store her decisions
+	case len(s.columns.With(table.Waiting)) > 0 && len(source.Data.Table.Rows) == 0: // the whole table waits for a column
 		return phrase.T("table.selection.withheld", "Name", source.Name)
 	case isDoubtful:
 		return phrase.T("topline.undecided", "Name", source.Name)
@@ -76,8 +80,8 @@ func Undecided(source signage.Source, level int) phrase.Text {
 	return phrase.Text{}
 }
 
-// SelectionQuestions asks about the first of a source's columns and lines that are Undecided. Somebody who may
-// not answer, and so has no save, is only told.
+// SelectionQuestions asks whether to show the first few columns and lines that are Undecided. save is nil for a user who may
+// not change the source; she gets a warning without buttons.
 func SelectionQuestions(b *builder.Builder, source signage.Source, level int, now queue.Moment, save func(signage.Origin)) {
 	const maxQuestions = 3
 	if undecided := Undecided(source, level); undecided.Empty() || save == nil {
@@ -85,7 +89,9 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 		return
 	}
 	s := selectionOf(source)
-	if line, asks := s.doubtfulLine(); asks { // alone, since its answer changes which lines there are
+	// The last line above the table may be its title, or the name of its first section. That is asked first and alone, since
+	// a section's name becomes a row and so changes the list of lines.
+	if line, asks := s.doubtfulLine(); asks {
 		// Hiding is offered only if the doubtful text is the whole line, and not just the end of a longer title.
 		var hide []screen.Item
 		if line.Text == s.topLine().Text {
@@ -105,14 +111,16 @@ func SelectionQuestions(b *builder.Builder, source signage.Source, level int, no
 		}
 		questionCount++
 		id := strconv.Itoa(questionCount)
-		// An answer has the sheet read again, and moves the next question under the pointer. The second half of a
-		// double click must not publish that one.
+		// After a click on "Show" the sheet is read again, and the next question moves under the pointer. If the editor
+		// double-clicked, her second click would publish a text that she has not read. So the button is off until the sheet
+		// has been read, and ignores clicks for a moment afterwards.
 		show := b.Button("table_show_"+id, phrase.T("table.selection.show"), func() {
 			if !wasJustRead(source, now) {
 				save(answer(table.Shown, texts...))
 			}
 		})
-		show.Off = source.Answered != 0 && len(source.Tries) == 0 // the sheet has yet to be read again
+		// Answered is the time of the last good fetch, or zero. Saving a decision empties Tries until the next fetch.
+		show.Off = source.Answered != 0 && len(source.Tries) == 0
 		b.Caution(phrase.T(question, "Names", strings.Join(texts, "; ")), show,
 			b.Button("table_hide_"+id, phrase.T("table.selection.hide"), func() { save(answer(table.Hidden, texts...)) }))
 	}
@@ -134,7 +142,7 @@ func wasJustRead(source signage.Source, now queue.Moment) bool {
 // selectionTicks lets any answer about a source's columns and lines be changed.
 func selectionTicks(b *builder.Builder, last signage.Grid, o *signage.Origin) {
 	s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
-	// A tick cannot be removed if no more than minShown are left: a table needs a column, but no line.
+	// The last minShown ticks cannot be removed: a table needs one column, but may do without lines.
 	options := func(all table.Entries, minShown int, answer func(table.Status, ...string) signage.Origin) []builder.Option {
 		return builder.Map(all, func(e table.Entry) builder.Option {
 			return builder.Option{ID: "=" + e.Text, Label: phrase.Words(table.Cell(e.Text)), On: e.Status == table.Shown, Choose: func() {

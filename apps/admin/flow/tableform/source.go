@@ -13,8 +13,8 @@ import (
 	"okienko/office/signage"
 )
 
-// Source offers all guesses about the table that a source has last given. It writes into the origin's
-// Reading, Columns and Selection.
+// Source adds the controls that correct what was guessed about last, the table most recently fetched from a source. They
+// write into o's Reading, Columns and Selection. level is the office's feature level.
 func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int) {
 	setReading := func(r signage.Reading) {
 		if r.Sheet != cmp.Or(o.Reading.Sheet, last.Outline.Sheet) || r.HeadingRow != o.Reading.HeadingRow {
@@ -24,16 +24,18 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int)
 	}
 	Sheet(b, last.Outline, o.Reading, setReading)
 	r := o.Reading
+	// Has the editor chosen another sheet or row of headings since the fetch? "" and 0 mean that she has chosen none.
 	hasOtherSheet := r.Sheet != "" && r.Sheet != last.Outline.Sheet
 	hasOtherHeadings := r.HeadingRow != 0 && r.HeadingRow != last.Outline.HeadingRow
 	switch {
-	case !last.Typed && len(last.Outline.Headings) == 0: // there are no guesses to offer
+	case !last.Typed && len(last.Outline.Headings) == 0: // no table was stored with its guesses, so there is nothing to correct
 	case hasOtherSheet || hasOtherHeadings: // the guesses are about a table that is no longer the chosen one
 		b.SmallPrint(phrase.T("table.form.read_again"))
 	default:
 		s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
 		TopLine(b, s.topLine(), func(h signage.Heads) { *o = s.withTopLine(h) })
 		Rows(b, last.Outline, r, setReading)
+		// An office at an older feature level stores only a list of columns, and no decision on each column and line.
 		if level >= signage.SelectionLevel {
 			selectionTicks(b, last, o)
 		} else {
@@ -41,7 +43,8 @@ func Source(b *builder.Builder, last signage.Grid, o *signage.Origin, level int)
 		}
 		Meaning(b, Corrected(last, r), r, builder.Setter(&o.Reading))
 	}
-	if len(o.Columns) > 0 || !reflect.DeepEqual(o.Reading, signage.Reading{}) { // the way out when the file has changed
+	// Corrections may stop fitting when the file changes. This button drops them all, so that everything is guessed again.
+	if len(o.Columns) > 0 || !reflect.DeepEqual(o.Reading, signage.Reading{}) {
 		b.Actions("table_actions", b.Button("table_guess", phrase.T("table.form.guess"), func() { o.Reading, o.Columns = signage.Reading{}, nil }))
 	}
 }
@@ -55,7 +58,8 @@ func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 	return next
 }
 
-// columnSelect chooses columns by name: below signage.SelectionLevel, and where not all have room.
+// columnSelect lets the editor tick up to maxColumns columns, and stores their names in o.Columns. It is used when the sheet
+// has more columns than a screen shows, or the office's feature level is too old to store a Selection.
 func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns int) {
 	all := last.Outline.Headings
 	header := meaning.Distinct(last.Header)
@@ -69,7 +73,8 @@ func columnSelect(b *builder.Builder, last signage.Grid, o *signage.Origin, maxC
 	columnTicks(b, builder.Map(all, func(name string) builder.Option {
 		return builder.Option{ID: "=" + name, Label: phrase.Words(name), On: isShown(name), Choose: func() {
 			next := slices.DeleteFunc(slices.Clone(all), func(one string) bool {
-				if one == name { // the chosen one changes its tick
+				// The clicked column is dropped if it was shown, and kept if it was not. The others stay as they are.
+				if one == name {
 					return isShown(one)
 				}
 				return !isShown(one)

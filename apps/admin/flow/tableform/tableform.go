@@ -16,7 +16,7 @@ import (
 	"okienko/office/signage"
 )
 
-// Note puts a reader's note into words.
+// Note puts into words a note that was made while a table was read, such as which rows were taken for sums.
 func Note(n signage.Note) phrase.Text {
 	if n.Count > 0 {
 		return phrase.Plural(n.Key, n.Count, n.Pairs...)
@@ -24,7 +24,7 @@ func Note(n signage.Note) phrase.Text {
 	return phrase.T(n.Key, n.Pairs...)
 }
 
-// Sheet offers a workbook's sheets. Corrections of one do not hold for another.
+// Sheet adds a list of a workbook's sheets. Choosing one drops all corrections, since they were made for another sheet.
 func Sheet(b *builder.Builder, o signage.Outline, r signage.Reading, set func(signage.Reading)) {
 	if len(o.Sheets) > 1 {
 		choose := func(name string) { set(signage.Reading{Sheet: name}) }
@@ -32,25 +32,26 @@ func Sheet(b *builder.Builder, o signage.Outline, r signage.Reading, set func(si
 	}
 }
 
-// Rows offers the row of the headings, and the rows that were left out.
+// Rows adds two lists: one chooses the row of the headings, and the other brings back rows that were left out.
 func Rows(b *builder.Builder, o signage.Outline, r signage.Reading, set func(signage.Reading)) {
-	if o.HeadingRow == 0 {
+	if o.HeadingRow == 0 { // the table has no outline; one without headings would have -1
 		return
 	}
 	r.Sheet = cmp.Or(r.Sheet, o.Sheet)                                   // row numbers hold only for this sheet
 	starts := append(slices.Clone(o.Starts), signage.SheetRow{Line: -1}) // -1 stands for "no headings"
 	options := builder.Map(starts, func(row signage.SheetRow) builder.Option {
 		return rowOption(row, row.Line == cmp.Or(r.HeadingRow, o.HeadingRow), func() {
+			// Other headings make another table, so the corrections that name its rows and columns are dropped.
 			set(signage.Reading{Sheet: r.Sheet, HeadingRow: row.Line, Decimal: r.Decimal, TopLine: r.TopLine})
 		})
 	})
 	b.Select("table_headings", "table.field.headings", options).Half = len(o.Aside) > 0
 	if len(o.Aside) > 0 {
 		multiSelect(b, "table_aside", "table.field.aside", builder.Map(o.Aside, func(row signage.SheetRow) builder.Option {
-			kept := slices.Contains(r.Keep, row.Line)
-			// A tick means that the row is left out.
-			return rowOption(row, !kept, func() {
-				r.Keep = withMember(r.Keep, row.Line, !kept)
+			isLeftOut := !slices.Contains(r.Keep, row.Line)
+			// A row that is left out has a tick. A click puts such a row into Keep, and takes any other out of it.
+			return rowOption(row, isLeftOut, func() {
+				r.Keep = withMember(r.Keep, row.Line, isLeftOut)
 				set(r)
 			})
 		})).Half = true
@@ -68,7 +69,8 @@ func rowOption(row signage.SheetRow, on bool, choose func()) builder.Option {
 	return o
 }
 
-// Meaning offers the labels, series, sums and decimal sign of a grid that has its Columns.
+// Meaning adds the controls that say which column names the rows (the labels), which columns a chart draws (the series),
+// which rows are sums, and what the decimal sign is. g.Columns must be filled in, as by meaning.Of.
 func Meaning(b *builder.Builder, g signage.Grid, r signage.Reading, set func(signage.Reading)) {
 	if len(g.Rows) == 0 {
 		return
@@ -123,7 +125,7 @@ func sumOptions(g signage.Grid, r signage.Reading, set func(signage.Reading)) (a
 			set(r)
 		}}
 		if on {
-			o.Detail = phrase.T("table.sum." + cmp.Or(string(kind), "total"))
+			o.Detail = phrase.T("table.sum." + cmp.Or(string(kind), "total")) // signage.Total is the empty kind
 		}
 		all = append(all, o)
 	}

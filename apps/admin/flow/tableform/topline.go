@@ -11,33 +11,43 @@ import (
 	"okienko/office/signage"
 )
 
-// TopLine asks whether the last line above a table is the title of the whole table or of its first section.
-// Afterwards it lets the answer be changed.
-func TopLine(b *builder.Builder, l signage.TopLine, answer func(signage.Heads), otherWays ...screen.Item) {
+// TopLine asks whether the last line above a table, its top line, heads the whole table or only the first section:
+//
+//	Lipowo            the top line
+//	Szkło;5 maja
+//	Dębowo            the name of a later section
+//	Szkło;6 maja
+//
+// otherButtons stand beside the two answers. Once the editor has answered, a list lets her change her mind.
+func TopLine(b *builder.Builder, l signage.TopLine, answer func(signage.Heads), otherButtons ...screen.Item) {
 	name := func(h signage.Heads) phrase.Text { return phrase.T("topline.heads." + string(h)) }
 	all := []signage.Heads{signage.WholeTable, signage.FirstSection}
 	if l.Unanswered() {
 		buttons := builder.Map(all, func(h signage.Heads) screen.Item {
 			return b.Button("table_heads_"+string(h), name(h), func() { answer(h) })
 		})
-		b.Caution(phrase.T("topline.ask", "Line", l.Text), append(buttons, otherWays...)...)
+		b.Caution(phrase.T("topline.ask", "Line", l.Text), append(buttons, otherButtons...)...)
 	} else if l.Text != "" {
 		b.Select("table_heads", "topline.field", builder.OneOf(l.Heads, answer, name, all...)).Hint = phrase.Words(l.Text)
 	}
 }
 
-// topLine returns the line of the sheet as it was last read, with the answer that the source has now.
+// topLine returns the top line that the last fetch found, with the editor's latest answer, which may be newer than the
+// fetch.
 func (s selection) topLine() signage.TopLine {
 	l := s.source.Data.Table.Reading.TopLine
 	answer := s.source.Reading.TopLine
-	// The stored answer applies if the line counted as answered when it was read, or if the answer is about this very text.
+	// Her answer may be about a line that the sheet no longer has. It is about this one if the fetch has already matched the
+	// two, and so filled in Heads, or if their texts are equal.
 	if l.Heads != "" || l.Text == answer.Text {
 		l.Heads = answer.Heads
 	}
 	return l
 }
 
-// doubtfulLine returns the line that is, or ends in, an unanswered top line. A hidden one misleads nobody.
+// doubtfulLine returns the entry of s.lines that has the top line, and whether to ask what it heads. A title of several
+// lines is one entry, so the top line may be only its end. The editor is not asked if she has answered, or has hidden the
+// entry.
 func (s selection) doubtfulLine() (line table.Entry, asks bool) {
 	l := s.topLine()
 	if !l.Unanswered() {
@@ -54,9 +64,12 @@ func (s selection) lineEndingIn(text string) table.Entry {
 	return table.Entry{}
 }
 
-// withTopLine returns the source's origin with the editor's answer, and spares her a second question. A line that she says
-// heads the whole table counts as agreed to be shown. So does what is left of an agreed title, when its last line
-// becomes a section's name.
+// withTopLine returns the source's settings with the editor's answer about the top line. In two cases it also records her
+// consent to show a text, so that she is not asked about that next:
+//
+//	the line so far             she says "Lipowo" heads    now agreed
+//	"Lipowo", waiting           the whole table            "Lipowo"
+//	"Odpady: Lipowo", shown     the first section          "Odpady:"
 func (s selection) withTopLine(h signage.Heads) signage.Origin {
 	o := s.source.Origin
 	selected := s.source.Selected()

@@ -18,7 +18,15 @@ const (
 )
 
 var (
-	// amountPattern matches a sign, a currency, a sign, digits with their separators, an exponent, a sign and the rest.
+	// amountPattern has seven groups. A minus may stand in three of them:
+	//
+	//	1  a sign or an opening bracket    -12, (12)
+	//	2  a currency                      €12
+	//	3  a minus after the currency      €-12
+	//	4  the digits and separators       1 234,50
+	//	5  an exponent                     1E6
+	//	6  a minus after the digits        12-, but not the price 12,-
+	//	7  the rest                        12 tys. zł
 	amountPattern = regexp.MustCompile(`^(?:ok\.|około|~)? ?([-−–(+]?) ?(zł|PLN|EUR|USD|[€$£])? ?(-?)([\d.,](?:[\d.,'’ ]*\d)?)([eE][-+]?\d\d?)?(?:[,.] ?[-–—]+|(-))?(.*)$`)
 	pointDigits   = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ ,'’]\d{3})+|\.\d+$)(\.\d+)?$`)
 	commaDigits   = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ .'’]\d{3})+)(,\d+)?$`)
@@ -44,6 +52,7 @@ func amountOf(text string) amount {
 	if len(text) > maxBytes || !strings.ContainsAny(text, "0123456789") {
 		return amount{}
 	}
+	// Drop a footnote's mark first, as in "120*" or "120¹". "$2" puts back the digit that was matched along with "¹".
 	found := amountPattern.FindStringSubmatch(footnote.ReplaceAllString(OneLine(text), "$2"))
 	if found == nil {
 		return amount{}
@@ -53,6 +62,7 @@ func amountOf(text string) amount {
 	digits := found[4]
 	exponent := found[5]
 	rest := found[7]
+	// "010" is a code. Brackets mean a negative amount, and must come as a pair.
 	if leadingZero.MatchString(digits[:min(2, len(digits))]) || (sign == "(") != strings.Contains(rest, ")") {
 		return amount{}
 	}
@@ -85,12 +95,13 @@ type figure struct {
 }
 
 // figureIn returns the value, in the given notation if the digits allow both.
-func (a amount) figureIn(s notation) figure {
+func (a amount) figureIn(preferred notation) figure {
 	point := ","
-	if a.notations == decimalPoint || a.notations == eitherNotation && s == decimalPoint {
+	if a.notations == decimalPoint || a.notations == eitherNotation && preferred == decimalPoint {
 		point = "."
 	}
 	_, fraction, _ := strings.Cut(a.digits, point)
+	// Read all digits as one whole number with a power of ten: "12,5 tys." is 125e2.
 	digits := strings.Join(strings.FieldsFunc(a.digits, func(r rune) bool { return r < '0' || r > '9' }), "")
 	power := a.power + a.exponent - len(fraction)
 	value, _ := strconv.ParseFloat(digits+"e"+strconv.Itoa(power), 64)

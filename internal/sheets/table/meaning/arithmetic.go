@@ -18,8 +18,9 @@ func (e *entry) excess(column int, terms []*entry) (over, tolerance float64) {
 	return over - own.value, roundingTolerance(own.value, step, len(terms))
 }
 
-// roundingTolerance returns how far a sum of so many terms may be off, if their last digit is worth a step.
-// Small whole numbers are counts, which nobody rounds.
+// roundingTolerance returns how far rounding may put a sum off its terms, the rows that it adds. step is what their last
+// digit is worth. Each term and the sum may be off by half a step, but together by no more than 2% of the sum. Whole numbers
+// get only 0.1%, since small ones are counts, which nobody rounds.
 func roundingTolerance(sum, step float64, terms int) float64 {
 	share := 0.02
 	if step == 1 {
@@ -39,11 +40,14 @@ func (e *entry) isAtLeast(terms ...*entry) bool {
 func (e *entry) matchingDigits(terms []*entry) (digits int) {
 	votes := 0 // columns that add up, less those that do not
 	for n, own := range e.figures {
+		// An empty cell proves nothing, and one that repeats an earlier column proves nothing new.
 		if own.value == 0 || slices.Contains(e.figures[:n], own) {
 			continue
 		}
 		over, tolerance := e.excess(n, terms)
 		if math.Abs(over) > tolerance {
+			// A mismatch votes against, unless the column looks like rates, such as spending per resident, which never add
+			// up. The first column has no such excuse, and neither has a single term.
 			if n == 0 || len(terms) < 2 || !isRate(own.value, own.value+over) {
 				votes--
 			}
@@ -56,9 +60,9 @@ func (e *entry) matchingDigits(terms []*entry) (digits int) {
 				filled++
 			}
 		}
-		if filled < 2 { // equal amounts are common
+		if filled < 2 { // a single term merely equals e, which is common
 			agreeing = 1
-		} else if math.Abs(over) > own.precision/2 { // the last digit has proved nothing
+		} else if math.Abs(over) > own.precision/2 { // the sum fits only with rounding, so its last digit does not count
 			agreeing = max(1, agreeing-1)
 		}
 		digits, votes = digits+agreeing, votes+1
@@ -79,12 +83,13 @@ const convincingDigits = 5
 // groupBySums moves under each row the neighbours that add up to it, and returns the rows that remain.
 // For example, "Oświata 123 456" takes "Szkoły 100 200" and "Przedszkola 23 256" as its terms. It may then be a term of
 // "Razem" itself, so the search repeats until nothing changes.
+// roots are the rows that are under no other so far.
 func groupBySums(roots []*entry) []*entry {
 	for changed := true; changed; {
 		changed = false
 		grouped := fallsIntoGroups(roots)
 		for _, e := range slices.Clone(roots) {
-			at := slices.Index(roots, e)
+			at := slices.Index(roots, e) // -1 if another row has taken e in this pass
 			isSumAboveItsTerms := e.claim >= qualifiedSum && len(e.terms) > 1 && e.terms[0].row > e.row
 			if at >= 0 && isSumAboveItsTerms {
 				roots = append(roots[:at+1], e.takeOtherDivisions(roots[at+1:])...)
@@ -106,18 +111,25 @@ func groupBySums(roots []*entry) []*entry {
 	return roots
 }
 
-// takeOtherDivisions makes details of the rows that divide a total once more: by sex, and then by age.
+// takeOtherDivisions moves into e.details each further run of rows that adds up to e, and returns the rows after them:
+//
+//	Ogółem;100                 e
+//	Kobiety;52                 its terms, taken already
+//	Mężczyźni;48
+//	Dzieci;20                  below: the same total, divided in another way
+//	Dorośli;80
 func (e *entry) takeOtherDivisions(below []*entry) (rest []*entry) {
 	for n := 1; n <= len(below) && below[n-1].claim == noClaim; n++ {
 		if n > 1 && e.matchingDigits(below[:n]) > 0 {
 			e.details = append(e.details, below[:n]...)
-			below, n = below[n:], 0
+			below, n = below[n:], 0 // start again after this run
 		}
 	}
 	return below
 }
 
-// bestTerms tries all other rows, then the runs just above a row and just below it, longest first.
+// bestTerms returns the rows that roots[at] most likely sums, with their sumScore. It tries all other rows together, then
+// the runs just above it and just below it, longest first. The first convincing score stands.
 func bestTerms(roots []*entry, at int) (terms []*entry, score int) {
 	try := func(some []*entry) {
 		if w := roots[at].sumScore(some, len(some) == len(roots)-1); w > score && score < convincingDigits {
@@ -125,6 +137,7 @@ func bestTerms(roots []*entry, at int) (terms []*entry, score int) {
 		}
 	}
 	others := slices.Concat(roots[:at], roots[at+1:])
+	// Of several rows that are called sums, none is tried as the sum of everything else.
 	if roots[at].claim == noClaim || every(others, func(e *entry) bool { return e.claim < qualifiedSum }) {
 		try(others)
 	}
@@ -137,13 +150,17 @@ func bestTerms(roots []*entry, at int) (terms []*entry, score int) {
 	return terms, score
 }
 
+// wholeName matches a label that suggests a whole without saying "total", such as "Gmina" or "Wydatki", and an empty one.
 var wholeName = regexp.MustCompile(`^$|^(gmina|miasto|powiat|wojewodztwo|polska|budzet|rok)\b|^(wydatki|dochody|ludnosc|mieszkancy)( gminy| budzetu.*)?$|\b(kwartal|polrocze)\b`)
 
 // sumScore scores the guess that e sums some rows: the digits that match, and what the labels suggest.
 // allOthers says that the rows are all of the table's other rows.
+// Zero rules the guess out, and convincingDigits or more accepts it. A score in between counts only if the table
+// fallsIntoGroups.
 func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 	digits := e.matchingDigits(terms)
-	// A row that is called a sum is a term only once it has its own.
+	// Income is no term of spending. "Wydatki ogółem" can be e's only term just if e is certainly a sum, as "Razem" is. And
+	// "Razem" is itself a term only once its own terms have been found.
 	cannotBeTerm := func(t *entry) bool {
 		if haveBothSides(e.subject, t.subject) {
 			return true
@@ -160,11 +177,13 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 	case e.claim >= qualifiedSum, e.claim == possibleSum && (len(terms) > 1 || e.closes(terms[0])):
 		return convincingDigits
 	}
-	// A sum is often written unlike its terms: it names a whole, is in capitals, begins with one, or alone has or lacks a code.
+	// A sum is often written unlike its terms. A trait that e has and all of them lack is worth three digits. The traits
+	// are: naming a whole, being in capitals, not beginning in lower case, lacking a code, and having one.
 	standsOut := false
 	for _, trait := range []func(*entry) bool{
 		func(e *entry) bool { return wholeName.MatchString(normalize(e.label)) },
 		func(e *entry) bool {
+			// A label as short as this abbreviation may be in capitals because it is one too.
 			return len(e.label) > len("GOSiR") && hasLetters(e.label) && e.label == strings.ToUpper(e.label)
 		},
 		func(e *entry) bool { return !lowerCase.MatchString(e.label) },
@@ -180,18 +199,18 @@ func (e *entry) sumScore(terms []*entry, allOthers bool) int {
 		digits = 1
 	}
 	switch {
-	case len(terms) == 1 && terms[0].row < e.row:
+	case len(terms) == 1 && terms[0].row < e.row: // e merely equals the row above it
 		return 0
-	case len(terms) == 1 && !standsOut: // enough only among other groups
+	case len(terms) == 1 && !standsOut: // e merely equals the row below it
 		return 1
 	case len(terms) == 1:
 		return convincingDigits
-	case allOthers && e.standsLikeTotalOf(terms):
+	case allOthers && e.standsLikeTotalOf(terms): // more terms make chance less likely
 		return digits + min(len(terms)-1, 2)
 	case allOthers:
 		return digits
 	}
-	return max(1, digits-1) // one of many runs may well fit
+	return max(1, digits-1) // many runs are tried, so one may fit by chance
 }
 
 // standsLikeTotalOf reports whether e stands before or after all of some rows, and is not numbered along with them.
@@ -201,7 +220,8 @@ func (e *entry) standsLikeTotalOf(terms []*entry) bool {
 	return isOutside && !bothHaveCodes
 }
 
-// closes reports whether e stands below a row and, by its codes, on no lower level.
+// closes reports whether e could be the sum that ends term's group. It stands below term, and either its codes put it on a
+// higher level, or it has no code and term has none in a column either.
 func (e *entry) closes(term *entry) bool {
 	isHigher := e.depth() < term.depth()
 	bothLackLevel := e.depth() == term.depth() && e.code() == ""
@@ -252,9 +272,10 @@ func monthsIn(label string) int {
 // fallsIntoGroups reports whether the rows fall into several groups, each below its sum. Chance does not do that.
 func fallsIntoGroups(all []*entry) bool {
 	roots := filter(all, func(e *entry) bool { return e.claim < qualifiedSum })
-	groups := 0
+	groupsOfSeveral := 0
 	var heads []*entry
 	for len(roots) > 0 {
+		// Find the longest run below the first row that adds up to it. That is one group, and the next begins after it.
 		end := len(roots)
 		for end > 1 && roots[0].matchingDigits(roots[1:end]) == 0 {
 			end--
@@ -265,10 +286,11 @@ func fallsIntoGroups(all []*entry) bool {
 		heads = append(heads, roots[0])
 		roots = roots[end:]
 		if end > 2 {
-			groups++
+			groupsOfSeveral++
 		}
 	}
-	return groups > 1 || len(heads) > 1 && slices.ContainsFunc(all, func(e *entry) bool { return e.claim == explicitSum && e.matchingDigits(heads) > 0 })
+	// Two groups of several terms are proof enough. Smaller groups need a "Razem" that their heads add up to.
+	return groupsOfSeveral > 1 || len(heads) > 1 && slices.ContainsFunc(all, func(e *entry) bool { return e.claim == explicitSum && e.matchingDigits(heads) > 0 })
 }
 
 func isPeriod(label string) bool {

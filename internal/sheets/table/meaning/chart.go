@@ -19,11 +19,11 @@ type Chart struct {
 
 	Shape     signage.Shape // the one that was chosen, or bars if that would misstate the numbers
 	Series    []int         // the columns that are drawn; for progress, the plan and its execution
-	Measure   string        // what the headings of swapped columns had in common, or what bare numbers name
+	Measure   string        // "Zgony" of the swapped "Zgony 2025" and "Zgony 2026", or "Obwód" above the labels 1, 2, 3
 	Total     int           // the row of the headline, or -1
 	TotalName string
 	Lines     []Line   // in their order on the pages
-	Wholes    []Group  // of shares, a ring each
+	Wholes    []Group  // in a chart of shares, the groups that each make one ring
 	LeftOut   []string // rows that are not drawn, nor counted in what is
 	Unused    []string // columns that are not drawn, of which only the editor is told
 	Unnamed   bool     // a column without a heading is unused too
@@ -31,12 +31,12 @@ type Chart struct {
 	Question Question // what the check could not confirm
 }
 
-// Line is a row as a chart draws it.
+// Line is a row as a chart of any shape draws it. It is unrelated to signage.Line, the shape of a line chart.
 type Line struct {
 	Row     int
 	Name    string
 	Under   []Group // outermost first. A page names them before the line.
-	Balance bool    // a difference, and so no share of its plan
+	Balance bool    // income less spending, which is not shown as a percentage of its plan
 }
 
 // Group is some rows under one name.
@@ -85,7 +85,7 @@ func (t *tree) chart(shape signage.Shape) (c Chart, transpose bool) {
 	case c.Shape == signage.Shares:
 		c.Series, c.Wholes = []int{t.mainSeries}, t.wholes()
 		if headedByTimes {
-			c.Series = t.inOrderOfTime(t.series)[len(t.series)-1:]
+			c.Series = t.inOrderOfTime(t.series)[len(t.series)-1:] // only the latest time
 		}
 	case headedByTimes && c.Shape == signage.Line && !t.rowsAreTimes(),
 		headedByTimes && len(t.series) > MaxSeries:
@@ -104,6 +104,7 @@ func (t *tree) chart(shape signage.Shape) (c Chart, transpose bool) {
 		c.Shape = signage.Bars
 	}
 	c.Lines = t.lines(c)
+	// Rows that are named 1, 2, 3 need their column's heading to say what is numbered.
 	if every(c.Lines, func(l Line) bool { return ordinal.MatchString(l.Name) && !isTime(l.Name) }) {
 		c.Measure = t.Header[t.labelColumn]
 	}
@@ -160,27 +161,27 @@ func (t *tree) planAndDone() (plan, done int, ok bool) {
 	return t.series[0], t.series[1], !wrongOrder && !areTimes(headings) && !areOpposed(headings)
 }
 
-// wholes returns what shares can be taken of: the table's total, or else each of its own sums. Two
-// sums that the table does not add may be income and spending, or one whole divided twice.
+// wholes returns the groups of rows that each make 100% in a chart of shares, or nil if shares would mislead. Groups that
+// the table itself does not add up stay apart: they may be income and spending, or the same people by sex and by age.
 func (t *tree) wholes() []Group {
 	outer := t.outerGroups()
 	all := Group{Sum: t.total, Parts: t.parts}
-	covered, summed := 0, false
+	groupedParts, hasSubtotal := 0, false
 	for _, g := range outer {
-		covered += len(g.Parts)
-		summed = summed || g.Sum >= 0
+		groupedParts += len(g.Parts)
+		hasSubtotal = hasSubtotal || g.Sum >= 0
 	}
 	if t.total >= 0 {
 		all.Name = t.name(t.total)
 	}
 	wholes := []Group{all}
 	allHaveSeveral := every(outer, func(g Group) bool { return len(g.Parts) > 1 })
-	groupsAreWholes := summed || allHaveSeveral || t.twoSided
+	groupsAreWholes := hasSubtotal || allHaveSeveral || t.twoSided
 	switch {
-	case t.total >= 0:
-	case covered == len(t.parts) && groupsAreWholes:
+	case t.total >= 0: // the total makes all rows one whole
+	case groupedParts == len(t.parts) && groupsAreWholes:
 		wholes = outer
-	case summed:
+	case hasSubtotal: // some rows belong to no group
 		return nil
 	}
 	if !every(wholes, t.isWhole) {
@@ -201,17 +202,22 @@ func (t *tree) isWhole(g Group) bool {
 	switch {
 	case listed <= 0 || slices.ContainsFunc(g.Parts, isUnusable) || areOpposed(mapSlice(g.Parts, t.label)):
 		return false
+	// Percentages must not exceed 100 by more than rounding does. Other rates, such as per resident, never add up.
 	case percent && listed > maxRoundedPercent, !percent && isRatio(t.Grid, t.mainSeries):
 		return false
 	case len(t.parts) == 1 && len(t.series) > 1: // one row has its parts side by side
 		return false
+	// Without a sum, the rows themselves must be the whole. They are not if some were cut off, which matters unless they are
+	// percentages already, or if the editor has confirmed a sum that no rows add up to.
 	case g.Sum < 0:
 		return (!t.mayBeCut() || percent) && !slices.ContainsFunc(t.averages, t.isSetByEditor)
 	}
+	// A guessed sum is left to check. One that the editor has set must not be less than its rows, beyond rounding.
 	return !t.isSetByEditor(g.Sum) || t.mainValue(g.Sum) >= listed || t.addsUp(g.Sum, g.Parts)
 }
 
-// mayBeCut reports whether the file had more rows. Earlier releases did not note it.
+// mayBeCut reports whether the file may have had more rows than the grid. Older releases cut a table without filling in
+// Omitted, so a grid that is exactly full counts too.
 func (t *tree) mayBeCut() bool { return t.Omitted.Rows != "" || len(t.Rows) == signage.MaxRows }
 
 // plainRows returns the rows that bars and lines draw.
@@ -242,13 +248,16 @@ func (t *tree) lines(c Chart) (all []Line) {
 	subjects := t.subjectColumn()
 	for _, row := range rows {
 		l := Line{Row: row, Name: t.name(row), Under: t.groupsAround(row, shape == signage.Progress), Balance: slices.Contains(t.balances, row)}
+		// A label that only says when gets its subject added: "2022 · Przedszkole".
 		if subjects >= 0 && shape != signage.Line && !strings.Contains(l.Name, t.Rows[row][subjects]) {
 			l.Name = strings.TrimPrefix(l.Name+" · "+t.Rows[row][subjects], " · ")
 		}
 		if parent, detail := t.parents[row]; detail && parent >= 0 {
 			l.Under = append(t.groupsAround(parent, true), Group{Name: t.name(parent), Sum: parent})
 		}
-		for i, g := range l.Under { // the page says it already
+		// t.name tells equal labels apart by their group: "Szkoły · Lipowo". Drop the group where the page names it above
+		// the row.
+		for i, g := range l.Under {
 			namesOneOfRings := i == 0 && len(c.Wholes) > 1
 			if shape == signage.Bars || shape == signage.Progress || namesOneOfRings {
 				l.Name = strings.TrimSuffix(l.Name, " · "+g.Name)
@@ -309,6 +318,7 @@ func (t *tree) isDerived(c Chart, n int) bool {
 		if whole == 0 {
 			return true
 		}
+		// A share of 0.756 may be given as 76 or as 0.76, so allow a little over half of the last digit.
 		isPercentage := math.Abs(given-100*share) < 0.6
 		isFraction := math.Abs(given-share) < 0.006
 		return t.hasValue(row, n) && (isPercentage || isFraction)
@@ -316,6 +326,10 @@ func (t *tree) isDerived(c Chart, n int) bool {
 }
 
 // transposed makes lines of a chart's columns, which are times, and series of its rows.
+//
+//	;Zgony 2025;Zgony 2026      becomes      ;Lipowo      with the Measure "Zgony"
+//	Lipowo;12;15                             2025;12
+//	                                         2026;15
 func (t *tree) transposed(c Chart) Chart {
 	columns := t.inOrderOfTime(t.series)
 	axis, measure := cutCommonPrefix(t.headings(columns))

@@ -12,7 +12,8 @@ import (
 // conclusiveDigits is how many digits must match before arithmetic alone proves that a row is a sum.
 const conclusiveDigits = 4
 
-// check returns the first thing that a chart says and neither the table nor the editor confirms.
+// check returns a question about the first guess in a chart that neither the table nor the editor confirms, if there is one.
+// The words part, detail, parent and group are explained at the type tree.
 func (t *tree) check(c Chart, transposed bool) Question {
 	if t.labelsAreFigures() {
 		return Question{Doubt: AreNameless, shown: []string{t.Header[t.labelColumn]}}
@@ -38,9 +39,11 @@ func (t *tree) check(c Chart, transposed bool) Question {
 	if c.Shape == signage.Line && !transposed && !t.rowsAreTimes() {
 		return t.ask(ArePeriods, t.parts)
 	}
-	if name := t.duplicateName(c); name != "" && (c.Shape != signage.Line || transposed) { // an axis tells its points apart
+	// Rows of one name cannot be told apart, except as points along the axis of a line chart.
+	if name := t.duplicateName(c); name != "" && (c.Shape != signage.Line || transposed) {
 		return Question{Doubt: AreAlike, shown: []string{name}}
 	}
+	// Shares of several years make sense only if the table adds them up, or the editor has said that they are parts.
 	for _, g := range c.Wholes {
 		if rows := t.periodsAmong(g.Parts); g.Sum < 0 && !every(rows, t.isSetByEditor) {
 			return t.ask(AreWhole, rows)
@@ -49,8 +52,8 @@ func (t *tree) check(c Chart, transposed bool) Question {
 	return Question{}
 }
 
-// labelsAreFigures reports whether the column that stands in for the labels is one more series: it has amounts
-// under a series' heading, under a row of years, or in the only row.
+// labelsAreFigures reports whether the table lacks names for its rows, so that a column of amounts was taken for them. The
+// signs are a heading like that of a series ("Zgony 2025" beside "Zgony 2026"), a single row, or a first row of years.
 func (t *tree) labelsAreFigures() bool {
 	heading := t.Header[t.labelColumn]
 	if t.Reading.Labels != "" || !every(t.labels, IsAmount) || every(t.labels, isTime) || codeHeading.MatchString(normalize(heading)) {
@@ -82,7 +85,8 @@ func (t *tree) inexactCells(c Chart, transposed bool) (cells []string) {
 	return cells[:min(len(cells), 3)]
 }
 
-// duplicateName returns a name that two lines bear under parents of the same names, or "". A sum is known by its place.
+// duplicateName returns a name that two lines have under groups of the same names, or "". Sums are exempt: each "Razem" is
+// understood from the rows beside it.
 func (t *tree) duplicateName(c Chart) string {
 	seen := map[string]bool{}
 	for _, l := range c.Lines {
@@ -90,7 +94,9 @@ func (t *tree) duplicateName(c Chart) string {
 			continue
 		}
 		parents := l.Under
-		if c.Shape == signage.Shares || c.Shape == signage.Line { // they name no groups but their wholes
+		// These shapes show only the outermost group, and only if there are several wholes. So keep one group then, or else
+		// none.
+		if c.Shape == signage.Shares || c.Shape == signage.Line {
 			parents = parents[:min(len(parents), 1, max(0, len(c.Wholes)-1))]
 		}
 		names := filter(mapSlice(parents, func(g Group) string { return g.Name }), func(name string) bool { return name != "" && !IsTotal(name) })
@@ -127,6 +133,7 @@ func (t *tree) ambiguousDecimal(series []int) (cell string) {
 			break
 		}
 	}
+	// A grid that is not Typed has its numbers as Go writes them, which leaves no doubt.
 	if cell == "" || !t.Typed || t.Reading.Decimal != "" {
 		return ""
 	}
@@ -139,8 +146,8 @@ func (t *tree) ambiguousDecimal(series []int) (cell string) {
 	return cell
 }
 
-// doubtfulSums returns the rows of which it is not certain whether they repeat the amounts of others.
-// A sum that is taken for a part falsifies every share, but only makes one bar too many.
+// doubtfulSums returns the rows of which it is not certain whether they repeat the amounts of others. It is stricter for a
+// chart of shares: an overlooked sum falsifies every share there, while in a bar chart it only adds a bar.
 func (t *tree) doubtfulSums(shares bool) (doubted []int) {
 	groups := t.groups
 	certain := map[int]bool{} // the parts of confirmed sums
@@ -149,7 +156,7 @@ func (t *tree) doubtfulSums(shares bool) (doubted []int) {
 	}
 	for _, g := range groups {
 		switch {
-		case g.Sum < 0:
+		case g.Sum < 0: // the group has no row of its sum
 		case t.isConfirmedSum(g.Sum, g.Parts):
 			for _, row := range g.Parts {
 				certain[row] = true
@@ -160,13 +167,16 @@ func (t *tree) doubtfulSums(shares bool) (doubted []int) {
 	}
 	for row, parent := range t.parents {
 		switch {
-		case t.isDetail(row, parent, certain):
-		case slices.Contains(t.parts, parent) && !t.isSetByEditor(parent) && t.multipleMatch(parent, t.detailsOf(parent)) > 0: // perhaps by chance
+		case t.isDetail(row, parent, certain): // no doubt
+		// The details add up to their parent, but perhaps by chance. Ask whether the parent is a sum, and not about each of
+		// them.
+		case slices.Contains(t.parts, parent) && !t.isSetByEditor(parent) && t.multipleMatch(parent, t.detailsOf(parent)) > 0:
 			doubted = append(doubted, parent)
 		default:
 			doubted = append(doubted, row)
 		}
 	}
+	// An amount without a label may be a total.
 	doubted = append(doubted, filter(t.parts, func(row int) bool { return t.label(row) == "" && t.hasValue(row, t.mainSeries) })...)
 	if shares {
 		doubted = slices.Concat(doubted, t.averages, t.secondDivision(certain))
@@ -177,7 +187,7 @@ func (t *tree) doubtfulSums(shares bool) (doubted []int) {
 
 // isConfirmedSum reports whether some rows add up to a sum, and its name or its digits rule out chance.
 func (t *tree) isConfirmedSum(sum int, parts []int) bool {
-	digits := t.matchingDigits(sum, parts, 1)
+	digits := t.matchingDigits(sum, parts, 1) // 1: the parts make the sum once, and no multiple of it
 	label := t.label(sum)
 	named := claimOf(label) > noClaim || wholeName.MatchString(normalize(label)) || isSide(label) || isTime(label) || t.announcesDetails(sum)
 	looksLikePart := func(row int) bool { return t.looksLower(row, sum) }
@@ -208,12 +218,13 @@ func (t *tree) isDetail(row, parent int, certain map[int]bool) bool {
 	if parent < 0 || slices.ContainsFunc(t.series, exceedsParent) {
 		return false
 	}
+	// A section's title between the two separates them, unless the parent is the total of all sections.
 	for between := parent + 1; between < row && parent != t.total; between++ {
 		if t.isTitle[between] && !t.isOfWhich(between) {
 			return false
 		}
 	}
-	closes := slices.ContainsFunc(t.groups, func(g Group) bool { return g.Sum == parent && g.Parts[0] < parent })
+	parentEndsGroup := slices.ContainsFunc(t.groups, func(g Group) bool { return g.Sum == parent && g.Parts[0] < parent })
 	isOfConfirmedTotal := parent == t.total && len(certain) == len(t.parts)
 	if t.isOfWhich(row) || certain[parent] || isOfConfirmedTotal {
 		return true
@@ -229,10 +240,12 @@ func (t *tree) isDetail(row, parent int, certain map[int]bool) bool {
 			return true
 		}
 	}
-	return t.looksLower(row, parent) && (!closes || announced)
+	// Only the row's look is left as a sign. Below a sum of the rows above, it counts only together with "w tym".
+	return t.looksLower(row, parent) && (!parentEndsGroup || announced)
 }
 
-// isRateColumn reports whether a parent's details add up to it, but a column of rates does not take part.
+// isRateColumn reports whether column n has rates, such as spending per resident, in which a detail may exceed its parent.
+// The parent is then far below the sum of its details, while they add up in other columns or this one has another unit.
 func (t *tree) isRateColumn(parent, n int) bool {
 	details := t.detailsOf(parent)
 	return isRate(t.value(parent, n), t.sum(details, n)) && (t.multipleMatch(parent, details) > 0 || t.Columns[n].Unit != t.Columns[t.mainSeries].Unit)
@@ -241,6 +254,7 @@ func (t *tree) isRateColumn(parent, n int) bool {
 // looksLower reports whether a row is written as a level below another: by its dash, its case or its code.
 func (t *tree) looksLower(row, upper int) bool {
 	lower, higher := t.entry(row), t.entry(upper)
+	// Capitals mark the higher row only if its label is longer than an abbreviation such as "GOSiR".
 	notInCapitals := func(text string) bool { return text != strings.ToUpper(text) && len(higher.label) > len("GOSiR") }
 	for _, trait := range []func(string) bool{bulleted.MatchString, lowerCase.MatchString, notInCapitals} {
 		if trait(lower.label) && !trait(higher.label) {
@@ -251,6 +265,7 @@ func (t *tree) looksLower(row, upper int) bool {
 	return higher.codeCovers(lower) || higher.depth() > 0 && hasLowerCodeOrNone
 }
 
+// entry returns a row's label with the codes to its left, which is all that comparing two rows' levels needs.
 func (t *tree) entry(row int) *entry {
 	e := &entry{label: t.label(row)}
 	for n, cell := range t.Rows[row][:t.labelColumn] {
@@ -264,6 +279,8 @@ func (t *tree) entry(row int) *entry {
 }
 
 // secondDivision returns the last parts if they add up to the same as the first: one whole, by sex and then by age.
+// It looks only at tables without groups or confirmed sums. To rule out chance, each half must make 100%, or have
+// conclusiveDigits.
 func (t *tree) secondDivision(certain map[int]bool) []int {
 	for n := 2; n <= len(t.parts)-2 && len(certain) == 0 && len(t.groups) == 0; n++ {
 		first := t.mainSum(t.parts[:n])
@@ -277,17 +294,21 @@ func (t *tree) secondDivision(certain map[int]bool) []int {
 	return nil
 }
 
-// hiddenSums returns the parts that may repeat others. Those that a confirmed sum counts do not.
+// hiddenSums returns the rows that were taken for parts, but may repeat the amounts of others. Each one found is taken out
+// and the search starts again, since a higher sum fits only when the subtotals are gone. certain has the parts of confirmed
+// sums.
 func (t *tree) hiddenSums(certain map[int]bool, shares bool) (found []int) {
 	parts := t.parts
 	for changed := true; changed; {
 		changed = false
 		hasLevels := len(found)+len(t.groups)+len(t.parents) > 0
 		for at, row := range parts {
+			// If confirmed sums count every part, none can be a repetition.
 			if t.isSetByEditor(row) || certain[row] && len(certain) == len(t.parts) {
 				continue
 			}
 			above, below := parts[:at], parts[at+1:]
+			// A group of one row has the same amount twice: "Oświata;500" above "– szkoły;500".
 			hasNext := len(below) > 0 && row+1 == below[0]
 			mayHeadNext := hasNext && (hasLevels || t.looksLower(below[0], row))
 			repeatsNext := mayHeadNext && t.addsUp(row, below[:1])
@@ -307,7 +328,8 @@ func (t *tree) hiddenSums(certain map[int]bool, shares bool) (found []int) {
 	return found
 }
 
-// mayRepeat asks for more evidence of bars than of shares, unless the table has levels anyway.
+// mayRepeat reports whether a row may be a sum or a detail of the parts above and below it. In a chart of shares any hint is
+// enough. In others the digits must be conclusive, unless the table is known to have sums or details (hasLevels).
 func (t *tree) mayRepeat(row int, above, below []int, shares, hasLevels bool) bool {
 	label := t.label(row)
 	others := slices.Concat(above, below)
@@ -321,11 +343,12 @@ func (t *tree) mayRepeat(row int, above, below []int, shares, hasLevels bool) bo
 	if isPeriod(label) && every(others, noShorter) { // one of the shortest periods sums nothing
 		return false
 	}
-	run := t.runAround(row, above, below, 2, false)
-	if areOpposed(append(mapSlice(run, t.label), label)) { // a balance makes them add up
+	run := t.runAround(row, above, below, 2, false)        // at least two rows, and rather above than below
+	if areOpposed(append(mapSlice(run, t.label), label)) { // spending and surplus add up to income, which is no sum
 		return false
 	}
 	digits := t.matchingDigits(row, run, 1)
+	// A first or last row may be the total of several divisions, as by sex and by age, which add up to a multiple of it.
 	if len(above) == 0 || len(below) == 0 {
 		digits = max(digits, t.multipleMatch(row, others))
 	} else {
@@ -335,12 +358,12 @@ func (t *tree) mayRepeat(row int, above, below []int, shares, hasLevels bool) bo
 		return digits >= conclusiveDigits || digits > 0 && hasLevels
 	}
 	text := normalize(label)
-	whole := wholeName.MatchString(text) && t.mainValue(row) >= t.mainSum(others)
-	lower := false
+	looksLikeWhole := wholeName.MatchString(text) && t.mainValue(row) >= t.mainSum(others)
+	looksLikeDetail := false
 	if len(above) > 0 {
 		previous := above[len(above)-1]
 		beginsList := bulleted.MatchString(label) && !bulleted.MatchString(t.label(previous))
-		lower = t.areAdjacent(previous, row) && (ofWhich.MatchString(text) || beginsList)
+		looksLikeDetail = t.areAdjacent(previous, row) && (ofWhich.MatchString(text) || beginsList)
 	}
-	return digits > 0 || claimOf(label) > noClaim || whole || lower
+	return digits > 0 || claimOf(label) > noClaim || looksLikeWhole || looksLikeDetail
 }

@@ -24,7 +24,7 @@ const (
 )
 
 type column struct {
-	name          string // as a Reading calls it
+	name          string // the heading, made unique; the editor's corrections (signage.Reading) refer to it
 	heading       string // normalized
 	content       content
 	cells         []string
@@ -54,7 +54,7 @@ func hasLetters(text string) bool { return strings.ContainsFunc(text, unicode.Is
 
 func (an *analysis) readColumns() {
 	an.Columns = make([]signage.Column, len(an.Header))
-	var proved notation
+	var proved notation // the decimal signs that the table's unambiguous amounts use
 	for n, name := range Distinct(an.Header) {
 		c := column{name: name, heading: normalize(an.Header[n])}
 		for _, cells := range an.Rows {
@@ -86,35 +86,36 @@ func (an *analysis) readColumns() {
 // "8.30" under "Od" is a time, and "801" under "Dział" is a code.
 func (an *analysis) contentOf(c column, n int) content {
 	filled := filter(c.cells, func(text string) bool { return !noValue.MatchString(text) && !IsTotal(text) })
-	digits := filter(filled, func(text string) bool { return !hasLetters(text) })
+	letterless := filter(filled, func(text string) bool { return !hasLetters(text) })
 	numbers := filter(c.amounts, func(a amount) bool { return a.notations != 0 })
 	mostly := func(some int) bool { return some > 0 && 2*some >= len(filled) }
-	measured := UnitIn(c.name) != "" || headings.OfMoney(c.name) || ratio.MatchString(c.heading) || counted.MatchString(c.heading)
-	coded := codeHeading.MatchString(c.heading) || c.name == "§" || c.name == "#" || headings.OfCodes(c.name)
+	headsQuantity := UnitIn(c.name) != "" || headings.OfMoney(c.name) || ratio.MatchString(c.heading) || counted.MatchString(c.heading)
+	headsCodes := codeHeading.MatchString(c.heading) || c.name == "§" || c.name == "#" || headings.OfCodes(c.name)
 
-	mayBeClock := !measured && an.Typed
-	mayBeYears := n == 0 || !measured && yearHeading.MatchString(c.heading)
-	areClockTimes := mayBeClock && mostly(len(digits)) && every(digits, clockOrDay.MatchString)
-	areYears := mayBeYears && mostly(len(digits)) && every(digits, year.MatchString)
-	isHeadedAsTimes := mayBeClock && timeHeading.MatchString(c.heading) && slices.ContainsFunc(digits, clockOrDay.MatchString)
+	// In a grid that is not Typed, numbers are stored as Go writes them, so "8.15" is a fraction there.
+	mayBeClock := !headsQuantity && an.Typed
+	mayBeYears := n == 0 || !headsQuantity && yearHeading.MatchString(c.heading)
+	areClockTimes := mayBeClock && mostly(len(letterless)) && every(letterless, clockOrDay.MatchString)
+	areYears := mayBeYears && mostly(len(letterless)) && every(letterless, year.MatchString)
+	isHeadedAsTimes := mayBeClock && timeHeading.MatchString(c.heading) && slices.ContainsFunc(letterless, clockOrDay.MatchString)
 	if areClockTimes || areYears || isHeadedAsTimes || c.heading == "data" || c.heading == "godzina" {
 		return times
 	}
 
-	isHeadedAsCodes := coded && mostly(len(filter(filled, isCode)))
+	isHeadedAsCodes := headsCodes && mostly(len(filter(filled, isCode)))
 	areIdentifiers := len(filled) > 0 && every(filled, identifier.MatchString)
-	if isHeadedAsCodes || areIdentifiers || slices.ContainsFunc(digits, leadingZero.MatchString) {
+	if isHeadedAsCodes || areIdentifiers || slices.ContainsFunc(letterless, leadingZero.MatchString) {
 		return codes
 	}
 	if n == 0 {
-		areUnheadedOrdinals := c.heading == "" && numbersRows(filled)
+		areUnheadedOrdinals := c.heading == "" && looksLikeOrdinals(filled)
 		if countsRows(filled) || areUnheadedOrdinals {
 			return codes
 		}
 	}
 
 	// A few numbers among words are enough beside the labels, if they are measured: a price list may say "bezpłatnie" in most rows.
-	hasMeasuredNumber := len(numbers) > 0 && (measured || numbers[0].unit == "zł")
+	hasMeasuredNumber := len(numbers) > 0 && (headsQuantity || numbers[0].unit == "zł")
 	if mostly(len(numbers)) || n > 0 && hasMeasuredNumber {
 		return amounts
 	}
@@ -125,6 +126,7 @@ func isCode(text string) bool {
 	return ordinal.MatchString(text) || strings.ContainsAny(text, "0123456789") && text == strings.ToUpper(text)
 }
 
+// countsRows reports whether the cells are exactly 1, 2, 3 and so on.
 func countsRows(cells []string) bool {
 	for i, text := range cells {
 		if strings.TrimRight(text, ".)") != strconv.Itoa(i+1) {
@@ -134,8 +136,8 @@ func countsRows(cells []string) bool {
 	return len(cells) > 1
 }
 
-// numbersRows allows for gaps, shared places and numbers that begin again.
-func numbersRows(cells []string) bool {
+// looksLikeOrdinals is a looser countsRows. After the first 1, numbers may be skipped, repeat or begin again: 1, 2, 2, 4, 1.
+func looksLikeOrdinals(cells []string) bool {
 	shortOrdinal := func(text string) bool { return len(text) <= 3 && ordinal.MatchString(text) }
 	return len(cells) > 1 && strings.TrimRight(cells[0], ".)") == "1" && every(cells, shortOrdinal)
 }
@@ -150,9 +152,10 @@ func (c column) provenNotations() (s notation) {
 	return s
 }
 
-// readAmounts gives a column its values. A number that makes sense in both notations follows its column,
-// else its table, else the Reading. One in another unit than most has no value.
-// For example, "1.250" is a fraction in a column that also has "3.5", and over a thousand in one that has "3,5".
+// readAmounts gives column n its unit and values. A cell in another unit than the column's gets no value.
+//
+// "1.250" is a fraction in a column that also has "3.5", and over a thousand in one that has "3,5". If the column does not
+// settle it, the notation of the whole table (ofTable) does, and failing that Reading.Decimal.
 func (an *analysis) readAmounts(n int, ofTable notation) {
 	c := &an.columns[n]
 	c.notation = cmp.Or(c.provenNotations(), ofTable)
@@ -168,10 +171,12 @@ func (an *analysis) readAmounts(n int, ofTable notation) {
 		ofHeading = an.sharedMeasure(n)
 	}
 	an.measureByRow(c, ofHeading)
-	named := filter(c.amounts, func(a amount) bool { return a.measure != measure{} })
+	// A measure is a unit with its scale, such as "tys. zł". A bare number has neither, and is in the measure of its
+	// heading.
+	withMeasure := filter(c.amounts, func(a amount) bool { return a.measure != measure{} })
 	someBare := slices.ContainsFunc(c.amounts, func(a amount) bool { return a.notations != 0 && a.measure == measure{} })
-	allScaled := len(named) > 0 && every(named, func(a amount) bool { return a.power > 0 })
-	unit := cmp.Or(usualUnit(c.amounts), ofHeading.unit)
+	allScaled := len(withMeasure) > 0 && every(withMeasure, func(a amount) bool { return a.power > 0 })
+	unit := cmp.Or(commonestUnit(c.amounts), ofHeading.unit)
 	if someBare && ofHeading.unit != "" {
 		unit = ofHeading.unit
 	}
@@ -179,6 +184,7 @@ func (an *analysis) readAmounts(n int, ofTable notation) {
 	c.figures = make([]figure, len(c.cells))
 	for i, a := range c.amounts {
 		bare := a.measure == measure{}
+		// Under "tys. zł", a cell "12 zł" is in thousands too if no cell is bare. Among bare numbers it means just 12 złoty.
 		if bare || a.power == 0 && !someBare {
 			a.power = ofHeading.power
 		}
@@ -189,6 +195,7 @@ func (an *analysis) readAmounts(n int, ofTable notation) {
 		if an.merged != nil && an.merged(i, n) {
 			continue
 		}
+		// If the decimal sign is set to a comma, "1,250" is a fraction even among numbers with decimal points.
 		if an.Reading.Decimal == "," && a.isAmbiguous() && strings.Contains(a.digits, ",") {
 			a.notations = decimalComma
 		}
@@ -213,13 +220,13 @@ func (an *analysis) measureByRow(c *column, ofHeading measure) {
 	labelColumn := slices.IndexFunc(an.columns, func(c column) bool { return c.content == words })
 	for i := range c.amounts {
 		switch a := &c.amounts[i]; {
-		case a.notations == 0 || a.measure != measure{}:
+		case a.notations == 0 || a.measure != measure{}: // no number, or it has its own unit
 		case labelColumn >= 0 && strings.HasSuffix(an.Rows[i][labelColumn], " w %"):
 			a.unit = "%"
-		case ofHeading != measure{} || headings.OfMoney(c.name):
+		case ofHeading != measure{} || headings.OfMoney(c.name): // the heading goes before the row
 		case unitColumn >= 0:
 			a.measure, _ = measureAfter(" " + an.Rows[i][unitColumn])
-		case labelColumn >= 0:
+		case labelColumn >= 0: // a unit counts only at the label's end: "Drogi (km)"
 			if m, _, to := measureIn(an.Rows[i][labelColumn]); to == len(an.Rows[i][labelColumn]) {
 				a.measure = m
 			}
@@ -227,8 +234,8 @@ func (an *analysis) measureByRow(c *column, ofHeading measure) {
 	}
 }
 
-// usualUnit returns the unit of most amounts. Only money spreads from a few cells to many bare ones.
-func usualUnit(all []amount) (unit string) {
+// commonestUnit returns the unit that most amounts name. It is "" if even more name none, except that a few "zł" are enough.
+func commonestUnit(all []amount) (unit string) {
 	bestCount := 0
 	bare := len(filter(all, func(a amount) bool { return a.notations != 0 && a.unit == "" }))
 	tried := map[string]bool{"": true}
@@ -247,6 +254,7 @@ func usualUnit(all []amount) (unit string) {
 // chooseLabels takes the first column that tells the rows apart, and words before codes.
 func (an *analysis) chooseLabels() {
 	best, bestScore := 0, 0.0
+	// Find the rows that some cell calls a total. labelScore leaves them out, since "Razem" may repeat.
 	totals := make([]bool, len(an.Rows))
 	for _, c := range an.columns {
 		claims := mapSlice(c.cells, func(text string) bool { return hasLetters(text) && claimOf(text) > noClaim })
@@ -262,15 +270,18 @@ func (an *analysis) chooseLabels() {
 			best, bestScore = n, score
 		}
 	}
+	// A table's only column stays one of amounts if it has them.
 	if len(an.columns) > 1 || an.columns[0].content != amounts {
 		an.Columns[best] = signage.Column{Role: signage.LabelColumn}
 	}
 }
 
+// labelScore says how well a column would name the rows. The editor's choice is best, then a heading such as "Nazwa", then
+// the share of different texts. That share is capped, so that the leftmost of several good columns wins. Codes come last.
 func (an *analysis) labelScore(c column, totals []bool) float64 {
-	const chosen, named, poor = 3, 2, 0.01 // scores
-	const enoughDistinct = 0.75            // of the rows have different texts
-	seen, rows := map[string]bool{"": true}, 0
+	const chosen, named, poor = 3, 2, 0.01     // scores
+	const enoughDistinct = 0.75                // of the rows have different texts
+	seen, rows := map[string]bool{"": true}, 0 // "" is entered now and subtracted below, so it never counts
 	for i, text := range c.cells {
 		if hasFigures(an.Grid, i) && !totals[i] {
 			seen[text], rows = true, rows+1
@@ -286,7 +297,7 @@ func (an *analysis) labelScore(c column, totals []bool) float64 {
 		return poor
 	case distinct >= enoughDistinct && nameHeading.MatchString(c.heading):
 		return named
-	case distinct < enoughDistinct && c.content == times: // years that repeat group the rows
+	case distinct < enoughDistinct && c.content == times: // repeated years only group the rows, so they lose a tie with words
 		return poor + distinct
 	}
 	return 2*poor + min(distinct, enoughDistinct)
@@ -310,12 +321,12 @@ func (an *analysis) chooseSeries() {
 	numbers := withRole(an.Grid, signage.NumberColumn)
 	series := filter(numbers, func(n int) bool { return slices.Contains(an.Reading.Series, an.columns[n].name) })
 	switch plan, done, paired := planAndDone(an.Grid, numbers); {
-	case len(series) > 0:
-	case !an.Typed: // its editor has chosen the columns
+	case len(series) > 0: // the editor has chosen them
+	case !an.Typed: // a grid in the older format has only columns that its editor chose
 		series = an.additiveColumns()
 	case paired:
 		series = []int{plan, done}
-	case Points(an.Grid) >= 0:
+	case Points(an.Grid) >= 0: // a league table
 		series = []int{Points(an.Grid)}
 	default:
 		all := an.withoutTinyColumns(an.additiveColumns())
@@ -342,6 +353,7 @@ func (an *analysis) chooseSeries() {
 
 // withoutTinyColumns drops the columns whose bars would not be seen beside those of another in the same unit, as
 // codes and rates are beside millions.
+// Two kinds stay however small: a first column that counts something ("Liczba umów"), and one that is headed by a time.
 func (an *analysis) withoutTinyColumns(columns []int) []int {
 	const maxRatio = 1000
 	largest := func(n int) float64 {
@@ -381,6 +393,7 @@ func (an *analysis) noteCells() {
 	an.note("table.note.merged", countedOnce...)
 	if at := slices.IndexFunc(an.columns, func(c column) bool { return c.ambiguousCell != "" }); at >= 0 {
 		c, key := an.columns[at], "table.note.thousands"
+		// The cell was read as a fraction if its separator is the column's decimal sign: both are points, or both commas.
 		if strings.Contains(amountOf(c.ambiguousCell).digits, ".") == (c.notation == decimalPoint) {
 			key = "table.note.fraction"
 		}

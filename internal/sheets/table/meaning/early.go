@@ -8,37 +8,44 @@ import (
 	"okienko/office/signage"
 )
 
-// Fitting returns at most limit columns, in their order. Labels and series are the last to go. If most
-// columns are years, the oldest go first.
+// Fitting returns at most limit columns, in the grid's order. It ranks them and keeps the best: the labels, the series that
+// a chart draws, and then the rest. If most headings have years, the newest years rank right after the first few other
+// columns.
 func Fitting(g signage.Grid, limit int) []int {
-	all := slices.Concat(withRole(g, signage.LabelColumn), withRole(g, signage.SeriesColumn), withRole(g, signage.TextColumn, signage.NumberColumn))
+	ranked := slices.Concat(withRole(g, signage.LabelColumn), withRole(g, signage.SeriesColumn), withRole(g, signage.TextColumn, signage.NumberColumn))
 	years := make([]string, len(g.Header))
 	for n, heading := range g.Header {
 		if found := yearWithin.FindStringSubmatch(heading); found != nil && n != Labels(g) {
 			years[n] = found[2]
 		}
 	}
-	dated := filter(all, func(n int) bool { return years[n] != "" })
-	others := filter(all, func(n int) bool { return years[n] == "" })
+	dated := filter(ranked, func(n int) bool { return years[n] != "" })
+	undated := filter(ranked, func(n int) bool { return years[n] == "" })
 	slices.Sort(dated)
-	if len(dated) > len(others) && years[dated[0]] != years[dated[len(dated)-1]] {
+	if len(dated) > len(undated) && years[dated[0]] != years[dated[len(dated)-1]] {
 		if years[dated[0]] < years[dated[len(dated)-1]] {
-			slices.Reverse(dated) // so do a year's months
+			// The years rise from left to right, so the months within each do too. The stable sort below compares only
+			// years; reversing first puts each year's last month in front.
+			slices.Reverse(dated)
 		}
 		slices.SortStableFunc(dated, func(a, b int) int { return strings.Compare(years[b], years[a]) })
-		few := min(len(others), max(1, limit/4))
-		all = slices.Concat(others[:few], dated, others[few:])
+		few := min(len(undated), max(1, limit/4))
+		ranked = slices.Concat(undated[:few], dated, undated[few:])
 	}
-	return slices.Sorted(slices.Values(all[:min(len(all), limit)]))
+	return slices.Sorted(slices.Values(ranked[:min(len(ranked), limit)]))
 }
 
 var yearWithin = regexp.MustCompile(`(^|\D)((19|20)\d\d)($|\D)`)
 
 var goNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d+)?$`)
 
-// Early returns a grid as an office below signage.ContentLevel stores it.
+// Early returns a grid in the format of older releases, which an office stores until its feature level reaches
+// signage.ContentLevel. That format has fewer columns, and its cells hold amounts in full, as Go writes them:
+//
+//	Dział;Plan (tys. zł)      becomes      Dział;Plan (zł)
+//	Drogi;12,5                             Drogi;12500
 func Early(g signage.Grid) signage.Grid {
-	if !g.Typed {
+	if !g.Typed { // its cells are in that format already
 		return signage.Grid{Header: g.Header, Rows: g.Rows}
 	}
 	g = Of(g)
@@ -63,7 +70,8 @@ func Early(g signage.Grid) signage.Grid {
 	return out
 }
 
-// Typed returns an early grid with its amounts as a Polish screen shows them, ready to be edited.
+// Typed converts a grid from the older format (see Early) for editing. Amounts are written as a Polish screen shows them,
+// with equally many decimals throughout a column: 1234.5 and 0.25 become "1 234,50" and "0,25".
 func Typed(g signage.Grid) signage.Grid {
 	if g.Typed {
 		return g
@@ -82,6 +90,7 @@ func Typed(g signage.Grid) signage.Grid {
 		}
 		for _, cells := range rows {
 			whole, fraction, _ := strings.Cut(cells[n], ".")
+			// Group the digits in threes from the right, but put no space directly after a minus.
 			for at := len(whole) - 3; at > strings.Count(whole, "-"); at -= 3 {
 				whole = whole[:at] + " " + whole[at:]
 			}

@@ -14,7 +14,8 @@ import (
 	"okienko/office/signage"
 )
 
-// Of returns a grid with its Columns and Sums. The rows that Sums lacks are the parts of the whole.
+// Of returns a grid with its Columns and Sums, which it works out if they are missing. Sums lists the rows that repeat the
+// amounts of others, such as totals.
 func Of(g signage.Grid) signage.Grid {
 	if len(g.Columns) == 0 {
 		g, _ = Find(g, nil)
@@ -25,8 +26,8 @@ func Of(g signage.Grid) signage.Grid {
 // Merged reports whether a cell only repeats the one that it is merged with, and so does not count.
 type Merged func(row, column int) bool
 
-// Find works out Columns and Sums afresh, within the grid's Reading, and says what it has guessed.
-// merged may be nil.
+// Find works out Columns and Sums afresh, and returns notes on what it has guessed. The editor's corrections, in the grid's
+// Reading, go before any guess. merged may be nil.
 func Find(g signage.Grid, merged Merged) (signage.Grid, []signage.Note) {
 	g.Columns, g.Sums = nil, nil
 	if len(g.Header) == 0 {
@@ -36,14 +37,20 @@ func Find(g signage.Grid, merged Merged) (signage.Grid, []signage.Note) {
 	an.readColumns()
 	an.chooseLabels()
 	an.chooseSeries()
-	if Points(an.Grid) < 0 {
+	if Points(an.Grid) < 0 { // it is no league table, where one team's points are never a sum of others
 		an.findSums()
 	}
 	an.noteCells()
 	return an.Grid, an.notes
 }
 
-// Again is Find for a grid that was edited. Cells that were merged before stay so while they are alike.
+// Again is Find for g, an edited copy of before. A grid does not store which cells were merged in its file, but they left a
+// trace: the repeated cell has a text and no value.
+//
+//	Plac;60       value 60
+//	Lampy;60      no value, since it was merged with the cell above
+//
+// Such a cell stays merged while its text is unchanged and still repeats its neighbour.
 func Again(before, g signage.Grid) (signage.Grid, []signage.Note) {
 	return Find(g, func(row, column int) bool {
 		text := g.Rows[row][column]
@@ -52,6 +59,9 @@ func Again(before, g signage.Grid) (signage.Grid, []signage.Note) {
 		if !repeatsNeighbour(g, row, column) {
 			return false
 		}
+		// Find the cell in before. Its column is found by its heading. With as many columns as before, a heading that is new
+		// or has not moved is found by position. Its row is found by position, or by its cells if the number of rows has
+		// changed.
 		if len(before.Header) == len(g.Header) && (oldColumn < 0 || before.Header[column] == g.Header[column]) {
 			oldColumn = column
 		}
@@ -102,7 +112,7 @@ func RowNames(g signage.Grid) []string {
 	return Distinct(names)
 }
 
-// NameOf returns what a Reading or a highlight calls a cell: the beginning of a long one.
+// NameOf returns the name by which settings refer to a cell: its text, cut short if it is long.
 func NameOf(cell string) string {
 	if utf8.RuneCountInString(cell) > signage.MaxCell {
 		return Cell(cell)
@@ -110,7 +120,7 @@ func NameOf(cell string) string {
 	return cell
 }
 
-// labelOf also looks to the left of the labels, where "Razem" often stands.
+// labelOf returns a row's label. If that cell is empty it takes the nearest text to the left, where "Razem" often stands.
 func labelOf(g signage.Grid, row int) string {
 	for _, text := range slices.Backward(g.Rows[row][:Labels(g)+1]) {
 		if text != "" {

@@ -46,11 +46,11 @@ func measureOf(scale, unit string) (m measure) {
 			m.power = power
 		}
 	}
-	m.unit = cmp.Or(usualUnits[strings.TrimSuffix(textmatch.Fold(unit), ".")], unit)
+	m.unit = cmp.Or(standardSpellings[strings.TrimSuffix(textmatch.Fold(unit), ".")], unit)
 	return m
 }
 
-var usualUnits = map[string]string{
+var standardSpellings = map[string]string{
 	"zl": "zł", "pln": "zł", "zloty": "zł", "zlote": "zł", "zlotych": "zł", "proc": "%", "eur": "€", "euro": "€",
 	"os": "os.", "osoba": "os.", "osoby": "os.", "osob": "os.", "szt": "szt.", "ton": "t", "tony": "t", "tonach": "t",
 	"m2": "m²", "m3": "m³", "km2": "km²", "dzien": "dni",
@@ -70,12 +70,16 @@ func measureIn(text string) (m measure, from, to int) {
 	// The groups of inHeading, as in " (w tys. zł)". A unit without a scale has a group of its own.
 	const opening, preposition, scale, scaledUnit, plainUnit, closing = 1, 2, 3, 4, 5, 6
 	for _, at := range inHeading.FindAllStringSubmatchIndex(text, -1) {
+		// at has the start and end of each group, or -1 twice for one that did not match. part returns a group's text, or
+		// "".
 		part := func(n int) string { return text[max(at[2*n], 0):max(at[2*n+1], 0)] }
 		m = measureOf(part(scale), part(scaledUnit)+part(plainUnit))
 		afterUnit := text[at[2*closing]:]
 		if late := lateScale.FindStringSubmatch(afterUnit); late != nil && m.power == 0 {
 			return measureOf(late[1], m.unit), at[0], len(text)
 		}
+		// A short word such as "t" or "ha" is a unit only if it is marked as one: "w ha", "(ha)". A scale, "zł" and "%" need
+		// no mark, unless they belong to a rate or a limit: "na 10 tys.", "do 500 zł".
 		isInBrackets := strings.ContainsAny(part(opening), "([") && part(closing) != " "
 		isMarked := part(preposition) != "" || isInBrackets
 		needsNoMark := m.power > 0 || m.unit == "zł" || m.unit == "%"
@@ -96,18 +100,20 @@ func (m measure) String() string {
 	return strings.TrimSpace([]string{"", "tys.", "mln", "mld"}[m.power/3] + " " + m.unit)
 }
 
-// Bare returns a heading without its unit, to stand above values that are multiplied out.
+// Bare returns a heading without its unit: "Plan (tys. zł)" becomes "Plan".
 func Bare(heading string) string {
 	m, from, to := measureIn(heading)
-	if m.unit == "%" && from == 0 { // "% planu"
+	if m.unit == "%" && from == 0 { // "% planu" would make no sense without it
 		return heading
 	}
 	rest := heading[to:]
+	// The unit may take an opening bracket with it. Put that back, so that "Cena (zł, brutto)" becomes "Cena (brutto)".
 	if strings.Count(heading[from:to], "(") > strings.Count(heading[from:to], ")") {
 		rest = "(" + strings.TrimSpace(rest)
 	}
 	bare := OneLine(heading[:from] + " " + rest)
-	if again, _, _ := measureIn(bare); m.power > 0 && again.power == m.power { // in a second language
+	// A heading in two languages names its scale twice: "w tys." and "in thousands".
+	if again, _, _ := measureIn(bare); m.power > 0 && again.power == m.power {
 		return Bare(bare)
 	}
 	return bare

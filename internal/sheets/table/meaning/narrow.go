@@ -9,8 +9,8 @@ import (
 	"okienko/office/signage"
 )
 
-// ChartTable returns the table that stands in for a chart: it has only the columns that the chart would show.
-// A grid without figures never was a chart, and stays whole.
+// ChartTable returns the table that screens show when a chart cannot be drawn. It has only the columns that the chart would
+// show. A grid without figures stays whole.
 func ChartTable(g signage.Grid, shape signage.Shape) signage.Grid {
 	g = Of(g)
 	c, _ := newTree(withHeadingsJoined(g)).chart(shape)
@@ -29,7 +29,9 @@ func ChartTable(g signage.Grid, shape signage.Shape) signage.Grid {
 			kept = append(kept, n)
 			continue
 		}
-		for _, l := range c.Lines { // the chart takes single cells to tell namesakes apart
+		// Column n is dropped. Where the chart uses one of its cells to tell equal labels apart, as in "Szkoła · Lipowo",
+		// the table takes that longer name as the row's label.
+		for _, l := range c.Lines {
 			if cells := g.Rows[l.Row]; cells[n] != "" && strings.HasSuffix(l.Name, " · "+cells[n]) {
 				cells[labels] = l.Name
 			}
@@ -44,14 +46,15 @@ func ChartTable(g signage.Grid, shape signage.Shape) signage.Grid {
 	return narrow
 }
 
-// WithColumns returns a grid, which has its Columns, with only some of them.
+// WithColumns returns a grid with only the given columns. g.Columns must be filled in, as by Of.
 func WithColumns(g signage.Grid, columns []int) signage.Grid {
 	pick := func(cells []string) []string { return mapSlice(columns, func(n int) string { return cells[n] }) }
 	narrow := g
 	narrow.Header = pick(g.Header)
 	narrow.Rows = mapSlice(g.Rows, pick)
 	narrow.Columns = mapSlice(columns, func(n int) signage.Column { return g.Columns[n] })
-	// A row whose cells are all in the other columns must not become the title of a section.
+	// A row may now have nothing after its label, and so look like a section's title. Listing it in Parts keeps it an
+	// ordinary row.
 	places, names := Places(g), RowNames(g)
 	for i, row := range narrow.Rows {
 		if !places[i].IsTitle && cmp.Or(row[Labels(narrow)+1:]...) == "" {
@@ -62,27 +65,35 @@ func WithColumns(g signage.Grid, columns []int) signage.Grid {
 }
 
 // KeyColumns returns how many leading columns tell the rows of each section apart: at least those up to the labels.
+// Here it takes two, the room and the hour:
+//
+//	Sala 1;10:00;Joga
+//	;12:00;Taniec
+//	Sala 2;10:00;Joga
 func KeyColumns(g signage.Grid, places []Place) int {
 	labels, first := Labels(g), 0
 	if labels > 0 && countsRows(mapSlice(g.Rows, func(cells []string) string { return cells[0] })) {
 		first = 1 // an ordinal says nothing about its row
 	}
-	distinct := func(columns int) int {
+	// countDistinct counts the rows, other than titles and sums, that differ in their section or in so many leading columns.
+	countDistinct := func(columns int) int {
 		seen := map[string]bool{}
-		key := make([]string, columns)
+		leading := make([]string, columns)
 		for i, cells := range g.Rows {
 			if places[i].IsTitle || slices.ContainsFunc(g.Sums, func(s signage.Sum) bool { return s.Row == i }) {
 				continue
 			}
-			if own := slices.IndexFunc(cells[:columns], func(cell string) bool { return cell != "" }); own >= 0 {
-				copy(key[own:], cells[own:]) // a group of rows may be named only once
+			if firstFilled := slices.IndexFunc(cells[:columns], func(cell string) bool { return cell != "" }); firstFilled >= 0 {
+				// Empty cells at the start keep the text from the row above, as the second row of the example keeps "Sala
+				// 1".
+				copy(leading[firstFilled:], cells[firstFilled:])
 			}
-			seen[fmt.Sprintf("%v%q", places[i].Under, key[first:])] = true
+			seen[fmt.Sprintf("%v%q", places[i].Under, leading[first:])] = true
 		}
 		return len(seen)
 	}
-	n, all := labels+1, distinct(len(g.Header))
-	for distinct(n) < all {
+	n, all := labels+1, countDistinct(len(g.Header))
+	for countDistinct(n) < all {
 		n++
 	}
 	return n

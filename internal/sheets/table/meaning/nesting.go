@@ -37,6 +37,8 @@ func (e *entry) countDetails(below []*entry) int {
 		}
 		return n
 	}
+	// The editor may have said that e is a sum. If all rows below add up to it, they are left for groupBySums as its terms.
+	// Otherwise only those that begin with "w tym" (of which) are its details.
 	if len(below) == 0 || e.claim == sumByEditor && e.matchingDigits(below) > 0 {
 		return 0
 	}
@@ -46,6 +48,7 @@ func (e *entry) countDetails(below []*entry) int {
 	if n := countWhile(func(d *entry) bool { return e.codeCovers(d) && e.isAtLeast(d) }); n > 0 && e.claim < explicitSum {
 		return n
 	}
+	// "w tym" announces details either at the end of e's label, or at the start of the next.
 	announced := e.announcesDetails || below[0].isOfWhich() && !e.isOfWhich()
 	byWording := countWhile(func(d *entry) bool {
 		lower := lowerCase.MatchString(d.label) && !lowerCase.MatchString(e.label)
@@ -57,13 +60,16 @@ func (e *entry) countDetails(below []*entry) int {
 		isAnnouncedDetail := announced && (lower || unnumbered)
 		return e.isAtLeast(d) && (listed || isAnnouncedDetail)
 	})
+	// Wording settles the count if it has found details, except below a sum where only the next row says "w tym": that may
+	// open a list whose other rows are not marked.
 	isCalledSum := e.claim >= qualifiedSum
 	wordingSuffices := byWording > 0 && (e.announcesDetails || !isCalledSum)
 	isLeadingTotal := e.announcesDetails && isCalledSum && e.row == 0 // "Ogółem, w tym:" heads the whole table
 	if !announced || wordingSuffices || isLeadingTotal {
 		return byWording
 	}
-	// Nothing shows where the details end but their sum.
+	// Take rows for as long as they fit into e's amount together. If e itself did not announce them, they must also add up
+	// to it.
 	bySum := countWhile(func(d *entry) bool { return !d.announcesDetails && e.isAtLeast(below[:slices.Index(below, d)+1]...) })
 	if e.announcesDetails || bySum > byWording && e.matchingDigits(below[:bySum]) > 0 {
 		return bySum
@@ -73,7 +79,11 @@ func (e *entry) countDetails(below []*entry) int {
 
 func (e *entry) isOfWhich() bool { return ofWhich.MatchString(normalize(e.label)) }
 
-// depth counts the columns of codes up to the last that is filled: dział, rozdział, paragraf.
+// depth returns a row's level by its columns of codes: the position of the last that is filled, or zero without any.
+//
+//	Dział;Rozdział;Nazwa
+//	801;;Oświata             1
+//	;80101;Szkoły            2
 func (e *entry) depth() int {
 	n := len(e.codes)
 	for n > 0 && e.codes[n-1] == "" {
@@ -95,23 +105,23 @@ func (e *entry) code() string {
 // codeCovers reports whether d is numbered as a part of e: 80101 of 801, 1.2 of 1, 3 of II, a of 3.
 func (e *entry) codeCovers(d *entry) bool {
 	const division, paragraph, chapter = 3, 4, 5 // digits in the budget's classification
-	a, b := e.code(), d.code()
+	upper, lower := e.code(), d.code()
 	switch n := e.depth(); {
-	case a == "" || b == "" || d.depth() < n:
+	case upper == "" || lower == "" || d.depth() < n:
 		return false
-	case n > 0 && d.depth() > n:
-		return d.codes[n-1] == "" || d.codes[n-1] == a
-	case roman.MatchString(a):
-		return !roman.MatchString(b)
-	case hasLetters(a):
+	case n > 0 && d.depth() > n: // d's code is in a later column; in e's column it must have e's code or none
+		return d.codes[n-1] == "" || d.codes[n-1] == upper
+	case roman.MatchString(upper):
+		return !roman.MatchString(lower)
+	case hasLetters(upper): // a letter is the lowest level
 		return false
 	}
-	// Excel drops the zero of 010 and of 01030.
-	isDivision := len(a) == division || len(a) == division-1
-	isItsChapter := isDivision && len(b)-len(a) == chapter-division && strings.HasPrefix(b, a)
-	isItsParagraph := e.depth() > 0 && len(a) == chapter && len(b) == paragraph
-	isBudgetPart := (isItsChapter || isItsParagraph) && !strings.Contains(a+b, ".")
-	isSubpoint := strings.HasPrefix(b, a+".")
-	isLetter := len(b) == 1 && lowerCase.MatchString(b)
+	// A division may be a digit short, since Excel drops the leading zero of 010, as it does of its chapter 01030.
+	isDivision := len(upper) == division || len(upper) == division-1
+	isItsChapter := isDivision && len(lower)-len(upper) == chapter-division && strings.HasPrefix(lower, upper)
+	isItsParagraph := e.depth() > 0 && len(upper) == chapter && len(lower) == paragraph
+	isBudgetPart := (isItsChapter || isItsParagraph) && !strings.Contains(upper+lower, ".")
+	isSubpoint := strings.HasPrefix(lower, upper+".")
+	isLetter := len(lower) == 1 && lowerCase.MatchString(lower)
 	return isSubpoint || isLetter || isBudgetPart
 }

@@ -13,15 +13,17 @@ import (
 var (
 	planned  = regexp.MustCompile(`\b(plan|planowan\w+|zaplanowan\w+|planned|budzet|budget|limit|przyznan\w+)\b|план`)
 	executed = regexp.MustCompile(`\b(wyk|wykonan\w+|realizacja|zrealizowan\w+|wydan[oe]|wydatkowan\w+|wykorzystan\w+|actual|spent|execution)\b|викона`)
-	pending  = regexp.MustCompile(`\b(przewidywan|pozosta|do (wyk|real)|nie |not |ubiegl|poprzedni|przyszl|nastepn|last year|next year)`)
-	anyYear  = regexp.MustCompile(`20\d\d`)
-	anyDate  = regexp.MustCompile(`\d\d?\.\d\d\.20\d\d`)
-	ofPlan   = regexp.MustCompile(`\bplanu\b`) // "Wykonanie planu" is often a percentage
-	portion  = regexp.MustCompile(`\b(w tym|z tego|of which|biezac|majatk)`)
-	toDate   = regexp.MustCompile(`\b(razem|ogolem|lacznie|narastajaco|total)\b`)
+	// pending marks a column that is neither this plan nor its execution: a forecast, a remainder, or another year's figure.
+	pending = regexp.MustCompile(`\b(przewidywan|pozosta|do (wyk|real)|nie |not |ubiegl|poprzedni|przyszl|nastepn|last year|next year)`)
+	anyYear = regexp.MustCompile(`20\d\d`)
+	anyDate = regexp.MustCompile(`\d\d?\.\d\d\.20\d\d`)
+	ofPlan  = regexp.MustCompile(`\bplanu\b`) // "Wykonanie planu" is often a percentage
+	portion = regexp.MustCompile(`\b(w tym|z tego|of which|biezac|majatk)`)
+	toDate  = regexp.MustCompile(`\b(razem|ogolem|lacznie|narastajaco|total)\b`)
 )
 
-// Progress returns the series that hold a plan and its execution.
+// Progress returns the two series of a budget that hold the planned amounts and their execution, the amounts actually
+// reached.
 func Progress(g signage.Grid) (plan, done int, ok bool) {
 	return planAndDone(g, withRole(g, signage.SeriesColumn))
 }
@@ -68,8 +70,8 @@ func (b budget) sameYear(m, n int) bool {
 	return b.year(m) == b.year(n) || b.year(m) == 0 || b.year(n) == 0
 }
 
-// planAndDone pairs an execution with its own plan. It prefers a whole to a part, the last date, and
-// the nearest plan, which is the one after amendments.
+// planAndDone returns the best pair of a plan and its execution among some columns. In "Plan;Plan po zmianach;Wykonanie" it
+// takes the nearer plan, which is the amended one.
 func planAndDone(g signage.Grid, among []int) (plan, done int, ok bool) {
 	b := budgetOf(g, among)
 	oneIf := func(is bool) int {
@@ -104,7 +106,7 @@ func (b budget) isPair(plan, done int) bool {
 	u, v := b.Columns[plan].Unit, b.Columns[done].Unit
 	unitsAgree := u == v || u == "" || v == ""
 	return unitsAgree && b.sameYear(plan, done) && !b.areOpposed(plan, done) &&
-		!b.hasOwnExecution(plan, done) && !b.isNoAmount(plan, done)
+		!b.belongsToOtherExecution(plan, done) && !b.isNoAmount(plan, done)
 }
 
 // hasStem reports whether a heading has a word, whatever its ending.
@@ -124,8 +126,10 @@ func (b budget) areOpposed(plan, done int) bool {
 	})
 }
 
-// hasOwnExecution reports whether a plan is named by a word that another execution has, and this one lacks.
-func (b budget) hasOwnExecution(plan, done int) bool {
+// belongsToOtherExecution reports whether a plan's heading has a word that done lacks and another execution of its year has.
+// For example, "Plan dotacji" is not paired with "Wykonanie subwencji" if there is a "Wykonanie dotacji". Words are compared
+// by their first five letters, since endings vary. Shorter words are skipped, except Roman numerals.
+func (b budget) belongsToOtherExecution(plan, done int) bool {
 	const stem = 5
 	for word := range strings.FieldsSeq(planned.ReplaceAllString(b.heading(plan), "")) {
 		letters := []rune(word)
@@ -134,7 +138,7 @@ func (b budget) hasOwnExecution(plan, done int) bool {
 		}
 		word = string(letters[:min(len(letters), stem)])
 		if len(letters) < stem {
-			word += " " // "I kw." is not "II kw."
+			word += " " // a numeral must match whole: "I" also begins "II"
 		}
 		if !b.hasStem(done, word) && slices.ContainsFunc(b.executions, func(n int) bool { return b.sameYear(plan, n) && b.hasStem(n, word) }) {
 			return true
@@ -144,6 +148,7 @@ func (b budget) hasOwnExecution(plan, done int) bool {
 }
 
 // isNoAmount recognises years and bare percentages under a heading such as "Realizacja".
+// Neither exceeds 2100, taken as the latest year, and the plan's amounts are at least a hundred times larger.
 func (b budget) isNoAmount(plan, done int) bool {
 	largest := func(n int) (top float64) {
 		for _, text := range b.Columns[n].Values {
@@ -156,8 +161,12 @@ func (b budget) isNoAmount(plan, done int) bool {
 	return top > 0 && top <= 2100 && largest(plan) >= 100*top
 }
 
-// sharedMeasure returns the unit that only one of a plan and its execution names, as in "Plan (tys. zł)"
-// and "Wykonanie", unless the other's figures are far larger.
+// sharedMeasure returns the unit and scale that column n, which names none, borrows from its plan or its execution:
+//
+//	Plan (tys. zł);Wykonanie
+//	500;480                    "Wykonanie" is in thousands too
+//
+// It borrows nothing if its figures are far larger, as 480 000 would be.
 func (an *analysis) sharedMeasure(n int) measure {
 	inBudget := func(c column) bool {
 		if c.content != amounts || ratio.MatchString(c.heading) {

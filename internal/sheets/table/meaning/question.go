@@ -10,16 +10,16 @@ import (
 // Doubt is what a chart's check could not confirm.
 type Doubt string
 
-// The doubts.
+// The doubts. The last three are faults of the table, which no answer mends.
 const (
-	AreHeadings Doubt = "headings"
-	IsFraction  Doubt = "fraction"
-	AreSums     Doubt = "sums"
-	ArePeriods  Doubt = "periods"
-	AreWhole    Doubt = "whole"
-	AreAlike    Doubt = "alike"    // no answer helps: the table must tell the rows apart
-	AreInexact  Doubt = "inexact"  // nor here: words and estimates have no bar
-	AreNameless Doubt = "nameless" // nor here: the table needs a column of names
+	AreHeadings Doubt = "headings" // are these rows headings, and no data?
+	IsFraction  Doubt = "fraction" // is "1.613" a fraction, and not over a thousand?
+	AreSums     Doubt = "sums"     // are these rows totals or details of others?
+	ArePeriods  Doubt = "periods"  // are the rows successive periods, as a line chart needs?
+	AreWhole    Doubt = "whole"    // do these periods make one whole, as a chart of shares needs?
+	AreAlike    Doubt = "alike"    // two rows have the same name
+	AreInexact  Doubt = "inexact"  // words or estimates stand among the amounts
+	AreNameless Doubt = "nameless" // no column names the rows
 )
 
 var questions = map[Doubt]string{
@@ -30,8 +30,8 @@ var questions = map[Doubt]string{
 // Question is answered by yes or no.
 type Question struct {
 	Doubt Doubt
-	Names []string // of rows, as a Reading calls them, or a cell's text
-	shown []string // a row without a label is known by its cells
+	Names []string // the doubted rows, as RowNames has them; for IsFraction, the cell's text
+	shown []string // what the editor reads; a row without a label is quoted by its cells
 }
 
 // Asked reports whether there is a question.
@@ -42,10 +42,11 @@ func (q Question) Answerable() bool {
 	return q.Doubt != AreAlike && q.Doubt != AreInexact && q.Doubt != AreNameless
 }
 
-// OfShape reports whether the answer "no" calls for bars, and leaves the Reading as it is.
+// OfShape reports whether the doubt is about the chart's shape. The answer "no" then calls for a bar chart, and corrects
+// nothing.
 func (q Question) OfShape() bool { return q.Doubt == ArePeriods || q.Doubt == AreWhole }
 
-// Note puts the question to an editor. A few rows show whether they are periods.
+// Note returns the question's text. One about the shape quotes only the first rows, which are enough to recognise periods.
 func (q Question) Note() signage.Note {
 	const few = 3
 	names := q.shown
@@ -55,7 +56,7 @@ func (q Question) Note() signage.Note {
 	return signage.Note{Key: questions[q.Doubt], Pairs: []string{"Names", strings.Join(names, "; ")}}
 }
 
-// Repeats reports whether a reader's note only says what the question asks.
+// Repeats reports whether a note from the reading of the table only says what the question asks.
 func (q Question) Repeats(n signage.Note) bool {
 	return n.Key == questions[q.Doubt] ||
 		q.Doubt == AreSums && n.Key == "table.note.unequal" ||
@@ -73,10 +74,12 @@ func Answer(g signage.Grid, q Question, yes bool) signage.Reading {
 			r.Parts = slices.Concat(r.Parts, filter(q.Names, func(name string) bool { return !slices.Contains(r.Parts, name) }))
 		}
 	case q.Doubt == IsFraction:
+		// The decimal sign is a point if "1.613" is a fraction, or if "1,613" is not.
 		r.Decimal = ","
 		if strings.Contains(amountOf(q.Names[0]).digits, ".") == yes {
 			r.Decimal = "."
 		}
+	// AreSums and AreHeadings are left. Totals stores confirmed headings too; see withHeadingsJoined.
 	case yes:
 		r.Totals = slices.Concat(r.Totals, q.Names)
 	default:

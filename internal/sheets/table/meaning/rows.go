@@ -18,14 +18,20 @@ func hasFigures(g signage.Grid, row int) bool {
 	return slices.ContainsFunc(g.Columns, func(c signage.Column) bool { return row < len(c.Values) && c.Values[row] != "" })
 }
 
-// titlesOf tells the rows that only name those below them from those that merely lack an amount.
+// titlesOf reports for each row whether it is a section's title. A row with nothing after its label may also just lack its
+// amount, so the first title needs a further sign. After it, every such row but the table's last is a title.
+//
+//	Basen:             a title, by its colon
+//	Normalny;12 zł
+//	Sauna              a title, since the table has had one
+//	Normalny;20 zł
 func titlesOf(g signage.Grid) []bool {
 	labels := Labels(g)
 	titles := make([]bool, len(g.Rows))
-	bare := func(row int) bool { return cmp.Or(g.Rows[row][labels+1:]...) == "" && !hasFigures(g, row) }
-	titled := false // the table has had a title
+	hasOnlyLabel := func(row int) bool { return cmp.Or(g.Rows[row][labels+1:]...) == "" && !hasFigures(g, row) }
+	hasSections := false // there has been a title, other than a lone "w tym:" (of which)
 	for i := range max(0, len(g.Rows)-1) {
-		if !bare(i) {
+		if !hasOnlyLabel(i) {
 			continue
 		}
 		label, next := labelOf(g, i), labelOf(g, i+1)
@@ -35,8 +41,8 @@ func titlesOf(g signage.Grid) []bool {
 		looksLikeTitle := g.Rows[i][labels] == "" || strings.HasSuffix(label, ":") || isSide(label) || listFollows
 		anotherFollows := slices.ContainsFunc(g.Rows[i+1:], func(cells []string) bool { return cmp.Or(cells[labels+1:]...) == "" })
 		isFirstOfSeveral := i <= 2 && anotherFollows
-		titles[i] = titled || beginsBlock || looksLikeTitle || isFirstOfSeveral
-		titled = titled || titles[i] && !ofWhich.MatchString(normalize(label))
+		titles[i] = hasSections || beginsBlock || looksLikeTitle || isFirstOfSeveral
+		hasSections = hasSections || titles[i] && !ofWhich.MatchString(normalize(label))
 	}
 	return titles
 }
@@ -53,6 +59,7 @@ func isHeading(g signage.Grid, row int) bool {
 	case len(cells) == 0:
 		return false
 	case !hasFigures(g, row):
+		// A labelled row with one word throughout, such as "Szatnia;bezpłatnie;bezpłatnie", is data.
 		return len(words) > 0 && (unnamed || len(slices.Compact(words)) > 1)
 	case len(cells) > 1 && every(cells, year.MatchString) && countsUp(cells):
 		return true
@@ -60,7 +67,8 @@ func isHeading(g signage.Grid, row int) bool {
 	if row > 0 || strings.Trim(label, "0123456789.") != "" {
 		return false
 	}
-	return len(g.Header) > 2 && g.Rows[0][0] == "1" && countsUp(g.Rows[0]) // the columns' numbers
+	// The first row, with no words in its label, may number the columns: 1;2;3.
+	return len(g.Header) > 2 && g.Rows[0][0] == "1" && countsUp(g.Rows[0])
 }
 
 func countsUp(cells []string) bool {
@@ -73,7 +81,9 @@ func countsUp(cells []string) bool {
 	return true
 }
 
-// withHeadingsJoined empties the rows that the editor has confirmed as headings. Those at the top join the header.
+// withHeadingsJoined clears the columns of amounts in rows that the editor has confirmed as headings. Reading.Totals lists
+// those rows along with the sums. Above the first figures, their texts join the header: "Plan" above "2026" becomes "Plan
+// 2026".
 func withHeadingsJoined(g signage.Grid) signage.Grid {
 	if len(g.Reading.Totals) == 0 {
 		return g
@@ -113,24 +123,29 @@ func (t *tree) announcesDetails(row int) bool {
 	return opensDetails.MatchString(normalize(t.label(row)))
 }
 
-// sharesAmountsAbove reports whether a row's amounts are cells that it shares with the row above.
+// sharesAmountsAbove reports whether a row's amounts were merged with those above it in the file. Such a cell repeats the
+// text above and has no value. If the label was merged too, the label repeats and the cell is empty.
 func (t *tree) sharesAmountsAbove(row int) bool {
-	own := func(n int) bool {
-		if t.Rows[row][n] == "" { // beside a merged label, the amount stands once
+	isOwnCell := func(n int) bool {
+		if t.Rows[row][n] == "" {
 			return t.label(row) != t.label(row-1)
 		}
 		return t.hasValue(row, n) || t.Rows[row][n] != t.Rows[row-1][n]
 	}
-	above := func(n int) bool { return t.hasValue(row-1, n) }
-	if row <= 0 || slices.ContainsFunc(t.series, own) {
+	hasValueAbove := func(n int) bool { return t.hasValue(row-1, n) }
+	if row <= 0 || slices.ContainsFunc(t.series, isOwnCell) {
 		return false
 	}
-	return slices.ContainsFunc(t.series, above) || t.sharesAmountsAbove(row-1)
+	return slices.ContainsFunc(t.series, hasValueAbove) || t.sharesAmountsAbove(row-1)
 }
 
 var announcement = regexp.MustCompile(`(?i)[,:]? *(\b(w tym|z tego|z czego|of which)|у тому числі|з них)?:?$`)
 
-// name is what a chart calls a row. It tells equal labels apart, and names all rows that share a merged amount.
+// name returns what a chart calls a row. That is its label, except in these cases:
+//
+//	Plac, Lampy          two rows share one merged amount
+//	Razem · Lipowo       a bare sum gets the name of its group
+//	Szkoła · Lipowo      another row is labelled "Szkoła" too
 func (t *tree) name(row int) string {
 	labels, last := []string{t.label(row)}, row
 	for ; last+1 < len(t.Rows) && t.sharesAmountsAbove(last+1); last++ {
@@ -138,7 +153,9 @@ func (t *tree) name(row int) string {
 	}
 	name := strings.Join(slices.Compact(labels), ", ")
 	shown := name
-	if _, detail := t.parents[row]; !detail { // nothing on the page is what it announces, or stands above its dash
+	// A leading dash and a closing "w tym:" point to rows that the chart may not draw. Only a detail of another row keeps
+	// them.
+	if _, detail := t.parents[row]; !detail {
 		shown = cmp.Or(announcement.ReplaceAllString(strings.TrimPrefix(name, "– "), ""), name)
 	}
 	if at := slices.IndexFunc(t.groups, func(g Group) bool { return g.Sum == row }); at >= 0 || row == t.total {

@@ -14,12 +14,17 @@ type Place struct {
 	Under   []int // the titles and parent rows above it, outermost first
 }
 
-// Places returns the place of each row of a grid that has its Columns. It groups rows as charts do, but needs no amounts.
+// Places returns the Place of each row. g.Columns must be filled in, but the table need have no amounts.
+//
+//	0  Wydatki:           IsTitle
+//	1  Oświata;500        Under 0
+//	2  – szkoły;300       Under 0, 1
+//	3  Drogi;200          Under 0
 func Places(g signage.Grid) []Place {
 	t := newTree(g)
 	t.isTitle = t.sectionTitles()
 	places := make([]Place, len(g.Rows))
-	var open []int
+	var open []int // the earlier rows that may still head this one; each drops out at the first row that is not under it
 	for row := range g.Rows {
 		open = filter(open, func(head int) bool {
 			if t.isTitle[head] {
@@ -33,8 +38,9 @@ func Places(g signage.Grid) []Place {
 	return places
 }
 
-// sectionTitles returns a chart's titles that have one text alone, and any such row that ends in a colon or after which
-// the labels begin again. In a table whose rows are mostly like that, they are only rows with empty cells.
+// sectionTitles reports for each row whether it is a section's title in a table. Such a row has only its label, perhaps
+// after a number. It also needs one of three signs: titlesOf took it for a title, it ends in a colon, or the next row
+// repeats an earlier label. A row that the editor has listed in Parts is never one.
 func (t *tree) sectionTitles() []bool {
 	titles, lone := make([]bool, len(t.Rows)), 0
 	for row, cells := range t.Rows {
@@ -53,13 +59,14 @@ func (t *tree) sectionTitles() []bool {
 		})
 		titles[row] = (t.isTitle[row] || opens) && !isItem && !slices.Contains(t.Reading.Parts, t.names[row])
 	}
+	// If over three fifths of the rows have only a label, the table is just sparsely filled.
 	if 5*lone > 3*len(t.Rows) {
 		clear(titles)
 	}
 	return titles
 }
 
-// isInSection reports whether a title, which stands under some rows, still holds for a row.
+// isInSection reports whether a title's section reaches down to a row. under is the title's own Place.Under.
 func (t *tree) isInSection(row, title int, under []int) bool {
 	if row == title+1 {
 		return true
@@ -75,8 +82,9 @@ func (t *tree) isInSection(row, title int, under []int) bool {
 	return !t.isTitle[parent] && t.isPartOf(row, parent)
 }
 
-// isPartOf reports whether a row breaks down one above it, as all rows between them do.
+// isPartOf reports whether a row breaks down head, a row above it. The caller has found that all rows between them do.
 func (t *tree) isPartOf(row, head int) bool {
+	// If head is the sum of a group, it covers all rows down to the group's last part, and that part's details.
 	if at := slices.IndexFunc(t.groups, func(g Group) bool { return g.Sum == head }); at >= 0 {
 		last := slices.Max(t.groups[at].Parts)
 		if parent, detail := t.parents[row]; row <= last || detail && parent == last {
@@ -96,6 +104,8 @@ func (t *tree) isPartOf(row, head int) bool {
 	if needsParent && t.looksLower(row, head) {
 		return true
 	}
+	// Nothing in its look ties the row to head. It must then be among two or more rows directly below head that add up to
+	// it.
 	return dependent && slices.Contains(t.runAround(head, nil, filter(t.body, func(i int) bool { return i > head }), 2, true), row)
 }
 
@@ -103,20 +113,25 @@ func (t *tree) hasNamesake(row int) bool {
 	return slices.Contains(t.labels[:row], t.label(row)) || slices.Contains(t.labels[row+1:], t.label(row))
 }
 
-// Resumed returns a row as it begins a page. Where the first columns name each group of rows only once, as merged
-// cells do in a text file, it has those names again.
+// Resumed returns a row's cells as they are shown at the top of a new page. A table may name each group of rows only once,
+// so empty cells at the row's start are filled from above:
+//
+//	Lipowo;Szkło;5 maja
+//	;Papier;6 maja          begins a page as Lipowo;Papier;6 maja
 func Resumed(g signage.Grid, places []Place, row int) []string {
 	cells := slices.Clone(g.Rows[row])
 	if slices.ContainsFunc(cells, func(cell string) bool { return claimOf(cell) > noClaim }) {
 		return cells // a total may be of all groups
 	}
-	first := 0 // the group's first row
+	first := 0 // the row that gave the previous column its name; the search goes no higher
 	for n := 0; n < len(cells)-1 && cells[n] == "" && len(g.Columns[n].Values) == 0; n++ {
 		above := row
 		for above > first && g.Rows[above][n] == "" && !places[above].IsTitle {
 			above--
 		}
 		empty := filter(g.Rows, func(other []string) bool { return other[n] == "" })
+		// A page repeats titles and parent rows anyway. And a column that is empty in under a third of the rows names no
+		// groups.
 		if places[above].IsTitle || slices.Contains(places[row].Under, above) || 3*len(empty) < len(g.Rows) {
 			break
 		}

@@ -33,12 +33,14 @@ func Shape(g signage.Grid) (signage.Kind, signage.Shape) {
 	if Points(g) >= 0 {
 		return signage.Table, signage.League
 	}
-	return signage.Table, signage.Bars
+	return signage.Table, signage.Bars // a plain table; Bars matters only if it is made a chart
 }
 
+// officeWord matches the words of an office's name that do not name its town.
 var officeWord = regexp.MustCompile(`^(urzad|gmin|miast|miejsk|starostw|powiat|centrum|osrod|sport)`)
 
-// HomeTeam returns the label that best matches an office's name, in any grammatical case, or "".
+// HomeTeam returns the label of the town's own team in a league table, or "". It goes by the office's name, in which the
+// town may be inflected: "Urząd Gminy w Piasecznie" finds "MKS Piaseczno".
 func HomeTeam(g signage.Grid, office string) (label string) {
 	const minPrefix, maxEnding = 3, 3
 	bestScore := 0
@@ -46,12 +48,14 @@ func HomeTeam(g signage.Grid, office string) (label string) {
 		score := 0
 		for _, word := range strings.Fields(normalize(labelOf(g, i))) {
 			for _, town := range strings.Fields(normalize(office)) {
-				n := 0
-				for n < min(len(word), len(town)) && word[n] == town[n] {
-					n++
+				prefix := 0
+				for prefix < min(len(word), len(town)) && word[prefix] == town[prefix] {
+					prefix++
 				}
-				if n >= max(minPrefix, len(word)-maxEnding+1, len(town)-maxEnding) && !officeWord.MatchString(town) {
-					score += n
+				// The words must begin alike, and differ only in their endings: up to three letters in the office's name,
+				// and up to two in the team's.
+				if prefix >= max(minPrefix, len(word)-maxEnding+1, len(town)-maxEnding) && !officeWord.MatchString(town) {
+					score += prefix
 				}
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"okienko/office/signage"
 )
 
-// claim is how firmly a row is called a sum.
+// claim is how firmly a row is called a sum. The values rise with firmness, and are compared by size.
 type claim int
 
 const (
@@ -55,9 +55,9 @@ func claimOf(text string) claim {
 // entry is a row that has figures.
 type entry struct {
 	row              int
-	name             string // as a Reading calls it
+	name             string // the label, made unique; the editor's corrections refer to it
 	label            string
-	subject          string
+	subject          string // the label's word for what is counted, such as "wydatki"
 	claim            claim
 	codes            []string
 	figures          []figure // of the additive columns
@@ -73,6 +73,8 @@ func (an *analysis) findSums() {
 	all := an.entries()
 	kinds := map[*entry]signage.SumKind{}
 	rest := all
+	// Three kinds of rows stay out of the tree. A closing average and an amount carried over between printed pages repeat
+	// other rows, so they are marked as subtotals. The balance of income and spending belongs to neither, and gets no mark.
 	if n := len(all) - 1; n > 1 && all[n].claim == noClaim && onlyAverage.MatchString(normalize(all[n].label)) {
 		kinds[all[n]], rest = signage.Subtotal, all[:n]
 	}
@@ -94,6 +96,7 @@ func (an *analysis) findSums() {
 	}
 	an.note("table.note.sums", append(named[signage.Total], named[signage.Subtotal]...)...)
 	an.note("table.note.of_which", named[signage.OfWhich]...)
+	// Rates are not expected to add up, so they get no warning.
 	if columns := an.additiveColumns(); len(columns) > 0 && !isRatio(an.Grid, columns[0]) {
 		an.note("table.note.unequal", unequal...)
 	}
@@ -102,23 +105,25 @@ func (an *analysis) findSums() {
 func (an *analysis) entries() (all []*entry) {
 	columns := an.additiveColumns()
 	titles := titlesOf(an.Grid)
-	titled := false
+	afterTitle := false
 	for i, name := range RowNames(an.Grid) {
-		e := &entry{row: i, name: name, label: labelOf(an.Grid, i), beginsSection: titled}
+		e := &entry{row: i, name: name, label: labelOf(an.Grid, i), beginsSection: afterTitle}
 		e.announcesDetails = opensDetails.MatchString(normalize(e.label))
 		if !hasFigures(an.Grid, i) {
+			// A row that only says "w tym:" (of which) speaks for the entry above it.
 			if e.announcesDetails && len(all) > 0 && ofWhich.MatchString(normalize(e.label)) {
 				all[len(all)-1].announcesDetails = true
 			} else if titles[i] {
-				titled = true
+				afterTitle = true
 			}
 			continue
 		}
 		e.claim = claimOf(e.label)
 		e.subject = subject(e.label)
-		titled = false
+		afterTitle = false
 		for n, c := range an.columns {
 			mayNameRow := c.content != amounts && !remarkHeading.MatchString(c.heading)
+			// "Razem" counts outside the column of labels too, unless every row has it there.
 			if mayNameRow && IsTotal(c.cells[i]) && !every(c.cells, IsTotal) {
 				e.claim = explicitSum
 			}
@@ -139,8 +144,11 @@ func (an *analysis) entries() (all []*entry) {
 	return all
 }
 
-// markRoots gives the rows their kinds, and names those that are called sums but do not add up.
+// markRoots enters in kinds the rows that are totals, subtotals or details. roots are the rows that are under no other. It
+// returns the names of rows that are taken for sums but do not add up.
 func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []string) {
+	// A single root has all other rows under it, and so is the total. If it has only details, several of them serve as its
+	// terms.
 	if len(roots) == 1 && roots[0].claim != partByEditor {
 		whole := roots[0]
 		if len(whole.terms) == 0 && len(whole.details) > 1 {
@@ -150,13 +158,15 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 			}
 		}
 		if len(whole.terms) > 0 {
-			whole.claim = sumByEditor
+			whole.claim = sumByEditor // the firmest claim, so that mark treats it as a sum whatever its label
 			whole.mark(kinds, false)
 			kinds[whole] = signage.Total
 			return unequal
 		}
 	}
-	for _, e := range roots { // each side of a budget is a whole
+	// In a table with both income and spending, each of the two is a sum, and details that add up to it become its terms.
+	// Rows of "w tym" are among those only if all details together add up.
+	for _, e := range roots {
 		if e.claim == partByEditor || !slices.ContainsFunc(roots, func(o *entry) bool { return haveBothSides(e.subject, o.subject) }) {
 			continue
 		}
@@ -169,22 +179,24 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 			e.claim = max(e.claim, possibleSum)
 		}
 	}
+	// A root is unmatched if it is called a sum and no terms were found for it. All other roots are parts.
 	parts := filter(roots, func(e *entry) bool { return e.claim < qualifiedSum || len(e.terms) > 0 })
-	alone := len(roots)-len(parts) == 1
+	isOnlyUnmatched := len(roots)-len(parts) == 1
 	var total *entry
 	for i, e := range roots {
 		e.mark(kinds, false)
 		if slices.Contains(parts, e) || len(parts) == 0 {
 			continue
 		}
-		// The row is called a sum, but no rows add up to it. Its size and its place decide whether it is one.
-		last := i == len(roots)-1
-		largest := every(parts, func(p *entry) bool { return e.isAtLeast(p) })
-		coversAllParts := e.isAtLeast(parts...) && (alone || e.claim >= explicitSum)
-		looksLikeTotal := last || e.claim == explicitSum
-		mayBeParty := alone && !last && normalize(e.label) == "razem" // as in the results of an election
+		// e is unmatched. Its size and its position decide whether it is a sum. The last one that is large enough is the
+		// total.
+		isLast := i == len(roots)-1
+		isLargest := every(parts, func(p *entry) bool { return e.isAtLeast(p) })
+		coversAllParts := e.isAtLeast(parts...) && (isOnlyUnmatched || e.claim >= explicitSum)
+		looksLikeTotal := isLast || e.claim == explicitSum
+		mayBeParty := isOnlyUnmatched && !isLast && normalize(e.label) == "razem" // in election results, "Razem" is a party
 		switch {
-		case coversAllParts, alone && largest && looksLikeTotal:
+		case coversAllParts, isOnlyUnmatched && isLargest && looksLikeTotal:
 			kinds[e], total = signage.Subtotal, e
 		case e.claim == sumByEditor, e.claim == explicitSum && !mayBeParty:
 			kinds[e] = signage.Subtotal
@@ -201,19 +213,26 @@ func markRoots(roots []*entry, kinds map[*entry]signage.SumKind) (unequal []stri
 	return unequal
 }
 
-// mark leaves one level of a branch to be drawn: a named group above its rows, or else the rows.
-func (e *entry) mark(kinds map[*entry]signage.SumKind, inside bool) {
+// mark enters e and the rows under it in kinds, so that each amount stays unmarked, and so is drawn, only once:
+//
+//	Oświata;500       drawn             Szkoły;300        drawn
+//	Szkoły;300        OfWhich           Żłobki;200        drawn
+//	Żłobki;200        OfWhich           Razem;500         Subtotal
+//
+// A row is a subtotal if it is called a sum, stands below its terms, or has a term that the editor calls a part. isDetail
+// says that a row which is drawn already includes e.
+func (e *entry) mark(kinds map[*entry]signage.SumKind, isDetail bool) {
 	hasChosenPart := slices.ContainsFunc(e.terms, func(t *entry) bool { return t.claim == partByEditor })
-	sums := len(e.terms) > 0 && (e.claim > noClaim || e.terms[0].row < e.row || hasChosenPart)
-	if inside {
+	isSubtotal := len(e.terms) > 0 && (e.claim > noClaim || e.terms[0].row < e.row || hasChosenPart)
+	if isDetail {
 		kinds[e] = signage.OfWhich
-	} else if sums {
+	} else if isSubtotal {
 		kinds[e] = signage.Subtotal
 	}
 	for _, d := range e.details {
 		d.mark(kinds, true)
 	}
 	for _, term := range e.terms {
-		term.mark(kinds, inside || !sums)
+		term.mark(kinds, isDetail || !isSubtotal)
 	}
 }

@@ -29,11 +29,14 @@ func isTime(text string) bool {
 
 // areTimes reports whether some texts are different times of one thing, as "Urodzenia 2025" and "Urodzenia 2026" are.
 func areTimes(texts []string) bool {
-	years := func(text string) int { return len(writtenYear.FindAllString(text, -1)) }
-	lengths := filter(mapSlice(texts, monthsIn), func(n int) bool { return n > 0 })
-	if !every(texts, func(text string) bool { return isTime(text) && years(text) <= max(1, years(texts[0])) }) || len(slices.Compact(lengths)) > 1 {
-		return false // "2025/2024" is an index, and a year is no point after its quarters
+	countYears := func(text string) int { return len(writtenYear.FindAllString(text, -1)) }
+	periodLengths := filter(mapSlice(texts, monthsIn), func(n int) bool { return n > 0 })
+	// Each text must be a time, and name no more years than the first: "2025/2024" after "2025" compares two years. And all
+	// periods must be equally long: a year after its quarters is their sum.
+	if !every(texts, func(text string) bool { return isTime(text) && countYears(text) <= max(1, countYears(texts[0])) }) || len(slices.Compact(periodLengths)) > 1 {
+		return false
 	}
+	// The times must differ once the other words are dropped: "Plan 2026" and "Wykonanie 2026" are one time.
 	seen := map[string]bool{}
 	for _, text := range texts {
 		seen[strings.Join(filter(strings.Fields(text), func(word string) bool { return isTime(word) || !hasLetters(word) }), " ")] = true
@@ -41,7 +44,8 @@ func areTimes(texts []string) bool {
 	return len(seen) == len(texts)
 }
 
-// rowsAreTimes reports whether the rows are times.
+// rowsAreTimes reports whether the rows are points in time. Either the editor has said so, or their labels are times, or the
+// labels all differ and have a heading such as "Miesiąc".
 func (t *tree) rowsAreTimes() bool {
 	labels := mapSlice(t.parts, t.label)
 	headed := headsTimes.MatchString(normalize(t.Header[t.labelColumn])) && len(slices.Compact(slices.Sorted(slices.Values(labels)))) == len(labels)
@@ -72,6 +76,7 @@ func (t *tree) periodsAmong(rows []int) []int {
 		return some
 	}
 	columns := withRole(t.Grid, signage.TextColumn)
+	// Last, look for rows with one label and different times in another column: "Drogi;2025" and "Drogi;2026".
 	return filter(rows, func(row int) bool {
 		return slices.ContainsFunc(rows, func(other int) bool {
 			return other != row && t.label(other) == t.label(row) &&
@@ -94,8 +99,9 @@ func (t *tree) inOrderOfTime(columns []int) []int {
 	return columns
 }
 
-// cutCommonPrefix takes from some headings the words with which all begin.
-func cutCommonPrefix(headings []string) (stamps []string, common string) {
+// cutCommonPrefix splits "Zgony 2025" and "Zgony 2026" into the rests "2025" and "2026", and the common "Zgony". Each
+// heading keeps at least one word.
+func cutCommonPrefix(headings []string) (rests []string, common string) {
 	words, n := mapSlice(headings, strings.Fields), 0
 	for every(words, func(w []string) bool { return len(w) > n+1 && w[n] == words[0][n] }) {
 		n++
@@ -103,7 +109,8 @@ func cutCommonPrefix(headings []string) (stamps []string, common string) {
 	return mapSlice(words, func(w []string) string { return strings.Join(w[n:], " ") }), strings.Join(words[0][:n], " ")
 }
 
-// inMonths are the forms that a sentence has, and no heading of a series.
+// inMonths are the months as in "w maju" (in May). Only Wording needs them, since they occur in sentences and not in
+// headings.
 const inMonths = `styczniu|lutym|marcu|kwietniu|maju|czerwcu|lipcu|sierpniu|pazdzierniku|listopadzie|grudniu|` +
 	`(січ|берез|квіт|трав|черв|лип|серп|верес|жовт|груд)ні|листопаді`
 

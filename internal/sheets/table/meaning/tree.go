@@ -11,7 +11,15 @@ import (
 	"okienko/office/signage"
 )
 
-// tree is what a grid's Sums and titles claim: which rows make up which.
+// tree says which rows of a grid make up which, going by its Sums and titles. Rows and columns are given by their indexes.
+//
+//	Lipowo:           a title
+//	Oświata;500       a part, and the parent of the next row
+//	– szkoły;300      a detail
+//	Drogi;200         a part
+//	Razem;700         the sum of a group, which has those two parts
+//	...
+//	Ogółem;1500       the total
 type tree struct {
 	signage.Grid
 	labelColumn int
@@ -23,15 +31,15 @@ type tree struct {
 	values      [][]float64 // by column and row
 	precisions  []float64   // what each column's last digit is worth
 
-	body     []int // the rows that are no titles
-	parts    []int // those of them that repeat no other's amounts
-	balances []int
-	averages []int // called sums, but of no rows here
-	repeats  []int // the editor says that they repeat others, but not which
-	total    int
-	parents  map[int]int // of details; -1 if nothing stands above one
+	body     []int       // the rows that are no titles
+	parts    []int       // those of them that repeat no other's amounts
+	balances []int       // income less spending
+	averages []int       // listed in Sums although no rows add up to them, as an average is
+	repeats  []int       // the editor says that they repeat others, but not which
+	total    int         // -1 if there is none
+	parents  map[int]int // each detail's parent, or -1 if no row stands above it
 	groups   []Group     // in the order of their rows, outer ones first
-	twoSided bool
+	twoSided bool        // the table has both sides of a budget: income and spending
 }
 
 func newTree(g signage.Grid) *tree {
@@ -58,6 +66,7 @@ func newTree(g signage.Grid) *tree {
 	t.addTitles()
 	t.addGroupColumn()
 	slices.SortStableFunc(t.groups, func(a, b Group) int { return cmp.Or(a.Parts[0]-b.Parts[0], len(b.Parts)-len(a.Parts)) })
+	// Income and spending have no common total.
 	if outer := mapSlice(t.outerGroups(), func(g Group) string { return g.Name }); areOpposed(outer) {
 		t.twoSided, t.total = true, -1
 	}
@@ -65,6 +74,8 @@ func newTree(g signage.Grid) *tree {
 	return t
 }
 
+// readValues fills in the values and the precision of column n, and adds it to t.series if it is a series with some amount.
+// The precision is the finest among its amounts: 100 for 1200 and 3000, but 0.1 if there is also 2.5.
 func (t *tree) readValues(n int) {
 	step := math.Inf(1)
 	for i := range t.Rows {
@@ -109,13 +120,16 @@ func (t *tree) isSetByEditor(row int) bool {
 	return slices.Contains(t.Reading.Totals, t.names[row]) || slices.Contains(t.Reading.Parts, t.names[row])
 }
 
-// classifyRows tells parts from details and balances, and returns the rows that are left to be placed.
+// classifyRows fills in body, parts, parents, balances and total. It returns the subtotals, whose parts addSum has yet to
+// find.
 func (t *tree) classifyRows() (sums []int) {
-	kinds, above := map[int]signage.SumKind{}, -1
+	kinds, lastParent := map[int]signage.SumKind{}, -1
 	for _, s := range t.Sums {
 		kinds[s.Row] = s.Kind
 	}
 	for i := range t.Rows {
+		// A row in Totals that has no figures is one of headings, which withHeadingsJoined has emptied. It is no title and
+		// no data.
 		if empty := !hasFigures(t.Grid, i); empty && slices.Contains(t.Reading.Totals, t.names[i]) {
 			t.isTitle[i] = false
 			continue
@@ -123,13 +137,13 @@ func (t *tree) classifyRows() (sums []int) {
 			continue
 		}
 		t.body = append(t.body, i)
-		switch kind, repeats := kinds[i]; {
-		case kind == signage.OfWhich, !repeats && t.isEmptyDetail(i, above):
-			t.parents[i] = above
+		switch kind, isInSums := kinds[i]; {
+		case kind == signage.OfWhich, !isInSums && t.isEmptyDetail(i, lastParent):
+			t.parents[i] = lastParent
 			continue
-		case repeats && kind == signage.Total && t.total < 0:
+		case isInSums && kind == signage.Total && t.total < 0:
 			t.total = i
-		case repeats:
+		case isInSums:
 			sums = append(sums, i)
 		case t.twoSided && isBalance(t.label(i)):
 			t.balances = append(t.balances, i)
@@ -137,7 +151,7 @@ func (t *tree) classifyRows() (sums []int) {
 			t.parts = append(t.parts, i)
 		}
 		if hasFigures(t.Grid, i) {
-			above = i
+			lastParent = i
 		}
 	}
 	return sums
@@ -151,21 +165,22 @@ func (t *tree) isEmptyDetail(row, above int) bool {
 	return bulleted.MatchString(t.label(row)) && !bulleted.MatchString(t.label(above))
 }
 
-// addSum finds the run of parts that a row sums.
+// addSum makes a group of a subtotal and the neighbouring parts that it sums. If there are none, the row goes to repeats or
+// averages. sums are all subtotals of the table.
 func (t *tree) addSum(row int, sums []int) {
 	text := normalize(t.label(row))
-	if carried.MatchString(text) {
+	if carried.MatchString(text) { // an amount carried over between printed pages
 		return
 	}
 	at, _ := slices.BinarySearch(t.parts, row)
 	above, below := t.parts[:at], t.parts[at:]
-	leading := len(t.parts) > 0 && sums[0] < t.parts[0]
-	parts := t.runAround(row, above, below, 1, leading)
+	sumsComeFirst := len(t.parts) > 0 && sums[0] < t.parts[0]
+	parts := t.runAround(row, above, below, 1, sumsComeFirst)
 	if parts == nil && claimOf(t.label(row)) > noClaim && !isRatio(t.Grid, t.mainSeries) {
-		parts = t.approximateParts(row, sums, leading)
+		parts = t.approximateParts(row, sums, sumsComeFirst)
 	}
 	switch {
-	case parts != nil:
+	case parts != nil: // the group is made below
 	case t.isSetByEditor(row) && claimOf(t.label(row)) == noClaim && !onlyAverage.MatchString(text):
 		t.repeats = append(t.repeats, row)
 		return
@@ -173,19 +188,23 @@ func (t *tree) addSum(row int, sums []int) {
 		t.averages = append(t.averages, row)
 		return
 	}
+	// A bare "Razem" takes the name that its rows have to the left of their labels, here "Lipowo":
+	//
+	//	Lipowo;Oświata;500
+	//	;Drogi;200
+	//	;Razem;700
 	name := t.label(row)
-	own := cmp.Or(t.Rows[parts[0]][:t.labelColumn]...)
-	if own == "" && row < parts[0] { // it stands once, in the group's first row
-		own = cmp.Or(t.Rows[row][:t.labelColumn]...)
+	leftName := cmp.Or(t.Rows[parts[0]][:t.labelColumn]...)
+	if leftName == "" && row < parts[0] { // the sum opens the group, so the name may be in its own row
+		leftName = cmp.Or(t.Rows[row][:t.labelColumn]...)
 	}
-	// A bare "Razem" takes the name that its rows have to the left of their labels, such as their village.
 	namesNothing := name == "" || IsTotal(name) || IsTotal(groupName(name))
 	hasNoOtherName := func(part int) bool {
 		text := cmp.Or(t.Rows[part][:t.labelColumn]...)
-		return text == "" || text == own
+		return text == "" || text == leftName
 	}
-	if namesNothing && hasLetters(own) && every(parts, hasNoOtherName) {
-		name = own
+	if namesNothing && hasLetters(leftName) && every(parts, hasNoOtherName) {
+		name = leftName
 	}
 	t.groups = append(t.groups, Group{Name: groupName(name), Sum: row, Parts: parts})
 }
@@ -202,10 +221,10 @@ func groupName(label string) string {
 }
 
 // approximateParts returns the parts up to the next sum, if they come near to a row that is called their sum.
-func (t *tree) approximateParts(row int, sums []int, leading bool) []int {
+func (t *tree) approximateParts(row int, sums []int, sumsComeFirst bool) []int {
 	const maxError = 0.2
 	parts := filter(t.parts, func(part int) bool {
-		return (part > row) == leading && !slices.ContainsFunc(sums, func(s int) bool { return min(part, row) < s && s < max(part, row) })
+		return (part > row) == sumsComeFirst && !slices.ContainsFunc(sums, func(s int) bool { return min(part, row) < s && s < max(part, row) })
 	})
 	if own := t.mainValue(row); len(parts) == 0 || math.Abs(own-t.mainSum(parts)) > maxError*math.Abs(own) {
 		return nil
@@ -213,21 +232,23 @@ func (t *tree) approximateParts(row int, sums []int, leading bool) []int {
 	return parts
 }
 
-// runAround returns the nearest rows just above a row, or just below it, that add up to it. If both do,
-// it takes those that agree in more columns, and else those on the usual side.
-func (t *tree) runAround(row int, above, below []int, minRows int, leading bool) []int {
-	usual := t.shortestRun(row, len(above), minRows, func(n int) []int { return above[len(above)-n:] })
+// runAround returns a run of at least minRows rows, just above a row or just below it, that adds up to it, or nil. It
+// prefers the run above, or the one below if sumsComeFirst. The other run wins only if it matches in at least two digits
+// more.
+func (t *tree) runAround(row int, above, below []int, minRows int, sumsComeFirst bool) []int {
+	preferred := t.shortestRun(row, len(above), minRows, func(n int) []int { return above[len(above)-n:] })
 	other := t.shortestRun(row, len(below), minRows, func(n int) []int { return below[:n] })
-	if leading {
-		usual, other = other, usual
+	if sumsComeFirst {
+		preferred, other = other, preferred
 	}
-	if usual == nil || other != nil && t.matchingDigits(row, other, 1) > t.matchingDigits(row, usual, 1)+1 {
+	if preferred == nil || other != nil && t.matchingDigits(row, other, 1) > t.matchingDigits(row, preferred, 1)+1 {
 		return other
 	}
-	return usual
+	return preferred
 }
 
-// shortestRun returns the shortest run that adds up to a row, with any neighbours that are too small to matter.
+// shortestRun returns the shortest run that adds up to a row. nearest(n) gives the n nearest rows on one side of it, from
+// top to bottom. The run grows while an adjacent row, such as one with a zero, can join without spoiling the sum.
 func (t *tree) shortestRun(row, maxRows, minRows int, nearest func(n int) []int) []int {
 	for n := minRows; n <= maxRows; n++ {
 		if !t.addsUp(row, nearest(n)) {
@@ -235,6 +256,8 @@ func (t *tree) shortestRun(row, maxRows, minRows int, nearest func(n int) []int)
 		}
 		if n < maxRows {
 			longer := nearest(n + 1)
+			// upper and lower are the added row and its neighbour: the first two of a run above the sum, the last two of one
+			// below it.
 			upper, lower := longer[0], longer[1]
 			if upper > row {
 				upper, lower = longer[n-1], longer[n]
@@ -261,26 +284,28 @@ func (t *tree) areAdjacent(upper, lower int) bool {
 // addsUp reports whether some rows make up another in the first series, and no more series deny it than agree.
 func (t *tree) addsUp(row int, rows []int) bool { return t.matchingDigits(row, rows, 1) > 0 }
 
-// matchingDigits returns in how many digits some rows add up to so many times another, or zero if they do not.
+// matchingDigits returns in how many digits, over all series, the sum of rows equals row multiplied by times. The more
+// digits, the less likely is chance. It returns zero if the first series with amounts does not match, or more series fail
+// than match.
 func (t *tree) matchingDigits(row int, rows []int, times float64) (matchingDigits int) {
-	votes := 0
+	matchesLessFailures := 0
 	for _, n := range t.series {
 		own, sum := times*t.value(row, n), t.sum(rows, n)
 		switch {
 		case own == 0 && sum == 0:
 		case math.Abs(own-sum) <= t.tolerance(row, n, len(rows)):
 			matchingDigits += max(1, significantDigits(figure{text: t.Columns[n].Values[row]}))
-			votes++
-			if math.Abs(own-sum) > t.precisions[n]/2 {
+			matchesLessFailures++
+			if math.Abs(own-sum) > t.precisions[n]/2 { // it fits only with rounding, so the last digit does not count
 				matchingDigits = max(1, matchingDigits-1)
 			}
 		case matchingDigits == 0:
 			return 0
 		case !isRate(own, sum):
-			votes--
+			matchesLessFailures--
 		}
 	}
-	if votes < 0 {
+	if matchesLessFailures < 0 {
 		return 0
 	}
 	return matchingDigits
@@ -312,8 +337,8 @@ func (t *tree) addTitles() {
 
 func (t *tree) beginsSection(row int) bool { return t.isTitle[row] && !t.isOfWhich(row) }
 
-// endsTitle reports whether a title holds no longer from a row on. One that stands above another title, or names a
-// side of a budget, holds until the next such.
+// endsTitle reports whether a title's section ends before a row. Titles have two ranks. An outer one stands directly above
+// another title, or names a side of a budget, and inner titles do not end it. A sum may end either; see endsSection.
 func (t *tree) endsTitle(row, title int) bool {
 	outer := func(row int) bool { return t.beginsSection(row+1) || t.twoSided && isSide(t.label(row)) }
 	isTitleOfNoLowerRank := t.beginsSection(row) && (outer(row) || !outer(title))
@@ -346,17 +371,17 @@ func (t *tree) addGroupColumn() {
 		if !areYears && !areOpposed(cells) {
 			continue
 		}
-		var sides []string
-		parts, side := map[string][]int{}, ""
+		var names []string
+		parts, name := map[string][]int{}, ""
 		for _, row := range t.parts {
-			side = cmp.Or(t.Rows[row][n], side)
-			if parts[side] == nil {
-				sides = append(sides, side)
+			name = cmp.Or(t.Rows[row][n], name) // an empty cell continues the group above
+			if parts[name] == nil {
+				names = append(names, name)
 			}
-			parts[side] = append(parts[side], row)
+			parts[name] = append(parts[name], row)
 		}
-		for _, side := range sides {
-			t.addGroup(side, parts[side])
+		for _, name := range names {
+			t.addGroup(name, parts[name])
 		}
 		return
 	}
@@ -380,9 +405,11 @@ func (t *tree) outerGroups() (outer []Group) {
 	return outer
 }
 
-// groupsAround returns the groups that a row is in. Where sums are drawn in their own places, one that
-// follows its parts is only a name to them.
-func (t *tree) groupsAround(row int, inPlace bool) (around []Group) {
+// groupsAround returns the groups that a row is in, outermost first. For a group's sum, it returns those around that group.
+//
+// drawsSumRows says that the chart draws each sum as a row of its own. A sum below its parts is then not shown above them
+// too: its group is returned without Sum, or left out if it has no better name than "Razem".
+func (t *tree) groupsAround(row int, drawsSumRows bool) (around []Group) {
 	inner := row
 	if at := slices.IndexFunc(t.groups, func(g Group) bool { return g.Sum == row }); at >= 0 {
 		inner = t.groups[at].Parts[0]
@@ -394,7 +421,7 @@ func (t *tree) groupsAround(row int, inPlace bool) (around []Group) {
 		if !slices.Contains(g.Parts, inner) {
 			continue
 		}
-		if inPlace && g.Sum > g.Parts[0] {
+		if drawsSumRows && g.Sum > g.Parts[0] {
 			if g.Name == "" || IsTotal(g.Name) {
 				continue
 			}
@@ -405,7 +432,8 @@ func (t *tree) groupsAround(row int, inPlace bool) (around []Group) {
 	return around
 }
 
-// moveOtherDivisions gives the total the details that divide it once more: by sex, and then by age.
+// moveOtherDivisions makes the total the parent of details that add up to it. In a table by sex and then by age, the rows by
+// age stand below "Mężczyźni", so classifyRows took them for that row's details.
 func (t *tree) moveOtherDivisions() {
 	for _, parent := range t.parts {
 		details := t.detailsOf(parent)
@@ -424,8 +452,8 @@ func (t *tree) detailsOf(parent int) []int {
 	})
 }
 
-// multipleMatch returns in how many digits some rows add up to another once or several times, as those of
-// several levels do, or zero.
+// multipleMatch is matchingDigits for rows that may add up to row several times over: residents listed by sex and again by
+// age make twice their total. Multiples are tried only if none of the rows exceeds row.
 func (t *tree) multipleMatch(row int, rows []int) int {
 	const maxLevels = 4
 	if len(rows) == 0 {
