@@ -26,6 +26,7 @@ var taskPages = []string{
 	"guide", "list", "holidays", // a new office, and what a file holds
 	"remove", "start_over", "agree", "new_key_check", "prove_pin", // confirmations
 	"content_end", // it repeats a field of the form, which the search finds
+	"second-copy", // it asks for one computer, after the warning has led there
 }
 
 func beginsWithAny(text string, beginnings []string) bool {
