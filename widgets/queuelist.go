@@ -25,7 +25,7 @@ type QueueList struct {
 	Reached        func()               // called on gaining focus; may be nil
 	Ticks          bool                 // several rows can be ticked: Space selects a row, and Enter goes to Keys
 	Twice          bool                 // selecting takes two taps: the first only moves the cursor
-	Wary           bool                 // a list left without a cursor stays so when the focus returns, as by a click on its window
+	Wary           bool                 // regaining the focus places no cursor, if the list had none when it lost the focus
 	Dense          bool                 // low rows in columns, for a mouse; set it before the first rows
 	Wraps          bool                 // dense rows take two lines if one would cut a text
 	views          []LineView
@@ -91,13 +91,15 @@ func (l *QueueList) Set(views []LineView) {
 	l.Refresh()
 }
 
-// selectedIndex returns the index of the row on which the window's shortcuts act (Aim), else of the first selected row
-// (On), or -1.
+// selectedIndex returns the index of the row that counts as selected, or -1. The row on which the window's shortcuts act
+// takes precedence.
 func (l *QueueList) selectedIndex() int {
-	if i := slices.IndexFunc(l.views, func(v LineView) bool { return v.Aim }); i >= 0 {
+	isShortcutTarget := func(v LineView) bool { return v.Aim }
+	if i := slices.IndexFunc(l.views, isShortcutTarget); i >= 0 {
 		return i
 	}
-	return slices.IndexFunc(l.views, func(v LineView) bool { return v.On })
+	isSelected := func(v LineView) bool { return v.On }
+	return slices.IndexFunc(l.views, isSelected)
 }
 
 // reveal scrolls row i into view: up if it is above the visible rows, and down if it is below them.
@@ -121,7 +123,9 @@ func (l *QueueList) gap() float32 {
 
 // minPitch returns the minimum distance between rows.
 func (l *QueueList) minPitch() float32 {
-	if len(l.views) > 0 && l.views[0].hasColumns() { // the rows are WatchViews, which have a height of their own
+	// In the manager's overview each row is a WatchView, the status of a whole queue. The first row stands for all.
+	isOverview := len(l.views) > 0 && l.views[0].hasColumns()
+	if isOverview {
 		return minWatchHeight + lineGap
 	}
 	if l.Dense {

@@ -54,11 +54,15 @@ type Booking struct {
 	Priority bool    `json:"priority,omitempty"` // by law; kept no longer than Needs
 	Kiosk    AtKiosk `json:"kiosk,omitzero"`     // set if it was made at a kiosk
 
-	Withdrawn     bool `json:"withdrawn,omitempty"`      // the office has given up its time, and has said so; see ReviewDay
-	Relocated     bool `json:"relocated,omitempty"`      // its address has changed since it was booked, so each SMS names the new one
-	NewRoom       bool `json:"new_room,omitempty"`       // likewise its room
-	OutsideOffers bool `json:"outside_offers,omitempty"` // it stands whatever the offers' hours: an entry offered it in place of tickets, or see OutlastOffers
-	Interpreter   bool `json:"interpreter,omitempty"`    // staff have arranged one for this time; kept no longer than Needs
+	Withdrawn bool `json:"withdrawn,omitempty"` // the office has given up its time, and has said so; see ReviewDay
+	Relocated bool `json:"relocated,omitempty"` // its address has changed since it was booked, so each SMS names the new one
+	NewRoom   bool `json:"new_room,omitempty"`  // likewise its room
+
+	// OutsideOffers says that it stands although its time is outside the bookable hours. Either a calendar entry offered
+	// that time in place of tickets, or the hours have changed since it was booked; see OutlastOffers.
+	OutsideOffers bool `json:"outside_offers,omitempty"`
+
+	Interpreter bool `json:"interpreter,omitempty"` // staff have arranged one for this time; kept no longer than Needs
 
 	Retired *plan.Names `json:"retired,omitempty"` // the name of its service, once that is removed; never modified in place
 
@@ -82,11 +86,15 @@ type Booking struct {
 
 	Chosen queue.Moment `json:"chosen,omitempty"` // after moves by the office: the time that the holder last chose
 
-	Link ID `json:"link,omitempty"` // the digest of the token that has replaced its first
+	// The holder opens the booking by a link with a secret token, whose digest is at first the ID. Link is the digest that
+	// counts instead once that token is replaced, as after a mistyped address.
+	Link ID `json:"link,omitempty"`
 
 	Readdressed int `json:"readdressed,omitempty"` // how often staff have dropped an address or a number that gets messages
 
-	Replaces ID `json:"replaces,omitempty"` // the one that the office had cancelled, until that is erased
+	// Replaces is the booking that the office cancelled, in place of which this one was made. It is cleared when the
+	// cancelled booking is erased.
+	Replaces ID `json:"replaces,omitempty"`
 
 	News   MailKind     `json:"news,omitempty"` // the office's change of which no message has told the holder; see ToRing
 	Was    queue.Moment `json:"was,omitempty"`  // with News, after a move: the time that the holder knows

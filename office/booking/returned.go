@@ -176,16 +176,19 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 		b.Phase, b.Earlier = Cancelled, 0
 		b.forgetNeeds()
 	}
-	differs := old.Changes != r.Changes || old.At != r.At || r.Cancelled
-	changedHere := old.Changes > 0 && differs // perhaps since the restore
+	// The office's copy may have been moved since the restore. The holder must learn if the returned copy overrides that.
+	wasMovedHere := old.Changes > 0
+	differs := old.Changes != r.Changes || old.At != r.At
 	switch {
-	case changedHere && r.Cancelled:
+	case wasMovedHere && r.Cancelled:
 		mailKind = CancelledMail
-	case changedHere:
+	case wasMovedHere && differs:
 		mailKind = MovedMail
 	}
 	s.notifyHolder(&b, mailKind, ByStaff, now)
-	if old.Changes > 0 { // that SMS went out before the restore: a repeat would come twice, or be refused unseen
+	if wasMovedHere {
+		// notifyHolder queues an SMS as well as a mail. But the SMS about the returned state went out before the restore,
+		// so a repeat would come twice, or be refused unseen.
 		s.dropStatusSMS(&b)
 	}
 	s.put(b)

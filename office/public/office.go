@@ -113,14 +113,17 @@ type Service struct {
 
 // OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
 // and never changed.
-func OfficeOf(s *office.State) Office { return new(OfficeReader).Read(s)() }
+func OfficeOf(s *office.State) Office {
+	finish := new(OfficeReader).Read(s)
+	return finish()
+}
 
 // OfficeReader is OfficeOf for a caller that asks often. It goes through the coming days only for a new plan or date.
 type OfficeReader struct {
-	basis   daysBasis
-	days    plan.Days
-	legacy  released // the same days in the form that older web programs read
-	addable addableCache
+	basis    daysBasis
+	days     plan.Days
+	released released // the same days in the form that web programs of earlier releases read
+	addable  addableCache
 }
 
 // daysBasis is all on which the coming days depend. They are resolved again when it changes.
@@ -131,9 +134,11 @@ type daysBasis struct {
 	openInAbsence bool          // the older rule holds, by which a clerk's absence closes no service
 }
 
-// Read copies what it needs of the state. The function that it returns does the rest of the work, and needs no state.
+// Read copies what it needs of the state, and returns a function that finishes the Office. Going through the coming days
+// is slow, so it is left to that function, which the caller can run when it no longer holds the state.
 func (r *OfficeReader) Read(s *office.State) func() Office {
 	o := undatedOffice(s)
+	// Any zone will do: it affects only the times of today's changes by staff, which Office leaves out.
 	unfiltered := s.Queue.Days(s.Queue.Now, time.UTC) // with the private parts of the plan too
 	r.addable.fill(o.Services, &s.Queue)
 	basis := daysBasis{unfiltered.Plan.Version(), firstPublicDate(&s.Queue), unfiltered.Today.Date, unfiltered.OpenInAbsence}
@@ -141,10 +146,10 @@ func (r *OfficeReader) Read(s *office.State) func() Office {
 		if basis != r.basis {
 			r.basis = basis
 			r.days = unfiltered.Public(basis.first)
-			r.legacy = releasedOf(unfiltered, r.days, basis.first)
+			r.released = releasedOf(unfiltered, r.days, basis.first)
 		}
 		o.Days = r.days
-		o.addReleased(r.legacy) // fills the older fields of Site and Service
+		o.addReleased(r.released) // fills the older fields of Site and Service
 		return o
 	}
 }

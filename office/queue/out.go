@@ -91,17 +91,19 @@ func (s *State) ServedAt(id plan.DeskID) (list []plan.ServiceID) {
 	return list
 }
 
-// servicesOnLeaving returns the services about whose tickets a leaving clerk decides, and those to which she would return.
-// It clears d.Helps, the help that she chose for today. She decides about a service that she only helped with only if one
-// of its own clerks has asked for no tickets.
-func (s *State) servicesOnLeaving(d *Desk) (decided, usual []plan.ServiceID) {
-	served := s.ServedAt(d.ID)
+// endHelpOnLeaving ends the help that a leaving clerk chose for today. It returns the services about whose tickets she
+// decides, and her usual ones, to which she would return.
+func (s *State) endHelpOnLeaving(d *Desk) (decided, usual []plan.ServiceID) {
+	withHelp := s.ServedAt(d.ID)
 	d.Helps = nil
-	usual = s.ServedAt(d.ID) // now without that help
-	decided = slices.DeleteFunc(served, func(id plan.ServiceID) bool {
+	usual = s.ServedAt(d.ID)
+	for _, id := range withHelp {
+		// Where she only helped, she has a say only if one of the service's own clerks has asked for no tickets.
 		askedForStop := func(other Desk) bool { return other.wantsNoTickets(s.Now) && s.Offers(other.ID, id) }
-		return !slices.Contains(usual, id) && !slices.ContainsFunc(s.Desks, askedForStop)
-	})
+		if slices.Contains(usual, id) || slices.ContainsFunc(s.Desks, askedForStop) {
+			decided = append(decided, id)
+		}
+	}
 	return decided, usual
 }
 
@@ -178,17 +180,26 @@ func mayOpenDesk(c Command) bool {
 func (s *State) WithoutTickets(id plan.ServiceID, at Moment) (Stop, bool) {
 	stop, stopped := s.Stopped(id, at)
 	// If a supervisor's stop ends at 11:00 and the only clerk has stopped tickets until 12:00, they resume at 12:00.
-	for _, next := range s.Stops {
-		desksAreAway := next.Service == id && next.ByDesks
-		if stopped && desksAreAway && !hasPassed(next.Until, max(at, stop.Until)) {
-			stop.Leaves = stop.Leaves || next.Leaves
-			if stop.Until != 0 {
-				stop.Until = next.Until
-			}
-			stop.NoEnd = stop.NoEnd && !stop.Leaves
+	for _, other := range s.Stops {
+		desksAreAway := other.Service == id && other.ByDesks
+		lastsLonger := !hasPassed(other.Until, max(at, stop.Until))
+		if stopped && desksAreAway && lastsLonger {
+			stop = stop.prolongedBy(other)
 		}
 	}
 	return stop, stopped
+}
+
+// prolongedBy returns the stop as residents see it when a pause of the desks follows it.
+func (stop Stop) prolongedBy(pause Stop) Stop {
+	if stop.Until != 0 { // a stop without an end time gains none
+		stop.Until = pause.Until
+	}
+	if stop.Leaves || pause.Leaves { // the clerk is not back today, so the length is no longer unknown
+		stop.Leaves = true
+		stop.NoEnd = false
+	}
+	return stop
 }
 
 // After returns the state as it would be after some commands about desks, for a preview. It skips those that are refused,

@@ -33,7 +33,10 @@ type routine struct {
 	groups     []Visits
 	groupIndex map[visitKey]int
 	notable    []int
-	touched    []int // notable tickets that may be routine once the command is over
+
+	// touched lists the tickets that the current command may have made routine. release adds those that it takes out of a
+	// group, and State.reindex those whose phase has changed, as when a visit is finished.
+	touched []int
 }
 
 type visitKey struct {
@@ -70,7 +73,8 @@ func (r *routine) release(i int, t *Ticket) {
 	}
 }
 
-// regroupTouched moves the touched tickets that are routine to their groups.
+// regroupTouched moves the touched tickets that are routine to their groups, once the command is over. A ticket may be
+// listed twice; if it was moved the first time, it is no longer notable.
 func (r *routine) regroupTouched(tickets []Ticket) {
 	for _, i := range r.touched {
 		if position, notable := slices.BinarySearch(r.notable, i); notable && tickets[i].isRoutine() {

@@ -225,7 +225,7 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	// endShift resets the desk, so what outlasts the shift is worked out first.
 	watch := s.watchAfterLeaving(d, at)
-	decided, usual := s.servicesOnLeaving(d)
+	decided, usual := s.endHelpOnLeaving(d)
 	events = append(events, s.endShift(d, at))
 	d.Watch = watch
 	if out := c.out(at); out != (Out{}) && s.Day.Open {

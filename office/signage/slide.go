@@ -23,7 +23,7 @@ type Slide struct {
 	FirstRow int     // where in Whole this page begins
 	TypeSize float64 // if not zero, the largest type in pixels, so that all pages look alike
 	ForChart bool    // a table that stands in for a chart, which this screen cannot show legibly
-	Reshaped bool    // a table that stands in for a chart of Content.Shape, whose source has changed its shape
+	Reshaped bool    // a table that stands in for a chart, because the source's table has changed its shape; see Source.Reshaped
 
 	Agenda Agenda // of a calendar, whose Data hold one event of each series
 }
@@ -36,16 +36,17 @@ type Credit struct {
 	Silent   queue.Moment // since when fetching has not succeeded; zero while all is well
 }
 
-// credit returns the credit of a source, at the moment that stable holds. A screen that is cut off from the office is not
-// told when fetching fails, so a source also counts as silent once three fetches are overdue.
+// credit returns the credit of a source at the moment stable.at. A screen that is cut off from the office is not
+// told when fetching fails, so a source also counts as silent once three fetches are overdue. The credit changes at that
+// deadline, so stable, the period for which the screen may keep the result, is narrowed not to cross it.
 func (s Source) credit(stable *stablePeriod) Credit {
 	const missedAnswers = 3
 	c := Credit{Name: s.Name, IMGW: s.Format == IMGWWarnings || s.Format == IMGWWeather, Answered: s.Answered, Silent: s.Failing}
 	if s.Answered == 0 { // it has not answered since it was set up
 		c.Silent = earlier(c.Silent, s.Changed)
 	} else if c.Silent == 0 { // no failure is known
-		isOverdue := stable.checkPassed(s.Answered.Add(missedAnswers * s.Format.Every()))
-		if isOverdue {
+		deadline := s.Answered.Add(missedAnswers * s.Format.Every())
+		if stable.checkPassed(deadline) {
 			c.Silent = s.Answered
 		}
 	}
@@ -67,20 +68,32 @@ func (s *State) Slides(item Item, q Query) []Slide {
 	return c.slides(q)
 }
 
+// baseSlide returns all of the item's content as one slide, before a variant is chosen and it is divided into pages.
+func (c candidate) baseSlide() Slide {
+	post := c.item.Live
+	eventRows, agenda := rowsOfCalendar(c.data.Events)
+	data := c.data
+	data.Events = eventRows
+	content := post.Content
+	content.Data = data
+	if c.asTable {
+		content.Kind = Table
+	}
+	return Slide{
+		Edition: Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()},
+		Content: content, Whole: data, Agenda: agenda, Credit: c.credit,
+		Cancelled: c.item.IsCancelled(post), Reshaped: c.asTable,
+	}
+}
+
+// slides returns the item's pages in each variant that the screen shows.
 func (c candidate) slides(q Query) (slides []Slide) {
 	post := c.item.Live
-	var agenda Agenda
-	c.data.Events, agenda = rowsOfCalendar(c.data.Events)
-	whole := Slide{Credit: c.credit, Whole: c.data, Agenda: agenda, Cancelled: c.item.IsCancelled(post)}
-	content := post.Content
-	content.Data = c.data
-	if c.asTable {
-		content.Kind, whole.Reshaped = Table, true
-	}
-	whole.Edition = Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()}
+	base := c.baseSlide()
 	for _, variant := range post.Content.variants(q.Screen.Settings.Variants) {
+		whole := base
 		whole.Variant = variant
-		whole.Content = content.shownIn(whole.Variant).withCaption(whole.Variant)
+		whole.Content = base.Content.shownIn(variant).withCaption(variant)
 		pages := withDescription(whole.pages(q), q)
 		for i, page := range pages {
 			page.Page, page.Pages = i+1, len(pages)

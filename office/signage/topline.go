@@ -1,16 +1,16 @@
 package signage
 
-// TopLineLevel is the feature level from which an editor says what a doubtful line above a table heads.
+// TopLineLevel is the feature level from which editors are asked about a TopLine.
 const TopLineLevel = 17
 
 // TopLine is the last line above a table whose later rows have sections, while its first rows have none.
-// The layout then does not tell whether the line heads the whole table, or only its first section.
+// The layout then does not tell whether the line is the heading of the whole table, or only of its first section.
 type TopLine struct {
 	Text  string `json:"text,omitempty"`
 	Heads Heads  `json:"heads,omitempty"` // empty until an editor has answered
 }
 
-// Heads is what a TopLine holds for.
+// Heads is an editor's answer to the question: of which part of the table is the TopLine the heading?
 type Heads string
 
 // The answers.

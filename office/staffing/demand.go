@@ -165,11 +165,14 @@ func (p *past) rushFactor() float64 {
 func (t *team) dayFactors() (all []float64) {
 	weeks := max(2, float64(len(t.days))/5) // of five working days
 	t.eachDay(func(d teamDay, came, expected float64) {
-		// A past day contributed to its weekday's mean and a coming day does not, so the deviation is scaled up.
-		part := expected / (weeks*expected + dayPriorVisits(expected))
-		if !d.isAfterClosure {
-			all = append(all, max(0, 1+(came/expected-1)/(1-part)))
+		if d.isAfterClosure {
+			return
 		}
+		// A past day has pulled its weekday's mean towards itself, which a coming day cannot do. If it makes up a fifth of
+		// that mean, only four fifths of its deviation show. The division restores the whole.
+		shareOfMean := expected / (weeks*expected + dayPriorVisits(expected))
+		deviation := (came/expected - 1) / (1 - shareOfMean)
+		all = append(all, max(0, 1+deviation))
 	})
 	slices.Sort(all)
 	if all == nil {
@@ -217,28 +220,33 @@ type demand struct {
 func (t *team) expectedDemand(date calendar.Date, rush float64, booked []queue.Appointment) demand {
 	d := demand{date: date, walkInFactor: 1}
 	d.booked = slices.DeleteFunc(booked, func(a queue.Appointment) bool { return t.homeTeam[a.Service] != t })
-	_, hours := t.weekdayFactors(date.Weekday())
+	_, hourFactors := t.weekdayFactors(date.Weekday())
 	var spans []calendar.Span
 	var cutArrivals float64 // those who usually come at times that give no tickets on this date
 	day := t.plan.On(date)
 	for n, s := range t.streams {
 		service := day.Service(s.ID)
 		open := service.Planned
-		usual := service.Usual.Within(day.Usual().Service(s.ID).TicketLimit)
+		usualTicketHours := service.Usual.Within(day.Usual().Service(s.ID).TicketLimit)
 		var bookable calendar.Span
 		for _, o := range t.plan.OffersOf(s.ID) {
 			bookable = bookable.Union(day.Bookable(o, s.ID))
 		}
 		spans = append(spans, open)
-		bookings := t.rates(s, withAppointment)
-		for i, rate := range t.walkInPattern().rates[n] {
-			part := partOf(open, i*slotMinutes, slotMinutes)
-			tickets := part.Within(service.TicketLimit)
-			rate *= hours[i*slotMinutes/60]
-			cutArrivals += rate * float64(max(0, partOf(usual, i*slotMinutes, slotMinutes).Minutes()-tickets.Minutes()))
-			d.walkIns = d.walkIns.with(s, tickets, rate)
-			if partOf(bookable, i*slotMinutes, slotMinutes).Valid() {
-				d.toBook = d.toBook.with(s, part, bookings[i])
+		bookingRates := t.rates(s, withAppointment)
+		for slot, generalRate := range t.walkInPattern().rates[n] {
+			start := slot * slotMinutes // in minutes from midnight
+			walkInRate := generalRate * hourFactors[start/60]
+			openPart := partOf(open, start, slotMinutes)
+			ticketPart := openPart.Within(service.TicketLimit)
+			d.walkIns = d.walkIns.with(s, ticketPart, walkInRate)
+
+			usualTicketPart := partOf(usualTicketHours, start, slotMinutes)
+			cutMinutes := max(0, usualTicketPart.Minutes()-ticketPart.Minutes())
+			cutArrivals += walkInRate * float64(cutMinutes)
+
+			if partOf(bookable, start, slotMinutes).Valid() {
+				d.toBook = d.toBook.with(s, openPart, bookingRates[slot])
 			}
 		}
 	}

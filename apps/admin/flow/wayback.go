@@ -18,20 +18,26 @@ const wayBackID = "frame_way_back"
 
 // openForSection turns to an entry that a section has asked for.
 func (m Model) openForSection(o section.Open) (_ Model, intents []Intent) {
-	back := m.wayBack
-	switch m.tab {
-	case section.Online:
-		back = wayBack{to: section.Online}
-	case section.Attention:
-		back = wayBack{}
-	}
+	back := m.wayBackOnLeaving() // before open changes m.tab and m.wayBack
 	m, intents = m.open(o)
-	// open may have reset the way back. The errand goes on, unless it has arrived where it began.
 	hasOpened := m.tab == o.Entry
-	if hasOpened && m.tab != back.to {
+	isBackAtStart := m.tab == back.to
+	if hasOpened && !isBackAtStart {
 		m.wayBack = back
 	}
 	return m, intents
+}
+
+// wayBackOnLeaving returns the way back that applies once the current section has sent the user to another entry.
+func (m Model) wayBackOnLeaving() wayBack {
+	switch m.tab {
+	case section.Online: // an errand begins
+		return wayBack{to: section.Online}
+	case section.Attention: // the look at the list is over
+		return wayBack{}
+	default: // any errand goes on
+		return m.wayBack
+	}
 }
 
 // returnOnceApplied turns back to Online once the settings changed on its errand are in force,

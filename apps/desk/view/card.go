@@ -27,6 +27,7 @@ type card struct {
 	name       string            // of the form that is shown
 	covered    string            // the name of the form that was open when an evacuation began
 	reported   framed.PanelFocus // what the flow knows
+	wasOutside bool              // the keyboard has left the form since then, and its return must be reported
 	spentKey   string            // the last key, if it was a shortcut whose character must not be typed too
 	typedAhead bool              // characters have gone to the flow since the last screen
 }

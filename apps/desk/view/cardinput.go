@@ -96,10 +96,14 @@ func (c *card) onLetter(r rune) {
 	c.v.catchUp()
 }
 
+// lastInputWasKey reports whether the clerk last used a key rather than the pointer, as noteInput has recorded.
+func (v *View) lastInputWasKey() bool { return v.clickedAt.IsZero() }
+
 // takeKeyboard gives the keyboard to the control that the flow names.
 func (c *card) takeKeyboard() {
 	c.reported = framed.PanelFocus{ID: c.form().Focus}
-	c.panel.SetByKeys(c.v.clickedAt.IsZero())
+	c.wasOutside = false
+	c.panel.SetByKeys(c.v.lastInputWasKey())
 	if !c.form().Line.Text.Empty() { // the message may cover a faulty field that has the focus already
 		c.panel.RevealFocus()
 	}
@@ -110,7 +114,7 @@ func (c *card) takeKeyboard() {
 func (v *View) keepKeyboard() {
 	c := v.frontForm()
 	if v.question.card != "" && v.canvas.Focused() == nil {
-		c.panel.SetByKeys(c.panel.ByKeys() && c.v.clickedAt.IsZero())
+		c.panel.SetByKeys(c.panel.ByKeys() && c.v.lastInputWasKey())
 		c.panel.Refocus()
 	}
 }
@@ -120,23 +124,28 @@ func (c *card) reportFocus() {
 	if c.name == "" || c.v.isShowing {
 		return
 	}
-	before := c.reported
 	current, isInside := c.panel.Keyboard()
 	if !isInside {
 		// The voice names a control again when Tab returns to it, and the flow must learn which of two forms has the keys.
-		// Noting the keyboard as on a nameless button makes its return count as a move.
 		hasTwoForms := c.v.screen.Card.IsOpen() && c.v.screen.Diary.IsOpen()
 		if c.v.screen.SpeechOn || hasTwoForms {
-			c.reported.Label, c.reported.IsButton = "", true
+			c.wasOutside = true
 		}
 		return
 	}
+	before := c.reported
+	hasReturned := c.wasOutside
 	c.reported = current
-	isBackFromButton := current.Label == "" && before.IsButton
-	if current.ID != before.ID || isBackFromButton {
+	c.wasOutside = false
+
+	// Only the panel's own controls have a Label: its close button, its menu and the rows of a pop-up.
+	isOnPanelControl := current.Label != ""
+	isBackInForm := !isOnPanelControl && (hasReturned || before.IsButton)
+	if current.ID != before.ID || isBackInForm {
 		c.v.send(flow.FormFocused{Form: c.name, ID: current.ID})
 	}
-	if current.Label != before.Label && current.Label != "" && c.v.screen.SpeechOn {
+	hasReachedPanelControl := isOnPanelControl && (hasReturned || current.Label != before.Label)
+	if hasReachedPanelControl && c.v.screen.SpeechOn {
 		c.v.send(speech.ControlFocused{Label: current.Label, Button: current.IsButton})
 	}
 }

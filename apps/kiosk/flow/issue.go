@@ -144,29 +144,41 @@ func (m *Model) onTicketIssued(e queue.TicketIssued, q *queue.State) []Intent {
 	}
 	t := ticket{
 		id: e.Ticket, number: e.Number, entry: req.entry, priority: req.priority, onTime: e.Class == queue.Booked,
-		answer:   req.entry.answer(req.priority), // as on the previous screen
+		answer:   m.answerForIssued(req, e, q),
 		issuedAt: e.At, print: queue.PrintQueued, printChangedAt: m.now,
 	}
-	// Time has passed since the previous screen, so the forecast may now have advice for the resident that it lacked then.
-	if current := t.answer.With(m.forecasts.Forecast(), e.At); current.Advice.Given() {
-		t.answer = current
-	}
-	t.answer.Status = "" // only a service's answer has a status
-	t.answer.People = e.Ahead
-	if t.onTime { // an appointment goes by its booked time, so the wait in the ordinary queue does not apply
-		t.answer.Booked = req.appointment.at
-		t.answer.Wait = public.Wait{}
-		t.answer.Risk = ""
-		t.answer.Delayed = req.entry.stop.MayDelay(req.appointment.at)
-		t.answer.Early = t.answer.MayCallEarly(req.appointment.at, e.At)
-	}
-	// For an appointment's ticket, the office's state gives a better answer than the estimate above.
-	if req.code != "" && q != nil {
+	return m.deliverTicket(req, t)
+}
+
+// answerForIssued returns what a new ticket tells its holder about the wait. After a check-in, the office's state q
+// gives a better answer than the kiosk's estimate. q may be nil.
+func (m *Model) answerForIssued(req request, e queue.TicketIssued, q *queue.State) public.Answer {
+	isCheckIn := req.code != ""
+	if isCheckIn && q != nil {
 		if own, _ := q.Ticket(e.Ticket); own.Phase == queue.Waiting {
-			t.answer = m.answerTo(q, e.Ticket)
+			return m.answerTo(q, e.Ticket)
 		}
 	}
-	return m.deliverTicket(req, t)
+	answer := m.answerForService(req, e.At)
+	answer.Status = "" // only a service's answer has a status
+	answer.People = e.Ahead
+	if e.Class == queue.Booked { // an appointment goes by its booked time, so the wait in the ordinary queue does not apply
+		answer.Booked = req.appointment.at
+		answer.Wait = public.Wait{}
+		answer.Risk = ""
+		answer.Delayed = req.entry.stop.MayDelay(req.appointment.at)
+		answer.Early = answer.MayCallEarly(req.appointment.at, e.At)
+	}
+	return answer
+}
+
+// answerForService returns the answer that the previous screen showed, or the current one if that has advice for the resident.
+func (m *Model) answerForService(req request, at queue.Moment) public.Answer {
+	shown := req.entry.answer(req.priority)
+	if current := shown.With(m.forecasts.Forecast(), at); current.Advice.Given() {
+		return current
+	}
+	return shown
 }
 
 // issueWithoutNews delivers the ticket that onAnswered has held back, if the news has not come within newsTimeout.

@@ -8,7 +8,8 @@ import (
 	"okienko/office/plan"
 )
 
-// Visit is some services on a date, as their visitor reads of them today.
+// Visit is a resident's planned visit, for which a closure has to be explained. Date is the day of the visit, and Today
+// the day on which the resident reads the explanation.
 type Visit struct {
 	Days        plan.Days
 	Services    []plan.ServiceID
@@ -30,13 +31,15 @@ func (v Visit) WhyWithdrawn(written plan.Names, lang string, name func(plan.Name
 	return words
 }
 
-// ClosureWithoutEnd returns the notice of a closure that leaves a service no day after the date, or "".
+// ClosureWithoutEnd returns the notice that one of the visit's services is closed until further notice, with no open day
+// after the visit's date. It returns "" if there is no such service.
 func (v Visit) ClosureWithoutEnd(lang string, name func(plan.Names) string) string {
 	// Only the services that are closed without an end, and have no later open day, are kept.
 	v.Services = slices.DeleteFunc(slices.Clone(v.Services), func(id plan.ServiceID) bool {
 		return !v.Days.On(v.Date).Service(id).NoEnd || !v.Days.NextOpen(id, v.Date).IsZero()
 	})
-	for range noticeDays { // a day that is free anyway has no notice
+	// A day that is free anyway, such as a Sunday, has no notice of a closure. So the following days are tried too.
+	for range noticeDays {
 		if a, n, isClosed := v.closure(); isClosed && n.NoEnd {
 			return a.Sentence(n, lang, name)
 		}

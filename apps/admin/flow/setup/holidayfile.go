@@ -114,6 +114,13 @@ func fileContentName(addsDaysOff bool) phrase.Text {
 	return phrase.T("holidays.national")
 }
 
+// fileContentOptions returns the two answers to what a file holds. Extra days off set addsDaysOff, and national holidays
+// clear it.
+func fileContentOptions(addsDaysOff *bool) []builder.Option {
+	values := []bool{true, false}
+	return builder.OneOf(*addsDaysOff, builder.Setter(addsDaysOff), fileContentName, values...)
+}
+
 // holidaysPage asks what a file holds, and which of its days are off.
 func (pb *pageBuilder) holidaysPage() {
 	v := pb.view()
@@ -130,9 +137,7 @@ func (pb *pageBuilder) holidaysPage() {
 	}
 	pb.Page = page.Page{Focus: nextID, Share: 0.45}
 	pb.UseColumn(&pb.Page.Top)
-	const extraDays, nationalHolidays = true, false
-	pb.Choice(fileHoldsID, "holidays.holds", builder.OneOf(pb.files.addsDaysOff, builder.Setter(&pb.files.addsDaysOff),
-		fileContentName, extraDays, nationalHolidays))
+	pb.Choice(fileHoldsID, "holidays.holds", fileContentOptions(&pb.files.addsDaysOff))
 	pb.SmallPrint(phrase.T(explanation))
 	if n := pb.files.holidays.Timed; n > 0 {
 		pb.Note(page.Info, phrase.T("holidays.timed", "Number", itoa(n))).ID = "timed"

@@ -142,26 +142,39 @@ func (pb *pageBuilder) tabs() {
 // nestedHeader gives the page of a nested list its title, its breadcrumbs (Path) and the way back.
 func (pb *pageBuilder) nestedHeader() {
 	p := &pb.Page
-	// pb.nav makes breadcrumbs from its stack of open pages, but nested lists are not on that stack. So each is opened as
-	// a page in a copy of it. A value of type place identifies a page.
-	crumbs := pb.nav
+	p.Path = nestedPath(pb)
+	if depth := len(pb.trail) - 1; depth > 0 {
+		p.Name, p.Title = nestedListAt(pb, depth)
+	}
+	// A list's name is its dotted path in the plan, whose last word says what it holds.
+	lastWord := p.Name[strings.LastIndex(p.Name, ".")+1:]
+	p.Subtitle = phrase.T("setup.field." + lastWord)
+	p.Keys = []screen.Item{pb.backButton(pb.closeNestedList)}
+}
+
+// nestedListAt returns the name and title of the open list at a depth of 1 or more. It is titled after the item that
+// contains it, which is selected one level further out.
+func nestedListAt(pb *pageBuilder, depth int) (name string, title phrase.Text) {
+	outerList, _ := pb.listAt(depth - 1)
+	container := outerList.row(&pb.draft, pb.trail[depth-1].i, pb.lang)
+	return pb.trail[depth].list, container.Text
+}
+
+// nestedPath returns the breadcrumbs of a nested list. pb.nav makes them from its stack of open pages, which lacks the
+// nested lists. So each list is opened as a page in a copy of pb.nav.
+func nestedPath(pb *pageBuilder) []screen.Item {
+	nav := pb.nav
 	titles := map[place]phrase.Text{homePlace: partOf(pb.part).name()}
 	if pb.entry == section.Hours {
 		titles[homePlace] = pb.title(homePlace)
 	}
-	// Each nested list is titled after the item that contains it, which is trail[n], one step further out. The page keeps
-	// the name and title from the last round: those of the innermost list.
-	for n, inner := range pb.trail[1:] {
-		outerList, _ := pb.listAt(n)
-		p.Name = inner.list
-		p.Title = outerList.row(&pb.draft, pb.trail[n].i, pb.lang).Text
-		titles[place(p.Name)] = p.Title
-		crumbs.Open(place(p.Name))
+	for depth := 1; depth < len(pb.trail); depth++ {
+		name, title := nestedListAt(pb, depth)
+		titles[place(name)] = title
+		nav.Open(place(name))
 	}
-	// A list's name is its dotted path in the plan, whose last word says what it holds.
-	p.Subtitle = phrase.T("setup.field." + p.Name[strings.LastIndex(p.Name, ".")+1:])
-	p.Path = crumbs.Complete(page.Page{}, func(at place) phrase.Text { return titles[at] }).Path
-	p.Keys = []screen.Item{pb.backButton(pb.closeNestedList)}
+	titleOf := func(at place) phrase.Text { return titles[at] }
+	return nav.Complete(page.Page{}, titleOf).Path
 }
 
 // headerButtons adds the buttons that add items to the lists of the table.

@@ -62,10 +62,7 @@ func (m *Model) Narrate(w part.Window, scene Scene, cause Cause) []part.Intent {
 		m.heard = nil
 	}
 	s := newScript(m, w, scene, cause)
-	if cause.IsInput {
-		staysOutside := cause.IsFocus && m.leftForm
-		m.leftForm = cause.Control != nil || staysOutside
-	}
+	m.noteLeavingForm(cause)
 	m.dropOldNews(w, s.screen)
 	switch {
 	case cause.CameForward:
@@ -83,6 +80,19 @@ func (m *Model) Narrate(w part.Window, scene Scene, cause Cause) []part.Intent {
 		return nil
 	}
 	return s.tell(said, after)
+}
+
+// noteLeavingForm records whether the keyboard has left the form. It has once it reaches a control outside, and a move
+// among the rows does not bring it back. Any other input does.
+func (m *Model) noteLeavingForm(cause Cause) {
+	if !cause.IsInput {
+		return
+	}
+	if cause.Control != nil {
+		m.leftForm = true
+	} else if !cause.IsFocus {
+		m.leftForm = false
+	}
 }
 
 // orientation tells a clerk who comes from another program the desk, the ticket and what to do next.
@@ -118,23 +128,23 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 		m.heard = slices.DeleteFunc(slices.Clone(m.heard), func(f fact) bool { return f.repeatsWithBell })
 	}
 	isAutomaticMove := cause.IsFocus && w.Now.Since(m.calledAt) < focusSettleDuration
-	// asked means that the speech answers the clerk's input. While a command is in flight, awaitsAnswer holds that over.
-	asked := cause.IsInput && !isAutomaticMove
+	isRequest := cause.IsInput && !isAutomaticMove
+	owesAnswer := isRequest || m.awaitsAnswer // to this input of the clerk's, or to an earlier one
+	answersNow := owesAnswer && !w.HasPending()
 	if w.HasPending() { // "finish and call" is told once, when both are done
 		// Only urgent facts are brought up to date. The others stay as last heard, and so make no news yet.
 		s.facts = slices.Concat(onlyUrgent(s.facts), withoutUrgent(m.heard))
-		m.awaitsAnswer = m.awaitsAnswer || asked
-		asked = false
+		m.awaitsAnswer = owesAnswer
 	} else {
-		asked = asked || m.awaitsAnswer
 		m.awaitsAnswer, m.saidSlow = false, false
 	}
-	c := s.changes(m.heard, asked)
+	c := s.changes(m.heard, answersNow)
 	_, hadQuestion := find(m.heard, aboutQuestion)
 	m.heard = s.facts
 	said = c.all()
 	hasClosedQuestion := hadQuestion && !w.Question.IsOpen() && !s.scene.AsksToEndHelp
 	hasOnlyCleared := len(said) == 0 && len(c.cleared) > 0 && !s.focusMoved
+	interrupts := answersNow
 	switch {
 	case len(c.urgent) > 0:
 		m.urgentAt = w.Now
@@ -144,16 +154,16 @@ func (m *Model) whatChanged(s *script, cause Cause) (said []string, after bool) 
 		said = append(said, s.say(phrase.T("desk.voice.slow"))...)
 	case c.hasNewTicket:
 		m.calledAt = w.Now
-		asked = true // a new ticket interrupts, as an answer does
-	case asked && len(said) == 0 && hasClosedQuestion:
+		interrupts = true
+	case answersNow && len(said) == 0 && hasClosedQuestion:
 		said = slices.Concat(s.say(phrase.T("desk.voice.closed")), s.first(aboutStep))
 	case cause.IsAction && hasOnlyCleared:
 		said = c.cleared
-	case asked && len(said) == 0:
+	case answersNow && len(said) == 0:
 		said = s.unchanged(cause)
 	}
 	yieldsToAlarm := cause.Action != action.Cancel && w.Now.Since(m.urgentAt) < urgentDuration
-	return said, !asked || yieldsToAlarm
+	return said, !interrupts || yieldsToAlarm
 }
 
 func onlyUrgent(all []fact) []fact {

@@ -43,7 +43,7 @@ func isOneCard(blocks []page.Block) bool {
 }
 
 // body draws the blocks. Columns scroll each by itself, so that a table stays beside its form.
-// It returns what a notice needs to find its place: the room above the footer, and the Y at which the page ends.
+// It returns what a notice needs to find its place: the room in which it may float, and the Y at which the page ends.
 func (w *Window) body(r rect) (room rect, end float32) {
 	const above, below = 4, 16 // above is for a focus ring
 	p, width := w.page, r.W-2*margin
@@ -61,13 +61,16 @@ func (w *Window) body(r rect) (room rect, end float32) {
 	w.Scroll("page "+pageKey(p), r, all.minHeight+above+below, func(r rect) {
 		all.draw(area(r.X+margin, r.Y+above, width, r.H-above-below))
 	})
-	end = r.Bottom()
-	if all.stretch == stretchNever && p.Bar.Empty() {
-		end = r.Y + above + all.fullHeight()
-	} else if bottom.minHeight > 0 && !hasKind(p.Bottom, panelKinds...) {
-		r.CutBottom(bottom.minHeight + gap)
+	endsWithBlocks := all.stretch == stretchNever && p.Bar.Empty() // as a short form does
+	if endsWithBlocks {
+		return r, r.Y + above + all.fullHeight()
 	}
-	return r, end
+	room = r
+	hasFooter := bottom.minHeight > 0 && !hasKind(p.Bottom, panelKinds...)
+	if hasFooter { // a notice must not cover it
+		room.CutBottom(bottom.minHeight + gap)
+	}
+	return room, r.Bottom()
 }
 
 // columns returns the page's left and right columns, and puts the page's buttons under the one with the form.
@@ -110,44 +113,49 @@ func (w *Window) columns(width float32, scroll bool) piece {
 
 // column returns blocks with their buttons, which follow them closely and stay in sight when they scroll.
 func (w *Window) column(key string, blocks []page.Block, items []screen.Item, width float32, scroll bool) piece {
+	const ringRoom = 4 // for a focus ring
 	isCard := isOneCard(blocks)
 	where := onGround
 	inset := float32(0)
-	// The scrolling area reaches beyond the blocks by these overhangs, so it does not clip their focus rings.
-	overhangX := float32(gap - 1)
-	overhangY := float32(4)
+	reach := overhang{sides: gap - 1, top: ringRoom, bottom: ringRoom}
 	if isCard {
 		where = onCard
 		inset = pad
-		overhangX = pad - 1
-		overhangY = pad - 1
+		reach = overhang{sides: pad - 1, top: pad - 1, bottom: pad - 1}
+	}
+	if len(items) > 0 { // the buttons follow right below
+		reach.bottom = ringRoom
 	}
 	content := w.blocks(blocks, width-2*inset, where)
 	buttons := w.buttons(items, width-2*inset, rowStyle{right: true})
 	if len(items) > 0 && content.stretch == stretchIfSpare {
 		content.stretch = stretchNever
 	}
-	// If the column scrolls, content becomes a view onto the blocks, which keep this height and drawing.
-	height, draw := content.minHeight, content.draw
 	if scroll {
-		content.wantedHeight = content.fullHeight()
-		content.minHeight = min(height, minPaneHeight-buttons.minHeight)
-		content.draw = func(r rect) {
-			view := r.Inset(-overhangX, -overhangY)
-			bottomOverhang := overhangY
-			if len(items) > 0 {
-				bottomOverhang = 4
-				view.H -= overhangY - bottomOverhang
-			}
-			w.Scroll(key+pageKey(w.page), view, height+overhangY+bottomOverhang, func(in rect) {
-				draw(area(r.X, in.Y+overhangY, r.W, in.H-overhangY-bottomOverhang))
-			})
-		}
+		content = w.scrollingPane(key, content, minPaneHeight-buttons.minHeight, reach)
 	}
 	if isCard {
 		return stack(pad, content, buttons).padded(pad, pad, w.card)
 	}
 	return stack(gap, content, buttons)
+}
+
+// overhang is how far a scrolling area reaches beyond its blocks, so that it does not clip their focus rings.
+type overhang struct{ sides, top, bottom float32 }
+
+// scrollingPane returns a pane in which content scrolls, and which may shrink to minHeight.
+func (w *Window) scrollingPane(key string, content piece, minHeight float32, reach overhang) piece {
+	pane := content
+	pane.wantedHeight = content.fullHeight()
+	pane.minHeight = min(content.minHeight, minHeight)
+	pane.draw = func(r rect) {
+		view := r.Inset(-reach.sides, -reach.top)
+		view.H -= reach.top - reach.bottom // Inset has added reach.top at both ends
+		w.Scroll(key+pageKey(w.page), view, content.minHeight+reach.top+reach.bottom, func(in rect) {
+			content.draw(area(r.X, in.Y+reach.top, r.W, in.H-reach.top-reach.bottom))
+		})
+	}
+	return pane
 }
 
 // placement is the background on which blocks are drawn.

@@ -226,16 +226,20 @@ func (w *Window) dayTexts(r rect, day page.Row, lines []string, isToday bool) (i
 		}
 		t := tinyStyle.In(w.Ink).Cuttable()
 		t.Bold = day.Cells[i].Tone == page.Strong
-		below := float32(len(lines)-1-i) * pitch // the room that is kept for the later lines
-		if i == 0 {                              // the day's hours come before all else
+		var keptForLaterLines float32
+		if i == 0 { // the day's hours matter most, so they may take all the room
 			text = w.fittedHours(text, t, r.W)
-			below = 0
+		} else {
+			keptForLaterLines = float32(len(lines)-1-i) * pitch
 		}
-		height := w.Height(text, t, r.W)
-		wraps := height > pitch && height+below <= r.H && w.widest(strings.Fields(text), t) <= r.W
-		if !wraps {
-			isWhole = isWhole && height == pitch
-			height = pitch
+		wrappedHeight := w.Height(text, t, r.W)
+		hasRoomToWrap := wrappedHeight+keptForLaterLines <= r.H
+		wraps := wrappedHeight > pitch && hasRoomToWrap && w.widest(strings.Fields(text), t) <= r.W
+		height := pitch
+		if wraps {
+			height = wrappedHeight
+		} else if wrappedHeight != pitch { // the text is cut to one line
+			isWhole = false
 		}
 		line := r.CutTop(height)
 		switch day.Cells[i].Tone {
