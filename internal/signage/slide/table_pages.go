@@ -112,8 +112,11 @@ func isLongCell(cell string) bool { return utf8.RuneCountInString(cell) > signag
 
 // isWorthHalving reports whether a row has a long cell, and not so much beside it that its halves, which both repeat
 // the other cells, would multiply into dozens of pages.
-func isWorthHalving(row []string) bool {
-	const maxRowLength = 3 * signage.MaxLongCell
+func isWorthHalving(row []string, hasSource bool) bool {
+	maxRowLength := 3 * signage.MaxLongCell
+	if hasSource { // undivided, its row would be cut short, whereas a typed one is only set smaller
+		maxRowLength = 7 * signage.MaxLongCell // six long cells, and short ones beside them
+	}
 	return slices.ContainsFunc(row, isLongCell) && utf8.RuneCountInString(strings.Join(row, "")) <= maxRowLength
 }
 
@@ -129,7 +132,7 @@ func (g pager) withTallRowsHalved() (grid signage.Grid, halved bool) {
 	// Go from the end, so that a new row does not shift those still to be looked at.
 	for part := g.parts - 1; part >= 0 && len(grid.Rows) < maxRows; part-- {
 		s := g.cut(part, part+1)
-		if row := s.FirstRow + s.Rows() - 1; isWorthHalving(grid.Rows[row]) && !g.fits(part, part+1) {
+		if row := s.FirstRow + s.Rows() - 1; isWorthHalving(grid.Rows[row], whole.Source != "") && !g.fits(part, part+1) {
 			grid, halved = withRowHalved(grid, row), true
 		}
 	}
