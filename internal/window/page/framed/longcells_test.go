@@ -1,0 +1,28 @@
+package framed
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/internal/text/textlimit"
+	"okienko/internal/ui/page"
+)
+
+func TestOnlyCellsTooManyForAnEmptyBoxGoToThePage(t *testing.T) {
+	const row = "Woda\t5,20\n"
+	tooMany := strings.Repeat(row, textlimit.MaxBoxLines+1)
+	w := &Window{page: page.Page{Pastes: true}}
+	for name, c := range map[string]struct {
+		held, pasted string
+		want         bool
+	}{
+		"too many cells":  {"", tooMany, true},
+		"a price list":    {"", strings.Repeat(row, 60), false},
+		"a box with text": {"Ścieki; 9,80", tooMany, false},
+		"too much prose":  {"", strings.Repeat("Kasa jest nieczynna. ", 1000), false},
+	} {
+		if got := w.isForPage(c.pasted, page.Block{Long: true, Value: c.held}); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+}
