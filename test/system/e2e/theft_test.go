@@ -21,12 +21,14 @@ func TestAComputerWithTheSecretsIsStolen(t *testing.T) {
 	before := witness.State()
 	stolen.Kill()
 
-	manager := o.manages(o.file)
+	const width, height = 1366, 768 // on a narrower screen the nine warnings wrap, and the last needs scrolling
+	manager := o.opens("admin", o.file, width, height)
 	manager.sees(label.Of("signin.title"))
 	manager.signsInWithPIN("Zofia", zofiasFirstPIN)
 	manager.choosesPIN("580317")
 	manager.sees("Zaplecze", "F6")
 	manager.removes("Zaplecze")
+	manager.isTold(label.Of("holders.do_add")) // the stolen computer had the second copy of contacts
 	manager.follows("place.way")
 	manager.points(label.Of("place.do_change"))
 	manager.sees(label.Start(3, "place.line_sure"))
