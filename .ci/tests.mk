@@ -152,9 +152,6 @@ check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
 	@$(call test_group,quick)
 
-# vet compiles all that a package imports. Nothing runs the result for Windows, so it is not optimised.
-NEVER_RUN := '-gcflags=all=-dwarf=false -l -N'
-
 lint-steps: export GOFLAGS += $(NO_INLINING)
 lint-steps:
 	@mkdir -p build
@@ -163,7 +160,7 @@ lint-steps:
 	$(LESS_GC) $(GO) vet -tags $(SHARED) ./...
 	$(LESS_GC) build/staticcheck -tags $(SHARED) ./...
 	cd examples/client && $(GO) vet -tags $(SHARED) . && ../../build/staticcheck -tags $(SHARED) .
-	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet $(NEVER_RUN) -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
+	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet $(call not_inlined,all) -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 vuln: setup ## known vulnerabilities that the programs reach. Without a network: VULNDB=FOLDER
 	@$(LESS_GC) .ci/vuln/check $(FINAL) "$(VULNDB)"
