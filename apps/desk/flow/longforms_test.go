@@ -57,7 +57,7 @@ func visited(d *desktest.Desk) queue.Ticket {
 
 func TestSendingOnByMouse(t *testing.T) {
 	d := clickThrough(states()["serving"](), Transfer, "tax//",
-		page.Chose{ID: "place", Option: 2}, page.Pressed{ID: "comes_back"}, page.Typed{ID: "note", Text: "akt"}, Accept)
+		page.Chose{ID: "place", Option: 0}, page.Pressed{ID: "comes_back"}, page.Typed{ID: "note", Text: "akt"}, Accept)
 	if got := visited(d); got.Service != "tax" || !got.SentFirst || len(got.Returns) != 1 || len(got.Notes) != 1 {
 		t.Errorf("got %+v, want it first for tax, with a note, and to come back", got)
 	}

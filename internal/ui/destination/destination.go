@@ -22,7 +22,7 @@ func (p Place) ID() string {
 }
 
 // Wheres lists where in the new queue a transferred ticket can be put, in the order offered.
-var Wheres = []queue.Where{queue.ByArrival, queue.AtEnd, queue.AtFront}
+var Wheres = []queue.Where{queue.AtFront, queue.ByArrival, queue.AtEnd}
 
 // Services returns the services, other than the ticket's, that some desk serves today. Those of ownDepartment come
 // first.

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/internal/ui/destination"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -38,7 +37,7 @@ const (
 
 // newForm returns the initial form of an action.
 func (m Model) newForm(a actionKind) form {
-	f := form{duration: noDuration, destinationKind: toService, where: destination.Wheres[0]}
+	f := form{duration: noDuration, destinationKind: toService, where: queue.ByArrival}
 	switch a {
 	case changeHours:
 		f.hours = calendartext.Hours(m.office.Queue.Day.Span(m.cfg.Zone))

@@ -221,7 +221,7 @@ var interventions = []struct {
 		w.onTicket("A001")
 		w.press(sendID)
 		w.pick(toID, "pay//")
-		w.choose(whereID, 1)
+		w.choose(whereID, 2)
 	}, []string{"A001 will wait for: Wpłata", "Department: Kasa", "This can be undone for 30 seconds."}, "A001 now waits for: Wpłata.", func(w *supervisor) bool {
 		v := w.number("A001")
 		return v.Service == "pay" && v.Phase == queue.Waiting && v.Reference == w.queue().Now

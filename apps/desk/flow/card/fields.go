@@ -141,7 +141,7 @@ func (f form) addPlace() {
 	if chosen == "" && (f.putsBack() || f.sendsOn()) {
 		chosen = queue.ByArrival
 	}
-	all := slices.DeleteFunc([]queue.Where{queue.AtFront, queue.ByArrival, queue.AtEnd}, func(where queue.Where) bool {
+	all := slices.DeleteFunc(slices.Clone(destination.Wheres), func(where queue.Where) bool {
 		return where != own && where != chosen && !f.offersPlace(where)
 	})
 	if own == "" && f.edits.Where != "" && !f.can.Where {

@@ -189,5 +189,4 @@ func form(w part.Window, f *part.Form) {
 	} else {
 		f.Buttons(w.AcceptButton("desk.do.show"))
 	}
-	f.ListKeys()
 }

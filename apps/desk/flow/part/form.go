@@ -1,14 +1,11 @@
 package part
 
 import (
-	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -57,17 +54,6 @@ func (f *Form) Keys(actions ...action.Action) {
 	for _, a := range actions {
 		f.Page.Keys = append(f.Page.Keys, f.w.Button(a))
 	}
-}
-
-// ListKeys names the form's keys in small print, since fields have no room for them.
-func (f *Form) ListKeys() {
-	var all []string
-	for _, it := range slices.Concat(f.Page.Keys, f.Page.Buttons) {
-		if a := action.Action(it.ID); !it.Off && a != action.Accept {
-			all = append(all, i18n.Say(f.w.Lang, it.Label)+" ("+action.Shortcut(a)+")")
-		}
-	}
-	f.SmallPrint(phrase.Words(strings.Join(all, ", ")))
 }
 
 // FocusOn gives the keyboard to a block of the open form.

@@ -260,7 +260,6 @@ func recordForm(w part.Window, f *part.Form) {
 		label = "desk.do.count"
 	}
 	f.Buttons(w.AcceptButton(label))
-	f.ListKeys()
 }
 
 // maxOfferedCount ends the drop-down of counts. A higher one is typed.

@@ -119,7 +119,6 @@ func parkForm(w part.Window, f *part.Form) {
 	f.SmallPrint(phrase.T("deskforms.park_reason"))
 	f.Choices()
 	f.Page.Keys = parkKeys(w)
-	f.ListKeys()
 	if w.Question.IsSelected {
 		f.Buttons(w.AcceptButton("desk.do.tick"))
 	} else {

@@ -192,7 +192,6 @@ func transferForm(w part.Window, f *part.Form) {
 		}
 	}
 	addNote(w, f)
-	f.ListKeys()
 }
 
 // addStaysHere adds the tick box that switches the form between Transfer and Continue. other is the one of the two

@@ -118,9 +118,6 @@ func issueForm(w part.Window, f *part.Form) {
 		f.Keys(action.OnPaper)
 	}
 	f.Buttons(w.AcceptButton("desk.do.issue"))
-	if !IsChoosingSupport(w) { // its digits need the room
-		f.ListKeys()
-	}
 }
 
 // issuedLine returns the prompt to read out the number.
