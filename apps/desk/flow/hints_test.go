@@ -71,7 +71,7 @@ func TestTheQueueReturnsInPlaceOfAnEmptyList(t *testing.T) {
 	}
 	want(ListParked, ListParked, Park, ParkBack, Next)
 	want(ListWaiting, Finish, Resume)
-	want(ListDone, Finish, ListDone)
+	want(ListCalled, Finish, ListDone)
 	d.Do(queue.LeaveDesk{Desk: "d1"})
 	want(ListWaiting, SignIn)
 }

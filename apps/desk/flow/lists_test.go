@@ -45,24 +45,35 @@ func numbers(rows []Row) []string {
 
 func TestEachListHasItsTicketsAndItsCount(t *testing.T) {
 	d := day(t)
-	for i, c := range []struct {
-		tab  Action
+	for _, c := range []struct {
+		key  Action
+		tab  int
 		want []string
 		end  string
 	}{
-		{ListWaiting, []string{"A005", "A006"}, "common.minutes"},
-		{ListCalled, []string{"A002"}, "desk.row.called"},
-		{ListParked, []string{"A004"}, "desk.parked_until"},
-		{ListMissed, []string{"A001"}, "desk.row.missed"},
-		{ListDone, []string{"A003"}, ""},
+		{ListWaiting, 0, []string{"A005", "A006"}, "common.minutes"},
+		{ListCalled, 1, []string{"A002", "A003", "A001"}, "desk.row.called"},
+		{ListParked, 2, []string{"A004"}, "desk.parked_until"},
+		{ListMissed, 1, []string{"A001", "A002", "A003"}, "desk.row.missed"},
+		{ListDone, 1, []string{"A003", "A002", "A001"}, "desk.row.finished"},
 	} {
-		d.Press(c.tab)
+		d.Press(c.key)
 		s := d.Screen()
 		if got := numbers(s.List.Rows); !slices.Equal(got, c.want) || s.List.Rows[0].End.Key != c.end {
-			t.Errorf("%s: %v, %+v, want %v ending with %s", c.tab, got, s.List.Rows, c.want, c.end)
+			t.Errorf("%s: %v, %+v, want %v, the first ending with %s", c.key, got, s.List.Rows, c.want, c.end)
 		}
-		if !s.Tabs[i].On || s.Tabs[i].Value != decimal(len(c.want)) {
-			t.Errorf("%s: got %+v, want it open, counting %d", c.tab, s.Tabs[i], len(c.want))
+		if tab := s.Tabs[c.tab]; len(s.Tabs) != 3 || !tab.On || tab.Value != decimal(len(c.want)) {
+			t.Errorf("%s: got %+v, want three tabs, with tab %d open and counting %d", c.key, s.Tabs, c.tab, len(c.want))
+		}
+	}
+}
+
+func TestTheNextVisitBringsTheQueueBackFromEarlierTickets(t *testing.T) {
+	for key, wantTab := range map[Action]int{ListCalled: 0, ListMissed: 0, ListDone: 0, ListParked: 2} {
+		d := day(t)
+		pressed(d, key, Next)
+		if tabs := d.Screen().Tabs; !tabs[wantTab].On {
+			t.Errorf("%s: got %+v, want tab %d open", key, tabs, wantTab)
 		}
 	}
 }
@@ -71,8 +82,8 @@ func TestWhoDidNotComeOnceIsListedAsAbsent(t *testing.T) {
 	d := day(t)
 	d.Do(queue.ReportAbsent{Desk: "d2"})
 	d.Press(ListMissed)
-	if got := numbers(d.Screen().List.Rows); !slices.Equal(got, []string{"A002", "A001"}) {
-		t.Errorf("absent are %v, want A002, who still waits, before A001", got)
+	if got := numbers(d.Screen().List.Rows); !slices.Equal(got, []string{"A002", "A001", "A003"}) {
+		t.Errorf("got %v, want A002, who still waits, before A001, and then the finished A003", got)
 	}
 }
 

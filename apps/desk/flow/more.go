@@ -14,11 +14,37 @@ import (
 	"okienko/internal/text/textmatch"
 )
 
-// notInMore are the listed actions that have a button of their own whenever they apply.
+// notInMore are the listed actions that have a button or a tab whenever they apply.
 var notInMore = append([]action.Action{
 	action.Next, action.Again, action.Absent, action.Finish, action.Undo, action.Help, action.DeskStatus,
 	action.Print, action.OpenDay, action.StartEmergency, action.More,
-}, action.Tabs()...)
+}, action.Lists()...)
+
+// foundByTyping are the actions that the menu shows only for a typed word, since another control does their job.
+var foundByTyping = []action.Action{
+	action.OpenCard, action.Note, action.Needs, // the ticket's card
+	action.Break, action.PauseTickets, // My desk
+	action.Continue, // a box in the form for sending on
+	action.Resume,   // the first rows of Serve now
+	action.Search,   // the button beside the tabs
+	action.Came,     // the main button, in every office that records arrivals
+}
+
+// settings are the actions that stand behind the menu's last entry.
+var settings = []action.Action{
+	action.Bar, action.Language, action.Contrast, action.GlobalKeys, action.Chime, action.Autostart,
+	action.Speech, action.SayAgain, action.SpeechRate, action.Keys,
+}
+
+// settingsID identifies that entry.
+const settingsID = "settings"
+
+// moreInput is the page of the menu that is open.
+type moreInput struct{ ShowsSettings bool }
+
+func (moreInput) IsWorthKeeping() bool { return false }
+
+func showsSettings(q question.State) bool { return question.InputOf[moreInput](q).ShowsSettings }
 
 // toggleMore opens the menu of the rarer actions, or closes it.
 func (m *Model) toggleMore(w part.Window) {
@@ -29,8 +55,33 @@ func (m *Model) toggleMore(w part.Window) {
 	}
 }
 
-// moreChoices returns the actions that apply now, have no button, and match the typed text.
+func (m *Model) morePrompt() part.Prompt {
+	heading := phrase.T("desk.do.more")
+	if showsSettings(m.dialog.Question) {
+		heading = phrase.T("desk.do.settings")
+	}
+	return part.Prompt{Line: moreLine, Choices: m.moreChoices, Heading: heading, Accept: m.acceptMore, AnyTime: true}
+}
+
+// moreChoices returns the rows of the menu's open page. Typed text searches all its actions instead.
 func (m *Model) moreChoices(w part.Window) (all []viewmodel.Choice) {
+	if question.IsSearchText(w.Question.Text) {
+		return m.searchMore(w)
+	}
+	isOnSettings := showsSettings(w.Question)
+	for _, a := range m.moreActions(w) {
+		if slices.Contains(settings, a) == isOnSettings && !slices.Contains(foundByTyping, a) {
+			all = append(all, m.moreChoice(a))
+		}
+	}
+	if !isOnSettings {
+		all = append(all, settingsChoice())
+	}
+	return all
+}
+
+// moreActions returns the actions that apply now, and have no button below the main one or in the header.
+func (m *Model) moreActions(w part.Window) (all []action.Action) {
 	idle := *m // as the desk will be when the menu has closed
 	idle.outbox.Pending = part.Sent{}
 	idle.dialog.Question = question.State{}
@@ -38,29 +89,59 @@ func (m *Model) moreChoices(w part.Window) (all []viewmodel.Choice) {
 	if m.appointments.HasButton(w) {
 		buttons = append(buttons, action.Agenda)
 	}
-	var bySynonym []viewmodel.Choice
 	for _, a := range append(action.Listed(), action.Keys, action.Restart) {
-		if _, ok := idle.allows(a); !ok || slices.Contains(notInMore, a) || slices.Contains(buttons, a) {
-			continue
+		_, applies := idle.allows(a)
+		hasButton := slices.Contains(notInMore, a) || slices.Contains(buttons, a)
+		if applies && !hasButton {
+			all = append(all, a)
 		}
-		c := keyChoice(a)
-		c.Detail = m.attention.SettingText(a)
-		if a == action.Language {
-			c.Detail = phrase.Words(describe.LanguageName(m.nextLanguage()))
-		}
-		if textmatch.Begins(i18n.Say(w.Lang, c.Text)+" "+c.Detail.Words, w.Question.Text) {
-			all = append(all, c)
-		} else if matchesSynonym(w, a) {
-			bySynonym = append(bySynonym, c)
-		}
-	}
-	if len(all) == 0 { // so that a synonym never changes what habitual keys choose
-		return bySynonym
 	}
 	return all
 }
 
-func (m *Model) acceptMore(w part.Window) []Intent { return m.pressSelected(w, m.moreChoices(w)) }
+func (m *Model) searchMore(w part.Window) (all []viewmodel.Choice) {
+	matches := func(c viewmodel.Choice) bool {
+		return textmatch.Begins(i18n.Say(w.Lang, c.Text)+" "+c.Detail.Words, w.Question.Text)
+	}
+	var others []viewmodel.Choice
+	for _, a := range m.moreActions(w) {
+		if c := m.moreChoice(a); matches(c) {
+			all = append(all, c)
+		} else if matchesSynonym(w, a) {
+			others = append(others, c)
+		}
+	}
+	if len(all) > 0 { // so that a synonym never changes what habitual keys choose
+		return all
+	}
+	if matches(settingsChoice()) {
+		others = append(others, settingsChoice())
+	}
+	return others
+}
+
+func (m *Model) moreChoice(a action.Action) viewmodel.Choice {
+	c := keyChoice(a)
+	c.Detail = m.attention.SettingText(a)
+	if a == action.Language {
+		c.Detail = phrase.Words(describe.LanguageName(m.nextLanguage()))
+	}
+	return c
+}
+
+func settingsChoice() viewmodel.Choice {
+	return viewmodel.Choice{ID: settingsID, Glyph: "sliders", Text: phrase.T("desk.do.settings"), Detail: phrase.T("desk.settings_hold")}
+}
+
+func (m *Model) acceptMore(w part.Window) []Intent {
+	all := m.moreChoices(w)
+	if w.Question.Cursor < len(all) && all[w.Question.Cursor].ID == settingsID {
+		w.Question.Input = moreInput{ShowsSettings: true}
+		w.Question.ResetField("")
+		return nil
+	}
+	return m.pressSelected(w, all)
+}
 
 // moreLine returns the field that searches the menu.
 func moreLine(w part.Window) viewmodel.Line {

@@ -90,7 +90,7 @@ func (m *Model) ownPrompt(kind question.Kind) part.Prompt {
 	case question.KeyList:
 		return part.Prompt{Line: m.keyListLine, Choices: m.keyChoices, Accept: m.acceptKey, AnyTime: true}
 	case question.More:
-		return part.Prompt{Line: moreLine, Choices: m.moreChoices, Heading: phrase.T("desk.do.more"), Accept: m.acceptMore, AnyTime: true}
+		return m.morePrompt()
 	}
 	return part.Prompt{}
 }

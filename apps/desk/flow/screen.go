@@ -90,6 +90,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	}
 	s.Hand, s.Next = visit.CurrentPanel(w), visit.NextPanel(w)
 	s.Tabs, s.List = m.lists.Tabs(w), m.lists.OpenList(w)
+	s.Search = m.button(action.Search)
 	s.Heading, s.Choices = m.currentPrompt().Heading, m.choices()
 	if w.Question.HasChoices() && w.Question.Kind != question.Park && len(s.Choices) == 0 {
 		s.NoChoice = noChoice(w)

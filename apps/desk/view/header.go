@@ -15,6 +15,7 @@ import (
 // header shows the desk and clerk, and the buttons that do not belong to a visit.
 type header struct {
 	title, subtitle, clock *widgets.Paragraph
+	reminder               *widgets.Paragraph
 	actions                []*widgets.DeskButton // in the order of headerActions
 	languages              languages
 }
@@ -27,6 +28,7 @@ func newHeader(v *View) *header {
 	h := &header{
 		title:    widgets.NewParagraph("", widgets.TextStyle{Size: 19, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
 		subtitle: widgets.NewParagraph("", soft), clock: widgets.NewParagraph("", soft), languages: newLanguages(v),
+		reminder: widgets.NewParagraph("", soft),
 	}
 	for _, a := range headerActions {
 		onClick := v.clickHandler(a)
@@ -40,7 +42,7 @@ func newHeader(v *View) *header {
 }
 
 func (h *header) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{h.title, h.subtitle, h.clock}
+	all := []fyne.CanvasObject{h.title, h.subtitle, h.clock, h.reminder}
 	for _, b := range h.buttons() {
 		all = append(all, b)
 	}
@@ -54,6 +56,7 @@ func (h *header) show(s viewmodel.Screen) {
 	h.title.Set(say(s, s.Title))
 	h.subtitle.Set(say(s, s.Subtitle))
 	h.clock.Set(s.Clock)
+	h.reminder.Set(say(s, s.Reminder))
 	for i, a := range headerActions {
 		it, shown := s.Item(string(a))
 		view := widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Label: say(s, it.Label), Size: plainTextSize}
@@ -71,7 +74,6 @@ func (h *header) show(s viewmodel.Screen) {
 		}
 		if a == action.Break && s.Status.ID != "" {
 			view.Kind = widgets.Secondary
-			view.Icon = widgets.IconChevronDown
 			view.Label = capitalize(say(s, s.Status.Label))
 			shown = true
 		}
@@ -103,4 +105,8 @@ func (h *header) place(x, y, width float32) {
 	place(h.title, x, y, title, controlHeight)
 	place(h.subtitle, x+title+gap, y+1, subtitle, controlHeight)
 	place(h.clock, x+title+subtitle+2*gap, y+1, clock, controlHeight)
+	reminderX := x + title + subtitle + clock + 3*gap
+	reminder := h.reminder.Width() + 2
+	setVisible(h.reminder.Width() > 0 && reminderX+reminder <= right, h.reminder)
+	place(h.reminder, reminderX, y+1, reminder, controlHeight)
 }

@@ -19,6 +19,7 @@ import (
 type lists struct {
 	card                            *widgets.Card
 	tabs                            *widgets.ListTabs
+	search                          *widgets.DeskButton
 	title, empty                    *widgets.Paragraph
 	wait                            *widgets.Paragraph
 	appointment                     *widgets.Paragraph
@@ -40,6 +41,7 @@ func newLists(v *View) *lists {
 		tickets: widgets.NewQueueList(func(id string) { v.sendFromWidget(flow.RowSelected{Ticket: queue.TicketID(id)}) }),
 		choices: widgets.NewQueueList(func(id string) { v.sendFromWidget(flow.Chose{ID: id}) }),
 	}
+	l.search = v.newButton(v.clickHandler(action.Search))
 	l.tickets.Twice = true // a click that brings the window to the front calls nobody
 	l.tickets.Wary = true  // nor does it select somebody
 	l.tickets.Dense, l.choices.Dense = true, true
@@ -56,7 +58,7 @@ func newLists(v *View) *lists {
 }
 
 func (l *lists) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{l.card, l.tabs, l.title, l.empty, l.tickets, l.choices}
+	all := []fyne.CanvasObject{l.card, l.tabs, l.search, l.title, l.empty, l.tickets, l.choices}
 	return append(append(all, l.issued.objects()...), l.appointment, l.wait)
 }
 
@@ -77,7 +79,7 @@ func (l *lists) show(s viewmodel.Screen) {
 	l.hasTitle = !s.Heading.Empty() || len(s.Tabs) == 0 && !showsChoices
 	l.isShown, l.showsChoices = isShown, showsChoices
 	setVisible(isShown, l.card, l.wait, l.appointment)
-	setVisible(isShown && !l.hasTitle && !showsChoices, l.tabs)
+	setVisible(isShown && !l.hasTitle && !showsChoices, l.tabs, l.search)
 	setVisible(isShown && l.hasTitle, l.title)
 	setVisible(isShown && len(s.Choices) > 0, l.choices)
 	setVisible(isShown && !showsChoices && len(s.List.Rows) > 0, l.tickets)
@@ -88,6 +90,7 @@ func (l *lists) show(s viewmodel.Screen) {
 		return
 	}
 	l.tabs.Set(tabViews(s))
+	l.search.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconSearch, Label: say(s, s.Search.Label), Size: plainTextSize})
 	l.title.Set(cmp.Or(capitalize(say(s, s.Heading)), say(s, s.List.Title)))
 	l.appointment.Set(say(s, s.Appointment))
 	l.empty.Set(say(s, s.List.Empty))
@@ -187,7 +190,9 @@ func (l *lists) place(x, y, width, height float32) {
 			bottom -= itemHeight + 4
 		}
 	}
-	place(l.tabs, x+inset, y+4, width-2*inset, tabsHeight)
+	searchWidth := l.search.MinSize().Width
+	place(l.tabs, x+inset, y+4, width-2*inset-searchWidth, tabsHeight)
+	place(l.search, x+width-inset-searchWidth, y+6, searchWidth, controlHeight)
 	place(l.title, x+cardPadding, y+4, textWidth, tabsHeight)
 	top := y + 4 + tabsHeight + controlGap
 	if l.showsChoices && !l.hasTitle {

@@ -50,6 +50,7 @@ func mondayScenes() map[string]func() *desktest.Desk {
 	return map[string]func() *desktest.Desk{
 		"monday":     monday,
 		"more":       func() *desktest.Desk { return pressed(monday(), More) },
+		"settings":   func() *desktest.Desk { return inSettings(monday()) },
 		"last-clerk": func() *desktest.Desk { return pressed(monday(), Finish, Break) },
 		"evacuation": func() *desktest.Desk {
 			d := monday()
@@ -57,6 +58,12 @@ func mondayScenes() map[string]func() *desktest.Desk {
 			return d
 		},
 	}
+}
+
+func inSettings(d *desktest.Desk) *desktest.Desk {
+	d.Press(More)
+	d.Send(Chose{ID: "settings"})
+	return d
 }
 
 // A laptop's screen of 1366 by 768 leaves the window about 700 pixels.
@@ -106,6 +113,35 @@ func TestTheMainButtonNeverMoves(t *testing.T) {
 	}
 }
 
+func TestNoButtonMovesDuringAVisit(t *testing.T) {
+	for _, scene := range []string{"waiting", "assumed"} {
+		l := &live{open(t, 1100, 720), handbookScene(t, scene)}
+		places := make(map[string]fyne.Position)
+		for _, a := range []Action{ListWaiting, Next, Came, Park, ParkBack, Next, Finish, Resume, Finish, Next, Finish, Break, Accept} {
+			l.d.Press(a)
+			l.show()
+			for _, b := range l.buttons() {
+				name := b.View().Label
+				was, isKnown := places[name]
+				isOnStatusLine := b.Position().Y > 670 // there the buttons follow the words
+				if b == l.MainButton() || isOnStatusLine {
+					continue
+				}
+				if isKnown && was != b.Position() {
+					t.Errorf("%s, after %s: %q has moved from %v to %v", scene, a, name, was, b.Position())
+				}
+				places[name] = b.Position()
+			}
+		}
+	}
+}
+
+// controlsFor names the control that does the job of a key with no button or row of its own.
+var controlsFor = map[Action]Action{
+	Note: OpenCard, Needs: OpenCard, Break: DeskStatus, PauseTickets: DeskStatus, Continue: Transfer, Resume: Serve,
+	ListMissed: ListCalled, ListDone: ListCalled,
+}
+
 // Whatever a key does now, a button, a tab or a row of the menu does too.
 func TestEverythingByMouse(t *testing.T) {
 	for _, name := range []string{"empty", "waiting", "called", "serving", "monday", "on-break", "closed", "troubles", "next-appointment"} {
@@ -114,16 +150,24 @@ func TestEverythingByMouse(t *testing.T) {
 		for _, b := range l.buttons() {
 			test.Tap(b)
 		}
-		var reached []string
+		reached := Tabs()
 		for _, m := range l.sent {
-			reached = append(reached, string(m.(Acted).Action))
+			reached = append(reached, m.(Acted).Action)
 		}
-		for _, c := range pressed(l.d, More).Screen().Choices {
-			reached = append(reached, c.ID)
+		menu := pressed(scenes()[name](), More).Screen().Choices
+		for _, c := range append(menu, inSettings(l.d).Screen().Choices...) {
+			reached = append(reached, Action(c.ID))
+		}
+		if s.Hand.Number == "" { // a click on a row opens its card
+			reached = append(reached, OpenCard)
+		} else if slices.Contains(reached, Finish) { // two clicks
+			reached = append(reached, Next)
 		}
 		for _, it := range s.Items {
-			twoClicks := it.ID == string(Next) && s.Hand.Number != "" && slices.Contains(reached, string(Finish))
-			if !it.Off && !twoClicks && !slices.Contains(reached, it.ID) {
+			a := Action(it.ID)
+			isNeedless := a == Came && l.d.Office.Queue.Plan.Rules.AssumeArrival
+			isReached := slices.Contains(reached, a) || slices.Contains(reached, controlsFor[a])
+			if !it.Off && !isNeedless && !isReached {
 				t.Errorf("%s: only a key does %q", name, i18n.Say("en", it.Label))
 			}
 		}

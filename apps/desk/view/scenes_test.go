@@ -874,6 +874,7 @@ var shots = []shot{
 	{"monday-en", "monday", "en", 1100, 720},
 	{"monday-uk-200-percent", "monday", "uk", 880, 480},
 	{"more-pl", "more", "pl", 1100, 720},
+	{"settings-uk-small", "settings", "uk", 900, 600},
 	{"more-uk-200-percent", "more", "uk", 880, 480},
 	{"last-clerk-en", "last-clerk", "en", 1100, 720},
 	{"evacuation-pl", "evacuation", "pl", 1100, 720},

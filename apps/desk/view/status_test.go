@@ -125,7 +125,7 @@ func playBothWays(t *testing.T, keys, clicks string, story func(t *testing.T, d 
 }
 
 func TestTheOnlyClerkGoesHomeEarly(t *testing.T) {
-	playBothWays(t, "F12, 2", "Serving until, not today, no new tickets, Leave", func(t *testing.T, d *desktest.Desk, answer func()) {
+	playBothWays(t, "F12, 2", "My desk and breaks, not today, no new tickets, Leave", func(t *testing.T, d *desktest.Desk, answer func()) {
 		if answer(); d.Office.Queue.Refuses("move", d.Now) == nil {
 			t.Error("the kiosk gives tickets that nobody will call")
 		}
@@ -137,7 +137,7 @@ func TestTheOnlyClerkGoesHomeEarly(t *testing.T) {
 }
 
 func TestAClerkHandsOverToAColleague(t *testing.T) {
-	playBothWays(t, "F12, Right, Tab, Space, Enter", "Serving until, not today, a colleague, Leave", func(t *testing.T, d *desktest.Desk, answer func()) {
+	playBothWays(t, "F12, Right, Tab, Space, Enter", "My desk and breaks, not today, a colleague, Leave", func(t *testing.T, d *desktest.Desk, answer func()) {
 		d.Issue("move", 1, queue.Ordinary)
 		answer()
 		desk, _ := d.Office.Queue.Desk("d1")
@@ -148,7 +148,7 @@ func TestAClerkHandsOverToAColleague(t *testing.T) {
 }
 
 func TestAClerkStaysAfterClosing(t *testing.T) {
-	playBothWays(t, "Ctrl+S, Tab, Tab, Tab, Space, Enter", "Outside hours, After closing, Save", func(t *testing.T, d *desktest.Desk, answer func()) {
+	playBothWays(t, "Ctrl+S, Tab, Tab, Tab, Space, Enter", "My desk and breaks, After closing, Save", func(t *testing.T, d *desktest.Desk, answer func()) {
 		q := &d.Office.Queue
 		d.Issue("move", 2, queue.Ordinary)
 		last := d.Issue("move", 1, queue.Ordinary)
@@ -166,7 +166,7 @@ func TestAClerkStaysAfterClosing(t *testing.T) {
 }
 
 func TestAClerkHelpsAnotherQueue(t *testing.T) {
-	keys, clicks := "Ctrl+S, Tab, Tab, Space, Enter, F2", "Serving until, I also call: Taxes, Save, Call B001"
+	keys, clicks := "Ctrl+S, Tab, Tab, Space, Enter, F2", "My desk and breaks, I also call: Taxes, Save, Call B001"
 	playBothWays(t, keys, clicks, func(t *testing.T, d *desktest.Desk, answer func()) {
 		waiting := d.Issue("tax", 1, queue.Ordinary)
 		answer()

@@ -1,8 +1,6 @@
 package view
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow/action"
@@ -11,16 +9,31 @@ import (
 )
 
 // steps is the filled button that does the next thing, and below it the other actions that apply. Its
-// height is fixed, so the filled button never moves.
+// height is fixed, and each action has its own slot, so no button ever moves.
 type steps struct {
 	main    *widgets.DeskButton
-	others  [5]*widgets.DeskButton
-	actions [5]action.Action
-	count   int
+	others  [slotCount]*widgets.DeskButton
+	actions [slotCount]action.Action // empty for a free slot
 }
 
-// outlinedSteps is how many of the others have an outline; the rest are quiet.
-const outlinedSteps = 2
+// The slots below the filled button, in reading order. The three of the lower row are quiet.
+const (
+	upperLeft = iota
+	upperRight
+	lowerLeft
+	lowerMiddle
+	lowerRight
+	lowerWhole // the whole row, while nobody is in hand
+	slotCount
+)
+
+// slots gives each action its slot. Those that share one never apply together.
+var slots = map[action.Action]int{
+	action.Again: upperLeft, action.Continue: upperLeft, action.Serve: upperLeft,
+	action.Absent: upperRight, action.Note: upperRight, action.WalkIn: upperRight,
+	action.Finish: lowerLeft, action.Transfer: lowerMiddle, action.Park: lowerRight,
+	action.Resume: lowerWhole,
+}
 
 // stepSizes are the heights of the filled button and of the others, and the space between their rows.
 type stepSizes struct{ main, other, gap float32 }
@@ -64,40 +77,35 @@ func stepView(s viewmodel.Screen, textSize float32) widgets.ButtonView {
 func (p *steps) show(s viewmodel.Screen) {
 	setVisible(s.Name == viewmodel.Working, p.main)
 	p.main.Set(stepView(s, 18))
-	p.count = min(len(s.Actions), len(p.others))
-	for i, b := range p.others {
-		setVisible(i < p.count, b)
-		if i >= p.count {
-			continue
-		}
-		view := buttonView(s, s.Actions[i])
+	var shown [slotCount]action.Action
+	for _, it := range s.Actions {
+		a := action.Action(it.ID)
+		slot := slots[a]
+		view := buttonView(s, it)
 		view.Shortcut = ""
-		if i >= outlinedSteps {
+		if lowerLeft <= slot && slot <= lowerRight {
 			view.Kind = widgets.Quiet
 		}
-		p.actions[i] = action.Action(s.Actions[i].ID)
-		b.Set(view)
+		shown[slot] = a
+		p.others[slot].Set(view)
+	}
+	p.actions = shown
+	for slot, b := range p.others {
+		setVisible(shown[slot] != "", b)
 	}
 }
 
 func (p *steps) place(x, y, width float32, sizes stepSizes) {
 	place(p.main, x, y, width, sizes.main)
-	y += sizes.main + sizes.gap
-	// placeRow fills the rightmost of some equal columns, and moves y down to the next row.
-	placeRow := func(row []*widgets.DeskButton, columns int) {
-		each := (width + controlGap) / float32(max(1, columns))
+	placeRow := func(top float32, row ...*widgets.DeskButton) {
+		each := (width + controlGap) / float32(len(row))
 		for i, b := range row {
-			place(b, x+float32(columns-len(row)+i)*each, y, each-controlGap, sizes.other)
+			place(b, x+float32(i)*each, top, each-controlGap, sizes.other)
 		}
-		y += sizes.other + sizes.gap
 	}
-	outlined := min(p.count, outlinedSteps)
-	placeRow(p.others[:outlined], outlined)
-	columns := p.count - outlined
-	// Finish, to the left of Transfer, comes and goes with the queue. The row keeps all its columns so that Transfer stays
-	// put.
-	if slices.Contains(p.actions[outlined:p.count], action.Transfer) {
-		columns = len(p.others) - outlinedSteps
-	}
-	placeRow(p.others[outlined:p.count], columns)
+	upper := y + sizes.main + sizes.gap
+	lower := upper + sizes.other + sizes.gap
+	placeRow(upper, p.others[upperLeft], p.others[upperRight])
+	placeRow(lower, p.others[lowerLeft], p.others[lowerMiddle], p.others[lowerRight])
+	placeRow(lower, p.others[lowerWhole])
 }

@@ -86,7 +86,7 @@ func TestTabsStayReadableBesideACard(t *testing.T) {
 	f.openAt("")
 	var size float32
 	for _, line := range seen(f.Content()) {
-		if strings.HasPrefix(line.Text, "Zakończone") {
+		if strings.HasPrefix(line.Text, "Wcześniejsze") {
 			size = line.TextSize
 		}
 	}

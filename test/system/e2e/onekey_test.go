@@ -65,7 +65,7 @@ func TestACrowdedDesk(t *testing.T) {
 	o.run("a ticket by mouse", func() {
 		o.shows(o.desk, "desk", label.Of("desk.hand_empty"))
 		clicks(label.Of("desk.do.more"))
-		o.shows(o.desk, "desk", label.Of("desk.do.contrast"))
+		o.shows(o.desk, "desk", label.Of("desk.do.settings"))
 		clicks(label.Of("agenda.close"))
 		clicks(label.Of("desk.do.walk_in"))
 		clicks("Numer PESEL")
@@ -78,7 +78,7 @@ func TestACrowdedDesk(t *testing.T) {
 	})
 	o.run("the last clerk's break", func() {
 		o.shows(o.desk, "desk", label.Of("desk.do.told"))
-		clicks(label.Start(2, "deskstatus.serving_until"))
+		clicks(label.Of("deskstatus.button"))
 		clicks(label.Of("deskstatus.back.in_30"))
 		o.shows(o.desk, "desk", label.End(5, "desk.break_alone", "Count", "38"))
 		clicks(label.Of("desk.do.break_begin"))

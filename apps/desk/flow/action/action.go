@@ -140,5 +140,8 @@ const (
 	RowPriority         Action = "row_favour"  // toggle statutory priority
 )
 
-// Tabs returns the list tabs in screen order.
-func Tabs() []Action { return []Action{ListWaiting, ListCalled, ListParked, ListMissed, ListDone} }
+// Tabs returns the list tabs in screen order. ListMissed and ListDone open the tab of ListCalled, in another order.
+func Tabs() []Action { return []Action{ListWaiting, ListCalled, ListParked} }
+
+// Lists returns the actions that open a list.
+func Lists() []Action { return append(Tabs(), ListMissed, ListDone) }

@@ -48,7 +48,7 @@ func rowEnd(w part.Window, t queue.Ticket) phrase.Text {
 	case queue.Missed, queue.Cancelled, queue.Left:
 		return phrase.T("desk.row." + string(t.Phase))
 	case queue.Finished:
-		return phrase.Words(w.Clock(t.EndedAt))
+		return phrase.T("desk.row.finished", "Time", w.Clock(t.EndedAt))
 	}
 	if t.IsEarly(w.Now) {
 		return phrase.T("desk.early")

@@ -14,7 +14,7 @@ import (
 	"okienko/office/queue"
 )
 
-// OpenTab returns the open list's tab.
+// OpenTab returns the action that has opened the list.
 func (m *Model) OpenTab() action.Action {
 	if m.openTab == "" {
 		return action.ListWaiting
@@ -22,7 +22,16 @@ func (m *Model) OpenTab() action.Action {
 	return m.openTab
 }
 
-// Follow opens the tab of those waiting when the clerk changes, or when a visit begins while an empty list is open.
+// tabOf returns the tab that an action opens.
+func tabOf(a action.Action) action.Action {
+	if a == action.ListMissed || a == action.ListDone {
+		return action.ListCalled
+	}
+	return a
+}
+
+// Follow opens the tab of those waiting when the clerk changes, or when a visit begins. Only visits that are put
+// aside stay in sight, since their holders will be back.
 func (m *Model) Follow(w part.Window) {
 	if m.clerk != w.Seat.Clerk {
 		m.clerk = w.Seat.Clerk
@@ -33,7 +42,8 @@ func (m *Model) Follow(w part.Window) {
 	}
 	t, busy := w.CurrentTicket()
 	visitBegins := busy && t.ID != m.inHand
-	if visitBegins && m.openTab != "" && len(ticketsOf(w, m.openTab)) == 0 {
+	watchesParked := m.openTab == action.ListParked && len(ticketsOf(w, m.openTab)) > 0
+	if visitBegins && !watchesParked {
 		m.openTab = ""
 	}
 	m.inHand = t.ID
@@ -45,7 +55,7 @@ func (m *Model) Tabs(w part.Window) []screen.Item {
 	for _, a := range action.Tabs() {
 		all = append(all, screen.Item{
 			ID: string(a), Role: screen.Toggle, Label: phrase.T("desk.tab." + string(a)),
-			Value: tabCount(w, a), On: a == m.OpenTab(),
+			Value: tabCount(w, a), On: a == tabOf(m.OpenTab()),
 		})
 	}
 	return all
@@ -61,7 +71,7 @@ func tabCount(w part.Window, tab action.Action) string {
 
 // OpenList returns the rows of the open list.
 func (m *Model) OpenList(w part.Window) viewmodel.List {
-	l := viewmodel.List{Empty: phrase.T("desk.empty." + string(m.OpenTab()))}
+	l := viewmodel.List{Empty: phrase.T("desk.empty." + string(tabOf(m.OpenTab())))}
 	if m.OpenTab() == action.ListWaiting && !w.Contact.Current {
 		l.Empty = phrase.T("desk.queue_unknown")
 	}
@@ -70,10 +80,6 @@ func (m *Model) OpenList(w part.Window) viewmodel.List {
 		if others := w.OthersWaiting(); len(others) > 0 {
 			l.Empty = othersText(w, others)
 		}
-	}
-	if m.OpenTab() == action.ListMissed || m.OpenTab() == action.ListDone {
-		leftAt := func(t *queue.Ticket) queue.Moment { return max(t.EndedAt, t.AbsentAt) }
-		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(leftAt(b) - leftAt(a)) }) // the latest first
 	}
 	for _, t := range tickets {
 		l.Rows = append(l.Rows, row(w, *t))
@@ -92,22 +98,15 @@ func othersText(w part.Window, others []queue.Ticket) phrase.Text {
 	return phrase.T("deskhints.others_wait", "People", people)
 }
 
-// ticketsOf returns the tickets of a list: waiting ones in the order of calling, others in order of
-// issue.
+// ticketsOf returns the tickets of a list, in the order in which it shows them.
 func ticketsOf(w part.Window, a action.Action) []*queue.Ticket {
 	switch a {
 	case action.ListWaiting:
 		return waiting(w)
-	case action.ListCalled:
-		return inPhase(w, queue.Called, queue.Serving)
 	case action.ListParked:
 		return inPhase(w, queue.Parked)
-	case action.ListMissed:
-		// A latecomer is looked for here, even while the ticket waits for another call.
-		absent := slices.DeleteFunc(inPhase(w, queue.Waiting), func(t *queue.Ticket) bool { return t.AbsentAt == 0 })
-		return append(absent, inPhase(w, queue.Missed, queue.Cancelled, queue.Left)...)
 	}
-	return ticketsWhere(w, func(t *queue.Ticket) bool { return t.Phase == queue.Finished && w.Seat.HasServed(t) })
+	return earlier(w, a)
 }
 
 // waiting returns the desk's queue, which starts with the ticket that Next would call.

@@ -218,7 +218,7 @@ func (c cardScript) addButton(it screen.Item, when occasion) {
 
 // addStatus tells what the desk does, once the clerk has changed that.
 func (s *script) addStatus() {
-	f := fact{about: "status", says: s.say(s.screen.Status.Label), drifts: true}
+	f := fact{about: "status", says: s.say(s.screen.State), drifts: true}
 	if _, known := find(s.m.heard, f.about); !known { // the initial status is no change
 		f.when = onRequest
 	}

@@ -194,7 +194,7 @@ func (s *script) unchanged(cause Cause) []string {
 		return s.first(aboutQuestion)
 	case a == action.Cancel || a == action.Help || a == action.Erase:
 		return nil
-	case slices.Contains(action.Tabs(), a):
+	case slices.Contains(action.Lists(), a):
 		return s.first(aboutList)
 	case a == action.Bar || a == action.Contrast:
 		return s.say(phrase.T("desk.do." + string(a)))

@@ -25,6 +25,9 @@ const (
 func form(w part.Window, f *part.Form) {
 	in := inputOf(w)
 	f.Page.Title = phrase.T("desk.do.desk_status")
+	if !in.IsDeparture() {
+		f.Page.Subtitle = summary(w)
+	}
 	f.Beside = true
 	if f.Page.Focus == "" {
 		f.Page.Focus = backID
@@ -49,6 +52,7 @@ func addButtons(w part.Window, f *part.Form) {
 		f.Keys(action.Duration)
 	}
 	if in := inputOf(w); !in.IsDeparture() {
+		addPauseButton(w, f)
 		f.Buttons(w.AcceptButton(acceptLabel(w)))
 		return
 	}
@@ -59,6 +63,17 @@ func addButtons(w part.Window, f *part.Form) {
 	f.Buttons(others...)
 	f.Buttons(w.AcceptButton(leave.Label.Key))
 	f.Keys(action.StopLeave)
+}
+
+// addPauseButton leads to the pause of a clerk who stays at her desk. It goes while there are changes to save, which
+// it would leave behind.
+func addPauseButton(w part.Window, f *part.Form) {
+	isUntouched := inputOf(w).Occasion == deskstatus.OnRequest && !w.Question.HasInput()
+	if _, ok := w.AllowsWhenIdle(action.PauseTickets); ok && isUntouched {
+		pause := w.Button(action.PauseTickets)
+		pause.Glyph = ""
+		f.Buttons(pause)
+	}
 }
 
 func acceptLabel(w part.Window) string {

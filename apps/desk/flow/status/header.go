@@ -13,7 +13,11 @@ import (
 // remembers to clear it when she returns to her usual one.
 func FillScreen(w part.Window, s *viewmodel.Screen) {
 	s.Status = w.Button(action.DeskStatus)
-	s.Status.Label = summary(w)
+	s.Status.Label = phrase.T("deskstatus.button")
+	s.State = summary(w)
+	if d, _ := w.Office.Desk(w.Seat.Desk); d.ServesAll { // the panel, a notice or the list shows every other state
+		s.Reminder = phrase.T("deskstatus.serving_all")
+	}
 	s.Status.On = w.Question.Kind == question.Status
 	if room, _ := w.Office.NamedRoom(w.Seat.Desk, w.PlannedToday().Date); room != "" {
 		s.Subtitle = w.JoinTexts(i18n.Room(room), s.Subtitle)

@@ -66,7 +66,7 @@ func (c clerk) desk() queue.Desk {
 func (c clerk) wantText(text string, want bool) {
 	c.t.Helper()
 	s := c.Screen()
-	got := english(s.Status.Label) + "|" + english(s.Line.Text)
+	got := english(s.State) + "|" + english(s.Line.Text)
 	for _, b := range s.Card.Left {
 		got += "|" + english(b.Text) + english(b.Fault)
 	}

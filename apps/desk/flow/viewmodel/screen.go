@@ -48,7 +48,10 @@ type Screen struct {
 	Line        Line
 	Card        Card
 	Diary       Card        // a wide page in place of the visit and the lists, with Card beside it; its Title is not drawn
-	Status      screen.Item // in the header: says what the desk does, and opens its form
+	Status      screen.Item // in the header: opens the form My desk
+	State       phrase.Text // what the desk does; it is spoken, and the form's subtitle
+	Reminder    phrase.Text // in the header, where there is room: what she has taken on for today
+	Search      screen.Item // beside the tabs; none without an ID
 	OpenCard    screen.Item // opens the card of the ticket in hand; none without an ID
 	AsBar       bool        // the bar stands in place of the full window
 	Emergency   bool        // offline calling; must look unmistakably different

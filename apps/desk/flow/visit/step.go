@@ -135,7 +135,7 @@ func stepsOfPhase(w part.Window) []action.Action {
 	case w.InEmergency():
 		return []action.Action{action.Absent}
 	case !busy:
-		return []action.Action{action.Resume, action.Serve, action.WalkIn, action.Search}
+		return []action.Action{action.Resume, action.Serve, action.WalkIn}
 	case w.CallsStopped() && w.IsAtDesk(t): // the main button finishes
 		return []action.Action{action.Transfer, action.Park}
 	case w.CallsStopped():
