@@ -44,6 +44,14 @@ func withStandInNotice(w part.Window, all []viewmodel.Notice) []viewmodel.Notice
 	return withInfo(all, "people", phrase.T("deskday.stands_in", "Desks", strings.Join(desks, ", ")))
 }
 
+// withCalledOffNotice adds the news of an absent desk's appointments, if there is any. A warning would take the bar for hours.
+func withCalledOffNotice(all []viewmodel.Notice, news phrase.Text) []viewmodel.Notice {
+	if news.Empty() || hasAlarm(all) {
+		return all
+	}
+	return withInfo(all, "calendar", news)
+}
+
 // addSentence shows what staff have written for today about the service of a new ticket, or of the selected or only row.
 func addSentence(s *viewmodel.Screen) {
 	if !s.Given.Sentence.Empty() {

@@ -1,0 +1,121 @@
+package flow_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/speech"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+func absenceOf(desks ...plan.DeskID) plan.CalendarEntry {
+	return plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: desks}}
+}
+
+// bookedAtNoon has two appointments for desks 1 and 2 today, one tomorrow, and one for desk 3.
+func bookedAtNoon(d *desktest.Desk) *desktest.Desk {
+	d.Offer()
+	d.Book("id", desktest.At(0, 11, 0))
+	d.Book("move", desktest.At(0, 12, 0))
+	d.Book("id", desktest.At(1, 12, 0))
+	d.Book("tax", desktest.At(0, 12, 0))
+	return d
+}
+
+func wantCalledOff(t *testing.T, d *desktest.Desk, want int) {
+	t.Helper()
+	got := 0
+	for _, n := range d.Screen().Notices {
+		if n.Text.Key == "deskqueue.called_off" {
+			got = n.Text.N
+		}
+	}
+	if got != want {
+		t.Errorf("she reads that %d appointments are called off, want %d", got, want)
+	}
+}
+
+func countWithdrawn(d *desktest.Desk) (count int) {
+	for _, b := range d.Office.Bookings.Bookings {
+		if b.Withdrawn {
+			count++
+		}
+	}
+	return count
+}
+
+// changeAbsence saves the absence that Desk.Enter has made, with a change.
+func changeAbsence(d *desktest.Desk, change func(*plan.CalendarEntry)) {
+	e, _ := d.Office.Queue.Plan.Entry(plan.EntryID(plan.Away))
+	change(&e)
+	d.Enter(e)
+}
+
+func TestAColleagueAtAnAbsentDeskReadsWhatIsCalledOff(t *testing.T) {
+	withAndWithoutPINs(t, func(t *testing.T, d *desktest.Desk, seat func(plan.DeskID)) {
+		bookedAtNoon(d).Enter(absenceOf("d1", "d2", "d3"))
+		d.Send(speech.ReaderChanged{Present: true})
+		seat("d1")
+		wantCalledOff(t, d, 2)
+		if got := countWithdrawn(d); got != 3 {
+			t.Errorf("%d are called off after she has sat down, want all 3 still", got)
+		}
+		if got := newsOf(d); !strings.Contains(got, "odwołano 2") {
+			t.Errorf("got the news %q, want the appointments in it", got)
+		}
+		changeAbsence(d, func(e *plan.CalendarEntry) { e.StandIns = []plan.DeskID{"d4"} })
+		wantCalledOff(t, d, 0)
+	})
+}
+
+func TestAnAppointmentWhoseHourHasPassedIsNoLongerCounted(t *testing.T) {
+	d := bookedAtNoon(desktest.New()).Enter(absenceOf("d1", "d2"))
+	d.SignIn("d1")
+	d.Press(Speech)
+	d.Intents = nil
+	d.Wait(30 * time.Minute)
+	wantCalledOff(t, d, 1)
+	if said, _ := (listener{d, t, "pl"}).heard(); strings.Contains(said, "odwołano") {
+		t.Errorf("the voice repeats itself: %q", said)
+	}
+}
+
+func TestNothingIsSaidOfAppointmentsThatNoStandInWouldBringBack(t *testing.T) {
+	both := absenceOf("d1", "d2")
+	for name, before := range map[string]func(*desktest.Desk){
+		"the other desk takes them":  func(d *desktest.Desk) { d.Enter(absenceOf("d1")) },
+		"another desk is absent":     func(d *desktest.Desk) { d.Enter(absenceOf("d3")) },
+		"they are another service's": func(d *desktest.Desk) { d.Enter(absenceOf("d1", "d3")) },
+		"her own absence comes later": func(d *desktest.Desk) {
+			later := both
+			later.During = calendar.Span{From: 11 * 60, To: 14 * 60}
+			d.Enter(later)
+		},
+		"the absence is tomorrow": func(d *desktest.Desk) {
+			tomorrow, date := both, d.Office.Queue.Planned().Date.AddDays(1)
+			tomorrow.When = calendar.Between(date, date)
+			d.Enter(tomorrow)
+		},
+		"the office closes early": func(d *desktest.Desk) {
+			closure := plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Office: true}, During: calendar.Span{From: 11 * 60, To: 18 * 60}}
+			d.Enter(both).Enter(closure)
+		},
+		"the services are stopped": func(d *desktest.Desk) {
+			d.Do(queue.StopService{Service: "id"})
+			d.Do(queue.StopService{Service: "move"})
+			d.Enter(both)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := bookedAtNoon(desktest.New())
+			before(d)
+			d.SignIn("d1")
+			wantCalledOff(t, d, 0)
+		})
+	}
+}

@@ -1,0 +1,56 @@
+package appointments
+
+import (
+	"slices"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/internal/text/phrase"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// AbsentDeskNews tells somebody who sits at an absent colleague's desk that its appointments are still called off. They do
+// not return by themselves, since she may have sat down for five minutes. The text is empty if there are none.
+func (m *Model) AbsentDeskNews(w part.Window) phrase.Text {
+	day := w.Office.Plan.On(m.bookings.Zone.Date(w.Now)) // the business day may not have opened yet
+	away := day.Away(w.Seat.Desk)
+	minute := m.bookings.Zone.TimeOfDay(w.Now)
+	isAbsentNow := away.From <= minute && minute < away.To
+	if !isAbsentNow {
+		return phrase.Text{}
+	}
+	count := m.countLostToAbsence(w, day.Date, away)
+	if count == 0 {
+		return phrase.Text{}
+	}
+	return phrase.Plural("deskqueue.called_off", count)
+}
+
+// countLostToAbsence counts this desk's coming appointments that are called off only because desks are absent. No stand-in
+// would bring back those of a closed or stopped service.
+func (m *Model) countLostToAbsence(w part.Window, date calendar.Date, away calendar.Span) (count int) {
+	desk, _ := w.Office.Plan.Desk(w.Seat.Desk)
+	isLostHere := func(b booking.Booking) bool {
+		isCalledOff := b.Phase == booking.Booked && b.Withdrawn && b.At >= w.Now
+		isForThisDesk := b.Desk == desk.ID || b.Desk == "" && desk.Offers(b.Service)
+		return isCalledOff && isForThisDesk && away.Within(m.bookings.Zone.Hours(b)).Valid()
+	}
+	if !slices.ContainsFunc(m.todays(w), isLostHere) { // saves the cost of seating the whole day
+		return 0
+	}
+	stopped := m.bookings.CalledOff(w.Office, w.Now)
+	for _, seat := range m.bookings.Seats(withoutAbsences(w.Office.Plan), date) {
+		isStopped := slices.ContainsFunc(stopped, func(b booking.Booking) bool { return b.ID == seat.ID })
+		if seat.Desk != "" && !isStopped && isLostHere(seat.Booking) {
+			count++
+		}
+	}
+	return count
+}
+
+func withoutAbsences(p plan.Plan) *plan.Plan {
+	p.Absences = nil
+	p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.Away })
+	return &p
+}
