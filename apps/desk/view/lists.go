@@ -22,6 +22,8 @@ type lists struct {
 	title, empty                    *widgets.Paragraph
 	wait                            *widgets.Paragraph
 	appointment                     *widgets.Paragraph
+	help                            *widgets.Paragraph
+	counts                          *matterCounts
 	tickets                         *widgets.QueueList
 	choices                         *widgets.QueueList
 	issued                          *issuedPanel
@@ -47,6 +49,8 @@ func newLists(v *View) *lists {
 	l.onRowClicked = v.onRowClicked
 	l.issued = newIssuedPanel()
 	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
+	l.help = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 3, Ellipsis: true})
+	l.counts = newMatterCounts()
 	l.tickets.Moved = func(id string) { v.send(flow.RowFocused{Ticket: queue.TicketID(id)}) }
 	l.tickets.Menu = func(id string) { v.sendFromWidget(flow.MenuOpened{Ticket: queue.TicketID(id)}) }
 	l.tabs.Keys, l.tabs.Types = v.onKey, v.onRune
@@ -57,7 +61,7 @@ func newLists(v *View) *lists {
 
 func (l *lists) objects() []fyne.CanvasObject {
 	all := []fyne.CanvasObject{l.card, l.tabs, l.title, l.empty, l.tickets, l.choices}
-	return append(append(all, l.issued.objects()...), l.appointment, l.wait)
+	return append(append(all, l.issued.objects()...), l.counts.line, l.help, l.appointment, l.wait)
 }
 
 func (l *lists) show(s viewmodel.Screen) {
@@ -76,7 +80,7 @@ func (l *lists) show(s viewmodel.Screen) {
 	showsChoices := noMatch || len(s.Choices) > 0 || s.Given.Number != ""
 	l.hasTitle = !s.Heading.Empty() || len(s.Tabs) == 0 && !showsChoices
 	l.isShown, l.showsChoices = isShown, showsChoices
-	setVisible(isShown, l.card, l.wait, l.appointment)
+	setVisible(isShown, l.card, l.wait, l.appointment, l.help, l.counts.line)
 	setVisible(isShown && !l.hasTitle && !showsChoices, l.tabs)
 	setVisible(isShown && l.hasTitle, l.title)
 	setVisible(isShown && len(s.Choices) > 0, l.choices)
@@ -90,6 +94,8 @@ func (l *lists) show(s viewmodel.Screen) {
 	l.tabs.Set(tabViews(s))
 	l.title.Set(cmp.Or(capitalize(say(s, s.Heading)), say(s, s.List.Title)))
 	l.appointment.Set(say(s, s.Appointment))
+	l.help.Set(say(s, s.List.Summary.Help))
+	l.counts.show(s)
 	l.empty.Set(say(s, s.List.Empty))
 	if noMatch {
 		l.empty.Set(say(s, s.NoChoice))
@@ -176,7 +182,8 @@ func (l *lists) place(x, y, width, height float32) {
 	place(l.card, x, y, width, height)
 	const inset = cardPadding - controlGap // rows and tabs have padding of their own
 	bottom, textWidth := y+height-controlGap, width-2*cardPadding
-	for _, line := range []*widgets.Paragraph{l.wait, l.appointment} {
+	l.counts.fit(textWidth, height)
+	for _, line := range []*widgets.Paragraph{l.wait, l.appointment, l.help, l.counts.line} {
 		itemHeight := line.HeightFor(textWidth)
 		if height < minHeightForLines || l.showsChoices {
 			itemHeight = 0

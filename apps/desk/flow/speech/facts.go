@@ -31,6 +31,7 @@ func newScript(m *Model, w part.Window, scene Scene, cause Cause) *script {
 		s.addStatus()
 		s.addStep()
 		s.addList()
+		s.addSummary()
 	} else {
 		s.addForm()
 	}
@@ -77,6 +78,8 @@ func (s *script) addNotices() {
 			}
 		case n.Text.Key == cannotSpeak:
 			continue
+		case n.Text.Key == calledOffKey:
+			f.state = calledOffKey // told once, and not again as their hours pass
 		case n.Weight == viewmodel.Info:
 			f.when = onRequest
 		default:

@@ -11,14 +11,10 @@ import (
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
-
-// maxHelpBoxes is how many departments fit as tick boxes. More go into a drop-down.
-const maxHelpBoxes = 3
 
 // addToday adds what holds for the rest of her day. During a break it shows only what she has just changed.
 func addToday(w part.Window, f *part.Form) {
@@ -32,18 +28,10 @@ func addToday(w part.Window, f *part.Form) {
 	if !w.Office.Day.Open || !showsCalls {
 		return
 	}
-	if others := helpOptions(w); len(others) > maxHelpBoxes {
-		b := f.Select(helpsID, "deskstatus.label_helps", others)
-		b.Ticks = true
-		b.Empty = phrase.T("deskstatus.helps_nobody")
-	} else {
-		for _, o := range others {
-			b := f.Check(helpsID+"/"+o.ID, "deskstatus.label_helps", o.On, func(bool) { o.Choose() })
-			b.Text = phrase.Words(i18n.Say(w.Lang, b.Text) + ": " + o.Label.Words)
-		}
-	}
+	addHelp(w, f)
 	setServesAll := part.InputSetter(w, func(in *deskstatus.Input, on bool) { in.ServesAll = on })
 	f.Check(servesAllID, "deskstatus.serves_all", in.ServesAll, setServesAll)
+	addHelpReasons(w, f) // below the controls, since help may begin while she points at one
 	addWhoArrangesHelp(w, f)
 }
 
@@ -69,27 +57,6 @@ func addWhoArrangesHelp(w part.Window, f *part.Form) {
 			return
 		}
 	}
-}
-
-func helpOptions(w part.Window) []builder.Option {
-	in := inputOf(w)
-	return builder.Map(w.Office.HelpableAt(w.Seat.Desk), func(id plan.DepartmentID) builder.Option {
-		d, _ := w.Office.Plan.Department(id)
-		name := d.Brief().In(w.Lang)
-		if id == w.Desk().Department {
-			name = i18n.Say(w.Lang, phrase.T("deskhints.other_services"))
-		}
-		at, on := slices.BinarySearch(in.Helps, id)
-		return builder.Option{ID: string(id), Label: phrase.Words(name), On: on, Choose: func() {
-			helps := slices.Clone(in.Helps)
-			if on {
-				helps = slices.Delete(helps, at, at+1)
-			} else {
-				helps = slices.Insert(helps, at, id)
-			}
-			part.EditInput(w, func(in *deskstatus.Input) { in.Helps = helps })
-		}}
-	})
 }
 
 func addRoom(w part.Window, f *part.Form) {

@@ -1,0 +1,53 @@
+package lists
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// waitingSummary sums up the desk's queue, which is not known without contact.
+func waitingSummary(w part.Window) viewmodel.Summary {
+	if !w.Contact.Current {
+		return viewmodel.Summary{}
+	}
+	counts := make(map[plan.ServiceID]int)
+	for _, t := range waiting(w) {
+		counts[t.Service]++
+	}
+	return viewmodel.Summary{Help: helpReasons(w, counts), Matters: matterCounts(w, counts)}
+}
+
+// helpReasons explains the listed tickets of other departments. What she has chosen herself needs no explanation.
+func helpReasons(w part.Window, counts map[plan.ServiceID]int) phrase.Text {
+	desk, _ := w.Office.Desk(w.Seat.Desk)
+	isListed := func(id plan.ServiceID) bool { return counts[id] > 0 }
+	var reasons []string
+	for _, help := range w.AssignedHelps() {
+		isChosen := slices.Contains(desk.Helps, help.Department)
+		if !isChosen && slices.ContainsFunc(help.Services, isListed) {
+			reasons = append(reasons, i18n.Say(w.Lang, help.Reason))
+		}
+	}
+	return phrase.Words(strings.Join(reasons, " "))
+}
+
+// matterCounts keeps equal counts in the plan's order, so that they do not change places with every call.
+func matterCounts(w part.Window, counts map[plan.ServiceID]int) (all []viewmodel.MatterCount) {
+	if len(counts) < 2 {
+		return nil
+	}
+	for i := range w.Office.Plan.Services {
+		service := &w.Office.Plan.Services[i]
+		if count := counts[service.ID]; count > 0 {
+			all = append(all, viewmodel.MatterCount{Name: service.Name.In(w.Lang), Count: count})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b viewmodel.MatterCount) int { return b.Count - a.Count })
+	return all
+}

@@ -1,0 +1,42 @@
+package speech
+
+import (
+	"okienko/apps/desk/flow/question"
+	"okienko/internal/text/phrase"
+)
+
+// calledOffKey is the text of the one informing notice that is told unasked: nothing else would make her look for it.
+const calledOffKey = "deskqueue.called_off"
+
+// addSummary tells why another department's tickets are listed, and on request the counts by matter.
+func (s *script) addSummary() {
+	summary := s.screen.List.Summary
+	if !summary.Help.Empty() {
+		s.addHelpReason(summary.Help)
+	}
+	var counts []phrase.Text
+	for _, matter := range summary.Matters {
+		counts = append(counts, phrase.Words(matter.String()))
+	}
+	s.add(fact{about: "matters", says: s.sayEach(counts...), when: onRequest})
+}
+
+// addHelpReason keeps the news of help back during a visit or a break, and tells it with her next step.
+func (s *script) addHelpReason(reason phrase.Text) {
+	f := fact{about: "helping", says: s.say(reason)}
+	hand, _ := find(s.facts, aboutHand)
+	oldHand, _ := find(s.m.heard, aboutHand)
+	isOccupied := s.screen.Hand.Number != "" || s.screen.Hand.OnBreak
+	switch {
+	case s.w.Question.Kind == question.Status: // the form has the same sentence
+		f.state, f.says = reason.Words, nil
+	case isOccupied && hand.state == oldHand.state:
+		f.state, f.when = "untold", onRequest
+		if old, known := find(s.m.heard, f.about); known {
+			f.state = old.state
+		}
+	default:
+		f.state = reason.Words
+	}
+	s.add(f)
+}

@@ -1,0 +1,68 @@
+package station
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/order"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// AssignedHelp is help for another department that the clerk cannot end: it began by itself, or was ordered in Management.
+type AssignedHelp struct {
+	Department plan.DepartmentID
+	IsOrdered  bool
+	Services   []plan.ServiceID // those that it adds to the desk's own
+	Reason     phrase.Text      // a sentence that names the department
+}
+
+// AssignedHelps returns the help that the desk gives now, whether or not its clerk has chosen it too.
+func (s *Station) AssignedHelps() (all []AssignedHelp) {
+	own, _ := s.Office.Plan.Department(s.Desk().Department)
+	mayHelp := len(own.Helps) > 0 || len(s.Office.Overflows) > 0
+	if !mayHelp || !s.Office.Day.Open || !s.Contact.Current { // without contact, nobody knows who still waits
+		return nil
+	}
+	shift := s.Office.Shift(s.Seat.Desk)
+	for i := range shift.Helps { // so that the shift tells what long waits alone would make her call
+		shift.Helps[i].Opened = false
+	}
+	waiting := s.Office.Candidates()
+	isNeeded := func(service int) bool {
+		return shift.MayCall(waiting, &order.Candidate{Service: service}, int64(s.Now))
+	}
+	for _, other := range s.Office.Plan.Departments {
+		help := AssignedHelp{Department: other.ID, IsOrdered: s.isHelpOrdered(own.ID, other.ID)}
+		name := other.Brief().In(s.Lang)
+		rule := slices.IndexFunc(own.Helps, func(h plan.Help) bool { return h.Department == other.ID })
+		switch {
+		case help.IsOrdered:
+			help.Services = s.addedServices(&shift, other.ID, shift.MayHelp)
+			help.Reason = phrase.T("deskqueue.help_ordered", "Department", name)
+		case rule >= 0:
+			help.Services = s.addedServices(&shift, other.ID, isNeeded)
+			help.Reason = phrase.Plural("deskqueue.help_by_wait", own.Helps[rule].After, "Department", name)
+		}
+		if len(help.Services) > 0 {
+			all = append(all, help)
+		}
+	}
+	return all
+}
+
+func (s *Station) isHelpOrdered(helper, helped plan.DepartmentID) bool {
+	return slices.ContainsFunc(s.Office.Overflows, func(o queue.Overflow) bool { return o.Department == helper && o.Helps == helped })
+}
+
+// addedServices returns a department's services that the shift calls only as help. calls takes a service's index in the plan.
+func (s *Station) addedServices(shift *order.Shift, id plan.DepartmentID, calls func(int) bool) (added []plan.ServiceID) {
+	for i := range s.Office.Plan.Services {
+		service := &s.Office.Plan.Services[i]
+		isOwn := shift.Weights[i] > 0
+		if service.Department == id && !isOwn && calls(i) {
+			added = append(added, service.ID)
+		}
+	}
+	return added
+}

@@ -1,0 +1,105 @@
+package status
+
+import (
+	"slices"
+
+	"okienko/apps/desk/flow/deskstatus"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+)
+
+// maxHelpBoxes is how many departments fit as tick boxes. More go into a drop-down.
+const maxHelpBoxes = 3
+
+// isHelping reports whether the desk also calls another queue now, for whatever reason.
+func isHelping(w part.Window) bool {
+	d, _ := w.Office.Desk(w.Seat.Desk)
+	return len(d.Helps) > 0 || len(w.AssignedHelps()) > 0
+}
+
+// addHelp adds the queues that she may also call.
+func addHelp(w part.Window, f *part.Form) {
+	options := helpOptions(w)
+	if len(options) > maxHelpBoxes {
+		b := f.Select(helpsID, "deskstatus.label_helps", options)
+		b.Ticks = true
+		b.Empty = phrase.T("deskstatus.helps_nobody")
+		return
+	}
+	for _, o := range options {
+		b := f.Check(helpsID+"/"+o.ID, "deskstatus.label_helps", o.On, func(bool) { o.Choose() })
+		b.Text = phrase.Words(i18n.Say(w.Lang, b.Text) + ": " + o.Label.Words)
+	}
+}
+
+// helpOptions ticks assigned help too. The input holds only her own choice, so saving never makes such help hers.
+func helpOptions(w part.Window) []builder.Option {
+	assigned := w.AssignedHelps()
+	return builder.Map(w.Office.HelpableAt(w.Seat.Desk), func(id plan.DepartmentID) builder.Option {
+		d, _ := w.Office.Plan.Department(id)
+		name := d.Brief().In(w.Lang)
+		if id == w.Desk().Department {
+			name = i18n.Say(w.Lang, phrase.T("deskhints.other_services"))
+		}
+		isChosen := slices.Contains(inputOf(w).Helps, id)
+		at := slices.IndexFunc(assigned, func(h station.AssignedHelp) bool { return h.Department == id })
+		isAssigned := at >= 0
+		return builder.Option{ID: string(id), Label: phrase.Words(name), On: isChosen || isAssigned, Choose: func() {
+			if !isAssigned {
+				chooseHelp(w, id, !isChosen)
+				return
+			}
+			chooseHelp(w, id, false)
+			w.Explain(howHelpEnds(assigned[at]))
+		}}
+	})
+}
+
+func howHelpEnds(help station.AssignedHelp) phrase.Text {
+	if help.IsOrdered {
+		return phrase.T("deskqueue.ends_in_management")
+	}
+	return phrase.T("deskqueue.ends_by_itself")
+}
+
+func chooseHelp(w part.Window, id plan.DepartmentID, on bool) {
+	helps := slices.DeleteFunc(slices.Clone(inputOf(w).Helps), func(other plan.DepartmentID) bool { return other == id })
+	if on {
+		helps = append(helps, id)
+		slices.Sort(helps)
+	}
+	part.EditInput(w, func(in *deskstatus.Input) { in.Helps = helps })
+}
+
+// addHelpReasons explains the help that she has not chosen. Its box is ticked already, so a button lets her make
+// help her own that would end with the long wait.
+func addHelpReasons(w part.Window, f *part.Form) {
+	helpable := w.Office.HelpableAt(w.Seat.Desk)
+	for _, help := range w.AssignedHelps() {
+		id := help.Department
+		if slices.Contains(inputOf(w).Helps, id) {
+			continue
+		}
+		note := page.Block{Kind: page.Note, ID: "why/" + string(id), Weight: page.Info, Text: help.Reason}
+		if !help.IsOrdered && slices.Contains(helpable, id) {
+			note.Items = append(note.Items, f.Button("keep/"+string(id), phrase.T("deskqueue.keep_helping"), func() {
+				chooseHelp(w, id, true)
+				focusOnHelp(w, id) // the button goes
+			}))
+		}
+		f.Add(note)
+	}
+}
+
+func focusOnHelp(w part.Window, id plan.DepartmentID) {
+	if len(w.Office.HelpableAt(w.Seat.Desk)) > maxHelpBoxes {
+		w.FocusOn(helpsID)
+		return
+	}
+	w.FocusOn(helpsID + "/" + string(id))
+}
