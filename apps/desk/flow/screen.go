@@ -102,6 +102,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	}
 	s.Given = m.walkin.IssuedPanel(w)
 	s.Notices = withStandInNotice(w, s.Notices)
+	s.Notices = withCalledOffNotice(s.Notices, m.appointments.AbsentDeskNews(w))
 	s.Notices = withClosureNotice(w, s.Notices)
 	pause.FillScreen(w, s)
 	s.Card = m.card()

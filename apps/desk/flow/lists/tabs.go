@@ -78,6 +78,9 @@ func (m *Model) OpenList(w part.Window) viewmodel.List {
 	for _, t := range tickets {
 		l.Rows = append(l.Rows, row(w, *t))
 	}
+	if m.OpenTab() == action.ListWaiting {
+		l.Summary = waitingSummary(w)
+	}
 	return l
 }
 

@@ -30,7 +30,7 @@ func summary(w part.Window) phrase.Text {
 		return phrase.T("deskstatus.since."+string(d.Break.What), "Time", w.Clock(d.Break.Since))
 	case isPaused(w):
 		return phrase.T("deskstatus.paused")
-	case len(d.Helps) > 0:
+	case isHelping(w):
 		return phrase.T("deskstatus.helping")
 	case d.ServesAll:
 		return phrase.T("deskstatus.serving_all")

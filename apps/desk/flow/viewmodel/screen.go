@@ -161,6 +161,8 @@ type List struct {
 	Title phrase.Text // where there are no tabs
 	Empty phrase.Text
 	Rows  []Row
+
+	Summary Summary // only of those waiting
 }
 
 // Row is one ticket of a list.
