@@ -15,13 +15,22 @@ func FillScreen(w part.Window, s *viewmodel.Screen) {
 	s.Status = w.Button(action.DeskStatus)
 	s.Status.Label = phrase.T("deskstatus.button")
 	s.State = summary(w)
-	if d, _ := w.Office.Desk(w.Seat.Desk); d.ServesAll { // the panel, a notice or the list shows every other state
-		s.Reminder = phrase.T("deskstatus.serving_all")
-	}
+	s.Reminder = reminder(w)
 	s.Status.On = w.Question.Kind == question.Status
 	if room, _ := w.Office.NamedRoom(w.Seat.Desk, w.PlannedToday().Date); room != "" {
 		s.Subtitle = w.JoinTexts(i18n.Room(room), s.Subtitle)
 	}
+}
+
+// reminder names what the desk does beyond its usual work. A break has its panel, and a pause its notice.
+func reminder(w part.Window) phrase.Text {
+	switch d, _ := w.Office.Desk(w.Seat.Desk); {
+	case isHelping(w):
+		return phrase.T("deskstatus.helping")
+	case d.ServesAll:
+		return phrase.T("deskstatus.serving_all")
+	}
+	return phrase.Text{}
 }
 
 // summary says what the desk does.
@@ -34,7 +43,7 @@ func summary(w part.Window) phrase.Text {
 		return phrase.T("deskstatus.since."+string(d.Break.What), "Time", w.Clock(d.Break.Since))
 	case isPaused(w):
 		return phrase.T("deskstatus.paused")
-	case len(d.Helps) > 0:
+	case isHelping(w):
 		return phrase.T("deskstatus.helping")
 	case d.ServesAll:
 		return phrase.T("deskstatus.serving_all")
