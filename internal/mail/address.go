@@ -1,6 +1,10 @@
 package mail
 
 import (
+	"slices"
+	"strings"
+
+	"okienko/internal/mail/ical"
 	"okienko/office/booking"
 	"okienko/office/plan"
 )
@@ -32,9 +36,46 @@ func (w writer) building() plan.Site {
 	return w.Plan.Building(w.venue())
 }
 
+// officeAndBuilding returns the names of the office and of a building, or only one of them if both name the office.
+func (w writer) officeAndBuilding(site plan.Site) []string {
+	office, building := w.office(), site.Name.In(w.lang)
+	switch {
+	case building == "", strings.HasPrefix(office+" ", building+" "):
+		return []string{office}
+	// Translations of one name may have no word in common, so the office's own language counts too.
+	case namesOffice(building, office), namesOffice(site.Name.Main(), w.Plan.Name.Main()):
+		return []string{building}
+	}
+	return []string{office, building}
+}
+
+// namesOffice reports whether a building's name has the office's in it, or begins with the same two words.
+// "Urząd Gminy, budynek B" names "Urząd Gminy Próbna", but "Urząd Stanu Cywilnego" does not.
+func namesOffice(building, office string) bool {
+	building, office = strings.ToLower(building), strings.ToLower(office)
+	firstWords := func(name string) []string {
+		words := strings.Fields(strings.ReplaceAll(name, ",", " "))
+		return words[:min(2, len(words))]
+	}
+	return strings.Contains(building, office) || slices.Equal(firstWords(building), firstWords(office))
+}
+
+// street returns the building's address without the name of the office or the building, with which it may begin.
+func (w writer) street() string {
+	site := w.building()
+	address := site.Address
+	if w.venue().Address != "" { // nothing else names such a place
+		return address
+	}
+	for _, name := range []plan.Names{w.Plan.Name, site.Name} {
+		address = strings.TrimPrefix(address, name.Main()+", ")
+	}
+	return address
+}
+
 func (w writer) address() string {
-	if address := w.building().Address; address != "" {
-		return w.translate("mail.address", "Address", address)
+	if street := w.street(); street != "" {
+		return w.translate("mail.address", "Address", street)
 	}
 	return ""
 }
@@ -54,7 +95,7 @@ func (w writer) whereText() string {
 // location is what a calendar looks up on a map, which knows no rooms.
 func (w writer) location() string {
 	if b := w.building(); b.Address != "" {
-		return join(", ", b.Name.In(w.lang), b.Address)
+		return ical.Location(b.Name.In(w.lang), b.Address)
 	}
 	return w.place()
 }

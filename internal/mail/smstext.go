@@ -4,24 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf16"
 
 	"golang.org/x/text/unicode/norm"
 
 	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/office/plan"
-)
-
-// An office pays for each part of an SMS. A Latin text has 160 places in a single part, or 153 in each of several.
-// One letter of another alphabet shortens each of several parts to 67 places.
-const (
-	maxLatinLength = 160
-	maxOtherLength = 2 * 67
-
-	maxLatinWithReason = 2 * 153
 )
 
 // SMS returns the text message to a number. It has no link, which gateways refuse, and does not name
@@ -46,86 +37,79 @@ func (l Letter) SMS(to string) SMS {
 	} else if l.Replaced {
 		key = "rebooked.sms"
 	}
-	room := ""
-	at := w.venue()
-	hasRoomChanged := b.NewRoom || at.Moved
-	if at.Room != "" && hasRoomChanged && !l.isCalledOff() {
-		room = i18n.Say(w.lang, i18n.Room(at.Room))
+	draft := smsDraft{place: w.changedPlace(), names: w.smsNames()}
+	draft.word = func(sender string) string {
+		date, clock := i18n.DayOfMonth(w.lang, w.local(b.At)), w.withPeople(w.clock(b.At))
+		return w.translate(key, "Office", sender, "Date", date, "Time", clock, "Code", b.Code, "Phone", phone)
 	}
-	// sender fills the text's slot for the office's name. A changed room or address travels in that slot too.
-	sender := join(", ", room, w.smsSender())
-	site := w.building()
-	needsAddress := b.Relocated || w.isInOtherBuilding()
-	if needsAddress && !l.isCalledOff() { // the address comes first, since fitToSMS cuts from the end
-		sender = join(", ", cmp.Or(site.Address, site.Name.In(w.lang)), room, w.office())
-	}
-	text := w.fitToSMS(key, sender, "Date", i18n.DayOfMonth(w.lang, w.local(b.At)), "Time", w.withPeople(w.clock(b.At)), "Code", b.Code, "Phone", phone)
 	if l.isApology() {
-		text = w.withReason(text)
+		draft.reason = w.smsReason()
 	}
+	text := draft.fit()
 	// A restore gives the outbox's numbers out again, so the ID comes from what the message is about.
 	return SMS{To: to, Text: text, ID: booking.Digest(fmt.Sprintln("sms", b.ID, l.Kind, b.Changes, b.At, b.Code))}
 }
 
-// webAddress matches what a gateway may take for a link.
-var webAddress = regexp.MustCompile(`(?i)://|www\.|[a-z0-9]\.[a-z]{2,4}\b`)
-
-// withReason adds the office's reason whole, or not at all: half of it could mislead, and a link would stop the SMS.
-func (w writer) withReason(text string) string {
-	reason := withoutDiacritics(w.reason())
-	if reason == "" || webAddress.MatchString(reason) {
-		return text
-	}
-	whole := strings.TrimSuffix(text, ".") + ". " + reason
-	if fitsSMS(whole, maxLatinWithReason) {
-		return whole
-	}
-	return text
+func (w writer) smsGivesAddress() bool {
+	return !w.isCalledOff() && (w.Booking.Relocated || w.isInOtherBuilding())
 }
 
-// fitsSMS reports whether a text is within a limit, or within maxOtherLength unless it is all Latin.
-func fitsSMS(text string, limit int) bool {
-	if strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII }) {
-		limit = maxOtherLength
+// changedPlace returns the address and the room, each only if the reader does not expect it.
+func (w writer) changedPlace() (facts []string) {
+	if w.isCalledOff() {
+		return nil
 	}
-	return len(utf16.Encode([]rune(text))) <= limit
+	b, at := w.Booking, w.venue()
+	address := cmp.Or(w.street(), w.building().Name.In(w.lang))
+	if address != "" && w.smsGivesAddress() {
+		facts = append(facts, address)
+	}
+	hasRoomChanged := b.NewRoom || at.Moved
+	if at.Room != "" && hasRoomChanged {
+		facts = append(facts, i18n.Say(w.lang, i18n.Room(at.Room)))
+	}
+	return facts
+}
+
+// smsNames names the office, and first the building if it has several and no address is given.
+func (w writer) smsNames() []string {
+	site := w.building()
+	if len(w.Plan.Sites) < 2 || site.ID == "" || w.smsGivesAddress() {
+		return []string{w.office()}
+	}
+	names := w.officeAndBuilding(site)
+	slices.Reverse(names)
+	return names
+}
+
+var (
+	// webAddress matches what a gateway may take for a link.
+	webAddress = regexp.MustCompile(`(?i)://|www\.|[a-z0-9]\.[a-z]{2,4}\b`)
+	// tightAbbreviation matches those such as "m.in." and "ul.Nowa", which look like links until they get a space.
+	tightAbbreviation = regexp.MustCompile(`(?i)([ (](?:[a-z]|ul|al|np|ds|tj|tzw)\.)([a-z]{2,}(?:\.?[ ,)]|\.?$))`)
+)
+
+// smsReason returns the office's reason, unless it has a link, which would stop the SMS.
+func (w writer) smsReason() string {
+	reason := tightAbbreviation.ReplaceAllString(withoutDiacritics(w.reason()), "$1 $2")
+	if webAddress.MatchString(reason) {
+		return ""
+	}
+	return reason
 }
 
 // TestSMS returns the message with which a manager tries an account.
 func TestSMS(p *plan.Plan, to, lang, id string) SMS {
 	w := writer{Letter: Letter{Plan: *p}, lang: language(lang, p)}
-	return SMS{To: to, Text: w.fitToSMS("sms.text.test", w.office()), ID: id}
-}
-
-// smsSender names the office, and first the building if it has several.
-func (w writer) smsSender() string {
-	if site := w.building(); len(w.Plan.Sites) > 1 && site.ID != "" && site.Name.In(w.lang) != w.office() {
-		return join(", ", site.Name.In(w.lang), w.office())
-	}
-	return w.office()
-}
-
-// fitToSMS translates key, and shortens the office's name in it until the text fits one part, or two in another alphabet. It
-// drops words from the end of the name, and then the letters of the only word left.
-func (w writer) fitToSMS(key, office string, pairs ...string) string {
-	name := []rune(withoutDiacritics(office))
-	for {
-		sender := strings.TrimRight(string(name), " ,-")
-		text := withoutDiacritics(w.translate(key, append(pairs, "Office", sender)...))
-		if fitsSMS(text, maxLatinLength) || len(name) == 0 {
-			return text
-		}
-		if i := strings.LastIndexByte(string(name), ' '); i > 0 {
-			name = []rune(string(name)[:i])
-		} else {
-			name = name[:len(name)-1]
-		}
-	}
+	draft := smsDraft{names: []string{w.office()}}
+	draft.word = func(sender string) string { return w.translate("sms.text.test", "Office", sender) }
+	return SMS{To: to, Text: draft.fit(), ID: id}
 }
 
 // signReplacer also replaces the signs that take two places, or that SMSAPI reads as its own commands.
 var signReplacer = strings.NewReplacer(
 	"ł", "l", "Ł", "L", "„", `"`, "”", `"`, "“", `"`, "’", "'", "`", "'", "–", "-", "—", "-",
+	"…", "...", "«", `"`, "»", `"`, "‘", "'", "‚", "'", "−", "-", "§", "par.",
 	"[", "(", "]", ")", "{", "(", "}", ")", `\`, "/", "|", "/", "~", "-", "^", "",
 )
 

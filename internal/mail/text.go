@@ -151,11 +151,9 @@ func (w writer) facts() string {
 
 func (w writer) place() string {
 	d := w.venue()
-	parts := []string{w.office()}
+	parts := w.officeAndBuilding(w.Plan.Building(d))
 	if d.Address != "" { // the office's name would lead to its usual building
 		parts = []string{w.building().Address}
-	} else if site := w.Plan.Building(d); site.Name.In(w.lang) != w.office() {
-		parts = append(parts, site.Name.In(w.lang))
 	}
 	if d.Room != "" {
 		parts = append(parts, i18n.Say(w.lang, i18n.Room(d.Room)))

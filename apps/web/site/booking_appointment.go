@@ -261,7 +261,7 @@ func (v *bookingVisit) serveCalendarFile() {
 	b := facts.Building
 	if b.Address != "" { // calendars look the place up on a map, which knows no rooms
 		entry.Details += "\n" + v.t("mail.place", "Place", entry.Place)
-		entry.Place = commaList(b.Name.In(v.lang), b.Address)
+		entry.Place = ical.Location(b.Name.In(v.lang), b.Address)
 	}
 	if b.Map != "" {
 		entry.Details += "\n" + v.t("mail.map") + " " + b.Map
