@@ -123,6 +123,18 @@ func timesFrom(days []booking.Day, from queue.Moment, n int) []queue.Moment {
 	return all[max(0, end-n):end]
 }
 
+// timesNear returns the times to suggest in place of one. Its holder has planned for that day, so the day's own times
+// come first: those that follow, and earlier ones if these are too few.
+func (v *bookingVisit) timesNear(days []booking.Day, at queue.Moment) []queue.Moment {
+	day := indexOfDate(days, v.dateOf(at))
+	if day < 0 {
+		return timesFrom(days, at, suggestedTimes)
+	}
+	times := timesFrom(days[day:day+1], at, suggestedTimes)
+	later := timesFrom(days[day+1:], at, suggestedTimes-len(times))
+	return slices.Concat(times, later)
+}
+
 // choose shows the page of times as the address asks for it.
 func (v *bookingVisit) choose(c chooser) {
 	wrongAlso := v.hasWrongAlso(c)
@@ -148,6 +160,8 @@ func (v *bookingVisit) choose(c chooser) {
 	case c.isMove() && v.r.URL.Query().Has("at"):
 		v.askToMove(c, days)
 	case c.own.Phase == booking.Held:
+		v.showTimes(http.StatusOK, c, days, timesFocus{near: c.own.At})
+	case c.own.Displaced && indexOfDate(days, v.dateOf(c.own.At)) >= 0:
 		v.showTimes(http.StatusOK, c, days, timesFocus{near: c.own.At})
 	default:
 		v.showTimes(http.StatusOK, c, days, timesFocus{near: c.lapsedHold})
@@ -192,7 +206,7 @@ func (v *bookingVisit) askToMove(c chooser, days []booking.Day) {
 	v.render(http.StatusOK, "booking_move", p)
 }
 
-// showTaken refuses a time, and offers those after it.
+// showTaken refuses a time, and offers those near it.
 func (v *bookingVisit) showTaken(c chooser, at queue.Moment) {
 	if days, ok := v.freeDays(c); ok {
 		days = withoutTime(days, at) // the reply may be older than the refusal

@@ -22,7 +22,7 @@ const (
 // timesFocus is what the page of times begins with. The zero value suggests the first free times.
 type timesFocus struct {
 	refusal, why string        // keys; a refusal is the heading
-	near         queue.Moment  // where the suggested times begin
+	near         queue.Moment  // the suggested times are near it, and first on its day
 	day          calendar.Date // is unfolded in place of suggestions
 }
 
@@ -135,7 +135,7 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day, 
 		from, _ := calendar.ParseDate(v.r.URL.Query().Get("from"))
 		first = max(0, slices.IndexFunc(days, func(d booking.Day) bool { return !d.Date.Before(from) }))
 		if first == 0 { // only the first page suggests times
-			data.Suggested = v.byDay(c, timesFrom(days, focus.near, suggestedTimes))
+			data.Suggested = v.byDay(c, v.timesNear(days, focus.near))
 			data.WalkInDay = v.walkInDay(c, days)
 		}
 	}
