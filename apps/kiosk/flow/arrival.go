@@ -111,9 +111,11 @@ func (m Model) service() (entry, bool) {
 // code the service is still to be chosen.
 func (m *Model) queueInstead() {
 	service := m.visit.service
+	hasBooking := m.checkIn.isLater()
 	m.goHome()
 	if service != "" {
 		m.visit.service = service
+		m.visit.hasBooking = hasBooking
 		m.goTo(pageBefore)
 	}
 }

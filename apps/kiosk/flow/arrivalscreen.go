@@ -26,7 +26,6 @@ func (m Model) appointmentMessage() (phrase.Text, screen.Item) {
 		sit:            m.situation,
 		found:          m.checkIn.appointment,
 		lang:           m.visit.lang,
-		largeText:      m.visit.large,
 		offersOrdinary: m.checkIn.offersOrdinary(m.situation, m.scannedTicket()),
 		isDelayed:      m.checkIn.isDelayed(m.now),
 	}
@@ -45,21 +44,31 @@ func (m Model) alreadyArrivedMessage() (phrase.Text, screen.Item) {
 	return phrase.T("arrival.already", "Number", m.checkIn.number), note
 }
 
-// appointmentActions adds the row of pageAppointment and pageNoCode.
-func (f *frame) appointmentActions() {
-	var forward screen.Item
+// otherDayMessage adds the answer to a later day's code. With large text it may take several screens.
+func (f *frame) otherDayMessage(note screen.Item) {
+	note.Role = screen.Message
+	note.Rect = f.g.body(true)
+	parts := f.messageParts(note, note.Rect)
+	part := min(f.m.visit.part, len(parts)-1)
+	back, forward := f.appointmentButtons()
+	f.actions(pagingButtons(part, len(parts), back, forward))
+	f.add(parts[part])
+}
+
+// appointmentButtons returns the row of pageAppointment and pageNoCode.
+func (f *frame) appointmentButtons() (back, forward screen.Item) {
 	queuesWithoutCode := f.page == pageNoCode && f.m.canIssue()
 	if queuesWithoutCode || f.m.checkIn.offersOrdinary(f.m.situation, f.m.scannedTicket()) {
 		forward = button(idOrdinary, "ticket", "arrival.ordinary")
 	}
-	back := backButton()
+	back = backButton()
 	if f.m.checkIn.isMistyped() {
 		back.Label = phrase.T("arrival.correct")
 	}
 	if reportBack := f.m.reportBackButton(); reportBack.ID != "" {
 		forward = reportBack
 	}
-	f.actions(back, forward)
+	return back, forward
 }
 
 // arrivalBlocks returns the blocks that open the screen before an appointment's ticket.

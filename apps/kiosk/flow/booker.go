@@ -39,6 +39,7 @@ type comeBack struct {
 	refreshedAt queue.Moment  // when Refresh was last sent
 	id          booking.ID    // of the last request
 	token       booking.Token // of that request
+	wanted      queue.Moment  // the time of that request
 	from        page          // the page on which that request was made
 	isPending   bool          // that request has no answer yet
 	failureKey  string        // catalogue key that says why there is no booking
@@ -59,6 +60,11 @@ func (k *booker) updateOffer(sit situation, e entry, priority bool) []Intent {
 	if k.offer != 0 && k.offer != times.later {
 		k.otherDay = times.later
 	}
+	// Whoever has asked for a later day in vain has chosen that day, so it takes the place of today.
+	if k.wanted != 0 && k.otherDay != 0 && sit.date(k.otherDay) == sit.date(k.wanted) {
+		k.offer = k.otherDay
+		k.otherDay = 0
+	}
 	needsNews := sit.isStale(times.checkedAt) && sit.isStale(k.refreshedAt)
 	if !needsNews {
 		return nil
@@ -71,7 +77,7 @@ func (k *booker) updateOffer(sit situation, e entry, priority bool) []Intent {
 func (k *booker) request(c booking.BookAtKiosk, random queue.TicketID, from page) []Intent {
 	token := booking.Token(queue.StatusCode(random))
 	c.Booking = token.ID()
-	k.comeBack = comeBack{id: c.Booking, token: token, from: from, isPending: true}
+	k.comeBack = comeBack{id: c.Booking, token: token, wanted: c.At, from: from, isPending: true}
 	return []Intent{feed.Send{Tag: bookTag + string(c.Booking), Command: c}}
 }
 

@@ -107,6 +107,9 @@ func (c checkIn) isMistyped() bool { return c.outcome == outcomeUnknownCode && !
 // isDue reports whether the ticket that the person is about to take is for an appointment.
 func (c checkIn) isDue() bool { return c.outcome == outcomeDue }
 
+// isLater reports whether the appointment stands, but its time has not come.
+func (c checkIn) isLater() bool { return c.outcome == outcomeTooEarly || c.outcome == outcomeOtherDay }
+
 // keepsBookedTime reports whether that ticket would wait from the booked time, or with priority from before it.
 func (c checkIn) keepsBookedTime(sit situation) bool {
 	return c.isDue() && !sit.issuesOffline() && !sit.facts.isTooLate(c.at, sit.now)
@@ -123,9 +126,8 @@ func (c checkIn) isSpent(t public.Ticket) bool {
 // offersOrdinary reports whether somebody whose appointment is not due can queue for its service now.
 // earlier is the ticket that the code has given already, if any.
 func (c checkIn) offersOrdinary(sit situation, earlier public.Ticket) bool {
-	isLater := c.outcome == outcomeTooEarly || c.outcome == outcomeOtherDay
 	isGone := c.outcome == outcomeCancelled || c.outcome == outcomeWithdrawn || c.isSpent(earlier)
-	if !isLater && !isGone {
+	if !c.isLater() && !isGone {
 		return false
 	}
 	e, listed := findService(sit.menu(), c.entry.service)

@@ -7,6 +7,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -16,7 +17,6 @@ type checkInMessage struct {
 	sit            situation
 	found          appointment
 	lang           string
-	largeText      bool
 	offersOrdinary bool // the page has the button for an ordinary ticket
 	isDelayed      bool // see checkIn.isDelayed
 }
@@ -57,19 +57,24 @@ func (c checkInMessage) otherDay() (phrase.Text, screen.Item) {
 	name := phrase.Words(a.entry.name.In(c.lang))
 	further := names(a.entry.within(p, day, a.scope).also, c.lang)
 	where := answer.Places(public.PlacesWithin(p, day, service, a.scope), c.lang)
-	more := slices.Concat([]phrase.Text{name}, further, where)
-
-	// A kiosk may be stolen, so it cannot cancel the appointment. Whoever queues today is told that it still
-	// stands. Large text has room for that only in a short message.
-	isShort := len(more) <= 2 && !a.byOffice
-	if c.offersOrdinary && (!c.largeText || isShort) {
-		more = slices.Insert(more, 0, phrase.T("arrival.stays"))
-	}
+	cancelling := c.howToCancel(day.Place(a.entry.service).Site)
+	more := slices.Concat(cancelling, []phrase.Text{name}, further, where)
 	if a.byOffice { // its holder may have come at the old time
 		more = slices.Insert(more, 0, c.laterDayText(a.at))
 		return messageWithTitle("kiosk.sorry", "calendar", phrase.T("paper.office_moved"), more...)
 	}
 	return messageWithTitle("arrival.other_day_title", "calendar", c.laterDayText(a.at), more...)
+}
+
+// howToCancel says how to give up a later day's appointment. A kiosk may be stolen, so it cannot cancel one itself.
+func (c checkInMessage) howToCancel(site plan.SiteID) (lines []phrase.Text) {
+	if c.offersOrdinary {
+		lines = append(lines, phrase.T("arrival.stays"))
+	}
+	if phone := c.sit.facts.plan.PhoneOf(site); phone != "" {
+		return append(lines, phrase.T("arrival.cancel_by_call", "Phone", phone))
+	}
+	return append(lines, phrase.T("arrival.cancel"))
 }
 
 func (c checkInMessage) elsewhere() (phrase.Text, screen.Item) {

@@ -17,7 +17,8 @@ import (
 func (m Model) bookableService() (entry, bool) {
 	p := m.visit.page
 	showsOffer := p == pageBefore || p == pageWhy || p == pageSorry
-	if !showsOffer || !m.inContact || m.checkIn.isDue() {
+	hasBooking := m.checkIn.isDue() || m.visit.hasBooking
+	if !showsOffer || !m.inContact || hasBooking {
 		return entry{}, false
 	}
 	e, listed := findService(m.facts.menu, m.visit.service)

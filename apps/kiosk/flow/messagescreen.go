@@ -56,7 +56,11 @@ func (f *frame) messagePage() {
 	case pageGiveBack:
 		f.actions(backButton(), screen.Item{ID: idGiveBack, Label: phrase.T("site.give_up_yes"), Glyph: "undo"})
 	case pageAppointment, pageNoCode:
-		f.appointmentActions()
+		if f.m.checkIn.outcome == outcomeOtherDay {
+			f.otherDayMessage(note)
+			return
+		}
+		f.actions(f.appointmentButtons())
 	}
 	if f.page == pageHelp || f.page == pageNoCode { // where to go is the answer, so those lines are large; see Headline
 		note.Value = strconv.Itoa(len(f.m.frontOfficeDirections()))

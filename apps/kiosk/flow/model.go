@@ -54,6 +54,7 @@ type visit struct {
 	usedKeys    bool // a key was used: the focus is shown
 	touchedAt   queue.Moment
 	pageShownAt queue.Moment
+	hasBooking  bool // for the service, so that no further one is offered
 	refusal     queue.Code
 	ticket      ticket
 

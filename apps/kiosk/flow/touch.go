@@ -305,6 +305,7 @@ func (m *Model) goBack() {
 		return
 	case v.page == pageBefore || v.page == pageWhy:
 		v.service = ""
+		v.hasBooking = false
 		v.priority = false
 		v.needs = nil
 		m.booker.forgetPerson()

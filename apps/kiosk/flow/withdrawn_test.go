@@ -38,15 +38,6 @@ func TestAWithdrawnVisitIsNeverConfirmed(t *testing.T) {
 	}
 }
 
-func TestWhoComesOnAnEarlierDayLearnsThatTheVisitStays(t *testing.T) {
-	k := bookedKiosk()
-	k.ScanCode(kiosktest.Friday)
-	reads(t, k, "appointment", "does not cancel")
-	if k.Announce(plan.CalendarEntry{What: plan.Closed}); strings.Contains(written(k), "does not cancel") {
-		t.Errorf("got %s, want no word of a ticket that cannot be had", written(k))
-	}
-}
-
 func TestARestartedKioskKnowsOfAWithdrawal(t *testing.T) {
 	k := bookedKiosk()
 	k.Announce(plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"d2", "d3"}}, During: kiosktest.Hours(10, 11)})

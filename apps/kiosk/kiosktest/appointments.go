@@ -148,6 +148,10 @@ func arrivalScenes() []Scene {
 		{"other-day-several", "appointment", func(k *Kiosk) { k.Show(k.BookSeveral(At(72+12, 0), "pl")) }},
 		{"office-cancelled", "appointment", func(k *Kiosk) { k.Show(k.CancelByOffice(OnTime)) }},
 		{"other-day", "appointment", func(k *Kiosk) { k.Show(Friday) }},
+		{"other-day-phone", "appointment", func(k *Kiosk) {
+			k.Adopt(func(p *plan.Plan) { p.Sites[0].Phone = "22 708 91 01" })
+			k.Show(Friday)
+		}},
 		{"cancelled", "appointment", func(k *Kiosk) { k.Show(Cancelled) }},
 		{"already", "appointment", func(k *Kiosk) {
 			k.arrive(OnTime)
