@@ -18,6 +18,7 @@ type Board struct {
 	Calls   []Shown  `json:"calls,omitempty"`   // the newest first
 	Parked  []Shown  `json:"parked,omitempty"`  // apart from Calls, where an earlier release would take them for calls
 	Last    []Called `json:"last,omitempty"`    // the last few of each department, the newest first
+	Recent  []Called `json:"recent,omitempty"`  // see RecentCalls
 	Dropped []Called `json:"dropped,omitempty"` // still waiting when the day closed, for an hour
 	Dangers []Danger `json:"dangers,omitempty"`
 
@@ -121,6 +122,7 @@ func readBoard(s *office.State, answers Answers) Board {
 	}
 	if q.Day.Open {
 		b.readCalls(q, at)
+		b.Recent = RecentCalls(q, at)
 		b.readQuotas(q)
 	} else {
 		b.readDropped(q, at)

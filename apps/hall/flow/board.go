@@ -11,6 +11,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 // Scene is the kind of content that the display shows.
@@ -47,7 +48,8 @@ type Board struct {
 	Caption  phrase.Text // above the first call, if that stands alone
 	ByRoom   bool        // the calls' large figures are rooms, and not desks
 	Again    []string    // the numbers that wait to be called again
-	Order    phrase.Text // who goes first
+	Recent   []string    // the numbers of the last minutes' calls that are over, newest first; they get only room that is free
+	Order    phrase.Text // who goes first; empty while nobody waits
 	Queues   []Queue
 	Turn     int        // counts on, for queues that need several pages
 	Upcoming []Upcoming // who comes next, in place of the queues
@@ -142,7 +144,12 @@ func (m Model) Board() Board {
 	isOpen := b.Scene == Calling || b.Scene == Welcome
 	if isOpen && !b.Layout.Alone() && !b.Stale.Long() {
 		b.Again = m.again
-		b.Order = answer.Order(m.hall)
+		if m.somebodyWaits() {
+			b.Order = answer.Order(m.hall)
+		}
+		if !b.Stale.On() { // a number may have been called again meanwhile
+			b.Recent = m.recentNumbers(calls)
+		}
 	}
 	switch layout := m.config.Layout; {
 	case layout == OverDesk:
@@ -162,6 +169,14 @@ func (m Model) Board() Board {
 		}
 	}
 	return b
+}
+
+// somebodyWaits reports whether a ticket of the hall's queues is still to be called today.
+func (m Model) somebodyWaits() bool {
+	return slices.ContainsFunc(m.live, func(one public.Standing) bool {
+		t := one.With(m.forecasts.Forecast(), m.now)
+		return t.Phase == queue.Waiting && t.Risk != public.NotToday
+	})
 }
 
 // isByRoom is Board.ByRoom. Whoever reads the display over a desk has found the room already.

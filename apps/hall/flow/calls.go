@@ -41,6 +41,10 @@ const (
 // noticeDurations is how long a call that came to nothing stays. Whoever was absent must have time to come back and read it.
 var noticeDurations = map[callState]time.Duration{withdrawn: 30 * time.Second, absent: 5 * time.Minute, missed: 5 * time.Minute}
 
+// maxNoticeAge is how late the display may learn that a call came to nothing, and still say so. After a restart or
+// an outage it catches up with what happened long ago.
+const maxNoticeAge = 5 * time.Minute
+
 func (c call) isAtDesk() bool { return c.state == called || c.state == serving }
 
 // isAwaited is queue.State.Unanswered, at any time after the state was read.
@@ -140,25 +144,44 @@ func (m Model) againIn(answers public.Answers) (numbers []string) {
 func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
 	t, _ := s.Ticket(c.ticket)
 	before := c.state
+	withdrawal := slices.IndexFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn })
+	var happenedAt queue.Moment
 	switch {
 	case t.Phase == queue.Called || t.Phase == queue.Serving: // in another hall
 		return c, false
-	case slices.ContainsFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn }):
+	case withdrawal >= 0:
 		c.state = withdrawn
+		happenedAt = cmp.Or(releasedAt(t, s.Calls[withdrawal]), m.now)
 		c.waits = t.Phase == queue.Waiting
 	// The holder was marked absent after this call. Zero is ruled out first, since c.to.At is zero too for a second matter.
 	case t.Phase == queue.Waiting && t.AbsentAt != 0 && t.AbsentAt >= c.to.At:
 		c.state = absent
+		happenedAt = t.AbsentAt
 	case t.Phase == queue.Missed:
 		c.state = missed
+		happenedAt = t.EndedAt
 	default:
 		return c, false
 	}
 	if c.state != before {
+		if m.now.Since(happenedAt) >= maxNoticeAge {
+			return c, false
+		}
 		c.unheard = m.awaitsVoice(c)
 		c.since = m.now
 	}
 	return c, !c.isExpired(m.now)
+}
+
+// releasedAt returns when the desk let a ticket go after a call, or zero if the ticket's history does not say.
+func releasedAt(t queue.Ticket, c queue.Call) queue.Moment {
+	for _, move := range t.Moves {
+		isAtDesk := move.Phase == queue.Called || move.Phase == queue.Serving
+		if move.At > c.At && !isAtDesk {
+			return move.At
+		}
+	}
+	return 0
 }
 
 func (m Model) call(no uint64) (call, bool) {

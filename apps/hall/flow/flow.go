@@ -83,9 +83,10 @@ type Model struct {
 
 	calls      []call // newest first
 	parked     []call
-	again      []string     // see Board.Again
-	lastCallNo uint64       // the newest call processed
-	voiceQueue []queuedCall // oldest first
+	recent     []public.Called // of all halls
+	again      []string        // see Board.Again
+	lastCallNo uint64          // the newest call processed
+	voiceQueue []queuedCall    // oldest first
 	voice      voice
 	soundTest  soundTest
 	news       newsReader

@@ -233,6 +233,7 @@ func TestTheBoardDoesNotTellWhoHasPriority(t *testing.T) {
 		s := layoutTown(t, WholeHall, 0)
 		s.mustApply(queue.IssueTicket{Ticket: ticketID(1), Service: "a1", Class: class, Source: queue.FromKiosk, Lang: "pl"})
 		s.mustApply(queue.CallNext{Desk: "d1"})
+		s.mustApply(queue.IssueTicket{Ticket: ticketID(2), Service: "a1", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"})
 		s.news()
 		return s.m.Board()
 	}

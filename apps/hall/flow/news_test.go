@@ -160,7 +160,7 @@ func TestWhatIsShownIsSaidOnce(t *testing.T) {
 // Whoever adds to the board must decide whether it is said.
 func TestEachPartOfTheBoardIsSaidOrIsNoNews(t *testing.T) {
 	const said = "Scene Message Translations Calls Again Caption Queues Upcoming Greeting Stale "
-	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Faults PhoneAddress Series Legible Ahead Notices ByRoom Order"
+	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Faults PhoneAddress Series Legible Ahead Notices ByRoom Order Recent"
 	for _, f := range reflect.VisibleFields(reflect.TypeFor[Board]()) {
 		if !slices.Contains(strings.Fields(said+noNews), f.Name) {
 			t.Errorf("Board.%s is new: if it tells residents something, add it to shownNews and allNews; then list it here", f.Name)

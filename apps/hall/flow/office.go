@@ -59,6 +59,7 @@ func (m Model) readState(whole *office.State) Model {
 	m.firstTicket = public.FirstTicket(&s.Day, m.servicesIn(s))
 	m.live = m.liveIn(s, answers)
 	m.parked = m.parkedIn(s)
+	m.recent = public.RecentCalls(s, m.now)
 	m.again = m.againIn(answers)
 	m.services = s.Plan.Services
 	m.dropped = m.droppedIn(s)

@@ -54,6 +54,7 @@ type View struct {
 	message  *message
 	stage    *stage
 	calls    *callList
+	recent   *recentList
 	greeting *greeting
 	logo     *widgets.Logo
 	clock    *clock
@@ -84,8 +85,9 @@ func (v *View) build(colour string) {
 		lightBackground: canvas.NewRectangle(paper[widgets.Ground]),
 		edge:            canvas.NewRectangle(dark[widgets.Line]),
 		band:            newBand(dark), message: newMessage(dark), stage: newStage(), calls: newCalls(dark), greeting: newGreeting(),
-		logo:  widgets.NewLogo(widgets.LogoView{}),
-		clock: newClock(), queues: newQueues(paper), upcoming: newUpcomingList(paper), week: newWeek(paper),
+		recent: newRecentList(dark),
+		logo:   widgets.NewLogo(widgets.LogoView{}),
+		clock:  newClock(), queues: newQueues(paper), upcoming: newUpcomingList(paper), week: newWeek(paper),
 		dropped: newDropped(), status: newFaultList(), phone: newPhone(), notes: newNotes(paper),
 	}
 	if !v.contrast {
@@ -100,6 +102,7 @@ func (v *View) build(colour string) {
 	}
 	v.root.Objects = []fyne.CanvasObject{
 		v.darkBackground, v.lightBackground, v.edge, in(dark, v.stage.box, v.calls.box, v.greeting.box, v.logo),
+		in(dimmed(dark), v.recent.box),
 		in(paper, v.clock.box, v.queues.box, v.notes.box, v.upcoming.box, v.week.box, v.dropped.box, v.status.box, v.phone.box), in(dark, v.band.box, v.message.box),
 	}
 }
@@ -159,7 +162,9 @@ func (v *View) arrange(size fyne.Size) {
 	position(v.darkBackground, p.darkPanel)
 	position(v.lightBackground, p.lightPanel)
 	position(v.edge, p.edge)
-	v.arrangeCalls(p, n)
+	recent := v.arrangeCalls(p, n)
+	v.recent.arrange(b, recent, p.unit)
+	p.greeting.h -= recent.area.h
 	v.greeting.arrange(p)
 	setVisible(v.logo, b.Office != "" && p.logo.h > 0)
 	position(v.logo, p.logo)
@@ -184,8 +189,9 @@ func awaitedSize(p layout, n constraints) float32 {
 	return gridFor(p, n, n.awaited).textSize
 }
 
-// arrangeCalls lets one call fill the panel if it is the only one, or if it is legible only so.
-func (v *View) arrangeCalls(p layout, n constraints) {
+// arrangeCalls lets one call fill the panel if it is the only one, or if it is legible only so. It returns
+// the room that the calls leave to those that are over.
+func (v *View) arrangeCalls(p layout, n constraints) recentGrid {
 	b := v.board
 	g := gridFor(p, n, len(b.Calls))
 	larger := p.numberTextSize(n.numberEms) >= g.textSize
@@ -195,9 +201,19 @@ func (v *View) arrangeCalls(p layout, n constraints) {
 	setVisible(v.calls.box, calling && !single)
 	switch {
 	case !calling:
-	case single:
+		return recentGridFor(p, n, len(b.Recent), p.greeting.h*maxRecentShare)
+	case single && len(b.Calls) > 1: // even live calls are left out
 		v.stage.arrange(b, p)
-	default:
-		v.calls.arrange(b, g, p.unit)
+		return recentGrid{}
+	case single:
+		recent := recentGridFor(p, n, len(b.Recent), p.spareStageHeight(n))
+		v.stage.arrange(b, p.withStageShortened(recent.area.h))
+		return recent
 	}
+	v.calls.arrange(b, g, p.unit)
+	if g.all < len(b.Calls) || g.columns > 1 {
+		return recentGrid{}
+	}
+	last := g.rowAt(g.all - 1)
+	return recentGridFor(p, n, len(b.Recent), p.calls.y+p.calls.h-last.y-last.h)
 }

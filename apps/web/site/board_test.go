@@ -159,14 +159,14 @@ func TestBoardsHaveALimitOfTheirOwn(t *testing.T) {
 // The browser of a television of 2020 is Chromium 68. These lists have only what is older; look a word up before
 // you add it.
 const (
-	oldProperties = `align-content align-items animation background border border-color border-radius border-top bottom box-sizing clip
-		color cursor display fill flex flex-direction flex-wrap font-display font-family font-size font-weight height justify-content left
+	oldProperties = `align-content align-items animation background border border-color border-radius border-top border-width bottom box-sizing clip
+		color content cursor display fill flex flex-direction flex-wrap font-display font-family font-size font-weight height justify-content left
 		line-height list-style margin margin-bottom margin-left margin-right margin-top max-width min-height min-width object-fit
-		outline outline-offset overflow overflow-wrap padding padding-top position right src text-align text-decoration text-overflow top
+		outline outline-offset overflow overflow-wrap padding padding-top position right src text-align text-decoration text-overflow top transform
 		visibility -webkit-text-size-adjust white-space width word-spacing min-aspect-ratio max-aspect-ratio orientation`
-	oldSelectors = `root not last-child focus hover font-face keyframes media`
-	oldFunctions = `var url rect calc not`
-	oldUnits     = `px em rem vw vh s ms`
+	oldSelectors = `root not last-child focus hover before font-face keyframes media`
+	oldFunctions = `var url rect calc not rotate`
+	oldUnits     = `px em rem vw vh s ms deg`
 	oldMethods   = `getElementById getAttribute now max min abs random querySelector parse reload abort open send indexOf then call addEventListener
 		request`
 )

@@ -32,6 +32,7 @@ type boardScreen struct {
 	Crowd   string   // a class for the number of Calls
 	Heading string   // of their large figures, if they have any
 	Again   []string // the numbers that wait to be called again
+	Recent  []string // the numbers of the last minutes' calls that are over
 	Order   string   // who goes first
 	Queues  []boardQueue
 	Aside   bool   // it has the column of the queues, even if that is empty
@@ -134,10 +135,13 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 		v.showDropped(&s.Greeting, queues)
 	default:
 		s.Greeting = v.welcome(at, queues)
-		s.Order = v.say(answer.Order(at.hall))
+		if somebodyWaits {
+			s.Order = v.say(answer.Order(at.hall))
+		}
 		s.showAgain(calls, turn)
 		v.showQueues(&s, queues, turn)
 		v.showCalls(&s, calls, at.hall, turn)
+		v.showRecent(&s, at.hall)
 	}
 	hasUrgentNews := s.Alarm || s.Warning != "" || s.Greeting.Dropped != ""
 	if !isOverDesk && !isLost && !hasUrgentNews {
@@ -364,6 +368,25 @@ func (v *visit) showCalls(s *boardScreen, calls []public.Shown, hall public.Hall
 	}
 	if slices.ContainsFunc(s.Calls, func(c boardCall) bool { return c.Figure != "" }) {
 		s.Heading = v.say(answer.Heading(hall.ByRoom))
+	}
+}
+
+// recentInRow is how many calls that are over fit into a free row of board.css.
+const recentInRow = 4
+
+// showRecent puts the calls that are over into the rows that showCalls has left free. A greeting leaves one.
+func (v *visit) showRecent(s *boardScreen, hall public.Hall) {
+	freeRows := callLayouts[0].most - len(s.Calls)
+	if len(s.Calls) == 0 {
+		freeRows = 1
+	}
+	for _, c := range v.live.Board.Recent {
+		isInHall := slices.Contains(hall.Desks, c.Desk)
+		hasRow := slices.ContainsFunc(s.Calls, func(row boardCall) bool { return row.Number == c.Number })
+		hasRoom := len(s.Recent) < freeRows*recentInRow
+		if isInHall && c.IsRecent(v.now()) && !hasRow && hasRoom {
+			s.Recent = append(s.Recent, c.Number)
+		}
 	}
 }
 

@@ -65,7 +65,7 @@ func brandStyle(c brand.Colour) string {
 func boardStyle(c brand.Colour) string {
 	file, _ := assetFiles.ReadFile("assets/board.css") // embedded: it cannot fail
 	head, _, _ := strings.Cut(string(file), "@font-face")
-	return shades{"ground": c.Shade, "rule": c.Shade, "soft": c.Muted, "ink": c.Muted, "faint": c.Muted}.apply(head[strings.Index(head, ":root"):])
+	return shades{"ground": c.Shade, "rule": c.Shade, "soft": c.Muted, "dim": c.Muted, "ink": c.Muted, "faint": c.Muted}.apply(head[strings.Index(head, ":root"):])
 }
 
 // shades change the colours of variables, by name.

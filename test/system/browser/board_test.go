@@ -209,6 +209,11 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 	began := time.Now().Add(time.Duration(b.offset.Load()))
 	b.still.Store(&began) // or calls would count as answered while a slow machine looks
 	look("welcome", "/tv/main", label.Of("hall.welcome"))
+	b.issue("identity-card")
+	b.staff.Must(queue.CallNext{Desk: citizensDesk})
+	b.staff.Must(queue.StartServing{Desk: citizensDesk})
+	b.staff.Must(queue.FinishServing{Desk: citizensDesk})
+	look("recent", "/tv/main?lang=uk", `class="recent"`)
 	look("desk-free", "/tv/3?lang=uk", label.In("uk", "hall.desk", "Number", "3"))
 	for i, d := range b.plan.Desks {
 		if d.ID != citizensDesk {
@@ -223,6 +228,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 			b.staff.Must(queue.StartServing{Desk: d.ID})
 		case 2:
 			b.staff.Must(queue.ReportAbsent{Desk: d.ID})
+			look("recent-calls", "/tv/main", "calls few")
 		case 4:
 			b.still.Store(new(began.Add(90 * time.Second)))
 		case 5:
