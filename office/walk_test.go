@@ -118,7 +118,8 @@ func (w *walker) command(t *rapid.T) queue.Command {
 	case 15, 16:
 		return queue.FinishServing{Desk: desk}
 	case 17, 18:
-		return queue.ReportAbsent{Desk: desk}
+		gone := rapid.SampledFrom([]queue.TicketID{"", "", id, w.inHand(desk, id)}).Draw(t, "gone")
+		return queue.ReportAbsent{Desk: desk, Gone: gone}
 	case 19, 20:
 		until := rapid.SampledFrom([]int{-1, 0, 1, 10_000, 900_000}).Draw(t, "until")
 		return queue.ParkTicket{Desk: desk, Until: w.now + queue.Moment(until)}

@@ -67,6 +67,9 @@ var sentences = []sentence{
 	queueSentence(aDesk+"starts", func(_ *Script, w []string) queue.Command { return queue.StartServing{Desk: deskOf(w)} }),
 	queueSentence(aDesk+"finishes", func(_ *Script, w []string) queue.Command { return queue.FinishServing{Desk: deskOf(w)} }),
 	queueSentence(aDesk+"reports absent", func(_ *Script, w []string) queue.Command { return queue.ReportAbsent{Desk: deskOf(w)} }),
+	queueSentence(aDesk+"reports "+aTicket+" gone", func(s *Script, w []string) queue.Command {
+		return queue.ReportAbsent{Desk: deskOf(w), Gone: s.findTicket(w[1]).ID}
+	}),
 	queueSentence(aDesk+"parks (-?\\d+) min", func(s *Script, w []string) queue.Command {
 		n, _ := strconv.Atoi(w[1])
 		return queue.ParkTicket{Desk: deskOf(w), Until: s.now.Add(time.Duration(n) * time.Minute)}

@@ -35,3 +35,7 @@ const ChoiceLevel = 16
 
 // EvacuationLevel is the feature level from which an evacuation makes nobody late for an appointment.
 const EvacuationLevel = 16
+
+// secondThoughtsLevel is the feature level at which a called ticket can be reported gone, and undoing a call gives
+// fresh time to undo the finish before it.
+const secondThoughtsLevel = 18

@@ -12,9 +12,23 @@ func (t *Ticket) AwaitsSecondCall() bool {
 	return t.Phase == Waiting && calledInVain && !askedForTimeSince
 }
 
-// reportGone ends a ticket as missed without its second call, when a clerk reports that the resident has left. Her desk
-// must be free, and allowed to make that call now.
+// MayHaveGone reports whether a desk can report a ticket's holder gone before a second call is due. The desk must have
+// called the ticket itself, at a time when its holder had to be there.
+func (s *State) MayHaveGone(desk plan.DeskID, t Ticket) bool {
+	if !s.AtLevel(secondThoughtsLevel) || t.Desk != desk {
+		return false
+	}
+	if t.Phase == Called {
+		return s.hadToAnswer(&t)
+	}
+	return t.AwaitsSecondCall()
+}
+
+// reportGone ends a ticket as missed without a further call, when a clerk reports that the resident has left.
 func (s *State) reportGone(desk plan.DeskID, id TicketID, at Moment) ([]Event, *Refusal) {
+	if t, _ := s.InHand(desk); t.ID == id && s.MayHaveGone(desk, t) {
+		return s.reportCalledGone(desk, at)
+	}
 	d, t, r := s.deskAndTicket(desk, id)
 	switch {
 	case r != nil:
@@ -23,15 +37,44 @@ func (s *State) reportGone(desk plan.DeskID, id TicketID, at Moment) ([]Event, *
 		return nil, refuse(WrongRequest, "field", "desk")
 	case d.Ticket != "":
 		return nil, s.busyRefusal(d)
-	case !t.AwaitsSecondCall(), at < s.offeredAgain(t): // the second call is due only after a pause
-		return nil, t.wrongPhase()
+	}
+	if !s.MayHaveGone(desk, *t) {
+		if r := s.checkSecondCall(desk, t, at); r != nil {
+			return nil, r
+		}
+	}
+	return s.missGone(d, t, at)
+}
+
+func (s *State) reportCalledGone(desk plan.DeskID, at Moment) ([]Event, *Refusal) {
+	d, t, r := s.currentTicket(desk, Called)
+	if r != nil {
+		return nil, r
+	}
+	events, r := s.missGone(d, t, at)
+	if r != nil {
+		return nil, r
+	}
+	d.Ticket = ""
+	t.AbsentAt = at
+	return events, nil
+}
+
+// checkSecondCall refuses a ticket whose second call the desk could not make now.
+func (s *State) checkSecondCall(desk plan.DeskID, t *Ticket, at Moment) *Refusal {
+	if !t.AwaitsSecondCall() || at < s.offeredAgain(t) { // the second call is due only after a pause
+		return t.wrongPhase()
 	}
 	shift, c := s.Shift(desk), s.Candidate(t)
 	if !shift.Allows(&c) || !shift.MayCall(s.Candidates(), &c, int64(at)) {
-		return nil, refuse(WrongRequest, "field", "ticket")
+		return refuse(WrongRequest, "field", "ticket")
 	}
+	return nil
+}
+
+func (s *State) missGone(d *Desk, t *Ticket, at Moment) ([]Event, *Refusal) {
 	if r := s.move("absent", d, t, Missed, s.historyEntry(d, at, TicketMissed{})); r != nil {
 		return nil, r
 	}
-	return []Event{TicketMissed{Ticket: t.ID, Number: t.Number(), Desk: desk}}, nil
+	return []Event{TicketMissed{Ticket: t.ID, Number: t.Number(), Desk: d.ID}}, nil
 }

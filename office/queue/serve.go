@@ -26,7 +26,8 @@ type FinishServing struct {
 type ReportAbsent struct {
 	Desk plan.DeskID `json:"desk"`
 
-	// Gone names a ticket that awaits its second call, in place of the one in hand. It ends without that call.
+	// Gone names a ticket whose holder has left, so that it is missed without a further call. It must be due for its
+	// second call, or one of which MayHaveGone holds.
 	Gone TicketID `json:"gone,omitempty" level:"17"`
 }
 
@@ -143,9 +144,7 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 	to := Waiting
 	entry := s.historyEntry(d, at, TicketAbsent{})
 	calls := t.Calls - s.quickRecalls(t)
-	// Nobody has to be here in a break, before opening or before the booked time, so such calls do not count.
-	calledWhileClosed := s.Day.Of(t.Service).HoldAt(t.CalledAt).Has(t.CalledAt)
-	if calledWhileClosed || t.IsEarly(t.CalledAt) {
+	if !s.hadToAnswer(t) {
 		calls = 0
 	} else if calls > s.callsBeforeMissed(d) {
 		to, entry = Missed, s.historyEntry(d, at, TicketMissed{})
@@ -159,6 +158,13 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return []Event{TicketMissed{Ticket: t.ID, Number: t.Number(), Desk: d.ID}}, nil
 	}
 	return []Event{TicketAbsent{Ticket: t.ID, Number: t.Number(), Desk: d.ID, Again: s.OfferedAgain(*t)}}, nil
+}
+
+// hadToAnswer reports whether a ticket's last call counts. Nobody has to be here in a break, before opening or before
+// the booked time.
+func (s *State) hadToAnswer(t *Ticket) bool {
+	calledWhileClosed := s.Day.Of(t.Service).HoldAt(t.CalledAt).Has(t.CalledAt)
+	return !calledWhileClosed && !t.IsEarly(t.CalledAt)
 }
 
 // quickRecallPeriod is the period in which a recall counts as part of the previous call, which has barely

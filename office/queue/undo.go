@@ -21,6 +21,9 @@ type LastMove struct {
 	Rows   []Row `json:"rows,omitempty"`   // what it added to each service's row; never modified in place
 	Helped bool  `json:"helped,omitempty"` // Desk.Helped before it
 
+	// Renewed is when the call after a finish was undone. The time to undo the finish counts from then.
+	Renewed Moment `json:"renewed,omitempty"`
+
 	// For a correction.
 	Through int    `json:"through,omitempty"` // its last line in the history
 	Holder  *Saved `json:"holder,omitempty"`  // the ticket that got the visit; never modified in place
@@ -150,7 +153,7 @@ func (s *State) undoPeriod(last LastMove) time.Duration {
 
 // isUndoable reports whether a move is recent enough to be undone.
 func (s *State) isUndoable(last LastMove, at Moment) bool {
-	return at.Since(last.At) <= s.undoPeriod(last)
+	return at.Since(max(last.At, last.Renewed)) <= s.undoPeriod(last)
 }
 
 // lastMoves calls f for the latest undo record of each desk and each sender without one.
@@ -247,8 +250,21 @@ func (c Undo) apply(s *State, at Moment) ([]Event, *Refusal) {
 	var events []Event
 	if last.What == "call" {
 		events = s.withdraw(t.ID, c.Desk, last.At)
+		s.renewFinish(d, last, at)
 	}
 	return append(events, MoveUndone{What: last.What, Ticket: t.ID, Number: t.Number(), Desk: c.Desk}), nil
+}
+
+// renewFinish gives a clerk who has undone a call fresh time to undo the finish that led to it. The call must have come
+// within the finish's own period, so calling and undoing cannot keep an old visit within reach.
+func (s *State) renewFinish(d *Desk, call LastMove, at Moment) {
+	finish := d.Last
+	if !s.AtLevel(secondThoughtsLevel) || finish == nil || finish.What != "finish" {
+		return
+	}
+	if call.At.Since(finish.At) <= s.undoPeriod(*finish) {
+		finish.Renewed = at
+	}
 }
 
 // checkUndo refuses to undo a move that later changes depend on.
