@@ -203,7 +203,9 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	case o.Advice.Cause == Absence: // it stays Closed
 	case at >= r.lastTicket && at < r.hours.Closes: // the tickets have ended, but not the hours
 		// A stop for the rest of the day ends the appointments too, unless it is only a pause.
-		o.ByAppointment = r.byAppointment && (!stoppedWithoutTime || r.stop.Pause)
+		areKept := !stoppedWithoutTime || r.stop.Pause
+		nobodyReturns := o.Advice.Cause == ClerkLeft || o.Back >= r.hours.Closes
+		o.ByAppointment = r.byAppointment && areKept && !nobodyReturns
 	case refusal == nil && gives:
 		o.Status, o.Until = Open, r.ticketsUntil(at)
 		o.Wait, o.Sooner = r.expected(f, at)

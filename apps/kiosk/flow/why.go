@@ -145,9 +145,22 @@ func (m Model) explainPause(e entry) (phrase.Text, []phrase.Text) {
 		}
 	}
 	if e.stop.Pause && len(m.facts.plan.OffersOf(e.service)) > 0 {
-		texts = append(texts, phrase.T("pause.appointments_stand"))
+		texts = append(texts, m.appointmentsDuringPause(e)...)
 	}
 	return texts[0], texts[1:]
+}
+
+// appointmentsDuringPause reassures those who have booked, but only if somebody will serve them today.
+func (m Model) appointmentsDuringPause(e entry) []phrase.Text {
+	now := e.ordinary.With(m.forecasts.Forecast(), m.now)
+	closes := min(m.facts.day.Of(e.service).Closes, m.facts.day.Closes)
+	switch {
+	case now.Advice.Given(), now.Unattended(), now.Back >= closes:
+		return nil
+	case now.Back != 0:
+		return []phrase.Text{phrase.T("pause.appointments_from", "Time", m.formatTime(now.Back))}
+	}
+	return []phrase.Text{phrase.T("pause.appointments_stand")}
 }
 
 var comeOnKeys = [...]string{

@@ -77,11 +77,19 @@ func (pb *pageBuilder) servicePage() {
 			facts = append(facts, fact("pause.fact_by", phrase.T("hall.desk", "Number", itoa(desk.Number))))
 		}
 		if stop.Pause && len(pb.office.Queue.Plan.OffersOf(pb.service)) > 0 {
-			facts = append(facts, fact("pause.fact_appointments", phrase.T("pause.fact_stand")))
+			facts = append(facts, fact("pause.fact_appointments", pb.keptAppointments()))
 		}
 		action = resumeService
 	}
 	pb.addDetails(pb.serviceTable(status, pb.service), phrase.Words(pb.serviceName(pb.service)), facts, pb.actionButton("stop", action, firstKey))
+}
+
+// keptAppointments says what becomes of the appointments of a paused service.
+func (pb *pageBuilder) keptAppointments() phrase.Text {
+	if pb.office.Queue.Stages(pb.now).OfService(pb.service).Lapse == queue.DeskVacated {
+		return phrase.T("pause.fact_unserved")
+	}
+	return phrase.T("pause.fact_stand")
 }
 
 func (pb *pageBuilder) deskPage() {
