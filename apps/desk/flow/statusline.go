@@ -25,7 +25,7 @@ func (m *Model) statusLine() viewmodel.Line {
 	case w.Question.IsOpen() && !m.hasForm():
 		return m.currentPrompt().Line(w)
 	case !w.Status.Text.Empty():
-		return viewmodel.Line{Weight: w.Status.Weight, Text: w.Status.Text}
+		return viewmodel.Line{Weight: w.Status.Weight, Text: w.Status.Text, Items: m.attention.StatusAnswers(w)}
 	case w.Question.IsOpen():
 		return viewmodel.Line{Quiet: true}
 	}

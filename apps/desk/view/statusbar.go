@@ -91,10 +91,14 @@ func (l *statusBar) showUndo(s viewmodel.Screen) {
 	it, _ := s.Item(string(action.Undo))
 	offered := !it.Off && len(it.Detail) > 0
 	setVisible(offered, l.undo)
-	if offered {
-		label := say(s, phrase.T("desk.undo_what", "What", say(s, it.Detail[0])))
-		l.undo.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconUndo, Label: label, Size: plainTextSize})
+	if !offered {
+		return
 	}
+	label := it.Label
+	if label.Key == "desk.do.undo" { // any other label already says what comes back
+		label = phrase.T("desk.undo_what", "What", say(s, it.Detail[0]))
+	}
+	l.undo.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconUndo, Label: say(s, label), Size: plainTextSize})
 }
 
 // maxLineLength limits the status text, in characters. A long note can be read in full in the list

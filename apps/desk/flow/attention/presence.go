@@ -83,7 +83,7 @@ func (m *Model) KeepsVisit(w part.Window, a action.Action) bool {
 }
 
 func endsVisit(a action.Action) bool {
-	return slices.Contains([]action.Action{action.Step, action.Next, action.Finish, action.FinishAs, action.Absent, action.Accept}, a)
+	return slices.Contains([]action.Action{action.Step, action.Next, action.Finish, action.FinishAs, action.Absent, action.HasGone, action.Accept}, a)
 }
 
 // AdjustSteps keeps the buttons and the hint from promising what KeepsVisit would prevent.

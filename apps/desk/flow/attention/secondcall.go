@@ -6,7 +6,6 @@ import (
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -88,8 +87,4 @@ func (m *Model) offersGone(w part.Window) bool {
 	}
 	_, busy := w.CurrentTicket()
 	return !busy && w.Level >= plan.StaffLevel
-}
-
-func (m *Model) reportGone(w part.Window) office.Command {
-	return queue.ReportAbsent{Desk: w.Seat.Desk, Gone: m.waiting.SecondCall}
 }

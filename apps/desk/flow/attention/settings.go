@@ -32,7 +32,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 		return part.Rule{When: part.WhileSeated, Do: part.Edits(m.confirmVisit)}
 	}
 	if a == action.HasGone {
-		return part.Rule{When: part.WhileWorking(part.OnlyIf(m.offersGone)), Command: m.reportGone}
+		return m.goneRule()
 	}
 	isOff := m.switchOf(a)
 	if isOff == nil {

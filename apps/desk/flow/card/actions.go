@@ -167,6 +167,9 @@ func addButtons(w part.Window, f *part.Form, t queue.Ticket) {
 		return
 	}
 	addBookButton(w, f, t)
+	if inHand, _ := w.CurrentTicket(); inHand.ID == t.ID {
+		f.Buttons(visit.GoneButton(w)...)
+	}
 	usual := usualAction(w, t)
 	var last []screen.Item // the usual action's button stands at the end
 	for _, a := range all {

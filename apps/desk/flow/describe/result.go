@@ -3,6 +3,7 @@ package describe
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
@@ -20,7 +21,7 @@ func Confirmation(w part.Window, done part.Sent, events []queue.Event) part.Stat
 	for _, e := range events {
 		switch e := e.(type) {
 		case queue.TicketAbsent:
-			text = phrase.T("desk.did.absent", "Number", e.Number, "Time", w.Clock(e.Again))
+			return absenceStatus(w, e)
 		case queue.HolderCorrected:
 			text = phrase.T("desk.did.holder", "Number", e.Number, "Holder", e.HolderNumber)
 		case queue.TicketCorrected:
@@ -38,6 +39,18 @@ func Confirmation(w part.Window, done part.Sent, events []queue.Event) part.Stat
 		return part.Status{}
 	}
 	return w.BriefStatus(text)
+}
+
+// goneOfferPeriod is how long after an absence the clerk is offered to say that the person has gone.
+const goneOfferPeriod = 30 * time.Second
+
+func absenceStatus(w part.Window, e queue.TicketAbsent) part.Status {
+	status := w.BriefStatus(phrase.T("desk.did.absent", "Number", e.Number, "Time", w.Clock(e.Again)))
+	if t, _ := w.Office.Ticket(e.Ticket); w.Office.MayHaveGone(w.Seat.Desk, t) {
+		status.Absent = t.ID
+		status.Until = w.Now.Add(goneOfferPeriod)
+	}
+	return status
 }
 
 func resultText(w part.Window, done part.Sent) phrase.Text {
@@ -89,6 +102,9 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 	case queue.PrintAgain:
 		return about("print")
 	case queue.Undo:
+		if t, ok := w.PreviousVisit(); ok {
+			return phrase.T("deskvisit.call_undone", "Number", done.Number, "Previous", t.Number(), "Key", action.Shortcut(action.Undo))
+		}
 		return about("undo")
 	case queue.ResumeService:
 		return phrase.T("pause.resumed")

@@ -33,7 +33,9 @@ func closeLine(w part.Window) viewmodel.Line {
 	t, busy := w.CurrentTicket()
 	if !busy {
 		yes.Label = phrase.T("desk.do.leave_and_close")
-		return viewmodel.Line{Text: phrase.T("desk.ask_leave"), Items: []screen.Item{yes, onlyClose, w.CancelButton()}}
+		l := leaveQuestion(w, yes)
+		l.Items = append(l.Items, onlyClose, w.CancelButton())
+		return l
 	}
 	l := viewmodel.Line{Weight: viewmodel.Warning, Text: phrase.T("desk.ask_close.serving", "Number", t.Number())}
 	if !w.IsAtDesk(t) {

@@ -48,7 +48,7 @@ func askLeaving(w part.Window) []part.Intent {
 	case isAsking(w, deskstatus.OnLeaving):
 		return w.Perform(action.Accept)
 	case !mayLock(w) && !isMissed(w):
-		return w.Send(withSignOut(w, queue.LeaveDesk{Desk: w.Seat.Desk})...)
+		return w.Send(withSignOut(w, leaveAsStated(w))...)
 	}
 	askOn(w, deskstatus.OnLeaving)
 	return nil
@@ -71,8 +71,8 @@ func isMissed(w part.Window) bool {
 	})
 }
 
-// OnlyConfirms reports whether the question Status needs no form: she cannot leave now, or nobody needs to know
-// when she is back.
+// OnlyConfirms reports whether the question Status needs no form: she cannot leave now, she has already said when
+// she is back, or nobody needs to know.
 func OnlyConfirms(w part.Window) bool {
 	in := deskstatus.Of(w.Question)
 	if !in.IsDeparture() {
@@ -81,7 +81,37 @@ func OnlyConfirms(w part.Window) bool {
 	if t, busy := w.CurrentTicket(); busy && (in.Occasion == deskstatus.OnLeaving || !w.IsAtDesk(t)) {
 		return true
 	}
-	return in.Back == deskstatus.Unstated && !isMissed(w)
+	return in.Back == deskstatus.Unstated && (statedReturn(w) != 0 || !isMissed(w))
+}
+
+// statedReturn returns the end of the clerk's break, if that is still to come and the office can keep it once she has left.
+func statedReturn(w part.Window) queue.Moment {
+	b, _ := w.CurrentBreak()
+	if b.Until <= w.Now || !w.SupportsStatus() {
+		return 0
+	}
+	return b.Until
+}
+
+// leaveAsStated returns the command that gives up the desk, and keeps what the clerk has said of her break.
+func leaveAsStated(w part.Window) queue.LeaveDesk {
+	until := statedReturn(w)
+	return queue.LeaveDesk{Desk: w.Seat.Desk, Until: until, NoTickets: until != 0 && w.BreakStopsTickets()}
+}
+
+// leaveQuestion returns the question whether to leave, with the answer for Enter. It names an hour that will be kept,
+// and lets a clerk who is going home instead stop the day's tickets.
+func leaveQuestion(w part.Window, yes screen.Item) viewmodel.Line {
+	l := viewmodel.Line{Text: phrase.T("desk.ask_leave"), Items: []screen.Item{yes}}
+	until := statedReturn(w)
+	if until == 0 {
+		return l
+	}
+	l.Text = phrase.T("deskvisit.ask_leave_until", "Time", w.Clock(until))
+	if _, ok := w.AllowsWhenIdle(action.StopLeave); ok {
+		l.Items = append(l.Items, w.Button(action.StopLeave))
+	}
+	return l
 }
 
 // LeaveLine returns the question about leaving, with the answer for Enter first and that for Esc last.
@@ -91,7 +121,7 @@ func LeaveLine(w part.Window) viewmodel.Line {
 	}
 	yes := w.Button(action.Leave)
 	yes.Primary = !yes.Off
-	l := viewmodel.Line{Text: phrase.T("desk.ask_leave"), Items: []screen.Item{yes}}
+	l := leaveQuestion(w, yes)
 	if why, busy := w.IsBusy(); busy {
 		l.Text = why
 	}
@@ -123,8 +153,11 @@ func Departure(w part.Window) []office.Command {
 }
 
 func leaveCommand(w part.Window) queue.LeaveDesk {
-	c := queue.LeaveDesk{Desk: w.Seat.Desk}
 	in := deskstatus.Of(w.Question)
+	if in.Back == deskstatus.Unstated {
+		return leaveAsStated(w)
+	}
+	c := queue.LeaveDesk{Desk: w.Seat.Desk}
 	if w.SupportsStatus() {
 		c.Until = w.BackAt(in.Absence)
 		c.NotToday = in.Back == deskstatus.NotToday

@@ -17,6 +17,8 @@ type Status struct {
 	Text   phrase.Text
 	Until  queue.Moment  // expiry; 0 means at the next action
 	Key    action.Action // the disabled key that the text explains, if any
+
+	Absent queue.TicketID // the ticket whose absence the text confirms, if its holder may have gone
 }
 
 // statusLifetime is how long a confirmation stays in the status line before the hint returns.

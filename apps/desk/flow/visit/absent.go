@@ -1,6 +1,7 @@
 package visit
 
 import (
+	"slices"
 	"time"
 
 	"okienko/apps/desk/flow/action"
@@ -58,7 +59,7 @@ func absenceLine(w part.Window) viewmodel.Line {
 	yes.Primary, yes.Label = true, phrase.T("desk.do.absent")
 	return viewmodel.Line{
 		Weight: viewmodel.Warning, Text: phrase.T("desk.ask_absent", "Number", t.Number(), "Ago", w.MinutesAgo(t.CalledAt)),
-		Items: []screen.Item{yes, w.BackButton("desk.do.back")},
+		Items: slices.Concat([]screen.Item{yes}, GoneButton(w), []screen.Item{w.BackButton("desk.do.back")}),
 	}
 }
 

@@ -88,8 +88,12 @@ func skippedTicket(w part.Window) (queue.TicketID, bool) {
 }
 
 func adjustUndoButton(w part.Window, it *screen.Item) {
-	if !it.Off {
-		it.Detail = undoDetail(w)
+	if it.Off {
+		return
+	}
+	it.Detail = undoDetail(w)
+	if t, ok := w.PreviousVisit(); ok && !mayUndoIssue(w) {
+		it.Label = phrase.T("deskvisit.bring_back", "Number", t.Number())
 	}
 }
 
@@ -100,7 +104,7 @@ func undoDetail(w part.Window) []phrase.Text {
 	}
 	last, _ := w.UndoableMove()
 	what := []phrase.Text{phrase.T("desk.undo."+last.What, "Number", last.Before.Number())}
-	left := last.At.Add(w.Office.Plan.Rules.UndoFor()).Add(-station.UndoMargin).Since(w.Now)
+	left := max(last.At, last.Renewed).Add(w.Office.Plan.Rules.UndoFor()).Add(-station.UndoMargin).Since(w.Now)
 	if left < 0 { // the start of serving can be undone for longer
 		return what
 	}

@@ -1,0 +1,36 @@
+package visit
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/office/queue"
+)
+
+// GoneButton returns the button that says that somebody has gone, if that can be said now.
+func GoneButton(w part.Window) []screen.Item {
+	if _, ok := w.AllowsWhenIdle(action.HasGone); !ok {
+		return nil
+	}
+	return []screen.Item{w.Button(action.HasGone)}
+}
+
+// ReportGone ends a ticket as missed. Like an absence, it asks first if the person is taken to be at the desk by now.
+func ReportGone(w part.Window, t queue.Ticket) []part.Intent {
+	gone := queue.ReportAbsent{Desk: w.Seat.Desk, Gone: t.ID}
+	isAnswer := w.Question.Kind == question.ConfirmAbsence
+	switch {
+	case t.Phase != queue.Called:
+	case w.Now.Since(t.CalledAt) < minVisitDuration: // she most likely means the person before
+		refuseBriefly(w, phrase.T(StillWalking, "Number", t.Number()))
+		return nil
+	case isAnswer && w.Question.Ticket != "":
+		return w.Send(gone, chosenCall(w))
+	case !isAnswer && !w.Office.Unanswered(t, w.Now):
+		w.Ask(question.ConfirmAbsence, "")
+		return nil
+	}
+	return w.Send(gone)
+}
