@@ -123,7 +123,8 @@ func TestEverythingByMouse(t *testing.T) {
 		}
 		for _, it := range s.Items {
 			twoClicks := it.ID == string(Next) && s.Hand.Number != "" && slices.Contains(reached, string(Finish))
-			if !it.Off && !twoClicks && !slices.Contains(reached, it.ID) {
+			followsAbsence := it.ID == string(HasGone) && slices.Contains(reached, string(Absent))
+			if !it.Off && !twoClicks && !followsAbsence && !slices.Contains(reached, it.ID) {
 				t.Errorf("%s: only a key does %q", name, i18n.Say("en", it.Label))
 			}
 		}
