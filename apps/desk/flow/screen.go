@@ -81,6 +81,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 		}
 	}
 	s.Items = append(s.Items, health.Keys(w)...)
+	s.Items = append(s.Items, visit.GoneButton(w)...)
 	visit.FillSteps(w, s)
 	m.attention.AdjustSteps(w, s)
 	s.Evacuation = m.alerts.Evacuation(w)

@@ -63,7 +63,7 @@ const (
 	Restart Action = "restart" // start the version that has been installed
 
 	GoesOn  Action = "goes_on"  // the long visit in the notice is still going on
-	HasGone Action = "has_gone" // the second call in the notice is needless
+	HasGone Action = "has_gone" // the person has left, so the ticket is not called again
 
 	Interpreter Action = "interpreter" // an interpreter is arranged for the appointment in the notice
 

@@ -104,6 +104,8 @@ func (s *script) addResult() {
 		return
 	case text.Empty() && breaks.IsOverdue(s.w):
 		says = s.say(l.Text)
+	case s.w.Status.Absent != "" && len(l.Items) > 0:
+		says = append(says, s.sayButton(l.Items[0])...)
 	}
 	if len(says) > 0 {
 		s.add(fact{about: aboutResult, says: says})
