@@ -139,7 +139,7 @@ func TestNoButtonMovesDuringAVisit(t *testing.T) {
 // controlsFor names the control that does the job of a key with no button or row of its own.
 var controlsFor = map[Action]Action{
 	Note: OpenCard, Needs: OpenCard, Break: DeskStatus, PauseTickets: DeskStatus, Continue: Transfer, Resume: Serve,
-	ListMissed: ListCalled, ListDone: ListCalled,
+	HasGone: Absent, ListMissed: ListCalled, ListDone: ListCalled,
 }
 
 // Whatever a key does now, a button, a tab or a row of the menu does too.
