@@ -101,6 +101,8 @@ type Booking struct {
 	Rung   bool         `json:"rung,omitempty"` // staff have told the holder
 	RungAt queue.Moment `json:"rung_at,omitempty"`
 
+	RingUntil queue.Moment `json:"ring_until,omitempty"` // with News, after a late mail: the time at which the holder may come
+
 	ReviewFrom queue.Moment `json:"review_from,omitempty"` // after a restore: it is not withdrawn before this
 }
 

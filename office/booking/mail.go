@@ -198,6 +198,9 @@ func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Even
 	case c.Trouble == MailDoubtful:
 		s.endDoubtfulClaim(m, now)
 	default:
+		if c.Trouble == "" {
+			s.noteSent(q, *m, now)
+		}
 		s.finishMail(*m, c.Trouble, now)
 	}
 	return nil, nil
@@ -206,9 +209,6 @@ func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Even
 // finishMail records the result of a mail or SMS, and removes it from the outbox. An empty trouble means that it was
 // sent.
 func (s *State) finishMail(m Mail, trouble Trouble, now queue.Moment) {
-	if trouble == "" {
-		s.noteSent(m)
-	}
 	if m.SMS {
 		s.recordSMSResult(m, trouble)
 	} else {

@@ -3,6 +3,7 @@ package booking
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -10,6 +11,12 @@ import (
 
 // A change by the office leaves News on its booking, until a mail or an SMS has gone out. While none is on its way, the
 // booking is on the list to ring, and keeps its contact even if it is cancelled. It is erased after KeepFor like any other.
+
+// shortNoticeLevel is the feature level from which a mail within shortNotice of the visit does not replace a call.
+const (
+	shortNoticeLevel = 18
+	shortNotice      = 4 * time.Hour
+)
 
 // MarkRung ticks a booking on the list to ring, or takes the tick back. A repeat changes nothing.
 type MarkRung struct {
@@ -54,7 +61,26 @@ func (s *State) ToRing(now queue.Moment) (list []Booking) {
 // MustRing reports whether a booking is on the list to ring, and not ticked.
 func (s *State) MustRing(b Booking, now queue.Moment) bool {
 	willTell := func(m Mail) bool { return m.Booking == b.ID && m.tellsOfChange() && s.isOnItsWay(m, now) }
-	return b.awaitsCall() && !b.Rung && !slices.ContainsFunc(s.Outbox, willTell)
+	return b.awaitsCall() && !b.Rung && !b.isLeftToTheMail(now) && !slices.ContainsFunc(s.Outbox, willTell)
+}
+
+// imminentTime returns the appointment's time, or the one before a move, if that is within shortNotice. It is the later if
+// both are, and zero if neither is.
+func (b *Booking) imminentTime(now queue.Moment) (imminent queue.Moment) {
+	for _, at := range []queue.Moment{b.At, b.Was} {
+		if now < at && at < now.Add(shortNotice) {
+			imminent = max(imminent, at)
+		}
+	}
+	return imminent
+}
+
+// IsMailedLate reports whether the News has been mailed, but so shortly before the visit that it may stay unread.
+func (b Booking) IsMailedLate() bool { return b.RingUntil != 0 }
+
+// isLeftToTheMail reports whether a late mail has gone out, and a call would no longer come in time.
+func (b *Booking) isLeftToTheMail(now queue.Moment) bool {
+	return b.IsMailedLate() && now >= b.RingUntil
 }
 
 // isOnItsWay reports whether a message can be expected to go out soon.
@@ -84,11 +110,15 @@ func (s *State) isRungToday(b *Booking, now queue.Moment) bool {
 	return b.Rung && s.Zone.Date(b.RungAt) == s.Zone.Date(now)
 }
 
-// ForgetRung erases the contacts that were kept only so that an earlier day's tick could be taken back.
+// ForgetRung erases the contacts that were kept only so that an earlier day's tick could be taken back, or for a call
+// after a late mail.
 func (s *State) ForgetRung(now queue.Moment) {
 	for i := range s.Bookings {
-		if b := &s.Bookings[i]; b.Rung && !s.isRungToday(b, now) {
+		b := &s.Bookings[i]
+		wasRungEarlier := b.Rung && !s.isRungToday(b, now)
+		if wasRungEarlier || b.isLeftToTheMail(now) {
 			b.News, b.Was = "", 0
+			b.RingUntil = 0
 			s.dropIdleContact(b)
 		}
 	}
@@ -101,6 +131,7 @@ func (b *Booking) setNews(news MailKind) {
 	}
 	b.News = news
 	b.Rung, b.RungAt = false, 0
+	b.RingUntil = 0
 }
 
 // noteWish records who wanted a move or a cancellation. A holder who asked for it knows all there is to know.
@@ -155,14 +186,23 @@ func (s *State) noteOldWithdrawal(q *queue.State, b *Booking) {
 	}
 }
 
-// noteSent records that a message has told the holder how the booking stands.
-func (s *State) noteSent(m Mail) {
+// noteSent records that a message has told the holder how the booking stands. Few people read their mail every hour, so
+// one that goes out shortly before the visit leaves the news to be rung too.
+func (s *State) noteSent(q *queue.State, m Mail, now queue.Moment) {
 	b := s.booking(m.Booking)
 	if b == nil || b.News == "" {
 		return
 	}
 	saysHowItStands := m.Kind != EarlierMail && m.Kind != ConfirmMail && !s.isSuperseded(m)
-	if saysHowItStands && (m.SMS || s.canMailHolder(*b)) {
-		b.setNews("")
+	reachesHolder := m.SMS || s.canMailHolder(*b)
+	if !saysHowItStands || !reachesHolder {
+		return
 	}
+	imminent := b.imminentTime(now)
+	isLateMail := !m.SMS && imminent != 0 && q.AtLevel(shortNoticeLevel)
+	if isLateMail && !b.Rung {
+		b.RingUntil = imminent
+		return
+	}
+	b.setNews("")
 }
