@@ -42,6 +42,7 @@ func inDiary(msgs ...flow.Msg) flow.Model {
 	for i := range all {
 		all[i].Lang, all[i].Contact.HasName = "pl", !all[i].Contact.IsZero()
 	}
+	all[2].Contact.HasRemark = true
 	all[1].Trouble = booking.MailRefused
 	all[4].News, all[4].Was = booking.MovedMail, tomorrow(10, 0)
 	*p = *p.WithEntry(plan.CalendarEntry{
@@ -82,15 +83,16 @@ func blockingAWedding() flow.Model {
 
 func diaryScenes() map[string]flow.Model {
 	return map[string]flow.Model{
-		"appointments": watching(bookedMorning(), press("tab_appointments"), page.PickedDay{ID: diary.GridID, Date: calendar.DateOf(tomorrow(9, 0).Time(), warsaw).String()}),
-		"unreached":    withBoxes(befallen(missedMail), press("tab_appointments"), press(diary.CallsID)),
-		"diary":        inDiary(),
-		"diary-card":   inDiary(page.Picked{ID: diary.GridID, Row: "2"}),
-		"diary-move":   inDiary(page.Picked{ID: diary.GridID, Row: "2"}, press("move")),
-		"diary-list":   inDiary(press(diary.WeekID)),
-		"diary-calls":  inDiary(press(diary.CallsID)),
-		"diary-holder": withHoldersOff(),
-		"diary-block":  blockingAWedding(),
+		"appointments":  watching(bookedMorning(), press("tab_appointments"), page.PickedDay{ID: diary.GridID, Date: calendar.DateOf(tomorrow(9, 0).Time(), warsaw).String()}),
+		"unreached":     withBoxes(befallen(missedMail), press("tab_appointments"), press(diary.CallsID)),
+		"diary":         inDiary(),
+		"diary-card":    inDiary(page.Picked{ID: diary.GridID, Row: "2"}),
+		"diary-move":    inDiary(page.Picked{ID: diary.GridID, Row: "2"}, press("move")),
+		"diary-list":    inDiary(press(diary.WeekID)),
+		"diary-remarks": inDiary(page.Picked{ID: diary.GridID, Row: "2"}, press("close"), press(diary.WeekID), press(diary.RemarksID)),
+		"diary-calls":   inDiary(press(diary.CallsID)),
+		"diary-holder":  withHoldersOff(),
+		"diary-block":   blockingAWedding(),
 	}
 }
 

@@ -15,7 +15,7 @@ func TestWordBudgets(t *testing.T) {
 	w := open(t, 1100, 720)
 	for scene, budgets := range map[string]map[string]int{
 		"called":       {"pl": 139, "en": 152, "uk": 139},
-		"book-contact": {"pl": 75, "en": 80, "uk": 74},
+		"book-contact": {"pl": 84, "en": 91, "uk": 84},
 	} {
 		d := scenes()[scene]()
 		for lang, budget := range budgets {

@@ -34,7 +34,7 @@ type boxes struct {
 	revision int                       // rises with each answer, so that the cached content is made anew
 }
 
-// take stores the answer for the boxes that were asked for. It keeps no remarks, which only the card shows.
+// take stores the answer for the boxes that were asked for. It keeps no remarks.
 func (x *boxes) take(a session.Answer, now queue.Moment) {
 	opened := make(map[boxID]booking.Contact, len(x.opened)+len(x.asked))
 	maps.Copy(opened, x.opened)
@@ -51,6 +51,25 @@ func (x *boxes) take(a session.Answer, now queue.Moment) {
 		}
 	}
 	x.opened, x.asked, x.tag = opened, nil, ""
+	x.revision++
+}
+
+// takeRemarks is like take, but keeps only the remarks.
+func (x *boxes) takeRemarks(a session.Answer) {
+	opened := make(map[boxID]booking.Contact, len(x.opened)+len(x.asked))
+	maps.Copy(opened, x.opened)
+	for _, id := range x.asked {
+		opened[id] = booking.Contact{Remark: a.Contacts[id.booking].Remark}
+	}
+	x.opened, x.asked, x.tag = opened, nil, ""
+	x.off = a.Off
+	x.revision++
+}
+
+// forgetFailures lets the boxes that stayed shut be asked for again.
+func (x *boxes) forgetFailures() {
+	x.opened = maps.Clone(x.opened)
+	maps.DeleteFunc(x.opened, func(_ boxID, c booking.Contact) bool { return c == booking.Contact{} })
 	x.revision++
 }
 
@@ -80,9 +99,9 @@ func (x *boxes) awaitedHolders() []machines.ID {
 	return nil
 }
 
-// addHoldersNote says why surnames or numbers are missing.
+// addHoldersNote says why surnames, numbers or remarks are missing.
 func (pb *pageBuilder) addHoldersNote() {
-	advice := pb.s.SwitchOn(slices.Concat(pb.names.awaitedHolders(), pb.numbers.awaitedHolders()))
+	advice := pb.s.SwitchOn(slices.Concat(pb.names.awaitedHolders(), pb.numbers.awaitedHolders(), pb.remarks.awaitedHolders()))
 	if !advice.Empty() {
 		pb.Note(page.Warning, advice).ID = "diary/holders_note"
 	}
@@ -108,8 +127,8 @@ func (x *boxes) ask(wanted []boxID, retries bool, newTag func() string) (ids []b
 	return ids
 }
 
-// askForBoxes asks for the missing surnames and numbers. Surnames that failed are asked for again after a while.
-// Numbers are not, because the history records each look at one.
+// askForBoxes asks for the missing surnames, numbers and remarks. Surnames that failed are asked for again after a while.
+// The others are not, because the history records each look at one.
 func (m *Model) askForBoxes(s session.Session, c *content) (intents []Intent) {
 	if !s.Current {
 		return nil
@@ -120,10 +139,14 @@ func (m *Model) askForBoxes(s session.Session, c *content) (intents []Intent) {
 	if ids != nil {
 		intents = append(intents, session.OpenNames{Tag: m.names.tag, Bookings: ids})
 	}
-	const retriesNumbers = false
-	ids = m.numbers.ask(c.numbersToOpen, retriesNumbers, m.newTag)
+	const retriesContacts = false
+	ids = m.numbers.ask(c.numbersToOpen, retriesContacts, m.newTag)
 	if ids != nil {
 		intents = append(intents, session.OpenContacts{Tag: m.numbers.tag, Bookings: ids})
+	}
+	ids = m.remarks.ask(c.remarksToOpen(), retriesContacts, m.newTag)
+	if ids != nil {
+		intents = append(intents, session.OpenContacts{Tag: m.remarks.tag, Bookings: ids})
 	}
 	return intents
 }

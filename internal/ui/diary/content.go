@@ -31,6 +31,7 @@ type content struct {
 	scopes         []page.Row
 
 	namesToOpen, numbersToOpen []boxID                 // the encrypted contacts to decrypt for surnames, and for telephone numbers
+	withRemarks                []boxID                 // the listed contacts that have a remark for the viewer
 	wantsName                  map[booking.ID]bool     // the bookings in namesToOpen
 	opens                      map[plan.ServiceID]bool // the cache of mayOpen
 
@@ -49,6 +50,8 @@ type contentKey struct {
 	scope                    scope
 	search                   searchState
 	noPINs, ringing          bool
+	remarksOf                listing
+	remarks                  int // a revision
 }
 
 func (c *content) index(row string) int {
@@ -63,6 +66,7 @@ func (m *Model) content(s session.Session) *content {
 		minute: (s.Now - 1).Time().Truncate(time.Minute),
 		person: s.Viewer.Person, desk: s.Viewer.Desk.ID, noPINs: s.Viewer.NoPINs, lang: s.Lang,
 		text: m.text, day: cmp.Or(m.day, s.Today()), scope: m.scope, search: m.search.searchState, ringing: m.ringing,
+		remarksOf: m.remarksOf, remarks: m.remarks.revision,
 	}
 	if m.cache != nil && m.cache.key == key {
 		return m.cache
@@ -191,14 +195,24 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	slices.SortStableFunc(c.rows, func(a, b page.Row) int { return order[a.ID] - order[b.ID] })
 }
 
-// row returns an appointment's row. Under a week the row names the desk, and among search results the date.
+// row returns an appointment's row. Under a week the row names a colleague's desk, and among search results the date.
 func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	state, mustRing := c.state(s, seat)
 	r := page.Row{
 		ID: string(seat.ID), Glyph: state.Glyph, Number: s.Clock(seat.At), Warn: mustRing,
 		Text: s.Join(m.surname(s, c, seat.Booking), phrase.Words(s.Services(seat.Booking))),
 	}
-	details := []phrase.Text{state.Text, deskName(s, seat.Desk)}
+	remark := m.remark(s, c, seat.Booking)
+	if isUsual(state) {
+		state.Text = phrase.Text{}
+		if !remark.Empty() {
+			r.Glyph = remarkGlyph
+		}
+	}
+	details := []phrase.Text{state.Text}
+	if seat.Desk != s.Viewer.Desk.ID {
+		details = append(details, deskName(s, seat.Desk))
+	}
 	if c.days == nil {
 		details = []phrase.Text{phrase.Words(calendartext.Date(s.Bookings.Zone.Date(seat.At))), state.Text}
 	}
@@ -217,11 +231,14 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 	default:
 		details = append(details, phrase.Words(words))
 	}
-	r.Detail = s.Join(details...)
+	r.Detail = s.Join(s.Join(details...), remark)
 	// The first detail, the state or the date, is in another column of the table already.
 	r.Cells = c.cells(s, seat.Booking, m.surname(s, c, seat.Booking), state.Text, s.Join(details[1:]...))
 	return r
 }
+
+// isUsual reports whether a state only says that the holder is expected, which needs no words.
+func isUsual(state session.Mark) bool { return state.Text.Key == "agenda.state.expected" }
 
 // showsCode reports whether the viewer may see a booking's code: she has the right, or has just typed all of it herself.
 func (c *content) showsCode(s session.Session, b booking.Booking) bool {

@@ -34,6 +34,7 @@ type Model struct {
 	unseen   []booking.ID // booked from this window, but the clerk has yet to see their codes
 	block    blockForm
 	turnedTo booking.Booking // only ID and At: the saved appointment that the week has last turned to
+	followed cardDay
 
 	isShown  bool
 	day      calendar.Date // the chosen day; zero stands for today, whichever day that is
@@ -43,6 +44,9 @@ type Model struct {
 	asList   bool
 	ringing  bool // the list of residents to telephone is shown
 	line     page.Line
+
+	remarksOf listing // the list whose remarks are shown; zero for none
+	remarks   boxes   // decrypted
 
 	search   contactSearch // in the residents' encrypted contacts
 	names    boxes         // decrypted surnames
@@ -96,6 +100,7 @@ func (m *Model) Hide() {
 	m.search = contactSearch{}
 	m.names = boxes{}
 	m.numbers = boxes{}
+	m.hideRemarks()
 	m.block = blockForm{}
 	if !m.Card.IsNew() && !m.holdsWork() {
 		m.Card = card.Model{}
@@ -133,7 +138,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 		if strings.HasPrefix(msg.ID, card.Prefix) || msg.ID == "" {
 			return m.tellCard(s, msg)
 		}
-	case card.Key, card.Digit:
+	case card.Key, card.Digit, card.TypedAhead:
 		id = card.Prefix // keys name no control, and belong to the card
 	}
 	if id == "" {
@@ -161,6 +166,8 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 		m.names.take(a, s.Now)
 	case m.numbers.tag:
 		m.numbers.take(a, s.Now)
+	case m.remarks.tag:
+		m.remarks.takeRemarks(a)
 	case m.search.tag:
 		return m.onFound(s, a)
 	case m.printing.tag:
@@ -204,11 +211,16 @@ func (m *Model) refresh(s session.Session) []Intent {
 		return nil
 	}
 	intents := m.refreshCard(s)
+	m.followCard(s)
 	m.refreshBlock(s)
 	c := m.content(s)
+	if !c.showsRemarks() {
+		m.hideRemarks()
+	}
 	if c != m.cache {
 		m.names.keepOnly(m.wantedNames(s, c))
 		m.numbers.keepOnly(c.numbersToOpen)
+		m.remarks.keepOnly(c.remarksToOpen())
 	}
 	m.cache = c
 	isSelectedCallGone := m.ringing && c.index(m.selected) < 0

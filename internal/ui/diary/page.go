@@ -24,6 +24,7 @@ const (
 	LaterID   = "diary/later"
 	TodayID   = "diary/today"
 	WeekID    = "diary/week" // between the week and a list
+	RemarksID = "diary/remarks"
 	PrintID   = "diary/print"
 	BlockID   = "diary/block"
 	NewID     = "diary/new"
@@ -92,17 +93,10 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	if len(c.calls) > 0 && len(stillOpen(c.calls)) == 0 {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
-	if !pb.asList {
-		add(WeekID, "diary.show_list", "", func() { pb.asList = true })
-	}
 	add(TodayID, "appointments.today", "", func() { pb.showDay(s, s.Today()) })
 	add(PrintID, "diary.print", "", func() { pb.intents = pb.Print(s) })
 	if c.canBlock {
 		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
-	}
-	// A narrow toolbar moves its first buttons into a menu. The way back to the week stands near the end to stay in sight.
-	if pb.asList {
-		add(WeekID, "diary.show_week", "", func() { pb.asList = false })
 	}
 	if c.canBook {
 		add(NewID, "agenda.new", "", func() { pb.intents = pb.Book(s) })
@@ -143,6 +137,9 @@ func (pb *pageBuilder) addGrid(c *content) {
 		Kind: page.Diary, ID: GridID, Diary: slices.Clone(c.days), Today: s.Today().String(), Columns: c.columns(),
 		Text: c.heading, Rows: slices.Clone(c.rows), Empty: c.empty, On: pb.asList || c.query.narrowsDay(),
 	})
+	if c.days != nil {
+		grid.Items = append([]screen.Item{pb.listSwitch(c, grid.On)}, pb.remarkButtons(c)...)
+	}
 	if i := c.index(pb.selected); i >= 0 {
 		grid.Rows[i].On = true
 		for n, d := range c.days {
@@ -163,10 +160,22 @@ func (pb *pageBuilder) addGrid(c *content) {
 	builder.On(pb.Builder, GridID, func(p page.PickedDay) {
 		if date, err := calendar.ParseDate(p.Date); err == nil {
 			pb.showDay(s, date)
-			pb.asList = p.Whole
 		}
 	})
 	builder.On(pb.Builder, GridID, pb.bookAt)
+}
+
+// listSwitch returns the button between the week and the list. The way to the week also ends a search within the day.
+func (pb *pageBuilder) listSwitch(c *content, isList bool) screen.Item {
+	if !isList {
+		return pb.Button(WeekID, phrase.T("diary.as_list"), func() { pb.asList = true })
+	}
+	return pb.Button(WeekID, phrase.T("diary.as_week"), func() {
+		pb.asList = false
+		if c.query.narrowsDay() {
+			pb.showDay(pb.s, c.query.day)
+		}
+	})
 }
 
 // bookAt begins an appointment at the time of a click. In the past, that only chooses the day.

@@ -61,7 +61,11 @@ func calls(s session.Session, shown scope) (all []call) {
 	}
 	for _, b := range s.Bookings.ToRing(s.Now) {
 		toggle := booking.MarkRung{Booking: b.ID, Changes: b.Changes, Rung: !b.Rung}
-		add(call{Booking: b, news: newsText(s, b), tick: toggle, isDone: b.Rung})
+		news := newsText(s, b)
+		if b.IsMailedLate() {
+			news = s.Join(news, phrase.T("diary.mailed_late"))
+		}
+		add(call{Booking: b, news: news, tick: toggle, isDone: b.Rung})
 	}
 	for _, b := range s.Bookings.Placeless {
 		if b.At >= s.Now && !s.Bookings.Told[b.ID] {

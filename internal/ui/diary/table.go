@@ -11,8 +11,11 @@ import (
 )
 
 // columns returns the heads of the day's table. Private columns are left out when the table is copied, since nothing
-// would ever erase a surname from the copy.
+// would ever erase a surname from the copy. While remarks are shown there is no table, whose cells would cut them short.
 func (c *content) columns() []page.Column {
+	if c.showsRemarks() {
+		return nil
+	}
 	all := []page.Column{
 		{Head: phrase.T("appointments.time")}, {Head: phrase.T("appointments.service")},
 		{Head: phrase.T("admin.fact_state")}, {Head: phrase.T("appointments.code")},
@@ -20,11 +23,15 @@ func (c *content) columns() []page.Column {
 	}
 	if c.hasNames {
 		all = slices.Insert(all, nameColumn, page.Column{Head: phrase.T("bookingcard.name"), Private: true})
+		all = slices.Insert(all, remarkColumn, page.Column{Head: phrase.T("bookingcard.remark"), Private: true})
 	}
 	return all
 }
 
-const nameColumn = 2
+const (
+	nameColumn   = 2
+	remarkColumn = 3
+)
 
 // cells returns an appointment's row of that table. The text for the desk includes details such as requested support.
 func (c *content) cells(s session.Session, b booking.Booking, name, state, desk phrase.Text) []page.Cell {
@@ -48,6 +55,11 @@ func (c *content) cells(s session.Session, b booking.Booking, name, state, desk 
 			cell.Order = -1 // before every row without a surname
 		}
 		all = slices.Insert(all, nameColumn, cell)
+		var mark page.Cell
+		if c.hasRemark(s, b) {
+			mark = page.Cell{Text: phrase.T("diary.has_remark"), Order: -1}
+		}
+		all = slices.Insert(all, remarkColumn, mark)
 	}
 	return all
 }

@@ -94,8 +94,12 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 	case seat.Withdrawn || s.IsDisplaced(seat) || s.HasStayedAway(seat.Booking):
 		b.Kind = page.Missed
 	}
-	if state.Text.Key != "agenda.state.expected" {
+	if !isUsual(state) {
 		b.Detail = s.Join(state.Text, b.Detail)
+	}
+	if c.hasRemark(s, seat.Booking) {
+		b.Glyph = remarkGlyph
+		b.Detail = s.Join(b.Detail, phrase.T("diary.has_remark"))
 	}
 	return b
 }

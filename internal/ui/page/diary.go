@@ -3,8 +3,11 @@ package page
 import "okienko/internal/text/phrase"
 
 // A Diary block draws its field Diary with days as columns and hours as rows. Its Rows are a plain list named Text,
-// usually of the chosen day. The view shows that list instead where the week has no room, while the block is On, and if
-// it has no days.
+// usually of the chosen day. The view shows that list instead where the week or the chosen day has no room, while the
+// block is On, and if it has no days.
+//
+// The first of its Items switches between the week and the list. It stands before the days' heads, and only while both
+// can be shown. The other Items stand below the list.
 //
 // The flow keeps the selection, by setting On in a box and in its row. Up and Down send Stepped, and Left and Right
 // PickedDay. A click on a box or a row sends Picked, as do Enter and Space for the selected one.
@@ -30,6 +33,7 @@ type Box struct {
 	From, To int         // minutes after midnight
 	Text     phrase.Text // the view puts an appointment's time before it
 	Detail   phrase.Text // drawn where there is room; it must name any state that Kind shows
+	Glyph    string      // a sign beside that of Kind; Detail must name it too
 	On       bool
 }
 
@@ -50,10 +54,7 @@ const (
 func (b Box) IsAppointment() bool { return b.Kind < Closed }
 
 // PickedDay reports the choice of a Diary's day. It may lie just outside the week.
-type PickedDay struct {
-	ID, Date string
-	Whole    bool // the user asks for the day's list
-}
+type PickedDay struct{ ID, Date string }
 
 // PickedTime reports a click on free time in a Diary.
 type PickedTime struct {

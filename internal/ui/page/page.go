@@ -141,6 +141,7 @@ type Block struct {
 	Hint    phrase.Text // small print under a control or a chart's title, or in a Note
 	On, Off bool        // On: ticked or unfolded. Off: disabled
 	Today   string      // as 2006-01-02; gives a field a calendar, which sends Typed in DateLayout, then Left
+	Day     string      // likewise: the day that the field's text is taken to mean, on which the calendar opens
 	Browse  *ChooseFile // gives a field a button that sends this; the flow gets Typed, then Left
 }
 

@@ -38,18 +38,20 @@ func (f form) addAppointment() {
 	if len(all) == 1 && own == "" { // "none" would be the only choice
 		return
 	}
-	name := func(id string) phrase.Text {
-		b, known := w.Bookings().Booking(booking.ID(id))
-		if !known {
-			return phrase.T("ticketcard.none")
-		}
-		var code phrase.Text
-		if w.Sees(b) == booking.InFull && b.Code != "" {
-			code = phrase.Words(phrase.Code(b.Code))
-		}
-		return w.JoinTexts(phrase.Words(w.Clock(b.At)), code, w.ServiceName(b.Service))
+	f.dropDown("appointment", "ticketcard.appointment", builder.OneOf(chosen, func(id string) { setAppointment(w, id) }, f.appointmentName, all...))
+}
+
+func (f form) appointmentName(id string) phrase.Text {
+	w := f.w
+	b, known := w.Bookings().Booking(booking.ID(id))
+	if !known {
+		return phrase.T("ticketcard.none")
 	}
-	f.dropDown("appointment", "ticketcard.appointment", builder.OneOf(chosen, func(id string) { setAppointment(w, id) }, name, all...))
+	var code phrase.Text
+	if w.Sees(b) == booking.InFull && b.Code != "" {
+		code = phrase.Words(phrase.Code(b.Code))
+	}
+	return w.JoinTexts(phrase.Words(w.Clock(b.At)), code, w.ServiceName(b.Service))
 }
 
 // setAppointment joins an appointment to the ticket. It brings its own service, so a chosen service is dropped, and

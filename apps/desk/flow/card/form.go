@@ -11,6 +11,7 @@ import (
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/conflict"
 	"okienko/internal/ui/page"
 	"okienko/office/forecast"
 	"okienko/office/plan"
@@ -80,10 +81,21 @@ func origin(w part.Window, t queue.Ticket) phrase.Text {
 func (f form) line() page.Line {
 	w := f.w
 	t := f.ticket
-	e := f.edits
-	switch {
+	switch conflicts := f.conflicts(); {
+	case len(conflicts) > 0:
+		return page.Line{Weight: page.Warning, Text: w.JoinTexts(conflict.Text(w.Lang, conflicts), f.effect().Text)}
 	case isOutdated(w, t):
 		return page.Warn("ticketcard.changed", "Number", t.Number())
+	}
+	return f.effect()
+}
+
+// effect says what Enter would do, where that is not plain.
+func (f form) effect() page.Line {
+	w := f.w
+	t := f.ticket
+	e := f.edits
+	switch {
 	case e.Holder != nil && len(t.Notes) > 0:
 		return page.Warn("ticketcard.keeps_notes", "Number", t.Number())
 	case e.Holder != nil:

@@ -12,6 +12,7 @@ import (
 type input struct {
 	edits
 	Seen       int           // the revision of the ticket on which the edits were made
+	Before     values        // of the ticket when the edits began
 	OnEnter    action.Action // settled at the opening, and dropped once the clerk turns to a field
 	IsForNote  bool          // the key for a note opened it, so Save is offered from the start
 	ListsNeeds bool          // the needs stand in a numbered list, in place of the other fields
@@ -66,9 +67,11 @@ func edit(w part.Window, change func(*edits)) {
 // turnToFields begins an edit: Enter no longer does the usual action, and the ticket's present revision counts as seen.
 // If the ticket has changed since earlier edits, the old revision stays, so that saving warns of the change.
 func turnToFields(w part.Window) {
-	if t := shown(w); !isOutdated(w, t) {
+	t := shown(w)
+	if !isOutdated(w, t) {
 		markSeen(w, t)
 	}
+	rememberValues(w, t)
 	part.EditInput(w, func(in *input) { in.OnEnter = "" })
 }
 

@@ -56,7 +56,7 @@ func TestAnExceptionTakesOneTickAndNoBlindEnter(t *testing.T) {
 	for _, c := range []struct{ service, when, length, warning string }{
 		{"podatek", "24.11 10:00", "", "Another appointment"},
 		{"podatek", "24.11 8:15", "", "not offered this time"},
-		{"podatek", "24.11 12:00", "75 min", "another length"},
+		{"podatek", "24.11 9:30", "75 min", "Another appointment"},
 		{"podatek", "21.12 10:00", "", "further ahead"},
 		{"paszport", "24.11 10:00", "", "usually has no appointments"},
 	} {

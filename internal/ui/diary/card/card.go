@@ -78,6 +78,7 @@ type Model struct {
 	stored    visit  // as last seen in the window's copy of the office; just after a save, it may be older than base
 	box       box    // the state of the encrypted contact
 	lastNeeds lastNeeds
+	overtaken overtaken
 
 	// What the clerk types and decides on the way to saving.
 	search   serviceSearch
@@ -221,6 +222,8 @@ func (m *Model) Update(s session.Session, msg any) []session.Intent {
 		e.onKey(msg)
 	case Clicked:
 		e.onClicked(msg.At)
+	case TypedAhead:
+		e.onTypedAhead(string(msg))
 	case Digit:
 		e.onDigit(int(msg))
 	default:

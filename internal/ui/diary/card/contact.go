@@ -69,6 +69,7 @@ func (e *editor) onOpened(a session.Answer) {
 
 // takeContact fills in the saved contact, except in the fields that the clerk has changed.
 func (e *editor) takeContact(latest booking.Contact) {
+	e.noteConflicts(fields{e.base.visit, latest})
 	c, old := &e.form.contact, e.base.contact
 	merge(&c.Phone, old.Phone, latest.Phone)
 	merge(&c.Mail, old.Mail, latest.Mail)
@@ -231,6 +232,9 @@ func (v *view) addContactFacts() {
 	c := v.form.contact
 	v.Fact("bookingcard.phone", phrase.Words(c.Phone))
 	v.Fact("bookingcard.mail", phrase.Words(c.Mail))
+	if c.Name != v.base.contact.Name { // the title has only the saved one
+		v.Fact("bookingcard.name", phrase.Words(c.Name))
+	}
 	v.Fact("bookingcard.remark", phrase.Words(c.Remark))
 	v.addBoxState()
 }

@@ -156,17 +156,17 @@ func (v *view) addRareFields() {
 
 func (v *view) addNeeds() {
 	var options []builder.Option
-	var digits []phrase.Text
-	for i, n := range v.availableNeeds() {
+	for _, n := range v.availableNeeds() {
 		options = append(options, builder.Option{
 			ID: string(n), Label: needName(n), On: slices.Contains(v.form.needs, n), Choose: func() { v.form.needs = toggled(v.form.needs, n) },
 		})
-		digits = append(digits, phrase.Words(strconv.Itoa(i+1)+"\u00a0"+v.s.Say(needName(n))))
 	}
 	b := v.Select(NeedsID, "desk.do.needs", options)
 	b.Ticks, b.Empty = true, phrase.T("deskforms.no_support")
-	if v.focus.id == NeedsID && v.s.AtDesk() {
-		b.Hint = v.s.Join(digits...)
+	if v.s.AtDesk() { // there a digit ticks its row
+		for i := range b.Rows {
+			b.Rows[i].Letter = strconv.Itoa(i + 1)
+		}
 	}
 }
 

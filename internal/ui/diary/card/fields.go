@@ -114,6 +114,7 @@ func (e *editor) refresh() {
 		return
 	}
 	e.refreshTimes()
+	e.showConflicts()
 }
 
 // mergeVisit takes over a change that was made elsewhere, field by field. For example, the clerk is changing the
@@ -127,6 +128,7 @@ func (e *editor) mergeVisit(latest visit) {
 	if !latest.equal(e.base.visit) && (e.HasChanges() || e.stage == cancelling) {
 		e.line = page.Warn("bookingcard.changed")
 	}
+	e.noteConflicts(fields{latest, e.base.contact})
 	f, old := &e.form, e.base
 	merge(&f.service, old.service, latest.service)
 	merge(&f.also, old.also, latest.also)

@@ -226,6 +226,7 @@ func (e *editor) rest() {
 	e.search = serviceSearch{}
 	e.when = timeSearch{}
 	e.accepted = acceptance{}
+	e.overtaken = overtaken{}
 	e.focusOn("")
 }
 

@@ -72,14 +72,18 @@ func (e *editor) save() {
 	if !e.checkForm() {
 		return
 	}
-	warning, _ := e.verdict()
-	if warning != "" && !e.isAccepted(warning) {
-		e.passesAt(AnywayID, phrase.T("bookingcard.decide"))
+	if e.needsTick() {
+		e.focusOn(AnywayID)
+		e.line = page.Line{Text: phrase.T("bookingcard.decide")} // no warning, since one stands above the box
 		return
 	}
 	if !e.checkWho() {
 		return
 	}
+	if !e.checkConflicts() {
+		return
+	}
+	warning := e.warningToAccept()
 	seal := session.Seal{Booking: e.id, Contact: e.form.contact}
 	if e.isNew {
 		e.sent.token = cmp.Or(e.sent.token, e.s.NewToken)
@@ -240,6 +244,8 @@ func (e *editor) onAnswered(a feed.Answered) {
 		case r.Code == booking.BookedAlready: // an earlier try has succeeded, which finishAppliedTry will notice
 		case r.Code == booking.PlaceTaken && wasAwaited:
 			e.onTaken()
+		case r.Code == booking.ChangedMeanwhile && wasAwaited && len(e.conflicts()) > 0:
+			e.checkConflicts()
 		case !e.IsBusy(): // an earlier try's refusal is not shown while a later try runs
 			e.passes(refusal.Text(refusal.Of(c, r)))
 		}
@@ -315,6 +321,7 @@ func (e *editor) finish(t try) {
 	}
 	e.isNew = false
 	e.base = t.form
+	e.overtaken = overtaken{}
 	e.box.saved = t.key
 	e.wasMoved = t.isMove
 	if e.HasChanges() {

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
+	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -55,6 +56,35 @@ func (e *editor) offeredOn(d calendar.Date) []queue.Moment {
 	return e.s.Bookings.Free(e.s.Office, search, d, e.s.Now)
 }
 
+// fittingOn returns the offered times of a day at which the visit, as the form has it, needs no warning.
+func (e *editor) fittingOn(d calendar.Date) []queue.Moment {
+	// Checking each time is costly, so a day without any gap of that length is passed over first.
+	if len(e.s.Bookings.Suggest(e.s.Office, e.request(), d, e.s.Now)) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(e.offeredOn(d), func(at queue.Moment) bool {
+		r := e.request()
+		r.At = at
+		warning, refused := e.check(r)
+		return warning != "" || refused != nil
+	})
+}
+
+// ChosenDay returns the day in the field for the time. It is zero if there is none, or the field cannot be changed.
+func (m Model) ChosenDay(s session.Session) calendar.Date {
+	e := m.in(s)
+	if !e.isEditable() {
+		return calendar.Date{}
+	}
+	if e.form.at != 0 {
+		return e.dateOf(e.form.at)
+	}
+	if w := e.wish(); w.hasDay && len(w.days) > 0 { // no service is chosen yet, or nothing is free
+		return w.days[0]
+	}
+	return calendar.Date{}
+}
+
 // firstFree finds the first of the days that has free times at or after hour, and returns those times. It looks outside the
 // offers only if they have none, and only in an upgraded office, since older feature levels cannot book there.
 func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
@@ -68,12 +98,17 @@ func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queu
 		}
 		return nil
 	}
-	// offeredOn cannot allow for a typed length, a chosen desk, or a changed number of people in a saved appointment. Such
-	// visits go straight to Suggest.
+	// offeredOn cannot allow for a typed length, a chosen desk, or a changed number of people in a saved appointment.
 	isUsualVisit := e.form.length == "" && e.form.desk == ""
 	keepsPeople := e.isNew || e.form.people == e.base.people
 	if isUsualVisit && keepsPeople {
 		if free := first(e.withinHorizon(days), e.offeredOn); free != nil || !e.isOfficeUpgraded() {
+			return free
+		}
+	}
+	// With a typed length, the offered times at which it fits come first, since they need no warning.
+	if e.form.length != "" && e.isOfficeUpgraded() {
+		if free := first(e.withinHorizon(days), e.fittingOn); free != nil {
 			return free
 		}
 	}
@@ -247,8 +282,13 @@ func (e *editor) acceptTime() {
 	if !e.checkOnline() {
 		return
 	}
-	if e.checkSlot() {
-		e.when.isConfirmed = true
+	if !e.checkSlot() {
+		return
+	}
+	e.when.isConfirmed = true
+	if e.needsTick() {
+		e.focusOn(AnywayID)
+	} else {
 		e.focusOn(PhoneID)
 	}
 }
@@ -283,6 +323,9 @@ func (v *view) addWhen() {
 	field.Steps = true
 	field.Amended = v.when.isTyped
 	field.Today = v.s.Today().String()
+	if day := v.ChosenDay(v.s); !day.IsZero() {
+		field.Day = day.String()
+	}
 	field.Empty = phrase.T("bookingcard.when_example")
 	// The hint says that the typed time is not free and another is marked, or else recalls the time before the move.
 	switch typedAt := v.when.typedAt; {

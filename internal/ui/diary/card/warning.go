@@ -8,6 +8,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
+	"okienko/office/queue"
 )
 
 // acceptance is the clerk's tick to book despite a warning.
@@ -30,16 +31,42 @@ var warningTexts = map[booking.Warning]string{
 }
 
 // warningText words a warning. OutsideOffer means that the visit does not fit the times set up for appointments. If the number
-// of people or the length is the cause, the text says so.
+// of people is the cause, the text says so.
 func (e *editor) warningText(w booking.Warning) phrase.Text {
-	switch minutes, _ := e.form.minutes(); {
-	case w != booking.OutsideOffer:
-	case e.form.people > e.offeredPeople():
+	if w == booking.OutsideOffer && e.form.people > e.offeredPeople() {
 		return phrase.T("bookingcard.warning.many_people")
-	case minutes != 0 && minutes != e.usualMinutes(e.form.visit):
-		return phrase.T("bookingcard.warning.own_length")
 	}
 	return phrase.T(warningTexts[w])
+}
+
+// check returns the office's warning about a request, but none about a length that the clerk has typed herself. For
+// example, 10:00 is offered for 30 minutes, and she types 60. If the desk is free until 11:00, there is nothing to warn of.
+func (e *editor) check(r booking.Request) (booking.Warning, *queue.Refusal) {
+	warning, refused := e.s.Bookings.Check(e.s.Office, r, e.s.Now)
+	if refused != nil || warning != booking.OutsideOffer || r.Minutes == 0 {
+		return warning, refused
+	}
+	old := e.base.visit
+	old.length = e.form.length
+	if !e.isNew && r.At == old.at && e.form.hasSlotOf(old) { // only the length changes
+		return "", nil
+	}
+	r.Minutes = 0
+	usual, _ := e.s.Bookings.Check(e.s.Office, r, e.s.Now)
+	if usual == booking.OutsideOffer || usual == booking.OfferFull {
+		return usual, nil
+	}
+	return "", nil
+}
+
+// warningToAccept returns the warning that the command must name, which may be one that check leaves out.
+func (e *editor) warningToAccept() booking.Warning {
+	keepsSlot := !e.isNew && e.form.hasSlotOf(e.base.visit)
+	if keepsSlot || !e.isOfficeUpgraded() {
+		return ""
+	}
+	warning, _ := e.s.Bookings.Check(e.s.Office, e.request(), e.s.Now)
+	return warning
 }
 
 // verdict returns what is unusual about the form's time, or why it cannot be booked at all.
@@ -50,7 +77,7 @@ func (e *editor) verdict() (warning booking.Warning, obstacle phrase.Text) {
 	switch {
 	case isIncomplete || keepsSlot: // there is nothing to judge
 	case e.isOfficeUpgraded():
-		w, r := e.s.Bookings.Check(e.s.Office, e.request(), e.s.Now)
+		w, r := e.check(e.request())
 		if r != nil {
 			return "", refusal.Text(r)
 		}
@@ -68,6 +95,12 @@ func (e *editor) isFree() bool {
 }
 
 func (e *editor) isAccepted(w booking.Warning) bool { return e.accepted == acceptance{e.request(), w} }
+
+// needsTick reports whether the form has a warning that the clerk has yet to accept.
+func (e *editor) needsTick() bool {
+	warning, _ := e.verdict()
+	return warning != "" && !e.isAccepted(warning)
+}
 
 // checkSlot reports whether service, length and time could be booked, if need be after a warning.
 func (e *editor) checkSlot() bool {
@@ -122,10 +155,31 @@ func (v *view) addWarning() {
 	v.Caution(v.withDesk(v.warningText(warning)))
 	v.Check(AnywayID, "bookingcard.anyway", v.isAccepted(warning), func(on bool) {
 		v.accepted = acceptance{}
-		if on {
-			v.accepted = acceptance{v.request(), warning}
+		if !on {
+			return
+		}
+		v.accepted = acceptance{v.request(), warning}
+		if v.awaitsContact() {
+			v.focusOn(PhoneID)
 		}
 	})
+}
+
+// awaitsContact reports whether the tick box of a warning has come between a new appointment's time and its contact.
+func (m Model) awaitsContact() bool {
+	return m.isNew && m.focus.id == AnywayID && m.form.contact == booking.Contact{}
+}
+
+// TypedAhead is text that was typed on the tick box of a warning.
+type TypedAhead string
+
+// onTypedAhead gives the text to the telephone number, which usually follows the time. A clerk who types it without
+// looking up must not lose it, nor tick the box with one of its spaces.
+func (e *editor) onTypedAhead(text string) {
+	if e.awaitsContact() {
+		e.focusOn(PhoneID)
+		e.form.contact.Phone = text
+	}
 }
 
 // withDesk adds to a warning which desk will get the appointment, unless the clerk knows that already.

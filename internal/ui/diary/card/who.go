@@ -149,6 +149,10 @@ func (v *view) addRing(b booking.Booking) bool {
 		switch c := v.base.contact; {
 		case !b.Contact.CanReach() || b.Lost:
 			text = phrase.T("bookingcard.unreachable")
+		case b.IsMailedLate() && c.Phone != "":
+			text = phrase.T("bookingcard.ring_too", "Number", c.Phone)
+		case b.IsMailedLate():
+			text = phrase.T("bookingcard.mailed_late")
 		case c.Phone != "":
 			text = phrase.T("bookingcard.ring", "Number", c.Phone)
 		case c.Mail != "":

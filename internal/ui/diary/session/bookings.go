@@ -99,5 +99,6 @@ func SameBooking(a, b booking.Booking) bool {
 		a.Contact.Key == b.Contact.Key && a.Lost == b.Lost && a.Trouble == b.Trouble && a.Texted == b.Texted && a.Suspect == b.Suspect &&
 		a.Withdrawn == b.Withdrawn && a.Interpreter == b.Interpreter && slices.Equal(a.Needs, b.Needs) &&
 		a.Edits == b.Edits && a.Also == b.Also && a.Desk == b.Desk && a.Extra == b.Extra && a.OutsideOffers == b.OutsideOffers && a.Despite == b.Despite &&
-		slices.Equal(a.RetiredAlso, b.RetiredAlso) && a.News == b.News && a.Was == b.Was && a.Rung == b.Rung
+		slices.Equal(a.RetiredAlso, b.RetiredAlso) && a.News == b.News && a.Was == b.Was && a.Rung == b.Rung &&
+		a.RingUntil == b.RingUntil
 }

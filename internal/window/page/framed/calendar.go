@@ -1,6 +1,7 @@
 package framed
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -43,7 +44,7 @@ func (w *Window) calendar(anchor rect, b page.Block) {
 	p := w.popup
 	today := dateIn(b.Today, time.Time{})
 	if p.day.IsZero() {
-		p.day = dateIn(w.Typed(b.ID), today)
+		p.day = dateIn(cmp.Or(b.Day, w.Typed(b.ID)), today)
 	}
 	choose := func(day time.Time) {
 		w.closePopup()

@@ -10,13 +10,14 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reader"
+	"okienko/internal/ui/screen"
 	"okienko/internal/window/page/surface"
 )
 
 const (
 	dayHeadHeight  = 28
-	hoursWidth     = 44
-	minDayWidth    = 76
+	hoursWidth     = 68 // also holds the word that switches to the list
+	minDayWidth    = 72
 	minHourHeight  = 24
 	minHoursHeight = 260 // a lower diary shows its list
 	pickedMinutes  = 15  // a click on free time is rounded down to this
@@ -77,33 +78,76 @@ func (g *diaryGrid) draw(r rect) {
 	g.table = nil // drawTable sets it again
 	w.lastDiary = g
 	g.hours = area(r.X+hoursWidth, r.Y+dayHeadHeight, r.W-hoursWidth, r.H-dayHeadHeight)
-	days := len(b.Diary)
-	isTooNarrow := g.hours.W < float32(days*minDayWidth)
-	isTooLow := g.hours.H < float32(max(minHoursHeight, (g.to-g.from)/60*minHourHeight))
-	wantsList := b.On || days == 0
-	if wantsList || isTooNarrow || isTooLow {
+	canShowWeek := g.hasRoomForWeek()
+	if b.On || !canShowWeek {
 		g.list(r)
-		return
+		g.ignoreEcho()
+	} else {
+		g.week(r)
 	}
-	w.focusRing(r, g.stop(r))
+	if canShowWeek && len(b.Items) > 0 {
+		g.listSwitch(area(r.X, r.Y, hoursWidth-smallGap/2, dayHeadHeight-3), b.Items[0])
+	}
+}
+
+// hasRoomForWeek reports whether there is room for the days, and for the chosen day's appointments at their hours.
+func (g *diaryGrid) hasRoomForWeek() bool {
+	days := g.block.Diary
+	isTooNarrow := g.hours.W < float32(len(days)*minDayWidth)
+	isTooLow := g.hours.H < float32(max(minHoursHeight, (g.to-g.from)/60*minHourHeight))
+	if len(days) == 0 || isTooNarrow || isTooLow {
+		return false
+	}
+	chosen := max(0, slices.IndexFunc(days, func(d page.DiaryDay) bool { return d.On }))
+	_, fits := g.placesOf(days[chosen], g.column(chosen))
+	return fits
+}
+
+// column returns the area of a day's hours.
+func (g *diaryGrid) column(day int) rect {
+	width := float32(int(g.hours.W) / len(g.block.Diary))
+	return area(g.hours.X+float32(day)*width, g.hours.Y, width, g.hours.H)
+}
+
+// heads draws the days' names, which have the same places above the week and above the list.
+func (g *diaryGrid) heads() {
+	for i, d := range g.block.Diary {
+		column := g.column(i)
+		g.head(area(column.X, column.Y-dayHeadHeight, column.W, dayHeadHeight), d)
+	}
+}
+
+func (g *diaryGrid) week(r rect) {
+	w := g.w
+	w.focusRing(r, g.stop(area(g.hours.X, r.Y, g.hours.W, r.H))) // the stop leaves out the switch
 	w.Mute(func() {
-		width := float32(int(g.hours.W) / days)
-		hasScale := false // the hours are labelled only if some day is drawn by them
-		for i, d := range b.Diary {
-			column := area(g.hours.X+float32(i)*width, r.Y, width, r.H)
-			g.head(column.CutTop(dayHeadHeight), d)
+		g.heads()
+		for i, d := range g.block.Diary {
+			column := g.column(i)
 			w.Fill(column.CutLeft(1), w.Rule, 0)
 			if places, fit := g.placesOf(d, column); fit {
 				g.day(column, d, places)
-				hasScale = true
 			} else {
-				g.fullDay(column, d)
+				g.crowdedDay(column, d)
 			}
 		}
-		for minute := g.from; hasScale && minute < g.to; minute += 60 {
+		for minute := g.from; minute < g.to; minute += 60 {
 			w.Text(area(r.X, g.yOf(minute), hoursWidth-dayPad, smallStyle.Pitch()), clockText(minute), smallStyle.In(w.Soft).Trailing())
 		}
 	})
+}
+
+// listSwitch draws the link between the week and the list.
+func (g *diaryGrid) listSwitch(r rect, it screen.Item) {
+	w := g.w
+	state := w.itemTarget(r, it)
+	fill := w.Card
+	if state.Hovered {
+		fill = w.Wash
+	}
+	w.Box(r, fill, w.Edge, radius)
+	w.focusRing(r, state)
+	w.Text(r, w.say(it.Label), labelStyle.In(w.Ink).Centred())
 }
 
 // stop makes r the diary's stop for Tab, which takes its keys.
@@ -119,28 +163,32 @@ func (g *diaryGrid) yOf(minute int) float32 {
 // list draws the rows below the days' heads, or below their heading if there are no days.
 func (g *diaryGrid) list(r rect) {
 	w, b := g.w, g.block
+	if len(b.Items) > 1 {
+		buttons := w.buttons(b.Items[1:], r.W, rowStyle{})
+		defer buttons.draw(r.CutBottom(buttons.minHeight)) // last, so that Tab reaches the list first
+		r.CutBottom(smallGap)
+	}
 	ringed := r // what the focus ring surrounds
 	heads := r.CutTop(dayHeadHeight)
 	isTable := !w.isPanel && len(b.Diary) > 0 && len(b.Columns) > 0
 	if isTable {
 		ringed = r // without the heads, which have been cut off
 	}
-	stop := ringed
+	stop := r
 	if len(g.controls) > 0 {
 		stop.CutRight(rowControlsWidth(r))
 	}
 	state := g.stop(stop)
 	w.focusRing(ringed, state)
 	if isTable { // in a table Left and Right choose a column, so the days need a stop of their own
-		w.focusRing(heads, w.Target(heads, target{Key: b.ID + " days", Stop: true, Role: reader.Group, Label: w.say(b.Text), Keys: g.onDayKey}))
+		days := area(g.hours.X, heads.Y, g.hours.W, heads.H)
+		w.focusRing(days, w.Target(days, target{Key: b.ID + " days", Stop: true, Role: reader.Group, Label: w.say(b.Text), Keys: g.onDayKey}))
 	}
 	w.Mute(func() {
 		if len(b.Diary) == 0 {
 			w.Text(heads.Inset(gap, 0), w.say(b.Text), strongStyle.In(w.Ink).Cuttable())
 		}
-		for _, d := range b.Diary {
-			g.head(heads.CutLeft(float32(int(r.W)/len(b.Diary))), d)
-		}
+		g.heads()
 	})
 	w.Fill(r.CutTop(1), w.Rule, 0)
 	if len(b.Rows) == 0 {
@@ -234,7 +282,7 @@ func (g *diaryGrid) turnDay(by int) {
 	if to < 0 || to >= len(days) {
 		date = dateIn(date, time.Time{}).AddDate(0, 0, by*weekDays).Format(time.DateOnly)
 	}
-	g.w.send(page.PickedDay{ID: g.block.ID, Date: date, Whole: g.block.On})
+	g.w.send(page.PickedDay{ID: g.block.ID, Date: date})
 }
 
 // picking returns t as a part of the week that sends a message. The first half of a double click may open a card and
@@ -243,10 +291,8 @@ func (g *diaryGrid) picking(t target, message func(at fyne.Position) any) target
 	t.Owner = g.block.ID
 	t.Point = func(at fyne.Position) { g.pressedAt = at }
 	t.Press = func() {
-		const tremor = 6  // how far the mouse may move within a double click
 		at := g.pressedAt // zero if the press did not come from the mouse
-		near := area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
-		isEcho := !at.IsZero() && g.hours.W < g.clickedWidth && !near.Intersect(area(at.X, at.Y, 1, 1)).Empty()
+		isEcho := !at.IsZero() && !g.echoArea().Intersect(area(at.X, at.Y, 1, 1)).Empty()
 		g.pressedAt = fyne.Position{}
 		g.clickedAt = at
 		g.clickedWidth = g.hours.W
@@ -255,4 +301,22 @@ func (g *diaryGrid) picking(t target, message func(at fyne.Position) any) target
 		}
 	}
 	return t
+}
+
+// echoArea returns where the second half of a double click would land. It is empty unless the first has narrowed the week.
+func (g *diaryGrid) echoArea() rect {
+	const tremor = 6 // how far the mouse may move within a double click
+	if g.clickedAt.IsZero() || g.hours.W >= g.clickedWidth {
+		return rect{}
+	}
+	return area(g.clickedAt.X, g.clickedAt.Y, 0, 0).Inset(-tremor, -tremor)
+}
+
+// ignoreEcho keeps the second half of a double click from the list, which has taken the narrowed week's place.
+func (g *diaryGrid) ignoreEcho() {
+	r := g.echoArea()
+	if r.Empty() {
+		return
+	}
+	g.w.Target(r, target{Key: g.block.ID + " echo", Owner: g.block.ID, Press: func() { g.clickedWidth = g.hours.W }})
 }

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/internal/window/page/framed"
 	"okienko/internal/window/pagetest"
 	"okienko/widgets"
@@ -22,7 +23,7 @@ func TestDiaryByMouse(t *testing.T) {
 		w.Click(name)
 	}
 	sent(t, w, page.Picked{ID: "week", Row: "Król"}, page.Picked{ID: "week", Row: "Site visit"}, page.PickedDay{ID: "week", Date: "2027-01-15"},
-		page.PickedDay{ID: "week", Date: "2027-01-14", Whole: true}, page.PickedTime{ID: "week", Date: "2027-01-15", Minute: 720})
+		page.PickedDay{ID: "week", Date: "2027-01-14"}, page.PickedTime{ID: "week", Date: "2027-01-15", Minute: 720})
 	left, _ := w.Find(framed.RowKey("week", "Kowalska"))
 	right, _ := w.Find(framed.RowKey("week", "Brzęczyszczykiewicz"))
 	if alone, _ := w.Find(framed.RowKey("week", "Lis")); left.Right() > right.X || alone.W < left.W+right.W {
@@ -41,13 +42,10 @@ func TestDiaryByKeys(t *testing.T) {
 	sent(t, w, page.Stepped{ID: "week", By: 1}, page.PickedDay{ID: "week", Date: "2027-01-11"}, page.Picked{ID: "week", Row: "Kowalska"})
 	p.Left = pagetest.Diary()
 	days := p.Left[3].Diary
-	days[1].On, days[4].On, days[3].Boxes[50].On = false, true, true
+	days[1].On, days[4].On = false, true
 	w.Show(p)
 	w.Press("Right")
 	sent(t, w, page.PickedDay{ID: "week", Date: "2027-01-18"})
-	if !w.Reads("Mazur 50") {
-		t.Error("a full day hides its selected appointment")
-	}
 }
 
 func TestDiaryIgnoresTheRestOfADoubleClick(t *testing.T) {
@@ -94,9 +92,49 @@ func TestMatchesBelowTwoFields(t *testing.T) {
 	sent(t, w, page.Stepped{ID: "time", By: -1}, page.Picked{ID: "matches", Row: "7"})
 }
 
-func TestDiaryFillsAFullDaysColumn(t *testing.T) {
-	w := open(t, framing(pagetest.Diary()...))
-	if link, _ := w.Find("week whole 2027-01-14"); link.H < 40 || link.H > 80 {
-		t.Errorf("got %v below the rows, want only room for the link", link.H)
+func TestDiaryPutsNoVisitBesideAWrongHour(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	b := &p.Left[3]
+	b.Items = []screen.Item{page.Button("switch", words("List"), ""), page.Button("remarks", words("Show the remarks"), "")}
+	w := open(t, p)
+	head, _ := w.Find(framed.RowKey("week", "2027-01-15"))
+	if w.Reads("Mazur 0") || !w.Reads("Whole day (60)") || !w.Reads("8:00") || w.Reads("Show the remarks") {
+		t.Error("want the week, with only a link for its crowded day")
+	}
+	w.Click(framed.ButtonKey("switch"))
+	sent(t, w, page.Pressed{ID: "switch"})
+
+	p.Left = slices.Clone(p.Left)
+	b = &p.Left[3]
+	b.Diary = slices.Clone(b.Diary)
+	b.Diary[1].On, b.Diary[3].On = false, true
+	b.Rows = []page.Row{{ID: "Mazur 0", Number: "8:00", Text: words("Mazur 0")}}
+	w.Show(p)
+	if !w.Reads("Mazur 0") || w.Reads("9:00") || !w.Reads("Show the remarks") {
+		t.Error("want the crowded day's list, without the hours")
+	}
+	if _, has := w.Find(framed.ButtonKey("switch")); has {
+		t.Error("the list offers a week that cannot be shown")
+	}
+	if now, _ := w.Find(framed.RowKey("week", "2027-01-15")); now.Rect != head.Rect {
+		t.Errorf("Friday's head has moved from %v to %v", head.Rect, now.Rect)
+	}
+}
+
+func TestDiaryKeepsADoubleClickFromTheListThatReplacesTheWeek(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	p.Left[3].Rows = rows(30, 0)
+	w := open(t, p)
+	box, _ := w.Find(framed.RowKey("week", "Wójcik"))
+	for click, want := range []int{1, 1, 2} {
+		pagetest.ClickAt(w.Canvas, fyne.NewPos(box.X+5, box.Y+5), desktop.MouseButtonPrimary)
+		if len(w.Sent) != want {
+			t.Errorf("click %d: got %v, want %d messages", click+1, w.Sent, want)
+		}
+		p.Right, p.Share = []page.Block{{Kind: page.Body, Text: words("Card")}}, 0.4
+		w.Show(p)
+	}
+	if w.Reads("9:00") {
+		t.Error("the week is still shown")
 	}
 }

@@ -94,7 +94,7 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, placed []placedBox) {
 		w.Fill(area(r.X, g.yOf(d.Past)-1, r.W, 2), w.Action, 0)
 	}
 	for _, p := range placed {
-		g.appointment(p.area, d, p.box, true) // on the scale of hours
+		g.appointment(p.area, d, p.box)
 	}
 }
 
@@ -125,45 +125,28 @@ func (g *diaryGrid) pause(p placedBox, d page.DiaryDay, above []placedBox) {
 	}
 }
 
-// fullDay draws a day that is too crowded for the scale of hours. It lists as many boxes as fit, the selected one
-// among them, above a link to the whole day.
-func (g *diaryGrid) fullDay(r rect, d page.DiaryDay) {
-	const pitch, linkHeight = 26, 56 // a narrow link has two lines
+// crowdedDay draws a day whose appointments do not fit the scale of hours, as a link to its list. The link fills the day,
+// whose hours would otherwise look free.
+func (g *diaryGrid) crowdedDay(r rect, d page.DiaryDay) {
 	w, id := g.w, g.block.ID
-	var listed []*page.Box
-	var count, selected int
-	for i := range d.Boxes {
-		box := &d.Boxes[i]
-		if box.On {
-			selected = len(listed)
-		}
+	count := 0
+	for _, box := range d.Boxes {
 		if box.IsAppointment() {
 			count++
 		}
-		if box.ID != "" { // only a box with an ID can be selected
-			listed = append(listed, box)
-		}
-	}
-	w.Fill(r.CutTop(1), w.Rule, 0)
-	rows := max(1, int(r.H-linkHeight)/pitch)
-	r = r.Inset(2, 2)
-	selectedPage := selected / rows // the list is shown a page at a time
-	listed = listed[selectedPage*rows:]
-	for _, box := range listed[:min(len(listed), rows)] {
-		g.appointment(r.CutTop(pitch).Inset(0, 1), d, *box, false) // in a list, not on the scale of hours
 	}
 	label := w.say(phrase.T("page.whole_day", "Number", strconv.Itoa(count)))
-	style := labelStyle.In(w.Action)
-	link, edge := r.Inset(0, 1), w.Pale // it fills the day, whose later hours would otherwise look free
+	w.Fill(r.CutTop(1), w.Rule, 0)
+	link, edge := r.Inset(2, 2), w.Pale
 	whole := target{Key: id + " whole " + d.Date, Label: label, Hint: w.say(d.FullName)}
-	pickDay := func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date, Whole: true} }
+	pickDay := func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date} }
 	state := w.Target(link, g.picking(whole, pickDay))
 	if state.Hovered {
 		edge = w.Action
 	}
 	w.Fill(link, w.Hover, 0)
 	w.Fill(link.CutLeft(2), edge, 0)
-	w.Paragraph(link.Inset(dayPad, smallGap), label, style)
+	w.Paragraph(link.Inset(dayPad, smallGap), label, labelStyle.In(w.Action))
 }
 
 // plate draws what lies behind a box's words and takes its clicks, and returns the colour for those words.
@@ -204,9 +187,9 @@ func (g *diaryGrid) plate(r rect, d page.DiaryDay, box page.Box) (ink colour) {
 	return ink
 }
 
-// appointment draws a box with as much as fits: the sign of its state, its time, its text and its detail. Where
-// the box stands on the scale of hours and has one line, the time is left out if it would crowd the text.
-func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale bool) {
+// appointment draws a box with as much as fits: its signs, its time, its text and its detail. Where
+// the box has one line, the time is left out if it would crowd the text.
+func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 	const space, minTextWidth, pitch = 4, 24, minBoxHeight - 1
 	w := g.w
 	ink := g.plate(r, d, box)
@@ -217,9 +200,12 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale
 	if icon, has := boxIcons[box.Kind]; has {
 		w.SizedIcon(line.CutRight(boxIconSide), icon, ink, boxIconSide)
 	}
+	if box.Glyph != "" {
+		w.SizedIcon(line.CutRight(boxIconSide), widgets.Icon(box.Glyph), ink, boxIconSide)
+	}
 	needed := w.Width(clock, labelStyle)
 	hasOneLine := r.H < pitch-3
-	if isOnScale && hasOneLine {
+	if hasOneLine {
 		needed += space + min(w.Width(texts[0], plain), minBoxWidth)
 	}
 	if needed <= line.W {
@@ -229,8 +215,12 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box, isOnScale
 	fitsWhole := w.Width(texts[0], plain) <= line.W
 	isWorthCutting := hasOneLine && line.W >= minTextWidth
 	if fitsWhole || isWorthCutting {
-		w.Text(line, texts[0], plain)
+		line.CutLeft(w.Text(line, texts[0], plain) + space)
 		texts = texts[1:]
+	}
+	hasRoomForDetail := hasOneLine && fitsWhole && line.W >= 2*minTextWidth
+	if hasRoomForDetail && texts[0] != "" {
+		w.Text(line, "· "+texts[0], plain)
 	}
 	for _, text := range texts {
 		if r.H >= pitch-3 { // the last line may use the margin

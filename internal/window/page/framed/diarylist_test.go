@@ -40,7 +40,7 @@ func TestDiarySortsItsDay(t *testing.T) {
 	if got, want := copied(), "Time\r\n11:15\r\n11:00\r\n14:00\r\n"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	sent(t, w, page.Stepped{ID: "week", By: 2}, page.PickedDay{ID: "week", Date: "2027-01-11", Whole: true})
+	sent(t, w, page.Stepped{ID: "week", By: 2}, page.PickedDay{ID: "week", Date: "2027-01-11"})
 	w.Click("week head 1")
 	w.Framed().Focus("find")
 	w.Framed().Draw()

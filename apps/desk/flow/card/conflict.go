@@ -1,0 +1,83 @@
+package card
+
+import (
+	"slices"
+
+	"okienko/apps/desk/flow/describe"
+	"okienko/apps/desk/flow/part"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/internal/ui/conflict"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// values is what a ticket has in the fields where two clerks can disagree. Priority is none of them: two who change it
+// both give it the same value.
+type values struct {
+	Service     plan.ServiceID
+	For         queue.Recipient
+	Where       queue.Where
+	Appointment string
+	Needs       []queue.Need
+}
+
+func valuesOf(w part.Window, t queue.Ticket) values {
+	b, _ := w.Bookings().OfTicket(t.ID)
+	v := values{Service: t.Service, For: keptRecipient(t, ""), Where: t.Position(), Appointment: string(b.ID)}
+	if describe.SeesNeeds(w, t) {
+		v.Needs = slices.Sorted(slices.Values(t.Needs))
+	}
+	return v
+}
+
+// rememberValues notes the ticket's values in the fields that the clerk has not changed yet, and so has in sight.
+func rememberValues(w part.Window, t queue.Ticket) {
+	now := valuesOf(w, t)
+	part.EditInput(w, func(in *input) {
+		if in.Service == "" {
+			in.Before.Service = now.Service
+		}
+		if in.For == nil {
+			in.Before.For = now.For
+		}
+		if in.Where == "" {
+			in.Before.Where = now.Where
+		}
+		if in.Appointment == nil {
+			in.Before.Appointment = now.Appointment
+		}
+		if in.Needs == nil {
+			in.Before.Needs = now.Needs
+		}
+	})
+}
+
+// conflicts returns what others have saved since the clerk changed the same fields, and saving would replace.
+func (f form) conflicts() (all []conflict.Value) {
+	w, e := f.w, f.edits
+	before, now := inputOf(w).Before, valuesOf(w, f.ticket)
+	add := func(label string, text phrase.Text) { all = append(all, conflict.Value{Label: label, Text: text}) }
+	if e.Service != "" && isThird(now.Service, before.Service, e.Service) {
+		add("ticketcard.service", w.ServiceName(now.Service))
+	}
+	// A ticket that is called or ends loses its desk and its place, but nobody has chosen that.
+	waits := f.ticket.Phase == queue.Waiting
+	if waits && e.For != nil && isThird(now.For, before.For, *e.For) {
+		add("ticketcard.desk", f.recipientName(now.For))
+	}
+	if now.Where != "" && e.Where != "" && isThird(now.Where, before.Where, e.Where) {
+		add("ticketcard.place", phrase.T("desk.where."+string(now.Where)))
+	}
+	if e.Appointment != nil && isThird(now.Appointment, before.Appointment, *e.Appointment) {
+		add("ticketcard.appointment", f.appointmentName(now.Appointment))
+	}
+	hasOtherNeeds := !slices.Equal(now.Needs, before.Needs) && !slices.Equal(now.Needs, slices.Sorted(slices.Values(e.Needs)))
+	if e.Needs != nil && hasOtherNeeds && describe.SeesNeeds(w, f.ticket) {
+		add("desk.do.needs", w.JoinTexts(builder.Map(now.Needs, describe.Need)...))
+	}
+	return all
+}
+
+// isThird reports whether a value is neither the one that the clerk began with nor the one that she has chosen.
+func isThird[T comparable](value, before, chosen T) bool { return value != before && value != chosen }

@@ -1,0 +1,105 @@
+package card
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/internal/ui/conflict"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// overtaken lists the fields that somebody else has saved while the clerk was changing them too.
+type overtaken struct {
+	labels []string
+	isTold bool // a try to save has stopped to show them
+}
+
+// wordedField is a field as the card would name it. Two values differ if their words do.
+type wordedField struct {
+	label string
+	words string
+}
+
+// worded returns all fields, in the card's order.
+func (e *editor) worded(f fields) []wordedField {
+	further := builder.Map(f.also.List(), func(id plan.ServiceID) phrase.Text { return phrase.Words(e.serviceName(id)) })
+	needs := builder.Map(slices.Sorted(slices.Values(f.needs)), needName)
+	minutes, _ := f.minutes()
+	length := ""
+	if minutes != 0 {
+		length = strconv.Itoa(minutes)
+	}
+	return []wordedField{
+		{"deskforms.service", e.serviceName(f.service)},
+		{"bookingcard.also", e.s.Say(e.s.Join(further...))},
+		{"bookingcard.when", e.s.When(f.at)},
+		{"bookingcard.minutes", length},
+		{"desk.do.how_many", e.s.Say(peopleText(f.people))},
+		{"bookingcard.phone", f.contact.Phone},
+		{"bookingcard.mail", f.contact.Mail},
+		{"bookingcard.name", f.contact.Name},
+		{"bookingcard.remark", f.contact.Remark},
+		{"desk.do.tongue", e.s.Say(languageName(f.lang))},
+		{"desk.do.needs", e.s.Say(e.s.Join(needs...))},
+		{"bookingcard.desk", e.s.Say(e.deskName(f.desk))},
+	}
+}
+
+// noteConflicts notes the fields that both the clerk and somebody else have changed. It runs before base becomes latest.
+func (e *editor) noteConflicts(latest fields) {
+	if !e.HasChanges() && !e.search.isTyped {
+		return
+	}
+	old, hers := e.worded(e.base), e.worded(e.form)
+	for i, theirs := range e.worded(latest) {
+		isBeingTyped := theirs.label == "deskforms.service" && e.search.isTyped
+		isChangedByHer := hers[i] != old[i] || isBeingTyped
+		if isChangedByHer && theirs != old[i] {
+			e.overtaken.labels = append(slices.Clip(e.overtaken.labels), theirs.label)
+			e.overtaken.isTold = false
+			e.line = page.Warn("bookingcard.changed") // in place of a line that names an older value
+		}
+	}
+}
+
+// conflicts returns what others have saved, and saving the card would replace.
+func (e *editor) conflicts() (all []conflict.Value) {
+	if len(e.overtaken.labels) == 0 || !e.isEditable() {
+		return nil
+	}
+	hers := e.worded(e.form)
+	for i, theirs := range e.worded(e.base) {
+		if theirs != hers[i] && slices.Contains(e.overtaken.labels, theirs.label) {
+			all = append(all, conflict.Value{Label: theirs.label, Text: phrase.Words(theirs.words)})
+		}
+	}
+	return all
+}
+
+// showConflicts keeps the others' values on the card's line, unless that has something else to say than that the
+// appointment has changed.
+func (e *editor) showConflicts() {
+	all := e.conflicts()
+	changed := refusal.Text(&queue.Refusal{Code: booking.ChangedMeanwhile})
+	isLineFree := e.line.Text.Empty() || slices.Contains([]string{"bookingcard.changed", changed.Key, conflict.Key}, e.line.Text.Key)
+	if len(all) > 0 && isLineFree {
+		e.line = page.Line{Weight: page.Warning, Text: conflict.Text(e.s.Lang, all)}
+	}
+}
+
+// checkConflicts reports whether saving may go on. The first try after a conflict stops, since a clerk who is typing may
+// not have looked up.
+func (e *editor) checkConflicts() bool {
+	all := e.conflicts()
+	if len(all) == 0 || e.overtaken.isTold {
+		return true
+	}
+	e.overtaken.isTold = true
+	return e.passes(conflict.NotSaved(e.s.Lang, all))
+}

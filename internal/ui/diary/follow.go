@@ -1,0 +1,35 @@
+package diary
+
+import (
+	"okienko/internal/ui/diary/session"
+	"okienko/office/calendar"
+)
+
+// cardDay is the day that a card had in its field for the time.
+type cardDay struct {
+	cardNo int
+	day    calendar.Date
+}
+
+// followCard turns to the day that the clerk chooses on the card. It does so once for each choice, so that she can look at
+// other days meanwhile. A list from which she has opened an appointment stays, since she returns to it.
+func (m *Model) followCard(s session.Session) {
+	last := m.followed
+	day := m.Card.ChosenDay(s)
+	m.followed = cardDay{m.cardNo, day}
+	if day.IsZero() || m.followed == last || m.ringing {
+		return
+	}
+	isJustOpened := last.cardNo != m.cardNo
+	isFromSearch := m.text != ""
+	if !m.Card.IsNew() && (isJustOpened || isFromSearch) {
+		return
+	}
+	if day == m.Day(s) {
+		return
+	}
+	m.showDay(s, day)
+	if !m.Card.IsNew() { // it is still the selected one if she gives up the move
+		m.selected = string(m.Card.Booking())
+	}
+}
