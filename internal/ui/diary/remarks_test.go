@@ -9,9 +9,11 @@ import (
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
+	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
 
 func (c *clerk) bookWithRemark(name string, service plan.ServiceID, when queue.Moment) booking.ID {
@@ -77,6 +79,23 @@ func TestRemarksAreOpenedOnlyWhenAskedForAndWithinRights(t *testing.T) {
 	c.sees("!file of")
 	if !slices.Equal(c.opened(), []booking.ID{nowak}) {
 		t.Errorf("opened %v, want only Nowak's, once", c.opened())
+	}
+}
+
+func TestWhoMayOpenNoContactGetsNoRemarks(t *testing.T) {
+	c := signIn(t, "anna", "d1")
+	usual := c.s.Forbids
+	c.s.Forbids = func(command interface{ Kind() string }) *queue.Refusal {
+		if _, opens := command.(trace.RecordContactView); opens {
+			return &queue.Refusal{Code: office.NotSignedIn}
+		}
+		return usual(command)
+	}
+	c.bookWithRemark("Nowak", "id-card", at(11, 10))
+	c.press(RemarksID)
+	c.sees("!with a remark", "!file of")
+	if len(c.grid().Rows) != 1 || len(c.opened()) > 0 {
+		t.Errorf("got %d rows and opened %v, want one row and nothing opened", len(c.grid().Rows), c.opened())
 	}
 }
 
