@@ -120,7 +120,7 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	}
 	d.Press(Agenda)
 	want := []string{
-		"11:00 did not come · your desk", "11:20 late · your desk", "12:00 expected · your desk", "13:00 not confirmed · your desk",
+		"11:00 did not come", "11:20 late", "12:00", "13:00 not confirmed",
 		"17:00 called off by the office", "11:00 served as A001 · desk 2",
 	}
 	if got := listedTimes(d); !slices.Equal(got, want) {
@@ -187,7 +187,7 @@ func TestTheDayFollowsTheTicket(t *testing.T) {
 	got := listedTimes(d)
 	d.Do(queue.GiveUpOnline{Ticket: id})
 	got = append(got, listedTimes(d)...)
-	if want := []string{"11:00 has ticket A001 · your desk", "11:00 A001 is no longer waiting · your desk"}; !slices.Equal(got, want) {
+	if want := []string{"11:00 has ticket A001", "11:00 A001 is no longer waiting"}; !slices.Equal(got, want) {
 		t.Errorf("listed %q, want %q", got, want)
 	}
 }
