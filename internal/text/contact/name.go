@@ -1,13 +1,13 @@
 package contact
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
-	"okienko/internal/text/textmatch"
 	"okienko/office/booking"
 )
 
@@ -43,11 +43,57 @@ func couldBeName(typed string) bool {
 	return count >= minLetters && !strings.Contains(typed, "@")
 }
 
-// NameMatches reports whether each typed word begins a part of a surname. Case, diacritics and apostrophes do not count.
+// NameMatches reports whether a typed text finds a stored surname. Case, diacritics and apostrophes do not count, and
+// a Cyrillic surname is also found by its Polish or English spelling.
+//
+// The text may be less than the surname: "jez" finds Nowak-Jeziorańska. It may also be more: "Anna Kowalska" finds Kowalska.
 func NameMatches(name, typed string) bool {
 	const maxBytes = 10 * booking.MaxName // a pasted page would be folded anew for each appointment
 	typed = strings.TrimSpace(typed)
-	return len(typed) <= maxBytes && couldBeName(typed) && textmatch.Begins(foldName(name), foldName(typed))
+	if len(typed) > maxBytes || !couldBeName(typed) {
+		return false
+	}
+	stored, sought := wordsOf(name), withoutTitles(wordsOf(typed))
+	return isBegunBy(stored, sought) || isContainedIn(stored, sought)
+}
+
+// isBegunBy reports whether each sought word begins a stored one, and some word begins the surname proper.
+func isBegunBy(stored, sought []word) bool {
+	beginsSurname := false
+	letters := 0
+	for _, typed := range sought {
+		isFound := false
+		for _, w := range stored {
+			if begins(w.text, typed.text) {
+				isFound = true
+				beginsSurname = beginsSurname || !w.isMinor
+			}
+		}
+		if !isFound {
+			return false
+		}
+		letters += utf8.RuneCountInString(typed.text)
+	}
+	return beginsSurname && letters >= minLetters
+}
+
+// isContainedIn reports whether the whole stored surname is among the sought words. One half of a double surname is enough.
+// A stored "Ludmiła Nowak" needs both of its words, or "Ludmiła Kowalska" would find a stranger.
+func isContainedIn(stored, sought []word) bool {
+	isSought := make(map[int]bool) // by group
+	for _, w := range stored {
+		if w.isMinor {
+			continue
+		}
+		isSame := func(typed word) bool { return !typed.isMinor && isSameWord(w.text, typed.text) }
+		isSought[w.group] = isSought[w.group] || slices.ContainsFunc(sought, isSame)
+	}
+	for _, isFound := range isSought {
+		if !isFound {
+			return false
+		}
+	}
+	return len(isSought) > 0
 }
 
 // plainLetters has the letters that Unicode does not split into a base and a mark.

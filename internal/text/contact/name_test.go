@@ -43,6 +43,63 @@ func TestASurnameIsFoundAsPeopleTypeIt(t *testing.T) {
 	}
 }
 
+func wantMatches(t *testing.T, want bool, typedByName map[string][]string) {
+	t.Helper()
+	for name, all := range typedByName {
+		for _, typed := range all {
+			if got := contact.NameMatches(name, typed); got != want {
+				t.Errorf("%q finds %q: got %t, want %t", typed, name, got, want)
+			}
+		}
+	}
+}
+
+func TestASurnameIsFoundAmongMoreWords(t *testing.T) {
+	wantMatches(t, true, map[string][]string{
+		"Kowalska":       {"Anna Kowalska", "Kowalska Anna", "Ludmiła Kowalska", "p. Kowalska", "p.Kowalska", "pani Kowal", "A. Kowalska"},
+		"Nowak":          {"Nowak-Kowalska", "Nowak Kowalska"},
+		"Nowak-Kowalska": {"Anna Kowalska", "Nowak-Wiśniewska"},
+		"Anna Kowalska":  {"Kowalska", "p. Kowalska", "Ania Kowalska", "Anna K"},
+		"van der Berg":   {"Berg", "van der Berg", "Pieter Berg"},
+		"Ewelina Adam":   {"Adam"},
+		"Adam":           {"Adam", "Anna Adam"},
+		"Le Thi Hoa":     {"Le"},
+		"Van":            {"van"},
+		"Dębski":         {"de"},
+	})
+}
+
+func TestAFirstNameOrAParticleFindsNoStranger(t *testing.T) {
+	wantMatches(t, false, map[string][]string{
+		"Anna Nowak":    {"Anna Kowalska", "Anna", "an", "pani Anna"},
+		"Ludmiła Nowak": {"Ludmiła Kowalska"},
+		"Jan":           {"Jan Kowalski"},
+		"Janik":         {"Jan Kowalski"},
+		"van Dijk":      {"van der Berg", "van"},
+		"Al-Hassan":     {"Al-Rashid", "al"},
+		"Pawlak":        {"p. Kowalska"},
+		"Kowalska":      {"p. K", "Anna Kowalski", "Anna Kowal"},
+		"Олена Бондар":  {"Olena", "Olena Kowalenko"},
+	})
+}
+
+func TestASurnameIsFoundInTheOtherScript(t *testing.T) {
+	wantMatches(t, true, map[string][]string{
+		"Коваленко":   {"Kowalenko", "Kovalenko", "kowal", "Olena Kovalenko"},
+		"Шевченко":    {"Szewczenko", "Shevchenko", "Shevc"},
+		"Хоменко":     {"Chomenko", "Khomenko"},
+		"Ющенко":      {"Juszczenko", "Yushchenko"},
+		"Ковальський": {"Kowalski", "Kovalskyi", "Ivan Kovalsky"},
+		"Лукʼяненко":  {"Łukjanenko", "Lukianenko"},
+		"Олійник":     {"Olijnyk", "Oliinyk"},
+		"Жук":         {"Żuk", "Zhuk"},
+		"Kowalenko":   {"Коваленко", "Ковал", "Олена Коваленко"},
+	})
+	wantMatches(t, false, map[string][]string{
+		"Коваленко": {"Kowalska", "Kowalenkowa", "owalenko"}, "Шевченко": {"Sewenko"}, "Kowal": {"Коваленко"}, "Wojcik": {"Vo"},
+	})
+}
+
 func TestWhatIsWorthASearch(t *testing.T) {
 	for typed, want := range map[string]bool{
 		"Le": true, "601-234-567": true, "ola@home.example": true, "": false, "n": false, "123 456": false, "ola@": false,
