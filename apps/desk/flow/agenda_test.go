@@ -84,7 +84,7 @@ func TestAnOlderOfficeWithoutAppointmentsShowsNothingOfThem(t *testing.T) {
 	}
 	d.Press(Search)
 	write(d, "123456")
-	if s := inFront(d); !s.Heading.Empty() || s.Line.Field.Label.Key != "desk.ask_search" {
+	if s := inFront(d); !s.Heading.Empty() || s.Line.Field.Label.Key != "desk.serve.ask" {
 		t.Errorf("six digits open %+v, want the search for a ticket", s.Line)
 	}
 }

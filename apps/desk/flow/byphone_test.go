@@ -11,6 +11,7 @@ import (
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/office/booking"
 )
@@ -27,7 +28,7 @@ func searches(d *desktest.Desk) (numbers []string) {
 func TestACallerIsFoundByTelephone(t *testing.T) {
 	d := inEnglish(offering())
 	d.Book("id", desktest.At(0, 11, 0))
-	coming := d.Book("tax", desktest.At(3, 9, 0))
+	coming := d.Book("move", desktest.At(3, 9, 0))
 	d.Contacts[d.Book("id", desktest.At(1, 9, 0)).ID] = booking.Contact{Phone: "602 000 000"}
 	d.Wait(desktest.At(0, 12, 0).Since(d.Now))
 	for _, r := range "601 234 567 " { // into the main window
@@ -64,7 +65,9 @@ func TestASearchThatFailedIsNotTakenForNoAppointment(t *testing.T) {
 	d.Press(Agenda)
 	says := func(want string) {
 		t.Helper()
-		if s := inFront(d); s.NoChoice.Key != want || len(s.Choices) > 0 {
+		s := inFront(d)
+		mayRetry := len(s.Choices) == 1 && s.Choices[0].ID == finder.ContactsRow && s.Choices[0].Detail.Key == want
+		if s.NoChoice.Key != want || len(s.Choices) > 0 && !mayRetry {
 			t.Fatalf("says %+v and lists %+v, want %s", s.NoChoice, s.Choices, want)
 		}
 	}

@@ -93,7 +93,8 @@ func TestTheSearchAnswersACallerAboutAService(t *testing.T) {
 	for typed, want := range map[string][]string{"najem": {"Registration", "11 people", "until 22:42"}, "property": {"Property tax", "no one serving"}} {
 		write(d, typed)
 		for _, words := range want {
-			if got := english(d.Screen().NoChoice); !strings.Contains(got, words) {
+			row := d.Screen().Choices[0]
+			if got := english(row.Text) + english(row.Detail); !strings.Contains(got, words) {
 				t.Errorf("%q: got %q, want %q in it", typed, got, words)
 			}
 		}

@@ -6,7 +6,6 @@ import (
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/hallmessage"
 	"okienko/apps/desk/flow/health"
-	"okienko/apps/desk/flow/lists"
 	"okienko/apps/desk/flow/openday"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/pause"
@@ -54,7 +53,7 @@ func (m *Model) rule(a action.Action) part.Rule {
 // prompt returns the prompt of a question, from the part that owns it.
 func (m *Model) prompt(kind question.Kind) part.Prompt {
 	for _, promptOf := range []func(question.Kind) part.Prompt{
-		card.Prompt, visit.Prompt, lists.Prompt, m.ownPrompt, pause.Prompt, m.walkin.Prompt, m.appointments.Prompt,
+		card.Prompt, visit.Prompt, m.lists.Prompt, m.ownPrompt, pause.Prompt, m.walkin.Prompt, m.appointments.Prompt,
 		hallmessage.Prompt, m.entrance.Prompt, openday.Prompt, m.emergency.Prompt, m.alerts.Prompt, m.globalkeys.Prompt,
 	} {
 		if p := promptOf(kind); p.Line != nil || p.Form != nil {

@@ -118,7 +118,7 @@ func (m *Model) onKeyTyped(r rune) []Intent {
 	if !textmatch.InWord(r) {
 		return nil
 	}
-	// A letter starts a search for a ticket, unless the open form claims it.
+	// A letter starts a search, unless the open form claims it.
 	isForForm := false
 	if claim := m.currentPrompt().ClaimsLetter; claim != nil {
 		isForForm = claim(w)
@@ -158,11 +158,12 @@ func (m *Model) onFieldChanged(text string) []Intent {
 		default:
 			q.Cursor, q.IsSelected = 0, question.IsSearchText(text)
 		}
+		w.Preselect()
 		if q.Text != text {
 			w.Status = part.Warn("deskforms.cut")
 		}
 	}
-	return m.appointments.OnTyped(w)
+	return nil
 }
 
 // onArrow moves the selection among the staff, the desks, or the choices of the open question.

@@ -103,12 +103,12 @@ func TestWhoeverComesStraightToTheDeskKeepsTheirAppointment(t *testing.T) {
 	for _, before := range [][]Action{nil, {Serve, Accept}} { // the second serves somebody without an appointment
 		d := offering()
 		d.Office.Machines.Level = queue.FamilyLevel
-		b := d.Book("id", desktest.At(0, 12, 0))
+		b := d.Book("id", desktest.At(0, 11, 0))
 		pressed(d, before...)
 		d.Pass(time.Minute)
 		d.Press(Serve)
-		if c := d.Screen().Choices; c[len(c)-1].ID != string(b.ID) {
-			t.Fatalf("got %+v, want the appointment last", c)
+		if c := d.Screen().Choices; c[0].ID != string(b.ID) || c[0].On {
+			t.Fatalf("got %+v, want the appointment first, and not selected", c)
 		}
 		write(d, b.Code)
 		d.Press(Accept)

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow/emergency"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/health"
+	"okienko/apps/desk/flow/lists"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/speech"
 	"okienko/apps/desk/flow/viewmodel"
@@ -57,6 +58,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m.walkin.RefreshForecast(w)
 	m.restart.Follow(w)
 	m.lists.Follow(w)
+	intents = append(intents, m.lists.FollowSearch(w)...)
 	m.dropStaleReason()
 	intents = append(intents, m.followPopUp(msg, intents)...)
 	intents = append(intents, m.narrate(msg, intents)...)
@@ -89,6 +91,9 @@ func (m *Model) dispatch(msg Msg) []Intent {
 	case health.Programs:
 		m.health.OnPrograms(w, msg)
 	case session.Answer:
+		if lists.OwnsTag(msg.Tag) {
+			return m.lists.OnMemberAnswered(w, msg)
+		}
 		return m.appointments.OnMemberAnswered(w, msg)
 	case emergency.Papers:
 		return m.emergency.OnPapers(w, msg)

@@ -19,14 +19,10 @@ import (
 func (c *card) onInput(input any) {
 	var msg flow.Msg = flow.FormInput{Form: c.name, Input: input}
 	switch in := input.(type) {
-	case page.Typed:
-		c.v.send(msg)
-		c.v.followSearch()
-		return
 	case textlimit.Refused:
 		c.v.send(in)
 		return
-	case page.Left:
+	case page.Typed, page.Left:
 		c.v.send(msg)
 		return
 	case page.Pressed:

@@ -62,16 +62,6 @@ func (v *View) followSize(size fyne.Size) {
 	}
 }
 
-// followSearch catches up when typing has turned the queue's search into the diary's, which needs the next character.
-func (v *View) followSearch() {
-	if v.Newest == nil || v.isShowing {
-		return
-	}
-	if !v.screen.Diary.IsOpen() && v.Newest().Diary.IsOpen() {
-		v.catchUp()
-	}
-}
-
 // arrangeDiary puts the diary above the strip, and a card to the right of both.
 func (v *View) arrangeDiary(top, width, bottom float32) {
 	place(v.card.shield, margin, top, width, bottom-top)

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/ui/diary/finder"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/test/kit/daywords"
 )
@@ -45,7 +47,7 @@ func TestASurnameThatResemblesADayIsFound(t *testing.T) {
 		c.book(name, "id-card", at(21, 10))
 		c.write(SearchID, name)
 		if isDay {
-			c.press(SurnameID)
+			c.does(c.Update(c.s, page.Picked{ID: GridID, Row: finder.ContactsRow}))
 		} else {
 			c.enter()
 		}

@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
@@ -63,7 +64,7 @@ func (m *Model) showDay(s session.Session, d calendar.Date) {
 	m.day = d
 	m.selected = ""
 	m.text = ""
-	m.search = contactSearch{}
+	m.search = finder.Contacts{}
 	m.ringing = false
 }
 
@@ -88,22 +89,19 @@ func (m *Model) step(s session.Session, by int) {
 	}
 }
 
-// Enter accepts what is open beside the diary. Otherwise it opens the selected row, or if there is none
-// searches the residents' encrypted contacts.
+// Enter accepts what is open beside the diary. Otherwise it opens the selected row.
 func (m *Model) Enter(s session.Session) []Intent {
 	m.line = page.Line{}
-	switch c := m.content(s); {
+	switch {
 	case m.Card.IsOpen():
 		return m.Update(s, card.Enter)
 	case m.block.isOpen():
 		return m.enterBlock(s)
-	case len(c.rows) == 0:
-		return m.searchContacts(s)
 	}
 	return m.openRow(s, m.selected)
 }
 
-// openRow opens an appointment or a block that is in sight.
+// openRow acts on a row that is in sight. That of a ticket is left to the host.
 func (m *Model) openRow(s session.Session, id string) []Intent {
 	c := m.content(s)
 	isInWeek := slices.ContainsFunc(c.days, func(d page.DiaryDay) bool { return boxIndex(d, id) >= 0 })
@@ -114,6 +112,12 @@ func (m *Model) openRow(s session.Session, id string) []Intent {
 	if entry, isBlock := entryOfRow(id); isBlock {
 		m.openBlock(s, entry)
 		return nil
+	}
+	if department, isDepartment := finder.DepartmentOfRow(id); isDepartment {
+		return m.chooseDepartment(s, department)
+	}
+	if id == finder.ContactsRow {
+		return m.searchContacts(s)
 	}
 	return m.Open(s, booking.ID(id))
 }

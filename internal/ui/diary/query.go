@@ -6,16 +6,14 @@ import (
 	"unicode/utf8"
 
 	"okienko/internal/text/calendartext"
-	"okienko/internal/text/contact"
 	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
-	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
 const (
-	minCodeDigits   = 3  // so many digits begin a search by code
 	keptDays        = 7  // how far back a date without a year may lie
 	maxAbbreviation = 3  // the letters in a weekday's short name, such as "Wed"
 	maxQueryWords   = 40 // more are a pasted text, in which it is not worth comparing each word with each service
@@ -23,59 +21,25 @@ const (
 
 // query is what the search field asks for: a contact, a code, or any of a day, a time and a service.
 type query struct {
-	phone, mail string
-	code        string // or its beginning
-	day         calendar.Date
-	words       string             // of a service, or a surname
-	from        calendar.TimeOfDay // zero unless a time was typed
+	sought finder.Query // as every search reads the text
+	day    calendar.Date
+	words  string             // of a service, or a surname
+	from   calendar.TimeOfDay // zero unless a time was typed
 }
-
-func (q query) isContact() bool { return q.phone != "" || q.mail != "" }
 
 func (q query) hasWords() bool { return strings.ContainsFunc(q.words, textmatch.InWord) }
 
 func (q query) narrowsDay() bool { return q.hasWords() || q.from != 0 }
 
-// IsCodeOrPhone reports whether a text is a whole code or telephone number.
-func IsCodeOrPhone(s session.Session, text string) bool {
-	return len(typedCode(text)) == booking.CodeDigits || typedPhone(s, text) != ""
-}
-
-// typedCode returns the digits of a whole or partial code, as typed or scanned.
-func typedCode(typed string) string {
-	if code, scanned := booking.CodeOfScan(typed); scanned {
-		return code
-	}
-	if digits := strings.Join(strings.Fields(typed), ""); strings.Trim(digits, "0123456789") == "" {
-		return digits
-	}
-	return ""
-}
-
-func typedPhone(s session.Session, typed string) string {
-	if day, _, timed := session.CutHour(typed); timed { // "24.11.2026 9" has nine digits, too
-		if _, dated := calendartext.ReadDate(day, s.Today()); dated {
-			return ""
-		}
-	}
-	number, _ := contact.PhoneIn(typed, s.CallingCode())
-	return s.Phone(number)
-}
-
 // readQuery reads the search field. The result has the given day, unless the text names another.
 func readQuery(s session.Session, typed string, day calendar.Date) query {
-	phone, code := typedPhone(s, typed), typedCode(typed)
-	switch {
-	case strings.TrimSpace(typed) == "":
-		return query{day: day}
-	case phone != "":
-		return query{day: day, phone: phone}
-	case len(code) >= minCodeDigits:
-		return query{day: day, code: code}
-	case strings.Contains(typed, "@"):
-		return query{day: day, mail: strings.TrimSpace(typed)}
+	sought := finder.Read(s, typed)
+	q := query{day: day}
+	if sought.Text != "" && !sought.IsIdentifier() {
+		q = readWords(s, typed, day)
 	}
-	return readWords(s, typed, day)
+	q.sought = sought
+	return q
 }
 
 // readWords takes day, time and service in any order, as a resident says them.

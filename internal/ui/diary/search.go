@@ -5,28 +5,30 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/text/contact"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/trace"
+	"okienko/office/queue"
 )
 
-// contactSearch is a search for a surname, a mail address or a telephone number. Residents' contacts are encrypted, so a
-// member must do it, and the office's history records each one. It therefore starts on Enter, and not with each letter.
-type contactSearch struct {
-	searchState
-	found []booking.ID
-	why   phrase.Text // why the search has failed, if it has
+// Package finder does the search. The diary adds what only a diary has: a typed day or hour turns to that day's list.
+
+// searchKey is what the findings depend on, besides the rest of contentKey.
+type searchKey struct {
+	contacts finder.Progress
+	tickets  *queue.State // a desk gets a new copy with each change
 }
 
-// searchState is how far a search has come. It is a type of its own so that contentKey can compare it with ==.
-type searchState struct {
-	serial int    // numbers the search; zero until the clerk starts one for the text that is in the field
-	tag    string // identifies the request to the member; empty unless its result is awaited
+func (m *Model) searchKey(s session.Session) searchKey {
+	key := searchKey{contacts: m.search.Progress()}
+	if m.text != "" && s.AtDesk() {
+		key.tickets = s.Office
+	}
+	return key
 }
 
 // Text returns what the search field holds.
@@ -38,114 +40,138 @@ func (m *Model) Search(s session.Session, text string) []Intent {
 	m.text = text
 	m.selected = ""
 	m.ringing = false
-	m.search = contactSearch{}
+	m.search = finder.Contacts{}
 	m.line = page.Line{}
 	m.clearSide()
 	return m.refresh(s)
 }
 
-// hasNames reports whether the office takes surnames with appointments, or still has some from when it did.
-func hasNames(s session.Session) bool { return booking.TakesNames(s.Office) || s.Bookings.HoldsNames() }
+func hasNames(s session.Session) bool { return finder.HasNames(s) }
 
-// contactToFind returns the typed surname, mail address or telephone number, or "" if there is none to search for.
-func (m *Model) contactToFind(s session.Session, q query) string {
-	isMail := q.mail != ""
-	isWords := m.text != "" && !isMail && !hasDigit(m.text)
-	isName := isWords && hasNames(s)
-	// q.phone is empty unless a telephone number was typed.
-	if !isName && !isMail {
-		return q.phone
-	}
-	// An office that has not yet been upgraded to plan.StaffLevel can search only for telephone numbers.
-	if s.AtLevel(plan.StaffLevel) && contact.Searchable(m.text) {
-		return strings.TrimSpace(m.text)
-	}
-	return q.phone
+func (m *Model) find(s session.Session, q query) finder.Findings {
+	return finder.Find(s, finder.Search{Query: q.sought, Contacts: m.search, Chooses: m.scope.chooses})
 }
 
-// searchContacts asks a member to search the contacts, unless there is nothing to find or a search is still running.
+// searchContacts takes the offer to search the contacts.
 func (m *Model) searchContacts(s session.Session) []Intent {
-	text := m.contactToFind(s, m.content(s).query)
-	if text == "" || m.search.tag != "" {
-		return nil
-	}
-	tag := m.newTag() // also advances m.serial
-	m.search = contactSearch{searchState: searchState{serial: m.serial}}
-	switch r := s.Forbids(trace.RecordContactView{}); {
-	case r != nil:
-		m.search.why = refusal.Text(r)
-	case !s.Current:
-		m.search.why = phrase.T("diary.not_searched")
-	default:
-		m.search.tag = tag
-		return []Intent{session.Find{Tag: tag, Text: text, OnlyPhone: !s.AtLevel(plan.StaffLevel)}}
-	}
-	return nil
+	m.selected = ""
+	intents := m.search.Start(s, m.content(s).query.sought, m.newTag())
+	return append(intents, m.refresh(s)...)
+}
+
+// chooseDepartment shows the matches in another department.
+func (m *Model) chooseDepartment(s session.Session, id plan.DepartmentID) []Intent {
+	m.scope = scope(id)
+	m.selected = ""
+	return m.refresh(s)
 }
 
 // onFound lists what was found. If a telephone number has just one appointment, its card opens at once.
 func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
-	m.search.tag = ""
-	m.search.found = a.Found
-	m.search.why = s.SwitchOnOr(a.Off, a.Why)
+	m.search.Take(s, a)
 	m.selected = ""
 	// The result includes the surnames of the found appointments, which saves a second request. take stores only surnames that
 	// are marked as asked for, so those of the new list are marked first.
 	m.names = boxes{asked: m.content(s).namesToOpen, revision: m.names.revision}
 	m.names.take(a, s.Now)
-	if c := m.content(s); c.query.phone != "" && len(c.seats) == 1 && !m.HasSide() {
+	c := m.content(s)
+	isOnlyMatch := len(c.seats) == 1 && len(c.rows) == 1
+	if c.query.sought.Phone != "" && isOnlyMatch && !m.HasSide() {
 		return m.Open(s, c.seats[0].ID)
 	}
 	return nil
 }
 
-// listFound lists the appointments of all days that have the code, or that the member has found.
+// listFound lists the findings for an identifier or a surname, in place of the week.
 func (m *Model) listFound(s session.Session, c *content) {
-	q := c.query
-	for _, b := range s.Bookings.Bookings {
-		// A clerk who may not see an appointment's code finds it only by typing all of it (see showsCode). Otherwise she could
-		// work the code out digit by digit.
-		hasCode := q.code != "" && strings.HasPrefix(b.Code, q.code) && c.showsCode(s, b)
-		isFound := slices.Contains(m.search.found, b.ID) && s.Sees(b) >= booking.InOutline
-		if hasCode || isFound {
-			c.seats = append(c.seats, s.SeatOf(b))
-		}
-	}
-	c.heading = phrase.T("diary.found", "Name", cmp.Or(q.phone, strings.TrimSpace(m.text)))
-	c.empty = m.whyNoneFound(s, q)
-	if q.code != "" {
+	sought := c.query.sought
+	c.heading = phrase.T("diary.found", "Name", cmp.Or(sought.Phone, sought.Text))
+	if sought.Code != "" {
 		c.heading = phrase.T("agenda.by_code")
 	}
-	for _, seat := range c.seats {
+	f := m.find(s, c.query)
+	c.empty = f.Note
+	m.addRows(s, c, f)
+}
+
+// addFindings adds to a day's list what the text finds besides. Tickets and the visits of a matter are today's, so
+// another day's list gets only the offer to search surnames: "Piątek" is both a name and Friday.
+func (m *Model) addFindings(s session.Session, c *content) {
+	if !c.query.sought.HasText() {
+		return
+	}
+	f := m.find(s, c.query)
+	if c.query.day != s.Today() {
+		f = finder.Findings{Offer: f.Offer}
+	}
+	m.addRows(s, c, f)
+}
+
+// addRows adds the findings that are not listed yet. The offer goes on top, where a long list cannot hide it.
+func (m *Model) addRows(s session.Session, c *content, f finder.Findings) {
+	unlisted := slices.DeleteFunc(f.Visits, func(b *booking.Booking) bool { return c.index(string(b.ID)) >= 0 })
+	for _, seat := range seatsOf(s, unlisted) {
+		c.seats = append(c.seats, seat)
 		c.rows = append(c.rows, m.row(s, c, seat))
+	}
+	for _, d := range f.Elsewhere {
+		id, name, detail := finder.DepartmentRow(d, s.Lang)
+		c.rows = append(c.rows, page.Row{ID: id, Glyph: "building", Text: name, Detail: detail})
+	}
+	for _, t := range f.Tickets {
+		service, _ := s.Office.Plan.Service(t.Service)
+		name := phrase.Words(service.Name.In(s.Lang))
+		c.rows = append(c.rows, page.Row{ID: ticketRow + string(t.ID), Glyph: "ticket", Number: t.Number(), Text: name})
+	}
+	if !f.Offer.Empty() {
+		offer := page.Row{ID: finder.ContactsRow, Glyph: "search", Text: f.Offer}
+		if len(c.rows) == 0 { // the row stands where the reason for an empty list would
+			offer.Detail = c.empty
+		}
+		c.rows = slices.Insert(c.rows, 0, offer)
+	}
+	if len(c.rows) > 0 {
+		c.first = c.rows[0].ID
 	}
 }
 
-func (m *Model) whyNoneFound(s session.Session, q query) phrase.Text {
-	switch {
-	case len(q.code) >= booking.CodeDigits:
-		return phrase.T("agenda.no_such_code")
-	case q.code != "": // only part of a code, which does not find the codes hidden from this clerk
-		return phrase.T("agenda.type_whole_code")
-	case q.mail != "" && !s.AtLevel(plan.StaffLevel):
-		return phrase.T("agenda.not_upgraded")
-	case m.contactToFind(s, q) == "": // the mail address is unfinished
-		return phrase.T("diary.type_whole_mail")
-	case m.search.serial == 0: // no search has been started
-		return phrase.T("diary.press_enter")
-	case m.search.tag != "": // the result is awaited
-		return phrase.T("diary.searching")
-	case !m.search.why.Empty():
-		return m.search.why
-	// Without PINs everybody sees all appointments. With them, the text adds that only the clerk's services were searched.
-	case q.phone != "" && s.Viewer.NoPINs:
-		return phrase.T("agenda.no_such_phone")
-	case q.phone != "":
-		return phrase.T("agenda.no_such_phone_of_yours")
-	case s.Viewer.NoPINs:
-		return phrase.T("diary.none_found")
+// seatsOf is Session.SeatOf for many appointments. It plans each of their days only once.
+func seatsOf(s session.Session, visits []*booking.Booking) (seats []booking.Seat) {
+	days := make(map[calendar.Date][]booking.Seat)
+	for _, b := range visits {
+		date := s.Bookings.Zone.Date(b.At)
+		if _, isPlanned := days[date]; !isPlanned {
+			days[date] = s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now)
+		}
+		seat := booking.Seat{Booking: *b}
+		if i := slices.IndexFunc(days[date], func(planned booking.Seat) bool { return planned.ID == b.ID }); i >= 0 {
+			seat = days[date][i]
+		}
+		seats = append(seats, seat)
 	}
-	return phrase.T("diary.none_found_of_yours")
+	return seats
+}
+
+// needsList reports whether the text has found something that the week cannot show.
+func (c *content) needsList() bool {
+	return c.query.narrowsDay() || c.index(finder.ContactsRow) >= 0
+}
+
+// ticketRow begins the ID of a ticket's row.
+const ticketRow = "ticket/"
+
+// TicketOfRow returns the ticket that a row stands for, if any. Only a desk finds tickets, and it opens them itself.
+func TicketOfRow(id string) (queue.TicketID, bool) {
+	ticket, isTicket := strings.CutPrefix(id, ticketRow)
+	return queue.TicketID(ticket), isTicket
+}
+
+// SelectedTicket returns the ticket that Enter is meant for, if any.
+func (m Model) SelectedTicket() (queue.TicketID, bool) {
+	if m.HasSide() {
+		return "", false
+	}
+	return TicketOfRow(m.selected)
 }
 
 // whyNoneOnDay explains an empty list, so that a caller is not told that her appointment does not exist.
@@ -160,8 +186,10 @@ func (m *Model) whyNoneOnDay(s session.Session, q query) phrase.Text {
 		return phrase.T("agenda.none_that_day")
 	case len(services) > 0:
 		return phrase.T("agenda.not_listed_here")
-	case hasNames(s):
-		return phrase.T("diary.type_surname")
+	case !hasNames(s):
+		return phrase.T("agenda.no_names")
+	case q.sought.OffersContacts(s): // that row says what to do
+		return phrase.Text{}
 	}
-	return phrase.T("agenda.no_names")
+	return phrase.T("diary.type_surname")
 }

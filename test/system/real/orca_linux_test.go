@@ -164,7 +164,8 @@ type blindEmployee struct {
 }
 
 // newBlindEmployee starts an office with PINs, in which one resident waited 12 minutes yesterday, and one waits now.
-func newBlindEmployee(t *testing.T) *blindEmployee {
+// The steps of beforePINs may still give any command.
+func newBlindEmployee(t *testing.T, beforePINs ...func(*blindEmployee)) *blindEmployee {
 	z := &blindEmployee{listener: newListener(t)}
 	folder, err := filepath.Abs(checkout)
 	check(t, err)
@@ -187,6 +188,9 @@ func newBlindEmployee(t *testing.T) *blindEmployee {
 		queue.CallNext{Desk: citizensDesk}, queue.StartServing{Desk: citizensDesk}, queue.FinishServing{Desk: citizensDesk}, queue.CloseDay{}).Stop()
 	ticket.Ticket = officetest.ID(2)
 	z.runOfficeAt(time.Now(), ticket)
+	for _, step := range beforePINs {
+		step(z)
+	}
 
 	state := z.untilState("the computers share the pepper", func(s *office.State) bool {
 		return s.People.Pepper.Shared() && len(s.People.Pepper.To) == len(people.Entitled(&s.Machines))

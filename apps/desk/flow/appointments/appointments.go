@@ -51,6 +51,9 @@ func (m *Model) session(w part.Window) session.Session {
 	}
 }
 
+// Session returns the window as the diary and the search see it.
+func (m *Model) Session(w part.Window) session.Session { return m.session(w) }
+
 func (m *Model) todays(w part.Window) []booking.Booking {
 	return m.bookings.On(m.bookings.Zone.Date(w.Now))
 }

@@ -2,7 +2,6 @@ package appointments
 
 import (
 	"slices"
-	"strings"
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
@@ -75,16 +74,11 @@ func (m *Model) Due(w part.Window) (due []booking.Booking) {
 	}
 	for _, b := range m.todays(w) {
 		isDue := b.Phase == booking.Booked && !w.Office.TooEarly(b.At, w.Now)
-		if isDue && (w.Sees(b) >= booking.InOutline || isCodeTyped(w, b)) {
+		if isDue && w.Sees(b) >= booking.InOutline {
 			due = append(due, b)
 		}
 	}
 	return due
-}
-
-func isCodeTyped(w part.Window, b booking.Booking) bool {
-	scanned, _ := booking.CodeOfScan(w.Question.Text)
-	return b.Code != "" && (scanned == b.Code || strings.Join(strings.Fields(w.Question.Text), "") == b.Code)
 }
 
 // paperID is the tick box that has the ticket printed.
@@ -103,9 +97,10 @@ func (m *Model) addCheckIn(w part.Window, p *page.Page) {
 		p.Buttons[i].Value = action.Shortcut(buttonActions[it.ID])
 	}
 	var buttons []screen.Item
-	for _, a := range []action.Action{action.CheckIn, action.HasTicket} {
-		if it := w.Button(a); !it.Off {
-			it.Primary = a == m.usualAction(w)
+	main := m.mainAction(w)
+	for _, it := range []screen.Item{m.serveButton(w), w.Button(action.CheckIn), w.Button(action.HasTicket)} {
+		if !it.Off {
+			it.Primary = it.ID == string(main)
 			buttons = append(buttons, it)
 		}
 	}
@@ -151,21 +146,28 @@ func (m *Model) keylessCheckIn() (rows []page.Block) {
 }
 
 // performAtRest leaves the field of an unchanged card, and performs an action of the remembered rows.
-func (m *Model) performAtRest(w part.Window, a action.Action) (intents []part.Intent) {
+func (m *Model) performAtRest(w part.Window, a action.Action) []part.Intent {
 	if !m.diary.Card.IsUntouched() {
 		return nil
 	}
-	if !m.diary.Card.IsAtRest() { // nothing is changed, but a field has the keyboard
-		intents = m.update(w, card.Focused{})
-		m.focus = ""
-		w.FocusNo++
-		m.publish(w)
-	}
+	intents := m.leaveField(w)
 	if why, ok := w.Allows(a); !ok {
 		w.Explain(why)
 		return intents
 	}
 	return append(intents, w.Perform(a)...)
+}
+
+// leaveField takes the keyboard from the field of an unchanged card, if one has it.
+func (m *Model) leaveField(w part.Window) []part.Intent {
+	if m.diary.Card.IsAtRest() {
+		return nil
+	}
+	intents := m.update(w, card.Focused{})
+	m.focus = ""
+	w.FocusNo++
+	m.publish(w)
+	return intents
 }
 
 func (m *Model) checkInAdvice(w part.Window) phrase.Text {

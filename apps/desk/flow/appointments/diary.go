@@ -5,7 +5,6 @@ import (
 	"okienko/apps/desk/flow/question"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
-	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/diary/session"
 )
@@ -63,15 +62,6 @@ func (m *Model) HasUnsaved(w part.Window) bool {
 	trial := m.diary
 	trial.Book(m.session(w))
 	return trial.Card.HasChanges()
-}
-
-// OnTyped turns a search for a ticket into one for an appointment once a whole code or telephone number is typed.
-func (m *Model) OnTyped(w part.Window) []part.Intent {
-	text := w.Question.Text
-	if w.Question.Kind != question.Search || !m.IsInUse(w) || !diary.IsCodeOrPhone(m.session(w), text) {
-		return nil
-	}
-	return append(m.open(w), m.search(w, text)...)
 }
 
 // OnAnswered takes the office's answer to a command of the diary. A failure is told even if the diary is out of sight.
@@ -143,6 +133,7 @@ func (m *Model) publish(w part.Window) {
 	told := part.DiaryCard{IsEdited: c.HasChanges(), IsReadOut: c.IsReadOut() || c.IsBusy()}
 	if c.IsAtRest() {
 		told.Booking = c.Booking()
+		told.IsDueHere = m.isDueHere(w)
 	}
 	w.Question.Input = told
 	if c.IsAtRest() { // its buttons depend on what has just been told

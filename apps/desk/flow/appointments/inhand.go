@@ -3,7 +3,6 @@ package appointments
 import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
@@ -44,10 +43,8 @@ func (m *Model) handHint(w part.Window) screen.Item {
 	return hint
 }
 
-// openInHand opens that appointment's card. It bypasses open, which would mark a late booking as seen.
+// openInHand opens that appointment's card.
 func (m *Model) openInHand(w part.Window) []part.Intent {
 	b, _ := m.bookingInHand(w)
-	w.Ask(question.Diary, "")
-	m.isShown, m.isOnlyCard = true, true
-	return intentsOf(m.diary.Open(m.session(w), b.ID))
+	return m.OpenVisit(w, b.ID, part.AtRest)
 }

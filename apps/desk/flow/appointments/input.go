@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/apps/desk/flow/action"
+	ticketcard "okienko/apps/desk/flow/card"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/question"
 	"okienko/internal/text/phrase"
@@ -66,6 +67,10 @@ func (m *Model) accept(w part.Window) []part.Intent {
 		}
 		return w.Perform(a)
 	}
+	if id, isTicket := m.diary.SelectedTicket(); isTicket {
+		ticketcard.Open(w, id)
+		return nil
+	}
 	before := m.cardPage(w)
 	intents := intentsOf(m.diary.Enter(m.session(w)))
 	if after := m.cardPage(w); after.IsOpen() && after.Name == before.Name && after.Line.Text.Empty() {
@@ -116,10 +121,17 @@ func (m *Model) OnInput(w part.Window, form string, input any) []part.Intent {
 		if in.ID == paperID {
 			return m.performAtRest(w, action.OnPaper)
 		}
+		if strings.TrimPrefix(in.ID, keylessPrefix) == serveOutOfTimeID {
+			return m.serveOutOfTime(w)
+		}
 		if id, isKeyless := strings.CutPrefix(in.ID, keylessPrefix); isKeyless {
 			return m.performAtRest(w, action.Action(id))
 		}
 	case page.Picked:
+		if id, isTicket := diary.TicketOfRow(in.Row); isTicket {
+			ticketcard.Open(w, id)
+			return nil
+		}
 		if in.ID == card.ServicesID || in.ID == card.TimesID { // a double click would choose from the next list too
 			if w.LastClick.Action == action.Accept && w.Now.Since(w.LastClick.At) < part.DoubleClick {
 				return nil

@@ -110,14 +110,17 @@ func hasTarget(w part.Window) (phrase.Text, bool) {
 	return phrase.T("desk.reason_nobody"), target(w) != ""
 }
 
-// found returns the selected result of the search, if any.
+// found returns the ticket that is selected in the search, if any.
 func found(w part.Window) queue.TicketID {
-	if w.Question.Kind == question.Search {
-		if all := w.Choices(); w.Question.Cursor < len(all) {
-			return queue.TicketID(all[w.Question.Cursor].ID)
-		}
+	if w.Question.Kind != question.Search {
+		return ""
 	}
-	return ""
+	all := w.Choices()
+	if w.Question.Cursor >= len(all) {
+		return ""
+	}
+	t, _ := w.Office.Ticket(queue.TicketID(all[w.Question.Cursor].ID)) // the row may be of a matter or an appointment
+	return t.ID
 }
 
 func mayOpen(w part.Window) (phrase.Text, bool) {

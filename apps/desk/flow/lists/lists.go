@@ -1,4 +1,4 @@
-// Package lists is the part of the desk that shows the lists of tickets, and searches them.
+// Package lists is the part of the desk that shows the lists of tickets, and searches for a person.
 package lists
 
 import (
@@ -21,6 +21,9 @@ type Model struct {
 	// The clerk and her ticket at the last call of Follow, which looks for a change in them.
 	clerk  string
 	inHand queue.TicketID
+
+	search   search
+	requests int // numbers the search's requests, so that a late answer is never taken for that of a newer one
 }
 
 // Rule returns the rule of a tab or of a search.
@@ -32,20 +35,17 @@ func (m *Model) Rule(a action.Action) part.Rule {
 			m.openTab = a
 		})}
 	case action.Serve:
-		return part.Rule{When: part.WhileWorking(visit.MayServeNow), Do: part.Edits(askWhomToServe)}
+		return part.Rule{When: part.WhileWorking(visit.MayServeNow), Do: serveNow}
 	case action.Search:
-		return part.Rule{When: part.WhileSeated, Do: part.Asks(question.Search)}
+		return part.Rule{When: part.WhileSeated, Do: part.Edits(askWhomToFind)}
 	}
 	return part.Rule{}
 }
 
 // Prompt returns the prompt of a search.
-func Prompt(kind question.Kind) part.Prompt {
-	switch kind {
-	case question.Search:
-		return part.Prompt{Line: searchLine, Choices: searchChoices, Accept: acceptSearch, Click: part.Edits(openSelected)}
-	case question.Serve:
-		return part.Prompt{Line: serveLine, Choices: serveChoices, Accept: serveSelected}
+func (m *Model) Prompt(kind question.Kind) part.Prompt {
+	if kind == question.Search || kind == question.Serve {
+		return m.searchPrompt(kind)
 	}
 	return part.Prompt{}
 }

@@ -1,196 +1,168 @@
 package lists
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
+	"time"
 
 	"okienko/apps/desk/flow/card"
 	"okienko/apps/desk/flow/part"
-	"okienko/apps/desk/flow/viewmodel"
-	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
-	"okienko/internal/ui/screen"
+	"okienko/apps/desk/flow/question"
+	"okienko/internal/ui/diary/finder"
+	"okienko/internal/ui/diary/session"
+	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/trace"
 )
 
-// A search matches a whole or partial ticket number, the eight letters on the paper, or the start of
-// a word in the service's name. It covers all tickets that the window knows, not only the open list.
-// Enter calls the selected result if this desk can, and a click opens its card.
-//
-// The search has a second use. The holder of an appointment may have taken an ordinary ticket instead of checking in.
-// The clerk then looks for that ticket, to join it to the appointment, and finds only those that can be joined.
+// Search and Serve now are two doors to package finder. They list the same findings. Search calls a ticket or opens a card,
+// and Serve now begins the visit.
 
-// matches returns the tickets that match the typed text, best match first.
-func matches(w part.Window) []queue.Ticket {
-	typed := strings.TrimSpace(w.Question.Text)
-	isForHolder := card.IsLookingForHolder(w)
-	if typed == "" && isForHolder {
-		return likelyHolders(w)
+// search is what the open search knows besides its text. It holds surnames, so it ends with the question.
+type search struct {
+	text     string // to which contacts and chosen belong
+	contacts finder.Contacts
+	chosen   []plan.DepartmentID // other departments whose appointments the clerk has asked to see
+
+	// clock decides which visits are due. It lags behind the window's, so that the selection can follow when rows move.
+	clock queue.Moment
+
+	names      map[booking.ID]string // of the visits that are due; empty while one is awaited, or if it cannot be read
+	namesTag   string                // of the request for them that is under way
+	namesCount int                   // of the answers
+
+	cache *listing
+}
+
+// searchTagPrefix begins the tags of the search's requests.
+const searchTagPrefix = "search/"
+
+// OwnsTag reports whether a member's answer is for the search.
+func OwnsTag(tag string) bool { return strings.HasPrefix(tag, searchTagPrefix) }
+
+func (m *Model) newTag() string {
+	m.requests++
+	return searchTagPrefix + strconv.Itoa(m.requests)
+}
+
+func isSearching(w part.Window) bool {
+	return w.Question.Kind == question.Search || w.Question.Kind == question.Serve
+}
+
+func isServing(w part.Window) bool { return w.Question.Kind == question.Serve }
+
+// preselect starts anew if the text has changed, and selects the row that Enter should take.
+func (m *Model) preselect(w part.Window) {
+	if card.IsLookingForHolder(w) {
+		return
 	}
-	if typed == "" {
+	if text := strings.TrimSpace(w.Question.Text); text != m.search.text {
+		m.search.text = text
+		m.search.contacts = finder.Contacts{}
+		m.search.chosen = nil
+	}
+	m.search.clock = w.Now
+	w.Question.ResetField(w.Question.Text)
+	w.Question.AwaitsChoice = true
+	w.Question.SelectionLost = false
+	if at := m.listing(w).usual; at >= 0 {
+		w.Question.Select(at)
+	}
+}
+
+// FollowSearch keeps the search in step with the window. It is called after every message, so the search forgets
+// residents' names and numbers however it ends.
+func (m *Model) FollowSearch(w part.Window) []part.Intent {
+	if isSearching(w) && !w.IsAtWork() {
+		w.CloseQuestion()
+	}
+	if !isSearching(w) || card.IsLookingForHolder(w) {
+		m.search = search{}
 		return nil
 	}
-	var hits []hit
-	for _, t := range w.Office.Tickets {
-		rank, ok := rankMatch(w, t, typed)
-		if !ok || t.AtClose { // AtClose: the day's closing has ended the ticket
+	const clockStep = 10 * time.Second
+	if w.Now.Since(m.search.clock).Abs() >= clockStep {
+		selection := w.Selection()
+		m.search.clock = w.Now
+		w.RestoreSelection(selection)
+	}
+	return m.askForNames(w)
+}
+
+// askForNames asks for the surnames of the visits that are due. It does so only while the field is empty, so that typing
+// decrypts nothing. The history records it like a look at the diary.
+func (m *Model) askForNames(w part.Window) []part.Intent {
+	if w.Question.Text != "" || m.search.namesTag != "" || !w.Contact.Current {
+		return nil
+	}
+	var ids []booking.ID
+	for _, f := range m.listing(w).found {
+		if f.visit == nil || !f.visit.Contact.HasName || f.visit.Lost {
 			continue
 		}
-		if !isForHolder || card.MayHold(w, t) {
-			hits = append(hits, hit{t, rank})
+		_, isAsked := m.search.names[f.visit.ID]
+		if !isAsked && w.CheckRight(trace.RecordContactView{Bookings: []booking.ID{f.visit.ID}}) == nil {
+			ids = append(ids, f.visit.ID)
 		}
 	}
-	slices.SortStableFunc(hits, func(a, b hit) int { return a.rank - b.rank })
-	list := make([]queue.Ticket, 0, len(hits))
-	for _, h := range hits {
-		list = append(list, h.Ticket)
-	}
-	return list
-}
-
-// likelyHolders returns the tickets that the holder of an appointment may have, those for the booked service first.
-func likelyHolders(w part.Window) []queue.Ticket {
-	b, _ := w.Bookings().Booking(card.BookingToJoin(w))
-	var same, others []queue.Ticket
-	for _, t := range w.Office.Tickets {
-		switch {
-		case t.Phase == queue.Finished || !card.MayHold(w, t):
-		case t.Service == b.Service:
-			same = append(same, t)
-		default:
-			others = append(others, t)
-		}
-	}
-	return append(same, others...)
-}
-
-// hit is a matching ticket; a lower rank is better.
-type hit struct {
-	queue.Ticket
-	rank int
-}
-
-// The ways in which a ticket can match, the best first.
-const (
-	byWholeNumber = iota
-	byPartOfNumber
-	bySeries
-	byService
-)
-
-// rankMatch reports whether a ticket matches typed. Exact numbers rank before partial ones, and among
-// equal matches waiting tickets come first.
-func rankMatch(w part.Window, t queue.Ticket, typed string) (rank int, ok bool) {
-	if matchesShortCode(t, typed) {
-		return 0, true // the best rank
-	}
-	rank, ok = rankNumber(t, typed)
-	if !ok {
-		rank, ok = byService, textmatch.Begins(w.ServiceName(t.Service).Words, typed)
-	}
-	// Each way has three ranks: waiting, otherwise callable, and not callable here.
-	rank *= 3
-	switch {
-	case !w.CanCall(t.ID):
-		rank += 2
-	case t.Phase != queue.Waiting:
-		rank++
-	}
-	return rank, ok
-}
-
-// matchesShortCode reports whether typed is the code on the ticket's paper, such as "ABCD-EFGH", with or without the dash.
-func matchesShortCode(t queue.Ticket, typed string) bool {
-	letters, digits := splitNumber(strings.ReplaceAll(typed, "-", ""))
-	return len(letters) == 8 && digits == "" && letters[:4]+"-"+letters[4:] == queue.ShortCode(t.ID)
-}
-
-func rankNumber(t queue.Ticket, typed string) (rank int, ok bool) {
-	letters, digits := splitNumber(typed)
-	number, err := strconv.Atoi(digits)
-	switch {
-	case digits == "":
-		return bySeries, letters == t.Series
-	case err != nil, letters != "" && letters != t.Series:
-		return 0, false
-	case number == t.No:
-		return byWholeNumber, true
-	}
-	return byPartOfNumber, strings.Contains(t.Number()[len(t.Series):], digits)
-}
-
-// splitNumber splits typed into series letters and digits.
-func splitNumber(typed string) (letters, digits string) {
-	typed = latin.Replace(strings.ToUpper(strings.ReplaceAll(typed, " ", "")))
-	i := strings.IndexFunc(typed, unicode.IsDigit)
-	if i < 0 {
-		return typed, ""
-	}
-	return typed[:i], typed[i:]
-}
-
-// latin replaces Cyrillic letters from a Ukrainian keyboard with their Latin lookalikes.
-var latin = strings.NewReplacer(
-	"А", "A", "В", "B", "С", "C", "Е", "E", "Н", "H", "І", "I", "К", "K", "М", "M", "О", "O", "Р", "P", "Т", "T", "Х", "X",
-)
-
-// searchChoices returns the search results as choices.
-func searchChoices(w part.Window) []viewmodel.Choice {
-	var all []viewmodel.Choice
-	for _, t := range matches(w) {
-		r := row(w, t)
-		if t.Phase == queue.Waiting && !t.IsEarly(w.Now) { // bare minutes would be taken for the wait to come
-			r.End = phrase.Plural("desk.waited", w.MinutesSince(t.Reference))
-		}
-		all = append(all, viewmodel.Choice{ID: string(t.ID), Letter: r.Letter, Number: r.Number, Text: r.Service, End: r.End, Detail: stateText(w, t)})
-	}
-	return all
-}
-
-// stateText returns why this desk cannot call a ticket, or else its phase if its row shows only a
-// time.
-func stateText(w part.Window, t queue.Ticket) phrase.Text {
-	why := whyNotCallable(w, t)
-	if !why.Empty() {
-		return why
-	}
-	switch t.Phase {
-	case queue.Called, queue.Serving, queue.Parked, queue.Finished:
-		return phrase.T("desk.state." + string(t.Phase))
-	}
-	return phrase.Text{}
-}
-
-// whyNotCallable returns a brief reason why a search result cannot be called here.
-func whyNotCallable(w part.Window, t queue.Ticket) phrase.Text {
-	if t.Live() && !w.Serves(t.Service) {
-		return phrase.T("desk.not_here")
-	}
-	return phrase.Text{}
-}
-
-func searchLine(w part.Window) viewmodel.Line {
-	label := "desk.ask_search"
-	if card.IsLookingForHolder(w) {
-		label = "ticketcard.ask_ticket"
-	}
-	return viewmodel.Line{Field: w.Field(label, ""), Items: []screen.Item{w.CancelButton()}}
-}
-
-func openSelected(w part.Window) { card.OpenFound(w, matches(w)[w.Question.Cursor].ID) }
-
-// acceptSearch calls the selected result, or opens its card if it cannot be called or is to be joined to an appointment.
-func acceptSearch(w part.Window) []part.Intent {
-	found := matches(w)
-	if w.Question.Cursor >= len(found) {
+	if ids == nil {
 		return nil
 	}
-	if card.IsLookingForHolder(w) {
-		openSelected(w)
-		return nil
+	awaited := make(map[booking.ID]string)
+	for _, id := range ids {
+		awaited[id] = ""
 	}
-	const detailsShown = true // otherwise a ticket with needs or notes would open its card first
-	return callOrOpenCard(w, found[w.Question.Cursor].ID, detailsShown)
+	m.search.addNames(awaited)
+	m.search.namesTag = m.newTag()
+	return []part.Intent{session.OpenNames{Tag: m.search.namesTag, Bookings: ids}}
+}
+
+// addNames replaces the map, which earlier copies of the model share.
+func (s *search) addNames(more map[booking.ID]string) {
+	names := make(map[booking.ID]string)
+	maps.Copy(names, s.names)
+	maps.Copy(names, more)
+	s.names = names
+}
+
+// OnMemberAnswered takes surnames, or the result of searching the contacts. An answer to an earlier search is dropped.
+func (m *Model) OnMemberAnswered(w part.Window, a session.Answer) []part.Intent {
+	switch a.Tag {
+	case m.search.namesTag:
+		m.search.addNames(a.Names)
+		m.search.namesTag = ""
+		m.search.namesCount++
+	case m.search.contacts.AwaitedTag():
+		m.search.contacts.Take(w.Session(), a)
+		return m.showContactsFound(w)
+	}
+	return nil
+}
+
+// showContactsFound lists what the member has found. If a telephone number has just one appointment, Search opens its card.
+func (m *Model) showContactsFound(w part.Window) []part.Intent {
+	w.Status = part.Status{}
+	m.preselect(w)
+	l := m.listing(w)
+	isOnlyMatch := len(l.found) == 1 && l.found[0].visit != nil
+	if l.query.Phone != "" && isOnlyMatch && !isServing(w) {
+		return w.OpenVisit(l.found[0].visit.ID, part.AtRest)
+	}
+	return nil
+}
+
+func (m *Model) searchContacts(w part.Window) (intents []part.Intent) {
+	for _, i := range m.search.contacts.Start(w.Session(), m.listing(w).query, m.newTag()) {
+		intents = append(intents, i)
+	}
+	m.preselect(w)
+	return intents
+}
+
+func (m *Model) chooseDepartment(w part.Window, id plan.DepartmentID) {
+	m.search.chosen = append(slices.Clip(m.search.chosen), id)
+	m.preselect(w)
 }

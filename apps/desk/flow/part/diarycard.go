@@ -10,7 +10,17 @@ type DiaryCard struct {
 	Booking   booking.ID // whose card is open and unchanged
 	IsEdited  bool       // the card has input that is not saved
 	IsReadOut bool       // the card shows or awaits a code to pass on
+	IsDueHere bool       // Booking can be served here now, so "Serve now" is meant for it
 }
+
+// CardAim says where the keyboard is when an appointment's card opens.
+type CardAim int
+
+// The aims.
+const (
+	AtRest  CardAim = iota // on the card itself, where Enter checks in
+	OnServe                // on "Serve now", if that is the card's main button
+)
 
 // IsWorthKeeping is false, since the diary itself keeps what was typed.
 func (DiaryCard) IsWorthKeeping() bool { return false }

@@ -15,6 +15,7 @@ import (
 	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/booking"
@@ -50,6 +51,8 @@ type Frame interface {
 
 	// Choices returns the options of the open question.
 	Choices() []viewmodel.Choice
+	// Preselect selects the choice that Enter should take, in a question whose Prompt says which.
+	Preselect()
 	// IsQuestionValid reports whether the open question still makes sense.
 	IsQuestionValid() bool
 
@@ -63,6 +66,14 @@ type Frame interface {
 	FocusedTicket() (queue.Ticket, bool)
 	// Standing returns what a ticket's holder sees of it now.
 	Standing(queue.Ticket) public.Ticket
+	// QueueOf tells how many wait for a service, whether somebody serves it, and until when.
+	QueueOf(plan.ServiceID) phrase.Text
+	// UsesBookings reports whether the office has or takes appointments.
+	UsesBookings() bool
+	// Session returns the window as the diary and the search see it.
+	Session() session.Session
+	// OpenVisit opens the card of an appointment.
+	OpenVisit(booking.ID, CardAim) []Intent
 	// Bookings returns the window's copy of the appointments.
 	Bookings() *booking.State
 	// HasUnsavedBooking reports whether the key for booking would bring back unsaved work.
@@ -96,6 +107,9 @@ type Prompt struct {
 	Check   func(Window) bool // before Accept: whether the form's fields are in order; nil means always
 	IsValid func(Window) bool // whether it still makes sense after news; nil means always
 	AnyTime bool              // it stays open while the day is closed
+
+	// Preselect selects a choice after the field's text has changed. If it is nil, a search selects its first result.
+	Preselect func(Window)
 
 	// Move takes the arrows that no control of the form uses. If it is nil, they move among the choices.
 	Move func(w Window, by int)

@@ -22,7 +22,7 @@ const (
 	OpenDay             // confirmation
 	StartEmergency      // confirmation
 	DismissAlert        // confirmation
-	Search              // for which ticket?
+	Search              // for whom?
 	Serve               // who stands at the desk?
 	Transfer            // where to, or with which other service here?
 	Finish              // what was done? With a Ticket, it corrects a finished visit
@@ -49,6 +49,7 @@ type State struct {
 	Text          string // of its field
 	Cursor        int    // index of the selected choice
 	IsSelected    bool   // the clerk has selected, by arrow key or by typing
+	AwaitsChoice  bool   // even the only choice must be selected first
 	SelectionLost bool   // the selected item vanished and nothing was selected since
 	Focus         string // the block of its form that has the keyboard
 	IsDetour      bool   // a shortcut moved the Focus, so Enter leads back to the question's own field
@@ -106,7 +107,7 @@ func (q State) HasSelection(choices int) bool {
 	if q.IsSelected {
 		return choices > 0
 	}
-	return choices == 1 && !q.IsMultiChoice()
+	return choices == 1 && !q.IsMultiChoice() && !q.AwaitsChoice
 }
 
 // IsSearchText reports whether typed contains anything to search for.

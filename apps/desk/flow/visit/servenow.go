@@ -60,7 +60,7 @@ func sendWhenFree(w part.Window, commands ...office.Command) []part.Intent {
 func AskWhomToServe(w part.Window, typed string) {
 	w.Ask(question.Serve, "")
 	w.Question.Text = typed
-	w.Question.Select(0)
+	w.Preselect()
 }
 
 // ServeTicket begins a ticket's visit without a call, asking first if another is in hand.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
@@ -87,7 +88,7 @@ func (s Session) State(seat booking.Seat) Mark {
 		return Mark{"message", phrase.T("agenda.state.unconfirmed")}
 	case s.HasStayedAway(seat.Booking):
 		return Mark{"cross", phrase.T("agenda.state.missed")}
-	case seat.At < s.Now:
+	case s.Now.Since(seat.At) > time.Minute: // while the clock shows 11:45, somebody due at 11:45 is on time
 		return Mark{"clock", phrase.T("agenda.state.late")}
 	}
 	return Mark{"calendar", phrase.T("agenda.state.expected")}

@@ -3,8 +3,6 @@ package session
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
@@ -71,28 +69,6 @@ func CutHour(typed string) (before string, hour calendar.TimeOfDay, found bool) 
 // MatchingServices returns the services that words find by name, and then by keyword. If there are none, it returns the
 // best matches of the looser search that the web pages use.
 func (s Session) MatchingServices(typed string) []plan.Service {
-	isWord := utf8.RuneCountInString(strings.TrimSpace(typed)) > 1
-	var byName, byKeyword, closest []plan.Service
-	for _, v := range s.Office.Plan.Services {
-		if textmatch.Begins(v.Name.In(s.Lang), typed) {
-			byName = append(byName, v)
-		} else if isWord && textmatch.Begins(search.Text(v.Keywords), typed) {
-			byKeyword = append(byKeyword, v)
-		}
-	}
-	found := slices.Concat(byName, byKeyword)
-	if len(found) > 0 || !isWord || strings.ContainsFunc(typed, unicode.IsDigit) {
-		return found
-	}
-	query := search.Parse(typed)
-	bestScore := 1 // a score of 0 is no match
-	for _, v := range s.Office.Plan.Services {
-		switch score := query.Score(search.Text(v.Name, v.Keywords)); {
-		case score > bestScore:
-			closest, bestScore = []plan.Service{v}, score
-		case score == bestScore:
-			closest = append(closest, v)
-		}
-	}
-	return closest
+	p := &s.Office.Plan
+	return search.Matching(p, typed, p.Services, func(v plan.Service) (plan.ServiceID, string) { return v.ID, v.Name.In(s.Lang) })
 }

@@ -1,0 +1,190 @@
+package lists
+
+import (
+	"slices"
+
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/card"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/flow/visit"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/finder"
+	"okienko/internal/ui/screen"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+func (m *Model) searchPrompt(kind question.Kind) part.Prompt {
+	return part.Prompt{
+		Line: m.searchLine, Choices: m.searchChoices, Preselect: m.preselect, Accept: m.acceptRow, Click: m.clickRow,
+		AnyTime: kind == question.Search, // people ring about their appointments before the day opens
+	}
+}
+
+func askWhomToFind(w part.Window) {
+	w.Ask(question.Search, "")
+	w.Preselect()
+}
+
+// serveNow serves the due visit whose card is open, or else asks who stands at the desk. If a search is open, its
+// text is carried over.
+func serveNow(w part.Window) []part.Intent {
+	if open := w.DiaryCard(); open.IsDueHere {
+		b, _ := w.Bookings().Booking(open.Booking)
+		return visit.ServeBooking(w, b)
+	}
+	typed := ""
+	if w.Question.Kind == question.Search {
+		typed = w.Question.Text
+	}
+	visit.AskWhomToServe(w, typed)
+	return nil
+}
+
+func (m *Model) searchChoices(w part.Window) []viewmodel.Choice {
+	if card.IsLookingForHolder(w) {
+		return holderChoices(w)
+	}
+	return slices.Clone(m.listing(w).rows)
+}
+
+// WhyNothingFound returns what an open search says in place of an empty list. It is empty if the usual words will do.
+func (m *Model) WhyNothingFound(w part.Window) phrase.Text {
+	if !isSearching(w) || card.IsLookingForHolder(w) {
+		return phrase.Text{}
+	}
+	return m.listing(w).empty
+}
+
+func (m *Model) searchLine(w part.Window) viewmodel.Line {
+	if !isServing(w) {
+		return viewmodel.Line{Field: w.Field(fieldLabel(w), ""), Items: []screen.Item{w.CancelButton()}}
+	}
+	l := w.SearchLine(fieldLabel(w), action.Serve)
+	f, isSelected := m.selected(w)
+	switch t, busy := w.CurrentTicket(); {
+	case f.isOffer:
+		l.Items[0].Label = phrase.T("desk.do.search")
+	case isSelected && !beginsVisit(w, f):
+		l.Items[0].Label = phrase.T("finder.show")
+	case busy:
+		l.Items[0].Label = phrase.T("desk.serve.finish_first", "Number", t.Number())
+	}
+	return l
+}
+
+func fieldLabel(w part.Window) string {
+	switch {
+	case card.IsLookingForHolder(w):
+		return "ticketcard.ask_ticket"
+	case w.UsesBookings() && finder.HasNames(w.Session()):
+		return "finder.ask_names"
+	case w.UsesBookings():
+		return "finder.ask"
+	}
+	return "desk.serve.ask"
+}
+
+func (m *Model) selected(w part.Window) (finding, bool) {
+	found := m.listing(w).found
+	if !w.Question.IsSelected || w.Question.Cursor >= len(found) {
+		return finding{}, false
+	}
+	return found[w.Question.Cursor], true
+}
+
+// clickRow is acceptRow, except that in Search a click calls nobody, and opens the ticket's card.
+func (m *Model) clickRow(w part.Window) []part.Intent {
+	if card.IsLookingForHolder(w) {
+		return openHolder(w)
+	}
+	f, _ := m.selected(w)
+	if f.ticket != nil && !isServing(w) {
+		card.Open(w, f.ticket.ID)
+		return nil
+	}
+	if !isServing(w) || !beginsVisit(w, f) {
+		// The second half of a double click would land on a new row, or on the card's button that serves.
+		w.LastClick = part.Press{Action: action.Accept, At: w.Now}
+	}
+	return m.acceptRow(w)
+}
+
+func (m *Model) acceptRow(w part.Window) []part.Intent {
+	if card.IsLookingForHolder(w) {
+		return openHolder(w)
+	}
+	switch f, _ := m.selected(w); {
+	case f.isOffer:
+		w.Status = part.Status{}
+		return m.searchContacts(w)
+	case f.department != "":
+		w.Status = part.Status{}
+		m.chooseDepartment(w, f.department)
+	case isServing(w) && beginsVisit(w, f):
+		return serve(w, f)
+	case f.visit != nil:
+		return w.OpenVisit(f.visit.ID, m.aimOfCard(w))
+	case f.ticket != nil:
+		const detailsShown = true // otherwise a ticket with needs or notes would open its card first
+		return callOrOpenCard(w, f.ticket.ID, detailsShown)
+	case f.matter != "":
+		m.offerToServe(w, f)
+	}
+	return nil
+}
+
+// aimOfCard says where the keyboard is on a visit's card. After a code or a telephone number, Enter checks in, as clerks
+// have learned. After a choice from the list, it goes on to serve.
+func (m *Model) aimOfCard(w part.Window) part.CardAim {
+	if m.listing(w).query.IsIdentifier() {
+		return part.AtRest
+	}
+	return part.OnServe
+}
+
+// offerToServe turns from Search to Serve now, with the same matter selected. The clerk may only have meant to read its row.
+func (m *Model) offerToServe(w part.Window, f finding) {
+	if why, ok := w.Allows(action.Serve); !ok {
+		w.Explain(why)
+		return
+	}
+	visit.AskWhomToServe(w, w.Question.Text)
+	w.Question.Select(slices.Index(m.listing(w).found, f))
+}
+
+// beginsVisit reports whether Serve now takes a finding for somebody at the desk. Other rows lead to more rows, or to a card.
+func beginsVisit(w part.Window, f finding) bool {
+	return f.ticket != nil || f.matter != "" || f.visit != nil && canBeServed(w, f.visit)
+}
+
+// canBeServed reports whether an appointment can be checked in now, or has a ticket that is free to take.
+func canBeServed(w part.Window, b *booking.Booking) bool {
+	if b.Phase == booking.Arrived {
+		t, exists := w.Office.Ticket(b.Ticket)
+		return exists && w.IsFree(t)
+	}
+	isToday := w.BookingZone.Date(b.At) == w.BookingZone.Date(w.Now)
+	return b.Phase == booking.Booked && isToday && !w.Office.TooEarly(b.At, w.Now)
+}
+
+func serve(w part.Window, f finding) []part.Intent {
+	if why, ok := w.Allows(action.Serve); !ok {
+		w.Explain(why)
+		return nil
+	}
+	c := queue.ServeNow{Desk: w.Seat.Desk}
+	switch {
+	case f.ticket != nil:
+		c.Ticket = f.ticket.ID
+	case f.matter != "": // the visitor has no ticket yet
+		c.Service, c.Ticket = f.matter, w.NewTicketID()
+	case f.visit.Phase == booking.Arrived:
+		c.Ticket = f.visit.Ticket
+	default:
+		return visit.ServeBooking(w, *f.visit)
+	}
+	return visit.ServeNow(w, c)
+}

@@ -1,0 +1,279 @@
+package lists
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/question"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/apps/desk/flow/visit"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/finder"
+	"okienko/internal/ui/diary/session"
+	"okienko/internal/ui/refusal"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// listing is the search's list. A screen asks for it several times, so it is cached, and never changed once made.
+type listing struct {
+	key   listingKey
+	query finder.Query
+	found []finding
+	rows  []viewmodel.Choice // one for each finding
+	usual int                // the row that Enter takes unless the clerk selects another; -1 for none
+	empty phrase.Text        // why there are no rows; may be empty
+}
+
+// listingKey is what a listing depends on.
+type listingKey struct {
+	office        *queue.State // replaced by each piece of news, also about appointments
+	now, clock    queue.Moment
+	kind          question.Kind
+	text, lang    string
+	contacts      finder.Progress
+	chosen, names int
+}
+
+// finding is what a row stands for. At most one field is set.
+type finding struct {
+	ticket     *queue.Ticket
+	visit      *booking.Booking
+	matter     plan.ServiceID
+	department plan.DepartmentID
+	isOffer    bool // to search the contacts
+}
+
+func (m *Model) listing(w part.Window) *listing {
+	key := listingKey{
+		office: w.Office, now: w.Now, clock: m.search.clock, kind: w.Question.Kind, text: w.Question.Text, lang: w.Lang,
+		contacts: m.search.contacts.Progress(), chosen: len(m.search.chosen), names: m.search.namesCount,
+	}
+	if m.search.cache == nil || m.search.cache.key != key {
+		l := lister{listing: &listing{key: key, usual: -1}, w: w, s: w.Session(), search: &m.search}
+		l.s.Now = m.search.clock
+		l.fill()
+		m.search.cache = l.listing
+	}
+	return m.search.cache
+}
+
+// lister makes a listing.
+type lister struct {
+	*listing
+	w      part.Window
+	s      session.Session
+	search *search
+}
+
+// fill puts the findings in order: the visits that are due or were asked for, tickets and matters, and then the rest.
+func (l lister) fill() {
+	l.query = finder.Read(l.s, l.w.Question.Text)
+	f := finder.Find(l.s, finder.Search{
+		Query: l.query, Contacts: l.search.contacts,
+		Chooses: func(id plan.DepartmentID) bool { return slices.Contains(l.search.chosen, id) },
+	})
+	if !l.w.UsesBookings() {
+		f.Offer, f.Note = phrase.Text{}, phrase.Text{}
+	}
+	var later []*booking.Booking
+	for _, b := range f.Visits {
+		if finder.IsDue(l.s, b) || l.query.IsCodeOf(b) || l.search.contacts.IsStarted() {
+			l.addVisit(b)
+		} else {
+			later = append(later, b)
+		}
+	}
+	if isServing(l.w) {
+		l.addForServing(f)
+	} else {
+		l.addForSearch(f)
+	}
+	l.addOffer(f)
+	for _, b := range later {
+		l.addVisit(b)
+	}
+	for _, d := range f.Elsewhere {
+		id, name, detail := finder.DepartmentRow(d, l.w.Lang)
+		l.add(finding{department: d.ID}, viewmodel.Choice{ID: id, Glyph: "building", Text: name, Detail: detail, End: phrase.T("finder.show")})
+	}
+	l.explain(f.Note)
+	l.usual = l.usualRow(f.Tickets)
+}
+
+func (l lister) add(f finding, row viewmodel.Choice) {
+	l.found = append(l.found, f)
+	l.rows = append(l.rows, row)
+}
+
+// minEnquiryLength keeps the letters of a ticket's number from being taken for an enquiry about a service.
+const minEnquiryLength = 3
+
+// addForSearch adds the tickets before the matters. If the words find no ticket, a matter's row tells of its queue.
+func (l lister) addForSearch(f finder.Findings) {
+	for _, t := range f.Tickets {
+		l.add(finding{ticket: t.Ticket}, ticketChoice(l.w, *t.Ticket))
+	}
+	isEnquiry := len(f.Tickets) == 0 && utf8.RuneCountInString(l.query.Text) >= minEnquiryLength
+	for _, s := range f.Matters {
+		row := viewmodel.Choice{ID: string(s.ID), Glyph: "people", Text: l.w.ServiceName(s.ID), End: phrase.T("desk.serve.no_ticket")}
+		if isEnquiry {
+			row.Detail, row.End = l.w.QueueOf(s.ID), phrase.Text{}
+		}
+		l.add(finding{matter: s.ID}, row)
+	}
+}
+
+// addForServing adds the tickets that the text names, then the matters, and only then those matters' tickets: somebody who
+// has a ticket would have shown it. Without a text, it adds the visits put aside here, and the desk's own matters.
+func (l lister) addForServing(f finder.Findings) {
+	w := l.w
+	if !l.query.HasText() {
+		for _, t := range visit.ParkedHere(w) {
+			l.addTicketToServe(&t)
+		}
+		desk := w.Desk()
+		f.Matters = slices.DeleteFunc(w.MatchingServices(), func(s plan.Service) bool { return !desk.Offers(s.ID) })
+	}
+	for _, t := range f.Tickets {
+		if t.IsNamed() {
+			l.addTicketToServe(t.Ticket)
+		}
+	}
+	for _, s := range f.Matters {
+		row := viewmodel.Choice{ID: string(s.ID), Glyph: "people", Text: w.ServiceName(s.ID), End: phrase.T("desk.serve.no_ticket")}
+		l.add(finding{matter: s.ID}, withRefusal(w, row, queue.ServeNow{Desk: w.Seat.Desk, Service: s.ID}))
+	}
+	for _, t := range f.Tickets {
+		if !t.IsNamed() {
+			l.addTicketToServe(t.Ticket)
+		}
+	}
+}
+
+func (l lister) addTicketToServe(t *queue.Ticket) {
+	w := l.w
+	row := viewmodel.Choice{ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: w.ServiceName(t.Service), End: rowEnd(w, *t)}
+	if w.IsFree(*t) {
+		row = withRefusal(w, row, queue.ServeNow{Desk: w.Seat.Desk, Ticket: t.ID})
+	} else {
+		row.Off, row.Detail = true, phaseText(*t)
+	}
+	l.add(finding{ticket: t}, row)
+}
+
+// withRefusal disables a row, with the reason, if the office would refuse its command.
+func withRefusal(w part.Window, row viewmodel.Choice, c queue.ServeNow) viewmodel.Choice {
+	if r := visit.CheckServeNow(w, c); r != nil {
+		row.Off, row.Detail = true, refusal.Text(r)
+	}
+	return row
+}
+
+func (l lister) addVisit(b *booking.Booking) {
+	s := l.s
+	// Finding an appointment's desk means planning its whole day. The card does that, and warns if there is none.
+	state := s.State(booking.Seat{Booking: *b, Desk: l.w.Seat.Desk})
+	row := viewmodel.Choice{ID: string(b.ID), Glyph: "calendar", Number: s.Clock(b.At), Text: phrase.Words(s.Services(*b)), Detail: state.Text}
+	if name := cmp.Or(l.search.contacts.Surname(b.ID), l.search.names[b.ID]); name != "" {
+		row.Text = s.Join(phrase.Words(name), row.Text)
+	}
+	if date := s.Bookings.Zone.Date(b.At); date != s.Today() {
+		row.Detail = s.Join(phrase.Words(calendartext.Date(date)), state.Text)
+	}
+	if l.query.ShowsCode(s, b) {
+		row.End = phrase.Words(phrase.Code(b.Code))
+	}
+	if isServing(l.w) && canBeServed(l.w, b) {
+		row = withRefusal(l.w, row, queue.ServeNow{Desk: l.w.Seat.Desk, Service: b.Service})
+	}
+	l.add(finding{visit: b}, row)
+}
+
+// addOffer adds the row that searches the contacts. After a failure it says why.
+func (l lister) addOffer(f finder.Findings) {
+	if !f.Offer.Empty() {
+		l.add(finding{isOffer: true}, viewmodel.Choice{ID: finder.ContactsRow, Glyph: "search", Text: f.Offer, Detail: f.Note})
+	}
+}
+
+// explain says why no appointment is listed. Among other rows, it does so only if the clerk has searched the contacts.
+func (l lister) explain(note phrase.Text) {
+	const ticketDigits = 3
+	isWords := l.query.HasText() && !strings.ContainsFunc(l.query.Text, unicode.IsDigit)
+	isOffered := slices.ContainsFunc(l.found, func(f finding) bool { return f.isOffer })
+	switch {
+	case len(l.rows) > 0:
+		if l.search.contacts.IsStarted() && !note.Empty() && !isOffered {
+			l.add(finding{}, viewmodel.Choice{ID: finder.NoteRow, Glyph: "info", Text: note, Off: true})
+		}
+	case len(l.query.Code) == ticketDigits: // as likely a ticket's number as the beginning of a code
+	case !note.Empty():
+		l.empty = note
+	case isWords && l.w.UsesBookings() && !finder.HasNames(l.s):
+		l.empty = phrase.T("agenda.no_names")
+	}
+}
+
+// usualRow returns the row that Enter takes, or -1. A habitual Enter must take nobody's appointment, so that is a visit
+// only if the clerk has typed its whole code or telephone number.
+func (l lister) usualRow(tickets []finder.Ticket) int {
+	first := func(fits func(finding) bool) int { return slices.IndexFunc(l.found, fits) }
+	if at := first(func(f finding) bool { return f.visit != nil && l.query.IsCodeOf(f.visit) }); at >= 0 {
+		return at
+	}
+	offer := first(func(f finding) bool { return f.isOffer })
+	if l.search.contacts.IsStarted() {
+		if offer >= 0 || l.query.Phone == "" || isServing(l.w) {
+			return offer
+		}
+		isComing := func(f finding) bool {
+			return f.visit != nil && f.visit.Phase == booking.Booked && !l.s.HasStayedAway(*f.visit)
+		}
+		if at := first(isComing); at >= 0 {
+			return at
+		}
+		return first(func(f finding) bool { return f.visit != nil })
+	}
+	isUsual := func(f finding) bool { return f.ticket != nil }
+	if isServing(l.w) {
+		isUsual = func(f finding) bool {
+			isOnlyAlike := slices.ContainsFunc(tickets, func(t finder.Ticket) bool { return t.Ticket == f.ticket && !t.IsNamed() })
+			isTicketMeant := f.ticket != nil && l.w.IsFree(*f.ticket) && !isOnlyAlike
+			return isTicketMeant || f.matter != ""
+		}
+	}
+	if at := first(isUsual); at >= 0 {
+		return at
+	}
+	return offer
+}
+
+// ticketChoice returns a ticket's row in Search.
+func ticketChoice(w part.Window, t queue.Ticket) viewmodel.Choice {
+	c := viewmodel.Choice{
+		ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: w.ServiceName(t.Service), End: rowEnd(w, t), Detail: phaseText(t),
+	}
+	if t.Phase == queue.Waiting && !t.IsEarly(w.Now) { // bare minutes would be taken for the wait to come
+		c.End = phrase.Plural("desk.waited", w.MinutesSince(t.Reference))
+	}
+	if t.Live() && !w.Serves(t.Service) {
+		c.Detail = phrase.T("desk.not_here")
+	}
+	return c
+}
+
+// phaseText returns a ticket's phase, if the end of its row shows only a time or a desk.
+func phaseText(t queue.Ticket) phrase.Text {
+	switch t.Phase {
+	case queue.Called, queue.Serving, queue.Parked, queue.Finished:
+		return phrase.T("desk.state." + string(t.Phase))
+	}
+	return phrase.Text{}
+}

@@ -1,0 +1,58 @@
+package lists
+
+import (
+	"strings"
+
+	"okienko/apps/desk/flow/card"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/ui/diary/finder"
+	"okienko/office/queue"
+)
+
+// The holder of an appointment may have taken an ordinary ticket instead of checking in. The clerk then looks for that
+// ticket, to join it to the appointment, and finds only those that can be joined.
+
+func holders(w part.Window) (found []queue.Ticket) {
+	typed := strings.TrimSpace(w.Question.Text)
+	if typed == "" {
+		return likelyHolders(w)
+	}
+	for _, t := range finder.Tickets(w.Session(), typed) {
+		if card.MayHold(w, *t.Ticket) {
+			found = append(found, *t.Ticket)
+		}
+	}
+	return found
+}
+
+// likelyHolders returns the tickets that the holder may have, those for the booked service first.
+func likelyHolders(w part.Window) []queue.Ticket {
+	b, _ := w.Bookings().Booking(card.BookingToJoin(w))
+	var same, others []queue.Ticket
+	for _, t := range w.Office.Tickets {
+		switch {
+		case t.Phase == queue.Finished || !card.MayHold(w, t):
+		case t.Service == b.Service:
+			same = append(same, t)
+		default:
+			others = append(others, t)
+		}
+	}
+	return append(same, others...)
+}
+
+func holderChoices(w part.Window) (all []viewmodel.Choice) {
+	for _, t := range holders(w) {
+		all = append(all, ticketChoice(w, t))
+	}
+	return all
+}
+
+// openHolder opens the selected ticket's card, with the appointment filled in.
+func openHolder(w part.Window) []part.Intent {
+	if found := holders(w); w.Question.Cursor < len(found) {
+		card.OpenFound(w, found[w.Question.Cursor].ID)
+	}
+	return nil
+}

@@ -1,0 +1,112 @@
+package finder
+
+import (
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/session"
+	"okienko/internal/ui/refusal"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/trace"
+)
+
+// Contacts is a search for a surname, a mail address or a telephone number. A member must decrypt the contacts for it, and the
+// office's history records what it finds. So only the clerk's choice of a row starts it, and never her typing.
+// The zero value has not been started. The host returns to that whenever the text changes.
+type Contacts struct {
+	progress Progress
+	found    []booking.ID
+	names    map[booking.ID]string
+	why      phrase.Text // why the search has failed, if it has
+}
+
+// Progress changes whenever a Contacts does, and can be compared with ==.
+type Progress struct {
+	tag       string // identifies the request to the member
+	isAwaited bool
+}
+
+// Progress returns how far the search has come.
+func (c Contacts) Progress() Progress { return c.progress }
+
+// IsStarted reports whether the clerk has asked for the search.
+func (c Contacts) IsStarted() bool { return c.progress.tag != "" }
+
+// AwaitedTag returns the tag of the answer that Take awaits, or "".
+func (c Contacts) AwaitedTag() string {
+	if !c.progress.isAwaited {
+		return ""
+	}
+	return c.progress.tag
+}
+
+// Surname returns the surname of a found appointment, or "".
+func (c Contacts) Surname(id booking.ID) string { return c.names[id] }
+
+// Start asks a member to search, under a tag that was never used. It does nothing unless Find offers the search.
+func (c *Contacts) Start(s session.Session, q Query, tag string) []session.Intent {
+	if c.offer(s, q).Empty() {
+		return nil
+	}
+	*c = Contacts{progress: Progress{tag: tag}}
+	switch r := s.Forbids(trace.RecordContactView{}); {
+	case r != nil:
+		c.why = refusal.Text(r)
+	case !s.Current:
+		c.why = phrase.T("diary.not_searched")
+	default:
+		c.progress.isAwaited = true
+		return []session.Intent{session.Find{Tag: tag, Text: q.contact(s), OnlyPhone: !s.AtLevel(plan.StaffLevel)}}
+	}
+	return nil
+}
+
+// Take stores the member's answer.
+func (c *Contacts) Take(s session.Session, a session.Answer) {
+	c.progress.isAwaited = false
+	c.found = a.Found
+	c.names = a.Names
+	c.why = s.SwitchOnOr(a.Off, a.Why)
+}
+
+// offer returns the label of the row that starts the search. The row returns if the search has failed.
+func (c Contacts) offer(s session.Session, q Query) phrase.Text {
+	isRunningOrDone := c.IsStarted() && c.why.Empty()
+	text := q.contact(s)
+	switch {
+	case isRunningOrDone || text == "":
+		return phrase.Text{}
+	case q.Phone != "":
+		return phrase.T("finder.search_phones", "Name", text)
+	case q.Mail != "":
+		return phrase.T("finder.search_mail", "Name", text)
+	}
+	return phrase.T("finder.search_surnames", "Name", text)
+}
+
+// outcome says why the search lists nobody.
+func (c Contacts) outcome(s session.Session, q Query) phrase.Text {
+	switch {
+	case !c.IsStarted():
+		return phrase.Text{}
+	case c.progress.isAwaited:
+		return phrase.T("diary.searching")
+	case !c.why.Empty():
+		return c.why
+	// Without PINs all appointments are searched. With them, the text adds that only the clerk's services were.
+	case q.Phone != "" && s.Viewer.NoPINs:
+		return phrase.T("agenda.no_such_phone")
+	case q.Phone != "":
+		return phrase.T("agenda.no_such_phone_of_yours")
+	}
+	none := phrase.T("diary.none_found_of_yours")
+	if s.Viewer.NoPINs {
+		none = phrase.T("diary.none_found")
+	}
+	// A member of the previous release finds a surname only if it has every typed word.
+	if q.Mail == "" && strings.ContainsAny(q.Text, " -") {
+		return phrase.Words(s.Say(none) + " " + s.Say(phrase.T("finder.try_one_word")))
+	}
+	return none
+}

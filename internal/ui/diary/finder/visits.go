@@ -1,0 +1,115 @@
+package finder
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/ui/diary/session"
+	"okienko/office/booking"
+	"okienko/office/plan"
+)
+
+// minMatterLength keeps the letters of a ticket's number from listing all appointments of a matter.
+const minMatterLength = 3
+
+// IsDue reports whether the holder of an appointment is expected at the door now: her time is near, and she has not missed it.
+func IsDue(s session.Session, b *booking.Booking) bool {
+	isAwaited := b.Phase == booking.Booked && !b.Withdrawn
+	return isAwaited && b.At.Since(s.Now) <= s.Office.Plan.Rules.Early() && s.Now <= s.Office.LastCheckIn(b.At)
+}
+
+// dueHere returns the visits that are due for the services of the viewer's desk.
+func dueHere(s session.Session) (due []*booking.Booking) {
+	if !s.AtDesk() {
+		return nil
+	}
+	desk := deskOf(s)
+	today := s.Bookings.On(s.Today())
+	for i := range today {
+		if b := &today[i]; IsDue(s, b) && desk.serves(b.Service) && s.Sees(*b) >= booking.InOutline {
+			due = append(due, b)
+		}
+	}
+	return due
+}
+
+// addVisits adds the matching appointments, or else their departments.
+func (f *Findings) addVisits(s session.Session, search Search) {
+	desk := deskOf(s)
+	var others []*booking.Booking
+	for _, b := range matchingVisits(s, search, f.Matters) {
+		department, isHidden := hiddenIn(s, search, desk, b)
+		switch {
+		case isHidden:
+			f.addElsewhere(department)
+		case IsDue(s, b):
+			f.Visits = append(f.Visits, b)
+		default:
+			others = append(others, b)
+		}
+	}
+	f.Visits = append(f.Visits, others...)
+}
+
+func (f *Findings) addElsewhere(d plan.Department) {
+	if !slices.ContainsFunc(f.Elsewhere, func(listed plan.Department) bool { return listed.ID == d.ID }) {
+		f.Elsewhere = append(f.Elsewhere, d)
+	}
+}
+
+// matchingVisits returns the matches that the viewer has the right to see. A code or a contact finds those of any day.
+// A matter finds today's that have no ticket yet, including the missed ones.
+func matchingVisits(s session.Session, search Search, matters []plan.Service) []*booking.Booking {
+	q := search.Query
+	switch {
+	case q.Code != "":
+		// A clerk who may not see a code finds it only by typing all of it. Otherwise she could work it out digit by digit.
+		return where(s.Bookings.Bookings, func(b *booking.Booking) bool { return strings.HasPrefix(b.Code, q.Code) && q.ShowsCode(s, b) })
+	case search.Contacts.IsStarted():
+		return where(s.Bookings.Bookings, func(b *booking.Booking) bool {
+			return slices.Contains(search.Contacts.found, b.ID) && s.Sees(*b) >= booking.InOutline
+		})
+	case len(matters) == 0 || utf8.RuneCountInString(q.Text) < minMatterLength:
+		return nil
+	}
+	return where(s.Bookings.On(s.Today()), func(b *booking.Booking) bool {
+		return b.Phase == booking.Booked && isForAny(b, matters) && s.Sees(*b) >= booking.InOutline
+	})
+}
+
+func isForAny(b *booking.Booking, matters []plan.Service) bool {
+	booked := b.Services()
+	for i := range matters {
+		if slices.Contains(booked, matters[i].ID) {
+			return true
+		}
+	}
+	return false
+}
+
+func where(all []booking.Booking, fits func(*booking.Booking) bool) (found []*booking.Booking) {
+	for i := range all {
+		if fits(&all[i]) {
+			found = append(found, &all[i])
+		}
+	}
+	return found
+}
+
+// hiddenIn returns the department that the clerk must choose before she sees an appointment, if any. Without PINs no
+// right keeps one department's residents from another's desks, so this keeps her from reading them by accident.
+// A whole code needs no choice, since only the resident can have given it to her.
+func hiddenIn(s session.Session, search Search, desk ownDesk, b *booking.Booking) (plan.Department, bool) {
+	if !s.Viewer.NoPINs || !s.AtDesk() || search.Query.IsCodeOf(b) {
+		return plan.Department{}, false
+	}
+	p := &s.Office.Plan
+	isHelpedWith := desk.serves(b.Service) && s.Bookings.Zone.Date(b.At) == s.Today()
+	if isHelpedWith || s.Viewer.Receives(p, b.Service) || s.Viewer.TakesOver(p, *b) {
+		return plan.Department{}, false
+	}
+	service, _ := p.Service(b.Service)
+	department, _ := p.Department(service.Department)
+	return department, !search.Chooses(department.ID)
+}
