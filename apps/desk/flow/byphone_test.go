@@ -66,8 +66,9 @@ func TestASearchThatFailedIsNotTakenForNoAppointment(t *testing.T) {
 	says := func(want string) {
 		t.Helper()
 		s := inFront(d)
-		mayRetry := len(s.Choices) == 1 && s.Choices[0].ID == finder.ContactsRow && s.Choices[0].Detail.Key == want
-		if s.NoChoice.Key != want || len(s.Choices) > 0 && !mayRetry {
+		mayRetry := len(s.Choices) == 1 && s.Choices[0].ID == finder.ContactsRow
+		isWarned := mayRetry && s.Diary.Line.Text.Key == want
+		if !isWarned && (s.NoChoice.Key != want || len(s.Choices) > 0) {
 			t.Fatalf("says %+v and lists %+v, want %s", s.NoChoice, s.Choices, want)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/speech"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
@@ -155,6 +156,21 @@ func TestALateAnswerIsNotTakenForTheNextSearch(t *testing.T) {
 		d.Send(d.MemberAnswer(i))
 	}
 	wantRows(t, d, "Nowak")
+}
+
+func TestAFailedSearchSaysWhyAndCanBeRepeated(t *testing.T) {
+	d := afterPressing(atTheDoor(), Speech)
+	d.Held = true
+	searchSurname(d, Search, "nowak")
+	d.Send(session.Answer{Tag: kept[session.Find](d)[0].Tag, Why: phrase.T("diary.not_searched")})
+	wantRows(t, d, "*contacts")
+	for _, told := range []any{d.Screen().Notices, kept[speech.Speak](d)} {
+		if got := fmt.Sprint(told); !strings.Contains(got, "not_searched") && !strings.Contains(got, "cannot be searched") {
+			t.Errorf("got %s, want the failure", got)
+		}
+	}
+	d.Held = false
+	wantRows(t, afterPressing(d, Accept), "Nowak")
 }
 
 func TestTheSearchKeepsNoName(t *testing.T) {

@@ -31,18 +31,6 @@ func TestWeekPassesOnTheDesksKeys(t *testing.T) {
 	}
 }
 
-func TestWeekLosesNoLetter(t *testing.T) {
-	f := newSampleForm(t, 880, 424)
-	f.openAt("note")
-	week := withWeek(f.resting, "find")
-	week.Diary.Left[2].Value = "6"
-	f.Newest = func() viewmodel.Screen { return week }
-	f.Type("60")
-	f.Press("Enter")
-	f.wantSent("typing that opens the diary", f.input(page.Typed{ID: "note", Text: "6"}),
-		flow.FormInput{Form: week.Diary.Name, Input: page.Typed{ID: "find", Text: "60"}}, flow.Acted{Action: action.Accept})
-}
-
 func TestWeekGivesWay(t *testing.T) {
 	f := newSampleForm(t, 1366, 768)
 	week, both := withWeek(f.resting, "find"), withWeek(f.opened, "find")

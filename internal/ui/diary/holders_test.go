@@ -54,7 +54,7 @@ func TestTheCardAndTheSearchNameTheComputerToSwitchOn(t *testing.T) {
 
 	c.write(SearchID, "Nowak")
 	c.findsHolderOff(c.Enter(c.s))
-	if got := c.s.Say(c.grid().Empty); !strings.Contains(got, switchOn) {
+	if got := c.s.Say(c.Line().Text); !strings.Contains(got, switchOn) {
 		t.Errorf("the search says %q, want %q", got, switchOn)
 	}
 }

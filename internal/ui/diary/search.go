@@ -56,7 +56,14 @@ func (m *Model) find(s session.Session, q query) finder.Findings {
 func (m *Model) searchContacts(s session.Session) []Intent {
 	m.selected = ""
 	intents := m.search.Start(s, m.content(s).query.sought, m.newTag())
+	m.warnOfFailedSearch()
 	return append(intents, m.refresh(s)...)
+}
+
+func (m *Model) warnOfFailedSearch() {
+	if why := m.search.Failure(); !why.Empty() {
+		m.warn(why)
+	}
 }
 
 // chooseDepartment shows the matches in another department.
@@ -69,6 +76,7 @@ func (m *Model) chooseDepartment(s session.Session, id plan.DepartmentID) []Inte
 // onFound lists what was found. If a telephone number has just one appointment, its card opens at once.
 func (m *Model) onFound(s session.Session, a session.Answer) []Intent {
 	m.search.Take(s, a)
+	m.warnOfFailedSearch()
 	m.selected = ""
 	// The result includes the surnames of the found appointments, which saves a second request. take stores only surnames that
 	// are marked as asked for, so those of the new list are marked first.

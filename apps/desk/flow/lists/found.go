@@ -199,7 +199,8 @@ func (l lister) addVisit(b *booking.Booking) {
 // addOffer adds the row that searches the contacts. After a failure it says why.
 func (l lister) addOffer(f finder.Findings) {
 	if !f.Offer.Empty() {
-		l.add(finding{isOffer: true}, viewmodel.Choice{ID: finder.ContactsRow, Glyph: "search", Text: f.Offer, Detail: f.Note})
+		row := viewmodel.Choice{ID: finder.ContactsRow, Glyph: "search", Text: f.Offer, Sentence: l.search.contacts.Failure()}
+		l.add(finding{isOffer: true}, row)
 	}
 }
 
@@ -207,10 +208,9 @@ func (l lister) addOffer(f finder.Findings) {
 func (l lister) explain(note phrase.Text) {
 	const ticketDigits = 3
 	isWords := l.query.HasText() && !strings.ContainsFunc(l.query.Text, unicode.IsDigit)
-	isOffered := slices.ContainsFunc(l.found, func(f finding) bool { return f.isOffer })
 	switch {
 	case len(l.rows) > 0:
-		if l.search.contacts.IsStarted() && !note.Empty() && !isOffered {
+		if l.search.contacts.IsStarted() && !note.Empty() {
 			l.add(finding{}, viewmodel.Choice{ID: finder.NoteRow, Glyph: "info", Text: note, Off: true})
 		}
 	case len(l.query.Code) == ticketDigits: // as likely a ticket's number as the beginning of a code

@@ -41,6 +41,9 @@ func (c Contacts) AwaitedTag() string {
 	return c.progress.tag
 }
 
+// Failure returns why the search has failed, if it has. It may be a long advice, which no row has room for.
+func (c Contacts) Failure() phrase.Text { return c.why }
+
 // Surname returns the surname of a found appointment, or "".
 func (c Contacts) Surname(id booking.ID) string { return c.names[id] }
 
@@ -88,12 +91,10 @@ func (c Contacts) offer(s session.Session, q Query) phrase.Text {
 // outcome says why the search lists nobody.
 func (c Contacts) outcome(s session.Session, q Query) phrase.Text {
 	switch {
-	case !c.IsStarted():
+	case !c.IsStarted(), !c.why.Empty(): // the row that starts it stands there
 		return phrase.Text{}
 	case c.progress.isAwaited:
 		return phrase.T("diary.searching")
-	case !c.why.Empty():
-		return c.why
 	// Without PINs all appointments are searched. With them, the text adds that only the clerk's services were.
 	case q.Phone != "" && s.Viewer.NoPINs:
 		return phrase.T("agenda.no_such_phone")
