@@ -92,12 +92,9 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	s.Tabs, s.List = m.lists.Tabs(w), m.lists.OpenList(w)
 	s.Heading, s.Choices = m.currentPrompt().Heading, m.choices()
 	if w.Question.HasChoices() && w.Question.Kind != question.Park && len(s.Choices) == 0 {
-		s.NoChoice = noChoice(w)
-		// The words find no ticket, but may name a service. The clerk then sees the state of its queue.
-		if w.Question.Kind == question.Search && !card.IsLookingForHolder(w) {
-			if service := m.walkin.SoughtService(w); !service.Empty() {
-				s.NoChoice = service
-			}
+		s.NoChoice = m.lists.WhyNothingFound(w)
+		if s.NoChoice.Empty() {
+			s.NoChoice = noChoice(w)
 		}
 	}
 	s.Given = m.walkin.IssuedPanel(w)

@@ -39,7 +39,6 @@ func newStatusBar(v *View) *statusBar {
 	l.field = widgets.NewLineField(func(text string) {
 		l.typed = text
 		v.send(flow.FieldChanged{Text: text})
-		v.followSearch()
 	}, v.keyHandler(action.Accept))
 	l.undo = v.newButton(v.clickHandler(action.Undo))
 	l.field.Focus().(textlimit.Field).LimitText(func(r textlimit.Refused) { v.send(r) })

@@ -47,7 +47,7 @@ type contentKey struct {
 	lang, text               string
 	day                      calendar.Date
 	scope                    scope
-	search                   searchState
+	search                   searchKey
 	noPINs, ringing          bool
 }
 
@@ -62,7 +62,7 @@ func (m *Model) content(s session.Session) *content {
 		// A resident due at 10:00 is late only after 10:00 sharp. The -1 makes the key change then, and not a moment before.
 		minute: (s.Now - 1).Time().Truncate(time.Minute),
 		person: s.Viewer.Person, desk: s.Viewer.Desk.ID, noPINs: s.Viewer.NoPINs, lang: s.Lang,
-		text: m.text, day: cmp.Or(m.day, s.Today()), scope: m.scope, search: m.search.searchState, ringing: m.ringing,
+		text: m.text, day: cmp.Or(m.day, s.Today()), scope: m.scope, search: m.searchKey(s), ringing: m.ringing,
 	}
 	if m.cache != nil && m.cache.key == key {
 		return m.cache
@@ -87,10 +87,11 @@ func (m *Model) content(s session.Session) *content {
 	case m.ringing:
 		m.listCalls(s, c)
 		return c
-	case c.query.code != "" || c.query.isContact() || m.search.serial != 0: // the last: a search of the contacts has been started
+	case c.query.sought.IsIdentifier() || m.search.IsStarted():
 		m.listFound(s, c)
 	default:
 		m.fillWeek(s, c)
+		m.addFindings(s, c)
 	}
 	if len(c.seats) > 0 {
 		c.first = string(m.likeliest(s, c.seats).ID)
@@ -101,7 +102,7 @@ func (m *Model) content(s session.Session) *content {
 // likeliest returns the appointment to select: the first whose holder is still expected. A clerk who has typed a time
 // or a code means the very first, even if its holder is late.
 func (m *Model) likeliest(s session.Session, seats []booking.Seat) booking.Seat {
-	if m.text != "" && m.search.serial == 0 { // she has typed something, but has not searched the contacts for it
+	if m.text != "" && !m.search.IsStarted() { // she has typed something, but has not searched the contacts for it
 		return seats[0]
 	}
 	for _, seat := range seats {
@@ -225,7 +226,7 @@ func (m *Model) row(s session.Session, c *content, seat booking.Seat) page.Row {
 
 // showsCode reports whether the viewer may see a booking's code: she has the right, or has just typed all of it herself.
 func (c *content) showsCode(s session.Session, b booking.Booking) bool {
-	return s.Sees(b) == booking.InFull || b.Code == c.query.code
+	return s.Sees(b) == booking.InFull || b.Code == c.query.sought.Code
 }
 
 func deskName(s session.Session, id plan.DeskID) phrase.Text {

@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
@@ -125,7 +126,7 @@ func TestASurnameMayBeADay(t *testing.T) {
 	c.book("Piątek", "id-card", at(20, 10))
 	c.write(SearchID, "piątek")
 	c.sees("Lis")
-	c.press(SurnameID)
+	c.does(c.Update(c.s, page.Picked{ID: GridID, Row: finder.ContactsRow}))
 	c.sees("20.01.2027", "!Lis")
 }
 

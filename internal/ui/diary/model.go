@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -44,9 +45,9 @@ type Model struct {
 	ringing  bool // the list of residents to telephone is shown
 	line     page.Line
 
-	search   contactSearch // in the residents' encrypted contacts
-	names    boxes         // decrypted surnames
-	numbers  boxes         // decrypted telephone numbers
+	search   finder.Contacts // in the residents' encrypted contacts
+	names    boxes           // decrypted surnames
+	numbers  boxes           // decrypted telephone numbers
 	printing printJob
 	command  sentCommand
 
@@ -93,7 +94,7 @@ func (m *Model) Hide() {
 	m.text = ""
 	m.line = page.Line{}
 	m.cache = nil
-	m.search = contactSearch{}
+	m.search = finder.Contacts{}
 	m.names = boxes{}
 	m.numbers = boxes{}
 	m.block = blockForm{}
@@ -161,7 +162,7 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 		m.names.take(a, s.Now)
 	case m.numbers.tag:
 		m.numbers.take(a, s.Now)
-	case m.search.tag:
+	case m.search.AwaitedTag():
 		return m.onFound(s, a)
 	case m.printing.tag:
 		return m.onPrintAnswer(s, a)

@@ -18,7 +18,6 @@ import (
 const (
 	GridID    = "diary/grid"
 	SearchID  = "diary/search"
-	SurnameID = "diary/surname" // searches for a surname that is also a day or a service
 	ScopeID   = "diary/scope"
 	EarlierID = "diary/earlier"
 	LaterID   = "diary/later"
@@ -129,11 +128,6 @@ func (pb *pageBuilder) addSearch(c *content) {
 	field.Bare = true
 	field.Amended = true
 	builder.On(pb.Builder, SearchID, func(by page.Stepped) { pb.step(pb.s, by.By) })
-	// The week is still shown, although the text could be a surname: "Piątek" is both a name and Friday. This button searches
-	// for it as a name.
-	if c.days != nil && pb.contactToFind(pb.s, c.query) != "" {
-		pb.Actions("diary/ways", pb.Button(SurnameID, phrase.T("diary.find_surname"), func() { pb.intents = pb.searchContacts(pb.s) }))
-	}
 }
 
 // addGrid adds the week and the list. It marks the selection on copies, since the content is cached.
@@ -141,7 +135,7 @@ func (pb *pageBuilder) addGrid(c *content) {
 	s := pb.s
 	grid := pb.Add(page.Block{
 		Kind: page.Diary, ID: GridID, Diary: slices.Clone(c.days), Today: s.Today().String(), Columns: c.columns(),
-		Text: c.heading, Rows: slices.Clone(c.rows), Empty: c.empty, On: pb.asList || c.query.narrowsDay(),
+		Text: c.heading, Rows: slices.Clone(c.rows), Empty: c.empty, On: pb.asList || c.needsList(),
 	})
 	if i := c.index(pb.selected); i >= 0 {
 		grid.Rows[i].On = true

@@ -193,7 +193,8 @@ func (s *script) addChoices(page string) {
 		tick := tickText(c.On && multiple)
 		if i == at {
 			says := s.say(phrase.Words(c.Number), c.Text, c.Detail, c.End, tick, positionText(at, len(all)))
-			s.add(fact{about: aboutChoice, state: page + c.ID, says: says})
+			says = append(says, s.say(c.Sentence)...)
+			s.add(fact{about: aboutChoice, state: page + c.ID + i18n.Say(s.w.Lang, c.Sentence), says: says})
 		} else if len(all) <= maxChoicesRead {
 			overview = append(overview, s.say(phrase.Words(c.Number), c.Text, tick)...)
 		}
@@ -202,7 +203,11 @@ func (s *script) addChoices(page string) {
 			s.add(fact{about: "tick " + c.ID + page, state: tick.Key, says: s.say(c.Text, tick), when: onChange})
 		}
 	}
-	s.add(fact{about: aboutChoices, state: page, says: overview})
+	state := page
+	if at < 0 && s.w.Question.AwaitsChoice { // no selected row tells that the search has found something else
+		state = fmt.Sprint(page, overview)
+	}
+	s.add(fact{about: aboutChoices, state: state, says: overview})
 }
 
 func tickText(on bool) phrase.Text {
