@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -48,9 +49,9 @@ type Model struct {
 	remarksOf listing // the list whose remarks are shown; zero for none
 	remarks   boxes   // decrypted
 
-	search   contactSearch // in the residents' encrypted contacts
-	names    boxes         // decrypted surnames
-	numbers  boxes         // decrypted telephone numbers
+	search   finder.Contacts // in the residents' encrypted contacts
+	names    boxes           // decrypted surnames
+	numbers  boxes           // decrypted telephone numbers
 	printing printJob
 	command  sentCommand
 
@@ -97,7 +98,7 @@ func (m *Model) Hide() {
 	m.text = ""
 	m.line = page.Line{}
 	m.cache = nil
-	m.search = contactSearch{}
+	m.search = finder.Contacts{}
 	m.names = boxes{}
 	m.numbers = boxes{}
 	m.hideRemarks()
@@ -168,7 +169,7 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 		m.numbers.take(a, s.Now)
 	case m.remarks.tag:
 		m.remarks.takeRemarks(a)
-	case m.search.tag:
+	case m.search.AwaitedTag():
 		return m.onFound(s, a)
 	case m.printing.tag:
 		return m.onPrintAnswer(s, a)
