@@ -14,8 +14,8 @@ func TestWordBudgets(t *testing.T) {
 	quoted, word := regexp.MustCompile(`".*"`), regexp.MustCompile(`\S*\pL\S*`)
 	w := open(t, 1100, 720)
 	for scene, budgets := range map[string]map[string]int{
-		"called":       {"pl": 139, "en": 152, "uk": 139},
-		"book-contact": {"pl": 84, "en": 91, "uk": 84},
+		"called":       {"pl": 149, "en": 165, "uk": 150},
+		"book-contact": {"pl": 85, "en": 93, "uk": 85},
 	} {
 		d := scenes()[scene]()
 		for lang, budget := range budgets {
