@@ -120,7 +120,7 @@ var only = map[string]set{
 	"github.com/mmcdole/gofeed":             "internal/signage/source",
 	"github.com/teambition/rrule-go":        "internal/signage/source",
 	"go.bug.st/serial":                      "internal/devices/printer",
-	"github.com/OpenPrinting/goipp":         "internal/devices/printer",
+	"github.com/OpenPrinting/goipp":         "internal/devices/cups",
 	"go.yaml.in/yaml/v3":                    "internal/machine/config",
 	"github.com/xuri/excelize/v2":           "apps/admin/report apps/admin/lists internal/sheets/table test/kit/records",
 	"github.com/gen2brain/mpeg":             "internal/signage/media",

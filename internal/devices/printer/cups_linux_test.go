@@ -1,22 +1,19 @@
 package printer_test
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"okienko/internal/devices/printer"
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/status/printerstate"
+	"okienko/test/kit/privatecups"
 	"okienko/test/kit/suite"
 )
 
@@ -27,19 +24,6 @@ const cupsBackend = `#!/bin/bash
 while [ -e DIR/empty ]; do echo "STATE: +media-empty-error" >&2; sleep 0.02; done
 echo "STATE: -media-empty-error" >&2
 cat "$6" >/dev/tcp/FAKE
-`
-
-const cupsFiles = `ServerRoot DIR
-ServerBin DIR
-DataDir DIR
-RequestRoot DIR/spool
-TempDir DIR/spool/tmp
-CacheDir DIR/cache
-StateDir DIR/state
-ErrorLog DIR/log
-AccessLog DIR/access
-PageLog DIR/pages
-Printcap DIR/printcap
 `
 
 func cupsQueue(name, state, accepting string) string {
@@ -54,46 +38,16 @@ type cupsd struct {
 
 func startCUPS(t *testing.T, ctx context.Context, fake *fakeprinter.Printer) cupsd {
 	t.Helper()
-	program, _ := exec.LookPath("cupsd")
-	program, err := exec.LookPath(cmp.Or(program, "/usr/sbin/cupsd"))
-	if err != nil {
-		t.Skip("CUPS is not installed")
-	}
-	dir, err := os.MkdirTemp("", "cups") // t.TempDir is too long for a socket
-	must(t, err)
-	t.Cleanup(func() { os.RemoveAll(dir) })
-	fill := strings.NewReplacer("DIR", dir, "FAKE", strings.Replace(fake.Addr(), ":", "/", 1))
-	for name, text := range map[string]string{
-		"cupsd.conf":      "Listen DIR/socket\nBrowsing Off\nLogLevel info\n",
-		"cups-files.conf": cupsFiles,
+	server := privatecups.Start(t, map[string]string{
 		"printers.conf":   cupsQueue("tickets", "Idle", "Yes") + cupsQueue("stopped", "Stopped", "Yes") + cupsQueue("rejecting", "Idle", "No"),
 		"mime/mime.types": "application/vnd.cups-raw\napplication/octet-stream\n",
-		"backend/fake":    cupsBackend,
-	} {
-		path := filepath.Join(dir, name)
-		must(t, os.MkdirAll(filepath.Dir(path), 0o700))
-		must(t, os.WriteFile(path, []byte(fill.Replace(text)), 0o700)) // with this mode a backend keeps cupsd's user
-	}
-	for _, name := range []string{"spool/tmp", "cache", "state"} {
-		must(t, os.MkdirAll(filepath.Join(dir, name), 0o700))
-	}
-	must(t, os.Symlink(filepath.Join(filepath.Dir(program), "../lib/cups/daemon"), filepath.Join(dir, "daemon")))
-	cmd := exec.Command(program, "-f", "-c", dir+"/cupsd.conf", "-s", dir+"/cups-files.conf")
-	cmd.Env = append(os.Environ(), "DBUS_SYSTEM_BUS_ADDRESS=unix:path="+dir+"/no-bus")
-	cmd.Stderr, cmd.SysProcAttr = t.Output(), &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
-	cmd.WaitDelay = time.Second
+		"backend/fake":    strings.Replace(cupsBackend, "FAKE", strings.Replace(fake.Addr(), ":", "/", 1), 1),
+	})
 	door, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
-	go relay(door, dir+"/socket")
-	must(t, cmd.Start())
-	c := cupsd{dir, door.Addr().String(), func() { cmd.Process.Signal(syscall.SIGTERM); cmd.Wait() }}
-	t.Cleanup(func() {
-		c.stop()
-		door.Close()
-		if log, _ := os.ReadFile(dir + "/log"); t.Failed() {
-			t.Logf("%s", log)
-		}
-	})
+	t.Cleanup(func() { door.Close() })
+	go relay(door, server.Socket)
+	c := cupsd{server.Dir, door.Addr().String(), server.Stop}
 	awaitCondition(t, ctx, c.queue(t, "tickets"), printerstate.Unknown)
 	return c
 }

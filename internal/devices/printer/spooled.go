@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/internal/status/printerstate"
+	"okienko/internal/status/printjob"
 )
 
 // spooler is a print queue of the operating system, which passes ESC/POS on unchanged.
@@ -22,6 +23,17 @@ type spooler interface {
 	cancel(ctx context.Context, job int)
 	// waiting returns the names of the jobs in the queue, by their ids.
 	waiting(ctx context.Context) (map[int]string, error)
+}
+
+// conditions says what the troubles that a spooler reports mean for a ticket printer.
+var conditions = map[printjob.Cause]Condition{
+	"":                printerstate.Unknown, // most drivers ask a printer only while it prints
+	printjob.DoorOpen: printerstate.CoverOpen,
+	printjob.NoPaper:  printerstate.PaperOut,
+	printjob.Jam:      printerstate.Fault,
+	printjob.Fault:    printerstate.Fault,
+	printjob.NoAnswer: printerstate.NoAnswer,
+	printjob.Paused:   printerstate.Offline,
 }
 
 // spooled is a printer that is reached through a print queue of the operating system.

@@ -9,155 +9,107 @@ import (
 
 	"golang.org/x/sys/windows"
 
+	"okienko/internal/devices/winspool"
 	"okienko/internal/status/printerstate"
+	"okienko/internal/status/printjob"
 )
 
-// winspool is a printer of the Windows spooler, which is also the way to USB printers there.
-type winspool struct {
-	name  *uint16
-	calls chan struct{} // holds a token for each call that has not returned
+// windowsSpooler is a printer of the Windows spooler, which is also the way to USB printers there.
+type windowsSpooler struct {
+	name    string
+	printer winspool.Printer
 }
 
-// maxCalls bounds the threads that a hung spooler can hold.
-const maxCalls = 8
-
 func openWindows(name string, m Model) (Printer, error) {
-	named, err := newWinspool(name)
+	named, err := newWindowsSpooler(name)
 	return &queueCopies{follower: follower{named: name}, online: named.online, open: func(name string) Printer {
-		queue, _ := newWinspool(name) // the name was checked above, or is the spooler's own
+		queue, _ := newWindowsSpooler(name) // the name was checked above, or is the spooler's own
 		return &spooled{name: name, model: m, queue: queue}
 	}}, err
 }
 
-func newWinspool(name string) (winspool, error) {
-	wide, err := windows.UTF16PtrFromString(name)
-	return winspool{wide, make(chan struct{}, maxCalls)}, err
+func newWindowsSpooler(name string) (windowsSpooler, error) {
+	p, err := winspool.NewPrinter(name)
+	return windowsSpooler{name, p}, err
 }
 
-// withPrinter opens the printer for the duration of use. The spooler's calls cannot be interrupted,
-// so one that outlasts ctx is left behind.
-func withPrinter[T any](ctx context.Context, w winspool, use func(printerHandle) (T, error)) (zero T, err error) {
-	select {
-	case w.calls <- struct{}{}:
-	default:
-		return zero, errors.New("the spooler hangs; restart the service Print Spooler")
-	}
-	var result T
-	done := make(chan error, 1)
-	go func() {
-		h, err := openPrinter(w.name)
-		if err == nil {
-			result, err = use(h)
-			h.close()
-		}
-		<-w.calls
-		done <- err
-	}()
-	select {
-	case err := <-done:
-		return result, err
-	case <-ctx.Done():
-		return zero, ctx.Err()
-	}
-}
-
-// statusBits maps PRINTER_STATUS flags to conditions, worst first.
-var statusBits = []struct {
-	bits      uint32
-	condition Condition
-	cause     error
-}{
-	{0x400000, printerstate.CoverOpen, nil},     // DOOR_OPEN
-	{0x10 | 0x40, printerstate.PaperOut, nil},   // PAPER_OUT, PAPER_PROBLEM
-	{0x2 | 0x8, printerstate.Fault, nil},        // ERROR, PAPER_JAM
-	{0x80 | 0x1000, printerstate.NoAnswer, nil}, // OFFLINE, NOT_AVAILABLE
-	{0x1, printerstate.Offline, errors.New(`the queue is paused; choose "Resume" in Windows`)},
-}
-
-// workOffline is the attribute of a USB printer that is unplugged or off. Its status stays 0.
-const workOffline = 0x400
-
-func (w winspool) condition(ctx context.Context) (Condition, error) {
-	state, err := withPrinter(ctx, w, printerHandle.state)
+func (w windowsSpooler) condition(ctx context.Context) (Condition, error) {
+	flags, err := winspool.Use(ctx, w.printer, winspool.Handle.Flags)
 	switch {
 	case errors.Is(err, windows.ERROR_INVALID_PRINTER_NAME):
-		return printerstate.NoAnswer, fmt.Errorf("there is no such printer; Windows has %q", printerNames(func(printerInfo) bool { return true }))
+		return printerstate.NoAnswer, fmt.Errorf("there is no such printer; Windows has %q", printerNames(func(winspool.Installed) bool { return true }))
 	case err != nil:
 		return printerstate.NoAnswer, err
-	case state.attributes&workOffline != 0:
+	case flags.WorksOffline():
 		return printerstate.NoAnswer, errors.New(`it is unplugged, or "Use Printer Offline" is chosen in Windows`)
+	case flags.Trouble() == printjob.Paused:
+		return printerstate.Offline, errors.New(`the queue is paused; choose "Resume" in Windows`)
 	}
-	for _, known := range statusBits {
-		if state.status&known.bits != 0 {
-			return known.condition, known.cause
-		}
-	}
-	return printerstate.Unknown, nil // most drivers ask a printer only while it prints
+	return conditions[flags.Trouble()], nil
 }
 
-func (w winspool) submit(ctx context.Context, name string, data []byte) (int, error) {
+func (w windowsSpooler) submit(ctx context.Context, name string, data []byte) (int, error) {
 	// A queue set to "Print directly to the printer" takes the data only as fast as it prints.
 	ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), spoolTimeout)
 	defer stop()
-	return withPrinter(ctx, w, func(h printerHandle) (int, error) { return h.printRaw(name, data) })
+	return winspool.Use(ctx, w.printer, func(h winspool.Handle) (int, error) { return h.PrintRaw(name, data) })
 }
 
-// JOB_STATUS flags.
-const (
-	jobFailed = 0x2 | 0x40    // ERROR, PAPEROUT
-	jobDone   = 0x80 | 0x1000 // PRINTED, COMPLETE
-)
-
-func (w winspool) finished(ctx context.Context, job int) (bool, error) {
-	return withPrinter(ctx, w, func(h printerHandle) (bool, error) {
-		status, err := h.jobStatus(job)
+func (w windowsSpooler) finished(ctx context.Context, job int) (bool, error) {
+	return winspool.Use(ctx, w.printer, func(h winspool.Handle) (bool, error) {
+		flags, err := h.JobFlags(job)
 		switch {
-		case errors.Is(err, errNoJob):
+		case errors.Is(err, winspool.ErrNoJob):
 			return true, nil
-		case status&jobFailed != 0:
-			return false, fmt.Errorf("job %d has the status %#x", job, status)
+		case flags.HasFailed():
+			return false, fmt.Errorf("job %d has the status %#x", job, flags)
 		}
-		return status&jobDone != 0, err
+		return flags.IsDone(), err
 	})
 }
 
-func (w winspool) cancel(ctx context.Context, job int) {
-	_, _ = withPrinter(ctx, w, func(h printerHandle) (any, error) { return nil, h.deleteJob(job) }) // it may have ended meanwhile
+func (w windowsSpooler) cancel(ctx context.Context, job int) {
+	_ = w.printer.Cancel(ctx, job) // it may have ended meanwhile
 }
 
-func (w winspool) waiting(ctx context.Context) (map[int]string, error) {
-	return withPrinter(ctx, w, printerHandle.jobs)
+func (w windowsSpooler) waiting(ctx context.Context) (map[int]string, error) {
+	jobs, err := winspool.Use(ctx, w.printer, winspool.Handle.Jobs)
+	names := make(map[int]string)
+	for _, job := range jobs {
+		names[job.ID] = job.Name
+	}
+	return names, err
 }
 
 // cablePorts begin the names of ports with a cable. ESDPRT and TMUSB are those of Epson's drivers.
 var cablePorts = []string{"USB", "COM", "LPT", "ESDPRT", "TMUSB"}
 
 // WindowsCabled returns the names of the Windows spooler's printers that are attached by a cable.
-func WindowsCabled() []string { return printerNames(printerInfo.isCabled) }
+func WindowsCabled() []string { return printerNames(isCabled) }
 
-func (p printerInfo) isCabled() bool {
-	return slices.ContainsFunc(cablePorts, func(prefix string) bool { return strings.HasPrefix(windows.UTF16PtrToString(p.port), prefix) })
+func isCabled(p winspool.Installed) bool {
+	return slices.ContainsFunc(cablePorts, func(prefix string) bool { return strings.HasPrefix(p.Port, prefix) })
 }
 
 // online returns this printer's name unless it is offline, and those of the others that are on a cable and switched on.
-func (w winspool) online(ctx context.Context) []string {
+func (w windowsSpooler) online(ctx context.Context) []string {
 	ctx, stop := context.WithTimeout(ctx, answerTimeout)
 	defer stop()
-	names, _ := withPrinter(ctx, w, func(printerHandle) ([]string, error) {
-		return printerNames(func(p printerInfo) bool {
-			isOwn := strings.EqualFold(windows.UTF16PtrToString(p.name), windows.UTF16PtrToString(w.name))
-			return p.attributes&workOffline == 0 && (isOwn || p.isCabled())
+	names, _ := winspool.Use(ctx, w.printer, func(winspool.Handle) ([]string, error) {
+		return printerNames(func(p winspool.Installed) bool {
+			isOwn := strings.EqualFold(p.Name, w.name)
+			return !p.Flags.WorksOffline() && (isOwn || isCabled(p))
 		}), nil
 	})
 	return names
 }
 
 // printerNames returns the printers that are wanted, and none if the spooler does not answer.
-func printerNames(wanted func(printerInfo) bool) (names []string) {
-	all, _ := localPrinters()
+func printerNames(wanted func(winspool.Installed) bool) (names []string) {
+	all, _ := winspool.Local()
 	for _, p := range all {
 		if wanted(p) {
-			names = append(names, windows.UTF16PtrToString(p.name))
+			names = append(names, p.Name)
 		}
 	}
 	return names

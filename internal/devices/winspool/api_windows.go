@@ -1,4 +1,4 @@
-package printer
+package winspool
 
 import (
 	"errors"
@@ -21,8 +21,20 @@ func call(function string, args ...uintptr) (uint32, error) {
 	return uint32(result), nil
 }
 
-// printerInfo is a PRINTER_INFO_5.
-type printerInfo struct {
+// printerInfo2 is the beginning of a PRINTER_INFO_2.
+type printerInfo2 struct {
+	_            [3]*uint16
+	port, driver *uint16
+}
+
+// printerInfo4 is a PRINTER_INFO_4.
+type printerInfo4 struct {
+	name, _ *uint16
+	_       uint32
+}
+
+// printerInfo5 is a PRINTER_INFO_5.
+type printerInfo5 struct {
 	name, port *uint16
 	attributes uint32
 	_          [2]uint32
@@ -35,7 +47,8 @@ type jobInfo struct {
 	document *uint16
 	_        [2]*uint16
 	status   uint32
-	_        [4]uint32
+	_        [3]uint32
+	printed  uint32 // pages
 	_        windows.Systemtime
 }
 
@@ -59,35 +72,77 @@ func query[T any](fill func(buffer *T, size uintptr, needed, count *uint32) erro
 	}
 }
 
-func localPrinters() ([]printerInfo, error) {
-	const local = 2 // PRINTER_ENUM_LOCAL
-	return query(func(to *printerInfo, size uintptr, needed, count *uint32) error {
-		_, err := call("EnumPrintersW", local, 0, 5, uintptr(unsafe.Pointer(to)), size, uintptr(unsafe.Pointer(needed)), uintptr(unsafe.Pointer(count)))
+// Flags of EnumPrinters.
+const (
+	enumLocal       = 2
+	enumConnections = 4
+)
+
+func enumPrinters[T any](flags, level uintptr) ([]T, error) {
+	return query(func(to *T, size uintptr, needed, count *uint32) error {
+		_, err := call("EnumPrintersW", flags, 0, level, uintptr(unsafe.Pointer(to)), size, uintptr(unsafe.Pointer(needed)), uintptr(unsafe.Pointer(count)))
 		return err
 	})
 }
 
-// printerHandle is an open printer.
-type printerHandle uintptr
+// Local returns the printers that are installed on this computer.
+func Local() (all []Installed, err error) {
+	infos, err := enumPrinters[printerInfo5](enumLocal, 5)
+	for _, info := range infos {
+		all = append(all, Installed{
+			Name:  windows.UTF16PtrToString(info.name),
+			Port:  windows.UTF16PtrToString(info.port),
+			Flags: PrinterFlags{Attributes: info.attributes},
+		})
+	}
+	return all, err
+}
 
-func openPrinter(name *uint16) (h printerHandle, err error) {
+// Names returns the user's printers, with those of print servers. It asks no server.
+func Names() (all []string, err error) {
+	infos, err := enumPrinters[printerInfo4](enumLocal|enumConnections, 4)
+	for _, info := range infos {
+		all = append(all, windows.UTF16PtrToString(info.name))
+	}
+	return all, err
+}
+
+// Default returns the user's default printer, or "" if she has none.
+func Default() (string, error) {
+	var name [1024]uint16
+	size := uint32(len(name))
+	_, err := call("GetDefaultPrinterW", uintptr(unsafe.Pointer(&name)), uintptr(unsafe.Pointer(&size)))
+	if errors.Is(err, windows.ERROR_FILE_NOT_FOUND) {
+		return "", nil
+	}
+	return windows.UTF16ToString(name[:]), err
+}
+
+// Handle is an open printer.
+type Handle uintptr
+
+func openPrinter(name *uint16) (h Handle, err error) {
 	_, err = call("OpenPrinterW", uintptr(unsafe.Pointer(name)), uintptr(unsafe.Pointer(&h)), 0)
 	return h, err
 }
 
-func (h printerHandle) close() { _, _ = call("ClosePrinter", uintptr(h)) }
+func (h Handle) close() { _, _ = call("ClosePrinter", uintptr(h)) }
 
-// printerFlags holds PRINTER_STATUS and PRINTER_ATTRIBUTE flags.
-type printerFlags struct{ status, attributes uint32 }
-
-func (h printerHandle) state() (printerFlags, error) {
+// Flags returns the printer's status and attributes.
+func (h Handle) Flags() (PrinterFlags, error) {
 	status, statusErr := getPrinter[uint32](h, 6)
-	info, infoErr := getPrinter[printerInfo](h, 5)
-	return printerFlags{status, info.attributes}, errors.Join(statusErr, infoErr)
+	info, infoErr := getPrinter[printerInfo5](h, 5)
+	return PrinterFlags{status, info.attributes}, errors.Join(statusErr, infoErr)
+}
+
+// Setup returns how the printer is installed.
+func (h Handle) Setup() (Setup, error) {
+	info, err := getPrinter[printerInfo2](h, 2)
+	return Setup{Port: windows.UTF16PtrToString(info.port), Driver: windows.UTF16PtrToString(info.driver)}, err
 }
 
 // getPrinter returns the PRINTER_INFO of a level.
-func getPrinter[T any](h printerHandle, level uintptr) (zero T, err error) {
+func getPrinter[T any](h Handle, level uintptr) (zero T, err error) {
 	info, err := query(func(to *T, size uintptr, needed, _ *uint32) error {
 		_, err := call("GetPrinterW", uintptr(h), level, uintptr(unsafe.Pointer(to)), size, uintptr(unsafe.Pointer(needed)))
 		return err
@@ -98,8 +153,8 @@ func getPrinter[T any](h printerHandle, level uintptr) (zero T, err error) {
 	return info[0], nil
 }
 
-// printRaw queues data that bypasses the driver, and returns its job.
-func (h printerHandle) printRaw(name string, data []byte) (int, error) {
+// PrintRaw queues data that bypasses the driver, and returns its job.
+func (h Handle) PrintRaw(name string, data []byte) (int, error) {
 	title, _ := windows.UTF16PtrFromString(name)
 	document := struct{ name, file, format *uint16 }{name: title, format: windows.StringToUTF16Ptr("RAW")} // DOC_INFO_1
 	job, err := call("StartDocPrinterW", uintptr(h), 1, uintptr(unsafe.Pointer(&document)))
@@ -114,7 +169,7 @@ func (h printerHandle) printRaw(name string, data []byte) (int, error) {
 	return int(job), err
 }
 
-func (h printerHandle) writePage(data []byte) error {
+func (h Handle) writePage(data []byte) error {
 	if _, err := call("StartPagePrinter", uintptr(h)); err != nil {
 		return err
 	}
@@ -130,41 +185,41 @@ func (h printerHandle) writePage(data []byte) error {
 	return err
 }
 
-var errNoJob = errors.New("the job has left the queue")
+// ErrNoJob means that a job has left the queue.
+var ErrNoJob = errors.New("the job has left the queue")
 
-// jobStatus returns JOB_STATUS flags.
-func (h printerHandle) jobStatus(job int) (uint32, error) {
+// JobFlags returns the status of a job.
+func (h Handle) JobFlags(job int) (JobFlags, error) {
 	info, err := query(func(to *jobInfo, size uintptr, needed, _ *uint32) error {
 		_, err := call("GetJobW", uintptr(h), uintptr(job), 1, uintptr(unsafe.Pointer(to)), size, uintptr(unsafe.Pointer(needed)))
 		return err
 	})
 	switch {
 	case errors.Is(err, windows.ERROR_INVALID_PARAMETER), errors.Is(err, windows.ERROR_SUCCESS): // Wine names no error
-		return 0, errNoJob
+		return 0, ErrNoJob
 	case err != nil:
 		return 0, err
 	}
-	return info[0].status, nil
+	return JobFlags(info[0].status), nil
 }
 
-// maxJobs is far more than a kiosk's queue holds.
+// maxJobs is far more than an office's queue holds.
 const maxJobs = 1000
 
-// jobs returns the names of the queue's jobs, by their ids.
-func (h printerHandle) jobs() (map[int]string, error) {
+// Jobs returns the queue's jobs in their order.
+func (h Handle) Jobs() (jobs []Job, err error) {
 	all, err := query(func(to *jobInfo, size uintptr, needed, count *uint32) error {
 		_, err := call("EnumJobsW", uintptr(h), 0, maxJobs, 1, uintptr(unsafe.Pointer(to)), size,
 			uintptr(unsafe.Pointer(needed)), uintptr(unsafe.Pointer(count)))
 		return err
 	})
-	names := make(map[int]string)
 	for _, job := range all {
-		names[int(job.id)] = windows.UTF16PtrToString(job.document)
+		jobs = append(jobs, Job{ID: int(job.id), Name: windows.UTF16PtrToString(job.document), Flags: JobFlags(job.status), Pages: int(job.printed)})
 	}
-	return names, err
+	return jobs, err
 }
 
-func (h printerHandle) deleteJob(job int) error {
+func (h Handle) deleteJob(job int) error {
 	const remove = 5 // JOB_CONTROL_DELETE
 	_, err := call("SetJobW", uintptr(h), uintptr(job), 0, 0, remove)
 	return err

@@ -1,0 +1,56 @@
+package winspool
+
+import (
+	"context"
+	"errors"
+
+	"golang.org/x/sys/windows"
+)
+
+// Printer is a printer of the spooler. It is opened anew for each use.
+type Printer struct {
+	name  *uint16
+	calls chan struct{} // holds a token for each call that has not returned
+}
+
+// maxCalls bounds the threads that a hung spooler can hold.
+const maxCalls = 8
+
+// NewPrinter returns the printer with a name. It does not ask the spooler.
+func NewPrinter(name string) (Printer, error) {
+	wide, err := windows.UTF16PtrFromString(name)
+	return Printer{wide, make(chan struct{}, maxCalls)}, err
+}
+
+// Use opens the printer for the duration of use. The spooler's calls cannot be interrupted,
+// so one that outlasts ctx is left behind.
+func Use[T any](ctx context.Context, p Printer, use func(Handle) (T, error)) (zero T, err error) {
+	select {
+	case p.calls <- struct{}{}:
+	default:
+		return zero, errors.New("the spooler hangs; restart the service Print Spooler")
+	}
+	var result T
+	done := make(chan error, 1)
+	go func() {
+		h, err := openPrinter(p.name)
+		if err == nil {
+			result, err = use(h)
+			h.close()
+		}
+		<-p.calls
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return result, err
+	case <-ctx.Done():
+		return zero, ctx.Err()
+	}
+}
+
+// Cancel deletes a job. It fails for one that has left the queue.
+func (p Printer) Cancel(ctx context.Context, job int) error {
+	_, err := Use(ctx, p, func(h Handle) (any, error) { return nil, h.deleteJob(job) })
+	return err
+}

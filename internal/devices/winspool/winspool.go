@@ -1,0 +1,98 @@
+// Package winspool asks the print spooler of Windows, for the ticket printer and for ordinary printers. What its flags
+// mean is the same on every system, so that it can be tested there.
+package winspool
+
+import "okienko/internal/status/printjob"
+
+// Installed is a printer of this computer.
+type Installed struct {
+	Name, Port string
+	Flags      PrinterFlags // only the attributes
+}
+
+// Setup is how a printer is installed.
+type Setup struct{ Port, Driver string }
+
+// PrinterFlags holds PRINTER_STATUS and PRINTER_ATTRIBUTE flags.
+type PrinterFlags struct{ Status, Attributes uint32 }
+
+// troubles gives the meaning of PRINTER_STATUS flags, worst first.
+var troubles = []struct {
+	bits  uint32
+	cause printjob.Cause
+}{
+	{0x400000, printjob.DoorOpen},      // DOOR_OPEN
+	{0x10 | 0x40, printjob.NoPaper},    // PAPER_OUT, PAPER_PROBLEM
+	{0x8, printjob.Jam},                // PAPER_JAM
+	{0x2, printjob.Fault},              // ERROR
+	{0x80 | 0x1000, printjob.NoAnswer}, // OFFLINE, NOT_AVAILABLE
+	{0x1, printjob.Paused},             // PAUSED
+}
+
+// Trouble returns the worst that the spooler knows, if anything. Most drivers ask a printer only while it prints.
+func (f PrinterFlags) Trouble() printjob.Cause {
+	if f.WorksOffline() {
+		return printjob.NoAnswer
+	}
+	for _, known := range troubles {
+		if f.Status&known.bits != 0 {
+			return known.cause
+		}
+	}
+	return ""
+}
+
+// WorksOffline reports whether "Use Printer Offline" is chosen. Windows does that by itself for a USB printer that is
+// unplugged or off, whose status stays 0.
+func (f PrinterFlags) WorksOffline() bool { return f.Attributes&0x400 != 0 }
+
+// KeepsJobs reports whether "Keep printed documents" is chosen.
+func (f PrinterFlags) KeepsJobs() bool { return f.Attributes&0x100 != 0 }
+
+// Job is a job of a queue.
+type Job struct {
+	ID    int
+	Name  string
+	Flags JobFlags
+	Pages int // how many have gone to the printer
+}
+
+// JobFlags holds JOB_STATUS flags.
+type JobFlags uint32
+
+// The flags of a job.
+const (
+	JobPaused    JobFlags = 0x1
+	JobError     JobFlags = 0x2
+	JobDeleting  JobFlags = 0x4
+	JobPrinting  JobFlags = 0x10
+	JobOffline   JobFlags = 0x20
+	JobPaperOut  JobFlags = 0x40
+	JobPrinted   JobFlags = 0x80
+	JobDeleted   JobFlags = 0x100
+	JobBlocked   JobFlags = 0x200
+	JobNeedsUser JobFlags = 0x400
+	JobComplete  JobFlags = 0x1000
+)
+
+// Has reports whether any of some flags is set.
+func (f JobFlags) Has(some JobFlags) bool { return f&some != 0 }
+
+// IsDone reports whether the whole job has gone to the printer.
+func (f JobFlags) IsDone() bool { return f.Has(JobPrinted | JobComplete) }
+
+// HasFailed reports whether the job has met an error.
+func (f JobFlags) HasFailed() bool { return f.Has(JobError | JobPaperOut) }
+
+// Trouble returns what holds up the job, if anything.
+func (f JobFlags) Trouble() printjob.Cause {
+	switch {
+	case f.Has(JobPaperOut):
+		return printjob.NoPaper
+	case f.Has(JobOffline):
+		return printjob.NoAnswer
+	case f.Has(JobError | JobBlocked | JobNeedsUser):
+		return printjob.Fault
+	}
+	return ""
+}

@@ -1,0 +1,87 @@
+// Package printjob says what has become of pages that were given to an ordinary printer. It touches no device, so that
+// flows can use it.
+package printjob
+
+// Report is what the system knows of a job at one moment.
+type Report struct {
+	Printer      string // empty if none was found
+	Stage        Stage
+	Cause        Cause // why it waits, or has not printed
+	MayBePartial bool  // the printer had begun to take it
+}
+
+// Stage is how far a job has come.
+type Stage int
+
+// The stages. All after Waiting are final.
+const (
+	Sending Stage = iota // it is on its way, and nothing is amiss
+	Waiting              // it is in the queue, and held up by its Cause
+
+	Printed  // the printer has confirmed the pages
+	Received // the printer has taken the pages, and tells no more
+	Parked   // a follow-me queue has them, until she releases them at a printer
+
+	NotSent   // the queue has not got it
+	Withdrawn // it was taken out of the queue
+	Stuck     // it could not be taken out, and may still print
+	Dropped   // the system or somebody else has cancelled it
+	Vanished  // it has left the queue, and the system does not say how
+)
+
+// IsFinal reports whether the job is followed no further.
+func (s Stage) IsFinal() bool { return s > Waiting }
+
+// IsSuccess reports whether the job has ended well.
+func (s Stage) IsSuccess() bool { return s == Printed || s == Received || s == Parked }
+
+// Cause is what keeps a job from printing. Its value ends the key of a text in the catalogue.
+type Cause string
+
+// The troubles of a printer or its queue.
+const (
+	NoAnswer      Cause = "no_answer" // it is off, unplugged or out of reach
+	NoPaper       Cause = "no_paper"
+	Jam           Cause = "jam"
+	DoorOpen      Cause = "door_open"
+	Fault         Cause = "fault" // any other error
+	Paused        Cause = "paused"
+	SpoolerSilent Cause = "spooler_silent"
+)
+
+// The delays of a printer that reports no trouble.
+const (
+	Behind Cause = "behind" // other jobs come first
+	Held   Cause = "held"   // the queue waits for somebody to release the job
+	Slow   Cause = "slow"
+)
+
+// The reasons why another printer must be chosen.
+const (
+	NotChosen   Cause = "not_chosen"
+	Gone        Cause = "gone" // the chosen one is no longer installed
+	WritesFile  Cause = "writes_file"
+	Narrow      Cause = "narrow"
+	KeepsCopies Cause = "keeps_copies"
+)
+
+// The other reasons why nothing is sent.
+const (
+	NoSpooler Cause = "no_cups"
+	Failed    Cause = "failed"
+)
+
+// IsDelay reports whether a job may well print without anybody mending anything.
+func (c Cause) IsDelay() bool { return c == Behind || c == Held || c == Slow }
+
+// NeedsChoice reports whether the remedy is to choose a printer.
+func (c Cause) NeedsChoice() bool {
+	return c == NotChosen || c == Gone || c == WritesFile || c == Narrow || c == KeepsCopies
+}
+
+// Printers is what a computer offers to choose from.
+type Printers struct {
+	Names   []string // those that make A4 paper
+	Current string   // the one that would get the next job; may be empty
+	Cause   Cause    // set if the system could not list them
+}
