@@ -49,6 +49,7 @@ import (
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/bell"
+	"okienko/internal/window/diaryio"
 	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart"
 	"okienko/internal/window/launch"
@@ -76,6 +77,7 @@ type manager struct {
 	rescuer     *rescuer
 	editor      *editor
 	sampler     *sampler
+	printer     *diaryio.Printer
 	look        *statefile.File[flow.RememberLook]
 	drafts      *statefile.File[setup.Drafts]
 	files       *filedialog.Chooser
@@ -109,6 +111,8 @@ func run(a fyne.App, s *appshell.Shell) {
 		look:   statefile.Open[flow.RememberLook](s.Machine.Data, firststart.ManagerState),
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"),
 	}
+	m.printer = diaryio.NewPrinter(s.Machine.Data, s.Log)
+	defer m.printer.Close()
 	// m.loop does not exist yet, so these two get a function that looks it up when they send.
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), send: func(msg flow.Msg) { m.loop.Send(msg) }}
 	m.editor = newEditor(s, func(msg flow.Msg) { m.loop.Send(msg) })
@@ -243,8 +247,10 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.explain(ctx, i)
 	case displaced.OpenContacts:
 		go m.openContacts(ctx, i)
-	case session.OpenNames, session.OpenContacts, session.Find, session.Seal, session.PrintSlip, session.PrintDay:
+	case session.OpenNames, session.OpenContacts, session.Find, session.Seal:
 		go m.askForDiary(ctx, i.(session.Request))
+	case session.PrintSlip, session.PrintDay, session.WithdrawPrint, session.ListPrinters, session.ChoosePrinter:
+		go m.printer.Do(i.(session.PrinterRequest), func(a session.Answer) { m.loop.Send(a) })
 	case feed.Send:
 		m.link.Send(i, func(a feed.Answered) { m.loop.Send(a) })
 		// A new recovery key needs a backup that it can open.

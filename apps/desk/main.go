@@ -73,8 +73,9 @@ type desk struct {
 
 	tickSooner chan struct{} // the next tick is due earlier
 
-	prover *appshell.Prover
-	notes  *appshell.Notes
+	prover  *appshell.Prover
+	notes   *appshell.Notes
+	printer *diaryio.Printer
 
 	// These act on the window, from any goroutine.
 	close, raise, drawAttention, interrupt func()
@@ -98,6 +99,8 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	d := &desk{stored: openMemory(s.Machine.Data), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
 	d.tickSooner = make(chan struct{}, 1)
 	d.voice = d.newVoice(ctx, s)
+	d.printer = diaryio.NewPrinter(s.Machine.Data, s.Log)
+	defer d.printer.Close()
 	s.OpenJournal("desk")
 	d.openCaller(s)
 	colours := appshell.Palette(d.stored.Read().contrast(s.Machine.Desk).On)
@@ -280,11 +283,13 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		}
 		i.Command = c
 		d.link.Send(i, func(a feed.Answered) { d.loop.Send(a) })
-	case session.OpenNames, session.OpenContacts, session.Find, session.Seal, session.PrintSlip, session.PrintDay:
+	case session.OpenNames, session.OpenContacts, session.Find, session.Seal:
 		// They run beside the other intents, so that a call for help never waits.
 		go func() {
 			d.loop.Send(diaryio.Executor{Client: d.link.Client(), Log: s.Log}.Do(context.Background(), i.(session.Request)))
 		}()
+	case session.PrintSlip, session.PrintDay, session.WithdrawPrint, session.ListPrinters, session.ChoosePrinter:
+		go d.printer.Do(i.(session.PrinterRequest), func(a session.Answer) { d.loop.Send(a) })
 	case globalkeys.HoldKeys:
 		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
 		d.keys.hold(i.Config)

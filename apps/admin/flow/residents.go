@@ -27,6 +27,9 @@ func (m Model) bookingConcerns() (all []section.Concern) {
 	if n := len(m.appointments.Stranded(m.window())); n > 0 {
 		add(appointments.Stranded, section.Risk, phrase.Plural("displaced.are", n), "agenda.open")
 	}
+	if warning := m.appointments.PrintWarning(m.window()); !warning.Empty() {
+		add(appointments.Unprinted, section.Broken, warning, "agenda.open")
+	}
 	if c.Flood() != 0 { // on-line booking has been at its daily limit since then
 		add(appointments.Flooded, section.Broken, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open")
 	}

@@ -9,66 +9,132 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/user"
 	"regexp"
+	"strconv"
+	"strings"
 
+	"okienko/internal/devices/cups"
 	"okienko/internal/devices/ticket"
-	"okienko/internal/text/printable"
+	"okienko/internal/status/printjob"
 )
 
-// The commands of CUPS are used rather than IPP, since they know the user's own default printer and print server.
+// systemSpooler is CUPS. Its commands find printers and hand over the pages, since they know the user's own default printer,
+// her print server and the printers that were only discovered. The job is then followed by IPP.
+type systemSpooler struct{}
 
 var (
-	defaultLine  = regexp.MustCompile(`default destination: (\S+)`)
-	jobLine      = regexp.MustCompile(`request id is (\S+)`)
-	fileDevice   = regexp.MustCompile(`(?i)device-uri=(file:|/|[\w-]*pdf[\w-]*:|boomaga:|cups-brf:)`)
-	rawQueue     = regexp.MustCompile(`Local Raw Printer|Generic Text-Only`)
-	stoppedQueue = regexp.MustCompile(`printer-state=5|printer-is-accepting-jobs=false`) // state 5 is "stopped"
-	sizesLine    = regexp.MustCompile(`(?m)^PageSize/.*`)
-	officeSize   = regexp.MustCompile(`(?i)[ *_](A4|Letter)`)
+	defaultLine = regexp.MustCompile(`default destination: (\S+)`)
+	jobLine     = regexp.MustCompile(`request id is (\S+)-(\d+)`)
 )
 
-func defaultPrinter(ctx context.Context) (string, error) {
-	out, err := run(ctx, nil, "lpstat", "-d")
-	if errors.Is(err, exec.ErrNotFound) {
-		return "", errNoSpooler
+func (systemSpooler) names(ctx context.Context) ([]string, error) {
+	out, _ := run(ctx, nil, "lpstat", "-e")
+	if out == "" {
+		return nil, checkScheduler(ctx)
 	}
+	return strings.Fields(out), nil
+}
+
+func (systemSpooler) defaultPrinter(ctx context.Context) (systemDefault, error) {
+	out, _ := run(ctx, nil, "lpstat", "-d")
 	if found := defaultLine.FindStringSubmatch(out); found != nil {
-		return found[1], nil
+		return systemDefault{name: found[1]}, nil
 	}
-	return "", errors.Join(errNoPrinter, err)
+	return systemDefault{}, checkScheduler(ctx)
 }
 
-func printOn(ctx context.Context, printer string, d printable.Document) error {
-	if err := checkQueue(ctx, printer); err != nil {
-		return err
-	}
-	out, err := run(ctx, encodePDF(ticket.Pages(d)), "lp", "-d", printer, "-t", jobName, "-o", "media=A4")
-	if found := jobLine.FindStringSubmatch(out); found != nil {
-		go purge(found[1], jobLifetime)
-	}
-	return err
-}
-
-// checkQueue refuses a printer that writes files, takes no office paper, or is stopped. A raw or text-only queue cannot print
-// a PDF, so it counts as taking no A4 pages.
-func checkQueue(ctx context.Context, printer string) error {
-	options, err := run(ctx, nil, "lpoptions", "-p", printer)
-	if err != nil {
-		return err
-	}
-	choices, _ := run(ctx, nil, "lpoptions", "-p", printer, "-l") // a printer that was only discovered may list none
-	sizes := sizesLine.FindString(choices)
-	lacksOfficeSize := sizes != "" && !officeSize.MatchString(sizes)
+// checkScheduler tells a computer without printers from one whose CUPS is missing or does not run.
+func checkScheduler(ctx context.Context) error {
+	out, err := run(ctx, nil, "lpstat", "-r")
 	switch {
-	case fileDevice.MatchString(options):
-		return errWritesFile
-	case rawQueue.MatchString(options), lacksOfficeSize:
-		return errNarrow
-	case stoppedQueue.MatchString(options):
-		return errStopped
+	case errors.Is(err, exec.ErrNotFound):
+		return refusal(printjob.NoSpooler)
+	case !strings.Contains(out, "scheduler is running"):
+		return errors.Join(refusal(printjob.SpoolerSilent), err)
 	}
 	return nil
 }
+
+func (systemSpooler) inspect(ctx context.Context, name string) (queue, error) {
+	options, err := run(ctx, nil, "lpoptions", "-p", name)
+	if err != nil {
+		return queue{}, err
+	}
+	choices, _ := run(ctx, nil, "lpoptions", "-p", name, "-l") // a printer that was only discovered may list none
+	return cupsQueue(name, options, choices), nil
+}
+
+func (systemSpooler) submit(ctx context.Context, to queue, pages []*ticket.Raster) (job, error) {
+	// These come first, since a job that cannot be followed must not be sent.
+	server, err := serverAddress(ctx)
+	if err != nil {
+		return nil, err
+	}
+	owner, err := userName()
+	if err != nil {
+		return nil, err
+	}
+	out, err := run(ctx, encodePDF(pages), "lp", "-d", to.name, "-t", jobName, "-o", "media=A4")
+	if err != nil {
+		return nil, err
+	}
+	found := jobLine.FindStringSubmatch(out)
+	if found == nil {
+		return nil, fmt.Errorf("lp names no job: %s", out)
+	}
+	id, err := strconv.Atoi(found[2])
+	return cupsJob{cups.Queue{Server: server, Name: found[1], User: owner}, to, id}, err
+}
+
+// serverAddress returns HOST:PORT, or the path of a socket.
+func serverAddress(ctx context.Context) (string, error) {
+	out, err := run(ctx, nil, "lpstat", "-H")
+	server := strings.TrimSpace(out)
+	if strings.HasPrefix(server, "/") {
+		server, _, _ = strings.Cut(server, ":") // some versions add a port even to a path
+	}
+	return server, err
+}
+
+// userName returns the name under which lp hands over a job.
+func userName() (string, error) {
+	if name := os.Getenv("CUPS_USER"); name != "" {
+		return name, nil
+	}
+	current, err := user.Current()
+	if err != nil {
+		return "", err
+	}
+	return current.Username, nil
+}
+
+type cupsJob struct {
+	server cups.Queue
+	to     queue
+	id     int
+}
+
+func (j cupsJob) look(ctx context.Context) (look, error) {
+	own, err := j.server.Job(ctx, j.id)
+	switch {
+	case errors.Is(err, cups.ErrNoJob):
+		return look{state: gone}, nil
+	case err != nil:
+		return look{}, err
+	case own.State == cups.Completed:
+		return look{state: done}, nil
+	case own.State == cups.Canceled || own.State == cups.Aborted:
+		return look{state: dropped}, nil
+	}
+	status, err := j.server.Status(ctx)
+	jobs, _ := j.server.Jobs(ctx) // a server may keep the others' jobs to itself
+	return cupsLook(j.to, own, status, jobs), err
+}
+
+func (j cupsJob) cancel(ctx context.Context) error { return j.server.Cancel(ctx, j.id) }
+
+func (j cupsJob) purge(ctx context.Context) { _ = j.server.Purge(ctx, j.id) }
 
 // run returns a command's output, in English.
 func run(ctx context.Context, input []byte, command string, args ...string) (string, error) {

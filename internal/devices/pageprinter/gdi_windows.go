@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sys/windows"
 
 	"okienko/internal/devices/ticket"
-	"okienko/internal/text/printable"
 )
 
 var gdi = windows.NewLazySystemDLL("gdi32.dll")
@@ -45,33 +44,59 @@ type bitmapInfo struct {
 	colours             [2]uint32
 }
 
-func printOn(ctx context.Context, printer string, d printable.Document) error {
+// call calls a function that returns a positive number for success.
+//
+//go:uintptrescapes
+func call(function string, args ...uintptr) error {
+	if result, _, err := gdi.NewProc(function).Call(args...); int32(result) <= 0 {
+		return fmt.Errorf("%s: %w", function, err)
+	}
+	return nil
+}
+
+// withContext makes a printer's device context for the duration of use.
+func withContext(printer string, use func(dc uintptr) error) error {
 	runtime.LockOSThread() // a device context belongs to its thread
 	defer runtime.UnlockOSThread()
-	name := windows.StringToUTF16Ptr(printer)
-	if err := checkQueue(name); err != nil {
+	name, err := windows.UTF16PtrFromString(printer)
+	if err != nil {
 		return err
 	}
 	dc, _, err := gdi.NewProc("CreateDCW").Call(0, uintptr(unsafe.Pointer(name)), 0, 0)
 	if dc == 0 {
 		return fmt.Errorf("CreateDCW: %w", err)
 	}
-	defer func() { _ = call(gdi, "DeleteDC", dc) }()
-	if capability(dc, capPaperWidth) < minPaperInches*capability(dc, capResolutionX) {
-		return errNarrow
-	}
-	pages := ticket.Pages(d)
-	doc := docInfo{size: int32(unsafe.Sizeof(docInfo{})), name: windows.StringToUTF16Ptr(jobName)}
-	if err := call(gdi, "StartDocW", dc, uintptr(unsafe.Pointer(&doc))); err != nil {
-		return err
-	}
-	for _, page := range pages {
-		if err := cmp.Or(printPage(dc, page), ctx.Err()); err != nil {
-			_ = call(gdi, "AbortDoc", dc)
-			return err
+	defer func() { _ = call("DeleteDC", dc) }()
+	return use(dc)
+}
+
+// isNarrow reports whether a printer is known to take only tickets or labels.
+func isNarrow(printer string) (is bool) {
+	_ = withContext(printer, func(dc uintptr) error { // a driver that fails will do so again when it prints
+		is = capability(dc, capPaperWidth) < minPaperInches*capability(dc, capResolutionX)
+		return nil
+	})
+	return is
+}
+
+// printPages hands pages to the spooler, and returns their job.
+func printPages(ctx context.Context, printer string, pages []*ticket.Raster) (job int, err error) {
+	err = withContext(printer, func(dc uintptr) error {
+		doc := docInfo{size: int32(unsafe.Sizeof(docInfo{})), name: windows.StringToUTF16Ptr(jobName)}
+		id, _, err := gdi.NewProc("StartDocW").Call(dc, uintptr(unsafe.Pointer(&doc)))
+		job = int(int32(id))
+		if job <= 0 {
+			return fmt.Errorf("StartDocW: %w", err)
 		}
-	}
-	return call(gdi, "EndDoc", dc)
+		for _, page := range pages {
+			if err := cmp.Or(printPage(dc, page), ctx.Err()); err != nil {
+				_ = call("AbortDoc", dc)
+				return err
+			}
+		}
+		return call("EndDoc", dc)
+	})
+	return job, err
 }
 
 func capability(dc, index uintptr) int {
@@ -80,7 +105,7 @@ func capability(dc, index uintptr) int {
 }
 
 func printPage(dc uintptr, page *ticket.Raster) error {
-	if err := call(gdi, "StartPage", dc); err != nil {
+	if err := call("StartPage", dc); err != nil {
 		return err
 	}
 	// The page is drawn as large as the paper allows, and keeps its shape. aspectX to aspectY is that shape in the printer's
@@ -93,7 +118,7 @@ func printPage(dc uintptr, page *ticket.Raster) error {
 	if err := drawRaster(dc, page, area); err != nil {
 		return err
 	}
-	return call(gdi, "EndPage", dc)
+	return call("EndPage", dc)
 }
 
 func drawRaster(dc uintptr, page *ticket.Raster, area image.Rectangle) error {
@@ -105,6 +130,6 @@ func drawRaster(dc uintptr, page *ticket.Raster, area image.Rectangle) error {
 	}
 	info := bitmapInfo{width: int32(page.Width), height: int32(page.Height), planes: 1, bits: 1, colours: [2]uint32{0xffffff, 0}}
 	info.size = int32(unsafe.Offsetof(info.colours)) // the size of the header, which ends before the colours
-	return call(gdi, "StretchDIBits", dc, uintptr(area.Min.X), uintptr(area.Min.Y), uintptr(area.Dx()), uintptr(area.Dy()),
+	return call("StretchDIBits", dc, uintptr(area.Min.X), uintptr(area.Min.Y), uintptr(area.Dx()), uintptr(area.Dy()),
 		0, 0, uintptr(page.Width), uintptr(page.Height), uintptr(unsafe.Pointer(&rows[0])), uintptr(unsafe.Pointer(&info)), 0, sourceCopy)
 }

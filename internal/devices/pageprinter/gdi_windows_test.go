@@ -1,12 +1,9 @@
 package pageprinter
 
 import (
-	"errors"
 	"image"
 	"runtime"
 	"testing"
-
-	"golang.org/x/sys/windows"
 
 	"okienko/internal/devices/ticket"
 )
@@ -28,17 +25,5 @@ func TestAPageIsDrawnUprightInBlackOnWhite(t *testing.T) {
 	}
 	if dot, mirrored := get("GetPixel", dc, 18, 2), get("GetPixel", dc, 18, 13); dot != 0 || mirrored != 0xffffff {
 		t.Errorf("got %x and %x, want black and white", dot, mirrored)
-	}
-}
-
-func TestOnlyPortsThatMakePaperAreAccepted(t *testing.T) {
-	for port, want := range map[string]error{
-		"PORTPROMPT:": errWritesFile, "nul:": errWritesFile, `C:\out.prn`: errWritesFile, "pdfcmon": errWritesFile,
-		"USB001": nil, "IP_192.0.2.7": nil, "WSD-5c1e": nil, `\\fileserver\hp`: nil, "LPT1:": nil,
-	} {
-		info := printerInfo{port: windows.StringToUTF16Ptr(port)}
-		if err := info.check(); !errors.Is(err, want) {
-			t.Errorf("%s: got %v, want %v", port, err, want)
-		}
 	}
 }

@@ -1,68 +1,145 @@
-// Package pageprinter prints a document on this computer's default printer. A document may hold surnames, so it goes
-// from memory to the system's spooler, and never into a file.
+// Package pageprinter prints a document on this computer's ordinary printer, and follows the job to its end.
+//
+// A document may hold surnames. So it goes from memory to the system's spooler, and never into a file, and a job that
+// cannot print is withdrawn, or it would come out when nobody expects it.
 package pageprinter
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
-	"okienko/internal/text/phrase"
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printjob"
+	"okienko/internal/sys/statefile"
 	"okienko/internal/text/printable"
 )
 
 const (
-	timeout = 30 * time.Second
-	jobName = "Okienko" // spoolers log it, so it says nothing of the content
+	spoolerTimeout = 30 * time.Second // for choosing a printer, and for handing it the pages
+	closeTimeout   = 20 * time.Second
+	jobName        = "Okienko" // spoolers log it, so it says nothing of the content
 )
 
-var (
-	errNoSpooler   = errors.New("the commands of CUPS are not installed")
-	errNoPrinter   = errors.New("no default printer is set")
-	errNarrow      = errors.New("it takes no A4 pages")
-	errWritesFile  = errors.New("it writes files")
-	errKeepsCopies = errors.New("it keeps printed documents")
-	errStopped     = errors.New("it is paused or offline")
-)
+// Printer is the printing of one computer. Its methods block, and may be called at the same time.
+type Printer struct {
+	spooler spooler
+	choice  *statefile.File[choice]
+	limits  limits
 
-var messages = map[error]string{
-	errNoSpooler: "paper.no_cups", errNoPrinter: "paper.no_printer", errNarrow: "paper.narrow",
-	errWritesFile: "paper.writes_file", errKeepsCopies: "paper.keeps_copies", errStopped: "paper.stopped",
+	mu      sync.Mutex    // orders the start of a job and Close
+	closing chan struct{} // closed by Close
+	jobs    sync.WaitGroup
 }
 
-// Print hands a document to the spooler. It returns what to tell the user, and after a failure also an error for the log.
-func Print(ctx context.Context, d printable.Document) (says phrase.Text, err error) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	type result struct {
-		printer string
-		err     error
+// New returns the printing of a computer that remembers its chosen printer in a data folder.
+func New(data string) *Printer {
+	return &Printer{
+		spooler: systemSpooler{},
+		choice:  statefile.Open[choice](data, "page-printer"),
+		limits:  usualLimits,
+		closing: make(chan struct{}),
 	}
-	done := make(chan result, 1)
-	go func() { // a driver's calls cannot be interrupted
-		var r result
-		defer func() { done <- r }()
-		defer printable.Recover("the pages", &r.err)
-		r.printer, r.err = defaultPrinter(ctx)
-		if r.err == nil {
-			r.err = printOn(ctx, r.printer, d)
+}
+
+// Print prints a document, and returns how that has ended. Until then, tell gets each change. If ctx ends, the job is
+// withdrawn. The error is for the log.
+func (p *Printer) Print(ctx context.Context, d printable.Document, tell func(printjob.Report)) (printjob.Report, error) {
+	if !p.begin() {
+		return notSent("", errors.New("the window has closed"))
+	}
+	defer p.jobs.Done()
+	// Handing over goes on even if ctx ends: without the job's number it could not be withdrawn.
+	detached := context.WithoutCancel(ctx)
+	to, err := bounded(detached, p.target)
+	if err != nil {
+		return notSent(to.name, err)
+	}
+	tell(printjob.Report{Printer: to.name})
+	j, err := bounded(detached, func(ctx context.Context) (job, error) { return p.spooler.submit(ctx, to, ticket.Pages(d)) })
+	if err != nil {
+		report, logged := notSent(to.name, err)
+		if errors.Is(err, context.DeadlineExceeded) { // the spooler may have got the pages
+			report.Stage = printjob.Stuck
 		}
-	}()
-	var r result
+		return report, logged
+	}
+	f := follower{job: j, to: to, limits: p.limits, tell: tell}
+	report := f.follow(ctx, p.closing)
+	if report.Stage.IsSuccess() || !report.Stage.IsFinal() {
+		return report, nil
+	}
+	return report, errors.Join(fmt.Errorf("print on %q: the job has not ended well (%s)", to.name, report.Cause), f.err)
+}
+
+func (p *Printer) begin() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	select {
-	case r = <-done:
+	case <-p.closing:
+		return false
+	default:
+		p.jobs.Add(1)
+		return true
+	}
+}
+
+// Close is called once, when the window has closed. It gives the jobs a few seconds, and withdraws those in trouble. The
+// others stay in their queue, since people print tomorrow's list and go home.
+func (p *Printer) Close() {
+	p.mu.Lock()
+	close(p.closing)
+	p.mu.Unlock()
+	ended := make(chan struct{})
+	go func() {
+		p.jobs.Wait()
+		close(ended)
+	}()
+	select {
+	case <-ended:
+	case <-time.After(closeTimeout):
+	}
+}
+
+// refusal is the error of a job that is not sent for a known cause.
+type refusal printjob.Cause
+
+func (r refusal) Error() string { return string(r) }
+
+func causeOf(err error) printjob.Cause {
+	var known refusal
+	switch {
+	case errors.As(err, &known):
+		return printjob.Cause(known)
+	case errors.Is(err, context.DeadlineExceeded):
+		return printjob.SpoolerSilent
+	}
+	return printjob.Failed
+}
+
+func notSent(printer string, err error) (printjob.Report, error) {
+	return printjob.Report{Printer: printer, Stage: printjob.NotSent, Cause: causeOf(err)}, fmt.Errorf("print on %q: %w", printer, err)
+}
+
+// bounded calls the spooler, and gives up after spoolerTimeout. A driver's calls cannot be interrupted, so one that takes
+// longer is left behind.
+func bounded[T any](ctx context.Context, call func(context.Context) (T, error)) (zero T, err error) {
+	ctx, cancel := context.WithTimeout(ctx, spoolerTimeout)
+	defer cancel()
+	var result T
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		defer func() { done <- err }()
+		defer printable.Recover("the pages", &err)
+		result, err = call(ctx)
+	}()
+	select {
+	case err := <-done:
+		return result, err
 	case <-ctx.Done():
-		r.err = ctx.Err()
+		return zero, ctx.Err()
 	}
-	if r.err == nil {
-		return phrase.T("paper.sent", "Printer", r.printer), nil
-	}
-	says = phrase.T("paper.failed")
-	for cause, key := range messages {
-		if errors.Is(r.err, cause) {
-			says = phrase.T(key, "Printer", r.printer)
-		}
-	}
-	return says, fmt.Errorf("print on the default printer %q: %w", r.printer, r.err)
 }

@@ -3,87 +3,90 @@ package pageprinter
 import (
 	"context"
 	"errors"
-	"fmt"
-	"regexp"
-	"unsafe"
 
-	"golang.org/x/sys/windows"
+	"golang.org/x/sys/windows/registry"
+
+	"okienko/internal/devices/ticket"
+	"okienko/internal/devices/winspool"
+	"okienko/internal/status/printjob"
 )
 
-var winspool = windows.NewLazySystemDLL("winspool.drv")
+// systemSpooler is the spooler of Windows.
+type systemSpooler struct{}
 
-// call calls a function that returns a positive number for success.
-//
-//go:uintptrescapes
-func call(dll *windows.LazyDLL, function string, args ...uintptr) error {
-	if result, _, err := dll.NewProc(function).Call(args...); int32(result) <= 0 {
-		return fmt.Errorf("%s: %w", function, err)
+func (systemSpooler) names(context.Context) ([]string, error) {
+	names, err := winspool.Names()
+	if err != nil {
+		return nil, errors.Join(refusal(printjob.SpoolerSilent), err)
 	}
-	return nil
+	return names, nil
 }
 
-func defaultPrinter(context.Context) (string, error) {
-	var name [1024]uint16
-	size := uint32(len(name))
-	if err := call(winspool, "GetDefaultPrinterW", uintptr(unsafe.Pointer(&name)), uintptr(unsafe.Pointer(&size))); err != nil {
-		return "", errors.Join(errNoPrinter, err)
-	}
-	return windows.UTF16ToString(name[:]), nil
+func (systemSpooler) defaultPrinter(context.Context) (systemDefault, error) {
+	name, err := winspool.Default()
+	return systemDefault{name: name, isLastUsed: managesDefault()}, err
 }
 
-// printerInfo is the beginning of a PRINTER_INFO_2.
-type printerInfo struct {
-	_            [3]uintptr
-	port, driver *uint16
-	_            [8]uintptr
-	attributes   uint32
-	_            [4]uint32
-	status       uint32
+// managesDefault reports whether "Let Windows manage my default printer" is on, as it is until somebody switches it off.
+func managesDefault() bool {
+	const setting = `Software\Microsoft\Windows NT\CurrentVersion\Windows`
+	const policy = `Software\Policies\Microsoft\Windows NT\CurrentVersion\Windows`
+	return !hasLegacyDefault(setting) && !hasLegacyDefault(policy)
 }
 
-// Flags of a printerInfo.
-const (
-	attributeKeepsJobs = 0x100
-	attributeOffline   = 0x400
-	statusPaused       = 0x1
-)
-
-// filePort matches the ports of printers that make no paper. Drivers' names would not do: real printers have "PDF" and "XPS" too.
-var filePort = regexp.MustCompile(`(?i)^(file:|portprompt:|nul:?$|xpsport:|shrfax:|cpw\d:|[a-z]:\\)|pdf|onenote|foxit|bullzip`)
-
-func checkQueue(name *uint16) error {
-	var handle uintptr
-	if err := call(winspool, "OpenPrinterW", uintptr(unsafe.Pointer(name)), uintptr(unsafe.Pointer(&handle)), 0); err != nil {
-		return err
+func hasLegacyDefault(path string) bool {
+	key, err := registry.OpenKey(registry.CURRENT_USER, path, registry.QUERY_VALUE)
+	if err != nil {
+		return false
 	}
-	defer func() { _ = call(winspool, "ClosePrinter", handle) }()
-	const infoLevel = 2 // asks for a PRINTER_INFO_2
-	var size uint32
-	// Without a buffer the call fails, but tells the size that it needs.
-	sizeErr := call(winspool, "GetPrinterW", handle, infoLevel, 0, 0, uintptr(unsafe.Pointer(&size)))
-	if size == 0 {
-		return sizeErr
-	}
-	// Windows writes the structure and its strings into one buffer. That is made of plain numbers, so that the garbage collector
-	// does not take the strings' bytes for pointers.
-	memory := make([]uint64, size/8+1)
-	info := (*printerInfo)(unsafe.Pointer(&memory[0]))
-	if err := call(winspool, "GetPrinterW", handle, infoLevel, uintptr(unsafe.Pointer(info)), uintptr(size), uintptr(unsafe.Pointer(&size))); err != nil {
-		return err
-	}
-	return info.check()
+	defer key.Close()
+	mode, _, err := key.GetIntegerValue("LegacyDefaultPrinterMode")
+	return err == nil && mode == 1
 }
 
-func (info *printerInfo) check() error {
-	switch {
-	case filePort.MatchString(windows.UTF16PtrToString(info.port)):
-		return errWritesFile
-	case windows.UTF16PtrToString(info.driver) == "Generic / Text Only":
-		return errNarrow
-	case info.attributes&attributeKeepsJobs != 0:
-		return errKeepsCopies
-	case info.attributes&attributeOffline != 0 || info.status&statusPaused != 0:
-		return errStopped
+func (systemSpooler) inspect(ctx context.Context, name string) (queue, error) {
+	printer, err := winspool.NewPrinter(name)
+	if err != nil {
+		return queue{}, err
 	}
-	return nil
+	return winspool.Use(ctx, printer, func(h winspool.Handle) (queue, error) {
+		setup, setupErr := h.Setup()
+		flags, flagsErr := h.Flags()
+		if err := errors.Join(setupErr, flagsErr); err != nil {
+			return queue{}, err
+		}
+		q := windowsQueue(name, setup, flags)
+		if q.unfit == "" && isNarrow(name) {
+			q.unfit = printjob.Narrow
+		}
+		return q, nil
+	})
 }
+
+func (systemSpooler) submit(ctx context.Context, to queue, pages []*ticket.Raster) (job, error) {
+	printer, err := winspool.NewPrinter(to.name)
+	if err != nil {
+		return nil, err
+	}
+	id, err := printPages(ctx, to.name, pages)
+	return windowsJob{printer, to, id}, err
+}
+
+type windowsJob struct {
+	printer winspool.Printer
+	to      queue
+	id      int
+}
+
+func (j windowsJob) look(ctx context.Context) (look, error) {
+	return winspool.Use(ctx, j.printer, func(h winspool.Handle) (look, error) {
+		flags, flagsErr := h.Flags()
+		jobs, jobsErr := h.Jobs()
+		return windowsLook(j.to, j.id, flags, jobs), errors.Join(flagsErr, jobsErr)
+	})
+}
+
+func (j windowsJob) cancel(ctx context.Context) error { return j.printer.Cancel(ctx, j.id) }
+
+// purge has nothing to do: Windows removes its copy by itself.
+func (windowsJob) purge(context.Context) {}

@@ -19,7 +19,7 @@ func (m Model) HasSide() bool { return m.Card.IsOpen() || m.block.isOpen() }
 func (m Model) Side(s session.Session) (page.Page, bool) {
 	switch {
 	case m.Card.IsOpen():
-		return m.Card.Page(s), true
+		return m.withPrinting(s, m.Card.Page(s)), true
 	case m.block.isOpen():
 		pb := m.newPage(s)
 		pb.blockPage()
@@ -164,7 +164,7 @@ func (m *Model) tellCard(s session.Session, msg any) []Intent { return m.answerC
 func (m *Model) answerCard(s session.Session, cardNo int, msg any) []Intent {
 	switch {
 	case cardNo == m.cardNo && m.Card.IsOpen():
-		return m.fromCard(cardNo, m.Card.Update(s, msg))
+		return m.followSlips(s, m.fromCard(cardNo, m.Card.Update(s, msg)))
 	case cardNo == m.asideNo && m.aside.IsOpen():
 		return m.fromCard(cardNo, m.aside.Update(s, msg))
 	}
@@ -187,9 +187,6 @@ func (m *Model) fromCard(cardNo int, intents []Intent) []Intent {
 			i.Tag += suffix
 			intents[n] = i
 		case session.OpenContacts:
-			i.Tag += suffix
-			intents[n] = i
-		case session.PrintSlip:
 			i.Tag += suffix
 			intents[n] = i
 		}

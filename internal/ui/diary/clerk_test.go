@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/status/printjob"
 	"okienko/internal/text/contact"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
@@ -149,7 +150,7 @@ func (c *clerk) does(intents []Intent) {
 				}
 			}
 		case session.PrintDay:
-			a.Tag, a.Done = i.Tag, phrase.Words("Printed.")
+			a.Tag, a.Job = i.Tag, printjob.Report{Printer: "Office", Stage: printjob.Printed}
 		}
 		c.tell(a)
 	}

@@ -1,9 +1,13 @@
 package diary
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/printing"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/paper"
@@ -12,16 +16,21 @@ import (
 	"okienko/office/plan"
 )
 
-// printJob is a day's list that waits for its surnames, and then for the printer.
-type printJob struct {
-	tag        string // identifies the awaited request; empty if no print is under way
-	day        calendar.Date
-	scope      scope
-	isSent     bool // the list has gone to the printer; until then, the surnames are awaited
-	lacksNames bool
+// PrinterID is the button that opens the choice of this computer's printer.
+const PrinterID = "diary/printer"
+
+// listToPrint is a day's list that waits for its surnames.
+type listToPrint struct {
+	tag   string // identifies the awaited request; empty if there is none
+	day   calendar.Date
+	scope scope
 }
 
-func (j printJob) entries(s session.Session, names map[booking.ID]string) (all []paper.Entry) {
+func (j listToPrint) subject() printing.Subject {
+	return printing.Subject{Day: j.day, Scope: string(j.scope)}
+}
+
+func (j listToPrint) entries(s session.Session, names map[booking.ID]string) (all []paper.Entry) {
 	for _, seat := range s.Bookings.SeatsAt(&s.Office.Plan, j.day, s.Now) {
 		if !seat.Withdrawn && j.scope.has(s, seat.Booking) {
 			all = append(all, paper.Entry{Booking: seat.Booking, Desk: seat.Desk, Surname: names[seat.ID]})
@@ -32,12 +41,14 @@ func (j printJob) entries(s session.Session, names map[booking.ID]string) (all [
 
 // Print prints the whole of the chosen day. Its surnames are asked for anew, so that the history records the print.
 // While the office cannot be reached, the list is printed without surnames, since that is when paper is needed most.
-func (m *Model) Print(s session.Session) []Intent {
-	m.line = page.Line{Text: phrase.T("diary.printing")}
-	if m.printing.tag != "" { // a print is under way
+func (m *Model) Print(s session.Session) []Intent { return m.printDay(s, m.Day(s)) }
+
+func (m *Model) printDay(s session.Session, day calendar.Date) []Intent {
+	list := listToPrint{day: day, scope: m.scope}
+	if m.printing.tag != "" || m.paper.IsUnderWay(list.subject()) {
 		return nil
 	}
-	m.printing = printJob{day: m.Day(s), scope: m.scope}
+	m.printing = list
 	entries := m.printing.entries(s, nil)
 	var ids []booking.ID
 	for _, e := range entries {
@@ -59,15 +70,16 @@ func (m *Model) Print(s session.Session) []Intent {
 }
 
 func (m *Model) printList(s session.Session, names map[booking.ID]string) []Intent {
-	j := &m.printing
+	j := m.printing
+	m.printing = listToPrint{}
+	lacksNames := false
 	entries := j.entries(s, names)
 	for _, e := range entries {
 		isNameMissing := e.Booking.Contact.HasName && e.Surname == ""
 		if isNameMissing && mayOpen(s, e.Booking) {
-			j.lacksNames = true
+			lacksNames = true
 		}
 	}
-	j.tag, j.isSent = m.newTag(), true
 	department, _ := j.scope.department(s)
 	// DayList shows every time with the UTC offset of printedAt. A list printed on Friday for a Monday after the clocks change
 	// would be an hour off. So printedAt is what the clock reads now, but with the offset of the listed day.
@@ -76,20 +88,77 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 	minute := int(s.Bookings.Zone.TimeOfDay(s.Now))
 	printedAt := time.Date(today.Year, today.Month, today.Day, 0, minute, 0, 0, s.Location(noon))
 	list := paper.DayList(s.Office, j.day, department.Name.In(s.Lang), entries, s.Lang, printedAt)
-	return []Intent{session.PrintDay{Tag: j.tag, List: list}}
+	return []Intent{session.PrintDay{Tag: m.paper.Begin(j.subject(), lacksNames), List: list}}
 }
 
-func (m *Model) onPrintAnswer(s session.Session, a session.Answer) []Intent {
-	m.printing.tag = ""
-	switch {
-	case !m.printing.isSent:
-		return m.printList(s, a.Names)
-	case !a.Why.Empty():
-		m.warn(a.Why)
-	case m.printing.lacksNames:
-		m.warn(phrase.Words(s.Say(a.Done) + " " + s.Say(phrase.T("diary.printed_without_names"))))
-	default:
-		m.line = page.Line{Text: a.Done}
+// followSlips takes over the slips among a card's intents, so that the clerk learns of them after the card has closed.
+func (m *Model) followSlips(s session.Session, intents []Intent) (all []Intent) {
+	for _, i := range intents {
+		slip, isSlip := i.(session.PrintSlip)
+		if !isSlip {
+			all = append(all, i)
+			continue
+		}
+		b, _ := s.Bookings.Booking(slip.Booking)
+		subject := printing.Subject{Booking: b.ID, At: b.At}
+		if !m.paper.IsUnderWay(subject) {
+			slip.Tag = m.paper.Begin(subject, false)
+			all = append(all, slip)
+		}
 	}
-	return nil
+	return all
+}
+
+// onPrinterAnswer passes on the printer's answer. What has waited for the choice of a printer is then made anew, with the
+// rights of whoever has chosen.
+func (m *Model) onPrinterAnswer(s session.Session, a session.Answer) []Intent {
+	intents, again := m.paper.OnAnswer(s, a)
+	switch {
+	case !m.isShown:
+	case again.IsSlip():
+		return m.printSlipAgain(s, again.Booking)
+	case !again.Day.IsZero() && scope(again.Scope) == m.scope:
+		return m.printDay(s, again.Day)
+	}
+	return intents
+}
+
+// printSlipAgain prints from the appointment's card, which knows whether the slip would still be right.
+func (m *Model) printSlipAgain(s session.Session, id booking.ID) []Intent {
+	intents := m.Open(s, id)
+	if m.Card.Booking() != id { // another card has unsaved work
+		return intents
+	}
+	return append(intents, m.tellCard(s, card.Print)...)
+}
+
+// PrintNews returns what a window tells of its printing while the diary is out of sight.
+func (m Model) PrintNews(s session.Session) page.Line { return m.paper.News(s) }
+
+// addPrinting tells of the printing. While a card is open its notes stand there, since a small window then hides the diary.
+// Their buttons are still bound here.
+func (pb *pageBuilder) addPrinting() {
+	before := len(pb.page.Left)
+	pb.paper.AddNotes(pb.Builder, pb.s, func(intents []Intent) { pb.intents = intents })
+	if pb.Card.IsOpen() {
+		pb.page.Left = pb.page.Left[:before]
+	}
+	switch {
+	case !pb.page.Line.Text.Empty():
+	case pb.printing.tag != "":
+		pb.page.Line.Text = phrase.T("diary.printing")
+	case !pb.HasSide(): // otherwise the card tells it
+		pb.page.Line = pb.paper.Line(pb.s, "")
+	}
+}
+
+// withPrinting adds what is told of the printing to a card's page.
+func (m Model) withPrinting(s session.Session, p page.Page) page.Page {
+	var notes page.Page
+	m.paper.AddNotes(builder.New(&notes), s, nil)
+	p.Left = slices.Concat(notes.Left, p.Left)
+	if p.Line.Text.Empty() && !m.Card.IsNew() {
+		p.Line = m.paper.Line(s, m.Card.Booking())
+	}
+	return p
 }

@@ -12,11 +12,9 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/devices/pageprinter"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
-	"okienko/internal/ui/paper"
 	"okienko/office/booking"
 )
 
@@ -37,26 +35,14 @@ var _ Client = (*cluster.Client)(nil)
 // answerTimeout is how long a member may take.
 const answerTimeout = 15 * time.Second
 
-// Executor executes requests.
+// Executor executes the requests about contacts, which only a holder of their keys can answer.
 type Executor struct {
 	Client Client
-	Print  func(context.Context, paper.Document) (phrase.Text, error) // nil is the computer's printer
-	Log    *slog.Logger                                               // nil is the default one
+	Log    *slog.Logger // nil is the default one
 }
 
 // Do executes a request, and blocks until it has the answer.
-func (e Executor) Do(ctx context.Context, r session.Request) session.Answer {
-	switch r := r.(type) {
-	case session.PrintSlip:
-		return e.print(ctx, r.Tag, r.Slip)
-	case session.PrintDay:
-		return e.print(ctx, r.Tag, r.List)
-	}
-	return e.askHolder(ctx, r)
-}
-
-// askHolder executes a request about contacts, which only a holder of their keys can answer.
-func (e Executor) askHolder(ctx context.Context, r session.Request) (a session.Answer) {
+func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) {
 	requestCtx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
 	go e.cancelIfHoldersAreOff(requestCtx, cancel)
@@ -105,16 +91,4 @@ func (e Executor) askHolder(ctx context.Context, r session.Request) (a session.A
 		return session.Answer{Tag: a.Tag, Why: phrase.T("refusal." + refused.Code)}
 	}
 	return session.Answer{Tag: a.Tag, Why: phrase.T(failure), Off: e.holdersToSwitchOn(ctx)}
-}
-
-func (e Executor) print(ctx context.Context, tag string, d paper.Document) session.Answer {
-	if e.Print == nil {
-		e.Print = pageprinter.Print
-	}
-	message, err := e.Print(ctx, d)
-	if err != nil {
-		cmp.Or(e.Log, slog.Default()).Warn("a page is not printed", "error", err)
-		return session.Answer{Tag: tag, Why: message}
-	}
-	return session.Answer{Tag: tag, Done: message}
 }

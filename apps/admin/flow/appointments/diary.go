@@ -60,6 +60,15 @@ func (m *Model) session(w section.Window) session.Session {
 // ToRing returns those whom the user has still to ring.
 func (m Model) ToRing(w section.Window) []booking.Booking { return diary.ToRing(m.session(w)) }
 
+// PrintWarning returns why a list or a slip has not come out, while the diary is out of sight.
+func (m Model) PrintWarning(w section.Window) phrase.Text {
+	isInSight := w.Entry == section.Appointments && m.list == inDiary
+	if news := m.diary.PrintNews(m.session(w)); news.Weight == page.Warning && !isInSight {
+		return news.Text
+	}
+	return phrase.Text{}
+}
+
 // Stranded returns those who would come in vain: they have no place, have not been told, and are not on the list to ring.
 func (m Model) Stranded(w section.Window) []booking.Booking {
 	list := m.calendar.SeenBy(w.Who, m.calendar.Stranded(w.Now))

@@ -21,13 +21,14 @@ import (
 // Intent is a side effect that Update requests: feed.Send, session.Request or displaced.OpenContacts.
 type Intent = any
 
-// The items of section.Open. All but ToRing and Stranded are also the IDs of tabs.
+// The items of section.Open. All but ToRing, Stranded and Unprinted are also the IDs of tabs.
 const (
-	inDiary  = "diary"
-	ToRing   = "to_ring"     // the diary's list of people to ring
-	Stranded = "stranded"    // the first appointment without a place that is not on that list
-	Signing  = "interpreter" // those for whom a sign-language interpreter is still to be arranged
-	Flooded  = "flooded"     // those that may be a robot's
+	inDiary   = "diary"
+	ToRing    = "to_ring"     // the diary's list of people to ring
+	Stranded  = "stranded"    // the first appointment without a place that is not on that list
+	Unprinted = "unprinted"   // the diary, which tells of a print that has failed
+	Signing   = "interpreter" // those for whom a sign-language interpreter is still to be arranged
+	Flooded   = "flooded"     // those that may be a robot's
 )
 
 // The keys of an appointment's actions.
@@ -135,6 +136,8 @@ func (m *Model) open(item string, w section.Window) []Intent {
 	switch {
 	case item == Signing, item == Flooded:
 		*m = m.withList(item)
+	case item == Unprinted:
+		*m = m.withList(inDiary)
 	case item == ToRing:
 		*m = m.withList(inDiary)
 		return m.diary.ShowCalls(m.session(w))

@@ -40,7 +40,8 @@ func (s *script) addCard(card viewmodel.Card) {
 	for _, b := range card.Left {
 		c.addBlock(b)
 	}
-	c.addText("line", card.Line.Weight, whenNew, card.Line.Text)
+	// Another sentence is news even if no key has caused it, as when a print ends.
+	c.addText("line "+card.Line.Text.Key, card.Line.Weight, whenNew, card.Line.Text)
 	c.addButtons()
 }
 

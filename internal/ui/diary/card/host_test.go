@@ -134,7 +134,6 @@ func (h *host) run(intents []session.Intent) {
 			h.answer(session.Answer{Tag: i.Tag, Contacts: map[booking.ID]booking.Contact{b.ID: h.boxes[b.Contact.Key]}})
 		case session.PrintSlip:
 			h.slips++
-			h.do(session.Answer{Tag: i.Tag, Done: phrase.Words("Printing.")})
 		}
 	}
 }

@@ -78,9 +78,5 @@ func (e *editor) printSlip() {
 		e.send(booking.PrintSlip{Booking: b.ID, Place: place})
 		return
 	}
-	e.line = page.Line{Text: phrase.T("desk.line_running")}
-	if e.sent.printTag == "" { // otherwise a slip is being printed already
-		e.sent.printTag = e.newTag()
-		e.intents = append(e.intents, session.PrintSlip{Tag: e.sent.printTag, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
-	}
+	e.intents = append(e.intents, session.PrintSlip{Booking: b.ID, Slip: paper.Slip(e.s.Office, b, e.s.Location(b.At))})
 }

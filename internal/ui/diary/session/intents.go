@@ -3,13 +3,14 @@ package session
 import (
 	"strings"
 
+	"okienko/internal/status/printjob"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/paper"
 	"okienko/office/booking"
 	"okienko/office/machines"
 )
 
-// Intent is a side effect: a feed.Send whose tag begins with TagPrefix, or a Request.
+// Intent is a side effect: a feed.Send whose tag begins with TagPrefix, a Request or a PrinterRequest.
 type Intent = any
 
 // TagPrefix begins the tag of every intent of the diary and its card.
@@ -21,7 +22,10 @@ func OwnsTag(tag string) bool { return strings.HasPrefix(tag, TagPrefix) }
 // Request is an intent that package diaryio executes. Each gets one Answer with its tag.
 type Request interface{ isRequest() }
 
-// Answer is the result of a Request.
+// PrinterRequest is an intent about the computer's printer, which package diaryio executes too.
+type PrinterRequest interface{ isPrinterRequest() }
+
+// Answer is the result of a Request or a PrinterRequest.
 type Answer struct {
 	Tag      string
 	Why      phrase.Text                    // set if it has failed
@@ -30,7 +34,8 @@ type Answer struct {
 	Contacts map[booking.ID]booking.Contact // of OpenContacts
 	Found    []booking.ID                   // of Find
 	Sealed   booking.Sealed                 // of Seal
-	Done     phrase.Text                    // of printing: what to tell the user
+	Job      printjob.Report                // of PrintSlip and PrintDay, which get an answer at each change
+	Printers printjob.Printers              // of ListPrinters
 }
 
 // OpenNames asks for the surnames of some appointments.
@@ -61,8 +66,9 @@ type Seal struct {
 
 // PrintSlip prints a resident's slip on the computer's printer.
 type PrintSlip struct {
-	Tag  string
-	Slip paper.Document
+	Tag     string // the diary gives it, since the job outlives the card
+	Booking booking.ID
+	Slip    paper.Document
 }
 
 // PrintDay prints a day's list on the computer's printer.
@@ -71,8 +77,21 @@ type PrintDay struct {
 	List paper.Document
 }
 
-func (PrintSlip) isRequest()    {}
-func (PrintDay) isRequest()     {}
+// WithdrawPrint takes the job with this tag out of its queue. That job's answer tells the result.
+type WithdrawPrint struct{ Tag string }
+
+// ListPrinters asks which printers can be chosen.
+type ListPrinters struct{ Tag string }
+
+// ChoosePrinter makes the computer remember its printer.
+type ChoosePrinter struct{ Tag, Name string }
+
+func (PrintSlip) isPrinterRequest()     {}
+func (PrintDay) isPrinterRequest()      {}
+func (WithdrawPrint) isPrinterRequest() {}
+func (ListPrinters) isPrinterRequest()  {}
+func (ChoosePrinter) isPrinterRequest() {}
+
 func (OpenNames) isRequest()    {}
 func (OpenContacts) isRequest() {}
 func (Find) isRequest()         {}

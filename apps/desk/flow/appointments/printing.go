@@ -1,0 +1,23 @@
+package appointments
+
+import (
+	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// PrintNotice tells what has become of a list or a slip, if the clerk has left the diary meanwhile.
+func (m *Model) PrintNotice(w part.Window) []viewmodel.Notice {
+	news := m.diary.PrintNews(m.session(w))
+	if news.Text.Empty() || isOpen(w) {
+		return nil
+	}
+	if news.Weight == page.Info {
+		return []viewmodel.Notice{{Weight: viewmodel.Info, Glyph: "printer", Text: news.Text}}
+	}
+	show := w.Button(action.Agenda)
+	show.Label = phrase.T("agenda.open")
+	return []viewmodel.Notice{{Weight: viewmodel.Warning, Glyph: "printer", Item: show, Text: news.Text}}
+}

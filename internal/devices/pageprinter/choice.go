@@ -1,0 +1,118 @@
+package pageprinter
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/internal/status/printjob"
+)
+
+// choice is what a computer remembers. It has a file of its own, which earlier releases never open.
+type choice struct{ Printer string }
+
+// inspectTimeout is how long one printer may delay the list of all.
+const inspectTimeout = 5 * time.Second
+
+// Choose makes this computer print on a printer from now on.
+func (p *Printer) Choose(name string) error {
+	return p.choice.Change(func(c *choice) { c.Printer = name })
+}
+
+// List returns the printers that can be chosen. The error is for the log.
+func (p *Printer) List(ctx context.Context) (printjob.Printers, error) {
+	list, err := bounded(ctx, func(ctx context.Context) (list printjob.Printers, err error) {
+		list.Names, err = p.fitPrinters(ctx)
+		if err != nil {
+			return list, err
+		}
+		current, _ := p.targetName(ctx) // without one, none is marked
+		if slices.Contains(list.Names, current) {
+			list.Current = current
+		}
+		return list, nil
+	})
+	if err != nil {
+		return printjob.Printers{Cause: causeOf(err)}, err
+	}
+	return list, nil
+}
+
+// target returns the printer that gets the next job, or why none does.
+func (p *Printer) target(ctx context.Context) (queue, error) {
+	name, err := p.targetName(ctx)
+	if err != nil {
+		return queue{name: name}, err
+	}
+	q, err := p.spooler.inspect(ctx, name)
+	switch {
+	case err != nil:
+		return queue{name: name}, err
+	case q.unfit != "":
+		return q, refusal(q.unfit)
+	case q.blocked != "":
+		return q, refusal(q.blocked)
+	}
+	return q, nil
+}
+
+// targetName returns the chosen printer, or else the system's default. No other printer stands in for a chosen one that
+// has gone, since only the clerk knows where surnames may come out.
+func (p *Printer) targetName(ctx context.Context) (string, error) {
+	chosen := p.choice.Read().Printer
+	if chosen == "" {
+		return p.defaultName(ctx)
+	}
+	names, err := p.spooler.names(ctx)
+	if err == nil && !slices.Contains(names, chosen) {
+		err = refusal(printjob.Gone)
+	}
+	return chosen, err
+}
+
+// defaultName returns the system's default, unless that is merely the last used of several. After one letter that was
+// printed upstairs, the day's list would go there.
+func (p *Printer) defaultName(ctx context.Context) (string, error) {
+	d, err := p.spooler.defaultPrinter(ctx)
+	switch {
+	case err != nil:
+		return "", err
+	case d.name == "":
+		return "", refusal(printjob.NotChosen)
+	case !d.isLastUsed:
+		return d.name, nil
+	}
+	fit, err := p.fitPrinters(ctx)
+	switch {
+	case err != nil:
+		return "", err
+	case len(fit) > 1:
+		return "", refusal(printjob.NotChosen)
+	}
+	return d.name, nil
+}
+
+// fitPrinters returns the printers that are not known to be unfit, in the order of their names.
+func (p *Printer) fitPrinters(ctx context.Context) (fit []string, err error) {
+	names, err := p.spooler.names(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, inspectTimeout)
+	defer cancel()
+	queues := make([]queue, len(names))
+	var all sync.WaitGroup
+	for i, name := range names {
+		all.Go(func() { queues[i], _ = p.spooler.inspect(ctx, name) })
+	}
+	all.Wait()
+	for i, name := range names {
+		// One that keeps copies is offered, so that she reads how to mend it.
+		if queues[i].unfit == "" || queues[i].unfit == printjob.KeepsCopies {
+			fit = append(fit, name)
+		}
+	}
+	slices.Sort(fit)
+	return fit, nil
+}

@@ -1,0 +1,101 @@
+//go:build !windows
+
+package pageprinter
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"okienko/internal/devices/cups"
+	"okienko/internal/status/printjob"
+)
+
+// This file says what the answers of CUPS mean.
+
+var (
+	fileDevice   = regexp.MustCompile(`(?i)device-uri=(file:|/|[\w-]*pdf[\w-]*:|boomaga:|cups-brf:)`)
+	ippDevice    = regexp.MustCompile(`device-uri=(ipps?:|implicitclass:|dnssd:\S*\._ipps?\._tcp)`)
+	rawQueue     = regexp.MustCompile(`Local Raw Printer|Generic Text-Only`)
+	stoppedQueue = regexp.MustCompile(`printer-state=5|printer-is-accepting-jobs=false`) // state 5 is "stopped"
+	sizesLine    = regexp.MustCompile(`(?m)^PageSize/.*`)
+	officeSize   = regexp.MustCompile(`(?i)[ *_](A4|Letter)`)
+)
+
+// A printer that is off has no reason of its own if it speaks IPP (CUPS 2.4), so the queue's message must tell. That is in
+// English, since lp runs in English.
+var (
+	unreachable = regexp.MustCompile(`Connecting to printer|may not exist|unreachable|not responding|did not respond|Unable to locate`)
+	inUse       = regexp.MustCompile(`printer is in use`) // by another computer
+)
+
+// cupsQueue judges a printer by the options and the choices that lpoptions lists. A raw or text-only queue cannot print a
+// PDF, so it counts as taking no A4 pages.
+func cupsQueue(name, options, choices string) queue {
+	q := queue{name: name, success: printjob.Received}
+	if ippDevice.MatchString(options) { // CUPS then waits until the printer itself has ended the job
+		q.success = printjob.Printed
+	}
+	sizes := sizesLine.FindString(choices)
+	lacksOfficeSize := sizes != "" && !officeSize.MatchString(sizes)
+	switch {
+	case fileDevice.MatchString(options):
+		q.unfit = printjob.WritesFile
+	case rawQueue.MatchString(options), lacksOfficeSize:
+		q.unfit = printjob.Narrow
+	case stoppedQueue.MatchString(options):
+		q.blocked = printjob.Paused
+	}
+	return q
+}
+
+// cupsLook says what holds up a job that has not ended.
+func cupsLook(to queue, own cups.Job, status cups.Status, jobs []cups.Job) look {
+	var active cups.Job
+	if at := slices.IndexFunc(jobs, func(j cups.Job) bool { return j.State == cups.Processing }); at >= 0 {
+		active = jobs[at]
+	}
+	l := look{cause: cupsTrouble(to, status), pages: own.Pages, progress: progress{active.ID, active.Pages}}
+	l.isSending = own.State == cups.Processing && l.cause != printjob.NoAnswer && l.cause != printjob.Behind
+	switch {
+	case own.State == cups.Held && strings.Contains(own.Reasons, "resources-are-not-ready"): // CUPS will try again
+		l.cause = printjob.NoAnswer
+	case own.State == cups.Held:
+		l.cause = printjob.Held
+	case l.cause != "":
+	case own.State == cups.Stopped: // a filter has failed
+		l.cause = printjob.Fault
+	case active.ID != 0 && active.ID != own.ID:
+		l.cause = printjob.Behind
+	}
+	return l
+}
+
+// cupsTrouble returns what keeps a queue from printing, if anything.
+func cupsTrouble(to queue, status cups.Status) printjob.Cause {
+	speaksIPP := to.success == printjob.Printed
+	if speaksIPP { // over other connections, CUPS calls even a jam a warning
+		status.Reasons = slices.DeleteFunc(slices.Clone(status.Reasons), isMildReason)
+	}
+	switch {
+	case status.IsIdle: // its reasons are left from the last job
+		return ""
+	case inUse.MatchString(status.Message):
+		return printjob.Behind
+	case status.Has("connecting-to-device"), unreachable.MatchString(status.Message): // the printer has yet to give newer ones
+		return printjob.NoAnswer
+	case status.Trouble() != "":
+		return status.Trouble()
+	case status.IsStopped:
+		return printjob.Paused
+	case status.Has("-error"):
+		return printjob.Fault
+	}
+	return ""
+}
+
+// isMildReason reports whether a printer goes on in spite of what it says of its paper, as when one of its trays is empty.
+func isMildReason(reason string) bool {
+	isMild := strings.HasSuffix(reason, "-warning") || strings.HasSuffix(reason, "-report")
+	return isMild && strings.HasPrefix(reason, "media-empty")
+}

@@ -1,0 +1,60 @@
+package pageprinter
+
+import (
+	"context"
+
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printjob"
+)
+
+// spooler is the printing system: CUPS, or that of Windows.
+type spooler interface {
+	names(ctx context.Context) ([]string, error)
+	defaultPrinter(ctx context.Context) (systemDefault, error)
+	inspect(ctx context.Context, name string) (queue, error)
+	submit(ctx context.Context, to queue, pages []*ticket.Raster) (job, error)
+}
+
+// systemDefault is the system's default printer.
+type systemDefault struct {
+	name       string // empty if there is none
+	isLastUsed bool   // the system changes it with every print of any program
+}
+
+// queue is what is known of a printer before it gets a job.
+type queue struct {
+	name    string
+	unfit   printjob.Cause // why it must never get one
+	blocked printjob.Cause // why it would not print one now
+	success printjob.Stage // what it means that a job has ended well
+}
+
+// job is a job that the spooler has taken.
+type job interface {
+	look(ctx context.Context) (look, error)
+	cancel(ctx context.Context) error
+	// purge removes what the spooler keeps of a job that has ended. Nothing can be done about a refusal.
+	purge(ctx context.Context)
+}
+
+// look is what the spooler says of a job at one moment.
+type look struct {
+	state     jobState
+	cause     printjob.Cause // what holds it up, if anything
+	isSending bool           // the printer is taking it
+	pages     int            // how many have gone to the printer
+	progress  progress
+}
+
+// progress is the job that the printer works on, whoever's it is. While that changes, the printer works.
+type progress struct{ job, pages int }
+
+type jobState int
+
+const (
+	queued jobState = iota
+	done
+	dropped  // cancelled or aborted
+	deleting // on its way out of the queue, whether printed or not
+	gone     // the spooler no longer knows it
+)

@@ -1,0 +1,84 @@
+package pageprinter
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"okienko/internal/devices/winspool"
+	"okienko/internal/status/printjob"
+)
+
+// This file says what the answers of the Windows spooler mean. It is built everywhere, so that it is tested everywhere.
+
+// filePort matches the ports of printers that make no paper. Drivers' names would not do: real printers have "PDF" and "XPS" too.
+var filePort = regexp.MustCompile(`(?i)^(file:|portprompt:|xpsport:|shrfax:|cpw\d:|[a-z]:\\)|pdf|onenote|foxit|bullzip`)
+
+// fileDriver matches the drivers that keep a job for themselves, and so have the port "nul".
+var fileDriver = regexp.MustCompile(`(?i)onenote|evernote|print to pdf|document writer|pdf (printer|writer|converter|creator)|\bfax\b`)
+
+// windowsQueue judges a printer. Windows calls a job printed once the printer has its data, so it confirms no paper.
+func windowsQueue(name string, setup winspool.Setup, flags winspool.PrinterFlags) queue {
+	q := queue{name: name, success: printjob.Received}
+	// The port "nul" discards. A follow-me system takes each job from such a queue, and prints it where she shows her card.
+	isNul := strings.EqualFold(strings.TrimSuffix(setup.Port, ":"), "nul")
+	if isNul {
+		q.success = printjob.Parked
+	}
+	switch {
+	case filePort.MatchString(setup.Port), isNul && fileDriver.MatchString(setup.Driver):
+		q.unfit = printjob.WritesFile
+	case setup.Driver == "Generic / Text Only":
+		q.unfit = printjob.Narrow
+	case flags.KeepsJobs():
+		q.unfit = printjob.KeepsCopies
+	// Any other flag may be left from the last job, or come from a printer that sleeps. Only a job can tell.
+	case flags.WorksOffline() || flags.Trouble() == printjob.Paused:
+		q.blocked = flags.Trouble()
+	}
+	return q
+}
+
+// windowsLook finds a job among those of its queue.
+func windowsLook(to queue, id int, flags winspool.PrinterFlags, jobs []winspool.Job) look {
+	at := slices.IndexFunc(jobs, func(j winspool.Job) bool { return j.ID == id })
+	if at < 0 {
+		return look{state: gone}
+	}
+	own := jobs[at]
+	isHeld := own.Flags.Has(winspool.JobPaused)
+	switch {
+	case own.Flags.IsDone() && !own.Flags.HasFailed():
+		return look{state: done}
+	case own.Flags.Has(winspool.JobDeleting | winspool.JobDeleted):
+		return look{state: deleting}
+	case isHeld && to.success == printjob.Parked:
+		return look{state: done}
+	}
+	active := activeWindowsJob(jobs)
+	l := look{
+		cause:    cmp.Or(flags.Trouble(), own.Flags.Trouble(), active.Flags.Trouble()),
+		pages:    own.Pages,
+		progress: progress{active.ID, active.Pages},
+	}
+	l.isSending = own.Pages > 0 || active.ID == id && l.cause != printjob.NoAnswer
+	switch {
+	case l.cause != "":
+	case isHeld:
+		l.cause = printjob.Held
+	case active.ID != 0 && active.ID != id:
+		l.cause = printjob.Behind
+	}
+	return l
+}
+
+// activeWindowsJob returns the job that goes to the printer now, or zero.
+func activeWindowsJob(jobs []winspool.Job) winspool.Job {
+	for _, j := range jobs {
+		if j.Flags.Has(winspool.JobPrinting) && !j.Flags.IsDone() {
+			return j
+		}
+	}
+	return winspool.Job{}
+}

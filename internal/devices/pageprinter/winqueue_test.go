@@ -1,0 +1,81 @@
+package pageprinter
+
+import (
+	"testing"
+
+	"okienko/internal/devices/winspool"
+	"okienko/internal/status/printjob"
+)
+
+func TestWhichWindowsPrintersMakePaper(t *testing.T) {
+	file, paper := queue{unfit: printjob.WritesFile, success: printjob.Received}, queue{success: printjob.Received}
+	for setup, want := range map[winspool.Setup]queue{
+		{Port: "PORTPROMPT:"}: file, {Port: `C:\out.prn`}: file, {Port: "pdfcmon"}: file,
+		{Port: "USB001"}: paper, {Port: "WSD-5c1e"}: paper, {Port: `\\fileserver\hp`}: paper, {Port: "LPT1:"}: paper,
+		{Port: "IP_192.0.2.7", Driver: "RICOH PDF Printer"}:           paper,
+		{Port: "USB002", Driver: "Generic / Text Only"}:               {unfit: printjob.Narrow, success: printjob.Received},
+		{Port: "nul:", Driver: "Send to Microsoft OneNote 16 Driver"}: {unfit: printjob.WritesFile, success: printjob.Parked},
+		{Port: "nul", Driver: "PaperCut Global PostScript"}:           {success: printjob.Parked},
+		{Port: "NUL:", Driver: "HP Universal Printing PCL 6"}:         {success: printjob.Parked},
+	} {
+		if got := windowsQueue("", setup, winspool.PrinterFlags{}); got != want {
+			t.Errorf("%+v: got %+v, want %+v", setup, got, want)
+		}
+	}
+}
+
+func TestOnlyFlagsThatNoJobCanClearRefuseAJob(t *testing.T) {
+	for flags, want := range map[winspool.PrinterFlags]queue{
+		{Status: 0x1}:       {blocked: printjob.Paused},
+		{Attributes: 0x400}: {blocked: printjob.NoAnswer},
+		{Attributes: 0x100}: {unfit: printjob.KeepsCopies},
+		{Status: 0x80}:      {}, // offline, as a sleeping printer may seem
+		{Status: 0x10}:      {}, // no paper, when it last printed
+	} {
+		want.success = printjob.Received
+		if got := windowsQueue("", winspool.Setup{Port: "USB001"}, flags); got != want {
+			t.Errorf("%+v: got %+v, want %+v", flags, got, want)
+		}
+	}
+}
+
+func TestWhatWindowsSaysOfAJob(t *testing.T) {
+	const printing = winspool.JobPrinting
+	type jobs = []winspool.Job
+	own, other := progress{job: 7}, progress{job: 6}
+	for name, c := range map[string]struct {
+		status uint32
+		jobs   jobs
+		want   look
+	}{
+		"it has left":       {0, jobs{{ID: 6}}, look{state: gone}},
+		"it has printed":    {0, jobs{{ID: 7, Flags: winspool.JobPrinted | winspool.JobDeleting}}, look{state: done}},
+		"it is deleted":     {0, jobs{{ID: 7, Flags: winspool.JobError | winspool.JobDeleting}}, look{state: deleting}},
+		"it prints":         {0, jobs{{ID: 7, Flags: printing}}, look{isSending: true, progress: own}},
+		"power saving":      {0x1000000, jobs{{ID: 7}}, look{}},
+		"low on toner":      {0x20000, jobs{{ID: 7}}, look{}},
+		"offline":           {0x80, jobs{{ID: 7, Flags: printing | winspool.JobError}}, look{cause: printjob.NoAnswer, progress: own}},
+		"a jam":             {0x8 | 0x2, jobs{{ID: 7}}, look{cause: printjob.Jam}},
+		"an open door":      {0x400000 | 0x2, jobs{{ID: 7}}, look{cause: printjob.DoorOpen}},
+		"paused":            {0x1, jobs{{ID: 7}}, look{cause: printjob.Paused}},
+		"held":              {0, jobs{{ID: 7, Flags: winspool.JobPaused}}, look{cause: printjob.Held}},
+		"behind another":    {0, jobs{{ID: 6, Flags: printing}, {ID: 7}}, look{cause: printjob.Behind, progress: other}},
+		"behind a failure":  {0, jobs{{ID: 6, Flags: printing | winspool.JobError}, {ID: 7}}, look{cause: printjob.Fault, progress: other}},
+		"beside an old one": {0, jobs{{ID: 6, Flags: winspool.JobError}, {ID: 7}}, look{}},
+		"no paper half way": {
+			0, jobs{{ID: 7, Flags: printing | winspool.JobPaperOut, Pages: 1}},
+			look{cause: printjob.NoPaper, isSending: true, pages: 1, progress: progress{7, 1}},
+		},
+	} {
+		if got := windowsLook(queue{success: printjob.Received}, 7, winspool.PrinterFlags{Status: c.status}, c.jobs); got != c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestAFollowMeQueueKeepsItsJob(t *testing.T) {
+	jobs := []winspool.Job{{ID: 7, Flags: winspool.JobPaused}}
+	if got := windowsLook(queue{success: printjob.Parked}, 7, winspool.PrinterFlags{}, jobs); got.state != done {
+		t.Errorf("got %+v, want it left there for her card", got)
+	}
+}

@@ -1,0 +1,114 @@
+package printing
+
+import (
+	"strings"
+
+	"okienko/internal/status/printjob"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/session"
+)
+
+func sentences(s session.Session, texts ...phrase.Text) phrase.Text {
+	var all []string
+	for _, t := range texts {
+		if !t.Empty() {
+			all = append(all, s.Say(t))
+		}
+	}
+	return phrase.Words(strings.Join(all, " "))
+}
+
+func (subject Subject) name(s session.Session) phrase.Text {
+	if subject.IsSlip() {
+		return phrase.T("printing.slip", "When", s.When(subject.At))
+	}
+	return phrase.T("printing.list", "Day", s.DayName(subject.Day))
+}
+
+// causeText names a cause with its remedy.
+func causeText(cause printjob.Cause, printer string) phrase.Text {
+	if cause == "" {
+		return phrase.Text{}
+	}
+	return phrase.T("printing.cause."+string(cause), "Printer", printer)
+}
+
+// words says what has become of a job.
+func (j job) words(s session.Session) phrase.Text {
+	r := j.report
+	cause := causeText(r.Cause, r.Printer)
+	verdict := phrase.T("printing.not_printed")
+	if r.MayBePartial {
+		verdict = phrase.T("printing.maybe_partial")
+	}
+	switch r.Stage {
+	case printjob.Sending:
+		if r.Printer == "" {
+			return phrase.T("diary.printing")
+		}
+		return phrase.T("printing.sending", "Printer", r.Printer)
+	case printjob.Waiting:
+		if r.Cause.IsDelay() {
+			return phrase.T("printing.waits", "Cause", s.Say(cause))
+		}
+		return phrase.T("printing.waits_briefly", "Cause", s.Say(cause))
+	case printjob.NotSent:
+		return sentences(s, verdict, cause)
+	case printjob.Withdrawn:
+		return sentences(s, verdict, cause, phrase.T("printing.withdrawn"))
+	case printjob.Stuck:
+		return sentences(s, cause, phrase.T("printing.stuck", "Printer", r.Printer))
+	case printjob.Dropped:
+		return sentences(s, verdict, phrase.T("printing.dropped", "Printer", r.Printer))
+	case printjob.Vanished:
+		return phrase.T("printing.vanished", "Printer", r.Printer)
+	}
+	return j.successWords(s)
+}
+
+// news is words for outside the diary. There the end of a job says what it was, since she may read it much later.
+func (j job) news(s session.Session) phrase.Text {
+	if j.isUnderWay() {
+		return j.words(s)
+	}
+	return phrase.T("printing.news", "What", s.Say(j.subject.name(s)), "Result", s.Say(j.words(s)))
+}
+
+func (j job) successWords(s session.Session) phrase.Text {
+	key := "printing.received"
+	switch j.report.Stage {
+	case printjob.Printed:
+		key = "printing.printed"
+	case printjob.Parked:
+		key = "printing.parked"
+	}
+	text := phrase.T(key, "Printer", j.report.Printer)
+	if j.lacksNames {
+		return sentences(s, text, phrase.T("diary.printed_without_names"))
+	}
+	return text
+}
+
+// words says why she is asked, and what.
+func (q question) words(s session.Session) phrase.Text {
+	var why phrase.Text
+	switch r := q.failed.report; {
+	case !q.why.Empty():
+		why = q.why
+	case r.Cause.NeedsChoice():
+		why = causeText(r.Cause, r.Printer)
+	case q.printers.Current != "":
+		why = phrase.T("printing.current", "Printer", q.printers.Current)
+	}
+	switch {
+	case q.stage == listing:
+		return sentences(s, why, phrase.T("printing.looking"))
+	case q.printers.Cause != "":
+		return causeText(q.printers.Cause, "")
+	case len(q.printers.Names) == 0:
+		return sentences(s, why, phrase.T("printing.none"))
+	case q.failed.tag != "":
+		return sentences(s, why, phrase.T("printing.choose_and_print"))
+	}
+	return sentences(s, why, phrase.T("printing.choose"))
+}
