@@ -129,6 +129,7 @@ func (m *Model) notices() []viewmodel.Notice {
 	if w.IsAtWork() {
 		all = slices.Concat(
 			all, m.appointments.LateBookingNotice(w), openday.Notice(w), m.health.KioskNotices(w), m.globalkeys.Notices(w),
+			m.appointments.PrintNotice(w),
 			m.appointments.UncoveredNotices(w), m.appointments.InterpreterNotice(w, m.bar.IsShown()), status.ClosingNotice(w),
 		)
 	} else if w.HasSeat() { // a locked front desk counts as open, so no other desk hears of the kiosks

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary/card"
+	"okienko/internal/ui/diary/printing"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -47,7 +48,8 @@ type Model struct {
 	search   contactSearch // in the residents' encrypted contacts
 	names    boxes         // decrypted surnames
 	numbers  boxes         // decrypted telephone numbers
-	printing printJob
+	printing listToPrint
+	paper    printing.Model
 	command  sentCommand
 
 	// serial numbers the cards, and the tags that match answers to requests. Forget keeps it, so that a late answer is never
@@ -88,6 +90,9 @@ func (m *Model) Resume(s session.Session) []Intent {
 
 // Hide drops the decrypted contacts. The card stays only if it is for a new appointment or has unsaved work.
 func (m *Model) Hide() {
+	if m.isShown {
+		m.paper.Leave()
+	}
 	m.isShown = false
 	m.ringing = false
 	m.text = ""
@@ -103,7 +108,9 @@ func (m *Model) Hide() {
 }
 
 // Forget hides the diary and drops all that was typed or opened, and with it the answers that are on their way.
-func (m *Model) Forget() { *m = Model{serial: m.serial, focusNo: m.focusNo, unseen: m.unseen} }
+func (m *Model) Forget() {
+	*m = Model{serial: m.serial, focusNo: m.focusNo, unseen: m.unseen, paper: m.paper}
+}
 
 // Line returns the diary's own message.
 func (m Model) Line() page.Line { return m.line }
@@ -164,8 +171,11 @@ func (m *Model) onAnswer(s session.Session, a session.Answer) []Intent {
 	case m.search.tag:
 		return m.onFound(s, a)
 	case m.printing.tag:
-		return m.onPrintAnswer(s, a)
+		return m.printList(s, a.Names)
 	default:
+		if printing.OwnsTag(a.Tag) {
+			return m.onPrinterAnswer(s, a)
+		}
 		var cardNo int
 		a.Tag, cardNo = m.cutCardNo(a.Tag)
 		return m.answerCard(s, cardNo, a)

@@ -73,6 +73,7 @@ func (pb *pageBuilder) diaryPage() {
 		pb.addCallsNote(c)
 	}
 	pb.addHoldersNote()
+	pb.addPrinting()
 	pb.addGrid(c)
 	if pb.ringing {
 		pb.addTick(c)
@@ -87,6 +88,7 @@ func (pb *pageBuilder) addToolbar(c *content) {
 	s, day := pb.s, c.query.day
 	add(EarlierID, "diary.week_before", page.PreviousGlyph, func() { pb.showDay(s, day.AddDays(-7)) })
 	add(LaterID, "diary.week_after", page.NextGlyph, func() { pb.showDay(s, day.AddDays(7)) })
+	add(PrinterID, "printing.printer", "", func() { pb.intents = pb.paper.Ask() })
 	// A note leads to the list of residents to ring, but only until all are ticked off as told. This button then takes over,
 	// so that the clerk can still undo a wrong tick.
 	if len(c.calls) > 0 && len(stillOpen(c.calls)) == 0 {

@@ -16,11 +16,10 @@ import (
 
 // requests is what the card has sent. An answer finds its request by a tag.
 type requests struct {
-	token    booking.Token // of a new appointment; the same for every try, so that none can book twice
-	tries    []try         // several if the clerk has tried again after a timeout
-	awaited  string        // the tag of the try that holds up the card
-	printTag string        // of the slip that is being printed
-	tags     int           // how many tags have been made
+	token   booking.Token // of a new appointment; the same for every try, so that none can book twice
+	tries   []try         // several if the clerk has tried again after a timeout
+	awaited string        // the tag of the try that holds up the card
+	tags    int           // how many tags have been made
 }
 
 // try is a command whose outcome is not known yet.
@@ -169,16 +168,12 @@ func (e *editor) dropTry(i int) {
 	e.sent.tries = slices.Delete(slices.Clone(e.sent.tries), i, i+1)
 }
 
-// onAnswer takes the result of opening a box, printing or sealing.
+// onAnswer takes the result of opening a box or sealing.
 func (e *editor) onAnswer(a session.Answer) {
 	switch i := e.findTry(a.Tag); {
 	case a.Tag == "":
 	case a.Tag == e.box.tag:
 		e.onOpened(a)
-	case a.Tag == e.sent.printTag:
-		e.sent.printTag = ""
-		e.line = page.Line{Text: a.Done}
-		e.passes(a.Why) // shows the failure instead, if there is one
 	case i >= 0 && e.sent.tries[i].isSealing:
 		e.onSealed(i, a)
 	}
