@@ -117,8 +117,11 @@ func (m *Model) onPrinterAnswer(s session.Session, a session.Answer) []Intent {
 	case !m.isShown:
 	case again.IsSlip():
 		return m.printSlipAgain(s, again.Booking)
-	case !again.Day.IsZero() && scope(again.Scope) == m.scope:
+	case again.Day.IsZero():
+	case scope(again.Scope) == m.scope:
 		return m.printDay(s, again.Day)
+	default: // the list was of a department that is no longer chosen
+		m.line = page.Warn("printing.not_printed")
 	}
 	return intents
 }

@@ -231,3 +231,14 @@ func TestAChoiceThatCannotBeMadeSaysWhy(t *testing.T) {
 		c.sees(want)
 	}
 }
+
+func TestAListThatIsNotPrintedAfterTheChoiceSaysSo(t *testing.T) {
+	c := signIn(t, "ewa", "d1")
+	c.book("Nowak", "id-card", at(11, 10))
+	c.does(nil)
+	c.printerSays(c.printsList(), printjob.Report{Stage: printjob.NotSent, Cause: printjob.NotChosen})
+	c.findsPrinters(twoPrinters)
+	c.tell(page.Picked{ID: ScopeID, Row: "=tax"})
+	c.choosesPrinter("Office")
+	c.sees("Not printed")
+}
