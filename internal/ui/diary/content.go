@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
@@ -79,7 +80,7 @@ func (m *Model) content(s session.Session) *content {
 		opens:     map[plan.ServiceID]bool{},
 		canBook:   whyNoBooking(s).Empty(),
 		canBlock:  len(blockableDesks(s)) > 0,
-		hasNames:  hasNames(s),
+		hasNames:  finder.HasNames(s),
 	}
 	for _, one := range scopes(s) {
 		// The default scope is "", so "=" keeps its row's ID from being empty.

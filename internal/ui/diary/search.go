@@ -46,8 +46,6 @@ func (m *Model) Search(s session.Session, text string) []Intent {
 	return m.refresh(s)
 }
 
-func hasNames(s session.Session) bool { return finder.HasNames(s) }
-
 func (m *Model) find(s session.Session, q query) finder.Findings {
 	return finder.Find(s, finder.Search{Query: q.sought, Contacts: m.search, Chooses: m.scope.chooses})
 }
@@ -194,7 +192,7 @@ func (m *Model) whyNoneOnDay(s session.Session, q query) phrase.Text {
 		return phrase.T("agenda.none_that_day")
 	case len(services) > 0:
 		return phrase.T("agenda.not_listed_here")
-	case !hasNames(s):
+	case !finder.HasNames(s):
 		return phrase.T("agenda.no_names")
 	case q.sought.OffersContacts(s): // that row says what to do
 		return phrase.Text{}
