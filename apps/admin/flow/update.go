@@ -193,7 +193,7 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 func isUserInput(msg Msg) bool {
 	switch msg.(type) {
 	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, page.Opened, page.ChooseFile, page.FileChosen,
-		page.FilesChosen, page.Moved, page.PickedDay, page.PickedTime, page.Stepped, content.Dropped:
+		page.FilesChosen, page.Moved, page.PickedDay, page.PickedTime, page.Stepped, page.TypedAhead, content.Dropped:
 		return true
 	}
 	return false

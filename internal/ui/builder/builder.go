@@ -30,6 +30,8 @@ func ControlID(msg any) string {
 		return msg.ID
 	case page.Typed:
 		return msg.ID
+	case page.TypedAhead:
+		return msg.ID
 	case page.Chose:
 		return msg.ID
 	case page.PickedDay:

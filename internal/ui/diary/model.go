@@ -146,7 +146,7 @@ func (m *Model) apply(s session.Session, msg any) []Intent {
 		if strings.HasPrefix(msg.ID, card.Prefix) || msg.ID == "" {
 			return m.tellCard(s, msg)
 		}
-	case card.Key, card.Digit, card.TypedAhead:
+	case card.Key, card.Digit:
 		id = card.Prefix // keys name no control, and belong to the card
 	}
 	if id == "" {

@@ -124,6 +124,8 @@ type Block struct {
 
 	MaxLength int // of a Field of one line that takes more characters than textlimit.MaxLine
 
+	PassesText bool // a Check that may get the focus while the user types on: its characters send TypedAhead
+
 	Diary  []DiaryDay
 	Inline bool // a control without a drawn label, on the line of the Toolbar or the control before it
 	Steps  bool // a field in which Up, Down, Page Up and Page Down send Stepped
@@ -144,6 +146,9 @@ type Block struct {
 	Day     string      // likewise: the day that the field's text is taken to mean, on which the calendar opens
 	Browse  *ChooseFile // gives a field a button that sends this; the flow gets Typed, then Left
 }
+
+// TypedAhead reports text that was typed on a Check with PassesText.
+type TypedAhead struct{ ID, Text string }
 
 // IsLabelledInput reports whether a block is a field of any kind whose label is drawn.
 func (b Block) IsLabelledInput() bool {

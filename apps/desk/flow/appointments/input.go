@@ -179,8 +179,8 @@ func (m *Model) Type(w part.Window, change func(string) string) []part.Intent {
 	case field.ID == card.NeedsID:
 		digit, _ := strconv.Atoi(text)
 		return m.update(w, card.Digit(digit))
-	case field.ID == card.AnywayID:
-		return m.update(w, card.TypedAhead(text))
+	case field.PassesText:
+		return m.update(w, page.TypedAhead{ID: field.ID, Text: text})
 	case field.Kind == page.Field:
 		showsSuggestion := field.Steps && !field.Amended // typing replaces a suggestion
 		if !showsSuggestion {

@@ -222,8 +222,6 @@ func (m *Model) Update(s session.Session, msg any) []session.Intent {
 		e.onKey(msg)
 	case Clicked:
 		e.onClicked(msg.At)
-	case TypedAhead:
-		e.onTypedAhead(string(msg))
 	case Digit:
 		e.onDigit(int(msg))
 	default:

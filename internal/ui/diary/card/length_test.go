@@ -61,7 +61,7 @@ func TestTheTickBoxComesAfterTheTime(t *testing.T) {
 
 func TestANumberTypedOnTheTickBoxIsKeptAndBooksNothing(t *testing.T) {
 	h := newHost(t)
-	h.begin("p", enter, "24.11 8:15", enter, card.TypedAhead("6"), "00 000 014", enter, enter)
+	h.begin("p", enter, "24.11 8:15", enter, page.TypedAhead{ID: card.AnywayID, Text: "6"}, "00 000 014", enter, enter)
 	h.wantBookings(0)
 	h.do(click(card.AnywayID), enter)
 	want(h, "the number", h.contact().Phone, "600 000 014")

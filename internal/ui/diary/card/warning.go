@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
@@ -153,7 +154,7 @@ func (v *view) addWarning() {
 		return
 	}
 	v.Caution(v.withDesk(v.warningText(warning)))
-	v.Check(AnywayID, "bookingcard.anyway", v.isAccepted(warning), func(on bool) {
+	box := v.Check(AnywayID, "bookingcard.anyway", v.isAccepted(warning), func(on bool) {
 		v.accepted = acceptance{}
 		if !on {
 			return
@@ -163,15 +164,14 @@ func (v *view) addWarning() {
 			v.focusOn(PhoneID)
 		}
 	})
+	box.PassesText = true
+	builder.On(v.Builder, AnywayID, func(typed page.TypedAhead) { v.onTypedAhead(typed.Text) })
 }
 
 // awaitsContact reports whether the tick box of a warning has come between a new appointment's time and its contact.
 func (m Model) awaitsContact() bool {
 	return m.isNew && m.focus.id == AnywayID && m.form.contact == booking.Contact{}
 }
-
-// TypedAhead is text that was typed on the tick box of a warning.
-type TypedAhead string
 
 // onTypedAhead gives the text to the telephone number, which usually follows the time. A clerk who types it without
 // looking up must not lose it, nor tick the box with one of its spaces.

@@ -163,6 +163,9 @@ func (w *Window) check(b page.Block, width float32) piece {
 		if !b.Off {
 			t.Press = func() { w.send(page.Pressed{ID: b.ID}) }
 		}
+		if b.PassesText {
+			t.Letter = func(c rune) { w.send(page.TypedAhead{ID: b.ID, Text: string(c)}) }
+		}
 		w.focusRing(row.Inset(-2, 0), w.Target(row, w.control(b, reader.CheckBox, t)))
 		w.tickBox(sign, b.On, b.Off)
 	})
