@@ -142,9 +142,9 @@ func (f *follower) tellDelay() {
 }
 
 // stageAfter says how a job has ended that we have not cancelled. Windows forgets a job as soon as it has printed, but
-// also when somebody deletes it. So one that goes while it was in trouble may have done either.
+// also when somebody deletes it. So one that goes while it was held up may have done either.
 func (f *follower) stageAfter(l look) printjob.Stage {
-	wasHeldUp := hasLasted(f.causeSince, f.limits.quiet) && f.last.cause != printjob.Behind
+	wasHeldUp := hasLasted(f.causeSince, f.limits.quiet)
 	switch {
 	case l.state == done:
 		return f.to.success
@@ -169,8 +169,10 @@ func (f *follower) withdraw(ctx context.Context) printjob.Report {
 	for began := time.Now(); !hasLasted(began, f.limits.answer); time.Sleep(f.limits.poll) {
 		switch l := f.look(ctx); {
 		case l.state == queued:
-		case l.state == done || err != nil:
+		case l.state == done, l.state == dropped && err != nil:
 			return f.finish(ctx, f.stageAfter(l))
+		case err != nil: // the job has gone, and the unanswered cancellation may be why
+			return f.finish(ctx, printjob.Vanished)
 		default:
 			return f.finish(ctx, printjob.Withdrawn)
 		}

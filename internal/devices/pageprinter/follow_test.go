@@ -53,6 +53,7 @@ func TestAJobIsFollowedToItsEnd(t *testing.T) {
 		"its turn never comes":     {always(behind), printjob.Report{Stage: printjob.Withdrawn, Cause: printjob.Behind}, "behind@5 "},
 		"somebody cancels it":      {until(2, look{}, dropped), printjob.Report{Stage: printjob.Dropped}, ""},
 		"it goes while in trouble": {until(20, connecting, gone), printjob.Report{Stage: printjob.Vanished, Cause: printjob.NoAnswer}, "no_answer@5 "},
+		"it goes before its turn":  {until(20, behind, gone), printjob.Report{Stage: printjob.Vanished, Cause: printjob.Behind}, "behind@5 "},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, fake := newFake(t, c.story)

@@ -26,7 +26,7 @@ func TestOrcaLeadsThroughTheSearch(t *testing.T) {
 	z.signsIn(label.Of("desk.hand_empty"))
 
 	z.press("ctrl+f", "entry", dueSurname)
-	z.write("Kowalenko", label.Of("finder.search_surnames", "Name", "Kowalenko"))
+	z.write("Kowalenko", label.Start(2, "finder.search_surnames")) // the row is said once, not with each letter
 	z.press("Return", dueSurname)
 	z.press("Down", dueSurname, "Dowód osobisty")
 	z.press("Return", dueSurname, label.Of("desk.do.serve"))
