@@ -36,6 +36,6 @@ const ChoiceLevel = 16
 // EvacuationLevel is the feature level from which an evacuation makes nobody late for an appointment.
 const EvacuationLevel = 16
 
-// secondThoughtsLevel is the feature level at which a called ticket can be reported gone, and undoing a call gives
-// fresh time to undo the finish before it.
+// secondThoughtsLevel is the feature level at which a called ticket can be reported gone, undoing a call gives
+// fresh time to undo the finish before it, and a stand-in's hour of return holds at an absent desk.
 const secondThoughtsLevel = 18

@@ -16,6 +16,16 @@ type Out struct {
 	Until     Moment `json:"until,omitempty"`
 	NotToday  bool   `json:"not_today,omitempty"`
 	NoTickets bool   `json:"no_tickets,omitempty"`
+	StandsIn  bool   `json:"stands_in,omitempty"` // she worked there despite the desk's absence, which is thus not hers
+}
+
+// isExpected reports whether a desk's clerk has signed out until a time that is still to come, and will then serve a
+// service again. An absence that is entered after she has left overrules what she said.
+func (s *State) isExpected(d *Desk, id plan.ServiceID, at Moment) bool {
+	if d.Out.Until <= at || !slices.Contains(d.OutFrom, id) {
+		return false
+	}
+	return d.Out.StandsIn || !s.IsAbsent(d.ID, d.Out.Until)
 }
 
 func (c LeaveDesk) out(at Moment) Out {
@@ -66,7 +76,7 @@ func (s *State) isLastClerkMissing(id plan.ServiceID) bool {
 // statedReturn is ExpectedBack from what the clerks have said alone.
 func (s *State) statedReturn(id plan.ServiceID, at Moment) (back Moment) {
 	for i := range s.Desks {
-		if d := &s.Desks[i]; d.Out.Until > at && slices.Contains(d.OutFrom, id) && !s.IsAbsent(d.ID, d.Out.Until) {
+		if d := &s.Desks[i]; s.isExpected(d, id, at) {
 			if until := s.endOfPause(id, d.Out.Until); until != 0 {
 				back = sooner(back, until)
 			}

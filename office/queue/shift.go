@@ -225,6 +225,7 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	// endShift resets the desk, so what outlasts the shift is worked out first.
 	watch := s.watchAfterLeaving(d, at)
+	standsIn := s.AtLevel(secondThoughtsLevel) && d.isAttended() && s.IsAbsent(d.ID, at)
 	decided, usual := s.endHelpOnLeaving(d)
 	events = append(events, s.endShift(d, at))
 	d.Watch = watch
@@ -232,6 +233,7 @@ func (c LeaveDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		d.Out = out
 		if out.Until != 0 {
 			d.OutFrom = usual
+			d.Out.StandsIn = standsIn
 		}
 		events = append(events, s.stepAway(d.ID, decided, c.NoTickets, at)...)
 	}

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/speech"
+	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -117,5 +118,45 @@ func TestNothingIsSaidOfAppointmentsThatNoStandInWouldBringBack(t *testing.T) {
 			d.SignIn("d1")
 			wantCalledOff(t, d, 0)
 		})
+	}
+}
+
+func TestAStandInsHourOfReturnKeepsTheServiceOpen(t *testing.T) {
+	lunch := queue.LeaveDesk{Desk: "d3", Until: desktest.At(0, 13, 0)}
+	standsIn := func(d *desktest.Desk, leaving queue.LeaveDesk) {
+		d.Enter(absenceOf("d3"))
+		d.SignIn("d3")
+		d.Do(leaving)
+	}
+	for name, c := range map[string]struct {
+		story  func(*desktest.Desk)
+		isOpen bool
+	}{
+		"she goes to lunch": {func(d *desktest.Desk) { standsIn(d, lunch) }, true},
+		"she names no hour": {func(d *desktest.Desk) { standsIn(d, queue.LeaveDesk{Desk: "d3"}) }, false},
+		"she goes home":     {func(d *desktest.Desk) { standsIn(d, queue.LeaveDesk{Desk: "d3", NotToday: true}) }, false},
+		"she does not come back": {func(d *desktest.Desk) {
+			standsIn(d, lunch)
+			d.Wait(3 * time.Hour)
+			d.Do(queue.PassTime{})
+		}, false},
+		"the desk's own clerk falls ill at lunch": {func(d *desktest.Desk) {
+			d.SignIn("d3")
+			d.Do(lunch)
+			d.Enter(absenceOf("d3"))
+		}, false},
+		"the office is not upgraded yet": {func(d *desktest.Desk) {
+			d.Office.Machines.Level = 17
+			standsIn(d, lunch)
+		}, false},
+	} {
+		d := desktest.New()
+		d.Office.Machines.Level = office.Level
+		c.story(d)
+		q := &d.Office.Queue
+		isOpen, isExpected := q.Refuses("tax", d.Now) == nil, q.ExpectedBack("tax", d.Now) == lunch.Until
+		if isOpen != c.isOpen || isExpected != c.isOpen {
+			t.Errorf("%s: gives tickets: %t, expects her at 13:00: %t, want %t", name, isOpen, isExpected, c.isOpen)
+		}
 	}
 }
