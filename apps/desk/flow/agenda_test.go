@@ -89,7 +89,7 @@ func TestAnOlderOfficeWithoutAppointmentsShowsNothingOfThem(t *testing.T) {
 	}
 }
 
-func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
+func TestTheDayGoesByTimeWithEachState(t *testing.T) {
 	d := inEnglish(offering())
 	d.Book("id", desktest.At(0, 11, 0))
 	came := d.Book("id", desktest.At(0, 11, 0))
@@ -120,8 +120,8 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	}
 	d.Press(Agenda)
 	want := []string{
-		"11:00 did not come", "11:20 late", "12:00", "13:00 not confirmed",
-		"17:00 called off by the office", "11:00 served as A001 · desk 2",
+		"11:00 did not come", "11:00 served as A001 · desk 2", "11:20 late", "12:00", "13:00 not confirmed",
+		"17:00 called off by the office",
 	}
 	if got := listedTimes(d); !slices.Equal(got, want) {
 		t.Errorf("listed %q, want %q", got, want)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
@@ -67,5 +68,33 @@ func TestAnAbandonedCallIsReported(t *testing.T) {
 	d.Send(feed.Answered{Tag: call.Tag, Answer: never})
 	if l := d.Screen().Line; l.Text.Key == "refusal.expired" || l.Field.Label.Empty() {
 		t.Errorf("who searches reads %+v, want the search undisturbed", l)
+	}
+}
+
+func TestAnAnswerBeforeItsNewsDoesNotOfferTheVisitThatIsBack(t *testing.T) {
+	d := crowd(2, office.Level, true)
+	d.Press(Next)
+	d.Pass(5 * time.Minute)
+	pressed(d, Next, Undo)
+	d.Wait(time.Second)
+	m, intents := Update(d.Model, Acted{Action: Undo})
+	m, _ = Update(m, feed.Answered{Tag: intents[0].(feed.Send).Tag})
+	if got := m.Screen().Line.Text.Key; got != "desk.did.undo" {
+		t.Errorf("got %s, want only that it is undone", got)
+	}
+}
+
+func TestNewsAfterItsAnswerOffersThePreviousVisit(t *testing.T) {
+	d := crowd(2, office.Level, true)
+	d.Press(Next)
+	d.Pass(5 * time.Minute)
+	d.Press(Next)
+	d.Wait(time.Second)
+	m, intents := Update(d.Model, Acted{Action: Undo})
+	undo := intents[0].(feed.Send)
+	d.Model, _ = Update(m, feed.Answered{Tag: undo.Tag})
+	d.Do(undo.Command)
+	if got := d.Screen().Line.Text; got.Key != "deskvisit.call_undone" || got.With["Previous"] != "A001" {
+		t.Errorf("got %+v, want the offer to bring A001 back", got)
 	}
 }

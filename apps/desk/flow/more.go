@@ -24,10 +24,11 @@ var notInMore = append([]action.Action{
 var foundByTyping = []action.Action{
 	action.OpenCard, action.Note, action.Needs, // the ticket's card
 	action.Break, action.PauseTickets, // My desk
-	action.Continue, // a box in the form for sending on
-	action.Resume,   // the first rows of Serve now
-	action.Search,   // the button beside the tabs
-	action.Came,     // the main button, in every office that records arrivals
+	action.ResumeTickets, // the notice of the pause
+	action.Continue,      // a box in the form for sending on
+	action.Resume,        // the first rows of Serve now
+	action.Search,        // the button beside the tabs
+	action.Came,          // the main button, in every office that records arrivals
 }
 
 // settings are the actions that stand behind the menu's last entry.
@@ -89,7 +90,7 @@ func (m *Model) moreActions(w part.Window) (all []action.Action) {
 	if m.appointments.HasButton(w) {
 		buttons = append(buttons, action.Agenda)
 	}
-	for _, a := range append(action.Listed(), action.Keys, action.Restart) {
+	for _, a := range append(action.Listed(), action.ResumeTickets, action.Keys, action.Restart) {
 		_, applies := idle.allows(a)
 		hasButton := slices.Contains(notInMore, a) || slices.Contains(buttons, a)
 		if applies && !hasButton {
@@ -124,7 +125,7 @@ func (m *Model) moreChoice(a action.Action) viewmodel.Choice {
 	c := keyChoice(a)
 	c.Detail = m.attention.SettingText(a)
 	if a == action.Language {
-		c.Detail = phrase.Words(describe.LanguageName(m.nextLanguage()))
+		c.Detail = phrase.Words(i18n.Say(m.station.Lang, phrase.T("desk.language_next", "Name", describe.LanguageName(m.nextLanguage()))))
 	}
 	return c
 }

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -108,4 +109,25 @@ func TestMyDeskLeadsToThePauseUntilSomethingIsTyped(t *testing.T) {
 	if offersPause() {
 		t.Error("the pause is offered beside an unsaved room")
 	}
+}
+
+func TestTicketsAreResumedWhereTheyWerePaused(t *testing.T) {
+	d := bookedForTax(office.Level)
+	d.Issue("tax", 1, queue.Ordinary)
+	pressed(d, PauseTickets, Accept, Accept)
+	staysInSight := func(n viewmodel.Notice) bool { return n.Stays && n.Item.ID == string(ResumeTickets) }
+	if notices := d.Screen().Notices; !slices.ContainsFunc(notices, staysInSight) {
+		t.Errorf("got %+v, want a notice that a small window shows too", notices)
+	}
+	d.Press(More)
+	write(d, "resume")
+	if got := menuRows(d); !slices.Contains(got, ResumeTickets) {
+		t.Errorf("the menu finds %v, want the end of the pause", got)
+	}
+	pressed(d, Cancel, DeskStatus)
+	if _, has := d.Screen().Card.Item(string(ResumeTickets)); !has {
+		t.Fatal("My desk does not resume the tickets")
+	}
+	d.Press(ResumeTickets)
+	wantStops(t, d, 0, 0)
 }

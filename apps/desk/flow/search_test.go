@@ -95,7 +95,7 @@ func TestADueVisitStandsFirstAndIsNotSelected(t *testing.T) {
 		typed, want string
 	}{
 		{Search, "", "Pukacz"},
-		{Serve, "", "Pukacz *id move car"},
+		{Serve, "", "Pukacz id move car"},
 		{Search, "identity", "Pukacz *A001 id contacts Nowak"},
 		{Serve, "identity", "Pukacz *id A001 contacts Nowak"},
 	} {
@@ -118,6 +118,8 @@ func TestTheSelectionStaysWhenAVisitFallsDue(t *testing.T) {
 	d := atTheDoor()
 	d.Book("move", desktest.At(0, 12, 20))
 	d.Press(Serve)
+	d.Send(SelectionMoved{By: 1}) // onto the due visit
+	d.Send(SelectionMoved{By: 1})
 	d.Wait(11 * time.Minute) // Pukacz has missed his time, and the next visit is due
 	wantRows(t, d, "12:20 *id move car")
 	d.Now = d.Now.Add(time.Hour)

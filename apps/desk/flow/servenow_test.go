@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow/action"
+	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -116,6 +117,20 @@ func TestWhoeverComesStraightToTheDeskKeepsTheirAppointment(t *testing.T) {
 		held, _ := d.Office.Queue.InHand("d1")
 		if b, _ = d.Office.Bookings.Booking(b.ID); b.Ticket != held.ID || d.Screen().Given.Number != "" {
 			t.Errorf("got %+v and %+v, want the ticket in hand, and no number to read out", b, d.Screen().Given)
+		}
+	}
+}
+
+func TestServeNowPreselectsNoWalkInWhileAVisitIsDue(t *testing.T) {
+	for wait, isServed := range map[time.Duration]bool{0: true, 48 * time.Minute: false} {
+		d := desktest.Quiet().Offer()
+		d.Office.Machines.Level = office.Level
+		d.SignIn("d3")
+		d.Book("tax", desktest.At(0, 11, 30))
+		d.Pass(wait)
+		pressed(d, Serve, Accept)
+		if got := d.Screen().Hand.Number != ""; got != isServed {
+			t.Errorf("after %v: Enter serves a walk-in: %t, want %t", wait, got, isServed)
 		}
 	}
 }

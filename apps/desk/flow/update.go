@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/desk/flow/card"
+	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/emergency"
 	"okienko/apps/desk/flow/globalkeys"
 	"okienko/apps/desk/flow/health"
@@ -60,6 +61,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	m.lists.Follow(w)
 	intents = append(intents, m.lists.FollowSearch(w)...)
 	m.dropStaleReason()
+	describe.OfferPreviousVisit(w)
 	intents = append(intents, m.followPopUp(msg, intents)...)
 	intents = append(intents, m.narrate(msg, intents)...)
 	return m, intents

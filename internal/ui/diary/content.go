@@ -178,7 +178,7 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 	}
 	// likeliest selects from the front of c.seats, so the clerk's own appointments go there.
 	slices.SortStableFunc(c.seats, func(a, b booking.Seat) int { return rank(a) - rank(b) })
-	// Rows are sorted by their minute. Other desks' rows count as a day later, so her own 14:00 precedes their 9:00.
+	// The rows go by time alone, since an appointment may change its desk with every new booking.
 	order := map[string]int{}
 	for _, b := range blocks {
 		if b.ID != "" && !q.narrowsDay() { // a box without an ID is an absence that cannot be opened here
@@ -187,12 +187,8 @@ func (m *Model) listDay(s session.Session, c *content, seats []booking.Seat, blo
 		}
 	}
 	for _, seat := range c.seats {
-		minute := int(s.Bookings.Zone.TimeOfDay(seat.At))
-		if rank(seat) == ofOtherDesk {
-			minute += minutesPerDay
-		}
 		c.rows = append(c.rows, m.row(s, c, seat))
-		order[string(seat.ID)] = minute
+		order[string(seat.ID)] = int(s.Bookings.Zone.TimeOfDay(seat.At))
 	}
 	slices.SortStableFunc(c.rows, func(a, b page.Row) int { return order[a.ID] - order[b.ID] })
 }

@@ -103,7 +103,10 @@ func (pb *pageBuilder) diaryPage() {
 		pb.Page.Share = diaryShare
 		pb.Page.Focus = side.Focus
 		pb.Page.Buttons = side.Buttons
-		if side.Focus == "" {
+		switch {
+		case pb.diary.Card.IsReadOut(): // the day's table would take the Enter that closes the card
+			pb.Page.Focus = card.AcceptID
+		case side.Focus == "":
 			pb.Page.Focus = diary.GridID
 		}
 		if diaryPart.Line.Text.Empty() {

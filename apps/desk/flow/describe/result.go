@@ -102,9 +102,6 @@ func resultText(w part.Window, done part.Sent) phrase.Text {
 	case queue.PrintAgain:
 		return about("print")
 	case queue.Undo:
-		if t, ok := w.PreviousVisit(); ok {
-			return phrase.T("deskvisit.call_undone", "Number", done.Number, "Previous", t.Number(), "Key", action.Shortcut(action.Undo))
-		}
 		return about("undo")
 	case queue.ResumeService:
 		return phrase.T("pause.resumed")
@@ -155,4 +152,16 @@ func transferTarget(w part.Window, c queue.TransferTicket) string {
 		return to + ", " + strconv.Itoa(place.Number) + " " + desk.Clerk + wayTo(w, []plan.Desk{place}, c.Service)
 	}
 	return to
+}
+
+// OfferPreviousVisit adds to the confirmation of an undone call that the visit before it can be brought back. Only the
+// office's news tells that, and it may come after the confirmation.
+func OfferPreviousVisit(w part.Window) {
+	if w.Status.Text.Key != "desk.did.undo" {
+		return
+	}
+	undone := w.Status.Text.With["Number"]
+	if t, ok := w.PreviousVisit(); ok && t.Number() != undone {
+		w.Status.Text = phrase.T("deskvisit.call_undone", "Number", undone, "Previous", t.Number(), "Key", action.Shortcut(action.Undo))
+	}
 }

@@ -243,10 +243,12 @@ func (l lister) usualRow(tickets []finder.Ticket) int {
 	}
 	isUsual := func(f finding) bool { return f.ticket != nil }
 	if isServing(l.w) {
+		// Nor may Enter serve the holder of a due visit as a walk-in, which would leave the appointment open.
+		mayBeBooked := !l.query.HasText() && first(func(f finding) bool { return f.visit != nil }) >= 0
 		isUsual = func(f finding) bool {
 			isOnlyAlike := slices.ContainsFunc(tickets, func(t finder.Ticket) bool { return t.Ticket == f.ticket && !t.IsNamed() })
 			isTicketMeant := f.ticket != nil && l.w.IsFree(*f.ticket) && !isOnlyAlike
-			return isTicketMeant || f.matter != ""
+			return isTicketMeant || f.matter != "" && !mayBeBooked
 		}
 	}
 	if at := first(isUsual); at >= 0 {

@@ -110,6 +110,7 @@ func notice(w part.Window) []viewmodel.Notice {
 	canResume := len(stops) > 0
 	if canResume {
 		n.Item = w.Button(action.ResumeTickets)
+		n.Stays = true               // or a small window would have no way to resume
 		if len(w.CallOrder()) == 0 { // only then, since on the bar a warning would hide who waits
 			n.Weight = viewmodel.Warning
 		}

@@ -65,14 +65,20 @@ func addButtons(w part.Window, f *part.Form) {
 	f.Keys(action.StopLeave)
 }
 
-// addPauseButton leads to the pause of a clerk who stays at her desk. It goes while there are changes to save, which
-// it would leave behind.
+// addPauseButton pauses or resumes the tickets of a clerk who stays at her desk. It goes while there are changes to
+// save, which it would leave behind.
 func addPauseButton(w part.Window, f *part.Form) {
 	isUntouched := inputOf(w).Occasion == deskstatus.OnRequest && !w.Question.HasInput()
-	if _, ok := w.AllowsWhenIdle(action.PauseTickets); ok && isUntouched {
-		pause := w.Button(action.PauseTickets)
-		pause.Glyph = ""
-		f.Buttons(pause)
+	if !isUntouched {
+		return
+	}
+	for _, a := range []action.Action{action.ResumeTickets, action.PauseTickets} {
+		if _, ok := w.AllowsWhenIdle(a); ok {
+			button := w.Button(a)
+			button.Glyph = ""
+			f.Buttons(button)
+			return
+		}
 	}
 }
 
