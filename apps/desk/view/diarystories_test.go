@@ -176,8 +176,8 @@ func TestTheDiarysStoriesByMouseAndByKeys(t *testing.T) {
 		},
 		{
 			name:  "tomorrow's files",
-			keys:  `Ctrl+6|Ctrl+K|?Cały dzień (10)|>Lista|Space|>Pokaż uwagi|Space|?Uwaga: Akt urodzenia|>Tydzień|Space|?Cały dzień (10)`,
-			mouse: `Wizyta o|wtorek|?Sowa|Lista|Pokaż uwagi|?Uwaga: Akt urodzenia|Tydzień|Cały dzień|?Wójcik`,
+			keys:  `Ctrl+6|Ctrl+K|?Wizyty: 10|>Lista|Space|>Pokaż uwagi|Space|?Uwaga: Akt urodzenia|>Tydzień|Space|?Wizyty: 10`,
+			mouse: `Wizyta o|wtorek|?Sowa|Lista|Pokaż uwagi|?Uwaga: Akt urodzenia|Tydzień|Wizyty: 10|?Wójcik`,
 		},
 		{
 			name:      "two clerks write a remark",

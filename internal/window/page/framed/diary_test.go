@@ -19,7 +19,7 @@ func TestDiaryByMouse(t *testing.T) {
 	p := framing(pagetest.Diary()...)
 	w := open(t, p)
 	w.Check(t, "week", p)
-	for _, name := range []string{"Król", "Site visit", "Fri 15", "Whole day (60)", "Closed"} {
+	for _, name := range []string{"Król", "Site visit", "Fri 15", "Visits: 60", "Closed"} {
 		w.Click(name)
 	}
 	sent(t, w, page.Picked{ID: "week", Row: "Król"}, page.Picked{ID: "week", Row: "Site visit"}, page.PickedDay{ID: "week", Date: "2027-01-15"},
@@ -98,7 +98,7 @@ func TestDiaryPutsNoVisitBesideAWrongHour(t *testing.T) {
 	b.Items = []screen.Item{page.Button("switch", words("List"), ""), page.Button("remarks", words("Show the remarks"), "")}
 	w := open(t, p)
 	head, _ := w.Find(framed.RowKey("week", "2027-01-15"))
-	if w.Reads("Mazur 0") || !w.Reads("Whole day (60)") || !w.Reads("8:00") || w.Reads("Show the remarks") {
+	if w.Reads("Mazur 0") || !w.Reads("Visits: 60") || !w.Reads("8:00") || w.Reads("Show the remarks") {
 		t.Error("want the week, with only a link for its crowded day")
 	}
 	w.Click(framed.ButtonKey("switch"))
