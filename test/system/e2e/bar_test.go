@@ -257,7 +257,7 @@ func (o *sideBySide) opensAMenu(at image.Rectangle) {
 	for _, leave := range []func(){o.key("Escape"), func() { o.check(o.d.Touch(o.ctx, 5, 600)) }} {
 		o.picks(label.Of("desk.do.more"), func() { o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20)) })
 		o.eventually("the window to have the keyboard", func() bool { return strings.Contains(o.d.Active(o.ctx), wholeTitle) })
-		o.shows(o.d, "desk", label.Of("desk.do.open_card"))
+		o.shows(o.d, "desk", label.Of("desk.do.settings"))
 		leave()
 		o.barAlone()
 		o.types("g")
