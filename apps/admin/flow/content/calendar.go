@@ -248,6 +248,9 @@ func (sc *scheduler) verdictText(v signage.Verdict, item signage.Item) phrase.Te
 			return phrase.T("editor.verdict.unreported")
 		}
 	}
+	if sc.momentText == "" && sc.monitor.lingersOnScreen(sc.preview.chosenAmong(sc.office.ownScreens()).ID, item) {
+		return phrase.T("editor.verdict.lingers")
+	}
 	if item.Live == nil && slices.Contains([]signage.Phase{signage.Submitted, signage.Returned, signage.Withdrawn}, item.Phase) {
 		return phrase.T("editor.verdict." + string(item.Phase))
 	}

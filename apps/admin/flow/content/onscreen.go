@@ -124,7 +124,8 @@ func (m Model) DeadScreens(w section.Window) (all []section.Concern) {
 	return all
 }
 
-// noScreenNote says why a published item has no screen, and leads to the layout of those that show only the queue.
+// noScreenNote says why a published item has no screen, and proposes to show it beside the queue. That costs a hall
+// room for its calls, so it waits until there is something to show, and a person decides.
 func (pb *itemPages) noScreenNote(item signage.Item) {
 	const maxButtons = 3
 	if pb.monitor.obstacle(item) != "no_screen" {
@@ -134,15 +135,18 @@ func (pb *itemPages) noScreenNote(item signage.Item) {
 	// The item has no screen, so any that its audience reaches show only the queue.
 	reached := pb.office.signage.Reached(item.Live.Audience)
 	for _, v := range reached {
-		if len(ways) < maxButtons && pb.office.win.Forbids(signage.SetScreen{Screen: v.ID, Settings: v.Settings}) == nil {
-			ways = append(ways, pb.Button("layout:"+string(v.ID), phrase.T("editor.change_layout", "Name", pb.office.screenName(v)), func() {
-				pb.out.request(section.Open{Entry: section.Screens, Item: "screen_settings:" + string(v.ID)})
-			}))
+		beside := signage.SetScreen{Screen: v.ID, Settings: v.Settings}
+		beside.Settings.Layout = signage.Beside
+		if len(ways) == maxButtons || pb.office.win.Forbids(beside) != nil {
+			continue
 		}
+		name := pb.office.screenName(v)
+		send := func() { pb.sender.send(beside, item.Ref(), phrase.T("editor.done.beside", "Name", name)) }
+		ways = append(ways, pb.Button("beside:"+string(v.ID), phrase.T("editor.show_beside", "Name", name), send))
 	}
 	text := phrase.T("editor.only_queue")
 	if len(ways) > 0 {
-		pb.Caution(text, ways...)
+		pb.Caution(pb.office.sentences(text, phrase.T("editor.beside_costs")), ways...)
 	} else if len(reached) > 0 {
 		pb.Caution(pb.office.sentences(text, phrase.T("editor.ask_technician")))
 	}
@@ -178,12 +182,15 @@ func (mo *monitor) isOver(i signage.Item) bool {
 func (mo *monitor) status(c listItem) page.Cell {
 	// name ends a catalogue key. It is that of the item's first group, unless there is something more exact to say.
 	name, tone := string(c.groups[0]), page.Plain
+	isTakenDown := c.Phase == signage.Withdrawn || c.Phase == signage.Deleted
 	switch obstacle := mo.obstacle(c.Item); {
 	case mo.stock.lacksFile(c.Post()) && c.groups[0] != endedGroup:
 		name, tone = "no_file", page.Bad
 	case c.isUnsaved:
 		name, tone = "unsaved", page.Strong
-	case c.Phase == signage.Withdrawn || c.Phase == signage.Deleted:
+	case isTakenDown && len(mo.lingersOn(c.Item)) > 0:
+		name, tone = "lingers", page.Bad
+	case isTakenDown:
 		name, tone = string(c.Phase), page.Dim
 	case c.Phase == signage.Published && obstacle != "":
 		name, tone = obstacle, page.Bad

@@ -72,14 +72,34 @@ func TestAUnitsScreenMayBeOffWhileTheUnitIsClosed(t *testing.T) {
 	}
 }
 
-func TestANoticeWithoutAScreenLeadsToTheLayout(t *testing.T) {
+func TestANoticeWithoutAScreenProposesToStandBesideTheQueue(t *testing.T) {
 	w := contenttest.Open(t, false)
-	w.Give(signage.SetScreen{Screen: "pool"})
+	w.Give(signage.SetScreen{Screen: "pool", Settings: signage.Settings{Brightness: 50}})
+	settings := func() signage.Settings {
+		v, _ := w.State.Signage.Screen("pool")
+		return v.Settings
+	}
 	w.Press("tab_content")
+	equal(t, "proposed without a notice", w.Offers("beside:pool"), false)
 	publish(w, "Witamy")
-	w.Says("bez ekranu", "tylko kolejkę")
-	w.Press("layout:pool")
-	equal(t, "the layout is offered", w.Offers("layout"), true)
+	w.Says("bez ekranu", "tylko kolejkę", "mniej miejsca")
+	equal(t, "the layout after publishing", settings().Layout, signage.QueueAlone)
+	w.Press("beside:pool")
+	equal(t, "the settings", settings(), signage.Settings{Layout: signage.Beside, Brightness: 50})
+	equal(t, "shown", w.Shown("pool"), "Witamy")
+	equal(t, "proposed once the notice has a screen", w.Offers("beside:pool"), false)
+}
+
+func TestAnEditorIsToldWhoCanMakeRoomBesideTheQueue(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	for _, id := range []signage.ScreenID{"foyer", "library"} {
+		w.State.Signage.Screens = slices.Clone(w.State.Signage.Screens)
+		i := slices.IndexFunc(w.State.Signage.Screens, func(v signage.Screen) bool { return v.ID == id })
+		w.State.Signage.Screens[i].Settings.Layout = signage.QueueAlone
+	}
+	publish(w, "Witamy")
+	w.Says("tylko kolejkę", "Może to zmienić informatyk.")
+	equal(t, "proposed", w.Offers("beside:foyer"), false)
 }
 
 func TestTickingAScreenUnticksItsUnit(t *testing.T) {

@@ -97,6 +97,7 @@ func (ps *parts) buildPage() *pageBuilder {
 	pb.Page = ps.route.nav.Complete(pb.Page, ps.title)
 	pages.files.importRemarks()
 	pages.files.importProgress()
+	pages.items.correctWithdrawalLine()
 	return pb
 }
 

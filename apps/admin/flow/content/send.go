@@ -52,7 +52,7 @@ type undoable struct {
 // onSucceeded tells the user that her command is done, leaves its page, and remembers how to undo it.
 func (sv *saver) onSucceeded(s job) {
 	switch c := s.command.(type) {
-	case signage.OrderRound, queue.RemoveEntry:
+	case signage.OrderRound, signage.SetScreen, queue.RemoveEntry:
 		sv.route.nav.Inform(s.notice)
 		return
 	case queue.SaveEntry:

@@ -77,9 +77,13 @@ func (ov *officeView) screenName(s signage.Screen) string {
 	return cmp.Or(ov.screenNames[s.ID], string(s.ID), ov.say(phrase.T("editor.usual_screen")))
 }
 
+// personName names who has changed an item. The office keeps no name of a person who was removed.
 func (ov *officeView) personName(id string) string {
-	p, _ := ov.plan.Person(plan.PersonID(id))
-	return cmp.Or(p.Name, id)
+	p, isListed := ov.plan.Person(plan.PersonID(id))
+	if id != "" && !isListed {
+		return ov.say(phrase.T("editor.removed_person"))
+	}
+	return p.Name
 }
 
 // dayEdge says which end of a day a date without a time means.

@@ -1,0 +1,94 @@
+package content
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
+	"okienko/office/signage"
+)
+
+// A screen that has lost contact goes on with what it has, so an item that was taken down may linger on it.
+
+const (
+	// contactMargin is how long after its cable was pulled a screen may still have been counted as running.
+	contactMargin = time.Minute
+	// maxDoubt is how long an item is suspected on a screen whose last contact is not known.
+	maxDoubt = 24 * time.Hour
+)
+
+// lingersOn returns the screens that lost contact before an item was taken off them.
+func (mo *monitor) lingersOn(item signage.Item) (screens []signage.Screen) {
+	wasEverPublished := item.Switched != 0
+	if !wasEverPublished || mo.office.hasEnded(item, item.Post()) { // a screen drops an ended item by itself
+		return nil
+	}
+	for _, v := range mo.office.signage.Screens {
+		if mo.hasMissedChange(v.ID, item) && wasTakenOff(item, v) {
+			screens = append(screens, v)
+		}
+	}
+	return screens
+}
+
+// hasMissedChange reports whether a screen has been silent since before an item was last published or taken down.
+func (mo *monitor) hasMissedChange(id signage.ScreenID, item signage.Item) bool {
+	d := mo.office.displays[id]
+	switch {
+	case !d.IsDead:
+		return false
+	case d.LastSeen == 0:
+		return mo.office.now.Since(item.Switched) < maxDoubt
+	}
+	return d.LastSeen < item.Switched.Add(contactMargin)
+}
+
+// wasTakenOff reports whether an item that was once published has left a screen.
+func wasTakenOff(item signage.Item, v signage.Screen) bool {
+	switch {
+	case item.HangsOn(v):
+		return false
+	case item.Before != nil && item.Before.HangsOn(v):
+		return true
+	}
+	// It has been changed again since, perhaps deleted.
+	return item.Live == nil && item.Post().Audience.Includes(v)
+}
+
+// lingeringText names the screens that may still show an item, in the text of a key. It is empty if there are none.
+func (mo *monitor) lingeringText(key string, item signage.Item) phrase.Text {
+	screens := mo.lingersOn(item)
+	if len(screens) == 0 {
+		return phrase.Text{}
+	}
+	names := mo.office.joinFew(builder.Map(screens, mo.office.screenName))
+	return phrase.T(key, "Title", mo.office.say(titleOf(item.Post())), "Names", names)
+}
+
+// lingersOnScreen reports whether one screen may still show an item that was taken off it.
+func (mo *monitor) lingersOnScreen(id signage.ScreenID, item signage.Item) bool {
+	return slices.ContainsFunc(mo.lingersOn(item), func(v signage.Screen) bool { return v.ID == id })
+}
+
+// lingeringNote says which screens may still show an item, and what to do about it.
+func (pb *itemPages) lingeringNote(item signage.Item) {
+	if text := pb.monitor.lingeringText("editor.lingers", item); !text.Empty() {
+		pb.Caution(text)
+	}
+}
+
+// correctWithdrawalLine replaces the notice that an item is off the screens, while some may still show it.
+func (pb *itemPages) correctWithdrawalLine() {
+	key := pb.Page.Line.Text.Key
+	if key != "editor.done.withdraw" && key != "editor.done.withdraw_here" {
+		return
+	}
+	item, known := pb.office.signage.Item(pb.list.undo.item.Item)
+	if !known {
+		return
+	}
+	if text := pb.monitor.lingeringText("editor.done.withdraw_partly", item); !text.Empty() {
+		pb.Page.Line.Text = text
+	}
+}
