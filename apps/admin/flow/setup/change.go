@@ -22,7 +22,7 @@ type Change struct {
 
 // Changes lists the differences between two plans, in page order and in language lang.
 func Changes(old, new *plan.Plan, live Live, lang string) []Change {
-	c := comparison{old: old, new: new, live: live, lang: lang}
+	c := comparison{old: withFirstOffersWeight(old, new), new: new, live: live, lang: lang}
 	for _, p := range parts() {
 		for _, l := range p.lists {
 			c.compareList(p.id, l)

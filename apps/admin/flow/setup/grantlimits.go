@@ -24,6 +24,14 @@ func isScreenRole(p *plan.Plan, id plan.RoleID) bool {
 	return role.ByUnit()
 }
 
+// isComputerRole reports whether a role looks after the computers, and at most the screens besides. That right holds only
+// in the whole office, so a choice of departments would merely take it away.
+func isComputerRole(p *plan.Plan, id plan.RoleID) bool {
+	role, _ := p.Role(id)
+	isOtherRight := func(r plan.Right) bool { return r != plan.EditMachines && r != plan.EditDisplays }
+	return slices.Contains(role.Rights, plan.EditMachines) && !slices.ContainsFunc(role.Rights, isOtherRight)
+}
+
 func hasScreenRights(p *plan.Plan, id plan.RoleID) bool {
 	role, _ := p.Role(id)
 	return slices.ContainsFunc(role.Rights, plan.Right.ByUnit)
@@ -74,10 +82,10 @@ func withRole(p *plan.Plan, draft, stored plan.Grant, role plan.RoleID) plan.Gra
 }
 
 // carriedOver returns a grant of a role with those of another grant's limits that mean something for it. A new manager
-// is promised everything, and so keeps none.
+// is promised everything, and a technician all the computers, so they keep none.
 func carriedOver(p *plan.Plan, from plan.Grant, id plan.RoleID) plan.Grant {
 	g := plan.Grant{Role: id}
-	if id == plan.Manager {
+	if id == plan.Manager || isComputerRole(p, id) {
 		return g
 	}
 	role, _ := p.Role(id)
@@ -93,11 +101,11 @@ func carriedOver(p *plan.Plan, from plan.Grant, id plan.RoleID) plan.Grant {
 }
 
 // askingForLimit marks the limit that a grant lacks as unchosen, since it would otherwise hold everywhere. Nothing is
-// asked of a manager, nor where every answer means the same.
+// asked of a manager or a technician, nor where every answer means the same.
 func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
 	unitsMatter := len(p.Units) > 0 && hasScreenRights(p, g.Role)
 	switch {
-	case g.Role == plan.Manager, len(g.Departments) > 0: // nothing to ask
+	case g.Role == plan.Manager, isComputerRole(p, g.Role), len(g.Departments) > 0: // nothing to ask
 	case isScreenRole(p, g.Role):
 		if unitsMatter && len(g.Units) == 0 {
 			g.Units = []plan.UnitID{unchosen}

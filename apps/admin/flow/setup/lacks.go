@@ -131,10 +131,25 @@ func (pb *pageBuilder) lackNotes(path string) {
 	}
 }
 
+// adviceRow is a row of the review about something that neither holds the draft back nor turns residents away.
+func adviceRow(path string, name, why phrase.Text) page.Row {
+	return page.Row{ID: path, Glyph: "info", Text: name, Cells: []page.Cell{{Text: why, Tone: page.Strong}, {}, {}}}
+}
+
 // lackRows returns rows of the review that lead to incomplete items.
 func (m Model) lackRows() (rows []page.Row) {
+	hasWebRow := false
 	for _, l := range m.newLacks() {
-		rows = append(rows, m.warningRow(l.path, phrase.T("setup.lack_short."+l.what), ""))
+		why := phrase.T("setup.lack_short." + l.what)
+		switch {
+		case l.turnsAway:
+			rows = append(rows, m.warningRow(l.path, why, ""))
+		case l.what != "web":
+			rows = append(rows, adviceRow(l.path, m.nameAt(l.path), why))
+		case !hasWebRow: // one address serves all offers
+			hasWebRow = true
+			rows = append(rows, adviceRow(l.path, phrase.T("review.online_booking"), phrase.T("review.awaits_address")))
+		}
 	}
 	for _, l := range m.newInDraft(unprintable) {
 		rows = append(rows, m.warningRow(l.path, unprintableFault(l.what), ""))

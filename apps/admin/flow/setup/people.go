@@ -130,7 +130,8 @@ func grantFields(p *plan.Plan, i, j int) []field {
 	role.chooseWithBase = func(base, p *plan.Plan, id string) {
 		*grant(p) = withRole(p, *grant(p), storedGrant(base, p.People[i], j), plan.RoleID(id))
 	}
-	if !isScreenRole(p, g.Role) || len(g.Departments) > 0 {
+	needsDepartments := !isScreenRole(p, g.Role) && !isComputerRole(p, g.Role)
+	if needsDepartments || len(g.Departments) > 0 {
 		f.departments(grant)
 	}
 	needsUnits := isScreenRole(p, g.Role) && len(p.Units) > 0
@@ -196,7 +197,11 @@ func roleOptions(p *plan.Plan) (all []option) {
 		}
 	}
 	for _, r := range p.Roles {
-		all = append(all, option{id: string(r.ID), name: r.Name})
+		own := option{id: string(r.ID), name: r.Name}
+		if !isOwnRole(r) { // once the office has changed its rights, the description may be false
+			own.description = phrase.T("roledoes.it")
+		}
+		all = append(all, own)
 	}
 	return all
 }

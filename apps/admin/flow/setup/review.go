@@ -191,14 +191,6 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 
 // ownChangeReasons says why the program has changed something that nobody typed.
 func ownChangeReasons(old, new *plan.Plan) (all []phrase.Text) {
-	// Lowering the weight on a copy of the old plan shows whether the new weight is the program's doing.
-	lowered := *old
-	lowerBookedWeight(&lowered)
-	weight := lowered.Rules.WeightBooked
-	wasLowered := weight != old.Rules.WeightBooked && weight == new.Rules.WeightBooked
-	if wasLowered && len(new.Appointments) > 0 {
-		all = append(all, phrase.T("review.why_weight"))
-	}
 	isListed := func(r plan.Reason) bool { return slices.Contains(new.ParkReasons, r) }
 	if len(old.ParkReasons) == 0 && slices.ContainsFunc(defaultParkReasons(), isListed) {
 		all = append(all, phrase.T("review.why_reasons"))

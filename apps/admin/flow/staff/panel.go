@@ -116,6 +116,10 @@ func (pb *pageBuilder) pinButtons(one plan.Person) {
 		add(removeID, "staff.do_take", "cross", people.ClearPIN{Person: one.ID}, func() { pb.open(removing) })
 	}
 	pb.Actions("actions", buttons...)
+	lacksRight := pb.w.Who != "" && !pb.plan.MayEverywhere(pb.w.Who, plan.EditPeople)
+	if managers := pb.managerNames(); buttons[0].Off && lacksRight && len(managers) > 0 {
+		why = phrase.T("staff.who_gives", "Names", joinNames(managers))
+	}
 	if !why.Empty() {
 		pb.Add(page.Block{Kind: page.Quiet, ID: "why", Text: why})
 	}
