@@ -14,7 +14,9 @@ func firstHourScenes(t *testing.T) map[string]flow.Model {
 	bare := example()
 	bare.Appointments, bare.StatusAddress = nil, plan.PageToCome
 	scenes := map[string]flow.Model{
-		"review": openIn(bare, "appointments", press("add appointments"), pickIn("appointments[0].services", string(bare.Services[0].ID)), press("changes")),
+		"review":      openIn(bare, "appointments", press("add appointments"), pickIn("appointments[0].services", string(bare.Services[0].ID)), press("changes")),
+		"services":    open("services"),
+		"departments": open("departments"),
 	}
 
 	w := contenttest.Open(t, false)
