@@ -176,7 +176,7 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 		staff = answers.withIdleDesks(staff, id)
 	}
 	staff.stage = answers.stages.OfService(id)
-	staff.stop = answers.stopOf(id)
+	staff.stop = answers.stopOf(id, staff.isCalling || staff.onBreak)
 	staff.advice = readAdvice(answers.state, id, staff.stage)
 	if staff.advice.Cause == ClerkLeft { // nobody comes back after the break
 		staff.breaks = nil

@@ -21,12 +21,13 @@ type Stop struct {
 func (s Stop) IsNews() bool { return s.Delays || s.Reason.Main() != "" }
 
 // stopOf returns a service's stop. That of a clerk who has stepped away is told as a break, or as Advice.
-func (answers Answers) stopOf(id plan.ServiceID) Stop {
+// A break counts as staffed: its end says nothing of when a pause will be over.
+func (answers Answers) stopOf(id plan.ServiceID, isStaffed bool) Stop {
 	stop, stopped := answers.state.WithoutTickets(id, answers.at)
 	if !stopped || stop.Leaves || stop.ByDesks {
 		return Stop{}
 	}
-	delays := stop.MayDelay(answers.at) && answers.callers.Serve(id) && !isCalledAfter(answers.state, id, stop.Since)
+	delays := stop.MayDelay(answers.at) && isStaffed && !isCalledAfter(answers.state, id, stop.Since)
 	return Stop{On: true, Until: stop.Until, Reason: stop.Reason, Delays: delays}
 }
 
