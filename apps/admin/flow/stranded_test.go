@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/diary/session"
@@ -96,10 +95,15 @@ func TestTheDisplacedStayListedUntilMovedOrCancelled(t *testing.T) {
 func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
 	g := withAppointments(t)
 	g.press("hours")
-	g.write("span", "6-9:30")
+	g.write("day_hours", "6-9:30")
 	g.shows("This change affects the time or address of one appointment.")
-	g.shows("code " + phrase.InThrees(g.s.Bookings.Bookings[1].Code))
-	g.does("do")
+	g.does("apply_today")
+	g.shows("15.01.2027 10:00")
+	if entries := g.s.Queue.Plan.Calendar; len(entries) > 0 {
+		t.Fatalf("Enter has saved %+v, want the review first", entries)
+	}
+	g.does("apply")
+	g.press(string(section.Now))
 	g.shows("Ring one person")
 }
 

@@ -33,6 +33,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, simulationScenes())
 	maps.Copy(all, nowScenes())
 	maps.Copy(all, usualScenes())
+	maps.Copy(all, stopScenes())
 	maps.Copy(all, adviceScenes())
 	maps.Copy(all, backupScenes())
 	maps.Copy(all, figureScenes())

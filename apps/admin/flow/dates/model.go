@@ -57,6 +57,8 @@ type Model struct {
 	form   form
 	draft  draft // follows from the form
 
+	isForTodaysHours bool // see section.OpenEntry
+
 	reviewed change
 	outlook  outlook // of the reviewed change
 	callList displaced.Model
@@ -111,7 +113,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	case section.Open:
 		m.onOpen(msg.Item)
 	case section.OpenEntry:
-		m.openEntry(msg.Entry)
+		m.openFor(msg)
 	case displaced.Contacts:
 		m.callList = m.callList.WithContacts(msg)
 	case page.Left:

@@ -60,6 +60,9 @@ func (m Model) Page(w section.Window) page.Page {
 }
 
 func (m *Model) onInput(msg any) {
+	if m.form.what == "" { // that form is closed, and the next is an ordinary one
+		m.isForTodaysHours = false
+	}
 	typed, isTyped := msg.(page.Typed)
 	pb := m.build(isTyped)
 	m.form.editedField = typed.ID // empty for any input but typing
@@ -100,6 +103,7 @@ func (pb *pageBuilder) calendarPage() {
 		pb.doneToday()
 		return
 	}
+	pb.addEnterKey()
 	pb.FooterButton(pb.button("cancel", "dates.do_cancel", pb.closeForm), "")
 	pb.FooterButton(pb.Bind(page.Primary(reviewID, phrase.T("setup.do_changes"), ""), pb.reviewForm), applyKey)
 }

@@ -19,21 +19,19 @@ type actionKind string
 
 // The actions.
 const (
-	stopService      actionKind = "stop"
-	resumeService    actionKind = "resume"
-	closeDepartment  actionKind = "shut"
-	reopenDepartment actionKind = "reopen"
-	transferTicket   actionKind = "move"
-	moveToFront      actionKind = "front"
-	cancelTicket     actionKind = "cancel"
-	freeDesk         actionKind = "leave"
-	startHelp        actionKind = "help"
-	endHelp          actionKind = "help_over"
-	showMessage      actionKind = "message"
-	clearMessage     actionKind = "clear"
-	changeHours      actionKind = "hours"
-	closeDay         actionKind = "close"
-	openDay          actionKind = "open"
+	stopTickets    actionKind = "stop"
+	resumeTickets  actionKind = "resume"
+	transferTicket actionKind = "move"
+	moveToFront    actionKind = "front"
+	cancelTicket   actionKind = "cancel"
+	freeDesk       actionKind = "leave"
+	startHelp      actionKind = "help"
+	endHelp        actionKind = "help_over"
+	showMessage    actionKind = "message"
+	clearMessage   actionKind = "clear"
+	changeHours    actionKind = "hours"
+	closeDay       actionKind = "close"
+	openDay        actionKind = "open"
 )
 
 func (a actionKind) label() phrase.Text { return phrase.T("now.do." + string(a)) }
@@ -55,21 +53,19 @@ type decision struct {
 
 // decisions maps each action to the function that builds its decision.
 var decisions = map[actionKind]func(Model) decision{
-	stopService:      Model.stopDecision,
-	resumeService:    Model.resumeDecision,
-	closeDepartment:  Model.closeDepartmentDecision,
-	reopenDepartment: Model.reopenDepartmentDecision,
-	transferTicket:   Model.transferDecision,
-	moveToFront:      Model.frontDecision,
-	cancelTicket:     Model.cancelDecision,
-	freeDesk:         Model.freeDeskDecision,
-	startHelp:        Model.startHelpDecision,
-	endHelp:          Model.endHelpDecision,
-	showMessage:      Model.showMessageDecision,
-	clearMessage:     Model.clearMessageDecision,
-	changeHours:      Model.hoursDecision,
-	closeDay:         Model.closeDayDecision,
-	openDay:          Model.openDayDecision,
+	stopTickets:    Model.stopDecision,
+	resumeTickets:  Model.resumeDecision,
+	transferTicket: Model.transferDecision,
+	moveToFront:    Model.frontDecision,
+	cancelTicket:   Model.cancelDecision,
+	freeDesk:       Model.freeDeskDecision,
+	startHelp:      Model.startHelpDecision,
+	endHelp:        Model.endHelpDecision,
+	showMessage:    Model.showMessageDecision,
+	clearMessage:   Model.clearMessageDecision,
+	changeHours:    Model.hoursDecision,
+	closeDay:       Model.closeDayDecision,
+	openDay:        Model.openDayDecision,
 }
 
 // isPossible reports whether the state of the office allows an action: only an open day has hours to change.
@@ -182,6 +178,9 @@ func (m Model) displacedBy(d decision) []booking.Booking {
 		if save, isEntry := c.(queue.SaveEntry); isEntry {
 			return m.calendar.ByPlan(m.office.Queue.Plan.WithEntry(save.Entry), m.now)
 		}
+	}
+	if m.action == stopTickets { // a stop also turns away whoever is a little late
+		return m.calendar.ByCommands(d.commands, m.expectedSince())
 	}
 	return m.calendar.ByCommands(d.commands, m.now)
 }

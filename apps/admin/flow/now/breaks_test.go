@@ -14,7 +14,7 @@ func TestTodaysBreakAndAServicesOwn(t *testing.T) {
 	p.Hours.Week[time.Monday], _ = calendartext.ReadHours("8-12, 13-16")
 	p.Services[0].Hours[time.Monday], _ = calendartext.ReadHours("8-11, 12:30-16")
 	w.hear()
-	reschedule := func(hours string) { w.press(hoursID); w.write(spanID, hours); w.press(doID) }
+	reschedule := func(hours string) { w.setHoursByHand(); w.write(spanID, hours); w.press(doID) }
 	for _, c := range [][2]string{
 		{"8-12, 13-16", "08:00-11:00, 13:00-16:00"},
 		{"8-16", "08:00-11:00, 12:30-16:00"},

@@ -6,63 +6,49 @@ import (
 	"strconv"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// A stop ends only the tickets. A department that also stops serving is closed by an entry for today, from which
+// A stop ends only the tickets. A department or service that also stops serving is closed by an entry for today, from which
 // those who wait learn it.
-
-func (pb *pageBuilder) addCloseFields() {
-	pb.addStopFields()
-	if !pb.hasCalendar() {
-		return
-	}
-	if len(pb.shownStatus().waiting) == 0 && !pb.form.endsServing { // nobody waits, so there is nothing to ask
-		return
-	}
-	name := func(ends bool) phrase.Text {
-		if ends {
-			return phrase.T("now.waiting_unserved")
-		}
-		return phrase.T("now.waiting_served")
-	}
-	pb.Choice("serving", "now.field_waiting", builder.OneOf(pb.form.endsServing, setter(pb, &pb.form.endsServing), name, false, true))
-}
 
 func (m Model) newEntryID() plan.EntryID {
 	return plan.EntryID("closed-" + strconv.FormatInt(int64(m.now), 36) + "-" + itoa(m.office.Queue.Plan.CalendarVersion))
 }
 
-// closure returns the entry that closes the department for today.
+// closure returns the entry that closes the chosen services for today.
 func (m Model) closure() plan.CalendarEntry {
 	today, _ := m.today()
 	return plan.CalendarEntry{
 		What: plan.Closed,
 		When: calendar.Between(today, today),
-		Who:  plan.Subjects{Departments: []plan.DepartmentID{m.department}},
+		Who:  m.chosenSubjects(),
 	}
 }
 
-// withClosure makes a decision close the department by an entry.
+// withClosure makes a decision close the chosen services by an entry.
 func (m Model) withClosure(d decision) decision {
 	e := m.closure()
 	effect := phrase.T("now.effect.shut_unserved")
 	e.ID, e.Sentence = m.newEntryID(), m.sentence()
-	if m.until() > 0 && m.until() < m.departmentCloses() {
+	if m.until() > 0 && m.until() < m.chosenClose() {
 		e.During = calendar.Span{From: calendar.TimeOfDay(m.minuteOfDay(m.now)), To: calendar.TimeOfDay(m.minuteOfDay(m.until()))}
 		effect = phrase.T("now.effect.shut_held", "Time", m.clock(m.until()))
 	}
 	e.Cancels = m.dutiesDespite(e)
-	if m.hasDuration() {
-		d.effects = append(d.effects, effect)
-	}
+	d.effects = append(d.effects, effect)
 	version := m.office.Queue.Plan.CalendarVersion + 1 // the version that the entry gets when it is saved
 	d.commands = []office.Command{queue.SaveEntry{Entry: e}}
 	d.undo = []office.Command{queue.RemoveEntry{Entry: e.ID, Version: version}}
+	for _, stop := range m.chosenStops() {
+		if stop.Pause && !stop.ByDesks { // it would outlast the closure, and go on saying that appointments stand
+			d.commands = append(d.commands, queue.ResumeService{Service: stop.Service})
+			d.undo = slices.Insert(d.undo, 0, stopCommand(stop))
+		}
+	}
 	d.isInEffect = func(s *queue.State) bool {
 		stored, _ := s.Plan.Entry(e.ID)
 		return stored.Version == version
@@ -95,26 +81,24 @@ func (m Model) dutiesDespite(closure plan.CalendarEntry) (ids []plan.EntryID) {
 	})
 }
 
-// departmentCloses returns when the last of the department's services closes today.
-func (m Model) departmentCloses() (last queue.Moment) {
-	for _, s := range m.office.Queue.Plan.Services {
-		_, closes := m.office.Queue.HoursOf(s.ID)
-		if s.Department == m.department {
-			last = max(last, closes)
-		}
+// chosenClose returns when the last of the chosen services closes today.
+func (m Model) chosenClose() (last queue.Moment) {
+	for _, id := range m.chosenServices() {
+		_, closes := m.office.Queue.HoursOf(id)
+		last = max(last, closes)
 	}
 	return last
 }
 
-// closuresNow returns the entries that close the department now, and say nothing of others or of another day.
+// closuresNow returns the entries that close the chosen services now, and say nothing of others or of another day.
 func (m Model) closuresNow() (all []plan.CalendarEntry) {
 	own := m.closure()
 	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
 	for _, e := range m.planned.Entries() {
 		closesOnlyToday := e.What == own.What && e.When.Bounds() == own.When.Bounds()
-		isOfDepartment := reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
+		isOfChosen := reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
 		holdsNow := !e.During.Valid() || e.During.Holds(minute, minute+1)
-		if closesOnlyToday && isOfDepartment && holdsNow {
+		if closesOnlyToday && isOfChosen && holdsNow {
 			all = append(all, *e)
 		}
 	}

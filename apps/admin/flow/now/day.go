@@ -1,10 +1,8 @@
 package now
 
 import (
-	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office"
-	"okienko/office/calendar"
 	"okienko/office/queue"
 )
 
@@ -14,63 +12,6 @@ func (m Model) dayAction() actionKind {
 		return closeDay
 	}
 	return openDay
-}
-
-func (pb *pageBuilder) addHoursField() {
-	pb.Field("span", phrase.T("now.field_hours"), pb.form.hours, setter(pb, &pb.form.hours)).Hint = phrase.T("now.hours_how")
-}
-
-// hoursDecision returns the decision to change today's hours.
-func (m Model) hoursDecision() decision {
-	s := &m.office.Queue
-	before := s.Day.Span(m.cfg.Zone)
-	hours, ok := calendartext.ReadHours(m.form.hours)
-	change := queue.Rescheduled(&s.Plan, s.Day, hours, m.cfg.Zone)
-	d := decision{
-		addFields: (*pageBuilder).addHoursField,
-		commands:  []office.Command{change},
-		done:      phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
-		undo:      []office.Command{queue.ChangeHours(s.Day.Again())},
-		undone:    phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
-		isInEffect: func(s *queue.State) bool {
-			if s.Day.Amended != nil { // undoing would override a later entry
-				return false
-			}
-			// Break is the day's first break, and Later holds any after it.
-			hasSameBreaks := s.Day.Break == change.Break && s.Day.Later == change.Later
-			return hasSameBreaks && s.Day.Opens == change.Opens && s.Day.Closes == change.Closes
-		},
-	}
-	service, ownBreak, hasSecondBreak := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
-	switch {
-	case !ok || !hours.Valid():
-		d.fault = phrase.T("now.fault_hours")
-	case hours == before:
-		d.fault = phrase.T("now.fault_same_hours")
-	case hasSecondBreak && !m.hasCalendar():
-		d.fault = phrase.T("now.fault_two_breaks", "Name", m.serviceName(service), "Hours", calendartext.Hours(calendar.Span{From: ownBreak.From, To: ownBreak.To}))
-	default:
-		d.effects = m.hoursEffects(hours, change.Closes)
-	}
-	return d
-}
-
-// hoursEffects describes the effects of new hours: until when tickets are issued, and when the last
-// waiting resident will be served.
-func (m Model) hoursEffects(hours calendar.Span, closes queue.Moment) []phrase.Text {
-	effects := []phrase.Text{phrase.T("now.effect.hours", "Hours", calendartext.Hours(hours))}
-	if closes <= m.now {
-		effects = append(effects, phrase.T("now.effect.hours_over"))
-	}
-	n, last := 0, queue.Moment(0)
-	for _, w := range m.waits.tickets {
-		n++
-		last = max(last, w.Ends)
-	}
-	if n > 0 {
-		effects = append(effects, phrase.Plural("now.effect.hours_waiting", n, "Time", m.clock(last)))
-	}
-	return effects
 }
 
 // closeDayDecision returns the decision to close the business day.

@@ -34,15 +34,9 @@ func (pb *pageBuilder) helpButton(key string) screen.Item {
 	return pb.actionButton("help", startHelp, key)
 }
 
-// closeButton closes the department, or reopens it if staff have stopped all its services or closed it for today.
+// closeButton stops or resumes the department's tickets.
 func (pb *pageBuilder) closeButton(key string) screen.Item {
-	action := closeDepartment
-	running, stops := pb.splitByStop()
-	isAllStopped := len(running) == 0 && len(stops) > 0
-	if isAllStopped || pb.closuresNow() != nil {
-		action = reopenDepartment
-	}
-	return pb.actionButton("shut", action, key)
+	return pb.actionButton("shut", pb.ticketsAction(), key)
 }
 
 // headcount says how many wait, and how many of them have priority or an appointment.

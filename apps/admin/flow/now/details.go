@@ -70,7 +70,6 @@ func (pb *pageBuilder) servicePage() {
 		fact("now.head.waiting", phrase.Plural("common.people", pb.countWaiting(pb.service))),
 		fact("now.head.wait", pb.expectedWait(status, pb.service)),
 	}
-	action := stopService
 	if stop, stopped := pb.office.Queue.Stopped(pb.service, pb.now); stopped {
 		facts = append(facts, fact("now.fact_stopped", phrase.Words(pb.clock(stop.Since))), fact("now.fact_reason", pb.localized(stop.Reason)))
 		if desk, known := pb.office.Queue.Plan.Desk(stop.Desk); known {
@@ -79,9 +78,8 @@ func (pb *pageBuilder) servicePage() {
 		if stop.Pause && len(pb.office.Queue.Plan.OffersOf(pb.service)) > 0 {
 			facts = append(facts, fact("pause.fact_appointments", pb.keptAppointments()))
 		}
-		action = resumeService
 	}
-	pb.addDetails(pb.serviceTable(status, pb.service), phrase.Words(pb.serviceName(pb.service)), facts, pb.actionButton("stop", action, firstKey))
+	pb.addDetails(pb.serviceTable(status, pb.service), phrase.Words(pb.serviceName(pb.service)), facts, pb.actionButton("stop", pb.ticketsAction(), firstKey))
 }
 
 // keptAppointments says what becomes of the appointments of a paused service.

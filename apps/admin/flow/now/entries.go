@@ -89,10 +89,8 @@ func (m Model) longerEntry() (e plan.CalendarEntry, label string) {
 	e.Sentence = m.sentence()
 	label = "now.do_longer"
 	switch m.action {
-	case stopService:
-		e.What, e.Who.Services = plan.Closed, []plan.ServiceID{m.service}
-	case closeDepartment:
-		e.What, e.Who.Departments = plan.Closed, []plan.DepartmentID{m.department}
+	case stopTickets:
+		e.What, e.Who = plan.Closed, m.chosenSubjects()
 	case changeHours:
 		e.What, e.Who.Office = plan.OtherHours, true
 		if typed, ok := calendartext.ReadHours(m.form.hours); ok && typed != m.office.Queue.Day.Span(m.cfg.Zone) {

@@ -89,8 +89,8 @@ func TestQuickStepsLeadToTheCalendar(t *testing.T) {
 		want  plan.CalendarEntry
 	}{
 		{func(w *supervisor) { w.open("civil"); w.press(shutID) }, plan.CalendarEntry{What: plan.Closed, Who: civil, Sentence: why}},
-		{func(w *supervisor) { w.open("tax"); w.pick(servicesID, "tax"); w.press(stopID) },
-			plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"tax"}}, Sentence: why}},
+		{func(w *supervisor) { w.open("civil"); w.pick(servicesID, "passport"); w.press(stopID) },
+			plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"passport"}}, Sentence: why}},
 		{func(w *supervisor) { w.press(hoursID); w.write(spanID, "8-12") }, plan.CalendarEntry{What: plan.OtherHours, Who: office, Hours: calendar.Span{From: 480, To: 720}}},
 		{func(w *supervisor) { w.press(messageID) }, plan.CalendarEntry{What: plan.OnlySentence, Who: office, Sentence: why}},
 		{func(w *supervisor) { w.open("tax"); w.press(helpID); w.pick(helpersID, "civil") }, plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"d3"}}}},

@@ -21,7 +21,10 @@ type form struct {
 	hours    string            // today's opening hours, as typed
 	helper   plan.DepartmentID // the department that is to help the selected one
 
-	endsServing bool // a department that closes does not serve those who wait
+	// These describe a stop.
+	service      plan.ServiceID // or wholeDepartment
+	endsServing  bool           // those who wait are not served meanwhile
+	appointments fate
 
 	// These describe a transfer.
 	destinationKind destinationKind
@@ -31,14 +34,21 @@ type form struct {
 
 // The values of form.duration that are not lengths of time.
 const (
-	noDuration time.Duration = -1 // the user must choose, so a stray Enter does not stop a service
-	restOfDay  time.Duration = 0
+	noDuration      time.Duration = -1 // the user must choose, so a stray Enter does not stop a service
+	unknownDuration time.Duration = -2 // until tickets are resumed, or the day ends
+	restOfDay       time.Duration = 0
 )
+
+func usualDurations() []time.Duration {
+	return []time.Duration{15 * time.Minute, 30 * time.Minute, time.Hour, restOfDay}
+}
 
 // newForm returns the initial form of an action.
 func (m Model) newForm(a actionKind) form {
 	f := form{duration: noDuration, destinationKind: toService, where: queue.ByArrival}
 	switch a {
+	case stopTickets, resumeTickets:
+		f.service = m.shownService()
 	case changeHours:
 		f.hours = calendartext.Hours(m.office.Queue.Day.Span(m.cfg.Zone))
 	case showMessage:
@@ -57,43 +67,29 @@ func setter[T any](pb *pageBuilder, field *T) func(T) {
 	}
 }
 
-func (pb *pageBuilder) addDurationChoice() *page.Block {
+func (pb *pageBuilder) addDurationChoice(durations []time.Duration) *page.Block {
 	name := func(d time.Duration) phrase.Text {
-		if d == restOfDay {
+		switch d {
+		case restOfDay:
 			return phrase.T("now.until_today")
+		case unknownDuration:
+			return phrase.T("now.until_unknown")
 		}
 		return phrase.Plural("common.minutes", int(d.Minutes()))
 	}
-	options := builder.OneOf(pb.form.duration, setter(pb, &pb.form.duration), name, 15*time.Minute, 30*time.Minute, time.Hour, restOfDay)
+	options := builder.OneOf(pb.form.duration, setter(pb, &pb.form.duration), name, durations...)
 	return pb.Choice("until", "now.field_until", options)
 }
 
 // until returns the chosen end time, or 0 for the end of the day.
 func (m Model) until() queue.Moment {
-	if !m.hasDuration() || m.form.duration == restOfDay {
+	if m.form.duration <= 0 { // it is no length of time
 		return 0
 	}
 	return m.now.Add(m.form.duration)
 }
 
 func (m Model) hasDuration() bool { return m.form.duration != noDuration }
-
-// addStopFields asks for how long, and why, no tickets are issued.
-func (pb *pageBuilder) addStopFields() {
-	pb.Page.Focus = pb.addDurationChoice().ID
-	pb.addTextFields("now.field_reason")
-}
-
-// stopFault returns the validation error of the stop form, if any.
-func (m Model) stopFault() phrase.Text {
-	switch {
-	case !m.hasDuration():
-		return phrase.T("now.fault_until")
-	case isTooLong(m.form.text):
-		return phrase.T("now.fault_long")
-	}
-	return phrase.Text{}
-}
 
 // addTextFields adds the fields for a text shown to residents, one per language, each with its length.
 func (pb *pageBuilder) addTextFields(label string) {

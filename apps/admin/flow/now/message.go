@@ -53,7 +53,7 @@ func (pb *pageBuilder) addMessageFields() {
 		pb.Choice("hall", "now.field_hall", options)
 	}
 	pb.addTextFields("now.field_message")
-	pb.addDurationChoice()
+	pb.addDurationChoice(usualDurations())
 	if shown := pb.shownMessages(); len(shown) > 0 {
 		remove := pb.Button("clear", clearMessage.label(), func() { *pb.Model = pb.openForm(clearMessage) })
 		remove.Glyph, remove.Value = "cross", secondKey

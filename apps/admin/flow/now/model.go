@@ -104,7 +104,7 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 		m.advisor = m.advisor.withTrial(msg)
 	case section.Open:
 		if m.office != nil {
-			m = m.open(msg.Item)
+			return m.open(msg.Item)
 		}
 	case page.Typed, page.Chose, page.Picked, page.Opened, page.Pressed:
 		if m.office != nil {

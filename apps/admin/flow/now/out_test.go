@@ -8,17 +8,12 @@ import (
 )
 
 func TestResumingEndsBothStopsOfAService(t *testing.T) {
-	for name, decide := range map[string]func(Model) decision{"service": Model.resumeDecision, "department": Model.reopenDepartmentDecision} {
-		w := watch(t, "desk 3 finishes", "desk 3 is out until 15:00 without tickets", "stop tax")
-		w.m.department, w.m.service = "tax", "tax"
-		for _, c := range decide(w.m).commands {
-			if r := w.office.Do(c).Answer.Refusal; r != nil {
-				t.Fatalf("%s: %v", name, r)
-			}
-		}
-		if isStopped(w.queue(), "tax") {
-			t.Errorf("%s: the kiosk still gives no tickets", name)
-		}
+	w := watch(t, "desk 3 finishes", "desk 3 is out until 15:00 without tickets", "stop tax")
+	w.open("tax")
+	w.press(shutID)
+	w.press(doID)
+	if isStopped(w.queue(), "tax") {
+		t.Errorf("the kiosk still gives no tickets; the page says\n%s", w.pageText())
 	}
 }
 

@@ -75,7 +75,7 @@ func (pb *pageBuilder) backButton() screen.Item {
 
 // actionButton returns a button that opens the form of an action.
 func (pb *pageBuilder) actionButton(id string, a actionKind, key string) screen.Item {
-	b := pb.Button(id, a.label(), func() { *pb.Model = pb.openForm(a) })
+	b := pb.Button(id, a.label(), func() { *pb.Model, pb.intents = pb.begin(a) })
 	b = disabledBy(pb.whyForbiddenEverywhere(a), b)
 	b.Value = key
 	b.Off = b.Off || !pb.isPossible(a)

@@ -22,17 +22,17 @@ func (m Model) officeActions() map[string]actionKind {
 }
 
 // open shows what the search has found.
-func (m Model) open(item string) Model {
+func (m Model) open(item string) (Model, []Intent) {
 	if item == "" {
-		return m
+		return m, nil
 	}
 	m.nav.GoHome()
 	if id, found := strings.CutPrefix(item, departmentItem); found {
 		m = m.openDepartment(plan.DepartmentID(id))
 	} else if action, found := m.officeActions()[item]; found {
-		m = m.openForm(action)
+		return m.begin(action)
 	}
-	return m
+	return m, nil
 }
 
 // Hits returns what the search can find here.

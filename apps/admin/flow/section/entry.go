@@ -4,4 +4,7 @@ import "okienko/office/plan"
 
 // OpenEntry, as an intent, asks the window to show the calendar's form. If the plan has an entry with this ID, the
 // form changes that one. Otherwise it begins a new entry with whatever is filled in.
-type OpenEntry struct{ Entry plan.CalendarEntry }
+type OpenEntry struct {
+	Entry         plan.CalendarEntry
+	IsTodaysHours bool // the form begins at the hours, and Enter applies them
+}
