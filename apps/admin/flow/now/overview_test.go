@@ -86,7 +86,7 @@ func TestClosingADepartmentGoesOnAfterALateAnswer(t *testing.T) {
 	w.press(messageID)
 	w.write(textID+"pl", "Kasa")
 	w.tell(feed.Answered{Tag: first.Tag, Answer: w.office.Do(first.Command).Answer})
-	if w.wantText("Closed: Sprawy obywatelskie.", "4 of 140"); len(w.queue().Stops) != 2 {
+	if w.wantText("Stopped: Sprawy obywatelskie.", "4 of 140"); len(w.queue().Stops) != 2 {
 		t.Errorf("got stops %+v, want two", w.queue().Stops)
 	}
 }
