@@ -38,6 +38,12 @@ var decisionSentences = []sentence{
 	queueSentence("staff let "+aDepartment+" help "+aDepartment+"( no more)?", func(_ *Script, w []string) queue.Command {
 		return queue.OpenOverflow{Department: plan.DepartmentID(w[0]), Helps: plan.DepartmentID(w[1]), On: w[2] == ""}
 	}),
+	queueSentence("staff let "+aDepartment+" help "+aDepartment+" with "+aService+"( no more)?", func(_ *Script, w []string) queue.Command {
+		return queue.OpenOverflow{Department: plan.DepartmentID(w[0]), Helps: plan.DepartmentID(w[1]), Service: plan.ServiceID(w[2]), On: w[3] == ""}
+	}),
+	queueSentence(`staff end the help of desk (\d+) of `+aDepartment+" for "+aDepartment, func(_ *Script, w []string) queue.Command {
+		return queue.OpenOverflow{Desk: deskOf(w), Department: plan.DepartmentID(w[1]), Helps: plan.DepartmentID(w[2])}
+	}),
 	newSentence("who helps whom", (*Script).formatHelping),
 
 	queueSentence(aDesk+"is asked to open( no more)?", func(_ *Script, w []string) queue.Command {
@@ -191,7 +197,7 @@ func formatDecision(e queue.Event) string {
 	case queue.ServiceResumed:
 		return string(e.Service) + " resumed"
 	case queue.OverflowChanged:
-		return fmt.Sprintf("%s helps %s%s", e.Department, e.Helps, textIf(!e.On, " no more"))
+		return fmt.Sprintf("%s helps %s%s%s", e.Department, e.Helps, textIf(e.Service != "", " with "+string(e.Service)), textIf(!e.On, " no more"))
 	case queue.RequestChanged:
 		return fmt.Sprintf("request to %s: %s", formatDesk(e.Desk), firstNonEmpty(string(e.Fate), "withdrawn"))
 	case queue.BreakBegun:

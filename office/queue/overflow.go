@@ -1,12 +1,17 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // Overflow is help opened by staff: a department's desks also call another's tickets, regardless
-// of their wait.
+// of their wait. Two departments have one for all services, or one for each of some.
 type Overflow struct {
 	Department plan.DepartmentID `json:"department"`
 	Helps      plan.DepartmentID `json:"helps"`
+	Service    plan.ServiceID    `json:"service,omitempty"` // empty for all
 	Since      Moment            `json:"since"`
 }
 
@@ -16,6 +21,12 @@ type OpenOverflow struct {
 	Department plan.DepartmentID `json:"department"`
 	Helps      plan.DepartmentID `json:"helps"`
 	On         bool              `json:"on"`
+
+	// Service makes the command about one service. Help with single services adds up. It replaces help with all, and is
+	// replaced by it.
+	Service plan.ServiceID `json:"service,omitempty" level:"18"`
+	// Desk makes the command end the help that this desk's clerk has chosen. Only she can turn that on.
+	Desk plan.DeskID `json:"desk,omitempty" level:"18"`
 }
 
 // OverflowChanged reports that an overflow was opened or closed.
@@ -23,6 +34,7 @@ type OverflowChanged struct {
 	Department plan.DepartmentID `json:"department"`
 	Helps      plan.DepartmentID `json:"helps"`
 	On         bool              `json:"on"`
+	Service    plan.ServiceID    `json:"service,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -35,28 +47,72 @@ func (c OpenOverflow) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if r := s.checkDepartments(c.Department, c.Helps); r != nil {
 		return nil, r
 	}
-	helper, _ := s.Plan.Department(c.Department)
-	helped, _ := s.Plan.Department(c.Helps)
-	switch open := s.isOverflowOpen(c.Department, c.Helps); {
-	case helper.ID == helped.ID:
-		return nil, refuse(WrongRequest, "field", "helps")
-	case helper.Site != helped.Site:
-		return nil, refuse(OtherSite)
-	case c.On && !s.Plan.Heard(helper.ID, helped.ID):
-		return nil, refuse(NotHeard)
-	case !s.Day.Open:
-		return nil, refuse(DayIsClosed)
-	case c.On && open:
+	if c.Desk != "" {
+		return c.endChosenHelp(s)
+	}
+	if r := c.check(s); r != nil {
+		return nil, r
+	}
+	isSame := func(o Overflow) bool { return o.isBetween(c.Department, c.Helps) && o.Service == c.Service }
+	isReplaced := func(o Overflow) bool {
+		return o.isBetween(c.Department, c.Helps) && (o.Service == "" || c.Service == "")
+	}
+	isEnded := func(o Overflow) bool { return isSame(o) || c.Service == "" && o.isBetween(c.Department, c.Helps) }
+	switch {
+	case c.On && slices.ContainsFunc(s.Overflows, isSame):
 		return nil, nil
-	case !c.On && !open:
+	case c.On:
+		s.closeOverflows(isReplaced)
+		s.Overflows = append(s.Overflows, Overflow{Department: c.Department, Helps: c.Helps, Service: c.Service, Since: at})
+	case slices.ContainsFunc(s.Overflows, isEnded):
+		s.closeOverflows(isEnded)
+	default:
 		return nil, refuse(NotHelping)
 	}
-	if c.On {
-		s.Overflows = append(s.Overflows, Overflow{Department: c.Department, Helps: c.Helps, Since: at})
-	} else {
-		s.closeOverflow(c.Department, c.Helps)
+	return []Event{OverflowChanged{Department: c.Department, Helps: c.Helps, On: c.On, Service: c.Service}}, nil
+}
+
+func (c OpenOverflow) check(s *State) *Refusal {
+	helper, _ := s.Plan.Department(c.Department)
+	helped, _ := s.Plan.Department(c.Helps)
+	switch {
+	case helper.ID == helped.ID:
+		return refuse(WrongRequest, "field", "helps")
+	case c.Service != "" && !s.isServiceOf(c.Helps, c.Service):
+		return refuse(UnknownService, "service", string(c.Service))
+	case helper.Site != helped.Site:
+		return refuse(OtherSite)
+	case c.On && !s.Plan.Heard(helper.ID, helped.ID):
+		return refuse(NotHeard)
+	case !s.Day.Open:
+		return refuse(DayIsClosed)
 	}
-	return []Event{OverflowChanged(c)}, nil
+	return nil
+}
+
+func (c OpenOverflow) endChosenHelp(s *State) ([]Event, *Refusal) {
+	// The right is checked in c.Department, so the desk must be one of its own.
+	planned, _ := s.Plan.Desk(c.Desk)
+	if c.On || c.Service != "" || planned.Department != c.Department {
+		return nil, refuse(WrongRequest, "field", "desk")
+	}
+	d := s.desk(c.Desk)
+	if !slices.Contains(d.Helps, c.Helps) {
+		return nil, refuse(NotHelping)
+	}
+	var rest []plan.DepartmentID
+	for _, id := range d.Helps {
+		if id != c.Helps {
+			rest = append(rest, id)
+		}
+	}
+	d.Helps = rest
+	return []Event{DeskTodaySet{Desk: d.ID}}, nil
+}
+
+func (s *State) isServiceOf(department plan.DepartmentID, id plan.ServiceID) bool {
+	service, _ := s.Plan.Service(id)
+	return service.Department == department
 }
 
 // checkDepartments refuses departments that are not in the plan.
@@ -69,24 +125,39 @@ func (s *State) checkDepartments(ids ...plan.DepartmentID) *Refusal {
 	return nil
 }
 
-func (s *State) closeOverflow(department, helps plan.DepartmentID) {
+func (o Overflow) isBetween(helper, helped plan.DepartmentID) bool {
+	return o.Department == helper && o.Helps == helped
+}
+
+func (s *State) closeOverflows(matches func(Overflow) bool) {
 	var rest []Overflow
 	for _, o := range s.Overflows {
-		if o.Department != department || o.Helps != helps {
+		if !matches(o) {
 			rest = append(rest, o)
 		}
 	}
 	s.Overflows = rest
 }
 
-// isOverflowOpen reports whether staff let a department help another one.
-func (s *State) isOverflowOpen(department, helps plan.DepartmentID) bool {
+// OrderedHelp reports whether staff let a department help another one. It lists the services, in the plan's order, only
+// if the help is limited to some.
+func (s *State) OrderedHelp(helper, helped plan.DepartmentID) (only []plan.ServiceID, isOrdered bool) {
 	for _, o := range s.Overflows {
-		if o.Department == department && o.Helps == helps {
-			return true
+		if !o.isBetween(helper, helped) {
+			continue
 		}
+		if o.Service == "" {
+			return nil, true
+		}
+		only = append(only, o.Service)
 	}
-	return false
+	slices.SortFunc(only, func(a, b plan.ServiceID) int { return s.serviceIndex(a) - s.serviceIndex(b) })
+	return only, only != nil
+}
+
+// isOverflowOpen reports whether staff let a department help another one, with any service.
+func (s *State) isOverflowOpen(department, helps plan.DepartmentID) bool {
+	return slices.ContainsFunc(s.Overflows, func(o Overflow) bool { return o.isBetween(department, helps) })
 }
 
 // overflowsOf returns a department's overflows: the plan's, then any others opened by staff.
@@ -94,7 +165,8 @@ func (s *State) overflowsOf(id plan.DepartmentID) []plan.Help {
 	d, _ := s.Plan.Department(id)
 	helps := append([]plan.Help(nil), d.Helps...)
 	for _, o := range s.Overflows {
-		if o.Department == id && !d.MayHelp(o.Helps) {
+		isListed := func(h plan.Help) bool { return h.Department == o.Helps }
+		if o.Department == id && !slices.ContainsFunc(helps, isListed) {
 			helps = append(helps, plan.Help{Department: o.Helps})
 		}
 	}
@@ -114,10 +186,11 @@ func (s *State) HelpingNow(at Moment) []Helping {
 	all := s.Candidates()
 	var now []Helping
 	for _, d := range s.Plan.Departments {
-		helps := s.helps(d.ID, plan.Person{}, false)
-		for i, h := range s.overflowsOf(d.ID) {
-			if helps[i].Opened || helps[i].Needed(all, int64(at)) {
-				now = append(now, Helping{Department: d.ID, Helps: h.Department, Opened: helps[i].Opened})
+		for _, h := range s.overflowsOf(d.ID) {
+			isOpened := s.isOverflowOpen(d.ID, h.Department)
+			help := s.helpWith(h, nil, plan.Person{}, false)
+			if isOpened || help.Needed(all, int64(at)) {
+				now = append(now, Helping{Department: d.ID, Helps: h.Department, Opened: isOpened})
 			}
 		}
 	}

@@ -27,16 +27,15 @@ func (s *State) dropStateNotInPlan() {
 }
 
 // forgetOverflows closes overflows whose departments no longer exist, share a building or call
-// into the same halls.
+// into the same halls, and those whose service has left its department.
 func (s *State) forgetOverflows() {
-	for _, o := range s.Overflows {
+	s.closeOverflows(func(o Overflow) bool {
 		helper, helperKnown := s.Plan.Department(o.Department)
 		helped, helpedKnown := s.Plan.Department(o.Helps)
 		shareBuilding := helperKnown && helpedKnown && helper.Site == helped.Site
-		if !shareBuilding || !s.Plan.Heard(o.Department, o.Helps) {
-			s.closeOverflow(o.Department, o.Helps)
-		}
-	}
+		isServiceGone := o.Service != "" && !s.isServiceOf(o.Helps, o.Service)
+		return !shareBuilding || !s.Plan.Heard(o.Department, o.Helps) || isServiceGone
+	})
 }
 
 // forgetToday clears what staff set for one business day: breaks, overflows, and stops and

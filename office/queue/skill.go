@@ -69,17 +69,38 @@ func (s *State) helps(id plan.DepartmentID, person plan.Person, isInPlan bool, c
 			all = append(all, plan.Help{Department: other})
 		}
 	}
+	var limited []order.Help
 	for _, h := range all {
-		isOpened := s.isOverflowOpen(id, h.Department) || slices.Contains(chosen, h.Department)
-		help := order.Help{Weights: make([]int64, len(s.Plan.Services)), After: minutes(h.After).Milliseconds(), Opened: isOpened}
-		for i, service := range s.Plan.Services {
-			if service.Department == h.Department && (!isInPlan || person.MayServe(service.ID)) {
-				help.Weights[i] = weightPercent(person.Weights, service.ID)
+		only, isOrdered := s.OrderedHelp(id, h.Department)
+		isChosen := slices.Contains(chosen, h.Department)
+		if only != nil && !isChosen {
+			help := s.helpWith(h, only, person, isInPlan)
+			help.Opened = true
+			limited = append(limited, help)
+			// The other services are helped only if the plan says so, and after its wait.
+			if own, _ := s.Plan.Department(id); own.MayHelp(h.Department) {
+				helps = append(helps, s.helpWith(h, nil, person, isInPlan))
 			}
+			continue
 		}
+		help := s.helpWith(h, nil, person, isInPlan)
+		help.Opened = isOrdered || isChosen
 		helps = append(helps, help)
 	}
-	return helps
+	return append(helps, limited...)
+}
+
+// helpWith returns help that is not opened. It covers only some services of the department, or all if only is nil.
+func (s *State) helpWith(h plan.Help, only []plan.ServiceID, person plan.Person, isInPlan bool) order.Help {
+	help := order.Help{Weights: make([]int64, len(s.Plan.Services)), After: minutes(h.After).Milliseconds()}
+	for i := range s.Plan.Services {
+		service := &s.Plan.Services[i]
+		isCovered := service.Department == h.Department && (only == nil || slices.Contains(only, service.ID))
+		if isCovered && (!isInPlan || person.MayServe(service.ID)) {
+			help.Weights[i] = weightPercent(person.Weights, service.ID)
+		}
+	}
+	return help
 }
 
 // Serves reports whether a desk currently serves a service, considering the plan, its clerk and
@@ -150,7 +171,10 @@ func (s *State) Served(id plan.ServiceID) bool {
 		return true
 	}
 	service, _ := s.Plan.Service(id)
-	return slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return s.isOverflowOpen(d.Department, service.Department) })
+	return slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool {
+		only, isOrdered := s.OrderedHelp(d.Department, service.Department)
+		return isOrdered && (only == nil || slices.Contains(only, id))
+	})
 }
 
 // mayCall reports whether a desk's clerk may pick a ticket manually.

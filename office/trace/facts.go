@@ -65,12 +65,20 @@ func formatUntil(m queue.Moment) string {
 	return formatMoment(m)
 }
 
-func overflowFacts(o Office, d, helps plan.DepartmentID) []Fact {
-	f := Fact{About: "department/" + string(d) + "/helps/" + string(helps)}
-	for _, v := range o.Queue.Overflows {
-		if v.Department == d && v.Helps == helps {
-			f.Value = formatFlag(true)
-		}
+func overflowFacts(o Office, c queue.OpenOverflow) []Fact {
+	if c.Desk != "" {
+		return deskTodayFacts(o, queue.SetDeskToday{Desk: c.Desk})
+	}
+	f := Fact{About: "department/" + string(c.Department) + "/helps/" + string(c.Helps)}
+	only, isOrdered := o.Queue.OrderedHelp(c.Department, c.Helps)
+	var names []string
+	for _, id := range only {
+		service, _ := o.Queue.Plan.Service(id)
+		names = append(names, service.Name.Main())
+	}
+	f.Value = strings.Join(names, ", ")
+	if isOrdered && only == nil {
+		f.Value = formatFlag(true)
 	}
 	return []Fact{f}
 }

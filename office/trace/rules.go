@@ -105,7 +105,7 @@ var rules = []Rule{
 	ifChanged(func(o Office, _ queue.ChangeHours) []Fact { return dayFacts(o) }),
 	ifChanged(func(o Office, c queue.StopService) []Fact { return stopFacts(o, c.Service) }),
 	ifChanged(func(o Office, c queue.ResumeService) []Fact { return stopFacts(o, c.Service) }),
-	ifChanged(func(o Office, c queue.OpenOverflow) []Fact { return overflowFacts(o, c.Department, c.Helps) }),
+	ifChanged(overflowFacts),
 	ifChanged(func(o Office, c queue.AskDesk) []Fact { return requestFacts(o, c.Desk, c.Withdraw) }), noEntry[queue.RequestShown](ownRecord),
 	ifChanged(func(o Office, c queue.AnswerRequest) []Fact { return requestFacts(o, c.Desk, false) }),
 	ifChanged(func(o Office, c queue.BeginBreak) []Fact { return breakFacts(o, c.Desk) }),
