@@ -2,17 +2,18 @@ package station
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/office/order"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // AssignedHelp is help for another department that the clerk cannot end: it began by itself, or was ordered in Management.
 type AssignedHelp struct {
 	Department plan.DepartmentID
 	IsOrdered  bool
+	IsLimited  bool             // it was ordered for only some services
 	Services   []plan.ServiceID // those that it adds to the desk's own
 	Reason     phrase.Text      // a sentence that names the department
 }
@@ -33,16 +34,24 @@ func (s *Station) AssignedHelps() (all []AssignedHelp) {
 		return shift.MayCall(waiting, &order.Candidate{Service: service}, int64(s.Now))
 	}
 	for _, other := range s.Office.Plan.Departments {
-		help := AssignedHelp{Department: other.ID, IsOrdered: s.isHelpOrdered(own.ID, other.ID)}
+		only, isOrdered := s.Office.OrderedHelp(own.ID, other.ID)
+		help := AssignedHelp{Department: other.ID, IsOrdered: isOrdered, IsLimited: only != nil}
 		name := other.Brief().In(s.Lang)
-		rule := slices.IndexFunc(own.Helps, func(h plan.Help) bool { return h.Department == other.ID })
-		switch {
-		case help.IsOrdered:
+		if isOrdered {
 			help.Services = s.addedServices(&shift, other.ID, shift.MayHelp)
 			help.Reason = phrase.T("deskqueue.help_ordered", "Department", name)
-		case rule >= 0:
-			help.Services = s.addedServices(&shift, other.ID, isNeeded)
-			help.Reason = phrase.Plural("deskqueue.help_by_wait", own.Helps[rule].After, "Department", name)
+		}
+		if help.IsLimited {
+			help.Services = slices.DeleteFunc(help.Services, func(id plan.ServiceID) bool { return !slices.Contains(only, id) })
+			help.Reason = phrase.T("deskqueue.help_ordered", "Department", name+" ("+s.serviceNames(help.Services)+")")
+		}
+		// A long wait can add to what was ordered. It then explains all that she calls there.
+		if rule := slices.IndexFunc(own.Helps, func(h plan.Help) bool { return h.Department == other.ID }); rule >= 0 {
+			needed := s.addedServices(&shift, other.ID, isNeeded)
+			if len(needed) > len(help.Services) {
+				reason := phrase.Plural("deskqueue.help_by_wait", own.Helps[rule].After, "Department", name)
+				help = AssignedHelp{Department: other.ID, Services: needed, Reason: reason}
+			}
 		}
 		if len(help.Services) > 0 {
 			all = append(all, help)
@@ -51,8 +60,13 @@ func (s *Station) AssignedHelps() (all []AssignedHelp) {
 	return all
 }
 
-func (s *Station) isHelpOrdered(helper, helped plan.DepartmentID) bool {
-	return slices.ContainsFunc(s.Office.Overflows, func(o queue.Overflow) bool { return o.Department == helper && o.Helps == helped })
+func (s *Station) serviceNames(ids []plan.ServiceID) string {
+	var names []string
+	for _, id := range ids {
+		service, _ := s.Office.Plan.Service(id)
+		names = append(names, service.Name.In(s.Lang))
+	}
+	return strings.Join(names, ", ")
 }
 
 // addedServices returns a department's services that the shift calls only as help. calls takes a service's index in the plan.

@@ -49,6 +49,9 @@ func helpOptions(w part.Window) []builder.Option {
 		isChosen := slices.Contains(inputOf(w).Helps, id)
 		at := slices.IndexFunc(assigned, func(h station.AssignedHelp) bool { return h.Department == id })
 		isAssigned := at >= 0
+		if isAssigned && assigned[at].IsLimited && !isChosen {
+			name = i18n.Say(w.Lang, phrase.T("staffnow.some_services", "Department", name))
+		}
 		return builder.Option{ID: string(id), Label: phrase.Words(name), On: isChosen || isAssigned, Choose: func() {
 			if !isAssigned {
 				chooseHelp(w, id, !isChosen)
@@ -77,7 +80,7 @@ func chooseHelp(w part.Window, id plan.DepartmentID, on bool) {
 }
 
 // addHelpReasons explains the help that she has not chosen. Its box is ticked already, so a button lets her make
-// help her own that would end with the long wait.
+// help her own that would end with the long wait, or that covers only some services.
 func addHelpReasons(w part.Window, f *part.Form) {
 	helpable := w.Office.HelpableAt(w.Seat.Desk)
 	for _, help := range w.AssignedHelps() {
@@ -86,8 +89,13 @@ func addHelpReasons(w part.Window, f *part.Form) {
 			continue
 		}
 		note := page.Block{Kind: page.Note, ID: "why/" + string(id), Weight: page.Info, Text: help.Reason}
-		if !help.IsOrdered && slices.Contains(helpable, id) {
-			note.Items = append(note.Items, f.Button("keep/"+string(id), phrase.T("deskqueue.keep_helping"), func() {
+		label := phrase.T("deskqueue.keep_helping")
+		if help.IsLimited {
+			label = phrase.T("staffnow.help_with_all")
+		}
+		isOrderedForAll := help.IsOrdered && !help.IsLimited
+		if !isOrderedForAll && slices.Contains(helpable, id) {
+			note.Items = append(note.Items, f.Button("keep/"+string(id), label, func() {
 				chooseHelp(w, id, true)
 				focusOnHelp(w, id) // the button goes
 			}))
