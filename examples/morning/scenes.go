@@ -238,7 +238,7 @@ func (m *morning) showNoWarning(ctx context.Context) error {
 
 func (m *morning) showManagerPages(ctx context.Context) error {
 	for _, tab := range []struct{ key, name, shows string }{
-		{"F3", "manager-now", "now.head.trend"}, {"F4", "manager-figures", "figures.topic.summary"}, {"F6", "manager-computers", "admin.do_add"},
+		{"F3", "manager-now", "now.head.who"}, {"F4", "manager-figures", "figures.topic.summary"}, {"F6", "manager-computers", "admin.do_add"},
 	} {
 		if err := m.manager.Key(ctx, tab.key); err != nil {
 			return err

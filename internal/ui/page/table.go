@@ -20,7 +20,6 @@ type Cell struct {
 	Text  phrase.Text
 	Order int64 // sorts before Text does: for numbers, times and states
 	Tone  Tone
-	Trend []int // drawn as a small line
 }
 
 // Tone is how a cell stands out. Colour must not be the only cue, so the cell's text has to say it too.

@@ -27,7 +27,7 @@ func BenchmarkManager(b *testing.B) {
 			m, err := o.ManagersMachine()
 			o.check(err)
 			d, _ := o.window("admin", m, 1366, 768, nil)
-			o.check(d.Shows(o.ctx, "manager", label.Of("now.head.trend")))
+			o.check(d.Shows(o.ctx, "manager", label.Of("now.head.who")))
 			o.manage(d).report(b)
 		})
 	}

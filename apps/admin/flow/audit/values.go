@@ -114,6 +114,8 @@ func (m Model) generatedText(about string, words []string) phrase.Text {
 		generated = 0
 	case kind == "desk" && (what == "also_calls" || what == "room_today"):
 		generated = 0
+	case kind == "department" && len(words) > 1: // the names of the services that it helps with
+		generated = 0
 	case kind == "hall" && what == "message":
 		generated, hasEnd = 0, true
 	case kind == "service" && what == "stopped", kind == "desk" && what == "no_tickets":

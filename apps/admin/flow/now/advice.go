@@ -111,15 +111,14 @@ func (m Model) shortNameOf(id plan.DepartmentID) string {
 
 // moveDecision returns the decision that carries out a move.
 func (m Model) moveDecision(move forecast.Move) decision {
-	// The decisions about help read the form, so it is filled in, in this copy of the model only.
-	m.form.helper, m.department = move.Department, move.Helps
+	pair := helpPair{helper: move.Department, helped: move.Helps}
 	switch {
 	case move.Desk != "": // no notice is needed, since the overview reports the request
 		return decision{commands: []office.Command{queue.AskDesk{Desk: move.Desk}}}
 	case move.Ends:
-		return m.endHelpDecision()
+		return m.endHelpDecision(pair, nil)
 	}
-	return decision{commands: m.overflowCommands(true)} // the overview reports it, with a button to end it
+	return decision{commands: pair.commands(nil, nil)} // the overview reports it, with a button to end it
 }
 
 // adviceAndButton returns the advice with its reason, and the button that follows it.

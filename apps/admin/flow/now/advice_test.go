@@ -118,7 +118,7 @@ func TestOneClickTurnsHelpOnAndOff(t *testing.T) {
 	w.happens(queue.AdoptPlan{Plan: marked})
 	w.reads("“Kasa” can help.\nThat would save about")
 	w.press(followID)
-	w.reads("“Kasa” is helping “Sprawy obywatelskie” today")
+	w.reads("“Kasa” is helping “Sprawy obywatelskie”. Ordered")
 	w.press("end_help:cash/civil")
 	if len(w.sent) != 2 || len(w.queue().Overflows) != 0 {
 		t.Errorf("got commands %v and overflows %v, want two commands and no overflow", w.sent, w.queue().Overflows)

@@ -13,15 +13,15 @@ import (
 // CardsID is the overview's block of cards. A card's ID is the entry that says more.
 const CardsID = "cards"
 
-// todayBlocks shows today beside a usual day, and who is working. It keeps its place while the figures are on their way.
+// todayBlocks shows today beside a usual day. It keeps its place while the figures are on their way.
 func (pb *pageBuilder) todayBlocks() []page.Block {
 	switch _, hasBegun := pb.today(); {
 	case !hasBegun:
 		return nil
 	case !pb.maySeeFigures():
-		return []page.Block{pb.clerkTable(), {Kind: page.Quiet, Text: phrase.T("now.figures.no_right")}}
+		return []page.Block{{Kind: page.Quiet, Text: phrase.T("now.figures.no_right")}}
 	}
-	return []page.Block{{Kind: page.Stats, ID: CardsID, Rows: pb.cards()}, pb.ticketsByHour(), pb.clerkTable()}
+	return []page.Block{{Kind: page.Stats, ID: CardsID, Rows: pb.cards()}, pb.ticketsByHour()}
 }
 
 func (m Model) minuteOfDay(at queue.Moment) int {
@@ -43,7 +43,7 @@ func (m Model) chartHours() (first, last int) {
 
 func (m Model) ticketsByHour() page.Block {
 	f := m.figures
-	b := page.Block{Kind: page.Chart, ID: "by_hour", Half: true, Text: phrase.T("now.figures.by_hour")}
+	b := page.Block{Kind: page.Chart, ID: "by_hour", Text: phrase.T("now.figures.by_hour")}
 	today := screen.Series{Name: phrase.T("now.figures.today")}
 	usual := screen.Series{Name: phrase.T("now.figures.usual")}
 	first, last := m.chartHours()

@@ -38,10 +38,10 @@ func TestTheManagerIsToldAsTimePasses(t *testing.T) {
 func TestADeskThatIsAway(t *testing.T) {
 	w := quiet(t, "kiosk issues tax;at 9:42;desk 3 reports Ewa away")
 	w.wantConcern(true)
-	w.wantRow(clerksID, "d3", "Ewa|does not answer")
+	w.wantRow(departmentsID, "tax", "0 of 1 · Ewa (does not answer)")
 	w.happens("desk 3 reports Ewa here")
 	w.wantConcern(false)
-	w.wantRow(clerksID, "d3", "Ewa|free")
+	w.wantRow(departmentsID, "tax", "1 of 1 · Ewa")
 }
 
 func TestOrdinaryWorkNeedsNoAttention(t *testing.T) {

@@ -1,12 +1,66 @@
 package now
 
 import (
+	"slices"
+	"strings"
+
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
+
+// helpPair names a department that helps, and the one that it helps.
+type helpPair struct{ helper, helped plan.DepartmentID }
+
+func (pb *pageBuilder) addHelpFields() {
+	pb.addHelpedServicesField()
+	pb.addHelperField()
+}
+
+// addHelpedServicesField lets the help be limited to some services, if there is a choice.
+func (pb *pageBuilder) addHelpedServicesField() {
+	var options []builder.Option
+	for _, service := range pb.office.Queue.Plan.Services {
+		if service.Department != pb.department {
+			continue
+		}
+		options = append(options, builder.Option{
+			ID: string(service.ID), Label: pb.localized(service.Name), On: slices.Contains(pb.form.helpedServices, service.ID),
+			Choose: func() { pb.toggleHelpedService(service.ID) },
+		})
+	}
+	if len(options) < 2 || !pb.hasLevelFor(queue.OpenOverflow{Service: plan.ServiceID(options[0].ID)}) {
+		return
+	}
+	b := pb.Select("helped_services", "staffnow.field_services", options)
+	b.Ticks, b.Empty = true, phrase.T("staffnow.all_services")
+}
+
+func (m Model) hasLevelFor(c office.Command) bool { return m.office.Queue.AtLevel(office.Needs(c)) }
+
+func (pb *pageBuilder) toggleHelpedService(id plan.ServiceID) {
+	ticked := slices.Clone(pb.form.helpedServices)
+	if i := slices.Index(ticked, id); i >= 0 {
+		ticked = slices.Delete(ticked, i, i+1)
+	} else {
+		ticked = append(ticked, id)
+	}
+	pb.form.helpedServices = ticked
+	pb.nav.Clear()
+}
+
+// tickedServices returns the services that the form limits the help to, in the plan's order, or nil for all.
+func (m Model) tickedServices() (only []plan.ServiceID) {
+	for _, service := range m.office.Queue.Plan.Services {
+		if service.Department == m.department && slices.Contains(m.form.helpedServices, service.ID) {
+			only = append(only, service.ID)
+		}
+	}
+	return only
+}
 
 // addHelperField lists the departments that can help the current one or already do.
 func (pb *pageBuilder) addHelperField() {
@@ -21,7 +75,7 @@ func (pb *pageBuilder) addHelperField() {
 		b.Off, b.Hint = true, phrase.T("now.helpers_none")
 	}
 	pb.Page.Focus = b.ID
-	onPick(pb, b.ID, pb.chooseHelper)
+	onPick(pb, b.ID, setter(pb, &pb.form.helper))
 }
 
 // helperRow returns the row of a possible helper, disabled with a reason if it cannot help.
@@ -69,44 +123,89 @@ func (m Model) helpsNow(id plan.DepartmentID, helps []queue.Helping) (isHelping,
 	return false, false
 }
 
-// chooseHelper turns the form to starting a department's help, or to ending it if staff started it.
-func (pb *pageBuilder) chooseHelper(id plan.DepartmentID) {
-	pb.form.helper, pb.action = id, startHelp
-	if _, byStaff := pb.helpsNow(id, pb.office.Queue.HelpingNow(pb.now)); byStaff {
-		pb.action = endHelp
+func (m Model) helpArgs(pair helpPair) []string {
+	return []string{"Helper", m.shortNameOf(pair.helper), "Helped", m.shortNameOf(pair.helped)}
+}
+
+func (m Model) serviceNames(ids []plan.ServiceID) string {
+	return strings.Join(builder.Map(ids, m.serviceName), ", ")
+}
+
+// command turns the help with one service on or off, or that with all if the service is empty.
+func (pair helpPair) command(service plan.ServiceID, on bool) office.Command {
+	return queue.OpenOverflow{Department: pair.helper, Helps: pair.helped, Service: service, On: on}
+}
+
+// commands turn help on with only some services, or with all if there are none. They end it with the others of before.
+func (pair helpPair) commands(only, before []plan.ServiceID) (all []office.Command) {
+	if only == nil {
+		return []office.Command{pair.command("", true)}
 	}
-	pb.nav.Clear()
+	for _, id := range only {
+		all = append(all, pair.command(id, true))
+	}
+	for _, id := range before {
+		if !slices.Contains(only, id) {
+			all = append(all, pair.command(id, false))
+		}
+	}
+	return all
 }
 
-func (m Model) helpArgs() []string {
-	helper, _ := m.office.Queue.Plan.Department(m.form.helper)
-	helped, _ := m.office.Queue.Plan.Department(m.department)
-	return []string{"Helper", m.shortName(helper), "Helped", m.shortName(helped)}
-}
-
-func (m Model) overflowCommands(on bool) []office.Command {
-	return []office.Command{queue.OpenOverflow{Department: m.form.helper, Helps: m.department, On: on}}
-}
-
-// startHelpDecision returns the decision to start overflow.
+// startHelpDecision returns the decision to order help, or to change the services of that which is ordered.
 func (m Model) startHelpDecision() decision {
+	d := decision{addFields: (*pageBuilder).addHelpFields}
 	if m.form.helper == "" {
-		return decision{addFields: (*pageBuilder).addHelperField, fault: phrase.T("now.fault_helper")}
+		d.fault = phrase.T("now.fault_helper")
+		return d
 	}
-	return decision{
-		addFields: (*pageBuilder).addHelperField,
-		effects:   []phrase.Text{phrase.T("now.effect.help", m.helpArgs()...), phrase.T("now.effect.help_until")},
-		commands:  m.overflowCommands(true), done: phrase.T("now.done.help", m.helpArgs()...),
-		undo: m.overflowCommands(false), undone: phrase.T("now.done.help_over", m.helpArgs()...),
+	pair := helpPair{helper: m.form.helper, helped: m.department}
+	args, only := m.helpArgs(pair), m.tickedServices()
+	before, wasOrdered := m.office.Queue.OrderedHelp(pair.helper, pair.helped)
+	d.commands = pair.commands(only, before)
+	if wasOrdered && slices.Equal(only, before) {
+		d.fault = phrase.T("staffnow.fault_same", args...)
+		return d
 	}
+	d.effects = []phrase.Text{phrase.T("now.effect.help", args...)}
+	if only != nil {
+		d.effects = append(d.effects, phrase.T("staffnow.only", "Services", m.serviceNames(only)))
+	}
+	d.done = phrase.T("now.done.help", args...)
+	d.undo, d.undone = []office.Command{pair.command("", false)}, phrase.T("now.done.help_over", args...)
+	if wasOrdered {
+		d.effects = append(d.effects, m.replacedHelpText(before))
+		d.undo, d.undone = pair.commands(before, only), phrase.T("staffnow.as_before", args...)
+	}
+	d.effects = append(d.effects, phrase.T("now.effect.help_until"))
+	return d
 }
 
-// endHelpDecision returns the decision to stop overflow.
-func (m Model) endHelpDecision() decision {
-	return decision{
-		addFields: (*pageBuilder).addHelperField,
-		effects:   []phrase.Text{phrase.T("now.effect.help_over", m.helpArgs()...)},
-		commands:  m.overflowCommands(false), done: phrase.T("now.done.help_over", m.helpArgs()...),
-		undo: m.overflowCommands(true), undone: phrase.T("now.done.help", m.helpArgs()...),
+func (m Model) replacedHelpText(before []plan.ServiceID) phrase.Text {
+	if before == nil {
+		return phrase.T("staffnow.replaces_all")
 	}
+	return phrase.T("staffnow.replaces_some", "Services", m.serviceNames(before))
+}
+
+// endHelpDecision returns the decision to end the ordered help, if there is any, and that which the clerks of some desks have chosen.
+func (m Model) endHelpDecision(pair helpPair, chosenAt []plan.DeskID) decision {
+	args := m.helpArgs(pair)
+	d := decision{done: phrase.T("now.done.help_over", args...), undone: phrase.T("now.done.help", args...)}
+	if m.helpsByItself(pair) {
+		d.done = phrase.T("staffnow.done_but_by_itself", args...)
+	}
+	if only, isOrdered := m.office.Queue.OrderedHelp(pair.helper, pair.helped); isOrdered {
+		d.commands, d.undo = []office.Command{pair.command("", false)}, pair.commands(only, nil)
+	}
+	for _, id := range chosenAt {
+		end := queue.OpenOverflow{Department: pair.helper, Helps: pair.helped, Desk: id}
+		if !m.hasLevelFor(end) {
+			d.done = phrase.T("staffnow.done_but_chosen", args...)
+			break
+		}
+		d.commands = append(d.commands, end)
+		d.undo = nil // only the clerk can choose it again
+	}
+	return d
 }

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office"
-	"okienko/office/forecast"
 	"okienko/office/queue"
 )
 
@@ -18,7 +17,7 @@ const (
 	requestEndedDuration = 5 * time.Minute
 )
 
-// measure is a step that the overview reports while it lasts: a request to a desk, help between departments, or a message.
+// measure is a step that the overview reports while it lasts: a request to a desk, a message, or help between departments.
 type measure struct {
 	id     string
 	weight page.Weight
@@ -27,20 +26,11 @@ type measure struct {
 	undo   decision    // has no commands if it cannot be taken back
 }
 
-// measures returns the requests to desks, the help that staff have turned on, and the halls' messages.
+// measures returns the requests to desks and the halls' messages.
 func (m Model) measures() (all []measure) {
 	for _, r := range m.office.Queue.Requests {
 		if m.now.Since(r.Over()) < requestEndedDuration {
 			all = append(all, m.requestMeasure(r))
-		}
-	}
-	for _, o := range m.office.Queue.Overflows {
-		if m.office.Queue.Day.Open {
-			all = append(all, measure{
-				id: "end_help:" + string(o.Department) + "/" + string(o.Helps), label: phrase.T("now.yes.help_over"),
-				text: phrase.T("advice.helping", "Helper", m.shortNameOf(o.Department), "Helped", m.shortNameOf(o.Helps)),
-				undo: m.moveDecision(forecast.Move{Department: o.Department, Helps: o.Helps, Ends: true}),
-			})
 		}
 	}
 	return append(all, m.messageMeasures()...)
@@ -70,10 +60,14 @@ func (m Model) requestMeasure(r queue.Request) measure {
 
 func (pb *pageBuilder) addMeasureNotes() {
 	for _, one := range pb.measures() {
-		note := pb.Add(page.Block{Kind: page.Note, ID: "note_" + one.id, Weight: one.weight, Text: one.text})
-		if one.undo.commands != nil {
-			undo := pb.Button(one.id, one.label, func() { pb.sendAtOnce(one.undo) })
-			note.Items = []screen.Item{disabledBy(pb.whyForbidden(one.undo), undo)}
-		}
+		pb.addMeasureNote(one)
+	}
+}
+
+func (pb *pageBuilder) addMeasureNote(one measure) {
+	note := pb.Add(page.Block{Kind: page.Note, ID: "note_" + one.id, Weight: one.weight, Text: one.text})
+	if one.undo.commands != nil {
+		undo := pb.Button(one.id, one.label, func() { pb.sendAtOnce(one.undo) })
+		note.Items = []screen.Item{disabledBy(pb.whyForbidden(one.undo), undo)}
 	}
 }

@@ -39,7 +39,9 @@ func (pb *pageBuilder) overviewPage() {
 	pb.AddAll(pb.entryNotes(isAboutQueues)...)
 	pb.addMeasureNotes()
 	pb.addAdviceNote() // It comes unasked, so it stands last: its button must not take the place of one that somebody aims at.
-	pb.Page.Bottom = pb.todayBlocks()
+	pb.UseColumn(&pb.Page.Bottom)
+	pb.addHelpNotes() // Help can begin and end by itself, so it stands below the table, whose rows must stay in place.
+	pb.AddAll(pb.todayBlocks()...)
 }
 
 // summary describes the office in one line.
@@ -72,8 +74,7 @@ func (pb *pageBuilder) addDepartmentTable() {
 			numberColumn("waiting"),
 			numberColumn("longest"),
 			column("wait"),
-			column("desks"),
-			extraColumn("trend"),
+			column("who"),
 		},
 		Items: []screen.Item{
 			pb.Button("show", phrase.T("now.do_show"), func() { pb.nav.Open(atDepartment) }),
@@ -84,7 +85,7 @@ func (pb *pageBuilder) addDepartmentTable() {
 }
 
 func (m Model) departmentRow(status departmentStatus) page.Row {
-	waiting, trend := len(status.waiting), m.trend(status)
+	waiting := len(status.waiting)
 	var longest page.Cell
 	if waiting > 0 {
 		longest = waitCell(status.longest, status.longestTone())
@@ -98,34 +99,9 @@ func (m Model) departmentRow(status departmentStatus) page.Row {
 			{Text: phrase.Words(itoa(waiting)), Order: int64(waiting)},
 			longest,
 			{Text: m.outlookText(status), Order: int64(status.medianWait), Tone: status.outlookTone()},
-			{Text: outOf(status.openDesks, status.desks), Order: int64(status.openDesks)},
-			{Trend: trend, Order: int64(waiting - trend[0])},
+			{Text: m.staffText(status), Order: int64(status.openDesks)},
 		},
 	}
-}
-
-// clerkTable lists the occupied desks of the whole office.
-func (pb *pageBuilder) clerkTable() page.Block {
-	b := page.Block{
-		Kind:    page.Table,
-		ID:      "clerks",
-		Half:    true,
-		Empty:   phrase.T("now.nobody_works"),
-		Columns: []page.Column{column("who"), column("does")},
-	}
-	for _, place := range pb.office.Queue.Plan.Desks {
-		if d, _ := pb.office.Queue.Desk(place.ID); d.Taken() {
-			b.Rows = append(b.Rows, pb.deskRow(place, pb.desk))
-		}
-	}
-	onPick(pb, b.ID, builder.Setter(&pb.desk))
-	builder.On(pb.Builder, b.ID, func(o page.Opened) {
-		if place, known := pb.office.Queue.Plan.Desk(plan.DeskID(o.Row)); known {
-			*pb.Model = pb.openDepartment(place.Department)
-			pb.openDesk(place.ID)
-		}
-	})
-	return b
 }
 
 func waitCell(d time.Duration, tone page.Tone) page.Cell {
@@ -136,4 +112,3 @@ func waitCell(d time.Duration, tone page.Tone) page.Cell {
 
 func column(head string) page.Column       { return page.Column{Head: phrase.T("now.head." + head)} }
 func numberColumn(head string) page.Column { return page.Column{Head: column(head).Head, Number: true} }
-func extraColumn(head string) page.Column  { return page.Column{Head: column(head).Head, Extra: true} }

@@ -1,7 +1,6 @@
 package now
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -32,9 +31,8 @@ func TestRealWaitsColourTheOverview(t *testing.T) {
 		t.Errorf("during a long visit: got %s, want a bad wait but no alarm that nobody calls", said)
 	}
 	w.happens("desk 1 finishes", "at 9:46")
-	r, said := w.row(departmentsID, "civil")
-	if want := []int{0, 0, 0, 1, 3, 3, 3, 3, 3, 2, 2, 2, 2}; strings.Contains(said, "nobody") || !slices.Equal(r.Cells[4].Trend, want) {
-		t.Errorf("between two visits: got %s with the trend %v, want no alarm and %v", said, r.Cells[4].Trend, want)
+	if _, said := w.row(departmentsID, "civil"); strings.Contains(said, "nobody") {
+		t.Errorf("between two visits: got %s, want no alarm", said)
 	}
 	w.open("civil")
 	w.wantRow(desksID, "d2", "Jan|break since 9:31")
@@ -164,17 +162,6 @@ func TestTheChartKeepsTicketsOutsideShortenedHours(t *testing.T) {
 		if sum != 8 {
 			t.Errorf("open %s, the chart shows %d of 8 tickets", hours, sum)
 		}
-	}
-}
-
-func TestTheOverviewSaysWhoIsWorking(t *testing.T) {
-	w := watch(t)
-	w.happens("at 9:31", "desk 2 takes a break")
-	w.wantRow(clerksID, "d2", "Jan|break since 9:31")
-	w.pick(departmentsID, "cash")
-	w.tell(page.Opened{ID: clerksID, Row: "d2"})
-	if r, _ := w.row(desksID, "d2"); !r.On {
-		t.Error("the clerk's desk is not selected")
 	}
 }
 

@@ -84,10 +84,10 @@ func services(n, on int) page.Page {
 }
 
 func overview() page.Page {
-	table := page.Block{Kind: page.Table, ID: "table", Rows: rows(5, -1), Columns: []page.Column{{Head: words("Department")}, {Head: words("Wait")}, {Head: words("Last hour")}}}
+	table := page.Block{Kind: page.Table, ID: "table", Rows: rows(5, -1), Columns: []page.Column{{Head: words("Department")}, {Head: words("Wait")}}}
 	heat := page.Block{Kind: page.Heat, Text: words("Busy hours"), Half: true, Sheet: page.SheetData{Heads: texts("", "8", "9", "10")}}
 	for i := range table.Rows {
-		table.Rows[i].Cells = []page.Cell{{Text: words("20–35 min"), Tone: page.Tone(i % 4)}, {Trend: []int{0, 1, i, i, 2 * i, 3}}}
+		table.Rows[i].Cells = []page.Cell{{Text: words("20–35 min"), Tone: page.Tone(i % 4)}}
 		heat.Sheet.Rows = append(heat.Sheet.Rows, page.SheetRow{Cells: []phrase.Cell{phrase.Word(words("Monday")), phrase.Count(i), phrase.Count(3 * i), {}}})
 	}
 	p := framing(table)

@@ -144,11 +144,6 @@ func (w *Window) spokenRow(t *table, i int) string {
 	cells := []string{row.Number, t.texts[i][0], row.Letter, w.say(row.Detail), w.spokenWarning(row)}
 	for c := 1; c < len(t.block.Columns); c++ {
 		text := t.texts[i][c]
-		if trend := cellOf(row, c).Trend; len(trend) > 0 {
-			from := strconv.Itoa(max(0, trend[0]))
-			to := strconv.Itoa(max(0, trend[len(trend)-1]))
-			text = join(" ", text, w.say(phrase.T("page.trend", "From", from, "To", to)))
-		}
 		if text != "" {
 			cells = append(cells, join(": ", w.say(t.block.Columns[c].Head), text))
 		}

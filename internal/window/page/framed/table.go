@@ -247,9 +247,6 @@ func (w *Window) tableRow(r rect, t *table, position int, spans []span, isLast, 
 			w.drawRowPrefix(&cell, row)
 			w.drawWarningIcon(&cell, row)
 		}
-		if trend := cellOf(row, s.column).Trend; len(trend) > 0 {
-			w.trend(cell.CutLeft(min(cell.W, trendWidth)).Inset(2, 7), trend)
-		}
 		cell.CutLeft(w.Text(cell, t.texts[i][s.column], w.cellStyle(t, i, s.column)) + smallGap)
 		if s.column == 0 && cell.W > margin {
 			w.Text(cell, w.say(row.Detail), smallStyle.In(w.Soft).Cuttable())
@@ -267,20 +264,6 @@ func (w *Window) explainCuts(r rect, since int) {
 		}
 	}
 	w.Explain(r, strings.Join(cut, "\n"))
-}
-
-// trend draws values as a small line. The scale reaches at least 4, so that a single person does not look like a
-// peak.
-func (w *Window) trend(r rect, values []int) {
-	top := float32(max(4, slices.Max(values)))
-	x := func(i int) float32 { return r.X + r.W*float32(i)/float32(len(values)-1) }
-	y := func(i int) float32 { return r.Bottom() - r.H*float32(max(0, values[i]))/top }
-	for from, to := 0, 1; to < len(values); to++ {
-		if to+1 == len(values) || values[to] != values[from] || values[to+1] != values[to] {
-			w.Line(x(from), y(from), x(to), y(to), 1.5, w.Action)
-			from = to
-		}
-	}
 }
 
 // filterableTable returns the table that the header's field narrows.

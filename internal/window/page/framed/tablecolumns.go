@@ -11,7 +11,6 @@ import (
 
 const (
 	columnGap           = 20 // has room for the arrow of the sort order
-	trendWidth          = 96
 	minCellWidth        = 64
 	minFirstColumnWidth = 130
 )
@@ -44,9 +43,6 @@ func (w *Window) measureColumns(t *table) []float32 {
 
 func (w *Window) cellWidth(t *table, r page.Row, row, column int) float32 {
 	width := w.Width(t.texts[row][column], w.cellStyle(t, row, column))
-	if len(cellOf(r, column).Trend) > 0 {
-		width += trendWidth
-	}
 	if column == 0 {
 		detail := w.Width(w.say(r.Detail), smallStyle)
 		width += w.rowPrefixWidth(r) + detail + min(detail, smallGap)
