@@ -28,7 +28,6 @@ const (
 	cancelTicket     actionKind = "cancel"
 	freeDesk         actionKind = "leave"
 	startHelp        actionKind = "help"
-	endHelp          actionKind = "help_over"
 	showMessage      actionKind = "message"
 	clearMessage     actionKind = "clear"
 	changeHours      actionKind = "hours"
@@ -64,7 +63,6 @@ var decisions = map[actionKind]func(Model) decision{
 	cancelTicket:     Model.cancelDecision,
 	freeDesk:         Model.freeDeskDecision,
 	startHelp:        Model.startHelpDecision,
-	endHelp:          Model.endHelpDecision,
 	showMessage:      Model.showMessageDecision,
 	clearMessage:     Model.clearMessageDecision,
 	changeHours:      Model.hoursDecision,

@@ -15,11 +15,12 @@ import (
 
 // form holds the input for an action.
 type form struct {
-	duration time.Duration     // of a stop or a message
-	hall     int               // index in Model.hallChoices
-	text     plan.Names        // to be read by residents
-	hours    string            // today's opening hours, as typed
-	helper   plan.DepartmentID // the department that is to help the selected one
+	duration       time.Duration     // of a stop or a message
+	hall           int               // index in Model.hallChoices
+	text           plan.Names        // to be read by residents
+	hours          string            // today's opening hours, as typed
+	helper         plan.DepartmentID // the department that is to help the selected one
+	helpedServices []plan.ServiceID  // those that it is to help with; none means all
 
 	endsServing bool // a department that closes does not serve those who wait
 

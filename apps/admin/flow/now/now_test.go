@@ -24,13 +24,13 @@ import (
 
 // The IDs of the controls that the tests use.
 const (
-	waitingID, desksID, clerksID, servicesID = "waiting", "desks", "clerks", "services"
-	backID, doID, undoID, clearID            = "back", "do", "undo", "clear"
-	helpID, shutID, stopID, leaveID          = "help", "shut", "stop", "leave"
-	sendID, frontID, cancelID                = "send", "front", "cancel"
-	followID, whyID, notNowID                = "follow", "why", "not_now"
-	toID, aimID, whereID, helpersID          = "to", "aim", "where", "helpers"
-	untilID, textID, spanID                  = "until", "text_", "span"
+	waitingID, desksID, servicesID  = "waiting", "desks", "services"
+	backID, doID, undoID, clearID   = "back", "do", "undo", "clear"
+	helpID, shutID, stopID, leaveID = "help", "shut", "stop", "leave"
+	sendID, frontID, cancelID       = "send", "front", "cancel"
+	followID, whyID, notNowID       = "follow", "why", "not_now"
+	toID, aimID, whereID, helpersID = "to", "aim", "where", "helpers"
+	untilID, textID, spanID         = "until", "text_", "span"
 )
 
 // supervisor is a user who monitors an office and intervenes.
