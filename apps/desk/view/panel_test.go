@@ -61,7 +61,7 @@ func newSampleForm(t *testing.T, width, height float32) *sampleForm {
 			{Kind: page.Field, ID: "note", Text: words("Note"), Value: "a"},
 		},
 		Buttons: []screen.Item{page.Button("copy", words("Copy"), ""), page.Primary(string(action.Accept), words("Save"), "")},
-		Menu:    []screen.Item{button(action.ShowContact, "Contact")},
+		Menu:    []screen.Item{button(action.ShowContact, "Contact"), button(action.RowTransfer, "Transfer")},
 	}}
 	f.Show(f.resting)
 	return f

@@ -32,8 +32,7 @@ func (w *Window) header(rest *rect) {
 	if hasFilter {
 		room -= minFilterWidth + smallGap
 	}
-	shown, menu := w.fitButtons(p.Header, room)
-	menu = append(menu, p.Menu...)
+	shown, menu := w.headerButtons(room)
 	if len(menu) > 0 {
 		more = r.CutRight(rowHeight)
 		r.CutRight(smallGap)
@@ -66,6 +65,23 @@ func (w *Window) header(rest *rect) {
 		w.iconButton(help, widgets.IconHelp, false, target{Key: ButtonKey(it.ID), Tip: w.tip(it), Stop: true, Press: func() { w.press(it.ID) }})
 	}
 	rest.CutTop(smallGap + 2)
+}
+
+// headerButtons divides the page's actions between the header and its menu; room is what the menu's button leaves.
+// The menu holds a single item only where the header has neither room for it nor a plain button to send along.
+func (w *Window) headerButtons(room float32) (shown, menu []screen.Item) {
+	p := w.page
+	all := slices.Concat(p.Header, p.Menu)
+	if len(p.Menu) <= 1 && w.buttonsWidth(all) <= room+rowHeight+smallGap {
+		return all, nil
+	}
+	shown, menu = w.fitButtons(p.Header, room)
+	plain := slices.IndexFunc(shown, func(it screen.Item) bool { return !it.Primary })
+	if len(menu)+len(p.Menu) == 1 && plain >= 0 {
+		menu = append(menu, shown[plain])
+		shown = slices.Delete(shown, plain, plain+1)
+	}
+	return shown, append(menu, p.Menu...)
 }
 
 // fitButtons splits items into those that fit the width and the rest. It removes them from the front, and the
@@ -113,12 +129,15 @@ func (w *Window) title(r *rect) {
 	r.CutLeft(w.Text(*r, title, t.In(w.Ink).Cuttable()) + pad)
 }
 
-// tabs draws the parts of a section, as one stop of Tab. A rare one stands among them while it is shown.
+// tabs draws the parts of a section, as one stop of Tab. A rare one stands among them while it is shown, or if it is
+// the only one.
 func (w *Window) tabs(rest *rect) {
 	const spacing = 22
 	all, hasMore := w.page.Tabs, len(w.page.More) > 0
-	if i := slices.IndexFunc(w.page.More, func(it screen.Item) bool { return it.On }); i >= 0 {
-		all, hasMore = append(slices.Clip(all), w.page.More[i]), len(w.page.More) > 1
+	if len(w.page.More) == 1 {
+		all, hasMore = w.page.AllTabs(), false
+	} else if i := slices.IndexFunc(w.page.More, func(it screen.Item) bool { return it.On }); i >= 0 {
+		all = append(slices.Clip(all), w.page.More[i])
 	}
 	if len(all) == 0 {
 		return

@@ -46,8 +46,19 @@ func (w *Window) onShortcut(key string) {
 	case "Ctrl+" + surface.PageUp:
 		w.nextTab(-1)
 	case "Shift+F10", "Menu":
-		w.openPopup(MenuKey)
+		w.openMenu()
 	}
+}
+
+// openMenu opens the page's menu, or goes to the button that stands in place of a menu of one.
+func (w *Window) openMenu() {
+	isDrawn := slices.ContainsFunc(w.Marks(), func(m surface.Mark) bool { return m.Key == MenuKey })
+	if !isDrawn && len(w.page.Menu) == 1 {
+		w.closePopup()
+		w.Focus(ButtonKey(w.page.Menu[0].ID))
+		return
+	}
+	w.openPopup(MenuKey)
 }
 
 func (w *Window) pressKey(key string) bool {

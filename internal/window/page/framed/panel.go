@@ -54,6 +54,10 @@ func (p *Panel) Set(form page.Page, listCursor string) {
 		p.Leave()
 	}
 	form.Frame = &page.Frame{}
+	hasToolbar := len(form.Left) > 0 && form.Left[0].Kind == page.Toolbar
+	if len(form.Menu) == 1 && !hasToolbar { // a menu of one is a button; a toolbar sees to that itself
+		form.Buttons, form.Menu = slices.Concat(form.Menu, form.Buttons), nil
+	}
 	p.w.page, p.listCursor = form, listCursor
 	p.w.version++
 }

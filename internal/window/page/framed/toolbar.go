@@ -61,6 +61,9 @@ type toolbar struct {
 // last. If that is not enough, the controls take a second line.
 func (w *Window) toolbar(line []page.Block, menuKey string, menu []screen.Item, width float32) piece {
 	t := toolbar{title: w.say(line[0].Text), menuKey: menuKey, menu: menu, controls: line[1:]}
+	if len(menu) == 1 { // it is the first to go back into the menu
+		t.buttons, t.menu = slices.Clone(menu), nil
+	}
 	for _, it := range line[0].Items {
 		if it.Glyph == page.PreviousGlyph || it.Glyph == page.NextGlyph {
 			t.arrows = append(t.arrows, it)
@@ -79,10 +82,11 @@ func (w *Window) toolbar(line []page.Block, menuKey string, menu []screen.Item, 
 	return stack(smallGap, first, fixed(rowHeight, func(r rect) { w.toolbarControls(r, line[1:]) }))
 }
 
-// overflowed moves buttons into the menu until the toolbar fits, but leaves the last keep of them in place.
+// overflowed moves buttons into the menu until the toolbar fits, but leaves the last keep of them in place. If it can,
+// it sends a second one after the first, since a menu of one hides a button for nothing.
 func (w *Window) overflowed(t toolbar, width float32, keep int) toolbar {
 	all, menu := t.buttons, t.menu
-	for n := 1; n <= len(all)-keep && w.toolbarWidth(t) > width; n++ {
+	for n := 1; n <= len(all)-keep && (w.toolbarWidth(t) > width || len(t.menu) == 1); n++ {
 		t.buttons, t.menu = all[n:], slices.Concat(all[:n], menu)
 	}
 	return t
