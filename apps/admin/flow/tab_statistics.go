@@ -4,6 +4,7 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/statistics"
 	"okienko/internal/ui/page"
+	"okienko/office/plan"
 )
 
 func statisticsTab() tab {
@@ -14,6 +15,6 @@ func statisticsTab() tab {
 			return m, intents
 		},
 		page: func(m Model) (page.Page, bool) { return m.statistics.Page(m.window()), true },
-		hits: func(m Model) []section.Hit { return statistics.Hits(m.look.Lang) },
+		hits: func(m Model) []section.Hit { return statistics.Hits(m.look.Lang, m.mayAny(plan.SeePersons)) },
 	}
 }

@@ -43,9 +43,9 @@ func figureScenes() map[string]flow.Model {
 		"figures":          counted(),
 		"figures-wait":     counted(press("waiting")),
 		"figures-days":     counted(press("desks"), page.Picked{ID: "period", Row: "own"}, page.Picked{ID: "by", Row: "=day"}),
-		"figures-queue":    counted(press("queue"), saving.Saved{ID: "statistics", Path: "/home/anna/Dokumenty/okienko-2026-11-01-2026-11-30.pdf"}),
-		"figures-fair":     counted(press("fair")),
-		"figures-estimate": counted(press("estimate"), page.Picked{ID: "period", Row: "own"}),
+		"figures-queue":    counted(press("waiting"), saving.Saved{ID: "statistics", Path: "/home/anna/Dokumenty/okienko-2026-11-01-2026-11-30.pdf"}),
+		"figures-fair":     counted(press("waiting"), press("rare")),
+		"figures-estimate": counted(press("waiting"), press("rare"), page.Picked{ID: "period", Row: "own"}),
 		"figures-empty":    counted(page.Picked{ID: "period", Row: "2026-11-22/2026-11-22"}),
 	}
 }

@@ -53,7 +53,7 @@ func TestTheGuidesCommuneMeetsFewTabs(t *testing.T) {
 		}
 	}
 	t.Logf("%d tabs in sight: %q; %d behind More: %q", len(inSight), inSight, len(rare), rare)
-	if want := 14; len(inSight) != want {
+	if want := 17; len(inSight) != want {
 		t.Errorf("got %d tabs in sight, want %d", len(inSight), want)
 	}
 }

@@ -41,7 +41,17 @@ func (pb *pageBuilder) addFilters() {
 	pb.addDepartmentSelect()
 	if pb.topic.columns != nil { // only such topics can be grouped
 		pb.addGroupingSelect()
+	} else if pb.maySeeClerks() {
+		show := pb.Button(clerksID, phrase.T("figures.do_by.clerk"), func() { pb.apply(pb.withClerks().count()) })
+		pb.Add(page.Block{Kind: page.Actions, Bare: true, Items: []screen.Item{show}})
 	}
+}
+
+// clerksID leads from the summary or the search to the figures by clerk.
+const clerksID = "clerks"
+
+func (m Model) maySeeClerks() bool {
+	return m.forbids(figures.Question{Department: m.question.Department, By: figures.ByClerk}) == nil
 }
 
 // pickPeriod reads the dates from the row's ID, which is "FROM/TO" or ownID. So a click on "Today" still works

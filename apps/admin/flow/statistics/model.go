@@ -32,7 +32,9 @@ type Model struct {
 
 	namesErasedUntil string // the last day whose names were erased
 
-	topic         topic
+	topic         topic      // the one whose tab is shown
+	showsRare     bool       // the fold of the waiting tab is open
+	soughtRare    string     // the topic in that fold to which the search has led
 	by            figures.By // as the user chose; the topic or the rights may need another
 	question      figures.Question
 	hasOwnDates   bool // the user types the period
@@ -82,8 +84,11 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 			m.nav.SetNotice(msg.Line())
 		}
 	case section.Open:
-		// The item names a topic or an export. It is tried as both, and an unknown ID does nothing.
+		// The item names a topic, the clerks or an export. It is tried as each, and an unknown ID does nothing.
 		m = m.withTopic(msg.Item)
+		if msg.Item == clerksID {
+			m = m.withClerks()
+		}
 		m.pendingExport = msg.Item
 		if m.question.From == "" {
 			return m.showPeriod(monthOf(m.today()))

@@ -69,7 +69,7 @@ func (pb *pageBuilder) addFigures() {
 		pb.Page.Subtitle = pb.asOf()
 	}
 	switch {
-	case !pb.hasData(pb.topic):
+	case !pb.tabHasData(pb.topic):
 		pb.Body(phrase.T("figures.nothing"))
 	case pb.topic.id == summaryID:
 		pb.addSummary()
@@ -78,13 +78,16 @@ func (pb *pageBuilder) addFigures() {
 	}
 }
 
-// Hits lists the tabs and the exports for the search.
-func Hits(lang string) (all []section.Hit) {
+// Hits lists the topics and the exports for the search.
+func Hits(lang string, maySeeClerks bool) (all []section.Hit) {
 	add := func(item string, name phrase.Text) {
 		all = append(all, section.Hit{Open: section.Open{Entry: section.Statistics, Item: item}, Name: name})
 	}
 	for _, t := range topics {
 		add(t.id, phrase.T("figures.hit", "Topic", i18n.Say(lang, t.name()))) // "Desks" alone would hide the page that sets them up
+	}
+	if maySeeClerks {
+		add(clerksID, phrase.T("figures.hit", "Topic", i18n.Say(lang, phrase.T("figures.do_by.clerk"))))
 	}
 	for _, e := range exports {
 		add(e.id, e.name())
@@ -95,10 +98,13 @@ func Hits(lang string) (all []section.Hit) {
 // addTabs adds the topics that have something to say, or are shown.
 func (pb *pageBuilder) addTabs() {
 	for _, t := range topics {
+		if t.joins != "" {
+			continue
+		}
 		isShown := t.id == pb.topic.id
-		hasFigures := pb.shown != nil && pb.hasData(t)
+		hasFigures := pb.shown != nil && pb.tabHasData(t)
 		if isShown || hasFigures || t.id == summaryID {
-			isRare := !slices.Contains(everydayTopics, t.id)
+			const isRare = false
 			pb.Tab(t.id, t.name(), isShown, isRare, func() { pb.apply(pb.withTopic(t.id).refresh()) })
 		}
 	}
@@ -164,13 +170,19 @@ func (pb *pageBuilder) addSummary() {
 	ranking := pb.withShortNames().ranking(parts, math.MaxInt)
 	ranking.Total = nil // it is on the cards
 	pb.UseColumn(&pb.Page.Bottom)
-	pb.Add(pb.tableBlock(ranking))
+	pb.Add(pb.tableBlock(pb.topic, ranking))
 }
 
 func (pb *pageBuilder) addTopic() {
-	t := pb.withShortNames().tableOf(pb.topic)
+	tab := pb.topic
+	outcomes, _ := findTopic(outcomeID)
+	hasOutcomes := tab.id == peopleID && pb.hasData(outcomes)
+	if hasOutcomes {
+		tab.columns = slices.Concat(tab.columns, outcomes.columns)
+	}
+	t := pb.withShortNames().tableOf(tab)
 	pb.Page.Share = 0.66
-	pb.Add(pb.tableBlock(t))
+	pb.Add(pb.tableBlock(tab, t))
 	switch pb.topic.id {
 	case servingID:
 		for _, note := range append(pb.timedFromCall(), pb.notTimed()...) {
@@ -180,14 +192,59 @@ func (pb *pageBuilder) addTopic() {
 		for _, note := range pb.notTimed() {
 			pb.SmallPrint(note)
 		}
-	case queueID:
-		pb.Page.Share = 0.4
 	}
-	pb.UseRightColumn()
-	if pb.topic.id == fairID {
-		pb.addOvertakings()
-	} else if len(t.Chart.Labels) > 0 {
-		pb.Add(page.Block{Kind: page.Chart, ID: "chart", Text: phrase.T("figures.chart." + pb.topic.id), Chart: t.Chart})
+	if !hasOutcomes { // with them the table needs the whole width, and the chart stands below it
+		pb.UseRightColumn()
+	}
+	pb.addChart("chart", tab, t)
+	if tab.id == waitingID {
+		queue, _ := findTopic(queueID)
+		pb.addChart("chart_"+queueID, queue, pb.tableOf(queue))
+		pb.addRareTopics()
+	}
+}
+
+func (pb *pageBuilder) addChart(id string, of topic, t screen.Table) {
+	if len(t.Chart.Labels) > 0 {
+		pb.Add(page.Block{Kind: page.Chart, ID: id, Text: phrase.T("figures.chart." + of.id), Chart: t.Chart})
+	}
+}
+
+// rareID is the fold that holds the rarest figures.
+const rareID = "rare"
+
+// addRareTopics adds that fold below the waiting times.
+func (pb *pageBuilder) addRareTopics() {
+	var rare []topic
+	for _, id := range []string{fairID, estimateID, queueID} {
+		if t, _ := findTopic(id); pb.hasData(t) {
+			rare = append(rare, t)
+		}
+	}
+	if rare == nil {
+		return
+	}
+	pb.UseColumn(&pb.Page.Bottom)
+	pb.Add(page.Block{Kind: page.Fold, ID: rareID, Text: phrase.T("figures.rare"), On: pb.showsRare})
+	builder.On(pb.Builder, rareID, func(page.Pressed) { pb.showsRare = !pb.showsRare })
+	if !pb.showsRare {
+		return
+	}
+	for _, one := range rare {
+		t := pb.withShortNames().tableOf(one)
+		table := pb.tableBlock(one, t)
+		table.Whole, table.Filter = true, false
+		pb.Heading(one.name())
+		pb.Add(table)
+		switch one.id {
+		case fairID:
+			pb.addOvertakings()
+		case estimateID:
+			pb.addChart("chart_"+estimateID, one, t)
+		}
+		if one.id == pb.soughtRare {
+			pb.Page.Focus = table.ID
+		}
 	}
 }
 
@@ -214,13 +271,13 @@ func (m Model) heading(c screen.Column) phrase.Text {
 const minRowsForFilter = 16
 
 // tableBlock returns a table for the screen, with its total first.
-func (m Model) tableBlock(t screen.Table) page.Block {
+func (m Model) tableBlock(of topic, t screen.Table) page.Block {
 	b := page.Block{
 		Kind:   page.Table,
-		ID:     "table_" + m.topic.id,
+		ID:     "table_" + of.id,
 		Bare:   true,
 		Text:   t.Title,
-		Filter: m.topic.columns != nil && len(t.Rows) >= minRowsForFilter,
+		Filter: of.columns != nil && len(t.Rows) >= minRowsForFilter,
 	}
 	for i, c := range t.Columns {
 		b.Columns = append(b.Columns, page.Column{Head: m.heading(c), Number: i > 0})

@@ -99,21 +99,51 @@ func TestTopicsShowRoundedFigures(t *testing.T) {
 	r.All, r.Rows, r.Queue = f, []figures.Row{{Key: "gone", Name: "Paszport"}, {Key: "s0", Figures: f}}, []figures.Quarter{{}, {Minute: 540, Mean: 133, Most: 2}}
 	r.Fair[0].Longest = &figures.Overtaking{Date: "2026-11-23", Number: "A031", Seconds: 1380, By: "B012", ByClass: "preferential", Rail: "score"}
 	g.tell(c)
-	for topic, want := range map[string]string{
-		"people": "Identity card | 40 | 35 | 3 | 2 | 0", "outcome": "Identity card | 20 | 4 | 12 | 31", queueID: "9:00 | 1.3 | 2",
-		"waiting": "Identity card | 12.6 | 10.0 | 30.1 | 45.0",
-	} {
-		g.press(topic)
-		same(t, g.row(topic, 1), want)
-	}
+	g.press(peopleID)
+	same(t, g.row(peopleID, 1), "Identity card | 40 | 35 | 3 | 2 | 0 | 20 | 4 | 12 | 31")
 	g.press(servingID)
 	same(t, g.m.say(g.page().Left[1].Text), "Visits timed from the call, walk included: 30 of 36.")
-	g.press("estimate")
+	g.press(waitingID)
+	same(t, g.row(waitingID, 1), "Identity card | 12.6 | 10.0 | 30.1 | 45.0")
+	same(t, len(g.block("chart_queue").Chart.Labels), 2)
+	same(t, len(g.page().Bottom), 1)
+	g.tell(page.Pressed{ID: rareID})
+	same(t, g.row(queueID, 1), "9:00 | 1.3 | 2")
 	same(t, g.row("estimate", 1), "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0")
-	g.press(fairID)
-	tab, _ := g.page().Item(fairID)
-	same(t, tab.On, true)
-	same(t, strings.HasPrefix(g.m.say(g.page().Right[1].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
+	same(t, strings.HasPrefix(g.m.say(g.page().Bottom[4].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
+}
+
+func TestTheSearchLeadsToEveryTopicsFigures(t *testing.T) {
+	in := town
+	in.Records = true
+	for _, one := range topics[1:] {
+		g := open(t, in)
+		g.tell(section.Open{Entry: section.Statistics, Item: one.id})
+		shown := fmt.Sprint(g.page().Blocks())
+		for _, c := range g.m.tableOf(one).Columns[1:] {
+			if head := g.m.say(g.m.heading(c)); !strings.Contains(shown, head) && !strings.Contains(shown, c.Head.Key) {
+				t.Errorf("the hit for %s does not show %s", one.id, head)
+			}
+		}
+		if one.joins == waitingID {
+			same(t, g.page().Focus, "table_"+one.id)
+		}
+	}
+}
+
+func TestFiguresByClerkAreOnePressFromTheSummary(t *testing.T) {
+	g := open(t, town)
+	g.becomes(plan.Manager)
+	g.waits(time.Second)
+	g.press(clerksID)
+	same(t, strings.HasPrefix(g.row(peopleID, 1), "Anna"), true)
+
+	g.becomes(plan.Supervisor)
+	g.press(summaryID)
+	_, isOffered := g.page().Item(clerksID)
+	same(t, isOffered, false)
+	g.tell(section.Open{Entry: section.Statistics, Item: clerksID})
+	same(t, g.last().Questions[detail].By, figures.ByService)
 }
 
 func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
@@ -121,15 +151,18 @@ func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
 		in := town
 		in.Records = records
 		g := open(t, in)
-		for topic, column := range map[string]measure{"outcome": notRecorded, "appointments": noShows} {
-			_, offered := g.page().Item(topic)
-			same(t, offered, records)
+		_, offered := g.page().Item("appointments")
+		same(t, offered, records)
+		g.press(peopleID)
+		same(t, strings.Contains(fmt.Sprint(g.page().Blocks()), notRecorded.head().Key), records)
+		for _, column := range []measure{notRecorded, noShows} {
 			same(t, strings.Contains(fmt.Sprint(g.m.workbook()), column.head().Key), records)
 		}
 		if records {
-			g.press("outcome")
 			g.pick(byID, "=department")
-			rows := slices.DeleteFunc(g.block("table_outcome").Rows, func(r page.Row) bool { return r.Cells[0].Tone == page.Dim })
+			table := g.block("table_people")
+			at := slices.IndexFunc(table.Columns[1:], func(c page.Column) bool { return c.Head.Key == done.head().Key })
+			rows := slices.DeleteFunc(table.Rows, func(r page.Row) bool { return r.Cells[at].Tone == page.Dim })
 			same(t, len(rows), 2) // only the total and the one department that records outcomes have a number for them
 		}
 	}

@@ -11,9 +11,10 @@ import (
 	"okienko/office/figures"
 )
 
-// topic is a tab of the section and a sheet of the workbook.
+// topic is a sheet of the workbook. On the screen, the topics that answer one question share a tab.
 type topic struct {
 	id               string
+	joins            string    // the topic whose tab shows it; empty if it has a tab of its own
 	columns          []measure // none if its rows do not follow the grouping
 	charted          []measure
 	unfitGroupings   []figures.By // groupings that cannot divide it
@@ -22,22 +23,26 @@ type topic struct {
 
 // The topics that are treated in their own way.
 const (
-	summaryID = "summary"
-	servingID = "serving"
-	desksID   = "desks"
-	queueID   = "queue"
-	fairID    = "fair" // waits by class of ticket, and who was overtaken
+	summaryID  = "summary"
+	peopleID   = "people"
+	outcomeID  = "outcome"
+	waitingID  = "waiting"
+	estimateID = "estimate"
+	servingID  = "serving"
+	desksID    = "desks"
+	queueID    = "queue"
+	fairID     = "fair" // waits by class of ticket, and who was overtaken
 )
 
 var topics = []topic{
 	{id: summaryID},
 	{
-		id:      "people",
+		id:      peopleID,
 		columns: []measure{issued, peopleServed, missed, leftQueue, cancelled},
 		charted: []measure{peopleServed, issued},
 	},
 	{
-		id:      "waiting",
+		id:      waitingID,
 		columns: []measure{waitMean, waitMedian, waitNinetieth, waitLongest},
 		charted: []measure{waitMean, waitNinetieth},
 	},
@@ -46,7 +51,7 @@ var topics = []topic{
 		columns: []measure{served, servingMean, servingNinetieth, wayMean, parkedMean, stayMean},
 		charted: []measure{servingMean, servingNinetieth},
 	},
-	{id: "outcome", columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
+	{id: outcomeID, joins: peopleID, columns: []measure{done, notPossible, notRecorded, servicesDone}, charted: []measure{done}},
 	{
 		id:               desksID,
 		columns:          []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak},
@@ -54,21 +59,24 @@ var topics = []topic{
 		unfitGroupings:   []figures.By{figures.ByService, figures.ByClass, figures.BySource},
 		fallbackGrouping: figures.ByDesk,
 	},
-	{id: queueID},
+	{id: queueID, joins: waitingID},
 	{
 		id: "appointments", columns: []measure{booked, onTime, cameLate, noShows}, charted: []measure{noShows, booked},
 		unfitGroupings: []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass}, fallbackGrouping: figures.ByService,
 	},
 	{
-		id:      "estimate",
+		id:      estimateID,
+		joins:   waitingID,
 		columns: []measure{estimateError, estimateBias, estimateWithin, estimateUnder, estimateCovered},
 		charted: []measure{estimateWithin},
 	},
-	{id: fairID},
+	{id: fairID, joins: waitingID},
 }
 
-// everydayTopics have a tab in sight. The others lie behind More.
-var everydayTopics = []string{summaryID, "waiting", "appointments"}
+func findTopic(id string) (topic, bool) {
+	i := slices.IndexFunc(topics, func(t topic) bool { return t.id == id })
+	return topics[max(i, 0)], i >= 0
+}
 
 func (t topic) name() phrase.Text { return phrase.T("figures.topic." + t.id) }
 
@@ -87,15 +95,35 @@ func (m Model) hasData(t topic) bool {
 	}
 }
 
-// withTopic shows a topic, grouped as the user last chose if that can divide it.
+// tabHasData reports whether the shown period has anything to say about a topic or those that join it.
+func (m Model) tabHasData(tab topic) bool {
+	return slices.ContainsFunc(topics, func(t topic) bool { return (t.id == tab.id || t.joins == tab.id) && m.hasData(t) })
+}
+
+// withTopic shows a topic's tab, grouped as the user last chose if that can divide it.
 func (m Model) withTopic(id string) Model {
-	if i := slices.IndexFunc(topics, func(t topic) bool { return t.id == id }); i >= 0 {
-		m.topic, m.question.By = topics[i], m.by
-		if slices.Contains(m.topic.unfitGroupings, m.by) {
-			m.question.By = m.topic.fallbackGrouping
-		}
+	t, found := findTopic(id)
+	if !found {
+		return m
+	}
+	m.soughtRare = ""
+	if t.joins == waitingID {
+		m.showsRare, m.soughtRare = true, t.id
+	}
+	if t.joins != "" {
+		t, _ = findTopic(t.joins)
+	}
+	m.topic, m.question.By = t, m.by
+	if slices.Contains(t.unfitGroupings, m.by) {
+		m.question.By = t.fallbackGrouping
 	}
 	return m
+}
+
+// withClerks shows the tickets of each clerk.
+func (m Model) withClerks() Model {
+	m.by = figures.ByClerk
+	return m.withTopic(peopleID)
 }
 
 // tableOf returns a topic's table and chart.
