@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/saving"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
@@ -26,7 +27,7 @@ func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
 		t.Fatal("the results are shown before the search was recorded")
 	}
 	g.runIntents()
-	g.listsChanges(true)
+	g.listsChanges()
 	last := func() queue.Traced { return g.s.Queue.Traced[len(g.s.Queue.Traced)-1] }
 	if e := last(); e.What != "record_audit_view" || e.Person != "zofia" || !strings.Contains(e.To, "person=anna") {
 		t.Errorf("got the entry %+v, want Zofia's search for Anna", e)
@@ -65,7 +66,7 @@ func afterSearch(t *testing.T) *guarded {
 	g.press("tab_trace")
 	g.write("words", "A012")
 	g.does(nextID)
-	g.listsChanges(true)
+	g.listsChanges()
 	return g
 }
 
@@ -79,7 +80,7 @@ func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 		leave(g)
 		g.on("sign_in_name")
 		g.signInAs("anna", pins["anna"])
-		if g.listsChanges(false); strings.Contains(g.all(), "A012") {
+		if g.holdsNoChanges(); strings.Contains(g.all(), "A012") {
 			t.Errorf("%s: Anna reads what Zofia asked:\n%s", name, g.all())
 		}
 	}
@@ -87,7 +88,7 @@ func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 	g.lockNow()
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
-	g.listsChanges(true)
+	g.listsChanges()
 }
 
 func TestLosingTheRightClearsSearchResults(t *testing.T) {
@@ -102,17 +103,21 @@ func TestLosingTheRightClearsSearchResults(t *testing.T) {
 	p.People[2].Grants = []plan.Grant{{Role: plan.Manager}}
 	g.apply(office.Envelope{Origin: "a", Client: "w", Command: queue.AdoptPlan{Plan: p}})
 	g.tell(feed.News{State: g.s, Now: g.now})
-	g.listsChanges(false)
-	g.write("words", "A13")
-	g.tell(feed.News{State: g.s, Now: g.now})
-	if b, _ := g.m.Page().Block("words"); b.Value != "A13" {
-		t.Errorf("the field holds %q, want A13", b.Value)
+	g.holdsNoChanges()
+}
+
+// holdsNoChanges checks that the history is gone from the window, and keeps no results out of sight.
+func (g *guarded) holdsNoChanges() {
+	g.t.Helper()
+	hidden, _ := g.m.auditPage()
+	if found, _ := hidden.Block("found"); g.m.offers(section.History) || len(found.Rows) > 0 {
+		g.t.Errorf("the history is offered: %t, with the rows %v", g.m.offers(section.History), found.Rows)
 	}
 }
 
-func (g *guarded) listsChanges(want bool) {
+func (g *guarded) listsChanges() {
 	g.t.Helper()
-	if rows := g.rowsOf("found"); g.m.Page().Name != "trace" || len(rows) > 0 != want {
-		g.t.Errorf("page %s lists %v, want the audit trail with rows: %v", g.m.Page().Name, rows, want)
+	if rows := g.rowsOf("found"); g.m.Page().Name != "trace" || len(rows) == 0 {
+		g.t.Errorf("page %s lists %v, want the audit trail with rows", g.m.Page().Name, rows)
 	}
 }

@@ -203,8 +203,7 @@ func TestAnIdleWindowLocks(t *testing.T) {
 
 // A forbidden action is disabled and shows the reason.
 func TestForbiddenActionsAreDisabled(t *testing.T) {
-	g := guard(t)
-	g.signInAs("anna", pins["anna"])
+	g := signedInWith(t, plan.EditDisplays)
 	g.press("tab_machines")
 	for _, id := range []string{"add", "remove"} {
 		if it, ok := g.m.Page().Item(id); !ok || !it.Off {
@@ -212,14 +211,6 @@ func TestForbiddenActionsAreDisabled(t *testing.T) {
 		}
 	}
 	g.shows("You may not change the office’s computers")
-	g.press("tab_office")
-	g.shows("You may look at this, but not change it")
-	g.press("tab_staff")
-	g.shows("You may not change the staff list or PINs")
-	g.press("tab_trace")
-	if it, ok := g.m.Page().Item(nextID); !ok || !it.Off {
-		t.Errorf("got the search button %+v, want it disabled", it)
-	}
 }
 
 // The manager issues a PIN, which is shown once, unlocks one and removes one.

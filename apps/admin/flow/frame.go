@@ -32,7 +32,7 @@ const (
 
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
-	p := m.withWayBack(m.tabPage())
+	p := m.withWayBack(m.forPerson(m.tabPage()))
 	p.Top = slices.Concat(m.restartNote(), m.purposeNote(), p.Top)
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast.IsHigh()
@@ -123,7 +123,7 @@ func (m Model) frame() *page.Frame {
 // hidesDraft reports whether there are unapplied changes that the page does not tell of.
 func (m Model) hidesDraft() bool {
 	showsDraft := m.tab == section.People || m.showsSetup()
-	canReview := m.offers(section.Services) && !m.screens.Alerting()
+	canReview := m.offers(section.Settings) && !m.screens.Alerting()
 	return m.setup.Changed() && canReview && !showsDraft
 }
 

@@ -13,7 +13,7 @@ func (m Model) holidayConcerns() (all []section.Concern) {
 		return nil
 	}
 	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
-	if why := setup.HolidayWarning(&m.office.plan, today); !why.Empty() {
+	if why := setup.HolidayWarning(&m.office.plan, today); !why.Empty() && m.editsHours() {
 		all = append(all, section.NewConcern("holidays", section.Risk, why, section.Link("setup.part.holidays", section.Hours, setup.HolidaysItem)))
 	}
 	if why := m.dates.SurpriseWarning(m.window()); !why.Empty() {

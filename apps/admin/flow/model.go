@@ -69,6 +69,7 @@ type Model struct {
 	// The frame.
 	tab             section.Entry
 	openedTab       section.Entry // the last entry whose section got section.Open; see followOpens
+	deniedTab       section.Entry // the last input asked for it, and the person has not got it
 	search          searchState
 	help            helpCalls
 	visitors        visitors

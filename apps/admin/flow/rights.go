@@ -10,9 +10,18 @@ import (
 // hasScreens reports whether all of the office's programs know information screens.
 func (m Model) hasScreens() bool { return m.office.level >= office.SignageLevel }
 
-// mayAny reports whether the person at the window has one of these rights anywhere.
+// mayAny reports whether the person at the window has one of these rights anywhere. It asks about the person whom the
+// window has let in, since the office's state may tell of her sign-in only later, and her pages must not vanish meanwhile.
 func (m Model) mayAny(rights ...plan.Right) bool {
-	return !m.auth.NeedsPIN() || m.auth.MayAny(rights...)
+	if !m.auth.NeedsPIN() {
+		return true
+	}
+	for _, r := range rights {
+		if m.office.plan.May(m.auth.who, r, "") {
+			return true
+		}
+	}
+	return false
 }
 
 // editsContent reports whether the person at the window writes or approves for the screens.
@@ -27,7 +36,8 @@ func (m Model) managesScreens() bool {
 
 // hasOnly reports whether the person who has signed in has no rights but some of these.
 func (m Model) hasOnly(rights ...plan.Right) bool {
-	return m.auth.NeedsPIN() && !slices.ContainsFunc(m.auth.Rights(), func(r plan.Right) bool { return !slices.Contains(rights, r) })
+	others := slices.DeleteFunc(plan.Rights(), func(r plan.Right) bool { return slices.Contains(rights, r) })
+	return !m.mayAny(others...)
 }
 
 // runsOffice is false for somebody who is here only for what the screens show, such as the head of a
@@ -39,4 +49,55 @@ func (m Model) runsOffice() bool {
 	worksWithScreens := m.editsContent() || m.managesScreens()
 	isOnlyForScreens := worksWithScreens && m.hasOnly(plan.WriteContent, plan.PublishContent, plan.RaiseAlerts)
 	return !isOnlyForScreens
+}
+
+// usesAny is mayAny for the pages that an editor's computer never has.
+func (m Model) usesAny(rights ...plan.Right) bool { return !m.cfg.OnlyEdits && m.mayAny(rights...) }
+
+// watchesQueues reports whether the person at the window has anything to do with today's queues.
+func (m Model) watchesQueues() bool {
+	return m.seesAppointments() || m.usesAny(plan.RecallMissed, plan.Transfer, plan.SeeStatistics, plan.Messages)
+}
+
+// seesAppointments has the rights with which booking.Viewer shows an appointment.
+func (m Model) seesAppointments() bool {
+	return m.usesAny(plan.Issue, plan.Serve, plan.StopIssuing, plan.EditHours, plan.EditServices)
+}
+
+func (m Model) seesStatistics() bool { return m.usesAny(plan.SeeStatistics) }
+
+// seesNextWeek needs the figures of the whole office.
+func (m Model) seesNextWeek() bool {
+	if !m.seesStatistics() {
+		return false
+	}
+	return !m.auth.NeedsPIN() || m.office.plan.MayEverywhere(m.auth.who, plan.SeeStatistics)
+}
+
+// editsServices includes the right to hours, which covers the times of appointments.
+func (m Model) editsServices() bool { return m.usesAny(plan.EditServices, plan.EditHours) }
+
+// editsPlaces includes the right to displays, which covers halls, kiosks and units.
+func (m Model) editsPlaces() bool { return m.editsServices() || m.usesAny(plan.EditDisplays) }
+
+func (m Model) editsHours() bool { return m.usesAny(plan.EditHours) }
+
+func (m Model) editsPeople() bool { return m.usesAny(plan.EditPeople) }
+
+// editsPlan reports whether the person at the window may change any part of the plan. The settings have something for
+// each of those rights.
+func (m Model) editsPlan() bool { return m.editsPlaces() || m.editsPeople() }
+
+func (m Model) readsHistory() bool { return m.usesAny(plan.Audit) }
+
+func (m Model) keepsComputers() bool { return m.usesAny(plan.EditMachines) }
+
+// needsComputers includes the right to displays, which are restarted there. While the office is lost or runs twice, all
+// staff have the page: it says what to switch on, and a rescue needs the recovery key, not a right.
+func (m Model) needsComputers() bool {
+	if m.usesAny(plan.EditMachines, plan.EditDisplays) {
+		return true
+	}
+	isInTrouble := !m.contact.Current || m.contact.RunsTwice() || m.computers.Rescuing()
+	return isInTrouble && m.runsOffice()
 }

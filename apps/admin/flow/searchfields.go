@@ -46,7 +46,7 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 	described := append(setupTab().entries, section.Hours, section.People)
 	for _, f := range m.setup.FieldHits() {
 		e, _ := entryOf(f.Entry)
-		if m.offers(f.Entry) && m.runsOffice() {
+		if m.offersSetup(f.Entry) {
 			all = append(all, fieldHit{e.id, i18n.Say(lang, f.Label), placeName(lang, e, f.Part), []Msg{f.Open}, f.ID})
 		}
 	}

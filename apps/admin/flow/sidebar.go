@@ -24,10 +24,10 @@ const upkeepGroup = "frame.group_upkeep"
 // sidebar begins with the pages of every day. Its last entry, the list of what needs attention, is not drawn
 // in the sidebar: the status line opens it.
 var sidebar = []entry{
-	{id: section.Now, label: "frame.now", key: "F3", help: "now", isOffered: Model.runsOffice},
-	{id: section.Appointments, label: "frame.appointments", help: "appointments", isOffered: Model.runsOffice},
-	{id: section.Statistics, label: "frame.statistics", key: "F4", help: "statistics", isOffered: Model.runsOffice},
-	{id: section.NextWeek, label: "frame.next_week", help: "next-week", isOffered: Model.runsOffice},
+	{id: section.Now, label: "frame.now", key: "F3", help: "now", isOffered: Model.watchesQueues},
+	{id: section.Appointments, label: "frame.appointments", help: "appointments", isOffered: Model.seesAppointments},
+	{id: section.Statistics, label: "frame.statistics", key: "F4", help: "statistics", isOffered: Model.seesStatistics},
+	{id: section.NextWeek, label: "frame.next_week", help: "next-week", isOffered: Model.seesNextWeek},
 	{
 		id:        section.Content,
 		label:     "frame.content",
@@ -50,14 +50,14 @@ var sidebar = []entry{
 		group:     "frame.group_office",
 		key:       "F5",
 		help:      "services",
-		isOffered: Model.runsOffice,
+		isOffered: Model.editsServices,
 	},
 	{
 		id:        section.Departments,
 		label:     "frame.departments",
 		group:     "frame.group_office",
 		help:      "departments",
-		isOffered: Model.runsOffice,
+		isOffered: Model.editsPlaces,
 	},
 	{id: section.Hours, label: "frame.hours", group: "frame.group_office", help: "hours", isOffered: Model.hasCalendar},
 	{
@@ -66,7 +66,7 @@ var sidebar = []entry{
 		group:     "frame.group_office",
 		key:       "F10",
 		help:      "people",
-		isOffered: Model.runsOffice,
+		isOffered: Model.editsPeople,
 	},
 	{
 		id:        section.History,
@@ -74,19 +74,19 @@ var sidebar = []entry{
 		group:     "frame.group_office",
 		key:       "F12",
 		help:      "history",
-		isOffered: Model.runsOffice,
+		isOffered: Model.readsHistory,
 	},
-	{id: section.Settings, label: "frame.settings", group: upkeepGroup, help: "settings", isOffered: Model.runsOffice},
-	{id: section.Online, label: "frame.online", group: upkeepGroup, help: "web", isOffered: Model.runsOffice},
+	{id: section.Settings, label: "frame.settings", group: upkeepGroup, help: "settings", isOffered: Model.editsPlan},
+	{id: section.Online, label: "frame.online", group: upkeepGroup, help: "web", isOffered: Model.keepsComputers},
 	{
 		id:        section.Computers,
 		label:     "frame.computers",
 		group:     upkeepGroup,
 		key:       "F6",
 		help:      "monitoring",
-		isOffered: Model.runsOffice,
+		isOffered: Model.needsComputers,
 	},
-	{id: section.Backups, label: "frame.backups", group: upkeepGroup, help: "backup", isOffered: Model.runsOffice},
+	{id: section.Backups, label: "frame.backups", group: upkeepGroup, help: "backup", isOffered: Model.keepsComputers},
 	{id: section.Attention, label: "attention.title", help: "monitoring", isOffered: func(Model) bool { return true }},
 }
 
@@ -108,8 +108,8 @@ func (m Model) offers(id section.Entry) bool {
 		return false
 	}
 	// A manager's session may end while she reads out a newly issued PIN. That page stays, but leads nowhere else.
-	if m.isSignedOut() && id != section.People {
-		return false
+	if m.isSignedOut() {
+		return id == section.People
 	}
 	worksWithoutOffice := m.cfg.OnlyEdits || id == section.Computers || id == section.Attention
 	return e.isOffered(m) && (m.hasState || worksWithoutOffice)
@@ -120,8 +120,11 @@ func (m Model) offeredEntries() []entry {
 }
 
 // entries returns the sidebar, and the line that folds the group Upkeep. All is disabled while an alert is being raised,
-// so that no stray key leaves that half done.
+// so that no stray key leaves that half done. The guide has no sidebar: its Back leads to a page that has one.
 func (m Model) entries(concerns []section.Concern) (all []page.Entry, fold page.Entry) {
+	if m.showsGuide() {
+		return nil, page.Entry{}
+	}
 	alerting := m.screens.Alerting()
 	lastGroup := ""
 	for _, e := range m.offeredEntries() {

@@ -74,6 +74,9 @@ func (m Model) updateShown(msg Msg) (Model, []Intent) {
 // open turns to an entry, if it is offered to the person at the window.
 func (m Model) open(o section.Open) (Model, []Intent) {
 	if !m.offers(o.Entry) {
+		if m.isKnownByPIN() {
+			m.deniedTab = o.Entry
+		}
 		return m, nil
 	}
 	switch {

@@ -3,12 +3,15 @@ package flow
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"okienko/apps/admin/flow/attention"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/machines"
+	"okienko/office/plan"
 )
 
 const attentionKey = "Ctrl+I"
@@ -28,12 +31,13 @@ func attentionTab() tab {
 // nobody calls come before any equipment.
 func (m Model) concerns() (all []section.Concern) {
 	w := m.window()
-	leadsNowhere := func(r section.Remedy) bool { return r.Command == nil && !m.offers(r.Open.Entry) }
 	add := func(e section.Entry, more []section.Concern) {
 		for _, c := range more {
 			c.Entry = e
-			c.Remedies = slices.DeleteFunc(c.Remedies, leadsNowhere)
-			all = append(all, c)
+			c.Remedies = m.remediesOf(c, w)
+			if m.isToldOf(c) {
+				all = append(all, c)
+			}
 		}
 	}
 	switch {
@@ -63,6 +67,43 @@ func (m Model) concerns() (all []section.Concern) {
 	return m.attention.Pending(all)
 }
 
+// remediesOf returns a concern's remedies without those that lead to a page which the person has not got. If she has not
+// got the concern's own page, the commands that she may not give go too.
+func (m Model) remediesOf(c section.Concern, w section.Window) []section.Remedy {
+	return slices.DeleteFunc(c.Remedies, func(r section.Remedy) bool {
+		if r.Command == nil {
+			return !m.offers(r.Open.Entry)
+		}
+		return m.isKnownByPIN() && !m.offers(c.Entry) && w.Forbids(r.Command) != nil
+	})
+}
+
+// isToldOf reports whether a concern, with only her remedies left, is one for the person at the window.
+func (m Model) isToldOf(c section.Concern) bool {
+	switch {
+	case m.showsFirstSetup(): // the risks of an office that does not exist yet can wait
+		return c.Severity == section.Broken
+	case !m.isKnownByPIN(), !m.runsOffice(), c.Entry == section.Screens: // these concerns were chosen for her already
+		return true
+	case m.concernsAllStaff(c):
+		return true
+	case c.Entry == section.Computers, c.Entry == section.Backups: // having the page Computers does not let her mend these
+		mendsSound := c.Notice.Kind == machines.SoundMissing && m.usesAny(plan.EditDisplays)
+		return m.keepsComputers() || mendsSound
+	}
+	return m.offers(c.Entry) || len(c.Remedies) > 0
+}
+
+// concernsAllStaff reports whether residents meet a fault, or whoever is at hand can prevent one without any right.
+func (m Model) concernsAllStaff(c section.Concern) bool {
+	if c.Severity == section.Broken {
+		return c.Entry != section.Backups
+	}
+	kind, _, _ := strings.Cut(c.Cause, "/")
+	mustStayOn := c.Cause == "keep_on/"+string(m.cfg.Self)
+	return mustStayOn || slices.Contains([]string{"fault", "paper", "lost_tickets"}, kind)
+}
+
 // followConcerns keeps the list up to date while it is shown.
 func (m Model) followConcerns() Model {
 	if m.tab == section.Attention && !m.isSignedOut() {
@@ -76,7 +117,7 @@ func (m Model) followConcerns() Model {
 }
 
 // status returns the status line. Calls for help and alerts come before everything else. It says that all is well
-// only to somebody who sees all concerns, and does not repeat the open list.
+// only to somebody who sees all that residents meet, and does not repeat the open list.
 func (m Model) status(concerns []section.Concern) *page.Status {
 	concerns = slices.DeleteFunc(slices.Clone(concerns), func(c section.Concern) bool { return c.IsAccepted })
 	s := &page.Status{Count: len(concerns), IsRare: !m.isSignedOut() && !m.runsOffice()}
@@ -89,7 +130,7 @@ func (m Model) status(concerns []section.Concern) *page.Status {
 	isListOpen := hasList && m.tab == section.Attention
 	calls, answer := m.helpTexts()
 	emergencies := append(calls, m.screens.AlertTexts(m.window())...)
-	seesAllConcerns := !m.isSignedOut() && m.runsOffice()
+	seesFaults := !m.isSignedOut() && m.runsOffice()
 	switch {
 	case len(emergencies) > 0:
 		for _, c := range m.computers.Outage(m.window()) { // during an outage, the calls and alerts shown may be out of date
@@ -103,7 +144,9 @@ func (m Model) status(concerns []section.Concern) *page.Status {
 	case len(concerns) > 0:
 		headline := attention.Headline(concerns)
 		s.Weight, s.Text = headline.Severity.Weight(), headline.Text
-	case seesAllConcerns && m.hasState && m.computers.KnowsHealth():
+	case m.showsFirstSetup(): // it holds its risks back, so it must not say that there are none
+		return s
+	case seesFaults && m.hasState && m.computers.KnowsHealth():
 		s.Text = phrase.T("attention.nothing")
 	default:
 		return s

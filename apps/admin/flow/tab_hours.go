@@ -30,7 +30,7 @@ func hoursTab() tab {
 // Hours shows the set-up's guide instead of the calendar.
 func (m Model) showsSetup() bool {
 	if m.tab == section.Hours {
-		return (m.isBelowCalendar || m.hasNoPlan) && m.runsOffice()
+		return (m.isBelowCalendar || m.hasNoPlan) && m.editsHours()
 	}
 	return slices.Contains(setupTab().entries, m.tab)
 }
@@ -62,14 +62,17 @@ func (m Model) onCalendarRead(read computers.CalendarRead) (Model, []Intent) {
 // openEntry turns to the calendar's form.
 func (m Model) openEntry(o section.OpenEntry) (Model, []Intent) {
 	m, intents := m.openForSection(section.Open{Entry: section.Hours, Item: dates.Item})
+	if m.tab != section.Hours {
+		return m, intents
+	}
 	m, more := m.updateHours(o)
 	return m, append(intents, more...)
 }
 
-// hasCalendar reports whether the person at the window is offered the calendar. Besides those who run the office,
-// that is whoever publishes for a unit: the librarian enters the days on which the library is closed.
+// hasCalendar reports whether the person at the window is offered the calendar. Besides those who set hours or may close
+// a department, that is whoever publishes for a unit: the librarian enters the days on which the library is closed.
 func (m Model) hasCalendar() bool {
-	if m.runsOffice() {
+	if m.usesAny(plan.EditHours, plan.StopIssuing) {
 		return true
 	}
 	p := &m.office.plan

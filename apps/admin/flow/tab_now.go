@@ -22,7 +22,7 @@ func (m Model) updateOverview(msg Msg) (Model, []Intent) {
 	}
 	var intents []Intent
 	m.overview, intents = now.Update(m.overview, msg, m.window())
-	if !m.isSignedOut() && !m.runsOffice() { // an editor could not see what the signal is about
+	if !m.isSignedOut() && !m.watchesQueues() { // she could not see what the signal is about
 		intents = slices.DeleteFunc(intents, func(i Intent) bool { return i == Intent(now.Signal{}) })
 	}
 	return m, intents
@@ -31,7 +31,7 @@ func (m Model) updateOverview(msg Msg) (Model, []Intent) {
 func (m Model) overviewPage() (page.Page, bool) {
 	p, isHome := m.overview.Page(m.window()), m.overview.Home()
 	for i, b := range p.Bottom {
-		if b.ID == now.CardsID {
+		if b.ID == now.CardsID && m.needsComputers() {
 			p.Bottom[i].Rows = append(b.Rows, m.computers.Card(m.window()))
 		}
 	}

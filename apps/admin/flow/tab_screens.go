@@ -22,7 +22,7 @@ func screensTab() tab {
 
 func (m Model) forScreens() screens.Model {
 	known := m.computers // so that the whole model stays off the heap
-	return m.screens.With(screens.Outside{Computers: &known, HasComputers: m.runsOffice()})
+	return m.screens.With(screens.Outside{Computers: &known, HasComputers: m.needsComputers()})
 }
 
 func (m Model) updateScreens(msg Msg) (Model, []Intent) {

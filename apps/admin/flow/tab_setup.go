@@ -11,7 +11,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/machines"
-	"okienko/office/plan"
 )
 
 func setupTab() tab {
@@ -19,13 +18,23 @@ func setupTab() tab {
 		entries: []section.Entry{section.Services, section.Departments, section.Settings},
 		update:  Model.updateSetup, page: Model.setupPage,
 		hits: func(m Model) []section.Hit {
-			if !m.runsOffice() { // a unit's editor may have the calendar, but not the pages below it
-				return nil
-			}
-			return m.setup.Hits()
+			return slices.DeleteFunc(m.setup.Hits(), func(h section.Hit) bool { return !m.offersSetup(h.Entry) })
 		},
 	}
 }
+
+// offersSetup reports whether the person at the window has the set-up's pages of an entry. Somebody may have the
+// calendar, but not the pages below it.
+func (m Model) offersSetup(e section.Entry) bool {
+	return m.offers(e) && (e != section.Hours || m.editsHours())
+}
+
+// showsFirstSetup reports whether the page is one of those that make a new office's plan.
+func (m Model) showsFirstSetup() bool {
+	return m.hasNoPlan && (m.showsSetup() || m.tab == section.People)
+}
+
+func (m Model) showsGuide() bool { return m.showsFirstSetup() && m.setup.InGuide() }
 
 // staffTab is People: the set-up's table and form, with the PINs of package staff.
 func staffTab() tab {
@@ -61,7 +70,7 @@ func (m Model) windowOfSetup() section.Window {
 func (m Model) setupPage() (page.Page, bool) {
 	p, isHome := m.setup.Page(m.window()), m.setup.Home()
 	if isHome {
-		p.Top = slices.Concat(m.readOnlyNote(), m.nextStep(), p.Top)
+		p.Top = slices.Concat(m.nextStep(), p.Top)
 	}
 	if m.setup.ReviewsFirstOffer() {
 		p.Top = slices.Concat(m.computers.SecondCopyNote(m.window()), p.Top)
@@ -148,28 +157,14 @@ func (m Model) ownDraft() Model {
 	return m
 }
 
-// readOnlyNote returns a read-only notice if the user may not edit any part of the plan.
-func (m Model) readOnlyNote() []page.Block {
-	if !m.auth.NeedsPIN() || m.auth.MayAny(plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays) {
-		return nil
-	}
-	return []page.Block{{
-		Kind:   page.Note,
-		ID:     "only_read",
-		Weight: page.Warning,
-		Glyph:  "key",
-		Text:   phrase.T("signin.only_read"),
-	}}
-}
-
 // Brand returns the office's crest and colour.
 func (m Model) Brand() brand.Look { return m.setup.Brand() }
 
 // openReview shows the unapplied changes, under the entry of the set-up that was used last.
 func (m Model) openReview() (Model, []Intent) {
 	entry := m.setup.Entry()
-	if !m.offers(entry) {
-		entry = section.Services
+	if !m.offersSetup(entry) {
+		entry = section.Settings // whoever may change the plan has it
 	}
 	return m.open(section.Open{Entry: entry, Item: setup.ReviewItem})
 }

@@ -91,6 +91,7 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 	if isUserInput(msg) {
 		m.hasInput = true
 		m.hasWarned = false // after further work, closing warns again
+		m.deniedTab = ""
 		m.auth.lastInput = m.now
 		return m.handleInput(msg)
 	}
@@ -124,6 +125,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.onSignInInput(msg)
 	case m.screens.Alerting():
 		return m.updateScreens(msg)
+	case strings.HasPrefix(id, deniedKeyPrefix):
+		return m.open(section.Open{Entry: section.Entry(strings.TrimPrefix(id, deniedKeyPrefix))})
 	case id == upkeepID:
 		m.showsUpkeep = !m.showsUpkeep
 		return m, nil

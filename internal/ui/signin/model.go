@@ -206,16 +206,6 @@ func (m Model) Typed() string { return m.typed }
 // Digits returns the number of digits typed.
 func (m Model) Digits() int { return len(m.digits) }
 
-// MayAny reports whether the person in this window has one of these rights anywhere.
-func (m Model) MayAny(rights ...plan.Right) bool {
-	return slices.ContainsFunc(rights, func(r plan.Right) bool { return m.plan.May(m.Present(), r, "") })
-}
-
-// Rights returns the rights that the person in this window has anywhere.
-func (m Model) Rights() []plan.Right {
-	return slices.DeleteFunc(plan.Rights(), func(r plan.Right) bool { return !m.MayAny(r) })
-}
-
 // Shown returns the typed digits, for a masked field.
 func (m Model) Shown() string { return m.digits }
 
