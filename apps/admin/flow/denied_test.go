@@ -163,6 +163,9 @@ func TestTheGuideHasNoSidebarAndCanBeLeft(t *testing.T) {
 	if f := w.m.Page().Frame; w.pages() != "" || !f.Status.Text.Empty() {
 		t.Errorf("the guide has the pages %q and the status %v", w.pages(), f.Status.Text)
 	}
+	if key, _ := w.m.Page().Bound("F6"); key.ID != string(section.Computers) {
+		t.Errorf("in the guide, F6 presses %q, want the computers", key.ID)
+	}
 	back, _ := w.m.Page().Bound(page.BackKey)
 	w.press(back.ID)
 	if !strings.Contains(w.pages(), "computers") {

@@ -34,10 +34,24 @@ const (
 func (m Model) Page() page.Page {
 	p := m.withWayBack(m.forPerson(m.tabPage()))
 	p.Top = slices.Concat(m.restartNote(), m.purposeNote(), p.Top)
+	p.Keys = slices.Concat(p.Keys, m.guideKeys())
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast.IsHigh()
 	p.Frame, p.Help = m.frame(), cmp.Or(p.Help, e.help)
 	return p
+}
+
+// guideKeys keeps the keys of the pages and of the search working while the guide hides the sidebar.
+func (m Model) guideKeys() (keys []screen.Item) {
+	if !m.showsGuide() || m.needsSignIn() || m.screens.Alerting() {
+		return nil
+	}
+	for _, e := range m.offeredEntries() {
+		if e.key != "" {
+			keys = append(keys, frameButton(string(e.id), e.label, "", e.key))
+		}
+	}
+	return append(keys, frameButton(findID, "frame.search", "", "Ctrl+K"))
 }
 
 // tabPage returns the current page without its frame.

@@ -120,7 +120,8 @@ func (m Model) followConcerns() Model {
 // only to somebody who sees all that residents meet, and does not repeat the open list.
 func (m Model) status(concerns []section.Concern) *page.Status {
 	concerns = slices.DeleteFunc(slices.Clone(concerns), func(c section.Concern) bool { return c.IsAccepted })
-	s := &page.Status{Count: len(concerns), IsRare: !m.isSignedOut() && !m.runsOffice()}
+	isForScreens := !m.isSignedOut() && !m.runsOffice()
+	s := &page.Status{Count: len(concerns), IsRare: isForScreens || m.showsFirstSetup()}
 	label := phrase.T("attention.do_show")
 	number := strconv.Itoa(len(concerns))
 	if len(concerns) > 1 {

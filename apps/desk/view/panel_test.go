@@ -169,6 +169,14 @@ func TestPanelDropDown(t *testing.T) {
 	f.wantSent("arrows with speech", speech.ControlFocused{Label: "Letters"}, speech.ControlFocused{Label: "Taxes"})
 }
 
+func TestPanelDrawsAMenuOfOneAsAButton(t *testing.T) {
+	f := newSampleForm(t, 880, 480)
+	f.opened.Card.Menu = f.opened.Card.Menu[:1]
+	f.openAt("matter")
+	f.click(reader.Button, "Contact")
+	f.wantSent("a click on the only rare action", flow.Acted{Action: action.ShowContact, Clicked: true})
+}
+
 func TestPanelLosesNoLetter(t *testing.T) {
 	f := newSampleForm(t, 880, 480)
 	f.Type("a") // reaches the flow before the form is drawn

@@ -167,7 +167,7 @@ func (w *Window) draw(r rect) {
 	whole := r
 	bar := w.bar(r.W)
 	status, foot := w.footAreas(&r, bar.minHeight)
-	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 { // signing in is all that there is to do
+	if p := w.page; len(p.Frame.Entries)+len(p.Right) == 0 && p.Bar.Empty() { // signing in is all that there is to do
 		r = r.Inset(max(0, float32(int(r.W-signInWidth)/2)), 0)
 		r.CutTop(max(0, float32(int(r.H-signInWidth)/3)))
 	}
