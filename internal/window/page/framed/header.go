@@ -166,6 +166,10 @@ func (w *Window) tabs(rest *rect) {
 			w.openPopup(TabsKey)
 			return true
 		}
+		if key == surface.Down && len(w.page.More) == 1 { // the key leads to the rare tabs, with or without a menu
+			w.press(w.page.More[0].ID)
+			return true
+		}
 		by, moves := map[string]int{surface.Left: -1, surface.Right: 1}[key]
 		if moves {
 			w.nextTab(by)
