@@ -77,7 +77,7 @@ func services(n, on int) page.Page {
 		{Kind: page.Field, ID: "file", Text: words("Form"), Browse: &page.ChooseFile{}, Fault: words("There is no such file.")},
 	}
 	p.Share, p.Subtitle, p.Bar = 0.63, words(strconv.Itoa(n)), words("2 changes not yet applied.")
-	p.Header, p.Menu = []screen.Item{item("Import a list…", ""), item("Add a service", "F2")}, []screen.Item{item("Export", "")}
+	p.Header, p.Menu = []screen.Item{item("Import a list…", ""), item("Add a service", "F2")}, []screen.Item{item("Export", ""), item("Compare", "")}
 	p.Tabs, p.Buttons = []screen.Item{item("All", ""), item("Series", "")}, []screen.Item{item("Discard", ""), primary("Review and apply", "Ctrl+S")}
 	p.Tabs[0].On, p.Keys = true, []screen.Item{item("Back", "Esc")}
 	return p

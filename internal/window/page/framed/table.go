@@ -10,6 +10,7 @@ import (
 
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/reader"
+	"okienko/internal/ui/screen"
 	"okienko/internal/window/page/surface"
 	"okienko/widgets"
 )
@@ -112,6 +113,16 @@ func (w *Window) rowMenu(t *table, position int, anchor rect) {
 	}
 	w.openPopup(t.block.ID)
 	w.popup.anchor, w.popup.subject = anchor, t.idAt(position)
+}
+
+// needsRowMenu reports whether rows show the button of their menu. A single action that has its own button needs none.
+func (w *Window) needsRowMenu(t *table) bool {
+	items := t.block.Items
+	if len(items) != 1 {
+		return len(items) > 0
+	}
+	places := slices.DeleteFunc(w.page.Items(), func(it screen.Item) bool { return it.ID != items[0].ID })
+	return len(places) == 1 // only the row has it
 }
 
 func (w *Window) tableTarget(t *table, spans []span, scrollsSideways bool) target {
@@ -223,7 +234,7 @@ func (w *Window) tableRow(r rect, t *table, position int, spans []span, isLast, 
 	w.rowBackground(r, row.On, isLast, surface.State{Hovered: hovered, Ringed: hasFocusRing})
 	r.H--
 	dots := area(r.Right()-gap-menuButtonWidth, r.Y+3, menuButtonWidth, r.H-6)
-	if len(t.block.Items) > 0 && (row.On || hovered) {
+	if (row.On || hovered) && w.needsRowMenu(t) {
 		w.iconButton(dots, widgets.IconDots, false, target{
 			Key: dotsKey, Owner: id, Tip: w.sayKey("page.more") + " (Shift+F10)", Press: func() { w.rowMenu(t, position, dots) },
 		})
