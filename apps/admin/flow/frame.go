@@ -32,12 +32,26 @@ const (
 
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
-	p := m.withWayBack(m.tabPage())
+	p := m.withWayBack(m.forPerson(m.tabPage()))
 	p.Top = slices.Concat(m.restartNote(), m.purposeNote(), p.Top)
+	p.Keys = slices.Concat(p.Keys, m.guideKeys())
 	e, _ := entryOf(m.tab)
 	p.Lang, p.Contrast = m.look.Lang, m.look.Contrast.IsHigh()
 	p.Frame, p.Help = m.frame(), cmp.Or(p.Help, e.help)
 	return p
+}
+
+// guideKeys keeps the keys of the pages and of the search working while the guide hides the sidebar.
+func (m Model) guideKeys() (keys []screen.Item) {
+	if !m.showsGuide() || m.needsSignIn() || m.screens.Alerting() {
+		return nil
+	}
+	for _, e := range m.offeredEntries() {
+		if e.key != "" {
+			keys = append(keys, frameButton(string(e.id), e.label, "", e.key))
+		}
+	}
+	return append(keys, frameButton(findID, "frame.search", "", "Ctrl+K"))
 }
 
 // tabPage returns the current page without its frame.
@@ -123,7 +137,7 @@ func (m Model) frame() *page.Frame {
 // hidesDraft reports whether there are unapplied changes that the page does not tell of.
 func (m Model) hidesDraft() bool {
 	showsDraft := m.tab == section.People || m.showsSetup()
-	canReview := m.offers(section.Services) && !m.screens.Alerting()
+	canReview := m.offers(section.Settings) && !m.screens.Alerting()
 	return m.setup.Changed() && canReview && !showsDraft
 }
 

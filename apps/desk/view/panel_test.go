@@ -61,7 +61,7 @@ func newSampleForm(t *testing.T, width, height float32) *sampleForm {
 			{Kind: page.Field, ID: "note", Text: words("Note"), Value: "a"},
 		},
 		Buttons: []screen.Item{page.Button("copy", words("Copy"), ""), page.Primary(string(action.Accept), words("Save"), "")},
-		Menu:    []screen.Item{button(action.ShowContact, "Contact")},
+		Menu:    []screen.Item{button(action.ShowContact, "Contact"), button(action.RowTransfer, "Transfer")},
 	}}
 	f.Show(f.resting)
 	return f
@@ -167,6 +167,14 @@ func TestPanelDropDown(t *testing.T) {
 	f.openAt("matter")
 	f.Press("Down", "Down")
 	f.wantSent("arrows with speech", speech.ControlFocused{Label: "Letters"}, speech.ControlFocused{Label: "Taxes"})
+}
+
+func TestPanelDrawsAMenuOfOneAsAButton(t *testing.T) {
+	f := newSampleForm(t, 880, 480)
+	f.opened.Card.Menu = f.opened.Card.Menu[:1]
+	f.openAt("matter")
+	f.click(reader.Button, "Contact")
+	f.wantSent("a click on the only rare action", flow.Acted{Action: action.ShowContact, Clicked: true})
 }
 
 func TestPanelLosesNoLetter(t *testing.T) {
