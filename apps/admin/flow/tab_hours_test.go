@@ -62,11 +62,14 @@ func TestWhoeverKnowsClosesWhatIsHerOwn(t *testing.T) {
 func TestAHeadOpensNoClosedBuilding(t *testing.T) {
 	g := asHead(t)
 	g.tell(page.Typed{ID: "days", Text: "18.01"}, page.Chose{ID: "kind", Option: 1}, page.Typed{ID: "day_hours", Text: "9-18"})
-	for option, want := range []bool{true, false} {
-		g.tell(page.Chose{ID: "beyond", Option: option})
-		if _, got := g.m.Page().Block("blocker"); got != want {
-			t.Errorf("answer %d: refused: got %t, want %t", option, got, want)
-		}
+	if b, _ := g.m.Page().Block("goes_beyond"); b.Text.Key != "dates.stays_within" {
+		t.Errorf("want to read that the building's hours hold, got:\n%s", g.all())
+	}
+	g.press("changes")
+	g.press("apply")
+	g.runIntents()
+	if got := g.s.Queue.Plan.Calendar; len(got) != 1 || got[0].Beyond {
+		t.Errorf("got %+v, want one entry within the building's hours", got)
 	}
 }
 

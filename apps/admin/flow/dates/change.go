@@ -18,6 +18,7 @@ import (
 type change struct {
 	from, to plan.CalendarEntry
 	isUndo   bool
+	closure  *change // adds draft.closure, or removes it in an undo; never changed in place
 
 	// If edit is set, it changes the older fields directly instead. It serves surpriseQuestion, and undoes changes to those
 	// fields.
@@ -33,6 +34,9 @@ func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edi
 // planAfter returns the plan as a change would leave it. An ID that IsOld names dates in the plan's older fields.
 func (m *Model) planAfter(c change) *plan.Plan {
 	p := *m.plan
+	if c.closure != nil {
+		p = *m.planAfter(*c.closure)
+	}
 	switch {
 	case c.edit != nil:
 		c.edit(&p)
@@ -65,6 +69,13 @@ func (m *Model) commandFor(c change) office.Command {
 
 // current returns a change with the stored version of its entry, or false if a colleague has got there first.
 func (m *Model) current(c change) (change, bool) {
+	if c.closure != nil {
+		closure, isCurrent := m.current(*c.closure)
+		if !isCurrent {
+			return c, false
+		}
+		c.closure = &closure
+	}
 	if c.from.ID == "" {
 		return c, c.edit == nil || c.revision == m.plan.Revision
 	}
@@ -79,7 +90,11 @@ func (m *Model) send(c change) {
 		c.before = m.plan
 		command = queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
 	}
-	m.request(m.nav.Send(c, command)...)
+	commands := []office.Command{command}
+	if c.closure != nil { // it goes first, so that the form is still there if either is refused
+		commands = []office.Command{m.commandFor(*c.closure), command}
+	}
+	m.request(m.nav.Send(c, commands...)...)
 }
 
 func (m *Model) onOutcome(o nav.Outcome[change]) {
@@ -120,6 +135,9 @@ func (m *Model) reverse(c change) change {
 		}}
 	}
 	back := change{from: c.to, to: c.from, isUndo: true}
+	if c.closure != nil {
+		back.closure = &change{from: c.closure.to}
+	}
 	if c.from.ID.IsOld() { // dates from the older fields come back as an entry of the calendar, which needs an ID
 		back.to = m.plan.Tidied(back.to)
 		back.to.ID = cmp.Or(c.to.ID, m.newID())

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -20,9 +20,12 @@ type draft struct {
 	entry   plan.CalendarEntry
 	dates   []calendar.Date // its first ones, from today on
 
+	closure plan.CalendarEntry // saved with the entry, if that cannot close its closed weekdays alone
+
 	faults       []fault
 	questions    []question
 	asksWithdraw bool
+	remarks      []page.Block // on what was settled without a question
 }
 
 // fault keeps an entry from being saved.
@@ -55,6 +58,7 @@ func (m *Model) compose() {
 	c.require(f.who != nil, whoID, "dates.fault_nobody")
 	c.readHours()
 	c.readDetails()
+	c.closeIfNoHours()
 	*c.e = m.plan.Tidied(*c.e)
 	if m.draft.faults == nil {
 		c.check()
@@ -68,6 +72,7 @@ func (m *Model) compose() {
 	m.draft.dates = m.firstDates(c.e.When)
 	c.askQuestions()
 	m.draft.outlook = m.outlookOf(m.formChange(), quickLook)
+	m.draft.notes = append(m.draft.notes, m.draft.remarks...)
 }
 
 // reword puts a changed sentence into the draft without comparing any days, which is slow in a large office.
@@ -98,7 +103,13 @@ func (m *Model) reword() bool {
 	return isShown && after != "" && len(d.faults) == faultsBefore
 }
 
-func (m *Model) formChange() change { return change{from: m.form.old, to: m.draft.entry} }
+func (m *Model) formChange() change {
+	c := change{from: m.form.old, to: m.draft.entry}
+	if m.draft.closure.ID != "" {
+		c.closure = &change{to: m.draft.closure}
+	}
+	return c
+}
 
 func (c composer) refuse(id string, why phrase.Text) {
 	c.draft.faults = append(c.draft.faults, fault{id, why})
@@ -154,10 +165,7 @@ func (c composer) readHours() {
 	case !c.asksHours():
 		return
 	case f.byWeekday && f.givesHours():
-		for day := range e.Week {
-			e.Week[day] = c.span(weekdayID(time.Weekday(day)))
-		}
-		c.require(e.HasHours(), weekdayID(time.Monday), "problem.wrong_hours")
+		c.readWeek()
 	case f.text(hoursID) != "":
 		h, ok := calendartext.ReadEntryHours(f.text(hoursID))
 		e.Hours, e.Week, e.Opens, e.Closes = h.Hours, h.Week, h.Opens, h.Closes

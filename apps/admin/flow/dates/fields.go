@@ -3,13 +3,11 @@ package dates
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -40,7 +38,6 @@ func (pb *pageBuilder) fields() {
 	} else {
 		pb.Select(kindID, "dates.what", kinds)
 		pb.effectFields()
-		pb.questionFields()
 		if pb.asksSentence() {
 			pb.sentenceField()
 		}
@@ -50,14 +47,14 @@ func (pb *pageBuilder) fields() {
 		}
 		pb.rareFields()
 	}
-	pb.showFaults()
+	pb.showFaults(pb.Page.Right)
 }
 
 // showFaults puts each fault at its control, unless the user is typing there or has yet to come to it.
-func (pb *pageBuilder) showFaults() {
+func (pb *pageBuilder) showFaults(blocks []page.Block) {
 	f := &pb.form
-	for i := range pb.Page.Right {
-		b := &pb.Page.Right[i]
+	for i := range blocks {
+		b := &blocks[i]
 		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
 		isDue := f.showsMissing || b.Value != ""
 		if at >= 0 && b.ID != f.editedField && isDue {
@@ -155,38 +152,14 @@ func (pb *pageBuilder) hoursFields() {
 	mayHaveSeveralDays := days.From != days.To || days.From.IsZero()
 	mayDifferByWeekday := pb.storesEntries() && mayHaveSeveralDays && len(f.period().Weekdays) != 1
 	if f.byWeekday || mayDifferByWeekday {
-		pb.Check(byWeekdayID, "dates.by_weekday", f.byWeekday, answer(pb.Model, pb.setByWeekday))
-	}
-	if !f.byWeekday {
-		return
-	}
-	for _, day := range weekdays {
-		b := pb.textField(weekdayID(day), weekdayName(day))
-		b.Half, b.Empty = true, phrase.T("setup.closed")
-	}
-}
-
-// setByWeekday begins other hours with the usual week and what she has typed, so that she changes only the days that differ.
-func (m *Model) setByWeekday(on bool) {
-	f := &m.form
-	f.byWeekday = on
-	if _, isBegun := f.texts[weekdayID(time.Monday)]; isBegun || !f.is(plan.OtherHours) || f.who == nil {
-		return
-	}
-	typed, _ := calendartext.ReadEntryHours(f.text(hoursID))
-	week := typed.Week
-	hours := cmp.Or(typed.Hours, f.typed.During)
-	for n := range len(week) {
-		d := cmp.Or(f.period().Bounds().From, m.today()).AddDays(n)
-		// An open day gets the hours typed for that weekday, or else those typed for all days, or else its usual hours and
-		// breaks with any end that was typed, as in "until 15".
-		if _, usual := hoursOf(m.plan, m.plan.On(d), f.who[0]); usual.Valid() {
-			ends := calendar.Span{From: cmp.Or(typed.Opens, usual.From), To: cmp.Or(typed.Closes, usual.To)}
-			breaks := calendar.Span{From: usual.From, To: usual.To}.Outside(usual)
-			week[d.Weekday()] = cmp.Or(week[d.Weekday()], hours, ends.Outside(breaks))
+		b := pb.Check(byWeekdayID, "dates.by_weekday", f.byWeekday, answer(pb.Model, pb.setByWeekday))
+		if f.byWeekday && f.is(plan.OtherHours) {
+			b.Hint = phrase.T("dates.weekday_hint")
 		}
 	}
-	f.setWeek(week)
+	if f.byWeekday {
+		pb.weekdayFields()
+	}
 }
 
 func (pb *pageBuilder) accessHoursFields() {
@@ -252,23 +225,29 @@ func (pb *pageBuilder) answers(id, preset string, all []string) []builder.Option
 	return builder.OneOf(cmp.Or(pb.form.texts[id], preset), answer(pb.Model, func(a string) { pb.form.set(id, a) }), answerName, all...)
 }
 
+// questionFields stand below the month, where they are in sight however long the form is.
 func (pb *pageBuilder) questionFields() {
 	for _, q := range pb.draft.questions {
 		options := pb.answers(q.id, "", q.answers)
+		var b *page.Block
 		if q.id == accessID {
-			pb.Select(q.id, q.text.Key, options).Empty = phrase.T("dates.choose")
+			b = pb.Select(q.id, q.text.Key, options)
+			b.Empty = phrase.T("dates.choose")
 		} else {
-			pb.Choice(q.id, q.text.Key, options).Hint = q.hint
+			b = pb.Choice(q.id, q.text.Key, options)
 		}
+		b.Hint, b.Half = q.hint, true
 	}
 	if pb.draft.asksWithdraw {
 		b := pb.textField(withdrawID, phrase.T("dates.withdraw"))
+		b.Half = true
 		b.Today = pb.today().String()
 		b.Hint = phrase.T("dates.withdraw_hint")
 		if pb.form.text(withdrawID) == "" {
 			pb.suggestWithdrawal()
 		}
 	}
+	pb.showFaults(pb.Page.Left)
 }
 
 // suggestWithdrawal offers the entry's first week, but leaves the field to her.

@@ -48,6 +48,8 @@ type form struct {
 	id  plan.EntryID       // under which it will be stored
 	old plan.CalendarEntry // what it changes, as that was last shown; zero for a new one
 
+	closureID plan.EntryID // for draft.closure
+
 	what                  plan.Effect
 	who, except, standIns []subject
 	texts                 page.Fields // typed texts, and the answers to questions
@@ -167,7 +169,7 @@ func formOf(e plan.CalendarEntry, lang string) form {
 		},
 	}
 	if f.byWeekday {
-		f.setWeek(e.Week)
+		e.When.Weekdays = f.takeWeek(&e, lang)
 	} else if e.HasHours() {
 		f.set(hoursID, calendartext.WriteEntryHours(calendartext.EntryHours{Hours: e.Hours, Week: e.Week, Opens: e.Opens, Closes: e.Closes}, lang))
 	}
@@ -180,12 +182,6 @@ func formOf(e plan.CalendarEntry, lang string) form {
 	hasFoldedAccess := e.Access != "" && !f.is(plan.OtherAccess)
 	f.showsMore = hasFoldedExceptions || hasFoldedAccess
 	return f
-}
-
-func (f *form) setWeek(week calendar.Week) {
-	for day, span := range week {
-		f.set(weekdayID(time.Weekday(day)), calendartext.Hours(span))
-	}
 }
 
 // chooseEffect keeps the subjects of which the effect can be said. If none is left of those that she chose, she chooses again.

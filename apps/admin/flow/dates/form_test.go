@@ -51,9 +51,9 @@ func TestEachNoticeIsOneEntry(t *testing.T) {
 		{"days=from 1.12; kind=Other; day_hours=mon 8-18; end=Until; other_days=as usual", "Whole", 8, "8:00–16:00"},
 		{"days=1-20.12; kind=Other; day_hours=mon 8-18; other_days=closed", "Whole", 8, "closed"},
 		{"days=1.12; kind=Other; who=Kasa; day_hours=9-12", "Kasa", 1, "9:00–12:00"},
-		{"days=1.12; kind=Other; who=Kasa; day_hours=9-18; beyond=Yes", "Kasa", 1, "9:00–18:00"},
-		{"days=1.12; kind=Other; who=Kasa; day_hours=9-18; beyond=No", "Kasa", 1, "9:00–16:00"},
-		{"days=1.12; kind=Other; who=Podatek; day_hours=until 18; beyond=Yes; access=as usual", "Podatek", 1, "8:00–18:00 | booking 8–18"},
+		{"days=1.12; kind=Other; who=Kasa; day_hours=9-18", "Kasa", 1, "9:00–18:00"},
+		{"days=1-8.12; kind=Other; who=Kasa; day_hours=9-16; beyond=No", "Kasa", 4, "9:00–14:00"},
+		{"days=1.12; kind=Other; who=Podatek; day_hours=until 18; access=as usual", "Podatek", 1, "8:00–18:00 | booking 8–18"},
 		{"days=1.12; kind=Other; day_hours=8-12; more; except=Kasa", "Whole", 1, "8:00–12:00 | 8–16: Kasa"},
 		{"days=5.12; kind=Other; day_hours=9-13; access=tickets only", "Podatek", 5, "9:00–13:00"},
 		{"days=5.12; kind=Open; who=Paszport; day_hours=9-13", "Whole", 5, "closed | 9–13: Paszport"},
@@ -151,20 +151,6 @@ func TestHoursOnADayOffBecomeADuty(t *testing.T) {
 	w.shows("Whole", december(1), "closed | 9–12: Paszport")
 }
 
-func TestSheSeesWhichEntryHolds(t *testing.T) {
-	for steps, want := range map[string]string{
-		"days=2.12; kind=Other; day_hours=9-11": "This entry holds", "days=1-20.12; kind=Other; day_hours=9-11": "the other entry holds",
-		"days=2.12 9-10; kind=Closed": "holds as well", "days=9.12; kind=Closed": "", "days=2.12; kind=Closed; who=Biblioteka": "", "days=2.12; kind=Somebody; who=Desk 1": "",
-	} {
-		w := sit(t, town())
-		w.enter("days=1-4.12; kind=Other; day_hours=8-12")
-		if w.do(steps); w.has("meets") != (want != "") {
-			t.Errorf("%s: want %q, got:\n%s", steps, want, w.text())
-		}
-		w.reads(want)
-	}
-}
-
 func TestABuildingsOwnWeekIsAskedAbout(t *testing.T) {
 	for _, level := range []int{plan.ExceptionLevel, plan.StaffLevel} {
 		for steps, want := range map[string]string{"7-13; own_week=Yes": "7:00–13:00", "7-13; own_week=No": "10:00–13:00", "10-12": "10:00–12:00"} {
@@ -212,7 +198,7 @@ func TestBeforeTheUpgradeTheFormWritesTheOlderFields(t *testing.T) {
 	}
 }
 
-func BenchmarkALetterAmong500Entries(b *testing.B) {
+func sitAmong500Entries(b *testing.B) *manager {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
 		b.Fatal(err)
@@ -224,7 +210,21 @@ func BenchmarkALetterAmong500Entries(b *testing.B) {
 			Who: plan.Subjects{Services: []plan.ServiceID{p.Services[n%len(p.Services)].ID}},
 		})
 	}
-	w := sit(b, p)
+	return sit(b, p)
+}
+
+func BenchmarkALetterOfAWeekday(b *testing.B) {
+	w := sitAmong500Entries(b)
+	department := w.m.nameOf(subject{departmentKind, string(w.m.plan.Departments[1].ID)})
+	w.do("days=from 1.12; kind=Other; who=" + department + "; day_hours=9-15; by_weekday; day_hours 3=closed")
+	for b.Loop() {
+		w.tell(page.Typed{ID: "day_hours 2", Text: "9-18"})
+		w.m.Page(window)
+	}
+}
+
+func BenchmarkALetterAmong500Entries(b *testing.B) {
+	w := sitAmong500Entries(b)
 	w.do("days=from 1.12; kind=Other; day_hours=7-15")
 	for b.Loop() {
 		w.tell(page.Typed{ID: sentenceID, Text: "Upał"})
@@ -275,7 +275,7 @@ func TestEachLetterOfTheSentenceGivesTheLinesThatAWholeLookWould(t *testing.T) {
 }
 
 func TestTheWeekdaysBeginWithTheTypedHours(t *testing.T) {
-	for typed, want := range map[string]string{"7-15": "7:00–15:00", "from 9": "9:00–16:00", "": "8:00–16:00"} {
+	for typed, want := range map[string]string{"7-15": "7:00–15:00", "from 9": "9:00–16:00", "": ""} {
 		w := sit(t, town())
 		w.do("days=1-20.12; kind=Other; day_hours=" + typed + "; by_weekday")
 		if got := w.block("day_hours 1").Value + w.block("day_hours 6").Value; got != want {

@@ -16,7 +16,7 @@ const (
 	maxMeetings = 3
 )
 
-// noteMeetings says which entry holds wherever e meets another, that is, where both have the same day and subject.
+// noteMeetings names the entries that defeat e, and those that e defeats. Entries that merely share a day go unnamed.
 func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	if e.What == plan.OnlySentence {
 		return
@@ -35,17 +35,22 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 		if days == nil {
 			continue
 		}
+		mayLose, mayWin := m.mayLoseTo(e, other), m.mayReplace(e, other)
+		if !mayLose && !mayWin {
+			continue
+		}
 		subjects := sharedSubjects(o.next, e, other)
 		if subjects == nil {
 			continue
 		}
 		compared++
-		key := verdict(o.next, e.ID, other.ID, subjects, days)
-		if needsSaying(key, e, other) {
-			lines = append(lines, m.say(phrase.T(key, "Entry", m.entries[i].text)))
-			if key == otherHolds {
-				weight = page.Warning
-			}
+		v := verdictOf(o.next, e.ID, other.ID, subjects, days)
+		switch {
+		case mayLose && v.thisLoses:
+			lines = append(lines, m.say(phrase.T("dates.other_holds", "Entry", m.entries[i].text)))
+			weight = page.Warning
+		case mayWin && v.otherLoses && !v.otherMatters:
+			lines = append(lines, m.say(phrase.T("dates.this_holds", "Entry", m.entries[i].text)))
 		}
 	}
 	if lines != nil {
@@ -53,15 +58,51 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 	}
 }
 
-// needsSaying is false for a verdict on entries that do not contradict each other, such as two closures.
-func needsSaying(verdict string, e, other *plan.CalendarEntry) bool {
-	isPlainClosure := e.What == plan.Closed && !e.HasHours()
-	otherClosesAll := other.What == plan.Closed && other.Except.IsZero()
-	if verdict == thisHolds && isPlainClosure && otherClosesAll {
+// mayLoseTo reports whether it would be a defeat if the other entry held in place of e. It is none where the other is an
+// ordinary exception: a department's own hours within the office's, or a day off within a new week.
+func (m *Model) mayLoseTo(e, other *plan.CalendarEntry) bool {
+	theirs := split(other.Who)
+	takesASubject := slices.ContainsFunc(split(e.Who), func(s subject) bool { return s.isWithin(m.plan, theirs...) })
+	switch {
+	case !takesASubject:
+		return false
+	case m.hasAllDaysOf(other.When, e.When):
+		return true
+	case e.What == plan.Closed, other.When.HasEnd() && !e.When.HasEnd():
+		return false
+	case other.What == plan.Closed: // hours for Wednesdays are defeated by "closed on Wednesdays"; hours for July are not
+		namesWeekdays := len(e.When.Weekdays) > 0 || e.Week != calendar.Week{}
+		closesEveryWeek := len(other.When.Weekdays) > 0 || !other.When.HasEnd()
+		return namesWeekdays && closesEveryWeek
+	}
+	return true
+}
+
+// mayReplace reports whether e has all the subjects and days of the other entry, and so could leave nothing of it.
+func (m *Model) mayReplace(e, other *plan.CalendarEntry) bool {
+	areClosures := e.What == plan.Closed && !e.HasHours() && other.What == plan.Closed && other.Except.IsZero()
+	if areClosures || isOfPlace(e) != isOfPlace(other) {
 		return false
 	}
-	areOfOneKind := isOfPlace(e) == isOfPlace(other)
-	return verdict == otherHolds || verdict != "" && areOfOneKind
+	mine := split(e.Who)
+	keepsASubject := slices.ContainsFunc(split(other.Who), func(s subject) bool { return !s.isWithin(m.plan, mine...) })
+	if keepsASubject {
+		return false
+	}
+	rest := other.When
+	if !e.When.HasEnd() && !rest.HasEnd() { // one new week follows another, which keeps only the days until then
+		rest.Days = e.When.Days
+	}
+	return m.hasAllDaysOf(e.When, rest)
+}
+
+// hasAllDaysOf reports whether a period lasts as long as another, and has its first coming days.
+func (m *Model) hasAllDaysOf(p, other calendar.Period) bool {
+	endsSooner := p.HasEnd() && (!other.HasEnd() || p.EndsBefore(other.Bounds().To))
+	if endsSooner {
+		return false
+	}
+	return !slices.ContainsFunc(m.firstDates(other), func(d calendar.Date) bool { return !p.Has(d) })
 }
 
 // isOfPlace tells entries about rooms and absences from those about hours. That a new room and new hours both hold needs no
@@ -85,15 +126,15 @@ func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
 	return all[:min(len(all), maxSubjects)]
 }
 
-const (
-	thisHolds  = "dates.this_holds"
-	otherHolds = "dates.other_holds"
-	bothHold   = "dates.both_hold"
-)
+// verdict says how two entries fare where they meet. Each field is true if it is so on any day, for any subject.
+type verdict struct {
+	thisLoses, otherLoses bool
+	otherMatters          bool // the day would be different without the other
+}
 
-// verdict compares the days that two entries give together and each alone. It is empty if they do not meet.
-// If this entry alone gives 8–12, the other alone closes the day, and together they close it, the other holds.
-func verdict(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) (key string) {
+// verdictOf compares the days that two entries give together and each alone.
+// If this entry alone gives 8–12, the other alone closes the day, and together they close it, this one loses.
+func verdictOf(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) (v verdict) {
 	withoutOther := p.WithoutEntry(other)
 	for _, d := range days {
 		together, alone := p.On(d), withoutOther.On(d)
@@ -103,23 +144,17 @@ func verdict(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []
 			mine := findingOf(alone, s)
 			theirs := findingOf(otherAlone, s)
 			neither := findingOf(bare, s)
-			found := bothHold
-			mineDoesNothing := mine == neither && both == theirs
-			theirsDoesNothing := theirs == neither && both == mine
-			agree := mine == theirs && both == mine
+			if both != mine {
+				v.otherMatters = true
+			}
 			switch {
-			case mineDoesNothing, theirsDoesNothing, agree:
-				continue
-			case both == theirs:
-				found = otherHolds
-			case both == mine:
-				found = thisHolds
+			case mine == theirs: // they agree
+			case both == theirs && mine != neither:
+				v.thisLoses = true
+			case both == mine && theirs != neither:
+				v.otherLoses = true
 			}
-			if key != "" && key != found { // each entry decides some day or subject
-				return bothHold
-			}
-			key = found
 		}
 	}
-	return key
+	return v
 }

@@ -55,6 +55,10 @@ func (m *Model) outlookOf(c change, isThorough bool) outlook {
 	}
 	if m.storesEntries() {
 		o.lines = hours.Announcement(o.days, m.daysWithout(c.from), e, m.today(), m.form.shownLang(m.win.Lang))
+		if c.closure != nil && c.closure.to.ID != "" {
+			closed := hours.Announcement(o.days, m.daysWithout(c.from), c.closure.to, m.today(), m.form.shownLang(m.win.Lang))
+			o.lines = append(o.lines, only(closed, func(line string) bool { return !slices.Contains(o.lines, line) })...)
+		}
 		m.noteMeetings(&o, &e)
 	} else if e.What != plan.Away {
 		o.lines = []string{m.sentenceOf(e)}
@@ -84,6 +88,11 @@ func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Tex
 	today := m.today()
 	if r := m.win.Forbids(m.commandFor(c)); r != nil {
 		return refusal.Text(r)
+	}
+	if c.closure != nil {
+		if r := m.win.Forbids(m.commandFor(*c.closure)); r != nil {
+			return refusal.Text(r)
+		}
 	}
 	if isThorough && (!m.storesEntries() || c.edit != nil) {
 		if problems := next.CheckAt(func(level int) bool { return m.level >= level }); len(problems) > 0 {
@@ -118,6 +127,9 @@ func comingCount(p *plan.Plan, today calendar.Date) (n int) {
 }
 
 func (m *Model) hasEffect(c change, next *plan.Plan) bool {
+	if c.closure != nil { // it is made only where it closes something
+		return true
+	}
 	if m.storesEntries() {
 		return next.HasEffect(c.to, m.today())
 	}

@@ -71,7 +71,7 @@ func (c composer) ask(q question) string {
 // askQuestions asks each question whose answers would give residents different days, and completes the entry.
 func (c composer) askQuestions() {
 	if !c.storesEntries() {
-		c.askBeyond()
+		c.askOwnWeek()
 		return
 	}
 	c.askEnd()
@@ -80,11 +80,13 @@ func (c composer) askQuestions() {
 	if !c.e.OnlyShorter {
 		hasAsked := c.askAnyway()
 		if !hasAsked {
-			c.askBeyond()
+			c.askOwnWeek()
+			c.goBeyond()
 		}
 	}
 	c.askAccess()
 	c.askDuties()
+	c.closeWeekdays()
 	c.askWithdrawal()
 }
 
@@ -126,10 +128,12 @@ func (c composer) askOtherDays() {
 	if e.What != plan.OtherHours || e.Week == (calendar.Week{}) || c.f.byWeekday {
 		return
 	}
+	closedDays := c.f.typedClosedDays()
+	isTyped := func(day time.Weekday) bool { return e.Week[day].Valid() || slices.Contains(closedDays, day) }
 	given := only(weekdays, func(day time.Weekday) bool {
-		return e.Week[day].Valid() && (len(e.When.Weekdays) == 0 || slices.Contains(e.When.Weekdays, day))
+		return isTyped(day) && (len(e.When.Weekdays) == 0 || slices.Contains(e.When.Weekdays, day))
 	})
-	closes := slices.ContainsFunc(c.shiftsBy(c.without(), *e), func(s shift) bool { return !e.Week[s.date.Weekday()].Valid() })
+	closes := slices.ContainsFunc(c.shiftsBy(c.without(), *e), func(s shift) bool { return !isTyped(s.date.Weekday()) })
 	q := question{id: otherDaysID, text: phrase.T("dates.ask.other_days"), answers: []string{asUsual, closed}}
 	if !closes || given == nil {
 		return
@@ -179,36 +183,6 @@ func (c composer) askAnyway() bool {
 		*c.e = duty
 	}
 	return true
-}
-
-// askBeyond is for hours that a building's or a department's own would cut.
-func (c composer) askBeyond() {
-	e := c.e
-	isOtherKind := e.What != plan.OtherHours && e.What != plan.OfferedOnly
-	if isOtherKind || !e.HasHours() {
-		return
-	}
-	// gainedBy returns the hours that a freer version of the entry would add.
-	gainedBy := func(free plan.CalendarEntry) []shift { return only(c.shiftsBy(c.with(*e), free), shift.gains) }
-	// First try naming each building, so that the entry replaces their own weeks.
-	everywhere := *e
-	everywhere.Who.Sites = joined(named(c.base, e)...).Sites
-	if cut := only(subjectsIn(gainedBy(everywhere)), ofKind(siteKind)); cut != nil {
-		answer := c.ask(yesOrNo(ownWeekID, "dates.ask.own_week", phrase.Words(c.namesOf(cut)), no))
-		if answer == yes {
-			e.Who.Sites = append(e.Who.Sites, joined(cut...).Sites...)
-		}
-	}
-	// Then try going beyond the hours of whatever the entry's subjects belong to.
-	free := *e
-	free.Beyond = true
-	if cut := gainedBy(free); c.storesEntries() && cut != nil {
-		first := cut[0]
-		hint := phrase.T("dates.ask.beyond_hint", "Day", displaced.Day(c.win.Lang, first.date), "Yes", c.hoursOrClosed(first.is), "No", c.hoursOrClosed(first.was))
-		e.Beyond = c.ask(yesOrNo(beyondID, "dates.ask.beyond", hint, no)) == yes
-	} else {
-		e.Beyond = c.f.old.Beyond
-	}
 }
 
 var accessAnswers = []string{string(plan.TicketsOnly), string(plan.AppointmentsOnly), string(plan.BothWays)}

@@ -37,7 +37,7 @@ func (m *Model) reviewForm() {
 		if first.id == "" {
 			m.nav.Warn(first.why)
 		}
-	case isSame(f.old, m.draft.entry):
+	case isSame(f.old, m.draft.entry) && m.draft.closure.ID == "":
 		m.nav.Inform(phrase.T("dates.unchanged"))
 	default:
 		m.review(m.formChange())
@@ -63,6 +63,9 @@ func (m *Model) renewReview() {
 	}
 	m.reviewed = c
 	m.outlook = m.outlookOf(c, thoroughLook)
+	if isOfForm {
+		m.outlook.notes = append(m.outlook.notes, m.draft.remarks...)
+	}
 }
 
 // apply sends the reviewed change, unless somebody has meanwhile booked a time that it takes away.
@@ -83,16 +86,9 @@ func (m *Model) apply() {
 func (pb *pageBuilder) reviewPage() {
 	c, o := pb.reviewed, &pb.outlook
 	pb.peopleToCall(o)
-	switch {
-	case c.edit != nil:
-		pb.Body(c.about)
-	case c.from.ID == "":
-		pb.Fact("dates.do_add", phrase.Words(pb.sentenceOf(c.to)))
-	case c.to.ID == "":
-		pb.Fact("dates.removed", phrase.Words(pb.sentenceOf(c.from)))
-	default:
-		pb.Fact("dates.before", phrase.Words(pb.sentenceOf(c.from)))
-		pb.Fact("dates.after", phrase.Words(pb.sentenceOf(c.to)))
+	pb.changeFacts(c)
+	if c.closure != nil {
+		pb.changeFacts(*c.closure)
 	}
 	if !c.to.WithdrawUntil.IsZero() {
 		pb.Fact("dates.withdraw", phrase.Words(calendartext.Date(c.to.WithdrawUntil)))
@@ -109,6 +105,20 @@ func (pb *pageBuilder) reviewPage() {
 	apply.Off = !o.blocker.Empty()
 	pb.FooterButton(pb.Back(pb.nav.Back), page.BackKey)
 	pb.FooterButton(apply, applyKey)
+}
+
+func (pb *pageBuilder) changeFacts(c change) {
+	switch {
+	case c.edit != nil:
+		pb.Body(c.about)
+	case c.from.ID == "":
+		pb.Fact("dates.do_add", phrase.Words(pb.sentenceOf(c.to)))
+	case c.to.ID == "":
+		pb.Fact("dates.removed", phrase.Words(pb.sentenceOf(c.from)))
+	default:
+		pb.Fact("dates.before", phrase.Words(pb.sentenceOf(c.from)))
+		pb.Fact("dates.after", phrase.Words(pb.sentenceOf(c.to)))
+	}
 }
 
 // peopleToCall lists those who lose a time, and those who get one back but no message about it.

@@ -94,7 +94,9 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	}
 	pb.UseRightColumn()
 	pb.Add(page.Block{Kind: page.Lead, ID: "selected", Text: l.row(&pb.draft, i, pb.lang).Text})
-	pb.overrideNotes(l, i)
+	if l.kind != "service" {
+		pb.overrideNotes(l, i)
+	}
 	pb.itemForm(l, i, problems)
 	// Warnings of what the item lacks would be out of sight under a long form, so they go to the left, under the table.
 	if l.hasTallForm || l.kind == "service" {
@@ -105,6 +107,9 @@ func (pb *pageBuilder) tableAndForm(lists []list, isSelected bool) {
 	// long, but does not.
 	if !l.hasTallForm {
 		pb.UseRightColumn()
+	}
+	if l.kind == "service" { // it is opened mostly for its name or length, which no entry changes
+		pb.overrideNotes(l, i)
 	}
 	pb.entryLinks(l, i)
 	pb.itemPreview(l, i)

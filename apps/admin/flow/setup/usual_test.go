@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -146,6 +147,23 @@ func TestAFormNamesTheEntriesThatOverrideIt(t *testing.T) {
 	w.press("dated_room")
 	if want := []Intent{section.OpenEntry{Entry: plan.CalendarEntry{What: plan.OtherRoom, Who: civil}}}; !reflect.DeepEqual(w.sent, want) {
 		t.Errorf("got %+v, want %+v", w.sent, want)
+	}
+}
+
+func TestAServicesFormEndsWithItsEntries(t *testing.T) {
+	p := town()
+	e := plan.CalendarEntry{ID: "short", What: plan.OtherHours, Who: plan.Subjects{Services: []plan.ServiceID{"passport"}}, Closes: 12 * 60, When: inWeeks(1)}
+	p.Calendar = []plan.CalendarEntry{e}
+	w := sit(t, p).withLevel(plan.StaffLevel)
+	w.open("services/passport")
+	form := w.page().Right
+	at := slices.IndexFunc(form, func(b page.Block) bool { return b.ID == "override short" })
+	if at < 0 || slices.ContainsFunc(form[at:], page.Block.IsLabelledInput) {
+		t.Errorf("got the entry as block %d, want it after all fields", at)
+	}
+	w.press("entry short")
+	if len(w.sent) != 1 || w.sent[0].(section.OpenEntry).Entry.ID != e.ID {
+		t.Errorf("got %+v, want the entry opened", w.sent)
 	}
 }
 
