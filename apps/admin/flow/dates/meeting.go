@@ -1,6 +1,7 @@
 package dates
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -44,12 +45,12 @@ func (m *Model) noteMeetings(o *outlook, e *plan.CalendarEntry) {
 			continue
 		}
 		compared++
-		v := verdictOf(o.next, e.ID, other.ID, subjects, days)
+		meetings := meetingsOf(o.next, e.ID, other.ID, subjects, days)
 		switch {
-		case mayLose && v.thisLoses:
+		case mayLose && thisLoses(meetings):
 			lines = append(lines, m.say(phrase.T("dates.other_holds", "Entry", m.entries[i].text)))
 			weight = page.Warning
-		case mayWin && v.otherLoses && !v.otherMatters:
+		case mayWin && leavesNothingOfOther(meetings):
 			lines = append(lines, m.say(phrase.T("dates.this_holds", "Entry", m.entries[i].text)))
 		}
 	}
@@ -81,7 +82,8 @@ func (m *Model) mayLoseTo(e, other *plan.CalendarEntry) bool {
 // mayReplace reports whether e has all the subjects and days of the other entry, and so could leave nothing of it.
 func (m *Model) mayReplace(e, other *plan.CalendarEntry) bool {
 	areClosures := e.What == plan.Closed && !e.HasHours() && other.What == plan.Closed && other.Except.IsZero()
-	if areClosures || isOfPlace(e) != isOfPlace(other) {
+	isPassingException := e.What != plan.Closed && !e.When.HasEnd() && other.When.HasEnd() // the shorter entry wins
+	if areClosures || isPassingException || isOfPlace(e) != isOfPlace(other) {
 		return false
 	}
 	mine := split(e.Who)
@@ -126,35 +128,49 @@ func sharedSubjects(p *plan.Plan, a, b *plan.CalendarEntry) []subject {
 	return all[:min(len(all), maxSubjects)]
 }
 
-// verdict says how two entries fare where they meet. Each field is true if it is so on any day, for any subject.
-type verdict struct {
-	thisLoses, otherLoses bool
-	otherMatters          bool // the day would be different without the other
-}
+// meeting is what residents find of one subject on one day: with both entries, with each alone, and with neither.
+type meeting struct{ both, mine, theirs, neither finding }
 
-// verdictOf compares the days that two entries give together and each alone.
-// If this entry alone gives 8–12, the other alone closes the day, and together they close it, this one loses.
-func verdictOf(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) (v verdict) {
-	withoutOther := p.WithoutEntry(other)
-	for _, d := range days {
-		together, alone := p.On(d), withoutOther.On(d)
-		otherAlone, bare := together.Without(this), alone.Without(this)
-		for _, s := range subjects {
-			both := findingOf(together, s)
-			mine := findingOf(alone, s)
-			theirs := findingOf(otherAlone, s)
-			neither := findingOf(bare, s)
-			if both != mine {
-				v.otherMatters = true
+// meetingsOf works out each meeting only when it is asked for, since the first often settles the matter.
+func meetingsOf(p *plan.Plan, this, other plan.EntryID, subjects []subject, days []calendar.Date) iter.Seq[meeting] {
+	return func(yield func(meeting) bool) {
+		for _, d := range days {
+			together := p.On(d)
+			alone := together.Without(other)
+			if other.IsOld() { // it is not among the day's entries
+				alone = p.WithoutEntry(other).On(d)
 			}
-			switch {
-			case mine == theirs: // they agree
-			case both == theirs && mine != neither:
-				v.thisLoses = true
-			case both == mine && theirs != neither:
-				v.otherLoses = true
+			otherAlone, bare := together.Without(this), alone.Without(this)
+			for _, s := range subjects {
+				if !yield(meeting{findingOf(together, s), findingOf(alone, s), findingOf(otherAlone, s), findingOf(bare, s)}) {
+					return
+				}
 			}
 		}
 	}
-	return v
+}
+
+// thisLoses reports whether the other entry holds anywhere in place of this one.
+// If this entry alone gives 8–12, the other alone closes the day, and together they close it, this one loses.
+func thisLoses(meetings iter.Seq[meeting]) bool {
+	for at := range meetings {
+		wouldChangeDay := at.mine != at.neither && at.mine != at.theirs
+		if wouldChangeDay && at.both == at.theirs {
+			return true
+		}
+	}
+	return false
+}
+
+// leavesNothingOfOther reports whether the other entry would do something alone, but does nothing beside this one.
+func leavesNothingOfOther(meetings iter.Seq[meeting]) (isDefeated bool) {
+	for at := range meetings {
+		if at.both != at.mine {
+			return false
+		}
+		if at.theirs != at.neither && at.theirs != at.mine {
+			isDefeated = true
+		}
+	}
+	return isDefeated
 }
