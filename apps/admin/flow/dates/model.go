@@ -97,14 +97,16 @@ func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	if isNews && news.State != nil {
 		m.onNews(news)
 	}
-	outcome, _ := m.nav.Update(msg) // a change is one command, so no next one waits to be sent
+	outcome, nextCommand := m.nav.Update(msg)
+	m.request(nextCommand...)
 	if outcome != nil {
 		m.onOutcome(*outcome)
 	}
 	if w.Entry != section.Hours || m.plan.Revision == 0 { // another section is shown, or no plan has arrived
 		m.known = knownKey{}
 		m.callList = displaced.Model{}
-		return m, nil
+		m.intents = nil
+		return m, nextCommand
 	}
 	m.refresh(isNews)
 	switch msg := msg.(type) {

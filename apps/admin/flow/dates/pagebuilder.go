@@ -80,6 +80,9 @@ func (pb *pageBuilder) calendarPage() {
 		pb.toolbar()
 		pb.UseColumn(&pb.Page.Left)
 		pb.month()
+	}
+	pb.questionFields()
+	if !pb.isForTyping {
 		if !pb.form.colleague.Empty() {
 			pb.Note(page.Warning, pb.form.colleague).ID = "colleague"
 		}
