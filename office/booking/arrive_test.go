@@ -173,6 +173,17 @@ func TestOnlyAChosenLimitKeepsSomebodyFromCheckingInEarly(t *testing.T) {
 	}
 }
 
+func TestThirtyMinutesAreALimitIfTheOfficeSaysSo(t *testing.T) {
+	s := newScene(t, func(p *plan.Plan) { p.Rules.EarlyMinutes, p.Rules.LimitEarly = 30, true })
+	s.level = 18
+	s.book("a", "23 10:30")
+	s.open()
+	s.until("23 09:59")
+	s.want("check-in opens", s.refused(booking.TooEarly, s.arrive("a"))["from"], "10:00")
+	s.until("23 10:00")
+	s.must(s.arrive("a"))
+}
+
 func TestATicketForAFarHourIsOrdinaryBelowTheLevel(t *testing.T) {
 	s := newScene(t)
 	s.level = queue.FamilyLevel - 1

@@ -31,6 +31,8 @@ type Rules struct {
 	NoComeBack bool `json:"no_come_back,omitempty" level:"13"` // kiosks offer no appointment instead of a wait
 
 	TicketsBefore int `json:"tickets_before,omitempty" level:"17"` // minutes before opening from which kiosks give tickets
+
+	LimitEarly bool `json:"limit_early,omitempty" level:"18"` // EarlyMinutes is a limit even at its default
 }
 
 // MaxTicketsBefore is the most minutes before opening from which kiosks can give tickets.
@@ -85,9 +87,11 @@ func (r Rules) UndoFor() time.Duration { return time.Duration(r.UndoSeconds) * t
 // Grace returns how long after closing the last ticket may be served.
 func (r Rules) Grace() time.Duration { return time.Duration(max(0, r.GraceMinutes)) * time.Minute }
 
-// LimitsEarly reports whether the office has chosen how early a booking may check in. Every plan stores the default,
-// so only another value shows a choice. With the default, a holder may check in at any earlier time of the day.
-func (r Rules) LimitsEarly() bool { return r.Filled().EarlyMinutes != defaults.EarlyMinutes }
+// LimitsEarly reports whether the office limits how early a booking may check in. Every plan stores the default
+// minutes, so those are a limit only with LimitEarly. Without a limit, a holder may check in at any earlier time of the day.
+func (r Rules) LimitsEarly() bool {
+	return r.LimitEarly || r.Filled().EarlyMinutes != defaults.EarlyMinutes
+}
 
 // Early returns how long before its time a booking may check in.
 func (r Rules) Early() time.Duration { return time.Duration(max(0, r.EarlyMinutes)) * time.Minute }

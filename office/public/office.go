@@ -31,6 +31,8 @@ type Office struct {
 	Colour       plan.Colour  `json:"colour,omitempty"`
 	Crest        plan.Crest   `json:"crest,omitempty"`
 
+	LimitsEarly bool `json:"limits_early,omitempty"` // without it, an appointment may check in at any earlier time of its day
+
 	Privacy Privacy `json:"privacy,omitzero"`
 
 	SMSCountry string `json:"sms_country,omitempty"` // the calling code of the numbers to which it sends SMS; empty if it sends none
@@ -161,6 +163,7 @@ func undatedOffice(s *office.State) Office {
 		Name: p.Name, Language: p.Language, Zone: p.Zone, WebAddress: p.WebAddress(), Mails: s.Bookings.Server.Address != "",
 		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()), Colour: p.Colour, Crest: p.Crest,
 	}
+	o.LimitsEarly = p.Rules.LimitsEarly()
 	o.SMSCountry = s.Bookings.SMS.Country
 	day := s.Queue.Planned()
 	for _, site := range p.Sites {

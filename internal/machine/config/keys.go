@@ -163,6 +163,10 @@ func grantKeys(g *plan.Grant) []field {
 func ruleKeys(r *plan.Rules) []field {
 	usual := plan.Rules{}.Filled()
 	percent := intBetween(100, 1000)
+	unwrittenEarly := usual.EarlyMinutes
+	if r.LimitEarly { // a limit is written with its minutes
+		unwrittenEarly = 0
+	}
 	return []field{
 		readWrite("weight_booked", &r.WeightBooked, percent, numberNode), // its default depends on the offers; see rulesNode
 		readWrite("weight_preferential", &r.WeightPreferential, percent, numberUnless(usual.WeightPreferential)),
@@ -174,7 +178,8 @@ func ruleKeys(r *plan.Rules) []field {
 		readWrite("undo_seconds", &r.UndoSeconds, noneOr(intBetween(1, 600)), numberUnless(usual.UndoSeconds)),
 		readWrite("grace_minutes", &r.GraceMinutes, noneOr(intBetween(1, 480)), numberUnless(usual.GraceMinutes)),
 		readWrite("order", &r.Order, func(v value) string { return v.oneOf(plan.ByScore, plan.Strict) }, textNode),
-		readWrite("early_minutes", &r.EarlyMinutes, noneOr(intBetween(1, 480)), numberUnless(usual.EarlyMinutes)),
+		readWrite("early_minutes", &r.EarlyMinutes, noneOr(intBetween(1, 480)), numberUnless(unwrittenEarly)),
+		readWrite("limit_early", &r.LimitEarly, value.boolean, trueNode),
 		readWrite("late_minutes", &r.LateMinutes, noneOr(intBetween(1, 480)), numberUnless(usual.LateMinutes)),
 		readWrite("lock_minutes", &r.LockMinutes, noneOr(intBetween(1, 480)), numberUnless(usual.LockMinutes)),
 		readWrite("assume_arrival", &r.AssumeArrival, value.boolean, trueNode),

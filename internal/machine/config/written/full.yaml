@@ -205,7 +205,8 @@ rules:
   undo_seconds: 20
   grace_minutes: 15
   order: strict
-  early_minutes: 20
+  early_minutes: 30
+  limit_early: true
   late_minutes: none
   lock_minutes: 5
   assume_arrival: true
