@@ -93,8 +93,8 @@ func (m Model) describe(entries []queue.Traced) act {
 	for _, e := range slices.Concat(done, effects) {
 		c := change{
 			subject: m.subjectOf(e),
-			from:    m.say(m.valueText(e, e.From)),
-			to:      m.say(m.valueText(e, e.To)),
+			from:    m.say(m.valueInAct(entries, e, e.From)),
+			to:      m.say(m.valueInAct(entries, e, e.To)),
 			isNew:   e.From == "",
 		}
 		if !slices.Contains(a.changes, c) { // several entries may read alike

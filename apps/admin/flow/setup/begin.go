@@ -59,6 +59,9 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 
 // limitToLevel drops from a first plan what an older program in the office would not understand.
 func (m Model) limitToLevel(p plan.Plan) plan.Plan {
+	if m.level < thirtyLevel {
+		p.Rules.LimitEarly = false
+	}
 	if m.level < plan.StaffLevel {
 		p.Calendar = nil
 		p.CalendarVersion = 0

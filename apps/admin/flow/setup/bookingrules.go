@@ -4,7 +4,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // bookingRules is a row in the table of offers. Its form has the rules for all appointments.
@@ -16,20 +15,22 @@ func bookingRulesList() list {
 		row: func(*plan.Plan, int, string) page.Row {
 			return page.Row{Text: phrase.T("usual.booking_rules"), Detail: phrase.T("usual.booking_rules_detail")}
 		},
-		form: func(*plan.Plan, int) []field {
-			f := &form{path: "rules"}
-			early := f.numberOrNone("early_minutes", func(p *plan.Plan) *int { return &p.Rules.EarlyMinutes })
-			early.minLevel, early.hintKey = queue.ChoiceLevel, "setup.early_hint"
-			f.numberOrNone("late_minutes", func(p *plan.Plan) *int { return &p.Rules.LateMinutes })
-			offersComeBack := func(p *plan.Plan) bool { return !p.Rules.NoComeBack }
-			f.derivedCheck("come_back", offersComeBack, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
-			return f.asRules()
-		},
-		notes: func(pb *pageBuilder, _ int) {
-			pb.SmallPrint(phrase.T("comeback.hint"))
-			pb.SmallPrint(phrase.T("setup.rules_hint"))
-		},
+		form:  bookingRulesForm,
+		notes: func(pb *pageBuilder, _ int) { pb.SmallPrint(phrase.T("comeback.hint")) },
 	})
+}
+
+func bookingRulesForm(p *plan.Plan, _ int) []field {
+	f := &form{path: "rules"}
+	if len(p.Appointments) > 0 {
+		f.horizon()
+	}
+	f.earlyLimit(p)
+	late := f.numberOrNone("late_minutes", func(p *plan.Plan) *int { return &p.Rules.LateMinutes })
+	late.defaultText = func(p *plan.Plan) string { return itoa(p.Rules.Filled().LateMinutes) }
+	offersComeBack := func(p *plan.Plan) bool { return !p.Rules.NoComeBack }
+	f.derivedCheck("come_back", offersComeBack, func(p *plan.Plan, on bool) { p.Rules.NoComeBack = !on })
+	return f.asRules()
 }
 
 // withoutIdleRules leaves out the bookingRules row while there is no offer, so that the empty table says how to begin.

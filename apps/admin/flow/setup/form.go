@@ -65,6 +65,10 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 		pb.nestedListButton(f, fault)
 		return
 	}
+	if f.id == horizonID {
+		pb.horizonControls(f, fault)
+		return
+	}
 	b := pb.control(f)
 	b.Fault = fault
 	if f.lang != "" {
@@ -75,6 +79,9 @@ func (pb *pageBuilder) formField(fields []field, k int, fault phrase.Text) {
 	isJustChosen := pb.beforeEdit.field == f.id
 	if f.label == offeredField && isJustChosen {
 		pb.madeRoomNotes(indexIn(f.id, "services"))
+	}
+	if f.label == "minutes" && isWithin(f.id, "services") {
+		pb.slotNotes(indexIn(f.id, "services"))
 	}
 	if f.label == accessField {
 		pb.newTimesNote(indexIn(f.id, "services"), isJustChosen)

@@ -11,6 +11,7 @@ import (
 func (m *Model) resetForm() {
 	m.typed, m.dayCopies = m.invalidInputs(), 0
 	m.newItem, m.visitedFields = "", nil
+	m.untickedOffers = nil
 }
 
 // rememberTyped keeps a field's text as it was typed, with the error if it did not parse.

@@ -96,6 +96,8 @@ type Model struct {
 	focusCount    int                        // how often that was done
 	confirming    string                     // the button awaiting a second press
 
+	untickedOffers []plan.OfferID // those that the horizon in the rules for all appointments leaves alone
+
 	department    page.Fields // the form of a new one; nil if none is begun
 	staffsDay     plan.Today  // what staff have made of the business day
 	files         fileState

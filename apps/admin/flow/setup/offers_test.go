@@ -211,7 +211,7 @@ func TestTheLimitsOfPeopleAndOfEarlyMinutesComeWithTheirLevels(t *testing.T) {
 		w.hear()
 		w.open("appointments")
 		w.row("booking_rules[0]")
-		_, early := w.page().Block("rules.early_minutes")
+		_, early := w.page().Block("rules.early")
 		w.open("appointments")
 		w.press(moreID)
 		if _, people := w.page().Block("appointments[0].people"); people != (level >= queue.FamilyLevel) || early != (level >= queue.ChoiceLevel) {

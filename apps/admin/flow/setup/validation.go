@@ -82,6 +82,7 @@ func (m Model) findProblems() []plan.Problem {
 	p := m.draft                    // Check does not modify it
 	p.Revision = max(1, p.Revision) // a first plan has no revision until it is sent
 	all := withHolidayPaths(withLimitRequests(p.Check()))
+	all = append(all, m.earlyProblems()...)
 	tooLong := p.TooLong()
 	if len(tooLong) == 0 {
 		return all

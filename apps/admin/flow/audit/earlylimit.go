@@ -1,0 +1,21 @@
+package audit
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// valueInAct is like valueText, and knows the rest of the act. The default minutes of coming early mean no limit,
+// unless the same act has begun or ended a limit of those minutes.
+func (m Model) valueInAct(act []queue.Traced, e queue.Traced, v string) phrase.Text {
+	isDefault := e.About == "plan/rules/early_minutes" && v == strconv.Itoa(plan.Rules{}.Filled().EarlyMinutes)
+	isOfLimit := func(other queue.Traced) bool { return other.About == "plan/rules/limit_early" }
+	if isDefault && !slices.ContainsFunc(act, isOfLimit) {
+		return phrase.T("setup.no_limit")
+	}
+	return m.valueText(e, v)
+}

@@ -1,0 +1,129 @@
+package setup
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Each offer has its own horizon. The rules for all appointments show them together, in a field that changes those of
+// the ticked offers at once.
+const (
+	horizonID       = "rules.horizon"
+	horizonOffersID = "rules.horizon_offers"
+)
+
+// horizon adds the field for the horizon of all offers.
+func (f *form) horizon() {
+	one := f.add("horizon", field{
+		isMirror: true, movesOthers: true, parseErrorKey: "bookingrules.fault_horizon", emptyKey: "bookingrules.differs",
+	})
+	*one = withoutOffers(*one, nil)
+}
+
+// withoutOffers returns the field of the horizon for all offers but some. It is empty while their horizons differ, and
+// emptying it changes none of them.
+func withoutOffers(f field, unticked []plan.OfferID) field {
+	f.get = func(p *plan.Plan) string {
+		ticked := slices.DeleteFunc(slices.Clone(p.Appointments), func(o plan.Offer) bool { return slices.Contains(unticked, o.ID) })
+		if len(offersByHorizon(ticked)) != 1 {
+			return ""
+		}
+		return itoa(ticked[0].Filled().Horizon)
+	}
+	f.set = func(p *plan.Plan, text string, _ calendar.Date) bool {
+		var days int
+		isNumber := setNumber(&days, text, 0)
+		if !isNumber || days > plan.MaxHorizon {
+			return false
+		}
+		for i, o := range p.Appointments {
+			isOther := days != 0 && days != o.Filled().Horizon
+			if isOther && !slices.Contains(unticked, o.ID) {
+				p.Appointments[i].Horizon = days
+			}
+		}
+		return true
+	}
+	return f
+}
+
+func offersByHorizon(offers []plan.Offer) map[int][]plan.Offer {
+	groups := make(map[int][]plan.Offer)
+	for _, o := range offers {
+		days := o.Filled().Horizon
+		groups[days] = append(groups[days], o)
+	}
+	return groups
+}
+
+// horizonControls adds the field of the horizon, after the choice of its offers if there are several.
+func (pb *pageBuilder) horizonControls(f field, fault phrase.Text) {
+	if len(pb.draft.Appointments) > 1 {
+		pb.horizonOffers()
+		f = withoutOffers(f, pb.untickedOffers)
+	}
+	b := pb.control(f)
+	b.Fault, b.Hint = fault, horizonsText(&pb.draft, pb.lang)
+	if pb.hasNoTickedOffer() && pb.textOf(f) != "" {
+		b.Fault = phrase.T("bookingrules.fault_no_offer")
+	}
+}
+
+func (m *Model) hasNoTickedOffer() bool {
+	isTicked := func(o plan.Offer) bool { return !slices.Contains(m.untickedOffers, o.ID) }
+	return len(m.draft.Appointments) > 1 && !slices.ContainsFunc(m.draft.Appointments, isTicked)
+}
+
+func (pb *pageBuilder) horizonOffers() {
+	var options []option
+	var ticked []string
+	for _, o := range pb.draft.Appointments {
+		days := phrase.Plural("common.by_days", o.Filled().Horizon)
+		options = append(options, option{id: string(o.ID), text: offerName(&pb.draft, o, pb.lang), description: days})
+		if !slices.Contains(pb.untickedOffers, o.ID) {
+			ticked = append(ticked, string(o.ID))
+		}
+	}
+	b := pb.dropDown(horizonOffersID, phrase.T("bookingrules.which_offers"), options, ticked, pb.tickOffer)
+	b.Ticks, b.Empty = true, phrase.T("setup.none_chosen")
+}
+
+// tickOffer ticks or unticks an offer. That changes no horizon: the field starts afresh for the offers that are ticked now.
+func (m *Model) tickOffer(id string) {
+	unticked := slices.Clone(m.untickedOffers)
+	if i := slices.Index(unticked, plan.OfferID(id)); i >= 0 {
+		m.untickedOffers = slices.Delete(unticked, i, i+1)
+	} else {
+		m.untickedOffers = append(unticked, plan.OfferID(id))
+	}
+	m.beforeEdit = draftBeforeEdit{}
+	m.typed = m.invalidInputs()
+}
+
+// horizonsText lists horizons that differ, as in "Weddings: 180 days. The others: 30 days."
+func horizonsText(p *plan.Plan, lang string) phrase.Text {
+	groups := offersByHorizon(p.Appointments)
+	if len(groups) < 2 {
+		return phrase.Text{}
+	}
+	horizons := slices.Sorted(maps.Keys(groups))
+	slices.SortStableFunc(horizons, func(a, b int) int { return len(groups[a]) - len(groups[b]) })
+	var sentences []string
+	for k, days := range horizons {
+		var names []string
+		for _, o := range groups[days] {
+			names = append(names, say(lang, offerName(p, o, lang)))
+		}
+		isLargest := k == len(horizons)-1
+		if isLargest && len(names) > 1 {
+			names = []string{say(lang, phrase.T("bookingrules.others"))}
+		}
+		sentences = append(sentences, strings.Join(names, ", ")+": "+say(lang, phrase.Plural("common.by_days", days))+".")
+	}
+	return phrase.Words(strings.Join(sentences, " "))
+}
