@@ -177,8 +177,13 @@ func (w writer) sentences() string {
 func (w writer) arrivalText() string {
 	at, rules := w.Booking.At, w.Plan.Rules
 	building := w.day().Doors(w.venue().Site)
+	var notBefore string
+	if rules.LimitsEarly() && hours.IsEarlyLimitFelt(w.Zone.TimeOfDay(at), building, rules.Early()) {
+		notBefore = w.translate("bookingrules.not_before", "Time", w.clock(at.Add(-rules.Early())))
+	}
 	return lines(
 		w.translate("mail.come", "Time", w.clock(at.Add(-hours.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())))),
+		notBefore,
 		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),
 	)
 }

@@ -111,6 +111,11 @@ func (f *frame) bookedPage() {
 		right = append(right, f.whereBlock(where, width))
 	}
 	right = append(right, f.ownBlocks(sentencePrefix, "info", s.sentences(f.m.cfg.Zone), width, f.heightBeside(nil))...)
+	if state := s.printState(f.m.now); state == queue.NoPaper || state == queue.NotPrinted { // otherwise the paper tells them
+		limits := f.fact(screen.Item{ID: "limits", Glyph: "clock", Value: modest, Detail: s.checkInLimits(f.m.situation)}, width)
+		limits.maxHeight = 0
+		right = append(right, limits)
+	}
 	body := f.reachableBody(left, right)
 	f.minorHeading(phrase.T("comeback.title"), "")
 	var leftButton screen.Item

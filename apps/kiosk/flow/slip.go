@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"okienko/internal/text/answer"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -75,6 +76,18 @@ func (s slip) notice(now queue.Moment) screen.Item {
 	return screen.Item{ID: "print", Glyph: "printer", Label: phrase.T("comeback.printing")}
 }
 
+// checkInLimits says how early and how late the holder can check in.
+func (s slip) checkInLimits(sit situation) (texts []phrase.Text) {
+	rules := sit.facts.plan.Rules
+	day := sit.dayOf(s.at, s.minutes)
+	doors := day.Doors(day.Place(s.entry.service).Site)
+	at := hours.RestOfDay(s.at.Time().In(sit.cfg.Zone)).From
+	if rules.LimitsEarly() && hours.IsEarlyLimitFelt(at, doors, rules.Early()) {
+		texts = append(texts, phrase.T("bookingrules.not_before", "Time", sit.formatTime(s.at.Add(-rules.Early()))))
+	}
+	return append(texts, phrase.T("comeback.paper_late", "Time", sit.formatTime(s.at.Add(rules.Late()))))
+}
+
 // printout returns the paper of an appointment. The time stands where a ticket has its number, and the code
 // directly below it. It has no time of issue, which could be taken for the appointment's.
 func (s slip) printout(sit situation, h holder) Printout {
@@ -82,7 +95,6 @@ func (s slip) printout(sit situation, h holder) Printout {
 	if sit.date(s.at) == sit.date(sit.now) {
 		day = phrase.T("comeback.paper_today", "Date", i18n.DayOfMonth(h.lang, s.at.Time().In(sit.cfg.Zone)))
 	}
-	lastCheckIn := s.at.Add(sit.facts.plan.Rules.Late())
 	f := Printout{ // the fields are named for what a ticket has in their places
 		Lang:     h.lang,
 		Office:   sit.facts.officeName.In(h.lang),
@@ -92,7 +104,7 @@ func (s slip) printout(sit situation, h holder) Printout {
 		Service:  i18n.Say(h.lang, day),
 		Call:     s.serviceText(sit, h),
 		Where:    []phrase.Text{phrase.T("comeback.paper_then")},
-		Wait:     []phrase.Text{phrase.T("comeback.paper_late", "Time", sit.formatTime(lastCheckIn))},
+		Wait:     s.checkInLimits(sit),
 		Note:     withSentences(bringList(s.entry, h.lang).Words, s.sentences(sit.cfg.Zone), h.lang),
 		ScanHint: phrase.T("comeback.paper_scan"),
 		Address:  booking.ScanText(s.code),

@@ -88,6 +88,7 @@ type appointmentPage struct {
 
 	QR            qrPicture
 	Come, Last    string // when to come, and until when checking in keeps the time
+	NotBefore     string // when checking in begins; empty without a limit
 	Late          bool
 	Unattended    bool // it is today, and its clerk has left
 	Uncertain     bool // it still stands, but falls into a closure until further notice
@@ -196,7 +197,11 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 			}
 		}
 	}
-	lead := hours.ArrivalLead(at, day.Doors(data.Building.ID), time.Duration(v.office.EarlyMinutes)*time.Minute)
+	doors, early := day.Doors(data.Building.ID), time.Duration(v.office.EarlyMinutes)*time.Minute
+	if v.office.LimitsEarly && hours.IsEarlyLimitFelt(at, doors, early) {
+		data.NotBefore = v.clock(data.At.Add(-early))
+	}
+	lead := hours.ArrivalLead(at, doors, early)
 	data.Come, data.Last = v.clock(data.At.Add(-lead)), v.clock(last)
 	data.Late = now > max(last, data.ExcusedUntil)
 	offer, _ := v.offerOf(data.View.Service)

@@ -34,6 +34,7 @@ type timesPage struct {
 	Why     string // a key
 	Current string // what is said about the time of the booking that is being moved
 	Closure string // words a closure without an end, during which no new times can be promised
+	Horizon int    // how many days ahead the services can be booked together
 
 	Token     booking.Token // only where the address has none
 	Challenge string        // for the browser's proof of work
@@ -71,6 +72,10 @@ func (v *bookingVisit) showTimes(status int, c chooser, days []booking.Day, focu
 	data.HasTickets = !c.service.NoTile && !v.isByAppointment(c.service.ID)
 	p := page{Back: v.link(c.back)}
 	services := v.servicesOf(c.service.ID, c.also)
+	data.Horizon = c.service.Horizon
+	for _, s := range services {
+		data.Horizon = min(data.Horizon, s.Horizon)
+	}
 	if v.r.Method == http.MethodPost {
 		p.Here = data.Action
 	}

@@ -80,6 +80,9 @@ func Slip(q *queue.State, b booking.Booking, zone *time.Location) Document {
 	} else {
 		w.add(printable.Body, phrase.T("paper.show_staff"))
 	}
+	if p.Rules.LimitsEarly() && hours.IsEarlyLimitFelt(visit.From, day.Doors(place.Site), p.Rules.Early()) {
+		w.add(printable.Body, phrase.T("bookingrules.not_before", "Time", phrase.Clock(at.Add(-p.Rules.Early()))))
+	}
 	w.add(printable.Body, phrase.T("comeback.paper_late", "Time", phrase.Clock(at.Add(p.Rules.Late()))))
 	if phone := p.PhoneOf(place.Site); phone != "" {
 		w.add(printable.Body, phrase.T("comeback.paper_phone", "Phone", phone))
