@@ -1,0 +1,31 @@
+package view_test
+
+import (
+	"testing"
+
+	"okienko/apps/admin/flow"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/pagetest"
+	"okienko/widgets"
+)
+
+func bookingRulesScenes() map[string]flow.Model {
+	p := example()
+	p.Appointments[1].Horizon = 180
+	return map[string]flow.Model{
+		"setup-booking-limits": openIn(p, "appointments",
+			pickIn("appointments", "booking_rules[0]"), pickIn("rules.early", "limited"), write("rules.early_minutes", "30")),
+		"setup-longer-service": open("services", pickIn("services", "services[0]"), write("services[0].minutes", "40")),
+	}
+}
+
+func TestPicturesOfTheBookingRules(t *testing.T) {
+	for name, m := range bookingRulesScenes() {
+		w := pagetest.Open(t, widgets.Day, 1366, 768)
+		for _, lang := range pagetest.Languages {
+			w.Scene(t, name+"-"+lang, inLanguage(m, lang).Page())
+		}
+		m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
+		pagetest.Open(t, widgets.Contrast, 1366, 768).Scene(t, name+"-contrast", m.Page())
+	}
+}
