@@ -39,7 +39,7 @@ func (m *Model) refreshNotices() {
 	}
 	noticesOf := func(site plan.SiteID) []hours.Notice {
 		audience := hours.Audience{Days: m.facts.days, Site: site}
-		all := audience.Notices(minute.In(m.cfg.Zone))
+		all := audience.NoticesOfEach(minute.In(m.cfg.Zone))
 		if duty, is := audience.Duty(minute.In(m.cfg.Zone)); is && !slices.ContainsFunc(all, isTodaysDuty) {
 			// The duty comes first, and replaces the notices of today's hours.
 			all = slices.DeleteFunc(all, func(n hours.Notice) bool { return n.Today && n.Hours.Valid() })

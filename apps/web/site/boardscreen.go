@@ -147,7 +147,7 @@ func (v *visit) boardScreen(at boardPlace, turn int) boardScreen {
 	if !isOverDesk && !isLost && !hasUrgentNews {
 		// The lines about unusual days take turns, except those that the greeting already shows.
 		isShown := func(line string) bool { return len(s.Calls) == 0 && slices.Contains(s.Greeting.Lines, boardText(line)) }
-		lines := v.differences(at.site, v.departmentsAt(at), s.Aside)
+		lines := v.boardDifferences(at.site, v.departmentsAt(at), s.Aside)
 		lines = slices.DeleteFunc(slices.Clone(lines), isShown)
 		if len(lines) > 0 {
 			s.Ahead = boardText(lines[turn%len(lines)])

@@ -38,7 +38,6 @@ type serviceChoice struct {
 // showServices leads to the page of every service. Those for which one can only take a ticket are folded.
 func (v *bookingVisit) showServices() {
 	data := servicesPage{Search: len(v.office.Services) >= minServicesForSearch, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
-	day := v.days.On(v.today())
 	booksOnline := v.office.Bookable()
 	isUnfolded := func(s public.Service) bool {
 		if !booksOnline { // an office without on-line booking folds nothing
@@ -49,8 +48,8 @@ func (v *bookingVisit) showServices() {
 	if data.Query != "" {
 		data.Groups = v.search(data.Query)
 	} else {
-		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && isUnfolded(s) })
-		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return !day.Rests(s.ID) && !isUnfolded(s) })
+		data.Groups = v.groups(func(s public.Service, _ public.Department) bool { return v.isListed(s.ID) && isUnfolded(s) })
+		data.Others = v.groups(func(s public.Service, _ public.Department) bool { return v.isListed(s.ID) && !isUnfolded(s) })
 	}
 	p := page{Indexed: data.Query == ""}
 	status := http.StatusOK
@@ -63,6 +62,15 @@ func (v *bookingVisit) showServices() {
 	data.bookingHead, p.Title = v.head("book.service_heading", caption)
 	p.Data = data
 	v.render(status, "booking_services", p)
+}
+
+// isListed is false for a service that rests, or whose last season is over. The search still finds it, and says so.
+func (v *bookingVisit) isListed(id plan.ServiceID) bool {
+	day := v.days.On(v.today())
+	if day.Rests(id) {
+		return false
+	}
+	return !day.Service(id).Seasonal || v.seasons(id) != nil
 }
 
 func (v *bookingVisit) serviceChoice(s public.Service) serviceChoice {

@@ -16,19 +16,31 @@ func (v *visit) audience(site plan.SiteID, departments []plan.DepartmentID) hour
 	return hours.Audience{Days: v.days.Reworded(v.marker().names, v.marker().room), Site: site, Departments: departments}
 }
 
-// differences returns what differs from the usual days, today first, in the sentences of hall and kiosk.
-func (v *visit) differences(site plan.SiteID, departments []plan.DepartmentID, besideQueues bool) []string {
-	return cachedForMinute(v, fmt.Sprint("differences ", site, departments, besideQueues), func() []string {
-		a, now := v.audience(site, departments), v.local(v.now())
-		// An older member does not tell what staff have made of today, so today counts as over.
-		if v.olderMember && v.hasBegun() {
-			now = time.Date(now.Year(), now.Month(), now.Day(), 23, 59, 0, 0, v.zone)
-		}
-		if besideQueues {
-			return a.LinesBesideQueues(now, v.lang)
-		}
-		return a.Lines(now, v.lang)
+// differences returns all that differs from the usual days in a building, today first.
+func (v *visit) differences(site plan.SiteID) []string {
+	return cachedForMinute(v, "differences "+string(site), func() []string {
+		return v.audience(site, nil).AllLines(v.timeOfNotices(), v.lang)
 	})
+}
+
+// boardDifferences is differences for a board, whose lines take turns as a hall's do.
+func (v *visit) boardDifferences(site plan.SiteID, departments []plan.DepartmentID, besideQueues bool) []string {
+	return cachedForMinute(v, fmt.Sprint("board differences ", site, departments, besideQueues), func() []string {
+		a := v.audience(site, departments)
+		if besideQueues {
+			return a.LinesBesideQueues(v.timeOfNotices(), v.lang)
+		}
+		return a.Lines(v.timeOfNotices(), v.lang)
+	})
+}
+
+// timeOfNotices is the local time. An older member does not tell what staff have made of today, so today then counts as over.
+func (v *visit) timeOfNotices() time.Time {
+	now := v.local(v.now())
+	if v.olderMember && v.hasBegun() {
+		return time.Date(now.Year(), now.Month(), now.Day(), 23, 59, 0, 0, v.zone)
+	}
+	return now
 }
 
 // duty says what is open in a building that is otherwise closed today, until that ends.

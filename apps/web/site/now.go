@@ -145,8 +145,7 @@ func (v *visit) building(site public.Site) building {
 		}
 	}
 	v.listServices(&b, queues)
-	const besideQueues = false // that form is for boards
-	b.Differences = v.differences(site.ID, nil, besideQueues)
+	b.Differences = v.differences(site.ID)
 	// Until the usual closing time, the line about today's closure names the duty. After that the duty needs its own line.
 	if b.Duty != "" && v.days.On(v.today()).Site(site.ID).Usual.To <= v.timeOfDay(v.now()) {
 		b.Differences = append([]string{b.Duty}, b.Differences...)

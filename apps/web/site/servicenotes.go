@@ -16,7 +16,7 @@ import (
 func (v *visit) serviceNotes(s public.Service, dates []calendar.Date, withClosures bool) []string {
 	lines := slices.Concat(v.seasons(s.ID), v.monthlyDays(s.ID))
 	a := v.audience(v.siteOf(s.ID), []plan.DepartmentID{s.Department})
-	for _, n := range a.Notices(v.local(v.now())) {
+	for _, n := range a.NoticesOfEach(v.local(v.now())) {
 		isComingClosure := n.IsClosure() && n.Kind != hours.OfWeekday && !n.Today
 		isNewWeek := n.Kind == hours.OfNewWeek
 		isWanted := isNewWeek || withClosures && isComingClosure

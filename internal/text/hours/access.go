@@ -11,6 +11,14 @@ import (
 type access struct {
 	differs bool          // from the usual day, so there is something to say
 	tickets calendar.Span // the whole day if it gives them whenever it is open
+	barred  calendar.Span // if set, it is worded by these hours, which have no tickets
+}
+
+// describes reports whether a service gives tickets at just these times, as far as it is open.
+func (a access) describes(own plan.ServiceDay) bool {
+	given := own.Hours.Within(own.TicketLimit)
+	neverGivesAny := a.barred.Valid() && !own.TicketLimit.Valid()
+	return given == own.Hours.Within(a.tickets) || neverGivesAny
 }
 
 func accessOf(own plan.ServiceDay) access {
@@ -24,12 +32,28 @@ func (a access) text() phrase.Text {
 	switch {
 	case !a.differs:
 		return phrase.Text{}
+	case a.barred.Valid():
+		return a.barredText()
 	case a.tickets == wholeDay:
 		return phrase.T("differs.walk_in")
+	case a.tickets.Valid() && a.tickets == calendar.Span{To: a.tickets.To}:
+		return phrase.T("differs.tickets_until", "Time", calendartext.Time(a.tickets.To))
+	case a.tickets.Valid() && a.tickets == calendar.Span{From: a.tickets.From, To: wholeDay.To}:
+		return phrase.T("differs.tickets_from", "Time", calendartext.Time(a.tickets.From))
 	case a.tickets.Valid():
 		return phrase.T("differs.tickets", "Hours", calendartext.Hours(a.tickets))
 	}
 	return phrase.T("differs.by_appointment")
+}
+
+func (a access) barredText() phrase.Text {
+	switch a.barred {
+	case calendar.Span{To: a.barred.To}:
+		return phrase.T("differs.by_appointment_until", "Time", calendartext.Time(a.barred.To))
+	case calendar.Span{From: a.barred.From, To: wholeDay.To}:
+		return phrase.T("differs.by_appointment_from", "Time", calendartext.Time(a.barred.From))
+	}
+	return phrase.T("differs.by_appointment_during", "Hours", calendartext.Hours(a.barred))
 }
 
 // Access says how residents get their turn on a day. It is zero if a ticket will do whenever the service is open.

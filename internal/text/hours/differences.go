@@ -14,6 +14,20 @@ type audienceDay struct {
 	usual    plan.Day
 	building plan.Opening
 	entries  []*plan.CalendarEntry
+	resolved map[plan.ServiceID]*plan.ServiceDay
+}
+
+// Service resolves each service once, since notices ask for it many times.
+func (d *audienceDay) Service(id plan.ServiceID) plan.ServiceDay {
+	if known := d.resolved[id]; known != nil {
+		return *known
+	}
+	if d.resolved == nil {
+		d.resolved = make(map[plan.ServiceID]*plan.ServiceDay)
+	}
+	own := d.Day.Service(id)
+	d.resolved[id] = &own
+	return own
 }
 
 func (a Audience) day(date calendar.Date) *audienceDay {
@@ -130,6 +144,10 @@ func (d *audienceDay) ofService(id plan.ServiceID, within calendar.Span) (all []
 		n.Kind = OfWeekday
 		n.access = access{}
 		n.Sentence = plan.Names{}
+		// A closure's sentence is its reason, each week. That of new hours is news, which gets old.
+		if e := d.lastingEntry(id); e != nil && e.What == plan.Closed {
+			n.Sentence = e.Sentence
+		}
 		all = append(all, n)
 	}
 	if d.accessWithin(id, own, left).differs && d.Reception(id).Valid() {

@@ -50,7 +50,7 @@ func (n Notice) Bare() Notice {
 }
 
 // IsOnlySentence reports whether Bare would leave nothing to say.
-func (n Notice) IsOnlySentence() bool { return n.entry != nil && n.entry.What == plan.OnlySentence }
+func (n Notice) IsOnlySentence() bool { return n.entry != nil && n.entry.What != plan.OfferedOnly }
 
 // WeekWithDuties is Week for a screen that lists nothing else. A duty takes the place of a day's reason.
 func (a Audience) WeekWithDuties(first time.Time) [7]Day {

@@ -150,18 +150,7 @@ func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today c
 	sites := make(map[string][]plan.Names) // the buildings that have each line
 	for _, site := range p.Sites {
 		departments := departmentsOf(p, e, site.ID)
-		linesBy := func(days plan.Days) (lines []string) {
-			a := Audience{Days: days, Site: site.ID, Departments: departments}
-			for _, n := range a.from(first, today, 0) {
-				isOlder := n.Kind == OfNewWeek && n.First.Before(e.When.Bounds().From)
-				if n.Kind != OfWeekday && n.Kind != OfHoliday && !isOlder {
-					lines = append(lines, a.Sentence(n, lang, In(lang)))
-				}
-			}
-			return lines
-		}
-		before := linesBy(without)
-		added := slices.DeleteFunc(linesBy(with), func(line string) bool { return slices.Contains(before, line) })
+		added := addedLines(Audience{with, site.ID, departments}, Audience{without, site.ID, departments}, e, first, today, lang)
 		for _, line := range added {
 			sites[line] = append(sites[line], site.Name)
 			if len(sites[line]) == 1 {
@@ -175,6 +164,32 @@ func announcedFrom(with, without plan.Days, e plan.CalendarEntry, first, today c
 		}
 	}
 	return all
+}
+
+// addedLines returns an entry's own line. An entry whose effect has no line of its own, as an absence, is told by the
+// lines that it adds or changes.
+func addedLines(with, without Audience, e plan.CalendarEntry, first, today calendar.Date, lang string) []string {
+	linesOf := func(a Audience) (own, others []string, saysEffect bool) {
+		days := &dayCache{Audience: a, first: first, today: today}
+		for _, n := range days.lines(days.findings()) {
+			isOlder := n.Kind == OfNewWeek && n.First.Before(e.When.Bounds().From)
+			switch {
+			case n.Kind == OfWeekday, n.Kind == OfHoliday, isOlder:
+			case n.source != nil && n.source.ID == e.ID:
+				own = append(own, a.Sentence(n, lang, In(lang)))
+				saysEffect = !n.IsOnlySentence() || e.What == plan.OnlySentence
+			default:
+				others = append(others, a.Sentence(n, lang, In(lang)))
+			}
+		}
+		return own, others, saysEffect
+	}
+	own, others, saysEffect := linesOf(with)
+	if saysEffect {
+		return own
+	}
+	_, before, _ := linesOf(without)
+	return append(filter(others, func(line string) bool { return !slices.Contains(before, line) }), own...)
 }
 
 // departmentsOf returns the departments of a building that an entry can change. It is never nil, which an Audience

@@ -51,8 +51,8 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Tuesday, 15 June: Cash – open 8:00–16:00": {
 			{What: plan.OnDuty, Who: cash, When: since("1.01", time.Tuesday), Closes: 18 * 60}, {What: plan.OtherHours, Who: cash, When: on("15.06"), Closes: 16 * 60},
 		},
-		"Until further notice: closed, except Cash, open 8:00–12:00 on working days":        {{What: plan.Closed, Who: everybody, When: furtherNotice, Except: cash, Hours: tillNoon}},
-		"From 21 June: Wednesdays closed | From 21 June: Cash – Wednesdays open 8:00–16:00": {{What: plan.Closed, Who: everybody, When: since("21.06", time.Wednesday), Except: cash}},
+		"Until further notice: closed, except Cash, open 8:00–12:00 on working days": {{What: plan.Closed, Who: everybody, When: furtherNotice, Except: cash, Hours: tillNoon}},
+		"From 21 June: Wednesdays closed. Except: Cash – Wednesdays open 8:00–16:00": {{What: plan.Closed, Who: everybody, When: since("21.06", time.Wednesday), Except: cash}},
 		"Until further notice: open 7:00–13:00 on working days | Today to 25 June: Taxes – closed": {
 			{What: plan.OtherHours, Who: everybody, When: furtherNotice, Hours: earlyDay}, {What: plan.Away, Who: desk1, When: on("10-25.06")},
 		},
@@ -63,17 +63,17 @@ func TestWhatEntriesTellResidents(t *testing.T) {
 		"Today to 30 June: Mondays open 7:00–13:00; Tuesday–Friday open 8:00–12:00": {
 			{What: plan.OtherHours, Who: everybody, When: on("1-30.06"), Week: calendar.Week{{}, earlyDay, tillNoon, tillNoon, tillNoon, tillNoon}},
 		},
-		"Monday, 14 June: closed | Friday, 11 June: open 8:00–19:00. Except: Taxes | Friday, 11 June: Taxes – open 8:00–16:00": {
+		"Monday, 14 June: closed | Friday, 11 June: open 8:00–19:00. Except: Taxes – open 8:00–16:00": {
 			{What: plan.OtherHours, Who: everybody, When: on("11.06"), Closes: 19 * 60, Except: taxes}, {What: plan.Closed, Who: everybody, When: on("14.06")},
 		},
-		"Friday, 11 June: Cash – open 8:00–12:00 | Today to 30 June: Taxes – room 12": {
+		"Friday, 11 June: Cash – open 8:00–12:00 | Today to 30 June: Taxes – room 12. Except: 21 June – 22 June": {
 			{What: plan.OtherRoom, Who: taxes, When: on("1-30.06"), Room: "12"}, {What: plan.OtherHours, Who: cash, When: on("11.06"), Hours: tillNoon},
 			{What: plan.Away, Who: desk1, When: on("21-22.06"), StandIns: []plan.DeskID{"2"}},
 		},
 		"Today to 30 June: Monday–Sunday open 8:00–12:00": {
 			{What: plan.OtherHours, Who: everybody, When: on("1-30.06"), Week: calendar.Week{tillNoon, tillNoon, tillNoon, tillNoon, tillNoon, tillNoon, tillNoon}},
 		},
-		"14 June – 15 June: Use the side door. | Thursday, 17 June: Use the side door.": {
+		"14 June – 15 June and 17 June: Use the side door.": {
 			{What: plan.OnlySentence, Who: everybody, When: calendar.Period{Days: slices.Concat(on("14.06").Days, on("15.06").Days, on("17.06").Days)}, Sentence: sideDoor},
 		},
 		"Friday, 11 June: closed": {

@@ -20,7 +20,15 @@ const (
 // Lines returns the sentences for a screen that has one line, the most urgent first. They may take turns.
 // It goes through every service's week, so keep the result for the minute. now is in the office's zone.
 func (a Audience) Lines(now time.Time, lang string) []string {
-	return a.linesOf(a.narrowed(a.worthALine(now), a.isRoutine), lang)
+	return a.linesOf(a.worthALine(now, a.isRoutine), lang)
+}
+
+// AllLines is Lines for a page, which has room for every line and every name.
+func (a Audience) AllLines(now time.Time, lang string) (lines []string) {
+	for _, n := range a.worthALine(now, a.isRoutine) {
+		lines = append(lines, a.Sentence(n, lang, In(lang)))
+	}
+	return lines
 }
 
 // LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.
@@ -32,15 +40,28 @@ func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 		}
 		return a.isRoutine(n, id)
 	}
-	return a.linesOf(a.narrowed(a.worthALine(now), isKnown), lang)
+	return a.linesOf(a.worthALine(now, isKnown), lang)
 }
 
-// worthALine leaves out hours that staff have already ended. Staff may have meant only to stop the tickets, and
+// worthALine returns the notices but for some services. The sentence of an absence, or one that hours have borrowed, is said once.
+func (a Audience) worthALine(now time.Time, omit func(Notice, plan.ServiceID) bool) []Notice {
+	days := a.comingDays(now)
+	lines := days.lines(a.narrowed(a.withoutEnded(days.findings(), now), omit))
+	for i, n := range lines {
+		isSaidAlready := slices.ContainsFunc(lines[:i], func(o Notice) bool { return o.Sentence == n.Sentence })
+		if n.source == nil && isSaidAlready {
+			lines[i].Sentence = plan.Names{}
+		}
+	}
+	return lines
+}
+
+// withoutEnded leaves out hours that staff have already ended. Staff may have meant only to stop the tickets, and
 // those who wait would read that they will not be served. A notice of several days then begins tomorrow.
-func (a Audience) worthALine(now time.Time) []Notice {
+func (a Audience) withoutEnded(findings []Notice, now time.Time) []Notice {
 	minute := calendar.TimeOf(now)
 	var kept []Notice
-	for _, n := range a.Notices(now) {
+	for _, n := range findings {
 		isBuildingsHours := len(n.Services) == 0 && n.entry == nil
 		hasEnded := n.Hours.To <= minute
 		if n.Today && isBuildingsHours && hasEnded && a.Opening(n.First).ByHand {
@@ -94,6 +115,7 @@ func (a Audience) narrowed(notices []Notice, omit func(Notice, plan.ServiceID) b
 
 // linesOf gives each notice a line, as far as there are lines. Those to spare go to notices with many names.
 func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
+	notices = a.sharingLines(notices, lang)
 	free := maxServiceLines
 	waiting := 0 // notices about services that have no line yet
 	for _, n := range notices {
@@ -101,11 +123,7 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 			waiting++
 		}
 	}
-	for i, n := range notices {
-		isSaidAlready := slices.ContainsFunc(notices[:i], func(o Notice) bool { return o.Sentence == n.Sentence })
-		if n.entry == nil && isSaidAlready {
-			n.Sentence = plan.Names{}
-		}
+	for _, n := range notices {
 		switch {
 		case len(n.Subjects) == 0:
 			lines = append(lines, a.Sentence(n, lang, In(lang)))
@@ -120,6 +138,30 @@ func (a Audience) linesOf(notices []Notice, lang string) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// sharingLines joins notices that differ only in their subjects, if there are too few lines to give each its own.
+func (a Audience) sharingLines(notices []Notice, lang string) (all []Notice) {
+	if len(filter(notices, func(n Notice) bool { return len(n.Subjects) > 0 })) <= maxServiceLines {
+		return notices
+	}
+	places := make(map[string]int) // in all, by the words without subjects
+	for _, n := range notices {
+		nameless := n
+		nameless.Subjects = nil
+		words := a.Sentence(nameless, lang, In(lang))
+		i, isSaid := places[words]
+		switch {
+		case len(n.Subjects) == 0:
+			all = append(all, n)
+		case isSaid:
+			all[i].Subjects = slices.Concat(all[i].Subjects, n.Subjects)
+		default:
+			places[words] = len(all)
+			all = append(all, n)
+		}
+	}
+	return all
 }
 
 // nameLists divides names into at most so many lists, of which the last says if some are left out. No name is cut,

@@ -46,7 +46,7 @@ func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Notice) {
 	first := e.When.Bounds().From
 	served := a.services()
-	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence}
+	building := Notice{Kind: OfNewWeek, First: first, Last: first, Sentence: e.Sentence, source: e}
 	for _, id := range a.Days.Plan.ServicesOf(plan.CalendarEntry{Who: e.Who}) {
 		n := building
 		if slices.Contains(served, id) {

@@ -51,6 +51,14 @@ type Notice struct {
 	cause      *plan.CalendarEntry // of the hours
 	isLonger   bool                // the hours include the usual ones
 	entry      *plan.CalendarEntry // if the notice only repeats one: a sentence, or a season
+	source     *plan.CalendarEntry // that it tells of, if any
+
+	// Only the line of an entry has these; see onePerEntry.
+	dates     []calendar.Range // its days, if they are listed
+	rule      *calendar.Period // its days, if they are some weekdays of a range
+	others    []Notice         // what the entry makes of some of its subjects or days instead
+	gaps      []gap
+	additions []Notice // what else the entry changes
 }
 
 // IsClosure reports whether the notice says that its subject is closed.
@@ -91,43 +99,81 @@ func (a Audience) has(id plan.DepartmentID) bool {
 	return d.Site == a.Site
 }
 
-// Notices returns what differs in the rest of today and in the coming week, today first. What differs every week
-// comes last, and only until the next working day. now is in the office's zone.
+// Notices returns what differs in the rest of today and in the coming week, today first, with one notice for each entry.
+// What differs every week comes last, and only until the next working day. now is in the office's zone.
 func (a Audience) Notices(now time.Time) []Notice {
+	days := a.comingDays(now)
+	return days.lines(days.findings())
+}
+
+// NoticesOfEach is Notices for pages that are about one thing: each notice is of the building, or of one service,
+// which it does not name.
+func (a Audience) NoticesOfEach(now time.Time) []Notice {
 	if a.Days.Plan == nil {
 		return nil
 	}
-	today := calendar.DateOf(now, now.Location())
-	return a.from(today, today, calendar.TimeOf(now))
+	days := a.comingDays(now)
+	findings := days.findings()
+	all := days.onePerEntry(filter(findings, func(n Notice) bool { return n.Services == nil }))
+	for _, id := range a.services() {
+		own := filter(findings, func(n Notice) bool { return slices.Contains(n.Services, id) })
+		for i := range own {
+			own[i].Services, own[i].Subjects = []plan.ServiceID{id}, nil
+		}
+		days.only = id
+		all = append(all, days.onePerEntry(own)...)
+	}
+	slices.SortStableFunc(all, byRank)
+	return all
 }
 
-// from returns the notices of a week that begins at a time of its first day.
-func (a Audience) from(first, today calendar.Date, begins calendar.TimeOfDay) (all []Notice) {
-	days := &dayCache{Audience: a, first: first}
-	rest := calendar.Span{From: begins, To: wholeDay.To}
+func (a Audience) comingDays(now time.Time) *dayCache {
+	today := calendar.DateOf(now, now.Location())
+	return &dayCache{Audience: a, first: today, today: today, begins: calendar.TimeOf(now)}
+}
+
+// lines turns findings into what residents read.
+func (c *dayCache) lines(findings []Notice) []Notice {
+	if len(findings) == 0 {
+		return nil
+	}
+	lines := c.onePerEntry(findings)
+	return append(lines, c.unsaidSentences(lines)...)
+}
+
+// findings returns all that differs in the week, the most urgent first. An entry may have several.
+func (c *dayCache) findings() (all []Notice) {
+	if c.Days.Plan == nil {
+		return nil
+	}
 	workingDays := 0 // passed so far, not counting the first day
 	for n := range noticeDays + 1 {
-		day := days.on(first.AddDays(n))
+		day := c.on(c.first.AddDays(n))
 		var duties []Notice
-		for _, notice := range day.differences(rest) {
+		for _, notice := range day.differences(c.restOf(day.Date)) {
 			duties = append(duties, notice.Duties...)
 			isDuty := len(duties) > 0 && notice.Hours.Valid() // which the building's notice names
 			isLaterRoutine := notice.Kind == OfWeekday && workingDays > 0
 			if isDuty || isLaterRoutine || slices.ContainsFunc(all, notice.isPartOf) {
 				continue
 			}
-			notice.Today = day.Date == today
-			all = append(all, days.withWeekdays(days.withRun(notice)))
+			notice.Today = day.Date == c.today
+			run := c.withWeekdays(c.withRun(notice))
+			if !c.closesOnlyFreeDays(run) {
+				run.source = day.sourceOf(notice)
+			}
+			all = append(all, run)
 		}
-		rest = wholeDay // only the first day is partly over
 		if n > 0 && day.building.Open {
 			workingDays++
 		}
 	}
-	all = append(days.withWeeks(all), a.newWeeks(first)...)
-	slices.SortStableFunc(all, func(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) })
-	return a.joined(all)
+	all = append(c.withWeeks(all), c.newWeeks(c.first)...)
+	slices.SortStableFunc(all, byRank)
+	return c.joined(all)
 }
+
+func byRank(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) }
 
 // On returns what differs on one date, for a list of days.
 func (a Audience) On(date calendar.Date) []Notice {
@@ -169,7 +215,7 @@ func (a Audience) joined(each []Notice) (all []Notice) {
 			sameKind := o.Kind == n.Kind && (o.Services == nil) == (n.Services == nil)
 			sameRange := o.First == n.First && o.Last == n.Last && o.ForGood == n.ForGood && o.hasBegun == n.hasBegun
 			sameWeek := slices.Equal(o.weekdays, n.weekdays) && o.season == n.season
-			return sameKind && sameRange && sameWeek && o.isLike(n)
+			return sameKind && sameRange && sameWeek && o.source == n.source && o.isLike(n)
 		})
 		if i < 0 {
 			all = append(all, n)

@@ -1,6 +1,7 @@
 package hours
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -20,17 +21,97 @@ func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 	suite.EachSeed(t, suite.Count(250, 5000), func(seed uint64) {
 		a := Audience{Days: taxOffice(), Site: "main"}
 		a.Days.Plan.Calendar = entries.Example(int(seed))
-		notices := a.Notices(Noon(today).Add(-12 * time.Hour))
+		now := Noon(today).Add(-12 * time.Hour)
+		lines, ofEach := a.Notices(now), a.NoticesOfEach(now)
+		fail := func(format string, args ...any) {
+			for _, e := range a.Days.Plan.Calendar {
+				t.Log(When(e.When, today, "en"), ": ", Effect(a.Days.Plan, e, "en", In("en")))
+			}
+			t.Fatalf("seed %d: %s; told: %s", seed, fmt.Sprintf(format, args...), toldAt(a.Days, "24.05", 0))
+		}
+		for i, line := range lines {
+			if line.source != nil && slices.ContainsFunc(lines[:i], func(o Notice) bool { return o.source == line.source }) {
+				fail("entry %s has two lines", line.source.ID)
+			}
+		}
 		for n := range noticeDays + 1 {
+			day := a.Days.On(today.AddDays(n))
+			for _, line := range readFor(lines, day.Date, theBuilding) {
+				if told, is := hoursToldOn(line, day); is && line.Services == nil && told != day.Site("main").Hours {
+					fail("on %v the building is said to be open %v", day.Date, told)
+				}
+			}
 			for _, id := range a.services() {
-				if fault := misleads(notices, a.Days.On(today.AddDays(n)), id); fault != "" {
-					for _, e := range a.Days.Plan.Calendar {
-						t.Log(When(e.When, today, "en"), ": ", Effect(a.Days.Plan, e, "en", In("en")))
-					}
-					t.Fatalf("seed %d, %s on %v: %s; told: %s", seed, id, today.AddDays(n), fault, toldAt(a.Days, "24.05", 0))
+				if fault := misleads(readFor(ofEach, day.Date, id), day, id); fault != "" {
+					fail("the page of %s on %v: %s", id, day.Date, fault)
+				}
+				if fault := misleads(readFor(lines, day.Date, id), day, id); fault != "" && !isSentToItsPage(lines, id) {
+					fail("%s on %v: %s", id, day.Date, fault)
 				}
 			}
 		}
+	})
+}
+
+// readFor returns the parts of some lines that their exceptions leave standing for a subject on a date.
+func readFor(lines []Notice, date calendar.Date, id plan.ServiceID) (all []Notice) {
+	for _, line := range lines {
+		all = append(all, readFor(line.additions, date, id)...)
+		excepts := func(id plan.ServiceID) bool {
+			return slices.ContainsFunc(line.gaps, func(g gap) bool {
+				hasDate := g.days == nil || calendar.Period{Days: g.days}.Has(date)
+				return hasDate && (g.services == nil || slices.Contains(g.services, id))
+			})
+		}
+		if line.rule != nil && !line.rule.Has(date) {
+			continue
+		}
+		if line.dates != nil {
+			i := slices.IndexFunc(line.dates, func(r calendar.Range) bool { return r.Has(date) })
+			if i < 0 {
+				continue
+			}
+			line.First, line.Last = line.dates[i].From, line.dates[i].To
+		}
+		// The building's hours bound its services' even where the line excepts one of them.
+		subjects := []plan.ServiceID{id}
+		if line.Services == nil && id != theBuilding {
+			subjects = []plan.ServiceID{theBuilding, id}
+		}
+		for i, subject := range subjects {
+			other := slices.IndexFunc(line.others, func(o Notice) bool { return o.covers(date, subject) })
+			switch {
+			case other >= 0 && !line.others[other].isWeekly(): // it names its own days
+				all = append(all, line.others[other])
+			case excepts(subject):
+			case other >= 0:
+				all = append(all, line.others[other])
+			case i == 0:
+				all = append(all, line)
+			}
+		}
+	}
+	return all
+}
+
+// hoursToldOn returns the hours that a notice gives for a working day, if any.
+func hoursToldOn(n Notice, day plan.Day) (calendar.Span, bool) {
+	building := day.Site("main")
+	hasDate := !day.Date.Before(n.First) && (n.Kind == OfNewWeek || !n.Last.Before(day.Date))
+	if !hasDate || n.entry != nil || !building.Usual.Valid() || building.Holiday != "" {
+		return calendar.Span{}, false
+	}
+	if n.isWeekly() {
+		return n.week[day.Date.Weekday()].hours, n.week[day.Date.Weekday()].hasHours
+	}
+	return n.Hours, true
+}
+
+// isSentToItsPage reports whether a line names a service as an exception, and does not say what holds for it.
+func isSentToItsPage(lines []Notice, id plan.ServiceID) bool {
+	return slices.ContainsFunc(lines, func(line Notice) bool {
+		isNamed := func(g gap) bool { return g.days == nil && slices.Contains(g.services, id) }
+		return slices.ContainsFunc(line.gaps, isNamed) || isSentToItsPage(line.additions, id)
 	})
 }
 
@@ -61,6 +142,8 @@ func misleads(notices []Notice, day plan.Day, id plan.ServiceID) string {
 		switch {
 		case !slices.Contains(n.Services, id), n.First != n.Last && !building.Open && n.Hours.Valid(): // that is for working days
 			continue
+		case len(n.Services) > 1 && n.aspect() == aspectHours && own.Hours == own.Usual && !own.Hours.Outside(n.Hours).Valid():
+			hours = own.Usual // she knows that it keeps a shorter week than its department
 		case n.Place.Moved:
 			room = n.Place.Room
 		case !n.onlyAccess && !n.isWeekly() && n.Hours != own.Hours:

@@ -10,8 +10,19 @@ import (
 // dayCache resolves each date once, for all the notices that run over it.
 type dayCache struct {
 	Audience
-	first calendar.Date // of the notices
-	known map[calendar.Date]*audienceDay
+	first  calendar.Date      // of the notices
+	begins calendar.TimeOfDay // on the first day
+	today  calendar.Date
+	only   plan.ServiceID // if set, lines speak of no other service
+	known  map[calendar.Date]*audienceDay
+}
+
+// restOf returns the hours of a date that are still to come.
+func (c *dayCache) restOf(date calendar.Date) calendar.Span {
+	if date == c.first {
+		return calendar.Span{From: c.begins, To: wholeDay.To}
+	}
+	return wholeDay
 }
 
 func (c *dayCache) on(date calendar.Date) *audienceDay {
@@ -153,8 +164,7 @@ func (d *audienceDay) compare(n Notice) (isLike, isFree bool) {
 	o := d.building
 	if len(n.Services) == 0 {
 		own := d.ofBuilding(wholeDay)
-		isDayOff := !o.Usual.Valid() || o.Holiday != ""
-		isFree = !o.Open && isDayOff && own.Duties == nil
+		isFree = !o.Open && d.isFree() && own.Duties == nil
 		return own.isLike(n) && o.Usual.Valid() && o.Why != calendar.ByWeek, isFree
 	}
 	id := n.Services[0]

@@ -35,6 +35,72 @@ func capitalised(text string) string {
 // What is Sentence without the days, for a list that names them itself.
 func (a Audience) What(n Notice, lang string, name func(plan.Names) string) string {
 	w := writer{plan: a.Days.Plan, site: a.Site, lang: lang, name: name}
+	if except := a.exceptions(w, n); n.IsOnlySentence() && except != "" {
+		return w.of(w.names(n.Subjects), join(" ", w.own(n.Sentence), "("+except+")"))
+	}
+	parts := []string{a.effect(w, n), a.exceptions(w, n)}
+	for _, more := range n.additions {
+		parts = append(parts, capitalised(a.beside(w, n, more)), a.exceptions(w, more))
+	}
+	return w.of(w.names(n.Subjects), join(". ", join(". ", parts...), w.own(n.Sentence)))
+}
+
+// exceptions words where a line does not hold: "Except: 15 June; Cash desk – open 9:00–11:00".
+func (a Audience) exceptions(w writer, line Notice) string {
+	var parts []string
+	for _, other := range line.others { // first, or a bare name before them would seem to share their hours
+		parts = append(parts, a.beside(w, line, other))
+	}
+	for _, g := range line.gaps {
+		names, days := w.names(g.subjects), w.dates(g.days)
+		if names != "" && days != "" {
+			days = "(" + days + ")"
+		}
+		parts = append(parts, join(" ", names, days))
+	}
+	if parts == nil {
+		return ""
+	}
+	return w.say(phrase.T("differs.except", "Names", strings.Join(parts, "; ")))
+}
+
+// beside words a part of a line, with its subjects and days only where they are not the line's.
+func (a Audience) beside(w writer, line, part Notice) string {
+	var names, days string
+	if !slices.Equal(part.Subjects, line.Subjects) {
+		names = w.names(part.Subjects)
+	}
+	if own := part.days(w.lang); own != line.days(w.lang) {
+		days = own
+	}
+	if names != "" && days != "" {
+		days = "(" + days + ")"
+	}
+	return w.of(join(" ", names, days), a.effect(w, part))
+}
+
+// dates lists some ranges of days.
+func (w writer) dates(ranges []calendar.Range) string {
+	var texts []string
+	for _, r := range ranges {
+		text := i18n.DayOfMonth(w.lang, Noon(r.From))
+		switch {
+		case r.To.IsZero():
+			text = w.say(phrase.T("differs.from", "First", text))
+		case r.From != r.To:
+			text += " – " + i18n.DayOfMonth(w.lang, Noon(r.To))
+		}
+		texts = append(texts, text)
+	}
+	return w.list(texts)
+}
+
+// effect is what, with the duties and the need of an appointment.
+func (a Audience) effect(w writer, n Notice) string {
+	// Whether an appointment is needed depends on the services for which the words hold as they stand.
+	if unexcepted := filter(n.Services, func(id plan.ServiceID) bool { return n.exceptionsFor(id) == 0 }); len(unexcepted) > 0 {
+		n.Services = unexcepted
+	}
 	what := w.what(n)
 	switch {
 	case a.invitesInVain(n):
@@ -44,10 +110,7 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 	case len(n.Duties) > 0:
 		what = w.say(phrase.T("differs.closed_but", "Duties", w.duties(n)))
 	}
-	if others := n.exceptions(); !others.IsZero() {
-		what = join(". ", what, w.say(phrase.T("differs.except", "Names", w.subjects(others))))
-	}
-	return w.of(w.names(n.Subjects), join(". ", what, w.own(n.Sentence)))
+	return what
 }
 
 // writer words things for those who are in one building.
@@ -102,12 +165,20 @@ func (w writer) what(n Notice) string {
 		return w.place(n.Place)
 	case n.onlyAccess:
 		return w.say(n.access.text())
-	case n.Hours.Valid() && n.First != n.Last:
+	case n.Hours.Valid() && n.hasRange():
 		return join(", ", w.hoursOn(n.weekdays, n.Hours), w.say(n.access.text()))
 	case n.ForGood:
 		return w.say(phrase.T("differs.closed_for_good"))
 	}
 	return join(", ", w.hours(n.Hours), w.say(n.access.text()))
+}
+
+// hasRange reports whether a notice has days that it does not name one by one.
+func (n Notice) hasRange() bool {
+	if n.dates == nil {
+		return n.First != n.Last
+	}
+	return slices.ContainsFunc(n.dates, func(r calendar.Range) bool { return r.From != r.To })
 }
 
 func (w writer) hours(s calendar.Span) string {
@@ -169,6 +240,10 @@ func (n Notice) days(lang string) string {
 	switch {
 	case n.entry != nil:
 		return n.daysOfEntry(lang)
+	case n.rule != nil:
+		return When(*n.rule, n.First, lang)
+	case len(n.dates) > 1:
+		return n.listedDays(lang)
 	case n.ForGood && (n.Today || n.hasBegun):
 		return ""
 	case n.Kind == OfNewWeek, n.ForGood:
@@ -185,6 +260,20 @@ func (n Notice) days(lang string) string {
 		return i18n.ShortDate(lang, Noon(n.First))
 	}
 	return first + " – " + last
+}
+
+func (n Notice) listedDays(lang string) string {
+	w := writer{lang: lang}
+	var texts []string
+	for _, r := range n.dates {
+		one := Notice{First: r.From, Last: r.To, Today: n.Today && r.From == n.First, NoEnd: n.NoEnd && r.To == n.Last}
+		if r.From == r.To && !one.Today { // a weekday's comma would blur the list
+			texts = append(texts, w.dates([]calendar.Range{r}))
+		} else {
+			texts = append(texts, one.days(lang))
+		}
+	}
+	return w.list(texts)
 }
 
 // daysOfEntry words an entry's coming range. What holds every day for good needs no days.

@@ -2,9 +2,6 @@ package hours
 
 import (
 	"slices"
-
-	"okienko/office/calendar"
-	"okienko/office/plan"
 )
 
 // withWeeks puts one notice in the place of those that an entry repeats for some weeks, so that residents learn the
@@ -73,37 +70,7 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 		n = n.withoutEnd()
 	}
 	hasDifferentDays := opensFreeDay || len(slices.Compact(ofWorkingDays)) > 1
-	return n, hasDifferentDays && c.isKept(n)
-}
-
-// isKept reports whether residents can rely on a rule in the coming week. They cannot if one Friday of "Fridays until 14"
-// is back at its usual hours, since a usual day gets no notice that would correct the rule.
-func (c *dayCache) isKept(rule Notice) bool {
-	for i := range noticeDays + 1 {
-		day := c.on(c.first.AddDays(i))
-		hours := day.building.Hours
-		hasNoNotice := hours == day.building.Usual
-		if rule.Services != nil {
-			own := day.Service(rule.Services[0])
-			hours = own.Hours
-			hasNoNotice = hours == own.Usual || hours == day.building.Hours
-		}
-		changed := rule.week[day.Date.Weekday()]
-		isHoliday := day.building.Why == calendar.ByHoliday && day.building.Usual.Valid()
-		breaksRule := changed.hasHours && changed.hours != hours && !day.Date.Before(rule.First)
-		if breaksRule && hasNoNotice && !isHoliday {
-			return false
-		}
-	}
-	return true
+	return n, hasDifferentDays
 }
 
 func (n Notice) isWeekly() bool { return n.week != [7]change{} }
-
-// exceptions returns the services and departments that an open building's entry leaves out.
-func (n Notice) exceptions() plan.Subjects {
-	if n.cause == nil || n.Services != nil || n.Duties != nil || n.IsClosure() {
-		return plan.Subjects{}
-	}
-	return plan.Subjects{Departments: n.cause.Except.Departments, Services: n.cause.Except.Services}
-}

@@ -33,6 +33,7 @@ func TestEveryChannelTellsTheSameDayOfRandomEntries(t *testing.T) {
 			for range 1 + o.random.IntN(3) {
 				o.saveAnyEntry()
 			}
+			o.comparePublicLines()
 			o.compareWithRules(o.officeOn(thursday, o.moment(thursday, 5*60)), 0, "czwartek, 26 listopada")
 
 			at := calendar.TimeOfDay(8+o.random.IntN(7)) * 60
@@ -49,6 +50,7 @@ func TestEveryChannelTellsTheSameDayOfRandomEntries(t *testing.T) {
 				}
 			}
 			o.compareWithRules(o.office, at, "dziś")
+			o.comparePublicLines()
 			o.compareKioskAndHall(at)
 		})
 	})
@@ -61,6 +63,9 @@ func (o randomThursday) saveAnyEntry() {
 	for {
 		e := entries.Example(o.random.IntN(1 << 30))
 		if services := p.ServicesOf(e); e.When.Has(thursday) && len(services) > 0 && services[0] == o.service.ID {
+			if e.What != plan.Away { // so that its line can be told from the others
+				e.Sentence = p.Named(fmt.Sprintf("Wpis numer %d.", len(p.Calendar)))
+			}
 			o.t.Log(hours.When(e.When, thursday, "en"), ": ", hours.Effect(p, e, "en", hours.In("en")))
 			kiosktest.Do(o.office, queue.SaveEntry{Entry: e}, o.office.Queue.Now)
 			return
