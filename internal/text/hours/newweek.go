@@ -34,7 +34,7 @@ func (a Audience) newWeeks(today calendar.Date) (all []Notice) {
 		e := &a.Days.Plan.Calendar[i]
 		ahead := today.DaysUntil(e.When.Bounds().From)
 		isStillNews := -newsDays < ahead || e.Address != ""
-		if e.IsLasting() && isStillNews && ahead <= newsDays {
+		if e.IsLasting() && isStillNews && ahead <= newsDays && !isPartOfOtherHours(a.Days.Plan, e) {
 			all = append(all, a.newWeek(e, today.AddDays(max(0, ahead)))...)
 		}
 	}
@@ -59,6 +59,9 @@ func (a Audience) newWeek(e *plan.CalendarEntry, from calendar.Date) (all []Noti
 		// atFirst lacks the entries that began later than e. Where it differs from after, they have changed the hours again.
 		atFirst := after.Only(begunBy(first))
 		before := after.Without(e.ID)
+		if closure := closureAmong(after.Entries(), e); closure != nil {
+			before = before.Without(closure.ID)
+		}
 		weekday := after.Date.Weekday()
 		building.week[weekday] = changeOfHours(before.Site(a.Site).Hours, after.Site(a.Site).Hours)
 		for j, n := range all {

@@ -17,6 +17,7 @@ import (
 // Sentence says a notice in one line, such as "Friday, 28 May: Cash desk – open 8:00–12:00". name writes the office's own
 // words, so that a web page can mark their language.
 func (a Audience) Sentence(n Notice, lang string, name func(plan.Names) string) string {
+	n = n.withOtherDatesApart()
 	line := a.What(n, lang, name)
 	if days := n.days(lang); days != "" {
 		line = i18n.Say(lang, phrase.T("differs.line", "Days", days, "What", line))
@@ -43,6 +44,32 @@ func (a Audience) What(n Notice, lang string, name func(plan.Names) string) stri
 		parts = append(parts, capitalised(a.beside(w, n, more)), a.exceptions(w, more))
 	}
 	return w.of(w.names(n.Subjects), join(". ", join(". ", parts...), w.own(n.Sentence)))
+}
+
+// withOtherDatesApart takes from a line's listed days those that it excepts altogether, and says them after it.
+// "14 June and 16 June: open. Except: 16 June – closed" would call a closed day open first.
+func (n Notice) withOtherDatesApart() Notice {
+	if len(n.dates) < 2 || n.gaps != nil || n.NoEnd {
+		return n
+	}
+	var others, apart []Notice
+	dates := slices.Clone(n.dates)
+	for _, other := range n.others {
+		i := slices.Index(dates, calendar.Range{From: other.First, To: other.Last})
+		if i < 0 || len(dates) == 1 || !slices.Equal(other.Services, n.Services) {
+			others = append(others, other)
+			continue
+		}
+		dates = slices.Delete(dates, i, i+1)
+		apart = append(apart, other)
+	}
+	if apart == nil {
+		return n
+	}
+	n.Today = n.Today && dates[0].From == n.First
+	n.First, n.Last = dates[0].From, dates[len(dates)-1].To
+	n.dates, n.others, n.additions = dates, others, slices.Concat(apart, n.additions)
+	return n
 }
 
 // exceptions words where a line does not hold: "Except: 15 June; Cash desk – open 9:00–11:00".

@@ -42,6 +42,9 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	for i := range len(n.week) {
 		day := c.on(days.From.AddDays(i))
 		with := day.UsualWith(e.ID)
+		if closure := closureAmong(day.entries, e); closure != nil {
+			with = day.UsualWith(closure.ID)
+		}
 		changed := changeOfHours(day.usual.Site(c.Site).Hours, with.Site(c.Site).Hours)
 		if n.Services != nil {
 			const hasNewBuildingHours = false
