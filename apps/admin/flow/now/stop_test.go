@@ -122,6 +122,21 @@ func TestAStopAsksOnlyAboutAppointmentsThatItConcerns(t *testing.T) {
 	}
 }
 
+func TestAStopAsksAboutWhoeverMayStillComeLate(t *testing.T) {
+	for lateMinutes, wantsQuestion := range map[int]bool{30: true, 15: false} {
+		w := stoppingCivil(t, "id-card", "9:10")
+		p := w.queue().Plan
+		p.Revision++
+		p.Rules.LateMinutes = lateMinutes
+		w.office.Do(queue.AdoptPlan{Plan: p})
+		w.hear()
+		w.choose(untilID, forToday)
+		if asks := w.hasBlock(appointmentsID); asks != wantsQuestion {
+			t.Errorf("with %d minutes to be late, got the question: %t, want %t", lateMinutes, asks, wantsQuestion)
+		}
+	}
+}
+
 func TestAnswersThatContradictEachOtherAreRefused(t *testing.T) {
 	for want, c := range map[string]struct{ duration, serving, answer int }{
 		"To withdraw appointments, choose for how long.": {forUnknown, 0, withdrawThem},

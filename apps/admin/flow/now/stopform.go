@@ -1,8 +1,6 @@
 package now
 
 import (
-	"time"
-
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/office/booking"
@@ -93,7 +91,7 @@ func (m Model) concernedAppointments() []booking.Booking {
 
 // expectedSince returns the earliest booked time whose holder may still come.
 func (m Model) expectedSince() queue.Moment {
-	return m.now.Add(-time.Duration(m.office.Queue.Plan.Rules.GraceMinutes) * time.Minute)
+	return m.now.Add(-m.office.Queue.Plan.Rules.Late())
 }
 
 // keepsAppointments reports whether the stop is a pause. If it concerns no appointment, it is one only where it must be.
