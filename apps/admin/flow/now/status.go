@@ -229,7 +229,7 @@ func (status *departmentStatus) outlookTone() page.Tone {
 	// Tickets usually run out shortly before closing, so that is an alarm only with a long wait.
 	case status.state == nobodyCalls, status.state == noTickets && status.medianWait > time.Hour:
 		return page.Bad
-	case !status.issuance.notice().Empty(), status.state == working && status.medianWait > longAfter:
+	case !status.issuance.notice().Empty(), status.isWhollyStopped(), status.state == working && status.medianWait > longAfter:
 		return page.Strong
 	case status.state != working:
 		return page.Dim
@@ -256,6 +256,7 @@ func (m Model) outlookText(status departmentStatus) phrase.Text {
 		text = m.reopeningText(status.services...)
 	case status.state == closed && !m.plannedText(status.services...).Empty():
 		text = m.plannedText(status.services...)
+	case status.isWhollyStopped(): // the count below says it, and its desks may still serve
 	case status.state == middayBreak:
 		text = phrase.T("now.state.midday", "Time", m.clock(status.breakEnds))
 	case status.state == nobodyCalls, text.Empty() && status.state != working:
@@ -270,6 +271,11 @@ func (m Model) outlookText(status departmentStatus) phrase.Text {
 		return m.joined(text, phrase.T("now.stopped", "Number", itoa(status.stoppedServices)))
 	}
 	return text
+}
+
+// isWhollyStopped reports whether the department gives no tickets only because staff have stopped them all.
+func (status *departmentStatus) isWhollyStopped() bool {
+	return status.state == closed && status.stoppedServices > 0 && status.stoppedServices == len(status.services)
 }
 
 // notes says what is wrong in a department, if anything. Forecasts stand only beside their services.

@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/forecast"
 	"okienko/office/plan"
@@ -244,4 +245,21 @@ func TestAStopThatChangesNothingSaysSo(t *testing.T) {
 	w.choose(untilID, for15Minutes)
 	w.press(doID)
 	w.wantText("These tickets are already stopped for that time.")
+}
+
+func TestAStoppedDepartmentIsNotCalledClosed(t *testing.T) {
+	w := stoppingCivil(t, "id-card", "15:00")
+	w.choose(untilID, for15Minutes)
+	w.press(doID)
+	for _, ticket := range w.queue().Tickets { // or the row would say that nobody calls them
+		if ticket.Phase == queue.Waiting {
+			w.office.Do(queue.CancelTicket{Ticket: ticket.ID})
+		}
+	}
+	w.hear()
+	civil, _ := w.queue().Plan.Department("civil")
+	status := w.m.statusOf(civil)
+	if got := i18n.Say("en", w.m.outlookText(status)); got != "stopped services: 2" || status.outlookTone() != page.Strong {
+		t.Errorf("got %q in the tone %v, want only the stop, in bold", got, status.outlookTone())
+	}
 }
