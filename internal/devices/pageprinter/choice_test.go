@@ -3,6 +3,7 @@ package pageprinter
 import (
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"okienko/internal/status/printjob"
 )
@@ -39,7 +40,8 @@ func TestWhichPrinterGetsThePages(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		got, _ := printList(t.Context(), p)
+		var got printjob.Report
+		synctest.Test(t, func(t *testing.T) { got, _ = printList(t.Context(), p) })
 		var want []string
 		if c.want != "" {
 			want = []string{c.want}

@@ -41,7 +41,6 @@ type office struct {
 }
 
 func newOffice(t *testing.T) office {
-	suite.System(t, "CUPS")
 	device := &ippPrinter{address: loopback.Address()}
 	uri := "ipp://" + device.address + "/ipp/print"
 	queue := func(kind, name, uri, state string) string {
@@ -76,6 +75,7 @@ func (o office) printsOnlyTheSlip(t *testing.T) {
 }
 
 func TestPagesComeOutOfARealCUPSAndLeaveNoFile(t *testing.T) {
+	suite.System(t, "CUPS")
 	o, temp := newOffice(t), t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	o.device.switchOn(t)
@@ -86,6 +86,7 @@ func TestPagesComeOutOfARealCUPSAndLeaveNoFile(t *testing.T) {
 }
 
 func TestNothingComesOutWhenAPrinterThatWasOffReturns(t *testing.T) {
+	suite.System(t, "CUPS")
 	o := newOffice(t)
 	o.limits.trouble = 2 * time.Second
 	for range 2 {
@@ -99,6 +100,7 @@ func TestNothingComesOutWhenAPrinterThatWasOffReturns(t *testing.T) {
 }
 
 func TestAJobWithoutPaperIsTakenBackFromThePrinter(t *testing.T) {
+	suite.System(t, "CUPS")
 	o := newOffice(t)
 	o.limits.trouble = 2 * time.Second
 	o.device.setTrouble("media-empty-error")
@@ -112,6 +114,7 @@ func TestAJobWithoutPaperIsTakenBackFromThePrinter(t *testing.T) {
 }
 
 func TestAJobWaitsBehindAnotherInARealCUPS(t *testing.T) {
+	suite.System(t, "CUPS")
 	o := newOffice(t)
 	o.device.setTrouble("busy")
 	o.device.switchOn(t)
@@ -132,6 +135,7 @@ func TestAJobWaitsBehindAnotherInARealCUPS(t *testing.T) {
 }
 
 func TestClosingTheWindowLeavesNoJobInARealCUPS(t *testing.T) {
+	suite.System(t, "CUPS")
 	o := newOffice(t)
 	o.limits.closing = 0
 	closed := make(chan struct{})
@@ -150,6 +154,7 @@ func TestClosingTheWindowLeavesNoJobInARealCUPS(t *testing.T) {
 }
 
 func TestThePrintersOfARealCUPS(t *testing.T) {
+	suite.System(t, "CUPS")
 	o := newOffice(t)
 	got, err := o.List(t.Context())
 	if !slices.Equal(got.Names, []string{"Office", "Paused"}) || got.Current != "Office" {

@@ -5,6 +5,7 @@ package pageprinter
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"okienko/internal/devices/cups"
 	"okienko/internal/status/printjob"
@@ -69,7 +70,9 @@ func TestWhatCUPSSaysOfAJob(t *testing.T) {
 
 func TestWithoutCUPSSheIsToldWhatToInstall(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
-	if got, _ := printList(t.Context(), New(t.TempDir())); got.Cause != printjob.NoSpooler {
-		t.Errorf("got %+v", got)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		if got, _ := printList(t.Context(), New(t.TempDir())); got.Cause != printjob.NoSpooler {
+			t.Errorf("got %+v, want the cause %s", got, printjob.NoSpooler)
+		}
+	})
 }

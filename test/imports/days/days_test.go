@@ -28,7 +28,7 @@ var raw = strings.Fields(`
 
 // mayReadRaw reports whether a file keeps a released name working, or makes a plan.
 func mayReadRaw(path string) bool {
-	if path == "apps/admin/flow/dates/change.go" {
+	if path == "apps/admin/flow/dates/change.go" || path == "apps/desk/flow/appointments/withoutabsences.go" {
 		return true
 	}
 	return strings.HasSuffix(path, "/deprecated.go") || strings.Contains(path, "test/") || path == "office/public/quiet.go" // for Quiet.Own

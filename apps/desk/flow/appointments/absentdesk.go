@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 )
 
 // AbsentDeskNews tells somebody who sits at an absent colleague's desk that its appointments are still called off. They do
@@ -47,10 +46,4 @@ func (m *Model) countLostToAbsence(w part.Window, date calendar.Date, away calen
 		}
 	}
 	return count
-}
-
-func withoutAbsences(p plan.Plan) *plan.Plan {
-	p.Absences = nil
-	p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.Away })
-	return &p
 }
