@@ -2,11 +2,13 @@ package setup
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 )
 
 // slotNotes leads from the changed length of service i to each offer whose slots have not followed it. The offer is not
@@ -21,11 +23,112 @@ func (pb *pageBuilder) slotNotes(i int) {
 		if !slices.Contains(o.Services, s.ID) || pb.isSlotSettled(o) {
 			continue
 		}
+		if len(o.Services) > 1 {
+			pb.sharedSlotNote(i, n)
+			continue
+		}
 		id := "slot " + string(o.ID)
 		open := pb.button("show "+id, "bookingrules.do_slot", "", func() { pb.goTo(itemPath("appointments", n) + ".minutes") })
 		text := phrase.Plural("bookingrules.slot_stays", o.Minutes, "Name", say(pb.lang, offerName(&pb.draft, o, pb.lang)))
 		pb.Add(page.Block{Kind: page.Note, ID: id, Text: text, Items: []screen.Item{open}})
 	}
+}
+
+// sharedSlotNote names the other services of offer n, and asks whether they too get the new length of service i.
+func (pb *pageBuilder) sharedSlotNote(i, n int) {
+	s, o := pb.draft.Services[i], pb.draft.Appointments[n]
+	var names []string
+	for _, other := range withoutService(o.Services, s.ID) {
+		names = append(names, serviceName(&pb.draft, other, pb.lang))
+	}
+	text := say(pb.lang, phrase.Plural("bookingrules.slot_shared", o.Minutes, "Names", strings.Join(names, ", ")))
+	if raised := pb.raisedLimit(o, s); !raised.Empty() {
+		text += " " + say(pb.lang, raised)
+	}
+
+	id := "slot " + string(o.ID)
+	ownMinutes := slotFor(&pb.draft, []plan.ServiceID{s.ID})
+	only := pb.Button("only "+id, phrase.Plural("bookingrules.do_slot_only", ownMinutes), func() {
+		pb.editDraft(func(p *plan.Plan) { splitOffer(p, n, s.ID, ownMinutes) })
+		pb.confirmSlots(i, len(pb.draft.Appointments)-1)
+	})
+	sharedMinutes := slotFor(&pb.draft, o.Services)
+	all := pb.Button("all "+id, phrase.Plural("bookingrules.do_slot_all", sharedMinutes), func() {
+		pb.editDraft(func(p *plan.Plan) { p.Appointments[n].Minutes = sharedMinutes })
+		pb.confirmSlots(i, n)
+	})
+	pb.Add(page.Block{Kind: page.Note, ID: id, Text: phrase.Words(text), Items: []screen.Item{only, all}})
+}
+
+// confirmSlots says what offer n has become. If it has no places now, it opens the offer, whose page says why.
+func (pb *pageBuilder) confirmSlots(i, n int) {
+	o := pb.draft.Appointments[n]
+	if pb.view().capacity(&pb.draft, o, 1) == nil {
+		pb.goTo(itemPath("appointments", n) + ".minutes")
+		return
+	}
+	pb.focusOn(itemPath("services", i) + ".minutes")
+	pb.nav.Inform(phrase.Plural("bookingrules.slot_set", o.Minutes, "Name", say(pb.lang, offerName(&pb.draft, o, pb.lang))))
+}
+
+// raisedLimit says how many more appointments at once become possible if a service leaves an offer. Each offer counts its
+// own places, and a single place cannot be divided. It is empty if the desks allow no more anyway.
+func (m *Model) raisedLimit(o plan.Offer, s plan.Service) phrase.Text {
+	pool := o
+	for _, part := range m.draft.ByDepartment(o) {
+		if m.level >= plan.FollowLevel && slices.Contains(part.Services, s.ID) {
+			pool = part
+		}
+	}
+	if len(pool.Services) == 1 {
+		return phrase.Text{}
+	}
+	desks := 0
+	for _, d := range m.draft.Desks {
+		if pool.Includes(d) {
+			desks++
+		}
+	}
+	rises := func(key string, limit int) phrase.Text {
+		return phrase.T(key, "Before", itoa(limit), "After", itoa(min(2*limit, desks)))
+	}
+	filled := o.Filled()
+	switch {
+	case filled.Places < desks:
+		return rises("bookingrules.places_rise", filled.Places)
+	case filled.Online > 0 && filled.Online < desks:
+		return rises("bookingrules.online_rises", filled.Online)
+	}
+	return phrase.Text{}
+}
+
+// splitOffer moves a service from offer n to a copy with slots of another length. Its appointments keep their times, since
+// the copy has the same hours and desks.
+func splitOffer(p *plan.Plan, n int, id plan.ServiceID, minutes int) {
+	shared := p.Appointments[n]
+	own := narrowedOffer(p, shared, []plan.ServiceID{id})
+	own.ID = plan.OfferID(edit.NewID(p))
+	own.Minutes = minutes
+	p.Appointments[n] = narrowedOffer(p, shared, withoutService(shared.Services, id))
+	p.Appointments = append(p.Appointments, own)
+}
+
+// narrowedOffer returns an offer with only some of its services, and without the desks that serve none of those.
+func narrowedOffer(p *plan.Plan, o plan.Offer, services []plan.ServiceID) plan.Offer {
+	o.Services = services
+	o.Desks = slices.Clone(o.Desks)
+	serving := slices.DeleteFunc(slices.Clone(o.Desks), func(id plan.DeskID) bool {
+		d, _ := p.Desk(id)
+		return !slices.ContainsFunc(services, d.Offers)
+	})
+	if len(serving) > 0 { // an empty list would mean every desk
+		o.Desks = serving
+	}
+	return o
+}
+
+func withoutService(all []plan.ServiceID, id plan.ServiceID) []plan.ServiceID {
+	return slices.DeleteFunc(slices.Clone(all), func(other plan.ServiceID) bool { return other == id })
 }
 
 // isSlotSettled reports whether an offer's slots fit its longest service, or were just given a length that is enough.
