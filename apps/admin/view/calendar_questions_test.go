@@ -50,3 +50,12 @@ func TestTheCalendarsQuestionsAreInSight(t *testing.T) {
 		}
 	}
 }
+
+// The window is as small as one of 1366 × 768 with larger text, where the questions are below the fold.
+func TestTheButtonBringsAQuestionIntoSight(t *testing.T) {
+	m := threeQuestions()
+	for _, msg := range []flow.Msg{choose("end", 0), pickIn("access", "=usual"), press("changes")} {
+		m, _ = flow.Update(m, msg)
+	}
+	pagetest.Open(t, widgets.Day, 1000, 560).Scene(t, "calendar-led-to-question-pl", m.Page())
+}

@@ -3,6 +3,7 @@ package dates
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
@@ -47,16 +48,16 @@ func (pb *pageBuilder) fields() {
 		}
 		pb.rareFields()
 	}
-	pb.showFaults(pb.Page.Right)
+	pb.showFaults(pb.Page.Right, f.showsMissing)
 }
 
 // showFaults puts each fault at its control, unless the user is typing there or has yet to come to it.
-func (pb *pageBuilder) showFaults(blocks []page.Block) {
+func (pb *pageBuilder) showFaults(blocks []page.Block, showsMissing bool) {
 	f := &pb.form
 	for i := range blocks {
 		b := &blocks[i]
 		at := slices.IndexFunc(pb.draft.faults, func(one fault) bool { return one.id == b.ID })
-		isDue := f.showsMissing || b.Value != ""
+		isDue := showsMissing || b.Value != "" || b.ID == f.skippedQuestion
 		if at >= 0 && b.ID != f.editedField && isDue {
 			b.Fault = pb.draft.faults[at].why
 			if b.Kind == page.Choice && !b.Hint.Empty() { // a fault hides the hint, which says what the question is about
@@ -236,7 +237,8 @@ func (pb *pageBuilder) questionFields() {
 		} else {
 			b = pb.Choice(q.id, q.text.Key, options)
 		}
-		b.Hint, b.Half = q.hint, true
+		b.Text, b.Hint = q.text, q.hint
+		b.Half = !strings.HasPrefix(q.id, dutyID) // a duty's description needs the whole width
 	}
 	if pb.draft.asksWithdraw {
 		b := pb.textField(withdrawID, phrase.T("dates.withdraw"))
@@ -247,7 +249,8 @@ func (pb *pageBuilder) questionFields() {
 			pb.suggestWithdrawal()
 		}
 	}
-	pb.showFaults(pb.Page.Left)
+	const showsMissing = false // see form.skippedQuestion
+	pb.showFaults(pb.Page.Left, showsMissing)
 }
 
 // suggestWithdrawal offers the entry's first week, but leaves the field to her.

@@ -64,6 +64,8 @@ type form struct {
 	lang                   string // of the sentence and floor that are shown; empty for the office's
 	showsRepeat, showsMore bool
 	showsMissing           bool   // empty fields count as faults
+	shownQuestion          string // the last one to which the button has led
+	skippedQuestion        string // she has pressed the button again without answering it
 	editedField            string // its fault waits until it is left
 	warning                string // the key of the last warning that the entry is unsaved
 	isTouched              bool

@@ -96,7 +96,7 @@ func TestWhatCannotBeAppliedSaysWhy(t *testing.T) {
 		"days=1.12 8-10; kind=Another; who=Kasa; room=3":  "whole days",
 	} {
 		w := sit(t, town())
-		if w.do(steps + "; changes; apply"); w.sent != nil {
+		if w.do(steps + "; changes; changes; apply"); w.sent != nil {
 			t.Fatalf("%s: got %v, want nothing sent", steps, w.sent)
 		}
 		w.reads(want)

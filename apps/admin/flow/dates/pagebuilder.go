@@ -108,7 +108,11 @@ func (pb *pageBuilder) calendarPage() {
 	}
 	pb.addEnterKey()
 	pb.FooterButton(pb.button("cancel", "dates.do_cancel", pb.closeForm), "")
-	pb.FooterButton(pb.Bind(page.Primary(reviewID, phrase.T("setup.do_changes"), ""), pb.reviewForm), applyKey)
+	label := "setup.do_changes"
+	if pb.openQuestion() != "" {
+		label = "dates.do_question"
+	}
+	pb.FooterButton(pb.Bind(page.Primary(reviewID, phrase.T(label), ""), pb.reviewForm), applyKey)
 }
 
 func (pb *pageBuilder) header() {

@@ -68,6 +68,20 @@ func (c composer) ask(q question) string {
 	return c.f.texts[q.id]
 }
 
+// openQuestion returns the ID of the unanswered question that is the first thing missing from the form, or "".
+func (m *Model) openQuestion() string {
+	if m.draft.faults == nil {
+		return ""
+	}
+	id := m.draft.faults[0].id
+	isQuestion := slices.ContainsFunc(m.draft.questions, func(q question) bool { return q.id == id })
+	lacksWithdrawal := id == withdrawID && m.form.text(withdrawID) == ""
+	if isQuestion || lacksWithdrawal {
+		return id
+	}
+	return ""
+}
+
 // askQuestions asks each question whose answers would give residents different days, and completes the entry.
 func (c composer) askQuestions() {
 	if !c.storesEntries() {
@@ -109,6 +123,7 @@ func (c composer) askEnd() {
 		return
 	}
 	q := question{id: endID, text: phrase.T("dates.ask.end"), answers: []string{forGood, furtherNotice}, unsaid: forGood}
+	q.hint = phrase.T("dates.ask.end_hint")
 	if c.f.old.AwaitsEnd() {
 		q.unsaid = furtherNotice
 	}
@@ -242,7 +257,7 @@ func (c composer) askDuties() {
 		old := &c.f.old
 		wasAnswered := slices.Contains(old.Keeps, duty.ID) || slices.Contains(old.Cancels, duty.ID)
 		if differs(keeps, cancels) {
-			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
+			q := question{id: id, text: phrase.T("dates.ask.duty", "Duty", c.sentenceOf(*duty)), answers: []string{yes, no}, unsaid: yes}
 			if differs(keeps, *c.e) { // a closure that does not mention the duty would cut it
 				q.unsaid = no
 			}

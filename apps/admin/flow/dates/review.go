@@ -27,7 +27,14 @@ const (
 func (m *Model) reviewForm() {
 	f := &m.form
 	m.compose()
+	question := m.openQuestion()
 	switch {
+	case question != "": // she may not have seen it yet, so only a second press makes it a fault
+		if f.shownQuestion == question {
+			f.skippedQuestion = question
+		}
+		f.shownQuestion = question
+		m.focusOn(question)
 	case m.draft.faults != nil:
 		first := m.draft.faults[0]
 		f.showsMissing = true
