@@ -91,8 +91,8 @@ func (m *Model) send(c change) {
 		command = queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
 	}
 	commands := []office.Command{command}
-	if c.closure != nil { // it goes first, so that the form is still there if either is refused
-		commands = []office.Command{m.commandFor(*c.closure), command}
+	if c.closure != nil { // it goes last, so that no duty ends for hours that are refused
+		commands = append(commands, m.commandFor(*c.closure))
 	}
 	m.request(m.nav.Send(c, commands...)...)
 }
@@ -102,6 +102,9 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 	if !o.Done {
 		if o.Refusal != nil && o.Refusal.Code == queue.OldPlan {
 			m.nav.Warn(phrase.T("setup.line_old"))
+		}
+		if o.Job.closure != nil && len(o.Answers) > 0 {
+			m.onHalfDone(o.Job)
 		}
 		return
 	}
@@ -120,6 +123,23 @@ func (m *Model) onOutcome(o nav.Outcome[change]) {
 	}
 	m.undo = m.reverse(c)
 	m.nav.SetNotice(page.Line{Text: phrase.T("setup.line_applied"), Action: page.Button(undoID, phrase.T("setup.do_undo_now"), "")})
+}
+
+// onHalfDone keeps Undo true to what is stored, when a change's hours have gone through and its closure has not.
+func (m *Model) onHalfDone(c change) {
+	if c.isUndo {
+		m.undo = *c.closure
+		m.undo.isUndo = true
+		return
+	}
+	c.closure = nil
+	m.undo = m.reverse(c)
+	if isSame(c.to, m.draft.entry) {
+		m.closeForm()
+	}
+	m.nav.GoHome()
+	undo := page.Button(undoID, phrase.T("setup.do_undo_now"), "")
+	m.nav.SetNotice(page.Line{Weight: page.Warning, Text: phrase.T("dates.half_saved"), Action: undo})
 }
 
 // reverse returns the change that undoes another. One that was sent as a whole plan is undone by putting the older

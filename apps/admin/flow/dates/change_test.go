@@ -207,3 +207,23 @@ func TestAnEditorsComputerListsNoAppointments(t *testing.T) {
 		t.Errorf("got the appointments %+v, want no list", table.Rows)
 	}
 }
+
+func TestARefusalHalfwayLeavesNothingThatCannotBeUndone(t *testing.T) {
+	for refused, left := range map[plan.Effect]int{plan.OtherHours: 1, plan.Closed: 2} {
+		w := sit(t, town())
+		w.enter("days=5.12; kind=Open; who=Kasa; day_hours=9-13")
+		w.do("days=1-15.12; kind=Other; by_weekday; day_hours 1=9-15; day_hours 6=closed; duty=No; changes")
+		w.refuses = refused
+		w.do("apply")
+		if got := w.entries(); len(got) != left {
+			t.Fatalf("%s is refused: got %+v, want %d entries", refused, got, left)
+		}
+		if refused == plan.Closed {
+			w.reads("The hours are saved, but")
+			w.enter("undo")
+		}
+		if got := w.entries(); len(got) != 1 || got[0].What != plan.OnDuty {
+			t.Errorf("%s is refused: got %+v, want only the duty", refused, got)
+		}
+	}
+}

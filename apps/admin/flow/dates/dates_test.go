@@ -58,7 +58,8 @@ type manager struct {
 	office  *office.State
 	seq     uint64
 	touches int
-	sent    []string // the kinds of commands
+	sent    []string    // the kinds of commands
+	refuses plan.Effect // the office refuses to save such entries
 }
 
 func sit(t testing.TB, p plan.Plan) *manager { return sitAt(t, p, office.Level) }
@@ -78,6 +79,9 @@ var window = section.Window{
 }
 
 func (w *manager) try(c office.Command) office.Answer {
+	if save, is := c.(queue.SaveEntry); is && save.Entry.What == w.refuses {
+		return office.Answer{Refusal: &queue.Refusal{Code: queue.OldPlan}}
+	}
 	w.seq++
 	return w.office.Apply(office.Envelope{At: morning, Client: "t", Seq: w.seq, Level: w.office.Machines.Level, Command: c}).Answer
 }
