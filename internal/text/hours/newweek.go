@@ -109,6 +109,26 @@ func changeOfService(before, after plan.Day, id plan.ServiceID, hasNewBuildingHo
 	return c
 }
 
+// asTold keeps of a week only what its words say, so that two services with different working days can share them.
+func asTold(week [7]change) (told [7]change) {
+	var working []change
+	for day, c := range week {
+		told[day] = c
+		told[day].isWorking = false
+		told[day].place.Floor, told[day].place.Moved = plan.Names{}, false
+		if c.isWorking {
+			working = append(working, told[day])
+		}
+	}
+	isSaidOnce := len(slices.Compact(working)) == 1 && !working[0].hasHours
+	if isSaidOnce {
+		for day := range told {
+			told[day] = working[0]
+		}
+	}
+	return told
+}
+
 // newWeek words the changes by weekday. A new room or access that holds on all working days is said once.
 func (w writer) newWeek(week [7]change) string {
 	var texts [7]string

@@ -68,7 +68,7 @@ func (c *dayCache) lineOf(findings []Notice) []Notice {
 			continue
 		}
 		if part, holds := c.withExceptions(c.merged(c.asEntered(c.withoutFreeDays(alike)))); holds {
-			parts = append(parts, part)
+			parts = append(parts, part.withRepeatsApart()...)
 		}
 	}
 	if parts == nil {
@@ -80,6 +80,14 @@ func (c *dayCache) lineOf(findings []Notice) []Notice {
 		line.Sentence = line.source.Sentence
 	}
 	return []Notice{line}
+}
+
+// withRepeatsApart returns a line, and after it the exceptions that have its own words, as of a service that stays closed
+// on a day when its building opens after all. They add to the line, and are no exceptions to it.
+func (n Notice) withRepeatsApart() []Notice {
+	repeats := filter(n.others, n.hasSameEffect)
+	n.others = filter(n.others, func(o Notice) bool { return !n.hasSameEffect(o) })
+	return append([]Notice{n}, repeats...)
 }
 
 // withoutFreeDays drops a closure that begins on a holiday within a longer finding, whose duty is for working days anyway.
@@ -170,11 +178,17 @@ func (n Notice) withRuleOfEntry() Notice {
 }
 
 func (n Notice) saysTheSame(o Notice) bool {
+	return n.hasSameEffect(o) && (n.Services == nil) == (o.Services == nil)
+}
+
+// hasSameEffect is saysTheSame, although one of the two may be about the building and the other about services.
+func (n Notice) hasSameEffect(o Notice) bool {
 	n.Sentence = o.Sentence
 	if n.isWeekly() { // its hours are only those of its first day
 		n.Hours, n.access = o.Hours, o.access
+		n.week, o.week = asTold(n.week), asTold(o.week)
 	}
-	return n.isLike(o) && n.season == o.season && (n.Services == nil) == (o.Services == nil)
+	return n.isLike(o) && n.season == o.season
 }
 
 // weight counts the days and services for which a finding's words hold. The building outweighs all services.

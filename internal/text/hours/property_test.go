@@ -18,7 +18,7 @@ import (
 func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 	today := datesIn2027("24.05")[0]
 	entries := rapid.Custom(func(t *rapid.T) []entry { return plantest.AnyEntries(t, taxOffice().Plan, today) })
-	suite.EachSeed(t, suite.Count(250, 5000), func(seed uint64) {
+	suite.EachSeed(t, suite.Count(400, 5000), func(seed uint64) {
 		a := Audience{Days: taxOffice(), Site: "main"}
 		a.Days.Plan.Calendar = entries.Example(int(seed))
 		now := Noon(today).Add(-12 * time.Hour)
@@ -32,6 +32,11 @@ func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 		for i, line := range lines {
 			if line.source != nil && slices.ContainsFunc(lines[:i], func(o Notice) bool { return o.source == line.source }) {
 				fail("entry %s has two lines", line.source.ID)
+			}
+		}
+		for _, line := range slices.Concat(lines, ofEach) {
+			if words := repeatedException(a, line); words != "" {
+				fail("an exception says %q, as its rule does", words)
 			}
 		}
 		for n := range noticeDays + 1 {
@@ -51,6 +56,19 @@ func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 			}
 		}
 	})
+}
+
+// repeatedException returns the words of an exception that does not differ from its rule, if a line has one.
+func repeatedException(a Audience, line Notice) string {
+	w := writer{plan: a.Days.Plan, site: a.Site, lang: "en", name: In("en")}
+	for _, part := range append([]Notice{line}, line.additions...) {
+		for _, other := range part.others {
+			if words := a.effect(w, other); words == a.effect(w, part) {
+				return words
+			}
+		}
+	}
+	return ""
 }
 
 // readFor returns the parts of some lines that their exceptions leave standing for a subject on a date.
