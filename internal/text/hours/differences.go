@@ -170,10 +170,25 @@ func (d *audienceDay) ofHours(id plan.ServiceID, own plan.ServiceDay) Notice {
 		isOther := func(e *plan.CalendarEntry) bool { return e.ID != own.Entry }
 		n.Sentence = stillTrue(slices.DeleteFunc(d.ServiceSentences(id), isOther), own.Hours, wholeDay)
 	}
+	if closure := d.closureOfDuty(id, own); closure != nil {
+		n.Sentence, n.cause = closure.Sentence, closure
+	}
 	if absences := d.AbsenceSentences(id); len(absences) > 0 && (!own.Hours.Valid() || n.Sentence.Main() == "") {
 		n.Sentence = absences[0].Sentence
 	}
 	return n
+}
+
+// closureOfDuty returns the entry that calls off a service's standing duty on a free day. The resolved day does not name
+// it, since it takes nothing from the ordinary hours.
+func (d *audienceDay) closureOfDuty(id plan.ServiceID, own plan.ServiceDay) *plan.CalendarEntry {
+	isCalledOff := !d.building.Usual.Valid() && own.Usual.Valid() && !own.Planned.Valid()
+	if !isCalledOff || own.Entry != "" {
+		return nil
+	}
+	return d.passingEntry(func(e *plan.CalendarEntry) bool {
+		return e.What == plan.Closed && d.Without(e.ID).Service(id).Planned.Valid()
+	})
 }
 
 func (d *audienceDay) ofPlace(id plan.ServiceID) Notice {

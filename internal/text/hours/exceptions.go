@@ -2,6 +2,7 @@ package hours
 
 import (
 	"slices"
+	"time"
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -15,11 +16,13 @@ const (
 // theBuilding stands among services for the building itself.
 const theBuilding plan.ServiceID = ""
 
-// gap is where a line does not hold. Other lines say what does, unless that is the usual day.
+// gap is where a line does not hold. Other lines say what does, unless that is the usual day. A closure is said here too.
 type gap struct {
 	services []plan.ServiceID // none for all of the line's subject
 	subjects []plan.Names
 	days     []calendar.Range // none for all of the line's days
+	isClosed bool
+	weekdays []time.Weekday // that are closed, if its other days are not
 }
 
 // verdict is how a line fits one subject on one day.
@@ -161,6 +164,7 @@ func (c *dayCache) gapsOf(line Notice, records []record) (all []gap) {
 			all[i].services = append(all[i].services, r.id)
 		}
 	}
+	all = c.withClosuresFirst(line, all)
 	for i, g := range all {
 		if len(g.services) == len(records) || slices.Contains(g.services, theBuilding) {
 			all[i].services = nil

@@ -4,12 +4,21 @@ import (
 	"testing"
 	"time"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
+
+func eachIn(days string, weekdays ...time.Weekday) calendar.Period {
+	return calendar.Period{Days: on(days).Days, Weekdays: weekdays}
+}
 
 // Today is Thursday, 10 June. An entry's id is its place in the list.
 func TestLinesOfEntriesThatMeet(t *testing.T) {
 	both := plan.Subjects{Services: []plan.ServiceID{"cash", "road"}}
+	duty := func(when calendar.Period) entry {
+		return entry{What: plan.OnDuty, Who: cash, When: when, Hours: tillNoon}
+	}
+	first := []plan.EntryID{"0"}
 	for _, c := range []struct {
 		name    string
 		entries []entry
@@ -23,6 +32,20 @@ func TestLinesOfEntriesThatMeet(t *testing.T) {
 			{What: plan.Closed, Who: cash, When: since("1.01", time.Wednesday)},
 			{What: plan.OtherRoom, Who: both, When: since("10.06"), Room: "7"},
 		}, "From 10 June: Cash; Road – room 7"},
+		{"a standing duty is called off for some weeks", []entry{
+			duty(since("10.06", time.Saturday)),
+			{What: plan.Closed, Who: everybody, When: eachIn("11.06-10.07", time.Saturday), Cancels: first},
+		}, "12 June – 10 July: Cash – Saturdays closed | From 10 June: Cash – Saturdays open 8:00–12:00. Except: 12 June – 10 July – Saturdays closed"},
+		{"a day off and a short day within a range", []entry{
+			{What: plan.OtherHours, Who: everybody, When: on("10-30.06"), Hours: earlyDay},
+			{What: plan.OtherHours, Who: everybody, When: on("22.06"), Hours: tillNoon},
+			{What: plan.Closed, Who: everybody, When: on("24.06")},
+		}, "Today to 30 June: open 7:00–13:00 on working days. Except: 24 June – closed; 22 June"},
+		{"a day of duty within a range is not called closed", []entry{
+			duty(on("24.06")),
+			{What: plan.OtherHours, Who: everybody, When: on("10-30.06"), Hours: earlyDay},
+			{What: plan.Closed, Who: everybody, When: on("24.06"), Keeps: first},
+		}, "Today to 30 June: open 7:00–13:00 on working days. Except: 24 June"},
 	} {
 		days, today := withEntries(c.entries...), datesIn2027("10.06")[0]
 		days.Plan.Desks[1].Number = 2 // the public copy tells desks apart by it

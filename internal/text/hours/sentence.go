@@ -83,7 +83,11 @@ func (a Audience) exceptions(w writer, line Notice) string {
 		if names != "" && days != "" {
 			days = "(" + days + ")"
 		}
-		parts = append(parts, join(" ", names, days))
+		words := join(" ", names, days)
+		if g.isClosed {
+			words = w.of(words, w.closure(g))
+		}
+		parts = append(parts, words)
 	}
 	if parts == nil {
 		return ""
