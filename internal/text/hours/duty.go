@@ -1,7 +1,6 @@
 package hours
 
 import (
-	"slices"
 	"time"
 
 	"okienko/internal/text/calendartext"
@@ -42,11 +41,15 @@ func (a Audience) NextDuty(now time.Time) (Notice, bool) {
 // Bare returns a notice without the office's own sentences, for a screen that sets them apart.
 func (n Notice) Bare() Notice {
 	n.Sentence = plan.Names{}
-	n.Duties = slices.Clone(n.Duties)
-	for i := range n.Duties {
-		n.Duties[i].Sentence = plan.Names{}
-	}
+	n.Duties, n.weekDuties = allBare(n.Duties), allBare(n.weekDuties)
 	return n
+}
+
+func allBare(notices []Notice) (all []Notice) {
+	for _, n := range notices {
+		all = append(all, n.Bare())
+	}
+	return all
 }
 
 // IsOnlySentence reports whether Bare would leave nothing to say.

@@ -19,6 +19,7 @@ func TestLinesOfEntriesThatMeet(t *testing.T) {
 		return entry{What: plan.OnDuty, Who: cash, When: when, Hours: tillNoon}
 	}
 	first := []plan.EntryID{"0"}
+	closedFridays := entry{What: plan.Closed, Who: everybody, When: eachIn("10.06-31.07", time.Friday), Keeps: first}
 	for _, c := range []struct {
 		name    string
 		entries []entry
@@ -46,6 +47,21 @@ func TestLinesOfEntriesThatMeet(t *testing.T) {
 			{What: plan.OtherHours, Who: everybody, When: on("10-30.06"), Hours: earlyDay},
 			{What: plan.Closed, Who: everybody, When: on("24.06"), Keeps: first},
 		}, "Today to 30 June: open 7:00–13:00 on working days. Except: 24 June"},
+		{"closed Fridays keep a duty", []entry{duty(since("1.01", time.Friday)), closedFridays},
+			"11 June – 31 July: Fridays closed, except Cash, 8:00–12:00"},
+		{"closed Fridays keep one day's duty", []entry{duty(on("11.06")), closedFridays},
+			"Friday, 11 June: closed, except Cash, 8:00–12:00"},
+		{"a department's closed Fridays keep a duty", []entry{
+			duty(since("1.01", time.Friday)),
+			{What: plan.Closed, Who: taxes, When: closedFridays.When, Keeps: first},
+		}, "Friday, 11 June: Cash – open 8:00–12:00 | 11 June – 31 July: Taxes – Fridays closed. Except: Cash"},
+		{"a department's Fridays are closed for good, and keep a duty", []entry{
+			duty(since("1.01", time.Friday)),
+			{What: plan.Closed, Who: taxes, When: since("10.06", time.Friday), Keeps: first},
+		}, "From 10 June: Taxes – Fridays closed. Except: Cash – Fridays open 8:00–12:00"},
+		{"a closure leaves the first of two services open", []entry{
+			{What: plan.Closed, Who: taxes, When: on("11.06"), Except: cash, Hours: tillNoon},
+		}, "Friday, 11 June: Taxes – closed. Except: Cash – open 8:00–12:00"},
 	} {
 		days, today := withEntries(c.entries...), datesIn2027("10.06")[0]
 		days.Plan.Desks[1].Number = 2 // the public copy tells desks apart by it

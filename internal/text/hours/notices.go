@@ -47,6 +47,7 @@ type Notice struct {
 	hasBegun   bool                // it holds for good, and did so already before First
 	onlyAccess bool                // the access differs, but not the hours
 	week       [7]change           // of OfNewWeek, and of what repeats for some weeks
+	weekDuties []Notice            // on each day that the week closes
 	season     calendar.Week       // when a season's service receives, if not whenever the building is open
 	cause      *plan.CalendarEntry // of the hours
 	isLonger   bool                // the hours include the usual ones

@@ -130,7 +130,7 @@ func (c *dayCache) asEntered(findings []Notice) []Notice {
 // merged makes a line of the finding that covers most. It takes in those that say the same, and keeps the rest as
 // exceptions. Its days and services may now promise too much, which withExceptions corrects.
 func (c *dayCache) merged(findings []Notice) Notice {
-	line := slices.MaxFunc(findings, func(x, y Notice) int { return cmp.Compare(c.weight(x, findings), c.weight(y, findings)) })
+	line := slices.MaxFunc(mayLead(findings), func(x, y Notice) int { return cmp.Compare(c.weight(x, findings), c.weight(y, findings)) })
 	main := line
 	var dates []calendar.Range
 	for _, n := range findings {
@@ -154,6 +154,24 @@ func (c *dayCache) merged(findings []Notice) Notice {
 		line.dates = c.united(dates)
 	}
 	return line
+}
+
+// mayLead returns the findings with which a line may begin. A closure begins with what it closes, however much stays open.
+func mayLead(findings []Notice) []Notice {
+	closures := filter(findings, Notice.onlyCloses)
+	isOfBuilding := slices.ContainsFunc(findings, func(n Notice) bool { return n.Services == nil })
+	if findings[0].source.What != plan.Closed || isOfBuilding || len(closures) == 0 {
+		return findings
+	}
+	return closures
+}
+
+// onlyCloses is IsClosure, also for a week.
+func (n Notice) onlyCloses() bool {
+	if !n.isWeekly() {
+		return n.IsClosure()
+	}
+	return n.aspect() == aspectHours && !slices.ContainsFunc(n.week[:], func(c change) bool { return c.hours.Valid() })
 }
 
 // repeatsForWeeks reports whether a room or an access returns on some weekdays beyond the coming week. For hours, see withWeeks.

@@ -145,6 +145,10 @@ func misleads(notices []Notice, day plan.Day, id plan.ServiceID) string {
 		isDated := n.Kind != OfNewWeek && n.entry == nil && (calendar.Range{From: n.First, To: n.Last}).Has(day.Date)
 		if made := n.week[day.Date.Weekday()]; isDated && n.isWeekly() {
 			isDated, n.Hours, n.access, n.First, n.Last = made.hasHours && (building.Holiday == "" || !made.hours.Valid()), made.hours, made.access, day.Date, day.Date
+			n.Duties = nil
+			if !made.hours.Valid() && building.Holiday == "" {
+				n.Duties = n.weekDuties
+			}
 		}
 		switch {
 		case !isDated:

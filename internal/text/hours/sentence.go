@@ -136,6 +136,8 @@ func (a Audience) effect(w writer, n Notice) string {
 	switch {
 	case a.invitesInVain(n):
 		what = a.byAppointment(w, n)
+	case len(n.weekDuties) > 0:
+		what = w.weekWithDuties(n)
 	case len(n.Duties) > 0 && n.ForGood:
 		what = w.say(phrase.T("differs.closed_for_good_but", "Duties", w.duties(n)))
 	case len(n.Duties) > 0:
@@ -263,6 +265,20 @@ func (w writer) duties(closure Notice) string {
 		sentences = append(sentences, strings.TrimSuffix(w.own(n.Sentence), "."))
 	}
 	return join(". ", strings.Join(parts, "; "), join(". ", slices.Compact(sentences)...))
+}
+
+// weekWithDuties words a building's week whose closed days have duties. Those days come last, next to their duties.
+func (w writer) weekWithDuties(n Notice) string {
+	var open, closed [7]string
+	for day, c := range n.week {
+		switch {
+		case c.hours.Valid():
+			open[day] = w.hours(c.hours)
+		case c.hasHours:
+			closed[day] = w.say(phrase.T("differs.closed_but", "Duties", w.duties(Notice{Duties: n.weekDuties})))
+		}
+	}
+	return join("; ", w.byWeekday(open), w.byWeekday(closed))
 }
 
 func (n Notice) days(lang string) string {

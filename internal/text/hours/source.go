@@ -120,7 +120,8 @@ func (c *dayCache) unsaidSentences(lines []Notice) (all []Notice) {
 }
 
 func (n Notice) says(sentence plan.Names) bool {
-	return n.Sentence == sentence || slices.ContainsFunc(n.Duties, func(duty Notice) bool { return duty.Sentence == sentence })
+	duties := slices.Concat(n.Duties, n.weekDuties)
+	return n.Sentence == sentence || slices.ContainsFunc(duties, func(duty Notice) bool { return duty.Sentence == sentence })
 }
 
 // changedBy returns the services whose hours, tickets or place an entry changes in what is left of a day.

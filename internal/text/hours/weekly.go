@@ -2,6 +2,9 @@ package hours
 
 import (
 	"slices"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
 )
 
 // withWeeks puts one notice in the place of those that an entry repeats for some weeks, so that residents learn the
@@ -26,7 +29,7 @@ func (c *dayCache) withWeeks(each []Notice) (all []Notice) {
 // With "Fridays until 14 in July", the notice of next Friday becomes one about Fridays until 31 July.
 func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	e := n.cause
-	if e == nil || n.Kind > OfService || n.Duties != nil || len(e.When.Nth) > 0 {
+	if e == nil || n.Kind > OfService || len(e.When.Nth) > 0 {
 		return n, false
 	}
 	days, _ := e.When.RangeOf(n.First)
@@ -67,6 +70,15 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 			return n, false // something else changes these days too
 		}
 	}
+	namesThoseLeftOut := e.What != plan.Closed && !e.Except.IsZero() // after "Except", and not as duties
+	if n.Services == nil && !namesThoseLeftOut {
+		n.weekDuties = c.dutiesOfEachClosedDay(n, days)
+	}
+	if n.weekDuties != nil {
+		n.source = e
+	} else if n.Duties != nil {
+		return n, false // a duty of only some days is news of its own
+	}
 	n.Last = days.To
 	n.ForGood = days.To.IsZero() && e.IsClosedForGood()
 	if days.To.IsZero() {
@@ -74,6 +86,25 @@ func (c *dayCache) weekOf(n Notice) (rule Notice, repeats bool) {
 	}
 	hasDifferentDays := opensFreeDay || len(slices.Compact(ofWorkingDays)) > 1
 	return n, hasDifferentDays
+}
+
+// dutiesOfEachClosedDay returns the duties of the days on which a week closes the building, if all have the same.
+// Residents expect none on a holiday.
+func (c *dayCache) dutiesOfEachClosedDay(rule Notice, days calendar.Range) (duties []Notice) {
+	for i := 0; i < maxRangeDays && days.Has(days.From.AddDays(i)); i++ {
+		date := days.From.AddDays(i)
+		claim := rule.week[date.Weekday()]
+		if !claim.hasHours || claim.hours.Valid() || c.on(date).building.Holiday != "" {
+			continue
+		}
+		own := c.on(date).ofBuilding(wholeDay).Duties
+		differs := duties != nil && !slices.EqualFunc(own, duties, Notice.isSame)
+		if own == nil || differs {
+			return nil
+		}
+		duties = own
+	}
+	return duties
 }
 
 func (n Notice) isWeekly() bool { return n.week != [7]change{} }
