@@ -43,3 +43,25 @@ func TestAServiceLeavesTheListAfterItsLastSeason(t *testing.T) {
 		}
 	})
 }
+
+func TestTheWebsiteTellsComingDaysBrieflyAndInOrder(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		w := newTown(t, 1)
+		w.enter(
+			plan.CalendarEntry{ID: "short", What: plan.OtherHours, Who: wholeOffice, When: novemberDays(27, 27), Closes: 13 * 60},
+			plan.CalendarEntry{ID: "early", What: plan.OtherHours, Who: only("death"), When: novemberDays(24, 24), Closes: 14 * 60},
+			plan.CalendarEntry{ID: "shut", What: plan.Closed, Who: only("eu-funds"), When: novemberDays(25, 25)},
+			plan.CalendarEntry{ID: "lunch", What: plan.OtherHours, Who: only("pesel"), When: fromNovember(1), Closes: 15 * 60},
+			plan.CalendarEntry{ID: "morning", What: plan.OtherAccess, Who: wholeOffice, When: novemberDays(25, 25), During: oClock(0, 12), Access: plan.AppointmentsOnly},
+			plan.CalendarEntry{ID: "class", What: plan.Closed, Who: only("identity-card"), When: novemberDays(26, 26), During: oClock(13, 24), Sentence: plan.Names{EN: "Training."}},
+		)
+		r := w.resident()
+		page := r.open("/")
+		page.says(200, `"hint">by appointment only until 12:00`).lacks("tickets 12:00")
+		if body := page.body; strings.Index(body, "Friday, 27 November: ") < strings.Index(body, "Tuesday, 24 November: ") {
+			t.Errorf("Friday's line stands before Tuesday's: %s", body)
+		}
+		r.open(cardPath).says(200, "Thursday, 26 November, from 13:00: Training.").lacks("24:00")
+	})
+}

@@ -86,7 +86,7 @@ func isSaid(lines []string, sentence string) bool {
 
 // withDays puts an entry's days and hours before a text, unless it holds always.
 func (v *visit) withDays(e *plan.CalendarEntry, text string) string {
-	days := calendartext.Hours(e.During)
+	days := hours.During(e.During, v.lang)
 	when := e.When
 	when.FurtherNotice = e.AwaitsEnd() // also for an entry that is open-ended without this flag
 	holdsAlways := e.IsLasting() && len(e.When.Weekdays) == 0 && e.When.Has(v.today())

@@ -23,12 +23,26 @@ func (a Audience) Lines(now time.Time, lang string) []string {
 	return a.linesOf(a.worthALine(now, a.isRoutine), lang)
 }
 
-// AllLines is Lines for a page, which has room for every line and every name.
+// AllLines is Lines for a page, which has room for every line and every name. They stand in the order of their dates.
 func (a Audience) AllLines(now time.Time, lang string) (lines []string) {
-	for _, n := range a.worthALine(now, a.isRoutine) {
+	notices := a.worthALine(now, a.isRoutine)
+	slices.SortStableFunc(notices, byDate)
+	for _, n := range notices {
 		lines = append(lines, a.Sentence(n, lang, In(lang)))
 	}
 	return lines
+}
+
+// byDate puts last what has become part of the usual week.
+func byDate(x, y Notice) int {
+	isUsual := func(n Notice) bool { return n.Kind == OfNewWeek || n.Kind == OfWeekday }
+	switch {
+	case isUsual(x) == isUsual(y):
+		return y.First.DaysUntil(x.First)
+	case isUsual(x):
+		return 1
+	}
+	return -1
 }
 
 // LinesBesideQueues is Lines for a screen whose rows or tiles say which services an absence has closed today.

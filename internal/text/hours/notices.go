@@ -176,14 +176,6 @@ func (c *dayCache) findings() (all []Notice) {
 
 func byRank(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) }
 
-// On returns what differs on one date, for a list of days.
-func (a Audience) On(date calendar.Date) []Notice {
-	if a.Days.Plan == nil {
-		return nil
-	}
-	return a.joined(a.day(date).differences(wholeDay))
-}
-
 var wholeDay = calendar.AllDay()
 
 // rank puts first what would make somebody come in vain. A sentence or a room that stands for weeks must not crowd out

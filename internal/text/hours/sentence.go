@@ -342,7 +342,7 @@ func (n Notice) daysOfEntry(lang string) string {
 	case !n.Today:
 		days = i18n.Say(lang, phrase.T("differs.from", "First", i18n.DayOfMonth(lang, Noon(n.First))))
 	}
-	return join(", ", days, calendartext.Hours(e.During))
+	return join(", ", days, During(e.During, lang))
 }
 
 // In returns the function for Sentence that writes names as plain text.

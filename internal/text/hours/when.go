@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -74,6 +75,19 @@ func WhenOf(e plan.CalendarEntry, today calendar.Date, lang string) string {
 		return days + " " + i18n.Say(lang, phrase.T("differs.never_again"))
 	}
 	return days
+}
+
+// During words the hours of an entry. An end at midnight is left out: "from 13:00".
+func During(hours calendar.Span, lang string) string {
+	switch {
+	case !hours.Valid(), hours == wholeDay:
+		return ""
+	case hours == calendar.Span{From: hours.From, To: wholeDay.To}:
+		return i18n.Say(lang, phrase.T("differs.from_time", "Time", calendartext.Time(hours.From)))
+	case hours == calendar.Span{To: hours.To}:
+		return i18n.Say(lang, phrase.T("differs.until_time", "Time", calendartext.Time(hours.To)))
+	}
+	return calendartext.Hours(hours)
 }
 
 func (w writer) weekdays(p calendar.Period) string {
