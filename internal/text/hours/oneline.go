@@ -57,6 +57,13 @@ func (n Notice) aspect() aspect {
 
 // lineOf returns the line of one entry's findings, or none if the entry is wholly overridden.
 func (c *dayCache) lineOf(findings []Notice) []Notice {
+	for i, n := range findings {
+		// A run is followed for a year. If its entry has no end, that last day is only where the search stopped.
+		fillsYear := n.First.DaysUntil(n.Last) >= maxRangeDays-noticeDays
+		if fillsYear && !n.NoEnd && n.source.When.FurtherNotice {
+			findings[i] = n.withoutEnd()
+		}
+	}
 	// While a new week is announced, its line says what its next days would repeat.
 	if slices.ContainsFunc(findings, func(n Notice) bool { return n.Kind == OfNewWeek }) {
 		findings = filter(findings, func(n Notice) bool { return n.Kind == OfNewWeek })

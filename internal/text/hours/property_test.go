@@ -18,7 +18,7 @@ import (
 func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 	today := datesIn2027("24.05")[0]
 	entries := rapid.Custom(func(t *rapid.T) []entry { return plantest.AnyEntries(t, taxOffice().Plan, today) })
-	suite.EachSeed(t, suite.Count(400, 5000), func(seed uint64) {
+	suite.EachSeed(t, suite.Count(750, 5000), func(seed uint64) {
 		a := Audience{Days: taxOffice(), Site: "main"}
 		a.Days.Plan.Calendar = entries.Example(int(seed))
 		now := Noon(today).Add(-12 * time.Hour)
@@ -37,6 +37,10 @@ func TestNoticesOfRandomEntriesAreTrueAndWhole(t *testing.T) {
 		for _, line := range slices.Concat(lines, ofEach) {
 			if words := repeatedException(a, line); words != "" {
 				fail("an exception says %q, as its rule does", words)
+			}
+			awaitsEnd := line.source != nil && line.source.When.FurtherNotice
+			if awaitsEnd && !line.NoEnd && today.DaysUntil(line.Last) > maxRangeDays {
+				fail("entry %s has no end, but is told until %v", line.source.ID, line.Last)
 			}
 		}
 		for n := range noticeDays + 1 {
