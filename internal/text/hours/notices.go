@@ -47,6 +47,7 @@ type Notice struct {
 	hasBegun   bool                // it holds for good, and did so already before First
 	onlyAccess bool                // the access differs, but not the hours
 	week       [7]change           // of OfNewWeek, and of what repeats for some weeks
+	weekDuties []Notice            // on each day that the week closes
 	season     calendar.Week       // when a season's service receives, if not whenever the building is open
 	cause      *plan.CalendarEntry // of the hours
 	isLonger   bool                // the hours include the usual ones
@@ -174,14 +175,6 @@ func (c *dayCache) findings() (all []Notice) {
 }
 
 func byRank(x, y Notice) int { return cmp.Compare(x.rank(), y.rank()) }
-
-// On returns what differs on one date, for a list of days.
-func (a Audience) On(date calendar.Date) []Notice {
-	if a.Days.Plan == nil {
-		return nil
-	}
-	return a.joined(a.day(date).differences(wholeDay))
-}
 
 var wholeDay = calendar.AllDay()
 

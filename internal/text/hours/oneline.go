@@ -57,6 +57,13 @@ func (n Notice) aspect() aspect {
 
 // lineOf returns the line of one entry's findings, or none if the entry is wholly overridden.
 func (c *dayCache) lineOf(findings []Notice) []Notice {
+	for i, n := range findings {
+		// A run is followed for a year. If its entry has no end, that last day is only where the search stopped.
+		fillsYear := n.First.DaysUntil(n.Last) >= maxRangeDays-noticeDays
+		if fillsYear && !n.NoEnd && n.source.When.FurtherNotice {
+			findings[i] = n.withoutEnd()
+		}
+	}
 	// While a new week is announced, its line says what its next days would repeat.
 	if slices.ContainsFunc(findings, func(n Notice) bool { return n.Kind == OfNewWeek }) {
 		findings = filter(findings, func(n Notice) bool { return n.Kind == OfNewWeek })
@@ -68,7 +75,7 @@ func (c *dayCache) lineOf(findings []Notice) []Notice {
 			continue
 		}
 		if part, holds := c.withExceptions(c.merged(c.asEntered(c.withoutFreeDays(alike)))); holds {
-			parts = append(parts, part)
+			parts = append(parts, part.withRepeatsApart()...)
 		}
 	}
 	if parts == nil {
@@ -80,6 +87,14 @@ func (c *dayCache) lineOf(findings []Notice) []Notice {
 		line.Sentence = line.source.Sentence
 	}
 	return []Notice{line}
+}
+
+// withRepeatsApart returns a line, and after it the exceptions that have its own words, as of a service that stays closed
+// on a day when its building opens after all. They add to the line, and are no exceptions to it.
+func (n Notice) withRepeatsApart() []Notice {
+	repeats := filter(n.others, n.hasSameEffect)
+	n.others = filter(n.others, func(o Notice) bool { return !n.hasSameEffect(o) })
+	return append([]Notice{n}, repeats...)
 }
 
 // withoutFreeDays drops a closure that begins on a holiday within a longer finding, whose duty is for working days anyway.
@@ -122,7 +137,7 @@ func (c *dayCache) asEntered(findings []Notice) []Notice {
 // merged makes a line of the finding that covers most. It takes in those that say the same, and keeps the rest as
 // exceptions. Its days and services may now promise too much, which withExceptions corrects.
 func (c *dayCache) merged(findings []Notice) Notice {
-	line := slices.MaxFunc(findings, func(x, y Notice) int { return cmp.Compare(c.weight(x, findings), c.weight(y, findings)) })
+	line := slices.MaxFunc(mayLead(findings), func(x, y Notice) int { return cmp.Compare(c.weight(x, findings), c.weight(y, findings)) })
 	main := line
 	var dates []calendar.Range
 	for _, n := range findings {
@@ -148,6 +163,24 @@ func (c *dayCache) merged(findings []Notice) Notice {
 	return line
 }
 
+// mayLead returns the findings with which a line may begin. A closure begins with what it closes, however much stays open.
+func mayLead(findings []Notice) []Notice {
+	closures := filter(findings, Notice.onlyCloses)
+	isOfBuilding := slices.ContainsFunc(findings, func(n Notice) bool { return n.Services == nil })
+	if findings[0].source.What != plan.Closed || isOfBuilding || len(closures) == 0 {
+		return findings
+	}
+	return closures
+}
+
+// onlyCloses is IsClosure, also for a week.
+func (n Notice) onlyCloses() bool {
+	if !n.isWeekly() {
+		return n.IsClosure()
+	}
+	return n.aspect() == aspectHours && !slices.ContainsFunc(n.week[:], func(c change) bool { return c.hours.Valid() })
+}
+
 // repeatsForWeeks reports whether a room or an access returns on some weekdays beyond the coming week. For hours, see withWeeks.
 func (n Notice) repeatsForWeeks() bool {
 	when := n.source.When
@@ -170,11 +203,17 @@ func (n Notice) withRuleOfEntry() Notice {
 }
 
 func (n Notice) saysTheSame(o Notice) bool {
+	return n.hasSameEffect(o) && (n.Services == nil) == (o.Services == nil)
+}
+
+// hasSameEffect is saysTheSame, although one of the two may be about the building and the other about services.
+func (n Notice) hasSameEffect(o Notice) bool {
 	n.Sentence = o.Sentence
 	if n.isWeekly() { // its hours are only those of its first day
 		n.Hours, n.access = o.Hours, o.access
+		n.week, o.week = asTold(n.week), asTold(o.week)
 	}
-	return n.isLike(o) && n.season == o.season && (n.Services == nil) == (o.Services == nil)
+	return n.isLike(o) && n.season == o.season
 }
 
 // weight counts the days and services for which a finding's words hold. The building outweighs all services.

@@ -83,7 +83,11 @@ func (a Audience) exceptions(w writer, line Notice) string {
 		if names != "" && days != "" {
 			days = "(" + days + ")"
 		}
-		parts = append(parts, join(" ", names, days))
+		words := join(" ", names, days)
+		if g.isClosed {
+			words = w.of(words, w.closure(g))
+		}
+		parts = append(parts, words)
 	}
 	if parts == nil {
 		return ""
@@ -132,6 +136,8 @@ func (a Audience) effect(w writer, n Notice) string {
 	switch {
 	case a.invitesInVain(n):
 		what = a.byAppointment(w, n)
+	case len(n.weekDuties) > 0:
+		what = w.weekWithDuties(n)
 	case len(n.Duties) > 0 && n.ForGood:
 		what = w.say(phrase.T("differs.closed_for_good_but", "Duties", w.duties(n)))
 	case len(n.Duties) > 0:
@@ -261,6 +267,20 @@ func (w writer) duties(closure Notice) string {
 	return join(". ", strings.Join(parts, "; "), join(". ", slices.Compact(sentences)...))
 }
 
+// weekWithDuties words a building's week whose closed days have duties. Those days come last, next to their duties.
+func (w writer) weekWithDuties(n Notice) string {
+	var open, closed [7]string
+	for day, c := range n.week {
+		switch {
+		case c.hours.Valid():
+			open[day] = w.hours(c.hours)
+		case c.hasHours:
+			closed[day] = w.say(phrase.T("differs.closed_but", "Duties", w.duties(Notice{Duties: n.weekDuties})))
+		}
+	}
+	return join("; ", w.byWeekday(open), w.byWeekday(closed))
+}
+
 func (n Notice) days(lang string) string {
 	say := func(t phrase.Text) string { return i18n.Say(lang, t) }
 	first, last := i18n.DayOfMonth(lang, Noon(n.First)), i18n.DayOfMonth(lang, Noon(n.Last))
@@ -322,7 +342,7 @@ func (n Notice) daysOfEntry(lang string) string {
 	case !n.Today:
 		days = i18n.Say(lang, phrase.T("differs.from", "First", i18n.DayOfMonth(lang, Noon(n.First))))
 	}
-	return join(", ", days, calendartext.Hours(e.During))
+	return join(", ", days, During(e.During, lang))
 }
 
 // In returns the function for Sentence that writes names as plain text.
