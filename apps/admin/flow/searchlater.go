@@ -24,7 +24,10 @@ var weekdayLabels = []string{
 }
 
 var allLaterFields = []laterFields{
-	{entry: section.Now, labels: []string{"now.field_aim", "now.field_where", "now.field_helper", "now.field_reason", "now.field_hours", "now.field_waiting"}},
+	{entry: section.Now, labels: []string{
+		"now.field_aim", "now.field_where", "now.field_helper", "now.field_reason", "now.field_hours", "now.field_waiting",
+		"now.field_which", "now.field_appointments", "staffnow.field_services",
+	}},
 	{entry: section.Appointments, labels: []string{
 		"appointments.date", "diary.desk", "diary.hours", "deskforms.service", "desk.do.how_many", "desk.do.tongue", "desk.do.needs",
 		"bookingcard.also", "bookingcard.when", "bookingcard.minutes", "bookingcard.anyway", "bookingcard.who", "bookingcard.reason",
@@ -66,6 +69,7 @@ var allLaterFields = []laterFields{
 
 	{entry: section.Services, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Services, field: "setup.field.what", labels: []string{"setup.field.entries"}},
+	{entry: section.Services, field: "setup.field.rule_early", labels: []string{"setup.field.rule_early_minutes", "bookingrules.which_offers"}},
 	{entry: section.Services, labels: []string{"setup.field.season"}},
 	{entry: section.Departments, field: "setup.field.own_hours", labels: weekdayLabels},
 	{entry: section.Departments, page: "sites", labels: []string{"setup.field.site", "setup.field.also_for", "setup.field.unit_site"}},

@@ -257,7 +257,7 @@ func (c composer) askDuties() {
 		old := &c.f.old
 		wasAnswered := slices.Contains(old.Keeps, duty.ID) || slices.Contains(old.Cancels, duty.ID)
 		if differs(keeps, cancels) {
-			q := question{id: id, text: phrase.T("dates.ask.duty", "Duty", c.sentenceOf(*duty)), answers: []string{yes, no}, unsaid: yes}
+			q := yesOrNo(id, "dates.ask.duty", phrase.Words(c.sentenceOf(*duty)), yes)
 			if differs(keeps, *c.e) { // a closure that does not mention the duty would cut it
 				q.unsaid = no
 			}

@@ -17,6 +17,7 @@ func TestTheButtonLeadsToAQuestionBeforeItRefuses(t *testing.T) {
 	}
 	w.do("changes")
 	w.reads("Residents will read “from")
+	w.reads("Answer the question below the calendar.")
 	if focus, fault := w.m.Page(window).Focus, w.block(endID).Fault; focus != endID || !fault.Empty() {
 		t.Errorf("got the focus on %q and the fault %q, want the question without a fault", focus, english(fault))
 	}
@@ -33,7 +34,7 @@ func TestAQuestionNamesItsDuty(t *testing.T) {
 	w.enter("days=5.12; kind=Open; who=Kasa; day_hours=9-13")
 	id := dutyID + string(w.entries()[0].ID)
 	w.do("days=1-8.12; kind=Closed")
-	if got := english(w.block(id).Text); !strings.Contains(got, "5 December") || !strings.Contains(got, "9:00–13:00") {
-		t.Errorf("got the question %q, want the duty's day and hours in it", got)
+	if got := english(w.block(id).Hint); !strings.Contains(got, "5 December") || !strings.Contains(got, "9:00–13:00") {
+		t.Errorf("got the hint %q, want the duty's day and hours in it", got)
 	}
 }

@@ -63,7 +63,7 @@ func (pb *pageBuilder) addAppointmentsChoice(count int) {
 	name := func(f fate) phrase.Text { return phrase.T("now.appointments." + string(f)) }
 	options := builder.OneOf(pb.form.appointments, setter(pb, &pb.form.appointments), name, standing, withdrawn)
 	b := pb.Choice("appointments", "now.field_appointments", options)
-	b.Text = phrase.T("now.field_appointments", "Number", itoa(count))
+	b.Hint = phrase.T("now.appointments_concerned", "Number", itoa(count))
 	b.Fault = pb.contradiction()
 }
 
