@@ -228,6 +228,9 @@ func (pb *pageBuilder) answers(id, preset string, all []string) []builder.Option
 
 // questionFields stand below the month, where they are in sight however long the form is.
 func (pb *pageBuilder) questionFields() {
+	if open := pb.openQuestion(); open != "" && open == pb.form.shownQuestion { // after a click, no ring shows the focus
+		pb.Note(page.Info, phrase.T("dates.answer_below"))
+	}
 	for _, q := range pb.draft.questions {
 		options := pb.answers(q.id, "", q.answers)
 		var b *page.Block

@@ -34,7 +34,6 @@ func (m *Model) reviewForm() {
 			f.skippedQuestion = question
 		}
 		f.shownQuestion = question
-		m.nav.Inform(phrase.T("dates.answer_below")) // after a click, no ring shows the focus
 		m.focusOn(question)
 	case m.draft.faults != nil:
 		first := m.draft.faults[0]
