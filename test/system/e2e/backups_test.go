@@ -37,7 +37,8 @@ func TestBackupsFromTheWindow(t *testing.T) {
 		n.sees(label.End(3, "backups.made"))
 	}
 
-	n.sees(label.Of("frame.history")) // the office has answered
+	n.sees(label.Of("setup.preset.county")) // the office has answered
+	n.presses("Escape")                     // the guide has no sidebar and no search
 	n.opens(label.Of("backups.control.folder"))
 	n.sees(label.Of("backups.key"))
 	n.presses("ctrl+a")
