@@ -218,7 +218,8 @@ func (o *town) compareHall(h plan.Hall, d calendar.Date, shown shownHours) {
 	week := o.office.Queue.Plan.HoursOf(h.Site).Week
 	b, lines := board(14 * 60)
 	lines = slices.DeleteFunc(lines, func(l string) bool { return !ofBuilding.MatchString(l) })
-	if b.Scene == hall.Closed || shown[d] != week[d.Weekday()] {
+	isOnDuty := b.Greeting.Title.Key == "hall.on_duty" // such a hall speaks only of today, as a closed one does
+	if b.Scene == hall.Closed || isOnDuty || shown[d] != week[d.Weekday()] {
 		return
 	}
 	for n := 1; n <= 7; n++ {
