@@ -133,7 +133,7 @@ func (o *town) changeSomeDays(ofService bool) {
 	if oneIn(4) {
 		o.tell(page.Picked{ID: "except", Row: "site wing"})
 	}
-	// Nothing opens a service in a closed building, since the hall is compared with the building's hours.
+	// Typed hours may still open a service in a closed building, where the form asks nothing.
 	o.tell(page.Chose{ID: "shorter", Option: o.random.IntN(2)}, page.Chose{ID: "open_anyway", Option: 1}, page.Chose{ID: "beyond", Option: 1})
 	o.tell(page.Chose{ID: "own_week", Option: o.random.IntN(2)}, page.Picked{ID: "access", Row: "=both"})
 	for _, button := range []string{"changes", "apply", "back", "cancel"} { // one without an effect is given up
@@ -199,7 +199,11 @@ func (o *town) compareKiosk(i int, d calendar.Date, shown calendar.Span) {
 	tile := slices.IndexFunc(p.MenuAt(cfg.Kiosk), func(e plan.Entry) bool { return e.Service == p.Services[i].ID })
 	k.Touch("tile:" + strconv.Itoa(tile))
 	k.Touch("take")
-	if k.Settle(); (len(k.Prints) > 0) != shown.Holds(t, t+1) {
+	k.Settle()
+	// On a day of duty the kiosk shows only the open matters, so the tile may have been another's.
+	isOfService := func(ticket queue.Ticket) bool { return ticket.Service == p.Services[i].ID }
+	gotTicket := len(k.Prints) > 0 && slices.ContainsFunc(k.Office.Queue.Tickets, isOfService)
+	if gotTicket != shown.Holds(t, t+1) {
 		o.t.Errorf("%s on %s at %s: the calendar shows %s; got %d tickets and: %s", p.Services[i].ID, d, t, shown, len(k.Prints), kioskWords(k, "pl"))
 	}
 }
