@@ -172,16 +172,23 @@ func (c composer) readHours() {
 		c.require(ok, hoursID, "dates.fault_hours")
 	case !during.Valid():
 		c.require(!f.is(plan.OtherHours), hoursID, "dates.fault_hours")
-	// In the remaining cases the hours were typed with the days. An end at midnight was left unsaid, as in "until 15".
-	case during.From == 0:
-		e.Closes = during.To
-	case during.To == calendar.AllDay().To:
-		e.Opens = during.From
 	default:
-		e.Hours = during
+		h := hoursTypedWithDays(during)
+		e.Hours, e.Opens, e.Closes = h.Hours, h.Opens, h.Closes
 	}
 	fitsOlderFields := e.Hours.Valid() && len(e.Hours.Breaks()) < 2
 	c.require(c.storesEntries() || fitsOlderFields, hoursID, "dates.needs_upgrade")
+}
+
+// hoursTypedWithDays returns the hours that the field of the days holds. An end at midnight was left unsaid, as in "until 15".
+func hoursTypedWithDays(during calendar.Span) calendartext.EntryHours {
+	switch {
+	case during.From == 0:
+		return calendartext.EntryHours{Closes: during.To}
+	case during.To == calendar.AllDay().To:
+		return calendartext.EntryHours{Opens: during.From}
+	}
+	return calendartext.EntryHours{Hours: during}
 }
 
 func (m *Model) asksHours() bool {

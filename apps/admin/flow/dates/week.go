@@ -42,14 +42,8 @@ func (m *Model) setByWeekday(on bool) {
 		return
 	}
 	typed, _ := calendartext.ReadEntryHours(f.text(hoursID))
-	switch during := f.typed.During; {
-	case typed != calendartext.EntryHours{}:
-	case during.From == 0:
-		typed.Closes = during.To
-	case during.To == calendar.AllDay().To:
-		typed.Opens = during.From
-	default:
-		typed.Hours = during
+	if typed == (calendartext.EntryHours{}) {
+		typed = hoursTypedWithDays(f.typed.During)
 	}
 	first := cmp.Or(f.period().Bounds().From, m.today())
 	for n := range len(weekdays) {
