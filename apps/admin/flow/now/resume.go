@@ -53,8 +53,8 @@ func (m Model) resumeCommands(id plan.ServiceID) []office.Command {
 	return slices.Repeat([]office.Command{queue.ResumeService{Service: id}}, stops)
 }
 
-// addChangeButton leads from a pause to the stop form. She can thus give it an end, or withdraw its appointments, with no
-// ticket issued in between.
+// addChangeButton leads from a pause to the stop form. She can thus give it an end, or withdraw its appointments, without
+// resuming it first. Only a change to an unknown length resumes the tickets for a moment; see withStops.
 func (pb *pageBuilder) addChangeButton() {
 	stops := pb.chosenStops()
 	i := slices.IndexFunc(stops, func(stop queue.Stop) bool { return stop.Pause })
