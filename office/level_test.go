@@ -34,6 +34,7 @@ var released = []string{
 	"e8ad289e2532342ba1c0a20bd85b89406b732a9c00d98eb86e383ea9a07ecd2b",
 	"b90c5d99a9fddd569e854a60756c4b0aa0fc4e1ac6b41656e189085a41059d3c",
 	"96afeeb5ac1b6a57c95eef5fa7a3cbb930fd5e62ecc2ace1350ca02f09085529",
+	"42dae4be56552544a76fd0cd3c40aef321d713d6bf7d8ca995e1fedfaf2fcebd",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.
