@@ -20,8 +20,8 @@ const (
 	// ReturningDays brings back a day that a wrong clock has ended.
 	ReturningDays = 20
 
-	// ReturningBookings lets a trusted member bring back lost appointments by itself.
-	ReturningBookings = 20
+	// AutomaticReturns lets a trusted member bring back lost appointments by itself.
+	AutomaticReturns = 20
 
 	// Interruptions leaves the tickets of a service that is stopped for an unknown time out of calls,
 	// counts and forecasts.
