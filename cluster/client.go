@@ -36,6 +36,8 @@ type ClientConfig struct {
 
 	Log *slog.Logger // nil discards the messages
 
+	Subcommand bool // the client is a subcommand of okienko-member; see office.SubcommandPrefix
+
 	Beacon bool             // listen for beacons while no member is current
 	Clock  func() time.Time // nil means time.Now
 }
@@ -109,6 +111,9 @@ func Open(cfg ClientConfig) *Client {
 	c.requests.waiting = make(map[uint64]*request)
 	c.routes.update(cfg.Members, nil)
 
+	if cfg.Subcommand {
+		c.name = office.SubcommandPrefix + c.name
+	}
 	if cfg.Identity != nil { // a client without members needs none
 		// Before it follows an office that was restored from a backup, the identity asks the known
 		// members whether the original office still works.

@@ -178,6 +178,7 @@ var commandTable = []commandRow{
 	{free[people.SignIn](), staffAndEditors, trusted, briefly},
 	{free[people.SignOut](), staffAndEditors, trusted, briefly},
 	{byFields[people.SetPIN](rightsToSetPIN, plan.EditPeople), staffAndEditors, trusted, briefly},
+	{free[people.SetFirstPIN](), managers, trusted, briefly},
 	{everywhere[people.ClearPIN](plan.EditPeople), managers, trusted, briefly},
 	{everywhere[people.UnlockPIN](plan.EditPeople), managers, trusted, briefly},
 	{everywhere[people.RequirePINs](plan.EditPeople), managers, trusted, briefly},

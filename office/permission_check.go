@@ -9,8 +9,8 @@ import (
 )
 
 // The functions below compare the rights that a command requires (see permission.go) with the
-// rights that the plan grants to its sender. They apply only while PINs are required, because
-// otherwise nobody signs in.
+// rights that the plan grants to its sender. They apply only in a protected office (see package
+// people), because otherwise nobody proves who they are.
 
 // Refusal codes of permission checks. Each has a catalogue text that includes a remedy.
 const (
@@ -27,20 +27,24 @@ func Codes() []queue.Code {
 // Forbids returns why the person signed in to a window may not send c, or nil if they may. Windows
 // call it before offering an action.
 func (s *State) Forbids(machine, client string, c Command, at queue.Moment) *queue.Refusal {
-	return s.checkPermission(c, machine, s.People.Who(machine, client, at), at)
+	c = s.keepingManagers(c, false /* isAutomatic */)
+	return s.checkPermission(c, machine, client, s.People.Who(machine, client, at), at)
 }
 
 // checkPermission refuses a command for which the person lacks a right. by is the person who is
 // signed in to the sending window, or "".
-func (s *State) checkPermission(c Command, machine string, by plan.PersonID, at queue.Moment) *queue.Refusal {
+func (s *State) checkPermission(c Command, machine, client string, by plan.PersonID, at queue.Moment) *queue.Refusal {
 	row, listed := rowByKind[c.Kind()]
 	if !listed {
 		return &queue.Refusal{Code: NotAllowed}
 	}
 
-	// No right is needed for a command that anybody may send, or while PINs are not required
-	// (Guarded is false). A clerk may also finish a visit that began before PINs became required.
-	if row.permission.needs == nil || !s.People.Guarded(&s.Queue.Plan) || s.finishesVisit(c) {
+	// No right is needed for a command that anybody may send, or in an unprotected office. A clerk
+	// may also finish a visit that began before PINs became required.
+	if row.permission.needs == nil || !s.People.Protected(&s.Queue.Plan) || s.finishesVisit(c) {
+		return nil
+	}
+	if !s.People.Guarded(&s.Queue.Plan) && s.isOpenUntilGuarded(c, client, at) {
 		return nil
 	}
 
@@ -89,11 +93,14 @@ func (s *State) sitsAt(by plan.PersonID, d queue.Desk) bool {
 	return known && (d.Person == string(by) || tookItByName)
 }
 
-// checkLastManager refuses a plan under which nobody with a PIN could edit people. A plan without
-// people is allowed and turns PINs off.
+// checkLastManager refuses a plan under which nobody with a PIN could edit people. In a guarded
+// office, a plan without people is allowed and turns PINs off.
 func (s *State) checkLastManager(c Command) *queue.Refusal {
 	adopt, ok := c.(queue.AdoptPlan)
-	if !ok || len(adopt.Plan.People) == 0 || s.People.Guarded(&adopt.Plan) {
+	if !ok || s.People.Protected(&adopt.Plan) {
+		return nil
+	}
+	if len(adopt.Plan.People) == 0 && s.People.Guarded(&s.Queue.Plan) {
 		return nil
 	}
 
@@ -103,7 +110,19 @@ func (s *State) checkLastManager(c Command) *queue.Refusal {
 			names = append(names, p.Name)
 		}
 	}
-	// names is not empty: this check runs only while PINs are required, which needs such a person.
+	// names is not empty: this check runs only in a protected office, which needs such a person.
 	slices.Sort(names)
 	return &queue.Refusal{Code: people.LastManager, Facts: map[string]string{"name": names[0]}}
+}
+
+// keepingManagers returns c, with the managers who have a PIN added if it is a plan that comes from
+// an office file or is the office's first. Nobody has decided in such a plan to remove them.
+func (s *State) keepingManagers(c Command, isAutomatic bool) Command {
+	adopt, ok := c.(queue.AdoptPlan)
+	if !ok || !isAutomatic && s.Queue.Plan.Revision > 0 {
+		return c
+	}
+
+	adopt.Plan = s.People.KeepingManagers(&s.Queue.Plan, adopt.Plan)
+	return adopt
 }

@@ -125,7 +125,7 @@ func (s *State) finishesVisit(c Command) bool {
 func (s *State) canSwitchPINsOff(c Command) bool {
 	switch c.(type) {
 	case queue.AdoptPlan, people.Command:
-		return s.Queue.AtLevel(feature.ProtectedPINs) && s.People.Guarded(&s.Queue.Plan)
+		return s.Queue.AtLevel(feature.ProtectedPINs) && s.People.Protected(&s.Queue.Plan)
 	}
 	return false
 }
@@ -133,7 +133,7 @@ func (s *State) canSwitchPINsOff(c Command) bool {
 // notePINsOff records in the state and in the audit trail that the current command has switched
 // PINs off, if it has. wereOn is the result of canSwitchPINsOff before the command.
 func (s *State) notePINsOff(wereOn bool, at queue.Moment) {
-	if !wereOn || s.People.Guarded(&s.Queue.Plan) {
+	if !wereOn || s.People.Protected(&s.Queue.Plan) {
 		return
 	}
 

@@ -82,8 +82,8 @@ func trustedUnlessReplaced(s *State, _ machines.ID, c Command) bool {
 	return !ok || !s.Machines.Relieved(revoke.Machine)
 }
 
-// ChangesWhoMay reports whether PINs are on, and p would change who may do what: switch PINs off, or change the
-// people, the roles, LockMinutes or KeepNamesMonths. An office file may not do so, since it needs no PIN.
+// ChangesWhoMay reports whether p would switch PINs off, or change the people, the roles, LockMinutes or
+// KeepNamesMonths of a guarded office. An office file may not do so, since it needs no PIN.
 func (s *State) ChangesWhoMay(p plan.Plan) bool {
 	accessSettings := func(p plan.Plan) string {
 		rules := plan.Rules{LockMinutes: p.Rules.LockMinutes, KeepNamesMonths: p.Rules.KeepNamesMonths}
@@ -91,7 +91,7 @@ func (s *State) ChangesWhoMay(p plan.Plan) bool {
 	}
 
 	if !s.People.Guarded(&s.Queue.Plan) {
-		return false
+		return s.People.Protected(&s.Queue.Plan) && !s.People.Protected(&p)
 	}
 	return !s.People.Guarded(&p) || accessSettings(p) != accessSettings(s.Queue.Plan)
 }

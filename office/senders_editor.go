@@ -26,7 +26,7 @@ func (s *State) ForbidsEditor(machine machines.ID, by plan.PersonID, c Command) 
 	switch c := c.(type) {
 	case people.SetPIN:
 		// Only one's own PIN, and only once signing in requires a PIN.
-		allowed = c.Person == by && s.People.Guarded(&s.Queue.Plan)
+		allowed = c.Person == by && s.People.Protected(&s.Queue.Plan)
 	case queue.SaveEntry, queue.RemoveEntry:
 		allowed = allowed && !slices.ContainsFunc(touchedEntries(&s.Queue.Plan, c), namesMoreThanUnits)
 	case signage.SetSource:

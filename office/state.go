@@ -83,6 +83,7 @@ func (s *State) Apply(e Envelope) Step {
 	s.Queue.Level = e.Level
 	s.Bookings.FollowClock(&s.Queue, previousTime, step.At)
 
+	e.Command = s.keepingManagers(e.Command, e.Own)
 	refusal := s.authorize(e, step.At)
 	if refusal != nil {
 		e.Command = queue.PassTime{} // timers fire even if the command is refused
@@ -141,7 +142,7 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 	if e.Own {
 		return s.checkAutomatic(e)
 	}
-	return s.checkPermission(e.Command, e.Origin, plan.PersonID(s.Queue.By.Person), at)
+	return s.checkPermission(e.Command, e.Origin, e.Client, plan.PersonID(s.Queue.By.Person), at)
 }
 
 // checkNoticeOwner refuses to acknowledge another person's notice, which would hide a use of the recovery key from them.

@@ -48,6 +48,8 @@ func openClient(s settings) *cliClient {
 		Log:      slog.New(slog.DiscardHandler),
 		Contact:  func(feed.Contact) {},
 		News:     client.onUpdate,
+
+		Subcommand: true,
 	})
 	return client
 }

@@ -19,8 +19,9 @@ import (
 	"okienko/office/queue"
 )
 
-// If the office uses PINs, a subcommand that changes it requires a person's name and PIN, with the
-// same rights as in a window. Subcommands that affect only this computer need no sign-in.
+// If the office requires PINs for the queue too, a subcommand that changes it requires a person's name and PIN, with the
+// same rights as in a window.
+// Subcommands that affect only this computer need no sign-in.
 
 // asFlag registers the -as flag, which names the person.
 func asFlag(flags *flag.FlagSet) *string {

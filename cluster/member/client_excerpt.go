@@ -25,6 +25,7 @@ func excerptFor(reader machines.ID, s *office.State) *office.State {
 			excerpt.People.PINs = append(excerpt.People.PINs, people.PIN{
 				Person:      pin.Person,
 				Prepared:    pin.Prepared,
+				Protects:    pin.Protects,
 				LockedUntil: pin.AttemptsAt(machines.Editor, &s.Queue).LockedUntil,
 			})
 		}

@@ -35,6 +35,7 @@ func (m *Member) planDuty(s *office.State) office.Command {
 		return nil
 	}
 
+	file = s.People.KeepingManagers(&current, file)
 	allowed, held := m.allowedPlan(s, withoutErasedAbsences(file, &s.Queue))
 	m.setFileHeld(held)
 

@@ -57,6 +57,9 @@ var peopleSentences = []sentence{
 		c.Prepared = true
 		return c
 	}),
+	officeSentence(aPerson+" sets the first PIN "+digits, func(s *Script, w []string) office.Command {
+		return SetFirstPIN(plan.PersonID(w[0]), "", s.State.People.Pepper.ID, w[1])
+	}),
 	officeSentence("PINs are required(?: from "+aTime+")?", func(_ *Script, w []string) office.Command {
 		if w[0] == "" {
 			return people.RequirePINs{}
@@ -178,6 +181,13 @@ func SetPIN(person plan.PersonID, pepper, pin string) people.SetPIN {
 		Person: person, Pepper: pepper, Salt: make([]byte, people.SaltSize),
 		Verifier: keyOf(string(person), pin).Public().(ed25519.PublicKey),
 	}
+}
+
+// SetFirstPIN returns a command that protects the office, using a test key. newName is set only for a
+// person who is not in the plan.
+func SetFirstPIN(person plan.PersonID, newName, pepper, pin string) people.SetFirstPIN {
+	c := SetPIN(person, pepper, pin)
+	return people.SetFirstPIN{Person: person, Name: newName, Pepper: pepper, Salt: c.Salt, Verifier: c.Verifier}
 }
 
 func (s *Script) signIn(person, pin string) office.Command {

@@ -28,7 +28,7 @@ type Scene struct {
 func Commands() []Command {
 	return []Command{
 		SetPIN{}, ClearPIN{}, UnlockPIN{}, SignIn{}, SignOut{},
-		ShareSecret{}, RequirePINs{}, SetPINWithKey{},
+		ShareSecret{}, RequirePINs{}, SetPINWithKey{}, SetFirstPIN{},
 	}
 }
 

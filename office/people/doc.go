@@ -13,6 +13,10 @@
 //     log.
 //   - Secrets are stored encrypted to machines. The rules never decrypt them.
 //
-// If the plan lists no people, or nobody who may edit people has a PIN, sign-in is by name alone,
-// without authentication. The same holds while PINs are only prepared; see [RequirePINs].
+// An office is in one of three stages:
+//
+//   - Until a manager has set the first PIN, sign-in is by name alone, and everybody has every right.
+//   - After [SetFirstPIN] the office is "protected". Personal data and management need a sign-in
+//     with a PIN, but anybody at a desk can run the queue.
+//   - After [RequirePINs] it is also "guarded": the queue needs a sign-in too.
 package people

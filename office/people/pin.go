@@ -21,8 +21,8 @@ const ownPINChangePeriod = 2 * time.Minute
 // People may set their own PIN just after signing in; setting another person's needs the right to
 // edit people, which package office checks.
 //
-// While PINs are not required, a Prepared PIN waits for [RequirePINs]. A PIN that is not Prepared
-// must then be a manager's, and makes PINs required at once.
+// Prepared matters only while the office is not protected. A Prepared PIN then waits for
+// [SetFirstPIN] or [RequirePINs]. Any other PIN must be a manager's, and makes PINs required at once.
 type SetPIN struct {
 	Person   plan.PersonID `json:"person"`
 	Pepper   string        `json:"pepper"` // Secret.ID of the pepper used
@@ -63,23 +63,15 @@ func (c SetPIN) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 	if _, refusal := scene.person(c.Person); refusal != nil {
 		return nil, refusal
 	}
-	switch {
-	case !s.Pepper.Shared():
-		return nil, refuse(NoPepper, "person", string(c.Person))
-	case c.Pepper != s.Pepper.ID:
-		return nil, wrongField("pepper")
-	case len(c.Salt) != SaltSize:
-		return nil, wrongField("salt")
-	case len(c.Verifier) != ed25519.PublicKeySize:
-		return nil, wrongField("verifier")
+	if refusal := c.check(s.Pepper); refusal != nil {
+		return nil, refusal
 	}
 
-	// Guarded reports whether signing in requires a PIN.
-	if !s.Guarded(scene.Plan) {
+	if !s.Protected(scene.Plan) {
 		if c.Prepared {
 			return s.setPreparedPIN(c, scene)
 		}
-		return s.setFirstPIN(c, scene)
+		return s.setRequiredPIN(c, scene)
 	}
 
 	sender, _ := s.Presence(scene.Machine, scene.Client, scene.At)
@@ -89,9 +81,24 @@ func (c SetPIN) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 	return s.setPINForOther(c, scene), nil
 }
 
-// setFirstPIN sets the PIN that turns authentication on. It must come from a manager's machine and be
-// for someone who can then set the others' PINs.
-func (s *State) setFirstPIN(c SetPIN, scene Scene) ([]queue.Event, *queue.Refusal) {
+// check refuses a PIN that was not made with the office's pepper, or is malformed.
+func (c SetPIN) check(pepper Secret) *queue.Refusal {
+	switch {
+	case !pepper.Shared():
+		return refuse(NoPepper, "person", string(c.Person))
+	case c.Pepper != pepper.ID:
+		return wrongField("pepper")
+	case len(c.Salt) != SaltSize:
+		return wrongField("salt")
+	case len(c.Verifier) != ed25519.PublicKeySize:
+		return wrongField("verifier")
+	}
+	return nil
+}
+
+// setRequiredPIN sets a PIN that makes an unprotected office guarded. It must come from a manager's
+// machine and be for someone who can then set the others' PINs.
+func (s *State) setRequiredPIN(c SetPIN, scene Scene) ([]queue.Event, *queue.Refusal) {
 	if !scene.isFromManagersMachine() || !scene.Plan.MayEverywhere(c.Person, plan.EditPeople) {
 		return nil, refuse(FirstPIN, "person", string(c.Person))
 	}
@@ -106,7 +113,7 @@ func (s *State) setPreparedPIN(c SetPIN, scene Scene) ([]queue.Event, *queue.Ref
 		return nil, refuse(FirstPIN, "person", string(c.Person))
 	}
 
-	s.putPIN(c, true /* given */, scene.At)
+	s.putPIN(c, true /* given */, scene)
 	s.pin(c.Person).Prepared = true
 	return []queue.Event{PINSet{Person: c.Person, Given: true}}, nil
 }
@@ -124,7 +131,7 @@ func (s *State) setOwnPIN(c SetPIN, sender Presence, scene Scene) ([]queue.Event
 		return nil, refuse(ProveAgain, "person", string(c.Person))
 	}
 
-	s.putPIN(c, false /* given */, scene.At)
+	s.putPIN(c, false /* given */, scene)
 	s.SignedIn = without(s.SignedIn, func(v Presence) bool {
 		return v.Person == c.Person && v != sender
 	})
@@ -133,20 +140,23 @@ func (s *State) setOwnPIN(c SetPIN, sender Presence, scene Scene) ([]queue.Event
 
 // setPINForOther sets a PIN on someone's behalf, which they are then asked to change.
 func (s *State) setPINForOther(c SetPIN, scene Scene) []queue.Event {
-	s.putPIN(c, true /* given */, scene.At)
+	s.putPIN(c, true /* given */, scene)
 	s.signOutEverywhere(c.Person)
 	return []queue.Event{PINSet{Person: c.Person, Given: true}}
 }
 
 // putPIN stores a person's new PIN in place of any old one, which also clears the failed attempts.
 // given means that somebody else chose it.
-func (s *State) putPIN(c SetPIN, given bool, at queue.Moment) {
+func (s *State) putPIN(c SetPIN, given bool, scene Scene) {
+	leavesQueueOpen := s.ProtectedButForQueue(scene.Plan) // only RequirePINs changes that
 	next := PIN{
 		Person:   c.Person,
 		Salt:     bytes.Clone(c.Salt),
 		Verifier: bytes.Clone(c.Verifier),
 		Given:    given,
-		Since:    at,
+		Since:    scene.At,
+		Prepared: leavesQueueOpen,
+		Protects: leavesQueueOpen,
 	}
 
 	if p := s.pin(c.Person); p != nil {
@@ -166,12 +176,15 @@ func (c ClearPIN) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 		return nil, refusal
 	}
 
+	// Without the last manager's PIN, no PIN would be asked for any more. Only a guarded office can
+	// be switched off in that way, by removing its very last PIN.
+	isLastManager := s.Protected(scene.Plan) && !s.protectedWithout(scene.Plan, c.Person)
+	maySwitchOff := len(s.PINs) == 1 && s.Guarded(scene.Plan)
+
 	switch {
 	case s.pin(c.Person) == nil:
 		return nil, refuse(NoPIN, "name", person.Name)
-	case len(s.PINs) > 1 && s.Guarded(scene.Plan) && !s.guardedWithout(scene.Plan, c.Person):
-		// Without this PIN, nobody who may edit people would have one, and PINs would stop being
-		// required for everybody. That is allowed only if it is the very last PIN.
+	case isLastManager && !maySwitchOff:
 		return nil, refuse(LastManager, "name", person.Name)
 	}
 

@@ -2,7 +2,6 @@ package people
 
 import (
 	"crypto/ed25519"
-	"slices"
 
 	"okienko/office/machines"
 	"okienko/office/plan"
@@ -47,12 +46,12 @@ func (c SetPINWithKey) apply(s *State, scene Scene) ([]queue.Event, *queue.Refus
 		return nil, wrongField("verifier")
 	}
 
-	events, refusal := c.makeManager(scene)
+	events, refusal := makeManager(c.Person, c.Name, scene)
 	if refusal != nil {
 		return nil, refusal
 	}
 
-	s.putPIN(SetPIN{Person: c.Person, Salt: c.Salt, Verifier: c.Verifier}, false /* given */, scene.At)
+	s.putPIN(SetPIN{Person: c.Person, Salt: c.Salt, Verifier: c.Verifier}, false /* given */, scene)
 	s.signOutEverywhere(c.Person)
 	s.addSignIn(c.Person, scene)
 	scene.Machines.SpendKeyProof(machines.KeyUse{
@@ -61,44 +60,4 @@ func (c SetPINWithKey) apply(s *State, scene Scene) ([]queue.Event, *queue.Refus
 		Person:  string(c.Person),
 	})
 	return append(events, PINSet{Person: c.Person}), nil
-}
-
-// makeManager adopts a plan in which the person may edit people everywhere, unless they may
-// already. It adds the person to the plan if necessary.
-func (c SetPINWithKey) makeManager(scene Scene) ([]queue.Event, *queue.Refusal) {
-	index := slices.IndexFunc(scene.Plan.People, func(p plan.Person) bool { return p.ID == c.Person })
-	isInPlan := index >= 0
-	isMeantAsNew := c.Name != ""
-
-	switch {
-	case isInPlan == isMeantAsNew: // the plan has changed since the person was chosen
-		return nil, refuse(queue.UnknownPerson, "person", string(c.Person))
-	case isInPlan && scene.Plan.MayEverywhere(c.Person, plan.EditPeople):
-		return nil, nil
-	}
-
-	next := *scene.Plan
-	next.Revision++
-	next.People = slices.Clone(next.People)
-	if !isInPlan {
-		index = len(next.People)
-		next.People = append(next.People, plan.Person{ID: c.Person, Name: c.Name})
-	}
-	next.People[index].Grants = slices.Concat(next.People[index].Grants, managerGrants(scene.Plan))
-
-	_, events, refusal := scene.Queue.Apply(queue.AdoptPlan{Plan: next}, scene.At)
-	return events, refusal
-}
-
-// managerGrants returns a grant of the Manager role. If the plan has redefined that role without EditPeople, it
-// returns the grants of the first person who may edit people.
-func managerGrants(p *plan.Plan) []plan.Grant {
-	if role, _ := p.Role(plan.Manager); !slices.Contains(role.Rights, plan.EditPeople) {
-		for _, person := range p.People {
-			if p.MayEverywhere(person.ID, plan.EditPeople) {
-				return person.Grants
-			}
-		}
-	}
-	return []plan.Grant{{Role: plan.Manager}}
 }

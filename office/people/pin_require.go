@@ -68,10 +68,11 @@ func (s *State) FireTimer(p *plan.Plan, m *machines.State, at queue.Moment) {
 	}
 }
 
-// enforcePINs puts the prepared PINs into force, and ends the sign-ins made by name alone.
+// enforcePINs puts the prepared PINs into force, and ends the sign-ins, which may have been by name alone.
 func (s *State) enforcePINs() {
 	for i := range s.PINs {
 		s.PINs[i].Prepared = false
+		s.PINs[i].Protects = false
 	}
 	s.RequiredFrom = 0
 	s.SignedIn = nil

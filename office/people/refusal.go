@@ -19,12 +19,14 @@ const (
 	SecretKept  queue.Code = "secret_kept"  // a machine can still decrypt the current secret
 
 	NoManagerPIN queue.Code = "no_manager_pin" // nobody could sign in to manage PINs
+
+	AlreadyProtected queue.Code = "already_protected" // another manager has set the first PIN
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
 func Codes() []queue.Code {
 	return []queue.Code{
-		NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept, NoManagerPIN,
+		NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept, NoManagerPIN, AlreadyProtected,
 	}
 }
 

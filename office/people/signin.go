@@ -74,7 +74,7 @@ func (c SignIn) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 		return nil, refusal
 	}
 
-	if !s.Guarded(scene.Plan) {
+	if !s.Protected(scene.Plan) {
 		s.addSignIn(c.Person, scene)
 		return []queue.Event{SignedIn{Person: c.Person}}, nil
 	}

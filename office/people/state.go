@@ -30,7 +30,8 @@ type PIN struct {
 	Since    queue.Moment  `json:"since"`
 	Uses     uint64        `json:"uses,omitempty"` // successful sign-ins, to prevent replay
 
-	Prepared bool `json:"prepared,omitempty"` // not asked for yet
+	Prepared bool `json:"prepared,omitempty"` // not asked for at the queue
+	Protects bool `json:"protects,omitempty"` // although Prepared, it is asked for everywhere else; see State.Protected
 
 	Wrong       int          `json:"wrong,omitempty"` // failures since the last success or lockout
 	Locks       int          `json:"locks,omitempty"` // lockouts since the last success
@@ -66,17 +67,30 @@ func (s *State) PIN(id plan.PersonID) (PIN, bool) {
 	return PIN{}, false
 }
 
-// Guarded reports whether signing in requires a PIN, which it does once someone who may edit
-// people everywhere has one that is no longer only prepared. Until then nobody could fix a problem
-// with PINs, so names are accepted.
-func (s *State) Guarded(p *plan.Plan) bool { return s.guardedWithout(p, "") }
+// Protected reports whether signing in requires a PIN, and whether personal data and management
+// require a sign-in. That is so once a manager has a PIN that is in force. Until then nobody could
+// fix a problem with PINs, so names are accepted.
+func (s *State) Protected(p *plan.Plan) bool { return s.protectedWithout(p, "") }
 
-// guardedWithout is like Guarded but ignores one person's PIN.
-func (s *State) guardedWithout(p *plan.Plan, except plan.PersonID) bool {
+// Guarded reports whether the queue requires a sign-in too. A guarded office is always protected.
+func (s *State) Guarded(p *plan.Plan) bool {
+	return slices.ContainsFunc(s.PINs, func(v PIN) bool { return !v.Prepared && isManager(p, v.Person) })
+}
+
+// ProtectedButForQueue reports whether the office is protected, but not guarded.
+func (s *State) ProtectedButForQueue(p *plan.Plan) bool { return s.Protected(p) && !s.Guarded(p) }
+
+// protectedWithout is like Protected but ignores one person's PIN.
+func (s *State) protectedWithout(p *plan.Plan, except plan.PersonID) bool {
 	return slices.ContainsFunc(s.PINs, func(v PIN) bool {
-		isInForce := !v.Prepared && v.Person != except
-		return isInForce && p.MayEverywhere(v.Person, plan.EditPeople) && len(p.People) > 0
+		isInForce := !v.Prepared || v.Protects
+		return isInForce && v.Person != except && isManager(p, v.Person)
 	})
+}
+
+// isManager reports whether a person may edit people everywhere, and so give PINs.
+func isManager(p *plan.Plan, id plan.PersonID) bool {
+	return len(p.People) > 0 && p.MayEverywhere(id, plan.EditPeople)
 }
 
 // Who returns the person signed in to a window at the given moment, or "".

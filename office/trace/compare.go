@@ -34,7 +34,7 @@ type Before struct {
 func Look(o Office, c namedCommand) Before {
 	b := Before{rule: ruleOf[c.Kind()], by: o.Queue.By, previousAt: o.Queue.Now}
 	switch c.(type) {
-	case queue.AdoptPlan, people.SetPINWithKey:
+	case queue.AdoptPlan, people.SetPINWithKey, people.SetFirstPIN:
 		b.plan = o.Queue.Plan
 	}
 	if b.rule.facts != nil {
@@ -71,6 +71,9 @@ func (b Before) Compare(o Office, c namedCommand, at queue.Moment) []queue.Trace
 		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(feature.AuditByDate), add)
 	case people.SetPINWithKey: // it may appoint a manager, by the recovery key and not as the signed-in person
 		entry.Person = ""
+		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(feature.AuditByDate), add)
+	case people.SetFirstPIN: // it may appoint a manager, who is its author
+		entry.Person = string(c.Person)
 		comparePlans(b.plan, o.Queue.Plan, o.Queue.AtLevel(feature.AuditByDate), add)
 	case machines.InviteMachine: // sent by a member on behalf of a window's user
 		entry.Machine = string(c.Invitation.By)

@@ -248,6 +248,7 @@ var rules = []Rule{
 	noEntry[machines.ReleaseOutage](automatic),
 	always(keyAdmissionFacts),
 	always(keyPINFacts),
+	always(func(o Office, c people.SetFirstPIN) []Fact { return pinFacts(o, c.Person) }),
 	always(func(o Office, _ machines.ConfirmRecoveryKey) []Fact {
 		return []Fact{{"office/recovery", shortHash([]byte(o.Machines.Recovery))}}
 	}),

@@ -95,7 +95,7 @@ func (m Model) WithState(s *office.State, now queue.Moment) Model {
 		Finishing: s.People.Finishing,
 	}
 	// There are many bookings, so they are copied only after a change.
-	if m.NeedsPIN() && !slices.EqualFunc(m.bookings, s.Bookings.Bookings, sameService) {
+	if m.NeedsPIN() && !slices.EqualFunc(m.bookings, s.Bookings.Bookings, needsSameRights) {
 		m.bookings = slices.Clone(s.Bookings.Bookings)
 	}
 
@@ -106,7 +106,11 @@ func (m Model) WithState(s *office.State, now queue.Moment) Model {
 	return m.clearStaleMessage()
 }
 
-func sameService(a, b booking.Booking) bool { return a.ID == b.ID && a.Service == b.Service }
+// needsSameRights reports whether two appointments agree in all that the checks of rights read.
+func needsSameRights(a, b booking.Booking) bool {
+	isSameVisit := a.ID == b.ID && a.Service == b.Service && a.Also == b.Also && a.At == b.At
+	return isSameVisit && a.Phase == b.Phase && a.Withdrawn == b.Withdrawn
+}
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, inContact bool) Model {
@@ -187,7 +191,10 @@ func (m Model) Suggest(name string) Model {
 func (m Model) IsNeeded() bool { return m.plan != nil && len(m.plan.People) > 0 }
 
 // NeedsPIN reports whether signing in requires a PIN.
-func (m Model) NeedsPIN() bool { return m.IsNeeded() && m.staff.Guarded(m.plan) }
+func (m Model) NeedsPIN() bool { return m.IsNeeded() && m.staff.Protected(m.plan) }
+
+// QueueNeedsPIN reports whether running the queue requires a sign-in with a PIN too.
+func (m Model) QueueNeedsPIN() bool { return m.IsNeeded() && m.staff.Guarded(m.plan) }
 
 // MayFinishWithoutPIN reports whether the desk may finish its visit without a PIN, because the visit began before PINs were
 // required.

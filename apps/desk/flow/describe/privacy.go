@@ -18,7 +18,7 @@ func SeesNeeds(w part.Env, t queue.Ticket) bool {
 // everybody may. With PINs, the right covers the tickets of the department for which it was
 // granted, and other tickets that concern the clerk's desk.
 func SeesNotes(w part.Env, t queue.Ticket) bool {
-	if !w.Auth.NeedsPIN() {
+	if !w.Auth.QueueNeedsPIN() {
 		return true
 	}
 

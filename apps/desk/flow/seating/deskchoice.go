@@ -37,7 +37,7 @@ func (m *Model) preselectLastSignIn(w part.Env) {
 func offeredDesks(w part.Env) []plan.Desk {
 	all := w.Office.Plan.Desks
 	who, known := w.Auth.ChosenPerson()
-	if !known || !w.Auth.NeedsPIN() {
+	if !known || !w.Auth.QueueNeedsPIN() {
 		return all
 	}
 
@@ -65,7 +65,7 @@ func (m *Model) ChosenDesk(w part.Env) plan.DeskID {
 
 // heldDesk returns the desk that whoever has just signed in still holds, as after a power cut.
 func (m *Model) heldDesk(w part.Env) (plan.Desk, bool) {
-	hasGivenPIN := m.form.signedIn != "" && w.Auth.NeedsPIN()
+	hasGivenPIN := m.form.signedIn != "" && w.Auth.QueueNeedsPIN()
 	for _, planned := range offeredDesks(w) {
 		if d, _ := w.Office.Desk(planned.ID); hasGivenPIN && d.Person == string(m.form.signedIn) {
 			return planned, true
@@ -173,12 +173,12 @@ func (m *Model) mayFree(w part.Env, d queue.Desk) bool {
 	// Older releases have a stricter rule for offices with PINs, which holds until the feature level
 	// reaches feature.DeskHandover: even on this computer, the other clerk's window must have stopped
 	// sending heartbeats first. d.Silent is zero until they have timed out.
-	awaitsTimeout := w.Auth.NeedsPIN() && d.Silent == 0 && w.Level < feature.DeskHandover
+	awaitsTimeout := w.Auth.QueueNeedsPIN() && d.Silent == 0 && w.Level < feature.DeskHandover
 	if d.On(w.Machine) && !awaitsTimeout {
 		return true
 	}
 	planned, _ := w.Office.Plan.Desk(d.ID)
-	return w.Auth.NeedsPIN() && w.Office.Plan.May(m.form.signedIn, plan.StopIssuing, planned.Department)
+	return w.Auth.QueueNeedsPIN() && w.Office.Plan.May(m.form.signedIn, plan.StopIssuing, planned.Department)
 }
 
 // isBarred reports whether a desk is another clerk's, and cannot be freed from here.

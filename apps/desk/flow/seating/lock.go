@@ -36,7 +36,7 @@ func (m *Model) LockIfIdle(w part.Env) []part.Intent {
 		m.lastInputAt = max(m.lastInputAt, w.Now)
 		return nil
 	}
-	if w.Office == nil || !w.Auth.NeedsPIN() || !m.isIdle(w) {
+	if w.Office == nil || !w.Auth.QueueNeedsPIN() || !m.isIdle(w) {
 		return nil
 	}
 
@@ -72,7 +72,7 @@ func (m *Model) isIdle(w part.Env) bool {
 // mayLock reports whether a PIN could unlock the window.
 func mayLock(w part.Env) bool {
 	isKnownPerson := w.IsSignedIn() && w.Seat.Person != ""
-	return isKnownPerson && w.Auth.NeedsPIN() && !finishesWithoutPIN(w)
+	return isKnownPerson && w.Auth.QueueNeedsPIN() && !finishesWithoutPIN(w)
 }
 
 // finishesWithoutPIN reports whether the clerk has not given a PIN, and is still in the visit during
@@ -117,7 +117,7 @@ func (m *Model) checkAuthentication(w part.Env) {
 	switch {
 	case isPresent:
 		w.Seat.IsProven = true
-	case !w.Auth.NeedsPIN(): // there is nothing to prove
+	case !w.Auth.QueueNeedsPIN(): // there is nothing to prove
 	case finishesWithoutPIN(w):
 		// The first time, this note displaces other information. Later it only fills an empty status line.
 		replacesInfo := !w.Seat.IsWarned && w.Status.Severity == viewmodel.Info

@@ -99,7 +99,7 @@ func (m *Model) describeDesk(w part.Env, planned plan.Desk) viewmodel.Desk {
 	if d.Taken() {
 		shown.Item.Off = m.isBarred(w, d)
 		shown.TakenBy = phrase.T("desk.taken", "Clerk", d.Clerk)
-		if w.Auth.NeedsPIN() && !m.isTakenByOther(w, d) { // without PINs, a namesake may sit there
+		if w.Auth.QueueNeedsPIN() && !m.isTakenByOther(w, d) { // without PINs, a namesake may sit there
 			shown.TakenBy = phrase.T("deskhints.own_desk")
 		}
 	}
@@ -122,7 +122,7 @@ func (m *Model) fillStaff(w part.Env, f *viewmodel.SignInForm) {
 
 	who, _ := w.Auth.ChosenPerson()
 	f.Chosen = phrase.Literal(cmp.Or(who.Name, w.Seat.Clerk)) // the clerk may have been removed from the plan
-	if w.Auth.NeedsPIN() && m.form.signedIn == "" {
+	if w.Auth.QueueNeedsPIN() && m.form.signedIn == "" {
 		f.PIN = viewmodel.PIN{Label: w.Auth.Label(), Typed: w.Auth.DigitCount()}
 	}
 }

@@ -92,7 +92,7 @@ func (m *Model) checkSeat(w part.Env) {
 		w.Seat.IsConfirmed = true
 	case w.Seat.IsConfirmed: // she has lost the desk; before the confirmation, the state may merely lag behind
 		w.Status = part.InfoStatus("desk.line_signed_out")
-		if w.Auth.NeedsPIN() && w.Seat.Person == "" {
+		if w.Auth.QueueNeedsPIN() && w.Seat.Person == "" {
 			w.Status = part.InfoStatus("desk.line_pins_began")
 		}
 		w.Seat = station.Seat{}

@@ -82,7 +82,7 @@ func (s *Station) CheckRight(c office.Command) *queue.Refusal {
 // HasRight reports whether the clerk has a right in the desk's department. In an office without
 // PINs everybody has.
 func (s *Station) HasRight(r plan.Right) bool {
-	return !s.Auth.NeedsPIN() || s.Office.Plan.May(s.Seat.Person, r, s.Desk().Department)
+	return !s.Auth.QueueNeedsPIN() || s.Office.Plan.May(s.Seat.Person, r, s.Desk().Department)
 }
 
 // Viewer returns the clerk's identity for deciding which appointments are visible.
@@ -90,7 +90,7 @@ func (s *Station) Viewer() booking.Viewer {
 	// s.Desk would add the services for which the clerk stands in today, and so reveal their
 	// appointments on every day.
 	desk, _ := s.Office.Plan.Desk(s.Seat.Desk)
-	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Seat.Person, Desk: desk, Zone: &s.BookingZone}
+	return booking.Viewer{NoPINs: !s.Auth.QueueNeedsPIN(), Person: s.Seat.Person, Desk: desk, Zone: &s.BookingZone}
 }
 
 // Visibility returns how much of an appointment the clerk sees.

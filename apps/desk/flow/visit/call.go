@@ -160,7 +160,7 @@ func StepWouldCall(w part.Env) bool {
 func onlyFinishes(w part.Env) bool {
 	_, busy := w.CurrentTicket()
 	nextFinishes := busy && w.AssumesArrival()
-	return nextFinishes && w.Auth.NeedsPIN() && w.CheckRight(callNext(w)) != nil
+	return nextFinishes && w.Auth.QueueNeedsPIN() && w.CheckRight(callNext(w)) != nil
 }
 
 // nextCommand returns the command whose right Next needs.
