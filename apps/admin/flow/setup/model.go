@@ -13,6 +13,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -76,14 +77,14 @@ type Model struct {
 	folder  string // where file dialogs begin
 
 	// These fields are copied from the office's state.
-	isLoaded  bool // the office's state has arrived
-	needsPINs bool // people must sign in
-	level     int  // the office's feature level, which limits what its plan may contain
-	activity  Activity
-	calendar  displaced.Calendar
-	history   simulation.History
-	displays  []screenform.Display // those with hours of their own
-	posts     []*signage.Post      // those that are published and have not ended
+	isLoaded bool         // the office's state has arrived
+	staff    people.State // only its PINs
+	level    int          // the office's feature level, which limits what its plan may contain
+	activity Activity
+	calendar displaced.Calendar
+	history  simulation.History
+	displays []screenform.Display // those with hours of their own
+	posts    []*signage.Post      // those that are published and have not ended
 
 	base       plan.Plan // the plan in force
 	previous   plan.Plan // the plan that undoing would bring back; revision 0 if there is none
@@ -252,7 +253,7 @@ func (m *Model) onUpdate(update feed.Update) {
 
 	m.activity = ActivityIn(&update.State.Queue)
 	m.calendar = m.calendar.WithState(update.State, update.Now)
-	m.needsPINs = update.State.People.Guarded(&update.State.Queue.Plan)
+	m.staff = people.State{PINs: slices.Clone(update.State.People.PINs)}
 	m.level = update.State.Machines.Level
 	m.history = simulation.HistoryOf(&update.State.History)
 	m.displays = screenform.DisplaysWithHours(update.State)

@@ -152,6 +152,7 @@ func (m *Model) onFileRead(f FileRead) {
 // force.
 func (m *Model) importPlan(f FileRead) {
 	f.Plan.Rules = f.Plan.Rules.Filled()
+	f.Plan = m.staff.KeepingManagers(&m.base, f.Plan)
 	m.replaceDraft(edit.Clone(f.Plan))
 	m.openPage(homePageID)
 	if !m.validation.differs {

@@ -10,8 +10,10 @@ import (
 func (m Model) lockOutReason() phrase.Text {
 	next := m.nextPlan()
 
-	// Only somebody who has signed in with a PIN can be locked out. A plan without people ends the use of PINs.
-	if !m.needsPINs || m.owner == "" || len(next.People) == 0 {
+	// Only somebody who has signed in with a PIN can be locked out. In a guarded office, a plan without
+	// people ends the use of PINs.
+	endsPINs := len(next.People) == 0 && m.staff.Guarded(&m.base)
+	if !m.staff.Protected(&m.base) || m.owner == "" || endsPINs {
 		return phrase.Text{}
 	}
 	if _, stays := next.Person(m.owner); !stays {
