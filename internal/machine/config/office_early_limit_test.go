@@ -27,3 +27,15 @@ func TestALimitOnComingEarlyKeepsItsMeaningInTheFile(t *testing.T) {
 		}
 	}
 }
+
+func TestWrittenMinutesAreALimit(t *testing.T) {
+	p := read1(t, "testdata/office/ok-full.yaml")
+	text := string(FormatOffice(p))
+
+	for flag, isLimit := range map[string]bool{"": true, "limit_early: true": true, "limit_early: false": false} {
+		got, err := readOffice("office.yaml", []byte(strings.Replace(text, "limit_early: true", flag, 1)))
+		if err != nil || got.Rules.EarlyMinutes != 30 || got.Rules.LimitsEarly() != isLimit {
+			t.Errorf("30 minutes with %q are read as %+v (%v), want a limit: %t", flag, got.Rules, err, isLimit)
+		}
+	}
+}

@@ -135,6 +135,11 @@ func parseAnyLanguage(v value) (n plan.Names) {
 
 func parseRules(v value) (r plan.Rules) {
 	v.fields(ruleKeys(&r)...)
+
+	// A plan stores the default minutes even without a limit, so a written number must be marked as one.
+	if r.EarlyMinutes != 0 && !r.LimitsEarly() && v.written("limit_early") == nil {
+		r.LimitEarly = true
+	}
 	return r
 }
 
