@@ -55,9 +55,9 @@ func Whys() []Why {
 }
 
 // ticketsAhead returns the tickets that went ahead of t, in the order called. These are the tickets
-// that the rules recorded as passing t. They also include later tickets of t's own service that
-// were called while t waited, since that looks the same from the hall. others counts the later
-// tickets of other services that were called meanwhile.
+// that the rules recorded as passing t. They also include the later tickets that were called, while t
+// waited, for t's service or to a desk that serves it, since that looks the same from the hall.
+// others counts the remaining later tickets that were called meanwhile.
 func ticketsAhead(t history.Ticket, days []history.Day) (all []Ahead, others int) {
 	waited := waitsOf(t)
 	for _, d := range days {
@@ -65,7 +65,7 @@ func ticketsAhead(t history.Ticket, days []history.Day) (all []Ahead, others int
 			if other.ID == t.ID {
 				continue
 			}
-			if a, elsewhere := waited.passedBy(other); a.Why != "" {
+			if a, elsewhere := waited.passedBy(other, d.Arranged.Desks); a.Why != "" {
 				all = append(all, a)
 			} else if elsewhere {
 				others++
@@ -122,9 +122,9 @@ func waitsOf(t history.Ticket) waitingTicket {
 }
 
 // passedBy returns the first call by which the other ticket went ahead of w. If there is none, the
-// Ahead is zero, and elsewhere reports whether the other ticket came later and was called for
-// another service while w waited.
-func (w waitingTicket) passedBy(other history.Ticket) (_ Ahead, elsewhere bool) {
+// Ahead is zero, and elsewhere reports whether the other ticket came later and was called in
+// another queue while w waited.
+func (w waitingTicket) passedBy(other history.Ticket, desks []queue.ArrangedDesk) (_ Ahead, elsewhere bool) {
 	undone := queue.VoidMoves(other.Moves)
 	for i, m := range other.Moves {
 		// Only calls count. For one that was recorded late, this copy of the move gets the time at which it took place.
@@ -144,14 +144,25 @@ func (w waitingTicket) passedBy(other history.Ticket) (_ Ahead, elsewhere bool) 
 			// The rules recorded that this call passed w. If they name no reason, the services' weights decided.
 			return Ahead{Number: other.Number(), At: m.At, Why: cmp.Or(recordedReason(other, i), Weighted)}, false
 		case during < 0 || other.Issued <= w.Issued: // w was not waiting, or the other came first, so the call does not count
-		case legAt(other, m.At).Service == legAt(w.Ticket, m.At).Service:
-			// A later ticket of the same service was called, although the rules did not record passing w.
+		case legAt(other, m.At).Service == legAt(w.Ticket, m.At).Service, w.couldBeServedBy(m, desks):
+			// A later ticket of the same queue was called, although the rules did not record passing w.
 			return Ahead{Number: other.Number(), At: m.At, Why: w.notOfferedReason(other, i, w.waits[during])}, false
-		case !trace.IsSilentCall(m): // a later ticket of another service was called on the displays
+		case !trace.IsSilentCall(m): // a later ticket of another queue was called on the displays
 			elsewhere = true
 		}
 	}
 	return Ahead{}, elsewhere
+}
+
+// couldBeServedBy reports whether the desk of another ticket's call serves the service for which w
+// was waiting then. A desk that only helps counts too, once it has called w for that service.
+func (w waitingTicket) couldBeServedBy(call queue.Move, desks []queue.ArrangedDesk) bool {
+	service := legAt(w.Ticket, call.At).Service
+	offersService := func(d queue.ArrangedDesk) bool { return d.ID == call.Desk && slices.Contains(d.Services, service) }
+	hasCalledTicket := func(m queue.Move) bool {
+		return m.Phase == queue.Called && m.Desk == call.Desk && m.At <= call.At && legAt(w.Ticket, m.At).Service == service
+	}
+	return slices.ContainsFunc(desks, offersService) || slices.ContainsFunc(w.Moves, hasCalledTicket)
 }
 
 // reasonsByRail maps the rule of the call order that chose a ticket (its "rail") to the reason that
@@ -201,7 +212,7 @@ func hadPriorityAt(t history.Ticket, i int) bool {
 	return t.Class.Favoured()
 }
 
-// notOfferedReason explains why the other ticket, a later one of w's service, was called in its
+// notOfferedReason explains why the other ticket, a later one of w's queue, was called in its
 // i-th move although the rules did not record passing w over. during is the wait that w was in.
 func (w waitingTicket) notOfferedReason(other history.Ticket, i int, during wait) Why {
 	m := other.Moves[i]

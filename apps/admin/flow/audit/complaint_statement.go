@@ -125,13 +125,17 @@ func (t statementWriter) answer() []phrase.Text {
 	case len(calls) == 0:
 		return []phrase.Text{order, t.byHandSentence(), phrase.T("skipped.never_called"), t.endSentence()}
 	case len(missed) > 0:
-		lead := phrase.Plural("skipped.unanswered", len(missed), "Number", t.Number, "Time", t.clock(missed[0].At))
+		lead := phrase.Plural("skipped.unanswered", len(missed), "Number", t.Number, "Time", t.clock(missed[0].At), "Desk", deskNumber(missed[0]))
+		var earlier phrase.Text // a call that she answered, as before a transfer
+		if calls[0].At < missed[0].At {
+			earlier = phrase.T("skipped.called_earlier", "Time", t.clock(calls[0].At), "Desk", deskNumber(calls[0]))
+		}
 		lastMissed := missed[len(missed)-1]
 		var again phrase.Text
 		if i := slices.IndexFunc(calls, func(c account.Step) bool { return c.At > lastMissed.At }); i >= 0 {
 			again = phrase.T("skipped.called_again", "Time", t.clock(calls[i].At))
 		}
-		return []phrase.Text{lead, t.displaysSummary(missed), order, t.byHandSentence(), again, t.endSentence()}
+		return []phrase.Text{lead, t.displaysSummary(missed), earlier, order, t.byHandSentence(), again, t.endSentence()}
 	}
 
 	called := phrase.T("skipped.was_called", "Time", t.clock(calls[0].At))
@@ -247,11 +251,7 @@ func (t statementWriter) stepsPart() screen.StatementPart {
 	part := screen.StatementPart{Title: phrase.T("skipped.part_course"), Share: 0.1}
 	part.Rows = [][2]phrase.Text{{phrase.Literal(t.clock(t.Issued)), phrase.T("skipped.step.issued")}}
 	for _, step := range t.Steps {
-		desk := "?"
-		if step.Desk != 0 {
-			desk = itoa(step.Desk)
-		}
-		texts := []phrase.Text{phrase.T("skipped.step."+string(step.What), "Desk", desk, "Service", step.Service.In(t.lang))}
+		texts := []phrase.Text{phrase.T("skipped.step."+string(step.What), "Desk", deskNumber(step), "Service", step.Service.In(t.lang))}
 		if step.What == account.Called || step.What == account.Recalled {
 			texts = append(texts, t.reports(step)...)
 		}
@@ -261,6 +261,14 @@ func (t statementWriter) stepsPart() screen.StatementPart {
 		part.Rows = append(part.Rows, [2]phrase.Text{phrase.Literal(t.clock(step.At)), t.join(texts...)})
 	}
 	return part
+}
+
+// deskNumber returns the number of a step's desk, or a question mark if it is unknown.
+func deskNumber(step account.Step) string {
+	if step.Desk == 0 {
+		return "?"
+	}
+	return itoa(step.Desk)
 }
 
 // minLateReportDelay is the delay from which a display's report is given with its own time.

@@ -39,12 +39,16 @@ func TestWhatThePageClaims(t *testing.T) {
 		account.Account
 		lead, has, lacks string
 	}{
-		"spoken":      {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Spoken: true}), served), "Nobody who joined", "Shown and spoken: Hol.", "not recorded"},
-		"by its ID":   {ticket(queue.Finished, call(queue.Shown{Display: "pc1"}), served), "Nobody", "Shown: Pokój 12.", "pc1"},
-		"only chime":  {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Sounded: true}), served), "Nobody", "none reported speaking", "spoke"},
-		"late":        {ticket(queue.Called, call(queue.Shown{Display: "Hol", At: 120_000})), "Nobody", "Shown: Hol (reported only at 10:45).", "spoke"},
-		"old day":     {ticket(queue.Finished, account.Step{What: account.Called}, served), "Nobody", "not recorded", "No display"},
-		"unanswered":  {ticket(queue.Finished, call(), call(), absent, call(), served), "Ticket A012 was called 2 times, first at 10:43", "called again at 10:46", "not recorded"},
+		"spoken":     {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Spoken: true}), served), "Nobody who joined", "Shown and spoken: Hol.", "not recorded"},
+		"by its ID":  {ticket(queue.Finished, call(queue.Shown{Display: "pc1"}), served), "Nobody", "Shown: Pokój 12.", "pc1"},
+		"only chime": {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Sounded: true}), served), "Nobody", "none reported speaking", "spoke"},
+		"late":       {ticket(queue.Called, call(queue.Shown{Display: "Hol", At: 120_000})), "Nobody", "Shown: Hol (reported only at 10:45).", "spoke"},
+		"old day":    {ticket(queue.Finished, account.Step{What: account.Called}, served), "Nobody", "not recorded", "No display"},
+		"unanswered": {ticket(queue.Finished, call(), call(), absent, call(), served), "Ticket A012 was called 2 times, beginning at 10:43 at desk 3", "called again at 10:46", "not recorded"},
+		"transferred": {
+			ticket(queue.Missed, call(), account.Step{What: account.SentOn}, account.Step{What: account.Called, Desk: 5}, absent),
+			"Ticket A012 was called to desk 5 at 10:45", "Before that, it was called to desk 3 at 10:43", "called again",
+		},
 		"at the desk": {ticket(queue.Finished, account.Step{What: account.CameToDesk}, served), "Nobody", "began at 10:43, without a call", "recorded"},
 		"passed":      {passed, "While ticket A012 waited, 2 other tickets", "1 ticket by hand, outside the usual order. The ticket itself was not called", "isplay"},
 	} {
