@@ -427,6 +427,7 @@ func (p naiveFigures) allVisits() []naiveVisit {
 			v.untimed = leg.Flagged || slices.Contains(l.longCall, n)
 			allTimed = allTimed && !v.untimed
 			v.allTimed = allTimed
+			v.untimed = v.untimed || v.served() && !v.open() && v.ServedMillis < 10_000
 
 			for _, c := range slices.Backward(l.calls) {
 				if c.leg == n {

@@ -44,7 +44,4 @@ const (
 
 	// EndedVisitsFreeTime keeps a visit that has ended from blocking its time.
 	EndedVisitsFreeTime = 20
-
-	// ShortVisitsAreUntimed counts a visit of a few seconds as untimed.
-	ShortVisitsAreUntimed = 20
 )

@@ -129,7 +129,7 @@ func (d *dayFold) addVisits() {
 
 		row := d.orUngrouped(d.rowOfVisit(v))
 		row.Visit(v)
-		if v.Untimed && f.question.By == ByClerk {
+		if v.lacksTimes() && f.question.By == ByClerk {
 			// The report must not show who forgets to finish visits, so these go under no name.
 			row.counts.Flagged--
 			f.groupTally("", "").counts.Flagged++

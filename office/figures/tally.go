@@ -64,7 +64,7 @@ func (t *Tally) Visit(v *Visit) {
 	if v.Called && v.Told {
 		t.estimate.add(v)
 	}
-	if v.Untimed { // left open or interrupted, so only the wait counts
+	if v.lacksTimes() {
 		return
 	}
 
@@ -93,7 +93,7 @@ func (c *Counts) addVisit(v *Visit) {
 	if v.First {
 		c.Issued++
 	}
-	if v.Flag || v.Untimed {
+	if v.Flag || v.lacksTimes() {
 		c.Flagged++
 	}
 

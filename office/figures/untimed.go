@@ -21,6 +21,15 @@ func (s stay) isUntimed() bool {
 	return untimed
 }
 
+// minServingSeconds is the shortest time in which anybody can be served.
+const minServingSeconds = 10
+
+// lacksTimes reports whether only the visit's wait counts. Besides an untimed visit, that is one
+// that took a few seconds, as when a clerk clears numbers whose holders have been served or left.
+func (v *Visit) lacksTimes() bool {
+	return v.Untimed || v.End == Served && v.Serving < minServingSeconds
+}
+
 // wasCalledOffline reports whether the ticket was called while the desk had no connection. The
 // moves then carry the time of the desk's later report, and not the time of the call.
 func (s stay) wasCalledOffline() bool {

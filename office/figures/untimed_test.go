@@ -44,6 +44,7 @@ func TestWhatIsTimed(t *testing.T) {
 		"open at the close": {called + "desk 3 starts;at 9:15", times{1, 10, -1, -1, -1, 0, 10}},
 		"a late start":      {called + "at 10:00;desk 3 starts;desk 3 finishes", times{1, 10, -1, -1, -1, 0, 10}},
 		"a late absence":    {called + "at 10:00;desk 3 reports absent", times{1, 10, -1, -1, -1, 0, 10}},
+		"a cleared number":  {called + "desk 3 starts;desk 3 finishes", times{1, 10, -1, -1, -1, 0, 10}},
 		"a long true visit": {called + "at 9:40;time passes;at 10:10;desk 3 finishes", times{0, 10, -1, 60, 70, 60, 10}},
 		"a slow walk":       {called + "at 9:18;desk 3 starts;at 9:20;desk 3 finishes", times{0, 10, 8, 2, 20, 10, 10}},
 		"at the desk":       {"kiosk issues tax;at 9:10;desk 3 serves B001 now;at 9:15;desk 3 finishes", times{0, 10, -1, 5, 15, 5, 10}},

@@ -52,6 +52,7 @@ func (m *Model) buildPage() *pageBuilder {
 	pb.UseColumn(&pb.Page.Top)
 	pb.addFilters()
 	pb.addNotes()
+	pb.addFirstDayButton()
 	pb.UseColumn(&pb.Page.Left)
 	pb.addFigures()
 	return pb
