@@ -12,7 +12,6 @@ import (
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/keycopy"
-	"okienko/internal/window/appshell"
 	"okienko/internal/window/keysheet"
 	"okienko/office/machines"
 )
@@ -35,12 +34,14 @@ func (m *manager) performComputers(ctx context.Context, i any) bool {
 		m.loop.Send(readKey(i.Text))
 	case keycopy.Save:
 		m.loop.Send(keysheet.Save(i, time.Now()))
-	case keycopy.Open:
-		go func() {
-			if err := appshell.OpenFile(m.app, i.Path); err != nil {
-				m.loop.Send(keycopy.Saved(i)) // show the path instead
-			}
-		}()
+	case keycopy.Delete:
+		m.loop.Send(keysheet.Delete(i))
+	case keycopy.ListPrinters:
+		go func() { m.loop.Send(m.keyPrinter.List(ctx)) }()
+	case keycopy.Print:
+		go m.keyPrinter.Print(i, m.loop.Send)
+	case keycopy.Withdraw:
+		m.keyPrinter.Withdraw()
 	case computers.Order:
 		go m.order(ctx, i)
 	case computers.SaveAnswerFile:

@@ -48,6 +48,7 @@ import (
 	"okienko/internal/window/diaryio"
 	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart"
+	"okienko/internal/window/keysheet"
 	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/widgets"
@@ -77,6 +78,7 @@ type manager struct {
 	editor      *editor
 	sampler     *sampler
 	printer     *diaryio.Printer
+	keyPrinter  *keysheet.Printer
 	preferences *statefile.File[flow.SavePreferences]
 	drafts      *statefile.File[setup.Drafts]
 	files       *filedialog.Chooser
@@ -118,6 +120,8 @@ func run(a fyne.App, s *appshell.Shell) {
 	}
 	m.printer = diaryio.NewPrinter(s.Machine.Data, s.Log)
 	defer m.printer.Close()
+	m.keyPrinter = keysheet.NewPrinter(s.Machine.Data, s.Log)
+	defer m.keyPrinter.Close()
 
 	// m.loop does not exist yet, so these two get a function that looks it up when they send.
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), send: func(msg flow.Msg) { m.loop.Send(msg) }}

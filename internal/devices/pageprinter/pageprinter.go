@@ -53,6 +53,12 @@ func New(data string) *Printer {
 // whenever the job's status changes. If ctx ends, the job is withdrawn. The report is for the user,
 // and the error for the log.
 func (p *Printer) Print(ctx context.Context, d printable.Document, onChange func(printjob.Report)) (printjob.Report, error) {
+	return p.PrintOn(ctx, p.choice.Read().Printer, d, onChange)
+}
+
+// PrintOn is like Print, but uses the named printer and leaves this computer's choice as it is. An
+// empty name stands for the system's default printer.
+func (p *Printer) PrintOn(ctx context.Context, name string, d printable.Document, onChange func(printjob.Report)) (printjob.Report, error) {
 	if !p.begin() {
 		return notSent("", errors.New("the window has closed"))
 	}
@@ -60,7 +66,7 @@ func (p *Printer) Print(ctx context.Context, d printable.Document, onChange func
 
 	// Submitting goes on even if ctx ends, since a job cannot be withdrawn without its ID.
 	detached := context.WithoutCancel(ctx)
-	to, err := bounded(detached, p.target)
+	to, err := bounded(detached, func(ctx context.Context) (queue, error) { return p.target(ctx, name) })
 	if err != nil {
 		return notSent(to.name, err)
 	}

@@ -31,7 +31,7 @@ func (p *Printer) List(ctx context.Context) (printjob.Printers, error) {
 			return list, err
 		}
 
-		current, _ := p.targetName(ctx) // without one, none is marked
+		current, _ := p.targetName(ctx, p.choice.Read().Printer) // without one, none is marked
 		if slices.Contains(list.Names, current) {
 			list.Current = current
 		}
@@ -44,8 +44,8 @@ func (p *Printer) List(ctx context.Context) (printjob.Printers, error) {
 }
 
 // target returns the printer that gets the next job, or an error that says why no printer can.
-func (p *Printer) target(ctx context.Context) (queue, error) {
-	name, err := p.targetName(ctx)
+func (p *Printer) target(ctx context.Context, chosen string) (queue, error) {
+	name, err := p.targetName(ctx, chosen)
 	if err != nil {
 		return queue{name: name}, err
 	}
@@ -64,8 +64,7 @@ func (p *Printer) target(ctx context.Context) (queue, error) {
 
 // targetName returns the chosen printer, or else the system's default. A chosen printer that has
 // gone is an error and is never replaced, since only the clerk knows where surnames may come out.
-func (p *Printer) targetName(ctx context.Context) (string, error) {
-	chosen := p.choice.Read().Printer
+func (p *Printer) targetName(ctx context.Context, chosen string) (string, error) {
 	if chosen == "" {
 		return p.defaultName(ctx)
 	}

@@ -1,7 +1,7 @@
 // Package keycopy guides a user through copying the recovery key onto paper, and checks the copy.
 //
 // A key is printed as a prefix followed by short groups of characters. The first step shows the
-// key and offers a sheet to print. The second asks for two of the groups, by their line and
+// key and offers to print or save it. The second asks for two of the groups, by their line and
 // position, which the screen and the sheet number alike.
 package keycopy
 
@@ -12,7 +12,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 )
 
 // groupsPerLine is the number of groups per line.
@@ -22,25 +21,11 @@ const groupsPerLine = 5
 type Model struct {
 	Key    string // as it is printed, in groups
 	Random int    // random; selects the groups asked for
-	Path   string // of the sheet, once it has been saved
 
-	typed [2]string // the two groups that the user has retyped from the paper
+	typed    [2]string // the two groups that the user has retyped from the paper
+	printing printing
+	file     savedFile
 }
-
-// Save is the intent to write a sheet with the key, for printing.
-type Save struct{ Key, Office, Lang string }
-
-// Open asks to open the sheet with the program that prints it.
-type Open struct{ Path string }
-
-// Saved is the result of Save. Path is empty if the sheet could not be written.
-type Saved struct{ Path string }
-
-// The IDs of the buttons.
-const (
-	SaveID = "save"
-	OpenID = "open_sheet"
-)
 
 var groupIDs = [2]string{"group_a", "group_b"}
 
@@ -72,28 +57,14 @@ func text(key string) string {
 	return all
 }
 
-// DisplayBlocks returns the blocks of the first step, which show the key for copying or saving.
-func (m Model) DisplayBlocks() []page.Block {
-	button := page.Button(SaveID, phrase.T("welcome.do_save_key"), "document")
-	if m.Path != "" { // a second sheet would be one more to destroy
-		button = page.Button(OpenID, phrase.T("welcome.do_open_sheet"), "printer")
-	}
-	return []page.Block{
+// DisplayBlocks returns the blocks of the first step, which show the key and offer its sheet.
+func (m Model) DisplayBlocks(lang string) []page.Block {
+	return append([]page.Block{
 		{Kind: page.Lead, Text: phrase.T("welcome.key_lead")},
 		{Kind: page.Body, Text: phrase.T("welcome.key_why")},
 		{Kind: page.Secret, ID: "key", Value: text(m.Key)},
 		{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.key_once")},
-		{Kind: page.Actions, Items: []screen.Item{button}},
-	}
-}
-
-// WithSaved records the result of saving the sheet and returns a status message.
-func (m Model) WithSaved(s Saved) (Model, page.StatusLine) {
-	if s.Path == "" {
-		return m, page.StatusLine{Severity: page.Warning, Text: phrase.T("welcome.line_not_saved")}
-	}
-	m.Path = s.Path
-	return m, page.StatusLine{Text: phrase.T("welcome.line_saved", "Path", s.Path)}
+	}, m.sheetBlocks(lang)...)
 }
 
 // askedGroups returns the indexes of two different groups to retype, in ascending order.

@@ -49,6 +49,7 @@ type wizard struct {
 	pendingDevice devicesetup.PendingDevice
 	loop          *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	files         *filedialog.Chooser
+	keyPrinter    *keysheet.Printer
 	mustRestart   bool // restart the program when the window closes
 	overProgram   bool // the pages cover a program that has lost its office
 	tasks         sync.WaitGroup
@@ -123,6 +124,8 @@ const pollInterval = time.Second
 func (s *wizard) run(views view.Factory) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+	s.keyPrinter = keysheet.NewPrinter(s.machine.Data, slog.Default())
+	defer s.keyPrinter.Close()
 
 	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := appshell.NewWindow(s.app, s.role, s.machine.Language)
@@ -274,12 +277,12 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.runTask(func(context.Context) { s.loop.Send(s.finish()) })
 	case keycopy.Save:
 		s.loop.Send(keysheet.Save(i, time.Now()))
-	case keycopy.Open:
-		go func() {
-			if err := appshell.OpenFile(s.app, i.Path); err != nil {
-				s.loop.Send(keycopy.Saved(i)) // shows the path instead
-			}
-		}()
+	case keycopy.ListPrinters:
+		go func() { s.loop.Send(s.keyPrinter.List(ctx)) }()
+	case keycopy.Print:
+		go s.keyPrinter.Print(i, s.loop.Send)
+	case keycopy.Withdraw:
+		s.keyPrinter.Withdraw()
 	case keycopy.Delete:
 		s.loop.Send(keysheet.Delete(i))
 	case page.ChooseFile:

@@ -1,8 +1,9 @@
-// Package keysheet writes the recovery key as a printable page. The file is as sensitive as the
+// Package keysheet prints the recovery key, or saves it as a PDF. The file is as sensitive as the
 // paper copy: anyone who has it has the key.
 package keysheet
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -17,23 +18,23 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/printable"
 	"okienko/internal/ui/keycopy"
-	"okienko/internal/window/appshell"
 )
 
-// Save writes the recovery key as a PDF in the user's documents folder, without overwriting an
-// existing file. The result has no path if writing fails.
-func Save(k keycopy.Save, now time.Time) keycopy.Saved {
-	title := i18n.Translate(k.Lang, "welcome.sheet_title", 0, nil)
-	name := strings.TrimSpace(fileName(title + " " + k.Office))
-	path := filepath.Join(appshell.DocumentsFolder(), name+".pdf")
+// Save writes the recovery key as a PDF at the chosen path. If a file has that name, Save adds a
+// number, since that file may be the only copy of the key that opens earlier backups. The result has
+// no path if writing fails.
+func Save(request keycopy.Save, now time.Time) keycopy.Saved {
+	path := request.Path
+	extension := filepath.Ext(path)
 	for n := 2; ; n++ {
 		if _, err := os.Lstat(path); err != nil {
 			break // other errors surface when writing
 		}
-		path = filepath.Join(appshell.DocumentsFolder(), fmt.Sprintf("%s-%d.pdf", name, n))
+		path = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(request.Path, extension), n, extension)
 	}
 
-	err := durable.Write(path, 0o600, func(to io.Writer) error { return newSheet(k, now).write(to, k.Lang, now) })
+	s := newSheet(request.Sheet, now)
+	err := durable.Write(path, 0o600, func(to io.Writer) error { return s.write(to, request.Sheet.Lang, now) })
 	if err != nil {
 		return keycopy.Saved{}
 	}
@@ -46,32 +47,29 @@ func Delete(d keycopy.Delete) keycopy.Deleted {
 	return keycopy.Deleted{Failed: err != nil && !errors.Is(err, fs.ErrNotExist)}
 }
 
-// IsSheet reports whether a file is named as Save names the sheets of recovery keys.
+// IsSheet reports whether a file is the sheet of a recovery key. It recognises the name that is
+// proposed for a sheet, and the key in a sheet that was given another name.
 func IsSheet(path string) bool {
-	return slices.ContainsFunc(i18n.Codes(), func(lang string) bool {
+	hasProposedName := slices.ContainsFunc(i18n.Codes(), func(lang string) bool {
 		return strings.HasPrefix(filepath.Base(path), i18n.Translate(lang, "welcome.sheet_title", 0, nil))
 	})
+	return hasProposedName || containsKey(path)
 }
 
-// maxNameLength is the maximum length of a file name's stem, in characters.
-const maxNameLength = 80
+// maxSheetSize is far more bytes than a saved sheet has.
+const maxSheetSize = 1 << 20
 
-// fileName removes characters that some systems forbid in file names, and truncates the result.
-func fileName(name string) string {
-	name = strings.Map(func(r rune) rune {
-		if r < ' ' || strings.ContainsRune(`/\:*?"<>|`, r) {
-			return -1
-		}
-		return r
-	}, printable.Sanitize(name))
-	if r := []rune(name); len(r) > maxNameLength {
-		return string(r[:maxNameLength])
+func containsKey(path string) bool {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSheetSize {
+		return false
 	}
-	return name
+	content, err := os.ReadFile(path)
+	return err == nil && bytes.Contains(content, []byte("AGE-SECRET-KEY-1"))
 }
 
 // newSheet returns the sheet's content. The key has the same lines as on screen.
-func newSheet(k keycopy.Save, now time.Time) sheet {
+func newSheet(k keycopy.Sheet, now time.Time) sheet {
 	translate := func(key string) string { return i18n.Translate(k.Lang, key, 0, nil) }
 	beginning, lines := keycopy.Lines(k.Key)
 	return sheet{

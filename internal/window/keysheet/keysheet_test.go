@@ -3,7 +3,6 @@ package keysheet
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -15,14 +14,17 @@ import (
 // In a recovery, the user may have the file but not the printout.
 func TestTheSavedSheetIsTakenAsTheKey(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		home := t.TempDir()
-		t.Setenv("HOME", home)
+		path := filepath.Join(t.TempDir(), "safe.pdf")
 		secret, _, err := joining.NewSealingKey()
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, lang := range []string{"pl", "en", "uk"} {
-			saved := Save(keycopy.Save{Key: joining.PrintedRecoveryKey(secret), Office: "Urząd Gminy w Łęcznej 👶", Lang: lang}, time.Now())
+			sheet := keycopy.Sheet{Key: joining.PrintedRecoveryKey(secret), Office: "Urząd Gminy w Łęcznej 👶", Lang: lang}
+			saved := Save(keycopy.Save{Sheet: sheet, Path: path}, time.Now())
+			if !IsSheet(saved.Path) {
+				t.Errorf("%s: the file is not recognised under the name that the user chose", lang)
+			}
 			text, err := os.ReadFile(saved.Path)
 			if err != nil {
 				t.Fatal(err)
@@ -37,14 +39,10 @@ func TestTheSavedSheetIsTakenAsTheKey(t *testing.T) {
 func TestTheSheetIsNeverWrittenOverAnother(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		home := t.TempDir()
-		t.Setenv("HOME", home)
-		k := keycopy.Save{Key: "AGE-SECRET-KEY-1 AAAA BBBB", Office: `Town/Hall: "New"`, Lang: "en"}
+		k := keycopy.Save{Sheet: keycopy.Sheet{Key: "AGE-SECRET-KEY-1 AAAA BBBB", Lang: "en"}, Path: filepath.Join(home, "key.pdf")}
 		first, second := Save(k, time.Now()), Save(k, time.Now())
-		if first.Path == "" || second.Path == "" || first == second || filepath.Dir(first.Path) != home {
-			t.Errorf("got the sheets %s and %s, want two in the home folder", first.Path, second.Path)
-		}
-		if strings.ContainsAny(filepath.Base(first.Path), `/:"`) {
-			t.Errorf("some system does not take %s", first.Path)
+		if first.Path != k.Path || second.Path != filepath.Join(home, "key-2.pdf") {
+			t.Errorf("got the sheets %s and %s, want the chosen name, and then that name with a number", first.Path, second.Path)
 		}
 		for range 2 { // a sheet that is gone counts as deleted
 			if d := Delete(keycopy.Delete(first)); d.Failed {

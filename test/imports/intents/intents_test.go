@@ -23,7 +23,8 @@ var unreachable = map[string][]string{
 	// updateLost leaves before the pages that found an office, use its key or resume a copy, and asks no kiosk's questions.
 	"internal/window/firststart/rejoin.go": {
 		"internal/window/firststart/flow.CreateOffice", "internal/window/firststart/flow.Finish", "internal/window/firststart/flow.Admit",
-		"internal/window/firststart/flow.ResumeCopy", "internal/window/firststart/flow.ForDevice", "internal/ui/keycopy.Save", "internal/ui/keycopy.Open",
+		"internal/window/firststart/flow.ResumeCopy", "internal/window/firststart/flow.ForDevice", "internal/ui/keycopy.Save", "internal/ui/keycopy.Print",
+		"internal/ui/keycopy.ListPrinters", "internal/ui/keycopy.Withdraw",
 		"internal/ui/keycopy.Delete", "internal/window/firststart/flow.SaveDeviceSettings", "internal/window/firststart/flow.DiscardDeviceSettings",
 	},
 	// Only updateLost returns it.

@@ -130,8 +130,8 @@ func (m *Model) onEvent(msg any) {
 		m.onJoinAbandoned()
 	case KeyResult:
 		m.onKey(msg)
-	case keycopy.Saved:
-		m.onPaperSaved(msg)
+	case keycopy.Saved, keycopy.Deleted, keycopy.PrintersListed, keycopy.JobChanged:
+		m.updateSheet(msg)
 	case Ordered:
 		m.onOrdered(msg)
 	case KioskPINGiven:

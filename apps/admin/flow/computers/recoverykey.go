@@ -159,23 +159,29 @@ func (m *Model) confirmKey() {
 
 // copyKeyPage shows the new key, so that the manager can copy or print it.
 func (pb *pageBuilder) copyKeyPage() {
-	paper := pb.key.paper
 	pb.page.Title = phrase.T("admin.way_new_key")
-	pb.AddAll(paper.DisplayBlocks()...)
-	if paper.Path == "" {
-		pb.OnPress(keycopy.SaveID, func() { pb.request(keycopy.Save{Key: paper.Key, Office: pb.officeName(), Lang: pb.env.Lang}) })
-	} else {
-		pb.OnPress(keycopy.OpenID, func() { pb.request(keycopy.Open{Path: paper.Path}) })
-	}
+	pb.addSheetBlocks(pb.key.paper.DisplayBlocks(pb.env.Lang))
 	pb.buttons(pb.backTo(replacingKey), pb.nextButton("welcome.do_written", "check", func() { pb.show(retypingKey) }))
 }
 
-func (m *Model) onPaperSaved(s keycopy.Saved) {
-	if m.nav.Current() == copyingKey {
-		var line page.StatusLine
-		m.key.paper, line = m.key.paper.WithSaved(s)
-		m.nav.SetNotice(line)
+// addSheetBlocks adds blocks of package keycopy, and passes the input of their controls to it.
+func (pb *pageBuilder) addSheetBlocks(blocks []page.Block) {
+	pb.AddAll(blocks...)
+	for _, b := range blocks {
+		for _, button := range b.Items {
+			builder.On(pb.Builder, button.ID, pb.updateSheet)
+		}
 	}
+}
+
+// updateSheet passes a message to the controls that print or save a new key.
+func (m *Model) updateSheet(msg any) {
+	if !m.key.isNew() {
+		return
+	}
+	var intents []Intent
+	m.key.paper, intents = m.key.paper.Update(msg, m.officeName(), m.env.Lang)
+	m.request(intents...)
 }
 
 // retypeKeyPage asks for parts of the new key, to prove that it is on paper.
@@ -204,6 +210,7 @@ func (pb *pageBuilder) keyConfirmedPage() {
 	if pb.key.replacesOld {
 		pb.Note(page.Warning, phrase.T("admin.new_key_backups"))
 	}
+	pb.addSheetBlocks(pb.key.paper.FileBlocks())
 	pb.buttons(pb.nextButton("admin.do_machines", "arrow-right", pb.leave))
 	pb.escapeLeaves()
 }

@@ -78,8 +78,15 @@ func TestANewKeyCountsOnceItIsOnPaper(t *testing.T) {
 	w.tell(KeyResult{Printed: newPaper, Recipient: "age1new"})
 	w.on(copyingKey)
 	w.press(keycopy.SaveID)
-	if s := w.last().(keycopy.Save); s.Key != newPaper || s.Office != "Town Hall" {
+	w.tell(page.FileChosen{ID: w.last().(page.ChooseFile).ID, Path: "/home/anna/key.pdf"})
+	if s := w.last().(keycopy.Save); s.Sheet.Key != newPaper || s.Sheet.Office != "Town Hall" {
 		t.Errorf("got %+v, want the new key of Town Hall", s)
+	}
+	w.press(keycopy.PrintID)
+	w.tell(keycopy.PrintersListed{Names: []string{"Office"}})
+	w.press(keycopy.PrinterID + "Office")
+	if p := w.last().(keycopy.Print); p.Sheet.Key != newPaper {
+		t.Errorf("got %+v, want the new key printed", p)
 	}
 	w.tell(keycopy.Saved{Path: "/home/anna/key.pdf"})
 	asked := len(w.sent)

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/keycopy"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 )
@@ -125,7 +124,7 @@ func (m Model) showKeyPage() page.Page {
 	p := page.Page{
 		Title:    phrase.T("welcome.title_key"),
 		Subtitle: phrase.Literal(m.field(officeID)),
-		Left:     m.keyCopy.DisplayBlocks(),
+		Left:     m.keyCopy.DisplayBlocks(m.prefs.Lang),
 		Buttons:  []screen.Item{backButton(), nextButton("welcome.do_written", "check")},
 	}
 	if m.keyReplaced {
@@ -141,21 +140,16 @@ func (m Model) onShowKey(id string) (Model, []Intent) {
 			return m.goTo(stepStart), nil
 		}
 		return m.goTo(stepNameOffice), nil
-	case keycopy.SaveID:
-		return m, []Intent{keycopy.Save{Key: m.keyCopy.Key, Office: m.field(officeID), Lang: m.prefs.Lang}}
-	case keycopy.OpenID:
-		return m, []Intent{keycopy.Open{Path: m.keyCopy.Path}}
 	case nextID:
 		return m.goTo(stepConfirmKey), nil
 	}
-	return m, nil
+	return m.updateSheet(page.Pressed{ID: id})
 }
 
-func (m Model) onKeySaved(s keycopy.Saved) Model {
-	if m.step == stepShowKey {
-		m.keyCopy, m.line = m.keyCopy.WithSaved(s)
-	}
-	return m
+// updateSheet passes a message to the controls that print or save the recovery key.
+func (m Model) updateSheet(msg Msg) (_ Model, intents []Intent) {
+	m.keyCopy, intents = m.keyCopy.Update(msg, m.field(officeID), m.prefs.Lang)
+	return m, intents
 }
 
 func (m Model) confirmKeyPage() page.Page {

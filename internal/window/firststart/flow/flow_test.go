@@ -328,14 +328,13 @@ func TestTheKeyIsTypedBack(t *testing.T) {
 
 func TestAWrongGroupIsNotTaken(t *testing.T) {
 	p := atRecoveryKey(t, 3)
-	p.press(keycopy.SaveID)
-	if k := p.asked().(keycopy.Save); k.Key != printed || k.Office != "Town Hall" {
-		t.Errorf("the sheet is of %+v, want the Town Hall's key", k)
-	}
-	p.tell(keycopy.Saved{Path: "/home/anna/key.pdf"})
-	p.press(keycopy.OpenID)
-	if p.asked() != (keycopy.Open{Path: "/home/anna/key.pdf"}) {
-		t.Errorf("it asked for %v, want %v", p.asked(), (keycopy.Open{Path: "/home/anna/key.pdf"}))
+	p.press(keycopy.PrintID)
+	p.asked()
+	p.tell(keycopy.PrintersListed{Names: []string{"Corridor", "Office"}})
+	p.press(keycopy.PrinterID + "Office")
+	want := keycopy.Print{Sheet: keycopy.Sheet{Key: printed, Office: "Town Hall", Lang: "en"}, Printer: "Office"}
+	if got := p.asked(); got != want {
+		t.Errorf("it asked for %+v, want %+v", got, want)
 	}
 	p.press(nextID)
 	p.write("group_a", "7K2F")

@@ -297,7 +297,7 @@ func (m Model) donePage() page.Page {
 			p.Left[1].Text = phrase.T("welcome.done_steps")
 			p.Left = p.Left[:2]
 		}
-		p.Left = append(p.Left, m.sheet.Reminder()...)
+		p.Left = append(p.Left, m.keyCopy.FileBlocks()...)
 	}
 
 	if m.admission.done {
@@ -318,7 +318,7 @@ func (m Model) donePage() page.Page {
 func (m Model) onDone(id string) (Model, []Intent) {
 	switch id {
 	case keycopy.DeleteID:
-		return m, []Intent{keycopy.Delete(m.sheet)}
+		return m.updateSheet(page.Pressed{ID: id})
 	case nextID:
 		return m, []Intent{m.start}
 	}

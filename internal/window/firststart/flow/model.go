@@ -82,9 +82,8 @@ type Model struct {
 	device      deviceSetup
 	admission   admission
 	restore     restoreState
-	wasFounded  bool          // the office was created here
-	wasRestored bool          // the office was restored
-	sheet       keycopy.Sheet // of the office that was created
+	wasFounded  bool // the office was created here
+	wasRestored bool // the office was restored
 }
 
 // step is a page.
@@ -226,13 +225,10 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		if m.step == stepFinishing {
 			m = m.goTo(stepDone)
 			m.wasFounded = true
-			m.sheet = keycopy.Sheet{Path: m.keyCopy.Path}
-			m.keyCopy = keycopy.Model{}
+			m.keyCopy = m.keyCopy.WithoutKey()
 		}
-	case keycopy.Saved:
-		return m.onKeySaved(msg), nil
-	case keycopy.Deleted:
-		m.sheet, m.line = m.sheet.WithDeleted(msg)
+	case page.FileChosen, keycopy.Saved, keycopy.Deleted, keycopy.PrintersListed, keycopy.JobChanged:
+		return m.updateSheet(msg)
 	case BackupsFound:
 		return m.onBackupsFound(msg), nil
 	case Progress:

@@ -88,7 +88,9 @@ func restore(msgs ...flow.Msg) flow.Model {
 	return window(flow.Config{Machine: "Sekretariat"}, append([]flow.Msg{pick("restore"), backups}, msgs...)...)
 }
 
-var sheet = keycopy.Saved{Path: "/home/anna/Dokumenty/Klucz odzyskiwania Urząd Gminy Lesznowola.pdf"}
+var sheet = keycopy.Saved{Path: "/home/anna/Dokumenty/Klucz odzyskiwania.pdf"}
+
+var printers = keycopy.PrintersListed{Names: []string{"HP_LaserJet_Sekretariat", "Kyocera_korytarz_I_pietro"}}
 
 // badFile is the failure for an invalid office file.
 var badFile = flow.Failed{Reason: "welcome.bad_file", Details: []flow.FileError{
@@ -151,6 +153,7 @@ func scenes() map[string]flow.Model {
 		"found-file":       found(lesznowola, page.Chose{ID: "plan", Option: 2}, press("next")),
 		"bad-file":         found(page.Chose{ID: "plan", Option: 2}, write("file", "/media/anna/urzad.yaml"), press("next"), badFile),
 		"key":              found(press("next"), flow.OfficeCreated{Key: key}, sheet),
+		"key-printers":     found(press("next"), flow.OfficeCreated{Key: key}, press(keycopy.PrintID), printers),
 		"check":            found(press("next"), flow.OfficeCreated{Key: key}, press("next"), press("next")),
 		"founded":          found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}),
 		"key-left":         found(press("next"), flow.OfficeCreated{Key: key}, press("back"), press("back")),
