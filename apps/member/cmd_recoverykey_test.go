@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/internal/machine/secrets"
 	"okienko/office"
+	"okienko/office/people"
 	"okienko/test/kit/loopback"
 	"okienko/test/kit/suite"
 )
@@ -75,7 +77,7 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	w.Must(ask())
 	hall.window().Until("the invited member has the ticket", func(s *office.State) bool { return len(s.Queue.Tickets) == 1 })
 
-	setPIN(t, w, keys)
+	w.Must(zofiasPIN(t, w, keys))
 	paper := filepath.Join(safe, "recovery.txt")
 	making := manager.asZofia("recovery-key", "-recovery-file", paper)
 	manager.says(making, "The recovery key is in")
@@ -93,7 +95,41 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	fresh.says(fresh.asZofia("revoke", "-machine", "back"), "back is out")
 }
 
-func setPIN(t *testing.T, w *clustertest.Window, keys string) {
+// TestSubcommandsNeedNoPINWhileTheQueueNeedsNone uses the subcommands that change computers, and an
+// office file without people, in an office whose manager has set the first PIN.
+func TestSubcommandsNeedNoPINWhileTheQueueNeedsNone(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
+	t.Parallel()
+	back, _, keys := fromFiles(t)
+	running := back.start("run")
+	back.says(running, "running")
+	w := back.window()
+	w.Until("the office's key and the secret for PINs", func(s *office.State) bool {
+		return s.People.Pepper.Shared() && len(s.Machines.SealedKey()) > 0
+	})
+	pin := zofiasPIN(t, w, keys)
+	w.Must(people.SetFirstPIN{Person: pin.Person, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier})
+
+	back.must("recovery-key", "-recovery-file", filepath.Join(t.TempDir(), "recovery.txt"))
+	hall := newComputer(t, "hall")
+	back.letIn(hall, "hall")
+	w.Until("the display is registered", func(s *office.State) bool { return len(s.Machines.Machines) == 2 })
+	back.must("revoke", "-machine", string(w.State().Machines.Machines[1].ID))
+	back.must("change-authority")
+
+	back.end(running)
+	withoutPeople := regexp.MustCompile(`revision: \d+`).ReplaceAll(quiet(t), []byte("revision: 99"))
+	if err := os.WriteFile(filepath.Join(back.dir, "office.yaml"), withoutPeople, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	back.start("run")
+	w.Until("the file is adopted with the manager", func(s *office.State) bool {
+		return s.Queue.Plan.Revision == 99 && s.People.ProtectedButForQueue(&s.Queue.Plan)
+	})
+}
+
+// zofiasPIN returns the command that gives Zofia the PIN which asZofia types.
+func zofiasPIN(t *testing.T, w *clustertest.Window, keys string) people.SetPIN {
 	t.Helper()
 	identity, err := cluster.LoadIdentity(keys, "back")
 	if err != nil {
@@ -103,5 +139,5 @@ func setPIN(t *testing.T, w *clustertest.Window, keys string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.Must(set)
+	return set
 }
