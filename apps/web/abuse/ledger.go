@@ -77,6 +77,7 @@ type entry struct {
 	pending  *Claim    // the claim that the office has not answered yet
 	tries    int       // calls of Book
 	pardoned bool      // it counts only for its address, because a manager has reset the budgets
+	renamed  bool      // its claim has moved to another entry; see Rename
 }
 
 // Ledger counts the slots that were taken online, by address, by calendar and by day. A claim is
@@ -315,13 +316,35 @@ func (l *Ledger) Book(id booking.ID, now time.Time) bool {
 	return e.tries <= maxTries
 }
 
+// WasBooked reports whether Book was called for id, or for a booking that was renamed to id, within
+// the last 24 hours.
+func (l *Ledger) WasBooked(id booking.ID, now time.Time) bool {
+	e, counted := l.find(id, now)
+	return counted && e.tries > 0
+}
+
+// Rename moves a booking's claim and its attempts to book to a new ID. It does nothing unless the
+// old ID has a settled claim, and the new ID has none.
+func (l *Ledger) Rename(oldID, newID booking.ID) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	e, known := l.entries[oldID]
+	_, isTaken := l.entries[newID]
+	if !known || isTaken || e.renamed || e.pending != nil {
+		return
+	}
+
+	l.entries[newID] = e
+	l.entries[oldID] = entry{until: e.until, tries: e.tries, renamed: true} // for WasBooked
+}
+
 // SuspiciousBookings returns the bookings of the addresses that have booked as often as a robot would. A family books once.
 func (l *Ledger) SuspiciousBookings() (ids []booking.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	booked := make(map[netip.Addr][]booking.ID)
 	for id, e := range l.entries {
-		if e.tries > 0 && !e.pardoned {
+		if e.tries > 0 && !e.pardoned && !e.renamed {
 			booked[e.Address] = append(booked[e.Address], id)
 		}
 	}

@@ -72,6 +72,7 @@ type bookingRequest struct {
 	booker        *booker
 	ctx           context.Context // ends after waitTimeout, but not when the visitor leaves
 	token         booking.Token   // from the address, or from the form that makes the first hold
+	next          booking.Token   // see draft.Next; empty unless the request has a well-formed one
 	passBooking   booking.ID      // if the token is a pass: the booking that it opens
 	linkedBooking booking.ID      // if the token is not its booking's first: that booking, once it is loaded
 
@@ -143,6 +144,9 @@ func (b *booker) serve(req *request, handler func(*bookingRequest)) {
 	defer cancel()
 
 	bookingReq := &bookingRequest{request: req, booker: b, ctx: ctx, token: booking.Token(req.r.PathValue("token"))}
+	if next := booking.Token(req.r.Form.Get(nextKey)); isWellFormed(next) {
+		bookingReq.next = next
+	}
 	pass := b.passes.get(bookingReq.token)
 	bookingReq.pass = pass
 	bookingReq.passBooking = pass.booking

@@ -110,7 +110,9 @@ func (req *bookingRequest) lastingPage() string {
 type appointmentPage struct {
 	bookingHead
 	appointmentDetails
-	SentTo     string // the mail address, while it is not confirmed
+	SentTo     string        // the mail address, while it is not confirmed
+	Next       booking.Token // see draft.Next; set together with SentTo
+	Reload     string        // link to the booking's page that keeps Next
 	TicketLink string
 	BookAgain  string // link to the free times of the same services, if they can be booked online
 	Found      bool   // it was found by its code, so the page's address will not last
@@ -138,20 +140,15 @@ type appointmentPage struct {
 // showOwnPage shows the page that fits the phase of the token's booking, or redirects to the step
 // that comes next.
 func (req *bookingRequest) showOwnPage() {
-	// loadForReading has written an error page if it returns false. A draft is what the resident
-	// has typed before the booking is final, and exists only in this program's memory.
 	view, ok := req.loadForReading()
-	_, drafted := req.booker.drafts.get(req.id())
 	if view.Code != "" { // only a final booking has a code
 		req.booker.drafts.erase(req.id())
 	}
 
 	switch {
 	case !ok: // the visitor has been answered
-	case view.Phase == noBooking && drafted: // the hold has run out
-		req.redirect(req.token.Page() + "/time")
 	case view.Phase == noBooking:
-		req.showGone()
+		req.showNoBooking()
 	case view.Phase == booking.Held:
 		req.redirect(req.token.Page() + "/contact")
 	case view.Phase == booking.Unconfirmed && req.stale: // the office will book it without confirmation
@@ -190,6 +187,7 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 		Found:              req.passBooking != "",
 		ViewOnly:           req.viewOnly,
 		Lasting:            req.lastingPage(),
+		Reload:             req.link(req.token.Page()),
 	}
 	var p page
 	data.bookingHead, p.Title = req.head(heading, "")
@@ -199,8 +197,10 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 	if req.stale {
 		data.ComeBack = req.comeBackAdvice()
 	}
-	if d, drafted := req.booker.drafts.get(req.id()); drafted && !data.Found {
+	if d, isOwn := req.ownDraft(); isOwn && !data.Found {
 		data.SentTo = d.Mail
+		data.Next = d.Next
+		data.Reload = req.link(data.Page, nextKey, string(d.Next))
 	}
 
 	if view.Ticket != "" {

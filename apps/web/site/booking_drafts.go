@@ -1,6 +1,7 @@
 package site
 
 import (
+	"crypto/rand"
 	"sync"
 	"time"
 
@@ -20,6 +21,11 @@ type draft struct {
 	Surname     string
 	Needs       []queue.Need
 	Refusals    []fieldRefusal // cleared when the form is sent again
+
+	// Mailed means that the booking's token may have been mailed, perhaps to a stranger. Only a
+	// visitor who also has Next may then use the draft; see booking_mailedlink.go.
+	Mailed bool
+	Next   booking.Token
 }
 
 // choose copies the services, the time and the people from a hold.
@@ -76,6 +82,7 @@ func (s *drafts) edit(id booking.ID, change func(*draft)) {
 	if known {
 		stored.eraser.Reset(draftLifetime)
 	} else {
+		stored.Next = booking.Token(rand.Text())
 		stored.eraser = time.AfterFunc(draftLifetime, func() { s.erase(id) })
 	}
 	change(&stored.draft)

@@ -46,9 +46,8 @@ func TestTwoServicesShareOneAppointment(t *testing.T) {
 		times.says(200, "Card + Number", "Remove: Number", `value="pesel.residence"`, "also=pesel&lang=uk", "also=pesel&from=").
 			lacks(fmt.Sprint(int64(novemberAt("24 15:15"))))
 		waiting := times.pick(novemberAt("24 09:00")).send("mail", "typo@example.org")
-		old := w.ConfirmPath(waiting.token())
-		waiting.send("do", "correct").send("mail", "resident@example.org")
-		w.Until("the second mail came", func() bool { return w.ConfirmPath(waiting.token()) != old })
+		w.ConfirmPath(waiting.token())
+		waiting = waiting.send("do", "correct").send("mail", "resident@example.org")
 		booked := r.open(w.ConfirmPath(waiting.token())).send().says(200, isBooked, "Card + Number", "about 30 minutes")
 		file, mail := booked.below("/visit.ics").says(200, "DTEND:20261124T083000Z"), w.Mail.Await(3)[2]
 		for _, text := range []string{times.body, booked.body, strings.ReplaceAll(file.body, "\r\n ", ""), mail.Text, mail.Event.Props.Get("DESCRIPTION").Value} {

@@ -25,7 +25,8 @@ type formPage struct {
 	appointmentDetails
 	Mail, Phone string
 	Surname     string
-	AlsoValue   string // the further services, which the form sends back
+	AlsoValue   string        // the further services, which the form sends back
+	Next        booking.Token // see draft.Next
 	Needs       []needOption
 	HasNeeds    bool // some need is ticked
 }
@@ -73,6 +74,7 @@ func (req *bookingRequest) showContactForm() {
 		HasNeeds:           len(d.Needs) > 0,
 	}
 	data.Surname = d.Surname
+	data.Next = d.Next
 	data.AlsoValue = formatAlso(view.Also)
 	data.bookingHead, p.Title = req.head(heading, "")
 	p.Data = data
@@ -109,7 +111,7 @@ func (req *bookingRequest) typedContact() (typed draft, view booking.View, ok bo
 	}
 
 	// A draft is updated but not created here, so that a made-up token cannot use up memory.
-	if _, drafted := req.booker.drafts.get(req.id()); drafted {
+	if _, isOwn := req.ownDraft(); isOwn {
 		req.booker.drafts.edit(req.id(), keep)
 	}
 
@@ -248,12 +250,19 @@ func (req *bookingRequest) bookSealed(view booking.View, sealed booking.Sealed, 
 		return
 	}
 
+	if sealed.HasMail {
+		req.setMailed(true)
+	}
 	err := req.submit(booking.Book{
 		Booking: id,
 		Lang:    req.lang,
 		Contact: sealed,
 		Needs:   needs,
 	}, func(view booking.View) bool { return view.Phase != booking.Held })
+	if sealed.HasMail && refusalOf(err) != "" {
+		req.setMailed(false)
+	}
+
 	if refusalOf(err) != booking.PlaceTaken {
 		req.respondToCommand(err)
 	} else if c, ok := req.againChooser(); ok { // the office has withdrawn the time
@@ -294,7 +303,7 @@ func (req *bookingRequest) confirm() {
 }
 
 // correctMail lets a resident fix a mistyped mail address. It cancels the booking that waits for
-// confirmation, and holds the same time again.
+// confirmation, and holds the same time again under a new token, so that the mailed link is dead.
 func (req *bookingRequest) correctMail(view booking.View) {
 	if view.Phase != booking.Unconfirmed {
 		req.redirect(req.token.Page())
@@ -305,11 +314,13 @@ func (req *bookingRequest) correctMail(view booking.View) {
 		return
 	}
 
-	req.booker.drafts.edit(req.id(), func(d *draft) { d.choose(view) })
 	if err := req.withdraw(); err != nil {
 		req.respondToCommand(err)
 		return
 	}
+
+	req.renewToken()
+	req.booker.drafts.edit(req.id(), func(d *draft) { d.choose(view) })
 	req.holdTime(chooser{
 		service: service,
 		also:    view.Also,

@@ -77,7 +77,7 @@ func (req *bookingRequest) againChooser() (c chooser, ok bool) {
 	}
 
 	service, also, people := c.own.Service, c.own.Also, c.own.People
-	switch d, drafted := req.booker.drafts.get(req.id()); {
+	switch d, drafted := req.ownDraft(); {
 	case c.own.Phase == booking.Held:
 		c.back = req.token.Page() + "/contact"
 	case c.own.Phase != noBooking:
@@ -125,9 +125,20 @@ func (req *bookingRequest) hold(c chooser) {
 		req.showStop(http.StatusTooManyRequests, "book.call", "book.call_robot", "book", "site.try_again")
 		return
 	}
-	if at, ok := req.chosenTime(c); ok {
-		req.holdTime(c, at)
+	at, ok := req.chosenTime(c)
+	if !ok {
+		return
 	}
+
+	// The form may be an old one, whose token has been mailed since.
+	if c.own.Phase == noBooking && req.booker.ledger.WasBooked(req.id(), req.booker.office.Now().Time()) {
+		isBelowToken := req.r.PathValue("token") != ""
+		req.renewToken()
+		if isBelowToken {
+			c.path = req.token.Page() + "/time"
+		}
+	}
+	req.holdTime(c, at)
 }
 
 // holdTime holds the time at and goes on to the contact form, or explains why it cannot.

@@ -87,10 +87,10 @@ func TestBookingWithMail(t *testing.T) {
 		waiting := wrong.send("mail", "typo@example.org", "phone", "+48601234567")
 		waiting.says(200, "Check your e-mail", "typo@example.org")
 		old := w.ConfirmPath(waiting.token())
-		waiting.send("do", "correct").says(200, `value="typo@example.org"`).send("mail", "resident@example.org").says(200, "resident@example.org")
-		w.Until("the second mail came", func() bool { return w.ConfirmPath(waiting.token()) != old })
+		waiting = waiting.send("do", "correct").says(200, `value="typo@example.org"`).send("mail", "resident@example.org").says(200, "resident@example.org")
 
-		r.open(old).send().says(404, "This link does not work")
+		r.open(old).says(404, "There is no such appointment")
+		waiting.below("/confirm/WRONG").send().says(404, "This link does not work")
 		link := w.resident().open(w.ConfirmPath(waiting.token())).says(200, "Confirm your appointment")
 		waiting.below("").says(200, "Check your e-mail") // opening the link did nothing
 		for range 2 {

@@ -12,7 +12,7 @@ var fieldLengths = map[string]int{
 	"at": 20, "do": 20, "from": 20, "lang": 40, "need": 40, "note": 40, "people": 20, "seen": 100, "service": 200,
 	"code": 200, "day": 200, "q": 800, "contact": 1000, "mail": 1000, "phone": 400, "homepage": 1000,
 	"also": 400, "surname": 4000,
-	"challenge": 200, "proof": 200, "token": 200,
+	"challenge": 200, "proof": 200, "token": 200, "next": 200,
 	"auth": 200, "p256dh": 200, "key": 200, "endpoint": 4000,
 }
 
