@@ -14,6 +14,7 @@ import (
 	"okienko/internal/text/contact"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/trace"
 )
@@ -63,7 +64,16 @@ func (c *KeyManager) resealContact(ctx context.Context, from service.Asker, args
 	if err != nil || given == (booking.Contact{}) {
 		return booking.Sealed{}, err
 	}
-	old, err := c.presentContact(ctx, q.Booking)
+	var b booking.Booking
+	var known, replacesLostLink bool
+	c.host.Read(func(s *office.State) {
+		b, known = s.Bookings.Booking(q.Booking)
+		replacesLostLink = s.Queue.AtLevel(feature.CorrectedAddressEndsLink)
+	})
+	if !known {
+		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
+	}
+	old, err := c.presentContact(ctx, b)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +81,12 @@ func (c *KeyManager) resealContact(ctx context.Context, from service.Asker, args
 	// The old address may belong to a stranger, who has been mailed the link to the booking. A new
 	// token voids that link. Only mail carries the link, so a corrected telephone number needs no
 	// new token.
-	if old.Token != "" && old.Mail != "" && !strings.EqualFold(old.Mail, given.Mail) {
+	isCorrected := old.Token != "" && old.Mail != "" && !strings.EqualFold(old.Mail, given.Mail)
+
+	// An address that is lost cannot be compared, so the address that replaces it gets a new link.
+	// The link on a kiosk's slip is never mailed.
+	isLost := b.Contact.HasMail && old.Mail == "" && b.Kiosk.At == 0
+	if isCorrected || isLost && given.Mail != "" && replacesLostLink {
 		old.Token = booking.Token(rand.Text())
 	}
 	return c.seal(ctx, from, q.Booking, given, old)
@@ -80,14 +95,7 @@ func (c *KeyManager) resealContact(ctx context.Context, from service.Asker, args
 // presentContact returns the whole contact of a booking, or the zero value if it has none or its
 // key is lost. It fails while a computer that is off may have the key, because sealing a new
 // contact without the old token would break the resident's links for good.
-func (c *KeyManager) presentContact(ctx context.Context, id booking.ID) (booking.Contact, error) {
-	var b booking.Booking
-	var known bool
-	c.host.Read(func(s *office.State) { b, known = s.Bookings.Booking(id) })
-	if !known {
-		return booking.Contact{}, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
-	}
-
+func (c *KeyManager) presentContact(ctx context.Context, b booking.Booking) (booking.Contact, error) {
 	key := b.Contact.Key
 	if key != "" && !b.Lost && c.Lacks(key) {
 		allAnswered := c.Fetch(ctx, []string{key})
