@@ -92,6 +92,7 @@ func (w writer) openingText() string {
 // appointment, or "".
 func (w writer) reason() string {
 	switch b := w.Booking; {
+	case b.Unverified: // a reason often names the service; the booking's page gives it
 	case w.isApology() && b.Reason != "":
 		return w.translate("pause.reason", "Reason", b.Reason)
 	case w.Kind == booking.WithdrawnMail:

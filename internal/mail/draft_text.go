@@ -144,12 +144,21 @@ func (w writer) withPeople(text string) string {
 	return text + " (" + i18n.Localize(w.lang, phrase.Plural("common.people", w.Booking.Places())) + ")"
 }
 
+// namedServices returns the services that the mail may name or describe. There are none if nobody
+// has confirmed the address, which may be mistyped.
+func (w writer) namedServices() []plan.ServiceID {
+	if w.Booking.Unverified {
+		return nil
+	}
+	return w.Booking.Services()
+}
+
 // detailsText returns the appointment's time, services and place. It adds the length of an extra
 // booking, or of a visit for several services.
 func (w writer) detailsText() string {
 	b := w.Booking
 	all := []string{w.time()}
-	for _, id := range b.Services() {
+	for _, id := range w.namedServices() {
 		if s, known := w.Plan.Service(id); known {
 			all = append(all, w.translate("mail.service", "Service", s.Name.In(w.lang)))
 		}
@@ -176,7 +185,7 @@ func (w writer) place() string {
 // dayNotes returns what staff have written for the appointment's day. Sentences about other hours of that day are left out.
 func (w writer) dayNotes() string {
 	var all []string
-	for _, id := range w.Booking.Services() {
+	for _, id := range w.namedServices() {
 		for _, sentence := range hourstext.ServiceSentences(w.day(), id, w.Zone.Hours(w.Booking)) {
 			if text := sentence.In(w.lang); !slices.Contains(all, text) {
 				all = append(all, text)
@@ -207,7 +216,7 @@ func (w writer) arrivalText() string {
 // bringText lists the documents to bring, or returns "" if there are none.
 func (w writer) bringText() string {
 	var papers []plan.Names
-	for _, id := range w.Booking.Services() {
+	for _, id := range w.namedServices() {
 		service, _ := w.Plan.Service(id)
 		papers = append(papers, service.Bring...)
 	}

@@ -252,6 +252,7 @@ func (c Amend) replaceContact(s *State, b *Booking, now queue.Moment) {
 	b.relink(*c.Contact)
 	b.Contact = *c.Contact
 	b.Lost = false
+	b.Unverified = b.Unverified && !isNewMail // staff take an address from the holder
 
 	// Drop the unsent messages for the old address or number.
 	s.dropMail(func(m Mail) bool {

@@ -137,6 +137,7 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Lang = c.Lang
 	b.Contact = c.Contact
 	b.Needs = joinNeeds(c.Needs, nil) // a copy without repeats
+	b.Unverified = c.Contact.HasMail && q.AtLevel(feature.CorrectedAddressEndsLink)
 
 	mailStuck := false
 	if q.AtLevel(feature.MailOutcomes) {
@@ -208,6 +209,8 @@ func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Even
 	case b.Phase == Unconfirmed:
 		s.complete(b, now)
 	}
+
+	b.Unverified = false // also if the confirmation was waived before the holder followed the link
 	return changedEvents(*b), nil
 }
 

@@ -80,6 +80,10 @@ type Booking struct {
 	Texted  bool         `json:"texted,omitempty"`  // an SMS about its present state has gone out, or waits to
 	Trouble Trouble      `json:"trouble,omitempty"` // why its holder may have missed a message
 
+	// Unverified means that its mail address was typed online, and nobody has followed the link to
+	// confirm it. The address may be a stranger's, so no mail names the service.
+	Unverified bool `json:"unverified,omitempty"`
+
 	MadeByStaffAt queue.Moment `json:"made_by_staff,omitempty"` // when staff booked it; see ContactLoss
 
 	// These fields record additional services and the decisions of staff.

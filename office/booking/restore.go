@@ -47,6 +47,8 @@ type Returned struct {
 	Readdressed   int               `json:"readdressed,omitempty" level:"17"`
 	OutsideOffers bool              `json:"outside_offers,omitempty" level:"17"`
 	Vacancies     []ReturnedVacancy `json:"vacancies,omitempty" level:"17"`
+
+	Unverified bool `json:"unverified,omitempty" level:"20"`
 }
 
 // ReturnBookings adds the appointments that a restore has lost, and repeats their moves and
@@ -100,6 +102,7 @@ func (s *State) Returnable(now queue.Moment) (list []Returned) {
 			Readdressed:   b.Readdressed,
 			OutsideOffers: b.OutsideOffers,
 			Vacancies:     vacancies[b.ID],
+			Unverified:    b.Unverified,
 		}
 		if !r.Cancelled || r.Untold { // a cancelled booking needs its contact only until the holder is told
 			r.Contact = b.Contact
@@ -222,6 +225,7 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 	b.People = queue.StoredPeople(r.People)
 	b.Online = r.Online
 	b.Changes = r.Changes
+	b.Unverified = r.Unverified
 	r.restoreAmendments(&b)
 
 	if q.AtLevel(feature.ReviewOfReturnedBookings) {
