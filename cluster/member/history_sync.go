@@ -2,7 +2,9 @@ package member
 
 import (
 	"context"
+	"errors"
 	"log/slog"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -13,7 +15,8 @@ import (
 )
 
 // daySyncer makes sure that this member's disk has an intact file of every sealed day (see
-// history.go). A member lacks files if it was loaded from a snapshot, or if one was damaged.
+// history.go). A member lacks files if it was loaded from a snapshot, or if one was damaged. A member
+// in a public place may instead leave the days to others (history_public.go).
 type daySyncer struct {
 	self      string // this member's ID
 	fsm       *fsm
@@ -21,6 +24,9 @@ type daySyncer struct {
 	directory *peers.Directory
 	interval  time.Duration // between searches for missing days
 	log       *slog.Logger
+
+	keepers  func() []string                             // Member.dayKeepers
+	dropKept func(ctx context.Context, keepers []string) // Member.dropKeptDays
 
 	missing atomic.Int64 // days that the last search could not fetch
 }
@@ -33,6 +39,8 @@ func (m *Member) newDaySyncer() *daySyncer {
 		directory: m.directory,
 		interval:  m.cfg.History,
 		log:       m.cfg.Log,
+		keepers:   m.dayKeepers,
+		dropKept:  m.dropKeptDays,
 	}
 }
 
@@ -43,7 +51,12 @@ func (k *daySyncer) run(ctx context.Context) {
 	nextToCheck := 0
 	for {
 		days := k.fsm.sealedDays()
-		k.fetchMissing(ctx, days)
+		if keepers := k.keepers(); keepers != nil {
+			k.missing.Store(0)
+			k.dropKept(ctx, keepers)
+		} else {
+			k.fetchMissing(ctx, days)
+		}
 
 		if len(days) > 0 && time.Since(lastCheckAt) > recheckInterval {
 			if address := days[nextToCheck%len(days)]; k.blobs.Has(address) {
@@ -65,43 +78,44 @@ func (k *daySyncer) run(ctx context.Context) {
 
 // fetchMissing fetches the days that are not on this disk, and counts those that remain missing.
 func (k *daySyncer) fetchMissing(ctx context.Context, days []manifest.Sum) {
-	missing := 0
-	for _, address := range days {
-		if ctx.Err() != nil || k.blobs.Has(address) {
-			continue
-		}
-		if fetched := k.fetchDay(ctx, address); !fetched {
-			missing++
-		}
-	}
-	k.missing.Store(int64(missing))
-}
-
-// fetchDay asks one member after another for a day's file, and reports whether it got it.
-func (k *daySyncer) fetchDay(ctx context.Context, address manifest.Sum) bool {
+	missing := slices.DeleteFunc(slices.Clone(days), k.blobs.Has)
 	for _, id := range k.directory.RegisteredMembers() {
-		if id == k.self || ctx.Err() != nil {
+		if id == k.self {
 			continue
 		}
 
-		err := k.fetchDayFrom(ctx, id, address)
-		if err == nil {
-			k.log.Info("a sealed day was fetched", "from", id, "blob", address.String())
-			return true
+		for untried := missing; len(untried) > 0 && ctx.Err() == nil; {
+			untried = k.fetchFrom(ctx, id, untried)
 		}
-		k.log.Debug("a sealed day was not fetched", "from", id, "error", err)
+		missing = slices.DeleteFunc(missing, k.blobs.Has)
 	}
-	return false
+	k.missing.Store(int64(len(missing)))
 }
 
-func (k *daySyncer) fetchDayFrom(ctx context.Context, id string, address manifest.Sum) error {
-	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+// fetchFrom asks a member for days over one connection, since years of days may be missing on all
+// members after a rescue. If a day breaks the connection, it returns the days after that day.
+func (k *daySyncer) fetchFrom(ctx context.Context, id string, days []manifest.Sum) (untried []manifest.Sum) {
+	dialCtx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-
-	conn, err := k.directory.Dial(ctx, id, cluster.ProtocolBlob)
+	conn, err := k.directory.Dial(dialCtx, id, cluster.ProtocolBlob)
 	if err != nil {
-		return err
+		k.log.Debug("sealed days were not fetched", "from", id, "error", err)
+		return nil
 	}
 	defer conn.NetConn().Close()
-	return k.blobs.Fetch(ctx, conn, address, blobByteRate)
+
+	for i, address := range days {
+		fetchCtx, cancel := context.WithTimeout(ctx, fetchTimeout)
+		err := k.blobs.Fetch(fetchCtx, conn, address, blobByteRate)
+		cancel()
+
+		switch {
+		case err == nil:
+			k.log.Info("a sealed day was fetched", "from", id, "blob", address.String())
+		case !errors.Is(err, blob.ErrMissing):
+			k.log.Debug("a sealed day was not fetched", "from", id, "error", err)
+			return days[i+1:]
+		}
+	}
+	return nil
 }

@@ -64,6 +64,7 @@ const (
 	LacksMailPassword Lack = "mail_password"
 	LacksSMSToken     Lack = "sms_token"
 	LacksPictures     Lack = "pictures"
+	LacksPastDays     Lack = "past_days"
 )
 
 // NoMajorityError is the cause of a joining.NoMajority refusal.
@@ -410,6 +411,9 @@ func dataOutsideLog(s *office.State) (held []Lack) {
 	}
 	if len(s.Signage.Files()) > 0 {
 		held = append(held, LacksPictures)
+	}
+	if len(s.History.Sealed) > 0 && dayKeepersOf(&s.Machines) != nil {
+		held = append(held, LacksPastDays)
 	}
 	return held
 }

@@ -42,18 +42,20 @@ func (m *Member) services() []service.Service {
 		m.media.Service(),
 		m.backups.Service(),
 		statistics.New(serviceHost{m}, statistics.Config{
-			Days:      m.blobs,
-			Summaries: m.summaries,
-			Interval:  m.cfg.History,
-			IsDiskLow: m.isDiskLow.Load,
-			Log:       m.cfg.Log,
+			Days:       m.blobs,
+			Summaries:  m.summaries,
+			Interval:   m.cfg.History,
+			IsDiskLow:  m.isDiskLow.Load,
+			IsKeeperOn: m.isDayKeeperOn,
+			Log:        m.cfg.Log,
 		}),
 		publicview.New(serviceHost{m}, publicview.Config{
-			Summaries: m.summaries,
-			LacksKey:  m.contacts.Lacks,
-			CanSeal:   m.contacts.CanSeal,
-			Changed:   m.fsm.stream.changed,
-			Applied:   func() uint64 { index, _ := m.fsm.applied(); return index },
+			Summaries:  m.summaries,
+			DayKeepers: m.dayKeepers,
+			LacksKey:   m.contacts.Lacks,
+			CanSeal:    m.contacts.CanSeal,
+			Changed:    m.fsm.stream.changed,
+			Applied:    func() uint64 { index, _ := m.fsm.applied(); return index },
 		}),
 		remotecontrol.New(serviceHost{m}, remotecontrol.Config{Programs: &m.programs, Log: m.cfg.Log}),
 		noticeboard.New(),
@@ -120,6 +122,9 @@ func (m *Member) replication() []service.Service {
 		{
 			Name:  "history",
 			Loops: loops{m.days.run},
+			Questions: questions{
+				aboutDaysHeld: {Roles: machines.Roles(), Answer: m.answerDaysHeld, MembersOnly: true},
+			},
 		},
 	}
 }

@@ -158,6 +158,11 @@ func (e *Eraser) LockFiles() (release func()) {
 	return e.deleteMu.Unlock
 }
 
+// TryLockFiles is like LockFiles, but returns false instead of waiting.
+func (e *Eraser) TryLockFiles() (release func(), isLocked bool) {
+	return e.deleteMu.Unlock, e.deleteMu.TryLock()
+}
+
 // RebuildFiles makes the files without names that the state refers to, from the older files on this disk.
 func (e *Eraser) RebuildFiles() { e.rebuildFiles() }
 

@@ -16,6 +16,9 @@ import (
 type Config struct {
 	Summaries *summary.Store // the summaries of sealed days, from which the usual waits are computed
 
+	// DayKeepers returns the members to which this member leaves the past days, or nil if it has them.
+	DayKeepers func() []string
+
 	Applied func() uint64          // returns the index of the last entry in the state
 	Changed func() <-chan struct{} // returns a channel that is closed at the next entry
 
@@ -32,13 +35,14 @@ func New(host service.Host, cfg Config) service.Service {
 	b := &bookings{Config: cfg, host: host}
 	return service.Service{
 		Name:  "public view",
-		Loops: []func(context.Context){p.makeForecasts},
+		Loops: []func(context.Context){p.makeForecasts, p.borrowUsual},
 		Questions: map[string]service.Question{
 			cluster.AboutPublic:    {Roles: publicRoles, Answer: p.answer},
 			cluster.AboutFreeTimes: {Roles: publicRoles, Answer: b.answerFreeTimes},
 			cluster.AboutBooking:   {Roles: publicRoles, Answer: b.answerBooking},
 			cluster.AboutCode:      {Roles: publicRoles, Answer: newCodes(host).answer},
 			cluster.AboutPhoneCode: {Roles: publicRoles, Answer: phoneCodes{host}.answer},
+			aboutUsual:             {Roles: machines.Roles(), Answer: p.answerUsual, MembersOnly: true},
 		},
 	}
 }

@@ -50,11 +50,12 @@ func start(t *testing.T) *member {
 	t.Cleanup(func() { summaries.Close() })
 	m := &member{Host: servicetest.NewOffice(script.State).Member("boss"), index: 1, bell: make(chan struct{})}
 	m.Run(t, New(m, Config{
-		Summaries: summaries,
-		Applied:   func() uint64 { m.mu.Lock(); defer m.mu.Unlock(); return m.index },
-		Changed:   func() <-chan struct{} { m.mu.Lock(); defer m.mu.Unlock(); return m.bell },
-		LacksKey:  func(string) bool { return m.keysAway },
-		CanSeal:   func(context.Context) bool { return !m.keysAway },
+		DayKeepers: func() []string { return nil },
+		Summaries:  summaries,
+		Applied:    func() uint64 { m.mu.Lock(); defer m.mu.Unlock(); return m.index },
+		Changed:    func() <-chan struct{} { m.mu.Lock(); defer m.mu.Unlock(); return m.bell },
+		LacksKey:   func(string) bool { return m.keysAway },
+		CanSeal:    func(context.Context) bool { return !m.keysAway },
 	}))
 	return m
 }

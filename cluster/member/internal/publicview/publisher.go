@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"okienko/cluster"
@@ -36,6 +37,8 @@ type publisher struct {
 	Config
 	host service.Host
 	due  chan struct{} // asks makeForecasts for one forecast
+
+	borrowed atomic.Pointer[borrowedWaits] // replaces usual; nil if this member has the past days
 
 	// computing is a lock for the fields below it. Its holder may sleep, which under a mutex would
 	// stop the virtual time of tests.
@@ -242,7 +245,12 @@ func (p *publisher) updateSetup() {
 
 	if finishOffice != nil {
 		updateUsual()
-		p.setup.set(basis, public.Setup{Office: finishOffice(), Usual: p.usual.hours, Quiet: p.usual.quiet}, setupLifetime)
+		setup := public.Setup{Office: finishOffice(), Usual: p.usual.hours, Quiet: p.usual.quiet}
+		if borrowed := p.borrowed.Load(); borrowed != nil {
+			setup.Usual = borrowed.Hours
+			setup.Quiet = borrowed.Quiet
+		}
+		p.setup.set(basis, setup, setupLifetime)
 	}
 }
 

@@ -8,6 +8,7 @@ package statistics
 
 import (
 	"context"
+	"encoding/json"
 	"log/slog"
 	"sync"
 	"time"
@@ -21,11 +22,15 @@ import (
 
 // Config is what the service needs besides its host.
 type Config struct {
-	Days      *blob.Store    // the files of sealed days, which the member keeps complete
+	Days      *blob.Store    // the files of sealed days
 	Summaries *summary.Store // the service stores the days' summaries in it
 	Interval  time.Duration  // the time between checks for days without a summary
 	IsDiskLow func() bool    // reports whether disk space is low, which stops the background work
 	Log       *slog.Logger
+
+	// IsKeeperOn reports whether this member has left the past days to another member that is on. It
+	// may be nil.
+	IsKeeperOn func() bool
 }
 
 // archive answers the questions, from the sealed days and from the days that are still in the
@@ -47,12 +52,26 @@ func New(host service.Host, cfg Config) service.Service {
 		Name:  "statistics",
 		Loops: []func(context.Context){a.summaryLoop},
 		Questions: map[string]service.Question{
-			cluster.AboutFigures:    {Roles: figureRoles, Answer: a.answerFigures},
-			cluster.AboutPastDays:   {Roles: figureRoles, Answer: a.answerPastDays},
-			cluster.AboutPastDay:    {Roles: figureRoles, Answer: a.answerPastDay},
-			cluster.AboutTicket:     {Roles: service.Managers, Answer: a.answerTicket},
-			cluster.AboutTrace:      {Roles: service.Managers, Answer: a.answerTrace},
-			cluster.AboutWorkingDay: {Roles: service.Managers, Answer: a.answerWorkingDay},
+			cluster.AboutFigures:    {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerFigures)},
+			cluster.AboutPastDays:   {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerPastDays)},
+			cluster.AboutPastDay:    {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerPastDay)},
+			cluster.AboutTicket:     {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerTicket)},
+			cluster.AboutTrace:      {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerTrace)},
+			cluster.AboutWorkingDay: {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerWorkingDay)},
 		},
+	}
+}
+
+// answerFunc is the type of [service.Question.Answer].
+type answerFunc = func(context.Context, service.Asker, json.RawMessage) (any, error)
+
+// unlessLeftToKeeper wraps a question's handler, so that a member in a public place sends the asker
+// on to a member that has the past days. If none is on, the answer says how many days are missing.
+func (a *archive) unlessLeftToKeeper(answer answerFunc) answerFunc {
+	return func(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
+		if a.IsKeeperOn != nil && a.IsKeeperOn() {
+			return nil, service.ErrRetry
+		}
+		return answer(ctx, from, args)
 	}
 }
