@@ -26,6 +26,8 @@ type Cancel struct {
 
 	ByOffice bool   `json:"by_office,omitempty" level:"17"` // with ByStaff: the office wanted it, not the holder
 	Reason   string `json:"reason,omitempty" level:"17"`    // the office's reason, for the holder to read
+
+	NoMessage bool `json:"no_message,omitempty" level:"20"` // with ByStaff: the holder has asked to get no mail or SMS
 }
 
 // Kind names the command in the log.
@@ -98,6 +100,8 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 		return nil, refusal
 	case c.ByOffice && c.ByStaff == Online: // a resident cannot cancel in the office's name
 		return nil, wrongField("by_office")
+	case c.NoMessage && (c.ByOffice || c.ByStaff == Online): // only a holder who talks to staff knows without a message
+		return nil, wrongField("no_message")
 	case b == nil:
 		return nil, refuse(UnknownBooking)
 	case b.Phase == Cancelled:
@@ -135,12 +139,33 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	b.Changes++
 	b.Trouble = b.troubleAfter(c.ByStaff)
 	b.recordMoveOrCancellation(CancelledMail, c.ByOffice, c.Reason, b.At)
-	s.notifyHolder(b, CancelledMail, c.ByStaff, now)
+	if c.NoMessage {
+		s.dropMessages(b)
+	} else {
+		s.notifyHolder(b, CancelledMail, c.ByStaff, now)
+	}
 	s.dropIdleContact(b)
 
 	events := changedEvents(*b) // before endProposal, which may shift the list that b points into
 	s.endProposal(q, c.Booking, now)
 	return events, nil
+}
+
+// CancellationMessages reports whether staff who cancel b now would cause a mail and an SMS to its
+// holder. Unlike [State.Reaches], it also counts a message that would go out late.
+func (s *State) CancellationMessages(b Booking, now queue.Moment) (mail, sms bool) {
+	if b.Phase != Booked { // an unconfirmed booking is simply erased
+		return false, false
+	}
+	return s.canMailHolder(b), s.canTextHolder(b) && s.RoomForSMS(now, ByStaff, now)
+}
+
+// dropMessages makes sure that nothing more is sent about b. It drops claimed messages too, since
+// they could fail and be tried again.
+func (s *State) dropMessages(b *Booking) {
+	s.dropMail(func(m Mail) bool { return m.Booking == b.ID })
+	b.Texted = false
+	b.Trouble = ""
 }
 
 // erase removes a booking and its messages.

@@ -27,6 +27,7 @@ const (
 	AnywayID   = Prefix + "anyway"
 	WhoID      = Prefix + "who"
 	ReasonID   = Prefix + "reason"
+	SilentID   = Prefix + "no_message"
 	PhoneID    = Prefix + "phone"
 	MailID     = Prefix + "mail"
 	NameID     = Prefix + "name"

@@ -240,8 +240,7 @@ func (e *editor) onEscape() {
 // resetToIdle ends any search or confirmation, and shows the card's fields with none focused.
 func (e *editor) resetToIdle() {
 	e.stage = editing
-	e.change.who = nobody
-	e.change.reason = ""
+	e.change = changeReason{}
 	e.search = serviceSearch{}
 	e.when = timeSearch{}
 	e.accepted = acceptance{}

@@ -18,6 +18,8 @@ import (
 type changeReason struct {
 	who    requester
 	reason string // the office's, as typed; the resident will read it
+
+	wantsNoMessage bool // the resident has asked that no message confirm her cancellation
 }
 
 // requester is who wants a move or a cancellation.

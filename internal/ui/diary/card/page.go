@@ -236,6 +236,8 @@ func (v *view) addCancellation(b booking.Booking) {
 	if mayNotKnow && needsCall {
 		v.Warning(phrase.T("bookingcard.ring_first"))
 		v.addContactText()
+	} else {
+		v.addCancellationMessage(b)
 	}
 
 	v.FooterButton(v.keyButton(BackID, "agenda.back", Escape), page.BackKey)

@@ -168,7 +168,7 @@ func (e *editor) cancel() {
 		return
 	}
 	if e.checkWho() {
-		c := booking.Cancel{Booking: e.id, ByStaff: booking.ByStaff}
+		c := booking.Cancel{Booking: e.id, ByStaff: booking.ByStaff, NoMessage: e.cancelsSilently()}
 		c.ByOffice, c.Reason = e.officeReason()
 		e.send(c)
 	}
