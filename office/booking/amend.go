@@ -14,7 +14,7 @@ import (
 
 // Amend is the command with which staff correct or move a booking. The booking keeps its code. The
 // command is applied entirely or not at all. Each field is the whole new value, so senders begin
-// with [AmendOf].
+// with [AmendOf]. From [feature.StaffConfirmBookings] on, amending an Unconfirmed booking confirms it.
 //
 // The holder is the resident who booked. A "visit" is what the holder sees of a booking: its
 // services, time, length and number of people, but not its desk. (The type visit is unrelated.)
@@ -109,7 +109,7 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		return changedEvents(*b), nil
 	}
 
-	old, refusal := s.upcomingBooking(q, s.booking(c.Booking), now)
+	old, refusal := s.amendableBooking(q, s.booking(c.Booking), now)
 	if refusal != nil {
 		return nil, refusal
 	}
@@ -142,7 +142,10 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 	}
 
 	isSameVisit := b.isSameVisit(&old)
-	if !isSameVisit {
+	switch {
+	case b.Phase == Unconfirmed: // its holder gets one confirmation, with all the corrections
+		s.complete(&b, now)
+	case !isSameVisit:
 		c.notifyOfAmendment(s, &b, old, now)
 	}
 
@@ -174,6 +177,16 @@ func (c Amend) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		s.proposePlacesOf(q, old, waitlistPosition{}, now)
 	}
 	return changedEvents(b), nil
+}
+
+// amendableBooking is like upcomingBooking, but also accepts a booking that waits for its
+// confirmation. Its holder may have mistyped her address, and so can never get the link.
+func (s *State) amendableBooking(q *queue.State, b *Booking, now queue.Moment) (Booking, *queue.Refusal) {
+	isUnconfirmed := b != nil && b.Phase == Unconfirmed && !s.Past(*b, now)
+	if isUnconfirmed && q.AtLevel(feature.StaffConfirmBookings) {
+		return *b, nil
+	}
+	return s.upcomingBooking(q, b, now)
 }
 
 // IsOver reports whether b's holder has checked in or its day has passed. [Amend] can then only

@@ -43,6 +43,7 @@ const (
 	BackID       = Prefix + "back"
 	MoveID       = Prefix + "move"
 	CancelID     = Prefix + "cancel"
+	ConfirmID    = Prefix + "confirm"
 	BookAgainID  = Prefix + "again"
 	EraseID      = Prefix + "erase"
 	PrintID      = Prefix + "print"
@@ -55,9 +56,9 @@ const (
 // stage is what the card shows.
 //
 // A card opens in editing. From there, Cancel leads to cancelling and the Erase button to erasing.
-// Both return to editing, on Escape or when the office has answered. Saving a new appointment or a
-// move leads to readingOut. Escape closes an unchanged card, and Enter or Escape closes it from
-// readingOut.
+// Both return to editing, on Escape or when the office has answered. Saving a new or an unconfirmed
+// appointment, or a move, leads to readingOut. Escape closes an unchanged card, and Enter or Escape
+// closes it from readingOut.
 type stage int
 
 const (

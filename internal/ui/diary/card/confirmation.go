@@ -24,7 +24,7 @@ func (v *view) addConfirmation(b booking.Booking) {
 
 	// The office may confirm a save (base) before the window's copy of the appointment (stored) shows it. Until then b is out
 	// of date, and must not be read out.
-	if v.stored.isMovedFrom(v.base.visit) {
+	if v.stored.isMovedFrom(v.base.visit) || v.isUnconfirmed() {
 		v.SmallPrint(phrase.T("desk.line_running"))
 	} else {
 		v.addCallNote(b)

@@ -17,5 +17,6 @@
 //     which message a cancellation sends, and book_again.go replaces a cancelled appointment.
 //   - save.go sends the commands. Before that, warning.go checks the chosen time, and conflict.go
 //     looks for a colleague's changes.
+//   - unconfirmed.go confirms a booking from the web in its holder's place.
 //   - confirmation.go shows what to tell the resident afterwards.
 package card

@@ -5,6 +5,7 @@ import (
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
+	"okienko/office/feature"
 )
 
 // This file decides which keys work in each state of the card, and what they do. The card's buttons
@@ -88,6 +89,8 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 		why = whyNoContact(b)
 	case k == Print && !e.form.visit.equal(e.base.visit): // the slip would differ from the card
 		why = phrase.T("diary.finish_card")
+	case k == Print && b.Phase == booking.Unconfirmed: // it has no code yet
+		why = phrase.T("agenda.why.unconfirmed")
 	case k == Print && b.Withdrawn: // the office has called that time off
 		why = phrase.T("agenda.advice_displaced")
 	case k == Cancel:
@@ -101,12 +104,11 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 
 // whyReadOnly returns why the appointment cannot be changed, or an empty text if it can.
 func (e *editor) whyReadOnly() phrase.Text {
-	// The phases Unconfirmed, Cancelled and Arrived cannot be changed, and neither can the past.
 	switch b := e.booking(); {
 	case e.isNew: // nothing is saved yet, so everything can be changed
 	case b.ID == "": // the office no longer has the appointment
 		return phrase.T("bookingcard.gone")
-	case b.Phase == booking.Unconfirmed:
+	case b.Phase == booking.Unconfirmed && !e.s.AtLevel(feature.StaffConfirmBookings):
 		return phrase.T("agenda.why.unconfirmed")
 	case b.Phase == booking.Cancelled:
 		return phrase.T("agenda.why.cancelled")
@@ -120,7 +122,7 @@ func (e *editor) whyReadOnly() phrase.Text {
 	return phrase.Text{}
 }
 
-// whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled.
+// whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled at any feature level.
 func (e *editor) whyNotCancel() phrase.Text {
 	if e.booking().Phase == booking.Unconfirmed {
 		return phrase.Text{}

@@ -105,6 +105,8 @@ func (v *view) addState(b booking.Booking) {
 	needsAdvice := hasLostSlot && !isTold
 	switch {
 	case isToRing: // addCallNote has said what to do
+	case v.isUnconfirmed() && why.Empty():
+		v.addConfirmOffer(b)
 	case needsAdvice && session.IsUnreachable(b): // if it were moved, its holder would still come at the old time
 		v.Warning(phrase.T("agenda.advice_unreachable"))
 	case needsAdvice && why.Empty(): // the clerk can move it herself
@@ -197,6 +199,8 @@ func (v *view) addButtons() {
 		label = "agenda.onward" // Enter only goes on to another field
 	case v.isNew:
 		label = "desk.do.book"
+	case v.isUnconfirmed():
+		label = "bookingcard.save_and_confirm"
 	case v.form.at != v.base.at:
 		label = "desk.do.rebook"
 	}

@@ -36,6 +36,7 @@ type attempt struct {
 	isSealing bool   // its contact is being encrypted, so it has yet to be sent
 	isMove    bool
 	isErasure bool
+	givesCode bool // it books a new appointment, or confirms an unconfirmed one
 }
 
 // newTag returns a tag that no earlier card of the same appointment has used.
@@ -66,14 +67,18 @@ func (e *editor) checkForm() bool {
 	return e.checkSlot()
 }
 
-// save checks the form and sends it. Commands are written to disk, so none may hold a readable contact. A changed contact
-// first goes to be sealed (encrypted), and onSealed then sends the command.
+// save submits the form, unless nothing has changed.
 func (e *editor) save() {
 	if !e.isNew && !e.HasChanges() && !e.search.isTyped {
 		e.resetToIdle()
 		return
 	}
+	e.submit()
+}
 
+// submit checks the form and sends it. Commands are written to disk, so none may hold a readable contact. A changed contact
+// first goes to be sealed (encrypted), and onSealed then sends the command.
+func (e *editor) submit() {
 	if !e.checkForm() {
 		return
 	}
@@ -179,7 +184,8 @@ func (e *editor) begin(t attempt) (tag string) {
 	t.tag = e.newTag()
 	t.form = e.form
 	t.key = e.box.key
-	t.isMove = !e.isNew && e.form.isMovedFrom(e.base.visit)
+	t.givesCode = e.isNew || e.isUnconfirmed()
+	t.isMove = !t.givesCode && e.form.isMovedFrom(e.base.visit)
 	t.isErasure = e.stage == erasing
 	e.sent.attempts = append(slices.Clip(e.sent.attempts), t)
 	e.sent.awaited = t.tag
@@ -298,7 +304,7 @@ func (e *editor) finishAppliedAttempt(b booking.Booking) {
 	// The new appointment exists, but matches no attempt. So one of them has booked it, and
 	// somebody has changed it since.
 	if e.isNew {
-		e.finish(attempt{form: e.form})
+		e.finish(attempt{form: e.form, givesCode: true})
 	}
 }
 
@@ -372,7 +378,7 @@ func (e *editor) finish(t attempt) {
 		return
 	}
 	e.resetToIdle()
-	if wasNew || t.isMove {
+	if t.givesCode || t.isMove {
 		e.stage = readingOut
 	} else {
 		e.line = page.StatusLine{Text: phrase.T("bookingcard.saved")}
