@@ -31,6 +31,7 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
+	"okienko/internal/sys/power"
 	"okienko/internal/toolkit/application"
 	"okienko/internal/toolkit/filmpane"
 	"okienko/internal/toolkit/fullscreen"
@@ -187,6 +188,7 @@ func run(a fyne.App, s *appshell.Shell, placer *fullscreen.Manager) {
 	placer.Run(ctx, w)
 	if !placer.IsWindowed() {
 		pendingWork.Go(func() { switchPanel(ctx, h.power, placer.Monitors, h.log) })
+		go power.Hold(ctx, "This computer is a screen of the office.", h.log) // it may have no member that does so
 	}
 	defer placer.Release()
 

@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"okienko/apps/member/power"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
@@ -23,6 +22,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/clock"
 	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/power"
 	"okienko/internal/sys/version"
 	"okienko/office/plan"
 )

@@ -62,6 +62,7 @@ func placeScenes() map[string]flow.Model {
 		"accounts-read": window(open, health()),
 		"add-editor":    window(town(), health(), press("add"), choose("role", 5)),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
+		"add-info":      window(town(), health(), press("add"), choose("role", 2), choose("purpose", 1)),
 		"roll-displays": window(town(), health(), press("roll_out"), choose("role", 2), choose("stands", 1)),
 		"place-alarms":  window(unsaid, held, pick("m-3")),
 		"stands":        window(unsaid, health(), pick("m-3"), press("stands")),

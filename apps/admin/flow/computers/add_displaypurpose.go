@@ -34,6 +34,6 @@ func (pb *pageBuilder) purposeChoice() {
 	}
 
 	name := func(p machines.DisplayPurpose) phrase.Text { return phrase.T("screens.purpose." + string(p)) }
-	options := builder.OneOf(pb.invite.purpose, builder.Setter(&pb.invite.purpose), name, machines.ForQueue, machines.ForInformation)
+	options := builder.OneOf(pb.invite.purpose, pb.invite.setPurpose, name, machines.ForQueue, machines.ForInformation)
 	pb.Choice(purposeID, "screens.field_purpose", options)
 }

@@ -41,8 +41,39 @@ func TestADisplayGetsNoCodeWithoutAPurpose(t *testing.T) {
 
 	w.tell(choosesInformation)
 	w.press(nextID)
-	if got := w.last().(Invite); got.Purpose != machines.ForInformation || got.Location != machines.PublicPlace {
-		t.Errorf("got %+v, want an information screen in a public place", got)
+	if got := w.last().(Invite); got.Purpose != machines.ForInformation || got.StoresData || got.StaysOn {
+		t.Errorf("got %+v, want an information screen that stores nothing", got)
+	}
+}
+
+func TestAnInformationScreenStoresDataOnlyIfTheManagerSaysSo(t *testing.T) {
+	choosesKiosk := page.Chose{ID: roleID, Option: slices.Index(machines.Roles(), machines.Kiosk)}
+	for name, c := range map[string]struct {
+		input  []any
+		stores bool
+	}{
+		"by default":               {[]any{choosesInformation}, false},
+		"after the other purpose":  {[]any{choosesQueue, choosesInformation}, false},
+		"as the third computer":    {[]any{choosesInformation, page.Pressed{ID: powerID}}, true},
+		"after her own answer":     {[]any{page.Chose{ID: powerID, Option: 0}, choosesInformation}, true},
+		"changed to show the hall": {[]any{choosesInformation, choosesQueue}, true},
+		"changed to a kiosk":       {[]any{choosesInformation, choosesKiosk}, true},
+	} {
+		byCode := addingDisplay(t, feature.DisplayPurpose)
+		byCode.tell(c.input...)
+		byCode.press(nextID)
+
+		byFile := addingDisplay(t, feature.DisplayPurpose)
+		byFile.m.show(rollingOut)
+		byFile.tell(c.input...)
+		byFile.write("places", "2")
+		byFile.press(nextID)
+
+		for _, got := range []Invite{byCode.last().(Invite), byFile.last().(SaveAnswerFile).Invite} {
+			if got.StoresData != c.stores || got.StaysOn != c.stores || got.Location == machines.StaffRoom {
+				t.Errorf("%s: got %+v, want it in public, and to store data: %t", name, got, c.stores)
+			}
+		}
 	}
 }
 

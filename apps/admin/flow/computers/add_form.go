@@ -37,7 +37,11 @@ type invite struct {
 	isDecided   bool          // the manager has admitted that machine
 }
 
-const roleID = "role"
+// The questions of the form.
+const (
+	roleID  = "role"
+	powerID = "power"
+)
 
 // staysOnByDefault is the set of roles whose machines stay switched on in most offices.
 var staysOnByDefault = map[machines.Role]bool{machines.Kiosk: true, machines.Hall: true, machines.Admin: true}
@@ -46,14 +50,28 @@ var staysOnByDefault = map[machines.Role]bool{machines.Kiosk: true, machines.Hal
 // corrected by removing the machine.
 func newInvite() invite { return invite{staysOn: true} }
 
-// setRole sets the role, and proposes whether the machine stays on. The manager's own answer takes
-// precedence, except for the two roles for which the form does not ask.
 func (i *invite) setRole(r machines.Role) {
 	i.role = r
-	i.staysOn = staysOnByDefault[r]
-	if i.staysOnAnswer != nil && r != machines.Web && r != machines.Editor {
+	i.proposeStaysOn()
+}
+
+func (i *invite) setPurpose(p machines.DisplayPurpose) {
+	i.purpose = p
+	i.proposeStaysOn()
+}
+
+// proposeStaysOn proposes whether the machine stays on, and so stores the office's data. An
+// information screen does not, because it often hangs unwatched in another building. The manager's
+// own answer takes precedence, except for the roles for which the form does not ask.
+func (i *invite) proposeStaysOn() {
+	i.staysOn = staysOnByDefault[i.role] && !i.isForInformation()
+	if i.staysOnAnswer != nil && !i.role.Confined() {
 		i.staysOn = *i.staysOnAnswer
 	}
+}
+
+func (i invite) isForInformation() bool {
+	return i.role == machines.Hall && i.purpose == machines.ForInformation
 }
 
 func (i *invite) answerStaysOn(yes bool) {
@@ -135,7 +153,18 @@ func (pb *pageBuilder) roleChoices() {
 		pb.SmallPrint(phrase.T("screens.invite_how"))
 	}
 
-	pb.Choice("power", "admin.field_power", []builder.Option{
+	// Most information screens are on day and night, so a true answer about power would make them members.
+	if pb.invite.isForInformation() {
+		pb.Checkbox(powerID, "screens.field_stores", pb.invite.staysOn, pb.invite.answerStaysOn).Hint = phrase.T("screens.stores_hint")
+	} else {
+		pb.powerChoice()
+	}
+	pb.locationChoice()
+}
+
+// powerChoice asks whether the computer stays on, and says what follows from the answer.
+func (pb *pageBuilder) powerChoice() {
+	pb.Choice(powerID, "admin.field_power", []builder.Option{
 		{Label: phrase.T("admin.power_always"), On: pb.invite.staysOn, Choose: func() { pb.invite.answerStaysOn(true) }},
 		{Label: phrase.T("admin.power_sometimes"), On: !pb.invite.staysOn, Choose: func() { pb.invite.answerStaysOn(false) }},
 	})
@@ -149,8 +178,6 @@ func (pb *pageBuilder) roleChoices() {
 	default:
 		pb.SmallPrint(phrase.T("admin.invite_guest"))
 	}
-
-	pb.locationChoice()
 }
 
 // postSelect asks at which post the computer will serve, if there are several. A post is one of the

@@ -1,4 +1,4 @@
-// Package power keeps a member's computer from falling asleep, and reports whether it uses Windows'
+// Package power keeps a computer from falling asleep, and reports whether it uses Windows'
 // Fast Startup.
 package power
 
