@@ -97,6 +97,8 @@ func (c *installedComputer) changeMachine(ctx context.Context, call *accounts.Ca
 		return finishFounding(folder, order.Key)
 	case order.Action == accounts.Resume:
 		return resumeFounding(folder, call)
+	case order.Action == accounts.Erase:
+		return c.eraseMachine(ctx, m, order)
 	case !mayReplaceMachine(ctx, m, order):
 		return alreadyJoinedFault(m)
 	case order.Action == accounts.Move:

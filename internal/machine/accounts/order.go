@@ -20,6 +20,8 @@ const (
 	Move   = "move"   // take over the account's machine
 	Settle = "settle" // reply once no Move whose sender has gone can still succeed
 
+	Erase = "erase" // erase the data of a machine that its office has removed
+
 	ListBackups = "list-backups" // return the paths of the machine's own backups
 	ReadBackup  = "read-backup"  // send one of those backups
 

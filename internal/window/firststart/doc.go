@@ -11,7 +11,8 @@
 //     interrupted creation.
 //   - restore_*.go finds backups and restores one, and recoverykey.go admits a computer by the
 //     recovery key.
-//   - rejoin.go and stopped_copy.go let a computer that has lost its office join again.
+//   - rejoin.go and stopped_copy.go let a computer that has lost its office join again, and
+//     erase.go erases the data of one that was removed.
 //   - devicesetup.go lets a kiosk be set up while it waits to be admitted.
 //   - preferences.go passes the chosen language and contrast on, and restart_*.go starts the
 //     program anew.

@@ -210,11 +210,15 @@ func (s *wizard) flowConfig() flow.Config {
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
 	c.Stopped = appshell.CopyIsStopped(s.machine)
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
+	c.Erased = joining.Folder(s.machine.Identity).Erased()
+	papers, _ := joining.Folder(s.machine.Identity).Papers() // a new computer has none
+	c.WasMember = papers.Keeps
 	if service, serves := s.service(); serves {
 		status, _ := service.ReadMachine()
 		c.Belongs = c.Belongs || status.HasData // the system service has an office's data
 		c.Removed = c.Removed || status.Removed
 		c.StartsOver = c.StartsOver || status.StartsOver
+		c.WasMember = c.WasMember || status.Papers.Keeps
 	}
 
 	if s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "") {
@@ -271,6 +275,8 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.runTask(func(ctx context.Context) { s.openBackup(ctx, i) })
 	case flow.Restore:
 		s.runTask(func(ctx context.Context) { s.restore(ctx, i) })
+	case flow.Erase:
+		s.runTask(func(ctx context.Context) { s.loop.Send(s.eraseData(ctx)) })
 	case flow.Cancel:
 		s.cancel()
 	case flow.Finish:

@@ -20,11 +20,11 @@ var translators = map[string][]string{
 
 // unreachable lists, by executor, the intents that its flow has but never returns there.
 var unreachable = map[string][]string{
-	// updateLost leaves before the pages that found an office, use its key or resume a copy, and asks no kiosk's questions.
+	// updateLost leaves before the pages that found an office, use its key or resume a copy, and neither erases nor asks a kiosk's questions.
 	"internal/window/firststart/rejoin.go": {
 		"internal/window/firststart/flow.CreateOffice", "internal/window/firststart/flow.Finish", "internal/window/firststart/flow.Admit",
 		"internal/window/firststart/flow.ResumeCopy", "internal/window/firststart/flow.ForDevice", "internal/ui/keycopy.Save", "internal/ui/keycopy.Print",
-		"internal/ui/keycopy.ListPrinters", "internal/ui/keycopy.Withdraw",
+		"internal/ui/keycopy.ListPrinters", "internal/ui/keycopy.Withdraw", "internal/window/firststart/flow.Erase",
 		"internal/ui/keycopy.Delete", "internal/window/firststart/flow.SaveDeviceSettings", "internal/window/firststart/flow.DiscardDeviceSettings",
 	},
 	// Only updateLost returns it.

@@ -25,6 +25,7 @@ func (pb *pageBuilder) removePage() {
 	pb.Heading(phrase.T("admin.remove_lead"))
 	pb.Body(phrase.T("admin.remove_effect"))
 	pb.Add(pb.noUndoNote(machine))
+	pb.Add(pb.diskNote(machine))
 
 	losses := slices.Concat(
 		pb.onlyCopyNote(machine),

@@ -123,8 +123,9 @@ func (pb *pageBuilder) replacedPage() {
 	}))
 }
 
-// unplugAdvice says whether a computer that has been replaced can be unplugged.
+// unplugAdvice says whether a computer that has been replaced can be unplugged, and what it still holds.
 func (f fleet) unplugAdvice(old machines.ID) []page.Block {
+	removed := slices.IndexFunc(f.office.machines, func(machine machines.Machine) bool { return machine.ID == old && !machine.Belongs() })
 	switch {
 	case f.isBeingReplaced(old):
 		text := phrase.T("computers.replace_welcome")
@@ -132,8 +133,11 @@ func (f fleet) unplugAdvice(old machines.ID) []page.Block {
 			text = phrase.T("copies.replacing")
 		}
 		return append([]page.Block{{Kind: page.Body, Text: text}}, f.leaveOnNote(old)...)
-	case slices.ContainsFunc(f.office.machines, func(machine machines.Machine) bool { return machine.ID == old && !machine.Belongs() }):
-		return []page.Block{{Kind: page.Note, ID: "unplug", Glyph: "check", Text: phrase.T("computers.replace_done")}}
+	case removed >= 0:
+		return []page.Block{
+			{Kind: page.Note, ID: "unplug", Glyph: "check", Text: phrase.T("computers.replace_done")},
+			f.diskNote(f.office.machines[removed]),
+		}
 	}
 	return nil
 }

@@ -63,8 +63,8 @@ func TestAComputerIsReplaced(t *testing.T) {
 
 	s.Machines[1].Revoked, s.Replacements = noon, nil
 	w.hear(s)
-	if advice() != "computers.replace_done" {
-		t.Errorf("after the removal: got %s last, want computers.replace_done", advice())
+	if b, _ := w.page().Block("unplug"); b.Text.Key != "computers.replace_done" {
+		t.Errorf("after the removal: got %q, want computers.replace_done", b.Text.Key)
 	}
 }
 

@@ -39,6 +39,7 @@ func (m Model) enterCodePage() page.Page {
 	if m.cfg.Damaged {
 		buttons = slices.Insert(buttons, 1, page.Button(restoreRowID, phrase.T("welcome.way_restore"), "document"))
 	}
+	buttons = slices.Insert(buttons, 1, m.eraseButtons()...)
 
 	form := append(m.removedNotice(), []page.Block{
 		{Kind: page.Lead, Text: phrase.T("welcome.code_lead")},
@@ -103,6 +104,8 @@ func (m Model) onEnterCode(id string) (Model, []Intent) {
 	switch {
 	case id == restoreRowID && m.cfg.Damaged:
 		return m.goTo(stepChooseBackup), []Intent{FindBackups{}}
+	case id == eraseID && m.cfg.mayErase():
+		return m.goTo(stepConfirmErase), nil
 	case id == backID && m.cfg.facesResidents():
 		return m.goTo(stepClosed), nil
 	case id == backID:
@@ -241,6 +244,9 @@ func (m Model) failedPage() page.Page {
 	}
 	if m.returnTo == stepNameOffice || m.returnTo == stepConfirmKey {
 		p.Left[0].Text = phrase.T("welcome.not_founded")
+	}
+	if m.returnTo == stepConfirmErase {
+		p.Left[0].Text = phrase.T("erasing.failed")
 	}
 	if m.failedOnOtherData() {
 		aside := page.Button(setAsideID, phrase.T("welcome.do_set_aside"), "warning")

@@ -24,6 +24,8 @@ type Config struct {
 	Random    int      // selects the key groups to retype
 
 	StartsOver bool // with Removed: the manager has given that office up
+	WasMember  bool // with Removed: the machine stored the office's log
+	Erased     bool // with Removed: its data has been erased
 
 	Contrast contrast.Choice // of the window that the pages cover
 
@@ -237,6 +239,9 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		return m.onBackupSummary(msg), nil
 	case Admitted, NoMajority, NeedsUpgrade:
 		return m.onAdmitResult(msg), nil
+	case Erased:
+		m.cfg.Erased = true
+		m = m.goTo(stepEnterCode)
 	case Restored:
 		return m.onRestored(), nil
 	case Failed:
@@ -264,7 +269,7 @@ func (m Model) isAwaitingInput() bool {
 // isBusy reports whether an operation is in progress.
 func (m Model) isBusy() bool {
 	switch m.step {
-	case stepJoining, stepCompareDigits, stepDeviceQuestions, stepAdmitting, stepFounding, stepFinishing, stepReadingBackup, stepRestoring:
+	case stepJoining, stepCompareDigits, stepDeviceQuestions, stepAdmitting, stepFounding, stepFinishing, stepReadingBackup, stepRestoring, stepErasing:
 		return true
 	}
 	return false
@@ -348,6 +353,7 @@ var buttonHandlers = map[step]func(Model, string) (Model, []Intent){
 	stepSilentMembers:    Model.onSilentMembers,
 	stepTrialRestore:     Model.onTrialRestore,
 	stepStoppedCopy:      Model.onStoppedCopy,
+	stepConfirmErase:     Model.onConfirmErase,
 }
 
 // pageBuilders holds the function that builds each page.
@@ -377,6 +383,8 @@ var pageBuilders = map[step]func(Model) page.Page{
 	stepSilentMembers:    Model.silentMembersPage,
 	stepTrialRestore:     Model.trialRestorePage,
 	stepStoppedCopy:      Model.stoppedCopyPage,
+	stepConfirmErase:     Model.confirmErasePage,
+	stepErasing:          Model.erasingPage,
 }
 
 // Page describes what the window shows now.

@@ -52,6 +52,7 @@ func (m Model) startPage() page.Page {
 		p.Top = []page.Block{{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.belongs")}}
 	}
 	p.Top = append(p.Top, m.removedNotice()...)
+	p.Buttons = m.eraseButtons()
 	if m.answerFile.File != "" {
 		p.Top = append(p.Top,
 			page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.answers_failed", "File", m.answerFile.File)},
@@ -80,7 +81,7 @@ func (m Model) removedNotice() []page.Block {
 	}
 	return []page.Block{
 		{Kind: page.Note, Severity: page.Alarm, Text: phrase.T("trouble.removed")},
-		{Kind: page.Body, Text: phrase.T("welcome.set_aside_effect")},
+		{Kind: page.Body, Text: m.cfg.holdings()},
 	}
 }
 
@@ -105,8 +106,12 @@ func (m Model) onPicked(p page.Picked) (Model, []Intent) {
 	return m, nil
 }
 
-// onStart does nothing: the first page has no buttons of its own.
-func (m Model) onStart(string) (Model, []Intent) { return m, nil }
+func (m Model) onStart(id string) (Model, []Intent) {
+	if id == eraseID && m.cfg.mayErase() {
+		return m.goTo(stepConfirmErase), nil
+	}
+	return m, nil
+}
 
 // onDiscovered records the discovered offices. The first is selected unless the current selection is still
 // listed.
