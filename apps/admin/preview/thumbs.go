@@ -71,9 +71,11 @@ func (t *ThumbRenderer) Draw(ctx context.Context, s content.ThumbSpec) (drawn co
 	return drawn
 }
 
-// drawThumb draws a plain picture, or the first slide of an item or a sample.
+// drawThumb draws a plain picture, a slide, or the first slide of an item or a sample.
 func drawThumb(spec content.ThumbSpec, load loader) (image.Image, error) {
 	switch {
+	case spec.Slide != nil:
+		return drawSmall(*spec.Slide, spec, load)
 	case spec.Sample != "":
 		spec.Item.Draft, spec.Now, load = sample(spec.Sample, cmp.Or(spec.Plan, &plan.Plan{}), spec.Now, spec.Zone, load)
 	case spec.Item.Post() == nil:
@@ -85,13 +87,15 @@ func drawThumb(spec content.ThumbSpec, load loader) (image.Image, error) {
 		state.Sources = []signage.Source{spec.Source}
 	}
 	first := state.Slides(spec.Item, signage.Query{Screen: spec.Screen, At: spec.Now, Zone: spec.Zone, Pager: slide.Pages})[0]
+	return drawSmall(first, spec, load)
+}
 
-	// The content was divided into slides for the real screen. Shrink the screen only now, to draw
-	// the first slide small.
+// drawSmall draws a slide that was made for the real screen, on a smaller copy of that screen.
+func drawSmall(shown signage.Slide, spec content.ThumbSpec, load loader) (image.Image, error) {
 	panel := &spec.Screen.Panel
 	if longer := max(panel.Width, panel.Height); longer > thumbLayoutSide {
 		panel.Width, panel.Height = panel.Width*thumbLayoutSide/longer, panel.Height*thumbLayoutSide/longer
-		first.TypeSize *= thumbLayoutSide / float64(longer)
+		shown.TypeSize *= thumbLayoutSide / float64(longer)
 	}
-	return slide.Draw(first, slide.Params{Days: spec.Days, Screen: spec.Screen, Zone: spec.Zone, Now: spec.Now, Picture: load})
+	return slide.Draw(shown, slide.Params{Days: spec.Days, Screen: spec.Screen, Zone: spec.Zone, Now: spec.Now, Picture: load})
 }

@@ -11,6 +11,7 @@ type ThumbSize int
 const (
 	RegularThumbs ThumbSize = iota
 	SmallThumbs
+	PageThumbs // as large as their number allows, in the proportions of the first Image, which must be set
 )
 
 // Moved reports that a row of a Movable block was dragged, or moved with Ctrl and an arrow.

@@ -68,7 +68,7 @@ func TestTheApproversPreviewOpensOnThePictureThatAwaitsHer(t *testing.T) {
 	w.SignIn(contenttest.Approver)
 	equal(t, "the preview", previewed(), w.Item("Objazd").Draft.Content.Files()[1:])
 	equal(t, "returning", w.HasControl("return"), true)
-	w.Pick("slide", rowsIn(w, "slide")[0].ID)
+	w.Pick("pages", "0")
 	equal(t, "pictures on the page she chose", len(previewed()), 0)
 }
 

@@ -57,7 +57,7 @@ func TestACancelledDayIsUndoneOrRestored(t *testing.T) {
 	w.Press("call_off", "one_day", "mark", "reinstate", "mark")
 	equal(t, "restored", foyerAnnounces(w), "Joga")
 
-	w.Press("undo")
+	w.Press("undo", "undo_publish")
 	equal(t, "restoring undone", foyerAnnounces(w), "-Joga")
 	w.Advance(day)
 	equal(t, "the next day", foyerAnnounces(w), "Joga")

@@ -75,6 +75,8 @@ func TestTheSentenceComesAndGoesWithEveryMark(t *testing.T) {
 	w.Press("mark")
 	equal(t, "restored", []string{remarkedOn(w, "foyer"), foyerAnnounces(w)}, []string{"", nothingCancelled})
 	w.Press("undo")
+	equal(t, "the sentence in the preview", enlargedPage(w).Remark, refunds)
+	w.Press("next_edition", "next_edition", "undo_publish")
 	equal(t, "cancelled again", remarkedOn(w, "foyer"), all)
 }
 

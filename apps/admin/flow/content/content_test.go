@@ -248,6 +248,9 @@ func TestSubmitReturnApprove(t *testing.T) {
 	for _, step := range [][2]string{{"withdraw", ""}, {"hang_again", "Ceramika"}, {"delete", ""}, {"revert", "Ceramika"}} {
 		w.Pick("items", "Ceramika")
 		w.Press(step[0])
+		if step[0] == "revert" {
+			w.Press("undo_publish")
+		}
 		equal(t, step[0], w.ShownTitle("foyer"), step[1])
 	}
 }

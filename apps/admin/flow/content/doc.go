@@ -26,7 +26,8 @@
 //     tables and pictures, and source.go chooses its outside source.
 //   - time_*.go set when an event takes place and when an item is shown.
 //   - import*.go bring in files, and paste*.go interpret the clipboard.
-//   - check*.go compare an item's text with its dates and translations before it is published.
+//   - check*.go compare an item's text with its dates and translations before it is published,
+//     and look for PESEL numbers.
 //   - publish*.go and approval*.go save, publish and approve items.
 //   - cancel*.go mark events as cancelled, and closure_*.go enter an announced closure in the
 //     calendar.

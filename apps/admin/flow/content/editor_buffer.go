@@ -25,6 +25,7 @@ type EditBuffer struct {
 	file          tableFile            // where its table came from
 	pasted        *proposal            // what was made of the last pasted text
 	pastedCells   table.Workbook       // what pasted was read from, if it was cells
+	mailCut       *mailCut             // the last paste into a field that has left out a mail's lines
 	checks        checkState
 	removal       *removal // undoes the removal of a row, until the next change
 	Position

@@ -62,6 +62,7 @@ func (pb *editorPages) editPage() {
 	pb.conflictNote()
 	pb.postersQuestion()
 	pb.proposalNote()
+	pb.fields.mailCutNote()
 	// The note offers to undo the last import, which must not bring back an erased picture.
 	if last := &pb.importer.currentImport.last; !pb.unsaved.hasErasedFile(last.before) {
 		last.note(pb.Builder, w, pb.editor.markChanged)

@@ -69,9 +69,11 @@ func (pb *formFields) field(id, value string, set func(text string) (problem phr
 			pb.editor.buffer.showOwnTitle()
 		}
 
-		// Pasted text is cleaned: contacts lose their tabs, the main text has its links and
-		// hashtags tidied, and the listed fields lose their emoji.
-		t.Text = plaintext.Unstyled(t.Text)
+		// Pasted text is cleaned: a mail's lines are left out, contacts lose their tabs, the main
+		// text has its links and hashtags tidied, and the listed fields lose their emoji.
+		whole := plaintext.Unstyled(t.Text)
+		var isCut bool
+		t.Text, isCut = pb.editor.buffer.cutMailLines(b.Value, whole)
 		switch {
 		case id == contactLines:
 			t.Text = withoutTabs(t.Text)
@@ -83,6 +85,9 @@ func (pb *formFields) field(id, value string, set func(text string) (problem phr
 
 		problem := set(tidyLines(t.Text))
 		pb.editor.buffer.Typed[id] = TypedText{t.Text, problem, pb.editor.buffer.Position}
+		if isCut {
+			pb.editor.recordMailCut(id, whole)
+		}
 		pb.route.editedField = id
 		pb.editor.markChanged()
 	})

@@ -262,8 +262,8 @@ func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
 	if pb.approval.isUpForDecision(item) {
 		all = append(all, pb.withdrawal(item)...) // other items have it among their buttons
 	}
-	if canRevert(item) {
-		all = append(all, pb.command("revert", item, signage.UndoItem{Ref: ref})...)
+	if canRevert(item) && pb.office.env.Forbids(signage.UndoItem{Ref: ref}) == nil {
+		all = append(all, pb.button("revert", func() { pb.sender.revert(item) }))
 	}
 	if item.Phase != signage.Deleted {
 		all = append(all, pb.command("delete", item, signage.DeleteItem{Ref: ref})...)

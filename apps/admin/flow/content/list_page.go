@@ -229,7 +229,11 @@ func (sv *saver) undoLast() func() {
 	}
 	if done := sv.list.undo.cancellation; done != nil {
 		if c, ok := sv.office.announced.UndoCommand(*done); ok {
-			return func() { sv.sender.send(c, signage.Ref{}, phrase.T("calloff.undone")) }
+			prompt := undoPrompt{command: c, done: phrase.T("calloff.undone")}
+			for _, target := range c.Items {
+				prompt.changed = append(prompt.changed, target.Ref)
+			}
+			return func() { sv.sender.undoOrAsk(prompt) }
 		}
 		return nil
 	}
@@ -247,7 +251,7 @@ func (sv *saver) undoLast() func() {
 	if !isUnchanged || !canRevert(item) || sv.office.env.Forbids(c) != nil {
 		return nil
 	}
-	return func() { sv.sender.send(c, c.Ref, sv.office.doneText("revert", item.Post())) }
+	return func() { sv.sender.revert(item) }
 }
 
 // canRevert reports whether undo would change an item. It would not change a new draft, or an item

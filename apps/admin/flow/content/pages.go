@@ -26,7 +26,7 @@ type pages struct {
 
 // pages connects each builder with the parts that it uses and with the page under construction.
 func (ps *parts) pages(pb *pageBuilder) (p pages) {
-	p.pane = &previewPane{pageBuilder: pb, office: ps.office, route: ps.route, preview: ps.preview}
+	p.pane = &previewPane{pageBuilder: pb, office: ps.office, route: ps.route, preview: ps.preview, thumbs: ps.thumbs}
 	p.fields = &formFields{pageBuilder: pb, office: ps.office, route: ps.route, editor: ps.editor, importer: ps.importer}
 	p.files = &fileControls{
 		pageBuilder: pb, office: ps.office, out: ps.out, route: ps.route,
@@ -91,6 +91,7 @@ func (ps *parts) buildPage() *pageBuilder {
 		pageTranslations: pages.form.translationsPage,
 		pageEnd:          pages.form.endPage,
 		pageEarlier:      pages.items.earlierPage,
+		pageUndo:         pages.items.undoPage,
 		pageCancel:       pages.items.cancelPage,
 		pageNewDate:      pages.form.newDatePage,
 		pageWeb:          pages.items.webPage,
@@ -116,6 +117,8 @@ func (ps *parts) title(p pageID) phrase.Text {
 		return kindName(ps.editor.buffer.Post.Content.Kind)
 	case pageCancel:
 		return ps.list.cancelForm.Label()
+	case pageUndo:
+		return phrase.T("editor.do.revert")
 	case pageNewDate:
 		return phrase.T("calloff.new_date")
 	case pageEnd:

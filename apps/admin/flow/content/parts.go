@@ -69,7 +69,8 @@ func (m *Model) parts() *parts {
 		monitor: ps.monitor, list: ps.list, sender: ps.sender, preview: ps.preview,
 	}
 	ps.thumbs = &thumbnailer{
-		thumbs: &m.thumbs, office: ps.office, out: ps.out, unsaved: ps.unsaved, editor: ps.editor, playlist: ps.playlist,
+		thumbs: &m.thumbs, office: ps.office, out: ps.out, unsaved: ps.unsaved, editor: ps.editor,
+		preview: ps.preview, playlist: ps.playlist,
 	}
 	return ps
 }
@@ -133,6 +134,8 @@ func (ps *parts) isPromptOutdated() bool {
 		return !ps.saver.newDate.IsNeeded(ps.office.announced) && !ps.route.nav.Busy()
 	case pageEarlier:
 		return ps.sender.isCorrectionOutdated()
+	case pageUndo:
+		return ps.sender.isUndoOutdated()
 	}
 	return false
 }

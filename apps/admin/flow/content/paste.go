@@ -64,6 +64,10 @@ func (im *importer) onPasted(p Pasted) {
 	filled := takeOut(&im.filled)
 	isAwaited := takeOut(&im.route.isPasting)
 
+	if _, isMail := withoutMailLines(p.Cells); isMail { // a mail's headers have tabs too
+		p.Cells, p.Text = "", p.Cells
+	}
+
 	switch {
 	case !isAwaited: // another page has opened meanwhile
 	case filled.id != "": // askForLines has asked
@@ -78,7 +82,8 @@ func (im *importer) onPasted(p Pasted) {
 	case p.Cells != "" && im.editor.buffer.Post.Content.Kind == signage.Contacts:
 		im.pasteContacts(p.Cells)
 	case im.editor.listBox().takes(p):
-		im.editor.listBox().paste(p)
+		im.editor.buffer.Tab = contentTab
+		im.editor.pasteRows(cmp.Or(p.Cells, p.Text))
 		im.preview.showTab(contentTab)
 		im.editor.markChanged()
 	default:

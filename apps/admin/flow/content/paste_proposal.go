@@ -22,8 +22,9 @@ import (
 // proposal is what was made of a pasted text, and what else is offered. Copies of the buffer share
 // it, so it is replaced and never modified.
 type proposal struct {
-	pasted  string // tidied
-	wasText bool   // it was pasted into the field for text
+	pasted    string // tidied
+	wholeMail string // pasted with a mail's headers and quoted lines, if any were left out
+	wasText   bool   // it was pasted into the field for text
 
 	// These are the item's values from before the paste.
 	kind        signage.Kind
@@ -103,9 +104,13 @@ func (pb *editorPages) proposalNote() {
 		pb.Add(page.Block{Kind: page.Note, ID: "pasted", Text: pb.office.sentences(phrase.T("pasted.no_programme"), p.programmeError)})
 	}
 
+	if isUntouched && p.wholeMail != "" {
+		pb.fields.mailLinesNote()
+	}
+
 	// The way back comes first, so that it never moves to where an offer was.
 	var buttons []screen.Item
-	if isUntouched && !ed.isAsPasted(*p, shown) {
+	if isUntouched && (p.wholeMail != "" || !ed.isAsPasted(*p, shown)) {
 		buttons = append(buttons, pb.Button("as_pasted", phrase.T("pasted.undo"), func() { ed.restorePasted(*p) }))
 	}
 	pb.Actions("pasted_offers", slices.Concat(buttons, pb.suggestionOffer(*p), pb.boilerplateOffer(*p), pb.otherReading(*p, shown))...)
@@ -161,6 +166,7 @@ func solePeriod(dates []pastetext.Date) (pastetext.Date, bool) {
 // text.
 func (ed *editor) restorePasted(p proposal) {
 	w, c := &ed.buffer, &ed.buffer.Post.Content
+	p.pasted = cmp.Or(takeOut(&p.wholeMail), p.pasted)
 	if p.result.lines != "" {
 		ed.listBox().set("")
 		delete(w.Typed, ed.listBox().id())

@@ -159,10 +159,8 @@ func (im *importer) readFilled(f filledField, p Pasted) {
 	}
 }
 
-// pastePost puts copied text into the edited item or, on the list, into a new notice. It reports
-// whether it could.
-func (im *importer) pastePost(text string) bool {
-	text = plaintext.Decode(text)
+// pasteNotice is pastePost for a text that has no lines of a mail.
+func (im *importer) pasteNotice(text string) bool {
 	if strings.TrimSpace(text) == "" || !utf8.ValidString(text) {
 		return false
 	}

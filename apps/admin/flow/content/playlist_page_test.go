@@ -48,7 +48,7 @@ func TestANoticeIsFoundOnAnotherScreenAndTakenDownThere(t *testing.T) {
 	equal(t, "touches", w.Touches, 4)
 	equal(t, "published", w.Item("Koncert").Live != nil, false)
 	equal(t, "the playlist", namesIn(w, "round"), []string{"Ferie"})
-	w.Press("undo")
+	w.Press("undo", "undo_publish")
 	equal(t, "items after undoing", len(namesIn(w, "round")), 2)
 }
 

@@ -103,7 +103,8 @@ func (sc *playlistPlayer) openUnderScreens(id signage.ScreenID) {
 }
 
 func (sc *playlistPlayer) showsUnderScreens() bool {
-	return sc.route.current() == pagePlaylist && sc.round.isUnderScreens
+	isOnPlaylist := sc.route.current() == pagePlaylist || sc.route.current() == pageUndo && sc.route.nav.Contains(pagePlaylist)
+	return isOnPlaylist && sc.round.isUnderScreens
 }
 
 // currentScreen returns the chosen screen, with the pending order if there is one.

@@ -41,6 +41,7 @@ type preview struct {
 	requested DrawPreview
 	firstTag  int // the first request about this subject; earlier pictures show something else
 	drawn     PreviewDrawn
+	pages     ScreenSlides // all pages of the requested item, for their thumbnails
 }
 
 // reset forgets the picture, and any that is on its way.
@@ -60,6 +61,9 @@ func (pv *previewer) previewedItem() (signage.Item, bool) {
 		return pv.list.item(), true
 	case pageEarlier:
 		item, _ := pv.sender.earlierEdition(pv.sender.correction)
+		return item, true
+	case pageUndo:
+		item, _ := pv.sender.returningEdition()
 		return item, true
 	case pageErase:
 		item := pv.list.item()
@@ -98,9 +102,17 @@ func (pv *previewer) chosenAmong(screens []signage.Screen) signage.Screen {
 }
 
 func (ov *officeView) slidesOn(item signage.Item, screen signage.Screen) []signage.Slide {
-	stored, _ := ov.signage.Item(item.ID)
-	item.Cancelled = stored.Cancelled // an open form has only the edition
-	return ov.signage.Slides(item, ov.queryOn(screen, ov.previewTime(item)))
+	return ov.signage.Slides(ov.withMarks(item), ov.queryOn(screen, ov.previewTime(item)))
+}
+
+// withMarks returns an item with its cancellations. An item that is made of an [EditBuffer] has no
+// revision, and gets the cancellations of the stored item.
+func (ov *officeView) withMarks(item signage.Item) signage.Item {
+	if item.Revision == 0 {
+		stored, _ := ov.signage.Item(item.ID)
+		item.Cancelled = stored.Cancelled
+	}
+	return item
 }
 
 func (ov *officeView) queryOn(screen signage.Screen, at queue.Moment) signage.Query {
@@ -110,14 +122,14 @@ func (ov *officeView) queryOn(screen signage.Screen, at queue.Moment) signage.Qu
 // slides returns an item's slides on the shape of screen that needs the most, and the index of the
 // slide to show.
 func (pv *previewer) slides(item signage.Item) (all []signage.Slide, shown int) {
-	for _, screen := range pv.shapes(item) {
-		if some := pv.office.slidesOn(item, screen); len(some) > len(all) {
-			all = some
-		}
-	}
+	all = pv.allPages(item).Slides
+	return all, pv.shownAmong(item, all)
+}
 
+// shownAmong returns the index of the slide to show, of all an item's slides.
+func (pv *previewer) shownAmong(item signage.Item, all []signage.Slide) int {
 	// While a row of a list is open, and each row has a slide, the preview shows that row's slide.
-	shown = pv.slide
+	shown := pv.slide
 	slidePerRow := []signage.Kind{signage.News, signage.Warnings}
 	if pv.route.current() == pageRow && (pv.editor.buffer.List == mediaList || slices.Contains(slidePerRow, item.Post().Content.Kind)) {
 		shown = pv.editor.buffer.Row
@@ -130,7 +142,7 @@ func (pv *previewer) slides(item signage.Item) (all []signage.Slide, shown int) 
 	if countsPictures && c.Kind.TakesPictures() && shown < len(c.Media) {
 		shown = slideWithFile(all, c.Media[shown].File)
 	}
-	return all, min(shown, len(all)-1)
+	return min(shown, len(all)-1)
 }
 
 // slideWithFile returns the index of the first slide that shows a file, or zero.
@@ -188,13 +200,16 @@ func (pv *previewer) redraw(item signage.Item) {
 		pv.showVariant() // a translation has slides only once its first letter is typed
 	}
 
-	pv.requestDraw(item.ID, pv.drawRequest(item))
+	pages := pv.allPages(item)
+	pv.requestDraw(item.ID, pv.drawRequest(item, pages.Slides))
+	p.pages = pages
 }
 
 // requestDraw asks for a picture, unless it is the same as the last request. An empty request only
 // has the last picture forgotten.
 func (pv *previewer) requestDraw(id signage.ItemID, want DrawPreview) {
 	p := pv.preview
+	p.pages = ScreenSlides{}
 	want.Tag = p.requested.Tag // so that the comparison ignores the tag
 	if reflect.DeepEqual(want, p.requested) {
 		return
@@ -227,22 +242,22 @@ func (pv *previewer) forgetErased() {
 	}
 
 	gone := func(f signage.File) bool { return !slices.Contains(pv.editor.filesOf(p.item), f) }
-	showsErasedFile := p.requested.Slide != nil && slices.ContainsFunc(p.requested.Slide.Content.Files(), gone)
-	if showsErasedFile {
+	hasErasedFile := func(s signage.Slide) bool { return slices.ContainsFunc(s.Content.Files(), gone) }
+	if p.requested.Slide != nil && hasErasedFile(*p.requested.Slide) || slices.ContainsFunc(p.pages.Slides, hasErasedFile) {
 		pv.requestDraw("", DrawPreview{})
 	}
 }
 
 // drawRequest returns the request for an item's current slide on each shape of screen, and for
 // checking all its slides for legibility.
-func (pv *previewer) drawRequest(item signage.Item) DrawPreview {
+func (pv *previewer) drawRequest(item signage.Item, all []signage.Slide) DrawPreview {
 	if media := item.Post().Content.Media; pv.route.current() == pageRow && pv.editor.buffer.List == "marks" && len(media) > 0 {
 		// Marks are placed on the bare map, and not on its slide.
 		return DrawPreview{File: media[0].File}
 	}
 
 	screens := pv.office.screensFor(item)
-	all, shown := pv.slides(item)
+	shown := pv.shownAmong(item, all)
 	request := DrawPreview{Days: pv.office.days, Zone: pv.office.zone, Now: pv.office.previewTime(item)}
 	for i, screen := range pv.shapes(item) {
 		slide := counterpart(all[shown], pv.office.slidesOn(item, screen))

@@ -1,7 +1,6 @@
 package content
 
 import (
-	"fmt"
 	"image"
 	"slices"
 
@@ -19,6 +18,7 @@ type previewPane struct {
 	office  *officeView
 	route   *route
 	preview *previewer
+	thumbs  *thumbnailer
 }
 
 func sameShape(a, b signage.Screen) bool {
@@ -26,8 +26,12 @@ func sameShape(a, b signage.Screen) bool {
 }
 
 // shapes returns one of an item's screens for each shape: the chosen screen, or else the first.
+// Each stands for the other screens too, and so shows every variant that is published.
 func (pv *previewer) shapes(item signage.Item) (all []signage.Screen) {
-	for _, screen := range pv.office.screensFor(item) {
+	screens := pv.office.screensFor(item)
+	variants := publishedVariants(item, screens)
+	for _, screen := range screens {
+		screen.Settings.Variants = variants
 		if i := slices.IndexFunc(all, func(other signage.Screen) bool { return sameShape(screen, other) }); i < 0 {
 			all = append(all, screen)
 		} else if screen.ID == pv.screen {
@@ -68,21 +72,35 @@ func orBlank(drawn image.Image, screen signage.Screen) image.Image {
 	return drawn
 }
 
-// previewColumn adds an item's warnings, its picture on each shape of screen, and the drop-downs
-// for its other slides.
+// previewColumn adds an item's warnings and its pictures.
 func (pb *previewPane) previewColumn(item signage.Item) {
 	for _, text := range pb.preview.warnings(item) {
 		pb.Warning(text)
 	}
 
-	b := pb.shapePictures(item)
-	if pb.route.current() == pageList && !pb.preview.isWide {
-		b.Size = page.SmallThumbs
-	}
+	pb.pictures(item)
 	if pb.route.current() == pageList || pb.route.current() == pageEdit {
 		pb.widthKey()
 	}
-	pb.previewChoices(item)
+}
+
+// pictures adds an item's chosen page on each shape of screen, then all its pages, and the choice
+// of a screen if several have the same shape.
+func (pb *previewPane) pictures(item signage.Item) {
+	pages := pb.preview.allPages(item)
+	hasPages := len(pages.Slides) > 1
+
+	enlarged := pb.shapePictures(item)
+	if (hasPages || pb.route.current() == pageList) && !pb.preview.isWide {
+		enlarged.Size = page.SmallThumbs
+	}
+	if hasPages {
+		pb.pageThumbs(item, pages, pb.preview.shownAmong(item, pages.Slides))
+	}
+
+	if screens := pb.office.screensFor(item); len(screens) > len(pb.preview.shapes(item)) {
+		pb.Select("screen", "editor.preview_on", pb.preview.screenOptions(screens)).HalfWidth = true
+	}
 }
 
 // widthKey lets a key widen the preview's column, and narrow it again.
@@ -110,7 +128,7 @@ func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
 	shapes := pb.preview.shapes(item)
 	drawn := pb.preview.drawn
 	b := page.Block{Kind: page.Photos, ID: "preview", Text: titleOf(item.Post())}
-	if stored, _ := pb.office.signage.Item(item.ID); stored.IsCancelled(item.Post()) { // a screen reader cannot see the band
+	if pb.office.withMarks(item).IsCancelled(item.Post()) { // a screen reader cannot see the band
 		b.Text = pb.office.sentences(phrase.T("calloff.status"), b.Text)
 	}
 	if media := item.Post().Content.Media; len(media) > 0 {
@@ -130,20 +148,4 @@ func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
 		b.Rows = append(b.Rows, row)
 	}
 	return pb.Add(b)
-}
-
-// previewChoices adds the drop-downs for the slide and the screen, where there is a choice.
-func (pb *previewPane) previewChoices(item signage.Item) {
-	if all, shown := pb.preview.slides(item); len(all) > 1 {
-		name := func(i int) phrase.Text {
-			return phrase.Literal(fmt.Sprintf("%d/%d · %s", i+1, len(all), pb.office.localize(variantName(all[i].Variant))))
-		}
-		// While a translation counts as being typed, redraw would turn the preview back to it.
-		show := func(i int) { pb.preview.slide, pb.route.editedField = i, "" }
-		pb.Select("slide", "editor.row.media", builder.OneOf(shown, show, name, upTo(len(all)-1)...)).HalfWidth = true
-	}
-
-	if screens := pb.office.screensFor(item); len(screens) > len(pb.preview.shapes(item)) {
-		pb.Select("screen", "editor.preview_on", pb.preview.screenOptions(screens)).HalfWidth = true
-	}
 }

@@ -24,6 +24,7 @@ type thumbnailer struct {
 	out      *outbox
 	unsaved  *draftStore
 	editor   *editor
+	preview  *previewer
 	playlist *playlistPlayer
 }
 
@@ -31,15 +32,16 @@ type thumbnailer struct {
 // [ThumbDrawn].
 type DrawThumbs struct{ Specs []ThumbSpec }
 
-// ThumbSpec is all that a thumbnail depends on. Exactly one of Item, File and Sample is set.
+// ThumbSpec is all that a thumbnail depends on. Exactly one of Item, Slide, File and Sample is set.
 type ThumbSpec struct {
 	Tag  int
 	Side int // the longer side, in pixels
 
 	Item   signage.Item // its first slide is drawn
 	Source signage.Source
-	File   signage.File // a picture as it is
-	Sample signage.Kind // an example of this kind is drawn
+	Slide  *signage.Slide // one page of an item
+	File   signage.File   // a picture as it is
+	Sample signage.Kind   // an example of this kind is drawn
 
 	plan.Days
 	Zone   *time.Location
@@ -48,6 +50,9 @@ type ThumbSpec struct {
 }
 
 func (s ThumbSpec) files() []signage.File {
+	if s.Slide != nil {
+		return s.Slide.Content.Files()
+	}
 	if p := s.Item.Post(); p != nil {
 		return p.Content.Files()
 	}
@@ -65,6 +70,7 @@ const (
 	itemPicture    = "item:"    // its ID
 	unsavedPicture = "unsaved:" // its ID
 	turnPicture    = "turn:"    // an ID in the playlist that is shown
+	pagePicture    = "page:"    // its index among the pages of the preview, a colon, and its item's ID
 	stylePicture   = "style:"   // a style for the edited item
 	kindPicture    = "kind:"    // the kind
 	filePicture    = "file:"    // its sum, a colon, and its item's ID, or nothing for the edited item
@@ -77,7 +83,7 @@ func pictureOf(f signage.File, in signage.ItemID) string {
 const (
 	listSide       = 144              // pixels
 	tileSide       = 320              // pixels
-	maxSpareThumbs = 60               // kept while out of sight: at most 25 MB
+	maxSpareThumbs = 60               // kept while out of sight: about 30 MB
 	thumbLifetime  = 10 * time.Minute // slides depend on the time, so they are drawn again this often
 )
 
@@ -191,6 +197,8 @@ func (th *thumbnailer) specOf(name string) (spec ThumbSpec, exists bool) {
 		return spec, true
 	case filePicture:
 		return th.fileSpec(id)
+	case pagePicture:
+		return th.preview.pageSpec(id)
 	case stylePicture:
 		item = th.editor.buffer.item()
 		exists = th.editor.buffer.Item != ""

@@ -180,6 +180,8 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.route.nav.Warn(phrase.T("editor.line_importing"))
 	case hasConflict:
 		sv.route.nav.Warn(phrase.T("editor.line_overtaken"))
+	case phase != signage.Draft && sv.office.peselIn(&p.Content) != "":
+		sv.stopAtPESEL()
 	case wrong != "":
 		sv.showWrongField(wrong)
 	case phase != signage.Draft && sv.editor.duePrompt() != "":

@@ -88,7 +88,7 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 	// The result is for the preview: the earlier edition alone, on the first screen that still has it.
 	shown := *newest
 	shown.Audience = signage.Audience{Screens: []signage.ScreenID{screens[0].ID}}
-	item.Version = signage.Version{Phase: signage.Published, Live: &shown}
+	item.Version = signage.Version{Phase: signage.Published, Live: &shown, Cancelled: item.Cancelled}
 	return item, sn.office.joinFew(builder.Map(screens, sn.office.screenName))
 }
 
@@ -127,8 +127,7 @@ func (pb *itemPages) earlierPage() {
 	pb.Warning(phrase.T("approval.earlier_question"))
 
 	pb.UseRightColumn()
-	pb.pane.shapePictures(item)
-	pb.pane.previewChoices(item)
+	pb.pane.pictures(item)
 
 	pb.Page.Focus = builder.BackID
 	pb.FooterButton(pb.Back(pb.route.back), page.BackKey)

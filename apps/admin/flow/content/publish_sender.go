@@ -6,7 +6,7 @@ import (
 	"okienko/office/signage"
 )
 
-// sender sends commands to the office, after asking about an earlier edition if it must.
+// sender sends commands to the office, after asking about an earlier edition or an undo if it must.
 type sender struct {
 	*senderState
 
@@ -18,6 +18,7 @@ type sender struct {
 
 type senderState struct {
 	correction correction // the correction that the user is being asked about
+	undo       undoPrompt // the undo that the user is being asked about
 }
 
 // send sends a command about an item. done is the notice to show when it has succeeded.

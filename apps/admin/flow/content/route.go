@@ -21,6 +21,7 @@ const (
 	pageTranslations pageID = "versions"
 	pageEnd          pageID = "end"
 	pageEarlier      pageID = "earlier"
+	pageUndo         pageID = "undo"
 	pageCancel       pageID = "cancel"
 	pageNewDate      pageID = "new_date"
 	pageWeb          pageID = "web"

@@ -113,6 +113,7 @@ func (pb *rowPages) rowPage() {
 
 	i := pb.editor.buffer.Row
 	pb.Page.Bar = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
+	pb.fields.mailCutNote()
 	l.form(i)
 	pb.Actions("order", pb.moves(l, i)...)
 

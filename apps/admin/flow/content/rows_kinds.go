@@ -142,6 +142,13 @@ func (pb *rowPages) linesField() {
 	}
 
 	builder.On(pb.Builder, id, func(t page.Typed) {
+		whole := t.Text
+		var isCut bool
+		t.Text, isCut = pb.editor.buffer.cutMailLines(text, whole)
+		if isCut {
+			defer pb.editor.recordMailCut(id, whole)
+		}
+
 		isEmptyTable := id == tableLines && strings.TrimSpace(text) == ""
 		if isEmptyTable && page.IsSpreadsheetText(t.Text) && !listtext.IsBulleted(t.Text) {
 			// Copied cells are read as a file is, since they may have a title, merged headings and

@@ -210,10 +210,10 @@ func (b listBox) takes(p Pasted) bool {
 }
 
 // paste adds lines at the end.
-func (b listBox) paste(p Pasted) {
+func (b listBox) paste(lines string) {
 	*b.work = b.work.clone()
 	had := strings.TrimSpace(b.text())
-	added := listtext.NormalizePasted(cmp.Or(p.Cells, p.Text))
+	added := listtext.NormalizePasted(lines)
 	b.set(strings.Trim(had+"\n"+added, "\n"))
 }
 

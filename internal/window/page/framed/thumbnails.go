@@ -15,7 +15,7 @@ import (
 
 const thumbPad = 6
 
-var minThumbWidth = map[page.ThumbSize]float32{page.SmallThumbs: 92, page.RegularThumbs: 144}
+var minThumbWidth = map[page.ThumbSize]float32{page.SmallThumbs: 92, page.RegularThumbs: 144, page.PageThumbs: 144}
 
 // thumbGrid is the state of a Thumbs block.
 type thumbGrid struct {
@@ -57,10 +57,9 @@ func (w *Window) thumbs(b page.Block, width float32) piece {
 		g.syncCursor(b)
 	}
 	g.cursorID = b.Rows[g.row].ID
-	g.columns = max(1, int((width-2*cardInset)/minThumbWidth[b.Size]))
 
-	itemWidth := float32(int(width-2*cardInset) / g.columns)
-	pictureHeight := float32(int((itemWidth - 2*thumbPad) * aspectHeight / aspectWidth))
+	var itemWidth, pictureHeight float32
+	g.columns, itemWidth, pictureHeight = tileSize(b, width-2*cardInset)
 	height := pictureHeight + 2*thumbPad + cardInset + smallStyle.LineHeight()
 	if slices.ContainsFunc(b.Rows, func(r page.Row) bool { return !r.Detail.Empty() }) {
 		height += tinyStyle.LineHeight()
@@ -89,6 +88,23 @@ func (w *Window) thumbs(b page.Block, width float32) piece {
 		})
 	}
 	return p
+}
+
+// tileSize returns how many tiles of a Thumbs block share a line, their width, and the height of
+// their pictures.
+func tileSize(b page.Block, lineWidth float32) (columns int, width, pictureHeight float32) {
+	columns = max(1, int(lineWidth/minThumbWidth[b.Size]))
+	if b.Size != page.PageThumbs {
+		width = float32(int(lineWidth) / columns)
+		return columns, width, float32(int((width - 2*thumbPad) * aspectHeight / aspectWidth))
+	}
+
+	const maxPageHeight = 200
+	aspect := aspectOf(b.Rows[0].Image)
+	widest := maxPageHeight*aspect + 2*thumbPad
+	columns = min(max(columns, int(lineWidth/widest)), len(b.Rows))
+	width = float32(int(min(widest, lineWidth/float32(columns))))
+	return columns, width, float32(int((width - 2*thumbPad) / aspect))
 }
 
 // pickThumb moves the cursor to tile i, and sends Picked unless the tile is disabled.

@@ -1,0 +1,119 @@
+package content
+
+import (
+	"regexp"
+	"slices"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// A PESEL number identifies a person in Poland, and has no place on a public screen. The editor's
+// form therefore neither publishes nor submits an item that contains one. The rules do not check
+// this, so alerts, withdrawals and the data of outside sources are never held up.
+
+// digitRun matches a whole run of digits, with the plus that makes it a telephone number.
+var digitRun = regexp.MustCompile(`\+?\d+`)
+
+// isPESEL reports whether number is eleven digits that end in the right check digit, and begin with
+// a date of birth between 1900 and today.
+func isPESEL(number string, today time.Time) bool {
+	weights := []int{1, 3, 7, 9, 1, 3, 7, 9, 1, 3, 1}
+	if len(number) != len(weights) || number[0] == '+' {
+		return false
+	}
+
+	digit := func(i int) int { return int(number[i] - '0') }
+	sum := 0
+	for i, weight := range weights {
+		sum += weight * digit(i)
+	}
+
+	// The date is written as YYMMDD, and each century after the 1900s adds 20 to the month. The
+	// months from 81, which stand for the 1800s, thus come out as a future date.
+	const monthsPerCentury = 20
+	pair := func(i int) int { return 10*digit(i) + digit(i+1) }
+	year := 1900 + 100*(pair(2)/monthsPerCentury) + pair(0)
+	month := time.Month(pair(2) % monthsPerCentury)
+	born := time.Date(year, month, pair(4), 12, 0, 0, 0, time.UTC)
+
+	exists := born.Month() == month && born.Day() == pair(4)
+	isPast := born.Format(time.DateOnly) <= today.Format(time.DateOnly)
+	return sum%10 == 0 && exists && isPast
+}
+
+// findPESEL returns the first PESEL number in some texts, or "".
+func findPESEL(today time.Time, texts ...string) string {
+	for _, text := range texts {
+		for _, number := range digitRun.FindAllString(text, -1) {
+			if isPESEL(number, today) {
+				return number
+			}
+		}
+	}
+	return ""
+}
+
+// writtenTexts returns all that people can read of an item's own content, in every variant.
+func writtenTexts(c *signage.Content) []string {
+	all := []string{c.Link, c.Place, c.Streets, c.Timing.AsTyped}
+	for _, words := range textsOf(c) {
+		all = append(all, words.PL, words.EN, words.UK, words.Easy)
+	}
+	for _, cue := range c.Subtitles {
+		all = append(all, cue.Text)
+	}
+
+	data := &c.Data
+	all = slices.Concat(all, data.Table.Header, slices.Concat(data.Table.Rows...))
+	for _, event := range data.Events {
+		all = append(all, event.Title, event.Place)
+	}
+	for _, contact := range data.Contacts {
+		all = append(all, contact.Name, contact.Role, contact.Phone, contact.Mail, contact.Room)
+	}
+	for _, story := range data.News {
+		all = append(all, story.Title, story.Text, story.Link)
+	}
+	for _, warning := range data.Warnings {
+		all = append(all, warning.Issuer)
+	}
+	if data.Weather != nil {
+		all = append(all, data.Weather.Station)
+	}
+	if data.Air != nil {
+		all = append(all, data.Air.Station)
+	}
+	return all
+}
+
+// peselIn returns the first PESEL number in an item's content, or "".
+func (ov *officeView) peselIn(c *signage.Content) string {
+	return findPESEL(ov.local(ov.now), writtenTexts(c)...)
+}
+
+// stopAtPESEL says which number keeps the edited item from being published. It turns the form to
+// the language in which the number is written, and the preview to its page.
+func (sv *saver) stopAtPESEL() {
+	c := &sv.editor.buffer.Post.Content
+	today := sv.office.local(sv.office.now)
+	number := sv.office.peselIn(c)
+
+	at := Position{Tab: contentTab}
+	for _, variant := range signage.VariantsIn(c.Main()) {
+		hasNumber := func(words *signage.Words) bool { return findPESEL(today, words.Own(variant)) == number }
+		if slices.ContainsFunc(textsOf(c), hasNumber) {
+			if variant != c.Main() {
+				at = Position{Tab: languageTab, Variant: variant}
+			}
+			break
+		}
+	}
+
+	sv.showField(at, "", phrase.T("wordcheck.pesel", "Number", number))
+
+	all, _ := sv.preview.slides(sv.editor.buffer.item())
+	showsNumber := func(s signage.Slide) bool { return sv.office.peselIn(&s.Content) == number }
+	sv.preview.slide = max(0, slices.IndexFunc(all, showsNumber))
+}
