@@ -56,6 +56,7 @@ func offlineTicketsOf(issued []queue.IssueOffline) []emergency.OfflineTicket {
 			Service:     ticket.Service,
 			Issued:      ticket.Issued,
 			HasPriority: ticket.Class.Favoured(),
+			Needs:       ticket.Needs,
 			AssignedTo:  ticket.HeldBy,
 		})
 	}

@@ -476,6 +476,16 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.AssignRequestedTickets("desk-1")
 			return d
 		},
+		"emergency-needs": func() *desktest.Desk {
+			d := busy()
+			d.StartEmergency("id", "move")
+			d.OfflineTickets[0].Needs = []queue.Need{queue.FetchMe, queue.LargePrint}
+			d.OfflineTickets[1].Needs = []queue.Need{queue.GroundFloor}
+			d.SendOfflineTickets()
+			pressed(d, Next)
+			d.AssignRequestedTickets("desk-1")
+			return d
+		},
 		"emergency-empty": func() *desktest.Desk {
 			d := busy()
 			d.StartEmergency()
@@ -729,6 +739,7 @@ var shots = []shot{
 	{"emergency-pl", "emergency", "pl", 1100, 720},
 	{"emergency-called-en", "emergency-called", "en", 1100, 720},
 	{"emergency-called-uk-small", "emergency-called", "uk", 900, 600},
+	{"emergency-needs-uk-small", "emergency-needs", "uk", 900, 600},
 	{"emergency-empty-pl", "emergency-empty", "pl", 1100, 720},
 	{"kiosk-dead-pl", "kiosk-dead", "pl", 1100, 720},
 	{"kiosk-dead-en", "kiosk-dead", "en", 900, 600},

@@ -20,7 +20,7 @@ import (
 func (f *frame) paged(r, sidePanel screen.Rect, facts, controls []block, back screen.Item) screen.Item {
 	if sidePanel.W == 0 {
 		// Controls below the facts take their share of the spare height first, since the facts get what they leave.
-		grown := f.grid.withWantedHeights(below(r, f.grid.reachY), slices.Concat(facts, controls))
+		grown := f.grid.withWantedHeights(r, slices.Concat(facts, controls))
 		controls = grown[len(facts):]
 	}
 

@@ -147,8 +147,9 @@ func (g grid) totalHeight(blocks []block) (height, gaps float32) {
 }
 
 // reachableBody returns the body area for two columns (stacked in portrait), moved within reach in low
-// mode.
+// mode. It is moved no further than lets the blocks keep their wanted heights.
 func (f *frame) reachableBody(left, right []block) screen.Rect {
+	left, right = atWantedHeights(left), atWantedHeights(right)
 	height, gaps := f.grid.totalHeight(append(slices.Clone(left), right...))
 	if f.grid.landscape {
 		leftHeight, leftGaps := f.grid.totalHeight(left)
@@ -158,6 +159,15 @@ func (f *frame) reachableBody(left, right []block) screen.Rect {
 	}
 	f.grid.lowerIntoReach(height + gaps)
 	return f.grid.body(withActionRow)
+}
+
+// atWantedHeights returns a copy of blocks in which each is at least as high as it wants to be.
+func atWantedHeights(blocks []block) []block {
+	blocks = slices.Clone(blocks)
+	for i, b := range blocks {
+		blocks[i].height = max(b.height, b.wantedHeight)
+	}
+	return blocks
 }
 
 // growing lets a block grow by a factor.

@@ -137,6 +137,7 @@ type ticket struct {
 	printChangedAt queue.Moment
 	printHasFailed bool         // a print has failed, even if a later one worked
 	offline        bool         // issued offline, so its queue position is unknown
+	needsUnseen    bool         // a desk that calls it offline may not show its needs, so its holder is told the room
 	called         bool         // it was called already, so a reprint tells no wait
 	bookedFor      queue.Moment // the time of its appointment, if any
 	onTime         bool         // its wait counts from that time

@@ -102,7 +102,17 @@ func (m *Model) fallBackToOffline() []Intent {
 	}
 
 	req.offline = offlineAwaited
-	return []Intent{IssueOffline{Request: req.issueCommand(m.cfg, m.printer == noPrinter), Code: req.code}}
+	return []Intent{m.offlineRequest(*req)}
+}
+
+// offlineRequest returns the intent to issue a ticket offline. It includes the needs that were given
+// at booking, since a desk that calls without contact knows only the ticket.
+func (m *Model) offlineRequest(req request) IssueOffline {
+	issue := req.issueCommand(m.cfg, m.printer == noPrinter)
+	if m.snapshot.desksSeeOfflineNeeds() {
+		issue.Needs = req.appointment.withBookedNeeds(req.needs)
+	}
+	return IssueOffline{Request: issue, Code: req.code}
 }
 
 // onOfflineIssued shows and prints an offline ticket.
@@ -124,6 +134,7 @@ func (m *Model) onOfflineIssued(o OfflineIssued) []Intent {
 		print:          queue.PrintQueued,
 		printChangedAt: m.now,
 		offline:        true,
+		needsUnseen:    !m.snapshot.desksSeeOfflineNeeds(),
 	})
 }
 
@@ -155,6 +166,6 @@ func (env environment) servingStartText(e menuEntry, at queue.Moment) []phrase.T
 }
 
 // offlineNote returns the notice shown with an offline ticket.
-func offlineNote() screen.Item {
-	return screen.Item{ID: "own", Glyph: "info", Label: phrase.T("kiosk.own_ask")}
+func offlineNote(t ticket) screen.Item {
+	return screen.Item{ID: "own", Glyph: "info", Label: t.offlineAdvice()}
 }

@@ -74,7 +74,7 @@ func (m *Model) print(t ticket, lang string, alias queue.TicketID) Intent {
 // onPrintRequested handles a print that a desk or this screen requested at this kiosk.
 func (m *Model) onPrintRequested(q *queue.State, e queue.PrintRequested) []Intent {
 	t, ok := q.Ticket(e.Ticket)
-	if !ok || e.Place != m.cfg.Place {
+	if !ok || e.Place != m.cfg.Place || !m.awaitsReprint(t) {
 		return nil
 	}
 
@@ -95,7 +95,7 @@ func (m *Model) onPrintRequested(q *queue.State, e queue.PrintRequested) []Inten
 // reported a failure, the office would allow a full reprint, whose code does open that page.
 func (m *Model) onCopyRequested(q *queue.State, e queue.CopyRequested) []Intent {
 	t, ok := q.Ticket(e.Ticket)
-	if !ok || e.Place != m.cfg.Place || cannotPrint(m.printer) {
+	if !ok || e.Place != m.cfg.Place || cannotPrint(m.printer) || !m.awaitsCopy(t) {
 		return nil
 	}
 	return []Intent{PrintTicket{Printout: m.printout(m.ticketToPrint(q, t), t.Lang).asCopy()}}

@@ -53,19 +53,23 @@ func (m Model) printout(t ticket, lang string) Printout {
 		out.Call = phrase.Text{}
 	}
 
-	// The first case that applies corrects how the holder is called, and where to go.
 	if t.offline {
-		out.Call = phrase.Text{}
-		out.Subtitle = phrase.T("kiosk.own_ask")
+		out.Subtitle = t.offlineAdvice()
 		out.Wait = m.servingStartText(t.entry, t.issuedAt)
-	} else if t.mustAsk() {
+	}
+	if t.offline && !t.isFetched() { // without contact a hall shows no calls
+		out.Call = phrase.Text{}
+	}
+
+	// The first case that applies corrects how the holder is called, and where to go.
+	if t.mustAsk() {
 		out.Call = phrase.Text{}
 		out.Where = nil
 	} else if instead := t.stayHint(); !instead.Empty() {
 		out.Where = []phrase.Text{instead}
-	} else if t.entry.venue.HasOtherAddress {
+	} else if t.entry.venue.HasOtherAddress && !t.offline {
 		out.Call = phrase.T("kiosk.wait_at_address")
-	} else if len(out.Where) > 0 {
+	} else if len(out.Where) > 0 && !t.offline {
 		out.Where[0] = phrase.T("kiosk.paper_then", "Where", i18n.Localize(lang, out.Where[0]))
 	}
 

@@ -3,7 +3,6 @@ package flow
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/office"
@@ -12,10 +11,6 @@ import (
 )
 
 // A clerk who books an appointment can have its slip printed at a kiosk.
-
-// slipRequestLifetime is how long after a desk's request its slip may be printed. After that, a
-// stranger might find the slip and its code.
-const slipRequestLifetime = 30 * time.Second
 
 // printedSlip records a slip that was printed for a desk, so that it is not printed twice.
 type printedSlip struct {
@@ -27,7 +22,7 @@ type printedSlip struct {
 // printRequestedSlip prints an appointment for a desk, once. It does not affect the session on the
 // screen.
 func (k *booker) printRequestedSlip(env environment, s *office.State, e booking.SlipRequested) []Intent {
-	isExpired := func(asked queue.Moment) bool { return env.now.Since(asked) >= slipRequestLifetime }
+	isExpired := func(asked queue.Moment) bool { return env.now.Since(asked) >= printRequestLifetime }
 	if e.Place != env.cfg.Place || cannotPrint(env.printer) || isExpired(e.Asked) {
 		return nil
 	}

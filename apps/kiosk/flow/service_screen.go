@@ -245,7 +245,7 @@ func (f *frame) refusalBlocks(e menuEntry, width float32) []block {
 // only if there may be stairs or another building.
 func (f *frame) roomBlocks(e menuEntry, width float32) []block {
 	needs := f.model.checkIn.withBookedNeeds(f.model.session.needs)
-	if f.model.issuesOffline() { // no desk would learn of the needs
+	if f.model.issuesOffline() && !f.model.snapshot.desksSeeOfflineNeeds() {
 		needs = nil
 	}
 	where := queuetext.WhereServed(e.venue, needs, f.model.session.lang)

@@ -68,7 +68,6 @@ type voice struct {
 	exploredID      string // the item under the finger, if that is no control
 	hasChosen       bool   // something was chosen, so Back no longer changes the language
 	startedAtTicket bool   // speech began at a ticket, which may be the last person's
-	hasSlid         bool   // a finger has explored, so a double tap may land anywhere
 	privateAloud    bool   // the listener wants private things on the loudspeaker too
 
 	heardTitles bool // the last key was the help key, and it read the titles of the notices

@@ -65,16 +65,14 @@ func (m *Model) onFinger(f FingerEvent) []Intent {
 		// The first tap of a double tap reads whatever it lands on, and so moves the focus. The
 		// target is therefore chosen now, before that happens, and is kept through the second tap.
 		if !isSecondTap {
-			p.target = m.doubleTapTarget(f)
+			p.target = m.pointedAt(m.Screen())
 		}
 	}
 	if !p.down {
 		return nil
 	}
 
-	// Both flags stay set: slid for this touch, and hasSlid until speech starts anew.
 	p.slid = p.slid || m.cfg.millimetres(f.X-p.x, f.Y-p.y) > maxTapSlipMM
-	m.session.voice.hasSlid = m.session.voice.hasSlid || p.slid && m.session.voice.exploring
 	if f.Phase == FingerUp {
 		return m.onFingerUp(f)
 	}
@@ -93,17 +91,6 @@ func (m *Model) onFinger(f FingerEvent) []Intent {
 		return []Intent{StopSpeech{}}
 	}
 	return m.explore(f)
-}
-
-// doubleTapTarget returns the ID of the item that a double tap would choose, which is normally the
-// item that was last read. If the listener has pointed at nothing yet, as after a slow press that
-// began speech by accident, it is the control under the finger.
-func (m Model) doubleTapTarget(f FingerEvent) string {
-	s := m.Screen()
-	if under, hit := s.At(f.X, f.Y); hit && !m.session.voice.hasSlid && m.session.focus == "" {
-		return under.ID
-	}
-	return m.pointedAt(s)
 }
 
 // explore reads the item that a finger has reached.
@@ -174,5 +161,18 @@ func (m *Model) checkHold() {
 		p.slid = false // the finger explores only once it is found away from where it came down
 		m.session.touchedAt = m.now
 		m.askForSpeech()
+		m.focusHeldControl()
+	}
+}
+
+// focusHeldControl gives the focus to the control under a finger that has started speech. The
+// listener then hears that control, and a double tap chooses it.
+func (m *Model) focusHeldControl() {
+	if !m.session.voice.on {
+		return
+	}
+	s := m.Screen()
+	if held, found := s.At(m.finger.x, m.finger.y); found && slices.Contains(focusableIDs(s), held.ID) {
+		m.session.focus = held.ID
 	}
 }

@@ -465,15 +465,39 @@ func TestAListenersChoicesLeaveWithTheHeadphones(t *testing.T) {
 	shows(t, k, "start")
 }
 
-func TestAfterASlowPressADoubleTapMeansTheButtonUnderIt(t *testing.T) {
+func TestADoubleTapChoosesWhatWasRead(t *testing.T) {
 	k := speaking()
-	hold(k, "tile:2")
-	for _, step := range []struct{ id, then string }{{"tile:2", "before"}, {"back", "start"}} {
+	doubleTap := func(id string) {
 		k.Wait(time.Second)
-		x, y := centre(k, step.id)
+		x, y := centre(k, id)
 		k.TapAt(x, y)
 		k.TapAt(x, y)
-		shows(t, k, step.then)
+	}
+
+	hold(k, "tile:2")
+	if heard := k.Heard(); !strings.Contains(heard, "Podatki") || strings.Contains(heard, "Dowód") {
+		t.Errorf("it says %q, want only the service that is held", heard)
+	}
+	doubleTap("tile:1")
+	says(t, k, "kiosk.take")
+	doubleTap("back")
+	if issues := sent[queue.IssueTicket](k); len(issues) != 1 || issues[0].Service != "podatki" {
+		t.Errorf("it sent %+v, want one ticket for podatki", issues)
+	}
+}
+
+func TestAFingerHeldOnNoControlBeginsAtTheFirstService(t *testing.T) {
+	k := speaking()
+	hold(k, "title")
+	if heard := k.Heard(); !strings.Contains(heard, "Dowód") {
+		t.Errorf("it says %q, want the first service", heard)
+	}
+	k.Wait(time.Second)
+	x, y := centre(k, "tile:2")
+	k.TapAt(x, y)
+	k.TapAt(x, y)
+	if title := k.Screen().Title.Literal; !strings.Contains(title, "Dowód") {
+		t.Errorf("it shows %q, want the service that it has read", title)
 	}
 }
 

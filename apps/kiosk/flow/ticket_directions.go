@@ -6,14 +6,15 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/office/calendar"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
 
 // A ticket tells its holder in which hall to wait, and where to go when called. public.Venue decides
-// whether the holder goes to a room at all. This file adds what only the kiosk says: the hall, and the
-// exception for tickets that were issued offline.
+// whether the holder goes to a room at all. This file adds what only the kiosk says: the hall, and
+// what to do with an offline ticket if nobody comes.
 
 // withVenue returns the entry with a venue, and with the halls in which to wait for its desks.
 func (e menuEntry) withVenue(p *plan.Plan, venue public.Venue) menuEntry {
@@ -74,10 +75,12 @@ func groundFloorHall(p *plan.Plan, desk plan.Desk) plan.Hall {
 	return plan.Hall{}
 }
 
-// meetingMode returns how the ticket's holder and the clerk meet. No desk knows the needs of an offline
-// ticket, so its holder is told the room.
+// desksSeeOfflineNeeds reports whether every desk that calls without contact shows a ticket's needs.
+func (s snapshot) desksSeeOfflineNeeds() bool { return s.level >= feature.OfflineTicketsRespectNeeds }
+
+// meetingMode returns how the ticket's holder and the clerk meet.
 func (t ticket) meetingMode() public.MeetingMode {
-	if t.offline {
+	if t.needsUnseen {
 		return public.InRoom
 	}
 	return t.entry.venue.MeetingMode(t.needs)
@@ -89,6 +92,15 @@ func (t ticket) isFetched() bool { return t.meetingMode() == public.ClerkFetches
 // stayHint returns what replaces the way to the desk for a person who is not to go there, or an
 // empty text.
 func (t ticket) stayHint() phrase.Text { return queuetext.StayHint(t.meetingMode()) }
+
+// offlineAdvice returns what the holder of an offline ticket should do if the ticket is overlooked.
+// Somebody who waits for the clerk is not sent to a desk.
+func (t ticket) offlineAdvice() phrase.Text {
+	if t.meetingMode() == public.InRoom {
+		return phrase.T("kiosk.own_ask")
+	}
+	return phrase.T("kiosk.own_tell")
+}
 
 // hall returns the hall in which the ticket's holder waits, or zero if none can be named.
 func (t ticket) hall() plan.Hall {

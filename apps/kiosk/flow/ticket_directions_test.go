@@ -1,12 +1,14 @@
 package flow_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/status/feed"
 	"okienko/office/booking"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -62,15 +64,61 @@ func TestALaterDaysCodeSendsNobodyUpstairs(t *testing.T) {
 	wantOnly(t, "the screen", screenText(k), servedBelow, roomUpstairs)
 }
 
-func TestAnOfflineCheckInNamesTheRoom(t *testing.T) {
+func cutOff(k *kiosktest.Kiosk) {
+	k.GrantOfflineNumbers(5, "A", "B", "C", "D", "E")
+	k.Send(feed.Contact{})
+}
+
+const tellStaff = "tell any member of staff"
+
+func TestAnOfflineCheckInRespectsBookedNeeds(t *testing.T) {
+	k := scannedUpstairs(kiosktest.At(11, 45), cutOff)
+	wantOnly(t, "the screen before the ticket", screenText(k), servedBelow, roomUpstairs)
+
+	_, paper := checkIn(t, k)
+	for _, text := range []string{screenText(k), paper} {
+		wantOnly(t, "the ticket", text, servedBelow, roomUpstairs)
+		wantOnly(t, "the ticket", text, tellStaff, "at a desk")
+	}
+	if needs := k.Offline[0].Request.Needs; !slices.Contains(needs, queue.GroundFloor) {
+		t.Errorf("desks learn of the needs %v, want the ground floor", needs)
+	}
+}
+
+func TestAnOfflineTicketNamesTheRoomUntilAllDesksAreUpgraded(t *testing.T) {
 	k := scannedUpstairs(kiosktest.At(11, 45), func(k *kiosktest.Kiosk) {
-		k.GrantOfflineNumbers(5, "A")
-		k.Send(feed.Contact{})
+		k.SetLevel(feature.OfflineTicketsRespectNeeds - 1)
+		k.SendEvents()
+		cutOff(k)
 	})
 	wantOnly(t, "the screen before the ticket", screenText(k), roomUpstairs, servedBelow)
 
 	_, paper := checkIn(t, k)
 	wantOnly(t, "the paper", paper, roomUpstairs, servedBelow)
+}
+
+func TestAnOfflineTicketRespectsChosenNeeds(t *testing.T) {
+	for _, c := range []struct {
+		tile           string
+		need           queue.Need
+		want, unwanted string
+	}{
+		{"tile:2", queue.GroundFloor, servedBelow, "room"},
+		{"tile:2", queue.FetchMe, "We will come and fetch you.", "room"},
+		{"tile:2", queue.FetchMe, tellStaff, "at a desk"},
+		{"tile:2", queue.HearingLoop, "room", tellStaff},
+		{"tile:0", queue.GroundFloor, "room", tellStaff}, // its desks are on the ground floor
+	} {
+		k := newKiosk()
+		cutOff(k)
+		for _, id := range []string{c.tile, "needs", "need:" + string(c.need)} {
+			k.Touch(id)
+		}
+		k.Touch("lang:en")
+		_, paper := checkIn(t, k)
+		wantOnly(t, "the paper for "+string(c.need), paper, c.want, c.unwanted)
+		wantOnly(t, "the screen for "+string(c.need), screenText(k), c.want, c.unwanted)
+	}
 }
 
 func TestWhoStaysOnTheGroundFloorWaitsInNoHallUpstairs(t *testing.T) {

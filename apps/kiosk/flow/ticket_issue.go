@@ -67,7 +67,7 @@ func (m *Model) requestTicket(random queue.TicketID) []Intent {
 	noPaper := m.printer == noPrinter
 	switch {
 	case r.offline == offlineAwaited:
-		return []Intent{IssueOffline{Request: r.issueCommand(m.cfg, noPaper), Code: r.code}}
+		return []Intent{m.offlineRequest(r)}
 	case m.checkIn.isDue():
 		return []Intent{feed.Send{Tag: issueTag + string(id), Command: r.arriveCommand(m.cfg, noPaper)}}
 	}

@@ -258,8 +258,8 @@ func (f *frame) hallBlocks(t ticket, width float32) []block {
 	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Literal(hall)}}
 	switch {
 	// No hall is named to somebody who is sent elsewhere, nor for an offline ticket: without contact a hall shows no calls.
-	// For somebody who is fetched, there is nothing to say unless the hall has a name.
-	case t.mustAsk(), t.entry.venue.HasOtherAddress, t.offline, t.isFetched() && hall == "":
+	// Somebody who is fetched is always told the hall, if it has a name.
+	case t.mustAsk(), t.entry.venue.HasOtherAddress, t.offline && !t.isFetched(), t.isFetched() && hall == "":
 		return nil
 	case t.isFetched():
 		it.Glyph = "door"
@@ -307,7 +307,7 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 	}
 
 	if t.offline {
-		return append(list, f.notice(offlineNote(), width))
+		return append(list, f.notice(offlineNote(t), width))
 	}
 
 	wait := f.model.waitItem(t.answer)

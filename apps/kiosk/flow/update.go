@@ -161,8 +161,10 @@ func (m *Model) onUpdate(update feed.Update) []Intent {
 	m.booker.updateFreeTimes(m.environment, update, m.session.service)
 
 	intents := m.deliverMissedSlip(update.State)
-	for _, event := range update.Events {
-		intents = append(intents, m.onEvent(update.State, event)...)
+	for i, event := range update.Events {
+		if !isPrintRequestedAgain(event, update.Events[i+1:]) {
+			intents = append(intents, m.onEvent(update.State, event)...)
+		}
 	}
 
 	// The requested ticket may be in the state without its event: if the whole state was reloaded,

@@ -142,6 +142,12 @@ func Scenes() []Scene {
 			k.cutOff()
 			k.take()
 		}},
+		{"own-fetched", "ticket", func(k *Kiosk) {
+			k.cutOff()
+			for _, id := range []string{"tile:0", "needs", "need:" + string(queue.FetchMe), "take"} {
+				k.touchOnAnyPart(id)
+			}
+		}},
 		{"own-why", "why", func(k *Kiosk) {
 			k.cutOff()
 			k.touchOnAnyPart("tile:2")

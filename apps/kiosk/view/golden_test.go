@@ -252,6 +252,7 @@ var shots = []struct {
 	{"entry-priority", "en", "1080x1920", nil},
 	{"entry-priority", "pl", "1024x768", []string{"large"}},
 	{"entry-early", "pl", "1080x1920", nil},
+	{"own-fetched", "pl", "1080x1920", nil},
 	{"unchecked", "pl", "1080x1920", []string{"large"}},
 }
 

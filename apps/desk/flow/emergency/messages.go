@@ -13,6 +13,7 @@ type OfflineTicket struct {
 	Service     plan.ServiceID
 	Issued      queue.Moment
 	HasPriority bool
+	Needs       []queue.Need
 	AssignedTo  string // the machine that it is assigned to
 }
 

@@ -35,7 +35,7 @@ func (m *Model) FillScreen(w part.Env, s *viewmodel.Screen) {
 	// current ticket, since recording the arrival frees the desk.
 	s.Current = viewmodel.CurrentTicket{State: phrase.T("desk.emergency_empty")}
 	if ticket := m.current; ticket.Ticket != "" {
-		s.Current = viewmodel.CurrentTicket{Person: describeTicket(w, ticket), Lit: true, State: phrase.T("desk.emergency_call")}
+		s.Current = currentPanel(w, ticket)
 	}
 
 	// A kiosk assigns each ticket to the one computer that is to call it. The free tickets are those
@@ -73,6 +73,9 @@ func describeTicket(w part.Env, ticket OfflineTicket) viewmodel.Person {
 	}
 	if ticket.HasPriority {
 		shown.Badges = []viewmodel.Badge{{Glyph: "star", Text: phrase.T("desk.mark_preferential")}}
+	}
+	if ticket.AssignedTo == w.Machine || describe.SeesNeeds(w, ticket.asQueued()) {
+		shown.Badges = append(shown.Badges, needBadges(ticket)...)
 	}
 	return shown
 }
