@@ -114,6 +114,9 @@ func (s *State) actor(e Envelope, at queue.Moment) queue.Actor {
 	if !e.Own {
 		by.Person = string(s.People.Who(e.Origin, e.Client, at))
 	}
+	if take, ok := e.Command.(queue.TakeDesk); ok && s.People.ProtectedButForQueue(&s.Queue.Plan) {
+		by.Person = string(s.clerkNamed(take.Clerk))
+	}
 	return by
 }
 
