@@ -24,7 +24,7 @@ const (
 // Viewer is a member of staff who looks at appointments.
 type Viewer struct {
 	NoPINs bool          // the office does not use PINs, so everybody has every right
-	Person plan.PersonID // who is signed in
+	Person plan.PersonID // who is signed in; without anybody, only the desk decides
 	Desk   plan.Desk     // zero in the manager's window
 	Zone   *Zone         // the appointments' time zone; if nil, TakesOver is always false
 }

@@ -416,7 +416,7 @@ func (pb *pageBuilder) addAffectedRow(seat booking.Seat, outcome phrase.Text) {
 // at the old time.
 func (pb *pageBuilder) addMoveButton(seat booking.Seat) {
 	s := pb.s
-	mayMove := seat.Phase == booking.Booked && s.MayBook(seat.Service) && s.Sees(seat.Booking) >= booking.InOutline
+	mayMove := seat.Phase == booking.Booked && s.MayChange(seat.Booking) && s.Sees(seat.Booking) >= booking.InOutline
 	if !mayMove || session.IsUnreachable(seat.Booking) {
 		return
 	}

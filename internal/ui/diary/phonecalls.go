@@ -79,8 +79,9 @@ func phoneCalls(s session.Session, shown scope) (all []phoneCall) {
 			return
 		}
 
-		// A desk lists only the services that its clerk may book, since only their contacts are shown
-		// to her. Management, the other window with a diary, lists every call in scope.
+		// A desk lists only the services that its clerk may book, since she can deal with no others.
+		// If she has yet to sign in, she sees that calls are due, but no numbers. Management, the other
+		// window with a diary, lists every call in scope.
 		if !s.AtDesk() || s.MayBook(c.Service) {
 			all = append(all, c)
 			isListed[c.ID] = true

@@ -97,7 +97,7 @@ func (m Model) LateBooking(s session.Session) (booking.Booking, bool) {
 	for _, id := range m.unseen {
 		isInSight := m.isShown && m.Card.IsOpen() && m.Card.Booking() == id
 		b, _ := s.Bookings.Booking(id)
-		if b.Phase == booking.Booked && !isInSight && s.Sees(b) == booking.InFull {
+		if b.Phase == booking.Booked && !isInSight && (s.Sees(b) == booking.InFull || s.MayBook(b.Service)) {
 			return b, true
 		}
 	}

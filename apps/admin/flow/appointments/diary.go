@@ -35,7 +35,7 @@ func (m *Model) onOfficeUpdate(update feed.Update) {
 	q := &update.State.Queue
 	bookings := m.bookings.Updated(update.State)
 	m.bookings = &bookings
-	m.usesPINs = update.State.People.Guarded(&q.Plan)
+	m.usesPINs = update.State.People.Protected(&q.Plan)
 
 	m.office = &queue.State{
 		Now:        q.Now,

@@ -34,7 +34,7 @@ type Calendar struct {
 // plan, and then the bookings are not copied or checked against the plan again.
 func (c Calendar) WithState(s *office.State, now queue.Moment) Calendar {
 	c.notified = s.Bookings.ToldOfWithdrawal(now)
-	c.usesPINs = s.People.Guarded(&s.Queue.Plan)
+	c.usesPINs = s.People.Protected(&s.Queue.Plan)
 
 	q := &s.Queue
 	oldVersion := c.queue.Plan.Version()

@@ -13,7 +13,7 @@ import (
 
 // addBookAgain adds the button that books anew for the holder of a cancelled appointment.
 func (v *view) addBookAgain(b booking.Booking) {
-	if b.Phase != booking.Cancelled || !v.s.MayBook(b.Service) || !v.s.IsConnected {
+	if b.Phase != booking.Cancelled || !v.s.MayChange(b) || !v.s.IsConnected {
 		return
 	}
 
@@ -103,7 +103,7 @@ func (e *editor) bookAgain(old booking.Booking) {
 // is none.
 func (v *view) replacementText(old booking.Booking) phrase.Text {
 	text := v.s.ReplacementText(old)
-	if b, exists := v.s.Bookings.Replacement(old, v.s.Now); exists && v.s.MayBook(b.Service) {
+	if b, exists := v.s.Bookings.Replacement(old, v.s.Now); exists && v.s.MayChange(b) {
 		return v.s.Join(text, phrase.T("bookingcard.code", "Code", phrase.Code(b.Code)))
 	}
 	return text

@@ -354,6 +354,12 @@ func (e *editor) booking() booking.Booking {
 	return b
 }
 
+// seesInFull reports whether the card may show an appointment's code and needs. It always may if
+// the appointment was booked on this very card, for whichever department.
+func (e *editor) seesInFull(b booking.Booking) bool {
+	return e.sent.token != "" || e.s.Sees(b) == booking.InFull
+}
+
 // isOfficeUpgraded reports whether the office has reached the feature level at which staff may book any time and change any
 // field. On older levels they can only book or move to the times that are set up for appointments, and cancel.
 func (e *editor) isOfficeUpgraded() bool { return e.s.AtLevel(feature.BookingBeyondOffers) }

@@ -77,7 +77,7 @@ func (e *editor) where(b booking.Booking) phrase.Text {
 	venue := public.VenueOn(p, day, service, queue.Scope{Also: b.Also, Desk: b.Desk})
 
 	var needs []queue.Need
-	if e.s.Sees(b) == booking.InFull { // the directions would give them away
+	if e.seesInFull(b) { // the directions would give them away
 		needs = b.Needs
 	}
 

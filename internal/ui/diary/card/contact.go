@@ -35,10 +35,10 @@ const (
 )
 
 // refreshBox asks for the box to be opened when the card first sees it, and again when somebody
-// else has changed the contact. It does nothing if the clerk may not book the service, since she
-// may then not read its contacts either.
+// else has changed the contact. It does nothing if the clerk may not change the appointment,
+// since she may then not read its contact either.
 func (e *editor) refreshBox(b booking.Booking) {
-	if b.Contact.Key == e.box.key || !e.s.MayBook(b.Service) {
+	if b.Contact.Key == e.box.key || !e.s.MayChange(b) {
 		return
 	}
 
@@ -284,7 +284,7 @@ const fieldRunes = 36
 
 // addContactText shows the contact as read-only text, if the viewer may see it.
 func (v *view) addContactText() {
-	if !v.s.MayBook(v.booking().Service) {
+	if !v.s.MayChange(v.booking()) {
 		return
 	}
 

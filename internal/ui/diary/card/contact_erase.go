@@ -16,7 +16,7 @@ func (v *view) addRetention(b booking.Booking) {
 		v.Note(page.Info, phrase.T("bookingcard.nothing_kept"))
 		return
 	}
-	if b.Contact.IsZero() || !v.s.MayBook(b.Service) {
+	if b.Contact.IsZero() || !v.s.MayChange(b) {
 		return
 	}
 

@@ -90,7 +90,7 @@ func (h *host) session() session.Session {
 		NewToken:    booking.Token(fmt.Sprint("token", h.serial)),
 		Forbids: func(interface{ Kind() string }) *queue.Refusal {
 			if h.isForbidden {
-				return &queue.Refusal{Code: office.NotSignedIn}
+				return &queue.Refusal{Code: office.NoRight}
 			}
 			return nil
 		},

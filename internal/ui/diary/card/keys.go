@@ -4,6 +4,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
+	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/feature"
 )
@@ -81,7 +82,10 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 		return why, false
 	case e.stage == readingOut && k != Print:
 		return why, false
-	case !e.s.MayBook(b.Service):
+	case e.stage == readingOut && e.s.IsConnected && e.mayPrintNewSlip(b):
+	case e.s.MustSignInFor(b):
+		why = signInFirst
+	case !e.s.MayChange(b):
 		why = phrase.T("agenda.forbidden")
 	case !e.s.IsConnected:
 		why = phrase.T("agenda.not_now")
@@ -102,6 +106,15 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 	return why, why.Empty()
 }
 
+// signInFirst is the obstacle for a clerk at a desk who has not signed in.
+var signInFirst = phrase.T("refusal." + string(office.NotSignedIn))
+
+// mayPrintNewSlip reports whether the clerk may print the slip of the appointment that she has just
+// booked, although she may not change it.
+func (e *editor) mayPrintNewSlip(b booking.Booking) bool {
+	return !e.s.MayChange(b) && e.s.Forbids(booking.PrintSlip{Booking: b.ID}) == nil
+}
+
 // whyReadOnly returns why the appointment cannot be changed, or an empty text if it can.
 func (e *editor) whyReadOnly() phrase.Text {
 	switch b := e.booking(); {
@@ -116,7 +129,9 @@ func (e *editor) whyReadOnly() phrase.Text {
 		return phrase.T("agenda.why.arrived")
 	case e.s.Bookings.Past(b, e.s.Now):
 		return phrase.T("agenda.why.past")
-	case !e.s.MayBook(b.Service):
+	case e.s.MustSignInFor(b):
+		return signInFirst
+	case !e.s.MayChange(b):
 		return phrase.T("bookingcard.read_only")
 	}
 	return phrase.Text{}
@@ -124,7 +139,7 @@ func (e *editor) whyReadOnly() phrase.Text {
 
 // whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled at any feature level.
 func (e *editor) whyNotCancel() phrase.Text {
-	if e.booking().Phase == booking.Unconfirmed {
+	if e.isUnconfirmed() && e.s.MayChange(e.booking()) {
 		return phrase.Text{}
 	}
 	return e.whyReadOnly()

@@ -125,7 +125,7 @@ func (v *view) addVacancy() {
 // isToRing reports whether the appointment is on the clerk's list of residents to telephone, ticked off or not.
 func (e *editor) isToRing(b booking.Booking) bool {
 	isSame := func(listed booking.Booking) bool { return listed.ID == b.ID }
-	return e.s.MayBook(b.Service) && slices.ContainsFunc(e.s.Bookings.ToRing(e.s.Now), isSame)
+	return e.s.MayChange(b) && slices.ContainsFunc(e.s.Bookings.ToRing(e.s.Now), isSame)
 }
 
 // addReachability adds a note on how the resident will learn of the change: by a message, by a call

@@ -73,7 +73,7 @@ func (e *editor) build() *view {
 func (v *view) addTitle(b booking.Booking) {
 	v.page.Name = Prefix + string(v.id)
 	v.page.Title = phrase.T("bookingcard.title")
-	if name := v.base.contact.Name; name != "" && v.s.MayBook(b.Service) {
+	if name := v.base.contact.Name; name != "" && v.s.MayChange(b) {
 		v.page.Title = phrase.Literal(name)
 	}
 	if b.ID == "" { // the office does not have the appointment
@@ -81,7 +81,7 @@ func (v *view) addTitle(b booking.Booking) {
 	}
 
 	var code phrase.Text
-	if b.Code != "" && v.s.Sees(b) == booking.InFull {
+	if b.Code != "" && v.seesInFull(b) {
 		code = phrase.T("bookingcard.code", "Code", phrase.Code(b.Code))
 	}
 	v.page.Subtitle = v.s.Join(code, v.s.State(v.s.WithPlannedDesk(b)).Text)
@@ -113,7 +113,7 @@ func (v *view) addState(b booking.Booking) {
 		v.Warning(phrase.T("agenda.advice_displaced"))
 	case needsAdvice: // she may not change it
 		v.Warning(phrase.T("agenda.advice_displaced_ask"))
-	case !why.Empty():
+	case !why.Empty() && why.Key != signInFirst.Key: // the desk itself offers the sign-in
 		v.Note(page.Info, why)
 	}
 

@@ -43,13 +43,22 @@ func (e *editor) foundServices() []plan.Service {
 	return found
 }
 
+// mayChoose reports whether the clerk may give the appointment a service. That can need a right
+// which booking the service anew does not.
+func (e *editor) mayChoose(id plan.ServiceID) bool {
+	if e.isNew {
+		return e.s.MayBook(id)
+	}
+	return e.s.Forbids(booking.Amend{Booking: e.id, Service: id}) == nil
+}
+
 // bookableMatches returns the found services that the clerk may book. Services with an offer are
 // likelier, so they come before the others. Until she types, the form's own service heads the list.
 func (e *editor) bookableMatches() []plan.Service {
 	var present, withHours, others []plan.Service
 	for _, s := range e.foundServices() {
 		switch {
-		case !e.s.MayBook(s.ID):
+		case !e.mayChoose(s.ID):
 		case s.ID == e.form.service && !e.search.isTyped:
 			present = append(present, s)
 		case e.s.Office.Plan.TakesBookings(s.ID):
@@ -67,7 +76,7 @@ func (e *editor) whyNoService() phrase.Text {
 		return phrase.T("bookingcard.no_service")
 	case len(e.bookableMatches()) > 0:
 		return phrase.T("bookingcard.choose_service")
-	case !e.s.MayBook(found[0].ID):
+	case !e.mayChoose(found[0].ID):
 		return phrase.T("agenda.forbidden")
 	}
 	return phrase.T("bookingcard.warning.no_offer")
@@ -140,7 +149,7 @@ func (e *editor) acceptService() {
 // addable returns the further services that the clerk may add to this visit.
 func (e *editor) addable() []plan.ServiceID {
 	all := booking.Addable(e.s.Office, e.form.service, e.form.also, booking.ByStaff)
-	return slices.DeleteFunc(all, func(id plan.ServiceID) bool { return !e.s.MayBook(id) })
+	return slices.DeleteFunc(all, func(id plan.ServiceID) bool { return !e.mayChoose(id) })
 }
 
 func (e *editor) serviceName(id plan.ServiceID) string {

@@ -6,8 +6,10 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/refusal"
+	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/feature"
+	"okienko/office/queue"
 	"okienko/office/trace"
 )
 
@@ -61,6 +63,8 @@ func (c *ContactSearch) Start(s session.Session, q Query, tag string) []session.
 	switch r := s.Forbids(trace.RecordContactView{}); {
 	case r != nil:
 		c.failure = refusal.Text(r)
+	case s.MustSignInFor(booking.Booking{}): // a view of no booking in particular is never forbidden
+		c.failure = refusal.Text(&queue.Refusal{Code: office.NotSignedIn})
 	case !s.IsConnected:
 		c.failure = phrase.T("diary.not_searched")
 	default:

@@ -11,7 +11,7 @@ func (s Session) ReplacementText(old booking.Booking) phrase.Text {
 	switch b, exists := s.Bookings.Replacement(old, s.Now); {
 	case !exists:
 		return phrase.Text{}
-	case s.MayBook(b.Service):
+	case s.MayChange(b):
 		return phrase.T("bookingcard.replaced_by", "When", s.FormatDateTime(b.At))
 	}
 	return phrase.T("bookingcard.replaced")

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/refusal"
+	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -37,9 +38,23 @@ func (s Session) AtDesk() bool { return s.Viewer.Desk.ID != "" }
 // Sees returns how much of an appointment the viewer sees.
 func (s Session) Sees(b booking.Booking) booking.Visibility { return s.Viewer.Sees(s.Office, b, s.Now) }
 
-// MayBook reports whether the viewer may book and change a service's appointments, and see their contacts.
+// MayBook reports whether the viewer may book a new appointment for a service.
 func (s Session) MayBook(id plan.ServiceID) bool {
 	return s.Forbids(booking.BookByStaff{Service: id}) == nil
+}
+
+// MayChange reports whether the viewer may change an existing appointment, and see its contact.
+// Unlike booking a new one, that always needs a sign-in once the office has PINs.
+func (s Session) MayChange(b booking.Booking) bool { return s.forbidsChange(b) == nil }
+
+// MustSignInFor reports whether the viewer cannot change an appointment because nobody is signed in.
+func (s Session) MustSignInFor(b booking.Booking) bool {
+	r := s.forbidsChange(b)
+	return r != nil && r.Code == office.NotSignedIn
+}
+
+func (s Session) forbidsChange(b booking.Booking) *queue.Refusal {
+	return s.Forbids(booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff})
 }
 
 // Today returns the office's date.
