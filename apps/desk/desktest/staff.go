@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/signin"
+	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -53,6 +54,30 @@ func NewWithPINs() *Desk {
 		}
 	}
 	d.Wait(0)
+	d.Do(queue.PassTime{})
+	return d
+}
+
+// Protect has Zofia set the first PIN, which leaves the queue open. If the plan lists no staff, she
+// becomes its only person. The given people get their PINs too.
+func (d *Desk) Protect(others ...plan.PersonID) *Desk {
+	d.Office.Machines.Level = office.Level
+	d.Send(flow.ClientIdentified{Client: window})
+	d.must(people.ShareSecret{For: people.ForPINs, Secret: people.Secret{ID: strings.Repeat("a", 32), To: []string{"age"}, Box: []byte("box")}})
+
+	newName := ""
+	if len(d.Office.Queue.Plan.People) == 0 {
+		newName = "Zofia Maj"
+	}
+	pepper := d.Office.People.Pepper.ID
+	d.must(officetest.SetFirstPIN("zofia", newName, pepper, PINs["zofia"]))
+	for _, id := range others {
+		d.must(officetest.SetPIN(id, pepper, PINs[id]))
+	}
+	for i := range d.Office.People.PINs {
+		d.Office.People.PINs[i].Given = d.Office.People.PINs[i].Person == "jan"
+	}
+
 	d.Do(queue.PassTime{})
 	return d
 }

@@ -62,7 +62,7 @@ func (m *Model) checkRight(a action.Action) *queue.Refusal { return checkRuleRig
 
 // checkRuleRight returns the refusal for a clerk who lacks the right to a rule's command, or nil.
 func checkRuleRight(w part.Env, rule part.Rule) *queue.Refusal {
-	if rule.Command == nil || !w.IsSignedIn() || !w.Auth.QueueNeedsPIN() {
+	if rule.Command == nil || !w.IsSignedIn() || !w.Auth.NeedsPIN() {
 		return nil
 	}
 	return w.CheckRight(rule.Command(w))

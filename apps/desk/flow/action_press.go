@@ -49,8 +49,9 @@ func (m *Model) onActionPressed(msg ActionPressed) []Intent {
 func (m *Model) press(a action.Action) []Intent {
 	w := m.env()
 
-	// At a locked window, this remembers a key that would call somebody, so that the call is made
-	// after the PIN. Otherwise it does nothing.
+	// A key that would call somebody ends a sign-in that the queue does not need. At a locked window
+	// it is remembered, so that the call is made after the PIN.
+	m.seating.YieldToCall(w, a)
 	m.seating.DeferCall(w, a)
 	if a == action.Step { // one key that stands for whatever comes next in the visit
 		var ok bool
@@ -84,6 +85,9 @@ func (m *Model) press(a action.Action) []Intent {
 		return m.emergency.Perform(w, a)
 	}
 
+	if a == action.SignIn {
+		m.seating.AcceptName(w)
+	}
 	if why, ok := m.allows(a); !ok {
 		m.explainKey(a, why)
 		return nil
@@ -174,6 +178,9 @@ func (m *Model) onGlobalKey(job globalkeys.Job) []Intent {
 	w := m.env()
 	m.seating.OnInput(w.Now)
 	m.bar.CloseTray()
+	if job == globalkeys.StepJob {
+		m.seating.YieldToCall(w, action.Step)
+	}
 
 	switch {
 	case job == globalkeys.AlarmJob && w.HasSeat():

@@ -105,7 +105,7 @@ func (m *Model) cancel() {
 
 	w.CloseDialog()
 	w.Status = part.Status{}
-	m.seating.OnCancel()
+	m.seating.OnCancel(w)
 }
 
 // onKeyTyped handles a character typed outside any field. At work it starts or continues a search.
@@ -198,7 +198,7 @@ func (m *Model) onArrow(by int) []Intent {
 	case w.IsLocked() || seating.ShowsStaffList(w) && w.Auth.Step() == signin.Name:
 		return m.seating.UpdateAuth(w, signin.Moved{By: by})
 	case w.Office != nil && !w.IsSignedIn():
-		m.seating.MoveDeskChoice(w, by)
+		m.seating.MoveChoice(w, by)
 	case m.currentPrompt().Move != nil:
 		m.currentPrompt().Move(w, by)
 	default:

@@ -6,6 +6,7 @@ import (
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/seating"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -23,7 +24,7 @@ func (m *Model) keyChoices(w part.Env) (all []viewmodel.Choice) {
 			continue
 		}
 
-		c := keyChoice(a)
+		c := keyChoice(w, a)
 		searchable := i18n.Localize(w.Lang, c.Text) + " " + i18n.Localize(w.Lang, c.Detail) + " " + c.End.Literal
 		if textmatch.MatchesPrefixes(searchable, w.Dialog.Text) {
 			all = append(all, c)
@@ -39,8 +40,12 @@ func (m *Model) keyChoices(w part.Env) (all []viewmodel.Choice) {
 }
 
 // keyChoice returns an action's row in the list of keys.
-func keyChoice(a action.Action) viewmodel.Choice {
+func keyChoice(w part.Env, a action.Action) viewmodel.Choice {
 	label := "desk.do." + string(a)
+	detail := "desk.key." + string(a)
+	if a == action.Lock {
+		label, detail = seating.LockTexts(w)
+	}
 	if slices.Contains(action.Tabs(), a) {
 		label = "desk.tab." + string(a)
 	}
@@ -48,7 +53,7 @@ func keyChoice(a action.Action) viewmodel.Choice {
 		ID:     string(a),
 		Glyph:  cmp.Or(action.Icon(a), "tiles"),
 		Text:   phrase.T(label),
-		Detail: phrase.T("desk.key." + string(a)),
+		Detail: phrase.T(detail),
 		End:    phrase.Literal(action.Shortcut(a)),
 	}
 }

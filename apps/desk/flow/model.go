@@ -58,7 +58,8 @@ type Config struct {
 //   - Signing in, until the clerk has taken a desk, and again after leaving it.
 //   - Working. At most one dialog is open here. While the office is unreachable the clerk can turn
 //     on emergency calling, which ends once contact is back and no offline ticket is being served.
-//   - Locked, after the key for it or some idle time, until the clerk types the PIN.
+//   - Locked, after the key for it or some idle time, until the clerk types the PIN. If the queue
+//     needs no PIN, this screen appears only while somebody signs in to see personal data.
 type Model struct {
 	// What all parts share, as a part.Env.
 	station station.Station

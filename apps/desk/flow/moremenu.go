@@ -139,7 +139,7 @@ func (m *Model) searchMore(w part.Env) (all []viewmodel.Choice) {
 
 // moreChoice returns an action's row in the menu. The row of a setting also shows its value.
 func (m *Model) moreChoice(a action.Action) viewmodel.Choice {
-	c := keyChoice(a)
+	c := keyChoice(m.env(), a)
 	c.Detail = m.attention.SettingText(a)
 	if a == action.Language {
 		next := describe.LanguageName(m.nextLanguage())

@@ -43,7 +43,7 @@ func TestEachActionHasOneRow(t *testing.T) {
 
 func TestEachListedKeyHasItsTexts(t *testing.T) {
 	for _, a := range action.Listed() {
-		shown := keyChoice(a)
+		shown := keyChoice(new(Model).env(), a)
 		for _, key := range []string{shown.Text.Key, shown.Detail.Key} {
 			if strings.Contains(i18n.Translate("pl", key, 0, nil), key) {
 				t.Errorf("%s needs the text %s in internal/text/i18n/catalogue", a, key)

@@ -15,6 +15,7 @@ import (
 	"okienko/apps/desk/flow/openday"
 	"okienko/apps/desk/flow/openrequest"
 	"okienko/apps/desk/flow/pause"
+	"okienko/apps/desk/flow/seating"
 	"okienko/apps/desk/flow/statusform"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
@@ -90,7 +91,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	w := m.env()
 	s.Name = viewmodel.Working
 	s.Title = phrase.T("desk.title_desk", "Number", strconv.Itoa(w.Desk().Number))
-	s.Subtitle = phrase.Literal(w.Seat.Clerk)
+	s.Subtitle = seating.WhoWorks(w)
 
 	s.Items = append(s.Items,
 		m.button(action.CallForHelp), m.button(action.Break), m.button(action.DeskStatus),

@@ -26,6 +26,8 @@ func (m *Model) statusLine() viewmodel.StatusLine {
 		return viewmodel.StatusLine{Text: phrase.T("desk.line_running")}
 	case w.Dialog.IsOpen() && !m.hasForm():
 		return m.currentPrompt().Line(w)
+	case w.LacksPIN() && w.Status.AsksToSignIn() && !w.Dialog.IsOpen():
+		return w.WithSignInOffer(viewmodel.StatusLine{Severity: w.Status.Severity, Text: w.Status.Text})
 	case !w.Status.Text.Empty():
 		return viewmodel.StatusLine{Severity: w.Status.Severity, Text: w.Status.Text, Items: m.attention.StatusButtons(w)}
 	case w.Dialog.IsOpen():
@@ -43,6 +45,9 @@ func (m *Model) statusLine() viewmodel.StatusLine {
 // hint returns a hint on the next step, for new clerks.
 func (m *Model) hint() phrase.Text {
 	w := m.env()
+	if m.seating.SuggestsNames(w) {
+		return phrase.T("deskpin.any_name")
+	}
 	if !w.IsSignedIn() {
 		return phrase.Text{}
 	}

@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/card"
 	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/emergency"
@@ -167,7 +168,13 @@ func (m *Model) dispatch(msg Msg) []Intent {
 		m.seating.ChooseDesk(w, msg.Desk)
 	case BarredDeskClicked:
 		m.seating.ExplainBarredDesk(w, msg.Desk)
-	case signin.Chose, signin.Digit, signin.Unable, signin.Checked:
+	case signin.Chose:
+		if m.seating.ChooseName(w, string(msg.Person)) {
+			return m.press(action.SignIn)
+		}
+		w.Status = part.Status{}
+		return m.seating.UpdateAuth(w, msg)
+	case signin.Digit, signin.Unable, signin.Checked:
 		w.Status = part.Status{}
 		return m.seating.UpdateAuth(w, msg)
 	case TrayToggled:

@@ -362,6 +362,15 @@ func (m Model) lockedTexts(until queue.Moment) []phrase.Text {
 // PINAdmins returns the names of people who can reset the chosen person's PIN, or "".
 func (m Model) PINAdmins() string { return m.pinAdmins(m.who) }
 
+// WhoGivesPINs returns the sentence that names the people who give PINs. It is empty if none of
+// them can sign in now.
+func (m Model) WhoGivesPINs() phrase.Text {
+	if names := m.pinAdmins(""); names != "" {
+		return phrase.T("pin.who_gives", "Names", names)
+	}
+	return phrase.Text{}
+}
+
 // maxPINAdmins is the maximum number of names in a message.
 const maxPINAdmins = 3
 

@@ -18,6 +18,7 @@ import (
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary"
@@ -39,6 +40,8 @@ import (
 type Model struct {
 	bookings session.Bookings
 	diary    diary.Model
+
+	access station.Access // under which the diary has decrypted its contacts
 
 	clerk        string // for whom the diary holds names; empty while nobody is at work
 	isShown      bool   // the diary's dialog is open

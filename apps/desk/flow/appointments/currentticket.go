@@ -9,6 +9,7 @@ import (
 )
 
 // bookingInHand returns the appointment of the ticket in hand, if it has a surname or a remark that the clerk can open.
+// If she has yet to sign in, its card offers that.
 func (m *Model) bookingInHand(w part.Env) (booking.Booking, bool) {
 	if !w.IsAtWork() {
 		return booking.Booking{}, false
@@ -16,7 +17,7 @@ func (m *Model) bookingInHand(w part.Env) (booking.Booking, bool) {
 	if t, busy := w.CurrentTicket(); busy {
 		for _, b := range m.todaysBookings(w) {
 			hasDetails := (b.Contact.HasName || b.Contact.HasRemark) && !b.Lost
-			if b.Ticket == t.ID && hasDetails && m.session(w).MayBook(b.Service) {
+			if b.Ticket == t.ID && hasDetails && (w.LacksPIN() || m.session(w).MayChange(b)) {
 				return b, true
 			}
 		}

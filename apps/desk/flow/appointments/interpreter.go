@@ -43,12 +43,18 @@ func (m *Model) InterpreterNotice(w part.Env, onBar bool) []viewmodel.Notice {
 	if onBar && hasLiveTickets(w) { // the bar's one line belongs to those who wait
 		return nil
 	}
-	return []viewmodel.Notice{{
+
+	notice := viewmodel.Notice{
 		Severity: viewmodel.Warning,
 		Glyph:    "sign-language",
 		Button:   w.Button(action.Interpreter),
 		Text:     phrase.T("desk.interpreter", "When", m.session(w).FormatDateTime(b.At)),
-	}}
+	}
+	if w.LacksPIN() { // recording that the interpreter is arranged changes the appointment
+		notice.SecondButton = w.Button(action.Lock)
+		notice.Detail = w.Auth.WhoGivesPINs()
+	}
+	return []viewmodel.Notice{notice}
 }
 
 // hasLiveTickets reports whether any unfinished ticket is for one of this desk's services.

@@ -22,6 +22,10 @@ func (m *Model) diaryPage(w part.Env) viewmodel.Card {
 	if m.isOnlyCard {
 		keepOnlyWeek(&p)
 	}
+	if w.LacksPIN() && !m.diary.HasSidePanel() {
+		grid := slices.IndexFunc(p.Left, func(b page.Block) bool { return b.ID == diary.GridID })
+		p.Left = slices.Insert(p.Left, grid, w.SignInNote("deskpin.for_diary"))
+	}
 	m.applyFocus(&p)
 	addKeys(w, &p, action.DayBefore, action.DayAfter)
 	return viewmodel.Card{Page: p, FocusSeq: m.diary.FocusSeq() + w.FocusSeq}
@@ -50,6 +54,10 @@ func (m *Model) cardPage(w part.Env) viewmodel.Card {
 		if it.ID == card.AcceptID {
 			p.Buttons[i].ID = string(action.Accept)
 		}
+	}
+
+	if c := m.diary.Card; w.LacksPIN() && !c.IsNew() && !c.ShowsCode() {
+		p.Left = slices.Insert(p.Left, 0, w.SignInNote("deskpin.for_card"))
 	}
 
 	if m.diary.Card.IsOpen() {

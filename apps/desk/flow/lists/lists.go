@@ -10,6 +10,7 @@ import (
 	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/visit"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/refusal"
@@ -30,6 +31,8 @@ type Model struct {
 	// requests numbers the search's requests, so that a late answer is never taken for the answer
 	// to a newer request.
 	requests int
+
+	access station.Access // under which the search has decrypted its surnames
 }
 
 // Rule returns the rule of a tab or of a search.

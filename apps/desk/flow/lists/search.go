@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/card"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
@@ -84,7 +85,9 @@ func (m *Model) preselect(w part.Env) {
 // SyncSearch keeps the search in step with the window. It is called after every message, so the search forgets
 // residents' names and numbers however it ends.
 func (m *Model) SyncSearch(w part.Env) []part.Intent {
-	if isSearching(w) && !w.IsAtWork() {
+	before := m.access
+	m.access = w.Access()
+	if isSearching(w) && (!w.KeepsWork() || before.IsEndedBy(m.access)) {
 		w.CloseDialog()
 	}
 	if !isSearching(w) || card.IsLookingForHolder(w) {
@@ -166,8 +169,17 @@ func (m *Model) showContactsFound(w part.Env) []part.Intent {
 	return nil
 }
 
-// searchContacts asks a member to search the encrypted contacts for the typed text.
+// searchContacts asks a member to search the encrypted contacts for the typed text, or first has
+// the clerk sign in.
 func (m *Model) searchContacts(w part.Env) (intents []part.Intent) {
+	if w.LacksPIN() {
+		if why, ok := w.Allows(action.Lock); !ok {
+			w.ExplainDisabled(why)
+			return nil
+		}
+		return w.Perform(action.Lock)
+	}
+
 	for _, i := range m.search.contacts.Start(w.Session(), m.listing(w).query, m.newTag()) {
 		intents = append(intents, i)
 	}

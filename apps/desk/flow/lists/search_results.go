@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
 	"okienko/internal/text/calendartext"
@@ -39,6 +40,7 @@ type listingKey struct {
 	kind          dialog.Kind
 	text, lang    string
 	contacts      finder.Progress
+	access        station.Access
 	chosen, names int // counts that change when a department is revealed, or surnames arrive
 }
 
@@ -61,6 +63,7 @@ func (m *Model) listing(w part.Env) *listing {
 		text:     w.Dialog.Text,
 		lang:     w.Lang,
 		contacts: m.search.contacts.Progress(),
+		access:   w.Access(),
 		chosen:   len(m.search.chosen),
 		names:    m.search.namesCount,
 	}
@@ -232,6 +235,9 @@ func (l lister) addAppointment(b *booking.Booking) {
 func (l lister) addContactSearch(f finder.Results) {
 	if !f.ContactSearchLabel.Empty() {
 		row := viewmodel.Choice{ID: finder.ContactsRow, Glyph: "search", Text: f.ContactSearchLabel, Sentence: l.search.contacts.Failure()}
+		if l.w.LacksPIN() {
+			row.Sentence = l.w.JoinTexts(phrase.T("deskpin.for_search"), l.w.Auth.WhoGivesPINs())
+		}
 		l.add(result{isContactSearch: true}, row)
 	}
 }

@@ -100,7 +100,8 @@ func (m *Model) ActiveList(w part.Env) viewmodel.List {
 // othersText says how many wait for the department's other services and, if the clerk may help, how.
 func othersText(w part.Env, others []queue.Ticket) phrase.Text {
 	people := i18n.Localize(w.Lang, phrase.Plural("common.people", len(others)))
-	person, isInPlan := w.Office.Plan.Person(w.Seat.Person)
+	desk, _ := w.Office.Desk(w.Seat.Desk)
+	person, isInPlan := w.Office.Plan.Person(plan.PersonID(desk.Person))
 	mayServe := func(t queue.Ticket) bool { return !isInPlan || person.MayServe(t.Service) }
 	mayHelp := w.SupportsStatus() && slices.ContainsFunc(others, mayServe) &&
 		slices.Contains(w.Office.HelpableAt(w.Seat.Desk), w.Desk().Department)

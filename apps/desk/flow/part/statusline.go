@@ -23,6 +23,9 @@ type Status struct {
 	Absent queue.TicketID
 }
 
+// AsksToSignIn reports whether the status says that an action needs a sign-in.
+func (s Status) AsksToSignIn() bool { return s.Text.Key == "refusal."+string(office.NotSignedIn) }
+
 // statusLifetime is how long a confirmation stays in the status line before the hint returns.
 const statusLifetime = 6 * time.Second
 

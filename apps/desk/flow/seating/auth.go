@@ -12,7 +12,10 @@ import (
 // on the lock screen alike, and acts on the outcome.
 
 // ShowsStaffList reports whether the window shows the sign-in with a list of staff.
-func ShowsStaffList(w part.Env) bool { return !w.IsSignedIn() && w.Office != nil && w.Auth.IsNeeded() }
+func ShowsStaffList(w part.Env) bool { return !w.IsSignedIn() && w.Office != nil && picksFromStaff(w) }
+
+// picksFromStaff reports whether only a listed person can take a desk.
+func picksFromStaff(w part.Env) bool { return w.Auth.IsNeeded() && !w.IsQueueOpen() }
 
 // IsAuthenticating reports whether keys go to the list of staff or to the PIN field.
 func (m *Model) IsAuthenticating(w part.Env) bool { return m.IsLocked(w) || ShowsStaffList(w) }
@@ -50,7 +53,14 @@ func (m *Model) onAuthenticated(w part.Env) []part.Intent {
 	who, _ := w.Auth.ChosenPerson()
 	m.lastInputAt = w.Now
 
-	if w.IsSignedIn() && who.ID == w.Seat.Person {
+	if w.IsQueueOpen() && !w.IsSignedIn() { // the answer to a sign-in that was begun under other rules
+		return nil
+	}
+	if w.IsQueueOpen() {
+		w.Seat.Reader = who.ID
+	}
+
+	if w.IsSignedIn() && (who.ID == w.Seat.Person || w.IsQueueOpen()) {
 		hasChangedPIN := m.lock == changingPIN
 		m.lock = unlocked
 		w.Status = part.Status{}
@@ -89,6 +99,9 @@ func (m *Model) StepBack(w part.Env) []part.Intent {
 	m.deferredCall = deferredCall{}
 
 	switch {
+	case m.lock == signingIn && (w.Auth.IsBusy() || w.Auth.Step() == signin.Name): // back to the queue
+		m.endSignIn(w)
+		return nil
 	case w.Auth.IsBusy(): // the office has yet to answer
 		return nil
 	case m.IsLocked(w) && w.Auth.Step() == signin.Name: // from the list of staff back to the seated clerk's PIN

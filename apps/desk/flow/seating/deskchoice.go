@@ -97,9 +97,9 @@ func (m *Model) ChooseDesk(w part.Env, id plan.DeskID) {
 	}
 }
 
-// MoveDeskChoice moves the selection among the desks that are not barred. If no desk is selected
+// moveDeskChoice moves the selection among the desks that are not barred. If no desk is selected
 // yet, it selects the first desk that no other clerk has taken.
-func (m *Model) MoveDeskChoice(w part.Env, by int) {
+func (m *Model) moveDeskChoice(w part.Env, by int) {
 	available := slices.DeleteFunc(slices.Clone(offeredDesks(w)), func(p plan.Desk) bool {
 		d, _ := w.Office.Desk(p.ID)
 		return m.isBarred(w, d)

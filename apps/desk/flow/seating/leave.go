@@ -209,9 +209,9 @@ func (m *Model) depart(w part.Env, commands ...office.Command) []part.Intent {
 	return w.Send(withSignOut(w, commands...)...)
 }
 
-// withSignOut appends a sign-out to commands, unless the clerk signed in with a typed name.
+// withSignOut appends a sign-out to commands, unless the clerk has only typed a name.
 func withSignOut(w part.Env, commands ...office.Command) []office.Command {
-	if w.Seat.Person == "" {
+	if w.Access().Person == "" {
 		return commands
 	}
 	return append(commands, people.SignOut{})

@@ -16,13 +16,14 @@ import (
 //
 // The Lock key, idleness and the loss of the office's sign-in lead to locked, and the NewPIN key
 // leads to changingPIN. The right PIN leads back to unlocked, as does Esc while the PIN is being
-// changed.
+// changed. At an open queue nothing leads to locked, and the Lock key leads to signingIn instead.
 type lockState int
 
 const (
 	unlocked    lockState = iota
 	locked                // asks for the PIN
 	changingPIN           // asks for a new PIN
+	signingIn             // asks for a name and a PIN, but can be left without them
 )
 
 // IsLocked reports whether the lock screen hides the desk.
@@ -31,6 +32,10 @@ func (m *Model) IsLocked(w part.Env) bool { return m.lock != unlocked && w.IsSig
 // LockIfIdle locks an idle window and discards an unfinished sign-in, which would admit the next
 // person. A window is not idle while it could not verify a PIN with the office.
 func (m *Model) LockIfIdle(w part.Env) []part.Intent {
+	if w.IsQueueOpen() {
+		return m.signOutIfIdle(w)
+	}
+
 	cannotCheckPIN := w.InEmergency() || w.HasPending() || !w.Contact.Current
 	if cannotCheckPIN {
 		m.lastInputAt = max(m.lastInputAt, w.Now)
@@ -69,8 +74,13 @@ func (m *Model) isIdle(w part.Env) bool {
 	return lockAfter > 0 && idleFor >= lockAfter
 }
 
-// mayLock reports whether a PIN could unlock the window.
+// mayLock reports whether a PIN could unlock the window. At an open queue, it reports whether
+// somebody is signed in.
 func mayLock(w part.Env) bool {
+	if w.IsQueueOpen() {
+		return w.Access().Person != ""
+	}
+
 	isKnownPerson := w.IsSignedIn() && w.Seat.Person != ""
 	return isKnownPerson && w.Auth.QueueNeedsPIN() && !finishesWithoutPIN(w)
 }
@@ -100,12 +110,13 @@ func mayChangePIN(w part.Env) (phrase.Text, bool) {
 func (m *Model) changePIN(w part.Env) {
 	w.CloseDialog()
 	m.lock = changingPIN
-	w.Auth = w.Auth.BeginPINChange(w.Seat.Person)
+	w.Auth = w.Auth.BeginPINChange(w.Access().Person)
 }
 
 // checkAuthentication requires a new sign-in if the office no longer counts the clerk as signed in,
 // or has started to require PINs and the running visit is over.
 func (m *Model) checkAuthentication(w part.Env) {
+	m.followQueueRules(w)
 	if !w.IsSignedIn() {
 		return
 	}

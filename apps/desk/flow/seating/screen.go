@@ -25,7 +25,7 @@ func (m *Model) FillSignInScreen(w part.Env, s *viewmodel.Screen) {
 	s.Subtitle = phrase.Literal(w.Office.Plan.Name.In(w.Lang))
 	s.SignIn = m.signInForm(w)
 
-	if w.Auth.IsNeeded() {
+	if picksFromStaff(w) {
 		s.Items = append(s.Items, m.authButtons(w)...)
 		return
 	}
@@ -42,8 +42,11 @@ func (m *Model) FillSignInScreen(w part.Env, s *viewmodel.Screen) {
 func (m *Model) FillLockScreen(w part.Env, s *viewmodel.Screen, keysAreTaken bool) {
 	s.Name = viewmodel.Locked
 	s.Title = phrase.T("desk.title_locked", "Number", strconv.Itoa(w.Desk().Number))
-	if m.lock == changingPIN {
+	switch m.lock {
+	case changingPIN:
 		s.Title = phrase.T("desk.title_change")
+	case signingIn:
+		s.Title = phrase.T("deskpin.title")
 	}
 	s.Subtitle = phrase.Literal(w.Seat.Clerk)
 
@@ -66,8 +69,11 @@ func (m *Model) signInForm(w part.Env) viewmodel.SignInForm {
 	if w.Office.Plan.Revision == 0 {
 		f.Hint = phrase.T("desk.no_plan")
 	}
-	if w.Auth.IsNeeded() {
+	if picksFromStaff(w) {
 		m.fillStaff(w, &f)
+	} else if m.SuggestsNames(w) {
+		f.ListsStaff = true
+		f.People = m.nameRows(w)
 	}
 
 	if _, isFree := m.soleFreeDesk(w); isFree {
@@ -122,7 +128,7 @@ func (m *Model) fillStaff(w part.Env, f *viewmodel.SignInForm) {
 
 	who, _ := w.Auth.ChosenPerson()
 	f.Chosen = phrase.Literal(cmp.Or(who.Name, w.Seat.Clerk)) // the clerk may have been removed from the plan
-	if w.Auth.QueueNeedsPIN() && m.form.signedIn == "" {
+	if w.Auth.NeedsPIN() && m.form.signedIn == "" {
 		f.PIN = viewmodel.PIN{Label: w.Auth.Label(), Typed: w.Auth.DigitCount()}
 	}
 }
@@ -155,6 +161,8 @@ func (m *Model) enterLabel(w part.Env) string {
 		return "desk.do.keep_pin"
 	case step == signin.Name, step == signin.New, w.Auth.IsChangingPIN():
 		return "desk.do.onward"
+	case m.lock == signingIn:
+		return "deskpin.sign_in"
 	case m.IsLocked(w):
 		return "desk.do.unlock"
 	}
@@ -182,6 +190,10 @@ func (m *Model) AuthLine(w part.Env) viewmodel.StatusLine {
 	isWrongPIN := len(status.Texts) > 0 && status.Texts[0].Key == "pin.wrong"
 	if names := w.Auth.PINAdmins(); names != "" && isWrongPIN {
 		status.Texts = []phrase.Text{status.Texts[0], phrase.T("signin.forgotten", "Names", names)}
+	}
+	isChoosingName := m.lock == signingIn && w.Auth.Step() == signin.Name
+	if who := w.Auth.WhoGivesPINs(); isChoosingName && len(status.Texts) < 2 && !who.Empty() { // a second text names them already
+		status.Texts = append(slices.Clip(status.Texts), who)
 	}
 	if m.hasDeferredCall(w) {
 		status.Texts = append(slices.Clip(status.Texts), m.deferredCall.announcement())

@@ -4,7 +4,8 @@
 //
 // How a clerk signs in depends on the office. If the plan lists no staff, she types a name
 // (signin.go). Otherwise she picks her name from a list and, if the office requires PINs, enters
-// her PIN (auth.go).
+// her PIN (auth.go). If the office has PINs but its queue is open, she types or picks any name
+// (names.go), and gives a PIN only for personal data (reader.go).
 package seating
 
 import (
@@ -35,12 +36,13 @@ type Model struct {
 
 	lastInputAt     queue.Moment
 	lastHeartbeatAt queue.Moment
+	lastSignOutAt   queue.Moment
 	isClosing       bool // the window is closed when the desk has been left
 }
 
 // New returns the initial model, whose sign-in suggests the given name and desk number.
 func New(name string, desk int) Model {
-	return Model{lastName: name, lastDesk: desk, form: signInState{name: name}}
+	return Model{lastName: name, lastDesk: desk, form: signInState{name: name, isNameAccepted: name != ""}}
 }
 
 // Rule returns the rule of an action that signs a clerk in or out, or locks the window.
@@ -49,7 +51,7 @@ func (m *Model) Rule(a action.Action) part.Rule {
 	case action.SignIn:
 		return part.Rule{When: m.mayPressSignIn, Do: m.signIn}
 	case action.Lock:
-		return part.Rule{When: part.OnlyIf(mayLock), Do: part.EditHandler(m.lockWindow)}
+		return part.Rule{When: mayPressLock, Do: m.onLockKey, Adjust: labelLock}
 	case action.NewPIN:
 		return part.Rule{When: mayChangePIN, Do: part.EditHandler(m.changePIN)}
 	case action.Leave:

@@ -20,6 +20,10 @@ type signInState struct {
 	isPreselected bool          // the last name and desk have been preselected
 	signedIn      plan.PersonID // the person who has signed in, and has no desk yet
 
+	// The list of names at an open queue; see names.go.
+	isNameAccepted bool   // the list is closed
+	highlighted    string // the ID of the row to which the clerk has moved; empty for the default row
+
 	// What Enter has led to so far. Editing the name or choosing a desk clears all three.
 	isDeferred  bool // the sign-in waits for contact with the office
 	askedToFree bool // the next Enter signs another clerk out of the desk
@@ -28,8 +32,13 @@ type signInState struct {
 
 // clerkName returns the name of the person signing in.
 func (m *Model) clerkName(w part.Env) string {
-	if who, known := w.Auth.ChosenPerson(); known && w.Auth.IsNeeded() {
+	if who, known := w.Auth.ChosenPerson(); known && picksFromStaff(w) {
 		return who.Name
+	}
+	for _, row := range m.nameRows(w) {
+		if row.On {
+			return row.Text.Literal
+		}
 	}
 	return strings.TrimSpace(m.form.name)
 }
@@ -42,6 +51,8 @@ func (m *Model) OnNameTyped(w part.Env, name string) []part.Intent {
 		return m.UpdateAuth(w, signin.Typed{Text: name})
 	}
 	m.form.name = name
+	m.form.isNameAccepted = false
+	m.form.highlighted = ""
 	m.form.cancelPending()
 	return nil
 }
@@ -53,8 +64,12 @@ func (f *signInState) cancelPending() {
 	f.askedToMove = false
 }
 
-// OnCancel handles Esc in the sign-in form of an office that does not list its staff.
-func (m *Model) OnCancel() {
+// OnCancel handles Esc in a sign-in form whose name is typed. If the form waits for nothing, Esc
+// returns to the list of names, where there is one.
+func (m *Model) OnCancel(w part.Env) {
+	if hasNameList(w) && !m.form.isDeferred && !m.form.askedToFree {
+		m.OnNameTyped(w, "")
+	}
 	m.form.isDeferred = false
 	m.form.askedToFree = false
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 )
 
@@ -22,6 +23,7 @@ type announcementList struct {
 	lastSeq int
 	screen  string // the name of the screen on which they were made
 	onBar   bool
+	access  station.Access // under which they were made
 }
 
 // OnReaderChanged records whether there is a screen reader. A new one is told the whole screen.
@@ -41,14 +43,15 @@ func (m *Model) usesReader() bool { return m.hasReader && !m.voice.On }
 func (m *Model) Announcements() []viewmodel.Announcement { return m.announcements.items }
 
 // dropOldAnnouncements removes the expired announcements. It removes all of them when the screen
-// changes, so that they are not read on a locked window, or again on the bar.
+// changes, so that they are not read on a locked window, after a sign-out, or again on the bar.
 func (m *Model) dropOldAnnouncements(w part.Env, s *viewmodel.Screen) {
 	list := &m.announcements
 	for len(list.items) > 0 && w.Now.Since(list.items[0].At).Abs() >= announcementLifetime {
 		list.items = list.items[1:]
 	}
 
-	if !m.usesReader() || list.screen != s.Name || list.onBar != s.AsBar {
+	if !m.usesReader() || list.screen != s.Name || list.onBar != s.AsBar || list.access != w.Access() {
+		list.access = w.Access()
 		list.items = nil
 		list.screen = s.Name
 		list.onBar = s.AsBar

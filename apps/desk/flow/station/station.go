@@ -45,6 +45,10 @@ type Seat struct {
 	Person   plan.PersonID // set if the plan lists the staff
 	IsProven bool          // the office's state has shown Person signed in on this computer
 	IsWarned bool          // the window has said that PINs are required after this visit
+
+	// Reader replaces Person while the queue is open; see [Station.IsQueueOpen]. It is whoever has
+	// given a PIN at this window, who may be a colleague of the clerk.
+	Reader plan.PersonID
 }
 
 // HasServed reports whether this desk or clerk was the last to handle a ticket.
@@ -76,11 +80,14 @@ func (s *Station) CheckRight(c office.Command) *queue.Refusal {
 	if c == nil || !s.IsSignedIn() {
 		return nil
 	}
+	if s.LacksPIN() { // the office may not have heard of the sign-out yet
+		return s.Auth.WithClientName("").Forbids(s.Office, c)
+	}
 	return s.Auth.Forbids(s.Office, c)
 }
 
-// HasRight reports whether the clerk has a right in the desk's department. In an office without
-// PINs everybody has.
+// HasRight reports whether the clerk has a right to the queue in the desk's department. Everybody
+// has until the queue needs PINs.
 func (s *Station) HasRight(r plan.Right) bool {
 	return !s.Auth.QueueNeedsPIN() || s.Office.Plan.May(s.Seat.Person, r, s.Desk().Department)
 }
@@ -90,7 +97,7 @@ func (s *Station) Viewer() booking.Viewer {
 	// s.Desk would add the services for which the clerk stands in today, and so reveal their
 	// appointments on every day.
 	desk, _ := s.Office.Plan.Desk(s.Seat.Desk)
-	return booking.Viewer{NoPINs: !s.Auth.QueueNeedsPIN(), Person: s.Seat.Person, Desk: desk, Zone: &s.BookingZone}
+	return booking.Viewer{NoPINs: !s.Auth.NeedsPIN(), Person: s.Access().Person, Desk: desk, Zone: &s.BookingZone}
 }
 
 // Visibility returns how much of an appointment the clerk sees.
