@@ -28,6 +28,9 @@ func somebodyIsOffered(s *office.State) error {
 		for _, t := range s.Queue.InOrder(d.ID, s.Queue.Now) {
 			offered[t.ID] = true
 		}
+		for _, t := range s.Queue.InterruptedAt(d.ID, s.Queue.Now) { // listed, to be called by hand
+			offered[t.ID] = true
+		}
 		for _, service := range s.Queue.Plan.Services {
 			served[service.ID] = served[service.ID] || s.Queue.Serves(d.ID, service.ID, s.Queue.Now)
 		}

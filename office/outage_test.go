@@ -30,18 +30,21 @@ func play(t *testing.T, s *officetest.Script, lines string) {
 	}
 }
 
-const cardOutage = "pause id-card for an unknown time because Awaria"
+const (
+	cardOutage = "pause id-card for an unknown time because Awaria"
+	cardPause  = "desk 1 pauses id-card until 11:00"
+)
 
 func TestOnlyAStopThatDelaysPausesHelp(t *testing.T) {
 	for stop, want := range map[string]bool{
-		cardOutage:                                  true,
-		"desk 1 pauses id-card until 11:00":         true,
-		cardOutage + "\nat 9:01\ndesk 1 calls A002": true,
-		cardOutage + "\nat 9:01\ndesk 1 calls next": false,
-		"desk 1 pauses id-card until 9:20":          false,
-		"desk 1 pauses id-card":                     false,
-		"stop id-card because Brak miejsc":          false,
-		"desk 3 pauses tax until 11:00":             false,
+		cardOutage: true,
+		cardPause:  true,
+		cardPause + "\nat 9:01\ndesk 1 calls A002": true,
+		cardPause + "\nat 9:01\ndesk 1 calls next": false,
+		"desk 1 pauses id-card until 9:20":         false,
+		"desk 1 pauses id-card":                    false,
+		"stop id-card because Brak miejsc":         false,
+		"desk 3 pauses tax until 11:00":            false,
 	} {
 		q := &inOutage(t, stop).State.Queue
 		if got := !q.Serves("d4", "id-card", q.Now); got != want {
@@ -53,8 +56,8 @@ func TestOnlyAStopThatDelaysPausesHelp(t *testing.T) {
 	}
 }
 
-func TestChosenHelpGoesOnInAnOutage(t *testing.T) {
-	s := inOutage(t, cardOutage)
+func TestChosenHelpGoesOnInAPause(t *testing.T) {
+	s := inOutage(t, cardPause)
 	s.Do(queue.SetDeskToday{Desk: "d4", Helps: []plan.DepartmentID{"civil"}})
 	q := &s.State.Queue
 	if next, _ := q.Next("d4", q.Now); next.Service != "id-card" {

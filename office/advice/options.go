@@ -108,10 +108,10 @@ func queuesOf(s *queue.State, at queue.Moment) map[plan.DepartmentID]departmentQ
 }
 
 // isStalled reports whether another desk could not call a service's tickets either. That is so
-// during a hold, which is a break or the time before opening. It is also so if staff have paused
-// the service, and it has open desks that have called nobody since.
+// during a hold, which is a break or the time before opening, and during an interruption. It is also
+// so if staff have paused the service, and it has open desks that have called nobody since.
 func isStalled(s *queue.State, id plan.ServiceID, at queue.Moment) bool {
-	if s.Day.Of(id).HoldAt(at).Has(at) {
+	if s.Day.Of(id).HoldAt(at).Has(at) || s.IsInterrupted(id) {
 		return true
 	}
 	return s.IsHeldUp(id, at) && s.Callers(at).Serve(id)

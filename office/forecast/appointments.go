@@ -9,11 +9,11 @@ import (
 
 // readAppointments adds a person to the model for each of today's appointments whose holder has yet
 // to check in. The person can be called from the booked time. Holders who are already too late to
-// check in are left out.
+// check in are left out, and so are interrupted services.
 func (m *model) readAppointments(s *queue.State) {
 	for i, appointment := range s.Expected {
 		service, known := m.service(appointment.Service)
-		if !known || int64(s.LastCheckIn(appointment.Booked)) < m.at {
+		if !known || int64(s.LastCheckIn(appointment.Booked)) < m.at || s.IsInterrupted(appointment.Service) {
 			continue
 		}
 

@@ -24,7 +24,8 @@ func (m *model) readPeople(s *queue.State) {
 
 	m.people = make([]person, 0, s.CountWaiting()+len(m.desks)+len(m.queues))
 	s.Live(func(t queue.Ticket) {
-		if _, ok := m.service(t.Service); ok && !t.Held() {
+		awaitsResuming := !t.InHand() && s.IsInterrupted(t.Service)
+		if _, ok := m.service(t.Service); ok && !t.Held() && !awaitsResuming {
 			m.people = append(m.people, m.readPerson(s, &t))
 			m.placePerson(s, len(m.people)-1, &t)
 		}
@@ -213,6 +214,10 @@ func (m *model) estimateArrivals(s *queue.State) {
 	}
 
 	for i, v := range s.Plan.Services {
+		if s.IsInterrupted(v.ID) {
+			continue
+		}
+
 		seen := s.Learned.Service(v.ID)
 		before := [classes]int{order.Booked: seen.Booked, order.Preferential: seen.Preferential}
 		for _, class := range []order.Class{order.Booked, order.Preferential} {

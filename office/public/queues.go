@@ -1,6 +1,7 @@
 package public
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/forecast"
@@ -198,14 +199,22 @@ func (answers Answers) readService(id plan.ServiceID, class queue.Class) service
 }
 
 // ahead returns the greatest number of people ahead of a new ticket, over the department's services. It is zero
-// exactly if nobody waits for this department, even if its desks are helping another.
+// exactly if nobody waits for this department, even if its desks are helping another. Interrupted services count only
+// if the department has no others, since no newcomer joins their queues.
 func (r queueReading) ahead() int {
-	if r.waiting == 0 {
-		return 0
-	}
-	greatest := 1 // somebody waits, so the result must not read as "no queue"
+	isRunning := func(service serviceReading) bool { return !service.staffing.stop.Interrupted }
+	anyRuns := slices.ContainsFunc(r.services, isRunning)
+
+	waiting := 0
+	greatest := 1 // if somebody waits, the result must not read as "no queue"
 	for _, service := range r.services {
-		greatest = max(greatest, service.ahead)
+		if isRunning(service) || !anyRuns {
+			waiting += service.waiting
+			greatest = max(greatest, service.ahead)
+		}
+	}
+	if waiting == 0 {
+		return 0
 	}
 	return greatest
 }

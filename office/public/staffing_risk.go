@@ -38,7 +38,7 @@ func (staff staffing) risk(call, now queue.Moment) Risk {
 	}
 
 	unattended := !staff.isCalling && !staff.onBreak
-	isCalledAtOnce := call <= now && staff.isCalling && !staff.busy
+	isCalledAtOnce := call <= now && staff.isCalling && !staff.busy && !staff.stop.Interrupted
 	switch {
 	case staff.hasEnded(now) && staff.mayBeHelped: // another department may still call, so nobody is sent home
 		return MayNotReach

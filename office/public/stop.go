@@ -16,6 +16,10 @@ type Stop struct {
 	// ticket. The cause, such as a failed database, is unknown to the forecast, so no wait is shown
 	// meanwhile.
 	Delays bool `json:"delays,omitempty"`
+
+	// Interrupted means that no ticket is called in its turn until staff resume the service; see
+	// [queue.State.IsInterrupted]. No call ends Delays then.
+	Interrupted bool `json:"interrupted,omitempty"`
 }
 
 // IsNews reports whether s says more than that the day's tickets have ended.
@@ -32,5 +36,5 @@ func (answers Answers) stopOf(id plan.ServiceID, isStaffed bool) Stop {
 		return Stop{}
 	}
 	delays := isStaffed && answers.state.IsHeldUp(id, answers.at)
-	return Stop{On: true, Until: stop.Until, Reason: stop.Reason, Delays: delays}
+	return Stop{On: true, Until: stop.Until, Reason: stop.Reason, Delays: delays, Interrupted: answers.state.IsInterrupted(id)}
 }

@@ -63,7 +63,7 @@ const (
 // next may be called at any moment, so that counts as near unless the expected wait is long.
 func (t *Ticket) Near() bool {
 	switch {
-	case t.Step() != StepWait || t.Postponed != 0 || t.Advice.Given():
+	case t.Step() != StepWait || t.Postponed != 0 || t.Advice.Given() || t.Stop.Interrupted:
 		return false
 	case t.Ahead == 0 && t.Booked == 0 && !t.Unstaffed:
 		return t.EarliestCallMinutes() < FarFrom

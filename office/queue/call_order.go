@@ -171,7 +171,7 @@ const appointmentLead = 10 * time.Minute
 // paused is the ticket, if any, that will be offered first once its pause after a no-show, or the
 // break of its service, is over.
 func (s *State) pickNext(desk plan.Desk, at Moment) (next *Ticket, why Reason, paused *Ticket) {
-	candidates := s.Candidates()
+	candidates := s.uninterruptedCandidates()
 	shift := s.Shift(desk.ID)
 	rules := s.OrderRules()
 	s.delayDuringBreaks(candidates, at)
@@ -202,7 +202,7 @@ func (s *State) manualReason(t *Ticket, d *Desk, at Moment) Reason {
 	return Reason{
 		Rail:       order.ByHand,
 		Score:      rules.Score(&c, defaultWeight, int64(at)),
-		PassedOver: s.passedOver(s.Candidates(), &shift, s.byID[t.ID], at),
+		PassedOver: s.passedOver(s.uninterruptedCandidates(), &shift, s.byID[t.ID], at),
 		Helping:    s.helpedDepartment(planned, t),
 	}
 }
@@ -218,9 +218,14 @@ func (s *State) passedOver(all []order.Candidate, shift *order.Shift, called int
 }
 
 // InOrder returns the waiting tickets that a desk may call: the one that CallNext would call, then
-// the rest as they would follow. Recently absent tickets come last.
+// the rest as they would follow. Recently absent tickets come last. The tickets of interrupted
+// services are left out; see [State.InterruptedAt].
 func (s *State) InOrder(id plan.DeskID, at Moment) []Ticket {
-	all := s.Candidates()
+	return s.inOrder(s.uninterruptedCandidates(), id, at)
+}
+
+// inOrder is InOrder for the given candidates.
+func (s *State) inOrder(all []order.Candidate, id plan.DeskID, at Moment) []Ticket {
 	shift := s.Shift(id)
 	rules := s.OrderRules()
 	shift.Takes = s.visitMillis(all)

@@ -63,6 +63,10 @@ func (s *State) SignalFor(id plan.DeskID, at Moment) (signal Signal) {
 		ticket := &s.Tickets[candidates[i].Ticket]
 		since := s.CallableSince(ticket, at)
 
+		if s.IsInterrupted(ticket.Service) { // the clerk is right not to call it
+			continue
+		}
+
 		// Skip a ticket that expects no call yet, is meant for another desk or clerk (Allows), or
 		// has a service that this desk neither serves nor helps with now (MayCall).
 		if since > at || !shift.Allows(candidate) || !shift.MayCall(candidates, candidate, int64(at)) {

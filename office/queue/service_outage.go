@@ -12,7 +12,7 @@ import (
 // stands still, as when a national register has failed. Normally, other departments start to help
 // (call the service's tickets too) once its waits are long. In an outage they could not serve those
 // residents either, so that automatic help is paused. Staff who know better can still order help,
-// choose it, or call a ticket by hand.
+// choose it, or call a ticket by hand. A stop without a known end does more; see service_interruption.go.
 
 // DelayingStop returns the stop that may delay those who wait for a service, or false if there is
 // none. A stop that only ends new tickets, or that follows from a clerk's absence, delays nobody.
@@ -27,10 +27,14 @@ func (s *State) DelayingStop(id plan.ServiceID, at Moment) (Stop, bool) {
 }
 
 // IsHeldUp reports whether a service has a DelayingStop, and no call has shown since that its work goes on.
+// No call shows that of an interrupted service.
 func (s *State) IsHeldUp(id plan.ServiceID, at Moment) bool {
 	stop, delays := s.DelayingStop(id, at)
 	if !delays {
 		return false
+	}
+	if s.IsInterrupted(id) {
+		return true
 	}
 
 	for i := range slices.Backward(s.Tickets) {

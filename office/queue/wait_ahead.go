@@ -111,8 +111,13 @@ func (s *State) upcomingCalls(ticket *Ticket, at Moment) []*Ticket {
 		candidates = append(candidates, forMergedShift(shifts, s.Candidate(other)))
 		tickets = append(tickets, other)
 	}
+
+	// Interrupted tickets delay nobody else. Their own places are those that they will have on resuming.
+	isInterrupted := s.IsInterrupted(ticket.Service)
 	for _, i := range s.live {
-		if other := &s.Tickets[i]; other.Phase == Waiting && !other.Held() && other.ID != ticket.ID {
+		other := &s.Tickets[i]
+		competes := other.Phase == Waiting && !other.Held() && other.ID != ticket.ID
+		if competes && (isInterrupted || !s.IsInterrupted(other.Service)) {
 			add(other)
 		}
 	}

@@ -13,6 +13,9 @@ import (
 
 var taxOutage = queue.StopService{Service: "tax", Pause: true, NoEnd: true, Reason: plan.Names{PL: "Awaria rejestru"}}
 
+// taxPause is like taxOutage, but has a known end.
+var taxPause = queue.StopService{Service: "tax", Pause: true, Until: desktest.At(0, 14, 0), Reason: taxOutage.Reason}
+
 // stopNotices returns the notices of stopped services, each with its second sentence.
 func stopNotices(d *desktest.Desk) string {
 	var all []string
@@ -52,7 +55,7 @@ func TestAHelpersDeskSaysWhyItsHelpIsPaused(t *testing.T) {
 }
 
 func TestOrderedHelpShowsTheReasonOfTheStop(t *testing.T) {
-	d := besideAStop(taxOutage)
+	d := besideAStop(taxPause)
 	d.ApplyUnchecked(orderToHelpTaxes)
 	if got := stopNotices(d); !strings.Contains(got, "helping with a stopped service") || !strings.Contains(got, "Awaria rejestru") {
 		t.Errorf("got the notices %q, want the stop and its reason", got)
@@ -73,7 +76,7 @@ func TestHelpResumesAtTheDeskOnceTheStoppedServiceCallsAgain(t *testing.T) {
 	d := besideALongWait(func(*plan.Plan) {})
 	d.Issue("tax", 24, queue.Ordinary)
 	d.Issue("tax", 23, queue.Ordinary)
-	d.ApplyUnchecked(taxOutage)
+	d.ApplyUnchecked(taxPause)
 	d.WaitInTicks(time.Second)
 
 	d.ApplyUnchecked(queue.TakeDesk{Desk: "d3", Clerk: "Ewa"})

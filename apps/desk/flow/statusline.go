@@ -6,6 +6,7 @@ import (
 	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/helpalarm"
 	"okienko/apps/desk/flow/lists"
+	"okienko/apps/desk/flow/pause"
 	"okienko/apps/desk/flow/seating"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/apps/desk/flow/visit"
@@ -29,7 +30,8 @@ func (m *Model) statusLine() viewmodel.StatusLine {
 	case w.LacksPIN() && w.Status.AsksToSignIn() && !w.Dialog.IsOpen():
 		return w.WithSignInOffer(viewmodel.StatusLine{Severity: w.Status.Severity, Text: w.Status.Text})
 	case !w.Status.Text.Empty():
-		return viewmodel.StatusLine{Severity: w.Status.Severity, Text: w.Status.Text, Items: m.attention.StatusButtons(w)}
+		buttons := append(m.attention.StatusButtons(w), pause.StatusButtons(w)...)
+		return viewmodel.StatusLine{Severity: w.Status.Severity, Text: w.Status.Text, Items: buttons}
 	case w.Dialog.IsOpen():
 		return viewmodel.StatusLine{IsHint: true}
 	}

@@ -150,7 +150,7 @@ func (req *request) building(site public.Site) building {
 	for _, q := range req.live.Queues {
 		if d, _ := req.office.Department(q.Department); d.Site == site.ID {
 			queues = append(queues, req.withoutUnexpected(q, b.Duty != ""))
-			answer := public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}
+			answer := public.Answer{Offer: q.Offer, People: q.Ahead}
 			b.Departments = append(b.Departments, req.queueLine(req.name(d.Name), answer, req.sharedClosure(q)))
 
 			// From is when tickets begin or resume later today.

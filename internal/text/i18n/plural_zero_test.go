@@ -10,7 +10,7 @@ import (
 var neverZero = []string{
 	"admin.switch_off_waiting", "advice.queue", "answer.ahead", "desk.ask_close.alone", "desk.ask_leave_alone", "desk.break_alone",
 	"desk.request.waiting", "now.effect.close_kept", "now.effect.close_waiting", "now.effect.front_others", "now.effect.hours_waiting",
-	"now.effect.stop_waiting", "place.todo_pins", "setup.room_people", "setup.stays_role", "setup.stays_service",
+	"now.effect.stop_waiting", "pause.only_interrupted", "place.todo_pins", "setup.room_people", "setup.stays_role", "setup.stays_service",
 	"diary.ring_count", "diary.tell_count", "displaced.untold", "arrival.ticket_for", "arrival.visit_for",
 }
 

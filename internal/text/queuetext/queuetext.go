@@ -31,8 +31,8 @@ import (
 //   - Stop: staff have stopped issuing tickets. If it Delays, the wait cannot be forecast.
 
 // PeopleAhead says how many people are ahead: "Przed Tobą: 5 osób". For an appointment it gives the
-// time instead. It says nothing about an empty queue that nobody serves, since that would promise a
-// call.
+// time instead. It says nothing about an empty queue that nobody serves or that is interrupted,
+// since that would promise a call.
 func PeopleAhead(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
 	case a.Booked != 0:
@@ -41,7 +41,7 @@ func PeopleAhead(a public.Answer, zone *time.Location) phrase.Text {
 		return phrase.Text{}
 	case a.People > 0:
 		return phrase.Plural("answer.ahead", a.People)
-	case a.Unattended():
+	case a.Unattended(), a.Stop.Interrupted:
 		return phrase.Text{}
 	case a.Status == "" && a.Busy: // the answer for a ticket has no status
 		return phrase.T("answer.next")

@@ -44,7 +44,7 @@ func TestEveryChannelTellsWhetherAndWhenAServiceIsOpen(t *testing.T) {
 
 	for _, kind := range []string{
 		"tickets later", "no more tickets", "tickets ended before closing", "nobody calls", "help is paused", "help calls",
-		"an appointment is delayed", "an appointment is called off", "no new bookings",
+		"an appointment is delayed", "an appointment is called off", "no new bookings", "interrupted",
 	} {
 		if suite.Whole() && !seen.has(kind) {
 			t.Errorf("no seed has: %s", kind)
@@ -74,6 +74,7 @@ var (
 	ticketsUntil  = regexp.MustCompile(`(?i)tickets (?:today )?until (\d+:\d\d)`)
 	ticketsBarred = regexp.MustCompile(`(?i)tickets paused|by appointment only|only with priority|closed`)
 	nobodyCalls   = regexp.MustCompile(`(?i)break until \d+:\d\d|a break now|no one (?:is )?serving|serving (?:begins at|from) \d+:\d\d|not call you today|no more calls today`)
+	promisesCall  = regexp.MustCompile(`(?i)your turn is|you are next|call you shortly|usually \w+ \d+`)
 	timedPause    = regexp.MustCompile(`(?i)break (?:until )?\d+:\d\d(?:–\d+:\d\d)?|serving begins at \d+:\d\d`)
 )
 
@@ -292,6 +293,13 @@ func (o *mixedDay) compareWaiting(web *site.Site) {
 		isPromisedCall := strings.Contains(phone, "Your turn is") && pause == "" && t.Booked == 0
 		if isPromisedCall && !byOwnDesk && !byHelper && !o.isCalledBy(t.ID, o.afterThreshold(), helpingDesk) {
 			o.fail("phone", phone, "no desk calls %s", t.Number())
+		}
+
+		if o.office.Queue.IsInterrupted(watchedService) {
+			o.seen.add("interrupted")
+			if byOwnDesk || byHelper || promisesCall.MatchString(phone+scanner) {
+				o.fail("phone", phone, "%s is interrupted; its own desks call it: %t, and the helping desk: %t", t.Number(), byOwnDesk, byHelper)
+			}
 		}
 
 		isHelpAutomatic := len(o.office.Queue.Overflows) == 0 && !o.office.Queue.StandsIn(helpingDesk, watchedService)

@@ -23,8 +23,8 @@ type form struct {
 	helpedServices []plan.ServiceID  // the services that it is to help with; none means all
 
 	// These describe a stop.
-	service      plan.ServiceID // or wholeDepartment
-	endsServing  bool           // the residents who wait are not served during the stop
+	services     []plan.ServiceID // none means the whole department
+	endsServing  bool             // the residents who wait are not served during the stop
 	appointments appointmentsChoice
 
 	// These describe a transfer.
@@ -48,8 +48,10 @@ func defaultDurations() []time.Duration {
 func (m Model) newForm(a actionKind) form {
 	f := form{duration: noDuration, destinationKind: toService, where: queue.ByArrival}
 	switch a {
-	case stopTickets, resumeTickets:
-		f.service = m.shownService()
+	case stopTickets:
+		f.services = m.shownServices()
+	case resumeTickets:
+		f.services = m.servicesToResume()
 	case changeHours:
 		f.hours = calendartext.FormatHours(m.office.Queue.Day.Span(m.cfg.Zone))
 	case showMessage, startHelp:

@@ -25,7 +25,7 @@ func (pb *pageBuilder) departmentPage() {
 	pb.Page = page.Page{
 		Subtitle: pb.headcount(status),
 		Focus:    tickets.ID,
-		Header:   []screen.Item{pb.helpButton(secondKey), pb.ticketsButton(firstKey)},
+		Header:   append([]screen.Item{pb.helpButton(secondKey)}, pb.ticketsButtons(firstKey)...),
 		Keys:     []screen.Item{pb.backButton()},
 		Top:      append(status.notes(), pb.entryNotes(pb.isAboutDepartment)...),
 		Left:     []page.Block{tickets},
@@ -35,11 +35,6 @@ func (pb *pageBuilder) departmentPage() {
 
 func (pb *pageBuilder) helpButton(key string) screen.Item {
 	return pb.actionButton("help", startHelp, key)
-}
-
-// ticketsButton returns the button that stops or resumes the department's tickets.
-func (pb *pageBuilder) ticketsButton(key string) screen.Item {
-	return pb.actionButton("shut", pb.ticketsAction(), key)
 }
 
 // headcount says how many wait, and how many of them have priority or an appointment.

@@ -59,13 +59,7 @@ func (pb *pageBuilder) addHelpedServicesField() {
 func (m Model) hasLevelFor(c office.Command) bool { return m.office.Queue.AtLevel(office.Needs(c)) }
 
 func (pb *pageBuilder) toggleHelpedService(id plan.ServiceID) {
-	ticked := slices.Clone(pb.form.helpedServices)
-	if i := slices.Index(ticked, id); i >= 0 {
-		ticked = slices.Delete(ticked, i, i+1)
-	} else {
-		ticked = append(ticked, id)
-	}
-	pb.form.helpedServices = ticked
+	pb.form.helpedServices = toggled(pb.form.helpedServices, id)
 	pb.nav.ClearNotice()
 }
 

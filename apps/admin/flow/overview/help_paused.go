@@ -26,6 +26,9 @@ func (m Model) pausedHelpTexts(stop queue.Stop) []phrase.Text {
 	if !isHelped || !stop.MayDelay(m.now) || !s.AtLevel(feature.DelayPausesHelp) {
 		return nil
 	}
+	if m.interrupts(stop) {
+		return []phrase.Text{phrase.T("staffnow.stop_ends_help")}
+	}
 	return []phrase.Text{phrase.T("staffnow.stop_pauses_help")}
 }
 
@@ -48,31 +51,38 @@ func (m Model) isAllHelpPaused() bool {
 	})
 }
 
-// outageTexts warns that ordered help also calls stopped services, and gives the reasons of their stops. The help
-// covers only the given services, or the whole department if there are none.
+// outageTexts warns that ordered help also calls stopped services, or skips those that are interrupted, and gives the
+// reasons of their stops. The help covers only the given services, or the whole department if there are none.
 func (m Model) outageTexts(only []plan.ServiceID) []phrase.Text {
 	s := &m.office.Queue
 	if only == nil {
 		only = edit.ServicesOf(&s.Plan, m.department)
 	}
 
-	var stopped []plan.ServiceID
+	var stopped, interrupted []plan.ServiceID
 	var reasons []string
 	for _, id := range only {
 		stop, delays := s.DelayingStop(id, m.now)
 		if !delays {
 			continue
 		}
-		stopped = append(stopped, id)
+		if s.IsInterrupted(id) {
+			interrupted = append(interrupted, id)
+		} else {
+			stopped = append(stopped, id)
+		}
 		if reason := stop.Reason.In(m.lang); reason != "" && !slices.Contains(reasons, reason) {
 			reasons = append(reasons, reason)
 		}
 	}
-	if stopped == nil {
-		return nil
-	}
 
-	texts := []phrase.Text{phrase.T("staffnow.helps_stopped", "Services", m.serviceNames(stopped))}
+	var texts []phrase.Text
+	if stopped != nil {
+		texts = append(texts, phrase.T("staffnow.helps_stopped", "Services", m.serviceNames(stopped)))
+	}
+	if interrupted != nil {
+		texts = append(texts, phrase.T("staffnow.skips_stopped", "Services", m.serviceNames(interrupted)))
+	}
 	if reasons != nil {
 		texts = append(texts, phrase.T("staffnow.stop_reason", "Reason", strings.Join(reasons, "; ")))
 	}

@@ -77,6 +77,7 @@ func (pb *pageBuilder) addDepartmentTable() {
 
 	statuses := pb.statuses()
 	slices.SortStableFunc(statuses, func(a, b departmentStatus) int { return pb.ranking.positions[a.ID] - pb.ranking.positions[b.ID] })
+	show := pb.Button("show", phrase.T("now.do_show"), func() { pb.nav.Open(atDepartment) })
 	const maxUnscrolledRows = 20 // In a low window, the blocks below the table give way.
 	pb.Add(page.Block{
 		Kind:       page.Table,
@@ -90,11 +91,7 @@ func (pb *pageBuilder) addDepartmentTable() {
 			column("wait"),
 			column("who"),
 		},
-		Items: []screen.Item{
-			pb.Button("show", phrase.T("now.do_show"), func() { pb.nav.Open(atDepartment) }),
-			pb.helpButton(""),
-			pb.ticketsButton(""),
-		},
+		Items: append([]screen.Item{show, pb.helpButton("")}, pb.ticketsButtons("")...),
 	})
 }
 

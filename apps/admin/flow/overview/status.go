@@ -19,7 +19,8 @@ type departmentStatus struct {
 	letter           string          // of its first service
 	waiting          []*queue.Ticket // longest wait first
 	longest          time.Duration
-	isLate           bool // a wait exceeds its service's limit
+	inTurn           []*queue.Ticket // waiting, without the tickets of interrupted services
+	isLate           bool            // a wait exceeds its service's limit
 	desks, openDesks int
 	isServed         bool         // some desk can call its tickets
 	lastWorked       queue.Moment // idleness counts from here: the last ticket, the opening or a break's end
@@ -104,6 +105,7 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 		status.isLate = status.isLate || s.WaitsTooLong(*t, m.now)
 	}
 	slices.SortStableFunc(status.waiting, func(a, b *queue.Ticket) int { return cmp.Compare(a.Reference, b.Reference) })
+	status.inTurn = slices.DeleteFunc(slices.Clone(waiting), func(t *queue.Ticket) bool { return s.IsInterrupted(t.Service) })
 
 	for i := range s.Plan.Desks {
 		if config := &s.Plan.Desks[i]; config.Department == d.ID {
@@ -196,11 +198,12 @@ func (status *departmentStatus) stateAt(now queue.Moment, day *queue.Day) depart
 	isDayOpen := day.Open
 
 	// Residents who have come before their appointment or before the opening expect no call yet.
-	isAwaited := slices.ContainsFunc(status.waiting, func(t *queue.Ticket) bool {
+	isAwaited := slices.ContainsFunc(status.inTurn, func(t *queue.Ticket) bool {
 		return !t.IsEarly(now) && !day.Of(t.Service).BeforeOpening().Has(now)
 	})
 	shouldCall := isDayOpen && isAwaited && !status.isQueueClosed
-	isIdle := status.longest >= idleAfter && status.lastWorked <= now.Add(-idleAfter)
+	hasLongWait := len(status.inTurn) > 0 && now.Since(status.inTurn[0].Reference) >= idleAfter
+	isIdle := hasLongWait && status.lastWorked <= now.Add(-idleAfter)
 
 	switch {
 	case status.isUnnoticed:

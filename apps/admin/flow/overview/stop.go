@@ -16,11 +16,10 @@ import (
 // that it concerns, and a pause keeps them. If serving stops too and appointments are not kept, a
 // calendar entry closes the services instead (see stop_closure.go).
 //
-// The chosen services are all of the department's, or the one that is selected in the form.
-// chosenText takes two catalogue keys, and uses the first for one service and the second for the
-// whole department.
+// The chosen services are all of the department's, or those that are ticked in the form.
+// chosenText takes two catalogue keys, and uses the second for the whole department.
 
-// stopDecision returns the decision to stop the tickets of a department, or of one of its services.
+// stopDecision returns the decision to stop the tickets of a department, or of some of its services.
 func (m Model) stopDecision() decision {
 	d := m.baseStopDecision(m.keepsAppointments())
 	d.addFields = (*pageBuilder).addStopFields
@@ -83,12 +82,19 @@ func (m Model) ticketHoldersText(stop queue.Stop) phrase.Text {
 	switch {
 	case waiting == 0:
 		return phrase.T("now.nobody_waits")
+	case m.interrupts(stop):
+		return phrase.T("now.effect.stop_interrupts", "Waiting", itoa(waiting))
 	case !isServed:
 		return phrase.T("now.effect.stop_stranded", "Waiting", itoa(waiting))
 	case stop.MayDelay(m.now):
 		return phrase.T("now.effect.stop_delays", "Waiting", itoa(waiting))
 	}
 	return phrase.Plural("now.effect.stop_waiting", waiting)
+}
+
+// interrupts reports whether a stop would be an interruption; see [queue.State.IsInterrupted].
+func (m Model) interrupts(stop queue.Stop) bool {
+	return stop.NoEnd && m.office.Queue.AtLevel(feature.Interruptions)
 }
 
 // withStops adds to d the commands that give each chosen service the wanted stop, and their

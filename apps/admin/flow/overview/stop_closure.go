@@ -107,13 +107,14 @@ func (m Model) chosenClose() (last queue.Moment) {
 	return last
 }
 
-// closuresNow returns the entries that close exactly the chosen services now, and apply only today.
+// closuresNow returns the entries that close chosen services now, and apply only today. Each names
+// either exactly what is chosen, or some services of the department.
 func (m Model) closuresNow() (all []plan.CalendarEntry) {
 	own := m.closure()
 	minute := calendar.TimeOfDay(m.minuteOfDay(m.now))
 	for _, e := range m.planned.Entries() {
 		closesOnlyToday := e.What == own.What && e.When.Bounds() == own.When.Bounds()
-		isOfChosen := reflect.DeepEqual(e.Who, own.Who) && e.Except.IsZero()
+		isOfChosen := (reflect.DeepEqual(e.Who, own.Who) || m.listsChosenService(e.Who)) && e.Except.IsZero()
 		appliesNow := !e.During.Valid() || e.During.Holds(minute, minute+1)
 		if closesOnlyToday && isOfChosen && appliesNow {
 			all = append(all, *e)
@@ -122,12 +123,33 @@ func (m Model) closuresNow() (all []plan.CalendarEntry) {
 	return all
 }
 
+// listsChosenService reports whether who is merely a list of the department's services, with a chosen
+// service among them.
+func (m Model) listsChosenService(who plan.Subjects) bool {
+	isForeign := func(id plan.ServiceID) bool { return m.departmentOf(id) != m.department }
+	isList := reflect.DeepEqual(who, plan.Subjects{Services: who.Services})
+	return isList && !slices.ContainsFunc(who.Services, isForeign) && slices.ContainsFunc(who.Services, m.isChosen)
+}
+
+func (m Model) isChosen(id plan.ServiceID) bool { return slices.Contains(m.chosenServices(), id) }
+
 // withoutClosures extends a decision to resume tickets, so that it also removes the entries of
-// [Model.closuresNow].
+// [Model.closuresNow]. An entry that closes other services too remains for those.
 func (m Model) withoutClosures(d decision) decision {
 	closures := m.closuresNow()
 	isResumed := d.isInEffect
+	removesEntry := false
 	for i, e := range closures {
+		rest := e
+		rest.Who.Services = slices.DeleteFunc(slices.Clone(e.Who.Services), m.isChosen)
+		if len(rest.Who.Services) > 0 {
+			e.Version = m.office.Queue.Plan.CalendarVersion + i + 1 // the version that rest gets when it is saved
+			d.commands = append(d.commands, queue.SaveEntry{Entry: rest})
+			d.undo = append(d.undo, queue.SaveEntry{Entry: e})
+			continue
+		}
+
+		removesEntry = true
 		d.commands = append(d.commands, queue.RemoveEntry{Entry: e.ID, Version: e.Version})
 		// Undoing saves the closure again, as a new entry.
 		e.ID = m.newEntryID() + plan.EntryID("-"+itoa(i))
@@ -135,9 +157,11 @@ func (m Model) withoutClosures(d decision) decision {
 		d.undo = append(d.undo, queue.SaveEntry{Entry: e})
 	}
 
-	if closures != nil {
-		version := m.office.Queue.Plan.CalendarVersion + len(closures) // each removal raises it by one
+	if removesEntry {
 		d.effects = append(d.effects, phrase.T("now.effect.reopen_entry"))
+	}
+	if closures != nil {
+		version := m.office.Queue.Plan.CalendarVersion + len(closures) // each change raises it by one
 		d.isInEffect = func(s *queue.State) bool { return isResumed(s) && s.Plan.CalendarVersion == version }
 	}
 	return d

@@ -4,11 +4,10 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/office/booking"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// A stop ends the issuing of tickets for a department or for one service. This file has its form,
+// A stop ends the issuing of tickets for a department or some of its services. This file has its form,
 // which may ask two further questions: whether the residents who wait are still served, and whether
 // booked appointments stay valid. A stop that keeps them is called a pause.
 //
@@ -24,10 +23,10 @@ const (
 	appointmentsWithdrawn  appointmentsChoice = "withdrawn"
 )
 
-// addStopFields adds the fields of the stop form: the service, the duration, what happens to
+// addStopFields adds the fields of the stop form: the services, the duration, what happens to
 // waiting residents and to appointments, and the reason.
 func (pb *pageBuilder) addStopFields() {
-	pb.addServiceChoice()
+	pb.addServiceChoice(pb.departmentServices())
 	durations := defaultDurations()
 	if pb.hasCalendar() { // a pause without an end came with the same feature level
 		durations = append(durations, unknownDuration)
@@ -41,22 +40,6 @@ func (pb *pageBuilder) addStopFields() {
 		pb.addAppointmentsChoice(len(concerned))
 	}
 	pb.addTextFields("now.field_reason")
-}
-
-func (pb *pageBuilder) addServiceChoice() {
-	services := pb.departmentServices()
-	if len(services) < 2 {
-		return
-	}
-
-	name := func(id plan.ServiceID) phrase.Text {
-		if id == wholeDepartment {
-			return phrase.T("now.all_services")
-		}
-		return phrase.Literal(pb.serviceName(id))
-	}
-	choices := append([]plan.ServiceID{wholeDepartment}, services...)
-	pb.Select("which", "now.field_which", builder.OneOf(pb.form.service, setter(pb, &pb.form.service), name, choices...))
 }
 
 func (pb *pageBuilder) addServingChoice() {

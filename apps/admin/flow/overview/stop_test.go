@@ -116,7 +116,7 @@ func TestAStopAsksOnlyAboutAppointmentsThatItConcerns(t *testing.T) {
 		"later, no end known":     {"id-card", "15:00", "", forUnknown, true},
 	} {
 		w := stoppingCivil(t, c.service, c.at)
-		w.pick(whichID, "="+c.only)
+		w.pick(whichID, c.only)
 		w.choose(untilID, c.duration)
 		asks := w.hasBlock(appointmentsID)
 		w.press(doID)
@@ -244,7 +244,7 @@ func TestAppointmentsThatStoodCanBeWithdrawnLater(t *testing.T) {
 
 func TestOneServiceStopsServingAndResumesFromItsPage(t *testing.T) {
 	w := stoppingCivil(t, "tax", "10:00")
-	w.pick(whichID, "=passport")
+	w.pick(whichID, "passport")
 	w.choose(untilID, forToday)
 	w.choose(servingID, stopServing)
 	w.press(doID)
@@ -264,7 +264,7 @@ func TestAStopThatChangesNothingSaysSo(t *testing.T) {
 	w := watch(t, "stop passport")
 	w.open("civil")
 	w.press(shutID)
-	w.pick(whichID, "=passport")
+	w.pick(whichID, "passport")
 	w.choose(untilID, for15Minutes)
 	w.press(doID)
 	w.wantText("These tickets are already stopped for that time.")

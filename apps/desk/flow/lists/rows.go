@@ -27,6 +27,9 @@ func row(w part.Env, t queue.Ticket) viewmodel.Row {
 	} else {
 		r.Badges = describe.RecordBadges(w, t)
 	}
+	if t.Phase == queue.Waiting && w.Office.IsInterrupted(t.Service) {
+		r.Badges = append(r.Badges, viewmodel.Badge{Glyph: "pause", Text: phrase.T("pause.mark_interrupted")})
+	}
 	if slices.ContainsFunc(t.Moves, func(move queue.Move) bool { return move.Place == queue.Online }) {
 		r.Badges = append(r.Badges, viewmodel.Badge{Glyph: "globe", Text: phrase.T("desk.mark_left_online")})
 	}

@@ -123,9 +123,10 @@ func ticketsOf(w part.Env, a action.Action) []*queue.Ticket {
 	return pastTickets(w, a)
 }
 
-// waiting returns the desk's queue, which starts with the ticket that Next would call.
+// waiting returns the desk's queue, which starts with the ticket that Next would call. It ends with
+// the tickets of interrupted services, which the clerk can call by hand.
 func waiting(w part.Env) (list []*queue.Ticket) {
-	line := w.CallOrder()
+	line := slices.Concat(w.CallOrder(), w.Interrupted())
 	for i := range line {
 		list = append(list, &line[i])
 	}

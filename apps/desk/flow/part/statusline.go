@@ -70,6 +70,10 @@ const (
 	AlertInFull  = "alert.at_desk_refused"
 )
 
+// OnlyInterrupted is the catalogue key that says how many wait for interrupted services, when Next
+// has nobody else to call.
+const OnlyInterrupted = "pause.only_interrupted"
+
 // BriefRefusal returns a refusal's reason, short enough for a button.
 func BriefRefusal(r *queue.Refusal) phrase.Text {
 	switch r.Code {

@@ -69,8 +69,9 @@ func groupHelpedStops(w part.Env) (groups []helpedStops) {
 
 		// The two Serves differ. w.Serves above includes help that the stop has paused, since the
 		// clerk may still pick such tickets by hand. Office.Serves does not, so it is false if Next
-		// skips them.
-		isPaused := mayCall && !w.Office.Serves(w.Seat.Desk, service.ID, w.Now)
+		// skips them. Next skips an interrupted service with any kind of help.
+		isSkipped := !w.Office.Serves(w.Seat.Desk, service.ID, w.Now) || w.Office.IsInterrupted(service.ID)
+		isPaused := mayCall && isSkipped
 		i := slices.IndexFunc(groups, func(g helpedStops) bool {
 			return g.department == service.Department && g.reason == stop.Reason && g.isPaused == isPaused
 		})

@@ -13,6 +13,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -48,6 +49,15 @@ func FillScreen(w part.Env, s *viewmodel.Screen) {
 		s.Notices = append(s.Notices, notice(w)...)
 	}
 	s.Notices = append(s.Notices, helpedStopNotices(w)...)
+}
+
+// StatusButtons returns the button that resumes tickets, while the status line says that Next has
+// skipped those who wait.
+func StatusButtons(w part.Env) []screen.Item {
+	if w.Status.Text.Key != part.OnlyInterrupted || !mayResume(w) {
+		return nil
+	}
+	return []screen.Item{w.Button(action.ResumeTickets)}
 }
 
 func mayPause(w part.Env) (phrase.Text, bool) {

@@ -8,6 +8,8 @@ type callOrder struct {
 	next    queue.Ticket
 	hasNext bool
 	tickets []queue.Ticket
+
+	interrupted []queue.Ticket
 }
 
 // CacheOrder computes the call order once. Nothing invalidates the cache, so call it only on a copy
@@ -17,7 +19,7 @@ func (s *Station) CacheOrder() {
 		return
 	}
 
-	order := &callOrder{tickets: s.CallOrder()}
+	order := &callOrder{tickets: s.CallOrder(), interrupted: s.Interrupted()}
 	if len(order.tickets) > 0 {
 		order.next, order.hasNext = s.NextTicket()
 	}
@@ -39,4 +41,12 @@ func (s *Station) CallOrder() []queue.Ticket {
 		return s.cachedOrder.tickets
 	}
 	return s.Office.InOrder(s.Seat.Desk, s.Now)
+}
+
+// Interrupted returns the waiting tickets that Next skips at this desk until their service is resumed.
+func (s *Station) Interrupted() []queue.Ticket {
+	if s.cachedOrder != nil {
+		return s.cachedOrder.interrupted
+	}
+	return s.Office.InterruptedAt(s.Seat.Desk, s.Now)
 }

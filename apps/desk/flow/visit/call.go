@@ -65,17 +65,20 @@ func whyNobodyIsDue(w part.Env) phrase.Text {
 		return phrase.Plural("desk.reason_absent", again, "Number", t.Number())
 	}
 
-	if w.Contact.Current && len(w.OthersWaiting()) > 0 {
+	if w.Contact.Current && len(w.OthersWaiting()) > 0 && len(w.Interrupted()) == 0 {
 		return phrase.T("deskhints.nobody_here")
 	}
 	return emptyQueueText(w)
 }
 
-// emptyQueueText says that nobody waits. Without contact it says that this is unknown, since people
-// may have taken tickets that this desk has not heard of.
+// emptyQueueText says that nobody waits, or how many wait for interrupted services. Without contact
+// it says that this is unknown, since people may have taken tickets that this desk has not heard of.
 func emptyQueueText(w part.Env) phrase.Text {
 	if !w.Contact.Current {
 		return phrase.T("desk.reason_unknown_queue")
+	}
+	if count := len(w.Interrupted()); count > 0 {
+		return phrase.Plural(part.OnlyInterrupted, count)
 	}
 	return phrase.T("desk.reason_nobody")
 }
