@@ -170,3 +170,26 @@ func TestAMessageNeedsPolish(t *testing.T) {
 		t.Errorf("refused %v: %+v, want %+v", d.Refusals, m, want)
 	}
 }
+
+func TestADeskShowsTheMessageOfItsOwnHall(t *testing.T) {
+	d := twoHalls()
+	shown := func() (texts []string) {
+		for _, n := range d.Screen().Notices {
+			if n.Glyph == "screen" {
+				texts = append(texts, english(n.Text))
+			}
+		}
+		return texts
+	}
+
+	d.ApplyUnchecked(queue.ShowMessage{Hall: "up", Text: plan.Names{PL: "Winda nie działa"}})
+	d.ApplyUnchecked(queue.ShowMessage{Hall: "h", Text: plan.Names{PL: "Prosimy wyjść"}, Until: d.Now.Add(time.Minute)})
+	if got := shown(); len(got) != 1 || got[0] != "Message in the hall: Prosimy wyjść" {
+		t.Errorf("got the notices %q, want only the message of the desk's hall", got)
+	}
+
+	d.WaitInTicks(time.Minute)
+	if got := shown(); got != nil {
+		t.Errorf("got the notices %q after the message has ended, want none", got)
+	}
+}

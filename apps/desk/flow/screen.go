@@ -10,6 +10,7 @@ import (
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/emergency"
 	"okienko/apps/desk/flow/globalkeys"
+	"okienko/apps/desk/flow/hallmessage"
 	"okienko/apps/desk/flow/health"
 	"okienko/apps/desk/flow/helpalarm"
 	"okienko/apps/desk/flow/openday"
@@ -133,6 +134,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	s.Notices = withStandInNotice(w, s.Notices)
 	s.Notices = withCalledOffNotice(s.Notices, m.appointments.AbsentDeskText(w))
 	s.Notices = withClosureNotice(w, s.Notices)
+	s.Notices = append(s.Notices, hallmessage.Notices(w)...)
 
 	pause.FillScreen(w, s)
 	s.Card = m.card()

@@ -4,6 +4,9 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 func pauseScenes() map[string]func() *desktest.Desk {
@@ -24,6 +27,15 @@ func pauseScenes() map[string]func() *desktest.Desk {
 		"pause-today": func() *desktest.Desk { return wrote(pressed(asked(), Accept), "23:59") },
 		"paused": func() *desktest.Desk {
 			return pressed(asked(), Accept, Accept).CheckInFamily("id", desktest.At(0, 13, 0), 1)
+		},
+		"interrupted": func() *desktest.Desk {
+			d := alone()
+			d.Office.Machines.Level = office.Level
+			d.Issue("id", 20, queue.Ordinary)
+			d.Issue("id", 12, queue.Ordinary)
+			d.ApplyUnchecked(queue.StopService{Service: "id", Pause: true, NoEnd: true, Reason: plan.Names{PL: "Awaria rejestru"}})
+			d.ApplyUnchecked(queue.ShowMessage{Hall: "h", Text: plan.Names{PL: "Nie działa rejestr dowodów. Meldunki załatwiamy jak zwykle."}})
+			return pressed(d, Next)
 		},
 		"leave-booked": func() *desktest.Desk {
 			d := alone()
