@@ -1,7 +1,9 @@
 package speech
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"sync"
 
 	"okienko/sounds"
@@ -62,7 +64,9 @@ func (s *Speaker) Speak(ctx context.Context, u Utterance) {
 func (s *Speaker) Stop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, stop := range s.stops {
+
+	// The newest is cancelled first, since the end of an utterance lets the next one begin.
+	for _, stop := range slices.Backward(s.stops) {
 		stop()
 	}
 	s.stops = nil
@@ -83,7 +87,7 @@ func (s *Speaker) play(ctx context.Context, u Utterance, previousEnded <-chan st
 		if failed := <-playing; failed != nil {
 			return failed
 		}
-		if err != nil {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
 		go func() { playing <- u.To.Play(ctx, sound.Gain(u.Gain)) }()
