@@ -218,3 +218,6 @@ func (m *Member) OwnStored(t *testing.T) cluster.Stored {
 
 // RunID returns the ID of this run of the member.
 func (m *Member) RunID() string { return m.cfg.Identity.Process.Life }
+
+// WriteBarrier adds an entry without a command to a leader's log, and waits until it is applied.
+func (m *Member) WriteBarrier(ctx context.Context) error { return m.barrier(ctx) }

@@ -15,10 +15,11 @@ import (
 // copy of its disk. So a member compares each leader's log with its own before it takes entries, and refuses a
 // leader whose log has forked from it.
 //
-// A leader's log has forked if it contradicts an entry that this member has applied. Other entries
-// may differ, as usual in raft. The comparison uses a [fork.Mark], which identifies the last applied
-// entry. m.forks remembers the refused members, and the leader whose log was found to match. Raft's
-// transport asks [guard] which messages may pass.
+// A leader's log has forked if it contradicts an entry that this member has applied, or has another
+// entry with the same index and term. Other entries may differ, as usual in raft. The comparison
+// begins at a [fork.Mark], which identifies the last applied command. m.forks remembers the refused
+// members, and the leader whose log was found to match. Raft's transport asks [guard] which messages
+// may pass.
 
 var errForked = errors.New("the two logs have forked")
 
@@ -42,7 +43,7 @@ func (m *Member) forkedFrom() (ids []string) {
 	return ids
 }
 
-// lastApplied returns the newest entry that this member is known to have applied. If a snapshot
+// lastApplied returns the newest entry with commands that this member has applied. If a snapshot
 // covers that entry, the result is the snapshot's end instead, of which only the position is known.
 func (m *Member) lastApplied() (fork.Mark, error) {
 	var mark fork.Mark
@@ -65,14 +66,19 @@ func (g guard) CheckPeer(id string) error {
 	return nil
 }
 
-// FilterEntries compares the leader's log with the last entry that this member has applied. It
-// returns a response or an error for a request that must not reach raft, and nil for both
-// otherwise. It may trim the request's entries.
+// FilterEntries compares the leader's log with this member's. It returns a response or an error for
+// a request that must not reach raft, and nil for both otherwise. It may trim the request's entries.
 func (g guard) FilterEntries(request *raft.AppendEntriesRequest) (*raft.AppendEntriesResponse, error) {
 	m := g.m
 	from := fork.LeaderTerm{Leader: string(request.ID), Term: request.Term}
 	isKnownToMatch := m.forks.NoteRequest(from, silenceTimeout)
-	if isKnownToMatch || transport.IsHeartbeat(request) {
+	if transport.IsHeartbeat(request) {
+		return nil, nil
+	}
+
+	// Nearly all requests only extend the log of a leader that was compared before.
+	overlaps := len(request.Entries) > 0 && request.PrevLogEntry < m.raft.LastIndex()
+	if isKnownToMatch && !overlaps {
 		return nil, nil
 	}
 
@@ -82,29 +88,43 @@ func (g guard) FilterEntries(request *raft.AppendEntriesRequest) (*raft.AppendEn
 		return nil, err
 	}
 
-	switch mark.CompareAndTrim(request) {
-	case fork.Forked:
+	verdict := fork.Shared
+	if !isKnownToMatch {
+		verdict = mark.CompareAndTrim(request)
+	}
+	if verdict == fork.Forked || mark.ForksLater(request, m.store.Cached(), m.raft.AppliedIndex()) {
 		m.refuseFork(from.Leader, "")
 		return nil, errForked
-	case fork.StartsLater:
-		// The request does not show what the leader has at the marked entry. Refuse it, and claim
-		// that this log ends just before that entry. The leader then sends the entry itself.
-		return &raft.AppendEntriesResponse{
-			RPCHeader:      request.RPCHeader,
-			Term:           request.Term,
-			LastLog:        mark.Index - 1,
-			NoRetryBackoff: true,
-		}, nil
-	case fork.Unclear:
+	}
+
+	skipsOwnEntries := mark.Index > 0 && mark.Index < min(request.PrevLogEntry, m.raft.LastIndex())
+	switch {
+	case isKnownToMatch:
+	case verdict == fork.StartsLater: // the request does not show what the leader has at the mark
+		return askForEntriesAfter(mark.Index-1, request), nil
+	case verdict == fork.Unclear:
 		// The request ends before the marked entry. Its entries could overwrite applied ones, so it
 		// may pass only if it has none.
 		if len(request.Entries) > 0 {
 			return nil, errors.New("the entries end before those that this member has applied")
 		}
-	case fork.Shared:
+	case skipsOwnEntries: // the mark is the end of a snapshot, and the entries after it are still to be compared
+		return askForEntriesAfter(mark.Index, request), nil
+	default:
 		m.forks.SetMatchingLeader(from)
 	}
 	return nil, nil
+}
+
+// askForEntriesAfter returns a refusal which claims that this member's log ends at index. The leader
+// then sends the entries that follow.
+func askForEntriesAfter(index uint64, request *raft.AppendEntriesRequest) *raft.AppendEntriesResponse {
+	return &raft.AppendEntriesResponse{
+		RPCHeader:      request.RPCHeader,
+		Term:           request.Term,
+		LastLog:        index,
+		NoRetryBackoff: true,
+	}
 }
 
 // FilterSnapshot returns an error for a snapshot that may lack what this member has applied.

@@ -1,6 +1,7 @@
 package fork
 
 import (
+	"bytes"
 	"crypto/sha256"
 
 	"github.com/hashicorp/raft"
@@ -71,4 +72,32 @@ func (mark Mark) CompareAndTrim(request *raft.AppendEntriesRequest) Verdict {
 	request.PrevLogEntry = mark.Index
 	request.Entries = request.Entries[i+1:]
 	return Shared
+}
+
+// ForksLater reports whether a request has an entry after the mark that differs from the entry in the
+// member's own log, and that raft would never apply. Raft takes entries with the same index and term
+// for equal. And it applies nothing up to the index applied again, even if its own entries there had
+// no commands, like those that a new leader writes first.
+func (mark Mark) ForksLater(request *raft.AppendEntriesRequest, log raft.LogStore, applied uint64) bool {
+	if mark.Index == 0 { // the first entry may differ, since each founding member writes its own
+		return false
+	}
+
+	for _, theirs := range request.Entries {
+		if theirs.Index <= mark.Index {
+			continue
+		}
+
+		var own raft.Log
+		if err := log.GetLog(theirs.Index, &own); err != nil { // the log ends here
+			return false
+		}
+		if own.Term != theirs.Term {
+			return own.Index <= applied // otherwise raft replaces this entry and all later ones
+		}
+		if own.Type != theirs.Type || !bytes.Equal(own.Data, theirs.Data) {
+			return true
+		}
+	}
+	return false
 }
