@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"okienko/office/booking"
@@ -10,8 +9,8 @@ import (
 )
 
 // After a restore or rescue, a member may turn up with newer data than the recovered office has.
-// The member sets that data aside, and reports it in its [MachineHealth]. The manager can then
-// bring the lost appointments and calendar entries back.
+// The member sets that data aside, and reports it in its [MachineHealth]. A trusted member returns
+// recent appointments by itself. The manager can bring back the others, and the calendar entries.
 
 // Replaced describes a member's data that a restore or rescue set aside, because it was newer than the data from
 // which the office went on.
@@ -19,13 +18,13 @@ type Replaced struct {
 	Backup queue.Moment `json:"backup"` // when the backup was made, or up to when the rescued data reach
 	Until  queue.Moment `json:"until"`  // the time of the member's last command
 	At     queue.Moment `json:"at"`     // when the data was set aside
-	Folder string       `json:"folder"` // where the data is now, within the data folder
+	Folder string       `json:"folder"` // where the data is now, within the data folder; empty if a snapshot has replaced it
 
 	Bookings int `json:"bookings,omitempty"` // appointments in it that the office lacks, or has only in an earlier form
 	Entries  int `json:"entries,omitempty"`  // likewise for entries of the calendar
 
-	// Rescued means that the data gave way to a rescue, not a restore. Its log may have forked long
-	// before Backup.
+	// Rescued means that the data gave way to a rescue or to a leader's snapshot, not to a restore. Its
+	// log may have forked long before Backup.
 	Rescued bool `json:"rescued,omitempty"`
 }
 
@@ -44,10 +43,8 @@ func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
 		return err
 	}
 
-	// A command's size is limited. A surname, a remark, a reason and vacancies can make a booking
-	// several times larger, so a batch takes only a fifth of the allowed number.
-	for batch := range slices.Chunk(all, booking.MaxReturned/5) {
-		answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: batch})
+	for _, command := range booking.ReturnCommands(all) {
+		answer, err := c.Do(ctx, command)
 		switch {
 		case err != nil:
 			return err

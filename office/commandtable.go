@@ -147,6 +147,7 @@ var commandTable = []commandRow{
 	{everywhere[booking.SetZone](plan.EditHours), managers, anyMember, briefly},
 	{everywhere[booking.SetMailServer](plan.EditMachines), managers, anyMember, briefly},
 	{everywhere[booking.ReturnBookings](plan.EditMachines), managers, anyMember, briefly},
+	{free[booking.AwaitCalendar](), onlyMembers, anyMember, briefly},
 	{everywhere[booking.SetSMSAccount](plan.EditMachines), managers, anyMember, briefly},
 
 	// Information screens.

@@ -21,7 +21,7 @@ func Commands() []Command {
 
 		// Mail, SMS, failures and recovery.
 		SetMailServer{}, ClaimMail{}, EndMail{}, ReportPages{}, ReportFlood{}, EndFlood{},
-		ReportContacts{}, DismissTroubles{}, ReturnBookings{}, SetSMSAccount{},
+		ReportContacts{}, DismissTroubles{}, ReturnBookings{}, SetSMSAccount{}, AwaitCalendar{},
 
 		// Kiosks, the search by code, and the staff's diary.
 		BookAtKiosk{}, ReportGuesses{}, ReopenSearch{}, UndoAtKiosk{},

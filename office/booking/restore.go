@@ -2,6 +2,7 @@ package booking
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"okienko/office/feature"
@@ -63,10 +64,21 @@ const MaxReturned = 25
 
 // returnedReviewDelay gives staff the time to bring the calendar back too. Until then, an
 // appointment may seem to have lost its desk to an absence that was removed after the backup.
+// [AwaitCalendar] extends the delay.
 const returnedReviewDelay = 30 * time.Minute
 
 // Kind names the command in the log.
 func (ReturnBookings) Kind() string { return "return_bookings" }
+
+// ReturnCommands divides appointments among as many commands as they need. A surname, a remark, a
+// reason and vacancies can make a booking several times larger, so each command takes only a fifth
+// of the allowed number.
+func ReturnCommands(list []Returned) (commands []ReturnBookings) {
+	for batch := range slices.Chunk(list, MaxReturned/5) {
+		commands = append(commands, ReturnBookings{Bookings: batch})
+	}
+	return commands
+}
 
 // Returnable returns the appointments of today and later, for a ReturnBookings in another state.
 func (s *State) Returnable(now queue.Moment) (list []Returned) {
@@ -193,6 +205,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 			s.reviewSoon(q, now)
 		}
 	}
+	s.deferReviews(q, now)
 	return nil, nil
 }
 

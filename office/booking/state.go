@@ -36,6 +36,8 @@ type State struct {
 
 	ReviewAt queue.Moment `json:"review_at,omitempty"` // when the next undecided appointment is decided; see Seat
 
+	CalendarWait CalendarWait `json:"calendar_wait,omitzero"`
+
 	nextExpiry queue.Moment // the earliest Booking.Until, or zero; set by Index
 	claimEnds  queue.Moment // when the earliest ClaimMail runs out, or zero; set by Index
 }
@@ -48,7 +50,7 @@ func (s *State) Empty() bool {
 	hasBookings := len(s.Zone.Offsets) > 0 || len(s.Bookings) > 0
 	hasMessages := s.Server.Address != "" || s.LastMail != 0 || s.SMS.On()
 	hasReports := s.Outage != Outage{} || s.Flood != 0 || s.Reopened != 0 || s.CodeSearch != CodeSearch{}
-	return !hasBookings && !hasMessages && !hasReports
+	return !hasBookings && !hasMessages && !hasReports && s.CalendarWait == CalendarWait{}
 }
 
 // Index recomputes the timers, which are not stored. It must be called after decoding a state.

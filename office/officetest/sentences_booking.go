@@ -80,6 +80,9 @@ var bookingSentences = []sentence{
 			{Booking: bookingsOf(w[0])[0], Service: "id-card", At: onDay("2", parseClock(w[1])), Minutes: 30, Code: w[2]},
 		}}
 	}),
+	automaticSentence(`the lost calendar waits until `+aTime, func(_ *Script, w []string) office.Command {
+		return booking.AwaitCalendar{Until: optionalTime(w[0])}
+	}),
 	officeSentence(`the office sends up to (\d+) SMS a day`, func(_ *Script, w []string) office.Command {
 		daily, _ := strconv.Atoi(w[0])
 		token := booking.Sealed{Key: booking.Digest("token"), Box: []byte("sealed")}

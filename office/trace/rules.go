@@ -116,6 +116,7 @@ var rules = []Rule{
 	ifChanged(floodFacts),
 	ifChanged(mailProblemFacts),
 	ifChanged(returnFacts),
+	noEntry[booking.AwaitCalendar](automatic),
 	ifChanged(func(o Office, c booking.BookByStaff) []Fact { return bookingFacts(o, c.Booking, booking.ByStaff) }),
 	always(amendFacts),
 	ifChanged(phonedFacts),
