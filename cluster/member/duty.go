@@ -85,6 +85,7 @@ func (m *Member) submitDueDuties(ctx context.Context) {
 		due = m.dueDuties(s)
 	})
 	m.trial.Save()
+	due = append(due, replacedReporter{m}.duties()...)
 
 	if m.isReadyLeader() {
 		if duty := m.replacementDuty(); duty != nil {

@@ -221,3 +221,9 @@ func (m *Member) RunID() string { return m.cfg.Identity.Process.Life }
 
 // WriteBarrier adds an entry without a command to a leader's log, and waits until it is applied.
 func (m *Member) WriteBarrier(ctx context.Context) error { return m.barrier(ctx) }
+
+// FirstIndex returns the index of the first entry that the log still has.
+func (m *Member) FirstIndex() uint64 {
+	first, _ := m.store.Logs().FirstIndex() // zero after an error
+	return first
+}

@@ -2,6 +2,7 @@ package member
 
 import (
 	"errors"
+	"io"
 
 	"github.com/hashicorp/raft"
 
@@ -127,8 +128,9 @@ func askForEntriesAfter(index uint64, request *raft.AppendEntriesRequest) *raft.
 	}
 }
 
-// FilterSnapshot returns an error for a snapshot that may lack what this member has applied.
-func (g guard) FilterSnapshot(request *raft.InstallSnapshotRequest) error {
+// FilterSnapshot returns an error for a snapshot that may lack what this member has applied. A fork
+// inside the snapshot cannot be seen, so it also saves the appointments that the snapshot's body lacks.
+func (g guard) FilterSnapshot(request *raft.InstallSnapshotRequest, body io.Reader) error {
 	m := g.m
 	mark, err := m.lastApplied()
 	if err != nil || m.net.IsPastTerm(request.Term) {
@@ -153,6 +155,9 @@ func (g guard) FilterSnapshot(request *raft.InstallSnapshotRequest) error {
 		return errForked
 	}
 
+	if err := m.saveBeforeSnapshot(body); err != nil {
+		return err
+	}
 	m.forks.SetMatchingLeader(fork.LeaderTerm{Leader: string(request.ID), Term: request.Term})
 	return nil
 }

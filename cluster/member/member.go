@@ -66,6 +66,7 @@ type Member struct {
 
 	// Lost data, forks and recovery.
 	replaced           atomic.Pointer[replacedData] // what the last restore or rescue set aside
+	replacedMu         sync.Mutex                   // serialises the changes of replaced
 	lost               atomic.Pointer[cluster.Lost] // commands that this member had answered, and that are gone
 	repairedAt         queue.Moment                 // when the store was last found damaged; see NoteDamage
 	forks              fork.Tracker                 // members whose logs differ from this one's

@@ -23,13 +23,18 @@ import (
 // A restore or rescue begins a new incarnation: the office goes on from a backup or from one member's
 // log. The old members then quarantine their stores and follow it. Such a store may have newer data
 // than the office now has. So its member saves the future appointments and the calendar, and reports
-// what is missing to the manager, who can bring it back for a week (cluster.ReplacedFor).
+// what is missing to the manager, who can bring it back for a week (cluster.ReplacedFor). Most
+// appointments return without the manager; see recovery_return.go.
 
-// replacedData is what a member remembers of a store that a restore or rescue has replaced.
+// replacedData is what a member remembers of data that a restore, a rescue or a snapshot has replaced.
 type replacedData struct {
 	cluster.Replaced
 	Coming   []booking.Returned `json:"coming,omitempty"` // its future appointments
 	Calendar queue.LostCalendar `json:"calendar,omitzero"`
+
+	// Automatic has, for the appointments in Coming that may return by themselves, the time of the data
+	// that they came from. The time is zero or missing for the others.
+	Automatic map[booking.ID]queue.Moment `json:"automatic,omitempty"`
 
 	Removed []machines.ID `json:"removed,omitempty"` // the machines that were removed in its register
 
@@ -40,6 +45,8 @@ type replacedData struct {
 	Date   string         `json:"date,omitempty"`   // of that ticket
 
 	Undated bool `json:"undated,omitempty"` // At is by this computer's clock, which may be wrong after a repair
+
+	snapshotIndex uint64 // of the snapshot that replaces the data; until it is installed, nothing seems lost
 }
 
 // replacedFile returns the file that stores a member's replacedData.
@@ -92,7 +99,7 @@ func recordReplaced(dir string, aside Aside) error {
 		bookings := &old.State.Bookings
 
 		// The office may be restored twice. What r has saved from the first time stays, if this store lacks it.
-		r.Coming = append(r.lacking(bookings, now), bookings.Returnable(now)...)
+		r.addComing(r.lacking(bookings, now), bookings.Returnable(now), old.State, aside.Member)
 
 		if r.hasExpired(now) {
 			r.Calendar = queue.LostCalendar{}
@@ -150,33 +157,49 @@ func (k replacedReporter) lostChanges() (changes queue.CalendarChanges) {
 // eraseLostCalendar erases the saved calendar once its week is over, since it reveals people's
 // absences.
 func (k replacedReporter) eraseLostCalendar() {
-	r := *k.m.replaced.Load()
+	r := k.m.replaced.Load()
 	var hasExpired bool
 	k.m.fsm.withState(func(s *office.State) { hasExpired = r.hasExpired(s.Queue.Certain(s.Queue.Now)) })
 	if hasExpired {
-		r.Calendar = queue.LostCalendar{}
-		k.save(r)
+		k.update(r, func(r *replacedData) { r.Calendar = queue.LostCalendar{} })
 	}
 }
 
 // setDateOnce sets the record's At by the office's time, once this member has caught up. The week in which
 // appointments can be brought back starts then.
 func (k replacedReporter) setDateOnce() {
-	r := *k.m.replaced.Load()
+	r := k.m.replaced.Load()
 	if !r.Undated || !k.m.isCurrent() {
 		return
 	}
 
-	_, r.At = k.m.fsm.applied()
-	r.Undated = false
-	k.save(r)
+	_, now := k.m.fsm.applied()
+	k.update(r, func(r *replacedData) {
+		r.At = now
+		r.Undated = false
+	})
 }
 
-// save stores r on disk and then in memory. After a failure the old record stays, so the next report tries again.
-func (k replacedReporter) save(r replacedData) {
-	if err := replacedFile(k.m.cfg.Dir).Update(func(stored *replacedData) { *stored = r }); err == nil {
+// update saves a changed copy of the record seen, unless another goroutine has replaced that record.
+// Nothing changes then or after a failure, so the caller's next round tries again.
+func (k replacedReporter) update(seen *replacedData, change func(*replacedData)) {
+	k.m.replacedMu.Lock()
+	defer k.m.replacedMu.Unlock()
+
+	if k.m.replaced.Load() == seen {
+		r := *seen
+		change(&r)
+		_ = k.save(r)
+	}
+}
+
+// save stores r on disk and then in memory. The caller holds replacedMu.
+func (k replacedReporter) save(r replacedData) error {
+	err := replacedFile(k.m.cfg.Dir).Update(func(stored *replacedData) { *stored = r })
+	if err == nil {
 		k.m.replaced.Store(&r)
 	}
+	return err
 }
 
 // report returns the record for the health report. It counts what was lost only once this member has caught up. On the way it

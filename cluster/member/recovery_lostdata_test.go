@@ -7,14 +7,12 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member"
-	"okienko/cluster/vault"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/kit/suite"
 	"okienko/test/kit/virtual"
 )
 
@@ -27,8 +25,7 @@ func lacksBookings(id string, n int) func(cluster.Health) bool {
 	}
 }
 
-func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
-	suite.Long(t)
+func TestAppointmentsMadeAfterTheBackupComeBackByThemselves(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
@@ -61,19 +58,6 @@ func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
 		since := o.book()
 		desk.Start()
 		follows(t, desk)
-		awaitHealth(t, o.w, "the desk offers two appointments", lacksBookings(id, 2))
-
-		desk.Stop() // past the grace of a key that no booking has
-		desk.Tune = func(c *member.Config) {
-			briskly(c)
-			c.Clock = func() time.Time { return time.Now().Add(2 * vault.Grace) }
-		}
-		desk.Start()
-		awaitHealth(t, o.w, "it offers them after a restart", lacksBookings(id, 2))
-
-		if err := o.w.ReturnBookings(t.Context(), []cluster.Member{{ID: id, Address: desk.Address}}); err != nil {
-			t.Fatal(err)
-		}
 		o.w.Until("all three are as their holders know them", func(s *office.State) bool {
 			back, _ := s.Bookings.Booking(lost)
 			gone, _ := s.Bookings.Booking(cancelled)

@@ -17,13 +17,14 @@ import (
 // An office is restored by continuing from a backup, and rescued by continuing from one surviving
 // computer's data. In both cases its other computers may have newer data, which they move to a
 // separate folder. This file reports that "replaced" data, and recovers the appointments and
-// calendar entries in it. The code also says "return" for recovering.
+// calendar entries in it that do not return by themselves. The code also says "return" for
+// recovering.
 
 // ReplacedData describes data that a computer had beyond the backup from which the office was restored.
 type ReplacedData struct {
 	Backup, Until queue.Moment // the span of that data
 	At            queue.Moment // when it was moved away
-	Folder        string       // where it is now, within the computer's data folder
+	Folder        string       // where it is now, within the computer's data folder; empty if only appointments were kept
 	Bookings      int          // appointments in it that the office lacks, or has in an older version
 	Entries       int          // likewise for entries of the calendar
 	Rescued       bool         // a rescue replaced it, so it may reach back before Backup
@@ -88,9 +89,9 @@ func (f fleet) replacedDataWarning() []section.Warning {
 	}
 
 	text := phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until))
-	details := []phrase.Text{
-		phrase.T("restore.replaced", "Names", strings.Join(names, ", ")),
-		phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder),
+	details := []phrase.Text{phrase.T("restore.replaced", "Names", strings.Join(names, ", "))}
+	if newest.Folder != "" {
+		details = append(details, phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder))
 	}
 	if newest.Rescued { // after a rescue the data need not be newer than the office's, so no span is named
 		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
@@ -117,7 +118,8 @@ func (f fleet) replacedDataWarning() []section.Warning {
 		if f.env.Forbids(r.NeedsRightTo) == nil {
 			// Acknowledging this notice declines the entries. A notice is identified by its kind
 			// and time, and the plain notice above may be acknowledged already. Adding one
-			// millisecond makes this a separate notice.
+			// millisecond makes this a separate notice. The members look for it too, and then
+			// let the office review the returned appointments.
 			warning.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1}
 		}
 		details = append([]phrase.Text{phrase.Plural("restore.entries", count), phrase.T("restore.entries_now")}, details...)

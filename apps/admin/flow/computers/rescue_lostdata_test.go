@@ -33,6 +33,16 @@ func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
 	}
 }
 
+func TestDataThatASnapshotReplacedNamesNoFolder(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Kiosk"))
+	w.tell(Health{Known: true, Machines: []MachineStatus{
+		{ID: "b", Reachable: true, Replaced: ReplacedData{Until: noon.Add(-time.Hour), At: noon, Bookings: 1, Rescued: true}},
+	}})
+	if told := w.told(string(machines.DataReplaced)); !strings.Contains(told, "Kiosk") || strings.Contains(told, "folder") {
+		t.Errorf("got %q, want the computer's name and no folder", told)
+	}
+}
+
 func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
 	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
 	has := func(n int) Health {

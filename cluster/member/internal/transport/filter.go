@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"bytes"
 	"io"
 	"sync"
 	"time"
@@ -25,8 +26,9 @@ type Guard interface {
 	// Otherwise it returns neither, and may trim the request.
 	FilterEntries(*raft.AppendEntriesRequest) (*raft.AppendEntriesResponse, error)
 
-	// FilterSnapshot returns an error for a snapshot that must not reach raft.
-	FilterSnapshot(*raft.InstallSnapshotRequest) error
+	// FilterSnapshot returns an error for a snapshot that must not reach raft. It may read the
+	// body, which raft still gets whole.
+	FilterSnapshot(request *raft.InstallSnapshotRequest, body io.Reader) error
 
 	// IsNewerNonVoter reports whether a candidate is not a voter in this member's configuration,
 	// but has a newer log.
@@ -73,7 +75,7 @@ func (t *filterTransport) run() {
 		case <-t.closed:
 			return
 		case call := <-t.network.Consumer():
-			if t.intercept(call) {
+			if t.intercept(&call) {
 				continue
 			}
 			select {
@@ -89,15 +91,15 @@ func (t *filterTransport) run() {
 // leader would depose this member's leader.
 func (t *filterTransport) SetHeartbeatHandler(fast func(raft.RPC)) {
 	t.network.SetHeartbeatHandler(func(call raft.RPC) {
-		if !t.intercept(call) {
+		if !t.intercept(&call) {
 			fast(call)
 		}
 	})
 }
 
 // intercept responds to a call that must not reach raft, and reports whether it did so.
-func (t *filterTransport) intercept(call raft.RPC) bool {
-	answer, err := t.filter(call.Command)
+func (t *filterTransport) intercept(call *raft.RPC) bool {
+	answer, err := t.filter(call)
 	if answer == nil && err == nil {
 		return false
 	}
@@ -111,14 +113,14 @@ func (t *filterTransport) intercept(call raft.RPC) bool {
 
 // filter returns the response or the error for a request that must not reach raft. It returns
 // neither for a request that may pass, which it may have modified.
-func (t *filterTransport) filter(request any) (answer any, err error) {
-	if from, hasHeader := request.(raft.WithRPCHeader); hasHeader {
+func (t *filterTransport) filter(call *raft.RPC) (answer any, err error) {
+	if from, hasHeader := call.Command.(raft.WithRPCHeader); hasHeader {
 		if err := t.cfg.Guard.CheckPeer(string(from.GetRPCHeader().ID)); err != nil {
 			return nil, err
 		}
 	}
 
-	switch r := request.(type) {
+	switch r := call.Command.(type) {
 	case *raft.AppendEntriesRequest:
 		response, err := t.cfg.Guard.FilterEntries(r)
 		if response == nil {
@@ -127,7 +129,10 @@ func (t *filterTransport) filter(request any) (answer any, err error) {
 		return response, nil
 
 	case *raft.InstallSnapshotRequest:
-		return nil, t.cfg.Guard.FilterSnapshot(r)
+		var read bytes.Buffer
+		err := t.cfg.Guard.FilterSnapshot(r, io.TeeReader(call.Reader, &read))
+		call.Reader = io.MultiReader(&read, call.Reader)
+		return nil, err
 
 	case *raft.RequestPreVoteRequest:
 		end := logpos.At(r.LastLogTerm, r.LastLogIndex)
