@@ -61,6 +61,9 @@ func (site *Site) book() (appointment booked) {
 		}
 	})
 	site.logf("booked: %v", appointment.id != "")
+	if appointment.id != "" {
+		site.noteConfirmed(appointment)
+	}
 	return appointment
 }
 

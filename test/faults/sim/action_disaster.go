@@ -8,6 +8,7 @@ const Disaster Fault = "computers lost, as it seems for good"
 // disaster loses all machines, all but one, or a random number of them. It reverts nothing, so
 // [Site.recoverFromDisaster] must follow it.
 func (site *Site) disaster() (revert func()) {
+	site.book() // no backup has this appointment yet
 	n := len(site.machines)
 	order := shuffled(site, site.machines)
 	count := anyOf(site, []int{n, max(1, n-1), 1 + site.random.IntN(n)})

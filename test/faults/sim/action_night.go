@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"context"
 	"errors"
 	"os"
 	"slices"
@@ -168,8 +167,7 @@ func (site *Site) clockJump(n night) {
 
 // deadInTheMorning rescues the office without the lone voter, which then comes back with its data.
 // The rescue continues from another member's log, which lacks the appointment of that night. The
-// lone voter must then set its data aside and offer the appointment back to the manager, unless a
-// clerk can find it anyway.
+// lone voter must then set its data aside and return the appointment by itself.
 func (site *Site) deadInTheMorning(n night) {
 	appointment := site.book()
 	n.loneVoter.cutPower()
@@ -189,21 +187,9 @@ func (site *Site) deadInTheMorning(n night) {
 	n.loneVoter.boot()
 	site.settle()
 
-	// Replaced describes the data that a machine has set aside after a rescue or restore.
-	offered := func() bool {
-		return slices.ContainsFunc(site.health().Machines, func(h cluster.MachineHealth) bool { return h.Replaced.Bookings > 0 })
+	if site.mustFindBooking(appointment, "a rescue") {
+		site.totals.Actions[BookingReturned]++
 	}
-	if appointment.id == "" || !site.waitUntil(serveTimeout, offered) {
-		site.mustFindBooking(appointment, "a rescue, and is not offered back")
-		return
-	}
-
-	err := site.withManager(func(ctx context.Context, w *window) error {
-		return w.client.ReturnBookings(ctx, []cluster.Member{n.loneVoter.self()})
-	})
-	site.logf("bringing appointments back: %s", outcome(err))
-	site.mustFindBooking(appointment, "it was brought back")
-	site.totals.Actions[BookingReturned]++
 }
 
 // removedInTheMorning removes the lone voter as soon as the office allows. The telephone number of an appointment made

@@ -52,6 +52,7 @@ func (site *Site) rescue() {
 // expectRecovery announces a new incarnation that must keep everything that happened in the current
 // incarnation before keptUntil.
 func (site *Site) expectRecovery(keptUntil queue.Moment) {
+	site.noteHolders()
 	site.expectIncarnation(promise{
 		description: fmt.Sprintf("the recovery says that it keeps everything until %v", keptUntil.Time().UTC()),
 		from:        site.currentLedger(),

@@ -68,6 +68,9 @@ func (site *Site) restore() {
 
 	// After a clock fault, the backup may have been dated by a wrong clock.
 	isDateReliable := site.totals.Faults[WrongTime]+site.totals.Faults[ClockDrifts] == 0
+	if isDateReliable { // a member sets nothing aside if the backup seems newer than its data
+		site.noteHolders()
+	}
 
 	// The restored state must have every entry up to the backup's index. If the backup's date is
 	// reliable, it must also have everything from before that date, less the maxStaleness by which

@@ -57,6 +57,7 @@ func atNight(trouble func(*Site, night)) func(*Site) {
 func afterLosing(from, to int) func(*Site) {
 	return func(site *Site) {
 		site.backUp()
+		site.book()
 		site.lose(site.machines[from:to]...)
 		site.recoverFromDisaster()
 	}

@@ -9,7 +9,8 @@
 // The simulation also plays the staff. They found, change and rescue the office with the same calls
 // that the windows make. An office that gave tickets before an action must give tickets after it
 // (check_serving.go), and a rescue or restore may lose only the data that it warned the user about
-// (check_incarnations.go). The first check that fails is called the violation, and ends the run.
+// (check_incarnations.go). No confirmed appointment may be lost while a computer has it
+// (check_appointments.go). The first check that fails is called the violation, and ends the run.
 //
 // [RunOrdinaryDays] plays only harmless events, such as wall switches and days off. There, every
 // alarm is a violation, and so is a lost ticket, a late erasure or a morning without service.

@@ -90,6 +90,7 @@ func (c script) prepare(site *Site) {
 
 func (c script) check(site *Site) {
 	site.settle()
+	site.checkAppointments()
 	site.mustServe("the script", 0)
 	site.sleep(confirmTimeout + time.Second) // younger answers and states would go unchecked
 	site.settle()

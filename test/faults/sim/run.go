@@ -35,6 +35,8 @@ func Run(dir string, settings Settings) (Totals, error) {
 		}
 		site.ensureManager()
 		site.playRound()
+		site.settle()
+		site.checkAppointments()
 		if !settings.NoNights && site.afterClosing() {
 			site.passNight()
 		}

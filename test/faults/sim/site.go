@@ -44,6 +44,8 @@ type Site struct {
 	computerCount int       // computers so far
 	bookingCount  int       // appointments so far
 
+	confirmed []confirmed // the coming appointments; see checkAppointments
+
 	recoveryKey string // the recovery key
 	release     int    // the release that a member starts with; see version
 	raftTimes   member.RaftTimes
