@@ -163,7 +163,7 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 		kept := o.book()
 		text := backedUp(t, o.w)
 		late := o.add("late", machines.Desk)
-		o.book()
+		lost := o.book()
 		until(t, "both have both keys", func() bool { return keysOn(desk) == 2 && keysOn(late) == 2 })
 
 		window := desk.Window()
@@ -194,23 +194,12 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 			})
 		})
 
-		until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
-		wantContacts(t, w, []booking.ID{kept}, kept)
+		until(t, "the keys are handed over", func() bool { return keysOn(fresh) == 2 })
+		wantContacts(t, w, []booking.ID{kept, lost}, kept, lost)
 
 		fresh.Stop()
 		o.w = window
 		o.book()
-
-		before := keysOn(desk)
-		for _, f := range []*clustertest.Formed{desk, late} { // once the lost booking can no longer be brought back, its key is erased
-			f.Stop()
-			f.Tune = func(c *member.Config) {
-				briskly(c)
-				c.Clock = func() time.Time { return time.Now().Add(cluster.ReplacedFor + vault.Grace) }
-			}
-			f.Start()
-		}
-		until(t, "the key of the lost booking is erased", func() bool { return keysOn(desk) < before })
 	})
 }
 

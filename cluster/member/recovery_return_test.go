@@ -149,6 +149,31 @@ func TestAppointmentsInDataOfAWeekAgoWaitForAPerson(t *testing.T) {
 	})
 }
 
+func TestAnAppointmentThatNobodyBringsBackIsErasedAfterAWeek(t *testing.T) {
+	suite.Long(t)
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		l := newLoss(foundFormer(t), machines.Desk)
+		l.backup = backedUp(t, l.w)
+		l.bookAndFail()
+		time.Sleep(booking.KeepFor)
+		fresh := l.restoreAndRejoin()
+		awaitHealth(t, l.w, "the desk offers the appointment", lacksBookings(l.id, 1))
+
+		l.w.Close()
+		for _, f := range []*clustertest.Formed{l.survivor, fresh} {
+			f.Stop()
+			f.Tune = combine(briskly, func(c *member.Config) {
+				c.Clock = func() time.Time { return time.Now().Add(cluster.ReplacedFor + vault.Grace) }
+			})
+			f.Start()
+		}
+		until(t, "its key and its copy are erased", func() bool {
+			return keysOn(l.survivor) == 0 && !strings.Contains(savedIn(l.survivor.Dir), string(l.visit.ID))
+		})
+	})
+}
+
 func TestAppointmentsInDataOfSixDaysAgoReturnByThemselves(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

@@ -27,9 +27,9 @@ func outrunM3(t *testing.T, o *clustertest.Office, w *clustertest.Window, m3Ends
 	untilWorks(t, o, "m3")
 }
 
-// savedOnM3 returns the file in which m3 keeps what it has set aside, or "".
-func savedOnM3(o *clustertest.Office) string {
-	text, _ := os.ReadFile(filepath.Join(o.Dir("m3"), "replaced.json")) // usually there is none
+// savedIn returns the file in which the member with a data folder keeps what it has set aside, or "".
+func savedIn(dir string) string {
+	text, _ := os.ReadFile(filepath.Join(dir, "replaced.json")) // usually there is none
 	return string(text)
 }
 
@@ -67,7 +67,7 @@ func TestASnapshotDoesNotOverwriteTheLastCopyOfAnAppointment(t *testing.T) {
 		awaitHealth(t, w, "the manager is told", func(h cluster.Health) bool {
 			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Machine == "m3" && m.Replaced.Rescued })
 		})
-		until(t, "the copy is dropped", func() bool { return !strings.Contains(savedOnM3(o), string(visit.ID)) })
+		until(t, "the copy is dropped", func() bool { return !strings.Contains(savedIn(o.Dir("m3")), string(visit.ID)) })
 	})
 }
 
@@ -106,7 +106,7 @@ func TestAMemberThatWasOnlyOffSetsNothingAside(t *testing.T) {
 				}
 
 				outrunM3(t, o, w, m3Ends)
-				if saved := savedOnM3(o); saved != "" {
+				if saved := savedIn(o.Dir("m3")); saved != "" {
 					t.Errorf("m3 has set aside %s", saved)
 				}
 			})
