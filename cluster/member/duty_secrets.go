@@ -8,6 +8,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/sources"
 	"okienko/office"
+	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/people"
 )
@@ -32,8 +33,9 @@ func (m *Member) secretDuties(s *office.State) []office.Command {
 
 	due := sources.SealAddressCommands(s, m.secretKey())
 
-	// The pepper is needed once the plan lists people, and is maintained for as long as it exists.
-	if len(s.Queue.Plan.People) > 0 || s.People.Pepper.Shared() {
+	// The pepper is needed once the plan lists people, or a first PIN may add the first of them. It is
+	// maintained for as long as it exists.
+	if len(s.Queue.Plan.People) > 0 || s.Machines.Level >= feature.ProtectedData || s.People.Pepper.Shared() {
 		due = m.appendSecretDuty(due, people.ForPINs, s.People.Pepper, "" /* date */, recipients, s)
 	}
 	if s.Queue.Day.Open {
