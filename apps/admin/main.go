@@ -28,6 +28,7 @@ import (
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/demo"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
@@ -215,6 +216,7 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.Purpose = s.Identity.Self().Role
 	c.IsEditorComputer = c.Purpose == machines.Editor
+	c.IsExample = demo.IsActive()
 	c.Build = version.Current()
 	c.HasHandbook = handbookPage("", "") != "" // without a language and a name, this looks for the handbook's index
 	c.Office = os.Getenv(firststart.OfficeName)

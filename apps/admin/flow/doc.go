@@ -11,7 +11,7 @@
 //   - model.go, message.go and update.go hold the state and dispatch messages.
 //   - frame.go and sidebar*.go draw what surrounds a section. search*.go implement the window's
 //     search.
-//   - signin_*.go sign people in, lock the window and replace a forgotten PIN.
+//   - signin_*.go sign people in, lock the window, ask for the first PIN and replace a forgotten one.
 //   - rights*.go decide which pages and links a person gets.
 //   - tab.go defines how a section is connected, and tab_*.go connect the sections.
 //   - warnings_*.go add the warnings that belong to no single section.

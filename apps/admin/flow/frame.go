@@ -66,8 +66,13 @@ func (m Model) guideKeys() (keys []screen.Item) {
 // tabPage returns the current page without its frame.
 func (m Model) tabPage() (p page.Page) {
 	switch {
+	case m.showsAlertPages():
+		p, _ = m.screensPage()
+		p.Help = "alerts"
 	case m.needsSignIn() && m.showsRescue(): // the rescue of a lost office needs no sign-in
 		p, _ = m.sectionPage()
+	case m.firstPIN.IsAsking():
+		p = m.firstPINPage()
 	case m.needsSignIn():
 		p = m.signInPage()
 		p.Help = "pins"
@@ -80,9 +85,8 @@ func (m Model) tabPage() (p page.Page) {
 				Text:     m.screens.SignInText(),
 			})
 		}
-	case m.screens.ShowsEmergencyPages():
-		p, _ = m.screensPage()
-		p.Help = "alerts"
+	case m.firstPIN.ShowsPINs():
+		p = m.firstPIN.Page(m.env())
 	default:
 		p, _ = m.sectionPage()
 	}
@@ -143,7 +147,7 @@ func (m Model) frame() *page.Frame {
 	if m.hidesDraft() || m.hidesCalendarEntry() {
 		f.Footer = append(f.Footer, frameButton(draftID, "frame.draft", "", ""))
 	}
-	showsAlertForm := m.screens.ShowsEmergencyPages() && !m.needsSignIn() && !m.screens.ShowsRaisedAlert()
+	showsAlertForm := m.showsAlertPages() && !m.screens.ShowsRaisedAlert()
 	if m.offersAlert() && !showsAlertForm {
 		f.Footer = append(f.Footer, frameButton(alertID, "alert.do_open", "warning", alertKey))
 	}

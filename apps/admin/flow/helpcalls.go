@@ -64,11 +64,11 @@ func (m Model) updateHelp(msg Msg) (Model, []Intent) {
 
 // helpButton returns the button that accepts a call or ends it. It returns false if the office's
 // feature level lacks the command, or if the call is accepted and the user may not end it.
-// Accepting takes no PIN. Ending takes a sign-in, and a call that was accepted from a manager's
-// window.
+// Accepting takes no PIN. Ending takes a call that was accepted from a manager's window, and a
+// sign-in once the queue needs PINs.
 func (m Model) helpButton(call queue.HelpCall) (screen.Item, bool) {
 	label := "desk.do.help_accept"
-	mayEnd := call.ByManager && !m.needsSignIn()
+	mayEnd := call.ByManager && (!m.needsSignIn() || m.hasFreeEmergencies())
 	switch {
 	case m.office.level < office.Needs(queue.AnswerHelp{}):
 		return screen.Item{}, false

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/firstpin"
 	"okienko/apps/admin/flow/nextweek"
 	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/overview"
@@ -48,6 +49,7 @@ type Config struct {
 	HasHandbook      bool               // a handbook is installed
 	Purpose          machines.Role      // what this computer was added as; empty counts as Management
 	IsEditorComputer bool               // this is an editor's computer
+	IsExample        bool               // the office is the example, whose people are invented, so it is not asked for a first PIN
 	Seed             string             // random and secret: new appointments get their tokens from it
 }
 
@@ -58,8 +60,8 @@ type Config struct {
 //   - The office. It is unknown, new or set up; see [officeStage].
 //   - The user. The window is signed out, signed in or locked; see [authState]. The user's rights
 //     decide which sidebar entries exist.
-//   - The page. It belongs to the sidebar entry tab, unless the sign-in or the emergency pages
-//     cover it; see [Model.tabPage].
+//   - The page. It belongs to the sidebar entry tab, unless the sign-in, the first PIN's pages or
+//     the emergency pages cover it; see [Model.tabPage].
 //
 // A request to close sets hasWarned if there is unapplied work, and any input clears it. Otherwise
 // the request sets closing until the drafts are saved.
@@ -92,6 +94,7 @@ type Model struct {
 
 	// The person at the window.
 	auth              authState
+	firstPIN          firstpin.Model
 	seq               int           // numbers the commands that are signed with the recovery key
 	lastSignedIn      plan.PersonID // see syncSignedIn
 	showsApprovalNote bool          // see approvalNote
@@ -133,6 +136,7 @@ func New(cfg Config) Model {
 		help:  newHelpCalls(),
 		auth:  authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 
+		firstPIN:     firstpin.New(cfg.CanRescue),
 		overview:     overview.New(overview.Config{Zone: cfg.Zone, Self: string(cfg.Self), ReadForecast: cfg.ReadForecast}),
 		appointments: appointments.New(cfg.Seed),
 		statistics:   statistics.New(),

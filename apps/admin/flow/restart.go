@@ -63,7 +63,7 @@ func (r restartOffer) update(msg Msg, intents []Intent, now queue.Moment) restar
 // offersRestart reports whether the window offers to start the installed version. A locked window may hide somebody's
 // work, so it makes the offer only while the office is out of reach and nobody could sign in.
 func (m Model) offersRestart() bool {
-	if m.restart.version == "" || m.screens.ShowsEmergencyPages() {
+	if m.restart.version == "" || m.screens.ShowsEmergencyPages() || m.firstPIN.ShowsPINs() {
 		return false
 	}
 	return !m.needsSignIn() || !m.contact.Current

@@ -104,7 +104,7 @@ func entryOf(id section.NavItem) (entry, bool) {
 // and the list of what needs attention have something to show.
 func (m Model) offers(id section.NavItem) bool {
 	e, found := entryOf(id)
-	if !found || m.needsSignIn() {
+	if !found || m.needsSignIn() || m.firstPIN.ShowsPINs() { // the new PINs would be lost on another page
 		return false
 	}
 

@@ -44,6 +44,13 @@ func (m Model) onSignInInput(msg Msg) (Model, []Intent) {
 	switch {
 	case m.showsRescue():
 		return m.updateComputers(msg)
+	case m.firstPIN.IsAsking():
+		pressed, _ := msg.(page.Pressed)
+		if rescue, isLink := computers.LinkTarget(pressed.ID); isLink && !m.contact.Current {
+			m.tab = section.Computers
+			return m.updateComputers(rescue)
+		}
+		return m.updateFirstPIN(msg)
 	case m.auth.forgot.pendingTag != "": // a new PIN is on its way to the office
 		return m, nil
 	}
@@ -110,6 +117,11 @@ func (pb *pageBuilder) addNames() {
 	})
 	onPicked := func(i int) { pb.toSignIn(signin.Chose{Person: names[i].ID}) }
 	pb.Rows(page.Block{Kind: page.List, ID: namesID, Rows: rows}, onPicked)
+
+	// An editor may never have been listed, since an office without PINs asked for no name.
+	if admins := pb.auth.PINAdmins(); pb.cfg.IsEditorComputer && admins != "" {
+		pb.SmallPrint(phrase.T("signin.not_listed", "Names", admins))
+	}
 }
 
 func (pb *pageBuilder) addPINField() {

@@ -43,10 +43,21 @@ type authState struct {
 // needsSignIn reports whether the user must sign in before doing anything else.
 func (m Model) needsSignIn() bool { return m.isSignedOut() && !m.staff.ShowsNewPIN() }
 
-// isSignedOut reports whether the window is locked, or nobody is signed in. Unlike needsSignIn, it
-// is also true while a newly issued PIN is still shown after the session has ended. That page must
-// lead nowhere else.
-func (m Model) isSignedOut() bool { return m.auth.NeedsPIN() && (m.auth.who == "" || m.auth.isLocked) }
+// isSignedOut reports whether the window is locked, nobody is signed in, or the window asks for the
+// office's first PIN. Unlike needsSignIn, it is also true while a newly issued PIN is still shown
+// after the session has ended. That page must lead nowhere else.
+func (m Model) isSignedOut() bool {
+	if !m.auth.NeedsPIN() {
+		return m.firstPIN.IsAsking()
+	}
+	return m.auth.who == "" || m.auth.isLocked
+}
+
+// isLeftAlone reports whether the window has had no input for as long as the office allows.
+func (m Model) isLeftAlone() bool {
+	timeout := m.auth.LockAfter()
+	return timeout > 0 && m.now.Since(m.auth.lastInput) >= timeout
+}
 
 // updateSignIn passes a message to the sign-in flow.
 func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
@@ -78,12 +89,13 @@ func (m Model) checkSession() Model {
 	if m.auth.SignedInPerson() == "" { // the office has nobody signed in here, so a sign-out is complete
 		m.auth.isSigningOut = false
 	}
-	if !m.auth.isSigningOut && m.auth.who == "" && m.auth.IsIdle() { // no sign-in is under way
-		m.auth.who = m.auth.SignedInPerson() // the sign-in succeeded, but its reply was lost
+	awaitsNothing := !m.auth.isSigningOut && m.auth.who == "" && m.auth.IsIdle()
+	if who := m.auth.SignedInPerson(); awaitsNothing && who != "" { // she has set the first PIN, or a sign-in's reply was lost
+		m.auth.who = who
+		m.auth.Model = m.auth.Begin(who)
 	}
 
-	lockTimeout := m.auth.LockAfter()
-	isLeftAlone := lockTimeout > 0 && m.now.Since(m.auth.lastInput) >= lockTimeout
+	isLeftAlone := m.isLeftAlone()
 	if isLeftAlone {
 		m.staff = m.staff.HidePIN() // a newly issued PIN must not stay on the screen
 	}

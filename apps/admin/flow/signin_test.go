@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"image"
 	"slices"
 	"strings"
@@ -79,40 +80,47 @@ func (g *guarded) apply(e office.Envelope) office.Answer {
 func (g *guarded) runIntents() {
 	g.t.Helper()
 	for len(g.sent) > 0 {
-		i := g.sent[0]
-		g.sent = g.sent[1:]
-		tag, c := "", office.Command(nil)
-		switch i := i.(type) {
-		case feed.Send:
-			tag, c = i.Tag, i.Command
-		case signin.Prove:
-			tag, c = i.Tag, officetest.SignIn(i.PIN, i.PIN.Person, "a", "w", i.Digits)
-		case signin.SetPIN:
-			tag, c = i.Tag, officetest.SetPIN(i.Person, i.Pepper.ID, i.Digits)
-		case staff.Draw:
-			g.tell(staff.Drawn{Tag: i.Tag, Digits: "830194", Command: officetest.SetPIN(i.Person, i.Pepper.ID, "830194")})
-			continue
-		case session.OpenContacts:
-			g.tell(opened(i))
-			continue
-		case audit.Search:
-			found := g.s.Queue.Traced
-			g.tell(audit.SearchResult{Tag: i.Tag, Entries: found, Total: len(found)})
-			continue
-		case screens.DrawAlert:
-			g.tell(screens.AlertDrawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
-			continue
-		case computers.Order:
-			g.orders = append(g.orders, i)
-			continue
-		case helpcall.Ring, overview.Count, online.RunChecks:
-			continue
-		default:
-			g.t.Fatalf("unexpected intent %T", i)
-		}
-		a := g.apply(office.Envelope{Origin: "a", Client: "w", Command: c})
-		g.tell(feed.Update{State: g.s, Now: g.now}, feed.Answered{Tag: tag, Answer: a})
+		g.runIntent()
 	}
+}
+
+// runIntent executes the oldest intent.
+func (g *guarded) runIntent() {
+	g.t.Helper()
+	i := g.sent[0]
+	g.sent = g.sent[1:]
+	tag, c := "", office.Command(nil)
+	switch i := i.(type) {
+	case feed.Send:
+		tag, c = i.Tag, i.Command
+	case signin.Prove:
+		tag, c = i.Tag, officetest.SignIn(i.PIN, i.PIN.Person, "a", "w", i.Digits)
+	case signin.SetPIN:
+		tag, c = i.Tag, officetest.SetPIN(i.Person, i.Pepper.ID, i.Digits)
+	case staff.Draw:
+		digits := cmp.Or(i.Digits, "830194")
+		g.tell(staff.Drawn{Tag: i.Tag, Digits: digits, Command: officetest.SetPIN(i.Person, i.Pepper.ID, digits)})
+		return
+	case session.OpenContacts:
+		g.tell(opened(i))
+		return
+	case audit.Search:
+		found := g.s.Queue.Traced
+		g.tell(audit.SearchResult{Tag: i.Tag, Entries: found, Total: len(found)})
+		return
+	case screens.DrawAlert:
+		g.tell(screens.AlertDrawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+		return
+	case computers.Order:
+		g.orders = append(g.orders, i)
+		return
+	case helpcall.Ring, overview.Count, online.RunChecks:
+		return
+	default:
+		g.t.Fatalf("unexpected intent %T", i)
+	}
+	a := g.apply(office.Envelope{Origin: "a", Client: "w", Command: c})
+	g.tell(feed.Update{State: g.s, Now: g.now}, feed.Answered{Tag: tag, Answer: a})
 }
 
 func (g *guarded) does(id string) {

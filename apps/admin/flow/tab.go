@@ -184,7 +184,7 @@ func (m Model) backTo(depth int) (_ Model, all []Intent) {
 
 // leaveUnofferedTab switches to the user's first entry if the current entry is not offered.
 func (m Model) leaveUnofferedTab() Model {
-	if !m.isSignedOut() && !m.offers(m.tab) {
+	if !m.isSignedOut() && !m.firstPIN.ShowsPINs() && !m.offers(m.tab) {
 		m.tab = m.offeredEntries()[0].id // never empty: section.Attention is offered to everybody
 	}
 	return m

@@ -94,15 +94,25 @@ func (m Model) screenWarnings() []section.Warning {
 	return all
 }
 
-// offersAlert reports whether the window has the button for an emergency. A locked one has it too,
-// and asks for the PIN first. Without screens, an alert still reaches desks and kiosks.
+// offersAlert reports whether the window has the button for an emergency. A locked one has it too.
+// Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
 	reachesDesks := m.hasScreens() && len(m.office.plan.Desks) > 0
 	canReachAnybody := reachesDesks || len(m.office.screens) > 0
 	if !canReachAnybody || m.cfg.IsEditorComputer {
 		return false
 	}
-	return m.needsSignIn() || m.mayAny(plan.RaiseAlerts)
+	return m.needsSignIn() || m.hasFreeEmergencies() || m.mayAny(plan.RaiseAlerts)
+}
+
+// hasFreeEmergencies reports whether anybody at this window may raise and end alerts, and end calls
+// for help. Nobody must be locked out in a fire, so that holds until the office requires PINs for
+// the queue too.
+func (m Model) hasFreeEmergencies() bool { return !m.auth.QueueNeedsPIN() && !m.cfg.IsEditorComputer }
+
+// showsAlertPages reports whether the pages for an emergency are open, and no sign-in covers them.
+func (m Model) showsAlertPages() bool {
+	return m.screens.ShowsEmergencyPages() && (!m.needsSignIn() || m.hasFreeEmergencies())
 }
 
 // syncSignedIn runs after every message, and acts when the signed-in person has changed. It resets
@@ -112,7 +122,8 @@ func (m Model) offersAlert() bool {
 // window, it stays open for whoever signs in.
 func (m Model) syncSignedIn() Model {
 	who := m.auth.SignedInPerson()
-	if who == m.lastSignedIn {
+	isRaisingAlert := who == "" && m.screens.ShowsEmergencyPages() && m.hasFreeEmergencies()
+	if who == m.lastSignedIn || isRaisingAlert { // the end of a session does not interrupt an alert that needs none
 		return m
 	}
 

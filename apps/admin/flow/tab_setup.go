@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/firstpin"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
@@ -57,7 +58,9 @@ func staffTab() tab {
 		warnings: warningSource{
 			entry:    section.People,
 			priority: 40,
-			list:     func(m Model, _ section.Env) []section.Warning { return m.staff.Warnings() },
+			list: func(m Model, _ section.Env) []section.Warning {
+				return append(m.firstPINWarnings(), m.staff.Warnings()...)
+			},
 		},
 		blocksRestart: true,
 	}
@@ -135,6 +138,11 @@ func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
 	}
 
 	pressed, _ := msg.(page.Pressed)
+	if o.Item == firstpin.Item || pressed.ID == firstpin.Item {
+		m.firstPIN = m.firstPIN.Ask()
+		return m.updateSetup(section.Open{NavItem: section.People})
+	}
+
 	// While no task with PINs is open, everything but the PINs' buttons goes to the set-up.
 	// Those buttons act on the person who is selected in the set-up's table.
 	if m.staff.AtHome() && (opens || isUserInput(msg)) {
@@ -161,8 +169,11 @@ func (m Model) peoplePage() (page.Page, bool) {
 		return m.staff.Page(m.env()), false
 	}
 	p, isHome := m.setupPage()
+	if isHome {
+		p.Top = append(p.Top, m.firstPIN.Note()...)
+	}
 	if selected, shown := m.setup.SelectedPerson(); shown {
-		p = m.staff.AddToPeoplePage(p, selected, m.env())
+		p = m.staff.WithFirstPINOffered(m.firstPIN.IsPossible()).AddToPeoplePage(p, selected, m.env())
 	}
 	return p, isHome
 }

@@ -59,7 +59,9 @@ const restingRedrawInterval = 5 * time.Second
 // day, is the largest page, and shows whole minutes.
 func (m Model) CanSkipRedraw() bool { return m.canSkipRedraw }
 
-func (m Model) showsOverview() bool { return m.tab == section.Now && !m.needsSignIn() }
+func (m Model) showsOverview() bool {
+	return m.tab == section.Now && !m.needsSignIn() && !m.firstPIN.ShowsPINs()
+}
 
 // isResting reports whether the live overview of the queues is shown, the office is in reach, and
 // nothing but the clock is about to change the page.
@@ -131,10 +133,12 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m, nil
 	case strings.HasPrefix(id, helpCallPrefix):
 		return m.answerHelp(id)
+	case m.showsAlertPages():
+		return m.updateScreens(msg)
 	case m.needsSignIn():
 		return m.onSignInInput(msg)
-	case m.screens.ShowsEmergencyPages():
-		return m.updateScreens(msg)
+	case m.firstPIN.ShowsPINs():
+		return m.updateFirstPIN(msg)
 	case strings.HasPrefix(id, deniedKeyPrefix):
 		return m.open(section.Open{NavItem: section.NavItem(strings.TrimPrefix(id, deniedKeyPrefix))})
 	case id == upkeepID:
@@ -179,13 +183,13 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 func (m Model) handleEvent(msg Msg) (Model, []Intent) {
 	var all []Intent
 	for _, update := range []func(Model, Msg) (Model, []Intent){
-		Model.updateTabs, Model.updateSession, Model.updateHelp, Model.updateAbuseSigns, Model.updateFrame,
+		Model.updateTabs, Model.updateFirstPIN, Model.updateSession, Model.updateHelp, Model.updateAbuseSigns, Model.updateFrame,
 	} {
 		var more []Intent
 		m, more = update(m, msg)
 		all = append(all, more...)
 	}
-	return m.checkSession().guardAudit(), all
+	return m.checkSession().askForFirstPIN().guardAudit(), all
 }
 
 // updateSession passes an event to the sign-in, which no tab owns.

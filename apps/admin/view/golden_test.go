@@ -40,6 +40,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, figureScenes())
 	maps.Copy(all, weekScenes())
 	maps.Copy(all, staffScenes())
+	maps.Copy(all, firstPINScenes())
 	maps.Copy(all, skippedScenes())
 	maps.Copy(all, careScenes())
 	maps.Copy(all, computerCheckScenes())
@@ -185,7 +186,7 @@ func TestPagesAtTwiceTheSize(t *testing.T) {
 func TestANewPINIsShownButNotHeard(t *testing.T) {
 	const pin = "830194"
 	w := pagetest.Open(t, widgets.Day, 1366, 768)
-	for _, name := range []string{"staff-copy", "staff-given", "kiosk-pin"} {
+	for _, name := range []string{"staff-copy", "staff-given", "first-pin-given", "kiosk-pin"} {
 		w.Show(allScenes()[name].Page())
 		if !w.ShowsText(pin) && !w.ShowsText(pin+".") {
 			t.Errorf("%s does not show %s", name, pin)

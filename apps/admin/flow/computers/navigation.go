@@ -24,6 +24,9 @@ const (
 	machineItem = "machine"
 )
 
+// NewKeyItem is the item that makes a recovery key.
+const NewKeyItem = string(replacingKey)
+
 // linkPrefix starts the ID of a button that opens an item. The item follows it.
 const linkPrefix = "computers:"
 

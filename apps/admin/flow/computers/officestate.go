@@ -56,7 +56,7 @@ func newOfficeState(s *office.State) officeState {
 		support:            register.Support,
 		technician:         register.Technician,
 		hasMail:            s.Bookings.Server.Address != "",
-		requiresPINs:       s.People.Guarded(&q.Plan),
+		requiresPINs:       s.People.Protected(&q.Plan),
 		hasKeyInLog:        len(register.SealedKey()) > 0,
 		recovery:           register.Recovery,
 		paperConfirmedAt:   register.Confirmed,

@@ -50,7 +50,7 @@ func newSecretsState(s *office.State) secretsState {
 		oldPINs:   s.People.OldPINs(),
 		keyExpiry: keyExpiry(s.Machines.Authorities),
 	}
-	if !s.People.Guarded(&s.Queue.Plan) {
+	if !s.People.Protected(&s.Queue.Plan) {
 		secrets.pinsOffAt = s.People.SwitchedOff
 	}
 

@@ -99,7 +99,7 @@ func (m Model) whyForbidden(d decision) phrase.Text {
 // whyForbiddenEverywhere returns why an action is forbidden everywhere, or empty text if it is allowed
 // somewhere.
 func (m Model) whyForbiddenEverywhere(a actionKind) (why phrase.Text) {
-	if !m.office.People.Guarded(&m.office.Queue.Plan) { // an office without PINs forbids nothing
+	if !m.office.People.Protected(&m.office.Queue.Plan) { // an office without PINs forbids nothing
 		return phrase.Text{}
 	}
 

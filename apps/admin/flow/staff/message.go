@@ -12,11 +12,13 @@ type Msg = any
 // Intent is a side effect that Update requests: feed.Send or Draw.
 type Intent = any
 
-// Draw asks to generate a random PIN for a person. The result is Drawn or DrawFailed.
+// Draw asks to generate a random PIN for a person, or to prepare the PIN that she has chosen. The
+// result is Drawn or DrawFailed.
 type Draw struct {
 	Tag    string
 	Person plan.PersonID
 	Pepper people.Secret
+	Digits string // the chosen PIN, if any
 }
 
 // Drawn is a generated PIN. It takes effect when the office accepts Command. The digits are shown

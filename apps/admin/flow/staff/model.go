@@ -38,6 +38,7 @@ type Model struct {
 	level    int // the office's feature level
 
 	isManagerReady bool // a manager could sign in if PINs were required
+	offersFirstPIN bool // see WithFirstPINOffered
 
 	nav        nav.State[pageID, job]
 	chosen     plan.PersonID
@@ -77,6 +78,13 @@ func takenDesks(s *queue.State) (all []takenDesk) {
 // New returns the initial model.
 func New(zone *time.Location) Model {
 	return Model{zone: cmp.Or(zone, time.UTC), nav: nav.New[pageID, job]("staff", home)}
+}
+
+// WithFirstPINOffered says whether the page of people offers the office's first PIN, as package
+// firstpin does. It then leaves out the note on preparing PINs.
+func (m Model) WithFirstPINOffered(isOffered bool) Model {
+	m.offersFirstPIN = isOffered
+	return m
 }
 
 // AtHome reports whether the first page is shown.
@@ -207,11 +215,11 @@ func (m *Model) onAccepted(j job) {
 }
 
 // goToNextPerson returns to the list, and selects the first person who is at a desk without a PIN.
-// While PINs are being prepared it then goes on to the others who have none.
+// Until PINs are required it then goes on to the others who have none.
 func (m *Model) goToNextPerson() {
 	m.open(home)
 	i := slices.IndexFunc(m.plan.People, m.needsPIN)
-	if i < 0 && m.isPreparing() {
+	if i < 0 && m.canRequire() {
 		i = slices.IndexFunc(m.plan.People, func(p plan.Person) bool { return !m.hasPIN(p.ID) })
 	}
 	if i >= 0 {
@@ -248,6 +256,10 @@ func (m Model) needsPIN(p plan.Person) bool {
 	return isAtDesk && !m.hasPIN(p.ID)
 }
 
+// isProtected reports whether Management and residents' data need a PIN.
+func (m Model) isProtected() bool { return m.plan != nil && m.staff.Protected(m.plan) }
+
+// pinsAreRequired reports whether the queue needs a PIN too.
 func (m Model) pinsAreRequired() bool { return m.plan != nil && m.staff.Guarded(m.plan) }
 
 func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.zone)) }

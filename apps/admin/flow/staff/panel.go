@@ -65,13 +65,12 @@ func (pb *pageBuilder) panel() {
 	pb.UseColumn(&pb.page.Top)
 	switch {
 	case len(pb.plan.People) == 0:
-	case pb.isPreparing():
-		pb.preparingNote()
+	case pb.offersFirstPIN && pb.staff.RequiredFrom == 0:
+	case pb.canRequire():
+		pb.requireNote()
 	default:
 		note := pb.summaryNote()
-		for _, warning := range pb.Warnings() { // the sidebar's badge leads here
-			note.Text = phrase.Literal(i18n.LocalizeAll(pb.w.Lang, []phrase.Text{note.Text, warning.Text}))
-		}
+		note.Text = pb.withWarnings(note.Text)
 		pb.Add(note)
 	}
 
@@ -88,6 +87,14 @@ func (pb *pageBuilder) panel() {
 		{ID: "pin", Text: phrase.T("staff.fact_pin"), End: status},
 	}})
 	pb.pinButtons(person)
+}
+
+// withWarnings appends the section's warnings to a note's text, since the sidebar's badge leads here.
+func (pb *pageBuilder) withWarnings(text phrase.Text) phrase.Text {
+	for _, warning := range pb.Warnings() {
+		text = phrase.Literal(i18n.LocalizeAll(pb.w.Lang, []phrase.Text{text, warning.Text}))
+	}
+	return text
 }
 
 // pinButtons adds the buttons for a person's PIN, and says why any are disabled.
@@ -109,7 +116,7 @@ func (pb *pageBuilder) pinButtons(person plan.Person) {
 	}
 	add(giveID, label, "key", people.SetPIN{Person: person.ID}, func() { pb.open(giving) })
 	buttons[0].Value = "F11" // its shortcut, which saves time when many people get their PINs
-	wouldStartPINs := !pb.pinsAreRequired() && !pb.isPreparing()
+	wouldStartPINs := !pb.pinsAreRequired() && !pb.canRequire()
 	if wouldStartPINs && !pb.plan.MayEverywhere(person.ID, plan.EditPeople) { // the PIN that turns PINs on must be a manager's
 		buttons[0].Off = true
 		why = phrase.T("refusal.first_pin")
@@ -139,7 +146,7 @@ func (pb *pageBuilder) pinButtons(person plan.Person) {
 // Hits returns what the window's search can find about PINs.
 func (m Model) Hits() []section.Hit {
 	hits := []section.Hit{{Open: section.Open{NavItem: section.People, Item: string(home)}, Name: phrase.T("staff.title")}}
-	if m.isPreparing() && len(m.plan.People) > 0 {
+	if m.canRequire() && len(m.plan.People) > 0 {
 		hits = append(hits, section.Hit{
 			Open: section.Open{NavItem: section.People, Item: requireID},
 			Name: phrase.T("staff.do_require"),
@@ -148,14 +155,14 @@ func (m Model) Hits() []section.Hit {
 	return hits
 }
 
-// CountBlocked counts the people who are at a desk without a PIN, or whose PIN is locked.
+// CountBlocked counts the people whose PIN is locked, or who lack the PIN that their desk needs.
 func (m Model) CountBlocked() (n int) {
-	if !m.pinsAreRequired() {
+	if !m.isProtected() {
 		return 0
 	}
 
 	for _, d := range m.desks {
-		if d.person != "" && !m.hasPIN(d.person) {
+		if m.pinsAreRequired() && d.person != "" && !m.hasPIN(d.person) {
 			n++
 		}
 	}
@@ -192,7 +199,7 @@ func (m Model) pinStatus(person plan.Person) (status phrase.Text, warn bool) {
 		return phrase.T("staff.pin_needed"), true
 	case !has:
 		return phrase.T("staff.pin_none"), m.pinsAreRequired()
-	case pin.Prepared:
+	case pin.Prepared && !pin.Protects:
 		return phrase.T("staff.pin_prepared"), false
 	case m.now < pin.LockedUntil:
 		return phrase.T("staff.pin_locked", "Time", m.clock(pin.LockedUntil)), true

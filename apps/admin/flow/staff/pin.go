@@ -7,9 +7,11 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office/people"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // This file has the pages that issue and remove a PIN. [Model] describes their order.
@@ -39,7 +41,7 @@ func (pb *pageBuilder) givePage(person plan.Person) {
 	switch {
 	case pb.isPreparing():
 		pb.Note(page.Info, phrase.T("staff.give_prepared")).Glyph = "key"
-	case !pb.pinsAreRequired():
+	case !pb.isProtected():
 		pb.firstPINNotes(person.ID)
 	case pb.hasPIN(person.ID):
 		pb.Note(page.Warning, phrase.T("staff.give_ends"))
@@ -148,6 +150,16 @@ func (pb *pageBuilder) givenPage(person plan.Person) {
 
 func (pb *pageBuilder) removePage(person plan.Person) {
 	pb.page.Title = phrase.T("staff.title_take", "Name", person.Name)
+	if pb.isProtected() && pb.isIrreplaceable(person.ID) {
+		// The rules let only the very last PIN of an office that requires PINs go, which switches them off.
+		if len(pb.staff.PINs) > 1 || !pb.pinsAreRequired() {
+			pb.Warning(refusal.Text(&queue.Refusal{Code: people.LastManager, Facts: map[string]string{"name": person.Name}}))
+			pb.buttons(pb.homeButton())
+			return
+		}
+		pb.Warning(phrase.T("staff.take_last"))
+	}
+
 	pb.Heading(phrase.T("staff.take_lead"))
 	pb.Body(phrase.T("staff.take_effect"))
 

@@ -14,18 +14,23 @@ import (
 	"okienko/office/queue"
 )
 
-// An office introduces PINs in two stages. First the manager prepares them: people get their PINs,
-// but nobody is asked for one. Then the manager requires them, at once or from the next day.
+// From the first PIN on (see package firstpin), Management and residents' data need a PIN. The
+// manager can then require PINs for the queue too, at once or from the next day. An office that
+// cannot set a first PIN prepares its PINs instead: people get them, but nobody is asked for one
+// until they are required.
 
 // maxNames is how many names a sentence lists.
 const maxNames = 12
 
-// isPreparing reports whether new PINs wait until the manager requires them. An office with an older
-// member cannot do that, so its first PIN is required at once.
-func (m Model) isPreparing() bool { return m.level >= feature.PreparedPINs && !m.pinsAreRequired() }
+// canRequire reports whether the manager has yet to require PINs. An office with an older member has
+// no such step, so its first PIN is required at once.
+func (m Model) canRequire() bool { return m.level >= feature.PreparedPINs && !m.pinsAreRequired() }
 
-// preparingNote says what to do next while PINs are being prepared.
-func (pb *pageBuilder) preparingNote() {
+// isPreparing reports whether no window asks for a new PIN yet.
+func (m Model) isPreparing() bool { return m.canRequire() && !m.isProtected() }
+
+// requireNote says what needs a PIN so far, and offers to require PINs.
+func (pb *pageBuilder) requireNote() {
 	note := pb.Add(page.Block{Kind: page.Note, ID: "state", Glyph: "key", Severity: page.Warning, Text: phrase.T("staff.prepare")})
 	switch {
 	case pb.staff.RequiredFrom != 0:
@@ -35,6 +40,9 @@ func (pb *pageBuilder) preparingNote() {
 		note.Items = append(note.Items, pb.Button(cancelID, phrase.T("staff.do_cancel"), func() {
 			pb.send(people.RequirePINs{Cancel: true})
 		}))
+	case pb.isProtected():
+		note.Severity = page.Info
+		note.Text = pb.withWarnings(phrase.T("staff.protected"))
 	case pb.isManagerReady:
 		note.Text = phrase.T("staff.prepared")
 	}
@@ -55,6 +63,7 @@ func (pb *pageBuilder) requirePage() {
 	}
 
 	pb.Heading(phrase.T("staff.require_lead"))
+	pb.Body(phrase.T("staff.require_queue"))
 	pb.Body(phrase.T("staff.require_visits"))
 
 	without, unlisted := pb.namesWithoutPIN(), pb.unlistedClerks()

@@ -7,9 +7,10 @@ import (
 	"okienko/office/plan"
 )
 
-// Warnings warns if PINs are required, and only one person can issue them.
+// Warnings warns if only one person can issue PINs, although others depend on theirs.
 func (m Model) Warnings() []section.Warning {
-	if m.plan == nil || !m.staff.Guarded(m.plan) {
+	othersNeedPINs := m.pinsAreRequired() || (m.isProtected() && len(m.staff.PINs) > 1)
+	if !othersNeedPINs {
 		return nil
 	}
 	names := m.managerNames()

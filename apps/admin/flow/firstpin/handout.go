@@ -1,0 +1,125 @@
+package firstpin
+
+import (
+	"bytes"
+	"slices"
+
+	"okienko/apps/admin/flow/staff"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Once the manager is signed in, the window adds the new colleagues to the plan and gives the
+// colleagues their PINs, one command at a time. The PINs stay on the page until the manager has
+// handed them out, also while the window is locked in between.
+
+// handout is a colleague's new PIN.
+type handout struct {
+	person  plan.Person
+	isTried bool
+	digits  string
+	salt    []byte // identifies the PIN in the office's state
+}
+
+// isGiven reports whether the office has stored a handout's PIN.
+func (m *Model) isGiven(h handout) bool {
+	pin, has := m.office.staff.PIN(h.person.ID)
+	return has && h.digits != "" && bytes.Equal(pin.Salt, h.salt)
+}
+
+// giveNextPIN takes the next step, if one is left. It must not be called while a step is under way.
+func (m *Model) giveNextPIN() {
+	next := slices.IndexFunc(m.handouts, func(h handout) bool { return !h.isTried })
+	if next < 0 {
+		return
+	}
+
+	m.handouts = slices.Clone(m.handouts)
+	if !m.isListed {
+		m.isListed = true
+		if m.listNewColleagues() {
+			return
+		}
+	}
+	m.handouts[next].isTried = true
+	m.draw(m.handouts[next].person.ID, "")
+}
+
+// listNewColleagues sends a plan that lists the colleagues who are not in the present one. It
+// reports whether there are any.
+func (m *Model) listNewColleagues() bool {
+	next := m.office.plan
+	next.Revision++
+	next.People = slices.Clone(next.People)
+
+	for i := range m.handouts {
+		person := &m.handouts[i].person
+		if listed, _ := next.Person(person.ID); listed.Name != person.Name {
+			person.ID = unusedID(&next, person.Name)
+			next.People = append(next.People, *person)
+		}
+	}
+
+	hasNew := len(next.People) > len(m.office.plan.People)
+	if hasNew {
+		m.send(queue.AdoptPlan{Plan: next})
+	}
+	return hasNew
+}
+
+func (m *Model) sendColleaguesPIN(d staff.Drawn) {
+	m.handouts = slices.Clone(m.handouts)
+	for i := range m.handouts {
+		if h := &m.handouts[i]; h.person.ID == d.Command.Person {
+			h.digits, h.salt = d.Digits, d.Command.Salt
+		}
+	}
+	m.send(d.Command)
+}
+
+// tryAgain starts again for the colleagues who have not got their PIN.
+func (m *Model) tryAgain() {
+	m.isListed = false
+	m.handouts = slices.Clone(m.handouts)
+	for i, h := range m.handouts {
+		m.handouts[i].isTried = m.isGiven(h)
+	}
+}
+
+// handoutPage shows each colleague's PIN, in two columns.
+func (pb *pageBuilder) handoutPage() {
+	pb.page.Title = phrase.T("firstpin.given_title")
+	pb.page.Subtitle = phrase.T("firstpin.given_how")
+	pb.page.Bar = phrase.T("firstpin.given_once")
+
+	isWorking := pb.isBusy() || slices.ContainsFunc(pb.handouts, func(h handout) bool { return !h.isTried })
+	hasFailed := false
+	for i, h := range pb.handouts {
+		if i == (len(pb.handouts)+1)/2 {
+			pb.UseRightColumn()
+		}
+
+		note := page.Block{Kind: page.Note, ID: "pin:" + colleague{h.person}.key(), Glyph: "key"}
+		switch {
+		case pb.isGiven(h):
+			note.Text, note.Secret = phrase.Literal(h.person.Name+": "+h.digits), true
+		case isWorking:
+			note.Text, note.Glyph = phrase.Literal(h.person.Name+": …"), "clock"
+		default:
+			note.Text, note.Severity = phrase.T("firstpin.not_given", "Name", h.person.Name), page.Warning
+			hasFailed = true
+		}
+		pb.Add(note)
+	}
+
+	if hasFailed {
+		pb.FooterButton(pb.Button("again", phrase.T("firstpin.do_again"), pb.tryAgain), "")
+	}
+
+	// The button has no key, so that a second Enter after the form does not throw the PINs away.
+	done := pb.Button("done", phrase.T("firstpin.do_done"), pb.finish)
+	done.Off = isWorking && pb.w.IsConnected
+	pb.FooterButton(done, "")
+}

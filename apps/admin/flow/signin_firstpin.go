@@ -1,0 +1,57 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/firstpin"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
+
+// In an office without PINs, the page that asks for the first PIN takes the place of the sign-in: it
+// covers the window at its start, and whenever the window has been left alone. It can be put off,
+// since the person at the window may not be the manager, and it never interrupts somebody's work.
+
+// updateFirstPIN passes a message to the pages of the first PIN.
+func (m Model) updateFirstPIN(msg Msg) (_ Model, intents []Intent) {
+	m.firstPIN, intents = firstpin.Update(m.firstPIN, msg, m.env())
+	return m, intents
+}
+
+// askForFirstPIN runs after each event, and opens the page if it is due.
+func (m Model) askForFirstPIN() Model {
+	if m.isLeftAlone() {
+		m.firstPIN = m.firstPIN.WithoutTypedPIN()
+	}
+
+	if m.contact.RunsTwice() { // a PIN might be set in the copy that is to be stopped
+		m.firstPIN = m.firstPIN.PutOff()
+		return m
+	}
+
+	// A task under Computers, such as copying a new recovery key, can go on for long without input.
+	hasTask := m.screens.ShowsEmergencyPages() || (m.tab == section.Computers && !m.computers.AtHome())
+	isUnattended := !hasTask && (!m.hasInput || m.isLeftAlone())
+	if isUnattended && m.contact.Current && !m.cfg.IsExample {
+		m.firstPIN = m.firstPIN.Ask()
+	}
+	return m
+}
+
+// firstPINPage returns the page that asks for the first PIN. Like the sign-in, it offers the rescue
+// of an office that is out of reach.
+func (m Model) firstPINPage() page.Page {
+	p := m.firstPIN.Page(m.env())
+	if !m.contact.Current {
+		p.Buttons = slices.Concat(m.computers.RescueButton(), p.Buttons)
+	}
+	return p
+}
+
+// firstPINWarnings returns the warning that the office has no PINs.
+func (m Model) firstPINWarnings() []section.Warning {
+	if m.cfg.IsExample {
+		return nil
+	}
+	return m.firstPIN.Warnings()
+}
