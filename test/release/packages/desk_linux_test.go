@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
 )
 
@@ -54,7 +55,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 
 	screen := m.plugsScreen()
 	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")
-	must(t, screen.WaitForText(soon(t), "manager", label.Of("now.waiting_lead", "Count", "1")))
+	seesOneWaiting(t, screen, "manager")
 
 	// The member is back after a boot, with nobody signed in, and has moved to the system's service.
 	m.until("test -e /var/lib/systemd/linger/anna")
@@ -74,4 +75,18 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	m.run("apt-get purge -y okienko-desk; test -d " + home + "/data/identity")
 	m.expect(units, "inactive\ninactive")
 	m.expect("find /etc /usr /var/lib -name '*okienko*'", "")
+}
+
+// seesOneWaiting waits until Management shows that one person waits. It puts off the first PIN, for
+// which the window asks once the office has reached the present feature level.
+func seesOneWaiting(t *testing.T, screen *lab.Display, name string) {
+	t.Helper()
+	ctx := soon(t)
+	must(t, lab.Until(ctx, "Management to show the queue", func() bool {
+		if asks, _ := screen.HasText(ctx, name, label.Of("firstpin.do_later")); asks {
+			must(t, screen.Key(ctx, "Escape"))
+		}
+		shows, _ := screen.HasText(ctx, name, label.Of("now.waiting_lead", "Count", "1"))
+		return shows
+	}))
 }

@@ -115,7 +115,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m.run(asJan + "cp -r /mnt/disk/backups /home/jan/")
 	m.until(jansClerk + "restore /home/jan/backups/*.backup '" + key + "'")
 	m.run("systemd-run --unit=manager --uid=jan -E DISPLAY=:1 okienko-admin")
-	must(t, screen.WaitForText(soon(t), "restored", label.Of("now.waiting_lead", "Count", "1")))
+	seesOneWaiting(t, screen, "restored")
 }
 
 func TestADeskJoinsByAnswersWithNobodySignedIn(t *testing.T) {

@@ -102,6 +102,7 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		manager.points(label.Of("welcome.do_restore"))
 		manager.sees(label.Start(3, "restore.done_follow"))
 		manager.presses("Return")
+		manager.putsOffFirstPIN()
 		manager.sees("Archiwum", "F6")
 	})
 	o.step("stop the copy", func() {

@@ -50,6 +50,7 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 		manager.typesKey(filepath.Join(home, "paper"))
 		manager.sees(label.Of("restore.question"))
 		manager.points(label.Of("welcome.do_restore"))
+		manager.putsOffFirstPIN()
 		manager.sees("Archiwum", "F6")
 		must(t, lab.UntilSlowly(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
 	})

@@ -20,6 +20,7 @@ func TestAVisitReachesTheMonthsReport(t *testing.T) {
 	o := newTroubled(t, "")
 	o.addsFront(o.file)
 	manager := o.manages(o.file)
+	manager.putsOffFirstPIN()
 	number := o.servesATicket(manager.file, 1)
 	manager.answersAComplaint(number)
 

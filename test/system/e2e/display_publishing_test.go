@@ -41,7 +41,7 @@ func managerAndScreen(t *testing.T, settings string, width, height int) (manager
 
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees(label.Of("frame.screens"))
+	manager.putsOffFirstPIN()
 
 	foyer = at(t, ctx, l, "hall", "foyer", settings, width, height)
 	manager.invites(foyer, "Foyer")
@@ -106,7 +106,7 @@ func (n *newcomer) endsAlert() {
 // then corrects the title.
 func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.t.Helper()
-	const own = "735281"
+	const own = managersPIN
 	n.sees(label.Of("editor.fact.changed"), "Escape")
 	n.presses("F11")
 	n.sees(label.Of("editor.field.at"))
@@ -119,16 +119,7 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.points(label.Of("editor.do.withdraw"))
 	n.sees(label.Of("editor.done.withdraw"))
 
-	n.sees(label.Start(4, "staff.prepare"), "F10")
-	given := n.assignsFirstPIN()
-	n.sees(label.Of("signin.title"))
-	n.signsInWithPIN("Zofia", given)
-	n.choosesPIN(own)
-	n.sees(label.Of("setup.add.person"), "F10")
-	n.presses("Down")
-	given = n.assignsPIN()
-	n.sees(label.Of("setup.add.person"))
-
+	given := n.setsFirstPIN()
 	n.handsOverTo("Anna", given)
 	n.choosesPIN(own)
 	n.sees(label.Of("editor.do.new"))

@@ -7,7 +7,7 @@ import (
 	"okienko/test/kit/label"
 )
 
-// The handbook's chapter on PINs: the manager gives the kiosk its staff PIN, prepares the people's, and
+// The handbook's chapter on PINs: the manager gives the kiosk its staff PIN, sets the people's, and
 // requires them while a clerk serves.
 func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	t.Parallel()
@@ -31,9 +31,7 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	anna.sees(come.shown, "F2")
 	anna.sees(label.Of("desk.hand_serving"), "F4")
 
-	manager.sees(label.Start(4, "staff.prepare"), "F10")
-	manager.preparesManagersPIN()
-	pin := manager.assignsPIN() // the window has gone on to Anna
+	pin := manager.setsFirstPIN()
 	manager.opens(label.Start(2, "staff.do_require"))
 	manager.sees(label.Start(2, "staff.require_ready"))
 	manager.choosesNow()

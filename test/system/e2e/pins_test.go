@@ -80,27 +80,52 @@ func (n *newcomer) assignsPIN() string {
 	return pin
 }
 
-// assignsFirstPIN prepares the office's first PIN, and requires PINs at once.
-func (n *newcomer) assignsFirstPIN() string {
+// managersPIN is the PIN that setsFirstPIN chooses.
+const managersPIN = "735281"
+
+// putsOffFirstPIN leaves the page with which Management starts in an office without PINs.
+func (n *newcomer) putsOffFirstPIN() {
 	n.t.Helper()
-	pin := n.preparesManagersPIN()
-	n.opens(label.Start(2, "staff.do_require"))
-	n.choosesNow()
-	return pin
+	n.sees(label.Of("firstpin.manager_lead"))
+	n.presses("Escape")
+	n.sees(label.Of("frame.search"))
 }
 
-// preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
-func (n *newcomer) preparesManagersPIN() string {
+// annasPIN finds Anna's PIN among those that are to be handed out.
+var annasPIN = regexp.MustCompile(`(?i)nowak\W*(\d{6})`)
+
+// setsFirstPIN gives the only manager her PIN, which signs her in, and returns the PIN that Anna
+// gets with it.
+func (n *newcomer) setsFirstPIN() (annas string) {
 	n.t.Helper()
-	n.asksForPIN(label.Start(4, "staff.copy_first"))
-	n.sees(label.Start(3, "staff.copy_lead"))
-	pin := n.copies(6, "0123456789", six)
+	n.sees(label.Of("firstpin.do_open"), "F10")
+	n.points(label.Of("firstpin.do_open"))
+	n.sees(label.Of("firstpin.manager_lead"))
+	n.types(managersPIN)
 	n.presses("Return")
-	n.sees(label.Start(4, "staff.prove_lead"))
-	n.types(pin)
+	n.types(managersPIN)
 	n.presses("Return")
-	n.sees(label.Start(3, "staff.prepared"))
-	return pin
+
+	n.sees(label.Of("firstpin.given_title"))
+	n.presses("Return") // a second Enter must not throw the PINs away
+	must(n.t, lab.Until(n.ctx, "Anna's PIN", func() bool {
+		n.sees(label.Of("firstpin.given_title"))
+		if found := annasPIN.FindStringSubmatch(n.LastText()); found != nil {
+			annas = found[1]
+		}
+		return annas != ""
+	}))
+	n.points(label.Of("firstpin.do_done"))
+	n.sees(label.Of("frame.search"))
+	return annas
+}
+
+// requiresPINs extends the PINs to the queue at once, which signs the manager out.
+func (n *newcomer) requiresPINs() {
+	n.t.Helper()
+	n.opens(label.Start(2, "staff.do_require"))
+	n.choosesNow()
+	n.sees(label.Of("signin.title"))
 }
 
 // asksForPIN has the window generate a PIN for the selected person.
@@ -141,7 +166,7 @@ func managesPeople(t *testing.T, ctx context.Context, l *lab.Lab) *newcomer {
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
-	manager.sees(label.Of("frame.history"))
+	manager.putsOffFirstPIN()
 	return manager
 }
 
@@ -162,16 +187,11 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	one.start()
 	two.start()
 
-	manager.sees(label.Start(4, "staff.prepare"), "F10") // the office works without PINs
-	manager.sees("Anna Nowak")                           // the office file has been adopted
-	pin := manager.assignsFirstPIN()
-	manager.sees(label.Of("signin.title"))
-	manager.signsInWithPIN("Zofia", pin)
-	manager.choosesPIN("735281")
+	annas := manager.setsFirstPIN()
+	manager.requiresPINs()
+	manager.signsInWithPIN("Zofia", managersPIN)
 	manager.sees(label.Of("setup.add.person"), "F10")
 	manager.presses("Down")
-	annas := manager.assignsPIN()
-	manager.sees(label.Of("setup.add.person"))
 
 	one.sees("Anna Nowak")
 	one.signsInWithPIN("Anna", "111222")
@@ -198,7 +218,7 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 		t.Errorf("an order without a person gives %v, want a refusal that names -as: %s", err, out)
 	}
 	open := exec.CommandContext(ctx, filepath.Join(programs(t), "okienko-member"), "open-day", "-as", "Zofia Maj", manager.file)
-	open.Stdin = strings.NewReader("735281\n")
+	open.Stdin = strings.NewReader(managersPIN + "\n")
 	if out, err := open.CombinedOutput(); err != nil {
 		t.Errorf("the manager's order: %v: %s", err, out)
 	}

@@ -23,6 +23,7 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 	o.runs(o.adds(first, "Magazyn", "desk", ""))
 	member, w := o.runs(door), o.witness(first)
 	old, manager := o.opens("kiosk", door, 1100, 720), o.manages(first)
+	manager.putsOffFirstPIN()
 	old.sees(ownKiosk)
 	w.Until("the office knows the printer", func(s *office.State) bool { return len(s.Machines.Setups) == 1 })
 	must(t, lab.UntilSettled(ctx, program, first, 3))

@@ -22,6 +22,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	o.addsFront(o.file)
 	manager := o.manages(lives)
 	current(t, o.ctx, o.program, lives)
+	manager.putsOffFirstPIN()
 	manager.sees("Pokoj", "F6")
 	o.desk.sees("Kancelaria")
 	o.kiosk.sees(label.Of("kiosk.question"))

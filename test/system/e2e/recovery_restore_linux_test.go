@@ -71,6 +71,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 		n.start()
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
+	manager.putsOffFirstPIN()
 	manager.sees(label.Of("admin.state_current"), "F6")
 	manager.isTold(label.Start(3, "restore.replaced"))
 	must(t, lab.UntilSlowly(ctx, "the desk to be listed by its name", func() bool {

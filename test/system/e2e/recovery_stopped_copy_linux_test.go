@@ -36,6 +36,7 @@ func TestARestoredCopyIsStopped(t *testing.T) {
 	manager.sees(label.Start(4, "welcome.code_lead"), "Return")
 	manager.types(o.invitation(o.file, "Nowy", "admin", "-keeps-log=false"))
 	manager.presses("Return")
+	manager.putsOffFirstPIN()
 	manager.sees("Nowy", "F6")
 	o.servesATicket(o.file, 1)
 }

@@ -31,7 +31,7 @@ func TestAfterTheFirstStart(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
-	manager.sees(label.In("en", "frame.computers"))
+	manager.sees(label.In("en", "firstpin.manager_lead"))
 	current(t, ctx, filepath.Join(programs(t), "okienko-member"), manager.file)
 	manager.invites(desk, "Pokoj 1")
 	desk.sees("Front office")

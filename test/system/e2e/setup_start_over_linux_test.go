@@ -26,6 +26,7 @@ func TestAnInstalledOfficeStartsOver(t *testing.T) {
 	<-founding.Ended()
 	manager.startsService()
 	manager.start()
+	manager.putsOffFirstPIN()
 	manager.startsOver("Archiwum")
 
 	o.all[manager.name].CutPower()
@@ -68,6 +69,7 @@ func TestADisplayIsReplacedByAnAnswerFile(t *testing.T) {
 	}})
 
 	manager := o.manages(o.file)
+	manager.putsOffFirstPIN()
 	manager.sees(label.Of("computers.fact_seen"), "F6")
 	manager.selects("Biblioteka")
 	manager.choosesForComputer("computers.do_replace")

@@ -37,7 +37,7 @@ func TestAnUpgradedDeskOffersToRestart(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
-	manager.sees(label.Of("frame.computers"))
+	manager.sees(label.Of("firstpin.manager_lead"))
 	current(t, ctx, member, manager.file)
 	manager.invites(desk, "Pokoj 1")
 	desk.sees(label.Of("desk.do.sign_in"))

@@ -216,3 +216,26 @@ func (o *trying) readsBackupIn(folder string) {
 	}
 	does(o.t, o.ctx, o.program, "backup", "-check", found[0], "-key", o.paper, o.file)
 }
+
+// assignsFirstPIN prepares the office's first PIN in the old release, and requires PINs at once.
+func (n *newcomer) assignsFirstPIN() string {
+	n.t.Helper()
+	pin := n.preparesManagersPIN()
+	n.opens(label.Start(2, "attention.do_pins")) // its button has these words
+	n.choosesNow()
+	return pin
+}
+
+// preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
+func (n *newcomer) preparesManagersPIN() string {
+	n.t.Helper()
+	n.asksForPIN(label.Start(4, "staff.copy_first"))
+	n.sees(label.Start(3, "staff.copy_lead"))
+	pin := n.copies(6, "0123456789", six)
+	n.presses("Return")
+	n.sees(label.Start(4, "staff.prove_lead"))
+	n.types(pin)
+	n.presses("Return")
+	n.sees(label.Start(3, "staff.prepared"))
+	return pin
+}
