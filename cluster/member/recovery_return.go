@@ -119,3 +119,10 @@ func (r *replacedData) isCalendarDeclined(s *machines.State) bool {
 		return n.Kind == machines.DataReplaced && n.At > r.Until
 	})
 }
+
+// isCalendarReport reports whether a member says in e that its own lost calendar waits. Even a public
+// member may say so, although no window may. That only puts off the review of returned appointments.
+func isCalendarReport(e office.Envelope) bool {
+	_, isReport := e.Command.(booking.AwaitCalendar)
+	return isReport && e.Own
+}

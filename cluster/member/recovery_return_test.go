@@ -250,6 +250,20 @@ func TestReturnedAppointmentsStandWhileTheCalendarWaitsForAPerson(t *testing.T) 
 	}
 }
 
+func TestTheCalendarOnAKioskKeepsReturnedAppointmentsToo(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		l := newLoss(foundFormer(t), machines.Kiosk)
+		l.loseWithCalendar()
+		l.restoreAndRejoin()
+		l.wantOnlyByHand()
+		l.w.Until("its review is put off for days", func(s *office.State) bool {
+			b, _ := s.Bookings.Booking(l.visit.ID)
+			return b.ReviewFrom.Since(s.Queue.Now) > 24*time.Hour
+		})
+	})
+}
+
 // foundBeforeAutomaticReturns is like foundFormer, but a computer with an older release holds the level back.
 func foundBeforeAutomaticReturns(t *testing.T) *formerOffice {
 	const level = feature.AutomaticReturns - 1
