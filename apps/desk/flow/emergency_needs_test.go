@@ -17,7 +17,7 @@ func TestADeskWithoutContactSeesTheNeedsOfWhomItCalls(t *testing.T) {
 		need       queue.Need
 		want       string
 	}{
-		{true, queue.GroundFloor, "deskhints.go_down"},
+		{true, queue.GroundFloor, "desk.emergency_down"},
 		{false, queue.GroundFloor, "desk.emergency_call"},
 		{false, queue.FetchMe, "desk.emergency_go"},
 		{false, queue.SignLanguage, "desk.emergency_go"},

@@ -30,7 +30,7 @@ func currentPanel(w part.Env, ticket OfflineTicket) viewmodel.CurrentTicket {
 	case slices.ContainsFunc(notCalledAloud, t.Needing):
 		panel.State = phrase.T("desk.emergency_go")
 	case public.ClerkComes(w.Office, t, w.Seat.Desk):
-		panel.State = phrase.T("deskhints.go_down")
+		panel.State = phrase.T("desk.emergency_down")
 	default:
 		panel.State = phrase.T("desk.emergency_call")
 	}
