@@ -83,6 +83,7 @@ func TestAnUndoShowsTheEditionOfEachUnit(t *testing.T) {
 func TestTheQuestionAboutAnUndoEndsWhenTheItemChanges(t *testing.T) {
 	w := withCorrectedLetter(t)
 	w.Press("revert")
+	equal(t, "asked", w.HasControl("undo_publish"), true)
 	w.ApplyCommand(signage.WithdrawItem{Ref: w.Item("Plan").Ref()})
 	equal(t, "still asked", w.HasControl("undo_publish"), false)
 	equal(t, "back on the list", w.HasControl("items"), true)

@@ -56,6 +56,8 @@ func TestATableInAMailIsStillATable(t *testing.T) {
 	w.Clipboard = content.Pasted{Cells: "Od:\tjan@zgk.example\nTemat:\tceny\n\nOdpady\tCena\nOpony\t10\nGruz\t20"}
 	w.Press("paste")
 	equal(t, "the header", enlargedPage(w).Content.Data.Table.Header, []string{"Odpady", "Cena"})
+	equal(t, "the sender is in the form", strings.Contains(w.Text(), "jan@"), false)
+	w.WantText("Pominięto nagłówki maila")
 	w.Press("as_pasted")
 	equal(t, "as pasted", strings.Contains(fieldValue(w, "text"), "jan@zgk.example"), true)
 }
