@@ -13,6 +13,7 @@ import (
 	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/overview"
 	"okienko/apps/admin/flow/screens"
+	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
@@ -114,7 +115,7 @@ func (g *guarded) runIntent() {
 	case computers.Order:
 		g.orders = append(g.orders, i)
 		return
-	case helpcall.Ring, overview.Count, online.RunChecks:
+	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts:
 		return
 	default:
 		g.t.Fatalf("unexpected intent %T", i)

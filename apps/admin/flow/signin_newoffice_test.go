@@ -1,0 +1,40 @@
+package flow
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/examples/lesznowola"
+	"okienko/internal/machine/config"
+	"okienko/internal/status/feed"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+	"okienko/office/people"
+)
+
+// A new office has a manager with a PIN before it has a plan, and the example's plan lists nobody.
+func TestANewOfficeBeginsFromTheExampleAndKeepsItsManager(t *testing.T) {
+	example, err := config.ReadOfficeText("the example", lesznowola.Office)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg := Config{Languages: []string{"en"}, Self: "a", Example: example, Office: "Town Hall"}
+	g := &guarded{manager: &manager{t: t, m: New(cfg)}, s: office.New(), now: noon}
+	g.s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office")}}
+	g.give(people.ShareSecret{For: people.ForPINs, Secret: people.Secret{ID: strings.Repeat("a", 32), To: []string{"age"}, Box: []byte("box")}})
+	pin := officetest.SetPIN("zofia", g.s.People.Pepper.ID, ownPIN)
+	g.give(people.SetFirstPIN{Person: "zofia", Name: "Zofia Maj", Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier})
+	g.tell(feed.Tick{Now: noon}, feed.Contact{Current: true}, ClientNamed{Client: "w"}, feed.Update{State: g.s, Now: g.now})
+	g.wait(time.Second)
+
+	g.signInAs("zofia", ownPIN)
+	g.picks("ways", "example")
+	if p := &g.s.Queue.Plan; len(p.Services) == 0 || !g.s.People.Protected(p) {
+		t.Fatalf("got %d services and the people %v, want the example with its manager:\n%s", len(p.Services), p.People, g.all())
+	}
+	if g.m.isSignedOut() || g.m.setup.HasChanges() {
+		t.Errorf("want the manager signed in, with nothing left to apply:\n%s", g.all())
+	}
+}
