@@ -401,6 +401,26 @@ func TestNobodyIsLockedOutInAFire(t *testing.T) {
 	}
 }
 
+func TestAnAlertAtALockedWindowIsNotPutDownToItsOwner(t *testing.T) {
+	g := protected(t)
+	g.signInAs("zofia", ownPIN)
+	g.wait(idle)
+	g.press(alertID)
+	g.picks("ready", "evacuation")
+	g.does(nextID)
+	g.does("raise")
+	if by := g.s.Signage.Alerts[0].By; by == "zofia" {
+		t.Errorf("the alert is by %s, who was away", by)
+	}
+
+	g.press(backID)
+	g.write(pinID, ownPIN)
+	g.does(nextID)
+	if g.m.needsSignIn() || g.m.auth.SignedInPerson() != "zofia" {
+		t.Errorf("her PIN does not unlock the window:\n%s", g.all())
+	}
+}
+
 func TestAnAlertOpensNothingElse(t *testing.T) {
 	g := protected(t)
 	g.press(alertID)

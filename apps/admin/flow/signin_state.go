@@ -73,7 +73,7 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 	case signin.SignedIn:
 		who, _ := m.auth.ChosenPerson()
 		m.auth.who = who.ID
-		m.auth.isLocked = false
+		m.auth.isLocked, m.auth.isSigningOut = false, false
 		m.auth.lastInput = m.now
 	case signin.Cancelled: // the user has backed out of changing the PIN, for which the window was locked
 		m.auth.isLocked = false
@@ -116,7 +116,7 @@ func (m Model) checkSession() Model {
 	}
 	switch {
 	case m.auth.SignedInPerson() == m.auth.who:
-		m.auth.isConfirmed = true
+		m.auth.isConfirmed = !m.auth.isSigningOut
 	case m.auth.isConfirmed && !m.auth.isSwitchingUser():
 		// The office had the person signed in, and no longer has. A sign-in that was never confirmed
 		// stays, since the office's state may only be late.

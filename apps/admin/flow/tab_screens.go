@@ -1,10 +1,14 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/people"
 	"okienko/office/plan"
 )
 
@@ -113,6 +117,23 @@ func (m Model) hasFreeEmergencies() bool { return !m.auth.QueueNeedsPIN() && !m.
 // showsAlertPages reports whether the pages for an emergency are open, and no sign-in covers them.
 func (m Model) showsAlertPages() bool {
 	return m.screens.ShowsEmergencyPages() && (!m.needsSignIn() || m.hasFreeEmergencies())
+}
+
+// updateAlertPages passes input to the pages for an emergency. Anybody may be at a locked window,
+// so its owner's session is ended before a command is sent, or the history would name her. The
+// window stays locked for her, with her work.
+func (m Model) updateAlertPages(msg Msg) (Model, []Intent) {
+	m, intents := m.updateScreens(msg)
+	sendsCommand := slices.ContainsFunc(intents, func(i Intent) bool {
+		_, isSend := i.(feed.Send)
+		return isSend
+	})
+	if !sendsCommand || !m.auth.isLocked || m.auth.SignedInPerson() == "" {
+		return m, intents
+	}
+
+	m.auth.isConfirmed, m.auth.isSigningOut = false, true
+	return m, slices.Insert(intents, 0, Intent(feed.Send{Tag: "sign-out", Command: people.SignOut{}}))
 }
 
 // syncSignedIn runs after every message, and acts when the signed-in person has changed. It resets

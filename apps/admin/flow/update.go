@@ -134,7 +134,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	case strings.HasPrefix(id, helpCallPrefix):
 		return m.answerHelp(id)
 	case m.showsAlertPages():
-		return m.updateScreens(msg)
+		return m.updateAlertPages(msg)
 	case m.needsSignIn():
 		return m.onSignInInput(msg)
 	case m.firstPIN.ShowsPINs():
