@@ -254,6 +254,7 @@ func (s *State) run(c Command, step *Step) {
 		panic("the command belongs to no part of the office")
 	}
 
+	s.Bookings.FollowTickets(&s.Queue, step.At)
 	s.react(step.Answer.Events, &planBefore)
 	if step.Answer.Refusal == nil {
 		s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(office, c, step.At)...)

@@ -20,10 +20,13 @@ type Hold struct {
 	People int `json:"people,omitempty" level:"15"` // zero means one
 
 	Also Also `json:"also,omitzero" level:"17"`
+
+	Replaces Holds `json:"replaces,omitzero" level:"20"` // the resident's unfinished holds, which end if this one succeeds
 }
 
 // Book turns a hold into a booking. It is Unconfirmed first if a link to confirm can be sent: the holder gave a mail
-// address, the office has a web address, and its mail works. A repeat changes nothing.
+// address, the office has a web address, and its mail works. A visit that begins within two hours is
+// Booked at once. A repeat changes nothing.
 type Book struct {
 	Booking ID     `json:"booking"`
 	Lang    string `json:"lang"`
@@ -86,13 +89,21 @@ func (c Hold) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	}
 
 	wanted := Booking{ID: c.Booking, Service: c.Service, Also: c.Also, At: c.At, People: c.People}
-	b, refusal := s.newBooking(q, wanted, Online, now)
+	if refusal := s.checkNew(wanted); refusal != nil {
+		return nil, refusal
+	}
+	wanted.People = queue.StoredPeople(wanted.People)
+
+	search := searchFor(wanted, Online)
+	search.Unfinished = c.Replaces
+	b, refusal := s.slotFor(q, wanted, search, anyLength, now)
 	if refusal != nil {
 		return nil, refusal
 	}
 
 	b.Phase = Held
 	b.Until = now.Add(HoldFor)
+	s.dropHolds(c.Replaces)
 	s.put(b)
 	return changedEvents(b), nil
 }
@@ -147,7 +158,7 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		mailStuck = s.isMailStuck(now, countsOutdated)
 	}
 
-	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !mailStuck {
+	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !mailStuck && !b.isSoon(q, now) {
 		s.askToConfirm(b, q, now)
 	} else {
 		s.complete(b, now)

@@ -51,6 +51,8 @@ type Booking struct {
 	Ticket  queue.TicketID `json:"ticket,omitempty"`  // once arrived
 	Needs   []queue.Need   `json:"needs,omitempty"`   // accessibility needs, until its ticket has them; never modified in place
 
+	Ended bool `json:"ended,omitempty"` // once arrived: its ticket has ended, so it blocks no time; see FollowTickets
+
 	People int `json:"people,omitempty"` // zero means one
 
 	Priority bool    `json:"priority,omitempty"` // the holder has priority by law; erased with Needs
@@ -159,7 +161,7 @@ func (b Booking) blocksSlot(channel Channel) bool {
 	if b.Phase == Cancelled { // the public cannot have its time while Until is set; see ReopenAfter
 		return b.Until != 0 && channel == Online
 	}
-	return true
+	return !b.Ended
 }
 
 // Channel says who makes or changes a booking: a resident (online or at a kiosk), or staff.

@@ -17,6 +17,15 @@ import (
 // MailLate is how long a due mail may wait before the office's mail counts as stuck.
 const MailLate = 2 * time.Minute
 
+// soonVisit is how near a visit must be to need no confirmation. The hour to confirm could
+// otherwise end after its holder has to set out.
+const soonVisit = 2 * time.Hour
+
+// isSoon reports whether b begins so soon that it needs no confirmation.
+func (b Booking) isSoon(q *queue.State, now queue.Moment) bool {
+	return b.At.Since(now) <= soonVisit && q.AtLevel(feature.SoonVisitsNeedNoConfirmation)
+}
+
 // pagesReportTimeout is how long the web program has for reporting that an hour to confirm is over.
 const pagesReportTimeout = 2 * time.Minute
 

@@ -29,8 +29,8 @@
 // # Files
 //
 //   - booking.go, state.go, command.go, timers.go: the data, and how commands and time change it.
-//   - book.go, confirm.go, kiosk.go, move_cancel.go, amend.go, arrive*.go: the life of a booking.
-//   - slots*.go, schedule.go: the search for free times.
+//   - book.go, confirm.go, kiosk.go, move_cancel.go, amend.go, arrive*.go, ended.go: the life of a booking.
+//   - slots*.go, schedule.go, unfinished.go: the search for free times.
 //   - request.go, extra.go, vacancy.go: what staff may book beyond the free times.
 //   - seats*.go, review*.go: planning desks, and reacting when the plan changes.
 //   - mail*.go, sms.go, ring.go: notifying holders by mail, SMS or a telephone call.

@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/office/calendar"
@@ -97,7 +98,7 @@ func (s *State) decidedAt(p *plan.Plan, date calendar.Date) queue.Moment {
 func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 	sched := s.emptySchedule(p, day)
 	for _, b := range s.On(day.Date) {
-		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived {
+		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived && !b.Ended {
 			sched.visits = append(sched.visits, sched.visit(b))
 		}
 	}
@@ -123,6 +124,11 @@ func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 	seats := make([]Seat, len(sched.visits))
 	for i, v := range sched.visits {
 		seats[i] = Seat{Booking: v.Booking, Desk: desks[v.ID]}
+	}
+
+	if ended := s.endedSeats(sched); len(ended) > 0 {
+		seats = append(ended, seats...)
+		slices.SortStableFunc(seats, func(a, b Seat) int { return cmp.Compare(a.At, b.At) })
 	}
 	return seats
 }

@@ -32,6 +32,8 @@ type Search struct {
 	People  int            `json:"people,omitempty"`   // zero means one; a booking being moved keeps its own number
 	Also    Also           `json:"also,omitzero"`      // a booking being moved keeps its own services
 
+	Unfinished Holds `json:"unfinished,omitzero"` // the resident's own holds, which block nothing
+
 	desk    plan.DeskID // the desk that staff have chosen, if any
 	isExact bool        // People and Also replace those of the booking being moved
 
@@ -118,16 +120,23 @@ func (s *State) offersFor(q *queue.State, search Search) []plan.Offer {
 // proposal.
 func (search Search) isBlockedBy(b Booking) bool {
 	own := search.Booking != "" && (b.ID == search.Booking || b.For == search.Booking)
-	return b.blocksSlot(search.ByStaff) && !own
+	isUnfinished := b.Phase == Held && search.Unfinished.Has(b.ID)
+	return b.blocksSlot(search.ByStaff) && !own && !isUnfinished
 }
 
 // assignSlot returns b with the length and channel of the slot at b.At, or a refusal if that time
 // is not free.
 func (s *State) assignSlot(q *queue.State, b Booking, channel Channel, now queue.Moment) (Booking, *queue.Refusal) {
-	search := Search{Service: b.Service, Also: b.Also, ByStaff: channel, Booking: b.ID, People: b.People}
-	const anyLength = 0
-	return s.slotFor(q, b, search, anyLength, now)
+	return s.slotFor(q, b, searchFor(b, channel), anyLength, now)
 }
+
+// searchFor returns the search for the times that b could have.
+func searchFor(b Booking, channel Channel) Search {
+	return Search{Service: b.Service, Also: b.Also, ByStaff: channel, Booking: b.ID, People: b.People}
+}
+
+// anyLength makes slotFor accept a slot of any length.
+const anyLength = 0
 
 // slotFor is like assignSlot, but for any search. Unless minutes is zero, the slot must be that
 // long.

@@ -54,6 +54,9 @@ type View struct {
 	Unsealed bool `json:"unsealed,omitempty"`  // for a hold: no computer that could encrypt a contact is on
 
 	TakesNeeds bool `json:"takes_needs,omitempty"` // for a hold: the office's feature level allows Book.Needs
+	Soon       bool `json:"soon,omitempty"`        // for a hold: it begins so soon that it will need no confirmation
+
+	NoTicket bool `json:"no_ticket,omitempty"` // it is today, but its service is closed for the day
 
 	SMS SMSPromise `json:"sms,omitempty"`
 
@@ -131,7 +134,15 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		SMS:      s.smsPromise(b, now),
 		Lost:     b.Lost,
 		Kept:     b.completesOnTimeout(),
+		Soon:     b.Phase == Held && b.isSoon(q, now),
+		NoTicket: s.Zone.Date(b.At) == s.Zone.Date(now) && !s.givesTicket(q, b, now),
 	}, true
+}
+
+// givesTicket reports whether the holder of one of today's bookings could still come and check in.
+func (s *State) givesTicket(q *queue.State, b Booking, now queue.Moment) bool {
+	_, closes := q.HoursOf(b.Service)
+	return now < closes && q.OfferAtDesk(b.Service, now).Refusal == nil
 }
 
 // delayingStop returns a stop that may delay an appointment of today, or false if there is none. The ticket that its

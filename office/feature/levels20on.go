@@ -39,6 +39,9 @@ const (
 	// SoonVisitsNeedNoConfirmation waives the confirmation of a visit that begins within two hours.
 	SoonVisitsNeedNoConfirmation = 20
 
+	// HoldsReplaceHolds lets a resident's new hold replace the holds that she has left unfinished.
+	HoldsReplaceHolds = 20
+
 	// StaffConfirmBookings lets staff correct and confirm an unconfirmed booking.
 	StaffConfirmBookings = 20
 
