@@ -205,12 +205,13 @@ func (w writer) arrivalText() string {
 		notBefore = w.translate("bookingrules.not_before", "Time", w.clock(at.Add(-rules.Early())))
 	}
 
+	var late string
+	if last := at.Add(rules.Late()); hourstext.IsOpenAfter(w.Zone.TimeOfDay(last), building) {
+		late = w.translate("mail.late", "Time", w.clock(last))
+	}
+
 	lead := hourstext.ArrivalLead(w.Zone.TimeOfDay(at), building, rules.Early())
-	return lines(
-		w.translate("mail.come", "Time", w.clock(at.Add(-lead))),
-		notBefore,
-		w.translate("mail.late", "Time", w.clock(at.Add(rules.Late()))),
-	)
+	return lines(w.translate("mail.come", "Time", w.clock(at.Add(-lead))), notBefore, late)
 }
 
 // bringText lists the documents to bring, or returns "" if there are none.

@@ -59,6 +59,9 @@ type Claim struct {
 	Budget   int    // of that calendar; see Budget
 	Slots    int    // one for each person and service
 	Day      Day
+
+	Browser  string        // tells apart most visitors who share an address
+	Replaces booking.Holds // the visitor's unfinished holds that end with this claim; see Unfinished
 }
 
 // Day is the day of an appointment, with the room that it had when the visitor chose it.
@@ -205,7 +208,7 @@ func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 	}
 
 	for id, e := range l.entries {
-		if id == c.Booking {
+		if id == c.Booking || c.Replaces.Has(id) && e.isUnfinished() {
 			continue
 		}
 		count(e.Claim, e.pardoned)
@@ -277,6 +280,8 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 	e := l.entries[id]
 	if taken {
 		e.Claim = *e.pending
+		l.forgetUnfinished(e.Replaces)
+		e.Replaces = booking.Holds{}
 	}
 	if until := now.Add(holdLifetime); taken && until.After(e.until) {
 		e.until = until
@@ -290,10 +295,11 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 }
 
 // Cancel makes a booking count as one slot, on no day. So a family can book again, but nobody can
-// book and cancel without end.
+// book and cancel without end. A hold that was never booked stops counting.
 func (l *Ledger) Cancel(id booking.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.forgetUnfinished(booking.Holds{id})
 	if e, known := l.entries[id]; known {
 		e.Slots = min(1, e.Slots)
 		e.Day = Day{}

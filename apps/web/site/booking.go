@@ -162,6 +162,8 @@ func (b *booker) serve(req *request, handler func(*bookingRequest)) {
 		req.showTooMany()
 	case bookingReq.token != "" && !isWellFormed(bookingReq.token):
 		bookingReq.showGone()
+	case isPass(bookingReq.token) && pass.booking == "":
+		req.redirect("b/", "note", "expired")
 	case bookingReq.viewOnly && !slices.Contains(viewingRoutes, req.r.Pattern):
 		bookingReq.redirect(bookingReq.token.Page())
 	default:

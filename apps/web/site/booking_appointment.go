@@ -123,7 +123,7 @@ type appointmentPage struct {
 
 	// The fields below are set by addArrival.
 	QR            qrPicture
-	Come, Last    string // when to come, and until when checking in keeps the time
+	Come, Last    string // when to come, and until when checking in keeps the time, unless the building closes first
 	NotBefore     string // when checking in begins; empty without a limit
 	Late          bool
 	Unattended    bool   // it is today, and its clerk has left
@@ -149,6 +149,8 @@ func (req *bookingRequest) showOwnPage() {
 	case !ok: // the visitor has been answered
 	case view.Phase == noBooking:
 		req.showNoBooking()
+	case view.Code != "" && req.next != "": // the resident is asked to save this address, so it is kept plain
+		req.request.redirect(req.token.Page())
 	case view.Phase == booking.Held:
 		req.redirect(req.token.Page() + "/contact")
 	case view.Phase == booking.Unconfirmed && req.stale: // the office will book it without confirmation
@@ -260,7 +262,10 @@ func (req *bookingRequest) addArrival(data *appointmentPage) {
 	}
 	lead := hourstext.ArrivalLead(at, doors, early)
 	data.Come = req.clock(data.At.Add(-lead))
-	data.Last = req.clock(last)
+	if hourstext.IsOpenAfter(req.timeOfDay(last), doors) {
+		data.Last = req.clock(last)
+	}
+	data.NoTicket = data.NoTicket || req.stale     // the office may have closed since
 	data.Late = now > max(last, data.ExcusedUntil) // an evacuation may have extended the time
 
 	offer, _ := req.offerOf(data.View.Service) // the service's queue now; zero if none is listed

@@ -113,7 +113,7 @@ func TestFurtherServicesCountTowardsTheLimits(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newCombiningTown(t, func(p *plan.Plan) { p.Appointments[0].Minutes = 5 })
 		r := w.resident()
-		r.open(cardPath+"?also=pesel").pick(novemberAt("24 09:00")).says(200, asksForDetails)
+		r.open(cardPath+"?also=pesel").pick(novemberAt("24 09:00")).send().says(200, isBooked)
 		r.open(cardPath+"?also=pesel&people=4").pick(novemberAt("25 09:00")).says(429, "your network")
 		r.open(cardPath+"?also=pesel&people=2").pick(novemberAt("25 09:00")).says(200, asksForDetails)
 	})

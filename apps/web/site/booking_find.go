@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -33,6 +34,7 @@ const (
 type findPage struct {
 	Code, Day, Contact, Example string
 	NotFound                    bool
+	Expired                     bool // the visitor comes from a page that was opened by code, and has closed
 	NeedsContact                bool // staff have corrected the contact, so the code alone opens nothing
 }
 
@@ -55,7 +57,9 @@ func (req *request) showFind(status int, form findPage, mistakes ...formError) {
 	})
 }
 
-func (req *bookingRequest) askForCode() { req.showFind(http.StatusOK, findPage{}) }
+func (req *bookingRequest) askForCode() {
+	req.showFind(http.StatusOK, findPage{Expired: req.r.URL.Query().Get("note") == "expired"})
+}
 
 // parseFindForm returns what the form asks for, or its mistakes.
 func (req *bookingRequest) parseFindForm(form findPage) (q cluster.CodeQuestion, mistakes []formError) {
@@ -159,6 +163,19 @@ func (req *bookingRequest) lookUp(q cluster.CodeQuestion) (booking.ID, error) {
 // passLifetime is long enough to choose another time.
 const passLifetime = time.Hour
 
+// maxPasses is how many passes with the same rights a booking can have at once, one for each device.
+const maxPasses = 5
+
+// passPrefix begins every pass. It identifies one that has expired, or that a restart has forgotten.
+const passPrefix = "BYCODE"
+
+// isPass reports whether a token was issued as a pass. A booking's own token is too short to be
+// mistaken for one.
+func isPass(t booking.Token) bool {
+	rest, hasPrefix := strings.CutPrefix(string(t), passPrefix)
+	return hasPrefix && isWellFormed(booking.Token(rest))
+}
+
 // passes stores the temporary tokens of appointments that were found by their code. The real token
 // cannot be given out: it is encrypted with the contact, or known to nobody.
 type passes struct {
@@ -179,8 +196,8 @@ func (p pass) isOutdatedBy(view booking.View) bool {
 	return p.booking != "" && view.Readdressed > p.readdressed
 }
 
-// issue returns a new token for next. It revokes any earlier pass with the same booking and rights,
-// which bounds their number.
+// issue returns a new token for next. Beyond maxPasses, it revokes the oldest pass with the same
+// booking and rights, which bounds their number.
 func (s *passes) issue(next pass) booking.Token {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -188,12 +205,21 @@ func (s *passes) issue(next pass) booking.Token {
 		s.byToken = make(map[booking.Token]pass)
 	}
 
-	token := booking.Token(rand.Text())
 	now := time.Now()
-	maps.DeleteFunc(s.byToken, func(_ booking.Token, p pass) bool {
-		isReplaced := p.booking == next.booking && p.mayChange == next.mayChange
-		return isReplaced || now.After(p.expires)
-	})
+	maps.DeleteFunc(s.byToken, func(_ booking.Token, p pass) bool { return now.After(p.expires) })
+
+	var alike []booking.Token
+	for token, p := range s.byToken {
+		if p.booking == next.booking && p.mayChange == next.mayChange {
+			alike = append(alike, token)
+		}
+	}
+	if len(alike) >= maxPasses {
+		byExpiry := func(a, b booking.Token) int { return s.byToken[a].expires.Compare(s.byToken[b].expires) }
+		delete(s.byToken, slices.MinFunc(alike, byExpiry))
+	}
+
+	token := booking.Token(passPrefix + rand.Text())
 	next.expires = now.Add(passLifetime)
 	s.byToken[token] = next
 	return token

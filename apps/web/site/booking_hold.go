@@ -148,7 +148,13 @@ func (req *bookingRequest) holdTime(c chooser, at queue.Moment) {
 		return
 	}
 
-	err := req.holdSlot(c, at)
+	// The visitor's unfinished holds end only if they are in the way. She may be booking twice in
+	// two tabs, or they may be a neighbour's.
+	err := req.holdSlot(c, at, booking.Holds{})
+	if unfinished := req.unfinishedHolds(c); isLackOfRoom(err) && unfinished != (booking.Holds{}) {
+		err = req.holdSlot(c, at, unfinished)
+	}
+
 	switch {
 	case err == nil:
 		req.redirect(req.token.Page() + "/contact")
@@ -174,9 +180,29 @@ func (req *bookingRequest) holdTime(c chooser, at queue.Moment) {
 	}
 }
 
-// holdSlot asks the office for a hold, within the limits against abuse, and records the choice in
-// the draft.
-func (req *bookingRequest) holdSlot(c chooser, at queue.Moment) error {
+// isLackOfRoom reports whether a hold was refused for a reason that other holds can cause.
+func isLackOfRoom(err error) bool {
+	isOverLimit := errors.Is(err, abuse.ErrAddress) || errors.Is(err, abuse.ErrDay) || errors.Is(err, abuse.ErrBudget)
+	return isOverLimit || refusalOf(err) == booking.PlaceTaken
+}
+
+// unfinishedHolds returns the holds that the visitor has left under other tokens, if her next hold
+// can replace them.
+func (req *bookingRequest) unfinishedHolds(c chooser) booking.Holds {
+	if c.isMove() || !req.office.ReplacesHolds {
+		return booking.Holds{}
+	}
+	return req.booker.ledger.Unfinished(req.clientAddress(), req.browser(), req.id(), req.booker.office.Now().Time())
+}
+
+// browser returns a digest of what the visitor's browser says about itself in every request.
+func (req *bookingRequest) browser() string {
+	return booking.Digest(req.r.UserAgent() + "\n" + req.r.Header.Get("Accept-Language"))
+}
+
+// holdSlot asks the office for a hold in place of the holds in replaces, within the limits against
+// abuse, and records the choice in the draft.
+func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking.Holds) error {
 	day, err := req.dayOf(c, at)
 	if err != nil {
 		return err
@@ -192,10 +218,12 @@ func (req *bookingRequest) holdSlot(c chooser, at queue.Moment) error {
 		Budget:   abuse.Budget(c.service.Places),
 		Slots:    c.slots(),
 		Day:      day,
+		Browser:  req.browser(),
+		Replaces: replaces,
 	}
 	// limitErr is the ledger's refusal. If there is none, the function runs and leaves the office's answer in err.
 	limitErr := req.booker.ledger.Hold(req.ctx, claim, now, func() bool {
-		hold := booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People}
+		hold := booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People, Replaces: replaces}
 		err = req.submit(hold, func(view booking.View) bool {
 			return view.At == at && view.People == wanted.People && view.Also == c.also
 		})

@@ -78,7 +78,8 @@ type resident struct {
 	t       *testing.T
 	site    *Site
 	address string
-	proves  bool // it does the proof of work, as the script does
+	browser string // its User-Agent
+	proves  bool   // it does the proof of work, as the script does
 }
 
 func (w *town) resident() *resident {
@@ -100,6 +101,7 @@ func (r *resident) request(method, path string, form url.Values) seen {
 	req, w := httptest.NewRequest(method, path, strings.NewReader(form.Encode())), httptest.NewRecorder()
 	req.RemoteAddr = r.address
 	req.Header.Set("Accept-Language", "en")
+	req.Header.Set("User-Agent", r.browser)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.site.ServeHTTP(w, req)
 	if strings.Contains(path, "@") || strings.Contains(path, "%40") || w.Header().Get("Set-Cookie") != "" {

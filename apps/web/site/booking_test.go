@@ -228,7 +228,7 @@ func TestOddAddressesAndForms(t *testing.T) {
 		w := newTown(t, 1)
 		r := w.resident()
 		r.open(cardPath+"/2027-02-30").says(404, "There is no such date").suggests(novemberAt("23 10:45"))
-		r.open(cardPath+"/2026-11-28").says(200, "That day has no free times").suggests(novemberAt("30 10:00"))
+		r.open(cardPath+"/2026-11-28").says(200, "We take no appointments for that day").suggests(novemberAt("30 10:00"))
 		r.open(cardPath+"/9999-12-31?from=x").says(200, "That day has no free times", "23 December")
 		r.open("/book/nothing").says(404, "Choose a service")
 		for _, path := range []string{"", "/time", "/move/2026-11-24", "/contact", "/check", "/cancel", "/confirm/x", "/visit.ics"} {

@@ -10,6 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -91,6 +92,7 @@ func (req *bookingRequest) freeDays(c chooser) ([]booking.Day, bool) {
 	}
 
 	search := booking.Search{Service: c.service.ID, Also: c.also, People: queue.StoredPeople(c.people)}
+	search.Unfinished = req.unfinishedHolds(c)
 	if c.own.Phase != noBooking {
 		search.Booking = req.id()
 	}
@@ -192,10 +194,22 @@ func (req *bookingRequest) showDay(c chooser, days []booking.Day, written string
 		req.showTimes(http.StatusNotFound, c, days, timesFocus{refusal: "book.no_such_date"})
 	case indexOfDate(days, date) < 0:
 		begins, _, _ := calendar.Span{To: 1}.On(date, req.zone) // the day's first minute
-		req.showTimes(http.StatusOK, c, days, timesFocus{refusal: "book.day_full", near: queue.At(begins)})
+		req.showTimes(http.StatusOK, c, days, timesFocus{refusal: req.whyNoTimes(c, date), near: queue.At(begins)})
 	default:
 		req.showTimes(http.StatusOK, c, days, timesFocus{day: date})
 	}
+}
+
+// whyNoTimes returns the catalogue key that says why a date has no free times.
+func (req *bookingRequest) whyNoTimes(c chooser, date calendar.Date) string {
+	day := req.days.On(date)
+	for _, s := range req.servicesOf(c.service.ID, c.also) {
+		hasHours := func(offer plan.Offer) bool { return day.Bookable(offer, s.ID).Within(day.Service(s.ID).Hours).Valid() }
+		if offers := req.days.Plan.OffersOf(s.ID); len(offers) > 0 && !slices.ContainsFunc(offers, hasHours) {
+			return "book.day_not_offered"
+		}
+	}
+	return "book.day_full"
 }
 
 // movePage is the data of pages/booking_move.html.

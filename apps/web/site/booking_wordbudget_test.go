@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/test/kit/virtual"
 )
@@ -15,7 +16,7 @@ func TestBookingTakesFewPagesAndWords(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1).withMail().takingUpTo(5).askingSurnames(true)
-		for _, lang := range languages {
+		for n, lang := range languages {
 			within := func(budget int, p seen) seen {
 				t.Helper()
 				if words := strings.Fields(unread.ReplaceAllString(p.says(200).body, " ")); len(words) > budget {
@@ -25,7 +26,7 @@ func TestBookingTakesFewPagesAndWords(t *testing.T) {
 			}
 			r, inLang := w.resident(), "?lang="+lang
 			within(65, r.open("/book"+inLang))
-			details := within(85, within(69, r.open(cardPath+inLang)).pickFirst())
+			details := within(85, within(69, r.open(cardPath+inLang)).pick(novemberAt("24 09:00").Add(time.Duration(n)*time.Hour)))
 			waiting := within(50, details.send("mail", lang+"@example.org"))
 			link := within(25, r.open(w.ConfirmPath(waiting.token())+inLang))
 			within(105, link.send().says(200, `id="code"`))

@@ -29,3 +29,9 @@ func IsEarlyLimitRelevant(at calendar.TimeOfDay, building calendar.Span, allowed
 	earliest := at - calendar.TimeOfDay(allowed/time.Minute)
 	return earliest > building.From
 }
+
+// IsOpenAfter reports whether a building is still open at some time after t, so that a latecomer can
+// be promised a ticket. It is true if the building's hours are not known.
+func IsOpenAfter(t calendar.TimeOfDay, building calendar.Span) bool {
+	return !building.Valid() || t < building.To
+}

@@ -187,7 +187,11 @@ func (b *booker) auditOddChoices() {
 	b.open(cards + "/2027-02-30")
 	b.audit("no-such-date", "book.no_such_date")
 	b.open(cards + "/2026-11-28?from=2026-12-08")
+	b.audit("day-not-offered", "book.day_not_offered")
+	b.open(cards + "/2027-11-23")
 	b.audit("day-full", "book.day_full")
+	b.open("/b/?note=expired")
+	b.audit("find-expired", "book.find_expired")
 	b.open(cards)
 	b.Fill("[name=token]", "short")
 	b.ClickAndLoad(submit)
@@ -196,6 +200,9 @@ func (b *booker) auditOddChoices() {
 
 func (b *booker) auditSecondThoughts() {
 	b.open(cards)
+	b.ClickAndLoad(submit)
+	b.audit("contact-soon", "book.mail_hint_soon")
+	b.open(cardsTomorrow)
 	b.ClickAndLoad(submit)
 	page := "/" + b.token().Page()
 	b.open(page + "/contact?note=changed")
@@ -244,11 +251,14 @@ func (b *booker) auditLimits() {
 	b.ClickAndLoad(submit)
 	b.audit("limit-budget", "book.call_budget")
 
-	for range 2 {
+	holdForThree := func() {
 		b.open(cards + "/2026-11-27?people=3")
 		b.Until(`document.querySelector("[name=proof]").value`)
 		b.ClickAndLoad(submit)
 	}
+	holdForThree()
+	b.ClickAndLoad(submit) // an unfinished hold would be replaced
+	holdForThree()
 	b.audit("limit-day", "book.day_limit_why")
 
 	for range abuse.PerAddressUnproved + 1 {
@@ -257,6 +267,7 @@ func (b *booker) auditLimits() {
 		if b.ClickAndLoad(submit) == http.StatusTooManyRequests {
 			break
 		}
+		b.ClickAndLoad(submit)
 	}
 	b.audit("limit-address", "book.call_address")
 }

@@ -26,8 +26,9 @@ import (
 )
 
 const (
-	cards  = "/book/" + onlineoffice.Service
-	submit = "main form[method=post] button:not([name=people])"
+	cards         = "/book/" + onlineoffice.Service
+	cardsTomorrow = cards + "/2026-11-24" // its times are far enough ahead to need confirming
+	submit        = "main form[method=post] button:not([name=people])"
 )
 
 // booker is a resident's tab on the site of an office of its own.

@@ -44,7 +44,7 @@ func TestEveryLineAboutSMS(t *testing.T) {
 func TestMailLeadsToPagesInItsLanguage(t *testing.T) {
 	b := newBooker(t, "uk")
 	b.office.Change(func(p *plan.Plan) { p.StatusAddress = b.url + "/t/" })
-	b.open(cards)
+	b.open(cardsTomorrow)
 	b.ClickAndLoad(submit)
 	b.Fill("#mail", "resident@example.org")
 	b.ClickAndLoad(submit)

@@ -104,8 +104,9 @@ func TestTheChecklistLeadsToABookingOverHTTPS(t *testing.T) {
 	step("booking", label.Start(5, "online.booking_none"))
 
 	phone := browser.Open(t)
-	phone.TrustAnyCertificate() // the window has verified the chain
-	phone.Navigate("https://" + address + "/book/identity-card?lang=pl")
+	phone.TrustAnyCertificate()                                // the window has verified the chain
+	later := time.Now().AddDate(0, 0, 2).Format(time.DateOnly) // a visit that begins soon needs no confirmation
+	phone.Navigate("https://" + address + "/book/identity-card/" + later + "?lang=pl")
 	phone.ClickAndLoad(postButton)
 	phone.Fill("#mail", residentsMail)
 	phone.ClickAndLoad(postButton)
