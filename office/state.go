@@ -186,6 +186,7 @@ func (s *State) run(c Command, step *Step) {
 
 	// Past days are kept until they are sealed into files. An office without a register of machines predates that.
 	s.Queue.KeepsPast = s.Machines.Founded()
+	s.followAlerts(step.At)
 	s.Bookings.FireTimers(&s.Queue, step.At)
 	s.Signage.FireTimersIn(&s.Queue, step.At)
 
@@ -256,6 +257,7 @@ func (s *State) run(c Command, step *Step) {
 
 	s.Bookings.FollowTickets(&s.Queue, step.At)
 	s.react(step.Answer.Events, &planBefore)
+	s.followAlerts(step.At)
 	if step.Answer.Refusal == nil {
 		s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(office, c, step.At)...)
 	}

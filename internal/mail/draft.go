@@ -24,6 +24,8 @@ type Draft struct {
 	Zone     booking.Zone
 	From     string
 	Now      queue.Moment
+
+	LastCheckIn queue.Moment // until when an arrival keeps the booked time
 }
 
 // DraftOf collects what a mail needs from the state.
@@ -35,6 +37,7 @@ func DraftOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment)
 	d.Today = q.Days(now, time.FixedZone("", int(offset.Seconds()))).Today
 
 	d.Booking, _ = s.Booking(m.Booking)
+	d.LastCheckIn = q.LastCheckIn(d.Booking.At)
 	d.Reason = s.WhyWithdrawn(q, d.Booking)
 	_, d.Replaced = s.Replacement(d.Booking, now)
 	if m.Kind == booking.EarlierMail {
@@ -51,6 +54,8 @@ func (d Draft) IsStale() bool {
 	switch {
 	case b.TooLateFor(d.Kind, d.Now):
 		return true
+	case d.Kind.IsAboutAlert():
+		return d.isAlertStale()
 	case d.Kind == booking.ConfirmMail:
 		return b.Phase != booking.Unconfirmed || d.Now >= b.ConfirmBy(d.Now) || d.Plan.WebAddress() == ""
 	case d.Kind == booking.CancelledMail:

@@ -126,6 +126,8 @@ func (w writer) body() string {
 		return paragraphs(lines(w.code(), w.detailsText()), w.newTimeText("mail.choose_time", w.ownLink(), "mail.choose_by_call"))
 	case booking.EarlierMail:
 		return w.proposalText()
+	case booking.AlertMail, booking.AllClearMail:
+		return w.alertText()
 	}
 	return paragraphs(lines(w.code(), w.detailsText()), w.dayNotes(), w.arrivalText(), w.bringText(), w.changeText())
 }

@@ -174,7 +174,7 @@ func (s *State) isNoLongerOffered(q *queue.State, b Booking) bool {
 		return true
 	}
 	sched := s.emptySchedule(&q.Plan, q.Plan.On(date))
-	return sched.isClosedToBooking(&b) || len(sched.visit(b).desks) == 0
+	return sched.isHalted(b.Service, q.Now) || sched.isClosedToBooking(&b) || len(sched.visit(b).desks) == 0
 }
 
 // maxLang is the length of the longest language tag, in bytes.

@@ -121,6 +121,11 @@ type Booking struct {
 
 	RingUntil queue.Moment `json:"ring_until,omitempty"` // with News, after a late mail: the time at which the holder may come
 
+	// These fields record what an alert has done to the booking. Each has the booked time to which
+	// it applies, so that a move ends it.
+	ExcusedFor queue.Moment `json:"excused_for,omitempty"` // see IsExcused
+	WarnedFor  queue.Moment `json:"warned_for,omitempty"`  // see IsWarned
+
 	ReviewFrom queue.Moment `json:"review_from,omitempty"` // after a restore: it is not withdrawn for lack of a desk before this
 }
 

@@ -34,6 +34,7 @@
 //   - request.go, extra.go, vacancy.go: what staff may book beyond the free times.
 //   - seats*.go, review*.go: planning desks, and reacting when the plan changes.
 //   - mail*.go, sms.go, ring.go: notifying holders by mail, SMS or a telephone call.
+//   - alerts.go: what an alert, such as an evacuation, does to appointments.
 //   - waitlist.go: proposing earlier times.
 //   - contact*.go, token.go, link.go, view*.go: personal data, and who may see what.
 //   - restore*.go, clockjump.go: bringing bookings back after a restore or a wrong date.

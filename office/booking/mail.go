@@ -42,6 +42,9 @@ const (
 	RestoredMail  MailKind = "restored"  // a withdrawn appointment is valid again
 	RelocatedMail MailKind = "relocated" // the visit is in another building
 	RoomMail      MailKind = "room"      // the visit is in another room of the same building
+
+	AlertMail    MailKind = "alert"     // an alert halts the calls in the visit's building
+	AllClearMail MailKind = "all_clear" // that alert is over
 )
 
 // Mail is a mail or an SMS in the outbox. It has no text: the sender writes that from the booking.
@@ -63,8 +66,14 @@ type Mail struct {
 // isWaitingFor reports whether m is about the given booking, and no machine has claimed it.
 func (m Mail) isWaitingFor(id ID) bool { return m.Booking == id && m.By == "" }
 
-// reportsChange reports whether m has news of its booking, unlike a reminder or a proposal.
-func (m Mail) reportsChange() bool { return m.Kind != ReminderMail && m.Kind != EarlierMail }
+// reportsChange reports whether m has news of its booking, unlike a reminder, a proposal or a mail
+// about an alert.
+func (m Mail) reportsChange() bool {
+	return m.Kind != ReminderMail && m.Kind != EarlierMail && !m.Kind.IsAboutAlert()
+}
+
+// IsAboutAlert reports whether k is the warning of an alert, or its all-clear.
+func (k MailKind) IsAboutAlert() bool { return k == AlertMail || k == AllClearMail }
 
 // SetMailServer replaces the mail server. Without an address, unsent mail is dropped.
 type SetMailServer struct {
@@ -135,8 +144,11 @@ func (s *State) DueMail(now queue.Moment) []Mail {
 }
 
 // TooLateFor reports whether a kind of mail has become useless: the appointment is over or, for a
-// reminder, has begun.
+// reminder, has begun. An alert postpones an appointment, so a mail about it is useful for longer.
 func (b Booking) TooLateFor(kind MailKind, now queue.Moment) bool {
+	if kind.IsAboutAlert() {
+		return now >= b.At.Add(day)
+	}
 	return now >= b.Ends() || (kind == ReminderMail && now >= b.At)
 }
 

@@ -106,8 +106,8 @@ func (s *State) recordMailResult(m Mail, trouble Trouble, now queue.Moment) {
 			b.startConfirmPeriod(now)
 		}
 	case b.Lost || s.isSuperseded(m): // this mail's result no longer matters
-	case trouble != "" || m.Kind != EarlierMail:
-		// A failure is always recorded. A sent mail clears the trouble, except a proposal, which lacks the full details.
+	case trouble != "" || m.Kind != EarlierMail && !m.Kind.IsAboutAlert():
+		// A failure is always recorded. A sent mail clears the trouble, unless it lacks the full details.
 		b.Trouble = trouble
 	}
 }

@@ -256,7 +256,7 @@ func (sched *schedule) asExtra(q *queue.State, b Booking, now queue.Moment) (Boo
 		return b, Overlaps, nil
 	case len(b.Despite.Absences) > 0:
 		return b, DeskAway, nil
-	case isStopped(q, &b, sched.day.Date):
+	case isStopped(q, &b, sched.day.Date), sched.isHalted(b.Service, now):
 		return b, Stopped, nil
 	case b.Despite.Closed+b.Despite.ClosedToday > 0:
 		return b, OutsideHours, nil

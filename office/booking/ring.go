@@ -238,7 +238,7 @@ func (s *State) recordMessageSent(q *queue.State, m Mail, now queue.Moment) {
 		return
 	}
 
-	reportsStatus := m.Kind != EarlierMail && m.Kind != ConfirmMail && !s.isSuperseded(m)
+	reportsStatus := m.Kind != EarlierMail && m.Kind != ConfirmMail && !m.Kind.IsAboutAlert() && !s.isSuperseded(m)
 	reachesHolder := m.SMS || s.canMailHolder(*b)
 	if !reportsStatus || !reachesHolder {
 		return

@@ -22,6 +22,7 @@ type schedule struct {
 	zone   Zone
 	day    plan.Day
 	visits []visit // by time, and then any vacancies
+	halts  []Halt
 
 	services map[plan.ServiceID]plan.PlannedHours // cache of hoursOf
 	offers   map[offerKey]*offerDay               // cache of offerOf
@@ -60,6 +61,7 @@ func (s *State) emptySchedule(p *plan.Plan, day plan.Day) *schedule {
 		plan:     p,
 		zone:     s.Zone,
 		day:      day,
+		halts:    s.Halts,
 		services: make(map[plan.ServiceID]plan.PlannedHours),
 		offers:   make(map[offerKey]*offerDay),
 		tickets:  make(map[int]calendar.Span),

@@ -195,7 +195,7 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 	people := s.peopleFor(offer, search)
 	date := sched.day.Date
 	earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, date, now)
-	if people == 0 || !isOpen || !search.Also.validAfter(search.Service) {
+	if people == 0 || !isOpen || !search.Also.validAfter(search.Service) || sched.isHalted(search.Service, now) {
 		return nil
 	}
 

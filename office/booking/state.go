@@ -38,6 +38,9 @@ type State struct {
 
 	CalendarWait CalendarWait `json:"calendar_wait,omitzero"`
 
+	Halts   []Halt       `json:"halts,omitempty"`    // the alerts that halt calls; never modified in place
+	HaltsAt queue.Moment `json:"halts_at,omitempty"` // when FollowAlerts is next due; zero without Halts
+
 	nextExpiry queue.Moment // the earliest Booking.Until, or zero; set by Index
 	claimEnds  queue.Moment // when the earliest ClaimMail runs out, or zero; set by Index
 }
@@ -99,9 +102,9 @@ func (s *State) Past(b Booking, now queue.Moment) bool {
 	return s.Zone.Date(b.At).Before(s.Zone.Date(now))
 }
 
-// Missed reports whether a booking's holder did not come.
+// Missed reports whether a booking's holder did not come, and has no alert as an excuse.
 func (s *State) Missed(b Booking, now queue.Moment) bool {
-	return b.Phase == Booked && !b.Withdrawn && s.Past(b, now)
+	return b.Phase == Booked && !b.Withdrawn && !b.IsExcused() && s.Past(b, now)
 }
 
 // Expected returns the appointments of a date for which nobody has checked in, and which the office has not withdrawn.
@@ -114,6 +117,7 @@ func (s *State) Expected(d calendar.Date) []queue.Appointment {
 				Booked:  b.At,
 				People:  b.People,
 				Scope:   b.scope(),
+				Excused: b.IsExcused(),
 			})
 		}
 	}

@@ -29,6 +29,9 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	if s.ReviewAt != 0 {
 		next = min(next, s.ReviewAt)
 	}
+	if s.HaltsAt != 0 {
+		next = min(next, s.HaltsAt)
+	}
 	return next, true
 }
 

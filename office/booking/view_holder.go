@@ -40,6 +40,9 @@ type View struct {
 
 	ExcusedUntil queue.Moment `json:"excused_until,omitempty"` // set if an evacuation lets its holder check in later than usual
 
+	Alert bool `json:"alert,omitempty"` // it is today, and an alert halts the calls in its building
+	Drill bool `json:"drill,omitempty"` // like Alert, if that is only a drill
+
 	Displaced bool       `json:"displaced,omitempty"` // the office can no longer serve it at that time
 	Reason    plan.Names `json:"reason,omitzero"`     // why, in the words of staff
 
@@ -96,6 +99,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		relinked = b.ID
 	}
 
+	halt, isHalted := s.haltOf(q, &b, now)
 	stop, isDelayed := s.delayingStop(q, b, now)
 	return View{
 		Service: b.Service,
@@ -122,6 +126,8 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Replaced:     isReplaced,
 		Delayed:      isDelayed,
 		DelayReason:  stop.Reason,
+		Alert:        isHalted && !halt.Drill,
+		Drill:        halt.Drill,
 
 		Displaced:    isWithdrawn || s.isDisplaced(q, b, now),
 		Reason:       s.WhyWithdrawn(q, b),

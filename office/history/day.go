@@ -139,7 +139,7 @@ func Of(p queue.PastDay) Day {
 		Traced:   p.Traced,
 	}
 	if !p.Day.Open {
-		d.NoShows = p.Expected
+		d.NoShows = slices.DeleteFunc(slices.Clone(p.Expected), func(a queue.Appointment) bool { return a.Excused })
 	}
 
 	for _, t := range p.Tickets {

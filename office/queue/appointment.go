@@ -7,12 +7,13 @@ import (
 
 // Appointment is a visit booked for the business day whose holder has not checked in. Package
 // office copies appointments from package booking into State.Expected. Any that remain when the day
-// closes are no-shows.
+// closes are no-shows, unless they are excused.
 type Appointment struct {
 	Service plan.ServiceID `json:"service"`
 	Booked  Moment         `json:"booked"`
 	People  int            `json:"people,omitempty"` // zero means one
 	Scope   Scope          `json:"scope,omitzero"`
+	Excused bool           `json:"excused,omitempty"` // an alert may have kept its holder away
 }
 
 // PlannedSpan returns the local hours that the plan gives a service on a date. The span is not

@@ -198,6 +198,8 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 	}
 	if req.stale {
 		data.ComeBack = req.comeBackAdvice()
+		data.Alert = false // it may have ended since
+		data.Drill = false
 	}
 	if d, isOwn := req.ownDraft(); isOwn && !data.Found {
 		data.SentTo = d.Mail

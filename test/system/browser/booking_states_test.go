@@ -14,6 +14,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/test/kit/onlineoffice"
 )
 
@@ -175,6 +176,7 @@ func TestEveryRareBookingPage(t *testing.T) {
 			b.auditSecondThoughts()
 			b.auditContactTroubles()
 			b.auditLimits()
+			b.auditAlerts()
 		})
 	}
 }
@@ -270,4 +272,21 @@ func (b *booker) auditLimits() {
 		b.ClickAndLoad(submit)
 	}
 	b.audit("limit-address", "book.call_address")
+}
+
+func (b *booker) auditAlerts() {
+	page := "/" + b.office.Book(onlineoffice.At("23 14:00")).Page()
+	alert := signage.RaiseAlert{
+		Alert: "drill", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Drill: true,
+		Audience: signage.Audience{Everywhere: true}, Minutes: 30,
+	}
+	b.office.Staff.Must(alert)
+	b.reach(page, "p#alert")
+	b.audit("drill", "book.drill")
+
+	alert.Alert = "fire"
+	alert.Drill = false
+	b.office.Staff.Must(alert)
+	b.reach(page, "div#alert")
+	b.audit("alert", "book.alert")
 }

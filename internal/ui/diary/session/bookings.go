@@ -122,7 +122,7 @@ func SameBooking(a, b booking.Booking) bool {
 	sameServices := a.Service == b.Service && a.Also == b.Also &&
 		a.Retired == b.Retired && slices.Equal(a.RetiredAlso, b.RetiredAlso)
 	sameState := a.Phase == b.Phase && a.Until == b.Until && a.Ticket == b.Ticket && a.Withdrawn == b.Withdrawn &&
-		a.Ended == b.Ended && a.Suspect == b.Suspect && a.Changes == b.Changes && a.Edits == b.Edits
+		a.Ended == b.Ended && a.ExcusedFor == b.ExcusedFor && a.Suspect == b.Suspect && a.Changes == b.Changes && a.Edits == b.Edits
 	sameResident := a.Lang == b.Lang && a.Contact.Key == b.Contact.Key && a.Lost == b.Lost &&
 		a.Interpreter == b.Interpreter && slices.Equal(a.Needs, b.Needs)
 	sameExceptions := a.Extra == b.Extra && a.OutsideOffers == b.OutsideOffers && a.Despite == b.Despite

@@ -99,6 +99,8 @@ func (s Session) State(seat booking.Seat) Badge {
 		return Badge{"warning", phrase.T("agenda.state.displaced")}
 	case seat.Phase == booking.Unconfirmed:
 		return Badge{"message", phrase.T("agenda.state.unconfirmed")}
+	case seat.IsExcused() && s.Now > seat.At:
+		return Badge{"clock", phrase.T("agenda.state.excused")}
 	case s.IsNoShow(seat.Booking):
 		return Badge{"cross", phrase.T("agenda.state.missed")}
 	case s.Now.Since(seat.At) > time.Minute: // while the clock shows 11:45, somebody due at 11:45 is on time
