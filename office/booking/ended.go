@@ -41,20 +41,3 @@ func (s *State) isStillFree(q *queue.State, b Booking) bool {
 	sched := s.schedule(&q.Plan, s.Zone.Date(b.At), Search{ByStaff: ByStaff}.isBlockedBy)
 	return hasDeskBeside(notWithdrawn(sched.visits), sched.visit(b))
 }
-
-// endedSeats returns a seat for each visit of the schedule's day that has ended. Such a visit
-// competes with no other for its desk.
-func (s *State) endedSeats(sched *schedule) (seats []Seat) {
-	for _, b := range s.On(sched.day.Date) {
-		if b.Phase != Arrived || !b.Ended {
-			continue
-		}
-
-		seat := Seat{Booking: b}
-		if desks := sched.visit(b).desks; len(desks) > 0 {
-			seat.Desk = sched.plan.Desks[desks[0]].ID
-		}
-		seats = append(seats, seat)
-	}
-	return seats
-}

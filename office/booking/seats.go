@@ -1,7 +1,6 @@
 package booking
 
 import (
-	"cmp"
 	"slices"
 
 	"okienko/office/calendar"
@@ -94,11 +93,31 @@ func (s *State) decidedAt(p *plan.Plan, date calendar.Date) queue.Moment {
 	return deadline
 }
 
-// seats plans a desk for each appointment of a day: first for those within the offers, and then for the extra ones.
+// seats plans a desk for each appointment of a day. A visit that has ended takes no desk that
+// another appointment needs, since its time may have been booked again.
 func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
+	bookings := s.On(day.Date)
+	seats := s.seatAll(p, day, bookings)
+
+	hasEnded := func(b Booking) bool { return b.Ended }
+	lacksDesk := func(seat Seat) bool { return seat.Desk == "" }
+	if !slices.ContainsFunc(bookings, hasEnded) || !slices.ContainsFunc(seats, lacksDesk) {
+		return seats
+	}
+
+	for _, other := range s.seatAll(p, day, slices.DeleteFunc(slices.Clone(bookings), hasEnded)) {
+		i := slices.IndexFunc(seats, func(seat Seat) bool { return seat.ID == other.ID })
+		seats[i] = other
+	}
+	return seats
+}
+
+// seatAll plans a desk for each appointment among a day's bookings: first for those within the
+// offers, and then for the extra ones.
+func (s *State) seatAll(p *plan.Plan, day plan.Day, bookings []Booking) []Seat {
 	sched := s.emptySchedule(p, day)
-	for _, b := range s.On(day.Date) {
-		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived && !b.Ended {
+	for _, b := range bookings {
+		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived {
 			sched.visits = append(sched.visits, sched.visit(b))
 		}
 	}
@@ -124,11 +143,6 @@ func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 	seats := make([]Seat, len(sched.visits))
 	for i, v := range sched.visits {
 		seats[i] = Seat{Booking: v.Booking, Desk: desks[v.ID]}
-	}
-
-	if ended := s.endedSeats(sched); len(ended) > 0 {
-		seats = append(ended, seats...)
-		slices.SortStableFunc(seats, func(a, b Seat) int { return cmp.Compare(a.At, b.At) })
 	}
 	return seats
 }
