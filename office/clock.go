@@ -2,6 +2,7 @@ package office
 
 import (
 	"reflect"
+	"slices"
 
 	"okienko/office/feature"
 	"okienko/office/queue"
@@ -26,8 +27,12 @@ func (s *State) advanceClock(e Envelope) queue.Moment {
 	// their sum is long enough. AheadSince then returns the end of the leap that explains the step.
 	s.Queue.JoinLeaps(e.At)
 	if since, wrong := s.Queue.AheadSince(e.At); wrong {
-		s.correctClock(since, s.Queue.Now-e.At)
+		ahead := s.Queue.Now - e.At
+		s.correctClock(since, ahead)
 		s.Queue.TurnBack(e.At)
+		if e.Level >= feature.ReturningDays {
+			s.correctPastDaysAndLeaps(clockCorrection{since, ahead})
+		}
 		return e.At
 	}
 
@@ -52,6 +57,22 @@ func (s *State) correctClock(since, ahead queue.Moment) {
 	c.shiftMoment(reflect.ValueOf(&day.Closed).Elem())
 	if !day.ByPlan {
 		c.shiftMoment(reflect.ValueOf(&day.Opens).Elem()) // opened manually at that time
+	}
+}
+
+// correctPastDaysAndLeaps corrects the moments that older feature levels leave in the future.
+func (s *State) correctPastDaysAndLeaps(c clockCorrection) {
+	// The close of a day that was set aside decides when it is sealed, and whether it returns.
+	for i := range s.Queue.Past {
+		c.shiftMoment(reflect.ValueOf(&s.Queue.Past[i].Day.Closed).Elem())
+	}
+
+	// A joined leap may include the wrong jump. It would otherwise misplace the next correction.
+	s.Queue.Leaps = slices.Clone(s.Queue.Leaps)
+	for i := range s.Queue.Leaps {
+		if leap := &s.Queue.Leaps[i]; leap.To > s.Queue.Now {
+			leap.To -= c.ahead
+		}
 	}
 }
 

@@ -176,7 +176,7 @@ func (m *Member) timeDuties(s *office.State) (due []office.Command) {
 	}
 
 	// Sealing moves a finished day from the state into a file (history.go).
-	if c := sealDuty(s, now, isTimeConfirmed, zone); c != nil {
+	if c := sealDuty(s, now, zone); c != nil {
 		due = append(due, c)
 	}
 	if c := zoneDuty(s, now, zone); c != nil {

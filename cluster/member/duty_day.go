@@ -34,6 +34,10 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	date := calendar.DateOf(now, zone)
 	today := date.String()
 
+	if day, returns := s.Returning(today, queue.At(now)); returns {
+		return day
+	}
+
 	// The state's day lies in the future if a clock that was ahead has opened it. Such a day is
 	// ignored, so that today can be opened. Dates are in the form 2006-01-02, and so compare as
 	// strings.
@@ -44,7 +48,7 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 		change := s.FollowCalendar(queue.At(now), zone)
 		hours, _ := change.(queue.ChangeHours)     // zero if the calendar asks for no change of hours
 		isExtended := hours.Closes > queue.At(now) // the calendar has moved the closing time past now
-		if c := closeDuty(s, now); c != nil && !isExtended {
+		if c := closeDuty(s, now, today); c != nil && !isExtended {
 			return c
 		}
 		return change
@@ -70,7 +74,8 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	isTooEarly := now.Before(firstTickets.Add(-openEarlyBy))
 	isTooLate := queue.At(now) >= day.Closes
 	hasLaterDayBegun := today < s.Day.Date && !isDayInFuture
-	if isTooEarly || isTooLate || hasLaterDayBegun {
+	wasClosedByStaff := s.Day.Forgone.From <= queue.At(now) && queue.At(now) < s.Day.Forgone.To
+	if isTooEarly || isTooLate || hasLaterDayBegun || wasClosedByStaff {
 		return nil
 	}
 	return day
@@ -122,7 +127,7 @@ func hasVisitors(s *queue.State) (found bool) {
 
 // closeDuty returns the command that closes the day, or nil until the plan's grace period after
 // closing time is over. Visitors who are still there put that off by up to maxOvertime.
-func closeDuty(s *queue.State, now time.Time) queue.Command {
+func closeDuty(s *queue.State, now time.Time, today string) queue.Command {
 	graceEnds := s.Day.Closes.Time().Add(s.Plan.Rules.Grace())
 	if now.Before(graceEnds) {
 		return nil
@@ -130,7 +135,7 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 	if hasVisitors(s) && now.Before(graceEnds.Add(maxOvertime)) {
 		return nil
 	}
-	return s.Closing(s.Day.Date)
+	return s.ClosingOn(today)
 }
 
 // zoneDuty returns the command, if any, that gives the rules of appointments their time zone.

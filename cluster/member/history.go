@@ -72,8 +72,8 @@ func openSummaries(cfg Config) (*summary.Store, error) {
 
 // sealDuty returns the command, if any, that seals the oldest finished day. It waits until the date has passed,
 // because until then a closed day can be reopened. A day that was closed only on a later date may have been cut
-// short by a wrong clock, so it also waits until a second clock confirms the time, or for 24 hours.
-func sealDuty(s *office.State, now time.Time, isTimeConfirmed bool, zone *time.Location) office.Command {
+// short by a wrong clock, and all clocks may share one source. So it also waits 24 hours, in which the day can return.
+func sealDuty(s *office.State, now time.Time, zone *time.Location) office.Command {
 	past, found := s.Queue.Unsealed()
 	if !found || zone == nil || !s.Machines.Founded() {
 		return nil
@@ -84,7 +84,7 @@ func sealDuty(s *office.State, now time.Time, isTimeConfirmed bool, zone *time.L
 
 	closed := past.Day.Closed.Time()
 	wasClosedLate := calendar.DateOf(closed, zone).String() > past.Day.Date
-	if wasClosedLate && !isTimeConfirmed && now.Sub(closed) < 24*time.Hour {
+	if wasClosedLate && now.Sub(closed) < 24*time.Hour {
 		return nil
 	}
 

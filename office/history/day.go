@@ -142,6 +142,7 @@ func Of(p queue.PastDay) Day {
 		d.NoShows = slices.DeleteFunc(slices.Clone(p.Expected), func(a queue.Appointment) bool { return a.Excused })
 	}
 
+	d.countNeeds(p.Day.EndedNeeds)
 	for _, t := range p.Tickets {
 		d.countNeeds(t.Needs)
 		d.Tickets = append(d.Tickets, TicketOf(t))

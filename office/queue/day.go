@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/office/calendar"
@@ -35,6 +36,12 @@ type Day struct {
 	Later   Intervals  `json:"later,omitempty"`   // the breaks after Break
 	Noon    Moment     `json:"noon,omitempty"`    // 12:00 by the local clock; set only if a desk has a part-day absence
 	Amended *Amendment `json:"amended,omitempty"` // calendar changes since hours set by hand or a close; never modified in place
+
+	// From feature.ReturningDays; see day_return.go.
+	BrokeOff   Moment     `json:"broke_off,omitempty"`   // when the log left its hours, if it was closed on a later date
+	Former     *FormerDay `json:"former,omitempty"`      // set if it had a later date before; never modified in place
+	EndedNeeds []Need     `json:"ended_needs,omitempty"` // needs that were taken off ended tickets, for the day's totals
+	Forgone    Interval   `json:"forgone,omitzero"`      // the hours that the day before lost because staff closed it early
 }
 
 // OpenDay opens the business day of a date. Because a day can be closed by mistake, it can also
@@ -93,7 +100,8 @@ type DayOpened struct {
 // queue overnight. Called and parked tickets count as missed, and visits in progress are finished
 // and flagged. Notes are erased.
 type CloseDay struct {
-	Date string `json:"date,omitempty"` // the day that is meant; "" for whichever is open
+	Date string `json:"date,omitempty"`          // the day that is meant; "" for whichever is open
+	On   string `json:"on,omitempty" level:"20"` // the clock's date, if the leader closes the day only on a later date
 }
 
 // Closing returns the command that closes the day of the given date and no other. Below
@@ -141,44 +149,44 @@ func (s *State) clearDesks() {
 }
 
 func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
-	switch {
-	case s.Plan.Revision == 0:
-		return nil, refuse(NoPlan)
-	case s.Day.isStale(c): // the leader built it for an Amendment that has changed since
+	returning := s.returningIndex(c.Date, at)
+	if s.Plan.Revision != 0 && s.Day.isStale(c) { // the leader built it for an Amendment that has changed since
 		return nil, nil
-	case s.Day.Open && c.Date == s.Day.Date:
-		return nil, refuse(DayIsOpen, "date", s.Day.Date)
-	case !validDate(c.Date):
-		return nil, refuse(WrongRequest, "field", "date")
-	case c.Date < s.Day.Date && !s.openedAhead(at),
-		c.Date == s.Day.Date && s.Day.Sealed:
-		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
 	}
-	if r := s.checkHours(c); r != nil {
+	if r := s.checkOpening(c, returning >= 0, at); r != nil {
 		return nil, r
 	}
 
-	// A wrong clock may have opened the current day under a future date. If it has live tickets, only
-	// its date is corrected.
-	misdated := s.Day.Open && c.Date < s.Day.Date && s.AtLevel(feature.MisdatedDays) && len(s.live) > 0
-	var events []Event
-	if s.Day.Open && !misdated {
-		events = s.closeDay(at)
+	// The date goes back if a wrong clock opened the current day, or if the clock is wrong now.
+	var former *FormerDay
+	goesBack := c.Date < s.Day.Date && returning < 0
+	if goesBack && s.AtLevel(feature.ReturningDays) {
+		former = s.Day.former()
 	}
 
-	isReopened := c.Date == s.Day.Date || misdated
+	misdated := goesBack && s.onlyChangesDate()
+	var events []Event
+	if s.Day.Open && !misdated && returning < 0 {
+		events = s.closeOn(c.Date, at)
+	}
+
+	isReopened := c.Date == s.Day.Date || misdated || returning >= 0
 	switch {
+	case returning >= 0:
+		s.bringBack(returning, at)
+		s.resumeDay(at)
 	case misdated: // tickets and numbering stay
 		s.endAttendances(at)
 	case c.Amends != 0: // a calendar entry reopens the day; the close was no mistake, so ended tickets stay ended
 	case isReopened:
 		s.resumeDay(at)
 	default:
-		s.clearDay()
+		s.clearDay(s.wasCutShort(c.Opens, at))
 		events = append(events, s.endOldShifts(c.Opens, at)...)
 	}
 
 	s.setHours(c)
+	s.Day.Former = cmp.Or(former, s.Day.Former)
 	if !isReopened {
 		// After a restore, residents may hold numbers that the log has lost. Zero means "since the
 		// day opened".
@@ -189,6 +197,32 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	s.updateArrangement()
 	s.beginAttendances(at)
 	return append(events, DayOpened{Date: c.Date, Again: isReopened}), nil
+}
+
+// checkOpening returns the refusal of a command to open a day, or nil. isReturning means that the
+// command brings back a day that was set aside.
+func (s *State) checkOpening(c OpenDay, isReturning bool, at Moment) *Refusal {
+	switch {
+	case s.Plan.Revision == 0:
+		return refuse(NoPlan)
+	case s.Day.Open && c.Date == s.Day.Date:
+		return refuse(DayIsOpen, "date", s.Day.Date)
+	case !validDate(c.Date):
+		return refuse(WrongRequest, "field", "date")
+	case c.Date < s.Day.Date && !s.openedAhead(at) && !isReturning,
+		c.Date == s.Day.Date && s.Day.Sealed:
+		return refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
+	}
+	return s.checkHours(c)
+}
+
+// onlyChangesDate reports whether the current day goes on under an earlier date that is opened,
+// instead of ending. Below feature.ReturningDays it does so only if it has live tickets.
+func (s *State) onlyChangesDate() bool {
+	if s.AtLevel(feature.ReturningDays) {
+		return !s.Day.Sealed
+	}
+	return s.Day.Open && s.AtLevel(feature.MisdatedDays) && len(s.live) > 0
 }
 
 // openedAhead reports whether the current day starts in the future, as when it was opened by a
@@ -269,14 +303,17 @@ func (t *Ticket) phaseBefore() Phase {
 }
 
 // clearDay prepares the state for a new day. It learns from the previous day, archives it, and
-// restarts numbers and calls. Overnight tickets and printer states are preserved.
-func (s *State) clearDay() {
+// restarts numbers and calls. Overnight tickets and printer states are preserved. If the previous
+// day was cut short, numbering continues, since that day may return.
+func (s *State) clearDay(wasCutShort bool) {
 	s.learn()
 	s.archiveDay()
 	s.clearDailySettings()
 
 	s.Tickets = s.carriedTickets()
-	s.Counters = nil
+	if !wasCutShort {
+		s.Counters = nil
+	}
 	s.Calls = nil
 	s.InARow = nil
 	s.Blocks = s.StandingBlocks()
@@ -293,7 +330,7 @@ func (s *State) clearDay() {
 	}
 
 	s.clearDesks()
-	s.Day = Day{Carried: len(s.Tickets)}
+	s.Day = Day{Carried: len(s.Tickets), Forgone: s.forgoneHours()}
 	s.Index()
 }
 
@@ -303,8 +340,10 @@ func (c CloseDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(DayIsClosed)
 	case c.Date != "" && c.Date != s.Day.Date:
 		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
+	case c.On != "" && !validDate(c.On):
+		return nil, refuse(WrongRequest, "field", "on")
 	}
-	return s.closeDay(at), nil
+	return s.closeOn(c.On, at), nil
 }
 
 // closeDay ends or carries over every live ticket and closes the day. The last event is the

@@ -1,5 +1,7 @@
 package queue
 
+import "slices"
+
 // A day that is over stays in the state until it is sealed, which means that its file in the
 // history has been written and is final. If the next day opens first, the old day waits in
 // State.Past.
@@ -14,6 +16,10 @@ type PastDay struct {
 	Arranged Arrangement   `json:"arranged,omitzero"`  // the day's departments, services and desks
 	Traced   []Traced      `json:"traced,omitempty"`   // the audit trail
 	Expected []Appointment `json:"expected,omitempty"` // the appointments for which nobody checked in
+
+	// These are stored only for a day that may return; see day_return.go.
+	Counters []Counter `json:"counters,omitempty"`
+	Blocks   []Block   `json:"blocks,omitempty"`
 }
 
 // Today returns the current business day so far as a PastDay. It shares slices with s and is valid
@@ -40,7 +46,13 @@ func (s *State) archiveDay() {
 	if !s.KeepsPast || s.Day.Sealed || s.Day.Date == "" {
 		return
 	}
-	if day := s.Today(); len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
+
+	day := s.Today()
+	if day.Day.BrokeOff != 0 {
+		day.Counters = slices.Clone(s.Counters)
+		day.Blocks = s.Blocks
+	}
+	if len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
 		s.Past = append(s.Past, day)
 	}
 }
@@ -76,6 +88,7 @@ func (s *State) ForgetUnsealed() {
 	s.Arranged = Arrangement{}
 	s.Traced = nil
 	s.Expected = nil
+	s.Day.EndedNeeds = nil
 	s.Day.Sealed = true
 	s.Index()
 }

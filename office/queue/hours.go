@@ -76,6 +76,9 @@ func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 func (s *State) setHours(c OpenDay) {
 	day := c.Day()
 	day.Carried = s.Day.Carried
+	day.Forgone = s.Day.Forgone
+	day.Former = s.Day.Former
+	day.EndedNeeds = s.Day.EndedNeeds
 	// Hours set by hand keep their amendment while the leader adjusts them, so that removing an
 	// entry can restore them.
 	if c.Amends != 0 && !c.ByPlan {

@@ -12,7 +12,7 @@ type number struct {
 }
 
 // nextNumber allocates the next number of a series. It wraps around, and skips numbers that are
-// still in use or belong to an offline block. It returns false if none is left.
+// still in use, belong to an offline block or may return with their day. It returns false if none is left.
 func (s *State) nextNumber(letters string, at Moment) (int, bool) {
 	series, _ := s.Plan.SeriesOf(letters)
 	no := s.lastNumber(letters)
@@ -21,7 +21,7 @@ func (s *State) nextNumber(letters string, at Moment) (int, bool) {
 		if no > series.Last || no < series.First {
 			no = series.First
 		}
-		if n := (number{letters, no}); !s.inUse(n, at) && !s.inBlock(n) {
+		if n := (number{letters, no}); !s.inUse(n, at) && !s.inBlock(n) && !s.mayReturn(n) {
 			s.setLastNumber(letters, no)
 			return no, true
 		}

@@ -167,6 +167,8 @@ func (v *visit) isCalled() {
 
 func (v *visit) isCounted() {
 	date := v.clock.day.String()
+	v.setClocks(0, 22, 0) // a day that is closed only on a later date would stay unsealed
+	v.until("the day to be closed", func(s *office.State) bool { return !s.Queue.Day.Open })
 	v.setClocks(1, 8, 10)
 	v.until("the day to be sealed", func(s *office.State) bool { return len(s.History.Sealed) > 0 })
 	v.eventually("the visit in the figures", func() bool {
