@@ -32,6 +32,7 @@ const (
 	LoneNight             Action = "all but one switched off for a night"
 	OldCopyPutBack        Action = "a night's copy of the lone voter put back"
 	ClockJumped           Action = "the lone voter's clock weeks ahead"
+	DateCorrected         Action = "all clocks on a wrong date for a minute"
 	BookingReturned       Action = "a night's appointment brought back after a rescue"
 	LoneVoterRemoved      Action = "the lone voter removed in the morning"
 	BackFromRepair        Action = "the old office back from the repairer's after a restore"
@@ -50,6 +51,7 @@ func Actions() []Action {
 	return []Action{
 		ComputerAdded, ComputerRemoved, RemovalRefused, ComputerReplaced, StaysOnToggled, LoneNight,
 		OldCopyPutBack, ClockJumped, BookingReturned, LoneVoterRemoved, BackFromRepair, RescuedWithOldSecrets,
+		DateCorrected,
 		Upgraded, LevelRaised, RestoreRefused, CopyRunBeside, Restored, Recovered, RecoveryKeyUsed,
 	}
 }

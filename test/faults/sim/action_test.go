@@ -30,6 +30,7 @@ var actionScripts = map[Action]script{
 	LoneNight:             {quick: true, roles: twoManagers, play: atNight((*Site).quietNight)},
 	OldCopyPutBack:        {roles: twoManagers, play: atNight((*Site).putOldCopyBack)},
 	ClockJumped:           {roles: twoManagers, play: atNight((*Site).clockJump)},
+	DateCorrected:         {roles: twoDesks, play: (*Site).anyWrongDate},
 	BookingReturned:       {roles: twoManagers, play: atNight((*Site).deadInTheMorning)},
 	LoneVoterRemoved:      {roles: twoManagers, play: atNight((*Site).removedInTheMorning)}, // from its own window, which may get no answer
 	BackFromRepair:        {roles: twoManagers, play: atNight((*Site).backFromRepair)},

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"okienko/cluster"
@@ -30,6 +31,8 @@ type ledger struct {
 	incarnation incarnation
 	firstSeen   queue.Moment // when the incarnation was first seen
 	promised    *promise     // what its first state must hold; nil for the first incarnation
+
+	clocksAreWrong atomic.Bool // all clocks are wrong, so the office's time may go back
 
 	mu        sync.Mutex // guards what follows
 	entries   []entry
@@ -134,7 +137,7 @@ func (l *ledger) append(index uint64, data []byte) {
 	}
 
 	switch at := l.state.Queue.Now; {
-	case at < before && !l.wasAhead():
+	case at < before && !l.wasAhead() && !l.clocksAreWrong.Load():
 		l.failf("entry %d takes the office's time back from %v to %v", index, before.Time(), at.Time())
 	case len(l.entries)%invariantInterval == 0:
 		l.checkInvariants()

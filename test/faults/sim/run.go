@@ -64,6 +64,7 @@ var rounds = []func(*Site){
 	func(site *Site) { site.playDisaster(site.anyChore, site.anyFault) },
 	(*Site).loneNight, (*Site).loneNight, (*Site).loneNight,
 	(*Site).missedSecrets,
+	(*Site).anyWrongDate,
 }
 
 // playDisaster lets a disaster strike while the given faults and chores last, and recovers from it.
