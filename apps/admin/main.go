@@ -220,6 +220,7 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.Build = version.Current()
 	c.HasHandbook = handbookPage("", "") != "" // without a language and a name, this looks for the handbook's index
 	c.Office = os.Getenv(firststart.OfficeName)
+	c.FirstManager, c.FirstPIN = firststart.TakeManager(s.Machine.Data)
 	c.ContentDrafts = m.editor.drafts.Read()
 	return c
 }

@@ -51,6 +51,8 @@ type Config struct {
 	IsEditorComputer bool               // this is an editor's computer
 	IsExample        bool               // the office is the example, whose people are invented, so it is not asked for a first PIN
 	Seed             string             // random and secret: new appointments get their tokens from it
+
+	FirstManager, FirstPIN string // as typed at the first start, if this window follows it
 }
 
 // Model is the state of the window. It is a value type: [Update] returns a new one.
@@ -95,6 +97,7 @@ type Model struct {
 	// The person at the window.
 	auth              authState
 	firstPIN          firstpin.Model
+	founder           firstpin.Founder
 	seq               int           // numbers the commands that are signed with the recovery key
 	lastSignedIn      plan.PersonID // see syncSignedIn
 	showsApprovalNote bool          // see approvalNote
@@ -123,6 +126,9 @@ type Model struct {
 
 // New returns the initial model.
 func New(cfg Config) Model {
+	founder := firstpin.NewFounder(cfg.FirstManager, cfg.FirstPIN)
+	cfg.FirstPIN = "" // the model keeps its Config for good
+
 	if cfg.Zone == nil {
 		cfg.Zone = time.UTC
 	}
@@ -137,6 +143,7 @@ func New(cfg Config) Model {
 		auth:  authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 
 		firstPIN:     firstpin.New(cfg.CanRescue),
+		founder:      founder,
 		overview:     overview.New(overview.Config{Zone: cfg.Zone, Self: string(cfg.Self), ReadForecast: cfg.ReadForecast}),
 		appointments: appointments.New(cfg.Seed),
 		statistics:   statistics.New(),

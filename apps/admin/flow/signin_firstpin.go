@@ -14,8 +14,14 @@ import (
 
 // updateFirstPIN passes a message to the pages of the first PIN.
 func (m Model) updateFirstPIN(msg Msg) (_ Model, intents []Intent) {
+	if m.founder.IsPending() { // she has just typed her PIN, although not in this window
+		m.auth.lastInput = m.now
+	}
+
+	var more []Intent
 	m.firstPIN, intents = firstpin.Update(m.firstPIN, msg, m.env())
-	return m, intents
+	m.founder, more = m.founder.Update(msg, m.env())
+	return m, append(intents, more...)
 }
 
 // askForFirstPIN runs after each event, and opens the page if it is due.
@@ -32,7 +38,7 @@ func (m Model) askForFirstPIN() Model {
 	// A task under Computers, such as copying a new recovery key, can go on for long without input.
 	hasTask := m.screens.ShowsEmergencyPages() || (m.tab == section.Computers && !m.computers.AtHome())
 	isUnattended := !hasTask && (!m.hasInput || m.isLeftAlone())
-	if isUnattended && m.contact.Current && !m.cfg.IsExample {
+	if isUnattended && m.contact.Current && !m.cfg.IsExample && !m.founder.IsPending() {
 		m.firstPIN = m.firstPIN.Ask()
 	}
 	return m
@@ -50,7 +56,7 @@ func (m Model) firstPINPage() page.Page {
 
 // firstPINWarnings returns the warning that the office has no PINs.
 func (m Model) firstPINWarnings() []section.Warning {
-	if m.cfg.IsExample {
+	if m.cfg.IsExample || m.founder.IsPending() {
 		return nil
 	}
 	return m.firstPIN.Warnings()

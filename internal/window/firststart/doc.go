@@ -7,8 +7,8 @@
 //
 //   - firststart.go runs the window and executes the intents of its flow.
 //   - subcommands.go joins or creates an office, through the member program or the computer's
-//     system service (system_service.go). create_*.go writes the office file and resumes an
-//     interrupted creation.
+//     system service (system_service.go). create_*.go writes the office file, resumes an
+//     interrupted creation and hands the first manager to Management.
 //   - restore_*.go finds backups and restores one, and recoverykey.go admits a computer by the
 //     recovery key.
 //   - rejoin.go and stopped_copy.go let a computer that has lost its office join again, and

@@ -204,6 +204,7 @@ func (s *wizard) flowConfig() flow.Config {
 		Role:     string(s.role),
 		Random:   rand.IntN(1 << 20),
 		Belongs:  joining.Belongs(s.machine.Data),
+		CheckPIN: checkPIN,
 		LongDate: i18n.LongDate,
 		Version:  version.Text(),
 	}
@@ -305,6 +306,9 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		}
 		if err := handOverPreferences(s.machine.Data, s.role, i); err != nil {
 			fmt.Fprintln(os.Stderr, "the chosen language and contrast are not kept:", err)
+		}
+		if err := handOverManager(s.machine.Data, i.Manager); err != nil {
+			fmt.Fprintln(os.Stderr, "Management will ask for the manager's PIN again:", err)
 		}
 		s.mustRestart = true
 		fyne.Do(s.app.Quit)

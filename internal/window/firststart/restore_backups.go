@@ -242,7 +242,7 @@ func summarise(path string, h backup.Header, s *office.State) flow.BackupSummary
 		Appointments: h.Appointments(s),
 		Items:        backupcontent.Items(&s.Signage),
 		Media:        len(h.Media),
-		NoPINs:       !s.People.Guarded(&s.Queue.Plan),
+		NoPINs:       !s.People.Protected(&s.Queue.Plan),
 	}
 }
 

@@ -191,7 +191,6 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 		manager.startsService()
 		usersService()
 		manager.start()
-		manager.seesComputers()
 		manager.awaits("the member to have moved", func() bool {
 			pass, _ := os.ReadFile(filepath.Join(manager.home, "okienko", "data", "identity", "pass.der"))
 			return len(pass) > 0
@@ -201,6 +200,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			_, since, _ := strings.Cut(string(log), "has replaced the keys")
 			return strings.Contains(since, "msg=started")
 		})
+		manager.signsInAsFounder()
 		manager.seesComputers()
 		if !manager.seesGone(manager.ctx, label.AfterValue(2, "accounts.alarm_open")) {
 			t.Fatalf("the warning stays; the window shows %q", manager.LastText())

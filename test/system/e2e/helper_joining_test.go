@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"okienko/cluster/joining"
 	"okienko/internal/ui/keycopy"
@@ -26,37 +25,54 @@ func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.types("Urzad Gminy")
 	n.presses(append(choose, "Return")...)
 	n.copiesTheKey()
-	n.sees(label.Of("welcome.done_founded"))
-	clicks := n.clicks
-	must(n.t, lab.Until(n.ctx, "the office to be opened", func() bool {
-		n.clicks = clicks
-		n.presses("Return") // retried after a long wait if it came too early
-		ctx, cancel := context.WithTimeout(n.ctx, 15*time.Second)
-		defer cancel()
-		return n.seesGone(ctx, label.Of("welcome.done_founded"))
-	}))
+	n.namesTheManager()
 }
 
-// copiesTheKey saves the recovery key sheet, as if to print it, and types back the requested
+// founder is the manager whom namesTheManager names.
+const founder = "Zofia Maj"
+
+// namesTheManager fills in the last page of a new office. Management then starts with her signed in.
+func (n *newcomer) namesTheManager() {
+	n.t.Helper()
+	n.sees(label.Of("welcome.manager_lead"))
+	n.types(founder)
+	n.presses("Tab")
+	n.types(managersPIN)
+	n.presses("Tab")
+	n.types(managersPIN)
+	n.presses("Return")
+	if !n.seesGone(n.ctx, label.Of("welcome.manager_lead")) {
+		n.t.Fatalf("the first start does not end; it shows %q", n.LastText())
+	}
+}
+
+// signsInAsFounder signs in to Management after its start.
+func (n *newcomer) signsInAsFounder() {
+	n.t.Helper()
+	n.sees(founder)
+	n.signsInWithPIN(founder, managersPIN)
+}
+
+// copiesTheKey saves the recovery key's sheet in the home folder, and types back the requested
 // groups. It returns the sheet's path.
 func (n *newcomer) copiesTheKey() (sheet string) {
 	n.t.Helper()
 	n.sees(label.Start(3, "welcome.key_lead"))
 	n.savePicture("first-key")
 	n.points(label.Of("welcome.do_save_key"))
-	n.sees(label.Of("welcome.line_saved"))
-	sheets, err := filepath.Glob(filepath.Join(n.home, label.Start(1, "welcome.sheet_title")+"*.pdf"))
-	if err != nil || len(sheets) != 1 {
-		n.t.Fatalf("the sheets are %v, %v, want one", sheets, err)
-	}
+	sheet = filepath.Join(n.home, "key.pdf")
+	n.choosesFile(sheet)
+	n.clicks-- // printing takes one click less, but the test needs the file
+	n.sees(label.Of("welcome.do_delete_sheet"))
+
 	n.points(label.Of("welcome.do_written"))
 	n.sees(label.End(3, "welcome.check_why"))
-	first, second := n.groups(sheets[0])
+	first, second := n.groups(sheet)
 	n.types(first)
 	n.presses("Tab")
 	n.types(second)
 	n.presses("Return")
-	return sheets[0]
+	return sheet
 }
 
 // asked matches the label of a group. OCR may misread its comma.

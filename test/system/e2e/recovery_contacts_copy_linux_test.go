@@ -58,6 +58,12 @@ func (o *computers) outlivesManagement(manager, holder, clerk *newcomer) {
 		}
 	}
 
+	o.step("sign in to the diary", func() {
+		clerk.sees(label.Of("deskpin.title"), "ctrl+l")
+		clerk.signsInWithPIN(founder, managersPIN)
+		clerk.sees(label.Of("desk.hand_empty"))
+	})
+
 	o.step("lose Management's computer", func() {
 		must(o.t, o.all[holder.name].TurnOff(holder.ctx))
 		manager.seesComputers()

@@ -38,6 +38,7 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	kiosk.sees(removedText)
 
 	manager.start()
+	manager.signsInAsFounder()
 	manager.sees(label.Of("admin.state_current"), "F6")
 	code := manager.asksForCode("Kiosk", machines.Kiosk)
 	kiosk.presses("Return") // from the page for residents to the form

@@ -30,7 +30,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("sit down at the desk", func() { anna.takesDesk("Anna Nowak", "Sprawy obywatelskie") })
 	var number string
 	o.step("take a ticket", func() { number = kiosk.takesTicket("Dowód osobisty") })
-	const call, maxClicks = 1, 37
+	const call, maxClicks = 1, 38
 	clicks := manager.clicks + kiosk.clicks + hall.clicks + anna.clicks + call
 	t.Logf("%d clicks to the first call", clicks)
 	if clicks > maxClicks {
@@ -44,6 +44,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()
 	o.step("switch everything on again", o.turnsOn)
+	o.step("sign in to Management", manager.signsInAsFounder)
 	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
 	o.step("learn that the display is muted", func() { o.unmutesWhenTold(manager) })
 	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })

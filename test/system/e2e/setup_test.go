@@ -68,6 +68,12 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "high contrast", black))
 	manager.window.Stop()
 	manager.start()
+	manager.sees(label.In("en", "signin.title")) // the office is protected
+	manager.types(founder)
+	manager.presses("Return")
+	manager.sees(label.In("en", "desk.do.somebody_else"))
+	manager.types(managersPIN)
+	manager.presses("Return")
 	manager.sees(label.In("en", "frame.statistics"))
 	must(t, lab.Until(ctx, "the contrast with which it was left", black))
 }

@@ -32,7 +32,12 @@ func TestOrcaLeadsThroughTheFirstStart(t *testing.T) {
 	l.typesTheGroupAskedFor(paper)
 	l.press("Tab", "entry")
 	l.typesTheGroupAskedFor(paper)
-	l.press("Return", label.Of("welcome.done_founded"))
+	l.press("Return", label.Of("welcome.field_manager"))
+	l.write("Zofia Maj")
+	l.press("Return", label.Of("pin.field_new"))
+	l.write("735281")
+	l.press("Return", label.Of("pin.field_again"))
+	l.write("735281")
 	l.press("Return", label.Of("setup.field.guide_kind"))
 }
 

@@ -88,7 +88,7 @@ func (m Model) drafts() Drafts {
 		all[m.owner] = d
 	}
 	if m.base.Revision == 0 && m.guide.isBegun() {
-		all[m.owner] = Draft{Guide: m.guide}
+		all[""] = Draft{Guide: m.guide} // the guide is the office's, and [New] resumes it before anybody signs in
 	}
 	return all
 }
@@ -100,8 +100,8 @@ func (m Model) ForPerson(who plan.PersonID) Model {
 		return m
 	}
 
-	// Nobody was signed in, so the changes stay open and only get an owner.
-	if m.owner == "" && m.hasChanges() {
+	// Nobody was signed in, so the changes or a new office's guide stay open, and only get an owner.
+	if m.owner == "" && (m.hasChanges() || m.base.Revision == 0) {
 		m.otherDrafts = m.drafts()
 		delete(m.otherDrafts, "")
 		m.owner = who

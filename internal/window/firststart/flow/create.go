@@ -10,7 +10,7 @@ import (
 
 // Creating an office takes three pages: the user names the office and chooses its first plan,
 // writes down the recovery key, and retypes parts of the key. The office is pending until that
-// check has passed.
+// check has passed. A last page asks for its manager (create_manager.go).
 
 // The fields of a new office.
 const (

@@ -323,7 +323,7 @@ func TestTheKeyIsTypedBack(t *testing.T) {
 	p.press(nextID)
 	p.press(nextID)
 	p.tell(Finished{})
-	p.on(stepDone)
+	p.on(stepManager)
 }
 
 func TestAWrongGroupIsNotTaken(t *testing.T) {
@@ -389,7 +389,7 @@ func TestAnUnfinishedOfficeGetsAnotherKey(t *testing.T) {
 	p.typeBack(printed)
 	p.press(nextID)
 	p.tell(Finished{})
-	p.on(stepDone)
+	p.on(stepManager)
 
 	p = begin(t, Config{Role: "admin", Machine: "office-1", Office: "Town Hall", Key: printed})
 	p.press(backID)

@@ -295,17 +295,6 @@ func (m Model) donePage() page.Page {
 		Buttons: []screen.Item{nextButton("welcome.do_start", "arrow-right")},
 	}
 
-	if m.wasFounded {
-		p.Left[0].Text = phrase.T("welcome.done_founded", "Name", m.fields[officeID])
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.done_add")})
-		if m.pendingOffice.Empty {
-			p.Title = phrase.T("welcome.title_found") // the questions are still to come
-			p.Left[1].Text = phrase.T("welcome.done_steps")
-			p.Left = p.Left[:2]
-		}
-		p.Left = append(p.Left, m.keyCopy.FileBlocks()...)
-	}
-
 	if m.admission.done {
 		p.Left = append(p.Left[:1], m.afterAdmission()...)
 	}
@@ -322,11 +311,8 @@ func (m Model) donePage() page.Page {
 }
 
 func (m Model) onDone(id string) (Model, []Intent) {
-	switch id {
-	case keycopy.DeleteID:
-		return m.updateSheet(page.Pressed{ID: id})
-	case nextID:
-		return m, []Intent{m.start}
+	if id != nextID {
+		return m, nil
 	}
-	return m, nil
+	return m, []Intent{m.start}
 }

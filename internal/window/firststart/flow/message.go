@@ -130,7 +130,7 @@ type BackupSummary struct {
 	MissingMedia   int  // how many of those are missing beside the backup file
 	MediaUnchecked bool // their folder is closed to this account
 
-	NoPINs bool // PINs were not required when it was made, though they may have been later
+	NoPINs bool // no PIN protected the office when it was made, though one may have later
 
 	Secrets bool    // the office has a mail password or residents' contacts, which no backup opens
 	Remains Remains // zero unless the office still works, or has newer data than the backup
@@ -165,4 +165,6 @@ type Start struct {
 	Contrast contrast.Choice
 
 	Unattended bool // a kiosk or display was admitted from afar
+
+	Manager Manager // of an office that has just been created
 }

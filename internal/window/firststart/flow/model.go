@@ -34,6 +34,7 @@ type Config struct {
 	// The name and new recovery key of an office whose creation was left unfinished.
 	Office, Key string
 
+	CheckPIN func(digits string) string            // the catalogue key of what is wrong with a new PIN, or ""; needed to create an office
 	LongDate func(lang string, t time.Time) string // a date in words
 }
 
@@ -43,10 +44,11 @@ func (c Config) MayCreateOffice() bool { return c.Role == "admin" }
 
 // Model is the state of the first start. It is a value: [Update] returns a new one.
 //
-// The step says which page is shown. From stepStart, four ways lead to stepDone:
+// The step says which page is shown. From stepStart, four ways lead to the program:
 //
 //   - Joining: stepEnterCode, stepJoining, stepCompareDigits.
-//   - Creating: stepNameOffice, stepFounding, stepShowKey, stepConfirmKey, stepFinishing.
+//   - Creating: stepNameOffice, stepFounding, stepShowKey, stepConfirmKey, stepFinishing,
+//     stepManager. The other ways end with stepDone.
 //   - Restoring: stepChooseBackup, stepEnterBackupKey, stepReadingBackup, any warnings,
 //     stepConfirmRestore, stepRestoring.
 //   - The recovery key: stepEnterRecoveryKey, stepAdmitting.
@@ -84,7 +86,6 @@ type Model struct {
 	device      deviceSetup
 	admission   admission
 	restore     restoreState
-	wasFounded  bool // the office was created here
 	wasRestored bool // the office was restored
 }
 
@@ -225,8 +226,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m.pendingOffice = m.requestedOffice
 	case Finished:
 		if m.step == stepFinishing {
-			m = m.goTo(stepDone)
-			m.wasFounded = true
+			m = m.goTo(stepManager)
 			m.keyCopy = m.keyCopy.WithoutKey()
 		}
 	case page.FileChosen, keycopy.Saved, keycopy.Deleted, keycopy.PrintersListed, keycopy.JobChanged:
@@ -263,7 +263,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 // of the recovery key and the last page count as under way, since the user must finish reading
 // them.
 func (m Model) isAwaitingInput() bool {
-	return !m.isBusy() && m.step != stepDone && m.step != stepShowKey && m.step != stepConfirmKey
+	return !m.isBusy() && m.step != stepDone && m.step != stepManager && m.step != stepShowKey && m.step != stepConfirmKey
 }
 
 // isBusy reports whether an operation is in progress.
@@ -343,6 +343,7 @@ var buttonHandlers = map[step]func(Model, string) (Model, []Intent){
 	stepNameOffice:       Model.onNameOffice,
 	stepShowKey:          Model.onShowKey,
 	stepConfirmKey:       Model.onConfirmKey,
+	stepManager:          Model.onManager,
 	stepDone:             Model.onDone,
 	stepChooseBackup:     Model.onChooseBackup,
 	stepEnterBackupKey:   Model.onEnterBackupKey,
@@ -372,6 +373,7 @@ var pageBuilders = map[step]func(Model) page.Page{
 	stepFinishing:        Model.foundingPage,
 	stepShowKey:          Model.showKeyPage,
 	stepConfirmKey:       Model.confirmKeyPage,
+	stepManager:          Model.managerPage,
 	stepDone:             Model.donePage,
 	stepChooseBackup:     Model.chooseBackupPage,
 	stepEnterBackupKey:   Model.enterBackupKeyPage,

@@ -110,7 +110,7 @@ func scenes() map[string]flow.Model {
 		"start-desk":       window(flow.Config{Role: "desk", Version: "0.3.540 (9beb424, 2026-11-20)"}),
 		"answers":          window(flow.Config{Role: "kiosk", Version: "0.3.540 (9beb424, 2026-11-20)"}, flow.AnswerFileChecked{File: "/etc/okienko/answers.yaml", First: badFile.Details[0]}),
 		"removed":          window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
-		"removed-kiosk":    window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),
+		"removed-kiosk":    window(flow.Config{Role: "kiosk", Belongs: true, Removed: true, WasMember: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),
 		"removed-desk":     window(flow.Config{Role: "desk", Belongs: true, Removed: true, WasMember: true}),
 		"erase":            window(flow.Config{Role: "kiosk", Belongs: true, Removed: true, WasMember: true}, press("next"), press("erase_data")),
 		"erased":           window(flow.Config{Role: "desk", Belongs: true, Removed: true}, press("erase_data"), press("erase_now"), flow.Erased{}),
@@ -158,7 +158,7 @@ func scenes() map[string]flow.Model {
 		"key":              found(press("next"), flow.OfficeCreated{Key: key}, sheet),
 		"key-printers":     found(press("next"), flow.OfficeCreated{Key: key}, press(keycopy.PrintID), printers),
 		"check":            found(press("next"), flow.OfficeCreated{Key: key}, press("next"), press("next")),
-		"founded":          found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}),
+		"founded":          found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}, write("manager", "Zofia Żółkiewska"), write("pin", "735281")),
 		"key-left":         found(press("next"), flow.OfficeCreated{Key: key}, press("back"), press("back")),
 		"key-anew":         window(flow.Config{Machine: "Sekretariat", Office: "Urząd Gminy Lesznowola", Key: key}),
 	}
