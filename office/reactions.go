@@ -55,6 +55,19 @@ func (s *State) react(events []queue.Event, before *plan.Plan) {
 	}
 }
 
+// keepsBookings reports whether a command changes the plan, and asks to keep the appointments that it displaces.
+func keepsBookings(c Command) bool {
+	switch c := c.(type) {
+	case queue.SaveEntry:
+		return c.KeepBookings
+	case queue.RemoveEntry:
+		return c.KeepBookings
+	case queue.AdoptPlan:
+		return c.KeepBookings
+	}
+	return false
+}
+
 // expectAppointments tells the queue which of the day's appointments have not checked in yet. It
 // does nothing unless a business day is open.
 func (s *State) expectAppointments() {

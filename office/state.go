@@ -256,6 +256,9 @@ func (s *State) run(c Command, step *Step) {
 	}
 
 	s.Bookings.FollowTickets(&s.Queue, step.At)
+	if step.Answer.Refusal == nil && keepsBookings(c) {
+		s.Bookings.Keep(&s.Queue, &planBefore)
+	}
 	s.react(step.Answer.Events, &planBefore)
 	s.followAlerts(step.At)
 	if step.Answer.Refusal == nil {

@@ -148,6 +148,9 @@ func (s *State) markArrived(q *queue.State, b Booking, ticket queue.TicketID, no
 	b.Ticket = ticket
 	b.Earlier = 0                      // it leaves the waiting list
 	q.OpenTo(ticket, string(b.link())) // the appointment's link now opens the ticket too
+	if b.isDespiteClosure() {
+		q.ServeDespiteClosure(ticket)
+	}
 
 	s.dropMail(func(m Mail) bool { return m.isWaitingFor(b.ID) })
 	*s.booking(b.ID) = b

@@ -47,6 +47,7 @@ type Answers struct {
 	callers  queue.Callers                     // which services have a desk that calls
 	stages   queue.Stages                      // who is told that nobody calls, and from when
 	waiting  map[plan.ServiceID]int            // the number of waiting tickets, except those early for an appointment
+	despite  map[plan.ServiceID]int            // how many of these ignore a closure; see queue.Ticket.IgnoresClosure
 	staffing map[plan.ServiceID]staffing       // a cache of staffingOf
 	offers   map[plan.ServiceID]forecast.Offer // a cache of offer
 	standIns map[plan.ServiceID]bool           // a cache of hasStandIn
@@ -56,9 +57,13 @@ type Answers struct {
 // state, or empty.
 func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 	waiting := make(map[plan.ServiceID]int)
+	despite := make(map[plan.ServiceID]int)
 	s.Live(func(t queue.Ticket) {
 		if t.Phase == queue.Waiting && !isEarly(bookedTime(&t), at) {
 			waiting[t.Service]++
+			if t.IgnoresClosure() {
+				despite[t.Service]++
+			}
 		}
 	})
 
@@ -70,6 +75,7 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 		callers:  s.Callers(at),
 		stages:   s.Stages(at),
 		waiting:  waiting,
+		despite:  despite,
 		staffing: make(map[plan.ServiceID]staffing),
 		offers:   make(map[plan.ServiceID]forecast.Offer),
 		standIns: make(map[plan.ServiceID]bool),

@@ -51,7 +51,26 @@ type staffing struct {
 // staffingOf reads a service's staffing from its hours, its desks and the calendar. It is zero while the day is closed.
 func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 	staff, known := answers.staffing[id]
-	if known || !answers.state.Day.Open {
+	if !known {
+		allIgnoreClosure := answers.waiting[id] > 0 && answers.despite[id] == answers.waiting[id]
+		staff = answers.readStaffing(id, allIgnoreClosure)
+		answers.staffing[id] = staff
+	}
+	return staff
+}
+
+// staffingFor is like staffingOf, for the service of a ticket.
+func (answers Answers) staffingFor(t *queue.Ticket) staffing {
+	if t.IgnoresClosure() {
+		return answers.readStaffing(t.Service, true /* ignoresClosure */)
+	}
+	return answers.staffingOf(t.Service)
+}
+
+// readStaffing is staffingOf without its cache. With ignoresClosure, the service counts as open for
+// as long as the office is.
+func (answers Answers) readStaffing(id plan.ServiceID, ignoresClosure bool) (staff staffing) {
+	if !answers.state.Day.Open {
 		return staff
 	}
 
@@ -80,7 +99,11 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 		staff.breaks = nil
 	}
 
-	staff = answers.withCalendar(staff, id)
+	if ignoresClosure {
+		staff.closes = answers.state.Day.Closes
+	} else {
+		staff = answers.withCalendar(staff, id)
+	}
 
 	// A clerk who stays for everybody overrides whatever the calendar says about an early end.
 	if answers.state.StaysForAll(id) {
@@ -88,8 +111,6 @@ func (answers Answers) staffingOf(id plan.ServiceID) staffing {
 		staff.endsSharp = false
 		staff.advice = Advice{}
 	}
-
-	answers.staffing[id] = staff
 	return staff
 }
 

@@ -198,7 +198,7 @@ func (answers Answers) readTicket(t *queue.Ticket, ahead int) ticketReading {
 			r.answerBy = answers.state.AnswerBy(*t)
 		}
 	case t.Phase == queue.Parked:
-		r.staffing = answers.staffingOf(t.Service)
+		r.staffing = answers.staffingFor(t)
 		if desk, ok := returnDesk(answers.state, t); ok {
 			r.ReturnTo = desk.Number
 			r.ReturnRoom = ownRoomFor(&answers.state.Plan, answers.day, desk, t.Service)
@@ -217,7 +217,7 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r.Ahead = ahead
 
 	// Begin with the service's staffing, and adjust it to this ticket.
-	r.staffing = answers.staffingOf(t.Service)
+	r.staffing = answers.staffingFor(t)
 	if t.ForDesk != "" || t.ForPerson != "" {
 		// The ticket was sent to one desk or clerk. Candidate names that desk or clerk only while they
 		// are calling, and the ticket then has somebody to call it even if its service has not.

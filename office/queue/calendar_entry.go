@@ -17,12 +17,17 @@ import (
 type SaveEntry struct {
 	Entry    plan.CalendarEntry `json:"entry"`
 	Replaces plan.EntryID       `json:"replaces,omitempty"` // one of plan.Plan.OldEntries, which is removed
+
+	// KeepBookings keeps the appointments that the change displaces, where they can still take place.
+	KeepBookings bool `json:"keep_bookings,omitempty" level:"20"`
 }
 
 // RemoveEntry removes an entry from the calendar. It may be one of [plan.Plan.OldEntries].
 type RemoveEntry struct {
 	Entry   plan.EntryID `json:"entry"`
 	Version int          `json:"version,omitempty"` // the version that its author saw
+
+	KeepBookings bool `json:"keep_bookings,omitempty" level:"20"` // see SaveEntry
 }
 
 // CalendarChanged reports that an entry was saved or removed.

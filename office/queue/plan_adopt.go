@@ -16,6 +16,8 @@ type AdoptPlan struct {
 	// OfMember says that the plan comes from a member's office file. If that file no longer has a
 	// calendar, the entries that it brought earlier are removed.
 	OfMember bool `json:"of_member,omitempty" level:"17"`
+
+	KeepBookings bool `json:"keep_bookings,omitempty" level:"20"` // see SaveEntry
 }
 
 // FromFile records which machine's office file replaced the plan, and when.

@@ -104,6 +104,8 @@ type Ticket struct {
 
 	Scope Scope `json:"scope,omitzero"` // its appointment's further services, length and desk, from feature.BookingBeyondOffers on
 
+	DespiteClosure bool `json:"despite_closure,omitempty"` // see State.ServeDespiteClosure
+
 	Joined      Joined `json:"joined,omitzero"`         // set if staff have joined it to an appointment
 	PutLastFrom Moment `json:"put_last_from,omitempty"` // Reference before a correction put the ticket last
 

@@ -32,6 +32,7 @@ func dayScenes() map[string]flow.Model {
 	older, booked := office.New(), bookedMorning()
 	older.Queue.Plan, older.Machines.Level, booked.Machines.Level = example(), feature.ServiceExceptions, office.Level
 	older.Queue.Plan.Calendar = nil
+	closeCards := []flow.Msg{press("tab_hours"), write("days", "jutro"), choose("kind", 0), pickIn("who", "service identity-card"), press("changes")}
 	noEnd := []flow.Msg{press("tab_hours"), write("days", "od jutra do odwołania"), choose("kind", 0), write("withdraw_until", "4.12")}
 	return map[string]flow.Model{
 		"setup-result": manyResults(), "setup-calendar-today": stoppedToday(),
@@ -46,6 +47,8 @@ func dayScenes() map[string]flow.Model {
 			pickIn("access", "=both"), write("ticket_hours", "8-11.30"), write("booking_hours", "12-16")),
 		"calendar-no-end":    watching(booked, noEnd...),
 		"calendar-displaced": watching(booked, append(noEnd, press("changes"))...),
+		"calendar-keep-asks": watching(booked, closeCards...),
+		"calendar-keep":      watching(booked, append(closeCards, choose("keep", 0))...),
 		"calendar-restored":  movedClosure(),
 		"calendar-suggested": watching(booked, noEnd[:3]...),
 		"calendar-older":     open("calendar", feed.Update{State: older, Now: morning}),

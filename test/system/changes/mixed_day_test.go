@@ -150,7 +150,7 @@ func (o *mixedDay) saveAnyEntry() {
 		e := entries.Example(o.random.IntN(1 << 30))
 		if e.When.Has(thursday) && slices.Contains(p.ServicesOf(e), watchedService) {
 			o.t.Log(clockOf(o.now()), " entry: ", hourstext.Effect(p, e, "en", hourstext.NamesIn("en")))
-			kiosktest.Do(o.office, queue.SaveEntry{Entry: e}, o.now())
+			kiosktest.Do(o.office, queue.SaveEntry{Entry: e, KeepBookings: len(o.holders)%2 == 0}, o.now())
 			o.passUntil(o.now())
 			return
 		}

@@ -28,6 +28,8 @@ type change struct {
 	isUndo   bool
 	closure  *change // of a second entry that closes some weekdays (see [composer.closeWeekdays]); never modified
 
+	keepsBookings bool // see [queue.SaveEntry]
+
 	// If edit is set, it modifies the plan's legacy fields directly, and from and to are unused. It
 	// serves [pageBuilder.unexpectedOpeningPrompt], and the undoing of changes to those fields.
 	edit     func(*plan.Plan)
@@ -71,13 +73,13 @@ func (m *Model) commandFor(c change) office.Command {
 	case c.edit != nil || !m.storesEntries():
 		p := m.planAfter(c)
 		p.Revision = m.plan.Revision + 1
-		return queue.AdoptPlan{Plan: *p}
+		return queue.AdoptPlan{Plan: *p, KeepBookings: c.keepsBookings}
 	case c.to.ID == "":
-		return queue.RemoveEntry{Entry: c.from.ID, Version: c.from.Version}
+		return queue.RemoveEntry{Entry: c.from.ID, Version: c.from.Version, KeepBookings: c.keepsBookings}
 	case c.from.ID.IsOld():
-		return queue.SaveEntry{Entry: c.to, Replaces: c.from.ID}
+		return queue.SaveEntry{Entry: c.to, Replaces: c.from.ID, KeepBookings: c.keepsBookings}
 	}
-	return queue.SaveEntry{Entry: c.to}
+	return queue.SaveEntry{Entry: c.to, KeepBookings: c.keepsBookings}
 }
 
 // withStoredVersion returns c with the version that its entry has in the current plan. It returns
@@ -106,12 +108,15 @@ func (m *Model) send(c change) {
 	command := m.commandFor(c)
 	if adopt, isPlan := command.(queue.AdoptPlan); isPlan {
 		c.before = m.plan
-		command = queue.AdoptPlan{Plan: edit.Clone(adopt.Plan)}
+		adopt.Plan = edit.Clone(adopt.Plan)
+		command = adopt
 	}
 
 	commands := []office.Command{command}
 	if c.closure != nil { // The closure goes last, so that no duty is cancelled if the hours are refused.
-		commands = append(commands, m.commandFor(*c.closure))
+		closure := *c.closure
+		closure.keepsBookings = c.keepsBookings
+		commands = append(commands, m.commandFor(closure))
 	}
 	m.request(m.nav.Send(c, commands...)...)
 }

@@ -55,7 +55,7 @@ func TestAClosureWithoutAnEndAsksHowFarToWithdrawAndStaysInSight(t *testing.T) {
 	w.wantText("29.11.2026")
 	w.do("withdraw_until=4.12; changes")
 	w.wantLost("2")
-	w.enter("changes")
+	w.do("keep=we withdraw them; apply")
 	warnings := w.m.Warnings(window)
 	if len(warnings) != 1 {
 		t.Fatalf("got %+v, want one warning", warnings)

@@ -21,7 +21,7 @@ func TestTheLastDayOfWithdrawingTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		w := newManager(t, town())
 		w.book(15)
-		w.enter("days=until further notice; kind=Closed; who=Podatki; withdraw_until=" + p.Text)
+		w.do("days=until further notice; kind=Closed; who=Podatki; withdraw_until=" + p.Text + "; changes; keep=we withdraw them; apply")
 		if got := w.entries()[0].WithdrawUntil; got != p.Ahead {
 			t.Errorf("%q: got %v, want %v", p.Text, got, p.Ahead)
 		}

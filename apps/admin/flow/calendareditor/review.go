@@ -101,7 +101,14 @@ func (m *Model) apply() {
 		m.renewReview()
 		return
 	}
-	m.send(m.reviewed)
+
+	if why := m.callList.MissingAnswer(m.preview.keepable); !why.Empty() {
+		m.nav.Warn(why)
+		return
+	}
+	c := m.reviewed
+	c.keepsBookings = m.callList.Keeps()
+	m.send(c)
 }
 
 func (pb *pageBuilder) reviewPage() {
@@ -115,11 +122,17 @@ func (pb *pageBuilder) reviewPage() {
 	if !c.to.WithdrawUntil.IsZero() {
 		pb.LabelValue("dates.withdraw", phrase.Literal(calendartext.FormatDate(c.to.WithdrawUntil)))
 	}
+
+	// The question comes before the warnings, which change with its answer and would move it.
+	pb.callList.AddKeepQuestion(pb.Builder, effects.keepable)
+	if len(effects.keepable) > 0 {
+		pb.Page.Focus = displaced.KeepID
+	}
 	pb.consequences(effects, &c.to)
 
-	affectsNobody := len(effects.lost)+len(effects.restored) == 0 && effects.blocker.Empty()
+	affectsNobody := len(effects.lost)+len(effects.restored)+len(effects.keepable) == 0 && effects.blocker.Empty()
 	dealsWithAppointments := len(pb.plan.Appointments) > 0 && !pb.managesOnlyUnits()
-	if !c.to.WithdrawUntil.IsZero() {
+	if !c.to.WithdrawUntil.IsZero() && !pb.callList.Keeps() {
 		pb.SmallPrint(phrase.T("dates.withdraw_hint"))
 	} else if affectsNobody && dealsWithAppointments {
 		pb.SmallPrint(phrase.T("dates.nobody_loses"))
@@ -164,6 +177,7 @@ func (pb *pageBuilder) peopleToCall(effects *preview) {
 		Now:      pb.env.Now,
 		Lang:     pb.env.Lang,
 		Restored: unnotified,
+		Keepable: effects.keepable,
 	}
 	openContacts := func(intent displaced.OpenContacts) { pb.request(intent) }
 	pb.callList.AddPreview(pb.Builder, &pb.Page, list, pb.env.User, pb.env.Forbids, openContacts)
@@ -196,9 +210,7 @@ func (pb *pageBuilder) consequences(effects *preview, e *plan.CalendarEntry) {
 		pb.Note(page.Info, phrase.T("setup.absence_closes_nothing")).ID = "preview"
 	}
 
-	if len(effects.lost) > 0 {
-		pb.Add(displaced.WarningText(effects.lost))
-	}
+	pb.AddAll(pb.callList.Warnings(effects.lost, effects.keepable)...)
 
 	hasWaitingNote := false // A note about waiting residents already says that the change applies today.
 	if effects.next != nil && len(pb.waiting) > 0 {

@@ -14,8 +14,8 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // Before a change to the calendar is applied, the user sees what it would do. This file computes
@@ -33,7 +33,8 @@ type preview struct {
 	lines    []string          // the announcement that residents will read
 	heading  phrase.Text       // says when the announcement appears, if not today
 	notes    []page.Block      // warnings and remarks
-	lost     []booking.Booking // appointments that lose their time
+	lost     []booking.Booking // appointments that lose their time, unless they are kept
+	keepable []booking.Booking // appointments that the user may keep; only in a thorough preview
 	restored []booking.Booking // appointments that get their time back
 	blocker  phrase.Text       // why the change cannot be applied; empty if it can
 }
@@ -58,6 +59,8 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 	out.lost, out.restored = m.appointments.Changes(after, m.env.Now)
 	if isThorough {
 		out.notes = m.appointments.RoomNotes(out.next, m.env.Now)
+		out.keepable = m.keepable(after)
+		m.noteOtherClosed(&out, c)
 	}
 	if len(out.restored) > 0 {
 		out.note("restored", page.Warning, phrase.T("dates.restored", "Number", strconv.Itoa(len(out.restored))))
@@ -87,7 +90,7 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 	}
 
 	m.noteClosedDays(&out, &e)
-	m.noteAbsence(&out, &e)
+	m.noteAbsence(&out, &e, m.planAfter(change{from: c.from}))
 	m.noteUnbookable(&out, &e)
 	if isThorough {
 		m.noteOwnTimes(&out, &e)
@@ -104,6 +107,15 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 		out.note("today", page.Warning, phrase.T(key))
 	}
 	return out
+}
+
+// keepable returns the appointments that the user may keep. An editor's computer shows no
+// appointments, and so asks nothing about them.
+func (m *Model) keepable(after *queue.State) []booking.Booking {
+	if m.env.IsEditorComputer {
+		return nil
+	}
+	return m.appointments.Keepable(after)
 }
 
 // headingOfLater returns a heading that says from when an entry will be announced. It is empty if
@@ -223,31 +235,6 @@ func (m *Model) noteClosedDays(out *preview, e *plan.CalendarEntry) {
 	days := slices.Compact(builder.Map(opened, func(s hourChange) string { return displaced.DayText(m.env.Lang, s.date) }))
 	if len(days) > 0 {
 		out.note("opens", page.Info, phrase.T("dates.opens", "Names", shortList(days)))
-	}
-}
-
-// noteAbsence adds a note that names the services which an absence leaves without a desk.
-func (m *Model) noteAbsence(out *preview, e *plan.CalendarEntry) {
-	if e.What != plan.Away {
-		return
-	}
-
-	var unserved []plan.ServiceID
-	services := out.next.ServicesOf(*e)
-	for d := range e.When.Dates(m.today(), searchDays) {
-		day := out.next.On(d)
-		unserved = append(unserved, filter(services, func(id plan.ServiceID) bool {
-			// A service counts if it is in use and would be open, but all its desks are absent.
-			return !slices.Contains(unserved, id) && !day.Rests(id) && day.AllAbsent(id) && day.Service(id).Planned.Valid()
-		})...)
-	}
-
-	switch {
-	case unserved == nil:
-	case m.level < feature.AbsenceClosesService:
-		out.note("closes", page.Info, phrase.T("setup.absence_needs_upgrade"))
-	default:
-		out.note("closes", page.Warning, phrase.T("dates.unserved", "Names", m.namesOf(subjectsOf(serviceKind, unserved))))
 	}
 }
 

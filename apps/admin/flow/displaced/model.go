@@ -28,6 +28,7 @@ type List struct {
 	Lang   string
 
 	Restored []booking.Booking // the appointments in People that get their time back
+	Keepable []booking.Booking // the appointments that the user may keep
 }
 
 // Model is the state of a list while it is shown: the selection, and the contacts that have been
@@ -38,6 +39,7 @@ type Model struct {
 	contacts map[booking.ID]booking.Contact // has an entry for each answered booking, even if nothing was found
 	awaited  []booking.ID                   // the bookings of the request that is not answered yet
 	failure  phrase.Text                    // why the last request brought no contacts
+	answer   keepAnswer
 }
 
 // TableID is the ID of a list's table.
@@ -56,8 +58,8 @@ func (m Model) Selected(l List) (booking.Booking, bool) {
 	return l.People[0], true
 }
 
-// WithoutContacts keeps only the selection.
-func (m Model) WithoutContacts() Model { return Model{chosen: m.chosen} }
+// WithoutContacts keeps only the user's choices.
+func (m Model) WithoutContacts() Model { return Model{chosen: m.chosen, answer: m.answer} }
 
 // hiddenContacts returns the bookings whose contacts are not shown yet, at most as many as one
 // request may name.

@@ -21,17 +21,21 @@ func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.Pe
 		Title:     phrase.T("displaced.title"),
 		LeftShare: 0.64,
 		Focus:     TableID,
-		Top:       []page.Block{WarningText(l.People)},
 	}
 
-	lost := slices.DeleteFunc(slices.Clone(l.People), func(appointment booking.Booking) bool {
+	b.UseColumn(&p.Top)
+	m.AddKeepQuestion(b, l.Keepable)
+	b.AddAll(m.Warnings(l.People, l.Keepable)...)
+	b.UseColumn(&p.Left)
+
+	lost := slices.DeleteFunc(slices.Clone(m.Lost(l.People, l.Keepable)), func(appointment booking.Booking) bool {
 		return slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == appointment.ID })
 	})
 	l.People = l.VisibleTo(who, l.People) // only the table is limited to those; the warning above counts everybody
 	m.AddContactTable(b, l).Empty = phrase.T("appointments.none_of_yours")
 
 	b.UseRightColumn()
-	if len(lost) > 0 {
+	if len(lost) > 0 && m.MissingAnswer(l.Keepable).Empty() {
 		b.Body(l.notificationText(notificationKey(lost), "displaced.before_saving"))
 	}
 	if len(l.Restored) > 0 {
@@ -52,6 +56,9 @@ func (m *Model) AddTable(b *builder.Builder, l List, when func(queue.Moment) str
 		text := phrase.Literal(when(appointment.At))
 		if slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == appointment.ID }) {
 			text = phrase.T("dates.restored_row", "Time", when(appointment.At))
+		}
+		if m.Keeps() && slices.ContainsFunc(l.Keepable, func(k booking.Booking) bool { return k.ID == appointment.ID }) {
+			text = phrase.T("displaced.kept_row", "Time", when(appointment.At))
 		}
 		table.Rows = append(table.Rows, page.Row{
 			ID: string(appointment.ID), Text: text, Order: int64(appointment.At), On: appointment.ID == chosen.ID,

@@ -122,7 +122,7 @@ func (m Model) newStatus(d plan.Department, callers queue.Callers, waiting []*qu
 
 	status.isServed = status.openDesks > 0 || slices.ContainsFunc(status.services, callers.Serve) // another department may help
 	status.isAbsent = m.closedByAbsence(status.services...)
-	mayBeCalled := func(t *queue.Ticket) bool { return !m.isClosedNow(t.Service) }
+	mayBeCalled := func(t *queue.Ticket) bool { return !m.isClosedNow(t.Service) || t.IgnoresClosure() }
 	status.isQueueClosed = !slices.ContainsFunc(waiting, mayBeCalled)
 	status.isUnnoticed = isUnnoticed && !status.isQueueClosed
 	status.state = status.stateAt(m.now, &s.Day)

@@ -155,7 +155,9 @@ func isNeverOpen(p plan.Plan) bool {
 
 // adopt sends p as the office's next plan. done is shown on success.
 func (m *Model) adopt(p plan.Plan, done page.StatusLine) {
-	m.request(m.nav.Send(done, m.adoptCommand(edit.Clone(p)))...)
+	c := m.adoptCommand(edit.Clone(p))
+	c.KeepBookings = m.nav.Current() == displacedPageID && m.displacedList.Keeps()
+	m.request(m.nav.Send(done, c)...)
 }
 
 // onOutcome handles the office's response to AdoptPlan, however late it comes. shown is the

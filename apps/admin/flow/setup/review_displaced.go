@@ -19,7 +19,14 @@ func (m Model) displacedBookings() []booking.Booking {
 
 // callList returns the displaced residents, in the form in which package displaced shows them.
 func (m Model) callList() displaced.List {
-	return displaced.List{Calendar: m.calendar, People: m.displacedBookings(), Now: m.now, Lang: m.lang}
+	p := m.nextPlan()
+	return displaced.List{
+		Calendar: m.calendar,
+		People:   m.displacedBookings(),
+		Keepable: m.calendar.KeepableByPlan(&p, m.now),
+		Now:      m.now,
+		Lang:     m.lang,
+	}
 }
 
 // displacementNote warns that the next plan displaces people, and counts the appointments that are kept
@@ -45,10 +52,17 @@ func (pb *pageBuilder) displacementNote() {
 // anyway.
 func (pb *pageBuilder) displacedPage() {
 	openContacts := func(o displaced.OpenContacts) { pb.request(o) }
-	pb.displacedList.AddPreview(pb.Builder, &pb.Page, pb.callList(), pb.env.User, pb.env.Forbids, openContacts)
+	list := pb.callList()
+	pb.displacedList.AddPreview(pb.Builder, &pb.Page, list, pb.env.User, pb.env.Forbids, openContacts)
 
 	pb.FooterButton(pb.backButton(pb.goBack), page.BackKey)
-	anyway := pb.Bind(page.Primary("anyway", phrase.T("displaced.do_anyway"), ""), pb.save)
+	anyway := pb.Bind(page.Primary("anyway", phrase.T("displaced.do_anyway"), ""), func() {
+		if why := pb.displacedList.MissingAnswer(list.Keepable); !why.Empty() {
+			pb.nav.Warn(why)
+			return
+		}
+		pb.save()
+	})
 	pb.FooterButton(pb.ifAllowed(anyway), applyKey)
 }
 
