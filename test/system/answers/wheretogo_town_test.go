@@ -178,20 +178,23 @@ func (o *mixedTown) walkIn() {
 	}
 }
 
-// walkInOffline takes a ticket of which no desk knows, so that its holder must be told the room.
+// walkInOffline takes a ticket without contact with the office. It respects needs like any other.
 func (o *mixedTown) walkInOffline() {
 	k := o.atKiosk()
 	k.GrantOfflineNumbers(5, "A", "B", "C")
 	k.Send(feed.Contact{})
-	k.Touch("tile:" + strconv.Itoa(o.random.IntN(len(mixedServices))))
-	id, said := o.takeWithNeeds(k, o.someNeeds())
+	tile := o.random.IntN(len(mixedServices))
+	k.Touch("tile:" + strconv.Itoa(tile))
+	needs := o.someNeeds()
+	id, said := o.takeWithNeeds(k, needs)
 	if id == "" {
 		return
 	}
 	o.seen["offline ticket"]++
-	if w := o.agreeOnWay("an offline ticket", "paper", said); w.stays || len(w.rooms) == 0 {
-		o.t.Errorf("an offline ticket says %q, want a room", said["paper"])
+	if w := o.agreeOnWay("an offline ticket", "paper", said); !w.stays && len(w.rooms) == 0 {
+		o.t.Errorf("an offline ticket says %q, want a room or the advice to stay", said["paper"])
 	}
+	o.checkNeedsAreMet(queue.Ticket{Service: mixedServices[tile], Needs: needs}, said)
 }
 
 // bookVisit books a time within the next hour, at times for a family or at a chosen desk.
