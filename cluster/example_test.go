@@ -4,17 +4,18 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"net"
 	"os"
 	"path/filepath"
 	"sync"
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/test/kit/loopback"
 )
 
 // This connects to an office, reads its state, and sends it a command.
@@ -46,6 +47,14 @@ func Example() {
 	// no ticket: day_is_closed
 }
 
+// This connects from a computer that has joined its office with a code.
+func ExampleLoadJoined() {
+	identity, credentials, err := cluster.LoadJoined(joining.FolderIn("path/to/the/data/folder"))
+	exitOn(err)
+	client := cluster.Open(cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(credentials)})
+	defer client.Close()
+}
+
 // startOffice runs an office of one member, which has no opening hours. A real one is run by okienko-member.
 func startOffice() (identity *cluster.Identity, members []cluster.Member, stop func()) {
 	dir, err := os.MkdirTemp("", "okienko")
@@ -53,7 +62,7 @@ func startOffice() (identity *cluster.Identity, members []cluster.Member, stop f
 	exitOn(cluster.MakeKeys(dir, []cluster.Named{{ID: "door", Role: machines.Kiosk}}, time.Now()))
 	identity, err = cluster.LoadIdentity(dir, "door")
 	exitOn(err)
-	members = []cluster.Member{{ID: "door", Address: loopback.Address()}}
+	members = []cluster.Member{{ID: "door", Address: freeAddress()}}
 	m, err := member.Open(member.Config{
 		ID: "door", Listen: members[0].Address, Dir: filepath.Join(dir, "data"), Identity: identity, Members: members, Plan: officetest.Plan(),
 	})
@@ -64,6 +73,14 @@ func startOffice() (identity *cluster.Identity, members []cluster.Member, stop f
 		m.Close()
 		os.RemoveAll(dir)
 	}
+}
+
+// freeAddress returns a local address on which nothing listens.
+func freeAddress() string {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	exitOn(err)
+	defer listener.Close()
+	return listener.Addr().String()
 }
 
 func exitOn(err error) {

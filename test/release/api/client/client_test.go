@@ -1,4 +1,5 @@
-// Package client tests examples/client, which uses the API from a module of its own.
+// Package client guards the Go API. It uses the examples from modules of their own, as another
+// program would.
 package client
 
 import (
