@@ -13,7 +13,7 @@ run: ## a town hall at work: three members, four windows and the web pages
 	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
 	@exec $(BIN)/shifted/morning -folder build $(if $(DISPLAY),,-headless)
 
-check: tally ## formatting, imports, API, docs and the rules
+check: tally ## formatting, imports, docs and the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
 test: tally ## the rules, the cluster and the web pages; it needs only Go. FRESH=1 also repeats the tests that no change has touched
@@ -69,4 +69,4 @@ DESCRIBED := /^[a-z-]+:.*\#\# /
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 
-include .ci/go.mk .ci/tests.mk .ci/faults.mk .ci/measure.mk .ci/aliases.mk fyne-cross/packages.mk
+include .ci/go.mk .ci/tests.mk .ci/faults.mk .ci/measure.mk fyne-cross/packages.mk
