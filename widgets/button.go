@@ -120,7 +120,7 @@ func (b *Button) parts() []fyne.CanvasObject {
 	return []fyne.CanvasObject{b.ring, b.body, b.bar, b.glyph, b.label, b.keyCap, b.keyLabel}
 }
 
-// colourScheme holds the colour roles of a button, a notice or a status light.
+// colourScheme holds the colour roles of a button or a notice.
 type colourScheme struct{ fill, border, foreground Colour }
 
 // scheme returns the colours of the button, which depend on its kind and state.

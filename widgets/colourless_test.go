@@ -13,39 +13,34 @@ import (
 // TestStatesDifferWithoutColour checks that in every palette, all states of a widget can be
 // distinguished without colour.
 func TestStatesDifferWithoutColour(t *testing.T) {
-	setting := func(v SettingView) fyne.CanvasObject {
-		s := NewSetting(nil)
+	option := func(v SettingView) fyne.CanvasObject {
 		v.Label, v.State, v.Size = "Kontrast", "x", 20
-		s.Set(v)
-		return s
+		return setting(v, nil)
 	}
 
 	tile := func(v ServiceTileView) fyne.CanvasObject {
-		m := NewServiceTile(nil)
 		v.Letter, v.Label, v.Detail, v.Size = "B", "Kasa", "x", 24
-		m.Set(v)
-		return m
+		return serviceTile(v, nil)
 	}
 
 	for _, c := range []struct {
 		name   string
 		states []fyne.CanvasObject
 	}{
-		{"switch", []fyne.CanvasObject{setting(SettingView{}), setting(SettingView{On: true})}},
-		{"language", []fyne.CanvasObject{setting(SettingView{Radio: true}), setting(SettingView{Radio: true, On: true})}},
+		{"switch", []fyne.CanvasObject{option(SettingView{}), option(SettingView{On: true})}},
+		{"language", []fyne.CanvasObject{option(SettingView{Radio: true}), option(SettingView{Radio: true, On: true})}},
 		{"tile", []fyne.CanvasObject{tile(ServiceTileView{}), tile(ServiceTileView{Off: true}), tile(ServiceTileView{Focused: true})}},
 		{"button", []fyne.CanvasObject{
 			NewButton(ButtonView{Label: "A"}, nil), NewButton(ButtonView{Label: "A", Off: true}, nil),
 			NewButton(ButtonView{Kind: Danger, Label: "A"}, nil), NewButton(ButtonView{Kind: Primary, Label: "A"}, nil),
 		}},
 		{"call", []fyne.CanvasObject{
-			NewCallPanel(CallView{Number: "A 027", Desk: "Kasa"}), NewCallPanel(CallView{Number: "A 027", Desk: "Kasa", Lit: true}),
+			NewNumberFrame(NumberFrameView{Number: "A 027"}), NewNumberFrame(NumberFrameView{Number: "A 027", Lit: true}),
 		}},
 		{"notice", []fyne.CanvasObject{
 			NewNoticeBand(NoticeView{Weight: Info, Text: "A"}), NewNoticeBand(NoticeView{Weight: Warning, Text: "A"}),
 			NewNoticeBand(NoticeView{Weight: Alarm, Text: "A"}),
 		}},
-		{"light", []fyne.CanvasObject{light(NoLight), light(Calm), light(Slow), light(Long), light(TooLong)}},
 	} {
 		for palette := range palettes {
 			var earlier []*image.NRGBA
@@ -60,13 +55,6 @@ func TestStatesDifferWithoutColour(t *testing.T) {
 			}
 		}
 	}
-}
-
-// light returns a list row with a status light and no label for it.
-func light(l Light) fyne.CanvasObject {
-	list := NewQueueList(nil)
-	list.Set([]LineView{{ID: "a", Watch: WatchView{Light: l, Name: "A"}}})
-	return list
 }
 
 // outlines returns the light-to-dark edges of a rendered object. Two states must differ in these

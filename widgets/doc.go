@@ -24,7 +24,4 @@
 //   - palette.go, branded.go and contrast.go define the colours. theme.go and themedarea.go pass
 //     them to the widgets.
 //   - accessibility.go serves screen readers.
-//
-// The files whose names begin with "deprecated" hold widgets that no window of Okienko shows. They
-// stay for other programs.
 package widgets

@@ -70,8 +70,6 @@ const (
 	// The status lights, each with a distinct outline.
 	IconDash        Icon = "dash"
 	IconCircleCheck Icon = "circle-check"
-	IconDiamond     Icon = "diamond"
-	IconOctagon     Icon = "octagon"
 
 	// The signs of controls for a mouse, which a tooltip names.
 	IconChevronDown  Icon = "chevron-down"
@@ -96,7 +94,7 @@ func Icons() []Icon {
 		IconScreen, IconPlus, IconKey, IconSquare, IconSquareOn,
 		IconCalendar, IconBuilding, IconSliders, IconDesk, IconTiles,
 		IconArrowDown, IconSave, IconMessage, IconBar,
-		IconDash, IconCircleCheck, IconDiamond, IconOctagon, IconCircle, IconCircleOn,
+		IconDash, IconCircleCheck, IconCircle, IconCircleOn,
 		IconHearingLoop, IconSignLanguage, IconSoundOff,
 		IconChevronDown, IconChevronUp, IconChevronLeft, IconChevronRight, IconDots, IconMenu, IconSearch, IconFolder, IconHelp,
 	}

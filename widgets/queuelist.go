@@ -152,12 +152,6 @@ func (l *QueueList) gap() float32 {
 
 // minPitch returns the smallest distance between the tops of adjacent rows.
 func (l *QueueList) minPitch() float32 {
-	// An overview has rows with the columns of a [WatchView], which have their own height. The first
-	// row decides for the whole list.
-	isOverview := len(l.views) > 0 && l.views[0].hasColumns()
-	if isOverview {
-		return minWatchHeight + lineGap
-	}
 	if l.Dense {
 		return l.densePitch()
 	}
@@ -416,11 +410,7 @@ func (l *QueueList) pitch() float32 {
 
 	// Share the height evenly among the rows that fit, but keep the pitch between minPitch and
 	// maxLinePitch.
-	rowCount := l.visibleRows()
-	if len(l.views) > 0 && l.views[0].hasColumns() {
-		rowCount = min(rowCount, len(l.views)) // spread the rows over the available height
-	}
-	evenPitch := int(l.innerHeight()+l.gap()) / rowCount
+	evenPitch := int(l.innerHeight()+l.gap()) / l.visibleRows()
 	return max(l.minPitch(), float32(min(maxLinePitch, evenPitch)))
 }
 

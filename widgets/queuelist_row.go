@@ -24,24 +24,16 @@ type LineView struct {
 	Aim    bool   // the window's shortcuts act on this row; it is framed like the cursor's, whatever On says
 	Off    bool   // disabled; this is not the opposite of On
 	Late   bool   // End shows a wait that is too long; only dense rows mark it
-
-	Watch WatchView // if it has a Name, the row shows its columns instead of the texts above
 }
-
-// hasColumns reports whether the row shows the columns of a [WatchView].
-func (v LineView) hasColumns() bool { return v.Watch.Name != "" }
 
 // spokenText returns the row as text for a screen reader.
 func (v LineView) spokenText() string {
-	if v.hasColumns() {
-		return v.Watch.spokenText()
-	}
 	return joinForReader(v.Number, v.Text, v.Detail, v.End)
 }
 
 // queueRow is the widget for one visible row of a [QueueList]. It shows another [LineView] whenever
-// the list scrolls or changes. It has three layouts: the default one in this file, the dense one in
-// queuelist_dense.go, and the columns in deprecated_watchrow.go.
+// the list scrolls or changes. It has two layouts: the default one in this file, and the dense one
+// in queuelist_dense.go.
 type queueRow struct {
 	widgetBase
 	touch
@@ -58,10 +50,6 @@ type queueRow struct {
 	number, end *Paragraph
 	text        *Paragraph
 	detail      *Paragraph
-
-	// Only the columns of a WatchView use these.
-	palette Palette
-	pen     pen
 }
 
 // The dimensions of a row in the default layout, in pixels.
@@ -151,17 +139,12 @@ func (r *queueRow) CreateRenderer() fyne.WidgetRenderer {
 }
 
 func (r *queueRow) parts() []fyne.CanvasObject {
-	if r.view.hasColumns() {
-		parts := append([]fyne.CanvasObject{r.body, r.bar}, r.pen.used()...)
-		return append(parts, r.sign, r.glyph)
-	}
 	return []fyne.CanvasObject{r.body, r.bar, r.plate, r.sign, r.number, r.text, r.glyph, r.detail, r.check, r.end}
 }
 
 // paint frames the row under the cursor, and marks a selected row with a frame, a bar and a check
 // mark.
 func (r *queueRow) paint(p Palette) {
-	r.palette = p
 	if r.list.Dense {
 		r.paintDense(p)
 		return
@@ -190,16 +173,6 @@ func (r *queueRow) paint(p Palette) {
 	r.sign.Set(r.view.Sign, r.textColour())
 	r.plate.Set(r.view.Letter)
 	r.glyph.Set(r.view.Icon, r.textColour())
-
-	// A row with columns reuses the two icons: sign shows the queue's status light, and glyph warns
-	// of a long wait.
-	if r.view.hasColumns() {
-		scheme, shape := r.view.Watch.Light.appearance()
-		setVisible(r.sign, true)
-		r.sign.Set(shape, scheme.foreground)
-		setVisible(r.glyph, r.view.Watch.Late)
-		r.glyph.Set(IconWarning, Alert)
-	}
 }
 
 // checked reports whether the row needs a trailing check mark: it is selected, and its icon does
@@ -219,10 +192,6 @@ func (r *queueRow) minSize() fyne.Size { return fyne.NewSize(listMinWidth, lineP
 
 // arrange lays out the row so that columns align across the list.
 func (r *queueRow) arrange(size fyne.Size) {
-	if r.view.hasColumns() {
-		r.arrangeWatch(size)
-		return
-	}
 	if r.list.Dense {
 		r.arrangeDense(size)
 		return

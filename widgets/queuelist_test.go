@@ -29,14 +29,10 @@ func TestQueueListPicture(t *testing.T) {
 		views[3].Off = true
 		list := NewQueueList(func(string) {})
 		list.Set(views)
-		key := NewDeskKey(KeyView{Icon: IconCheck, Label: "Zakończ", Shortcut: "F8", Primary: true}, nil)
-		off := NewDeskKey(KeyView{Icon: IconPause, Label: "Odłóż", Shortcut: "F6", Off: true, Detail: "najpierw: przyszła"}, nil)
-		off.FocusGained()
 		signs := NewSigns(17)
 		signs.Set([]SignView{{Icon: IconStar, Text: "pierwszeństwo"}, {Icon: IconWarning, Text: "jeszcze nie pokazano", Warn: true}})
-		img := picture(t, palette, 480, 460,
-			spot{list, 10, 10, 460, 245}, spot{NewCard(), 20, 265, 440, 50}, spot{signs, 30, 276, 430, 28},
-			spot{key, 20, 335, 146, 100}, spot{off, 190, 335, 146, 100})
+		img := picture(t, palette, 480, 330,
+			spot{list, 10, 10, 460, 245}, spot{NewCard(), 20, 265, 440, 50}, spot{signs, 30, 276, 430, 28})
 		golden.Picture(t, "queuelist-"+palette, img)
 	}
 }
@@ -183,24 +179,6 @@ func TestQueueListIsTouchedTwice(t *testing.T) {
 	tap(1)
 	if len(*chosen) != 1 || (*chosen)[0] != "1" {
 		t.Errorf("chosen %v", *chosen)
-	}
-}
-
-func TestDeskKey(t *testing.T) {
-	test.NewTempApp(t)
-	acts, others := 0, 0
-	k := NewDeskKey(KeyView{Label: "Zakończ"}, func() { acts++ })
-	k.Keys = func(*fyne.KeyEvent) { others++ }
-	for _, key := range []fyne.KeyName{fyne.KeySpace, fyne.KeyReturn, fyne.KeyEnter, "F4"} {
-		k.KeyDown(&fyne.KeyEvent{Name: key})
-	}
-	k.Set(KeyView{Label: "Zakończ", Off: true, Detail: "nikogo nie ma"})
-	k.KeyDown(&fyne.KeyEvent{Name: fyne.KeySpace})
-	if acts != 3 || others != 1 {
-		t.Errorf("%d acts, %d keys handed on", acts, others)
-	}
-	if got := k.AccessibilityLabel(); got != "Zakończ, nikogo nie ma" {
-		t.Errorf("says %q", got)
 	}
 }
 

@@ -112,17 +112,6 @@ func borderWidth(p Palette) float32 {
 	return 2
 }
 
-// paintCard paints r as a surface, with an outline if the surface has the background's colour.
-func paintCard(r *canvas.Rectangle, p Palette) {
-	const outlineWidth = 1.5
-
-	r.FillColor = p[Surface]
-	r.StrokeColor, r.StrokeWidth = p[Line], 0
-	if p[Surface] == p[Ground] {
-		r.StrokeWidth = outlineWidth
-	}
-}
-
 // Measures that the layouts of many widgets share.
 const (
 	// defaultTextSize is the text size, in pixels, of a view whose Size is 0.

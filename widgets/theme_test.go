@@ -71,15 +71,15 @@ func TestTheTypefaceIsOurs(t *testing.T) {
 
 // Inside an override, the toolkit wraps the theme in one of its own.
 func TestAPartHasThePaletteOfItsOverride(t *testing.T) {
-	view := CallView{Number: "A 027", Desk: "Kasa"}
+	view := ButtonView{Label: "Kasa"}
 	within := func(inner string) spot {
-		return spot{container.NewThemeOverride(NewCallRow(view), NewTheme(palettes[inner])), 0, 0, 300, 60}
+		return spot{container.NewThemeOverride(NewButton(view, nil), NewTheme(palettes[inner])), 0, 0, 300, 60}
 	}
-	plain := spot{NewCallRow(view), 0, 0, 300, 60}
+	plain := spot{NewButton(view, nil), 0, 0, 300, 60}
 	want := picture(t, "contrast", 300, 60, plain)
 	// The app's background shows at the rounded corners.
 	if share := golden.Difference(picture(t, "board", 300, 60, within("contrast")), want); share > 0.005 {
-		t.Errorf("%.1f %% of a row in a part have other colours than its palette", share*100)
+		t.Errorf("%.1f %% of a button in a part have other colours than its palette", share*100)
 	}
 	if share := golden.Difference(picture(t, "contrast", 300, 60, within("board")), want); share < 0.5 {
 		t.Error("the part has the palette of the app")

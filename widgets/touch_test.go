@@ -8,8 +8,6 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	. "okienko/widgets"
-
-	"okienko/test/kit/golden"
 )
 
 // pointed is what the toolkit calls when a finger or mouse acts on a widget.
@@ -49,8 +47,9 @@ func TestOneActivationPerTouch(t *testing.T) {
 		got := 0
 		act := func() { got++ }
 		for _, p := range []pointed{
-			NewTile(TileView{Label: "A"}, act), NewButton(ButtonView{Label: "A"}, act),
-			NewToggle(ToggleView{Label: "A"}, act), NewTicketRow(TicketView{Number: "A"}, act),
+			serviceTile(ServiceTileView{Label: "A", Size: 24}, act),
+			setting(SettingView{Label: "A", Size: 24}, act),
+			NewButton(ButtonView{Label: "A"}, act),
 			NewDeskButton(ButtonView{Label: "A"}, act),
 		} {
 			got = 0
@@ -60,40 +59,6 @@ func TestOneActivationPerTouch(t *testing.T) {
 			if got != c.want {
 				t.Errorf("%s: %T was activated %d times, want %d", c.name, p, got, c.want)
 			}
-		}
-	}
-}
-
-func TestATileThatIsOffDoesNothing(t *testing.T) {
-	test.NewTempApp(t)
-	tile := NewTile(TileView{Label: "A"}, func() { t.Error("activated") })
-	tile.Set(TileView{Label: "A", Detail: "Nieczynne", Off: true})
-	test.Tap(tile)
-}
-
-func TestTilePictures(t *testing.T) {
-	for _, palette := range []string{"day", "contrast"} {
-		pressed := NewTile(TileView{Letter: "B", Label: "Kasa"}, nil)
-		pressed.MouseDown(primary)
-		golden.Picture(t, "tile-"+palette, picture(t, palette, 700, 480,
-			spot{NewTile(TileView{Letter: "A", Label: "Dowody osobiste", Detail: "8 osób czeka"}, nil), 20, 20, 320, 130},
-			spot{pressed, 360, 20, 320, 130},
-			spot{NewTile(TileView{Letter: "C", Label: "Kasa", Detail: "Nieczynne do 12:00", Off: true}, nil), 20, 170, 320, 130},
-			spot{NewTile(TileView{Icon: IconHand, Label: "Potrzebuję pomocy", Focused: true}, nil), 360, 170, 320, 130},
-			spot{NewTile(TileView{Label: "Bez znaku", Size: 24}, nil), 20, 320, 200, 130},
-			spot{NewTile(TileView{Letter: "K", Label: "Gospodarka komunalna, odpady i ochrona środowiska"}, nil), 240, 320, 440, 130},
-		))
-	}
-}
-
-func TestFocusIsSeen(t *testing.T) {
-	for palette := range palettes {
-		at := func(focused bool) spot {
-			return spot{NewTile(TileView{Label: "A", Focused: focused}, nil), 20, 20, 160, 80}
-		}
-		got := golden.Difference(picture(t, palette, 200, 120, at(true)), picture(t, palette, 200, 120, at(false)))
-		if least := float64(2*(160+80)*4) / (200 * 120); got < least {
-			t.Errorf("%s: the ring covers %.1f %% of the picture, four pixels all around are %.1f %%", palette, got*100, least*100)
 		}
 	}
 }
