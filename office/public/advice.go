@@ -26,11 +26,6 @@ const (
 	Absence       Cause = "absence" // an absence has closed the service or, while people wait, a calendar entry has
 )
 
-// Overdue was the advice behind a long visit or break.
-//
-// Deprecated: It is never given. The clerk is asked, and NobodyAttends follows if she does not answer.
-const Overdue Cause = "overdue"
-
 // Advice tells residents where to ask, and why. No wait is shown beside it. The zero value is no
 // advice.
 type Advice struct {

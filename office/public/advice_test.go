@@ -165,9 +165,9 @@ func TestAnAbsenceClosesOnlyItsServiceAndItsDays(t *testing.T) {
 	if len(rows) != 2 || rows[0].Service != "passport" || rows[0].Advice.Returns != november(30) || rows[1].Advice.Given() {
 		t.Errorf("got %+v, want passports apart, until the 30th", rows)
 	}
-	taxes := public.OfficeOf(d.state).Services[2]
+	days := d.daysOnTheWeb(time.UTC)
 	for day, want := range map[int]bool{23: false, 26: true, 30: false} {
-		if got := taxes.AdviceOn(november(day)).Given(); got != want {
+		if got := !days.On(november(day)).Service("tax").Hours.Valid(); got != want {
 			t.Errorf("taxes are closed on day %d: got %v, want %v", day, got, want)
 		}
 	}

@@ -14,8 +14,7 @@ import (
 // the web program converts them.
 
 // Days returns when and where services are served: the planned days from o, with what staff have
-// changed today from l. The result's Plan is nil if o comes from release 0.3.2201 or earlier, which
-// sends no planned days.
+// changed today from l.
 func Days(o *Office, l *Live, zone *time.Location) plan.Days {
 	days := o.Days
 	days.Today = l.Today.In(zone)

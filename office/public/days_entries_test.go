@@ -95,25 +95,12 @@ func TestThePublicCalendarResolvesLikeTheWholeOne(t *testing.T) {
 		p.Calendar = plantest.AnyEntries(t, &p, businessDate)
 		addEntries(&p, rapid.SliceOfN(rapid.Custom(anyAway), 0, 5).Draw(t, "away")...)
 		d.state.Queue.Plan = p
-		shown, o := d.daysOnTheWeb(time.UTC), public.OfficeOf(d.state)
+		shown := d.daysOnTheWeb(time.UTC)
 		for date := range daysAhead(1, 40).Dates(businessDate, 40) {
 			day := p.On(date)
 			if got, want := residentsFind(&p, shown.On(date)), residentsFind(&p, day); !slices.Equal(got, want) {
 				entries, _ := json.Marshal([]any{p.Calendar, shown.Plan.Calendar})
 				t.Fatalf("on %s the web has\n%s\nwant\n%s\nof %s", date, got, want, entries)
-			}
-			released := o.Sites[0].Hours.Hours(date).Hours
-			if want := day.Site("house").Hours; released.Later != "" || released.Outside(want).Valid() || want.Later == "" && released != want {
-				t.Fatalf("on %s an older web program has the hours %s, want %s", date, released, want)
-			}
-			for i, s := range p.Services {
-				isOpen, isToldClosed := day.Service(s.ID).Hours.Valid(), o.Services[i].AdviceOn(date).Given()
-				if isToldClosed { // a closure lasts until somebody can come again
-					isOpen = day.Reception(s.ID).Valid()
-				}
-				if released.Valid() && s.Hours == (calendar.Week{}) && isOpen == isToldClosed {
-					t.Fatalf("on %s, %s is open: %v, and closed for an older web program: %v", date, s.ID, isOpen, isToldClosed)
-				}
 			}
 		}
 	})
@@ -183,15 +170,6 @@ func TestThePublicCalendarHasNoNamesNoUnitsAndNothingEnded(t *testing.T) {
 	}
 	if day := shown.On(businessDate.AddDays(1)); day.Service("tax").Why != plan.OutOfSeason || day.Service("pay").Hours.Valid() {
 		t.Errorf("got %+v and %+v, want a past season and a cancelled duty", day.Service("tax"), day.Service("pay"))
-	}
-}
-
-func TestAnOlderWebProgramNamesNoRoomThatAnEntryEmpties(t *testing.T) {
-	d := open(t, nil, inOwnRooms)
-	addEntries(&d.state.Queue.Plan, plan.CalendarEntry{What: plan.OtherRoom, Who: plan.Subjects{Departments: []plan.DepartmentID{"tax"}}, When: daysOnwards(3), Room: "7"})
-	o := public.OfficeOf(d.state)
-	if card, tax := o.DepartmentFor(o.Services[0]).Room, o.DepartmentFor(o.Services[2]).Room; card != "12" || tax != "" {
-		t.Errorf("the rooms are %q and %q, want 12, and none for the service that moves", card, tax)
 	}
 }
 

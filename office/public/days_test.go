@@ -126,16 +126,3 @@ func TestThePublicPlanHoldsNothingOfStaffOrThePast(t *testing.T) {
 		}
 	}
 }
-
-func TestAnOlderWebProgramKeepsItsFieldsAndNamesNoLockedRoom(t *testing.T) {
-	o := public.OfficeOf(open(t, nil, inOwnRooms, func(p *plan.Plan) { p.Absences = []plan.Absence{deskAway("d4", 1, 2), deskAway("d3", 7, 8)} }).state)
-	if tax, pay := o.DepartmentFor(o.Services[2]).Room, o.DepartmentFor(o.Services[3]).Room; tax != "3" || pay != "" {
-		t.Errorf("the rooms are %q and %q, want 3, and none for the service that moves", tax, pay)
-	}
-	if got, want := o.Services[2].AdviceOn(businessDate.AddDays(7)).Returns, businessDate.AddDays(9); got != want {
-		t.Errorf("taxes return on %s, want %s", got, want)
-	}
-	if !o.Sites[0].Hours.Hours(businessDate).Open {
-		t.Error("the building has no hours")
-	}
-}

@@ -21,5 +21,4 @@
 //   - board*.go, messages.go: what a hall's display shows.
 //   - notices*.go: the texts of the information screens, for the web and the kiosk.
 //   - usualwaits.go, quiet.go: typical waits, from past days.
-//   - deprecated.go: what web programs of earlier releases still read, and older functions.
 package public

@@ -15,9 +15,6 @@ import (
 
 // Office is the public part of the office's configuration, which is sent to the web program. It
 // changes seldom.
-//
-// Web programs of release 0.3.2201 and earlier do not know the field Days. For them, the same hours
-// and closures are repeated in older fields of Site and Service.
 type Office struct {
 	Name         plan.Names   `json:"name"`
 	Language     string       `json:"language,omitempty"` // see Lang
@@ -59,9 +56,8 @@ func (o Office) CallingCode() string {
 
 // Site is one building.
 type Site struct {
-	ID    plan.SiteID       `json:"id"`
-	Name  plan.Names        `json:"name"`
-	Hours calendar.Calendar `json:"hours"` // for web programs that do not know Office.Days
+	ID   plan.SiteID `json:"id"`
+	Name plan.Names  `json:"name"`
 
 	Address string `json:"address,omitempty"`
 	Phone   string `json:"phone,omitempty"` // see plan.Plan.PhoneOf
@@ -107,14 +103,6 @@ type Service struct {
 
 	NoTile bool `json:"no_tile,omitempty"` // the office has kiosks, and their menu lacks it
 	Quota  int  `json:"quota,omitempty"`   // tickets a day; 0 is no limit
-
-	// The rest is for web programs that do not know Office.Days.
-
-	Closures []Closure `json:"closures,omitempty"` // present and coming
-
-	Exceptions []plan.Exception `json:"exceptions,omitempty"` // the days on which it departs from its usual hours
-
-	Location *plan.Location `json:"location,omitempty"` // if it is not the department's; see Office.DepartmentFor
 }
 
 // OfficeOf returns the public part of the configuration. The result shares slices with the plan,
@@ -127,10 +115,9 @@ func OfficeOf(s *office.State) Office {
 // OfficeReader is like [OfficeOf], for a caller that asks often. It caches the coming days until
 // the plan or the date changes. The zero value is ready to use.
 type OfficeReader struct {
-	basis    daysBasis
-	days     plan.Days
-	released released // the same days in the form that web programs of earlier releases read
-	addable  addableCache
+	basis   daysBasis
+	days    plan.Days
+	addable addableCache
 }
 
 // daysBasis is everything on which the coming days depend. They are computed again when it changes.
@@ -162,10 +149,8 @@ func (r *OfficeReader) Read(s *office.State) func() Office {
 		if basis != r.basis {
 			r.basis = basis
 			r.days = unfiltered.Public(basis.first)
-			r.released = releasedOf(unfiltered, r.days, basis.first)
 		}
 		o.Days = r.days
-		o.addReleased(r.released) // fills the older fields of Site and Service
 		return o
 	}
 }
@@ -228,8 +213,7 @@ func departmentOn(day plan.Day, d plan.Department) Department {
 	}
 }
 
-// serviceOf returns the public part of a service, except the fields People and Addable and those
-// for older web programs.
+// serviceOf returns the public part of a service, except the fields People and Addable.
 func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 	service := Service{
 		ID:         s.ID,

@@ -3,6 +3,7 @@ package public
 import (
 	"slices"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -59,11 +60,6 @@ func servicePlaces(p *plan.Plan, day plan.Day, service plan.Service, desks []pla
 func HasLeftBuilding(p *plan.Plan, service plan.Service, desks []plan.Desk) bool {
 	own := buildingOf(p, service.Department).ID
 	return len(desks) > 0 && !slices.ContainsFunc(desks, func(d plan.Desk) bool { return buildingOf(p, d.Department).ID == own })
-}
-
-// DesksOn returns the desks whose rooms PlacesOn names.
-func DesksOn(p *plan.Plan, day plan.Day, id plan.ServiceID) []plan.Desk {
-	return orUsualDesks(p, day, id, day.Desks(id))
 }
 
 // orUsualDesks returns desks, or the service's usual desks if desks is empty: a clerk who comes
@@ -299,3 +295,12 @@ func addressAwayFromHalls(p *plan.Plan, day plan.Day, desk plan.Desk, id plan.Se
 func StaysNow(s *queue.State, t queue.Ticket) bool {
 	return VenueNow(s, t, s.Now).MeetingMode(t.Needs).ClerkComes()
 }
+
+// undated returns a usual day: the plan on the zero date, which no calendar entry covers.
+func undated(p *plan.Plan) plan.Day { return p.On(calendar.Date{}) }
+
+// OwnRoom is like [OwnRoomOn], for a usual day.
+func OwnRoom(p *plan.Plan, desk plan.Desk) string { return OwnRoomOn(p, undated(p), desk) }
+
+// CallOf is like [CallOn], for a usual day.
+func CallOf(p *plan.Plan, t queue.Ticket, id plan.DeskID) Call { return CallOn(p, undated(p), t, id) }

@@ -16,13 +16,6 @@ import (
 // its appointment. A [plan.Day] is the plan with the calendar applied for one date. A variable named
 // visit is such a day narrowed to the hours of one visit, by [DuringVisit].
 
-// PlacesWithin is like [PlacesOn], for an appointment. It returns the room of the desk that staff
-// chose, or else the rooms of the desks that serve all its services. Without such a desk on that
-// day, it returns the rooms of all the service's desks.
-func PlacesWithin(p *plan.Plan, day plan.Day, service plan.Service, scope queue.Scope) []Place {
-	return VenueOn(p, day, service, scope).Places
-}
-
 // DuringVisit returns day narrowed to the time of a ticket's visit: what is left of its
 // appointment, or else the present minute.
 func DuringVisit(s *queue.State, day plan.Day, t *queue.Ticket, now queue.Moment) plan.Day {

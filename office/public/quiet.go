@@ -19,8 +19,7 @@ import (
 // hours.
 type Quiet struct {
 	Services []plan.ServiceID `json:"services"`
-	Own      calendar.Week    `json:"own,omitzero"` // their hours, if not the building's
-	Days     []QuietDay       `json:"days"`         // only weekdays that have a quiet hour
+	Days     []QuietDay       `json:"days"` // only weekdays that have a quiet hour
 }
 
 // QuietDay lists, in order, the hours of a weekday for which there is enough data.
@@ -97,7 +96,7 @@ func NewQuietHours(p *plan.Plan) *QuietHours {
 		if !seen {
 			i = len(q.queues)
 			indexByKey[queueKey] = i
-			q.queues = append(q.queues, quietQueue{Quiet: Quiet{Own: service.Hours}})
+			q.queues = append(q.queues, quietQueue{})
 		}
 		q.indexOf[service.ID] = i
 		q.queues[i].Services = append(q.queues[i].Services, service.ID)

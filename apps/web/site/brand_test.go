@@ -52,6 +52,7 @@ func TestTheTownsLookIsServedAsFilesThatBrowsersKeep(t *testing.T) {
 	for _, look := range []brand.Identity{brandtest.Identities()["tall"], brandtest.Identities()["white"], {}} {
 		n := snapshot{live: &public.Live{}}
 		n.setSetup(&public.Setup{Office: public.Office{WebAddress: "https://gmina.example/kolejka/", Colour: plan.Colour(look.Colour), Crest: plan.Crest(look.Crest)}})
+		n.office.Days.Plan = new(plan.Plan)
 		s.publish(n)
 		for _, address := range own.FindAllString(get("/kolejka/t/").Body.String(), -1) {
 			addresses[address] = true

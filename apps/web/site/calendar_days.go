@@ -147,9 +147,6 @@ func (req *request) closureFrom(id plan.ServiceID, date calendar.Date) public.Ad
 // closedAdvice returns what residents are told about a service that is closed on date: when it
 // returns, and where to ask.
 func (req *request) closedAdvice(id plan.ServiceID, date calendar.Date) public.Advice {
-	if req.olderMember { // the data comes from an older release, which does not send the calendar
-		return req.releasedAdvice(id, date)
-	}
 	return cachedForMinute(req, "closed "+string(id)+" "+date.String(), func() public.Advice { return public.ClosedOn(req.days, id, date) })
 }
 

@@ -2,7 +2,6 @@ package site
 
 import (
 	"fmt"
-	"time"
 
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/i18n"
@@ -23,7 +22,7 @@ func (req *request) audience(site plan.SiteID, departments []plan.DepartmentID) 
 // differences returns a line for each difference from a building's regular week, today's first.
 func (req *request) differences(site plan.SiteID) []string {
 	return cachedForMinute(req, "differences "+string(site), func() []string {
-		return req.audience(site, nil).AllLines(req.timeOfNotices(), req.lang)
+		return req.audience(site, nil).AllLines(req.local(req.now()), req.lang)
 	})
 }
 
@@ -33,20 +32,10 @@ func (req *request) boardDifferences(site plan.SiteID, departments []plan.Depart
 	return cachedForMinute(req, fmt.Sprint("board differences ", site, departments, besideQueues), func() []string {
 		a := req.audience(site, departments)
 		if besideQueues {
-			return a.LinesBesideQueues(req.timeOfNotices(), req.lang)
+			return a.LinesBesideQueues(req.local(req.now()), req.lang)
 		}
-		return a.Lines(req.timeOfNotices(), req.lang)
+		return a.Lines(req.local(req.now()), req.lang)
 	})
-}
-
-// timeOfNotices returns the local time for which differences are described. A member of an older
-// release does not report how staff have changed today, so once today has begun it counts as over.
-func (req *request) timeOfNotices() time.Time {
-	now := req.local(req.now())
-	if req.olderMember && req.hasBegun() {
-		return time.Date(now.Year(), now.Month(), now.Day(), 23, 59, 0, 0, req.zone)
-	}
-	return now
 }
 
 // duty returns a sentence about what is open in a building that is otherwise closed today. It

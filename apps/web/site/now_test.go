@@ -112,8 +112,15 @@ func closedOnFriday() cluster.Public {
 	return cluster.Public{
 		At: queue.At(time.Date(2026, time.November, 6, 17, 30, 0, 0, time.UTC)),
 		Setup: &public.Setup{Office: public.Office{
-			Zone: "Europe/Warsaw", Sites: []public.Site{{ID: "house", Hours: calendar.Calendar{Week: week}}},
+			Zone: "Europe/Warsaw", Sites: []public.Site{{ID: "house"}},
 			Departments: []public.Department{{ID: "tax", Site: "house"}}, Services: []public.Service{{ID: "tax", Bookable: true}},
+			Days: plan.Days{Plan: &plan.Plan{
+				Hours:       calendar.Calendar{Week: week},
+				Sites:       []plan.Site{{ID: "house"}},
+				Departments: []plan.Department{{ID: "tax", Site: "house"}},
+				Services:    []plan.Service{{ID: "tax", Department: "tax"}},
+				Desks:       []plan.Desk{{ID: "1", Number: 1, Department: "tax", Services: []plan.ServiceID{"tax"}}},
+			}},
 		}},
 		Live: &public.Live{Day: queue.Day{Date: "2026-11-06"}, Queues: []public.Queue{{Department: "tax", Offer: public.Offer{Status: public.Closed}}}},
 	}

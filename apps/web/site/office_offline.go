@@ -23,7 +23,7 @@ const lastKnownTimeout = 3 * time.Second
 func (s *Site) useLastKnown(ctx context.Context, known cluster.Public) cluster.Public {
 	ctx, cancel := context.WithTimeout(ctx, lastKnownTimeout)
 	defer cancel()
-	latest, err := s.cfg.Client.LastKnownPublic(ctx, known)
+	latest, err := requireCalendar(s.cfg.Client.LastKnownPublic(ctx, known))
 	s.allOff.Store(err != nil)
 
 	if last := s.latest.Load(); last != nil {

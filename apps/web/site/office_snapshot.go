@@ -2,6 +2,7 @@ package site
 
 import (
 	"context"
+	"errors"
 	"net/url"
 	"reflect"
 	"sync"
@@ -34,7 +35,6 @@ type snapshot struct {
 	notices *public.Notices // nil from a member of an earlier release
 
 	days        plan.Days // works out the hours and places of any date
-	olderMember bool      // the member is too old to send the calendar; see releasedDays
 	minuteCache *sync.Map // see cachedForMinute
 
 	cache    *sync.Map     // what was rendered from it for everybody; see cached
@@ -63,7 +63,7 @@ func (s *Site) Run(ctx context.Context) {
 	var known cluster.Public
 	for ctx.Err() == nil {
 		pollCtx, cancel := context.WithTimeout(ctx, silenceTimeout)
-		latest, err := s.cfg.Client.Public(pollCtx, known)
+		latest, err := requireCalendar(s.cfg.Client.Public(pollCtx, known))
 		cancel()
 		if err == nil {
 			s.onPublic(known, latest)
@@ -82,6 +82,14 @@ func (s *Site) Run(ctx context.Context) {
 		case <-time.After(retryInterval):
 		}
 	}
+}
+
+// requireCalendar passes a member's answer on, or fails if it lacks the calendar that every page needs.
+func requireCalendar(answer cluster.Public, err error) (cluster.Public, error) {
+	if err == nil && (answer.Setup == nil || answer.Setup.Office.Days.Plan == nil) {
+		err = errors.New("the office sends no calendar; upgrade its computers")
+	}
+	return answer, err
 }
 
 // Ready reports whether the site has heard from the office.
@@ -144,17 +152,12 @@ func (s *Site) publish(n snapshot) {
 func (n *snapshot) setDays(last *snapshot) {
 	if n.hasSameDays(last) && n.notices == last.notices {
 		n.days = last.days
-		n.olderMember = last.olderMember
 		n.minuteCache = last.minuteCache
 		return
 	}
 
 	n.days = public.Days(n.office, n.live, n.zone)
 	n.minuteCache = new(sync.Map)
-	n.olderMember = n.days.Plan == nil
-	if n.olderMember {
-		n.days = releasedDays(n.office, n.quiet)
-	}
 }
 
 // hasSameDays reports whether two snapshots are current, and have the same minute, plan and business day.

@@ -22,7 +22,7 @@ func TestQuietHoursLieWithinTheHoursInWhichTicketsCanBeHad(t *testing.T) {
 
 	get := func(path string, now queue.Moment, offer public.Offer, special ...calendar.Special) served {
 		told := closedOnFriday()
-		told.At, told.Setup.Office.Services[0].Department, told.Setup.Office.Sites[0].Hours.Special = now, "tax", special
+		told.At, told.Setup.Office.Services[0].Department, told.Setup.Office.Days.Plan.Hours.Special = now, "tax", special
 		told.Live.Queues[0].Services = []public.ServiceOffer{{Service: "tax", Offer: offer}}
 		q := public.Quiet{Services: []plan.ServiceID{"tax"}}
 		for _, weekday := range []time.Weekday{time.Monday, time.Wednesday, time.Friday} {
@@ -74,7 +74,7 @@ func TestQuietHoursFollowTheTicketHoursOfTheServicesThatTheyName(t *testing.T) {
 		office := &told.Setup.Office
 		office.Services = []public.Service{{ID: "tax", Department: "tax"}, {ID: "fees", Department: "tax"}}
 		office.Days.Plan = &plan.Plan{
-			Hours:       office.Sites[0].Hours,
+			Hours:       office.Days.Plan.Hours,
 			Sites:       []plan.Site{{ID: "house"}},
 			Departments: []plan.Department{{ID: "tax", Site: "house"}},
 			Services:    []plan.Service{{ID: "tax", Department: "tax"}, {ID: "fees", Department: "tax"}},

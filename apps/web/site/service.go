@@ -19,8 +19,7 @@ import (
 //
 // The facts have two sources. req.days gives the planned hours of any date, and the service's offer
 // (offerOf) gives the state of its queue now. req.stale means that the office does not answer, so
-// the offer may be outdated. req.olderMember means that the data comes from an older release, which
-// does not send the calendar.
+// the offer may be outdated.
 
 // maxOpenDays is the number of coming days that are listed for a service: a working week.
 const maxOpenDays = 5
@@ -87,7 +86,7 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 		ByAppointment: req.isByAppointment(s.ID),
 	}
 	today := req.days.On(req.today()).Service(s.ID)
-	f.NoDesk = today.Why == plan.NoDesk || (req.olderMember && !isListed)
+	f.NoDesk = today.Why == plan.NoDesk
 
 	// f.Now describes the queue at this moment. It stays zero in the first three cases.
 	isServedToday := req.hasBegun() && req.live.Day.Open && today.Hours.Valid()
@@ -110,15 +109,14 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 	})
 
 	// Without any coming day, say why: the season is over, or the service is closed without an end.
-	// The latter cannot be concluded if the calendar is unknown, no desk serves the service, or its
-	// building has no weekly hours.
+	// The latter cannot be concluded if no desk serves the service, or its building has no weekly hours.
 	switch {
 	case len(dates) > 0:
 		first = dates[0]
 		f.Days = req.serviceDays(s.ID, dates)
 	case req.days.On(first).Service(s.ID).Seasonal:
 		f.NoReturn = req.t("offered.not_now")
-	case !req.olderMember && !f.NoDesk && req.hasWeek(req.siteOf(s.ID)):
+	case !f.NoDesk && req.hasWeek(req.siteOf(s.ID)):
 		f.NoReturn = req.localize(queuetext.OpenEndedClosure(req.closedAdvice(s.ID, first).ForGood))
 	}
 
@@ -143,10 +141,6 @@ func (req *request) closedLine(o public.ServiceOffer) queueLine {
 
 // openDates returns the next days on which a service is served. Today counts while somebody can still get a turn.
 func (req *request) openDates(id plan.ServiceID, o public.Offer) []calendar.Date {
-	if req.olderMember { // a member of an older release does not report a service's week
-		return nil
-	}
-
 	dates := req.laterDates(id)
 	today := req.days.On(req.today()).Service(id)
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -179,25 +178,6 @@ type clockOnly struct {
 }
 
 func (c clockOnly) Now() queue.Moment { return c.at }
-
-func TestBesideAnOlderMemberNoHoursAreGuessed(t *testing.T) {
-	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		w := newTown(t, 1)
-		w.adopt(func(p *plan.Plan) {
-			p.Hours.Special = []calendar.Special{{Date: november(23), Hours: calendar.Span{From: 9 * 60, To: 13 * 60}}}
-			serviceIn(p, "identity-card").Exceptions = []plan.Exception{{From: november(25), To: november(25)}}
-			serviceIn(p, "eu-funds").Exceptions = []plan.Exception{{From: november(24), To: november(27), Hours: calendar.Span{From: 9 * 60, To: 11 * 60}}}
-		})
-		n, r := w.site.latest.Load(), w.resident()
-		setup, live := public.Setup{Office: *n.office}, *n.live
-		setup.Office.Days, live.Today = plan.Days{}, public.Today{}
-		r.site = New(Config{})
-		r.site.onPublic(cluster.Public{}, cluster.Public{At: n.asOf, Setup: &setup, Live: &live})
-		r.open("/").says(200, "Wednesday, 25 November: Identity card – closed").lacks("Today:", "9:00–11:00")
-		r.open(fundsPath).says(200, "Ask the office about the hours", "room 112").lacks(`id="hours"`, "further notice")
-	})
-}
 
 func TestHoursAndWhatToBringAreFoundWithoutBooking(t *testing.T) {
 	t.Parallel()

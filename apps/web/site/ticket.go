@@ -200,7 +200,7 @@ func (req *request) isInOneRoom(id plan.ServiceID, date calendar.Date) bool {
 	day := req.days.On(date)
 	at := day.Place(id)
 	sitsElsewhere := func(d plan.Desk) bool { return !at.Includes(day.LocationFor(d, id)) }
-	return !req.olderMember && at.Room != "" && !slices.ContainsFunc(day.Desks(id), sitsElsewhere)
+	return at.Room != "" && !slices.ContainsFunc(day.Desks(id), sitsElsewhere)
 }
 
 // staffMessage is a hall's message, with the language that it is written in.

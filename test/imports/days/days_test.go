@@ -22,16 +22,15 @@ var raw = strings.Fields(`
 	plan.Department.Room plan.Department.Floor plan.Desk.Room plan.Desk.Floor
 	plan.Plan.HoursOf plan.Plan.HoursOfUnit plan.Plan.ServiceHours plan.Plan.BookableHours plan.Plan.Absent plan.Plan.Rests
 	plan.Plan.ServiceLocation plan.Plan.DeskLocation plan.Plan.DepartmentLocation
-	queue.PlannedSpan queue.AbsentOn queue.DayOfReturn signage.State.WithClosures public.PlacesOf public.Located
-	public.Site.Hours public.Service.Closures public.Service.Exceptions public.Service.Location
+	queue.PlannedSpan queue.AbsentOn queue.DayOfReturn
 `)
 
-// mayReadRaw reports whether a file keeps a released name working, or makes a plan.
+// mayReadRaw reports whether a file makes a plan, or groups services by their weekly hours.
 func mayReadRaw(path string) bool {
 	if path == "apps/admin/flow/calendareditor/change.go" || path == "apps/desk/flow/appointments/withoutabsences.go" {
 		return true
 	}
-	return strings.HasSuffix(path, "/deprecated.go") || strings.Contains(path, "test/") || path == "office/public/quiet.go" // for Quiet.Own
+	return strings.Contains(path, "test/") || path == "office/public/quiet.go"
 }
 
 // planted is added to one file, so that the search is seen to find a field, a method and a function.

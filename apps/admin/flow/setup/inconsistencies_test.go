@@ -77,7 +77,8 @@ func TestAServiceMovesWithItsOnlyDesk(t *testing.T) {
 	w.spell("desks[1].room", "15")
 	w.apply()
 	o := public.OfficeOf(w.office)
-	if cards, passports := o.DepartmentFor(o.Services[0]).Room, o.DepartmentFor(o.Services[1]).Room; cards != "12" || passports != "15" {
+	day := o.Days.On(w.office.Queue.Planned().Date)
+	if cards, passports := day.Place(o.Services[0].ID).Room, day.Place(o.Services[1].ID).Room; cards != "12" || passports != "15" {
 		t.Errorf("the web has identity cards in room %q and passports in %q, want 12 and 15", cards, passports)
 	}
 }
