@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"bufio"
-	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
@@ -157,9 +156,6 @@ type Beat struct {
 	// ClockBacked means that Now is from a staff computer's clock, or from a clock that kept running
 	// while its computer was off. Only other members are told.
 	ClockBacked bool `json:"clock_backed,omitempty"`
-
-	// Deprecated: use Trouble.
-	Ails feed.Trouble `json:"-"`
 }
 
 // BeatEvery is the heartbeat interval.
@@ -167,7 +163,6 @@ const BeatEvery = 250 * time.Millisecond
 
 // BeatFrame encodes a heartbeat.
 func BeatFrame(b Beat) Frame {
-	b.Trouble = cmp.Or(b.Trouble, b.Ails)
 	body, _ := json.Marshal(b) // plain fields: it cannot fail
 	return Frame{Kind: FrameBeat, Body: body}
 }
@@ -176,6 +171,5 @@ func BeatFrame(b Beat) Frame {
 func ReadBeat(f Frame) (Beat, error) {
 	var b Beat
 	err := json.Unmarshal(f.Body, &b)
-	b.Ails = b.Trouble
 	return b, err
 }

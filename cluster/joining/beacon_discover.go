@@ -26,11 +26,6 @@ var beaconGroup = netip.MustParseAddr("239.255.74.11")
 // BeaconEvery is the interval between a member's beacons.
 const BeaconEvery = 2 * time.Second
 
-// Call is like [CallFrom] for all networks.
-//
-// Deprecated: use [CallFrom].
-func Call(ctx context.Context, next func() []byte) { CallFrom(ctx, netip.Addr{}, next) }
-
 // CallFrom sends beacons until ctx is done, on the networks that contain the member's listen
 // address. The zero or unspecified address means all networks.
 //

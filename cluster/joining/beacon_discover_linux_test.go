@@ -51,7 +51,7 @@ func (c cable) heard(l *Listener) {
 	once, cancel := context.WithCancel(c.t.Context())
 	cancel()
 	until(c.t, l, func() {
-		_ = c.Host("office").Inside(func() error { Call(once, func() []byte { return c.packet }); return nil })
+		_ = c.Host("office").Inside(func() error { CallFrom(once, netip.Addr{}, func() []byte { return c.packet }); return nil })
 	}, func(list []Seen) bool { return len(list) == 1 })
 }
 

@@ -1,7 +1,5 @@
 package member_test
 
-//lint:file-ignore SA1019 members still answer the deprecated questions about past days
-
 import (
 	"errors"
 	"os"
@@ -16,6 +14,7 @@ import (
 	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/office/figures"
+	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -76,8 +75,12 @@ func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 		if len(r.Rows) != 2 || r.Rows[0].Issued != 3 || r.Rows[0].Served != 1 || r.Rows[0].Left != 2 || r.Rows[1].Open != 1 || r.Missing != 0 {
 			t.Fatalf("told: got %+v", r)
 		}
-		day, nameless, err := w.PastDay(t.Context(), w.State().History.Sealed[0])
-		if err != nil || nameless {
+		file, err := o.Running("m1").DayFile(w.State().History.Sealed[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		day, err := history.Decode(file)
+		if err != nil {
 			t.Fatal(err)
 		}
 		monday := figures.Question{From: "2026-11-23", To: "2026-11-23"}
@@ -121,10 +124,6 @@ func TestMissingDaysAreReported(t *testing.T) {
 		if r := ask(t, w, week); r.Missing != 1 || r.Days != 1 {
 			t.Errorf("told: got %+v; want Missing 1 and Days 1", r)
 		}
-		days, err := w.PastDays(t.Context())
-		if err != nil || len(days) != 1 || days[0].Date != "2026-11-23" || days[0].Here {
-			t.Errorf("the days are %+v, %v", days, err)
-		}
 	})
 }
 
@@ -138,7 +137,6 @@ func TestWhoMayAskForFigures(t *testing.T) {
 		if r := ask(t, w, byClerk); len(r.Rows) != 2 || r.Rows[1].Key != "Anna" {
 			t.Errorf("the manager is told %+v", r.Rows)
 		}
-		seal := w.State().History.Sealed[0]
 		clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("clerk"), Members: o.Members})
 		if r := ask(t, clerk, week); r.All.Issued != 4 {
 			t.Errorf("a clerk is told %+v, want All.Issued 4", r)
@@ -146,19 +144,10 @@ func TestWhoMayAskForFigures(t *testing.T) {
 		if _, err := clerk.Figures(t.Context(), byClerk); !refusedWith(err, "not_allowed") {
 			t.Errorf("a clerk asks for clerks: %v", err)
 		}
-		day, nameless, err := clerk.PastDay(t.Context(), seal)
-		if err != nil || !nameless || len(day.Tickets) != 3 || day.Attended[0].Clerk != "" {
-			t.Errorf("a clerk fetches %+v, %v", day, err)
-		}
 		for _, who := range []string{"door", "board"} {
 			public := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity(who), Members: o.Members})
-			_, figuresErr := public.Figures(t.Context(), week)
-			_, daysErr := public.PastDays(t.Context())
-			_, _, dayErr := public.PastDay(t.Context(), seal)
-			for _, err := range []error{figuresErr, daysErr, dayErr} {
-				if !refusedWith(err, "not_allowed") {
-					t.Errorf("%s asks: %v", who, err)
-				}
+			if _, err := public.Figures(t.Context(), week); !refusedWith(err, "not_allowed") {
+				t.Errorf("%s asks: %v", who, err)
 			}
 		}
 	})
@@ -181,19 +170,8 @@ func TestInvalidPastDayRequests(t *testing.T) {
 				t.Errorf("%+v: %v", q, err)
 			}
 		}
-		for about, asked := range map[string]any{
-			cluster.AboutFigures: "all", cluster.AboutPastDays: 7, cluster.AboutPastDay: cluster.PastDayAsked{Date: "2026-11-23", From: -1},
-		} {
-			if err := w.Ask(t.Context(), about, asked, nil); !refusedWith(err, "wrong_request") {
-				t.Errorf("%s %v: %v", about, asked, err)
-			}
-		}
-		if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2020-02-29"}, nil); !refusedWith(err, "unknown_day") {
-			t.Errorf("a day that never was: %v", err)
-		}
-		var part cluster.PastDayPart
-		if err := w.Ask(t.Context(), cluster.AboutPastDay, cluster.PastDayAsked{Date: "2026-11-23", From: 1 << 40}, &part); err != nil || len(part.Bytes) != 0 {
-			t.Errorf("behind the end of a file there are %d bytes, %v; want 0", len(part.Bytes), err)
+		if err := w.Ask(t.Context(), cluster.AboutFigures, "all", nil); !refusedWith(err, "wrong_request") {
+			t.Errorf("a question that is a string: %v", err)
 		}
 	})
 }

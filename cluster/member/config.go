@@ -55,10 +55,6 @@ type Config struct {
 	FreeSpace func(dir string) (bytes uint64, err error) // nil means asking the operating system
 	Raft      RaftTimes
 
-	// PlainStore writes to the log store without the journal.
-	//
-	// Deprecated: no program sets it, and the journal is what repairs a damaged log.
-	PlainStore  bool
 	JournalSize int64 // size of each of the two journal files; zero means the default
 
 	Watch Watch // disk watchdog timeouts

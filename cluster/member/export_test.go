@@ -183,7 +183,7 @@ func (m *Member) Term() uint64 { return m.raft.CurrentTerm() }
 // LogHolds reports whether a text is in an entry of the log, committed or not.
 func (m *Member) LogHolds(text string) bool {
 	var entry raft.Log
-	for i := m.raft.LastIndex(); m.store.Cached().GetLog(i, &entry) == nil; i-- {
+	for i := m.raft.LastIndex(); m.store.Logs().GetLog(i, &entry) == nil; i-- {
 		if bytes.Contains(entry.Data, []byte(text)) {
 			return true
 		}

@@ -34,14 +34,11 @@ func refuses(t *testing.T, o *clustertest.Office, id string, want feed.Trouble) 
 }
 
 // stoppedWithTickets returns a one-member cluster that has run and stopped, and its data folder.
-func stoppedWithTickets(t *testing.T, tune ...func(*member.Config)) (*clustertest.Office, string) {
+func stoppedWithTickets(t *testing.T) (*clustertest.Office, string) {
 	t.Helper()
 	o := clustertest.Prepare(t, 1, officetest.Plan())
 	o.Tune("m1", func(c *member.Config) {
 		c.Raft.SnapshotAfter, c.Raft.TrailingLogs, c.Raft.SnapshotEvery = 16, 8, 20e6
-		for _, f := range tune {
-			f(c)
-		}
 	})
 	o.Start("m1")
 	w := o.Window()
@@ -172,7 +169,8 @@ func TestDamagedStoresAreFound(t *testing.T) {
 	t.Parallel()
 	// No journal: its copy of the last entries would hide damage to them. TestDamagedFiles covers
 	// repair from the journal.
-	_, dir := stoppedWithTickets(t, func(c *member.Config) { c.PlainStore = true })
+	_, dir := stoppedWithTickets(t)
+	removeJournal(t, dir)
 	if err := checkInChild(t, dir); err != nil {
 		t.Fatal("a sound store: ", err)
 	}
@@ -241,7 +239,6 @@ func TestADamagedEntryEndsOneMember(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := clustertest.Prepare(t, 3, officetest.Plan())
 		for _, m := range o.Members {
-			o.Tune(m.ID, func(c *member.Config) { c.PlainStore = true })
 			o.Start(m.ID)
 		}
 		w := o.Window()
@@ -252,6 +249,7 @@ func TestADamagedEntryEndsOneMember(t *testing.T) {
 		o.Window(bad).Until(tickets(2))
 		w.Close()
 		o.Stop(bad)
+		removeJournal(t, o.Dir(bad))
 		damageEntry(t, filepath.Join(o.Dir(bad), "log.db"), []byte("issue_ticket"))
 		refuses(t, o, bad, feed.DataDamaged)
 		o.Window(o.Others(bad)...).Must(clustertest.Issue())

@@ -93,7 +93,7 @@ func (g guard) FilterEntries(request *raft.AppendEntriesRequest) (*raft.AppendEn
 	if !isKnownToMatch {
 		verdict = mark.CompareAndTrim(request)
 	}
-	if verdict == fork.Forked || mark.ForksLater(request, m.store.Cached(), m.raft.AppliedIndex()) {
+	if verdict == fork.Forked || mark.ForksLater(request, m.store.Logs(), m.raft.AppliedIndex()) {
 		m.refuseFork(from.Leader, "")
 		return nil, errForked
 	}

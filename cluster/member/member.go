@@ -265,7 +265,7 @@ func (m *Member) startRaft() error {
 	}
 	if err == nil {
 		m.backups.OnVersionChange(m.ctx)
-		m.raft, err = raft.NewRaft(config, m.fsm, m.store.Cached(), logs, m.store.Snapshots(), m.net)
+		m.raft, err = raft.NewRaft(config, m.fsm, logs, logs, m.store.Snapshots(), m.net)
 	}
 	if err != nil {
 		m.net.Close()

@@ -20,7 +20,6 @@ func TestALoneMemberShowsTheLastState(t *testing.T) {
 		tune func(*member.Config)
 	}{
 		{"from the log", func(*member.Config) {}},
-		{"from the plain store", func(c *member.Config) { c.PlainStore = true }},
 		{"from a snapshot and the log behind it", func(c *member.Config) {
 			c.Raft.SnapshotAfter, c.Raft.TrailingLogs, c.Raft.SnapshotEvery = 16, 4, 20e6
 		}},

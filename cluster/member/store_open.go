@@ -13,7 +13,6 @@ func openStore(cfg Config, failed func(error)) (*store.Store, error) {
 	return store.Open(store.Config{
 		ID:          cfg.ID,
 		Dir:         cfg.Dir,
-		NoJournal:   cfg.PlainStore,
 		JournalSize: cfg.JournalSize,
 		Preloaded:   cfg.Preloaded,
 		FreeSpace:   cfg.FreeSpace,

@@ -53,12 +53,11 @@ func (DaySealed) Kind() string { return "day_sealed" }
 const (
 	DayNotOver   queue.Code = "day_not_over"   // the day is not over, or is already sealed
 	DayIsAnother queue.Code = "day_is_another" // the day does not match the command
-	UnknownDay   queue.Code = "unknown_day"    // no such sealed day; only for queries
 	NamesAreKept queue.Code = "names_are_kept" // the day's period is not over, or its file is another
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
-func Codes() []queue.Code { return []queue.Code{DayNotOver, DayIsAnother, UnknownDay, NamesAreKept} }
+func Codes() []queue.Code { return []queue.Code{DayNotOver, DayIsAnother, NamesAreKept} }
 
 // Apply applies a command to the history. A refused command changes nothing.
 func (s *State) Apply(c Command, q *queue.State) ([]queue.Event, *queue.Refusal) {

@@ -1,5 +1,5 @@
-// Package statistics answers questions about past days: the figures, the audit trail and the days'
-// files.
+// Package statistics answers questions about past days: the figures, the audit trail, single
+// tickets and working days.
 //
 // A finished day is "sealed": it leaves the state and becomes a file, which the state refers to by
 // its address, a checksum of its content. Days that are still in the state are "unsealed". To
@@ -53,8 +53,6 @@ func New(host service.Host, cfg Config) service.Service {
 		Loops: []func(context.Context){a.summaryLoop},
 		Questions: map[string]service.Question{
 			cluster.AboutFigures:    {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerFigures)},
-			cluster.AboutPastDays:   {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerPastDays)},
-			cluster.AboutPastDay:    {Roles: figureRoles, Answer: a.unlessLeftToKeeper(a.answerPastDay)},
 			cluster.AboutTicket:     {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerTicket)},
 			cluster.AboutTrace:      {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerTrace)},
 			cluster.AboutWorkingDay: {Roles: service.Managers, Answer: a.unlessLeftToKeeper(a.answerWorkingDay)},

@@ -143,9 +143,5 @@ func TestWhatIsAboutPeopleTakesAManager(t *testing.T) {
 				t.Errorf("%+v asks about %s: %v", from, about, err)
 			}
 		}
-		var part cluster.PastDayPart
-		if err := h.Answer(t.Context(), from, cluster.AboutPastDay, cluster.PastDayAsked{Date: week.From}, &part); err != nil || part.Nameless == allowed {
-			t.Errorf("%+v gets the day without names: %v, %v", from, part.Nameless, err)
-		}
 	}
 }

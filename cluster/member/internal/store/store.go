@@ -37,7 +37,6 @@ func HasLog(dir string) bool {
 type Config struct {
 	ID          string // the member that owns the folder
 	Dir         string
-	NoJournal   bool       // write the log directly to bbolt
 	JournalSize int64      // the size of each of the journal's two files; zero means the default
 	Preloaded   *Preloaded // the result of RepairAndLoad; may be nil
 	FreeSpace   func(dir string) (bytes uint64, err error)
@@ -49,7 +48,6 @@ type Config struct {
 type Store struct {
 	dir          string
 	logs         *guardedStore
-	cached       raft.LogStore // logs, with the tail cached
 	snapshots    *snapshots
 	preloaded    *Preloaded  // may be nil
 	awaitsRefill bool        // see AwaitsRefill
@@ -59,9 +57,6 @@ type Store struct {
 
 // Logs returns the store of the log entries and of raft's term and vote.
 func (s *Store) Logs() journal.Store { return s.logs }
-
-// Cached returns the entries, with the tail cached.
-func (s *Store) Cached() raft.LogStore { return s.cached }
 
 // Snapshots returns the snapshots.
 func (s *Store) Snapshots() raft.SnapshotStore { return s.snapshots }
@@ -192,17 +187,9 @@ func (s *Store) openJournalAndSnapshots(cfg Config, l label) (lost bool, err err
 		return false, err
 	}
 
-	const cachedEntries = 512
-	s.cached, err = raft.NewLogCache(cachedEntries, s.logs)
-	if err != nil {
-		return false, fault.New(feed.MemberStopped, cfg.ID, err, "Report this.")
-	}
-	if j != nil {
-		s.logs.Store = j
-		s.cached = s.logs                                // the journal has its own cache
-		s.closers = append([]io.Closer{j}, s.closers...) // closed first, to flush into the store
-		lost = j.LostEnd() && l.Journal                  // a journal that was just created is empty
-	}
+	s.logs.Store = j
+	s.closers = append([]io.Closer{j}, s.closers...) // closed first, to flush into the store
+	lost = j.LostEnd() && l.Journal                  // a journal that was just created is empty
 
 	s.snapshots, err = openSnapshots(cfg.Dir)
 	if err != nil {
