@@ -20,6 +20,11 @@ const (
 	litAfterClosing  = 60
 )
 
+// OpeningHours is like [Settings.OpeningHoursOn], by the plan alone.
+func (s Settings) OpeningHours(p *plan.Plan, date calendar.Date) calendar.Span {
+	return s.OpeningHoursOn(plan.Days{Plan: p}, date)
+}
+
 // OpeningHoursOn returns the opening hours of the screen's location on a date. The location is the
 // screen's unit (an institution such as a library) or its site (a building). A screen whose
 // building is unknown gets hours that cover all buildings.

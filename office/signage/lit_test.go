@@ -45,11 +45,11 @@ func TestANoticeClosesAUnitAndLeavesItsScreenLit(t *testing.T) {
 	var item signage.Item
 	item.Unit, item.Live = "library", &signage.Post{Content: signage.Content{Closes: true, At: noon, Until: noon.Add(36 * time.Hour)}}
 	s := signage.State{Items: []signage.Item{item}}
-	days, copied := s.Days(&q, time.UTC), s.WithClosures(q.Plan, time.UTC)
+	days := s.Days(&q, time.UTC)
 	for i, want := range []calendar.Span{{From: 8 * 60, To: 12 * 60}, {}, usual} {
 		date := monday.AddDays(i)
-		if got, inCopy := days.On(date).Unit("library").Hours, copied.HoursOfUnit("library").Hours(date).Hours; got != want || inCopy != want {
-			t.Errorf("%v: got %v, and %v in the plan's copy, want %v", date, got, inCopy, want)
+		if got := days.On(date).Unit("library").Hours; got != want {
+			t.Errorf("%v: got %v, want %v", date, got, want)
 		}
 		if got := days.On(date).Site("main").Hours; got != usual {
 			t.Errorf("%v: the building has %v, want %v", date, got, usual)

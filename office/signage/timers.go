@@ -36,17 +36,6 @@ func (s *State) Index() {
 // NextTimer returns when something is next removed, if anything is.
 func (s *State) NextTimer() (queue.Moment, bool) { return s.due, s.due != 0 }
 
-// ErasingResumes returns the moment before which nothing is removed, because the clock may be wrong.
-// What has ended is not shown meanwhile.
-//
-// Deprecated: use [queue.State.Certain], which also knows of shorter leaps.
-func ErasingResumes(queueState *queue.State) queue.Moment {
-	if !queueState.AtLevel(feature.ScreenErasingWaitsForClock) {
-		return 0
-	}
-	return queueState.ErasingResumes()
-}
-
 // safeToRemoveUntil returns the latest time that is known to have passed. It is earlier than now
 // while the clock may be wrong, so that a wrong clock erases nothing.
 func safeToRemoveUntil(queueState *queue.State, now queue.Moment) queue.Moment {

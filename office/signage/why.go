@@ -35,13 +35,6 @@ const (
 	Covered      Verdict = "covered"   // the screen is dark, or shows an emergency or only the queue
 )
 
-// Verdicts returns all verdicts.
-func Verdicts() []Verdict {
-	return []Verdict{
-		Shown, NotPublished, OtherScreens, ConsentEnded, NotYet, Expired, Excluded, OtherDay, DayOff, OtherHours, NoData, FileMissing, Outranked, Covered,
-	}
-}
-
 // candidate is an item that has been tested for a screen and a moment.
 type candidate struct {
 	item           Item

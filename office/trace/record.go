@@ -26,7 +26,7 @@ type RecordAuditView struct {
 
 // RecordExport records that figures were exported to a file.
 type RecordExport struct {
-	What string `json:"what"` // one of the Exports
+	What string `json:"what"` // Figures or PersonsFigures
 	From string `json:"from"` // the first date of the export
 	To   string `json:"to"`   // the last date
 
@@ -51,9 +51,6 @@ const (
 	Figures        = "figures"
 	PersonsFigures = "persons"
 )
-
-// Exports returns the valid values of RecordExport.What.
-func Exports() []string { return []string{Figures, PersonsFigures} }
 
 // RightOf returns the right that the export requires.
 func (c RecordExport) RightOf() plan.Right {
