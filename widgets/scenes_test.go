@@ -12,6 +12,7 @@ import (
 // per-widget pictures show what broke.
 
 func TestKioskScene(t *testing.T) {
+	contrastState := map[string]string{"day": "wyłączony", "contrast": "włączony"}
 	for _, palette := range []string{"day", "contrast"} {
 		mark := NewLogo(LogoView{Name: "okienko", Office: "Urząd Gminy Lesznowola"})
 		title := NewParagraph("W jakiej sprawie przychodzisz?", TextStyle{Size: 46, Bold: true, Colour: Ink})
@@ -33,7 +34,7 @@ func TestKioskScene(t *testing.T) {
 			spot{NewButton(ButtonView{Kind: Secondary, Icon: IconArrowLeft, Label: "Wróć", Size: 26}, nil), 48, 984, 300, 84},
 			spot{NewButton(ButtonView{Kind: Quiet, Icon: IconInfo, Label: "Pomoc", Size: 26}, nil), 390, 984, 300, 84},
 			spot{NewButton(ButtonView{Kind: Primary, Icon: IconTicket, Label: "Weź numer", Size: 26}, nil), 732, 984, 300, 84},
-			spot{setting(SettingView{Icon: IconContrast, Label: "Kontrast", State: "włączone", On: palette == "contrast", Size: 22}, nil), 48, 1120, 312, 100},
+			spot{setting(SettingView{Icon: IconContrast, Label: "Kontrast", State: contrastState[palette], On: palette == "contrast", Size: 22}, nil), 48, 1120, 312, 100},
 			spot{setting(SettingView{Icon: IconTextSize, Label: "Duże litery", State: "wyłączone", Size: 22}, nil), 384, 1120, 312, 100},
 			spot{setting(SettingView{Icon: IconWheelchair, Label: "Niski ekran", State: "włączone", On: true, Size: 22, Focused: true}, nil), 720, 1120, 312, 100},
 			spot{NewCountdown(), 48, 1250, 984, 10},
