@@ -3,6 +3,7 @@ package client
 import (
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -57,6 +58,14 @@ func TestTheExamplesUseEveryListedName(t *testing.T) {
 		if !strings.Contains(source, `"okienko/`+pkg+`"`) {
 			t.Errorf("no example imports %s, which is part of the API", pkg)
 		}
+
+		// An item that begins with a name is about a declaration of the package itself.
+		for _, item := range regexp.MustCompile("(?:^|;) `(\\w+)`").FindAllStringSubmatch(names, -1) {
+			if name := path.Base(pkg) + "." + item[1]; !regexp.MustCompile(name + `\b`).MatchString(source) {
+				t.Errorf("no example uses %s, which is part of the API", name)
+			}
+		}
+
 		for _, name := range regexp.MustCompile(`\b[A-Z]\w*`).FindAllString(names, -1) {
 			// The name is selected, as in x.Name, or is the key of a field, as in Name: x.
 			if !regexp.MustCompile(`\.` + name + `\b|\b` + name + `:`).MatchString(source) {
@@ -66,12 +75,12 @@ func TestTheExamplesUseEveryListedName(t *testing.T) {
 	}
 }
 
-func write(t *testing.T, path, text string) {
+func write(t *testing.T, file, text string) {
 	t.Helper()
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
 }
