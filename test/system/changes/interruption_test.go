@@ -71,6 +71,7 @@ func TestNoChannelCountsInterruptedTicketsForANeighbour(t *testing.T) {
 
 func TestNoChannelPromisesACallDuringAnInterruption(t *testing.T) {
 	o, first := besideAnInterruption(t)
+	o.try(queue.CallNext{Desk: ownDesks[0]}) // must not count as a sign that work goes on
 	web := o.site(o.office)
 	for channel, text := range map[string]string{
 		"phone":       phoneWords(web, first),
