@@ -20,7 +20,7 @@ func widestSheet(lang string) keycopy.Sheet {
 
 func TestThePrintedSheetIsOnePage(t *testing.T) {
 	for _, lang := range i18n.Codes() {
-		if pages := ticket.Pages(newSheet(widestSheet(lang), time.Now()).document()); len(pages) != 1 {
+		if pages := ticket.Pages(newSheet(widestSheet(lang), time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)).document()); len(pages) != 1 {
 			t.Errorf("%s: got %d pages, want 1", lang, len(pages))
 		}
 	}
