@@ -11,9 +11,6 @@ const (
 	// CancellingWithoutMail lets a clerk cancel an appointment without a message to the resident.
 	CancellingWithoutMail = 20
 
-	// ScreensWithoutLog lets an information screen stay on without storing the log.
-	ScreensWithoutLog = 20
-
 	// PublicMembersDropDays lets a member in a public place delete past days that others have.
 	PublicMembersDropDays = 20
 
