@@ -8,6 +8,7 @@ import (
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/builder"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -30,6 +31,7 @@ func TestANewOfficeBeginsFromTheExampleAndKeepsItsManager(t *testing.T) {
 	g.wait(time.Second)
 
 	g.signInAs("zofia", ownPIN)
+	g.does(builder.BackID) // a new office begins in the guide
 	g.picks("ways", "example")
 	if p := &g.s.Queue.Plan; len(p.Services) == 0 || !g.s.People.Protected(p) {
 		t.Fatalf("got %d services and the people %v, want the example with its manager:\n%s", len(p.Services), p.People, g.all())
