@@ -16,6 +16,7 @@ import (
 	"okienko/office/booking"
 	staff "okienko/office/people"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/loopback"
 )
@@ -70,8 +71,21 @@ func (o *troubled) founds(folder, more string) {
 
 func (o *troubled) opensDay(file string) {
 	o.t.Helper()
-	observer := lab.Observe(o.papers(file))
+	identity, members := o.papers(file)
+	observer := lab.Observe(identity, members)
 	defer observer.Close()
+
+	// In an office that was set up by screen, changing the day's hours needs its founder.
+	must(o.t, observer.Do(o.ctx, queue.PassTime{})) // so that the state is current
+	s, err := observer.State(o.ctx)
+	must(o.t, err)
+	if s.People.Protected(&s.Queue.Plan) {
+		keyring := secrets.New(identity.SealingKey())
+		signIn, err := keyring.SignIn(s.People.PINs[0], s.People.Pepper, managersPIN, string(identity.Self().Machine), observer.Client().Name())
+		must(o.t, err)
+		must(o.t, observer.Do(o.ctx, signIn))
+	}
+
 	must(o.t, (&lab.Office{Observer: observer}).OpenDay(o.ctx))
 }
 
