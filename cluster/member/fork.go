@@ -158,6 +158,7 @@ func (g guard) FilterSnapshot(request *raft.InstallSnapshotRequest, body io.Read
 	if err := m.saveBeforeSnapshot(body); err != nil {
 		return err
 	}
+	m.fsm.forgetChecksums() // from the next line on, the leader compares them with its own
 	m.forks.SetMatchingLeader(fork.LeaderTerm{Leader: string(request.ID), Term: request.Term})
 	return nil
 }

@@ -78,6 +78,14 @@ func (f *fsm) checksum(index uint64, sealed bool) {
 	}
 }
 
+// forgetChecksums drops the checksums of a state that a snapshot is about to replace. That state may
+// have forked, and its checksums would then make the member seem damaged although it is not.
+func (f *fsm) forgetChecksums() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.sums = nil
+}
+
 // pendingSum returns a checksum, waiting for it if it is still being computed.
 type pendingSum func() (cluster.StateSum, error)
 
