@@ -201,6 +201,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			return strings.Contains(since, "msg=started")
 		})
 		manager.signsInAsFounder()
+		manager.choosesPIN("904172") // the old keys were open to other accounts, so the old PIN may be known
 		manager.seesComputers()
 		if !manager.seesGone(manager.ctx, label.AfterValue(2, "accounts.alarm_open")) {
 			t.Fatalf("the warning stays; the window shows %q", manager.LastText())
