@@ -63,8 +63,11 @@ func TestNoNameOutlastsTheClerk(t *testing.T) {
 		for _, i := range d.Intents { // slow answers
 			d.Send(d.MemberResponse(i))
 		}
-		if holds(surname) || holds("602 000 000") || holds("601 234 567") {
+		if holds(surname) || mentions(d, "602 000 000") || holds("601 234 567") {
 			t.Errorf("%s: the window still holds a name or a number", name)
+		}
+		if awaitsHer := d.Screen().Name == Locked; holds("602 000 000") != awaitsHer {
+			t.Errorf("%s: want her unfinished booking kept only while the window is locked", name)
 		}
 	}
 }

@@ -56,6 +56,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	intents = append(presenceIntents, intents...)
 
 	// Whatever the message was, the parts now catch up with the new state.
+	m.seating.SyncReader(w)
 	m.refreshAttention()
 	if _, isTick := msg.(feed.Tick); isTick {
 		intents = append(intents, m.attention.OnTick(w)...)
@@ -84,6 +85,9 @@ func (m *Model) dispatch(msg Msg) []Intent {
 	}
 
 	if intents, done := m.passToDiary(msg); done {
+		if isUserInput(msg) {
+			m.seating.OnDiaryInput(w)
+		}
 		return intents
 	}
 

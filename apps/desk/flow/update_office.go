@@ -72,6 +72,10 @@ func (m *Model) onTick(now queue.Moment) []Intent {
 		w.ContactLostAt = max(w.ContactLostAt, now) // time without contact counts from the start at the earliest
 	}
 
+	if m.seating.IsIdleWithoutPIN(w) {
+		m.appointments.PutAwayCard(w)
+	}
+
 	authIntents := m.seating.UpdateAuth(w, feed.Tick{Now: now})
 	return slices.Concat(
 		authIntents,

@@ -40,6 +40,7 @@ type Model struct {
 	cardNo      int
 	aside       card.Model // a half-made booking, put aside while something else is open
 	asideNo     int
+	held        []heldCard   // see held.go
 	unseen      []booking.ID // booked from this window, but the clerk has yet to see their codes
 	block       blockForm
 	turnedTo    booking.Booking // only ID and At: the saved appointment that the week has last turned to
@@ -131,10 +132,10 @@ func (m *Model) Hide() {
 }
 
 // Reset hides the diary and drops everything that was typed or opened. Answers that are still on
-// their way will be ignored. It keeps the print jobs, and the bookings whose codes the clerk has
-// yet to see (see [Model.LateBooking]).
+// their way will be ignored. It keeps the print jobs, the cards of [Model.Hold], and the bookings
+// whose codes the clerk has yet to see (see [Model.LateBooking]).
 func (m *Model) Reset() {
-	*m = Model{serial: m.serial, focusSeq: m.focusSeq, unseen: m.unseen, printJobs: m.printJobs}
+	*m = Model{serial: m.serial, focusSeq: m.focusSeq, held: m.held, unseen: m.unseen, printJobs: m.printJobs}
 }
 
 // StatusLine returns the diary's own message.

@@ -182,8 +182,8 @@ func (m *Model) updateCard(s session.Session, msg any) []Intent {
 	return m.updateCardNo(s, m.cardNo, msg)
 }
 
-// updateCardNo passes a message to the card with a number, whether that is visible or put aside. It
-// does nothing if that card has been closed.
+// updateCardNo passes a message to the card with a number, whether that is visible, put aside or held.
+// It does nothing if that card has been closed.
 func (m *Model) updateCardNo(s session.Session, cardNo int, msg any) []Intent {
 	switch {
 	case cardNo == m.cardNo && m.Card.IsOpen():
@@ -191,7 +191,7 @@ func (m *Model) updateCardNo(s session.Session, cardNo int, msg any) []Intent {
 	case cardNo == m.asideNo && m.aside.IsOpen():
 		return m.tagCardIntents(cardNo, m.aside.Update(s, msg))
 	}
-	return nil
+	return m.updateHeld(s, cardNo, msg)
 }
 
 // tagCardIntents adds a card's number to the tags of its intents, so that a late answer cannot

@@ -57,7 +57,7 @@ func (m *Model) onAuthenticated(w part.Env) []part.Intent {
 		return nil
 	}
 	if w.IsQueueOpen() {
-		w.Seat.Reader = who.ID
+		m.admitReader(w, who.ID)
 	}
 
 	if w.IsSignedIn() && (who.ID == w.Seat.Person || w.IsQueueOpen()) {

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/desk/flow/station"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/phrase"
+	"okienko/office/queue"
 )
 
 // lockState says whether the lock screen hides the desk. The state beneath is preserved, so the
@@ -63,15 +64,19 @@ const maxIdleInVisit = time.Hour
 
 // isIdle reports whether the window has had no input for long enough to be locked.
 func (m *Model) isIdle(w part.Env) bool {
-	idleFor := w.Now.Since(m.lastInputAt)
 	_, busy := w.CurrentTicket()
 	isServing := busy && m.lock != locked
-	if isServing && idleFor <= maxIdleInVisit {
+	if isServing && w.Now.Since(m.lastInputAt).Abs() <= maxIdleInVisit {
 		return false
 	}
+	return isLockTimeOver(w, m.lastInputAt)
+}
 
-	lockAfter := w.Office.Plan.Rules.LockAfter()
-	return lockAfter > 0 && idleFor >= lockAfter
+// isLockTimeOver reports whether the office's lock time has passed since a moment. With Abs, a clock
+// that was set far back does not prolong that time.
+func isLockTimeOver(w part.Env, since queue.Moment) bool {
+	lockAfter := w.Auth.LockAfter()
+	return lockAfter > 0 && w.Now.Since(since).Abs() >= lockAfter
 }
 
 // mayLock reports whether a PIN could unlock the window. At an open queue, it reports whether

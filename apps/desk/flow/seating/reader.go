@@ -9,11 +9,15 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/people"
+	"okienko/office/plan"
 )
 
 // While the queue is open (see [station.Station.IsQueueOpen]), the window is never locked. The clerk
 // or a colleague signs in on the lock screen to read and change appointments, and is then the
 // seat's Reader. The Lock key and idleness sign the reader out, and the queue goes on.
+//
+// Any input keeps the clerk's own sign-in alive. A colleague may leave while the clerk works on, so
+// only input in the diary keeps hers alive, and only until the queue is worked on again.
 
 // signInTimeout is how long an abandoned sign-in covers the desk.
 const signInTimeout = time.Minute
@@ -83,6 +87,52 @@ func (m *Model) YieldToCall(w part.Env, key action.Action) {
 	}
 }
 
+// admitReader shows the personal data to a person who has just given her PIN.
+func (m *Model) admitReader(w part.Env, who plan.PersonID) {
+	w.Seat.Reader = who
+	w.Seat.HasClerkReturned = false
+	m.isReaderProven = false
+	m.readerSeenAt = w.Now
+}
+
+// isColleagueReading reports whether somebody other than the desk's clerk is signed in.
+func isColleagueReading(w part.Env) bool {
+	reader, _ := w.Office.Plan.Person(w.Seat.Reader)
+	return w.Seat.Reader != "" && reader.Name != w.Seat.Clerk
+}
+
+// OnDiaryInput notes that somebody has typed or clicked in the diary.
+func (m *Model) OnDiaryInput(w part.Env) {
+	if !w.Seat.HasClerkReturned {
+		m.readerSeenAt = w.Now
+	}
+}
+
+// SyncReader keeps the sign-in at an open queue in step with the window. It is called after every
+// message.
+func (m *Model) SyncReader(w part.Env) {
+	if w.Seat.Reader == "" {
+		return
+	}
+	if w.HasPending() && isColleagueReading(w) { // the diary sends its own commands beside the pending one
+		w.Seat.HasClerkReturned = true
+	}
+
+	// A sign-in that has expired revives if the office's clock is set back. It must not bring the data
+	// back, so the window forgets it for good. Before it is proven, the state may merely lag behind.
+	if w.Auth.SignedInPerson() == w.Seat.Reader {
+		m.isReaderProven = true
+	} else if m.isReaderProven {
+		m.forgetReader(w)
+	}
+}
+
+// IsIdleWithoutPIN reports whether nobody is signed in at an open queue, and the window has had no
+// input for the office's lock time.
+func (m *Model) IsIdleWithoutPIN(w part.Env) bool {
+	return w.LacksPIN() && isLockTimeOver(w, m.lastInputAt)
+}
+
 // forgetReader hides the personal data at once, even without contact to the office.
 func (m *Model) forgetReader(w part.Env) {
 	w.Seat.Reader = ""
@@ -92,10 +142,16 @@ func (m *Model) forgetReader(w part.Env) {
 
 // signOutIfIdle is LockIfIdle for an open queue.
 func (m *Model) signOutIfIdle(w part.Env) []part.Intent {
-	if m.lock != unlocked && w.Now.Since(m.lastInputAt) >= signInTimeout {
+	if m.lock != unlocked && w.Now.Since(m.lastInputAt).Abs() >= signInTimeout {
 		m.endSignIn(w)
 	}
-	if w.Seat.Reader != "" && m.isIdle(w) {
+
+	// A visit does not delay this, unlike the lock, since hiding the data holds up no call.
+	seenAt := m.lastInputAt
+	if isColleagueReading(w) {
+		seenAt = m.readerSeenAt
+	}
+	if w.Seat.Reader != "" && isLockTimeOver(w, seenAt) {
 		m.forgetReader(w)
 	}
 	return m.sendSignOut(w)

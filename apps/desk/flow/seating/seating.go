@@ -34,6 +34,9 @@ type Model struct {
 
 	deferredCall deferredCall // the call to make once the window is unlocked
 
+	isReaderProven bool         // the office's state has shown the seat's Reader signed in
+	readerSeenAt   queue.Moment // the last input that was surely the Reader's, if she is a colleague
+
 	lastInputAt     queue.Moment
 	lastHeartbeatAt queue.Moment
 	lastSignOutAt   queue.Moment

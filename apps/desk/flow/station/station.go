@@ -49,6 +49,10 @@ type Seat struct {
 	// Reader replaces Person while the queue is open; see [Station.IsQueueOpen]. It is whoever has
 	// given a PIN at this window, who may be a colleague of the clerk.
 	Reader plan.PersonID
+
+	// HasClerkReturned says that Reader is a colleague, and that the queue has been worked on since her
+	// PIN. Further input may be the clerk's.
+	HasClerkReturned bool
 }
 
 // HasServed reports whether this desk or clerk was the last to handle a ticket.

@@ -228,6 +228,16 @@ func (m Model) HasChanges() bool {
 	return !m.form.equal(m.base) || hasTypedReason
 }
 
+// IsUnfinished reports whether anything has been typed that is not known to be saved, even a search
+// for a service or a time.
+func (m Model) IsUnfinished() bool {
+	isTyping := m.stage == editing && (m.when.isTyped || m.search.isTyped)
+	return m.IsOpen() && (m.HasChanges() || m.IsBusy() || isTyping)
+}
+
+// IsFromScratch reports whether the card is for a new appointment, and has taken nothing from another.
+func (m Model) IsFromScratch() bool { return m.IsOpen() && m.isNew && m.replaces == "" }
+
 // Booking returns the appointment's ID. A new appointment has none before the first attempt to save
 // it.
 func (m Model) Booking() booking.ID { return m.id }
