@@ -15,9 +15,10 @@ import (
 	"okienko/test/system/browser"
 )
 
-// bookByMail books the first free time with an address, by keyboard.
+// bookByMail books tomorrow's first free time with an address, by keyboard. A visit today might need
+// no confirmation.
 func (b *booker) bookByMail() (page string) {
-	b.open(cards)
+	b.open(cardsTomorrow)
 	b.TabTo(submit)
 	b.Submit()
 	b.TabTo("#mail")
