@@ -139,8 +139,12 @@ func (m *Model) performAnytime(a action.Action) (intents []Intent, done bool) {
 	return nil, false
 }
 
-// pressWhileLocked lets a locked window call for help, and ignores other actions.
+// pressWhileLocked lets a locked window call for help or leave a sign-in that the queue does not
+// need, and ignores other actions.
 func (m *Model) pressWhileLocked(a action.Action) []Intent {
+	if a == action.Lock {
+		m.seating.LeaveSignIn(m.env())
+	}
 	if a != action.CallForHelp {
 		return nil
 	}

@@ -140,7 +140,9 @@ func TestASignInReturnsToWhereItBegan(t *testing.T) {
 	for _, name := range []string{"the week", "the card", "the call list", "the called ticket", "the diary's search", "Find"} {
 		d := withZawadzka().Protect()
 		placesWithPersonalData[name](d)
-		d.Press(Lock) // Find has begun the sign-in itself, which ignores this key
+		if name != "Find" { // which has begun the sign-in itself
+			d.Press(Lock)
+		}
 		givePIN(d, "zofia")
 		if name == "Find" || name == "the diary's search" {
 			d.Press(Accept)

@@ -192,3 +192,23 @@ func TestTheFirstPINInterruptsNobody(t *testing.T) {
 		t.Errorf("got %d calls and the refusals %v, want one call", len(d.Office.Queue.Calls), d.Refusals)
 	}
 }
+
+func TestThePINPadHasAWayBackToTheQueue(t *testing.T) {
+	d := afterPressing(seatedAs(desktest.NewWithStaff().Protect("anna"), "Anna Kowalska"), Lock)
+	if back, _ := d.Screen().Item(string(Lock)); english(back.Label) != "Back to the queue" {
+		t.Fatalf("got the button %+v, want the way back", back)
+	}
+
+	d.Press(Lock)
+	wantScreen(t, d, Working)
+}
+
+func TestAClerkSeesThatSheIsSignedIn(t *testing.T) {
+	d := annasDeskWith("anna")
+	if got := english(d.Screen().Subtitle); got != "Anna Kowalska · signed in" {
+		t.Errorf("the header says %q, want her sign-in", got)
+	}
+	if got := english(afterPressing(d, Lock).Screen().Subtitle); got != "Anna Kowalska" {
+		t.Errorf("after her sign-out the header says %q, want only her name", got)
+	}
+}

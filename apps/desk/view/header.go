@@ -21,7 +21,7 @@ type header struct {
 }
 
 // headerActions are the buttons from left to right. The call for help keeps the corner.
-var headerActions = []action.Action{action.Language, action.OpenDiary, action.Break, action.More, action.CallForHelp}
+var headerActions = []action.Action{action.Lock, action.Language, action.OpenDiary, action.Break, action.More, action.CallForHelp}
 
 func newHeader(v *View) *header {
 	const titleSize = 19
@@ -70,6 +70,9 @@ func (h *header) show(s viewmodel.Screen) {
 			view.Icon = widgets.IconGlobe
 			view.Label = describe.LanguageName(s.Lang)
 			shown = s.Name == viewmodel.Locked || s.Emergency
+		case action.Lock: // leaves a sign-in; at work the menu has it
+			view.Kind = widgets.Secondary
+			shown = shown && s.Name == viewmodel.Locked
 		case action.CallForHelp:
 			view.Kind = widgets.Danger
 			view.Off = item.Off

@@ -79,7 +79,9 @@ func (v *View) isKeyActive(a action.Action) bool {
 	case action.Search:
 		return len(v.screen.Tabs) > 0
 	case action.Lock:
-		return v.screen.Name == viewmodel.Working
+		if v.screen.Name == viewmodel.Working {
+			return true
+		}
 	case action.Next:
 		if v.screen.Name == viewmodel.Locked { // the call is made once the window is unlocked
 			return true

@@ -4,6 +4,7 @@ import (
 	"okienko/apps/desk/desktest"
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/flow/action"
+	"okienko/internal/ui/signin"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -32,6 +33,11 @@ func init() {
 		"open-queue-week":    withoutPIN(action.OpenDiary),
 		"open-queue-card":    withoutPIN(action.OpenDiary, action.Accept),
 		"open-queue-sign-in": withoutPIN(action.Lock),
+		"open-queue-pin": func() *desktest.Desk {
+			d := withoutPIN(action.Lock)()
+			d.Send(signin.Chose{Person: "zofia"})
+			return d
+		},
 		"open-queue-leave": func() *desktest.Desk {
 			d := desktest.New().OfferAppointments()
 			d.BookFor(booking.Contact{Phone: "601 234 567"}, "id", desktest.At(0, 12, 0))
@@ -56,6 +62,8 @@ func init() {
 		shot{"open-queue-week-uk-small", "open-queue-week", "uk", 880, 480},
 		shot{"open-queue-card-en", "open-queue-card", "en", 1100, 720},
 		shot{"open-queue-sign-in-uk", "open-queue-sign-in", "uk", 1100, 720},
+		shot{"open-queue-pin-pl", "open-queue-pin", "pl", 1100, 720},
+		shot{"open-queue-pin-uk-small", "open-queue-pin", "uk", 880, 480},
 		shot{"open-queue-leave-pl", "open-queue-leave", "pl", 1100, 720},
 		shot{"open-queue-find-en", "open-queue-find", "en", 1100, 720},
 		shot{"unconfirmed-pl", "unconfirmed", "pl", 1100, 720},

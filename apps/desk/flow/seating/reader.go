@@ -79,6 +79,13 @@ func (m *Model) endSignIn(w part.Env) {
 	w.Auth = w.Auth.Begin("")
 }
 
+// LeaveSignIn abandons a sign-in at an open queue, if one is under way.
+func (m *Model) LeaveSignIn(w part.Env) {
+	if m.lock == signingIn {
+		m.endSignIn(w)
+	}
+}
+
 // YieldToCall abandons a sign-in or a change of PIN at an open queue, if key is meant to call the
 // next person.
 func (m *Model) YieldToCall(w part.Env, key action.Action) {
@@ -176,9 +183,7 @@ func (m *Model) sendSignOut(w part.Env) []part.Intent {
 func (m *Model) followQueueRules(w part.Env) {
 	if !w.IsQueueOpen() {
 		w.Seat.Reader = ""
-		if m.lock == signingIn {
-			m.endSignIn(w)
-		}
+		m.LeaveSignIn(w)
 		return
 	}
 
@@ -198,8 +203,11 @@ func (m *Model) followQueueRules(w part.Env) {
 // queue.
 func WhoWorks(w part.Env) phrase.Text {
 	reader, isSignedIn := w.Office.Plan.Person(w.Access().Person)
-	if !w.IsQueueOpen() || !isSignedIn || reader.Name == w.Seat.Clerk {
+	switch {
+	case !w.IsQueueOpen() || !isSignedIn:
 		return phrase.Literal(w.Seat.Clerk)
+	case reader.Name == w.Seat.Clerk:
+		return phrase.T("deskpin.with_own_pin", "Clerk", w.Seat.Clerk)
 	}
 	return phrase.T("deskpin.with_reader", "Clerk", w.Seat.Clerk, "Name", reader.Name)
 }

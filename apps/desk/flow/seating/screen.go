@@ -53,9 +53,21 @@ func (m *Model) FillLockScreen(w part.Env, s *viewmodel.Screen, keysAreTaken boo
 	s.SignIn = viewmodel.SignInForm{NameLabel: phrase.T("desk.form_name")}
 	m.fillStaff(w, &s.SignIn)
 	s.Items = append(s.Items, w.Button(action.CallForHelp))
+	if m.lock == signingIn {
+		s.Items = append(s.Items, backToQueueButton(w))
+	}
 	if !keysAreTaken {
 		s.Items = append(s.Items, m.authButtons(w)...)
 	}
+}
+
+// backToQueueButton returns the button that leaves a sign-in at an open queue from any step.
+func backToQueueButton(w part.Env) screen.Item {
+	back := w.Button(action.Lock)
+	back.Label = phrase.T("deskpin.to_queue")
+	back.Off = false
+	back.Detail = nil
+	return back
 }
 
 // signInForm returns the sign-in form.
