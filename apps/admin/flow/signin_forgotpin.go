@@ -271,7 +271,8 @@ func (m Model) onKeyPINResult(msg Msg) Model {
 			break
 		}
 		// The person is signed in now. Starting from a fresh state also forgets the key.
-		m.auth = authState{Model: m.auth.Begin(f.person.ID), who: f.person.ID, lastInput: m.now}
+		session := sessionWatch{latest: m.auth.session.latest}
+		m.auth = authState{Model: m.auth.Begin(f.person.ID), who: f.person.ID, lastInput: m.now, session: session}
 	case signin.Unable:
 		if msg.Tag == f.pendingTag {
 			f.pendingTag, f.warning = "", phrase.T("pin.not_shared")

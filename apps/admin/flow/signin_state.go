@@ -37,6 +37,7 @@ type authState struct {
 	isLocked     bool          // locked until the PIN is entered
 	isSigningOut bool          // the user has signed out, but the office's state does not show it yet
 	lastInput    queue.Moment
+	session      sessionWatch
 	forgot       forgotState
 }
 
@@ -74,6 +75,7 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 		who, _ := m.auth.ChosenPerson()
 		m.auth.who = who.ID
 		m.auth.isLocked, m.auth.isSigningOut = false, false
+		m.auth.session.isAwaited = false
 		m.auth.lastInput = m.now
 	case signin.Cancelled: // the user has backed out of changing the PIN, for which the window was locked
 		m.auth.isLocked = false
@@ -85,13 +87,16 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 // has signed in here, and locks a window that was left alone. It locks only while the office is in
 // reach (m.contact.Current), because the office checks the PIN that would unlock the window.
 func (m Model) checkSession() Model {
+	m.auth.lastInput = min(m.auth.lastInput, m.now) // a clock that is set back must not put the lock off
 	m = m.dropIdleRecoveryKey()
 	if m.auth.SignedInPerson() == "" { // the office has nobody signed in here, so a sign-out is complete
 		m.auth.isSigningOut = false
 	}
 	awaitsNothing := !m.auth.isSigningOut && m.auth.who == "" && m.auth.IsIdle()
-	if who := m.auth.SignedInPerson(); awaitsNothing && who != "" { // she has set the first PIN, or a sign-in's reply was lost
+	if who := m.auth.SignedInPerson(); awaitsNothing && who != "" && m.auth.session.hasBegun() {
+		// She has set the first PIN, or a sign-in's reply was lost.
 		m.auth.who = who
+		m.auth.session.isAwaited = false
 		m.auth.Model = m.auth.Begin(who)
 	}
 
@@ -143,6 +148,7 @@ func (a authState) isSwitchingUser() bool {
 // lockWindow locks the window. It also hides a newly issued PIN, which the next user must not see.
 func (m Model) lockWindow() Model {
 	m.auth.isLocked = true
+	m.auth.session.isAwaited = false
 	m.auth.Model = m.auth.Begin(m.auth.who)
 	m.staff = m.staff.HidePIN()
 	return m
@@ -196,6 +202,7 @@ func (m Model) signOut() (Model, []Intent) {
 
 	m.auth.who = ""
 	m.auth.isConfirmed, m.auth.isSigningOut = false, true
+	m.auth.session.isAwaited = false
 	m.auth.Model = m.auth.Begin("")
 	m.staff = m.staff.HidePIN()
 	return m, []Intent{feed.Send{Tag: "sign-out", Command: people.SignOut{}}}

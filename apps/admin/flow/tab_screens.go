@@ -128,7 +128,7 @@ func (m Model) updateAlertPages(msg Msg) (Model, []Intent) {
 		_, isSend := i.(feed.Send)
 		return isSend
 	})
-	if !sendsCommand || !m.auth.isLocked || m.auth.SignedInPerson() == "" {
+	if !sendsCommand || !m.needsSignIn() || m.auth.SignedInPerson() == "" {
 		return m, intents
 	}
 

@@ -25,6 +25,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	timeBefore := m.now
 	hadState := m.hasState()
 	m, intents := dispatch(m, msg)
+	m.auth.session.await(intents)
 
 	// Any message may change who is signed in or which page is shown, so bring the rest of the
 	// window in line.
@@ -200,6 +201,7 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 	case feed.Update:
 		if msg.State != nil {
 			m.auth.Model = m.auth.WithZone(msg.In(m.cfg.Zone)).WithState(msg.State, msg.Now)
+			m.auth.session.see(&msg.State.People, string(m.cfg.Self), m.client)
 		}
 	case ClientNamed:
 		m.auth.Model = m.auth.WithClientName(msg.Client)
