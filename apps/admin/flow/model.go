@@ -98,6 +98,8 @@ type Model struct {
 	auth              authState
 	firstPIN          firstpin.Model
 	founder           firstpin.Founder
+	hasAskedForPIN    bool          // the page that asks for the first PIN has been open
+	hasSeenNewOffice  bool          // the office had no plan while this window was open
 	seq               int           // numbers the commands that are signed with the recovery key
 	lastSignedIn      plan.PersonID // see syncSignedIn
 	showsApprovalNote bool          // see approvalNote

@@ -9,8 +9,9 @@ import (
 )
 
 // In an office without PINs, the page that asks for the first PIN takes the place of the sign-in: it
-// covers the window at its start, and whenever the window has been left alone. It can be put off,
-// since the person at the window may not be the manager, and it never interrupts somebody's work.
+// covers the window at its start, whenever the window has been left alone, and once after the step
+// that makes a PIN possible: the end of an upgrade, or a new office's first plan. It can be put off,
+// since the person at the window may not be the manager, and it interrupts no other work.
 
 // updateFirstPIN passes a message to the pages of the first PIN.
 func (m Model) updateFirstPIN(msg Msg) (_ Model, intents []Intent) {
@@ -26,6 +27,7 @@ func (m Model) updateFirstPIN(msg Msg) (_ Model, intents []Intent) {
 
 // askForFirstPIN runs after each event, and opens the page if it is due.
 func (m Model) askForFirstPIN() Model {
+	m.hasSeenNewOffice = m.hasSeenNewOffice || m.stage == officeNew
 	if m.isLeftAlone() {
 		m.firstPIN = m.firstPIN.WithoutTypedPIN()
 	}
@@ -38,9 +40,13 @@ func (m Model) askForFirstPIN() Model {
 	// A task under Computers, such as copying a new recovery key, can go on for long without input.
 	hasTask := m.screens.ShowsEmergencyPages() || (m.tab == section.Computers && !m.computers.AtHome())
 	isUnattended := !hasTask && (!m.hasInput || m.isLeftAlone())
-	if isUnattended && m.contact.Current && !m.cfg.IsExample && !m.founder.IsPending() {
+	showsUpgrade := m.tab == section.Computers && m.computers.ShowsUpgrade() && !m.screens.ShowsEmergencyPages()
+	isNextStep := !m.hasAskedForPIN && (showsUpgrade || (m.hasSeenNewOffice && !hasTask))
+	if (isUnattended || isNextStep) && m.contact.Current && !m.cfg.IsExample && !m.founder.IsPending() {
 		m.firstPIN = m.firstPIN.Ask()
 	}
+
+	m.hasAskedForPIN = m.hasAskedForPIN || m.firstPIN.IsAsking()
 	return m
 }
 

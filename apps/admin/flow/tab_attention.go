@@ -61,6 +61,7 @@ func (m Model) warnings() (all []section.Warning) {
 	case m.contact.RunsTwice(): // the office runs as two copies, and any other warning might be about the other copy
 		add(section.Computers, m.computers.Warnings(w))
 	default:
+		add(section.People, m.firstPINWarnings()) // residents' data are open to everybody, which comes before any other risk
 		for _, source := range warningSources() {
 			add(source.entry, source.list(m, w))
 		}

@@ -58,9 +58,7 @@ func staffTab() tab {
 		warnings: warningSource{
 			entry:    section.People,
 			priority: 40,
-			list: func(m Model, _ section.Env) []section.Warning {
-				return append(m.firstPINWarnings(), m.staff.Warnings()...)
-			},
+			list:     func(m Model, _ section.Env) []section.Warning { return m.staff.Warnings() },
 		},
 		blocksRestart: true,
 	}

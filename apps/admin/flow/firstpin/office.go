@@ -117,10 +117,9 @@ func (m Model) Warnings() []section.Warning {
 	case m.office.isDue && m.office.isFounded && !why.Empty():
 		warning = section.NewNotice(machines.Notice{Kind: machines.OpenWithoutPIN}, text)
 		warning.Detail = why
+		warning.IsLongTerm = true
 	default:
 		return nil
 	}
-
-	warning.IsLongTerm = true
 	return []section.Warning{warning}
 }
