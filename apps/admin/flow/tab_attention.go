@@ -167,6 +167,9 @@ func (m Model) status(warnings []section.Warning) *page.Status {
 		s.Severity = page.Alarm
 		s.Text = phrase.Literal(i18n.LocalizeAll(m.prefs.Lang, emergencies))
 		s.IsEmergency, s.Action = true, answer
+		if answer.ID == "" && m.offersEndOfAlert() {
+			s.Action = frameButton(endAlertID, "alert.do_end", "", "")
+		}
 		label = phrase.T("attention.do_show_others", "Number", number)
 	case isListOpen: // no text, since the list says it all
 	case len(warnings) > 0:

@@ -18,6 +18,9 @@ const (
 	alertKey = "F1"
 )
 
+// endAlertID is the button in the red status line that leads to the end of an alert.
+const endAlertID = "frame_end_alert"
+
 func screensTab() tab {
 	return tab{
 		entries: []section.NavItem{section.Screens},
@@ -107,6 +110,14 @@ func (m Model) offersAlert() bool {
 		return false
 	}
 	return m.needsSignIn() || m.hasFreeEmergencies() || m.mayAny(plan.RaiseAlerts)
+}
+
+// offersEndOfAlert reports whether the status line has a button that leads to the end of the alert
+// that it names. It has none while another alert is being prepared, or beside an alert's own button.
+func (m Model) offersEndOfAlert() bool {
+	mustSignIn := m.needsSignIn() && !m.hasFreeEmergencies()
+	isBusy := m.screens.ShowsEmergencyPages() && !m.screens.ShowsAlertChoice()
+	return m.offersAlert() && !mustSignIn && !isBusy && m.screens.AlertTexts(m.env()) != nil
 }
 
 // hasFreeEmergencies reports whether anybody at this window may raise and end alerts, and end calls

@@ -132,6 +132,9 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	case id == alertID && m.offersAlert():
 		m.screens = m.screens.OpenAlert()
 		return m, nil
+	case id == endAlertID && m.offersEndOfAlert():
+		m.screens = m.screens.OpenBannerAlert(m.env())
+		return m, nil
 	case strings.HasPrefix(id, helpCallPrefix):
 		return m.answerHelp(id)
 	case m.showsAlertPages():

@@ -30,6 +30,17 @@ func (m Model) AlertTexts(w section.Env) []phrase.Text {
 	return append([]phrase.Text{m.inForceText(key, open[0]), m.litText(open[0])}, moreAlertsText(len(open)-1)...)
 }
 
+// OpenBannerAlert opens the page on which the alert that the banner names can be ended.
+func (m Model) OpenBannerAlert(w section.Env) Model {
+	m.env = w
+	if open := m.alertsInForce(); len(open) > 0 {
+		m.confirming = ""
+		m.showAlertStatus(open[0].ID)
+	}
+	m.env = section.Env{} // it refers to the window's model, which must not be kept alive
+	return m
+}
+
 // SourceAlertWarnings returns a warning about the newest alert that a source has raised, or nil if
 // none is in force.
 func (m Model) SourceAlertWarnings(w section.Env) []section.Warning {
