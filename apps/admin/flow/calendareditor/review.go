@@ -210,7 +210,11 @@ func (pb *pageBuilder) consequences(effects *preview, e *plan.CalendarEntry) {
 		pb.Note(page.Info, phrase.T("setup.absence_closes_nothing")).ID = "preview"
 	}
 
-	pb.AddAll(pb.callList.Warnings(effects.lost, effects.keepable)...)
+	if pb.nav.AtHome() {
+		pb.AddAll(displaced.WarningsBeforeReview(effects.lost, effects.keepable)...)
+	} else {
+		pb.AddAll(pb.callList.Warnings(effects.lost, effects.keepable)...)
+	}
 
 	hasWaitingNote := false // A note about waiting residents already says that the change applies today.
 	if effects.next != nil && len(pb.waiting) > 0 {

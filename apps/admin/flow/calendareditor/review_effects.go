@@ -34,7 +34,7 @@ type preview struct {
 	heading  phrase.Text       // says when the announcement appears, if not today
 	notes    []page.Block      // warnings and remarks
 	lost     []booking.Booking // appointments that lose their time, unless they are kept
-	keepable []booking.Booking // appointments that the user may keep; only in a thorough preview
+	keepable []booking.Booking // appointments that the user may keep
 	restored []booking.Booking // appointments that get their time back
 	blocker  phrase.Text       // why the change cannot be applied; empty if it can
 }
@@ -57,9 +57,11 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 		blocker: m.blockerOf(c, &after.Plan, isThorough),
 	}
 	out.lost, out.restored = m.appointments.Changes(after, m.env.Now)
+	if isThorough || len(out.lost) > 0 {
+		out.keepable = m.keepable(after)
+	}
 	if isThorough {
 		out.notes = m.appointments.RoomNotes(out.next, m.env.Now)
-		out.keepable = m.keepable(after)
 		m.noteOtherClosed(&out, c)
 	}
 	if len(out.restored) > 0 {

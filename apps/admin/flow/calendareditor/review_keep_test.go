@@ -33,6 +33,19 @@ func TestTheReviewAsksWhetherAppointmentsStand(t *testing.T) {
 	}
 }
 
+func TestTheFormCallsOffOnlyWhatCannotBeKept(t *testing.T) {
+	for entry, canKeep := range map[string]bool{"days=1.12; kind=Closed; who=Podatki": true, "days=1.12; kind=Closed": false} {
+		w := newManager(t, town())
+		w.book(1)
+		w.do(entry)
+		asksNext := strings.Contains(w.text(), "you decide whether it stands")
+		callsOff := strings.Contains(w.text(), "This calls off")
+		if asksNext != canKeep || callsOff == canKeep {
+			t.Errorf("%s: got the form\n%s", entry, w.text())
+		}
+	}
+}
+
 func TestTheReviewAsksNothingIfNothingCanBeKept(t *testing.T) {
 	closed := newManager(t, town())
 	closed.book(1)

@@ -89,3 +89,14 @@ func (m Model) Warnings(list, keepable []booking.Booking) []page.Block {
 	}
 	return []page.Block{WarningText(list)}
 }
+
+// WarningsBeforeReview is like [Model.Warnings], for a form whose review has yet to ask the question.
+func WarningsBeforeReview(list, keepable []booking.Booking) []page.Block {
+	notes := Model{}.Warnings(list, keepable)
+	if len(keepable) == 0 {
+		return notes
+	}
+
+	text := phrase.Plural("displaced.decide_next", len(keepable))
+	return append(notes, page.Block{Kind: page.Note, ID: "keepable", Severity: page.Warning, Text: text})
+}
