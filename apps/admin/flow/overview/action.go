@@ -178,6 +178,9 @@ func (pb *pageBuilder) actionPage() {
 	} else {
 		pb.FooterButton(confirm, page.ForwardKey)
 	}
+	if pb.action == resumeTickets { // The services are ticked already, and Enter would open their list.
+		pb.Page.Focus = confirm.ID
+	}
 }
 
 // displacedBy returns the appointments that a decision would withdraw.

@@ -17,6 +17,15 @@ func TestResumingEndsBothStopsOfAService(t *testing.T) {
 	}
 }
 
+func TestEnterResumesTickets(t *testing.T) {
+	w := watch(t, "stop tax")
+	w.open("tax")
+	w.press(shutID)
+	if got := w.m.Page(window).Focus; got != doID {
+		t.Errorf("got the focus on %q, want it on the button that resumes", got)
+	}
+}
+
 func TestNoAdviceAsksAClerkWhoIsOut(t *testing.T) {
 	for line, want := range map[string]bool{
 		"desk 3 is out until 15:00":                 false,
