@@ -117,6 +117,7 @@ func TestColleaguesWhomThePlanLacksGetPINsToo(t *testing.T) {
 	g.picks("colleague_work", "editor")
 	g.does(nextID)
 	g.on("first_pin")
+	g.shows("Ola Kot is now on the list. Add anybody else, then press “Set the PIN”.")
 	if strings.Contains(g.all(), "Add the editors") {
 		t.Error("the page still asks for editors")
 	}

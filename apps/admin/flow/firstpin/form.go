@@ -186,8 +186,8 @@ func (pb *pageBuilder) submit() {
 	switch {
 	case pb.isBusy():
 		pb.nav.Warn(phrase.T("sending.busy"))
-	case plan.Tidy(f.otherName) != "": // Enter was pressed after a colleague's name
-		pb.addColleague()
+	case plan.Tidy(f.otherName) != "":
+		pb.addColleagueFirst()
 	case pb.chosenManager() == "":
 		f.reject(managerID, phrase.T("firstpin.no_choice"))
 	case !nameError(manager.Name).Empty():
@@ -202,9 +202,20 @@ func (pb *pageBuilder) submit() {
 		if manager.ID == "" {
 			manager.ID = unusedID(&pb.office.plan, manager.Name)
 		}
+		pb.nav.ClearNotice()
 		pb.manager = manager
 		pb.handouts = pb.tickedColleagues()
 		pb.draw(manager.ID, f.pin)
+	}
+}
+
+// addColleagueFirst adds the colleague whose name is typed, and says that the PIN is not set yet.
+// Enter after a name presses the same button, and more names may follow.
+func (m *Model) addColleagueFirst() {
+	name := plan.Tidy(m.form.otherName)
+	m.addColleague()
+	if m.form.otherName == "" {
+		m.nav.Warn(phrase.T("firstpin.added_first", "Name", name))
 	}
 }
 
