@@ -47,6 +47,7 @@ func dayScenes() map[string]flow.Model {
 			pickIn("access", "=both"), write("ticket_hours", "8-11.30"), write("booking_hours", "12-16")),
 		"calendar-no-end":    watching(booked, noEnd...),
 		"calendar-displaced": watching(booked, append(noEnd, press("changes"))...),
+		"calendar-keep-form": watching(booked, closeCards[:len(closeCards)-1]...),
 		"calendar-keep-asks": watching(booked, closeCards...),
 		"calendar-keep":      watching(booked, append(closeCards, choose("keep", 0))...),
 		"calendar-restored":  movedClosure(),

@@ -13,6 +13,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
+	"okienko/office/signage"
 )
 
 // upgraded returns an office with appointments and an editor's computer that can get its first PIN.
@@ -69,7 +70,16 @@ func firstPINScenes() map[string]flow.Model {
 	keyless.Machines.Recovery = ""
 	fromFiles.Machines.Recovery, fromFiles.Machines.Authorities = "", nil
 
+	alerted := upgraded()
+	alerted.Signage.Alerts = []signage.Alert{{
+		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Level: signage.Red,
+		Audience: signage.Audience{Everywhere: true}, From: morning, Until: morning.Add(signage.MaxAlertTime),
+	}}
+	typedOla := []flow.Msg{write("colleague_name", "Aleksandra Kot"), page.Picked{ID: "colleague_work", Row: "editor"}, press("next")}
+
 	return map[string]flow.Model{
+		"first-pin-added":      askedForFirstPIN(upgraded(), typedOla...),
+		"first-pin-alert":      askedForFirstPIN(alerted),
 		"first-pin":            askedForFirstPIN(upgraded()),
 		"first-pin-unlisted":   askedForFirstPIN(unlisted, write("name", "Zofia Maj"), write("pin", "123456"), press("next")),
 		"first-pin-key":        askedForFirstPIN(keyless),
