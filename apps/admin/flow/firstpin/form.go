@@ -215,7 +215,7 @@ func (m *Model) addColleagueFirst() {
 	name := plan.Tidy(m.form.otherName)
 	m.addColleague()
 	if m.form.otherName == "" {
-		m.nav.Warn(phrase.T("firstpin.added_first", "Name", name))
+		m.nav.Inform(phrase.T("firstpin.added_first", "Name", name))
 	}
 }
 
