@@ -88,7 +88,7 @@ func (pb *itemPages) cancelPage() {
 	pb.PrimaryButton(pb.Button("mark", form.Label(), func() {
 		// text is the notice of success if ok is true, and otherwise says why there is no command.
 		c, text, ok := form.Command(pb.office.announced)
-		remark, remarkErr := remarkOf(form)
+		remark, remarkErr := pb.office.remarkOf(form)
 		c, dayErr := pb.office.withOneDay(pb.office.withRemark(c, remark), form)
 
 		switch {

@@ -38,7 +38,7 @@ func (pb *itemPages) remarkField(f *cancelform.Form) {
 	if len(pb.office.itemsForOneDay(f)) > 0 {
 		field.Empty = phrase.T("calloff.standing.only_today") // sent if the user types nothing
 	}
-	_, field.Error = remarkOf(f)
+	_, field.Error = pb.office.remarkOf(f)
 	if len(others) > 0 {
 		field.Hint = phrase.T("calloff.remark.others", "Units", pb.office.unitNames(others))
 	}
@@ -78,8 +78,11 @@ func (pb *itemPages) postponementNote(f *cancelform.Form) {
 }
 
 // remarkOf returns the form's remark, or a text that says what is wrong with it.
-func remarkOf(f *cancelform.Form) (remark string, problem phrase.Text) {
+func (ov *officeView) remarkOf(f *cancelform.Form) (remark string, problem phrase.Text) {
 	problem = setText(&remark, plan.Tidy(f.Remark), signage.MaxRemark)
+	if problem.Empty() {
+		problem = ov.peselProblem(remark)
+	}
 	return remark, problem
 }
 

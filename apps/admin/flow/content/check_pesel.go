@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"time"
@@ -9,9 +10,10 @@ import (
 	"okienko/office/signage"
 )
 
-// A PESEL number identifies a person in Poland, and has no place on a public screen. The editor's
-// form therefore neither publishes nor submits an item that contains one. The rules do not check
-// this, so alerts, withdrawals and the data of outside sources are never held up.
+// A PESEL number identifies a person in Poland, and has no place on a public screen. Even a draft
+// is in the office's log, which kiosks store too. The editor's forms therefore send no item, remark
+// or note that contains the number. The rules do not check this, so alerts, withdrawals and the
+// data of outside sources are never held up.
 
 // digitRun matches a whole run of digits, with the plus that makes it a telephone number.
 var digitRun = regexp.MustCompile(`\+?\d+`)
@@ -57,12 +59,15 @@ func findPESEL(today time.Time, texts ...string) string {
 
 // writtenTexts returns all that people can read of an item's own content, in every variant.
 func writtenTexts(c *signage.Content) []string {
-	all := []string{c.Link, c.Place, c.Streets, c.Timing.AsTyped}
+	all := []string{c.Link, c.Place, c.Streets, c.Highlight, c.Timing.AsTyped}
 	for _, words := range textsOf(c) {
 		all = append(all, words.PL, words.EN, words.UK, words.Easy)
 	}
 	for _, cue := range c.Subtitles {
 		all = append(all, cue.Text)
+	}
+	for _, mark := range c.Marks {
+		all = append(all, mark.Room)
 	}
 
 	data := &c.Data
@@ -93,12 +98,30 @@ func (ov *officeView) peselIn(c *signage.Content) string {
 	return findPESEL(ov.local(ov.now), writtenTexts(c)...)
 }
 
-// stopAtPESEL says which number keeps the edited item from being published. It turns the form to
+// peselInPost is like peselIn, but also reads the record of the consent, which no screen shows.
+func (ov *officeView) peselInPost(p *signage.Post) string {
+	return cmp.Or(ov.peselIn(&p.Content), findPESEL(ov.local(ov.now), p.Consent.Record))
+}
+
+// peselProblem returns the refusal of a text that contains a PESEL number, and otherwise no text.
+func (ov *officeView) peselProblem(text string) phrase.Text {
+	if number := findPESEL(ov.local(ov.now), text); number != "" {
+		return phrase.T("wordcheck.pesel", "Number", number)
+	}
+	return phrase.Text{}
+}
+
+// stopAtPESEL says which number keeps the edited item from being saved. It turns the form to
 // the language in which the number is written, and the preview to its page.
 func (sv *saver) stopAtPESEL() {
 	c := &sv.editor.buffer.Post.Content
 	today := sv.office.local(sv.office.now)
 	number := sv.office.peselIn(c)
+	if number == "" { // it is in the record of the consent
+		problem := sv.office.peselProblem(sv.editor.buffer.Post.Consent.Record)
+		sv.showField(Position{Tab: sv.editor.buffer.consentTab()}, "consent", problem)
+		return
+	}
 
 	at := Position{Tab: contentTab}
 	for _, variant := range signage.VariantsIn(c.Main()) {
@@ -111,7 +134,7 @@ func (sv *saver) stopAtPESEL() {
 		}
 	}
 
-	sv.showField(at, "", phrase.T("wordcheck.pesel", "Number", number))
+	sv.showField(at, "", sv.office.peselProblem(number))
 
 	all, _ := sv.preview.slides(sv.editor.buffer.item())
 	showsNumber := func(s signage.Slide) bool { return sv.office.peselIn(&s.Content) == number }

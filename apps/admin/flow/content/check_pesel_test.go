@@ -1,6 +1,7 @@
 package content_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -45,6 +46,12 @@ func TestAPESELNumberIsNamedAndNothingIsLost(t *testing.T) {
 	equal(t, "items", len(w.State.Signage.Items), 0)
 
 	w.Press("save")
+	w.WantText("Nie zapisano: " + pesel)
+	equal(t, "the text after saving a draft", fieldValue(w, "text"), longLetter+" "+pesel)
+	equal(t, "items after saving a draft", len(w.State.Signage.Items), 0)
+
+	w.Type("text", longLetter)
+	w.Press("save")
 	equal(t, "saved as", w.Item("Plan").Phase, signage.Draft)
 }
 
@@ -63,8 +70,11 @@ func TestAPESELNumberIsFoundInEveryKindOfItem(t *testing.T) {
 		w := as(t, contenttest.Editor)
 		begin(w, c.kind)
 		w.Type("title", "Lista", c.field, c.text)
-		w.Press("publish")
-		w.WantText(pesel + " wygląda na numer PESEL")
+		for _, button := range []string{"save", "publish"} {
+			w.Press(button)
+			w.WantText(pesel + " wygląda na numer PESEL")
+			equal(t, "items after "+button, len(w.State.Signage.Items), 0)
+		}
 	}
 }
 
@@ -87,4 +97,40 @@ func TestAnItemWithAPESELNumberCanBeTakenDown(t *testing.T) {
 	w.Pick("items", "a")
 	w.Press("withdraw")
 	equal(t, "on the screen", w.ShownTitle("foyer"), "")
+}
+
+func TestNoOtherFieldStoresAPESELNumber(t *testing.T) {
+	for field, c := range map[string]struct {
+		open   func(w *window)
+		button string
+	}{
+		"consent": {button: "save", open: func(w *window) {
+			drop(w, "Rysunki.jpg")
+			w.Press("shows_children")
+			w.Type("consent_until", "30.06")
+		}},
+		"remark": {button: "mark", open: func(w *window) {
+			publish(w, "Koncert", "until", "30.11")
+			w.Press("call_off")
+		}},
+		"note": {button: "return", open: func(w *window) {
+			w.ApplyCommand(invitationOf("cs"))
+			w.SignIn(contenttest.Approver)
+			w.Press("frame_awaited", "return")
+		}},
+	} {
+		t.Run(field, func(t *testing.T) {
+			w := as(t, contenttest.Editor)
+			c.open(w)
+			w.Type(field, "Jan "+pesel)
+			w.Press(c.button)
+
+			stored, err := json.Marshal(w.State.Signage)
+			if err != nil || strings.Contains(string(stored), pesel) {
+				t.Fatalf("the office stores %s (error: %v)", stored, err)
+			}
+			w.WantText(pesel + " wygląda na numer PESEL")
+			equal(t, "the typed text", fieldValue(w, field), "Jan "+pesel)
+		})
+	}
 }

@@ -366,6 +366,9 @@ func (pb *itemPages) returnPage() {
 	pb.PrimaryButton(pb.button("return", func() {
 		c := pb.approval.returnCommand(item)
 		problem := setText(&c.Note, tidyLines(pb.list.returnNote), signage.MaxText)
+		if problem.Empty() {
+			problem = pb.office.peselProblem(c.Note)
+		}
 		switch {
 		case !problem.Empty():
 			pb.route.nav.Warn(problem)

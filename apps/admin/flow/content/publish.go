@@ -151,7 +151,7 @@ func (ed *editor) saveCommand(phase signage.Phase) signage.SaveItem {
 
 // save sends the edited item to the office in a phase, or shows the first thing that stands in the
 // way. Each prompt calls save again once it is answered, so the order of the cases is the order of
-// the prompts. A draft skips them.
+// the prompts. A draft skips the prompts.
 func (sv *saver) save(phase signage.Phase) {
 	p := &sv.editor.buffer.Post
 	if id, found := sv.editor.buffer.firstInvalidField(); found {
@@ -180,7 +180,7 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.route.nav.Warn(phrase.T("editor.line_importing"))
 	case hasConflict:
 		sv.route.nav.Warn(phrase.T("editor.line_overtaken"))
-	case phase != signage.Draft && sv.office.peselIn(&p.Content) != "":
+	case sv.office.peselInPost(p) != "":
 		sv.stopAtPESEL()
 	case wrong != "":
 		sv.showWrongField(wrong)
