@@ -105,8 +105,10 @@ func (m Model) VerifyBlocks() []page.Block {
 	return all
 }
 
-// WithTyped records input in either of the two fields.
+// WithTyped records input in either of the two fields. Typing in any field withdraws the question
+// about deleting the file, since the user has not noticed it.
 func (m Model) WithTyped(t page.Typed) Model {
+	m.file.asksToDelete = false
 	for i, id := range groupIDs {
 		if t.ID == id {
 			m.typed[i] = t.Text

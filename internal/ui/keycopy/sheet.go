@@ -2,7 +2,6 @@ package keycopy
 
 import (
 	"okienko/internal/status/printjob"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -10,7 +9,7 @@ import (
 
 // Instead of copying the key by hand, the user can print a sheet (print.go) or save it to a file.
 // Whoever reads that file can decrypt the office's data, so it is written only where the user has
-// chosen. It may be the only copy, so it is deleted only on request.
+// chosen. It may be the only copy, so it is deleted only on a confirmed request.
 
 // Intent is a side effect that [Model.Update] requests. Package keysheet executes all but
 // page.ChooseFile.
@@ -38,13 +37,17 @@ type Deleted struct{ Failed bool }
 const (
 	PrintID  = "print_sheet"
 	SaveID   = "save"
-	DeleteID = "delete_sheet"
+	DeleteID = "delete_sheet" // asks whether to delete the file, and then withdraws the question
+
+	DeleteNowID = "delete_sheet_now"
 )
 
 // savedFile is the state of the sheet's file.
 type savedFile struct {
 	path   string          // empty while there is no file
 	result page.StatusLine // of a failed save, or of a deletion
+
+	asksToDelete bool
 }
 
 // Update handles the input to the sheet's controls and the results of their intents, and ignores
@@ -82,14 +85,18 @@ func (m Model) Update(msg any, office, lang string) (Model, []Intent) {
 func (m Model) onPressed(id string, sheet Sheet) (Model, []Intent) {
 	switch {
 	case id == SaveID:
+		// No name is proposed, so that Enter alone does not leave the key on this computer.
 		return m, []Intent{page.ChooseFile{
 			ID:      SaveID,
 			Purpose: page.SaveFile,
-			Title:   phrase.T("welcome.sheet_title"),
-			Name:    i18n.Localize(sheet.Lang, phrase.T("welcome.sheet_title")) + ".pdf",
+			Title:   phrase.T("welcome.save_where"),
 			Endings: []string{".pdf"},
 		}}
 	case id == DeleteID && m.file.path != "":
+		m.file.asksToDelete = !m.file.asksToDelete
+		return m, nil
+	case id == DeleteNowID && m.file.asksToDelete:
+		m.file.asksToDelete = false
 		return m, []Intent{Delete{Path: m.file.path}}
 	}
 	intents := m.printing.onPressed(id, sheet)
@@ -113,19 +120,33 @@ func (m Model) sheetBlocks(lang string) []page.Block {
 // FileBlocks say where the sheet is saved, if it is, and offer to delete the file.
 func (m Model) FileBlocks() (all []page.Block) {
 	if m.file.path != "" {
-		all = append(all, page.Block{
-			Kind:     page.Note,
-			ID:       "sheet",
-			Severity: page.Warning,
-			Text:     phrase.T("welcome.sheet_left"),
-			Hint:     phrase.Literal(m.file.path),
-			Items:    []screen.Item{page.Button(DeleteID, phrase.T("welcome.do_delete_sheet"), "")},
-		})
+		all = m.file.blocks()
 	}
 	if r := m.file.result; !r.Text.Empty() {
 		all = append(all, page.Block{Kind: page.Note, ID: r.Text.Key, Severity: r.Severity, Text: r.Text})
 	}
 	return all
+}
+
+// blocks describe an existing file. While they ask whether to delete it, the button that has asked
+// keeps the file, so that a second Enter or a double click deletes nothing.
+func (f savedFile) blocks() []page.Block {
+	note := page.Block{
+		Kind:     page.Note,
+		ID:       "sheet",
+		Severity: page.Warning,
+		Text:     phrase.T("welcome.sheet_left"),
+		Hint:     phrase.Literal(f.path),
+		Items:    []screen.Item{page.Button(DeleteID, phrase.T("welcome.do_delete_sheet"), "")},
+	}
+	if !f.asksToDelete {
+		return []page.Block{note}
+	}
+
+	note.Text = phrase.T("welcome.ask_delete_sheet")
+	note.Items[0].Label = phrase.T("welcome.do_keep_sheet")
+	confirm := page.Button(DeleteNowID, phrase.T("welcome.do_delete_sheet_now"), "warning")
+	return []page.Block{note, {Kind: page.Actions, ID: "sheet_deletion", Items: []screen.Item{confirm}}}
 }
 
 // WithoutKey forgets the key once it is on paper, and remembers only its saved file.

@@ -81,3 +81,28 @@ func TestWithoutAPrinterTheSheetIsSavedWhereTheUserChooses(t *testing.T) {
 		t.Errorf("got %v, want the sheet saved on the stick, and not deleted", intents)
 	}
 }
+
+func TestNoFileNameIsProposed(t *testing.T) {
+	_, intents := after(press(SaveID))
+	if dialog := intents[0].(page.ChooseFile); dialog.Name != "" {
+		t.Errorf("the dialog proposes %q, so Enter would save the key", dialog.Name)
+	}
+}
+
+func TestDeletingTheFileIsConfirmed(t *testing.T) {
+	saved := Saved{Path: "/media/anna/key.pdf"}
+	if _, intents := after(saved, press(DeleteNowID), press(DeleteID), press(DeleteID), press(DeleteNowID)); len(intents) > 0 {
+		t.Errorf("without an open question got %v, want the file kept", intents)
+	}
+
+	m, _ := after(saved, press(DeleteID))
+	if !strings.Contains(shown(m), "Delete this file?") {
+		t.Errorf("the page does not ask:\n%s", shown(m))
+	}
+	if _, intents := m.Update(press(DeleteNowID), "", "en"); len(intents) != 1 || intents[0] != Delete(saved) {
+		t.Errorf("after the confirmation got %v, want the file deleted", intents)
+	}
+	if _, intents := m.WithTyped(page.Typed{ID: "pin"}).Update(press(DeleteNowID), "", "en"); len(intents) > 0 {
+		t.Errorf("after typing got %v, want the question withdrawn", intents)
+	}
+}

@@ -80,6 +80,18 @@ func TestATypedPath(t *testing.T) {
 	}
 }
 
+func TestEnterSavesNothingIfNoNameIsProposed(t *testing.T) {
+	for _, folder := range []string{".", "missing"} {
+		c, told := chooser(t)
+		c.folder = filepath.Join(c.folder, folder)
+		c.answered(page.ChooseFile{Purpose: page.SaveFile, Endings: []string{".pdf"}}, "", errNoPortal)
+		c.press(fyne.KeyReturn)
+		if len(*told) > 0 {
+			t.Fatalf("in the folder %q it gives %v", folder, *told)
+		}
+	}
+}
+
 func TestAnAddedEndingReplacesNothingUnasked(t *testing.T) {
 	c, told := chooser(t)
 	old := filepath.Join(c.folder, "old")

@@ -46,6 +46,8 @@ func pathError(q page.ChooseFile, typed string) string {
 	switch path := withEnding(q, typed); {
 	case !isFolder(filepath.Dir(path)), q.Purpose == page.OpenFolder && !isFolder(path):
 		return "filedialog.no_folder"
+	case typed == q.Folder && !isFolder(typed): // no name was typed, so the folder's must not become one
+		return "filedialog.no_folder"
 	case q.Purpose != page.OpenFolder && isFolder(typed):
 		return keyIsFolder
 	case q.Purpose == page.OpenFile && !exists(path):

@@ -47,8 +47,8 @@ func Delete(d keycopy.Delete) keycopy.Deleted {
 	return keycopy.Deleted{Failed: err != nil && !errors.Is(err, fs.ErrNotExist)}
 }
 
-// IsSheet reports whether a file is the sheet of a recovery key. It recognises the name that is
-// proposed for a sheet, and the key in a sheet that was given another name.
+// IsSheet reports whether a file is the sheet of a recovery key. It recognises the name that
+// earlier releases gave a sheet, and the key in a sheet with any other name.
 func IsSheet(path string) bool {
 	hasProposedName := slices.ContainsFunc(i18n.Codes(), func(lang string) bool {
 		return strings.HasPrefix(filepath.Base(path), i18n.Translate(lang, "welcome.sheet_title", 0, nil))

@@ -24,8 +24,16 @@ func TestANewOfficeStartsOnlyWithItsManager(t *testing.T) {
 		{pinID, "111111", pinID, "pin.easy"},
 		{pinID, "735281", pinAgainID, "pin.differ"},
 	} {
+		before := p.m.Page()
 		p.write(c.id, c.text)
+		if typing := p.m.Page(); typing.Name != before.Name || typing.Focus != before.Focus {
+			t.Errorf("typing %q moves the focus to %s", c.text, typing.Focus)
+		}
+
 		p.press(nextID)
+		if refused := p.m.Page(); refused.Name == before.Name || refused.Focus != c.wrong {
+			t.Errorf("after %q the page %s focuses %s, want a new name and %s", c.text, refused.Name, refused.Focus, c.wrong)
+		}
 		wrong, _ := p.m.Page().Block(c.wrong)
 		if typed, _ := p.m.Page().Block(c.id); wrong.Error.Key != c.want || typed.Value != c.text || len(p.sent) > 0 {
 			t.Fatalf("after %q got the error %q, the text %q and %v, want %s and the text kept", c.text, wrong.Error.Key, typed.Value, p.sent, c.want)

@@ -38,7 +38,7 @@ func (p *person) write(id, text string) { p.tell(page.Typed{ID: id, Text: text})
 
 func (p *person) on(name step) {
 	p.t.Helper()
-	if got := p.m.Page().Name; got != string(name) {
+	if got := p.m.step; got != name {
 		p.t.Fatalf("the page is %q, want %q; its line: %v", got, name, p.m.Page().Line)
 	}
 }
@@ -614,6 +614,7 @@ func TestTheSavedSheetIsMentionedUntilItIsDeleted(t *testing.T) {
 	p.tell(Finished{})
 	for _, failed := range []bool{true, false} {
 		p.press(keycopy.DeleteID)
+		p.press(keycopy.DeleteNowID)
 		if p.asked() != (keycopy.Delete{Path: path}) {
 			t.Fatalf("got another intent, want to delete %s", path)
 		}

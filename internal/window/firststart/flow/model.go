@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"strconv"
 	"time"
 
 	"okienko/internal/text/phrase"
@@ -64,6 +65,8 @@ type Model struct {
 	step            step
 	line            page.StatusLine
 	fieldError      fieldWarning
+	refusals        int    // how often a field of this page was refused
+	refusedField    string // the ID of the latest of them
 	discovered      []Office
 	hasDiscovered   bool   // a Discovered message has arrived
 	selectedOffice  string // ID of the selected office
@@ -286,6 +289,7 @@ func (m Model) goTo(to step) Model {
 		m.start = Start{Lang: m.start.Lang, Contrast: m.start.Contrast}
 	}
 	m.step = to
+	m.refusals = 0
 	m.line = page.StatusLine{}
 	m.idleTicks = 0
 	return m
@@ -297,9 +301,14 @@ func (m Model) warn(key string, pairs ...string) Model {
 
 // warnAt shows the warning with a catalogue key and its parameters. It goes under the field with
 // the given ID if the page shows that field, and otherwise in the status line; see [Model.Page].
+// That field also gets the focus.
 func (m Model) warnAt(id, key string, pairs ...string) Model {
 	m.line = page.Warn(key, pairs...)
 	m.fieldError = fieldWarning{id, m.line.Text.Key}
+	if id != "" {
+		m.refusals++
+		m.refusedField = id
+	}
 	return m
 }
 
@@ -396,6 +405,10 @@ func (m Model) Page() page.Page {
 	}
 	p := pageBuilders[m.step](m)
 	p.Name = string(m.step)
+	if m.refusals > 0 { // the view applies Focus whenever the name changes
+		p.Name += "-" + strconv.Itoa(m.refusals)
+		p.Focus = m.refusedField
+	}
 	if m.cfg.Lost && m.step == stepEnterCode {
 		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}

@@ -159,6 +159,7 @@ func scenes() map[string]flow.Model {
 		"key-printers":     found(press("next"), flow.OfficeCreated{Key: key}, press(keycopy.PrintID), printers),
 		"check":            found(press("next"), flow.OfficeCreated{Key: key}, press("next"), press("next")),
 		"founded":          found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}, write("manager", "Zofia Żółkiewska"), write("pin", "735281")),
+		"key-delete":       found(press("next"), flow.OfficeCreated{Key: key}, sheet, press(keycopy.DeleteID)),
 		"key-left":         found(press("next"), flow.OfficeCreated{Key: key}, press("back"), press("back")),
 		"key-anew":         window(flow.Config{Machine: "Sekretariat", Office: "Urząd Gminy Lesznowola", Key: key}),
 	}
