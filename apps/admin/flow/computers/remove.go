@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/feature"
 	"okienko/office/machines"
+	"okienko/office/signage"
 )
 
 // removePage confirms the removal of a machine. Removal is irreversible, so the user must type
@@ -73,11 +74,26 @@ func (f fleet) residentLossNote(machine machines.Machine) []page.Block {
 		machines.Hall:  "computers.remove_last_hall",
 		machines.Web:   "admin.remove_last_web",
 	}[machine.Role]
-	if key == "" || slices.ContainsFunc(f.list, func(other machines.Machine) bool { return other.Role == machine.Role && other.ID != machine.ID }) {
+	standsIn := func(other machines.Machine) bool {
+		return other.Role == machine.Role && other.ID != machine.ID && !f.showsOnlyInformation(other)
+	}
+	if key == "" || f.showsOnlyInformation(machine) || slices.ContainsFunc(f.list, standsIn) {
 		return nil
 	}
 
 	return []page.Block{{Kind: page.Note, ID: "last_" + string(machine.Role), Severity: page.Alarm, Text: phrase.T(key)}}
+}
+
+// showsOnlyInformation reports whether a machine is a display that never shows calls. A display
+// without screen settings, such as a removed one, is judged by what it was added for.
+func (f fleet) showsOnlyInformation(machine machines.Machine) bool {
+	screen, isKnown := (&signage.State{Screens: f.office.screens}).Screen(signage.ScreenID(machine.ID))
+	if machine.Role != machines.Hall || !isKnown {
+		return machine.Purpose == machines.ForInformation
+	}
+
+	setup, _ := (&machines.State{Setups: f.office.setups}).Setup(machine.ID)
+	return screen.Settings.Layout == signage.ContentAlone && setup.Hall == ""
 }
 
 // onlyCopyNote names the data that no other machine has. While the machine is on, the office refuses to
@@ -131,9 +147,15 @@ func (f fleet) replacedLossNote(machine machines.Machine) []page.Block {
 func (f fleet) lastRemovedTexts() (all []phrase.Text) {
 	add := func(role machines.Role, key string) {
 		removed := func(machine machines.Machine) bool {
-			return machine.Role == role && machine.Revoked > 0 && f.now.Since(machine.Revoked) < removalNoticePeriod
+			isRecent := machine.Revoked > 0 && f.now.Since(machine.Revoked) < removalNoticePeriod
+			return machine.Role == role && isRecent && !f.showsOnlyInformation(machine)
 		}
-		serves := func(machine machines.Machine) bool { return machine.Role == role || machine.HasRun(role) }
+		serves := func(machine machines.Machine) bool {
+			if machine.Role == role {
+				return !f.showsOnlyInformation(machine)
+			}
+			return machine.HasRun(role)
+		}
 		if slices.ContainsFunc(f.office.machines, removed) && !slices.ContainsFunc(f.list, serves) {
 			all = append(all, phrase.T(key))
 		}

@@ -17,6 +17,11 @@ func (f fleet) diskNote(machine machines.Machine) page.Block {
 		how = "erasing.how_web"
 	case machine.Keeps:
 		holds = "erasing.holds_data"
+	case machine.Role == machines.Kiosk, machine.Role == machines.Hall:
+		holds = "erasing.holds_public"
+	}
+	if machine.Role == machines.Kiosk { // its first page is for residents
+		how = "erasing.how_kiosk"
 	}
 
 	text := i18n.LocalizeAll(f.env.Lang, []phrase.Text{phrase.T(holds), phrase.T(how)})

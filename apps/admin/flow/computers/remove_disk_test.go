@@ -12,6 +12,8 @@ func TestRemovingAndReplacingSayWhatStaysOnTheDisk(t *testing.T) {
 	for want, old := range map[string]machines.Machine{
 		"staff names and visits": {ID: "old", Role: machines.Kiosk, Keeps: true},
 		"drafts":                 {ID: "old", Role: machines.Desk},
+		"settings and some":      {ID: "old", Role: machines.Hall},
+		"“For staff”":            {ID: "old", Role: machines.Kiosk},
 		"uninstall":              {ID: "old", Role: machines.Web},
 	} {
 		w := open(t, keeper("a", "Office"), old)

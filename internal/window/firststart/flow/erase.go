@@ -39,6 +39,8 @@ func (c Config) holdings() phrase.Text {
 		return phrase.T("erasing.done")
 	case c.WasMember:
 		return phrase.T("erasing.holds_data")
+	case c.isPublic():
+		return phrase.T("erasing.holds_public")
 	}
 	return phrase.T("erasing.holds_little")
 }
@@ -57,7 +59,7 @@ func (m Model) confirmErasePage() page.Page {
 		Title: phrase.T("erasing.title"),
 		Focus: backID,
 		Left: []page.Block{
-			{Kind: page.Lead, Text: m.cfg.holdings()},
+			{Kind: page.Lead, Text: phrase.T("erasing.question")},
 			{Kind: page.Note, Severity: page.Warning, Text: phrase.T("erasing.effect")},
 			{Kind: page.Body, Text: phrase.T("erasing.stays")},
 			{Kind: page.Body, Text: phrase.T("erasing.not_overwritten")},

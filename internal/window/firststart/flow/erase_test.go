@@ -19,12 +19,21 @@ func TestARemovedComputerSaysWhatItHolds(t *testing.T) {
 	}
 }
 
+func TestARemovedDisplayClaimsNoDrafts(t *testing.T) {
+	if p := begin(t, Config{Role: "hall", Belongs: true, Removed: true}); !p.reads("erasing.holds_public") {
+		t.Errorf("got %+v, want what a public computer holds", p.m.Page().Left)
+	}
+}
+
 func TestErasingIsConfirmed(t *testing.T) {
 	p := begin(t, Config{Role: "desk", Belongs: true, Removed: true, WasMember: true})
 	p.press(eraseID)
 	p.press(eraseID)
 	p.press(nextID)
 	p.on(stepConfirmErase)
+	if !p.reads("erasing.question") || p.reads("erasing.holds_data") {
+		t.Errorf("got %+v, want a question, and no claim that the data stay", p.m.Page().Left)
+	}
 	if _, hasDefault := p.m.Page().DefaultButton(); hasDefault || len(p.sent) > 0 {
 		t.Fatalf("a double click or Enter erases: %v", p.sent)
 	}
