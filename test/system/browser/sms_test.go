@@ -28,12 +28,11 @@ func TestEveryLineAboutSMS(t *testing.T) {
 			b.office.Until("the form names the country", func() bool { b.open(form); return strings.Contains(b.Text("#phone-hint"), "+48") })
 			b.Audit("book-sms-hint." + lang)
 
-			holds()
 			gives("601 234 567")
 			b.audit("sms-comes", "sms.comes")
 			b.office.Until("the day's only SMS has gone out", func() bool { return len(b.office.Outside.SentSMS()) == 2 })
 
-			b.open(form)
+			holds()
 			gives("500 600 701")
 			b.audit("sms-fails", "sms.fails")
 		})
