@@ -122,7 +122,10 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 		w.Must(ask())
 	}
 	w.Must(queue.CloseDay{})
-	second := burnt.letIn(hall, "hall") // a day that was closed late is sealed once a second clock agrees
+	second := burnt.letIn(hall, "hall")
+	w.Until("the display has joined", func(s *office.State) bool { return len(s.Machines.Machines) == 2 })
+	closed, _, _ := history.File(&w.State().Queue)
+	w.Must(history.SealDay(closed)) // the leader would wait 24 hours, since the day was closed late
 	w.Until("yesterday is sealed", func(s *office.State) bool { return len(s.History.Sealed) == 1 })
 	seal := w.State().History.Sealed[0]
 	openOn(w, time.Now().In(warsaw))

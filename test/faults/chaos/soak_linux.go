@@ -15,6 +15,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
@@ -102,12 +104,31 @@ func (soak *soakRun) warm(ctx context.Context) error {
 }
 
 func (soak *soakRun) nextDay(ctx context.Context) {
-	// Use a past date, so that the day is sealed and leaves the state.
+	// Use a past date, so that the day can be sealed and leaves the state.
 	date := time.Date(2000, 1, int(soak.day.Add(1)), 12, 0, 0, 0, time.UTC).Format(time.DateOnly)
 	soak.do(ctx, 0, queue.OpenDay{Date: date, Opens: 0, Closes: queue.At(time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC))})
+	soak.sealOldestDay(ctx)
 }
 
-func (soak *soakRun) do(ctx context.Context, client int, c queue.Command) {
+// sealOldestDay seals a finished day, if there is one. The leader would wait 24 hours, since the day
+// was closed on a later date.
+func (soak *soakRun) sealOldestDay(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, dayDuration)
+	defer cancel()
+	observer := lab.Observe(soak.site.identity, soak.site.memberList(0))
+	defer observer.Close()
+
+	s, err := observer.State(ctx)
+	if err != nil {
+		soak.unanswered.Add(1)
+		return
+	}
+	if seal, _, isOver := history.File(&s.Queue); isOver {
+		soak.do(ctx, 0, history.SealDay(seal))
+	}
+}
+
+func (soak *soakRun) do(ctx context.Context, client int, c office.Command) {
 	if _, err := soak.clients[client].Do(ctx, c); err != nil {
 		soak.unanswered.Add(1)
 		return

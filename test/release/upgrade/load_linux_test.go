@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"sync"
@@ -44,7 +45,7 @@ func startLoad(s *site) *load {
 	return l
 }
 
-// openDay opens a day whose date has passed, so that it is sealed as soon as it is over.
+// openDay opens a day whose date has passed, so that it can be sealed as soon as it is over.
 func (l *load) openDay() {
 	now := queue.At(time.Now())
 	l.lanes[0].do(queue.OpenDay{Date: fmt.Sprintf("2020-01-%02d", len(l.sealed)+1), Opens: now.Add(-time.Minute), Closes: now.Add(8 * time.Hour)})
@@ -98,13 +99,24 @@ func (l *load) nextDay() {
 	l.resume()
 }
 
-// closeDay pauses, closes the day, and waits until the leader has sealed it.
+// closeDay pauses, closes the day, and waits until it is sealed. An old leader seals it at once. Today's
+// leader would wait 24 hours for a day that was closed so late, so the test asks for the seal too.
 func (l *load) closeDay() {
 	l.site.t.Helper()
 	count, before := l.finish(), len(l.sealed)
 	l.lanes[0].do(queue.CloseDay{})
 	l.site.until("the day is sealed", func() bool {
-		l.lanes[0].read(func(s *office.State) { l.sealed = slices.Clone(s.History.Sealed) })
+		var seal history.Seal
+		var isOver bool
+		l.lanes[0].read(func(s *office.State) {
+			l.sealed = slices.Clone(s.History.Sealed)
+			seal, _, isOver = history.File(&s.Queue)
+		})
+		if isOver {
+			ctx, cancel := context.WithTimeout(context.Background(), answerTimeout)
+			defer cancel()
+			_, _ = l.lanes[0].client.Do(ctx, history.SealDay(seal)) // refused if the leader was first
+		}
 		return len(l.sealed) > before
 	})
 	if seal := l.sealed[before]; seal.Count != count {
