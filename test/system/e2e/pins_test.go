@@ -70,16 +70,6 @@ func (n *newcomer) invitesAs(other *newcomer, name, role string) {
 	must(n.t, c.Wait())
 }
 
-// assignsPIN assigns a PIN to the selected person and reads it off the screen.
-func (n *newcomer) assignsPIN() string {
-	n.t.Helper()
-	n.asksForPIN(label.End(2, "staff.give_lead"))
-	n.sees(label.Start(4, "staff.given_lead"))
-	pin := n.copies(6, "0123456789", six)
-	n.presses("Return")
-	return pin
-}
-
 // managersPIN is the PIN that setsFirstPIN chooses.
 const managersPIN = "735281"
 
