@@ -144,7 +144,11 @@ func (s *wizard) run(views view.Factory) {
 		v.Show(p)
 		appshell.Retitle(w, s.role, p.Lang, "")
 	})
-	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
+	s.loop.Read(func(m flow.Model) {
+		p := m.Page()
+		s.files.OnPage(p) // the first page may ask for a file too
+		v.Show(p)
+	})
 	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 
