@@ -76,6 +76,7 @@ var allHiddenFields = []hiddenFields{
 	{entry: section.Hours, control: "days", labels: []string{
 		"dates.days", "dates.what", "dates.who", "dates.weekdays", "dates.weeks", "dates.during", "dates.except", "dates.sentence", "dates.ask.end",
 	}},
+	{entry: section.Hours, labels: []string{"displaced.ask_keep"}},
 	{entry: section.Hours, page: "closures", labels: []string{"dates.stays_open", "dates.stays_hours", "dates.ask.duty", "dates.withdraw"}},
 	{entry: section.Hours, page: "special", labels: []string{
 		"setup.field.hours", "dates.by_weekday", "dates.ask.other_days", "dates.ask.shorter", "dates.ask.beyond", "dates.ask.own_week", "dates.ask.anyway",
@@ -95,7 +96,7 @@ var allHiddenFields = []hiddenFields{
 		"online.field.contact", "online.field.email", "online.field.phone", "online.field.published", "online.field.reviewed",
 		"online.field.buildings", "online.field.sign_language", "online.field.easy_to_read",
 	}},
-	{entry: section.Computers, labels: []string{"rescue.field_key"}},
+	{entry: section.Computers, labels: []string{"rescue.field_key", "screens.field_stores"}},
 }
 
 // withHiddenFields adds the hidden fields that are not among fields yet. Each leads to the field or
