@@ -183,6 +183,13 @@ func (w *walker) clearTheHall(t *rapid.T) (waited []queue.TicketID) {
 		w.must(t, queue.TakeDesk{Desk: d.ID, Clerk: fmt.Sprint("clerk ", i)})
 	}
 
+	// CallNext skips the tickets of an interrupted service until it is resumed.
+	for _, service := range q.Plan.Services {
+		if q.IsInterrupted(service.ID) {
+			w.must(t, queue.ResumeService{Service: service.ID})
+		}
+	}
+
 	for _, id := range waited {
 		if k, _ := q.Ticket(id); k.Phase == queue.Parked {
 			w.must(t, queue.ReleaseParked{Ticket: id})
