@@ -276,6 +276,37 @@ func TestAfterARealPowerCutOnlyTheNumbersGoOn(t *testing.T) {
 	}
 }
 
+func TestADayReturnsWithItsStopsAndMessages(t *testing.T) {
+	o := newLedOffice(t)
+	o.setClock(november(23, 11, 0))
+	hall := o.Queue.Plan.Halls[0].ID
+	interrupted := o.Queue.Plan.Services[0].ID
+	stoppedAgain := o.Queue.Plan.Services[1].ID
+	o.take(interrupted)
+	o.must(queue.StopService{Service: interrupted, Pause: true, NoEnd: true})
+	o.must(queue.StopService{Service: stoppedAgain, Pause: true, NoEnd: true})
+	o.must(queue.ShowMessage{Hall: hall, Text: plan.Names{PL: "Awaria rejestru"}})
+
+	o.setClock(november(24, 11, 0))
+	o.must(queue.StopService{Service: stoppedAgain})
+	o.setClock(november(23, 11, 1))
+
+	if !o.Queue.IsInterrupted(interrupted) {
+		t.Error("the interruption has ended, although nobody resumed the service")
+	}
+	if stop, _ := o.Queue.Stopped(stoppedAgain, o.Queue.Now); stop.NoEnd || len(o.Queue.Stops) != 2 {
+		t.Errorf("the stops are %+v, want the newer stop of %s to stay", o.Queue.Stops, stoppedAgain)
+	}
+	if message, _ := o.Queue.Message(hall, o.Queue.Now); message.Text.PL != "Awaria rejestru" {
+		t.Errorf("the hall shows %q", message.Text.PL)
+	}
+
+	o.runUntil(november(24, 9, 0))
+	if len(o.Queue.Stops)+len(o.Queue.Messages) > 0 {
+		t.Errorf("the real next day has %+v and %+v", o.Queue.Stops, o.Queue.Messages)
+	}
+}
+
 func TestADayReturnsOnlyWithinItsHours(t *testing.T) {
 	o := newLedOffice(t)
 	o.setClock(november(23, 15, 0))

@@ -20,6 +20,8 @@ type PastDay struct {
 	// These are stored only for a day that may return; see day_return.go.
 	Counters []Counter `json:"counters,omitempty"`
 	Blocks   []Block   `json:"blocks,omitempty"`
+	Stops    []Stop    `json:"stops,omitempty"`    // those without an end time, which the next day clears
+	Messages []Message `json:"messages,omitempty"` // likewise
 }
 
 // Today returns the current business day so far as a PastDay. It shares slices with s and is valid
@@ -51,6 +53,8 @@ func (s *State) archiveDay() {
 	if day.Day.BrokeOff != 0 {
 		day.Counters = slices.Clone(s.Counters)
 		day.Blocks = s.Blocks
+		day.Stops = slices.DeleteFunc(slices.Clone(s.Stops), func(stop Stop) bool { return stop.Until != 0 })
+		day.Messages = slices.DeleteFunc(slices.Clone(s.Messages), func(m Message) bool { return m.Until != 0 })
 	}
 	if len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
 		s.Past = append(s.Past, day)
