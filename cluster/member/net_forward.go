@@ -50,6 +50,9 @@ func (m *Member) forwardLoop(ctx context.Context) {
 
 // forwardTo holds a connection to a leader as long as it leads.
 func (m *Member) forwardTo(ctx context.Context, leader string) {
+	ctx, release := m.untilLeaderChanges(ctx, leader)
+	defer release()
+
 	dialCtx, cancel := context.WithTimeout(ctx, transport.Timeout)
 	tlsConn, err := m.directory.Dial(dialCtx, leader, cluster.ProtocolWindow)
 	cancel()
@@ -73,9 +76,34 @@ func (m *Member) forwardTo(ctx context.Context, leader string) {
 			return
 		}
 		m.onLeaderFrame(frame)
-		if _, current := m.raft.LeaderWithID(); string(current) != leader {
-			return
+	}
+}
+
+// untilLeaderChanges returns a context that ends as soon as this member no longer follows leader. A
+// leader without power closes no connection, so forwarded commands would otherwise wait for a timeout
+// while its successor is ready for them.
+func (m *Member) untilLeaderChanges(ctx context.Context, leader string) (_ context.Context, release func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	changed, stop := m.leaderChanges()
+
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		defer cancel()
+		for ctx.Err() == nil {
+			if _, current := m.raft.LeaderWithID(); string(current) != leader {
+				return
+			}
+			select {
+			case <-ctx.Done():
+			case <-changed:
+			}
 		}
+	})
+
+	return ctx, func() {
+		cancel()
+		watching.Wait()
+		stop()
 	}
 }
 
