@@ -25,6 +25,17 @@ func (b *bench) failOvers(ctx context.Context) error {
 	return nil
 }
 
+// powerCuts measures the outage when the leader falls silent. Unlike a killed process, a computer
+// without power closes none of its connections.
+func (b *bench) powerCuts(ctx context.Context) error {
+	ours, theirs, err := b.leaderOutages(ctx, (*lab.Process).Freeze)
+	if err != nil {
+		return err
+	}
+	reportTime("PowerCut", median(ours), median(theirs))
+	return nil
+}
+
 // handOvers measures the outage when the leader stops cleanly.
 func (b *bench) handOvers(ctx context.Context) error {
 	ours, theirs, err := b.leaderOutages(ctx, (*lab.Process).Stop)
@@ -81,6 +92,7 @@ func (b *bench) ourOutage(ctx context.Context, stop func(*lab.Process)) (time.Du
 		longest = max(longest, time.Since(began))
 	}
 	stopping.Wait()
+	b.ours.procs[leader].Kill() // it may only be frozen
 	return longest, b.ours.start(leader)
 }
 
@@ -110,5 +122,6 @@ func (b *bench) etcdOutage(stop func(*lab.Process)) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
+	b.theirs.procs[leader].Kill() // it may only be frozen
 	return gap, b.theirs.start(leader)
 }

@@ -26,7 +26,7 @@ func main() {
 	flag.StringVar(&s.etcd, "etcd", "etcd", "the program of Debian's etcd-server")
 	flag.StringVar(&s.load, "etcdload", "build/bin/etcdload", "what puts load on etcd")
 	flag.StringVar(&s.dir, "dir", "build/versus", "where everything is kept while it runs: the disk that is measured")
-	flag.StringVar(&s.only, "only", "", "some of disk,commits,seen,hand-over,fail-over,restart,idle; all if empty")
+	flag.StringVar(&s.only, "only", "", "some of disk,commits,seen,hand-over,fail-over,power-cut,restart,idle; all if empty")
 	flag.BoolVar(&s.busy, "busy", false, "repeat the measures on a day of 10,000 tickets with 60 windows")
 	flag.IntVar(&s.rounds, "rounds", 5, "of each measure")
 	flag.IntVar(&s.seconds, "seconds", 2, "of each load")
@@ -57,7 +57,7 @@ func run(ctx context.Context, s settings) error {
 		run  func(context.Context) error
 	}{
 		{"disk", b.disk}, {"commits", b.commits}, {"seen", b.seen}, {"hand-over", b.handOvers},
-		{"fail-over", b.failOvers}, {"restart", b.restart}, {"idle", b.idle},
+		{"fail-over", b.failOvers}, {"power-cut", b.powerCuts}, {"restart", b.restart}, {"idle", b.idle},
 	} {
 		if s.only != "" && !slices.Contains(strings.Split(s.only, ","), measure.name) {
 			continue

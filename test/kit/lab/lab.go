@@ -139,7 +139,7 @@ func (l *Lab) track(name string, cmd *exec.Cmd) *Process {
 // Log returns the path of a process's output file.
 func (l *Lab) Log(name string) string { return filepath.Join(l.Dir, name+".log") }
 
-// Kill ends a process as a power cut would.
+// Kill ends a process at once, as a crash would.
 func (p *Process) Kill() {
 	_ = p.cmd.Process.Kill()
 	<-p.done

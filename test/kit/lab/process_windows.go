@@ -9,3 +9,6 @@ import (
 func setProcessGroup(c *exec.Cmd) {
 	c.SysProcAttr = &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP}
 }
+
+// Freeze kills a process, since Windows has no signal that suspends one.
+func (p *Process) Freeze() { p.Kill() }
