@@ -15,7 +15,6 @@ import (
 	"okienko/internal/text/timescan"
 	"okienko/internal/text/typeset"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -36,7 +35,7 @@ var readers = map[string]func(text string){
 		calendartext.WrongWeekday(text, today)
 	},
 	"events": func(text string) { listtext.Programme{Zone: time.UTC, Today: today}.Read(text) },
-	"table":  func(text string) { listtext.ReadTable(text, feature.LongCells) },
+	"table":  func(text string) { listtext.ReadTable(text) },
 	"paste": func(text string) {
 		pastetext.SplitHeadline(text)
 		pastetext.SuggestKind(text)

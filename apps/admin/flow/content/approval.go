@@ -3,7 +3,6 @@ package content
 import (
 	"slices"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -35,11 +34,8 @@ type approval struct {
 }
 
 // publishableUnits returns the given units in which the user may publish. It returns nil if there
-// are none, or if the office's feature level has no approval by unit. It modifies the slice.
+// are none. It modifies the slice.
 func (ap *approval) publishableUnits(units []plan.UnitID) *signage.List[plan.UnitID] {
-	if ap.office.level < feature.ApprovalByUnit {
-		return nil
-	}
 	return signage.ListOf(slices.DeleteFunc(units, func(u plan.UnitID) bool { return !ap.office.may(plan.PublishContent, u) })...)
 }
 
@@ -66,7 +62,7 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 		// first only if the item's own unit is not among them.
 		first := signage.ApproveItem{Ref: c.Ref, For: c.For, WordsFirst: true}
 		ownerHasApproved := slices.Contains(i.Approved.All(), i.Unit)
-		if mayGoWordsFirst(i.Post(), ap.office.level) && !ownerHasApproved && ap.office.env.Forbids(first) == nil {
+		if mayGoWordsFirst(i.Post()) && !ownerHasApproved && ap.office.env.Forbids(first) == nil {
 			return first
 		}
 	}
@@ -106,7 +102,7 @@ func (ap *approval) withOwnApproval(c signage.SaveItem) signage.SaveItem {
 		return c
 	}
 	c.For = ap.approvableUnits(ap.asSubmitted(c))
-	if !mayGoWordsFirst(&c.Post, ap.office.level) {
+	if !mayGoWordsFirst(&c.Post) {
 		return c
 	}
 

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -45,10 +44,7 @@ func (pb *itemPages) approvalNote(item signage.Item) {
 // awaitedText names the people whose approval a submitted item still needs.
 func (ap *approval) awaitedText(i signage.Item) phrase.Text {
 	units := ap.office.signage.Awaited(ap.office.plan, i)
-	switch {
-	case ap.office.level < feature.ApprovalByUnit: // one person must approve for all
-		return phrase.T("approval.awaits", "Who", ap.approverNames(append(ap.office.signage.UnitsOf(i.Draft.Audience), i.Unit)...))
-	case len(ap.office.plan.Units) == 0:
+	if len(ap.office.plan.Units) == 0 {
 		return phrase.T("approval.awaits", "Who", ap.approverNames(""))
 	}
 
@@ -59,15 +55,11 @@ func (ap *approval) awaitedText(i signage.Item) phrase.Text {
 	return phrase.T("approval.awaits", "Who", strings.Join(builder.Map(units, who), "; "))
 }
 
-// approverNames names the people who may publish in all the given units. If there are more than
-// three, it names two and says that there are others.
-func (ap *approval) approverNames(units ...plan.UnitID) string {
+// approverNames names the people who may publish in a unit. If there are more than three, it names
+// two and says that there are others.
+func (ap *approval) approverNames(u plan.UnitID) string {
 	const maxNames = 3
-	all := slices.DeleteFunc(ap.office.plan.Approvers(units[0]), func(p plan.Person) bool {
-		return slices.ContainsFunc(units, func(u plan.UnitID) bool { return !ap.office.plan.MayInUnit(p.ID, plan.PublishContent, u) })
-	})
-
-	names := builder.Map(all, func(p plan.Person) string { return p.Name })
+	names := builder.Map(ap.office.plan.Approvers(u), func(p plan.Person) string { return p.Name })
 	switch {
 	case len(names) == 0:
 		return ap.office.localize(phrase.T("approval.nobody"))

@@ -1,7 +1,6 @@
 package content
 
 import (
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -13,11 +12,8 @@ import (
 // mayGoWordsFirst reports whether a post's text could reach other units before its pictures, given
 // the right. That applies only to an outage: "no water tomorrow" is shown at once, while its map
 // waits for approval.
-func mayGoWordsFirst(p *signage.Post, level int) bool {
-	if level < feature.OutagePictureApproval || p == nil {
-		return false
-	}
-	return p.Content.Kind == signage.Outage && len(p.Content.Media) > 0
+func mayGoWordsFirst(p *signage.Post) bool {
+	return p != nil && p.Content.Kind == signage.Outage && len(p.Content.Media) > 0
 }
 
 // isWordsFirst reports whether a command publishes an outage whose pictures wait for other units.
@@ -30,7 +26,7 @@ func isWordsFirst(c signage.Command) bool {
 // waitingPictures returns the pictures that each unit has yet to approve. It returns nil unless the
 // item is an outage whose text is already published on all its screens.
 func (ov *officeView) waitingPictures(item signage.Item) map[plan.UnitID][]signage.File {
-	if item.Phase != signage.Submitted || !mayGoWordsFirst(item.Draft, ov.level) || !ov.isStillLive(item) {
+	if item.Phase != signage.Submitted || !mayGoWordsFirst(item.Draft) || !ov.isStillLive(item) {
 		return nil
 	}
 

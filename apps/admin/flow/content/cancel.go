@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -22,7 +21,7 @@ import (
 // true, to taking its cancellation back. It returns nil if the user cannot do that.
 func (pb *itemPages) cancelButton(item signage.Item, restore bool) []screen.Item {
 	f, ok := cancelform.New(pb.office.announced, item, pb.list.chosenRow.key, restore)
-	if !ok || pb.office.level < feature.CancellingItems || !pb.office.may(plan.PublishContent, item.Unit) {
+	if !ok || !pb.office.may(plan.PublishContent, item.Unit) {
 		return nil
 	}
 	return []screen.Item{pb.Button(f.ActionID(), f.Label(), func() {

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -30,8 +29,8 @@ func (ov *officeView) endlessItems(f *cancelform.Form) (items []signage.Item) {
 
 // suitsOneDay reports whether the form offers to cancel one day of an item without an end. An
 // outage invites nobody, so it has no day to call off.
-func (ov *officeView) suitsOneDay(i signage.Item) bool {
-	return ov.level >= feature.CancellingOneDay && i.Live.CanBeCancelledForDay() && i.Live.Content.Kind != signage.Outage
+func suitsOneDay(i signage.Item) bool {
+	return i.Live.CanBeCancelledForDay() && i.Live.Content.Kind != signage.Outage
 }
 
 // itemsForOneDay returns the ticked items that the form, as it is filled in, cancels for one day.
@@ -39,7 +38,7 @@ func (ov *officeView) itemsForOneDay(f *cancelform.Form) []signage.Item {
 	if !f.IsForOneDay {
 		return nil
 	}
-	return slices.DeleteFunc(ov.endlessItems(f), func(i signage.Item) bool { return !ov.suitsOneDay(i) })
+	return slices.DeleteFunc(ov.endlessItems(f), func(i signage.Item) bool { return !suitsOneDay(i) })
 }
 
 // endlessItemsNote says what will become of each ticked item without an end, and offers the choice.
@@ -49,7 +48,7 @@ func (pb *itemPages) endlessItemsNote(f *cancelform.Form) {
 
 	var endings []phrase.Text
 	for _, item := range items {
-		if f.IsForOneDay && pb.office.suitsOneDay(item) {
+		if f.IsForOneDay && suitsOneDay(item) {
 			endings = append(endings, pb.office.replacedDayText(item))
 			continue
 		}
@@ -63,7 +62,7 @@ func (pb *itemPages) endlessItemsNote(f *cancelform.Form) {
 	}
 	pb.Warning(pb.office.sentences(endings...))
 
-	if slices.ContainsFunc(items, pb.office.suitsOneDay) {
+	if slices.ContainsFunc(items, suitsOneDay) {
 		pb.oneDayChoice(f)
 	}
 }

@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -67,12 +65,6 @@ func TestOneDayIsOfferedOnlyForAnInvitationWithoutAnEnd(t *testing.T) {
 	w := withPlay(t)
 	w.Press("call_off")
 	equal(t, "for a dated event", w.HasControl("one_day"), false)
-
-	w = cancellingYoga(t)
-	w.State.Machines.Level = feature.CancellingOneDay - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	equal(t, "in mid-upgrade", w.HasControl("one_day"), false)
-	w.WantText("zniknie na stałe")
 }
 
 func TestCancellingListsOnlyRelatedItems(t *testing.T) {

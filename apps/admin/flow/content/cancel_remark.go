@@ -10,7 +10,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -21,7 +20,7 @@ import (
 // remarkField asks for the sentence that goes with a cancellation, and names the units that must
 // approve it.
 func (pb *itemPages) remarkField(f *cancelform.Form) {
-	if f.Restores() || pb.office.level < feature.CancellationRemarks {
+	if f.Restores() {
 		return
 	}
 
@@ -90,9 +89,6 @@ func (ov *officeView) remarkOf(f *cancelform.Form) (remark string, problem phras
 // user may publish. A command that restores events names those units too, since undoing it brings
 // the remark back.
 func (ov *officeView) withRemark(c signage.CancelItems, remark string) signage.CancelItems {
-	if ov.level < feature.CancellationRemarks {
-		return c
-	}
 	c.For = ov.publishable(ov.plan.UnitIDs())
 	for n := range c.Items {
 		c.Items[n].Remark = remark

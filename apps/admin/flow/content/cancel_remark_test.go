@@ -6,9 +6,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -123,16 +121,6 @@ func TestALongSentenceStaysInTheForm(t *testing.T) {
 	field, _ := w.Model.Page().Block("remark")
 	equal(t, "the field", []any{field.Value, field.Error.Empty()}, []any{long, false})
 	equal(t, "shown", foyerAnnounces(w), nothingCancelled)
-}
-
-func TestThePreviousLevelCancelsWithoutASentence(t *testing.T) {
-	w := withPlay(t)
-	w.State.Machines.Level = feature.CancellationRemarks - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Press("call_off")
-	equal(t, "a sentence is asked for", w.HasControl("remark"), false)
-	w.Press("mark")
-	equal(t, "shown", foyerAnnounces(w), "-Spektakl Afisz Kino5 Pinokio12 Pinokio5 Wigilia")
 }
 
 func TestRelatedItemsAreOfferedFirst(t *testing.T) {

@@ -7,11 +7,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -207,9 +205,6 @@ func TestWhoIsOfferedCancelling(t *testing.T) {
 	w.SignIn(contenttest.Editor)
 	w.Pick("items", "Spektakl")
 	equal(t, "an editor", w.HasControl("call_off"), true)
-	w.State.Machines.Level = feature.CancellingItems - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	equal(t, "in mid-upgrade", w.HasControl("call_off"), false)
 }
 
 func TestCancellingStopsWhenAColleagueMovesTheEvent(t *testing.T) {

@@ -2,7 +2,6 @@ package content
 
 import (
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -13,12 +12,12 @@ import (
 
 // canClose reports whether a notice can close a unit. Only the calendar closes the office itself.
 func (ov *officeView) canClose(u plan.UnitID) bool {
-	return ov.level >= feature.ClosingNotices && u != "" && ov.plan.HasUnit(u)
+	return u != "" && ov.plan.HasUnit(u)
 }
 
 // canAnnounceClosure reports whether a notice can say that a unit, or the office, is closed.
 func (ov *officeView) canAnnounceClosure(u plan.UnitID) bool {
-	return ov.canClose(u) || u == "" && ov.level >= feature.ClosingNotices
+	return ov.canClose(u) || u == ""
 }
 
 // beginClosure opens a new notice that the user's unit is closed today. Publishing it usually makes
@@ -75,7 +74,7 @@ func (pb *editorPages) closureCheckbox() {
 	case pb.editor.buffer.Unit == "": // the office itself gets no hint here, but a warning from openOfficeNote
 	case isEntry:
 		b.Hint = phrase.T("unitdays.hint")
-	case b.On && pb.office.level >= feature.PartDayClosures && pb.office.isWholeDays(&pb.editor.buffer.Post.Content):
+	case b.On && pb.office.isWholeDays(&pb.editor.buffer.Post.Content):
 		b.Hint = phrase.T("editor.closes_all_day")
 	case b.On:
 		b.Hint = phrase.T("editor.closes_hint")

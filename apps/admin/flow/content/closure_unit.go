@@ -14,7 +14,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -28,7 +27,7 @@ func onlyUnit(u plan.UnitID) plan.Subjects { return plan.Subjects{Units: []plan.
 
 // mayEditUnitCalendar reports whether the user can make calendar entries for a unit.
 func (ov *officeView) mayEditUnitCalendar(u plan.UnitID) bool {
-	return ov.level >= feature.CalendarEntries && ov.canClose(u) && ov.may(plan.PublishContent, u)
+	return ov.canClose(u) && ov.may(plan.PublishContent, u)
 }
 
 // closureEntry returns the edited item as a calendar entry. It returns false if the entry would
@@ -173,7 +172,7 @@ func (pb *editorPages) hoursAdvice() {
 	case pb.office.mayCloseOffice():
 		pb.SmallPrint(phrase.T("unitdays.hours_hint"))
 		buttons = append(buttons, pb.Button("change_hours", phrase.T("unitdays.hours"), func() { pb.out.request(section.Open{NavItem: section.Hours}) }))
-	case unit != "" && pb.office.level >= feature.CalendarEntries:
+	case unit != "":
 		pb.SmallPrint(phrase.T("unitdays.hours_ask"))
 	default:
 		pb.SmallPrint(phrase.T("editor.hours_hint"))

@@ -6,9 +6,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -56,10 +54,6 @@ func TestAClosureThatNoEntryCanHoldRemainsANotice(t *testing.T) {
 		"a long text":   func(w *window) { w.Type("text", strings.Repeat("Remont. ", 20)) },
 		"overnight":     func(w *window) { w.Type("at", "26.11 14:00 - 27.11 10:00") },
 		"one screen":    func(w *window) { w.Press("part_when"); w.Pick("audience", "screen:library") },
-		"an older office": func(w *window) {
-			w.State.Machines.Level = feature.CalendarEntries - 1
-			w.Send(feed.Update{State: w.State, Now: w.Now})
-		},
 	} {
 		w := as(t, contenttest.Editor)
 		w.Press("closed_today")

@@ -20,7 +20,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -485,21 +484,6 @@ func TestOneChildsWorksAreErasedFromAGallery(t *testing.T) {
 	w.Advance(time.Minute)
 	equal(t, "what hangs", w.Item("a").Live.Content.Files(), []signage.File{all[0], all[2]})
 	equal(t, "what the unsaved edition has", w.Saved.Files(), []signage.File{all[0], all[2]})
-}
-
-func TestAnOfficeOfLevel6IsOfferedOnlyToEraseAWholeGallery(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	drop(w, "a.jpg", "b.jpg")
-	w.Press("shows_children")
-	w.Type("consent", "Segregator 4", "consent_until", "30.06")
-	w.Press("publish")
-	w.State.Machines.Level = feature.PartialErasing - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Pick("items", "a")
-	w.Press("consent_withdrawn")
-	_, listed := w.Model.Page().Block("works")
-	equal(t, "single works are offered", listed, false)
-	equal(t, "the whole is offered", w.HasControl("erase"), true)
 }
 
 func TestAWrongYearIsMendedWhereItWasTyped(t *testing.T) {

@@ -31,7 +31,7 @@ type EditBuffer struct {
 	Position
 
 	HasImpliedEnd bool             `json:"EndFollows"` // its end follows from its kind and dates, and moves with them
-	Endless       bool             `json:"Endless"`    // like Post.ForEver, which an office in mid-upgrade cannot store
+	Endless       bool             `json:"Endless"`    // like Post.ForEver, which a draft of an earlier release may lack
 	HasNewFile    bool             `json:"NewFile"`    // a file has replaced its earlier file
 	CopyOf        *signage.Content `json:"CopyOf"`     // the original content, if it began as a copy
 

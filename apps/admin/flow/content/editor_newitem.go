@@ -6,7 +6,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -37,7 +36,7 @@ func (pb *editorPages) blankForm() {
 var kindsWithoutTile = []signage.Kind{signage.Notice, signage.Picture, signage.Gallery, signage.Document, signage.Film}
 
 func (pb *editorPages) kindTiles() {
-	kinds := slices.DeleteFunc(pb.office.offeredKinds(), func(k signage.Kind) bool { return slices.Contains(kindsWithoutTile, k) })
+	kinds := slices.DeleteFunc(signage.Kinds(), func(k signage.Kind) bool { return slices.Contains(kindsWithoutTile, k) })
 
 	// A small window shows only the first tiles, and a warning is written in a hurry.
 	if at := slices.Index(kinds, signage.Warnings); at >= 0 {
@@ -99,7 +98,7 @@ func (pb *editorPages) openTitleField() *page.Block {
 		w.MayBeNotice = false
 		c.Kind = signage.Notice
 		c.Untitled = false
-		c.Cropped = pb.office.level >= feature.CroppedPictures && startsCropped(&signage.Content{Kind: signage.Notice}, c.Media)
+		c.Cropped = startsCropped(&signage.Content{Kind: signage.Notice}, c.Media)
 		title := pb.editor.mainText(&c.Title)
 		*title = "" // the file's name must go even if the text is too long
 		return setText(title, text, signage.MaxTitle)

@@ -3,7 +3,6 @@ package content
 import (
 	"slices"
 
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -41,12 +40,6 @@ func fieldOrder(k signage.Kind) []fieldGroup {
 
 func hasCommonForm(k signage.Kind) bool { return k.TakesPictures() || k == signage.Countdown }
 
-// supportsPictures reports whether an item of a kind can have text, a date and pictures together at
-// a feature level.
-func supportsPictures(k signage.Kind, level int) bool {
-	return k.TakesPictures() && level >= feature.ItemPictures
-}
-
 // listsPictures reports whether the form has a grid of pictures. A single one needs none, unless it
 // has a caption to correct.
 func listsPictures(c *signage.Content) bool {
@@ -61,7 +54,6 @@ func listsPictures(c *signage.Content) bool {
 func (pb *editorPages) commonForm() {
 	c := &pb.editor.buffer.Post.Content
 	isOutage := c.Kind == signage.Outage
-	hasPlace := supportsPictures(c.Kind, pb.office.level) || c.Kind == signage.Notice || c.Kind == signage.Countdown
 
 	for _, g := range fieldOrder(c.Kind) {
 		switch {
@@ -71,15 +63,14 @@ func (pb *editorPages) commonForm() {
 			pb.fields.paragraph("streets", &c.Streets).HalfWidth = true
 		case g == textFields:
 			pb.fields.ownText("text", pb.editor.mainText(&c.Text)).HalfWidth = isOutage
-		case g == dateFields && (hasPlace || isOutage):
+		case g == dateFields:
 			pb.fields.eventField()
-		case g == placeFields && hasPlace:
+		case g == placeFields:
 			pb.fields.text("place", &c.Place, signage.MaxCell).HalfWidth = true
 		case g == showingFields:
 			pb.fields.showFields()
 		case g == linkFields:
-			standsBesidePlace := isOutage && hasPlace
-			pb.fields.link("link", &c.Link).HalfWidth = standsBesidePlace || pb.editor.offersClosure()
+			pb.fields.link("link", &c.Link).HalfWidth = isOutage || pb.editor.offersClosure()
 			pb.closureCheckbox()
 			if pb.editor.offersClosure() {
 				// The check box that has just been added goes beside the link.

@@ -15,7 +15,6 @@ import (
 	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -127,9 +126,7 @@ func (pb *formFields) ownText(id string, to *string) *page.Block {
 // maxOwnText returns the limit of the item's text. A notice's text may be long, and then takes
 // several pages.
 func (ed *editor) maxOwnText() int {
-	k := ed.buffer.Post.Content.Kind
-	takesLongText := k == signage.Notice || k == signage.Outage || supportsPictures(k, ed.office.level)
-	if ed.office.level < feature.LongTexts || !takesLongText {
+	if !ed.buffer.Post.Content.Kind.TakesPictures() {
 		return signage.MaxText
 	}
 	return signage.MaxLongText

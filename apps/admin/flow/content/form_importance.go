@@ -2,7 +2,6 @@ package content
 
 import (
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -36,9 +35,6 @@ func (pb *editorPages) importanceChoice() {
 	p := &pb.editor.buffer.Post
 	current := importanceOf(p)
 	offered := []importance{normally, often, alone}
-	if pb.office.level < feature.ItemImportance {
-		offered = []importance{normally, alone}
-	}
 	if current == filler {
 		offered = append(offered, filler)
 	}

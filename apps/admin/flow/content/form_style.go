@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -21,7 +20,7 @@ type Templates struct {
 }
 
 func (ov *officeView) hasStyles() bool {
-	return ov.templates.Styles != nil && ov.level >= feature.ItemStyles
+	return ov.templates.Styles != nil
 }
 
 func styleName(s signage.Style) phrase.Text {

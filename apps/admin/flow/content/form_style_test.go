@@ -5,9 +5,7 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -26,22 +24,6 @@ func TestANoticesPhotographIsCroppedUntilOneClickKeepsItWhole(t *testing.T) {
 	drop(w, "b.jpg")
 	w.Press("publish")
 	equal(t, "cropped after another picture", w.Item("Piknik").Live.Content.Cropped, false)
-}
-
-func TestAnOfficeInMidUpgradeHasWholePicturesAndOneText(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.CroppedPictures - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Press("new")
-	w.Type("title", "Piknik")
-	drop(w, "a.jpg")
-	equal(t, "a choice", w.HasControl("crop"), false)
-	w.Press("publish")
-	equal(t, "cropped", w.Item("Piknik").Live.Content.Cropped, false)
-	drop(w, "Północ.csv")
-	equal(t, "a footnote", w.HasControl("footnote"), false)
-	w.Press("publish")
-	equal(t, "text", w.Item("Odśnieżanie").Live.Content.Text.PL, "Rejon północny\nUwaga: przestaw auto.")
 }
 
 func TestANoticeThatBecomesATableIsLightUnlessItsStyleWasChosen(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -26,10 +25,6 @@ const subtitlesID = "subtitles"
 // subtitlesForm adds the box of a film's subtitles, and the button that imports them.
 func (pb *editorPages) subtitlesForm() {
 	c := &pb.editor.buffer.Post.Content
-	if pb.office.level < feature.Subtitles {
-		return
-	}
-
 	if len(c.Media) > 0 && slices.ContainsFunc(c.Subtitles, func(cue signage.Cue) bool { return cue.From >= c.Media[0].Millis }) {
 		pb.Warning(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
 	}
@@ -116,9 +111,6 @@ func (im *importer) attachSubtitles(files []ImportedFile, open signage.Content) 
 	var films, loose []*ImportedFile // loose files have only subtitles
 	for i := range files {
 		switch f := &files[i]; {
-		case len(f.Subtitles) > 0 && im.office.level < feature.Subtitles:
-			f.Subtitles = nil
-			remark(f, "subtitles.not_yet")
 		case f.Kind == signage.Film:
 			films = append(films, f)
 		case len(f.Subtitles) > 0 && polishFile.MatchString(f.Name):

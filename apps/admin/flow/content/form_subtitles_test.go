@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -44,15 +42,4 @@ func TestSubtitlesFindTheirFilmAmongSeveral(t *testing.T) {
 	w.Press("discard")
 	w.Edit("Bieg")
 	equal(t, "the first film", subtitlesField(w), "0:00,05-0:02 Dzień dobry. | bieg.srt")
-}
-
-func TestAFilmIsPublishedWithoutSubtitlesDuringAnUpgrade(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.Subtitles - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	drop(w, "Bieg.mp4", "Bieg.srt")
-	w.WantText("po aktualizacji")
-	equal(t, "the field is offered", w.HasControl("subtitles"), false)
-	w.Press("publish")
-	equal(t, "subtitles", len(w.Item("Bieg").Live.Content.Subtitles), 0)
 }

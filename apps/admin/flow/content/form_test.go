@@ -3,18 +3,13 @@ package content_test
 import (
 	"cmp"
 	"image"
-	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/feature"
-	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -62,28 +57,6 @@ func TestAnOutageHangsUntilItsEnd(t *testing.T) {
 			b, _ := w.Model.Page().Block("at")
 			typed = b.Value
 		}
-	}
-}
-
-func TestAnOfficeInMidUpgradeIsOfferedNothingNew(t *testing.T) {
-	w := contenttest.Open(t, false)
-	w.Templates = content.Templates{
-		Styles:       func(signage.Content) []signage.Style { return signage.Styles() },
-		DefaultStyle: func(signage.Content, plan.Colour) signage.Style { return signage.Light },
-	}
-	w.Restart()
-	for level, offered := range map[int]bool{feature.Outages - 1: false, feature.Outages: true} {
-		w.State.Machines.Level = level
-		w.Send(feed.Update{State: w.State, Now: w.Now})
-		drop(w, "a.jpg")
-		for _, id := range []string{"style", "alt", "titled"} {
-			equal(t, id, w.HasControl(id), offered)
-		}
-		w.Press("publish", "new")
-		equal(t, "outages", strings.Contains(w.Text(), "Awaria"), offered)
-		items := w.State.Signage.Items
-		equal(t, "needs the level", office.Needs(signage.SaveItem{Post: *items[len(items)-1].Live}) == feature.Outages, offered)
-		w.Press("back")
 	}
 }
 

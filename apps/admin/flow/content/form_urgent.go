@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -17,10 +16,6 @@ const urgentLabel = "editor.field.urgent"
 
 // urgentCheckbox adds the mark's tick box. While it is ticked, its hint says how far the item gets.
 func (pb *editorPages) urgentCheckbox() {
-	if pb.office.level < feature.UrgentItems {
-		return
-	}
-
 	w := &pb.editor.buffer
 	check := pb.Checkbox("urgent", urgentLabel, w.Post.Urgent, pb.editor.setUrgent)
 	if w.Post.Urgent {

@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -110,13 +108,4 @@ func TestAnUrgentItemAwaitsApprovalLikeAnyOther(t *testing.T) {
 	w.SignIn(contenttest.Approver)
 	w.Pick("items", "Woda")
 	w.WantText("Pilne")
-}
-
-func TestUrgentIsNotOfferedBelowItsLevel(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.UrgentItems - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Press("new")
-	w.Type("title", "Woda")
-	equal(t, "offered", w.HasControl("urgent"), false)
 }

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -160,7 +159,7 @@ func (im *importer) onImported(done Imported) {
 	// pages of all documents become one file instead. That file comes first, since only the first
 	// file is offered to the target.
 	files := withPicturesJoined(done.Files)
-	joins := isOpen && supportsPictures(kind, im.office.level)
+	joins := isOpen && kind.TakesPictures()
 	if joins {
 		files = withAllPagesFirst(done.Files)
 	}
@@ -200,7 +199,7 @@ func (im *importer) onImported(done Imported) {
 			target = im.editor.buffer
 			last = im.currentImport.last
 		} else if isForTarget && f.hasPictures() {
-			remarks = append(remarks, ImportedFile{Remarks: []phrase.Text{notJoined(kind)}})
+			remarks = append(remarks, ImportedFile{Remarks: []phrase.Text{phrase.T("editor.pictures_apart")}})
 		}
 	}
 
@@ -216,14 +215,6 @@ func (im *importer) onImported(done Imported) {
 
 	im.route.remarks = remarks
 	im.route.nav.Inform(im.editor.waitingText(touched))
-}
-
-// notJoined says why pictures have become an item of their own.
-func notJoined(k signage.Kind) phrase.Text {
-	if k.TakesPictures() {
-		return phrase.T("editor.pictures_after_upgrade")
-	}
-	return phrase.T("editor.pictures_apart")
 }
 
 func galleryFull() phrase.Text {
@@ -254,21 +245,13 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 
 	c := &im.editor.buffer.Post.Content
 	oldTable := c.Data.Table
-	imported := pictureImport{before: im.editor.buffer.clone(), pictures: f.Media, level: im.office.level}
-
-	// An office at a lower feature level cannot store the newer kinds of dates.
-	if im.office.level < feature.EventTiming {
-		f.Data = f.Data.BeforeTiming()
-	}
-	if im.office.level < feature.EventEnds {
-		f.Data.Events = signage.EarlyEvents(f.Data.Events)
-	}
+	imported := pictureImport{before: im.editor.buffer.clone(), pictures: f.Media}
 
 	// A file goes into the item in one of three ways. The item's kind can show it as it is (fits),
 	// or the item takes the file's pictures beside its own (joinsPictures), or else the item
 	// changes to the file's kind.
 	becomesTable := f.Kind == signage.Table && !fits(c.Kind, f)
-	joinsPictures := f.hasPictures() && supportsPictures(c.Kind, im.office.level)
+	joinsPictures := f.hasPictures() && c.Kind.TakesPictures()
 	if !fits(c.Kind, f) && !joinsPictures { // the edited item becomes what the file is
 		c.Kind = f.Kind
 		c.Untitled = c.Untitled && isPictorial(f.Kind)
@@ -280,7 +263,7 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 		// replaces is the user's wish for the import that has just finished. If an import is still
 		// running, this file came from elsewhere, such as the library, and the wish is not about it.
 		askedToReplace := im.currentImport.replaces && !im.currentImport.isRunning()
-		imported.replaces = askedToReplace || !canJoin(c.Kind, im.office.level) || isCorrectedBy(c, f)
+		imported.replaces = askedToReplace || isCorrectedBy(c, f)
 		leftOut = imported.place(&im.editor.buffer)
 	} else {
 		im.editor.buffer.HasNewFile = len(oldTable.Rows) > 0
@@ -398,7 +381,7 @@ func (f ImportedFile) with(next ImportedFile) ImportedFile {
 	return f
 }
 
-// fits reports whether a kind can show a file as it is, at any feature level.
+// fits reports whether a kind can show a file as it is.
 func fits(k signage.Kind, f ImportedFile) bool {
 	switch k {
 	case signage.Notice, signage.Picture, signage.Map:

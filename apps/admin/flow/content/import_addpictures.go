@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -19,7 +18,6 @@ import (
 type pictureImport struct {
 	before   EditBuffer
 	pictures []signage.Media
-	level    int  // the office's feature level
 	replaces bool // they replace the item's pictures
 
 	result []signage.File // the edited item's files afterwards
@@ -36,11 +34,6 @@ func isCorrectedBy(c *signage.Content, f ImportedFile) bool {
 	return isOneFile && (f.Kind == signage.Document || replacesOnlyPicture)
 }
 
-// canJoin reports whether an item of some kind can take new pictures beside those that it has.
-func canJoin(k signage.Kind, level int) bool {
-	return k == signage.Gallery || supportsPictures(k, level)
-}
-
 // place puts the pictures into the buffer, and returns how many of them did not fit.
 func (a *pictureImport) place(w *EditBuffer) (left int) {
 	old, c := &a.before.Post.Content, &w.Post.Content
@@ -52,7 +45,7 @@ func (a *pictureImport) place(w *EditBuffer) (left int) {
 
 	replacesItsFile := a.replaces && len(old.Media) > 0 && isPictorial(c.Kind)
 	w.HasNewFile = a.before.HasNewFile || replacesItsFile
-	c.Cropped = a.level >= feature.CroppedPictures && c.Kind == signage.Notice && startsCropped(old, all[:1])
+	c.Cropped = c.Kind == signage.Notice && startsCropped(old, all[:1])
 	a.result = c.Files()
 	return len(all) - len(c.Media)
 }
@@ -104,7 +97,7 @@ func (a *pictureImport) note(b *builder.Builder, w *EditBuffer, changed func()) 
 
 	var buttons []screen.Item
 	otherWayFits := !a.replaces || had+len(a.pictures) <= signage.MaxMedia
-	if had > 0 && canJoin(c.Kind, a.level) && otherWayFits {
+	if had > 0 && c.Kind.TakesPictures() && otherWayFits {
 		buttons = append(buttons, b.Button(other, phrase.T("editor.do."+other), func() {
 			a.replaces = !a.replaces
 			a.place(w)

@@ -7,19 +7,12 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
 var kindsOfOneForm = []signage.Kind{signage.Notice, signage.Outage, signage.Picture, signage.Gallery, signage.Document}
-
-func beforeItemPictures(w *window) {
-	w.State.Machines.Level = feature.ItemPictures - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-}
 
 func TestPicturesJoinTheOpenItemAndShareItsDates(t *testing.T) {
 	for _, k := range kindsOfOneForm {
@@ -122,20 +115,16 @@ func TestTheCommonFormTakesNoMoreTouches(t *testing.T) {
 }
 
 func TestPicturesThatCannotJoinWaitInTheList(t *testing.T) {
-	for k, why := range map[signage.Kind]string{signage.Outage: "po aktualizacji", signage.Notice: "po aktualizacji", signage.Countdown: "nie pokazuje zdjęć"} {
-		w := as(t, contenttest.Editor)
-		beforeItemPictures(w)
-		begin(w, k)
-		w.Type("title", "Objazd", "at", "4.12")
-		equal(t, "a button for files", w.HasControl("choose_file"), k == signage.Notice)
-		drop(w, "Mapa.pdf")
-		w.WantText(why, "jako niezapisane: Mapa")
-		w.Press("publish")
-		w.Edit("Mapa")
-		equal(t, "a date that older screens would not show", w.HasControl("at"), false)
-		w.Press("publish")
-		equal(t, "pictures", []int{len(w.Item("Objazd").Live.Content.Media), len(w.Item("Mapa").Live.Content.Media)}, []int{0, 2})
-	}
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Countdown)
+	w.Type("title", "Objazd", "at", "4.12")
+	equal(t, "a button for files", w.HasControl("choose_file"), false)
+	drop(w, "Mapa.pdf")
+	w.WantText("nie pokazuje zdjęć", "jako niezapisane: Mapa")
+	w.Press("publish")
+	w.Edit("Mapa")
+	w.Press("publish")
+	equal(t, "pictures", []int{len(w.Item("Objazd").Live.Content.Media), len(w.Item("Mapa").Live.Content.Media)}, []int{0, 2})
 }
 
 func TestErasingAPictureKeepsTheRestOfANoticeAndOfItsUnsavedEdition(t *testing.T) {

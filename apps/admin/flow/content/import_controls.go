@@ -113,10 +113,10 @@ func (pb *fileControls) folderButton() screen.Item {
 func (pb *fileControls) fileButtons() []screen.Item {
 	c := &pb.editor.buffer.Post.Content
 	what, takes := fileRequestByKind[c.Kind]
-	what.several = supportsPictures(c.Kind, pb.office.level)
+	what.several = c.Kind.TakesPictures()
 	if what.several {
 		what.kinds = []signage.Kind{signage.Picture, signage.Document}
-	} else if !takes || c.Kind == signage.Outage { // below feature.ItemPictures an outage has no pictures
+	} else if !takes {
 		return nil
 	}
 

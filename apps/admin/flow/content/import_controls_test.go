@@ -9,8 +9,6 @@ import (
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -63,16 +61,6 @@ func TestAColumnWithoutRoomIsStillNamedOnceItsFileIsGone(t *testing.T) {
 	equal(t, "omitted", w.Item("Wyniki").Live.Content.Data.Table.Omitted.Columns, []string{"Q"})
 	w.Edit("Wyniki")
 	w.WantText("Kolumny poza ekranem: Q")
-}
-
-func TestAnOfficeInAnUpgradeGetsNoTableThatItWouldRefuse(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.WideTables - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	drop(w, "Wyniki.xlsx")
-	w.WantText("Kolumny poza ekranem: M")
-	w.Press("publish")
-	equal(t, "level", office.Needs(signage.SaveItem{Post: *w.Item("Wyniki").Live}), feature.TypedTables)
 }
 
 func TestASlowFileDoesNotDisturbOtherWork(t *testing.T) {

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -26,8 +25,7 @@ func (il *itemList) askToErase() {
 // eraseButton returns the button that leads to erasing a withdrawn or deleted item, if the user can
 // do that.
 func (pb *itemPages) eraseButton(item signage.Item) []screen.Item {
-	level, _ := item.Phase.ErasableFrom()
-	if !isErasableWithoutConsent(item) || pb.office.level < level || pb.office.env.Forbids(signage.EndConsent{Item: item.ID}) != nil {
+	if !isErasableWithoutConsent(item) || pb.office.env.Forbids(signage.EndConsent{Item: item.ID}) != nil {
 		return nil
 	}
 	return []screen.Item{pb.Button("erase_deleted", phrase.T("editor.do.erase_item"), pb.list.askToErase)}
@@ -91,7 +89,7 @@ func (pb *itemPages) erasePage() {
 		})), "")
 	}
 
-	if canLosePictures(content, pb.office.level) {
+	if canLosePictures(content) {
 		pb.eraseList(content)
 		pb.UseRightColumn()
 		pb.SmallPrint(phrase.T("editor.erase_which"))
@@ -115,15 +113,9 @@ func (pb *itemPages) eraseList(c signage.Content) {
 }
 
 // canLosePictures reports whether something is left of some content when one of its pictures is
-// erased. That depends on the office's feature level, which stays low while some of its computers
-// run an older release.
-func canLosePictures(c signage.Content, level int) bool {
-	if supportsPictures(c.Kind, level) { // the item can have both words and pictures, so the words alone may be left
-		return len(c.Media) > 1 || len(c.Media) == 1 && c.StandsWithoutPictures()
-	}
-	// Otherwise only a gallery or a document outlives one of its pictures. Releases older than
-	// feature.PartialErasing erase even those whole.
-	return c.Kind.HasPages() && len(c.Media) > 1 && level >= feature.PartialErasing
+// erased: other pictures, or words that can stand alone.
+func canLosePictures(c signage.Content) bool {
+	return c.Kind.TakesPictures() && (len(c.Media) > 1 || len(c.Media) == 1 && c.StandsWithoutPictures())
 }
 
 // withoutErased returns the buffer without the pictures that the office has erased, and without

@@ -266,8 +266,3 @@ var kindGlyphs = map[signage.Kind]string{
 	signage.Table: "tiles", signage.Chart: "sliders", signage.Events: "calendar", signage.Contacts: "phone", signage.Hours: "clock",
 	signage.Map: "building", signage.Countdown: "repeat", signage.News: "globe", signage.Warnings: "warning", signage.Weather: "circle", signage.Air: "info",
 }
-
-// offeredKinds returns the kinds that the office's feature level supports.
-func (ov *officeView) offeredKinds() []signage.Kind {
-	return slices.DeleteFunc(signage.Kinds(), func(k signage.Kind) bool { return signage.Content{Kind: k}.FeatureLevel() > ov.level })
-}

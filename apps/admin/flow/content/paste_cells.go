@@ -107,7 +107,7 @@ func (ed *editor) repairCutTitle(pasted string) {
 // hoursIn finds a table of opening hours in a text. Only the user knows whose hours they are, so
 // the default title does not say.
 func (ed *editor) hoursIn(text string, hasTitle bool) (pastetext.List, bool) {
-	list, found := pastetext.FindHours(text, ed.office.level)
+	list, found := pastetext.FindHours(text)
 	if !hasTitle {
 		list.Title = cmp.Or(list.Title, localizeFor(&ed.buffer.Post.Content, phrase.T("cells.hours_title")))
 	}

@@ -11,7 +11,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -216,7 +215,7 @@ func (ed *editor) returnToKind(k signage.Kind) {
 // suits reports whether the edited item can become the suggested kind without losing anything.
 func (ed *editor) suits(suggestion pastetext.Suggestion) bool {
 	w := &ed.buffer
-	if ed.office.level < feature.TypedDates || w.Post.Content.Kind != signage.Notice || w.Post.Content.Closes {
+	if w.Post.Content.Kind != signage.Notice || w.Post.Content.Closes {
 		return false
 	}
 	isTooLong := func(v signage.Variant) bool {
@@ -285,7 +284,7 @@ func (w *EditBuffer) hasDate() bool {
 
 // takesDate reports whether the edited item's form has a field for a period.
 func (ed *editor) takesDate() bool {
-	return hasCommonForm(ed.buffer.Post.Content.Kind) && ed.office.level >= feature.TypedDates || ed.buffer.openWarning() != nil
+	return hasCommonForm(ed.buffer.Post.Content.Kind) || ed.buffer.openWarning() != nil
 }
 
 // eventOf returns the edited item's content with d's period as its event.

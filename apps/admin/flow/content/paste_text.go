@@ -13,7 +13,6 @@ import (
 	"okienko/internal/text/plaintext"
 	"okienko/internal/text/textlimit"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -268,7 +267,7 @@ func (ed *editor) listIn(text string) (pastetext.List, signage.Kind) {
 	switch {
 	case ed.buffer.Post.Content.Source != "" || box.id() != "" && strings.TrimSpace(box.text()) != "": // it has a source or rows, and takes no others
 	case box.id() == tableLines:
-		list, found = pastetext.FindTable(text, ed.office.level)
+		list, found = pastetext.FindTable(text)
 	case kind == signage.Events:
 		const minEvents = 1
 		list, found = pastetext.FindProgramme(text, minEvents, box.programme)
@@ -312,7 +311,7 @@ func (ed *editor) takeList(list pastetext.List, kind signage.Kind, hasTitle bool
 func (ed *editor) takeWords(words pastetext.Parts) {
 	c := &ed.buffer.Post.Content
 	title, text := ed.textFields()
-	canHideTitle := (c.Kind == signage.Notice || isPictorial(c.Kind)) && ed.office.level >= feature.HiddenTitles
+	canHideTitle := c.Kind == signage.Notice || isPictorial(c.Kind)
 	switch {
 	case !words.LacksHeadline: // the title is a real headline, and is used as it is
 	case canHideTitle:

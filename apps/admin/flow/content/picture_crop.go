@@ -3,7 +3,6 @@ package content
 import (
 	"okienko/apps/admin/flow/photo"
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -52,7 +51,7 @@ func hasPhotoShape(m signage.Media) bool {
 func (pb *editorPages) cropChoice() {
 	c := &pb.editor.buffer.Post.Content
 	hasPictureBesideWords := c.Kind == signage.Notice && len(c.Media) > 0 && c.Style != signage.Photographic
-	if !hasPictureBesideWords || pb.office.level < feature.CroppedPictures {
+	if !hasPictureBesideWords {
 		return
 	}
 

@@ -6,7 +6,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -24,7 +23,7 @@ func isPictorial(k signage.Kind) bool {
 func (ed *editor) hideFileTitle() {
 	c := &ed.buffer.Post.Content
 	canHideTitle := isPictorial(c.Kind) || c.Kind == signage.Notice
-	if canHideTitle && ed.office.level >= feature.HiddenTitles {
+	if canHideTitle {
 		c.Untitled = true
 		if c.MainTitle() != "" && c.Kind != signage.Map && c.Kind != signage.Gallery {
 			ed.route.focus = "until"
@@ -37,7 +36,7 @@ func (pb *editorPages) titledCheckbox() {
 	p := &pb.editor.buffer.Post
 	canHideTitle := isPictorial(p.Content.Kind) || p.Content.Untitled
 	hasTitle := !pb.editor.buffer.awaitsTitle()
-	if canHideTitle && hasTitle && pb.office.level >= feature.HiddenTitles {
+	if canHideTitle && hasTitle {
 		pb.Checkbox("titled", "editor.field.titled", !p.Content.Untitled, func(on bool) {
 			p.Content.Untitled = !on
 			pb.editor.markChanged()
@@ -53,9 +52,6 @@ func (pb *editorPages) soleDescription() {
 }
 
 func (pb *formFields) description(m *signage.Media) {
-	if pb.office.level < feature.PictureDescriptions {
-		return
-	}
 	b := pb.paragraph("alt", pb.editor.mainText(&m.Description))
 	b.Hint = phrase.T("editor.description_hint")
 	if pb.editor.buffer.Post.Content.Kind == signage.Film {
@@ -67,7 +63,7 @@ func (pb *formFields) description(m *signage.Media) {
 // descriptionProperty shows an approver the first picture's description, or says that a description
 // is missing.
 func (pb *itemPages) descriptionProperty(c *signage.Content) {
-	if len(c.Media) == 0 || pb.office.level < feature.PictureDescriptions {
+	if len(c.Media) == 0 {
 		return
 	}
 	text := phrase.Literal(c.Media[0].Description.Own(c.Main()))

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/webcode"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -46,7 +45,7 @@ func (pb *playlistPages) playlistPage() {
 
 	r := &pb.playlist.round
 	display := pb.playlist.currentScreen()
-	movable := pb.office.level >= feature.PlaylistOrder && pb.office.env.Forbids(signage.OrderRound{Screen: display.ID}) == nil
+	movable := pb.office.env.Forbids(signage.OrderRound{Screen: display.ID}) == nil
 	const playlistShare = 0.58 // of the page's width
 	pb.Page.LeftShare = playlistShare
 	pb.Page.Focus = "round"

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -252,8 +251,6 @@ func (sv *saver) unfitField(p *signage.Post) string {
 		return "top_line"
 	case sv.office.hasPastDate(p):
 		return sv.endedField(p)
-	case p.Content.Closes && sv.office.level < feature.PartDayClosures && !sv.office.isWholeDays(&p.Content):
-		return "whole_days"
 	case p.Content.Closes && !isOnePeriod(&p.Content):
 		return "one_period"
 	}
@@ -293,7 +290,6 @@ var fieldPositions = map[string]struct {
 	"consent":      {moreTab, "consent"},
 	"consent_over": {moreTab, "consent_until"},
 	"past":         {contentTab, "at"},
-	"whole_days":   {contentTab, "at"},
 	"one_period":   {contentTab, "at"},
 	"top_line":     {contentTab, ""},
 	"first_row":    {contentTab, ""},

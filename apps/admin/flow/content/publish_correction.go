@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -97,7 +96,7 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 func (sn *sender) sendOrAsk(command signage.Command, ref signage.Ref, done phrase.Text) {
 	item, _ := sn.office.signage.Item(ref.Item)
 	c, isCorrection := correctionBy(command, item)
-	if isCorrection && !isWordsFirst(command) && sn.office.level >= feature.Retraction {
+	if isCorrection && !isWordsFirst(command) {
 		if _, names := sn.earlierEdition(c); names != "" {
 			c.done = done
 			sn.correction = c

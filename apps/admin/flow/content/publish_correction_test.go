@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -58,11 +56,6 @@ func TestNobodyIsAskedAboutAnEarlierVersionInVain(t *testing.T) {
 			w.Press("keep_earlier")
 			w.Edit("a")
 			w.Press("publish_here")
-		},
-		"before its feature level": func(w *contenttest.Window) {
-			w.State.Machines.Level = feature.Retraction - 1
-			w.Send(feed.Update{State: w.State, Now: w.Now})
-			retitle(w, "publish_here")
 		},
 		"not shown elsewhere":  func(w *contenttest.Window) { w.Press("withdraw"); retitle(w, "publish_here") },
 		"only submitted":       func(w *contenttest.Window) { w.SignIn(contenttest.Author); retitle(w, "submit") },

@@ -13,7 +13,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -275,7 +274,7 @@ func (pb *rowPages) marks() listing {
 				}
 				return setText(pb.editor.mainText(&m.Label), text, signage.MaxCell)
 			})
-			if pb.office.level >= feature.DoorNumbers && m.Screen == "" {
+			if m.Screen == "" {
 				pb.fields.text("door", &m.Room, signage.MaxRoom).Hint = phrase.T("editor.door_hint")
 			}
 			pb.dropDown("mark", bufferOptions(pb.editor, m.Screen, builder.Setter(&m.Screen), meaning, ids...))

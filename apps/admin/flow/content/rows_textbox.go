@@ -12,7 +12,6 @@ import (
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -68,12 +67,11 @@ func (w *EditBuffer) dropStaleLines() {
 // listBox edits the events or the table of a buffer as text.
 type listBox struct {
 	work      *EditBuffer
-	level     int
 	programme listtext.Programme
 }
 
 func (ed *editor) listBox() listBox {
-	return listBox{&ed.buffer, ed.office.level, listtext.Programme{Zone: ed.office.zone, Today: ed.office.dateOf(ed.office.now)}}
+	return listBox{&ed.buffer, listtext.Programme{Zone: ed.office.zone, Today: ed.office.dateOf(ed.office.now)}}
 }
 
 // id returns the ID of the box's field, or "" if the item's kind has none.
@@ -117,9 +115,6 @@ func (b listBox) set(text string) {
 func (b listBox) setEvents(text string, before listState) phrase.Text {
 	b.programme.Known = before.Events
 	events, problem := b.programme.Read(text)
-	if b.level < feature.EventEnds {
-		events = signage.EarlyEvents(events)
-	}
 	if problem.Empty() || len(events) > 0 {
 		b.work.Post.Content.Data.Events = events
 	}
@@ -133,7 +128,7 @@ func (b listBox) setEvents(text string, before listState) phrase.Text {
 // highlighted when the user corrects its name.
 func (b listBox) setTable(text string, before listState) phrase.Text {
 	c := &b.work.Post.Content
-	read, problem := listtext.ReadTable(text, b.level)
+	read, problem := listtext.ReadTable(text)
 	if !problem.Empty() {
 		return problem
 	}
@@ -173,9 +168,6 @@ func (b listBox) setTable(text string, before listState) phrase.Text {
 	c.Highlight = row(before.Highlight)
 	g, _ = meaning.Reanalyse(old, g) // once more, now with the renamed totals and parts
 
-	if b.level < feature.TypedTables {
-		g = meaning.ToLegacy(g)
-	}
 	c.Data.Table = g
 
 	for _, spare := range before.Spare {

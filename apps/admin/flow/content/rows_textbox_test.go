@@ -7,9 +7,7 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -71,16 +69,12 @@ func TestAnOldDraftWithAnOpenRowKeepsAllThroughCutAndPaste(t *testing.T) {
 	equal(t, "event", w.Item("Zima").Live.Content.Data.Events[0], old)
 }
 
-func TestAnEndIsMarkedAsRealOnlyWhereTheOfficeCanStoreThat(t *testing.T) {
-	for _, level := range []int{feature.EventEnds - 1, feature.EventEnds} {
-		w := as(t, contenttest.Editor)
-		w.State.Machines.Level = level
-		w.Send(feed.Update{State: w.State, Now: w.Now})
-		begin(w, signage.Events)
-		w.Type("title", "Zima", "event_lines", "5.12 10-11 Joga")
-		w.Press("publish")
-		equal(t, "real end", w.Item("Zima").Live.Content.Data.Events[0].RealEnd, level == feature.EventEnds)
-	}
+func TestATypedEndIsMarkedAsReal(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Events)
+	w.Type("title", "Zima", "event_lines", "5.12 10-11 Joga")
+	w.Press("publish")
+	equal(t, "real end", w.Item("Zima").Live.Content.Data.Events[0].RealEnd, true)
 }
 
 func TestAChartIsTypedLetterByLetterAndAFileReplacesItsLines(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -69,8 +68,7 @@ func (mo *monitor) findDue() {
 	}
 }
 
-// hasReported reports whether a screen says that it has an item. Displays of earlier releases say
-// only that they run.
+// hasReported reports whether a screen says that it has an item.
 func (mo *monitor) hasReported(id signage.ScreenID, item signage.Item) bool {
 	d := mo.office.displays[id]
 	isWorking := mo.office.env.IsConnected && d.IsRunning && !d.Status.InSetUp
@@ -79,11 +77,7 @@ func (mo *monitor) hasReported(id signage.ScreenID, item signage.Item) bool {
 	}
 
 	// A screen's Receipt says which of the published changes it has received.
-	if d.Status.Receipt.Covers(item) {
-		return true
-	}
-	isOfEarlierRelease := mo.office.level < feature.ScreenReceipts && d.Status.Receipt == signage.Receipt{}
-	return isOfEarlierRelease && d.Status.FilesMissing == 0
+	return d.Status.Receipt.Covers(item)
 }
 
 // liveStatus says whether people can see an item whose time has come.

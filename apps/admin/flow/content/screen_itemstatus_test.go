@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -164,16 +163,6 @@ func TestANoticeThatClosesChangesTheUnitsHoursUntilItIsTakenDown(t *testing.T) {
 	equal(t, "closed for two days", open(), []bool{false, false, true, true})
 	w.Press("withdraw")
 	equal(t, "taken down", open(), []bool{true, true, true, true})
-}
-
-func TestAnOfficeOfLevel15ClosesOnlyWholeDays(t *testing.T) {
-	w := contenttest.Open(t, true)
-	w.State.Machines.Level = feature.ClosingNotices
-	w.SignIn(contenttest.Editor)
-	w.Press("closed_today")
-	w.Type("at", "jutro 8-10")
-	w.Press("publish")
-	w.WantText("Wpisz całe dni")
 }
 
 func TestTheEditorSaysHowLongAPageStays(t *testing.T) {

@@ -50,7 +50,7 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 		add(webHit+string(plan.AnyUnit), ps.title(pageWeb), ps.office.localize(phrase.T("onweb.search_words")))
 	}
 	if len(ps.office.writableUnits()) > 0 {
-		for _, k := range ps.office.offeredKinds() {
+		for _, k := range signage.Kinds() {
 			add(kindHit+string(k), phrase.T("editor.new_of", "Kind", ps.office.localize(kindName(k))), ps.office.localize(phrase.T("editor.about."+string(k))))
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -69,7 +68,7 @@ func (pb *sourcePages) sourceChoice() {
 		pb.SmallPrint(phrase.T("feeds.asking"))
 	}
 	sourceform.AddNotes(pb.Builder, source.Data)
-	if c.Kind == signage.News && pb.office.level >= feature.NewsAgeLimit {
+	if c.Kind == signage.News {
 		pb.newsDays(source.Data.News)
 	}
 
@@ -136,7 +135,7 @@ func (pb *sourcePages) sourceSaver(source signage.Source) func(signage.Origin) {
 func (ed *editor) setSource(id signage.SourceID) {
 	c := &ed.buffer.Post.Content
 	getsFirstSource := c.Source == "" && id != ""
-	if getsFirstSource && c.Kind == signage.News && ed.office.level >= feature.NewsAgeLimit {
+	if getsFirstSource && c.Kind == signage.News {
 		c.NewsDays = cmp.Or(c.NewsDays, defaultNewsDays)
 	}
 

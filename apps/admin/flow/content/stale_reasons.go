@@ -6,7 +6,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -56,7 +55,7 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 		if due <= mo.office.now {
 			return openOutage
 		}
-	case mo.office.level >= feature.EndlessItems && !p.ForEver && p.Consent.Until == 0: // a lower level cannot store the answer
+	case !p.ForEver && p.Consent.Until == 0:
 		// An item without an end is questioned after a month. If an end would follow from its
 		// dates, it is questioned at that time, and one that hides all other items after its first
 		// day.
@@ -74,7 +73,7 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 }
 
 // isConfirmed reports whether an item's last change was to send it again unchanged. That is how the
-// answer "it is still true" is stored, at any feature level.
+// answer "it is still true" is stored.
 func isConfirmed(i signage.Item) bool {
 	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
 	if !isSent || i.Before == nil {
@@ -129,7 +128,7 @@ func (pb *itemPages) staleAnswers(item signage.Item) (all []screen.Item) {
 	endless := p
 	if !p.HidesOthers() {
 		endless.Schedule.Until = 0
-		endless.ForEver = pb.office.level >= feature.EndlessItems
+		endless.ForEver = true
 		all = pb.resend("keep_for_ever", item, endless)
 		if all != nil && pb.office.hasPastDate(&p) {
 			all[0].Label = phrase.T("editor.do.show_again")

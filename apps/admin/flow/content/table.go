@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -21,12 +20,6 @@ type tableEditor struct {
 	route  *route
 	editor *editor
 }
-
-// supportsTypedTables reports whether the office can store cells as they were typed, and what they
-// mean.
-func (te *tableEditor) supportsTypedTables() bool { return te.office.level >= feature.TypedTables }
-
-func (te *tableEditor) maxColumns() int { return signage.ColumnsAt(te.office.level) }
 
 // grid returns the edited item's table as it is edited.
 func (te *tableEditor) grid() signage.Grid {
@@ -48,11 +41,7 @@ func (te *tableEditor) editGrid(change func(*signage.Grid)) {
 		g, te.editor.buffer.HiddenColumns = signage.Grid{}, nil
 	}
 
-	g, _ = meaning.Reanalyse(before, g)
-	if !te.supportsTypedTables() {
-		g = meaning.ToLegacy(g)
-	}
-	te.editor.buffer.Post.Content.Data.Table = g
+	te.editor.buffer.Post.Content.Data.Table, _ = meaning.Reanalyse(before, g)
 }
 
 // renameColumn changes a heading. The user's choices of labels and series name columns by heading,
@@ -133,8 +122,8 @@ func (te *tableEditor) tickColumn(i int) {
 		te.route.nav.Warn(phrase.T("editor.line_mend"))
 	case all[i].shown && shown == 1:
 		te.route.nav.Warn(phrase.T("editor.line_last_column"))
-	case !all[i].shown && shown >= te.maxColumns():
-		te.route.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(te.maxColumns())))
+	case !all[i].shown && shown >= signage.MaxWideColumns:
+		te.route.nav.Warn(phrase.T("editor.line_many_columns", "Most", strconv.Itoa(signage.MaxWideColumns)))
 	default:
 		all[i].shown = !all[i].shown
 		te.setColumns(all)
@@ -155,7 +144,7 @@ func (pb *rowPages) columns() listing {
 		pb.tables.editGrid(func(g *signage.Grid) { g.Header, g.Rows = change(g.Header), builder.Map(g.Rows, change) })
 	}
 	return listing{
-		id: "columns", count: len(header), maxCount: pb.tables.maxColumns(),
+		id: "columns", count: len(header), maxCount: signage.MaxWideColumns,
 		form: func(n int) {
 			pb.fields.field("column", header[n], func(text string) (problem phrase.Text) {
 				pb.tables.editGrid(func(g *signage.Grid) { problem = renameColumn(g, n, text) })

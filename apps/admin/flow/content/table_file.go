@@ -13,7 +13,6 @@ import (
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -132,15 +131,8 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 	w.HiddenColumns = found.Spare
 	c.Data.Table = cloneCells(found.Grid)
 	c.Data.Table.Outline = signage.Outline{}
-	if te.office.level < feature.WideTables {
-		c.Data.Table.Omitted = signage.Omitted{}
-	}
 
-	// An office whose feature level is too low for typed tables stores fewer columns, and gets no
-	// suggested shape.
-	if !te.supportsTypedTables() {
-		te.narrowTable()
-	} else if suggest {
+	if suggest {
 		kind, shape := meaning.BestShape(found.Grid)
 		hadSpecialShape := c.Shape == signage.Progress || c.Shape == signage.League
 		// Bars means that no special shape was recognised. That only ends a special one, and leaves
@@ -195,13 +187,13 @@ func (te *tableEditor) keepColumns(had signage.Grid) {
 
 	// The kept columns are shown as far as there is room. omitted names those that did not fit, and
 	// those that the earlier table had already omitted.
-	room := te.maxColumns()
+	room := signage.MaxWideColumns
 	var omitted []string
 	for i, c := range all {
 		all[i].shown = kept[i] && room > 0
 		if all[i].shown {
 			room--
-		} else if te.office.level >= feature.WideTables && (kept[i] || slices.Contains(had.Omitted.Columns, c.Name)) {
+		} else if kept[i] || slices.Contains(had.Omitted.Columns, c.Name) {
 			omitted = append(omitted, c.Name)
 		}
 	}
@@ -243,25 +235,11 @@ func (te *tableEditor) omittedLineNotes() (notes []signage.Note) {
 	return notes
 }
 
-// narrowTable hides the columns for which an office below feature.TypedTables has no room.
-func (te *tableEditor) narrowTable() {
-	all := te.allColumns()
-	fit := meaning.FittingColumns(te.grid(), signage.MaxColumns)
-	n := 0 // the index among the columns that were shown, which is what fit holds
-	for i, c := range all {
-		if c.shown {
-			all[i].shown = slices.Contains(fit, n)
-			n++
-		}
-	}
-	te.setColumns(all)
-}
-
 // isEditedByHand reports whether the table differs from its file, so that reading the file again
 // would lose changes.
 func (te *tableEditor) isEditedByHand() bool {
 	g, read := te.grid(), te.editor.buffer.file.found.Grid
-	if len(read.Rows) == 0 || !te.supportsTypedTables() {
+	if len(read.Rows) == 0 {
 		return false
 	}
 	return !reflect.DeepEqual(g.Rows, read.Rows) || !slices.Equal(g.Header, read.Header)

@@ -11,7 +11,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -98,11 +97,8 @@ func (pb *tableControls) onTopLineAnswer(r signage.Reading, h signage.Heads) {
 // notices a private remark that came with the file.
 func (pb *tableControls) tableTexts() {
 	c := &pb.editor.buffer.Post.Content
-	text := pb.fields.paragraph("text", pb.editor.mainText(&c.Text))
-	if pb.office.level >= feature.TableFootnotes {
-		text.HalfWidth = true
-		pb.fields.paragraph("footnote", pb.editor.mainText(&c.Footnote)).HalfWidth = true
-	}
+	pb.fields.paragraph("text", pb.editor.mainText(&c.Text)).HalfWidth = true
+	pb.fields.paragraph("footnote", pb.editor.mainText(&c.Footnote)).HalfWidth = true
 }
 
 // shownGrid returns the table that screens will show: the source's, if it has one.
@@ -138,10 +134,10 @@ func seriesIn(g signage.Grid) int {
 func (pb *tableControls) shapeChoice(g signage.Grid) {
 	c := &pb.editor.buffer.Post.Content
 	all := []tableDisplay{{kind: signage.Table}, {signage.Chart, signage.Bars}, {signage.Chart, signage.Line}, {signage.Chart, signage.Shares}}
-	if c.Shape == signage.Progress || pb.tables.supportsTypedTables() && seriesIn(g) > 1 {
+	if c.Shape == signage.Progress || seriesIn(g) > 1 {
 		all = append(all, tableDisplay{signage.Chart, signage.Progress})
 	}
-	if c.Shape == signage.League || pb.tables.supportsTypedTables() && meaning.PointsColumn(g) >= 0 {
+	if c.Shape == signage.League || meaning.PointsColumn(g) >= 0 {
 		all = append(all, tableDisplay{signage.Table, signage.League})
 	}
 
@@ -222,7 +218,7 @@ func (te *tableEditor) dropUnfitShape() {
 func (pb *tableControls) highlightChoice(g signage.Grid) {
 	c := &pb.editor.buffer.Post.Content
 	labels := []string{""} // the first option highlights no row
-	if c.Kind != signage.Table || len(g.Rows) == 0 || !pb.tables.supportsTypedTables() {
+	if c.Kind != signage.Table || len(g.Rows) == 0 {
 		return
 	}
 
@@ -286,12 +282,6 @@ func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
 
 // guessControls lets the user correct what was guessed about the table's columns and rows.
 func (pb *tableControls) guessControls(g signage.Grid) {
-	if pb.tables.supportsTypedTables() {
-		tableform.AddColumnChoices(pb.Builder, g, g.Reading, pb.setReading)
-	}
-	outline, r := pb.editor.buffer.file.found.Grid.Outline, g.Reading
-	if !pb.tables.supportsTypedTables() {
-		r = pb.editor.buffer.file.found.Grid.Reading
-	}
-	tableform.AddRowChoices(pb.Builder, outline, r, pb.tables.rereadTable)
+	tableform.AddColumnChoices(pb.Builder, g, g.Reading, pb.setReading)
+	tableform.AddRowChoices(pb.Builder, pb.editor.buffer.file.found.Grid.Outline, g.Reading, pb.tables.rereadTable)
 }

@@ -5,9 +5,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -65,18 +62,6 @@ func TestPastedCellsBecomeATable(t *testing.T) {
 	w.Type("title", "Autobus")
 	w.Press("publish")
 	equal(t, "cells", w.Item("Autobus").Live.Content.Data.Table.Rows, [][]string{{"Rynek", "7.05"}})
-}
-
-func TestAnOfficeInMidUpgradeGetsAnEarlyTable(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.TypedTables - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	drop(w, "Liga.csv")
-	correctCell(w, 1, 5, "1 022,5")
-	w.Press("publish")
-	post := w.Item("Liga").Live
-	equal(t, "first row", post.Content.Data.Table.Rows[0], []string{"1", "Orzeł Baniocha", "9", "7", "1", "1022.5"})
-	equal(t, "fits the level", office.Needs(signage.SaveItem{Post: *post}) < feature.TypedTables, true)
 }
 
 func TestTheLinesOfAFileGoWithItsTableOrAreNamed(t *testing.T) {

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -48,15 +46,6 @@ func TestAFullTableMakesRoomForItsFirstSection(t *testing.T) {
 	pasteSheet(w, hireFees+strings.Repeat("\nTor;7 zł", signage.MaxRows))
 	w.Press("table_heads_section", "publish")
 	equal(t, "first row", w.Item("Wynajem").Live.Content.Data.Table.Rows[0][0], "Dla klubów")
-}
-
-func TestAnOfficeInMidUpgradeIsNotAskedAboutALine(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.TableTopLine - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	pasteSheet(w, hireFees)
-	w.Press("publish")
-	equal(t, "the line", w.Item("Wynajem Dla klubów").Live.Content.Data.Table.Reading.TopLine, signage.TopLine{})
 }
 
 func TestASourceKeepsTheAnswerAboutItsDoubtfulLine(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -147,13 +146,12 @@ func (w EditBuffer) looksBack(end, now queue.Moment) bool {
 	return c.At != 0 && !onlyAnnounces && !isStale && endedLately
 }
 
-// setEnd sets the edited item's end. Endless remembers "for ever" even where the office's level
-// cannot store it in the post.
+// setEnd sets the edited item's end.
 func (ed *editor) setEnd(at queue.Moment, forEver bool) {
 	w := &ed.buffer
 	w.Post.Schedule.Until = at
 	w.Endless = forEver
-	w.Post.ForEver = forEver && ed.office.level >= feature.EndlessItems
+	w.Post.ForEver = forEver
 }
 
 // chooseEnd takes the user's answer. With neither an end nor forEver, it takes the answer back.

@@ -8,10 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -276,19 +273,6 @@ func TestWhatIsShownAloneEndsAndTheListSaysWhatItHides(t *testing.T) {
 	equal(t, "today", inFoyer(w), []string{"Wybory"})
 	w.Advance(day)
 	equal(t, "tomorrow", inFoyer(w), []string{"Zapisy"})
-}
-
-func TestAnOfficeInMidUpgradeIsAskedAndGetsNothingThatItCannotStore(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.EndlessItems - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	equal(t, "closing is offered", w.HasControl("closed_today"), false)
-	publish(w, "Joga", "at", "wtorki")
-	w.WantText("Popraw zaznaczone pole")
-	w.Type("at", "")
-	w.EndAnswer = ""
-	w.Press("publish", "end_none")
-	equal(t, "it needs the new level", office.Needs(signage.SaveItem{Post: *w.Item("Joga").Live}) >= feature.EndlessItems, false)
 }
 
 func TestANewFileDoesNotSilentlyEndWithTheOldOne(t *testing.T) {

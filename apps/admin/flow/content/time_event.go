@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/periodtext"
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -18,7 +17,7 @@ import (
 // eventField asks when the event takes place: at a moment, or from one moment until another.
 func (pb *formFields) eventField() {
 	c := &pb.editor.buffer.Post.Content
-	if c.Kind == signage.Countdown || pb.office.level < feature.EventEnds {
+	if c.Kind == signage.Countdown {
 		pb.date("at", c.At, dayStart, func(at queue.Moment) {
 			next := *c
 			next.At, next.Until = at, 0
@@ -30,15 +29,10 @@ func (pb *formFields) eventField() {
 	b := pb.field("at", pb.office.typedPeriod(*c), func(text string) phrase.Text {
 		next, ok := periodtext.Parse(*c, text, pb.office.local(pb.office.now))
 		var problem phrase.Text
-		switch {
-		case !ok && pb.office.level < feature.TypedDates:
-			problem = pb.office.dateError(text, phrase.T("editor.fault.period"))
-		case !ok: // screens show it as it was typed, unless it is too long or has the wrong weekday
+		if !ok { // screens show it as it was typed, unless it is too long or has the wrong weekday
 			next = signage.Content{}
 			tooLong := setText(&next.Timing.AsTyped, text, signage.MaxCell)
 			problem = pb.office.dateError(text, tooLong)
-		case pb.office.level < feature.EventTiming && next.Timing != signage.Timing{}:
-			problem = phrase.T("period.after_upgrade")
 		}
 
 		if !problem.Empty() { // otherwise the preview would keep the date that was read while the text was half typed

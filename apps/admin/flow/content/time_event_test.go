@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -61,19 +59,6 @@ func TestAnEventAtMidnightKeepsItsTime(t *testing.T) {
 	w.Type("event_lines", "1.12 0:00 Lasery")
 	w.Press("publish")
 	equal(t, "event", w.Item("Sylwester").Live.Content.Data.Events, []signage.Event{{Title: "Lasery", From: at(12, 1, 0), Until: at(12, 1, 0)}})
-}
-
-func TestAnOfficeInMidUpgradeRefusesAPeriodThatItCannotStore(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.EventTiming - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	begin(w, signage.Outage)
-	w.Type("title", "Objazd", "at", "4-8.01 8-15")
-	w.Press("publish")
-	w.WantText("po aktualizacji")
-	w.Type("at", "od 4.01 do odwołania")
-	w.Press("publish")
-	equal(t, "ending", w.Item("Objazd").Live.Content.Ending(), signage.FurtherNotice)
 }
 
 func TestAWrongWeekdayIsNamed(t *testing.T) {

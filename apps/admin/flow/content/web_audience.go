@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -15,8 +14,6 @@ import (
 // IsWebSuspended remembers the tick.
 
 const webLabel = "onweb.name"
-
-func (ov *officeView) offersWeb() bool { return ov.level >= feature.ItemsOnWeb }
 
 // newAudience returns where a unit's new item goes.
 func (ov *officeView) newAudience(u plan.UnitID) signage.Audience {
@@ -116,9 +113,7 @@ func (pb *editorPages) webChoice() {
 
 // webLink adds the button to the page on which a unit turns the web on or off.
 func (pb *editorPages) webLink() {
-	if pb.office.offersWeb() {
-		pb.Actions("web_link", pb.Button("web_page", phrase.T("onweb.link"), func() { pb.list.openWeb(pb.editor.buffer.Unit) }))
-	}
+	pb.Actions("web_link", pb.Button("web_page", phrase.T("onweb.link"), func() { pb.list.openWeb(pb.editor.buffer.Unit) }))
 }
 
 // leavesWeb reports whether a withdrawal takes an item off the web.

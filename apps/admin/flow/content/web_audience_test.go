@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/signage"
@@ -63,15 +61,6 @@ func TestAnAuthorReadsWhomToAskForTheWeb(t *testing.T) {
 	find(w, "Internet i biletomat")
 	w.WantText("może: Redakcja")
 	equal(t, "the switch", w.HasControl("web_on"), false)
-}
-
-func TestTheWebIsNotOfferedBelowItsLevel(t *testing.T) {
-	w := as(t, contenttest.Editor)
-	w.State.Machines.Level = feature.ItemsOnWeb - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	equal(t, "in the list", w.HasControl("web_page"), false)
-	w.Press("new", "part_when")
-	equal(t, "among the places", w.HasControl("web_page") || w.HasControl("web"), false)
 }
 
 func TestOnlyNewItemsHaveTheWebTicked(t *testing.T) {

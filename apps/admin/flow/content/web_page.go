@@ -32,7 +32,7 @@ func (ov *officeView) ownUnits() []plan.UnitID {
 	return slices.DeleteFunc(screenform.Units(ov.plan), func(u plan.UnitID) bool { return !ov.worksFor(u) })
 }
 
-func (ov *officeView) offersWebPage() bool { return ov.offersWeb() && len(ov.ownUnits()) > 0 }
+func (ov *officeView) offersWebPage() bool { return len(ov.ownUnits()) > 0 }
 
 // openWeb opens the page for the wanted unit if it is one of the user's, or else for the first of
 // them.

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/listtext"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -142,7 +141,7 @@ func TestListedDaysAreSeveralEvents(t *testing.T) {
 }
 
 func tableOf(text string) string {
-	g, fault := listtext.ReadTable(strings.ReplaceAll(text, "¶", "\n"), feature.TableFootnotes)
+	g, fault := listtext.ReadTable(strings.ReplaceAll(text, "¶", "\n"))
 	got := fault.Key + strings.Join(g.Header, "|")
 	for _, cells := range g.Rows {
 		got += "¶" + strings.Join(cells, "|")
@@ -197,7 +196,7 @@ func TestWhatWasStoredKeepsItsReading(t *testing.T) {
 		{Header: []string{"A | B"}, Rows: [][]string{{"c | d"}, {"Kasa 8-15"}, {"e  f"}}},
 	} {
 		text := listtext.WriteTable(g)
-		if got, fault := listtext.ReadTable(text, feature.TableFootnotes); !reflect.DeepEqual(got, g) || listtext.IsFirstRowAmbiguous(text) {
+		if got, fault := listtext.ReadTable(text); !reflect.DeepEqual(got, g) || listtext.IsFirstRowAmbiguous(text) {
 			t.Errorf("%q: got %q and %v, or a question; want the same table", text, listtext.WriteTable(got), fault)
 		}
 	}

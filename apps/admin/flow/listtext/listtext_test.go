@@ -11,7 +11,6 @@ import (
 
 	"okienko/apps/admin/flow/listtext"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -82,7 +81,7 @@ func TestALineThatIsNotUnderstoodIsNamed(t *testing.T) {
 func TestTheLimitOfRows(t *testing.T) {
 	for rows, want := range map[int]string{60: "", 61: "lines.many_rows", 10000: "lines.many_rows"} {
 		_, events := programme.Read(strings.Repeat("8.01 Bal\n", rows))
-		_, table := listtext.ReadTable(strings.Repeat("Bal; 1\n", rows), feature.TableFootnotes)
+		_, table := listtext.ReadTable(strings.Repeat("Bal; 1\n", rows))
 		if events.Key != want || table.Key != want {
 			t.Errorf("%d rows: got %v and %v, want %q", rows, events, table, want)
 		}
@@ -107,7 +106,7 @@ func TestTablesAsPeopleWriteThem(t *testing.T) {
 		"lines.long":         {"A; B\n1; " + strings.Repeat("a", 601)},
 	} {
 		for _, text := range texts {
-			g, fault := listtext.ReadTable(text, feature.TableFootnotes)
+			g, fault := listtext.ReadTable(text)
 			got := fault.Key + strings.Join(g.Header, "|")
 			for _, cells := range g.Rows {
 				got += "/" + strings.Join(cells, "|")
@@ -149,7 +148,7 @@ func TestWhatIsWrittenIsReadBack(t *testing.T) {
 			g.Rows[0] = append(g.Rows[0], some(1))
 			g.Rows[1] = append(g.Rows[1], some(max(0, 1-n)))
 		}
-		if got, fault := listtext.ReadTable(listtext.WriteTable(g), feature.TableFootnotes); !reflect.DeepEqual(got, g) {
+		if got, fault := listtext.ReadTable(listtext.WriteTable(g)); !reflect.DeepEqual(got, g) {
 			t.Errorf("got %q and %v, want %q", listtext.WriteTable(got), fault, listtext.WriteTable(g))
 		}
 	}

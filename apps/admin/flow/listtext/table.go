@@ -86,10 +86,9 @@ func writeRow(cells []string) string {
 	return strings.TrimSpace(strings.Join(written, "; "))
 }
 
-// ReadTable parses headings and rows within the limits of a feature level. A comma never separates
-// cells. If the text cannot be read, it returns an empty grid and a message about the first
-// problem.
-func ReadTable(text string, level int) (g signage.Grid, problem phrase.Text) {
+// ReadTable parses headings and rows. A comma never separates cells. If the text cannot be read, it
+// returns an empty grid and a message about the first problem.
+func ReadTable(text string) (g signage.Grid, problem phrase.Text) {
 	lines, fits := linesOf(text, signage.MaxRows+1)
 	if !fits {
 		return g, tooMany(signage.MaxRows)
@@ -114,13 +113,13 @@ func ReadTable(text string, level int) (g signage.Grid, problem phrase.Text) {
 	}
 
 	width := 0               // the columns up to the last one that holds anything
-	limit := signage.MaxCell // for the headings; the limit for rows depends on the feature level
+	limit := signage.MaxCell // for the headings; the cells of rows may be longer
 	for i, cells := range rows {
 		// Widen the table until this row has nothing to the right of it.
 		for !isBlank(cells[min(width, len(cells)):]) {
 			width++
-			if width > signage.ColumnsAt(level) {
-				return g, lines[i].problem("lines.many_columns", "Most", strconv.Itoa(signage.ColumnsAt(level)))
+			if width > signage.MaxWideColumns {
+				return g, lines[i].problem("lines.many_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
 			}
 		}
 
@@ -133,7 +132,7 @@ func ReadTable(text string, level int) (g signage.Grid, problem phrase.Text) {
 		case width > len(rows[0]):
 			return g, lines[i].problem("lines.wide")
 		}
-		limit = signage.CellLengthAt(level)
+		limit = signage.MaxLongCell
 	}
 
 	for i, cells := range rows {

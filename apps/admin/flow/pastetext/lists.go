@@ -153,8 +153,7 @@ func partsAround(above, below []string) Parts {
 }
 
 // FindTable finds the rows of a text that is meant for a table. A line above them is its title.
-// level is the office's feature level, which limits the table's size.
-func FindTable(text string, level int) (list List, found bool) {
+func FindTable(text string) (list List, found bool) {
 	lines := strings.Split(text, "\n")
 	const minRows = 2
 
@@ -165,7 +164,7 @@ func FindTable(text string, level int) (list List, found bool) {
 	}
 
 	list.Lines = joinLines(lines)
-	grid, problem := listtext.ReadTable(list.Lines, level)
+	grid, problem := listtext.ReadTable(list.Lines)
 	list.Error = problem
 	hasCells := len(grid.Header) > 1 || strings.Contains(list.Lines, ";")
 	return list, len(lines) >= minRows && hasCells

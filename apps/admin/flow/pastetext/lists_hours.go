@@ -54,7 +54,7 @@ func HasWeekHours(text string) bool {
 // FindHours finds a table in lines that each pair a weekday or a label with hours. One line may
 // stand above them, and one below. With more words, a date or an outage, the text is a notice that
 // mentions hours.
-func FindHours(text string, level int) (list List, found bool) {
+func FindHours(text string) (list List, found bool) {
 	const minRows = 2
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return line == "" })
 	first := slices.IndexFunc(lines, isHoursRow)
@@ -74,7 +74,7 @@ func FindHours(text string, level int) (list List, found bool) {
 	words := list.Title + "\n" + list.Text
 	isNotice := hasDate(words) || SuggestKind(words).Kind != ""
 
-	grid, problem := listtext.ReadTable(list.Lines, level)
+	grid, problem := listtext.ReadTable(list.Lines)
 	isPairs := problem.Empty() && len(grid.Header) == 2 && len(grid.Rows) == end-first
 	return list, isPairs && !isNotice
 }
