@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"okienko/internal/text/i18n"
 )
 
 // isDatePart reports whether a token of a format stands for a part of a date or time, as "dd" does.
@@ -100,10 +98,9 @@ func (l locale) datePart(at time.Time, parts []string, n int) string {
 	case len(part) <= 2:
 		return number(int(at.Month()))
 	case part == "mmm":
-		return string([]rune(l.months[at.Month()-1])[:3])
+		return l.months.Short()[at.Month()-1]
 	case slices.Contains(parts, "d") || slices.Contains(parts, "dd"):
-		// Beside a day, the month's name is inflected. Take it from "5 stycznia" by cutting off the number.
-		return strings.TrimLeft(i18n.DayOfMonth(l.lang, at), "0123456789 \u00a0")
+		return l.months.InDate[at.Month()-1]
 	}
-	return l.months[at.Month()-1]
+	return l.months.Alone[at.Month()-1]
 }

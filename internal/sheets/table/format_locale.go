@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/monthnames"
 	"okienko/office/plan"
 )
 
@@ -17,7 +18,7 @@ type locale struct {
 	currency         string // for Excel's built-in money formats; none for English, which implies no one currency
 	no, yes          string
 	weekdays         []string // short, from Sunday
-	months           []string // as written alone: "styczeń", not the "stycznia" of a date
+	months           monthnames.Names
 }
 
 var locales = map[string]locale{
@@ -30,7 +31,7 @@ var locales = map[string]locale{
 		no:        "FAŁSZ",
 		yes:       "PRAWDA",
 		weekdays:  strings.Fields("niedz. pon. wt. śr. czw. pt. sob."),
-		months:    strings.Fields("styczeń luty marzec kwiecień maj czerwiec lipiec sierpień wrzesień październik listopad grudzień"),
+		months:    monthnames.Polish,
 	},
 	"en": {
 		lang:      "en",
@@ -40,7 +41,7 @@ var locales = map[string]locale{
 		no:        "FALSE",
 		yes:       "TRUE",
 		weekdays:  strings.Fields("Sun Mon Tue Wed Thu Fri Sat"),
-		months:    strings.Fields("January February March April May June July August September October November December"),
+		months:    monthnames.English,
 	},
 	"uk": {
 		lang:      "uk",
@@ -51,7 +52,7 @@ var locales = map[string]locale{
 		no:        "ХИБНІСТЬ",
 		yes:       "ІСТИНА",
 		weekdays:  strings.Fields("нд пн вт ср чт пт сб"),
-		months:    strings.Fields("січень лютий березень квітень травень червень липень серпень вересень жовтень листопад грудень"),
+		months:    monthnames.Ukrainian,
 	},
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/daynames"
+	"okienko/internal/text/monthnames"
 	"okienko/internal/text/textmatch"
 )
 
@@ -41,9 +42,8 @@ const (
 	numberKind  kind = "number"
 )
 
-// monthStem matches the folded name of a month in any grammatical case, such as "stycznia".
-const monthStem = `(?:stycz|lut[ey]|mar(?:ca|zec|ch)|kwie[tc]|maj|czerw[ci]|lip[ci]|sierp|wrze|pazdz|listop|grud|january|february|april|may|june|july|` +
-	`august|september|october|november|december|січ|лют|берез|квіт|трав|черв|лип|серп|верес|жовт|листоп|груд)\pL{0,7}`
+// monthName matches the folded name of a month in any form, such as "stycznia" or "stycz".
+var monthName = monthnames.Pattern(append([]monthnames.List{monthnames.Polish.Abbreviated, monthnames.Ukrainian.Abbreviated}, monthnames.Whole...)...)
 
 // These patterns match folded texts.
 var (
@@ -52,10 +52,10 @@ var (
 		`closed|free|n/a|зачинено|вихідн\pL+|без(?:коштовно|платно|оплатно)|[-–—])$`)
 
 	// monthCell matches the Polish name of a month, such as "styczen".
-	monthCell = regexp.MustCompile(`^(?:styczen|luty|marzec|kwiecien|maj|czerwiec|lipiec|sierpien|wrzesien|pazdziernik|listopad|grudzien)$`)
+	monthCell = regexp.MustCompile(`^` + monthnames.Pattern(monthnames.Polish.Alone) + `$`)
 
 	// dateCell matches "5.01.2026", "2026-01-05" and "5-6 stycznia 2026 r.".
-	dateCell = regexp.MustCompile(`^(?:\d\d?[./-]\d\d?[./-](?:\d\d|\d{4})|\d{4}-\d\d-\d\d|\d\d?(?:[-–]\d\d?)? ` + monthStem + `(?: \d{4})?)(?: ?r\.?)?$`)
+	dateCell = regexp.MustCompile(`^(?:\d\d?[./-]\d\d?[./-](?:\d\d|\d{4})|\d{4}-\d\d-\d\d|\d\d?(?:[-–]\d\d?)? ` + monthName + `(?: \d{4})?)(?: ?r\.?)?$`)
 
 	// timeCell matches "8:00", "8.00-15.30" and "od 8 do 15.30".
 	timeCell = regexp.MustCompile(`^(?:godz\. ?)?(?:\d\d?:\d\d(?::00| ?[ap]m)?|(?:od )?\d\d?(?:[.:]\d\d)? ?(?:[-–—]|do) ?\d\d?[.:]\d\d)$`)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"maps"
 	"net/url"
 	"regexp"
 	"slices"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/mmcdole/gofeed"
 
+	"okienko/internal/text/monthnames"
 	"okienko/internal/text/plaintext"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -152,11 +154,15 @@ func webLink(link, address string) string {
 // seconds and zone.
 var writtenDate = regexp.MustCompile(`(?:^|[\s,])(\d\d?)[ .]+(\pL+|\d\d?)[ .]+(\d\d)?(\d\d)(?: ?r\.)?(?:,? +(\d\d?:\d\d)(:\d\d)?)? *(\S*)$`)
 
-// monthNames holds how the months' names begin in English, Polish, Ukrainian, German and Italian.
-var monthNames = [12]string{
-	"jan sty січ gen", "feb lut лют", "mar бер", "apr kwi кві", "may maj тра mai mag", "jun cze чер giu",
-	"jul lip лип lug", "aug sie сер ago", "sep wrz вер set", "oct paz жов okt ott", "nov lis лис", "dec gru гру dez dic",
-}
+// monthPrefixes maps the first three letters of the months' names to their numbers. It knows German
+// and Italian too, since a site's server may be set to any language.
+var monthPrefixes = func() map[string]int {
+	prefixes := monthnames.Numbers(monthnames.Short...)
+	maps.Copy(prefixes, map[string]int{
+		"gen": 1, "mag": 5, "mai": 5, "giu": 6, "lug": 7, "ago": 8, "set": 9, "okt": 10, "ott": 10, "dez": 12, "dic": 12,
+	})
+	return prefixes
+}()
 
 var zoneNames = map[string]string{"GMT": "Z", "UT": "Z", "UTC": "Z", "CET": "+0100", "CEST": "+0200"}
 
@@ -179,9 +185,9 @@ func writtenAsISO(text string) string {
 
 	month := part[2]
 	name := slug(part[2])
-	for i, names := range monthNames {
-		if slices.ContainsFunc(strings.Fields(names), func(start string) bool { return strings.HasPrefix(name, start) }) {
-			month = fmt.Sprint(i + 1)
+	for prefix, number := range monthPrefixes {
+		if strings.HasPrefix(name, prefix) {
+			month = fmt.Sprint(number)
 		}
 	}
 

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/monthnames"
 	"okienko/internal/text/textmatch"
 	"okienko/office/calendar"
 )
@@ -258,29 +259,19 @@ func isOneDate(text string, n int) bool {
 // yearWords may follow a year.
 var yearWords = map[string]bool{"r": true, "roku": true, "р": true, "року": true}
 
-// months lists each month's Roman numeral and its names, as used in dates and on their own. They
-// are in the form that [textmatch.Fold] returns.
-var months = [12][]string{
-	{"i", "stycznia", "styczen", "january", "січня", "січень"},
-	{"ii", "lutego", "luty", "february", "лютого", "лютий"},
-	{"iii", "marca", "marzec", "march", "березня", "березень"},
-	{"iv", "kwietnia", "kwiecien", "april", "квітня", "квітень"},
-	{"v", "maja", "maj", "may", "травня", "травень"},
-	{"vi", "czerwca", "czerwiec", "june", "червня", "червень"},
-	{"vii", "lipca", "lipiec", "july", "липня", "липень"},
-	{"viii", "sierpnia", "sierpien", "august", "серпня", "серпень"},
-	{"ix", "wrzesnia", "wrzesien", "september", "вересня", "вересень"},
-	{"x", "pazdziernika", "pazdziernik", "october", "жовтня", "жовтень"},
-	{"xi", "listopada", "listopad", "november", "листопада", "листопад"},
-	{"xii", "grudnia", "grudzien", "december", "грудня", "грудень"},
-}
+// months maps the months' Roman numerals and names to their numbers.
+var months = monthnames.Numbers(append([]monthnames.List{monthnames.Roman}, monthnames.Whole...)...)
 
-// monthOf returns the number of the named month, or zero.
+// monthOf returns the number of the month that a word names or abbreviates, or zero.
 func monthOf(word string) int {
 	word = textmatch.Fold(word)
-	for i, names := range months {
-		if abbreviatesAny(word, names) {
-			return i + 1
+	if month, isWhole := months[word]; isWhole { // "vii" also begins "viii"
+		return month
+	}
+
+	for name, month := range months {
+		if abbreviatesAny(word, []string{name}) {
+			return month
 		}
 	}
 	return 0

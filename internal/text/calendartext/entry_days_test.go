@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"okienko/internal/text/monthnames"
 	"okienko/office/calendar"
 	"okienko/test/kit/property"
 )
@@ -82,7 +83,7 @@ func TestAnEntryTakesEveryPlainRange(t *testing.T) {
 		to := today.AddDays(max(0, today.DaysUntil(from)) + rapid.IntRange(0, 170).Draw(t, "length"))
 		form := rapid.SampledFrom([]string{"%[1]d.%02[2]d", "%[1]d.%[2]d.", "%[1]d/%[2]d", "%[1]d,%02[2]d", "%[1]d %[2]d", "%[1]d.%[2]d.%[3]d", "%[3]d-%02[2]d-%02[1]d", "%[1]d %[4]s", "%[1]d %[4]s %[3]d r."}).Draw(t, "form")
 		write := func(d calendar.Date) string {
-			return fmt.Sprintf(form, d.Day, int(d.Month), d.Year, months[d.Month-1][1])
+			return fmt.Sprintf(form, d.Day, int(d.Month), d.Year, monthnames.Polish.InDate[d.Month-1])
 		}
 		text := fmt.Sprintf(rapid.SampledFrom([]string{"%s-%s", "%s – %s", "od %s do %s"}).Draw(t, "range"), write(from), write(to))
 		if got, _ := ParseWhen(text, today); !reflect.DeepEqual(got, When{Period: calendar.Between(from, to)}) {

@@ -218,14 +218,12 @@ func restates(text string, first calendar.Date, p calendar.Period) bool {
 	return isPlainDays && other.Period.Bounds().From == first && p.Has(other.Period.Bounds().To)
 }
 
-// monthIn is like [monthOf], but also accepts the Polish locative, as in "w lipcu" (in July).
+// monthIn is like [monthOf], but returns zero for a word that may be a weekday.
 func monthIn(word string) int {
 	if _, isDay := weekdayOf(word); isDay {
 		return 0
 	}
-	// Without its ending, the word abbreviates the month: "lipc-u", "listopad-zie".
-	letters := []rune(word)
-	return cmp.Or(monthOf(word), monthOf(string(letters[:len(letters)-1])), monthOf(strings.TrimSuffix(word, "zie")))
+	return monthOf(word)
 }
 
 // lastDayOf returns the first end of a week, a month, a year or a named month on or after from. It

@@ -3,6 +3,8 @@ package spoken
 import (
 	"strconv"
 	"strings"
+
+	"okienko/internal/text/monthnames"
 )
 
 var englishCardinal = numberWords(
@@ -16,7 +18,7 @@ var english = language{
 	thousands:     func(n int) string { return englishCardinal[0][n] + " thousand" },
 	letters:       alphabet("A,B,C,D,E,F,G,H,I,J,K,L,M,N,O,P,Q,R,S,T,U,V,W,X,Y,Z"),
 	abbreviations: map[string]string{"e.g.": "for example", "tel.": "telephone", "mm": "millimetres", "cm": "centimetres", "zł": "zlotys", "ul.": "ulica"},
-	months:        [12]string{"January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"},
+	months:        monthnames.English.InDate,
 	from:          "from", to: "to", by: "by", minus: "minus",
 	clock: func(hour, minute int, _ grammaticalCase) string {
 		half := " in the morning"

@@ -3,6 +3,8 @@ package spoken
 import (
 	"strconv"
 	"strings"
+
+	"okienko/internal/text/monthnames"
 )
 
 var polishCardinal = numberWords(
@@ -36,7 +38,7 @@ var polish = language{
 		"np.": "na przykład", "m.in.": "między innymi", "ds.": "do spraw", "św.": "świętego", "mm": "milimetrów", "cm": "centymetrów",
 		"zł": "złotych", "vat": "wat",
 	},
-	months: [12]string{"stycznia", "lutego", "marca", "kwietnia", "maja", "czerwca", "lipca", "sierpnia", "września", "października", "listopada", "grudnia"},
+	months: monthnames.Polish.InDate,
 	floors: polishFloors,
 	from:   "od", to: "do", by: "na", minus: "minus",
 	initialisms: []string{"IT", "UM", "US"},

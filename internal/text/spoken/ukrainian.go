@@ -3,6 +3,8 @@ package spoken
 import (
 	"strconv"
 	"strings"
+
+	"okienko/internal/text/monthnames"
 )
 
 var ukrainianCardinal = numberWords(
@@ -33,7 +35,7 @@ var ukrainian = language{
 		"вул.": "вулиця", "ul.": "вулиця", "каб.": "кабінет", "тел.": "телефон", "напр.": "наприклад",
 		"мм": "міліметрів", "см": "сантиметрів", "zł": "злотих", "№": "номер", "pesel": "песель",
 	},
-	months: [12]string{"січня", "лютого", "березня", "квітня", "травня", "червня", "липня", "серпня", "вересня", "жовтня", "листопада", "грудня"},
+	months: monthnames.Ukrainian.InDate,
 	from:   "від", to: "до", by: "на", minus: "мінус",
 	clockForms: map[string]grammaticalCase{
 		"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive, "після": genitive, "близько": genitive,

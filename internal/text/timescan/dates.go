@@ -283,10 +283,10 @@ func (s *scanner) monthThenDay(p *Part, i int, l lead) int {
 	month := 0
 	afterMonth := i + 1
 	switch t := s.at(i); {
-	case s.expectsDate(l) && shortEnglishMonths[t.text]:
+	case s.expectsDate(l) && shortEnglishMonths[t.text] > 0 && months[t.text] == 0:
 		month = shortMonths[t.text]
 		afterMonth = s.skipDot(afterMonth)
-	case englishMonths[t.text] && (!t.isLower() || s.expectsDate(l)):
+	case englishMonths[t.text] > 0 && (!t.isLower() || s.expectsDate(l)):
 		month = months[t.text]
 	}
 
@@ -391,7 +391,7 @@ func (s *scanner) namesStreet(p Part, l lead, first, end int) bool {
 	// Most towns have named a street after these days. "Festyn na placu 12 czerwca" (a fair on the
 	// square on 12 June) names a day.
 	isAnniversary := p.Month == time.May && (p.Day == 1 || p.Day == 3) || p.Month == time.November && p.Day == 11
-	isCapitalised := s.at(end-1).isCapitalised() && !englishMonths[s.at(end-1).text]
+	isCapitalised := s.at(end-1).isCapitalised() && englishMonths[s.at(end-1).text] == 0
 	switch {
 	case streetWords[before] || patronWords[before]:
 		return true

@@ -1,6 +1,11 @@
 package timescan
 
-import "strings"
+import (
+	"maps"
+	"strings"
+
+	"okienko/internal/text/monthnames"
+)
 
 // The words here are in the form of token.text: in lower case and without Polish diacritics.
 
@@ -66,26 +71,13 @@ var (
 )
 
 var (
-	months = numbered(1,
-		"styczen stycznia styczniu january січень січня січні",
-		"luty lutego lutym february лютий лютого лютому",
-		"marzec marca marcu march березень березня березні",
-		"kwiecien kwietnia kwietniu april квітень квітня квітні",
-		"maj maja maju may травень травня травні",
-		"czerwiec czerwca czerwcu june червень червня червні",
-		"lipiec lipca lipcu july липень липня липні",
-		"sierpien sierpnia sierpniu august серпень серпня серпні",
-		"wrzesien wrzesnia wrzesniu september вересень вересня вересні",
-		"pazdziernik pazdziernika pazdzierniku october жовтень жовтня жовтні",
-		"listopad listopada listopadzie november листопад листопада листопаді",
-		"grudzien grudnia grudniu december грудень грудня грудні")
-	shortMonths = numbered(1, "sty jan", "lut feb", "mar", "kwi kwie apr", "", "cze jun", "lip jul", "sie sierp aug",
-		"wrz wrzes sep sept", "paz pazdz oct", "lis list nov", "gru grudz dec")
-	romanMonths   = numbered(1, "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii")
-	englishMonths = setOf("january february march april may june july august september october november december")
+	months        = monthnames.Numbers(monthnames.Whole...)
+	shortMonths   = abbreviatedMonths()
+	romanMonths   = monthnames.Numbers(monthnames.Roman)
+	englishMonths = monthnames.Numbers(monthnames.English.Alone)
 
 	// shortEnglishMonths may precede their day in a row. In running text "Jan 3" is a person.
-	shortEnglishMonths = setOf("jan feb mar apr jun jul aug sep sept oct nov dec")
+	shortEnglishMonths = monthnames.Numbers(monthnames.English.Short(), monthnames.English.Abbreviated)
 
 	// monthPrefixes are all prefixes of the months' names, such as "stycz" and "січ".
 	monthPrefixes = prefixesOf(months)
@@ -95,6 +87,18 @@ var (
 	ordinalEndings = setOf("go ego st nd rd th")
 	yearWords      = setOf("r rok roku р року")
 )
+
+// abbreviatedMonths maps the Polish and English abbreviations to their months.
+func abbreviatedMonths() map[string]int {
+	pl, en := monthnames.Polish, monthnames.English
+	short := monthnames.Numbers(pl.Short(), pl.Abbreviated, en.Short(), en.Abbreviated)
+	short["kwie"] = 4
+	short["list"] = 11
+
+	// A full stop after a whole name, such as "maj", ends the sentence.
+	maps.DeleteFunc(short, func(word string, _ int) bool { return months[word] > 0 })
+	return short
+}
 
 // Weekdays are numbered from Sunday on, as in package time.
 var (

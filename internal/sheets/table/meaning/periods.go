@@ -5,16 +5,18 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/text/monthnames"
 	"okienko/office/signage"
 )
 
 // This file recognises labels and headings that are times: years, quarters, months, days and hours.
 // A line chart needs times along its axis, and shares of different times are rarely meaningful.
 
+// monthNames matches a month's name in any form, and its Polish or English short form.
+var monthNames = monthnames.Pattern(monthnames.Whole...) + `|` +
+	monthnames.Pattern(monthnames.Polish.Short(), monthnames.English.Short(), monthnames.English.Abbreviated)
+
 const (
-	monthNames = `sty|lut|mar|kwi|maja?|cze|lip|sie|wrz|paz|lis|gru|styczen|stycznia|luty|lutego|marzec|marca|kwiecien|kwietnia|czerwiec|czerwca|lipiec|lipca|sierpien|sierpnia|wrzes\w+|pazdziernika?|listopada?|grudzien|grudnia|` +
-		`jan(uary)?|feb(ruary)?|march|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?|oct(ober)?|nov(ember)?|dec(ember)?|` +
-		`(січ|берез|квіт|трав|черв|лип|серп|верес|жовт|груд)(ень|ня)|лют\pL+|листопада?`
 	dayNames    = `pon|pn|wt|sr|czw|pt|sob|niedz|nd|poniedzialek|wtorek|sroda|czwartek|piatek|sobota|niedziela|(mon|tues|wednes|thurs|fri|satur|sun)day|понеділок|вівторок|середа|четвер|п ?ятниця|субота|неділя`
 	periodNames = `kw|kwartal|polrocze|tydzien|q[1-4]|quarter|week|квартал|півріччя|тиждень`
 )
@@ -135,14 +137,9 @@ func cutCommonPrefix(headings []string) (rests []string, common string) {
 	return mapSlice(words, func(w []string) string { return strings.Join(w[n:], " ") }), strings.Join(words[0][:n], " ")
 }
 
-// inMonths lists the months in the form of "w maju" (in May). Only [TextPattern] needs them, since
-// they occur in sentences and not in headings.
-const inMonths = `styczniu|lutym|marcu|kwietniu|maju|czerwcu|lipcu|sierpniu|pazdzierniku|listopadzie|grudniu|` +
-	`(січ|берез|квіт|трав|черв|лип|серп|верес|жовт|груд)ні|листопаді`
-
 // figureOrTime matches a normalized word that is a number or a part of a date: "2026r", "iv",
 // "maja".
-var figureOrTime = regexp.MustCompile(`^(\d+[rр]?|i{1,3}|i?v|vi{1,3}|i?x|xii?|` + monthNames + `|` + inMonths + `|` + dayNames + `)$`)
+var figureOrTime = regexp.MustCompile(`^(\d+[rр]?|i{1,3}|i?v|vi{1,3}|i?x|xii?|` + monthNames + `|` + dayNames + `)$`)
 
 // TextPattern returns a text's normalized words with "#" for each number or date. For example,
 // "Stan na 30 maja" and "Stan na 1 czerwca" both give "stan na #".

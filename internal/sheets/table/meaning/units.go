@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"okienko/internal/text/monthnames"
 	"okienko/internal/text/textmatch"
 	"okienko/office/signage"
 )
@@ -28,9 +29,12 @@ var (
 	// captures the scale, and either a known unit or any other noun.
 	afterNumber = regexp.MustCompile(`^(?i: ?(` + scales + `)\.?)?(?:(?i: ?(` + units + `))| (\p{Ll}{2,}\.?))?(?: brutto| netto)?$`)
 
+	// polishMonths matches a Polish month's name in any form, whole or abbreviated.
+	polishMonths = monthnames.Pattern(append(monthnames.Polish.Whole(), monthnames.Polish.Short(), monthnames.Polish.Abbreviated)...)
+
 	// period matches a normalized word that makes the number before it a date or a position rather
 	// than a quantity: "stycznia", "kwartal", "pietro".
-	period = regexp.MustCompile(`^(sty|lut|mar|kwi|maja?|cze|lip|sie|wrz|paz|lis|gru|stycz.*|lut[ye].*|marz?e?ca?|kwie.*|czerw.*|lipi?e?ca?|sierp.*|wrzes.*|pazdz.*|listop.*|grud.*|kw|kwartal|polrocze|roku?|pietro|miejsce|klasa)$`)
+	period = regexp.MustCompile(`^(` + polishMonths + `|kw|kwartal|polrocze|roku?|pietro|miejsce|klasa)$`)
 
 	// inHeading matches a unit within a heading, such as " (w tys. zł)". measureIn names its
 	// groups.
