@@ -38,7 +38,9 @@ func TestAllPagesOfAnItem(t *testing.T) {
 	w.Press("paste")
 	scenes["pasted"] = withPreview(t, w, "")
 
-	w.Press("as_pasted", "publish")
+	w.Press("as_pasted")
+	w.Type("title", "Dowóz obiadów")
+	w.Press("publish")
 	scenes["pesel"] = withPreview(t, w, "")
 
 	w.Press("discard", "paste", "publish")

@@ -64,9 +64,6 @@ func (pb *formFields) field(id, value string, set func(text string) (problem phr
 		if awaitsPost {
 			pb.importer.askForLines(id, b.Value, t.Text)
 		}
-		if id == "title" {
-			pb.editor.buffer.showOwnTitle()
-		}
 
 		// Pasted text is cleaned: a mail's lines are left out, contacts lose their tabs, the main
 		// text has its links and hashtags tidied, and the listed fields lose their emoji.

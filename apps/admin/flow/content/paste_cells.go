@@ -13,10 +13,10 @@ import (
 	"okienko/office/signage"
 )
 
-// Cells that are pasted from a spreadsheet may be meant as a table, a programme of events or
-// opening hours. The editor guesses, and this file offers the other readings.
+// Cells that are pasted from a spreadsheet become a table. If their rows are dated events, this file
+// offers to show them as a programme. It also handles pasted opening hours.
 
-// otherReading returns a button that turns the programme made of pasted cells into a table, or the
+// otherReading returns a button that turns the table made of pasted cells into a programme, or the
 // reverse. It returns nil once the user has edited the rows, since those changes would be lost.
 //
 // p records the paste: p.result is what the form said straight after it, and shown is what the form
@@ -36,7 +36,7 @@ func (pb *editorPages) otherReading(p proposal, shown formText) []screen.Item {
 		})}
 	}
 
-	list, found, _ := pastetext.ProgrammeOfCells(p.pasted, ed.listBox().programme)
+	list, found := pastetext.ProgrammeOfCells(p.pasted, ed.listBox().programme)
 	if !found || shown.text != p.result.text || shown.extras != p.result.extras {
 		return nil
 	}
@@ -68,15 +68,16 @@ func (ed *editor) dropReading(p proposal, shown formText) {
 func (im *importer) takeCells(book table.Workbook, pasted string) {
 	im.editor.setKind(signage.Table)
 	im.takeFile(ImportedFile{Kind: signage.Table, Book: book})
-	im.editor.repairCutTitle(pasted)
+	im.editor.uncutParagraph(pasted)
+	im.editor.focusEmptyTitle()
 }
 
 // cutMarks matches the punctuation that package table drops where it cuts a title, such as ", ".
 var cutMarks = regexp.MustCompile(`^[,;:.\s]*`)
 
-// repairCutTitle handles a long paragraph above pasted cells. Package table cuts it at the title's
-// limit, with "…" on both sides. This function moves the cut to the end of a sentence, if it can.
-func (ed *editor) repairCutTitle(pasted string) {
+// uncutParagraph handles a long paragraph above pasted cells. Package table cuts a title from it,
+// with "…" on both sides of the cut. A paragraph is no headline, so it goes whole into the text.
+func (ed *editor) uncutParagraph(pasted string) {
 	found := &ed.buffer.file.found
 	shown := ed.formText()
 	beginning, isCut := strings.CutSuffix(found.Title, "…")
@@ -86,21 +87,21 @@ func (ed *editor) repairCutTitle(pasted string) {
 	}
 
 	// The rest of the cut paragraph is the text's first line. The paragraph is put together again,
-	// with the punctuation that was dropped at the cut, and divided anew.
+	// with the punctuation that was dropped at the cut.
 	leftOver, _, _ := strings.Cut(shown.text, "\n")
 	gap := strings.ReplaceAll(cutMarks.FindString(pasted[at+len(beginning):]), "\n", " ")
-	title, rest, isDivided := pastetext.CutLongTitle(beginning + gap + strings.TrimPrefix(leftOver, "…"))
-	text := strings.Replace(shown.text, leftOver, rest, 1)
-	if !isDivided || !strings.HasPrefix(leftOver, "…") || utf8.RuneCountInString(text) > signage.MaxText {
+	paragraph := beginning + gap + strings.TrimPrefix(leftOver, "…")
+	text := strings.Replace(shown.text, leftOver, paragraph, 1)
+	if !strings.HasPrefix(leftOver, "…") || utf8.RuneCountInString(text) > signage.MaxText {
 		return
 	}
 
 	// The file's record changes too, or another reading of the cells would take this text for the
 	// user's own.
-	found.Title = title
-	found.Text = strings.Replace(found.Text, leftOver, rest, 1)
+	found.Title = ""
+	found.Text = strings.Replace(found.Text, leftOver, paragraph, 1)
 	c := &ed.buffer.Post.Content
-	*ed.mainText(&c.Title) = title
+	*ed.mainText(&c.Title) = ""
 	*ed.mainText(&c.Text) = text
 }
 

@@ -31,11 +31,11 @@ func hasBlock(w *window, id string) bool {
 	return found
 }
 
-func TestCellsOfComingEventsBecomeAProgrammeOrATable(t *testing.T) {
+func TestCellsStayATableUnlessAProgrammeIsChosen(t *testing.T) {
 	for presses, want := range map[string][]any{
-		"":                   {signage.Events, 4, 0},
-		"as_table":           {signage.Table, 0, 3},
-		"as_table as_events": {signage.Events, 4, 0},
+		"":                   {signage.Table, 0, 3},
+		"as_events":          {signage.Events, 4, 0},
+		"as_events as_table": {signage.Table, 0, 3},
 	} {
 		w := pastingCells(t, "Luty w GOK\n"+programmeCells)
 		w.Press(strings.Fields(presses)...)
@@ -45,20 +45,11 @@ func TestCellsOfComingEventsBecomeAProgrammeOrATable(t *testing.T) {
 	}
 }
 
-func TestOtherCellsStayATable(t *testing.T) {
-	for _, cells := range []string{
-		feeCells,
-		"Rata\tTermin\tKwota\nPierwsza\t15.03.2027\t120 zł\nDruga\t15.05.2027\t120 zł",
-		"Drużyna\tMecze\tPunkty\nOrzeł\t10\t24\nSokół\t10\t21",
-		"Data\tGospodarz\tGość\n06.03.2027\tOrzeł\tSokół\n13.03.2027\tSokół\tIskra",
-		"Data\tWydarzenie\n02.02.2026\tBal\n06.03.2026\tKoncert",
-		"Data\tWydarzenie\n02.11.2026\tBal\n06.12.2026\tKoncert",
-		"Rejon\tPapier\tSzkło\nŁazy\t02.02.2027\t09.02.2027\nLipowo\t03.02.2027\t10.02.2027",
-		"Sołectwo\tTermin\tTermin\nŁazy\t02.02.2027\t09.03.2027\nLipowo\t03.02.2027\t10.03.2027",
-	} {
-		equal(t, cells, hasBlock(pastingCells(t, cells), "table_lines"), true)
+func TestOnlyCellsOfComingEventsAreOfferedAsAProgramme(t *testing.T) {
+	for _, cells := range []string{feeCells, "Data\tWydarzenie\n02.02.2026\tBal\n06.03.2026\tKoncert"} {
+		w := pastingCells(t, cells)
+		equal(t, cells, []bool{hasBlock(w, "table_lines"), w.HasControl("as_events")}, []bool{true, false})
 	}
-	equal(t, "fees as events", pastingCells(t, feeCells).HasControl("as_events"), false)
 }
 
 func TestATitlePastedAboveRowsHasNoWayBack(t *testing.T) {

@@ -31,21 +31,22 @@ func TestCellsAmongLongParagraphsLoseNoWord(t *testing.T) {
 }
 
 func TestABusTimeLeavesTheShortAnswers(t *testing.T) {
-	for _, steps := range [][]string{{"publish"}, {"as_pasted", "publish"}} {
+	for _, isText := range []bool{false, true} {
 		w := pasting(t, signage.Notice, "text", "Dowóz\n"+pastedCells)
-		w.Press(steps...)
+		if isText {
+			keepAsPasted(w)
+		}
+		w.Press("publish")
 		equal(t, "answers", endOffers(w), []string{"end_day", "end_week", "end_month"})
 	}
 }
 
-func TestAParagraphAboveCellsGivesAWholeTitle(t *testing.T) {
-	const first = "W najbliższych tygodniach kasa w budynku przy Rynku będzie w piątki czynna krócej niż zwykle"
-	for _, link := range []string{". Jest", " - jest"} {
-		w := pasting(t, signage.Notice, "text", first+link+" to skutek wymiany okien na całym parterze.\nW tym czasie kasa pracuje w godzinach:"+cashDeskHours)
-		text := strings.ReplaceAll(fieldValue(w, "text"), "\n", " ")
-		equal(t, link+": title", fieldValue(w, "title"), first)
-		equal(t, link+": text", text, "Jest to skutek wymiany okien na całym parterze. W tym czasie kasa pracuje w godzinach:")
-	}
+func TestAParagraphAboveCellsStaysWholeInTheText(t *testing.T) {
+	const paragraph = "W najbliższych tygodniach kasa w budynku przy Rynku będzie w piątki czynna krócej niż zwykle. " +
+		"Jest to skutek wymiany okien na całym parterze.\nW tym czasie kasa pracuje w godzinach:"
+	w := pasting(t, signage.Notice, "text", paragraph+cashDeskHours)
+	equal(t, "title and focus", []string{fieldValue(w, "title"), w.Model.Page().Focus}, []string{"", "title"})
+	equal(t, "text", strings.Fields(fieldValue(w, "text")), strings.Fields(paragraph))
 }
 
 func TestALookDoesNotTakeARangeForOneOfItsDays(t *testing.T) {

@@ -54,16 +54,16 @@ func TestALinkAloneOnItsLineIsLeftToTheCode(t *testing.T) {
 	}
 }
 
-func TestAMailedOutageGetsItsOwnHeadline(t *testing.T) {
+func TestAMailedOutageWithoutAHeadlineIsNamedAfterItsTopic(t *testing.T) {
 	const notice = "UWAGA!!! W dniu 06.10.2027 r. (środa) w godz. 8.00-14.00 nastąpi przerwa w dostawie wody w m. Dąbrówka, ul. Polna i Leśna."
 	w := pasting(t, signage.Notice, "text", "Dzień dobry, proszę o zamieszczenie:\n"+notice+"\nPozdrawiam, Jan Wrona, ZGK")
 	w.Press("pasted_look", "pasted_frame")
 	c := w.Draws[len(w.Draws)-1].Slide.Content
-	equal(t, "title and text", []string{c.Title.PL, c.Text.PL}, []string{"Przerwa w dostawie wody", notice})
+	equal(t, "title and text", []string{c.Title.PL, c.Text.PL}, []string{"Brak wody", notice})
 }
 
 func TestOneButtonTidiesAPost(t *testing.T) {
-	const post = "📚 Kochani Czytelnicy! 📚 Już 15 października 2027 o 17:30 spotkanie autorskie z Martą Zielińską 😍 Czytelnia, ul. Szkolna 4. " +
+	const post = "📚 Kochani Czytelnicy! 📚 Spotkanie autorskie z Martą Zielińską 😍 Już 15 października 2027 o 17:30\nCzytelnia, ul. Szkolna 4. " +
 		"Zapisy 👉 https://biblioteka.example/zapisy #biblioteka #czytamy"
 	w := pasting(t, signage.Notice, "text", post)
 	w.Press("pasted_frame", "publish", "end_date0")

@@ -81,14 +81,6 @@ func (ed *editor) recordProposal(p proposal) {
 	ed.markChanged()
 }
 
-// showOwnTitle shows the title on the slide again when the user edits the hidden title that a paste
-// has made up.
-func (w *EditBuffer) showOwnTitle() {
-	if p := w.pasted; p != nil && !p.wasUntitled && w.Post.Content.MainTitle() == p.result.title {
-		w.Post.Content.Untitled = false
-	}
-}
-
 // proposalNote adds the buttons for other interpretations of a pasted text, and says why its dated
 // lines are not a programme. Its dates are offered later, on the page that asks for the end.
 func (pb *editorPages) proposalNote() {
@@ -118,9 +110,9 @@ func (pb *editorPages) proposalNote() {
 // isAsPasted reports whether the form shows a pasted text whole, so that there is nothing to go
 // back to.
 func (ed *editor) isAsPasted(p proposal, shown formText) bool {
-	// The whole paste is in the text, under the title that the item had before or under a hidden
-	// title. Or it is in the title, unless it was pasted into the field for text.
-	isWholeText := shown.text == p.pasted && (p.title != "" && shown.lines == "" || ed.buffer.Post.Content.Untitled)
+	// The whole paste is in the text. Or it is in the title, unless it was pasted into the field for
+	// text.
+	isWholeText := shown.text == p.pasted && shown.lines == "" && ed.buffer.Post.Content.Kind == p.kind
 	isWholeTitle := shown.title == p.pasted && shown.text == "" && shown.lines == "" && !p.wasText
 	return isWholeText || isWholeTitle
 }
@@ -179,13 +171,8 @@ func (ed *editor) restorePasted(p proposal) {
 
 	words := pastetext.Parts{Title: p.title, Text: p.pasted}
 	fitsTitle := !strings.Contains(p.pasted, "\n") && utf8.RuneCountInString(p.pasted) <= signage.MaxTitle
-	switch {
-	case p.title != "": // the item keeps the title that it had before the paste
-	case fitsTitle && !p.wasText:
+	if p.title == "" && fitsTitle && !p.wasText {
 		words = pastetext.Parts{Title: p.pasted}
-	default:
-		// The paste becomes the text, and its first words only name the item.
-		words.Title, words.LacksHeadline = pastetext.FirstWords(p.pasted), true
 	}
 
 	ed.takeWords(words)
@@ -229,7 +216,10 @@ func (ed *editor) suits(suggestion pastetext.Suggestion) bool {
 func (ed *editor) applySuggestion(p proposal) {
 	c := &ed.buffer.Post.Content
 	shown := ed.formText()
-	words := pastetext.Parts{Title: shown.title, Text: shown.text, LacksHeadline: c.Untitled}
+	words := pastetext.Parts{Title: shown.title, Text: shown.text}
+	if c.Untitled { // the title is only a name in the list, such as a file's
+		words.Title = ""
+	}
 
 	if p.suggestion.Kind == signage.Warnings {
 		warning := ed.office.newWarning()

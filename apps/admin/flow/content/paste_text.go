@@ -306,27 +306,32 @@ func (ed *editor) takeList(list pastetext.List, kind signage.Kind, hasTitle bool
 	ed.listBox().set(list.Lines)
 }
 
-// takeWords fills title and text. Without a headline, the title only names the item in the list, if
-// its kind allows that.
+// takeWords fills title and text. Without a headline, a warning or an outage gets the usual title of
+// its kind, and any other item waits for the user to type one.
 func (ed *editor) takeWords(words pastetext.Parts) {
 	c := &ed.buffer.Post.Content
-	title, text := ed.textFields()
-	canHideTitle := c.Kind == signage.Notice || isPictorial(c.Kind)
-	switch {
-	case !words.LacksHeadline: // the title is a real headline, and is used as it is
-	case canHideTitle:
-		c.Untitled = true
-	case c.Kind == signage.Warnings:
-		words.Title = localizeFor(c, phrase.T("editor.row.warnings"))
-	case c.Kind == signage.Outage:
-		words.Title = cmp.Or(outageTitle(c, c.Topic), words.Title)
+	switch c.Kind {
+	case signage.Warnings:
+		words.Title = cmp.Or(words.Title, localizeFor(c, phrase.T("editor.row.warnings")))
+	case signage.Outage:
+		words.Title = cmp.Or(words.Title, outageTitle(c, c.Topic))
 	}
 
+	title, text := ed.textFields()
 	followsWarning := ed.isNamedAfterWarning()
 	ed.buffer.write(title, words.Title)
 	ed.buffer.write(text, words.Text)
 	if followsWarning {
 		*ed.mainText(&c.Title) = *title.value
+	}
+	ed.focusEmptyTitle()
+}
+
+// focusEmptyTitle puts the cursor into the title if a paste has left it empty.
+func (ed *editor) focusEmptyTitle() {
+	if title, _ := ed.textFields(); ed.buffer.fieldText(title) == "" {
+		ed.route.focus = title.id
+		ed.route.focusCount++
 	}
 }
 

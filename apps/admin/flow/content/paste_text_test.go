@@ -14,7 +14,7 @@ import (
 const (
 	pastedProgramme = "7.12, 16:00 Warsztaty\n11.12, 18:00 Koncert\n15.12, 12:00 Teatrzyk"
 	pastedOutage    = "UWAGA!!! W dniu 25.11.2026 r. (środa) w godz. 8:00 - 14:00 nastąpi PRZERWA W DOSTAWIE WODY\nŁazy: ul. Polna"
-	pastedWarning   = "Silny wiatr. Ostrzeżenie drugiego stopnia, ważne od godz. 18:00 dnia 23.11.2026 do godz. 6:00 dnia 24.11.2026. Nie parkuj pod drzewami."
+	pastedWarning   = "Silny wiatr\nOstrzeżenie drugiego stopnia, ważne od godz. 18:00 dnia 23.11.2026 do godz. 6:00 dnia 24.11.2026. Nie parkuj pod drzewami."
 )
 
 // pasting opens a new item, and pastes a text into one of its fields. A title joins the lines.
@@ -32,6 +32,12 @@ func pasting(t *testing.T, k signage.Kind, field, text string) *window {
 	}
 	w.Type(field, text)
 	return w
+}
+
+// keepAsPasted goes back to the whole pasted text, which has no title, and types one.
+func keepAsPasted(w *window) {
+	w.Press("as_pasted")
+	w.Type("title", "Komunikat")
 }
 
 func onNovember(day, hour int) queue.Moment {
@@ -59,9 +65,10 @@ func TestOneClickGivesTheTextAsPasted(t *testing.T) {
 		w := pasting(t, signage.Notice, "title", text)
 		w.Press(offers...)
 		w.EndAnswer = "end_month"
-		w.Press("as_pasted", "publish")
-		c := w.State.Signage.Items[0].Live.Content
-		equal(t, text, []any{c.Kind, c.Text.PL, c.Untitled, len(c.Data.Events) + len(c.Data.Warnings)}, []any{signage.Notice, text, true, 0})
+		keepAsPasted(w)
+		w.Press("publish")
+		c := w.Item("Komunikat").Live.Content
+		equal(t, text, []any{c.Kind, c.Text.PL, len(c.Data.Events) + len(c.Data.Warnings)}, []any{signage.Notice, text, 0})
 	}
 }
 
@@ -73,7 +80,7 @@ func TestTheWayBackNeverUndoesHerOwnWords(t *testing.T) {
 }
 
 func TestAPastedOutageTakesItsLookAndDate(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Brak wody w Łazach. Prace zaplanowano na 25 listopada.")
+	w := pasting(t, signage.Notice, "title", "Brak wody w Łazach\nPrace zaplanowano na 25 listopada.")
 	w.Press("pasted_look", "publish")
 	p := w.Item("Brak wody w Łazach").Live
 	equal(t, "look and date", []any{p.Content.Kind, p.Content.Topic, p.Content.Until, p.Schedule.Until}, []any{signage.Outage, signage.Water, onNovember(26, 0), onNovember(26, 0)})
@@ -100,22 +107,29 @@ func TestAPastedDateEndsNothingUntilItIsTaken(t *testing.T) {
 }
 
 func TestATakenDateIsNotSaidTwice(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Zebranie wiejskie,  26\u00a0listopada, godz. 18.00")
+	w := pasting(t, signage.Notice, "title", "Zebranie wiejskie\n26\u00a0listopada, godz. 18.00")
 	w.Press("publish", "end_date0")
 	c := w.Item("Zebranie wiejskie").Live.Content
 	equal(t, "date and text", []any{c.At, c.Text.PL}, []any{onNovember(26, 18), ""})
 }
 
-func TestATextWithoutAHeadlineIsShownAloneUntilSheTypesOne(t *testing.T) {
-	text := "Zgodnie z uchwałą" + strings.Repeat(" oraz jej załącznikiem", 8) + " zmieniają się stawki."
-	for _, title := range []string{"", "Nowe stawki"} {
-		w := pasting(t, signage.Notice, "title", text)
-		if title != "" {
-			w.Type("title", title)
-		}
+func TestATextWithoutAHeadlineWaitsForOneWithTheCursorInTheTitle(t *testing.T) {
+	text := "OGŁOSZENIE\nZgodnie z uchwałą" + strings.Repeat(" oraz jej załącznikiem", 8) + " zmieniają się stawki."
+	for _, field := range []string{"title", "text"} {
+		w := pasting(t, signage.Notice, field, "")
+		before := w.Model.Page().Name
+		w.Clipboard.Text = text
+		w.Type(field, text)
+		equal(t, "title and text", shownIn(w, "title", "text"), []string{"", text})
+		equal(t, "the focus, applied anew", []any{w.Model.Page().Focus, w.Model.Page().Name != before}, []any{"title", true})
+
+		w.Press("publish")
+		equal(t, "items without a title", len(w.State.Signage.Items), 0)
+
+		w.Type("title", "Nowe stawki")
 		w.Press("publish", "end_week")
-		c := w.State.Signage.Items[0].Live.Content
-		equal(t, title, []any{c.Text.PL, c.Untitled}, []any{text, title == ""})
+		c := w.Item("Nowe stawki").Live.Content
+		equal(t, "published", []any{c.Text.PL, c.Untitled}, []any{text, false})
 	}
 }
 

@@ -63,7 +63,9 @@ func TestTheWayBackLosesNoFieldOfALook(t *testing.T) {
 
 func TestTheWayBackKeepsAWarningsTimes(t *testing.T) {
 	w := pasting(t, signage.Notice, "title", pastedWarning)
-	w.Press("pasted_look", "as_pasted", "publish")
+	w.Press("pasted_look")
+	keepAsPasted(w)
+	w.Press("publish")
 	c := w.State.Signage.Items[0].Live.Content
 	equal(t, "times", []queue.Moment{c.At, c.Until}, []queue.Moment{onNovember(23, 18), onNovember(24, 6)})
 }
@@ -72,12 +74,13 @@ func TestTheWayBackLeavesNoFaultInAHiddenField(t *testing.T) {
 	w := pasting(t, signage.Notice, "title", pastedWarning)
 	w.Press("pasted_look")
 	w.Type("ends", "kiedyś")
-	w.Press("as_pasted", "publish")
+	keepAsPasted(w)
+	w.Press("publish")
 	equal(t, "text", w.State.Signage.Items[0].Live.Content.Text.PL, pastedWarning)
 }
 
 func TestAPastedClosureIsNotMadeTodays(t *testing.T) {
-	w := pasting(t, signage.Notice, "title", "Biblioteka nieczynna. Remont zaplanowano na 25 listopada.")
+	w := pasting(t, signage.Notice, "title", "Biblioteka nieczynna\nRemont zaplanowano na 25 listopada.")
 	w.Press("closes")
 	equal(t, "the date", fieldValue(w, "at"), "")
 	w.Press("publish")
@@ -90,7 +93,8 @@ func TestOneClickGivesCellsAsText(t *testing.T) {
 	fromList.Clipboard.Cells = pastedCells
 	fromList.Press("paste")
 	for _, w := range []*window{fromList, pasting(t, signage.Notice, "text", pastedCells)} {
-		w.Press("as_pasted", "publish", "end_none")
+		keepAsPasted(w)
+		w.Press("publish", "end_none")
 		c := w.State.Signage.Items[0].Live.Content
 		equal(t, "content", []any{c.Kind, c.Text.PL, len(c.Data.Table.Rows)}, []any{signage.Notice, "Przystanek; Odjazd\nRynek; 7.05\nSzkoła; 7.15", 0})
 	}

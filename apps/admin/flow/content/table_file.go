@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"okienko/apps/admin/flow/listtext"
-	"okienko/apps/admin/flow/pastetext"
 	"okienko/internal/sheets/table"
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
@@ -31,8 +30,7 @@ type tableFile struct {
 	ownText  bool   // the item's text, even an empty one, is the user's choice for an earlier table
 }
 
-// pasteCells treats copied cells like a dropped file, and reports whether they contain a table. In
-// an empty notice, cells that list future events become a programme.
+// pasteCells treats copied cells like a dropped file, and reports whether they contain a table.
 func (im *importer) pasteCells(text string) bool {
 	book, _ := table.OpenIn([]byte(text), im.office.plan.Language)
 	found, err := book.Table(nil, signage.Reading{})
@@ -49,19 +47,12 @@ func (im *importer) pasteCells(text string) bool {
 
 	wasEmptyNotice := im.editor.buffer.isBareNotice() && im.awaitsPost()
 	asText := proposal{pasted: tidyLines(listtext.NormalizePasted(text)), kind: signage.Notice, title: im.editor.formText().title}
-	list, _, isProgramme := pastetext.ProgrammeOfCells(asText.pasted, im.editor.listBox().programme)
-	switch {
-	case !wasEmptyNotice:
-		im.takeFile(f) // the cells go into the open item, like a dropped file
-	case isProgramme && im.editor.buffer.Post.Content.At == 0:
-		im.editor.takeList(list, signage.Events, asText.title != "")
-	default:
-		im.takeCells(book, asText.pasted)
-	}
-
 	if wasEmptyNotice {
+		im.takeCells(book, asText.pasted)
 		im.editor.buffer.pastedCells = book
 		im.editor.recordProposal(asText)
+	} else {
+		im.takeFile(f) // the cells go into the open item, like a dropped file
 	}
 	im.route.nav.Inform(im.editor.waitingText([]signage.ItemID{before}))
 	return true

@@ -10,9 +10,10 @@
 //
 // # Files
 //
-//   - headline*.go divide a text into its title and the rest, with the help of sentences.go.
+//   - headline.go divides a text into its title and the rest, with the help of sentences.go.
 //   - times*.go find the dates of a text and decide which of them may end its showing.
 //   - lists*.go find a programme, a table or opening hours.
-//   - mail*.go, socialpost.go, postingdate.go and emoji.go remove headers, greetings and the like.
+//   - mail*.go, socialpost.go, postingdate.go, dateline.go and emoji.go remove headers, greetings
+//     and the like.
 //   - kind.go recognises an outage or a warning.
 package pastetext

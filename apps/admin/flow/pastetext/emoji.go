@@ -8,6 +8,9 @@ import (
 	"okienko/internal/text/plaintext"
 )
 
+// events lists the usual nouns for events.
+const events = `zebranie|spotkanie|sesja|konkurs|koncert|festyn|piknik|turniej|warsztaty|szkolenie|rajd|bieg|dożynki|jarmark|kiermasz|wystawa|spektakl|wieczór autorski`
+
 // Screens do not show emoji. In a post from social media, however, an emoji often takes the place
 // of a full stop, so dropping it would run two sentences together. This file breaks the line there.
 

@@ -9,264 +9,117 @@ import (
 	"okienko/office/signage"
 )
 
-// A pasted text has no separate title. This file finds a headline in it: a heading, a short first
-// sentence, or else a quotation from a longer sentence (see headline_subject.go).
+// A pasted text has no separate title. If its author began it with a short line, that line is its
+// headline. Nothing is picked out of sentences: a text without such a line gets no title, and the
+// editor types one.
 
-// Parts is a text divided into a title and the rest.
+// Parts is a text divided into a title and the rest. Title is empty if the text has no headline.
 type Parts struct {
 	Title, Text string
-
-	// LacksHeadline is set if no headline was found. Title is then only the text's first words,
-	// by which lists can name the item.
-	LacksHeadline bool
 }
 
-// A headline of up to shortTitle letters is set in the largest type. One beyond longTitle reads as
-// a paragraph.
-const shortTitle, longTitle = 60, 95
+// maxSentenceTitle is the length up to which a line of whole sentences can be a headline. A longer
+// one is the text's first paragraph. A heading has no full stop, and only has to fit the title.
+const maxSentenceTitle = 60
+
+// issuer matches the official who has issued a text, such as "Wójta Gminy Lipowo".
+const issuer = `(?:wójta|burmistrza|prezydenta|starosty)(?: [\pL-]{2,}){0,5}`
 
 var (
 	// greeting matches what opens a letter or calls for attention, and says nothing of the matter.
 	greeting = regexp.MustCompile(`(?i)^(?:(?:szanown|drog|drodz|kochan)[iaye](?: \pL+){0,4}|dzień dobry|witamy?|mieszkańcy|` +
 		`(?:uwaga[ ,!]*)+(?: mieszkańcy(?: \pL+){0,3}| kierowcy)?|ważne|pilne|przypominamy|zapraszamy|dear(?: \pL+){1,3}|attention|увага|шановні(?: \pL+){1,3})(?:[,!:.]+ *|$)`)
 
-	// label matches the name of a kind of text, perhaps with its issuer.
-	label = regexp.MustCompile(`(?i)^(?:ważn[ay] |piln[ay] )?(?:o ?g ?ł ?o ?s ?z ?e ?n ?i ?e|o ?b ?w ?i ?e ?s ?z ?c ?z ?e ?n ?i ?e|komunikat|informacja|` +
-		`zawiadomienie|zaproszenie|notice|announcement|оголошення)(?: dla mieszkańców| (?:wójta|burmistrza|prezydenta|starosty)(?: [\pL-]{2,}){0,5})?[.!:]*$`)
+	// label matches the name of a kind of text, such as "OGŁOSZENIE" (announcement), its issuer, or
+	// both.
+	label = regexp.MustCompile(`(?i)^(?:(?:ważn[aey] ?|piln[aey] ?)?` +
+		`(?:ogłoszenie|obwieszczenie|komunikat|informacja|zawiadomienie|zaproszenie|notice|announcement|оголошення|повідомлення)` +
+		`(?: nr \S+)?(?: dla mieszkańców| ` + issuer + `)?|` + issuer + `)[.!:]*$`)
 
-	// legalBasis matches the opening of a sentence that names its reasons before its matter.
-	legalBasis = regexp.MustCompile(`(?i)^(?:działając )?(?:na podstawie|zgodnie z|stosownie do|w nawiązaniu)`)
+	// spacedOut matches a line such as "K O M U N I K A T".
+	spacedOut = regexp.MustCompile(`^(?:\S )+\S+$`)
 
-	// phenomenon captures what the weather service warns of.
-	phenomenon = regexp.MustCompile(`(?im)^zjawisko(?:/stopień zagrożenia)?: (\pL[\pL ,]{2,60})(?:/ ?\d)?$`)
-
-	// subtitle matches a line that completes the heading above it: "o naborze wniosków".
+	// subtitle matches a line that completes the label above it: "o naborze wniosków".
 	subtitle = regexp.MustCompile(`(?i)^(?:o|w sprawie|dot\.|dotycząc\pL+) \pL`)
+
+	// phenomenon captures the field in which a weather bulletin names its hazard.
+	phenomenon = regexp.MustCompile(`(?im)^zjawisko(?:/stopień zagrożenia)?: (\pL[\pL ,]{2,60})(?:/ ?\d)?$`)
 )
 
-// Unwrapped returns a text whose lines are its paragraphs.
-func Unwrapped(text string) string { return joinLines(unwrap(text)) }
-
-// emptyLines matches two or more empty lines in a row.
-var emptyLines = regexp.MustCompile(`\n{3,}`)
-
-// joinLines joins lines, keeping at most one empty line between paragraphs and none at the ends.
-func joinLines(lines []string) string {
-	return strings.TrimSpace(emptyLines.ReplaceAllString(strings.Join(lines, "\n"), "\n\n"))
-}
-
-// SplitHeadline finds the headline of a text whose lines are tidy. A heading or a short first
-// sentence moves into the title. From a long sentence the title quotes what it is about, and the
-// sentence stays whole. The greeting and closing of a mail or a post stay in the text.
+// SplitHeadline moves the headline of a text, whose lines are tidy, into the title. The greeting
+// and closing of a mail or a post stay in the text.
 func SplitHeadline(text string) Parts {
-	opening, notice, closing := cutMailFrame(text)
-	if opening == "" && closing == "" {
-		return dividePost(text)
+	mailOpening, post, mailClosing := cutMailFrame(text)
+	postOpening, notice, tags := cutPostFrame(post)
+
+	parts := splitNotice(notice)
+	if parts.Title == "" {
+		return Parts{Text: Unwrapped(text)}
 	}
-	if notice == "" {
-		return Parts{Title: FirstWords(text), Text: text, LacksHeadline: true}
-	}
-	return dividePost(notice).framed(opening, closing)
+
+	parts.Text = joinLines([]string{postOpening, parts.Text, tags})
+	parts.Text = joinLines([]string{mailOpening, parts.Text, mailClosing})
+	return parts
 }
 
-// dividePost is [SplitHeadline] for a text without the greeting and closing of a mail.
-func dividePost(text string) Parts {
-	opening, notice, tags := cutPostFrame(text)
-	if notice == "" {
-		return divideNotice(text)
-	}
-	return divideNotice(notice).framed(opening, tags)
-}
-
-// framed puts a frame back around the text, on lines of its own.
-func (p Parts) framed(opening, closing string) Parts {
-	p.Text = joinLines([]string{opening, p.Text, closing})
-	return p
-}
-
-// divideNotice is [SplitHeadline] for the notice itself, without the greeting and closing of a mail
-// or a post. It tries the surest sources of a title first:
-//
-//   - the hazard of a weather warning;
-//   - a label such as "OGŁOSZENIE" (announcement), with the subtitle below it;
-//   - an event's name beside its date;
-//   - the first sentence, if it is a heading or short;
-//   - a quotation from the first sentence;
-//   - the first sentence, if it fits a title at all;
-//   - a later line.
-//
-// Words that are moved to the title leave the text, whereas quoted words stay in it.
-func divideNotice(text string) Parts {
-	lines := unwrap(text)
+// splitNotice is [SplitHeadline] for the notice itself. It returns the zero value if the notice has
+// no headline.
+func splitNotice(notice string) Parts {
+	lines := unwrap(notice)
 	whole := joinLines(lines)
-	at := slices.IndexFunc(lines, hasContent)
-	if at < 0 {
-		return withoutHeadline(lines)
-	}
-
 	if found := phenomenon.FindStringSubmatch(whole); found != nil && !cancellation.MatchString(whole) {
 		return Parts{Title: asTitle(found[1]), Text: whole}
 	}
-	if divided, found := labelWithSubtitle(lines, at); found {
-		return divided
+
+	at := slices.IndexFunc(lines, hasContent)
+	if at < 0 {
+		return Parts{}
 	}
 
-	// opening is the greeting or label with which line at begins. It is skipped here, and stays in
-	// the text.
-	opening := greeting.FindString(lines[at])
-	if beginsLowerCase(lines[at][len(opening):]) && strings.HasPrefix(strings.ToLower(opening), "przypominamy,") {
-		opening = "" // "Przypominamy, że…" is one sentence
+	// A text of one line may have been copied as a title, so it only has to fit.
+	title := lines[at]
+	if len(lines) > 1 && !isHeadline(title) {
+		return Parts{}
 	}
+	rest := slices.Delete(lines, at, at+1)
 
-	first, rest := cutSentence(lines[at][len(opening):])
-	if label.MatchString(first) {
-		opening += first + " "
-		first, rest = cutSentence(rest)
+	if above := slices.IndexFunc(rest[:at], isLabel); above >= 0 && subtitle.MatchString(title) {
+		title = rest[above] + " " + title
+		rest = slices.Delete(rest, above, above+1)
 	}
-
-	// moveToTitle returns the parts with the given title, and only the words in left remaining of
-	// line at.
-	moveToTitle := func(title, left string) Parts {
-		line := strings.TrimSpace(opening + left)
-		others := slices.Clone(lines)
-		others[at] = line
-		if line == "" {
-			others = slices.Delete(others, at, at+1)
-		}
-		return Parts{Title: asTitle(title), Text: joinLines(others)}
+	if length(title) > signage.MaxTitle {
+		return Parts{}
 	}
-
-	if name, when, found := cutBeforeDate(first); found {
-		return moveToTitle(name, strings.TrimSpace(when+"\n"+rest))
-	}
-	if when, name, found := cutAfterDate(first); found {
-		if leadsToEvent.MatchString(when) { // without the name it would be half a sentence
-			return Parts{Title: asTitle(name), Text: whole}
-		}
-		return moveToTitle(name, strings.TrimSpace(when+"\n"+rest))
-	}
-
-	// isHeading: the sentence is alone on its line, without closing punctuation. canMove: it fits a
-	// title, and is neither a legal preamble nor a list's item. isPlain: it is of medium length,
-	// and has no better part to quote, such as the words after "informuje, że" (announces that) or
-	// a phrase in capitals.
-	isHeading := rest == "" && opening == "" && !endsClosed.MatchString(first) && capitals(first) == ""
-	canMove := strings.ContainsFunc(first, unicode.IsLetter) && length(first) <= signage.MaxTitle &&
-		!legalBasis.MatchString(first) && !listPoint.MatchString(first)
-	isPlain := length(first) <= longTitle && !announces.MatchString(first) && capitals(first) == ""
-	if canMove && (isHeading || isPlain || length(first) <= shortTitle) {
-		return moveToTitle(first, rest)
-	}
-
-	if subject := subjectOf(first); subject != "" {
-		return Parts{Title: asTitle(subject), Text: whole}
-	}
-	if canMove {
-		return moveToTitle(first, rest)
-	}
-	return laterHeadline(lines, at)
-}
-
-// laterHeadline looks below the first sentence, which is in line at. A formal text may set its
-// matter in a line of its own, and an invitation may go on with
-// "Turniej recytatorski rozpocznie się…".
-func laterHeadline(lines []string, at int) Parts {
-	whole := joinLines(lines)
-	if cancellation.MatchString(whole) {
-		return withoutHeadline(lines)
-	}
-
-	isInvitation := strings.Contains(lines[at], "zaprasza")
-	for i := at + 1; i < len(lines); i++ {
-		line := lines[i]
-		standsOut := line == strings.ToUpper(line) && length(line) <= longTitle && !endsClosed.MatchString(line)
-		if standsOut && matter.MatchString(line) {
-			return Parts{Title: line, Text: whole}
-		}
-		if isInvitation && eventFirst.MatchString(line) && matterOf(line) != "" {
-			return Parts{Title: matterOf(line), Text: whole}
-		}
-		if announcement := conclusionOf(line); announcement != "" {
-			return Parts{Title: asTitle(announcement), Text: whole}
-		}
-	}
-	return withoutHeadline(lines)
+	return Parts{Title: asTitle(title), Text: joinLines(rest)}
 }
 
 // hasContent reports whether a line has words other than a greeting, a label, a date or an
 // author.
 func hasContent(line string) bool {
+	line = withoutSpacing(line)
 	line = line[len(greeting.FindString(line)):]
 	saysOnlyWhen := isLetterhead(line) || isDateline(line) || isByline(line)
-	return strings.ContainsFunc(line, unicode.IsLetter) && !label.MatchString(line) && !saysOnlyWhen
+	return strings.ContainsFunc(line, unicode.IsLetter) && !isLabel(line) && !saysOnlyWhen
 }
 
-// labelWithSubtitle makes one title of "OGŁOSZENIE" and "o naborze wniosków" below it.
-func labelWithSubtitle(lines []string, at int) (Parts, bool) {
-	above := slices.IndexFunc(lines[:at], label.MatchString)
-	if above < 0 || !subtitle.MatchString(lines[at]) {
-		return Parts{}, false
-	}
+func isLabel(line string) bool { return label.MatchString(withoutSpacing(line)) }
 
-	title := lines[above] + " " + lines[at]
-	if _, rest := cutSentence(lines[at]); rest != "" || length(title) > signage.MaxTitle {
-		return Parts{}, false
+// withoutSpacing joins the letters of a line that is spaced out.
+func withoutSpacing(line string) string {
+	if spacedOut.MatchString(line) {
+		return strings.ReplaceAll(line, " ", "")
 	}
-
-	others := slices.Concat(lines[:above], lines[above+1:at], lines[at+1:])
-	return Parts{Title: asTitle(title), Text: joinLines(others)}, true
+	return line
 }
 
-// withoutHeadline takes a label such as "OBWIESZCZENIE" for the title, or else leaves the text whole.
-func withoutHeadline(lines []string) Parts {
-	at := slices.IndexFunc(lines, label.MatchString)
-	if at >= 0 && length(lines[at]) <= signage.MaxTitle {
-		return Parts{Title: asTitle(lines[at]), Text: joinLines(slices.Concat(lines[:at], lines[at+1:]))}
-	}
-	if whole := joinLines(lines); !strings.Contains(whole, "\n") && length(whole) <= shortTitle {
-		return Parts{Title: whole}
-	}
-
-	named := lines[max(0, slices.IndexFunc(lines, hasContent)):]
-	return Parts{Title: FirstWords(joinLines(named)), Text: joinLines(lines), LacksHeadline: true}
-}
-
-// CutLongTitle divides a line that is too long for a title after its first sentence, or at a dash
-// between two clauses.
-func CutLongTitle(line string) (title, rest string, found bool) {
-	title, rest = cutSentence(line)
-	if at := dash.FindStringIndex(title); length(title) > signage.MaxTitle && at != nil {
-		title = line[:at[0]]
-		rest = line[at[1]:]
-		if !hasVerb.MatchString(title) || !opensClause.MatchString(rest) {
-			return "", "", false
-		}
-		rest = capitalised(rest)
-	}
-	return asTitle(title), rest, rest != "" && length(title) <= signage.MaxTitle
-}
-
-var (
-	// dash matches a dash between spaces.
-	dash = regexp.MustCompile(` [-–—] `)
-
-	// opensClause matches a text that begins with a verb, such as "jest " or "zapraszamy ".
-	opensClause = regexp.MustCompile(`^(?:jest|są|to|będzie|będą|\pL+[aeiy]my) `)
-)
-
-// FirstWords returns the first line of a text. A long line is cut after a whole word, and ends in
-// "…".
-func FirstWords(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	if length(line) <= shortTitle {
-		return line
-	}
-
-	line = string([]rune(line)[:shortTitle])
-	if space := strings.LastIndex(line, " "); space > 0 {
-		line = line[:space]
-	}
-	return strings.TrimRight(line, ",;:.") + "…"
+// isHeadline reports whether a line can stand above the lines that follow it. A paragraph cannot,
+// nor can a list's item, or a line that leads to the next, such as "Wójt informuje:".
+func isHeadline(line string) bool {
+	_, secondSentence := cutSentence(line)
+	hasFullStop := endsClosed.MatchString(line) && !endsInClosingAbbreviation(line)
+	isParagraph := (hasFullStop || secondSentence != "") && length(line) > maxSentenceTitle
+	leadsOn := strings.HasSuffix(line, ":") || strings.HasSuffix(line, ",")
+	return !isParagraph && !leadsOn && !listPoint.MatchString(line)
 }
 
 // asTitle begins a sentence with a capital, and drops the mark that ends it.

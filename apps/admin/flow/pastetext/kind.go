@@ -76,6 +76,10 @@ var (
 	}
 )
 
+// cancellation matches words that cancel or move something, such as "odwołane" or "nie odbędzie się".
+var cancellation = regexp.MustCompile(`(?i)odwołan(?:[aey]|ie|iu)(?:\PL|$)|odwołuj|(?:^|\PL)nie (?:odbęd|nastąpi|będzie (?:przerw|wyłącz|utrudn))|przełożon|przeniesion|` +
+	`zakończył|został[aoy]? (?:już )?(?:zakończon|usunięt|przywrócon)|cancel|скасов`)
+
 // SuggestKind returns the kind of slide for an outage or a warning, or the zero Suggestion for any
 // other text. It judges by the text's opening, since an invitation may mention a closed road
 // further down.

@@ -141,13 +141,7 @@ func rowsAmong(lines []string, isDated func(string) bool) (first, last, count in
 
 // partsAround takes the title from the lines above a list, and leaves the rest as its text.
 func partsAround(above, below []string) Parts {
-	var parts Parts
-	if heading := joinLines(above); heading != "" {
-		parts = SplitHeadline(heading)
-	}
-	if parts.LacksHeadline {
-		parts = Parts{Text: parts.Text}
-	}
+	parts := SplitHeadline(joinLines(above))
 	parts.Text = joinLines([]string{parts.Text, Unwrapped(joinLines(below))})
 	return parts
 }

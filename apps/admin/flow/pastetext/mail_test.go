@@ -40,7 +40,7 @@ func TestARequestToPublishIsNeverTheHeadline(t *testing.T) {
 		"Hello, please publish:",
 	} {
 		for _, gap := range []string{" ", "\n"} {
-			checkFrame(t, request+gap+"Zbiórka opon. Opony przyjmuje PSZOK.", "Zbiórka opon\nOpony przyjmuje PSZOK.")
+			checkFrame(t, request+gap+"Zbiórka opon\nOpony przyjmuje PSZOK.", "Zbiórka opon\nOpony przyjmuje PSZOK.")
 		}
 	}
 }
@@ -60,7 +60,7 @@ func TestASignatureMayStandOnOneLine(t *testing.T) {
 		"Pozdrawiam,\nJan Wrona, ZGK",
 	} {
 		for _, gap := range []string{" ", "\n"} {
-			checkFrame(t, "Proszę o publikację: Zbiórka opon. Opony przyjmuje PSZOK."+gap+signature, "Zbiórka opon\nOpony przyjmuje PSZOK.")
+			checkFrame(t, "Proszę o publikację: Zbiórka opon\nOpony przyjmuje PSZOK."+gap+signature, "Zbiórka opon\nOpony przyjmuje PSZOK.")
 		}
 	}
 }

@@ -27,31 +27,38 @@ const (
 var headlines = []struct{ pasted, title, text string }{
 	{"Koncert kolęd", "Koncert kolęd", ""},
 	{"Bal\n\nZapraszamy!", "Bal", "Zapraszamy!"},
-	{"Dziś hala nieczynna z powodu awarii. Zajęcia od 17.00 odwołane.", "Dziś hala nieczynna z powodu awarii", "Zajęcia od 17.00 odwołane."},
-	{"Remont ul. Św. Anny, m.in. Rynku im. J. Bema. Objazd ul. Polną.", "Remont ul. Św. Anny, m.in. Rynku im. J. Bema", "Objazd ul. Polną."},
-	{"24 grudnia 2026 r. Urząd Gminy jest nieczynny.", "24 grudnia 2026 r. Urząd Gminy jest nieczynny", ""},
-	{"Kasa nieczynna do 2.11.2026 r. Przepraszamy.", "Kasa nieczynna do 2.11.2026 r.", "Przepraszamy."},
-	{"Gramy w 35. Finale! Przyjdź.", "Gramy w 35. Finale!", "Przyjdź."},
-	{"Spektakl „Ach! Co za noc” w GOK. Wstęp wolny.", "Spektakl „Ach! Co za noc” w GOK", "Wstęp wolny."},
-	{"Szanowni Państwo,\nkasa jest dziś nieczynna. Przepraszamy.", "Kasa jest dziś nieczynna", "Szanowni Państwo,\nPrzepraszamy."},
-	{"Przypominamy, że psy trzeba szczepić.", "Przypominamy, że psy trzeba szczepić", ""},
-	{"Zapraszamy na bal. Wstęp wolny.", "Zapraszamy na bal", "Wstęp wolny."},
-	{"Uwaga na oszustów! Nie otwieraj.", "Uwaga na oszustów!", "Nie otwieraj."},
-	{"UWAGA!!! W dniu 21.10.2026 r. (środa) w godz. 8:00 - 14:00 nastąpi PRZERWA W DOSTAWIE WODY\nŁazy: ul. Polna", "PRZERWA W DOSTAWIE WODY", whole},
-	{"Zebranie wiejskie w Łazach, 22 października, godz. 18.00", "Zebranie wiejskie w Łazach", "22 października, godz. 18.00"},
+	{"Uwaga na oszustów!\nNie otwieraj.", "Uwaga na oszustów!", "Nie otwieraj."},
+	{"Kasa jest dziś nieczynna.\nPrzepraszamy.", "Kasa jest dziś nieczynna", "Przepraszamy."},
+	{"Kasa nieczynna do 2.11.2026 r.\nPrzepraszamy.", "Kasa nieczynna do 2.11.2026 r.", "Przepraszamy."},
+	{"Zebranie wiejskie w Łazach, 22 października, godz. 18.00", "Zebranie wiejskie w Łazach, 22 października, godz. 18.00", ""},
+	{"W dniu 24 grudnia 2026 r. Urząd Gminy będzie nieczynny dla interesantów.", "W dniu 24 grudnia 2026 r. Urząd Gminy będzie nieczynny dla interesantów", ""},
+	{"Opublikowano listę przyjętych\nWisi w holu.", "Opublikowano listę przyjętych", "Wisi w holu."},
+	{"Szanowni Państwo,\nkasa jest dziś nieczynna.\nPrzepraszamy.", "Kasa jest dziś nieczynna", "Szanowni Państwo,\nPrzepraszamy."},
+	{"U W A G A !!!\nZbiórka opon\nPrzyjmuje PSZOK.", "Zbiórka opon", "U W A G A !!!\nPrzyjmuje PSZOK."},
+	{"16 października 2026 r.\nZbiórka opon\nPrzyjmuje PSZOK.", "Zbiórka opon", "16 października 2026 r.\nPrzyjmuje PSZOK."},
+	{"Dodano: 16.10.2026 | Autor: admin\nZbiórka opon", "Zbiórka opon", "Dodano: 16.10.2026 | Autor: admin"},
 	{"Łazy, dnia 19.10.2026 r.\nOGŁOSZENIE\no naborze wniosków\nDruki są w urzędzie.", "OGŁOSZENIE o naborze wniosków", "Łazy, dnia 19.10.2026 r.\nDruki są w urzędzie."},
-	{"Paczki dla seniorów: czwartek 19 listopada, sala GOK. Weź torbę.", "Paczki dla seniorów", "Czwartek 19 listopada\nSala GOK\nWeź torbę."},
 	{"Ostrzeżenie Nr 45\nZjawisko/stopień zagrożenia: Silny wiatr/2", "Silny wiatr", whole},
-	{"OBWIESZCZENIE\n" + legalBasis, "OBWIESZCZENIE", legalBasis},
-	{"Na podstawie § 5 statutu zwołuję\n\nZEBRANIE WIEJSKIE\nZebranie odbędzie się w remizie.", "ZEBRANIE WIEJSKIE", whole},
-	{"Informujemy, że 2 listopada biblioteka będzie nieczynna – to dzień wolny za święto, a czytelnia na piętrze pełni wtedy dyżur dla uczniów szkół średnich.", "2 listopada biblioteka będzie nieczynna", whole},
-	{"Zakład Komunalny informuje, że w związku z modernizacją sieci przy ul. Polnej możliwe są przerwy w dostawie wody dla mieszkańców domów nad stawem.", "Przerwy w dostawie wody", whole},
-	{"Wójt Gminy, Rada Sołecka, Koło Gospodyń Wiejskich oraz Ochotnicza Straż Pożarna zapraszają na Święto Pieczonego Ziemniaka, które odbędzie się na boisku.", "Święto Pieczonego Ziemniaka", whole},
-	{"Uprzejmie informujemy, że od 2 do 30 listopada 2026 r. można składać podania o zwrot kosztów dojazdu zawartych w rachunkach za bilety miesięczne.", "Można składać podania o zwrot kosztów dojazdu", whole},
+	{
+		"Informacja o zamknięciu ruchu od 1.12.2026r. do 4.12.2026r.\npodczas remontu ulicy Polnej w Olszynie\n\nUlica będzie zamknięta.",
+		"Informacja o zamknięciu ruchu od 1.12.2026r. do 4.12.2026r. podczas remontu ulicy Polnej w Olszynie", "Ulica będzie zamknięta.",
+	},
 	{
 		"Nowe pojemniki\nOd listopada odpady zielone będą odbierane tylko w brązowych\npojemnikach, które można dostać bez opłat w siedzibie Zakładu\nKomunalnego.\nŁazy: ul. Polna\nMysiadło: ul. Krótka",
 		"Nowe pojemniki", "Od listopada odpady zielone będą odbierane tylko w brązowych pojemnikach, które można dostać bez opłat w siedzibie Zakładu Komunalnego.\nŁazy: ul. Polna\nMysiadło: ul. Krótka",
 	},
+
+	// These have no headline.
+	{legalBasis, "", whole},
+	{"OGŁOSZENIE", "", whole},
+	{"OGŁOSZENIE\n" + legalBasis, "", whole},
+	{"OBWIESZCZENIE\nWójta Gminy Lipowo\n" + legalBasis, "", whole},
+	{"K O M U N I K A T\nUrząd Gminy informuje, że od 7 grudnia rozpocznie się przebudowa ulicy Polnej. Ruch będzie wahadłowy.", "", whole},
+	{"Zakład Komunalny informuje, że w czwartek możliwe są przerwy w dostawie wody.\nPrzepraszamy.", "", whole},
+	{"UWAGA!!! W dniu 21.10.2026 r. (środa) w godz. 8:00 - 14:00 nastąpi PRZERWA W DOSTAWIE WODY\nŁazy: ul. Polna", "", whole},
+	{"Wójt informuje:\nKasa jest nieczynna.", "", whole},
+	{"1. Otwarcie zebrania\n2. Wybór sołtysa", "", whole},
+	{"Dzień dobry, proszę o zamieszczenie:\n" + legalBasis + "\nPozdrawiam, Jan Wrona", "", whole},
 }
 
 func TestATextIsDividedIntoAHeadlineAndTheRest(t *testing.T) {
@@ -59,18 +66,6 @@ func TestATextIsDividedIntoAHeadlineAndTheRest(t *testing.T) {
 		want := pastetext.Parts{Title: c.title, Text: strings.Replace(c.text, whole, c.pasted, 1)}
 		if got := pastetext.SplitHeadline(c.pasted); got != want {
 			t.Errorf("%q:\ngot  %+v\nwant %+v", c.pasted, got, want)
-		}
-	}
-}
-
-func TestATextWithoutAnHonestHeadlineStaysWhole(t *testing.T) {
-	for _, pasted := range []string{
-		legalBasis,
-		"Z przykrością przekazujemy, że zapowiadany od wielu tygodni na najbliższą sobotę koncert orkiestry dętej z naszej gminy został odwołany.",
-		"Ze względu na remont dachu oraz wymianę wszystkich okien w budynku przy głównej ulicy czytelnia działa w starej szkole, na jej drugim piętrze.",
-	} {
-		if got := pastetext.SplitHeadline(pasted); !got.LacksHeadline || got.Text != pasted {
-			t.Errorf("%q: got %+v, want the whole text under a name", pasted, got)
 		}
 	}
 }
@@ -103,14 +98,10 @@ func TestNoWordIsLostOrInvented(t *testing.T) {
 			continue
 		}
 		got := pastetext.SplitHeadline(pasted)
-		shown := got.Title + " " + got.Text
-		if got.LacksHeadline {
-			shown = got.Text
-		}
-		if n := utf8.RuneCountInString(got.Title); n == 0 || n > signage.MaxTitle {
+		if utf8.RuneCountInString(got.Title) > signage.MaxTitle {
 			t.Fatalf("%q: got the title %q", pasted, got.Title)
 		}
-		checkWords(t, pasted, shown)
+		checkWords(t, pasted, got.Title+" "+got.Text)
 		if list, found := pastetext.FindProgramme(pasted, 1, reader); found {
 			checkWords(t, pasted, list.Title+" "+list.Text+" "+list.Lines)
 		}

@@ -50,7 +50,7 @@ func endsInLeadingAbbreviation(text string) bool {
 
 // endsInClosingAbbreviation reports whether a text ends with an abbreviation that may also end a sentence.
 func endsInClosingAbbreviation(text string) bool {
-	word := strings.TrimLeft(lastWord(text), "0123456789") // "2027r."
+	word := strings.TrimLeft(lastWord(text), "0123456789.") // "2027r." and "4.12.2027r."
 	return strings.HasSuffix(text, ".") && slices.Contains(closingAbbreviations, strings.ToLower(word))
 }
 
@@ -115,6 +115,17 @@ var (
 	// endsClosed matches a text that ends in the punctuation of a sentence or a clause.
 	endsClosed = regexp.MustCompile(`[.!?:;…][”")]?$`)
 )
+
+// Unwrapped returns a text whose lines are its paragraphs.
+func Unwrapped(text string) string { return joinLines(unwrap(text)) }
+
+// emptyLines matches two or more empty lines in a row.
+var emptyLines = regexp.MustCompile(`\n{3,}`)
+
+// joinLines joins lines, keeping at most one empty line between paragraphs and none at the ends.
+func joinLines(lines []string) string {
+	return strings.TrimSpace(emptyLines.ReplaceAllString(strings.Join(lines, "\n"), "\n\n"))
+}
 
 // unwrap joins the lines that a mail program or a PDF has broken within a sentence.
 func unwrap(text string) []string {
