@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/textmatch"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -181,11 +180,7 @@ func (t *Table) setSurroundingText(f frame, shown []column, unit string) {
 	t.note(NoteLines, slices.DeleteFunc(l.text, func(line string) bool { return strings.Contains(t.Text, line) })...)
 }
 
-// TextsAt returns the texts to show above and below the table. If the office's feature level is too
-// old to store a footnote, all lines are returned in text.
-func (t Table) TextsAt(level int) (text, footnote string) {
-	if level < feature.TableFootnotes {
-		return t.Text, ""
-	}
+// Texts returns the texts to show above and below the table.
+func (t Table) Texts() (text, footnote string) {
 	return strings.TrimSpace(strings.TrimSuffix(t.Text, t.Below)), t.Below
 }

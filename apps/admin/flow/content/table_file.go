@@ -113,7 +113,7 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 	if _, typed := w.Typed["title"]; !typed && c.MainTitle() == w.file.found.Title {
 		*te.editor.mainText(&c.Title) = found.Title
 	}
-	w.takeLines(found, te.office.level)
+	w.takeLines(found)
 	if slices.Equal(found.Grid.Header, had.Header) { // the user has kept these headings before
 		found.HasAmbiguousHeadings = false
 	}
@@ -143,7 +143,7 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 
 // takeLines makes the lines around a table the edited item's text and footnote, unless those are
 // the user's own.
-func (w *EditBuffer) takeLines(found table.Table, level int) {
+func (w *EditBuffer) takeLines(found table.Table) {
 	c := &w.Post.Content
 	w.file.untaken = ""
 
@@ -158,8 +158,8 @@ func (w *EditBuffer) takeLines(found table.Table, level int) {
 		}
 	}
 
-	earlierText, earlierFootnote := w.file.found.TextsAt(level)
-	text, footnote := found.TextsAt(level)
+	earlierText, earlierFootnote := w.file.found.Texts()
+	text, footnote := found.Texts()
 	take("text", c.Text.At(c.Main()), earlierText, text)
 	take("footnote", c.Footnote.At(c.Main()), earlierFootnote, footnote)
 }
