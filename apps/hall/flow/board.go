@@ -52,6 +52,8 @@ type Board struct {
 	Translations    []string // all texts that take turns as Message, so that its band can keep one height
 	CalendarNotice  string   // what differs today or in the coming week; a Message takes its place
 	CalendarNotices []string // all texts that take turns as CalendarNotice
+	TodaysNotice    string   // replaces CalendarNotice if the queues need the room of notices about other days
+	TodaysNotices   []string // all texts that take turns as TodaysNotice
 
 	Calls     []Call      // awaited calls first, then newest first; the view never omits an awaited call
 	Caption   phrase.Text // above the first call, if that stands alone
@@ -88,12 +90,17 @@ type Call struct {
 	Withdrawn  bool
 }
 
-// Queue is the wait in a department's queue.
+// Queue is a department's row in the list of queues.
 type Queue struct {
 	Letters string
 	Name    string
-	Wait    phrase.Text   // empty if there is no estimate
-	Notes   []phrase.Text // parts of a line: what delays the queue, and what to do
+
+	// WaitingFrom has the number that has waited longest for each letter. If several rows share a
+	// letter, only the row of that ticket's service has the number.
+	WaitingFrom []string
+
+	Wait  phrase.Text   // empty if there is no estimate
+	Notes []phrase.Text // parts of a line: what delays the queue, and what to do
 }
 
 // Upcoming is a ticket that will be called soon.
@@ -162,7 +169,9 @@ func (m Model) Board() Board {
 	if !b.Stale.IsOn() { // a message may be outdated, and the advice needs its space
 		b.Message = m.messageText()
 		b.Translations = m.messageTranslations()
-		b.CalendarNotice, b.CalendarNotices = m.shownNotices(b.Scene)
+		b.CalendarNotices, b.TodaysNotices = m.shownNotices(b.Scene)
+		b.CalendarNotice = m.noticeInTurn(b.CalendarNotices)
+		b.TodaysNotice = m.noticeInTurn(b.TodaysNotices)
 	}
 
 	isOpen := b.Scene == Calling || b.Scene == Welcome
@@ -182,7 +191,7 @@ func (m Model) Board() Board {
 	case b.Stale.IsLong(): // neither queues nor upcoming tickets are known any more
 	case layout == WholeHall:
 		b.Queues = m.listedQueues()
-		if len(b.Queues) > 1 {
+		if len(b.Queues) > 0 {
 			b.Turn = int(m.now.Since(0) / rotationPeriod)
 		}
 	case layout == OneNumber && !b.Stale.IsOn():

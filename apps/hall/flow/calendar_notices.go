@@ -17,8 +17,9 @@ import (
 // A duty is a service that is open although its building is closed, for example on a Saturday.
 type notices struct {
 	lines       []string
-	duty        string // the sentence about today's duty, if any
-	nextDuty    string // the sentence about a duty on a day before the building opens again
+	today       []string // the lines about today; set only for the WholeHall layout
+	duty        string   // the sentence about today's duty, if any
+	nextDuty    string   // the sentence about a duty on a day before the building opens again
 	breakReason string
 	whileClosed []string     // what the list of the week's hours cannot say
 	since       queue.Moment // when the lines last changed, and their rotation began
@@ -44,7 +45,7 @@ func (m Model) currentNotices() notices {
 	case n.minute == old.minute && n.lang == old.lang && n.layout == old.layout:
 		return old
 	case n.layout == WholeHall:
-		n.lines = m.audience.LinesBesideQueues(m.localTime(), n.lang)
+		n.lines, n.today = m.audience.HallLines(m.localTime(), n.lang)
 	case n.layout != OverDesk:
 		n.lines = m.audience.Lines(m.localTime(), n.lang)
 	}
@@ -55,6 +56,7 @@ func (m Model) currentNotices() notices {
 	// replaced.
 	if n.duty != "" {
 		n.lines = append([]string{n.duty}, n.whileClosed...)
+		n.today = n.lines
 	}
 
 	if a := m.audience; a.Days.Plan != nil && n.layout != OverDesk { // Plan is nil before the first state
@@ -108,20 +110,26 @@ func (m Model) isShut() bool {
 	return len(a.Departments) > 0 && day.Site(a.Site).Open && !slices.ContainsFunc(a.Departments, works)
 }
 
-// shownNotices returns the line whose turn it is, and all the lines that take turns. A closed hall
-// that lists the week's hours, and a greeting that names the duty, say most of it already. They get
-// only the lines of whileClosed.
-func (m Model) shownNotices(scene Scene) (line string, all []string) {
-	all = m.notices.lines
+// shownNotices returns all the lines that take turns, and the lines about today. A closed hall that
+// lists the week's hours, and a greeting that names the duty, say most of it already. They get only
+// the lines of whileClosed.
+func (m Model) shownNotices(scene Scene) (all, today []string) {
 	listsWeek := scene == Closed && !m.config.Layout.ShowsSingleNumber()
 	greetsWithDuty := scene == Welcome && m.notices.duty != ""
-	if listsWeek || greetsWithDuty {
-		all = m.notices.whileClosed
+	switch {
+	case scene == Starting:
+		return nil, nil
+	case listsWeek || greetsWithDuty:
+		return m.notices.whileClosed, m.notices.whileClosed
 	}
-	if len(all) == 0 || scene == Starting {
-		return "", nil
-	}
+	return m.notices.lines, m.notices.today
+}
 
+// noticeInTurn returns the line whose turn it is, or "" if there are no lines.
+func (m Model) noticeInTurn(lines []string) string {
+	if len(lines) == 0 {
+		return ""
+	}
 	turns := int(m.now.Since(m.notices.since) / rotationPeriod)
-	return all[max(0, turns)%len(all)], all
+	return lines[max(0, turns)%len(lines)]
 }

@@ -32,10 +32,21 @@ func TestNoticesTakeTurnsTodayFirst(t *testing.T) {
 	s.wantLine("Dziś: czynne 9:30–12:00")
 	s.pass(rotationPeriod)
 	s.wantLine("Piątek, 27 listopada: Dowód – nieczynne")
+	if got, want := plain(s.m.Board().TodaysNotice), "Dziś: czynne 9:30–12:00"; got != want {
+		t.Errorf("got %q as today's line, want %q", got, want)
+	}
 	s.pass(rotationPeriod)
 	s.wantLine("Dziś: czynne 9:30–12:00")
 	s.tell(LanguageChosen{Lang: "en"})
 	s.wantLine("Today: open 9:30–12:00")
+}
+
+func TestAClosureOfSeveralDaysIsANoticeAboutToday(t *testing.T) {
+	s := newTown(t)
+	s.enter(plan.CalendarEntry{What: plan.Closed, Who: oneService, When: calendar.Between(firstDay.AddDays(-4), firstDay.AddDays(3))})
+	if b := s.m.Board(); b.TodaysNotice == "" || b.TodaysNotice != b.CalendarNotice {
+		t.Errorf("got %q as today's line, want %q", b.TodaysNotice, b.CalendarNotice)
+	}
 }
 
 func TestTheEndOfTicketsIsNoClosingTimeToThoseWhoWait(t *testing.T) {

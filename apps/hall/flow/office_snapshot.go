@@ -34,7 +34,7 @@ type departmentQueue struct {
 // The order matters, because the methods called here read fields that were set before them:
 //
 //   - queuesIn, breaksOf and readDesk need m.audience.Days and m.day.
-//   - servicesIn needs m.audience.Departments, which come from m.queues.
+//   - servicesIn and inLineIn need m.audience.Departments, which come from m.queues.
 //   - liveIn, droppedIn, listenersIn and waitingIn need m.queues.
 //   - parkedIn and callAgainIn need m.hall.
 func (m Model) readState(whole *office.State) Model {
@@ -89,6 +89,8 @@ func (m Model) readState(whole *office.State) Model {
 	m.listeners = m.listenersIn(s) // the people to whom the loudspeaker reads news
 
 	switch m.config.Layout {
+	case WholeHall:
+		m.inLine = m.inLineIn(s)
 	case OverDesk:
 		m.desk = m.readDesk(s)
 	case NextTen:

@@ -9,15 +9,20 @@ import (
 	"okienko/office/public"
 )
 
-// The board lists the wait in each queue. A department usually has one row ([public.Row]), but it
-// has several if the answer differs among its services.
+// The board lists each queue's longest-waiting numbers and its wait. A department usually has one
+// row ([public.Row]), but it has several if the answer differs among its services.
 
 // listedQueues returns the rows that the board lists, sorted by their letters.
 func (m Model) listedQueues() (list []Queue) {
+	tickets := m.longestWaiting()
 	for _, q := range m.queues {
 		for _, row := range q.answer.Rows(m.forecasts.Forecast(), m.now) {
-			if queuetext.IsListedInHall(row.Answer, m.commonBreak().Has(m.now)) {
-				list = append(list, m.formatRow(q, row))
+			var numbers []string
+			numbers, tickets = takeNumbers(tickets, q.department, row)
+			if len(numbers) > 0 || queuetext.IsListedInHall(row.Answer, m.commonBreak().Has(m.now)) {
+				shown := m.formatRow(q, row)
+				shown.WaitingFrom = numbers
+				list = append(list, shown)
 			}
 		}
 	}

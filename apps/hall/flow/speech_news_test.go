@@ -160,7 +160,7 @@ func TestWhatIsShownIsSaidOnce(t *testing.T) {
 // Whoever adds to the board must decide whether it is said.
 func TestEachPartOfTheBoardIsSaidOrIsNoNews(t *testing.T) {
 	const said = "Scene Message Translations Calls CallAgain Caption Queues Upcoming Greeting Stale "
-	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Problems PhoneAddress Series LegibleSize CalendarNotice CalendarNotices ByRoom CallOrder Recent"
+	const noNews = "Layout Lang Contrast Zoned Minute Office Hall Brand Turn Problems PhoneAddress Series LegibleSize CalendarNotice CalendarNotices TodaysNotice TodaysNotices ByRoom CallOrder Recent"
 	for _, f := range reflect.VisibleFields(reflect.TypeFor[Board]()) {
 		if !slices.Contains(strings.Fields(said+noNews), f.Name) {
 			t.Errorf("Board.%s is new: if it tells residents something, add it to shownNews and allNews; then list it here", f.Name)

@@ -19,7 +19,7 @@
 //
 //   - view.go draws a board, and layout.go divides the canvas among its areas.
 //   - calls*.go and greeting.go draw the dark panel.
-//   - queues*.go, upcoming.go, week.go and dropped.go draw the waits, the next tickets, the opening
+//   - queues*.go, upcoming.go, week.go and dropped.go draw the queues, the next tickets, the opening
 //     hours and the tickets that were left at closing.
 //   - message.go, staleband.go, clock_and_problems.go and phoneticket.go draw the smaller elements.
 //   - screen.go layers the board with slides, films and alerts.

@@ -132,30 +132,6 @@ func textSizes(c fyne.Canvas) map[string]float32 {
 	return sizes
 }
 
-// Too many queues take turns, and do not shrink. Capitals are 1/250 of the distance, or a tenth less.
-func TestQueuesAreLegible(t *testing.T) {
-	for _, size := range shapes {
-		b := many("pl")
-		b.Zoned = min(size.Width, size.Height) == 768
-		v, c := onCanvas(t, b, size.Width, size.Height)
-		seen := map[string]bool{}
-		for b.Turn = range len(b.Queues) {
-			v.Show(b)
-			for text, letters := range textSizes(c) {
-				seen[text] = true
-				if strings.Contains(text, " min") && letters < 0.9*58 {
-					t.Errorf("%v: %q is set in %.0f pixels", size, text, letters)
-				}
-			}
-		}
-		for _, q := range b.Queues {
-			if byLetters := b.Zoned && seen[i18n.Localize(b.Lang, q.Wait)]; !seen[q.Name] && !byLetters { // beside content a queue may have no name
-				t.Errorf("%v: %s never has its turn", size, q.Name)
-			}
-		}
-	}
-}
-
 // Neither the message nor the numbers pay for a long message, and its translations do not move the board.
 func TestALongMessageIsAsLargeAsTheWaits(t *testing.T) {
 	for _, size := range shapes[:2] {

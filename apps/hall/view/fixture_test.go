@@ -69,6 +69,9 @@ func allQueues(lang string) (all []flow.Queue) {
 	for _, d := range departments {
 		q := flow.Queue{Letters: d.letters, Name: d.names.In(lang)}
 		setAnswer(&q, d.answer, lang)
+		if d.answer.People > 0 {
+			q.WaitingFrom = []string{fmt.Sprint(d.letters, 120+d.answer.People)}
+		}
 		all = append(all, q)
 	}
 	return all
@@ -171,14 +174,15 @@ func beforeMidday(lang string) flow.Board {
 	return b
 }
 
-// many is one of two pages of a long list of queues.
+// many has more queues than fit with their names.
 func many(lang string) flow.Board {
 	b := busy(lang)
 	b.Queues = append(allQueues(lang), commune(lang).Queues[4:]...)
 	for i := range b.Queues {
+		b.Queues[i].Letters = "ABCDEFGHIJK"[i : i+1]
+		b.Queues[i].WaitingFrom = []string{fmt.Sprint(b.Queues[i].Letters, 120+3*i)}
 		setAnswer(&b.Queues[i], waits(i+1, 5*i, 5*i+15), lang)
 	}
-	b.Turn = 1
 	return b
 }
 
@@ -423,7 +427,10 @@ func commune(lang string) flow.Board {
 		{PL: "Geodezja", EN: "Land survey", UK: "Геодезія"}, {PL: "Środowisko", EN: "Environment", UK: "Довкілля"},
 		{PL: "Urbanistyka", EN: "Town planning", UK: "Містобудування"}, {PL: "Drogi", EN: "Roads", UK: "Дороги"},
 	} {
-		b.Queues = append(b.Queues, flow.Queue{Letters: "ABCEFGHK"[i : i+1], Name: name.In(lang), Wait: phrase.BriefWaitLimit(5 + i*25%60)})
+		number := []string{"A050", "B083", "C061", "E072", "F014", "G006", "H009", "K039"}[i]
+		b.Queues = append(b.Queues, flow.Queue{
+			Letters: number[:1], Name: name.In(lang), WaitingFrom: []string{number}, Wait: phrase.BriefWaitLimit(5 + i*25%60),
+		})
 	}
 	return b
 }

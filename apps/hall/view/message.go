@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -93,7 +95,8 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 
 // arrangeCalendarNotice lays out the canvas around a calendar notice. A notice is not urgent, so it
 // is hidden while awaited numbers need its room. It is also hidden if it would push out the queues,
-// or the numbers that will be called again.
+// or the numbers that will be called again. While people wait, notices about other days appear only
+// if the queues still fit on one page with all their details.
 func (m *message) arrangeCalendarNotice(b flow.Board, size fyne.Size, n constraints, u float32) layout {
 	whole := computeLayout(size, n)
 	if b.CalendarNotice == "" {
@@ -108,6 +111,13 @@ func (m *message) arrangeCalendarNotice(b flow.Board, size fyne.Size, n constrai
 	}
 	n.bottom = min(height, maxNoticeHeight*u) + 2*messagePad*u + 1
 	above := computeLayout(size, n)
+
+	hasOtherDays := b.CalendarNotice != b.TodaysNotice || !slices.Equal(b.CalendarNotices, b.TodaysNotices)
+	if hasOtherDays && hasNumbers(b) && (above.list.h <= 0 || !namedTable(b, above).fits()) {
+		b.CalendarNotice, b.CalendarNotices = b.TodaysNotice, b.TodaysNotices
+		n.bottom = 0
+		return m.arrangeCalendarNotice(b, size, n, u)
+	}
 
 	// The notice fits if it costs nothing that the layout without it (whole) has. A height of zero
 	// means that an area is not shown.

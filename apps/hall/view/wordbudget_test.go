@@ -16,8 +16,8 @@ func TestWordBudgets(t *testing.T) {
 		board func(string) flow.Board
 		most  map[string]int
 	}{
-		{"one call", quiet, map[string]int{"pl": 30, "en": 33, "uk": 29}},
-		{"a busy hall", busy, map[string]int{"pl": 68, "en": 71, "uk": 68}},
+		{"one call", quiet, map[string]int{"pl": 34, "en": 37, "uk": 35}},
+		{"a busy hall", busy, map[string]int{"pl": 74, "en": 77, "uk": 76}},
 	} {
 		for lang, most := range c.most {
 			_, canvas := onCanvas(t, c.board(lang), 1920, 1080)

@@ -59,6 +59,18 @@ func byDate(x, y Notice) int {
 // LinesBesideQueues is like [Audience.Lines] for a screen whose rows or tiles already show which
 // services an absence has closed today. It omits those closures.
 func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
+	return a.linesOf(a.noticesBesideQueues(now), lang)
+}
+
+// HallLines returns the same as [Audience.LinesBesideQueues], and also the lines that apply today,
+// for a display that has no room for the others.
+func (a Audience) HallLines(now time.Time, lang string) (all, today []string) {
+	notices := a.noticesBesideQueues(now)
+	todays := filter(notices, func(n Notice) bool { return n.Today })
+	return a.linesOf(notices, lang), a.linesOf(todays, lang)
+}
+
+func (a Audience) noticesBesideQueues(now time.Time) []Notice {
 	isKnown := func(n Notice, id plan.ServiceID) bool {
 		isBareClosureToday := n.Today && n.IsClosure() && n.Sentence.Main() == ""
 		if isBareClosureToday && a.Days.On(n.First).Service(id).Why == plan.ByAbsence {
@@ -66,7 +78,7 @@ func (a Audience) LinesBesideQueues(now time.Time, lang string) []string {
 		}
 		return a.isRoutine(n, id)
 	}
-	return a.linesOf(a.comingDays(now).linesOmitting(now, isKnown), lang)
+	return a.comingDays(now).linesOmitting(now, isKnown)
 }
 
 // linesOmitting returns the lines, without the services for which omit returns true. A sentence
