@@ -132,6 +132,24 @@ func TestATicketOfAnOfficeWithoutAPage(t *testing.T) {
 	}
 }
 
+func TestTheKioskSpeaksOfPaperOnlyWhenPaperIsMissing(t *testing.T) {
+	for condition, want := range map[string]string{
+		"paper-out":  "kiosk.no_paper",
+		"no-answer":  "kiosk.on_screen",
+		"cover-open": "kiosk.on_screen",
+		"offline":    "kiosk.on_screen",
+		"fault":      "kiosk.on_screen",
+		"busy":       "kiosk.on_screen",
+	} {
+		k := newKiosk()
+		k.Send(flow.PrinterChanged{Condition: condition})
+		k.Touch("tile:0")
+		if got := label(k, "paper"); got != want {
+			t.Errorf("%s: it says %s, want %s", condition, got, want)
+		}
+	}
+}
+
 // The kiosk says before and after issuing that it has no printer. Its tickets request no paper, so
 // desks see no print failures.
 func TestAKioskWithoutAPrinter(t *testing.T) {

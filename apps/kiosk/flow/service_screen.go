@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/internal/status/printerstate"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/internal/ui/screen"
@@ -267,9 +268,9 @@ func (f *frame) paperNotice(width float32) []block {
 	if !cannotPrint(f.model.printer) {
 		return nil
 	}
-	text := phrase.T("kiosk.no_paper")
-	if f.model.printer == noPrinter {
-		text = phrase.T("kiosk.on_screen")
+	text := phrase.T("kiosk.on_screen")
+	if f.model.printer == string(printerstate.PaperOut) {
+		text = phrase.T("kiosk.no_paper")
 	}
 	return []block{f.notice(screen.Item{ID: "paper", Glyph: "printer-off", Label: text}, width)}
 }
