@@ -27,6 +27,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/playout"
 	"okienko/apps/hall/view"
+	"okienko/internal/devices/outputs"
 	"okienko/internal/devices/speech"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
@@ -65,6 +66,7 @@ type hall struct {
 	loop            *apploop.Loop[flow.Display, flow.Msg, flow.Intent]
 	link            *appshell.Link
 	sound           *loudspeaker
+	usualOutput     outputs.Usual
 	setup           *devicesetup.Wizard
 	playout         *playout.Playout
 	files           *files
@@ -81,6 +83,7 @@ func newHall(s *appshell.Shell, board *view.View) *hall {
 	h := &hall{
 		log:             s.Log,
 		disk:            openDisk(s.Machine.Data, s.Log),
+		usualOutput:     outputs.OpenUsual(s.Machine.Data),
 		power:           make(chan bool, 1),
 		tickSooner:      make(chan struct{}, 1),
 		baseMemoryLimit: debug.SetMemoryLimit(-1),
@@ -181,7 +184,7 @@ func run(a fyne.App, s *appshell.Shell, placer *fullscreen.Manager) {
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.FilesAvailable) { h.loop.Send(held) })
 	go firststart.OfferRejoin(ctx, a, w, s, h.link, machines.Hall, nil)
-	go h.link.ServeOrders(ctx, w, h.onTestOrder, h.setup.OnOrder)
+	go h.link.ServeOrders(ctx, w, h.onTestOrder, h.onOutputOrder, h.setup.OnOrder)
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 
 	appshell.QuitOn(a, w, h.link.Ended(), cancel)

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/hall/flow"
 	"okienko/internal/status/remote"
 	"okienko/internal/status/systemvolume"
+	"okienko/sounds/device"
 )
 
 // onSound passes the loudspeaker's messages to the flow, and reports the voices to Management.
@@ -28,10 +29,15 @@ func (h *hall) reportSound(sound remote.Sound) {
 	if level.Muted && sound != "" { // a program that is muted in the mixer plays without an error
 		sound = remote.NoSound
 	}
+	output := systemvolume.LastOutput()
+	usual := h.usualOutput.Learn(output, device.HasPlayed())
+
 	h.link.UpdateStatus(func(s *remote.Status) {
 		s.Sound = sound
 		s.Synthesisers = h.sound.voices.InUse()
 		s.Muted, s.Volume = level.Muted, level.Percent
+		s.Output = output
+		s.UsualOutput = usual
 	})
 }
 
@@ -41,4 +47,18 @@ func (h *hall) onTestOrder(o remote.Order) bool {
 		h.loop.Send(flow.TestRequested{})
 	}
 	return o.Action == remote.Test
+}
+
+// onOutputOrder stores the sound output that a manager has confirmed.
+func (h *hall) onOutputOrder(o remote.Order) bool {
+	if o.Action != remote.KeepOutput {
+		return false
+	}
+	if err := h.usualOutput.Set(o.Text); err != nil {
+		h.log.Warn("the confirmed sound output is not saved", "error", err)
+		return false
+	}
+
+	h.link.UpdateStatus(func(s *remote.Status) { s.UsualOutput = o.Text })
+	return true
 }

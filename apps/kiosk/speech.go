@@ -74,6 +74,7 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 			s.Synthesisers = k.voice.voices.InUse()
 			s.Muted = level.Muted
 			s.Volume = level.Percent
+			s.Output = systemvolume.LastOutput()
 		})
 
 		select {

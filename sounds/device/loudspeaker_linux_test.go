@@ -41,6 +41,27 @@ func TestAMutedOutputIsNoSoundButAQuietOneIs(t *testing.T) {
 	}
 }
 
+func TestTheDefaultOutputIsNamed(t *testing.T) {
+	suite.System(t, "a sound server")
+	ctx, cancel := context.WithTimeout(t.Context(), longest)
+	defer cancel()
+	service := startSoundService(t, ctx, recorded)
+	t.Setenv("PULSE_SERVER", "unix:"+service.socket)
+
+	for _, name := range []string{"Television", "Headphones"} {
+		service.pactl(t, ctx, "load-module module-null-sink sink_name=to"+name+" sink_properties=device.description="+name)
+		service.pactl(t, ctx, "set-default-sink to"+name)
+		if !HasOutput() || systemvolume.LastOutput() != name {
+			t.Errorf("got the output %q, want %q", systemvolume.LastOutput(), name)
+		}
+	}
+
+	t.Setenv("PULSE_SERVER", "unix:"+service.socket+"-gone")
+	if HasOutput() || systemvolume.LastOutput() != "" {
+		t.Errorf("without the server: got the output %q, want none", systemvolume.LastOutput())
+	}
+}
+
 func TestTheProgramsOwnLevelInTheMixerIsReported(t *testing.T) {
 	suite.System(t, "a sound server")
 	ctx, cancel := context.WithTimeout(t.Context(), longest)

@@ -10,16 +10,21 @@ import (
 	"okienko/internal/status/systemvolume"
 )
 
-// This file asks the Core Audio API of Windows whether there is a default output, and how loud it
-// is. The API consists of COM objects, which are called here without cgo:
+// This file asks the Core Audio API of Windows whether there is a default output, what it is called
+// and how loud it is. The API consists of COM objects, which are called here without cgo:
 //
 //	IMMDeviceEnumerator
 //	  -> IMMDevice                  the default output
+//	       -> IPropertyStore        the output's name
 //	       -> IAudioEndpointVolume  the output's mute and volume
 //	       -> IAudioSessionManager
 //	            -> ISimpleAudioVolume  this program's mute and volume in the mixer
 
-var createInstance = windows.NewLazySystemDLL("ole32.dll").NewProc("CoCreateInstance")
+var (
+	ole32          = windows.NewLazySystemDLL("ole32.dll")
+	createInstance = ole32.NewProc("CoCreateInstance")
+	clearVariant   = ole32.NewProc("PropVariantClear")
+)
 
 // The COM class and interface IDs of the audio device enumerator, and the IDs of
 // IAudioEndpointVolume and IAudioSessionManager.
@@ -29,6 +34,20 @@ var (
 	volumeInterface     = windows.GUID{Data1: 0x5cdf2c82, Data2: 0x841e, Data3: 0x4546, Data4: [8]byte{0x97, 0x22, 0x0c, 0xf7, 0x40, 0x78, 0x22, 0x9a}}
 	sessionsInterface   = windows.GUID{Data1: 0xbfa971f1, Data2: 0x4d5e, Data3: 0x40bb, Data4: [8]byte{0x93, 0x5e, 0x96, 0x70, 0x39, 0xbf, 0xbe, 0xe4}}
 )
+
+// friendlyName is PKEY_Device_FriendlyName, the property that has an output's name.
+var friendlyName = struct {
+	set windows.GUID
+	id  uint32
+}{windows.GUID{Data1: 0xa45c254e, Data2: 0xdf1c, Data3: 0x4efd, Data4: [8]byte{0x80, 0x20, 0x67, 0xd1, 0x46, 0xa8, 0x50, 0xe0}}, 14}
+
+// textVariant is the memory layout of a PROPVARIANT that holds a text.
+type textVariant struct {
+	kind uint16
+	_    [3]uint16
+	text *uint16
+	_    uintptr
+}
 
 // comObject is the memory layout of a COM object, which begins with a pointer to its table of
 // methods. A method takes the object as its first argument, and most return an HRESULT.
@@ -41,6 +60,8 @@ const (
 	methodRelease         = 2  // IUnknown::Release
 	methodDefaultEndpoint = 4  // IMMDeviceEnumerator::GetDefaultAudioEndpoint
 	methodActivate        = 3  // IMMDevice::Activate
+	methodProperties      = 4  // IMMDevice::OpenPropertyStore
+	methodPropertyValue   = 5  // IPropertyStore::GetValue
 	methodVolumeScalar    = 9  // IAudioEndpointVolume::GetMasterVolumeLevelScalar
 	methodMute            = 15 // IAudioEndpointVolume::GetMute
 	methodSessionVolume   = 4  // IAudioSessionManager::GetSimpleAudioVolume
@@ -50,17 +71,25 @@ const (
 	anyServer = 0x17 // CLSCTX_ALL
 	render    = 0    // eRender: an output, and not a microphone
 	console   = 0    // eConsole: the default device for ordinary sounds
+	readOnly  = 0    // STGM_READ
+	wideText  = 31   // VT_LPWSTR
 )
 
 func (o *comObject) release() { syscall.SyscallN(o.methods[methodRelease], uintptr(unsafe.Pointer(o))) }
 
 // findLoudspeaker returns an error if Windows has no default output, or if that output is muted. It
-// also records the volume in package systemvolume.
+// also records the volume and the output's name in package systemvolume.
 func findLoudspeaker() error {
 	var level systemvolume.Level
-	defer func() { systemvolume.Record(level) }() // also after a failure, so that no old level stays
+	var name string
+	defer func() { // also after a failure, so that nothing old stays
+		systemvolume.Record(level)
+		systemvolume.RecordOutput(name)
+	}()
 
 	return withDefaultOutput(func(output *comObject) error {
+		name = nameOf(output)
+
 		// A muted session is only reported. It must still play, or the mixer would not offer to unmute it.
 		outputLevel := levelOf(output)
 		level = outputLevel.Through(sessionLevelOf(output))
@@ -111,6 +140,29 @@ func activate(output *comObject, id *windows.GUID) *comObject {
 		return nil
 	}
 	return activated
+}
+
+// nameOf returns an output's name as the settings of Windows show it, or "" if Windows does not
+// report it.
+func nameOf(output *comObject) string {
+	var properties *comObject
+	result, _, _ := syscall.SyscallN(output.methods[methodProperties], uintptr(unsafe.Pointer(output)),
+		readOnly, uintptr(unsafe.Pointer(&properties)))
+	if uint32(result) != resultOK {
+		return ""
+	}
+	defer properties.release()
+
+	var value textVariant
+	result, _, _ = syscall.SyscallN(properties.methods[methodPropertyValue], uintptr(unsafe.Pointer(properties)),
+		uintptr(unsafe.Pointer(&friendlyName)), uintptr(unsafe.Pointer(&value)))
+	if uint32(result) != resultOK || value.kind != wideText {
+		return ""
+	}
+
+	name := windows.UTF16PtrToString(value.text)
+	_, _, _ = clearVariant.Call(uintptr(unsafe.Pointer(&value)))
+	return name
 }
 
 // levelOf returns the mute and volume of an output, or the zero Level if Windows does not report

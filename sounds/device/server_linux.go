@@ -25,7 +25,8 @@ type server struct {
 func dialServer() (*server, error) {
 	client, conn, err := proto.Connect("")
 	if err != nil {
-		systemvolume.Record(systemvolume.Level{}) // the volume is now unknown
+		systemvolume.Record(systemvolume.Level{}) // the volume and the output are now unknown
+		systemvolume.RecordOutput("")
 		return nil, err
 	}
 
@@ -102,7 +103,7 @@ func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
 }
 
 // defaultSink returns the index of the default output, or an error if nothing would be heard there.
-// It also records the volume in package systemvolume.
+// It also records the volume and the output's name in package systemvolume.
 func (s *server) defaultSink() (uint32, error) {
 	var sink proto.GetSinkInfoReply
 	err := s.Request(&proto.GetSinkInfo{SinkIndex: proto.Undefined}, &sink) // Undefined means the default sink
@@ -122,14 +123,27 @@ func (s *server) defaultSink() (uint32, error) {
 	// a muted sink is an error. A muted stream must still play, or no mixer would offer to unmute it.
 	if err == nil {
 		systemvolume.Record(level.Through(s.streamLevel(&sink)))
+		systemvolume.RecordOutput(nameOf(&sink))
 	} else {
 		systemvolume.Record(level)
+		systemvolume.RecordOutput("")
 	}
 
 	if level.Muted {
 		err = errMuted
 	}
 	return sink.SinkIndex, err
+}
+
+// nameOf returns an output's name as the system's settings show it. If the sink has several ports,
+// such as a loudspeaker and a headphone socket, the name includes the port that is in use.
+func nameOf(sink *proto.GetSinkInfoReply) string {
+	for _, port := range sink.Ports {
+		if len(sink.Ports) > 1 && port.Name == sink.ActivePortName {
+			return sink.Device + ", " + port.Description
+		}
+	}
+	return sink.Device
 }
 
 const (

@@ -67,6 +67,16 @@ func TestWindowsPlaysEachSignalOfADesk(t *testing.T) {
 	}
 }
 
+func TestWindowsNamesItsDefaultOutput(t *testing.T) {
+	suite.System(t, "a sound output")
+	if err := findLoudspeaker(); errors.Is(err, errNoLoudspeaker) {
+		t.Skipf("there is nothing to name: %v", err)
+	}
+	if systemvolume.LastOutput() == "" {
+		t.Error("the default output has no name")
+	}
+}
+
 func TestWindowsReportsTheProgramsOwnMute(t *testing.T) {
 	suite.System(t, "a sound output")
 	isWine := windows.NewLazySystemDLL("ntdll.dll").NewProc("wine_get_version").Find() == nil

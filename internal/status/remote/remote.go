@@ -96,6 +96,9 @@ type Status struct {
 	Muted  bool `json:"muted,omitempty"`
 	Volume int  `json:"volume,omitempty"` // per cent; 0 if it is muted or not known
 
+	Output      string `json:"output,omitempty"`       // that output's name, if the system has one for it
+	UsualOutput string `json:"usual_output,omitempty"` // the Output that a display should have; empty until it has played
+
 	Voices     string      `json:"voices,omitempty"`      // the languages that a voice has spoken, separated by spaces
 	Keys       CheckResult `json:"keys,omitempty"`        // a desk has taken its system-wide keys, or a key has reached a kiosk
 	Touch      CheckResult `json:"touch,omitempty"`       // a kiosk's last touch test
@@ -138,8 +141,9 @@ const (
 	Logs       Action = "logs" // return the machine's logs, as a JSON object by file name
 	Test       Action = "test" // a kiosk prints a test ticket and speaks; a display chimes and speaks
 
-	NewStaffPIN  Action = "staff_pin" // of a kiosk; the order's Text is the salt, a space and the hash
-	SetUpDisplay Action = "set_up"    // of a display; the order's Text is the machines.Setup that it is to have, in JSON
+	NewStaffPIN  Action = "staff_pin"   // of a kiosk; the order's Text is the salt, a space and the hash
+	SetUpDisplay Action = "set_up"      // of a display; the order's Text is the machines.Setup that it is to have, in JSON
+	KeepOutput   Action = "keep_output" // of a display; the order's Text becomes its Status.UsualOutput
 )
 
 // Order asks one program for an action.

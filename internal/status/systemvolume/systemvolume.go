@@ -1,5 +1,5 @@
-// Package systemvolume caches the volume of the system's default sound output. Package
-// sounds/device records it whenever it looks for a loudspeaker, so that a status report need not
+// Package systemvolume caches the volume and the name of the system's default sound output. Package
+// sounds/device records them whenever it looks for a loudspeaker, so that a status report need not
 // query a sound service that may hang.
 package systemvolume
 
@@ -47,4 +47,16 @@ func Record(l Level) { last.Store(l) }
 func Last() Level {
 	l, _ := last.Load().(Level)
 	return l
+}
+
+// lastOutput holds the name that RecordOutput stored last.
+var lastOutput atomic.Value
+
+// RecordOutput stores the name of the default output, or "" if there is none.
+func RecordOutput(name string) { lastOutput.Store(name) }
+
+// LastOutput returns the name that was recorded last, or "" if there is none.
+func LastOutput() string {
+	name, _ := lastOutput.Load().(string)
+	return name
 }

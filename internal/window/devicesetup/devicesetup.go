@@ -131,7 +131,7 @@ func (wz *Wizard) execute(ctx context.Context, i flow.Intent) {
 	case flow.TestTicket:
 		go func() { wz.loop.Send(PrintTest(ctx, i, time.Now().In(wz.shell.Zone))) }()
 	case flow.SetOutputs:
-		go func() { wz.loop.Send(SetOutputs(i, wz.role)) }()
+		go wz.setOutputs(i)
 	case flow.UseMonitor:
 		wz.window.Monitors.SelectMonitor(i.Number)
 	case flow.SavePIN:

@@ -41,7 +41,7 @@ func TestOnlyItsTechnicianSetsADisplayUpAndTriesItsSound(t *testing.T) {
 			s.Signage.Screens = []signage.Screen{{ID: "foyer", Settings: signage.Settings{Unit: c.unit}}}
 		})
 		control := &control{host: h}
-		for _, action := range []remote.Action{remote.SetUpDisplay, remote.Test} {
+		for _, action := range []remote.Action{remote.SetUpDisplay, remote.Test, remote.KeepOutput} {
 			err := control.permitOrder(manager, remote.Order{Machine: "foyer", Program: "hall", Action: action})
 			if (err == nil) != c.may {
 				t.Errorf("%s: got %v, want %+v", action, err, c)

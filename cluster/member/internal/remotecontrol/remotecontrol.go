@@ -26,7 +26,7 @@ import (
 // Limits of the reports and orders.
 const (
 	orderTimeout = 8 * time.Second
-	maxStatus    = 1 << 10  // bytes
+	maxStatus    = 2 << 10  // bytes
 	maxOrder     = 64 << 10 // bytes; enough for an encrypted chain of certificates
 )
 
@@ -162,7 +162,7 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 	}
 
 	_, err = service.Permit(c.host, from, machines.RenameMachine{}) // may change computers
-	screenCare := []remote.Action{remote.Identify, remote.Screenshot, remote.Restart, remote.Test, remote.SetUpDisplay}
+	screenCare := []remote.Action{remote.Identify, remote.Screenshot, remote.Restart, remote.Test, remote.SetUpDisplay, remote.KeepOutput}
 	looksAfterScreen := slices.Contains(screenCare, o.Action)
 	if err == nil || !looksAfterScreen {
 		return err
