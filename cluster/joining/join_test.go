@@ -72,6 +72,27 @@ func TestJoiningWithAShortCode(t *testing.T) {
 	})
 }
 
+func TestACodeStillWorksAfterATypoAndATryAtAnotherOffice(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		own, other := newOffice(t), newOffice(t)
+		admit := func(Waiting) bool { return true }
+		code, othersCode := own.show(admit), other.show(admit)
+		n := newcomer(t)
+
+		_, err := n.ByCode(t.Context(), wrong(code), own.address)
+		expect(t, "a wrong code", err, WrongCode)
+		_, err = n.ByCode(t.Context(), code, other.address)
+		expect(t, "the other office", err, WrongCode)
+
+		if _, err := n.ByCode(t.Context(), code, own.address); err != nil {
+			t.Errorf("at its own office: %v", err)
+		}
+		if _, err := newcomer(t).ByCode(t.Context(), othersCode, other.address); err != nil {
+			t.Errorf("the other office's own code: %v", err)
+		}
+	})
+}
+
 func TestAWrongClockSpendsNoCodeAndAdmitsNobody(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		for _, c := range []struct {

@@ -65,8 +65,14 @@ type boardForm struct {
 	fields   form // the typed diagonal, and the errors of the hall, the desk and the diagonal
 }
 
-// inchesText formats a diagonal that is given in tenths of an inch.
-func inchesText(tenths int) string { return strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64) }
+// inchesText formats a diagonal that is given in tenths of an inch. It returns "" for 0, which
+// means that nobody has given the diagonal.
+func inchesText(tenths int) string {
+	if tenths == 0 {
+		return ""
+	}
+	return strconv.FormatFloat(float64(tenths)/10, 'f', -1, 64)
+}
 
 // boardFormOf returns the form for a display's reported setup, or a zero form if it has reported
 // none.

@@ -163,7 +163,7 @@ func (m Model) chooseLayoutPage() page.Page {
 
 	var size []page.Block
 	if m.cfg.FromFile.Inches == 0 {
-		size = append(size, page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.numberText(inchesID, m.draft.Inches)})
+		size = append(size, page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inchesText()})
 	}
 	if m.cfg.FromFile.Distance == 0 {
 		size = append(size, viewdistance.Choice(m.draft.Distance))
@@ -215,11 +215,16 @@ const (
 	maxInches = 150
 )
 
+// inchesText returns the text of the field for a display's diagonal.
+func (m Model) inchesText() string {
+	return m.numberText(inchesID, firstSet(m.draft.Inches, defaultInches))
+}
+
 func (m Model) onChooseLayout(id string) (Model, []Intent) {
 	if id != nextID {
 		return m, nil
 	}
-	inches, ok := parseNumber(m.numberText(inchesID, m.draft.Inches), minInches, maxInches)
+	inches, ok := parseNumber(m.inchesText(), minInches, maxInches)
 	if !ok {
 		return m.warn("settings.line_inches"), nil
 	}

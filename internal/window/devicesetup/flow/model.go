@@ -64,6 +64,7 @@ type Model struct {
 	monitors    int  // how many are connected
 	isSuspended bool // see Suspend
 	idleTicks   int  // Waited messages since the last input
+	ticks       int  // Waited messages since the start
 
 	guardsPrinter bool      // the record's printer is taken to work, so an untested one must not replace it
 	found         []Printer // by the last search
@@ -127,6 +128,7 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 
 	switch msg := msg.(type) {
 	case Waited:
+		m.ticks++
 		return m.onWaited()
 	case Monitors:
 		m.monitors = msg.Count

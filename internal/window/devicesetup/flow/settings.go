@@ -109,9 +109,10 @@ func firstSet[T comparable](all ...T) (none T) {
 	return none
 }
 
-// withDefaults returns a with defaults for its unset fields.
+// withDefaults returns a with defaults for its unset fields. A display's diagonal stays unset, so
+// that Management can report that nobody has given it.
 func (a Settings) withDefaults() Settings {
-	return a.or(Settings{Paper: defaultPaperMM, Layout: Layouts[0], Inches: defaultInches})
+	return a.or(Settings{Paper: defaultPaperMM, Layout: Layouts[0]})
 }
 
 // office is the part of the plan that the pages need.

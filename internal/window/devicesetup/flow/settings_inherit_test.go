@@ -29,6 +29,23 @@ func (a *device) reports() (list []machines.Setup) {
 	return list
 }
 
+func TestADisplayReportsNoDiagonalUntilOneIsGiven(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall", FromFile: flow.Settings{Hall: "main"}})
+	a.receiveSetup(machines.Hall, office.Level)
+	a.wantAnswers(usualHall("main"))
+
+	for _, diagonal := range []int{0, 430} {
+		a.tell(flow.RemoteSetup{Setup: machines.Setup{Hall: "main", Layout: "window", Diagonal: diagonal}})
+	}
+	var got []int
+	for _, report := range a.reports() {
+		got = append(got, report.Diagonal)
+	}
+	if want := []int{0, 0, 430}; !slices.Equal(got, want) {
+		t.Errorf("it has reported the diagonals %v, want %v", got, want)
+	}
+}
+
 func TestADisplayThatReplacesAnotherAsksNothing(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall"})
 	a.receiveSetup(machines.Hall, feature.DeviceSetups, machines.Setup{Machine: "m-2", Hall: "upstairs", Layout: "window", Diagonal: 215})

@@ -26,7 +26,8 @@ func (m Model) settingsFromRemote(o RemoteSetup) Settings {
 // and the machine file.
 func (m Model) AcceptsRemoteSetup(o RemoteSetup) bool {
 	a := m.settingsFromRemote(o)
-	isInRange := minInches <= a.Inches && a.Inches <= maxInches && a.Distance >= 0
+	isDiagonalValid := a.Inches == 0 || minInches <= a.Inches && a.Inches <= maxInches // 0 means not given
+	isInRange := isDiagonalValid && a.Distance >= 0
 
 	file := m.cfg.FromFile
 	fixed := Settings{Hall: file.Hall, Layout: file.Layout, Desk: file.Desk, Unit: file.Unit, Inches: file.Inches}

@@ -101,6 +101,7 @@ func (m Model) finish() (Model, []Intent) {
 func (m Model) apply() (Model, []Intent) {
 	m = m.goTo(stepNone)
 	a := m.settings().WithOutputsOf(Settings{})
+	a.Inches = firstSet(a.Inches, defaultInches)
 	isInEffect := m.hasApplied && a == m.applied
 	if m.isBeforeJoin || isInEffect { // no program runs before the machine has joined
 		return m, nil

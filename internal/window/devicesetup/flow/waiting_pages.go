@@ -7,13 +7,26 @@ import (
 
 // Pages that need no input and advance automatically.
 
+// connectingTicks is the number of Waited messages after which connecting has taken too long.
+const connectingTicks = 3
+
+// connectingPage waits for the first contact with the office. If that takes too long, it says what
+// may be in the way.
 func (m Model) connectingPage() page.Page {
 	p := page.Page{Left: []page.Block{
 		{Kind: page.Lead, Text: phrase.T("welcome.joining")},
 		{Kind: page.Body, Text: phrase.T("welcome.joining_wait")},
 	}}
-	if m.contact.Trouble.Hinders() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("trouble." + string(m.contact.Trouble))})
+
+	switch {
+	case m.contact.Trouble.Hinders():
+		p.Left[1] = page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("trouble." + string(m.contact.Trouble))}
+	case m.ticks >= connectingTicks:
+		p.Left[1] = page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("settings.no_answer")}
+		p.Left = append(p.Left,
+			page.Block{Kind: page.Body, Text: phrase.T("settings.no_answer_check")},
+			page.Block{Kind: page.Body, Text: phrase.T("settings.no_answer_elsewhere")},
+		)
 	}
 	return p
 }

@@ -102,6 +102,7 @@ func scenes() map[string]flow.Model {
 		"outputs":          updated(noDesktop, press("outputs"), loudspeakers),
 		"staff-pin":        updated(withoutPIN, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), write("pin", "48")),
 		"connecting":       window("hall"),
+		"no-answer":        window("hall", flow.Waited{}, flow.Waited{}, flow.Waited{}),
 		"trouble":          window("kiosk", feed.Contact{Trouble: feed.PortTaken}),
 		"forming":          window("hall", planUpdate(plan.Plan{})),
 		"no-hall":          window("hall", planUpdate(noHall)),

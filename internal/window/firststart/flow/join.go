@@ -230,10 +230,11 @@ func (m Model) failedPage() page.Page {
 		Title: phrase.T("welcome.title_failed"),
 		Left: []page.Block{
 			{Kind: page.Note, Severity: page.Alarm, Text: phrase.T("welcome.failed")},
-			{Kind: page.Lead, Text: phrase.T(m.failureKey)},
+			{Kind: page.Lead, Text: m.failureText()},
 		},
 		Buttons: []screen.Item{nextButton("welcome.do_again", "repeat")},
 	}
+	p.Left = append(p.Left, m.whereCalled()...)
 	for i, d := range m.failureDetails {
 		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "detail-" + strconv.Itoa(i), Severity: page.Warning, Text: m.detailText(d)})
 	}

@@ -410,7 +410,7 @@ func (m Model) Page() page.Page {
 		p.Focus = m.refusedField
 	}
 	if m.cfg.Lost && m.step == stepEnterCode {
-		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
+		p.Left = append(m.lostNotes(), p.Left...)
 	}
 
 	p.Line = m.line

@@ -41,10 +41,14 @@ func updateLost(m Model, msg Msg) (Model, []Intent) {
 	return next, intents
 }
 
-// lostNote says what joining again does, and tells a resident the way back.
-func (m Model) lostNote() page.Block {
+// lostNotes says why the page is offered and what joining again does. A kiosk tells a resident the
+// way back instead.
+func (m Model) lostNotes() []page.Block {
 	if m.cfg.Role == "kiosk" {
-		return page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("rejoin.for_staff")}
+		return []page.Block{{Kind: page.Note, Severity: page.Warning, Text: phrase.T("rejoin.for_staff")}}
 	}
-	return page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("rejoin.effect")}
+	return []page.Block{
+		{Kind: page.Body, Text: phrase.T("rejoin.why")},
+		{Kind: page.Note, Severity: page.Warning, Text: phrase.T("rejoin.effect")},
+	}
 }

@@ -128,6 +128,8 @@ func scenes() map[string]flow.Model {
 		"digits-timed-out": waitingKiosk(append([]flow.Msg{press("next")}, slices.Repeat([]flow.Msg{flow.MembershipChecked{}}, 120)...)...),
 		"joined":           join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":       join(press("next"), flow.Failed{Reason: "joining.wrong_code"}),
+		"no-office":        window(flow.Config{Role: "desk"}, pick("join"), write("code", "7KF2MQX4D"), press("next"), flow.Failed{Reason: "joining.nobody_there"}),
+		"nobody-there":     join(press("next"), flow.Failed{Reason: "joining.nobody_there"}),
 		"other-data":       window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
 		"by-key":           byKey(),
 		"by-key-stands":    byKey(press("next"), standsStill),

@@ -1,0 +1,38 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// A failed join reports only a code, such as "nobody answers". This file adds what the window knows
+// besides: where it has called, and which offices the network has.
+
+// failureText returns the reason of a failure, with its remedy.
+func (m Model) failureText() phrase.Text {
+	if m.failureKey == "joining.nobody_there" && len(m.addresses()) == 0 {
+		return phrase.T("welcome.none_answers")
+	}
+	return phrase.T(m.failureKey)
+}
+
+// whereCalled returns a note about the addresses or the office that a failed join has called, if
+// they may be the cause.
+func (m Model) whereCalled() []page.Block {
+	note := func(text phrase.Text) []page.Block {
+		return []page.Block{{Kind: page.Note, ID: "called", Severity: page.Warning, Text: text}}
+	}
+
+	selected := slices.IndexFunc(m.discovered, func(o Office) bool { return o.ID == m.selectedOffice })
+	calledOneOfSeveral := len(m.discovered) > 1 && selected >= 0 && m.field(addressID) == ""
+	switch {
+	case m.failureKey == "joining.nobody_there" && len(m.addresses()) > 0:
+		return note(phrase.T("welcome.called", "Addresses", strings.Join(m.addresses(), ", ")))
+	case m.failureKey == "joining.wrong_code" && calledOneOfSeveral:
+		return note(phrase.T("welcome.several_offices", "Name", m.discovered[selected].Name))
+	}
+	return nil
+}

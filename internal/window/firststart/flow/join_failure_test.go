@@ -1,0 +1,63 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/internal/text/i18n"
+)
+
+// failsToJoin types a code and an address, and returns the text of the page that reports the failure.
+func (p *person) failsToJoin(address, reason string) (text string) {
+	p.t.Helper()
+	p.m = p.m.goTo(stepEnterCode)
+	p.write(codeID, "7kf2mqx4d")
+	p.write(addressID, address)
+	p.press(nextID)
+	p.asked()
+
+	p.tell(Failed{Reason: reason})
+	p.on(stepFailed)
+	for _, block := range p.m.Page().Left {
+		text += i18n.Localize("en", block.Text) + " "
+	}
+	return text
+}
+
+func TestAComputerThatReachesNoOfficeSaysWhereItCalled(t *testing.T) {
+	for address, want := range map[string]string{
+		"":                 "No office answers on this network.",
+		"10.0.0.7":         "No answer from: 10.0.0.7:7411.",
+		"203.0.113.9:7500": "No answer from: 203.0.113.9:7500.",
+	} {
+		got := begin(t, Config{Role: "desk"}).failsToJoin(address, "joining.nobody_there")
+		if !strings.Contains(got, want) || !strings.Contains(got, "port 7411") {
+			t.Errorf("at %q: got %q, want %q and the port", address, got, want)
+		}
+	}
+}
+
+func TestAWrongCodeAtTheOnlyOfficeBlamesNoOther(t *testing.T) {
+	p := begin(t, Config{Role: "desk"})
+	p.tell(Discovered{Offices: here.Offices[:1]})
+	got := p.failsToJoin("", "joining.wrong_code")
+	if !strings.Contains(got, "That is not the code.") || strings.Contains(got, "several offices") {
+		t.Errorf("got %q, want only that the code is wrong", got)
+	}
+}
+
+func TestACodeForTheOtherOfficeOnTheNetworkNeedNotBeTypedAgain(t *testing.T) {
+	p := begin(t, Config{Role: "desk"})
+	p.tell(here)
+	if got := p.failsToJoin("", "joining.wrong_code"); !strings.Contains(got, "went to “Town Hall”") {
+		t.Errorf("got %q, want the office that was called", got)
+	}
+
+	p.press(nextID)
+	p.pick("2")
+	p.press(nextID)
+	if got := p.asked().(Join); got.Code != "7kf2mqx4d" || !slices.Equal(got.Addresses, here.Offices[1].Addresses) {
+		t.Errorf("got %+v, want the same code at the library", got)
+	}
+}
