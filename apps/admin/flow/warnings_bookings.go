@@ -54,10 +54,10 @@ func (m Model) bookingWarnings() (all []section.Warning) {
 	return all
 }
 
-// lossNotice reports lost contacts. It leads to the computers, where a second copy prevents the next loss.
+// lossNotice reports lost contacts. It leads to the list of their appointments.
 func (m Model) lossNotice(loss booking.ContactLoss) section.Warning {
 	notice := machines.Notice{Kind: machines.ContactsLost, At: loss.DetectedAt}
-	remedy := section.Link("attention.do_computers", section.Computers, "")
+	remedy := section.Link("loss.do_show", section.Appointments, appointments.LostItem)
 	warning := section.NewNotice(notice, phrase.Plural("loss.note", loss.Count), remedy)
 	warning.Severity = section.Risk // a mere notice would be listed below all the risks that a lost computer leaves
 

@@ -77,6 +77,15 @@ func TestLostContactsAreReportedAsALoss(t *testing.T) {
 	if note, _ := g.m.Page().Block("contacts_lost"); !strings.Contains(i18n.Localize("en", note.Hint), want) {
 		t.Errorf("got the detail %+v, want %q", note.Hint, want)
 	}
+
+	note, _ := g.m.Page().Block("contacts_lost")
+	g.press(note.Items[0].ID)
+	p := g.m.Page()
+	if table, _ := p.Block(p.Focus); p.Name != "appointments-lost" || len(table.Rows) != 2 {
+		t.Errorf("the notice leads to %q with %d rows, want the two appointments", p.Name, len(table.Rows))
+	}
+
+	g.press(string(section.Attention))
 	g.does("contacts_lost:acknowledge")
 	if g.isListed("contacts_lost") {
 		t.Error("the loss is still listed after it was acknowledged")

@@ -58,6 +58,14 @@ func befallen(happen func(*booking.State), msgs ...flow.Msg) flow.Model {
 	return watching(d, msgs...)
 }
 
+// listOfLostContacts follows the notice of lost contacts to their appointments.
+func listOfLostContacts() flow.Model {
+	m := befallen(lostContactsAndStuckMail, press("tab_attention"))
+	notice, _ := m.Page().Block("contacts_lost")
+	m, _ = flow.Update(m, press(notice.Items[0].ID))
+	return m
+}
+
 // flood records a flood of bookings in the night, and marks all but the first two as suspect.
 func flood(s *booking.State) {
 	s.Flood = today(3, 12)
@@ -102,12 +110,13 @@ func appointmentScenes() map[string]flow.Model {
 			missedMail(s)
 			s.Bookings[3].At, s.Outage = tomorrow(20, 0), booking.Outage{From: today(-8, 5), To: today(7, 40)}
 		}),
-		"contacts-lost":  befallen(lostContactsAndStuckMail, online.MailProblem{Code: "login", At: today(9, 0)}, press("tab_attention")),
-		"now-flood":      befallen(flood),
-		"flood":          befallen(flood, press("tab_attention"), press("flooded:0")),
-		"web":            withWeb(),
-		"web-invite":     window(town(), health(), inviteWeb...),
-		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),
-		"figures-booked": countedIn(offering, press("appointments")),
+		"contacts-lost-list": listOfLostContacts(),
+		"contacts-lost":      befallen(lostContactsAndStuckMail, online.MailProblem{Code: "login", At: today(9, 0)}, press("tab_attention")),
+		"now-flood":          befallen(flood),
+		"flood":              befallen(flood, press("tab_attention"), press("flooded:0")),
+		"web":                withWeb(),
+		"web-invite":         window(town(), health(), inviteWeb...),
+		"web-code":           window(town(), health(), append(inviteWeb, press("next"), code)...),
+		"figures-booked":     countedIn(offering, press("appointments")),
 	}
 }

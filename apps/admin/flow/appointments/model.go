@@ -21,8 +21,8 @@ import (
 // Intent is a side effect that Update requests: feed.Send, session.Request or displaced.OpenContacts.
 type Intent = any
 
-// The values of section.Open.Item. inDiary, InterpreterItem and FloodItem are also the IDs of the
-// section's tabs.
+// The values of section.Open.Item. inDiary, InterpreterItem, FloodItem and LostItem are also the
+// IDs of the section's tabs.
 const (
 	inDiary         = "diary"
 	ToCallItem      = "to_ring"     // the diary's list of people to call
@@ -30,6 +30,7 @@ const (
 	FailedPrintItem = "unprinted"   // the diary, which reports a print that has failed
 	InterpreterItem = "interpreter" // the appointments for which a sign-language interpreter is still to be arranged
 	FloodItem       = "flooded"     // the bookings that may be a robot's
+	LostItem        = "lost"        // the appointments whose contacts are lost
 )
 
 // The keys of an appointment's actions.
@@ -50,7 +51,7 @@ type job struct {
 type Model struct {
 	nav  nav.State[string, job]
 	who  plan.PersonID // the last user
-	list string        // the tab that is shown: inDiary, InterpreterItem or FloodItem
+	list string        // the tab that is shown: inDiary, InterpreterItem, FloodItem or LostItem
 
 	diary       diary.Model
 	office      *queue.State // only the plans, the day and its stops
@@ -144,7 +145,7 @@ func (m *Model) open(item string, w section.Env) []Intent {
 	*m = m.withoutNotice()
 
 	switch {
-	case item == InterpreterItem, item == FloodItem:
+	case item == InterpreterItem, item == FloodItem, item == LostItem:
 		*m = m.withList(item)
 	case item == FailedPrintItem:
 		*m = m.withList(inDiary)
@@ -200,13 +201,14 @@ func visibilityFor(list string) booking.Visibility {
 	return booking.InOutline
 }
 
-// peopleIn returns the appointments of the list for interpreters, or of the flood, that the user
-// may see.
+// peopleIn returns the appointments of a tab's list that the user may see.
 func (m Model) peopleIn(list string, w section.Env) displaced.List {
 	l := displaced.List{Calendar: m.calendar, Now: w.Now, Lang: w.Lang}
 	switch {
 	case list == InterpreterItem:
 		l.People = l.WithoutInterpreter(w.Now)
+	case list == LostItem:
+		l.People = m.withLostContacts(w.Now)
 	case l.FloodStart() != 0:
 		l.People = l.FloodBookings(w.Now)
 	}

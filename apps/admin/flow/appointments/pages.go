@@ -64,6 +64,8 @@ func (m *Model) buildPage(w section.Env) *pageBuilder {
 		pb.addInterpreterList(m.peopleIn(InterpreterItem, w))
 	case FloodItem:
 		pb.addFlood(m.peopleIn(FloodItem, w))
+	case LostItem:
+		pb.addLostContacts(m.peopleIn(LostItem, w))
 	}
 
 	if m.list != inDiary {
@@ -83,11 +85,12 @@ func (pb *pageBuilder) addTabs() {
 		pb.Tab(list, label, list == pb.list, isRare, func() { *pb.Model = pb.withList(list) })
 	}
 
-	for _, list := range []string{InterpreterItem, FloodItem} {
+	for _, list := range []string{InterpreterItem, FloodItem, LostItem} {
 		label := phrase.T("appointments." + list)
 		count := len(pb.peopleIn(list, pb.env).People)
 		isOpenFlood := list == FloodItem && pb.calendar.FloodStart() != 0
-		isNeeded := count > 0 || list == pb.list || isOpenFlood
+		needsAction := count > 0 && list != LostItem // only their notice leads to lost contacts
+		isNeeded := needsAction || list == pb.list || isOpenFlood
 		if !isNeeded {
 			continue
 		}
