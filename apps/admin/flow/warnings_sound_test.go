@@ -86,6 +86,35 @@ func TestAMutedHallIsRedAtOnce(t *testing.T) {
 	}
 }
 
+func TestAChangedSoundOutputIsReportedOnlyWhileCallsAreNeeded(t *testing.T) {
+	type o = soundingOffice
+	for name, c := range map[string]struct {
+		want   bool
+		change func(o)
+	}{
+		"in opening hours":         {true, func(o) {}},
+		"the usual output is back": {false, func(o o) { o.display.Output = "Television" }},
+		"it has never played":      {false, func(o o) { o.display.UsualOutput = "" }},
+		"after closing":            {false, func(o o) { o.setHours(-60, -10) }},
+		"in the first minute":      {false, func(o o) { o.setHours(0, 60) }},
+		"it has just started":      {false, func(o o) { o.display.Started = o.now }},
+		"it is muted as well":      {false, o.mute},
+		"at a kiosk":               {false, func(o o) { o.s.Machines.Machines[3].Role, o.display.Program = machines.Kiosk, "kiosk" }},
+		"on a clerk's computer":    {false, func(o o) { o.s.Machines.Machines[3].Role = machines.Desk }},
+		"on an information screen": {false, func(o o) { o.s.Machines.Setups = []machines.Setup{{Machine: "h", Layout: "information"}} }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := withSound(t)
+			o.display.Output, o.display.UsualOutput = "Headphones", "Television"
+			c.change(o)
+			o.pass(time.Second)
+			if got := o.isListed("output/h"); got != c.want || o.isListed("check.sound.other_output") {
+				t.Errorf("got the warning: %t, want %t, and never a second one", got, c.want)
+			}
+		})
+	}
+}
+
 func TestAMutedHallIsToldShortlyBeforeItOpens(t *testing.T) {
 	type o = soundingOffice
 	for name, c := range map[string]struct {

@@ -19,6 +19,7 @@ func computerCheckScenes() map[string]flow.Model {
 	for i := range s.Machines.Machines {
 		s.Machines.Machines[i].Level = office.Level
 	}
+	s.Machines.Setups = []machines.Setup{{Machine: "m-2"}, {Machine: "m-3", Hall: "main", Layout: "hall", Diagonal: 550}}
 
 	check := func(id machines.ID, change func(computers.Health), running ...remote.Status) flow.Model {
 		h := health()
@@ -44,6 +45,11 @@ func computerCheckScenes() map[string]flow.Model {
 		"check-desk": check("m-4", well, remote.Status{Program: "desk", Sound: remote.NoSound, Keys: remote.Passed}),
 		"check-quiet": check("m-3", well, service, remote.Status{Program: remote.Watchdog}, remote.Status{
 			Program: "hall", Sound: remote.SoundOK, HasPlayed: true, Voices: "pl en uk", Volume: 15,
+			Synthesisers: "espeak-ng (en, pl, uk)", Output: "SAMSUNG (Intel Display Audio)",
+		}),
+		"check-output": check("m-3", well, service, remote.Status{Program: remote.Watchdog}, remote.Status{
+			Program: "hall", Sound: remote.SoundOK, HasPlayed: true, Voices: "pl en uk", Volume: 100,
+			Synthesisers: "espeak-ng (en, pl, uk)", Output: "Słuchawki (Realtek Audio)", UsualOutput: "SAMSUNG (Intel Display Audio)",
 		}),
 		"sound-attention": withQuietHall(press(string(section.Attention))),
 		"sound-settings":  withQuietHall(press("screen_settings")),

@@ -48,7 +48,7 @@ func (v verdict) because(key string, pairs ...string) finding {
 	return finding{v, phrase.T(key, pairs...)}
 }
 
-// notReported is the finding about a program that is off, starting, or too old to tell.
+// notReported is the finding about a program that is off or starting.
 var notReported = unreported.because("check.not_reported")
 
 // starting is the finding about a computer whose reports may still come.
@@ -81,11 +81,13 @@ func (f fleet) check(machine machines.Machine) (lines []checkLine) {
 	isDesk := machine.Role == machines.Desk && hasWindow
 	speaks := isPublic(string(machine.Role)) && !f.isMute(machine)
 	isUnattended := machine.StaysOn || isPublic(string(machine.Role)) || machine.Role == machines.Web
+	setup, hasSetup := f.setupOf(machine)
 
 	add(hasWindow, "graphics", f.checkGraphics(machine))
-	add(speaks || isDesk, "sound", checkSound(report, isDesk))
+	add(hasSetup && isPublic(string(machine.Role)), "size", f.checkSize(setup, isKiosk))
+	add(speaks || isDesk, "sound", f.checkOutput(machine, report, isDesk))
 	add(speaks, "voice", f.checkVoice(report))
-	add(isKiosk, "printer", f.checkPrinter(report))
+	add(isKiosk, "printer", f.checkPrinter(machine, report))
 	add(isKiosk, "touch", checkTouch(report))
 	add(isKiosk, "keypad", checkKeypad(report))
 	add(isDesk, "keys", checkKeys(report))
@@ -97,10 +99,15 @@ func (f fleet) check(machine machines.Machine) (lines []checkLine) {
 	return lines
 }
 
+// setupOf returns the settings that a kiosk or display has reported, or false if it has reported none.
+func (f fleet) setupOf(machine machines.Machine) (machines.Setup, bool) {
+	return (&machines.State{Setups: f.office.setups}).Setup(machine.ID)
+}
+
 // isMute reports whether a display announces no calls, because it is a desk's sign or belongs to no
 // hall.
 func (f fleet) isMute(machine machines.Machine) bool {
-	setup, _ := (&machines.State{Setups: f.office.setups}).Setup(machine.ID)
+	setup, _ := f.setupOf(machine)
 	isInNoHall := setup.Layout == "information" && setup.Hall == ""
 	return setup.Layout == "desk" || isInNoHall
 }
@@ -123,6 +130,28 @@ func (f fleet) checkGraphics(machine machines.Machine) finding {
 		return faulty.because("check.graphics.dark")
 	}
 	return unreported.because("check.graphics.closed")
+}
+
+// checkSize checks that somebody has given the screen's diagonal and, for a kiosk, its height above
+// the floor. The program works with usual values until then, so their lack is no fault.
+func (f fleet) checkSize(setup machines.Setup, isKiosk bool) finding {
+	const tenthsPerInch, mmPerCM = 10, 10
+	inches := strconv.FormatFloat(float64(setup.Diagonal)/tenthsPerInch, 'f', -1, 64)
+	if f.env.Lang != "en" {
+		inches = strings.ReplaceAll(inches, ".", ",")
+	}
+
+	switch {
+	case !isKiosk && setup.Diagonal == 0:
+		return unknown.because("check.size.no_diagonal")
+	case !isKiosk:
+		return good.because("check.size.display", "Inches", inches)
+	case setup.Diagonal == 0:
+		return unknown.because("check.size.no_measures")
+	case setup.Mount == 0:
+		return unknown.because("check.size.no_height")
+	}
+	return good.because("check.size.kiosk", "Inches", inches, "Height", strconv.Itoa(setup.Mount/mmPerCM))
 }
 
 func checkSound(s remote.Status, isDesk bool) finding {
@@ -164,13 +193,17 @@ func (f fleet) checkVoice(s remote.Status) finding {
 	if missing != nil {
 		found = faulty.because("check.voice.missing", "Languages", strings.Join(missing, ", "))
 	}
-	if s.Synthesisers != "" { // an earlier release does not name them
-		found.text = phrase.T("check.voice.named", "Finding", i18n.Localize(f.env.Lang, found.text), "Voices", s.Synthesisers)
+	if s.Voices == "" { // no synthesiser is in use
+		return found
 	}
-	return found
+	return found.verdict.because("check.voice.named", "Finding", i18n.Localize(f.env.Lang, found.text), "Voices", s.Synthesisers)
 }
 
-func (f fleet) checkPrinter(s remote.Status) finding {
+func (f fleet) checkPrinter(machine machines.Machine, s remote.Status) finding {
+	if advice := f.networkPrinterAdvice(machine); !advice.Empty() {
+		return finding{faulty, advice}
+	}
+
 	switch c := printerstate.Condition(s.Printer); {
 	case c == "":
 		return notReported
@@ -186,6 +219,18 @@ func (f fleet) checkPrinter(s remote.Status) finding {
 		return good.because("check.printer.printed")
 	}
 	return unknown.because("check.printer.ready")
+}
+
+// networkPrinterAdvice returns the remedy for a kiosk's network printer that does not answer, which
+// may be because a router has given it another address. The text is empty in any other case.
+func (f fleet) networkPrinterAdvice(machine machines.Machine) phrase.Text {
+	report, _ := f.programs.report(machine.ID, string(machines.Kiosk))
+	setup, _ := f.setupOf(machine)
+	address, isOnNetwork := strings.CutPrefix(setup.Printer, "tcp:")
+	if !isOnNetwork || report.Printer != string(printerstate.NoAnswer) {
+		return phrase.Text{}
+	}
+	return phrase.T("check.printer.not_at_address", "Address", address)
 }
 
 func checkTouch(s remote.Status) finding {

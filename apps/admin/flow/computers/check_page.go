@@ -40,6 +40,9 @@ func (pb *pageBuilder) checkPage() {
 	pb.AddAll(checkSummary(lines), labelValuesBlock(rows))
 
 	pb.buttons(pb.backButton(pb.leave))
+	if pb.hasOtherOutput(machine) {
+		pb.keepOutputButton(machine)
+	}
 	if _, ok := pb.programFor(machine, remote.Test); ok && !pb.isMute(machine) {
 		sendTest := func() { pb.requestAndWait(pb.newOrder(machine, remote.Test)) }
 		test := pb.Button(string(remote.Test), phrase.T("check.do_test."+string(machine.Role)), sendTest)

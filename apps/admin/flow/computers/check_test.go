@@ -44,7 +44,7 @@ func byTheHandbook() *checkedOffice {
 		}
 	}
 
-	speaking := remote.Status{Sound: remote.SoundOK, HasPlayed: true, Voices: "pl en uk"}
+	speaking := remote.Status{Sound: remote.SoundOK, HasPlayed: true, Voices: "pl en uk", Synthesisers: "espeak-ng"}
 	kiosk := speaking
 	kiosk.Printer, kiosk.Touch, kiosk.Keys, kiosk.TestTicket = "ok", remote.Passed, remote.Passed, remote.Passed
 
@@ -64,6 +64,16 @@ func (o *checkedOffice) switchOff(id machines.ID) {
 	if c := o.health[id]; c != nil {
 		c.Reachable = false // the rest stays as it was last reported
 	}
+}
+
+func (o *checkedOffice) moveOutput() {
+	o.reports["h/hall"].Output = "Socket"
+	o.reports["h/hall"].UsualOutput = "Television"
+}
+
+func (o *checkedOffice) losePrinter(address string) {
+	o.state.Setups = []machines.Setup{{Machine: "k", Printer: address}}
+	o.reports["k/kiosk"].Printer = "no-answer"
 }
 
 func (o *checkedOffice) open(t *testing.T) *manager {
@@ -136,6 +146,15 @@ func TestEachFindingNamesItsRemedy(t *testing.T) {
 		{"h", "sound", unknown, "80%", func(o o) { o.reports["h/hall"].Volume, o.reports["h/hall"].HasPlayed = 80, false }},
 		{"k", "sound", good, "15%", func(o o) { o.reports["k/kiosk"].Volume = 15 }},
 		{"h", "sound", faulty, "Connect a loudspeaker", func(o o) { o.reports["h/hall"].Sound = remote.NoSound }},
+		{"h", "sound", good, "Output: “Television”", func(o o) { o.reports["h/hall"].Output = "Television" }},
+		{"h", "sound", unknown, "“Socket” instead of “Television”", func(o o) { o.moveOutput() }},
+		{"h", "size", unknown, "Screen settings", func(o o) { o.state.Setups = []machines.Setup{{Machine: "h", Layout: "hall"}} }},
+		{"h", "size", good, "55”", func(o o) { o.state.Setups = []machines.Setup{{Machine: "h", Layout: "hall", Diagonal: 550}} }},
+		{"k", "size", unknown, "diagonal and height are not", func(o o) { o.state.Setups = []machines.Setup{{Machine: "k"}} }},
+		{"k", "size", unknown, "The height is not", func(o o) { o.state.Setups = []machines.Setup{{Machine: "k", Diagonal: 215}} }},
+		{"k", "size", good, "21.5”. The lower edge is 90 cm", func(o o) { o.state.Setups = []machines.Setup{{Machine: "k", Diagonal: 215, Mount: 900}} }},
+		{"k", "printer", faulty, "at 10.0.0.9:9100", func(o o) { o.losePrinter("tcp:10.0.0.9:9100") }},
+		{"k", "printer", faulty, "its power and cable", func(o o) { o.losePrinter("usb:/dev/usb/lp0") }},
 		{"h", "voice", faulty, "for: Ukrainian. Add it", func(o o) { o.reports["h/hall"].Voices = "pl en" }},
 		{"h", "voice", faulty, "computer. In use: Paulina", func(o o) { o.reports["h/hall"].Voices, o.reports["h/hall"].Synthesisers = "pl", "Paulina" }},
 		{"h", "voice", faulty, "Polish, English", func(o o) { o.reports["h/hall"].Voices, o.reports["h/hall"].Sound = "", remote.NoVoice }},
@@ -245,7 +264,7 @@ func TestADisplayThatAnnouncesNothingNeedsNoSound(t *testing.T) {
 	for _, setup := range []machines.Setup{{Machine: "h", Layout: "desk", Desk: 1}, {Machine: "h", Layout: "information"}} {
 		o := byTheHandbook()
 		o.state.Setups, o.reports["h/hall"].Sound = []machines.Setup{setup}, remote.NoSound
-		if got, want := o.open(t).verdicts("h"), "graphics sleep clock disk start:unknown network"; got != want {
+		if got, want := o.open(t).verdicts("h"), "graphics size:unknown sleep clock disk start:unknown network"; got != want {
 			t.Errorf("%s: got %q, want %q", setup.Layout, got, want)
 		}
 	}
@@ -271,6 +290,34 @@ func TestTheCheckHasAKioskTryItsPrinter(t *testing.T) {
 	w.on(checking)
 	if w.page().Line.Text.Key != "check.line_tested.kiosk" {
 		t.Errorf("got the line %v, want that the test has begun", w.page().Line)
+	}
+}
+
+func TestANewSoundOutputCanBeConfirmed(t *testing.T) {
+	o := byTheHandbook()
+	check := section.Open{NavItem: section.Computers, Item: checkItem("h")}
+	w := o.open(t)
+	w.tell(check)
+	if _, offered := w.page().Item("keep_output"); offered {
+		t.Error("an output that has not changed can be confirmed")
+	}
+
+	o.moveOutput()
+	w = o.open(t)
+	w.tell(check)
+	w.press("keep_output")
+	want := remote.Order{Machine: "h", Program: "hall", Action: remote.KeepOutput, Text: "Socket"}
+	if got, _ := w.last().(Order); got.Order != want {
+		t.Errorf("got %+v, want %+v", w.last(), want)
+	}
+}
+
+func TestTheWarningAboutANetworkPrinterNamesItsAddress(t *testing.T) {
+	o := byTheHandbook()
+	o.losePrinter("tcp:10.0.0.9:9100")
+	warnings := o.open(t).m.faultWarning(o.state.Machines[1])
+	if len(warnings) != 1 || !strings.Contains(i18n.Localize("en", warnings[0].Detail), "10.0.0.9:9100") {
+		t.Errorf("got %+v, want one warning with the address", warnings)
 	}
 }
 

@@ -63,7 +63,9 @@ func (f fleet) hasOwnWarning(machine machines.Machine, l checkLine) bool {
 	switch l.topic {
 	case "graphics":
 		return f.programs.isOutOfOrder(machine) || f.isScreenDark(machine)
-	case "sound", "voice":
+	case "sound":
+		return !f.soundProblem(machine).Empty() || f.isOutputWrong(machine)
+	case "voice":
 		return !f.soundProblem(machine).Empty()
 	case "printer":
 		return !f.programs.printerProblem(machine).Empty()

@@ -208,6 +208,8 @@ func (m *Model) onOrdered(o Ordered) {
 	case o.Action == remote.Test:
 		machine, _ := m.selected()
 		m.nav.Inform(phrase.T("check.line_tested." + string(machine.Role)))
+	case o.Action == remote.KeepOutput:
+		m.nav.Inform(phrase.T("check.line_output_kept"))
 	case o.Action == remote.Restart:
 		m.nav.Inform(phrase.T("admin.line_restarted"))
 	}

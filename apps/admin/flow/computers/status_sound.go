@@ -165,6 +165,8 @@ func (f fleet) soundWarning(machine machines.Machine) []section.Warning {
 		}
 		warning = section.NewWarning("sound/"+string(machine.ID), section.Broken, text, showRemedy(machine), leave)
 		warning.Detail = advice
+	case f.isOutputWrong(machine):
+		warning = f.outputWarning(machine)
 	case hasLostSound(display), f.hasLostVoice(display):
 		// The loss is no fault just now, as at night. It gets no notice, since acknowledging that would hide the morning's fault.
 		return nil

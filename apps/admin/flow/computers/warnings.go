@@ -109,6 +109,8 @@ func (f fleet) faultWarning(machine machines.Machine) []section.Warning {
 		warning.Detail = phrase.T("attention.next_failure")
 	} else if f.isScreenDark(machine) && !f.isSilent(machine) && f.hours.AreMissing(machine.ID) {
 		warning.Detail = phrase.T("screens.give_hours")
+	} else if text.Key == "admin.alarm_printer" {
+		warning.Detail = f.networkPrinterAdvice(machine)
 	}
 	return []section.Warning{warning}
 }
