@@ -17,23 +17,23 @@ import (
 // A Calendar holds the hours of one office. The order of precedence is closures, special hours,
 // public holidays, then the week, so special hours can open an office on a holiday.
 type Calendar struct {
-	Week     Week
-	Closures []Closure
-	Special  []Special
-	Holidays HolidayList `json:",omitzero" level:"12"` // a plan keeps one list, with the office's hours
+	Week     Week        `json:"Week"`
+	Closures []Closure   `json:"Closures"`
+	Special  []Special   `json:"Special"`
+	Holidays HolidayList `json:"Holidays,omitzero" level:"12"` // a plan keeps one list, with the office's hours
 }
 
 // A Closure is a date on which the office is exceptionally closed.
 type Closure struct {
-	Date   Date
-	Reason string // free text, for display
+	Date   Date   `json:"Date"`
+	Reason string `json:"Reason"` // free text, for display
 }
 
 // Special is a day with hours of its own: early closing, a working Saturday.
 type Special struct {
-	Date   Date
-	Hours  Span
-	Reason string // free text, for display
+	Date   Date   `json:"Date"`
+	Hours  Span   `json:"Hours"`
+	Reason string `json:"Reason"` // free text, for display
 }
 
 // Why identifies the rule that determined a day's hours.

@@ -3,8 +3,8 @@ package calendar
 // A HolidayList says which days are public holidays. The zero value stands for Poland's. An office
 // in another country has its own list, which a manager must extend from year to year.
 type HolidayList struct {
-	Own  bool      // Days replaces Poland's holidays, even if it is empty
-	Days []Closure `json:",omitempty"` // the Reason of each is the holiday's name
+	Own  bool      `json:"Own"`            // Days replaces Poland's holidays, even if it is empty
+	Days []Closure `json:"Days,omitempty"` // the Reason of each is the holiday's name
 }
 
 // MaxHolidays is the most days that an office's own list may have.

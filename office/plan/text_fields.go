@@ -47,7 +47,7 @@ func findTexts(t reflect.Type, all map[reflect.Type][]textField) bool {
 		}
 
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		field := textField{index: i, name: cmp.Or(name, strings.ToLower(f.Name))}
+		field := textField{index: i, name: strings.ToLower(cmp.Or(name, f.Name))}
 		if f.Tag.Get("text") == "place" {
 			field.limit = MaxPlace
 		}
