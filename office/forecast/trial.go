@@ -223,9 +223,6 @@ func (t *Trials) simulate(m *model) *runner {
 	return r
 }
 
-// Unchanged returns the waits if nothing is done, for each department that has people.
-func (t *Trials) Unchanged() []Effect { return t.compare(t.baseline).Effects }
-
 // Try simulates a move, and compares the waits with the waits without it.
 func (t *Trials) Try(move Move) Trial {
 	m := t.base.clone()

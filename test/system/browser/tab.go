@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -39,7 +38,6 @@ type Tab struct {
 	t        testing.TB
 	ctx      context.Context
 	noScript bool
-	received atomic.Int64
 
 	mu     sync.Mutex // guards errors
 	errors []string
@@ -84,8 +82,6 @@ func (tab *Tab) onEvent(event any) {
 		if e.Entry.Source == log.EntrySourceSecurity && e.Entry.Level == log.EntryLevelError {
 			tab.errors = append(tab.errors, e.Entry.Text)
 		}
-	case *network.EventLoadingFinished:
-		tab.received.Add(int64(e.EncodedDataLength))
 	}
 }
 
@@ -126,9 +122,6 @@ func (tab *Tab) Resize(width, height int64) {
 	tab.t.Helper()
 	tab.run(screen{width: width, height: height}.set())
 }
-
-// Received returns the bytes that have come over the line so far.
-func (tab *Tab) Received() int { return int(tab.received.Load()) }
 
 // Navigate loads an address and returns the HTTP status.
 func (tab *Tab) Navigate(address string) int {
