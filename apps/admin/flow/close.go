@@ -22,7 +22,7 @@ type DraftSaved struct{ Failed, Content bool }
 // answers in the set-up guide, which the user might think are in effect. Drafts are saved before
 // the window closes; a repeated request closes it without waiting.
 func (m Model) onCloseRequested() (Model, []Intent) {
-	if m.hasInput && !m.hasWarned && !m.needsSignIn() {
+	if m.hasInput && !m.hasWarned && !m.needsSignIn() && !m.awaitsUpgrade() {
 		switch {
 		case m.setup.HasChanges():
 			return m.warnInSetup(m.setup.WarnUnapplied()), nil

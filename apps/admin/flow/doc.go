@@ -12,7 +12,8 @@
 //   - frame.go and sidebar*.go draw what surrounds a section. search*.go implement the window's
 //     search.
 //   - signin_*.go sign people in, lock the window, ask for the first PIN and replace a forgotten one.
-//   - rights*.go decide which pages and links a person gets.
+//   - rights*.go decide which pages and links a person gets. oldoffice.go hides most pages until
+//     an office that has skipped a release has finished its upgrade.
 //   - tab.go defines how a section is connected, and tab_*.go connect the sections.
 //   - warnings_*.go add the warnings that belong to no single section.
 //   - helpcalls.go shows clerks' calls for help. close.go and restart.go end the window without

@@ -3,7 +3,6 @@ package flow
 import (
 	"slices"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -14,9 +13,6 @@ import (
 // An editor's computer is a computer that was added only to edit content, such as one in a library.
 // It never has the pages about queues, whoever signs in. So most predicates call usesAny, which is
 // false there, and not mayAny, which looks only at the person.
-
-// hasScreens reports whether all of the office's programs support information screens.
-func (m Model) hasScreens() bool { return m.office.level >= feature.InformationScreens }
 
 // mayAny reports whether the user has one of these rights anywhere. It checks the person whom the
 // window has let in, because the office's state may report the sign-in only later, and the pages
@@ -35,12 +31,12 @@ func (m Model) mayAny(rights ...plan.Right) bool {
 
 // editsContent reports whether the user writes or approves content for the screens.
 func (m Model) editsContent() bool {
-	return m.cfg.IsEditorComputer || m.hasScreens() && m.mayAny(plan.WriteContent, plan.PublishContent)
+	return m.cfg.IsEditorComputer || m.mayAny(plan.WriteContent, plan.PublishContent)
 }
 
 // managesScreens reports whether the user needs the pages about screens.
 func (m Model) managesScreens() bool {
-	return m.hasScreens() && m.mayAny(plan.EditDisplays, plan.RaiseAlerts, plan.PublishContent)
+	return m.mayAny(plan.EditDisplays, plan.RaiseAlerts, plan.PublishContent)
 }
 
 // hasOnly reports whether the user has no rights other than these.

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -43,7 +42,7 @@ func (m Model) showsDeskWork() bool {
 	if m.needsSignIn() || m.screens.ShowsEmergencyPages() {
 		return false
 	}
-	mayEditCalendar := m.tab == section.Hours && !m.showsSetup() && m.office.level >= feature.CalendarEntries
+	mayEditCalendar := m.tab == section.Hours && !m.showsSetup()
 	return mayEditCalendar || tabOf(m.tab).worksAtDesk
 }
 
@@ -65,7 +64,7 @@ func (m Model) purposeNote() []page.Block {
 
 	note := page.Block{Kind: page.Note, ID: "other_purpose", Severity: page.Warning, Glyph: "key", Hint: phrase.T("purpose.change")}
 	isSigningIn := m.needsSignIn() && !m.screens.ShowsEmergencyPages()
-	allowsDeskWork := m.cfg.Purpose == machines.Desk && m.office.level >= feature.CalendarEntries
+	allowsDeskWork := m.cfg.Purpose == machines.Desk && !m.awaitsUpgrade()
 	var texts []phrase.Text
 	if isSigningIn && allowsDeskWork { // the user may have come for what works here, so that is said first
 		rest := phrase.T("purpose.cannot")

@@ -39,11 +39,16 @@ var links = map[link]func(Model) bool{
 // decide which pages are offered.
 func (m Model) isKnownByPIN() bool { return m.auth.NeedsPIN() && !m.isSignedOut() }
 
+// hidesPages reports whether the user may lack some pages, for want of a right or of an upgrade.
+func (m Model) hidesPages() bool {
+	return m.isKnownByPIN() || (m.awaitsUpgrade() && !m.isSignedOut())
+}
+
 // restrictToUser removes from a page the links to pages that the user may not open. If the user has just
 // asked for such a page anyway, for example by its shortcut, the status line says why nothing
 // opens.
 func (m Model) restrictToUser(p page.Page) page.Page {
-	if !m.isKnownByPIN() || m.screens.ShowsEmergencyPages() {
+	if !m.hidesPages() || m.screens.ShowsEmergencyPages() {
 		return p
 	}
 
@@ -53,14 +58,18 @@ func (m Model) restrictToUser(p page.Page) page.Page {
 	}
 
 	for _, e := range sidebar {
-		if e.key != "" && !e.isOffered(m) {
+		if e.key != "" && (!e.isOffered(m) || m.hidesUntilUpgrade(e.id)) {
 			p.Keys = append(slices.Clip(p.Keys), frameButton(deniedKeyPrefix+string(e.id), e.label, "", e.key))
 		}
 	}
 
 	if e, found := entryOf(m.deniedTab); found && !m.offers(e.id) {
 		name := i18n.Localize(m.prefs.Lang, phrase.T(e.label))
-		p.Line = page.StatusLine{Severity: page.Warning, Text: phrase.T("access.no_page", "Page", name)}
+		why := phrase.T("access.no_page", "Page", name)
+		if e.isOffered(m) && m.hidesUntilUpgrade(e.id) {
+			why = phrase.T("access.page_after_upgrade", "Page", name)
+		}
+		p.Line = page.StatusLine{Severity: page.Warning, Text: why}
 	}
 	return p
 }

@@ -108,6 +108,10 @@ func (m Model) offers(id section.NavItem) bool {
 		return false
 	}
 
+	if m.hidesUntilUpgrade(id) {
+		return false
+	}
+
 	// A manager's session may end while a newly issued PIN is being read out. That page stays, but
 	// leads nowhere else.
 	if m.isSignedOut() {
@@ -131,13 +135,14 @@ func (m Model) entries(warnings []section.Warning) (all []page.NavItem, fold pag
 	}
 
 	alerting := m.screens.ShowsEmergencyPages()
+	canFold := m.hasState() && !m.awaitsUpgrade() // otherwise Upkeep is the only group
 	lastGroup := ""
 	for _, e := range m.offeredEntries() {
 		if e.id == section.Attention {
 			continue
 		}
 
-		line := page.NavItem{Folds: e.group == upkeepGroup && m.hasState(), Item: screen.Item{
+		line := page.NavItem{Folds: e.group == upkeepGroup && canFold, Item: screen.Item{
 			ID:    string(e.id),
 			Role:  screen.Tab,
 			Label: phrase.T(e.label),

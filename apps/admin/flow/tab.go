@@ -110,7 +110,7 @@ func (m Model) updateShown(msg Msg) (Model, []Intent) {
 // page stays as it is.
 func (m Model) open(o section.Open) (Model, []Intent) {
 	if !m.offers(o.NavItem) {
-		if m.isKnownByPIN() {
+		if m.hidesPages() {
 			m.deniedTab = o.NavItem
 		}
 		return m, nil
@@ -195,7 +195,9 @@ func (m Model) leaveUnofferedTab() Model {
 // overview. It leaves the set-up again if the plan was only slow to load.
 func (m Model) selectInitialTab() Model {
 	switch {
-	case m.hasInput || !m.hasState() || m.cfg.IsEditorComputer: // the tab stays
+	case m.hasInput || !m.hasState(): // the tab stays
+	case m.cfg.IsEditorComputer: // the window has left this tab if the office awaited its upgrade
+		m.tab = section.Content
 	case m.setup.HasChanges(): // a restored draft
 		m.tab = section.Services
 	case m.stage == officeSetUp:

@@ -50,9 +50,20 @@ func (m Model) warnings() (all []section.Warning) {
 
 	switch {
 	case m.isSignedOut(): // anybody may be at the window, so it shows only the queues' warnings and broken equipment
-		add(section.Now, m.overview.Warnings(w))
+		if !m.awaitsUpgrade() {
+			add(section.Now, m.overview.Warnings(w))
+		}
 		stillWorks := func(c section.Warning) bool { return c.Severity != section.Broken }
 		add(section.Computers, slices.DeleteFunc(m.computers.Warnings(w), stillWorks))
+	case m.awaitsUpgrade() && !m.contact.RunsTwice():
+		add(section.Attention, []section.Warning{m.upgradeWarning()})
+		add(section.Screens, m.screens.SourceAlertWarnings(w))
+		if m.runsOffice() {
+			add(section.Computers, m.computers.Warnings(w))
+			add(section.Backups, m.backups.Warnings(w))
+		} else {
+			add(section.Computers, m.computers.OutageWarning(w))
+		}
 	case !m.runsOffice(): // the person is here only for what the screens show
 		add(section.Computers, m.computers.OutageWarning(w))
 		add(section.Screens, slices.Concat(m.forContent().DeadScreenWarnings(w), m.screenWarnings()))

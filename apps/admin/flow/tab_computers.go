@@ -13,7 +13,7 @@ func computersTab() tab {
 	return tab{
 		entries: []section.NavItem{section.Computers},
 		update:  Model.updateComputers,
-		page:    func(m Model) (page.Page, bool) { return m.computers.Page(m.env()), m.computers.AtHome() },
+		page:    Model.computersPage,
 		hits:    func(m Model) []section.Hit { return m.computers.Hits(m.env()) },
 		warnings: warningSource{
 			entry:    section.Computers,
@@ -22,6 +22,14 @@ func computersTab() tab {
 		},
 		blocksRestart: true,
 	}
+}
+
+func (m Model) computersPage() (page.Page, bool) {
+	p, isHome := m.computers.Page(m.env()), m.computers.AtHome()
+	if isHome {
+		p.Top = slices.Concat(m.upgradeNote(), p.Top)
+	}
+	return p, isHome
 }
 
 func (m Model) updateComputers(msg Msg) (_ Model, intents []Intent) {

@@ -45,7 +45,7 @@ func (m Model) contentPage() (page.Page, bool) {
 func (m Model) onDropped(files content.FilesDropped) (Model, []Intent) {
 	_, isHome := m.sectionPage()
 	isBusyElsewhere := !isHome && m.tab != section.Content
-	if !m.editsContent() || isBusyElsewhere {
+	if !m.editsContent() || m.awaitsUpgrade() || isBusyElsewhere {
 		return m, nil
 	}
 

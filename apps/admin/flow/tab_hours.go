@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -65,7 +64,13 @@ func (m Model) updateHours(msg Msg) (_ Model, intents []Intent) {
 // has left the page Computers meanwhile.
 func (m Model) onCalendarRead(read computers.LostCalendarRead) (Model, []Intent) {
 	m, intents := m.handleEvent(read)
-	if read.Changes.Count() > 0 && m.tab == section.Computers && m.offers(section.Hours) {
+	if read.Changes.Count() == 0 || m.tab != section.Computers {
+		return m, intents
+	}
+
+	if m.awaitsUpgrade() { // the changes can be read again afterwards
+		m.deniedTab = section.Hours
+	} else if m.offers(section.Hours) {
 		m.setup = m.setup.WithLostChanges(read.Changes)
 		intents = append(intents, section.Open{NavItem: section.Hours, Item: setup.ReviewItem})
 	}
@@ -94,7 +99,7 @@ func (m Model) hasCalendar() bool {
 	publishesFor := func(u plan.Unit) bool {
 		return !m.auth.NeedsPIN() || p.MayInUnit(m.auth.who, plan.PublishContent, u.ID)
 	}
-	return m.office.level >= feature.CalendarEntries && slices.ContainsFunc(p.Units, publishesFor)
+	return slices.ContainsFunc(p.Units, publishesFor)
 }
 
 // hidesCalendarEntry reports whether the calendar's form has an unsaved entry while another page is shown.

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/plan"
 )
@@ -104,7 +105,7 @@ func (m Model) screenWarnings() []section.Warning {
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too.
 // Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
-	reachesDesks := m.hasScreens() && len(m.office.plan.Desks) > 0
+	reachesDesks := m.office.level >= feature.InformationScreens && len(m.office.plan.Desks) > 0
 	canReachAnybody := reachesDesks || len(m.office.screens) > 0
 	if !canReachAnybody || m.cfg.IsEditorComputer {
 		return false

@@ -158,6 +158,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.openReview()
 	case isLink && m.tab != section.Computers:
 		return m.open(linked)
+	case id == upgradeID:
+		return m.open(section.Open{NavItem: section.Computers, Item: computers.UpgradeItem})
 	case id == aboutID:
 		return m.open(section.Open{NavItem: section.Computers, Item: "about"})
 	case section.NavItem(id) == m.tab && m.hasState(): // the sidebar's current line leads to its first page

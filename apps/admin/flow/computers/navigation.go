@@ -27,6 +27,9 @@ const (
 // NewKeyItem is the item that makes a recovery key.
 const NewKeyItem = string(replacingKey)
 
+// UpgradeItem is the item that shows the progress of an upgrade.
+const UpgradeItem = string(upgrading)
+
 // linkPrefix starts the ID of a button that opens an item. The item follows it.
 const linkPrefix = "computers:"
 
