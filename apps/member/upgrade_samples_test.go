@@ -249,16 +249,7 @@ func TestABackupOfEachReleaseIsRestored(t *testing.T) {
 			t.Errorf("the backup's state is not read as it was written: %+v", state)
 		}
 
-		m, err := config.ReadMachine(fresh.file)
-		fresh.noError(err)
-		in, err := os.Open(from)
-		fresh.noError(err)
-		defer in.Close()
-		_, _, err = member.Restore(in, member.Restoring{
-			Dir: m.Data, Key: key, Machine: fresh.name, Addresses: cluster.Reachable(m.Listen), Now: s.soonAfter, Beside: filepath.Dir(from),
-			Network: virtual.NetworkOf(t),
-		})
-		fresh.noError(err)
+		fresh.restoreAt(s.soonAfter, from, filepath.Join(old.dir, "recovery.txt"))
 		w := fresh.goesOnAt(s.soonAfter)
 		fresh.hasDays(w, s.daysInBackup)
 		var restored []appointment
@@ -272,6 +263,24 @@ func TestABackupOfEachReleaseIsRestored(t *testing.T) {
 		}
 		fresh.hasPicture(w, samplePicture)
 	})
+}
+
+// restoreAt restores a backup as "restore" does, but in this process and at a given time.
+func (c *computer) restoreAt(now time.Time, from, keyFile string) {
+	c.t.Helper()
+	key, err := readRecoveryKey(keyFile)
+	c.noError(err)
+	m, err := config.ReadMachine(c.file)
+	c.noError(err)
+	in, err := os.Open(from)
+	c.noError(err)
+	defer in.Close()
+
+	_, _, err = member.Restore(in, member.Restoring{
+		Dir: m.Data, Key: key, Machine: c.name, Addresses: cluster.Reachable(m.Listen), Now: now, Beside: filepath.Dir(from),
+		Network: virtual.NetworkOf(c.t),
+	})
+	c.noError(err)
 }
 
 // goesOnAt starts the member as "run" does, but in this process and with its clock set, because time

@@ -49,6 +49,7 @@ func careScenes() map[string]flow.Model {
 		"upgrade-none":       upToDate(),
 		"roll-out":           rollOut(),
 		"upgrade":            upgrade(),
+		"upgrade-old-office": oldOffice(),
 		"upgrade-trial":      onTrial(),
 		"upgrade-gone-back":  goneBack(),
 		"upgrade-end-trial":  onTrial(press("end_trial")),
@@ -104,6 +105,19 @@ func upgrade() flow.Model {
 		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
 	}
 	return window(s, h, press("upgrade"))
+}
+
+// oldOffice has skipped a release, and its display and one desk were off during the upgrade.
+func oldOffice() flow.Model {
+	s := town()
+	s.Machines.Level = trial.PreviousLevel - 2
+	for i := range s.Machines.Machines {
+		s.Machines.Machines[i].Level = office.Level
+		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
+	}
+	s.Machines.Machines[2].Level = s.Machines.Level
+	s.Machines.Machines[3].Level = s.Machines.Level
+	return window(s, health())
 }
 
 const previousVersion = "0.2.2745"
