@@ -42,7 +42,7 @@ const (
 	FrameRemoved  FrameKind = 11 // from a member: the trouble for which it rejects this machine
 	FramePing     FrameKind = 12 // from a member: liveness check; Number counts the starts of this program that it has seen
 	FramePong     FrameKind = 13 // to a member: reply to ping Number
-	FramePacked   FrameKind = 14 // from a member: a compressed FrameState, if the client supports it
+	FramePacked   FrameKind = 14 // from a member: a compressed FrameState
 	FrameSoon     FrameKind = 15 // from a member: the state is being prepared; older clients ignore it
 	FrameOutline  FrameKind = 16 // from a member: what the web program may know of the register
 )

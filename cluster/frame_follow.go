@@ -31,7 +31,7 @@ func (p Process) Told() bool { return p.Place != "" && p.Life != "" }
 // followBody is the body of a FrameFollow.
 type followBody struct {
 	Process
-	Unpacks  bool         `json:"unpacks,omitempty"`   // the sender reads FramePacked
+	Unpacks  bool         `json:"unpacks,omitempty"`   // always set, because a member of release 0.3.3876 otherwise sends no FramePacked
 	CopyTime queue.Moment `json:"copy_time,omitempty"` // see ReadCopyTime
 	Backed   Progress     `json:"backed,omitzero"`     // see ReadBacked
 }
@@ -68,10 +68,6 @@ func ReadCopyTime(f Frame) queue.Moment { return readFollowBody(f).CopyTime }
 // ReadBacked returns the progress of the newest state that the sender of a FrameFollow saw while
 // several members voted, or zero if it names none.
 func ReadBacked(f Frame) Progress { return readFollowBody(f).Backed }
-
-// Unpacks reports whether the sender of a FrameFollow accepts compressed states. Programs of the
-// first release do not.
-func Unpacks(f Frame) bool { return readFollowBody(f).Unpacks }
 
 // ReadProcess returns the sender of a FrameFollow, or the zero Process if it names none.
 func ReadProcess(f Frame) Process { return readFollowBody(f).Process }

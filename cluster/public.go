@@ -38,11 +38,11 @@ type PublicVersion struct {
 // PublicQuestion asks for the public view. Its PublicVersion names the parts that the asker has.
 type PublicQuestion struct {
 	PublicVersion
-	Apart bool `json:"apart,omitempty"` // the asker accepts ended tickets separately from Live; earlier releases do not
+	Apart bool `json:"apart,omitempty"` // always set, because a member of release 0.3.3876 otherwise puts ended tickets into Live
 
 	LastKnown bool `json:"last_known,omitempty"` // answer at once, also without a majority
 
-	WithNotices bool `json:"with_notices,omitempty"` // the asker wants Public.Notices; earlier releases do not
+	WithNotices bool `json:"with_notices,omitempty"` // the asker wants Public.Notices
 }
 
 // Public is the public view of the office. On the wire it lacks the parts that the asker has.

@@ -72,10 +72,6 @@ func TestEndedTicketsStayInThePublicView(t *testing.T) {
 				return len(p.Live.Tickets) == n && !slices.ContainsFunc(p.Live.Tickets, func(t public.Ticket) bool { return t.Phase != queue.Cancelled })
 			})
 		}
-		var earlier cluster.Public // as a web program of an earlier release asks
-		if err := web.Ask(t.Context(), cluster.AboutPublic, cluster.PublicVersion{}, &earlier); err != nil || len(earlier.Live.Tickets) != 3 {
-			t.Errorf("an earlier release gets %+v, %v; want 3 Tickets", earlier.Live, err)
-		}
 		kept := cluster.Public{Version: known.Version, Setup: known.Setup, Live: known.Live} // as a caller may store it
 		staff.Must(clustertest.Issue())
 		waits := func(t public.Ticket) bool { return t.Phase == queue.Waiting }

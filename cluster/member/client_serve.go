@@ -2,7 +2,6 @@ package member
 
 import (
 	"crypto/tls"
-	"io"
 	"time"
 
 	"okienko/cluster"
@@ -26,14 +25,13 @@ const (
 // answers, the committed log and heartbeats. Each request takes one of maxUnanswered slots until
 // the writer has its answer, so delivering an answer never blocks.
 type clientConn struct {
-	m                 *Member
-	conn              *cluster.Connection
-	peer              cluster.Peer
-	isForwarder       bool            // the peer is a forwarding member; its commands are not forwarded again
-	process           cluster.Process // the program run at the other end
-	acceptsCompressed bool            // the peer accepts compressed states
-	pings             pingState
-	web               *webQuota // nil unless the peer is the web program
+	m           *Member
+	conn        *cluster.Connection
+	peer        cluster.Peer
+	isForwarder bool            // the peer is a forwarding member; its commands are not forwarded again
+	process     cluster.Process // the program run at the other end
+	pings       pingState
+	web         *webQuota // nil unless the peer is the web program
 
 	// These fields are owned by the writer.
 	sentOutline sentOutline
@@ -68,7 +66,6 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		return
 	}
 	client.process = cluster.ReadProcess(first)
-	client.acceptsCompressed = cluster.Unpacks(first)
 	if first.Number > 0 {
 		client.copyTime = cluster.ReadCopyTime(first)
 	}
@@ -266,15 +263,7 @@ func (client *clientConn) sendState(minIndex uint64) (uint64, error) {
 		return index, err
 	}
 
-	if client.acceptsCompressed {
-		return index, client.conn.Send(cluster.Frame{Kind: cluster.FramePacked, Number: index, Body: packed})
-	}
-
-	state, err := io.ReadAll(cluster.UnpackState(packed))
-	if err != nil {
-		return index, err
-	}
-	return index, client.conn.Send(cluster.Frame{Kind: cluster.FrameState, Number: index, Body: state})
+	return index, client.conn.Send(cluster.Frame{Kind: cluster.FramePacked, Number: index, Body: packed})
 }
 
 // awaitStateCopy calls copyState and sends keep-alives meanwhile. On a slow machine, encoding a busy

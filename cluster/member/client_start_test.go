@@ -88,7 +88,7 @@ func TestAWindowHearsThatItsStateIsBeingMade(t *testing.T) {
 // follow asks the first member for the log from its beginning, as a window does.
 func follow(t testing.TB, o *clustertest.Office) *cluster.Connection {
 	identity := o.Identity("window")
-	identity.Process = cluster.NewProcess("desk") // like real programs, to get packed states
+	identity.Process = cluster.NewProcess("desk")
 	conn, err := identity.DialTLS(t.Context(), o.Members[0].Address, o.Members[0].ID, cluster.ProtocolWindow)
 	if err != nil {
 		t.Error(err)

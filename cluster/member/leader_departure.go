@@ -26,7 +26,6 @@ import (
 
 const (
 	leavingTimeout      = 8 * time.Second        // how long a leaving member tries; it is killed after ten seconds
-	oldLeavingTimeout   = 2 * time.Second        // assumed for older programs, which do not send their timeout
 	leavingMargin       = 250 * time.Millisecond // the part of the timeout that is reserved for the change under way
 	leaveNoticeLifetime = time.Minute            // how long the leader remembers that a machine is leaving
 )
@@ -165,8 +164,10 @@ func (m *Member) askToLeave(ctx context.Context, leader string) bool {
 // impossible.
 func (m *Member) answerLeaving(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	id := string(from.Machine)
-	timeout := oldLeavingTimeout
-	_ = json.Unmarshal(args, &timeout) // older programs send nothing
+	var timeout time.Duration
+	if json.Unmarshal(args, &timeout) != nil {
+		return nil, service.ErrWrongRequest
+	}
 
 	if !m.isLeader() {
 		return nil, service.ErrRetry

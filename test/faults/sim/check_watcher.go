@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"sync"
@@ -107,7 +106,7 @@ func (w *watcher) onFrame(frame cluster.Frame) error {
 			return fmt.Errorf("a beat of %s: %w", w.name, err)
 		}
 		w.checkBeat(beat)
-	case cluster.FrameState:
+	case cluster.FramePacked:
 		w.setPosition(w.checkState(frame), frame.Number)
 	case cluster.FrameCommit:
 		view := w.snapshot()
@@ -119,7 +118,7 @@ func (w *watcher) onFrame(frame cluster.Frame) error {
 
 // checkState compares a whole state with the log, and returns its incarnation.
 func (w *watcher) checkState(frame cluster.Frame) incarnation {
-	s, err := wire.ReadState(bytes.NewReader(frame.Body))
+	s, err := wire.ReadState(cluster.UnpackState(frame.Body))
 	if err != nil {
 		w.ledgerSet.failf("the state of %s cannot be read: %w", w.name, err)
 		return incarnation{}
@@ -176,7 +175,7 @@ func (w *watcher) fetch() (frame cluster.Frame, err error) {
 	defer timeout.Stop()
 
 	err = conn.Send(cluster.Frame{Kind: cluster.FrameFollow})
-	for err == nil && frame.Kind != cluster.FrameState {
+	for err == nil && frame.Kind != cluster.FramePacked {
 		frame, err = conn.Receive(true /* expectBeats */)
 	}
 	return frame, err

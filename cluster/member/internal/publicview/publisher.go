@@ -48,8 +48,7 @@ type publisher struct {
 	usual       usualWaits
 	live        publicPart[liveBasis] // without the ended tickets
 	ended       public.Ended
-	whole       publicPart[liveBasis] // with the ended tickets, for web programs of earlier releases
-	pausedUntil time.Time             // when the live part may be computed again
+	pausedUntil time.Time // when the live part may be computed again
 	notices     noticesPart
 
 	mu          sync.Mutex // guards what follows
@@ -147,15 +146,9 @@ func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r
 	defer func() { <-p.computing }()
 
 	// Update the parts.
-	live := &p.whole
-	read := public.Read
-	if known.Apart { // the asker takes the ended tickets separately
-		live = &p.live
-		read = p.ended.Read
-	}
-	p.updateLive(live, read, f)
+	p.updateLive(f)
 	p.updateSetup() // afterwards, so that it knows every service of the live part
-	r.Version = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}
+	r.Version = cluster.PublicVersion{Setup: p.setup.version, Live: p.live.version}
 	if known.WithNotices {
 		p.updateNotices()
 		r.Version.Notices = p.notices.version
@@ -172,14 +165,12 @@ func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r
 	})
 
 	// Add the parts that the asker lacks.
-	if known.Apart {
-		r.Ended, r.Version.Ended = p.ended.Since(known.Ended)
-	}
+	r.Ended, r.Version.Ended = p.ended.Since(known.Ended)
 	if known.Setup != p.setup.version {
 		r.Setup = p.setup.body
 	}
-	if known.Live != live.version {
-		r.Live = live.body
+	if known.Live != p.live.version {
+		r.Live = p.live.body
 	}
 	if known.WithNotices && known.Notices != p.notices.version {
 		r.Notices = p.notices.body
@@ -201,10 +192,10 @@ func (part *publicPart[Basis]) set(basis Basis, value any, lifetime time.Duratio
 	}
 }
 
-// updateLive recomputes a live part with read, unless it is still valid. It first waits out the
+// updateLive recomputes the live part, unless it is still valid. It first waits out the
 // pause after the previous computation. The caller holds computing.
-func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.State, queue.Moment) public.Reading, f *forecast.Forecast) {
-	if live.isValid(liveBasis{p.Applied(), f}) {
+func (p *publisher) updateLive(f *forecast.Forecast) {
+	if p.live.isValid(liveBasis{p.Applied(), f}) {
 		return
 	}
 
@@ -213,8 +204,8 @@ func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.St
 	now := queue.At(p.host.Now())
 	index := p.Applied() // before the state, so that the part never passes for newer than it is
 	var reading public.Reading
-	p.host.Read(func(s *office.State) { reading = read(s, max(now, s.Queue.Now)) })
-	live.set(liveBasis{index, f}, reading.With(f), liveLifetime)
+	p.host.Read(func(s *office.State) { reading = p.ended.Read(s, max(now, s.Queue.Now)) })
+	p.live.set(liveBasis{index, f}, reading.With(f), liveLifetime)
 
 	pause := max(minLivePause, pauseFactor*time.Since(began))
 	p.pausedUntil = time.Now().Add(min(pause, cluster.PublicPoll/4))

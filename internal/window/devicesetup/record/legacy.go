@@ -11,7 +11,8 @@ import (
 )
 
 // olderFiles are the files in which releases up to feature level 16 store some of the settings. The
-// monitor and the outputs are still copied there, so that an office can go back to such a release.
+// monitor and the outputs are kept up to date there, because the files are read whenever the
+// record lacks a value, and an outdated value would come back.
 type olderFiles struct {
 	firstStart *statefile.File[flow.Settings]
 	monitor    *statefile.File[int]
