@@ -80,7 +80,7 @@ fuzz: setup-go ## fuzz every decoder: TIME=1m for each
 	@grep -rnoE --exclude-dir=build --include='*_test.go' '^func Fuzz[A-Za-z]+' . | sed -E 's#^(.*)/[^/]*:[0-9]+:func #\1 #' | while read -r dir name; do \
 		echo "$$dir $$name"; OKIENKO_SYSTEM=yes CGO_ENABLED=0 $(TEST) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(TIME) "$$dir" || exit 1; done
 
-test-upgrade: setup-test ## as root: upgrade offices from each release, and go back. Fewer: FROM=bcc9c14 RUN=FiveMembers
+test-upgrade: setup-test ## as root: upgrade offices from each release, and go back to the newest. Fewer: FROM=bcc9c14 RUN=AllAtOnce
 	@FROM='$(FROM)' RUN='$(RUN)' TAGS=$(FINAL) VERSION='$(VERSION)' TEST_FLAGS="$(NO_INLINING)" TEST_TAGS=$(SHARED) $(LESS_GC) .ci/upgrade
 
 # REAL is like LONG, but runs the tests inside the Debian that .ci/real maintains.

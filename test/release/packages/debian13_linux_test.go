@@ -8,7 +8,7 @@ import (
 
 func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	const (
-		oldRelease = "15907904" // 0.3.1467
+		oldRelease = "ce42d07d3" // 0.3.3876; only the previous release can be upgraded one by one
 		status     = asOkienko + "okienko-member status" + machineFile
 		voters     = status + " | awk '$1 == \"voters:\" { print NF - 1 }' | grep -x "
 	)
@@ -21,7 +21,7 @@ func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	}
 	first.expect("cut -d. -f1 /etc/debian_version", "13")
 
-	t.Log("install an earlier release, and join")
+	t.Log("install the previous release, and join")
 	first.install("./released.deb polkitd")
 	first.foundFrom("okienko", "/var/lib/okienko", releasedOffice(t, oldRelease))
 	first.run(clerkThere + "open")

@@ -17,7 +17,7 @@ func TestAfterHoursAllAtOnce(t *testing.T) {
 
 // The leader's building, which has the majority, comes first, and the other one a day later.
 func TestAfterHoursBuildingByBuilding(t *testing.T) {
-	s := newSite(t, 3)
+	s := newMixedSite(t, 3)
 	s.load.closeDay()
 	s.upgradeTogether(s.leader(), s.follower(older))
 	s.openMorning()
@@ -29,13 +29,9 @@ func TestAfterHoursBuildingByBuilding(t *testing.T) {
 
 // The only voter is upgraded while the others are off. They come back with the old program.
 func TestAfterHoursTheComputerForTheNightFirst(t *testing.T) {
-	s := newSite(t, 3)
+	s := newMixedSite(t, 3)
 	night, others := s.members[0], s.members[1:]
-	choice := machines.SetNight{Machine: machines.ID(night.ID)}
-	if s.founded < choice.FeatureLevel() {
-		t.Skip("the old release names no computer for the night")
-	}
-	s.load.lanes[0].do(choice)
+	s.load.lanes[0].do(machines.SetNight{Machine: machines.ID(night.ID)})
 	s.load.closeDay()
 	for _, m := range others {
 		m.stop()

@@ -1,7 +1,6 @@
 package upgrade
 
 import (
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -15,12 +14,9 @@ import (
 const snapshotAfter = 4096
 
 func TestGoingBackBeforeTheLevelRises(t *testing.T) {
-	s := newSite(t, 3)
+	s := newMixedSite(t, 3)
 	s.upgradeFollower()
 	s.upgradeFollower()
-	if s.founded < 16 { // such a leader may vote alone by now, and hands over to nobody who has just started
-		s.until("all members vote", func() bool { return s.health().Tolerated == 1 })
-	}
 	away := s.leader()
 	away.stop()
 	had := away.newestSnapshot()
@@ -40,7 +36,7 @@ func TestGoingBackBeforeTheLevelRises(t *testing.T) {
 }
 
 func TestGoingBackAfterTheLevelHasRisen(t *testing.T) {
-	s := newSite(t, 3)
+	s := newMixedSite(t, 3)
 	if s.founded == office.Level {
 		t.Skipf("the old program has level %d too, so none can rise", s.founded)
 	}
@@ -59,33 +55,9 @@ func TestGoingBackAfterTheLevelHasRisen(t *testing.T) {
 	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
 
 	s.awaitSnapshots(back)
-	if s.founded == 1 {
-		s.goBackToFirstRelease(back)
-		return
-	}
 	s.step("the old program starts from a snapshot", back.needsUpdate)
 	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
 	s.verify()
-}
-
-// goBackToFirstRelease checks the limit that the handbook states. That release takes a snapshot of version 5 or later
-// for damage, and sets its store aside. The office must work on, and an upgrade alone must bring the computer back.
-func (s *site) goBackToFirstRelease(m *machine) {
-	s.checkLogs()
-	s.step("the first release sets its store aside", func() {
-		m.stop()
-		m.start(older)
-		s.until(m.name+" has set its store aside", func() bool {
-			found, _ := filepath.Glob(filepath.Join(m.data(), "damaged-*"))
-			return len(found) > 0
-		})
-		s.until(m.name+" has lost its vote", func() bool { h := s.health(); return len(h.Machines) > 0 && h.Tolerated == 0 })
-	})
-	s.step("it is upgraded again", func() { m.install(newer); s.crossChecksum() })
-	s.load.pause()
-	s.until("all members vote", func() bool { return s.health().Tolerated == 1 })
-	s.load.resume()
-	s.checkData()
 }
 
 // openOldWindow makes the terminal, which the old program has registered, a machine that has run a

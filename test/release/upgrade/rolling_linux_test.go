@@ -11,7 +11,7 @@ import (
 )
 
 func TestFiveMembersAreUpgradedUnderLoad(t *testing.T) {
-	s := newSite(t, 5)
+	s := newMixedSite(t, 5)
 	s.step("upgrade the first", s.upgradeFollower)
 	s.step("upgrade the second", s.upgradeFollower)
 	s.mixed("3 old, 2 new", older)

@@ -25,6 +25,15 @@ type site struct {
 	founded  int // the feature level of the old program
 }
 
+// newMixedSite is like newSite, for a test that runs two releases side by side or goes back. Only
+// the previous release supports that.
+func newMixedSite(t *testing.T, members int) *site {
+	if older.program() != "" && os.Getenv("OKIENKO_OLD_IS_PREVIOUS") == "" {
+		t.Skip("an office that skips a release upgrades all computers at once")
+	}
+	return newSite(t, members)
+}
+
 // newSite founds an office, and returns when all members vote and the load runs.
 func newSite(t *testing.T, members int) *site {
 	if older.program() == "" {
