@@ -13,8 +13,8 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/page"
+	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -22,7 +22,7 @@ import (
 // seenWith signs Anna in with one right in one department. Both appointments are in "civil", and need an interpreter.
 func seenWith(t *testing.T, right plan.Right, in plan.DepartmentID) *guarded {
 	g := withAppointments(t)
-	g.s.Machines.Level = feature.CalendarEntries
+	g.s.Machines.Level = office.Level
 	for i := range g.s.Bookings.Bookings {
 		b := &g.s.Bookings.Bookings[i]
 		b.Needs, b.Trouble = []queue.Need{queue.SignLanguage}, booking.MailRefused

@@ -256,22 +256,16 @@ func TestTheManagerGivesAndUnlocksPINs(t *testing.T) {
 }
 
 // unguarded returns a manager's window in an office without PINs, on the page that shows the first
-// PIN. Anna is at work.
+// PIN.
 func unguarded(t *testing.T) *guarded {
 	t.Helper()
 	g := guard(t)
 	g.s.People.PINs = nil
-	g.s.Queue.Desks[0].Clerk = "Anna"
 	g.tell(feed.Update{State: g.s, Now: g.now})
 	g.press("tab_staff")
 	g.shows("works without PINs")
-	g.tell(page.Picked{ID: "people", Row: "anna"})
-	if it, _ := g.m.Page().Item("give_pin"); !it.Off {
-		t.Error("a clerk gets the first PIN")
-	}
 	g.tell(page.Picked{ID: "people", Row: "zofia"})
 	g.press("give_pin")
-	g.shows("Working now without a PIN: Anna.")
 	g.does(nextID)
 	g.on("copy_pin")
 	g.shows("830194")
@@ -303,22 +297,8 @@ func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 	g.does(nextID)
 	g.write("digits", "830194")
 	g.does(nextID)
-	g.on("sign_in_name")
-	g.signInAs("zofia", "830194")
-	g.on("sign_in_new")
-	for range 2 {
-		g.write(pinID, "918273")
-		g.does(nextID)
-	}
-	if p, _ := g.s.People.PIN("zofia"); p.Given {
-		t.Error("the manager has no PIN of her own")
-	}
-	g.on("people")
-	g.shows("needed now")
-	g.press("give_pin") // Anna is selected and is at work
-	g.does(nextID)
-	if _, has := g.s.People.PIN("anna"); !has {
-		t.Error("the window did not lead on to Anna")
+	if _, has := g.s.People.PIN("zofia"); !has {
+		t.Error("the PIN that was typed back has not reached the office")
 	}
 }
 
@@ -359,7 +339,9 @@ func TestTheAnswerToTheFirstPINIsLost(t *testing.T) {
 	}
 	g.apply(office.Envelope{Origin: "a", Client: "w", Command: asked.Command})
 	g.tell(feed.Update{State: g.s, Now: g.now})
-	g.on("sign_in_name")
+	if _, isOffered := g.m.Page().Item("take_pin"); !isOffered {
+		t.Error("the page does not show that the office has accepted the PIN")
+	}
 }
 
 // The only person who may issue PINs must also type a new one back: nobody else could reset it.

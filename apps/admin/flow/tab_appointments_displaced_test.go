@@ -99,7 +99,7 @@ func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
 	g := withAppointments(t)
 	g.press("hours")
 	g.write("day_hours", "6-9:30")
-	g.shows("One appointment will lose its time or move to another address.")
+	g.shows("This calls off one appointment.")
 	g.does("apply_today")
 	g.shows("15.01.2027 10:00")
 	if entries := g.s.Queue.Plan.Calendar; len(entries) > 0 {

@@ -19,13 +19,13 @@ import (
 )
 
 // settingUpGate opens the settings of a running display that shows content, and has a layout of its own.
-func settingUpGate(t *testing.T, level int, layout, hall string) *guarded {
+func settingUpGate(t *testing.T, layout, hall string) *guarded {
 	t.Helper()
 	g := managingScreens(t)
 	p := &g.s.Queue.Plan
 	p.Halls = append(p.Halls, plan.Hall{ID: "annex", Site: p.Sites[0].ID, Name: plan.Names{PL: "Aneks"}})
 	p.People[0].Grants = []plan.Grant{{Role: plan.Clerk}}
-	g.s.Machines.Level, g.s.Machines.Setups = level, []machines.Setup{{Machine: "gate", Hall: hall, Layout: layout, Diagonal: 430}}
+	g.s.Machines.Level, g.s.Machines.Setups = office.Level, []machines.Setup{{Machine: "gate", Hall: hall, Layout: layout, Diagonal: 430}}
 	g.tell(feed.Update{State: g.s, Now: g.now}, computers.Programs{Running: []remote.Status{{Machine: "gate", Program: "hall", Member: "a"}}})
 	g.picks("screens", "gate")
 	g.press("screen_settings")
@@ -51,7 +51,7 @@ func TestADisplayIsOrderedOnlyWhatItKeepsItself(t *testing.T) {
 		"content beside its number": {layout: "window", hall: "annex", input: []Msg{view("beside/window")}},
 		"the queue alone":           {layout: "mixed", hall: "annex", input: []Msg{view("queue/hall")}},
 	} {
-		g := settingUpGate(t, office.Level, c.layout, c.hall)
+		g := settingUpGate(t, c.layout, c.hall)
 		g.tell(c.input...)
 		g.does(nextID)
 		g.on("screens")
@@ -69,7 +69,7 @@ func TestADisplayIsOrderedOnlyWhatItKeepsItself(t *testing.T) {
 }
 
 func TestOneChoiceTurnsTheQueueIntoInformation(t *testing.T) {
-	g := settingUpGate(t, office.Level, "hall", "annex")
+	g := settingUpGate(t, "hall", "annex")
 	g.picks("layout", "queue/hall")
 	g.does(nextID)
 	g.press("screen_settings")
@@ -83,7 +83,7 @@ func TestOneChoiceTurnsTheQueueIntoInformation(t *testing.T) {
 }
 
 func TestADisplayThatIsOffKeepsItsBoard(t *testing.T) {
-	g := settingUpGate(t, office.Level, "window", "annex")
+	g := settingUpGate(t, "window", "annex")
 	g.tell(computers.Programs{})
 
 	list, _ := g.m.Page().Block("layout")
@@ -94,7 +94,7 @@ func TestADisplayThatIsOffKeepsItsBoard(t *testing.T) {
 }
 
 func TestADisplaysDeskIsAskedAndItsRefusalTold(t *testing.T) {
-	g := settingUpGate(t, office.Level, "hall", "annex")
+	g := settingUpGate(t, "hall", "annex")
 	g.picks("layout", "queue/desk")
 	g.does(nextID)
 	g.reads("Choose one from the list.")
@@ -107,10 +107,7 @@ func TestADisplaysDeskIsAskedAndItsRefusalTold(t *testing.T) {
 }
 
 func TestTheSoundOfCallsIsSetAtTheDisplay(t *testing.T) {
-	g := settingUpGate(t, 15, "hall", "annex")
-	if b, _ := g.m.Page().Block("layout"); len(b.Rows) > 0 {
-		t.Error("the board is offered in an office whose displays cannot be given one")
-	}
+	g := settingUpGate(t, "hall", "annex")
 	g.write("call_volume", "140")
 	g.does(nextID)
 	g.reads("Enter 1 to 100.")
@@ -125,7 +122,7 @@ func TestTheSoundOfCallsIsSetAtTheDisplay(t *testing.T) {
 }
 
 func TestTheSoundIsTriedBesideItsVolume(t *testing.T) {
-	g := settingUpGate(t, office.Level, "hall", "annex")
+	g := settingUpGate(t, "hall", "annex")
 	g.write("call_volume", "140")
 	g.does("try_sound")
 	g.reads("Enter 1 to 100.")
@@ -168,7 +165,7 @@ func TestAScreenTechnicianTriesADisplayButNoKiosk(t *testing.T) {
 }
 
 func TestThePlaceToWaitIsSaidAtTheDisplay(t *testing.T) {
-	g := settingUpGate(t, office.Level, "hall", "annex")
+	g := settingUpGate(t, "hall", "annex")
 	if _, asked := g.m.Page().Block("wait_here"); asked {
 		t.Error("it is asked although no desk calls in two halls")
 	}

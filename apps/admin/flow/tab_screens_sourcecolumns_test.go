@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -15,12 +14,9 @@ func TestCaptionsOfAnEarlierReleaseAreListedOnce(t *testing.T) {
 			Origin: signage.Origin{ID: "s", Name: "Fees", Format: signage.Spreadsheet, Address: "https://gok.example/fees.csv"},
 			Data:   signage.Data{Table: signage.Grid{Header: []string{"Fee", "Price"}, Rows: [][]string{{"Water", "5"}}, Caption: "Net prices"}},
 		}}
-		for level := feature.SpreadsheetSelection - 1; level <= feature.SpreadsheetSelection; level++ {
-			g.s.Machines.Level = level
-			g.tell(feed.Update{State: g.s, Now: g.now})
-			if got := g.m.screenWarnings(); (len(got) == 1) != (level == feature.SpreadsheetSelection) {
-				t.Errorf("level %d: got %v, want a warning only once it can be answered", level, got)
-			}
+		g.tell(feed.Update{State: g.s, Now: g.now})
+		if got := g.m.screenWarnings(); len(got) != 1 {
+			t.Errorf("got %v, want one warning", got)
 		}
 		g.press("sources")
 		g.reads("Net prices")

@@ -5,7 +5,6 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -32,10 +31,9 @@ func TestTheCodeOfTheNoticesIsOfferedOnlyWhereItCanBeShown(t *testing.T) {
 	noAddress := settingsAfter(func(g *guarded) { g.s.Queue.Plan.StatusAddress = "" })
 	noAddress.reads("needs the office’s web address")
 	for name, g := range map[string]*guarded{
-		"only the queue":   onlyQueue,
-		"no web address":   noAddress,
-		"no page":          settingsAfter(func(g *guarded) { g.screenSays(signage.SetWeb{Unit: "gok"}) }),
-		"an earlier level": settingsAfter(func(g *guarded) { g.s.Machines.Level = feature.ItemsOnWeb - 1 }),
+		"only the queue": onlyQueue,
+		"no web address": noAddress,
+		"no page":        settingsAfter(func(g *guarded) { g.screenSays(signage.SetWeb{Unit: "gok"}) }),
 	} {
 		if _, isOffered := g.m.Page().Block("web_code"); isOffered {
 			t.Errorf("%s: the code is offered", name)

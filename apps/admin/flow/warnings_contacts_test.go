@@ -6,7 +6,6 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -16,7 +15,6 @@ func withOneHolder(t *testing.T) *smallOffice {
 	o := byTheHandbook(t)
 	clerks := &o.s.Machines.Machines[1]
 	clerks.Role, clerks.Keeps, clerks.StaysOn = machines.Desk, false, false
-	o.s.Machines.Level = feature.CalendarEntries
 	o.report()
 	return o
 }

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
@@ -31,7 +30,6 @@ func withSound(t *testing.T) soundingOffice {
 	o.display = &o.programs.Running[3]
 	o.display.Started = o.now.Add(-24 * time.Hour)
 	o.display.SoundWorked = o.display.Started
-	o.s.Machines.Level = 17 // nothing here needs a later one
 	o.s.Machines.Setups = []machines.Setup{{Machine: "h", Hall: string(o.s.Queue.Plan.Halls[0].ID), Layout: "hall"}}
 	o.setHours(-60, 60)
 	o.pass(0)
@@ -321,7 +319,7 @@ func TestALowVolumeIsAcknowledgedOnceAndHidesNoFault(t *testing.T) {
 }
 
 func TestADisplaysSettingsNameItsComputersVolume(t *testing.T) {
-	g := settingUpGate(t, office.Level, "hall", "annex")
+	g := settingUpGate(t, "hall", "annex")
 	for want, s := range map[string]remote.Status{
 		"is 80%.":               {Sound: remote.SoundOK, Volume: 80},
 		"only 15%. Turn it up":  {Sound: remote.SoundOK, Volume: 15},

@@ -7,7 +7,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -19,11 +18,6 @@ func TestTheManagerIsAskedAboutSurnamesUntilSheAnswers(t *testing.T) {
 	}
 	for _, agrees := range []bool{true, false} {
 		g := withAppointments(t)
-		g.s.Machines.Level = feature.Surnames - 1
-		if len(question(g)) > 0 {
-			t.Error("asked before the upgrade")
-		}
-		g.s.Machines.Level = feature.Surnames
 		asked := question(g)
 		if len(asked) != 1 {
 			t.Fatalf("got %v, want the question", asked)

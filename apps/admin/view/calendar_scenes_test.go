@@ -10,7 +10,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -29,9 +28,8 @@ func withAnnex() plan.Plan {
 
 // dayScenes returns the pages on which calendar entries are listed and edited.
 func dayScenes() map[string]flow.Model {
-	older, booked := office.New(), bookedMorning()
-	older.Queue.Plan, older.Machines.Level, booked.Machines.Level = example(), feature.ServiceExceptions, office.Level
-	older.Queue.Plan.Calendar = nil
+	booked := bookedMorning()
+	booked.Machines.Level = office.Level
 	closeCards := []flow.Msg{press("tab_hours"), write("days", "jutro"), choose("kind", 0), pickIn("who", "service identity-card"), press("changes")}
 	noEnd := []flow.Msg{press("tab_hours"), write("days", "od jutra do odwołania"), choose("kind", 0), write("withdraw_until", "4.12")}
 	return map[string]flow.Model{
@@ -52,7 +50,6 @@ func dayScenes() map[string]flow.Model {
 		"calendar-keep":      watching(booked, append(closeCards, choose("keep", 0))...),
 		"calendar-restored":  movedClosure(),
 		"calendar-suggested": watching(booked, noEnd[:3]...),
-		"calendar-older":     open("calendar", feed.Update{State: older, Now: morning}),
 	}
 }
 

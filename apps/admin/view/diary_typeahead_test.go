@@ -7,12 +7,12 @@ import (
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
+	"okienko/office"
 )
 
 func TestANumberTypedOnBookAnywayIsKeptAndTicksNothing(t *testing.T) {
 	d := bookedMorning()
-	d.Machines.Level, d.Queue.Level = feature.BookingBeyondOffers, feature.BookingBeyondOffers
+	d.Machines.Level, d.Queue.Level = office.Level, office.Level
 	m := watching(d, press("tab_appointments"), press(diary.NewID), write(card.ServiceID, "dow"), press(card.AcceptID),
 		write(card.WhenID, "jutro 9:05"), press(card.AcceptID))
 	if focus := m.Page().Focus; focus != card.AnywayID {

@@ -5,8 +5,8 @@ import (
 	"okienko/apps/admin/flow/online"
 	"okienko/internal/status/remote"
 	"okienko/internal/ui/page"
+	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -30,7 +30,7 @@ func untold(msgs ...flow.Msg) flow.Model {
 	s := town()
 	p := example()
 	p.StatusAddress, p.Privacy, p.Sites[0].Address, p.Sites[0].Phone = "https://kolejka.example.pl/t/", plan.Privacy{}, "", ""
-	s.Queue.Plan, s.Machines.Level = p, feature.PrivacyNotice
+	s.Queue.Plan, s.Machines.Level = p, office.Level
 	return window(s, health(), append([]flow.Msg{press("tab_online"), online.ChecksDone{Tag: 1}}, msgs...)...)
 }
 

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -13,7 +14,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -103,9 +103,10 @@ func searched(found []queue.Traced, n int, msgs ...flow.Msg) flow.Model {
 func older() flow.Model {
 	m := signedIn(withPINs(), "zofia", press("tab_trace"))
 	m, intents := flow.Update(m, press("next"))
+	changes := slices.DeleteFunc(slices.Clone(entries), func(e queue.Traced) bool { return !trace.IsChange(e) })
 	for _, id := range []string{"older", ""} {
 		tag := intents[0].(audit.Search).Tag
-		m, intents = flow.Update(m, audit.SearchResult{Tag: tag, Entries: entries, Total: 4218, Older: &trace.Cursor{To: morning.Add(-50 * time.Minute)}})
+		m, intents = flow.Update(m, audit.SearchResult{Tag: tag, Entries: changes, Total: 4218, Older: &trace.Cursor{To: morning.Add(-50 * time.Minute)}})
 		m, _ = flow.Update(m, feed.Answered{Tag: intents[0].(feed.Send).Tag})
 		m, intents = flow.Update(m, press(id))
 	}
@@ -159,8 +160,6 @@ func wrongPIN(left int) flow.Model {
 
 // staffScenes returns the pages about signing in, staff PINs and the audit trail.
 func staffScenes() map[string]flow.Model {
-	atLevel7 := working(staffed())
-	atLevel7.Machines.Level = feature.PreparedPINs - 1
 	withoutPIN := computers.Programs{Running: []remote.Status{{Machine: "m-2", Program: "kiosk", StaffPIN: remote.NoPIN}}}
 	all := map[string]flow.Model{
 		"door-names":     window(withPINs(), health()),
@@ -177,7 +176,6 @@ func staffScenes() map[string]flow.Model {
 		"staff-give":     signedIn(withPINs(), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "jan"}, press("give_pin")),
 		"staff-given":    withNewPIN(signedIn(withPINs(), "zofia"), "jan"),
 		"staff-needed":   signedIn(working(withPINs()), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "ewa"}),
-		"staff-first":    window(atLevel7, health(), press("tab_staff"), press("give_pin")),
 		"staff-nobody":   window(town(), health(), press("tab_staff")),
 		"staff-planned":  window(prepared(morning.Add(15*time.Hour)), health(), press("tab_staff")),
 		"staff-require":  window(prepared(0), health(), press("tab_staff"), press("require_pins")),

@@ -217,8 +217,6 @@ func (pb *pageBuilder) complaintPage(w section.Env) {
 		pb.Warning(phrase.T("skipped.missing"))
 	case answer.List != nil:
 		pb.dayTickets(*answer.List, w)
-	case pb.complaint.question.Number == "": // the day's list was asked for, but a member of an earlier release sends none
-		pb.SmallPrint(phrase.T("skipped.how"))
 	case answer.Account == nil && len(answer.Gaps) > 0:
 		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.question.Number))
 		for _, gap := range answer.Gaps {

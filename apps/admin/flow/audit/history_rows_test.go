@@ -110,20 +110,6 @@ func TestOnlyWhatPeopleChangedIsListedAtFirst(t *testing.T) {
 	}
 }
 
-// A member of an earlier release answers with tickets, and its office would refuse the record of the new filter.
-func TestTheHistoryOpensDuringAnUpgrade(t *testing.T) {
-	for _, level := range []int{13, 14} {
-		m := knowing()
-		m.level = level
-		record := m.finds(m.tell(section.Open{}), SearchResult{Total: 3, Entries: []queue.Traced{{About: "ticket/A012"}, {About: "desk/d1"}, applied(1, "desks/d1/room", "5", "6")}})
-		if got := office.Needs(record.Command); got > level {
-			t.Errorf("the record needs level %d, want at most %d", got, level)
-		}
-		m.tell(feed.Answered{Tag: record.Tag})
-		m.lists(t, 1, "1 entry")
-	}
-}
-
 func TestANewComputerIsByWhoeverInvitedIt(t *testing.T) {
 	for level, want := range map[int]string{13: "the computer “boss”", 14: "Zofia"} {
 		s, id := officetest.NewScript(), strings.Repeat("a", 32)

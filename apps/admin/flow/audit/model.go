@@ -14,7 +14,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
-	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/machines"
@@ -59,7 +58,6 @@ type Model struct {
 	lang     string
 	now      queue.Moment
 	plan     *plan.Plan
-	level    int
 	machines []machines.Machine
 	kiosks   map[string]string // the names of the kiosks' computers
 	reader   plan.PersonID     // the signed-in person
@@ -124,7 +122,6 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 		if msg.State != nil {
 			p := msg.State.Queue.Plan
 			m.plan = &p
-			m.level = msg.State.Machines.Level
 			m.machines = slices.Clone(msg.State.Machines.Machines)
 			m.kiosks = msg.State.Machines.KioskNames()
 			m.namesErasedUntil = msg.State.History.ErasedUntil(history.Names)
@@ -173,7 +170,6 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 			lang:        m.lang,
 			now:         m.now,
 			plan:        m.plan,
-			level:       m.level,
 			machines:    m.machines,
 			kiosks:      m.kiosks,
 			nav:         m.nav,
@@ -317,30 +313,12 @@ func (m *Model) onFound(result SearchResult) {
 		return
 	}
 
-	// A member of an earlier release ignores the newer filters. It also sends overtakings, which
-	// belong on the other tab.
-	asked := m.lastSearch.filter
-	kept := slices.DeleteFunc(slices.Clone(result.Entries), func(e queue.Traced) bool {
-		isUnwantedTicket := asked.NoTickets && trace.IsOfTicket(e)
-		isNoChange := asked.OnlyChanges && !trace.IsChange(e)
-		return e.What == "ticket_overtaken" || isUnwantedTicket || isNoChange
-	})
-	result.Total -= len(result.Entries) - len(kept)
-	result.Entries = kept
-
 	m.record(access{results: results{filter: m.lastSearch.filter, pages: m.lastSearch.pages, found: result}})
 }
 
-// record puts an access into the audit trail. Filters that the office's level does not know are dropped, the newest first.
-// Dropping a filter lowers the level that the command needs, so the level is checked again after it.
+// record puts an access into the audit trail.
 func (m *Model) record(a access) {
 	c := trace.RecordAuditView{Filter: searchQuery(a.filter, a.pages).Filter, Found: a.found.Total, Exported: a.export != nil}
-	if m.level < office.Needs(c) {
-		c.Filter.OnlyChanges = false // the record then covers more than was shown
-	}
-	if m.level < office.Needs(c) {
-		c.Filter.NoTickets = false
-	}
 	m.intents = append(m.intents, m.nav.Send(a, c)...)
 }
 

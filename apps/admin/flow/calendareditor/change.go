@@ -3,7 +3,6 @@ package calendareditor
 import (
 	"cmp"
 
-	"okienko/apps/admin/flow/legacydates"
 	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -17,9 +16,7 @@ import (
 // commands.
 //
 // The legacy fields are the closures, special hours and absences that a plan stored before it had a
-// calendar. Their dates are listed like entries, under IDs for which IsOld is true. While
-// storesEntries is false, the office does not support calendar entries yet, and every change is
-// written to the legacy fields.
+// calendar. Their dates are listed like entries, under IDs for which IsOld is true.
 
 // change replaces one calendar entry with another. If from is zero it adds an entry, and if to is
 // zero it removes one.
@@ -52,8 +49,6 @@ func (m *Model) planAfter(c change) *plan.Plan {
 	switch {
 	case c.edit != nil:
 		c.edit(&p)
-	case !m.storesEntries():
-		legacydates.Replace(&p, c.from.ID, c.to)
 	case c.to.ID == "": // a removal
 		return p.WithoutEntry(c.from.ID)
 	case c.from.ID.IsOld(): // legacy dates become a calendar entry, with another ID
@@ -70,7 +65,7 @@ func (m *Model) commandFor(c change) office.Command {
 	// The office compares the version to detect that somebody else has changed the entry meanwhile.
 	c.to.Version = c.from.Version
 	switch {
-	case c.edit != nil || !m.storesEntries():
+	case c.edit != nil:
 		p := m.planAfter(c)
 		p.Revision = m.plan.Revision + 1
 		return queue.AdoptPlan{Plan: *p, KeepBookings: c.keepsBookings}

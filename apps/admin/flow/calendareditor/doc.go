@@ -17,8 +17,7 @@
 // is closed. The scope is the subject whose calendar is shown.
 //
 // The legacy fields are the closures, special hours and absences that a plan stored before it had a
-// calendar. They are listed like entries. Until all computers of the office support calendar
-// entries, the form also writes to these fields (see [Model.storesEntries]).
+// calendar. They are listed like entries.
 //
 // # Files
 //

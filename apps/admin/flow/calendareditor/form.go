@@ -152,12 +152,9 @@ func (m *Model) openEntry(e plan.CalendarEntry) {
 		f.id = e.ID
 	}
 
-	// Limit a new entry to what this user can save in this office.
+	// Limit a new entry to what this user can save.
 	if !isStored && !slices.Contains(m.offeredEffects(), e.What) {
 		f.what = ""
-	}
-	if !isStored && !m.storesEntries() {
-		f.who = m.asOldSubjects(f.who)
 	}
 	if e.Who.IsZero() && f.what != "" {
 		m.chooseEffect(f.what)
@@ -180,15 +177,6 @@ func (m *Model) openEntry(e plan.CalendarEntry) {
 	m.revealPeriod()
 	m.nav.GoHome()
 	m.focusOn(daysID)
-}
-
-// asOldSubjects returns the permitted subjects of list, with departments replaced by their
-// services. The plan's legacy fields cannot name a department.
-func (m *Model) asOldSubjects(list []subject) []subject {
-	departments := filter(list, ofKind(departmentKind))
-	return filter(m.permitted, func(s subject) bool {
-		return slices.Contains(list, s) || s.is(serviceKind) && s.isWithin(m.plan, departments...)
-	})
 }
 
 // formOf returns a form that is filled in from e, with texts in the given language.

@@ -39,10 +39,6 @@ func (pb *pageBuilder) whenFields() {
 	field := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], onEdit(pb.Model, pb.typeDays))
 	field.MaxLength = textlimit.MaxList
 	field.Form = true
-	field.Hint = phrase.T("dates.days_hint")
-	if !pb.storesEntries() {
-		return
-	}
 
 	p := f.period()
 	field.Hint = phrase.T("dates.when_hint")

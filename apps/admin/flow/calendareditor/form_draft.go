@@ -15,10 +15,6 @@ import (
 )
 
 // The form stores raw input. This file parses it into a calendar entry, and validates that entry.
-//
-// While storesEntries is false, the office does not support calendar entries yet. The entry is then
-// written to the plan's legacy fields, its older lists of closures, special hours and absences,
-// which can express much less.
 
 // draft is the calendar entry that results from the [form], with its errors and effects.
 // [Model.compose] rebuilds it after each input, and pages only read it.
@@ -106,7 +102,7 @@ func (m *Model) compose() {
 func (m *Model) updateSentence() bool {
 	d := &m.draft
 	lang := m.form.shownLang(m.env.Lang)
-	if d.next == nil || !m.storesEntries() {
+	if d.next == nil {
 		return false
 	}
 
@@ -192,13 +188,6 @@ func (c composer) readWhen() {
 	default:
 		e.During = cmp.Or(f.typed.During, c.span(duringID))
 	}
-
-	// The legacy fields can store only whole days, without repetition, within about a year.
-	days := e.When.Bounds()
-	if !c.storesEntries() && e.When.Days != nil && f.what != "" {
-		isPlain := e.When.HasEnd() && len(e.When.Weekdays) == 0 && !e.During.Valid()
-		c.require(isPlain && days.From.DaysUntil(days.To) <= searchDays, daysID, "dates.needs_upgrade")
-	}
 }
 
 // readHours reads the opening hours from the weekdays' fields, from the hours field, or else from
@@ -220,9 +209,6 @@ func (c composer) readHours() {
 		h := hoursTypedWithDays(during)
 		e.Hours, e.Opens, e.Closes = h.Hours, h.Opens, h.Closes
 	}
-
-	fitsLegacyFields := e.Hours.Valid() && len(e.Hours.Breaks()) < 2 // the same hours on each day, with at most one break
-	c.require(c.storesEntries() || fitsLegacyFields, hoursID, "dates.needs_upgrade")
 }
 
 // hoursTypedWithDays converts hours that were typed into the days field. An end at midnight counts
@@ -239,20 +225,13 @@ func hoursTypedWithDays(during calendar.Span) calendartext.EntryHours {
 
 // asksHours reports whether the form has a field for opening hours.
 func (m *Model) asksHours() bool {
-	return m.form.givesHours() || m.form.keepsSomeOpen() && m.storesEntries()
+	return m.form.givesHours() || m.form.keepsSomeOpen()
 }
 
-// hasQueues reports whether the form applies to anything that issues tickets. It is false while the
-// form writes the legacy fields.
+// hasQueues reports whether the form applies to anything that issues tickets.
 func (m *Model) hasQueues() bool {
 	// Units have no queues, so at least one subject must be something else.
-	return m.storesEntries() && len(filter(m.form.who, ofKind(unitKind))) < len(m.form.who)
-}
-
-// asksSentence reports whether the entry can store a sentence for residents.
-func (m *Model) asksSentence() bool {
-	fitsLegacyFields := !m.form.is(plan.Away) && !slices.ContainsFunc(m.form.who, ofKind(serviceKind))
-	return m.storesEntries() || fitsLegacyFields
+	return len(filter(m.form.who, ofKind(unitKind))) < len(m.form.who)
 }
 
 // readDetails reads the fields that only some effects have.
@@ -269,14 +248,12 @@ func (c composer) readDetails() {
 		c.require(e.Address == "" || len(e.Who.Desks)+len(e.Except.Desks) == 0, addressID, "dates.fault_desk_address")
 	}
 
-	if f.is(plan.Away) && c.storesEntries() {
+	if f.is(plan.Away) {
 		e.StandIns = joined(f.standIns...).Desks
 		e.Reason = f.text(reasonID)
 	}
 
-	if c.asksSentence() {
-		e.Sentence = c.names(sentenceID, f.sentence)
-	}
+	e.Sentence = c.names(sentenceID, f.sentence)
 }
 
 // access returns the chosen way of getting a turn (by ticket, by appointment or both), or "" for

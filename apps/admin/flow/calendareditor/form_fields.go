@@ -36,16 +36,11 @@ func (pb *pageBuilder) fields() {
 	effectName := func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }
 	kinds := builder.OneOf(f.what, onEdit(pb.Model, pb.chooseEffect), effectName, pb.offeredEffects()...)
 	if f.what == "" { // All effects are visible until one is chosen.
-		b := pb.Choice(kindID, "dates.what", kinds)
-		if !pb.storesEntries() {
-			b.Hint = phrase.T("dates.more_after_upgrade")
-		}
+		pb.Choice(kindID, "dates.what", kinds)
 	} else {
 		pb.Select(kindID, "dates.what", kinds)
 		pb.effectFields()
-		if pb.asksSentence() {
-			pb.sentenceField()
-		}
+		pb.sentenceField()
 		hasReason := f.old.Reason != "" || f.text(reasonID) != ""
 		if f.is(plan.Away) && hasReason { // only the diary asks for a reason; here it can be corrected
 			pb.textField(reasonID, phrase.T("bookingcard.reason")).Hint = phrase.T("blocked.reason_is_read")
@@ -114,10 +109,8 @@ func (pb *pageBuilder) effectFields() {
 		others := func() []subject {
 			return filter(pb.subjectsFor(plan.Away), func(s subject) bool { return !slices.Contains(f.who, s) })
 		}
-		if pb.storesEntries() {
-			toggle := func(s subject) { f.standIns = toggled(f.standIns, s) }
-			pb.subjectField(standInsID, "dates.stand_ins", "dates.nobody", others, f.standIns, toggle)
-		}
+		toggle := func(s subject) { f.standIns = toggled(f.standIns, s) }
+		pb.subjectField(standInsID, "dates.stand_ins", "dates.nobody", others, f.standIns, toggle)
 
 		if f.standIns == nil {
 			pb.SmallPrint(phrase.T("dates.same_desk"))
@@ -163,17 +156,15 @@ func (pb *pageBuilder) hoursFields() {
 	f := &pb.form
 	if !f.byWeekday {
 		b := pb.textField(hoursID, phrase.T("setup.field.hours"))
-		switch {
-		case f.typed.During.Valid():
+		b.Empty = phrase.T("dates.hours_example")
+		if f.typed.During.Valid() {
 			b.Empty = phrase.T("dates.hours_above")
-		case pb.storesEntries():
-			b.Empty = phrase.T("dates.hours_example")
 		}
 	}
 
 	days := f.period().Bounds()
 	mayHaveSeveralDays := days.From != days.To || days.From.IsZero()
-	mayDifferByWeekday := pb.storesEntries() && mayHaveSeveralDays && len(f.period().Weekdays) != 1
+	mayDifferByWeekday := mayHaveSeveralDays && len(f.period().Weekdays) != 1
 	if f.byWeekday || mayDifferByWeekday {
 		b := pb.Checkbox(byWeekdayID, "dates.by_weekday", f.byWeekday, onEdit(pb.Model, pb.setByWeekday))
 		if f.byWeekday && f.is(plan.OtherHours) {
@@ -243,9 +234,6 @@ func (pb *pageBuilder) namesField(id, label string, names *plan.Names) {
 		field.Empty = phrase.T("dates.sentence_empty")
 	}
 
-	if !pb.storesEntries() {
-		return
-	}
 	chooseLang := func(to string) {
 		f.lang = to
 		pb.compose()

@@ -1,14 +1,11 @@
 package calendareditor
 
 import (
-	"slices"
 	"testing"
 
-	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -46,16 +43,6 @@ func TestNoNewBookingsNeedsSomethingToBook(t *testing.T) {
 		t.Fatalf("got %v, want nothing sent", w.sent)
 	}
 	w.wantText("can be booked then anyway")
-}
-
-func TestNoNewBookingsIsFoundFromItsLevelOn(t *testing.T) {
-	for level, want := range map[int]bool{feature.NoNewBookings - 1: false, feature.NoNewBookings: true} {
-		w := newManagerAtLevel(t, town(), level)
-		got := slices.ContainsFunc(w.m.Hits(w.m.env), func(h section.Hit) bool { return h.Open.Item == "no_new_bookings" })
-		if got != want {
-			t.Errorf("at level %d the search offers it: %t, want %t", level, got, want)
-		}
-	}
 }
 
 func TestTheLastTicketBeforeClosingIsNoShorterDay(t *testing.T) {

@@ -4,13 +4,12 @@ import (
 	"slices"
 
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // This file decides which effects and subjects the user is offered. That depends on the user's
-// rights, on the office's feature level, and on the scope (the subject whose calendar is shown).
+// rights, and on the scope (the subject whose calendar is shown).
 
 // effects are the answers to "What happens?", the most frequent first.
 var effects = []plan.Effect{
@@ -24,9 +23,6 @@ var effects = []plan.Effect{
 	plan.OnlySentence,
 	plan.NoNewBookings,
 }
-
-// oldEffects are the effects that the plan's legacy fields can store: Closed, OtherHours and Away.
-var oldEffects = effects[:3]
 
 // canApplyTo reports whether an entry with the given effect can name s as a subject.
 func canApplyTo(what plan.Effect, s subject) bool {
@@ -46,15 +42,6 @@ func canApplyTo(what plan.Effect, s subject) bool {
 // permittedSubjects returns the subjects for which the user may make entries. It asks the office's
 // rules whether the user could save a day off for each subject or, for a desk, an absence.
 func (m *Model) permittedSubjects() []subject {
-	if !m.storesEntries() { // Offer what the legacy fields can store. The review checks the user's rights.
-		return filter(allSubjects(m.plan), func(s subject) bool {
-			_, follows := s.parent(m.plan)
-			isUnitWithOwnWeek := s.is(unitKind) && !follows
-			isServiceWithDates := s.is(serviceKind) && m.level >= feature.ServiceExceptions
-			return s.is(officeKind, siteKind, deskKind) || isUnitWithOwnWeek || isServiceWithDates
-		})
-	}
-
 	return filter(allSubjects(m.plan), func(s subject) bool {
 		e := plan.CalendarEntry{ID: "trial", What: plan.Closed, Who: joined(s), When: calendar.Between(m.today(), m.today())}
 		if s.is(deskKind) {
@@ -69,15 +56,12 @@ func (m *Model) subjectsFor(what plan.Effect) []subject {
 	return filter(m.permitted, func(s subject) bool { return canApplyTo(what, s) })
 }
 
-// offeredEffects returns the effects that the user can choose. Once the office stores entries, the
-// form's current effect is always among them.
+// offeredEffects returns the effects that the user can choose. The form's current effect is
+// always among them.
 func (m *Model) offeredEffects() []plan.Effect {
-	if !m.storesEntries() {
-		return oldEffects
-	}
 	return filter(effects, func(what plan.Effect) bool {
 		lacksBookings := what == plan.NoNewBookings && len(m.plan.Appointments) == 0
-		isPossible := m.level >= what.FeatureLevel() && !lacksBookings && m.subjectsFor(what) != nil
+		isPossible := !lacksBookings && m.subjectsFor(what) != nil
 		return what == m.form.what || isPossible
 	})
 }
@@ -118,9 +102,8 @@ func (m *Model) defaultWho(what plan.Effect) []subject {
 func (m *Model) possibleExceptions() []subject {
 	f := &m.form
 	return filter(allSubjects(m.plan), func(s subject) bool {
-		isStorable := m.storesEntries() || s.is(siteKind)
 		isOnlyBuilding := s.is(siteKind) && len(m.plan.Sites) == 1
-		if !isStorable || isOnlyBuilding || !canApplyTo(f.what, s) {
+		if isOnlyBuilding || !canApplyTo(f.what, s) {
 			return false
 		}
 		return !slices.Contains(f.who, s) && s.isWithin(m.plan, f.who...)

@@ -97,11 +97,6 @@ func (m *Model) openQuestion() string {
 
 // askQuestions asks the questions that the entry raises, and completes the entry from the answers.
 func (c composer) askQuestions() {
-	if !c.storesEntries() { // the plan's legacy fields cannot record the other answers
-		c.askOwnWeek()
-		return
-	}
-
 	c.askEnd()
 	c.askOtherDays()
 	c.askShorter()

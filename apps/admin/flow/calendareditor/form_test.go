@@ -11,21 +11,18 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
 func TestADayOffTakesFourTouches(t *testing.T) {
 	const asReleased = 4 // the day, "Closed", the review, "Apply"; appointments took a fifth
-	for level, command := range map[int]string{feature.ServiceExceptions: "adopt_plan", feature.CalendarEntries: "save_entry"} {
-		w := newManagerAtLevel(t, town(withAnnex), level)
-		w.book(1)
-		w.enter("month=2026-12-01/2026-12-01; kind=Closed")
-		if w.touches > asReleased || !slices.Equal(w.sent, []string{command}) {
-			t.Errorf("level %d: got %d touches and %v, want %d and %s", level, w.touches, w.sent, asReleased, command)
-		}
-		w.wantCell("Whole", december(1), "closed")
+	w := newManager(t, town(withAnnex))
+	w.book(1)
+	w.enter("month=2026-12-01/2026-12-01; kind=Closed")
+	if w.touches > asReleased || !slices.Equal(w.sent, []string{"save_entry"}) {
+		t.Errorf("got %d touches and %v, want %d and save_entry", w.touches, w.sent, asReleased)
 	}
+	w.wantCell("Whole", december(1), "closed")
 }
 
 // Each case has all its questions among its steps: one more, or one less, fails it.
@@ -158,13 +155,11 @@ func TestHoursOnADayOffBecomeADuty(t *testing.T) {
 }
 
 func TestABuildingsOwnWeekIsAskedAbout(t *testing.T) {
-	for _, level := range []int{feature.ServiceExceptions, feature.CalendarEntries} {
-		for steps, want := range map[string]string{"7-13; own_week=Yes": "7:00–13:00", "7-13; own_week=No": "10:00–13:00", "10-12": "10:00–12:00"} {
-			w := newManagerAtLevel(t, town(withAnnex), level)
-			w.enter("days=1-8.12; kind=Other; day_hours=" + steps)
-			w.wantCell("Annex", december(2), want)
-			w.wantCell("Annex", december(7), "closed")
-		}
+	for steps, want := range map[string]string{"7-13; own_week=Yes": "7:00–13:00", "7-13; own_week=No": "10:00–13:00", "10-12": "10:00–12:00"} {
+		w := newManager(t, town(withAnnex))
+		w.enter("days=1-8.12; kind=Other; day_hours=" + steps)
+		w.wantCell("Annex", december(2), want)
+		w.wantCell("Annex", december(7), "closed")
 	}
 }
 
@@ -185,24 +180,6 @@ func TestABegunEntryFollowsTheChosenCalendar(t *testing.T) {
 	w.wantCell("Whole", december(1), "8:00–16:00 | closed: Paszport")
 	if _, has := w.m.Page(window).Item("part week"); has {
 		t.Error("a service's calendar leads to the office's week")
-	}
-}
-
-func TestBeforeTheUpgradeTheFormWritesTheOlderFields(t *testing.T) {
-	w := newManagerAtLevel(t, town(), feature.ServiceExceptions)
-	if got := w.block(kindID).Options; len(got) != len(oldEffects) || w.has(repeatID) {
-		t.Errorf("got %v, want three answers, and nothing that repeats", got)
-	}
-	w.do("days=from 1.12; kind=Closed; changes")
-	w.wantText("only once every computer has been upgraded")
-	w.enter("days=1 and 3.12; who=Paszport; who=Biblioteka")
-	w.enter("days=3.12; kind=Somebody; who=Desk 4")
-	w.wantCell("Whole", december(3), "8:00–16:00 | closed: Biblioteka | closed: Paszport | Desk 4 away")
-	w.enter("undo")
-	w.enter("days=3.12; entered=; kind=Other; day_hours=9-11")
-	w.wantCell("Whole", december(3), "8:00–16:00 | closed: Paszport | 9–11: Biblioteka")
-	if w.entries() != nil {
-		t.Errorf("got %+v, want no entries", w.entries())
 	}
 }
 

@@ -42,10 +42,9 @@ func (g grid) labels(day plan.Day, e *plan.CalendarEntry) (lines []page.Cell) {
 	case plan.Away:
 		add(g.absenceLabel(e), nil)
 
-		// Name the services whose desks are all absent, unless the office runs at a feature level
-		// at which such services stay open.
+		// Name the services whose desks are all absent.
 		unserved := filter(g.plan.ServicesOf(*e), day.AllAbsent)
-		if unserved != nil && !g.days.OpenInAbsence && !g.scope.is(serviceKind) {
+		if unserved != nil && !g.scope.is(serviceKind) {
 			add(g.shortHours(calendar.Span{}), subjectsOf(serviceKind, unserved)) // empty hours read "closed"
 		}
 	case plan.OtherRoom:
@@ -90,7 +89,7 @@ func (g grid) appliesOn(day plan.Day, e *plan.CalendarEntry) bool {
 
 	// Dates in the plan's legacy fields are not among the day's entries, and cannot be taken out
 	// one by one. They are compared with the usual day instead.
-	if e.ID.IsOld() || !g.storesEntries() {
+	if e.ID.IsOld() {
 		withoutEntry = day.Usual()
 	}
 

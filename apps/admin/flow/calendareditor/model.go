@@ -16,7 +16,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -43,7 +42,6 @@ type Model struct {
 
 	// These fields are copied from the office's state.
 	plan         *plan.Plan                       // never changed in place
-	level        int                              // the office's feature level, which says what all its computers support
 	staffToday   plan.Today                       // what staff have done today, such as stopping a service's tickets
 	helpers      map[plan.ServiceID][]plan.DeskID // other departments' desks that call each service's tickets now
 	dayChanges   int                              // how often staffToday or helpers has changed
@@ -78,7 +76,6 @@ type Model struct {
 type cacheKey struct {
 	version    plan.Version
 	count      int // of entries, since absences are erased without a new version
-	level      int
 	dayChanges int
 	today      calendar.Date
 	lang       string
@@ -149,7 +146,6 @@ func (m *Model) onUpdate(update feed.Update) {
 	m.env.Now = update.Now
 	m.env.Zone = update.In(m.env.Zone)
 	m.plan = &p
-	m.level = update.State.Machines.Level
 
 	today := update.State.Queue.Days(update.Now, m.env.Zone).Today
 	helpers := callingHelpers(&update.State.Queue, today, update.Now)
@@ -171,7 +167,6 @@ func (m *Model) refresh(isUpdate bool) {
 	key := cacheKey{
 		version:    m.plan.Version(),
 		count:      len(m.plan.Calendar) + len(m.plan.OldEntries()),
-		level:      m.level,
 		dayChanges: m.dayChanges,
 		today:      m.today(),
 		lang:       m.env.Lang,
@@ -210,13 +205,9 @@ func (m *Model) today() calendar.Date { return calendar.DateOf(m.env.Now.Time(),
 
 func (m *Model) localize(t phrase.Text) string { return i18n.Localize(m.env.Lang, t) }
 
-// storesEntries reports whether the office supports calendar entries. Until every computer has been
-// upgraded it does not, and the form writes the plan's legacy fields instead.
-func (m *Model) storesEntries() bool { return m.level >= feature.CalendarEntries }
-
 // daysOf returns the days of the plan p, without what staff have changed today.
 func (m *Model) daysOf(p *plan.Plan) plan.Days {
-	return plan.Days{Plan: p, ClosedUnits: m.closedUnits, OpenInAbsence: m.level < feature.AbsenceClosesService}
+	return plan.Days{Plan: p, ClosedUnits: m.closedUnits}
 }
 
 func (m *Model) focusOn(id string) {

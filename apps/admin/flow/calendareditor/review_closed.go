@@ -8,7 +8,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -30,11 +29,7 @@ func (m *Model) noteAbsence(out *preview, e *plan.CalendarEntry, without *plan.P
 		return isUnserved && (slices.Contains(own, id) || !was.AllAbsent(id))
 	})
 
-	switch {
-	case unserved == nil:
-	case m.level < feature.AbsenceClosesService:
-		out.note("closes", page.Info, phrase.T("setup.absence_needs_upgrade"))
-	default:
+	if unserved != nil {
 		out.note("closes", page.Warning, phrase.T("dates.unserved", "Names", m.allNames(unserved)))
 	}
 

@@ -21,9 +21,6 @@ import (
 // Before a change to the calendar is applied, the user sees what it would do. This file computes
 // that preview: the announcement for residents, the appointments that are affected, any reason why
 // the change is refused, and a note for each side effect that the user may not expect.
-//
-// While storesEntries is false, the office does not support calendar entries yet, and changes are
-// written to the plan's legacy fields, its older lists of closures, special hours and absences.
 
 // preview describes what a [change] would do. It is shown below the grid while the user fills in
 // the form, and on the review page.
@@ -76,20 +73,16 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 		return out
 	}
 
-	if m.storesEntries() {
-		out.lines = hourstext.Announcement(out.days, m.daysWithout(c.from), e, m.today(), m.form.shownLang(m.env.Lang))
-		if c.closure != nil && c.closure.to.ID != "" {
-			closed := hourstext.Announcement(out.days, m.daysWithout(c.from), c.closure.to, m.today(), m.form.shownLang(m.env.Lang))
-			out.lines = append(out.lines, filter(closed, func(line string) bool { return !slices.Contains(out.lines, line) })...)
-		}
-		if isThorough && out.lines != nil {
-			out.heading = m.headingOfLater(out.days, e)
-		}
-		m.noteConflicts(&out, &e)
-		m.noteLeftOpen(&out, &e)
-	} else if e.What != plan.Away {
-		out.lines = []string{m.describe(e)}
+	out.lines = hourstext.Announcement(out.days, m.daysWithout(c.from), e, m.today(), m.form.shownLang(m.env.Lang))
+	if c.closure != nil && c.closure.to.ID != "" {
+		closed := hourstext.Announcement(out.days, m.daysWithout(c.from), c.closure.to, m.today(), m.form.shownLang(m.env.Lang))
+		out.lines = append(out.lines, filter(closed, func(line string) bool { return !slices.Contains(out.lines, line) })...)
 	}
+	if isThorough && out.lines != nil {
+		out.heading = m.headingOfLater(out.days, e)
+	}
+	m.noteConflicts(&out, &e)
+	m.noteLeftOpen(&out, &e)
 
 	m.noteClosedDays(&out, &e)
 	m.noteAbsence(&out, &e, m.planAfter(change{from: c.from}))
@@ -101,12 +94,7 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 	}
 
 	if isThorough && e.When.Has(m.today()) {
-		key := "dates.from_today"
-		isSetByHand := m.staffToday.ByHand && m.staffToday.Date == m.today()
-		if !m.storesEntries() && isSetByHand && e.What != plan.Away {
-			key = "dates.today_by_hand"
-		}
-		out.note("today", page.Warning, phrase.T(key))
+		out.note("today", page.Warning, phrase.T("dates.from_today"))
 	}
 	return out
 }
@@ -152,8 +140,8 @@ func (m *Model) blockerOf(c change, next *plan.Plan, isThorough bool) phrase.Tex
 	}
 
 	// A change that is sent as a whole plan must leave a valid plan.
-	if isThorough && (!m.storesEntries() || c.edit != nil) {
-		if problems := next.CheckAt(func(level int) bool { return m.level >= level }); len(problems) > 0 {
+	if isThorough && c.edit != nil {
+		if problems := next.Check(); len(problems) > 0 {
 			return problemText(problems[0])
 		}
 	}
@@ -196,16 +184,7 @@ func (m *Model) hasEffect(c change, next *plan.Plan) bool {
 	if c.closure != nil && c.closure.to.ID != "" { // A closure is added only if it closes something.
 		return true
 	}
-	if m.storesEntries() {
-		return next.HasEffect(c.to, m.today())
-	}
-
-	// The legacy fields have no entries to ask, so the plans are compared.
-	before := m.planAfter(change{from: c.from})
-	if c.to.What == plan.Away {
-		return before.WithEntry(c.to).HasEffect(c.to, m.today())
-	}
-	return hourChanges(before, next, namedSubjects(next, &c.to), slices.Collect(c.to.When.Dates(m.today(), searchDays))) != nil
+	return next.HasEffect(c.to, m.today())
 }
 
 // noEffectText returns the most likely reason why e changes nothing.

@@ -4,27 +4,24 @@ import (
 	"testing"
 
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
 func TestTheReviewNamesAddedHoursThatNobodyCanBook(t *testing.T) {
-	for _, level := range []int{feature.CalendarEntries - 1, feature.CalendarEntries} {
-		for _, c := range []struct {
-			day         int
-			closes      calendar.TimeOfDay
-			isOwn, want bool
-		}{{1, 18, true, true}, {5, 12, true, true}, {1, 12, true, false}, {1, 18, false, false}} {
-			p := town()
-			if c.isOwn {
-				p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, p.Hours.Week
-			}
-			w, d := newManagerAtLevel(t, p, level), december(c.day)
-			e := plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(d, d), Hours: between(8, c.closes)}
-			w.m.review(change{to: e, isUndo: true})
-			if w.has("own_times") != c.want {
-				t.Errorf("level %d, %+v: got the review\n%s", level, c, w.text())
-			}
+	for _, c := range []struct {
+		day         int
+		closes      calendar.TimeOfDay
+		isOwn, want bool
+	}{{1, 18, true, true}, {5, 12, true, true}, {1, 12, true, false}, {1, 18, false, false}} {
+		p := town()
+		if c.isOwn {
+			p.Appointments[0].WhenOpen, p.Appointments[0].Hours = false, p.Hours.Week
+		}
+		w, d := newManager(t, p), december(c.day)
+		e := plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(d, d), Hours: between(8, c.closes)}
+		w.m.review(change{to: e, isUndo: true})
+		if w.has("own_times") != c.want {
+			t.Errorf("%+v: got the review\n%s", c, w.text())
 		}
 	}
 }

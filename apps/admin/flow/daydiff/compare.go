@@ -46,8 +46,8 @@ type comparison struct {
 // too slow to be called for each frame or typed letter.
 func Compare(present plan.Days, next *plan.Plan, today calendar.Date) Result {
 	c := comparison{
-		before:   newYear(plan.Days{Plan: present.Plan, OpenInAbsence: present.OpenInAbsence}, today),
-		after:    newYear(plan.Days{Plan: next, OpenInAbsence: present.OpenInAbsence}, today),
+		before:   newYear(plan.Days{Plan: present.Plan}, today),
+		after:    newYear(plan.Days{Plan: next}, today),
 		isByHand: present.Today.Date == today && present.Today.ByHand,
 	}
 

@@ -5,12 +5,10 @@ import (
 	"reflect"
 	"slices"
 
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -127,21 +125,7 @@ func byTime(a, b booking.Booking) int { return cmp.Compare(a.At, b.At) }
 // WithoutInterpreter returns the appointments for which a sign-language interpreter is still to be
 // arranged.
 func (c Calendar) WithoutInterpreter(now queue.Moment) []booking.Booking {
-	if !c.notifiesResidents() {
-		return nil
-	}
 	return c.bookings.WithoutInterpreter(now)
-}
-
-// notifiesResidents reports whether the office's feature level has the rules that tell residents of a change.
-func (c Calendar) notifiesResidents() bool { return c.queue.Level >= feature.BookingReviews }
-
-// notificationText returns the text of key, or of silentKey in an office that does not notify residents.
-func (c Calendar) notificationText(key, silentKey string) phrase.Text {
-	if c.notifiesResidents() {
-		return phrase.T(key)
-	}
-	return phrase.T(silentKey)
 }
 
 // IsNotified reports whether the holder of an appointment is told by mail or SMS that the office

@@ -36,7 +36,7 @@ func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.Pe
 
 	b.UseRightColumn()
 	if len(lost) > 0 && m.MissingAnswer(l.Keepable).Empty() {
-		b.Body(l.notificationText(notificationKey(lost), "displaced.before_saving"))
+		b.Body(phrase.T(notificationKey(lost)))
 	}
 	if len(l.Restored) > 0 {
 		b.Body(phrase.T("dates.restored_call"))

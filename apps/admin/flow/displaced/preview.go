@@ -46,8 +46,7 @@ func (c Calendar) DayAfterCommand(command office.Command, p *plan.Plan, now queu
 
 // Changes compares the present with after, a result of [Calendar.DayAfterCommand]. It returns the
 // appointments that lose their time or building, and the withdrawn appointments that become valid
-// again. In lost, an appointment that would be called off is marked Withdrawn, if the office's
-// level notifies residents.
+// again. In lost, an appointment that would be called off is marked Withdrawn.
 func (c Calendar) Changes(after *queue.State, now queue.Moment) (lost, restored []booking.Booking) {
 	stranded := c.Stranded(now)
 
@@ -56,7 +55,7 @@ func (c Calendar) Changes(after *queue.State, now queue.Moment) (lost, restored 
 	placeless := c.bookings.Displaced(&after.Plan, now)
 	placeless = append(placeless, except(c.bookings.CalledOff(after, now), placeless)...)
 	for i := range placeless {
-		placeless[i].Withdrawn = c.notifiesResidents()
+		placeless[i].Withdrawn = true
 	}
 
 	toBuilding, _ := c.moves(&after.Plan, now)

@@ -73,7 +73,7 @@ func (c Calendar) Summary(list []booking.Booking, who plan.PersonID, lang string
 	if len(visible) > 0 {
 		blocks = append(blocks, details)
 	}
-	return append(blocks, page.Block{Kind: page.SecondaryText, Text: c.notificationText(notificationKey(list), "displaced.list_later")})
+	return append(blocks, page.Block{Kind: page.SecondaryText, Text: phrase.T(notificationKey(list))})
 }
 
 // notificationKey returns the catalogue key of the text that says whether all, some or none of the

@@ -12,20 +12,6 @@ import (
 // for a day therefore gives it a whole copy of the office's calendar. The functions here edit these
 // calendars, and keep such copies in step with the office's.
 
-// CloseEverywhere closes every building on some days. A day that is already closed keeps its
-// reason.
-func CloseEverywhere(p *plan.Plan, days []calendar.Closure) {
-	editDates(p, func() {
-		for _, id := range calendars(p) {
-			for _, d := range days {
-				if p.HoursOf(id).Hours(d.Date).Why != calendar.ByClosure {
-					put(p, record{site: id, date: d.Date, reason: d.Reason})
-				}
-			}
-		}
-	})
-}
-
 // editDates runs edit, which changes the dates of p, and then tidies up. A building whose calendar
 // has thereby become equal to the office's follows the office's again. p gets its own copies of
 // Sites and Services, so edit may change their elements.

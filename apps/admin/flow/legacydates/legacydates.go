@@ -1,8 +1,8 @@
 // Package legacydates reads and edits a plan's legacy dates: the closures and special days of the
 // office and its buildings, the exceptions of services, and the absences of desks.
 //
-// Calendar entries ([plan.CalendarEntry]) have replaced these fields. But office files may still
-// contain them, and an office must write its entries there until it has feature.CalendarEntries.
+// Calendar entries ([plan.CalendarEntry]) have replaced these fields. But stored plans and
+// office files may still contain them.
 package legacydates
 
 import (

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -84,7 +83,7 @@ func (m *Model) saveAddress() {
 		m.reject(webAddressID, "online.want_address")
 	case next.StatusAddress == m.plan.StatusAddress:
 		m.retest()
-	case m.level >= feature.PrivacyNotice && next.StartsUntold(&m.plan): // booking would begin under an incomplete privacy notice
+	case next.StartsUntold(&m.plan): // booking would begin under an incomplete privacy notice
 		m.nav.Warn(phrase.T("online.privacy_first", "Step", i18n.Localize(m.env.Lang, privacyStep.name())))
 	default:
 		if m.plan.StatusPage() != "" { // replacing an address takes a second press

@@ -12,7 +12,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -213,11 +212,8 @@ func TestTheStatementIsCheckedFieldByField(t *testing.T) {
 	}
 }
 
-func TestNothingIsChangedWithoutTheRightOrTheLevel(t *testing.T) {
+func TestNothingIsChangedWithoutTheRight(t *testing.T) {
 	g := at(t, statementStep, served, remote.ProbeResult{})
-	g.m.level = feature.RemoteWebSettings - 1
-	g.press(nextID)
-	g.shows("First upgrade")
 	g.w.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NoRight} }
 	g.give(booking.SetMailServer{Server: relay})
 	g.press(nextID)

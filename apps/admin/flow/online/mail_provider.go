@@ -117,12 +117,8 @@ func (s mailState) validateProvider() (id, why string) {
 	return "", ""
 }
 
-// providerChoice offers the providers once all computers can use them. Without one, mail goes to a server with a password.
+// providerChoice offers the providers. Without one, mail goes to a server with a password.
 func (pb *pageBuilder) providerChoice() {
-	if pb.level < booking.Google.FeatureLevel() {
-		return
-	}
-
 	names := map[booking.MailProvider]phrase.Text{
 		"":                phrase.T("online.provider_own"),
 		booking.Microsoft: phrase.Literal("Microsoft 365"),

@@ -39,7 +39,6 @@ type Model struct {
 	intents []Intent // what Update will return
 
 	plan             plan.Plan
-	level            int
 	computers        []Computer
 	running          RunningPrograms // only the web programs
 	hasOnlineBooking bool            // the calendar has a booking that was made on-line
@@ -157,7 +156,6 @@ func (m *Model) onState(s *office.State) {
 	}
 
 	m.plan = s.Queue.Plan
-	m.level = s.Machines.Level
 	m.mail = m.mail.updated(&s.Bookings, m.env.Now)
 	m.sms = m.sms.updated(&s.Bookings, m.env.Now)
 

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -31,10 +30,9 @@ func (m Model) missingInDraft() []plan.Untold {
 	return m.plan.Untold()
 }
 
-// booksWithoutNotice reports whether residents book on-line under an incomplete privacy notice, at a feature level
-// that lets the office complete it.
+// booksWithoutNotice reports whether residents book on-line under an incomplete privacy notice.
 func (m Model) booksWithoutNotice() bool {
-	return m.level >= feature.PrivacyNotice && m.plan.BooksOnline() && m.plan.Untold() != nil
+	return m.plan.BooksOnline() && m.plan.Untold() != nil
 }
 
 func (m Model) privacyVerdict() verdict {
@@ -43,8 +41,6 @@ func (m Model) privacyVerdict() verdict {
 		return waiting.because("online.no_office")
 	case m.plan.Untold() == nil:
 		return working.because("online.privacy_works")
-	case m.level < feature.PrivacyNotice:
-		return waiting.because("online.upgrade")
 	case m.booksWithoutNotice():
 		return failing.because("online.privacy_late")
 	}

@@ -6,7 +6,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -73,16 +72,6 @@ func TestAWebAddressStartsBookingOnlyWithTheNotice(t *testing.T) {
 	g.does(nextID)
 	if !g.s.Queue.Plan.BooksOnline() {
 		t.Error("booking has not started")
-	}
-}
-
-func TestNobodyIsWarnedOfWhatAnOlderComputerCannotStore(t *testing.T) {
-	g := at(t, privacyStep, served, remote.ProbeResult{})
-	g.adopts(offering)
-	g.m.level = feature.PrivacyNotice - 1
-	g.shows("First upgrade")
-	if g.m.Warnings(g.w) != nil {
-		t.Errorf("got the alarms %v, want none", g.m.Warnings(g.w))
 	}
 }
 

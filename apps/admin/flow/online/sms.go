@@ -11,7 +11,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
@@ -80,8 +79,6 @@ func (m Model) smsVerdict() verdict {
 	s := m.sms
 	now := m.env.Now
 	switch {
-	case m.level < office.Needs(booking.SetSMSAccount{}):
-		return optional.because("online.sms_upgrade")
 	case !s.account.On():
 		return optional.because("online.sms_is_off")
 	case s.record.Problem != "":
@@ -118,10 +115,6 @@ func (m Model) savedSMS() page.Fields {
 }
 
 func (pb *pageBuilder) smsForm() {
-	if pb.level < office.Needs(booking.SetSMSAccount{}) {
-		return
-	}
-
 	account := pb.sms.account
 	saved := pb.savedSMS()
 	chooseSite := func(site string) { pb.setField(smsSiteID, site) }

@@ -6,7 +6,6 @@ import (
 
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
-	"okienko/office/feature"
 )
 
 var gateway = booking.SMSAccount{Token: relay.Password, Sender: "Urzad", Country: "48", Daily: 200}
@@ -121,15 +120,4 @@ func TestAProviderGetsOnlyWhatWasTypedForIt(t *testing.T) {
 	if c := g.last().(CheckMail); !reflect.DeepEqual(c.Server, google) || c.KeyFile != "" {
 		t.Errorf("the saved key is tried as %+v, want the saved server without a file", c)
 	}
-}
-
-func TestAnOlderOfficeIsOfferedNeitherProvidersNorSMS(t *testing.T) {
-	g := atMail(t, relay)
-	g.s.Machines.Level = feature.SMS - 1
-	g.news()
-	if _, offered := g.page().Block(providerID); offered {
-		t.Error("providers are offered")
-	}
-	g.tell(page.Picked{ID: stepsID, Row: string(smsStep)})
-	g.shows("once all its computers are upgraded")
 }

@@ -8,8 +8,6 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/machines"
 )
 
@@ -40,26 +38,24 @@ type SettingsChanged struct {
 // sendChange sends a change to the chosen computer. ids are the fields whose edits the change
 // contains.
 func (m *Model) sendChange(c ChangeSettings, ids ...string) {
-	switch {
-	case m.savingStep != "":
+	if m.savingStep != "" {
 		m.nav.Warn(phrase.T("sending.busy"))
-	case m.level < feature.RemoteWebSettings: // older members pass no such order on
-		m.nav.Warn(phrase.T("online.upgrade"))
-	default:
-		c.Computer = m.chosenComputer()
-		c.step = m.current
-		c.saved = page.Fields{}
-		for _, id := range ids {
-			if text, typed := m.typed[id]; typed {
-				c.saved[id] = text
-			}
-		}
-
-		m.savingStep = m.current
-		m.failedChange = SettingsChanged{}
-		m.nav.ClearNotice()
-		m.request(c)
+		return
 	}
+
+	c.Computer = m.chosenComputer()
+	c.step = m.current
+	c.saved = page.Fields{}
+	for _, id := range ids {
+		if text, typed := m.typed[id]; typed {
+			c.saved[id] = text
+		}
+	}
+
+	m.savingStep = m.current
+	m.failedChange = SettingsChanged{}
+	m.nav.ClearNotice()
+	m.request(c)
 }
 
 func (m *Model) onSettingsChanged(result SettingsChanged) {
@@ -86,9 +82,7 @@ func (m *Model) onSettingsChanged(result SettingsChanged) {
 	}
 
 	m.onSaved(job{phrase.T("online.saved"), result.Change.saved})
-	if record := result.Change.record(); m.level >= office.Needs(record) {
-		m.request(feed.Send{Command: record})
-	}
+	m.request(feed.Send{Command: result.Change.record()})
 }
 
 // record returns the command that notes the change in the history. The web computer stores these

@@ -18,7 +18,7 @@ import (
 
 // setsHoursInCalendar reports whether today's hours are changed in the calendar's form.
 func (m Model) setsHoursInCalendar() bool {
-	if !m.hasCalendar() || !m.office.Queue.Day.ByPlan {
+	if !m.office.Queue.Day.ByPlan {
 		return false
 	}
 	save := queue.SaveEntry{Entry: m.todaysHoursEntry()}
@@ -95,15 +95,11 @@ func (m Model) hoursDecision() decision {
 		},
 	}
 
-	service, ownBreak, hasSecondBreak := queue.SecondBreak(&s.Plan, s.Day, hours, m.cfg.Zone)
 	switch {
 	case !ok || !hours.Valid():
 		d.inputError = phrase.T("now.fault_hours")
 	case hours == before && !returnsToPlan:
 		d.inputError = phrase.T("now.fault_same_hours")
-	case hasSecondBreak && !m.hasCalendar():
-		breakHours := calendartext.FormatHours(calendar.Span{From: ownBreak.From, To: ownBreak.To})
-		d.inputError = phrase.T("now.fault_two_breaks", "Name", m.serviceName(service), "Hours", breakHours)
 	default:
 		d.effects = m.hoursEffects(hours, change.Closes)
 	}

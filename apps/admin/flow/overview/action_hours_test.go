@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -38,18 +37,6 @@ func TestTodaysHoursLeadToTodaysOneEntry(t *testing.T) {
 	w.press(hoursID)
 	if w.opened.ID != "entry" {
 		t.Errorf("the second time, got %+v, want the stored entry", w.opened)
-	}
-}
-
-func TestAnOlderOfficeSetsTodaysHoursByHand(t *testing.T) {
-	w := followingTheCalendar(t)
-	w.queue().Level = feature.CalendarEntries - 1
-	w.sendState()
-	w.press(hoursID)
-	w.write(spanID, "8-14")
-	w.press(doID)
-	if w.queue().Day.Closes != w.at("14:00") {
-		t.Errorf("got the day %+v, want it to close at 14:00", w.queue().Day)
 	}
 }
 

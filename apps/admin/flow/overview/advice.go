@@ -57,15 +57,11 @@ type advisorState struct {
 	isBusy        bool                               // a simulation is running
 }
 
-// withState returns c with the possible moves in a new state. Moves that the office's feature level
-// does not support are left out.
-func (c advisorState) withState(s *queue.State, level int) advisorState {
+// withState returns c with the possible moves in a new state.
+func (c advisorState) withState(s *queue.State) advisorState {
 	c.options = advice.Options(s, s.Now)
 	c.simulate = nil
 	c.hasUpdate = true
-	if level < office.Needs(queue.AskDesk{}) {
-		c.options = slices.DeleteFunc(c.options, func(o advice.Option) bool { return o.Desk != "" })
-	}
 	if len(c.options) > 0 {
 		c.simulate = advice.ReadTrial(s, s.Now)
 	}

@@ -169,14 +169,6 @@ func TestTrialsAreMadeOnlyForNewsAndSeldom(t *testing.T) {
 	}
 }
 
-func TestNoDeskIsAdvisedThatCannotBeAskedYet(t *testing.T) {
-	w := crowded(t, oneDesk...)
-	w.office.State.Machines.Level = office.Needs(queue.AskDesk{}) - 1
-	w.sendState()
-	w.wait(0)
-	w.lacks("Open desk")
-}
-
 func TestAdviceIsThereOnReturn(t *testing.T) {
 	for name, meanwhile := range map[string][]office.Command{
 		"nothing happens":         nil,

@@ -27,9 +27,7 @@ type helpPair struct{ helper, helped plan.DepartmentID }
 func (pb *pageBuilder) addHelpFields() {
 	pb.addHelpedServicesField()
 	pb.addHelperField()
-	if pb.hasLevelFor(queue.OpenOverflow{Until: pb.now}) {
-		pb.addDurationChoice([]time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, restOfDay})
-	}
+	pb.addDurationChoice([]time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, restOfDay})
 }
 
 // addHelpedServicesField lets the help be limited to some services, if there is a choice.
@@ -47,16 +45,13 @@ func (pb *pageBuilder) addHelpedServicesField() {
 		})
 	}
 
-	if len(options) < 2 || !pb.hasLevelFor(queue.OpenOverflow{Service: plan.ServiceID(options[0].ID)}) {
+	if len(options) < 2 {
 		return
 	}
 	b := pb.Select("helped_services", "staffnow.field_services", options)
 	b.MultiSelect = true
 	b.Empty = phrase.T("staffnow.all_services")
 }
-
-// hasLevelFor reports whether the office's feature level supports a command.
-func (m Model) hasLevelFor(c office.Command) bool { return m.office.Queue.AtLevel(office.Needs(c)) }
 
 func (pb *pageBuilder) toggleHelpedService(id plan.ServiceID) {
 	pb.form.helpedServices = toggled(pb.form.helpedServices, id)
@@ -249,8 +244,7 @@ func (m Model) replacedHelpText(before []plan.ServiceID) phrase.Text {
 
 // endHelpDecision returns the decision to end the ordered help, if there is any, and the help that
 // the clerks at the desks chosenAt have chosen themselves. It cannot end the automatic help that
-// the plan starts after a long wait, nor chosen help at an older feature level. The notice then
-// says that this help goes on.
+// the plan starts after a long wait. The notice then says that this help goes on.
 func (m Model) endHelpDecision(pair helpPair, chosenAt []plan.DeskID) decision {
 	args := m.helpArgs(pair)
 	d := decision{
@@ -269,10 +263,6 @@ func (m Model) endHelpDecision(pair helpPair, chosenAt []plan.DeskID) decision {
 
 	for _, id := range chosenAt {
 		end := queue.OpenOverflow{Department: pair.helper, Helps: pair.helped, Desk: id}
-		if !m.hasLevelFor(end) {
-			d.done = phrase.T("staffnow.done_but_chosen", args...)
-			break
-		}
 		d.commands = append(d.commands, end)
 		d.undo = nil // only the clerk can choose it again
 	}

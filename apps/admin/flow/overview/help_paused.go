@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -23,7 +22,7 @@ import (
 func (m Model) pausedHelpTexts(stop queue.Stop) []phrase.Text {
 	s := &m.office.Queue
 	isHelped := slices.ContainsFunc(s.Plan.Departments, func(d plan.Department) bool { return d.MayHelp(m.department) })
-	if !isHelped || !stop.MayDelay(m.now) || !s.AtLevel(feature.DelayPausesHelp) {
+	if !isHelped || !stop.MayDelay(m.now) {
 		return nil
 	}
 	if m.interrupts(stop) {

@@ -111,33 +111,6 @@ func TestEndingAClerksHelpNeedsTheRightInHerDepartment(t *testing.T) {
 	}
 }
 
-func TestLevel17HelpsWholeDepartments(t *testing.T) {
-	w := watch(t, "adopt plan 2 where cash helps civil after 60 min", "desk 4 also helps civil")
-	stayAt17 := func() { // every command of a script brings the newest level
-		w.queue().Level = 17
-		w.sendState()
-	}
-	stayAt17()
-	w.wantText("Ticked in My desk: Piotr.")
-	if _, isOffered := w.m.Page(window).Item(endCashHelpID); isOffered {
-		t.Error("a button offers to end the clerk's help")
-	}
-	w.fillInHelp()
-	if _, isOffered := w.m.Page(window).Block(helpedServicesID); isOffered {
-		t.Error("the form offers single services")
-	}
-	if _, isOffered := w.m.Page(window).Block(untilID); isOffered {
-		t.Error("the form offers an end")
-	}
-	w.press(doID)
-	stayAt17()
-	w.press(endCashHelpID)
-	w.wantText("end theirs in My desk")
-	if len(w.sent) != 2 || w.queue().Overflows != nil {
-		t.Errorf("sent %v and left %v, want help ordered and ended", w.sent, w.queue().Overflows)
-	}
-}
-
 func TestHelpForTwoHoursEndsByItself(t *testing.T) {
 	w := watch(t, "at 10:00", "staff let cash help civil")
 	w.fillInHelp()

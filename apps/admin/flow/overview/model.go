@@ -144,7 +144,7 @@ func (m Model) onUpdate(update feed.Update) Model {
 	m.forecasts = m.forecasts.Update(q, m.now, !m.isHidden)
 	m.waits = newExpectedWaits(q, m.forecasts.Forecast())
 	m.figures = m.figures.withUpdate(update)
-	m.advisor = m.advisor.withState(q, update.State.Machines.Level)
+	m.advisor = m.advisor.withState(q)
 	return m.withPlannedDay().dropStaleUndo().leaveStalePage().rankIfDue()
 }
 

@@ -118,13 +118,6 @@ func (m Model) withStops(d decision, wanted queue.Stop) decision {
 		default:
 			stop.Reason = cmp.Or(stop.Reason, earlier.Reason)
 			d.undo = append(d.undo, stopCommand(earlier))
-			// Below this level a changed stop keeps its original beginning. A call made since then
-			// would count as a sign that work goes on, and residents would again be told a wait in
-			// minutes. So a stop that loses its end time is ended first, and begun anew.
-			keepsBeginning := !m.office.Queue.AtLevel(feature.RestartedPauses)
-			if stop.NoEnd && !earlier.NoEnd && keepsBeginning {
-				d.commands = append(d.commands, queue.ResumeService{Service: id})
-			}
 		}
 		d.commands = append(d.commands, stopCommand(stop))
 		changed = append(changed, id)

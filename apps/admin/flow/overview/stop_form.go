@@ -10,9 +10,6 @@ import (
 // A stop ends the issuing of tickets for a department or some of its services. This file has its form,
 // which may ask two further questions: whether the residents who wait are still served, and whether
 // booked appointments stay valid. A stop that keeps them is called a pause.
-//
-// Both questions, and a stop of unknown duration, need the feature level that brought the calendar
-// (hasCalendar).
 
 // appointmentsChoice is the user's answer about the appointments that a stop concerns.
 type appointmentsChoice string
@@ -27,10 +24,7 @@ const (
 // waiting residents and to appointments, and the reason.
 func (pb *pageBuilder) addStopFields() {
 	pb.addServiceChoice(pb.departmentServices())
-	durations := defaultDurations()
-	if pb.hasCalendar() { // a pause without an end came with the same feature level
-		durations = append(durations, unknownDuration)
-	}
+	durations := append(defaultDurations(), unknownDuration)
 	pb.Page.Focus = pb.addDurationChoice(durations).ID
 
 	if pb.asksAboutServing() {
@@ -64,7 +58,7 @@ func (pb *pageBuilder) addAppointmentsChoice(count int) {
 // waiting, or if the user has already said yes. A stop of unknown duration can only be announced as
 // a delay, so it raises no such question.
 func (m Model) asksAboutServing() bool {
-	if !m.hasCalendar() || m.form.duration == unknownDuration {
+	if m.form.duration == unknownDuration {
 		return false
 	}
 	return m.form.endsServing || m.countChosenWaiting() > 0
@@ -75,7 +69,7 @@ func (m Model) endsServing() bool { return m.form.endsServing && m.asksAboutServ
 // concernedAppointments returns the appointments that the stop would withdraw, unless the user
 // keeps them.
 func (m Model) concernedAppointments() []booking.Booking {
-	if !m.hasDuration() || !m.hasCalendar() {
+	if !m.hasDuration() {
 		return nil
 	}
 	if m.form.duration == unknownDuration { // It may last for the rest of the day. m is a copy.

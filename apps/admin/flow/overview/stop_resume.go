@@ -108,8 +108,7 @@ func (m Model) resumeCommands(id plan.ServiceID) []office.Command {
 }
 
 // addChangeButton adds a button that leads from a pause to the stop form. The user can thus give
-// the pause an end, or withdraw its appointments, without resuming first. Only below
-// feature.RestartedPauses are the tickets resumed for a moment; see [Model.withStops].
+// the pause an end, or withdraw its appointments, without resuming first.
 func (pb *pageBuilder) addChangeButton() {
 	stops := pb.chosenStops()
 	i := slices.IndexFunc(stops, func(stop queue.Stop) bool { return stop.Pause })

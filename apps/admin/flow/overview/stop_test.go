@@ -11,7 +11,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -199,22 +198,18 @@ func TestAnUnknownLengthPromisesNoMinutesAndNotTomorrow(t *testing.T) {
 }
 
 func TestAStopChangedToAnUnknownLengthLetsNoTicketThrough(t *testing.T) {
-	for level, wantResumed := range map[int]bool{feature.RestartedPauses: false, feature.RestartedPauses - 1: true} {
-		w := watchByPlan(t)
-		w.office.Do(queue.StopService{Service: "id-card", Until: w.at("9:45")})
-		w.happens("at 9:31", "desk 1 calls next")
-		w.office.State.Machines.Level, w.queue().Level = level, level
-		w.sendState()
-		w.open("civil")
-		w.press(shutID)
-		w.choose(untilID, forUnknown)
-		w.press(doID)
-		if resumed := slices.Contains(w.sent, office.Command(queue.ResumeService{Service: "id-card"})); resumed != wantResumed {
-			t.Errorf("at level %d: got the commands %v, want one that resumes: %t", level, w.sent, wantResumed)
-		}
-		if stop, _ := w.queue().Stopped("id-card", w.queue().Now); !stop.NoEnd || w.phone("A001").Wait.Known {
-			t.Errorf("at level %d: got %+v, want a pause without an end, and no minutes on the phone", level, stop)
-		}
+	w := watchByPlan(t)
+	w.office.Do(queue.StopService{Service: "id-card", Until: w.at("9:45")})
+	w.happens("at 9:31", "desk 1 calls next")
+	w.open("civil")
+	w.press(shutID)
+	w.choose(untilID, forUnknown)
+	w.press(doID)
+	if slices.Contains(w.sent, office.Command(queue.ResumeService{Service: "id-card"})) {
+		t.Errorf("got the commands %v, want none that resumes", w.sent)
+	}
+	if stop, _ := w.queue().Stopped("id-card", w.queue().Now); !stop.NoEnd || w.phone("A001").Wait.Known {
+		t.Errorf("got %+v, want a pause without an end, and no minutes on the phone", stop)
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"okienko/internal/text/calendartext"
-	"okienko/office/feature"
 )
 
 func TestTodaysBreakAndAServicesOwn(t *testing.T) {
@@ -25,12 +24,5 @@ func TestTodaysBreakAndAServicesOwn(t *testing.T) {
 		if got := w.queue().Day.Of(p.Services[0].ID).Span(time.UTC).String(); got != c[1] {
 			t.Errorf("open %s, the service has %s, want %s", c[0], got, c[1])
 		}
-	}
-	w.sent, w.queue().Level = nil, feature.SeveralBreaks-1
-	w.sendState()
-	reschedule("8-14, 15-16")
-	w.wantText(p.Services[0].Name.In("en"), "has its own break, 11:00–12:30")
-	if len(w.sent) > 0 {
-		t.Errorf("got commands %v, want none", w.sent)
 	}
 }

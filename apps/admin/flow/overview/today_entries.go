@@ -10,14 +10,11 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
 // maxNamedEntries is how many of today's entries a note names. It counts the rest, so that the queues stay in sight.
 const maxNamedEntries = 3
-
-func (m Model) hasCalendar() bool { return m.office.Queue.AtLevel(feature.CalendarEntries) }
 
 // entryNotes returns up to two notes about the calendar entries for which isRelevant is true. One
 // names the entries that wait for somebody to end them, and the other names today's other temporary
@@ -158,7 +155,7 @@ func (m Model) onlyDesk(id plan.DepartmentID) (desks []plan.DeskID) {
 // addLongerButton adds the button that continues the action in the calendar, for more days than
 // today.
 func (pb *pageBuilder) addLongerButton() {
-	if e, label := pb.longerEntry(); e.What != "" && pb.hasCalendar() {
+	if e, label := pb.longerEntry(); e.What != "" {
 		pb.HeaderButton(pb.Button("longer", phrase.T(label), func() {
 			pb.nav.Back()
 			pb.intents = []Intent{section.OpenCalendarEntry{Entry: e}}

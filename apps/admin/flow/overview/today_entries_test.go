@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -106,17 +105,6 @@ func TestQuickStepsLeadToTheCalendar(t *testing.T) {
 		if !reflect.DeepEqual(w.opened, c.want) || w.sent != nil {
 			t.Errorf("got %+v and the commands %v, want only %+v", w.opened, w.sent, c.want)
 		}
-	}
-}
-
-func TestAnOlderOfficeClosesADepartmentOnlyByStops(t *testing.T) {
-	w := watch(t)
-	w.queue().Level = feature.CalendarEntries - 1
-	w.sendState()
-	w.open("civil")
-	w.press(shutID)
-	if _, leadsOn := w.m.Page(window).Item("longer"); leadsOn || strings.Contains(w.pageText(), "What about") {
-		t.Errorf("got a way to the calendar: %t, and the page\n%s\nwant neither that nor the question", leadsOn, w.pageText())
 	}
 }
 

@@ -3,7 +3,6 @@ package overview
 import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -15,7 +14,7 @@ func (m Model) Warnings(env section.Env) (all []section.Warning) {
 
 	m.lang = env.Lang
 	for _, status := range m.statuses() {
-		if !m.needsAttention(status) {
+		if !status.isUnnoticed { // the rule by which the front office is notified
 			continue
 		}
 		item := departmentItem + string(status.ID)
@@ -23,14 +22,6 @@ func (m Model) Warnings(env section.Env) (all []section.Warning) {
 		all = append(all, section.NewWarning(item, section.Broken, text, section.Link("attention.do_queue", section.Now, item)))
 	}
 	return all
-}
-
-// needsAttention reports whether a department gets a warning. It follows the rule by which the
-// front office is notified. Before feature.AwayDesks no desk reports that its clerk is away, so the
-// length of the wait must show it.
-func (m Model) needsAttention(status departmentStatus) bool {
-	waitShowsIt := status.state == nobodyCalls && status.longest >= idleAfter
-	return status.isUnnoticed || (!m.office.Queue.AtLevel(feature.AwayDesks) && waitShowsIt)
 }
 
 // unnoticed returns the departments in which somebody has waited too long for a desk that nobody attends.

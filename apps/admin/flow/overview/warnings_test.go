@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/advice"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -55,15 +54,6 @@ func TestOrdinaryWorkNeedsNoAttention(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { quiet(t, lines).wantConcern(false) })
 	}
-}
-
-func TestBeforeTheUpgradeAnIdleDeskNeedsAttention(t *testing.T) {
-	w := quiet(t, "kiosk issues tax")
-	w.queue().Level = feature.AwayDesks - 1
-	w.sendState()
-	w.wantConcern(false)
-	w.after(idleAfter)
-	w.wantConcern(true)
 }
 
 const onLeave = "adopt plan 2 where desk 3 is absent from 2026-11-20 to 2026-12-04"

@@ -15,7 +15,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/viewdistance"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -104,11 +103,9 @@ func (pb *pageBuilder) settingsPage() {
 	pb.Checkbox("still", "screens.do_still", f.Still, builder.Setter(&f.Still))
 
 	v, _ := pb.state.Screen(pb.screen)
-	if pb.level >= feature.ViewingDistance {
-		pb.Add(viewdistance.Choice(cmp.Or(f.Distance, v.Panel.Distance)))
-		builder.On(pb.Builder, viewdistance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
-		pb.buildingChoice(v)
-	}
+	pb.Add(viewdistance.Choice(cmp.Or(f.Distance, v.Panel.Distance)))
+	builder.On(pb.Builder, viewdistance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
+	pb.buildingChoice(v)
 
 	pb.UseRightColumn()
 	pb.litChoice()

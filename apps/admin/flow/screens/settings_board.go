@@ -13,7 +13,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -116,9 +115,7 @@ func (f settingsForm) shownBoard() board {
 }
 
 // canSetUp reports whether the selected display's setup can be changed remotely.
-func (m *Model) canSetUp() bool {
-	return m.level >= feature.RemoteDisplaySetup && m.settings.reported.Machine != ""
-}
+func (m *Model) canSetUp() bool { return m.settings.reported.Machine != "" }
 
 // wantedSetup returns the setup that the form would give the display, and the errors of its fields.
 // If the setup cannot be changed remotely, it returns the reported one.

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -70,11 +69,8 @@ func litModeOf(s signage.Settings) litMode {
 }
 
 // canFollowHours reports whether [litWhenOpen] can be offered for the screens of a unit. The
-// office's feature level must support that mode, and the unit must have opening hours to follow.
+// unit must have opening hours to follow.
 func (m *Model) canFollowHours(u plan.UnitID) bool {
-	if m.level < feature.FollowingOpeningHours {
-		return false
-	}
 	today := calendar.DateOf(m.env.Now.Time(), m.env.Zone)
 	return m.plan.On(today).KeepsHours(u)
 }

@@ -35,7 +35,7 @@ const (
 func (m *Model) announcedHall() (plan.Hall, bool) {
 	f := m.settings
 	switch {
-	// Below feature.RemoteDisplaySetup, a display on a staff computer reports no setup.
+	// The display has not reported its setup yet.
 	case f.reported.Machine == "" && len(m.plan.Halls) == 1:
 		return m.plan.Halls[0], f.Layout != signage.ContentAlone
 	case f.reported.Machine == "" || !f.shownBoard().needsHall():

@@ -3,7 +3,6 @@ package screens
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -11,7 +10,7 @@ import (
 func (pb *pageBuilder) webCodeChoice() {
 	f := &pb.settings
 	showsContent := f.Layout != signage.QueueAlone
-	if pb.level < feature.ItemsOnWeb || !showsContent || !pb.state.HasWeb(f.Unit) {
+	if !showsContent || !pb.state.HasWeb(f.Unit) {
 		return
 	}
 	if pb.plan.WebAddress() == "" {

@@ -3,7 +3,6 @@ package setup
 import (
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -11,10 +10,9 @@ import (
 // appointments show this as a choice between "any time" and "limited", followed by the minutes.
 //
 // A plan always stores the minutes, and their default of 30 means that there is no limit. A real
-// limit of 30 minutes therefore also needs [plan.Rules.LimitEarly], which only a newer feature
-// level can store.
+// limit of 30 minutes therefore also needs [plan.Rules.LimitEarly].
 
-// proposedEarlyMinutes is the initial value of a new limit. Every feature level can store it.
+// proposedEarlyMinutes is the initial value of a new limit.
 const proposedEarlyMinutes = 60
 
 // The IDs of the options for how early people may check in.
@@ -32,13 +30,11 @@ var earlyOptions = []option{
 func (f *form) earlyLimit(p *plan.Plan) {
 	choice := f.selectFixed("early", earlyOptions, earlyChoice, nil)
 	choice.chooseWithBase = chooseEarly
-	choice.minLevel = feature.EarlyCheckInLimit
 	if !p.Rules.LimitsEarly() {
 		return
 	}
 
 	f.add("early_minutes", field{
-		minLevel:      feature.EarlyCheckInLimit,
 		parseErrorKey: "setup.fault_number",
 		get:           func(p *plan.Plan) string { return numberText(p.Rules.Filled().EarlyMinutes) },
 		set:           setEarlyMinutes,
@@ -68,8 +64,7 @@ func chooseEarly(base, p *plan.Plan, id string) {
 	}
 }
 
-// setEarlyMinutes stores a limit. It sets LimitEarly only where the minutes alone would mean no limit, so that every
-// other limit needs no newer level.
+// setEarlyMinutes stores a limit. It sets LimitEarly only where the minutes alone would mean no limit.
 func setEarlyMinutes(p *plan.Plan, text string, _ calendar.Date) bool {
 	var minutes int
 	isNumber := setNumber(&minutes, text, plan.None)
@@ -80,12 +75,4 @@ func setEarlyMinutes(p *plan.Plan, text string, _ calendar.Date) bool {
 	p.Rules.EarlyMinutes = minutes
 	p.Rules.LimitEarly = !plan.Rules{EarlyMinutes: minutes}.LimitsEarly()
 	return true
-}
-
-// earlyProblems refuses a limit of 30 minutes in an office that cannot store one yet.
-func (m Model) earlyProblems() []plan.Problem {
-	if !m.draft.Rules.LimitEarly || m.level >= feature.ThirtyMinuteEarlyLimit {
-		return nil
-	}
-	return []plan.Problem{{Path: "rules.early_minutes", Fault: "early_thirty"}}
 }

@@ -3,7 +3,6 @@ package setup
 import (
 	"testing"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -12,7 +11,7 @@ func TestTheManagerIsAskedOnceForHowManyPeopleAnOfferIs(t *testing.T) {
 	for button, want := range []int{1, plan.MaxPeople} {
 		p := offering()
 		p.Privacy.Surnames = true
-		w := upgraded(t, p)
+		w := newManager(t, p)
 		asked := w.m.Warnings(w.env())
 		if len(asked) != 1 || w.m.base.Appointments[0].People != 0 {
 			t.Fatalf("got %d questions and the offer %+v, want one question that changes nothing", len(asked), w.m.base.Appointments[0])
@@ -28,12 +27,10 @@ func TestTheManagerIsAskedOnceForHowManyPeopleAnOfferIs(t *testing.T) {
 }
 
 func TestANewOfferIsForOnePerson(t *testing.T) {
-	for level, want := range map[int]int{feature.FamilyBookings - 1: 0, feature.FamilyBookings: 1} {
-		w := newManager(t, town()).withLevel(level)
-		w.open("appointments")
-		w.m.addItem(offersList())
-		if got := w.m.draft.Appointments[0].People; got != want {
-			t.Errorf("level %d stores %d people, want %d", level, got, want)
-		}
+	w := newManager(t, town())
+	w.open("appointments")
+	w.m.addItem(offersList())
+	if got := w.m.draft.Appointments[0].People; got != 1 {
+		t.Errorf("got %d people, want 1", got)
 	}
 }

@@ -6,34 +6,27 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // An offer defines the times at which some services can be booked. It either follows the opening
-// hours ([plan.Offer.WhenOpen]) or has hours of its own. An office whose feature level is too low to
-// store WhenOpen gives the offer a copy of the opening hours instead. This file keeps such copies up
-// to date, and warns in the review where booking has not followed a change.
+// hours ([plan.Offer.WhenOpen]) or has hours of its own. An older plan may give an offer a copy of
+// the opening hours instead. This file lets such an offer follow when the opening hours are edited,
+// and warns in the review where booking has not followed a change.
 //
 // m.base is the plan in force, and m.draft is the edited plan that is not applied yet.
 
-// beginOffer gives a new offer the defaults that depend on the office's level.
-func (m *Model) beginOffer(p *plan.Plan, o *plan.Offer) {
-	m.takeOpeningHours(p, o)
-	if m.level >= feature.FamilyBookings {
-		o.People = 1
-	}
+// beginOffer gives a new offer its defaults.
+func beginOffer(o *plan.Offer) {
+	takeOpeningHours(o)
+	o.People = 1
 }
 
-// takeOpeningHours lets an offer follow the opening hours. An office that cannot store that yet gets a copy of them.
-func (m *Model) takeOpeningHours(p *plan.Plan, o *plan.Offer) {
-	if m.level >= feature.FollowingOpeningHours {
-		o.WhenOpen = true
-		o.Hours = calendar.Week{}
-	} else {
-		o.Hours = p.Hours.Week
-	}
+// takeOpeningHours lets an offer follow the opening hours.
+func takeOpeningHours(o *plan.Offer) {
+	o.WhenOpen = true
+	o.Hours = calendar.Week{}
 }
 
 // followOpeningHours passes an edit of the office's hours on to the offers that have only a copy of
@@ -53,7 +46,7 @@ func (m *Model) followOpeningHours(edited *plan.Plan) {
 		})
 		hasCopy := offer.Hours == before.Week && !hadOwnHours
 		if hasCopy && len(offer.Services) > 0 && !isInBuildingWithOwnHours(edited, offer) {
-			m.takeOpeningHours(edited, &edited.Appointments[i])
+			takeOpeningHours(&edited.Appointments[i])
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -94,7 +93,6 @@ func offerForm(p *plan.Plan, i int) []field {
 			at(p).Hours = p.Hours.Week
 		}
 	})
-	f.last().minLevel = feature.FollowingOpeningHours
 	monday := len(f.fields) // the index that Monday's field is about to get
 	if !at(p).WhenOpen {
 		f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
@@ -123,13 +121,11 @@ func offerForm(p *plan.Plan, i int) []field {
 	days := f.numberOrZero("notice_days", func(p *plan.Plan) *int { return &at(p).NoticeDays })
 	days.isHalfWidth = false
 	days.hintKey = "usual.notice_days_hint"
-	days.minLevel = feature.NoticeInDays
 
 	family := f.number("people", func(p *plan.Plan) *int { return &at(p).People })
 	family.label = "family"
 	family.hintKey = "facts.family_why"
 	family.isHalfWidth = false
-	family.minLevel = feature.FamilyBookings
 	family.defaultText = func(*plan.Plan) string { return itoa(plan.MaxPeople) }
 
 	return f.fields

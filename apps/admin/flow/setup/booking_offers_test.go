@@ -13,7 +13,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -58,7 +57,9 @@ func (w *manager) reads(id string) string {
 }
 
 func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
-	w := newManager(t, town())
+	withoutWeb := town()
+	withoutWeb.StatusAddress = plan.PageToCome // online booking would first need a privacy notice
+	w := newManager(t, withoutWeb)
 	w.open("appointments")
 	w.press(addID + "appointments")
 	w.pick("appointments[0].services", "passport")
@@ -66,7 +67,7 @@ func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
 		t.Errorf("the preview says %q, want 32 people on Monday", got)
 	}
 	w.apply()
-	want := []plan.Offer{{ID: "offer", Services: []plan.ServiceID{"passport"}, Hours: town().Hours.Week, Minutes: 15}}
+	want := []plan.Offer{{ID: "offer", Services: []plan.ServiceID{"passport"}, WhenOpen: true, Minutes: 15, People: 1}}
 	if got := w.office.Queue.Plan.Appointments; !reflect.DeepEqual(got, want) {
 		t.Errorf("the office offers %+v, want %+v", got, want)
 	}
@@ -205,24 +206,8 @@ func TestThoseAlreadyWithoutAPlaceHoldUpNoOtherChange(t *testing.T) {
 	}
 }
 
-func TestTheLimitsOfPeopleAndOfEarlyMinutesComeWithTheirLevels(t *testing.T) {
-	for _, level := range []int{feature.FamilyBookings - 1, feature.FamilyBookings, feature.EarlyCheckInLimit} {
-		w := newManager(t, offering())
-		w.office.Machines.Level = level
-		w.sync()
-		w.open("appointments")
-		w.row("booking_rules[0]")
-		_, early := w.page().Block("rules.early")
-		w.open("appointments")
-		w.press(moreID)
-		if _, people := w.page().Block("appointments[0].people"); people != (level >= feature.FamilyBookings) || early != (level >= feature.EarlyCheckInLimit) {
-			t.Errorf("level %d shows the limit: %t, and the early minutes: %t", level, people, early)
-		}
-	}
-}
-
 func TestTheLimitOfPeopleIsSaved(t *testing.T) {
-	w := upgraded(t, offering())
+	w := newManager(t, offering())
 	w.open("appointments")
 	w.press(moreID)
 	w.write("appointments[0].people", "6")

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -163,7 +162,7 @@ func (m *Model) chooseCrestFile() {
 
 // readCrest requests that a file is read as the crest of the selected brand.
 func (m *Model) readCrest(path string) {
-	if m.showsBrand() && m.level >= feature.Branding {
+	if m.showsBrand() {
 		m.files.crest = ReadCrest{Unit: ownerAt(&m.draft, m.trail[0].i), Path: path}
 		m.nav.Inform(phrase.T("brand.line_reading"))
 		m.request(m.files.crest)

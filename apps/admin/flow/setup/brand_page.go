@@ -8,7 +8,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 )
 
 // swatchesID is the ID of the choice of colours.
@@ -21,10 +20,6 @@ func (pb *pageBuilder) brandPage(l list, i int) {
 	pb.Page.LeftShare = formShare
 	pb.Page.Focus = partID + pb.part
 
-	needsUpgrade := pb.level < feature.Branding
-	if needsUpgrade {
-		pb.Page.Top = []page.Block{{Kind: page.Note, ID: "early", Text: phrase.T("brand.early")}}
-	}
 	if len(pb.draft.Units) > 0 {
 		pb.ownerSelect(l, i)
 	}
@@ -32,14 +27,13 @@ func (pb *pageBuilder) brandPage(l list, i int) {
 	const crestField, colourField = 0, 1
 	fields := l.form(&pb.draft, i)
 	errs := pb.fieldErrors(fields, pb.visibleProblems())
-	pb.crestControls(i, errs[crestField], needsUpgrade)
-	pb.swatchChoice(i).Off = needsUpgrade && i == 0 // only the office's own swatches wait for the upgrade
+	pb.crestControls(i, errs[crestField])
+	pb.swatchChoice(i)
 
 	code := pb.control(fields[colourField])
 	code.Text = phrase.T("brand.code")
 	code.Empty = phrase.Literal("#rrggbb")
 	code.Error = errs[colourField]
-	code.Off = needsUpgrade
 
 	hint := "brand.shades"
 	colour, _ := pb.draft.BrandOf(ownerAt(&pb.draft, i))
@@ -70,11 +64,10 @@ func (pb *pageBuilder) ownerSelect(l list, selected int) {
 }
 
 // crestControls adds the buttons that choose and remove the crest of brand i, and the crest's
-// error, if any. isOff disables choosing.
-func (pb *pageBuilder) crestControls(i int, errText phrase.Text, isOff bool) {
+// error, if any.
+func (pb *pageBuilder) crestControls(i int, errText phrase.Text) {
 	hint := "brand.crest_hint"
 	buttons := []screen.Item{pb.button(crestID, "brand.do_choose", "document", pb.chooseCrestFile)}
-	buttons[0].Off = isOff
 	if *crestAt(&pb.draft, i) != "" {
 		buttons = append(buttons, pb.button("remove_crest", "brand.do_remove", "cross", func() { pb.removeCrest(i) }))
 	} else if i > 0 && pb.draft.Crest != "" {
@@ -88,8 +81,8 @@ func (pb *pageBuilder) crestControls(i int, errText phrase.Text, isOff bool) {
 	}
 }
 
-// swatchChoice adds the choice of colours for brand i, and returns its block.
-func (pb *pageBuilder) swatchChoice(i int) *page.Block {
+// swatchChoice adds the choice of colours for brand i.
+func (pb *pageBuilder) swatchChoice(i int) {
 	swatches := pb.swatches(i)
 	current := brand.ParseColour(*colourAt(&pb.draft, i))
 	b := pb.Choice(swatchesID, "setup.field.colour", builder.Map(swatches, func(one swatch) builder.Option {
@@ -99,7 +92,6 @@ func (pb *pageBuilder) swatchChoice(i int) *page.Block {
 	if i > 0 { // a unit without a colour has the office's
 		b.Swatches[0] = brand.ParseColour(pb.draft.Colour)
 	}
-	return b
 }
 
 // brandPreview returns the previews of a brand. Only the office, item 0, also gets a ticket and two sample services.

@@ -10,18 +10,13 @@ import (
 	"okienko/internal/brand/brandtest"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
-func atCrests(t *testing.T, level int) *manager {
+func atCrests(t *testing.T) *manager {
 	p := town()
 	p.Units = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "GOK"}}}
 	w := newManager(t, p)
-	w.office.Machines.Level = level
-	w.sync()
 	w.open(brandPart)
 	return w
 }
@@ -33,7 +28,7 @@ func (w *manager) drop(crest string) CrestRead {
 }
 
 func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
-	w := atCrests(t, office.Level)
+	w := atCrests(t)
 	w.update(w.drop(brandtest.Tall()))
 	want := brandtest.Identities()["tall"]
 	if b := w.block("branded"); b.Brand != want || b.Ticket.Crest != want.Crest || w.m.Brand() != (brand.Identity{}) {
@@ -59,7 +54,7 @@ func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
 }
 
 func TestACrestGoesToWhomItWasChosenFor(t *testing.T) {
-	w := atCrests(t, office.Level)
+	w := atCrests(t)
 	w.update(section.Open{NavItem: section.Departments, Item: "sites/gok"})
 	if w.m.DropMessage(w.entry, []string{"poster.png"}) != nil {
 		t.Error("another page takes dropped files")
@@ -85,7 +80,7 @@ func TestACrestGoesToWhomItWasChosenFor(t *testing.T) {
 
 func TestATypedColour(t *testing.T) {
 	const code = "brands[0].colour"
-	w := atCrests(t, office.Level)
+	w := atCrests(t)
 	w.write(code, "00843D ")
 	if w.m.draft.Colour != "#00843d" || w.block(swatchesID).Chosen != -1 {
 		t.Errorf("the colour is %q, want #00843d and no swatch chosen", w.m.draft.Colour)
@@ -98,21 +93,5 @@ func TestATypedColour(t *testing.T) {
 	w.update(page.Chose{ID: swatchesID})
 	if w.m.HasChanges() {
 		t.Error("the default swatch leaves a change")
-	}
-}
-
-func TestDuringAnUpgradeOnlyUnitsHaveColoursAndThoseNamed(t *testing.T) {
-	w := atCrests(t, feature.Branding-1)
-	if choose, _ := w.page().Item(crestID); !choose.Off || !w.block(swatchesID).Off || !w.block("brands[0].colour").Off {
-		t.Error("the office's look is offered")
-	}
-	w.pick(brandPart, "brands[1]")
-	w.update(page.Chose{ID: swatchesID, Option: 3}, page.FileChosen{ID: crestID, Path: "herb.svg"})
-	if w.m.draft.Units[0].Colour != "teal" || len(w.sent) > 0 || office.Needs(queue.AdoptPlan{Plan: w.m.draft}) >= feature.Branding {
-		t.Errorf("got the unit's colour %q and the intents %v, want teal and none", w.m.draft.Units[0].Colour, w.sent)
-	}
-	w.write("brands[1].colour", "#123456")
-	if office.Needs(queue.AdoptPlan{Plan: w.m.draft}) != feature.Branding {
-		t.Error("a colour without a name needs no level")
 	}
 }

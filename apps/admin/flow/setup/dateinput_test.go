@@ -11,7 +11,7 @@ func TestAHolidayTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		before := town()
 		before.Hours.Holidays = calendar.HolidayList{Own: true, Days: []calendar.Closure{{Date: dayphrases.Monday.AddDays(30)}}}
-		w := upgraded(t, before)
+		w := newManager(t, before)
 		w.open(holidaysPart)
 		w.press(holidayDays)
 		w.write(holidayDays+"[0].date", p.Text)

@@ -3,9 +3,7 @@ package setup
 import (
 	"slices"
 
-	"okienko/apps/admin/flow/legacydates"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -13,10 +11,6 @@ import (
 // and not the calendar in force, so that the review can show whose appointments would be cancelled.
 func (m *Model) addDaysOff(days []calendar.Closure) {
 	m.files.isForCalendar = true
-	if m.level < feature.CalendarEntries { // the calendar has no entries yet, so the days become closures
-		m.editDraft(func(p *plan.Plan) { legacydates.CloseEverywhere(p, days) })
-		return
-	}
 
 	// The draft's Calendar is rebuilt from m.fileCalendar at every edit, so the new entries must be
 	// stored there. They follow the entries that the draft would send to the office anyway, which

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -37,10 +36,7 @@ func departmentsList() list {
 
 			ownWeek := func(p *plan.Plan) *calendar.Week { return &at(p, i).Hours }
 			buildingsWeek := func(p *plan.Plan) calendar.Week { return p.HoursOf(at(p, i).Site).Week }
-			week := f.narrowWeek(p, ownWeek, buildingsWeek)
-			for k := range week {
-				week[k].minLevel = feature.DepartmentWeeks // week is a part of f.fields
-			}
+			f.narrowWeek(p, ownWeek, buildingsWeek)
 
 			f.rare = true // the fields from here on are folded away
 			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed }).isHalfWidth = false
@@ -96,7 +92,6 @@ func (f *form) canHelp(p *plan.Plan, i int) {
 	added := selectMany(f, "can_help", others, func(p *plan.Plan) *[]plan.DepartmentID { return &p.Departments[i].CanHelp })
 	added.hintKey = "advice.can_help_hint"
 	added.emptyKey = "advice.can_help_none"
-	added.minLevel = feature.CanHelp
 }
 
 // helpsList returns the list of departments that department i helps when their wait is long.

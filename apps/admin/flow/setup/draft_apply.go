@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -50,7 +49,7 @@ func (m *Model) applyBlocker() phrase.Text {
 	switch {
 	// StartsUntold means that the draft starts online booking while the privacy notice is
 	// incomplete.
-	case m.level >= feature.PrivacyNotice && m.draft.StartsUntold(&m.base):
+	case m.draft.StartsUntold(&m.base):
 		return phrase.T("setup.line_untold")
 	case isNeverOpen(m.draft):
 		return phrase.T("setup.line_never_open")

@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -30,7 +29,8 @@ func withColleague(t *testing.T) *manager {
 	w := newManager(t, p)
 	w.execute(queue.SaveEntry{Entry: closureOf("first", "tax")})
 	w.execute(queue.SaveEntry{Entry: leaveAt("leave", "d1")})
-	w.withLevel(feature.CalendarEntries).open("services")
+	w.sync()
+	w.open("services")
 	return w
 }
 
@@ -185,18 +185,16 @@ func TestAUnitTakesItsEntriesAlong(t *testing.T) {
 }
 
 func TestImportedDaysOffBecomeEntries(t *testing.T) {
-	for level, want := range map[int]int{feature.CalendarEntries - 1: 0, feature.CalendarEntries: 2} {
-		w := newManager(t, threeBuildings()).withLevel(level)
-		w.open(holidaysPart)
-		w.update(page.FileChosen{ID: holidayFileID}, HolidaysRead{Days: []Holiday{{january(12), "Remont", false}, {january(13), "Remont", false}, {january(14), "Szkolenie", false}}})
-		w.press(nextID)
-		w.apply()
-		if p := &w.office.Queue.Plan; len(p.Calendar) != want || p.On(january(13)).Span().Valid() || w.m.HasChanges() {
-			t.Errorf("level %d: got the entries %+v, want %d, the day closed and no draft", level, p.Calendar, want)
-		}
-		if w.item != calendareditor.AppliedItem {
-			t.Errorf("level %d: got the page %q, want the calendar", level, w.item)
-		}
+	w := newManager(t, threeBuildings())
+	w.open(holidaysPart)
+	w.update(page.FileChosen{ID: holidayFileID}, HolidaysRead{Days: []Holiday{{january(12), "Remont", false}, {january(13), "Remont", false}, {january(14), "Szkolenie", false}}})
+	w.press(nextID)
+	w.apply()
+	if p := &w.office.Queue.Plan; len(p.Calendar) != 2 || p.On(january(13)).Span().Valid() || w.m.HasChanges() {
+		t.Errorf("got the entries %+v, want 2, the day closed and no draft", p.Calendar)
+	}
+	if w.item != calendareditor.AppliedItem {
+		t.Errorf("got the page %q, want the calendar", w.item)
 	}
 }
 

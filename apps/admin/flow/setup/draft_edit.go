@@ -117,7 +117,7 @@ func (m *Model) addItem(l list) {
 	m.editDraft(func(p *plan.Plan) {
 		l.add(p, beside)
 		if l.kind == "offer" {
-			m.beginOffer(p, &p.Appointments[l.size(p)-1])
+			beginOffer(&p.Appointments[l.size(p)-1])
 		}
 	})
 

@@ -95,7 +95,6 @@ func (m Model) findProblems() []plan.Problem {
 	// Some problems are rewritten for the forms: those of holidays get the paths of their fields,
 	// and a role whose departments or units are not chosen yet asks for that choice.
 	all := withHolidayPaths(withLimitRequests(p.Check()))
-	all = append(all, m.earlyProblems()...)
 
 	tooLong := p.TooLong()
 	if len(tooLong) == 0 {

@@ -126,7 +126,7 @@ func (pb *pageBuilder) control(f field) (b *page.Block) {
 	case checkField:
 		b = pb.Checkbox(f.id, f.title().Key, f.chosen(&pb.draft)[0] == yesID(true), func(on bool) { pb.choose(f, yesID(on)) })
 	default:
-		options := slices.DeleteFunc(slices.Clone(f.options(&pb.draft)), func(o option) bool { return pb.level < o.minLevel })
+		options := f.options(&pb.draft)
 		b = pb.dropDown(f.id, f.title(), options, f.chosen(&pb.draft), func(id string) { pb.choose(f, id) })
 		b.MultiSelect = f.kind == multiSelectField
 		b.Empty = phrase.T(cmp.Or(f.emptyKey, "setup.none_chosen"))

@@ -45,7 +45,7 @@ type field struct {
 	isGrid      bool   // its options are pictures
 	lang        string // the language of a name; its fields follow each other in the order of languages
 	hintKey     string // catalogue key of the small print
-	minLevel    int    // the office's feature level from which it is shown
+	minLevel    int    // set for a field of the newest feature level, which is hidden until the office has that level
 
 	// A textField has these.
 	get           func(p *plan.Plan) string
@@ -103,7 +103,6 @@ type option struct {
 	text        phrase.Text // in place of the name
 	detail      plan.Names
 	description phrase.Text // in place of the detail
-	minLevel    int         // the feature level from which it is offered
 }
 
 func (o option) label(lang string) phrase.Text {

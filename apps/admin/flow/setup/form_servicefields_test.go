@@ -10,7 +10,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -34,20 +33,8 @@ func bookableTown() plan.Plan {
 	return p
 }
 
-func TestTheUsualFieldsComeWithTheirLevel(t *testing.T) {
-	for _, id := range []string{"services[0].access", "departments[0].own_hours", "rules.priority.pl", "rules.tickets_before", "appointments[0].notice_days"} {
-		for _, level := range []int{feature.CalendarEntries - 1, feature.CalendarEntries} {
-			w := newManager(t, bookableTown()).withLevel(level)
-			w.update(section.Open{NavItem: section.Services, Item: pathItem + id})
-			if _, got := w.page().Block(id); got != (level == feature.CalendarEntries) {
-				t.Errorf("%s at level %d: got shown %t, want the opposite", id, level, got)
-			}
-		}
-	}
-}
-
 func TestTheUsualFieldsReachTheOffice(t *testing.T) {
-	w := newManager(t, bookableTown()).withLevel(feature.CalendarEntries)
+	w := newManager(t, bookableTown())
 	w.open("departments")
 	w.press("departments[0].own_hours")
 	for id, text := range map[string]string{
@@ -68,7 +55,7 @@ func TestTheUsualFieldsReachTheOffice(t *testing.T) {
 }
 
 func TestAServiceTakesTicketsAppointmentsOrBoth(t *testing.T) {
-	w := newManager(t, bookableTown()).withLevel(feature.ServicesByAppointment)
+	w := newManager(t, bookableTown())
 	for _, want := range []plan.Access{plan.AppointmentsOnly, plan.BothWays, plan.TicketsOnly} {
 		w.open("services/tax")
 		w.pick("services[2].access", string(want))
@@ -87,7 +74,7 @@ func TestAServiceTakesTicketsAppointmentsOrBoth(t *testing.T) {
 }
 
 func TestAChoiceThatIsTakenBackLeavesNoChange(t *testing.T) {
-	w := newManager(t, bookableTown()).withLevel(feature.ServicesByAppointment)
+	w := newManager(t, bookableTown())
 	w.open("services")
 	w.pick("services[0].access", "tickets")
 	w.pick("services[0].department", "tax")
@@ -104,7 +91,7 @@ func TestAChoiceThatIsTakenBackLeavesNoChange(t *testing.T) {
 func TestABookableServiceWithoutATileIsAskedAbout(t *testing.T) {
 	p := bookableTown()
 	p.Menu = []plan.Entry{{Service: "pay"}}
-	w := newManager(t, p).withLevel(feature.ServicesByAppointment)
+	w := newManager(t, p)
 	for i, want := range map[int]bool{0: true, 2: false} {
 		w.open("services/" + string(p.Services[i].ID))
 		w.press("by_appointment")
@@ -130,7 +117,7 @@ func TestLatenessIsFoundBesideTheOffers(t *testing.T) {
 }
 
 func TestTheLastTicketIsFoundAmongTheRules(t *testing.T) {
-	w := newManager(t, town()).withLevel(feature.TicketsEndBeforeClosing)
+	w := newManager(t, town())
 	hits := slices.DeleteFunc(w.m.Hits(), func(h section.Hit) bool { return !strings.Contains(h.Keywords, "last ticket") })
 	if len(hits) != 1 {
 		t.Fatalf("got %+v, want one hit", hits)
@@ -144,7 +131,7 @@ func TestOnlyABookableServiceNamesAPeriodWithoutNewBookings(t *testing.T) {
 	p := bookableTown()
 	p.Appointments = p.Appointments[:1]
 	p.Calendar = []plan.CalendarEntry{{ID: "full", What: plan.NoNewBookings, Who: plan.Subjects{Office: true}, When: inWeeks(1)}}
-	w := newManager(t, p).withLevel(feature.CalendarEntries)
+	w := newManager(t, p)
 
 	for item, want := range map[string]bool{"services/id-card": true, "services/passport": false} {
 		w.open(item)
@@ -162,7 +149,7 @@ func TestAFormNamesTheEntriesThatOverrideIt(t *testing.T) {
 		{ID: "off", What: plan.Closed, Who: civil, When: inWeeks(2)},
 		{ID: "week", What: plan.OtherHours, Who: plan.Subjects{Office: true}, Closes: 12 * 60, When: inWeeks(3)},
 	}
-	w := newManager(t, p).withLevel(feature.CalendarEntries)
+	w := newManager(t, p)
 	for item, want := range map[string]string{"departments": "room", "desks": "room", "departments/tax": "", "services": "", "week": "week"} {
 		w.open(item)
 		for _, e := range p.Calendar {
@@ -182,7 +169,7 @@ func TestAServicesFormEndsWithItsEntries(t *testing.T) {
 	p := town()
 	e := plan.CalendarEntry{ID: "short", What: plan.OtherHours, Who: plan.Subjects{Services: []plan.ServiceID{"passport"}}, Closes: 12 * 60, When: inWeeks(1)}
 	p.Calendar = []plan.CalendarEntry{e}
-	w := newManager(t, p).withLevel(feature.CalendarEntries)
+	w := newManager(t, p)
 	w.open("services/passport")
 	form := w.page().Right
 	at := slices.IndexFunc(form, func(b page.Block) bool { return b.ID == "override short" })
@@ -196,7 +183,7 @@ func TestAServicesFormEndsWithItsEntries(t *testing.T) {
 }
 
 func TestAServicesFormLeadsToItsSeason(t *testing.T) {
-	w := newManager(t, town()).withLevel(feature.CalendarEntries)
+	w := newManager(t, town())
 	w.open("services/passport")
 	w.press("dated_season")
 	season := plan.CalendarEntry{What: plan.OfferedOnly, Who: plan.Subjects{Services: []plan.ServiceID{"passport"}}}

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 )
 
 // guidePage builds the page for the current step of the guide; see [Guide].
@@ -39,15 +38,13 @@ func (pb *pageBuilder) guideOffice() {
 		}
 	}))
 
-	if pb.level >= feature.OfficeLanguage {
-		language := pb.dropDown("office_language", phrase.T("setup.field.language"),
-			languageOptions(), []string{g.lang()}, builder.Setter(&g.Lang))
-		language.HalfWidth = true
-		if g.lang() != "pl" {
-			zone := pb.dropDown("zone", phrase.T("setup.field.zone"),
-				zoneOptions(g.zone()), []string{g.zone()}, builder.Setter(&g.Zone))
-			zone.HalfWidth = true
-		}
+	language := pb.dropDown("office_language", phrase.T("setup.field.language"),
+		languageOptions(), []string{g.lang()}, builder.Setter(&g.Lang))
+	language.HalfWidth = true
+	if g.lang() != "pl" {
+		zone := pb.dropDown("zone", phrase.T("setup.field.zone"),
+			zoneOptions(g.zone()), []string{g.zone()}, builder.Setter(&g.Zone))
+		zone.HalfWidth = true
 	}
 
 	pb.Heading(phrase.T("setup.part.week"))

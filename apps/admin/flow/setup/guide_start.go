@@ -1,13 +1,11 @@
 package setup
 
 import (
-	"slices"
 	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -66,72 +64,7 @@ func (m Model) readyNotice(p plan.Plan) phrase.Text {
 	return phrase.T(key, "Date", opens.Format("2.01.2006"), "Time", phrase.Clock(opens))
 }
 
-// limitToLevel returns a first plan without the values that the office's feature level cannot
-// store. The level is that of the oldest program in the office. It may modify the slices of p.
-func (m Model) limitToLevel(p plan.Plan) plan.Plan {
-	if m.level < feature.TicketsEndBeforeClosing {
-		p.Rules.TicketsEndBefore = 0
-	}
-
-	if m.level < feature.NoNewBookings {
-		p.Calendar = slices.DeleteFunc(slices.Clone(p.Calendar), func(e plan.CalendarEntry) bool { return e.What == plan.NoNewBookings })
-	}
-
-	if m.level < feature.ThirtyMinuteEarlyLimit {
-		p.Rules.LimitEarly = false
-	}
-
-	if m.level < feature.CalendarEntries {
-		p.Calendar = nil
-		p.CalendarVersion = 0
-		p.Priority = plan.Names{}
-		p.Rules.TicketsBefore = 0
-		p.Privacy.Surnames = false
-		for i := range p.Departments {
-			p.Departments[i].Hours = calendar.Week{}
-		}
-		for i := range p.Services {
-			p.Services[i].ByAppointment = false
-		}
-		for i := range p.Appointments {
-			p.Appointments[i].NoticeDays = 0
-		}
-	}
-
-	if m.level < feature.Pictograms {
-		clearGroupPictograms(p.Menu)
-		for i := range p.Services {
-			p.Services[i].Pictogram = ""
-		}
-	}
-
-	if m.level < feature.FamilyBookings {
-		for i := range p.Appointments {
-			p.Appointments[i].People = 0
-		}
-	}
-
-	if m.level < feature.CanHelp {
-		for i := range p.Departments {
-			p.Departments[i].CanHelp = nil
-		}
-	}
-
-	if m.level < feature.Branding {
-		p.Colour = ""
-		p.Crest = ""
-	}
-
-	if m.level < feature.AssumedArrival {
-		p.Rules.AssumeArrival = false
-		for i := range p.Services {
-			p.Services[i].Keywords = plan.Names{}
-		}
-	}
-	return p
-}
-
 // adoptFirst sends p as the office's first plan, without a review.
 func (m *Model) adoptFirst(p plan.Plan) {
-	m.adopt(m.limitToLevel(p), page.StatusLine{Text: m.readyNotice(p)})
+	m.adopt(p, page.StatusLine{Text: m.readyNotice(p)})
 }

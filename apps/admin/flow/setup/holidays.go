@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -62,12 +61,11 @@ func holidaysList() list {
 		form: func(p *plan.Plan, _ int) []field {
 			f := &form{path: itemPath("holidays", 0)}
 			isOwn := func(p *plan.Plan) string { return yesID(p.Hours.Holidays.Own) }
-			source := f.selectFixed("holidays_from", holidaySources, isOwn, func(p *plan.Plan, id string) {
+			f.selectFixed("holidays_from", holidaySources, isOwn, func(p *plan.Plan, id string) {
 				if own := id == yesID(true); own != p.Hours.Holidays.Own { // choosing the same again keeps the days
 					p.Hours.Holidays = calendar.HolidayList{Own: own}
 				}
 			})
-			source.minLevel = feature.OwnHolidays
 			if p.Hours.Holidays.Own {
 				f.nestedList("days", daysSummary(ownHolidays))
 			}
@@ -102,9 +100,7 @@ func (pb *pageBuilder) holidayNotes() {
 	if why := HolidayWarning(&pb.draft, today); !why.Empty() {
 		pb.Note(page.Warning, why).ID = "holidays_end"
 	}
-	if pb.level >= feature.OwnHolidays {
-		pb.Actions("holiday_actions", pb.button(holidayFileID, "holidays.do_read", "document", pb.chooseHolidayFile))
-	}
+	pb.Actions("holiday_actions", pb.button(holidayFileID, "holidays.do_read", "document", pb.chooseHolidayFile))
 
 	var rows []page.Row
 	for n := range 365 {

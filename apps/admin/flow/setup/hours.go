@@ -49,10 +49,9 @@ func (f *form) hours(name string, at week) {
 }
 
 // narrowWeek adds a tick box that gives a department or service weekly hours of its own, and their fields if it is ticked.
-// It returns the fields that it has added. The own hours start as a copy of inherited, the week that the item has followed
-// so far, or of the office's week if that is empty.
-func (f *form) narrowWeek(p *plan.Plan, at week, inherited func(*plan.Plan) calendar.Week) []field {
-	first := len(f.fields)
+// The own hours start as a copy of inherited, the week that the item has followed so far,
+// or of the office's week if that is empty.
+func (f *form) narrowWeek(p *plan.Plan, at week, inherited func(*plan.Plan) calendar.Week) {
 	isOwn := func(p *plan.Plan) bool { return *at(p) != (calendar.Week{}) }
 	f.derivedCheck("own_hours", isOwn, func(p *plan.Plan, own bool) {
 		*at(p) = calendar.Week{}
@@ -64,7 +63,6 @@ func (f *form) narrowWeek(p *plan.Plan, at week, inherited func(*plan.Plan) cale
 	if isOwn(p) {
 		f.ownHours(p, at)
 	}
-	return f.fields[first:]
 }
 
 // ownHours adds fields for hours that override the office's. The last open day cannot be cleared,

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,7 +10,6 @@ import (
 	"okienko/apps/admin/flow/legacydates"
 	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -53,29 +53,59 @@ func (w *manager) hasBlock(id string) bool {
 	return found
 }
 
-// addOld puts older dates into the draft, as an office file does.
-func (w *manager) addOld(e plan.CalendarEntry, days, open string) {
+// addOld lets write add a range of days to the draft's legacy dates, as an office file does.
+func (w *manager) addOld(days string, write func(p *plan.Plan, from, to calendar.Date)) {
 	when, _ := calendartext.ParseWhen(days, w.m.today())
-	e.When, e.Who.Office = when.Period, e.Who.IsZero()
-	e.Hours, _ = calendartext.ParseHours(open)
-	w.edit(func(p *plan.Plan) { legacydates.Replace(p, "", e) })
+	bounds := when.Period.Bounds()
+	w.edit(func(p *plan.Plan) { write(p, bounds.From, bounds.To) })
 }
 
-func (w *manager) addDayOff(days string, except ...plan.SiteID) {
-	w.addOld(plan.CalendarEntry{What: plan.Closed, Except: plan.Subjects{Sites: except}}, days, "")
+// addDayOff closes the office, and each building that has its own calendar.
+func (w *manager) addDayOff(days string) {
+	w.addOld(days, func(p *plan.Plan, from, to calendar.Date) {
+		for d := range legacydates.Days(from, to) {
+			p.Hours.Closures = append(p.Hours.Closures, calendar.Closure{Date: d})
+			for i, s := range p.Sites {
+				if s.HasHours() {
+					p.Sites[i].Hours.Closures = append(s.Hours.Closures, calendar.Closure{Date: d})
+				}
+			}
+		}
+	})
 }
 
-func (w *manager) enterHours(days, open string, services ...plan.ServiceID) {
-	w.addOld(plan.CalendarEntry{What: plan.OtherHours, Who: plan.Subjects{Services: services}}, days, open)
+// enterHours gives the office special hours. A range leaves out the days on which it is closed.
+func (w *manager) enterHours(days, open string) {
+	hours, _ := calendartext.ParseHours(open)
+	w.addOld(days, func(p *plan.Plan, from, to calendar.Date) {
+		for d := range legacydates.Days(from, to) {
+			if from == to || p.Hours.Hours(d).Open {
+				p.Hours.Special = append(p.Hours.Special, calendar.Special{Date: d, Hours: hours})
+			}
+		}
+	})
+}
+
+func (w *manager) enterTaxHours(days, open string) {
+	hours, _ := calendartext.ParseHours(open)
+	w.addOld(days, func(p *plan.Plan, from, to calendar.Date) {
+		tax := &p.Services[slices.IndexFunc(p.Services, func(s plan.Service) bool { return s.ID == "tax" })]
+		tax.Exceptions = append(tax.Exceptions, plan.Exception{From: from, To: to, Hours: hours})
+	})
 }
 
 func (w *manager) addAbsence(desk int, days string) {
-	w.addOld(plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{w.m.draft.Desks[desk].ID}}}, days, "")
+	w.addOld(days, func(p *plan.Plan, from, to calendar.Date) {
+		p.Absences = append(p.Absences, plan.Absence{Desk: p.Desks[desk].ID, From: from, To: to})
+	})
 }
 
 func TestABuildingThatWasLeftOutStillFollowsTheWeek(t *testing.T) {
 	w := newManager(t, threeBuildings())
-	w.addDayOff("7.01", "wing")
+	w.addDayOff("7.01")
+	w.edit(func(p *plan.Plan) { // the wing stays open
+		p.Sites[1].Hours = calendar.Calendar{Week: p.Hours.Week, Special: []calendar.Special{{Date: january(7), Hours: between(8, 16)}}}
+	})
 	w.apply()
 	w.open(weekPart)
 	w.write("office.hours.thu", "8-18")
@@ -141,7 +171,7 @@ func TestTheReviewWarnsOfAServicesHoursInAClosedBuilding(t *testing.T) {
 	for hours, want := range map[calendar.Span]bool{between(16, 19): true, between(12, 17): true, between(8, 16): false, between(9, 11): false, {}: false} {
 		p := threeBuildings()
 		p.Services[0].Hours = calendar.Week{time.Monday: between(10, 12), time.Tuesday: between(10, 12)}
-		w := newManager(t, p).withLevel(feature.ServiceExceptions)
+		w := newManager(t, p)
 		w.open("services")
 		w.press(moreID)
 		w.write("services[0].hours.tue", calendartext.FormatHours(hours))
@@ -168,10 +198,10 @@ func TestAnOlderRangeOpensNoWeekdayThatIsClosedLater(t *testing.T) {
 	w.write("sites[1].hours.tue", "")
 	w.apply()
 	w.wantHours(10, "9–12 9–12 closed")
-	w.wantHours(14, "11–12 11–12 11–12")
-	w.wantHours(19, "7–13 closed 10–13")
-	w.wantHours(21, "closed closed 10–13")
-	w.wantHours(29, "7–13 7–13 10–13")
+	w.wantHours(14, "11–12 11–12 10–14")
+	w.wantHours(19, "7–13 closed 10–14")
+	w.wantHours(21, "closed closed 10–14")
+	w.wantHours(29, "7–13 7–13 10–14")
 	if got := w.m.previous.On(january(21)).Site("wing").Hours; got != between(7, 13) {
 		t.Errorf("undoing would give %s, want the range's hours", got)
 	}

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -102,7 +101,7 @@ const maxOverrideNotes = 2
 // entryLinks adds the buttons that begin a new calendar entry for item i.
 func (pb *pageBuilder) entryLinks(l list, i int) {
 	dated := datedFieldsOf(&pb.draft, l.kind, i)
-	if pb.level < feature.CalendarEntries || pb.isForTyping || dated.who.IsZero() {
+	if pb.isForTyping || dated.who.IsZero() {
 		return
 	}
 	isService := l.kind == "service"

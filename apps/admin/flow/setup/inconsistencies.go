@@ -13,7 +13,6 @@ import (
 	"okienko/internal/text/queuetext"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -35,10 +34,6 @@ type inconsistency struct {
 // Warnings returns the inconsistencies of the plan in force, which are shown until they are fixed
 // or acknowledged. It also returns the open questions about surnames and family bookings.
 func (m Model) Warnings(env section.Env) (all []section.Warning) {
-	if m.level < feature.AcceptedRisks { // below this level, the office cannot record an acknowledgement
-		return nil
-	}
-
 	m.lang = env.Lang
 	add := func(kind machines.NoticeKind, title string, found []inconsistency) {
 		if len(found) == 0 {
@@ -124,10 +119,7 @@ func (m *Model) hoursOutsideBuilding(p, before *plan.Plan) (all []inconsistency)
 		for _, d := range weekdays {
 			if hours := own[d.day]; hours != old[d.day] && exceeds(hours, above(regular[d.day])) {
 				which := name.In(m.lang) + ": " + i18n.Weekday(m.lang, d.day) + ", " + calendartext.FormatHours(hours)
-				texts := []phrase.Text{phrase.T(why)}
-				if m.level >= feature.CalendarEntries {
-					texts = append(texts, phrase.T("usual.beyond"))
-				}
+				texts := []phrase.Text{phrase.T(why), phrase.T("usual.beyond")}
 				all = append(all, inconsistency{text: phrase.Literal(which + ". " + i18n.LocalizeAll(m.lang, texts))})
 				return true
 			}

@@ -8,17 +8,10 @@ import (
 
 	"okienko/internal/machine/config"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/signage"
 )
-
-func (w *manager) withLevel(level int) *manager {
-	w.office.Machines.Level = level
-	w.sync()
-	return w
-}
 
 // spell types into the field at a path, letter by letter.
 func (w *manager) spell(path, text string) {
@@ -84,28 +77,26 @@ func TestAServiceMovesWithItsOnlyDesk(t *testing.T) {
 }
 
 func TestOnlyACopyOfTheOpeningHoursFollowsThem(t *testing.T) {
-	for _, level := range []int{feature.FollowingOpeningHours - 1, feature.FollowingOpeningHours} {
-		p := offering()
-		p.Appointments[0].Hours[time.Monday] = calendar.Span{From: 8 * 60, To: 17 * 60}
-		p.Appointments = append(p.Appointments, plan.Offer{ID: "copy", Services: []plan.ServiceID{"tax"}, Hours: p.Hours.Week, Minutes: 20})
-		w := newManager(t, p).withLevel(level)
-		w.open("week")
-		for _, text := range []string{"", "8-17", "8-17:30"} {
-			w.write("office.hours.mon", text)
-		}
-		if got := w.rowsSaying("facts.keeps_hours"); !slices.Equal(got, []string{"appointments[0]"}) {
-			t.Errorf("level %d: %q keep their hours, want the first offer", level, got)
-		}
-		w.apply()
-		p = w.office.Queue.Plan
-		if o := p.Appointments[1]; p.BookableHours(o, "tax", nextMonday).String() != "08:00-17:30" || o.WhenOpen != (level == feature.FollowingOpeningHours) {
-			t.Errorf("level %d: got %+v, want the new hours", level, o)
-		}
-		w.write("office.hours.mon", "7-17:30")
-		w.write("office.hours.mon", "9-17:30")
-		if got := w.rowsSaying("facts.keeps_hours"); got != nil {
-			t.Errorf("level %d: a shorter day names %q, want none", level, got)
-		}
+	p := offering()
+	p.Appointments[0].Hours[time.Monday] = calendar.Span{From: 8 * 60, To: 17 * 60}
+	p.Appointments = append(p.Appointments, plan.Offer{ID: "copy", Services: []plan.ServiceID{"tax"}, Hours: p.Hours.Week, Minutes: 20})
+	w := newManager(t, p)
+	w.open("week")
+	for _, text := range []string{"", "8-17", "8-17:30"} {
+		w.write("office.hours.mon", text)
+	}
+	if got := w.rowsSaying("facts.keeps_hours"); !slices.Equal(got, []string{"appointments[0]"}) {
+		t.Errorf("%q keep their hours, want the first offer", got)
+	}
+	w.apply()
+	p = w.office.Queue.Plan
+	if o := p.Appointments[1]; p.BookableHours(o, "tax", nextMonday).String() != "08:00-17:30" || !o.WhenOpen {
+		t.Errorf("got %+v, want the new hours", o)
+	}
+	w.write("office.hours.mon", "7-17:30")
+	w.write("office.hours.mon", "9-17:30")
+	if got := w.rowsSaying("facts.keeps_hours"); got != nil {
+		t.Errorf("a shorter day names %q, want none", got)
 	}
 }
 
@@ -145,8 +136,10 @@ func TestTheManagerIsShownBothValues(t *testing.T) {
 		w.office.Queue.Plan.Appointments[0].People = 1
 		c.change(w, &w.office.Queue.Plan)
 		w.office.Queue.Plan.Revision++
+		w.office.Queue.Plan.Privacy.Surnames = true
+		w.sync()
 
-		for _, warning := range w.withLevel(feature.AcceptedRisks).m.Warnings(w.env()) {
+		for _, warning := range w.m.Warnings(w.env()) {
 			got += strings.Join(strings.Fields(localize("en", warning.Detail)), " ")
 		}
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" {

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -36,7 +35,6 @@ func (m Model) editedLang() string { return m.tabLanguages()[m.langTab] }
 // language adds the fields for the office's language and time zone.
 func (f *form) language() {
 	language := f.selectFixed("language", languageOptions(), (*plan.Plan).Lang, (*plan.Plan).SetLang)
-	language.minLevel = feature.OfficeLanguage
 	language.hintKey = "language.hint"
 	f.selectOne("zone", func(p *plan.Plan) []option { return zoneOptions(p.Zone) }, func(p *plan.Plan) *string { return &p.Zone })
 }

@@ -8,27 +8,17 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/test/kit/plantest"
 )
-
-// upgraded is sit, in an office that has the newest level.
-func upgraded(t *testing.T, p plan.Plan) *manager {
-	w := newManager(t, p)
-	w.office.Machines.Level = office.Level
-	w.sync()
-	return w
-}
 
 func TestTheGuideOpensAnOfficeOfEachLanguage(t *testing.T) {
 	for _, c := range []struct {
 		lang, zone string
 		abroad     bool
 	}{{"pl", "Europe/Warsaw", false}, {"en", "Europe/Dublin", true}, {"uk", "Europe/Kyiv", true}, {"uk", "Europe/Warsaw", false}} {
-		w := upgraded(t, plan.Plan{})
+		w := newManager(t, plan.Plan{})
 		w.pick(waysID, guideID)
 		w.write(nameID, "Town")
 		w.pick(langID, c.lang)
@@ -53,7 +43,7 @@ func TestTheGuideOpensAnOfficeOfEachLanguage(t *testing.T) {
 }
 
 func TestAWindowInEnglishOpensAPolishOfficeUnlessAsked(t *testing.T) {
-	w := upgraded(t, plan.Plan{})
+	w := newManager(t, plan.Plan{})
 	w.pick(waysID, guideID)
 	w.write(nameID, "Gmina")
 	w.press(nextID, nextID)
@@ -71,7 +61,7 @@ func TestARunningOfficeChangesItsLanguageOnceAllIsTranslated(t *testing.T) {
 		}
 		return n
 	})
-	w := upgraded(t, p)
+	w := newManager(t, p)
 	w.open("office")
 	w.pick("office.language", "en")
 	if says := i18n.Localize("en", w.block("untranslated").Text); !strings.Contains(says, "in English: 1") {
@@ -97,20 +87,8 @@ func TestARunningOfficeChangesItsLanguageOnceAllIsTranslated(t *testing.T) {
 	}
 }
 
-func TestAnOfficeInMidUpgradeIsOfferedNoLanguage(t *testing.T) {
-	w := upgraded(t, town())
-	w.office.Machines.Level = feature.OfficeLanguage - 1
-	w.sync()
-	w.open("office")
-	_, language := w.page().Block("office.language")
-	w.update(section.Open{NavItem: section.Hours, Item: HolidaysItem})
-	if _, file := w.page().Item(holidayFileID); language || file {
-		t.Errorf("got language %t and file %t, want neither offered", language, file)
-	}
-}
-
 func TestHolidaysComeFromAFileAndRunOut(t *testing.T) {
-	w := upgraded(t, town())
+	w := newManager(t, town())
 	w.update(section.Open{NavItem: section.Hours, Item: HolidaysItem})
 	w.press(holidayFileID)
 	w.update(page.FileChosen{ID: holidayFileID, Path: "a.ics"})
@@ -152,7 +130,7 @@ func TestAnOfficeAbroadIsAskedForItsHolidaysAndItsAuthority(t *testing.T) {
 			t.Errorf("no %s", want)
 		}
 	}
-	w := upgraded(t, p)
+	w := newManager(t, p)
 	w.open("privacy")
 	if untold := p.Untold(); untold[len(untold)-1].Field != "authority" || !w.block("privacy.authority").Empty.Empty() {
 		t.Errorf("got the missing facts %v, want the authority last, without a default", untold)

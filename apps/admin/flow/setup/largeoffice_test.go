@@ -5,7 +5,6 @@ import (
 
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
-	"okienko/office/feature"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 )
@@ -60,7 +59,7 @@ func BenchmarkComparingAYear(b *testing.B) {
 		for i, desk := range p.Desks[:c.leaves] {
 			p.Absences = append(p.Absences, plan.Absence{Desk: desk.ID, From: january(1).AddDays(i), To: january(14).AddDays(i)})
 		}
-		w := newManager(b, p).withLevel(feature.ServiceExceptions)
+		w := newManager(b, p)
 		w.open(weekPart)
 		w.write("office.hours.mon", "7-19")
 		b.Run(name, func(b *testing.B) {

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -158,13 +157,11 @@ func grantFields(p *plan.Plan, i, j int) []field {
 	issuesAtFrontOffice := slices.Contains(g.Departments, front.ID) && slices.Contains(granted.Rights, plan.Issue)
 	if issuesAtFrontOffice || g.Books {
 		f.check("books_everywhere", func(p *plan.Plan) *bool { return &grant(p).Books })
-		f.last().minLevel = feature.BookingEverywhere
 	}
 
 	publishesForUnits := len(g.Units) > 0 && slices.Contains(granted.Rights, plan.PublishContent)
 	if publishesForUnits || g.Outages {
 		f.check("outages_everywhere", func(p *plan.Plan) *bool { return &grant(p).Outages })
-		f.last().minLevel = feature.OutagesEverywhere
 	}
 	return f.fields
 }

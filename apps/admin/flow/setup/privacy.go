@@ -6,7 +6,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -34,16 +33,14 @@ func (f *form) link(name string, at func(*plan.Plan) *string) *field {
 // surnames adds the tick box that lets staff store surnames and remarks with appointments.
 func (f *form) surnames() {
 	f.check("surnames", func(p *plan.Plan) *bool { return &p.Privacy.Surnames })
-	consent := f.last()
-	consent.hintKey = "setup.surnames_hint"
-	consent.minLevel = feature.Surnames
+	f.last().hintKey = "setup.surnames_hint"
 }
 
 // surnamesWarning returns the question whether surnames may be stored, for an office that takes
 // appointments and has not allowed that. Only users who may allow it are asked, since acknowledging
 // the question ends it for everybody.
 func (m *Model) surnamesWarning(env section.Env) []section.Warning {
-	if m.level < feature.Surnames || m.base.Privacy.Surnames || len(m.base.Appointments) == 0 {
+	if m.base.Privacy.Surnames || len(m.base.Appointments) == 0 {
 		return nil
 	}
 

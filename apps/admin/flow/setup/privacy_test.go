@@ -4,15 +4,11 @@ import (
 	"testing"
 
 	"okienko/internal/ui/page"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
 func TestTheFirstOnlineOfferWaitsForTheNotice(t *testing.T) {
 	w := newManager(t, town())
-	w.office.Machines.Level = office.Level
-	w.sync()
 	w.edit(func(p *plan.Plan) {
 		p.Appointments = []plan.Offer{{ID: "o", Services: []plan.ServiceID{p.Services[0].ID}, Minutes: 30, Hours: p.Hours.Week}}
 	})
@@ -45,19 +41,14 @@ func TestTheExampleBringsNoInventedAddress(t *testing.T) {
 	w.m.cfg.Example.StatusAddress, w.m.cfg.Office = "https://town.example/t/", "Urząd Gminy Jabłonna"
 	w.update(page.Picked{ID: waysID, Row: exampleID})
 	w.executeSent(0)
-	if p := w.office.Queue.Plan; p.Revision == 0 || p.Sites[0].Address != "" || p.Privacy != (plan.Privacy{}) ||
+	if p := w.office.Queue.Plan; p.Revision == 0 || p.Sites[0].Address != "" || p.Privacy != (plan.Privacy{Surnames: true}) ||
 		p.Sites[0].Name.PL != "Urząd Gminy Jabłonna" || p.StatusAddress != plan.PageToCome {
 		t.Errorf("the office has %+v, %+v and %s, want none of the example's addresses", p.Sites, p.Privacy, p.StatusAddress)
 	}
 }
 
 func TestAStoredOfficeAgreesToSurnamesByATick(t *testing.T) {
-	older := newManager(t, town()).withLevel(feature.Surnames - 1)
-	older.open("privacy")
-	if _, shown := older.page().Block("privacy.surnames"); shown {
-		t.Error("the tick box is shown while an older program would drop surnames")
-	}
-	w := newManager(t, town()).withLevel(feature.Surnames)
+	w := newManager(t, town())
 	w.open("privacy")
 	w.press("privacy.surnames")
 	w.wantInReview("Keep a surname")
@@ -67,14 +58,12 @@ func TestAStoredOfficeAgreesToSurnamesByATick(t *testing.T) {
 	}
 }
 
-func TestANewOfficeTakesSurnamesIfAllItsProgramsCan(t *testing.T) {
-	for level, want := range map[int]bool{feature.Surnames - 1: false, feature.Surnames: true} {
-		w := newManager(t, plan.Plan{}).withLevel(level)
-		w.update(page.Picked{ID: waysID, Row: exampleID})
-		w.executeSent(0)
-		if p := w.office.Queue.Plan; p.Revision == 0 || p.Privacy.Surnames != want {
-			t.Errorf("level %d: got revision %d with %+v, want surnames %t", level, p.Revision, p.Privacy, want)
-		}
+func TestANewOfficeTakesSurnames(t *testing.T) {
+	w := newManager(t, plan.Plan{})
+	w.update(page.Picked{ID: waysID, Row: exampleID})
+	w.executeSent(0)
+	if p := w.office.Queue.Plan; p.Revision == 0 || !p.Privacy.Surnames {
+		t.Errorf("got revision %d with %+v, want surnames", p.Revision, p.Privacy)
 	}
 	if !(Guide{}).compose().Privacy.Surnames {
 		t.Error("an office that is set up step by step takes no surnames")

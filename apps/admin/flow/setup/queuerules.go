@@ -4,7 +4,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -68,10 +67,8 @@ func rulesForm(_ *plan.Plan, i int) []field {
 		orNone("absent_pause_slow", func(r *plan.Rules) *int { return &r.AbsentPauseSlow })
 		orNone("undo_seconds", func(r *plan.Rules) *int { return &r.UndoSeconds })
 	case "close":
-		firstTickets := f.numberOrZero("tickets_before", func(p *plan.Plan) *int { return &p.Rules.TicketsBefore })
-		firstTickets.minLevel = feature.TicketsBeforeOpening
+		f.numberOrZero("tickets_before", func(p *plan.Plan) *int { return &p.Rules.TicketsBefore })
 		lastTickets := f.numberOrZero("tickets_end_before", func(p *plan.Plan) *int { return &p.Rules.TicketsEndBefore })
-		lastTickets.minLevel = feature.TicketsEndBeforeClosing
 		lastTickets.hintKey = "usual.tickets_end_hint"
 		orNone("grace_minutes", func(r *plan.Rules) *int { return &r.GraceMinutes }).hintKey = "setup.grace_hint"
 	case "phone":
@@ -100,7 +97,6 @@ func (f *form) priority() {
 	for k := first; k < len(f.fields); k++ {
 		added := &f.fields[k]
 		added.path = "priority"
-		added.minLevel = feature.PrioritySentence
 		added.emptyKey = "kiosk.favour_who"
 		added.hintKey = "usual.priority_hint"
 	}

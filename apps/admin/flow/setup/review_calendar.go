@@ -11,7 +11,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -121,10 +120,9 @@ func (m *Model) pruneDays(p *plan.Plan) {
 }
 
 // actualDays returns the days of the plan in force, including any change that staff have made by
-// hand to today's hours. Below the feature level AbsenceClosesService, a service stays open while
-// its desks are absent.
+// hand to today's hours.
 func (m *Model) actualDays() plan.Days {
-	return plan.Days{Plan: &m.base, Today: m.businessDay, OpenInAbsence: m.level < feature.AbsenceClosesService}
+	return plan.Days{Plan: &m.base, Today: m.businessDay}
 }
 
 // namesText returns the text of key with the first few names, and the number of the rest.

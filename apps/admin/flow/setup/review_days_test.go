@@ -1,7 +1,6 @@
 package setup
 
 import (
-	"reflect"
 	"testing"
 	"time"
 
@@ -9,13 +8,12 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/test/kit/plantest"
 )
 
 func TestAnOfficeFileAndItsUndoShowTheirDays(t *testing.T) {
-	w, p := upgraded(t, town()), town()
+	w, p := newManager(t, town()), town()
 	p.Hours.Closures = []calendar.Closure{{Date: january(11)}}
 	w.update(page.FileChosen{ID: importID, Path: "a.yaml"}, FileRead{Path: "a.yaml", Plan: p})
 	w.wantText(resultID, "Whole office – closed: Monday, 11.01.2027")
@@ -25,7 +23,7 @@ func TestAnOfficeFileAndItsUndoShowTheirDays(t *testing.T) {
 }
 
 func TestTheDaysAreComparedOnceForAReview(t *testing.T) {
-	w := upgraded(t, town())
+	w := newManager(t, town())
 	w.addDayOff("23-30.11")
 	if w.m.validation.days != nil {
 		t.Error("typing has compared the days")
@@ -46,7 +44,7 @@ func TestAnEntryThatChangesNoDaySaysSo(t *testing.T) {
 		enter func(*manager)
 		want  bool
 	}{
-		"a duty on the day off": {func(w *manager) { w.enterHours("12.01", "9-12", "tax") }, true},
+		"a duty on the day off": {func(w *manager) { w.enterTaxHours("12.01", "9-12") }, true},
 		"a Sunday off":          {func(w *manager) { w.addDayOff("17.01") }, true},
 		"away on a Sunday":      {func(w *manager) { w.addAbsence(0, "17.01") }, true},
 		"one of two desks away": {func(w *manager) { w.addAbsence(0, "18.01") }, false},
@@ -55,7 +53,7 @@ func TestAnEntryThatChangesNoDaySaysSo(t *testing.T) {
 		"in over a year":        {func(w *manager) { w.addDayOff("27.12.2027") }, false},
 		"a working Sunday":      {func(w *manager) { w.enterHours("17.01", "9-12") }, false},
 	} {
-		w := upgraded(t, threeBuildings())
+		w := newManager(t, threeBuildings())
 		w.addDayOff("12.01")
 		c.enter(w)
 		w.press(changesID)
@@ -66,7 +64,7 @@ func TestAnEntryThatChangesNoDaySaysSo(t *testing.T) {
 }
 
 func TestOnlyAnEditOfHoursSaysThatNoneChange(t *testing.T) {
-	w := upgraded(t, town())
+	w := newManager(t, town())
 	w.write("services[0].minutes", "25")
 	w.press(changesID)
 	if w.hasBlock(resultID) {
@@ -78,15 +76,15 @@ func TestOnlyAnEditOfHoursSaysThatNoneChange(t *testing.T) {
 
 func TestClosingOneServiceWarnsOnlyIfItStopsNow(t *testing.T) {
 	for hours, want := range map[string]string{"8-10": "Tickets stop right away: Podatek.", "8-12": "from today"} {
-		w := upgraded(t, town())
-		w.enterHours("23.11", hours, "tax")
+		w := newManager(t, town())
+		w.enterTaxHours("23.11", hours)
 		w.press(changesID)
 		w.wantText(todayID, want)
 	}
 }
 
 func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
-	w := upgraded(t, threeBuildings())
+	w := newManager(t, threeBuildings())
 	w.open(holidaysPart)
 	w.pick("holidays[0].holidays_from", yesID(true))
 	w.press(changesID, applyID)
@@ -96,7 +94,7 @@ func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
 	w.wantText(resultID, "open on public holidays: 24.12.2026–25.12.2026; 1.01.2027; 6.01.2027")
 	w.apply()
 
-	w = upgraded(t, threeBuildings())
+	w = newManager(t, threeBuildings())
 	w.enterHours("6.01", "9-12") // she has named this one herself
 	w.apply()
 }
@@ -108,7 +106,7 @@ func (w *manager) readCalendar(days ...calendar.Date) {
 }
 
 func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
-	w := newManager(t, threeBuildings()).withLevel(feature.CalendarEntries - 1)
+	w := newManager(t, threeBuildings())
 	file := []calendar.Date{w.m.today().AddDays(-7), january(6), january(10), january(12), january(12), january(16)}
 	w.readCalendar(file...)
 	w.wantText("closed_anyway", ": 3.")
@@ -117,9 +115,6 @@ func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
 	w.apply()
 	for _, day := range []int{6, 12, 16} {
 		w.wantHours(day, "closed closed closed")
-	}
-	if got, want := w.m.base.Hours.Closures, []calendar.Closure{{Date: january(12), Reason: "Wolne"}, {Date: january(16), Reason: "Wolne"}}; !reflect.DeepEqual(got, want) {
-		t.Errorf("got %v, want %v", got, want)
 	}
 	w.readCalendar(file...)
 	if take, _ := w.page().Item(nextID); !take.Off || w.page().Bar.Key != "holidays.none_new" {
@@ -132,13 +127,13 @@ func TestAFileHasALimitAndAbroadHoldsHolidays(t *testing.T) {
 	for n := range calendar.MaxHolidays + 50 {
 		mondays = append(mondays, january(4).AddDays(7*n))
 	}
-	w, p := upgraded(t, town()), town()
+	w, p := newManager(t, town()), town()
 	w.readCalendar(mondays...)
 	if w.page().Bar.Key != "holidays.too_many" {
 		t.Errorf("got %v, want too many days", w.page().Bar)
 	}
 	plantest.Abroad("en")(&p)
-	w = upgraded(t, p)
+	w = newManager(t, p)
 	w.readCalendar(january(4))
 	w.press(nextID)
 	w.apply()

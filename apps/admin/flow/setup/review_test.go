@@ -32,7 +32,7 @@ func TestTheReviewShowsWhatIsAddedAndWhatFollowsFromIt(t *testing.T) {
 	}{
 		"people":       {"people", func(w *manager) { w.write("people[0].name", "Ola") }, "Ola | Role | Manager", nil},
 		"desks":        {"desks", func(w *manager) { w.write("desks[4].room", "3") }, " | Room | 3", nil},
-		"appointments": {"appointments", func(w *manager) { w.pick("appointments[0].services", "passport") }, " | Monday | 8:00–16:00", nil},
+		"appointments": {"appointments", func(w *manager) { w.pick("appointments[0].services", "passport") }, " | Whenever the office is open | Yes", nil},
 		"reasons":      {"park_reasons", func(w *manager) { w.write("park_reasons[3].name.pl", "Po wniosek") }, "Po wniosek | added | ", []string{"review.why_reasons"}},
 	} {
 		w := newManager(t, town())

@@ -6,7 +6,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -28,7 +27,6 @@ var accessOptions = []option{
 func (f *form) access(i int) {
 	added := f.selectFixed(accessField, accessOptions, func(p *plan.Plan) string { return string(accessOf(p, i)) }, nil)
 	added.chooseWithBase = func(base, p *plan.Plan, id string) { setAccess(base, p, i, plan.Access(id)) }
-	added.minLevel = feature.ServicesByAppointment
 	added.changesOthers = true
 }
 
@@ -152,7 +150,7 @@ func (pb *pageBuilder) newTimesNote(i int, isJustChosen bool) {
 // appointment only. Before a service could be marked in that way, offices left out its tile
 // instead.
 func (pb *pageBuilder) askIfByAppointment(note *page.Block, i int) {
-	if pb.level >= feature.ServicesByAppointment && accessOf(&pb.draft, i) == plan.BothWays {
+	if accessOf(&pb.draft, i) == plan.BothWays {
 		note.Text = phrase.T("usual.no_tile")
 		note.Items = []screen.Item{pb.button("by_appointment", "common.yes", "", func() {
 			pb.editDraft(func(p *plan.Plan) { setAccess(&pb.base, p, i, plan.AppointmentsOnly) })

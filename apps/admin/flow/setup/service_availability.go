@@ -5,7 +5,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -25,7 +24,7 @@ const (
 var offeredOptions = []option{
 	{id: onFirstPage, text: phrase.T("offered.first")},
 	{id: amongOthers, text: phrase.T("offered.among_others")},
-	{id: notOffered, text: phrase.T("offered.resting"), minLevel: feature.RestingServices},
+	{id: notOffered, text: phrase.T("offered.resting")},
 }
 
 // offered adds the field for service i. The review reports its changes through compareTiles and

@@ -6,13 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
 
 func TestAServiceRestsAndReturnsToItsPlace(t *testing.T) {
-	w := newManager(t, town()).withLevel(feature.RestingServices)
+	w := newManager(t, town())
 	before := edit.Clone(w.m.base)
 	for _, step := range [][2]string{{notOffered, "offered.resting"}, {amongOthers, "offered.again"}} {
 		w.open("services")
@@ -56,13 +55,5 @@ func TestANewServiceKeepsItsPageInAnotherDepartment(t *testing.T) {
 	w.pick(itemPath("services", n)+".department", "tax")
 	if got := whereOffered(&w.m.draft, n); got != amongOthers {
 		t.Errorf("it is %q, want %q", got, amongOthers)
-	}
-}
-
-func TestAnOlderOfficeChoosesOnlyThePage(t *testing.T) {
-	w := newManager(t, town()).withLevel(feature.RestingServices - 1)
-	w.open("services")
-	if got := w.block("services[0].offered").Rows; len(got) != 2 {
-		t.Errorf("got the options %+v, want the two pages", got)
 	}
 }

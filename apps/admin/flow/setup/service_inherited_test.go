@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -25,7 +24,7 @@ func townWithSharedTimes() plan.Plan {
 }
 
 func TestANewServicesFormNamesWhatItInherits(t *testing.T) {
-	w := newManager(t, townWithSharedTimes()).withLevel(feature.CalendarEntries)
+	w := newManager(t, townWithSharedTimes())
 	w.open("services")
 	if _, noted := w.page().Block("inherited_times 0"); noted || !w.block("services[0].offered").Hint.Empty() {
 		t.Error("a service that inherits nothing has a note or a hint")

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -86,11 +85,11 @@ func (pb *pageBuilder) confirmSlots(i, n int) {
 // offers allow up to twice as many. The number of desks caps that: with 2 places and 3 desks, the
 // limit rises from 2 to 3. The text is empty if the limit would not rise.
 func (m *Model) raisedLimit(o plan.Offer, s plan.Service) phrase.Text {
-	// From the feature level DepartmentPlaces on, each department of an offer has places of its own.
+	// Each department of an offer has places of its own.
 	// pool is the part of the offer whose services share places with s.
 	pool := o
 	for _, part := range m.draft.ByDepartment(o) {
-		if m.level >= feature.DepartmentPlaces && slices.Contains(part.Services, s.ID) {
+		if slices.Contains(part.Services, s.ID) {
 			pool = part
 		}
 	}

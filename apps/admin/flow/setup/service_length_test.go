@@ -19,37 +19,35 @@ func sharedOffer() plan.Plan {
 }
 
 func TestOneServiceOfASharedOfferGetsItsOwnLength(t *testing.T) {
-	atBothLevels(t, func(t *testing.T, level int) {
-		w := newManager(t, sharedOffer()).withLevel(level)
-		w.book(9, 10)
-		was := w.m.base.Appointments[0]
-		w.spell("services[0].minutes", "28")
-		w.wantText("slot cards", serviceName(&w.m.draft, "passport", "en"))
-		w.press("only slot cards")
-		if w.hasBlock("slot cards") {
-			t.Error("the note stays after she has chosen")
-		}
-		if lost := w.m.calendar.DisplacedByPlan(&w.m.draft, morning); len(lost) > 0 {
-			t.Errorf("got %+v displaced, want nobody", lost)
-		}
-		w.apply()
+	w := newManager(t, sharedOffer())
+	w.book(9, 10)
+	was := w.m.base.Appointments[0]
+	w.spell("services[0].minutes", "28")
+	w.wantText("slot cards", serviceName(&w.m.draft, "passport", "en"))
+	w.press("only slot cards")
+	if w.hasBlock("slot cards") {
+		t.Error("the note stays after she has chosen")
+	}
+	if lost := w.m.calendar.DisplacedByPlan(&w.m.draft, morning); len(lost) > 0 {
+		t.Errorf("got %+v displaced, want nobody", lost)
+	}
+	w.apply()
 
-		got := w.office.Queue.Plan.Appointments
-		rest, own := was, was
-		rest.Services = []plan.ServiceID{"passport"}
-		own.ID, own.Services, own.Minutes = got[len(got)-1].ID, []plan.ServiceID{"id-card"}, 30
-		if want := []plan.Offer{rest, own}; !reflect.DeepEqual(got, want) {
-			t.Errorf("got %+v, want %+v", got, want)
-		}
-		booked := w.office.Bookings.On(nextMonday)
-		if len(booked) != 2 || booked[0].Withdrawn || booked[1].Withdrawn || booked[0].Minutes != 15 {
-			t.Errorf("got the appointments %+v, want both as they were", booked)
-		}
-	})
+	got := w.office.Queue.Plan.Appointments
+	rest, own := was, was
+	rest.Services = []plan.ServiceID{"passport"}
+	own.ID, own.Services, own.Minutes = got[len(got)-1].ID, []plan.ServiceID{"id-card"}, 30
+	if want := []plan.Offer{rest, own}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+	booked := w.office.Bookings.On(nextMonday)
+	if len(booked) != 2 || booked[0].Withdrawn || booked[1].Withdrawn || booked[0].Minutes != 15 {
+		t.Errorf("got the appointments %+v, want both as they were", booked)
+	}
 }
 
 func TestAllServicesOfASharedOfferGetTheLength(t *testing.T) {
-	w := upgraded(t, sharedOffer())
+	w := newManager(t, sharedOffer())
 	w.spell("services[0].minutes", "28")
 	w.press("all slot cards")
 	w.apply()
@@ -76,7 +74,7 @@ func TestTheNoteSaysWhenAnOwnOfferRaisesTheLimit(t *testing.T) {
 			}
 		}
 		c.change(&p.Appointments[0])
-		w := upgraded(t, p)
+		w := newManager(t, p)
 		w.spell("services[0].minutes", "30")
 		got := localize("en", w.block("slot cards").Text)
 		if !strings.Contains(got, c.want) || strings.Contains(got, "raises") != (c.want != "") {
@@ -88,7 +86,7 @@ func TestTheNoteSaysWhenAnOwnOfferRaisesTheLimit(t *testing.T) {
 func TestALengthThatLeavesNoPlacesLeadsToTheReason(t *testing.T) {
 	p := sharedOffer()
 	p.Appointments[0].WalkIn = 90
-	w := upgraded(t, p)
+	w := newManager(t, p)
 	w.spell("services[0].minutes", "60")
 	w.press("only slot cards")
 	if !w.hasBlock("no_room") {

@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/brand/pictogram"
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -25,7 +24,6 @@ var pictogramOptions = sync.OnceValue(func() (all []option) {
 func (f *form) pictogram(at func(*plan.Plan) *string) *field {
 	added := f.selectOne("pictogram", func(*plan.Plan) []option { return pictogramOptions() }, at)
 	added.isGrid = true
-	added.minLevel = feature.Pictograms
 	return added
 }
 
@@ -54,11 +52,4 @@ func (c *comparison) compareGroupPictograms(path string, old, new []plan.Entry) 
 // and their names may repeat.
 func isSameGroup(a, b plan.Entry) bool {
 	return a.Name == b.Name && slices.ContainsFunc(plan.ServicesOf(a.Entries), func(id plan.ServiceID) bool { return edit.OnMenu(b.Entries, id) })
-}
-
-func clearGroupPictograms(menu []plan.Entry) {
-	for i := range menu {
-		menu[i].Pictogram = ""
-		clearGroupPictograms(menu[i].Entries)
-	}
 }

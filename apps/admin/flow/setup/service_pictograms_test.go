@@ -1,19 +1,15 @@
 package setup
 
 import (
-	"slices"
 	"testing"
 
 	"okienko/internal/brand/pictogram"
-	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
-	"okienko/office/queue"
 )
 
 func TestAServiceGetsAPictogramAndItsLetterBack(t *testing.T) {
-	w := newManager(t, town()).withLevel(feature.Pictograms)
+	w := newManager(t, town())
 	for _, step := range []struct{ name, review, tile string }{
 		{"passport", "None > Passport", pictogram.Glyph("passport")},
 		{"", "Passport > None", w.m.base.Services[0].Series},
@@ -39,25 +35,12 @@ func TestTheReviewNamesAGroupsPictogram(t *testing.T) {
 		{Name: edit.Others, Pictogram: "other", Entries: []plan.Entry{{Service: "id-card"}}},
 		{Name: edit.Others, Pictogram: "payment", Entries: []plan.Entry{{Service: "tax"}}},
 	}
-	w := newManager(t, p).withLevel(feature.Pictograms)
+	w := newManager(t, p)
 	w.open("menu")
 	w.row("menu[1]")
 	w.pick("menu[1].pictogram", "tax")
 	if all := Changes(&w.m.base, &w.m.draft, w.m.activity, "en"); len(all) != 1 || all[0].Before != "Payments" || all[0].After != "Taxes" {
 		t.Errorf("got the changes %+v, want only one from Payments to Taxes", all)
-	}
-}
-
-func TestPictogramsWaitForTheirLevel(t *testing.T) {
-	for level, want := range map[int]bool{feature.Pictograms - 1: false, feature.Pictograms: true} {
-		w := newManager(t, town()).withLevel(level)
-		w.open("services")
-		_, shown := w.page().Block("services[0].pictogram")
-		found := slices.ContainsFunc(w.m.FieldHits(), func(h FieldHit) bool { return h.ID == "services[0].pictogram" })
-		given := office.Needs(queue.AdoptPlan{Plan: w.m.limitToLevel(guided(0))}) == feature.Pictograms
-		if shown != want || found != want || given != want {
-			t.Errorf("level %d: shown %t, found %t, given by the guide %t, want %t", level, shown, found, given, want)
-		}
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -44,7 +43,6 @@ func (f *form) season(p *plan.Plan, i int) {
 	}
 
 	f.add(seasonField, field{
-		minLevel:      feature.CalendarEntries,
 		isMirror:      true,
 		emptyKey:      "offered.from_today",
 		parseErrorKey: "dates.fault_days",

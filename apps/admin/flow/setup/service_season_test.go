@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"okienko/internal/text/calendartext"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -22,7 +21,7 @@ func (w *manager) addSeasonal(name string) string {
 func TestANewServiceArrivesWithItsSeason(t *testing.T) {
 	for name, meanwhile := range map[string]func(*manager){
 		"at once":             func(*manager) {},
-		"after a restart":     func(w *manager) { w.reopen(); w.withLevel(feature.CalendarEntries).open("services") },
+		"after a restart":     func(w *manager) { w.reopen(); w.open("services") },
 		"after a colleague's": func(w *manager) { w.replaceFirst(); w.sync() },
 	} {
 		t.Run(name, func(t *testing.T) {

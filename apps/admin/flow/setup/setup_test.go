@@ -60,6 +60,7 @@ type tester interface {
 // 0.
 func newManager(t tester, p plan.Plan) *manager {
 	w := &manager{t: t, m: New(Config{Zone: warsaw, Example: town()}), office: office.New()}
+	w.office.Machines.Level = office.Level
 	if p.Revision > 0 {
 		w.execute(queue.AdoptPlan{Plan: p})
 	}
@@ -817,7 +818,7 @@ func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 	p := town()
 	p.Hours.Holidays = calendar.HolidayList{Own: true, Days: []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}}}}
-	w := upgraded(t, p)
+	w := newManager(t, p)
 	w.open(holidaysPart)
 	w.press(holidayDays)
 	w.update(page.Typed{ID: holidayDays + "[0].reason", Text: "Remanent"}, page.Typed{ID: holidayDays + "[0].date", Text: "31.11.2026"})

@@ -35,7 +35,6 @@ type Model struct {
 	staff    people.State
 	machines []machines.Machine
 	desks    []takenDesk
-	level    int // the office's feature level
 
 	isManagerReady bool // a manager could sign in if PINs were required
 	offersFirstPIN bool // see WithFirstPINOffered
@@ -163,7 +162,6 @@ func (m *Model) onUpdate(update feed.Update) {
 	m.staff = update.State.People
 	m.staff.PINs = slices.Clone(m.staff.PINs)
 	m.staff.SignedIn = slices.Clone(m.staff.SignedIn)
-	m.level = update.State.Machines.Level
 	m.isManagerReady = m.staff.ManagerCanSignIn(&p, &update.State.Machines, m.now)
 	m.machines = slices.Clone(update.State.Machines.Machines)
 	m.desks = takenDesks(&update.State.Queue)
@@ -219,7 +217,7 @@ func (m *Model) onAccepted(j job) {
 func (m *Model) goToNextPerson() {
 	m.open(home)
 	i := slices.IndexFunc(m.plan.People, m.needsPIN)
-	if i < 0 && m.canRequire() {
+	if i < 0 && !m.pinsAreRequired() {
 		i = slices.IndexFunc(m.plan.People, func(p plan.Person) bool { return !m.hasPIN(p.ID) })
 	}
 	if i >= 0 {

@@ -66,7 +66,7 @@ func (pb *pageBuilder) panel() {
 	switch {
 	case len(pb.plan.People) == 0:
 	case pb.offersFirstPIN && pb.staff.RequiredFrom == 0:
-	case pb.canRequire():
+	case !pb.pinsAreRequired():
 		pb.requireNote()
 	default:
 		note := pb.summaryNote()
@@ -116,11 +116,6 @@ func (pb *pageBuilder) pinButtons(person plan.Person) {
 	}
 	add(giveID, label, "key", people.SetPIN{Person: person.ID}, func() { pb.open(giving) })
 	buttons[0].Value = "F11" // its shortcut, which saves time when many people get their PINs
-	wouldStartPINs := !pb.pinsAreRequired() && !pb.canRequire()
-	if wouldStartPINs && !pb.plan.MayEverywhere(person.ID, plan.EditPeople) { // the PIN that turns PINs on must be a manager's
-		buttons[0].Off = true
-		why = phrase.T("refusal.first_pin")
-	}
 
 	// Wrong attempts at editors' computers have a lock of their own.
 	isLocked := pb.now < max(pin.LockedUntil, pin.AtEditors.LockedUntil)
@@ -146,7 +141,7 @@ func (pb *pageBuilder) pinButtons(person plan.Person) {
 // Hits returns what the window's search can find about PINs.
 func (m Model) Hits() []section.Hit {
 	hits := []section.Hit{{Open: section.Open{NavItem: section.People, Item: string(home)}, Name: phrase.T("staff.title")}}
-	if m.canRequire() && len(m.plan.People) > 0 {
+	if !m.pinsAreRequired() && len(m.plan.People) > 0 {
 		hits = append(hits, section.Hit{
 			Open: section.Open{NavItem: section.People, Item: requireID},
 			Name: phrase.T("staff.do_require"),
@@ -174,13 +169,10 @@ func (m Model) CountBlocked() (n int) {
 	return n
 }
 
-// summaryNote says whether the office uses PINs, with advice.
+// summaryNote says who still lacks a PIN of their own, in an office that requires PINs.
 func (m Model) summaryNote() page.Block {
 	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key"}
 	switch {
-	case m.managerNames() == nil:
-		b.Severity = page.Warning
-		b.Text = phrase.T("staff.without")
 	case len(m.namesWithoutPIN()) > 0:
 		b.Text = phrase.T("staff.with_missing", "Names", joinNames(m.namesWithoutPIN()))
 	case slices.ContainsFunc(m.staff.PINs, func(p people.PIN) bool { return p.Given }):

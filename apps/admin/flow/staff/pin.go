@@ -41,8 +41,6 @@ func (pb *pageBuilder) givePage(person plan.Person) {
 	switch {
 	case pb.isPreparing():
 		pb.Note(page.Info, phrase.T("staff.give_prepared")).Glyph = "key"
-	case !pb.isProtected():
-		pb.firstPINNotes(person.ID)
 	case pb.hasPIN(person.ID):
 		pb.Note(page.Warning, phrase.T("staff.give_ends"))
 	}
@@ -52,24 +50,6 @@ func (pb *pageBuilder) givePage(person plan.Person) {
 		pb.drawn = Drawn{Tag: strconv.Itoa(pb.drawCount)}
 		pb.request(Draw{Tag: pb.drawn.Tag, Person: person.ID, Pepper: pb.staff.Pepper})
 	}))
-}
-
-// firstPINNotes explains how issuing the first PIN affects the other staff, in an office that
-// cannot prepare PINs.
-func (pb *pageBuilder) firstPINNotes(first plan.PersonID) {
-	pb.Note(page.Warning, phrase.T("staff.give_first"))
-
-	var names []string
-	for _, p := range pb.plan.People {
-		if p.ID != first && pb.needsPIN(p) {
-			names = append(names, p.Name)
-		}
-	}
-	names = append(names, pb.unlistedClerks()...)
-	if len(names) > 0 {
-		pb.Body(phrase.T("staff.give_working", "Names", joinNames(names)))
-		pb.Body(phrase.T("staff.give_when"))
-	}
 }
 
 // awaits reports whether the page giving is shown and has requested the PIN with this tag.

@@ -9,7 +9,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
-	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/queue"
 )
@@ -22,12 +21,8 @@ import (
 // maxNames is how many names a sentence lists.
 const maxNames = 12
 
-// canRequire reports whether the manager has yet to require PINs. An office with an older member has
-// no such step, so its first PIN is required at once.
-func (m Model) canRequire() bool { return m.level >= feature.PreparedPINs && !m.pinsAreRequired() }
-
 // isPreparing reports whether no window asks for a new PIN yet.
-func (m Model) isPreparing() bool { return m.canRequire() && !m.isProtected() }
+func (m Model) isPreparing() bool { return !m.isProtected() }
 
 // requireNote says what needs a PIN so far, and offers to require PINs.
 func (pb *pageBuilder) requireNote() {

@@ -76,12 +76,10 @@ func (m Model) comparison(q figures.Question) figures.Question {
 	return before.in(q)
 }
 
-// isComparable reports whether the earlier figures are fit for a comparison. They are not if an
-// older member has answered: it does not know Until, and leaves it out of the query that its report
-// repeats.
+// isComparable reports whether the earlier figures are fit for a comparison.
 func (r *result) isComparable() bool {
 	then := &r.reports[earlier]
-	return then.All.Visits > 0 && then.Question == r.Questions[earlier] && !r.lacksDays()
+	return then.All.Visits > 0 && !r.lacksDays()
 }
 
 // comparisonText says what the figures are compared with.

@@ -56,15 +56,13 @@ func TestLikeIsComparedWithLike(t *testing.T) {
 	same(t, g.text("basis"), "Compared with 1–21.10.2026. Working days: 15 now, 15 then.")
 }
 
-func TestAnOlderOrIncompleteMemberGivesNoComparison(t *testing.T) {
-	for _, spoil := range []func(*figures.Report){func(r *figures.Report) { r.Until = 0 }, func(r *figures.Report) { r.Missing = 2 }} {
-		g := open(t, town)
-		c := g.answer()
-		spoil(&c.Reports[earlier])
-		g.tell(c)
-		same(t, g.text("basis"), noBasis)
-		same(t, g.block("cards").Rows[0].Detail.Empty(), true)
-	}
+func TestAnIncompleteMemberGivesNoComparison(t *testing.T) {
+	g := open(t, town)
+	c := g.answer()
+	c.Reports[earlier].Missing = 2
+	g.tell(c)
+	same(t, g.text("basis"), noBasis)
+	same(t, g.block("cards").Rows[0].Detail.Empty(), true)
 }
 
 func TestPeriodsAreChosenAndTyped(t *testing.T) {
