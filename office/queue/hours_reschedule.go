@@ -38,8 +38,6 @@ func (h Opening) Span(zone *time.Location) calendar.Span {
 // closes together with the office, it moves with the office. Its own hours are taken from the plan,
 // so extending the day restores hours that were cut short earlier. Whatever a calendar entry has
 // closed stays closed.
-//
-// Below feature.SeveralBreaks, callers check [SecondBreak] first.
 func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) ChangeHours {
 	date, err := calendar.ParseDate(day.Date)
 	if err != nil {
@@ -52,21 +50,6 @@ func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location
 	return ChangeHours(openDayCommand(p, planned, openingOn(hours, date, zone), zone, func(s plan.Service) Opening {
 		return openingOn(serviceHours(s).Within(hours).Outside(reopened.Barred(s.ID)), date, zone)
 	}))
-}
-
-// SecondBreak finds a service whose own break is separate from the break in the day's new hours,
-// and returns it with that break. Below feature.SeveralBreaks a day has only one break, so the
-// office would refuse such hours.
-func SecondBreak(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) (plan.ServiceID, calendar.Break, bool) {
-	if date, err := calendar.ParseDate(day.Date); err == nil {
-		moved := movedHours(p, day, date, hours, zone)
-		for _, s := range p.Services {
-			if own := moved(s); own.BreaksApart(hours) {
-				return s.ID, own.Break, true
-			}
-		}
-	}
-	return "", calendar.Break{}, false
 }
 
 // movedHours returns a function that gives a service's planned hours, adjusted to the day's new
