@@ -22,6 +22,7 @@ import (
 	"okienko/cluster/filecache"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textfile"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/keysheet"
 	"okienko/office/signage"
@@ -159,7 +160,8 @@ func importFiles(ctx context.Context, i content.Import, put putFile, send func(f
 			// Each file has an equal share of the progress: halfway through the second of two files is 75 %.
 			send(content.Progress{Tag: i.Tag, Name: filepath.Base(path), Percent: (100*n + percent) / len(i.Paths)})
 		}
-		done.Files = append(done.Files, importFile(convert.WithLanguage(ctx, i.Lang), path, i.Zone, put, progress))
+		fileCtx := convert.WithEncoding(convert.WithLanguage(ctx, i.Lang), i.Encodings[path])
+		done.Files = append(done.Files, importFile(fileCtx, path, i.Zone, put, progress))
 		if ctx.Err() != nil {
 			return
 		}
@@ -198,6 +200,9 @@ func importFile(ctx context.Context, path string, zone *time.Location, put putFi
 
 	progress(0)
 	read, err := convert.Import(ctx, path, zone, func(done, total int) { progress(converting * done / max(1, total)) })
+	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
+		return content.ImportedFile{Name: name, Path: path, Sample: ambiguous.Sample}
+	}
 	if err != nil {
 		return content.ImportedFile{Name: name, Remarks: []phrase.Text{convert.ErrorText(err)}}
 	}

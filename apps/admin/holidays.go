@@ -30,7 +30,7 @@ func readHolidays(i setup.ReadHolidays) setup.HolidaysRead {
 		return setup.HolidaysRead{Error: phrase.T("holidays.fault_kind")}
 	}
 
-	read := setup.HolidaysRead{SkippedTimed: found.Timed}
+	read := setup.HolidaysRead{SkippedTimed: found.Timed, LacksLetters: found.IsMislabelled}
 	for _, h := range found.Days {
 		read.Days = append(read.Days, setup.Holiday(h))
 	}

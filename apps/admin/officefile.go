@@ -16,9 +16,11 @@ import (
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/machine/config"
+	"okienko/internal/sheets/table"
 	"okienko/internal/sys/durable"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
+	"okienko/internal/text/textfile"
 	"okienko/office/plan"
 )
 
@@ -27,14 +29,15 @@ func hasEnding(path string, endings ...string) bool {
 }
 
 // readOfficeFile reads an office file, or a list from a spreadsheet.
-func readOfficeFile(path string) setup.FileRead {
+func readOfficeFile(i setup.ReadFile) setup.FileRead {
+	path := i.Path
 	data, ok := readHead(path, listimport.MaxBytes+1)
 	isList := ok && (listimport.LooksLikeList(data) || hasEnding(path, ".csv", ".tsv", ".xlsx", ".xls", ".ods"))
 	if isList {
 		if book, err := convert.ToXLSX(context.Background(), data); err == nil { // otherwise readList asks for XLSX
 			data = book
 		}
-		return readList(path, data)
+		return readList(path, table.ToUTF8(data, i.Encoding))
 	}
 
 	p, err := config.ReadOffice(path)
@@ -74,6 +77,9 @@ func readHead(path string, limit int64) ([]byte, bool) {
 func readList(path string, data []byte) setup.FileRead {
 	sheets, err := listimport.Read(data)
 	read := setup.FileRead{Path: path, Sheets: sheets}
+	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
+		read.Sample = ambiguous.Sample
+	}
 	var why listimport.FileError
 	if errors.As(err, &why) {
 		read.Errors = []setup.FileError{{Messages: []phrase.Text{phrase.T(string(why))}}}

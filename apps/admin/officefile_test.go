@@ -21,7 +21,7 @@ func TestAnOfficeIsSavedAndRead(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "urząd 1.12")
 	for _, c := range []struct{ chosen, want string }{{"", ".yaml"}, {"", "-2.yaml"}, {".yaml", ".yaml"}} {
 		p.Revision++
-		if got := writeOfficeFile(path+c.chosen, p); got.Path != path+c.want || readOfficeFile(got.Path).Plan.Revision != p.Revision {
+		if got := writeOfficeFile(path+c.chosen, p); got.Path != path+c.want || readOfficeFile(setup.ReadFile{Path: got.Path}).Plan.Revision != p.Revision {
 			t.Errorf("revision %d is not in %q, but in %q", p.Revision, path+c.want, got.Path)
 		}
 	}
@@ -34,10 +34,24 @@ func TestAListIsReadAsOne(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		got := readOfficeFile(path)
+		got := readOfficeFile(setup.ReadFile{Path: path})
 		if torn := name == "torn.xlsx"; torn == (len(got.Sheets) > 0) && torn != (len(got.Errors) > 0) {
 			t.Errorf("%s: got %+v, want mistakes for a torn file and sheets for the others", name, got)
 		}
+	}
+}
+
+func TestAListIsReadAgainInTheChosenEncoding(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "lista.csv")
+	if err := os.WriteFile(path, []byte("Sprawa\nDow\xf3d\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := readOfficeFile(setup.ReadFile{Path: path}); string(got.Sample) != "Dow\xf3d" {
+		t.Errorf("got %+v, want a sample", got)
+	}
+	got := readOfficeFile(setup.ReadFile{Path: path, Encoding: "Windows-1250"})
+	if len(got.Sheets) != 1 || got.Sheets[0].Rows[1].Cells[0] != "Dowód" {
+		t.Errorf("got %+v, want the list", got)
 	}
 }
 
@@ -46,7 +60,7 @@ func TestMistakesHaveTheirLines(t *testing.T) {
 	if err := os.WriteFile(path, []byte("revision: 1\nnmae: Urząd\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	got := readOfficeFile(path)
+	got := readOfficeFile(setup.ReadFile{Path: path})
 	if len(got.Errors) == 0 {
 		t.Fatalf("got %+v, want mistakes", got)
 	}

@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -21,7 +22,7 @@ func (m *manager) performSetup(ctx context.Context, i flow.Intent) bool {
 	case staff.Draw:
 		m.drawPIN(i)
 	case setup.ReadFile:
-		go func() { m.loop.Send(readOfficeFile(i.Path)) }()
+		go func() { m.loop.Send(readOfficeFile(i)) }()
 	case setup.ReadHolidays:
 		go func() { m.loop.Send(readHolidays(i)) }()
 	case setup.ReadCrest:
@@ -29,7 +30,7 @@ func (m *manager) performSetup(ctx context.Context, i flow.Intent) bool {
 	case setup.ReadCopied:
 		fyne.Do(func() {
 			copied := m.app.Clipboard().Content()
-			go func() { m.loop.Send(readList("", []byte(copied))) }()
+			go func() { m.loop.Send(readList("", []byte(strings.ToValidUTF8(copied, "\ufffd")))) }()
 		})
 	case setup.WriteFile:
 		go func() { m.loop.Send(writeOfficeFile(i.Path, i.Plan)) }()

@@ -44,4 +44,7 @@ const (
 
 	// EndedVisitsFreeTime keeps a visit that has ended from blocking its time.
 	EndedVisitsFreeTime = 20
+
+	// SourceEncodings lets a source ask for the encoding of its file, and store the answer.
+	SourceEncodings = 20
 )

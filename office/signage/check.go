@@ -342,6 +342,7 @@ func (check *checker) origin(o Origin) {
 	check.require("area", math.Abs(o.Area.Latitude) <= 90 && math.Abs(o.Area.Longitude) <= 180)
 	check.require("columns", len(o.Columns) <= check.maxColumns())
 	check.reading(o.Reading)
+	check.cells("encoding", o.Encoding)
 	check.cells("columns", o.Columns...)
 	check.between("alert_from", int(o.AlertFrom), int(Advice), int(Red))
 }

@@ -80,6 +80,8 @@ type Origin struct {
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
 	Reading Reading     `json:"reading,omitzero" level:"11"`
 
+	Encoding string `json:"encoding,omitempty" level:"20"` // of a table's file, if that declares none and is not UTF-8
+
 	Selection *Selection `json:"selection,omitempty" level:"16"` // of a table; in a command, nil keeps the stored one
 
 	AlertFrom Level `json:"alert_from,omitempty"` // warnings of this level and above raise an alert; with Advice, none does
@@ -101,6 +103,7 @@ type Source struct {
 	Answered queue.Moment `json:"answered,omitempty"` // the last good answer
 	Failing  queue.Moment `json:"failing,omitempty"`  // the first failure since then
 	Tries    []Try        `json:"tries,omitempty"`    // the newest last
+	Sample   []byte       `json:"sample,omitempty"`   // a few words of the file, only while an editor has to choose its Encoding
 
 	SeenShape []string `json:"seen_shape,omitempty"` // the shape of its table when an editor last saw it; set only while the table has another
 }
@@ -123,20 +126,24 @@ const (
 	Unreadable  Failure = "unreadable" // empty, or not in the source's format
 	Forbidden   Failure = "forbidden"  // an address that members refuse to fetch
 
-	ProxySignIn Failure = "proxy_sign_in" // the office's proxy wants a sign-in
+	ProxySignIn     Failure = "proxy_sign_in"    // the office's proxy wants a sign-in
+	UnknownEncoding Failure = "unknown_encoding" // an editor has to choose Origin.Encoding
 )
 
 // FeatureLevel returns the level that the failure needs, or zero.
 func (f Failure) FeatureLevel() int {
-	if f == ProxySignIn {
+	switch f {
+	case ProxySignIn:
 		return feature.ProxySignInFailure
+	case UnknownEncoding:
+		return feature.SourceEncodings
 	}
 	return 0
 }
 
 // Failures returns all failures.
 func Failures() []Failure {
-	return []Failure{Unreachable, TooSlow, Declined, TooLarge, Unreadable, ProxySignIn, Forbidden}
+	return []Failure{Unreachable, TooSlow, Declined, TooLarge, Unreadable, UnknownEncoding, ProxySignIn, Forbidden}
 }
 
 // Source returns the source with this ID, or false if there is none.
@@ -200,6 +207,10 @@ func (c SetSource) apply(s *State, queueState *queue.State, now queue.Moment) *q
 		next = old
 		next.Origin = origin
 		next.SeenShape = nil
+	}
+	if origin.Encoding != old.Encoding { // the file is read again at once, and screens keep the last answer until then
+		next.Tries = nil
+		next.Sample = nil
 	}
 
 	if origin.Format == Spreadsheet && queueState.AtLevel(feature.SpreadsheetSelection) {
@@ -283,6 +294,8 @@ type ReportSource struct {
 	Address string   `json:"address"` // the source's Address at the time of the fetch
 	Failure Failure  `json:"failure,omitempty"`
 	Data    *Data    `json:"data,omitempty"` // nil after a failure, or if nothing has changed
+
+	Sample []byte `json:"sample,omitempty" level:"20"` // with UnknownEncoding, a few words of the file
 }
 
 // Kind names the command in the log.
@@ -293,6 +306,9 @@ func (c ReportSource) From() string { return c.Machine }
 
 // maxTries is how many of the latest attempts a source keeps.
 const maxTries = 12
+
+// maxSampleBytes limits ReportSource.Sample.
+const maxSampleBytes = 256
 
 func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment) *queue.Refusal {
 	source, known := s.Source(c.Source)
@@ -308,6 +324,7 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		isKnown := slices.Contains(Failures(), c.Failure) && queueState.AtLevel(c.Failure.FeatureLevel())
 		check.require("failure", isKnown && c.Data == nil)
 	}
+	check.require("sample", len(c.Sample) == 0 || c.Failure == UnknownEncoding && len(c.Sample) <= maxSampleBytes)
 	if c.Data != nil {
 		check.data(*c.Data)
 	}
@@ -318,6 +335,7 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 	rowsBefore := source.Data.Events
 	keptTries := source.Tries[max(0, len(source.Tries)-maxTries+1):] // leaves room for this one
 	source.Tries = append(slices.Clone(keptTries), Try{now, c.Failure})
+	source.Sample = c.Sample
 	if c.Failure != "" {
 		source.Failing = earlier(source.Failing, now)
 	} else {

@@ -7,12 +7,11 @@ import (
 	"mime/quotedprintable"
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/htmlindex"
 
 	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/text/textfile"
 	"okienko/office/signage"
 )
 
@@ -20,18 +19,46 @@ import (
 type property struct {
 	name       string
 	parameters []string // names and values alike, in upper case: version 2.1 omits the names
-	value      string
+	value      string   // not yet decoded, in a card from cardsIn
 }
 
 func (p property) has(parameter string) bool { return slices.Contains(p.parameters, parameter) }
+
+// charset returns the encoding that the property names, or "" if it names no known one.
+func (p property) charset() string {
+	at := slices.Index(p.parameters, "CHARSET") + 1
+	if at == 0 || at == len(p.parameters) || !textfile.IsKnown(p.parameters[at]) {
+		return ""
+	}
+	return p.parameters[at]
+}
 
 // card is one vCard of version 2.1, 3 or 4.
 type card []property
 
 // readContacts reads a vCard file. It skips cards with nothing to show as a name.
-func readContacts(data []byte) (Imported, error) {
+func readContacts(data []byte, chosenEncoding string) (Imported, error) {
+	// A byte-order mark declares the whole file. Without one, each property may declare its own encoding.
+	text := string(data)
+	hasMark := plaintext.HasByteOrderMark(text)
+	if hasMark {
+		text = plaintext.Decode(text)
+	} else if _, err := textfile.DecodeUndeclared(undeclaredValues(text), chosenEncoding); err != nil {
+		return Imported{}, err
+	}
+
 	imported := Imported{Kind: signage.Contacts, Notes: []phrase.Text{phrase.T("convert.note_private")}}
-	for c := range cardsIn(table.Decode(data)) {
+	isMislabelled := false
+	for c := range cardsIn(text) {
+		for i, p := range c {
+			if hasMark && !p.has("QUOTED-PRINTABLE") {
+				continue
+			}
+			encoding := cmp.Or(p.charset(), chosenEncoding)
+			c[i].value = textfile.Decode([]byte(p.value), encoding)
+			isMislabelled = isMislabelled || textfile.IsMislabelled([]byte(p.value), encoding)
+		}
+
 		found := c.contact()
 		if found.Name == "" {
 			continue
@@ -46,7 +73,22 @@ func readContacts(data []byte) (Imported, error) {
 	if len(imported.Data.Contacts) == 0 {
 		return Imported{}, noContacts
 	}
+	if isMislabelled {
+		imported.Notes = append(imported.Notes, phrase.T("feeds.note_mislabelled"))
+	}
 	return imported, nil
+}
+
+// undeclaredValues returns the values of all properties that name no encoding.
+func undeclaredValues(text string) (values []byte) {
+	for c := range cardsIn(text) {
+		for _, p := range c {
+			if p.charset() == "" {
+				values = append(values, p.value+"\n"...)
+			}
+		}
+	}
+	return values
 }
 
 // cardsIn yields the cards in text one at a time, so that a large file takes little more memory
@@ -92,7 +134,8 @@ func cutProperty(text string) (p property, rest string) {
 	if p.has("QUOTED-PRINTABLE") {
 		line, rest = cutLine(text, true)
 		_, value, _ = strings.Cut(unfolder.Replace(strings.ReplaceAll(line, "=\n", "")), ":")
-		p.value = p.unquoted(value)
+		unquoted, _ := io.ReadAll(quotedprintable.NewReader(strings.NewReader(value))) // up to the first error
+		p.value = string(unquoted)
 	}
 	return p, rest
 }
@@ -111,21 +154,6 @@ func cutLine(text string, quoted bool) (line, rest string) {
 		}
 	}
 	return strings.TrimSuffix(text, "\n"), ""
-}
-
-// unquoted decodes quoted-printable text up to the first error. Bytes that are not UTF-8 are read
-// in the property's character set.
-func (p property) unquoted(text string) string {
-	raw, _ := io.ReadAll(quotedprintable.NewReader(strings.NewReader(text)))
-
-	at := slices.Index(p.parameters, "CHARSET")
-	namesCharset := at >= 0 && at+1 < len(p.parameters)
-	if namesCharset && !utf8.Valid(raw) {
-		if charset, err := htmlindex.Get(p.parameters[at+1]); err == nil {
-			raw, _ = charset.NewDecoder().Bytes(raw)
-		}
-	}
-	return table.Decode(raw)
 }
 
 // contact returns what a screen shows of the card. A card without a person's name is named after

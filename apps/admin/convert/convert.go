@@ -41,7 +41,8 @@ const maxBytes = 200 << 20
 
 // Import reads a file, which may take minutes. It calls progress, if not nil, on the same
 // goroutine. zone applies to a calendar's times that name no zone. [ErrorText] turns its errors
-// into messages for the user.
+// into messages for the user. If an error wraps a textfile.AmbiguousError, ask for the file's
+// encoding, and import it again under [WithEncoding].
 func Import(ctx context.Context, path string, zone *time.Location, progress func(done, total int)) (Imported, error) {
 	if progress == nil {
 		progress = func(int, int) {}
@@ -102,19 +103,19 @@ func read(ctx context.Context, path string, zone *time.Location, progress func(d
 	case officeFormat:
 		return readOfficeFile(ctx, data, progress)
 	case subtitlesFormat:
-		return readSubtitles(data)
+		return readSubtitles(data, encodingOf(ctx))
 	case pdfFormat:
 		return readPDF(ctx, data, progress)
 	case calendarFormat:
 		return readCalendar(data, time.Now().In(zone))
 	case contactsFormat:
-		return readContacts(data)
+		return readContacts(data, encodingOf(ctx))
 	}
 
 	// The content matches no format. It is probably a table, unless the extension says otherwise.
 	switch extension := strings.ToLower(filepath.Ext(path)); {
 	case slices.Contains([]string{".srt", ".vtt", ".ass", ".ssa", ".sub", ".sbv"}, extension): // their commas do not make a table
-		return readSubtitles(data)
+		return readSubtitles(data, encodingOf(ctx))
 	case extension == ".doc": // web sites export pages under this extension
 		return Imported{}, saveAsPDF
 	case extension == ".xls" && rootOf(data).Name.Local != "":

@@ -197,7 +197,7 @@ func TestCardsGiveWhatSuitsAPublicScreen(t *testing.T) {
 func FuzzContacts(f *testing.F) {
 	f.Add([]byte(cards))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if got, _ := readContacts(data); got.Data.Wrong() != "" {
+		if got, _ := readContacts(data, ""); got.Data.Wrong() != "" {
 			t.Errorf("got data past the limits: %+v", got.Data)
 		}
 	})

@@ -17,6 +17,7 @@ import (
 
 	"okienko/internal/signage/media"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textfile"
 	"okienko/office/signage"
 	"okienko/sounds"
 )
@@ -110,7 +111,7 @@ func embeddedSubtitles(ctx context.Context, path string, tracks []string) Import
 			break
 		}
 		text, _ := cmd.Output() // a track of pictures gives none
-		if read, err := readSubtitles(text); err == nil {
+		if read, err := readSubtitles(text, textfile.UTF8); err == nil {
 			return read
 		}
 	}

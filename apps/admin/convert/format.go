@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"okienko/internal/sheets/table"
+	"okienko/internal/text/textfile"
 )
 
 // format is a family of file formats that one reader handles.
@@ -81,7 +81,7 @@ func recognise(head []byte) (format, error) {
 		}
 	}
 
-	text := strings.ToUpper(strings.TrimSpace(table.Decode(head)))
+	text := strings.ToUpper(strings.TrimSpace(textfile.Decode(head, textfile.UTF8)))
 	switch {
 	case strings.HasPrefix(text, "BEGIN:VCALENDAR"):
 		return calendarFormat, nil

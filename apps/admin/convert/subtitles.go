@@ -10,8 +10,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"okienko/internal/sheets/table"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textfile"
 	"okienko/office/signage"
 )
 
@@ -71,13 +71,17 @@ func isSubtitles(text string) bool { return firstCue.MatchString(strings.Join(ti
 
 // readSubtitles reads SRT and WebVTT. Only the lines with times are relied on: people lose numbers and
 // empty lines when they correct a file.
-func readSubtitles(data []byte) (Imported, error) {
+func readSubtitles(data []byte, chosenEncoding string) (Imported, error) {
 	const maxSubtitleBytes = 4 << 20
 	if len(data) > maxSubtitleBytes {
 		return Imported{}, largeSubtitles
 	}
 
-	text := table.Decode(data)
+	text, err := textfile.DecodeUndeclared(data, chosenEncoding)
+	if err != nil {
+		return Imported{}, err
+	}
+
 	lines := tidyLines(text)
 	isVTT := strings.HasPrefix(strings.TrimSpace(text), "WEBVTT")
 	var starts []int // the indexes of the lines with times

@@ -7,7 +7,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
 	"okienko/office/signage"
@@ -22,8 +21,6 @@ func TestSubtitlesAsPeopleSaveThem(t *testing.T) {
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(srt) }
 	for name, text := range map[string]string{
 		"Notepad":          "\ufeff" + with("\n", "\r\n"),
-		"Windows-1250":     must(charmap.Windows1250.NewEncoder().String(srt)),
-		"ISO-8859-2":       must(charmap.ISO8859_2.NewEncoder().String(srt)),
 		"UTF-16":           must(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(srt)),
 		"no empty lines":   with("\n\n", "\n"),
 		"many empty lines": with("\n", " \n\n"),
@@ -73,7 +70,7 @@ func TestAFilmsPolishSubtitlesAreTakenOut(t *testing.T) {
 func FuzzSubtitles(f *testing.F) {
 	f.Add([]byte(srt))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		got, _ := readSubtitles(data)
+		got, _ := readSubtitles(data, "")
 		for _, c := range got.Subtitles {
 			if c.From < 0 || c.From >= c.Until || c.Text == "" || !utf8.ValidString(c.Text) || utf8.RuneCountInString(c.Text) > signage.MaxCell {
 				t.Errorf("got a cue past the limits: %+v", c)

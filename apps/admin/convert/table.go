@@ -10,7 +10,7 @@ import (
 // readTable reads a spreadsheet or a text table. It returns no notes: the editor makes them, since
 // they change with each correction.
 func readTable(ctx context.Context, data []byte) (Imported, error) {
-	book, err := table.OpenIn(data, languageOf(ctx))
+	book, err := table.OpenIn(table.ToUTF8(data, encodingOf(ctx)), languageOf(ctx))
 	if err != nil {
 		return Imported{}, err
 	}

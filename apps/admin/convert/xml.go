@@ -6,14 +6,14 @@ import (
 	"iter"
 	"strings"
 
-	"okienko/internal/sheets/table"
+	"okienko/internal/text/textfile"
 )
 
 // elements yields the start tags of an XML file, up to the first syntax error. It yields nothing
 // for a file that is not XML.
 func elements(data []byte) iter.Seq[xml.StartElement] {
 	return func(yield func(xml.StartElement) bool) {
-		text := strings.TrimSpace(table.Decode(data))
+		text := strings.TrimSpace(textfile.Decode(data, textfile.UTF8))
 		if !strings.HasPrefix(text, "<") {
 			return
 		}

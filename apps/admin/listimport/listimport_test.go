@@ -13,6 +13,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
 
+	"okienko/internal/sheets/table"
 	"okienko/internal/text/i18n"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -119,12 +120,15 @@ func TestAsProgramsSaveThem(t *testing.T) {
 		}
 	}
 	workbook, _ := book.WriteToBuffer()
+	chosen := func(saved *charmap.Charmap, name, text string) string {
+		return string(table.ToUTF8([]byte(in(saved.NewEncoder(), text)), name))
+	}
 	for name, text := range map[string]string{
 		"mark": "\ufeff" + matters, "accents apart": norm.NFD.String(matters), "Windows": strings.ReplaceAll(matters, "\n", "\r\n"), "Mac": strings.ReplaceAll(matters, "\n", "\r"),
 		"copied": strings.ReplaceAll(strings.ReplaceAll(matters, "; ", "\n"), ";", "\t"), "separator named": "sep=;\r\n" + matters,
 		"coloured to the edge": strings.ReplaceAll(matters, "\n", strings.Repeat(";", 300)+"\n"),
-		"Windows-1250":         in(charmap.Windows1250.NewEncoder(), matters), "ISO 8859-2": in(charmap.ISO8859_2.NewEncoder(), dashes),
-		"DOS": in(charmap.CodePage852.NewEncoder(), dashes), "Unicode": in(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder(), matters),
+		"Windows-1250":         chosen(charmap.Windows1250, "Windows-1250", matters), "ISO 8859-2": chosen(charmap.ISO8859_2, "ISO-8859-2", dashes),
+		"DOS": chosen(charmap.CodePage852, "IBM852", dashes), "Unicode": in(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder(), matters),
 		"XLSX": workbook.String(),
 	} {
 		if got, _ := read(t, []byte(text)); fmt.Sprint(got) != fmt.Sprint(want) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/sheets/table"
+	"okienko/internal/text/textfile"
 	"okienko/office/plan"
 )
 
@@ -66,13 +67,14 @@ func LooksLikeList(data []byte) bool {
 
 	// An office file is YAML, so it begins with a comment or with "key: value".
 	const sampleBytes = 4096
-	sample := table.Decode(data[:min(len(data), sampleBytes)])
+	sample := textfile.Decode(data[:min(len(data), sampleBytes)], textfile.UTF8)
 	firstLine, _, _ := strings.Cut(strings.TrimSpace(sample), "\n")
 	isYAML := strings.Contains(firstLine, ": ") || strings.HasPrefix(firstLine, "#")
 	return !isYAML && strings.ContainsAny(firstLine, table.Separators)
 }
 
-// Read parses a workbook, delimited text or copied cells. Any error is a [FileError].
+// Read parses a workbook, delimited text or copied cells. The error is a [FileError], or a
+// [textfile.AmbiguousError] if the text must first be converted with [table.ToUTF8].
 func Read(data []byte) (all []Sheet, err error) {
 	if len(data) > MaxBytes {
 		return nil, TooLarge
@@ -80,6 +82,8 @@ func Read(data []byte) (all []Sheet, err error) {
 
 	book, err := table.Open(data)
 	switch {
+	case errors.As(err, new(*textfile.AmbiguousError)):
+		return nil, err
 	case errors.Is(err, table.ErrTooLarge):
 		return nil, TooLarge
 	case errors.Is(err, table.ErrWorkbook):

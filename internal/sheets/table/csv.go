@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"okienko/internal/text/textfile"
 )
 
 // This file reads delimited text: CSV files, and cells copied from a spreadsheet or a chat. Such
@@ -19,9 +21,13 @@ var codeFence = regexp.MustCompile("(?m)^```[a-z]*$")
 
 // readText reads a CSV file or copied cells. It tries each separator on the beginning of the text,
 // and takes the one that gives the most rows of equal length.
-func readText(text string) (Workbook, error) {
-	if strings.ContainsRune(text, 0) {
+func readText(data []byte) (Workbook, error) {
+	text, err := textfile.DecodeUndeclared(data, "")
+	switch {
+	case strings.ContainsRune(text, 0), err != nil && slices.Contains(data, 0): // a binary file
 		return nil, ErrNoTable
+	case err != nil:
+		return nil, err
 	}
 
 	text = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text)

@@ -11,6 +11,7 @@ import (
 
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/plaintext"
+	"okienko/internal/text/textfile"
 )
 
 // These errors concern a file as a whole.
@@ -160,6 +161,16 @@ func (s Sheet) Rows() (all []Row) {
 	return all
 }
 
+// ToUTF8 converts a text file from the encoding that a person has chosen for it. It returns a
+// workbook unchanged, and also a file for which no encoding was chosen.
+func ToUTF8(data []byte, chosen string) []byte {
+	if chosen == "" || IsWorkbook(data) {
+		return data
+	}
+	text, _ := textfile.DecodeUndeclared(data, chosen) // it fails only without a choice
+	return []byte(text)
+}
+
 // IsWorkbook reports whether a file begins like a ZIP archive (XLSX) or an OLE container (XLS, or
 // XLSX with a password).
 func IsWorkbook(data []byte) bool {
@@ -170,7 +181,8 @@ func IsWorkbook(data []byte) bool {
 func Open(data []byte) (Workbook, error) { return OpenIn(data, "") }
 
 // OpenIn reads a workbook, delimited text or copied cells. lang is the office's language, which
-// decides how numbers and dates are formatted.
+// decides how numbers and dates are formatted. For text whose encoding has to be chosen, the error
+// is a [textfile.AmbiguousError]: call [ToUTF8] with the choice, and open the result.
 func OpenIn(data []byte, lang string) (b Workbook, err error) {
 	switch {
 	case len(data) > maxBytes:
@@ -178,7 +190,7 @@ func OpenIn(data []byte, lang string) (b Workbook, err error) {
 	case IsWorkbook(data):
 		b, err = readWorkbook(data, maxUnpackedBytes, localeOf(lang))
 	default:
-		b, err = readText(decodeIn(data, lang))
+		b, err = readText(data)
 	}
 
 	for i := range b {

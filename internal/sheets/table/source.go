@@ -19,7 +19,7 @@ import (
 // o.Reading.Level is the office's feature level, which limits what can be stored. Zero means the
 // newest level.
 func ReadSource(data []byte, o signage.Origin) (signage.Data, error) {
-	b, err := OpenIn(data, o.Reading.Language)
+	b, err := OpenIn(ToUTF8(data, o.Encoding), o.Reading.Language)
 	if err != nil {
 		return signage.Data{}, err
 	}

@@ -37,8 +37,8 @@ type calendar struct {
 const maxNamedInNotes = 3
 
 // openCalendar parses a file, and returns its reader and its events, each in its newest version.
-func openCalendar(body []byte, now time.Time, loc *time.Location) (*calendar, []component, error) {
-	file, err := parseCalendar(body)
+func openCalendar(text string, now time.Time, loc *time.Location) (*calendar, []component, error) {
+	file, err := parseCalendar(text)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -79,8 +79,8 @@ func openCalendar(body []byte, now time.Time, loc *time.Location) (*calendar, []
 
 // readCalendar returns the earliest of the public events that have not ended. If only some events
 // can be read, it returns them with an error that wraps ErrPartial.
-func readCalendar(body []byte, now time.Time, loc *time.Location) (d signage.Data, err error) {
-	c, events, err := openCalendar(body, now, loc)
+func readCalendar(text string, now time.Time, loc *time.Location) (d signage.Data, err error) {
+	c, events, err := openCalendar(text, now, loc)
 	if err != nil {
 		return d, err
 	}

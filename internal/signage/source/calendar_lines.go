@@ -4,8 +4,6 @@ import (
 	"errors"
 	"regexp"
 	"strings"
-
-	"okienko/internal/text/plaintext"
 )
 
 // component is a block of an iCalendar file, such as an event, with its properties by name.
@@ -43,10 +41,17 @@ type calendarFile struct {
 // unfold joins the lines that the format has folded: a continuation begins with a space or a tab.
 var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "", "\r ", "", "\r\t", "")
 
+// unfolded joins the folded lines of a calendar before it is decoded, since a fold may split the
+// bytes of a letter.
+func (d document) unfolded() document {
+	d.body = []byte(unfold.Replace(string(d.body)))
+	return d
+}
+
 // parseCalendar splits a file into its events and time zones. It uses no library, because those
 // reject a whole file for one line that Exchange or a web site's plug-in wrote wrongly.
-func parseCalendar(body []byte) (calendarFile, error) {
-	text := decode([]byte(unfold.Replace(plaintext.Decode(string(body))))) // a fold may split a letter
+func parseCalendar(text string) (calendarFile, error) {
+	text = unfold.Replace(text) // the folds of UTF-16 show only after decoding
 	if !strings.HasPrefix(strings.ToUpper(text[:min(len(text), 20)]), "BEGIN:VCALENDAR") {
 		return calendarFile{}, errors.New("this is not an iCalendar file: it does not begin with BEGIN:VCALENDAR")
 	}

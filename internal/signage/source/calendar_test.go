@@ -144,10 +144,10 @@ func TestNoTimeIsMadeUp(t *testing.T) {
 
 func TestTentativeEventsAreMarkedAndCancelledOnesNamed(t *testing.T) {
 	const coming = "\nDTSTART:20270109T180000\nSTATUS:"
-	d, err := readCalendar([]byte(ics(
+	d, err := readCalendar(ics(
 		"SUMMARY:"+strings.Repeat("A", signage.MaxCell)+coming+"TENTATIVE", "SUMMARY:Kabaret"+coming+"CANCELLED",
 		"SUMMARY:Lekarz\nCLASS:PRIVATE"+coming+"CANCELLED", "SUMMARY:Dawne\nDTSTART:20260109T180000\nSTATUS:CANCELLED",
-	)), time.Date(2026, 12, 29, 12, 0, 0, 0, time.UTC), time.UTC)
+	), time.Date(2026, 12, 29, 12, 0, 0, 0, time.UTC), time.UTC)
 	if err != nil || len(d.Events) != 1 || !strings.HasSuffix(d.Events[0].Title, signage.TentativeMark) || d.Wrong() != "" {
 		t.Errorf("got %v and %v, want one valid event that is marked as tentative", d.Events, err)
 	}

@@ -1,41 +1,62 @@
 package source
 
 import (
+	"cmp"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
+	"mime"
 	"regexp"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/htmlindex"
-	"golang.org/x/text/encoding/unicode"
-
-	"okienko/internal/text/charset"
-	"okienko/internal/text/plaintext"
+	"okienko/internal/text/textfile"
 )
+
+// A document is the body of a response, or the content of a file.
+type document struct {
+	body    []byte
+	charset string // from HTTP's Content-Type, if that names a known encoding
+}
 
 var (
-	xmlDeclaration   = regexp.MustCompile(`^\s*<\?xml\s[^>]*>`)          // <?xml version="1.0"?>
-	declaredEncoding = regexp.MustCompile(`encoding\s*=\s*["']([^"']+)`) // encoding="ISO-8859-2"
+	xmlDeclaration = regexp.MustCompile(`^\s*<\?xml\s[^>]*>`)                           // <?xml version="1.0"?>
+	xmlEncoding    = regexp.MustCompile(`^\s*<\?xml\s[^>]*encoding\s*=\s*["']([^"']+)`) // encoding="ISO-8859-2"
+	jsonStart      = regexp.MustCompile(`^\s*[{[]`)
 )
 
-// decode returns a response in UTF-8, without its XML declaration and without the control
-// characters that parsers reject.
-func decode(body []byte) string { return decodeIn(body, "") }
-
-// decodeIn is like decode, but uses the office's language to guess an unclear encoding.
-func decodeIn(body []byte, lang string) string {
-	text := plaintext.Decode(string(body))
-	declaration := xmlDeclaration.FindString(text)
-	text = text[len(declaration):]
-	if !isMostlyUTF8(text) {
-		text, _ = encodingOf(text, declaration, lang).NewDecoder().String(text) // these decoders replace what they do not know
+// charsetOf returns the encoding that a Content-Type header names, or "" if it names no known one.
+func charsetOf(contentType string) string {
+	_, parameters, _ := mime.ParseMediaType(contentType)
+	if !textfile.IsKnown(parameters["charset"]) {
+		return ""
 	}
+	return parameters["charset"]
+}
+
+// encoding returns the name of the document's declared encoding. An XML declaration outranks HTTP's
+// charset, which is often only a server's default. Without either, the standards of XML and
+// iCalendar prescribe UTF-8, and JSON is always UTF-8.
+func (d document) encoding() string {
+	declared := xmlEncoding.FindSubmatch(d.body)
+	switch {
+	case jsonStart.Match(d.body):
+		return textfile.UTF8
+	case declared == nil || !textfile.IsKnown(string(declared[1])):
+		return cmp.Or(d.charset, textfile.UTF8)
+	case strings.EqualFold(string(declared[1]), "UTF-16"): // the declaration itself was read as ASCII
+		return textfile.UTF8
+	}
+	return string(declared[1])
+}
+
+// text returns the document in UTF-8, without its XML declaration, its invalid bytes and the control
+// characters that parsers reject.
+func (d document) text() string {
+	text := textfile.Decode(d.body, d.encoding())
+	text = text[len(xmlDeclaration.FindString(text)):]
 
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
 		switch {
@@ -48,33 +69,9 @@ func decodeIn(body []byte, lang string) string {
 	}, text))
 }
 
-// isMostlyUTF8 reports whether text is UTF-8, apart from a few letters that a server has cut in
-// half.
-func isMostlyUTF8(text string) bool {
-	balance := 0
-	for _, r := range text {
-		if r == utf8.RuneError {
-			balance--
-		} else if r >= utf8.RuneSelf {
-			balance++
-		}
-	}
-	return balance > 0 || utf8.ValidString(text)
-}
-
-// encodingOf returns the declared encoding, or else guesses one. Sites mix up the Latin encodings,
-// so among those the text's letters decide.
-func encodingOf(text, declaration, lang string) encoding.Encoding {
-	if name := declaredEncoding.FindStringSubmatch(declaration); name != nil {
-		switch e, err := htmlindex.Get(name[1]); {
-		case e == charmap.Windows1250 || e == charmap.ISO8859_2 || e == charmap.Windows1252:
-			return charset.DeclaredOrGuessed(text, e.(*charmap.Charmap))
-		case err == nil && e != unicode.UTF8:
-			return e
-		}
-	}
-	return charset.Guess(text, lang)
-}
+// isMislabelled reports whether the document's text has wrong or missing letters, because its bytes
+// are not in the declared encoding.
+func (d document) isMislabelled() bool { return textfile.IsMislabelled(d.body, d.encoding()) }
 
 func isJSON(text string) bool { return strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") }
 

@@ -8,6 +8,7 @@
 //   - read.go checks a response and passes it to the parser of its format.
 //   - feed*.go parse RSS and Atom, and photographs.go downloads the pictures of their stories.
 //   - calendar*.go and holidays.go parse iCalendar files.
+//   - spreadsheet.go passes tables to package table.
 //   - warnings*.go and cap*.go parse official warnings. area.go decides whether they apply here.
 //   - weather*.go and air_quality.go parse measurements and forecasts.
 //   - decode.go, html_text.go, text.go and times.go convert encodings, markup, text and times for

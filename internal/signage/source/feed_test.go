@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/text/encoding/charmap"
-
 	"okienko/office/signage"
 	"okienko/test/kit/suite"
 )
@@ -42,23 +40,6 @@ func TestASummaryOfALongerStoryIsMarked(t *testing.T) {
 	for content, want := range map[string]string{"Gramy w sobotę.": "Gramy w sobotę.", "Gramy w sobotę. Wstęp wolny.": "Gramy w sobotę…", "Gramy w sobotę. Mecz odwołano.": "…"} {
 		item := `<title>A</title><description>Gramy w sobotę.</description><content:encoded xmlns:content="http://purl.org/rss/1.0/modules/content/">`
 		wantRead(t, signage.Feed, rss(item+content+"</content:encoded>"), "- A: "+want)
-	}
-}
-
-func TestPolishLettersOutweighAWrongDeclaration(t *testing.T) {
-	const title = "Sąsiedzi świętują w Łodzi"
-	for _, actual := range []*charmap.Charmap{charmap.Windows1250, charmap.ISO8859_2} {
-		body, _ := actual.NewEncoder().String(rss("<title>" + title + "</title>"))
-		for _, claim := range []string{"ISO-8859-2", "windows-1250", "ISO-8859-1"} {
-			wantRead(t, signage.Feed, `<?xml version="1.0" encoding="`+claim+`"?>`+body, "- "+title)
-		}
-	}
-}
-
-func TestAFeedNeedNotDeclareItsEncoding(t *testing.T) {
-	for title, actual := range map[string]*charmap.Charmap{"Un été très chaud": charmap.Windows1252, "Permits cost £85": charmap.Windows1252, "Новини громади": charmap.Windows1251} {
-		body, _ := actual.NewEncoder().String(rss("<title>" + title + "</title>"))
-		wantRead(t, signage.Feed, body, "- "+title)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"okienko/internal/sys/proxy"
 	"okienko/internal/sys/version"
+	"okienko/internal/text/textfile"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -40,7 +41,7 @@ type Fetcher struct {
 // that it has not changed, because time changes which events are coming and which warnings are
 // over.
 type cachedResponse struct {
-	body               []byte
+	document
 	etag, lastModified string
 	finalURL           *url.URL  // after redirects
 	expires            time.Time // no new request is made before this time
@@ -69,6 +70,7 @@ type Result struct {
 	Data    signage.Data
 	Failure signage.Failure
 	Detail  string // of the failure, or of what was left out; for a log, so without the address's secrets
+	Sample  []byte // with signage.UnknownEncoding, a few words of the file
 
 	pictures map[signage.Story][]string // candidate addresses, for a PhotoFetcher
 	home     string                     // the source's host
@@ -100,11 +102,11 @@ func (f *Fetcher) Fetch(ctx context.Context, origin signage.Origin, now queue.Mo
 	switch {
 	case err != nil: // reported below
 	case origin.Format == signage.GIOSAir && strings.Contains(origin.Address, stationsPath):
-		result.Data, err = f.fetchAirIndex(ctx, origin, got.body, now)
+		result.Data, err = f.fetchAirIndex(ctx, origin, got.document, now)
 	case (origin.Format == signage.Feed || origin.Format == signage.ICalendar) && isWebPage(got.body):
 		result, err = f.fetchLinkedData(ctx, origin, got, now, loc)
 	default:
-		result, err = readResponse(origin, got.body, now, loc)
+		result, err = readResponse(origin, got.document, now, loc)
 	}
 	result.home = hostName(origin.Address)
 	if err == nil {
@@ -118,6 +120,10 @@ func (f *Fetcher) Fetch(ctx context.Context, origin signage.Origin, now queue.Mo
 		failed := failure{kind: signage.Unreadable}
 		errors.As(err, &failed)
 		result.Failure = failed.kind
+		if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
+			result.Failure = signage.UnknownEncoding
+			result.Sample = ambiguous.Sample
+		}
 		f.store(origin.Address, cachedResponse{}) // drops the cached response
 	}
 	return result
@@ -138,19 +144,19 @@ func Host(address string) string {
 func hostName(address string) string { return (&url.URL{Host: Host(address)}).Hostname() }
 
 // fetchAirIndex returns the index of the best station for the area that has one.
-func (f *Fetcher) fetchAirIndex(ctx context.Context, o signage.Origin, list []byte, now queue.Moment) (signage.Data, error) {
-	stations, err := airStations(decode(list), o.Area)
+func (f *Fetcher) fetchAirIndex(ctx context.Context, o signage.Origin, list document, now queue.Moment) (signage.Data, error) {
+	stations, err := airStations(list.text(), o.Area)
 	base, _, _ := strings.Cut(o.Address, stationsPath)
 	for _, s := range stations {
 		var got cachedResponse
-		var d signage.Data
+		var r Result
 		got, err = f.get(ctx, request{address: base + indexPath + strconv.Itoa(s.ID), format: o.Format})
 		if err == nil {
-			d, err = Read(o, got.body, now, poland())
+			r, err = readResponse(o, got.document, now, poland())
 		}
 		if err == nil {
-			d.Air.Station = clean(s.Name, signage.MaxCell)
-			return d, nil
+			r.Data.Air.Station = clean(s.Name, signage.MaxCell)
+			return r.Data, nil
 		}
 	}
 	return signage.Data{}, err
@@ -197,6 +203,7 @@ func (f *Fetcher) download(ctx context.Context, req request, old cachedResponse)
 	defer response.Body.Close()
 
 	got := cachedResponse{
+		document:     document{charset: charsetOf(response.Header.Get("Content-Type"))},
 		etag:         response.Header.Get("ETag"),
 		lastModified: response.Header.Get("Last-Modified"),
 		finalURL:     response.Request.URL,
@@ -214,8 +221,9 @@ func (f *Fetcher) download(ctx context.Context, req request, old cachedResponse)
 		// IMGW, the Polish weather service, answers 404 when it has no warnings. Any other 404 is an
 		// error, and is reported after the switch.
 	case status == http.StatusNotFound && req.format == signage.IMGWWarnings:
-		if body, _ := readBody(ctx, response, MaxResponseSize); isNoWarningsMessage(decode(body)) {
-			return cachedResponse{body: body}, nil
+		got.body, _ = readBody(ctx, response, MaxResponseSize)
+		if isNoWarningsMessage(got.text()) {
+			return cachedResponse{document: got.document}, nil
 		}
 	case status == http.StatusOK || status == http.StatusNonAuthoritativeInfo:
 		got.body, err = readBody(ctx, response, limitOf(req.format))

@@ -25,12 +25,12 @@ import (
 func (f *Fetcher) fetchLinkedData(ctx context.Context, o signage.Origin, page cachedResponse, now queue.Moment, loc *time.Location) (r Result, err error) {
 	home := hostName(o.Address)
 	err = errors.New("the answer is a web page that leads to no such data: give the address of the data itself")
-	for _, address := range dataLinks(decode(page.body), page.finalURL, o.Format) {
+	for _, address := range dataLinks(page.text(), page.finalURL, o.Format) {
 		o.Address = address
 		var got cachedResponse
 		got, err = f.get(ctx, request{o.Address, home, o.Format})
 		if err == nil {
-			r, err = readResponse(o, got.body, now, loc)
+			r, err = readResponse(o, got.document, now, loc)
 		}
 		if err == nil || errors.Is(err, ErrPartial) {
 			break

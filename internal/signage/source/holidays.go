@@ -27,6 +27,8 @@ type Holiday struct {
 type Holidays struct {
 	Days  []Holiday // by date; a date may have several
 	Timed int       // coming events that were left out, since they last only part of a day
+
+	IsMislabelled bool // the file is not UTF-8, so the names lack letters
 }
 
 // Limits of ReadHolidays.
@@ -60,7 +62,9 @@ func ReadHolidays(body []byte, now time.Time, loc *time.Location) (h Holidays, e
 	if len(body) > MaxResponseSize {
 		return h, ErrManyHolidays
 	}
-	c, events, err := openCalendar(body, now, loc)
+	doc := document{body: body}.unfolded()
+	h.IsMislabelled = doc.isMislabelled()
+	c, events, err := openCalendar(doc.text(), now, loc)
 	if err != nil {
 		return h, err
 	}

@@ -58,12 +58,12 @@ var ErrPartial = errors.New("the other events were read")
 // of signage.Data. Times without a zone are taken to be in loc, except those of the Polish
 // services.
 func Read(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (signage.Data, error) {
-	r, err := readResponse(o, body, now, loc)
+	r, err := readResponse(o, document{body: body}, now, loc)
 	return r.Data, err
 }
 
 // readResponse is like Read, but also returns the addresses of the stories' pictures.
-func readResponse(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (r Result, err error) {
+func readResponse(o signage.Origin, doc document, now queue.Moment, loc *time.Location) (r Result, err error) {
 	defer func() { // a library that panics on a response must not stop a member
 		if p := recover(); p != nil {
 			r = Result{}
@@ -71,16 +71,24 @@ func readResponse(o signage.Origin, body []byte, now queue.Moment, loc *time.Loc
 		}
 	}()
 
-	if err := cmp.Or(limitOf(o.Format).check(int64(len(body))), checkParts(o.Format, body)); err != nil {
+	if err := cmp.Or(limitOf(o.Format).check(int64(len(doc.body))), checkParts(o.Format, doc.body)); err != nil {
 		return r, err
 	}
-	if len(bytes.TrimSpace(body)) == 0 {
+	if len(bytes.TrimSpace(doc.body)) == 0 {
 		return r, errors.New("the answer is empty")
 	}
 
-	r, err = readFormat(o, body, now, loc)
+	if o.Format == signage.ICalendar {
+		doc = doc.unfolded()
+	}
+	r, err = readFormat(o, doc, now, loc)
 	if err != nil && !errors.Is(err, ErrPartial) {
 		return Result{}, err
+	}
+
+	isDeclared := o.Format != signage.Spreadsheet || doc.charset != "" && !table.IsWorkbook(doc.body)
+	if isDeclared && doc.isMislabelled() {
+		r.Data = withFirstNote(r.Data, note("feeds.note_mislabelled"))
 	}
 	if field := r.Data.Wrong(); field != "" {
 		return Result{}, fmt.Errorf("the answer has an impossible value in %s", field)
@@ -88,36 +96,36 @@ func readResponse(o signage.Origin, body []byte, now queue.Moment, loc *time.Loc
 	return r, err
 }
 
-func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (r Result, err error) {
-	if isWebPage(body) {
+func readFormat(o signage.Origin, doc document, now queue.Moment, loc *time.Location) (r Result, err error) {
+	if isWebPage(doc.body) {
 		return r, errors.New("the answer is a web page: give the address of the data itself")
 	}
 
 	d := &r.Data // shorthand: it also sees what is assigned to r or r.Data below
 	switch o.Format {
 	case signage.Feed:
-		r, err = readFeed(decodeIn(body, o.Reading.Language), o.Address, loc)
+		r, err = readFeed(doc.text(), o.Address, loc)
 	case signage.ICalendar:
-		r.Data, err = readCalendar(body, now.Time(), loc)
+		r.Data, err = readCalendar(doc.text(), now.Time(), loc)
 		if o.Reading.Level < feature.EventIDs { // an office at an older level refuses data whose events have IDs
 			for i := range d.Events {
 				d.Events[i].ID = ""
 			}
 		}
 	case signage.Spreadsheet:
-		r.Data, err = table.ReadSource(body, o)
+		r.Data, err = readSpreadsheet(o, doc)
 	case signage.CAP:
-		d.Warnings, err = readCAP(decode(body), o.Area, loc)
+		d.Warnings, err = readCAP(doc.text(), o.Area, loc)
 	case signage.IMGWWarnings:
-		d.Warnings, err = readIMGWWarnings(decode(body), o.Area)
+		d.Warnings, err = readIMGWWarnings(doc.text(), o.Area)
 	case signage.RSO:
-		d.Warnings, err = readRSO(decode(body), o.Area)
+		d.Warnings, err = readRSO(doc.text(), o.Area)
 	case signage.IMGWWeather:
-		d.Weather, err = readWeather(decode(body), o.Area)
+		d.Weather, err = readWeather(doc.text(), o.Area)
 	case signage.METForecast:
-		d.Weather, err = readForecast(decode(body), o.Area, now.Time())
+		d.Weather, err = readForecast(doc.text(), o.Area, now.Time())
 	case signage.GIOSAir:
-		d.Air, err = readAir(decode(body))
+		d.Air, err = readAir(doc.text())
 	default:
 		err = fmt.Errorf("the format %q is unknown", o.Format)
 	}
@@ -133,3 +141,9 @@ func isWebPage(body []byte) bool { return pageStart.Match(body[:min(len(body), 4
 
 // note returns a remark for the source's editor, from a catalogue key and its parameters.
 func note(key string, pairs ...string) signage.Note { return signage.Note{Key: key, Pairs: pairs} }
+
+// withFirstNote puts a note before the others, and drops the last note if there is no room for it.
+func withFirstNote(d signage.Data, first signage.Note) signage.Data {
+	d.Notes = append([]signage.Note{first}, d.Notes[:min(len(d.Notes), signage.MaxNotes-1)]...)
+	return d
+}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
 
 	"okienko/internal/text/towns"
@@ -125,26 +125,15 @@ func wantRead(t *testing.T, f signage.Format, body string, want ...string) {
 	wantLines(t, d, want...)
 }
 
-func TestEveryFormatIsReadInEveryEncoding(t *testing.T) {
+func TestEveryFormatIsReadWithAByteOrderMark(t *testing.T) {
 	for _, f := range signage.Formats() {
 		t.Run(string(f), func(t *testing.T) {
 			body := examples[f].body
-			windows, _ := charmap.Windows1250.NewEncoder().String(body)
-			for _, body := range []string{body, "\ufeff" + strings.ReplaceAll(body, "\n", "\r\n"), windows} {
+			wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(body)
+			for _, body := range []string{body, "\ufeff" + strings.ReplaceAll(body, "\n", "\r\n"), wide} {
 				wantRead(t, f, body, examples[f].want...)
 			}
 		})
-	}
-}
-
-func TestAFeedIsReadWhateverEncodingItClaims(t *testing.T) {
-	const title = "Śląsk i Łódź"
-	body := rss("<title>" + title + "</title>")
-	iso, _ := charmap.ISO8859_2.NewEncoder().String(body)
-	for _, body := range []string{iso, body, strings.Replace(body, "GOK", "GOK\xc5\x0b", 1)} {
-		for _, claim := range []string{"ISO-8859-2", "utf-8"} {
-			wantRead(t, signage.Feed, "\n<?xml version='1.0' encoding='"+claim+"'?>"+body, "- "+title)
-		}
 	}
 }
 
@@ -237,7 +226,7 @@ func TestDamagedAnswersGiveFitDataOrAnError(t *testing.T) {
 				at := int(rapid.Uint32().Draw(t, "at") * 2654435761 % uint32(len(body)+1)) // spread, as rapid prefers small numbers
 				body = body[:at] + pieces.Draw(t, "piece") + body[min(len(body), at+rapid.IntRange(0, 4).Draw(t, "over")):]
 			}
-			r, err := readFormat(signage.Origin{Format: f, Area: lesznowola}, []byte(body), friday, poland())
+			r, err := readFormat(signage.Origin{Format: f, Area: lesznowola}, document{body: []byte(body)}, friday, poland())
 			if field := r.Data.Wrong(); field != "" && err == nil {
 				t.Fatalf("%s is wrong in %+v of %q", field, r.Data, body)
 			}

@@ -3,38 +3,31 @@
 package plaintext
 
 import (
-	"encoding/binary"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
 )
 
-// Decode strips a byte-order mark and converts UTF-16 ("Unicode" in Windows) to UTF-8. It also
-// composes combining accents, as found in text from macOS and PDF files, so that they are drawn
+// Decode reads text that is UTF-8 unless its byte-order mark says UTF-16 ("Unicode" in Windows). It
+// also composes combining accents, as found in text from macOS and PDF files, so that they are drawn
 // correctly.
+//
+// Invalid bytes after a byte-order mark become U+FFFD. Invalid text without a mark is returned
+// unchanged, for the caller to report. Package textfile reads other encodings.
 func Decode(text string) string {
-	switch {
-	case strings.HasPrefix(text, "\xff\xfe"):
-		text = fromUTF16(text[2:], binary.LittleEndian)
-	case strings.HasPrefix(text, "\xfe\xff"):
-		text = fromUTF16(text[2:], binary.BigEndian)
-	}
-	text = strings.TrimPrefix(text, "\ufeff")
-	if !utf8.ValidString(text) { // another encoding, which the caller may know
+	if !HasByteOrderMark(text) && !utf8.ValidString(text) {
 		return text
 	}
-	return norm.NFC.String(text)
+	text, _, _ = transform.String(unicode.BOMOverride(transform.Nop), text)
+	return norm.NFC.String(strings.ToValidUTF8(text, "\ufffd"))
 }
 
-func fromUTF16(text string, order binary.ByteOrder) string {
-	data := []byte(text)
-	units := make([]uint16, len(data)/2)
-	for i := range units {
-		units[i] = order.Uint16(data[2*i:])
-	}
-	return string(utf16.Decode(units))
+// HasByteOrderMark reports whether text begins with the mark of UTF-8 or UTF-16.
+func HasByteOrderMark(text string) bool {
+	return strings.HasPrefix(text, "\ufeff") || strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff")
 }
 
 // WithEllipsis marks a text as cut short. The ellipsis takes the place of any punctuation at its end.

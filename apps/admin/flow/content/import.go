@@ -75,6 +75,7 @@ func (im *importer) startImport(request Import) {
 			replaces: request.replaces,
 		}
 		im.route.remarks = nil
+		im.route.undecoded = nil
 		if im.route.nav.Contains(pageEdit) {
 			im.currentImport.into = im.editor.buffer.Item
 		}
@@ -214,6 +215,7 @@ func (im *importer) onImported(done Imported) {
 	}
 
 	im.route.remarks = remarks
+	im.route.undecoded = slices.DeleteFunc(slices.Clone(done.Files), func(f ImportedFile) bool { return len(f.Sample) == 0 })
 	im.route.nav.Inform(im.editor.waitingText(touched))
 }
 
@@ -324,6 +326,7 @@ func (im *importer) nameAfterFile(f ImportedFile, imported *pictureImport) {
 func (pb *fileControls) importRemarks() {
 	const maxShown = 3
 	pb.UseColumn(&pb.Page.Top)
+	pb.encodingQuestion()
 	for i, f := range pb.route.remarks {
 		if i == maxShown-1 && len(pb.route.remarks) > maxShown {
 			pb.Warning(phrase.T("editor.more_remarks", "More", strconv.Itoa(len(pb.route.remarks)-i)))

@@ -36,6 +36,8 @@ type Import struct {
 	Data   []byte         // a pasted picture; the one path is then only a name
 	Rotate signage.File   // a stored picture to rotate clockwise; the path is only a name here too
 
+	Encodings map[string]string // by path; chosen by the user, after an ImportedFile with a Sample
+
 	replaces bool // see importState
 }
 
@@ -66,6 +68,10 @@ type ImportedFile struct {
 	Remarks []phrase.Text
 
 	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind
+
+	// These are set for a text file whose encoding the user has to choose.
+	Path   string
+	Sample []byte // a few of its words
 }
 
 // CheckFiles asks which files the office lacks. The result is FilesChecked.

@@ -63,7 +63,7 @@ func (pb *sourcePages) sourceChoice() {
 		return
 	}
 
-	pb.Warning(sourceform.Remedy(source))
+	sourceform.AddRemedy(pb.Builder, source, pb.office.plan.Language, pb.sourceSaver(source))
 	if len(source.Tries) == 0 {
 		pb.SmallPrint(phrase.T("feeds.asking"))
 	}

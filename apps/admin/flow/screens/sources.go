@@ -102,7 +102,7 @@ func (m *Model) answerSummary(s signage.Source) phrase.Text {
 // buttons that remove and change it.
 func (pb *pageBuilder) sourceDetails(source signage.Source) {
 	pb.Heading(phrase.Literal(source.Name))
-	pb.Warning(sourceform.Remedy(source))
+	sourceform.AddRemedy(pb.Builder, source, pb.plan.Language, pb.sourceSaver(source))
 	if pb.isUnconfirmed(source) {
 		pb.Warning(phrase.T("table.form.unconfirmed", "Name", source.Name))
 	}

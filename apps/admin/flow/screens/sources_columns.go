@@ -23,11 +23,16 @@ func (m *Model) selectionWarnings() (all []section.Warning) {
 // selectionQuestions adds the open questions about which of a source's data to show. An answer is
 // saved at once. A user who may not change the source cannot answer.
 func (pb *pageBuilder) selectionQuestions(v signage.Source) {
-	var save func(signage.Origin)
-	if pb.mayChange(v) {
-		save = func(o signage.Origin) {
-			pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved")}, signage.SetSource{Origin: o})...)
-		}
+	tableform.AskAboutSelection(pb.Builder, v, pb.level, pb.env.Now, pb.sourceSaver(v))
+}
+
+// sourceSaver returns a function that saves a change of a source at once, or nil if the user may
+// not change it.
+func (pb *pageBuilder) sourceSaver(v signage.Source) func(signage.Origin) {
+	if !pb.mayChange(v) {
+		return nil
 	}
-	tableform.AskAboutSelection(pb.Builder, v, pb.level, pb.env.Now, save)
+	return func(o signage.Origin) {
+		pb.request(pb.nav.Send(job{notice: phrase.T("screens.line_source_saved")}, signage.SetSource{Origin: o})...)
+	}
 }

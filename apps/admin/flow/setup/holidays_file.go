@@ -28,6 +28,7 @@ type ReadHolidays struct {
 type HolidaysRead struct {
 	Days         []Holiday // by date
 	SkippedTimed int       // events that were left out, since they last only part of a day
+	LacksLetters bool      // the file is not UTF-8, as its format demands
 	Error        phrase.Text
 }
 
@@ -75,6 +76,9 @@ func (m *Model) onHolidaysRead(read HolidaysRead) {
 		}
 	}
 	m.openPage(holidaysPageID)
+	if read.LacksLetters {
+		m.nav.Warn(phrase.T("feeds.note_mislabelled"))
+	}
 }
 
 // names returns each name once, in the order of its first date.

@@ -3,7 +3,9 @@ package setup
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"okienko/apps/admin/flow/tableform"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -48,8 +50,23 @@ func (m *Model) previewList(f FileRead) {
 	m.openPage(importPageID)
 }
 
+// encodingPage asks for the encoding of a list's file, and has the file read again.
+func (pb *pageBuilder) encodingPage() {
+	path := pb.files.path
+	name := path[strings.LastIndexAny(path, `/\`)+1:]
+	tableform.AskEncoding(pb.Builder, name, pb.files.sample, pb.draft.Language, func(encoding string) {
+		pb.awaitFile(ReadFile{Path: path, Encoding: encoding})
+	})
+	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack)}
+}
+
 // importPage shows what each line of a list would do to the draft.
 func (pb *pageBuilder) importPage() {
+	if len(pb.files.sample) > 0 {
+		pb.encodingPage()
+		return
+	}
+
 	counts := make(map[listimport.Outcome]int)
 	for _, l := range pb.files.lines {
 		counts[l.Outcome]++

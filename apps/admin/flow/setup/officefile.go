@@ -15,13 +15,17 @@ import (
 // intent, and the result returns as a message.
 
 // ReadFile is an intent to read an office file or a spreadsheet.
-type ReadFile struct{ Path string }
+type ReadFile struct {
+	Path     string
+	Encoding string // chosen by the user, after a FileRead with a Sample
+}
 
 // FileRead is the result of ReadFile or ReadCopied: a plan, a list, or the errors found.
 type FileRead struct {
 	Path     string
 	Plan     plan.Plan
 	Sheets   []listimport.Sheet
+	Sample   []byte // a few words of a list whose encoding the user has to choose
 	Errors   []FileError
 	Warnings []phrase.Text // about a plan that was read
 }
@@ -49,6 +53,7 @@ type fileState struct {
 
 	path   string // of an office file
 	errors []FileError
+	sample []byte // see FileRead.Sample
 
 	sheets []listimport.Sheet
 	lines  []listimport.RowResult // what importing them would do
@@ -137,6 +142,10 @@ func (m *Model) onFileRead(f FileRead) {
 	case !m.files.isAwaited: // the user has left the page meanwhile
 	case len(f.Sheets) > 0:
 		m.previewList(f)
+	case len(f.Sample) > 0:
+		m.files = fileState{path: f.Path, sample: f.Sample}
+		m.openPage(homePageID) // closes other pages, so that going back leads home
+		m.openPage(importPageID)
 	case len(f.Errors) > 0 && f.Path == "": // the clipboard holds no list
 		m.nav.Warn(f.Errors[0].Messages[0])
 	case len(f.Errors) > 0:

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/screenform"
 	"okienko/apps/admin/flow/tableform"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textfile"
 	"okienko/internal/text/towns"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -22,6 +23,7 @@ func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
 	if f.provider == noProvider {
 		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
 		if f.Format == signage.Spreadsheet && !isNew {
+			f.encodingField(b, env.Plan.Language)
 			f.tableFields(b, env.Sources[stored], env)
 		}
 		return addressID
@@ -118,6 +120,14 @@ func (f *Form) providerChoice(b *builder.Builder, level int) {
 	}
 	if len(options) > 1 {
 		b.Select("service", "feeds.field_service", options)
+	}
+}
+
+// encodingField lets the user correct the encoding, if one has been chosen for the source's file.
+func (f *Form) encodingField(b *builder.Builder, lang string) {
+	if f.Encoding != "" {
+		options := builder.OneOf(f.Encoding, builder.Setter(&f.Encoding), phrase.Literal, textfile.Encodings(lang)...)
+		b.Select("encoding", "table.encoding.field", options)
 	}
 }
 

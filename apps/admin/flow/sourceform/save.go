@@ -80,6 +80,9 @@ func (f Form) read() (signage.Origin, fieldErrors) {
 	errs := fieldErrors{}
 	o.Name = cmp.Or(f.text(nameID), defaults.Name)
 	o.Address = webAddress(cmp.Or(f.text(addressID), defaults.Address))
+	if o.Address != f.Address { // the encoding was chosen for another file
+		o.Encoding = ""
+	}
 	o.Area = defaults.Area
 	o.Area.Code = cmp.Or(f.text(codeID), o.Area.Code)
 

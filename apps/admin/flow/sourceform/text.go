@@ -31,9 +31,22 @@ func AreaName(a signage.Area) phrase.Text {
 	return phrase.Literal(cmp.Or(a.Code, pointText(a)))
 }
 
-// Remedy says what to do about a source whose last fetch has failed. It is empty for any other
+// AddRemedy says what to do about a source whose last fetch has failed, or asks for the encoding of
+// its file. lang is the office's language. save is nil for a user who may not change the source.
+func AddRemedy(b *builder.Builder, s signage.Source, lang string, save func(signage.Origin)) {
+	if len(s.Sample) == 0 || save == nil {
+		b.Warning(remedy(s))
+		return
+	}
+	tableform.AskEncoding(b, s.Name, s.Sample, lang, func(encoding string) {
+		s.Encoding = encoding
+		save(s.Origin)
+	})
+}
+
+// remedy says what to do about a source whose last fetch has failed. It is empty for any other
 // source.
-func Remedy(s signage.Source) phrase.Text {
+func remedy(s signage.Source) phrase.Text {
 	if len(s.Tries) == 0 {
 		return phrase.Text{}
 	}

@@ -291,7 +291,7 @@ func (f *fetcher) fetch(ctx context.Context, s signage.Source, v view) source.Re
 // report submits a result once. If that fails, the source is still due and is fetched again.
 func (f *fetcher) report(ctx context.Context, a attempt) {
 	delete(f.attempts, a.source.ID)
-	report := signage.ReportSource{Machine: f.host.ID(), Source: a.source.ID, Address: a.source.Address, Failure: a.Failure}
+	report := signage.ReportSource{Machine: f.host.ID(), Source: a.source.ID, Address: a.source.Address, Failure: a.Failure, Sample: a.Sample}
 	if a.Failure == "" && !reflect.DeepEqual(a.Data, a.source.Data) {
 		report.Data = &a.Data
 	}

@@ -1,7 +1,10 @@
 package contenttest
 
 import (
+	"errors"
+
 	"okienko/internal/sheets/table"
+	"okienko/internal/text/textfile"
 	"okienko/office"
 	"okienko/office/signage"
 )
@@ -9,10 +12,16 @@ import (
 // ReportSource lets a member report on the office's first source.
 func (w *Window) ReportSource(failure signage.Failure, d *signage.Data) {
 	w.t.Helper()
-	s := w.State.Signage.Sources[0]
-	for _, c := range []office.Command{
-		signage.LeaseSources{Machine: "a"}, signage.ReportSource{Machine: "a", Source: s.ID, Address: s.Address, Failure: failure, Data: d},
-	} {
+	w.report(signage.ReportSource{Failure: failure, Data: d})
+}
+
+// report completes a report on the office's first source, and applies it.
+func (w *Window) report(report signage.ReportSource) {
+	w.t.Helper()
+	report.Machine = "a"
+	report.Source = w.State.Signage.Sources[0].ID
+	report.Address = w.State.Signage.Sources[0].Address
+	for _, c := range []office.Command{signage.LeaseSources{Machine: "a"}, report} {
 		if r := w.apply(office.Envelope{Origin: "a", Client: "member", Own: true, Command: c}).Refusal; r != nil {
 			w.t.Fatalf("%s is refused: %v", c.Kind(), r)
 		}
@@ -23,6 +32,10 @@ func (w *Window) ReportSource(failure signage.Failure, d *signage.Data) {
 func (w *Window) ReportSheet(file string) {
 	w.t.Helper()
 	d, err := table.ReadSource([]byte(file), w.State.Signage.Sources[0].Origin)
+	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
+		w.report(signage.ReportSource{Failure: signage.UnknownEncoding, Sample: ambiguous.Sample})
+		return
+	}
 	if err != nil {
 		w.t.Fatal(err)
 	}

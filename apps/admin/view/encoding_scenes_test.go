@@ -1,0 +1,29 @@
+package view_test
+
+import (
+	"testing"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/setup"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+func TestQuestionsAboutAnEncoding(t *testing.T) {
+	sample := []byte("Dzia\xb3 O\x9cwiata Zarz\xb9dzanie kraj\xf3w")
+	s := townWithScreens()
+	s.Machines.Level = office.Level
+	s.Signage.Sources = []signage.Source{{
+		Origin:  signage.Origin{ID: "gok", Name: "Wydatki gminy", Format: signage.Spreadsheet, Address: "https://example.org/wydatki.csv"},
+		Failing: morning,
+		Tries:   []signage.Try{{At: morning, Failure: signage.UnknownEncoding}},
+		Sample:  sample,
+	}}
+
+	const path = "/home/anna/Dokumenty/sprawy.csv"
+	checkScenes(t, "", map[string]flow.Model{
+		"sources-encoding": amongScreens(s, press("sources")),
+		"list-encoding":    open("services", page.FileChosen{ID: "import_list", Path: path}, setup.FileRead{Path: path, Sample: sample}),
+	}, "sources-encoding", "list-encoding")
+}
