@@ -33,13 +33,13 @@ type sourcePages struct {
 const defaultNewsDays = 30
 
 func (ov *officeView) sourceOffice() sourceform.Env {
-	return sourceform.Env{Plan: ov.plan, Sources: ov.signage.Sources, Items: ov.signage.Items, Level: ov.level}
+	return sourceform.Env{Plan: ov.plan, Sources: ov.signage.Sources, Items: ov.signage.Items}
 }
 
 // sourceChoice offers the sources that can fill the item, and a new one.
 func (pb *sourcePages) sourceChoice() {
 	c := &pb.editor.buffer.Post.Content
-	if pb.office.sourceOffice().FormatFor(c.Kind) == "" {
+	if sourceform.FormatFor(c.Kind) == "" {
 		return
 	}
 
@@ -116,7 +116,7 @@ func (pb *sourcePages) sourceButtons(source signage.Source, hasSource bool) {
 // sourceQuestions asks about the columns and lines of a sheet that wait for an editor.
 func (pb *sourcePages) sourceQuestions(id signage.SourceID) {
 	if source, has := pb.office.signage.Source(id); has {
-		tableform.AskAboutSelection(pb.Builder, source, pb.office.level, pb.office.env.Now, pb.sourceSaver(source))
+		tableform.AskAboutSelection(pb.Builder, source, pb.office.env.Now, pb.sourceSaver(source))
 	}
 }
 

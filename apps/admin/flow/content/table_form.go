@@ -154,7 +154,7 @@ func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
 		return asked
 	}
 
-	answers := tableform.ChartActions{Reading: g.Reading, Level: pb.office.level, Set: pb.setReading, Bars: func() {
+	answers := tableform.ChartActions{Reading: g.Reading, Set: pb.setReading, Bars: func() {
 		c.Shape = signage.Bars
 		pb.editor.markChanged()
 	}}

@@ -32,12 +32,9 @@ func UnitName(p *plan.Plan, id plan.UnitID, lang string) string {
 	return string(id)
 }
 
-// SplitList splits text at commas and semicolons.
-func SplitList(text string) []string { return Split(text, ",;") }
-
-// Split splits text at any of the separators, and drops empty and repeated items.
-func Split(text, separators string) (all []string) {
-	isSeparator := func(r rune) bool { return strings.ContainsRune(separators, r) }
+// SplitList splits text at commas and semicolons, and drops empty and repeated items.
+func SplitList(text string) (all []string) {
+	isSeparator := func(r rune) bool { return r == ',' || r == ';' }
 	for _, field := range strings.FieldsFunc(text, isSeparator) {
 		item := plan.Tidy(field)
 		if item != "" && !slices.Contains(all, item) {

@@ -11,7 +11,7 @@ import (
 // of its data to show, if the user may answer it.
 func (m *Model) selectionWarnings() (all []section.Warning) {
 	for _, v := range m.state.Sources {
-		if text := tableform.UndecidedText(v, m.level); !text.Empty() && m.mayChange(v) {
+		if text := tableform.UndecidedText(v); !text.Empty() && m.mayChange(v) {
 			warning := section.NewWarning("source_selection/"+string(v.ID), section.Risk, text, showRemedy(atSources, string(v.ID)))
 			warning.IsLongTerm = true
 			all = append(all, warning)
@@ -23,7 +23,7 @@ func (m *Model) selectionWarnings() (all []section.Warning) {
 // selectionQuestions adds the open questions about which of a source's data to show. An answer is
 // saved at once. A user who may not change the source cannot answer.
 func (pb *pageBuilder) selectionQuestions(v signage.Source) {
-	tableform.AskAboutSelection(pb.Builder, v, pb.level, pb.env.Now, pb.sourceSaver(v))
+	tableform.AskAboutSelection(pb.Builder, v, pb.env.Now, pb.sourceSaver(v))
 }
 
 // sourceSaver returns a function that saves a change of a source at once, or nil if the user may

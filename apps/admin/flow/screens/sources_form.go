@@ -26,7 +26,7 @@ func (m *Model) firstUnitForSources() plan.UnitID {
 }
 
 func (m *Model) sourceEnv() sourceform.Env {
-	return sourceform.Env{Plan: m.plan, Sources: m.state.Sources, Items: m.state.Items, Level: m.level}
+	return sourceform.Env{Plan: m.plan, Sources: m.state.Sources, Items: m.state.Items}
 }
 
 // addSource opens the choice of a new source's kind. Like editSource, it opens the list of sources

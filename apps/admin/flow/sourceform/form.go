@@ -10,7 +10,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/text/phrase"
@@ -27,7 +26,6 @@ const (
 	addressID = "address"
 	codeID    = "code"
 	pointID   = "point"
-	columnsID = "columns"
 )
 
 // Env is the part of the office's state that the form needs.
@@ -35,7 +33,6 @@ type Env struct {
 	Plan    *plan.Plan
 	Sources []signage.Source
 	Items   []signage.Item
-	Level   int // the office's feature level
 }
 
 // Form is a source while it is being added or changed. It is a value type. The embedded Origin does
@@ -62,11 +59,10 @@ func Kinds() []signage.Kind {
 	return []signage.Kind{signage.News, signage.Events, signage.Table, signage.Warnings, signage.Weather, signage.Air}
 }
 
-// FormatFor returns the default format for a kind of item, or "" if the office supports no source
-// for that kind.
-func (env Env) FormatFor(k signage.Kind) signage.Format {
+// FormatFor returns the default format for a kind of item, or "" if that kind has no source.
+func FormatFor(k signage.Kind) signage.Format {
 	for _, f := range signage.Formats() {
-		if f.Feeds(k) && f.FeatureLevel() <= env.Level {
+		if f.Feeds(k) {
 			return f
 		}
 	}
@@ -75,7 +71,7 @@ func (env Env) FormatFor(k signage.Kind) signage.Format {
 
 // New returns the form of a new source for a kind of item.
 func New(env Env, kind signage.Kind, id signage.SourceID, unit plan.UnitID) Form {
-	f := Edit(signage.Origin{ID: id, Unit: unit, Format: env.FormatFor(kind)})
+	f := Edit(signage.Origin{ID: id, Unit: unit, Format: FormatFor(kind)})
 	if town, known := env.defaultTown(); known && f.provider != noProvider {
 		f.startAt(town)
 	}
@@ -124,7 +120,6 @@ func Edit(o signage.Origin) Form {
 	writeUnlessDefault(codeID, o.Area.Code, f.defaults().Area.Code)
 	writeUnlessDefault(addressID, o.Address, f.defaults().Address)
 	writeUnlessDefault(nameID, o.Name, f.defaults().Name)
-	f.write(columnsID, strings.Join(o.Columns, "; "))
 
 	f.initial, _ = f.read()
 	return f

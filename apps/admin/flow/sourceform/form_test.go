@@ -4,7 +4,6 @@ import (
 	"reflect"
 	"testing"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -26,11 +25,9 @@ func TestASourceThatWasSetByHandIsSavedAsItWas(t *testing.T) {
 	}
 }
 
-func TestWeatherIsForTheOfficesTownAndLevel(t *testing.T) {
-	for level, want := range map[int]string{feature.METForecasts - 1: "imgw_weather Lesko", feature.METForecasts: "met_forecast Sanok"} {
-		f := New(Env{Plan: &plan.Plan{Name: plan.Names{PL: "Urząd Gminy Sanok"}}, Level: level}, signage.Weather, "s", "")
-		if c, ok := f.Save(); !ok || string(c.Origin.Format)+" "+c.Origin.Area.Code != want {
-			t.Errorf("at level %d: %+v, %v", level, c.Origin, f.errors)
-		}
+func TestWeatherIsForTheOfficesTown(t *testing.T) {
+	f := New(Env{Plan: &plan.Plan{Name: plan.Names{PL: "Urząd Gminy Sanok"}}}, signage.Weather, "s", "")
+	if c, ok := f.Save(); !ok || c.Origin.Format != signage.METForecast || c.Origin.Area.Code != "Sanok" {
+		t.Errorf("got %+v with the faults %v, want the forecast for Sanok", c.Origin, f.errors)
 	}
 }

@@ -4,14 +4,12 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/apps/admin/flow/screenform"
 	"okienko/apps/admin/flow/tableform"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textfile"
 	"okienko/internal/text/towns"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -24,14 +22,14 @@ func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
 		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
 		if f.Format == signage.Spreadsheet && !isNew {
 			f.encodingField(b, env.Plan.Language)
-			f.tableFields(b, env.Sources[stored], env)
+			f.tableFields(b, env.Sources[stored], env.Items)
 		}
 		return addressID
 	}
 
 	f.townFields(b)
 	if isNew {
-		f.providerChoice(b, env.Level)
+		f.providerChoice(b)
 	}
 	if f.Format.Feeds(signage.Warnings) {
 		levels := builder.OneOf(f.AlertFrom, builder.Setter(&f.AlertFrom), LevelName,
@@ -103,12 +101,12 @@ func townName(town towns.Town) phrase.Text {
 
 // providerChoice offers the providers that give the same kind of content as the chosen one, such as
 // the weather.
-func (f *Form) providerChoice(b *builder.Builder, level int) {
+func (f *Form) providerChoice(b *builder.Builder) {
 	kind := Kinds()[slices.IndexFunc(Kinds(), f.Format.Feeds)]
 
 	var options []builder.Option
 	for i, s := range f.town.Sources() {
-		if s.Format.Feeds(kind) && s.Format.FeatureLevel() <= level {
+		if s.Format.Feeds(kind) {
 			options = append(options, builder.Option{
 				ID:     strconv.Itoa(i),
 				Label:  phrase.Literal(s.Name),
@@ -132,27 +130,17 @@ func (f *Form) encodingField(b *builder.Builder, lang string) {
 }
 
 // tableFields lets the user correct what was guessed about the table that the source last returned.
-// An office below feature.TypedTables stores no guesses, so there the user types the names of the
-// columns.
-func (f *Form) tableFields(b *builder.Builder, s signage.Source, env Env) {
-	if env.Level >= feature.TypedTables {
-		if s.Reshaped() {
-			b.Warning(phrase.T("table.form.reshaped_save"))
-		}
-		last := s.Data.Table
-		// s is a copy. It gets the unsaved corrections, so that a question disappears as soon as it is answered.
-		s.Data.Table = tableform.Corrected(last, f.Reading)
-		actions := tableform.ChartActions{Reading: f.Reading, Set: builder.Setter(&f.Reading), Level: env.Level}
-		tableform.AskAboutChart(b, s.Data.Table, tableform.FirstOpenQuestion(s, env.Items), actions)
-		AddNotes(b, s.Data)
-		tableform.AddSourceControls(b, last, &f.Origin, env.Level)
-		return
+func (f *Form) tableFields(b *builder.Builder, s signage.Source, items []signage.Item) {
+	if s.Reshaped() {
+		b.Warning(phrase.T("table.form.reshaped_save"))
 	}
 
-	columns := b.Field(columnsID, phrase.T("screens.field_columns"), f.typed[columnsID], func(text string) {
-		f.write(columnsID, text)
-		f.Columns = screenform.Split(text, ";") // a column's name may have a comma
-	})
-	columns.Error = f.errors[columnsID]
-	columns.Hint = phrase.T("screens.columns_how")
+	// s is a copy. It gets the unsaved corrections, so that a question disappears as soon as it is answered.
+	last := s.Data.Table
+	s.Data.Table = tableform.Corrected(last, f.Reading)
+	actions := tableform.ChartActions{Reading: f.Reading, Set: builder.Setter(&f.Reading)}
+	tableform.AskAboutChart(b, s.Data.Table, tableform.FirstOpenQuestion(s, items), actions)
+
+	AddNotes(b, s.Data)
+	tableform.AddSourceControls(b, last, &f.Origin)
 }

@@ -5,7 +5,6 @@ import (
 	"math"
 	"net/url"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -86,9 +85,8 @@ func (f Form) read() (signage.Origin, fieldErrors) {
 	o.Area = defaults.Area
 	o.Area.Code = cmp.Or(f.text(codeID), o.Area.Code)
 
-	limited := map[string][]string{nameID: {o.Name}, codeID: {o.Area.Code}, columnsID: o.Columns}
-	for id, texts := range limited {
-		if slices.ContainsFunc(texts, func(t string) bool { return utf8.RuneCountInString(t) > signage.MaxCell }) {
+	for id, text := range map[string]string{nameID: o.Name, codeID: o.Area.Code} {
+		if utf8.RuneCountInString(text) > signage.MaxCell {
 			errs[id] = tooLongText(signage.MaxCell)
 		}
 	}
@@ -102,9 +100,6 @@ func (f Form) read() (signage.Origin, fieldErrors) {
 		errs[addressID] = tooLongText(signage.MaxLink)
 	}
 
-	if len(o.Columns) > signage.MaxWideColumns {
-		errs[columnsID] = phrase.T("screens.many_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
-	}
 	if f.provider != noProvider {
 		f.checkArea(o, o.Address == defaults.Address, errs)
 	}

@@ -5,7 +5,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -14,7 +13,6 @@ import (
 type ChartActions struct {
 	Reading signage.Reading       // the editor's corrections of the table so far
 	Set     func(signage.Reading) // stores those corrections with the answer added
-	Level   int                   // the office's feature level, which limits what it can store
 	Bars    func()                // turns a line chart or a chart of shares into a bar chart
 }
 
@@ -30,8 +28,8 @@ func AskAboutChart(b *builder.Builder, g signage.Grid, q meaning.Question, actio
 	}
 
 	var buttons []screen.Item
-	addButton := func(id string, yes bool, neededLevel int) {
-		if actions.Set == nil || actions.Level < neededLevel {
+	addButton := func(id string, yes bool) {
+		if actions.Set == nil {
 			return
 		}
 
@@ -49,16 +47,11 @@ func AskAboutChart(b *builder.Builder, g signage.Grid, q meaning.Question, actio
 		}))
 	}
 
-	// level is the feature level from which the office can store the answer.
-	level := feature.TypedTables
-	if q.Doubt == meaning.ArePeriods {
-		level = feature.CheckedCharts
-	}
-	addButton("yes", true, level)
+	addButton("yes", true)
 
 	// If the doubt is whether a line or shares suit the data, "no" stores nothing and switches to bars.
 	if !q.IsAboutShape() {
-		addButton("no", false, level)
+		addButton("no", false)
 	} else if actions.Bars != nil {
 		buttons = append(buttons, b.Button("table_no", phrase.T("table.answer.periods_no"), actions.Bars))
 	}

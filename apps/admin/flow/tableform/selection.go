@@ -10,7 +10,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/screen"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -84,14 +83,13 @@ func (s selection) unreviewed() []string {
 
 // UndecidedText describes what an editor has yet to decide about a source. It is empty if there is
 // nothing to decide.
-func UndecidedText(source signage.Source, level int) phrase.Text {
+func UndecidedText(source signage.Source) phrase.Text {
 	s := selectionOf(source)
 	_, isDoubtful := s.doubtfulLine()
 	waitingColumns := len(s.columns.TextsWith(table.Waiting))
 	waitingLines := len(s.lines.TextsWith(table.Waiting))
 
 	switch {
-	case level < feature.SpreadsheetSelection: // the office cannot store the decisions yet
 	case waitingColumns > 0 && len(source.Data.Table.Rows) == 0: // the whole table waits for a column
 		return phrase.T("table.selection.withheld", "Name", source.Name)
 	case isDoubtful:
@@ -107,9 +105,9 @@ func UndecidedText(source signage.Source, level int) phrase.Text {
 // AskAboutSelection asks whether to show the first few undecided columns and lines of a source.
 // save is nil for a user who may not change the source, and who then gets a warning without
 // buttons.
-func AskAboutSelection(b *builder.Builder, source signage.Source, level int, now queue.Moment, save func(signage.Origin)) {
+func AskAboutSelection(b *builder.Builder, source signage.Source, now queue.Moment, save func(signage.Origin)) {
 	const maxQuestions = 3
-	if undecided := UndecidedText(source, level); undecided.Empty() || save == nil {
+	if undecided := UndecidedText(source); undecided.Empty() || save == nil {
 		b.Warning(undecided)
 		return
 	}
@@ -203,9 +201,9 @@ func addSelectionLists(b *builder.Builder, last signage.Grid, o *signage.Origin)
 	}
 
 	if len(s.columns) > signage.MaxWideColumns {
-		addColumnList(b, last, o, signage.MaxWideColumns)
+		addColumnList(b, last, o)
 	} else {
-		addShownColumns(b, options(s.columns, 1, s.withColumns), signage.MaxWideColumns)
+		addShownColumns(b, options(s.columns, 1, s.withColumns))
 	}
 	if len(s.lines) > 0 {
 		addMultiSelect(b, "table_lines", "table.field.lines", options(s.lines, 0, s.withLines))

@@ -10,14 +10,12 @@ import (
 	"okienko/internal/sheets/table/meaning"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
 // AddSourceControls adds the controls that correct what was guessed about last, the table most
-// recently fetched from a source. They write into o's Reading, Columns and Selection. level is the
-// office's feature level.
-func AddSourceControls(b *builder.Builder, last signage.Grid, o *signage.Origin, level int) {
+// recently fetched from a source. They write into o's Reading, Columns and Selection.
+func AddSourceControls(b *builder.Builder, last signage.Grid, o *signage.Origin) {
 	setReading := func(r signage.Reading) {
 		if r.Sheet != cmp.Or(o.Reading.Sheet, last.Outline.Sheet) || r.HeadingRow != o.Reading.HeadingRow {
 			o.Columns = nil // they were chosen by name, among other headings
@@ -40,13 +38,7 @@ func AddSourceControls(b *builder.Builder, last signage.Grid, o *signage.Origin,
 		s := selectionOf(signage.Source{Origin: *o, Data: signage.Data{Table: last}})
 		AskTopLine(b, s.topLine(), func(h signage.Heads) { *o = s.withTopLine(h) })
 		AddRowChoices(b, last.Outline, r, setReading)
-		// An office at an older feature level stores only a list of columns, and no decision on
-		// each column and line.
-		if level >= feature.SpreadsheetSelection {
-			addSelectionLists(b, last, o)
-		} else {
-			addColumnList(b, last, o, signage.ColumnsAt(level))
-		}
+		addSelectionLists(b, last, o)
 		AddColumnChoices(b, Corrected(last, r), r, builder.Setter(&o.Reading))
 	}
 
@@ -69,10 +61,10 @@ func Corrected(last signage.Grid, r signage.Reading) signage.Grid {
 	return next
 }
 
-// addColumnList lets the editor tick up to maxColumns columns, and stores their names in o.Columns.
-// It is used when the sheet has more columns than a screen shows, or the office's feature level is
-// too old to store a Selection.
-func addColumnList(b *builder.Builder, last signage.Grid, o *signage.Origin, maxColumns int) {
+// addColumnList lets the editor tick as many columns as a screen shows, and stores their names in
+// o.Columns. It is used when the sheet has more columns than a screen shows.
+func addColumnList(b *builder.Builder, last signage.Grid, o *signage.Origin) {
+	const maxColumns = signage.MaxWideColumns
 	all := last.Outline.Headings
 	header := meaning.Distinct(last.Header)
 
@@ -103,11 +95,11 @@ func addColumnList(b *builder.Builder, last signage.Grid, o *signage.Origin, max
 	options := builder.Map(all, func(name string) builder.Option {
 		return builder.Option{ID: "=" + name, Label: phrase.Literal(name), On: isShown(name), Choose: func() { toggle(name) }}
 	})
-	addShownColumns(b, options, maxColumns)
+	addShownColumns(b, options)
 }
 
 // addShownColumns adds the list of shown columns, with a hint that names their limit.
-func addShownColumns(b *builder.Builder, options []builder.Option, maxColumns int) {
+func addShownColumns(b *builder.Builder, options []builder.Option) {
 	list := addMultiSelect(b, "table_columns", "editor.field.shown_columns", options)
-	list.Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(maxColumns))
+	list.Hint = phrase.T("table.form.most_columns", "Most", strconv.Itoa(signage.MaxWideColumns))
 }

@@ -7,23 +7,22 @@ import (
 	"okienko/internal/sheets/table"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
 func TestASourceIsReadAsItWasCorrected(t *testing.T) {
 	var o signage.Origin
 	read := func() signage.Grid {
-		found, err := table.Read([]byte("Wieś;Sołtys;Ha\nŁazy;Lis;1.250\nWola;Kot;2\nLipowo;Rak;9"), o.Columns, o.Reading)
+		found, err := table.ReadSource([]byte("Wieś;Sołtys;Ha\nŁazy;Lis;1.250\nWola;Kot;2\nLipowo;Rak;9"), o)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return found.Grid
+		return found.Table
 	}
 	first := read()
 	do := func(msg any) {
 		b := builder.New(&page.Page{})
-		AddSourceControls(b, first, &o, feature.TableCaptions)
+		AddSourceControls(b, first, &o)
 		b.Dispatch(msg)
 	}
 
@@ -35,8 +34,8 @@ func TestASourceIsReadAsItWasCorrected(t *testing.T) {
 	}
 
 	do(page.Pressed{ID: "table_guess"})
-	if fmt.Sprint(read()) != fmt.Sprint(first) {
-		t.Errorf("guessed afresh: %+v", read())
+	if g := read(); fmt.Sprint(g.Columns[1], g.Sums) != fmt.Sprint(first.Columns[2], first.Sums) {
+		t.Errorf("guessed afresh: %+v", g)
 	}
 }
 
