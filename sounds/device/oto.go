@@ -57,7 +57,8 @@ func newOto(buffer time.Duration) (engine, error) {
 	}
 
 	<-ready
-	// NewContext succeeds without a device; only Err reveals the failure.
+	// NewContext succeeds without a device. Err reveals the failure, except on Windows, where the
+	// library then plays silently.
 	if err := library.Err(); err != nil {
 		return nil, err
 	}

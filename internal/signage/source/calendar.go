@@ -58,6 +58,7 @@ func openCalendar(text string, now time.Time, loc *time.Location) (*calendar, []
 	}
 
 	events := newestVersions(file.events)
+	promoteSeries(events)
 	series := make(map[string]component)
 	for _, e := range events {
 		uid := e.text("UID")
@@ -150,6 +151,25 @@ func newestVersions(events []component) []component {
 		key, sequence := version(e)
 		return e.has("UID") && sequence < newest[key]
 	})
+}
+
+// promoteSeries finds the series that Lotus Notes writes as a change to "this and future"
+// occurrences of an event that the file does not have. It makes each of them an ordinary series.
+func promoteSeries(events []component) {
+	hasSeries := make(map[string]bool) // by UID
+	for _, e := range events {
+		if !e.has("RECURRENCE-ID") {
+			hasSeries[e.text("UID")] = true
+		}
+	}
+
+	for _, e := range events {
+		repeats := e.has("RDATE") || e.has("RRULE")
+		if repeats && e.first("RECURRENCE-ID").andFuture && e.has("DTSTART") && !hasSeries[e.text("UID")] {
+			delete(e, "RECURRENCE-ID")
+			hasSeries[e.text("UID")] = true
+		}
+	}
 }
 
 // inherit fills in the properties that a changed occurrence omits from those of its series.

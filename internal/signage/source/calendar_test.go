@@ -3,6 +3,7 @@ package source
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -176,5 +177,20 @@ func TestOnlyAnEventsOwnUIDIdentifiesIt(t *testing.T) {
 	}
 	if got := strings.Join(ids(feature.EventIDs-1, "Kabaret"), ""); got != "" {
 		t.Errorf("an older office gets the identities %q, want none", got)
+	}
+}
+
+func TestASeriesFromLotusNotesKeepsAllItsDates(t *testing.T) {
+	const file = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:a\nSUMMARY:Dyżur\nDTSTART:20261201T140000Z\nDTEND:20261201T150000Z\n" +
+		"RECURRENCE-ID;RANGE=THISANDFUTURE:20261201T140000Z\n" +
+		"RDATE;VALUE=PERIOD:20261201T140000Z/PT1H,20261208T140000Z/PT1H,20261215T140000Z/PT1H\nEND:VEVENT\nEND:VCALENDAR\n"
+	d, err := read(signage.ICalendar, lesznowola, file)
+
+	var days []int
+	for _, e := range d.Events {
+		days = append(days, e.From.Time().Day())
+	}
+	if err != nil || !slices.Equal(days, []int{1, 8, 15}) {
+		t.Errorf("got the days %v and %v, want 1, 8 and 15 December", days, err)
 	}
 }

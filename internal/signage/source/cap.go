@@ -214,8 +214,8 @@ func (i capInfo) titleAndText() (title, text string) {
 		i.Instruction = ""
 	}
 	// What to do matters most, so a long description makes room for it.
-	instruction := clean(i.Instruction, signage.MaxText*2/3)
-	description := clean(i.Description, signage.MaxText-len([]rune(instruction))-len(". "))
+	instruction := clean(withoutHTML(i.Instruction), signage.MaxText*2/3)
+	description := clean(withoutHTML(i.Description), signage.MaxText-len([]rune(instruction))-len(". "))
 	return title, joinSentences(description, instruction)
 }
 

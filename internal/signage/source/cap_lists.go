@@ -41,6 +41,7 @@ type atomEntry struct {
 	capAlert
 	capInfo
 	capArea
+	ID       scalar `xml:"id"` // Atom's own, for a list without CAP's identifiers
 	Type     scalar `xml:"message_type"`
 	AreaName string `xml:"areaDesc"`
 }
@@ -52,6 +53,7 @@ func atomAlerts(entries []atomEntry) (alerts []capAlert) {
 			alerts = append(alerts, *e.Whole)
 			continue
 		}
+		e.Identifier = cmp.Or(e.Identifier, e.ID)
 		e.MsgType = cmp.Or(e.MsgType, e.Type)
 		e.Description = cmp.Or(e.Description, e.AreaName)
 		e.Area = []capArea{e.capArea}

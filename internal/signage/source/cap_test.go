@@ -53,6 +53,15 @@ func TestWhichCAPMessagesAreShown(t *testing.T) {
 			"onset":"2026-10-23T14:00:00+02:00","expires":"2026-10-23T22:00:00+02:00","parameter":[{"valueName":"awareness_level","value":"3; orange; Severe"}],"area":[{"geocode":[{"valueName":"EMMA_ID","value":"PL1418"}]}]}]}}]}`,
 			gale + "Upał: Gorąco. Pij wodę.",
 		},
+		"markup in the description": {
+			strings.Replace(first, "<event>", "<description>Miejsce: Olszyna&lt;br /&gt;Zamknij okna przy temperaturze &lt;5 st.</description><event>", 1),
+			gale + "Wichura: Miejsce: Olszyna; Zamknij okna przy temperaturze <5 st.",
+		},
+		"Atom without CAP's identifiers": {
+			`<feed xmlns:cap="c"><entry><id>a</id>` + county + capExpiry + `<cap:event>Fog</cap:event><cap:onset>2026-10-23T12:00:00+00:00</cap:onset>
+			<cap:severity>Severe</cap:severity><cap:msgType>Alert</cap:msgType><cap:status>Actual</cap:status></entry></feed>`,
+			gale + "Fog/Fog",
+		},
 		"Meteoalarm's Atom": {
 			`<feed xmlns:cap="c"><entry>` + county + capExpiry + `<cap:event>Fog</cap:event><cap:onset>2026-10-23T12:00:00+00:00</cap:onset><cap:severity>Severe</cap:severity>
 			<cap:message_type>Update</cap:message_type><cap:status>Actual</cap:status><cap:identifier>a</cap:identifier></entry></feed>`,
