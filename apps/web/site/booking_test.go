@@ -65,7 +65,7 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 		for range 2 {
 			cancel.send().says(200, "The appointment is cancelled")
 		}
-		booked.below("/visit.ics").says(200, "METHOD:CANCEL", "SEQUENCE:2")
+		booked.below("/visit.ics").says(200, "STATUS:CANCELLED", "SEQUENCE:2")
 		move.pick(novemberAt("24 09:15")).says(200, "The appointment is cancelled")
 		w.calendarIs("25 12:00 booked", "25 12:15 cancelled")
 	})

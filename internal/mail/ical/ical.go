@@ -35,24 +35,25 @@ const remindBefore = "-PT1H"
 
 // ContentType returns the media type of the file.
 func (e Event) ContentType() string {
+	if e.From == "" {
+		return "text/calendar; charset=UTF-8"
+	}
 	return "text/calendar; method=" + string(e.method()) + "; charset=UTF-8"
 }
 
+// method returns what a mailed file asks of a calendar. A downloaded file names no method, since
+// RFC 5546 allows one only together with an organizer.
 func (e Event) method() ics.Method {
-	switch {
-	case e.Cancelled:
+	if e.Cancelled {
 		return ics.MethodCancel
-	case e.From != "":
-		return ics.MethodRequest
 	}
-	return ics.MethodPublish
+	return ics.MethodRequest
 }
 
 // File returns the calendar file. Its times are in UTC, which is unambiguous also when the clocks change.
 func (e Event) File() []byte {
 	file := ics.NewCalendar()
 	file.SetProductId("-//Okienko//Appointments//EN")
-	file.SetMethod(e.method())
 
 	event := file.AddEvent(e.uid())
 	event.SetSequence(e.Changes)
@@ -62,6 +63,7 @@ func (e Event) File() []byte {
 	e.describe(event)
 
 	if e.From != "" {
+		file.SetMethod(e.method())
 		event.SetOrganizer(e.From)
 		event.AddAttendee(e.To, ics.ParticipationStatusAccepted, ics.WithRSVP(false))
 	}

@@ -27,7 +27,8 @@ func read(t *testing.T, e ical.Event) (string, reader.Event) {
 	if err != nil || len(file.Events()) != 1 {
 		t.Fatalf("%v in\n%s", err, e.File())
 	}
-	return file.Props.Get(reader.PropMethod).Value, file.Events()[0]
+	method, _ := file.Props.Text(reader.PropMethod)
+	return method, file.Events()[0]
 }
 
 func TestTextsSurvive(t *testing.T) {
@@ -54,10 +55,10 @@ func TestEveryFileOfABookingIsTheSameEntry(t *testing.T) {
 	cancelled.Changes, cancelled.Cancelled = 2, true
 	other.Booking = "another"
 	uid := func(e ical.Event) string { _, event := read(t, e); return event.Props.Get(reader.PropUID).Value }
-	for want, e := range map[string]ical.Event{"PUBLISH 0 CONFIRMED": downloaded, "REQUEST 1 CONFIRMED": moved, "CANCEL 2 CANCELLED": cancelled} {
+	for want, e := range map[string]ical.Event{" 0 CONFIRMED": downloaded, "REQUEST 1 CONFIRMED": moved, "CANCEL 2 CANCELLED": cancelled} {
 		method, event := read(t, e)
 		got := method + " " + event.Props.Get(reader.PropSequence).Value + " " + event.Props.Get(reader.PropStatus).Value
-		if got != want || uid(e) != uid(downloaded) || !strings.Contains(e.ContentType(), "method="+method) {
+		if got != want || uid(e) != uid(downloaded) || strings.Contains(e.ContentType(), "method="+method) != (method != "") {
 			t.Errorf("%s: got %s, %s as %s", want, got, uid(e), e.ContentType())
 		}
 	}

@@ -112,7 +112,7 @@ func (w *week) readMessage(b *booker, draft mail.Draft) {
 	}
 
 	for _, file := range message.Attachments {
-		cancels := bytes.Contains(file.Content, []byte("METHOD:CANCEL"))
+		cancels := bytes.Contains(file.Content, []byte("STATUS:CANCELLED"))
 		if strings.HasSuffix(file.Name, ".ics") && cancels == b.plansToCome {
 			w.failf(toldTwoThings, "the calendar entry contradicts %q", text)
 		}
