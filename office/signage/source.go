@@ -103,7 +103,7 @@ type Source struct {
 	Answered queue.Moment `json:"answered,omitempty"` // the last good answer
 	Failing  queue.Moment `json:"failing,omitempty"`  // the first failure since then
 	Tries    []Try        `json:"tries,omitempty"`    // the newest last
-	Sample   []byte       `json:"sample,omitempty"`   // a few words of the file, only while an editor has to choose its Encoding
+	Sample   []byte       `json:"sample,omitempty"`   // a few letters of the file, only while an editor has to choose its Encoding
 
 	SeenShape []string `json:"seen_shape,omitempty"` // the shape of its table when an editor last saw it; set only while the table has another
 }
@@ -295,7 +295,7 @@ type ReportSource struct {
 	Failure Failure  `json:"failure,omitempty"`
 	Data    *Data    `json:"data,omitempty"` // nil after a failure, or if nothing has changed
 
-	Sample []byte `json:"sample,omitempty" level:"20"` // with UnknownEncoding, a few words of the file
+	Sample []byte `json:"sample,omitempty" level:"20"` // with UnknownEncoding, a few letters of the file
 }
 
 // Kind names the command in the log.

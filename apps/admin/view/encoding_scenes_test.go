@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/ui/page"
+	"okienko/internal/text/textfile"
 	"okienko/office"
 	"okienko/office/signage"
 )
@@ -18,7 +19,7 @@ func TestQuestionsAboutAnEncoding(t *testing.T) {
 		Origin:  signage.Origin{ID: "gok", Name: "Wydatki gminy", Format: signage.Spreadsheet, Address: "https://example.org/wydatki.csv"},
 		Failing: morning,
 		Tries:   []signage.Try{{At: morning, Failure: signage.UnknownEncoding}},
-		Sample:  sample,
+		Sample:  (&textfile.AmbiguousError{Sample: sample}).Letters(),
 	}}
 
 	const path = "/home/anna/Dokumenty/sprawy.csv"

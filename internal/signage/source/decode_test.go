@@ -61,8 +61,8 @@ func TestTheEncodingOfACSVFileIsDeclaredOrChosen(t *testing.T) {
 	}{
 		"declared":          {"text/csv; charset=windows-1250", "", 0, `"" "" [Wieś Ile] `},
 		"chosen":            {"text/csv", "Windows-1250", 0, `"" "" [Wieś Ile] `},
-		"neither":           {"text/csv", "", 0, `"unknown_encoding" "Wie\x9c \xa3azy" [] `},
-		"an unknown label":  {"text/csv; charset=binary", "", 0, `"unknown_encoding" "Wie\x9c \xa3azy" [] `},
+		"neither":           {"text/csv", "", 0, `"unknown_encoding" "\x9c \xa3" [] `},
+		"an unknown label":  {"text/csv; charset=binary", "", 0, `"unknown_encoding" "\x9c \xa3" [] `},
 		"during an upgrade": {"text/csv", "", feature.SourceEncodings - 1, `"" "" [Wieś Ile] feeds.note_code_page`},
 	} {
 		address := serve(t, func(w http.ResponseWriter, _ *http.Request) {

@@ -70,7 +70,7 @@ type Result struct {
 	Data    signage.Data
 	Failure signage.Failure
 	Detail  string // of the failure, or of what was left out; for a log, so without the address's secrets
-	Sample  []byte // with signage.UnknownEncoding, a few words of the file
+	Sample  []byte // with signage.UnknownEncoding, a few letters of the file
 
 	pictures map[signage.Story][]string // candidate addresses, for a PhotoFetcher
 	home     string                     // the source's host
@@ -122,7 +122,7 @@ func (f *Fetcher) Fetch(ctx context.Context, origin signage.Origin, now queue.Mo
 		result.Failure = failed.kind
 		if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
 			result.Failure = signage.UnknownEncoding
-			result.Sample = ambiguous.Sample
+			result.Sample = ambiguous.Letters()
 		}
 		f.store(origin.Address, cachedResponse{}) // drops the cached response
 	}

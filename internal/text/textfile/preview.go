@@ -39,6 +39,22 @@ func (*AmbiguousError) Error() string {
 	return "the text is not UTF-8 and does not declare its encoding: choose an encoding, or save it as UTF-8"
 }
 
+// Letters returns the sample's letters beyond ASCII, each once and in the order of their codes. They
+// show the encoding but spell no word, so they may be stored even if they come from a hidden column.
+func (e *AmbiguousError) Letters() []byte {
+	var letters []string
+	for rest := e.Sample; len(rest) > 0; {
+		_, size := utf8.DecodeRune(rest)
+		if rest[0] >= utf8.RuneSelf {
+			letters = append(letters, string(rest[:size]))
+		}
+		rest = rest[size:]
+	}
+
+	slices.Sort(letters)
+	return []byte(strings.Join(slices.Compact(letters), " "))
+}
+
 // A Preview is a sample as it reads in one encoding.
 type Preview struct {
 	Encoding string

@@ -77,3 +77,10 @@ func TestEncodingsAreOfferedIfTheyReadTheFileDifferently(t *testing.T) {
 		t.Errorf("got %v, want %v second", got, want)
 	}
 }
+
+func TestTheLettersOfASampleSpellNoWord(t *testing.T) {
+	ambiguous := AmbiguousError{Sample: []byte("\xaf\xf3\xb3kowska Wi\x9cniewska Pawe\xb3")}
+	if got, want := Previews(ambiguous.Letters(), "pl")[0].Text, "ś Ż ł ó"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

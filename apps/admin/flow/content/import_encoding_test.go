@@ -26,7 +26,7 @@ func TestEachDroppedFileIsAskedForItsEncoding(t *testing.T) {
 		{Name: "a.csv", Path: "/a.csv", Sample: []byte("Wie\x9c")},
 		{Name: "b.csv", Path: "/b.csv", Sample: []byte("Wie\xb6")},
 	}})
-	w.WantText("w pliku „a.csv”", "poprawnie: „Wieś”")
+	w.WantText("w pliku „a.csv”", "poprawne: „Wieś”")
 
 	w.Pick("encoding_other", "=IBM852")
 	again := lastImport()
@@ -40,7 +40,7 @@ func TestASourceAsksOnceForItsEncoding(t *testing.T) {
 	w.Type("address", "gmina.example/wsie.csv")
 	w.Press("source_save")
 	w.ReportSheet("Wie\x9c;Ile\nWola;1\nLipowo;2")
-	w.WantText("poprawnie: „Wieś”")
+	w.WantText("poprawne: „ś”")
 
 	w.Press("encoding_yes")
 	equal(t, "still asked", w.HasControl("encoding_yes"), false)

@@ -33,7 +33,7 @@ func (w *Window) ReportSheet(file string) {
 	w.t.Helper()
 	d, err := table.ReadSource([]byte(file), w.State.Signage.Sources[0].Origin)
 	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
-		w.report(signage.ReportSource{Failure: signage.UnknownEncoding, Sample: ambiguous.Sample})
+		w.report(signage.ReportSource{Failure: signage.UnknownEncoding, Sample: ambiguous.Letters()})
 		return
 	}
 	if err != nil {
