@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,10 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/office/machines"
 )
+
+// displayKeepsLog explains the default for a display, since the command does not know its purpose. It
+// is a YAML comment, so that it does no harm if it is copied into an answer file.
+const displayKeepsLog = "# This display will keep the office's log. For an information screen, or a display in another building, invite it with -keeps-log=false."
 
 // invite invites another machine and waits until it has joined or the invitation has expired.
 func invite(flags *flag.FlagSet) func(context.Context, string) error {
@@ -52,10 +57,19 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 			return fmt.Errorf("a manager's computer cannot join with -places, because it could invite others: leave -places out, and invite each by itself")
 		}
 
+		if wanted.Role == machines.Hall && !isGiven(flags, "keeps-log") && !*staffRoom {
+			fmt.Fprintln(os.Stderr, displayKeepsLog)
+		}
 		return withSignedInClient(ctx, file, *as, func(client *cliClient, ctx context.Context) error {
 			return client.invite(ctx, wanted)
 		})
 	}
+}
+
+// isGiven reports whether a flag is on the command line.
+func isGiven(flags *flag.FlagSet, name string) (found bool) {
+	flags.Visit(func(f *flag.Flag) { found = found || f.Name == name })
+	return found
 }
 
 // invite creates an invitation and prints it. An invitation for several machines is printed as an
