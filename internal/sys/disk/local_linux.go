@@ -16,6 +16,34 @@ func isLocal(folder string) bool {
 	return err == nil && isLocalAmong(string(mounts), folder, usbDiskOf)
 }
 
+func elsewhere() string {
+	mounts, _ := os.ReadFile("/proc/self/mounts") // without them, nothing is proposed
+	return elsewhereAmong(string(mounts), usbDiskOf)
+}
+
+// elsewhereAmong is like [Elsewhere], given the text of /proc/self/mounts.
+func elsewhereAmong(mounts string, usbDiskOf func(device string) string) (usbDisk string) {
+	for line := range strings.Lines(mounts) {
+		fields := strings.Fields(line)
+		if len(fields) < 4 {
+			continue
+		}
+		point, kind, options := unescape.Replace(fields[1]), fields[2], strings.Split(fields[3], ",")
+
+		// The service may write only under these folders. What a desktop mounts under /media/USER
+		// belongs to that user, and goes when she logs out.
+		isForService := within(point, "/mnt") || within(point, "/srv") || path.Dir(point) == "/media"
+		switch {
+		case !isForService || slices.Contains(options, "ro") || isLocalAmong(mounts, point, usbDiskOf):
+		case slices.Contains(networkFileSystems, kind):
+			return point
+		case usbDisk == "":
+			usbDisk = point
+		}
+	}
+	return usbDisk
+}
+
 // unescape decodes the octal escapes in the mount points of /proc/self/mounts.
 var unescape = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\134`, `\`)
 

@@ -24,3 +24,25 @@ backup@server: /mnt/ssh fuse.sshfs rw 0 0
 		}
 	}
 }
+
+func TestOnlyLastingSharesAndDisksAreProposedForBackups(t *testing.T) {
+	const (
+		system = "/dev/sda1 / ext4 rw 0 0\n/dev/sda3 /srv ext4 rw 0 0\n"
+		disk   = "/dev/sdd1 /mnt/usb ext4 rw 0 0\n"
+	)
+	usbDiskOf := func(device string) string {
+		return map[string]string{"/dev/sdc1": "stick", "/dev/sdd1": "disk"}[device]
+	}
+	for mounts, want := range map[string]string{
+		"":   "",
+		disk: "/mnt/usb",
+		disk + `//server/kopie /mnt/kopie\040urzędu cifs rw 0 0`: "/mnt/kopie urzędu",
+		"/dev/sdc1 /media/zofia/KEY vfat rw 0 0":                 "",
+		"/dev/sr0 /media/cdrom iso9660 ro,nosuid 0 0":            "",
+		"server:/home /home nfs4 rw 0 0":                         "",
+	} {
+		if got := elsewhereAmong(system+mounts, usbDiskOf); got != want {
+			t.Errorf("with %q got %q, want %q", mounts, got, want)
+		}
+	}
+}

@@ -3,3 +3,5 @@
 package disk
 
 func isLocal(string) bool { return false }
+
+func elsewhere() string { return "" }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"golang.org/x/sys/windows"
+	"golang.org/x/sys/windows/registry"
 )
 
 func isLocal(folder string) bool {
@@ -20,6 +21,35 @@ func isLocal(folder string) bool {
 		return false
 	}
 	return strings.EqualFold(volume, os.Getenv("SystemDrive")) || !isOnUSB(volume)
+}
+
+func elsewhere() (usbDisk string) {
+	for letter := 'D'; letter <= 'Z'; letter++ {
+		if share := mappedShare(letter); share != "" {
+			return share
+		}
+
+		// Windows calls a USB hard disk fixed, and a stick removable.
+		root := string(letter) + `:\`
+		isFixed := windows.GetDriveType(windows.StringToUTF16Ptr(root)) == windows.DRIVE_FIXED
+		if usbDisk == "" && isFixed && !isLocal(root) {
+			usbDisk = root
+		}
+	}
+	return usbDisk
+}
+
+// mappedShare returns the path of the share that the user has mapped to a drive letter, or "". A
+// service does not see the letter.
+func mappedShare(letter rune) string {
+	key, err := registry.OpenKey(registry.CURRENT_USER, `Network\`+string(letter), registry.QUERY_VALUE)
+	if err != nil {
+		return ""
+	}
+	defer key.Close()
+
+	share, _, _ := key.GetStringValue("RemotePath") // empty on failure
+	return share
 }
 
 // Values from winioctl.h.
