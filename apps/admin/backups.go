@@ -10,6 +10,7 @@ import (
 	"okienko/apps/admin/flow/backups"
 	"okienko/cluster"
 	"okienko/internal/status/backupcontent"
+	"okienko/internal/sys/disk"
 	"okienko/office/machines"
 )
 
@@ -22,6 +23,8 @@ func (m *manager) performBackups(ctx context.Context, i flow.Intent) bool {
 		go m.backUp(ctx, i)
 	case backups.Try:
 		go m.tryBackup(ctx, i)
+	case backups.FindFolder:
+		go func() { m.loop.Send(backups.FolderFound{Folder: disk.Elsewhere()}) }()
 	default:
 		return false
 	}

@@ -10,3 +10,7 @@ type Intent = any
 
 // ClientNamed reports this window's client name in the log.
 type ClientNamed struct{ Client string }
+
+// ForgetOfficeName asks to delete the name that the first start has stored ([Config].Office), because
+// the office has a plan now.
+type ForgetOfficeName struct{}

@@ -38,7 +38,7 @@ func (m Model) hasState() bool { return m.stage != officeUnknown }
 func (m Model) updateFrame(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case feed.Update:
-		m = m.onOfficeUpdate(msg)
+		return m.onOfficeUpdate(msg).afterFirstPlan(m.showsFirstSetup())
 	case feed.Tick:
 		m.now = msg.Now
 		m.startedAt = cmp.Or(m.startedAt, msg.Now)

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
@@ -38,5 +39,16 @@ func TestANewOfficeBeginsFromTheExampleAndKeepsItsManager(t *testing.T) {
 	}
 	if g.m.isSignedOut() || g.m.setup.HasChanges() {
 		t.Errorf("want the manager signed in, with nothing left to apply:\n%s", g.all())
+	}
+	if p := g.m.Page(); p.Title.Key != "admin.title_add" || p.Line.Text.Empty() {
+		t.Errorf("got the page %q with the line %+v, want the form for a computer, saying when the office opens", p.Name, p.Line)
+	}
+	if g.m.cfg.Office != "" {
+		t.Errorf("the name %q from the first start is not forgotten", g.m.cfg.Office)
+	}
+
+	g.does(string(section.Online))
+	if note, _ := g.m.Page().Block("night"); note.Text.Key != "nights.works_if" {
+		t.Errorf("the first step of Online says %+v, want whether booking works at night", note.Text)
 	}
 }

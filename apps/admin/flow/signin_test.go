@@ -115,7 +115,7 @@ func (g *guarded) runIntent() {
 	case computers.Order:
 		g.orders = append(g.orders, i)
 		return
-	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts:
+	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts, ForgetOfficeName:
 		return
 	default:
 		g.t.Fatalf("unexpected intent %T", i)

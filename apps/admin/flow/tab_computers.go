@@ -6,7 +6,6 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/page"
 )
 
 func computersTab() tab {

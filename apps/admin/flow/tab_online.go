@@ -21,6 +21,9 @@ func onlineTab() tab {
 		},
 		page: func(m Model) (page.Page, bool) {
 			p := m.online.WithDraft(m.setup.Draft()).Page(m.env())
+			if m.online.ShowsFirstStep() {
+				p.Right = append(p.Right, m.computers.NightNote(m.env()))
+			}
 			return p, p.Breadcrumbs == nil
 		},
 		hits: func(m Model) []section.Hit { return online.Hits(m.prefs.Lang) },

@@ -100,14 +100,14 @@ func (m Model) setupPage() (page.Page, bool) {
 
 const firstComputerID = "first_computer"
 
+// mayAddFirstComputer reports whether the office has only this computer, and the user may add another.
+func (m Model) mayAddFirstComputer() bool {
+	return len(m.computers.List()) == 1 && m.auth.forbids(machines.InviteMachine{}) == nil
+}
+
 // nextStep proposes adding a computer, once the guide has made a plan and while the office has only this one.
 func (m Model) nextStep() []page.Block {
-	if m.tab != section.Services || m.stage == officeNew {
-		return nil
-	}
-
-	isOnlyComputer := len(m.computers.List()) == 1
-	if !isOnlyComputer || m.auth.forbids(machines.InviteMachine{}) != nil {
+	if m.tab != section.Services || m.stage == officeNew || !m.mayAddFirstComputer() {
 		return nil
 	}
 

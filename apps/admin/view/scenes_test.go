@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
@@ -245,6 +246,8 @@ func scenes() map[string]flow.Model {
 		"code":           atJoinCode(),
 		"compare":        atJoinCode(arrived(computers.JoinRequested{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
 		"welcomed":       welcomed(),
+		"add-desk":       after(soleHolder(), press("add"), choose("role", 1)),
+		"finish":         after(welcomed(), localBackups, backups.FolderFound{Folder: "/mnt/kopie"}, press("next")),
 		"lost":           window(town(), health(), press("lost")),
 		"damaged":        damaged(),
 		"damaged-lost":   damaged(press("lost")),
@@ -284,4 +287,13 @@ func welcomed() flow.Model {
 	m := atJoinCode(arrived(computers.JoinRequested{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"}), press("next"))
 	m, _ = flow.Update(m, feed.Update{State: s, Now: morning})
 	return m
+}
+
+var localBackups = backups.Status{"m-1": {Reachable: true, Folder: "/var/lib/okienko/data/backups", IsLocal: true}}
+
+// soleHolder is a window whose computer is the only one so far.
+func soleHolder() flow.Model {
+	s := town()
+	s.Machines.Machines = s.Machines.Machines[:1]
+	return window(s, health())
 }

@@ -62,6 +62,12 @@ type Made struct {
 	Problem      string // in the member's own words
 }
 
+// FindFolder asks for a folder on a share or a USB disk of this computer, to propose for backups.
+type FindFolder struct{}
+
+// FolderFound is the result of FindFolder. Folder is empty if there is none.
+type FolderFound struct{ Folder string }
+
 // Try asks a member to read one of its backups as a restore would.
 type Try struct {
 	Machine machines.ID

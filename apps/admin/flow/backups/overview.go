@@ -175,7 +175,7 @@ func (pb *pageBuilder) folderForm(c computer) {
 	switch {
 	case isNew:
 		pb.Note(page.Warning, phrase.T("backups.folder_unused"))
-	case pb.officeFolder != "" && pb.allLocal():
+	case pb.officeFolder != "" && pb.status.AllLocal():
 		pb.Note(page.Warning, phrase.T("attention.folder_unreached", "Folder", pb.officeFolder))
 	case pb.officeFolder != "":
 		pb.SmallPrint(phrase.T("backups.office_folder", "Folder", pb.officeFolder))

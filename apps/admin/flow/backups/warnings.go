@@ -46,7 +46,7 @@ func (m Model) Warnings(w section.Env) (all []section.Warning) {
 		all = append(all, section.NewWarning("backup_age", section.Risk, text, section.Link("attention.do_backups", section.Backups, makeID)))
 	}
 
-	if m.allLocal() {
+	if m.status.AllLocal() {
 		chooseFolder := section.Link("attention.do_folder", section.Backups, folderID)
 		warning := section.NewWarning("local_backups", section.Risk, phrase.T("risk.local_backups"), chooseFolder)
 		warning.Detail = phrase.T("attention.local_backups_loss")
@@ -75,11 +75,10 @@ func (m Model) ageWarning(w section.Env) phrase.Text {
 	}
 }
 
-// allLocal reports whether some member stores its backups on its own disk, and none is known to
+// AllLocal reports whether some member stores its backups on its own disk, and none is known to
 // store them elsewhere.
-func (m Model) allLocal() (isLocal bool) {
-	for _, c := range m.computers {
-		s := m.status[c.id]
+func (all Status) AllLocal() (isLocal bool) {
+	for _, s := range all {
 		if s.Folder != "" && !s.IsLocal {
 			return false
 		}

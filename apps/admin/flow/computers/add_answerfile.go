@@ -34,6 +34,19 @@ func (s SaveAnswerFile) FileName() string {
 	return name + ".yaml"
 }
 
+// beginRollOut turns from the form for one computer to the answer file, and keeps the answers that
+// apply to it.
+func (m *Model) beginRollOut() {
+	if m.invite.isRequested { // a code is on its way
+		return
+	}
+	m.invite.copy = secondCopy{}
+	if m.invite.role == machines.Admin { // see roles
+		m.invite = newInvite()
+	}
+	m.show(rollingOut)
+}
+
 // rollOutPage asks for the role and number of the new computers. It also offers to withdraw the
 // answer files that are still valid.
 func (pb *pageBuilder) rollOutPage() {

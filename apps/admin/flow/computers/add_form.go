@@ -8,6 +8,8 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -17,8 +19,8 @@ import (
 //   - inviting shows the form. requestCode asks for a code, and the result Invited leads on.
 //   - showingCode waits until the new machine presents the code, which JoinRequested reports. An
 //     expired code leads back to inviting.
-//   - comparingDigits asks whether both screens show the same digits. checkInvitation ends the task
-//     once the machine has joined.
+//   - comparingDigits asks whether both screens show the same digits. Once the machine has
+//     joined, checkInvitation offers the form for the next one (add_finish.go).
 type invite struct {
 	name          string
 	role          machines.Role
@@ -27,6 +29,7 @@ type invite struct {
 	staysOnAnswer *bool // the manager's own choice; nil until it is made
 	inStaffRoom   bool  // a display will not be in a public place
 	isForCopy     bool  // the manager has come to add a computer for a second copy of residents' contacts
+	isNext        bool  // the form has opened by itself, after another computer has joined
 	copy          secondCopy
 	replaces      machines.ID     // the machine to be replaced, if any
 	returnTo      section.NavItem // the section that has sent the user here, if any
@@ -100,8 +103,6 @@ func (pb *pageBuilder) invitePage() {
 	switch {
 	case pb.invite.replaces != "":
 		pb.replacePage()
-	case pb.invite.copy.step == copyProposed:
-		pb.proposalPage()
 	case pb.invite.copy.step == copyChoosing:
 		pb.holderChoicePage()
 	case pb.invite.copy.step == copyRejoining:
@@ -121,12 +122,33 @@ func (pb *pageBuilder) inviteForm() {
 	pb.roleChoices()
 	pb.postSelect()
 
-	next := "admin.do_code"
-	if pb.proposesCopy() {
-		next = "setup.do_next"
+	if pb.invite.role != machines.Web {
+		pb.HeaderButton(pb.Button(string(rollingOut), phrase.T("admin.way_roll_out"), pb.beginRollOut), "")
 	}
-	pb.buttons(pb.backTo(overview), pb.restrictedWithReason(pb.nextButton(next, "arrow-right", pb.requestCode), machines.InviteMachine{}))
+
+	var back screen.Item
+	if pb.invite.isNext {
+		pb.page.Title = phrase.T("admin.title_next")
+		back = pb.Bind(page.Back(backID, phrase.T("admin.do_no_more"), "check"), pb.finishAdding)
+	} else {
+		back = pb.backTo(overview)
+	}
+
+	switch {
+	case pb.invite.isNext && pb.invite.role == "" && pb.invite.name == "":
+		pb.page.Keys = append(pb.page.Keys, back)
+		pb.buttons(pb.nextButton("admin.do_no_more", "check", pb.finishAdding))
+	case pb.proposesCopy():
+		pb.buttons(back)
+		pb.copyQuestion()
+	default:
+		showCode := pb.nextButton("admin.do_code", "arrow-right", func() { pb.answerCopy(withoutCopy) })
+		pb.buttons(back, pb.restrictedWithReason(showCode, machines.InviteMachine{}))
+	}
 }
+
+// ShowsAddForm reports whether the form for a new computer is shown.
+func (m Model) ShowsAddForm() bool { return m.nav.Current() == inviting }
 
 // roles returns the roles that the current page offers. An answer file admits no manager's computer,
 // which could invite others.
@@ -173,9 +195,7 @@ func (pb *pageBuilder) powerChoice() {
 		pb.SmallPrint(phrase.T("holders.invite_keeper"))
 	case pb.invite.staysOn:
 		pb.SmallPrint(phrase.T("admin.invite_keeper"))
-	case pb.proposesCopy():
-		pb.SmallPrint(phrase.T("holders.invite_next"))
-	default:
+	case !pb.proposesCopy():
 		pb.SmallPrint(phrase.T("admin.invite_guest"))
 	}
 }
@@ -295,8 +315,7 @@ func (m *Model) invitedName() string {
 	return cmp.Or(strings.TrimSpace(m.invite.name), m.proposedName(m.invite.role))
 }
 
-// requestCode validates the form and asks for a code. If the computer could store the missing
-// second copy of residents' contacts, that is proposed first.
+// requestCode validates the form and asks for a code.
 func (m *Model) requestCode() {
 	name := m.invitedName()
 	nameErr := m.nameError(name, "")
@@ -310,8 +329,6 @@ func (m *Model) requestCode() {
 	case m.invite.replaces == "" && !nameErr.Empty():
 		m.invite.copy = secondCopy{} // back to the form, which has the field
 		m.reject(nameErr.Key)
-	case m.invite.copy.step == copyUnasked && m.proposesCopy():
-		m.invite.copy.step = copyProposed
 	default:
 		m.invite.isRequested = true
 		m.invite.name = name

@@ -51,13 +51,17 @@ func (pb *pageBuilder) codePage() {
 		pb.Body(phrase.T("holders.code_how"))
 	} else {
 		pb.Heading(phrase.T("admin.code_lead"))
-		pb.Body(phrase.T("admin.code_how", "Program", "Okienko – "+i18n.Localize(pb.env.Lang, phrase.T("welcome.program."+string(program)))))
+		how := "admin.code_how"
+		if program == machines.Admin { // the other programs begin at the field for the code
+			how = "admin.code_how_admin"
+		}
+		pb.Body(phrase.T(how, "Program", "Okienko – "+i18n.Localize(pb.env.Lang, phrase.T("welcome.program."+string(program)))))
 	}
 
 	pb.Add(page.Block{Kind: page.Code, ID: "code", Value: code.Code})
 	pb.SmallPrint(pb.invite.timeLeft(pb.now))
 	pb.Body(phrase.T("admin.code_then"))
-	if pb.invite.copy.isAgreed { // repeat what the computer will store: a double click may have skipped that page
+	if pb.invite.copy.isAgreed { // repeat what the computer will store: Enter may have answered that question unread
 		pb.Note(page.Info, phrase.T("holders.invite_keeper")).Glyph = "key"
 	}
 	if code.Address != "" {
@@ -182,11 +186,17 @@ func (m *Model) checkInvitation() {
 		return
 	}
 
-	machine, _ := m.selected()
+	// An office that is being set up has more computers to add. A task with another aim ends here.
+	done := m.invite
 	m.show(overview)
+	if done.returnTo == "" && !done.isForCopy && done.copy.rejoins == "" {
+		m.offerNextComputer()
+	}
+
+	machine, _ := m.selected()
 	welcome := phrase.T("admin.welcome_lead", "Name", machine.Title())
 	m.nav.SetNotice(page.StatusLine{Text: welcome, Action: checkLink(machine.ID)})
-	if m.invite.returnTo != "" && m.env.NavItem == section.Computers {
-		m.request(section.Open{NavItem: m.invite.returnTo})
+	if done.returnTo != "" && m.env.NavItem == section.Computers {
+		m.request(section.Open{NavItem: done.returnTo})
 	}
 }

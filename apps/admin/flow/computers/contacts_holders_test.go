@@ -44,14 +44,17 @@ func openOn(t *testing.T, s *office.State) *manager {
 
 func (w *manager) adds(role machines.Role) {
 	w.tell(section.Open{Item: addID + ":" + string(role)})
-	w.press(nextID)
+}
+
+func (w *manager) isOfferedACopy() bool {
+	_, isOffered := w.page().Item(noCopyID)
+	return isOffered
 }
 
 func TestTheDefaultButtonMakesASecondHolderWithoutAVote(t *testing.T) {
 	for button, keeps := range map[string]bool{nextID: true, noCopyID: false} {
 		w := openOn(t, oneHolder())
 		w.adds(machines.Desk)
-		w.on("second-copy")
 		byEnter, _ := w.page().ButtonForKey(page.ForwardKey)
 		if len(w.sent) > 0 || byEnter.Label.Key != "holders.do_agree" || !strings.Contains(w.textOf("holds"), "surnames") {
 			t.Errorf("before the answer: got the intents %v, the default %v and %q", w.sent, byEnter.Label, w.textOf("holds"))
@@ -84,8 +87,8 @@ func TestASecondCopyIsProposedOnlyWhereItIsMissing(t *testing.T) {
 		c.change(&s.Machines)
 		w := openOn(t, s)
 		w.adds(c.role)
-		if got := w.page().Name == "second-copy"; got != c.proposes || got == (len(w.sent) > 0) {
-			t.Errorf("%s: got the page %s and the intents %v, want a proposal: %t", name, w.page().Name, w.sent, c.proposes)
+		if got := w.isOfferedACopy(); got != c.proposes {
+			t.Errorf("%s: got a proposal: %t, want %t", name, got, c.proposes)
 		}
 	}
 }
@@ -96,8 +99,21 @@ func TestAnOfficeThatHasAcceptedTheRiskCanChangeItsMind(t *testing.T) {
 	w := openOn(t, s)
 	w.tell(section.Open{Item: secondCopyID})
 	w.press(newHolderID)
+	if !w.isOfferedACopy() {
+		t.Error("no copy is proposed")
+	}
+}
+
+func TestAnAgreedCopyDoesNotPassToAnotherRole(t *testing.T) {
+	w := openOn(t, oneHolder())
+	w.adds(machines.Desk)
 	w.press(nextID)
-	w.on("second-copy")
+	w.tell(InviteFailed{Reason: "admin.line_no_code"})
+	w.m.invite.setRole(machines.Editor)
+	w.press(nextID)
+	if got := w.last().(Invite); got.Role != machines.Editor || got.StoresData {
+		t.Errorf("got %+v, want an editor's computer without data", got)
+	}
 }
 
 func TestAHolderThatIsOffCountsForAWeek(t *testing.T) {

@@ -36,14 +36,12 @@ type secondCopy struct {
 	followsRemoval bool // another computer that knew the secrets was removed before, and may have been stolen
 }
 
-// copyStep selects the page that is shown before the code. requestCode moves from copyUnasked to
-// copyProposed. For a computer that is in the office already, beginSecondCopy starts at
-// copyChoosing, and the computer's removal leads to copyRejoining.
+// copyStep selects the page that is shown before the code. For a computer that is in the office
+// already, beginSecondCopy starts at copyChoosing, and the computer's removal leads to copyRejoining.
 type copyStep int
 
 const (
-	copyUnasked   copyStep = iota // the ordinary form is shown
-	copyProposed                  // the copy is proposed for the computer that is being added
+	copyOnForm    copyStep = iota // the ordinary form is shown, which may propose the copy
 	copyChoosing                  // the manager chooses one of the office's computers
 	copyRejoining                 // the chosen computer has been removed, and needs a code
 )
@@ -72,7 +70,6 @@ func (m *Model) proposesCopy() bool {
 // explainCopy adds the texts that say where the computer may be, why a second copy is needed, and
 // what it will store.
 func (pb *pageBuilder) explainCopy() {
-	pb.page.Title = phrase.T("holders.title")
 	pb.page.Help = "second-copy"
 	pb.Body(phrase.T("holders.where"))
 	if sole, isAlone := pb.soleHolder(); isAlone {
@@ -82,18 +79,15 @@ func (pb *pageBuilder) explainCopy() {
 	pb.Body(phrase.T("holders.needs"))
 }
 
-// proposalPage asks about the computer that is being added. The default button's label
+// copyQuestion proposes the copy at the end of the form for a new computer. The default button's label
 // confirms that only staff can get at that computer.
-func (pb *pageBuilder) proposalPage() {
-	pb.page.Name = "second-copy"
-	pb.page.Focus = nextID
+func (pb *pageBuilder) copyQuestion() {
 	pb.Heading(phrase.T("holders.ask_new", "Name", pb.invitedName()))
 	pb.explainCopy()
-	pb.buttons(
-		pb.backButton(func() { pb.invite.copy = secondCopy{} }),
-		pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(withoutCopy) }),
-		pb.nextButton("holders.do_agree", "arrow-right", func() { pb.answerCopy(withCopy) }),
-	)
+
+	decline := pb.Button(noCopyID, phrase.T("holders.do_without"), func() { pb.answerCopy(withoutCopy) })
+	agree := pb.nextButton("holders.do_agree", "arrow-right", func() { pb.answerCopy(withCopy) })
+	pb.buttons(pb.restricted(decline, machines.InviteMachine{}), pb.restrictedWithReason(agree, machines.InviteMachine{}))
 }
 
 // The answers that answerCopy takes.
@@ -143,6 +137,7 @@ func (pb *pageBuilder) holderChoicePage() {
 	}
 
 	pb.page.Name = "second-copy-where"
+	pb.page.Title = phrase.T("holders.title")
 	pb.Heading(phrase.T("holders.ask_which"))
 	pb.explainCopy()
 	pb.buttons(pb.backButton(pb.leave))

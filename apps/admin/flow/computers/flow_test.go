@@ -322,7 +322,7 @@ func TestAMachineJoinsOnlyAfterConfirmation(t *testing.T) {
 		Machines:    []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
 		Invitations: []machines.Invitation{{ID: "i", Machine: "n"}},
 	})
-	w.on(overview)
+	w.on(inviting) // for the next computer
 	if w.page().Line.Text.Key != "admin.welcome_lead" {
 		t.Errorf("got the line %v, want admin.welcome_lead", w.page().Line)
 	}
@@ -350,7 +350,7 @@ func TestJoiningByTextNeedsNoDigits(t *testing.T) {
 		Machines:    []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
 		Invitations: []machines.Invitation{{ID: "i", Machine: "n"}},
 	})
-	w.on(overview)
+	w.on(inviting) // for the next computer
 	if w.page().Line.Text.Key != "admin.welcome_lead" {
 		t.Errorf("got the line %v, want admin.welcome_lead", w.page().Line)
 	}

@@ -49,6 +49,7 @@ type Model struct {
 	rescue     rescue
 	key        keyDraft
 	lastBackup lastBackup
+	backups    backupAdvice
 
 	removedForCopy machines.Machine // removed in order to join again; remembered after that task is left (see rejoin.go)
 
@@ -146,6 +147,11 @@ func (m *Model) onEvent(msg any) {
 		m.warn("admin.line_service")
 	case backups.Made:
 		m.onLastBackup(msg)
+		m.onBackupsMoved(msg)
+	case backups.Status:
+		m.backups.status = msg
+	case backups.FolderFound:
+		m.backups.folder = msg.Folder
 	case Surveyed:
 		m.rescue.onSurveyed(msg)
 	case Rescued:

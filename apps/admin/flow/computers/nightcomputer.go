@@ -2,6 +2,7 @@ package computers
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
@@ -41,6 +42,32 @@ func (f fleet) nightWarning() []section.Warning {
 	choose := remedy("nights.do_choose", string(choosingNight))
 	choose.NeedsRightTo = machines.SetNight{}
 	return []section.Warning{section.NewWarning("night", section.Risk, text, choose)}
+}
+
+// NightNote says whether residents can book at night, and offers to choose a computer for the night.
+func (m Model) NightNote(w section.Env) page.Block {
+	m.fleet = m.withEnv(w)
+	var alwaysOn []string
+	for _, machine := range m.list {
+		if machine.Keeps && machine.StaysOn {
+			alwaysOn = append(alwaysOn, machine.Title())
+		}
+	}
+
+	note := page.Block{Kind: page.Note, ID: "night", Glyph: "clock"}
+	switch named, _ := m.office.machine(m.office.night.Machine); {
+	case named.SuitsNights():
+		note.Text = phrase.T("nights.works", "Name", named.Title())
+	case len(alwaysOn) > 0:
+		note.Text = phrase.T("nights.works_if", "Names", strings.Join(alwaysOn, ", "))
+	default:
+		note.Text = phrase.T("nights.stops")
+	}
+
+	if len(alwaysOn) > 1 && m.isInMenu(string(choosingNight)) { // a single computer works alone anyway
+		note.Items = link(string(choosingNight), "nights.way")
+	}
+	return note
 }
 
 // nightChoices returns the options: nobody, and then each computer that may be named.

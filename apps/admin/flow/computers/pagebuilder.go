@@ -26,6 +26,7 @@ const (
 	inviting         pageID = "invite"
 	showingCode      pageID = "code"
 	comparingDigits  pageID = "compare"
+	finishing        pageID = "finish"
 	machineReplaced  pageID = "welcomed"
 	choosingLocation pageID = "stands"
 	choosingNight    pageID = "night"
@@ -64,6 +65,7 @@ var pages = map[pageID]struct {
 	inviting:         {(*pageBuilder).invitePage, "install"},
 	showingCode:      {(*pageBuilder).codePage, "install"},
 	comparingDigits:  {(*pageBuilder).comparePage, "install"},
+	finishing:        {(*pageBuilder).finishPage, "install"},
 	machineReplaced:  {(*pageBuilder).replacedPage, "removal"},
 	choosingLocation: {(*pageBuilder).locationPage, "theft"},
 	choosingNight:    {(*pageBuilder).nightPage, "night"},

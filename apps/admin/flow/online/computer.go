@@ -33,6 +33,9 @@ type JoinFileSaved struct {
 
 const joinFileID = "join_file"
 
+// ShowsFirstStep reports whether the checklist is shown at the step for the computer.
+func (m Model) ShowsFirstStep() bool { return m.nav.AtHome() && m.current == computerStep }
+
 // status returns what a computer's web program has reported, or false if it does not run.
 func (m Model) status(c Computer) (remote.Status, bool) {
 	if i := slices.IndexFunc(m.running, func(s remote.Status) bool { return s.Machine == c.ID }); i >= 0 {

@@ -1,0 +1,91 @@
+package computers
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/machines"
+)
+
+// Once a computer has joined, the form opens for the next one. When the manager has no more to add,
+// a last page makes the office safe: it proposes a folder for backups, and says whether residents can
+// book at night. An office that has dealt with its backups is past its set-up, and skips that page.
+
+// backupAdvice is what the last page knows about backups.
+type backupAdvice struct {
+	status   backups.Status
+	folder   string // on a share or a USB disk of this computer; empty if there is none
+	isMoving bool   // a backup is being made in that folder
+}
+
+func (m *Model) offerNextComputer() {
+	m.invite = newInvite()
+	m.invite.isNext = true
+	m.show(inviting)
+	m.request(backups.FindFolder{}) // now, so that the last page does not change under the user's hand
+}
+
+// finishAdding leaves the form for the next computer.
+func (m *Model) finishAdding() {
+	m.leave()
+	isAccepted := slices.Contains(m.office.acknowledged, machines.Notice{Kind: machines.LocalBackups})
+	if m.backups.status.AllLocal() && !isAccepted {
+		m.show(finishing)
+	}
+}
+
+func (pb *pageBuilder) finishPage() {
+	pb.page.Title = phrase.T("admin.title_finish")
+	pb.page.Focus = nextID
+	pb.Heading(phrase.T("frame.backups"))
+	pb.Body(phrase.T("risk.local_backups"))
+
+	later := pb.Bind(page.Back(backID, phrase.T("desk.do.later"), "clock"), pb.leave)
+	chooseFolder := func() {
+		pb.leave()
+		pb.request(section.Open{NavItem: section.Backups, Item: "folder"})
+	}
+
+	// Only this computer's member can be expected to see the folder.
+	if pb.backups.folder != "" && pb.backups.status[pb.env.Self].Reachable {
+		pb.Note(page.Info, phrase.T("admin.finish_folder", "Folder", pb.backups.folder)).ID = "folder"
+		use := pb.nextButton("backups.control.move", "check", pb.moveBackups)
+		pb.buttons(later, pb.Button("other_folder", phrase.T("admin.do_other_folder"), chooseFolder), use)
+	} else {
+		pb.Note(page.Warning, phrase.T("attention.local_backups_loss")).ID = "folder"
+		pb.buttons(later, pb.nextButton("attention.do_folder", "arrow-right", chooseFolder))
+	}
+
+	pb.Heading(phrase.T("nights.title"))
+	pb.Add(pb.NightNote(pb.env))
+}
+
+// moveBackups makes a backup in the proposed folder. If that works, the section Backups makes it the
+// office's folder.
+func (m *Model) moveBackups() {
+	if !m.backups.isMoving {
+		m.backups.isMoving = true
+		m.requestAndWait(backups.Make{Machine: m.env.Self, ChangesFolder: true, Folder: m.backups.folder})
+	}
+}
+
+// onBackupsMoved ends the set-up, or says why the folder cannot be used and stops proposing it.
+func (m *Model) onBackupsMoved(result backups.Made) {
+	if !m.backups.isMoving || !result.ChangesFolder {
+		return
+	}
+	m.backups.isMoving = false
+
+	if result.Reason != "" {
+		m.backups.folder = ""
+		m.warn(result.Reason)
+		return
+	}
+	if m.nav.Current() == finishing {
+		m.leave()
+	}
+	m.nav.Inform(phrase.T("admin.line_backups_moved", "Folder", result.Folder))
+}

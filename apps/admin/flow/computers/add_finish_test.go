@@ -1,0 +1,105 @@
+package computers
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/section"
+	"okienko/office/feature"
+	"okienko/office/machines"
+)
+
+var localBackups = backups.Status{"a": {Reachable: true, Folder: "/var/lib/okienko/backups", IsLocal: true}}
+
+// afterAdmitting returns a window whose office has just admitted a kiosk.
+func afterAdmitting(t *testing.T, accepted ...machines.Notice) *manager {
+	t.Helper()
+	w := atJoinCode(t)
+	w.hear(machines.State{
+		Level:        feature.NightComputer,
+		Machines:     []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
+		Invitations:  []machines.Invitation{{ID: "i", Machine: "n"}},
+		Acknowledged: accepted,
+	})
+	if !slices.Contains(w.sent, any(backups.FindFolder{})) {
+		t.Errorf("got the intents %v, want a search for a folder", w.sent)
+	}
+	return w
+}
+
+func TestEveryDefaultEndsWithBackupsElsewhere(t *testing.T) {
+	w := afterAdmitting(t)
+	w.tell(localBackups, backups.FolderFound{Folder: "/mnt/share"})
+	w.press(nextID)
+	w.on(finishing)
+	if night := w.textOf("night"); !strings.Contains(night, "Back office, Kiosk") {
+		t.Errorf("got %q, want the computers that must stay on", night)
+	}
+
+	w.sent = nil
+	w.press(nextID)
+	w.press(nextID)
+	want := backups.Make{Machine: "a", ChangesFolder: true, Folder: "/mnt/share"}
+	if len(w.sent) != 1 || w.sent[0] != want {
+		t.Fatalf("got %+v, want %+v once", w.sent, want)
+	}
+	w.tell(backups.Made{Make: want, IsOffDisk: true})
+	w.on(overview)
+}
+
+func TestAFolderThatFailsLeadsToAnother(t *testing.T) {
+	w := afterAdmitting(t)
+	w.tell(localBackups, backups.FolderFound{Folder: "/mnt/share"})
+	w.press(backID)
+	w.press(nextID)
+	w.tell(backups.Made{Make: w.last().(backups.Make), Reason: "refusal.backup_folder_closed"})
+	if got := w.page().Line.Text.Key; got != "refusal.backup_folder_closed" {
+		t.Errorf("got the line %q, want the reason", got)
+	}
+	w.press(nextID)
+	if want := (section.Open{NavItem: section.Backups, Item: "folder"}); w.last() != want {
+		t.Errorf("got %+v, want %+v", w.last(), want)
+	}
+}
+
+func TestAnOfficeThatHasDealtWithItsBackupsSkipsTheLastPage(t *testing.T) {
+	w := afterAdmitting(t, machines.Notice{Kind: machines.LocalBackups})
+	w.tell(localBackups)
+	w.press(nextID)
+	w.on(overview)
+
+	w = afterAdmitting(t)
+	w.tell(backups.Status{"a": {Reachable: true, Folder: "/mnt/share"}, "n": localBackups["a"]})
+	w.press(nextID)
+	w.on(overview)
+}
+
+func TestTheFormLeadsToTheAnswerFileAndKeepsTheRole(t *testing.T) {
+	for role, want := range map[machines.Role]machines.Role{machines.Desk: machines.Desk, machines.Admin: ""} {
+		w := openOn(t, oneHolder())
+		w.adds(role)
+		w.press(string(rollingOut))
+		w.on(rollingOut)
+		if got := w.m.invite.role; got != want {
+			t.Errorf("%s: got the role %q, want %q", role, got, want)
+		}
+	}
+}
+
+func TestTheNightNoteFollowsTheComputers(t *testing.T) {
+	off := machines.Machine{ID: "a", Role: machines.Admin, Keeps: true}
+	for want, s := range map[string]machines.State{
+		"nights.stops":    {Machines: []machines.Machine{off}},
+		"nights.works_if": {Machines: []machines.Machine{keeper("a", "Office")}},
+		"nights.works":    {Machines: []machines.Machine{keeper("a", "Office")}, Night: machines.Night{Machine: "a"}},
+	} {
+		s.Level = feature.NightComputer
+		w := open(t)
+		w.hear(s)
+		if got := w.m.NightNote(w.window).Text.Key; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
