@@ -219,7 +219,7 @@ func (m *manager) flowConfig(s *appshell.Shell) flow.Config {
 	c.IsExample = demo.IsActive()
 	c.Build = version.Current()
 	c.HasHandbook = handbookPage("", "") != "" // without a language and a name, this looks for the handbook's index
-	c.Office = os.Getenv(firststart.OfficeName)
+	c.Office = firststart.OfficeName(s.Machine.Data)
 	c.FirstManager, c.FirstPIN = firststart.TakeManager(s.Machine.Data)
 	c.ContentDrafts = m.editor.drafts.Read()
 	return c
@@ -279,6 +279,10 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		// A new recovery key needs a backup that it can open.
 		if c, ok := i.Command.(machines.ConfirmRecoveryKey); ok && c.Recovery != m.rescuer.lastRegister().Recovery {
 			go m.backUpFor(ctx, c.Recovery)
+		}
+	case flow.ForgetOfficeName:
+		if err := firststart.ForgetOfficeName(m.data); err != nil {
+			m.log.Warn("the name from the first start stays stored", "error", err)
 		}
 	case flow.SetPINWithKey:
 		go m.setPINWithKey(i)

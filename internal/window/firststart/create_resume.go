@@ -61,7 +61,7 @@ func (s *wizard) finish() flow.Msg {
 		if why := s.runOrder(context.Background(), order, nil /* files */, nil /* onLine */); why != "" {
 			return flow.Failed{Reason: why}
 		}
-		_ = os.Setenv(OfficeName, s.pendingOffice) // for the program, which restarts next
+		s.saveProgress(progress{Office: s.pendingOffice})
 		return flow.Finished{}
 	}
 
@@ -74,6 +74,6 @@ func (s *wizard) finish() flow.Msg {
 		fmt.Fprintln(os.Stderr, err)
 		return flow.Failed{Reason: "welcome.cannot_store"}
 	}
-	_ = os.Setenv(OfficeName, unfinished.Office)
+	s.saveProgress(progress{Office: unfinished.Office})
 	return flow.Finished{}
 }

@@ -26,14 +26,12 @@ var (
 	kioskAnswers = slices.Concat([]answer{
 		{[]any{pick("tcp:own")}, `"kiosk": "door", "printer": "tcp:own"`},
 		{[]any{page.Chose{ID: "paper", Option: 1}}, `"paper_mm": 58`},
+	}, outputAnswers, []answer{
 		{
 			[]any{press("test"), device.Tested{Condition: "ok"}, press("model"), device.Tested{Condition: "ok", ReportsStatus: true}, pressNext},
 			`"printer_model": "clone", "reports_status": true`,
 		},
 		{msgs: givePIN},
-	}, outputAnswers, []answer{
-		{[]any{page.Typed{ID: "inches", Text: "17"}, pressNext}, `"kiosk_diagonal_inch": 17`},
-		{[]any{page.Typed{ID: "height", Text: "85"}, pressNext}, `"mount_bottom_mm": 850`},
 	})
 	displayAnswers = slices.Concat([]answer{
 		{[]any{pick("up")}, `"hall": "up"`},
@@ -50,7 +48,6 @@ func TestAnInterruptedSetUpLosesNoAnswer(t *testing.T) {
 	admit := []any{flow.Joined{}}
 	restart := []any{powerCut{}}
 	idle := slices.Repeat([]any{device.Waited{}}, 12)
-	waiting := slices.Concat(giveCode, []any{pressNext})
 	joined := slices.Concat(admit, restart)
 
 	for name, c := range map[string]struct {
@@ -60,10 +57,10 @@ func TestAnInterruptedSetUpLosesNoAnswer(t *testing.T) {
 		timeOut, restart, beforeReplacement []any
 	}{
 		"a kiosk that waits": {
-			machines.Kiosk, waiting,
-			slices.Concat(twoMinutes, admit), slices.Concat(restart, giveCode, []any{press("skip")}, admit), joined,
+			machines.Kiosk, giveCode,
+			slices.Concat(twoMinutes, admit), slices.Concat(restart, giveCode, twoMinutes, admit), joined,
 		},
-		"a kiosk that is admitted meanwhile": {machines.Kiosk, slices.Concat(waiting, admit), twoMinutes, restart, twoMinutes},
+		"a kiosk that is admitted meanwhile": {machines.Kiosk, slices.Concat(giveCode, admit), twoMinutes, restart, twoMinutes},
 		"a kiosk that has joined":            {machines.Kiosk, joined, slices.Concat(idle, restart), restart, nil},
 		"a new display":                      {machines.Hall, joined, slices.Concat(idle, restart), restart, nil},
 		"a working display":                  {machines.Hall, slices.Concat(joined, []any{pick("main"), pressNext, device.Change{}}), idle, restart, nil},

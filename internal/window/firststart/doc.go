@@ -14,6 +14,7 @@
 //   - rejoin.go and stopped_copy.go let a computer that has lost its office join again, and
 //     erase.go erases the data of one that was removed.
 //   - devicesetup.go lets a kiosk be set up while it waits to be admitted.
+//   - progress.go stores what must survive a restart in the middle of the set-up.
 //   - preferences.go passes the chosen language and contrast on, and restart_*.go starts the
 //     program anew.
 package firststart

@@ -213,6 +213,7 @@ func (s *wizard) flowConfig() flow.Config {
 		Version:  version.Text(),
 	}
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
+	c.WasJoining = progressFile(s.machine.Data).Read().IsJoining
 	c.Stopped = appshell.CopyIsStopped(s.machine)
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
 	c.Erased = joining.Folder(s.machine.Identity).Erased()
@@ -284,6 +285,7 @@ func (s *wizard) execute(ctx context.Context, i flow.Intent) {
 		s.runTask(func(ctx context.Context) { s.loop.Send(s.eraseData(ctx)) })
 	case flow.Cancel:
 		s.cancel()
+		s.saveProgress(progress{})
 	case flow.Finish:
 		s.runTask(func(context.Context) { s.loop.Send(s.finish()) })
 	case keycopy.Save:

@@ -27,10 +27,12 @@ import (
 // result.
 func (s *wizard) join(ctx context.Context, j flow.Join) {
 	order := accounts.Order{Action: accounts.Join, Code: j.Code, At: j.Addresses, Quarantine: j.Quarantine}
+	s.saveProgress(progress{IsJoining: true})
 	why := s.runOrder(ctx, order, nil /* files */, s.showDigits)
-	if ctx.Err() != nil {
+	if ctx.Err() != nil { // the user has cancelled, or the program is ending
 		return
 	}
+	s.saveProgress(progress{})
 
 	papers, err := joining.Folder(s.machine.Identity).Papers()
 	switch {
@@ -105,10 +107,6 @@ func fileFailure(err error) flow.Failed {
 	}
 	return failed
 }
-
-// OfficeName is the environment variable that passes the new office's name to the restarted
-// program: an empty office does not store a name yet.
-const OfficeName = "OKIENKO_OFFICE_NAME"
 
 // prepareOfficeFile writes the office file or, for an empty office, renames any file left by an earlier
 // attempt.

@@ -220,17 +220,17 @@ func TestAKioskAsksForItsPrinter(t *testing.T) {
 	a.on("printers")
 	a.tell(press("next"))
 	a.on("printers") // nothing was typed
-	a.tell(pick("none"), press("next"), press("next"))
+	a.tell(pick("none"))
 	a.on("")
-	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43, KioskInches: 21.5, Mount: 800})
-	a.tell(flow.Change{}, page.Typed{ID: "address", Text: " 10.0.0.9 "}, press("next"), page.Chose{ID: "paper", Option: 1}, press("next"), press("next"), press("next"))
+	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
+	a.tell(flow.Change{}, page.Typed{ID: "address", Text: " 10.0.0.9 "}, page.Chose{ID: "paper", Option: 1}, press("next"), press("next"), press("next"))
 	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "tcp:10.0.0.9", Layout: "hall", Paper: 58, Inches: 43, KioskInches: 21.5, Mount: 800})
 }
 
 func TestTheQuestionsReopenInTheLanguageThatStaffWereReading(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk", Languages: []string{"pl", "en"}, FollowsOfficeLang: true})
 	a.receivePlan(town())
-	a.tell(pick("none"), press("next"), press("next"), flow.Change{Lang: "en"})
+	a.tell(pick("none"), flow.Change{Lang: "en"})
 	a.receivePlan(town())
 	if got := a.m.Page().Lang; got != "en" {
 		t.Errorf("they are in %q, want en", got)
@@ -249,14 +249,34 @@ func TestAPrinterIsFoundAndTried(t *testing.T) {
 		t.Errorf("it looks for %+v, want a search of the network", a.wish)
 	}
 	a.tell(pick("tcp:10.0.0.9:9100"))
-	a.on("paper")
+	a.on("printers-chosen")
 	a.tell(page.Chose{ID: "paper", Option: 1}, press("test"))
 	if try := a.wish[2]; try != (flow.TestTicket{Printer: "tcp:10.0.0.9:9100", Paper: 58, Office: "Urząd", Lang: "pl"}) {
 		t.Errorf("it tries %+v, want a test on that printer, 58 mm wide", try)
 	}
-	a.tell(flow.Tested{Condition: "ok"}, press("next"), press("next"), press("next"))
+	a.tell(flow.Tested{Condition: "ok"}, press("next"))
 	a.on("")
-	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Layout: "hall", Paper: 58, Inches: 43, KioskInches: 21.5, Mount: 800})
+	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Layout: "hall", Paper: 58, Inches: 43})
+}
+
+func TestAFoundPrinterIsProposedOnlyToAKioskWithoutOne(t *testing.T) {
+	found := flow.Printers{Found: []flow.Printer{{Config: "usb:locked", AccessDenied: true}, {Config: "tcp:new"}}}
+	for name, c := range map[string]struct {
+		before []flow.Msg
+		want   string
+	}{
+		"a new kiosk":              {nil, "tcp:new"},
+		"a typed address":          {[]flow.Msg{page.Typed{ID: "address", Text: "own"}}, "tcp:own"},
+		"a chosen printer":         {[]flow.Msg{pick("tcp:own"), press("search")}, "tcp:own"},
+		"no printer, on purpose":   {[]flow.Msg{pick("none"), flow.Change{}}, "none"},
+		"no printer, and a search": {[]flow.Msg{pick("none"), flow.Change{}, press("search")}, "tcp:new"},
+	} {
+		a := kioskAfter(t, flow.Config{}, c.before...)
+		a.tell(found, press("next"))
+		if got := a.record().Printer; got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
 }
 
 // TestAnAddressByTouch: a kiosk has no keyboard.
@@ -266,7 +286,7 @@ func TestAnAddressByTouch(t *testing.T) {
 	for _, key := range []string{"1", "0", ".", "0", ".", "0", ".", "8", "erase", "9"} {
 		a.tell(press("key_" + key))
 	}
-	a.tell(press("next"), press("next"), press("next"), press("next"))
+	a.tell(press("next"))
 	if got := a.used[len(a.used)-1].Printer; got != "tcp:10.0.0.9" {
 		t.Errorf("it prints on %q, want %q", got, "tcp:10.0.0.9")
 	}
@@ -281,14 +301,14 @@ func TestAQuestionThatIsLeftOpen(t *testing.T) {
 	}
 	a := begin(t, flow.Config{Role: "kiosk"})
 	a.receivePlan(town())
-	a.tell(pick("none"), press("next"), press("next"), flow.Change{})
+	a.tell(pick("none"), flow.Change{})
 	wait(a, 11)
 	a.tell(press("key_1"))
 	wait(a, 11)
 	a.on("printers")
 	wait(a, 1)
 	a.on("")
-	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43, KioskInches: 21.5, Mount: 800})
+	a.wantAnswers(flow.Settings{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
 }
 
 func TestWhichKioskItIs(t *testing.T) {
@@ -297,7 +317,7 @@ func TestWhichKioskItIs(t *testing.T) {
 	a.on("kiosks")
 	a.tell(pick("annex"), press("back"))
 	a.on("kiosks")
-	a.tell(pick("annex"), pick("none"), press("next"), press("next"))
+	a.tell(pick("annex"), pick("none"))
 	if got := a.used[len(a.used)-1]; got.Kiosk != "annex" {
 		t.Errorf("it is %+v, want the kiosk annex", got)
 	}

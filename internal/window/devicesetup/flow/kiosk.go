@@ -9,9 +9,9 @@ import (
 	"okienko/office/plan"
 )
 
-// A kiosk's questions are, in order: which of the plan's kiosks it is, its printer, the paper, the
-// staff PIN, and the screen's diagonal and height. The plan is the office's configuration. Answers go
-// into m.draft, and from there into the device's own record, m.saved.
+// A kiosk's questions are, in order: which of the plan's kiosks it is, its printer with the paper, and
+// the staff PIN. The plan is the office's configuration. Answers go into m.draft, and from there into
+// the device's own record, m.saved.
 
 // kiosksID is the list of the office's kiosks.
 const kiosksID = "kiosks"
@@ -29,11 +29,11 @@ func (m Model) decideKiosk() (Model, []Intent) {
 		return m.apply()
 	case m.draft.Printer != "":
 		// The printer is inherited from a replaced kiosk. Its cable may be in another socket, so
-		// the questions begin at the page for the paper, which offers a test print. guardsPrinter
+		// the questions begin at the page for the printer, which offers a test print. guardsPrinter
 		// keeps an untested printer from replacing this one in the record.
 		m.guardsPrinter = m.draft.hasPrinter()
 		m, intents := m.pickPrinter(m.draft.Printer)
-		return m, append(intents, FindPrinters{}) // fills the list of printers, in case the user goes back to it
+		return m, append(intents, FindPrinters{}) // fills the list of printers
 	}
 
 	_, isCertain := m.guessKiosk(m.draft.Kiosk)
@@ -83,16 +83,16 @@ func (m Model) pickKiosk(row string) (Model, []Intent) {
 	return m.askPrinter()
 }
 
-// laterSteps returns the open questions that follow the printer. The screen's diagonal and height come last,
-// since people walk off to fetch a tape measure.
+// laterSteps returns the open questions that follow the printer. The screen's diagonal and height need
+// a tape measure, and a kiosk works without them. So only a kiosk that is already running asks for them.
 func (m Model) laterSteps() (steps []step) {
 	if m.asksPIN() {
 		steps = append(steps, stepStaffPIN)
 	}
-	if m.cfg.FromFile.KioskInches == 0 && !m.onlyPIN {
+	if m.cfg.FromFile.KioskInches == 0 && m.hasApplied {
 		steps = append(steps, stepDiagonal)
 	}
-	if m.cfg.FromFile.Mount == 0 && !m.onlyPIN {
+	if m.cfg.FromFile.Mount == 0 && m.hasApplied {
 		steps = append(steps, stepHeight)
 	}
 	return steps
@@ -109,7 +109,6 @@ func (m Model) askAfter(s step) (Model, []Intent) {
 	if rest := m.stepsAfter(s); len(rest) > 0 {
 		return m.goTo(rest[0]), nil
 	}
-	m.isAnswered = true
 	return m.finish()
 }
 
@@ -122,10 +121,8 @@ func (m Model) previousKioskStep() step {
 		return steps[i-1]
 	case m.cfg.FromFile.Printer != "" || m.onlyPIN:
 		return stepNone
-	case m.draft.Printer == NoPrinter:
-		return stepChoosePrinter
 	}
-	return stepChoosePaper
+	return stepChoosePrinter
 }
 
 func (m Model) kioskNextButton() screen.Item {

@@ -23,32 +23,22 @@ func (m Model) asksPIN() bool {
 	return m.cfg.NeedsPIN && !m.hasApplied && (m.isBeforeJoin || !m.saved.WasAbandoned)
 }
 
-// staffPINPage asks for the PIN that opens the kiosk's staff menu, and then for its repetition.
+// staffPINPage asks for the PIN that opens the kiosk's staff menu. The PIN is typed only once, since
+// the manager can replace a mistyped one.
 func (m Model) staffPINPage() page.Page {
-	p := page.Page{Focus: pinID}
-	lead := "settings.pin_choose"
-	next := nextButton("welcome.do_next", "arrow-right")
-	if m.firstPIN != "" {
-		p.Name = "staff-pin-again"
-		lead = "service.pin_again"
-		next = m.kioskNextButton()
+	return page.Page{
+		Focus: pinID,
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("settings.pin_choose")},
+			{Kind: page.Body, Text: phrase.T("settings.pin_why")},
+			{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID], Secret: true},
+			onScreenKeys("1234567890"),
+		},
+		Buttons: m.buttons(page.Button(laterID, phrase.T("desk.do.later"), "clock"), m.kioskNextButton()),
 	}
-
-	p.Left = []page.Block{
-		{Kind: page.Lead, Text: phrase.T(lead)},
-		{Kind: page.Body, Text: phrase.T("settings.pin_why")},
-		{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID], Secret: true},
-		onScreenKeys("1234567890"),
-	}
-	p.Buttons = m.buttons(next)
-	if !m.onlyPIN { // otherwise the page before offers to skip it
-		p.Buttons = m.buttons(page.Button(laterID, phrase.T("desk.do.later"), "clock"), next)
-	}
-	return p
 }
 
-// onStaffPIN handles the buttons of the PIN page. Next checks the typed PIN, and saves it once it
-// has been repeated.
+// onStaffPIN handles the buttons of the PIN page. Next checks the typed PIN, and saves it.
 func (m Model) onStaffPIN(id string) (Model, []Intent) {
 	key, isKey := strings.CutPrefix(id, keyIDPrefix)
 	switch {
@@ -61,22 +51,14 @@ func (m Model) onStaffPIN(id string) (Model, []Intent) {
 	}
 
 	typed := m.fields[pinID]
-	first := m.firstPIN
 	m = m.onTyped(page.Typed{ID: pinID}) // empties the field
-	m.firstPIN = ""
 	switch {
-	case first != "" && typed != first:
-		return m.warn("service.pins_differ"), nil
 	case len(typed) != pinDigits || !people.PINShape(typed):
 		return m.warn("settings.line_pin_digits"), nil
 	case people.EasyPIN(typed):
 		return m.warn("service.pin_easy"), nil
-	case first == "":
-		m.firstPIN = typed
-		return m, nil
 	}
 
-	m.cfg.NeedsPIN = false // so that a passer-by cannot go back to it
 	m, intents := m.askAfter(stepStaffPIN)
 	return m, append([]Intent{SavePIN{typed}}, intents...)
 }

@@ -30,20 +30,14 @@ func TestTheSetUpOfAKioskAsksForItsStaffPINOnce(t *testing.T) {
 			t.Errorf("%s: %+v", digits, a.m.Page().Line)
 		}
 	}
-	a.tell(page.Typed{ID: "pin", Text: "481527"}, press("next"), page.Typed{ID: "pin", Text: "481528"}, press("next"))
-	a.on("staff-pin")
 	if a.keepsPIN() {
-		t.Error("a PIN that was not repeated is kept")
+		t.Error("a refused PIN is kept")
 	}
-	for range 2 {
-		for _, digit := range "481527" {
-			a.tell(press("key_" + string(digit)))
-		}
-		a.tell(press("next"))
+	for _, digit := range "481527" {
+		a.tell(press("key_" + string(digit)))
 	}
-	a.on("diagonal")
-	a.tell(press("back"))
-	a.on("paper")
+	a.tell(press("next"))
+	a.on("")
 	if !slices.Contains(a.wish, flow.Intent(flow.SavePIN{Digits: "481527"})) {
 		t.Errorf("it asks for %+v, want SavePIN among them", a.wish)
 	}
@@ -51,7 +45,7 @@ func TestTheSetUpOfAKioskAsksForItsStaffPINOnce(t *testing.T) {
 
 func TestQuestionsThatAreOpenedLaterSetNoStaffPIN(t *testing.T) {
 	a := atTheStaffPIN(t)
-	a.tell(press("later"), press("next"), press("next"))
+	a.tell(press("later"))
 	a.on("")
 	a.tell(flow.Change{}, pick(flow.NoPrinter), press("next"), press("next"))
 	a.on("")

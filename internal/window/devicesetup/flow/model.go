@@ -49,7 +49,6 @@ type Model struct {
 	hasApplied   bool     // applied is set
 	isBeforeJoin bool     // the kiosk has no office yet; see NewBeforeJoin
 	onlyPIN      bool     // only the staff PIN is asked for; see NewPINBeforeJoin
-	isAnswered   bool     // the questions were followed to their end
 
 	copy     officeCopy
 	reported machines.Setup // the last one sent to the office
@@ -58,7 +57,6 @@ type Model struct {
 
 	draft       Settings // answers in progress
 	asksKiosk   bool     // the questions include which kiosk this is
-	firstPIN    string   // the staff PIN, until it is repeated
 	fields      page.Fields
 	line        page.StatusLine
 	monitors    int  // how many are connected
@@ -70,6 +68,7 @@ type Model struct {
 	found         []Printer // by the last search
 	searching     bool      // more may come
 	test          testPrint
+	chosenBy      chooser // who has chosen the draft's printer on its page
 
 	outputs        Outputs
 	workingOutputs SetOutputs // the choices to which a failed one returns
@@ -88,7 +87,6 @@ const (
 	stepSetByFile     step = "by-file" // the machine file has decided
 	stepChooseKiosk   step = "kiosks"
 	stepChoosePrinter step = "printers"
-	stepChoosePaper   step = "paper"
 	stepDiagonal      step = "diagonal"
 	stepHeight        step = "height"
 	stepOutputs       step = "outputs"
@@ -270,7 +268,6 @@ func (m Model) hasOpenQuestion() bool {
 // goTo opens a page, and clears the status line.
 func (m Model) goTo(to step) Model {
 	if to == stepStaffPIN {
-		m.firstPIN = ""
 		m.fields = m.fields.With(page.Typed{ID: pinID}) // empties the field
 	}
 	m.step = to
@@ -284,6 +281,9 @@ func (m Model) warn(key string, pairs ...string) Model {
 }
 
 func (m Model) onTyped(t page.Typed) Model {
+	if t.ID == addressID {
+		m.test = testPrint{} // any test was of another printer
+	}
 	m.fields = m.fields.With(t)
 	m.line = page.StatusLine{}
 	return m
@@ -350,7 +350,6 @@ func (m Model) onPicked(p page.Picked) (Model, []Intent) {
 var (
 	buttonHandlers = map[step]func(Model, string) (Model, []Intent){
 		stepChoosePrinter: Model.onChoosePrinter,
-		stepChoosePaper:   Model.onChoosePaper,
 		stepChooseLayout:  Model.onChooseLayout,
 		stepNoHall:        Model.onNoHall,
 		stepStaffPIN:      Model.onStaffPIN,
@@ -377,7 +376,6 @@ var pageBuilders = map[step]func(Model) page.Page{
 	stepSetByFile:     Model.setByFilePage,
 	stepChooseKiosk:   Model.chooseKioskPage,
 	stepChoosePrinter: Model.choosePrinterPage,
-	stepChoosePaper:   Model.choosePaperPage,
 	stepStaffPIN:      Model.staffPINPage,
 	stepDiagonal:      Model.measurePage,
 	stepHeight:        Model.measurePage,
@@ -418,7 +416,7 @@ const (
 
 // buttons returns the given buttons, preceded by Back if going back is possible.
 func (m Model) buttons(others ...screen.Item) []screen.Item {
-	canGoBack := m.previousStep() != stepNone || m.hasApplied || m.isBeforeJoin
+	canGoBack := m.previousStep() != stepNone || m.hasApplied
 	if !canGoBack {
 		return others
 	}
@@ -433,8 +431,6 @@ func (m Model) previousStep() step {
 		return m.beforeOutputs
 	case m.step == stepDiagonal || m.step == stepHeight || m.step == stepStaffPIN:
 		return m.previousKioskStep()
-	case m.step == stepChoosePaper:
-		return stepChoosePrinter
 	case m.step == stepChooseDesk || m.step == stepChooseUnit:
 		return stepChooseLayout
 	case m.step == stepChoosePrinter && m.asksKiosk:
@@ -450,7 +446,7 @@ func (m Model) goBack() (Model, []Intent) {
 	switch to := m.previousStep(); {
 	case to != stepNone:
 		return m.goTo(to), nil
-	case m.hasApplied || m.isBeforeJoin:
+	case m.hasApplied:
 		return m.apply()
 	}
 	return m, nil

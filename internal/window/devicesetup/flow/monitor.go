@@ -17,10 +17,10 @@ type UseMonitor struct{ Number int }
 
 const monitorID = "monitor"
 
-// hasScreenButton reports whether the page is one of the last questions, which offer the choices
+// hasScreenButton reports whether the page is one of the questions that offer the choices
 // about the screen itself.
 func (m Model) hasScreenButton() bool {
-	return slices.Contains([]step{stepChoosePaper, stepDiagonal, stepHeight, stepChooseLayout, stepSetByFile}, m.step)
+	return slices.Contains([]step{stepChoosePrinter, stepDiagonal, stepHeight, stepChooseLayout, stepSetByFile}, m.step)
 }
 
 // withScreenButton adds a button after Back. Where Okienko owns the outputs, the button opens the

@@ -8,6 +8,19 @@ import (
 	"okienko/internal/ui/page"
 )
 
+// One page asks for the printer and its paper, and offers a test print. The printer is either a row of
+// the list or a typed address. An address wins, and choosing a row empties its field.
+
+// chooser says who has chosen the draft's printer. It is part of the page's name, since the view
+// moves the focus only when that name changes.
+type chooser string
+
+const (
+	byNobody chooser = ""
+	bySearch chooser = "-found"  // the focus moves to the printer's row
+	byUser   chooser = "-chosen" // the focus moves to Next
+)
+
 // The list, the field and the buttons of the page for the printer.
 const (
 	printersID  = "printers"
@@ -26,6 +39,7 @@ func (m Model) askPrinter() (Model, []Intent) {
 	m.found = nil
 	m.searching = false
 	m.test = testPrint{}
+	m.chosenBy = byNobody
 	return m.goTo(stepChoosePrinter), []Intent{FindPrinters{}}
 }
 
@@ -39,41 +53,68 @@ func onScreenKeys(characters string) page.Block {
 	return b
 }
 
-// choosePrinterPage lists the known printers, beside a field for the address of a network printer.
+// choosePrinterPage lists the known printers and the widths of paper, beside a field for the address
+// of a network printer and the test print.
 func (m Model) choosePrinterPage() page.Page {
-	next := nextButton("welcome.do_next", "arrow-right")
-	next.Off = m.address() == ""
+	next := m.kioskNextButton()
+	next.Off = m.chosenPrinter() == ""
 	search := page.Button(searchID, phrase.T("settings.do_search"), "repeat")
 	search.Value = searchKey
 	search.Off = m.searching
 
 	p := page.Page{
-		Focus: printersID, LeftShare: 0.56,
+		Name:      string(stepChoosePrinter) + string(m.chosenBy),
+		Focus:     printersID,
+		LeftShare: 0.56,
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("settings.which_printer")},
 			{Kind: page.List, ID: printersID, FullHeight: true, Rows: m.printerRows()},
-		},
-		Right: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("settings.or_address")},
-			{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]},
-			onScreenKeys("1234567890."),
 		},
 		Buttons: m.buttons(search, next),
 	}
 	if m.searching {
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
 	}
+	p.Left = append(p.Left, m.paperChoice())
+	if m.chosenBy == byUser {
+		p.Focus = nextID
+	}
+
+	if m.test.isPrinted() { // the printer is the right one, so only the ticket is in question
+		p.Name = "printers-tried"
+		p.Focus = nextID
+		p.Buttons = m.buttons(nextButton("settings.do_yes", "check"))
+		p.Right = m.testBlocks()
+		return p
+	}
+
+	p.Right = []page.Block{
+		{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]},
+		onScreenKeys("1234567890."),
+	}
+	p.Right = append(p.Right, m.testBlocks()...)
 	return p
 }
 
-// knownPrinters returns the printers that were found, and the saved printer. The saved one lets
-// staff reach the later questions without a search.
-func (m Model) knownPrinters() []Printer {
-	_, name, hasOne := strings.Cut(m.saved.Printer, ":")
-	if !hasOne || slices.ContainsFunc(m.found, func(p Printer) bool { return p.Config == m.saved.Printer }) {
-		return m.found
+// chosenPrinter returns the printer that the page shows as chosen, as in a machine file, or "".
+func (m Model) chosenPrinter() string {
+	if m.address() != "" {
+		return "tcp:" + m.address()
 	}
-	return append([]Printer{{Config: m.saved.Printer, Name: name}}, m.found...)
+	return m.draft.Printer
+}
+
+// knownPrinters returns the printers that were found, and the chosen and the saved printer. The saved
+// one lets staff reach the later questions without a search.
+func (m Model) knownPrinters() []Printer {
+	all := m.found
+	for _, config := range []string{m.draft.Printer, m.saved.Printer} {
+		_, name, isPrinter := strings.Cut(config, ":")
+		if isPrinter && !slices.ContainsFunc(all, func(p Printer) bool { return p.Config == config }) {
+			all = append([]Printer{{Config: config, Name: name}}, all...)
+		}
+	}
+	return all
 }
 
 func (m Model) printerRows() []page.Row {
@@ -84,7 +125,7 @@ func (m Model) printerRows() []page.Row {
 			Glyph:  "printer",
 			Text:   phrase.Literal(p.Name),
 			Detail: phrase.T("settings.by_cable"),
-			On:     p.Config == m.draft.Printer,
+			On:     p.Config == m.chosenPrinter(),
 		}
 		if p.inNetwork() {
 			r.Detail = phrase.T("settings.by_network")
@@ -101,16 +142,26 @@ func (m Model) printerRows() []page.Row {
 		Glyph:  "printer-off",
 		Text:   phrase.T("settings.no_printer"),
 		Detail: phrase.T("settings.no_printer_detail"),
-		On:     m.draft.Printer == NoPrinter,
+		On:     m.chosenPrinter() == NoPrinter,
 	}
 	return append(rows, none)
 }
 
-// onPrinters lists what was found so far, and says when a search has found nothing.
+// onPrinters lists what was found so far, and says when a search has found nothing. A kiosk without a
+// printer gets the first usable one proposed.
 func (m Model) onPrinters(p Printers) Model {
 	if m.searching && !p.More && !slices.ContainsFunc(p.Found, Printer.inNetwork) {
 		m = m.warn("settings.line_nothing")
 	}
+
+	// A kiosk that was given no printer on purpose stays so, until somebody asks for a search.
+	lacksPrinter := m.chosenPrinter() == "" || m.chosenPrinter() == NoPrinter && m.searching
+	usable := slices.IndexFunc(p.Found, func(found Printer) bool { return !found.AccessDenied })
+	if m.step == stepChoosePrinter && lacksPrinter && usable >= 0 {
+		m = m.withPrinter(p.Found[usable].Config)
+		m.chosenBy = bySearch
+	}
+
 	m.found = p.Found
 	m.searching = p.More
 	return m
@@ -120,21 +171,28 @@ func (p Printer) inNetwork() bool { return strings.HasPrefix(p.Config, "tcp:") }
 
 func (m Model) address() string { return strings.TrimSpace(m.fields[addressID]) }
 
-// pickPrinter puts a printer into the draft and opens the next question. row is the printer as in a
-// machine file.
-func (m Model) pickPrinter(row string) (Model, []Intent) {
-	if row != m.draft.Printer {
-		known := Settings{Printer: row, PrinterModel: m.cfg.FromFile.PrinterModel}.or(m.saved)
-		m.draft.Printer = row
-		m.draft.PrinterModel = known.PrinterModel
-		m.draft.ReportsStatus = known.ReportsStatus
+// withPrinter puts a printer, written as in a machine file, into the draft.
+func (m Model) withPrinter(config string) Model {
+	if config == m.draft.Printer {
+		return m
 	}
-	m = m.savePrinter()
+	known := Settings{Printer: config, PrinterModel: m.cfg.FromFile.PrinterModel}.or(m.saved)
+	m.draft.Printer = config
+	m.draft.PrinterModel = known.PrinterModel
+	m.draft.ReportsStatus = known.ReportsStatus
+	return m
+}
+
+// pickPrinter chooses a row of the list. Without a printer the page has nothing more to ask, so the
+// next question opens.
+func (m Model) pickPrinter(row string) (Model, []Intent) {
+	m = m.onTyped(page.Typed{ID: addressID}) // empties the field, and forgets any test
+	m = m.withPrinter(row).savePrinter()
+	m.chosenBy = byUser
 	if row == NoPrinter {
 		return m.askAfter(stepChoosePrinter)
 	}
-	m.test = testPrint{}
-	return m.goTo(stepChoosePaper), nil
+	return m.goTo(stepChoosePrinter), nil
 }
 
 func (m Model) onChoosePrinter(id string) (Model, []Intent) {
@@ -148,12 +206,22 @@ func (m Model) onChoosePrinter(id string) (Model, []Intent) {
 		m.searching = true
 		m.line = page.StatusLine{}
 		return m, []Intent{FindPrinters{Network: true}}
-	case id != nextID:
+	case id != nextID && id != testID && id != modelID:
 		return m, nil
-	case m.address() == "" || strings.ContainsAny(m.address(), " ,/"):
+	case m.chosenPrinter() == "" || strings.ContainsAny(m.address(), " ,/"):
 		return m.warn("settings.line_address"), nil
 	}
-	return m.pickPrinter("tcp:" + m.address())
+
+	m = m.withPrinter(m.chosenPrinter()).savePrinter()
+	switch {
+	case id == nextID:
+		return m.confirmPrinter().askAfter(stepChoosePrinter)
+	case id == modelID && m.offersNextModel():
+		return m.withNextModel().printTest()
+	case id == testID && m.canTest():
+		return m.printTest()
+	}
+	return m, nil
 }
 
 // typeKey applies an on-screen key to a field; a kiosk has no keyboard.

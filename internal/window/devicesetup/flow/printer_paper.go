@@ -12,7 +12,7 @@ import (
 	"okienko/internal/ui/screen"
 )
 
-// After choosing a printer, the user chooses its paper and may print a test ticket. If that comes
+// On the page for the printer, the user also chooses its paper and may print a test ticket. If that comes
 // out wrong, the page offers to try the next model, which is the set of commands that the printer
 // is sent. A printer reports its status if it answers questions such as whether it has paper.
 
@@ -28,7 +28,7 @@ const (
 	modelWithoutCutter = "tear-off"
 )
 
-// The choice and the buttons of the page for the paper.
+// The choice of paper, and the buttons of the test.
 const (
 	paperID = "paper"
 	testID  = "test"
@@ -42,51 +42,51 @@ type testPrint struct {
 	condition printerstate.Condition // the printer's condition after it
 }
 
-// choosePaperPage returns the page that asks for the paper width and offers a test print.
-func (m Model) choosePaperPage() page.Page {
-	testButton := page.Button(testID, phrase.T("settings.do_test"), "ticket")
-	testButton.Off = m.test.isRunning
-	p := page.Page{
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("settings.which_paper")},
-			{Kind: page.Choice, ID: paperID, HidesLabel: true, Text: phrase.T("settings.field_paper"),
-				Chosen: slices.Index(paperWidths, m.draft.Paper), Options: []phrase.Text{
-					phrase.T("settings.paper_80"), phrase.T("settings.paper_58"),
-				}},
-			{Kind: page.Actions, Items: []screen.Item{testButton}},
-		},
-		Buttons: m.buttons(m.kioskNextButton()),
+func (m Model) paperChoice() page.Block {
+	return page.Block{
+		Kind:    page.Choice,
+		ID:      paperID,
+		Text:    phrase.T("settings.field_paper"),
+		Chosen:  slices.Index(paperWidths, m.draft.Paper),
+		Options: []phrase.Text{phrase.T("settings.paper_80"), phrase.T("settings.paper_58")},
 	}
+}
 
+func (m Model) canTest() bool {
+	return m.chosenPrinter() != "" && m.chosenPrinter() != NoPrinter && !m.test.isRunning
+}
+
+// testBlocks returns the outcome of the last test print, and the buttons that start another.
+func (m Model) testBlocks() (all []page.Block) {
 	rows := m.modelRows()
 	switch {
 	case m.test.isRunning:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("kiosk.printing")})
+		all = append(all, page.Block{Kind: page.Body, Text: phrase.T("kiosk.printing")})
 	case m.test.isPrinted():
 		question := phrase.T("settings.test_whole")
 		if m.draft.PrinterModel == modelWithoutCutter {
 			question = phrase.T("settings.test_whole_uncut")
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: question}, page.Block{Kind: page.Body, Text: phrase.T("check.printer.blank")})
-		p.Buttons = m.buttons(nextButton("settings.do_yes", "check"))
-		p.Name, p.Focus = "paper-tried", nextID // a new name resets the focus, so Enter continues instead of printing again
+		all = append(all, page.Block{Kind: page.Lead, Text: question}, page.Block{Kind: page.Body, Text: phrase.T("check.printer.blank")})
 	case m.test.condition != "":
 		advice := phrase.T("check.printer.failed")
 		if m.test.isSilent() {
 			advice = phrase.T("settings.test_failed")
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Severity: page.Warning, Text: advice})
+		all = append(all, page.Block{Kind: page.Note, Severity: page.Warning, Text: advice})
 		rows = append(rows, page.Row{Text: phrase.T("settings.test_why"), End: phrase.T(m.test.condition.Key())})
 	}
-
 	if len(rows) > 0 {
-		p.Left = append(p.Left, page.Block{Kind: page.LabelValues, Rows: rows})
+		all = append(all, page.Block{Kind: page.LabelValues, Rows: rows})
 	}
+
+	test := page.Button(testID, phrase.T("settings.do_test"), "ticket")
+	test.Off = !m.canTest()
+	buttons := []screen.Item{test}
 	if m.offersNextModel() {
-		nextModel := page.Button(modelID, phrase.T("settings.do_model"), "repeat")
-		p.Left = append(p.Left, page.Block{Kind: page.Actions, ID: "models", Items: []screen.Item{nextModel}})
+		buttons = append(buttons, page.Button(modelID, phrase.T("settings.do_model"), "repeat"))
 	}
-	return p
+	return append(all, page.Block{Kind: page.Actions, ID: "tests", Items: buttons})
 }
 
 func (t testPrint) isPrinted() bool {
@@ -119,19 +119,12 @@ func (m Model) modelRows() []page.Row {
 	}}
 }
 
-func (m Model) onChoosePaper(id string) (Model, []Intent) {
-	switch {
-	case id == modelID && m.offersNextModel():
-		// An unset model is the first one. After the last model the first comes again.
-		i := slices.Index(PrinterModels, cmp.Or(m.draft.PrinterModel, PrinterModels[0]))
-		m.draft.PrinterModel = PrinterModels[(i+1)%len(PrinterModels)]
-		return m.printTest()
-	case id == testID && !m.test.isRunning:
-		return m.printTest()
-	case id == nextID:
-		return m.confirmPrinter().askAfter(stepChoosePaper)
-	}
-	return m, nil
+// withNextModel puts the next model into the draft. An unset model is the first one, and after the
+// last model the first comes again.
+func (m Model) withNextModel() Model {
+	i := slices.Index(PrinterModels, cmp.Or(m.draft.PrinterModel, PrinterModels[0]))
+	m.draft.PrinterModel = PrinterModels[(i+1)%len(PrinterModels)]
+	return m
 }
 
 func (m Model) printTest() (Model, []Intent) {

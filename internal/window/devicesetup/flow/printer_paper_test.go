@@ -52,7 +52,7 @@ func TestAnotherModelIsOfferedOnlyIfItMayHelp(t *testing.T) {
 }
 
 func TestAKiosksMeasuresByTouch(t *testing.T) {
-	a := kioskAfter(t, flow.Config{}, pick("none"), press("key_1"), press("key_5"), press("key_,"), press("key_6"), press("next"), press("back"))
+	a := kioskAfter(t, flow.Config{}, pick("none"), flow.Change{}, pick("none"), press("key_1"), press("key_5"), press("key_,"), press("key_6"), press("next"), press("back"))
 	a.on("diagonal")
 	a.tell(press("next"), press("key_9"), press("key_5"), press("key_0"), press("next"))
 	a.on("height") // millimetres are refused
@@ -61,7 +61,7 @@ func TestAKiosksMeasuresByTouch(t *testing.T) {
 }
 
 func TestMeasuresThatLeaveTooLittleAreWarnedOf(t *testing.T) {
-	a := kioskAfter(t, flow.Config{}, pick("none"))
+	a := kioskAfter(t, flow.Config{}, pick("none"), flow.Change{}, pick("none"))
 	for _, c := range []struct{ field, typed, want string }{
 		{"inches", "1", ""}, {"inches", "13.3", "settings.reach.small"}, {"inches", "15", ""}, {"inches", "32", ""}, {"inches", "38", "settings.reach.large"},
 		{"height", "8", ""}, {"height", "80", ""}, {"height", "90", ""}, {"height", "91", "settings.reach.high"}, {"height", "30", "settings.reach.low"},
@@ -103,7 +103,7 @@ func TestOnlyMeasuresThatTheFileOmitsAreAsked(t *testing.T) {
 }
 
 func TestPictureAndSoundWhereThereIsNoDesktop(t *testing.T) {
-	if kioskAfter(t, flow.Config{}, pick("none")).offers("outputs") {
+	if kioskAfter(t, flow.Config{}).offers("outputs") {
 		t.Error("they are offered on a desktop")
 	}
 	a := begin(t, flow.Config{Role: "hall", OwnsOutputs: true})

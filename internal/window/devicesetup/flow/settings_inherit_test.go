@@ -59,7 +59,7 @@ func TestADisplayThatReplacesAnotherAsksNothing(t *testing.T) {
 func TestAKioskThatReplacesAnotherProposesItsAnswers(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})
 	a.receiveSetup(machines.Kiosk, office.Level, machines.Setup{Machine: "m-2", Kiosk: "side", Printer: "tcp:printer", Paper: 58, PrinterModel: "clone", Diagonal: 156, Mount: 850})
-	a.on("paper")
+	a.on("printers-chosen")
 	a.tell(press("next"), press("next"), press("next"))
 	a.wantAnswers(flow.Settings{Kiosk: "side", Printer: "tcp:printer", Paper: 58, Layout: "hall", Inches: 43, PrinterModel: "clone", KioskInches: 15.6, Mount: 850})
 	if got := a.reports(); len(got) > 0 {

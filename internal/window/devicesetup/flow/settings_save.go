@@ -49,7 +49,7 @@ func (m Model) savePrinter() Model {
 	return m.replacePrinter()
 }
 
-// confirmPrinter is called when the user leaves the page for the paper. It records the draft's
+// confirmPrinter is called when the user leaves the page for the printer. It records the draft's
 // printer and paper, unless the printer or its model has changed and no test ticket was printed. A
 // printer that has printed is guarded from then on: savePrinter no longer replaces it.
 func (m Model) confirmPrinter() Model {

@@ -43,9 +43,9 @@ func TestAnUnfinishedChangeNeverReplacesAWorkingPrinter(t *testing.T) {
 		"its ticket is not approved": {[]flow.Msg{two, test, printed}, working},
 		"another model is tried":     {[]flow.Msg{one, test, printed, press("model"), printed}, working},
 		"its own is off":             {[]flow.Msg{one, test, off, next}, working},
-		"back to its own":            {[]flow.Msg{two, press("back"), one, next}, working},
+		"back to its own":            {[]flow.Msg{two, one, next}, working},
 		"none, and a measure":        {[]flow.Msg{pick("none"), next}, measured},
-		"its own answers late":       {[]flow.Msg{one, test, press("back"), two, printed, next}, working},
+		"its own answers late":       {[]flow.Msg{one, test, two, printed, next}, working},
 		"another roll":               {[]flow.Msg{one, page.Chose{ID: "paper", Option: 1}, next}, narrow},
 		"its ticket is approved":     {[]flow.Msg{two, test, printed, next}, other},
 	} {
@@ -76,7 +76,7 @@ func TestAChoiceOfOutputsIsKeptUnlessItFails(t *testing.T) {
 func TestAKioskKeepsItsPlaceIfItsFileNamesAnUnknownOne(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk", FromFile: flow.Settings{Kiosk: "m-2"}})
 	a.receivePlan(city())
-	a.tell(pick("annex"), pick("none"), press("next"), press("next"))
+	a.tell(pick("annex"), pick("none"))
 	a.receivePlan(city())
 	if got := a.used[len(a.used)-1].Kiosk; got != "annex" {
 		t.Errorf("it is %s, want annex", got)
@@ -117,7 +117,7 @@ func TestAKioskLeftWithoutAPrinterWorksAndAsksForNoPIN(t *testing.T) {
 }
 
 func TestAKioskLeftWithoutAPlaceWaitsForItAndAsksForNoPIN(t *testing.T) {
-	for idle, want := range map[int]string{len(walkOff) - 1: "staff-pin", len(walkOff): "diagonal"} {
+	for idle, want := range map[int]string{len(walkOff) - 1: "staff-pin", len(walkOff): ""} {
 		a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
 		a.receivePlan(city())
 		a.tell(walkOff[:idle]...)

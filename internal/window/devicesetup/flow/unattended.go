@@ -7,7 +7,7 @@ import (
 )
 
 // A new computer is admitted to the office at the manager's desk, so by then nobody stands at the
-// kiosk or display. A kiosk therefore asks for its printer, PIN and screen size while it waits to be
+// kiosk or display. A kiosk therefore asks for its printer and PIN while it waits to be
 // admitted. What is still open afterwards is settled without a question where possible, often from
 // the computer's name in the office.
 
@@ -19,9 +19,6 @@ func NewBeforeJoin(prefs page.Preferences, fromFile, saved Settings, ownsOutputs
 	m.draft = m.settings()
 	return m.askPrinter()
 }
-
-// IsAnswered reports whether a kiosk's questions were followed to their end.
-func (m Model) IsAnswered() bool { return m.isAnswered }
 
 // NewPINBeforeJoin is like [NewBeforeJoin], but asks only for the staff PIN. It is for a kiosk that
 // inherits its printer from the kiosk that it replaces. A PIN is not inherited, since it never

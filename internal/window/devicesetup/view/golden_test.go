@@ -91,7 +91,7 @@ func scenes() map[string]flow.Model {
 	byFile := flow.New(flow.Config{Role: "hall", Languages: pagetest.Languages, FromFile: flow.Settings{Hall: "main", Layout: "hall"}})
 	withoutPIN := flow.New(flow.Config{Role: "kiosk", Languages: pagetest.Languages, NeedsPIN: true})
 	noDesktop := updated(flow.New(flow.Config{Role: "kiosk", Languages: pagetest.Languages, OwnsOutputs: true}),
-		flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), flow.Monitors{Count: 2})
+		flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), flow.Change{}, pick("none"), flow.Monitors{Count: 2})
 	loudspeakers := flow.Outputs{Loudspeakers: []flow.Loudspeaker{
 		{ID: "socket", Name: "Built-in Audio: Analog Stereo Output", InUse: true}, {ID: "hdmi", Name: "Built-in Audio: Digital Stereo (HDMI 2) Output"},
 	}}
@@ -111,7 +111,7 @@ func scenes() map[string]flow.Model {
 		"printers-none":    kiosk(),
 		"printers":         kiosk(searching, write("address", "192.168.1.4")),
 		"printers-nothing": kiosk(press("search"), flow.Printers{}),
-		"printers-again":   kiosk(pick("none"), press("next"), press("next"), flow.Change{}, write("address", "a b"), press("next")),
+		"printers-again":   kiosk(pick("none"), flow.Change{}, write("address", "a b"), press("next")),
 		"paper":            onPaper(flow.Monitors{Count: 2}),
 		"paper-done":       onPaper(press("test"), flow.Tested{Condition: "busy"}, press("model"), flow.Tested{Condition: "ok"}),
 		"paper-failed":     onPaper(press("test"), flow.Tested{Condition: "no-answer"}),
@@ -156,7 +156,7 @@ func TestPagesFit(t *testing.T) {
 func TestANarrowKioskShowsTheExampleOfAnAddress(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 720, 1280)
 	w.Show(scenes()["printers-none"].Page())
-	if !w.ShowsText("Adres drukarki, na przykład 192.168.1.40") {
+	if !w.ShowsText("Albo wpisz adres, na przykład 192.168.1.40") {
 		t.Error("the label is cut")
 	}
 	golden.Screen(t, "printers-narrow", w.Canvas, w.Screenshot)
@@ -166,4 +166,21 @@ func TestANarrowKioskShowsTheExampleOfAnAddress(t *testing.T) {
 func TestUpright(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 1080, 1920)
 	w.CheckGolden(t, "printers-upright", scenes()["printers"].Page())
+}
+
+func TestTheFocusMovesToAPrinterThatTheSearchHasFound(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 1100, 720)
+	m := kiosk(press("search"))
+	w.Show(m.Page())
+	m = updated(m, flow.Printers{Found: found.Found[1:]})
+
+	for _, want := range []flow.Msg{page.Picked{ID: "printers", Row: "tcp:192.168.10.40:9100"}, press("next")} {
+		w.Show(m.Page())
+		w.Sent = nil
+		w.Press("Enter")
+		if len(w.Sent) != 1 || w.Sent[0] != want {
+			t.Fatalf("Enter sends %+v, want %+v", w.Sent, want)
+		}
+		m = updated(m, want)
+	}
 }

@@ -8,9 +8,9 @@ import (
 	"okienko/internal/ui/screen"
 )
 
-// Creating an office takes three pages: the user names the office and chooses its first plan,
-// writes down the recovery key, and retypes parts of the key. The office is pending until that
-// check has passed. A last page asks for its manager (create_manager.go).
+// Creating an office takes three pages: the user names the office and its manager and chooses its
+// first plan, writes down the recovery key, and retypes parts of the key. The office is pending until
+// that check has passed.
 
 // The fields of a new office.
 const (
@@ -38,7 +38,9 @@ func (m Model) nameOfficePage() page.Page {
 				Options: []phrase.Text{phrase.T("welcome.plan_steps"), phrase.T("welcome.plan_example"), phrase.T("welcome.plan_file")},
 			},
 		},
-		Buttons: []screen.Item{backButton(), nextButton("welcome.do_found", "arrow-right")},
+		Right:     m.managerBlocks(),
+		LeftShare: 0.56,
+		Buttons:   []screen.Item{backButton(), nextButton("welcome.do_found", "arrow-right")},
 	}
 
 	switch m.planChoice {
@@ -85,7 +87,12 @@ func (m Model) onNameOffice(id string) (Model, []Intent) {
 		return m.warnAt(machineID, "welcome.line_no_machine"), nil
 	case m.planChoice == planFromFile && m.field(fileID) == "":
 		return m.warnAt(fileID, "welcome.line_no_file"), nil
-	case m.cfg.Belongs && !m.quarantine:
+	}
+
+	if field, problem := m.managerProblem(); problem != "" {
+		return m.warnAt(field, problem), nil
+	}
+	if m.cfg.Belongs && !m.quarantine {
 		return m.askToQuarantine(stepNameOffice), nil
 	}
 	return m.createOffice()
@@ -156,7 +163,7 @@ func (m Model) confirmKeyPage() page.Page {
 	return page.Page{
 		Title:    phrase.T("welcome.title_key"),
 		Subtitle: phrase.Literal(m.field(officeID)),
-		Left:     m.keyCopy.VerifyBlocks(),
+		Left:     append(m.keyCopy.VerifyBlocks(), m.keyCopy.FileBlocks()...),
 		Buttons:  []screen.Item{backButton(), nextButton("welcome.do_check", "check")},
 	}
 }
@@ -166,7 +173,7 @@ func (m Model) onConfirmKey(id string) (Model, []Intent) {
 	case id == backID:
 		return m.goTo(stepShowKey), nil
 	case id != nextID:
-		return m, nil
+		return m.updateSheet(page.Pressed{ID: id})
 	case !m.keyCopy.IsVerified():
 		return m.warn("welcome.line_other_group"), nil
 	}

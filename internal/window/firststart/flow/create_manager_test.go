@@ -3,19 +3,12 @@ package flow
 import (
 	"strings"
 	"testing"
-
-	"okienko/internal/ui/page"
 )
 
-func TestANewOfficeStartsOnlyWithItsManager(t *testing.T) {
-	p := atRecoveryKey(t, 3)
-	p.m.cfg.CheckPIN = func(digits string) string { return map[string]string{"": "pin.short", "111111": "pin.easy"}[digits] }
-	p.press(nextID)
-	p.typeBack(printed)
-	p.press(nextID)
-	p.asked()
-	p.tell(Finished{}, MembershipChecked{Belongs: true}, page.Pressed{ID: backID})
-	p.on(stepManager)
+func TestANewOfficeIsCreatedOnlyWithItsManager(t *testing.T) {
+	p := begin(t, Config{Role: "admin", Machine: "office-1"})
+	p.pick(newRowID)
+	p.write(officeID, "Town Hall")
 
 	for _, c := range []struct{ id, text, wrong, want string }{
 		{managerID, " ", managerID, "welcome.line_no_manager"},
@@ -42,7 +35,5 @@ func TestANewOfficeStartsOnlyWithItsManager(t *testing.T) {
 
 	p.write(pinAgainID, "735281")
 	p.press(nextID)
-	if got, want := p.asked(), (Start{Manager: Manager{Name: "Zofia Maj", PIN: "735281"}}); got != want {
-		t.Errorf("it asked for %+v, want %+v", got, want)
-	}
+	p.on(stepFounding)
 }

@@ -3,7 +3,6 @@ package flow
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 )
 
 // A computer joins an office with a code. Its screen then shows digits, which the manager compares
@@ -20,10 +19,6 @@ type DeviceSetup interface {
 	Update(Msg) (DeviceSetup, []ForDevice)
 	Page() page.Page
 	IsAsking() bool
-
-	// IsAnswered reports whether the questions were followed to their end. It is false if the user
-	// went back from the first question.
-	IsAnswered() bool
 }
 
 // ForDevice wraps an intent of a [DeviceSetup].
@@ -44,31 +39,21 @@ const stepDeviceQuestions step = "device"
 type deviceSetup struct {
 	questions   DeviceSetup
 	onlyPIN     bool // the printer comes from the kiosk that this one replaces
-	isOver      bool // answered, skipped, or left alone for so long that a resident might answer
+	isOver      bool // answered, or left alone for so long that a resident might answer
 	hasTimedOut bool // with a question on the screen
 	isAdmitted  bool // the program starts once they are over
 }
 
 func (m Model) hasDeviceQuestions() bool { return m.cfg.AskDevice != nil && !m.device.isOver }
 
-const skipID = "skip"
-
-// offerQuestionsPage stands in for the digits until the questions are over.
-func (m Model) offerQuestionsPage() page.Page {
-	reasonKey, actionKey, glyph := "welcome.printer_first", "welcome.do_printer", "printer"
-	if m.device.onlyPIN {
-		reasonKey, actionKey, glyph = "welcome.pin_first", "welcome.do_pin", "key"
+// questionsPage returns the current question. Until the kiosk is admitted, it says when the digits
+// will come, since the manager's screen already asks to compare them.
+func (m Model) questionsPage() page.Page {
+	p := m.device.questions.Page()
+	if !m.device.isAdmitted {
+		p.Subtitle = phrase.T("welcome.digits_follow")
 	}
-	others := []screen.Item{cancelButton(), page.Button(skipID, phrase.T("welcome.do_skip_printer"), "arrow-right")}
-	if m.device.isAdmitted {
-		others = []screen.Item{page.Button(skipID, phrase.T("desk.do.later"), "clock")}
-	}
-
-	return page.Page{
-		Title: phrase.T(actionKey), Focus: nextID,
-		Left:    []page.Block{{Kind: page.Body, Text: phrase.T(reasonKey)}},
-		Buttons: append(others, nextButton(actionKey, glyph)),
-	}
+	return p
 }
 
 // timedOutNote tells somebody who comes back where the questions have gone.
@@ -77,20 +62,6 @@ func (m Model) timedOutNote() []page.Block {
 		return nil
 	}
 	return []page.Block{{Kind: page.Note, ID: "timed-out", Text: phrase.T("settings.timed_out")}}
-}
-
-// onCompareDigits handles the buttons of stepCompareDigits, which shows offerQuestionsPage until
-// the questions are over. The Cancel button is left to onJoining.
-func (m Model) onCompareDigits(id string) (Model, []Intent) {
-	switch {
-	case id == skipID:
-		m.device.isOver = true
-	case id == nextID && m.hasDeviceQuestions():
-		return m.goTo(stepDeviceQuestions).showQuestions(m.cfg.AskDevice(m.prefs, m.device.onlyPIN))
-	case m.device.isAdmitted: // nothing is left to cancel
-		return m, nil
-	}
-	return m.onJoining(id)
 }
 
 // updateWaitingKiosk is Update from the right code until the kiosk is both admitted and done with
@@ -144,7 +115,7 @@ func (m Model) showQuestions(next DeviceSetup, wanted []ForDevice) (_ Model, int
 		intents = append(intents, w)
 	}
 	if !next.IsAsking() {
-		m.device.isOver = next.IsAnswered()
+		m.device.isOver = true
 		m = m.goTo(stepCompareDigits)
 	}
 	return m, intents

@@ -7,7 +7,7 @@
 // # Files
 //
 //   - model.go has the state and Update, and message.go has the messages and intents.
-//   - start_page.go offers the ways to begin: join.go, create*.go, restore*.go and recoverykey*.go.
+//   - start_page.go offers Management the ways to begin: join.go, create*.go, restore*.go and recoverykey*.go.
 //   - rejoin.go, stopped_copy.go and erase.go have the pages for a computer that has lost its office.
 //   - devicesetup.go embeds a kiosk's own set-up.
 //   - frame.go, onscreen_keyboard.go and idle_page.go adapt the pages to a desktop or a public

@@ -22,6 +22,7 @@ type person struct {
 func begin(t *testing.T, cfg Config) *person {
 	t.Helper()
 	cfg.Languages = []string{"en", "pl", "uk"}
+	cfg.CheckPIN = func(digits string) string { return map[string]string{"": "pin.short", "111111": "pin.easy"}[digits] }
 	return &person{t: t, m: New(cfg)}
 }
 
@@ -62,7 +63,6 @@ var here = Discovered{Offices: []Office{
 func TestACodeAndEnterAreEnough(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk"})
 	p.tell(here)
-	p.pick(joinRowID)
 	p.write(codeID, " 7kf 2mq x4d ")
 	p.press(nextID)
 	p.on(stepJoining)
@@ -84,7 +84,7 @@ func TestACodeAndEnterAreEnough(t *testing.T) {
 func TestTheChosenLookIsHandedOver(t *testing.T) {
 	for _, end := range [][]Msg{
 		{MembershipChecked{Belongs: true}},
-		{here, page.Picked{Row: joinRowID}, page.Typed{ID: codeID, Text: "7kf2mqx4d"}, page.Pressed{ID: nextID}, Joined{Role: "desk"}, page.Pressed{ID: nextID}},
+		{here, page.Typed{ID: codeID, Text: "7kf2mqx4d"}, page.Pressed{ID: nextID}, Joined{Role: "desk"}, page.Pressed{ID: nextID}},
 	} {
 		p := begin(t, Config{Role: "desk"})
 		p.press(page.LanguageID)
@@ -113,7 +113,6 @@ func TestAnAddressIsTypedAsPeopleTypeIt(t *testing.T) {
 	} {
 		p := begin(t, Config{Role: "desk"})
 		p.tell(here)
-		p.pick(joinRowID)
 		p.write(codeID, "x")
 		p.write(addressID, typed)
 		p.press(nextID)
@@ -127,7 +126,6 @@ func TestAnAddressIsTypedAsPeopleTypeIt(t *testing.T) {
 func TestTheChosenOfficeStays(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.tell(here)
-	p.pick(joinRowID)
 	p.pick("2")
 	p.tell(Discovered{Offices: []Office{here.Offices[1], here.Offices[0]}})
 	p.write(codeID, "x")
@@ -139,7 +137,6 @@ func TestTheChosenOfficeStays(t *testing.T) {
 
 func TestOtherDataIsSetAsideOnlyWhenThePersonSaysSo(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk", Belongs: true})
-	p.pick(joinRowID)
 	p.write(codeID, "x")
 	p.press(nextID)
 	p.on(stepFailed)
@@ -207,7 +204,6 @@ func TestAnotherWindowHasJoined(t *testing.T) {
 // A computer that was invited for another program says so, and does not start by itself.
 func TestTheJoiningWindowShowsTheResultFirst(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
-	p.pick(joinRowID)
 	p.write(codeID, "x")
 	p.press(nextID)
 	p.asked()
@@ -222,7 +218,6 @@ func TestTheJoiningWindowShowsTheResultFirst(t *testing.T) {
 
 func TestAFailureLeadsBack(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk"})
-	p.pick(joinRowID)
 	p.write(codeID, "wrong")
 	p.press(nextID)
 	p.asked()
@@ -239,7 +234,6 @@ func TestAFailureLeadsBack(t *testing.T) {
 
 func TestCancelStopsThePendingRequest(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk"})
-	p.pick(joinRowID)
 	p.write(codeID, "x")
 	p.press(nextID)
 	p.asked()
@@ -253,7 +247,6 @@ func TestCancelStopsThePendingRequest(t *testing.T) {
 
 func TestAKioskHasKeysOnItsScreen(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk"})
-	p.pick(joinRowID)
 	for _, k := range []string{"7", "K", "Q", eraseKey, "F"} {
 		p.press(keyIDPrefix + k)
 	}
@@ -261,17 +254,31 @@ func TestAKioskHasKeysOnItsScreen(t *testing.T) {
 		t.Errorf("typed is %q, want %q", got, "7KF")
 	}
 	p = begin(t, Config{Role: "desk"})
-	p.pick(joinRowID)
 	if _, found := p.m.Page().Block("keys"); found {
 		t.Error("a desk has a keyboard")
 	}
 }
 
-func TestOnlyAManagersMachineCreatesAnOffice(t *testing.T) {
+func TestOnlyManagementAsksHowToBegin(t *testing.T) {
 	for _, role := range []string{"kiosk", "desk", "hall"} {
 		p := begin(t, Config{Role: role})
+		p.press(backID)
 		p.pick(newRowID)
-		p.on(stepStart)
+		p.pick(restoreRowID)
+		p.on(stepEnterCode)
+		if _, has := p.m.Page().Item(backID); has {
+			t.Errorf("%s offers Back on its first page", role)
+		}
+	}
+}
+
+func TestAnInterruptedJoinAsksForANewCode(t *testing.T) {
+	for _, role := range []string{"kiosk", "admin"} {
+		p := begin(t, Config{Role: role, WasJoining: true})
+		p.on(stepEnterCode)
+		if _, says := p.m.Page().Block("interrupted"); !says {
+			t.Errorf("%s does not say that it was interrupted", role)
+		}
 	}
 }
 
@@ -284,6 +291,7 @@ func atRecoveryKey(t *testing.T, chance int) *person {
 	p.press(nextID)
 	p.on(stepNameOffice)
 	p.write(officeID, "Town Hall")
+	p.namesManager()
 	p.press(nextID)
 	if f := p.asked(); f != (CreateOffice{Office: "Town Hall", Machine: "office-1", Empty: true}) {
 		t.Fatalf("it asked for %+v, want an empty Town Hall on office-1", f)
@@ -291,6 +299,14 @@ func atRecoveryKey(t *testing.T, chance int) *person {
 	p.tell(OfficeCreated{Key: printed})
 	p.on(stepShowKey)
 	return p
+}
+
+var zofia = Manager{Name: "Zofia Maj", PIN: "735281"}
+
+func (p *person) namesManager() {
+	p.write(managerID, zofia.Name)
+	p.write(pinID, zofia.PIN)
+	p.write(pinAgainID, zofia.PIN)
 }
 
 // typeBack types back the requested groups of the key.
@@ -322,8 +338,11 @@ func TestTheKeyIsTypedBack(t *testing.T) {
 	p.on(stepFailed)
 	p.press(nextID)
 	p.press(nextID)
+	p.asked()
 	p.tell(Finished{})
-	p.on(stepManager)
+	if got := p.asked(); got != (Start{Manager: zofia}) {
+		t.Errorf("it asked for %+v, want to start with the manager", got)
+	}
 }
 
 func TestAWrongGroupIsNotTaken(t *testing.T) {
@@ -389,7 +408,14 @@ func TestAnUnfinishedOfficeGetsAnotherKey(t *testing.T) {
 	p.typeBack(printed)
 	p.press(nextID)
 	p.tell(Finished{})
+	p.tell(MembershipChecked{Belongs: true}, page.Pressed{ID: backID}, page.Pressed{ID: nextID})
 	p.on(stepManager)
+	p.asked()
+	p.namesManager()
+	p.press(nextID)
+	if got := p.asked(); got != (Start{Manager: zofia}) {
+		t.Errorf("it asked for %+v, want to start with the manager", got)
+	}
 
 	p = begin(t, Config{Role: "admin", Machine: "office-1", Office: "Town Hall", Key: printed})
 	p.press(backID)
@@ -402,6 +428,7 @@ func TestAnOfficeFileHasToBeNamed(t *testing.T) {
 	p := begin(t, Config{Role: "admin", Machine: "office-1"})
 	p.pick(newRowID)
 	p.write(officeID, "Town Hall")
+	p.namesManager()
 	p.tell(page.Chose{ID: planID, Option: planFromFile})
 	p.press(nextID)
 	p.on(stepNameOffice)
@@ -536,14 +563,6 @@ func TestABackupIsWrittenDown(t *testing.T) {
 }
 
 // Restoring requires a manager's machine.
-func TestWhereNoOfficeIsRestored(t *testing.T) {
-	for _, cfg := range []Config{{Role: "desk"}, {Role: "hall"}, {Role: "kiosk"}} {
-		p := begin(t, cfg)
-		p.pick(restoreRowID)
-		p.on(stepStart)
-	}
-}
-
 func TestARestoreSetsOldDataAsideAfterSayingSo(t *testing.T) {
 	for _, removed := range []bool{false, true} {
 		p := begin(t, Config{Role: "admin", Machine: "office-1", Belongs: true, Removed: removed})
@@ -608,10 +627,6 @@ func TestTheSavedSheetIsMentionedUntilItIsDeleted(t *testing.T) {
 	p := atRecoveryKey(t, 3)
 	p.tell(keycopy.Saved{Path: path})
 	p.press(nextID)
-	p.typeBack(printed)
-	p.press(nextID)
-	p.asked()
-	p.tell(Finished{})
 	for _, failed := range []bool{true, false} {
 		p.press(keycopy.DeleteID)
 		p.press(keycopy.DeleteNowID)

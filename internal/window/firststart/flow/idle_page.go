@@ -42,7 +42,7 @@ func (m Model) closeIfIdle() Model {
 	if m.cfg.facesResidents() && m.isAwaitingInput() && m.idleTicks >= closeAfterTicks {
 		return m.goTo(stepClosed)
 	}
-	if (m.step == stepCompareDigits || m.step == stepDeviceQuestions) && m.idleTicks >= closeAfterTicks {
+	if m.step == stepDeviceQuestions && m.idleTicks >= closeAfterTicks {
 		m.device.isOver = true
 	}
 	return m

@@ -35,19 +35,26 @@ func (m Model) enterCodePage() page.Page {
 		offices = append(offices, onScreenKeys()...)
 	}
 
-	buttons := []screen.Item{backButton(), nextButton("welcome.do_join", "arrow-right")}
-	if m.cfg.Damaged {
-		buttons = slices.Insert(buttons, 1, page.Button(restoreRowID, phrase.T("welcome.way_restore"), "document"))
+	var buttons []screen.Item
+	if !m.isAtHome() || m.cfg.facesResidents() {
+		buttons = append(buttons, backButton())
 	}
-	buttons = slices.Insert(buttons, 1, m.eraseButtons()...)
+	buttons = append(buttons, m.eraseButtons()...)
+	if m.cfg.Damaged {
+		buttons = append(buttons, page.Button(restoreRowID, phrase.T("welcome.way_restore"), "document"))
+	}
+	buttons = append(buttons, nextButton("welcome.do_join", "arrow-right"))
 
-	form := append(m.removedNotice(), []page.Block{
+	form := append(m.notices(), []page.Block{
 		{Kind: page.Lead, Text: phrase.T("welcome.code_lead")},
 		{Kind: page.Body, Text: phrase.T("welcome.code_where")},
 		{Kind: page.Field, ID: codeID, Text: phrase.T("welcome.field_code"), Value: m.fields[codeID]},
 		{Kind: page.SecondaryText, Text: phrase.T("welcome.code_text")},
 		m.addressField(),
 	}...)
+	if m.isAtHome() {
+		offices = append(offices, page.Version(m.cfg.Version)...)
+	}
 
 	p := page.Page{Title: phrase.T("welcome.title_join"), Left: slices.Concat(form, offices), Buttons: buttons}
 	if m.cfg.isPublic() { // controls for fingers do not fit one column
@@ -57,6 +64,8 @@ func (m Model) enterCodePage() page.Page {
 	}
 	return p
 }
+
+func (m Model) isAtHome() bool { return m.step == m.cfg.homeStep() }
 
 func (m Model) addressField() page.Block {
 	return page.Block{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]}
@@ -135,6 +144,7 @@ func (m Model) askToQuarantine(from step) Model {
 // startJoin requests the join, and shows the page that waits for it.
 func (m Model) startJoin(code string) (Model, []Intent) {
 	m = m.goTo(stepJoining)
+	m.cfg.WasJoining = false
 	m.returnTo = stepEnterCode
 	return m, []Intent{Join{Code: code, Addresses: m.addresses(), Quarantine: m.quarantine}}
 }
@@ -179,9 +189,6 @@ func (m Model) onJoining(id string) (Model, []Intent) {
 
 // compareDigitsPage shows the digits, which the user at the inviting machine confirms.
 func (m Model) compareDigitsPage() page.Page {
-	if m.hasDeviceQuestions() {
-		return m.offerQuestionsPage()
-	}
 	return page.Page{
 		Title: phrase.T("welcome.title_compare"),
 		Left: append([]page.Block{

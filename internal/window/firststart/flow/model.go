@@ -28,6 +28,8 @@ type Config struct {
 	WasMember  bool // with Removed: the machine stored the office's log
 	Erased     bool // with Removed: its data has been erased
 
+	WasJoining bool // the program ended while it waited to be admitted
+
 	Contrast contrast.Choice // of the window that the pages cover
 
 	AskDevice func(_ page.Preferences, onlyPIN bool) (DeviceSetup, []ForDevice) // only for a kiosk whose file names no printer
@@ -43,13 +45,25 @@ type Config struct {
 // because it holds the office's own key.
 func (c Config) MayCreateOffice() bool { return c.Role == "admin" }
 
+// homeStep returns the page that Back finally leads to.
+func (c Config) homeStep() step {
+	switch {
+	case c.Stopped:
+		return stepStoppedCopy
+	case c.MayCreateOffice() || c.Lost: // updateLost leaves the pages at stepStart
+		return stepStart
+	}
+	return stepEnterCode
+}
+
 // Model is the state of the first start. It is a value: [Update] returns a new one.
 //
-// The step says which page is shown. From stepStart, four ways lead to the program:
+// The step says which page is shown. From stepStart, four ways lead to the program. Only Management
+// has that page, since the other programs can only join.
 //
 //   - Joining: stepEnterCode, stepJoining, stepCompareDigits.
-//   - Creating: stepNameOffice, stepFounding, stepShowKey, stepConfirmKey, stepFinishing,
-//     stepManager. The other ways end with stepDone.
+//   - Creating: stepNameOffice, stepFounding, stepShowKey, stepConfirmKey, stepFinishing. If it
+//     was resumed after a restart, stepManager follows.
 //   - Restoring: stepChooseBackup, stepEnterBackupKey, stepReadingBackup, any warnings,
 //     stepConfirmRestore, stepRestoring.
 //   - The recovery key: stepEnterRecoveryKey, stepAdmitting.
@@ -128,11 +142,14 @@ func New(cfg Config) Model {
 	m := Model{
 		cfg:    cfg,
 		prefs:  page.NewPreferences(cfg.Languages).WithSaved("", cfg.Contrast),
-		step:   stepStart,
 		fields: page.Fields{machineID: cfg.Machine},
 	}
 
 	// Choose the first page. If several of these cases hold, the last one decides.
+	m.step = cfg.homeStep()
+	if cfg.WasJoining {
+		m.step = stepEnterCode
+	}
 	if cfg.Key != "" {
 		m.step = stepShowKey
 		m.fields[officeID] = cfg.Office
@@ -213,6 +230,9 @@ func update(m Model, msg Msg) (Model, []Intent) {
 			// Whoever has typed the code at a kiosk or display now walks to the manager, so the
 			// program will start with nobody at its screen.
 			m.start.Unattended = m.cfg.isPublic() && !m.cfg.Lost
+			if m.hasDeviceQuestions() {
+				return m.goTo(stepDeviceQuestions).showQuestions(m.cfg.AskDevice(m.prefs, m.device.onlyPIN))
+			}
 		}
 	case Joined:
 		return m.onJoined(msg)
@@ -229,8 +249,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m.pendingOffice = m.requestedOffice
 	case Finished:
 		if m.step == stepFinishing {
-			m = m.goTo(stepManager)
-			m.keyCopy = m.keyCopy.WithoutKey()
+			return m.onFinished()
 		}
 	case page.FileChosen, keycopy.Saved, keycopy.Deleted, keycopy.PrintersListed, keycopy.JobChanged:
 		return m.updateSheet(msg)
@@ -280,8 +299,8 @@ func (m Model) isBusy() bool {
 
 // goTo opens a page, and clears the status line and the idle time.
 func (m Model) goTo(to step) Model {
-	if to == stepStart && m.cfg.Stopped {
-		to = stepStoppedCopy
+	if to == stepStart {
+		to = m.cfg.homeStep()
 	}
 	if to == stepEnterCode || to == stepFailed {
 		// Forget what an earlier attempt to join has set, but keep the user's language and contrast.
@@ -347,7 +366,7 @@ var buttonHandlers = map[step]func(Model, string) (Model, []Intent){
 	stepStart:            Model.onStart,
 	stepEnterCode:        Model.onEnterCode,
 	stepJoining:          Model.onJoining,
-	stepCompareDigits:    Model.onCompareDigits,
+	stepCompareDigits:    Model.onJoining,
 	stepFailed:           Model.onFailed,
 	stepNameOffice:       Model.onNameOffice,
 	stepShowKey:          Model.onShowKey,
@@ -401,7 +420,7 @@ var pageBuilders = map[step]func(Model) page.Page{
 // Page describes what the window shows now.
 func (m Model) Page() page.Page {
 	if m.step == stepDeviceQuestions {
-		return m.device.questions.Page()
+		return m.questionsPage()
 	}
 	p := pageBuilders[m.step](m)
 	p.Name = string(m.step)

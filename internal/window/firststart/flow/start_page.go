@@ -14,61 +14,50 @@ const (
 	restoreRowID = "restore"
 )
 
-// startPage asks whether to join, create, restore or take over an office.
+// startPage asks whether to join, create, restore or take over an office. Only Management has it.
 func (m Model) startPage() page.Page {
-	createRow := page.Row{
-		ID: newRowID, Glyph: "plus", Text: phrase.T("welcome.way_new"), Detail: phrase.T("welcome.way_new_detail"),
-	}
-	if !m.cfg.MayCreateOffice() {
-		createRow.Off = true
-		createRow.Detail = phrase.T("welcome.way_new_elsewhere")
-	}
-
-	p := page.Page{
-		Title: phrase.T("welcome.title"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("welcome.lead")},
-			{Kind: page.Body, Text: phrase.T("welcome.question")},
-			{Kind: page.List, ID: waysID, FullHeight: true, Rows: []page.Row{
-				{ID: joinRowID, Glyph: "key", Text: phrase.T("welcome.way_join"), Detail: phrase.T("welcome.way_join_detail")},
-				createRow, m.restoreRow(),
-			}},
-		},
-	}
-
-	ways := &p.Left[len(p.Left)-1]
-	if m.cfg.MayCreateOffice() {
-		ways.Rows = append(ways.Rows, byKeyRow())
-	}
+	var ways []page.Row
 	if m.keyCopy.Key != "" {
-		ways.Rows = append([]page.Row{{
+		ways = append(ways, page.Row{
 			ID: finishRowID, Glyph: "arrow-right", Text: phrase.T("welcome.way_finish", "Name", m.field(officeID)),
 			Detail: phrase.T("welcome.way_finish_detail"),
-		}}, ways.Rows...)
+		})
 	}
-	p.Left = append(p.Left, page.Version(m.cfg.Version)...)
+	ways = append(ways,
+		page.Row{ID: joinRowID, Glyph: "key", Text: phrase.T("welcome.way_join"), Detail: phrase.T("welcome.way_join_detail")},
+		page.Row{ID: newRowID, Glyph: "plus", Text: phrase.T("welcome.way_new"), Detail: phrase.T("welcome.way_new_detail")},
+		page.Row{ID: restoreRowID, Glyph: "document", Text: phrase.T("welcome.way_restore"), Detail: phrase.T("welcome.way_restore_detail")},
+		byKeyRow(),
+	)
 
-	if m.cfg.Belongs && !m.cfg.Removed {
-		p.Top = []page.Block{{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.belongs")}}
+	return page.Page{
+		Title: phrase.T("welcome.title"),
+		Top:   m.notices(),
+		Left: append([]page.Block{
+			{Kind: page.Lead, Text: phrase.T("welcome.lead")},
+			{Kind: page.Body, Text: phrase.T("welcome.question")},
+			{Kind: page.List, ID: waysID, FullHeight: true, Rows: ways},
+		}, page.Version(m.cfg.Version)...),
+		Buttons: m.eraseButtons(),
 	}
-	p.Top = append(p.Top, m.removedNotice()...)
-	p.Buttons = m.eraseButtons()
-	if m.answerFile.File != "" {
-		p.Top = append(p.Top,
+}
+
+// notices returns what has happened to this computer before. The first page and the page for the code
+// show them.
+func (m Model) notices() []page.Block {
+	all := m.removedNotice()
+	if m.cfg.Belongs && !m.cfg.Removed && m.isAtHome() {
+		all = append(all, page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.belongs")})
+	}
+	if m.cfg.WasJoining {
+		all = append(all, page.Block{Kind: page.Note, ID: "interrupted", Glyph: "info", Text: phrase.T("welcome.interrupted")})
+	}
+	if m.answerFile.File != "" && m.isAtHome() {
+		all = append(all,
 			page.Block{Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.answers_failed", "File", m.answerFile.File)},
 			page.Block{Kind: page.Body, Text: m.detailText(m.answerFile.First)})
 	}
-	return p
-}
-
-// restoreRow returns the row for restoring from a backup. It is enabled only on a manager's machine.
-func (m Model) restoreRow() page.Row {
-	row := page.Row{ID: restoreRowID, Glyph: "document", Text: phrase.T("welcome.way_restore"), Detail: phrase.T("welcome.way_restore_detail")}
-	if !m.cfg.MayCreateOffice() {
-		row.Off = true
-		row.Detail = phrase.T("welcome.way_restore_elsewhere")
-	}
-	return row
+	return all
 }
 
 // removedNotice returns the notice that the office has removed this machine, or nil.
@@ -91,11 +80,11 @@ func (m Model) onPicked(p page.Picked) (Model, []Intent) {
 		return m.goTo(stepShowKey), nil
 	case m.step == stepStart && p.Row == joinRowID:
 		return m.goTo(stepEnterCode), nil
-	case m.step == stepStart && p.Row == newRowID && m.cfg.MayCreateOffice():
+	case m.step == stepStart && p.Row == newRowID:
 		return m.goTo(stepNameOffice), nil
-	case m.step == stepStart && p.Row == restoreRowID && !m.restoreRow().Off:
+	case m.step == stepStart && p.Row == restoreRowID:
 		return m.goTo(stepChooseBackup), []Intent{FindBackups{}}
-	case m.step == stepStart && p.Row == keyRowID && m.cfg.MayCreateOffice():
+	case m.step == stepStart && p.Row == keyRowID:
 		return m.goTo(stepEnterRecoveryKey), nil
 	case m.step == stepChooseBackup:
 		return m.chooseBackup(p.Row), nil

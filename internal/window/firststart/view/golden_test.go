@@ -28,6 +28,7 @@ const key = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 
 // window returns the model after msgs.
 func window(cfg flow.Config, msgs ...flow.Msg) flow.Model {
 	cfg.Languages, cfg.LongDate = pagetest.Languages, i18n.LongDate
+	cfg.CheckPIN = func(string) string { return "" }
 	if cfg.Role == "" {
 		cfg.Role = "admin"
 	}
@@ -43,12 +44,13 @@ func press(id string) flow.Msg       { return page.Pressed{ID: id} }
 func write(id, text string) flow.Msg { return page.Typed{ID: id, Text: text} }
 
 func join(msgs ...flow.Msg) flow.Model {
-	return window(flow.Config{Role: "kiosk"}, append([]flow.Msg{lesznowola, pick("join"), write("code", "7KF2MQX4D")}, msgs...)...)
+	return window(flow.Config{Role: "kiosk"}, append([]flow.Msg{lesznowola, write("code", "7KF2MQX4D")}, msgs...)...)
 }
 
 func found(msgs ...flow.Msg) flow.Model {
 	return window(flow.Config{Machine: "Sekretariat", Random: 7}, append([]flow.Msg{
 		pick("new"), write("office", "Urząd Gminy Lesznowola"),
+		write("manager", "Zofia Żółkiewska"), write("pin", "735281"), write("pin_again", "735281"),
 	}, msgs...)...)
 }
 
@@ -117,20 +119,18 @@ func scenes() map[string]flow.Model {
 		"closed":           window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}),
 		"stopped":          window(flow.Config{Belongs: true, Stopped: true}),
 		"join":             join(),
-		"join-desk":        window(flow.Config{Role: "desk"}, lesznowola, pick("join")),
-		"digits-desk":      window(flow.Config{Role: "desk"}, pick("join"), write("code", "7KF"), press("next"), flow.CompareDigits{Digits: "482913"}),
-		"nobody":           window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
+		"join-desk":        window(flow.Config{Role: "desk"}, lesznowola),
+		"digits-desk":      window(flow.Config{Role: "desk"}, write("code", "7KF"), press("next"), flow.CompareDigits{Digits: "482913"}),
+		"nobody":           window(flow.Config{Role: "kiosk"}, flow.Discovered{}, press("next")),
 		"joining":          join(press("next")),
 		"digits":           join(press("next"), flow.CompareDigits{Digits: "482913"}),
-		"digits-kiosk":     waitingKiosk(),
-		"digits-successor": window(flow.Config{Role: "kiosk", AskDevice: unasked}, pick("join"), write("code", "7KF"), press("next"), flow.Replaces{}, flow.CompareDigits{Digits: "482913"}),
-		"digits-admitted":  waitingKiosk(flow.Joined{Role: "kiosk"}),
-		"digits-timed-out": waitingKiosk(append([]flow.Msg{press("next")}, slices.Repeat([]flow.Msg{flow.MembershipChecked{}}, 120)...)...),
+		"digits-timed-out": waitingKiosk(slices.Repeat([]flow.Msg{flow.MembershipChecked{}}, 120)...),
+		"interrupted":      window(flow.Config{Role: "kiosk", WasJoining: true, Version: "0.3.540 (9beb424, 2026-11-20)"}, lesznowola),
 		"joined":           join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":       join(press("next"), flow.Failed{Reason: "joining.wrong_code"}),
-		"no-office":        window(flow.Config{Role: "desk"}, pick("join"), write("code", "7KF2MQX4D"), press("next"), flow.Failed{Reason: "joining.nobody_there"}),
+		"other-data":       window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, write("code", "7KF2MQX4D"), press("next")),
+		"no-office":        window(flow.Config{Role: "desk"}, write("code", "7KF2MQX4D"), press("next"), flow.Failed{Reason: "joining.nobody_there"}),
 		"nobody-there":     join(press("next"), flow.Failed{Reason: "joining.nobody_there"}),
-		"other-data":       window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
 		"by-key":           byKey(),
 		"by-key-stands":    byKey(press("next"), standsStill),
 		"by-key-older":     byKey(press("next"), flow.NeedsUpgrade{Older: standsStill.Silent}),
@@ -159,8 +159,8 @@ func scenes() map[string]flow.Model {
 		"bad-file":         found(page.Chose{ID: "plan", Option: 2}, write("file", "/media/anna/urzad.yaml"), press("next"), badFile),
 		"key":              found(press("next"), flow.OfficeCreated{Key: key}, sheet),
 		"key-printers":     found(press("next"), flow.OfficeCreated{Key: key}, press(keycopy.PrintID), printers),
-		"check":            found(press("next"), flow.OfficeCreated{Key: key}, press("next"), press("next")),
-		"founded":          found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}, write("manager", "Zofia Żółkiewska"), write("pin", "735281")),
+		"check":            found(press("next"), flow.OfficeCreated{Key: key}, sheet, press("next"), press("next")),
+		"founded":          window(flow.Config{Office: "Urząd Gminy Lesznowola", Key: key, Random: 7}, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}, write("manager", "Zofia Żółkiewska"), write("pin", "735281")),
 		"key-delete":       found(press("next"), flow.OfficeCreated{Key: key}, sheet, press(keycopy.DeleteID)),
 		"key-left":         found(press("next"), flow.OfficeCreated{Key: key}, press("back"), press("back")),
 		"key-anew":         window(flow.Config{Machine: "Sekretariat", Office: "Urząd Gminy Lesznowola", Key: key}),
@@ -240,7 +240,7 @@ type openQuestions struct{ flow.DeviceSetup }
 func (openQuestions) IsAsking() bool { return true }
 
 func waitingKiosk(msgs ...flow.Msg) flow.Model {
-	code := []flow.Msg{pick("join"), write("code", "7KF"), press("next"), flow.CompareDigits{Digits: "482913"}}
+	code := []flow.Msg{write("code", "7KF"), press("next"), flow.CompareDigits{Digits: "482913"}}
 	return window(flow.Config{Role: "kiosk", AskDevice: unasked}, append(code, msgs...)...)
 }
 

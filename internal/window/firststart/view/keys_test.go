@@ -55,7 +55,13 @@ func TestKeysAloneCreateAnOffice(t *testing.T) {
 	p := sitAt(t, flow.Config{Machine: "Sekretariat"})
 	p.press("Down", "Enter")
 	p.write("Gmina")
-	p.press("Tab", "Tab", "Right", "Enter")
+	p.press("Tab", "Tab", "Right", "Tab")
+	p.write("Zofia Maj")
+	p.press("Enter")
+	p.write("735281")
+	p.press("Enter")
+	p.write("735281")
+	p.press("Enter")
 	if want := (flow.CreateOffice{Office: "Gmina", Machine: "Sekretariat"}); p.last() != want {
 		t.Errorf("got %+v, want %+v", p.last(), want)
 	}
@@ -67,7 +73,6 @@ func TestKeysAloneJoinADesk(t *testing.T) {
 	if got := p.m.Page(); got.Lang != "en" || !got.Contrast || got.Frame.Zoom <= 100 {
 		t.Errorf("got %s, contrast %v and %d%%, want English, with contrast and enlarged", got.Lang, got.Contrast, got.Frame.Zoom)
 	}
-	p.press("Enter")
 	p.write("7KF2MQX4D")
 	p.press("Tab")
 	p.write("10.0.0.7")

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
@@ -95,6 +97,7 @@ func (v *View) updateFocus(isNewPage bool) {
 		v.isChangingPage = false
 		v.lastFocused = nil
 		if o := v.initialFocus(); o != nil {
+			v.startAtSelectedRow(o)
 			v.canvas.Focus(o)
 		}
 		return
@@ -102,6 +105,16 @@ func (v *View) updateFocus(isNewPage bool) {
 
 	if o := v.canvas.Focused(); o != nil && !v.contains(o) {
 		v.canvas.Unfocus()
+	}
+}
+
+// startAtSelectedRow makes the list that a new page names for the focus begin at its selected row.
+// Lists are reused, so the cursor would otherwise stay on a row of the previous page.
+func (v *View) startAtSelectedRow(focus fyne.Focusable) {
+	list, isList := focus.(*widgets.QueueList)
+	named, _ := v.page.Block(v.page.Focus)
+	if isList && slices.ContainsFunc(named.Rows, func(r page.Row) bool { return r.On }) {
+		list.Rewind()
 	}
 }
 
