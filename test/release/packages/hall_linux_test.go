@@ -22,7 +22,7 @@ func TestHallStartsAtOnceAndJoinsUnderItsFirstPage(t *testing.T) {
 	m.install("./okienko-hall.deb xvfb")
 	m.until("grep -qx okienko-hall /proc/*/comm") // X has written its whole screen by then
 	screen := m.lab.Attach(":7", "/proc/"+m.init+"/root/run/okienko/Xvfb_screen0", 1280, 720)
-	must(t, screen.WaitForText(soon(t), "welcome", label.Of("welcome.way_join")))
+	must(t, screen.WaitForText(soon(t), "welcome", label.Start(4, "welcome.code_lead")))
 
 	answers := server.run(asOkienko + "okienko-member invite -name halls -role hall -places 2" + machineFile)
 	m.write("/etc/okienko/answers.yaml", answers+"\nhall:\n  hall: main\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")

@@ -117,12 +117,15 @@ func (o *town) call(desk *computer, ticket queue.Ticket) {
 func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {
 	c := begin(test).computer("new", 1280, 720)
 	for _, product := range []struct {
-		role string
-		open func()
-	}{{"hall", c.signIn}, {"admin", func() { c.openFromMenu("admin") }}} {
+		role, asks string
+		open       func()
+	}{
+		{"hall", label.Start(4, "welcome.code_lead"), c.signIn},
+		{"admin", label.Of("welcome.way_join"), func() { c.openFromMenu("admin") }},
+	} {
 		c.install("newer", product.role)
 		product.open()
-		c.must(c.screen.WaitForText(c.step(), product.role, label.Of("welcome.way_join")))
+		c.must(c.screen.WaitForText(c.step(), product.role, product.asks))
 		if n := len(c.processes("okienko-" + product.role + ".exe")); n != 1 {
 			c.Errorf("%d windows of the %s run", n, product.role)
 		}

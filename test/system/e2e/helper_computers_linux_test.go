@@ -137,7 +137,9 @@ func (n *newcomer) admits(other *newcomer, role machines.Role, answers ...func()
 	code := n.asksForCode(other.name, role, answers...)
 
 	other.start()
-	other.points(label.Of("welcome.way_join"))
+	if role == machines.Admin { // only Management has other ways to begin
+		other.points(label.Of("welcome.way_join"))
+	}
 	other.sees("Urzad Gminy") // discovered on the network
 	other.enters(code)
 	other.points(label.Of("welcome.do_join"))

@@ -16,22 +16,35 @@ import (
 	"okienko/test/kit/label"
 )
 
-// foundsAnOffice creates an office. The given keys choose its initial contents.
+// foundsAnOffice creates an office, and Management starts with its manager signed in. The given keys
+// go from the office's name to its initial contents, and choose them.
 func (n *newcomer) foundsAnOffice(choose ...string) {
+	n.t.Helper()
+	n.describesAnOffice(choose...)
+	n.copiesTheKey()
+	if !n.seesGone(n.ctx, label.End(3, "welcome.check_why")) {
+		n.t.Fatalf("the first start does not end; it shows %q", n.LastText())
+	}
+}
+
+// describesAnOffice fills in the first page of a new office; see foundsAnOffice.
+func (n *newcomer) describesAnOffice(choose ...string) {
 	n.t.Helper()
 	n.sees(label.Of("welcome.way_new"))
 	n.presses("Down", "Return")
 	n.sees(label.Of("welcome.field_office"))
 	n.types("Urzad Gminy")
-	n.presses(append(choose, "Return")...)
-	n.copiesTheKey()
+	if len(choose) == 0 {
+		choose = []string{"Tab", "Tab"}
+	}
+	n.presses(append(choose, "Tab")...)
 	n.namesTheManager()
 }
 
 // founder is the manager whom namesTheManager names.
 const founder = "Zofia Maj"
 
-// namesTheManager fills in the last page of a new office. Management then starts with her signed in.
+// namesTheManager fills in the fields for the manager of a new office, and goes on.
 func (n *newcomer) namesTheManager() {
 	n.t.Helper()
 	n.sees(label.Of("welcome.manager_lead"))
@@ -41,9 +54,6 @@ func (n *newcomer) namesTheManager() {
 	n.presses("Tab")
 	n.types(managersPIN)
 	n.presses("Return")
-	if !n.seesGone(n.ctx, label.Of("welcome.manager_lead")) {
-		n.t.Fatalf("the first start does not end; it shows %q", n.LastText())
-	}
 }
 
 // signsInAsFounder signs in to Management after its start.
@@ -116,8 +126,6 @@ func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) 
 		answers = append(answers, n.saysItShowsTheQueue)
 	}
 	code := n.asksForCode(name, role, answers...)
-	other.sees(label.Of("welcome.way_join"))
-	other.presses("Return")
 	other.typesCode(code, address)
 	n.compares(other, meanwhile...)
 }
@@ -126,17 +134,18 @@ func (n *newcomer) letsIn(other *newcomer, address string, meanwhile ...func()) 
 func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func()) string {
 	n.t.Helper()
 	n.fillsInComputer(name, role, answers...)
-	if role == machines.Desk && n.isOfferedASecondCopy() {
-		n.presses("Return")
-	}
+	n.presses("Return") // this also agrees to a second copy of contacts, if one is proposed
 	return n.copiesCode()
 }
 
+// fillsInComputer fills in the form for a new computer, which may have opened by itself.
 func (n *newcomer) fillsInComputer(name string, role machines.Role, answers ...func()) {
 	n.t.Helper()
-	n.seesComputers()
-	n.presses("F2")
-	n.sees(label.Start(3, "admin.field_power"))
+	if !n.reads(label.Start(3, "admin.field_power")) {
+		n.seesComputers()
+		n.presses("F2")
+		n.sees(label.Start(3, "admin.field_power"))
+	}
 	n.types(name)
 	n.presses("Tab")
 	for range slices.Index(machines.Roles(), role) + 1 {
@@ -145,23 +154,12 @@ func (n *newcomer) fillsInComputer(name string, role machines.Role, answers ...f
 	for _, answer := range answers {
 		answer()
 	}
-	n.presses("Return")
 }
 
 func (n *newcomer) copiesCode() string {
 	n.t.Helper()
 	n.sees(label.End(3, "admin.code_lead"))
 	return n.copies(9, codeAlphabet, isCode)
-}
-
-// isOfferedASecondCopy waits for the page that follows the form: that proposal, or the code.
-func (n *newcomer) isOfferedASecondCopy() (isOffered bool) {
-	n.t.Helper()
-	must(n.t, lab.Until(n.ctx, "the proposal or the code", func() bool {
-		isOffered = n.reads(label.Start(4, "holders.needs"))
-		return isOffered || n.reads(label.End(3, "admin.code_lead"))
-	}))
-	return isOffered
 }
 
 // saysItShowsTheQueue answers the question that follows a display's role.
@@ -180,7 +178,7 @@ func (n *newcomer) saysItOnlyInforms() {
 // saysItStaysOn overrules the first desk's default, once the form shows that.
 func (n *newcomer) saysItStaysOn() {
 	n.t.Helper()
-	n.sees(label.Start(4, "holders.invite_next"))
+	n.sees(label.Start(4, "holders.needs"))
 	n.presses("Tab", "Left")
 	n.sees(label.Start(3, "holders.invite_keeper"))
 }
@@ -213,11 +211,14 @@ func (n *newcomer) compares(other *newcomer, meanwhile ...func()) {
 	}
 	must(n.t, lab.Until(n.ctx, other.name+" to show its digits", func() bool {
 		shown, _ := other.HasText(n.ctx, other.name, label.Of("welcome.compare_lead"))
-		if !shown {
-			if other.reads(label.Start(2, "welcome.printer_first")) || other.reads(label.Start(2, "welcome.pin_first")) {
-				other.points(label.Of("welcome.do_skip_printer"))
-				other.sees(label.Of("welcome.compare_lead"))
-			}
+		switch {
+		case shown:
+		case other.reads(label.Start(3, "settings.which_printer")):
+			other.points(label.Of("settings.no_printer"))
+			other.sees(label.Start(2, "settings.pin_choose"))
+		case other.reads(label.Start(2, "settings.pin_choose")):
+			other.points(label.Of("desk.do.later"))
+			other.sees(label.Of("welcome.compare_lead"))
 		}
 		return shown
 	}))

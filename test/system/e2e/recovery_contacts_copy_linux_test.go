@@ -24,7 +24,6 @@ func TestAClerksComputerTakesTheSecondCopyLater(t *testing.T) {
 		manager.fillsInComputer(anna.name, machines.Desk)
 		manager.points(label.Of("holders.do_without"))
 		anna.start()
-		anna.points(label.Of("welcome.way_join"))
 		manager.passesCodeTo(anna)
 		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
 	})

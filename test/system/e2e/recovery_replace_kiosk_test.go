@@ -39,8 +39,6 @@ func TestADeadKioskIsReplaced(t *testing.T) {
 	manager.presses("Return")
 	manager.sees(label.End(3, "admin.code_lead"))
 	code := manager.copies(9, codeAlphabet, isCode)
-	kiosk.sees(label.Of("welcome.way_join"))
-	kiosk.presses("Return")
 	_, members := o.papers(first)
 	kiosk.typesCode(code, members[0].Address)
 	manager.compares(kiosk)

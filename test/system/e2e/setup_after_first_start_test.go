@@ -21,11 +21,11 @@ func TestAfterTheFirstStart(t *testing.T) {
 	defer cancel()
 	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
 	desk := at(t, ctx, l, "desk", "desk", "desk: {number: 3}\n", deskWidth, deskHeight)
-	for _, n := range []*newcomer{manager, desk} {
+	for n, asks := range map[*newcomer]string{manager: "welcome.way_join", desk: "welcome.code_lead"} {
 		n.start()
-		n.sees(label.Of("welcome.way_join"))
+		n.sees(label.Start(3, asks))
 		n.presses("F9", "F8")
-		n.sees(label.StartIn("en", 3, "welcome.way_join"))
+		n.sees(label.StartIn("en", 3, asks))
 	}
 	office, err := os.ReadFile(officeFile(t))
 	must(t, err)

@@ -130,7 +130,7 @@ func TestTheWatchdogRestartsAWindowThatHasGoneBlank(t *testing.T) {
 	u.xdotool("windowreparent", u.xdotool("search", "--sync", "--onlyvisible", "--name", "^black$"), window)
 	u.logs("watchdog", "the picture has become one colour")
 	u.logs("watchdog", "the picture stands still")
-	u.sees(label.Of("welcome.way_join"))
+	u.sees(label.Start(4, "welcome.code_lead"))
 }
 
 func TestThePageOutOfOrderSpeaksAtATouch(t *testing.T) {

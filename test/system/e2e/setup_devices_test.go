@@ -32,7 +32,6 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	hall := sitAt(t, ctx, l, "hall", "hall: {}\n")
 	manager.letsIn(hall, manager.address)
 	hall.sees(label.End(3, "settings.forming"))
-	manager.presses("Return")
 	manager.sees(label.End(2, "setup.begin_lead"), "F5")
 	manager.presses("Return") // step by step
 	manager.sees(label.Of("setup.preset.county"))
@@ -43,19 +42,11 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address, func() {
-		kiosk.sees(label.Start(2, "welcome.printer_first"))
-		kiosk.presses("Return")
 		kiosk.sees(label.Start(3, "settings.which_printer"))
 		kiosk.findsAPrinter()
-		for _, asks := range []string{label.Start(2, "settings.pin_choose"), label.Start(1, "service.pin_again")} {
-			kiosk.sees(asks)
-			kiosk.types("481527")
-			kiosk.presses("Return")
-		}
-		for _, asks := range []string{label.Start(2, "settings.which_diagonal"), label.Start(2, "settings.which_height")} {
-			kiosk.sees(asks)
-			kiosk.presses("Return")
-		}
+		kiosk.sees(label.Start(2, "settings.pin_choose"))
+		kiosk.types("481527")
+		kiosk.presses("Return")
 		kiosk.sees(label.Of("welcome.compare_lead"))
 	})
 	kiosk.sees(ownKiosk)
@@ -84,9 +75,7 @@ func (n *newcomer) findsAPrinter() {
 	n.t.Cleanup(func() { paper.Close() })
 	n.presses("F5")
 	n.sees(host)
-	n.presses("Up", "Return")
-	n.sees(label.Start(3, "settings.which_paper"))
-	n.presses("Tab", "Return")
+	n.points(label.Of("settings.do_test")) // the search has chosen the printer
 	_, err = paper.Wait(n.ctx, 1)
 	must(n.t, err)
 	n.sees(label.Start(3, "settings.test_whole"))

@@ -30,7 +30,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("sit down at the desk", func() { anna.takesDesk("Anna Nowak", "Sprawy obywatelskie") })
 	var number string
 	o.step("take a ticket", func() { number = kiosk.takesTicket("Dowód osobisty") })
-	const call, maxClicks = 1, 38
+	const call, maxClicks = 1, 32
 	clicks := manager.clicks + kiosk.clicks + hall.clicks + anna.clicks + call
 	t.Logf("%d clicks to the first call", clicks)
 	if clicks > maxClicks {
@@ -38,6 +38,12 @@ func TestTheFirstTwoDays(t *testing.T) {
 	}
 	o.step("be served", func() { o.serves(number, hall, anna) })
 	o.logStrokes()
+	o.step("finish the set-up", func() {
+		manager.presses("Return") // no more computers
+		manager.sees(label.Of("admin.title_finish"))
+		manager.sees(label.Start(4, "nights.works_if"))
+		manager.presses("Escape")
+	})
 	o.step("let another desk in", func() { manager.admits(jan, machines.Desk); jan.takesDesk("Jan Maj", "Kancelaria") })
 
 	o.step("mute the display", func() { o.mutes(hall) })

@@ -38,6 +38,7 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 		t.Errorf("%v: %s, want \"current: true\"", err, out)
 	}
 
+	manager.sees(label.Start(2, "admin.next_step"), "F5")
 	manager.opens(label.Of("setup.add.department"))
 	manager.sees(label.Of("setup.field.first_service"))
 	manager.types("Kultura")
@@ -85,7 +86,7 @@ func (n *newcomer) opensAnOffice() {
 	n.presses("Return") // the kind and the hours are filled in
 	n.sees(label.Start(3, "setup.guide_desks_how"))
 	n.presses("Return")
-	n.sees(label.Start(2, "admin.next_step"))
+	n.sees(label.Start(3, "admin.field_power")) // the form for the first computer
 }
 
 // corner returns the window's background colour.

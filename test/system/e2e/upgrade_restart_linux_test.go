@@ -29,10 +29,10 @@ func TestAnUpgradedDeskOffersToRestart(t *testing.T) {
 	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
 	desk := at(t, ctx, l, "desk", "desk", "desk: {number: 3}\n", deskWidth, deskHeight)
 	desk.begins = func() (*lab.Process, error) { return l.Start(desk.name, desk.Env(), installed, desk.file) }
-	for _, n := range []*newcomer{manager, desk} {
-		n.start()
-		n.sees(label.Of("welcome.way_join"))
-	}
+	manager.start()
+	manager.sees(label.Of("welcome.way_join"))
+	desk.start()
+	desk.sees(label.Start(4, "welcome.code_lead"))
 	office, err := os.ReadFile(officeFile(t))
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
