@@ -1,9 +1,6 @@
 package flow
 
-import (
-	"okienko/apps/admin/flow/section"
-	"okienko/internal/ui/page"
-)
+import "okienko/apps/admin/flow/section"
 
 // A new office's set-up goes from its first plan straight on to its other computers.
 
@@ -22,14 +19,4 @@ func (m Model) afterFirstPlan(wasSettingUp bool) (_ Model, intents []Intent) {
 		intents = append(intents, section.Open{NavItem: section.Computers, Item: "add"})
 	}
 	return m, intents
-}
-
-// computersPage returns the page of Computers. The form for the first computer takes over the
-// set-up's message, which says when the new office opens.
-func (m Model) computersPage() (page.Page, bool) {
-	p := m.computers.Page(m.env())
-	if p.Line.Text.Empty() && m.computers.ShowsAddForm() && m.mayAddFirstComputer() {
-		p.Line = m.setup.Page(m.env()).Line
-	}
-	return p, m.computers.AtHome()
 }

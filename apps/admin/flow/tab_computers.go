@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 )
 
 func computersTab() tab {
@@ -27,6 +28,11 @@ func (m Model) computersPage() (page.Page, bool) {
 	p, isHome := m.computers.Page(m.env()), m.computers.AtHome()
 	if isHome {
 		p.Top = slices.Concat(m.upgradeNote(), p.Top)
+	}
+
+	// The form for the first computer takes over the set-up's message, which says when the new office opens.
+	if p.Line.Text.Empty() && m.computers.ShowsAddForm() && m.mayAddFirstComputer() {
+		p.Line = m.setup.Page(m.env()).Line
 	}
 	return p, isHome
 }
