@@ -33,7 +33,7 @@ func TestTheSearchHandsATelephoneToTheDiary(t *testing.T) {
 	g := withAppointments(t)
 	g.press(findID)
 	g.tell(page.Typed{ID: page.SearchID, Text: "601 234 567"}, page.Picked{ID: page.SearchID})
-	if find, _ := g.last().(session.Find); !find.OnlyPhone {
-		t.Errorf("got %+v, want the search that an older office knows", g.last())
+	if find, _ := g.last().(session.Find); find.Text != "601 234 567" {
+		t.Errorf("got %+v, want the search for that number", g.last())
 	}
 }

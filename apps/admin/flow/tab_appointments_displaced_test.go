@@ -26,6 +26,7 @@ import (
 func withAppointments(t *testing.T) *guarded {
 	t.Helper()
 	g := guard(t)
+	g.s.Machines.Level = office.Level
 	g.replan(func(p *plan.Plan) {
 		for day := range p.Hours.Week {
 			p.Hours.Week[day] = calendar.Span{From: 6 * 60, To: 16 * 60}
@@ -151,7 +152,8 @@ func TestALockedWindowForgetsContactsInTheSetUp(t *testing.T) {
 
 func TestAMoveIsFirstOfferedNoEarlierThanTheOldTime(t *testing.T) {
 	g := withAppointments(t)
-	g.give(booking.BookByStaff{Booking: booking.Token("later").ID(), Service: "id-card", At: noon.Add(48 * time.Hour), Lang: "pl"})
+	contact := booking.Sealed{Key: booking.Digest("later"), Box: []byte("box")}
+	g.give(booking.BookByStaff{Booking: booking.Token("later").ID(), Service: "id-card", At: noon.Add(48 * time.Hour), Lang: "pl", Contact: contact})
 	g.replan(func(p *plan.Plan) { p.Hours.Week[time.Sunday] = calendar.Span{} })
 	g.follows("to_ring")
 	g.press("move")

@@ -12,6 +12,7 @@ import (
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/status/feed"
+	"okienko/internal/status/trial"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/office/booking"
@@ -53,19 +54,25 @@ func openByCode(d *desktest.Desk, b booking.Booking) {
 	d.Press(Accept)
 }
 
-func TestAnOlderOfficeWithoutAppointmentsShowsNothingOfThem(t *testing.T) {
-	d := beforeFamilies(deskStates()["waiting"]())
-	d.Press(KeyList)
-	for _, a := range []Action{OpenDiary, Book} {
-		_, offered := d.Screen().Item(string(a))
-		if offered || slices.ContainsFunc(frontScreen(d).Choices, func(c Choice) bool { return c.ID == string(a) }) {
-			t.Errorf("%s is offered", a)
-		}
+func TestWhileTheDiaryAwaitsTheUpgradeAppointmentsAreStillServed(t *testing.T) {
+	d := inEnglish(withAppointments())
+	b := d.Book("id", desktest.At(0, 11, 0))
+	d.Office.Machines.Level = trial.PreviousLevel - 1
+	d.Do(queue.PassTime{})
+
+	d.Press(OpenDiary)
+	wantStart(t, frontScreen(d).NoChoice, "The diary waits")
+	d.Press(Cancel)
+	d.Press(Book)
+	if d.Screen().Card.IsOpen() {
+		t.Error("a new appointment can be begun")
 	}
-	d.Press(Search)
-	typeText(d, "123456")
-	if s := frontScreen(d); !s.Heading.Empty() || s.StatusLine.Field.Label.Key != "desk.serve.ask" {
-		t.Errorf("six digits open %+v, want the search for a ticket", s.StatusLine)
+
+	openByCode(d, b)
+	d.Press(CancelBooking)
+	d.Press(CheckIn)
+	if got, _ := d.Office.Bookings.Booking(b.ID); got.Phase != booking.Arrived {
+		t.Errorf("got the phase %v, want the holder checked in", got.Phase)
 	}
 }
 

@@ -38,13 +38,6 @@ func beforeFamilies(d *desktest.Desk) *desktest.Desk {
 	return d
 }
 
-// beforeExceptions returns an office whose staff can book only what is offered.
-func beforeExceptions(d *desktest.Desk) *desktest.Desk {
-	d.Office.Machines.Level = feature.TicketCorrections - 1
-	d.Do(queue.PassTime{})
-	return d
-}
-
 func TestAFamilyIsOfferedOnlyTimesThatHoldIt(t *testing.T) {
 	d := withAppointments()
 	d.Book("tax", desktest.At(0, 12, 0))
@@ -58,23 +51,6 @@ func TestAFamilyIsOfferedOnlyTimesThatHoldIt(t *testing.T) {
 	wantStart(t, phrase.Literal(factsShown(d, "deskforms.service")), "3 people")
 	d.Press(Accept)
 	wantOnePerson(t, atTimes(d))
-}
-
-func TestAFamilyWithoutATimeIsToldWhatToDo(t *testing.T) {
-	d := atTimes(replanned(beforeExceptions(withAppointments()), func(p *plan.Plan) { p.Appointments[1].WalkIn, p.Appointments[1].People = 50, 3 }))
-	d.Press(PeopleCount)
-	d.Press(PeopleCount)
-	wantStart(t, frontScreen(d).NoChoice, "No time is free for so many")
-	d.Press(PeopleCount)
-	wantOnePerson(t, d)
-}
-
-func TestNobodyIsAskedHowManyWhereOnlyOneCanBook(t *testing.T) {
-	for _, d := range []*desktest.Desk{beforeFamilies(withAppointments()), replanned(beforeExceptions(withAppointments()), func(p *plan.Plan) { p.Appointments[1].People = 1 })} {
-		if items := controlOf(atTimes(d), card.PeopleID).Rows; len(items) > 0 {
-			t.Errorf("at level %d the options are %+v", d.Office.Machines.Level, items)
-		}
-	}
 }
 
 func TestNeedsBelongToTheBookingOnEachOfItsPages(t *testing.T) {

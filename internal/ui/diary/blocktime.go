@@ -16,7 +16,6 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -82,15 +81,14 @@ func blockEntry(s session.Session, id plan.EntryID, desk plan.DeskID, day calend
 }
 
 // blockableDesks returns the desks whose time the viewer may block: her own desk, or in Management
-// all desks within her rights. It returns none in an office that has not been upgraded to
-// feature.BlockedHours.
+// all desks within her rights.
 func blockableDesks(s session.Session) []plan.Desk {
 	return slices.DeleteFunc(slices.Clone(s.Office.Plan.Desks), func(d plan.Desk) bool {
 		// The office checks rights only for whole commands, so they are tested with a made-up block
 		// from 10:00 to 11:00 today, which is never sent.
 		sample := blockEntry(s, "trial", d.ID, s.Today(), calendar.Span{From: 10 * 60, To: 11 * 60})
 		isColleaguesDesk := s.AtDesk() && d.ID != s.Viewer.Desk.ID
-		return !s.AtLevel(feature.BlockedHours) || isColleaguesDesk || s.Forbids(queue.SaveEntry{Entry: sample}) != nil
+		return isColleaguesDesk || s.Forbids(queue.SaveEntry{Entry: sample}) != nil
 	})
 }
 

@@ -117,6 +117,8 @@ func (m *Model) content(s session.Session) *content {
 	monday := mondayOf(c.query.day)
 	c.title = weekTitle(s, monday, monday.AddDays(daysPerWeek-1))
 	switch {
+	case s.AwaitsUpgrade() && !c.query.parsed.IsIdentifier():
+		c.empty = phrase.T("diary.awaits_upgrade")
 	case m.isCallListShown:
 		m.listCalls(s, c)
 		return c

@@ -11,7 +11,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -68,11 +67,16 @@ func (pb *pageBuilder) diaryPage() {
 		pb.page.Line = pb.line
 	}
 
-	if pb.isCallListShown {
+	switch {
+	case pb.s.AwaitsUpgrade(): // the empty list says so, and only a code finds an appointment
+		pb.page.Title = phrase.T("diary.tab")
+		pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: pb.page.Title})
+		pb.addSearch(c)
+	case pb.isCallListShown:
 		pb.page.Name = "diary-calls"
 		pb.page.Focus = GridID
 		pb.addCallsToolbar(c)
-	} else {
+	default:
 		pb.addToolbar(c)
 		pb.addSearch(c)
 		pb.addCallsNote(c)
@@ -131,7 +135,10 @@ func (pb *pageBuilder) addToolbar(c *content) {
 
 func (pb *pageBuilder) addSearch(c *content) {
 	label := phrase.T("diary.find")
-	if c.hasNames {
+	switch {
+	case pb.s.AwaitsUpgrade():
+		label = phrase.T("appointments.code")
+	case c.hasNames:
 		label = phrase.T("diary.find_names")
 	}
 
@@ -223,21 +230,11 @@ func (pb *pageBuilder) bookAt(p page.PickedTime) {
 // whyNoBooking returns why the viewer can book nothing at all, or an empty text if she can book
 // something.
 func whyNoBooking(s session.Session) phrase.Text {
-	p := &s.Office.Plan
-	// Until the office is upgraded to feature.BookingBeyondOffers, staff can book only services that
-	// have an offer: hours set up for appointments.
-	needsOffer := !s.AtLevel(feature.BookingBeyondOffers)
-	isBookable := func(v plan.Service) bool {
-		if needsOffer && !p.TakesBookings(v.ID) {
-			return false
-		}
-		return s.MayBook(v.ID)
-	}
-
+	isBookable := func(v plan.Service) bool { return s.MayBook(v.ID) }
 	switch {
-	case needsOffer && len(p.Appointments) == 0:
-		return phrase.T("agenda.no_offers")
-	case !slices.ContainsFunc(p.Services, isBookable):
+	case s.AwaitsUpgrade():
+		return phrase.T("diary.awaits_upgrade")
+	case !slices.ContainsFunc(s.Office.Plan.Services, isBookable):
 		return phrase.T("agenda.forbidden")
 	}
 	return phrase.Text{}

@@ -32,7 +32,7 @@ import (
 type phoneCall struct {
 	booking.Booking
 	message     phrase.Text    // what to tell the resident
-	tickCommand office.Command // sent by the row's tick box; nil if only moving or cancelling takes the row off the list
+	tickCommand office.Command // sent by the row's tick box
 	isDone      bool
 }
 
@@ -63,12 +63,15 @@ func pendingBookings(all []phoneCall) (list []booking.Booking) {
 }
 
 // phoneCalls returns the call list, ordered by time. A resident is listed once, for the first
-// reason that applies: she has not learnt of a change, her appointment has lost its hours or desk,
-// or she may have missed a message.
+// reason that applies: she has not learnt of a change, or she may have missed a message.
 //
 // A clerk who looks at another department keeps her own calls, and gets that department's too if
 // she may book for it.
 func phoneCalls(s session.Session, shown scope) (all []phoneCall) {
+	if s.AwaitsUpgrade() {
+		return nil
+	}
+
 	isListed := map[booking.ID]bool{}
 	add := func(c phoneCall) {
 		if replacement := s.ReplacementText(c.Booking); !replacement.Empty() {
@@ -97,15 +100,6 @@ func phoneCalls(s session.Session, shown scope) (all []phoneCall) {
 			message = s.Join(message, phrase.T("diary.mailed_late"))
 		}
 		add(phoneCall{Booking: b, message: message, tickCommand: toggle, isDone: b.Rung})
-	}
-
-	// The appointments that have lost their hours or desk. WithoutSlot is filled only while the
-	// office's feature level is below feature.ListToRing, when the office keeps no list of its own.
-	// Otherwise this loop does nothing. Notified holders get a mail or an SMS, and need no call.
-	for _, b := range s.Bookings.WithoutSlot {
-		if b.At >= s.Now && !s.Bookings.Notified[b.ID] {
-			add(phoneCall{Booking: b, message: phrase.T("agenda.state.displaced")})
-		}
 	}
 
 	// The residents who may have missed a message. Ticking such a row dismisses the trouble, which
@@ -311,19 +305,18 @@ func (pb *pageBuilder) addCallsToolbar(c *content) {
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 }
 
-// addTick adds to the selected row the tick box for "told". A row that cannot be ticked off gets advice instead.
+// addTick adds to the selected row the tick box for "told".
 func (pb *pageBuilder) addTick(c *content) {
-	// Without a selected call, call is zero, and neither case applies.
-	switch call, isSelected := c.findCall(booking.ID(pb.selected)); {
-	case call.tickCommand != nil:
-		tick := pb.Checkbox(TickID, "diary.told", call.isDone, func(bool) { pb.intents = pb.send(pb.s, call.tickCommand, phrase.Text{}) })
-		if !call.Lost { // otherwise the row has neither a name nor a number
-			row := c.rows[c.index(pb.selected)]
-			tick.Text = phrase.T("diary.tick", "Name", pb.s.Localize(row.Text))
-		}
-		tick.Off = pb.s.Forbids(call.tickCommand) != nil
-		tick.Inline = true
-	case isSelected:
-		pb.Add(page.Block{Kind: page.SecondaryText, Text: phrase.T("agenda.advice_displaced"), Inline: true})
+	call, isSelected := c.findCall(booking.ID(pb.selected))
+	if !isSelected {
+		return
 	}
+
+	tick := pb.Checkbox(TickID, "diary.told", call.isDone, func(bool) { pb.intents = pb.send(pb.s, call.tickCommand, phrase.Text{}) })
+	if !call.Lost { // otherwise the row has neither a name nor a number
+		row := c.rows[c.index(pb.selected)]
+		tick.Text = phrase.T("diary.tick", "Name", pb.s.Localize(row.Text))
+	}
+	tick.Off = pb.s.Forbids(call.tickCommand) != nil
+	tick.Inline = true
 }

@@ -13,7 +13,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 )
 
 // Printing a day's list takes two steps. printDay asks for the surnames to be decrypted, and stores
@@ -68,9 +67,7 @@ func (m *Model) printDay(s session.Session, day calendar.Date) []Intent {
 	case len(entries) == 0:
 		m.line = page.Warn("diary.nothing_to_print")
 		return nil
-	// Print without surnames if the clerk may read none, the office is out of reach, or it has not yet been upgraded to the
-	// feature level that stores them.
-	case ids == nil || !s.IsConnected || !s.AtLevel(feature.BookingSlips):
+	case ids == nil || !s.IsConnected: // no surname can be read
 		return m.printList(s, nil)
 	}
 

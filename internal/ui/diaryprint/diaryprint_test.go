@@ -79,10 +79,6 @@ func TestOnlyAWorkingKioskOfTheBuildingPrints(t *testing.T) {
 		if got := diaryprint.Kiosk(s, "house"); got != want || diaryprint.Kiosk(s, "annex") != "" {
 			t.Errorf("%s: got %q, want %q, and none in the annex", condition, got, want)
 		}
-		s.Queue.Level--
-		if diaryprint.Kiosk(s, "house") != "" {
-			t.Error("an older office is asked to print")
-		}
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"okienko/internal/status/printerstate"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -14,10 +13,6 @@ import (
 // the Place of booking.PrintSlip. It is empty if there is none.
 func Kiosk(s *office.State, site plan.SiteID) string {
 	q := &s.Queue
-	if !q.AtLevel(feature.BookingSlips) {
-		return ""
-	}
-
 	empty := PlacesWithoutKiosk(&q.Plan, &s.Machines)
 	for _, printer := range q.Printers {
 		k, known := q.Plan.Kiosk(plan.KioskID(printer.Place))

@@ -29,7 +29,6 @@ type Client interface {
 	WeekNames(context.Context, []booking.ID) (map[booking.ID]string, error)
 	NamesToPrint(context.Context, []booking.ID) (map[booking.ID]string, error)
 	SearchContacts(context.Context, string) (map[booking.ID]string, error)
-	FindPhone(context.Context, string) ([]booking.ID, error)
 }
 
 var _ Client = (*cluster.Client)(nil)
@@ -65,12 +64,8 @@ func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) 
 	case session.Find:
 		a.Tag = r.Tag
 		failure = "diary.not_searched"
-		if r.OnlyPhone {
-			a.Found, err = e.Client.FindPhone(requestCtx, r.Text)
-		} else {
-			a.Names, err = e.Client.SearchContacts(requestCtx, r.Text)
-			a.Found = slices.Sorted(maps.Keys(a.Names))
-		}
+		a.Names, err = e.Client.SearchContacts(requestCtx, r.Text)
+		a.Found = slices.Sorted(maps.Keys(a.Names))
 	case session.Seal:
 		a.Tag = r.Tag
 		failure = "agenda.not_sealed"

@@ -50,16 +50,12 @@ func (m *member) SearchContacts(context.Context, string) (names, error) {
 	return reply[names](m, "search")
 }
 
-func (m *member) FindPhone(context.Context, string) ([]booking.ID, error) {
-	return reply[[]booking.ID](m, "phone")
-}
-
 func TestEachRequestAsksItsQuestionAndGetsAnAnswer(t *testing.T) {
 	refused := &cluster.RefusedError{Code: "long_name"}
 	for want, r := range map[string]session.Request{
 		"seal": session.Seal{Tag: "t"}, "reseal": session.Seal{Tag: "t", Booking: "b"}, "open": session.OpenContacts{Tag: "t"},
 		"week": session.OpenNames{Tag: "t"}, "print": session.OpenNames{Tag: "t", ToPrint: true},
-		"search": session.Find{Tag: "t", Text: "Nowak"}, "phone": session.Find{Tag: "t", OnlyPhone: true},
+		"search": session.Find{Tag: "t", Text: "Nowak"},
 	} {
 		for _, err := range []error{nil, context.DeadlineExceeded, refused} {
 			m := &member{err: err}

@@ -26,8 +26,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -116,21 +114,13 @@ func (m *Model) Prompt(kind dialog.Kind) part.Prompt {
 	}
 }
 
-// IsInUse reports whether the office has or takes appointments. If not, the window shows nothing of them.
-func (m *Model) IsInUse(w part.Env) bool {
-	return w.HasSeat() && (takesBookings(w) || len(m.bookings.Bookings) > 0)
-}
+// IsInUse reports whether the window shows anything of appointments.
+func (m *Model) IsInUse(w part.Env) bool { return w.HasSeat() }
 
 // HasButton reports whether the header has a button for the diary. Until the office has bookable
 // times or an appointment, the diary is only in the menu.
 func (m *Model) HasButton(w part.Env) bool {
 	return len(w.Office.Plan.Appointments) > 0 || len(m.bookings.Bookings) > 0
-}
-
-// takesBookings reports whether staff can book. From feature.BookingBeyondOffers on, they need no
-// offer of bookable times.
-func takesBookings(w part.Env) bool {
-	return len(w.Office.Plan.Appointments) > 0 || w.Level >= feature.BookingBeyondOffers
 }
 
 // mayChangeCalendar reports whether the office could take a change of its appointments now. The day need not be open.
@@ -140,32 +130,24 @@ func (m *Model) mayChangeCalendar(w part.Env) (phrase.Text, bool) {
 		return phrase.Text{}, false
 	case !w.Contact.Current:
 		return phrase.T("agenda.not_now"), false
-	case !w.Supports(booking.BookByStaff{}):
-		return phrase.T("agenda.not_upgraded"), false
 	}
 	return w.MaySend()
 }
 
 func (m *Model) mayBook(w part.Env) (phrase.Text, bool) {
-	if m.IsInUse(w) && !takesBookings(w) {
-		return phrase.T("agenda.no_offers"), false
+	if m.IsInUse(w) && m.session(w).AwaitsUpgrade() {
+		return phrase.T("diary.awaits_upgrade"), false
 	}
 	return m.mayChangeCalendar(w)
 }
 
-func isBookable(w part.Env, id plan.ServiceID) bool {
-	return w.Level >= feature.BookingBeyondOffers || w.Office.Plan.TakesBookings(id)
-}
-
 // sampleBooking returns a command that is never sent, but checked for the right to book. It names a service that
-// the clerk may book, or else the last bookable one, so that the check gives the refusal.
+// the clerk may book, or else the last one, so that the check gives the refusal.
 func sampleBooking(w part.Env) (sample office.Command) {
 	for _, s := range w.Office.Plan.Services {
-		if isBookable(w, s.ID) {
-			sample = booking.BookByStaff{Service: s.ID}
-			if w.Office.Plan.MayBook(w.Seat.Person, s.Department) {
-				break
-			}
+		sample = booking.BookByStaff{Service: s.ID}
+		if w.Office.Plan.MayBook(w.Seat.Person, s.Department) {
+			break
 		}
 	}
 	return sample

@@ -13,15 +13,10 @@ import (
 
 // addBookAgain adds the button that books anew for the holder of a cancelled appointment.
 func (v *view) addBookAgain(b booking.Booking) {
-	if b.Phase != booking.Cancelled || !v.s.MayChange(b) || !v.s.IsConnected {
+	if b.Phase != booking.Cancelled || !v.s.MayChange(b) || !v.s.IsConnected || v.s.AwaitsUpgrade() {
 		return
 	}
 
-	// An office on an older feature level books only services that have hours set up for appointments.
-	isBookable := v.isOfficeUpgraded() || v.s.Office.Plan.TakesBookings(b.Service)
-	if !isBookable {
-		return
-	}
 	if _, isReplaced := v.s.Bookings.Replacement(b, v.s.Now); isReplaced {
 		return
 	}

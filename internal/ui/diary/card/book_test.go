@@ -6,17 +6,18 @@ import (
 	"testing"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/status/trial"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/page"
+	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 func atBothLevels(t *testing.T, name string, test func(*host)) {
-	for _, level := range []int{feature.BookingBeyondOffers - 1, feature.BookingBeyondOffers} {
+	for _, level := range []int{trial.PreviousLevel, office.Level} {
 		t.Run(fmt.Sprint(name, "@", level), func(t *testing.T) { test(newHostAt(t, level)) })
 	}
 }
@@ -204,12 +205,6 @@ func TestOnlyWhatWorksIsOffered(t *testing.T) {
 	h := newHost(t, func(p *plan.Plan) { p.Privacy.Surnames = false })
 	h.begin("p", enter, enter)
 	h.hides("Surname", "Remark")
-	h = newHostAt(t, feature.BookingBeyondOffers-1)
-	h.begin()
-	want(h, "services", len(h.block(card.ServicesID).Rows), 1)
-	h.do(enter, "24.11 8:15", enter, enter)
-	h.shows("not free")
-	h.hides("Surname", "Minutes", "Also", "anyway")
 }
 
 func TestChoosingTheServiceKeepsTheTime(t *testing.T) {

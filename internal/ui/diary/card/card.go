@@ -7,7 +7,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -152,10 +151,8 @@ func New(s session.Session, start Prefill) Model {
 		service: start.Service,
 		at:      start.At,
 		people:  1,
+		desk:    start.Desk,
 		lang:    e.languages()[0],
-	}
-	if e.isOfficeUpgraded() {
-		m.form.desk = start.Desk
 	}
 	m.base = m.form
 	m.search.lang = start.Lang
@@ -369,9 +366,5 @@ func (e *editor) booking() booking.Booking {
 func (e *editor) seesInFull(b booking.Booking) bool {
 	return e.sent.token != "" || e.s.Sees(b) == booking.InFull
 }
-
-// isOfficeUpgraded reports whether the office has reached the feature level at which staff may book any time and change any
-// field. On older levels they can only book or move to the times that are set up for appointments, and cancel.
-func (e *editor) isOfficeUpgraded() bool { return e.s.AtLevel(feature.BookingBeyondOffers) }
 
 func (e *editor) languages() []string { return plan.Languages(e.s.Office.Plan.Language) }

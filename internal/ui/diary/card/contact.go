@@ -164,7 +164,7 @@ func (e *editor) parseContact() (booking.Contact, map[string]phrase.Text) {
 }
 
 // takesNames reports whether the office stores surnames and remarks with appointments.
-func (e *editor) takesNames() bool { return e.isOfficeUpgraded() && booking.TakesNames(e.s.Office) }
+func (e *editor) takesNames() bool { return booking.TakesNames(e.s.Office) }
 
 // textError returns the error of a surname or a remark, or an empty text.
 func (e *editor) textError(text, old string, limit int) phrase.Text {
@@ -308,7 +308,7 @@ func (v *view) addBoxState() {
 		v.SmallPrint(phrase.T("bookingcard.opening"))
 	case !v.booking().Lost: // decryption has failed, but some computer still has the key
 		v.Warning(v.whyNotOpened(), v.Button(ContactID, phrase.T("bookingcard.show_contact"), v.openBox))
-	case v.isAmendable(): // the key is lost, and the clerk may enter the contact anew
+	case v.isEditable(): // the key is lost, and the clerk may enter the contact anew
 		v.Warning(phrase.T("unreached.why_lost"), v.Button(NewContactID, phrase.T("bookingcard.new_contact"), func() {
 			v.box.state = known // the lost contact is given up, so the fields appear
 			v.focusOn(PhoneID)

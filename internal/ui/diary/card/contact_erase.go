@@ -30,8 +30,7 @@ func (v *view) addRetention(b booking.Booking) {
 	}
 
 	note := v.Note(page.Info, phrase.T("bookingcard.erased_on", "Day", day))
-	// Older feature levels cannot erase on request. The button is also hidden while the clerk is changing the card.
-	if v.isOfficeUpgraded() && v.IsUntouched() {
+	if v.IsUntouched() && !v.s.AwaitsUpgrade() {
 		note.Items = append(note.Items, v.Button(EraseID, phrase.T("bookingcard.erase"), func() {
 			v.stage = erasing
 			v.focusOn("")

@@ -8,9 +8,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
-	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -18,9 +16,6 @@ import (
 // This file has the card's smaller fields: the visit's length and number of people, and the rarely
 // used language, needs and desk. Needs are the kinds of support that a resident asks for, such as
 // sign language. The rare fields are under a fold, which hides them until the clerk opens it.
-//
-// An office is "upgraded" from feature.BookingBeyondOffers on. Staff may then book beyond the
-// offers, which are the hours set up for a service's appointments.
 
 // AllNeeds lists the kinds of support that a resident can ask for. The clerk ticks the first with the key 1, and so on.
 var AllNeeds = []queue.Need{
@@ -44,11 +39,8 @@ func peopleText(n int) phrase.Text { return phrase.Plural("common.people", n) }
 // offeredPeople returns the largest group that the service's offers (its hours set up for appointments) admit. A service
 // without an offer has only the general limit.
 func (e *editor) offeredPeople() int {
-	if e.isOfficeUpgraded() && !e.s.Office.Plan.TakesBookings(e.form.service) {
+	if !e.s.Office.Plan.TakesBookings(e.form.service) {
 		return plan.MaxPeople
-	}
-	if !e.s.AtLevel(feature.FamilyBookings) { // older feature levels know no appointments for groups
-		return 1
 	}
 	return booking.MostPeople(e.s.Office, e.form.service, booking.ByStaff)
 }
@@ -97,14 +89,6 @@ func (e *editor) toggleNeedsFocus() {
 	e.focus.moves++
 }
 
-// availableNeeds returns the kinds of support that the office can store. office.Needs, despite its name, is not about support:
-// it returns the feature level that a command requires.
-func (e *editor) availableNeeds() []queue.Need {
-	return slices.DeleteFunc(slices.Clone(AllNeeds), func(n queue.Need) bool {
-		return !e.s.AtLevel(office.Needs(booking.BookByStaff{Needs: []queue.Need{n}}))
-	})
-}
-
 // onDigit ticks or unticks the need with that number, if the field for support has the focus.
 func (e *editor) onDigit(digit int) {
 	if e.focus.id != NeedsID {
@@ -114,34 +98,25 @@ func (e *editor) onDigit(digit int) {
 		return
 	}
 
-	all := e.availableNeeds()
-	if digit < 1 || digit > len(all) {
+	if digit < 1 || digit > len(AllNeeds) {
 		e.line = page.StatusLine{Text: phrase.T("deskforms.support_digit")}
 		return
 	}
-	e.form.needs = toggled(e.form.needs, all[digit-1])
+	e.form.needs = toggled(e.form.needs, AllNeeds[digit-1])
 }
 
 func (v *view) addLengthAndPeople() {
-	maxPeople := max(v.offeredPeople(), v.form.people)
-	if v.isOfficeUpgraded() {
-		maxPeople = plan.MaxPeople // staff may go beyond the offer
-		length := v.Field(LengthID, phrase.T("bookingcard.minutes"), v.form.length, builder.Setter(&v.form.length))
-		// The empty field shows the length that applies if the clerk types none. A saved appointment
-		// keeps its own length while its slot (time, services, length, people and desk) is unchanged.
-		if !v.isNew && v.form.hasSlotOf(v.base.visit) {
-			length.Empty = phrase.Literal(strconv.Itoa(v.booking().Minutes))
-		} else if v.form.service != "" {
-			length.Empty = phrase.Literal(strconv.Itoa(v.usualMinutes(v.form.visit)))
-		}
-	}
-
-	if maxPeople == 1 {
-		return
+	length := v.Field(LengthID, phrase.T("bookingcard.minutes"), v.form.length, builder.Setter(&v.form.length))
+	// The empty field shows the length that applies if the clerk types none. A saved appointment
+	// keeps its own length while its slot (time, services, length, people and desk) is unchanged.
+	if !v.isNew && v.form.hasSlotOf(v.base.visit) {
+		length.Empty = phrase.Literal(strconv.Itoa(v.booking().Minutes))
+	} else if v.form.service != "" {
+		length.Empty = phrase.Literal(strconv.Itoa(v.usualMinutes(v.form.visit)))
 	}
 
 	var counts []int
-	for n := range maxPeople {
+	for n := range plan.MaxPeople { // staff may go beyond the offer
 		counts = append(counts, n+1)
 	}
 
@@ -193,7 +168,7 @@ func (v *view) addRareFields() {
 
 func (v *view) addNeeds() {
 	var options []builder.Option
-	for _, n := range v.availableNeeds() {
+	for _, n := range AllNeeds {
 		options = append(options, builder.Option{
 			ID:     string(n),
 			Label:  needName(n),
@@ -213,8 +188,7 @@ func (v *view) addNeeds() {
 }
 
 // desks returns the chosen desk and the desks that serve all of the visit's services. It returns
-// none if there is no choice to make or take back, or if the office's feature level is too old to
-// store a desk.
+// none if there is no choice to make or take back.
 func (e *editor) desks() (all []plan.DeskID) {
 	for _, d := range e.s.Office.Plan.Desks {
 		lacks := func(id plan.ServiceID) bool { return !d.Offers(id) }
@@ -225,7 +199,7 @@ func (e *editor) desks() (all []plan.DeskID) {
 	}
 
 	hasChoice := len(all) > 1 || e.form.desk != ""
-	if !e.isOfficeUpgraded() || !hasChoice {
+	if !hasChoice {
 		return nil
 	}
 	return all

@@ -92,7 +92,7 @@ func (e *editor) visitOf(b booking.Booking) visit {
 	explainsLength := func(o plan.Offer) bool {
 		return b.Also == booking.Also{} && !b.Extra && o.Minutes*v.people == b.Minutes
 	}
-	isUnusual := e.isOfficeUpgraded() && b.Minutes != e.usualMinutes(v)
+	isUnusual := b.Minutes != e.usualMinutes(v)
 	if isUnusual && !slices.ContainsFunc(e.s.Office.Plan.OffersOf(b.Service), explainsLength) {
 		v.length = strconv.Itoa(b.Minutes)
 	}

@@ -15,7 +15,6 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -66,7 +65,7 @@ func newHostAt(t *testing.T, level int, changes ...func(*plan.Plan)) *host {
 		offer.Hours[d] = calendar.Span{From: 9 * 60, To: 15 * 60}
 	}
 	p.Appointments = []plan.Offer{offer}
-	p.Privacy.Surnames = level >= feature.Surnames
+	p.Privacy.Surnames = true
 	p.Services[2].Bring = []plan.Names{{PL: "Akt notarialny"}}
 	p.Services[3].Bring = []plan.Names{{PL: "Numer konta"}}
 	for _, change := range changes {

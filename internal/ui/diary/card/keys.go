@@ -63,11 +63,11 @@ func (e *editor) allows(k Key) (why phrase.Text, ok bool) {
 		return why, e.isEditable() && e.isNew && !e.isSearching()
 	case HowMany:
 		// The key is offered only if more than one person is possible, or is chosen already.
-		return why, e.isAmendable() && e.form.service != "" && max(e.offeredPeople(), e.form.people) > 1
+		return why, e.isEditable() && e.form.service != "" && max(e.offeredPeople(), e.form.people) > 1
 	case Language:
-		return why, e.isAmendable() && !e.isSearching()
+		return why, e.isEditable() && !e.isSearching()
 	case Needs:
-		return why, e.isAmendable()
+		return why, e.isEditable()
 	}
 	return e.allowsOnSaved(k)
 }
@@ -118,6 +118,8 @@ func (e *editor) mayPrintNewSlip(b booking.Booking) bool {
 // whyReadOnly returns why the appointment cannot be changed, or an empty text if it can.
 func (e *editor) whyReadOnly() phrase.Text {
 	switch b := e.booking(); {
+	case e.s.AwaitsUpgrade():
+		return phrase.T("diary.awaits_upgrade")
 	case e.isNew: // nothing is saved yet, so everything can be changed
 	case b.ID == "": // the office no longer has the appointment
 		return phrase.T("bookingcard.gone")
@@ -137,20 +139,17 @@ func (e *editor) whyReadOnly() phrase.Text {
 	return phrase.Text{}
 }
 
-// whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled at any feature level.
+// whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled before
+// feature.StaffConfirmBookings too.
 func (e *editor) whyNotCancel() phrase.Text {
-	if e.isUnconfirmed() && e.s.MayChange(e.booking()) {
+	if e.isUnconfirmed() && e.s.MayChange(e.booking()) && !e.s.AwaitsUpgrade() {
 		return phrase.Text{}
 	}
 	return e.whyReadOnly()
 }
 
-// isEditable reports whether the card shows its fields, and at least the time can be changed.
+// isEditable reports whether the card shows its fields, and they can be changed.
 func (e *editor) isEditable() bool { return e.stage == editing && e.whyReadOnly().Empty() }
-
-// isAmendable reports whether more than the time can be changed. On older feature levels, a saved appointment can only be
-// moved.
-func (e *editor) isAmendable() bool { return e.isEditable() && (e.isNew || e.isOfficeUpgraded()) }
 
 // isSearching reports whether the clerk is in one of the two fields that list suggestions.
 func (e *editor) isSearching() bool { return e.focus.id == ServiceID || e.focus.id == WhenID }

@@ -61,10 +61,9 @@ func (e *editor) beginCancel(who requester) {
 	}
 }
 
-// asksWho reports whether the clerk must say who wants a booked appointment moved or cancelled: the resident or the office. An
-// office on an older feature level cannot store that.
+// asksWho reports whether the clerk must say who wants a booked appointment moved or cancelled: the resident or the office.
 func (e *editor) asksWho() bool {
-	if !e.isOfficeUpgraded() || e.isNew || e.booking().Phase != booking.Booked {
+	if e.isNew || e.booking().Phase != booking.Booked {
 		return false
 	}
 	isMoving := e.when.isTyped || e.form.isMovedFrom(e.base.visit)

@@ -137,9 +137,7 @@ func (v *view) addState(b booking.Booking) {
 
 // addFields adds a field for each thing that the clerk may change, and shows the rest as text.
 func (v *view) addFields(b booking.Booking) {
-	// Everything can be changed if the appointment is amendable. If it is only editable, as in an
-	// office on an older feature level, just the time can. Otherwise the card is read-only.
-	if v.isAmendable() {
+	if v.isEditable() {
 		v.addService()
 		v.addFurtherServices()
 		v.addWhen()
@@ -157,13 +155,7 @@ func (v *view) addFields(b booking.Booking) {
 	}
 
 	v.LabelValue("deskforms.service", phrase.Literal(v.s.ServiceNames(b)))
-	if v.isEditable() {
-		v.addWhen()
-		v.addWarning()
-	} else {
-		v.LabelValue("bookingcard.when", v.s.Join(phrase.Literal(v.s.FormatDateTime(b.At)), phrase.Plural("common.minutes", b.Minutes)))
-	}
-
+	v.LabelValue("bookingcard.when", v.s.Join(phrase.Literal(v.s.FormatDateTime(b.At)), phrase.Plural("common.minutes", b.Minutes)))
 	v.addContactText()
 	if v.s.Sees(b) == booking.InFull {
 		v.LabelValue("desk.do.tongue", languageName(b.Lang))
@@ -228,16 +220,11 @@ func (v *view) addCancellation(b booking.Booking) {
 	v.LabelValue("deskforms.service", phrase.Literal(v.s.ServiceNames(b)))
 	v.addWho()
 
-	// A resident whom no message reaches must be telephoned before the cancellation if it will
-	// erase her number, and she may not know something. There are two such cases:
-	//   - She wants the cancellation herself, which erases the number at once, but has not heard of
-	//     an earlier change by the office.
-	//   - The office is on an older feature level. Every cancellation then erases the number, and
-	//     the card does not ask who wants it, so she may not know of the cancellation itself.
+	// A cancellation at the resident's wish erases her number at once. If she has not heard of an
+	// earlier change by the office, and no message reaches her, she must be telephoned first.
 	hasUnreportedChange := v.change.who == resident && v.s.Bookings.MustRing(b, v.s.Now)
-	mayNotKnow := !v.isOfficeUpgraded() || hasUnreportedChange
 	needsCall := b.Phase == booking.Booked && b.Contact.CanReach() && !v.s.GetsMessage(b)
-	if mayNotKnow && needsCall {
+	if hasUnreportedChange && needsCall {
 		v.Warning(phrase.T("bookingcard.ring_first"))
 		v.addContactText()
 	} else {

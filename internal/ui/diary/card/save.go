@@ -121,9 +121,8 @@ func (e *editor) submit() {
 func (e *editor) command(accepted booking.Warning) office.Command {
 	r := e.request()
 	f := e.form
-	switch {
-	case e.isNew:
-		c := booking.BookByStaff{
+	if e.isNew {
+		return booking.BookByStaff{
 			Booking:  e.id,
 			Service:  r.Service,
 			Also:     r.Also,
@@ -134,13 +133,8 @@ func (e *editor) command(accepted booking.Warning) office.Command {
 			Lang:     f.lang,
 			Needs:    f.needs,
 			Accepted: accepted,
+			Replaces: e.replaces,
 		}
-		if e.isOfficeUpgraded() {
-			c.Replaces = e.replaces
-		}
-		return c
-	case !e.isOfficeUpgraded(): // older feature levels can change only the time
-		return booking.Move{Booking: e.id, At: r.At, ByStaff: booking.ByStaff}
 	}
 
 	c := booking.AmendOf(e.booking())

@@ -63,7 +63,7 @@ func (e *editor) bookableMatches() []plan.Service {
 			present = append(present, s)
 		case e.s.Office.Plan.TakesBookings(s.ID):
 			withHours = append(withHours, s)
-		case e.isOfficeUpgraded(): // older feature levels cannot book a service without such hours
+		default:
 			others = append(others, s)
 		}
 	}
@@ -71,15 +71,13 @@ func (e *editor) bookableMatches() []plan.Service {
 }
 
 func (e *editor) whyNoService() phrase.Text {
-	switch found := e.foundServices(); {
-	case len(found) == 0:
+	switch {
+	case len(e.foundServices()) == 0:
 		return phrase.T("bookingcard.no_service")
 	case len(e.bookableMatches()) > 0:
 		return phrase.T("bookingcard.choose_service")
-	case !e.mayChoose(found[0].ID):
-		return phrase.T("agenda.forbidden")
 	}
-	return phrase.T("bookingcard.warning.no_offer")
+	return phrase.T("agenda.forbidden")
 }
 
 // takeService puts the marked suggestion into the form, and reports whether there was one. If the service changes, the further
@@ -200,7 +198,7 @@ func (v *view) addService() {
 }
 
 func (v *view) addFurtherServices() {
-	if v.form.service == "" || !v.isOfficeUpgraded() {
+	if v.form.service == "" {
 		return
 	}
 

@@ -20,8 +20,7 @@ import (
 //   - offeredOn returns the free times of the service's offers, which are the hours set up for
 //     appointments. It assumes the visit's usual length and any desk.
 //   - fittingOn keeps those offered times at which the visit fits as the form has it.
-//   - Bookings.Suggest also looks outside the offers. Only an upgraded office (see
-//     isOfficeUpgraded) can book there.
+//   - Bookings.Suggest also looks outside the offers.
 
 // timeSearch is the state of the time field and its suggestions. The marked suggestion is form.at,
 // which is zero if there is none.
@@ -99,7 +98,7 @@ func (m Model) ChosenDay(s session.Session) calendar.Date {
 }
 
 // firstFree finds the first of the days that has free times at or after hour, and returns those times. It looks outside the
-// offers only if they have none, and only in an upgraded office, since older feature levels cannot book there.
+// offers only if they have none.
 func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queue.Moment {
 	isTooEarly := func(at queue.Moment) bool { return e.s.Bookings.Zone.TimeOfDay(at) < hour }
 	first := func(days []calendar.Date, on func(calendar.Date) []queue.Moment) []queue.Moment {
@@ -116,15 +115,13 @@ func (e *editor) firstFree(days []calendar.Date, hour calendar.TimeOfDay) []queu
 	isUsualVisit := e.form.length == "" && e.form.desk == ""
 	keepsPeople := e.isNew || e.form.people == e.base.people
 	if isUsualVisit && keepsPeople {
-		// An office that is not upgraded can book nothing else, so its search ends here even
-		// without a result.
-		if free := first(e.withinHorizon(days), e.offeredOn); free != nil || !e.isOfficeUpgraded() {
+		if free := first(e.withinHorizon(days), e.offeredOn); free != nil {
 			return free
 		}
 	}
 
 	// With a typed length, the offered times at which it fits come first, since they need no warning.
-	if e.form.length != "" && e.isOfficeUpgraded() {
+	if e.form.length != "" {
 		if free := first(e.withinHorizon(days), e.fittingOn); free != nil {
 			return free
 		}
@@ -219,8 +216,6 @@ func (e *editor) takeNextFree() {
 	}
 	if len(free) > 0 {
 		e.form.at = free[0]
-	} else if !e.isOfficeUpgraded() { // older feature levels cannot book a time that is not free, so search from the start
-		e.findTime()
 	}
 }
 
@@ -277,10 +272,7 @@ func (e *editor) listedTimes() []queue.Moment {
 	}
 
 	// The marked and the typed time are zero if there is none, and zeros are removed below.
-	all := append([]queue.Moment{e.form.at}, e.when.free...)
-	if e.isOfficeUpgraded() {
-		all = append(all, e.when.typedAt)
-	}
+	all := append([]queue.Moment{e.form.at, e.when.typedAt}, e.when.free...)
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(at queue.Moment) bool { return at == 0 })
 }
@@ -357,14 +349,8 @@ func (e *editor) whyNoTime() phrase.Text {
 		return phrase.T("agenda.not_now")
 	case len(e.timeQuery().days) == 0:
 		return phrase.T("agenda.time_not_understood")
-	case e.when.text != "" && !e.isOfficeUpgraded():
-		return phrase.T("agenda.no_such_time")
-	case e.isOfficeUpgraded():
-		return phrase.T("bookingcard.no_times")
-	case e.form.people > 1:
-		return phrase.T("agenda.no_times_together")
 	}
-	return phrase.T("agenda.no_times")
+	return phrase.T("bookingcard.no_times")
 }
 
 // addWhen adds the time field, and its suggestions while it has the focus.

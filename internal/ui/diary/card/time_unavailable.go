@@ -51,7 +51,7 @@ func (e *editor) hasFreeTime(date calendar.Date) bool {
 	switch {
 	case isListed:
 		return true
-	case e.form.length != "" && e.isOfficeUpgraded(): // firstFree passes over a day without a fitting offered time
+	case e.form.length != "": // firstFree passes over a day without a fitting offered time
 		return len(e.fittingOn(date)) > 0
 	}
 	return e.firstFree([]calendar.Date{date}, 0) != nil

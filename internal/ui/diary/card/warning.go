@@ -1,7 +1,6 @@
 package card
 
 import (
-	"slices"
 	"strconv"
 
 	"okienko/internal/text/phrase"
@@ -80,7 +79,7 @@ func (e *editor) check(r booking.Request) (booking.Warning, *queue.Refusal) {
 // about a typed length too, although the clerk is never shown it.
 func (e *editor) warningToAccept() booking.Warning {
 	keepsSlot := !e.isNew && e.form.hasSlotOf(e.base.visit)
-	if keepsSlot || !e.isOfficeUpgraded() {
+	if keepsSlot {
 		return ""
 	}
 
@@ -93,19 +92,15 @@ func (e *editor) verdict() (warning booking.Warning, obstacle phrase.Text) {
 	f := e.form
 	isIncomplete := f.service == "" || f.at == 0
 	keepsSlot := !e.isNew && f.hasSlotOf(e.base.visit)
-	switch {
-	case isIncomplete || keepsSlot: // there is nothing to judge
-	case e.isOfficeUpgraded():
-		w, r := e.check(e.request())
-		if r != nil {
-			return "", refusal.Text(r)
-		}
-		warning = w
-	// Older feature levels cannot book despite a warning, so any time but a free one is an obstacle.
-	case !slices.Contains(e.offeredOn(e.dateOf(f.at)), f.at):
-		obstacle = phrase.T("bookingcard.not_free")
+	if isIncomplete || keepsSlot { // there is nothing to judge
+		return "", phrase.Text{}
 	}
-	return warning, obstacle
+
+	warning, refused := e.check(e.request())
+	if refused != nil {
+		return "", refusal.Text(refused)
+	}
+	return warning, phrase.Text{}
 }
 
 // isFree reports whether the form has a time that can be booked without a warning.

@@ -8,7 +8,6 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/trace"
 )
@@ -69,7 +68,7 @@ func (c *ContactSearch) Start(s session.Session, q Query, tag string) []session.
 		c.failure = phrase.T("diary.not_searched")
 	default:
 		c.progress.isAwaited = true
-		return []session.Intent{session.Find{Tag: tag, Text: q.contact(s), OnlyPhone: !s.AtLevel(feature.SearchByMail)}}
+		return []session.Intent{session.Find{Tag: tag, Text: q.contact(s)}}
 	}
 	return nil
 }

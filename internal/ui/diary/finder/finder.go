@@ -13,7 +13,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -67,8 +66,8 @@ func whyNobody(s session.Session, search Search) phrase.Text {
 		return phrase.T("agenda.no_such_code")
 	case q.Code != "": // only part of a code, which does not find the codes hidden from this clerk
 		return phrase.T("agenda.type_whole_code")
-	case q.Mail != "" && !s.AtLevel(feature.SearchByMail):
-		return phrase.T("agenda.not_upgraded")
+	case (q.Phone != "" || q.Mail != "") && s.AwaitsUpgrade():
+		return phrase.T("diary.awaits_upgrade")
 	case q.Mail != "" && q.contact(s) == "":
 		return phrase.T("diary.type_whole_mail")
 	}

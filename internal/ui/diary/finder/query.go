@@ -8,7 +8,6 @@ import (
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/diary/session"
 	"okienko/office/booking"
-	"okienko/office/feature"
 )
 
 const (
@@ -67,8 +66,10 @@ func (q Query) OffersContacts(s session.Session) bool { return q.contact(s) != "
 
 // contact returns the typed surname, mail address or telephone number, or "" if there is none to search for.
 func (q Query) contact(s session.Session) string {
-	// An office that has not yet been upgraded to feature.SearchByMail can search only for telephone numbers.
-	if q.Phone != "" || !s.AtLevel(feature.SearchByMail) {
+	if s.AwaitsUpgrade() {
+		return ""
+	}
+	if q.Phone != "" {
 		return q.Phone
 	}
 

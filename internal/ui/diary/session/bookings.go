@@ -8,7 +8,6 @@ import (
 	"okienko/internal/ui/diaryprint"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -28,16 +27,10 @@ type Bookings struct {
 	// empty if the office has contacts already, has several such computers, or has accepted the risk.
 	SoleKeyHolder string
 
-	// WithoutSlot are the bookings that have lost their hours or their desk. It is filled only in an office that has not yet
-	// been upgraded to feature.ListToRing. From that level on, the office itself lists the residents to telephone.
-	WithoutSlot []booking.Booking
-
-	displacedByPlan []booking.Booking          // the part of WithoutSlot that the plan causes; cached because it is costly to find
-	version         plan.Version               // of the plan
-	callCount       int                        // the length of the list of residents to telephone
-	keyHolders      []machines.Machine         // the computers that can decrypt contacts
-	kiosks          map[plan.SiteID]string     // for each building, a kiosk that can print slips
-	tickets         map[queue.TicketID]arrival // of the residents who have come today, whoever has served them
+	callCount  int                        // the length of the list of residents to telephone
+	keyHolders []machines.Machine         // the computers that can decrypt contacts
+	kiosks     map[plan.SiteID]string     // for each building, a kiosk that can print slips
+	tickets    map[queue.TicketID]arrival // of the residents who have come today, whoever has served them
 }
 
 // arrival is what has become of an appointment's ticket.
@@ -83,28 +76,16 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		c.Bookings = slices.Clone(s.Bookings.Bookings)
 	}
 
-	c.version = s.Queue.Plan.Version()
 	c.callCount = len(c.ToRing(s.Queue.Now))
 	c.kiosks = make(map[plan.SiteID]string)
 	for _, k := range s.Queue.Plan.Kiosks {
 		c.kiosks[k.Site] = diaryprint.Kiosk(s, k.Site)
 	}
 
-	// An older office does not list the residents to telephone, so the window finds them itself.
-	// They are the appointments for which the plan has no hours or desk (Displaced), and those that
-	// today's changes by staff have made impossible (CalledOff).
-	if c.Level < feature.ListToRing {
-		c.displacedByPlan = old.displacedByPlan
-		if !sameBookings || c.version != old.version {
-			c.displacedByPlan = c.Displaced(&s.Queue.Plan, s.Queue.Now)
-		}
-		c.WithoutSlot = append(c.CalledOff(&s.Queue, s.Queue.Now), c.displacedByPlan...)
-	}
-
 	// The diary caches what it shows until Revision changes. So everything that it shows from here
 	// must be compared, and a new field that staff can see belongs in this comparison or in
 	// SameBooking.
-	sameCalls := c.callCount == old.callCount && len(c.WithoutSlot) == len(old.WithoutSlot) && c.Flood == old.Flood
+	sameCalls := c.callCount == old.callCount && c.Flood == old.Flood
 	sameOffice := c.Level == old.Level && c.Zone.Name == old.Zone.Name
 	sameOutcomes := maps.Equal(c.Notified, old.Notified) && maps.Equal(c.tickets, old.tickets)
 	isUnchanged := sameBookings && sameCalls && sameOffice && sameOutcomes

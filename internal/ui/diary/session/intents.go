@@ -54,10 +54,7 @@ type OpenContacts struct {
 }
 
 // Find searches the contacts for a surname, a mail address or a telephone number.
-type Find struct {
-	Tag, Text string
-	OnlyPhone bool // the office's feature level allows only a search by number
-}
+type Find struct{ Tag, Text string }
 
 // Seal asks to encrypt a contact. It is for the new booking that Contact.Token names, or else for
 // Booking.

@@ -6,6 +6,7 @@ package session
 import (
 	"time"
 
+	"okienko/internal/status/trial"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/refusal"
@@ -31,6 +32,10 @@ type Session struct {
 
 // AtLevel reports whether the office has reached a feature level.
 func (s Session) AtLevel(level int) bool { return s.Bookings.Level >= level }
+
+// AwaitsUpgrade reports whether some computers are older than the previous release. The diary then
+// lists and changes nothing. A desk can still find an appointment, and check its holder in.
+func (s Session) AwaitsUpgrade() bool { return !s.AtLevel(trial.PreviousLevel) }
 
 // AtDesk reports whether the host is a desk.
 func (s Session) AtDesk() bool { return s.Viewer.Desk.ID != "" }
