@@ -28,6 +28,7 @@ func wantStart(t *testing.T, got phrase.Text, want string) {
 
 func wantOnePerson(t *testing.T, d *desktest.Desk) {
 	t.Helper()
+	d.SendFormInput(page.Pressed{ID: card.MoreID})
 	rows := controlOf(d, card.PeopleID).Rows
 	wantStart(t, rows[slices.IndexFunc(rows, func(r page.Row) bool { return r.On })].Text, "1")
 }

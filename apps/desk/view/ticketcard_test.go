@@ -80,7 +80,7 @@ func TestEverydayMistakesByMouseAndByKeys(t *testing.T) {
 			return d.TicketByNumber("B002").Steps == 0 && strings.Contains(i18n.Localize("pl", told.Text), "osoba.")
 		}},
 		{"booked, from the ticket", `+30m|3|Ctrl+W|Tab|Tab|Tab|Tab|Down|Down|Enter|Enter`, `+30m|A003|Wizyta|11:00|Zapisz`, hasJoined},
-		{"booked, from the appointment", `+30m|Ctrl+6|Enter|Enter|3|Enter|Enter`, `+30m|Wizyty|11:00|Ma już bilet|A003|Zapisz`, hasJoined},
+		{"booked, from the appointment", `+30m|Ctrl+6|Enter|Enter|3|Enter|Enter`, `+30m|Wizyty|11:00|Bilet już pobrany|A003|Zapisz`, hasJoined},
 		{"the wrong person", `F2|+2m|Ctrl+W|Tab|Down|Down|Enter|Enter`, `Wezwij A001|+2m|Popraw|Kto podszedł|A002|Zapisz`, func(d *desktest.Desk) bool {
 			return d.Screen().Current.Number == "A002" && d.Screen().Next.Number == "A001"
 		}},

@@ -31,7 +31,7 @@ func TestAppointmentsAtTheDesk(t *testing.T) {
 
 	o.answers(label.Of("agenda.next"), "", "ctrl+u")
 	o.answers(label.Of("agenda.new"), "pesel", "Return")
-	o.answers(label.Of("desk.do.day_after"), "", "ctrl+k", "Return")
+	o.answers(label.End(3, "bookingcard.when_example"), "", "ctrl+k", "Return")
 	o.answers(label.Of("desk.do.book"), callersPhone, "Return")
 	called := o.untilBooking("booked for a later day", func(b booking.Booking) bool { return b.At > queue.At(clock.at(23, 0)) })
 
@@ -41,7 +41,7 @@ func TestAppointmentsAtTheDesk(t *testing.T) {
 		return slices.ContainsFunc(s.Queue.Traced, func(e queue.Traced) bool { return e.What == trace.RecordContactView{}.Kind() })
 	})
 	o.answers(label.Of("bookingcard.phone"), "", "2")
-	o.answers(label.Of("desk.do.day_after"), "", "Return")
+	o.answers(label.End(3, "bookingcard.when_example"), "", "Return")
 	o.untilBooking("moved", func(b booking.Booking) bool { return b.Code == called.Code && b.At == queue.At(clock.at(8, 30)) })
 
 	o.answers(label.Of("desk.do.told"), "", "ctrl+6")

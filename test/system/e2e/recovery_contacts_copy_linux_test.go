@@ -92,7 +92,7 @@ func (n *newcomer) booksForCaller() {
 	n.presses("ctrl+u")
 	n.sees(label.Of("agenda.new"))
 	n.presses("Return")
-	n.sees(label.Of("desk.do.day_after"))
+	n.sees(label.End(3, "bookingcard.when_example"))
 	must(n.t, lab.Until(n.ctx, "a time to be found", func() bool { // a new office gets its zone only once it trusts its clock
 		n.presses("ctrl+a")
 		n.types("14:00")

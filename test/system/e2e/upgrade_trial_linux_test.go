@@ -173,7 +173,7 @@ func (o *trying) booksForCaller() {
 	d.sees(label.Of("agenda.new"))
 	d.types("pesel")
 	d.presses("Return")
-	d.sees(label.Of("desk.do.day_after"))
+	d.sees(label.End(3, "bookingcard.when_example"))
 	d.presses("ctrl+k", "Return")
 	d.sees(label.Of("desk.do.book"))
 	d.types(callersPhone)

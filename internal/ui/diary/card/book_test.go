@@ -64,7 +64,7 @@ func TestAnExceptionTakesOneTickAndNoBlindEnter(t *testing.T) {
 	} {
 		h := newHost(t)
 		h.must(h.rival("24.11 10:00", booking.Contact{}))
-		h.begin(c.service, enter, c.when, enter, typed(card.LengthID, c.length), enter, enter, click(card.AcceptID))
+		h.begin(c.service, enter, c.when, enter, unfold, typed(card.LengthID, c.length), enter, enter, click(card.AcceptID))
 		h.wantBookings(1)
 		h.shows(c.warning)
 		h.do(click(card.AnywayID), enter)
@@ -137,7 +137,7 @@ func TestNonsenseBooksNothing(t *testing.T) {
 		typed(card.NameID, strings.Repeat("ż", booking.MaxName+1)), typed(card.RemarkID, strings.Repeat("ż", booking.MaxRemark+1)),
 	} {
 		h := newHost(t)
-		h.begin("p", enter, enter, input, enter, enter, enter)
+		h.begin("p", enter, enter, unfold, input, enter, enter, enter)
 		want(h, "the focus", h.page().Focus, input.ID)
 		want(h, "the text", h.block(input.ID).Value, input.Text)
 		want(h, "the line", h.page().Line.Severity, page.Warning)
@@ -147,7 +147,7 @@ func TestNonsenseBooksNothing(t *testing.T) {
 
 func TestSeveralServicesAreReadOutWithAllPapers(t *testing.T) {
 	h := newHost(t)
-	h.begin("p", enter, "24.11 9:00", enter, page.Picked{ID: card.AlsoID, Row: "pay"}, click(card.AnywayID), enter)
+	h.begin("p", enter, "24.11 9:00", enter, unfold, page.Picked{ID: card.AlsoID, Row: "pay"}, click(card.AnywayID), enter)
 	h.shows(phrase.Code(h.saved().Code), "9:00", "12", "Podatek", "Wpłata", "Akt notarialny", "Numer konta")
 	h.do(click(card.PrintID))
 	want(h, "slips", h.slips, 1)

@@ -48,8 +48,6 @@ const (
 	PrintID      = Prefix + "print"
 	ContactID    = Prefix + "contact"
 	NewContactID = Prefix + "new_contact"
-	DayBeforeID  = Prefix + "day_before"
-	DayAfterID   = Prefix + "day_after"
 )
 
 // stage is what the card shows.
@@ -314,7 +312,7 @@ func (e *editor) onInput(msg any) {
 // onFocused records that the user has moved the focus.
 func (e *editor) onFocused(id string) {
 	switch id {
-	case e.focus.id, AcceptID, BackID, DayBeforeID, DayAfterID, ServicesID, TimesID:
+	case e.focus.id, AcceptID, BackID, ServicesID, TimesID:
 		return // these controls act on the focused field, so it stays the focused one
 	}
 

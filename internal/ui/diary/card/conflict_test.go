@@ -23,7 +23,6 @@ func (h *host) colleagues(change func(*booking.Amend, *booking.Contact)) booking
 func writesARemark(_ *booking.Amend, c *booking.Contact) { c.Remark = "hers" }
 
 func TestAColleaguesValueIsShownBeforeItIsReplaced(t *testing.T) {
-	unfold := click(card.MoreID)
 	for theirs, c := range map[string]struct {
 		mine   []any
 		change func(*booking.Amend, *booking.Contact)
@@ -37,7 +36,7 @@ func TestAColleaguesValueIsShownBeforeItIsReplaced(t *testing.T) {
 			},
 		},
 		"24 November, 12:00”": {[]any{card.Move, "24.11 13:00"}, func(a *booking.Amend, _ *booking.Contact) { a.At = at("24.11 12:00") }},
-		"Minutes “45”":        {[]any{typed(card.LengthID, "60")}, func(a *booking.Amend, _ *booking.Contact) { a.Minutes = 45 }},
+		"Minutes “45”":        {[]any{unfold, typed(card.LengthID, "60")}, func(a *booking.Amend, _ *booking.Contact) { a.Minutes = 45 }},
 		"“3 people”": {
 			[]any{card.HowMany},
 			func(a *booking.Amend, _ *booking.Contact) { a.People, a.Minutes = 3, 90 },

@@ -13,9 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
-// This file has the card's smaller fields: the visit's length and number of people, and the rarely
-// used language, needs and desk. Needs are the kinds of support that a resident asks for, such as
-// sign language. The rare fields are under a fold, which hides them until the clerk opens it.
+// This file has the card's rarely used fields: the visit's length, number of people, language, needs
+// and desk. Needs are the kinds of support that a resident asks for, such as sign language. These
+// fields are under a fold, which hides them until the clerk opens it or one of them has a value.
 
 // AllNeeds lists the kinds of support that a resident can ask for. The clerk ticks the first with the key 1, and so on.
 var AllNeeds = []queue.Need{
@@ -48,6 +48,7 @@ func (e *editor) offeredPeople() int {
 // addPerson counts up to the offer's limit, and then returns to one. The card's message line repeats the
 // number, since its field may be out of sight.
 func (e *editor) addPerson() {
+	e.isUnfolded = true
 	e.form.people++
 	if e.form.people > e.offeredPeople() {
 		e.form.people = 1
@@ -137,16 +138,12 @@ func (e *editor) hidesNeedsAndRemark() bool {
 	return !e.isNew && e.s.HidesNeedsAndRemark(e.booking())
 }
 
-// addRareFields adds the fold, and while it is open the language, the needs and the desk.
+// addRareFields adds the fold, and while it is open the fields under it.
 func (v *view) addRareFields() {
-	desks := v.desks()
 	foldsRemark := v.hasRemarkField() && v.hidesNeedsAndRemark()
 	label := "bookingcard.more"
-	switch {
-	case foldsRemark:
+	if foldsRemark {
 		label = "bookingcard.more_with_remark"
-	case len(desks) > 0:
-		label = "bookingcard.more_with_desk"
 	}
 
 	v.Add(page.Block{Kind: page.Fold, ID: MoreID, Text: phrase.T(label), On: v.isUnfolded})
@@ -160,7 +157,9 @@ func (v *view) addRareFields() {
 	}
 	v.Select(LanguageID, "desk.do.tongue", builder.OneOf(v.form.lang, builder.Setter(&v.form.lang), languageName, v.languages()...))
 	v.addNeeds()
-	if len(desks) > 0 {
+	v.addFurtherServices()
+	v.addLengthAndPeople()
+	if desks := v.desks(); len(desks) > 0 {
 		choices := append([]plan.DeskID{""}, desks...) // the first stands for any desk
 		v.Select(DeskID, "bookingcard.desk", builder.OneOf(v.form.desk, builder.Setter(&v.form.desk), v.deskName, choices...))
 	}

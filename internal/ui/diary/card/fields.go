@@ -183,7 +183,8 @@ func (e *editor) mergeVisit(latest visit) {
 	e.base.visit = latest
 	e.stored = latest
 	hasOtherLanguage := latest.lang != "" && latest.lang != e.languages()[0]
-	hasRareValues := len(latest.needs) > 0 || latest.desk != "" || hasOtherLanguage
+	hasUnusualLength := latest.also != booking.Also{} || latest.length != "" || latest.people > 1
+	hasRareValues := hasUnusualLength || len(latest.needs) > 0 || latest.desk != "" || hasOtherLanguage
 	if hasRareValues && !e.hidesNeedsAndRemark() {
 		e.isUnfolded = true
 	}

@@ -175,6 +175,8 @@ func click(id string) page.Pressed     { return page.Pressed{ID: id} }
 
 const enter = card.Enter
 
+var unfold = click(card.MoreID)
+
 var byOffice = page.Chose{ID: card.WhoID, Option: 1}
 
 func (h *host) begin(input ...any) {

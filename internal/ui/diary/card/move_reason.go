@@ -38,6 +38,14 @@ func (w requester) name() phrase.Text {
 	return phrase.T("bookingcard.resident")
 }
 
+// decision returns a phrase that says who wants the change without the question before it.
+func (w requester) decision() phrase.Text {
+	if w == theOffice {
+		return phrase.T("bookingcard.by_office")
+	}
+	return phrase.T("bookingcard.by_resident")
+}
+
 func (e *editor) beginMove(who requester) {
 	e.change.who = who
 	e.focusTimeField()

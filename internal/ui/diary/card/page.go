@@ -139,10 +139,8 @@ func (v *view) addState(b booking.Booking) {
 func (v *view) addFields(b booking.Booking) {
 	if v.isEditable() {
 		v.addService()
-		v.addFurtherServices()
 		v.addWhen()
 		v.addWho()
-		v.addLengthAndPeople()
 		v.addWarning()
 		v.addContactFields()
 		v.addRareFields()
@@ -178,8 +176,6 @@ func (v *view) addButtons() {
 		return
 	}
 
-	v.addIfAllowed(DayBeforeID, "desk.do.day_before", DayBefore, func() { v.turnDay(-1) })
-	v.addIfAllowed(DayAfterID, "desk.do.day_after", DayAfter, func() { v.turnDay(1) })
 	if !v.isNew && !v.showsTimes() {
 		v.FooterButton(v.keyButton(BackID, "bookingcard.discard", Escape), page.BackKey)
 	}

@@ -53,7 +53,8 @@ func (e *editor) mayChoose(id plan.ServiceID) bool {
 }
 
 // bookableMatches returns the found services that the clerk may book. Services with an offer are
-// likelier, so they come before the others. Until she types, the form's own service heads the list.
+// likelier, so they come before the others. Until she types, the form's own service heads the list,
+// followed by the services of her desk's department.
 func (e *editor) bookableMatches() []plan.Service {
 	var present, withHours, others []plan.Service
 	for _, s := range e.foundServices() {
@@ -67,7 +68,21 @@ func (e *editor) bookableMatches() []plan.Service {
 			others = append(others, s)
 		}
 	}
-	return slices.Concat(present, withHours, others)
+
+	found := slices.Concat(withHours, others)
+	if e.search.text != "" { // typed words rank by how well they match
+		return slices.Concat(present, found)
+	}
+
+	var own, foreign []plan.Service
+	for _, s := range found {
+		if s.Department == e.s.Viewer.Desk.Department {
+			own = append(own, s)
+		} else {
+			foreign = append(foreign, s)
+		}
+	}
+	return slices.Concat(present, own, foreign)
 }
 
 func (e *editor) whyNoService() phrase.Text {

@@ -11,12 +11,18 @@ import (
 func TestATypedLengthNeedsNoTick(t *testing.T) {
 	for length, minutes := range map[string]int{"60": 60, "75 min": 75, "10": 10} {
 		h := newHost(t)
-		h.begin("p", enter, "24.11 12:00", enter, typed(card.LengthID, length))
+		h.begin("p", enter, "24.11 12:00", enter, unfold, typed(card.LengthID, length))
 		h.hides("Book anyway")
 		h.do(enter)
 		h.wantTime("24.11 12:00")
 		want(h, "minutes", h.saved().Minutes, minutes)
 	}
+}
+
+func TestAWrongLengthIsUnfoldedForCorrection(t *testing.T) {
+	h := newHost(t)
+	h.begin("p", enter, enter, unfold, typed(card.LengthID, "2h"), unfold, enter)
+	want(h, "the length", h.block(card.LengthID).Value, "2h")
 }
 
 func TestATypedLengthHidesNoOtherWarning(t *testing.T) {
@@ -25,7 +31,7 @@ func TestATypedLengthHidesNoOtherWarning(t *testing.T) {
 	} {
 		h := newHost(t)
 		h.must(h.rival("24.11 10:00", booking.Contact{}))
-		h.begin("p", enter, typed(card.LengthID, "60"), typed(card.WhenID, when), enter, enter, enter)
+		h.begin("p", enter, unfold, typed(card.LengthID, "60"), typed(card.WhenID, when), enter, enter, enter)
 		h.shows(warning, "Book anyway")
 		h.wantBookings(1)
 	}
@@ -34,7 +40,7 @@ func TestATypedLengthHidesNoOtherWarning(t *testing.T) {
 func TestTheTimesSuggestedForATypedLengthNeedNoTick(t *testing.T) {
 	h := newHost(t)
 	h.must(h.rival("24.11 9:30", booking.Contact{}))
-	h.begin("p", enter, typed(card.LengthID, "60"), typed(card.WhenID, "24.11"), enter, enter)
+	h.begin("p", enter, unfold, typed(card.LengthID, "60"), typed(card.WhenID, "24.11"), enter, enter)
 	h.wantTime("24.11 10:00")
 }
 
@@ -42,7 +48,7 @@ func TestAnAcceptedExceptionIsMadeLongerWithoutATick(t *testing.T) {
 	h := newHost(t)
 	h.begin("p", enter, "24.11 8:15", enter, click(card.AnywayID), enter)
 	h.open(h.card.Booking())
-	h.do(typed(card.LengthID, "45"), enter)
+	h.do(unfold, typed(card.LengthID, "45"), enter)
 	want(h, "minutes", h.saved().Minutes, 45)
 }
 

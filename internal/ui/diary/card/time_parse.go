@@ -41,7 +41,7 @@ func parseTimeQuery(s session.Session, text string, from calendar.Date) timeQuer
 		hour:          hour,
 		hasDay:        day != "",
 		hasHour:       true,
-		isToTheMinute: hasMinutes,
+		isToTheMinute: hasMinutes && !session.IsLowerBound(text),
 	}
 }
 

@@ -400,8 +400,7 @@ func (v *view) timeHint() (hint phrase.Text) {
 
 	// The hint repeats who wants the move, since in a small window the list of times pushes that choice out of sight.
 	if v.showsTimes() && v.asksWho() && v.change.who != nobody {
-		who := v.s.Localize(phrase.T("bookingcard.who")) + " " + v.s.Localize(v.change.who.name())
-		hint = v.s.Join(hint, phrase.Literal(who))
+		hint = v.s.Join(hint, v.change.who.decision())
 	}
 	return hint
 }

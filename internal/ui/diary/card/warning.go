@@ -125,6 +125,7 @@ func (e *editor) checkSlot() bool {
 	case e.form.service == "" || e.search.isTyped:
 		return e.passesAt(ServiceID, e.whyNoService())
 	case !lengthError.Empty():
+		e.isUnfolded = true
 		return e.passesAt(LengthID, lengthError)
 	case e.form.at == 0:
 		return e.passesAt(WhenID, e.whyNoTime())

@@ -55,16 +55,29 @@ func WithoutPrepositions(typed string) (kept []string) {
 	return kept
 }
 
-// CutHour splits typed text that ends with a time of day, such as "Friday 14". If it does not,
-// CutHour returns the whole text and false.
+// CutHour splits typed text that ends with a time of day, such as "Friday 14" or "Friday after
+// 14". If it does not, CutHour returns the whole text and false.
 func CutHour(typed string) (before string, hour calendar.TimeOfDay, found bool) {
-	if words := strings.Fields(typed); len(words) > 0 {
-		hour, found = calendartext.ParseTime(words[len(words)-1])
-		if found {
-			return strings.Join(words[:len(words)-1], " "), hour, true
-		}
+	words := strings.Fields(typed)
+	if len(words) == 0 {
+		return typed, 0, false
 	}
-	return typed, 0, false
+	hour, found = calendartext.ParseTime(words[len(words)-1])
+	if !found {
+		return typed, 0, false
+	}
+
+	words = words[:len(words)-1]
+	if IsLowerBound(typed) {
+		words = words[:len(words)-1]
+	}
+	return strings.Join(words, " "), hour, true
+}
+
+// IsLowerBound reports whether the last word of a text follows "after", in any of the staff's languages.
+func IsLowerBound(typed string) bool {
+	words := strings.Fields(strings.ToLower(typed))
+	return len(words) > 1 && slices.Contains([]string{"po", "after", "після"}, words[len(words)-2])
 }
 
 // MatchingServices returns the services that words find by name, and then by keyword. If there are none, it returns the
