@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"okienko/apps/desk/desktest"
+	"okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
@@ -86,6 +88,11 @@ func TestUnfinishedWorkReturnsOnlyToItsOwner(t *testing.T) {
 		"a remark": func(d *desktest.Desk) {
 			pressAll(d, OpenDiary, Accept)
 			d.SendFormInput(page.Typed{ID: card.RemarkID, Text: "Sowa"})
+		},
+		"a block": func(d *desktest.Desk) {
+			d.Press(OpenDiary)
+			d.Send(flow.FormInput{Form: d.Screen().Diary.Name, Input: page.Pressed{ID: diary.BlockID}})
+			d.SendFormInput(page.Typed{ID: diary.BlockHoursID, Text: "Sowa"})
 		},
 		"a move": func(d *desktest.Desk) {
 			pressAll(d, OpenDiary, Accept, Rebook)

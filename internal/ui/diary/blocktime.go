@@ -62,6 +62,9 @@ type blockForm struct {
 
 func (f blockForm) isOpen() bool { return f.entry != "" }
 
+// isUnfinished reports whether something has been typed for a new block.
+func (f blockForm) isUnfinished() bool { return !f.isStored && (f.hours != "" || f.reason != "") }
+
 // isBlock reports whether e is an entry that the form could have made. All other entries are
 // changed in Management's calendar.
 func isBlock(e *plan.CalendarEntry) bool {
@@ -123,13 +126,20 @@ func (m *Model) fitBlockToScope(s session.Session) {
 	}
 }
 
-// newBlock opens the form for a new block on a day.
+// newBlock opens the form for a new block on a day, or returns to the form that was put aside.
 func (m *Model) newBlock(s session.Session, day calendar.Date) {
 	if len(m.desksToBlock(s)) == 0 {
 		m.warn(whyNoDeskToBlock(s))
 		return
 	}
 	if !m.closeSidePanel() {
+		return
+	}
+
+	aside := m.asideBlock
+	m.asideBlock = blockForm{}
+	if _, isSaved := s.Office.Plan.Entry(aside.entry); aside.isOpen() && !isSaved {
+		m.block = aside
 		return
 	}
 

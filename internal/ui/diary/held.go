@@ -8,8 +8,9 @@ import (
 	"okienko/office/plan"
 )
 
-// When a window is locked or a sign-in ends, unfinished cards are held out of sight for the person
-// who typed them. Nothing shows a held card until [Model.Release] gives it back to her.
+// When a window is locked or a sign-in ends, unfinished cards and a half-filled block form are held
+// out of sight for the person who typed them. Nothing shows them until [Model.Release] gives them
+// back to her.
 
 // heldCard is an unfinished card that waits for its owner.
 type heldCard struct {
@@ -19,16 +20,31 @@ type heldCard struct {
 	wasInSight bool
 }
 
-// Hold is like [Model.Reset], but holds the unfinished cards for their owner, and reports whether
-// there were any. If sparesNew is set, a booking that was typed from scratch is only put aside, so
+// heldBlock is a half-filled block form that waits for its owner.
+type heldBlock struct {
+	owner      plan.PersonID
+	form       blockForm
+	wasInSight bool
+}
+
+// Hold is like [Model.Reset], but holds the unfinished work for its owner, and reports whether
+// there was any. If sparesNew is set, a booking that was typed from scratch is only put aside, so
 // that [Model.Book] returns to it without a sign-in.
 func (m *Model) Hold(owner plan.PersonID, sparesNew bool) (holdsAny bool) {
 	cards := []heldCard{
 		{owner: owner, card: m.aside, no: m.asideNo},
 		{owner: owner, card: m.Card, no: m.cardNo, wasInSight: m.isShown},
 	}
+	block := heldBlock{owner: owner, form: m.asideBlock}
+	if m.block.isUnfinished() {
+		block = heldBlock{owner: owner, form: m.block, wasInSight: m.isShown}
+	}
 	m.Reset()
 
+	if block.form.isOpen() && owner != "" {
+		m.heldBlocks = append(slices.Clip(m.heldBlocks), block)
+		holdsAny = true
+	}
 	for _, h := range cards {
 		switch {
 		case !h.card.IsUnfinished():
@@ -43,9 +59,10 @@ func (m *Model) Hold(owner plan.PersonID, sparesNew bool) (holdsAny bool) {
 	return holdsAny
 }
 
-// Release gives a person her held cards back, and reports whether one of them had been in sight. A
+// Release gives a person her held work back, and reports whether some of it had been in sight. A
 // card that would displace another stays held until a later call.
 func (m *Model) Release(owner plan.PersonID) (wasInSight bool) {
+	wasEmpty := !m.HasSidePanel()
 	var kept []heldCard
 	for _, h := range m.held {
 		hasRoom := !m.HasSidePanel() && !(h.card.IsNew() && m.aside.IsOpen())
@@ -63,6 +80,18 @@ func (m *Model) Release(owner plan.PersonID) (wasInSight bool) {
 	}
 
 	m.held = kept
+
+	i := slices.IndexFunc(m.heldBlocks, func(h heldBlock) bool { return h.owner == owner })
+	if i < 0 {
+		return wasInSight
+	}
+	if h := m.heldBlocks[i]; h.wasInSight && wasEmpty {
+		m.block = h.form
+		wasInSight = true
+	} else {
+		m.asideBlock = h.form
+	}
+	m.heldBlocks = slices.Delete(slices.Clone(m.heldBlocks), i, i+1)
 	return wasInSight
 }
 

@@ -43,6 +43,8 @@ type Model struct {
 	held        []heldCard   // see held.go
 	unseen      []booking.ID // booked from this window, but the clerk has yet to see their codes
 	block       blockForm
+	asideBlock  blockForm       // half filled in when the diary was hidden
+	heldBlocks  []heldBlock     // see held.go
 	turnedTo    booking.Booking // only ID and At: the saved appointment that the week has last turned to
 	lastCardDay cardDay         // see syncDayWithCard
 
@@ -108,7 +110,7 @@ func (m *Model) Resume(s session.Session) []Intent {
 }
 
 // Hide hides the diary and drops the decrypted contacts. The card stays only if it is for a new
-// appointment or has unsaved work.
+// appointment or has unsaved work. A half-filled block form is put aside.
 func (m *Model) Hide() {
 	if m.isShown {
 		m.printJobs.Leave()
@@ -124,6 +126,10 @@ func (m *Model) Hide() {
 	m.names = contactCache{}
 	m.numbers = contactCache{}
 	m.hideRemarks()
+
+	if m.block.isUnfinished() {
+		m.asideBlock = m.block
+	}
 	m.block = blockForm{}
 
 	if !m.Card.IsNew() && !m.hasUnsavedWork() {
@@ -132,10 +138,17 @@ func (m *Model) Hide() {
 }
 
 // Reset hides the diary and drops everything that was typed or opened. Answers that are still on
-// their way will be ignored. It keeps the print jobs, the cards of [Model.Hold], and the bookings
+// their way will be ignored. It keeps the print jobs, the work of [Model.Hold], and the bookings
 // whose codes the clerk has yet to see (see [Model.LateBooking]).
 func (m *Model) Reset() {
-	*m = Model{serial: m.serial, focusSeq: m.focusSeq, held: m.held, unseen: m.unseen, printJobs: m.printJobs}
+	*m = Model{
+		serial:     m.serial,
+		focusSeq:   m.focusSeq,
+		held:       m.held,
+		heldBlocks: m.heldBlocks,
+		unseen:     m.unseen,
+		printJobs:  m.printJobs,
+	}
 }
 
 // StatusLine returns the diary's own message.
