@@ -16,5 +16,5 @@
 //     form that blocks time.
 //   - phonecalls.go lists the residents whom staff must telephone.
 //   - contact_cache.go stores decrypted contacts, and remarks.go shows their remarks in lists.
-//   - print.go prints a day's list.
+//   - print.go prints the list of a day or of one contact.
 package diary

@@ -107,7 +107,11 @@ func (pb *pageBuilder) addToolbar(c *content) {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
 	add(TodayID, "appointments.today", "", func() { pb.showDay(s, s.Today()) })
-	add(PrintID, "diary.print", "", func() { pb.intents = pb.Print(s) })
+	printLabel := "diary.print"
+	if c.ofOneContact() != nil {
+		printLabel = "diary.print_found"
+	}
+	add(PrintID, printLabel, "", func() { pb.intents = pb.Print(s) })
 	if c.canBlock {
 		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
 	}

@@ -13,29 +13,43 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/queue"
 )
 
-// Printing a day's list takes two steps. printDay asks for the surnames to be decrypted, and stores
+// Printing a list takes two steps. beginList asks for the surnames to be decrypted, and stores
 // the list as Model.pendingList. When the answer comes, printList builds the document and starts a
 // print job. A slip, which is a resident's printed confirmation, is built by the appointment's
-// card. Package printing tracks the jobs of both kinds.
+// card. Package printing tracks all these jobs.
 
 // PrinterID is the button that opens the choice of this computer's printer.
 const PrinterID = "diary/printer"
 
-// listToPrint is a day's list that is printed as soon as its surnames have been decrypted.
+// listToPrint is the list of a day or of one contact, which is printed as soon as its surnames have been decrypted.
 type listToPrint struct {
 	tag   string // identifies the awaited request; empty if there is none
 	day   calendar.Date
 	scope scope
+	found []booking.ID // the appointments of one contact, in place of day and scope
 }
 
 func (list listToPrint) subject() printing.Subject {
+	if list.found != nil {
+		return printing.Subject{FirstFound: list.found[0]}
+	}
 	return printing.Subject{Day: list.day, Scope: string(list.scope)}
 }
 
 // entries returns the rows to print. names holds the surnames, and may be nil.
 func (list listToPrint) entries(s session.Session, names map[booking.ID]string) (all []diaryprint.DayListRow) {
+	if list.found != nil {
+		for _, id := range list.found {
+			if b, exists := s.Bookings.Booking(id); exists {
+				all = append(all, diaryprint.DayListRow{Booking: b, Surname: names[id]})
+			}
+		}
+		return all
+	}
+
 	for _, seat := range s.Bookings.SeatsAt(&s.Office.Plan, list.day, s.Now) {
 		if !seat.Withdrawn && list.scope.has(s, seat.Booking) {
 			all = append(all, diaryprint.DayListRow{Booking: seat.Booking, Desk: seat.Desk, Surname: names[seat.ID]})
@@ -44,12 +58,31 @@ func (list listToPrint) entries(s session.Session, names map[booking.ID]string) 
 	return all
 }
 
-// Print prints the whole of the chosen day. Its surnames are asked for anew, so that the history records the print.
-// While the office cannot be reached, the list is printed without surnames, since that is when paper is needed most.
-func (m *Model) Print(s session.Session) []Intent { return m.printDay(s, m.Day(s)) }
+// ofOneContact returns the listed appointments if they were found by a telephone number or a mail
+// address. It returns nil for a surname, which strangers may share.
+func (c *content) ofOneContact() []booking.ID {
+	if q := c.query.parsed; q.Phone == "" && q.Mail == "" {
+		return nil
+	}
 
-func (m *Model) printDay(s session.Session, day calendar.Date) []Intent {
-	list := listToPrint{day: day, scope: m.scope}
+	var ids []booking.ID
+	for _, seat := range c.seats {
+		ids = append(ids, seat.ID)
+	}
+	return ids
+}
+
+// Print prints the appointments that were found for one contact, or else the whole of the chosen day.
+func (m *Model) Print(s session.Session) []Intent {
+	if found := m.content(s).ofOneContact(); found != nil {
+		return m.beginList(s, listToPrint{found: found})
+	}
+	return m.beginList(s, listToPrint{day: m.Day(s), scope: m.scope})
+}
+
+// beginList asks for a list's surnames anew, so that the history records the print. While the office
+// cannot be reached, the list is printed without surnames, since that is when paper is needed most.
+func (m *Model) beginList(s session.Session, list listToPrint) []Intent {
 	if m.pendingList.tag != "" || m.printJobs.IsInProgress(list.subject()) {
 		return nil
 	}
@@ -89,15 +122,25 @@ func (m *Model) printList(s session.Session, names map[booking.ID]string) []Inte
 		}
 	}
 
-	department, _ := pending.scope.department(s) // zero if the list is of several departments
+	list := pending.document(s, entries)
+	return []Intent{session.PrintDay{Tag: m.printJobs.Begin(pending.subject(), lacksNames), List: list}}
+}
+
+// document returns the list as it is printed.
+func (list listToPrint) document(s session.Session, entries []diaryprint.DayListRow) diaryprint.Document {
+	if list.found != nil {
+		local := func(at queue.Moment) time.Time { return at.Time().In(s.Location(at)) }
+		return diaryprint.ContactList(s.Office, entries, s.Lang, local, s.Now)
+	}
+
+	department, _ := list.scope.department(s) // zero if the list is of several departments
 	// DayList shows every time with the UTC offset of printedAt. A list printed on Friday for a Monday after the clocks change
 	// would be an hour off. So printedAt is what the clock reads now, but with the offset of the listed day.
-	noon, _ := s.Bookings.Zone.Moment(pending.day, 12*60)
+	noon, _ := s.Bookings.Zone.Moment(list.day, 12*60)
 	today := s.Today()
 	minute := int(s.Bookings.Zone.TimeOfDay(s.Now))
 	printedAt := time.Date(today.Year, today.Month, today.Day, 0, minute, 0, 0, s.Location(noon))
-	list := diaryprint.DayList(s.Office, pending.day, department.Name.In(s.Lang), entries, s.Lang, printedAt)
-	return []Intent{session.PrintDay{Tag: m.printJobs.Begin(pending.subject(), lacksNames), List: list}}
+	return diaryprint.DayList(s.Office, list.day, department.Name.In(s.Lang), entries, s.Lang, printedAt)
 }
 
 // trackSlips registers each request to print a slip among a card's intents as a print job, so that
@@ -124,16 +167,18 @@ func (m *Model) trackSlips(s session.Session, intents []Intent) (all []Intent) {
 // onPrinterAnswer passes an answer to the print jobs. If a job was waiting for the choice of a
 // printer, its document is made again, with the rights of the person who has chosen.
 func (m *Model) onPrinterAnswer(s session.Session, a session.Answer) []Intent {
-	// again is what was waiting for a printer: a slip, a day's list, or zero for nothing.
+	// again is what was waiting for a printer: a slip, a list, or zero for nothing.
 	intents, again := m.printJobs.OnAnswer(s, a)
 	switch {
 	case !m.isShown: // nothing is printed again once the clerk has left the diary
 	case again.IsSlip():
 		return m.printSlipAgain(s, again.Booking)
-	case again.Day.IsZero(): // nothing was waiting
-	case scope(again.Scope) == m.scope:
-		return m.printDay(s, again.Day)
-	default: // the list was of a department that is no longer chosen
+	case again == printing.Subject{}: // nothing was waiting
+	case slices.Contains(m.content(s).ofOneContact(), again.FirstFound):
+		return m.Print(s)
+	case !again.Day.IsZero() && scope(again.Scope) == m.scope:
+		return m.beginList(s, listToPrint{day: again.Day, scope: m.scope})
+	default: // the list was of a department or a contact that is no longer shown
 		m.line = page.Warn("printing.not_printed")
 	}
 	return intents

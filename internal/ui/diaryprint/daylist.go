@@ -47,15 +47,12 @@ func DayList(q *queue.State, date calendar.Date, subject string, entries []DayLi
 	w.add(printable.Title, phrase.T("paper.list", "Date", i18n.LongDate(lang, noon)))
 	w.add(printable.Body, phrase.Literal(subject))
 
-	column := func(key string, percent int) printable.Column {
-		return printable.Column{Title: w.localize(phrase.T(key)), Percent: percent}
-	}
 	w.Columns = []printable.Column{
-		column("paper.time", 11),
-		column("paper.minutes", 11),
-		column("paper.service", 37),
-		column("paper.desk", 15),
-		column("paper.surname", 26),
+		w.column("paper.time", 11),
+		w.column("paper.minutes", 11),
+		w.column("paper.service", 37),
+		w.column("paper.desk", 15),
+		w.column("paper.surname", 26),
 	}
 
 	entries = slices.DeleteFunc(slices.Clone(entries), DayListRow.isVoid)
@@ -72,9 +69,25 @@ func DayList(q *queue.State, date calendar.Date, subject string, entries []DayLi
 	return w.Document
 }
 
+func (w *writer) column(key string, percent int) printable.Column {
+	return printable.Column{Title: w.localize(phrase.T(key)), Percent: percent}
+}
+
 // row returns the cells of an appointment, in the order of DayList's columns.
 func (w *writer) row(q *queue.State, e DayListRow, zone *time.Location) []string {
+	desk := ""
+	if d, known := q.Plan.Desk(e.Desk); known {
+		desk = strconv.Itoa(d.Number)
+	}
+
 	b := e.Booking
+	return []string{phrase.Clock(b.At.Time().In(zone)), strconv.Itoa(b.Minutes), w.servicesCell(q, b), desk, e.surnameCell()}
+}
+
+func (e DayListRow) surnameCell() string { return strings.Join(strings.Fields(e.Surname), " ") }
+
+// servicesCell returns an appointment's services, with the size of its group and whether it awaits confirmation.
+func (w *writer) servicesCell(q *queue.State, b booking.Booking) string {
 	var names []string
 	for _, name := range b.ServiceNames(q) {
 		names = append(names, name.In(w.lang))
@@ -87,16 +100,5 @@ func (w *writer) row(q *queue.State, e DayListRow, zone *time.Location) []string
 	if b.Phase == booking.Unconfirmed {
 		services += "\n(" + w.localize(phrase.T("agenda.state.unconfirmed")) + ")"
 	}
-
-	desk := ""
-	if d, known := q.Plan.Desk(e.Desk); known {
-		desk = strconv.Itoa(d.Number)
-	}
-	return []string{
-		phrase.Clock(b.At.Time().In(zone)),
-		strconv.Itoa(b.Minutes),
-		services,
-		desk,
-		strings.Join(strings.Fields(e.Surname), " "),
-	}
+	return services
 }

@@ -21,16 +21,18 @@ const prefix = session.TagPrefix + "paper/"
 // OwnsTag reports whether an answer with this tag belongs to [Model.OnAnswer].
 func OwnsTag(tag string) bool { return strings.HasPrefix(tag, prefix) }
 
-// Subject is what is printed: a day's list, or a slip.
+// Subject is what is printed: a day's list, one contact's list, or a slip.
 type Subject struct {
 	Day   calendar.Date // of a list
 	Scope string        // the diary's scope: whose appointments the list has
+
+	FirstFound booking.ID // of one contact's list: its first appointment
 
 	Booking booking.ID // of a slip
 	At      queue.Moment
 }
 
-// IsSlip reports whether s is a resident's slip, and not a day's list.
+// IsSlip reports whether s is a resident's slip, and not a list.
 func (s Subject) IsSlip() bool { return s.Booking != "" }
 
 // Model holds the print jobs and the printer dialog. It may be copied, because its slices are

@@ -23,6 +23,9 @@ func (subject Subject) name(s session.Session) phrase.Text {
 	if subject.IsSlip() {
 		return phrase.T("printing.slip", "When", s.FormatDateTime(subject.At))
 	}
+	if subject.FirstFound != "" {
+		return phrase.T("printing.found")
+	}
 	return phrase.T("printing.list", "Day", s.DayName(subject.Day))
 }
 

@@ -71,7 +71,7 @@ type PrintSlip struct {
 	Slip    diaryprint.Document
 }
 
-// PrintDay prints a day's list on the computer's printer.
+// PrintDay prints the list of a day or of one contact on the computer's printer.
 type PrintDay struct {
 	Tag  string
 	List diaryprint.Document
