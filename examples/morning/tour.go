@@ -55,9 +55,9 @@ var tour = []step{
 		view:    panel.Management,
 		heading: plan.Names{PL: "Terminarz wizyt", EN: "The diary", UK: "Розклад візитів"},
 		text: plan.Names{
-			PL: "Wybierz „Umówione wizyty”, aby zobaczyć, kto przyjdzie w tym tygodniu. Kliknij jedną z jutrzejszych wizyt i przenieś ją albo naciśnij „Nowa wizyta” i kogoś umów.\nPrzy stanowisku ten sam terminarz otworzysz klawiszami Ctrl+6.",
-			EN: "Choose “Appointments” to see who is coming this week. Click one of tomorrow’s appointments and move it, or press “New appointment” and book somebody in.\nAt the desk, Ctrl+6 opens the same diary.",
-			UK: "Виберіть «Записи на прийом», щоб побачити, хто прийде цього тижня. Клацніть один із завтрашніх візитів і перенесіть його або натисніть «Новий візит» і запишіть когось.\nУ вікні працівника цей самий розклад відкривають клавіші Ctrl+6.",
+			PL: "Wybierz „Umówione wizyty”, aby zobaczyć, kto przyjdzie w tym tygodniu. Kliknij jutrzejszy dzień, otwórz jedną z wizyt i przenieś ją albo naciśnij „Nowa wizyta” i kogoś umów.\nPrzy stanowisku ten sam terminarz otworzysz klawiszami Ctrl+6.",
+			EN: "Choose “Appointments” to see who is coming this week. Click tomorrow, open one of its appointments and move it, or press “New appointment” and book somebody in.\nAt the desk, Ctrl+6 opens the same diary.",
+			UK: "Виберіть «Записи на прийом», щоб побачити, хто прийде цього тижня. Клацніть завтрашній день, відкрийте один із візитів і перенесіть його або натисніть «Новий візит» і запишіть когось.\nУ вікні працівника цей самий розклад відкривають клавіші Ctrl+6.",
 		},
 	},
 	{

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -84,7 +85,7 @@ func blockingAWedding() flow.Model {
 
 // diaryScenes returns the pages of the appointment diary.
 func diaryScenes() map[string]flow.Model {
-	return map[string]flow.Model{
+	scenes := map[string]flow.Model{
 		"appointments":  watching(bookedMorning(), press("tab_appointments"), page.PickedDay{ID: diary.GridID, Date: calendar.DateOf(tomorrow(9, 0).Time(), warsaw).String()}),
 		"unreached":     withBoxes(befallen(missedMail), press("tab_appointments"), press(diary.CallsID)),
 		"diary":         inDiary(),
@@ -96,6 +97,8 @@ func diaryScenes() map[string]flow.Model {
 		"diary-holder":  withHoldersOff(),
 		"diary-block":   blockingAWedding(),
 	}
+	maps.Copy(scenes, crowdedScenes())
+	return scenes
 }
 
 func TestAConcernLeadsToWhoeverCannotBeToldOfAClosure(t *testing.T) {

@@ -31,7 +31,7 @@ func atDeskWithSurnames() *desktest.Desk {
 	return d
 }
 
-// withFiles books a day with more appointments than the week can show, and one for tomorrow. Three have a remark.
+// withFiles books a busy day, and one for tomorrow. Three have a remark.
 func withFiles(d *desktest.Desk) *desktest.Desk {
 	remarks := map[string]string{"Nowak": "Działka 7", "Brzęczyszczykiewicz-Wiśniewska": longRemark}
 	for i, name := range strings.Fields("Kowalska Nowak Wójcik Bąk Brzęczyszczykiewicz-Wiśniewska Шевченко Mazur Lis Zając Król") {
@@ -71,9 +71,11 @@ func withFilesShown(inputs ...any) *desktest.Desk {
 
 func init() {
 	addScenes(map[string]func() *desktest.Desk{
-		"files":         func() *desktest.Desk { return withFilesShown() },
-		"files-remarks": func() *desktest.Desk { return withFilesShown(page.Pressed{ID: diary.RemarksID}) },
-		"files-week":    func() *desktest.Desk { return withFilesShown(page.PickedDay{ID: diary.GridID, Date: "2026-11-24"}) },
+		"files": func() *desktest.Desk { return withFilesShown(page.Pressed{ID: diary.WeekID}) },
+		"files-remarks": func() *desktest.Desk {
+			return withFilesShown(page.Pressed{ID: diary.WeekID}, page.Pressed{ID: diary.RemarksID})
+		},
+		"files-week": func() *desktest.Desk { return withFilesShown(page.PickedDay{ID: diary.GridID, Date: "2026-11-24"}) },
 		"files-conflict": func() *desktest.Desk {
 			d := pressed(withFilesShown(), action.Accept)
 			d.SendFormInput(page.Typed{ID: card.RemarkID, Text: "moja uwaga"})
@@ -171,18 +173,18 @@ func TestTheDiarysStoriesByMouseAndByKeys(t *testing.T) {
 	}{
 		{
 			name:  "today's files",
-			keys:  `Ctrl+6|?z uwagą|!Działka 7|!umówiona|>Pokaż uwagi|Space|?Uwaga: Działka 7|!Akt urodzenia`,
-			mouse: `Wizyta o|?z uwagą|!Działka 7|!Twoje stanowisko|Pokaż uwagi|?Uwaga: Działka 7|Ukryj uwagi|!Działka 7`,
+			keys:  `Ctrl+6|?z uwagą|!Działka 7|!umówiona|>Lista|Space|>Pokaż uwagi|Space|?Uwaga: Działka 7|!Akt urodzenia`,
+			mouse: `Wizyta o|?z uwagą|!Działka 7|!Twoje stanowisko|Lista|Pokaż uwagi|?Uwaga: Działka 7|Ukryj uwagi|!Działka 7`,
 		},
 		{
 			name:  "tomorrow's files",
-			keys:  `Ctrl+6|Ctrl+K|?Wizyty: 10|>Lista|Space|>Pokaż uwagi|Space|?Uwaga: Akt urodzenia|>Tydzień|Space|?Wizyty: 10`,
-			mouse: `Wizyta o|wtorek|?Sowa|Lista|Pokaż uwagi|?Uwaga: Akt urodzenia|Tydzień|Wizyty: 10|?Wójcik`,
+			keys:  `Ctrl+6|Ctrl+K|?10 wizyt|>Lista|Space|>Pokaż uwagi|Space|?Uwaga: Akt urodzenia|>Tydzień|Space|?Wójcik`,
+			mouse: `Wizyta o|wtorek|?Sowa|Lista|Pokaż uwagi|?Uwaga: Akt urodzenia|Tydzień|?Wójcik`,
 		},
 		{
 			name:      "two clerks write a remark",
 			keys:      `Ctrl+6|Enter|>Uwaga|"moja uwaga"|meanwhile|?uwaga koleżanki|Enter|?Jeszcze nie zapisano|?uwaga koleżanki|Enter|?Zapisano`,
-			mouse:     `Wizyta o|11:00, Kowalska|@Uwaga|"moja uwaga"|meanwhile|Zapisz|?Jeszcze nie zapisano|?uwaga koleżanki|Zapisz|?Zapisano`,
+			mouse:     `Wizyta o|11:00–11:20, Kowalska|@Uwaga|"moja uwaga"|meanwhile|Zapisz|?Jeszcze nie zapisano|?uwaga koleżanki|Zapisz|?Zapisano`,
 			meanwhile: func(d *desktest.Desk) { colleagueWrites(d, "Kowalska", "uwaga koleżanki") },
 			endsWell: func(d *desktest.Desk) bool {
 				return hasBooking(d, func(b booking.Booking) bool { return d.Contacts[b.ID].Remark == "moja uwaga" })
@@ -190,8 +192,8 @@ func TestTheDiarysStoriesByMouseAndByKeys(t *testing.T) {
 		},
 		{
 			name:  "an hour in the next week",
-			keys:  `Ctrl+U|"m"|Enter|"2.12 10:00"|?4 grudnia|Enter|>Ile minut|"60"|!Umów mimo to|Enter`,
-			mouse: `Wizyta o|Nowa wizyta|Meldunek|"2.12 10:00"|?4 grudnia|@Ile minut|"60"|!Umów mimo to|Umów`,
+			keys:  `Ctrl+U|"m"|Enter|"2.12 10:00"|?4 grudnia|Enter|>Więcej:|Space|>Ile minut|"60"|!Umów mimo to|Enter`,
+			mouse: `Wizyta o|Nowa wizyta|Meldunek|"2.12 10:00"|?4 grudnia|Więcej:|@Ile minut|"60"|!Umów mimo to|Umów`,
 			endsWell: func(d *desktest.Desk) bool {
 				return hasBooking(d, func(b booking.Booking) bool { return b.Minutes == 60 })
 			},

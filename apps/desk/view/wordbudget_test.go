@@ -15,7 +15,7 @@ func TestWordBudgets(t *testing.T) {
 	w := open(t, 1100, 720)
 	for scene, budgets := range map[string]map[string]int{
 		"called":       {"pl": 149, "en": 165, "uk": 150},
-		"book-contact": {"pl": 85, "en": 93, "uk": 85},
+		"book-contact": {"pl": 91, "en": 100, "uk": 93},
 	} {
 		d := scenes()[scene]()
 		for lang, budget := range budgets {

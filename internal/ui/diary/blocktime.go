@@ -181,6 +181,7 @@ func (m *Model) refreshBlock(s session.Session) {
 		m.showDay(s, e.When.Bounds().From)
 		m.block = blockForm{}
 		m.selected = blockRow + string(e.ID)
+		m.revealSelection(s)
 	case !m.block.isStored:
 		m.fitBlockToScope(s)
 	}

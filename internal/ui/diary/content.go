@@ -34,18 +34,20 @@ type content struct {
 	query query
 
 	title          phrase.Text
-	days           []page.DiaryDay // the week's columns; nil while search results or the call list are shown
-	heading, empty phrase.Text     // of the list: its heading, and what it says if it has no rows
-	seats          []booking.Seat  // the listed appointments, each with the desk that is planned for it
-	rows           []page.Row      // the list: the seats, the day's blocks and other search results
-	first          string          // the ID of the row to select by default
-	calls          []phoneCall     // the call list, whether or not it is shown
-	scopes         []page.Row      // the options of the department drop-down
+	days           []page.DiaryDay     // the week's columns; nil while search results or the call list are shown
+	departments    []plan.DepartmentID // the rows of the week if it is a table; see departments.go
+	heading, empty phrase.Text         // of the list: its heading, and what it says if it has no rows
+	seats          []booking.Seat      // the listed appointments, each with the desk that is planned for it
+	rows           []page.Row          // the list: the seats, the day's blocks and other search results
+	first          string              // the ID of the row to select by default
+	calls          []phoneCall         // the call list, whether or not it is shown
+	scopes         []page.Row          // the options of the department drop-down
 
-	namesToOpen, numbersToOpen []contactID             // the encrypted contacts to decrypt for surnames, and for telephone numbers
-	withRemarks                []contactID             // the listed contacts that have a remark for the viewer
-	wantsName                  map[booking.ID]bool     // the bookings in namesToOpen
-	mayOpenCache               map[plan.ServiceID]bool // the cache of mayOpen
+	namesToOpen, numbersToOpen []contactID                 // the encrypted contacts to decrypt for surnames, and for telephone numbers
+	withRemarks                []contactID                 // the listed contacts that have a remark for the viewer
+	wantsName                  map[booking.ID]bool         // the bookings in namesToOpen
+	available                  map[serviceDay]availability // the cache of bestAvailability
+	mayOpenCache               map[plan.ServiceID]bool     // the cache of mayOpen
 
 	canBook, canBlock, hasNames bool
 }
@@ -104,6 +106,7 @@ func (m *Model) content(s session.Session) *content {
 		calls:        phoneCalls(s, m.scope),
 		wantsName:    map[booking.ID]bool{},
 		mayOpenCache: map[plan.ServiceID]bool{},
+		available:    m.cache.reusableAvailability(key),
 		canBook:      whyNoBooking(s).Empty(),
 		canBlock:     len(blockableDesks(s)) > 0,
 		hasNames:     finder.HasNames(s),

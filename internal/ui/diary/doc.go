@@ -10,7 +10,7 @@
 //
 //   - model.go has the state and Update, and navigation.go moves between days and rows.
 //   - content.go computes what the diary shows. page.go, week.go and table.go turn that into a
-//     page.
+//     page. departments.go has the week of several departments, and availability.go finds what is free.
 //   - scope.go selects whose appointments are shown, and search*.go finds appointments.
 //   - sidepanel*.go opens the card of an appointment beside the diary, and blocktime.go has the
 //     form that blocks time.

@@ -55,6 +55,7 @@ type Model struct {
 	text            string // in the search field
 	selected        string // the ID of a row; "" until there is one
 	asList          bool   // the clerk has chosen the day's list instead of the week
+	tableScope      *scope // the scope to return to from a list that was opened in the table; else nil
 	isCallListShown bool   // the list of residents to telephone replaces the week
 	line            page.StatusLine
 
@@ -94,6 +95,7 @@ func (m *Model) Show(s session.Session) []Intent {
 	m.day = calendar.Date{}
 	m.selected = ""
 	m.asList = false
+	m.tableScope = nil
 	m.scope = defaultScope
 	m.focusSeq++
 

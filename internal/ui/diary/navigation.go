@@ -58,6 +58,7 @@ func (m *Model) StepDay(s session.Session, direction int) []Intent {
 	}
 
 	m.showDay(s, best)
+	m.revealSelection(s)
 	return m.refresh(s)
 }
 
@@ -96,6 +97,7 @@ func (m *Model) MoveSelection(s session.Session, by int) {
 func (m *Model) step(s session.Session, by int) {
 	if c := m.content(s); len(c.rows) > 0 {
 		m.selected = c.rows[max(0, min(c.index(m.selected)+by, len(c.rows)-1))].ID
+		m.revealSelection(s)
 	}
 }
 

@@ -132,6 +132,7 @@ func (pb *pageBuilder) addToolbar(c *content) {
 		pb.Rows(dropDown, func(i int) {
 			// A row's ID is "=" and its scope.
 			pb.scope = scope(strings.TrimPrefix(c.scopes[i].ID, "="))
+			pb.tableScope = nil
 			pb.selected = ""
 		})
 	}
@@ -185,15 +186,24 @@ func (pb *pageBuilder) addGrid(c *content) {
 
 	builder.On(pb.Builder, GridID, func(by page.Stepped) { pb.step(s, by.By) })
 	builder.On(pb.Builder, GridID, func(p page.Picked) {
-		if pb.isCallListShown && p.Row != pb.selected && !pb.HasSidePanel() { // the first click only selects, which shows the row's tick box
+		department, isDepartment := c.departmentOfRow(p.Row)
+		switch {
+		case isDepartment:
+			pb.scope = scopeOf(s, department)
+			pb.selected = ""
+		case pb.isCallListShown && p.Row != pb.selected && !pb.HasSidePanel(): // the first click only selects, which shows the row's tick box
 			pb.selected = p.Row
-		} else {
+		default:
 			pb.intents = pb.openRow(s, p.Row)
 		}
 	})
 	builder.On(pb.Builder, GridID, func(p page.PickedDay) {
 		if date, err := calendar.ParseDate(p.Date); err == nil {
+			pb.revealSelection(s)
 			pb.showDay(s, date)
+		}
+		if department, isCell := c.departmentOfRow(p.Department); isCell {
+			pb.listDepartment(s, department)
 		}
 	})
 	builder.On(pb.Builder, GridID, pb.bookAt)
@@ -207,7 +217,11 @@ func (pb *pageBuilder) listSwitch(c *content, isList bool) screen.Item {
 	}
 	return pb.Button(WeekID, phrase.T("diary.as_week"), func() {
 		pb.asList = false
-		if c.query.narrowsDay() {
+		if pb.tableScope != nil {
+			pb.scope = *pb.tableScope
+			pb.tableScope = nil
+		}
+		if c.needsList() {
 			pb.showDay(pb.s, c.query.day)
 		}
 	})
@@ -221,13 +235,14 @@ func (pb *pageBuilder) bookAt(p page.PickedTime) {
 		return
 	}
 
+	service := pb.firstFreeService(pb.s, p.Department, date)
 	pb.showDay(pb.s, date)
 	switch at, exists := pb.s.Bookings.Zone.Moment(date, calendar.TimeOfDay(p.Minute)); {
 	case !exists || at < pb.s.Now:
 	case pb.Card.IsMoving():
 		pb.intents = pb.updateCard(pb.s, card.Clicked{At: at})
 	default:
-		pb.intents = pb.BookFrom(pb.s, card.Prefill{Date: date, At: at, IsApproximate: true})
+		pb.intents = pb.BookFrom(pb.s, card.Prefill{Service: service, Date: date, At: at, IsApproximate: true})
 	}
 }
 

@@ -38,7 +38,7 @@ func (c *clerk) lookAt(shown scope) {
 
 func (c *clerk) weekHasMark() bool {
 	return slices.ContainsFunc(c.grid().Diary, func(d page.DiaryDay) bool {
-		return slices.ContainsFunc(d.Boxes, func(b page.Box) bool { return b.Glyph == remarkGlyph })
+		return slices.ContainsFunc(d.Boxes, func(b page.Box) bool { return b.Glyph != "" })
 	})
 }
 
@@ -74,13 +74,18 @@ func TestWithoutPINsListsShowNeedsAndRemarksOnlyToThoseConcerned(t *testing.T) {
 		for what, got := range map[string]bool{
 			"the need":   strings.Contains(c.pageText(), needText),
 			"the remark": strings.Contains(c.pageText(), remarkText),
-			"the mark":   c.weekHasMark(),
 		} {
 			if got != test.isShown {
 				t.Errorf("%s: %s is shown: %t, want %t", name, what, got, test.isShown)
 			}
 		}
 
+		c.lookAt(scopeOf(c.s, "tax"))
+		if got := c.weekHasMark(); got != test.isShown {
+			t.Errorf("%s: the week has the mark: %t, want %t", name, got, test.isShown)
+		}
+
+		c.lookAt(wholeScope)
 		b, _ := c.office.Bookings.Booking(id)
 		c.write(SearchID, b.Code)
 		if got := strings.Contains(c.pageText(), needText); got != test.isShown {

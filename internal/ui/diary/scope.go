@@ -18,6 +18,14 @@ const (
 	wholeScope   scope = "*" // every appointment that the viewer may see
 )
 
+// scopeOf returns the scope that shows one department.
+func scopeOf(s session.Session, id plan.DepartmentID) scope {
+	if own, hasOwn := defaultScope.department(s); hasOwn && own.ID == id {
+		return defaultScope
+	}
+	return scope(id)
+}
+
 // has reports whether an appointment belongs to the scope.
 //
 // At a desk, the default scope has the appointments that the desk receives (those of its own

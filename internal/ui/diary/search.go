@@ -171,7 +171,8 @@ func seatsOf(s session.Session, bookings []*booking.Booking) (seats []booking.Se
 
 // needsList reports whether the text has found something that the week cannot show.
 func (c *content) needsList() bool {
-	return c.query.narrowsDay() || c.index(finder.ContactsRow) >= 0
+	namesDayOfTable := c.departments != nil && c.query.parsed.HasText()
+	return c.query.narrowsDay() || namesDayOfTable || c.index(finder.ContactsRow) >= 0
 }
 
 // ticketRow is the prefix of the ID of a ticket's row.

@@ -147,6 +147,7 @@ func (m *Model) turnTo(s session.Session, b booking.Booking) {
 		m.showDay(s, s.Bookings.Zone.Date(b.At))
 	}
 	m.selected = string(b.ID)
+	m.revealSelection(s)
 }
 
 // refreshCard brings the card up to date. After a booking or a move, the week turns to the appointment, but only once,

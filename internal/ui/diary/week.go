@@ -21,6 +21,9 @@ const (
 	minutesPerDay = 24 * 60
 )
 
+// needsGlyph marks an appointment whose holder has asked for support.
+const needsGlyph = "hand"
+
 // shortWeekdays holds the catalogue keys of the columns' heads, from Monday on.
 var shortWeekdays = [...]string{"diary.mon", "diary.tue", "diary.wed", "diary.thu", "diary.fri", "diary.sat", "diary.sun"}
 
@@ -50,11 +53,18 @@ func weekTitle(s session.Session, first, last calendar.Date) phrase.Text {
 func (m *Model) fillWeek(s session.Session, c *content) {
 	monday := mondayOf(c.query.day)
 	services := m.scope.services(s)
-	for i, name := range shortWeekdays {
+	week := make([][]booking.Seat, daysPerWeek)
+	for i := range week {
+		seats := s.Bookings.SeatsAt(&s.Office.Plan, monday.AddDays(i), s.Now)
+		week[i] = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
+	}
+	c.departments = tableDepartments(s, m.scope, week)
+
+	for i, seats := range week {
 		date := monday.AddDays(i)
 		day := page.DiaryDay{
 			Date:     date.String(),
-			Name:     phrase.T(name, "Number", strconv.Itoa(date.Day)),
+			Name:     phrase.T(shortWeekdays[i], "Number", strconv.Itoa(date.Day)),
 			FullName: phrase.Literal(s.DayName(date)),
 			On:       date == c.query.day,
 		}
@@ -67,8 +77,6 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 
 		blocks := blockedBoxes(s, date, services)
 		addClosedHours(s, &day, date, services, blocks)
-		seats := s.Bookings.SeatsAt(&s.Office.Plan, date, s.Now)
-		seats = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
 
 		isWeekend := i >= workingDays
 		isClosedAndEmpty := day.To == 0 && len(seats) == 0 // addClosedHours leaves To at zero if nothing opens that day
@@ -76,11 +84,18 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 			continue
 		}
 
-		day.Boxes = append(day.Boxes, blocks...)
-		for _, seat := range seats {
-			day.Boxes = append(day.Boxes, m.box(s, c, seat))
+		day.Summary = c.summary(s, services, date, seats)
+		if c.departments != nil {
+			day.Departments = c.departmentCells(s, services, date, seats)
+			day.Boxes = nil
+		} else {
+			day.Boxes = append(day.Boxes, blocks...)
+			for _, seat := range seats {
+				day.Boxes = append(day.Boxes, m.box(s, c, seat))
+			}
+			slices.SortStableFunc(day.Boxes, func(a, b page.Box) int { return a.From - b.From })
 		}
-		slices.SortStableFunc(day.Boxes, func(a, b page.Box) int { return a.From - b.From })
+
 		c.days = append(c.days, day)
 		c.title = weekTitle(s, monday, date) // the title ends with the last day that gets a column
 		if day.On {
@@ -115,14 +130,14 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 		b.Detail = s.Join(state.Text, b.Detail)
 	}
 
-	// Needs and remarks share one mark, which tells the clerk to open the appointment before the visit.
-	if len(s.VisibleNeeds(seat.Booking)) > 0 {
-		b.Glyph = remarkGlyph
-		b.Detail = s.Join(b.Detail, phrase.T("diary.has_needs"))
-	}
+	// A box has room for one mark. A need takes precedence, since it may have to be prepared for.
 	if c.hasRemark(s, seat.Booking) {
 		b.Glyph = remarkGlyph
 		b.Detail = s.Join(b.Detail, phrase.T("diary.has_remark"))
+	}
+	if len(s.VisibleNeeds(seat.Booking)) > 0 {
+		b.Glyph = needsGlyph
+		b.Detail = s.Join(b.Detail, phrase.T("diary.has_needs"))
 	}
 	return b
 }

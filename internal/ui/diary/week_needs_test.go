@@ -30,7 +30,7 @@ func TestTheWeekMarksNeedsWithoutNamingThem(t *testing.T) {
 	c.execute(nil)
 
 	box := c.weekBox(withNeeds)
-	if detail := c.s.Localize(box.Detail); box.Glyph != remarkGlyph || !strings.HasSuffix(detail, "needs support") {
+	if detail := c.s.Localize(box.Detail); box.Glyph != needsGlyph || !strings.HasSuffix(detail, "needs support") {
 		t.Errorf("the box has the glyph %q and says %q, want the mark and \"needs support\"", box.Glyph, detail)
 	}
 	if box := c.weekBox(plain); box.Glyph != "" {

@@ -6,6 +6,9 @@ import "okienko/internal/text/phrase"
 // usually of the chosen day. The view shows that list instead where the week or the chosen day has no room, while the
 // block is On, and if it has no days.
 //
+// If the days have Departments, the week is a table of those instead, with the Rows below if they fit. A click on a
+// department sends Picked, on a cell PickedDay, and on a cell's free time PickedTime.
+//
 // The first of its Items switches between the week and the list. It appears before the days' heads, and only while
 // both can be shown. The other Items appear below the list.
 //
@@ -24,6 +27,34 @@ type DiaryDay struct {
 	From, To int         // the minutes after midnight that must be in sight, besides those of its appointments
 	Past     int         // the minutes after midnight that are over
 	Boxes    []Box       // ordered by their beginning
+
+	Summary     DaySummary  // below its name
+	Departments []DiaryCell // in place of Boxes; every day has the same departments
+}
+
+// DaySummary says how much of a day is booked, and what is free.
+type DaySummary struct {
+	Booked    phrase.Text
+	Free      phrase.Text // the first free time, or why there is none; may be empty
+	Room      Room
+	FirstFree int // minutes after midnight; only with HasFreeTime
+}
+
+// Room says whether a day can take another appointment.
+type Room int
+
+// The values of Room.
+const (
+	IsNotBookable Room = iota
+	IsFull
+	HasFreeTime
+)
+
+// DiaryCell is the summary of one department's day.
+type DiaryCell struct {
+	ID   string      // of the department
+	Name phrase.Text // likewise
+	DaySummary
 }
 
 // Box is a rectangle in a DiaryDay: an appointment, or hours that are closed or blocked.
@@ -54,12 +85,16 @@ const (
 func (b Box) IsAppointment() bool { return b.Kind < Closed }
 
 // PickedDay reports the choice of a Diary's day. It may lie just outside the week.
-type PickedDay struct{ ID, Date string }
+type PickedDay struct {
+	ID, Date   string
+	Department string // the ID of the clicked DiaryCell, if any
+}
 
 // PickedTime reports a click on free time in a Diary.
 type PickedTime struct {
-	ID, Date string
-	Minute   int // after midnight
+	ID, Date   string
+	Minute     int    // after midnight
+	Department string // the ID of the clicked DiaryCell, if any
 }
 
 // Stepped asks to move a selection by some rows.

@@ -9,7 +9,7 @@ import (
 )
 
 // Diary returns sample blocks: a toolbar and a week with every kind of box. Tuesday is selected,
-// and Thursday is too full to show its boxes.
+// and Thursday is too full to show all its boxes.
 func Diary() []page.Block {
 	literal := phrase.Literal
 	box := func(kind page.BoxKind, from, minutes int, text, detail string) page.Box {
@@ -43,8 +43,8 @@ func Diary() []page.Block {
 		nil,
 		{{Kind: page.Closed, From: 720, To: 1440, Text: literal("Closed")}},
 	}
-	for i := range 60 { // Thursday has three appointments every twenty minutes
-		boxes[3] = append(boxes[3], box(page.Booked, 480+i/3*20, 20, fmt.Sprint("Mazur ", i), ""))
+	for i := range 80 { // Thursday has four appointments every twenty minutes
+		boxes[3] = append(boxes[3], box(page.Booked, 480+i/4*20, 20, fmt.Sprint("Mazur ", i), ""))
 	}
 
 	week := page.Block{Kind: page.Diary, ID: "week", Text: literal("Tuesday"), Today: "2027-01-11"}

@@ -15,20 +15,21 @@ import (
 )
 
 // A Diary block shows appointments in one of two ways: as a week, with a column of hours for each
-// day (see diary_day.go), or as a list of the selected day. The list is shown if the block is On,
-// or if the week does not fit. The flow (the program's logic) owns the selected day and row, which
-// it marks with On; the keys only ask it to move them.
+// day (see diary_day.go) or a table of departments (see diary_departments.go), or as a list of the
+// selected day. The list is shown if the block is On, or if the week does not fit. The flow (the
+// program's logic) owns the selected day and row, which it marks with On; the keys only ask it
+// to move them.
 //
 // The block's first item is the button that switches between the week and the list. Any further
 // items are buttons below the list. A target is an area that takes input, and a stop is a target
 // that the Tab key reaches.
 
 const (
-	dayHeadHeight  = 28
+	dayHeadHeight  = 28 // without the summary
+	summaryPitch   = 17 // the height of a line of the summary
 	hoursWidth     = 68 // also holds the word that switches to the list
 	minDayWidth    = 72
-	minHourHeight  = 24
-	minHoursHeight = 260 // a lower diary shows its list
+	minHoursHeight = 230 // a lower diary shows its list
 	pickedMinutes  = 15  // a click on free time is rounded down to a multiple of this
 )
 
@@ -45,8 +46,11 @@ type diaryGrid struct {
 	table           *table       // nil unless the list is drawn as a table
 	spans           []span       // the table's columns
 	scrollsSideways bool         // the table has more columns than fit
-	from, to        int          // the visible hours, in minutes after midnight
-	hours           rect         // the area of the days' columns
+	scale           hourScale
+	hours           rect   // the visible area of the days' columns
+	summaryLines    int    // how many lines the summaries in the days' heads take
+	revealed        string // the selected box or row that was last scrolled into view
+	below           cursor // of the list below the table of departments
 
 	// These recognize the second half of a double click; see picking.
 	pressedAt, clickedAt fyne.Position // of the click under way, and of the previous click
@@ -59,45 +63,12 @@ func (w *Window) diary(b page.Block, controls ...page.Block) piece {
 	g.w = w
 	g.block = b
 	g.controls = controls
-	g.from, g.to = hoursOf(b.Diary)
 
 	p := piece{minHeight: dayHeadHeight + minListRows*rowHeight, stretch: stretchFirst, draw: g.draw}
 	if w.isPanel {
 		return p
 	}
 	return p.padded(gap, smallGap, w.card)
-}
-
-// hoursOf returns the range of whole hours that covers the days' hours and all their appointments,
-// in minutes after midnight.
-func hoursOf(days []page.DiaryDay) (from, to int) {
-	const (
-		wholeDay        = 24 * minutesPerHour
-		defaultFromHour = 8
-		defaultToHour   = 16
-	)
-
-	from = wholeDay
-	for _, d := range days {
-		if d.From < d.To {
-			from = min(from, d.From)
-			to = max(to, d.To)
-		}
-		for _, box := range d.Boxes {
-			if box.IsAppointment() {
-				// An appointment without a length counts as one minute, so that its hour is shown.
-				from = min(from, box.From)
-				to = max(to, box.To, box.From+1)
-			}
-		}
-	}
-
-	if from >= to { // closed all week
-		return defaultFromHour * minutesPerHour, defaultToHour * minutesPerHour
-	}
-
-	// Round the start down and the end up to a whole hour.
-	return from / minutesPerHour * minutesPerHour, min(wholeDay, (to+59)/minutesPerHour*minutesPerHour)
 }
 
 // clockText formats minutes after midnight as a time of day.
@@ -110,10 +81,11 @@ func (g *diaryGrid) draw(r rect) {
 	b := g.block
 	g.table = nil // drawTable sets it again
 	w.lastDiary = g
-	g.hours = area(r.X+hoursWidth, r.Y+dayHeadHeight, r.W-hoursWidth, r.H-dayHeadHeight)
+	g.divide(r)
 
-	canShowWeek := g.hasRoomForWeek()
+	canShowWeek := g.hasRoomForWeek(r)
 	if b.On || !canShowWeek {
+		g.revealed = ""
 		g.list(r)
 		g.ignoreEcho()
 	} else {
@@ -125,57 +97,98 @@ func (g *diaryGrid) draw(r rect) {
 	}
 }
 
-// hasRoomForWeek reports whether there is room for the days, and for the chosen day's appointments at their hours.
-func (g *diaryGrid) hasRoomForWeek() bool {
+// divide sets aside the heads of the rows and of the days. The rest of r becomes g.hours.
+func (g *diaryGrid) divide(r rect) {
+	days := g.block.Diary
+	if g.departments() != nil && r.W >= float32(departmentWidth+len(days)*minSummaryWidth) {
+		r.CutLeft(departmentWidth)
+	} else {
+		r.CutLeft(hoursWidth)
+	}
+	g.hours = r
+
+	g.summaryLines = 0
+	for i, d := range days {
+		g.summaryLines = max(g.summaryLines, g.linesOf(d.Summary, g.column(i, r).W-2*smallGap))
+	}
+	g.hours.CutTop(g.headHeight())
+}
+
+// linesOf returns how many lines a day's summary takes in a width.
+func (g *diaryGrid) linesOf(s page.DaySummary, width float32) int {
+	w := g.w
+	switch {
+	case s.Booked.Empty():
+		return 0
+	case w.Width(w.localize(s.Booked), smallStyle)+smallGap+w.Width(w.localize(s.Free), g.freeStyle(s)) <= width:
+		return 1
+	}
+	return 2
+}
+
+func (g *diaryGrid) headHeight() float32 { return dayHeadHeight + float32(g.summaryLines*summaryPitch) }
+
+// hasRoomForWeek reports whether r has room for the days, and for all of the chosen day's appointments.
+func (g *diaryGrid) hasRoomForWeek(r rect) bool {
 	days := g.block.Diary
 	isTooNarrow := g.hours.W < float32(len(days)*minDayWidth)
-	isTooLow := g.hours.H < float32(max(minHoursHeight, (g.to-g.from)/minutesPerHour*minHourHeight))
-	if len(days) == 0 || isTooNarrow || isTooLow {
+	switch {
+	case len(days) == 0 || isTooNarrow || g.hours.H < minHoursHeight:
 		return false
+	case g.departments() != nil:
+		return r.W-g.hours.W >= departmentWidth
 	}
 
 	chosen := max(0, slices.IndexFunc(days, func(d page.DiaryDay) bool { return d.On }))
-	_, fits := g.placeBoxes(days[chosen], g.column(chosen))
-	return fits
+	_, left := assignLanes(days[chosen], g.column(chosen, g.hours).W)
+	return len(left) == 0
 }
 
-// column returns the area of a day's hours.
-func (g *diaryGrid) column(day int) rect {
+// column returns the part of r that lies in a day's column.
+func (g *diaryGrid) column(day int, r rect) rect {
 	width := float32(int(g.hours.W) / len(g.block.Diary))
-	return area(g.hours.X+float32(day)*width, g.hours.Y, width, g.hours.H)
+	return area(g.hours.X+float32(day)*width, r.Y, width, r.H)
 }
 
-// heads draws the days' names, which have the same positions above the week and above the list.
-func (g *diaryGrid) heads() {
+// heads draws the days' heads in r. They have the same positions above the week and above the list.
+func (g *diaryGrid) heads(r rect, hasCursor bool) {
 	for i, d := range g.block.Diary {
-		column := g.column(i)
-		g.head(area(column.X, column.Y-dayHeadHeight, column.W, dayHeadHeight), d)
+		g.head(g.column(i, r), d, d.On && hasCursor)
 	}
 }
 
-// week draws the days' columns and the scale of hours.
+// week draws the days' heads, and below them the hours or the table of departments.
 func (g *diaryGrid) week(r rect) {
 	w := g.w
 	state := g.stop(area(g.hours.X, r.Y, g.hours.W, r.H)) // the stop leaves out the switch
 	w.focusRing(r, state)
 
 	w.Mute(func() {
-		g.heads()
-		for i, d := range g.block.Diary {
-			column := g.column(i)
-			w.Fill(column.CutLeft(1), w.Rule, 0)
-			if places, fit := g.placeBoxes(d, column); fit {
-				g.day(column, d, places)
-			} else {
-				g.crowdedDay(column, d)
-			}
+		isTable := g.departments() != nil
+		g.heads(r.CutTop(g.headHeight()), isTable || selectedIndex(g.block.Rows) < 0)
+		if isTable {
+			g.departmentTable(r)
+			return
 		}
 
-		for minute := g.from; minute < g.to; minute += minutesPerHour {
-			label := area(r.X, g.yOf(minute), hoursWidth-dayPad, smallStyle.LineHeight())
-			w.Text(label, clockText(minute), smallStyle.WithColour(w.SecondaryText).Trailing())
-		}
+		g.scale = newHourScale(g.block.Diary, r.H)
+		w.Scroll(g.block.ID+" hours", r, g.scale.height(), g.days)
 	})
+}
+
+// days draws the days' columns and the scale of hours.
+func (g *diaryGrid) days(r rect) {
+	w := g.w
+	for i, d := range g.block.Diary {
+		column := g.column(i, r)
+		g.day(column, d)
+		w.Fill(column.CutLeft(1), w.Rule, 0)
+	}
+
+	for minute := g.scale.from; minute < g.scale.to(); minute += minutesPerHour {
+		label := area(r.X, r.Y+g.scale.offsetOf(minute), hoursWidth-dayPad, smallStyle.LineHeight())
+		w.Text(label, clockText(minute), smallStyle.WithColour(w.SecondaryText).Trailing())
+	}
 }
 
 // listSwitch draws the button that switches between the week and the list.
@@ -196,12 +209,6 @@ func (g *diaryGrid) stop(r rect) surface.State {
 	return g.w.Target(r, g.w.describeControl(g.block, a11y.List, target{Key: g.block.ID, TabStop: true, Keys: g.onKey}))
 }
 
-// yOf returns the Y of a time of day, clamped to the visible hours.
-func (g *diaryGrid) yOf(minute int) float32 {
-	clamped := max(g.from, min(minute, g.to))
-	return g.hours.Y + float32(int(g.hours.H)*(clamped-g.from)/(g.to-g.from))
-}
-
 // list draws the rows below the days' heads, or below their heading if there are no days.
 func (g *diaryGrid) list(r rect) {
 	w, b := g.w, g.block
@@ -212,7 +219,7 @@ func (g *diaryGrid) list(r rect) {
 	}
 
 	ringed := r // what the focus ring surrounds
-	heads := r.CutTop(dayHeadHeight)
+	heads := r.CutTop(g.headHeight())
 	isTable := !w.isPanel && len(b.Diary) > 0 && len(b.Columns) > 0
 	if isTable {
 		ringed = r // without the heads, which have been cut off
@@ -236,7 +243,7 @@ func (g *diaryGrid) list(r rect) {
 		if len(b.Diary) == 0 {
 			w.Text(heads.Inset(gap, 0), w.localize(b.Text), strongStyle.WithColour(w.Foreground).Truncatable())
 		}
-		g.heads()
+		g.heads(heads, selectedIndex(b.Rows) < 0)
 	})
 	w.Fill(r.CutTop(1), w.Rule, 0)
 
@@ -251,9 +258,9 @@ func (g *diaryGrid) list(r rect) {
 	w.markedRows(r, b, g.controls)
 }
 
-// head draws a day's name, underlined if the day is selected. Today has the word "today" beside its
-// name, or a frame around it if there is no room for the word.
-func (g *diaryGrid) head(r rect, d page.DiaryDay) {
+// head draws a day's name and summary, underlined if the day is selected. Today has the word "today"
+// beside its name, or a frame around it if there is no room for the word.
+func (g *diaryGrid) head(r rect, d page.DiaryDay, hasCursor bool) {
 	const (
 		framePadding      = 4
 		totalFramePadding = 8
@@ -268,9 +275,9 @@ func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 		Key:       RowKey(id, d.Date),
 		Owner:     id,
 		Role:      a11y.ListItem,
-		Label:     cmp.Or(w.localize(d.FullName), name),
+		Label:     join(", ", cmp.Or(w.localize(d.FullName), name), w.localize(d.Summary.Booked), w.localize(d.Summary.Free)),
 		States:    a11y.Selected.If(d.On),
-		HasCursor: d.On && selectedIndex(g.block.Rows) < 0,
+		HasCursor: hasCursor,
 		Press: func() {
 			if !w.isPanel { // a table's stop begins below the days
 				w.Focus(id)
@@ -293,6 +300,11 @@ func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 		w.Fill(bar, w.Action, 0)
 	}
 
+	summary := r.CutBottom(float32(g.summaryLines * summaryPitch))
+	summary.Y -= 2 // away from the bar
+	summary.CutLeft(smallGap)
+	g.summary(summary, d.Summary)
+
 	// Draw the name, and then the word "today" in the rest of the line. On other days t.Hint is
 	// empty, so it always fits and nothing is drawn.
 	r = r.Inset(smallGap, 2)
@@ -303,6 +315,17 @@ func (g *diaryGrid) head(r rect, d page.DiaryDay) {
 	} else if isToday {
 		w.Box(area(r.X-framePadding, r.Y, width+totalFramePadding, r.H), colour{}, w.Action, smallRadius)
 	}
+}
+
+// summary draws how much of a day is booked, and beside or below that what is free.
+func (g *diaryGrid) summary(r rect, s page.DaySummary) {
+	w := g.w
+	line := r.CutTop(summaryPitch)
+	line.CutLeft(w.Text(line, w.localize(s.Booked), smallStyle.WithColour(w.Foreground).Truncatable()) + smallGap)
+	if g.summaryLines > 1 {
+		line = r
+	}
+	w.Text(line, w.localize(s.Free), g.freeStyle(s))
 }
 
 // onKey handles a key at the diary's stop, and reports whether it has used the key.

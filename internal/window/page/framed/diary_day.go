@@ -18,9 +18,10 @@ import (
 
 const (
 	minBoxHeight = 18
-	minBoxWidth  = 60 // holds a time and an icon
+	minBoxWidth  = 65 // holds most surnames
+	clockWidth   = 44 // the extra width of the first lane, which shows the times
 	freeMargin   = 8  // beside the boxes, so that a taken time can be clicked too
-	maxDayBoxes  = 40 // more cannot be read at a glance, however wide the day
+	moreWidth    = 28 // of the counts of the appointments that have no lane
 	boxIconSide  = 13
 )
 
@@ -34,85 +35,99 @@ var boxIcons = map[page.BoxKind]widgets.Icon{
 // placedBox is a box with its rectangle in the day's column. Overlapping appointments lie in lanes
 // side by side.
 type placedBox struct {
-	box  page.Box
-	area rect
-	lane int
+	box         page.Box
+	area        rect
+	lane, lanes int
 }
 
-// placeBoxes positions a day's appointments, side by side where they would overlap. It returns
-// false if they would be too narrow or too many to read.
+// assignLanes gives a day's appointments their lanes in a column of some width. left has the
+// appointments for which no lane is left.
 //
 // Each appointment takes the first free lane. For example, 9:00–10:00 takes the left half, and
 // 9:00–9:30 and 9:30–10:00 follow each other in the right. An appointment at 10:00 overlaps none of
 // them, and has the whole width again.
-func (g *diaryGrid) placeBoxes(d page.DiaryDay, column rect) (placed []placedBox, fit bool) {
-	var laneEnds []float32 // the bottom of each lane in the present group of overlapping boxes
-	first := 0             // the index in placed of that group's first box
+func assignLanes(d page.DiaryDay, width float32) (placed []placedBox, left []page.Box) {
+	maxLanes := max(1, int(width-freeMargin)/minBoxWidth)
+	var laneEnds []int // the last minute of each lane in the present group of overlapping boxes
+	first := 0         // the index in placed of that group's first box
+
 	for _, box := range d.Boxes {
 		if !box.IsAppointment() {
 			continue
 		}
-
-		// A late appointment is moved up, so that a box of the minimum height stays within the
-		// column.
-		top := min(g.yOf(box.From), column.Bottom()-minBoxHeight)
-		if len(laneEnds) > 0 && slices.Max(laneEnds) <= top { // it begins below all lanes, and so starts a new group
+		if len(laneEnds) > 0 && slices.Max(laneEnds) <= box.From { // it begins after all lanes, and so starts a new group
 			laneEnds = nil
 			first = len(placed)
 		}
 
-		lane := slices.IndexFunc(laneEnds, func(end float32) bool { return end <= top })
+		lane := slices.IndexFunc(laneEnds, func(end int) bool { return end <= box.From })
+		if lane < 0 && len(laneEnds) == maxLanes {
+			left = append(left, box)
+			continue
+		}
 		if lane < 0 {
 			lane = len(laneEnds)
 			laneEnds = append(laneEnds, 0)
 		}
-		laneEnds[lane] = max(g.yOf(box.To), top+minBoxHeight)
+		laneEnds[lane] = drawnEnd(box)
 
-		// The box starts 1 unit lower, which leaves a hairline below the box above. The loop below
-		// sets its X and its width.
-		placed = append(placed, placedBox{box, area(0, top+1, 0, laneEnds[lane]-top-1), lane})
-
-		width := float32(int(column.W-freeMargin) / len(laneEnds))
-		if width < minBoxWidth || len(placed) > maxDayBoxes {
-			return nil, false
-		}
-
-		// This box may have added a lane, so all boxes of the group share the width anew. Each box
-		// leaves 2 units free at its left.
-		for i := first; i < len(placed); i++ {
-			placed[i].area.X = column.X + 2 + float32(placed[i].lane)*width
-			placed[i].area.W = width - 2
+		placed = append(placed, placedBox{box: box, lane: lane})
+		for i := first; i < len(placed); i++ { // this box may have added a lane to its group
+			placed[i].lanes = len(laneEnds)
 		}
 	}
-	return placed, true
+	return placed, left
+}
+
+// laneArea returns the rectangle of an appointment in a column. It leaves a hairline above the box,
+// and 2 units at its left.
+func (g *diaryGrid) laneArea(column rect, p placedBox) rect {
+	extra := max(0, min(clockWidth, column.W-float32(p.lanes*minBoxWidth)))
+	width := float32(int(column.W-extra) / p.lanes)
+
+	r := g.scale.slice(column, p.box.From, drawnEnd(p.box))
+	r.W = width + extra
+	if p.lane > 0 {
+		r.X += extra + float32(p.lane)*width
+		r.W = width
+	}
+	r.CutTop(1)
+	r.CutLeft(2)
+	return r
 }
 
 // day draws a day's column on the scale of hours. A click beside the boxes picks the time under it.
-// placed is the result of placeBoxes.
-func (g *diaryGrid) day(r rect, d page.DiaryDay, placed []placedBox) {
-	const (
-		boxInset      = 2
-		totalBoxInset = 4
-	)
+func (g *diaryGrid) day(r rect, d page.DiaryDay) {
+	const boxInset = 2
 
 	w, id := g.w, g.block.ID
 	w.Target(r, g.picking(target{Key: id + " free " + d.Date}, func(at fyne.Position) any {
-		// Convert the click's Y to a minute within the visible hours.
-		minute := g.from + int((at.Y-r.Y)*float32(g.to-g.from)/r.H)
-		minute = max(g.from, min(g.to-1, minute))
+		minute := g.scale.minuteAt(at.Y - r.Y)
 		return page.PickedTime{ID: id, Date: d.Date, Minute: minute - minute%pickedMinutes}
 	}))
 
 	g.past(r, d)
-	for minute := g.from; minute < g.to; minute += minutesPerHour {
-		w.Fill(area(r.X, g.yOf(minute), r.W, 1), w.Rule, 0)
+	for minute := g.scale.from; minute < g.scale.to(); minute += minutesPerHour {
+		w.Fill(area(r.X, r.Y+g.scale.offsetOf(minute), r.W, 1), w.Rule, 0)
+	}
+
+	placed, left := assignLanes(d, r.W)
+	lanes := r
+	margin := lanes.CutRight(freeMargin)
+	if len(left) > 0 {
+		margin = lanes.CutRight(moreWidth)
+		placed, left = assignLanes(d, r.W-moreWidth)
+	}
+	for i, p := range placed {
+		placed[i].area = g.laneArea(lanes, p)
 	}
 
 	// Blocked hours are drawn over closed ones, and appointments over both.
 	var unavailable []placedBox
 	for _, kind := range []page.BoxKind{page.Closed, page.Blocked} {
 		for _, box := range d.Boxes {
-			at := area(r.X+boxInset, g.yOf(box.From)+1, r.W-totalBoxInset, g.yOf(box.To)-g.yOf(box.From)-1)
+			at := g.scale.slice(r.Inset(boxInset, 0), box.From, box.To)
+			at.CutTop(1)
 			if box.Kind == kind && !at.Empty() {
 				unavailable = append(unavailable, placedBox{box: box, area: at})
 			}
@@ -122,11 +137,29 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, placed []placedBox) {
 		g.unavailableHours(p, d, slices.Concat(unavailable[i+1:], placed))
 	}
 
-	if g.from < d.Past && d.Past < g.to { // a line marks the present time
-		w.Fill(area(r.X, g.yOf(d.Past)-1, r.W, 2), w.Action, 0)
+	if g.scale.from < d.Past && d.Past < g.scale.to() { // a line marks the present time
+		w.Fill(area(r.X, r.Y+g.scale.offsetOf(d.Past)-1, r.W, 2), w.Action, 0)
 	}
 	for _, p := range placed {
-		g.appointment(p.area, d, p.box)
+		if p.box.On {
+			g.reveal(p)
+		}
+		if p.box.On || w.IsVisible(p.area) {
+			g.appointment(p.area, d, p.box)
+		}
+	}
+	g.countsOfLeft(margin, d, left)
+}
+
+// reveal scrolls to a newly selected box that is not wholly in sight, and to some of what follows it.
+func (g *diaryGrid) reveal(p placedBox) {
+	isNew := g.revealed != p.box.ID
+	g.revealed = p.box.ID
+
+	r := p.area
+	if isNew && (r.Y < g.hours.Y || r.Bottom() > g.hours.Bottom()) {
+		r.H = g.hours.H / 2
+		g.w.Reveal(r)
 	}
 }
 
@@ -135,7 +168,7 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay, placed []placedBox) {
 func (g *diaryGrid) past(r rect, d page.DiaryDay) {
 	const pitch = 6
 	w := g.w
-	r.H = g.yOf(d.Past) - r.Y
+	r.H = g.scale.offsetOf(d.Past)
 	if r.Empty() {
 		return
 	}
@@ -164,31 +197,31 @@ func (g *diaryGrid) unavailableHours(p placedBox, d page.DiaryDay, above []place
 	}
 }
 
-// crowdedDay draws a day whose appointments do not fit the scale of hours, as a link to its list. The link fills the day,
-// whose hours would otherwise look free.
-func (g *diaryGrid) crowdedDay(r rect, d page.DiaryDay) {
+// countsOfLeft draws, hour by hour, how many appointments have no lane. A click on a count picks the
+// day, whose list has them all.
+func (g *diaryGrid) countsOfLeft(column rect, d page.DiaryDay, left []page.Box) {
 	w, id := g.w, g.block.ID
-	count := 0
-	for _, box := range d.Boxes {
-		if box.IsAppointment() {
-			count++
+	counts := make([]int, len(g.scale.heights))
+	for _, box := range left {
+		counts[g.scale.hourOf(box.From)]++
+	}
+
+	for hour, count := range counts {
+		from := g.scale.from + hour*minutesPerHour
+		r := g.scale.slice(column, from, from+minutesPerHour).Inset(1, 1)
+		if count == 0 || !w.IsVisible(r) {
+			continue
 		}
-	}
 
-	label := w.localize(phrase.T("page.whole_day", "Number", strconv.Itoa(count)))
-	w.Fill(r.CutTop(1), w.Rule, 0)
-	link := r.Inset(2, 2)
-	edge := w.Pale
-	whole := target{Key: id + " whole " + d.Date, Label: label, Hint: w.localize(d.FullName)}
-	pickDay := func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date} }
-	state := w.Target(link, g.picking(whole, pickDay))
-
-	if state.Hovered {
-		edge = w.Action
+		label := w.localize(phrase.T("page.more_visits", "Number", strconv.Itoa(count), "Time", clockText(from)))
+		t := target{Key: id + " more " + d.Date + " " + clockText(from), Label: join(", ", label, w.localize(d.FullName)), Tooltip: label}
+		edge := w.Border
+		if state := w.Target(r, g.picking(t, func(fyne.Position) any { return page.PickedDay{ID: id, Date: d.Date} })); state.Hovered {
+			edge = w.Action
+		}
+		w.Box(r, w.Card, edge, smallRadius)
+		w.Text(r, "+"+strconv.Itoa(count), tinyStyle.WithColour(w.Action).Centred().Truncatable())
 	}
-	w.Fill(link, w.Hover, 0)
-	w.Fill(link.CutLeft(2), edge, 0)
-	w.Paragraph(link.Inset(dayPad, smallGap), label, labelStyle.WithColour(w.Action))
 }
 
 // boxBackground draws the background of a box and adds its target. It returns the colour for the
@@ -250,10 +283,11 @@ func (g *diaryGrid) boxBackground(r rect, d page.DiaryDay, box page.Box) (foregr
 // the box has only one line, the time is left out where it would crowd the text.
 func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 	const (
-		space        = 4
-		minTextWidth = 24
-		pitch        = minBoxHeight - 1 // the height of a line
-		padY         = 3
+		space          = 4
+		minTextWidth   = 24
+		minDetailWidth = 100              // a shorter stump says nothing
+		pitch          = minBoxHeight - 1 // the height of a line
+		padY           = 3
 	)
 
 	w := g.w
@@ -293,7 +327,7 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 		line.CutLeft(w.Text(line, texts[0], style) + space)
 		texts = texts[1:]
 	}
-	hasRoomForDetail := hasOneLine && fitsWhole && line.W >= 2*minTextWidth
+	hasRoomForDetail := hasOneLine && fitsWhole && line.W >= min(minDetailWidth, w.Width("· "+texts[0], style))
 	if hasRoomForDetail && texts[0] != "" {
 		w.Text(line, "· "+texts[0], style)
 	}
@@ -309,9 +343,12 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 // that is truncated even without the time keeps just its first letters, since the time is more
 // useful than a few more letters.
 func widthKeptForText(textWidth, lineWidth float32) float32 {
-	const firstLetters = 40
+	const (
+		firstLetters = 40
+		maxNameWidth = 52
+	)
 	if textWidth > lineWidth {
 		return firstLetters
 	}
-	return min(textWidth, minBoxWidth)
+	return min(textWidth, maxNameWidth)
 }

@@ -1,6 +1,7 @@
 package framed_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -19,7 +20,7 @@ func TestDiaryByMouse(t *testing.T) {
 	p := framing(pagetest.Diary()...)
 	w := open(t, p)
 	w.Check(t, "week", p)
-	for _, name := range []string{"Król", "Site visit", "Fri 15", "Visits: 60", "Closed"} {
+	for _, name := range []string{"Król", "Site visit", "Fri 15", "+6", "Closed"} {
 		w.Click(name)
 	}
 	sent(t, w, page.Picked{ID: "week", Row: "Król"}, page.Picked{ID: "week", Row: "Site visit"}, page.PickedDay{ID: "week", Date: "2027-01-15"},
@@ -29,6 +30,47 @@ func TestDiaryByMouse(t *testing.T) {
 	if alone, _ := w.Find(framed.RowKey("week", "Lis")); left.Right() > right.X || alone.W < left.W+right.W {
 		t.Errorf("got boxes at %v, %v and %v, want two side by side and a wide one", left.Rect, right.Rect, alone.Rect)
 	}
+}
+
+func TestDiaryGivesEachVisitALineAndScrollsToTheSelected(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	day := &p.Left[3].Diary[1]
+	day.Boxes = nil
+	for from := 480; from < 960; from += 10 {
+		name := fmt.Sprint("Lis ", from)
+		day.Boxes = append(day.Boxes, page.Box{ID: name, From: from, To: from + 10, Text: words(name), On: from == 940})
+	}
+	w := open(t, p)
+
+	selected, _ := w.Find(framed.RowKey("week", "Lis 940"))
+	next, _ := w.Find(framed.RowKey("week", "Lis 950"))
+	if selected.X != next.X || selected.H < 17 || selected.Bottom() > next.Y {
+		t.Errorf("got boxes at %v and %v, want two full lines, one below the other", selected.Rect, next.Rect)
+	}
+	if selected.VisibleRect() != selected.Rect || w.ShowsText("Lis 480") {
+		t.Error("the week has not scrolled to the selected visit")
+	}
+}
+
+func TestDiaryOfDepartmentsByMouse(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	for i := range p.Left[3].Diary {
+		day := &p.Left[3].Diary[i]
+		day.Boxes = nil
+		day.Departments = []page.DiaryCell{{ID: "tax", Name: words("Taxes"), DaySummary: page.DaySummary{Booked: words("0 booked")}}}
+	}
+	p.Left[3].Diary[2].Departments[0].DaySummary = page.DaySummary{
+		Booked: words("11 booked"), Free: words("free at 9:30"), Room: page.HasFreeTime, FirstFree: 570,
+	}
+	w := open(t, p)
+	w.Check(t, "departments", p)
+
+	for _, name := range []string{"11 booked", "free at 9:30", "Taxes", "Lis"} {
+		w.Click(name)
+	}
+	sent(t, w, page.PickedDay{ID: "week", Date: "2027-01-13", Department: "tax"},
+		page.PickedTime{ID: "week", Date: "2027-01-13", Minute: 570, Department: "tax"}, page.Picked{ID: "week", Row: "tax"},
+		page.Picked{ID: "week", Row: "Lis"})
 }
 
 func TestDiaryByKeys(t *testing.T) {
@@ -50,6 +92,7 @@ func TestDiaryByKeys(t *testing.T) {
 
 func TestDiaryIgnoresTheRestOfADoubleClick(t *testing.T) {
 	p := framing(pagetest.Diary()...)
+	p.Left[3].Diary[1].Boxes = p.Left[3].Diary[1].Boxes[2:] // without an overlap, the narrowed week stays
 	w := open(t, p)
 	box, _ := w.Find(framed.RowKey("week", "Lis"))
 	for click, want := range []int{1, 1, 2} {
@@ -99,8 +142,9 @@ func TestDiaryPutsNoVisitBesideAWrongHour(t *testing.T) {
 	b.Items = []screen.Item{page.Button("switch", words("List"), ""), page.Button("remarks", words("Show the remarks"), "")}
 	w := open(t, p)
 	head, _ := w.Find(framed.RowKey("week", "2027-01-15"))
-	if w.ShowsText("Mazur 0") || !w.ShowsText("Visits: 60") || !w.ShowsText("8:00") || w.ShowsText("Show the remarks") {
-		t.Error("want the week, with only a link for its crowded day")
+	_, hasFourthLane := w.Find(framed.RowKey("week", "Mazur 3"))
+	if !w.ShowsText("Mazur 0") || hasFourthLane || !w.ShowsText("+6") || !w.ShowsText("8:00") || w.ShowsText("Show the remarks") {
+		t.Error("want the week, with counts of the visits that have no lane")
 	}
 	w.Click(framed.ButtonKey("switch"))
 	sent(t, w, page.Pressed{ID: "switch"})
@@ -144,10 +188,10 @@ func TestDiaryKeepsTheTimeOfAVisitWhoseWordsAreCutAnyway(t *testing.T) {
 	p := framing(pagetest.Diary()...)
 	p.Left[3].Diary[1].Boxes = []page.Box{
 		{ID: "a", From: 620, To: 640, Text: words("Dowód osobisty, złożenie wniosku")},
-		{ID: "b", From: 625, To: 645, Text: words("Wiśniewska")},
+		{ID: "b", From: 625, To: 645, Text: words("Kowalska")},
 	}
 	w := open(t, p)
-	if missing := w.Missing("10:20", "Wiśniewska"); len(missing) > 0 {
+	if missing := w.Missing("10:20", "Kowalska"); len(missing) > 0 {
 		t.Errorf("the week lacks %v", missing)
 	}
 }
