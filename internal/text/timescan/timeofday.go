@@ -21,8 +21,25 @@ type clockDigits struct {
 	end          int    // the index of the token after it; zero if the tokens are not a time
 }
 
-// clockDigitsAt reads "18:00", "18.00", "18:00:00", "7³⁰", "18-tej", "6 pm" or "18".
+// clockDigitsAt reads "18:00", "18.00", "18:00:00", "7³⁰", "18-tej", "6 pm" or "18". The part of a
+// number before its decimal comma, such as the 2 of "2,50", is no hour.
 func (s *scanner) clockDigitsAt(i int) clockDigits {
+	if s.hasFraction(i) {
+		return clockDigits{}
+	}
+	return s.leadingClockDigitsAt(i)
+}
+
+// hasFraction reports whether a decimal comma and its digits follow token i. The commas of
+// "8-10,12-14" and "10,12:30" only lack their spaces.
+func (s *scanner) hasFraction(i int) bool {
+	precedesDigits := s.at(i+1).isGlued(",") && s.at(i+2).glued && s.at(i+2).class == number
+	joinsRanges := s.at(i-1).text == "-" && s.at(i+3).text == "-"
+	return precedesDigits && !joinsRanges && !s.continuesNumber(i+3)
+}
+
+// leadingClockDigitsAt is like clockDigitsAt, but ignores a comma after the hour.
+func (s *scanner) leadingClockDigitsAt(i int) clockDigits {
 	hour, ok := s.at(i).value(1, 2)
 	if !ok {
 		return clockDigits{}
@@ -83,7 +100,7 @@ func (s *scanner) looseClockDigitsAt(i int) clockDigits {
 		return clockDigits{hour: n / 100, minute: n % 100, separator: ":", end: i + 1}
 	}
 
-	digits := s.clockDigitsAt(i)
+	digits := s.leadingClockDigitsAt(i)
 	if digits.end == 0 || digits.separator != "" {
 		return digits
 	}
@@ -102,8 +119,9 @@ func (s *scanner) looseClockDigitsAt(i int) clockDigits {
 		digits.minute = minute
 		digits.separator = ":"
 		digits.end = next + 1
+		return digits
 	}
-	return digits
+	return s.clockDigitsAt(i)
 }
 
 // mayBeDate reports whether the digits could also be a day and a month.
