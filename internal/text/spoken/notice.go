@@ -2,6 +2,7 @@ package spoken
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -30,6 +31,10 @@ type noticeWords struct {
 func Notice(lang, text string, own []Pronunciation) string {
 	l := languageOf(lang)
 	text = strings.Join(strings.Fields(applyPronunciations(text, own)), " ")
+	text = withLettersJoined(text)
+	if l == &polish {
+		text = strings.ReplaceAll(text, "§", "paragraf ")
+	}
 	text = l.sayTimes(text)
 
 	text = strings.ReplaceAll(text, ") ", ", ") // a pause ends an aside, just as one begins it
@@ -46,6 +51,22 @@ var (
 	// perUnit spells out prices such as "20 zł/os." (per person) and "20,- zł".
 	perUnit = strings.NewReplacer("zł/os.", "zł za osobę", "zł/", "zł za ", ",- zł", " zł")
 )
+
+// spacedLetters matches five or more single letters of one case, with the characters around them.
+var spacedLetters = regexp.MustCompile(`(^|\s)(\p{Lu}(?: \p{Lu}){4,}|\p{Ll}(?: \p{Ll}){4,})($|[^\pL\d])`)
+
+// withLettersJoined makes a word of a heading such as "K O M U N I K A T". Letters in alphabetical
+// order are a list, and stay apart.
+func withLettersJoined(text string) string {
+	return spacedLetters.ReplaceAllStringFunc(text, func(match string) string {
+		parts := spacedLetters.FindStringSubmatch(match)
+		word := strings.ReplaceAll(parts[2], " ", "")
+		if slices.IsSorted([]rune(word)) {
+			return match
+		}
+		return parts[1] + word + parts[3]
+	})
+}
 
 // withSpacesRestored divides words that were typed together, such as "50zł" and "ul.Polna".
 func withSpacesRestored(text string) string {
@@ -67,7 +88,7 @@ type phraseRule func(s sentence, i int) (said string, length int)
 func (s sentence) sayPhrases() string {
 	rules := []phraseRule{sentence.sayCode, sentence.sayQuantity}
 	if s.language == &polish {
-		rules = append([]phraseRule{sentence.sayOrdinal, sentence.sayAbbreviation}, rules...)
+		rules = append([]phraseRule{sentence.saySection, sentence.sayOrdinal, sentence.sayAbbreviation}, rules...)
 	}
 
 	var all []string

@@ -3,6 +3,7 @@ package spoken
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -150,7 +151,7 @@ func (s sentence) declined(label declension, i int) string {
 	switch before := s.before(i); {
 	case slices.Contains(polishLocativeAfter, before):
 		return label.locative
-	case slices.Contains(polishInstrumentalAfter, before):
+	case slices.Contains(polishInstrumentalAfter, before), before == "z" && s.followsWith(i):
 		return label.instrumental
 	case slices.Contains(polishGenitiveAfter, before):
 		return label.genitive
@@ -160,6 +161,26 @@ func (s sentence) declined(label declension, i int) string {
 		return label.genitive
 	}
 	return label.nominative
+}
+
+// followsWith reports whether the "z" before word i means "with", and not "from": "z ul. Leśną",
+// "zgodnie z art. 5".
+func (s sentence) followsWith(i int) bool {
+	return strings.HasSuffix(s.lower(i+1), "ą") || s.before(i-1) == "zgodnie" || s.before(i-1) == "związku"
+}
+
+// saySection says a section of a law, whose sign [Notice] has spelled out: "w paragrafie piątym".
+func (s sentence) saySection(i int) (string, int) {
+	if s.word(i) != "paragraf" {
+		return "", 0
+	}
+
+	label := s.declined(declension{"paragraf", "paragrafu", "paragrafie", "paragrafem"}, i)
+	n, err := strconv.Atoi(s.after(i))
+	if err != nil || n < 1 || n > 99 {
+		return label + s.end(i), 1
+	}
+	return label + " " + polishOrdinal(n, polishEndingFor(label, s.before(i))) + s.end(i+1), 2
 }
 
 // romanPattern matches "XXIV", and captures the tens and the ones.
@@ -184,6 +205,9 @@ var (
 	countedNoun = regexp.MustCompile(`^(rat[ayęą]|racie|etap(u|ie|em)?|edycj[aięą]|kwarta(ł|łu|le)|półrocz[eau]|stop(ień|nia|niu)|` +
 		`miejsc[eau]|sesj[aięą]|tur(a|y|ę|ze)|klas(a|y|ę|ie)|częś(ć|ci)|liceum|wiek(u)?)$`)
 
+	// feminineCounted matches the feminine nouns that a range of ordinals may count: "klas I-III".
+	feminineCounted = regexp.MustCompile(`^(kl|klas|grup|rat|stref|kategori|częś[cć])([aeiyę]|ach|om)?$`)
+
 	// rulers are the names of kings and popes in the genitive, as in the street "Jana Pawła II".
 	rulers = strings.Fields("pawła jana mieszka zygmunta władysława kazimierza bolesława augusta")
 )
@@ -198,8 +222,12 @@ func (s sentence) sayOrdinal(i int) (string, int) {
 	}
 
 	if ends := dash.Split(word, 2); len(ends) == 2 && parseRoman(ends[0]) > 0 && parseRoman(ends[1]) > 0 { // "klasy I-III"
-		from := s.quantity(parseRoman(ends[0]), inNominative, "")
-		to := s.quantity(parseRoman(ends[1]), inNominative, "")
+		ending := "ego"
+		if feminineCounted.MatchString(s.lower(i-1)) || feminineCounted.MatchString(s.after(i)) {
+			ending = "ej"
+		}
+		from := polishOrdinal(parseRoman(ends[0]), ending)
+		to := polishOrdinal(parseRoman(ends[1]), ending)
 		return s.between(from, to) + s.end(i), 1
 	}
 
@@ -242,8 +270,9 @@ func (s sentence) sayArabicOrdinal(i, n int) (string, int) {
 		return "", 0
 	}
 
+	_, isLabelled := polishLabels[s.lower(i-1)] // the full stop of "pok. 4." ends a sentence
 	switch {
-	case next == "roku" || next == "r":
+	case next == "roku" || next == "r" && !s.isRoadNumber(i):
 		ending := "ego"
 		if slices.Contains(polishLocativeAfter, s.before(i)) {
 			ending = "ym"
@@ -251,10 +280,19 @@ func (s sentence) sayArabicOrdinal(i, n int) (string, int) {
 		return polishYear(n, ending) + " roku" + s.endOfAbbreviation(i+1), 2
 	case next == "rok" && n > 1 && s.end(i) == "":
 		return polishYear(n, "y"), 1
-	case n < 100 && s.end(i) == "." && len(next) > 3 && !beginsWithCapital(s.word(i+1)) && i > 0:
+	case n < 100 && s.end(i) == "." && len(next) > 3 && !beginsWithCapital(s.word(i+1)) && i > 0 && !isLabelled:
 		return polishOrdinal(n, polishEndingFor(next, s.before(i))), 1
 	}
 	return "", 0
+}
+
+// isRoadNumber reports whether word i and the "R" after it number a road, as in "droga 2041 R". A
+// capital stands for "roku" (year) only with a full stop, and after a preposition or other capitals.
+func (s sentence) isRoadNumber(i int) bool {
+	before := s.before(i)
+	followsPreposition := slices.Contains(polishGenitiveAfter, before) || slices.Contains(polishLocativeAfter, before)
+	mayBeYear := strings.HasPrefix(s.end(i+1), ".") && (followsPreposition || isInCapitals(s.word(i-1)))
+	return before == "nr" || s.word(i+1) == "R" && !mayBeYear
 }
 
 // polishEndings guess an ordinal's ending from the noun or the adjective after it. The first match

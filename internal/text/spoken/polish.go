@@ -1,8 +1,10 @@
 package spoken
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"okienko/internal/text/monthnames"
 )
@@ -35,7 +37,7 @@ var polish = language{
 	letters:       alphabet("a,be,ce,de,e,ef,gie,ha,i,jot,ka,el,em,en,o,pe,ku,er,es,te,u,fał,wu,iks,igrek,zet"),
 	abbreviations: map[string]string{
 		"ul.": "ulica", "al.": "aleja", "pl.": "plac", "nr": "numer", "pok.": "pokój", "godz.": "godzina", "tel.": "telefon",
-		"np.": "na przykład", "m.in.": "między innymi", "ds.": "do spraw", "św.": "świętego", "mm": "milimetrów", "cm": "centymetrów",
+		"np.": "na przykład", "m.in.": "między innymi", "ds.": "do spraw", "mm": "milimetrów", "cm": "centymetrów",
 		"zł": "złotych", "vat": "wat",
 	},
 	months: monthnames.Polish.InDate,
@@ -53,6 +55,24 @@ var polish = language{
 	date: func(day int, month string) string { return polishOrdinal(day, "ego") + " " + month },
 
 	notices: polishNotices,
+}
+
+// holyEndings has the ending of "św." (holy) by the last letter of a noun before it, such as "Msza".
+var holyEndings = map[rune]string{'a': "a", 'y': "ej", 'i': "ej", 'ę': "ą", 'ą': "ą", 'e': "e"}
+
+// saintEndings has the ending of "św." (saint) by the last letter of the name after it. Most such
+// names are in the genitive, as in "kościół św. Anny", so those in -a are taken for men's.
+var saintEndings = map[rune]string{'a': "ego", 'o': "ego", 'y': "ej", 'i': "ej", 'ę': "ą", 'ą': "ą", 'm': "ym"}
+
+// polishSaint spells out "św." between two words in lower case.
+func polishSaint(before, after string) string {
+	word, endings := after, saintEndings
+	if strings.HasPrefix(before, "msz") || strings.HasPrefix(before, "komuni") {
+		word, endings = before, holyEndings
+	}
+
+	last, _ := utf8.DecodeLastRuneInString(word)
+	return "święt" + cmp.Or(endings[last], "y")
 }
 
 // polishOrdinals holds stems, to which polishOrdinal adds the ending of a case.

@@ -128,6 +128,10 @@ func (l *language) sayWords(text string, findsTimes bool) string {
 		}
 
 		open, word, end := trimPunctuation(words[i])
+		if l == &polish && strings.EqualFold(word, "św") {
+			said = append(said, open+polishSaint(at.before, at.after)+strings.TrimPrefix(end, "."))
+			continue
+		}
 		if other, has := l.afterRange[word]; has && strings.Contains(at.before, "–") {
 			word = other
 		}
