@@ -79,7 +79,7 @@ func (ed *editor) pendingPrompts() (all []textPrompt) {
 	finders := []func() (textPrompt, bool){ed.webContactsPrompt} // cells can change while the words stay
 	if !ed.wasSentAsItIs() {
 		finders = append(finders,
-			ed.mailBoilerplatePrompt, ed.closurePrompt, ed.warningStartPrompt,
+			ed.mailBoilerplatePrompt, ed.wrongWeekdayPrompt, ed.closurePrompt, ed.warningStartPrompt,
 			ed.extendedEndPrompt, ed.programmeEndPrompt, ed.relativeDayPrompt,
 		)
 	}

@@ -51,17 +51,16 @@ func TestAnAnswerAboutTheEndDatesOnlyANoticeThatIsAboutThatDay(t *testing.T) {
 	}
 }
 
-func TestInDoubtTheFormQuotesTheWordsAndOffersNoEarlierEnd(t *testing.T) {
+func TestInDoubtTheFormOffersNoEarlierEnd(t *testing.T) {
 	for _, c := range []struct {
-		text, quote string
-		want        []string
+		text string
+		want []string
 	}{
-		{"24 listopada od godz. 9.00 zamykamy basen. Naprawa zajmie dwa dni.", "dwa dni", []string{"end_week", "end_month"}},
-		{"Otwarcie 24 listopada. Lodowisko będzie czynne do wiosny.", "do wiosny", nil},
+		{"24 listopada od godz. 9.00 zamykamy basen. Naprawa zajmie dwa dni.", []string{"end_week", "end_month"}},
+		{"Otwarcie 24 listopada. Lodowisko będzie czynne do wiosny.", nil},
 	} {
 		w := pasting(t, signage.Notice, "title", "Basen\n"+c.text)
 		w.Press("publish")
-		w.WantText("„" + c.quote + "”")
 		equal(t, c.text, endOffers(w), c.want)
 
 		w.Type("until", "24.11")

@@ -44,8 +44,6 @@ func (pb *editorPages) endPage() {
 	}
 	if saysFurtherNotice(&p.Content) {
 		pb.Warning(phrase.T("editor.end.further_notice"))
-	} else if times.UnclearWords != "" {
-		pb.Warning(phrase.T("wordcheck.end.doubt", "Words", times.UnclearWords))
 	}
 	if end := pb.office.eventEnd(&p.Content); end != 0 && end <= pb.office.now { // it may be an invitation with the wrong month
 		pb.Warning(pb.office.periodInFull(p.Content))

@@ -44,6 +44,15 @@ type Times struct {
 
 	// Start holds the words of a beginning that is still to come: "od godz. 20:00".
 	Start string
+
+	// WrongWeekday is the first date that the text gives a wrong weekday. It is zero if there is none.
+	WrongWeekday WrittenDay
+}
+
+// WrittenDay is a day, and the words of a text that name it.
+type WrittenDay struct {
+	Day   calendar.Date
+	Words string
 }
 
 // AllowsEnd reports whether end is certainly not before any day that the text names.
@@ -74,6 +83,7 @@ func ReadTimesOfList(text string, rowsEnd queue.Moment, now time.Time) Times {
 	}
 
 	r.collectMentions(matches)
+	r.attachNights(matches)
 	r.readMentions()
 	for _, match := range matches {
 		switch match.Kind {
@@ -146,6 +156,15 @@ func (r *reader) noteUnclear(match timescan.Match, isOpen bool) {
 	}
 }
 
+// noteWrongWeekday records the first date whose weekday is wrong. A date that may belong to another
+// year has no certain weekday.
+func (r *reader) noteWrongWeekday(m mention) {
+	isYearSure := m.hasYear || !m.isFar && !r.isLikelyLastYears(m, sentenceAround(r.text, m.Span))
+	if isYearSure && !m.misnamed.IsZero() && r.WrongWeekday.Words == "" {
+		r.WrongWeekday = WrittenDay{Day: m.misnamed, Words: m.WithLead().In(r.text)}
+	}
+}
+
 // noteStart records the first beginning that is still to come.
 func (r *reader) noteStart(match timescan.Match, at queue.Moment) {
 	if r.Start == "" && at > queue.At(r.now) {
@@ -153,30 +172,58 @@ func (r *reader) noteStart(match timescan.Match, at queue.Moment) {
 	}
 }
 
-// collectMentions fills in r.mentions from the matches that name days. A day runs into the next morning if
-// words elsewhere say so, as in "8 grudnia nie będzie wody w godz. 22.00-5.00".
+// collectMentions fills in r.mentions from the matches that name days.
 func (r *reader) collectMentions(matches []timescan.Match) {
-	isNightAhead := false // hours that cross midnight came before the first day
 	for _, match := range matches {
-		if namesDays(match) {
-			m := newMention(r.withoutOldDate(match), r.today)
-			if isNightAhead || beginsNight(m, sentenceAround(r.text, match.Span)) {
-				m.runOvernight()
-			}
-			r.mentions = append(r.mentions, m)
-			isNightAhead = false
+		if !namesDays(match) {
 			continue
 		}
 
-		last := len(r.mentions) - 1
-		goesOn := match.Kind == timescan.NextDay || match.Kind == timescan.Clock && crossesMidnight(match)
-		switch {
-		case last < 0:
-			isNightAhead = isNightAhead || goesOn
-		case goesOn || endsNextMorning(r.mentions[last], match):
-			r.mentions[last].runOvernight()
+		m := newMention(r.withoutOldDate(match), r.today)
+		if beginsNight(m, sentenceAround(r.text, match.Span)) {
+			m.runOvernight()
+		}
+		r.mentions = append(r.mentions, m)
+	}
+}
+
+// attachNights makes a day run into the next morning if words elsewhere say so, as in "8 grudnia
+// nie będzie wody w godz. 22.00-5.00". The words belong to the last day before them, or else to
+// the text's first day.
+func (r *reader) attachNights(matches []timescan.Match) {
+	if len(r.mentions) == 0 {
+		return
+	}
+
+	daysBefore := 0
+	for _, match := range matches {
+		if namesDays(match) {
+			daysBefore++
+			continue
+		}
+
+		i := max(0, daysBefore-1)
+		isNight := match.Kind == timescan.NextDay ||
+			match.Kind == timescan.Clock && crossesMidnight(match) ||
+			daysBefore > 0 && endsNextMorning(r.mentions[i], match)
+		if isNight && r.ownsNight(i, match) {
+			r.mentions[i].runOvernight()
 		}
 	}
+}
+
+// ownsNight reports whether a night begins on the day of mention i. A night in another sentence
+// does so only if something takes place or begins on that day. The date of a letter and a deadline
+// have no night.
+func (r *reader) ownsNight(i int, night timescan.Match) bool {
+	m := r.mentions[i]
+	both := r.text[min(m.From, night.From):max(m.To, night.To)]
+	if _, rest := cutSentence(both); rest == "" && !strings.Contains(both, "\n") {
+		return true
+	}
+
+	role := r.roleOf(i)
+	return role == event || role == reached
 }
 
 // beginsNight reports whether a mention's sentence speaks of a night that begins on the mention's
@@ -219,6 +266,7 @@ func (r *reader) readMentions() {
 		}
 		if role == unsure {
 			r.noteUnclear(m.Match, true)
+			r.noteWrongWeekday(m)
 			continue
 		}
 
@@ -252,12 +300,12 @@ func (r *reader) beginningOf(m mention) queue.Moment {
 	return r.at(m.first, minutesOf(m.clocks[0]))
 }
 
-// readHours reads hours that have no day of their own. In a text without days they are today's.
+// readHours reads hours that have no day of their own. In a text without coming days they are today's.
 func (r *reader) readHours(match timescan.Match) {
 	if match.Parts[0].IsFrom() {
 		r.noteStart(match, r.at(r.today, minutesOf(match.Parts[0])))
 	}
-	if len(r.mentions) == 0 && crossesMidnight(match) {
+	if len(r.coming) == 0 && crossesMidnight(match) {
 		r.noteDayToOutlast(match, r.today.AddDays(1))
 	}
 }

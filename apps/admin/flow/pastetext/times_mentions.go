@@ -55,6 +55,8 @@ type mention struct {
 	isFar      bool // it lacks its year, and may be long past or far ahead
 	isMistaken bool // its weekday is wrong, or it ends before it begins
 	hasYear    bool // the year of at least one day is certain
+
+	misnamed calendar.Date // the date beside a wrong weekday; zero if there is none
 }
 
 // namesDays reports whether a match names days that can be placed in the calendar without context:
@@ -80,7 +82,11 @@ func newMention(match timescan.Match, today calendar.Date) mention {
 	m.isRange = len(days) == 2 &&
 		strings.Contains(m.shape[strings.Index(m.shape, "D"):strings.LastIndex(m.shape, "D")], "-")
 	m.hasYear = slices.ContainsFunc(written, isFixed)
-	m.isMistaken = m.isRange && days[1].Before(days[0]) || hasWrongWeekday(match, days)
+	wrong := wrongWeekday(match, days)
+	m.isMistaken = m.isRange && days[1].Before(days[0]) || wrong >= 0
+	if wrong >= 0 {
+		m.misnamed = dateBeside(match.Parts, wrong, written, days)
+	}
 
 	// In "15 maja, 15 września i 15 listopada" any of the days may be the one that is far off.
 	isFar := func(d calendar.Date) bool { return today.DaysUntil(d) > maxDaysAhead }
@@ -248,11 +254,32 @@ func isWeekly(match timescan.Match) bool {
 	return false
 }
 
-// hasWrongWeekday reports whether a match names a weekday on which none of its days falls.
-func hasWrongWeekday(match timescan.Match, days []calendar.Date) bool {
-	return !isWeekly(match) && slices.ContainsFunc(match.PartsOfKind(timescan.Weekday), func(p timescan.Part) bool {
-		return !slices.ContainsFunc(days, func(d calendar.Date) bool { return d.Weekday() == p.Weekday })
+// wrongWeekday returns the index of a match's part that names a weekday on which none of its days
+// falls, or -1.
+func wrongWeekday(match timescan.Match, days []calendar.Date) int {
+	if isWeekly(match) {
+		return -1
+	}
+	return slices.IndexFunc(match.Parts, func(p timescan.Part) bool {
+		isRight := slices.ContainsFunc(days, func(d calendar.Date) bool { return d.Weekday() == p.Weekday })
+		return p.Kind == timescan.Weekday && !isRight
 	})
+}
+
+// dateBeside returns the date that the weekday parts[i] describes. days holds the date of each
+// written day. The result is zero for "od piątku do 9 maja", where the weekday is a day of its own.
+func dateBeside(parts []timescan.Part, i int, written []timescan.Part, days []calendar.Date) calendar.Date {
+	isClose := func(p timescan.Part) bool {
+		return p.Link <= timescan.Comma || p.Link == timescan.Dash && len(days) == 1
+	}
+	for n, day := range written {
+		precedes := i > 0 && parts[i-1].From == day.From && isClose(parts[i])
+		follows := i+1 < len(parts) && parts[i+1].From == day.From && isClose(parts[i+1])
+		if day.Kind == timescan.Date && (precedes || follows) {
+			return days[n]
+		}
+	}
+	return calendar.Date{}
 }
 
 func minutesOf(clock timescan.Part) int { return clock.Hour*60 + clock.Minute }

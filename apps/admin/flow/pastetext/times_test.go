@@ -51,6 +51,34 @@ func TestANightEndsOnItsMorning(t *testing.T) {
 	})
 }
 
+func TestANightExtendsOnlyTheDayOnWhichItBegins(t *testing.T) {
+	const lamps = "Gmina oszczędza prąd. Latarnie gasimy od 23:30 do 4:30."
+	checkOffers(t, map[string]string{
+		"Nocne wyłączenia\n19 października 2026 r.\n" + lamps:           "",
+		lamps + "\nŁazy, 19 października 2026 r.":                       "",
+		"Uwagi można składać do 8 listopada. " + lamps:                  "until 8.11",
+		"Do 8 listopada latarnie gasimy od 23:30 do 4:30.":              "until 9.11",
+		"8 listopada nie będzie wody. Przerwa w godz. 22.00-5.00.":      "until 9.11",
+		"W godz. 22.00-5.00 nie będzie wody. Zakręcimy ją 8 listopada.": "until 9.11",
+	})
+}
+
+func TestTheDateOfAWrongWeekdayIsNamed(t *testing.T) {
+	for text, want := range map[string]int{
+		"Bal w piątek 5 listopada 2026.":                     5,
+		"Bal 5 listopada (piątek) o 18:00.":                  5,
+		"Od poniedziałku 2 listopada do piątku 7 listopada.": 7,
+		"Bal w czwartek 5 listopada.":                        0,
+		"Od piątku do 9 listopada kasa nieczynna.":           0,
+		"W sobotę 5 września odbył się festyn.":              0,
+		"Do 5 listopada kasa jest czynna we wtorki.":         0,
+	} {
+		if got := pastetext.ReadTimes(text, now).WrongWeekday; got.Day.Day != want {
+			t.Errorf("%q: got %v, want day %d", text, got, want)
+		}
+	}
+}
+
 func TestAMovedDateIsReplaced(t *testing.T) {
 	checkRespelled(t, map[string]string{
 		"Zebranie zaplanowane na 18 listopada odbędzie się 4 listopada o godz. 18.00.": "4.11 18:00",
