@@ -23,13 +23,14 @@ import (
 // an item it is enough that it stays published until the event.
 func (o Env) mayMention(i signage.Item, events []signage.Announcement) bool {
 	end := cmp.Or(i.Live, i.Draft).Schedule.Until
-	if sharedWords(signage.Announcement{Item: i}, events) > 0 {
-		return true
-	}
-	return slices.ContainsFunc(events, func(a signage.Announcement) bool {
-		lastsUntilEvent := end == 0 || startTime(a) <= end
-		return (isUnreadable(i) && lastsUntilEvent) || o.namesEvent(i, a)
-	})
+	lastsUntil := func(a signage.Announcement) bool { return end == 0 || startTime(a) <= end }
+	return o.namesAny(i, events) || isUnreadable(i) && slices.ContainsFunc(events, lastsUntil)
+}
+
+// namesAny reports whether an undated item names one of the events, or shares words with their titles.
+func (o Env) namesAny(i signage.Item, events []signage.Announcement) bool {
+	isNamed := func(a signage.Announcement) bool { return o.namesEvent(i, a) }
+	return sharedWords(signage.Announcement{Item: i}, events) > 0 || slices.ContainsFunc(events, isNamed)
 }
 
 // isUnreadable reports whether an item is a poster or a film whose only words are a file's name.

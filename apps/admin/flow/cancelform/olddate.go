@@ -25,7 +25,7 @@ func (o Env) SuggestOldDateItems(b *builder.Builder, i signage.Item, open func(s
 	old, added := o.lastMove(i)
 
 	// Leave out the item itself, anything that has the new date already, and undated content that
-	// is newer than the move or does not seem to mention the event.
+	// is newer than the move or does not name the event.
 	others := slices.DeleteFunc(o.onSameDays(old), func(a signage.Announcement) bool {
 		hasFollowed := slices.ContainsFunc(added, func(moved signage.Announcement) bool { return startTime(moved) == startTime(a) })
 		if a.Item.ID == i.ID || hasFollowed {
@@ -35,7 +35,7 @@ func (o Env) SuggestOldDateItems(b *builder.Builder, i signage.Item, open func(s
 			return false
 		}
 		isNewerThanMove := a.Item.Switched > i.Changed // Switched is when its published editions or their cancellations last changed
-		return isNewerThanMove || !o.mayMention(a.Item, old)
+		return isNewerThanMove || !o.namesAny(a.Item, old)
 	})
 	if len(others) == 0 {
 		return

@@ -19,7 +19,7 @@ func TestAPostponedPlayLeadsToItsRow(t *testing.T) {
 	w.Restart()
 	w.SignIn(contenttest.Editor)
 	w.Pick("items", "Spektakl")
-	equal(t, "offered", untickedIn(w, "old_day"), []string{"Pinokio dla dzieci", "Kino", "Afisz"})
+	equal(t, "offered", untickedIn(w, "old_day"), []string{"Pinokio dla dzieci", "Kino"})
 	w.Pick("old_day", "Pinokio")
 	w.Type("event_lines", "9.12 12:00 Pinokio dla dzieci\n5.12 18:00 Kino")
 	w.Press("publish")
@@ -38,8 +38,8 @@ func TestWhichChangesOfferTheOldDay(t *testing.T) {
 		name, item, field, text string
 		want                    []string
 	}{
-		{"another hour", "Spektakl", "at", "5.12 13:00", []string{"Pinokio dla dzieci", "Kino", "Afisz"}},
-		{"a moved row", "Zima", "event_lines", plays + "6.12 18:00 Kino", []string{"Spektakl", "Afisz"}},
+		{"another hour", "Spektakl", "at", "5.12 13:00", []string{"Pinokio dla dzieci", "Kino"}},
+		{"a moved row", "Zima", "event_lines", plays + "6.12 18:00 Kino", []string{"Spektakl"}},
 		{"a new title", "Spektakl", "title", "Teatr", nil},
 		{"a renamed row", "Zima", "event_lines", plays + "5.12 18:00 Film", nil},
 		{"an added row", "Zima", "event_lines", plays + "5.12 18:00 Kino\n6.12 18:00 Kino", nil},
@@ -95,11 +95,11 @@ func TestTheOldDayLeavesOutUnrelatedNotices(t *testing.T) {
 	}
 }
 
-func TestTheOldDayLeavesOutAPosterThatIsGoneByThen(t *testing.T) {
+func TestTheOldDayLeavesOutAnUnrelatedPoster(t *testing.T) {
 	for _, c := range []struct {
 		file, until string
 		want        bool
-	}{{"Koncert.jpg", "28.11", false}, {"Afisz.jpg", "5.12", true}, {"Spotkanie.jpg", "28.11", true}} {
+	}{{"Koncert.jpg", "28.11", false}, {"Koncert.jpg", "20.12", false}, {"Afisz.jpg", "5.12", true}, {"Spotkanie.jpg", "28.11", true}} {
 		w := as(t, contenttest.Editor)
 		drop(w, c.file)
 		w.Type("until", c.until)
