@@ -42,9 +42,15 @@ func TestVisitsAreCountedByWeekdayAndHour(t *testing.T) {
 	for _, date := range []string{"2026-11-01", "2026-11-02", "2026-11-09"} {
 		day := fourVisits(date)
 		day.Visits = append(day.Visits, figures.Visit{Began: -30_000})
+		neverCalled := figures.Visit{Began: 12 * 3600, Wait: 600}
+		calledOffline := figures.Visit{Began: 12 * 3600, Wait: 600, Called: true, Flag: true}
+		day.Visits = append(day.Visits, neverCalled, calledOffline)
 		fold.Add(day)
 	}
-	want := []figures.Weekday{{Day: time.Monday, Days: 2, Visits: [24]int{9: 6, 11: 2}}, {Day: time.Sunday, Days: 1, Visits: [24]int{9: 3, 11: 1}}}
+	want := []figures.Weekday{
+		{Day: time.Monday, Days: 2, Visits: [24]int{9: 6, 11: 2, 12: 4}, Calls: [24]int{9: 6, 11: 2}, Waited: [24]int{9: 3600, 11: 1200}},
+		{Day: time.Sunday, Days: 1, Visits: [24]int{9: 3, 11: 1, 12: 2}, Calls: [24]int{9: 3, 11: 1}, Waited: [24]int{9: 1800, 11: 600}},
+	}
 	if got := fold.Report().Week; !reflect.DeepEqual(got, want) {
 		t.Errorf("the week is %v, want %v", got, want)
 	}

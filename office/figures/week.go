@@ -11,6 +11,10 @@ type Weekday struct {
 	Day    time.Weekday `json:"day"`
 	Days   int          `json:"days"`   // business days included
 	Visits [24]int      `json:"visits"` // by the hour in which they began
+
+	// Calls counts those of the visits that have a wait, and Waited sums their waits in seconds.
+	Calls  [24]int `json:"calls,omitzero"`
+	Waited [24]int `json:"waited,omitzero"`
 }
 
 // week accumulates visits by weekday, from Monday.
@@ -26,8 +30,15 @@ func (w *week) countDay(date string) *Weekday {
 }
 
 func (d *Weekday) add(v *Visit) {
-	if v.Began >= 0 { // otherwise it came on an earlier day
-		d.Visits[min(v.Began/3600, 23)]++
+	if v.Began < 0 { // it came on an earlier day
+		return
+	}
+
+	hour := min(v.Began/3600, 23)
+	d.Visits[hour]++
+	if v.Called && !v.Flag { // as in [Tally.Visit]
+		d.Calls[hour]++
+		d.Waited[hour] += v.Wait
 	}
 }
 

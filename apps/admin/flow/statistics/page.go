@@ -169,10 +169,7 @@ func (pb *pageBuilder) addSummary() {
 	pb.Add(page.Block{Kind: page.Chart, ID: "timeline", Text: days.Title, Chart: days.Chart})
 	if t := pb.heatMap(); len(t.Rows) > 0 {
 		pb.UseRightColumn()
-		pb.Add(page.Block{Kind: page.HeatMap, ID: "heat", Text: t.Title, Hint: t.Note, Sheet: page.SheetData{
-			Headers: builder.Map(t.Columns, func(c screen.Column) phrase.Text { return c.Header }),
-			Rows:    builder.Map(t.Rows, func(row []phrase.Cell) page.SheetRow { return page.SheetRow{Cells: row} }),
-		}})
+		pb.addHeatMap("heat", t)
 	}
 
 	// The table lists all departments, or all services of the chosen department.
@@ -180,6 +177,13 @@ func (pb *pageBuilder) addSummary() {
 	ranking.Total = nil // it is on the cards
 	pb.UseColumn(&pb.Page.Bottom)
 	pb.Add(pb.tableBlock(pb.topic, ranking))
+}
+
+func (pb *pageBuilder) addHeatMap(id string, t screen.Table) {
+	pb.Add(page.Block{Kind: page.HeatMap, ID: id, Text: t.Title, Hint: t.Note, Sheet: page.SheetData{
+		Headers: builder.Map(t.Columns, func(c screen.Column) phrase.Text { return c.Header }),
+		Rows:    builder.Map(t.Rows, func(row []phrase.Cell) page.SheetRow { return page.SheetRow{Cells: row} }),
+	}})
 }
 
 // addTopic adds the table and the chart of the current topic, and of the topics that share its tab.
@@ -213,6 +217,10 @@ func (pb *pageBuilder) addTopic() {
 	if tab.id == waitingID {
 		queue, _ := findTopic(queueID)
 		pb.addChart("chart_"+queueID, queue, pb.tableOf(queue))
+		if t := pb.waitMap(); len(t.Rows) > 0 {
+			pb.UseColumn(&pb.Page.Bottom)
+			pb.addHeatMap("wait_heat", t)
+		}
 		pb.addRareTopics()
 	}
 }

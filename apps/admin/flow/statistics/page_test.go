@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/figures"
@@ -32,6 +33,23 @@ func TestTheSummarySetsThisMonthAgainstTheLast(t *testing.T) {
 	same(t, [3]int{len(days), days[0], days[1]}, [3]int{30, screen.NoValue, c.Reports[timeline].Rows[0].People})
 	monday := g.block("heat").Sheet.Rows[0].Cells
 	same(t, [2]int{monday[1].Number, monday[3].Number}, [2]int{15, 20}) // only three Mondays have had an afternoon
+}
+
+func TestTheWaitIsShownByWeekday(t *testing.T) {
+	g := open(t, town)
+	c := g.answer()
+	c.Reports[detail].All.Wait = figures.Spread{Count: 5, Mean: 480}
+	c.Reports[parts].Week = []figures.Weekday{
+		{Day: time.Monday, Days: 4, Calls: [24]int{9: 4, 11: 1}, Waited: [24]int{9: 2400}},
+	}
+	g.tell(c)
+	g.m = g.m.withTopic(waitingID)
+
+	var minutes []string
+	for _, cell := range g.block("wait_heat").Sheet.Rows[0].Cells {
+		minutes = append(minutes, i18n.Cell("en", cell))
+	}
+	same(t, strings.Join(minutes, "|"), "Monday|10|–|0")
 }
 
 const noBasis = "There is not enough data to compare with the previous period."
@@ -105,11 +123,11 @@ func TestTopicsShowRoundedFigures(t *testing.T) {
 	g.press(waitingID)
 	same(t, g.row(waitingID, 1), "Identity card | 12.6 | 10.0 | 30.1 | 45.0")
 	same(t, len(g.block("chart_queue").Chart.Labels), 2)
-	same(t, len(g.page().Bottom), 1)
+	same(t, len(g.page().Bottom), 2) // the wait by weekday, and the closed fold
 	g.tell(page.Pressed{ID: rareID})
 	same(t, g.row(queueID, 1), "9:00 | 1.3 | 2")
 	same(t, g.row("estimate", 1), "Identity card | 0.0 | −1.5 | 66.7 | 0.0 | 0.0")
-	same(t, strings.HasPrefix(g.m.localize(g.page().Bottom[4].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
+	same(t, strings.HasPrefix(g.m.localize(g.page().Bottom[5].Text), "23.11.2026: B012 went before A031, but came 23 minutes later. "), true)
 }
 
 func TestTheSearchLeadsToEveryTopicsFigures(t *testing.T) {
