@@ -59,7 +59,7 @@ func (c checkInMessage) otherDay() (phrase.Text, screen.Item) {
 	further := localizeNames(booked.entry.also, c.lang)
 	where := booked.directions(c.env, holder{lang: c.lang, needs: a.needs})
 	cancelling := c.howToCancel(day.Place(a.entry.service).Site)
-	more := slices.Concat(cancelling, []phrase.Text{name}, further, where)
+	more := slices.Concat([]phrase.Text{name}, further, where, cancelling)
 
 	if a.byOffice { // its holder may have come at the old time
 		more = slices.Insert(more, 0, c.laterDayText(a.at))
