@@ -55,7 +55,7 @@ func TestOnlyAWholeNumberIsSearchedFor(t *testing.T) {
 		typeText(d, typed)
 		d.Press(Accept)
 	}
-	if got := searches(d); !slices.Equal(got, []string{"221 231 010", "+380501234567"}) || frontScreen(d).NoChoice.Key != "agenda.no_such_phone" {
+	if got := searches(d); !slices.Equal(got, []string{"22 123 10 10", "+380501234567"}) || frontScreen(d).NoChoice.Key != "agenda.no_such_phone" {
 		t.Errorf("searched for %q, and says %+v, want both numbers, and agenda.no_such_phone", got, frontScreen(d).NoChoice)
 	}
 }

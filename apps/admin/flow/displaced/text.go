@@ -117,7 +117,7 @@ func (c Calendar) RoomNotes(p *plan.Plan, now queue.Moment) []page.Block {
 // ContactText says how a person can be reached, as far as that is known.
 func (m Model) ContactText(b booking.Booking) phrase.Text {
 	c, asked := m.contacts[b.ID]
-	given := slices.DeleteFunc([]string{c.Phone, c.Mail}, func(s string) bool { return s == "" })
+	given := slices.DeleteFunc([]string{session.GroupPhone(c.Phone), c.Mail}, func(s string) bool { return s == "" })
 	switch {
 	case b.Lost:
 		return phrase.T("displaced.lost_contact")

@@ -115,7 +115,7 @@ func (m *Model) LeftBehind(w part.Env) (rows []viewmodel.Choice) {
 			row.Detail = phrase.T("pause.stays_booked")
 		}
 		if c := deskstatus.InputOf(w.Dialog).ShowsContacts[b.ID]; c != (booking.Contact{}) {
-			row.Detail = w.JoinTexts(phrase.Literal(cmp.Or(c.Phone, c.Mail)), row.Detail)
+			row.Detail = w.JoinTexts(phrase.Literal(cmp.Or(session.GroupPhone(c.Phone), c.Mail)), row.Detail)
 		}
 		rows = append(rows, row)
 	}

@@ -22,9 +22,9 @@ func (s Session) CallingCode() string { return s.Office.Plan.CallingCode() }
 // stored without their calling code, so an office abroad needs it added.
 func (s Session) FormatPhone(stored string) string {
 	if stored == "" || stored[0] == '+' || s.CallingCode() == "48" {
-		return stored
+		return GroupPhone(stored)
 	}
-	return "+48 " + stored
+	return "+48 " + GroupPhone(stored)
 }
 
 // NamesDay reports whether half-typed words, such as "czw" (Thursday) or "jut" (tomorrow),
