@@ -30,6 +30,11 @@ func filterKey(table string) string { return table + " filter" }
 
 // onShortcut handles a key that the focused control has not used.
 func (w *Window) onShortcut(key string) {
+	// A paste into an open drop-down is meant for it, and must not import the text into the page.
+	if key == page.PasteKey && w.popup != nil && w.popup.owner != MenuKey {
+		return
+	}
+
 	if pressed := w.pressKey(key); pressed {
 		return
 	}
