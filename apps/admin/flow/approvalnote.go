@@ -8,7 +8,8 @@ import (
 )
 
 // Content for the screens may need approval before it is published. Just after an approver signs
-// in, a note at the top of each section's first page says how many items are waiting.
+// in, a note above the list of content says how many items are waiting. The other sections have
+// only the count in the sidebar.
 
 const approvalNoteID = "frame_awaited"
 

@@ -96,7 +96,7 @@ func (m Model) tabPage() (p page.Page) {
 // sectionPage returns the current section's page and whether it is the top-level one.
 func (m Model) sectionPage() (p page.Page, isHome bool) {
 	p, isHome = tabOf(m.tab).page(m)
-	if isHome {
+	if isHome && m.tab == section.Content {
 		p.Top = append(p.Top, m.approvalNote()...)
 	}
 	return p, isHome

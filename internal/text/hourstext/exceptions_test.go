@@ -88,3 +88,17 @@ func TestLinesOfEntriesThatMeet(t *testing.T) {
 		}
 	}
 }
+
+func TestAListOfNamesIsNotMixedWithOtherExceptions(t *testing.T) {
+	a := Audience{Days: withEntries(), Site: "main"}
+	w := formatter{plan: a.Days.Plan, site: a.Site, lang: "en", name: NamesIn("en")}
+	line := Notice{others: []Notice{
+		{Subjects: []plan.Names{{EN: "Cash"}}, Hours: tillNoon},
+		{Subjects: []plan.Names{{EN: "Grants"}, {EN: "Funds"}}},
+	}}
+
+	const want = "Except: Cash – open 8:00–12:00. Except: Grants; Funds – closed"
+	if got := plainLines([]string{a.exceptions(w, line)}); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -106,7 +106,15 @@ func (a Audience) exceptions(w formatter, line Notice) string {
 	if parts == nil {
 		return ""
 	}
-	return w.localize(phrase.T("differs.except", "Names", strings.Join(parts, "; ")))
+
+	// A semicolon also separates names. If a part has such a list, each part becomes a sentence.
+	if !slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(part, ";") }) {
+		parts = []string{strings.Join(parts, "; ")}
+	}
+	for i, part := range parts {
+		parts[i] = w.localize(phrase.T("differs.except", "Names", part))
+	}
+	return join(". ", parts...)
 }
 
 // formatPart formats an exception or an addition to a line. It includes the part's subjects and

@@ -103,6 +103,7 @@ func TestWhatIsSaid(t *testing.T) {
 		"days off over a weekend": {nil, edits{off(5, 8, 10)}, "Whole office – closed: 5.03–8.03; Wednesday, 10.03"},
 		"a building left out":     {edits{annex, units}, edits{off(2)}, "Ratusz – closed: Tuesday, 2.03"},
 		"shorter days":            {nil, edits{special(between(7, 13), 4, 5, 8)}, "Whole office – 7–13 instead of 8–16: 4.03–8.03 (working days)"},
+		"two weekdays":            {edits{week(time.Wednesday, closed)}, edits{special(between(7, 13), 2, 4)}, "Whole office – 7–13 instead of 8–16: 2.03–4.03 (Tuesday, Thursday)"},
 		"longer Mondays":          {edits{special(between(7, 13), 1, 8)}, edits{week(time.Monday, between(8, 18))}, "Whole office – 8–18 instead of 8–16: every Monday, except on 2 days"},
 		"Fridays and a day off":   {nil, edits{week(time.Friday, closed), off(2)}, "Whole office – closed: every Friday; Tuesday, 2.03"},
 		"a month's Saturdays":     {nil, edits{special(between(9, 13), 6, 13, 20, 27)}, "Whole office – newly open 9–13: every Saturday, 6.03–27.03"},

@@ -2,6 +2,7 @@ package daydiff
 
 import (
 	"slices"
+	"time"
 
 	"okienko/office/calendar"
 )
@@ -20,6 +21,19 @@ type Period struct {
 	HasGaps  bool    // a run passes over days that do not change
 	Weekdays [7]bool // by time.Weekday
 	Except   int     // how many open days on those weekdays do not follow the pattern
+
+	changed [7]bool // the weekdays on which the days of a run fall
+}
+
+// skipsWeekday reports whether a run passes over one of Monday to Friday every time.
+func (p Period) skipsWeekday() bool {
+	for day := p.From; !p.To.Before(day); day = day.AddDays(1) {
+		weekday := day.Weekday()
+		if weekday != time.Saturday && weekday != time.Sunday && !p.changed[weekday] {
+			return true
+		}
+	}
+	return false
 }
 
 // daySet is a set of days of the year, by their index.
@@ -73,6 +87,10 @@ func runs(days, passed *daySet, today calendar.Date) (all []Period) {
 			last = n
 		case !passed[n]:
 			last = -1
+		}
+
+		if changes {
+			all[len(all)-1].changed[today.AddDays(n).Weekday()] = true
 		}
 	}
 	return all

@@ -99,13 +99,17 @@ func (c Change) daysText(lang string) string {
 	var all []string
 	var more int
 	var hasGaps bool
+	showsGaps := c.Kind != Closes && c.Kind != Unstaffed // nobody serves in the gaps either
 	for i, p := range c.Periods {
-		hasGaps = hasGaps || p.HasGaps
+		namesWeekdays := showsGaps && p.HasGaps && p.skipsWeekday()
+		hasGaps = hasGaps || p.HasGaps && !namesWeekdays
 		switch {
 		case i >= maxPeriods:
 			more += p.Days
 		case p.Weekdays != [7]bool{}:
 			all = append(all, p.everyWeek(lang))
+		case namesWeekdays:
+			all = append(all, p.dates()+" ("+Period{Weekdays: p.changed}.weekdays(lang)+")")
 		case p.Days > 1:
 			all = append(all, p.dates())
 		case len(c.Periods) <= maxRuns: // a short list has room for the weekdays
@@ -119,7 +123,7 @@ func (c Change) daysText(lang string) string {
 	if more > 0 {
 		text = i18n.Localize(lang, phrase.Plural("review.more_days", more, "Days", text))
 	}
-	if hasGaps && c.Kind != Closes && c.Kind != Unstaffed {
+	if hasGaps && showsGaps {
 		text = i18n.Localize(lang, phrase.T("review.working_days", "Days", text))
 	}
 	return text

@@ -62,7 +62,11 @@ func (pb *pageBuilder) addExportButtons() {
 func (pb *pageBuilder) addWeek() {
 	pb.UseColumn(&pb.Page.Top)
 	for i, sentence := range pb.advice() {
-		pb.Add(page.Block{Kind: page.Lead, ID: "advice_" + strconv.Itoa(i), Text: sentence})
+		kind := page.Body
+		if i == 0 {
+			kind = page.Lead
+		}
+		pb.Add(page.Block{Kind: kind, ID: "advice_" + strconv.Itoa(i), Text: sentence})
 	}
 
 	legend := pb.waitsLegend()

@@ -47,7 +47,7 @@ func newOffer(p *plan.Plan, id string, _ plan.Offer) plan.Offer {
 }
 
 // offerName returns the name of an offer's first service with the number of the others, as in
-// "Passport + 2".
+// "Passport and 2 others".
 func offerName(p *plan.Plan, o plan.Offer, lang string) phrase.Text {
 	if len(o.Services) == 0 {
 		return nameOrPlaceholder("offer", "")
@@ -57,7 +57,7 @@ func offerName(p *plan.Plan, o plan.Offer, lang string) phrase.Text {
 	if len(o.Services) == 1 {
 		return first
 	}
-	return phrase.Literal(localize(lang, first) + " + " + itoa(len(o.Services)-1))
+	return phrase.Plural("review.more_services", len(o.Services)-1, "Name", localize(lang, first))
 }
 
 // lowerBookedWeight changes a rule of the queue if p is about to get its first offer. The weight of

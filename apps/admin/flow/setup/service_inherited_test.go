@@ -31,7 +31,7 @@ func TestANewServicesFormNamesWhatItInherits(t *testing.T) {
 	}
 
 	w.press(addID + "services")
-	if note := localize("en", w.block("inherited_times 0").Text); !strings.Contains(note, "9:00–12:00") || !strings.Contains(note, "+ 1") {
+	if note := localize("en", w.block("inherited_times 0").Text); !strings.Contains(note, "9:00–12:00") || !strings.Contains(note, "and 1 other") {
 		t.Errorf("got the note %q, want the shared hours and their services", note)
 	}
 	if hint := localize("en", w.block("services[4].offered").Hint); !strings.Contains(hint, "Dokumenty") {

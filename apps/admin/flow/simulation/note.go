@@ -43,27 +43,22 @@ func (m *Model) AddNote(b *builder.Builder, lang string, request func(...Intent)
 	}
 }
 
-// whyNoDetails says why there are no figures. Both texts are empty if the changes do not affect
-// waits.
+// whyNoDetails says why there are no figures. Both texts are empty if the changes cannot be
+// simulated, or the user may not see the result.
 func (m Model) whyNoDetails(lang string) (text, hint phrase.Text) {
-	unknown := phrase.T("simulation.unknown")
 	tooLittle := phrase.T("simulation.too_little")
 	switch {
 	case m.stage == running:
 		return phrase.T("simulation.running", "Percent", strconv.Itoa(m.percent)), phrase.T("simulation.need_not_wait")
 	case m.stage == stopped:
-		return unknown, phrase.T("simulation.stopped")
+		return phrase.T("simulation.stopped"), phrase.Text{}
 	case m.stage == failed:
-		return unknown, phrase.T(m.result.Reason)
+		return phrase.T(m.result.Reason), phrase.Text{}
 	case m.stage == done: // it ran, but had too little history to give figures
 		return tooLittle, sentences(lang, append(historyNeeded(m.result.Report.Days), m.missingDaysText()...))
 	// From here on, no simulation was started. Rehearsed lists the changes that can be simulated.
-	case len(m.changes.Rehearsed) == 0 && len(m.notSimulatedText()) == 0:
+	case len(m.changes.Rehearsed) == 0, m.subject.Forbidden:
 		return phrase.Text{}, phrase.Text{}
-	case len(m.changes.Rehearsed) == 0:
-		return unknown, sentences(lang, m.notSimulatedText())
-	case m.subject.Forbidden:
-		return unknown, phrase.T("pastdays.no_right")
 	}
 	return tooLittle, sentences(lang, historyNeeded(m.subject.History.Days))
 }

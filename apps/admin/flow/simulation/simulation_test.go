@@ -113,8 +113,8 @@ func TestTooLittleHistoryGivesNoFigure(t *testing.T) {
 func TestNothingIsAskedForWithoutTheRight(t *testing.T) {
 	s := subject()
 	s.Forbidden = true
-	if m, intents := finished(Finished{}).Sync(s); len(intents) > 0 || m.HasDetails() || !strings.Contains(read(note(m)), "needs the right") {
-		t.Errorf("got intents %v and the note %q, want none and a note about the right", intents, read(note(m)))
+	if m, intents := finished(Finished{}).Sync(s); len(intents) > 0 || m.HasDetails() || read(note(m)) != "" {
+		t.Errorf("got intents %v and the note %q, want neither", intents, read(note(m)))
 	}
 }
 
