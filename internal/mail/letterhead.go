@@ -3,10 +3,10 @@ package mail
 import (
 	"fmt"
 	"html"
-	"slices"
 	"strings"
 
 	"okienko/internal/brand"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 )
 
@@ -14,14 +14,10 @@ import (
 // asks no server for anything.
 const crestName = "crest.png"
 
-// withLetterhead adds an HTML version of the text, under the office's crest and colour. If the
-// office has neither, the mail stays plain text.
+// withLetterhead adds an HTML version of the text, under the office's name, crest and colour. It
+// shows the appointment's code large, and a label in place of each address.
 func (w writer) withLetterhead(m Message) Message {
 	identity := brand.Of(w.Plan.BrandOf("")) // no unit: the office's own
-	if identity == (brand.Identity{}) {
-		return m
-	}
-
 	colour := brand.ParseColour(identity.Colour)
 	ink := brand.RGB(0x10233F)
 	strong := brand.Hex(colour.Strong(brand.RGB(0x0B4A6F)))
@@ -42,25 +38,48 @@ func (w writer) withLetterhead(m Message) Message {
 	}
 	fmt.Fprintf(&b, `<td style="padding:0 0 12px;font:bold 19px Arial,sans-serif;color:%s">%s</td></tr></table>`, strong, html.EscapeString(m.Office))
 
+	markup := w.markup(strong)
 	for paragraph := range strings.SplitSeq(strings.TrimSpace(m.Text), "\n\n") {
-		lines := strings.Split(paragraph, "\n")
-		for i, line := range lines {
-			lines[i] = html.EscapeString(line)
-			if w.isLink(line) {
-				lines[i] = fmt.Sprintf(`<a href="%[1]s" style="color:%[2]s;word-break:break-all">%[1]s</a>`, lines[i], strong)
+		var lines []string
+		for line := range strings.SplitSeq(paragraph, "\n") {
+			marked, isSpecial := markup[line]
+			if !isSpecial {
+				marked = html.EscapeString(line)
 			}
+			lines = append(lines, marked)
 		}
-		fmt.Fprintf(&b, "\n<p>%s</p>", strings.Join(lines, "<br>\n"))
+		fmt.Fprintf(&b, "\n<p>%s</p>", join("<br>\n", lines...))
 	}
 	m.HTML = b.String() + "</div></body></html>\n"
 	return m
 }
 
-// isLink reports whether a line is the address of one of the office's own pages, or of a building's map.
-func (w writer) isLink(line string) bool {
-	isMapOf := func(s plan.Site) bool { return line == s.MapLink() }
-	if line != "" && (isMapOf(w.building()) || slices.ContainsFunc(w.Plan.Sites, isMapOf)) {
-		return true
+// markup returns the HTML for those lines of the plain text that look different in HTML: the code
+// and the links. A line whose HTML is "" is left out. colour is the colour of links.
+func (w writer) markup(colour string) map[string]string {
+	link := func(address, labelKey, style string) string {
+		return fmt.Sprintf(`<a href="%s" style="%s">%s</a>`, html.EscapeString(address), style, html.EscapeString(w.translate(labelKey)))
 	}
-	return w.Plan.WebAddress() != "" && strings.HasPrefix(line, w.Plan.WebAddress()) && !strings.Contains(line, " ")
+	plain := "color:" + colour
+	button := "display:inline-block;margin:8px 0;padding:12px 20px;border-radius:8px;color:#ffffff;font-weight:bold;text-decoration:none;background:" + colour
+
+	// The labels of the map and the privacy notice replace the words that introduce their addresses.
+	markup := map[string]string{w.translate("mail.map"): "", w.translate("mail.privacy"): ""}
+	markup[w.link("privacy")] = link(w.link("privacy"), "site.privacy_link", plain)
+	for _, site := range append([]plan.Site{w.building()}, w.Plan.Sites...) {
+		markup[site.MapLink()] = link(site.MapLink(), "mail.show_map", plain)
+	}
+
+	confirmLink := w.link(w.to.Token.ConfirmPage(w.to.Secret))
+	markup[confirmLink] = link(confirmLink, "book.confirm_heading", button)
+	markup[w.ownLink()] = link(w.ownLink(), "mail.open", button)
+	markup[w.link("")] = link(w.link(""), "book.start", button)
+	delete(markup, "") // the links that this office does not have
+
+	if w.Booking.Code != "" && !w.isCalledOff() {
+		code := phrase.Code(w.Booking.Code)
+		large := `<br><b style="font-size:44px;line-height:1.2;white-space:nowrap">` + code + "</b>"
+		markup[w.code()] = strings.Replace(html.EscapeString(w.code()), code, large, 1)
+	}
+	return markup
 }
