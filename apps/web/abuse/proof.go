@@ -46,21 +46,23 @@ func (c Challenger) seed(subject string, expiry int64) []byte {
 	return mac.Sum(nil)[:seedSize]
 }
 
+// Issued reports whether this Challenger issued a challenge for subject, and it has not expired.
+func (c Challenger) Issued(challenge, subject string, now time.Time) bool {
+	written, seed, _ := strings.Cut(challenge, ".")
+	expiry, _ := strconv.ParseInt(written, 10, 64) // what is not signed fails below
+	return now.Unix() < expiry && hmac.Equal([]byte(seed), hex.AppendEncode(nil, c.seed(subject, expiry)))
+}
+
 // Verify reports whether proof solves a challenge that was issued for subject and has not expired.
 func (c Challenger) Verify(proof, subject string, now time.Time) bool {
 	parts := strings.SplitN(proof, ".", 3)
-	if len(parts) != 3 {
+	if len(parts) != 3 || !c.Issued(parts[0]+"."+parts[1], subject, now) {
 		return false
 	}
 
-	expiry, _ := strconv.ParseInt(parts[0], 10, 64) // what is not signed fails below
+	seed, _ := hex.DecodeString(parts[1]) // Issued has checked it
 	n, err := strconv.ParseUint(parts[2], 10, 32)
-	seed := c.seed(subject, expiry)
-	if err != nil || now.Unix() >= expiry {
-		return false
-	}
-	isOurs := hmac.Equal([]byte(parts[1]), hex.AppendEncode(nil, seed))
-	return isOurs && solves(seed, uint32(n))
+	return err == nil && solves(seed, uint32(n))
 }
 
 func solves(seed []byte, n uint32) bool {

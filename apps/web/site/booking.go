@@ -184,7 +184,7 @@ func (req *bookingRequest) field(name string) string { return req.r.PostForm.Get
 // bookingHead is the data of the template "booking_head", the top of a booking page.
 type bookingHead struct {
 	Caption   string // above the heading
-	Pictogram string // of the service that Caption names
+	Pictogram string // of the service that Caption names, or else Heading
 	Heading   string
 	Notice    string // reports the result of the last step
 }

@@ -52,6 +52,7 @@ func (req *request) showFind(status int, form findPage, mistakes ...formError) {
 		Title:  req.t("book.find"),
 		Back:   req.link(""),
 		Here:   req.link("b/"),
+		Typed:  true,
 		Errors: mistakes,
 		Data:   form,
 	})
@@ -79,6 +80,12 @@ func (req *bookingRequest) parseFindForm(form findPage) (q cluster.CodeQuestion,
 // that opens the appointment for an hour.
 func (req *bookingRequest) findByCode() {
 	form := findPage{Code: req.field("code"), Day: req.field("day"), Contact: strings.TrimSpace(req.field("contact"))}
+	if req.changesLanguage() {
+		req.w.Header().Set("Cache-Control", "no-store") // the page repeats the contact
+		req.showFind(http.StatusOK, form)
+		return
+	}
+
 	q, mistakes := req.parseFindForm(form)
 	if mistakes != nil {
 		req.showFind(http.StatusUnprocessableEntity, form, mistakes...)

@@ -60,7 +60,7 @@ func (req *bookingRequest) showContactForm() {
 		heading = "unsent.no_contact_heading"
 		d.Refusals = nil
 	}
-	p := page{Back: req.link(req.token.Page() + "/time"), Here: req.link(req.token.Page() + "/contact")}
+	p := page{Back: req.link(req.token.Page() + "/time"), Here: req.link(req.token.Page() + "/contact"), Typed: true}
 	for _, r := range d.Refusals {
 		status = http.StatusUnprocessableEntity
 		p.Errors = append(p.Errors, formError{r.field, req.t("refusal." + string(r.code))})
@@ -155,6 +155,11 @@ func (req *bookingRequest) validateContact(typed draft) (d draft, ok bool) {
 func (req *bookingRequest) book() {
 	typed, view, ok := req.typedContact()
 	if !ok {
+		return
+	}
+
+	if req.changesLanguage() {
+		req.redirect(req.token.Page() + "/contact")
 		return
 	}
 
@@ -326,6 +331,5 @@ func (req *bookingRequest) correctMail(view booking.View) {
 		also:    view.Also,
 		people:  max(1, view.People),
 		path:    req.token.Page() + "/time",
-		back:    "book",
 	}, view.At)
 }

@@ -23,7 +23,6 @@ func (req *bookingRequest) firstChooser() (chooser, bool) {
 		also:    req.askedAlso(booking.Also{}),
 		people:  req.askedPeople(1),
 		path:    "book/" + string(s.ID),
-		back:    "book",
 	}, ok
 }
 
@@ -78,15 +77,13 @@ func (req *bookingRequest) againChooser() (c chooser, ok bool) {
 
 	service, also, people := c.own.Service, c.own.Also, c.own.People
 	switch d, drafted := req.ownDraft(); {
-	case c.own.Phase == booking.Held:
-		c.back = req.token.Page() + "/contact"
+	case c.own.Phase == booking.Held: // the hold has the choice
 	case c.own.Phase != noBooking:
 		req.redirect(req.token.Page(), "note", "already")
 		return c, false
 	case drafted: // the hold has run out, but the draft remembers the choice
 		service, also, people = d.Service, d.Also, d.People
 		c.lapsedHold = d.At
-		c.back = "book"
 	default:
 		req.showGone()
 		return c, false
@@ -131,7 +128,7 @@ func (req *bookingRequest) hold(c chooser) {
 	}
 
 	// The form may be an old one, whose token has been mailed since.
-	if c.own.Phase == noBooking && req.booker.ledger.WasBooked(req.id(), req.booker.office.Now().Time()) {
+	if c.own.Phase == noBooking && req.mayHaveBeenMailed() {
 		isBelowToken := req.r.PathValue("token") != ""
 		req.renewToken()
 		if isBelowToken {

@@ -27,6 +27,18 @@ func (req *bookingRequest) ownDraft() (draft, bool) {
 	return d, true
 }
 
+// mayHaveBeenMailed reports whether the token of a form of times may have been in a mail. The ledger
+// knows that only for a day, and not across a restart. So a first form is trusted only while its
+// challenge is valid, which ends sooner than either.
+func (req *bookingRequest) mayHaveBeenMailed() bool {
+	now := req.booker.office.Now().Time()
+	if req.booker.ledger.WasBooked(req.id(), now) {
+		return true
+	}
+	isFirstForm := req.r.PathValue("token") == "" // later forms need a draft, which a restart erases too
+	return isFirstForm && !req.booker.challenger.Issued(req.field("challenge"), string(req.token), now)
+}
+
 // setMailed records whether the token may have been mailed.
 func (req *bookingRequest) setMailed(mailed bool) {
 	req.booker.drafts.edit(req.id(), func(d *draft) {

@@ -64,6 +64,12 @@ func TestTheMailedLinkDiesHoweverTheResidentStartsAgain(t *testing.T) {
 			waiting.below("/cancel").send()
 			return times.pick(novemberAt("24 09:00"))
 		},
+		"she gives up and goes back after a restart": func(w *town, times, waiting seen) seen {
+			waiting.below("/cancel").send()
+			w.site = w.siteAt()
+			times.by.site = w.site
+			return times.pick(novemberAt("24 09:00"))
+		},
 		"she corrects, gives up and goes back": func(_ *town, times, waiting seen) seen {
 			waiting.send("do", "correct").below("/cancel").send()
 			return times.pick(novemberAt("24 09:00"))

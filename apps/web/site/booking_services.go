@@ -59,7 +59,7 @@ func (req *bookingRequest) showServices() {
 		data.Others = req.groups(func(s public.Service, _ public.Department) bool { return req.isListed(s.ID) && !isUnfolded(s) })
 	}
 
-	p := page{Indexed: data.Query == ""}
+	p := page{Back: req.link(""), Indexed: data.Query == ""}
 	status := http.StatusOK
 	var caption string
 	if booksOnline && req.stale {

@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	asksForTime       = "<h1>Choose a time"
+	asksForTime       = "<h2>Book a time"
 	asksForAnotherDay = "Choose another day"
 	asksForDetails    = "Check and book"
 	isBooked          = "Your appointment is booked"

@@ -25,7 +25,7 @@ type chooser struct {
 	also       booking.Also // the further services
 	people     int          // at least one
 	path       string       // of the page of times; its form is sent there
-	back       string       // path of the page before
+	back       string       // path of the link "Back"; empty for the first page
 	own        booking.View // the token's booking, if any
 	lapsedHold queue.Moment // the time of a hold that has expired, or zero
 }
@@ -270,12 +270,17 @@ func (req *bookingRequest) showDayLimit(c chooser, at queue.Moment) {
 }
 
 // chosenTime returns the time in the form. If there is none, it redirects to the page of times and
-// returns false.
+// returns false. Another number of people or another service then keeps the days that were shown.
 func (req *bookingRequest) chosenTime(c chooser) (queue.Moment, bool) {
 	if at, err := strconv.ParseInt(req.field("at"), 10, 64); err == nil {
 		return queue.Moment(at), true
 	}
-	req.redirect(c.path, c.query()...)
+
+	query := c.query()
+	if from, err := calendar.ParseDate(req.field("from")); err == nil && !from.IsZero() {
+		query = c.query("from", from.String())
+	}
+	req.redirect(c.path, query...)
 	return 0, false
 }
 

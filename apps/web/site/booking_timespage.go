@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"okienko/apps/web/abuse"
+	"okienko/internal/text/hourstext"
 	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -29,6 +31,8 @@ type timesFocus struct {
 // timesPage is the data of pages/booking_times.html, on which a resident chooses a time.
 type timesPage struct {
 	bookingHead
+	TimesHeading string // stands above the times if the page's own heading names the services
+
 	Service    public.Service
 	Facts      serviceFacts
 	Action     string   // where the form is sent
@@ -50,6 +54,7 @@ type timesPage struct {
 
 	Suggested, Days []dayOption
 	Earlier, Later  string // links to more days
+	From            string // the first of Days, unless this is the first page of days
 	WalkInDay       string // today, if the first free time is far off and a ticket can be had now
 	MayWalkIn       bool   // a ticket can be had now
 	HasTickets      bool   // the kiosk gives tickets on some coming day
@@ -61,6 +66,8 @@ type dayOption struct {
 	Moved string // the day's location, if that is not the regular one
 	Open  bool   // unfolded
 	Times []timeOption
+
+	ClosedBefore []string // the working days just before it on which the building is closed
 }
 
 // Range returns the day's first and last free time, such as "8:30–15:15", or its only free time.
@@ -124,6 +131,12 @@ func (req *bookingRequest) showTimes(status int, c chooser, days []booking.Day, 
 
 	req.listDays(&data, c, days, focus)
 	data.bookingHead, p.Title = req.head(data.heading(c, focus), req.namesOf(services))
+	if focus.refusal == "" && !c.isMove() { // it is the service's page, which people also open without a wish to book
+		data.TimesHeading = data.Heading
+		data.Heading = data.Caption
+		data.Caption = ""
+		p.Title = data.Heading
+	}
 	data.Pictogram = c.service.Pictogram
 	if c.lapsedHold != 0 && focus.refusal == "" {
 		data.Notice = req.t("book.lapsed")
@@ -177,17 +190,44 @@ func (req *bookingRequest) listDays(data *timesPage, c chooser, days []booking.D
 	}
 
 	end := min(first+daysPerPage, len(days))
+	previous := req.today()
+	if first > 0 {
+		previous = days[first-1].Date
+	}
 	for _, d := range days[first:end] {
 		option := req.byDay(c, d.Free)[0] // the times are all of one day
 		option.Open = d.Date == focus.day
+		option.ClosedBefore = req.closuresBetween(c.service.ID, previous, d.Date)
 		data.Days = append(data.Days, option)
+		previous = d.Date
 	}
 	if first > 0 {
+		data.From = days[first].Date.String()
 		data.Earlier = req.link(c.path, c.query("from", days[max(0, first-daysPerPage)].Date.String())...)
 	}
 	if end < len(days) {
 		data.Later = req.link(c.path, c.query("from", days[end].Date.String())...)
 	}
+}
+
+// closuresBetween returns a line for each holiday or other closure of a service's building between
+// two dates, so that the list of days skips no working day without a word.
+func (req *bookingRequest) closuresBetween(id plan.ServiceID, after, before calendar.Date) (lines []string) {
+	for date := after.AddDays(1); date.Before(before); date = date.AddDays(1) {
+		day := req.days.On(date)
+		building := day.Site(req.siteOf(id))
+		service := day.Service(id)
+		if !building.Usual.Valid() || building.Open || !service.Usual.Valid() || service.Hours.Valid() {
+			continue
+		}
+
+		line := i18n.ShortDate(req.lang, hourstext.Noon(date)) + ": " + req.t("kiosk.closed_day")
+		if why := req.reasonForHours(building); why != "" {
+			line += " (" + why + ")"
+		}
+		lines = append(lines, line)
+	}
+	return lines
 }
 
 // walkInDay returns today's date if the first free time is more than a day away and a ticket can be

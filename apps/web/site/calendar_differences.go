@@ -2,6 +2,7 @@ package site
 
 import (
 	"fmt"
+	"slices"
 
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/i18n"
@@ -47,6 +48,14 @@ func (req *request) duty(site plan.SiteID, departments []plan.DepartmentID) stri
 			return a.Sentence(n, req.lang, hourstext.NamesIn(req.lang))
 		}
 		return ""
+	})
+}
+
+// announcesDuty reports whether a building's differences have a line of their own for a service that
+// is open today, as they do for a duty on a single Saturday.
+func (req *request) announcesDuty(site plan.SiteID) bool {
+	return slices.ContainsFunc(req.audience(site, nil).Notices(req.local(req.now())), func(n hourstext.Notice) bool {
+		return n.Today && n.Kind == hourstext.OfService && !n.IsClosure()
 	})
 }
 

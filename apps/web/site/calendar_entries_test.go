@@ -55,7 +55,7 @@ func TestPagesTellOfADutyOnAClosedDay(t *testing.T) {
 			plan.CalendarEntry{ID: "duty", What: plan.OnDuty, Who: only("death"), When: novemberDays(23, 24), Hours: oClock(9, 14)},
 			plan.CalendarEntry{ID: "off", What: plan.Closed, Who: wholeOffice, When: novemberDays(23, 24), Sentence: plan.Names{PL: "Dzień <b>wolny"}},
 		)
-		w.shows("/", "until 14:00").says(200, duty, sentence, `"hint">Register a death – open 9:00–14:00`).lacks("Closed now", "no new tickets", "Today: closed")
+		w.shows("/", "Today 9:00–14:00").says(200, "Limited service", duty, sentence, `"hint">Register a death – open 9:00–14:00`).lacks("Closed now", "no new tickets", "Today: closed")
 		r := w.resident()
 		for _, path := range []string{"/", "/embed", boardPath, "/book/pesel"} {
 			if body := r.open(path).body; strings.Contains(body, sentence) || !strings.Contains(body, `<bdi lang="pl">Dzień &lt;b&gt;wolny</bdi>`) {
@@ -106,7 +106,7 @@ func TestNobodyIsSentForATicketThatIsNotGiven(t *testing.T) {
 				}
 			}
 			if want == "You need an appointment" {
-				w.shows("/", "<dd>by appointment only")
+				w.shows("/", "<p>by appointment only")
 			}
 		})
 	}
@@ -119,7 +119,7 @@ func TestAnOfficeThatServesOnlyAppointmentsIsNotClosed(t *testing.T) {
 		w.enter(plan.CalendarEntry{ID: "booked", What: plan.OtherAccess, Who: wholeOffice, When: novemberDays(23, 60), Access: plan.AppointmentsOnly})
 		w.shows("/now.json", `"by_appointment":true`).lacks(`"status":"open"`)
 		r := w.resident()
-		r.open("/").says(200, "<dd>by appointment only").lacks("Closed now", "We open")
+		r.open("/").says(200, "<p>by appointment only").lacks("Closed now", "We open")
 		r.open(boardPath).says(200, "By appointment only").lacks("take a ticket")
 		r.open("/book").says(200, "By appointment only").lacks("without an appointment")
 		r.open(cardPath).says(200, "<dt>today</dt><dd>9:30–17:30")

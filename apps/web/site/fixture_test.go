@@ -240,5 +240,5 @@ func (l listener) until(what string, ok func(update) bool) update {
 // tells waits for an event in which a part has a text.
 func (l listener) tells(part, text string) update {
 	l.t.Helper()
-	return l.until(text, func(u update) bool { return strings.Contains(u.Parts[part], text) })
+	return l.until(text, func(u update) bool { return strings.Contains(unbroken(u.Parts[part]), unbroken(text)) })
 }

@@ -73,6 +73,11 @@ func (req *request) preferLanguage(lang string) {
 	}
 }
 
+// changesLanguage reports whether a form was sent only to show it again in the request's language.
+// On a page with typed fields the languages are buttons of its form (see page.Typed), so that the
+// text is kept without script and never enters an address.
+func (req *request) changesLanguage() bool { return req.r.PostForm.Get("do") == "translate" }
+
 // link returns the address of a page in a language. The path is below the office's web address,
 // such as "b/TOKEN", and the query is given as name and value pairs.
 func (s *Site) link(lang, path string, query ...string) string {

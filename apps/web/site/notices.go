@@ -102,7 +102,7 @@ func (req *request) noticesPage(unit public.UnitNotices) page {
 	if unit.Unit != "" {
 		title = req.t("noticepage.title_of", "Unit", req.name(unit.Name))
 	}
-	return page{Title: title, Here: here, Phone: unit.Phone, Data: data}
+	return page{Title: title, Back: req.link(""), Here: here, Phone: unit.Phone, Data: data}
 }
 
 // areNoticesExpired reports whether the office has been silent for too long to show its notices.

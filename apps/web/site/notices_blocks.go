@@ -1,6 +1,7 @@
 package site
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,6 +16,7 @@ type noticeItem struct {
 	Urgent       bool
 	Label        string        // the word before the title of an urgent notice
 	Blocks, Easy []noticeBlock // the text, and its easy-to-read version
+	EasyHeading  string        // names the language of Easy, if that is not the page's
 }
 
 // noticeBlock is a paragraph, list or other part of a notice. Exactly one of its fields is set.
@@ -43,7 +45,22 @@ func (req *request) noticeItem(item noticetext.Item, number int) noticeItem {
 		Label:  item.Label.Value,
 		Blocks: req.noticeBlocks(item.Blocks, anchor),
 		Easy:   req.noticeBlocks(item.Easy, anchor),
+
+		EasyHeading: req.easyHeading(item.Easy),
 	}
+}
+
+// easyHeading returns the heading of an easy-to-read version. Editors write that in one language only.
+func (req *request) easyHeading(easy []noticetext.Block) string {
+	keys := map[string]string{"pl": "noticepage.easy_in_pl", "en": "noticepage.easy_in_en", "uk": "noticepage.easy_in_uk"}
+	for _, block := range easy {
+		for _, text := range slices.Concat(block.Lines...) {
+			if key, known := keys[text.Lang]; known && text.Lang != req.lang {
+				return req.t(key)
+			}
+		}
+	}
+	return req.t("slide.easy")
 }
 
 func (req *request) noticeBlocks(blocks []noticetext.Block, anchor string) (all []noticeBlock) {

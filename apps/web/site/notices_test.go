@@ -116,7 +116,7 @@ func TestNoticesHaveTheirStructure(t *testing.T) {
 	}
 	b.get("/notices?lang=en").hasMarkup(
 		`Disruption:</strong> <bdi lang="pl">Brak wody</bdi></h2>`, `<li><bdi lang="pl">Czekaj</bdi></li>`,
-		`Cancelled: <bdi lang="pl">Koncert</bdi></h2>`,
+		`Cancelled: <bdi lang="pl">Koncert</bdi></h2>`, "<h3>Easy read (in Polish)</h3>",
 	)
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/text/hourstext"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
@@ -18,7 +18,8 @@ import (
 )
 
 // This file builds the first page, "the office now", and its version for embedding in other sites.
-// For each building it shows whether it is open and how long the wait for each service is.
+// For each building it shows whether it is open, and today's hours. now_services.go lists the
+// building's services, each with its wait and a link to its page.
 //
 // A [public.Queue] belongs to a department. It and each of its services has an offer, which is what
 // somebody who came now would find: whether tickets are issued, and the wait. An Advice tells
@@ -30,37 +31,39 @@ import (
 type nowPage struct {
 	liveLinks
 	Buildings []building
-	Several   bool      // there is more than one building
-	Quiet     quietPage // the quiet hours of the next day that has any
-	Bookable  bool      // the page offers booking
-	ComeBack  string    // when booking should work again, while it does not
-	Notices   string    // link to the notices, if any unit has such a page
+	Several   bool   // there is more than one building
+	Quiet     string // link to the quiet hours of the next day that has any
+	Bookable  bool   // the page offers booking
+	ComeBack  string // when booking should work again, while it does not
+	Notices   string // link to the notices, if any unit has such a page
 	Urgent    []urgentLink
 }
 
 // building is the current status of one building.
 type building struct {
 	Name        string
-	Closed      bool   // it issues no tickets, and nobody waits
+	Site        public.Site
+	Headline    string // whether it is open now
+	Open        bool   // Headline says that it is
+	Hours       string // today's hours, unless they would contradict Headline
+	Closed      bool   // nobody who came now would be served today, or before it opens
 	Alert       bool   // an alert has stopped it
 	Duty        string // what is open although it is closed today
 	Why         string // the reason for which it is closed today, unless Differences say that
 	EmbeddedWhy string // the same, for the page that has no Differences
 	Opens       string // when it opens next, if no newcomer gets a turn today
-	Until       string // when its last tickets are issued
-	Services    []queueLine
-	Unattended  string // the services that nobody serves and nobody waits for
+	Tickets     string // when its last tickets are issued, unless Hours says that
+	Services    []departmentLines
 	Departments []queueLine
 	Differences []string // how the coming days differ from the regular week
 	Days        []openingDay
 }
 
-// queueLine is the line of a service or a department, with what a newcomer is told about it.
+// queueLine is what a newcomer is told about a department, or about some of its services.
 type queueLine struct {
 	Name, Says string // Says is the wait or the status
 	Note       string
-	Services   []public.Service  // those that share the answer
-	Department plan.DepartmentID // set if Name is the department's, under which Services are folded
+	Services   []public.Service // the services that share the answer
 }
 
 func showNow(req *request) {
@@ -71,7 +74,7 @@ func showNow(req *request) {
 // for clickjacking.
 func showEmbed(req *request) {
 	req.w.Header().Set("Content-Security-Policy", contentSecurityPolicy+"*") // the policy ends with "frame-ancestors "
-	req.sendQueuesPage("embed", page{Title: req.t("site.now")}, "embedded", "embed", "embed/events")
+	req.sendQueuesPage("embed", page{Title: req.t("site.queues")}, "embedded", "embed", "embed/events")
 }
 
 // sendQueuesPage completes p with the current waits, and sends it with the template name and its
@@ -80,7 +83,9 @@ func (req *request) sendQueuesPage(name string, p page, layout, path, events str
 	req.sendSharedPage(name, name, layout, func() page {
 		data := req.nowPage()
 		data.liveLinks = req.liveLinks(path, events)
-		data.Quiet = req.quietPage(func(calendar.Date) bool { return true })
+		if days := req.quietPage(func(calendar.Date) bool { return false }).Days; len(days) > 0 {
+			data.Quiet = days[0].Link
+		}
 		p.Data = data
 		p.Scripts = []string{"live.js"}
 		return p
@@ -112,14 +117,14 @@ func (name queuesPage) serveStream(req *request) { req.stream(name, req.officeQu
 
 func (name queuesPage) state(req *request) (urgent, rest any) {
 	u, _ := name.update(req) // an error shows when it is sent
-	return u.Parts["urgent"], [3]string{u.Parts["queues"], u.Parts["week"], u.Parts["offer"]}
+	return u.Parts["urgent"], [4]string{u.Parts["status"], u.Parts["queues"], u.Parts["week"], u.Parts["offer"]}
 }
 
 func (name queuesPage) update(req *request) (update, error) {
 	return cached(req, string(name)+" update", func() (update, error) {
 		ids := []string{"queues"}
 		if name == "now" {
-			ids = append(ids, "week", "offer", "urgent")
+			ids = append(ids, "status", "week", "offer", "urgent")
 		}
 		parts, err := req.parts(string(name), req.nowPage(), ids...)
 		return update{Parts: parts}, err
@@ -144,12 +149,12 @@ func (req *request) nowPage() nowPage {
 // building returns the current status of a building.
 func (req *request) building(site public.Site) building {
 	// It counts as closed until one of its queues shows otherwise.
-	b := building{Name: req.name(site.Name), Closed: true, Duty: req.duty(site.ID, nil), Days: req.comingDays(site.ID)}
+	b := building{Name: req.name(site.Name), Site: site, Closed: true, Duty: req.duty(site.ID, nil), Days: req.comingDays(site.ID)}
 	admits := false // a newcomer may still get a turn today
 	var queues []public.Queue
 	for _, q := range req.live.Queues {
 		if d, _ := req.office.Department(q.Department); d.Site == site.ID {
-			queues = append(queues, req.withoutUnexpected(q, b.Duty != ""))
+			queues = append(queues, q)
 			answer := public.Answer{Offer: q.Offer, People: q.Ahead}
 			b.Departments = append(b.Departments, req.queueLine(req.name(d.Name), answer, req.sharedClosure(q)))
 
@@ -166,10 +171,9 @@ func (req *request) building(site public.Site) building {
 		}
 	}
 
-	req.listServices(&b, queues)
 	b.Differences = req.differences(site.ID)
 	// Until the usual closing time, the line about today's closure names the duty. After that the duty needs its own line.
-	if b.Duty != "" && req.days.On(req.today()).Site(site.ID).Usual.To <= req.timeOfDay(req.now()) {
+	if b.Duty != "" && req.days.On(req.today()).Site(site.ID).Usual.To <= req.timeOfDay(req.now()) && !req.announcesDuty(site.ID) {
 		b.Differences = append([]string{b.Duty}, b.Differences...)
 	}
 
@@ -183,11 +187,21 @@ func (req *request) building(site public.Site) building {
 	if stillServes {
 		b.Closed = false
 	}
-	if b.Closed {
-		b.Services = req.closedServices(queues)
-	}
 	if !admits && !stillServes {
 		b.Opens = req.nextOpening(site.ID)
+		// After closing time the desks may still call those who wait, but a newcomer finds it closed.
+		b.Closed = b.Closed || req.isClosed(site.ID)
+	}
+
+	b.Headline, b.Open = req.headline(b)
+	b.Hours = req.hoursToday(b)
+	b.Services = req.listServices(b, queues)
+	switch {
+	case b.Closed, !req.hasBegun(): // the queues may be those of an earlier day
+	case admits:
+		b.Tickets = req.ticketHours(site.ID, queues)
+	default:
+		b.Tickets = req.t("site.tickets_over")
 	}
 
 	// The reason for a closure is left out if the first line of the differences gives it already.
@@ -195,6 +209,58 @@ func (req *request) building(site public.Site) building {
 	b.Why = req.whyClosed(site.ID, firstLine)
 	b.EmbeddedWhy = cmp.Or(b.Duty, req.whyClosed(site.ID, nil))
 	return b
+}
+
+// headline says in a few words whether a building is open now, and reports whether it is.
+func (req *request) headline(b building) (text string, isOpen bool) {
+	doors := req.days.On(req.today()).Doors(b.Site.ID)
+	now := req.timeOfDay(req.now())
+	if b.Closed {
+		return req.t("kiosk.closed"), false
+	}
+
+	// The business day may have begun before the doors open, and it goes on during a break.
+	for i, part := range doors.Parts() {
+		if now >= part.To {
+			continue
+		}
+		if now >= part.From {
+			break
+		}
+		if i == 0 {
+			return req.t("kiosk.opens_today", "Time", timeText(part.From)), false
+		}
+		reopens, _, _ := part.On(req.today(), req.zone)
+		return req.localize(queuetext.BreakUntil(queue.At(reopens), req.zone)), false
+	}
+
+	if b.Duty != "" && !req.days.On(req.today()).Site(b.Site.ID).Open {
+		return req.t("hall.on_duty"), true
+	}
+	return req.t("site.open"), true
+}
+
+// hoursToday names a building's hours today. It returns "" if there are none, or if the building is
+// closed in spite of them, as when staff have ended the day early.
+func (req *request) hoursToday(b building) string {
+	doors := req.days.On(req.today()).Doors(b.Site.ID)
+	now := req.timeOfDay(req.now())
+	if !doors.Valid() || b.Closed && doors.Holds(now, now+1) {
+		return ""
+	}
+	return req.t("site.today", "Hours", calendartext.FormatHours(doors))
+}
+
+// ticketHours says until when a building's queues give tickets. It returns "" if they give none now,
+// or give them without a break until the building closes.
+func (req *request) ticketHours(site plan.SiteID, queues []public.Queue) string {
+	last := lastTicket(queues)
+	midday := sharedBreak(queues)
+	lastsUntilClosing := req.timeOfDay(last) == req.days.On(req.today()).Doors(site).To
+	if last == 0 || lastsUntilClosing && midday.IsZero() {
+		return ""
+	}
+	return req.ticketsUntil(last, midday)
 }
 
 // servesAfterLastTicket reports whether a building is open, and one of its services is between its
@@ -218,160 +284,6 @@ func (req *request) servesAfterLastTicket(site plan.SiteID, queues []public.Queu
 // servesBooked reports whether a department that gives no tickets has opened for those with an appointment.
 func (req *request) servesBooked(q public.Queue) bool {
 	return slices.ContainsFunc(q.Services, func(o public.ServiceOffer) bool { return o.ByAppointment && req.now() >= req.live.Day.Opens })
-}
-
-// withoutUnexpected returns q without the closed services that nobody expects today: those out of season
-// and, if onlyDuty is set, those that are not part of the duty.
-func (req *request) withoutUnexpected(q public.Queue, onlyDuty bool) public.Queue {
-	day := req.days.On(req.today())
-	q.Services = slices.DeleteFunc(slices.Clone(q.Services), func(o public.ServiceOffer) bool {
-		if o.Status != public.Closed || o.Waiting != 0 {
-			return false
-		}
-		own := day.Service(o.Service)
-		isOffDuty := onlyDuty && !own.Hours.Valid()
-		return own.Why == plan.OutOfSeason || isOffDuty
-	})
-	return q
-}
-
-// listServices adds a line for each service to b, since residents know what they come for and not
-// which department deals with it. Services that nobody serves and nobody waits for are only named,
-// in b.Unattended.
-func (req *request) listServices(b *building, queues []public.Queue) {
-	last := lastTicket(queues)
-	midday := sharedBreak(queues)
-	today := req.days.On(req.today())
-	if last != 0 {
-		b.Until = req.ticketsUntil(last, midday)
-	}
-
-	var unattended []string
-	for _, q := range queues {
-		var lines []queueLine
-		for _, o := range q.Services {
-			line := req.serviceLine(o)
-
-			// The first case that applies decides the note: advice on where to ask; that the queue
-			// is so long that tickets will end sooner than planned; how to get a turn, if a ticket
-			// will not do in all hours; or the service's own hours of tickets, if they differ from
-			// the building's.
-			switch {
-			case o.Advice.Concerns(o.Waiting): // the note of serviceLine stays
-			case o.Sooner != 0:
-				line.Note = req.t("site.sooner", "Time", req.clock(o.Sooner))
-			case o.Status == public.Open && !hourstext.Access(today, o.Service).Empty():
-				line.Note = req.localize(hourstext.Access(today, o.Service))
-			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
-				line.Note = req.ticketsUntil(o.Until, o.Midday)
-			}
-
-			// Deserted means that no desk calls or is on a break, no visit is open, and nobody is
-			// ahead.
-			isDeserted := o.Unattended() && !o.InVisit && o.Ahead == 0
-			isInItsHours := o.Status == public.Open || o.Status == public.TooLate
-			if isDeserted && isInItsHours && line.Note == "" {
-				unattended = append(unattended, line.Name)
-			} else {
-				lines = withLine(lines, line)
-			}
-		}
-
-		if b.Duty == "" { // during a duty, a department's name would promise all its services
-			lines = req.groupUnderDepartment(q, lines)
-		}
-		b.Services = append(b.Services, lines...)
-	}
-	b.Unattended = strings.Join(unattended, betweenNames)
-}
-
-// betweenNames separates names on a line, and never begins the next line.
-const betweenNames = "\u00a0· "
-
-// withLine adds a service to the lines of its department. Services with the same answer share a line.
-func withLine(lines []queueLine, line queueLine) []queueLine {
-	i := slices.IndexFunc(lines, func(l queueLine) bool { return l.Says == line.Says && l.Note == line.Note })
-	if i < 0 {
-		return append(lines, line)
-	}
-	lines[i].Name += betweenNames + line.Name
-	lines[i].Services = append(lines[i].Services, line.Services...)
-	return lines
-}
-
-// groupUnderDepartment gives the department's name to the line that most of its services share. The
-// other lines keep their own names and come first, so that nobody mistakes the department's answer
-// for that of their service.
-func (req *request) groupUnderDepartment(q public.Queue, lines []queueLine) []queueLine {
-	at := -1
-	sharers := 1 // a line needs at least two services
-	for i, l := range lines {
-		if len(l.Services) > sharers {
-			at = i
-			sharers = len(l.Services)
-		}
-	}
-	if at < 0 {
-		return lines
-	}
-
-	shared := lines[at]
-	shared.Department = q.Department
-	shared.Name = req.shortName(q.Department)
-	if sharers < len(q.Services) {
-		shared.Name = req.t("site.other_services", "Department", shared.Name)
-	}
-	return append(slices.Delete(lines, at, at+1), shared)
-}
-
-// sharedBreak returns the coming midday break if all open services have the same one, or else the
-// zero interval.
-func sharedBreak(queues []public.Queue) queue.Interval {
-	var all []queue.Interval
-	for _, q := range queues {
-		for _, o := range q.Services {
-			if o.Status == public.Open {
-				all = append(all, o.Midday)
-			}
-		}
-	}
-	if len(slices.Compact(all)) != 1 {
-		return queue.Interval{}
-	}
-	return all[0]
-}
-
-// ticketsUntil says until when tickets are issued, and names the midday break if there is one.
-func (req *request) ticketsUntil(last queue.Moment, midday queue.Interval) string {
-	text := req.t("site.tickets_until", "Time", req.clock(last))
-	if midday.IsZero() {
-		return text
-	}
-	return text + ", " + req.t("answer.midday", "Hours", queuetext.Interval(midday, req.zone))
-}
-
-// serviceLine returns the line of one service. Its note is the staff's reason, or else advice on
-// where to ask.
-func (req *request) serviceLine(o public.ServiceOffer) queueLine {
-	service, _ := req.office.Service(o.Service)
-	line := req.queueLine(req.name(service.Name), public.Answer{Offer: o.Offer, People: o.Ahead}, req.closureOf(o))
-	line.Services = []public.Service{service}
-	line.Note = req.name(o.Reason)
-	if line.Note == "" && o.Advice.Concerns(o.Waiting) {
-		line.Note = req.localize(queuetext.WhereToAsk(req.marker().advice(o.Advice), req.lang))
-	}
-	return line
-}
-
-// queueLine formats an answer as a line. absence is the advice about a coming closure, and may be
-// zero.
-func (req *request) queueLine(name string, a public.Answer, absence public.Advice) queueLine {
-	if a.Advice.Cause == public.Absence {
-		return queueLine{Name: name, Says: req.localize(queuetext.ReopensOn(a.Advice, req.lang))}
-	}
-	parts := append([]phrase.Text{queuetext.People(a)}, queuetext.Summary(a, req.zone)...)
-	parts = append(parts, queuetext.ReopensOn(absence, req.lang))
-	return queueLine{Name: name, Says: req.localize(queuetext.JoinParts(req.lang, parts...))}
 }
 
 // nextOpening says when a building opens next, or that it is closed without an end. It returns ""
@@ -413,18 +325,4 @@ func (req *request) sharedClosure(q public.Queue) (shared public.Advice) {
 		shared = own
 	}
 	return shared
-}
-
-// closedServices returns, for a closed building, the lines of the services that will still be
-// closed when it opens.
-func (req *request) closedServices(queues []public.Queue) (lines []queueLine) {
-	for _, q := range queues {
-		for _, o := range q.Services {
-			o.Advice = req.closureOf(o)
-			if o.Advice.Given() {
-				lines = append(lines, req.serviceLine(o))
-			}
-		}
-	}
-	return lines
 }

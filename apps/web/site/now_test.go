@@ -30,8 +30,8 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 		frame.tells("queues", "2 people")
 		s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
 		s.shows("/?lang=en", "Breakdown").
-			is(http.StatusOK, "<dt>Paszport</dt><dd>no new tickets today</dd>", "<dd>2 people · ", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Sprawy obywatelskie", "Book an appointment")
-		s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
+			is(http.StatusOK, "Paszport</a></li></ul><p>no new tickets today</p>", "<p>2 people · ", "Open now", "no one serving").lacks("A001", "Anna", "Book an appointment")
+		s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Установа сьогодні")
 
 		p := s.shows("/now.json", "wait_minutes")
 		var o officeJSON
@@ -45,11 +45,11 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 			t.Error("other sites cannot read the JSON")
 		}
 		s.staff.Must(queue.CloseDay{})
-		desk.tells("queues", "Closed now")
+		desk.tells("status", "Closed now")
 	})
 }
 
-func TestServicesWithOneAnswerShareAShortHeading(t *testing.T) {
+func TestServicesWithOneAnswerShareALine(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		s := newStage(t, 1, stagePlan(func(p *plan.Plan) {
@@ -60,9 +60,10 @@ func TestServicesWithOneAnswerShareAShortHeading(t *testing.T) {
 		}))
 		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 		s.staff.Must(queue.TakeDesk{Desk: "d3", Clerk: "Ewa"})
-		s.shows("/?lang=en", "<dt>Podatek</dt>").is(http.StatusOK, ">Dokumenty</summary>", "Paszport</li>", "Meldunek</li>")
+		const next = `</a></li><li><a id="service-`
+		s.shows("/?lang=en", "Paszport"+next+"address").is(http.StatusOK, ">Dokumenty</h3>")
 		s.staff.Must(queue.StopService{Service: "passport"})
-		s.shows("/?lang=en", "<dt>Paszport</dt>").is(http.StatusOK, ">Dokumenty: other services</summary>").lacks("Paszport</li>")
+		s.shows("/?lang=en", "Paszport</a></li></ul><p>no new tickets today").is(http.StatusOK, next+"address").lacks("Paszport" + next)
 	})
 }
 
@@ -81,12 +82,12 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 		})
 		phone.tells("standing", "Do not set out")
 		for _, path := range []string{"/", "/embed", called, waiting} {
-			s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Your turn is", "Go to")
+			s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Open now", "Your turn is", "Go to")
 		}
 		s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
 		s.staff.Must(signage.EndAlert{Alert: "one"})
 		phone.tells("standing", "Your turn is")
-		s.shows("/?lang=en", "Tickets today until").is(http.StatusOK, "at the latest")
+		s.shows("/?lang=en", "Open now")
 	})
 }
 

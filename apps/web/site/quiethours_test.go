@@ -3,7 +3,6 @@ package site
 import (
 	"net/http"
 	"net/http/httptest"
-	"strings"
 	"testing"
 	"time"
 
@@ -39,18 +38,15 @@ func TestQuietHoursLieWithinTheHoursInWhichTicketsCanBeHad(t *testing.T) {
 	}
 
 	open := public.Offer{Status: public.Open, Until: at(16, 0)}
-	get("/", at(8, 10), open).is(http.StatusOK, `date">Friday, 6 November`, "Usually quiet 8:00–9:00.", "Usually busiest 9:00–10:00: 25", `href="/quiet/monday?lang=en"`).
+	get("/quiet/friday", at(8, 10), open).is(http.StatusOK, `date">Friday, 6 November`, "Usually quiet 8:00–9:00.", "Usually busiest 9:00–10:00: 25", `href="/quiet/monday?lang=en"`).
 		lacks("16:00–17:00", "/quiet/wednesday") // a holiday
-	_, afterDays, _ := strings.Cut(get("/", at(8, 10), open).body, "Coming days")
-	if !strings.Contains(afterDays, "The best time to come") {
-		t.Error("the quiet hours stand above the opening hours, which more people come for")
-	}
+	get("/", at(8, 10), open).is(http.StatusOK, `href="/quiet/friday?lang=en">The best time to come`)
 
-	get("/", at(8, 50), open).is(http.StatusOK, "Usually quiet 14:00–16:00. The average wait then is 5")
-	get("/", at(9, 0), public.Offer{Status: public.Open, Until: at(16, 0), Sooner: at(14, 30)}).is(http.StatusOK, "Usually quiet 14:00–14:30.")
-	get("/", at(9, 0), public.Offer{Status: public.Open, Until: at(16, 0), Midday: queue.Interval{From: at(13, 0), To: at(14, 30)}}).is(http.StatusOK, "Usually quiet 14:30–16:00.")
+	get("/quiet/friday", at(8, 50), open).is(http.StatusOK, "Usually quiet 14:00–16:00. The average wait then is 5")
+	get("/quiet/friday", at(9, 0), public.Offer{Status: public.Open, Until: at(16, 0), Sooner: at(14, 30)}).is(http.StatusOK, "Usually quiet 14:00–14:30.")
+	get("/quiet/friday", at(9, 0), public.Offer{Status: public.Open, Until: at(16, 0), Midday: queue.Interval{From: at(13, 0), To: at(14, 30)}}).is(http.StatusOK, "Usually quiet 14:30–16:00.")
 	for _, status := range []public.Status{public.SoldOut, public.TooLate, public.Closed, public.Alert} {
-		get("/", at(9, 0), public.Offer{Status: status}).is(http.StatusOK, `date">Monday, 9 November`).lacks("/quiet/friday")
+		get("/", at(9, 0), public.Offer{Status: status}).is(http.StatusOK, "/quiet/monday").lacks("/quiet/friday")
 	}
 
 	monday := calendar.Date{Year: 2026, Month: time.November, Day: 9}

@@ -38,6 +38,7 @@ type page struct {
 	Scripts []string    // names in assets/
 	Back    string      // link to the previous step, if any
 	Here    string      // link that shows this page again, if not the request's own, as after a form
+	Typed   bool        // it has a form with the id "typed", which a change of language posts to Here
 	Indexed bool        // search engines may list it
 	Phone   string      // to call, if not the office's own
 	Data    any         // the page's own data, such as a ticketPage

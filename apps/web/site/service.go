@@ -24,8 +24,13 @@ import (
 // maxOpenDays is the number of coming days that are listed for a service: a working week.
 const maxOpenDays = 5
 
-// serviceFacts is the data of the template "service_facts": when, how and where to come.
+// serviceFacts is the data of the templates in pages/_service.html: when, how and where to come.
 type serviceFacts struct {
+	Room  string // on the first of Days; with the building, if there could be a doubt
+	Today string // today's hours, or that a newcomer is not served today
+	Next  string // the next day with its hours, if a newcomer is not served today
+
+	Hindered bool      // Now says that the service is not served as Today promises, or why it is closed
 	AsOf     string    // the time of day of Now
 	Now      queueLine // zero if the queue is not known
 	Alert    bool      // an alert has stopped the queue
@@ -66,7 +71,7 @@ func (req *request) showService(s public.Service) {
 	if s.Bookable { // such a service gets this page only while the office does not answer
 		status, data.ComeBack = req.bookingOutage()
 	}
-	req.render(status, "service", page{Title: req.name(s.Name), Back: req.link("book"), Phone: data.Facts.Building.Phone, Data: data})
+	req.render(status, "service", page{Title: req.name(s.Name), Back: req.link(""), Phone: data.Facts.Building.Phone, Data: data})
 }
 
 // bookingOutage returns the status and advice for a page that is still useful while booking is
@@ -99,7 +104,10 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 		f.Now = req.closedLine(o)
 	default:
 		f.Now = req.serviceLine(o)
+		f.Hindered = o.Status == public.Paused || o.Status == public.TooLate
 	}
+	f.Hindered = f.Hindered || f.Now.Note != ""
+
 	// The notes name coming closures, unless f.Now already gives the day of return.
 	withClosures := f.Now.Says == "" || !req.closureOf(o).Given()
 	first := req.today()
@@ -122,7 +130,37 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 
 	at := req.venueOn(s.ID, first)
 	f.Where, f.Building = req.where(at), at.Building
+	f.Room = at.Room
+	if at.Address != "" || len(req.office.Sites) > 1 {
+		f.Room = req.whereAlone(at)
+	}
+
+	if len(dates) > 0 && first == req.today() {
+		f.Today = commaList(req.t("servicepage.today", "Hours", f.Days[0].Hours), f.Days[0].Access)
+		return f
+	}
+	f.Today = req.whyNotToday(s.ID)
+	if len(dates) > 0 {
+		f.Next = commaList(req.t("servicepage.next", "Date", f.Days[0].Date, "Hours", f.Days[0].Hours), f.Days[0].Access)
+	}
 	return f
+}
+
+// whyNotToday says why somebody who came now would get no turn today. It returns "" if the
+// service has no planned hours to go by.
+func (req *request) whyNotToday(id plan.ServiceID) string {
+	day := req.days.On(req.today())
+	hours := day.Reception(id)
+	isDayEnded := req.hasBegun() && !req.live.Day.Open
+	switch {
+	case day.Service(id).Why == plan.NoDesk, !hours.Valid() && !req.hasWeek(req.siteOf(id)):
+		return ""
+	case !hours.Valid():
+		return req.t("servicepage.closed_today")
+	case isDayEnded || hours.To <= req.timeOfDay(req.now()):
+		return req.t("servicepage.over_today")
+	}
+	return req.t("servicepage.tickets_over")
 }
 
 // closedLine returns the line of a service that is closed today. It names the day of return if the

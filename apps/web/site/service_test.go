@@ -77,7 +77,7 @@ func TestEveryServiceHasAPage(t *testing.T) {
 			}
 		}
 		r.open("/book?q=fundusze").says(200, fundsPath).lacks("take a ticket")
-		r.open(fundsPath).says(200, "Closed now", "Tuesday, 24 November</dt><dd>9:00–14:00", "room 112").lacks("today", "Wednesday")
+		r.open(fundsPath).says(200, "Closed now", "Tuesday, 24 November</dt><dd>9:00–14:00", "room 112").lacks("<dt>today", "Wednesday")
 		r.open("/book/nothing").says(404)
 
 		w.Staff.Must(queue.TakeDesk{Desk: "desk-3", Clerk: "Anna"})
@@ -178,12 +178,3 @@ type clockOnly struct {
 }
 
 func (c clockOnly) Now() queue.Moment { return c.at }
-
-func TestHoursAndWhatToBringAreFoundWithoutBooking(t *testing.T) {
-	t.Parallel()
-	virtual.Test(t, func(t *testing.T) {
-		r := newTown(t, 1).resident()
-		r.open("/").says(200, `id="book"`, `href="/book?lang=en">Hours and what to bring`)
-		r.open("/book").says(200, "What is it about?").lacks(`class="caption`)
-	})
-}

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/netip"
+	"net/url"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -100,7 +101,7 @@ func (s *Site) settings() *Config { return cmp.Or(s.reconfigured.Load(), &s.cfg)
 func (s *Site) routes() {
 	// These routes work even before the office has answered.
 	s.mux.HandleFunc("GET /assets/{version}/{name}", s.serveAsset)
-	s.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.newRequest(w, r).showNotFound() })
+	s.mux.HandleFunc("/", s.serveUnknown)
 	s.mux.HandleFunc("GET /robots.txt", s.serveRobots)
 	s.mux.HandleFunc("GET /accessibility", s.showStatement)
 	s.mux.HandleFunc("GET /echo", s.serveEcho)
@@ -117,6 +118,7 @@ func (s *Site) routes() {
 	s.handle("GET /notices/{unit}", showNotices)
 
 	s.handle("GET /t/{$}", findTicket)
+	s.handle("POST /t/{$}", translateShortCode)
 	s.handle("GET /t/{code}", withTicket(showTicket))
 	// The same page, for an address in capitals.
 	s.handle("GET /T/{code}", withTicket(showTicket))
@@ -129,6 +131,17 @@ func (s *Site) routes() {
 	s.bookingRoutes()
 	s.boardRoutes()
 	s.phoneRoutes()
+}
+
+// serveUnknown answers an address that matches no route. People and programs often add a slash to
+// an address, so such an address leads on to the one without it.
+func (s *Site) serveUnknown(w http.ResponseWriter, r *http.Request) {
+	if r.Method != http.MethodGet || !strings.HasSuffix(r.URL.Path, "/") {
+		s.newRequest(w, r).showNotFound()
+		return
+	}
+	plain := url.URL{Path: s.root() + strings.Trim(r.URL.Path, `/\`), RawQuery: r.URL.RawQuery}
+	http.Redirect(w, r, plain.String(), http.StatusSeeOther)
 }
 
 // handle adds a route whose handler runs only once the office is known. It first refuses forms from

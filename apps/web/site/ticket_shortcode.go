@@ -22,6 +22,15 @@ func parseShortCode(typed string) (string, bool) {
 	return halves[1] + "-" + halves[2], true
 }
 
+func (req *request) shortCodePage(typed string) page {
+	return page{Title: req.t("site.find"), Back: req.link(""), Here: req.link("t/"), Typed: true, Data: typed}
+}
+
+// translateShortCode shows the form again after a change of language.
+func translateShortCode(req *request) {
+	req.render(http.StatusOK, "find", req.shortCodePage(req.r.PostForm.Get("code")))
+}
+
 // findTicket shows the form for the short code, and redirects to the ticket once a code was typed.
 // Six digits are taken for an appointment's code, and lead to its form instead.
 func findTicket(req *request) {
@@ -34,7 +43,7 @@ func findTicket(req *request) {
 
 	h, ok := req.holderOf(strings.TrimSpace(typed))
 	known := req.tickets[h.key] != nil
-	p := page{Title: req.t("site.find"), Back: req.link(""), Here: req.link("t/"), Data: typed}
+	p := req.shortCodePage(typed)
 	if !sent {
 		req.render(http.StatusOK, "find", p)
 		return

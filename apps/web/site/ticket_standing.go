@@ -1,6 +1,9 @@
 package site
 
 import (
+	"strings"
+
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/queuetext"
 	"okienko/office/calendar"
 	"okienko/office/public"
@@ -41,9 +44,13 @@ func (req *request) standing(t *public.Ticket) standing {
 		}
 	}
 
+	var room string // such as "room 7", which a narrow screen must not break
+	if !i18n.IsRoomName(t.Call.Room) {
+		room = req.localize(i18n.Room(t.Call.Room))
+	}
 	var lines []string
 	for _, line := range queuetext.Standing(t, req.lang, req.zone) {
-		lines = append(lines, req.localize(line))
+		lines = append(lines, strings.ReplaceAll(req.localize(line), room, unbroken(room)))
 	}
 	if opens != "" {
 		lines = append(lines, opens)

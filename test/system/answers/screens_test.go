@@ -222,12 +222,13 @@ func (o *town) page(path string, part *regexp.Regexp) string {
 	if found == "" {
 		o.t.Fatalf("%s has no %s:\n%s", path, part, tag.ReplaceAllString(w.Body.String(), ""))
 	}
-	return html.UnescapeString(tag.ReplaceAllString(found, " "))
+	words := html.UnescapeString(tag.ReplaceAllString(found, " "))
+	return strings.ReplaceAll(words, "\u00a0", " ")
 }
 
 func (o *town) webQueue() string {
 	name := regexp.QuoteMeta(o.service.Name.PL)
-	return o.page("/", regexp.MustCompile(`<dt>`+name+`</dt><dd>.*?</dd>|<h3>.*?</h3><p class="hint unattended">[^<]*`+name))
+	return o.page("/", regexp.MustCompile(name+`</a>.*?</ul>(<p>.*?</p>)?`))
 }
 
 var standing = regexp.MustCompile(`(?s)<div id="standing".*?</div>`)

@@ -26,7 +26,7 @@ func TestOpenPagesFollowAQuietOffice(t *testing.T) {
 	h.tab.UntilText("reopens on")
 	h.tab.SaveToGallery("board-advice.en")
 	b.staff.Must(queue.CloseDay{})
-	h.tab.Navigate(b.await("/?lang=en", `class="headline"`))
+	h.tab.Navigate(b.await("/?lang=en", label.In("en", "kiosk.closed")))
 	h.tab.UntilText("reopens on")
 	h.tab.Audit("now-absent.en")
 }

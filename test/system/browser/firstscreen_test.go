@@ -136,7 +136,7 @@ func standingCases() []standingCase {
 
 // maxWords are the budgets of the ordinary path, without header and footer.
 var maxWords = map[string]map[string]int{
-	"queues":  {"pl": 179, "en": 207, "uk": 190},
+	"queues":  {"pl": 217, "en": 244, "uk": 227},
 	"waiting": {"pl": 52, "en": 63, "uk": 55},
 	"next":    {"pl": 55, "en": 65, "uk": 59},
 }
@@ -165,7 +165,7 @@ func TestAPhoneNeedsNoScrolling(t *testing.T) {
 		tab.SaveToGallery("first-" + name + "." + lang)
 	}
 	for _, lang := range i18n.Codes() {
-		look("queues", lang, "/?lang="+lang, "#book", "#find", ".queues dd")
+		look("queues", lang, "/?lang="+lang, "#status", "#book", "#find")
 		for i, c := range cases {
 			steps[c.ticket.Step()] = true
 			look(c.name, lang, pageOfTicket(idOfStanding(i), lang), append([]string{"#standing"}, c.actions...)...) // the number is above it

@@ -171,7 +171,7 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	l.pastMonday("2026-11-23", "2026-11-24")
 	tab := browser.Open(t)
 	for _, lang := range i18n.Codes() {
-		tab.Navigate(l.await("/?lang="+lang, `class="quietest"`))
+		tab.Navigate(l.await("/?lang="+lang, `id="quiet"`))
 		tab.Audit("now-closed." + lang)
 		tab.Navigate(l.server.URL + "/embed?lang=" + lang)
 		tab.Audit("embed-closed." + lang)
@@ -207,13 +207,11 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 
 	tab.Navigate(l.server.URL + "/?lang=en")
 	noFaultsInTheDark(t, tab)
-	tab.TabTo("#services-citizens")
-	tab.Press(browser.Space)
-	tab.Audit("now-unfolded.en")
+	tab.TabTo("#service-identity-card")
 	l.issue("identity-card")
 	tab.UntilText(label.In("en", "common.people", "Count", "4"))
-	if !tab.Has("[open] > #services-citizens") {
-		t.Error("an update has folded the services that were being read")
+	if !tab.Has("#service-identity-card:focus") {
+		t.Error("an update has taken the focus from a service's link")
 	}
 	tab.TabTo("#follow")
 	tab.Press(browser.Space)

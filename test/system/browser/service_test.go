@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/kit/label"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/system/browser"
 )
@@ -30,9 +32,8 @@ func TestAServicesPageIsAccessible(t *testing.T) {
 		b.open("/book/birth")
 		b.audit("service", "book.by_phone")
 		b.open(cards)
-		b.TabTo("#facts summary")
-		b.Press("\r")
 		b.audit("service-times", "servicepage.when")
+		b.seesAtOnce(".suggested")
 		b.reach("/", ".differences")
 		b.TabTo(".days summary")
 		b.Press("\r")
@@ -61,7 +62,7 @@ func TestTheSearchEndsAtAServiceByKeyboardAndWithoutScript(t *testing.T) {
 	b.Submit()
 	b.TabTo(".choice")
 	b.Submit()
-	b.seesAtOnce("#hours dd")
+	b.seesAtOnce("#today")
 	b.audit("service-closed", "kiosk.closed")
 }
 
@@ -96,7 +97,7 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 	} {
 		b.office.Staff.Must(queue.SaveEntry{Entry: e})
 	}
-	b.office.Until("only the duty has a queue", func() bool { b.open("/"); return b.Has(".queues > div:only-child") && !b.Has(".unattended") })
+	b.office.Until("only the duty has a queue", func() bool { b.open("/"); return strings.Contains(b.Text("#status"), label.Of("hall.on_duty")) })
 
 	for _, b.lang = range i18n.Codes() {
 		b.open("/")
@@ -107,8 +108,6 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 		if size == 0 || size > 4000 {
 			t.Errorf("%s has %d bytes, want 1 to 4000", b.Address(), size)
 		}
-		b.TabTo("#facts summary")
-		b.Press("\r")
 		b.audit("entries-times", "servicepage.hours")
 	}
 
@@ -124,4 +123,28 @@ func TestTheCalendarsEntriesAreAccessibleWithoutScript(t *testing.T) {
 	b.open("/tv/main")
 	b.expect("hall.on_duty")
 	b.SaveToGallery("board-duty.uk")
+}
+
+func TestAnotherLanguageKeepsTheFormByKeyboardAndWithoutScript(t *testing.T) {
+	b := newBooker(t, "pl")
+	b.Tab = browser.Open(t).WithoutScript()
+	b.Resize(320, 640)
+	press := func(selector string) {
+		t.Helper()
+		b.TabTo(selector)
+		b.Submit()
+	}
+	b.open("/")
+	press("#service-" + onlineoffice.Service)
+	press(".suggested button")
+	b.TabTo("#phone")
+	b.Press("601234567")
+	press(`.top [lang=uk]`)
+	if !b.Has(`html[lang=uk] #phone[value="601234567"]`) || strings.Contains(b.Address(), "601234567") {
+		t.Fatalf("%s has lost the number, or has it in its address:\n%s", b.Address(), b.Text("main"))
+	}
+
+	b.lang = "uk"
+	press("#phone") // Enter in a field books, though the languages are the form's first visible buttons
+	b.expect("book.booked_heading")
 }

@@ -83,8 +83,12 @@ func (o *mixedDay) hallRow() string {
 }
 
 func (o *mixedDay) webRow(web *site.Site) string {
-	row := regexp.MustCompile(`<dt>` + o.service.Name.EN + `</dt><dd>.*?</dd>`)
-	return textOf(row.FindString(get(web, "", "en")))
+	row := regexp.MustCompile(`>` + o.service.Name.EN + `</a>.*?</ul>(<p>.*?</p>)`)
+	found := row.FindStringSubmatch(get(web, "", "en"))
+	if found == nil {
+		return ""
+	}
+	return textOf(found[1])
 }
 
 var standingOnPage = regexp.MustCompile(`(?s)<div id="standing".*?</div>`)

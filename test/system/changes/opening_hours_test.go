@@ -207,7 +207,7 @@ func (o *mixedDay) compareBuilding(web *site.Site) {
 var (
 	calendarNotices = regexp.MustCompile(`(?s)<ul class="differences">.*?</ul>`) // which may be about other days
 	opensAnotherDay = regexp.MustCompile(`We open (tomorrow|on) .*`)
-	aboveQueues     = regexp.MustCompile(`(?s)<div id="queues">.*?(<dl|<div id="week">)`)
+	aboveQueues     = regexp.MustCompile(`(?s)<div id="status">.*?<div id="offer">`)
 	latestTicket    = regexp.MustCompile(`Tickets today until (\d+:\d\d) at the latest`)
 )
 
