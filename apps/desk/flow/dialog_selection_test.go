@@ -108,7 +108,7 @@ func TestEnterNeedsASelection(t *testing.T) {
 			if says := s.StatusLine.Text.Key + s.StatusLine.Field.Label.Key; len(s.Choices) > 0 && says != "desk.line_choose" {
 				t.Errorf("%s, %q: it says %q, want a request to choose", key, typed, says)
 			}
-			if len(s.Choices) == 0 {
+			if key == Search { // it lists only the queues, which cannot be taken
 				continue
 			}
 			d.Send(SelectionMoved{1})

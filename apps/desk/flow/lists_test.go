@@ -126,8 +126,8 @@ func TestTypingANumberFindsItAnywhereAndEnterCalls(t *testing.T) {
 func TestASearchGoesOnAndEnds(t *testing.T) {
 	d := withAllLists(t)
 	d.Press(Search)
-	if s := d.Screen(); s.StatusLine.Field.Label.Empty() || len(s.Choices) != 0 {
-		t.Fatalf("it begins with %+v, want a field and no results", s.Choices)
+	if s := d.Screen(); s.StatusLine.Field.Label.Empty() || len(s.Choices) != len(d.Office.Queue.Plan.Departments) {
+		t.Fatalf("it begins with %+v, want a field and the departments", s.Choices)
 	}
 	d.Send(FieldChanged{"a"})
 	d.Send(SelectionMoved{1})

@@ -30,6 +30,7 @@ var foundByTyping = []action.Action{
 	action.ResumeTickets, // the notice of the pause
 	action.Continue,      // a checkbox in the transfer form
 	action.Resume,        // the first rows of Serve now
+	action.ChangePerson,  // the name in the header
 	action.Search,        // the button beside the tabs
 	action.Arrived,       // the main button, in every office that records arrivals
 }

@@ -54,7 +54,7 @@ func (f host) Session() session.Session { return f.m.appointments.Session(f.m.en
 
 func (f host) UsesBookings() bool { return f.m.appointments.IsInUse(f.m.env()) }
 
-func (f host) QueueOf(id plan.ServiceID) phrase.Text { return f.m.walkin.QueueOf(f.m.env(), id) }
+func (f host) PublicAnswers() public.Answers { return f.m.walkin.PublicAnswers(f.m.env()) }
 
 func (f host) OpenVisit(id booking.ID, focus part.CardFocus) []Intent {
 	return f.m.appointments.OpenVisit(f.m.env(), id, focus)

@@ -143,6 +143,10 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	statusform.FillScreen(w, s)
 	addServiceSentences(s)
 
+	if w.Dialog.Kind == dialog.Search { // its results take the place of the lines below the list
+		s.Footnote = m.lists.Footnote(w)
+		return
+	}
 	s.WaitTitle = phrase.T("desk.taken_now")
 	s.Wait = m.walkin.ExpectedWait(w)
 	s.Overrun = m.walkin.Overrun(w)

@@ -90,7 +90,7 @@ func TestADueVisitStandsFirstAndIsNotSelected(t *testing.T) {
 		door        Action
 		typed, want string
 	}{
-		{Search, "", "Pukacz"},
+		{Search, "", "Pukacz queue/people queue/taxes queue/usc"},
 		{Serve, "", "Pukacz id move car"},
 		{Search, "identity", "Pukacz *A001 id contacts Nowak"},
 		{Serve, "identity", "Pukacz *id A001 contacts Nowak"},

@@ -214,7 +214,7 @@ func TestQuestionsByEar(t *testing.T) {
 	l.Send(FieldChanged{Text: "dow"})
 	l.hears("dow.", "Dowód osobisty")
 	l.Press(Accept)
-	l.hears("A002, Dowód osobisty", "przed nią")
+	l.hears("A002, Dowód osobisty", "czeka")
 }
 
 func TestListsByEar(t *testing.T) {

@@ -27,7 +27,7 @@ func TestTheSelectedDestinationSurvivesWritingANote(t *testing.T) {
 	if ticket, _ := d.Office.Queue.Ticket(firstCalled(d)); ticket.Service != "birth" || len(ticket.Notes) != 1 {
 		t.Errorf("it was sent to %s with %d notes, want birth with one", ticket.Service, len(ticket.Notes))
 	}
-	if l := d.Screen().StatusLine; l.Text.Key != "desk.did.transfer" || l.Text.With["Where"] != "Odpis aktu urodzenia: nikogo tam teraz nie ma" {
+	if l := d.Screen().StatusLine; l.Text.Key != "desk.did.transfer" || l.Text.With["Where"] != "Odpis aktu urodzenia, pokój 3: nikt nie przyjmuje" {
 		t.Errorf("the line says %+v, want the transfer confirmed, with a warning that nobody is there", l.Text)
 	}
 	d.Wait(10 * time.Second)
@@ -179,8 +179,8 @@ func TestATransferNamesTheRoom(t *testing.T) {
 	d := servingWithoutNeeds()
 	d.Press(Transfer)
 	typeText(d, "odpis")
-	if c := d.Screen().Choices; c[0].End.Key != "desk.nobody_there" {
-		t.Errorf("nobody sits there, and the list says %+v, want desk.nobody_there", c[0])
+	if c := d.Screen().Choices; c[0].End.Key != "answer.nobody_serves" {
+		t.Errorf("nobody sits there, and the list says %+v, want answer.nobody_serves", c[0])
 	}
 	d.Do(queue.TakeDesk{Desk: "d4", Clerk: "Jan Nowak"})
 	if c := d.Screen().Choices; !c[0].End.Empty() {
@@ -189,6 +189,26 @@ func TestATransferNamesTheRoom(t *testing.T) {
 	d.Press(Accept)
 	if l := d.Screen().StatusLine; l.Text.With["Where"] != "Odpis aktu urodzenia, pokój 3" {
 		t.Errorf("the line says %+v, want the service with its room", l.Text)
+	}
+}
+
+func TestATransferNamesTheEndOfABreak(t *testing.T) {
+	for typed, want := range map[string]string{
+		"property": "Property tax, room 14: break until 11:05",
+		"nowak":    "Property tax, Jan Nowak, desk 3, room 14: break until 11:05",
+	} {
+		d := inEnglish(servingWithoutNeeds())
+		d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Jan Nowak"})
+		d.Do(queue.BeginBreak{Desk: "d3", What: queue.Rest, Until: desktest.At(0, 11, 5)})
+		d.Press(Transfer)
+		typeText(d, typed)
+		if got := english(d.Screen().Choices[0].End); !strings.Contains(got, "break until 11:05") {
+			t.Errorf("%s: the row says %q, want the end of the break", typed, got)
+		}
+		d.Press(Accept)
+		if got := english(d.Screen().StatusLine.Text); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", typed, got, want)
+		}
 	}
 }
 

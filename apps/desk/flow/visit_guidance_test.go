@@ -11,6 +11,7 @@ import (
 	. "okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/ui/screen"
+	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -85,12 +86,31 @@ func TestAClerkReadsWhoCanHelpAStrandedResident(t *testing.T) {
 		}
 		openCardOf(d, "B001")
 		onCard := controlOf(d, "forbidden").Text.With["Names"]
-		d.Press(DeskStatus)
-		for _, names := range []string{onCard, controlOf(d, "who_arranges").Text.With["Names"]} {
-			if strings.Contains(names, "Ewa Lis") != hasLeft || strings.Contains(names, "Jan Nowak") {
-				t.Errorf("the clerk has left: %t; got %q, want the supervisor only then, and never Jan", hasLeft, names)
-			}
+		if strings.Contains(onCard, "Ewa Lis") != hasLeft || strings.Contains(onCard, "Jan Nowak") {
+			t.Errorf("the clerk has left: %t; got %q, want the supervisor only then, and never Jan", hasLeft, onCard)
 		}
+	}
+}
+
+func TestAClerkWhoMayHelpNobodyReadsWhoCanAllowIt(t *testing.T) {
+	sentence := func(d *desktest.Desk) string {
+		d.Office.Machines.Level = office.Level
+		d.Do(queue.PassTime{})
+		return english(controlOf(afterPressing(d, DeskStatus), "who_arranges").Text)
+	}
+	if got := sentence(workingWithPINs()); !strings.Contains(got, "Ewa Lis") || strings.Contains(got, "Jan Nowak") {
+		t.Errorf("with staff: got %q, want the supervisor and no clerk", got)
+	}
+	if got := sentence(withWaiting(0, 0, true)); !strings.Contains(got, "the manager") {
+		t.Errorf("without staff: got %q, want the manager", got)
+	}
+
+	p := desktest.Plan()
+	p.Departments, p.Services, p.Desks, p.Menu = p.Departments[:1], p.Services[:3], p.Desks[:2], p.Menu[:3]
+	alone := desktest.NewWithPlan(p)
+	alone.SignIn("d1")
+	if got := sentence(alone); got != "" {
+		t.Errorf("in the only department: got %q, want nothing", got)
 	}
 }
 

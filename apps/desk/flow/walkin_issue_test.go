@@ -365,7 +365,7 @@ func TestTheServicesForATicketSayWhyNobodyCalls(t *testing.T) {
 		d.Press(Cancel)
 	}
 	nobody := english(phrase.T("answer.nobody_serves"))
-	want("move", english(phrase.Plural("desk.ahead", 0)))
+	want("move", english(phrase.Plural("desk.in_queue", 0)))
 	want("tax", nobody)
 	issueNow(d, "tax")
 	want("tax", english(phrase.Plural("common.people", 1))+" · "+nobody)

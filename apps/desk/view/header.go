@@ -16,6 +16,8 @@ import (
 type header struct {
 	title, subtitle, clock *widgets.Paragraph
 	reminder               *widgets.Paragraph
+	person                 *widgets.Button       // replaces the subtitle at work; Tab skips it, since it has a key
+	name, offer            string                // the label of that button, and the words that it adds if there is room
 	actions                []*widgets.DeskButton // in the order of headerActions
 	languages              languages
 }
@@ -30,6 +32,7 @@ func newHeader(v *View) *header {
 		title:     widgets.NewParagraph("", widgets.TextStyle{Size: titleSize, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
 		subtitle:  widgets.NewParagraph("", soft),
 		clock:     widgets.NewParagraph("", soft),
+		person:    widgets.NewButton(personView(""), v.clickHandler(action.ChangePerson)),
 		languages: newLanguages(v),
 		reminder:  widgets.NewParagraph("", soft),
 	}
@@ -46,7 +49,7 @@ func newHeader(v *View) *header {
 }
 
 func (h *header) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{h.title, h.subtitle, h.clock, h.reminder}
+	all := []fyne.CanvasObject{h.title, h.subtitle, h.person, h.clock, h.reminder}
 	for _, b := range h.buttons() {
 		all = append(all, b)
 	}
@@ -58,7 +61,7 @@ func (h *header) buttons() []*widgets.DeskButton { return slices.Concat(h.action
 
 func (h *header) show(s viewmodel.Screen) {
 	h.title.Set(localize(s, s.Title))
-	h.subtitle.Set(localize(s, s.Subtitle))
+	h.showName(s)
 	h.clock.Set(s.Clock)
 	h.reminder.Set(localize(s, s.Reminder))
 
@@ -106,26 +109,81 @@ func (h *header) placeButtons(right, y, space float32) float32 {
 	return right
 }
 
+// showName shows the subtitle. At work it is a button, which is never drawn as disabled, since a
+// click during a visit tells what to do first.
+func (h *header) showName(s viewmodel.Screen) {
+	change, isOffered := s.Item(string(action.ChangePerson))
+	isButton := isOffered && !s.Emergency
+	setVisible(isButton, h.person)
+	setVisible(!isButton, h.subtitle)
+
+	h.name = localize(s, s.Subtitle)
+	h.subtitle.Set(h.name)
+	h.offer = ""
+	if isButton && s.Current.Number == "" && !hasForm(s) {
+		h.offer = " · " + localize(s, change.Label)
+	}
+}
+
+// nameWidth returns the width that the clerk's name needs with its margins, without the offer.
+func (h *header) nameWidth() float32 {
+	if h.person.Visible() {
+		return personView(h.name).MinSize().Width
+	}
+	return h.subtitle.Width() + slack + 2*gap
+}
+
+// placeName places the clerk's name and returns its width. The name is cut to fit into room, and
+// the offer is added only if it also leaves space for the reminder.
+func (h *header) placeName(x, y, room, reminder float32) float32 {
+	if !h.person.Visible() {
+		width := min(h.nameWidth(), room)
+		place(h.subtitle, x+gap, y, width-2*gap, controlHeight)
+		return width
+	}
+
+	view := personView(h.name + h.offer)
+	if view.MinSize().Width > room-reminder {
+		view = personView(h.name)
+	}
+	for name := []rune(h.name); len(name) > 0 && view.MinSize().Width > room; {
+		name = name[:len(name)-1]
+		view = personView(string(name) + "…")
+	}
+
+	h.person.Set(view)
+	width := min(view.MinSize().Width+gap, room)
+	place(h.person, x, y, width, controlHeight)
+	return width
+}
+
+func personView(label string) widgets.ButtonView {
+	return widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Label: label, Size: plainTextSize}
+}
+
+// slack is added to the width of a text, so that rounding does not cut it.
+const slack = 2
+
 // place puts the buttons at the right, and the texts at the left. If the width is short, the
 // reminder is hidden and the clerk's name is cut.
 func (h *header) place(x, y, width float32) {
-	const slack = 2 // so that rounding cuts no text
 	clock := h.clock.Width() + slack
 	title := h.title.Width() + slack
+	reminder := h.reminder.Width() + slack
+	taken := x + title + clock
+
 	right := h.placeButtons(x+width, y, gap)
-	if right < x+title+h.subtitle.Width()+slack+clock+2*gap { // the buttons close up before the clerk's name is cut
+	if right < taken+h.nameWidth() { // the buttons close up before the clerk's name is cut
 		right = h.placeButtons(x+width, y, gap/2)
 	}
 
 	// The clerk's name gets what the title and the clock leave. The smaller texts are placed 1
 	// lower than the title.
-	subtitle := min(h.subtitle.Width()+slack, right-x-title-clock-2*gap)
 	place(h.title, x, y, title, controlHeight)
-	place(h.subtitle, x+title+gap, y+1, subtitle, controlHeight)
-	place(h.clock, x+title+subtitle+2*gap, y+1, clock, controlHeight)
+	nameWidth := h.placeName(x+title, y+1, right-taken, reminder+2*gap)
+	place(h.clock, x+title+nameWidth, y+1, clock, controlHeight)
 
-	reminderX := x + title + subtitle + clock + 3*gap
-	reminder := h.reminder.Width() + slack
+	reminderX := taken + nameWidth + gap
 	setVisible(h.reminder.Width() > 0 && reminderX+reminder <= right, h.reminder)
 	place(h.reminder, reminderX, y+1, reminder, controlHeight)
 }

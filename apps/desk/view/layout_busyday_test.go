@@ -152,6 +152,11 @@ func TestEverythingByMouse(t *testing.T) {
 		for _, b := range l.buttons() {
 			test.Tap(b)
 		}
+		for _, o := range parts(l.View) {
+			if name, ok := o.(*widgets.Button); ok && name.Visible() { // the clerk's name, which Tab skips
+				test.Tap(name)
+			}
+		}
 		reached := Tabs()
 		for _, m := range l.sent {
 			reached = append(reached, m.(ActionPressed).Action)

@@ -23,7 +23,7 @@ type lists struct {
 	title, empty                    *widgets.Paragraph
 	wait                            *widgets.Paragraph
 	appointment                     *widgets.Paragraph
-	help                            *widgets.Paragraph
+	help, footnote                  *widgets.Paragraph
 	counts                          *serviceCounts
 	tickets                         *widgets.QueueList
 	choices                         *widgets.QueueList
@@ -55,6 +55,7 @@ func newLists(v *View) *lists {
 	l.issued = newIssuedPanel()
 	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
 	l.help = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 3, Ellipsis: true})
+	l.footnote = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Bold: true, Colour: widgets.Ink, Lines: 3, Ellipsis: true})
 	l.counts = newServiceCounts(v.clickHandler(action.DeskStatus))
 
 	l.tickets.Moved = func(id string) { v.send(flow.RowFocused{Ticket: queue.TicketID(id)}) }
@@ -67,7 +68,7 @@ func newLists(v *View) *lists {
 
 func (l *lists) objects() []fyne.CanvasObject {
 	all := []fyne.CanvasObject{l.card, l.tabs, l.search, l.title, l.empty, l.tickets, l.choices}
-	return append(append(all, l.issued.objects()...), l.counts.line, l.counts.area, l.help, l.appointment, l.wait)
+	return append(append(all, l.issued.objects()...), l.counts.line, l.counts.area, l.help, l.appointment, l.wait, l.footnote)
 }
 
 func (l *lists) show(s viewmodel.Screen) {
@@ -93,7 +94,7 @@ func (l *lists) show(s viewmodel.Screen) {
 	l.isShown = isShown
 	l.showsChoices = showsChoices
 
-	setVisible(isShown, l.card, l.wait, l.appointment, l.help, l.counts.line, l.counts.area)
+	setVisible(isShown, l.card, l.footnote, l.wait, l.appointment, l.help, l.counts.line, l.counts.area)
 	setVisible(isShown && !l.hasTitle && !showsChoices, l.tabs, l.search)
 	setVisible(isShown && l.hasTitle, l.title)
 	setVisible(isShown && len(s.Choices) > 0, l.choices)
@@ -110,6 +111,7 @@ func (l *lists) show(s viewmodel.Screen) {
 	l.title.Set(cmp.Or(capitalize(localize(s, s.Heading)), localize(s, s.List.Title)))
 	l.appointment.Set(localize(s, s.Appointment))
 	l.help.Set(localize(s, s.List.Summary.HelpReasons))
+	l.footnote.Set(localize(s, s.Footnote))
 	l.counts.show(s)
 	l.empty.Set(localize(s, s.List.Empty))
 	if noMatch {
@@ -191,8 +193,8 @@ const (
 	minHeightForLines = 240 // a lower card omits the lines below the tickets
 )
 
-// place gives the tickets the space that the lines below them leave. A short window, or a dialog,
-// omits those lines.
+// place gives the tickets the space that the lines below them leave. A short window omits those
+// lines, and a dialog has only its footnote.
 func (l *lists) place(x, y, width, height float32) {
 	if !l.isShown {
 		return
@@ -207,9 +209,9 @@ func (l *lists) place(x, y, width, height float32) {
 	const lineSpacing = 4
 
 	// The lines are stacked upwards from the bottom of the card.
-	for _, line := range []*widgets.Paragraph{l.wait, l.appointment, l.help, l.counts.line} {
+	for _, line := range []*widgets.Paragraph{l.footnote, l.wait, l.appointment, l.help, l.counts.line} {
 		itemHeight := line.HeightFor(textWidth)
-		if height < minHeightForLines || l.showsChoices {
+		if height < minHeightForLines || l.showsChoices && line != l.footnote {
 			itemHeight = 0
 		}
 		setVisible(itemHeight > 0, line)

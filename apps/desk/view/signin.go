@@ -236,6 +236,9 @@ func (f *signInForm) place(x, y, width, height float32) (line fyne.Position) {
 		// The hint leaves hintHeight free below the button, where the messages appear.
 		place(f.hint, x, below+startHeight+gap+hintHeight, nameWidth, hintHeight)
 		below += startHeight + 2*gap
+		if f.back.Visible() {
+			place(f.back, rightX, y+desksTop, f.back.MinSize().Width, backButtonHeight)
+		}
 	}
 
 	place(f.desk, rightX, y, x+width-rightX, desksLabelHeight)

@@ -69,3 +69,23 @@ func TestPicturesOfADeskLeftTakenOnThisComputer(t *testing.T) {
 		golden.Screen(t, name, w.canvas, w.picture)
 	}
 }
+
+func TestAClickOnTheNameChangesThePerson(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	w := open(t, 1100, 720)
+	w.Show(d.Screen())
+	w.picture()
+
+	for _, o := range parts(w.View) {
+		if b, ok := o.(*widgets.Button); ok && b.Visible() && strings.HasPrefix(b.View().Label, "Anna Kowalska") {
+			b.Tapped(&fyne.PointEvent{})
+		}
+	}
+	for _, msg := range w.sent {
+		d.Send(msg)
+	}
+	if got := d.Screen().Title.Key; got != "desk.title_handover" {
+		t.Errorf("the title is %q, want the question who takes over", got)
+	}
+}

@@ -54,6 +54,7 @@ var listedBindings = []binding{
 	{StartEmergency, "F11", "warning"},
 	{Lock, "Ctrl+L", "key"},
 	{Leave, "F12", "door"},
+	{ChangePerson, "Ctrl+F12", "people"},
 	{Autostart, "Shift+F12", "screen"},
 	{Speech, "Ctrl+8", "info"},
 	{SayAgain, "Shift+F1", "repeat"},

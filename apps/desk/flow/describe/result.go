@@ -3,13 +3,12 @@ package describe
 import (
 	"cmp"
 	"strconv"
-	"strings"
 	"time"
 
 	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/part"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/destination"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -77,13 +76,16 @@ func resultText(w part.Env, done part.SentCommand) phrase.Text {
 		}
 		return about("park_until", "Time", w.FormatTime(c.Until))
 	case queue.TransferTicket:
+		to := destination.Target{Service: c.Service, Desk: c.ToDesk, Person: plan.PersonID(c.ToPerson)}
+		service := w.ServiceName(c.Service).Literal
+		pause := pauseSuffix(w, to)
 		switch meeting := meetingAfter(w, c); { // no room is named to somebody who is to wait for the clerk
 		case meeting.ClerkComes():
-			return about("transfer_stay", "Service", w.ServiceName(c.Service).Literal)
+			return about("transfer_stay", "Service", service+pause)
 		case meeting == public.OnGroundFloor:
-			return phrase.T("deskhints.transfer_below", "Number", done.Number, "Service", w.ServiceName(c.Service).Literal)
+			return phrase.T("deskhints.transfer_below", "Number", done.Number, "Service", service+pause)
 		}
-		return about("transfer", "Where", transferTarget(w, c))
+		return about("transfer", "Where", service+wayTo(w, to)+pause)
 	case queue.FinishServing:
 		return about("finish")
 	case queue.CorrectFinish:
@@ -131,49 +133,6 @@ func meetingAfter(w part.Env, c queue.TransferTicket) public.MeetingMode {
 	t, _ := w.Office.Ticket(c.Ticket)
 	sent := queue.Ticket{Service: cmp.Or(c.Service, t.Service), ForDesk: c.ToDesk, ForPerson: c.ToPerson}
 	return public.VenueNow(w.Office, sent, w.Now).MeetingMode(t.Needs)
-}
-
-// maxRooms is the maximum number of rooms in a transfer's confirmation.
-const maxRooms = 3
-
-// roomsSuffix returns a suffix that lists the rooms serving a service, or says that no desk is
-// staffed.
-func roomsSuffix(w part.Env, id plan.ServiceID) string {
-	open := w.OpenDesksFor(id)
-	if len(open) == 0 {
-		return ": " + i18n.Localize(w.Lang, phrase.T("desk.nobody_there"))
-	}
-	return directionsSuffix(w, open, id)
-}
-
-// directionsSuffix returns a suffix with the rooms of some desks. If none of the desks is in this
-// building, the suffix also names the building of the first.
-func directionsSuffix(w part.Env, desks []plan.Desk, id plan.ServiceID) (suffix string) {
-	site, rooms := public.WayTo(w.Office, desks, id, w.Desk().Department)
-	if len(rooms) > 0 {
-		suffix = ", " + i18n.Localize(w.Lang, i18n.Room(rooms[:min(len(rooms), maxRooms)]...))
-	}
-	if site.ID != "" {
-		suffix += ", " + strings.Trim(site.Name.In(w.Lang)+", "+site.Address, ", ")
-	}
-	return suffix
-}
-
-// transferTarget returns the name of a transfer's destination: the service, followed by the person,
-// the desk or the rooms.
-func transferTarget(w part.Env, c queue.TransferTicket) string {
-	to := w.ServiceName(c.Service).Literal
-	if c.ToPerson == "" && c.ToDesk == "" {
-		return to + roomsSuffix(w, c.Service)
-	}
-
-	if person, ok := w.Office.Plan.Person(plan.PersonID(c.ToPerson)); ok {
-		return to + ", " + person.Name
-	}
-	if desk, ok := w.Office.Plan.Desk(c.ToDesk); ok {
-		return to + ", " + deskDescription(w, desk, c.Service)
-	}
-	return to
 }
 
 // OfferPreviousVisit extends the confirmation of an undone call to say that the visit before it can

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow/viewmodel"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/destination"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -42,7 +43,7 @@ func returnTarget(w part.Env, to queue.Return) string {
 			return deskDescription(w, planned, to.Service)
 		}
 	}
-	return w.ServiceName(to.Service).Literal + roomsSuffix(w, to.Service)
+	return w.ServiceName(to.Service).Literal + roomsSuffix(w, to.Service) + pauseSuffix(w, destination.Target{Service: to.Service})
 }
 
 // deskDescription names a desk's clerk, if it has one, its number and the way there.

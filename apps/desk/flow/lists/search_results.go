@@ -31,6 +31,7 @@ type listing struct {
 	rows       []viewmodel.Choice // one for each result
 	defaultRow int                // the row that Enter takes unless the clerk selects another; -1 for none
 	empty      phrase.Text        // why there are no rows; may be empty
+	footnote   phrase.Text        // shown below the rows; may be empty
 }
 
 // listingKey is what a listing depends on.
@@ -135,21 +136,22 @@ func (l lister) add(f result, row viewmodel.Choice) {
 // minEnquiryLength keeps the letters of a ticket's number from being taken for an enquiry about a service.
 const minEnquiryLength = 3
 
-// addForSearch adds the tickets and then the services. If the text finds no ticket, the row of a
-// service describes its queue.
+// addForSearch adds the tickets and then the services. Without a text, it adds the departments.
 func (l lister) addForSearch(f finder.Results) {
 	for _, t := range f.Tickets {
 		l.add(result{ticket: t.Ticket}, ticketChoice(l.w, *t.Ticket))
 	}
-	isEnquiry := len(f.Tickets) == 0 && utf8.RuneCountInString(l.query.Text) >= minEnquiryLength
 
-	for _, s := range f.Services {
-		row := viewmodel.Choice{ID: string(s.ID), Glyph: "people", Text: l.w.ServiceName(s.ID), End: phrase.T("desk.serve.no_ticket")}
-		if isEnquiry {
-			row.Detail = l.w.QueueOf(s.ID)
-			row.End = phrase.Text{}
+	isEnquiry := len(f.Services) > 0 && utf8.RuneCountInString(l.query.Text) >= minEnquiryLength
+	switch {
+	case !l.query.HasText() && l.w.Office.Day.Open:
+		l.addDepartments()
+	case isEnquiry:
+		l.addServices(f.Services)
+	default:
+		for _, s := range f.Services {
+			l.add(result{service: s.ID}, viewmodel.Choice{ID: string(s.ID), Glyph: "people", Text: l.w.ServiceName(s.ID)})
 		}
-		l.add(result{service: s.ID}, row)
 	}
 }
 

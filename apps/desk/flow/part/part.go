@@ -58,8 +58,8 @@ type Host interface {
 	FocusedTicket() (queue.Ticket, bool)
 	// Standing returns what a ticket's holder sees of it now.
 	Standing(queue.Ticket) public.Ticket
-	// QueueOf says how many people wait for a service, whether somebody serves it, and until when.
-	QueueOf(plan.ServiceID) phrase.Text
+	// PublicAnswers returns what residents are told about the queues now.
+	PublicAnswers() public.Answers
 	// UsesBookings reports whether the office has or takes appointments.
 	UsesBookings() bool
 	// Session returns the window as the diary and the search see it.

@@ -104,6 +104,9 @@ func (m *Model) StepBack(w part.Env) []part.Intent {
 		return nil
 	case w.Auth.IsBusy(): // the office has yet to answer
 		return nil
+	case m.isHandingOver() && w.Auth.Step() == signin.Name:
+		m.cancelHandover(w)
+		return nil
 	case m.IsLocked(w) && w.Auth.Step() == signin.Name: // from the list of staff back to the seated clerk's PIN
 		w.Auth = w.Auth.Begin(w.Seat.Person)
 		return nil

@@ -31,10 +31,19 @@ func (m *Model) preselectLastSignIn(w part.Env) {
 	}
 }
 
-// offeredDesks returns the desks that the sign-in form lists. In an office with PINs, these are the
-// desks where the chosen person may work. Otherwise, or if nobody is chosen yet, they are all
-// desks.
-func offeredDesks(w part.Env) []plan.Desk {
+// offeredDesks returns the desks that the sign-in form lists. During a handover that is only the desk
+// on offer, unless the chosen person may not work there.
+func (m *Model) offeredDesks(w part.Env) []plan.Desk {
+	all := allowedDesks(w)
+	if at := slices.IndexFunc(all, func(d plan.Desk) bool { return m.isOnOffer(d.ID) }); at >= 0 {
+		return all[at : at+1]
+	}
+	return all
+}
+
+// allowedDesks returns the desks where the chosen person may work. If the queue needs no PINs, or
+// nobody is chosen yet, it returns all desks.
+func allowedDesks(w part.Env) []plan.Desk {
 	all := w.Office.Plan.Desks
 	who, known := w.Auth.ChosenPerson()
 	if !known || !w.Auth.QueueNeedsPIN() {
@@ -53,7 +62,7 @@ func offeredDesks(w part.Env) []plan.Desk {
 // ChosenDesk returns the desk that is chosen in the form, or the only desk listed. It returns "" if
 // the clerk has yet to choose.
 func (m *Model) ChosenDesk(w part.Env) plan.DeskID {
-	all := offeredDesks(w)
+	all := m.offeredDesks(w)
 	if len(all) == 1 {
 		return all[0].ID
 	}
@@ -66,7 +75,7 @@ func (m *Model) ChosenDesk(w part.Env) plan.DeskID {
 // heldDesk returns the desk that whoever has just signed in still holds, as after a power cut.
 func (m *Model) heldDesk(w part.Env) (plan.Desk, bool) {
 	hasGivenPIN := m.form.signedIn != "" && w.Auth.QueueNeedsPIN()
-	for _, planned := range offeredDesks(w) {
+	for _, planned := range m.offeredDesks(w) {
 		if d, _ := w.Office.Desk(planned.ID); hasGivenPIN && d.Person == string(m.form.signedIn) {
 			return planned, true
 		}
@@ -77,12 +86,12 @@ func (m *Model) heldDesk(w part.Env) (plan.Desk, bool) {
 // soleFreeDesk returns the only desk listed and reports whether it is free, so that no choice is
 // needed.
 func (m *Model) soleFreeDesk(w part.Env) (plan.Desk, bool) {
-	all := offeredDesks(w)
+	all := m.offeredDesks(w)
 	if len(all) != 1 {
 		return plan.Desk{}, false
 	}
 	d, _ := w.Office.Desk(all[0].ID)
-	return all[0], !m.isTakenByOther(w, d)
+	return all[0], !m.isInUse(w, d)
 }
 
 // ChooseDesk selects a desk in the sign-in form.
@@ -100,7 +109,7 @@ func (m *Model) ChooseDesk(w part.Env, id plan.DeskID) {
 // moveDeskChoice moves the selection among the desks that are not barred. If no desk is selected
 // yet, it selects the first desk that no other clerk has taken.
 func (m *Model) moveDeskChoice(w part.Env, by int) {
-	available := slices.DeleteFunc(slices.Clone(offeredDesks(w)), func(p plan.Desk) bool {
+	available := slices.DeleteFunc(slices.Clone(m.offeredDesks(w)), func(p plan.Desk) bool {
 		d, _ := w.Office.Desk(p.ID)
 		return m.isBarred(w, d)
 	})
@@ -132,7 +141,7 @@ func (m *Model) ExplainBarredDesk(w part.Env, id plan.DeskID) {
 }
 
 // takeDesk asks the office for the chosen desk. Taking over another clerk's desk requires
-// [Model.mayFree] and a confirmation.
+// [Model.mayFree] and, except in a handover, a confirmation.
 func (m *Model) takeDesk(w part.Env) []part.Intent {
 	d, ok := w.Office.Desk(m.ChosenDesk(w))
 	w.Status = part.Status{}
@@ -146,7 +155,7 @@ func (m *Model) takeDesk(w part.Env) []part.Intent {
 	case m.isBarred(w, d):
 		w.Status = part.Status{Severity: viewmodel.Warning, Text: whyBarred(w, d)}
 		return nil
-	case m.isTakenByOther(w, d) && !m.form.askedToFree: // the first press asks, and the second takes the desk
+	case m.isInUse(w, d) && !m.form.askedToFree: // the first press asks, and the second takes the desk
 		m.form.askedToFree = true
 		w.Status = part.Status{Severity: viewmodel.Warning, Text: phrase.T("desk.ask_free", "Clerk", d.Clerk)}
 		if t, busy := w.Office.InHand(d.ID); busy {

@@ -24,6 +24,11 @@ func (m *Model) FillSignInScreen(w part.Env, s *viewmodel.Screen) {
 	}
 	s.Subtitle = phrase.Literal(w.Office.Plan.Name.In(w.Lang))
 	s.SignIn = m.signInForm(w)
+	if m.isOnOffer(m.ChosenDesk(w)) {
+		d, _ := w.Office.Plan.Desk(m.previous.Desk)
+		s.Title = phrase.T("desk.title_handover", "Number", strconv.Itoa(d.Number))
+		s.Subtitle = phrase.T("desk.stays_open")
+	}
 
 	if picksFromStaff(w) {
 		s.Items = append(s.Items, m.authButtons(w)...)
@@ -35,6 +40,11 @@ func (m *Model) FillSignInScreen(w part.Env, s *viewmodel.Screen) {
 		start.Label = phrase.T("desk.do.free")
 	}
 	s.Items = append(s.Items, start)
+	if m.isHandingOver() {
+		back := w.Button(action.Cancel)
+		back.Label = phrase.T("desk.do.back")
+		s.Items = append(s.Items, back)
+	}
 }
 
 // FillLockScreen fills in the lock screen, which hides the desk's contents. If keysAreTaken is set,
@@ -91,7 +101,7 @@ func (m *Model) signInForm(w part.Env) viewmodel.SignInForm {
 	if _, isFree := m.soleFreeDesk(w); isFree {
 		return f
 	}
-	for _, planned := range offeredDesks(w) {
+	for _, planned := range m.offeredDesks(w) {
 		f.Desks = append(f.Desks, m.describeDesk(w, planned))
 	}
 	return f
@@ -186,7 +196,7 @@ func (m *Model) escLabel(w part.Env) string {
 	switch step := w.Auth.Step(); {
 	case w.Auth.IsChangingPIN():
 		return "desk.do.same_pin"
-	case step == signin.Name && !m.IsLocked(w):
+	case step == signin.Name && !m.IsLocked(w) && !m.isHandingOver():
 		return ""
 	case step == signin.New:
 		return "desk.do.later"

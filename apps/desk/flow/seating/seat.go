@@ -37,7 +37,7 @@ func (m *Model) WatchedDesk(w part.Env) plan.DeskID {
 
 	d, _ := w.Office.Desk(m.ChosenDesk(w))
 	isOnOtherComputer := station.HasWindow(d) && !d.On(w.Machine)
-	if m.isTakenByOther(w, d) || isOnOtherComputer {
+	if m.isInUse(w, d) || isOnOtherComputer {
 		return ""
 	}
 	return d.ID
@@ -46,6 +46,7 @@ func (m *Model) WatchedDesk(w part.Env) plan.DeskID {
 // OnDeskTaken seats the clerk once the office has accepted her TakeDesk command.
 func (m *Model) OnDeskTaken(w part.Env, c queue.TakeDesk) []part.Intent {
 	w.Seat = station.Seat{Desk: c.Desk, Clerk: c.Clerk, Person: m.form.signedIn}
+	m.previous = station.Seat{}
 	// Discard the previous clerk's drafts.
 	w.Draft = dialog.State{}
 	w.RecordDraft = dialog.State{}

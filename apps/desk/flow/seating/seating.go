@@ -13,6 +13,7 @@ import (
 	"okienko/apps/desk/flow/deskstatus"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
+	"okienko/apps/desk/flow/station"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -31,6 +32,7 @@ type Model struct {
 	lastDesk int    // the number of the desk to offer; 0 for none
 	form     signInState
 	lock     lockState
+	previous station.Seat // the clerk who is handing her desk over, if any; see handover.go
 
 	deferredCall deferredCall // the call to make once the window is unlocked
 
@@ -57,6 +59,8 @@ func (m *Model) Rule(a action.Action) part.Rule {
 		return part.Rule{When: mayPressLock, Do: m.onLockKey, Adjust: labelLock}
 	case action.NewPIN:
 		return part.Rule{When: mayChangePIN, Do: part.EditHandler(m.changePIN)}
+	case action.ChangePerson:
+		return part.Rule{When: part.Env.MayLeave, Do: m.beginHandover}
 	case action.Leave:
 		return part.Rule{When: mayAskLeaving, Do: askLeaving}
 	case action.StopTicketsAndLeave:
@@ -81,6 +85,7 @@ func (m *Model) Prompt(kind dialog.Kind) part.Prompt {
 // clerk out or locks the window if the state requires it.
 func (m *Model) OnUpdate(w part.Env) {
 	m.preselectLastSignIn(w)
+	m.checkHandover(w)
 	m.checkSeat(w)
 	m.checkAuthentication(w)
 }

@@ -65,9 +65,13 @@ func (f *signInState) cancelPending() {
 }
 
 // OnCancel handles Esc in a sign-in form whose name is typed. If the form waits for nothing, Esc
-// returns to the list of names, where there is one.
+// cancels a handover, or else returns to the list of names, where there is one.
 func (m *Model) OnCancel(w part.Env) {
-	if hasNameList(w) && !m.form.isDeferred && !m.form.askedToFree {
+	switch {
+	case m.form.isDeferred || m.form.askedToFree:
+	case m.isHandingOver():
+		m.cancelHandover(w)
+	case hasNameList(w):
 		m.OnNameTyped(w, "")
 	}
 	m.form.isDeferred = false

@@ -83,7 +83,11 @@ func addReturn(w part.Env, f *part.Form) {
 		focusReturn(w)
 	}
 	name := func(r deskstatus.ReturnTime) phrase.Text { return phrase.T("deskstatus.back." + string(r)) }
-	f.Choice(backID, "deskstatus.label_back", builder.OneOf(in.Back, choose, name, returnOptions(w)...))
+	label := "deskstatus.label_back"
+	if in.Trigger == deskstatus.OnRequest { // the answers include staying
+		label = "deskstatus.label_available"
+	}
+	f.Choice(backID, label, builder.OneOf(in.Back, choose, name, returnOptions(w)...))
 	if in.Back != deskstatus.AtHour {
 		return
 	}

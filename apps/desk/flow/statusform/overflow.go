@@ -11,6 +11,7 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
 // A desk helps when it also calls another department's queue. The clerk can choose that herself in
@@ -122,4 +123,39 @@ func focusOnHelp(w part.Env, id plan.DepartmentID) {
 		return
 	}
 	w.FocusOn(helpsID + "/" + string(id))
+}
+
+// addWhoArrangesHelp says who can let the clerk help another department. It does so if she may help
+// nobody, or if people wait with no desk staffed in a department that she may not help.
+func addWhoArrangesHelp(w part.Env, f *part.Form) {
+	closed := closedNeighbours(w)
+	isStrandedThere := func(t queue.Ticket) bool {
+		service, _ := w.Office.Plan.Service(t.Service)
+		return slices.Contains(closed, service.Department) && w.IsStranded(t)
+	}
+	mayHelpNobody := len(w.Office.HelpableAt(w.Seat.Desk)) == 0 && !isHelping(w)
+	if len(closed) == 0 || !mayHelpNobody && !slices.ContainsFunc(w.Office.Tickets, isStrandedThere) {
+		return
+	}
+
+	text := phrase.T("deskhints.manager_arranges")
+	if names := w.ColleaguesWithRight(plan.StopIssuing, w.Desk().Department, ""); names != "" {
+		text = phrase.T("deskhints.who_arranges", "Names", names)
+	}
+	f.Add(page.Block{Kind: page.SecondaryText, ID: "who_arranges", Text: text})
+}
+
+// closedNeighbours returns the departments that the clerk may not help, although they are in her
+// building and their residents would hear her calls.
+func closedNeighbours(w part.Env) (closed []plan.DepartmentID) {
+	p := &w.Office.Plan
+	own, _ := p.Department(w.Desk().Department)
+	helpable := w.Office.HelpableAt(w.Seat.Desk)
+	for _, d := range p.Departments {
+		isNeighbour := d.ID != own.ID && d.Site == own.Site && p.Heard(own.ID, d.ID)
+		if isNeighbour && !slices.Contains(helpable, d.ID) {
+			closed = append(closed, d.ID)
+		}
+	}
+	return closed
 }

@@ -137,7 +137,7 @@ func TestABreakWithoutTicketsUntilAnHour(t *testing.T) {
 	}
 
 	c.press(DeskStatus)
-	c.choose("I am here")
+	c.choose("now")
 	c.press(Accept)
 	c.wantText("Serving until", true)
 	c.wantTickets(true)

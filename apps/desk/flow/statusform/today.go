@@ -1,7 +1,6 @@
 package statusform
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -11,7 +10,6 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
-	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -37,31 +35,6 @@ func addToday(w part.Env, f *part.Form) {
 	addCallFirst(w, f)
 	addHelpReasons(w, f) // below the controls, since help may begin while she points at one
 	addWhoArrangesHelp(w, f)
-}
-
-// addWhoArrangesHelp names the colleagues who can let her help another department. It does so if people wait there
-// with no desk staffed, they would hear her calls, and she may not tick that department herself.
-func addWhoArrangesHelp(w part.Env, f *part.Form) {
-	p := &w.Office.Plan
-	own, _ := p.Department(w.Desk().Department)
-	names := w.ColleaguesWithRight(plan.StopIssuing, own.ID, "")
-	if names == "" {
-		return
-	}
-
-	helpable := w.Office.HelpableAt(w.Seat.Desk)
-	for _, t := range w.Office.Tickets {
-		if !w.IsStranded(t) {
-			continue
-		}
-		service, _ := p.Service(t.Service)
-		d, _ := p.Department(service.Department)
-		isNeighbour := d.ID != own.ID && d.Site == own.Site
-		if isNeighbour && p.Heard(own.ID, d.ID) && !slices.Contains(helpable, d.ID) {
-			f.Add(page.Block{Kind: page.SecondaryText, ID: "who_arranges", Text: phrase.T("deskhints.who_arranges", "Names", names)})
-			return
-		}
-	}
 }
 
 func addRoom(w part.Env, f *part.Form) {

@@ -44,6 +44,7 @@ type Screen struct {
 	Heading  phrase.Text   // the heading of Choices, shown in place of the tabs
 	Choices  []Choice      // the open dialog's choices, shown in place of the list
 	NoChoice phrase.Text   // shown if nothing matches the typed text
+	Footnote phrase.Text   // shown below the choices; may be empty
 	Issued   IssuedTicket  // a ticket just issued here, shown in place of the list
 
 	WaitTitle   phrase.Text // the label of Wait

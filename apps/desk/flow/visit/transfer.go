@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/describe"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/viewmodel"
@@ -14,6 +15,7 @@ import (
 	"okienko/internal/ui/destination"
 	"okienko/office"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -111,13 +113,14 @@ func searchText(w part.Env, d destination.Target) string {
 // they cannot be chosen.
 func destinationChoices(w part.Env) []viewmodel.Choice {
 	var all []viewmodel.Choice
+	answers := w.PublicAnswers()
 	for _, d := range destinations(w) {
-		all = append(all, destinationChoice(w, d))
+		all = append(all, destinationChoice(w, answers, d))
 	}
 
 	for _, s := range w.MatchingServices() {
 		if reopening := w.ReopeningText(s.ID); !reopening.Empty() && !staysHere(w) {
-			c := destinationChoice(w, destination.Target{Service: s.ID})
+			c := destinationChoice(w, answers, destination.Target{Service: s.ID})
 			c.Off = true
 			c.Detail = w.JoinSentences(reopening, w.ServiceRemarks(s.ID))
 			all = append(all, c)
@@ -131,10 +134,11 @@ func destinationChoices(w part.Env) []viewmodel.Choice {
 }
 
 // destinationChoice returns the row of a desk, a person or a service.
-func destinationChoice(w part.Env, d destination.Target) viewmodel.Choice {
+func destinationChoice(w part.Env, answers public.Answers, d destination.Target) viewmodel.Choice {
 	s, _ := w.Office.Plan.Service(d.Service)
 	c := viewmodel.Choice{ID: d.ID(), Letter: s.Series, Text: w.ServiceName(d.Service), Sentence: w.SentenceNow(d.Service)}
 	colleague, hasColleague := soleColleague(w, d.Service)
+	pause := describe.WhyNobodyCalls(w, answers, d)
 
 	switch {
 	case d.Desk != "":
@@ -143,7 +147,7 @@ func destinationChoice(w part.Env, d destination.Target) viewmodel.Choice {
 		c.Text = phrase.T("desk.title_desk", "Number", strconv.Itoa(planned.Number))
 		c.Glyph = "screen"
 		c.Detail = w.ServiceName(d.Service)
-		c.End = phrase.Literal(desk.Clerk)
+		c.End = w.JoinTexts(phrase.Literal(desk.Clerk), pause)
 		if d.Desk == colleague { // this row is listed among the services, so it leads with the service
 			c.Text, c.Detail, c.Glyph = c.Detail, c.Text, ""
 		}
@@ -152,14 +156,15 @@ func destinationChoice(w part.Env, d destination.Target) viewmodel.Choice {
 		c.Text = phrase.Literal(p.Name)
 		c.Glyph = "people"
 		c.Detail = w.ServiceName(d.Service)
+		c.End = pause
 	default:
 		c.Detail = w.OtherDepartment(s)
 		if remarks := w.ServiceRemarks(d.Service); len(remarks) > 0 {
 			c.Detail = w.JoinTexts(remarks...)
 		}
 		switch {
-		case len(w.OpenDesksFor(d.Service)) == 0:
-			c.End = phrase.T("desk.nobody_there")
+		case !pause.Empty():
+			c.End = pause
 		case hasColleague:
 			c.End = phrase.T("deskhints.shared_queue")
 		case sendsToOwnQueue(w, d.Service) && len(otherOpenDesks(w, d.Service)) == 0:

@@ -30,8 +30,8 @@ func wantsForecast(w part.Env) bool {
 	return w.IsSignedIn() && !w.IsLocked() && !w.InEmergency() && !w.HasPending()
 }
 
-// publicAnswers returns what residents are told now.
-func (m *Model) publicAnswers(w part.Env) public.Answers {
+// PublicAnswers returns what residents are told now.
+func (m *Model) PublicAnswers(w part.Env) public.Answers {
 	return public.Ask(w.Office, m.forecasts.Forecast(), w.Now)
 }
 
@@ -40,7 +40,7 @@ func (m *Model) ExpectedWait(w part.Env) phrase.Text {
 	if !w.Office.Day.Open {
 		return phrase.Text{}
 	}
-	return queuetext.JoinParts(w.Lang, queuetext.Summary(m.publicAnswers(w).AtDesk(w.Desk()), w.Zone)...)
+	return queuetext.JoinParts(w.Lang, queuetext.Summary(m.PublicAnswers(w).AtDesk(w.Desk()), w.Zone)...)
 }
 
 // Overrun returns a warning if residents are refused ordinary tickets for this desk's department
@@ -72,5 +72,5 @@ func (m *Model) forecastFor(w part.Env, c queue.IssueTicket) *queue.Range {
 	if _, known := m.forecasts.Forecast().Service(c.Service); !known || c.Booked != 0 {
 		return nil
 	}
-	return m.publicAnswers(w).Service(c.Service, c.Class).Told()
+	return m.PublicAnswers(w).Service(c.Service, c.Class).Told()
 }

@@ -23,7 +23,7 @@ func togglePriority(w part.Env) {
 // tickets. A desk may issue tickets that the kiosk currently does not.
 func (m *Model) serviceChoices(w part.Env) []viewmodel.Choice {
 	var all []viewmodel.Choice
-	answers := m.publicAnswers(w)
+	answers := m.PublicAnswers(w)
 	today := w.Office.Planned()
 	for _, s := range w.MatchingServices() {
 		choice := viewmodel.Choice{ID: string(s.ID), Letter: s.Series, Text: w.ServiceName(s.ID), Detail: w.OtherDepartment(s)}
@@ -40,10 +40,10 @@ func (m *Model) serviceChoices(w part.Env) []viewmodel.Choice {
 			choice.Detail = refusal.Text(offer.Refusal)
 		case today.Rests(s.ID):
 			choice.Detail = phrase.T("offered.resting")
-			choice.End = aheadText(offer.Waiting)
+			choice.End = phrase.Plural("desk.in_queue", offer.Waiting)
 		case !reopening.Empty():
 			choice.Detail = w.JoinSentences(reopening, remarks)
-			choice.End = phrase.T("desk.nobody_there")
+			choice.End = phrase.T("answer.nobody_serves")
 		case kioskRefusal != nil && (kioskRefusal.Code != queue.ByAppointment || len(remarks) == 0):
 			// Only a desk issues tickets now. "By appointment" is left to the next case, where the remarks explain it.
 			choice.Detail = w.JoinSentences(phrase.T("desk.only_here"), remarks)
@@ -103,14 +103,11 @@ func (m *Model) issue(w part.Env) []part.Intent {
 // hall's explanation.
 func queueText(w part.Env, a public.Answer, ahead int) phrase.Text {
 	if a.Staffed {
-		return aheadText(ahead)
+		return phrase.Plural("desk.in_queue", ahead)
 	}
 	a.People = ahead
 	return queuetext.JoinParts(w.Lang, queuetext.People(a), queuetext.Pause(a, w.Zone))
 }
-
-// aheadText returns the text for n people ahead in the queue.
-func aheadText(n int) phrase.Text { return phrase.Plural("desk.ahead", n) }
 
 // ShowIssued shows the number of a ticket issued here.
 func ShowIssued(w part.Env, a office.Answer) {
@@ -160,7 +157,7 @@ func (m *Model) IssuedPanel(w part.Env) viewmodel.IssuedTicket {
 		return viewmodel.IssuedTicket{}
 	}
 
-	answers := m.publicAnswers(w)
+	answers := m.PublicAnswers(w)
 	answer := answers.Ticket(event.Ticket)
 	t, _ := w.Office.Ticket(event.Ticket)
 	if t.Phase != queue.Waiting { // the window's copy of the office may not have the new ticket yet
@@ -171,7 +168,7 @@ func (m *Model) IssuedPanel(w part.Env) viewmodel.IssuedTicket {
 	panel := viewmodel.IssuedTicket{
 		Number:  event.Number,
 		Service: w.ServiceName(event.Service),
-		Ahead:   aheadText(answer.People),
+		Ahead:   phrase.Plural("desk.ahead", answer.People),
 		Wait:    phrase.T("answer.unknown"),
 	}
 	panel.Sentence = w.SentenceNow(event.Service)

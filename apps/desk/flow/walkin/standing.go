@@ -8,5 +8,5 @@ import (
 
 // Standing returns what a ticket's holder sees of it now.
 func (m *Model) Standing(w part.Env, t queue.Ticket) public.Ticket {
-	return m.publicAnswers(w).Standing(t).With(m.forecasts.Forecast(), w.Now)
+	return m.PublicAnswers(w).Standing(t).With(m.forecasts.Forecast(), w.Now)
 }
