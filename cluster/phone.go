@@ -13,9 +13,9 @@ const AboutPhoneCode = "phone_code"
 
 // PhoneOffer lists the services for which a display's code lets a phone take a ticket, and until when.
 type PhoneOffer struct {
-	Site plan.SiteID  `json:"site"`
-	Ends queue.Moment `json:"ends"`
-	Menu []plan.Entry `json:"menu"`
+	Site plan.SiteID     `json:"site"`
+	Ends queue.Moment    `json:"ends"`
+	Menu []plan.MenuItem `json:"menu"`
 }
 
 // PhoneOffer returns the offer for a code. A code that is not valid is refused as by the command

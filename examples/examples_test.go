@@ -89,16 +89,16 @@ func TestMachinesFitTogether(t *testing.T) {
 func TestMenu(t *testing.T) {
 	eachOffice(t, func(t *testing.T, p plan.Plan) {
 		reached := make(map[plan.ServiceID]int)
-		var page func(entries []plan.Entry, deep int)
-		page = func(entries []plan.Entry, deep int) {
-			if len(entries) > plan.MaxTiles || len(entries) == 0 {
-				t.Errorf("a page of %d tiles, want 1 to %d", len(entries), plan.MaxTiles)
+		var page func(items []plan.MenuItem, deep int)
+		page = func(items []plan.MenuItem, deep int) {
+			if len(items) > plan.MaxTiles || len(items) == 0 {
+				t.Errorf("a page of %d tiles, want 1 to %d", len(items), plan.MaxTiles)
 			}
-			for _, e := range entries {
-				if e.Service != "" {
-					reached[e.Service]++
+			for _, item := range items {
+				if item.Service != "" {
+					reached[item.Service]++
 				} else {
-					page(e.Entries, deep+1)
+					page(item.Items, deep+1)
 				}
 			}
 			if deep > 3 {
@@ -178,11 +178,11 @@ func texts(p plan.Plan) (all map[string]plan.Names, sentences map[string]plan.Na
 	return all, sentences
 }
 
-func addGroupNames(entries []plan.Entry, all map[string]plan.Names) {
-	for _, e := range entries {
-		if e.Service == "" {
-			all["group "+e.Name.PL] = e.Name
-			addGroupNames(e.Entries, all)
+func addGroupNames(items []plan.MenuItem, all map[string]plan.Names) {
+	for _, item := range items {
+		if item.Service == "" {
+			all["group "+item.Name.PL] = item.Name
+			addGroupNames(item.Items, all)
 		}
 	}
 }

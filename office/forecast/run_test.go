@@ -27,7 +27,7 @@ func town() plan.Plan {
 			{ID: "tax", Department: "tax", Name: name, Series: "B", Minutes: 20, LongestWait: 30},
 		},
 		Halls: []plan.Hall{{ID: "hall", Site: "house", Name: name}},
-		Menu:  []plan.Entry{{Service: "card"}},
+		Menu:  []plan.MenuItem{{Service: "card"}},
 	}
 
 	for i, services := range [][]plan.ServiceID{{"card", "passport"}, {"card"}, {"tax", "passport"}, {"tax"}} {

@@ -28,8 +28,8 @@ func Plan(changes ...func(*plan.Plan)) plan.Plan {
 		},
 		Halls:  []plan.Hall{{ID: "ground", Site: "house", Name: plan.Names{PL: "Parter"}}},
 		Kiosks: []plan.Kiosk{{ID: "kiosk", Site: "house", Name: plan.Names{PL: "Wejście"}}},
-		Menu: []plan.Entry{
-			{Name: plan.Names{PL: "Dokumenty"}, Entries: []plan.Entry{{Service: "id-card"}, {Service: "passport"}}},
+		Menu: []plan.MenuItem{
+			{Name: plan.Names{PL: "Dokumenty"}, Items: []plan.MenuItem{{Service: "id-card"}, {Service: "passport"}}},
 			{Service: "tax"}, {Service: "pay"},
 		},
 	}
@@ -58,7 +58,7 @@ func WithoutService(id plan.ServiceID) func(*plan.Plan) {
 		for i := range p.Desks {
 			p.Desks[i].Services = without(p.Desks[i].Services, func(s plan.ServiceID) bool { return s == id })
 		}
-		p.Menu = withoutEntry(p.Menu, id)
+		p.Menu = withoutItem(p.Menu, id)
 	}
 }
 
@@ -85,10 +85,10 @@ func twoPeople() []plan.Person {
 	}
 }
 
-func withoutEntry(menu []plan.Entry, id plan.ServiceID) []plan.Entry {
-	menu = without(menu, func(e plan.Entry) bool { return e.Service == id })
+func withoutItem(menu []plan.MenuItem, id plan.ServiceID) []plan.MenuItem {
+	menu = without(menu, func(item plan.MenuItem) bool { return item.Service == id })
 	for i := range menu {
-		menu[i].Entries = withoutEntry(menu[i].Entries, id)
+		menu[i].Items = withoutItem(menu[i].Items, id)
 	}
 	return menu
 }

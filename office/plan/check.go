@@ -410,27 +410,27 @@ func (c *checker) checkDesks() {
 }
 
 // checkMenu checks one page of the kiosk's menu, and the groups below it.
-func (c *checker) checkMenu(path string, entries []Entry) {
-	if len(entries) == 0 {
+func (c *checker) checkMenu(path string, items []MenuItem) {
+	if len(items) == 0 {
 		c.report(path, NoneListed, "the kiosk's menu is empty: list services or groups of services")
 	}
-	if len(entries) > MaxTiles {
-		c.report(path, TooMany, "%d tiles on one page are too many to take in: at most %d, put the rest into a group", len(entries), MaxTiles)
+	if len(items) > MaxTiles {
+		c.report(path, TooMany, "%d tiles on one page are too many to take in: at most %d, put the rest into a group", len(items), MaxTiles)
 	}
 
-	for i, e := range entries {
+	for i, item := range items {
 		at := itemPath(path, i)
-		c.checkPictogram(at, e.Pictogram)
-		if e.Service != "" && len(e.Entries) > 0 {
+		c.checkPictogram(at, item.Pictogram)
+		if item.Service != "" && len(item.Items) > 0 {
 			c.report(at, Both, "a tile is either a service or a group: leave out \"service\" or \"entries\"")
 		}
-		if e.Service != "" {
-			c.checkDefined(at+".service", "service", string(e.Service), c.serviceIDs)
+		if item.Service != "" {
+			c.checkDefined(at+".service", "service", string(item.Service), c.serviceIDs)
 			continue
 		}
 
-		c.requireName(at+".name", e.Name)
-		c.checkMenu(at+".entries", e.Entries)
+		c.requireName(at+".name", item.Name)
+		c.checkMenu(at+".entries", item.Items)
 	}
 }
 

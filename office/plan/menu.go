@@ -4,10 +4,10 @@ import "slices"
 
 // MenuAt returns a kiosk's menu: the office's menu limited to the services provided in the kiosk's
 // building or its AlsoFor buildings. If that leaves nothing, it returns the whole menu. Resting services are left out.
-func (p *Plan) MenuAt(id KioskID) []Entry { return p.WithoutResting(p.tilesAt(id)) }
+func (p *Plan) MenuAt(id KioskID) []MenuItem { return p.WithoutResting(p.tilesAt(id)) }
 
 // tilesAt is like [Plan.MenuAt], but includes resting services.
-func (p *Plan) tilesAt(id KioskID) []Entry {
+func (p *Plan) tilesAt(id KioskID) []MenuItem {
 	kiosk, known := p.Kiosk(id)
 	if !known || len(p.Sites) < 2 {
 		return p.Menu
@@ -21,20 +21,20 @@ func (p *Plan) tilesAt(id KioskID) []Entry {
 }
 
 // menuOf returns the menu limited to the services provided at sites.
-func (p *Plan) menuOf(sites []SiteID) []Entry {
+func (p *Plan) menuOf(sites []SiteID) []MenuItem {
 	return menuWith(p.Menu, func(id ServiceID) bool { return p.isProvidedAt(id, sites) })
 }
 
 // menuWith returns menu with only the services for which keep returns true, and without empty
 // groups.
-func menuWith(menu []Entry, keep func(ServiceID) bool) []Entry {
-	var kept []Entry
-	for _, e := range menu {
-		if e.Service == "" {
-			e.Entries = menuWith(e.Entries, keep)
+func menuWith(menu []MenuItem, keep func(ServiceID) bool) []MenuItem {
+	var kept []MenuItem
+	for _, item := range menu {
+		if item.Service == "" {
+			item.Items = menuWith(item.Items, keep)
 		}
-		if len(e.Entries) > 0 || e.Service != "" && keep(e.Service) {
-			kept = append(kept, e)
+		if len(item.Items) > 0 || item.Service != "" && keep(item.Service) {
+			kept = append(kept, item)
 		}
 	}
 	return kept

@@ -9,12 +9,12 @@ import (
 )
 
 // offered returns the services in a menu.
-func offered(menu []plan.Entry) (all []plan.ServiceID) {
-	for _, e := range menu {
-		if e.Service != "" {
-			all = append(all, e.Service)
+func offered(menu []plan.MenuItem) (all []plan.ServiceID) {
+	for _, item := range menu {
+		if item.Service != "" {
+			all = append(all, item.Service)
 		}
-		all = append(all, offered(e.Entries)...)
+		all = append(all, offered(item.Items)...)
 	}
 	return all
 }

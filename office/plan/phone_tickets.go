@@ -13,12 +13,12 @@ func (p *Plan) GivesPhoneTickets() bool { return p.Rules.PhoneTickets && p.WebAd
 
 // MenuIn returns the menu that a phone shows in a building: the kiosk's menu, limited to the
 // services that are provided there.
-func (p *Plan) MenuIn(site SiteID) []Entry { return p.WithoutResting(p.menuOf([]SiteID{site})) }
+func (p *Plan) MenuIn(site SiteID) []MenuItem { return p.WithoutResting(p.menuOf([]SiteID{site})) }
 
 // ServicesOf returns the services of a menu and its groups, in order, each once.
-func ServicesOf(menu []Entry) (all []ServiceID) {
-	for _, e := range menu {
-		for _, id := range append(ServicesOf(e.Entries), e.Service) {
+func ServicesOf(menu []MenuItem) (all []ServiceID) {
+	for _, item := range menu {
+		for _, id := range append(ServicesOf(item.Items), item.Service) {
 			if id != "" && !slices.Contains(all, id) {
 				all = append(all, id)
 			}

@@ -2,7 +2,7 @@ package plan
 
 // PictogramOf returns the name of the drawing on a tile of the kiosk's menu: its service's
 // pictogram, or a group's own. It returns "" if there is none.
-func (p *Plan) PictogramOf(tile Entry) string {
+func (p *Plan) PictogramOf(tile MenuItem) string {
 	if service, ok := p.Service(tile.Service); ok {
 		return service.Pictogram
 	}

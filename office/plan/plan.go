@@ -37,7 +37,7 @@ type Plan struct {
 	Desks         []Desk            `json:"desks"`
 	Halls         []Hall            `json:"halls"`
 	Kiosks        []Kiosk           `json:"kiosks"`
-	Menu          []Entry           `json:"menu"`
+	Menu          []MenuItem        `json:"menu"`
 	Rules         Rules             `json:"rules"`
 	ParkReasons   []Reason          `json:"park_reasons,omitempty"`  // if empty, the built-in reasons
 	BreakReasons  []BreakReason     `json:"break_reasons,omitempty"` // in addition to a break and back-office work
@@ -198,12 +198,11 @@ type Kiosk struct {
 	AlsoFor []SiteID `json:"also_for,omitempty"` // other buildings for which it issues tickets
 }
 
-// Entry is a tile of the kiosk's menu: either a service, or a named group of further tiles. It is
-// unrelated to [CalendarEntry].
-type Entry struct {
-	Service ServiceID `json:"service,omitempty"`
-	Name    Names     `json:"name"`
-	Entries []Entry   `json:"entries,omitempty"`
+// MenuItem is a tile of the kiosk's menu: either a service, or a named group of further tiles.
+type MenuItem struct {
+	Service ServiceID  `json:"service,omitempty"`
+	Name    Names      `json:"name"`
+	Items   []MenuItem `json:"entries,omitempty"`
 
 	Pictogram string `json:"pictogram,omitempty" text:"-" level:"16"` // of a group
 }

@@ -13,7 +13,7 @@ func (p *Plan) TakesBookings(id ServiceID) bool { return !p.Rests(id) && len(p.O
 
 // WithoutResting returns a menu as residents see it: without resting services, and without the
 // groups that are left empty.
-func (p *Plan) WithoutResting(menu []Entry) []Entry {
+func (p *Plan) WithoutResting(menu []MenuItem) []MenuItem {
 	resting := make(map[ServiceID]bool)
 	for i := range p.Services {
 		if p.Services[i].Resting {

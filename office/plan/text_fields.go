@@ -39,7 +39,7 @@ func findTexts(t reflect.Type, all map[reflect.Type][]textField) bool {
 	if fields, seen := all[t]; seen {
 		return len(fields) > 0
 	}
-	all[t] = nil // marks t as seen, since a type such as Entry contains itself
+	all[t] = nil // marks t as seen, since a type such as MenuItem contains itself
 	for i := range t.NumField() {
 		f := t.Field(i)
 		if f.Tag.Get("text") == "-" || !findTexts(f.Type, all) {

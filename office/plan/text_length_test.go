@@ -46,7 +46,7 @@ func TestEveryTextHasALimit(t *testing.T) {
 				}
 			}
 		case reflect.Slice:
-			if v.Type() != reflect.TypeFor[[]plan.Entry]() || p.Menu == nil { // groups hold groups
+			if v.Type() != reflect.TypeFor[[]plan.MenuItem]() || p.Menu == nil { // groups hold groups
 				v.Set(reflect.MakeSlice(v.Type(), 1, 1))
 				fill(v.Index(0))
 			}

@@ -245,8 +245,8 @@ func serviceOf(p *plan.Plan, day plan.Day, s plan.Service) Service {
 }
 
 // hasTile reports whether the kiosk's menu, or one of its submenus, has a tile for a service.
-func hasTile(menu []plan.Entry, id plan.ServiceID) bool {
-	return slices.ContainsFunc(menu, func(e plan.Entry) bool { return e.Service == id || hasTile(e.Entries, id) })
+func hasTile(menu []plan.MenuItem, id plan.ServiceID) bool {
+	return slices.ContainsFunc(menu, func(item plan.MenuItem) bool { return item.Service == id || hasTile(item.Items, id) })
 }
 
 // Site returns a building.

@@ -23,7 +23,7 @@ func town() *plan.Plan {
 	p := &plan.Plan{
 		Revision: 1, Name: name, Zone: "UTC", StatusAddress: "https://queue.example.pl/t/",
 		Sites: []plan.Site{{ID: "site", Name: name}}, Halls: []plan.Hall{{ID: "hall", Site: "site", Name: name}},
-		Series: []plan.Series{{Letters: "A", First: 1, Last: 999}}, Menu: []plan.Entry{{Service: "busy"}},
+		Series: []plan.Series{{Letters: "A", First: 1, Last: 999}}, Menu: []plan.MenuItem{{Service: "busy"}},
 	}
 	setHours(p, "08:00-12:00")
 	for _, id := range []string{"busy", "calm", "rare"} {

@@ -26,7 +26,7 @@ func sample() plan.Plan {
 		Revision: 3, Name: plan.Names{PL: "Urząd"}, Series: []plan.Series{{Letters: "A", First: 1, Last: 99}},
 		Services: []plan.Service{{ID: "a", Minutes: 10}, {ID: "b", Minutes: 20}},
 		Desks:    []plan.Desk{{ID: "d1", Services: []plan.ServiceID{"a"}}},
-		Menu:     []plan.Entry{{Service: "a"}, {Name: plan.Names{PL: "Inne"}, Entries: []plan.Entry{{Service: "b"}}}},
+		Menu:     []plan.MenuItem{{Service: "a"}, {Name: plan.Names{PL: "Inne"}, Items: []plan.MenuItem{{Service: "b"}}}},
 	}
 }
 
@@ -41,7 +41,7 @@ func TestAPlanIsTracedAsDifferences(t *testing.T) {
 		"an order":  {func(p *plan.Plan) { slices.Reverse(p.Services) }, []string{`plan/services: "a, b" to "b, a"`}},
 		"a list":    {func(p *plan.Plan) { p.Desks[0].Services = []plan.ServiceID{"a", "b"} }, []string{`plan/desks/d1/services: "[\"a\"]" to "[\"a\",\"b\"]"`}},
 		"a series":  {func(p *plan.Plan) { p.Series[0].Last = 999 }, []string{`plan/series/A/last: "99" to "999"`}},
-		"a tile":    {func(p *plan.Plan) { p.Menu[1].Entries = nil }, []string{`plan/menu/Inne/entries/b: "{\"name\":{\"en\":\"\",\"pl\":\"\",\"uk\":\"\"},\"service\":\"b\"}" to ""`}},
+		"a tile":    {func(p *plan.Plan) { p.Menu[1].Items = nil }, []string{`plan/menu/Inne/entries/b: "{\"name\":{\"en\":\"\",\"pl\":\"\",\"uk\":\"\"},\"service\":\"b\"}" to ""`}},
 		"a person":  {func(p *plan.Plan) { p.People = []plan.Person{{ID: "x", Name: "X"}} }, []string{`plan/people/x: "" to "{\"grants\":null,\"id\":\"x\",\"name\":\"X\"}"`}},
 		"two alike": {func(p *plan.Plan) { p.Menu[1] = p.Menu[0] }, []string{`plan/menu`}},
 	} {

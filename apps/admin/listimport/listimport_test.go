@@ -31,7 +31,7 @@ func office() plan.Plan {
 		Halls:       []plan.Hall{{ID: "main", Site: "main", Name: plan.Names{PL: "Hol"}}},
 		Desks:       []plan.Desk{{ID: "desk-3", Number: 3, Department: "help", Halls: []plan.HallID{"main"}, Services: []plan.ServiceID{"ask"}}},
 		Kiosks:      []plan.Kiosk{{ID: "door", Site: "main"}},
-		Menu:        []plan.Entry{{Service: "ask"}},
+		Menu:        []plan.MenuItem{{Service: "ask"}},
 	}
 }
 

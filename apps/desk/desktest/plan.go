@@ -33,7 +33,7 @@ func Plan() plan.Plan {
 		Desks:       desks(),
 		Halls:       []plan.Hall{{ID: "h", Site: "s", Name: names("Poczekalnia", "Hall", "Зал")}},
 		Kiosks:      []plan.Kiosk{{ID: "k", Site: "s", Name: names("Biletomat przy wejściu", "Ticket kiosk at the entrance", "Талонний термінал біля входу")}},
-		Menu:        []plan.Entry{{Service: "id"}, {Service: "move"}, {Service: "car"}, {Service: "tax"}, {Service: "birth"}},
+		Menu:        []plan.MenuItem{{Service: "id"}, {Service: "move"}, {Service: "car"}, {Service: "tax"}, {Service: "birth"}},
 	}
 }
 

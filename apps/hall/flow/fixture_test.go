@@ -61,7 +61,7 @@ func townPlan() plan.Plan {
 			{ID: "b1", Department: "b", Name: names("Wpłata"), Series: "B", Minutes: 5},
 		},
 		Halls: []plan.Hall{{ID: "h", Site: "s", Name: names("Parter")}, {ID: "other", Site: "s", Name: names("Piętro")}},
-		Menu:  []plan.Entry{{Service: "a1"}, {Service: "a2"}, {Service: "b1"}},
+		Menu:  []plan.MenuItem{{Service: "a1"}, {Service: "a2"}, {Service: "b1"}},
 	}
 
 	for i := 1; i <= 5; i++ {

@@ -74,7 +74,7 @@ func townPlan() plan.Plan {
 		Revision: 1, Name: name, Zone: "UTC", StatusAddress: "https://x/",
 		Sites: []plan.Site{{ID: "s", Name: name}}, Halls: []plan.Hall{{ID: "h", Site: "s", Name: name}},
 		Departments: []plan.Department{{ID: "a", Site: "s", Name: name}}, Series: []plan.Series{{Letters: "A", First: 1, Last: 999}},
-		Services: []plan.Service{{ID: "a", Department: "a", Name: name, Series: "A", Minutes: 10}}, Menu: []plan.Entry{{Service: "a"}},
+		Services: []plan.Service{{ID: "a", Department: "a", Name: name, Series: "A", Minutes: 10}}, Menu: []plan.MenuItem{{Service: "a"}},
 		Desks: []plan.Desk{{ID: "d", Number: 1, Department: "a", Halls: []plan.HallID{"h"}, Services: []plan.ServiceID{"a"}}},
 	}
 }

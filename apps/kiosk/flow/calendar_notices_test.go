@@ -142,7 +142,7 @@ func TestAnotherBuildingsDayOffNamesThatBuilding(t *testing.T) {
 	k.Touch("lang:en")
 	k.AdoptPlan(kiosktest.RoadsInAnnex, func(p *plan.Plan) {
 		p.Kiosks[0].AlsoFor, p.Menu[0].Service = []plan.SiteID{"annex"}, "drogi"
-		p.Menu[5].Entries[1].Service = "dowody"
+		p.Menu[5].Items[1].Service = "dowody"
 		p.Sites[1].Hours = calendar.Calendar{Week: p.Hours.Week, Closures: []calendar.Closure{{Date: kiosktest.Date(3)}}}
 	})
 	k.Touch("tile:0")

@@ -125,14 +125,14 @@ func (env environment) answerTo(q *queue.State, id queue.TicketID) public.Answer
 	return public.Ask(q, fresh.Forecast(), max(env.now, q.Now)).Ticket(id)
 }
 
-func (b *menuBuilder) menu(menu []plan.Entry) []menuEntry {
+func (b *menuBuilder) menu(menu []plan.MenuItem) []menuEntry {
 	list := make([]menuEntry, 0, len(menu))
-	for _, e := range menu {
-		if e.Service == "" {
-			list = append(list, menuEntry{name: e.Name, glyph: pictogram.Glyph(e.Pictogram), entries: b.menu(e.Entries)})
+	for _, item := range menu {
+		if item.Service == "" {
+			list = append(list, menuEntry{name: item.Name, glyph: pictogram.Glyph(item.Pictogram), entries: b.menu(item.Items)})
 			continue
 		}
-		if service, ok := b.Plan.Service(e.Service); ok {
+		if service, ok := b.Plan.Service(item.Service); ok {
 			list = append(list, b.service(service))
 		}
 	}

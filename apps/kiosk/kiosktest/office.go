@@ -82,9 +82,9 @@ func Plan() plan.Plan {
 	add("kancelaria", "K", 5, 0, ground, []string{"Kancelaria"}, names("Kancelaria: złożenie pisma",
 		"Front office: hand in a letter", "Канцелярія: подати лист"))
 
-	p.Menu = []plan.Entry{
+	p.Menu = []plan.MenuItem{
 		{Service: "dowody"}, {Service: "usc"}, {Service: "podatki"}, {Service: "kancelaria"}, {Service: "geodezja"},
-		{Name: names("Budowa, drogi i środowisko", "Building, roads and environment", "Будівництво, дороги та довкілля"), Entries: []plan.Entry{
+		{Name: names("Budowa, drogi i środowisko", "Building, roads and environment", "Будівництво, дороги та довкілля"), Items: []plan.MenuItem{
 			{Service: "urbanistyka"}, {Service: "drogi"}, {Service: "srodowisko"},
 		}},
 		{Service: "fundusze"},

@@ -91,7 +91,7 @@ func TestNobodyIsSentForATicketThatIsNotGiven(t *testing.T) {
 	for want, change := range map[string]func(*plan.Plan){
 		"Come without an appointment": func(*plan.Plan) {},
 		"You need an appointment":     func(p *plan.Plan) { serviceIn(p, "identity-card").ByAppointment = true },
-		"The kiosk gives no tickets":  func(p *plan.Plan) { p.Menu = []plan.Entry{{Service: "death"}} },
+		"The kiosk gives no tickets":  func(p *plan.Plan) { p.Menu = []plan.MenuItem{{Service: "death"}} },
 	} {
 		virtual.Test(t, func(t *testing.T) {
 			w := newTown(t, 1)

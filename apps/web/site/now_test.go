@@ -55,7 +55,7 @@ func TestServicesWithOneAnswerShareALine(t *testing.T) {
 		s := newStage(t, 1, stagePlan(func(p *plan.Plan) {
 			p.Departments[0].Short = plan.Names{PL: "Dokumenty"}
 			p.Services = append(p.Services, plan.Service{ID: "address", Department: "civil", Name: plan.Names{PL: "Meldunek"}, Series: "A", Minutes: 10})
-			p.Menu = append(p.Menu, plan.Entry{Service: "address"})
+			p.Menu = append(p.Menu, plan.MenuItem{Service: "address"})
 			p.Desks[0].Services = append(p.Desks[0].Services, "address")
 		}))
 		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})

@@ -155,12 +155,12 @@ func (req *phoneRequest) list(status int, offer cluster.PhoneOffer, mistakes ...
 		p.Building = req.name(site.Name)
 	}
 
-	ungrouped := slices.DeleteFunc(slices.Clone(offer.Menu), func(e plan.Entry) bool { return e.Service == "" })
-	// The single services form a first group without a name. Met again in the menu, they have no Entries and add nothing.
-	groups := []plan.Entry{{Entries: ungrouped}}
-	for _, e := range append(groups, offer.Menu...) {
-		group := phoneGroup{Name: req.name(e.Name)}
-		for _, id := range plan.ServicesOf(e.Entries) {
+	ungrouped := slices.DeleteFunc(slices.Clone(offer.Menu), func(item plan.MenuItem) bool { return item.Service == "" })
+	// The single services form a first group without a name. Met again in the menu, they have no Items and add nothing.
+	groups := []plan.MenuItem{{Items: ungrouped}}
+	for _, item := range append(groups, offer.Menu...) {
+		group := phoneGroup{Name: req.name(item.Name)}
+		for _, id := range plan.ServicesOf(item.Items) {
 			o, served := req.offerOf(id)
 			if !served {
 				continue

@@ -90,21 +90,21 @@ func (v value) numberRange() (first, last int) {
 }
 
 // parseMenu parses a list of tiles, each a service ID or a named group.
-func parseMenu(v value) []plan.Entry {
-	var all []plan.Entry
+func parseMenu(v value) []plan.MenuItem {
+	var all []plan.MenuItem
 	for _, item := range v.items() {
-		var e plan.Entry
+		var tile plan.MenuItem
 		if item.node.Kind == yaml.MappingNode {
 			item.fields(
-				readInto("name", &e.Name, value.names),
-				readInto("pictogram", &e.Pictogram, parsePictogram),
-				readInto("entries", &e.Entries, parseMenu),
+				readInto("name", &tile.Name, value.names),
+				readInto("pictogram", &tile.Pictogram, parsePictogram),
+				readInto("entries", &tile.Items, parseMenu),
 			)
 		} else {
 			item.key("service", item.node) // records the node under the path that plan.Check uses
-			e.Service = plan.ServiceID(item.tile())
+			tile.Service = plan.ServiceID(item.tile())
 		}
-		all = append(all, e)
+		all = append(all, tile)
 	}
 	return all
 }

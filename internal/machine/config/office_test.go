@@ -36,7 +36,7 @@ func TestDefaults(t *testing.T) {
 		Desks: []plan.Desk{{ID: "desk-1", Number: 1, Department: "help",
 			Halls: []plan.HallID{"main"}, Services: []plan.ServiceID{"ask"}}},
 		Kiosks: []plan.Kiosk{{ID: "door", Site: "main"}},
-		Menu:   []plan.Entry{{Service: "ask"}},
+		Menu:   []plan.MenuItem{{Service: "ask"}},
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
@@ -99,7 +99,7 @@ func TestFullOffice(t *testing.T) {
 			Closures: []calendar.Closure{{Date: december(29), Reason: "Spis"}},
 			Special:  []calendar.Special{{Date: december(28), Hours: calendar.Span{From: 10 * 60, To: 12 * 60}, Reason: "Kiermasz"}},
 		}}},
-		Menu: []plan.Entry{{Name: name("Inne"), Pictogram: "other", Entries: []plan.Entry{{Service: "ask"}}}, {Service: "ask"}},
+		Menu: []plan.MenuItem{{Name: name("Inne"), Pictogram: "other", Items: []plan.MenuItem{{Service: "ask"}}}, {Service: "ask"}},
 		Appointments: []plan.Offer{{ID: "mornings", Services: []plan.ServiceID{"ask"}, Desks: []plan.DeskID{"desk-12", "desk-3"},
 			Hours: calendar.Week{time.Monday: {From: 600, To: 720}}, Minutes: 10, Places: 2, Online: 1, Notice: plan.None, NoticeDays: 2, Horizon: 14, WalkIn: 40, People: 3},
 			{ID: "all-day", Services: []plan.ServiceID{"ask"}, Minutes: 20, WhenOpen: true}},

@@ -106,15 +106,15 @@ func rulesNode(p *plan.Plan) *yaml.Node {
 }
 
 // menuNode lists services by their ids, and groups with their pages.
-func menuNode(entries []plan.Entry) *yaml.Node {
-	n := listNode(entries, func(e plan.Entry) *yaml.Node {
-		if e.Service != "" {
-			return textNode(string(e.Service))
+func menuNode(items []plan.MenuItem) *yaml.Node {
+	n := listNode(items, func(item plan.MenuItem) *yaml.Node {
+		if item.Service != "" {
+			return textNode(string(item.Service))
 		}
 		b := newMapping()
-		b.put("name", namesNode(e.Name))
-		b.put("pictogram", textNode(e.Pictogram))
-		b.put("entries", menuNode(e.Entries))
+		b.put("name", namesNode(item.Name))
+		b.put("pictogram", textNode(item.Pictogram))
+		b.put("entries", menuNode(item.Items))
 		return b.node
 	})
 	if n != nil && isFlat(n) && width(n) <= maxLineWidth {

@@ -138,7 +138,7 @@ func TestNewIDsAreDerivedFromNames(t *testing.T) {
 		id := plan.ServiceID(edit.NewID(&p))
 		p.Services = append(p.Services, plan.Service{ID: id, Department: "civil", Name: plan.Names{PL: name}, Series: "A", Minutes: 5})
 		p.Desks[0].Services = append(p.Desks[0].Services, id)
-		p.Menu = append(p.Menu, plan.Entry{Service: id})
+		p.Menu = append(p.Menu, plan.MenuItem{Service: id})
 	}
 	p.Services = append(p.Services, plan.Service{ID: "paszport", Department: "civil", Name: plan.Names{PL: "X"}, Series: "A", Minutes: 5})
 	edit.Name(&p)

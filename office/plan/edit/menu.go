@@ -16,16 +16,16 @@ var Others = plan.Names{PL: "Inne sprawy", EN: "Other matters", UK: "Інші с
 var More = plan.Names{PL: "Więcej spraw", EN: "More matters", UK: "Більше справ"}
 
 // OnMenu reports whether a service has a tile in menu or any of its groups.
-func OnMenu(menu []plan.Entry, id plan.ServiceID) bool {
-	return slices.ContainsFunc(menu, func(e plan.Entry) bool { return e.Service == id || OnMenu(e.Entries, id) })
+func OnMenu(menu []plan.MenuItem, id plan.ServiceID) bool {
+	return slices.ContainsFunc(menu, func(item plan.MenuItem) bool { return item.Service == id || OnMenu(item.Items, id) })
 }
 
 // Tiles returns the set of services that have a tile in menu.
-func Tiles(menu []plan.Entry) map[plan.ServiceID]bool {
+func Tiles(menu []plan.MenuItem) map[plan.ServiceID]bool {
 	all := make(map[plan.ServiceID]bool)
 	for _, page := range pages(&menu) {
-		for _, e := range *page {
-			all[e.Service] = true
+		for _, item := range *page {
+			all[item.Service] = true
 		}
 	}
 	return all
@@ -33,13 +33,13 @@ func Tiles(menu []plan.Entry) map[plan.ServiceID]bool {
 
 // TilePlace returns the names of the groups that lead to a service's tile, outermost first; there
 // are none for the first page. It returns false if the service has no tile.
-func TilePlace(menu []plan.Entry, id plan.ServiceID) (groups []plan.Names, found bool) {
-	for _, e := range menu {
-		if e.Service == id {
+func TilePlace(menu []plan.MenuItem, id plan.ServiceID) (groups []plan.Names, found bool) {
+	for _, item := range menu {
+		if item.Service == id {
 			return nil, true
 		}
-		if below, found := TilePlace(e.Entries, id); found {
-			return append([]plan.Names{e.Name}, below...), true
+		if below, found := TilePlace(item.Items, id); found {
+			return append([]plan.Names{item.Name}, below...), true
 		}
 	}
 	return nil, false
@@ -49,7 +49,7 @@ func TilePlace(menu []plan.Entry, id plan.ServiceID) (groups []plan.Names, found
 // full, it moves a department into a group of its own.
 func addTile(p *plan.Plan, service plan.Service) {
 	// Of the pages that have room, take the one with the most tiles of the service's department.
-	var best *[]plan.Entry
+	var best *[]plan.MenuItem
 	index := indexDepartments(p)
 	bestCount := -1
 	for i, page := range pages(&p.Menu) {
@@ -64,7 +64,7 @@ func addTile(p *plan.Plan, service plan.Service) {
 		}
 	}
 
-	tile := plan.Entry{Service: service.ID}
+	tile := plan.MenuItem{Service: service.ID}
 	if best != nil {
 		*best = slices.Insert(slices.Clone(*best), trailingGroupsStart(*best), tile)
 		return
@@ -86,7 +86,7 @@ func addTile(p *plan.Plan, service plan.Service) {
 }
 
 // trailingGroupsStart returns the index at which a page's trailing groups start.
-func trailingGroupsStart(page []plan.Entry) int {
+func trailingGroupsStart(page []plan.MenuItem) int {
 	at := len(page)
 	for at > 0 && page[at-1].Service == "" {
 		at--
@@ -95,15 +95,15 @@ func trailingGroupsStart(page []plan.Entry) int {
 }
 
 // isOneDepartment reports whether a page has nothing but tiles of one department.
-func isOneDepartment(index departmentIndex, page []plan.Entry) bool {
+func isOneDepartment(index departmentIndex, page []plan.MenuItem) bool {
 	return len(page) > 0 && countTiles(index, page, index[page[0].Service]) == len(page)
 }
 
 // groupDepartment adds a service to a full page by grouping it with the other tiles of its
 // department. If there are none, it makes space by grouping the department with the most tiles. It
 // reports whether it succeeded.
-func groupDepartment(p *plan.Plan, index departmentIndex, page *[]plan.Entry, service plan.Service) bool {
-	tile := plan.Entry{Service: service.ID}
+func groupDepartment(p *plan.Plan, index departmentIndex, page *[]plan.MenuItem, service plan.Service) bool {
+	tile := plan.MenuItem{Service: service.ID}
 	if countTiles(index, *page, service.Department) > 0 {
 		*page = grouped(p, *page, service.Department, tile)
 		return true
@@ -128,34 +128,34 @@ func groupDepartment(p *plan.Plan, index departmentIndex, page *[]plan.Entry, se
 
 // grouped returns page with a department's tiles moved into a new group that is named after the
 // department. The tiles in more are added to that group.
-func grouped(p *plan.Plan, page []plan.Entry, id plan.DepartmentID, more ...plan.Entry) []plan.Entry {
+func grouped(p *plan.Plan, page []plan.MenuItem, id plan.DepartmentID, more ...plan.MenuItem) []plan.MenuItem {
 	d, _ := p.Department(id)
-	group := plan.Entry{Name: d.Brief()}
+	group := plan.MenuItem{Name: d.Brief()}
 	if group.Name.Main() == "" { // nobody has named it yet
 		group.Name = Others
 	}
 
-	var rest []plan.Entry
-	for _, e := range page {
-		if s, ok := p.Service(e.Service); ok && s.Department == id {
-			group.Entries = append(group.Entries, e)
+	var rest []plan.MenuItem
+	for _, item := range page {
+		if s, ok := p.Service(item.Service); ok && s.Department == id {
+			group.Items = append(group.Items, item)
 		} else {
-			rest = append(rest, e)
+			rest = append(rest, item)
 		}
 	}
 
-	group.Entries = append(group.Entries, more...)
+	group.Items = append(group.Items, more...)
 	return slices.Insert(rest, trailingGroupsStart(rest), group)
 }
 
 // pages returns top and all pages below it, breadth first.
 // They are pointers into the menu, so assigning to a page changes the menu.
-func pages(top *[]plan.Entry) []*[]plan.Entry {
-	all := []*[]plan.Entry{top}
+func pages(top *[]plan.MenuItem) []*[]plan.MenuItem {
+	all := []*[]plan.MenuItem{top}
 	for i := 0; i < len(all); i++ {
 		for j := range *all[i] {
-			if e := &(*all[i])[j]; e.Name != (plan.Names{}) || len(e.Entries) > 0 { // a group, perhaps still empty
-				all = append(all, &e.Entries)
+			if item := &(*all[i])[j]; item.Name != (plan.Names{}) || len(item.Items) > 0 { // a group, perhaps still empty
+				all = append(all, &item.Items)
 			}
 		}
 	}
@@ -174,9 +174,9 @@ func indexDepartments(p *plan.Plan) departmentIndex {
 }
 
 // countTiles counts the tiles of a department on a page.
-func countTiles(index departmentIndex, page []plan.Entry, id plan.DepartmentID) (n int) {
-	for _, e := range page {
-		if department, ok := index[e.Service]; ok && department == id {
+func countTiles(index departmentIndex, page []plan.MenuItem, id plan.DepartmentID) (n int) {
+	for _, item := range page {
+		if department, ok := index[item.Service]; ok && department == id {
 			n++
 		}
 	}
@@ -185,13 +185,13 @@ func countTiles(index departmentIndex, page []plan.Entry, id plan.DepartmentID) 
 
 // groupWithLastTile adds a tile to a full page on which no department can be grouped, by grouping
 // it with the last tile. A new group gets the given name.
-func groupWithLastTile(page *[]plan.Entry, tile plan.Entry, name plan.Names) {
+func groupWithLastTile(page *[]plan.MenuItem, tile plan.MenuItem, name plan.Names) {
 	switch last := &(*page)[len(*page)-1]; {
-	case len(last.Entries) > 0:
-		groupWithLastTile(&last.Entries, tile, More)
+	case len(last.Items) > 0:
+		groupWithLastTile(&last.Items, tile, More)
 	case last.Service == "": // a tile without a service yet
 		*last = tile
 	default:
-		*last = plan.Entry{Name: name, Entries: []plan.Entry{*last, tile}}
+		*last = plan.MenuItem{Name: name, Items: []plan.MenuItem{*last, tile}}
 	}
 }

@@ -11,8 +11,8 @@ import (
 // overflow group, which is named [Others] or [More].
 
 // OnFirstPage reports whether a service has a tile outside all groups.
-func OnFirstPage(menu []plan.Entry, id plan.ServiceID) bool {
-	return slices.ContainsFunc(menu, func(e plan.Entry) bool { return e.Service == id })
+func OnFirstPage(menu []plan.MenuItem, id plan.ServiceID) bool {
+	return slices.ContainsFunc(menu, func(item plan.MenuItem) bool { return item.Service == id })
 }
 
 // PutOnFirstPage moves a service's tile to the first page. If that page is full, another tile moves
@@ -23,25 +23,25 @@ func PutOnFirstPage(p *plan.Plan, id plan.ServiceID) {
 	}
 
 	p.Menu = withoutTile(p.Menu, id)
-	p.Menu = slices.Insert(p.Menu, trailingGroupsStart(p.Menu), plan.Entry{Service: id})
+	p.Menu = slices.Insert(p.Menu, trailingGroupsStart(p.Menu), plan.MenuItem{Service: id})
 	shrinkPage(p, &p.Menu, Others, id)
 }
 
 // PutAmongOthers takes a service's tile off the first page. Unless the service also has a tile in a
 // group, it gets one in its department's group, or else in the overflow group.
 func PutAmongOthers(p *plan.Plan, id plan.ServiceID) {
-	p.Menu = without(p.Menu, func(e plan.Entry) bool { return e.Service == id })
+	p.Menu = without(p.Menu, func(item plan.MenuItem) bool { return item.Service == id })
 	if OnMenu(p.Menu, id) {
 		return
 	}
 
-	demoteTile(p, &p.Menu, Others, plan.Entry{Service: id})
+	demoteTile(p, &p.Menu, Others, plan.MenuItem{Service: id})
 	shrinkPage(p, &p.Menu, Others, id)
 }
 
 // shrinkPage moves tiles from a page into its groups until the page is no longer too full. The tile
 // of the service kept stays. name is the name of the overflow group, if one must be created.
-func shrinkPage(p *plan.Plan, page *[]plan.Entry, name plan.Names, kept plan.ServiceID) {
+func shrinkPage(p *plan.Plan, page *[]plan.MenuItem, name plan.Names, kept plan.ServiceID) {
 	for len(*page) > plan.MaxTiles {
 		i := tileToMove(p, *page, kept)
 		tile := (*page)[i]
@@ -53,15 +53,15 @@ func shrinkPage(p *plan.Plan, page *[]plan.Entry, name plan.Names, kept plan.Ser
 // tileToMove returns the index of the tile that should leave a full page: the last resting service,
 // or else the last service, or else the last group. It skips the overflow group and the tile of
 // kept.
-func tileToMove(p *plan.Plan, page []plan.Entry, kept plan.ServiceID) int {
+func tileToMove(p *plan.Plan, page []plan.MenuItem, kept plan.ServiceID) int {
 	resting, service, group := -1, -1, -1
 	overflow := overflowGroup(p, page)
-	for i, e := range page {
+	for i, item := range page {
 		switch {
-		case i == overflow, e.Service == kept && kept != "":
-		case e.Service == "":
+		case i == overflow, item.Service == kept && kept != "":
+		case item.Service == "":
 			group = i
-		case p.Rests(e.Service):
+		case p.Rests(item.Service):
 			resting = i
 		default:
 			service = i
@@ -79,7 +79,7 @@ func tileToMove(p *plan.Plan, page []plan.Entry, kept plan.ServiceID) int {
 // demoteTile puts a tile into its department's group below a page, if there is such a group with
 // room. Otherwise the tile goes first in the page's overflow group, which is created with the given
 // name if necessary.
-func demoteTile(p *plan.Plan, page *[]plan.Entry, name plan.Names, tile plan.Entry) {
+func demoteTile(p *plan.Plan, page *[]plan.MenuItem, name plan.Names, tile plan.MenuItem) {
 	index := indexDepartments(p)
 	for _, below := range pages(page)[1:] {
 		n := len(*below)
@@ -92,26 +92,26 @@ func demoteTile(p *plan.Plan, page *[]plan.Entry, name plan.Names, tile plan.Ent
 	i := overflowGroup(p, *page)
 	if i < 0 {
 		i = len(*page)
-		*page = append(*page, plan.Entry{Name: name})
+		*page = append(*page, plan.MenuItem{Name: name})
 	}
 
-	group := &(*page)[i].Entries
-	*group = append([]plan.Entry{tile}, *group...)
+	group := &(*page)[i].Items
+	*group = append([]plan.MenuItem{tile}, *group...)
 	shrinkPage(p, group, More, tile.Service)
 }
 
 // overflowGroup returns the index of the group for the tiles that do not fit on a page, or -1. An
 // office may have renamed that group. It is then recognised as the page's only group, if it comes
 // last and mixes departments.
-func overflowGroup(p *plan.Plan, page []plan.Entry) int {
-	named := slices.IndexFunc(page, func(e plan.Entry) bool {
-		name := e.Name.In(p.Lang())
+func overflowGroup(p *plan.Plan, page []plan.MenuItem) int {
+	named := slices.IndexFunc(page, func(item plan.MenuItem) bool {
+		name := item.Name.In(p.Lang())
 		return name == Others.In(p.Lang()) || name == More.In(p.Lang())
 	})
 
-	first := slices.IndexFunc(page, func(e plan.Entry) bool { return e.Service == "" })
+	first := slices.IndexFunc(page, func(item plan.MenuItem) bool { return item.Service == "" })
 	isOnlyGroupAndLast := first >= 0 && first == len(page)-1
-	if named < 0 && isOnlyGroupAndLast && !isOneDepartment(indexDepartments(p), page[first].Entries) {
+	if named < 0 && isOnlyGroupAndLast && !isOneDepartment(indexDepartments(p), page[first].Items) {
 		return first
 	}
 	return named

@@ -11,7 +11,7 @@ import (
 // menuOf parses a menu from words such as "a1 Cars( b1 b2 )", and adds its services to p. A word
 // that ends in "(" opens a group, with "_" for a space in its name, and ")" closes it. Any other
 // word is a service, whose first letter is its department. The service "z" is resting.
-func menuOf(p *plan.Plan, words *[]string) (menu []plan.Entry) {
+func menuOf(p *plan.Plan, words *[]string) (menu []plan.MenuItem) {
 	for len(*words) > 0 {
 		word := (*words)[0]
 		*words = (*words)[1:]
@@ -20,23 +20,23 @@ func menuOf(p *plan.Plan, words *[]string) (menu []plan.Entry) {
 		case word == ")":
 			return menu
 		case isGroup:
-			menu = append(menu, plan.Entry{Name: plan.Names{PL: strings.ReplaceAll(name, "_", " ")}, Entries: menuOf(p, words)})
+			menu = append(menu, plan.MenuItem{Name: plan.Names{PL: strings.ReplaceAll(name, "_", " ")}, Items: menuOf(p, words)})
 		default:
 			p.Services = append(p.Services, plan.Service{ID: plan.ServiceID(word), Department: plan.DepartmentID(word[:1]), Resting: word == "z"})
-			menu = append(menu, plan.Entry{Service: plan.ServiceID(word)})
+			menu = append(menu, plan.MenuItem{Service: plan.ServiceID(word)})
 		}
 	}
 	return menu
 }
 
 // wordsOf formats a menu as menuOf reads it.
-func wordsOf(menu []plan.Entry) string {
+func wordsOf(menu []plan.MenuItem) string {
 	var words []string
-	for _, e := range menu {
-		if e.Service == "" {
-			words = append(words, strings.ReplaceAll(e.Name.PL, " ", "_")+"( "+wordsOf(e.Entries)+" )")
+	for _, item := range menu {
+		if item.Service == "" {
+			words = append(words, strings.ReplaceAll(item.Name.PL, " ", "_")+"( "+wordsOf(item.Items)+" )")
 		} else {
-			words = append(words, string(e.Service))
+			words = append(words, string(item.Service))
 		}
 	}
 	return strings.Join(words, " ")

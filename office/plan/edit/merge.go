@@ -140,7 +140,7 @@ func keyOf(t reflect.Type) func(reflect.Value) string {
 	}
 
 	// Tiles have no key, since a group's Service is empty.
-	if t.Kind() != reflect.Struct || t == reflect.TypeFor[plan.Entry]() {
+	if t.Kind() != reflect.Struct || t == reflect.TypeFor[plan.MenuItem]() {
 		return nil
 	}
 

@@ -75,12 +75,12 @@ func ServeOnly(p *plan.Plan, id plan.ServiceID) (all []plan.Person) {
 }
 
 // withoutTile returns menu without a service's tiles, and without empty groups.
-func withoutTile(menu []plan.Entry, id plan.ServiceID) []plan.Entry {
-	menu = without(menu, func(e plan.Entry) bool { return e.Service == id })
+func withoutTile(menu []plan.MenuItem, id plan.ServiceID) []plan.MenuItem {
+	menu = without(menu, func(item plan.MenuItem) bool { return item.Service == id })
 	for i := range menu {
-		menu[i].Entries = withoutTile(menu[i].Entries, id)
+		menu[i].Items = withoutTile(menu[i].Items, id)
 	}
-	return without(menu, func(e plan.Entry) bool { return e.Service == "" && len(e.Entries) == 0 })
+	return without(menu, func(item plan.MenuItem) bool { return item.Service == "" && len(item.Items) == 0 })
 }
 
 // RemoveDepartment removes a department from the plan, from overflow and from people's grants. Its

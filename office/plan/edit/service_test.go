@@ -88,7 +88,7 @@ func TestWhoServesANewService(t *testing.T) {
 func TestPlacementOfANewTile(t *testing.T) {
 	p := officetest.Plan()
 	add(&p, "x", "civil")
-	if got := p.Menu[0].Entries; len(got) != 3 || got[2].Service != "x" {
+	if got := p.Menu[0].Items; len(got) != 3 || got[2].Service != "x" {
 		t.Errorf("beside the others of its department: %+v", p.Menu)
 	}
 	p.Menu = append(p.Menu[1:], p.Menu[0])
@@ -103,17 +103,17 @@ func TestPlacementOfANewTile(t *testing.T) {
 func TestANewServiceIsGroupedWithItsDepartment(t *testing.T) {
 	p := officetest.Plan()
 	p.Menu = nil
-	var rest []plan.Entry
+	var rest []plan.MenuItem
 	for i, department := range []plan.DepartmentID{"civil", "tax", "cash", "civil", "tax", "cash", "civil", "tax", "tax", "cash", "cash", "tax", "cash"} {
 		id := plan.ServiceID(string(rune('a' + i)))
 		p.Services = append(p.Services, plan.Service{ID: id, Department: department, Name: plan.Names{PL: "Nowa"}, Series: "A", Minutes: 10})
-		if tile := (plan.Entry{Service: id}); i < plan.MaxTiles-1 {
+		if tile := (plan.MenuItem{Service: id}); i < plan.MaxTiles-1 {
 			p.Menu = append(p.Menu, tile)
 		} else {
 			rest = append(rest, tile)
 		}
 	}
-	p.Menu = append(p.Menu, plan.Entry{Name: edit.Others, Entries: rest})
+	p.Menu = append(p.Menu, plan.MenuItem{Name: edit.Others, Items: rest})
 	first := edit.Clone(p).Menu[:plan.MaxTiles-1]
 	civil := plan.Names{PL: "Sprawy obywatelskie"}
 	for _, id := range []plan.ServiceID{"x", "y", "z"} {

@@ -77,7 +77,7 @@ func officePlan() plan.Plan {
 			{ID: "maps", Department: "land", Name: name("Maps"), Series: "B", Minutes: 15},
 		},
 		Desks:        []plan.Desk{desk(1, "citizens", "3", "0", "cards"), desk(2, "citizens", "3", "0", "cards"), desk(3, "land", "104", "1", "maps")},
-		Menu:         []plan.Entry{{Service: "cards"}, {Service: "maps"}},
+		Menu:         []plan.MenuItem{{Service: "cards"}, {Service: "maps"}},
 		Appointments: []plan.Offer{{ID: "maps", Services: []plan.ServiceID{"maps"}, Hours: week, Minutes: 30, WalkIn: plan.None}},
 	}
 }

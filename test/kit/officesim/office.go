@@ -86,7 +86,7 @@ func (o *Office) addDepartment(p *plan.Plan, i int) {
 			},
 		})
 		p.Services = append(p.Services, o.services[len(o.services)-1].Service)
-		p.Menu = []plan.Entry{{Service: p.Services[0].ID}} // unused by the simulation
+		p.Menu = []plan.MenuItem{{Service: p.Services[0].ID}} // unused by the simulation
 	}
 
 	desks := 2 + o.rand.IntN(3)

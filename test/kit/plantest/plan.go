@@ -210,12 +210,12 @@ func (g generator) appointments(p *plan.Plan) {
 }
 
 // menu draws a kiosk's menu, with groups nested at most depth deep.
-func (g generator) menu(p plan.Plan, depth int) (menu []plan.Entry) {
+func (g generator) menu(p plan.Plan, depth int) (menu []plan.MenuItem) {
 	for i := range g.number("tiles", 1, 4) {
 		if depth > 0 && g.flip("group") {
-			menu = append(menu, plan.Entry{Name: g.names(fmt.Sprint("group-", i)), Entries: g.menu(p, depth-1)})
+			menu = append(menu, plan.MenuItem{Name: g.names(fmt.Sprint("group-", i)), Items: g.menu(p, depth-1)})
 		} else {
-			menu = append(menu, plan.Entry{Service: pick(g, "tile", p.Services).ID})
+			menu = append(menu, plan.MenuItem{Service: pick(g, "tile", p.Services).ID})
 		}
 	}
 	return menu

@@ -91,7 +91,7 @@ func New(seed uint64, s Setting) *Office {
 	for i := range s.Departments {
 		o.addDepartment(&p, i, s, r)
 	}
-	p.Menu = []plan.Entry{{Service: p.Services[0].ID}}
+	p.Menu = []plan.MenuItem{{Service: p.Services[0].ID}}
 
 	o.Adopt(p)
 	o.must(booking.SetZone{Zone: booking.ZoneOf(time.UTC, o.midnight())}, o.midnight())

@@ -74,7 +74,7 @@ func (q Queue) planOf(day int) plan.Plan {
 			Series:     "A",
 			Minutes:    max(1, int(mean.Round(time.Minute).Minutes())),
 		})
-		p.Menu = []plan.Entry{{Service: services[0]}}
+		p.Menu = []plan.MenuItem{{Service: services[0]}}
 	}
 
 	for n := 1; n <= desks; n++ {

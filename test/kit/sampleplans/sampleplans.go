@@ -40,7 +40,7 @@ func Minimal() plan.Plan {
 		Services:    []plan.Service{{ID: "m", Department: "d", Name: one, Series: "A", Minutes: 1}},
 		Halls:       []plan.Hall{{ID: "h", Site: "s", Name: one}},
 		Desks:       []plan.Desk{{ID: "p", Number: 1, Department: "d", Halls: []plan.HallID{"h"}, Services: []plan.ServiceID{"m"}}},
-		Menu:        []plan.Entry{{Service: "m"}},
+		Menu:        []plan.MenuItem{{Service: "m"}},
 	}
 	p.Hours.Week[time.Monday] = calendar.Span{From: 8 * 60, To: 16 * 60}
 	return p

@@ -108,7 +108,7 @@ func (d dice) addService(p *plan.Plan, in plan.DepartmentID) plan.ServiceID {
 		from := d.date()
 		s.Exceptions = append(s.Exceptions, plan.Exception{From: from, To: from.AddDays(d.below(2) * d.below(9)), Hours: maybe(d, d.hours)})
 	}
-	p.Services, p.Menu = append(p.Services, s), append(p.Menu, plan.Entry{Service: s.ID})
+	p.Services, p.Menu = append(p.Services, s), append(p.Menu, plan.MenuItem{Service: s.ID})
 	return s.ID
 }
 

@@ -204,7 +204,7 @@ func (o *town) compareKiosk(i int, d calendar.Date, shown calendar.Span) {
 	k := kiosktest.NewKiosk(cfg, o.office)
 	k.Office, k.Now = o.officeOn(d, o.moment(d, t)), o.moment(d, t)
 	k.Send(feed.Update{State: k.Office, Now: k.Now, Jump: true})
-	tile := slices.IndexFunc(p.MenuAt(cfg.Kiosk), func(e plan.Entry) bool { return e.Service == p.Services[i].ID })
+	tile := slices.IndexFunc(p.MenuAt(cfg.Kiosk), func(item plan.MenuItem) bool { return item.Service == p.Services[i].ID })
 	k.Touch("tile:" + strconv.Itoa(tile))
 	k.Touch("take")
 	k.Settle()

@@ -47,7 +47,7 @@ func (o *town) readEverywhere(lang string) map[string]string {
 	if lang != "pl" {
 		k.Touch("lang:" + lang)
 	}
-	k.Tap("tile:" + strconv.Itoa(slices.IndexFunc(s.Queue.Plan.Menu, func(e plan.Entry) bool { return e.Service == o.service.ID })))
+	k.Tap("tile:" + strconv.Itoa(slices.IndexFunc(s.Queue.Plan.Menu, func(item plan.MenuItem) bool { return item.Service == o.service.ID })))
 	beforeTicket := kioskWords(k, lang)
 	k.Touch("take")
 	k.Settle()

@@ -137,7 +137,7 @@ func followsFrom(e, cause queue.Traced) bool {
 
 // placedTile returns the service whose tile an entry puts on a page, or "".
 func placedTile(e queue.Traced) plan.ServiceID {
-	var tile plan.Entry
+	var tile plan.MenuItem
 	if !strings.HasPrefix(e.About, "plan/menu/") || json.Unmarshal([]byte(e.To), &tile) != nil {
 		return ""
 	}

@@ -226,7 +226,7 @@ func (pb *pageBuilder) departmentPage() {
 
 	v := previewer{plan: pb.planOfForm(), lang: pb.lang}
 	pb.SmallPrint(phrase.T("setup.looks"))
-	pb.Add(v.tiles([]plan.Entry{{Service: v.plan.Services[0].ID}}))
+	pb.Add(v.tiles([]plan.MenuItem{{Service: v.plan.Services[0].ID}}))
 
 	pb.FooterButton(pb.button(builder.BackID, "setup.do_cancel", "", pb.cancelDepartment), page.BackKey)
 	pb.FooterButton(pb.nextButton("setup.do_add", pb.finishDepartment), page.ForwardKey)

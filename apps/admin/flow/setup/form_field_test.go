@@ -39,7 +39,7 @@ func TestEachFieldOfAPlanIsOnAForm(t *testing.T) {
 func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 	switch v.Kind() {
 	case reflect.Struct:
-		tile, isTile := v.Interface().(plan.Entry)
+		tile, isTile := v.Interface().(plan.MenuItem)
 		for i := range v.NumField() {
 			field := v.Type().Field(i).Name
 			if hall, isHall := v.Interface().(plan.Hall); isHall && field == "QuietOutside" && !hall.QuietHours.Valid() {

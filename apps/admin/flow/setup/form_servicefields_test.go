@@ -90,7 +90,7 @@ func TestAChoiceThatIsTakenBackLeavesNoChange(t *testing.T) {
 
 func TestABookableServiceWithoutATileIsAskedAbout(t *testing.T) {
 	p := bookableTown()
-	p.Menu = []plan.Entry{{Service: "pay"}}
+	p.Menu = []plan.MenuItem{{Service: "pay"}}
 	w := newManager(t, p)
 	for i, want := range map[int]bool{0: true, 2: false} {
 		w.open("services/" + string(p.Services[i].ID))

@@ -66,7 +66,7 @@ func TestTranslationsStayWithTheirLines(t *testing.T) {
 
 func TestAGroupThatBecomesAServiceLosesNoTile(t *testing.T) {
 	p := town()
-	p.Menu = []plan.Entry{{Name: edit.Others, Entries: p.Menu}}
+	p.Menu = []plan.MenuItem{{Name: edit.Others, Items: p.Menu}}
 	w := newManager(t, p)
 	w.open("menu")
 	w.pick("menu[0].what", "service")

@@ -84,11 +84,11 @@ func (g Guide) addPreset(p *plan.Plan, department presetDepartment) {
 }
 
 // menu returns a kiosk menu with the common services on the first page and a group for the rest.
-func (g Guide) menu() (menu []plan.Entry) {
-	var rest []plan.Entry
+func (g Guide) menu() (menu []plan.MenuItem) {
+	var rest []plan.MenuItem
 	for _, department := range g.departments() {
 		for _, service := range department.services {
-			tile := plan.Entry{Service: plan.ServiceID(service.id)}
+			tile := plan.MenuItem{Service: plan.ServiceID(service.id)}
 			if service.isCommon && len(menu) < plan.MaxTiles-1 { // one tile is kept for the group
 				menu = append(menu, tile)
 			} else {
@@ -102,16 +102,16 @@ func (g Guide) menu() (menu []plan.Entry) {
 	case len(menu)+len(rest) <= plan.MaxTiles:
 		menu = append(menu, rest...)
 	default:
-		menu = append(menu, plan.Entry{Name: edit.Others, Pictogram: "other", Entries: paginate(rest)})
+		menu = append(menu, plan.MenuItem{Name: edit.Others, Pictogram: "other", Items: paginate(rest)})
 	}
 	return menu
 }
 
 // paginate moves the tiles that do not fit on a page into nested groups.
-func paginate(entries []plan.Entry) []plan.Entry {
-	if len(entries) <= plan.MaxTiles {
-		return entries
+func paginate(items []plan.MenuItem) []plan.MenuItem {
+	if len(items) <= plan.MaxTiles {
+		return items
 	}
-	rest := plan.Entry{Name: edit.More, Pictogram: "other", Entries: paginate(entries[plan.MaxTiles-1:])}
-	return append(slices.Clone(entries[:plan.MaxTiles-1]), rest)
+	rest := plan.MenuItem{Name: edit.More, Pictogram: "other", Items: paginate(items[plan.MaxTiles-1:])}
+	return append(slices.Clone(items[:plan.MaxTiles-1]), rest)
 }

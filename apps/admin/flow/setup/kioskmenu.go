@@ -9,26 +9,26 @@ import (
 	"okienko/office/plan/edit"
 )
 
-// The kiosk's menu is a tree of [plan.Entry] values, which residents see as tiles. A tile is either
+// The kiosk's menu is a tree of [plan.MenuItem] values, which residents see as tiles. A tile is either
 // a service, or a group that opens another page of tiles.
 
 // tilesAt locates the entries of one kiosk page in a plan.
-type tilesAt func(p *plan.Plan) *[]plan.Entry
+type tilesAt func(p *plan.Plan) *[]plan.MenuItem
 
 // topMenu locates the kiosk's first page.
-func topMenu(p *plan.Plan) *[]plan.Entry { return &p.Menu }
+func topMenu(p *plan.Plan) *[]plan.MenuItem { return &p.Menu }
 
 // menuList returns the list of tiles on one kiosk page. A group opens another page.
 func menuList(path string, at tilesAt) list {
-	entry := func(p *plan.Plan, i int) *plan.Entry { return &(*at(p))[i] }
+	item := func(p *plan.Plan, i int) *plan.MenuItem { return &(*at(p))[i] }
 	return listOf(list{
 		path:    path,
 		kind:    "tile",
 		columns: []string{"tile", "details"},
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			e := *entry(p, i)
-			if e.Service != "" {
-				s, _ := p.Service(e.Service)
+			tile := *item(p, i)
+			if tile.Service != "" {
+				s, _ := p.Service(tile.Service)
 				row := page.Row{Letter: s.Series, Text: nameOrPlaceholder("tile", s.Name.In(lang))}
 				if s.Resting {
 					row.Detail = phrase.T("offered.resting")
@@ -37,30 +37,30 @@ func menuList(path string, at tilesAt) list {
 			}
 			return page.Row{
 				Glyph:  "document",
-				Text:   nameOrPlaceholder("group", e.Name.In(lang)),
-				Detail: phrase.Plural("setup.tiles", len(e.Entries)),
+				Text:   nameOrPlaceholder("group", tile.Name.In(lang)),
+				Detail: phrase.Plural("setup.tiles", len(tile.Items)),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: itemPath(path, i)}
 			f.selectFixed("what", tileKinds,
-				func(p *plan.Plan) string { return tileKind(*entry(p, i)) },
+				func(p *plan.Plan) string { return tileKind(*item(p, i)) },
 				func(p *plan.Plan, id string) { setTileKind(at(p), i, id) },
 			)
-			if tileKind(*entry(p, i)) == "service" {
-				f.selectOne("service", serviceOptions, func(p *plan.Plan) *string { return (*string)(&entry(p, i).Service) })
+			if tileKind(*item(p, i)) == "service" {
+				f.selectOne("service", serviceOptions, func(p *plan.Plan) *string { return (*string)(&item(p, i).Service) })
 				return f.fields
 			}
 
-			f.names("name", func(p *plan.Plan) *plan.Names { return &entry(p, i).Name })
-			f.pictogram(func(p *plan.Plan) *string { return &entry(p, i).Pictogram }).isMirror = true // see compareGroupPictograms
+			f.names("name", func(p *plan.Plan) *plan.Names { return &item(p, i).Name })
+			f.pictogram(func(p *plan.Plan) *string { return &item(p, i).Pictogram }).isMirror = true // see compareGroupPictograms
 			f.nestedList("entries", func(p *plan.Plan, lang string) phrase.Text {
-				return phrase.Literal(itoa(len(entry(p, i).Entries)))
+				return phrase.Literal(itoa(len(item(p, i).Items)))
 			})
 			return f.fields
 		},
 		nested: func(name string, i int) (list, bool) {
-			return menuList(itemPath(path, i)+".entries", func(p *plan.Plan) *[]plan.Entry { return &entry(p, i).Entries }), name == "entries"
+			return menuList(itemPath(path, i)+".entries", func(p *plan.Plan) *[]plan.MenuItem { return &item(p, i).Items }), name == "entries"
 		},
 		preview: func(v previewer, _ int) []page.Block {
 			return []page.Block{v.tiles(v.plan.WithoutResting(*at(v.plan)))}
@@ -72,9 +72,9 @@ func menuList(path string, at tilesAt) list {
 var tileKinds = []option{{id: "service", text: phrase.T("setup.tile_service")}, {id: "group", text: phrase.T("setup.tile_group")}}
 
 // tileKind returns "service" or "group". An empty tile counts as a service that is not chosen yet.
-func tileKind(e plan.Entry) string {
-	isEmpty := len(e.Entries) == 0 && e.Name == (plan.Names{})
-	if e.Service != "" || isEmpty {
+func tileKind(item plan.MenuItem) string {
+	isEmpty := len(item.Items) == 0 && item.Name == (plan.Names{})
+	if item.Service != "" || isEmpty {
 		return "service"
 	}
 	return "group"
@@ -82,25 +82,25 @@ func tileKind(e plan.Entry) string {
 
 // setTileKind turns a service's tile into a group that contains it, or replaces a group with all of its
 // tiles. If the page is then too full, the review says so.
-func setTileKind(tiles *[]plan.Entry, i int, kind string) {
-	switch e := &(*tiles)[i]; {
-	case kind == tileKind(*e): // it is of that kind already
+func setTileKind(tiles *[]plan.MenuItem, i int, kind string) {
+	switch item := &(*tiles)[i]; {
+	case kind == tileKind(*item): // it is of that kind already
 	case kind == "group":
-		*e = plan.Entry{Name: edit.Others, Entries: []plan.Entry{{Service: e.Service}}}
-	case len(e.Entries) == 0: // an empty group becomes a tile whose service is not chosen yet
-		*e = plan.Entry{}
+		*item = plan.MenuItem{Name: edit.Others, Items: []plan.MenuItem{{Service: item.Service}}}
+	case len(item.Items) == 0: // an empty group becomes a tile whose service is not chosen yet
+		*item = plan.MenuItem{}
 	default:
-		*tiles = slices.Replace(*tiles, i, i+1, e.Entries...)
+		*tiles = slices.Replace(*tiles, i, i+1, item.Items...)
 	}
 }
 
 // newTile returns a tile for the first service that has none, or else for the first service.
-func newTile(p *plan.Plan, _ string, _ plan.Entry) plan.Entry {
+func newTile(p *plan.Plan, _ string, _ plan.MenuItem) plan.MenuItem {
 	tiled := edit.Tiles(p.Menu)
 	for _, s := range p.Services {
 		if !tiled[s.ID] {
-			return plan.Entry{Service: s.ID}
+			return plan.MenuItem{Service: s.ID}
 		}
 	}
-	return plan.Entry{Service: firstService(p).ID}
+	return plan.MenuItem{Service: firstService(p).ID}
 }

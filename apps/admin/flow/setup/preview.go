@@ -30,15 +30,15 @@ func (m *Model) previewer() previewer {
 }
 
 // tiles returns a preview of a kiosk page.
-func (v previewer) tiles(entries []plan.Entry) page.Block {
+func (v previewer) tiles(items []plan.MenuItem) page.Block {
 	b := page.Block{Kind: page.Tiles, ID: "tiles"}
-	for i, e := range entries {
-		tile := screen.Item{ID: strconv.Itoa(i), Glyph: "document", Label: nameOrPlaceholder("group", e.Name.In(v.lang))}
-		if s, ok := v.plan.Service(e.Service); ok {
+	for i, item := range items {
+		tile := screen.Item{ID: strconv.Itoa(i), Glyph: "document", Label: nameOrPlaceholder("group", item.Name.In(v.lang))}
+		if s, ok := v.plan.Service(item.Service); ok {
 			tile.Glyph = s.Series
 			tile.Label = nameOrPlaceholder("service", s.Name.In(v.lang))
 		}
-		tile.Glyph = cmp.Or(pictogram.Glyph(v.plan.PictogramOf(e)), tile.Glyph)
+		tile.Glyph = cmp.Or(pictogram.Glyph(v.plan.PictogramOf(item)), tile.Glyph)
 		b.Items = append(b.Items, tile)
 	}
 	return b

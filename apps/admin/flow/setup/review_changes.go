@@ -190,7 +190,7 @@ func (c *comparison) compareTiles() (found bool) {
 
 		change := Change{Path: "menu", Item: servicesList().fullName(c.new, i, c.lang), Detail: phrase.T("setup.change_no_tile")}
 		if has {
-			top := slices.IndexFunc(c.new.Menu, func(e plan.Entry) bool { return edit.OnMenu([]plan.Entry{e}, s.ID) })
+			top := slices.IndexFunc(c.new.Menu, func(item plan.MenuItem) bool { return edit.OnMenu([]plan.MenuItem{item}, s.ID) })
 			change.Path = itemPath("menu", top)
 			change.Detail = phrase.T("setup.change_tile_first")
 		}

@@ -90,8 +90,8 @@ func untranslated(p *plan.Plan) (all []omission) {
 		add(itemPath("services", i), string(s.ID), append([]plan.Names{s.Name}, s.Bring...)...)
 	}
 	add("priority", "priority", p.Priority)
-	for i, e := range p.Menu {
-		add(itemPath("menu", i), "menu", e.Name)
+	for i, item := range p.Menu {
+		add(itemPath("menu", i), "menu", item.Name)
 	}
 	return all
 }

@@ -176,8 +176,8 @@ func TestADeskThatIsUsedGetsAnotherNumber(t *testing.T) {
 // Of tiles it is said where they will stand, and a line leads there.
 func TestWhereATileWillBeIsSaid(t *testing.T) {
 	old, next := town(), town()
-	next.Menu = []plan.Entry{{Service: "tax"}, {Service: "id-card"}, {Name: edit.Others, Entries: []plan.Entry{
-		{Name: plan.Names{PL: "Kasa"}, Entries: []plan.Entry{{Service: "pay"}}},
+	next.Menu = []plan.MenuItem{{Service: "tax"}, {Service: "id-card"}, {Name: edit.Others, Items: []plan.MenuItem{
+		{Name: plan.Names{PL: "Kasa"}, Items: []plan.MenuItem{{Service: "pay"}}},
 	}}}
 	var told []string
 	for _, c := range Changes(&old, &next, Activity{}, "pl") {

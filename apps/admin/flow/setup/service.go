@@ -42,7 +42,7 @@ func servicesList() list {
 			if s.Resting {
 				return nil
 			}
-			tile := []page.Block{v.tiles([]plan.Entry{{Service: s.ID}})}
+			tile := []page.Block{v.tiles([]plan.MenuItem{{Service: s.ID}})}
 			if !v.m.isUnfolded {
 				return tile
 			}

@@ -69,13 +69,13 @@ func setOffered(p *plan.Plan, i int, where string) {
 // madeRoomNotes adds a note for each tile that has just left the kiosk's first page to make room
 // for service i.
 func (pb *pageBuilder) madeRoomNotes(i int) {
-	for n, e := range pb.draft.WithoutResting(pb.beforeEdit.draft.Menu) {
-		stays := slices.ContainsFunc(pb.draft.Menu, func(o plan.Entry) bool { return o.Service == e.Service && o.Name == e.Name })
-		isOwnTile := slices.Equal(plan.ServicesOf([]plan.Entry{e}), []plan.ServiceID{pb.draft.Services[i].ID})
+	for n, item := range pb.draft.WithoutResting(pb.beforeEdit.draft.Menu) {
+		stays := slices.ContainsFunc(pb.draft.Menu, func(o plan.MenuItem) bool { return o.Service == item.Service && o.Name == item.Name })
+		isOwnTile := slices.Equal(plan.ServicesOf([]plan.MenuItem{item}), []plan.ServiceID{pb.draft.Services[i].ID})
 		if stays || isOwnTile {
 			continue
 		}
-		name := serviceName(&pb.draft, e.Service, pb.lang) + e.Name.In(pb.lang) // a tile has one or the other
+		name := serviceName(&pb.draft, item.Service, pb.lang) + item.Name.In(pb.lang) // a tile has one or the other
 		pb.Note(page.Info, phrase.T("offered.made_room", "Name", name)).ID = "made_room " + itoa(n)
 	}
 }

@@ -16,9 +16,9 @@ func townWithSharedTimes() plan.Plan {
 		ID: "civil", Services: []plan.ServiceID{"id-card", "passport"}, Minutes: 20,
 		Hours: calendar.Week{time.Tuesday: {From: 9 * 60, To: 12 * 60}},
 	}}
-	p.Menu = []plan.Entry{
+	p.Menu = []plan.MenuItem{
 		{Service: "tax"}, {Service: "pay"},
-		{Name: plan.Names{PL: "Dokumenty"}, Entries: []plan.Entry{{Service: "id-card"}, {Service: "passport"}}},
+		{Name: plan.Names{PL: "Dokumenty"}, Items: []plan.MenuItem{{Service: "id-card"}, {Service: "passport"}}},
 	}
 	return p
 }

@@ -29,9 +29,9 @@ func (f *form) pictogram(at func(*plan.Plan) *string) *field {
 
 // compareGroupPictograms adds a change for each group of tiles that stays on its kiosk page, but
 // gets another pictogram. old and new are the tiles of the page at path.
-func (c *comparison) compareGroupPictograms(path string, old, new []plan.Entry) {
+func (c *comparison) compareGroupPictograms(path string, old, new []plan.MenuItem) {
 	for i, group := range new {
-		k := slices.IndexFunc(old, func(e plan.Entry) bool { return isSameGroup(e, group) })
+		k := slices.IndexFunc(old, func(item plan.MenuItem) bool { return isSameGroup(item, group) })
 		if k < 0 {
 			continue
 		}
@@ -44,12 +44,12 @@ func (c *comparison) compareGroupPictograms(path string, old, new []plan.Entry) 
 				After:  localize(c.lang, pictogram.Label(group.Pictogram)),
 			})
 		}
-		c.compareGroupPictograms(itemPath(path, i)+".entries", old[k].Entries, group.Entries)
+		c.compareGroupPictograms(itemPath(path, i)+".entries", old[k].Items, group.Items)
 	}
 }
 
 // isSameGroup reports whether a and b have the same name and share a service. Groups have no ID,
 // and their names may repeat.
-func isSameGroup(a, b plan.Entry) bool {
-	return a.Name == b.Name && slices.ContainsFunc(plan.ServicesOf(a.Entries), func(id plan.ServiceID) bool { return edit.OnMenu(b.Entries, id) })
+func isSameGroup(a, b plan.MenuItem) bool {
+	return a.Name == b.Name && slices.ContainsFunc(plan.ServicesOf(a.Items), func(id plan.ServiceID) bool { return edit.OnMenu(b.Items, id) })
 }

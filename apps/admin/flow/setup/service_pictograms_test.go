@@ -31,9 +31,9 @@ func TestAServiceGetsAPictogramAndItsLetterBack(t *testing.T) {
 
 func TestTheReviewNamesAGroupsPictogram(t *testing.T) {
 	p := town()
-	p.Menu = []plan.Entry{
-		{Name: edit.Others, Pictogram: "other", Entries: []plan.Entry{{Service: "id-card"}}},
-		{Name: edit.Others, Pictogram: "payment", Entries: []plan.Entry{{Service: "tax"}}},
+	p.Menu = []plan.MenuItem{
+		{Name: edit.Others, Pictogram: "other", Items: []plan.MenuItem{{Service: "id-card"}}},
+		{Name: edit.Others, Pictogram: "payment", Items: []plan.MenuItem{{Service: "tax"}}},
 	}
 	w := newManager(t, p)
 	w.open("menu")

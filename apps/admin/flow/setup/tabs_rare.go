@@ -33,10 +33,10 @@ func (m *Model) isRare(p part) bool {
 }
 
 // hasOwnGroup reports whether a menu has a group other than those for the tiles that do not fit.
-func hasOwnGroup(menu []plan.Entry, lang string) bool {
-	return slices.ContainsFunc(menu, func(e plan.Entry) bool {
-		isForRest := e.Name.In(lang) == edit.Others.In(lang) || e.Name.In(lang) == edit.More.In(lang)
-		return e.Service == "" && (!isForRest || hasOwnGroup(e.Entries, lang))
+func hasOwnGroup(menu []plan.MenuItem, lang string) bool {
+	return slices.ContainsFunc(menu, func(item plan.MenuItem) bool {
+		isForRest := item.Name.In(lang) == edit.Others.In(lang) || item.Name.In(lang) == edit.More.In(lang)
+		return item.Service == "" && (!isForRest || hasOwnGroup(item.Items, lang))
 	})
 }
 
