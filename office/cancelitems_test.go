@@ -13,7 +13,7 @@ func TestWhoeverPublishesInAnItemsOwnUnitCancelsIt(t *testing.T) {
 	s := guarded(t).State
 	s.Queue.Plan.Units = []plan.Unit{{ID: "culture"}, {ID: "sport"}}
 	s.People.SignedIn = []people.Presence{{Person: "anna", Machine: "pc1", Client: "pc1", Since: s.Queue.Now}}
-	everywhere := signage.Version{Live: &signage.Post{Audience: signage.Audience{Everywhere: true}}}
+	everywhere := signage.Version{Live: &signage.Edition{Audience: signage.Audience{Everywhere: true}}}
 	s.Signage.Items = []signage.Item{{ID: "play", Unit: "culture", Version: everywhere, Before: &everywhere}, {ID: "match", Unit: "sport", Version: everywhere}}
 	s.Signage.Items[0].Cancelled.At = 1
 	both := []signage.Cancellation{{Ref: signage.Ref{Item: "play"}}, {Ref: signage.Ref{Item: "match"}}}

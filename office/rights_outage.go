@@ -14,14 +14,14 @@ import (
 // applies only once the office is upgraded to feature.OutagePictureApproval.
 
 // toPublishPictures requires the right to publish in each unit where an outage would show a picture not yet approved
-// there. It adds nothing for a post that goes through approval anyway.
-func (check permissionCheck) toPublishPictures(item signage.Item, p *signage.Post) []requiredRight {
-	if p == nil || !check.Queue.AtLevel(feature.OutagePictureApproval) || !check.skipsApproval(item.Unit, p) {
+// there. It adds nothing for an edition that goes through approval anyway.
+func (check permissionCheck) toPublishPictures(item signage.Item, e *signage.Edition) []requiredRight {
+	if e == nil || !check.Queue.AtLevel(feature.OutagePictureApproval) || !check.skipsApproval(item.Unit, e) {
 		return nil
 	}
 
-	isApproved := func(u plan.UnitID) bool { return check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u) }
-	unapproved := slices.DeleteFunc(check.Signage.UnitsOf(p.Audience), isApproved)
+	isApproved := func(u plan.UnitID) bool { return check.Signage.HasApprovedPictures(&check.Queue.Plan, item, e, u) }
+	unapproved := slices.DeleteFunc(check.Signage.UnitsOf(e.Audience), isApproved)
 	return inUnits(plan.PublishContent, unapproved...)
 }
 
@@ -34,8 +34,8 @@ func (check permissionCheck) unitsToApproveUndo(item signage.Item) []plan.UnitID
 	}
 
 	return slices.DeleteFunc(reached, func(u plan.UnitID) bool {
-		needsApproval := func(p *signage.Post) bool {
-			return !check.skipsApproval(item.Unit, p) || !check.Signage.HasApprovedPictures(&check.Queue.Plan, item, p, u)
+		needsApproval := func(e *signage.Edition) bool {
+			return !check.skipsApproval(item.Unit, e) || !check.Signage.HasApprovedPictures(&check.Queue.Plan, item, e, u)
 		}
 		broughtBack := item.Before.Hanging() // the editions that the screens showed before the last change
 		return !slices.ContainsFunc(broughtBack, needsApproval)

@@ -59,7 +59,7 @@ func (r *roadworks) edition(phase signage.Phase, title, pictures string) signage
 	for _, letter := range pictures {
 		c.Media = append(c.Media, signage.Media{File: signage.File{Sum: strings.Repeat(string(letter), 64), Size: 1}, Width: 4, Height: 3})
 	}
-	return signage.SaveItem{Ref: r.ref(), Unit: "roads", Phase: phase, WordsFirst: phase == signage.Submitted, Post: signage.Post{Content: c, Audience: roadsAndSport}}
+	return signage.SaveItem{Ref: r.ref(), Unit: "roads", Phase: phase, WordsFirst: phase == signage.Submitted, Edition: signage.Edition{Content: c, Audience: roadsAndSport}}
 }
 
 func (r *roadworks) contentOn(id signage.ScreenID) (c signage.Content) {
@@ -106,7 +106,7 @@ func TestAnOutagesWordsGoAtOnceAndItsPicturesWait(t *testing.T) {
 	step(roadsEditor, signage.ApproveItem{Ref: r.ref(), WordsFirst: true}, "August:b August:")
 
 	everywhere := r.edition(signage.Submitted, "September", "c")
-	everywhere.Post.Audience = signage.Audience{Everywhere: true}
+	everywhere.Edition.Audience = signage.Audience{Everywhere: true}
 	step(roadsEditor, everywhere, "September:c September:")
 	if got := r.Signage.Awaited(&r.Queue.Plan, r.Signage.Items[0]); !slices.Equal(got, forSport.All()) {
 		t.Errorf("awaited are %q, want only the unit that has screens", got)
@@ -128,7 +128,7 @@ func TestNothingThatAnEditorDoesAddsAPictureInAnotherUnit(t *testing.T) {
 		for range 40 {
 			phase := rapid.SampledFrom([]signage.Phase{signage.Submitted, signage.Published, signage.Draft}).Draw(t, "phase")
 			save := r.edition(phase, "Objazd", rapid.SampledFrom([]string{"a", "ab", "b", ""}).Draw(t, "pictures"))
-			save.Post.Audience = rapid.SampledFrom(audiences).Draw(t, "audience")
+			save.Edition.Audience = rapid.SampledFrom(audiences).Draw(t, "audience")
 			ref, plain := r.ref(), save
 			plain.WordsFirst, plain.For = false, signage.ListOf(roadsEditor.Units...)
 			if rapid.Bool().Draw(t, "by the other unit") {

@@ -65,23 +65,23 @@ func rightsInDecidingUnits(c Command) []requiredRight {
 }
 
 // toPublish returns the rights to put an edition of an item on its screens.
-func (check permissionCheck) toPublish(item signage.Item, p *signage.Post) []requiredRight {
-	return append(check.toPublishWords(item.Unit, p), check.toPublishPictures(item, p)...)
+func (check permissionCheck) toPublish(item signage.Item, e *signage.Edition) []requiredRight {
+	return append(check.toPublishWords(item.Unit, e), check.toPublishPictures(item, e)...)
 }
 
 // toPublishWords is like toPublish, but leaves out an outage's pictures.
-func (check permissionCheck) toPublishWords(unit plan.UnitID, p *signage.Post) []requiredRight {
+func (check permissionCheck) toPublishWords(unit plan.UnitID, e *signage.Edition) []requiredRight {
 	needs := inUnits(plan.PublishContent, unit)
-	if p != nil && !check.skipsApproval(unit, p) {
-		needs = append(needs, check.inAudience(plan.PublishContent, p.Audience)...)
+	if e != nil && !check.skipsApproval(unit, e) {
+		needs = append(needs, check.inAudience(plan.PublishContent, e.Audience)...)
 	}
 	return needs
 }
 
-// skipsApproval reports whether a post is an outage that the person may put on any screen. An
+// skipsApproval reports whether an edition is an outage that the person may put on any screen. An
 // outage that would hide the items of other units still needs their approval.
-func (check permissionCheck) skipsApproval(unit plan.UnitID, p *signage.Post) bool {
-	return p.Content.Kind == signage.Outage && !p.HidesOthers() && check.Queue.Plan.AnnouncesOutages(check.by, unit)
+func (check permissionCheck) skipsApproval(unit plan.UnitID, e *signage.Edition) bool {
+	return e.Content.Kind == signage.Outage && !e.HidesOthers() && check.Queue.Plan.AnnouncesOutages(check.by, unit)
 }
 
 // item returns the item that a command is about. The rules refuse an unknown one.
@@ -153,9 +153,9 @@ func rightsToSaveItem(check permissionCheck, c Command) []requiredRight {
 
 	needs := append(inUnits(plan.WriteContent, item.Unit), rightsInDecidingUnits(c)...)
 	if save.Phase == signage.Published {
-		needs = append(needs, check.toPublish(item, &save.Post)...)
+		needs = append(needs, check.toPublish(item, &save.Edition)...)
 	} else if save.WordsFirst { // an outage's words are published at once, while its pictures await approval
-		needs = append(needs, check.toPublishWords(item.Unit, &save.Post)...)
+		needs = append(needs, check.toPublishWords(item.Unit, &save.Edition)...)
 	}
 	return needs
 }
@@ -165,11 +165,11 @@ func rightsToApproveItem(check permissionCheck, c Command) []requiredRight {
 	inDecidingUnits := rightsInDecidingUnits(c)
 	switch {
 	case known && c.(signage.ApproveItem).WordsFirst:
-		return append(inDecidingUnits, check.toPublishWords(item.Unit, item.Post())...)
+		return append(inDecidingUnits, check.toPublishWords(item.Unit, item.Edition())...)
 	case inDecidingUnits != nil:
 		return inDecidingUnits
 	case known:
-		return check.toPublish(item, item.Post())
+		return check.toPublish(item, item.Edition())
 	}
 	return nil
 }
@@ -218,7 +218,7 @@ func rightsToChangeSource(origin signage.Origin) []requiredRight {
 }
 
 // toChangeAddress returns the rights to give a source another address. That changes what is shown, so it requires
-// PublishContent for the audience of every published post that uses the source.
+// PublishContent for the audience of every published edition that uses the source.
 func (check permissionCheck) toChangeAddress(c signage.SetSource) (needs []requiredRight) {
 	source, known := check.Signage.Source(c.Origin.ID)
 	// A sealed link is encrypted and cannot be compared, so it counts as another address.
@@ -228,9 +228,9 @@ func (check permissionCheck) toChangeAddress(c signage.SetSource) (needs []requi
 	}
 
 	for _, item := range check.Signage.Items {
-		for _, p := range item.Hanging() {
-			if p.Content.Source == source.ID {
-				needs = append(needs, check.inAudience(plan.PublishContent, p.Audience)...)
+		for _, e := range item.Hanging() {
+			if e.Content.Source == source.ID {
+				needs = append(needs, check.inAudience(plan.PublishContent, e.Audience)...)
 			}
 		}
 	}

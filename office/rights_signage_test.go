@@ -20,9 +20,9 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 	own, other := signage.Audience{Units: []plan.UnitID{"culture"}}, signage.Audience{Screens: []signage.ScreenID{"gym"}}
 	s.Signage.Screens = []signage.Screen{{ID: "gym", Settings: signage.Settings{Unit: "sport"}}}
 	s.Signage.Items = []signage.Item{
-		{ID: "hangs", Unit: "culture", Version: signage.Version{Live: &signage.Post{Audience: own}}, Before: &signage.Version{Live: &signage.Post{Audience: other}}},
-		{ID: "waits", Unit: "culture", Version: signage.Version{Draft: &signage.Post{Audience: other}}, Before: &signage.Version{}},
-		{ID: "theirs", Unit: "sport", Version: signage.Version{Draft: &signage.Post{}}, Before: &signage.Version{}},
+		{ID: "hangs", Unit: "culture", Version: signage.Version{Live: &signage.Edition{Audience: own}}, Before: &signage.Version{Live: &signage.Edition{Audience: other}}},
+		{ID: "waits", Unit: "culture", Version: signage.Version{Draft: &signage.Edition{Audience: other}}, Before: &signage.Version{}},
+		{ID: "theirs", Unit: "sport", Version: signage.Version{Draft: &signage.Edition{}}, Before: &signage.Version{}},
 	}
 
 	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "storms", Unit: "culture", AlertFrom: signage.Orange}}}
@@ -30,12 +30,12 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		return signage.SetSource{Origin: signage.Origin{ID: "news", Unit: "culture", Address: address}}
 	}
 	s.Signage.Sources = append(s.Signage.Sources, signage.Source{Origin: news("approved").Origin})
-	s.Signage.Items = append(s.Signage.Items, signage.Item{Version: signage.Version{Live: &signage.Post{Content: signage.Content{Source: "news"}, Audience: other}}})
+	s.Signage.Items = append(s.Signage.Items, signage.Item{Version: signage.Version{Live: &signage.Edition{Content: signage.Content{Source: "news"}, Audience: other}}})
 	replaced := signage.Audience{Screens: []signage.ScreenID{"removed"}}
 	s.Signage.Alerts = []signage.Alert{{ID: "fire", Audience: replaced}}
 
 	save := func(item signage.ItemID, phase signage.Phase, a signage.Audience) office.Command {
-		return signage.SaveItem{Ref: signage.Ref{Item: item}, Unit: "culture", Phase: phase, Post: signage.Post{Audience: a}}
+		return signage.SaveItem{Ref: signage.Ref{Item: item}, Unit: "culture", Phase: phase, Edition: signage.Edition{Audience: a}}
 	}
 	hangs, waits := signage.Ref{Item: "hangs"}, signage.Ref{Item: "waits"}
 	sport := signage.ListOf[plan.UnitID]("sport")

@@ -12,8 +12,8 @@ import (
 // urgentOutage returns an edition that is meant for the web and for the screens of the office itself.
 func (r *roadworks) urgentOutage(phase signage.Phase, title, pictures string) signage.SaveItem {
 	c := r.edition(phase, title, pictures)
-	c.Post.Urgent = true
-	c.Post.Audience = signage.Audience{Units: []plan.UnitID{"", "roads"}, Web: []plan.UnitID{"roads"}}
+	c.Edition.Urgent = true
+	c.Edition.Audience = signage.Audience{Units: []plan.UnitID{"", "roads"}, Web: []plan.UnitID{"roads"}}
 	return c
 }
 
@@ -47,11 +47,11 @@ func TestTheFirstPageListsOnlyOutageTitlesThatTheOfficeApproved(t *testing.T) {
 	step("the unit saves a draft", roadsEditor, r.urgentOutage(signage.Draft, "June", ""), "May")
 
 	correction := r.urgentOutage(signage.Published, "May", "")
-	correction.Post.Content.Streets = "Polna"
+	correction.Edition.Content.Streets = "Polna"
 	step("the unit corrects the streets", roadsEditor, correction, "May")
 
 	translation := r.urgentOutage(signage.Published, "May", "")
-	translation.Post.Content.Title.EN = "No water"
+	translation.Edition.Content.Title.EN = "No water"
 	step("the unit translates the title", roadsEditor, translation, "")
 	step("the unit undoes that", roadsEditor, signage.UndoItem{Ref: r.ref()}, "May")
 	step("the unit changes the title", roadsEditor, r.urgentOutage(signage.Published, "June", ""), "")

@@ -43,7 +43,7 @@ func TestOnlyWhoeverPublishesInAUnitPublishesOnItsWeb(t *testing.T) {
 	only(approver, signage.DeleteItem{Ref: r.ref()}, false)
 	for _, phase := range []signage.Phase{signage.Published, signage.Submitted} {
 		save := r.edition(phase, "new", "")
-		save.Post.Audience = signage.Audience{Web: roads}
+		save.Edition.Audience = signage.Audience{Web: roads}
 		only(roadsEditor, save, true)
 	}
 	only(approver, signage.SetWeb{Unit: "roads"}, false)
@@ -67,11 +67,11 @@ func TestUndoingADraftUnderConsentNeedsNoRightToPublish(t *testing.T) {
 
 	step(roadsEditor, signage.SetWeb{Unit: "roads", On: true}, false)
 	approved := r.edition(signage.Published, "approved", "")
-	approved.Post.Audience = signage.Audience{Web: roads}
+	approved.Edition.Audience = signage.Audience{Web: roads}
 	step(roadsEditor, approved, true)
 
 	draft := r.edition(signage.Draft, "names a child", "")
-	draft.Post.Consent = signage.Consent{Record: "folder 4", Until: r.Queue.Now.Add(24 * time.Hour)}
+	draft.Edition.Consent = signage.Consent{Record: "folder 4", Until: r.Queue.Now.Add(24 * time.Hour)}
 	step(author, draft, false)
 
 	step(author, signage.UndoItem{Ref: r.ref()}, true)

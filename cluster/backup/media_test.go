@@ -40,11 +40,11 @@ func (m *machine) show(t *testing.T, picture string) []signage.File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	post := signage.Post{Content: signage.Content{Media: []signage.Media{{File: signage.File{Sum: a.String(), Size: int64(len(picture))}}}}}
+	edition := signage.Edition{Content: signage.Content{Media: []signage.Media{{File: signage.File{Sum: a.String(), Size: int64(len(picture))}}}}}
 	m.change(t, func(s *office.State) {
-		s.Signage.Items = []signage.Item{{ID: "a", Version: signage.Version{Phase: signage.Published, Live: &post}}}
+		s.Signage.Items = []signage.Item{{ID: "a", Version: signage.Version{Phase: signage.Published, Live: &edition}}}
 	})
-	return post.Content.Files()
+	return edition.Content.Files()
 }
 
 // night makes the backup of a later evening, and returns its header.

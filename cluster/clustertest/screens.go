@@ -55,9 +55,9 @@ func Hang(id signage.ItemID, file signage.File) signage.SaveItem {
 		Media: []signage.Media{{File: file, Width: 16, Height: 9}},
 	}
 	return signage.SaveItem{
-		Ref:   signage.Ref{Item: id},
-		Phase: signage.Published,
-		Post:  signage.Post{Audience: signage.Audience{Everywhere: true}, Content: content},
+		Ref:     signage.Ref{Item: id},
+		Phase:   signage.Published,
+		Edition: signage.Edition{Audience: signage.Audience{Everywhere: true}, Content: content},
 	}
 }
 

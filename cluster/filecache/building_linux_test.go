@@ -31,7 +31,7 @@ func TestAFilmTravelsOnceIntoAnotherBuilding(t *testing.T) {
 	m.Must(clustertest.Hang("film", m.Put(clustertest.Film(1, filmSize))))
 	invitation := m.Put([]byte("an invitation for tonight"))
 	tonight := clustertest.Hang("tonight", invitation)
-	tonight.Post.Schedule.Until = m.Now().Add(12 * time.Hour)
+	tonight.Edition.Schedule.Until = m.Now().Add(12 * time.Hour)
 	m.Must(tonight)
 	untilAllShow("film", "tonight")
 	w.WantOneCrossing("the first film", filmSize)

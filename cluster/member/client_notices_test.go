@@ -18,7 +18,7 @@ import (
 func publishOnWeb(staff *clustertest.Window, id signage.ItemID) signage.Ref {
 	staff.Until("the office has notices", func(s *office.State) bool { return s.Machines.Level >= feature.ItemsOnWeb })
 	staff.Must(signage.SetWeb{On: true})
-	staff.Must(signage.SaveItem{Ref: signage.Ref{Item: id}, Phase: signage.Published, Post: signage.Post{
+	staff.Must(signage.SaveItem{Ref: signage.Ref{Item: id}, Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Everywhere: true, Web: []plan.UnitID{""}},
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Brak wody"}},
 	}})

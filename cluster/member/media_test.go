@@ -53,7 +53,7 @@ func officeWithFiles(t *testing.T, roles ...machines.Role) *clustertest.Office {
 }
 
 func underConsent(c signage.SaveItem, w *clustertest.Window, lasts time.Duration) signage.SaveItem {
-	c.Post.Consent = signage.Consent{Record: "binder 4", Until: w.Now().Add(lasts)}
+	c.Edition.Consent = signage.Consent{Record: "binder 4", Until: w.Now().Add(lasts)}
 	return c
 }
 

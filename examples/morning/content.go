@@ -44,7 +44,7 @@ func contentCommands(week screens.Week, lang string) ([]signage.Command, error) 
 	for _, item := range slices.Insert(items, 0, poster) {
 		// In the example, the hall's display belongs to the office itself (ownUnit), and not to the
 		// unit TownHall. So it must be added to the audience of the town hall's items.
-		audience := &item.Post.Audience
+		audience := &item.Edition.Audience
 		if slices.Contains(audience.Units, screens.TownHall) {
 			audience.Units = append(audience.Units, ownUnit)
 		}
@@ -52,7 +52,7 @@ func contentCommands(week screens.Week, lang string) ([]signage.Command, error) 
 		// The screens would show an untranslated item in Polish. Such an item is left out, or, if
 		// it is one of webItems, published only on the web.
 		unit, isOnWeb := webItems[item.Item]
-		isTranslated := item.Post.Content.Title.Own(signage.Variant(lang)) != ""
+		isTranslated := item.Edition.Content.Title.Own(signage.Variant(lang)) != ""
 		if !isTranslated {
 			if !isOnWeb {
 				continue
@@ -65,11 +65,11 @@ func contentCommands(week screens.Week, lang string) ([]signage.Command, error) 
 		}
 
 		if item.Item == outage {
-			item.Post.Schedule.From = 0 // show it at once; package screens would announce it only from Sunday
+			item.Edition.Schedule.From = 0 // show it at once; package screens would announce it only from Sunday
 		}
 
 		commands = append(commands, item)
-		if item.Post.Content.Kind == signage.Events {
+		if item.Edition.Content.Kind == signage.Events {
 			commands = append(commands, cancelThirdRow(item))
 		}
 	}
@@ -83,7 +83,7 @@ func contentCommands(week screens.Week, lang string) ([]signage.Command, error) 
 func cancelThirdRow(programme signage.SaveItem) signage.CancelItems {
 	return signage.CancelItems{Items: []signage.Cancellation{{
 		Ref:    signage.Ref{Item: programme.Item, Revision: 1},
-		Rows:   programme.Post.Content.Data.Events[2:3],
+		Rows:   programme.Edition.Content.Data.Events[2:3],
 		Remark: "Zapraszamy za tydzień.",
 	}}}
 }

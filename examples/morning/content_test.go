@@ -82,7 +82,7 @@ func TestNoItemOfTheExampleInvitesToTheCancelledEvent(t *testing.T) {
 	for _, command := range commands {
 		switch c := command.(type) {
 		case signage.SaveItem:
-			titles = append(titles, c.Post.Content.Title.Own("pl"))
+			titles = append(titles, c.Edition.Content.Title.Own("pl"))
 		case signage.CancelItems:
 			cancelled = append(cancelled, c.Items[0].Rows[0].Title)
 		}
@@ -99,7 +99,7 @@ func TestTheWeeksContentIsNotPublicByItself(t *testing.T) {
 		t.Fatalf("got %d items and %v, want some", len(items), err)
 	}
 	for _, item := range items {
-		if len(item.Post.Audience.Web) > 0 {
+		if len(item.Edition.Audience.Web) > 0 {
 			t.Errorf("%s names the web", item.Item)
 		}
 	}

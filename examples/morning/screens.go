@@ -92,9 +92,9 @@ func (m *morning) takeOutageOffScreens(ctx context.Context) error {
 		return err
 	}
 
-	post := *item.Live
-	post.Audience = signage.Audience{Web: post.Audience.Web}
-	return m.Observer.Do(ctx, signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published})
+	edition := *item.Live
+	edition.Audience = signage.Audience{Web: edition.Audience.Web}
+	return m.Observer.Do(ctx, signage.SaveItem{Ref: item.Ref(), Edition: edition, Phase: signage.Published})
 }
 
 // awaitPublished waits for an item, since a command is answered before the observer's state shows it.
@@ -136,14 +136,14 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 	// A screen shows only its items of the highest priority, so raising this item's priority hides
 	// the others. The item is also limited to screens with the tag name. The next call gives the
 	// display another tag, which keeps this item out of the later pictures.
-	post := *item.Live
-	post.Priority = 1
-	post.Audience = signage.Audience{Everywhere: true, Tags: []string{name}, Web: post.Audience.Web}
+	edition := *item.Live
+	edition.Priority = 1
+	edition.Audience = signage.Audience{Everywhere: true, Tags: []string{name}, Web: edition.Audience.Web}
 	settings := m.screenSettings(unit, layout)
 	settings.Tags = []string{name}
 	settings.Still = true
 	for _, c := range []office.Command{
-		signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published},
+		signage.SaveItem{Ref: item.Ref(), Edition: edition, Phase: signage.Published},
 		signage.SetScreen{Screen: signage.ScreenID(m.Hall.ID), Settings: settings},
 	} {
 		if err := m.Observer.Do(ctx, c); err != nil {
@@ -151,14 +151,14 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 		}
 	}
 
-	if err := m.UntilShowing(ctx, post.Label()); err != nil {
+	if err := m.UntilShowing(ctx, edition.Label()); err != nil {
 		return err
 	}
 
 	screen, _ := state.Signage.Screen(signage.ScreenID(m.Hall.ID))
 	screen.Settings = settings
 	params := slide.Params{Days: plan.Days{Plan: &state.Queue.Plan}, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}
-	if err := m.waitPainted(ctx, name, post.Content.Style, params); err != nil {
+	if err := m.waitPainted(ctx, name, edition.Content.Style, params); err != nil {
 		return err
 	}
 	return m.hall.WaitStable(ctx, name)
@@ -169,7 +169,7 @@ func (m *morning) captureSlide(ctx context.Context, name string, layout signage.
 func (m *morning) waitPainted(ctx context.Context, name string, style signage.Style, params slide.Params) error {
 	const inset = 20 // the pixel's distance from the slide's left and bottom edges
 	empty := signage.Slide{
-		Edition: signage.Edition{Unit: params.Screen.Settings.Unit},
+		Edition: signage.EditionID{Unit: params.Screen.Settings.Unit},
 		Content: signage.Content{Style: style},
 	}
 	blank, err := slide.Draw(empty, params)

@@ -100,8 +100,8 @@ var computerSentences = []sentence{
 		return signage.OrderRound{Screen: signage.ScreenID(w[0]), Items: []signage.ItemID{signage.ItemID(w[1])}}
 	}),
 	officeSentence(`the item (\w+) is published`, func(_ *Script, w []string) office.Command {
-		post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: w[0]}}, Audience: signage.Audience{Everywhere: true}}
-		return signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(w[0])}, Post: post, Phase: signage.Published}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: w[0]}}, Audience: signage.Audience{Everywhere: true}}
+		return signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(w[0])}, Edition: edition, Phase: signage.Published}
 	}),
 	officeSentence(`the item (\w+) is (cancelled|restored)`, func(s *Script, w []string) office.Command {
 		return signage.CancelItems{Items: []signage.Cancellation{{Ref: s.itemRef(w[0])}}, Restore: w[1] == "restored"}

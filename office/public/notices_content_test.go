@@ -18,11 +18,11 @@ func TestAChartWithoutColumnRolesPublishesNoTextBesideItsLabels(t *testing.T) {
 	drawn := signage.Grid{Header: []string{"Sołectwo", "Kwota"}, Rows: [][]string{{"Lipno", "12.5"}, {"Dębe", ""}}}
 
 	for kind, want := range map[signage.Kind]signage.Grid{signage.Chart: drawn, signage.Table: stored} {
-		post := &signage.Post{
+		edition := &signage.Edition{
 			Content:  signage.Content{Kind: kind, Data: signage.Data{Table: stored}},
 			Audience: signage.Audience{Web: []plan.UnitID{""}},
 		}
-		s := signage.State{WebUnits: post.Audience.Web, Items: []signage.Item{{ID: "a", Version: signage.Version{Live: post}}}}
+		s := signage.State{WebUnits: edition.Audience.Web, Items: []signage.Item{{ID: "a", Version: signage.Version{Live: edition}}}}
 		all, _ := public.ReadNotices(&s, plan.Days{Plan: &plan.Plan{}}, 1, time.UTC)
 		if got := all.Units[0].Items[0].Content.Data.Table; !reflect.DeepEqual(got, want) {
 			t.Errorf("a %s publishes %v, want %v", kind, got, want)

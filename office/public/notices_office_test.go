@@ -18,12 +18,12 @@ func TestOnlyTheLongestPagesGiveWayToTheLimitOfTheOffice(t *testing.T) {
 		addUnit := func(id plan.UnitID, items int) {
 			p.Units = append(p.Units, plan.Unit{ID: id})
 			s.WebUnits = append(s.WebUnits, id)
-			post := &signage.Post{
+			edition := &signage.Edition{
 				Content:  signage.Content{Kind: signage.Notice, Text: signage.Words{PL: strings.Repeat("a", 2000)}},
 				Audience: signage.Audience{Web: []plan.UnitID{id}},
 			}
 			for n := range items {
-				s.Items = append(s.Items, signage.Item{ID: signage.ItemID(fmt.Sprint(id, "-", n)), Unit: id, Version: signage.Version{Live: post}})
+				s.Items = append(s.Items, signage.Item{ID: signage.ItemID(fmt.Sprint(id, "-", n)), Unit: id, Version: signage.Version{Live: edition}})
 			}
 		}
 		addUnit("short", 20)

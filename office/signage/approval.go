@@ -17,23 +17,23 @@ import (
 // Earlier contains the old edition, narrowed to the library. When the library approves too, only
 // Live is left.
 //
-// A unit is an institution with screens of its own, and an edition (Post) is one saved state of an
+// A unit is an institution with screens of its own, and an edition is one saved state of an
 // item. Live is the newest published edition, and Draft the edition that is not published yet. To
 // "hang" means to be published. The helper without(list, f) drops the elements for which f is true.
 
 // Hanging returns the published editions, the newest first, or nil if there are none. The caller
-// may modify the slice, but not the posts.
-func (v Version) Hanging() []*Post {
+// may modify the slice, but not the editions.
+func (v Version) Hanging() []*Edition {
 	if v.Live == nil {
 		return nil
 	}
-	return append([]*Post{v.Live}, v.Earlier.All()...)
+	return append([]*Edition{v.Live}, v.Earlier.All()...)
 }
 
 // On returns a copy of the item in which Live is the edition that is published for screen. If no
 // edition is published for that screen, Live is unchanged.
 func (i Item) On(screen Screen) Item {
-	reachesScreen := func(p *Post) bool { return p.Audience.Includes(screen) }
+	reachesScreen := func(e *Edition) bool { return e.Audience.Includes(screen) }
 	if n := slices.IndexFunc(i.Earlier.All(), reachesScreen); n >= 0 && !reachesScreen(i.Live) {
 		i.Live = i.Earlier.All()[n]
 	}
@@ -42,15 +42,15 @@ func (i Item) On(screen Screen) Item {
 
 // HangsOn reports whether an edition is published for a screen.
 func (v Version) HangsOn(screen Screen) bool {
-	reachesScreen := func(p *Post) bool { return p != nil && p.Audience.Includes(screen) }
+	reachesScreen := func(e *Edition) bool { return e != nil && e.Audience.Includes(screen) }
 	return reachesScreen(v.Live) || slices.ContainsFunc(v.Earlier.All(), reachesScreen)
 }
 
-// UnitsShowing returns the units that the audiences of posts name, or in which they include a
+// UnitsShowing returns the units that the audiences of editions name, or in which they include a
 // screen with room for content.
-func (s *State) UnitsShowing(p *plan.Plan, posts ...*Post) []plan.UnitID {
+func (s *State) UnitsShowing(p *plan.Plan, editions ...*Edition) []plan.UnitID {
 	return without(p.UnitIDs(), func(u plan.UnitID) bool {
-		return !slices.ContainsFunc(posts, func(post *Post) bool { return s.reachesUnit(post.Audience, u) })
+		return !slices.ContainsFunc(editions, func(edition *Edition) bool { return s.reachesUnit(edition.Audience, u) })
 	})
 }
 
@@ -121,7 +121,7 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	// others are the units that have still not approved.
 	others := except(p.UnitIDs(), slices.Concat(i.Approved.All(), units))
 	i.Approved = ListOf(except(p.UnitIDs(), others)...) // the earlier and the new ones, each once and in plan order
-	approved := s.excludingUnits(p, others, i.Draft)    // the draft for their screens alone: one post, or none
+	approved := s.excludingUnits(p, others, i.Draft)    // the draft for their screens alone: one edition, or none
 
 	// Once the item's own unit approves, the older editions end no later than the draft, or at once
 	// if it retracts them.
@@ -145,7 +145,7 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
 	v = i.withPublished(s.excludingUnits(p, units, i.Hanging()...))
 	v.Approved = ListOf(except(v.Approved.All(), units)...)
-	if v.Post() == nil { // it is published nowhere now, and has no draft
+	if v.Edition() == nil { // it is published nowhere now, and has no draft
 		v = Version{Phase: Withdrawn, Draft: i.Live}
 	}
 
@@ -153,22 +153,22 @@ func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Vers
 	return v, len(except(units, showing)) == 0
 }
 
-// withPublished returns v with posts, the newest first, as its published editions.
-func (v Version) withPublished(posts []*Post) Version {
+// withPublished returns v with editions, the newest first, as its published editions.
+func (v Version) withPublished(editions []*Edition) Version {
 	v.Live = nil
 	v.Earlier = nil
-	if len(posts) > 0 {
-		v.Live = posts[0]
-		v.Earlier = ListOf(posts[1:]...)
+	if len(editions) > 0 {
+		v.Live = editions[0]
+		v.Earlier = ListOf(editions[1:]...)
 	}
 	return v
 }
 
-// excludingUnits returns copies of posts whose audiences leave out these units. A post whose audience becomes empty is
+// excludingUnits returns copies of editions whose audiences leave out these units. An edition whose audience becomes empty is
 // dropped.
-func (s *State) excludingUnits(p *plan.Plan, units []plan.UnitID, posts ...*Post) (rest []*Post) {
-	for _, post := range posts {
-		narrowed := *post
+func (s *State) excludingUnits(p *plan.Plan, units []plan.UnitID, editions ...*Edition) (rest []*Edition) {
+	for _, edition := range editions {
+		narrowed := *edition
 		audience := &narrowed.Audience
 
 		// "Everywhere" cannot leave a unit out, so it is first replaced by the list of all units.

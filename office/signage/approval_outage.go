@@ -10,24 +10,24 @@ import (
 // other units without their approval, but its new pictures may not. See [ApproveItem.WordsFirst].
 //
 // A unit is an institution with screens of its own. To give units different pictures, the item's
-// unpublished edition (Draft) is published as several copies ([Post]), each with its [Audience]
+// unpublished edition (Draft) is published as several copies, each with its [Audience]
 // narrowed to some units. Hanging returns the published editions; approval.go describes them.
 
 // HasApprovedPictures reports whether a unit, or plan.AllUnits, already shows all the pictures that a new edition of
 // an outage would put on its screens.
-func (s *State) HasApprovedPictures(p *plan.Plan, i Item, next *Post, unit plan.UnitID) bool {
-	there := []*Post{next}
+func (s *State) HasApprovedPictures(p *plan.Plan, i Item, next *Edition, unit plan.UnitID) bool {
+	there := []*Edition{next}
 	if unit != plan.AllUnits {
 		there = s.onlyIn(p, []plan.UnitID{unit}, next)
 	}
 	return len(there) == 0 || len(s.approvedPictures(i, there[0])) == len(next.Content.Media)
 }
 
-// approvedPictures returns the pictures of a post that the item shows, as an outage, to the post's whole audience.
-func (s *State) approvedPictures(i Item, next *Post) []Media {
+// approvedPictures returns the pictures of an edition that the item shows, as an outage, to the edition's whole audience.
+func (s *State) approvedPictures(i Item, next *Edition) []Media {
 	// A picture is kept if some published edition shows it wherever the new edition would.
 	return without(next.Content.Media, func(m Media) bool {
-		return !slices.ContainsFunc(i.Hanging(), func(old *Post) bool {
+		return !slices.ContainsFunc(i.Hanging(), func(old *Edition) bool {
 			return old.Content.Kind == Outage && old.hasFile(m.File) && s.isWithin(next.Audience, old.Audience)
 		})
 	})
@@ -45,9 +45,9 @@ func (s *State) isWithin(inner, outer Audience) bool {
 	return outer.Everywhere || !inner.Everywhere && len(except(inner.Units, outer.Units)) == 0
 }
 
-// onlyIn returns a copy of a post for the screens of some units, or nothing if it is for none of them.
-func (s *State) onlyIn(p *plan.Plan, units []plan.UnitID, post *Post) []*Post {
-	return s.excludingUnits(p, except(p.UnitIDs(), units), post)
+// onlyIn returns a copy of an edition for the screens of some units, or nothing if it is for none of them.
+func (s *State) onlyIn(p *plan.Plan, units []plan.UnitID, edition *Edition) []*Edition {
+	return s.excludingUnits(p, except(p.UnitIDs(), units), edition)
 }
 
 // withWordsFirst returns an outage's version after its own unit and some more have approved its draft. Every other unit
@@ -61,7 +61,7 @@ func (s *State) withWordsFirst(p *plan.Plan, item Item, units []plan.UnitID) (v 
 	}
 
 	var approved []plan.UnitID
-	var meanwhile []*Post // the copies with fewer pictures, for units that have yet to approve
+	var meanwhile []*Edition // the copies with fewer pictures, for units that have yet to approve
 	showing := s.UnitsShowing(p, item.Draft)
 	for _, unit := range p.UnitIDs() {
 		if unit == item.Unit || slices.Contains(units, unit) || slices.Contains(item.Approved.All(), unit) {

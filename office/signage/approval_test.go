@@ -12,7 +12,7 @@ var culture, townHall = signage.ListOf[plan.UnitID]("culture"), signage.ListOf[p
 
 func (s *scene) submit(title string, changes ...change) {
 	s.t.Helper()
-	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Post: notice(title, changes...), Phase: signage.Submitted})
+	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Edition: notice(title, changes...), Phase: signage.Submitted})
 }
 
 // hangs checks the titles in the foyer and in the hall.
@@ -63,7 +63,7 @@ func TestEachUnitApprovesForItsOwnScreens(t *testing.T) {
 
 func TestAConsentReachesTheEditionsOfAllUnits(t *testing.T) {
 	s := newScene(t)
-	agreed := func(p *signage.Post) { p.Consent = signage.Consent{Record: "file 7", Until: at("30 00:00")} }
+	agreed := func(e *signage.Edition) { e.Consent = signage.Consent{Record: "file 7", Until: at("30 00:00")} }
 	s.publish("a", picture("a"), agreed)
 	s.submit("second", picture("b"), agreed)
 	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
@@ -81,7 +81,7 @@ func TestAConsentReachesTheEditionsOfAllUnits(t *testing.T) {
 }
 
 func TestAConsentTakesNoEditionThatNeedsNone(t *testing.T) {
-	agreed := func(p *signage.Post) { p.Consent = signage.Consent{Record: "file 7", Until: at("25 00:00")} }
+	agreed := func(e *signage.Edition) { e.Consent = signage.Consent{Record: "file 7", Until: at("25 00:00")} }
 	divided := func(t *testing.T, second ...change) *scene {
 		s := newScene(t)
 		s.publish("a", picture("a"))
@@ -125,7 +125,7 @@ func TestAnOlderEditionIsErasedWhenItsOwnConsentEnds(t *testing.T) {
 
 func TestUndoNeedsTheUnitThatAScreenHasMovedTo(t *testing.T) {
 	s := newScene(t)
-	s.publish("a", func(p *signage.Post) { p.Audience = signage.Audience{Screens: []signage.ScreenID{"foyer", "hall"}} })
+	s.publish("a", func(e *signage.Edition) { e.Audience = signage.Audience{Screens: []signage.ScreenID{"foyer", "hall"}} })
 	s.publish("b")
 	needs := func(id signage.ItemID, want ...plan.UnitID) {
 		t.Helper()
@@ -144,8 +144,8 @@ func TestUndoNeedsTheUnitThatAScreenHasMovedTo(t *testing.T) {
 
 func TestNoOtherUnitClosesOrReopensAUnit(t *testing.T) {
 	s := newScene(t)
-	for _, post := range []signage.Post{notice("a", closedToday), notice("a")} {
-		s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Post: post, Phase: signage.Submitted})
+	for _, edition := range []signage.Edition{notice("a", closedToday), notice("a")} {
+		s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Edition: edition, Phase: signage.Submitted})
 		s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
 		s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 		s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})

@@ -10,13 +10,13 @@ import (
 	"okienko/office/queue"
 )
 
-// An item has several editions (Post): Live is the newest published one, Earlier are older ones
+// An item has several editions: Live is the newest published one, Earlier are older ones
 // that some units (such as a library) still show, and Draft is not published yet. A programme is an
 // item that lists events, which are its rows. Hanging returns an item's published editions, editions
-// adds the draft, and posts adds the editions that undo returns to.
+// adds the draft, and allEditions adds the editions that undo returns to.
 //
 // A cancelled event can get a new date. The edition with that date "reinstates" the item: its
-// Post.Reinstates is set to Cancelled.At. An edition is shown as cancelled only while its
+// Edition.Reinstates is set to Cancelled.At. An edition is shown as cancelled only while its
 // Reinstates is below Cancelled.At, so editions with the old date stay cancelled.
 
 // Cancelled records which parts of an item do not take place: the whole item, one day, or single
@@ -41,19 +41,19 @@ func (k Kind) CanBeCancelled() bool {
 }
 
 // IsCancelled reports whether an edition of the item is shown as cancelled.
-func (v Version) IsCancelled(p *Post) bool {
-	if p == nil || v.Cancelled.At == 0 {
+func (v Version) IsCancelled(e *Edition) bool {
+	if e == nil || v.Cancelled.At == 0 {
 		return false
 	}
-	isReinstated := p.Reinstates >= v.Cancelled.At
-	return !isReinstated && p.Content.Kind.CanBeCancelled()
+	isReinstated := e.Reinstates >= v.Cancelled.At
+	return !isReinstated && e.Content.Kind.CanBeCancelled()
 }
 
 // MovesCancelled reports whether a new edition gives a cancelled item another date. Only its editor knows whether the
-// event takes place then; see Post.Reinstates.
-func (v Version) MovesCancelled(p *Post) bool {
-	return v.IsCancelled(p) && slices.ContainsFunc([]*Post{v.Live, v.Draft}, func(old *Post) bool {
-		return old != nil && (old.Content.At != p.Content.At || old.Content.Timing.AsTyped != p.Content.Timing.AsTyped)
+// event takes place then; see Edition.Reinstates.
+func (v Version) MovesCancelled(e *Edition) bool {
+	return v.IsCancelled(e) && slices.ContainsFunc([]*Edition{v.Live, v.Draft}, func(old *Edition) bool {
+		return old != nil && (old.Content.At != e.Content.At || old.Content.Timing.AsTyped != e.Content.Timing.AsTyped)
 	})
 }
 
@@ -181,8 +181,8 @@ func (c CancelItems) marks(s *State, item Item, cancellation Cancellation, remar
 	case !item.IsCancelled(item.Live): // cancel the whole item; if it is cancelled already, only the remark changes
 		// At must exceed the Reinstates of every edition, or that edition would not show as cancelled.
 		marks.At = now
-		for _, p := range item.posts() {
-			marks.At = max(marks.At, p.Reinstates+1)
+		for _, e := range item.allEditions() {
+			marks.At = max(marks.At, e.Reinstates+1)
 		}
 	}
 	return marks.withRemark(remark), nil
@@ -196,13 +196,13 @@ func (c CancelItems) marks(s *State, item Item, cancellation Cancellation, remar
 // the new date. Sunday's concert is then cancelled by mistake, and restored. The library must still
 // show Friday's concert as cancelled.
 func (v Version) formerCancellation() queue.Moment {
-	if slices.ContainsFunc(v.Earlier.All(), func(old *Post) bool { return old.Reinstates < v.Live.Reinstates }) {
+	if slices.ContainsFunc(v.Earlier.All(), func(old *Edition) bool { return old.Reinstates < v.Live.Reinstates }) {
 		return v.Live.Reinstates
 	}
 	return 0
 }
 
 // editions returns the published editions and the draft.
-func (v Version) editions() []*Post {
-	return without(append(v.Hanging(), v.Draft), func(p *Post) bool { return p == nil })
+func (v Version) editions() []*Edition {
+	return without(append(v.Hanging(), v.Draft), func(e *Edition) bool { return e == nil })
 }

@@ -9,7 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// An item has several editions ([Post]). Live is the newest published edition, or nil, and Draft is
+// An item has several editions. Live is the newest published edition, or nil, and Draft is
 // not published yet. Hanging returns all published editions, and editions adds the draft.
 // Cancellations are stored beside the editions, in the item's [Cancelled].
 
@@ -51,13 +51,13 @@ func (a Announcement) days(zone *time.Location) (first, last calendar.Date, date
 // a series is a row of its own. The rows come from all published editions, or from the draft if
 // nothing is published.
 func (s *State) Rows(i Item, now queue.Moment) (rows []Event) {
-	posts := i.Hanging()
-	if posts == nil {
-		posts = i.editions()
+	editions := i.Hanging()
+	if editions == nil {
+		editions = i.editions()
 	}
 
-	for _, post := range posts {
-		i.Live = post // fillData reads the live edition
+	for _, edition := range editions {
+		i.Live = edition // fillData reads the live edition
 		if i.Live.Content.Kind == Events {
 			c := candidate{item: i, dataStable: stablePeriodAt(now)}
 			s.fillData(&c, time.UTC) // only stories depend on the zone
@@ -78,7 +78,7 @@ func (s *State) SameDay(a Announcement, now queue.Moment, zone *time.Location) (
 	}
 
 	for _, i := range s.Items {
-		goesOn := func(p *Post) bool { return i.End(p) == 0 || now < i.End(p) }
+		goesOn := func(e *Edition) bool { return i.End(e) == 0 || now < i.End(e) }
 		if i.Unit != a.Item.Unit || !slices.ContainsFunc(i.Hanging(), goesOn) {
 			continue
 		}

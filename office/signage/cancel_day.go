@@ -15,22 +15,22 @@ const longestDay = 25 * time.Hour
 
 // CanBeCancelledForDay reports whether an edition can be cancelled for one day. A closure cannot,
 // since its unit would stay closed on that day.
-func (p *Post) CanBeCancelledForDay() bool {
-	return p.Content.Kind.CanBeCancelled() && !p.Content.Closes
+func (e *Edition) CanBeCancelledForDay() bool {
+	return e.Content.Kind.CanBeCancelled() && !e.Content.Closes
 }
 
 // HasCancelledDay reports whether an edition is cancelled for one day, which may be still to come.
-func (v Version) HasCancelledDay(p *Post) bool {
-	return p != nil && !v.Cancelled.Day.IsZero() && p.CanBeCancelledForDay()
+func (v Version) HasCancelledDay(e *Edition) bool {
+	return e != nil && !v.Cancelled.Day.IsZero() && e.CanBeCancelledForDay()
 }
 
 // checkCancelled reports whether an edition is shown as cancelled at the time stable.at, for good
 // or for the day. It narrows the [stablePeriod] so that it crosses neither end of that day.
-func (v Version) checkCancelled(p *Post, stable *stablePeriod) bool {
-	if v.IsCancelled(p) {
+func (v Version) checkCancelled(e *Edition, stable *stablePeriod) bool {
+	if v.IsCancelled(e) {
 		return true
 	}
-	if !v.HasCancelledDay(p) {
+	if !v.HasCancelledDay(e) {
 		return false
 	}
 

@@ -69,6 +69,6 @@ func TestACancelledDayIsOneDayThatIsNotOver(t *testing.T) {
 	s.refused(s.cancellingDay("yoga", "25 00:00", "24 00:00"), queue.WrongRequest)
 	s.must(s.cancellingDay("yoga", "2027-10-31 00:00", "2027-11-01 00:00")) // the clocks go back
 
-	s.publish("closed", heldAt("24 00:00"), func(p *signage.Post) { p.Content.Closes = true })
+	s.publish("closed", heldAt("24 00:00"), func(e *signage.Edition) { e.Content.Closes = true })
 	s.refused(s.cancellingDay("closed", "24 00:00", "25 00:00"), signage.WrongPhase)
 }

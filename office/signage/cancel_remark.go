@@ -109,11 +109,11 @@ func (c Cancelled) withRemarkPassedOn(mark, row Event) Cancelled {
 
 // RemarkAwaits returns the units whose screens would show a remark of an item, and that have not decided on it.
 func (s *State) RemarkAwaits(p *plan.Plan, i Item, r Remark) []plan.UnitID {
-	marked := without(i.Hanging(), func(post *Post) bool {
+	marked := without(i.Hanging(), func(edition *Edition) bool {
 		if r.Rows == nil {
-			return !i.IsCancelled(post) && !i.HasCancelledDay(post)
+			return !i.IsCancelled(edition) && !i.HasCancelledDay(edition)
 		}
-		return post.Content.Kind != Events
+		return edition.Content.Kind != Events
 	})
 	return except(s.UnitsShowing(p, marked...), slices.Concat(r.Approved.All(), r.Declined.All()))
 }

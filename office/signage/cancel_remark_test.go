@@ -46,7 +46,7 @@ func (s *scene) cultureHangs(changes ...change) {
 func TestARemarkAwaitsOtherUnitsAndLeavesTheDraft(t *testing.T) {
 	s := newScene(t)
 	s.cultureHangs()
-	s.must(signage.SaveItem{Ref: s.ref("a"), Post: notice("unfinished"), Phase: signage.Draft})
+	s.must(signage.SaveItem{Ref: s.ref("a"), Edition: notice("unfinished"), Phase: signage.Draft})
 	s.must(s.cancellingWith(refunds))
 	s.cancelledOn("foyer", "hall")
 	s.remarks(refunds, "")
@@ -68,7 +68,7 @@ func TestARemarkGoesWithItsMark(t *testing.T) {
 		"undone":   func(s *scene) { s.must(signage.UndoItem{Ref: s.ref("a")}) },
 		"restored": func(s *scene) { s.must(s.restoring("a")) },
 		"given a new date": func(s *scene) {
-			s.publish("a", heldAt("27 18:00"), func(p *signage.Post) { p.Reinstates = s.stored("a").Cancelled.At })
+			s.publish("a", heldAt("27 18:00"), func(e *signage.Edition) { e.Reinstates = s.stored("a").Cancelled.At })
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 // and sources go on changing the programme, so the marks must follow their rows. For example, a cancelled "Koncert koled"
 // that is corrected to "Koncert kolęd" stays cancelled.
 //
-// A programme is an item that lists events, its rows. They are typed into each edition (Post), or come
+// A programme is an item that lists events, its rows. They are typed into each edition, or come
 // from an outside calendar (a source), so one event may be worded differently in several lists. It
 // then has a mark for each wording. The helper without(list, f) drops the elements for which f is true.
 
@@ -57,21 +57,21 @@ func (e Event) successor(before, after []Event) (Event, bool) {
 	return added[0], true
 }
 
-// programmes returns the lists of rows that posts can show: for each programme, the rows of its
+// programmes returns the lists of rows that editions can show: for each programme, the rows of its
 // source and the rows that were typed in.
-func (s *State) programmes(posts []*Post) (lists [][]Event) {
-	for _, p := range posts {
-		if p.Content.Kind == Events {
-			source, _ := s.Source(p.Content.Source)
-			lists = append(lists, source.Data.Events, p.Content.Data.Events)
+func (s *State) programmes(editions []*Edition) (lists [][]Event) {
+	for _, e := range editions {
+		if e.Content.Kind == Events {
+			source, _ := s.Source(e.Content.Source)
+			lists = append(lists, source.Data.Events, e.Content.Data.Events)
 		}
 	}
 	return lists
 }
 
 // programmeRows returns all the rows that editions can show, in one list.
-func (s *State) programmeRows(posts ...*Post) []Event {
-	return slices.Concat(s.programmes(posts)...)
+func (s *State) programmeRows(editions ...*Edition) []Event {
+	return slices.Concat(s.programmes(editions)...)
 }
 
 // wordingsOf returns the wordings that a row has in the lists, as marks. It returns nil if no list
@@ -156,9 +156,9 @@ func (s *State) marksAfterEdit(old, next Version) Cancelled {
 		return old.Cancelled
 	}
 
-	after := s.programmeRows(next.Post())
+	after := s.programmeRows(next.Edition())
 	known := s.programmeRows(old.editions()...)
-	marks := old.Cancelled.withSuccessorsMarked(s.programmeRows(old.Post()), after)
+	marks := old.Cancelled.withSuccessorsMarked(s.programmeRows(old.Edition()), after)
 
 	// A new mark is dropped if some edition already lists that wording as taking place. Otherwise
 	// saving a draft could cancel a published row without anybody's approval.
@@ -170,7 +170,7 @@ func (s *State) marksAfterEdit(old, next Version) Cancelled {
 // before.
 func (s *State) updateMarksForSource(source Source, before []Event) {
 	s.changeMarks(func(v Version) Cancelled {
-		if !slices.ContainsFunc(v.editions(), func(p *Post) bool { return p.Content.Source == source.ID }) {
+		if !slices.ContainsFunc(v.editions(), func(e *Edition) bool { return e.Content.Source == source.ID }) {
 			return v.Cancelled
 		}
 		after := source.Data.Events
@@ -221,17 +221,17 @@ func (c Cancelled) marked(rows []Event) []Event {
 	return rows
 }
 
-// UnmarkedBy returns the cancelled rows that a new edition p seems to retitle or to move, so that
+// UnmarkedBy returns the cancelled rows that a new edition e seems to retitle or to move, so that
 // they would no longer be shown as cancelled. Only the editor knows whether the new row is the same
 // event.
-func (s *State) UnmarkedBy(i Item, p *Post, now queue.Moment) []Event {
+func (s *State) UnmarkedBy(i Item, e *Edition, now queue.Moment) []Event {
 	if i.Cancelled.Rows == nil {
 		return nil
 	}
 
 	before := s.Rows(i, now)
-	marks := s.marksAfterEdit(i.Version, Version{Draft: p})
-	after := marks.marked(s.programmeRows(p))
+	marks := s.marksAfterEdit(i.Version, Version{Draft: e})
+	after := marks.marked(s.programmeRows(e))
 	added := without(after, func(row Event) bool { return row.Cancelled || row.isIn(before) })
 
 	// Keep the rows that lose their mark while a new row has their time or their title.

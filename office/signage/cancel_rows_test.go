@@ -19,7 +19,7 @@ func playOn(moment string) signage.Event {
 }
 
 func programme(rows ...signage.Event) change {
-	return func(p *signage.Post) { p.Content.Kind, p.Content.Data.Events = signage.Events, rows }
+	return func(e *signage.Edition) { e.Content.Kind, e.Content.Data.Events = signage.Events, rows }
 }
 
 // marks checks which rows of a programme are cancelled.
@@ -121,9 +121,9 @@ func TestAnEditThatWouldInviteAgainIsFound(t *testing.T) {
 		{programme(evening("", "Hamlet", "Stage"), chess), programme(chess, playOn("25 19:00"))},
 	} {
 		for _, edit := range edits {
-			p := notice("a", edit)
-			if got := s.Signage.UnmarkedBy(s.stored("a"), &p, s.now); len(got) != want {
-				t.Errorf("%v unmarks %v, want %d", p.Content.Data.Events, got, want)
+			e := notice("a", edit)
+			if got := s.Signage.UnmarkedBy(s.stored("a"), &e, s.now); len(got) != want {
+				t.Errorf("%v unmarks %v, want %d", e.Content.Data.Events, got, want)
 			}
 		}
 	}

@@ -39,7 +39,7 @@ func (s *scene) cancelledOn(want ...signage.ScreenID) {
 	}
 }
 
-func heldAt(moment string) change { return func(p *signage.Post) { p.Content.At = at(moment) } }
+func heldAt(moment string) change { return func(e *signage.Edition) { e.Content.At = at(moment) } }
 
 func TestACancellationReachesEveryEditionAndLeavesTheDraftWaiting(t *testing.T) {
 	s := newScene(t)
@@ -72,11 +72,11 @@ func TestACancellationReachesNoNewScreenAndNoCopy(t *testing.T) {
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	stale := s.ref("a")
 	s.must(s.cancelling("a"))
-	s.refused(signage.SaveItem{Ref: stale, Post: notice("a"), Phase: signage.Published}, signage.ItemChanged)
+	s.refused(signage.SaveItem{Ref: stale, Edition: notice("a"), Phase: signage.Published}, signage.ItemChanged)
 	s.hangs("a", "")
 	s.cancelledOn("foyer")
 	s.wait("23 08:00")
-	s.must(signage.SaveItem{Ref: s.ref("copy"), Post: *s.stored("a").Live, Phase: signage.Published})
+	s.must(signage.SaveItem{Ref: s.ref("copy"), Edition: *s.stored("a").Live, Phase: signage.Published})
 	s.cancelledOn()
 }
 
@@ -106,7 +106,7 @@ func TestSeveralAreCancelledTogetherOrNotAtAll(t *testing.T) {
 
 func TestCancellingNeedsItsLevel(t *testing.T) {
 	for _, c := range []office.Command{
-		signage.CancelItems{}, signage.SaveItem{Post: signage.Post{Reinstates: 1}},
+		signage.CancelItems{}, signage.SaveItem{Edition: signage.Edition{Reinstates: 1}},
 		signage.ReportSource{Data: &signage.Data{Events: []signage.Event{{ID: "1"}}}},
 	} {
 		if got := office.Needs(c); got != feature.CancellingItems {
@@ -120,13 +120,13 @@ func TestANewDateTakesPlaceOnlyIfItsEditorSaysSo(t *testing.T) {
 	s.publish("a", heldAt("25 18:00"))
 	s.must(s.cancelling("a"))
 	for moment, want := range map[string]bool{"25 18:00": false, "26 18:00": true} {
-		if p := notice("reworded", heldAt(moment)); s.stored("a").MovesCancelled(&p) != want {
+		if e := notice("reworded", heldAt(moment)); s.stored("a").MovesCancelled(&e) != want {
 			t.Errorf("a question about %s: got %t, want %t", moment, !want, want)
 		}
 	}
 	s.publish("a", heldAt("26 18:00"))
 	s.cancelledOn("foyer", "hall")
-	s.submit("moved", heldAt("30 18:00"), func(p *signage.Post) { p.Reinstates = s.stored("a").Cancelled.At })
+	s.submit("moved", heldAt("30 18:00"), func(e *signage.Edition) { e.Reinstates = s.stored("a").Cancelled.At })
 	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	s.hangs("moved", "a")
@@ -137,7 +137,7 @@ func TestANewDateTakesPlaceOnlyIfItsEditorSaysSo(t *testing.T) {
 
 func TestRestoringANewDateLeavesTheOldOneCancelled(t *testing.T) {
 	s := newScene(t)
-	takesPlace := func(p *signage.Post) { p.Reinstates = s.stored("a").Cancelled.At }
+	takesPlace := func(e *signage.Edition) { e.Reinstates = s.stored("a").Cancelled.At }
 	s.publish("a", heldAt("25 18:00"))
 	s.must(s.cancelling("a"))
 	s.submit("moved", heldAt("27 18:00"), takesPlace)
@@ -169,7 +169,7 @@ func TestACancellationIsShownUntilItsEnd(t *testing.T) {
 		"2026-12-02 18:00": {heldAt("25 18:00")},
 		"2026-12-20 00:00": {when(signage.Schedule{Until: at("2026-12-20 00:00")})},
 		"24 14:00":         {outage("24 08:00", "24 14:00")},
-		"25 18:00":         {heldAt("25 18:00"), func(p *signage.Post) { p.Content.Kind = signage.Countdown }},
+		"25 18:00":         {heldAt("25 18:00"), func(e *signage.Edition) { e.Content.Kind = signage.Countdown }},
 	} {
 		s := newScene(t)
 		s.publish("a", changes...)
@@ -220,7 +220,7 @@ func TestTheSameDayHasOnlyWhatTheUnitStillAnnouncesForIt(t *testing.T) {
 	s.publish("undated")
 	s.publish("ended", heldAt("25 10:00"), when(signage.Schedule{Until: s.now}))
 	s.submit("draft", heldAt("25 10:00"))
-	s.must(signage.SaveItem{Ref: s.ref("match"), Unit: "sport", Post: notice("match", heldAt("25 10:00")), Phase: signage.Published})
+	s.must(signage.SaveItem{Ref: s.ref("match"), Unit: "sport", Edition: notice("match", heldAt("25 10:00")), Phase: signage.Published})
 	for want, a := range map[string]signage.Announcement{
 		"listPlay listChess works": {Item: s.stored("play")}, "play listChess works": {Item: s.stored("list"), Row: play}, "": {Item: s.stored("undated")},
 	} {

@@ -16,17 +16,17 @@ import (
 // names the first wrong field. That name is part of the log's result, so checks must not be
 // reordered.
 
-// Wrong returns the first field of a post that breaks a limit, or "". Even a draft must have none.
-func (p Post) Wrong() (field string) {
+// Wrong returns the first field of an edition that breaks a limit, or "". Even a draft must have none.
+func (e Edition) Wrong() (field string) {
 	var check checker
-	check.post(p)
+	check.edition(e)
 	return check.field
 }
 
-// Missing returns the first field that must be filled in before a post can be submitted, or "".
-func (p Post) Missing() (field string) {
+// Missing returns the first field that must be filled in before an edition can be submitted, or "".
+func (e Edition) Missing() (field string) {
 	var check checker
-	check.complete(p)
+	check.complete(e)
 	return check.field
 }
 
@@ -120,21 +120,21 @@ func checkIDs[T ~string](check *checker, field string, list []T) {
 	}
 }
 
-func (check *checker) post(p Post) {
-	check.content(p.Content)
-	check.audience(p.Audience)
-	check.schedule(p.Schedule)
-	check.require("class", slices.Contains([]Class{Ordinary, Campaign, Fallback}, p.Class))
-	check.between("priority", p.Priority, 0, MaxPriority)
-	check.between("seconds", p.Seconds, 0, MaxSeconds)
-	check.cells("consent", p.Consent.Record)
-	check.moments("consent", p.Consent.Until)
-	check.require("consent", p.Consent.Record == "" || p.Consent.Until != 0)
+func (check *checker) edition(e Edition) {
+	check.content(e.Content)
+	check.audience(e.Audience)
+	check.schedule(e.Schedule)
+	check.require("class", slices.Contains([]Class{Ordinary, Campaign, Fallback}, e.Class))
+	check.between("priority", e.Priority, 0, MaxPriority)
+	check.between("seconds", e.Seconds, 0, MaxSeconds)
+	check.cells("consent", e.Consent.Record)
+	check.moments("consent", e.Consent.Until)
+	check.require("consent", e.Consent.Record == "" || e.Consent.Until != 0)
 }
 
-// complete checks that a post has all that it needs to be submitted.
-func (check *checker) complete(p Post) {
-	c := p.Content
+// complete checks that an edition has all that it needs to be submitted.
+func (check *checker) complete(e Edition) {
+	c := e.Content
 	check.require("title", strings.TrimSpace(c.MainTitle()) != "")
 	switch c.Kind {
 	case Picture, Gallery, Document, Film, Map:
@@ -148,8 +148,8 @@ func (check *checker) complete(p Post) {
 	_, found := c.Data.current(c.Kind, hasSource, &stable)
 	check.require("data", found || c.Source != "")
 
-	check.require("audience", !p.Audience.isEmpty())
-	check.require("consent", p.Consent.Until == 0 || p.Consent.Record != "")
+	check.require("audience", !e.Audience.isEmpty())
+	check.require("consent", e.Consent.Until == 0 || e.Consent.Record != "")
 }
 
 func (a Audience) isEmpty() bool { return !a.Everywhere && len(a.Units)+len(a.Screens)+len(a.Web) == 0 }

@@ -10,12 +10,12 @@ import (
 // A consent lets screens show children or their works until a date, Consent.Until. Zero there means that no consent is
 // needed. When a consent ends, by its date or by EndConsent, the pictures are erased for good.
 //
-// Other items may use the same files, and each item holds several editions (Post), each with a consent of its own:
+// Other items may use the same files, and each item holds several editions, each with a consent of its own:
 //   - Live is the newest published edition, or nil if the item is not published.
 //   - Earlier are older ones, still shown by units (such as a library) that have not approved Live.
 //     Hanging returns Live and Earlier together.
 //   - Draft is not published yet.
-//   - Before holds the editions that undo returns to. The method posts returns all four kinds.
+//   - Before holds the editions that undo returns to. The method allEditions returns all four kinds.
 //
 // So the end of a consent is first described as an erasure, which State.erase then applies to every edition of every item.
 
@@ -25,9 +25,9 @@ func (i Item) consentEnds() queue.Moment {
 	if i.Live != nil && i.Live.Consent.Until != 0 {
 		return i.Live.Consent.Until
 	}
-	for _, p := range i.posts() {
-		if p.Consent.Until != 0 {
-			return p.Consent.Until
+	for _, e := range i.allEditions() {
+		if e.Consent.Until != 0 {
+			return e.Consent.Until
 		}
 	}
 	return 0
@@ -44,9 +44,9 @@ func (i Item) expiringFiles() []File {
 		return files
 	}
 
-	for _, p := range i.Hanging() {
-		if p.Consent.Until == 0 {
-			files = without(files, p.hasFile)
+	for _, e := range i.Hanging() {
+		if e.Consent.Until == 0 {
+			files = without(files, e.hasFile)
 		}
 	}
 	return files
@@ -58,8 +58,8 @@ func (i Item) olderConsentEnds() (ends queue.Moment) {
 	if i.Before != nil {
 		older = slices.Concat(older, i.Before.Earlier.All())
 	}
-	for _, p := range older {
-		ends = earlier(ends, p.Consent.Until)
+	for _, e := range older {
+		ends = earlier(ends, e.Consent.Until)
 	}
 	return ends
 }
@@ -71,9 +71,9 @@ func (c Consent) endedBy(at queue.Moment) bool { return c.Until != 0 && c.Until 
 // For example, the library still shows an old edition with drawings A and B, under a consent until May. The school shows
 // a newer one with B alone, under a consent until December. In May only A lapses.
 func (i Item) lapsedFiles(now queue.Moment) (files []File) {
-	for _, p := range i.posts() {
-		if p.Consent.endedBy(now) {
-			files = append(files, p.Content.Files()...)
+	for _, e := range i.allEditions() {
+		if e.Consent.endedBy(now) {
+			files = append(files, e.Content.Files()...)
 		}
 	}
 
@@ -81,26 +81,26 @@ func (i Item) lapsedFiles(now queue.Moment) (files []File) {
 	if approved == nil { // nothing is published now, but undo could bring these back
 		approved = i.Before.Hanging()
 	}
-	for _, p := range approved {
-		if !p.Consent.endedBy(now) {
-			files = without(files, p.hasFile)
+	for _, e := range approved {
+		if !e.Consent.endedBy(now) {
+			files = without(files, e.hasFile)
 		}
 	}
 	return files
 }
 
-func (p *Post) hasFile(f File) bool {
-	return slices.ContainsFunc(p.Content.Media, func(m Media) bool { return m.File == f })
+func (e *Edition) hasFile(f File) bool {
+	return slices.ContainsFunc(e.Content.Media, func(m Media) bool { return m.File == f })
 }
 
 // publishedUnderConsent returns the files of the editions under a consent that are published, or
 // were published before the last change.
 func (i Item) publishedUnderConsent() (files []File) {
-	for _, p := range i.posts() {
-		hangs := slices.Contains(i.Hanging(), p)
-		hungBefore := i.Before != nil && slices.Contains(i.Before.Hanging(), p)
-		if p.Consent.Until != 0 && (hangs || hungBefore) {
-			files = append(files, p.Content.Files()...)
+	for _, e := range i.allEditions() {
+		hangs := slices.Contains(i.Hanging(), e)
+		hungBefore := i.Before != nil && slices.Contains(i.Before.Hanging(), e)
+		if e.Consent.Until != 0 && (hangs || hungBefore) {
+			files = append(files, e.Content.Files()...)
 		}
 	}
 	return files
@@ -141,14 +141,14 @@ type erasure struct {
 //
 // For example, a teacher's draft under a consent uses a photograph that the library's draft has too. When the consent's
 // date comes, the library keeps the photograph, since the teacher's item never published it.
-func (e erasure) lostFiles(i Item, p *Post) []File {
+func (e erasure) lostFiles(i Item, edition *Edition) []File {
 	isOwn := i.ID == e.item.ID
 	if e.beforePartialErasing || isOwn {
 		return e.files
 	}
 
 	isPublished := i.Live != nil
-	needsConsent := p.Consent.Until != 0
+	needsConsent := edition.Consent.Until != 0
 	if e.byHand && (isPublished || needsConsent) {
 		return e.files
 	}
@@ -157,43 +157,43 @@ func (e erasure) lostFiles(i Item, p *Post) []File {
 	return without(e.files, func(f File) bool { return !slices.Contains(published, f) })
 }
 
-// remainder returns what is left of item i's edition p: p itself, a copy with fewer pictures, or
+// remainder returns what is left of an edition of item i: the edition itself, a copy with fewer pictures, or
 // nil.
-func (e erasure) remainder(i Item, p *Post) *Post {
-	if p == nil || e.takesWholeEdition(i, p) {
+func (e erasure) remainder(i Item, edition *Edition) *Edition {
+	if edition == nil || e.takesWholeEdition(i, edition) {
 		return nil
 	}
 
-	files := e.lostFiles(i, p)
-	if !slices.ContainsFunc(files, p.hasFile) {
-		return p
+	files := e.lostFiles(i, edition)
+	if !slices.ContainsFunc(files, edition.hasFile) {
+		return edition
 	}
 
-	rest := *p
-	rest.Content.Media = without(p.Content.Media, func(m Media) bool { return slices.Contains(files, m.File) })
-	if !e.keepsRest(i, p, rest.Content) {
+	rest := *edition
+	rest.Content.Media = without(edition.Content.Media, func(m Media) bool { return slices.Contains(files, m.File) })
+	if !e.keepsRest(i, edition, rest.Content) {
 		return nil
 	}
 	// Also reset the cropping and style that were chosen for a lost picture. Older releases leave them.
 	if !e.beforeItemPictures {
-		rest.Content = p.Content.withOnlyPictures(rest.Content.Media)
+		rest.Content = edition.Content.withOnlyPictures(rest.Content.Media)
 	}
 	return &rest
 }
 
 // takesWholeEdition reports whether an edition is erased whatever files it has. That happens only
 // in the item whose consent ends.
-func (e erasure) takesWholeEdition(i Item, p *Post) bool {
+func (e erasure) takesWholeEdition(i Item, edition *Edition) bool {
 	if i.ID != e.item.ID {
 		return false
 	}
 
 	isUnpublished := i.Live == nil
-	needsConsent := p.Consent.Until != 0
+	needsConsent := edition.Consent.Until != 0
 	if e.wholeEditions && (isUnpublished || needsConsent) {
 		return true
 	}
-	return p.Consent.endedBy(e.lapsedBy)
+	return edition.Consent.endedBy(e.lapsedBy)
 }
 
 // keepsRest reports whether c, the rest of an edition, stays after it has lost a picture. Words under a consent may name the
@@ -202,7 +202,7 @@ func (e erasure) takesWholeEdition(i Item, p *Post) bool {
 // For example, a parent withdraws the consent for one photograph, and the editor erases it from the school's gallery.
 // The gallery stays with its other pictures. An invitation to the school's fair that had only this photograph stays as
 // words, if it needs no consent itself. A notice with nothing but the photograph and a title goes.
-func (e erasure) keepsRest(i Item, p *Post, c Content) bool {
+func (e erasure) keepsRest(i Item, edition *Edition, c Content) bool {
 	isOwn := i.ID == e.item.ID
 	switch {
 	case e.beforePartialErasing:
@@ -217,12 +217,12 @@ func (e erasure) keepsRest(i Item, p *Post, c Content) bool {
 		return true
 	case isOwn:
 		// The editor chose to keep the words. That does not cover the Earlier editions, since she does not see them.
-		return c.StandsWithoutPictures() && !slices.Contains(i.Earlier.All(), p)
+		return c.StandsWithoutPictures() && !slices.Contains(i.Earlier.All(), edition)
 	default: // another item has lost its last picture
 		hasWords := c.Text.Own(c.Main())+c.Timing.AsTyped+c.Place != ""
 		hasDate := c.At+c.Until != 0
 		saysMoreThanTitle := hasWords || hasDate
-		return c.StandsWithoutPictures() && saysMoreThanTitle && p.Consent.Until == 0
+		return c.StandsWithoutPictures() && saysMoreThanTitle && edition.Consent.Until == 0
 	}
 }
 
@@ -233,9 +233,9 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 
 	var surviving []Item
 	for _, item := range s.Items {
-		var published []*Post
-		for _, p := range item.Hanging() {
-			if rest := e.remainder(item, p); rest != nil {
+		var published []*Edition
+		for _, edition := range item.Hanging() {
+			if rest := e.remainder(item, edition); rest != nil {
 				published = append(published, rest)
 			}
 		}
@@ -246,8 +246,8 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 			continue
 		}
 
-		losesSomething := func(p *Post) bool { return e.remainder(item, p) != p }
-		if slices.ContainsFunc(item.posts(), losesSomething) {
+		losesSomething := func(edition *Edition) bool { return e.remainder(item, edition) != edition }
+		if slices.ContainsFunc(item.allEditions(), losesSomething) {
 			if !slices.Equal(published, item.Hanging()) {
 				item.Switched = now // what the screens show has changed
 			}
@@ -268,27 +268,27 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 	s.Items = surviving
 }
 
-// itemErasedSooner returns another published item that would lose a file sooner if p were saved in item id, because
-// they share the file and p's consent ends earlier. Such a save is refused: the other item may belong to another unit,
+// itemErasedSooner returns another published item that would lose a file sooner if e were saved in item id, because
+// they share the file and e's consent ends earlier. Such a save is refused: the other item may belong to another unit,
 // and the shared file may be only the town's crest.
-func (s *State) itemErasedSooner(id ItemID, p *Post) (victim Item, found bool) {
-	if p.Consent.Until == 0 {
+func (s *State) itemErasedSooner(id ItemID, e *Edition) (victim Item, found bool) {
+	if e.Consent.Until == 0 {
 		return Item{}, false
 	}
 
 	item, _ := s.Item(id)
 	files := item.filesUnderConsent()
 	storedEnd := item.consentEnds()
-	ends := earlier(storedEnd, p.Consent.Until)
+	ends := earlier(storedEnd, e.Consent.Until)
 
-	affectedFiles := slices.Concat(files, p.Content.Files())
+	affectedFiles := slices.Concat(files, e.Content.Files())
 	if ends == storedEnd { // the date stays, so only files that come newly under the consent go sooner
 		affectedFiles = without(affectedFiles, func(f File) bool { return slices.Contains(files, f) })
 	}
 
-	loses := func(p *Post) bool {
-		outlastsConsent := p.Consent.Until == 0 || p.Consent.Until > ends
-		return outlastsConsent && slices.ContainsFunc(affectedFiles, p.hasFile)
+	loses := func(edition *Edition) bool {
+		outlastsConsent := edition.Consent.Until == 0 || edition.Consent.Until > ends
+		return outlastsConsent && slices.ContainsFunc(affectedFiles, edition.hasFile)
 	}
 	for _, i := range s.Items {
 		if i.ID != id && slices.ContainsFunc(i.Hanging(), loses) {

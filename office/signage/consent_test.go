@@ -14,12 +14,12 @@ import (
 	"okienko/test/kit/property"
 )
 
-// gallery makes a post a gallery with one picture for each hexadecimal digit.
+// gallery makes an edition a gallery with one picture for each hexadecimal digit.
 func gallery(digits string) change {
-	return func(p *signage.Post) {
-		p.Content.Kind = signage.Gallery
+	return func(e *signage.Edition) {
+		e.Content.Kind = signage.Gallery
 		for _, d := range digits {
-			picture(string(d))(p)
+			picture(string(d))(e)
 		}
 	}
 }
@@ -30,7 +30,7 @@ func (s *scene) holds(want ...string) {
 	var got []string
 	for _, i := range s.Signage.Items {
 		one := string(i.ID) + ":"
-		for _, f := range i.Post().Content.Files() {
+		for _, f := range i.Edition().Content.Files() {
 			one += f.Sum[:1]
 		}
 		got = append(got, one)
@@ -110,7 +110,7 @@ func TestAClockThatLeapsYearsAheadErasesNothing(t *testing.T) {
 	s.publish("Zosia", picture("a"), consentUntil("30 12:00"))
 	s.publish("concert", when(signage.Schedule{Until: at("30 12:00")}))
 	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
-	play := signage.Play{Edition: signage.Edition{Item: "concert"}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
+	play := signage.Play{Edition: signage.EditionID{Item: "concert"}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
 	s.must(signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: []signage.Play{play}})
 
 	s.wait("2036-11-23 07:00")

@@ -7,7 +7,7 @@
 //   - A unit is an institution with screens of its own, such as a library. The office itself is the
 //     unit with the empty ID. Each unit approves what its screens show.
 //   - An [Item] is one piece of content, such as a notice or a gallery. Each saved state of an item
-//     is an edition, of type [Post]. Names such as [Version.Hanging] say "hang" for "be published".
+//     is an [Edition]. Names such as [Version.Hanging] say "hang" for "be published".
 //   - A [Source] is an outside address, such as a news feed, whose data an item can show.
 //   - An [Alert] is an emergency message that covers other content.
 //   - A [Slide] is one page of an item. A [Round] is the playlist that a screen repeats.
@@ -15,7 +15,7 @@
 // [State.What] is the only place that decides what a screen shows. The viewer, the editor's preview
 // and its calendar all call it, or [State.Why] and [State.Timeline], which share its code.
 //
-// Commands replace slices and posts and never modify them, so a copy of a State stays valid.
+// Commands replace slices and editions and never modify them, so a copy of a State stays valid.
 // Pictures and films are stored outside the log; the state has only their checksums and sizes.
 //
 // # Files

@@ -11,7 +11,7 @@ import (
 )
 
 // Each command below computes an item's next [Version] and stores it. A version holds the item's
-// editions ([Post]): Live is the newest published edition, Earlier are older editions that some
+// editions: Live is the newest published edition, Earlier are older editions that some
 // units still show, and Draft is not published yet. Hanging returns Live and Earlier together.
 //
 // A unit is an institution with screens of its own, and approves what they show; see approval.go.
@@ -90,7 +90,7 @@ func (s *State) store(item Item, next Version, queueState *queue.State, now queu
 
 	before := item.Version
 	if item.Revision == 0 { // undoing the creation of an item leaves it as a draft
-		before = Version{Phase: Draft, Draft: next.Post()}
+		before = Version{Phase: Draft, Draft: next.Edition()}
 	}
 
 	item.Version = next
@@ -105,9 +105,9 @@ func (s *State) store(item Item, next Version, queueState *queue.State, now queu
 // SaveItem creates an item or a new edition of one.
 type SaveItem struct {
 	Ref
-	Unit  plan.UnitID `json:"unit,omitempty"` // of a new item; it never changes
-	Post  Post        `json:"post"`
-	Phase Phase       `json:"phase"` // Draft, Submitted or Published
+	Unit    plan.UnitID `json:"unit,omitempty"` // of a new item; it never changes
+	Edition Edition     `json:"post"`
+	Phase   Phase       `json:"phase"` // Draft, Submitted or Published
 
 	For *List[plan.UnitID] `json:"for,omitempty" level:"11"` // the units for which the sender approves what they submit
 
@@ -127,7 +127,7 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 	saved := func(item Item) (Version, bool) {
 		v, allowed := c.nextVersion(s, queueState, item)
 		v.OfficeTitle = s.titleApprovedForOffice(queueState, publishing{
-			post:     &c.Post,
+			edition:  &c.Edition,
 			forAll:   c.Phase == Published || c.WordsFirst,
 			forUnits: c.For.All(),
 		})
@@ -158,9 +158,9 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 // nextVersion returns the item's version with the saved edition.
 func (c SaveItem) nextVersion(s *State, queueState *queue.State, item Item) (v Version, allowed bool) {
 	if c.Phase == Published {
-		return Version{Phase: Published, Live: &c.Post}, true
+		return Version{Phase: Published, Live: &c.Edition}, true
 	}
-	item.Version = Version{Phase: c.Phase, Live: item.Live, Earlier: item.Earlier, Draft: &c.Post, Cancelled: item.Cancelled}
+	item.Version = Version{Phase: c.Phase, Live: item.Live, Earlier: item.Earlier, Draft: &c.Edition, Cancelled: item.Cancelled}
 	if c.WordsFirst {
 		return s.withWordsFirst(&queueState.Plan, item, c.For.All())
 	}
@@ -178,24 +178,24 @@ func (c SaveItem) check(s *State, queueState *queue.State, now queue.Moment) *qu
 	check.require("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)
 	approvesInPart := len(c.For.All()) > 0 || c.WordsFirst
 	check.require("phase", !approvesInPart || c.Phase == Submitted)
-	check.moments("item", c.Post.Reinstates)
-	check.post(c.Post)
-	check.require("audience", s.mayNameWeb(&c.Post, c.owner(s)))
+	check.moments("item", c.Edition.Reinstates)
+	check.edition(c.Edition)
+	check.require("audience", s.mayNameWeb(&c.Edition, c.owner(s)))
 	if c.Phase != Draft {
-		check.complete(c.Post)
+		check.complete(c.Edition)
 	}
 	if r := check.refusal(); r != nil {
 		return r
 	}
 
-	if until := c.Post.Consent.Until; until != 0 && until <= now {
+	if until := c.Edition.Consent.Until; until != 0 && until <= now {
 		return refuse(ConsentOver)
 	}
-	if other, found := s.itemErasedSooner(c.Item, &c.Post); found {
+	if other, found := s.itemErasedSooner(c.Item, &c.Edition); found {
 		return refuse(FileShared, "title", other.Live.Content.MainTitle())
 	}
-	if id := c.Post.Content.Source; id != "" {
-		if source, known := s.Source(id); !known || !source.Format.Feeds(c.Post.Content.Kind) {
+	if id := c.Edition.Content.Source; id != "" {
+		if source, known := s.Source(id); !known || !source.Format.Feeds(c.Edition.Content.Kind) {
 			return refuse(UnknownSource)
 		}
 	}
@@ -239,7 +239,7 @@ func (c ApproveItem) apply(s *State, queueState *queue.State, now queue.Moment) 
 
 		v, allowed := c.nextVersion(s, queueState, i)
 		v.OfficeTitle = s.titleApprovedForOffice(queueState, publishing{
-			post:     i.Draft,
+			edition:  i.Draft,
 			forAll:   len(c.For.All()) == 0 || c.WordsFirst,
 			forUnits: c.For.All(),
 		})
@@ -300,7 +300,7 @@ func (c WithdrawItem) apply(s *State, queueState *queue.State, now queue.Moment)
 		if len(c.For.All()) > 0 {
 			return s.withdrawnFrom(&queueState.Plan, i, c.For.All())
 		}
-		return Version{Phase: Withdrawn, Draft: i.Post()}, i.Live != nil
+		return Version{Phase: Withdrawn, Draft: i.Edition()}, i.Live != nil
 	})
 }
 
@@ -312,7 +312,7 @@ func (DeleteItem) Kind() string { return "delete_item" }
 
 func (c DeleteItem) apply(s *State, queueState *queue.State, now queue.Moment) *queue.Refusal {
 	return s.edit(c.Ref, queueState, now, func(i Item) (Version, bool) {
-		return Version{Phase: Deleted, Draft: i.Post()}, i.Phase != Deleted
+		return Version{Phase: Deleted, Draft: i.Edition()}, i.Phase != Deleted
 	})
 }
 

@@ -10,7 +10,7 @@ import (
 
 func (s *scene) save(id, title string, phase signage.Phase) {
 	s.t.Helper()
-	s.must(signage.SaveItem{Ref: s.ref(id), Unit: "culture", Post: notice(title), Phase: phase})
+	s.must(signage.SaveItem{Ref: s.ref(id), Unit: "culture", Edition: notice(title), Phase: phase})
 }
 
 func TestFromDraftToWithdrawal(t *testing.T) {
@@ -51,27 +51,27 @@ func TestNobodyApprovesOrOverwritesWhatTheyHaveNotRead(t *testing.T) {
 	read := s.ref("i")
 	s.save("i", "second", signage.Submitted)
 	s.refused(signage.ApproveItem{Ref: read}, signage.ItemChanged)
-	s.refused(signage.SaveItem{Ref: read, Post: notice("third"), Phase: signage.Draft}, signage.ItemChanged)
-	s.refused(signage.SaveItem{Ref: signage.Ref{Item: "i"}, Post: notice("third"), Phase: signage.Draft}, signage.ItemChanged)
+	s.refused(signage.SaveItem{Ref: read, Edition: notice("third"), Phase: signage.Draft}, signage.ItemChanged)
+	s.refused(signage.SaveItem{Ref: signage.Ref{Item: "i"}, Edition: notice("third"), Phase: signage.Draft}, signage.ItemChanged)
 }
 
 func TestAnUnfinishedDraftNeverHangs(t *testing.T) {
 	s := newScene(t)
 	s.publish("i")
 	s.save("i", "", signage.Draft)
-	s.refused(signage.SaveItem{Ref: s.ref("i"), Post: notice(""), Phase: signage.Published}, queue.WrongRequest)
+	s.refused(signage.SaveItem{Ref: s.ref("i"), Edition: notice(""), Phase: signage.Published}, queue.WrongRequest)
 	s.must(signage.WithdrawItem{Ref: s.ref("i")})
 	s.refused(signage.ApproveItem{Ref: s.ref("i")}, signage.WrongPhase)
 }
 
 func TestWhatIsWrongIsNamed(t *testing.T) {
 	for want, c := range map[string]change{
-		"title": func(p *signage.Post) { p.Content.Title.UK = strings.Repeat("я", signage.MaxTitle+1) },
-		"text":  func(p *signage.Post) { p.Content.Text.PL = "a\x00b" },
-		"link":  func(p *signage.Post) { p.Content.Link = "javascript:alert(1)" },
+		"title": func(e *signage.Edition) { e.Content.Title.UK = strings.Repeat("я", signage.MaxTitle+1) },
+		"text":  func(e *signage.Edition) { e.Content.Text.PL = "a\x00b" },
+		"link":  func(e *signage.Edition) { e.Content.Link = "javascript:alert(1)" },
 		"media": picture("../"),
-		"table": func(p *signage.Post) {
-			p.Content.Data.Table = signage.Grid{Header: []string{"a", "b"}, Rows: [][]string{{"1"}}}
+		"table": func(e *signage.Edition) {
+			e.Content.Data.Table = signage.Grid{Header: []string{"a", "b"}, Rows: [][]string{{"1"}}}
 		},
 		"until":    when(signage.Schedule{From: at("24 10:00"), Until: at("24 09:00")}),
 		"priority": priority(-1),
@@ -100,7 +100,7 @@ func TestWhatIsKeptAndForHowLong(t *testing.T) {
 }
 
 func TestTheEndOfAConsentErasesTheWorkEverywhere(t *testing.T) {
-	consent := func(p *signage.Post) { p.Consent = signage.Consent{Record: "teczka 4", Until: at("25 12:00")} }
+	consent := func(e *signage.Edition) { e.Consent = signage.Consent{Record: "teczka 4", Until: at("25 12:00")} }
 	for name, end := range map[string]func(*scene){
 		"by hand": func(s *scene) { s.must(signage.EndConsent{Item: "Zosia, lat 6"}) },
 		"by time": func(s *scene) {
@@ -138,11 +138,11 @@ func TestWhatARemovedUnitHadPassesToTheOffice(t *testing.T) {
 }
 
 func consentUntil(moment string) change {
-	return func(p *signage.Post) { p.Consent = signage.Consent{Record: "teczka 4", Until: at(moment)} }
+	return func(e *signage.Edition) { e.Consent = signage.Consent{Record: "teczka 4", Until: at(moment)} }
 }
 
 func (s *scene) draft(id string, changes ...change) signage.SaveItem {
-	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Post: notice("draft", changes...), Phase: signage.Draft}
+	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Edition: notice("draft", changes...), Phase: signage.Draft}
 }
 
 func TestTheEndOfADraftsConsentLeavesWhatHangs(t *testing.T) {

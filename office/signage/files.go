@@ -10,8 +10,8 @@ import (
 // The bytes of pictures and films are not in the log. The functions below tell the members which
 // files to store, and the screens which files to fetch.
 //
-// Each saved state of an item is an edition ([Post]). Hanging returns an item's published editions.
-// [Item.posts] returns all editions, including the draft and the editions that undo returns to.
+// Each saved state of an item is an [Edition]. Hanging returns an item's published editions.
+// [Item.allEditions] returns all editions, including the draft and the editions that undo returns to.
 
 // LookAhead is how far ahead a screen fetches files, and so how long it can go on without the office.
 const LookAhead = 7 * day
@@ -27,8 +27,8 @@ func (c Content) Files() []File {
 
 func (i Item) files() []File {
 	var files []File
-	for _, p := range i.posts() {
-		files = append(files, p.Content.Files()...)
+	for _, e := range i.allEditions() {
+		files = append(files, e.Content.Files()...)
 	}
 	return files
 }
@@ -47,13 +47,13 @@ func (s *State) Files() []File {
 func (s *State) EndedFiles(now queue.Moment) []File {
 	inUse := make(map[File]bool)
 	for _, i := range s.Items {
-		posts := i.Hanging()
+		editions := i.Hanging()
 		if i.Draft != nil && i.Phase != Withdrawn && i.Phase != Deleted {
-			posts = append(posts, i.Draft)
+			editions = append(editions, i.Draft)
 		}
-		for _, p := range posts {
-			for _, f := range p.Content.Files() {
-				inUse[f] = inUse[f] || i.End(p) == 0 || i.End(p) > now
+		for _, e := range editions {
+			for _, f := range e.Content.Files() {
+				inUse[f] = inUse[f] || i.End(e) == 0 || i.End(e) > now
 			}
 		}
 	}
@@ -71,9 +71,9 @@ func (s *State) FilesUnderConsent() []File {
 
 func (i Item) filesUnderConsent() []File {
 	var files []File
-	for _, p := range i.posts() {
-		if p.Consent.Until != 0 {
-			files = append(files, p.Content.Files()...)
+	for _, e := range i.allEditions() {
+		if e.Consent.Until != 0 {
+			files = append(files, e.Content.Files()...)
 		}
 	}
 	return files

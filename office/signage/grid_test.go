@@ -14,9 +14,9 @@ func TestLongCellsNeedTheirLevel(t *testing.T) {
 		for _, length := range []int{signage.MaxCell, signage.MaxCell + 1, signage.MaxLongCell, signage.MaxLongCell + 1} {
 			s := newScene(t)
 			s.level = level
-			save := signage.SaveItem{Ref: s.ref("Ulice"), Phase: signage.Published, Post: notice("Ulice", func(p *signage.Post) {
-				p.Content.Kind = signage.Table
-				p.Content.Data.Table = signage.Grid{Header: []string{"Ulice"}, Rows: [][]string{{strings.Repeat("ż", length)}}}
+			save := signage.SaveItem{Ref: s.ref("Ulice"), Phase: signage.Published, Edition: notice("Ulice", func(e *signage.Edition) {
+				e.Content.Kind = signage.Table
+				e.Content.Data.Table = signage.Grid{Header: []string{"Ulice"}, Rows: [][]string{{strings.Repeat("ż", length)}}}
 			})}
 			if got, want := s.do(save), length <= signage.CellLengthAt(level); (got == nil) != want {
 				t.Errorf("%d characters at level %d: got %v, want them taken: %t", length, level, got, want)

@@ -10,9 +10,9 @@ import (
 // ItemID identifies an item. The editor chooses it at random.
 type ItemID string
 
-// Post is one edition of an item: its content, and where and when it is shown. A stored Post is
+// Edition is one saved state of an item: its content, and where and when it is shown. A stored Edition is
 // never modified.
-type Post struct {
+type Edition struct {
 	Content  Content  `json:"content"`
 	Audience Audience `json:"audience"`
 	Schedule Schedule `json:"schedule,omitzero"`
@@ -40,21 +40,21 @@ const (
 	Fallback Class = "fallback" // shown when there is nothing else; it has no priority
 )
 
-// rank returns a number that combines the post's priority and class. Of the posts that could be
+// rank returns a number that combines the edition's priority and class. Of the editions that could be
 // shown, a screen shows only the highest rank, and warnings. Fallbacks have rank 0. Each priority
 // then takes two ranks, the higher for campaigns: 1 and 2, 3 and 4, and so on.
-func (p *Post) rank() int {
-	switch p.Class {
+func (e *Edition) rank() int {
+	switch e.Class {
 	case Fallback:
 		return 0
 	case Campaign:
-		return 2*p.Priority + 2
+		return 2*e.Priority + 2
 	}
-	return 2*p.Priority + 1
+	return 2*e.Priority + 1
 }
 
-// HidesOthers reports whether ordinary items give way to the post.
-func (p *Post) HidesOthers() bool { return p.rank() > 1 }
+// HidesOthers reports whether ordinary items give way to the edition.
+func (e *Edition) HidesOthers() bool { return e.rank() > 1 }
 
 // Consent is the permission to show works or pictures of children. When it ends, the item and its
 // files are erased.
@@ -63,38 +63,38 @@ type Consent struct {
 	Until  queue.Moment `json:"until"`
 }
 
-// Label returns the title for records that outlive the item. It returns "" for a post that needs a
+// Label returns the title for records that outlive the item. It returns "" for an edition that needs a
 // consent, since its title may name a child.
-func (p *Post) Label() string {
-	if p.Consent.Until != 0 {
+func (e *Edition) Label() string {
+	if e.Consent.Until != 0 {
 		return ""
 	}
-	return p.Content.MainTitle()
+	return e.Content.MainTitle()
 }
 
-// Shifted returns a copy of p whose dates are some days later, at the same local times. The consent
+// Shifted returns a copy of e whose dates are some days later, at the same local times. The consent
 // is not extended.
-func (p Post) Shifted(days int, loc *time.Location) Post {
+func (e Edition) Shifted(days int, loc *time.Location) Edition {
 	later := func(m *queue.Moment) {
 		if *m != 0 {
 			*m = queue.At(m.Time().In(loc).AddDate(0, 0, days))
 		}
 	}
-	later(&p.Content.At)
-	later(&p.Content.Until)
-	later(&p.Schedule.From)
-	later(&p.Schedule.Until)
+	later(&e.Content.At)
+	later(&e.Content.Until)
+	later(&e.Schedule.From)
+	later(&e.Schedule.Until)
 
 	// Excluded days and the answer to a cancellation belong to the old dates.
-	p.Schedule.Except = nil
-	p.Reinstates = 0
+	e.Schedule.Except = nil
+	e.Reinstates = 0
 
-	p.Content.Data.Events = append([]Event(nil), p.Content.Data.Events...)
-	for i := range p.Content.Data.Events {
-		later(&p.Content.Data.Events[i].From)
-		later(&p.Content.Data.Events[i].Until)
+	e.Content.Data.Events = append([]Event(nil), e.Content.Data.Events...)
+	for i := range e.Content.Data.Events {
+		later(&e.Content.Data.Events[i].From)
+		later(&e.Content.Data.Events[i].Until)
 	}
-	return p
+	return e
 }
 
 // Phase is how far the newest edition of an item has come.
@@ -114,7 +114,7 @@ const (
 // approval, the published edition stays on the screens.
 //
 // Three methods list editions: [Version.Hanging] returns the published ones, [Version.editions] adds
-// the draft, and [Item.posts] adds the editions of Before.
+// the draft, and [Item.allEditions] adds the editions of Before.
 type Item struct {
 	ID       ItemID      `json:"id"`
 	Unit     plan.UnitID `json:"unit,omitempty"`
@@ -137,14 +137,14 @@ type Item struct {
 
 // Version is the part of an item that undo restores.
 type Version struct {
-	Phase Phase  `json:"phase"`
-	Live  *Post  `json:"live,omitempty"`  // the newest published edition; nil if none is published
-	Draft *Post  `json:"draft,omitempty"` // the newest edition, unless that is Live
-	Note  string `json:"note,omitempty"`  // why it was returned
+	Phase Phase    `json:"phase"`
+	Live  *Edition `json:"live,omitempty"`  // the newest published edition; nil if none is published
+	Draft *Edition `json:"draft,omitempty"` // the newest edition, unless that is Live
+	Note  string   `json:"note,omitempty"`  // why it was returned
 
 	// Each unit approves for its own screens. Until all have, the audience of Live is narrowed to those that did.
 	Approved *List[plan.UnitID] `json:"approved,omitempty"` // the units that have approved Draft
-	Earlier  *List[*Post]       `json:"earlier,omitempty"`  // older editions that other units still show; nil if Live is nil
+	Earlier  *List[*Edition]    `json:"earlier,omitempty"`  // older editions that other units still show; nil if Live is nil
 
 	Cancelled Cancelled `json:"cancelled,omitzero"`
 
@@ -153,21 +153,21 @@ type Version struct {
 	OfficeTitle *Words `json:"office_title,omitempty"`
 }
 
-// Post returns the newest edition, which must not be modified.
-func (v Version) Post() *Post {
+// Edition returns the newest edition, which must not be modified.
+func (v Version) Edition() *Edition {
 	if v.Draft != nil {
 		return v.Draft
 	}
 	return v.Live
 }
 
-// posts returns all editions of the item, including the editions that undo returns to.
-func (i Item) posts() []*Post {
+// allEditions returns all editions of the item, including the editions that undo returns to.
+func (i Item) allEditions() []*Edition {
 	all := append(i.Hanging(), i.Draft)
 	if i.Before != nil {
 		all = append(append(all, i.Before.Hanging()...), i.Before.Draft)
 	}
-	return without(all, func(p *Post) bool { return p == nil })
+	return without(all, func(e *Edition) bool { return e == nil })
 }
 
 // Item returns the item with this ID, in any phase, or false if there is none.

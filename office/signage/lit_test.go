@@ -43,7 +43,7 @@ func TestANoticeClosesAUnitAndLeavesItsScreenLit(t *testing.T) {
 	}}
 	noon := queue.At(time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC))
 	var item signage.Item
-	item.Unit, item.Live = "library", &signage.Post{Content: signage.Content{Closes: true, At: noon, Until: noon.Add(36 * time.Hour)}}
+	item.Unit, item.Live = "library", &signage.Edition{Content: signage.Content{Closes: true, At: noon, Until: noon.Add(36 * time.Hour)}}
 	s := signage.State{Items: []signage.Item{item}}
 	days := s.Days(&q, time.UTC)
 	for i, want := range []calendar.Span{{From: 8 * 60, To: 12 * 60}, {}, usual} {

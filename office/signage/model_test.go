@@ -127,11 +127,11 @@ func TestEveryWorkingDayOfAYear(t *testing.T) {
 }
 
 func TestOnlyTheHighestRankThatIsOnIsShownAndTheRestSayWhy(t *testing.T) {
-	standing := func(p signage.Post) []int {
-		if p.Class == signage.Fallback {
+	standing := func(e signage.Edition) []int {
+		if e.Class == signage.Fallback {
 			return []int{-1}
 		}
-		return []int{p.Priority, map[signage.Class]int{signage.Campaign: 1}[p.Class]}
+		return []int{e.Priority, map[signage.Class]int{signage.Campaign: 1}[e.Class]}
 	}
 	property.Check(t, func(t *rapid.T) {
 		s, top := newScene(t), []int(nil)
@@ -139,8 +139,8 @@ func TestOnlyTheHighestRankThatIsOnIsShownAndTheRestSayWhy(t *testing.T) {
 			id := fmt.Sprint("item ", i)
 			s.publish(id, priority(pick(t, 0, 0, 1, 2, 3)), class(pick(t, signage.Ordinary, signage.Campaign, signage.Fallback)),
 				when(signage.Schedule{From: pick(t, 0, s.now+1)}))
-			if p := *s.Signage.Items[i].Live; p.Schedule.From == 0 && slices.Compare(standing(p), top) > 0 {
-				top = standing(p)
+			if e := *s.Signage.Items[i].Live; e.Schedule.From == 0 && slices.Compare(standing(e), top) > 0 {
+				top = standing(e)
 			}
 		}
 		q := s.query("foyer", s.now)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAStoryGoesWhenItIsTooOld(t *testing.T) {
-	s := newScene(t).withSource(signage.Feed, signage.News, signage.Advice, func(p *signage.Post) { p.Content.NewsDays = 2 })
+	s := newScene(t).withSource(signage.Feed, signage.News, signage.Advice, func(e *signage.Edition) { e.Content.NewsDays = 2 })
 	s.answer("23 08:00", "", &signage.Data{News: []signage.Story{{Title: "Bal", At: at("21 09:00")}, {Title: "Bez daty"}}})
 	if before, after := s.shows("23 08:59", "fed").Slide, s.shows("23 09:00", "fed").Slide; before.Pages != 2 || after.Pages != 1 {
 		t.Errorf("%d stories, and then %d; want 2 and 1", before.Pages, after.Pages)

@@ -100,27 +100,27 @@ func (s *scene) wait(until string) {
 	}
 }
 
-// change modifies the post that a test publishes.
-type change func(*signage.Post)
+// change modifies the edition that a test publishes.
+type change func(*signage.Edition)
 
 // notice returns a notice for all screens, with the changes applied.
-func notice(title string, changes ...change) signage.Post {
-	p := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
+func notice(title string, changes ...change) signage.Edition {
+	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
 	for _, c := range changes {
-		c(&p)
+		c(&e)
 	}
-	return p
+	return e
 }
 
-func when(s signage.Schedule) change { return func(p *signage.Post) { p.Schedule = s } }
-func class(c signage.Class) change   { return func(p *signage.Post) { p.Class = c } }
-func priority(n int) change          { return func(p *signage.Post) { p.Priority = n } }
+func when(s signage.Schedule) change { return func(e *signage.Edition) { e.Schedule = s } }
+func class(c signage.Class) change   { return func(e *signage.Edition) { e.Class = c } }
+func priority(n int) change          { return func(e *signage.Edition) { e.Priority = n } }
 
 func file(digit string) signage.File { return signage.File{Sum: strings.Repeat(digit, 64), Size: 100} }
 
 func picture(digit string) change {
-	return func(p *signage.Post) {
-		p.Content.Media = append(p.Content.Media, signage.Media{File: file(digit), Width: 800, Height: 600})
+	return func(e *signage.Edition) {
+		e.Content.Media = append(e.Content.Media, signage.Media{File: file(digit), Width: 800, Height: 600})
 	}
 }
 
@@ -133,7 +133,7 @@ func (s *scene) ref(id string) signage.Ref {
 // publish publishes a notice of the unit "culture", whose ID is its title.
 func (s *scene) publish(title string, changes ...change) {
 	s.t.Helper()
-	s.must(signage.SaveItem{Ref: s.ref(title), Unit: "culture", Post: notice(title, changes...), Phase: signage.Published})
+	s.must(signage.SaveItem{Ref: s.ref(title), Unit: "culture", Edition: notice(title, changes...), Phase: signage.Published})
 }
 
 func (s *scene) query(screen signage.ScreenID, m queue.Moment) signage.Query {

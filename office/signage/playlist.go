@@ -12,7 +12,7 @@ import (
 
 // A screen repeats a playlist of the items that it shows now. A frequent item, such as a warning,
 // gets extra turns in it; playlist_cycle.go places them. A [candidate] is an item that has been
-// tested for the screen. If it is shown, its item.Live is the edition ([Post]) published there.
+// tested for the screen. If it is shown, its item.Live is the [Edition] published there.
 
 // OftenEvery is about how long other items are shown before a frequent item returns.
 const OftenEvery = time.Minute
@@ -62,22 +62,22 @@ func (s *State) Round(q Query) Round {
 // urgent news, or as an outage of today or tomorrow. An outage that is under way, or has no date,
 // counts as today's. What is cancelled is not urgent.
 func (c *candidate) isFrequent(q Query) bool {
-	post := c.item.Live
-	if post.Often || len(c.data.Warnings) > 0 || post.Urgent && !c.isCancelled {
+	edition := c.item.Live
+	if edition.Often || len(c.data.Warnings) > 0 || edition.Urgent && !c.isCancelled {
 		return true
 	}
-	if post.Content.Kind != Outage || c.isCancelled {
+	if edition.Content.Kind != Outage || c.isCancelled {
 		return false
 	}
 
 	// checkPassed compares with the present moment, and is false if the outage has no end. It also
 	// records the end in c.dataStable, so that the screen builds its round again at that time.
-	isOver := c.dataStable.checkPassed(post.Content.Until)
+	isOver := c.dataStable.checkPassed(edition.Content.Until)
 	if isOver {
 		return false
 	}
 	tomorrow := calendar.DateOf(q.At.Time(), q.Zone).AddDays(1)
-	return !tomorrow.Before(calendar.DateOf(post.Content.At.Time(), q.Zone))
+	return !tomorrow.Before(calendar.DateOf(edition.Content.At.Time(), q.Zone))
 }
 
 // sortByScreenOrder sorts items into a screen's order. Items that the order does not name come
@@ -92,13 +92,13 @@ func sortByScreenOrder(items []candidate, order []ItemID) {
 	})
 }
 
-// MayWarn reports whether a post is marked as urgent, or is a list of warnings, an outage or a
-// closure. Posts of a higher rank do not hide such a post. A fallback never counts.
-func (p *Post) MayWarn() bool {
-	if p.Class == Fallback {
+// MayWarn reports whether an edition is marked as urgent, or is a list of warnings, an outage or a
+// closure. Editions of a higher rank do not hide such an edition. A fallback never counts.
+func (e *Edition) MayWarn() bool {
+	if e.Class == Fallback {
 		return false
 	}
-	return p.Urgent || p.Content.Kind == Warnings || p.Content.Kind == Outage || p.Content.Closes
+	return e.Urgent || e.Content.Kind == Warnings || e.Content.Kind == Outage || e.Content.Closes
 }
 
 // isWarning is MayWarn, except that an empty list of warnings does not count.

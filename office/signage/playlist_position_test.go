@@ -29,8 +29,8 @@ func TestNoItemIsStarvedOrCutShortHoweverOftenSourcesChange(t *testing.T) {
 		for _, id := range rapid.Permutation([]string{"news", "more", "wind", "a", "b", "c", "d"}).Draw(t, "order") {
 			s.now = s.now.Add(time.Second)
 			if len(id) == 1 {
-				s.publish(id, func(p *signage.Post) {
-					p.Seconds, p.Often, p.Content.Title.EN = pick(t, 0, 45, 70), pick(t, false, false, false, true), pick(t, "", id)
+				s.publish(id, func(e *signage.Edition) {
+					e.Seconds, e.Often, e.Content.Title.EN = pick(t, 0, 45, 70), pick(t, false, false, false, true), pick(t, "", id)
 				})
 				continue
 			}
@@ -39,7 +39,7 @@ func TestNoItemIsStarvedOrCutShortHoweverOftenSourcesChange(t *testing.T) {
 				format, kind = signage.IMGWWarnings, signage.Warnings
 			}
 			s.must(signage.SetSource{Origin: signage.Origin{ID: signage.SourceID(id), Name: id, Format: format, Address: address}})
-			s.publish(id, func(p *signage.Post) { p.Content.Kind, p.Content.Source = kind, signage.SourceID(id) })
+			s.publish(id, func(e *signage.Edition) { e.Content.Kind, e.Content.Source = kind, signage.SourceID(id) })
 		}
 
 		answers := []*signage.Data{anyAnswer(t), anyAnswer(t), anyAnswer(t), anyAnswer(t), anyAnswer(t)}
@@ -85,7 +85,7 @@ func TestNoItemIsStarvedOrCutShortHoweverOftenSourcesChange(t *testing.T) {
 
 func TestAnItemWhoseDataComeLateStillAppearsAtOnce(t *testing.T) {
 	s := newScene(t)
-	s.publish("a", func(p *signage.Post) { p.Seconds = 60 })
+	s.publish("a", func(e *signage.Edition) { e.Seconds = 60 })
 	s.wait("23 08:00")
 	s.withSource(signage.Feed, signage.News, signage.Advice)
 	before := s.shows("23 08:00:03", "a")

@@ -40,17 +40,17 @@ func TestAnOrderHoldsAndACorrectionStillAppearsAtOnce(t *testing.T) {
 }
 
 func warningUntil(end string) change {
-	return func(p *signage.Post) {
-		p.Content.Kind, p.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Title: signage.Words{PL: "Wiatr"}, From: at("23 07:00"), Until: at(end)}}
+	return func(e *signage.Edition) {
+		e.Content.Kind, e.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Title: signage.Words{PL: "Wiatr"}, From: at("23 07:00"), Until: at(end)}}
 	}
 }
 
 func TestWarningsAndWhatIsWantedOftenReturnInALongRound(t *testing.T) {
-	for _, often := range []change{func(p *signage.Post) { p.Often = true }, warningUntil("24 07:00")} {
+	for _, often := range []change{func(e *signage.Edition) { e.Often = true }, warningUntil("24 07:00")} {
 		s := newScene(t)
 		s.publish("!", often)
 		for _, id := range "abcdef" {
-			s.publish(string(id), func(p *signage.Post) { p.Seconds = 30 })
+			s.publish(string(id), func(e *signage.Edition) { e.Seconds = 30 })
 			if id == 'c' {
 				s.goesRound("!abc")
 			}
@@ -63,8 +63,8 @@ func TestWarningsAndWhatIsWantedOftenReturnInALongRound(t *testing.T) {
 }
 
 func outage(from, until string) change {
-	return func(p *signage.Post) {
-		p.Content.Kind, p.Content.At, p.Content.Until = signage.Outage, at(from), at(until)
+	return func(e *signage.Edition) {
+		e.Content.Kind, e.Content.At, e.Content.Until = signage.Outage, at(from), at(until)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestAnOutageOfTodayOrTomorrowReturnsAsAWarningDoes(t *testing.T) {
 	s := newScene(t)
 	s.publish("!", outage("25 23:30", "26 14:00"))
 	for _, id := range "abcdef" {
-		s.publish(string(id), func(p *signage.Post) { p.Seconds = 30 })
+		s.publish(string(id), func(e *signage.Edition) { e.Seconds = 30 })
 	}
 	for _, c := range [][2]string{{"23 23:59", "!abcdef"}, {"24 00:00", "!ab!cd!ef"}, {"26 13:59", "!ab!cd!ef"}, {"26 14:00", "!abcdef"}} {
 		s.now = at(c[0])
@@ -85,7 +85,7 @@ func TestNoPriorityHidesAWarningOrAnOutage(t *testing.T) {
 	s.publish("a")
 	s.publish("p", priority(signage.MaxPriority))
 	s.publish("w", warningUntil("23 09:00"))
-	s.publish("o", func(p *signage.Post) { p.Content.Kind = signage.Outage })
+	s.publish("o", func(e *signage.Edition) { e.Content.Kind = signage.Outage })
 	s.goesRound("pwo")
 	if first := s.Signage.Timeline(s.query("foyer", s.now), at("23 12:00"))[0]; first.Until != at("23 09:00") || first.Reason != signage.ByPriority {
 		t.Errorf("the first period is %+v", first)
@@ -99,10 +99,10 @@ func TestADescriptionFollowsAFilmAndInContrastAPicture(t *testing.T) {
 		kind            signage.Kind
 		contrast, shown bool
 	}{{signage.Film, false, true}, {signage.Picture, false, false}, {signage.Picture, true, true}} {
-		p := notice("a", picture("a"))
-		p.Content.Kind, p.Content.Media[0].Description.PL = c.kind, "Chór śpiewa."
+		e := notice("a", picture("a"))
+		e.Content.Kind, e.Content.Media[0].Description.PL = c.kind, "Chór śpiewa."
 		screen := signage.Screen{Panel: signage.UsualPanel, Settings: signage.Settings{Contrast: c.contrast}}
-		slides := new(signage.State).Preview(signage.Item{Version: signage.Version{Live: &p}}, screen, 1)
+		slides := new(signage.State).Preview(signage.Item{Version: signage.Version{Live: &e}}, screen, 1)
 		if last := slides[len(slides)-1]; (last.Content.Text.PL == "Chór śpiewa." && last.Length == signage.ShortestPage) != c.shown {
 			t.Errorf("%+v ends with %+v", c, last)
 		}
@@ -110,10 +110,10 @@ func TestADescriptionFollowsAFilmAndInContrastAPicture(t *testing.T) {
 }
 
 func pages(k signage.Kind, n int) change {
-	return func(p *signage.Post) {
-		p.Content.Kind = k
+	return func(e *signage.Edition) {
+		e.Content.Kind = k
 		for range n {
-			picture("a")(p)
+			picture("a")(e)
 		}
 	}
 }
@@ -154,8 +154,8 @@ func TestAnOutageReturnsWithinTwoMinutesAndEveryPageHasItsTurn(t *testing.T) {
 				continue
 			}
 			n := pick(t, 1, 4, 9)
-			s.publish(id, pages(pick(t, signage.Gallery, signage.Document), n), func(p *signage.Post) {
-				p.Often, p.Seconds = pick(t, false, false, true), pick(t, 0, 25)
+			s.publish(id, pages(pick(t, signage.Gallery, signage.Document), n), func(e *signage.Edition) {
+				e.Often, e.Seconds = pick(t, false, false, true), pick(t, 0, 25)
 			})
 			want += n
 		}
@@ -177,12 +177,12 @@ func TestAnOutageReturnsWithinTwoMinutesAndEveryPageHasItsTurn(t *testing.T) {
 	})
 }
 
-func closedToday(p *signage.Post) { p.Content.At, p.Content.Closes = at("23 00:00"), true }
+func closedToday(e *signage.Edition) { e.Content.At, e.Content.Closes = at("23 00:00"), true }
 
 func TestWhatIsShownAloneDoesNotHideAClosure(t *testing.T) {
 	s := newScene(t)
 	s.publish("!", closedToday)
-	s.publish("a", func(p *signage.Post) { p.Class = signage.Campaign })
+	s.publish("a", func(e *signage.Edition) { e.Class = signage.Campaign })
 	s.publish("b")
 	s.goesRound("!a")
 }

@@ -13,12 +13,12 @@ import (
 // report their plays in batches. The state keeps daily counts for KeepDays, and then monthly counts
 // for KeepMonths.
 
-// Edition identifies a published edition in the proof of play, which outlives the item.
-type Edition struct {
+// EditionID identifies a published edition in the proof of play, which outlives the item.
+type EditionID struct {
 	Item     ItemID       `json:"item"`
 	Unit     plan.UnitID  `json:"unit,omitempty"`
 	Switched queue.Moment `json:"switched"`        // when it was published
-	Label    string       `json:"label,omitempty"` // see Post.Label
+	Label    string       `json:"label,omitempty"` // see Edition.Label
 }
 
 // Tally sums up plays. One play is one slide.
@@ -35,8 +35,8 @@ func (t Tally) Plus(o Tally) Tally {
 
 // Record is the proof of play of one edition.
 type Record struct {
-	Edition Edition `json:"edition"`
-	Counts  []Count `json:"counts"`
+	Edition EditionID `json:"edition"`
+	Counts  []Count   `json:"counts"`
 }
 
 // Count is the tally of one screen in a day, "2026-12-24", or for older plays in a month, "2026-12".
@@ -55,7 +55,7 @@ const (
 
 // Play is what a screen showed of one edition on a date, since its last report.
 type Play struct {
-	Edition Edition       `json:"edition"`
+	Edition EditionID     `json:"edition"`
 	Date    calendar.Date `json:"date"`
 	Tally   Tally         `json:"tally"`
 }

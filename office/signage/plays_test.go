@@ -43,7 +43,7 @@ func TestTheProofOfPlayOutlivesItsItem(t *testing.T) {
 
 func TestAFullProofOfPlayLosesItsOldestMonthFirst(t *testing.T) {
 	s := newScene(t)
-	record := signage.Record{Edition: signage.Edition{Item: "hangs for years"}}
+	record := signage.Record{Edition: signage.EditionID{Item: "hangs for years"}}
 	for _, month := range []string{"2026-07", "2026-08", "2026-09"} {
 		record.Counts = append(record.Counts, slices.Repeat([]signage.Count{{Period: month}}, 40_000)...)
 	}

@@ -24,22 +24,22 @@ func soon(t *rapid.T, now queue.Moment) queue.Moment {
 	return pick(t, 0, now.Add(time.Duration(rapid.IntRange(1, 3*86400).Draw(t, "seconds"))*time.Second))
 }
 
-func anyPost(t *rapid.T, now queue.Moment) signage.Post {
-	p := notice("a", priority(pick(t, 0, 0, 1)), class(pick(t, signage.Ordinary, signage.Campaign, signage.Fallback)), picture(pick(t, "a", "b", "c")))
+func anyEdition(t *rapid.T, now queue.Moment) signage.Edition {
+	e := notice("a", priority(pick(t, 0, 0, 1)), class(pick(t, signage.Ordinary, signage.Campaign, signage.Fallback)), picture(pick(t, "a", "b", "c")))
 	row := signage.Event{Title: "a", Place: pick(t, "", "b"), From: 1, Until: max(now, soon(t, now))}
-	pick(t, func(*signage.Post) {}, gallery("d"), programme(row))(&p)
-	p.Often, p.Seconds = pick(t, false, true), pick(t, 0, 70)
-	p.Content.Title.EN = pick(t, "", "a")
-	p.Consent = pick(t, signage.Consent{}, signage.Consent{}, signage.Consent{Record: "r", Until: soon(t, now)})
-	if p.SuitsWeb() {
-		p.Audience.Web = pick(t, nil, townHall.All())
+	pick(t, func(*signage.Edition) {}, gallery("d"), programme(row))(&e)
+	e.Often, e.Seconds = pick(t, false, true), pick(t, 0, 70)
+	e.Content.Title.EN = pick(t, "", "a")
+	e.Consent = pick(t, signage.Consent{}, signage.Consent{}, signage.Consent{Record: "r", Until: soon(t, now)})
+	if e.SuitsWeb() {
+		e.Audience.Web = pick(t, nil, townHall.All())
 	}
-	p.Schedule = signage.Schedule{From: pick(t, 0, soon(t, now)), Until: soon(t, now), WorkingDays: pick(t, false, false, true)}
+	e.Schedule = signage.Schedule{From: pick(t, 0, soon(t, now)), Until: soon(t, now), WorkingDays: pick(t, false, false, true)}
 	for range pick(t, 0, 0, 1, 2) {
 		hour := func() calendar.TimeOfDay { return calendar.TimeOfDay(30 * rapid.IntRange(0, 47).Draw(t, "half hours")) }
-		p.Schedule.Parts = append(p.Schedule.Parts, signage.DayPart{From: hour(), To: hour()})
+		e.Schedule.Parts = append(e.Schedule.Parts, signage.DayPart{From: hour(), To: hour()})
 	}
-	return p
+	return e
 }
 
 // anyCommand generates a command for the screens, valid or not. Half of them save an item.
@@ -47,15 +47,15 @@ func (s *scene) anyCommand(t *rapid.T) office.Command {
 	ref := s.ref(pick(t, "a", "b", "c", "d"))
 	alert := pick[signage.AlertID](t, "x", "y")
 	if pick(t, true, false) {
-		return signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: pick(t, signage.Published, signage.Published, signage.Submitted, signage.Draft)}
+		return signage.SaveItem{Ref: ref, Edition: anyEdition(t, s.now), Phase: pick(t, signage.Published, signage.Published, signage.Submitted, signage.Draft)}
 	}
 
-	play := signage.Play{Edition: signage.Edition{Item: ref.Item}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
+	play := signage.Play{Edition: signage.EditionID{Item: ref.Item}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
 	units := pick(t, culture, townHall)
 	rows := s.Signage.Rows(s.stored(string(ref.Item)), s.now)
 	return pick[office.Command](t,
-		signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: signage.Submitted, For: units}, signage.ApproveItem{Ref: ref, For: units},
-		signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: signage.Submitted, For: units, Retracts: true}, signage.ApproveItem{Ref: ref, For: units, Retracts: true},
+		signage.SaveItem{Ref: ref, Edition: anyEdition(t, s.now), Phase: signage.Submitted, For: units}, signage.ApproveItem{Ref: ref, For: units},
+		signage.SaveItem{Ref: ref, Edition: anyEdition(t, s.now), Phase: signage.Submitted, For: units, Retracts: true}, signage.ApproveItem{Ref: ref, For: units, Retracts: true},
 		signage.WithdrawItem{Ref: ref, For: units}, signage.EndAlert{Alert: alert, AllClear: signage.AllClear{Title: signage.Words{PL: "."}}},
 		signage.ApproveItem{Ref: ref}, signage.ReturnItem{Ref: ref, Note: "no"}, signage.WithdrawItem{Ref: ref}, signage.DeleteItem{Ref: ref},
 		s.cancelling(string(ref.Item), rows...), s.restoring(string(ref.Item), rows...),

@@ -17,7 +17,7 @@ func (s *scene) wasPublished(id string, first, takenDown queue.Moment) {
 
 func TestAnItemRecordsWhenItWasFirstPublishedAndLastTakenDown(t *testing.T) {
 	s := webScene(t)
-	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Post: notice("a"), Phase: signage.Draft})
+	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Edition: notice("a"), Phase: signage.Draft})
 	s.wasPublished("a", 0, 0)
 
 	s.wait("23 08:00")

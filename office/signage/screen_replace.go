@@ -49,24 +49,24 @@ func (a Audience) withScreenReplaced(old, next ScreenID) Audience {
 }
 
 func (v Version) withScreenReplaced(old, next ScreenID) Version {
-	posts := v.Hanging()
-	for n, p := range posts {
-		posts[n] = p.withScreenReplaced(old, next)
+	editions := v.Hanging()
+	for n, e := range editions {
+		editions[n] = e.withScreenReplaced(old, next)
 	}
 	v.Draft = v.Draft.withScreenReplaced(old, next)
-	return v.withPublished(posts)
+	return v.withPublished(editions)
 }
 
-// withScreenReplaced returns a copy of p, or p itself if it does not name the old screen.
-func (p *Post) withScreenReplaced(old, next ScreenID) *Post {
+// withScreenReplaced returns a copy of e, or e itself if it does not name the old screen.
+func (e *Edition) withScreenReplaced(old, next ScreenID) *Edition {
 	isHere := func(m Mark) bool { return m.Screen == old }
-	if p == nil || !slices.Contains(p.Audience.Screens, old) && !slices.ContainsFunc(p.Content.Marks, isHere) {
-		return p
+	if e == nil || !slices.Contains(e.Audience.Screens, old) && !slices.ContainsFunc(e.Content.Marks, isHere) {
+		return e
 	}
 
-	changed := *p
-	changed.Audience = p.Audience.withScreenReplaced(old, next)
-	changed.Content.Marks = slices.Clone(p.Content.Marks)
+	changed := *e
+	changed.Audience = e.Audience.withScreenReplaced(old, next)
+	changed.Content.Marks = slices.Clone(e.Content.Marks)
 	for i, m := range changed.Content.Marks {
 		if isHere(m) {
 			changed.Content.Marks[i].Screen = next

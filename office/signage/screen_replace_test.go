@@ -11,12 +11,12 @@ import (
 func TestAScreenThatReplacesAnotherShowsTheSame(t *testing.T) {
 	panel := signage.UsualPanel
 	panel.Width = 3840
-	post := &signage.Post{Audience: signage.Audience{Screens: []signage.ScreenID{"old"}}}
-	post.Content.Marks = []signage.Mark{{Screen: "old"}, {Screen: "other"}}
+	edition := &signage.Edition{Audience: signage.Audience{Screens: []signage.ScreenID{"old"}}}
+	edition.Content.Marks = []signage.Mark{{Screen: "old"}, {Screen: "other"}}
 	s := signage.State{
 		Screens: []signage.Screen{{ID: "old", Panel: signage.UsualPanel, Settings: signage.Settings{Tags: []string{"door"}}}, {ID: "new", Panel: panel}},
-		Items:   []signage.Item{{ID: "map", Version: signage.Version{Live: post}}},
-		Alerts:  []signage.Alert{{ID: "fire", Until: 10, Audience: post.Audience}},
+		Items:   []signage.Item{{ID: "map", Version: signage.Version{Live: edition}}},
+		Alerts:  []signage.Alert{{ID: "fire", Until: 10, Audience: edition.Audience}},
 	}
 	s.ReplaceScreen("old", "new", &queue.State{})
 	screen, _ := s.Screen("new")
@@ -27,7 +27,7 @@ func TestAScreenThatReplacesAnotherShowsTheSame(t *testing.T) {
 	if !live.Audience.Includes(screen) || !s.Alerts[0].Audience.Includes(screen) || live.Content.Marks[0].Screen != "new" || live.Content.Marks[1].Screen != "other" {
 		t.Errorf("the item is %+v, the alert %+v", live, s.Alerts[0])
 	}
-	if post.Audience.Screens[0] != "old" || post.Content.Marks[0].Screen != "old" {
-		t.Error("a post that windows may hold has changed")
+	if edition.Audience.Screens[0] != "old" || edition.Content.Marks[0].Screen != "old" {
+		t.Error("an edition that windows may hold has changed")
 	}
 }

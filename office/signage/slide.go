@@ -10,13 +10,13 @@ import (
 )
 
 // Slides are made from a [candidate]: an item together with the data that it shows now, which come
-// from its source or were typed in. The candidate's item.Live is the edition ([Post]) to show.
+// from its source or were typed in. The candidate's item.Live is the [Edition] to show.
 
 // Slide is one page of an item in one variant, which is a language or the easy-to-read text. It holds all that a template
 // needs to draw it.
 type Slide struct {
-	Edition     Edition // identifies the edition in the proof of play
-	Content     Content // Text, Streets, Media and Data hold only what is on this page
+	Edition     EditionID // identifies the edition in the proof of play
+	Content     Content   // Text, Streets, Media and Data hold only what is on this page
 	Variant     Variant
 	Page, Pages int // the first is 1
 	Credit      Credit
@@ -66,7 +66,7 @@ func (s *State) Preview(item Item, screen Screen, at queue.Moment) []Slide {
 // Slides returns the slides that an item's newest edition would have on a screen at a moment, whatever its audience
 // and schedule.
 func (s *State) Slides(item Item, q Query) []Slide {
-	item.Live = item.Post() // in this copy, the newest edition counts as published
+	item.Live = item.Edition() // in this copy, the newest edition counts as published
 	c := candidate{item: item, dataStable: stablePeriodAt(q.At)}
 	s.fillData(&c, q.Zone)
 	return c.slides(q)
@@ -74,19 +74,19 @@ func (s *State) Slides(item Item, q Query) []Slide {
 
 // baseSlide returns all of the item's content as one slide, before a variant is chosen and it is divided into pages.
 func (c candidate) baseSlide(screensUnit plan.UnitID) Slide {
-	post := c.item.Live
+	edition := c.item.Live
 	eventRows, agenda := calendarRows(c.item.Cancelled.withRemarks(c.data.Events, screensUnit))
 	data := c.data
 	data.Events = eventRows
 
-	content := post.Content
+	content := edition.Content
 	content.Data = data
 	if c.asTable {
 		content.Kind = Table
 	}
 
 	base := Slide{
-		Edition:   Edition{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: post.Label()},
+		Edition:   EditionID{Item: c.item.ID, Unit: c.item.Unit, Switched: c.item.Switched, Label: edition.Label()},
 		Content:   content,
 		Whole:     data,
 		Agenda:    agenda,
@@ -102,16 +102,16 @@ func (c candidate) baseSlide(screensUnit plan.UnitID) Slide {
 
 // slides returns the item's pages in each variant that the screen shows.
 func (c candidate) slides(q Query) (slides []Slide) {
-	post := c.item.Live
+	edition := c.item.Live
 	base := c.baseSlide(q.Screen.Settings.Unit)
-	for _, variant := range post.Content.variants(q.Screen.Settings.Variants) {
+	for _, variant := range edition.Content.variants(q.Screen.Settings.Variants) {
 		whole := base
 		whole.Variant = variant
 		whole.Content = base.Content.shownIn(variant).withCaption(variant)
 		pages := withDescription(whole.pages(q), q)
 		for i, page := range pages {
 			page.Page, page.Pages = i+1, len(pages)
-			page.Length = max(page.readingTime(), time.Duration(post.Seconds)*time.Second)
+			page.Length = max(page.readingTime(), time.Duration(edition.Seconds)*time.Second)
 			if media := page.Content.Media; page.Content.Kind == Film && len(media) > 0 {
 				page.Length = media[0].Length()
 			}

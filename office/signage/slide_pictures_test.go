@@ -9,9 +9,9 @@ import (
 )
 
 func illustrated(kind signage.Kind, text, digits string) change {
-	return func(p *signage.Post) {
-		gallery(digits)(p)
-		p.Content.Kind, p.Content.Text.PL = kind, text
+	return func(e *signage.Edition) {
+		gallery(digits)(e)
+		e.Content.Kind, e.Content.Text.PL = kind, text
 	}
 }
 
@@ -34,7 +34,7 @@ func TestErasingAPictureKeepsTheRestOfItsItem(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newScene(t)
 			s.level = c.level
-			s.publish("x", c.item, consentUntil("25 12:00"), func(p *signage.Post) { p.Content.Cropped = true })
+			s.publish("x", c.item, consentUntil("25 12:00"), func(e *signage.Edition) { e.Content.Cropped = true })
 			s.must(signage.EndConsent{Item: "x", Files: []signage.File{file("a")}})
 			s.holds(c.want...)
 			if slices.Contains(s.Signage.Files(), file("a")) {

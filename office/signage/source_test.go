@@ -13,7 +13,7 @@ const address = "https://warnings.example/api"
 // withSource adds the source "imgw", and an item that shows it.
 func (s *scene) withSource(f signage.Format, k signage.Kind, alertFrom signage.Level, changes ...change) *scene {
 	s.must(signage.SetSource{Origin: signage.Origin{ID: "imgw", Name: "IMGW-PIB", Format: f, Address: address, AlertFrom: alertFrom}})
-	s.publish("fed", append(changes, func(p *signage.Post) { p.Content.Kind, p.Content.Source = k, "imgw" })...)
+	s.publish("fed", append(changes, func(e *signage.Edition) { e.Content.Kind, e.Content.Source = k, "imgw" })...)
 	return s
 }
 
@@ -46,7 +46,7 @@ func TestNoWarningsIsNotTheSameAsNoAnswer(t *testing.T) {
 }
 
 func TestWhatWasTypedStandsInForAStaleSource(t *testing.T) {
-	s := newScene(t).withSource(signage.GIOSAir, signage.Air, signage.Advice, func(p *signage.Post) { p.Content.Data.Air = &signage.AirReport{At: at("23 09:00"), Index: 1} })
+	s := newScene(t).withSource(signage.GIOSAir, signage.Air, signage.Advice, func(e *signage.Edition) { e.Content.Data.Air = &signage.AirReport{At: at("23 09:00"), Index: 1} })
 	s.answer("23 08:30", "", &signage.Data{Air: &signage.AirReport{At: at("23 08:00"), Index: 4}})
 	for moment, want := range map[string]int{"23 10:59": 4, "23 11:00": 1} {
 		if slide := s.shows(moment, "fed").Slide; slide.Content.Data.Air.Index != want || (slide.Credit.Name != "") != (want == 4) {

@@ -96,8 +96,8 @@ func (i Item) removalTime() queue.Moment {
 	}
 
 	last := i.Changed
-	for _, p := range i.Hanging() {
-		end := i.scheduledEnd(p)
+	for _, e := range i.Hanging() {
+		end := i.scheduledEnd(e)
 		if end == 0 {
 			return 0
 		}

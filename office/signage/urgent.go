@@ -12,15 +12,15 @@ import (
 // it and never hide it behind another item, and the first pages of the website and the kiosk list
 // its title. The mark is part of the edition, so it is approved together with the words.
 //
-// An edition ([Post]) is one saved state of an item. Each unit (an institution with screens of its
+// An [Edition] is one saved state of an item. Each unit (an institution with screens of its
 // own) approves the editions that its screens show, and the office itself is one of the units.
 
 // officeItself is the unit for which the first pages speak.
 const officeItself plan.UnitID = ""
 
 // ReachesOffice reports whether an edition is meant for the screens of the office itself.
-func (s *State) ReachesOffice(p *Post) bool {
-	return p.Audience.Everywhere || s.reachesUnit(p.Audience, officeItself)
+func (s *State) ReachesOffice(e *Edition) bool {
+	return e.Audience.Everywhere || s.reachesUnit(e.Audience, officeItself)
 }
 
 // MayAppearOnFirstPage reports whether an item's published, urgent edition may be listed on the first
@@ -28,21 +28,21 @@ func (s *State) ReachesOffice(p *Post) bool {
 //
 // Another unit's edition normally reaches the office's screens only with that approval. An outage
 // can get there without it (see [plan.Plan.AnnouncesOutages]), so its title must be the approved one.
-func (s *State) MayAppearOnFirstPage(item Item, p *Post) bool {
+func (s *State) MayAppearOnFirstPage(item Item, e *Edition) bool {
 	switch {
 	case item.Unit == officeItself:
 		return true
-	case !s.ReachesOffice(p):
+	case !s.ReachesOffice(e):
 		return false
-	case p.Content.Kind == Outage:
-		return item.OfficeTitle != nil && *item.OfficeTitle == p.Content.Title
+	case e.Content.Kind == Outage:
+		return item.OfficeTitle != nil && *item.OfficeTitle == e.Content.Title
 	}
 	return true
 }
 
 // publishing describes a command that publishes an edition, or approves it for some units.
 type publishing struct {
-	post     *Post
+	edition  *Edition
 	forAll   bool          // the edition's words go to all its screens at once
 	forUnits []plan.UnitID // the units for which the sender approves it
 }
@@ -50,7 +50,7 @@ type publishing struct {
 // titleApprovedForOffice returns the title of an urgent outage if the command's sender publishes or
 // approves it on behalf of the office itself. Otherwise it returns nil.
 func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *Words {
-	if !c.post.Urgent || c.post.Content.Kind != Outage || !s.ReachesOffice(c.post) {
+	if !c.edition.Urgent || c.edition.Content.Kind != Outage || !s.ReachesOffice(c.edition) {
 		return nil
 	}
 
@@ -60,7 +60,7 @@ func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *W
 		return nil
 	}
 
-	title := c.post.Content.Title
+	title := c.edition.Content.Title
 	return &title
 }
 

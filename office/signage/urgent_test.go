@@ -11,9 +11,9 @@ import (
 	"okienko/office/signage"
 )
 
-func urgent(p *signage.Post) { p.Urgent = true }
+func urgent(e *signage.Edition) { e.Urgent = true }
 
-func cultureAlone(p *signage.Post) { p.Audience = signage.Audience{Units: culture.All()} }
+func cultureAlone(e *signage.Edition) { e.Audience = signage.Audience{Units: culture.All()} }
 
 // onFirstPage checks the titles of "culture" that the first pages may list.
 func (s *scene) onFirstPage(want string) {
@@ -32,7 +32,7 @@ func (s *scene) onFirstPage(want string) {
 func TestTheFirstPageListsOnlyMarkedItemsThatAreOnTheWeb(t *testing.T) {
 	s := webScene(t)
 	s.publish("ordinary", web)
-	s.publish("unmarked outage", web, func(p *signage.Post) { p.Content.Kind = signage.Outage })
+	s.publish("unmarked outage", web, func(e *signage.Edition) { e.Content.Kind = signage.Outage })
 	s.publish("screens only", urgent)
 	s.publish("own screens only", urgent, cultureAlone, web)
 	s.publish("tomorrow", urgent, web, when(signage.Schedule{From: at("24 00:00")}))
@@ -47,7 +47,7 @@ func TestAUnitReachesTheFirstPageOnlyWithTheEditionThatTheOfficeApproved(t *test
 	s := webScene(t)
 	theOffice := signage.ListOf[plan.UnitID]("")
 	submit := func(title string) {
-		s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Post: notice(title, urgent, web), Phase: signage.Submitted, For: culture})
+		s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Edition: notice(title, urgent, web), Phase: signage.Submitted, For: culture})
 	}
 
 	submit("first")
@@ -68,7 +68,7 @@ func TestAUnitReachesTheFirstPageOnlyWithTheEditionThatTheOfficeApproved(t *test
 
 func TestWithoutPINsAnyUnitsUrgentOutageReachesTheFirstPage(t *testing.T) {
 	s := webScene(t)
-	s.publish("water", urgent, web, func(p *signage.Post) { p.Content.Kind = signage.Outage })
+	s.publish("water", urgent, web, func(e *signage.Edition) { e.Content.Kind = signage.Outage })
 	s.onFirstPage("water")
 }
 
@@ -84,7 +84,7 @@ func TestAnUrgentItemIsRepeatedAndNeverHidden(t *testing.T) {
 }
 
 func TestTheUrgentMarkNeedsItsLevel(t *testing.T) {
-	if got := office.Needs(signage.SaveItem{Post: notice("a", urgent)}); got != feature.UrgentItems {
+	if got := office.Needs(signage.SaveItem{Edition: notice("a", urgent)}); got != feature.UrgentItems {
 		t.Errorf("an urgent item needs level %d, want %d", got, feature.UrgentItems)
 	}
 }

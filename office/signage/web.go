@@ -14,14 +14,14 @@ import (
 // screens of its own). It is part of an edition's Audience, so approving, withdrawing and undoing
 // need no rules of their own.
 //
-// An edition ([Post]) is one saved state of an [Item]. The item embeds a [Version], which holds the
+// An [Edition] is one saved state of an [Item]. The item embeds a [Version], which holds the
 // newest published edition (Live), the edition that is not published yet (Draft), and the Phase of
 // the newest edition, such as Submitted or Withdrawn. Item.Before is the version that undo returns
 // to. Three methods list editions, each including those of the one before:
 //   - Hanging: the published editions, Live first. There are several while some units have not
 //     approved the newest.
 //   - editions: the published editions and the draft.
-//   - posts: the editions of both the present version and Before.
+//   - allEditions: the editions of both the present version and Before.
 
 // HasWeb reports whether a unit has turned the web and the kiosk on.
 func (s *State) HasWeb(unit plan.UnitID) bool { return slices.Contains(s.WebUnits, unit) }
@@ -29,22 +29,22 @@ func (s *State) HasWeb(unit plan.UnitID) bool { return slices.Contains(s.WebUnit
 // SuitsWeb reports whether an edition may be published on the web. Contacts and editions that need
 // a consent may not, since they are about people. Nor may data from a source, since no editor has
 // read them.
-func (p *Post) SuitsWeb() bool {
-	return p.Content.Kind != Contacts && p.Content.Source == "" && p.Consent.Until == 0
+func (e *Edition) SuitsWeb() bool {
+	return e.Content.Kind != Contacts && e.Content.Source == "" && e.Consent.Until == 0
 }
 
 // WebEdition returns the edition that the item's own unit has published for the web, or nil.
-func (i Item) WebEdition() *Post {
-	for _, p := range i.Hanging() {
-		if slices.Contains(p.Audience.Web, i.Unit) {
-			return p
+func (i Item) WebEdition() *Edition {
+	for _, e := range i.Hanging() {
+		if slices.Contains(e.Audience.Web, i.Unit) {
+			return e
 		}
 	}
 	return nil
 }
 
 // EditionForWeb returns the edition that AddToWeb would publish there, or nil if the item cannot be added.
-func (s *State) EditionForWeb(i Item) *Post {
+func (s *State) EditionForWeb(i Item) *Edition {
 	if i.Live == nil || i.WebEdition() != nil || i.hasEditionUnderConsent() {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (s *State) EditionForWeb(i Item) *Post {
 	// Prefer the edition that the item's own unit shows. If there is none (own is -1), take the
 	// newest.
 	hanging := i.Hanging()
-	own := slices.IndexFunc(hanging, func(p *Post) bool { return s.reachesUnit(p.Audience, i.Unit) })
+	own := slices.IndexFunc(hanging, func(e *Edition) bool { return s.reachesUnit(e.Audience, i.Unit) })
 	edition := hanging[max(0, own)]
 	if !edition.SuitsWeb() {
 		return nil
@@ -61,28 +61,28 @@ func (s *State) EditionForWeb(i Item) *Post {
 }
 
 func (i Item) hasEditionUnderConsent() bool {
-	return slices.ContainsFunc(i.editions(), func(p *Post) bool { return p.Consent.Until != 0 })
+	return slices.ContainsFunc(i.editions(), func(e *Edition) bool { return e.Consent.Until != 0 })
 }
 
-// mayNameWeb reports whether p.Audience.Web is valid for an item of unit. It must be empty, or name
-// only that unit. In that case the unit must have turned the web on, and p must suit it.
-func (s *State) mayNameWeb(p *Post, unit plan.UnitID) bool {
-	if len(p.Audience.Web) == 0 {
+// mayNameWeb reports whether e.Audience.Web is valid for an item of unit. It must be empty, or name
+// only that unit. In that case the unit must have turned the web on, and e must suit it.
+func (s *State) mayNameWeb(e *Edition, unit plan.UnitID) bool {
+	if len(e.Audience.Web) == 0 {
 		return true
 	}
-	return slices.Equal(p.Audience.Web, []plan.UnitID{unit}) && s.HasWeb(unit) && p.SuitsWeb()
+	return slices.Equal(e.Audience.Web, []plan.UnitID{unit}) && s.HasWeb(unit) && e.SuitsWeb()
 }
 
-// withWeb returns a copy of p whose Audience.Web is replaced with units. So withWeb() without an
+// withWeb returns a copy of e whose Audience.Web is replaced with units. So withWeb() without an
 // argument returns a copy that is not on the web.
-func (p *Post) withWeb(units ...plan.UnitID) *Post {
-	changed := *p
+func (e *Edition) withWeb(units ...plan.UnitID) *Edition {
+	changed := *e
 	changed.Audience.Web = units
 	return &changed
 }
 
-func (p *Post) differsOnlyInAudience(other *Post) bool {
-	moved := *p
+func (e *Edition) differsOnlyInAudience(other *Edition) bool {
+	moved := *e
 	moved.Audience = other.Audience
 	return reflect.DeepEqual(moved, *other)
 }
@@ -116,10 +116,10 @@ func (c SetWeb) apply(s *State, queueState *queue.State, now queue.Moment) *queu
 // turnWebOff takes a unit and its items off the web. now is zero if the caller does not know it.
 func (s *State) turnWebOff(unit plan.UnitID, now queue.Moment) {
 	s.WebUnits = without(s.WebUnits, func(u plan.UnitID) bool { return u == unit })
-	namesWeb := func(p *Post) bool { return slices.Contains(p.Audience.Web, unit) }
+	namesWeb := func(e *Edition) bool { return slices.Contains(e.Audience.Web, unit) }
 	s.Items = slices.Clone(s.Items)
 	for n, i := range s.Items {
-		if !slices.ContainsFunc(i.posts(), namesWeb) {
+		if !slices.ContainsFunc(i.allEditions(), namesWeb) {
 			continue
 		}
 
@@ -145,9 +145,9 @@ func (s *State) turnWebOff(unit plan.UnitID, now queue.Moment) {
 // withoutWeb returns a version none of whose editions names the web. An item that was published
 // only there, and has no draft, is withdrawn.
 func (v Version) withoutWeb() Version {
-	var hanging []*Post
-	for _, p := range v.Hanging() {
-		if rest := p.withWeb(); !rest.Audience.isEmpty() { // rest is p without the web
+	var hanging []*Edition
+	for _, e := range v.Hanging() {
+		if rest := e.withWeb(); !rest.Audience.isEmpty() { // rest is e without the web
 			hanging = append(hanging, rest)
 		}
 	}
@@ -205,7 +205,7 @@ func (s *State) addToWeb(ref Ref, queueState *queue.State, now queue.Moment) *qu
 		return refuse(WrongPhase)
 	}
 
-	// Hanging returns a new slice, so replacing an element leaves the stored item as it is. The posts
+	// Hanging returns a new slice, so replacing an element leaves the stored item as it is. The editions
 	// are shared and must not be modified, which is why withWeb copies.
 	published := item.Hanging()
 	published[slices.Index(published, edition)] = edition.withWeb(item.Unit)

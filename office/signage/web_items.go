@@ -8,7 +8,7 @@ import (
 	"okienko/office/queue"
 )
 
-// The website and the kiosk show the edition ([Post]) that an item's own unit has published for
+// The website and the kiosk show the [Edition] that an item's own unit has published for
 // them; see web.go. Times are compared through a [stablePeriod], whose checkPassed reports whether a
 // time has been reached and also records when the result may next change.
 
@@ -57,34 +57,34 @@ func (s *State) OnWeb(unit plan.UnitID, q Query) (all []WebItem, until queue.Mom
 
 // webItem returns the item as the web shows it, or false if it is not shown on the day of q.At.
 func (s *State) webItem(item Item, q Query, stable *stablePeriod) (WebItem, bool) {
-	p := item.WebEdition()
-	if p == nil || !p.SuitsWeb() || item.hasEditionUnderConsent() {
+	e := item.WebEdition()
+	if e == nil || !e.SuitsWeb() || item.hasEditionUnderConsent() {
 		return WebItem{}, false
 	}
-	isOver := stable.checkPassed(item.End(p))
-	if isOver || !p.Schedule.isOnThatDay(&q, stable) {
+	isOver := stable.checkPassed(item.End(e))
+	if isOver || !e.Schedule.isOnThatDay(&q, stable) {
 		return WebItem{}, false
 	}
 
 	const hasSource = false
-	data, hasData := p.Content.Data.current(p.Content.Kind, hasSource, stable)
+	data, hasData := e.Content.Data.current(e.Content.Kind, hasSource, stable)
 	data.Events = item.Cancelled.withRemarks(item.Cancelled.marked(data.Events), item.Unit)
 
 	shown := WebItem{
 		ID:        item.ID,
-		Content:   p.Content,
-		Until:     item.End(p),
-		Cancelled: item.checkCancelled(p, stable),
+		Content:   e.Content,
+		Until:     item.End(e),
+		Cancelled: item.checkCancelled(e, stable),
 		switched:  item.Switched,
 	}
 	shown.Content.Data = data
 
-	shown.Urgent = p.MayWarn() && !shown.Cancelled
-	shown.IsMarked = p.Urgent && shown.Urgent
-	if shown.IsMarked && s.MayAppearOnFirstPage(item, p) {
+	shown.Urgent = e.MayWarn() && !shown.Cancelled
+	shown.IsMarked = e.Urgent && shown.Urgent
+	if shown.IsMarked && s.MayAppearOnFirstPage(item, e) {
 		shown.FirstPageSince = item.Switched
 	}
-	shown.often = p.Often || p.HidesOthers()
+	shown.often = e.Often || e.HidesOthers()
 
 	if shown.Cancelled {
 		shown.Remark = item.Cancelled.remarkOn(Event{}).shownIn(item.Unit)

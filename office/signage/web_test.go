@@ -21,10 +21,10 @@ func webScene(t *testing.T) *scene {
 	return s
 }
 
-func web(p *signage.Post)      { p.Audience.Web = culture.All() }
-func webAlone(p *signage.Post) { p.Audience = signage.Audience{Web: culture.All()} }
-func hallAlone(p *signage.Post) {
-	p.Audience = signage.Audience{Screens: []signage.ScreenID{"hall"}}
+func web(e *signage.Edition)      { e.Audience.Web = culture.All() }
+func webAlone(e *signage.Edition) { e.Audience = signage.Audience{Web: culture.All()} }
+func hallAlone(e *signage.Edition) {
+	e.Audience = signage.Audience{Screens: []signage.ScreenID{"hall"}}
 }
 
 func (s *scene) webItems() []signage.WebItem {
@@ -52,7 +52,7 @@ func (s *scene) addingToWeb(ids ...string) (c signage.AddToWeb) {
 }
 
 func (s *scene) saving(id string, changes ...change) signage.SaveItem {
-	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Post: notice(id, changes...), Phase: signage.Published}
+	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Edition: notice(id, changes...), Phase: signage.Published}
 }
 
 func (s *scene) undo(id string) {
@@ -106,11 +106,11 @@ func TestWhatMustStayOffTheWebIsRefused(t *testing.T) {
 	s.withSource(signage.IMGWWarnings, signage.Warnings, signage.Advice)
 	for _, unsuited := range []change{
 		consentUntil("30 00:00"),
-		func(p *signage.Post) { p.Content.Kind, p.Content.Source = signage.Warnings, "imgw" },
-		func(p *signage.Post) {
-			p.Content.Kind, p.Content.Data.Contacts = signage.Contacts, []signage.Contact{{Name: "Kasa"}}
+		func(e *signage.Edition) { e.Content.Kind, e.Content.Source = signage.Warnings, "imgw" },
+		func(e *signage.Edition) {
+			e.Content.Kind, e.Content.Data.Contacts = signage.Contacts, []signage.Contact{{Name: "Kasa"}}
 		},
-		func(p *signage.Post) { p.Audience.Web = []plan.UnitID{"sport"} },
+		func(e *signage.Edition) { e.Audience.Web = []plan.UnitID{"sport"} },
 	} {
 		s.refused(s.saving("a", web, unsuited), queue.WrongRequest)
 	}
@@ -338,7 +338,7 @@ func TestUrgentItemsComeFirstAndThenTheNewest(t *testing.T) {
 	}
 	publish("warning", warningUntil("25 00:00"))
 	publish("outage", outage("23 08:00", "23 14:00"))
-	publish("often", func(p *signage.Post) { p.Often = true })
+	publish("often", func(e *signage.Edition) { e.Often = true })
 	publish("old")
 	publish("new")
 	s.onWeb("warning, outage, often, new, old")
@@ -357,7 +357,7 @@ func TestTheWebNeedsItsLevelAndLeavesNoTraceBelowIt(t *testing.T) {
 	}
 	s.submit("first")
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
-	s.must(signage.SaveItem{Ref: s.ref("a"), Post: *s.stored("a").Live, Phase: signage.Published})
+	s.must(signage.SaveItem{Ref: s.ref("a"), Edition: *s.stored("a").Live, Phase: signage.Published})
 	for _, e := range s.log {
 		if got := office.Needs(e.Command); got > s.level {
 			t.Errorf("%s without the web needs level %d", e.Command.Kind(), got)

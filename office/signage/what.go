@@ -116,7 +116,7 @@ func (s *State) rotation(q Query) rotation {
 	stable := stablePeriodAt(q.At)
 	lit := q.checkLit(&scheduleStable)
 
-	// A rank combines an item's priority and class; see Post.rank. The lowest is zero.
+	// A rank combines an item's priority and class; see Edition.rank. The lowest is zero.
 	topRank := -1
 	for _, item := range s.Items {
 		c := s.evaluate(item, q)
@@ -161,13 +161,13 @@ func (s *State) rotation(q Query) rotation {
 	return r
 }
 
-func (p *Post) reason() Reason {
+func (e *Edition) reason() Reason {
 	switch {
-	case p.Class == Fallback:
+	case e.Class == Fallback:
 		return ByFallback
-	case p.Priority > 0:
+	case e.Priority > 0:
 		return ByPriority
-	case p.Class == Campaign:
+	case e.Class == Campaign:
 		return ByCampaign
 	}
 	return ByList

@@ -48,7 +48,7 @@ func TestWhatIsPublishedAppearsAtOnceAndThenTakesTurns(t *testing.T) {
 	s := newScene(t)
 	s.publish("old")
 	s.wait("23 07:03:13")
-	s.publish("new", func(p *signage.Post) { p.Seconds = 20 })
+	s.publish("new", func(e *signage.Edition) { e.Seconds = 20 })
 	if until := s.shows("23 07:03:13", "new").Until; until != at("23 07:03:33") {
 		t.Errorf("it stays until %v", until.Time())
 	}
@@ -60,7 +60,7 @@ func TestAChangeForOtherScreensDoesNotRestartTheRound(t *testing.T) {
 	s := newScene(t)
 	s.publish("a")
 	s.wait("23 07:00:03")
-	s.publish("b", func(p *signage.Post) { p.Audience = signage.Audience{Screens: []signage.ScreenID{"hall"}} })
+	s.publish("b", func(e *signage.Edition) { e.Audience = signage.Audience{Screens: []signage.ScreenID{"hall"}} })
 	if got := s.shows("23 07:00:04", "a"); got.Elapsed != 4*time.Second || s.verdict(s.query("foyer", s.now), "b") != signage.OtherScreens {
 		t.Errorf("the slide has been on for %v", got.Elapsed)
 	}
@@ -142,9 +142,9 @@ func TestAScreenFetchesAWeekAhead(t *testing.T) {
 
 func TestVariantsAndPages(t *testing.T) {
 	s := newScene(t)
-	s.publish("Cennik", func(p *signage.Post) {
-		p.Content.Kind, p.Content.Title.UK, p.Content.Title.EN = signage.Table, "Ціни", "Prices"
-		p.Content.Data.Table = signage.Grid{Header: []string{"co"}, Rows: slices.Repeat([][]string{{strings.Repeat("słowo ", 10)}}, 13)}
+	s.publish("Cennik", func(e *signage.Edition) {
+		e.Content.Kind, e.Content.Title.UK, e.Content.Title.EN = signage.Table, "Ціни", "Prices"
+		e.Content.Data.Table = signage.Grid{Header: []string{"co"}, Rows: slices.Repeat([][]string{{strings.Repeat("słowo ", 10)}}, 13)}
 	})
 	item, _ := s.Signage.Item("Cennik")
 	screen := s.query("foyer", s.now).Screen
@@ -164,11 +164,11 @@ func TestVariantsAndPages(t *testing.T) {
 
 func TestEventsAndCountdownsLeaveWhenTheyAreOver(t *testing.T) {
 	s := newScene(t)
-	s.publish("events", func(p *signage.Post) {
-		p.Content.Kind = signage.Events
-		p.Content.Data.Events = []signage.Event{{Title: "a", From: at("23 09:00"), Until: at("23 10:00")}, {Title: "b", From: at("23 11:00"), Until: at("23 12:00")}}
+	s.publish("events", func(e *signage.Edition) {
+		e.Content.Kind = signage.Events
+		e.Content.Data.Events = []signage.Event{{Title: "a", From: at("23 09:00"), Until: at("23 10:00")}, {Title: "b", From: at("23 11:00"), Until: at("23 12:00")}}
 	})
-	s.publish("countdown", class(signage.Fallback), func(p *signage.Post) { p.Content.Kind, p.Content.At = signage.Countdown, at("23 14:00") })
+	s.publish("countdown", class(signage.Fallback), func(e *signage.Edition) { e.Content.Kind, e.Content.At = signage.Countdown, at("23 14:00") })
 	if left := s.shows("23 10:00", "events").Slide.Content.Data.Events; len(left) != 1 || left[0].Title != "b" {
 		t.Errorf("the events are %v", left)
 	}
@@ -185,15 +185,15 @@ func TestEveryKindOfEndHoldsToTheMillisecondAndSaysWhy(t *testing.T) {
 	}{
 		"schedule":  {when(signage.Schedule{Until: end}), signage.Expired},
 		"consent":   {consentUntil(moment), signage.ConsentEnded},
-		"countdown": {func(p *signage.Post) { p.Content.Kind, p.Content.At = signage.Countdown, end }, signage.Expired},
-		"last event": {func(p *signage.Post) {
-			p.Content.Kind, p.Content.Data.Events = signage.Events, []signage.Event{{Title: "a", From: end - 1, Until: end}}
+		"countdown": {func(e *signage.Edition) { e.Content.Kind, e.Content.At = signage.Countdown, end }, signage.Expired},
+		"last event": {func(e *signage.Edition) {
+			e.Content.Kind, e.Content.Data.Events = signage.Events, []signage.Event{{Title: "a", From: end - 1, Until: end}}
 		}, signage.Expired},
-		"event without an end": {func(p *signage.Post) {
-			p.Content.Kind, p.Content.Data.Events = signage.Events, []signage.Event{{Title: "a", From: end.Add(-time.Hour), Until: end.Add(-time.Hour)}}
+		"event without an end": {func(e *signage.Edition) {
+			e.Content.Kind, e.Content.Data.Events = signage.Events, []signage.Event{{Title: "a", From: end.Add(-time.Hour), Until: end.Add(-time.Hour)}}
 		}, signage.Expired},
-		"last warning": {func(p *signage.Post) {
-			p.Content.Kind, p.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Until: end}}
+		"last warning": {func(e *signage.Edition) {
+			e.Content.Kind, e.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Until: end}}
 		}, signage.NoData},
 	} {
 		s := newScene(t)

@@ -60,10 +60,10 @@ func (s *State) evaluate(item Item, q Query) candidate {
 // verdict returns the first reason why an item is not shown, or Shown. It also fills in the candidate's data and
 // periods.
 func (s *State) verdict(c *candidate, q Query) Verdict {
-	post := c.item.Live
+	edition := c.item.Live
 	stable := &c.scheduleStable
 	wasPublishedHere := c.item.Before != nil && c.item.Before.HangsOn(q.Screen)
-	isPublishedHere := post != nil && post.Audience.Includes(q.Screen)
+	isPublishedHere := edition != nil && edition.Audience.Includes(q.Screen)
 
 	// Switched is when the item's published editions last changed. The period begins no earlier
 	// than that, if the item is on this screen or the last change took it away.
@@ -71,22 +71,22 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 		stable.narrowAt(c.item.Switched)
 	}
 	switch {
-	case post == nil:
+	case edition == nil:
 		return NotPublished
 	case !isPublishedHere:
 		return OtherScreens
 	}
 
 	// Each check also narrows the period in which the verdict holds, so their order matters.
-	hasConsentEnded := stable.checkPassed(post.Consent.Until)
+	hasConsentEnded := stable.checkPassed(edition.Consent.Until)
 	if hasConsentEnded {
 		return ConsentEnded
 	}
-	isOver := stable.checkPassed(c.item.End(post))
+	isOver := stable.checkPassed(c.item.End(edition))
 	if isOver {
 		return Expired
 	}
-	if v := post.Schedule.verdict(&q, stable); v != Shown {
+	if v := edition.Schedule.verdict(&q, stable); v != Shown {
 		return v
 	}
 
@@ -96,8 +96,8 @@ func (s *State) verdict(c *candidate, q Query) Verdict {
 	}
 	if q.Has != nil {
 		isMissing := func(f File) bool { return !q.Has(f) }
-		waitsForFiles := post.Content.Kind != Outage // an outage is urgent, so its words are shown without its pictures
-		if waitsForFiles && slices.ContainsFunc(post.Content.Files(), isMissing) {
+		waitsForFiles := edition.Content.Kind != Outage // an outage is urgent, so its words are shown without its pictures
+		if waitsForFiles && slices.ContainsFunc(edition.Content.Files(), isMissing) {
 			return FileMissing
 		}
 		c.data = c.data.WithPhotographs(q.Has)

@@ -21,7 +21,7 @@ func itemRule[C interface {
 func itemFacts(o Office, id signage.ItemID) []Fact {
 	f := Fact{About: "item/" + shortHash([]byte(id))}
 	if item, known := o.Signage.Item(id); known {
-		f.Value = joinWords(string(item.Phase), formatNumber(item.Revision), item.Post().Label())
+		f.Value = joinWords(string(item.Phase), formatNumber(item.Revision), item.Edition().Label())
 	}
 	return []Fact{f}
 }
@@ -59,7 +59,7 @@ func cancelledFacts(o Office, c signage.CancelItems) (facts []Fact) {
 			facts = append(facts, Fact{about, joinWords(state, formatNumber(item.Revision), title)})
 		}
 
-		label := item.Post().Label()
+		label := item.Edition().Label()
 		whole := signage.Announcement{Item: item}
 		switch {
 		case len(target.Rows) > 0: // only the rows are recorded

@@ -23,7 +23,7 @@ func TestTheProofOfPlayTakesEveryPhraseForADay(t *testing.T) {
 	for back := range 7 {
 		day := monday.AddDays(-back)
 		tally := signage.Tally{Times: day.Day, Seconds: 60}
-		plays = append(plays, signage.Play{Edition: signage.Edition{Item: "1", Label: "Yoga"}, Date: day, Tally: tally})
+		plays = append(plays, signage.Play{Edition: signage.EditionID{Item: "1", Label: "Yoga"}, Date: day, Tally: tally})
 	}
 	g.screenSays(signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: plays})
 	g.signInAs("zofia", pins["zofia"])

@@ -493,14 +493,14 @@ func TestProofOfPlayAsFiguresAndCSV(t *testing.T) {
 	today := calendar.DateOf(g.now.Time(), time.UTC)
 	old := today.AddDays(-100)
 	old.Day = 10
-	sum := signage.Edition{Item: "1", Unit: "gok", Label: "=SUM(A1)"}
+	sum := signage.EditionID{Item: "1", Unit: "gok", Label: "=SUM(A1)"}
 	g.screenSays(signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: []signage.Play{
 		{Edition: sum, Date: today, Tally: signage.Tally{Times: 10, Seconds: 90, Cut: 1}},
 		{Edition: sum, Date: old, Tally: signage.Tally{Times: 500, Seconds: 6000}},
 	}})
 	g.press("plays")
 	g.screenSays(signage.ReportPlays{Machine: "gate", Batch: "2", Plays: []signage.Play{
-		{Edition: signage.Edition{Item: "2"}, Date: today, Tally: signage.Tally{Times: 3, Seconds: 30}},
+		{Edition: signage.EditionID{Item: "2"}, Date: today, Tally: signage.Tally{Times: 3, Seconds: 30}},
 	}})
 	g.reads("13 2.0 1 =SUM(A1) 10 1.5 1 Children’s work 3 0.5 0")
 	g.picks("by", "=1")

@@ -30,7 +30,7 @@ var samples struct {
 
 // sample returns an example of a kind, a moment at which it is current, and a loader for its
 // pictures. That loader passes files that are not the sample's to others.
-func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Location, others loader) (*signage.Post, queue.Moment, loader) {
+func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Location, others loader) (*signage.Edition, queue.Moment, loader) {
 	samples.Do(func() { makeSamples(now.Time().In(zone)) })
 
 	c := samples.byKind[k]
@@ -41,7 +41,7 @@ func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Loca
 	}
 	c.Style = slide.DefaultStyle(c, office.Colour)
 
-	return &signage.Post{Content: c}, samples.at, func(f signage.File) (image.Image, error) {
+	return &signage.Edition{Content: c}, samples.at, func(f signage.File) (image.Image, error) {
 		if data, own := samples.files[f]; own {
 			return media.DecodePicture(data)
 		}
@@ -114,8 +114,8 @@ func makeSamples(now time.Time) {
 	all := map[signage.Kind]signage.Content{}
 	byID := map[signage.ItemID]signage.Content{}
 	for _, i := range items {
-		all[i.Post.Content.Kind] = i.Post.Content
-		byID[i.Item] = i.Post.Content
+		all[i.Edition.Content.Kind] = i.Edition.Content
+		byID[i.Item] = i.Edition.Content
 	}
 
 	pictureOf := func(id signage.ItemID) signage.Media { return byID[id].Media[0] }

@@ -78,7 +78,7 @@ func drawThumb(spec content.ThumbSpec, load loader) (image.Image, error) {
 		return drawSmall(*spec.Slide, spec, load)
 	case spec.Sample != "":
 		spec.Item.Draft, spec.Now, load = sample(spec.Sample, cmp.Or(spec.Plan, &plan.Plan{}), spec.Now, spec.Zone, load)
-	case spec.Item.Post() == nil:
+	case spec.Item.Edition() == nil:
 		return load(spec.File)
 	}
 

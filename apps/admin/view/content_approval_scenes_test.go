@@ -12,7 +12,7 @@ import (
 // approvalScenes returns the pages about the approval of content.
 func approvalScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "cs", Phase: signage.Submitted, For: signage.ListOf[plan.UnitID]("cs"), Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "cs", Phase: signage.Submitted, For: signage.ListOf[plan.UnitID]("cs"), Edition: signage.Edition{
 		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej siatkówki"}}, Audience: signage.Audience{Everywhere: true},
 	}})
 	w.SignIn("zofia")

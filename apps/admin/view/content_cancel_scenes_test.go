@@ -18,7 +18,7 @@ func callOffScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
 	noon := queue.At(time.Date(2026, 12, 5, 12, 0, 0, 0, contenttest.Zone))
 	evening := noon.Add(6 * time.Hour)
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
 		Content: signage.Content{Kind: signage.Events, Title: signage.Words{PL: "Grudzień w ośrodku"}, Data: signage.Data{Events: []signage.Event{
 			{Title: "„Pinokio”, spektakl teatru lalek dla dzieci", Place: "sala widowiskowa", From: noon, Until: noon},
@@ -57,7 +57,7 @@ func callOffScenes(t *testing.T) map[string]flow.Model {
 // standingInvitationScenes cancel one day of a weekly class, and then take its invitation down.
 func standingInvitationScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "yoga"}, Unit: "gok", Phase: signage.Published, Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "yoga"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Joga dla seniorów w każdy czwartek"}},
 		ForEver:  true,

@@ -18,8 +18,8 @@ func callOffRemarkScenes(t *testing.T) map[string]flow.Model {
 	evening := noon.Add(6 * time.Hour)
 	hang := func(id signage.ItemID, title string, c signage.Content) {
 		c.Title.PL = title
-		post := signage.Post{Content: c, Audience: signage.Audience{Units: []plan.UnitID{"gok", "cs"}}, ForEver: true}
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: "gok", Phase: signage.Published, Post: post})
+		edition := signage.Edition{Content: c, Audience: signage.Audience{Units: []plan.UnitID{"gok", "cs"}}, ForEver: true}
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: "gok", Phase: signage.Published, Edition: edition})
 	}
 
 	hang("hours", "Kasa czynna: pon. 9.30–17.30, wt.–pt. 8.00–16.00", signage.Content{Kind: signage.Notice})

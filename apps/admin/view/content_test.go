@@ -173,7 +173,7 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 	// Somebody else saves the notice while the editor is changing it.
 	theirs := *w.Item("Koncert").Live
 	theirs.Content.Text.PL, theirs.Content.At = "Wstęp wolny.", theirs.Content.At.Add(time.Hour)
-	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Post: theirs, Phase: signage.Submitted})
+	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Edition: theirs, Phase: signage.Submitted})
 	scene("conflict")
 	w.Press("see_theirs")
 	scene("theirs")
@@ -190,11 +190,11 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 // upkeepScenes adds what keeps screens true: ends, versions, closed days and a dead screen.
 func upkeepScenes(t *testing.T, all map[string]flow.Model) {
 	w := contenttest.Open(t, true)
-	old := signage.Post{Content: signage.Content{
+	old := signage.Edition{Content: signage.Content{
 		Kind: signage.Notice, Title: signage.Words{PL: "Szczepienia", EN: "Vaccinations"},
 		Text: signage.Words{PL: "Zapraszamy seniorów.", Easy: "Możesz się zaszczepić. Przyjdź do pokoju 4."},
 	}, Audience: signage.Audience{Screens: []signage.ScreenID{"foyer"}}}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "old"}, Unit: "gok", Post: old, Phase: signage.Published})
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "old"}, Unit: "gok", Edition: old, Phase: signage.Published})
 	w.ReportScreens("foyer")
 	w.Advance(60 * 24 * time.Hour)
 
@@ -248,7 +248,7 @@ func TestEndPages(t *testing.T) {
 
 func TestTheQuestionAboutAnEarlierVersion(t *testing.T) {
 	w := contenttest.Open(t, true)
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Woda z wodociągu w Próbnej Górnej i Próbnej Dolnej niezdatna do picia"}},
 		Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}})
@@ -332,7 +332,7 @@ var examplePictures = sync.OnceValues(func() (map[signage.ItemID][]signage.Media
 	}}.Items()
 	pictures := map[signage.ItemID][]signage.Media{}
 	for _, i := range items {
-		pictures[i.Item] = i.Post.Content.Media
+		pictures[i.Item] = i.Edition.Content.Media
 	}
 	return pictures, files
 })

@@ -59,7 +59,7 @@ func townWithScreens() *office.State {
 
 	for i, label := range []string{"Koncert andrzejkowy", "Budżet obywatelski 2027: głosowanie trwa do końca listopada", ""} {
 		s.Signage.Plays = append(s.Signage.Plays, signage.Record{
-			Edition: signage.Edition{Item: signage.ItemID(label), Unit: "gok", Label: label},
+			Edition: signage.EditionID{Item: signage.ItemID(label), Unit: "gok", Label: label},
 			Counts: []signage.Count{{
 				Period: calendar.DateOf(morning.Time(), warsaw).String(), Screen: "s-2", Tally: signage.Tally{Times: 1240 - 300*i, Seconds: 14903 - 3000*i, Cut: 2 * i},
 			}},
@@ -142,7 +142,7 @@ func TestCautionsAboutAChangedSource(t *testing.T) {
 	source := signage.Source{Origin: signage.Origin{ID: "gok", Name: "Sekcje ośrodka kultury", Format: signage.Spreadsheet, Address: "https://example.org/sekcje.csv"}, Answered: morning, SeenShape: []string{"sekcja"}}
 	source.Data.Table = meaning.Analysed(signage.Grid{Typed: true, Header: []string{"Sekcja", "Osoby"}, Rows: [][]string{{"Chór", "10"}, {"Teatr", "20"}, {"Taniec", "30"}}})
 	s.Signage.Sources = []signage.Source{source}
-	s.Signage.Items = []signage.Item{{ID: "i", Version: signage.Version{Live: &signage.Post{Content: signage.Content{Kind: signage.Chart, Shape: signage.Shares, Source: "gok"}}}}}
+	s.Signage.Items = []signage.Item{{ID: "i", Version: signage.Version{Live: &signage.Edition{Content: signage.Content{Kind: signage.Chart, Shape: signage.Shares, Source: "gok"}}}}}
 	checkScenes(t, "", map[string]flow.Model{
 		"screens-reshaped": amongScreens(s),
 		"source-reshaped":  amongScreens(s, press("sources"), press("source_form")),

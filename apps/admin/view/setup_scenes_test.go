@@ -309,6 +309,6 @@ func oversights() flow.Model {
 	p, s := example(), office.New()
 	notice := signage.Content{Title: signage.Words{PL: "Umów wizytę przez internet"}, Text: signage.Words{PL: p.Sites[0].Phone}}
 	s.Queue.Plan, s.Machines.Level = p, office.Level
-	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Post{Content: notice}}}}
+	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Edition{Content: notice}}}}
 	return openIn(p, "sites", feed.Update{State: s, Now: morning}, write("sites[0].phone", "22 000 11 11"), press("changes"))
 }

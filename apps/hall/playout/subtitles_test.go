@@ -14,7 +14,7 @@ func TestSubtitlesKeepTimeWithTheFilm(t *testing.T) {
 	film := shortFilm(t)
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, signage.Beside)
-		r.do(signage.SaveItem{Ref: signage.Ref{Item: "film"}, Phase: signage.Published, Post: signage.Post{
+		r.do(signage.SaveItem{Ref: signage.Ref{Item: "film"}, Phase: signage.Published, Edition: signage.Edition{
 			Audience: signage.Audience{Everywhere: true},
 			Content: signage.Content{
 				Kind: signage.Film, Title: signage.Words{PL: "Film"}, Untitled: true, Media: []signage.Media{r.store(film, 4000)},

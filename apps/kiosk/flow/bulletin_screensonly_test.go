@@ -13,33 +13,33 @@ import (
 const screensShowMore = "Ekrany pokazują też inne ogłoszenia."
 
 func TestTheListSaysOnlyIfTheScreensShowMore(t *testing.T) {
-	type change func(k *kiosktest.Kiosk, screen *signage.Settings, post *signage.Post)
+	type change func(k *kiosktest.Kiosk, screen *signage.Settings, edition *signage.Edition)
 	for name, c := range map[string]struct {
 		change change
 		want   bool
 	}{
-		"an item for the screens alone": {func(*kiosktest.Kiosk, *signage.Settings, *signage.Post) {}, true},
-		"an item that is listed too": {func(_ *kiosktest.Kiosk, _ *signage.Settings, p *signage.Post) {
-			p.Audience.Web = []plan.UnitID{""}
+		"an item for the screens alone": {func(*kiosktest.Kiosk, *signage.Settings, *signage.Edition) {}, true},
+		"an item that is listed too": {func(_ *kiosktest.Kiosk, _ *signage.Settings, e *signage.Edition) {
+			e.Audience.Web = []plan.UnitID{""}
 		}, false},
-		"an item that begins later": {func(k *kiosktest.Kiosk, _ *signage.Settings, p *signage.Post) {
-			p.Schedule.From = k.Now.Add(time.Hour)
+		"an item that begins later": {func(k *kiosktest.Kiosk, _ *signage.Settings, e *signage.Edition) {
+			e.Schedule.From = k.Now.Add(time.Hour)
 		}, false},
-		"an item that has just ended": {func(k *kiosktest.Kiosk, _ *signage.Settings, p *signage.Post) {
-			p.Schedule.Until = k.Now.Add(time.Second)
+		"an item that has just ended": {func(k *kiosktest.Kiosk, _ *signage.Settings, e *signage.Edition) {
+			e.Schedule.Until = k.Now.Add(time.Second)
 		}, false},
-		"the weather": {func(_ *kiosktest.Kiosk, _ *signage.Settings, p *signage.Post) {
-			p.Content = signage.Content{Kind: signage.Weather, Title: p.Content.Title, Data: signage.Data{Weather: &signage.WeatherReport{Celsius: new(4.0)}}}
+		"the weather": {func(_ *kiosktest.Kiosk, _ *signage.Settings, e *signage.Edition) {
+			e.Content = signage.Content{Kind: signage.Weather, Title: e.Content.Title, Data: signage.Data{Weather: &signage.WeatherReport{Celsius: new(4.0)}}}
 		}, false},
-		"a screen of another unit": {func(_ *kiosktest.Kiosk, s *signage.Settings, _ *signage.Post) { s.Unit = kiosktest.Library }, false},
-		"a screen of the queue alone": {func(_ *kiosktest.Kiosk, s *signage.Settings, _ *signage.Post) {
+		"a screen of another unit": {func(_ *kiosktest.Kiosk, s *signage.Settings, _ *signage.Edition) { s.Unit = kiosktest.Library }, false},
+		"a screen of the queue alone": {func(_ *kiosktest.Kiosk, s *signage.Settings, _ *signage.Edition) {
 			s.Layout = signage.QueueAlone
 		}, false},
 	} {
 		k := withNotices()
-		settings, post := signage.Settings{Layout: signage.Beside}, kiosktest.Interpreter()
-		c.change(k, &settings, &post)
-		k.ShowOnScreen(settings, post)
+		settings, edition := signage.Settings{Layout: signage.Beside}, kiosktest.Interpreter()
+		c.change(k, &settings, &edition)
+		k.ShowOnScreen(settings, edition)
 		touchAll(k, "help", "titles")
 		if got := strings.Contains(screenText(k), screensShowMore); got != c.want || !offers(k, "posting:0") {
 			t.Errorf("%s: the list is %s, want it to speak of the screens: %t", name, screenText(k), c.want)

@@ -13,7 +13,7 @@ import (
 // hearWhole publishes a text, and returns what a listener hears of it on all of its screens.
 func hearWhole(k *kiosktest.Kiosk, text string) (heard string) {
 	content := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Komunikat"}, Text: signage.Words{PL: text}}
-	k.Publish("", "notice", signage.Post{Content: content})
+	k.Publish("", "notice", signage.Edition{Content: content})
 	k.InstallVoices(languages...)
 	k.PlugHeadphones(true)
 	for _, id := range []string{"large", "help", "titles", "posting:0"} {

@@ -70,7 +70,7 @@ func TestHelpIsAsEverWithoutAPublishedItem(t *testing.T) {
 	k.Withdraw("water")
 	corridor := kiosktest.Allowance()
 	corridor.Audience.Everywhere = true
-	k.SendEvents(kiosktest.Do(k.Office, signage.SaveItem{Ref: signage.Ref{Item: "corridor"}, Post: corridor, Phase: signage.Published}, k.Now)...)
+	k.SendEvents(kiosktest.Do(k.Office, signage.SaveItem{Ref: signage.Ref{Item: "corridor"}, Edition: corridor, Phase: signage.Published}, k.Now)...)
 	plain.Touch("help")
 	k.Touch("help")
 	if !reflect.DeepEqual(plain.Screen(), k.Screen()) {
@@ -92,7 +92,7 @@ func TestUrgentTitlesComeFirstAndThenTheOfficesOwn(t *testing.T) {
 
 func TestACancellationIsToldOnceInTheReadersLanguage(t *testing.T) {
 	k := newKiosk()
-	k.Publish("", "ball", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}})
+	k.Publish("", "ball", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}})
 	items := slices.Clone(k.Office.Signage.Items)
 	items[0].Cancelled.At = k.Now
 	k.Office.Signage.Items = items
@@ -286,10 +286,10 @@ func TestAmountsAndAddressesAreSaidAsPeopleSayThem(t *testing.T) {
 		"Zobacz https://www.gmina.example/a?x=7 i": "Zobacz gmina.example i",
 	} {
 		k := hearingNotices("help", "titles", "posting:2")
-		post := kiosktest.Allowance()
-		post.Content.Text.PL = text
+		edition := kiosktest.Allowance()
+		edition.Content.Text.PL = text
 		k.Utterances = nil
-		k.Publish("", "allowance", post)
+		k.Publish("", "allowance", edition)
 		wantAll(t, k.Heard(), want)
 	}
 }

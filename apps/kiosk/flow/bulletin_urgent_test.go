@@ -141,7 +141,7 @@ func TestAnUrgentNoticeAddsNoKeyToATicket(t *testing.T) {
 func TestTheListCallsOnlyAMarkedNoticeUrgent(t *testing.T) {
 	k := withNotices("help", "titles")
 	closure := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Nieczynne"}, Closes: true, At: k.Now, Until: k.Now.Add(time.Hour)}
-	k.Publish("", "closure", signage.Post{Content: closure})
+	k.Publish("", "closure", signage.Edition{Content: closure})
 	wantAll(t, screenText(k), "Utrudnienia! Urząd", "Uwaga! Urząd")
 	if text := screenText(k); strings.Contains(text, "Pilne") {
 		t.Errorf("no notice is marked, but the list says %q", text)

@@ -9,10 +9,10 @@ import (
 )
 
 // Publish publishes a unit's item for the web and the kiosk, or corrects it.
-func (k *Kiosk) Publish(unit plan.UnitID, id signage.ItemID, post signage.Post) {
+func (k *Kiosk) Publish(unit plan.UnitID, id signage.ItemID, edition signage.Edition) {
 	Do(k.Office, signage.SetWeb{Unit: unit, On: true}, k.Now)
-	post.Audience = signage.Audience{Units: []plan.UnitID{unit}, Web: []plan.UnitID{unit}}
-	k.SendEvents(Do(k.Office, signage.SaveItem{Ref: k.ref(id), Unit: unit, Post: post, Phase: signage.Published}, k.Now)...)
+	edition.Audience = signage.Audience{Units: []plan.UnitID{unit}, Web: []plan.UnitID{unit}}
+	k.SendEvents(Do(k.Office, signage.SaveItem{Ref: k.ref(id), Unit: unit, Edition: edition, Phase: signage.Published}, k.Now)...)
 }
 
 // Withdraw takes an item down.
@@ -39,7 +39,7 @@ func (k *Kiosk) PublishNotices() {
 	p := &k.Office.Queue.Plan
 	name := names("Gminna Biblioteka Publiczna", "Municipal Public Library", "Громадська бібліотека")
 	p.Units = append(slices.Clip(p.Units), plan.Unit{ID: Library, Name: name})
-	k.Publish(Library, "club", signage.Post{Content: signage.Content{
+	k.Publish(Library, "club", signage.Edition{Content: signage.Content{
 		Kind: signage.Notice, Title: signage.Words{PL: "Klub książki", EN: "Book club", UK: "Книжковий клуб"},
 		Text: signage.Words{PL: "Spotykamy się w czwartek. Wstęp wolny.", EN: "We meet on Thursday. Entry is free."},
 	}})
@@ -50,8 +50,8 @@ func (k *Kiosk) PublishNotices() {
 }
 
 // WaterOutage returns an urgent item in three languages, with an easy-read version.
-func WaterOutage() signage.Post {
-	return signage.Post{Content: signage.Content{
+func WaterOutage() signage.Edition {
+	return signage.Edition{Content: signage.Content{
 		Kind: signage.Outage, Topic: signage.Water,
 		Title: signage.Words{PL: "Przerwa w dostawie wody", EN: "The water will be off", UK: "Не буде води", Easy: "Nie będzie wody"},
 		Text: signage.Words{
@@ -65,8 +65,8 @@ func WaterOutage() signage.Post {
 }
 
 // Allowance returns a long item in Polish alone, with a long title, a list and a link.
-func Allowance() signage.Post {
-	return signage.Post{Content: signage.Content{
+func Allowance() signage.Edition {
+	return signage.Edition{Content: signage.Content{
 		Kind:  signage.Notice,
 		Title: signage.Words{PL: "Nabór wniosków o dofinansowanie wymiany źródeł ciepła i termomodernizacji budynków jednorodzinnych w 2027 roku"},
 		Text: signage.Words{PL: "Właściciele domów jednorodzinnych mogą otrzymać do 12 000 zł na wymianę pieca węglowego. " +
@@ -79,13 +79,13 @@ func Allowance() signage.Post {
 }
 
 // WasteTable returns a table that fills several screens.
-func WasteTable() signage.Post {
+func WasteTable() signage.Edition {
 	table := signage.Grid{Typed: true, Header: []string{"Miejscowość", "Zmieszane", "Papier", "Szkło"}}
 	for i, village := range []string{"Borki", "Dąbrowa", "Górki Wielkie", "Jasionka", "Kamień", "Lipiny", "Nowa Wieś", "Olszyny", "Podlesie", "Zalesie"} {
 		day := func(first int) string { return fmt.Sprint(first+i, " grudnia") }
 		table.Rows = append(table.Rows, []string{village, day(1), day(8), day(14)})
 	}
-	return signage.Post{Content: signage.Content{
+	return signage.Edition{Content: signage.Content{
 		Kind: signage.Table, Title: signage.Words{PL: "Odbiór odpadów w grudniu", EN: "Waste collection in December"}, Data: signage.Data{Table: table},
 	}}
 }

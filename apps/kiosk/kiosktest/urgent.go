@@ -21,6 +21,6 @@ func (k *Kiosk) PublishUrgent(titles ...string) {
 	for n, title := range slices.Backward(titles) {
 		content := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}, Text: signage.Words{PL: "Szczegóły poda sołtys."}}
 		k.Now++
-		k.Publish("", signage.ItemID("urgent-"+strconv.Itoa(n)), signage.Post{Content: content, Urgent: true})
+		k.Publish("", signage.ItemID("urgent-"+strconv.Itoa(n)), signage.Edition{Content: content, Urgent: true})
 	}
 }

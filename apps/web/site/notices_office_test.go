@@ -26,8 +26,8 @@ func TestNoticesFollowARealOffice(t *testing.T) {
 
 		everywhere := signage.Audience{Everywhere: true}
 		publish := func(title string, audience signage.Audience) {
-			post := signage.Post{Audience: audience, Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}}
-			s.staff.Must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Phase: signage.Published, Post: post})
+			edition := signage.Edition{Audience: audience, Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}}
+			s.staff.Must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Phase: signage.Published, Edition: edition})
 		}
 		onWeb := everywhere
 		onWeb.Web = append(onWeb.Web, "")

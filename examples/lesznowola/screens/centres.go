@@ -20,7 +20,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 			},
 			At: w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage),
 		})),
-		published(CultureCentre, "drawings", signage.Post{
+		published(CultureCentre, "drawings", signage.Edition{
 			Consent: signage.Consent{Record: "Sekretariat, segregator „Zgody” (przykład)", Until: w.at(30, 0)},
 			Content: signage.Content{
 				Kind:  signage.Gallery,
@@ -32,7 +32,7 @@ func (w *Week) cultureCentre() []signage.SaveItem {
 				},
 			},
 		}),
-		published(CultureCentre, "events", signage.Post{Content: signage.Content{
+		published(CultureCentre, "events", signage.Edition{Content: signage.Content{
 			Kind: signage.Events, Style: signage.Light,
 			Title: signage.Words{PL: "Wkrótce w GOK"},
 			Data:  signage.Data{Events: w.events()},
@@ -63,7 +63,7 @@ func (w *Week) sportsCentre() []signage.SaveItem {
 			Text:  signage.Words{PL: "Dzieci wchodzą bezpłatnie.", EN: "Children swim for free.", UK: "Для дітей безкоштовно."},
 			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool), Style: signage.Light,
 		})),
-		published(SportsCentre, "league", signage.Post{Content: signage.Content{
+		published(SportsCentre, "league", signage.Edition{Content: signage.Content{
 			Kind: signage.Table, Shape: signage.League, Style: signage.Light, Highlight: "Rysie",
 			Title: signage.Words{PL: "Gminna liga siatkówki"},
 			Data: typedTable("Lp.;Drużyna;M;Sety;Pkt",
@@ -83,7 +83,7 @@ func (w *Week) socialCare() []signage.SaveItem {
 			},
 			At: w.next(time.Thursday, 11), Place: "Klub seniora", Media: w.illustration(tea),
 		})),
-		published(SocialCare, "contacts", signage.Post{Content: signage.Content{
+		published(SocialCare, "contacts", signage.Edition{Content: signage.Content{
 			Kind: signage.Contacts, Style: signage.Light,
 			Title: signage.Words{PL: "Kto Ci pomoże"},
 			Data: signage.Data{Contacts: []signage.Contact{
@@ -92,7 +92,7 @@ func (w *Week) socialCare() []signage.SaveItem {
 				{Name: "Psycholog", Room: "6", Phone: "wewn. 106"},
 			}},
 		}}),
-		published(SocialCare, "sign-language", signage.Post{
+		published(SocialCare, "sign-language", signage.Edition{
 			Schedule: signage.Schedule{WorkingDays: true},
 			Content: signage.Content{
 				Kind:  signage.Notice,

@@ -22,7 +22,7 @@ func (w Week) Poster() (signage.SaveItem, error) {
 		UK: "Співайте з нами! Репетиції хору щочетверга о 17:00. На плакаті хтось грає на роялі.",
 	}
 
-	return published(CultureCentre, "choir", signage.Post{
+	return published(CultureCentre, "choir", signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{CultureCentre}},
 		Content: signage.Content{
 			Kind: signage.Picture, Media: []signage.Media{picture},

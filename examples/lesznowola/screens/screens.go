@@ -48,30 +48,30 @@ func (w Week) Items() ([]signage.SaveItem, error) {
 	return items, w.err
 }
 
-// published returns the command that publishes a post of unit. A post without an audience is shown
+// published returns the command that publishes an edition of unit. An edition without an audience is shown
 // on the screens of that unit and of the town hall.
-func published(unit plan.UnitID, id signage.ItemID, p signage.Post) signage.SaveItem {
-	if !p.Audience.Everywhere && p.Audience.Units == nil {
-		p.Audience.Units = slices.Compact([]plan.UnitID{unit, TownHall})
+func published(unit plan.UnitID, id signage.ItemID, e signage.Edition) signage.SaveItem {
+	if !e.Audience.Everywhere && e.Audience.Units == nil {
+		e.Audience.Units = slices.Compact([]plan.UnitID{unit, TownHall})
 	}
-	return signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: unit, Post: p, Phase: signage.Published}
+	return signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: unit, Edition: e, Phase: signage.Published}
 }
 
 var everywhere = signage.Audience{Everywhere: true}
 
 // hoursItem returns the command that shows a unit's opening hours on its own screens.
 func hoursItem(unit plan.UnitID) signage.SaveItem {
-	return published(unit, signage.ItemID(unit+"-hours"), signage.Post{
+	return published(unit, signage.ItemID(unit+"-hours"), signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{unit}},
 		Content:  signage.Content{Kind: signage.Hours, Title: signage.Words{PL: "Godziny otwarcia", EN: "Opening hours", UK: "Години роботи"}},
 	})
 }
 
 // invitation returns a notice that is shown everywhere until its event begins, at c.At.
-func invitation(c signage.Content) signage.Post {
+func invitation(c signage.Content) signage.Edition {
 	c.Kind = signage.Notice
 	c.Cropped = len(c.Media) > 0
-	return signage.Post{Content: c, Audience: everywhere, Schedule: signage.Schedule{Until: c.At}}
+	return signage.Edition{Content: c, Audience: everywhere, Schedule: signage.Schedule{Until: c.At}}
 }
 
 // typedTable returns a table as if the staff had typed it in. Semicolons separate the cells.

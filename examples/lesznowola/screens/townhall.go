@@ -15,8 +15,8 @@ func (w *Week) townHall() []signage.SaveItem {
 
 	return []signage.SaveItem{
 		published(TownHall, "picnic", w.picnic()),
-		published(TownHall, "floor-plan", signage.Post{Content: w.floorPlan()}),
-		published(TownHall, "waste", signage.Post{
+		published(TownHall, "floor-plan", signage.Edition{Content: w.floorPlan()}),
+		published(TownHall, "waste", signage.Edition{
 			Schedule: signage.Schedule{Until: w.next(time.Tuesday, 6)},
 			Content: signage.Content{
 				Kind:  signage.Notice,
@@ -28,24 +28,24 @@ func (w *Week) townHall() []signage.SaveItem {
 				At: w.next(time.Tuesday, 0), Media: w.illustration(seasonOf(w.Now.Month()).bins), Cropped: true,
 			},
 		}),
-		published(TownHall, "budget", signage.Post{Content: signage.Content{
+		published(TownHall, "budget", signage.Edition{Content: signage.Content{
 			Kind: signage.Chart, Shape: signage.Progress, Style: signage.Light,
 			Title: signage.Words{PL: "Budżet gminy"},
 			Data: typedTable("Dział;Plan (mln zł);Wykonanie (mln zł)",
 				"Oświata;148;112", "Drogi;58;37", "Pomoc rodzinom;34;27", "Kultura i sport;18;15", "Pozostałe;42;28", "Razem;300;219"),
 		}}),
-		published(TownHall, "income", signage.Post{Content: signage.Content{
+		published(TownHall, "income", signage.Edition{Content: signage.Content{
 			Kind: signage.Chart, Shape: signage.Shares, Style: signage.Night,
 			Title: signage.Words{PL: "Dochody gminy"},
 			Data:  typedTable("Źródło;Dochody (mln zł)", "Udział w PIT;151", "Podatki;76", "Subwencje;44", "Dotacje;19", "Razem;290"),
 		}}),
-		published(TownHall, "vote", signage.Post{Audience: everywhere, Content: signage.Content{
+		published(TownHall, "vote", signage.Edition{Audience: everywhere, Content: signage.Content{
 			Kind:  signage.Countdown,
 			Title: signage.Words{PL: "Budżet obywatelski: koniec głosowania", EN: "Citizens’ budget: voting ends", UK: "Бюджет участі: кінець голосування"},
 			At:    w.at(9, 20), Link: "https://gmina.example/glosuj",
 			Style: signage.Photographic, Media: w.illustration(seasonOf(w.Now.Month()).park),
 		}}),
-		published(TownHall, "water", signage.Post{
+		published(TownHall, "water", signage.Edition{
 			Audience: everywhere,
 			Schedule: signage.Schedule{From: w.at(w.daysTo(time.Wednesday)-3, 0), Until: w.next(time.Wednesday, 13)},
 			Content: signage.Content{
@@ -68,7 +68,7 @@ func (w *Week) townHall() []signage.SaveItem {
 }
 
 // picnic returns an invitation to Neighbours' Day, whose text and picture suit the season.
-func (w *Week) picnic() signage.Post {
+func (w *Week) picnic() signage.Edition {
 	text := signage.Words{PL: "Gry, muzyka i wspólny stół.", EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл."}
 	if month := w.Now.Month(); month < time.May || month > time.September {
 		text = signage.Words{PL: "Ognisko i gorąca herbata.", EN: "A bonfire and hot tea.", UK: "Багаття і гарячий чай."}
@@ -106,9 +106,9 @@ func (w *Week) floorPlan() signage.Content {
 // station is the source that the invented measurements name. It means "sample data".
 const station = "Dane przykładowe"
 
-// measurement returns a post with weather or air data, which is shown everywhere for a day.
-func (w *Week) measurement(kind signage.Kind, title signage.Words, data signage.Data) signage.Post {
-	return signage.Post{
+// measurement returns an edition with weather or air data, which is shown everywhere for a day.
+func (w *Week) measurement(kind signage.Kind, title signage.Words, data signage.Data) signage.Edition {
+	return signage.Edition{
 		Content:  signage.Content{Kind: kind, Title: title, Data: data},
 		Audience: everywhere,
 		Schedule: signage.Schedule{Until: queue.At(w.Now.AddDate(0, 0, 1))},

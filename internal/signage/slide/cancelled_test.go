@@ -15,7 +15,7 @@ import (
 // cancelledSlides returns the pages of a sample that is cancelled as a whole.
 func (s sample) cancelledSlides(on signage.Screen, v signage.Variant) []signage.Slide {
 	on.Settings.Variants = []signage.Variant{v}
-	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Post{Content: s.content}}}
+	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Edition{Content: s.content}}}
 	item.Cancelled.At = at(14, 9, 0)
 	return new(signage.State).Slides(item, signage.Query{Screen: on, At: at(14, 10, 42), Zone: warsaw, Pager: Pages})
 }

@@ -42,7 +42,7 @@ func TestAReshapedSourceShowsNoColumnThatItsChartLeftOut(t *testing.T) {
 		source.Data.Table, c.Source = meaning.Analysed(c.Data.Table), "s"
 		state := signage.State{Sources: []signage.Source{source}}
 		for _, pager := range []signage.Pager{Pages, nil} {
-			slides := state.Slides(signage.Item{Version: signage.Version{Live: &signage.Post{Content: c}}}, signage.Query{Screen: landscape, At: source.Answered, Pager: pager})
+			slides := state.Slides(signage.Item{Version: signage.Version{Live: &signage.Edition{Content: c}}}, signage.Query{Screen: landscape, At: source.Answered, Pager: pager})
 			if p := compose(slides[0], lookAt(landscape)); p.Content.Kind != signage.Table || saysAll(p, "spór") || !saysEach(p, "Drogi Kwota") {
 				t.Errorf("%s: a %s says %q, want a table without the remarks", name, p.Content.Kind, said(p))
 			}

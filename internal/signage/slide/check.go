@@ -20,7 +20,7 @@ import (
 
 // Problem is something that would not be legible, or not whole, on a screen.
 type Problem struct {
-	Field string      // as signage.Post.Wrong names it, or "screen"
+	Field string      // as signage.Edition.Wrong names it, or "screen"
 	Text  phrase.Text // with the remedy
 }
 

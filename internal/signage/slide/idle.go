@@ -20,7 +20,7 @@ func Idle(params Params) *image.RGBA { return composeIdle(params).paint(nil) }
 
 func composeIdle(params Params) *page {
 	// The page is in the office's language if the screen shows that, and otherwise in the screen's first.
-	s := signage.Slide{Edition: signage.Edition{Unit: params.Screen.Settings.Unit}, Variant: first(params.Screen.Settings.Variants)}
+	s := signage.Slide{Edition: signage.EditionID{Unit: params.Screen.Settings.Unit}, Variant: first(params.Screen.Settings.Variants)}
 	if params.Plan != nil && slices.Contains(params.Screen.Settings.Variants, signage.Variant(params.Plan.Language)) {
 		s.Variant = signage.Variant(params.Plan.Language)
 	}

@@ -149,7 +149,7 @@ func TestAPeriodIsReadShownAndTakenDownAsMeantOrRefused(t *testing.T) {
 		p := newPage(signage.Slide{Content: c, Variant: signage.Polish}, Params{Screen: landscape, Zone: warsaw, Now: queue.At(now)}, 1920, 1080)
 		shown, end, typed := p.period(c), periodtext.End(c, warsaw), periodtext.FormatForInput(c, w.lang, warsaw)
 		again, _ := periodtext.Parse(c, typed, now)
-		if shown != m.shown || c.At != momentOrNone(m.begins) || end != momentOrNone(m.end) || (signage.Post{Content: c}).Wrong() != "" {
+		if shown != m.shown || c.At != momentOrNone(m.begins) || end != momentOrNone(m.end) || (signage.Edition{Content: c}).Wrong() != "" {
 			wrong++
 			t.Errorf("on %s, %q is %q (%s), ending %v; want %q, ending %v", today.Format(time.DateOnly), m.text, shown, typed, end.Time().In(warsaw), m.shown, m.end)
 		} else if again.At != c.At || again.Until != c.Until || again.Timing != c.Timing {

@@ -20,7 +20,7 @@ const (
 // remarkedSlides returns the pages of a sample that is cancelled with a remark: as a whole, or its last row.
 func (s sample) remarkedSlides(on signage.Screen, text string) []signage.Slide {
 	on.Settings.Variants = []signage.Variant{signage.Polish}
-	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Post{Content: s.content}}}
+	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Edition{Content: s.content}}}
 	remark := signage.Remark{Text: text, Approved: signage.ListOf[plan.UnitID](on.Settings.Unit)}
 	if rows := s.content.Data.Events; len(rows) > 0 {
 		remark.Rows = signage.ListOf(rows[len(rows)-1])

@@ -137,7 +137,7 @@ type sample struct {
 // slides returns the pages that the rules make of the sample, in a variant.
 func (s sample) slides(on signage.Screen, v signage.Variant) []signage.Slide {
 	on.Settings.Variants = []signage.Variant{v}
-	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Post{Content: s.content}}}
+	item := signage.Item{Unit: s.unit, Version: signage.Version{Draft: &signage.Edition{Content: s.content}}}
 	for _, e := range s.content.Data.Events {
 		if e.Cancelled {
 			item.Cancelled.Rows = signage.ListOf(append(item.Cancelled.Rows.All(), e)...)

@@ -20,7 +20,7 @@ func webCodeSlide(on signage.Screen) (signage.Slide, Params) {
 	on.Settings.WebCode, on.Settings.Unit = true, "gok"
 	l := lookAt(on)
 	l.Plan.StatusAddress = "https://kolejka.gmina.example/t/"
-	notice := &signage.Post{Content: signage.Content{Kind: signage.Notice, Title: words("Koncert", "", "")}, Audience: signage.Audience{Everywhere: true}}
+	notice := &signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: words("Koncert", "", "")}, Audience: signage.Audience{Everywhere: true}}
 	s := signage.State{WebUnits: []plan.UnitID{"gok"}, Items: []signage.Item{{ID: "a", Version: signage.Version{Live: notice}}}}
 	s, q := webcode.AddToPlaylist(s, signage.Query{Screen: on, At: l.Now, Zone: l.Zone, Days: l.Days, Pager: Pages})
 	round := s.Round(q)

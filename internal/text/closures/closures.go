@@ -101,7 +101,7 @@ func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
 		content.Until = queue.At(ends)
 	}
 
-	post := &signage.Post{
+	edition := &signage.Edition{
 		Content:  content,
 		Audience: signage.Audience{Units: []plan.UnitID{c.unit}},
 		Schedule: signage.Schedule{Until: content.Until},
@@ -110,7 +110,7 @@ func (c closure) notice(first calendar.Date, zone *time.Location) signage.Item {
 	return signage.Item{
 		ID:      "entry:" + signage.ItemID(c.entry.ID),
 		Unit:    c.unit,
-		Version: signage.Version{Phase: signage.Published, Live: post},
+		Version: signage.Version{Phase: signage.Published, Live: edition},
 	}
 }
 

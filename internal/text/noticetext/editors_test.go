@@ -96,9 +96,9 @@ func (e *editors) anyCommand(id signage.ItemID) office.Command {
 	some := signage.ListOf(pick(t, []plan.UnitID{own}, []plan.UnitID{"sport"}, units[:1], units[1:2], nil)...)
 
 	if pick(t, false, false, false, true) {
-		save := signage.SaveItem{Ref: ref, Unit: own, Post: e.anyPost(own), Phase: pick(t, signage.Submitted, signage.Published, signage.Draft)}
+		save := signage.SaveItem{Ref: ref, Unit: own, Edition: e.anyEdition(own), Phase: pick(t, signage.Submitted, signage.Published, signage.Draft)}
 		if save.Phase == signage.Submitted {
-			save.For, save.Retracts, save.WordsFirst = some, pick(t, false, true), save.Post.Content.Kind == signage.Outage && pick(t, true, false)
+			save.For, save.Retracts, save.WordsFirst = some, pick(t, false, true), save.Edition.Content.Kind == signage.Outage && pick(t, true, false)
 		}
 		return save
 	}
@@ -116,21 +116,21 @@ func (e *editors) anyCommand(id signage.ItemID) office.Command {
 	return pick[office.Command](t, approve, approve, signage.AddToWeb{Items: []signage.Ref{ref}}, signage.UndoItem{Ref: ref}, rare)
 }
 
-func (e *editors) anyPost(own plan.UnitID) signage.Post {
+func (e *editors) anyEdition(own plan.UnitID) signage.Edition {
 	t := e.t
-	p := signage.Post{Content: e.anyContent()}
-	p.Audience = pick(t, signage.Audience{Units: units[2:]}, signage.Audience{Everywhere: true}, signage.Audience{Units: []plan.UnitID{own}}, signage.Audience{})
-	p.Audience.Web = pick(t, nil, []plan.UnitID{own}, nil, []plan.UnitID{own}, nil, units[2:])
+	edition := signage.Edition{Content: e.anyContent()}
+	edition.Audience = pick(t, signage.Audience{Units: units[2:]}, signage.Audience{Everywhere: true}, signage.Audience{Units: []plan.UnitID{own}}, signage.Audience{})
+	edition.Audience.Web = pick(t, nil, []plan.UnitID{own}, nil, []plan.UnitID{own}, nil, units[2:])
 	soon := func() queue.Moment {
 		return e.now.Add(time.Duration(rapid.IntRange(1, 600).Draw(t, "minutes")) * time.Minute)
 	}
-	p.Schedule = pick(t, signage.Schedule{}, signage.Schedule{}, signage.Schedule{From: soon()}, signage.Schedule{Until: soon()},
+	edition.Schedule = pick(t, signage.Schedule{}, signage.Schedule{}, signage.Schedule{From: soon()}, signage.Schedule{Until: soon()},
 		signage.Schedule{Weekdays: []time.Weekday{time.Tuesday, time.Thursday}}, signage.Schedule{Parts: []signage.DayPart{{From: 600, To: 660}}})
 	if pick(t, false, false, false, true) {
-		p.Consent = signage.Consent{Record: secret + "record", Until: e.now.Add(100 * 24 * time.Hour)}
-		e.shown[p.Content.Highlight] = nil
+		edition.Consent = signage.Consent{Record: secret + "record", Until: e.now.Add(100 * 24 * time.Hour)}
+		e.shown[edition.Content.Highlight] = nil
 	}
-	return p
+	return edition
 }
 
 // anyContent fills every field with a word of its own, also the fields that the kind does not show.

@@ -41,9 +41,9 @@ func newTown() *town {
 
 // publish returns the stored item, which is valid until the next is published.
 func (o *town) publish(unit plan.UnitID, c signage.Content) *signage.Item {
-	post := &signage.Post{Content: c, Audience: signage.Audience{Web: []plan.UnitID{unit}}}
+	edition := &signage.Edition{Content: c, Audience: signage.Audience{Web: []plan.UnitID{unit}}}
 	id := signage.ItemID(fmt.Sprint("item", len(o.screens.Items)))
-	o.screens.Items = append(o.screens.Items, signage.Item{ID: id, Unit: unit, Version: signage.Version{Phase: signage.Published, Live: post}})
+	o.screens.Items = append(o.screens.Items, signage.Item{ID: id, Unit: unit, Version: signage.Version{Phase: signage.Published, Live: edition}})
 	return &o.screens.Items[len(o.screens.Items)-1]
 }
 

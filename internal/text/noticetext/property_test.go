@@ -21,19 +21,19 @@ import (
 type intent struct{ now, before string }
 
 // after returns the intent after an accepted command. item and offered are as the sender saw them.
-func (i intent) after(c office.Command, own plan.UnitID, item signage.Item, offered *signage.Post) intent {
+func (i intent) after(c office.Command, own plan.UnitID, item signage.Item, offered *signage.Edition) intent {
 	speaksForOwn := func(named *signage.List[plan.UnitID]) bool { return named == nil || slices.Contains(named.All(), own) }
-	published := func(p *signage.Post) intent {
-		if len(p.Audience.Web) == 0 {
+	published := func(e *signage.Edition) intent {
+		if len(e.Audience.Web) == 0 {
 			return intent{"", i.now}
 		}
-		return intent{p.Content.Highlight, i.now}
+		return intent{e.Content.Highlight, i.now}
 	}
 
 	switch c := c.(type) {
 	case signage.SaveItem:
 		if c.Phase == signage.Published || c.WordsFirst || slices.Contains(c.For.All(), own) {
-			return published(&c.Post)
+			return published(&c.Edition)
 		}
 	case signage.ApproveItem:
 		if c.WordsFirst || speaksForOwn(c.For) {
@@ -96,7 +96,7 @@ func (e *editors) isDue(id signage.ItemID, edition string) bool {
 			return false
 		}
 	}
-	n := slices.IndexFunc(item.Hanging(), func(p *signage.Post) bool { return p.Content.Highlight == edition })
+	n := slices.IndexFunc(item.Hanging(), func(p *signage.Edition) bool { return p.Content.Highlight == edition })
 	if n < 0 {
 		e.t.Fatalf("%s no longer hangs, although its unit has not taken it down", edition)
 	}
@@ -153,8 +153,8 @@ func (e *editors) checkWords(intents map[signage.ItemID]intent) {
 // to approve its picture.
 func (e *editors) withoutAwaitedPictures(words []string, intents map[signage.ItemID]intent) []string {
 	for _, item := range e.Signage.Items {
-		p := item.WebEdition()
-		if p != nil && len(p.Content.Media) == 0 {
+		edition := item.WebEdition()
+		if edition != nil && len(edition.Content.Media) == 0 {
 			description := "zq" + intents[item.ID].now[len(secret):] + "description"
 			words = slices.DeleteFunc(words, func(word string) bool { return word == description })
 		}

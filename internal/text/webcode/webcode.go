@@ -45,15 +45,15 @@ func AddToPlaylist(s signage.State, q signage.Query) (signage.State, signage.Que
 		return s, q
 	}
 
-	post := &signage.Post{
+	edition := &signage.Edition{
 		Content:  content(address, language(p, settings)),
 		Audience: signage.Audience{Everywhere: true},
 		Seconds:  min(items*secondsPerItem, maxSeconds),
 	}
 	if reason == signage.ByFallback { // as an ordinary item it would hide the fallback items
-		post.Class = signage.Fallback
+		edition.Class = signage.Fallback
 	}
-	code := signage.Item{ID: ID, Unit: settings.Unit, Version: signage.Version{Phase: signage.Published, Live: post}}
+	code := signage.Item{ID: ID, Unit: settings.Unit, Version: signage.Version{Phase: signage.Published, Live: edition}}
 	s.Items = append(slices.Clip(s.Items), code)
 	q.Screen.Order = append(slices.Clip(q.Screen.Order), ID)
 	return s, q

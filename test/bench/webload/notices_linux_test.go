@@ -25,7 +25,7 @@ func (h hall) publishNotices() {
 	}
 	for n := range public.MaxNotices {
 		title := signage.Words{PL: fmt.Sprint("Przerwa w dostawie wody ", n), EN: fmt.Sprint("The water will be off ", n)}
-		h.must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("notice-", n))}, Phase: signage.Published, Post: signage.Post{
+		h.must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("notice-", n))}, Phase: signage.Published, Edition: signage.Edition{
 			Audience: signage.Audience{Everywhere: true, Web: []plan.UnitID{""}},
 			Content:  signage.Content{Kind: signage.Notice, Title: title, Text: text},
 		}})

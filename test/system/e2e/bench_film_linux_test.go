@@ -57,7 +57,7 @@ func BenchmarkFilm(b *testing.B) {
 		for at := 0; at < 1000*seconds; at += 3000 {
 			content.Subtitles = append(content.Subtitles, signage.Cue{From: at, Until: at + 2800, Text: "Zapraszamy na dożynki gminne\nw niedzielę na stadionie."})
 		}
-		must(b, s.Observer.Do(s.ctx, hang("film", signage.Post{Content: content, Priority: 1})))
+		must(b, s.Observer.Do(s.ctx, hang("film", signage.Edition{Content: content, Priority: 1})))
 		b.ReportMetric(playing(s.ctx, b, screen, hall)/cheapest, "of-cheapest-peer")
 	})
 }

@@ -27,7 +27,7 @@ func BenchmarkFourCalls(b *testing.B) {
 		o.check(err)
 		d := o.speakingHall(foyer)
 		o.check(o.Observer.Until(o.ctx, "the foyer's report", foyerIsListed))
-		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(b, o.Observer.Client(), posterGreen)})))
+		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Edition{Content: poster(b, o.Observer.Client(), posterGreen)})))
 		o.timeFourCalls(d, true)
 	})
 }

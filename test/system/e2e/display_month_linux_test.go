@@ -126,7 +126,7 @@ func (m *month) play(day int) {
 	w, date := m.manager, m.leapTo(9)
 	evening := signage.Schedule{Until: queue.At(m.now().Add(12 * time.Hour))}
 	today := func(priority int, c signage.Content) {
-		w.Must(publish(signage.ItemID(fmt.Sprint(c.Kind, day)), signage.Post{Content: c, Priority: priority, Schedule: evening}))
+		w.Must(publish(signage.ItemID(fmt.Sprint(c.Kind, day)), signage.Edition{Content: c, Priority: priority, Schedule: evening}))
 	}
 	const x, y = 448, 180 // the middle of the content's zone
 	shows := func(what string, x, y int, c color.RGBA) {

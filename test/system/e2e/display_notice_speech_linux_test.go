@@ -66,12 +66,12 @@ func TestANoticeIsHeardWhole(t *testing.T) {
 
 func (o *speaking) publishesForKiosk(title, text string) {
 	theOffice := []plan.UnitID{""}
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}, Text: signage.Words{PL: text}},
 		Audience: signage.Audience{Units: theOffice, Web: theOffice},
 	}
 	o.check(o.Observer.Do(o.ctx, signage.SetWeb{On: true}))
-	o.check(o.Observer.Do(o.ctx, signage.SaveItem{Ref: signage.Ref{Item: "notice"}, Post: post, Phase: signage.Published}))
+	o.check(o.Observer.Do(o.ctx, signage.SaveItem{Ref: signage.Ref{Item: "notice"}, Edition: edition, Phase: signage.Published}))
 }
 
 // opensListOfNotices goes back from the first service to Help, which is the last button, and on to the list.

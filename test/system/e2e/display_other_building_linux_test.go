@@ -43,22 +43,22 @@ func TestScreensInAnotherBuilding(t *testing.T) {
 	m := w.Manager
 	first, sequel := film(t, m.Client, smallWidth, smallHeight, 8), film(t, m.Client, smallWidth, smallHeight, 9)
 
-	m.Must(publish("film", signage.Post{Content: first}))
+	m.Must(publish("film", signage.Edition{Content: first}))
 	allShow("the film", filmTop)
 	w.WantOneCrossing("the first film", first.Media[0].File.Size)
-	m.Must(publish("tonight", signage.Post{
+	m.Must(publish("tonight", signage.Edition{
 		Content: poster(t, m.Client, posterGreen), Priority: 2, Schedule: signage.Schedule{Until: m.Now().Add(12 * time.Hour)},
 	}))
 	allShow("tonight's invitation", posterGreen)
 
 	w.Line.CutAfter(sequel.Media[0].File.Size * 3 / 4)
-	m.Must(publish("sequel", signage.Post{Content: sequel, Priority: 1}))
+	m.Must(publish("sequel", signage.Edition{Content: sequel, Priority: 1}))
 	clustertest.Eventually(t, "the line is cut", w.Line.IsCut)
 	allShow("tonight's invitation without the office", posterGreen)
 	w.Advance(24 * time.Hour)
 	must(t, os.WriteFile(clock, []byte("24h"), 0o600))
 	blue := color.RGBA{20, 20, 160, 255}
-	m.Must(publish("news", signage.Post{Content: poster(t, m.Client, blue), Priority: 1}))
+	m.Must(publish("news", signage.Edition{Content: poster(t, m.Client, blue), Priority: 1}))
 	allShow("the film, since the invitation has expired", filmTop)
 	for _, d := range displays {
 		untilFrames(t, d, smallWidth/2, 25)

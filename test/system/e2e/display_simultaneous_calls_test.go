@@ -41,7 +41,7 @@ func TestFourCallsAtOnce(t *testing.T) {
 	o.check(err)
 	o.foyer = o.window("hall", "foyer", hallWidth, hallHeight, "hall: {hall: main, layout: mixed}\n")
 	o.until("the foyer's report", foyerIsListed)
-	o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(t, o.Observer.Client(), posterGreen)})))
+	o.check(o.Observer.Do(o.ctx, hang("poster", signage.Edition{Content: poster(t, o.Observer.Client(), posterGreen)})))
 	o.eventually("the poster", o.posterHangs)
 
 	desks, numbers := rushDesks, []string(nil)

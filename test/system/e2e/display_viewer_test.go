@@ -22,14 +22,14 @@ import (
 	"okienko/test/kit/label"
 )
 
-func hang(id signage.ItemID, p signage.Post) signage.SaveItem {
-	p.Priority = min(p.Priority+2, signage.MaxPriority) // above what the example office hangs
-	return publish(id, p)
+func hang(id signage.ItemID, e signage.Edition) signage.SaveItem {
+	e.Priority = min(e.Priority+2, signage.MaxPriority) // above what the example office hangs
+	return publish(id, e)
 }
 
-func publish(id signage.ItemID, p signage.Post) signage.SaveItem {
-	p.Audience = signage.Audience{Everywhere: true}
-	return signage.SaveItem{Ref: signage.Ref{Item: id}, Post: p, Phase: signage.Published}
+func publish(id signage.ItemID, e signage.Edition) signage.SaveItem {
+	e.Audience = signage.Audience{Everywhere: true}
+	return signage.SaveItem{Ref: signage.Ref{Item: id}, Edition: e, Phase: signage.Published}
 }
 
 func foyerIsListed(s *office.State) bool { _, listed := s.Signage.Screen("foyer"); return listed }
@@ -95,7 +95,7 @@ func TestAnInformationScreen(t *testing.T) {
 
 	o.run("a poster is published", func() {
 		o.until("the screen's report", foyerIsListed)
-		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(o.t, o.Observer.Client(), posterGreen)})))
+		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Edition{Content: poster(o.t, o.Observer.Client(), posterGreen)})))
 		showsPoster("poster")
 	})
 	o.run("a call is shown beside it", func() {
@@ -116,7 +116,7 @@ func TestAnInformationScreen(t *testing.T) {
 		showsPoster("poster")
 	})
 	o.run("a film plays", func() {
-		o.check(o.Observer.Do(o.ctx, hang("film", signage.Post{Content: film(o.t, o.Observer.Client(), 320, 300, 2), Priority: 1})))
+		o.check(o.Observer.Do(o.ctx, hang("film", signage.Edition{Content: film(o.t, o.Observer.Client(), 320, 300, 2), Priority: 1})))
 		o.eventually("the film, upright and in its zone", func() bool { // which moves by four pixels against burn-in
 			return isNear(o.hall, 896, 10, filmTop) && isNear(o.hall, 517, 700, filmBottom) && !isNear(o.hall, 506, 700, filmBottom)
 		})
@@ -129,7 +129,7 @@ func TestAnInformationScreen(t *testing.T) {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, newsFeed) }))
 		defer server.Close()
 		o.check(o.Observer.Do(o.ctx, signage.SetSource{Origin: signage.Origin{ID: "paper", Name: "Gazeta", Format: signage.Feed, Address: server.URL}}))
-		o.check(o.Observer.Do(o.ctx, hang("news", signage.Post{
+		o.check(o.Observer.Do(o.ctx, hang("news", signage.Edition{
 			Content: signage.Content{Kind: signage.News, Title: signage.Words{PL: "Z gminy"}, Source: "paper"}, Priority: 1,
 		})))
 		for _, words := range []string{"Most", "bez objazdu", "Gazeta"} {
@@ -140,7 +140,7 @@ func TestAnInformationScreen(t *testing.T) {
 	})
 	o.run("it starts without the office, and a notice expires", func() {
 		ends := o.Observer.Now().Add(12 * time.Second)
-		o.check(o.Observer.Do(o.ctx, hang("notice", signage.Post{
+		o.check(o.Observer.Do(o.ctx, hang("notice", signage.Edition{
 			Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Priority: 1, Schedule: signage.Schedule{Until: ends},
 		})))
 		readsNotice := func() bool { // a slow machine may miss it
@@ -178,7 +178,7 @@ func BenchmarkViewer(b *testing.B) {
 	_, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
 	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
 
-	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
+	s.check(s.Observer.Do(ctx, hang("notice", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
 	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
 	s.run("alert", s.alerts)

@@ -63,8 +63,8 @@ func serveNotices(t *testing.T) string {
 	}
 
 	for id, content := range map[signage.ItemID]signage.Content{"water": water, "waste": waste} {
-		post := signage.Post{Audience: signage.Audience{Web: []plan.UnitID{""}}, Content: content}
-		o.Staff.Must(signage.SaveItem{Ref: signage.Ref{Item: id}, Phase: signage.Published, Post: post})
+		edition := signage.Edition{Audience: signage.Audience{Web: []plan.UnitID{""}}, Content: content}
+		o.Staff.Must(signage.SaveItem{Ref: signage.Ref{Item: id}, Phase: signage.Published, Edition: edition})
 	}
 
 	pages := website.New(website.Config{Client: o.Web().Client})

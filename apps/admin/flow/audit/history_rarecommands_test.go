@@ -38,23 +38,23 @@ func playRareCommands(t *testing.T, s *officetest.Script) {
 		booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff, ByOffice: true}, booking.MarkRung{Booking: b.ID, Changes: b.Changes + 2, Rung: true})
 
 	everywhere := signage.Audience{Everywhere: true}
-	post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Audience: everywhere}
+	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Audience: everywhere}
 	ref := func(revision int) signage.Ref { return signage.Ref{Item: "concert", Revision: revision} }
-	do(signage.SaveItem{Ref: ref(0), Post: post, Phase: signage.Submitted}, signage.ReturnItem{Ref: ref(1), Note: "Popraw"},
-		signage.SaveItem{Ref: ref(2), Post: post, Phase: signage.Submitted}, signage.ApproveItem{Ref: ref(3)},
+	do(signage.SaveItem{Ref: ref(0), Edition: edition, Phase: signage.Submitted}, signage.ReturnItem{Ref: ref(1), Note: "Popraw"},
+		signage.SaveItem{Ref: ref(2), Edition: edition, Phase: signage.Submitted}, signage.ApproveItem{Ref: ref(3)},
 		signage.OrderRound{Screen: "tv", Items: []signage.ItemID{"concert"}},
 		signage.WithdrawItem{Ref: ref(4)}, signage.DeleteItem{Ref: ref(5)}, signage.UndoItem{Ref: ref(6)})
 	withCulture := s.State.Queue.Plan
 	withCulture.Revision++
 	withCulture.Units = []plan.Unit{{ID: "culture", Name: plan.Names{PL: "Ośrodek Kultury"}, Colour: "purple"}}
 	do(queue.AdoptPlan{Plan: withCulture},
-		signage.SaveItem{Ref: signage.Ref{Item: "play"}, Unit: "culture", Post: post, Phase: signage.Published},
+		signage.SaveItem{Ref: signage.Ref{Item: "play"}, Unit: "culture", Edition: edition, Phase: signage.Published},
 		signage.CancelItems{Items: []signage.Cancellation{{Ref: signage.Ref{Item: "play", Revision: 1}, Remark: "Zwrot biletów w kasie."}}},
 		signage.DecideRemarks{Ref: signage.Ref{Item: "play", Revision: 2}, For: []plan.UnitID{""}},
 		signage.SetWeb{On: true}, signage.SetWeb{Unit: "culture", On: true},
 		signage.AddToWeb{Items: []signage.Ref{{Item: "play", Revision: 3}}}, signage.SetWeb{Unit: "culture"})
-	post.Consent = signage.Consent{Record: "Teczka 4", Until: b.At}
-	do(signage.SaveItem{Ref: signage.Ref{Item: "drawing"}, Post: post, Phase: signage.Published}, signage.EndConsent{Item: "drawing"},
+	edition.Consent = signage.Consent{Record: "Teczka 4", Until: b.At}
+	do(signage.SaveItem{Ref: signage.Ref{Item: "drawing"}, Edition: edition, Phase: signage.Published}, signage.EndConsent{Item: "drawing"},
 		signage.SetScreen{Screen: "tv", Settings: signage.Settings{Layout: signage.Beside, Brightness: 80, Contrast: true}},
 		signage.RemoveSource{Source: "burmistrz"},
 		signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: everywhere, Minutes: 10}, signage.EndAlert{Alert: "fire"})

@@ -61,7 +61,7 @@ func TestAClickDoesNotMoveAnEntryThatWasOnlyLookedAt(t *testing.T) {
 func TestAUnitsCalendarShowsWhatItsNoticeCloses(t *testing.T) {
 	w, item := newManager(t, town()), signage.Item{}
 	noon, _ := w.office.Bookings.Zone.Moment(december(1), 12*60)
-	item.Unit, item.Live = "library", &signage.Post{Content: signage.Content{Closes: true, At: noon}}
+	item.Unit, item.Live = "library", &signage.Edition{Content: signage.Content{Closes: true, At: noon}}
 	w.office.Signage.Items = []signage.Item{item}
 	w.sendState()
 	w.wantCell("Biblioteka", december(1), "8:00–12:00")

@@ -25,7 +25,7 @@ import (
 	"okienko/office/signage"
 )
 
-// An item has several editions (signage.Post). Live is the edition that the screens show, and Draft
+// An item has several editions. Live is the edition that the screens show, and Draft
 // is the newest one, unless that is Live. Before is the item as it was before its last change. A
 // withdrawn item has been taken off the screens.
 
@@ -94,7 +94,7 @@ func (o Env) Row(i signage.Item, key string) (signage.Announcement, bool) {
 // IsPublished reports whether any of an item's published editions, which Hanging returns, has yet
 // to end.
 func (o Env) IsPublished(i signage.Item) bool {
-	return slices.ContainsFunc(i.Hanging(), func(p *signage.Post) bool { return o.isAhead(i.End(p)) })
+	return slices.ContainsFunc(i.Hanging(), func(e *signage.Edition) bool { return o.isAhead(i.End(e)) })
 }
 
 // isAhead reports whether an end is still to come. Zero means that there is no end.

@@ -17,7 +17,7 @@ type NewDatePrompt struct {
 // cancelled row.
 func (q NewDatePrompt) IsNeeded(o Env) bool {
 	item, known := o.Signage.Item(q.Save.Item)
-	return known && (item.MovesCancelled(&q.Save.Post) || len(o.Signage.UnmarkedBy(item, &q.Save.Post, o.Now)) > 0)
+	return known && (item.MovesCancelled(&q.Save.Edition) || len(o.Signage.UnmarkedBy(item, &q.Save.Edition, o.Now)) > 0)
 }
 
 // Build adds the question and its answers to a page. No answer has a shortcut,
@@ -31,20 +31,20 @@ func (q NewDatePrompt) Build(b *builder.Builder, o Env, send func(signage.SaveIt
 		return
 	}
 
-	if item.MovesCancelled(&q.Save.Post) {
-		edited := signage.Item{Version: signage.Version{Draft: &q.Save.Post}}
+	if item.MovesCancelled(&q.Save.Edition) {
+		edited := signage.Item{Version: signage.Version{Draft: &q.Save.Edition}}
 		b.Heading(phrase.Literal(o.DatedTitle(signage.Announcement{Item: edited})))
 		b.Warning(phrase.T("calloff.moved"))
 		reinstated := q.Save
-		reinstated.Post.Reinstates = item.Cancelled.At
+		reinstated.Edition.Reinstates = item.Cancelled.At
 		answer("still_cancelled", q.Save)
 		answer("takes_place", reinstated)
 		return
 	}
 	// Otherwise the item is a programme, whose cancelled rows would lose their marks by being renamed or moved.
 	// Each is shown with the new rows that may replace it: those with the same name or the same beginning.
-	added := except(o.datesIn(item, &q.Save.Post), o.Rows(item))
-	for _, row := range o.Signage.UnmarkedBy(item, &q.Save.Post, o.Now) {
+	added := except(o.datesIn(item, &q.Save.Edition), o.Rows(item))
+	for _, row := range o.Signage.UnmarkedBy(item, &q.Save.Edition, o.Now) {
 		b.Heading(phrase.Literal(o.DatedTitle(signage.Announcement{Item: item, Row: row})))
 		oldName, _ := row.Name()
 		for _, a := range added {

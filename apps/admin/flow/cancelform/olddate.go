@@ -67,10 +67,10 @@ func (o Env) lastMove(i signage.Item) (old, added []signage.Announcement) {
 		return nil, nil
 	}
 
-	after := o.datesIn(i, i.Post())
+	after := o.datesIn(i, i.Edition())
 	// The old dates are in the live edition while the change awaits approval, and afterwards in the one before it.
-	for _, p := range []*signage.Post{i.Live, i.Before.Live} {
-		before := o.datesIn(i, p)
+	for _, e := range []*signage.Edition{i.Live, i.Before.Live} {
+		before := o.datesIn(i, e)
 		added = except(after, before)
 		old = slices.DeleteFunc(except(before, after), func(a signage.Announcement) bool {
 			isReworded := slices.ContainsFunc(added, func(other signage.Announcement) bool { return startTime(other) == startTime(a) })
@@ -83,13 +83,13 @@ func (o Env) lastMove(i signage.Item) (old, added []signage.Announcement) {
 	return nil, nil
 }
 
-// datesIn returns the dated announcements in the edition p of an item. p may be nil.
-func (o Env) datesIn(i signage.Item, p *signage.Post) []signage.Announcement {
-	if p == nil {
+// datesIn returns the dated announcements in the edition e of an item. e may be nil.
+func (o Env) datesIn(i signage.Item, e *signage.Edition) []signage.Announcement {
+	if e == nil {
 		return nil
 	}
-	// This copy of the item is made to look as if p were its published edition.
-	i.Version = signage.Version{Phase: signage.Published, Live: p}
+	// This copy of the item is made to look as if e were its published edition.
+	i.Version = signage.Version{Phase: signage.Published, Live: e}
 	return slices.DeleteFunc(o.announcements(i), isUndated)
 }
 

@@ -10,7 +10,7 @@ import (
 // An item is one piece of content, such as a notice. It belongs to one unit, such as a library, but
 // may be meant for the screens of several. Each of those units approves it for its own screens.
 //
-// A post (signage.Post) is one edition of an item. Draft is the edition that is not yet published
+// An edition is one saved state of an item. Draft is the edition that is not yet published
 // everywhere, and Live is the newest published edition. Hanging returns Live and the older editions
 // that are still published, since a unit shows the earlier edition until it approves the new one.
 //
@@ -62,7 +62,7 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 		// first only if the item's own unit is not among them.
 		first := signage.ApproveItem{Ref: c.Ref, For: c.For, WordsFirst: true}
 		ownerHasApproved := slices.Contains(i.Approved.All(), i.Unit)
-		if mayGoWordsFirst(i.Post()) && !ownerHasApproved && ap.office.env.Forbids(first) == nil {
+		if mayGoWordsFirst(i.Edition()) && !ownerHasApproved && ap.office.env.Forbids(first) == nil {
 			return first
 		}
 	}
@@ -102,7 +102,7 @@ func (ap *approval) withOwnApproval(c signage.SaveItem) signage.SaveItem {
 		return c
 	}
 	c.For = ap.approvableUnits(ap.asSubmitted(c))
-	if !mayGoWordsFirst(&c.Post) {
+	if !mayGoWordsFirst(&c.Edition) {
 		return c
 	}
 
@@ -110,7 +110,7 @@ func (ap *approval) withOwnApproval(c signage.SaveItem) signage.SaveItem {
 	// whole. The draft is new, so no unit has approved it yet.
 	wordsFirst := c
 	wordsFirst.WordsFirst = true
-	whole := signage.SaveItem{Ref: c.Ref, Unit: c.Unit, Post: c.Post, Phase: signage.Published}
+	whole := signage.SaveItem{Ref: c.Ref, Unit: c.Unit, Edition: c.Edition, Phase: signage.Published}
 	if ap.office.env.Forbids(wordsFirst) == nil && ap.office.env.Forbids(whole) != nil {
 		return wordsFirst
 	}
@@ -124,7 +124,7 @@ func (ap *approval) asSubmitted(c signage.SaveItem) signage.Item {
 		i.Unit = c.Unit
 	}
 	i.Phase = c.Phase
-	i.Draft = &c.Post
+	i.Draft = &c.Edition
 	i.Approved = nil
 	return i
 }
@@ -149,15 +149,15 @@ func (ap *approval) reachesUser(i signage.Item) bool {
 }
 
 // editionToReplace returns an edition that the draft has yet to replace, or nil.
-func (ap *approval) editionToReplace(i signage.Item) *signage.Post {
+func (ap *approval) editionToReplace(i signage.Item) *signage.Edition {
 	if i.Draft == nil {
 		return nil
 	}
 
 	waits := func(u plan.UnitID) bool { return !slices.Contains(i.Approved.All(), u) }
-	for _, p := range i.Hanging() {
-		if i.Approved == nil || slices.ContainsFunc(ap.office.signage.UnitsShowing(ap.office.plan, p), waits) {
-			return p
+	for _, e := range i.Hanging() {
+		if i.Approved == nil || slices.ContainsFunc(ap.office.signage.UnitsShowing(ap.office.plan, e), waits) {
+			return e
 		}
 	}
 	return nil

@@ -44,28 +44,28 @@ func buttonID(c signage.Command, defaultID string) string {
 }
 
 // saveID is like buttonID for a command that saves an item. An approval for units that do not show
-// the post publishes nothing yet, so it keeps defaultID.
+// the edition publishes nothing yet, so it keeps defaultID.
 func (ov *officeView) saveID(c signage.SaveItem, defaultID string) string {
-	if c.Phase == signage.Published && ov.isShownNowhere(&c.Post) {
+	if c.Phase == signage.Published && ov.isShownNowhere(&c.Edition) {
 		return nowhereID
 	}
-	if !c.WordsFirst && !ov.isShownInUnits(&c.Post, c.For.All()) {
+	if !c.WordsFirst && !ov.isShownInUnits(&c.Edition, c.For.All()) {
 		return defaultID
 	}
 	return buttonID(c, defaultID)
 }
 
-// nowhereID names the notice of success for a post that nobody will see.
+// nowhereID names the notice of success for an edition that nobody will see.
 const nowhereID = "nowhere"
 
-func (ov *officeView) isShownNowhere(p *signage.Post) bool {
-	return len(p.Audience.Web) == 0 && len(ov.screensOf(p.Audience)) == 0
+func (ov *officeView) isShownNowhere(e *signage.Edition) bool {
+	return len(e.Audience.Web) == 0 && len(ov.screensOf(e.Audience)) == 0
 }
 
-// isShownInUnits reports whether a post goes to the web page or to a screen of any of the units.
-func (ov *officeView) isShownInUnits(p *signage.Post, units []plan.UnitID) bool {
-	isOnTheirWeb := slices.ContainsFunc(p.Audience.Web, func(u plan.UnitID) bool { return slices.Contains(units, u) })
-	isOnTheirScreen := slices.ContainsFunc(ov.screensOf(p.Audience), func(screen signage.Screen) bool {
+// isShownInUnits reports whether an edition goes to the web page or to a screen of any of the units.
+func (ov *officeView) isShownInUnits(e *signage.Edition, units []plan.UnitID) bool {
+	isOnTheirWeb := slices.ContainsFunc(e.Audience.Web, func(u plan.UnitID) bool { return slices.Contains(units, u) })
+	isOnTheirScreen := slices.ContainsFunc(ov.screensOf(e.Audience), func(screen signage.Screen) bool {
 		return slices.Contains(units, screen.Settings.Unit)
 	})
 	return isOnTheirWeb || isOnTheirScreen
@@ -76,7 +76,7 @@ func (ov *officeView) isShownInUnits(p *signage.Post, units []plan.UnitID) bool 
 func (ov *officeView) onlyPassesOn(c signage.Command, i signage.Item) bool {
 	a, approves := c.(signage.ApproveItem)
 	approvesForSome := approves && a.For != nil && !a.WordsFirst
-	if !approvesForSome || ov.isShownInUnits(i.Post(), a.For.All()) {
+	if !approvesForSome || ov.isShownInUnits(i.Edition(), a.For.All()) {
 		return false
 	}
 	return slices.ContainsFunc(ov.signage.Awaited(ov.plan, i), func(u plan.UnitID) bool { return !slices.Contains(a.For.All(), u) })

@@ -10,7 +10,7 @@ import (
 
 // differences shows an approver the fields in which the published edition differs from the new
 // draft, each with its published value.
-func (pb *itemPages) differences(live, draft *signage.Post) {
+func (pb *itemPages) differences(live, draft *signage.Edition) {
 	b := page.Block{Kind: page.LabelValues, ID: "differences"}
 	add := func(key, was string) {
 		b.Rows = append(b.Rows, page.Row{Text: phrase.T(key), End: phrase.Literal(cmp.Or(was, "—"))})
@@ -24,30 +24,30 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 	// text, and clears the field.
 	fields := []struct {
 		key  string
-		take func(*signage.Post) string
+		take func(*signage.Edition) string
 	}{
-		{"editor.field.title", func(p *signage.Post) string { return takeOut(p.Content.Title.At(p.Content.Main())) }},
-		{"editor.field.text", func(p *signage.Post) string { return takeOut(p.Content.Text.At(p.Content.Main())) }},
-		{"editor.field.footnote", func(p *signage.Post) string { return takeOut(p.Content.Footnote.At(p.Content.Main())) }},
-		{"editor.fact.at", func(p *signage.Post) string {
-			c := &p.Content
+		{"editor.field.title", func(e *signage.Edition) string { return takeOut(e.Content.Title.At(e.Content.Main())) }},
+		{"editor.field.text", func(e *signage.Edition) string { return takeOut(e.Content.Text.At(e.Content.Main())) }},
+		{"editor.field.footnote", func(e *signage.Edition) string { return takeOut(e.Content.Footnote.At(e.Content.Main())) }},
+		{"editor.fact.at", func(e *signage.Edition) string {
+			c := &e.Content
 			return pb.office.typedPeriod(signage.Content{Kind: c.Kind, At: takeOut(&c.At), Until: takeOut(&c.Until), Timing: takeOut(&c.Timing)})
 		}},
-		{"editor.fact.streets", func(p *signage.Post) string { return takeOut(&p.Content.Streets) }},
-		{"editor.field.style", func(p *signage.Post) string { return pb.office.localize(styleName(takeOut(&p.Content.Style))) }},
-		{"editor.field.place", func(p *signage.Post) string { return takeOut(&p.Content.Place) }},
-		{"editor.fact.link", func(p *signage.Post) string { return takeOut(&p.Content.Link) }},
-		{"editor.fact.where", func(p *signage.Post) string { return pb.office.localize(pb.office.whereText(takeOut(&p.Audience))) }},
-		{"editor.fact.when", func(p *signage.Post) string {
-			p.ForEver = false // it belongs to the schedule, so it is taken out too
-			return pb.office.localize(pb.office.whenText(takeOut(&p.Schedule)))
+		{"editor.fact.streets", func(e *signage.Edition) string { return takeOut(&e.Content.Streets) }},
+		{"editor.field.style", func(e *signage.Edition) string { return pb.office.localize(styleName(takeOut(&e.Content.Style))) }},
+		{"editor.field.place", func(e *signage.Edition) string { return takeOut(&e.Content.Place) }},
+		{"editor.fact.link", func(e *signage.Edition) string { return takeOut(&e.Content.Link) }},
+		{"editor.fact.where", func(e *signage.Edition) string { return pb.office.localize(pb.office.whereText(takeOut(&e.Audience))) }},
+		{"editor.fact.when", func(e *signage.Edition) string {
+			e.ForEver = false // it belongs to the schedule, so it is taken out too
+			return pb.office.localize(pb.office.whenText(takeOut(&e.Schedule)))
 		}},
-		{"editor.field.importance", func(p *signage.Post) string {
-			ranked := signage.Post{Class: takeOut(&p.Class), Priority: takeOut(&p.Priority), Often: takeOut(&p.Often)}
+		{"editor.field.importance", func(e *signage.Edition) string {
+			ranked := signage.Edition{Class: takeOut(&e.Class), Priority: takeOut(&e.Priority), Often: takeOut(&e.Often)}
 			return pb.office.localize(importanceOf(&ranked).name())
 		}},
-		{urgentLabel, func(p *signage.Post) string { return pb.office.localize(urgencyText(takeOut(&p.Urgent))) }},
-		{"editor.fact.consent", func(p *signage.Post) string { return pb.office.consentText(takeOut(&p.Consent)).Literal }},
+		{urgentLabel, func(e *signage.Edition) string { return pb.office.localize(urgencyText(takeOut(&e.Urgent))) }},
+		{"editor.fact.consent", func(e *signage.Edition) string { return pb.office.consentText(takeOut(&e.Consent)).Literal }},
 	}
 
 	for _, f := range fields {
@@ -58,7 +58,7 @@ func (pb *itemPages) differences(live, draft *signage.Post) {
 		}
 	}
 
-	if !samePost(&was, &is) {
+	if !sameEdition(&was, &is) {
 		add("editor.fact.rest", pb.office.localize(phrase.T("editor.rest_differs")))
 	}
 

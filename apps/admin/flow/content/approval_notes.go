@@ -76,7 +76,7 @@ func (ap *approval) approverNames(u plan.UnitID) string {
 // otherUnitsText names the other units whose screens get the edited item only once they have
 // approved it.
 func (ed *editor) otherUnitsText() phrase.Text {
-	others := slices.DeleteFunc(ed.office.signage.UnitsShowing(ed.office.plan, &ed.buffer.Post), ed.office.worksFor)
+	others := slices.DeleteFunc(ed.office.signage.UnitsShowing(ed.office.plan, &ed.buffer.Edition), ed.office.worksFor)
 	if len(others) == 0 || ed.furthestPhase() == signage.Published {
 		return phrase.Text{}
 	}

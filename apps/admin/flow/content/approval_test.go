@@ -12,7 +12,7 @@ import (
 )
 
 func invitationOf(unit plan.UnitID) signage.SaveItem {
-	return signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: unit, Phase: signage.Submitted, Post: signage.Post{
+	return signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: unit, Phase: signage.Submitted, Edition: signage.Edition{
 		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej"}}, Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}}
 }
@@ -129,7 +129,7 @@ func TestWhatIsForNoneOfHerScreensIsOnlySubmitted(t *testing.T) {
 	w := contenttest.Open(t, true)
 	w.State.Signage.Screens = slices.DeleteFunc(slices.Clone(w.State.Signage.Screens), func(v signage.Screen) bool { return v.ID != "pool" })
 	invitation := invitationOf("gok")
-	invitation.Post.Audience = signage.Audience{Units: []plan.UnitID{"gok", "cs"}}
+	invitation.Edition.Audience = signage.Audience{Units: []plan.UnitID{"gok", "cs"}}
 	w.ApplyCommand(invitation)
 	w.SignIn(contenttest.Editor)
 	retitle(w, "submit")
@@ -139,7 +139,7 @@ func TestWhatIsForNoneOfHerScreensIsOnlySubmitted(t *testing.T) {
 func TestAnApprovalForNoneOfHerScreensOnlyPassesTheItemOn(t *testing.T) {
 	w := contenttest.Open(t, true)
 	c := invitationOf("gok")
-	c.Post.Audience = signage.Audience{Units: []plan.UnitID{"cs"}}
+	c.Edition.Audience = signage.Audience{Units: []plan.UnitID{"cs"}}
 	c.Phase = signage.Published
 	w.ApplyCommand(c)
 	w.SignIn(contenttest.Approver)

@@ -9,11 +9,11 @@ import (
 // while its new pictures wait until each other unit has approved them. This file recognises such
 // items. approval.go explains the terms, and builds the commands.
 
-// mayGoWordsFirst reports whether a post's text could reach other units before its pictures, given
+// mayGoWordsFirst reports whether an edition's text could reach other units before its pictures, given
 // the right. That applies only to an outage: "no water tomorrow" is shown at once, while its map
 // waits for approval.
-func mayGoWordsFirst(p *signage.Post) bool {
-	return p != nil && p.Content.Kind == signage.Outage && len(p.Content.Media) > 0
+func mayGoWordsFirst(e *signage.Edition) bool {
+	return e != nil && e.Content.Kind == signage.Outage && len(e.Content.Media) > 0
 }
 
 // isWordsFirst reports whether a command publishes an outage whose pictures wait for other units.

@@ -21,7 +21,7 @@ func withDraftedDetour(t *testing.T) *window {
 	p.Revision++
 	w.ApplyCommand(queue.AdoptPlan{Plan: p})
 	detour := signage.Media{File: signage.File{Sum: strings.Repeat("a", 64), Size: 1}, Width: 1600, Height: 900}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "works"}, Unit: "gok", Phase: signage.Draft, Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "works"}, Unit: "gok", Phase: signage.Draft, Edition: signage.Edition{
 		Content:  signage.Content{Kind: signage.Outage, Title: signage.Words{PL: "Objazd"}, Media: []signage.Media{detour}},
 		Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}})
@@ -79,7 +79,7 @@ func TestWordsThatAwaitApprovalAreNotCalledPublished(t *testing.T) {
 	item := w.Item("Objazd")
 	corrected := *item.Draft
 	corrected.Content.Place = "Polna"
-	w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Unit: item.Unit, Phase: signage.Submitted, Post: corrected})
+	w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Unit: item.Unit, Phase: signage.Submitted, Edition: corrected})
 	w.WantText("do zatwierdzenia")
 	equal(t, "called published", strings.Contains(w.Text(), "już opublikowany"), false)
 }

@@ -38,7 +38,7 @@ func (pb *itemPages) cancelledNote(id signage.ItemID, row string, buttons ...scr
 		return
 	}
 
-	p := cmp.Or(item.Live, item.Draft)
+	e := cmp.Or(item.Live, item.Draft)
 
 	// A programme is a list of events, whose rows can be cancelled one by one. rows keeps the
 	// cancelled rows that the warning is about.
@@ -49,14 +49,14 @@ func (pb *itemPages) cancelledNote(id signage.ItemID, row string, buttons ...scr
 		return row != "" && cancelform.Key(a) != row
 	})
 
-	switch end := item.End(p); {
+	switch end := item.End(e); {
 	case len(rows) > 0 && row == "": // some rows of a programme
 		pb.Warning(phrase.T("calloff.rows", "Names", pb.office.joinFew(builder.Map(rows, pb.office.announced.DatedTitle))), buttons...)
-	case item.HasCancelledDay(p): // one day of an item that goes on
+	case item.HasCancelledDay(e): // one day of an item that goes on
 		pb.Warning(pb.office.cancelledDayText("calloff.standing.marked", item), buttons...)
 	case item.IsCancelled(item.Live) && end > pb.office.now: // the whole item, which the screens still show
 		pb.Warning(phrase.T("calloff.marked_until", "Day", pb.office.momentInSentence(end, dayEnd)), buttons...)
-	case item.IsCancelled(p), len(rows) > 0, len(buttons) > 0: // anything else; the buttons need a note to appear in
+	case item.IsCancelled(e), len(rows) > 0, len(buttons) > 0: // anything else; the buttons need a note to appear in
 		pb.Warning(phrase.T("calloff.marked"), buttons...)
 	}
 

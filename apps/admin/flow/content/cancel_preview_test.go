@@ -15,7 +15,7 @@ func TestThumbnailAndOpenFormShowACancellation(t *testing.T) {
 	item := w.State.Signage.Items[0]
 	w.ApplyCommand(signage.Cancelling(signage.Announcement{Item: item}))
 	sketched := w.ThumbSpecs[len(w.ThumbSpecs)-1].Item
-	equal(t, "the thumbnail is cancelled", sketched.IsCancelled(sketched.Post()), true)
+	equal(t, "the thumbnail is cancelled", sketched.IsCancelled(sketched.Edition()), true)
 	w.Edit(string(item.ID))
 	equal(t, "the form's preview is cancelled", w.Draws[len(w.Draws)-1].Slide.Cancelled, true)
 	w.WantText("odwołane")

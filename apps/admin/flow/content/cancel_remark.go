@@ -24,11 +24,11 @@ func (pb *itemPages) remarkField(f *cancelform.Form) {
 		return
 	}
 
-	var posts []*signage.Post
+	var editions []*signage.Edition
 	for _, a := range f.Ticked(pb.office.announced) {
-		posts = append(posts, a.Item.Hanging()...)
+		editions = append(editions, a.Item.Hanging()...)
 	}
-	others := slices.DeleteFunc(pb.office.signage.UnitsShowing(pb.office.plan, posts...), pb.office.mayPublish)
+	others := slices.DeleteFunc(pb.office.signage.UnitsShowing(pb.office.plan, editions...), pb.office.mayPublish)
 
 	pb.UseColumn(&pb.Page.Left)
 	field := pb.Field("remark", phrase.T("calloff.remark.field"), f.Remark, func(text string) { f.Remark = text })
@@ -54,10 +54,10 @@ func (pb *itemPages) postponementNote(f *cancelform.Form) {
 	// lastShown is when the cancelled event leaves the screens: at the end of its day or of its
 	// period, whichever is later. An item without a date of its own stays until its schedule ends.
 	item := ticked[0].Item
-	p := item.Post()
-	lastShown := p.Schedule.Until
-	if begins := cmp.Or(ticked[0].Row.From, p.Content.At); begins != 0 {
-		lastShown = max(pb.office.endOfDay(begins), ticked[0].Row.Until, p.Content.Until)
+	e := item.Edition()
+	lastShown := e.Schedule.Until
+	if begins := cmp.Or(ticked[0].Row.From, e.Content.At); begins != 0 {
+		lastShown = max(pb.office.endOfDay(begins), ticked[0].Row.Until, e.Content.Until)
 	}
 
 	for _, d := range pastetext.Dates(f.Remark, pb.office.local(pb.office.now)) {
@@ -182,7 +182,7 @@ func (pb *itemPages) decisionButton(item signage.Item, id string, declines bool)
 // decidedText returns the notice for a decision on one item's remarks. It also names the items
 // whose remarks still await the user, such as a poster for the same event.
 func (ov *officeView) decidedText(decision string, item signage.Item) phrase.Text {
-	done := phrase.T("calloff.done."+decision, "Title", ov.localize(titleOf(item.Post())))
+	done := phrase.T("calloff.done."+decision, "Title", ov.localize(titleOf(item.Edition())))
 
 	var waiting []signage.ItemID
 	for _, other := range ov.signage.Items {

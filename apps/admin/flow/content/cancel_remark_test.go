@@ -38,9 +38,9 @@ func withSharedPlay(t *testing.T) *window {
 	w := withPlay(t)
 	for _, title := range []string{"Spektakl", "Zima"} {
 		item := w.Item(title)
-		post := *item.Live
-		post.Audience = signage.Audience{Units: []plan.UnitID{"gok", "cs"}}
-		w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published})
+		edition := *item.Live
+		edition.Audience = signage.Audience{Units: []plan.UnitID{"gok", "cs"}}
+		w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Edition: edition, Phase: signage.Published})
 	}
 	return w
 }
@@ -102,8 +102,8 @@ func TestAnotherUnitDecidesOnTheSentence(t *testing.T) {
 
 func TestWhoeverPublishesEverywhereAwaitsNobody(t *testing.T) {
 	w := contenttest.Open(t, false)
-	post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}, Audience: signage.Audience{Everywhere: true}}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "bal"}, Unit: "gok", Post: post, Phase: signage.Published})
+	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}, Audience: signage.Audience{Everywhere: true}}
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "bal"}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	w.Press("tab_content")
 	w.Pick("items", "Bal")
 	w.Press("call_off")

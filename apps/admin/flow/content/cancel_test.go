@@ -27,8 +27,8 @@ func winterEvents() (all []signage.Event) {
 
 func hangIn(w *window, unit plan.UnitID, title string, c signage.Content) {
 	c.Title.PL = title
-	post := signage.Post{Content: c, Audience: signage.Audience{Units: []plan.UnitID{unit}}}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: unit, Post: post, Phase: signage.Published})
+	edition := signage.Edition{Content: c, Audience: signage.Audience{Units: []plan.UnitID{unit}}}
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: unit, Edition: edition, Phase: signage.Published})
 }
 
 // withPlay announces one play as a notice, an undated poster and a row, among other things.
@@ -212,7 +212,7 @@ func TestCancellingStopsWhenAColleagueMovesTheEvent(t *testing.T) {
 	w.Press("call_off")
 	item := w.Item("Spektakl")
 	moved := item.Live.Shifted(1, contenttest.Zone)
-	w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Post: moved, Phase: signage.Published})
+	w.ApplyCommand(signage.SaveItem{Ref: item.Ref(), Edition: moved, Phase: signage.Published})
 	equal(t, "the page stays", w.HasControl("mark"), false)
 }
 

@@ -39,7 +39,7 @@ type checkState struct {
 // titleAndText returns the title and the text as screens show them, so without a hidden title.
 func (ed *editor) titleAndText() string {
 	title, text := ed.textFields()
-	if ed.buffer.Post.Content.Untitled {
+	if ed.buffer.Edition.Content.Untitled {
 		return ed.buffer.fieldText(text)
 	}
 	return ed.buffer.fieldText(title) + "\n" + ed.buffer.fieldText(text)
@@ -50,9 +50,9 @@ func (ed *editor) namedDates() []pastetext.Date {
 	return pastetext.Dates(ed.titleAndText(), ed.office.local(ed.office.now))
 }
 
-// sentPost returns the stored edition of the edited item that has passed these checks, or nil if
+// sentEdition returns the stored edition of the edited item that has passed these checks, or nil if
 // there is none. Saving a draft skips the checks.
-func (ed *editor) sentPost() *signage.Post {
+func (ed *editor) sentEdition() *signage.Edition {
 	item, isStored := ed.office.signage.Item(ed.buffer.Item)
 	if !isStored || item.Phase == signage.Draft && item.Live == nil {
 		return nil
@@ -63,7 +63,7 @@ func (ed *editor) sentPost() *signage.Post {
 // wasSentAsItIs reports whether the item has already passed these checks with the same texts and
 // times, and is not going to the web for the first time.
 func (ed *editor) wasSentAsItIs() bool {
-	was, is := ed.sentPost(), &ed.buffer.Post
+	was, is := ed.sentEdition(), &ed.buffer.Edition
 	if was == nil {
 		return false
 	}

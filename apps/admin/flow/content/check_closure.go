@@ -42,7 +42,7 @@ func (ed *editor) saysClosed() bool {
 // closurePrompt offers to mark a notice as a closure if its text announces one for a single period
 // in which the calendar is open.
 func (ed *editor) closurePrompt() (textPrompt, bool) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	if c.Closes || !ed.offersClosure() || !closedWord.MatchString(ed.titleAndText()) || !ed.saysClosed() {
 		return textPrompt{}, false
 	}

@@ -18,13 +18,13 @@ import (
 // Both are compared as lists of the days and hours that they name ([namedTime]). For that, the date
 // field is formatted as it would be typed, and read like any other text.
 
-// earlierPost returns the edition that the edited item corrects or was copied from, or nil.
-func (ed *editor) earlierPost() *signage.Post {
+// earlierEdition returns the edition that the edited item corrects or was copied from, or nil.
+func (ed *editor) earlierEdition() *signage.Edition {
 	if item, isStored := ed.office.signage.Item(ed.buffer.Item); isStored {
 		return cmp.Or(item.Live, item.Draft)
 	}
 	if ed.buffer.CopyOf != nil {
-		return &signage.Post{Content: *ed.buffer.CopyOf}
+		return &signage.Edition{Content: *ed.buffer.CopyOf}
 	}
 	return nil
 }
@@ -37,8 +37,8 @@ type rewording struct{ was, is string }
 // rewordings pairs the title and the text with the earlier edition's. A new item is compared with
 // the text that was pasted into it.
 func (ed *editor) rewordings() []rewording {
-	c, main := &ed.buffer.Post.Content, ed.mainVariant()
-	earlier := ed.earlierPost()
+	c, main := &ed.buffer.Edition.Content, ed.mainVariant()
+	earlier := ed.earlierEdition()
 	switch {
 	case earlier == nil && ed.buffer.pasted != nil:
 		return []rewording{{ed.buffer.pasted.pasted, ed.titleAndText()}}
@@ -55,13 +55,13 @@ func (ed *editor) rewordings() []rewording {
 
 func hasEvent(c *signage.Content) bool { return c.At != 0 || c.Until != 0 }
 
-// typedDate returns the date that a post's text may repeat: the date of its event, or else its last
+// typedDate returns the date that an edition's text may repeat: the date of its event, or else its last
 // day on the screens.
-func (ov *officeView) typedDate(p *signage.Post) string {
-	if hasEvent(&p.Content) {
-		return ov.typedPeriod(p.Content)
+func (ov *officeView) typedDate(e *signage.Edition) string {
+	if hasEvent(&e.Content) {
+		return ov.typedPeriod(e.Content)
 	}
-	return ov.typedMoment(p.Schedule.Until, dayEnd)
+	return ov.typedMoment(e.Schedule.Until, dayEnd)
 }
 
 // wordsAheadOfDate finds text in which the user has replaced a day or an hour of the item's date,
@@ -69,8 +69,8 @@ func (ov *officeView) typedDate(p *signage.Post) string {
 // replacements. For example, the text went from "at 17:00" to "at 18:00", and the event still
 // begins at 17:00.
 func (ed *editor) wordsAheadOfDate() (words dateMismatch, found bool) {
-	p := &ed.buffer.Post
-	typed := ed.office.typedDate(p)
+	e := &ed.buffer.Edition
+	typed := ed.office.typedDate(e)
 	current := ed.office.namedTimes(typed)
 
 	// repeated has the times that the old text may have repeated, and current the times that the
@@ -78,7 +78,7 @@ func (ed *editor) wordsAheadOfDate() (words dateMismatch, found bool) {
 	// the hour a second time. The earlier edition's times are used only if they have days and hours
 	// in the same positions, so that one index serves both lists.
 	repeated := current
-	if earlier := ed.earlierPost(); earlier != nil {
+	if earlier := ed.earlierEdition(); earlier != nil {
 		if times := ed.office.namedTimes(ed.office.typedDate(earlier)); slices.EqualFunc(times, current, isSameKind) {
 			repeated = times
 		}
@@ -94,7 +94,7 @@ func (ed *editor) wordsAheadOfDate() (words dateMismatch, found bool) {
 		for _, r := range replacements(ed.office.namedTimes(text.was), named) {
 			// In an item without an event, the date is only its last day on the screens. The text
 			// may name that day with or without "until", so that word is ignored.
-			r.old.isUntil = r.old.isUntil && hasEvent(&p.Content)
+			r.old.isUntil = r.old.isUntil && hasEvent(&e.Content)
 			i := indexInPeriod(repeated, r.old)
 
 			// Nothing lags if the replaced time was not in the date, or the text still names the
@@ -125,13 +125,13 @@ func withValues(text string, times []namedTime) string {
 
 // oldHourIn finds text in a field that still names the event's earlier hour.
 func (ed *editor) oldHourIn(f variantField) (dateMismatch, bool) {
-	earlier, text := ed.earlierPost(), *f.value
+	earlier, text := ed.earlierEdition(), *f.value
 	if earlier == nil || text == "" {
 		return dateMismatch{}, false
 	}
 
 	before := ed.office.namedTimes(ed.office.typedPeriod(earlier.Content))
-	after := ed.office.namedTimes(ed.office.typedPeriod(ed.buffer.Post.Content))
+	after := ed.office.namedTimes(ed.office.typedPeriod(ed.buffer.Edition.Content))
 	for _, r := range replacements(before, after) {
 		named := ed.office.namedTimes(text)
 
@@ -160,12 +160,12 @@ func (pb *editorPages) laggingDateNote() {
 		return
 	}
 
-	p := &pb.editor.buffer.Post
+	e := &pb.editor.buffer.Edition
 	key, fixButton := "showtime.old_end", pb.endAsInWords
-	if hasEvent(&p.Content) {
+	if hasEvent(&e.Content) {
 		key, fixButton = "showtime.old_date", pb.eventAsInWords
 	}
-	pb.Warning(phrase.T(key, "Words", words.quote, "When", pb.office.typedDate(p)), fixButton(words.newDate))
+	pb.Warning(phrase.T(key, "Words", words.quote, "When", pb.office.typedDate(e)), fixButton(words.newDate))
 }
 
 const asInWordsID = "date_as_words"
@@ -173,7 +173,7 @@ const asInWordsID = "date_as_words"
 // eventAsInWords returns the button that gives the event a new period. If that makes no sense, as
 // when it would begin after its end, the button only leads to the field.
 func (pb *editorPages) eventAsInWords(period string) screen.Item {
-	ed, c := pb.editor, pb.editor.buffer.Post.Content
+	ed, c := pb.editor, pb.editor.buffer.Edition.Content
 	event, isRead := periodtext.Parse(c, period, pb.office.local(pb.office.now))
 	becomesOvernight := periodtext.PartsOf(c, pb.office.zone).IsOneDay() && !periodtext.PartsOf(event, pb.office.zone).IsOneDay()
 	if !isRead || becomesOvernight {

@@ -24,7 +24,7 @@ import (
 // dates to offer as the item's end. UnclearWords holds words that name no certain day, and
 // IsOpenEnded is set if those words may mean any later time.
 func (ed *editor) timesOfWords() pastetext.Times {
-	c, now := &ed.buffer.Post.Content, ed.office.local(ed.office.now)
+	c, now := &ed.buffer.Edition.Content, ed.office.local(ed.office.now)
 	var table pastetext.Times
 	if c.Source == "" { // a source brings new rows
 		table = pastetext.TimesOfTable(c.Data.Table, now)
@@ -62,14 +62,14 @@ func (ed *editor) wordsBeyond(end queue.Moment) string {
 		words = times.UnclearWords
 	}
 
-	earlier := ed.earlierPost()
+	earlier := ed.earlierEdition()
 	if earlier == nil {
 		return words
 	}
 	hadWords := slices.ContainsFunc(textsOf(&earlier.Content), func(w *signage.Words) bool {
 		return strings.Contains(w.Own(earlier.Content.Main()), words)
 	})
-	if hadWords && (ed.buffer.CopyOf != nil || ed.sentPost() != nil) {
+	if hadWords && (ed.buffer.CopyOf != nil || ed.sentEdition() != nil) {
 		return ""
 	}
 	return words
@@ -79,8 +79,8 @@ func (ed *editor) wordsBeyond(end queue.Moment) string {
 // so that the user has to choose an end. If the user has typed a period of several days, only a
 // later date in the text counts, and vague words do not.
 func (ed *editor) outlivesEvent(end queue.Moment) bool {
-	c := &ed.buffer.Post.Content
-	if end <= ed.office.now || !hasEvent(c) || !needsEnd(&ed.buffer.Post) || ed.wordsBeyond(end) == "" {
+	c := &ed.buffer.Edition.Content
+	if end <= ed.office.now || !hasEvent(c) || !needsEnd(&ed.buffer.Edition) || ed.wordsBeyond(end) == "" {
 		return false
 	}
 	if _, isCorrected := ed.wordsAheadOfDate(); isCorrected { // laggingDateNote asks about that
@@ -100,11 +100,11 @@ func (ed *editor) outlivesEvent(end queue.Moment) bool {
 // programmeEndPrompt asks before a programme is published whose text goes on after its last row.
 // The rules end a programme with that row, so only a notice can stay longer.
 func (ed *editor) programmeEndPrompt() (textPrompt, bool) {
-	c := &ed.buffer.Post.Content
-	if c.Kind != signage.Events || c.Source != "" || ed.buffer.Post.Schedule.Until != 0 {
+	c := &ed.buffer.Edition.Content
+	if c.Kind != signage.Events || c.Source != "" || ed.buffer.Edition.Schedule.Until != 0 {
 		return textPrompt{}, false
 	}
-	end := editionEnd(ed.buffer.item(), &ed.buffer.Post)
+	end := editionEnd(ed.buffer.item(), &ed.buffer.Edition)
 	if end <= ed.office.now {
 		return textPrompt{}, false
 	}
@@ -146,8 +146,8 @@ func (ed *editor) makeNoticeOfProgramme(text textField) {
 // the item's end, which used to equal the period's end. Otherwise the slide would go on naming the
 // old last day.
 func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
-	was, p := ed.sentPost(), &ed.buffer.Post
-	c := p.Content
+	was, e := ed.sentEdition(), &ed.buffer.Edition
+	c := e.Content
 
 	// The question applies only if the event's end is unchanged, and the stored edition ended with
 	// it.
@@ -156,14 +156,14 @@ func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
 	}
 
 	parts := periodtext.PartsOf(c, ed.office.zone)
-	isPutOff := p.Schedule.Until > ed.office.endOfDay(c.Until-1)
+	isPutOff := e.Schedule.Until > ed.office.endOfDay(c.Until-1)
 	if !isPutOff || parts.IsOneDay() && c.Kind != signage.Outage {
 		return textPrompt{}, false
 	}
 
 	q := textPrompt{
 		id:        "extended",
-		text:      phrase.T("wordcheck.extended.question", "When", ed.office.typedPeriod(c), "Day", ed.office.momentInSentence(p.Schedule.Until, dayEnd)),
+		text:      phrase.T("wordcheck.extended.question", "When", ed.office.typedPeriod(c), "Day", ed.office.momentInSentence(e.Schedule.Until, dayEnd)),
 		manualFix: dateMismatch{variant: ed.mainVariant(), field: "at"},
 		keepLabel: phrase.T("wordcheck.extended.no"),
 	}
@@ -171,7 +171,7 @@ func (ed *editor) extendedEndPrompt() (textPrompt, bool) {
 	// The new end can be filled in only for a period of whole days. One with a closing hour or
 	// other details (Timing) must be corrected by hand, since new hours cannot be guessed.
 	if parts.Ends == "" && c.Timing == (signage.Timing{}) {
-		c.Until = p.Schedule.Until
+		c.Until = e.Schedule.Until
 		q.fixLabel = phrase.T("showtime.change_to", "When", ed.office.typedPeriod(c))
 		q.fix = func() {
 			ed.setEvent(c)

@@ -20,8 +20,8 @@ func TestTheFirstAnswerGivesAPastedNoticeItsDateAndEnd(t *testing.T) {
 	} {
 		w := pasting(t, signage.Notice, "title", text)
 		w.Press("publish", "end_date0")
-		p := w.State.Signage.Items[0].Live
-		equal(t, text, [3]queue.Moment{p.Content.At, p.Content.Until, p.Schedule.Until}, want)
+		e := w.State.Signage.Items[0].Live
+		equal(t, text, [3]queue.Moment{e.Content.At, e.Content.Until, e.Schedule.Until}, want)
 	}
 }
 
@@ -45,8 +45,8 @@ func TestAnAnswerAboutTheEndDatesOnlyANoticeThatIsAboutThatDay(t *testing.T) {
 		t.Run(text, func(t *testing.T) {
 			w := pasting(t, signage.Notice, "title", text)
 			w.Press("publish", "end_date0")
-			p := w.State.Signage.Items[0].Live
-			equal(t, "event and end", []queue.Moment{p.Content.At, p.Schedule.Until}, []queue.Moment{want, at(12, 6, 0)})
+			e := w.State.Signage.Items[0].Live
+			equal(t, "event and end", []queue.Moment{e.Content.At, e.Schedule.Until}, []queue.Moment{want, at(12, 6, 0)})
 		})
 	}
 }
@@ -75,8 +75,8 @@ func TestATypedEventEndsNothingBeforeALaterDateOfTheText(t *testing.T) {
 	publish(w, "Wystawa", "text", "Czynna do 20 grudnia.", "at", "4.12 18:00")
 	equal(t, "published at once", len(w.State.Signage.Items), 0)
 	w.Press("end_date0")
-	p := w.Item("Wystawa").Live
-	equal(t, "event and end", []queue.Moment{p.Content.At, p.Schedule.Until}, []queue.Moment{at(12, 4, 18), at(12, 21, 0)})
+	e := w.Item("Wystawa").Live
+	equal(t, "event and end", []queue.Moment{e.Content.At, e.Schedule.Until}, []queue.Moment{at(12, 4, 18), at(12, 21, 0)})
 
 	for i, text := range []string{"Zapisy do 1 grudnia.", "Zamiast 18 grudnia.", "Zgodnie z uchwałą z 12 marca.", "Potrwa 2 godziny.", "Kasa czynna w soboty."} {
 		title := fmt.Sprint("Koncert ", i)
@@ -90,8 +90,8 @@ func TestAnEarlierEndThatSheChoseSurvivesACorrection(t *testing.T) {
 	w.Press("publish", "end_date1", "edit")
 	w.Type("place", "Sala")
 	w.Press("publish")
-	p := w.Item("Koncert").Live
-	equal(t, "place and end", []any{p.Content.Place, p.Schedule.Until}, []any{"Sala", at(12, 5, 0)})
+	e := w.Item("Koncert").Live
+	equal(t, "place and end", []any{e.Content.Place, e.Schedule.Until}, []any{"Sala", at(12, 5, 0)})
 }
 
 func TestAProgrammeAsksAboutALaterDateInItsText(t *testing.T) {
@@ -100,8 +100,8 @@ func TestAProgrammeAsksAboutALaterDateInItsText(t *testing.T) {
 	w.Press("publish")
 	w.WantText("„do 28 grudnia”")
 	w.Press("programme_end_yes", "end_date0")
-	p := w.Item("Grudzień w GOK").Live
-	equal(t, "kind, text and end", []any{p.Content.Kind, p.Content.Text.PL, p.Schedule.Until}, []any{signage.Notice, rest, at(12, 29, 0)})
+	e := w.Item("Grudzień w GOK").Live
+	equal(t, "kind, text and end", []any{e.Content.Kind, e.Content.Text.PL, e.Schedule.Until}, []any{signage.Notice, rest, at(12, 29, 0)})
 
 	w = pasting(t, signage.Notice, "title", "Grudzień w GOK\n"+rest)
 	w.Press("publish", "programme_end_no")
@@ -121,8 +121,8 @@ func TestAnEndThatLeavesItsPeriodBehindIsQuestioned(t *testing.T) {
 		w.Edit("Objazd")
 		w.Type("until", "13.12")
 		w.Press("publish", answer)
-		p := w.Item("Objazd").Live
-		equal(t, answer, []queue.Moment{p.Content.Until, p.Schedule.Until}, []queue.Moment{want, at(12, 14, 0)})
+		e := w.Item("Objazd").Live
+		equal(t, answer, []queue.Moment{e.Content.Until, e.Schedule.Until}, []queue.Moment{want, at(12, 14, 0)})
 	}
 }
 

@@ -38,16 +38,16 @@ type dayMove struct {
 	wasNear  bool          // the old day was within a week of the writing, so its weekday alone names it
 }
 
-// keyDays returns the first and the last day of a post's event, and the last day on which it is
+// keyDays returns the first and the last day of an edition's event, and the last day on which it is
 // shown. Each may be zero.
-func (ov *officeView) keyDays(p *signage.Post) (days [3]calendar.Date) {
-	if at := p.Content.At; at != 0 {
+func (ov *officeView) keyDays(e *signage.Edition) (days [3]calendar.Date) {
+	if at := e.Content.At; at != 0 {
 		days[0] = ov.dateOf(at)
 	}
-	if end := ov.eventEnd(&p.Content); end != 0 {
+	if end := ov.eventEnd(&e.Content); end != 0 {
 		days[1], _ = ov.dayAndClock(end, dayEnd)
 	}
-	if end := p.Schedule.Until; end != 0 {
+	if end := e.Schedule.Until; end != 0 {
 		days[2], _ = ov.dayAndClock(end, dayEnd)
 	}
 	return days
@@ -59,13 +59,13 @@ func (ov *officeView) keyDays(p *signage.Post) (days [3]calendar.Date) {
 func (ed *editor) dayMoves() (all []dayMove) {
 	w := &ed.buffer
 	item, isStored := ed.office.signage.Item(w.Item)
-	was := ed.earlierPost()
+	was := ed.earlierEdition()
 	if was == nil {
 		return nil
 	}
 
-	before, after := ed.office.keyDays(was), ed.office.keyDays(&w.Post)
-	isEndless := w.Endless || w.Post.ForEver
+	before, after := ed.office.keyDays(was), ed.office.keyDays(&w.Edition)
+	isEndless := w.Endless || w.Edition.ForEver
 	for i, old := range before {
 		isLeft := !old.IsZero() && !slices.Contains(after[:], old)
 

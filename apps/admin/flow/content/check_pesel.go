@@ -98,9 +98,9 @@ func (ov *officeView) peselIn(c *signage.Content) string {
 	return findPESEL(ov.local(ov.now), writtenTexts(c)...)
 }
 
-// peselInPost is like peselIn, but also reads the record of the consent, which no screen shows.
-func (ov *officeView) peselInPost(p *signage.Post) string {
-	return cmp.Or(ov.peselIn(&p.Content), findPESEL(ov.local(ov.now), p.Consent.Record))
+// peselInEdition is like peselIn, but also reads the record of the consent, which no screen shows.
+func (ov *officeView) peselInEdition(e *signage.Edition) string {
+	return cmp.Or(ov.peselIn(&e.Content), findPESEL(ov.local(ov.now), e.Consent.Record))
 }
 
 // peselProblem returns the refusal of a text that contains a PESEL number, and otherwise no text.
@@ -114,11 +114,11 @@ func (ov *officeView) peselProblem(text string) phrase.Text {
 // stopAtPESEL says which number keeps the edited item from being saved. It turns the form to
 // the language in which the number is written, and the preview to its page.
 func (sv *saver) stopAtPESEL() {
-	c := &sv.editor.buffer.Post.Content
+	c := &sv.editor.buffer.Edition.Content
 	today := sv.office.local(sv.office.now)
 	number := sv.office.peselIn(c)
 	if number == "" { // it is in the record of the consent
-		problem := sv.office.peselProblem(sv.editor.buffer.Post.Consent.Record)
+		problem := sv.office.peselProblem(sv.editor.buffer.Edition.Consent.Record)
 		sv.showField(Position{Tab: sv.editor.buffer.consentTab()}, "consent", problem)
 		return
 	}

@@ -87,7 +87,7 @@ type variantField struct {
 
 // shownFields returns the titles and texts that screens show, in all variants.
 func (ed *editor) shownFields() (all []variantField) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	add := func(name string, w *signage.Words, maxLength int) {
 		for _, v := range ed.variants() {
 			id := name
@@ -128,17 +128,17 @@ func (ed *editor) wasWrittenEarlier(f variantField, word string) bool {
 	if !isStored || ed.office.dateOf(item.Changed) == ed.office.dateOf(ed.office.now) {
 		return false
 	}
-	return slices.ContainsFunc(textsOf(&item.Post().Content), func(w *signage.Words) bool { return strings.Contains(w.Own(f.variant), word) })
+	return slices.ContainsFunc(textsOf(&item.Edition().Content), func(w *signage.Words) bool { return strings.Contains(w.Own(f.variant), word) })
 }
 
 // relativeDayPrompt offers the day in place of "tomorrow", if the edited item is shown on another
 // day than today.
 func (ed *editor) relativeDayPrompt() (textPrompt, bool) {
-	p := &ed.buffer.Post
+	e := &ed.buffer.Edition
 
 	// The item is shown from first until end. An end of zero means that it has none.
-	first := max(ed.office.now, p.Schedule.From)
-	end := p.Schedule.Until
+	first := max(ed.office.now, e.Schedule.From)
+	end := e.Schedule.Until
 	if w := ed.buffer.openWarning(); w != nil && end == 0 {
 		end = w.Until
 	}

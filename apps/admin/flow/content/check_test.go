@@ -63,8 +63,8 @@ func TestANamedEndIsAlsoTheEventsDate(t *testing.T) {
 	equal(t, "the event", w.Item("Koncert").Live.Content.At, at(12, 5, 18))
 	publish(w, "Nabór", "text", "Wnioski do 10 grudnia.")
 	w.Press("end_date0")
-	p := w.Item("Nabór").Live
-	equal(t, "no event, and the end", []any{p.Content.At == 0, p.Schedule.Until}, []any{true, at(12, 11, 0)})
+	e := w.Item("Nabór").Live
+	equal(t, "no event, and the end", []any{e.Content.At == 0, e.Schedule.Until}, []any{true, at(12, 11, 0)})
 }
 
 func TestALookTakesOnlyASolePeriod(t *testing.T) {
@@ -178,8 +178,8 @@ func TestPublishingStopsAtTheOldDayAndAButtonWritesTheNewOne(t *testing.T) {
 		w.Press("publish")
 		equal(t, "stopped", strings.Contains(w.Text(), "Jeszcze nie wysłano"), true)
 		w.Press("old_words:pl", "publish")
-		p := w.Item("Nabór").Live
-		equal(t, text, []any{p.Content.Text.PL, p.Schedule.Until}, []any{want, at(12, 23, 0)})
+		e := w.Item("Nabór").Live
+		equal(t, text, []any{e.Content.Text.PL, e.Schedule.Until}, []any{want, at(12, 23, 0)})
 	}
 }
 

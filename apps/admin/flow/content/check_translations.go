@@ -45,7 +45,7 @@ func (ed *editor) earlierContent() *signage.Content {
 // old text says.
 func (ed *editor) outdatedTranslations(v signage.Variant) (texts []*string) {
 	was := ed.earlierContent()
-	is := &ed.buffer.Post.Content
+	is := &ed.buffer.Edition.Content
 	main := ed.mainVariant()
 	if was == nil {
 		return nil
@@ -97,8 +97,8 @@ func (pb *editorPages) translationsPage() {
 	}
 
 	pb.UseRightColumn()
-	pb.Heading(titleOf(&pb.editor.buffer.Post))
-	if text := *pb.editor.mainText(&pb.editor.buffer.Post.Content.Text); text != "" {
+	pb.Heading(titleOf(&pb.editor.buffer.Edition))
+	if text := *pb.editor.mainText(&pb.editor.buffer.Edition.Content.Text); text != "" {
 		pb.Body(phrase.Literal(text))
 	}
 
@@ -125,7 +125,7 @@ func (ed *editor) dropOutdatedTranslations() {
 
 // tabName returns the label of a variant's tab, with a tick if it is a translation that has text.
 func (ed *editor) tabName(v signage.Variant) phrase.Text {
-	if c := &ed.buffer.Post.Content; v != c.Main() && c.Title.Own(v)+c.Text.Own(v) != "" {
+	if c := &ed.buffer.Edition.Content; v != c.Main() && c.Title.Own(v)+c.Text.Own(v) != "" {
 		return phrase.Literal(ed.office.localize(variantName(v)) + " ✓")
 	}
 	return variantName(v)

@@ -25,10 +25,10 @@ func (ov *officeView) canAnnounceClosure(u plan.UnitID) bool {
 func (ed *editor) beginClosure() {
 	ed.beginItem(signage.Notice)
 	if ed.office.mayEditUnitCalendar(ed.buffer.Unit) { // the notice of a calendar entry has no style
-		ed.buffer.Post.Content.Style = ""
+		ed.buffer.Edition.Content.Style = ""
 		ed.buffer.HasDefaultStyle = false
 	}
-	ed.setClosureTitle(&ed.buffer.Post.Content)
+	ed.setClosureTitle(&ed.buffer.Edition.Content)
 	ed.setCloses(true)
 }
 
@@ -42,25 +42,25 @@ func (ed *editor) setClosureTitle(c *signage.Content) {
 // closure without a date is for today, unless a pasted text names days. The office's days are never
 // guessed, since they go on to its calendar.
 func (ed *editor) setCloses(on bool) {
-	p := &ed.buffer.Post
-	p.Content.Closes = on
+	e := &ed.buffer.Edition
+	e.Content.Closes = on
 
 	// AllowsEnd(0) is true only for a text that names no coming day and is not open-ended.
 	namesDays := ed.buffer.pasted != nil && !ed.timesOfWords().AllowsEnd(0)
-	if on && ed.buffer.Unit != "" && !namesDays && ed.office.typedPeriod(p.Content) == "" {
+	if on && ed.buffer.Unit != "" && !namesDays && ed.office.typedPeriod(e.Content) == "" {
 		delete(ed.buffer.Typed, "at")
 		ed.setEvent(signage.Content{At: ed.office.momentOn(ed.office.dateOf(ed.office.now), 0)})
 	}
 
 	// Often gives an item extra turns on the screens. An item that is shown alone needs none.
-	if !p.HidesOthers() {
-		p.Often = on
+	if !e.HidesOthers() {
+		e.Often = on
 	}
 	ed.markChanged()
 }
 
 func (ed *editor) offersClosure() bool {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	return c.Kind == signage.Notice && (c.Closes || ed.office.canAnnounceClosure(ed.buffer.Unit))
 }
 
@@ -69,12 +69,12 @@ func (pb *editorPages) closureCheckbox() {
 		return
 	}
 
-	b := pb.Checkbox("closes", "editor.field.closes", pb.editor.buffer.Post.Content.Closes, pb.editor.setCloses)
+	b := pb.Checkbox("closes", "editor.field.closes", pb.editor.buffer.Edition.Content.Closes, pb.editor.setCloses)
 	switch _, isEntry := pb.editor.closureEntry(); {
 	case pb.editor.buffer.Unit == "": // the office itself gets no hint here, but a warning from openOfficeNote
 	case isEntry:
 		b.Hint = phrase.T("unitdays.hint")
-	case b.On && pb.office.isWholeDays(&pb.editor.buffer.Post.Content):
+	case b.On && pb.office.isWholeDays(&pb.editor.buffer.Edition.Content):
 		b.Hint = phrase.T("editor.closes_all_day")
 	case b.On:
 		b.Hint = phrase.T("editor.closes_hint")

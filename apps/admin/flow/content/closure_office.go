@@ -32,11 +32,11 @@ func (ov *officeView) missingClosure(unit plan.UnitID, c *signage.Content) (plan
 
 // missingClosureOf is like missingClosure for an edition of a stored item. It returns false if the
 // edition is nil or cancelled.
-func (ov *officeView) missingClosureOf(item signage.Item, p *signage.Post) (plan.CalendarEntry, bool) {
-	if p == nil || !p.Content.Closes || item.IsCancelled(p) {
+func (ov *officeView) missingClosureOf(item signage.Item, e *signage.Edition) (plan.CalendarEntry, bool) {
+	if e == nil || !e.Content.Closes || item.IsCancelled(e) {
 		return plan.CalendarEntry{}, false
 	}
-	return ov.missingClosure(item.Unit, &p.Content)
+	return ov.missingClosure(item.Unit, &e.Content)
 }
 
 // officeClosures returns the entries that close the office for a notice's time, from today on. An
@@ -124,7 +124,7 @@ func (ov *officeView) officeStaysOpenText() phrase.Text {
 // openOfficeNote tells the writer what is still needed to close the office.
 func (pb *editorPages) openOfficeNote() {
 	w := &pb.editor.buffer
-	if _, isOpen := pb.office.missingClosure(w.Unit, &w.Post.Content); !isOpen {
+	if _, isOpen := pb.office.missingClosure(w.Unit, &w.Edition.Content); !isOpen {
 		return
 	}
 	text := pb.office.officeStaysOpenText()
@@ -142,7 +142,7 @@ func (sv *saver) followUpClosure(done job) {
 		return
 	}
 
-	entry, isOpen := sv.office.missingClosure(save.Unit, &save.Post.Content)
+	entry, isOpen := sv.office.missingClosure(save.Unit, &save.Edition.Content)
 	switch {
 	case !isOpen:
 	case sv.office.mayCloseOffice():

@@ -34,14 +34,14 @@ func (ov *officeView) mayEditUnitCalendar(u plan.UnitID) bool {
 // lose anything that the user has given, such as a picture or other screens. The item then remains
 // a notice that announces a closure.
 func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
-	w, c := &ed.buffer, &ed.buffer.Post.Content
+	w, c := &ed.buffer, &ed.buffer.Edition.Content
 	if _, isStored := ed.office.signage.Item(w.Item); isStored || !c.Closes || !ed.office.mayEditUnitCalendar(w.Unit) {
 		return plan.CalendarEntry{}, false
 	}
 
-	// The item must equal this post, which has all that an entry can say. Where a unit has the web,
+	// The item must equal this edition, which has all that an entry can say. Where a unit has the web,
 	// its closures go there too.
-	plain := signage.Post{
+	plain := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Language: c.Language, Closes: true, At: c.At, Until: c.Until, Text: c.Text},
 		Audience: ed.office.newAudience(w.Unit),
 		Schedule: signage.Schedule{Until: ed.office.eventEnd(c)},
@@ -74,7 +74,7 @@ func (ed *editor) closureEntry() (plan.CalendarEntry, bool) {
 	// on all its days, so a closure with hours must be within one day.
 	isSentence := c.Text.Easy == "" && !strings.Contains(c.Text.PL+c.Text.EN+c.Text.UK, "\n")
 	fitsCalendar := isOnePeriod(c) && (ed.office.isWholeDays(c) || first == last)
-	losesNothing := fitsCalendar && isSentence && samePost(&plain, &w.Post)
+	losesNothing := fitsCalendar && isSentence && sameEdition(&plain, &w.Edition)
 	return e, losesNothing && len(ed.office.plan.CheckEntry(e)) == 0
 }
 

@@ -165,9 +165,9 @@ func BenchmarkChoosingACampaign(b *testing.B) {
 		s.Screens = append(s.Screens, signage.Screen{ID: signage.ScreenID(strconv.Itoa(i)), Panel: signage.UsualPanel, Settings: s.Screens[i%3].Settings})
 	}
 	for i := range 200 {
-		post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "A"}}, Audience: signage.Audience{Units: []plan.UnitID{s.Screens[i%3].Settings.Unit}}}
-		post.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Post: post, Phase: signage.Published})
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "A"}}, Audience: signage.Audience{Units: []plan.UnitID{s.Screens[i%3].Settings.Unit}}}
+		edition.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Edition: edition, Phase: signage.Published})
 	}
 	w.Press("tab_content", "new", "part_when")
 	w.Pick("audience", "all")
@@ -213,9 +213,9 @@ func TestTheScheduleIsTypedAndSaidBack(t *testing.T) {
 	w.Type("except", "8 grudnia")
 	w.WantText("Od 23 listopada do 31 grudnia. Dni: wtorek. Tylko co 2 tygodnie. W godzinach 8:00–12:00, 22:00–6:00. Z wyjątkiem: 8.12.2026.")
 	w.Press("publish")
-	p := w.Item("Joga").Live
-	equal(t, "end", p.Schedule.Until, at(12, 32, 0))
-	equal(t, "link", p.Content.Link, "https://gok.example/joga")
+	e := w.Item("Joga").Live
+	equal(t, "end", e.Schedule.Until, at(12, 32, 0))
+	equal(t, "link", e.Content.Link, "https://gok.example/joga")
 }
 
 func TestSubmitReturnApprove(t *testing.T) {
@@ -378,7 +378,7 @@ func TestAChangeMeanwhile(t *testing.T) {
 		w.Type("title", "Mój")
 		theirs := *w.Item("Koncert").Live
 		theirs.Content.Title.PL = "Cudzy"
-		w.ApplyCommand(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Post: theirs, Phase: signage.Published})
+		w.ApplyCommand(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Edition: theirs, Phase: signage.Published})
 		w.Press("publish")
 		equal(t, "before she has chosen", w.ShownTitle("foyer"), "Cudzy")
 		w.Press("see_theirs")

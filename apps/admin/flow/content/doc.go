@@ -4,7 +4,7 @@
 // # Terms
 //
 // An item is one piece of content, such as a notice or a gallery. It belongs to a unit, such as a
-// library. Each version of an item is an edition ([signage.Post]), and a published edition stays on
+// library. Each version of an item is a [signage.Edition], and a published edition stays on
 // the screens while a newer one awaits approval. A variant is a language, or easy-to-read wording.
 // The item that is open in the editor is held in an [EditBuffer].
 //

@@ -63,20 +63,20 @@ func (ed *editor) openEditor(w EditBuffer) {
 // beginItem opens the editor with a new item for the screens of the user's unit.
 func (ed *editor) beginItem(k signage.Kind) {
 	unit := ed.office.homeUnit(ed.list.unit)
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: k, Language: signage.Variant(ed.office.plan.Language)},
 		Audience: ed.office.newAudience(unit),
 	}
 	isNamedAfterKind := k == signage.Hours || k == signage.Weather || k == signage.Air || k == signage.Warnings
 	if isNamedAfterKind {
-		*post.Content.Title.At(post.Content.Main()) = localizeFor(&post.Content, kindName(k))
+		*edition.Content.Title.At(edition.Content.Main()) = localizeFor(&edition.Content, kindName(k))
 	}
 
-	post.Content.Style = ed.office.firstStyle(post.Content, unit)
+	edition.Content.Style = ed.office.firstStyle(edition.Content, unit)
 	ed.openEditor(EditBuffer{
 		Ref:             signage.Ref{Item: ed.ids.newID()},
 		Unit:            unit,
-		Post:            post,
+		Edition:         edition,
 		HasImpliedEnd:   true,
 		HasDefaultStyle: true,
 	})
@@ -87,14 +87,14 @@ func (ed *editor) beginItem(k signage.Kind) {
 func (ed *editor) edit(item signage.Item) {
 	w, found := ed.unsaved.unsavedBuffer(item.ID)
 	if !found {
-		w = EditBuffer{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), HasImpliedEnd: ed.office.hasImpliedEnd(item)}
+		w = EditBuffer{Ref: item.Ref(), Unit: item.Unit, Edition: *item.Edition(), HasImpliedEnd: ed.office.hasImpliedEnd(item)}
 		w.ErasedWith = ed.unsaved.erasedWith(w)
 		w.ConsentFiles = ed.unsaved.filesUnderConsent(w)
 	}
 
 	w = w.clone()
 
-	// Valid input is formatted anew from the post, since "tomorrow" may be another day by now.
+	// Valid input is formatted anew from the edition, since "tomorrow" may be another day by now.
 	maps.DeleteFunc(w.Typed, func(_ string, t TypedText) bool { return t.Error.Empty() })
 	// Earlier releases also had these fields on other tabs.
 	for _, id := range []string{"from", "until"} {
@@ -110,21 +110,21 @@ func (ed *editor) edit(item signage.Item) {
 	}
 }
 
-// duplicate opens a copy of a post as a new item. If the user may not write for unit, the copy
+// duplicate opens a copy of an edition as a new item. If the user may not write for unit, the copy
 // moves to the user's own unit and its screens. endFollows says whether its end follows from its
 // date.
-func (ed *editor) duplicate(unit plan.UnitID, p signage.Post, endFollows bool) {
+func (ed *editor) duplicate(unit plan.UnitID, e signage.Edition, endFollows bool) {
 	own := ed.office.homeUnit(unit)
 	if own != unit {
-		p.Audience = signage.Audience{Units: []plan.UnitID{own}}
-		p.Content.Closes = false
+		e.Audience = signage.Audience{Units: []plan.UnitID{own}}
+		e.Content.Closes = false
 	}
 	ed.openEditor(EditBuffer{
 		Ref:           signage.Ref{Item: ed.ids.newID()},
 		Unit:          own,
-		Post:          p,
+		Edition:       e,
 		HasImpliedEnd: endFollows,
-		CopyOf:        &p.Content,
+		CopyOf:        &e.Content,
 	})
 	ed.markChanged()
 }
@@ -160,7 +160,7 @@ func (ed *editor) dropErased() {
 			if !stays {
 				return true
 			}
-			until := w.Post.Consent.Until
+			until := w.Edition.Consent.Until
 			hasConsentEnded := until != 0 && until <= ed.office.now
 
 			// If only the item's draft needed the consent, the office has erased that draft and

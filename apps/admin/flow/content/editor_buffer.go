@@ -13,12 +13,12 @@ import (
 )
 
 // EditBuffer is an edition of an item that is being edited, and that the office does not have yet.
-// It holds the post, the raw input of its fields, and the user's place in the editor. The exported
+// It holds the edition, the raw input of its fields, and the user's place in the editor. The exported
 // fields are stored on this computer as an unsaved draft; the others last until the window closes.
 type EditBuffer struct {
 	signage.Ref
 	Unit          plan.UnitID          `json:"Unit"`
-	Post          signage.Post         `json:"Post"`
+	Edition       signage.Edition      `json:"Post"`
 	Typed         map[string]TypedText `json:"Typed"`           // the raw input, by field ID
 	HiddenColumns []table.Column       `json:"Spare"`           // of its table; they are not saved in the office
 	Lines         *listEdit            `json:"Lines,omitempty"` // set once its events or table are typed as text
@@ -31,7 +31,7 @@ type EditBuffer struct {
 	Position
 
 	HasImpliedEnd bool             `json:"EndFollows"` // its end follows from its kind and dates, and moves with them
-	Endless       bool             `json:"Endless"`    // like Post.ForEver, which a draft of an earlier release may lack
+	Endless       bool             `json:"Endless"`    // like Edition.ForEver, which a draft of an earlier release may lack
 	HasNewFile    bool             `json:"NewFile"`    // a file has replaced its earlier file
 	CopyOf        *signage.Content `json:"CopyOf"`     // the original content, if it began as a copy
 
@@ -70,33 +70,33 @@ type TypedText struct {
 	Position
 }
 
-// encoded returns a post as the log stores it, in which an empty list and none are the same.
-func encoded(p *signage.Post) []byte {
-	text, _ := json.Marshal(p) // fails only for a number that no field accepts
+// encoded returns an edition as the log stores it, in which an empty list and none are the same.
+func encoded(e *signage.Edition) []byte {
+	text, _ := json.Marshal(e) // fails only for a number that no field accepts
 	return text
 }
 
-func samePost(a, b *signage.Post) bool { return bytes.Equal(encoded(a), encoded(b)) }
+func sameEdition(a, b *signage.Edition) bool { return bytes.Equal(encoded(a), encoded(b)) }
 
-func clonePost(p *signage.Post) (clone signage.Post) {
-	if json.Unmarshal(encoded(p), &clone) != nil {
-		return *p
+func cloneEdition(e *signage.Edition) (clone signage.Edition) {
+	if json.Unmarshal(encoded(e), &clone) != nil {
+		return *e
 	}
 	return clone
 }
 
-// clone returns a copy whose post and typed texts can be modified without affecting w.
+// clone returns a copy whose edition and typed texts can be modified without affecting w.
 func (w EditBuffer) clone() EditBuffer {
 	typed := map[string]TypedText{}
 	maps.Copy(typed, w.Typed)
-	w.Post = clonePost(&w.Post)
+	w.Edition = cloneEdition(&w.Edition)
 	w.Typed = typed
 	return w
 }
 
 // item returns the buffer as an item that has only a draft.
 func (w EditBuffer) item() signage.Item {
-	return signage.Item{ID: w.Item, Unit: w.Unit, Version: signage.Version{Phase: signage.Draft, Draft: &w.Post}}
+	return signage.Item{ID: w.Item, Unit: w.Unit, Version: signage.Version{Phase: signage.Draft, Draft: &w.Edition}}
 }
 
 // firstInvalidField returns the ID of the first field, in the order of IDs, whose text was

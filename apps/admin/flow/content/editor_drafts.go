@@ -18,7 +18,7 @@ type Drafts map[plan.PersonID][]EditBuffer
 func (d Drafts) Files() (files []signage.File) {
 	for _, who := range slices.Sorted(maps.Keys(d)) {
 		for _, w := range d[who] {
-			files = append(files, w.Post.Content.Files()...)
+			files = append(files, w.Edition.Content.Files()...)
 		}
 	}
 	return files
@@ -112,9 +112,9 @@ func (ds *draftStore) erasedWith(w EditBuffer) []signage.ItemID {
 		return exists
 	})
 
-	files := w.Post.Content.Files()
-	shares := func(p *signage.Post) bool {
-		return p != nil && slices.ContainsFunc(p.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
+	files := w.Edition.Content.Files()
+	shares := func(e *signage.Edition) bool {
+		return e != nil && slices.ContainsFunc(e.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
 	}
 
 	for _, item := range ds.office.signage.Items {
@@ -123,7 +123,7 @@ func (ds *draftStore) erasedWith(w EditBuffer) []signage.ItemID {
 		}
 		isSameItem := item.ID == w.Item
 		sharesPublishedFile := slices.ContainsFunc(item.Hanging(), shares)
-		sharesDraftsFile := shares(item.Draft) && w.Post.Consent.Until != 0
+		sharesDraftsFile := shares(item.Draft) && w.Edition.Consent.Until != 0
 		if isSameItem || sharesPublishedFile || sharesDraftsFile {
 			ids = append(ids, item.ID)
 		}
@@ -134,20 +134,20 @@ func (ds *draftStore) erasedWith(w EditBuffer) []signage.ItemID {
 // filesUnderConsent returns the files of a buffer that the office keeps under consent, or did.
 // As in erasedWith, the files of a draft count only for work that needs a consent itself.
 func (ds *draftStore) filesUnderConsent(w EditBuffer) []signage.File {
-	workNeedsConsent := w.Post.Consent.Until != 0
+	workNeedsConsent := w.Edition.Consent.Until != 0
 	known := slices.Clone(w.ConsentFiles) // the files under consent that were noted earlier
 	for _, item := range ds.office.signage.Items {
-		for _, p := range append(item.Hanging(), item.Draft) {
-			if p == nil || p.Consent.Until == 0 {
+		for _, e := range append(item.Hanging(), item.Draft) {
+			if e == nil || e.Consent.Until == 0 {
 				continue
 			}
-			isPublished := p != item.Draft
+			isPublished := e != item.Draft
 			if isPublished || workNeedsConsent {
-				known = append(known, p.Content.Files()...)
+				known = append(known, e.Content.Files()...)
 			}
 		}
 	}
-	return slices.DeleteFunc(w.Post.Content.Files(), func(f signage.File) bool { return !slices.Contains(known, f) })
+	return slices.DeleteFunc(w.Edition.Content.Files(), func(f signage.File) bool { return !slices.Contains(known, f) })
 }
 
 // hasErasedFile reports whether a buffer has a picture that the office kept under consent, and
@@ -172,5 +172,5 @@ func (ds *draftStore) persist() {
 
 // isUnderConsent reports whether the newest or any published edition of an item needs a consent.
 func isUnderConsent(i signage.Item) bool {
-	return i.Post().Consent.Until != 0 || slices.ContainsFunc(i.Hanging(), func(p *signage.Post) bool { return p.Consent.Until != 0 })
+	return i.Edition().Consent.Until != 0 || slices.ContainsFunc(i.Hanging(), func(e *signage.Edition) bool { return e.Consent.Until != 0 })
 }

@@ -16,7 +16,7 @@ import (
 // any kind.
 func (ed *editor) isBlank() bool {
 	_, isTouched := ed.unsaved.unsavedBuffer(ed.buffer.Item)
-	return ed.buffer.Post.Content.Kind == signage.Notice && ed.buffer.Revision == 0 && !isTouched
+	return ed.buffer.Edition.Content.Kind == signage.Notice && ed.buffer.Revision == 0 && !isTouched
 }
 
 // blankForm builds the form of a blank item: boxes for text and files, and beside them tiles for
@@ -25,7 +25,7 @@ func (ed *editor) isBlank() bool {
 func (pb *editorPages) blankForm() {
 	pb.Page.Title = phrase.T("editor.do.new")
 	pb.titleField("title", pb.editor.mainVariant()).Empty = phrase.T("editor.begin.title")
-	pb.fields.ownText("text", pb.editor.mainText(&pb.editor.buffer.Post.Content.Text))
+	pb.fields.ownText("text", pb.editor.mainText(&pb.editor.buffer.Edition.Content.Text))
 	pb.Body(phrase.T("editor.begin.files"))
 	pb.Actions("file", pb.files.firstFileButtons()...)
 	pb.UseRightColumn()
@@ -74,7 +74,7 @@ func (im *importer) takeImported(done Imported) {
 // unless the user goes on to type a title, which makes it the photograph of a notice.
 func (ed *editor) keepTitleOpen() {
 	ed.route.focusCount++
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	if c.Kind != signage.Picture || !c.Untitled {
 		return
 	}
@@ -86,14 +86,14 @@ func (ed *editor) keepTitleOpen() {
 
 // awaitsTitle reports whether a title would turn the edited item's poster into a notice.
 func (w EditBuffer) awaitsTitle() bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	return w.MayBeNotice && w.Revision == 0 && c.Kind == signage.Picture && c.Untitled
 }
 
 // openTitleField adds the empty title of a poster that may yet become a notice.
 func (pb *editorPages) openTitleField() *page.Block {
 	w := &pb.editor.buffer
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	return pb.fields.field("title", "", func(text string) phrase.Text {
 		w.MayBeNotice = false
 		c.Kind = signage.Notice

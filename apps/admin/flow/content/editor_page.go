@@ -99,15 +99,15 @@ func (pb *editorPages) editPage() {
 	pb.pane.previewColumn(w.item())
 
 	if w.Tab == contentTab {
-		if !picturesFillPreviewColumn(&w.Post.Content) {
+		if !picturesFillPreviewColumn(&w.Edition.Content) {
 			pb.urgentCheckbox()
 		}
-		if c := &w.Post.Content; listsPictures(c) && !isPictorial(c.Kind) {
+		if c := &w.Edition.Content; listsPictures(c) && !isPictorial(c.Kind) {
 			pb.rowPages.rows(pb.rowPages.media())
 		}
 		pb.cropChoice()
 		pb.styleChoice()
-		if hasCommonForm(w.Post.Content.Kind) { // that form fills a laptop's screen
+		if hasCommonForm(w.Edition.Content.Kind) { // that form fills a laptop's screen
 			pb.soleDescription()
 		}
 		pb.Page.Keys = append(pb.Page.Keys, pb.files.pasteButton())
@@ -118,12 +118,12 @@ func (pb *editorPages) editPage() {
 
 // summary says where and when the edited item will be shown.
 func (ed *editor) summary() phrase.Text {
-	p := &ed.buffer.Post
+	e := &ed.buffer.Edition
 	when := ed.office.whenText(actualSchedule(ed.buffer.item()))
 	if ed.buffer.awaitsEnd() {
 		when = phrase.T("editor.lacks.end")
 	}
-	return ed.office.sentences(ed.office.whereText(p.Audience), when, ed.otherUnitsText())
+	return ed.office.sentences(ed.office.whereText(e.Audience), when, ed.otherUnitsText())
 }
 
 // showTab opens a tab of the editor, and turns the preview to the variant that the tab edits.
@@ -136,7 +136,7 @@ func (pv *previewer) showTab(tab editorTab) {
 // titleField adds the title in one variant, with the tabs that lead to the others.
 func (pb *editorPages) titleField(id string, shown signage.Variant) *page.Block {
 	w := &pb.editor.buffer
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	pb.Page.Focus = id
 	isOpen := w.awaitsTitle() && shown == pb.editor.mainVariant()
 	var field *page.Block
@@ -239,7 +239,7 @@ func (pb *editorPages) conflictNote() {
 
 // contentForm builds the first tab, whose fields depend on the item's kind.
 func (pb *editorPages) contentForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	pb.titleField("title", pb.editor.mainVariant())
 	if hasCommonForm(c.Kind) {
 		pb.commonForm()
@@ -262,7 +262,7 @@ func (pb *editorPages) contentForm() {
 
 // kindForm adds the fields that only one kind has.
 func (pb *editorPages) kindForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if c.Kind == signage.Table || c.Kind == signage.Chart {
 		pb.table.tableForm()
 		return
@@ -291,7 +291,7 @@ func (pb *editorPages) kindForm() {
 }
 
 func (pb *editorPages) weatherForm() {
-	data := &pb.editor.buffer.Post.Content.Data
+	data := &pb.editor.buffer.Edition.Content.Data
 
 	// A new report is added to the item with its first number, and removed when the last is
 	// cleared.
@@ -324,7 +324,7 @@ func (pb *editorPages) weatherForm() {
 }
 
 func (pb *editorPages) airForm() {
-	data := &pb.editor.buffer.Post.Content.Data
+	data := &pb.editor.buffer.Edition.Content.Data
 	report := cmp.Or(data.Air, &signage.AirReport{Index: -1}) // no option is chosen yet; 0 would be "very good"
 	b := pb.dropDown("air", pb.fields.airOptions(report.Index, func(index int) {
 		report.Index = index
@@ -370,7 +370,7 @@ func upTo[T ~int](last T) (all []T) {
 
 // languageForm shows a field for each text of the item, in another variant.
 func (pb *editorPages) languageForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	v := pb.editor.translation()
 	suffix := ":" + string(v)
 	pb.titleField("title"+suffix, v)
@@ -415,7 +415,7 @@ func (pb *editorPages) languageForm() {
 // moreForm builds the last tab: the owning unit, the importance, the time on screen and the
 // consent.
 func (pb *editorPages) moreForm() {
-	p := &pb.editor.buffer.Post
+	e := &pb.editor.buffer.Edition
 	pb.Page.Focus = "importance"
 	if own := pb.office.writableUnits(); len(own) > 1 && pb.editor.buffer.Revision == 0 {
 		name := func(u plan.UnitID) phrase.Text { return phrase.Literal(pb.office.unitName(u)) }
@@ -425,13 +425,13 @@ func (pb *editorPages) moreForm() {
 	pb.importanceChoice()
 
 	var seconds *float64
-	if n := float64(p.Seconds); n > 0 {
+	if n := float64(e.Seconds); n > 0 {
 		seconds = &n
 	}
 	setSeconds := func(n *float64) {
-		p.Seconds = 0
+		e.Seconds = 0
 		if n != nil {
-			p.Seconds = int(math.Round(*n))
+			e.Seconds = int(math.Round(*n))
 		}
 	}
 	b := pb.fields.number("seconds", seconds, 0, signage.MaxSeconds, setSeconds)
@@ -452,7 +452,7 @@ func (ed *editor) setOwner(u plan.UnitID) {
 		return
 	}
 
-	if a := &ed.buffer.Post.Audience; slices.Equal(a.Units, []plan.UnitID{ed.buffer.Unit}) {
+	if a := &ed.buffer.Edition.Audience; slices.Equal(a.Units, []plan.UnitID{ed.buffer.Unit}) {
 		a.Units = []plan.UnitID{u}
 	}
 
@@ -462,5 +462,5 @@ func (ed *editor) setOwner(u plan.UnitID) {
 
 	// A unit's closure never becomes the office's in this way. If its words say that, closurePrompt
 	// asks.
-	ed.buffer.Post.Content.Closes = ed.buffer.Post.Content.Closes && ed.office.canClose(u)
+	ed.buffer.Edition.Content.Closes = ed.buffer.Edition.Content.Closes && ed.office.canClose(u)
 }

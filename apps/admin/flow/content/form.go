@@ -52,7 +52,7 @@ func listsPictures(c *signage.Content) bool {
 
 // commonForm is the form of notices, outages, posters, galleries, documents and countdowns.
 func (pb *editorPages) commonForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	isOutage := c.Kind == signage.Outage
 
 	for _, g := range fieldOrder(c.Kind) {
@@ -92,7 +92,7 @@ func (pb *editorPages) fileFields() {
 	pb.titledCheckbox()
 	pb.Actions("file", pb.files.fileButtons()...)
 	pb.consentQuestion()
-	if c := &pb.editor.buffer.Post.Content; listsPictures(c) && isPictorial(c.Kind) { // the others have room below their preview
+	if c := &pb.editor.buffer.Edition.Content; listsPictures(c) && isPictorial(c.Kind) { // the others have room below their preview
 		pb.rowPages.rows(pb.rowPages.media())
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 // audienceChoice adds the drop-down in which the user ticks where the item is shown.
 func (pb *editorPages) audienceChoice() {
-	a := &pb.editor.buffer.Post.Audience
+	a := &pb.editor.buffer.Edition.Audience
 	chooser := screenform.AudienceChooser{
 		Plan:    pb.office.plan,
 		Lang:    pb.office.env.Lang,

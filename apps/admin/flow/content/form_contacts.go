@@ -24,7 +24,7 @@ const contactLines = "contact_lines"
 
 // contactsField adds the box with all contacts, which is quicker to fill than a form for each.
 func (pb *rowPages) contactsField() {
-	b := pb.fields.field(contactLines, contactsText(pb.editor.buffer.Post.Content.Data.Contacts), pb.editor.setContacts)
+	b := pb.fields.field(contactLines, contactsText(pb.editor.buffer.Edition.Content.Data.Contacts), pb.editor.setContacts)
 	b.Multiline = true
 	b.Hint = phrase.T("editor.contacts_hint")
 }
@@ -46,7 +46,7 @@ func contactLine(c signage.Contact) string {
 // setContacts parses the box's text into the item's contacts, or returns what is wrong with it. A
 // line that is unchanged keeps its contact exactly as it is.
 func (ed *editor) setContacts(text string) phrase.Text {
-	data := &ed.buffer.Post.Content.Data
+	data := &ed.buffer.Edition.Content.Data
 	before := builder.Map(data.Contacts, contactLine)
 	var all []signage.Contact
 	for line := range strings.SplitSeq(text, "\n") {
@@ -71,7 +71,7 @@ func (ed *editor) setContacts(text string) phrase.Text {
 // pasteContacts appends copied cells to the box.
 func (im *importer) pasteContacts(cells string) {
 	im.editor.buffer = im.editor.buffer.clone()
-	text := contactsText(im.editor.buffer.Post.Content.Data.Contacts)
+	text := contactsText(im.editor.buffer.Edition.Content.Data.Contacts)
 	if typed, found := im.editor.buffer.Typed[contactLines]; found {
 		text = typed.Text
 	}

@@ -30,7 +30,7 @@ type formFields struct {
 	importer *importer
 }
 
-// field adds a text field of the edited item. set stores a text in the post, or returns why it
+// field adds a text field of the edited item. set stores a text in the edition, or returns why it
 // cannot. Either way the field goes on showing the text as it was typed.
 //
 // The ID also selects the label. A suffix after a colon, as in "title:en", distinguishes fields
@@ -123,7 +123,7 @@ func (pb *formFields) ownText(id string, to *string) *page.Block {
 // maxOwnText returns the limit of the item's text. A notice's text may be long, and then takes
 // several pages.
 func (ed *editor) maxOwnText() int {
-	if !ed.buffer.Post.Content.Kind.TakesPictures() {
+	if !ed.buffer.Edition.Content.Kind.TakesPictures() {
 		return signage.MaxText
 	}
 	return signage.MaxLongText

@@ -6,7 +6,7 @@ import (
 )
 
 // importance is how much of a screen's time an item gets. The user chooses it in one drop-down, and
-// it is stored in the post's Class, Priority and Often.
+// it is stored in the edition's Class, Priority and Often.
 type importance string
 
 // The importances.
@@ -17,13 +17,13 @@ const (
 	filler   importance = "filler" // shown when there is nothing else; only earlier releases could set it
 )
 
-func importanceOf(p *signage.Post) importance {
+func importanceOf(e *signage.Edition) importance {
 	switch {
-	case p.Class == signage.Fallback:
+	case e.Class == signage.Fallback:
 		return filler
-	case p.HidesOthers():
+	case e.HidesOthers():
 		return alone
-	case p.Often:
+	case e.Often:
 		return often
 	}
 	return normally
@@ -32,8 +32,8 @@ func importanceOf(p *signage.Post) importance {
 func (i importance) name() phrase.Text { return phrase.T("editor.importance." + string(i)) }
 
 func (pb *editorPages) importanceChoice() {
-	p := &pb.editor.buffer.Post
-	current := importanceOf(p)
+	e := &pb.editor.buffer.Edition
+	current := importanceOf(e)
 	offered := []importance{normally, often, alone}
 	if current == filler {
 		offered = append(offered, filler)
@@ -45,23 +45,23 @@ func (pb *editorPages) importanceChoice() {
 		b.Hint = phrase.T("editor.alone_hint")
 	case current == often:
 		b.Hint = phrase.T("editor.often_hint")
-	case p.Content.Kind == signage.Outage:
+	case e.Content.Kind == signage.Outage:
 		b.Hint = phrase.T("editor.outage_hint")
 	}
 }
 
 func (ed *editor) setImportance(to importance) {
-	p := &ed.buffer.Post
-	if to == importanceOf(p) {
+	e := &ed.buffer.Edition
+	if to == importanceOf(e) {
 		return
 	}
 
-	p.Class = signage.Ordinary
-	p.Priority = 0
-	p.Often = to == often
+	e.Class = signage.Ordinary
+	e.Priority = 0
+	e.Often = to == often
 	if to == alone {
-		p.Class = signage.Campaign
-		if p.Schedule.Until == 0 {
+		e.Class = signage.Campaign
+		if e.Schedule.Until == 0 {
 			// An item that hides all others may not stay for ever, so that choice is taken back.
 			ed.chooseEnd(0, false)
 		}

@@ -22,7 +22,7 @@ func outageTitle(c *signage.Content, t signage.Topic) string {
 // topicChoice asks what an outage affects, such as water. The title follows the choice until the
 // user types another.
 func (pb *editorPages) topicChoice() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	setTopic := func(t signage.Topic) {
 		title := pb.editor.mainText(&c.Title)
 		hasOwnTitle := *title != "" && *title != outageTitle(c, c.Topic)

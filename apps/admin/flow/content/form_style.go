@@ -42,7 +42,7 @@ func (pb *editorPages) styleChoice() {
 		return
 	}
 
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	suited := pb.office.templates.Styles(*c)
 	styles := slices.DeleteFunc(signage.Styles(), func(v signage.Style) bool { return v != c.Style && !slices.Contains(suited, v) })
 

@@ -24,7 +24,7 @@ const subtitlesID = "subtitles"
 
 // subtitlesForm adds the box of a film's subtitles, and the button that imports them.
 func (pb *editorPages) subtitlesForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if len(c.Media) > 0 && slices.ContainsFunc(c.Subtitles, func(cue signage.Cue) bool { return cue.From >= c.Media[0].Millis }) {
 		pb.Warning(phrase.T("subtitles.too_late", "Length", writeCueTime(c.Media[0].Millis)))
 	}
@@ -172,7 +172,7 @@ func (im *importer) takeSubtitles(f ImportedFile) (done bool) {
 	if len(f.Subtitles) == 0 {
 		return false
 	}
-	im.editor.buffer.Post.Content.Subtitles = f.Subtitles
+	im.editor.buffer.Edition.Content.Subtitles = f.Subtitles
 	delete(im.editor.buffer.Typed, subtitlesID)
 	im.editor.markChanged()
 	return len(f.Media) == 0

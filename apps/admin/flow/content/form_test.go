@@ -20,8 +20,8 @@ func TestAPosterHidesItsFilesNameAndAsksForItsEnd(t *testing.T) {
 		drop(w, file)
 		w.Type(w.Model.Page().Focus, "6.12")
 		w.Press("publish")
-		p := w.Item("druk v3").Live
-		equal(t, file, []any{p.Content.Untitled, p.Schedule.Until}, []any{true, at(12, 7, 0)})
+		e := w.Item("druk v3").Live
+		equal(t, file, []any{e.Content.Untitled, e.Schedule.Until}, []any{true, at(12, 7, 0)})
 	}
 }
 
@@ -51,8 +51,8 @@ func TestAnOutageHangsUntilItsEnd(t *testing.T) {
 		for range 2 { // as typed, and as the form writes it
 			w.Type("at", typed)
 			w.Press("publish")
-			p := w.Item("Brak wody").Live
-			equal(t, typed, []queue.Moment{p.Content.At, p.Content.Until, p.Schedule.Until}, []queue.Moment{want[0], want[1], cmp.Or(want[1], at(12, 35, 0))})
+			e := w.Item("Brak wody").Live
+			equal(t, typed, []queue.Moment{e.Content.At, e.Content.Until, e.Schedule.Until}, []queue.Moment{want[0], want[1], cmp.Or(want[1], at(12, 35, 0))})
 			w.Edit("Brak wody")
 			b, _ := w.Model.Page().Block("at")
 			typed = b.Value

@@ -17,8 +17,8 @@ const urgentLabel = "editor.field.urgent"
 // urgentCheckbox adds the mark's tick box. While it is ticked, its hint says how far the item gets.
 func (pb *editorPages) urgentCheckbox() {
 	w := &pb.editor.buffer
-	check := pb.Checkbox("urgent", urgentLabel, w.Post.Urgent, pb.editor.setUrgent)
-	if w.Post.Urgent {
+	check := pb.Checkbox("urgent", urgentLabel, w.Edition.Urgent, pb.editor.setUrgent)
+	if w.Edition.Urgent {
 		check.Hint = pb.editor.urgentHint()
 	}
 }
@@ -33,12 +33,12 @@ func (ed *editor) urgentHint() phrase.Text {
 	officeName := ed.office.unitName(officeItself)
 	actsForOffice := ed.office.mayPublish(officeItself)
 
-	isOutage := w.Post.Content.Kind == signage.Outage
+	isOutage := w.Edition.Content.Kind == signage.Outage
 
 	// An outage is the exception, since some people may send one to the office's screens without
 	// asking. So for an outage, it counts only whether the office has approved this very title.
 	stored, isStored := ed.office.signage.Item(w.Item)
-	hasApprovedTitle := isOutage && isStored && ed.office.signage.MayAppearOnFirstPage(stored, &w.Post)
+	hasApprovedTitle := isOutage && isStored && ed.office.signage.MayAppearOnFirstPage(stored, &w.Edition)
 
 	switch {
 	case !w.goesToWeb():
@@ -47,7 +47,7 @@ func (ed *editor) urgentHint() phrase.Text {
 		return phrase.T("editor.urgent.first_page")
 	case isOutage && !actsForOffice:
 		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
-	case !ed.office.signage.ReachesOffice(&w.Post):
+	case !ed.office.signage.ReachesOffice(&w.Edition):
 		return phrase.T("editor.urgent.needs_office", "Office", officeName)
 	case !actsForOffice:
 		return phrase.T("editor.urgent.needs_approval", "Office", officeName)
@@ -64,8 +64,8 @@ func picturesFillPreviewColumn(c *signage.Content) bool {
 // setUrgent sets or clears the mark. Clearing it takes back the screens that setting it has added.
 func (ed *editor) setUrgent(isUrgent bool) {
 	w := &ed.buffer
-	audience := &w.Post.Audience
-	w.Post.Urgent = isUrgent
+	audience := &w.Edition.Audience
+	w.Edition.Urgent = isUrgent
 
 	wasProposed := func(u plan.UnitID) bool { return slices.Contains(w.UrgentUnits, u) }
 	audience.Units = slices.DeleteFunc(slices.Clone(audience.Units), wasProposed)

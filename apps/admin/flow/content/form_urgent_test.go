@@ -37,9 +37,9 @@ func TestUrgentProposesTheScreensOnWhichTheEditorMayPublish(t *testing.T) {
 	} {
 		markUrgent(c.window, c.presses)
 		c.window.Press("publish")
-		post := c.window.Item("Woda").Live
-		equal(t, name+": marked", post.Urgent, c.presses == 1)
-		equal(t, name+": units", post.Audience.Units, c.want)
+		edition := c.window.Item("Woda").Live
+		equal(t, name+": marked", edition.Urgent, c.presses == 1)
+		equal(t, name+": units", edition.Audience.Units, c.want)
 	}
 }
 
@@ -56,12 +56,12 @@ func TestUrgentNeverTicksTheWebAndSaysHowFarTheItemGets(t *testing.T) {
 
 func TestTheEditorIsToldThatTheFirstPageNeedsTheOfficesApproval(t *testing.T) {
 	w := withWeb(t, contenttest.Editor)
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Woda"}},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok", ""}, Web: []plan.UnitID{"gok"}},
 		Urgent:   true,
 	}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "water"}, Unit: "gok", Post: post, Phase: signage.Draft})
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "water"}, Unit: "gok", Edition: edition, Phase: signage.Draft})
 	w.Edit("Woda")
 	equal(t, "hint", urgentHint(w), "editor.urgent.needs_approval")
 }
@@ -70,13 +70,13 @@ func TestAManagerPutsAnotherUnitsOutageOnTheFirstPageByPublishingItAgain(t *test
 	w := withWeb(t, contenttest.Editor)
 	editor, _ := w.State.Queue.Plan.Person(contenttest.Editor)
 	editor.Grants[0].Outages = true
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: signage.Outage, Topic: signage.Water, Title: signage.Words{PL: "Woda"}},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok", ""}, Web: []plan.UnitID{"gok"}},
 		ForEver:  true,
 		Urgent:   true,
 	}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "water"}, Unit: "gok", Post: post, Phase: signage.Published})
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "water"}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	isListed := func() bool {
 		item := w.Item("Woda")
 		return w.State.Signage.MayAppearOnFirstPage(item, item.WebEdition())

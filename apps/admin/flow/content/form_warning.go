@@ -28,7 +28,7 @@ func (ov *officeView) newWarning() signage.Warning {
 
 // soleWarning returns the edited item's one warning, or a new one.
 func (ed *editor) soleWarning() signage.Warning {
-	if all := ed.buffer.Post.Content.Data.Warnings; len(all) > 0 {
+	if all := ed.buffer.Edition.Content.Data.Warnings; len(all) > 0 {
 		return all[0]
 	}
 	return ed.office.newWarning()
@@ -37,21 +37,21 @@ func (ed *editor) soleWarning() signage.Warning {
 // hasOwnName reports whether an item of one warning is named neither after that warning nor after
 // its kind.
 func (ed *editor) hasOwnName() bool {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	_, isTyped := ed.buffer.Typed["title:item"]
 	automatic := []string{"", localizeFor(c, kindName(c.Kind)), ed.soleWarning().Title.Own(c.Main())}
 	return isTyped || !slices.Contains(automatic, c.MainTitle())
 }
 
 func (ed *editor) isNamedAfterWarning() bool {
-	return isOneWarning(&ed.buffer.Post.Content) && !ed.hasOwnName()
+	return isOneWarning(&ed.buffer.Edition.Content) && !ed.hasOwnName()
 }
 
 // changeSoleWarning applies change to the item's one warning, and renames the item after it unless
 // the item has its own name. An empty warning is not kept, since it would stand in for a source
 // that is chosen later.
 func (ed *editor) changeSoleWarning(change func(*signage.Warning)) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	keepsName := ed.hasOwnName()
 	w := ed.soleWarning()
 	change(&w)
@@ -71,7 +71,7 @@ func (ed *editor) changeSoleWarning(change func(*signage.Warning)) {
 }
 
 func (ed *editor) nameAfterKind() {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	c.Title = signage.Words{}
 	*ed.mainText(&c.Title) = localizeFor(c, kindName(c.Kind))
 }
@@ -126,7 +126,7 @@ func (pb *formFields) warningDetails(shown signage.Warning, change func(func(*si
 
 // warningForm is the form of a single typed warning, below its title.
 func (pb *editorPages) warningForm() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	pb.fields.warningText("text", pb.editor.mainVariant())
 	pb.fields.warningDetails(pb.editor.soleWarning(), pb.editor.changeSoleWarning)
 	pb.fields.link("link", &c.Link)
@@ -141,7 +141,7 @@ func (pb *editorPages) warningForm() {
 // wordsOfWarningItem adds fields for the item's own name and text, if it has them in addition to
 // its warning's.
 func (pb *editorPages) wordsOfWarningItem() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if pb.editor.hasOwnName() {
 		pb.fields.text("title:item", pb.editor.mainText(&c.Title), signage.MaxTitle).Text = phrase.T("editor.name_in_list")
 	}

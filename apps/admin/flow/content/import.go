@@ -148,8 +148,8 @@ func (im *importer) onImported(done Imported) {
 	// The import is over, but takeFile still has to know whether the user asked to replace a picture.
 	im.currentImport = importState{replaces: im.currentImport.replaces}
 
-	done.Files = im.attachSubtitles(done.Files, target.Post.Content)
-	kind := target.Post.Content.Kind
+	done.Files = im.attachSubtitles(done.Files, target.Edition.Content)
+	kind := target.Edition.Content.Kind
 	if kind != signage.Document {
 		done.Files = withPagesAsPosters(done.Files)
 	}
@@ -229,7 +229,7 @@ func (ed *editor) waitingText(ids []signage.ItemID) phrase.Text {
 	var titles []string
 	for _, id := range ids {
 		if w, waits := ed.unsaved.unsavedBuffer(id); waits && id != ed.buffer.Item {
-			titles = append(titles, ed.office.localize(titleOf(&w.Post)))
+			titles = append(titles, ed.office.localize(titleOf(&w.Edition)))
 		}
 	}
 	if len(titles) == 0 {
@@ -245,7 +245,7 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 		return 0
 	}
 
-	c := &im.editor.buffer.Post.Content
+	c := &im.editor.buffer.Edition.Content
 	oldTable := c.Data.Table
 	imported := pictureImport{before: im.editor.buffer.clone(), pictures: f.Media}
 
@@ -282,7 +282,7 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 	im.nameAfterFile(f, &imported)
 
 	// Pictures that were placed can be taken back, unless they have changed the edited item's kind.
-	if imported.result != nil && c.Kind == imported.before.Post.Content.Kind {
+	if imported.result != nil && c.Kind == imported.before.Edition.Content.Kind {
 		im.currentImport.last = imported
 		if im.preview.item == im.editor.buffer.Item { // a further page would go unseen
 			all, _ := im.preview.slides(im.editor.buffer.item())
@@ -305,7 +305,7 @@ func (im *importer) takeFile(f ImportedFile) (leftOut int) {
 // nameAfterFile gives an item without a title the title of the file that it has just taken, and
 // notes that in imported. Outages and notices need a title that the user has written.
 func (im *importer) nameAfterFile(f ImportedFile, imported *pictureImport) {
-	c := &im.editor.buffer.Post.Content
+	c := &im.editor.buffer.Edition.Content
 	staysNotice := c.Kind == signage.Notice && (len(f.Media) == 1 || !imported.before.mayBePosters())
 	needsOwnTitle := c.Kind == signage.Outage || staysNotice
 	hasTitle := c.MainTitle() != "" || im.editor.buffer.Typed["title"].Text != ""
@@ -399,14 +399,14 @@ func fits(k signage.Kind, f ImportedFile) bool {
 
 // accepts reports whether a file can go into the edited item without anything being lost.
 func (w EditBuffer) accepts(f ImportedFile) bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	replacesPoster := c.Kind == signage.Document && len(c.Media) == 1 && f.Kind == signage.Picture
 	return fits(c.Kind, f) || replacesPoster || w.isPlain()
 }
 
 // isPlain reports whether the edited item has only text, which every kind can show.
 func (w EditBuffer) isPlain() bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	if c.Kind != signage.Notice && c.Kind != signage.Picture && c.Kind != signage.Document {
 		return false
 	}
@@ -417,9 +417,9 @@ func (w EditBuffer) isPlain() bool {
 
 // fill replaces the edited item's map, film or data with the file's.
 func (w *EditBuffer) fill(f ImportedFile) {
-	if w.Post.Content.Kind == signage.Map {
+	if w.Edition.Content.Kind == signage.Map {
 		f.Media = f.Media[:1]
 	}
 	w.setPictures(f.Media)
-	w.Post.Content.Data = f.Data
+	w.Edition.Content.Data = f.Data
 }

@@ -36,7 +36,7 @@ func isCorrectedBy(c *signage.Content, f ImportedFile) bool {
 
 // place puts the pictures into the buffer, and returns how many of them did not fit.
 func (a *pictureImport) place(w *EditBuffer) (left int) {
-	old, c := &a.before.Post.Content, &w.Post.Content
+	old, c := &a.before.Edition.Content, &w.Edition.Content
 	all := a.pictures
 	if !a.replaces { // adding a lost picture again brings back its file, not a second page
 		all = slices.Concat(old.Media, withoutFiles(all, old.Files()))
@@ -52,7 +52,7 @@ func (a *pictureImport) place(w *EditBuffer) (left int) {
 
 // undo takes the pictures back. What has been typed since stays.
 func (a *pictureImport) undo(w *EditBuffer) {
-	old, c := &a.before.Post.Content, &w.Post.Content
+	old, c := &a.before.Edition.Content, &w.Edition.Content
 	w.setPictures(old.Media)
 	w.HasNewFile = a.before.HasNewFile
 	w.PosterTitles = a.before.PosterTitles
@@ -70,8 +70,8 @@ func (a *pictureImport) undo(w *EditBuffer) {
 // them since.
 func (a *pictureImport) isLastChangeOf(w *EditBuffer) bool {
 	isSameWork := a.before.Ref == w.Ref
-	changedSomething := !slices.Equal(a.result, a.before.Post.Content.Files())
-	return isSameWork && changedSomething && slices.Equal(a.result, w.Post.Content.Files())
+	changedSomething := !slices.Equal(a.result, a.before.Edition.Content.Files())
+	return isSameWork && changedSomething && slices.Equal(a.result, w.Edition.Content.Files())
 }
 
 // note says what became of the pictures, and offers the other outcomes.
@@ -79,9 +79,9 @@ func (a *pictureImport) note(b *builder.Builder, w *EditBuffer, changed func()) 
 	if !a.isLastChangeOf(w) {
 		return
 	}
-	c := &w.Post.Content
+	c := &w.Edition.Content
 
-	had := len(a.before.Post.Content.Media)
+	had := len(a.before.Edition.Content.Media)
 	// Two kinds of first upload get no note. A single picture has its own button to remove it,
 	// and the note would push a new gallery's pictures out of sight.
 	if had == 0 && (!listsPictures(c) || c.Kind.HasPages()) {
@@ -115,7 +115,7 @@ func (a *pictureImport) note(b *builder.Builder, w *EditBuffer, changed func()) 
 // setPictures replaces the edited item's pictures. A picture that the item already has keeps its
 // caption and description.
 func (w *EditBuffer) setPictures(all []signage.Media) {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	all = slices.Clone(all)
 	for i, one := range all {
 		if i < len(c.Media) && c.Media[i].File == one.File { // a document may have the same page twice

@@ -32,8 +32,8 @@ func TestPicturesJoinTheOpenItemAndShareItsDates(t *testing.T) {
 		w.Press("done", "publish", "edit")
 		w.Type("at", "4-20 grudnia")
 		w.Press("publish")
-		p := w.Item("Objazd").Live
-		equal(t, "kind, pictures, end, items", []any{p.Content.Kind, len(p.Content.Media), p.Schedule.Until, len(w.State.Signage.Items)}, []any{k, 5, at(12, 21, 0), 1})
+		e := w.Item("Objazd").Live
+		equal(t, "kind, pictures, end, items", []any{e.Content.Kind, len(e.Content.Media), e.Schedule.Until, len(w.State.Signage.Items)}, []any{k, 5, at(12, 21, 0), 1})
 	}
 }
 
@@ -192,7 +192,7 @@ func TestTheFileButtonSaysThatItAddsOnceANoticeHasAPicture(t *testing.T) {
 		w.ChooseFile(step.file)
 	}
 	w.Press("publish")
-	equal(t, "pictures", len(w.Item("Koncert").Post().Content.Media), 2)
+	equal(t, "pictures", len(w.Item("Koncert").Edition().Content.Media), 2)
 }
 
 func TestARemovedPictureCannotBeRestoredOnceErased(t *testing.T) {

@@ -111,7 +111,7 @@ func (pb *fileControls) folderButton() screen.Item {
 // fileButtons returns the buttons that bring a file into the edited item and, if it has a single
 // picture, that rotate, replace or remove the picture.
 func (pb *fileControls) fileButtons() []screen.Item {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	what, takes := fileRequestByKind[c.Kind]
 	what.several = c.Kind.TakesPictures()
 	if what.several {

@@ -86,7 +86,7 @@ func (s *fileStatus) markPresent(files []signage.File) {
 	s.missing = slices.DeleteFunc(slices.Clone(s.missing), func(f signage.File) bool { return slices.Contains(files, f) })
 }
 
-// lacksFile reports whether the office has lost a file of a post.
-func (fc *fileChecker) lacksFile(p *signage.Post) bool {
-	return slices.ContainsFunc(p.Content.Media, func(one signage.Media) bool { return slices.Contains(fc.missing, one.File) })
+// lacksFile reports whether the office has lost a file of an edition.
+func (fc *fileChecker) lacksFile(e *signage.Edition) bool {
+	return slices.ContainsFunc(e.Content.Media, func(one signage.Media) bool { return slices.Contains(fc.missing, one.File) })
 }

@@ -13,8 +13,8 @@ import (
 	"okienko/office/signage"
 )
 
-// An item is one piece of content, and a post is one edition of it. Live is the published edition, or
-// nil. Draft is a newer or unpublished edition, or nil. Post returns the newest of them. Each unit
+// An item is one piece of content, and an edition is one saved state of it. Live is the published edition, or
+// nil. Draft is a newer or unpublished edition, or nil. Edition returns the newest of them. Each unit
 // approves a draft for its own screens, and Approved is non-nil while only some units have done so.
 //
 // A programme is an item that lists events. The list can select one of its rows, which then gets
@@ -43,7 +43,7 @@ type itemPages struct {
 // theirsPage shows the edition that somebody else has saved while the user was writing.
 func (pb *itemPages) theirsPage() {
 	item := pb.list.item()
-	pb.Heading(titleOf(item.Post()))
+	pb.Heading(titleOf(item.Edition()))
 	pb.properties(item)
 	pb.UseRightColumn()
 	pb.pane.previewColumn(item)
@@ -58,7 +58,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 		return nil
 	}
 
-	pb.Heading(titleOf(item.Post()))
+	pb.Heading(titleOf(item.Edition()))
 	restore := pb.cancelButton(item.Item, true /* restore */)
 	pb.cancelledNote(item.ID, "" /* no row: the whole item */, restore...)
 	pb.tablesNote(pb.office.announced.Cancelled(item.Item))
@@ -83,7 +83,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 		pb.SmallPrint(phrase.T("approval.preview"))
 	}
 	pb.pane.previewColumn(item.Item)
-	pb.sources.sourceQuestions(item.Post().Content.Source)
+	pb.sources.sourceQuestions(item.Edition().Content.Source)
 	pb.properties(item.Item)
 
 	if item.isUnsaved {
@@ -98,7 +98,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 // rowDetails shows a row of a programme. It has no action that would remove the whole programme.
 func (pb *itemPages) rowDetails(a signage.Announcement) {
 	pb.Heading(phrase.Literal(pb.office.announced.DatedTitle(a)))
-	rowOf := phrase.T("calloff.row_of", "Title", pb.office.localize(titleOf(a.Item.Post())))
+	rowOf := phrase.T("calloff.row_of", "Title", pb.office.localize(titleOf(a.Item.Edition())))
 	pb.SmallPrint(joinDetails(pb.office.localize(rowOf), a.Row.Place))
 
 	restore := pb.cancelButton(a.Item, true /* restore */)
@@ -131,7 +131,7 @@ func keyIf(condition bool, key string) string {
 // properties lists an item's unit, screens, times and other settings, and how its draft differs
 // from the published edition.
 func (pb *itemPages) properties(item signage.Item) {
-	p := item.Post()
+	e := item.Edition()
 	add := func(applies bool, key string, value phrase.Text) {
 		if applies {
 			pb.LabelValue(key, value)
@@ -139,16 +139,16 @@ func (pb *itemPages) properties(item signage.Item) {
 	}
 
 	add(len(pb.office.plan.Units) > 0, "editor.field.unit", phrase.Literal(pb.office.unitName(item.Unit)))
-	add(p.Urgent, urgentLabel, urgencyText(p.Urgent))
+	add(e.Urgent, urgentLabel, urgencyText(e.Urgent))
 	pb.whereProperty(item)
 	pb.publicationProperties(item)
 	add(!isTakenDown(item), "editor.fact.when", pb.office.whenText(actualSchedule(item)))
-	add(importanceOf(p) != normally, "editor.field.importance", importanceOf(p).name())
-	add(p.Content.Closes, "editor.fact.closed", phrase.Literal(pb.office.typedPeriod(p.Content)))
-	add(p.Content.Kind == signage.Film && len(p.Content.Media) > 0, "editor.fact.length", lengthText(p.Content.Media))
-	pb.descriptionProperty(&p.Content)
-	add(p.Content.Link != "", "editor.fact.link", phrase.Literal(p.Content.Link))
-	add(p.Consent.Until != 0, "editor.fact.consent", pb.office.consentText(p.Consent))
+	add(importanceOf(e) != normally, "editor.field.importance", importanceOf(e).name())
+	add(e.Content.Closes, "editor.fact.closed", phrase.Literal(pb.office.typedPeriod(e.Content)))
+	add(e.Content.Kind == signage.Film && len(e.Content.Media) > 0, "editor.fact.length", lengthText(e.Content.Media))
+	pb.descriptionProperty(&e.Content)
+	add(e.Content.Link != "", "editor.fact.link", phrase.Literal(e.Content.Link))
+	add(e.Consent.Until != 0, "editor.fact.consent", pb.office.consentText(e.Consent))
 	add(item.Changed != 0, "editor.fact.changed", phrase.Literal(pb.office.changeText(item)))
 
 	if old := pb.approval.editionToReplace(item); old != nil {
@@ -177,14 +177,14 @@ func (pb *itemPages) whereProperty(item signage.Item) {
 				showing.Screens = append(showing.Screens, screen.ID)
 			}
 		}
-		if p := item.WebEdition(); p != nil {
-			showing.Web = p.Audience.Web
+		if e := item.WebEdition(); e != nil {
+			showing.Web = e.Audience.Web
 		}
 		pb.LabelValue("editor.fact.where", pb.office.whereText(showing))
 	case item.Phase == signage.Submitted:
 		pb.LabelValue("editor.fact.once_approved", pb.office.whereText(item.Draft.Audience))
 	default:
-		pb.LabelValue("editor.fact.where", pb.office.whereText(item.Post().Audience))
+		pb.LabelValue("editor.fact.where", pb.office.whereText(item.Edition().Audience))
 	}
 }
 
@@ -241,19 +241,19 @@ func (pb *itemPages) command(id string, item signage.Item, c signage.Command) []
 
 // itemActions returns the actions for an item's menu.
 func (pb *itemPages) itemActions(item signage.Item) (all []screen.Item) {
-	p, ref := item.Post(), item.Ref()
+	e, ref := item.Edition(), item.Ref()
 
 	all = append(all, pb.button("why", func() { pb.playlist.openWhy(item) }))
 	if len(pb.office.writableUnits()) > 0 {
 		all = append(all, pb.button("copy", func() {
 			// The copy keeps the original's end only if somebody chose that end, it has not passed,
-			// and the post needs none. Otherwise the end follows from the copy's date.
-			endFollows := needsEnd(p) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(p)
-			pb.editor.duplicate(item.Unit, *p, endFollows)
+			// and the edition needs none. Otherwise the end follows from the copy's date.
+			endFollows := needsEnd(e) || pb.office.hasImpliedEnd(item) || pb.office.hasPastDate(e)
+			pb.editor.duplicate(item.Unit, *e, endFollows)
 		}))
-		if days := pb.office.daysToNextYear(p); days > 0 {
+		if days := pb.office.daysToNextYear(e); days > 0 {
 			all = append(all, pb.button("copy_year", func() {
-				pb.editor.duplicate(item.Unit, pb.office.withLateStart(p.Shifted(days, pb.office.zone)), false /* endFollows */)
+				pb.editor.duplicate(item.Unit, pb.office.withLateStart(e.Shifted(days, pb.office.zone)), false /* endFollows */)
 				pb.route.nav.Inform(phrase.T("editor.line_shifted"))
 			}))
 		}
@@ -315,13 +315,13 @@ func (ov *officeView) canRepublish(item signage.Item) bool {
 	return !hidesOthersForEver
 }
 
-// daysToNextYear returns by how many days a post's dates must move to be whole years later and
+// daysToNextYear returns by how many days an edition's dates must move to be whole years later and
 // still ahead, or zero if it has no dates.
-func (ov *officeView) daysToNextYear(p *signage.Post) int {
+func (ov *officeView) daysToNextYear(edition *signage.Edition) int {
 	// The date that must lie ahead is the first that is set: the event's, the end or the beginning
 	// of the showing, or else the date of a programme's last event.
-	last := cmp.Or(p.Content.At, p.Schedule.Until, p.Schedule.From)
-	for _, e := range slices.Backward(p.Content.Data.Events) {
+	last := cmp.Or(edition.Content.At, edition.Schedule.Until, edition.Schedule.From)
+	for _, e := range slices.Backward(edition.Content.Data.Events) {
 		last = cmp.Or(last, e.From)
 	}
 
@@ -337,26 +337,26 @@ func (ov *officeView) daysToNextYear(p *signage.Post) int {
 	return ov.daysBetween(last, queue.At(next))
 }
 
-// withLateStart returns a post that begins a month before its event or its end, if it has no
+// withLateStart returns an edition that begins a month before its event or its end, if it has no
 // beginning. Otherwise a copy for next year would be shown at once.
-func (ov *officeView) withLateStart(p signage.Post) signage.Post {
-	last := cmp.Or(p.Content.At, p.Schedule.Until)
-	if !needsEnd(&p) || last == 0 || p.Schedule.From != 0 {
-		return p
+func (ov *officeView) withLateStart(e signage.Edition) signage.Edition {
+	last := cmp.Or(e.Content.At, e.Schedule.Until)
+	if !needsEnd(&e) || last == 0 || e.Schedule.From != 0 {
+		return e
 	}
 
 	from := ov.momentOn(ov.dateOf(last).AddDays(-daysInMonth), 0)
-	isBeforeEnd := p.Schedule.Until == 0 || from < p.Schedule.Until
+	isBeforeEnd := e.Schedule.Until == 0 || from < e.Schedule.Until
 	if from > ov.now && isBeforeEnd {
-		p.Schedule.From = from
+		e.Schedule.From = from
 	}
-	return p
+	return e
 }
 
 // returnPage asks for the note with which an approver returns an item to its author.
 func (pb *itemPages) returnPage() {
 	item := pb.list.item()
-	pb.Heading(titleOf(item.Post()))
+	pb.Heading(titleOf(item.Edition()))
 	pb.plainField("note", &pb.list.returnNote).Multiline = true
 
 	pb.UseRightColumn()
@@ -375,7 +375,7 @@ func (pb *itemPages) returnPage() {
 		case c.Note == "":
 			pb.route.nav.Warn(phrase.T("editor.line_no_note"))
 		default:
-			pb.sender.send(c, c.Ref, pb.office.doneText("return", item.Post()))
+			pb.sender.send(c, c.Ref, pb.office.doneText("return", item.Edition()))
 		}
 	}), mainKey)
 }

@@ -53,13 +53,13 @@ func eraseWarning(item signage.Item) phrase.Text {
 // under consent from the real draft and from every published edition, so that the user can pick any
 // of them for erasing.
 func withAllConsentFiles(item signage.Item) signage.Item {
-	all := *item.Post()
+	all := *item.Edition()
 	all.Content.Media = nil
-	for _, p := range append([]*signage.Post{item.Draft}, item.Hanging()...) {
-		if p == nil || p.Consent.Until == 0 { // there is no draft, or this edition needs no consent
+	for _, e := range append([]*signage.Edition{item.Draft}, item.Hanging()...) {
+		if e == nil || e.Consent.Until == 0 { // there is no draft, or this edition needs no consent
 			continue
 		}
-		for _, m := range p.Content.Media {
+		for _, m := range e.Content.Media {
 			if !slices.Contains(all.Content.Files(), m.File) {
 				all.Content.Media = append(all.Content.Media, m)
 			}
@@ -74,7 +74,7 @@ func (pb *itemPages) erasePage() {
 	item := withAllConsentFiles(pb.list.item())
 	content := item.Draft.Content
 	pb.Page.Focus = "back"
-	pb.Heading(titleOf(item.Post()))
+	pb.Heading(titleOf(item.Edition()))
 	pb.FooterButton(pb.Back(pb.route.back), page.BackKey)
 
 	if len(pb.list.filesToErase) == 0 {
@@ -93,7 +93,7 @@ func (pb *itemPages) erasePage() {
 		pb.eraseList(content)
 		pb.UseRightColumn()
 		pb.SmallPrint(phrase.T("editor.erase_which"))
-		pb.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: pb.preview.previewImage()})
+		pb.Add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Edition()), Image: pb.preview.previewImage()})
 	}
 }
 
@@ -126,7 +126,7 @@ func (w EditBuffer) withoutErased(kept []signage.File) (rest EditBuffer, isLeft 
 	erased := slices.DeleteFunc(slices.Clone(w.ConsentFiles), isKept)
 
 	w = w.clone()
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	// Cropping was chosen for the first picture, and goes with it.
 	c.Cropped = c.Cropped && len(c.Media) > 0 && !slices.Contains(erased, c.Media[0].File)
 	w.setPictures(withoutFiles(c.Media, erased))

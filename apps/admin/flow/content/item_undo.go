@@ -38,7 +38,7 @@ func (sn *sender) revert(item signage.Item) {
 	sn.undoOrAsk(undoPrompt{
 		command: signage.UndoItem{Ref: item.Ref()},
 		item:    item.Ref(),
-		done:    sn.office.doneText("revert", item.Post()),
+		done:    sn.office.doneText("revert", item.Edition()),
 		changed: []signage.Ref{item.Ref()},
 	})
 }
@@ -54,11 +54,11 @@ func (ov *officeView) returningEditions(changed []signage.Ref) (all []signage.It
 
 		undone := item
 		undone.Version = *item.Before
-		for _, p := range undone.Hanging() {
-			isNew := !ov.isPublishedAlready(item, p) || bringsBackRemark(item)
-			if isNew && !ov.hasEnded(undone, p) {
+		for _, e := range undone.Hanging() {
+			isNew := !ov.isPublishedAlready(item, e) || bringsBackRemark(item)
+			if isNew && !ov.hasEnded(undone, e) {
 				edition := item
-				edition.Version = signage.Version{Phase: signage.Published, Live: p, Cancelled: undone.Cancelled}
+				edition.Version = signage.Version{Phase: signage.Published, Live: e, Cancelled: undone.Cancelled}
 				all = append(all, edition)
 			}
 		}
@@ -68,20 +68,20 @@ func (ov *officeView) returningEditions(changed []signage.Ref) (all []signage.It
 
 // isPublishedAlready reports whether an item has an edition's content wherever that edition goes,
 // and from no later a time.
-func (ov *officeView) isPublishedAlready(item signage.Item, p *signage.Post) bool {
-	isLike := func(published *signage.Post) bool {
+func (ov *officeView) isPublishedAlready(item signage.Item, e *signage.Edition) bool {
+	isLike := func(published *signage.Edition) bool {
 		if published == nil || ov.hasEnded(item, published) {
 			return false
 		}
-		return sameContent(published, p) && published.Schedule.From <= max(ov.now, p.Schedule.From)
+		return sameContent(published, e) && published.Schedule.From <= max(ov.now, e.Schedule.From)
 	}
 
-	for _, screen := range ov.screensOf(p.Audience) {
+	for _, screen := range ov.screensOf(e.Audience) {
 		if !item.HangsOn(screen) || !isLike(item.On(screen).Live) {
 			return false
 		}
 	}
-	return len(p.Audience.Web) == 0 || isLike(item.WebEdition())
+	return len(e.Audience.Web) == 0 || isLike(item.WebEdition())
 }
 
 // bringsBackRemark reports whether an undo would show a cancellation's sentence in a unit that does

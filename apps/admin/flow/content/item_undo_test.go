@@ -61,13 +61,13 @@ func TestAnUndoThatPublishesNothingAsksNothing(t *testing.T) {
 
 func TestAnUndoShowsTheEditionOfEachUnit(t *testing.T) {
 	w := as(t, "zofia")
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Stary"}},
 		Audience: signage.Audience{Everywhere: true},
 	}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Post: post})
-	post.Content.Title.PL = "Nowy"
-	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Stary").Ref(), Phase: signage.Submitted, Post: post, For: signage.ListOf[plan.UnitID]("gok")})
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: edition})
+	edition.Content.Title.PL = "Nowy"
+	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Stary").Ref(), Phase: signage.Submitted, Edition: edition, For: signage.ListOf[plan.UnitID]("gok")})
 	w.ApplyCommand(signage.WithdrawItem{Ref: w.Item("Nowy").Ref()})
 
 	w.Press(string(section.Content))

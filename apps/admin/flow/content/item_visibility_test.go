@@ -27,11 +27,11 @@ func canFind(w *window, words string) bool {
 func TestWhoFindsAnotherUnitsItem(t *testing.T) {
 	saved := func(phase signage.Phase) func(signage.Ref) signage.Command {
 		return func(ref signage.Ref) signage.Command {
-			post := signage.Post{
+			edition := signage.Edition{
 				Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Klienci i adresy"}},
 				Audience: signage.Audience{Units: []plan.UnitID{"cs"}},
 			}
-			return signage.SaveItem{Ref: ref, Post: post, Phase: phase}
+			return signage.SaveItem{Ref: ref, Edition: edition, Phase: phase}
 		}
 	}
 	for name, c := range map[string]struct {

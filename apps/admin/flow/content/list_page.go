@@ -165,21 +165,21 @@ func (pb *listPages) filters(items []listItem) {
 const unsavedRow = "unsaved:"
 
 func (pb *listPages) row(c listItem, on bool) page.Row {
-	p := c.Post()
+	e := c.Edition()
 	until := actualSchedule(c.Item).Until
-	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), On: on, Cells: []page.Cell{
+	row := page.Row{ID: string(c.ID), Glyph: kindGlyphs[e.Content.Kind], Text: titleOf(e), On: on, Cells: []page.Cell{
 		pb.monitor.status(c),
 		{Text: phrase.Literal(pb.office.typedMoment(until, dayEnd)), Order: cmp.Or(int64(until), math.MaxInt64)}, // no end sorts last
-		{Text: kindName(p.Content.Kind)},
+		{Text: kindName(e.Content.Kind)},
 	}}
 
-	row.Keywords = pb.office.findableWords(&p.Content)
+	row.Keywords = pb.office.findableWords(&e.Content)
 	isSaidByStatus := row.Cells[0].Text.Key == "onweb.status"
 	if c.WebEdition() != nil && !isSaidByStatus {
 		row.Detail = phrase.T("onweb.status")
 	}
-	if typed := p.Content.Data.Warnings; len(typed) > 0 && typed[0].Title != p.Content.Title {
-		row.Detail = phrase.Literal(typed[0].Title.In(p.Content.Main()))
+	if typed := e.Content.Data.Warnings; len(typed) > 0 && typed[0].Title != e.Content.Title {
+		row.Detail = phrase.Literal(typed[0].Title.In(e.Content.Main()))
 	}
 
 	if c.isUnsaved {

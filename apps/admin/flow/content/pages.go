@@ -114,7 +114,7 @@ func (ps *parts) title(p pageID) phrase.Text {
 	case pageList:
 		return phrase.T("frame.content")
 	case pageEdit:
-		return kindName(ps.editor.buffer.Post.Content.Kind)
+		return kindName(ps.editor.buffer.Edition.Content.Kind)
 	case pageCancel:
 		return ps.list.cancelForm.Label()
 	case pageUndo:

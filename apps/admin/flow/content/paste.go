@@ -46,8 +46,8 @@ func (im *importer) refusalOf(p Pasted) phrase.Text {
 	edit := textlimit.Edit{Added: cmp.Or(p.Cells, p.Text), IsMultiline: true}
 	buffer, box := &im.editor.buffer, im.editor.listBox()
 	switch {
-	case p.Cells != "" && buffer.Post.Content.Kind == signage.Contacts:
-		edit.Text = cmp.Or(buffer.Typed[contactLines].Text, contactsText(buffer.Post.Content.Data.Contacts))
+	case p.Cells != "" && buffer.Edition.Content.Kind == signage.Contacts:
+		edit.Text = cmp.Or(buffer.Typed[contactLines].Text, contactsText(buffer.Edition.Content.Data.Contacts))
 	case box.takes(p):
 		edit.Text = box.text()
 	case p.Cells != "":
@@ -79,7 +79,7 @@ func (im *importer) onPasted(p Pasted) {
 		im.beginImport(p.Paths)
 	case !refusal.Empty():
 		im.route.nav.Warn(refusal)
-	case p.Cells != "" && im.editor.buffer.Post.Content.Kind == signage.Contacts:
+	case p.Cells != "" && im.editor.buffer.Edition.Content.Kind == signage.Contacts:
 		im.pasteContacts(p.Cells)
 	case im.editor.listBox().takes(p):
 		im.editor.buffer.Tab = contentTab

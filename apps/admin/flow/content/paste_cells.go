@@ -28,7 +28,7 @@ func (pb *editorPages) otherReading(p proposal, shown formText) []screen.Item {
 		return nil
 	}
 
-	if ed.buffer.Post.Content.Kind == signage.Events {
+	if ed.buffer.Edition.Content.Kind == signage.Events {
 		return []screen.Item{pb.Button("as_table", phrase.T("cells.as_table"), func() {
 			ed.dropReading(p, shown)
 			pb.importer.takeCells(book, p.pasted)
@@ -100,7 +100,7 @@ func (ed *editor) uncutParagraph(pasted string) {
 	// user's own.
 	found.Title = ""
 	found.Text = strings.Replace(found.Text, leftOver, paragraph, 1)
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	*ed.mainText(&c.Title) = ""
 	*ed.mainText(&c.Text) = text
 }
@@ -110,7 +110,7 @@ func (ed *editor) uncutParagraph(pasted string) {
 func (ed *editor) hoursIn(text string, hasTitle bool) (pastetext.List, bool) {
 	list, found := pastetext.FindHours(text)
 	if !hasTitle {
-		list.Title = cmp.Or(list.Title, localizeFor(&ed.buffer.Post.Content, phrase.T("cells.hours_title")))
+		list.Title = cmp.Or(list.Title, localizeFor(&ed.buffer.Edition.Content, phrase.T("cells.hours_title")))
 	}
 	return list, found
 }
@@ -124,7 +124,7 @@ const hoursErrorKey = "cells.hours_from_calendar"
 func (ed *editor) holdHours(pasted string) {
 	w := &ed.buffer
 	title, text := ed.textFields()
-	w.write(title, cmp.Or(w.fieldText(title), localizeFor(&w.Post.Content, kindName(signage.Hours))))
+	w.write(title, cmp.Or(w.fieldText(title), localizeFor(&w.Edition.Content, kindName(signage.Hours))))
 	w.Typed[text.id] = TypedText{pasted, phrase.T(hoursErrorKey), w.Position}
 	ed.markChanged()
 }
@@ -141,7 +141,7 @@ func (pb *editorPages) heldHoursOffer() []screen.Item {
 		return nil
 	}
 	return []screen.Item{pb.Button("as_table", phrase.T("cells.as_table"), func() {
-		isGivenTitle := ed.formText().title == localizeFor(&ed.buffer.Post.Content, kindName(signage.Hours))
+		isGivenTitle := ed.formText().title == localizeFor(&ed.buffer.Edition.Content, kindName(signage.Hours))
 		keepsTitle := list.Title == "" || !isGivenTitle
 		ed.takeList(list, signage.Table, keepsTitle)
 		ed.markChanged()

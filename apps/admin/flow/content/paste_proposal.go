@@ -50,7 +50,7 @@ type extraWords struct {
 }
 
 func (ed *editor) extraWords() extraWords {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	extras := extraWords{footnote: c.Footnote, streets: c.Streets}
 	if w := ed.buffer.openWarning(); w != nil {
 		extras.issuer = w.Issuer
@@ -112,7 +112,7 @@ func (pb *editorPages) proposalNote() {
 func (ed *editor) isAsPasted(p proposal, shown formText) bool {
 	// The whole paste is in the text. Or it is in the title, unless it was pasted into the field for
 	// text.
-	isWholeText := shown.text == p.pasted && shown.lines == "" && ed.buffer.Post.Content.Kind == p.kind
+	isWholeText := shown.text == p.pasted && shown.lines == "" && ed.buffer.Edition.Content.Kind == p.kind
 	isWholeTitle := shown.title == p.pasted && shown.text == "" && shown.lines == "" && !p.wasText
 	return isWholeText || isWholeTitle
 }
@@ -127,7 +127,7 @@ func (pb *editorPages) suggestionOffer(p proposal) []screen.Item {
 
 	label := phrase.T("pasted.look." + string(p.suggestion.Kind))
 	period, hasPeriod := solePeriod(ed.namedDates())
-	until := ed.buffer.Post.Schedule.Until
+	until := ed.buffer.Edition.Schedule.Until
 
 	// The period is taken only if the form has an empty field for it, and it would not end before
 	// the last day that the item already has.
@@ -156,7 +156,7 @@ func solePeriod(dates []pastetext.Date) (pastetext.Date, bool) {
 // restorePasted undoes the interpretation: the item gets its earlier kind back, with the whole
 // text.
 func (ed *editor) restorePasted(p proposal) {
-	w, c := &ed.buffer, &ed.buffer.Post.Content
+	w, c := &ed.buffer, &ed.buffer.Edition.Content
 	p.pasted = cmp.Or(takeOut(&p.wholeMail), p.pasted)
 	if p.result.lines != "" {
 		ed.listBox().set("")
@@ -182,7 +182,7 @@ func (ed *editor) restorePasted(p proposal) {
 // returnToKind changes the kind to k, and drops what only the proposed kind had. A warning's times
 // become the event's again.
 func (ed *editor) returnToKind(k signage.Kind) {
-	w, c := &ed.buffer, &ed.buffer.Post.Content
+	w, c := &ed.buffer, &ed.buffer.Edition.Content
 	if warning := w.openWarning(); warning != nil {
 		ed.forgetWarningFields() // an error in a field that is gone could never be fixed
 		if warning.Until != 0 {
@@ -202,11 +202,11 @@ func (ed *editor) returnToKind(k signage.Kind) {
 // suits reports whether the edited item can become the suggested kind without losing anything.
 func (ed *editor) suits(suggestion pastetext.Suggestion) bool {
 	w := &ed.buffer
-	if w.Post.Content.Kind != signage.Notice || w.Post.Content.Closes {
+	if w.Edition.Content.Kind != signage.Notice || w.Edition.Content.Closes {
 		return false
 	}
 	isTooLong := func(v signage.Variant) bool {
-		return utf8.RuneCountInString(w.Post.Content.Text.Own(v)) > signage.MaxText
+		return utf8.RuneCountInString(w.Edition.Content.Text.Own(v)) > signage.MaxText
 	}
 	fitsWarning := w.isBareNotice() && !slices.ContainsFunc(ed.variants(), isTooLong) && w.Typed["text"].Error.Empty()
 	return suggestion.Kind == signage.Outage || suggestion.Kind == signage.Warnings && fitsWarning
@@ -214,7 +214,7 @@ func (ed *editor) suits(suggestion pastetext.Suggestion) bool {
 
 // applySuggestion turns the edited notice into the suggested outage or warning.
 func (ed *editor) applySuggestion(p proposal) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	shown := ed.formText()
 	words := pastetext.Parts{Title: shown.title, Text: shown.text}
 	if c.Untitled { // the title is only a name in the list, such as a file's
@@ -250,7 +250,7 @@ func (ed *editor) recordOffer(p proposal, before formText) {
 // changeKind is like setKind for an item that may have a date, which an outage stores in another
 // way.
 func (ed *editor) changeKind(k signage.Kind) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	period := ed.office.typedPeriod(*c)
 	ed.setKind(k)
 	if next, isRead := periodtext.Parse(*c, period, ed.office.local(ed.office.now)); isRead {
@@ -268,18 +268,18 @@ func setWarningsPeriod(w *signage.Warning, office *officeView, event *signage.Co
 
 // hasDate reports whether the edited item's event, or its warning, has been given a time.
 func (w *EditBuffer) hasDate() bool {
-	c, warning := &w.Post.Content, w.openWarning()
+	c, warning := &w.Edition.Content, w.openWarning()
 	return c.At != 0 || c.Until != 0 || w.Typed["at"].Text != "" || warning != nil && warning.Until != 0
 }
 
 // takesDate reports whether the edited item's form has a field for a period.
 func (ed *editor) takesDate() bool {
-	return hasCommonForm(ed.buffer.Post.Content.Kind) || ed.buffer.openWarning() != nil
+	return hasCommonForm(ed.buffer.Edition.Content.Kind) || ed.buffer.openWarning() != nil
 }
 
 // eventOf returns the edited item's content with d's period as its event.
 func (ed *editor) eventOf(d pastetext.Date) signage.Content {
-	event, _ := periodtext.Parse(ed.buffer.Post.Content, d.Period, ed.office.local(ed.office.now))
+	event, _ := periodtext.Parse(ed.buffer.Edition.Content, d.Period, ed.office.local(ed.office.now))
 	return event
 }
 

@@ -34,7 +34,7 @@ var (
 // the item's QR code if it has none. Single keys change nothing, so an address can still be typed.
 func (im *importer) takePasted(before, after string) string {
 	head, pasted, tail := insertion([]rune(before), []rune(after))
-	c := &im.editor.buffer.Post.Content
+	c := &im.editor.buffer.Edition.Content
 
 	site := ""
 	pasted = linkInText.ReplaceAllStringFunc(pastetext.WithoutEmoji(pasted), func(link string) string {

@@ -37,7 +37,7 @@ type textField struct {
 // textFields returns the title and the text that the edited item's slide shows. In an item of
 // warnings they belong to the open warning.
 func (ed *editor) textFields() (title, text textField) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	if w := ed.buffer.openWarning(); w != nil {
 		suffix := ""
 		if ed.buffer.List == "warnings" {
@@ -57,7 +57,7 @@ func (ed *editor) textFields() (title, text textField) {
 // warning directly in its form. With several warnings, or an outside source, it shows a list, and a
 // warning is open only while w.List and w.Row name its row.
 func (w *EditBuffer) openWarning() *signage.Warning {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	row := 0
 	if w.List == "warnings" {
 		row = w.Row
@@ -98,7 +98,7 @@ func (im *importer) awaitsPost() bool {
 
 // awaitsPostIn reports whether a field with some value may take a whole post.
 func (im *importer) awaitsPostIn(id, value string) bool {
-	c := &im.editor.buffer.Post.Content
+	c := &im.editor.buffer.Edition.Content
 	isGivenTitle := id == "title" && (value == localizeFor(c, kindName(c.Kind)) || value == outageTitle(c, c.Topic))
 	isOwnField := slices.Contains([]string{"title", "text", "title:row", "text:row"}, id)
 	return isOwnField && (value == "" || isGivenTitle) && im.awaitsPost()
@@ -109,7 +109,7 @@ func (im *importer) awaitsPostIn(id, value string) bool {
 func (im *importer) askForLines(id, had, text string) {
 	if len(strings.Fields(text)) > len(strings.Fields(had))+1 {
 		im.route.isPasting = true
-		im.filled = filledField{id: id, text: text, had: had, link: im.editor.buffer.Post.Content.Link}
+		im.filled = filledField{id: id, text: text, had: had, link: im.editor.buffer.Edition.Content.Link}
 		im.out.request(Paste{})
 	}
 }
@@ -131,7 +131,7 @@ func (im *importer) readFilled(f filledField, p Pasted) {
 	// refuses the text.
 	filled := im.editor.buffer
 	im.editor.buffer = filled.clone()
-	c := &im.editor.buffer.Post.Content
+	c := &im.editor.buffer.Edition.Content
 	field, text := im.editor.textFields()
 	isText := strings.HasPrefix(f.id, "text")
 	if isText {
@@ -183,7 +183,7 @@ func (im *importer) pasteNotice(text string) bool {
 
 	ed := im.editor
 	ed.buffer = ed.buffer.clone()
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	if c.Kind == signage.Warnings && c.Source == "" && len(c.Data.Warnings) == 0 {
 		c.Data.Warnings = []signage.Warning{ed.office.newWarning()}
 	}
@@ -226,7 +226,7 @@ var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\u2028
 // title and a text. It notes in p what else could be made of it.
 func (ed *editor) propose(p *proposal) {
 	hours, isHours := ed.hoursIn(p.pasted, p.title != "")
-	if isHours && ed.buffer.isBareNotice() && ed.buffer.Post.Content.At == 0 {
+	if isHours && ed.buffer.isBareNotice() && ed.buffer.Edition.Content.At == 0 {
 		ed.takeList(hours, signage.Table, p.title != "")
 		return
 	}
@@ -247,7 +247,7 @@ func (ed *editor) propose(p *proposal) {
 		words = pastetext.SplitHeadline(p.pasted)
 	}
 	p.suggestion = pastetext.SuggestKind(words.Title + "\n" + words.Text)
-	if c := &ed.buffer.Post.Content; c.Kind == signage.Outage && c.Topic == signage.OtherTopic {
+	if c := &ed.buffer.Edition.Content; c.Kind == signage.Outage && c.Topic == signage.OtherTopic {
 		c.Topic = p.suggestion.Topic
 	}
 	if w := ed.buffer.openWarning(); w != nil && w.Level == signage.Advice {
@@ -262,17 +262,17 @@ func (ed *editor) listIn(text string) (pastetext.List, signage.Kind) {
 	box := ed.listBox()
 	var list pastetext.List
 	var found bool
-	kind := ed.buffer.Post.Content.Kind
+	kind := ed.buffer.Edition.Content.Kind
 
 	switch {
-	case ed.buffer.Post.Content.Source != "" || box.id() != "" && strings.TrimSpace(box.text()) != "": // it has a source or rows, and takes no others
+	case ed.buffer.Edition.Content.Source != "" || box.id() != "" && strings.TrimSpace(box.text()) != "": // it has a source or rows, and takes no others
 	case box.id() == tableLines:
 		list, found = pastetext.FindTable(text)
 	case kind == signage.Events:
 		const minEvents = 1
 		list, found = pastetext.FindProgramme(text, minEvents, box.programme)
 		found = found || !list.Error.Empty() // the box then names the wrong line
-	case ed.buffer.isBareNotice() && ed.buffer.Post.Content.At == 0:
+	case ed.buffer.isBareNotice() && ed.buffer.Edition.Content.At == 0:
 		const minEvents = 2 // a text with one dated line stays a notice
 		list, found = pastetext.FindProgramme(text, minEvents, box.programme)
 		found = found && utf8.RuneCountInString(list.Text) <= signage.MaxText
@@ -288,7 +288,7 @@ func (ed *editor) listIn(text string) (pastetext.List, signage.Kind) {
 // isBareNotice reports whether the edited item is a notice with nothing that another kind would
 // lose.
 func (w *EditBuffer) isBareNotice() bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	return c.Kind == signage.Notice && len(c.Media) == 0 && c.Place == "" && !c.Closes && w.Typed["at"].Error.Empty()
 }
 
@@ -300,7 +300,7 @@ func (ed *editor) takeList(list pastetext.List, kind signage.Kind, hasTitle bool
 	if hasTitle {
 		list.Text = strings.TrimSpace(list.Title + "\n" + list.Text)
 	} else {
-		ed.buffer.write(title, cmp.Or(list.Title, localizeFor(&ed.buffer.Post.Content, kindName(kind))))
+		ed.buffer.write(title, cmp.Or(list.Title, localizeFor(&ed.buffer.Edition.Content, kindName(kind))))
 	}
 	ed.buffer.write(text, list.Text)
 	ed.listBox().set(list.Lines)
@@ -309,7 +309,7 @@ func (ed *editor) takeList(list pastetext.List, kind signage.Kind, hasTitle bool
 // takeWords fills title and text. Without a headline, a warning or an outage gets the usual title of
 // its kind, and any other item waits for the user to type one.
 func (ed *editor) takeWords(words pastetext.Parts) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	switch c.Kind {
 	case signage.Warnings:
 		words.Title = cmp.Or(words.Title, localizeFor(c, phrase.T("editor.row.warnings")))
@@ -337,7 +337,7 @@ func (ed *editor) focusEmptyTitle() {
 
 // setKind makes the edited item another kind, in that kind's style unless one was chosen.
 func (ed *editor) setKind(k signage.Kind) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	if c.Kind == k {
 		return
 	}

@@ -82,8 +82,8 @@ func TestTheWayBackNeverUndoesHerOwnWords(t *testing.T) {
 func TestAPastedOutageTakesItsLookAndDate(t *testing.T) {
 	w := pasting(t, signage.Notice, "title", "Brak wody w Łazach\nPrace zaplanowano na 25 listopada.")
 	w.Press("pasted_look", "publish")
-	p := w.Item("Brak wody w Łazach").Live
-	equal(t, "look and date", []any{p.Content.Kind, p.Content.Topic, p.Content.Until, p.Schedule.Until}, []any{signage.Outage, signage.Water, onNovember(26, 0), onNovember(26, 0)})
+	e := w.Item("Brak wody w Łazach").Live
+	equal(t, "look and date", []any{e.Content.Kind, e.Content.Topic, e.Content.Until, e.Schedule.Until}, []any{signage.Outage, signage.Water, onNovember(26, 0), onNovember(26, 0)})
 }
 
 func TestAPastedWarningKeepsItsLevelAndHours(t *testing.T) {
@@ -102,8 +102,8 @@ func TestAPastedDateEndsNothingUntilItIsTaken(t *testing.T) {
 	equal(t, "asked until when", w.HasControl("end_week"), true)
 
 	w.Press("end_date0")
-	p := w.Item(text).Live
-	equal(t, "event and end", []queue.Moment{p.Content.At, p.Schedule.Until}, []queue.Moment{0, onNovember(30, 0)})
+	e := w.Item(text).Live
+	equal(t, "event and end", []queue.Moment{e.Content.At, e.Schedule.Until}, []queue.Moment{0, onNovember(30, 0)})
 }
 
 func TestATakenDateIsNotSaidTwice(t *testing.T) {

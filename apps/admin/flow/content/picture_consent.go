@@ -13,7 +13,7 @@ import (
 // hasPictures reports whether the edited item has pictures or a film, or is of a kind that consists
 // of them.
 func (w EditBuffer) hasPictures() bool {
-	return isPictorial(w.Post.Content.Kind) || len(w.Post.Content.Media) > 0
+	return isPictorial(w.Edition.Content.Kind) || len(w.Edition.Content.Media) > 0
 }
 
 // consentTab returns the tab that has the fields for a consent, such as a parent's to show a
@@ -30,13 +30,13 @@ func (w EditBuffer) consentTab() editorTab {
 func (w EditBuffer) needsConsent() bool {
 	_, hasTypedRecord := w.Typed["consent"]
 	_, hasTypedDate := w.Typed["consent_until"]
-	return w.ShowsChildren || w.Post.Consent != signage.Consent{} || hasTypedRecord || hasTypedDate
+	return w.ShowsChildren || w.Edition.Consent != signage.Consent{} || hasTypedRecord || hasTypedDate
 }
 
 // lacksConsent reports whether the user has said that the item shows children, and entered no
 // consent. An incomplete consent is refused by the rules instead.
 func (w EditBuffer) lacksConsent() bool {
-	return w.ShowsChildren && w.Post.Consent == signage.Consent{}
+	return w.ShowsChildren && w.Edition.Consent == signage.Consent{}
 }
 
 // consentQuestion asks whether the item's pictures need a consent and, if so, adds the consent's
@@ -51,7 +51,7 @@ func (pb *editorPages) consentQuestion() {
 	// A consent that is stored, or came with a copy, has no tick box, so that one stray click
 	// cannot remove it.
 	stored, isStored := pb.office.signage.Item(w.Item)
-	hasStoredConsent := isStored && stored.Post().Consent.Until != 0
+	hasStoredConsent := isStored && stored.Edition().Consent.Until != 0
 	hasCopiedConsent := w.CopyOf != nil && w.needsConsent()
 	if (hasStoredConsent || hasCopiedConsent) && !w.ShowsChildren {
 		pb.fields.consentForm()
@@ -70,7 +70,7 @@ func (ed *editor) setShowsChildren(on bool) {
 		ed.route.focus = "consent"
 		ed.route.focusCount++
 	} else {
-		ed.buffer.Post.Consent = signage.Consent{}
+		ed.buffer.Edition.Consent = signage.Consent{}
 		delete(ed.buffer.Typed, "consent")
 		delete(ed.buffer.Typed, "consent_until")
 	}
@@ -78,7 +78,7 @@ func (ed *editor) setShowsChildren(on bool) {
 }
 
 func (pb *formFields) consentForm() {
-	c := &pb.editor.buffer.Post.Consent
+	c := &pb.editor.buffer.Edition.Consent
 	pb.text("consent", &c.Record, signage.MaxCell).HalfWidth = true
 	pb.date("consent_until", c.Until, dayEnd, builder.Setter(&c.Until))
 	pb.SmallPrint(phrase.T("editor.consent_hint"))

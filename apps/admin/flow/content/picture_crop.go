@@ -49,7 +49,7 @@ func hasPhotoShape(m signage.Media) bool {
 
 // cropChoice asks whether a notice's picture fills its area. A picture behind the text always does.
 func (pb *editorPages) cropChoice() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	hasPictureBesideWords := c.Kind == signage.Notice && len(c.Media) > 0 && c.Style != signage.Photographic
 	if !hasPictureBesideWords {
 		return

@@ -18,9 +18,9 @@ import (
 func (ed *editor) mustAskForDescription() bool {
 	w := &ed.buffer
 	switch {
-	case !w.goesToWeb() || !noticetext.NeedsTextAlternative(w.Post.Content):
+	case !w.goesToWeb() || !noticetext.NeedsTextAlternative(w.Edition.Content):
 		return false
-	case ed.office.isUnreadableEverywhere(&w.Post):
+	case ed.office.isUnreadableEverywhere(&w.Edition):
 		return true
 	case w.DeclinesDescription:
 		return false
@@ -31,16 +31,16 @@ func (ed *editor) mustAskForDescription() bool {
 	if item.Draft != nil && item.Phase != signage.Draft {
 		sent = append(sent, item.Draft)
 	}
-	wasSentSo := slices.ContainsFunc(sent, func(p *signage.Post) bool {
-		return len(p.Audience.Web) > 0 && noticetext.NeedsTextAlternative(p.Content) && slices.Equal(p.Content.Files(), w.Post.Content.Files())
+	wasSentSo := slices.ContainsFunc(sent, func(e *signage.Edition) bool {
+		return len(e.Audience.Web) > 0 && noticetext.NeedsTextAlternative(e.Content) && slices.Equal(e.Content.Files(), w.Edition.Content.Files())
 	})
 	return !wasSentSo
 }
 
-// isUnreadableEverywhere reports whether a post is a picture without text that no screen shows.
+// isUnreadableEverywhere reports whether an edition is a picture without text that no screen shows.
 // Some people could not learn what it says in any way.
-func (ov *officeView) isUnreadableEverywhere(p *signage.Post) bool {
-	return noticetext.NeedsTextAlternative(p.Content) && len(ov.screensOf(p.Audience)) == 0
+func (ov *officeView) isUnreadableEverywhere(e *signage.Edition) bool {
+	return noticetext.NeedsTextAlternative(e.Content) && len(ov.screensOf(e.Audience)) == 0
 }
 
 // descriptionError says why the text that was typed as an answer cannot be a description.
@@ -61,7 +61,7 @@ func (sv *saver) askForDescription() {
 		sv.route.open(pageDescribe)
 	case !problem.Empty():
 		sv.route.nav.Warn(problem)
-	case sv.office.isUnreadableEverywhere(&sv.editor.buffer.Post):
+	case sv.office.isUnreadableEverywhere(&sv.editor.buffer.Edition):
 		sv.route.nav.Warn(phrase.T("onweb.describe.or_screen"))
 	default:
 		sv.route.nav.Warn(phrase.T("onweb.describe.missing"))
@@ -74,9 +74,9 @@ func (pb *editorPages) describePage() {
 	w := &pb.editor.buffer
 	pb.Page.Focus = "description"
 	pb.Page.Bar = pb.editor.summary()
-	pb.Heading(titleOf(&w.Post))
+	pb.Heading(titleOf(&w.Edition))
 
-	mayDecline := len(pb.office.screensOf(w.Post.Audience)) > 0
+	mayDecline := len(pb.office.screensOf(w.Edition.Audience)) > 0
 	if mayDecline {
 		pb.Body(phrase.T("onweb.describe.why"))
 	} else {
@@ -88,7 +88,7 @@ func (pb *editorPages) describePage() {
 	field.Form = true
 	field.Error = w.descriptionError()
 	field.Hint = phrase.T("onweb.describe.hint", "Max", strconv.Itoa(signage.MaxText))
-	if w.Post.Content.Kind == signage.Film {
+	if w.Edition.Content.Kind == signage.Film {
 		field.Text = phrase.T("editor.film_description")
 	}
 
@@ -115,12 +115,12 @@ func (pb *editorPages) declineDescription() {
 
 func (ed *editor) setDescription(text string) {
 	w := &ed.buffer
-	if len(w.Post.Content.Media) == 0 {
+	if len(w.Edition.Content.Media) == 0 {
 		return
 	}
 
 	w.checks.description = text
-	description := ed.mainText(&w.Post.Content.Media[0].Description)
+	description := ed.mainText(&w.Edition.Content.Media[0].Description)
 	*description = "" // stays so if the text is too long, so that no beginning of it is published
 	setText(description, tidyLines(text), signage.MaxText)
 	delete(w.Typed, "alt")

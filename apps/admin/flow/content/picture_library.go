@@ -33,12 +33,12 @@ func (im *importer) uploads() (all []upload) {
 	own := im.office.writableUnits()
 	for _, item := range slices.Backward(im.office.signage.Items) {
 		if !slices.Contains(own, item.Unit) {
-			item.Draft = nil // in this copy only, so that Post returns the published edition
+			item.Draft = nil // in this copy only, so that Edition returns the published edition
 		}
-		if item.Post() == nil || item.Phase == signage.Deleted || item.Post().Content.Kind == signage.Film {
+		if item.Edition() == nil || item.Phase == signage.Deleted || item.Edition().Content.Kind == signage.Film {
 			continue
 		}
-		for _, one := range item.Post().Content.Media {
+		for _, one := range item.Edition().Content.Media {
 			if !skip[one.File] {
 				all = append(all, upload{one, item})
 				skip[one.File] = true
@@ -60,24 +60,24 @@ func (pb *fileControls) libraryPage() {
 
 	sought := textmatch.Fold(strings.TrimSpace(pb.importer.libraryQuery))
 	all := slices.DeleteFunc(pb.importer.uploads(), func(u upload) bool {
-		c := &u.item.Post().Content
+		c := &u.item.Edition().Content
 		words := c.MainTitle() + " " + u.Caption.Own(c.Main()) + " " + u.Description.Own(c.Main())
 		return sought != "" && !strings.Contains(textmatch.Fold(words), sought)
 	})
 
 	rows := builder.Map(all, func(u upload) page.Row {
-		main := u.item.Post().Content.Main()
-		row := page.Row{ID: u.File.Sum, Text: titleOf(u.item.Post()), Detail: phrase.Literal(cmp.Or(u.Caption.Own(main), u.Description.Own(main)))}
+		main := u.item.Edition().Content.Main()
+		row := page.Row{ID: u.File.Sum, Text: titleOf(u.item.Edition()), Detail: phrase.Literal(cmp.Or(u.Caption.Own(main), u.Description.Own(main)))}
 		return pb.thumbs.withPicture(row, pictureOf(u.File, u.item.ID))
 	})
 	pb.Rows(page.Block{Kind: page.Thumbs, ID: "uploads", Rows: rows, Empty: phrase.T("editor.no_uploads")}, func(i int) {
 		one := all[i]
 		pb.route.back()
-		if !pb.editor.buffer.Post.Content.Kind.HasPages() { // only galleries and documents always have a field for a caption
+		if !pb.editor.buffer.Edition.Content.Kind.HasPages() { // only galleries and documents always have a field for a caption
 			one.Caption = signage.Words{}
 		}
 
-		file := ImportedFile{Kind: signage.Picture, Title: one.item.Post().Content.MainTitle(), Media: []signage.Media{one.Media}}
+		file := ImportedFile{Kind: signage.Picture, Title: one.item.Edition().Content.MainTitle(), Media: []signage.Media{one.Media}}
 		if pb.editor.isBlank() {
 			pb.editor.beginItem(signage.Picture)
 			pb.importer.takeFile(file)

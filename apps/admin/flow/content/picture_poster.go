@@ -21,7 +21,7 @@ func isPictorial(k signage.Kind) bool {
 // the last day, which a file cannot supply. It stays if the required title is still empty, and in a
 // map or a gallery.
 func (ed *editor) hideFileTitle() {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	canHideTitle := isPictorial(c.Kind) || c.Kind == signage.Notice
 	if canHideTitle {
 		c.Untitled = true
@@ -33,12 +33,12 @@ func (ed *editor) hideFileTitle() {
 
 // titledCheckbox asks whether a pictorial kind shows its title.
 func (pb *editorPages) titledCheckbox() {
-	p := &pb.editor.buffer.Post
-	canHideTitle := isPictorial(p.Content.Kind) || p.Content.Untitled
+	e := &pb.editor.buffer.Edition
+	canHideTitle := isPictorial(e.Content.Kind) || e.Content.Untitled
 	hasTitle := !pb.editor.buffer.awaitsTitle()
 	if canHideTitle && hasTitle {
-		pb.Checkbox("titled", "editor.field.titled", !p.Content.Untitled, func(on bool) {
-			p.Content.Untitled = !on
+		pb.Checkbox("titled", "editor.field.titled", !e.Content.Untitled, func(on bool) {
+			e.Content.Untitled = !on
 			pb.editor.markChanged()
 		})
 	}
@@ -46,7 +46,7 @@ func (pb *editorPages) titledCheckbox() {
 
 // soleDescription adds the field that describes an item's picture or film, if it has only one.
 func (pb *editorPages) soleDescription() {
-	if c := &pb.editor.buffer.Post.Content; len(c.Media) > 0 && !listsPictures(c) {
+	if c := &pb.editor.buffer.Edition.Content; len(c.Media) > 0 && !listsPictures(c) {
 		pb.fields.description(&c.Media[0])
 	}
 }
@@ -54,7 +54,7 @@ func (pb *editorPages) soleDescription() {
 func (pb *formFields) description(m *signage.Media) {
 	b := pb.paragraph("alt", pb.editor.mainText(&m.Description))
 	b.Hint = phrase.T("editor.description_hint")
-	if pb.editor.buffer.Post.Content.Kind == signage.Film {
+	if pb.editor.buffer.Edition.Content.Kind == signage.Film {
 		b.Text = phrase.T("editor.film_description")
 		b.Hint = phrase.T("editor.film_description_hint")
 	}
@@ -108,7 +108,7 @@ func pictureTitles(files []ImportedFile) map[string]string {
 // mayBePosters reports whether several pictures that come into the edited item may be meant as an
 // item each.
 func (w EditBuffer) mayBePosters() bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	isWrittenNotice := c.Kind == signage.Notice && c.MainTitle()+c.Text.Own(c.Main()) != ""
 	return w.Revision == 0 && w.isPlain() && !isWrittenNotice
 }
@@ -116,9 +116,9 @@ func (w EditBuffer) mayBePosters() bool {
 // postersQuestion asks whether several pictures that came together are one gallery or separate
 // posters.
 func (pb *editorPages) postersQuestion() {
-	if len(pb.editor.buffer.PosterTitles) > 0 && len(pb.editor.buffer.Post.Content.Media) > 1 {
+	if len(pb.editor.buffer.PosterTitles) > 0 && len(pb.editor.buffer.Edition.Content.Media) > 1 {
 		pb.Warning(phrase.T("editor.posters_or_gallery"), pb.button("posters", pb.importer.splitIntoPosters), pb.button("one_gallery", func() {
-			c := &pb.editor.buffer.Post.Content
+			c := &pb.editor.buffer.Edition.Content
 			pb.editor.buffer.PosterTitles = nil
 			c.Kind = signage.Gallery
 			c.Cropped = false
@@ -136,20 +136,20 @@ func (im *importer) splitIntoPosters() {
 
 	var ids []signage.ItemID
 	// Each poster is opened in turn. Going backwards leaves the first one open.
-	for _, one := range slices.Backward(gallery.Post.Content.Media) {
+	for _, one := range slices.Backward(gallery.Edition.Content.Media) {
 		w := gallery
 		w.Ref = signage.Ref{Item: im.ids.newID()}
 		w.PosterTitles = nil
 		w.Typed = nil
 
-		c := &w.Post.Content
+		c := &w.Edition.Content
 		c.Kind = signage.Picture
 		c.Title = signage.Words{}
 		c.Media = nil
 		c.Closes = false
 
 		caption := takeOut(&one.Caption)
-		title := cmp.Or(caption.Own(c.Main()), gallery.PosterTitles[one.File.Sum], gallery.Post.Content.MainTitle())
+		title := cmp.Or(caption.Own(c.Main()), gallery.PosterTitles[one.File.Sum], gallery.Edition.Content.MainTitle())
 		im.editor.openEditor(w)
 		im.takeFile(ImportedFile{Kind: signage.Picture, Title: title, Media: []signage.Media{one}})
 		ids = slices.Insert(ids, 0, w.Item)

@@ -23,8 +23,8 @@ func TestSeveralPicturesArePostersOrOneGallery(t *testing.T) {
 	drop(w, "Poprawiony.jpg")
 	w.Press("publish")
 	for title, end := range map[string]queue.Moment{"Bal": at(12, 6, 0), "Kino": at(12, 24, 0)} {
-		p := w.Item(title).Live
-		equal(t, title, []any{p.Content.Kind, len(p.Content.Media), p.Content.Untitled, p.Schedule.Until}, []any{signage.Picture, 1, true, end})
+		e := w.Item(title).Live
+		equal(t, title, []any{e.Content.Kind, len(e.Content.Media), e.Content.Untitled, e.Schedule.Until}, []any{signage.Picture, 1, true, end})
 	}
 	drop(w, "a.jpg", "b.jpg")
 	w.Press("one_gallery")

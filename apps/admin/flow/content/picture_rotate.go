@@ -10,7 +10,7 @@ import (
 func (pb *fileControls) rotateButton(f signage.File) screen.Item {
 	return pb.button("turn", func() {
 		// No file is read from the path. It only names the picture in the line of progress.
-		pb.importer.startImport(Import{Paths: []string{pb.editor.buffer.Post.Content.MainTitle()}, Rotate: f})
+		pb.importer.startImport(Import{Paths: []string{pb.editor.buffer.Edition.Content.MainTitle()}, Rotate: f})
 	})
 }
 
@@ -41,7 +41,7 @@ func (im *importer) onRotated(f ImportedFile) {
 func (w EditBuffer) withRotated(old signage.File, rotated signage.Media) EditBuffer {
 	const side = 1000 // of a map, in the units of its marks
 	w = w.clone()
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	for i := range c.Media {
 		if one := &c.Media[i]; one.File == old {
 			one.File = rotated.File

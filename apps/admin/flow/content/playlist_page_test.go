@@ -30,8 +30,8 @@ func changeFoyer(w *window, change func(*signage.Settings)) {
 	w.ApplyCommand(signage.SetScreen{Screen: "foyer", Settings: settings})
 }
 
-func noticeWith(s signage.Schedule) signage.Post {
-	return signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: s, ForEver: s.Until == 0}
+func noticeWith(s signage.Schedule) signage.Edition {
+	return signage.Edition{Content: signage.Content{Kind: signage.Notice}, Schedule: s, ForEver: s.Until == 0}
 }
 
 func TestANoticeIsFoundOnAnotherScreenAndTakenDownThere(t *testing.T) {
@@ -168,7 +168,7 @@ func TestAScreensRowOpensItsPlaylistForPeopleWhoEditNothing(t *testing.T) {
 		hangEverywhere(w, "gok")
 		draft := noticeWith(signage.Schedule{})
 		draft.Content.Title.PL, draft.Audience.Everywhere = "Szkic", true
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "draft"}, Unit: "gok", Post: draft, Phase: signage.Draft})
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "draft"}, Unit: "gok", Edition: draft, Phase: signage.Draft})
 		w.SignIn(contenttest.Author)
 		w.Pick("screens", "pool")
 		w.Press("playlist")

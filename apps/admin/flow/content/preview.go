@@ -67,7 +67,7 @@ func (pv *previewer) previewedItem() (signage.Item, bool) {
 		return item, true
 	case pageErase:
 		item := pv.list.item()
-		return withAllConsentFiles(item), item.Post().Content.Kind.TakesPictures() && isUnderConsent(item)
+		return withAllConsentFiles(item), item.Edition().Content.Kind.TakesPictures() && isUnderConsent(item)
 	}
 	return signage.Item{}, false
 }
@@ -78,15 +78,15 @@ func (ov *officeView) minute() queue.Moment { return queue.At(ov.now.Time().Trun
 // previewTime returns a moment at which an item is shown: now, or its beginning, or, if it has
 // ended, its last change.
 func (ov *officeView) previewTime(item signage.Item) queue.Moment {
-	if p := item.Post(); ov.hasEnded(item, p) && item.Changed != 0 {
-		return max(p.Schedule.From, item.Changed)
+	if e := item.Edition(); ov.hasEnded(item, e) && item.Changed != 0 {
+		return max(e.Schedule.From, item.Changed)
 	}
-	return max(ov.minute(), item.Post().Schedule.From)
+	return max(ov.minute(), item.Edition().Schedule.From)
 }
 
 // screensFor returns the screens that show an item, or a default screen if none does.
 func (ov *officeView) screensFor(item signage.Item) []signage.Screen {
-	if screens := ov.screensOf(item.Post().Audience); len(screens) > 0 {
+	if screens := ov.screensOf(item.Edition().Audience); len(screens) > 0 {
 		return screens
 	}
 	return []signage.Screen{defaultScreen(item.Unit)}
@@ -131,13 +131,13 @@ func (pv *previewer) shownAmong(item signage.Item, all []signage.Slide) int {
 	// While a row of a list is open, and each row has a slide, the preview shows that row's slide.
 	shown := pv.slide
 	slidePerRow := []signage.Kind{signage.News, signage.Warnings}
-	if pv.route.current() == pageRow && (pv.editor.buffer.List == mediaList || slices.Contains(slidePerRow, item.Post().Content.Kind)) {
+	if pv.route.current() == pageRow && (pv.editor.buffer.List == mediaList || slices.Contains(slidePerRow, item.Edition().Content.Kind)) {
 		shown = pv.editor.buffer.Row
 	}
 
 	// On these pages, shown is so far the index of a picture. Slides with descriptions may come
 	// between the pictures, so the picture's slide is looked up by its file.
-	c := &item.Post().Content
+	c := &item.Edition().Content
 	countsPictures := pv.route.current() == pageRow || pv.route.current() == pageErase
 	if countsPictures && c.Kind.TakesPictures() && shown < len(c.Media) {
 		shown = slideWithFile(all, c.Media[shown].File)
@@ -251,7 +251,7 @@ func (pv *previewer) forgetErased() {
 // drawRequest returns the request for an item's current slide on each shape of screen, and for
 // checking all its slides for legibility.
 func (pv *previewer) drawRequest(item signage.Item, all []signage.Slide) DrawPreview {
-	if media := item.Post().Content.Media; pv.route.current() == pageRow && pv.editor.buffer.List == "marks" && len(media) > 0 {
+	if media := item.Edition().Content.Media; pv.route.current() == pageRow && pv.editor.buffer.List == "marks" && len(media) > 0 {
 		// Marks are placed on the bare map, and not on its slide.
 		return DrawPreview{File: media[0].File}
 	}
@@ -307,7 +307,7 @@ func (pv *previewer) screenOptions(screens []signage.Screen) (options []builder.
 
 // warnings returns what would keep people from reading an item, each with its remedy.
 func (pv *previewer) warnings(item signage.Item) (all []phrase.Text) {
-	if d := pv.drawn; pv.fileChecker.lacksFile(item.Post()) {
+	if d := pv.drawn; pv.fileChecker.lacksFile(item.Edition()) {
 		all = append(all, phrase.T("editor.file_lost"))
 	} else if d.Tag > 0 && d.Image == nil {
 		all = append(all, phrase.T("editor.no_picture"))

@@ -20,11 +20,11 @@ const pageSide = 480
 // stands for all variants, if a screen has no restriction or the item goes to the web.
 func publishedVariants(item signage.Item, screens []signage.Screen) (all []signage.Variant) {
 	showsAll := func(s signage.Screen) bool { return len(s.Settings.Variants) == 0 }
-	if len(item.Post().Audience.Web) > 0 || slices.ContainsFunc(screens, showsAll) {
+	if len(item.Edition().Audience.Web) > 0 || slices.ContainsFunc(screens, showsAll) {
 		return nil
 	}
 
-	c := &item.Post().Content
+	c := &item.Edition().Content
 	isWritten := func(v signage.Variant) bool { return c.Title.Own(v)+c.Text.Own(v) != "" }
 	for _, screen := range screens {
 		all = append(all, screen.Settings.Variants...)

@@ -62,7 +62,7 @@ func TestThePagesIncludeALanguageThatOnlyOneScreenShows(t *testing.T) {
 	}
 	w.State.Signage.Screens[3].Settings.Variants = []signage.Variant{signage.English}
 	w.Restart()
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Submitted, Post: signage.Post{
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Submitted, Edition: signage.Edition{
 		Content: signage.Content{
 			Kind:  signage.Notice,
 			Title: signage.Words{PL: "Koncert", EN: "Concert", UK: "Концерт"},

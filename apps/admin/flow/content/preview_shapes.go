@@ -127,11 +127,11 @@ func (pb *previewPane) widthKey() {
 func (pb *previewPane) shapePictures(item signage.Item) *page.Block {
 	shapes := pb.preview.shapes(item)
 	drawn := pb.preview.drawn
-	b := page.Block{Kind: page.Photos, ID: "preview", Text: titleOf(item.Post())}
-	if pb.office.withMarks(item).IsCancelled(item.Post()) { // a screen reader cannot see the band
+	b := page.Block{Kind: page.Photos, ID: "preview", Text: titleOf(item.Edition())}
+	if pb.office.withMarks(item).IsCancelled(item.Edition()) { // a screen reader cannot see the band
 		b.Text = pb.office.sentences(phrase.T("calloff.status"), b.Text)
 	}
-	if media := item.Post().Content.Media; len(media) > 0 {
+	if media := item.Edition().Content.Media; len(media) > 0 {
 		b.Text = pb.office.sentences(b.Text, phrase.Literal(media[0].Description.In(signage.Variant(pb.office.env.Lang))))
 	}
 

@@ -53,8 +53,8 @@ func (s ThumbSpec) files() []signage.File {
 	if s.Slide != nil {
 		return s.Slide.Content.Files()
 	}
-	if p := s.Item.Post(); p != nil {
-		return p.Content.Files()
+	if e := s.Item.Edition(); e != nil {
+		return e.Content.Files()
 	}
 	return nil
 }
@@ -202,7 +202,7 @@ func (th *thumbnailer) specOf(name string) (spec ThumbSpec, exists bool) {
 	case stylePicture:
 		item = th.editor.buffer.item()
 		exists = th.editor.buffer.Item != ""
-		item.Draft.Content.Style = signage.Style(id) // the item has a copy of the edited item's post
+		item.Draft.Content.Style = signage.Style(id) // the item has a copy of the edited item's edition
 		spec.Side = listSide
 	case unsavedPicture:
 		w, found := th.unsaved.unsavedBuffer(signage.ItemID(id))
@@ -240,9 +240,9 @@ func (th *thumbnailer) specOf(name string) (spec ThumbSpec, exists bool) {
 	spec.Item = signage.Item{
 		ID:      item.ID,
 		Unit:    item.Unit,
-		Version: signage.Version{Draft: item.Post(), Cancelled: stored.Cancelled},
+		Version: signage.Version{Draft: item.Edition(), Cancelled: stored.Cancelled},
 	}
-	spec.Source, _ = th.office.signage.Source(item.Post().Content.Source)
+	spec.Source, _ = th.office.signage.Source(item.Edition().Content.Source)
 	return spec, true
 }
 
@@ -259,7 +259,7 @@ func (th *thumbnailer) fileSpec(name string) (ThumbSpec, bool) {
 // filesOf returns the files of an item's editions. An empty ID means the edited item.
 func (ed *editor) filesOf(id signage.ItemID) []signage.File {
 	if id == "" {
-		return ed.buffer.Post.Content.Files()
+		return ed.buffer.Edition.Content.Files()
 	}
 	item, _ := ed.office.signage.Item(id)
 	return (&signage.State{Items: []signage.Item{item}}).Files()

@@ -86,7 +86,7 @@ func (sv *saver) onSucceeded(done job) {
 	// playlist.
 	finished := sv.list.chosen == done.item.Item && !sv.route.nav.Contains(pageEdit) && sv.route.current() != pagePlaylist
 	if save, ok := done.command.(signage.SaveItem); ok && done.isFromEditor {
-		finished = sv.onSaved(done, &save.Post)
+		finished = sv.onSaved(done, &save.Edition)
 	}
 
 	if done.by != sv.office.owner {
@@ -103,16 +103,16 @@ func (sv *saver) onSucceeded(done job) {
 
 // onSaved discards the draft that the office now has, and reports whether the editor can close.
 // Anything that was typed while the command was under way stays, as a draft of the new revision.
-func (sv *saver) onSaved(done job, post *signage.Post) (shown bool) {
+func (sv *saver) onSaved(done job, edition *signage.Edition) (shown bool) {
 	shown = done.by == sv.office.owner && sv.editor.buffer.Item == done.item.Item
 	w, found := sv.unsaved.drafts.find(done.by, done.item.Item)
 
 	// Reinstates marks an edition of a cancelled event that takes place after all. It is set by a
 	// question during saving, so it must not count as something typed since.
-	w.Post.Reinstates = post.Reinstates
+	w.Edition.Reinstates = edition.Reinstates
 
 	_, hasInvalidField := w.firstInvalidField()
-	isAllSaved := !hasInvalidField && samePost(&w.Post, post)
+	isAllSaved := !hasInvalidField && sameEdition(&w.Edition, edition)
 	if !found || isAllSaved {
 		sv.unsaved.forget(done.by, done.item.Item)
 		return shown
@@ -133,12 +133,12 @@ func (ed *editor) conflictingItem() (signage.Item, bool) {
 	job, busy := ed.route.nav.Job()
 	mine := busy && job.item.Item == item.ID
 	hasNewerRevision := known && item.Revision > ed.buffer.Revision
-	return item, hasNewerRevision && !mine && !samePost(item.Post(), &ed.buffer.Post)
+	return item, hasNewerRevision && !mine && !sameEdition(item.Edition(), &ed.buffer.Edition)
 }
 
 // saveCommand returns the command that saves the edited item.
 func (ed *editor) saveCommand(phase signage.Phase) signage.SaveItem {
-	c := signage.SaveItem{Ref: ed.buffer.Ref, Unit: ed.buffer.Unit, Post: ed.buffer.Post, Phase: phase}
+	c := signage.SaveItem{Ref: ed.buffer.Ref, Unit: ed.buffer.Unit, Edition: ed.buffer.Edition, Phase: phase}
 	if item, known := ed.office.signage.Item(c.Item); known {
 		// save refuses a real conflict beforehand, so the command may name the newest revision.
 		c.Revision = max(c.Revision, item.Revision)
@@ -152,7 +152,7 @@ func (ed *editor) saveCommand(phase signage.Phase) signage.SaveItem {
 // way. Each prompt calls save again once it is answered, so the order of the cases is the order of
 // the prompts. A draft skips the prompts.
 func (sv *saver) save(phase signage.Phase) {
-	p := &sv.editor.buffer.Post
+	e := &sv.editor.buffer.Edition
 	if id, found := sv.editor.buffer.firstInvalidField(); found {
 		sv.showField(sv.editor.buffer.Typed[id].Position, id, phrase.T("editor.line_mend"))
 		return
@@ -163,14 +163,14 @@ func (sv *saver) save(phase signage.Phase) {
 	// wrong names the first faulty field, as a key of fieldPositions. Wrong finds broken limits,
 	// which even a draft must not have. The consent, such as a parent's for a child's picture, must
 	// not have ended by the time the item is first shown.
-	wrong := p.Wrong()
+	wrong := e.Wrong()
 	if wrong == "" && phase != signage.Draft {
-		wrong = sv.unfitField(p)
+		wrong = sv.unfitField(e)
 	}
 	if wrong == "" && sv.editor.buffer.lacksConsent() { // also in a draft, which could not keep the answer
 		wrong = "consent"
 	}
-	if end := p.Consent.Until; wrong == "" && end != 0 && end <= max(sv.office.now, p.Schedule.From) {
+	if end := e.Consent.Until; wrong == "" && end != 0 && end <= max(sv.office.now, e.Schedule.From) {
 		wrong = "consent_over"
 	}
 
@@ -179,7 +179,7 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.route.nav.Warn(phrase.T("editor.line_importing"))
 	case hasConflict:
 		sv.route.nav.Warn(phrase.T("editor.line_overtaken"))
-	case sv.office.peselInPost(p) != "":
+	case sv.office.peselInEdition(e) != "":
 		sv.stopAtPESEL()
 	case wrong != "":
 		sv.showWrongField(wrong)
@@ -205,7 +205,7 @@ func (sv *saver) save(phase signage.Phase) {
 // or zero for a new one. A prompt about a cancelled event's new date may still come first.
 func (sv *saver) sendBuffer(phase signage.Phase, item signage.Item) {
 	c := sv.editor.saveCommand(phase)
-	done := sv.office.doneText(sv.office.saveID(c, string(phase)), &sv.editor.buffer.Post)
+	done := sv.office.doneText(sv.office.saveID(c, string(phase)), &sv.editor.buffer.Edition)
 
 	// For lists the units whose screens get the item at once, and WordsFirst publishes an outage's
 	// text. Without either, a draft or a submission changes no screen, and the notice says that the
@@ -240,38 +240,38 @@ func (sv *saver) mustAskForEnd(item signage.Item) bool {
 	return sv.editor.buffer.inheritsEnd(item, sv.office.now) && !wasAsked
 }
 
-// unfitField returns the key in fieldPositions of what keeps a post from being published, or "".
-func (sv *saver) unfitField(p *signage.Post) string {
-	switch missing := p.Missing(); {
+// unfitField returns the key in fieldPositions of what keeps an edition from being published, or "".
+func (sv *saver) unfitField(e *signage.Edition) string {
+	switch missing := e.Missing(); {
 	case missing != "":
 		return missing
 	case sv.editor.buffer.isFirstRowAmbiguous():
 		return "first_row"
-	case topLineOf(&p.Content).Unanswered():
+	case topLineOf(&e.Content).Unanswered():
 		return "top_line"
-	case sv.office.hasPastDate(p):
-		return sv.endedField(p)
-	case p.Content.Closes && !isOnePeriod(&p.Content):
+	case sv.office.hasPastDate(e):
+		return sv.endedField(e)
+	case e.Content.Closes && !isOnePeriod(&e.Content):
 		return "one_period"
 	}
 	return ""
 }
 
-// endedField names the date to fix in a post whose time is over. If the end only follows from the
+// endedField names the date to fix in an edition whose time is over. If the end only follows from the
 // event, fixing the end would publish an invitation with the wrong date.
-func (sv *saver) endedField(p *signage.Post) string {
-	at := cmp.Or(p.Content.At, p.Content.Until)
+func (sv *saver) endedField(e *signage.Edition) string {
+	at := cmp.Or(e.Content.At, e.Content.Until)
 	isPast := at != 0 && at <= sv.office.now
-	endFollowsEvent := p.Content.Kind == signage.Countdown || p.Schedule.Until == sv.office.eventEnd(&p.Content)
+	endFollowsEvent := e.Content.Kind == signage.Countdown || e.Schedule.Until == sv.office.eventEnd(&e.Content)
 	if isPast && endFollowsEvent {
 		return "past"
 	}
 	return "ended"
 }
 
-// doneText returns the notice of success for an action on a post.
-func (ov *officeView) doneText(what string, p *signage.Post) phrase.Text {
-	return phrase.T("editor.done."+what, "Title", ov.localize(titleOf(p)))
+// doneText returns the notice of success for an action on an edition.
+func (ov *officeView) doneText(what string, e *signage.Edition) phrase.Text {
+	return phrase.T("editor.done."+what, "Title", ov.localize(titleOf(e)))
 }
 
 // fieldPositions gives the tab and the field to show for each problem that save can find.
@@ -307,10 +307,10 @@ func (sv *saver) showWrongField(field string) {
 		where.tab = sv.editor.buffer.consentTab()
 	}
 	isTimeOfShowing := where.focus == "from" || where.focus == "until"
-	if isTimeOfShowing && isOneWarning(&sv.editor.buffer.Post.Content) {
+	if isTimeOfShowing && isOneWarning(&sv.editor.buffer.Edition.Content) {
 		where.tab = whenTab
 	}
-	if field == "title" && sv.editor.buffer.Post.Content.Untitled { // its field has another label then
+	if field == "title" && sv.editor.buffer.Edition.Content.Untitled { // its field has another label then
 		field = "name_in_list"
 	}
 	sv.showField(Position{Tab: where.tab}, where.focus, phrase.T("editor.lacks."+field))

@@ -19,7 +19,7 @@ import (
 // wording, the user lets it stay.
 type correction struct {
 	item     signage.Ref
-	draft    *signage.Post
+	draft    *signage.Edition
 	approved []plan.UnitID
 
 	keep, retract signage.Command // one for each answer
@@ -34,11 +34,11 @@ func correctionBy(command signage.Command, item signage.Item) (correction, bool)
 	switch c := command.(type) {
 	case signage.SaveItem:
 		c.Retracts = true
-		one.draft = &c.Post
+		one.draft = &c.Edition
 		one.approved = c.For.All()
 		one.retract = c
 		// If the item's unit has approved this very content before, the question was put then.
-		wasAsked := item.Draft != nil && slices.Contains(item.Approved.All(), item.Unit) && sameContent(item.Draft, &c.Post)
+		wasAsked := item.Draft != nil && slices.Contains(item.Approved.All(), item.Unit) && sameContent(item.Draft, &c.Edition)
 		return one, slices.Contains(c.For.All(), item.Unit) && !wasAsked
 	case signage.ApproveItem:
 		c.Retracts = true
@@ -50,13 +50,13 @@ func correctionBy(command signage.Command, item signage.Item) (correction, bool)
 	return one, false
 }
 
-func sameContent(a, b *signage.Post) bool {
-	return samePost(&signage.Post{Content: a.Content}, &signage.Post{Content: b.Content})
+func sameContent(a, b *signage.Edition) bool {
+	return sameEdition(&signage.Edition{Content: a.Content}, &signage.Edition{Content: b.Content})
 }
 
 // lacksOnlyPictures reports whether an edition of an outage is its draft without some pictures, and
 // so is still true.
-func lacksOnlyPictures(shown, draft *signage.Post) bool {
+func lacksOnlyPictures(shown, draft *signage.Edition) bool {
 	whole := *shown
 	whole.Content.Media = draft.Content.Media
 	isDropped := func(m signage.Media) bool { return !slices.Contains(draft.Content.Media, m) }
@@ -67,15 +67,15 @@ func lacksOnlyPictures(shown, draft *signage.Post) bool {
 // The names are empty if no screen shows something else.
 func (sn *sender) earlierEdition(c correction) (item signage.Item, names string) {
 	item, _ = sn.office.signage.Item(c.item.Item)
-	var newest *signage.Post
+	var newest *signage.Edition
 	var screens []signage.Screen
-	for _, p := range item.Hanging() {
-		if sn.office.hasEnded(item, p) || sameContent(p, c.draft) || lacksOnlyPictures(p, c.draft) {
+	for _, e := range item.Hanging() {
+		if sn.office.hasEnded(item, e) || sameContent(e, c.draft) || lacksOnlyPictures(e, c.draft) {
 			continue
 		}
-		for _, screen := range sn.office.screensOf(p.Audience) {
+		for _, screen := range sn.office.screensOf(e.Audience) {
 			if !slices.Contains(c.approved, screen.Settings.Unit) {
-				newest = cmp.Or(newest, p)
+				newest = cmp.Or(newest, e)
 				screens = append(screens, screen)
 			}
 		}
@@ -121,7 +121,7 @@ func (sn *sender) isCorrectionOutdated() bool {
 func (pb *itemPages) earlierPage() {
 	c := pb.sender.correction
 	item, names := pb.sender.earlierEdition(c)
-	pb.Heading(titleOf(item.Post()))
+	pb.Heading(titleOf(item.Edition()))
 	pb.Body(phrase.T("approval.earlier_until", "Screens", names))
 	pb.Warning(phrase.T("approval.earlier_question"))
 

@@ -13,14 +13,14 @@ import (
 func (pb *editorPages) laterStartNote() {
 	item, _ := pb.office.signage.Item(pb.editor.buffer.Item)
 	isUp := item.Live != nil && item.Live.Schedule.From <= pb.office.now && !pb.office.hasEnded(item, item.Live)
-	if isUp && pb.editor.buffer.Post.Schedule.From > pb.office.now {
+	if isUp && pb.editor.buffer.Edition.Schedule.From > pb.office.now {
 		pb.Warning(phrase.T("editor.starts_later"))
 	}
 }
 
 // soundNote says where a film will be heard, which is a setting of each screen.
 func (pb *editorPages) soundNote() {
-	screens := pb.office.screensOf(pb.editor.buffer.Post.Audience)
+	screens := pb.office.screensOf(pb.editor.buffer.Edition.Audience)
 	audible := slices.DeleteFunc(slices.Clone(screens), func(v signage.Screen) bool { return v.Settings.Volume == 0 })
 	if len(audible) > 0 {
 		pb.SmallPrint(phrase.T("editor.film_audible", "Names", pb.office.joinFew(builder.Map(audible, pb.office.screenName))))

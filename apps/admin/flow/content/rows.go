@@ -29,7 +29,7 @@ type rowPages struct {
 	files    *fileControls
 }
 
-// listing is a list within a post, such as the pictures of a gallery. Each row has a page of its own.
+// listing is a list within an edition, such as the pictures of a gallery. Each row has a page of its own.
 type listing struct {
 	id              string
 	count, maxCount int

@@ -22,7 +22,7 @@ import (
 
 // listings returns the lists of the edited item's kind.
 func (pb *rowPages) listings() []listing {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	switch c.Kind {
 	case signage.Notice, signage.Outage, signage.Picture, signage.Gallery, signage.Document:
 		return []listing{pb.media()}
@@ -48,7 +48,7 @@ const mediaList = "media"
 
 // mediaGrid shows the pictures of a gallery, or the pages of a document, to be opened and put in order.
 func (pb *rowPages) mediaGrid(l listing) {
-	all := pb.editor.buffer.Post.Content.Media
+	all := pb.editor.buffer.Edition.Content.Media
 	copies := map[signage.File]int{}
 	rows := make([]page.Row, len(all))
 	for i, m := range all {
@@ -60,7 +60,7 @@ func (pb *rowPages) mediaGrid(l listing) {
 	}
 
 	hint := phrase.T("editor.gallery_hint")
-	if pb.editor.buffer.Post.Content.Kind != signage.Gallery {
+	if pb.editor.buffer.Edition.Content.Kind != signage.Gallery {
 		hint = phrase.T("editor.document_hint")
 	}
 	pb.Rows(page.Block{
@@ -70,7 +70,7 @@ func (pb *rowPages) mediaGrid(l listing) {
 	builder.On(pb.Builder, l.id, func(to page.Moved) {
 		from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row })
 		if from >= 0 && 0 <= to.To && to.To < len(all) {
-			rearrange(&pb.editor.buffer.Post.Content, func() { move(all, from, to.To) })
+			rearrange(&pb.editor.buffer.Edition.Content, func() { move(all, from, to.To) })
 			// The fields of translations are numbered by position, so their typed texts would now
 			// be at the wrong pictures.
 			maps.DeleteFunc(pb.editor.buffer.Typed, func(id string, _ TypedText) bool { return strings.HasPrefix(id, "translated") })
@@ -80,21 +80,21 @@ func (pb *rowPages) mediaGrid(l listing) {
 }
 
 func (pb *rowPages) media() listing {
-	all := &pb.editor.buffer.Post.Content.Media
+	all := &pb.editor.buffer.Edition.Content.Media
 	l := listingOf(mediaList, all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) {
 		pb.fields.text("caption", pb.editor.mainText(&m.Caption), signage.MaxCell)
 		pb.fields.description(m)
 		pb.Actions("picture", pb.files.rotateButton(m.File))
 	})
 
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	remove := l.remove
 	swap := l.swap
 	l.remove = func(i int) { rearrange(c, func() { remove(i) }) }
 	l.swap = func(i, j int) { rearrange(c, func() { swap(i, j) }) }
 	l.add = nil // pictures come from files
 	l.row = func(i int) page.Row {
-		row := mediaRow(pb.editor.buffer.Post.Content, i)
+		row := mediaRow(pb.editor.buffer.Edition.Content, i)
 		if row.Detail.Empty() {
 			row.Detail = phrase.T("editor.no_caption")
 		}
@@ -134,7 +134,7 @@ func (pb *rowPages) linesField() {
 	}
 	pb.Add(b)
 
-	if all := pb.editor.buffer.Post.Content.Data.Events; len(all) > 1 { // shows which years were understood
+	if all := pb.editor.buffer.Edition.Content.Data.Events; len(all) > 1 { // shows which years were understood
 		first := pb.office.dateOf(all[0].From)
 		last := pb.office.dateOf(all[len(all)-1].From)
 		pb.SmallPrint(phrase.T("lines.span", "First", pb.office.dayInFull(first), "Last", pb.office.dayInFull(last)))
@@ -168,7 +168,7 @@ func (pb *rowPages) linesField() {
 }
 
 func (pb *rowPages) contacts() listing {
-	return listingOf("contacts", &pb.editor.buffer.Post.Content.Data.Contacts, signage.MaxEntries, signage.Contact{},
+	return listingOf("contacts", &pb.editor.buffer.Edition.Content.Data.Contacts, signage.MaxEntries, signage.Contact{},
 		func(c signage.Contact) page.Row {
 			return page.Row{Text: orUntitled(c.Name), Detail: joinDetails(c.Role, c.Phone, c.Room)}
 		},
@@ -182,7 +182,7 @@ func (pb *rowPages) contacts() listing {
 }
 
 func (pb *rowPages) news() listing {
-	all := &pb.editor.buffer.Post.Content.Data.News
+	all := &pb.editor.buffer.Edition.Content.Data.News
 	return listingOf("news", all, signage.MaxEntries, signage.Story{At: pb.office.momentOn(pb.office.dateOf(pb.office.now), 0)},
 		func(n signage.Story) page.Row {
 			return page.Row{Text: orUntitled(n.Title), Detail: phrase.Literal(pb.office.typedMoment(n.At, dayStart))}
@@ -196,7 +196,7 @@ func (pb *rowPages) news() listing {
 }
 
 func (pb *rowPages) warnings() listing {
-	l := listingOf("warnings", &pb.editor.buffer.Post.Content.Data.Warnings, signage.MaxEntries, pb.office.newWarning(),
+	l := listingOf("warnings", &pb.editor.buffer.Edition.Content.Data.Warnings, signage.MaxEntries, pb.office.newWarning(),
 		func(w signage.Warning) page.Row {
 			return page.Row{Text: orUntitled(w.Title.Own(pb.editor.mainVariant())), Detail: levelName(w.Level)}
 		},
@@ -209,7 +209,7 @@ func (pb *rowPages) warnings() listing {
 	remove := l.remove
 	l.remove = func(i int) {
 		remove(i)
-		if isOneWarning(&pb.editor.buffer.Post.Content) {
+		if isOneWarning(&pb.editor.buffer.Edition.Content) {
 			pb.editor.forgetWarningFields()
 		}
 	}
@@ -235,7 +235,7 @@ func warningEnd(from, until queue.Moment, timed bool, now time.Time) queue.Momen
 }
 
 func (pb *rowPages) pollutants() listing {
-	return listingOf("pollutants", &pb.editor.buffer.Post.Content.Data.Air.Pollutants, signage.MaxColumns, signage.Pollutant{},
+	return listingOf("pollutants", &pb.editor.buffer.Edition.Content.Data.Air.Pollutants, signage.MaxColumns, signage.Pollutant{},
 		func(p signage.Pollutant) page.Row {
 			return page.Row{Text: orUntitled(p.Name), Detail: airName(p.Index)}
 		},
@@ -257,10 +257,10 @@ func (pb *rowPages) marks() listing {
 	}
 
 	ids := []signage.ScreenID{""}
-	for _, screen := range pb.office.screensOf(pb.editor.buffer.Post.Audience) {
+	for _, screen := range pb.office.screensOf(pb.editor.buffer.Edition.Audience) {
 		ids = append(ids, screen.ID)
 	}
-	return listingOf("marks", &pb.editor.buffer.Post.Content.Marks, signage.MaxMarks, signage.Mark{X: middle, Y: middle},
+	return listingOf("marks", &pb.editor.buffer.Edition.Content.Marks, signage.MaxMarks, signage.Mark{X: middle, Y: middle},
 		func(m signage.Mark) page.Row {
 			if m.Label.Own(pb.editor.mainVariant()) == "" {
 				return page.Row{Text: meaning(m.Screen)}
@@ -282,7 +282,7 @@ func (pb *rowPages) marks() listing {
 			builder.On(pb.Builder, "spot", func(p page.Pointed) { pb.placeMark(p) })
 
 			const formShare = 0.36 // of the page's width; the map gets the rest
-			others := slices.Delete(builder.Map(pb.editor.buffer.Post.Content.Marks, pointOf), pb.editor.buffer.Row, pb.editor.buffer.Row+1)
+			others := slices.Delete(builder.Map(pb.editor.buffer.Edition.Content.Marks, pointOf), pb.editor.buffer.Row, pb.editor.buffer.Row+1)
 			pb.Page.LeftShare = formShare
 			pb.Page.Right = []page.Block{{
 				Kind: page.PointPicker, ID: "spot", Text: phrase.T("editor.mark_hint"), Image: pb.preview.previewImage(), Point: pointOf(*m), Points: others,
@@ -306,7 +306,7 @@ func pointOf(m signage.Mark) image.Point { return image.Pt(m.X, m.Y) }
 // so that a room takes one click.
 func (pb *rowPages) placeMark(p page.Pointed) {
 	const grip = 25 // in thousandths of the map; a click this near is on the mark
-	marks := &pb.editor.buffer.Post.Content.Marks
+	marks := &pb.editor.buffer.Edition.Content.Marks
 	l := pb.marks()
 	offset := p.Point.Sub(pointOf((*marks)[pb.editor.buffer.Row]))
 	beside := !p.Dragged && !offset.In(image.Rect(-grip, -grip, grip, grip))

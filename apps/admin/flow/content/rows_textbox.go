@@ -43,7 +43,7 @@ type listEdit struct {
 }
 
 func (w *EditBuffer) list() listState {
-	c := clonePost(&w.Post).Content
+	c := cloneEdition(&w.Edition).Content
 	return listState{c.Data.Events, c.Data.Table, append([]table.Column(nil), w.HiddenColumns...), c.Highlight}
 }
 
@@ -76,7 +76,7 @@ func (ed *editor) listBox() listBox {
 
 // id returns the ID of the box's field, or "" if the item's kind has none.
 func (b listBox) id() string {
-	switch b.work.Post.Content.Kind {
+	switch b.work.Edition.Content.Kind {
 	case signage.Events:
 		return eventLines
 	case signage.Table, signage.Chart:
@@ -90,12 +90,12 @@ func (b listBox) text() string {
 		return typed.Text
 	}
 	if b.id() == eventLines {
-		return b.programme.Write(b.work.Post.Content.Data.Events)
+		return b.programme.Write(b.work.Edition.Content.Data.Events)
 	}
-	return listtext.WriteTable(meaning.FromLegacy(b.work.Post.Content.Data.Table))
+	return listtext.WriteTable(meaning.FromLegacy(b.work.Edition.Content.Data.Table))
 }
 
-// set keeps a text as it was typed, and puts what it says into the post.
+// set keeps a text as it was typed, and puts what it says into the edition.
 func (b listBox) set(text string) {
 	before := b.work.list()
 	if b.work.Lines != nil {
@@ -116,7 +116,7 @@ func (b listBox) setEvents(text string, before listState) phrase.Text {
 	b.programme.Known = before.Events
 	events, problem := b.programme.Read(text)
 	if problem.Empty() || len(events) > 0 {
-		b.work.Post.Content.Data.Events = events
+		b.work.Edition.Content.Data.Events = events
 	}
 	return problem
 }
@@ -127,7 +127,7 @@ func (b listBox) setEvents(text string, before listState) phrase.Text {
 // from before, and follow their rows and columns. For example, the highlighted team stays
 // highlighted when the user corrects its name.
 func (b listBox) setTable(text string, before listState) phrase.Text {
-	c := &b.work.Post.Content
+	c := &b.work.Edition.Content
 	read, problem := listtext.ReadTable(text)
 	if !problem.Empty() {
 		return problem
@@ -212,7 +212,7 @@ func (b listBox) paste(lines string) {
 // closeOldRow converts a draft from a release that had a page for each event or table row. Any text
 // that was not understood there becomes the last line of the box.
 func (b listBox) closeOldRow() {
-	w, d := b.work, &b.work.Post.Content.Data
+	w, d := b.work, &b.work.Edition.Content.Data
 	if w.List != "events" && w.List != "rows" {
 		return
 	}

@@ -60,7 +60,7 @@ func TestAnOldDraftWithAnOpenRowKeepsAllThroughCutAndPaste(t *testing.T) {
 	w.Type("title", "Zima")
 	old := signage.Event{Title: "Joga", From: at(12, 5, 10), Until: at(12, 5, 12), Continues: true}
 	reopenDraft(w, "Zima", func(d *content.EditBuffer) {
-		d.Post.Content.Data.Events, d.List = []signage.Event{old}, "events"
+		d.Edition.Content.Data.Events, d.List = []signage.Event{old}, "events"
 		d.Typed["ends"] = content.TypedText{Text: "po obiedzie", Error: phrase.T("editor.fault.date"), Position: d.Position}
 	})
 	w.WantText("Joga\npo obiedzie", "niedokończona")

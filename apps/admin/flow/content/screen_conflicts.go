@@ -25,13 +25,13 @@ const rivalsDuration = 31 * 24 * time.Hour
 
 // findRivals updates mo.rivals by comparing the screens' timelines with and without an item.
 func (mo *monitor) findRivals(item signage.Item) {
-	post := *item.Post()
-	post.Content = signage.Content{Kind: signage.Notice} // so that it is shown even while it is empty, and typing changes nothing
-	if item.Post().MayWarn() {
-		post.Content.Kind = signage.Outage // which nothing hides
+	edition := *item.Edition()
+	edition.Content = signage.Content{Kind: signage.Notice} // so that it is shown even while it is empty, and typing changes nothing
+	if item.Edition().MayWarn() {
+		edition.Content.Kind = signage.Outage // which nothing hides
 	}
 
-	subject := string(item.ID) + string(encoded(&post))
+	subject := string(item.ID) + string(encoded(&edition))
 	if subject == mo.rivals.subject && mo.office.version == mo.rivals.version {
 		return
 	}
@@ -45,21 +45,21 @@ func (mo *monitor) findRivals(item signage.Item) {
 		if i.ID == item.ID || i.Live == nil || mo.office.hasEnded(i, i.Live) {
 			return true
 		}
-		hasSameRank := i.Live.Class == post.Class && i.Live.Priority == post.Priority
+		hasSameRank := i.Live.Class == edition.Class && i.Live.Priority == edition.Priority
 		return hasSameRank || i.Live.Class == signage.Fallback
 	})
-	if len(others.Items) == 0 || post.Class == signage.Fallback {
+	if len(others.Items) == 0 || edition.Class == signage.Fallback {
 		return
 	}
 
-	item.Version = signage.Version{Phase: signage.Published, Live: &post}
+	item.Version = signage.Version{Phase: signage.Published, Live: &edition}
 	// The item alone tells when it is due. For those times, the others are compared with and
 	// without it.
 	only := signage.State{Items: []signage.Item{item}}
 	both := others
 	both.Items = append(slices.Clip(others.Items), item)
-	for _, screen := range distinctScreens(mo.office.screensOf(post.Audience), others.Items) {
-		q := mo.office.queryOn(screen, max(mo.office.now, post.Schedule.From))
+	for _, screen := range distinctScreens(mo.office.screensOf(edition.Audience), others.Items) {
+		q := mo.office.queryOn(screen, max(mo.office.now, edition.Schedule.From))
 		for _, on := range only.Timeline(q, q.At.Add(rivalsDuration)) {
 			q.At = on.From
 			if len(on.Items) > 0 {
@@ -73,7 +73,7 @@ func (mo *monitor) findRivals(item signage.Item) {
 	// so it is taken out again.
 	mo.rivals.above = slices.DeleteFunc(mo.rivals.above, func(id signage.ItemID) bool {
 		other, _ := others.Item(id)
-		return other.Live.Class == signage.Ordinary && other.Live.Priority <= post.Priority
+		return other.Live.Class == signage.Ordinary && other.Live.Priority <= edition.Priority
 	})
 }
 

@@ -230,7 +230,7 @@ func (mo *monitor) status(item listItem) page.Cell {
 	name, tone := string(item.groups[0]), page.Plain
 	isTakenDown := item.Phase == signage.Withdrawn || item.Phase == signage.Deleted
 	switch obstacle := mo.obstacle(item.Item); {
-	case mo.fileChecker.lacksFile(item.Post()) && item.groups[0] != endedGroup:
+	case mo.fileChecker.lacksFile(item.Edition()) && item.groups[0] != endedGroup:
 		name, tone = "no_file", page.Bad
 	case item.isUnsaved:
 		name, tone = "unsaved", page.Strong

@@ -23,7 +23,7 @@ const (
 // lingersOn returns the screens that lost contact before an item was taken off them.
 func (mo *monitor) lingersOn(item signage.Item) (screens []signage.Screen) {
 	wasEverPublished := item.Switched != 0
-	if !wasEverPublished || mo.office.hasEnded(item, item.Post()) { // a screen drops an ended item by itself
+	if !wasEverPublished || mo.office.hasEnded(item, item.Edition()) { // a screen drops an ended item by itself
 		return nil
 	}
 	for _, screen := range mo.office.screensOf(signage.Audience{Everywhere: true}) {
@@ -56,7 +56,7 @@ func wasTakenOff(item signage.Item, screen signage.Screen) bool {
 		return true
 	}
 	// It has been changed again since, perhaps deleted.
-	return item.Live == nil && item.Post().Audience.Includes(screen)
+	return item.Live == nil && item.Edition().Audience.Includes(screen)
 }
 
 // lingeringText returns the catalogue's text for key, with the screens that may still show an item.
@@ -67,7 +67,7 @@ func (mo *monitor) lingeringText(key string, item signage.Item) phrase.Text {
 		return phrase.Text{}
 	}
 	names := mo.office.joinFew(builder.Map(screens, mo.office.screenName))
-	return phrase.T(key, "Title", mo.office.localize(titleOf(item.Post())), "Names", names)
+	return phrase.T(key, "Title", mo.office.localize(titleOf(item.Edition())), "Names", names)
 }
 
 // lingersOnScreen reports whether one screen may still show an item that was taken off it.

@@ -35,11 +35,11 @@ func (m Model) Hits(w section.Env) (all []section.Hit) {
 	ps.list.unit = plan.AllUnits // only in this copy of the model; the user's filter stays
 	var rows []signage.Announcement
 	for _, c := range ps.list.listItems() {
-		prefix, p := itemHit, c.Post()
+		prefix, e := itemHit, c.Edition()
 		if c.isUnsaved {
 			prefix = unsavedRow
 		}
-		add(prefix+string(c.ID), titleOf(p), ps.office.findableWords(&p.Content)+" "+rowWords(&p.Content.Data))
+		add(prefix+string(c.ID), titleOf(e), ps.office.findableWords(&e.Content)+" "+rowWords(&e.Content.Data))
 		if !c.isUnsaved {
 			rows = append(rows, ps.office.announced.Rows(c.Item)...)
 		}

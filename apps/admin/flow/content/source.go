@@ -38,7 +38,7 @@ func (ov *officeView) sourceOffice() sourceform.Env {
 
 // sourceChoice offers the sources that can fill the item, and a new one.
 func (pb *sourcePages) sourceChoice() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if sourceform.FormatFor(c.Kind) == "" {
 		return
 	}
@@ -105,7 +105,7 @@ func (pb *sourcePages) sourceButtons(source signage.Source, hasSource bool) {
 		label = "screens.page.source_add"
 	}
 	offer("source_add", label, signage.Origin{Unit: pb.editor.buffer.Unit}, func() sourceform.Form {
-		return sourceform.New(pb.office.sourceOffice(), pb.editor.buffer.Post.Content.Kind, signage.SourceID(pb.ids.newID()), pb.editor.buffer.Unit)
+		return sourceform.New(pb.office.sourceOffice(), pb.editor.buffer.Edition.Content.Kind, signage.SourceID(pb.ids.newID()), pb.editor.buffer.Unit)
 	})
 	pb.Actions("source_actions", buttons...)
 	if len(buttons) == 0 && !hasSource {
@@ -133,7 +133,7 @@ func (pb *sourcePages) sourceSaver(source signage.Source) func(signage.Origin) {
 
 // setSource chooses the edited item's source. An empty ID means that its data is typed by hand.
 func (ed *editor) setSource(id signage.SourceID) {
-	c := &ed.buffer.Post.Content
+	c := &ed.buffer.Edition.Content
 	getsFirstSource := c.Source == "" && id != ""
 	if getsFirstSource && c.Kind == signage.News {
 		c.NewsDays = cmp.Or(c.NewsDays, defaultNewsDays)
@@ -156,7 +156,7 @@ func (ed *editor) setSource(id signage.SourceID) {
 
 // newsDays asks how old a story may be, and warns if that leaves none of the stories.
 func (pb *sourcePages) newsDays(stories []signage.Story) {
-	days := &pb.editor.buffer.Post.Content.NewsDays
+	days := &pb.editor.buffer.Edition.Content.NewsDays
 	name := func(n int) phrase.Text {
 		if n == 0 {
 			return phrase.T("feeds.any_age")
@@ -205,7 +205,7 @@ func (sv *saver) onSourceSaved(done job, id signage.SourceID) {
 	if sv.route.current() == pageSource {
 		sv.route.back()
 	}
-	if done.isFromEditor && sv.editor.buffer.Post.Content.Source != id {
+	if done.isFromEditor && sv.editor.buffer.Edition.Content.Source != id {
 		sv.editor.buffer = sv.editor.buffer.clone() // the stored draft shares its map
 		sv.editor.setSource(id)
 	}

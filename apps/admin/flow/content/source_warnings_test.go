@@ -26,9 +26,9 @@ func TestAFailingSourceWarnsThoseWhomItConcerns(t *testing.T) {
 		"any, for the manager":    {"zofia", "cs", "cs", signage.Advice, true},
 	} {
 		w := as(t, c.who)
-		post := signage.Post{Content: signage.Content{Kind: signage.Warnings, Source: "s"}}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Warnings, Source: "s"}}
 		w.State.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "s", Name: "Wichury", Format: signage.IMGWWarnings, Unit: c.owner, AlertFrom: c.alerts}, Failing: w.Now}}
-		w.State.Signage.Items = []signage.Item{{ID: "i", Unit: c.user, Version: signage.Version{Phase: signage.Published, Live: &post}}}
+		w.State.Signage.Items = []signage.Item{{ID: "i", Unit: c.user, Version: signage.Version{Phase: signage.Published, Live: &edition}}}
 		w.Send(feed.Update{State: w.State, Now: w.Now}, page.Pressed{ID: string(section.Attention)})
 		equal(t, name, strings.Contains(w.Text(), "Wichury"), c.want)
 	}

@@ -31,23 +31,23 @@ const (
 // staleReasonOf returns why an item may be out of date, or notStale. For example, an outage without
 // an end is questioned after two days, and again a week after each time that somebody confirms it.
 func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
-	p := item.Live
-	if _, isOpen := mo.office.missingClosureOf(item, p); isOpen {
+	e := item.Live
+	if _, isOpen := mo.office.missingClosureOf(item, e); isOpen {
 		return officeOpen
 	}
-	if p == nil || !needsEnd(p) {
+	if e == nil || !needsEnd(e) {
 		return notStale
 	}
 
 	// Switched is when the item was last published or taken down. The item's age is counted from
 	// then, or from its own later beginning.
-	begins := beginning(p, item.Switched)
-	switch end := p.Schedule.Until; {
+	begins := beginning(e, item.Switched)
+	switch end := e.Schedule.Until; {
 	case end != 0: // the question stays for a month after the end, since the item may be needed back
-		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&p.Content) && !isConfirmed(item) {
+		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !isConfirmed(item) {
 			return cutShort
 		}
-	case p.Content.Kind == signage.Outage || p.Content.Kind == signage.Warnings:
+	case e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings:
 		due := begins.Add(firstOutageCheck)
 		if item.Changed >= due && isConfirmed(item) {
 			due = item.Changed.Add(nextOutageCheck)
@@ -55,14 +55,14 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 		if due <= mo.office.now {
 			return openOutage
 		}
-	case !p.ForEver && p.Consent.Until == 0:
+	case !e.ForEver && e.Consent.Until == 0:
 		// An item without an end is questioned after a month. If an end would follow from its
 		// dates, it is questioned at that time, and one that hides all other items after its first
 		// day.
 		due := begins.Add(oneMonth)
-		if implied := mo.office.impliedEnd(p, item.Switched); implied != 0 {
+		if implied := mo.office.impliedEnd(e, item.Switched); implied != 0 {
 			due = implied
-		} else if p.HidesOthers() {
+		} else if e.HidesOthers() {
 			due = mo.office.endOfDay(begins)
 		}
 		if due <= mo.office.now {
@@ -79,22 +79,22 @@ func isConfirmed(i signage.Item) bool {
 	if !isSent || i.Before == nil {
 		return false
 	}
-	return samePost(i.Before.Post(), i.Post()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), samePost)
+	return sameEdition(i.Before.Edition(), i.Edition()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), sameEdition)
 }
 
 // staleText returns the question about an item that may be out of date.
 func (mo *monitor) staleText(item signage.Item) phrase.Text {
-	p := item.Live
+	e := item.Live
 	title := mo.office.localize(titleOf(item.Live))
 	switch reason := mo.stale.reasons[item.ID]; {
 	case reason == officeOpen:
 		return phrase.T("showtime.office.doubt", "Title", title)
 	case reason == openOutage:
 		return phrase.T("editor.doubt.outage", "Title", title)
-	case reason == cutShort && mo.office.hasPastDate(p):
-		return phrase.T("editor.doubt.ended", "Title", title, "Day", mo.office.momentInSentence(p.Schedule.Until, dayEnd))
+	case reason == cutShort && mo.office.hasPastDate(e):
+		return phrase.T("editor.doubt.ended", "Title", title, "Day", mo.office.momentInSentence(e.Schedule.Until, dayEnd))
 	case reason == cutShort:
-		return phrase.T("editor.doubt.ends", "Title", title, "Day", mo.office.momentInSentence(p.Schedule.Until, dayEnd))
+		return phrase.T("editor.doubt.ends", "Title", title, "Day", mo.office.momentInSentence(e.Schedule.Until, dayEnd))
 	}
 	published := mo.office.momentOn(mo.office.dateOf(item.Switched), 0)
 	return phrase.T("editor.overdue", "Day", mo.office.momentInSentence(published, dayStart))
@@ -112,38 +112,38 @@ func (pb *itemPages) staleNote(item signage.Item) {
 
 // staleAnswers returns the buttons that answer the question. Each saves the published edition again.
 func (pb *itemPages) staleAnswers(item signage.Item) (all []screen.Item) {
-	p := *item.Live
+	e := *item.Live
 	reason := pb.monitor.stale.reasons[item.ID]
 	// A newer edition that differs only in its screens does not count as a correction.
-	p.Audience = item.Post().Audience
+	e.Audience = item.Edition().Audience
 	isSent := item.Phase == signage.Published || item.Phase == signage.Submitted
-	if !samePost(&p, item.Post()) || !isSent {
+	if !sameEdition(&e, item.Edition()) || !isSent {
 		return nil // an answer would replace somebody's correction
 	}
 
 	if reason == openOutage {
-		return pb.resend("still_holds", item, p)
+		return pb.resend("still_holds", item, e)
 	}
 
-	endless := p
-	if !p.HidesOthers() {
+	endless := e
+	if !e.HidesOthers() {
 		endless.Schedule.Until = 0
 		endless.ForEver = true
 		all = pb.resend("keep_for_ever", item, endless)
-		if all != nil && pb.office.hasPastDate(&p) {
+		if all != nil && pb.office.hasPastDate(&e) {
 			all[0].Label = phrase.T("editor.do.show_again")
 		}
 	}
 	if reason == cutShort {
-		all = append(all, pb.resend("keep_end", item, p)...)
+		all = append(all, pb.resend("keep_end", item, e)...)
 	}
 	return all
 }
 
 // resend returns a button that saves an edition in the item's phase, or submits it if the user may
 // not publish it.
-func (pb *itemPages) resend(id string, item signage.Item, p signage.Post) []screen.Item {
-	c := signage.SaveItem{Ref: item.Ref(), Post: p, Phase: item.Phase}
+func (pb *itemPages) resend(id string, item signage.Item, e signage.Edition) []screen.Item {
+	c := signage.SaveItem{Ref: item.Ref(), Edition: e, Phase: item.Phase}
 	done := id
 	if c.Phase == signage.Submitted || pb.office.env.Forbids(c) != nil {
 		c.Phase = signage.Submitted
@@ -154,7 +154,7 @@ func (pb *itemPages) resend(id string, item signage.Item, p signage.Post) []scre
 	if pb.office.env.Forbids(c) != nil {
 		return nil
 	}
-	return []screen.Item{pb.button(id, func() { pb.sender.send(c, c.Ref, pb.office.doneText(done, &p)) })}
+	return []screen.Item{pb.button(id, func() { pb.sender.send(c, c.Ref, pb.office.doneText(done, &e)) })}
 }
 
 // isResponsibleFor reports whether the user is asked about an item. That applies to its author, and

@@ -24,10 +24,10 @@ func isWarned(w *window, who plan.PersonID, words string) bool {
 	return strings.Contains(w.Text(), words)
 }
 
-// store publishes a post in the foyer, as any release may have.
-func store(w *window, title string, p signage.Post) {
-	p.Content.Title.PL, p.Audience.Screens = title, []signage.ScreenID{"foyer"}
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Post: p, Phase: signage.Published})
+// store publishes an edition in the foyer, as any release may have.
+func store(w *window, title string, e signage.Edition) {
+	e.Content.Title.PL, e.Audience.Screens = title, []signage.ScreenID{"foyer"}
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Edition: e, Phase: signage.Published})
 }
 
 func TestAnOutageUntilFurtherNoticeStaysAndIsAskedAbout(t *testing.T) {
@@ -87,7 +87,7 @@ func TestAStoredEndBesideFurtherNoticeIsKeptAndPointedOut(t *testing.T) {
 	} {
 		for answer, shown := range map[string]string{"keep_for_ever": "Woda", "keep_end": ""} {
 			w := contenttest.Open(t, true)
-			store(w, "Woda", signage.Post{Content: c, Schedule: signage.Schedule{Until: at(11, 26, 0)}})
+			store(w, "Woda", signage.Edition{Content: c, Schedule: signage.Schedule{Until: at(11, 26, 0)}})
 			equal(t, "told before", isWarned(w, manager, "będzie wyświetlana tylko do 25 listopada"), true)
 			w.Advance(7 * day)
 			equal(t, "told after", []any{isWarned(w, contenttest.Editor, "była wyświetlana"), w.ShownTitle("foyer")}, []any{true, ""})
@@ -114,8 +114,8 @@ func TestAScreenThatHasRunOutOfContentIsAmongTheWarnings(t *testing.T) {
 	} {
 		w := contenttest.Open(t, true)
 		w.State.Signage.Screens[0].Settings.Layout = c.layout
-		store(w, "Dziś", signage.Post{Content: notice, Schedule: signage.Schedule{Until: at(11, 24, 0)}})
-		store(w, "Inne", signage.Post{Content: notice, Schedule: c.other})
+		store(w, "Dziś", signage.Edition{Content: notice, Schedule: signage.Schedule{Until: at(11, 24, 0)}})
+		store(w, "Inne", signage.Edition{Content: notice, Schedule: c.other})
 		equal(t, "warned of screens that never had content", isWarned(w, manager, "skończyły się"), false)
 		w.Advance(day)
 		for _, who := range []plan.PersonID{manager, contenttest.Editor} {

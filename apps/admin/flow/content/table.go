@@ -23,7 +23,7 @@ type tableEditor struct {
 
 // grid returns the edited item's table as it is edited.
 func (te *tableEditor) grid() signage.Grid {
-	return meaning.Analysed(meaning.FromLegacy(te.editor.buffer.Post.Content.Data.Table))
+	return meaning.Analysed(meaning.FromLegacy(te.editor.buffer.Edition.Content.Data.Table))
 }
 
 func cloneCells(g signage.Grid) signage.Grid {
@@ -41,7 +41,7 @@ func (te *tableEditor) editGrid(change func(*signage.Grid)) {
 		g, te.editor.buffer.HiddenColumns = signage.Grid{}, nil
 	}
 
-	te.editor.buffer.Post.Content.Data.Table, _ = meaning.Reanalyse(before, g)
+	te.editor.buffer.Edition.Content.Data.Table, _ = meaning.Reanalyse(before, g)
 }
 
 // renameColumn changes a heading. The user's choices of labels and series name columns by heading,
@@ -116,7 +116,7 @@ func (pb *tableControls) columnChoice() {
 // tickColumn shows or hides column i of allColumns, or says why it cannot.
 func (te *tableEditor) tickColumn(i int) {
 	all := te.allColumns()
-	shown := len(te.editor.buffer.Post.Content.Data.Table.Header)
+	shown := len(te.editor.buffer.Edition.Content.Data.Table.Header)
 	switch {
 	case !te.editor.buffer.Typed[tableLines].Error.Empty(): // the box would be rewritten, and lose its invalid text
 		te.route.nav.Warn(phrase.T("editor.line_mend"))
@@ -128,7 +128,7 @@ func (te *tableEditor) tickColumn(i int) {
 		all[i].shown = !all[i].shown
 		te.setColumns(all)
 
-		omitted := &te.editor.buffer.Post.Content.Data.Table.Omitted
+		omitted := &te.editor.buffer.Edition.Content.Data.Table.Omitted
 		if at := slices.Index(omitted.Columns, all[i].Name); at >= 0 && all[i].shown {
 			omitted.Columns = slices.Concat(omitted.Columns[:at], omitted.Columns[at+1:])
 		}
@@ -139,7 +139,7 @@ func (te *tableEditor) tickColumn(i int) {
 // columns returns the listing of a table's columns. Adding, removing or moving a column does the
 // same to its cells.
 func (pb *rowPages) columns() listing {
-	header := pb.editor.buffer.Post.Content.Data.Table.Header
+	header := pb.editor.buffer.Edition.Content.Data.Table.Header
 	each := func(change func(cells []string) []string) {
 		pb.tables.editGrid(func(g *signage.Grid) { g.Header, g.Rows = change(g.Header), builder.Map(g.Rows, change) })
 	}

@@ -86,7 +86,7 @@ func (te *tableEditor) takeTable(f ImportedFile, had signage.Grid) {
 
 // rereadTable reads the file in another way. A shape that was only suggested is suggested anew.
 func (te *tableEditor) rereadTable(r signage.Reading) {
-	c := &te.editor.buffer.Post.Content
+	c := &te.editor.buffer.Edition.Content
 	kind, shape := meaning.BestShape(te.editor.buffer.file.found.Grid)
 	var had signage.Grid
 	// The choice of columns stays only while the sheet and the row of headings are the same.
@@ -100,7 +100,7 @@ func (te *tableEditor) rereadTable(r signage.Reading) {
 // readTable fills the edited item from its file. If suggest is true, the table also chooses the
 // item's kind and shape. had is an earlier table, whose choice of columns stays.
 func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Grid) {
-	w, c := &te.editor.buffer, &te.editor.buffer.Post.Content
+	w, c := &te.editor.buffer, &te.editor.buffer.Edition.Content
 	r.Level = te.office.level
 	found, err := w.file.book.Table(nil, r)
 	if err != nil {
@@ -144,7 +144,7 @@ func (te *tableEditor) readTable(r signage.Reading, suggest bool, had signage.Gr
 // takeLines makes the lines around a table the edited item's text and footnote, unless those are
 // the user's own.
 func (w *EditBuffer) takeLines(found table.Table) {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	w.file.untaken = ""
 
 	// take replaces the text in *own with the file's lines, if it still equals earlier, the lines
@@ -199,7 +199,7 @@ func (te *tableEditor) keepColumns(had signage.Grid) {
 
 // titleOffer offers the title of a file that has replaced the item's table.
 func (pb *tableControls) titleOffer() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	title := pb.editor.buffer.file.found.Title
 	if pb.editor.buffer.file.replaces && len(c.Unsaid(title, c.Main())) > 0 {
 		pb.Warning(phrase.T("table.form.other_title", "Title", title), pb.Button("table_title", phrase.T("table.form.take_title"), func() {
@@ -213,7 +213,7 @@ func (pb *tableControls) titleOffer() {
 // omittedLineNotes returns notes about the file's title and lines that are not on the slide,
 // because the item has its own.
 func (te *tableEditor) omittedLineNotes() (notes []signage.Note) {
-	c, file := te.editor.buffer.Post.Content, te.editor.buffer.file
+	c, file := te.editor.buffer.Edition.Content, te.editor.buffer.file
 	note := func(key, lines string) {
 		if unsaid := c.Unsaid(lines, c.Main()); len(unsaid) > 0 {
 			notes = append(notes, signage.Note{Key: key, Pairs: []string{"Names", strings.Join(unsaid, "; ")}})

@@ -14,7 +14,7 @@ import (
 // isFirstRowAmbiguous reports whether the user has yet to say if the first row of a typed or
 // imported table is its headings. A stored table is never ambiguous.
 func (w *EditBuffer) isFirstRowAmbiguous() bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	isOwnTable := listBox{work: w}.id() == tableLines && c.Source == "" && len(c.Data.Table.Rows) > 0
 	if !isOwnTable {
 		return false
@@ -27,7 +27,7 @@ func (w *EditBuffer) isFirstRowAmbiguous() bool {
 func (w *EditBuffer) isFileFirstRowAmbiguous() bool {
 	found := w.file.found
 	isFromFile := func(heading string) bool { return slices.Contains(found.Grid.Header, heading) }
-	return found.HasAmbiguousHeadings && slices.ContainsFunc(w.Post.Content.Data.Table.Header, isFromFile)
+	return found.HasAmbiguousHeadings && slices.ContainsFunc(w.Edition.Content.Data.Table.Header, isFromFile)
 }
 
 func (pb *tableControls) firstRowQuestion() {

@@ -36,15 +36,15 @@ func (pb *tableControls) tableForm() {
 	// which differs if the item is filled from an outside source.
 	g, shown := pb.tables.grid(), pb.tables.shownGrid()
 	if !pb.editor.buffer.isFirstRowAmbiguous() { // one question at a time
-		tableform.AskTopLine(pb.Builder, topLineOf(&pb.editor.buffer.Post.Content), func(h signage.Heads) { pb.onTopLineAnswer(g.Reading, h) })
+		tableform.AskTopLine(pb.Builder, topLineOf(&pb.editor.buffer.Edition.Content), func(h signage.Heads) { pb.onTopLineAnswer(g.Reading, h) })
 	}
 	pb.titleOffer()
-	pb.sources.sourceQuestions(pb.editor.buffer.Post.Content.Source)
+	pb.sources.sourceQuestions(pb.editor.buffer.Edition.Content.Source)
 	pb.shapeChoice(shown)
 
 	// The box of a typed table comes above the remarks, which would otherwise push it about during
 	// typing. For a file or a source the remarks come first, to be checked.
-	isTyped := len(pb.editor.buffer.file.book) == 0 && pb.editor.buffer.Post.Content.Source == ""
+	isTyped := len(pb.editor.buffer.file.book) == 0 && pb.editor.buffer.Edition.Content.Source == ""
 	if isTyped {
 		pb.rowPages.linesField()
 	}
@@ -96,14 +96,14 @@ func (pb *tableControls) onTopLineAnswer(r signage.Reading, h signage.Heads) {
 // tableTexts adds the texts above and below a table. They come before the cells, so that the user
 // notices a private remark that came with the file.
 func (pb *tableControls) tableTexts() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	pb.fields.paragraph("text", pb.editor.mainText(&c.Text)).HalfWidth = true
 	pb.fields.paragraph("footnote", pb.editor.mainText(&c.Footnote)).HalfWidth = true
 }
 
 // shownGrid returns the table that screens will show: the source's, if it has one.
 func (te *tableEditor) shownGrid() signage.Grid {
-	if source, _ := te.office.signage.Source(te.editor.buffer.Post.Content.Source); len(source.Data.Table.Rows) > 0 {
+	if source, _ := te.office.signage.Source(te.editor.buffer.Edition.Content.Source); len(source.Data.Table.Rows) > 0 {
 		return meaning.Analysed(source.Data.Table)
 	}
 	return te.grid()
@@ -132,7 +132,7 @@ func seriesIn(g signage.Grid) int {
 
 // shapeChoice offers the same numbers as a table or as a chart.
 func (pb *tableControls) shapeChoice(g signage.Grid) {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	all := []tableDisplay{{kind: signage.Table}, {signage.Chart, signage.Bars}, {signage.Chart, signage.Line}, {signage.Chart, signage.Shares}}
 	if c.Shape == signage.Progress || seriesIn(g) > 1 {
 		all = append(all, tableDisplay{signage.Chart, signage.Progress})
@@ -149,7 +149,7 @@ func (pb *tableControls) shapeChoice(g signage.Grid) {
 // differs from what was chosen. It returns the question asked in the first case, so that tableNotes
 // does not repeat it.
 func (pb *tableControls) chartCheck(g signage.Grid) (asked meaning.Question) {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if c.Kind != signage.Chart || len(g.Rows) == 0 {
 		return asked
 	}
@@ -202,7 +202,7 @@ func (pb *tableControls) setReading(r signage.Reading) {
 
 // dropUnfitShape drops a shape or a highlight that does not fit a new table.
 func (te *tableEditor) dropUnfitShape() {
-	c, g := &te.editor.buffer.Post.Content, te.shownGrid()
+	c, g := &te.editor.buffer.Edition.Content, te.shownGrid()
 	_, _, paired := meaning.Progress(g)
 	isUnfitProgress := c.Shape == signage.Progress && !paired
 	isUnfitLeague := c.Shape == signage.League && meaning.PointsColumn(g) < 0
@@ -216,7 +216,7 @@ func (te *tableEditor) dropUnfitShape() {
 
 // highlightChoice asks which row of a table stands out.
 func (pb *tableControls) highlightChoice(g signage.Grid) {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	labels := []string{""} // the first option highlights no row
 	if c.Kind != signage.Table || len(g.Rows) == 0 {
 		return
@@ -245,7 +245,7 @@ func (pb *tableControls) tableNotes(g signage.Grid, asked meaning.Question) {
 		switch {
 		case asked.Repeats(n): // the chart's question has said it
 		case n.Key == table.NoteSpare, n.Key == table.NoteLong && g.Omitted.Rows != "": // these are said below
-		case n.Key == meaning.NoteUnread && pb.editor.buffer.Post.Content.Kind != signage.Chart: // a table shows such cells as they are
+		case n.Key == meaning.NoteUnread && pb.editor.buffer.Edition.Content.Kind != signage.Chart: // a table shows such cells as they are
 		case table.IsRoutineNote(n):
 			others = append(others, tableform.NoteText(n))
 		default:

@@ -38,7 +38,7 @@ func topLineOf(c *signage.Content) signage.TopLine {
 // answerTopLine moves the line between the item's text and the table's first row, and reports
 // whether there was room. It needs no file, and keeps corrections that were made by hand.
 func (w *EditBuffer) answerTopLine(h signage.Heads, level int) bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	g := cloneCells(c.Data.Table)
 	line := g.Reading.TopLine.Text
 	wasSection := g.Reading.TopLine.Heads == signage.FirstSection
@@ -78,7 +78,7 @@ func (w *EditBuffer) answerTopLine(h signage.Heads, level int) bool {
 // moveTopLineInWords adds a line to the item's text, or removes it from the title and the text, as
 // the table's reading says.
 func (w *EditBuffer) moveTopLineInWords(line string, level int) {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	title := c.Title.At(c.Main())
 	text := c.Text.At(c.Main())
 	r := c.Data.Table.Reading

@@ -23,7 +23,7 @@ import (
 func (ov *officeView) localize(t phrase.Text) string { return i18n.Localize(ov.env.Lang, t) }
 
 // mainVariant returns the language of the item that is being written.
-func (ed *editor) mainVariant() signage.Variant { return ed.buffer.Post.Content.Main() }
+func (ed *editor) mainVariant() signage.Variant { return ed.buffer.Edition.Content.Main() }
 
 // mainText returns the text of w in that language, for writing.
 func (ed *editor) mainText(w *signage.Words) *string { return w.At(ed.mainVariant()) }
@@ -54,7 +54,7 @@ func kindName(k signage.Kind) phrase.Text { return phrase.T("editor.kind." + str
 
 func variantName(v signage.Variant) phrase.Text { return phrase.T("editor.variant." + string(v)) }
 
-func titleOf(p *signage.Post) phrase.Text { return orUntitled(p.Content.MainTitle()) }
+func titleOf(e *signage.Edition) phrase.Text { return orUntitled(e.Content.MainTitle()) }
 
 func orUntitled(title string) phrase.Text {
 	if title == "" {

@@ -13,7 +13,7 @@ import (
 	"okienko/office/signage"
 )
 
-// Most items do harm if nobody takes them down, so they need an end: Post.Schedule.Until. The end
+// Most items do harm if nobody takes them down, so they need an end: Edition.Schedule.Until. The end
 // of the edited item is in one of these states:
 //
 //   - Implied (HasImpliedEnd): it follows from the item, such as from its event's date, and syncEnd
@@ -28,18 +28,18 @@ const (
 	daysInMonth     = 30
 )
 
-// impliedEnd returns the end that follows from a post that was written at some moment: the end of
+// impliedEnd returns the end that follows from an edition that was written at some moment: the end of
 // its event, or of its weather or air reading. It returns zero if only the user can know.
-func (ov *officeView) impliedEnd(p *signage.Post, written queue.Moment) queue.Moment {
-	switch c := &p.Content; {
-	case !needsEnd(p): // it has no implied end, unless its event gives it one below
+func (ov *officeView) impliedEnd(e *signage.Edition, written queue.Moment) queue.Moment {
+	switch c := &e.Content; {
+	case !needsEnd(e): // it has no implied end, unless its event gives it one below
 	case c.Source == "" && (c.Kind == signage.Weather || c.Kind == signage.Air):
-		begins := max(measuredAt(&c.Data, written), p.Schedule.From)
+		begins := max(measuredAt(&c.Data, written), e.Schedule.From)
 		return queue.At(begins.Add(readingLifetime).Time().Round(time.Hour))
 	case saysFurtherNotice(c): // its date may be only its first day
 		return 0
 	}
-	return ov.eventEnd(&p.Content)
+	return ov.eventEnd(&e.Content)
 }
 
 // isDatedFurtherNotice reports whether the event's date says "until further notice".
@@ -55,14 +55,16 @@ func saysFurtherNotice(c *signage.Content) bool {
 	})
 }
 
-// impliesNoEnd reports whether a post's date leaves it without an end. One that hides all others
+// impliesNoEnd reports whether an edition's date leaves it without an end. One that hides all others
 // always needs an end.
-func impliesNoEnd(p *signage.Post) bool { return isDatedFurtherNotice(&p.Content) && !p.HidesOthers() }
+func impliesNoEnd(e *signage.Edition) bool {
+	return isDatedFurtherNotice(&e.Content) && !e.HidesOthers()
+}
 
-// beginning returns when a post that is published at some moment is both shown and in force.
-func beginning(p *signage.Post, published queue.Moment) queue.Moment {
-	begins := max(published, p.Schedule.From, p.Content.At)
-	for _, w := range p.Content.Data.Warnings {
+// beginning returns when an edition that is published at some moment is both shown and in force.
+func beginning(e *signage.Edition, published queue.Moment) queue.Moment {
+	begins := max(published, e.Schedule.From, e.Content.At)
+	for _, w := range e.Content.Data.Warnings {
 		begins = max(begins, w.From)
 	}
 	return begins
@@ -78,13 +80,13 @@ func measuredAt(d *signage.Data, otherwise queue.Moment) queue.Moment {
 	return otherwise
 }
 
-// needsEnd reports whether a post would do harm if nobody took it down. Others stay true, or end by
+// needsEnd reports whether an edition would do harm if nobody took it down. Others stay true, or end by
 // their own dates.
-func needsEnd(p *signage.Post) bool {
-	switch c := &p.Content; {
-	case c.Kind == signage.Countdown || p.Class == signage.Fallback:
+func needsEnd(e *signage.Edition) bool {
+	switch c := &e.Content; {
+	case c.Kind == signage.Countdown || e.Class == signage.Fallback:
 		return false
-	case p.HidesOthers():
+	case e.HidesOthers():
 		return true
 	case c.Source != "":
 		return false
@@ -95,17 +97,17 @@ func needsEnd(p *signage.Post) bool {
 	}
 }
 
-// lacksEnd reports whether a post stays for ever although nobody chose that.
-func lacksEnd(p *signage.Post) bool { return p.Schedule.Until == 0 && !p.ForEver && needsEnd(p) }
+// lacksEnd reports whether an edition stays for ever although nobody chose that.
+func lacksEnd(e *signage.Edition) bool { return e.Schedule.Until == 0 && !e.ForEver && needsEnd(e) }
 
 // awaitsEnd reports whether the user has yet to say until when the edited item is shown.
-func (w EditBuffer) awaitsEnd() bool { return lacksEnd(&w.Post) && !w.Endless }
+func (w EditBuffer) awaitsEnd() bool { return lacksEnd(&w.Edition) && !w.Endless }
 
 // inheritsEnd reports whether a new file would leave the screens within a week, on the day that was
 // chosen for the file that it replaces. Only the user knows whether it is a correction or next
 // week's file.
 func (w EditBuffer) inheritsEnd(item signage.Item, now queue.Moment) bool {
-	end := w.Post.Schedule.Until
+	end := w.Edition.Schedule.Until
 	_, typed := w.Typed["until"]
 	isUntouched := !typed && !w.HasImpliedEnd
 	isEndOfLive := end != 0 && item.Live != nil && item.Live.Schedule.Until == end
@@ -115,19 +117,19 @@ func (w EditBuffer) inheritsEnd(item signage.Item, now queue.Moment) bool {
 
 // hasImpliedEnd reports whether an item's end, or its lack of one, follows from the rest of it.
 func (ov *officeView) hasImpliedEnd(item signage.Item) bool {
-	p := item.Post()
-	return (!p.ForEver || impliesNoEnd(p)) && p.Schedule.Until == ov.impliedEnd(p, item.Changed)
+	e := item.Edition()
+	return (!e.ForEver || impliesNoEnd(e)) && e.Schedule.Until == ov.impliedEnd(e, item.Changed)
 }
 
 // syncEnd keeps the end of the edited item in step with the rest of it, until the user sets a date.
 func (ed *editor) syncEnd() {
 	if w := &ed.buffer; w.HasImpliedEnd {
-		end := ed.office.impliedEnd(&w.Post, ed.office.now)
+		end := ed.office.impliedEnd(&w.Edition, ed.office.now)
 		if w.looksBack(end, ed.office.now) || ed.outlivesEvent(end) {
 			end = 0
 		}
-		ed.setEnd(end, impliesNoEnd(&w.Post))
-	} else if end, isRelative := ed.office.endAfter(w.Typed["until"].Text, w.Post.Schedule.From); isRelative {
+		ed.setEnd(end, impliesNoEnd(&w.Edition))
+	} else if end, isRelative := ed.office.endAfter(w.Typed["until"].Text, w.Edition.Schedule.From); isRelative {
 		ed.setEnd(end, false)
 	}
 }
@@ -136,12 +138,12 @@ func (ed *editor) syncEnd() {
 // congratulations are. The event's end then says nothing about the item's. An older date is
 // probably mistyped, and a date that was copied, or has passed since it was typed, is stale.
 func (w EditBuffer) looksBack(end, now queue.Moment) bool {
-	c := &w.Post.Content
+	c := &w.Edition.Content
 	onlyAnnounces := c.Closes || c.Kind == signage.Outage || c.Kind == signage.Countdown
 
 	// The end is stale if the item already had it, so that it has passed since it was typed, or if
 	// the date came with a copy.
-	isStale := w.Post.Schedule.Until == end || w.CopyOf != nil && w.CopyOf.At == c.At
+	isStale := w.Edition.Schedule.Until == end || w.CopyOf != nil && w.CopyOf.At == c.At
 	endedLately := end <= now && now < end.Add(oneMonth)
 	return c.At != 0 && !onlyAnnounces && !isStale && endedLately
 }
@@ -149,9 +151,9 @@ func (w EditBuffer) looksBack(end, now queue.Moment) bool {
 // setEnd sets the edited item's end.
 func (ed *editor) setEnd(at queue.Moment, forEver bool) {
 	w := &ed.buffer
-	w.Post.Schedule.Until = at
+	w.Edition.Schedule.Until = at
 	w.Endless = forEver
-	w.Post.ForEver = forEver
+	w.Edition.ForEver = forEver
 }
 
 // chooseEnd takes the user's answer. With neither an end nor forEver, it takes the answer back.
@@ -161,7 +163,7 @@ func (ed *editor) chooseEnd(at queue.Moment, forEver bool) {
 	// Taking the answer back lets the end follow from the item again. If the item's date says
 	// "until further notice", it stays missing instead, since following would make the item endless
 	// again.
-	ed.buffer.HasImpliedEnd = at == 0 && !forEver && !impliesNoEnd(&ed.buffer.Post)
+	ed.buffer.HasImpliedEnd = at == 0 && !forEver && !impliesNoEnd(&ed.buffer.Edition)
 	delete(ed.buffer.Typed, "until")
 	ed.markChanged()
 }
@@ -192,15 +194,15 @@ func (ov *officeView) endAfter(text string, shownFrom queue.Moment) (end queue.M
 // notice".
 func (pb *formFields) untilField() *page.Block {
 	w := &pb.editor.buffer
-	b := pb.field("until", pb.office.typedMoment(w.Post.Schedule.Until, dayEnd), func(text string) phrase.Text {
+	b := pb.field("until", pb.office.typedMoment(w.Edition.Schedule.Until, dayEnd), func(text string) phrase.Text {
 		at, ok := pb.office.readMoment(text, dayEnd)
-		if end, isRelative := pb.office.endAfter(text, w.Post.Schedule.From); isRelative {
+		if end, isRelative := pb.office.endAfter(text, w.Edition.Schedule.From); isRelative {
 			at, ok = end, true
 		}
 		switch {
 		case ok:
 			pb.editor.setEnd(at, false)
-		case pb.office.saysNoEnd(text) && !w.Post.HidesOthers():
+		case pb.office.saysNoEnd(text) && !w.Edition.HidesOthers():
 			pb.editor.setEnd(0, true)
 		default:
 			return pb.office.dateError(text, phrase.T("editor.fault.date"))
@@ -211,12 +213,12 @@ func (pb *formFields) untilField() *page.Block {
 
 	b.HalfWidth = true
 	b.Today = pb.office.dateOf(pb.office.now).String()
-	if at := w.Post.Schedule.Until; at != 0 && !w.HasImpliedEnd { // otherwise nothing was typed that could be misread
+	if at := w.Edition.Schedule.Until; at != 0 && !w.HasImpliedEnd { // otherwise nothing was typed that could be misread
 		pb.dateHint(b, phrase.Literal(pb.office.momentInFull(at, dayEnd)))
 	}
 	if w.awaitsEnd() {
 		b.Empty = phrase.T("editor.last_day")
-	} else if end := editionEnd(w.item(), &w.Post); end != 0 && w.Post.Schedule.Until == 0 {
+	} else if end := editionEnd(w.item(), &w.Edition); end != 0 && w.Edition.Schedule.Until == 0 {
 		b.Empty = phrase.Literal(pb.office.typedMoment(end, dayEnd))
 	}
 	return b
@@ -224,7 +226,7 @@ func (pb *formFields) untilField() *page.Block {
 
 // showFields asks from when until when the edited item is shown.
 func (pb *formFields) showFields() {
-	from := &pb.editor.buffer.Post.Schedule.From
+	from := &pb.editor.buffer.Edition.Schedule.From
 	pb.date("from", *from, dayStart, builder.Setter(from))
 	pb.untilField()
 }

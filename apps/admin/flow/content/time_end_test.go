@@ -141,7 +141,7 @@ func TestEveryWayToAnItemAsksForItsEndOnce(t *testing.T) {
 		"unsaved work with a guessed end": func(w *window) {
 			drop(w, "a.jpg")
 			w.Advance(time.Minute)
-			w.Saved[contenttest.Editor][0].Post.Schedule.Until = at(12, 24, 0)
+			w.Saved[contenttest.Editor][0].Edition.Schedule.Until = at(12, 24, 0)
 			w.Restart()
 			w.SignIn(contenttest.Editor)
 			w.Press("edit")
@@ -194,8 +194,8 @@ func TestAnImpliedEndFollowsTheItemAndAChosenOneStays(t *testing.T) {
 		w.Press("publish", "edit")
 		w.Type("title", "Kasy", "at", c.corrected)
 		w.Press("publish")
-		p := w.Item("Kasy").Live
-		equal(t, fmt.Sprint(c), []any{p.Schedule.Until, p.ForEver}, []any{c.want, c.want == 0})
+		e := w.Item("Kasy").Live
+		equal(t, fmt.Sprint(c), []any{e.Schedule.Until, e.ForEver}, []any{c.want, c.want == 0})
 	}
 }
 
@@ -231,16 +231,16 @@ func TestAnOutageSaysFurtherNoticeOnlyIfSheDid(t *testing.T) {
 	for title, when := range map[string]string{"Woda": "od jutra", "Prąd": "jutro 8:00", "Gaz": "od jutra 0:00"} {
 		publishOutage(w, title, when)
 		w.Press("end_day")
-		p := w.Item(title).Live
-		equal(t, when, []any{p.Content.Ending(), p.Schedule.Until}, []any{signage.Onwards, at(11, 25, 0)})
+		e := w.Item(title).Live
+		equal(t, when, []any{e.Content.Ending(), e.Schedule.Until}, []any{signage.Onwards, at(11, 25, 0)})
 	}
 }
 
 func TestOldItemsWithoutAnEndAreListedAndStay(t *testing.T) {
 	w := contenttest.Open(t, true)
 	for title, k := range map[string]signage.Kind{"Woda": signage.Notice, "Regulamin": signage.Notice, "Godziny": signage.Hours} {
-		post := signage.Post{Content: signage.Content{Kind: k, Title: signage.Words{PL: title}}, Audience: signage.Audience{Units: []plan.UnitID{"gok"}}}
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Post: post, Phase: signage.Published})
+		edition := signage.Edition{Content: signage.Content{Kind: k, Title: signage.Words{PL: title}}, Audience: signage.Audience{Units: []plan.UnitID{"gok"}}}
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	}
 	w.Advance(60 * day)
 	w.SignIn(contenttest.Editor)

@@ -33,20 +33,20 @@ func (sv *saver) askForEnd() {
 // endPage asks until when the edited item is shown. The focus is in the date field, and no answer has
 // a key. Otherwise a second press of the key that opened this page would give an answer by accident.
 func (pb *editorPages) endPage() {
-	p := &pb.editor.buffer.Post
+	e := &pb.editor.buffer.Edition
 	times := pb.editor.timesOfWords()
 	pb.Page.Focus = "until"
 	pb.Page.Bar = pb.editor.summary()
-	pb.Heading(titleOf(p))
+	pb.Heading(titleOf(e))
 
-	if p.HidesOthers() {
+	if e.HidesOthers() {
 		pb.Body(phrase.T("editor.alone_hint"))
 	}
-	if saysFurtherNotice(&p.Content) {
+	if saysFurtherNotice(&e.Content) {
 		pb.Warning(phrase.T("editor.end.further_notice"))
 	}
-	if end := pb.office.eventEnd(&p.Content); end != 0 && end <= pb.office.now { // it may be an invitation with the wrong month
-		pb.Warning(pb.office.periodInFull(p.Content))
+	if end := pb.office.eventEnd(&e.Content); end != 0 && end <= pb.office.now { // it may be an invitation with the wrong month
+		pb.Warning(pb.office.periodInFull(e.Content))
 	}
 
 	pb.fields.untilField().HalfWidth = false
@@ -92,8 +92,8 @@ func (pb *editorPages) leaveDate() {
 // counted from the edited item's first day, and is left out if it may end the edited item before a
 // day that its words name.
 func (pb *editorPages) endAnswers(times pastetext.Times) []screen.Item {
-	p := &pb.editor.buffer.Post
-	first := pb.office.dateOf(beginning(p, pb.office.now))
+	e := &pb.editor.buffer.Edition
+	first := pb.office.dateOf(beginning(e, pb.office.now))
 	answer := func(id string, label phrase.Text, at queue.Moment) screen.Item {
 		return pb.Button(id, label, func() {
 			isEndless := at == 0
@@ -120,14 +120,14 @@ func (pb *editorPages) endAnswers(times pastetext.Times) []screen.Item {
 	}
 	offer("end_week", "editor.end.week", daysInWeek)
 	offer("end_month", "editor.end.month", daysInMonth)
-	if p.HidesOthers() {
+	if e.HidesOthers() {
 		return all
 	}
 
 	// "No end" is normally the last answer. For a text that says "until further notice" it comes
 	// before the fixed periods, so that "only today" is not the first offer.
 	endlessIndex := len(all)
-	if saysFurtherNotice(&p.Content) {
+	if saysFurtherNotice(&e.Content) {
 		endlessIndex = afterNamedDates
 	}
 	return slices.Insert(all, endlessIndex, answer("end_none", phrase.T("editor.end.none"), 0))
@@ -139,7 +139,7 @@ func (pb *editorPages) endAnswers(times pastetext.Times) []screen.Item {
 func (pb *editorPages) namedEndAnswers(dates []pastetext.Date) (all []screen.Item) {
 	ed, w := pb.editor, &pb.editor.buffer
 	for _, d := range dates {
-		if d.End <= beginning(&w.Post, pb.office.now) {
+		if d.End <= beginning(&w.Edition, pb.office.now) {
 			continue
 		}
 

@@ -16,7 +16,7 @@ import (
 
 // eventField asks when the event takes place: at a moment, or from one moment until another.
 func (pb *formFields) eventField() {
-	c := &pb.editor.buffer.Post.Content
+	c := &pb.editor.buffer.Edition.Content
 	if c.Kind == signage.Countdown {
 		pb.date("at", c.At, dayStart, func(at queue.Moment) {
 			next := *c
@@ -117,27 +117,27 @@ func (ov *officeView) periodInFull(c signage.Content) phrase.Text {
 // notice", or it had no end and now gets one. For example, an outage was put up for a week, and
 // the user then learns that it ends tonight. An end that the user has typed in this draft stays.
 func (ed *editor) setEvent(to signage.Content) {
-	p := &ed.buffer.Post
-	hadEventsEnd := !p.ForEver && !ed.buffer.Endless && p.Schedule.Until == ed.office.eventEnd(&p.Content)
-	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&p.Content) && !p.HidesOthers()
+	e := &ed.buffer.Edition
+	hadEventsEnd := !e.ForEver && !ed.buffer.Endless && e.Schedule.Until == ed.office.eventEnd(&e.Content)
+	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&e.Content) && !e.HidesOthers()
 	item, isSaved := ed.office.signage.Item(ed.buffer.Item)
-	getsItsEnd := isSaved && ed.office.eventEnd(&to) != 0 && ed.buffer.hasProvisionalEnd(item.Post(), ed.office.zone)
+	getsItsEnd := isSaved && ed.office.eventEnd(&to) != 0 && ed.buffer.hasProvisionalEnd(item.Edition(), ed.office.zone)
 	shouldFollow := hadEventsEnd || becomesEndless || getsItsEnd
 	if shouldFollow && ed.buffer.Typed["until"].Text == "" {
 		ed.buffer.HasImpliedEnd = true
 		delete(ed.buffer.Typed, "until")
 	}
 
-	p.Content.At, p.Content.Until = to.At, to.Until
-	p.Content.Timing = to.Timing
+	e.Content.At, e.Content.Until = to.At, to.Until
+	e.Content.Timing = to.Timing
 }
 
 // hasProvisionalEnd reports whether the edited item still has the end that was chosen for an
 // outage, or for something with a first day, before anybody knew when that would be over.
-func (w EditBuffer) hasProvisionalEnd(saved *signage.Post, zone *time.Location) bool {
+func (w EditBuffer) hasProvisionalEnd(saved *signage.Edition, zone *time.Location) bool {
 	c := saved.Content
 	wasOpen := (c.Kind == signage.Outage || c.At != 0) && periodtext.End(c, zone) == 0
-	return wasOpen && saved.Schedule.Until == w.Post.Schedule.Until && !w.Endless
+	return wasOpen && saved.Schedule.Until == w.Edition.Schedule.Until && !w.Endless
 }
 
 // eventEnd returns when what is announced is over, or zero if it lasts until it is taken down.

@@ -85,8 +85,8 @@ func TestADateThatIsNotUnderstoodIsShownAsTypedUntilItsLastDay(t *testing.T) {
 		equal(t, typed+": the field asked for", w.Model.Page().Focus, "until")
 		w.Type("until", "31.12")
 		w.Press("publish")
-		p := w.Item(typed).Live
-		equal(t, "words and end", []any{p.Content.Timing.AsTyped, p.Schedule.Until}, []any{typed, at(12, 32, 0)})
+		e := w.Item(typed).Live
+		equal(t, "words and end", []any{e.Content.Timing.AsTyped, e.Schedule.Until}, []any{typed, at(12, 32, 0)})
 	}
 	publish(w, "Remont", "at", "od środy do soboty")
 	equal(t, "the end of a date that is understood", w.Item("Remont").Live.Schedule.Until, at(11, 29, 0))

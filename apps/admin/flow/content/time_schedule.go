@@ -25,10 +25,10 @@ var weekdays = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Th
 
 // whenForm builds the tab that says where and when the item is shown.
 func (pb *editorPages) whenForm() {
-	when := &pb.editor.buffer.Post.Schedule
+	when := &pb.editor.buffer.Edition.Schedule
 	pb.audienceChoice()
 	pb.webChoice()
-	if isOneWarning(&pb.editor.buffer.Post.Content) { // its own times are on the first tab, and usually suffice
+	if isOneWarning(&pb.editor.buffer.Edition.Content) { // its own times are on the first tab, and usually suffice
 		pb.fields.showFields()
 	}
 
@@ -84,7 +84,7 @@ func setScheduleList(when *signage.Schedule, errorKey string, read func(*signage
 	// The text is first read into an empty schedule, so that a wrong list never reaches the real one.
 	var alone signage.Schedule
 	isRead := read(&alone)
-	trial := signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}
+	trial := signage.Edition{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}
 	if !isRead || trial.Wrong() != "" {
 		return phrase.T(errorKey)
 	}
@@ -150,25 +150,25 @@ func (ov *officeView) weekdayName(d time.Weekday) string { return i18n.Weekday(o
 
 // actualSchedule returns an item's schedule, cut short by its own dates and by the end of its consent.
 func actualSchedule(item signage.Item) signage.Schedule {
-	p := item.Post()
-	when := p.Schedule
-	when.Until = earlierEnd(editionEnd(item, p), p.Consent.Until)
+	e := item.Edition()
+	when := e.Schedule
+	when.Until = earlierEnd(editionEnd(item, e), e.Consent.Until)
 	return when
 }
 
 // editionEnd returns when an edition has nothing more to show, or zero if it stays.
 // Typed warnings are over with the last of them, unless one has no end.
-func editionEnd(item signage.Item, p *signage.Post) queue.Moment {
+func editionEnd(item signage.Item, e *signage.Edition) queue.Moment {
 	var last queue.Moment
-	if c := &p.Content; c.Kind == signage.Warnings && c.Source == "" {
+	if c := &e.Content; c.Kind == signage.Warnings && c.Source == "" {
 		for _, w := range c.Data.Warnings {
 			if w.Until == 0 {
-				return item.End(p)
+				return item.End(e)
 			}
 			last = max(last, w.Until)
 		}
 	}
-	return earlierEnd(item.End(p), last)
+	return earlierEnd(item.End(e), last)
 }
 
 // earlierEnd returns the earlier of two ends. Zero means no end, so the other is returned.
@@ -208,16 +208,16 @@ func (ov *officeView) whenText(when signage.Schedule) phrase.Text {
 }
 
 // hasEnded reports whether an edition of an item has left the screens for good.
-func (ov *officeView) hasEnded(item signage.Item, p *signage.Post) bool {
-	end := editionEnd(item, p)
+func (ov *officeView) hasEnded(item signage.Item, e *signage.Edition) bool {
+	end := editionEnd(item, e)
 	return end != 0 && end <= ov.now
 }
 
-// hasPastDate reports whether the end that was typed for a post, or the moment that it counts down
+// hasPastDate reports whether the end that was typed for an edition, or the moment that it counts down
 // to, has passed.
-func (ov *officeView) hasPastDate(p *signage.Post) bool {
-	until := p.Schedule.Until
+func (ov *officeView) hasPastDate(e *signage.Edition) bool {
+	until := e.Schedule.Until
 	isOver := until != 0 && until <= ov.now
-	hasCountedDown := p.Content.Kind == signage.Countdown && p.Content.At != 0 && p.Content.At <= ov.now
+	hasCountedDown := e.Content.Kind == signage.Countdown && e.Content.At != 0 && e.Content.At <= ov.now
 	return isOver || hasCountedDown
 }

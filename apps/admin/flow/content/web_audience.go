@@ -29,15 +29,15 @@ func (w EditBuffer) whyNotOnWeb() phrase.Text {
 	switch {
 	case w.needsConsent():
 		return phrase.T("onweb.not.consent")
-	case w.Post.Content.Kind == signage.Contacts:
+	case w.Edition.Content.Kind == signage.Contacts:
 		return phrase.T("onweb.not.contacts")
-	case !w.Post.SuitsWeb():
+	case !w.Edition.SuitsWeb():
 		return phrase.T("onweb.not.source")
 	}
 	return phrase.Text{}
 }
 
-func (w EditBuffer) goesToWeb() bool { return len(w.Post.Audience.Web) > 0 }
+func (w EditBuffer) goesToWeb() bool { return len(w.Edition.Audience.Web) > 0 }
 
 func (w EditBuffer) isWebTicked() bool { return w.goesToWeb() || w.IsWebSuspended }
 
@@ -46,12 +46,12 @@ func (w EditBuffer) isOriginal() bool { return w.Revision == 0 && w.CopyOf == ni
 
 // withWeb returns the buffer with the web ticked or not, as far as its unit and its content allow.
 func (ov *officeView) withWeb(w EditBuffer, isTicked bool) EditBuffer {
-	w.Post.Audience.Web = nil
+	w.Edition.Audience.Web = nil
 	w.IsWebSuspended = false
 	switch {
 	case !isTicked || w.DeclinesWeb || !ov.signage.HasWeb(w.Unit):
 	case w.whyNotOnWeb().Empty():
-		w.Post.Audience.Web = []plan.UnitID{w.Unit}
+		w.Edition.Audience.Web = []plan.UnitID{w.Unit}
 	default:
 		w.IsWebSuspended = true
 	}
@@ -125,12 +125,12 @@ func leavesWeb(c signage.WithdrawItem, item signage.Item) bool {
 // usual text mentions only screens.
 func (ov *officeView) commandDoneText(what string, c signage.Command, item signage.Item) phrase.Text {
 	publishes := what == "approve" || what == "hang_again"
-	if publishes && ov.isShownNowhere(item.Post()) {
+	if publishes && ov.isShownNowhere(item.Edition()) {
 		what = nowhereID
 	}
-	text := ov.doneText(what, item.Post())
+	text := ov.doneText(what, item.Edition())
 	withdrawal, withdraws := c.(signage.WithdrawItem)
-	returnsToWeb := what == "hang_again" && len(item.Post().Audience.Web) > 0
+	returnsToWeb := what == "hang_again" && len(item.Edition().Audience.Web) > 0
 	if returnsToWeb || withdraws && leavesWeb(withdrawal, item) {
 		text.Key = "onweb.done." + what
 	}

@@ -51,7 +51,7 @@ func TestAnItemThatChangesLosesItsTickForTheWeb(t *testing.T) {
 	w.Pick("web_items", "Joga")
 	changed := *w.Item("Joga").Live
 	changed.Content.Text.PL = "Kod do drzwi: 1234"
-	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Joga").Ref(), Post: changed, Phase: signage.Published})
+	w.ApplyCommand(signage.SaveItem{Ref: w.Item("Joga").Ref(), Edition: changed, Phase: signage.Published})
 	w.Press("web_add")
 	equal(t, "on the web", isOnWeb(w, "Joga"), false)
 }
@@ -196,12 +196,12 @@ func TestWhatIsNotAskedForADescription(t *testing.T) {
 func TestTheEditorLearnsWhatTheWebLeavesOut(t *testing.T) {
 	w := withWeb(t, contenttest.Editor)
 	publish(w, "Joga")
-	post := *w.Item("Joga").Live
-	post.Often = true // so that they all come before it
+	edition := *w.Item("Joga").Live
+	edition.Often = true // so that they all come before it
 	for n := range public.MaxNotices {
 		equal(t, "over the limit", n == public.MaxNotices-1 && strings.Contains(w.Text(), "poza limitem"), false)
-		post.Content.Title.PL = fmt.Sprint("Kurs ", n)
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("k", n))}, Unit: "gok", Post: post, Phase: signage.Published})
+		edition.Content.Title.PL = fmt.Sprint("Kurs ", n)
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("k", n))}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	}
 	w.WantText("poza limitem", "Na tę treść zabrakło miejsca")
 	w.Press("web_page")

@@ -12,8 +12,8 @@ import (
 // webContactsPrompt asks before a table brings several new telephone numbers or mail addresses to
 // the web. Only the user knows whether they are an institution's or private.
 func (ed *editor) webContactsPrompt() (textPrompt, bool) {
-	answered := contactsOnWeb(ed.sentPost())
-	added := slices.DeleteFunc(contactsOnWeb(&ed.buffer.Post), func(one string) bool { return slices.Contains(answered, one) })
+	answered := contactsOnWeb(ed.sentEdition())
+	added := slices.DeleteFunc(contactsOnWeb(&ed.buffer.Edition), func(one string) bool { return slices.Contains(answered, one) })
 	return textPrompt{
 		id:        "web_contacts",
 		text:      phrase.T("onweb.contacts.question"),
@@ -23,13 +23,13 @@ func (ed *editor) webContactsPrompt() (textPrompt, bool) {
 	}, len(added) > 1
 }
 
-// contactsOnWeb returns the telephone numbers and mail addresses that a post's table makes public.
-// The post may be nil. Nine digits are an amount if their heading does not say otherwise.
-func contactsOnWeb(p *signage.Post) (all []string) {
-	if p == nil || len(p.Audience.Web) == 0 || p.Content.Kind != signage.Table {
+// contactsOnWeb returns the telephone numbers and mail addresses that an edition's table makes public.
+// The edition may be nil. Nine digits are an amount if their heading does not say otherwise.
+func contactsOnWeb(e *signage.Edition) (all []string) {
+	if e == nil || len(e.Audience.Web) == 0 || e.Content.Kind != signage.Table {
 		return nil
 	}
-	g := p.Content.Data.Table
+	g := e.Content.Data.Table
 	for _, row := range g.Rows {
 		for n, cell := range row {
 			isAmount := n < len(g.Columns) && len(g.Columns[n].Values) > 0 && g.Header[n] != ""

@@ -117,12 +117,12 @@ func (pb *itemPages) turningOff(unit plan.UnitID) {
 func (ov *officeView) turningOffText(unit plan.UnitID) phrase.Text {
 	var all, onlyThere []signage.ItemID
 	for _, item := range ov.signage.Items {
-		p := item.WebEdition()
-		if item.Unit != unit || p == nil || ov.hasEnded(item, p) {
+		e := item.WebEdition()
+		if item.Unit != unit || e == nil || ov.hasEnded(item, e) {
 			continue
 		}
 		all = append(all, item.ID)
-		if len(ov.screensOf(p.Audience)) == 0 {
+		if len(ov.screensOf(e.Audience)) == 0 {
 			onlyThere = append(onlyThere, item.ID)
 		}
 	}
@@ -144,11 +144,11 @@ func (ov *officeView) itemsToAdd(unit plan.UnitID) (all []signage.Item) {
 		if item.Unit != unit {
 			continue
 		}
-		p := ov.signage.EditionForWeb(item)
-		if p == nil || ov.hasEnded(item, p) || ov.isUnreadableEverywhere(p) {
+		e := ov.signage.EditionForWeb(item)
+		if e == nil || ov.hasEnded(item, e) || ov.isUnreadableEverywhere(e) {
 			continue
 		}
-		item.Version = signage.Version{Phase: signage.Published, Live: p, Cancelled: item.Cancelled}
+		item.Version = signage.Version{Phase: signage.Published, Live: e, Cancelled: item.Cancelled}
 		all = append(all, item)
 	}
 	return all

@@ -15,7 +15,7 @@ import (
 func invitationForWeb(w *window, unit plan.UnitID, phase signage.Phase) {
 	w.ApplyCommand(signage.SetWeb{Unit: unit, On: true})
 	c := invitationOf(unit)
-	c.Phase, c.Post.Audience.Web = phase, []plan.UnitID{unit}
+	c.Phase, c.Edition.Audience.Web = phase, []plan.UnitID{unit}
 	w.ApplyCommand(c)
 }
 
@@ -68,17 +68,17 @@ func TestTheWebGivesWayToASource(t *testing.T) {
 func TestTheEditorLearnsOfTheWebsLimitOfBytes(t *testing.T) {
 	w := withWeb(t, contenttest.Editor)
 	publish(w, "Joga")
-	post := *w.Item("Joga").Live
+	edition := *w.Item("Joga").Live
 	row := slices.Repeat([]string{strings.Repeat("a", signage.MaxCell)}, signage.MaxColumns)
-	post.Content = signage.Content{Kind: signage.Table}
-	post.Content.Data.Table = signage.Grid{Header: row, Rows: slices.Repeat([][]string{row}, signage.MaxRows)}
+	edition.Content = signage.Content{Kind: signage.Table}
+	edition.Content.Data.Table = signage.Grid{Header: row, Rows: slices.Repeat([][]string{row}, signage.MaxRows)}
 	const fitting = 10 // each has some 46,000 bytes
 	for n := range fitting + 2 {
 		if n == fitting {
 			equal(t, "over the limit too early", strings.Contains(w.Text(), "poza limitem"), false)
 		}
-		post.Content.Title.PL = fmt.Sprint("Cennik ", n)
-		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("c", n))}, Unit: "gok", Post: post, Phase: signage.Published})
+		edition.Content.Title.PL = fmt.Sprint("Cennik ", n)
+		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("c", n))}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	}
 	w.Press("web_page")
 	w.WantText("zabrakło miejsca na: ", "Cennik", "500 kB")

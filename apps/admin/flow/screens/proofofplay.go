@@ -79,7 +79,7 @@ type playTotal struct {
 }
 
 // subject returns the row to which a count belongs under this grouping.
-func (by grouping) subject(e signage.Edition, c signage.Count) playSubject {
+func (by grouping) subject(e signage.EditionID, c signage.Count) playSubject {
 	switch by {
 	case byItem:
 		return playSubject{item: e.Item, label: e.Label}

@@ -84,7 +84,7 @@ type Model struct {
 	calendar displaced.Calendar
 	history  simulation.History
 	displays []screenform.Display // those with hours of their own
-	posts    []*signage.Post      // those that are published and have not ended
+	editions []*signage.Edition   // those that are published and have not ended
 
 	base       plan.Plan // the plan in force
 	previous   plan.Plan // the plan that undoing would bring back; revision 0 if there is none
@@ -257,7 +257,7 @@ func (m *Model) onUpdate(update feed.Update) {
 	m.level = update.State.Machines.Level
 	m.history = simulation.HistoryOf(&update.State.History)
 	m.displays = screenform.DisplaysWithHours(update.State)
-	m.posts = currentPosts(&update.State.Signage, update.Now)
+	m.editions = currentEditions(&update.State.Signage, update.Now)
 	m.businessDay = update.State.Queue.Days(update.Now, m.cfg.Zone).Today
 	m.plans = plansOf(&update.State.Queue)
 	m.rebase()

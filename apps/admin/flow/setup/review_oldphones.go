@@ -11,20 +11,20 @@ import (
 	"okienko/office/signage"
 )
 
-// When a building's telephone number changes, the posts on the information screens may still give
-// the old number. The review names those posts.
+// When a building's telephone number changes, the editions on the information screens may still give
+// the old number. The review names those editions.
 
-// currentPosts returns the published posts that have no end, or have not reached it.
-func currentPosts(s *signage.State, now queue.Moment) (all []*signage.Post) {
+// currentEditions returns the published editions that have no end, or have not reached it.
+func currentEditions(s *signage.State, now queue.Moment) (all []*signage.Edition) {
 	for _, item := range s.Items {
-		if p := item.Live; p != nil && (item.End(p) == 0 || item.End(p) > now) {
-			all = append(all, p)
+		if e := item.Live; e != nil && (item.End(e) == 0 || item.End(e) > now) {
+			all = append(all, e)
 		}
 	}
 	return all
 }
 
-// oldPhones returns a warning for each published post that gives a telephone number which before
+// oldPhones returns a warning for each published edition that gives a telephone number which before
 // has and p does not.
 func (m *Model) oldPhones(p, before *plan.Plan) (all []inconsistency) {
 	for _, site := range before.Sites {
@@ -32,16 +32,16 @@ func (m *Model) oldPhones(p, before *plan.Plan) (all []inconsistency) {
 		if number == "" || slices.ContainsFunc(p.Sites, func(s plan.Site) bool { return nationalNumber(s.Phone) == number }) {
 			continue
 		}
-		for _, post := range m.posts {
-			if givesNumber(post.Content, number) {
-				all = append(all, inconsistency{text: phrase.T("facts.old_phone", "Name", post.Content.MainTitle(), "Phone", site.Phone)})
+		for _, edition := range m.editions {
+			if givesNumber(edition.Content, number) {
+				all = append(all, inconsistency{text: phrase.T("facts.old_phone", "Name", edition.Content.MainTitle(), "Phone", site.Phone)})
 			}
 		}
 	}
 	return all
 }
 
-// nationalNumber returns the digits of a telephone number without the country's code, which posts
+// nationalNumber returns the digits of a telephone number without the country's code, which editions
 // usually leave out.
 func nationalNumber(phone string) string {
 	const digits = 9 // of a Polish number

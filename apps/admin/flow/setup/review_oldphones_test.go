@@ -16,13 +16,13 @@ func (w *manager) wantWarning(name, key string, want bool) {
 }
 
 func TestTheReviewNamesContentWithTheOldTelephone(t *testing.T) {
-	saying := func(text string) *signage.Post {
-		return &signage.Post{Content: signage.Content{Text: signage.Words{PL: text}}}
+	saying := func(text string) *signage.Edition {
+		return &signage.Edition{Content: signage.Content{Text: signage.Words{PL: text}}}
 	}
 	notice, ended := saying("Zadzwoń: (22) 100-20-30."), saying("22 100 20 30")
 	ended.Schedule.Until = morning
 	for name, c := range map[string]struct {
-		live  *signage.Post
+		live  *signage.Edition
 		phone string
 		want  bool
 	}{
@@ -45,9 +45,9 @@ func TestTheReviewNamesContentWithTheOldTelephone(t *testing.T) {
 
 func TestAProgrammeIsCurrentUntilItsLastEvent(t *testing.T) {
 	event := signage.Event{From: morning, Until: morning + 1}
-	programme := &signage.Post{Content: signage.Content{Kind: signage.Events, Data: signage.Data{Events: []signage.Event{event}}}}
+	programme := &signage.Edition{Content: signage.Content{Kind: signage.Events, Data: signage.Data{Events: []signage.Event{event}}}}
 	s := &signage.State{Items: []signage.Item{{Version: signage.Version{Live: programme}}}}
-	if before, after := len(currentPosts(s, morning)), len(currentPosts(s, event.ListedUntil())); before != 1 || after != 0 {
+	if before, after := len(currentEditions(s, morning)), len(currentEditions(s, event.ListedUntil())); before != 1 || after != 0 {
 		t.Errorf("got %d current posts before its end and %d after it, want 1 and 0", before, after)
 	}
 }

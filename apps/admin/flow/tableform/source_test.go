@@ -41,7 +41,7 @@ func TestASourceIsReadAsItWasCorrected(t *testing.T) {
 
 func TestTheEditorIsToldOfASourceThatIsNotCharted(t *testing.T) {
 	shows := func(kind signage.Kind, shape signage.Shape) []signage.Item {
-		return []signage.Item{{Version: signage.Version{Live: &signage.Post{Content: signage.Content{Kind: kind, Shape: shape, Source: "gok"}}}}}
+		return []signage.Item{{Version: signage.Version{Live: &signage.Edition{Content: signage.Content{Kind: kind, Shape: shape, Source: "gok"}}}}}
 	}
 	doubtful := signage.Source{Origin: signage.Origin{ID: "gok"}}
 	doubtful.Data.Table = signage.Grid{Header: []string{"Sekcja", "Osoby"}, Rows: [][]string{{"Chór", "10"}, {"Teatr", "20"}, {"Taniec", "30"}}}

@@ -55,13 +55,13 @@ func elapsedBetween(from, to queue.Moment) time.Duration {
 	return 0
 }
 
-// needsClock reports whether a post, one revision of a piece of content, can be shown only when the
+// needsClock reports whether an edition of an item can be shown only when the
 // time is known. That is so if it has a schedule, a consent that expires, a date or data that age.
-func needsClock(p *signage.Post) bool {
-	s, c := p.Schedule, p.Content
+func needsClock(e *signage.Edition) bool {
+	s, c := e.Schedule, e.Content
 	isScheduled := s.Until != 0 || len(s.Parts)+len(s.Week)+len(s.Weekdays)+len(s.Except) > 0 ||
 		s.EveryWeeks > 1 || s.WeekOfMonth != 0 || s.WorkingDays
 	isDated := c.At != 0 || c.Source != "" || c.Kind == signage.Hours
 	hasLiveData := len(c.Data.Events)+len(c.Data.Warnings) > 0 || c.Data.Weather != nil || c.Data.Air != nil
-	return isScheduled || p.Consent.Until != 0 || isDated || hasLiveData
+	return isScheduled || e.Consent.Until != 0 || isDated || hasLiveData
 }

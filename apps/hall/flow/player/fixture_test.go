@@ -146,21 +146,23 @@ func (r *rig) pass(d time.Duration) {
 	}
 }
 
-func (r *rig) publish(title string, change ...func(*signage.Post)) {
+func (r *rig) publish(title string, change ...func(*signage.Edition)) {
 	r.Helper()
-	p := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
+	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
 	for _, c := range change {
-		c(&p)
+		c(&e)
 	}
-	r.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Post: p, Phase: signage.Published})
+	r.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Edition: e, Phase: signage.Published})
 }
 
-func until(m queue.Moment) func(*signage.Post) { return func(p *signage.Post) { p.Schedule.Until = m } }
+func until(m queue.Moment) func(*signage.Edition) {
+	return func(e *signage.Edition) { e.Schedule.Until = m }
+}
 
 func file(n int) signage.File { return signage.File{Sum: fmt.Sprintf("%064x", n), Size: 100} }
 
-func withPicture(n int) func(*signage.Post) {
-	return func(p *signage.Post) { p.Content.Media = []signage.Media{{File: file(n), Width: 10, Height: 10}} }
+func withPicture(n int) func(*signage.Edition) {
+	return func(e *signage.Edition) { e.Content.Media = []signage.Media{{File: file(n), Width: 10, Height: 10}} }
 }
 
 func (r *rig) set(change func(*signage.Settings)) {

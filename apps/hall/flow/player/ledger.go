@@ -31,7 +31,7 @@ const (
 // play is one showing of a slide. Its turn is zero while no slide is shown.
 type play struct {
 	turn     int
-	edition  signage.Edition
+	edition  signage.EditionID
 	variant  signage.Variant
 	page     int
 	date     calendar.Date

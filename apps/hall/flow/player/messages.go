@@ -45,7 +45,7 @@ type FrameDrawn struct {
 
 // SlideFailed says that a slide cannot be drawn or played.
 type SlideFailed struct {
-	Edition signage.Edition
+	Edition signage.EditionID
 	Picture signage.File // if set, the rest of the item is shown without it
 }
 

@@ -194,7 +194,7 @@ func TestMissingAndBrokenFilesSkipTheirItem(t *testing.T) {
 func TestFilesAreWantedAWeekAhead(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
 	r.publish("ends", withPicture(1), until(r.now.Add(time.Minute)))
-	r.publish("comes", withPicture(2), func(p *signage.Post) { p.Schedule.From = r.now.Add(signage.LookAhead + time.Minute) })
+	r.publish("comes", withPicture(2), func(e *signage.Edition) { e.Schedule.From = r.now.Add(signage.LookAhead + time.Minute) })
 	first := r.wanted
 	r.pass(2 * time.Minute)
 	if !slices.Equal(first, []signage.File{file(1)}) || !slices.Equal(r.wanted, []signage.File{file(2)}) {
@@ -204,7 +204,9 @@ func TestFilesAreWantedAWeekAhead(t *testing.T) {
 
 func TestItGoesOnAloneAndErasesWhatItMayNotKeep(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
-	r.publish("Zosia", withPicture(1), func(p *signage.Post) { p.Consent = signage.Consent{Record: "x", Until: r.now.Add(6 * 24 * time.Hour)} })
+	r.publish("Zosia", withPicture(1), func(e *signage.Edition) {
+		e.Consent = signage.Consent{Record: "x", Until: r.now.Add(6 * 24 * time.Hour)}
+	})
 	r.line, r.now = false, r.now.Add(6*24*time.Hour-time.Minute)
 	r.start()
 	r.tell(feed.Update{State: office.New(), Now: r.now}) // from a member that knows nothing yet
@@ -229,7 +231,7 @@ func TestARemovedScreenKeepsNoContent(t *testing.T) {
 
 func TestAWrongClockShowsNothingDated(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
-	r.publish("always", func(p *signage.Post) { p.Class = signage.Fallback })
+	r.publish("always", func(e *signage.Edition) { e.Class = signage.Fallback })
 	r.publish("dated", until(r.now.Add(24*time.Hour)))
 	r.pass(2 * time.Minute)
 	r.line, r.off = false, -10*time.Minute
@@ -295,7 +297,7 @@ func TestAnAlertDoesNotWaitForAClockThatIsBehindTheLog(t *testing.T) {
 
 func TestAWrongClockShowsNothingWithHoursByWeekday(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
-	r.publish("on Mondays", func(p *signage.Post) { p.Schedule.Week = [][]signage.DayPart{time.Monday: {{}}, time.Saturday: nil} })
+	r.publish("on Mondays", func(e *signage.Edition) { e.Schedule.Week = [][]signage.DayPart{time.Monday: {{}}, time.Saturday: nil} })
 	r.pass(2 * time.Minute)
 	r.shows("on Mondays")
 	r.line, r.off = false, -10*time.Minute
@@ -359,7 +361,7 @@ func TestStaffDismissAnAlertOnlyWhileTheScreenIsCutOff(t *testing.T) {
 
 func TestNewDataKeepThePlaceInTheRound(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
-	r.publish("old", func(p *signage.Post) { p.Seconds = 60 })
+	r.publish("old", func(e *signage.Edition) { e.Seconds = 60 })
 	r.pass(time.Second)
 	r.do(signage.SetSource{Origin: signage.Origin{ID: "feed", Name: "gmina.example", Format: signage.Feed, Address: "https://gmina.example/rss"}})
 	answer := func(stories int) {
@@ -367,7 +369,7 @@ func TestNewDataKeepThePlaceInTheRound(t *testing.T) {
 		r.do(signage.ReportSource{Machine: "m", Source: "feed", Address: "https://gmina.example/rss", Data: &signage.Data{News: slices.Repeat([]signage.Story{{Title: "Most"}}, stories)}})
 	}
 	answer(1)
-	r.publish("news", func(p *signage.Post) { p.Content.Kind, p.Content.Source = signage.News, "feed" })
+	r.publish("news", func(e *signage.Edition) { e.Content.Kind, e.Content.Source = signage.News, "feed" })
 	r.pass(15 * time.Second)
 	turn := r.m.Frame().Turn
 	answer(3)
@@ -386,7 +388,7 @@ func TestAUnitsClosedDayOutlastsAPowerCut(t *testing.T) {
 	if !isOpen() {
 		t.Fatal("got a closed unit before the notice, want an open one")
 	}
-	r.do(signage.SaveItem{Ref: signage.Ref{Item: "closed"}, Unit: "gok", Phase: signage.Published, Post: signage.Post{
+	r.do(signage.SaveItem{Ref: signage.Ref{Item: "closed"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Nieczynne"}, At: r.now, Closes: true},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}}, // this screen is another unit's
 	}})

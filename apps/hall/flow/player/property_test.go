@@ -56,7 +56,7 @@ func TestCallsOnlyDelayTheRotation(t *testing.T) {
 		called, quiet := newRig(t, signage.ContentAlone), newRig(t, signage.ContentAlone)
 		for _, r := range []*rig{called, quiet} {
 			r.publish("a")
-			r.publish("b", func(p *signage.Post) { p.Seconds = 11 })
+			r.publish("b", func(e *signage.Edition) { e.Seconds = 11 })
 		}
 		for range 5 {
 			d := span(t, 20*time.Second)

@@ -153,7 +153,7 @@ func (m Model) wantFiles() (Model, []Intent) {
 // failure records an edition that could not be shown. The edition is tried again later, since the
 // disk may only have been busy.
 type failure struct {
-	edition signage.Edition
+	edition signage.EditionID
 	picture signage.File // if set, only this picture is skipped, and not the whole item
 	at      queue.Moment
 }

@@ -68,7 +68,7 @@ func TestACancellationOutlastsARestartWithoutContact(t *testing.T) {
 	row := signage.Event{Title: "Hamlet", From: monday.Add(time.Hour), Until: monday.Add(3 * time.Hour)}
 	for kind, rows := range map[signage.Kind][]signage.Event{signage.Notice: nil, signage.Events: {row}} {
 		r := newRig(t, signage.ContentAlone)
-		r.publish("Teatr", func(p *signage.Post) { p.Content.Kind, p.Content.Data.Events = kind, rows })
+		r.publish("Teatr", func(e *signage.Edition) { e.Content.Kind, e.Content.Data.Events = kind, rows })
 		r.do(signage.CancelItems{Items: []signage.Cancellation{{Ref: r.state.Signage.Items[0].Ref(), Rows: rows}}})
 		r.line = false
 		r.start()

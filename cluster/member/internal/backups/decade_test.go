@@ -132,7 +132,7 @@ func (d *decade) workWeek(n int, staff *computer) {
 	}
 	film, err := staff.files.Put(fmt.Append(nil, "film ", n))
 	d.must(err)
-	d.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("film", n))}, Phase: signage.Published, Post: signage.Post{
+	d.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("film", n))}, Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Everywhere: true}, Schedule: signage.Schedule{Until: now.Add(30 * day)},
 		Content: signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Film"}, Media: []signage.Media{{File: film, Width: 16, Height: 9}}},
 	}})

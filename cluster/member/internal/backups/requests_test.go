@@ -21,7 +21,7 @@ func backedUp(t *testing.T) (*fake, cluster.BackupFile) {
 	t.Helper()
 	m := prepare(t)
 	m.Read(func(s *office.State) {
-		s.Signage.Items = []signage.Item{{ID: "notice", Version: signage.Version{Phase: signage.Draft, Draft: &signage.Post{}}}}
+		s.Signage.Items = []signage.Item{{ID: "notice", Version: signage.Version{Phase: signage.Draft, Draft: &signage.Edition{}}}}
 	})
 	secret, _, keyed := joining.NewSealingKey()
 	m.cfg.Key = func() string { return secret }

@@ -47,27 +47,27 @@ func TestAPublicDisplayKeepsWhatMayStillBeShown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := startShowing(t)
 		now := queue.At(o.staff.Now())
-		post := func(from, until queue.Moment) *signage.Post {
-			return &signage.Post{Content: signage.Content{Media: []signage.Media{{File: o.film}}}, Schedule: signage.Schedule{From: from, Until: until}}
+		edition := func(from, until queue.Moment) *signage.Edition {
+			return &signage.Edition{Content: signage.Content{Media: []signage.Media{{File: o.film}}}, Schedule: signage.Schedule{From: from, Until: until}}
 		}
-		hangs := func(p *signage.Post) signage.Item {
-			return signage.Item{Version: signage.Version{Phase: signage.Published, Live: p}}
+		hangs := func(e *signage.Edition) signage.Item {
+			return signage.Item{Version: signage.Version{Phase: signage.Published, Live: e}}
 		}
 		in := func(phase signage.Phase) signage.Item {
-			return signage.Item{Version: signage.Version{Phase: phase, Draft: post(0, 0)}}
+			return signage.Item{Version: signage.Version{Phase: phase, Draft: edition(0, 0)}}
 		}
-		replaced := hangs(&signage.Post{})
-		replaced.Before = &signage.Version{Phase: signage.Published, Live: post(0, 0)}
+		replaced := hangs(&signage.Edition{})
+		replaced.Before = &signage.Version{Phase: signage.Published, Live: edition(0, 0)}
 		for _, c := range []struct {
 			name  string
 			items []signage.Item
 			stays bool
 		}{
-			{"it has no end", []signage.Item{hangs(post(0, 0))}, true},
-			{"it has ended", []signage.Item{hangs(post(0, now))}, false},
-			{"a copy of the item hangs", []signage.Item{hangs(post(0, 0)), hangs(post(0, now))}, true},
+			{"it has no end", []signage.Item{hangs(edition(0, 0))}, true},
+			{"it has ended", []signage.Item{hangs(edition(0, now))}, false},
+			{"a copy of the item hangs", []signage.Item{hangs(edition(0, 0)), hangs(edition(0, now))}, true},
 			{"it was withdrawn", []signage.Item{in(signage.Withdrawn)}, false},
-			{"it begins next year", []signage.Item{hangs(post(now.Add(9000*time.Hour), now.Add(9100*time.Hour)))}, true},
+			{"it begins next year", []signage.Item{hangs(edition(now.Add(9000*time.Hour), now.Add(9100*time.Hour)))}, true},
 			{"it was deleted", []signage.Item{in(signage.Deleted)}, false},
 			{"it awaits approval", []signage.Item{in(signage.Submitted)}, true},
 			{"it was replaced", []signage.Item{replaced}, false},

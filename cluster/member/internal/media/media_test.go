@@ -83,12 +83,12 @@ func (m fake) put(t *testing.T, text string) (manifest.Sum, signage.File) {
 
 // show makes the state name these files and no others.
 func (m fake) show(files ...signage.File) {
-	post := &signage.Post{Content: signage.Content{Kind: signage.Picture}}
+	edition := &signage.Edition{Content: signage.Content{Kind: signage.Picture}}
 	for _, f := range files {
-		post.Content.Media = append(post.Content.Media, signage.Media{File: f})
+		edition.Content.Media = append(edition.Content.Media, signage.Media{File: f})
 	}
 	m.Read(func(s *office.State) {
-		s.Signage.Items = []signage.Item{{ID: "poster", Version: signage.Version{Phase: signage.Published, Live: post}}}
+		s.Signage.Items = []signage.Item{{ID: "poster", Version: signage.Version{Phase: signage.Published, Live: edition}}}
 	})
 }
 

@@ -20,13 +20,13 @@ var oneTicket = queue.IssueTicket{
 
 // hang puts an item on the web of the office itself.
 func (m *member) hang(id signage.ItemID, kind signage.Kind, schedule signage.Schedule) {
-	post := signage.Post{
+	edition := signage.Edition{
 		Content:  signage.Content{Kind: kind, Title: signage.Words{PL: string(id)}},
 		Audience: signage.Audience{Web: []plan.UnitID{""}}, Schedule: schedule,
 	}
 	m.Read(func(s *office.State) {
 		s.Signage.WebUnits = []plan.UnitID{""}
-		s.Signage.Items = append(s.Signage.Items, signage.Item{ID: id, Revision: 1, Version: signage.Version{Phase: signage.Published, Live: &post}})
+		s.Signage.Items = append(s.Signage.Items, signage.Item{ID: id, Revision: 1, Version: signage.Version{Phase: signage.Published, Live: &edition}})
 	})
 }
 

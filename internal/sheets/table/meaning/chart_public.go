@@ -22,8 +22,8 @@ func WithChartRoles(s signage.State) *signage.State {
 // withChartRoles returns item with roles for the columns of its web edition, if that edition is a
 // chart without them. The original item is not modified.
 func withChartRoles(item signage.Item) signage.Item {
-	lacksRoles := func(p *signage.Post) bool {
-		return p.Content.Kind == signage.Chart && len(p.Content.Data.Table.Columns) == 0
+	lacksRoles := func(e *signage.Edition) bool {
+		return e.Content.Kind == signage.Chart && len(e.Content.Data.Table.Columns) == 0
 	}
 
 	edition := item.WebEdition()

@@ -30,17 +30,17 @@ func TestAnEarlyChartPublishesOnlyTheColumnsThatScreensDraw(t *testing.T) {
 		"shares are of the latest year":  {years, signage.Shares, []string{"Dział", "2025"}},
 		"a line runs through all years":  {years, signage.Line, years.Header},
 	} {
-		post := &signage.Post{
+		edition := &signage.Edition{
 			Content:  signage.Content{Kind: signage.Chart, Shape: c.shape, Data: signage.Data{Table: c.grid}},
 			Audience: signage.Audience{Web: []plan.UnitID{""}},
 		}
-		s := signage.State{WebUnits: post.Audience.Web, Items: []signage.Item{{ID: "a", Version: signage.Version{Live: post}}}}
+		s := signage.State{WebUnits: edition.Audience.Web, Items: []signage.Item{{ID: "a", Version: signage.Version{Live: edition}}}}
 
 		notices, _ := noticetext.Today(meaning.WithChartRoles(s), &queue.State{}, time.Date(2026, time.November, 23, 9, 0, 0, 0, time.UTC))
 		if got := notices.Units[0].Items[0].Content.Data.Table.Header; !slices.Equal(got, c.want) {
 			t.Errorf("%s: got the columns %q, want %q", name, got, c.want)
 		}
-		if len(post.Content.Data.Table.Columns) > 0 {
+		if len(edition.Content.Data.Table.Columns) > 0 {
 			t.Errorf("%s: the stored chart was changed", name)
 		}
 	}

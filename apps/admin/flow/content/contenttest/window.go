@@ -388,7 +388,7 @@ func (w *Window) WantText(texts ...string) {
 func (w *Window) Item(title string) signage.Item {
 	w.t.Helper()
 	for _, i := range w.State.Signage.Items {
-		if i.Post().Content.Title.PL == title {
+		if i.Edition().Content.Title.PL == title {
 			return i
 		}
 	}
