@@ -55,7 +55,7 @@ func (r *roadworks) ref() signage.Ref {
 
 // edition returns an outage with a picture for each letter. If it is submitted, its words go first.
 func (r *roadworks) edition(phase signage.Phase, title, pictures string) signage.SaveItem {
-	c := signage.Content{Kind: signage.Outage, Title: signage.Words{PL: title}}
+	c := signage.Content{Kind: signage.Outage, Title: signage.Text{PL: title}}
 	for _, letter := range pictures {
 		c.Media = append(c.Media, signage.Media{File: signage.File{Sum: strings.Repeat(string(letter), 64), Size: 1}, Width: 4, Height: 3})
 	}

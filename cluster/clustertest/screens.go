@@ -51,7 +51,7 @@ func (w *Window) UntilScreens() {
 func Hang(id signage.ItemID, file signage.File) signage.SaveItem {
 	content := signage.Content{
 		Kind:  signage.Picture,
-		Title: signage.Words{PL: string(id)},
+		Title: signage.Text{PL: string(id)},
 		Media: []signage.Media{{File: file, Width: 16, Height: 9}},
 	}
 	return signage.SaveItem{

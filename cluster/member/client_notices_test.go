@@ -20,7 +20,7 @@ func publishOnWeb(staff *clustertest.Window, id signage.ItemID) signage.Ref {
 	staff.Must(signage.SetWeb{On: true})
 	staff.Must(signage.SaveItem{Ref: signage.Ref{Item: id}, Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Everywhere: true, Web: []plan.UnitID{""}},
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Brak wody"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Brak wody"}},
 	}})
 	return signage.Ref{Item: id, Revision: 1}
 }

@@ -13,7 +13,7 @@ import (
 
 func evacuation(id signage.AlertID, minutes int) signage.RaiseAlert {
 	return signage.RaiseAlert{
-		Alert: id, Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red,
+		Alert: id, Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red,
 		Audience: signage.Audience{Everywhere: true}, Minutes: minutes,
 	}
 }

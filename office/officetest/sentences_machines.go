@@ -100,7 +100,7 @@ var computerSentences = []sentence{
 		return signage.OrderRound{Screen: signage.ScreenID(w[0]), Items: []signage.ItemID{signage.ItemID(w[1])}}
 	}),
 	officeSentence(`the item (\w+) is published`, func(_ *Script, w []string) office.Command {
-		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: w[0]}}, Audience: signage.Audience{Everywhere: true}}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: w[0]}}, Audience: signage.Audience{Everywhere: true}}
 		return signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(w[0])}, Edition: edition, Phase: signage.Published}
 	}),
 	officeSentence(`the item (\w+) is (cancelled|restored)`, func(s *Script, w []string) office.Command {

@@ -98,10 +98,10 @@ type Called struct {
 
 // Danger is a red alert in a building.
 type Danger struct {
-	Site    plan.SiteID   `json:"site"`
-	Stops   bool          `json:"stops,omitempty"` // it stops the queue, as an evacuation does; its text is not published
-	Drill   bool          `json:"drill,omitempty"`
-	Warning signage.Words `json:"warning,omitzero"` // unless it Stops: the title that an outside source has published
+	Site    plan.SiteID  `json:"site"`
+	Stops   bool         `json:"stops,omitempty"` // it stops the queue, as an evacuation does; its text is not published
+	Drill   bool         `json:"drill,omitempty"`
+	Warning signage.Text `json:"warning,omitzero"` // unless it Stops: the title that an outside source has published
 }
 
 const (

@@ -19,7 +19,7 @@ func TestOnlyTheLongestPagesGiveWayToTheLimitOfTheOffice(t *testing.T) {
 			p.Units = append(p.Units, plan.Unit{ID: id})
 			s.WebUnits = append(s.WebUnits, id)
 			edition := &signage.Edition{
-				Content:  signage.Content{Kind: signage.Notice, Text: signage.Words{PL: strings.Repeat("a", 2000)}},
+				Content:  signage.Content{Kind: signage.Notice, Text: signage.Text{PL: strings.Repeat("a", 2000)}},
 				Audience: signage.Audience{Web: []plan.UnitID{id}},
 			}
 			for n := range items {

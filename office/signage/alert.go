@@ -24,8 +24,8 @@ type AlertID string
 // record of which screens showed it.
 type Alert struct {
 	ID       AlertID      `json:"id"`
-	Title    Words        `json:"title"`
-	Text     Words        `json:"text,omitzero"`
+	Title    Text         `json:"title"`
+	Text     Text         `json:"text,omitzero"`
 	Level    Level        `json:"level,omitempty"`
 	Drill    bool         `json:"drill,omitempty"`
 	Sound    bool         `json:"sound,omitempty"` // screens with a speaker also chime and read it aloud
@@ -237,8 +237,8 @@ func (s *State) endAlert(a Alert, now queue.Moment) {
 // RaiseAlert puts a message on the screens at once.
 type RaiseAlert struct {
 	Alert    AlertID  `json:"alert"`
-	Title    Words    `json:"title"`
-	Text     Words    `json:"text,omitzero"`
+	Title    Text     `json:"title"`
+	Text     Text     `json:"text,omitzero"`
 	Level    Level    `json:"level,omitempty"`
 	Drill    bool     `json:"drill,omitempty"`
 	Sound    bool     `json:"sound,omitempty"`

@@ -16,8 +16,8 @@ const (
 // AllClear is the message that screens show after an alert has been ended, such as "You may return
 // to the building". It is stored as an [Alert] of its own, with AllClear set.
 type AllClear struct {
-	Title Words `json:"title"`
-	Text  Words `json:"text,omitzero"`
+	Title Text `json:"title"`
+	Text  Text `json:"text,omitzero"`
 }
 
 // AllClearID returns the ID of the all-clear that may follow the alert.
@@ -89,7 +89,7 @@ func (s *State) inForceOn(screen Screen, stable *stablePeriod) (alerts []Alert) 
 		return alerts
 	}
 	if len(alerts) > 0 {
-		allClear.Text = Words{}
+		allClear.Text = Text{}
 	}
 	return append(alerts, allClear)
 }

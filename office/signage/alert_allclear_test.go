@@ -11,12 +11,12 @@ func TestAnAllClearFollowsOnlyTheLastAlert(t *testing.T) {
 	s := newScene(t)
 	raise := func(id signage.AlertID) {
 		s.must(signage.RaiseAlert{
-			Alert: id, Title: signage.Words{PL: "!"}, Level: signage.Red, Sound: true, Minutes: 600,
+			Alert: id, Title: signage.Text{PL: "!"}, Level: signage.Red, Sound: true, Minutes: 600,
 			Audience: signage.Audience{Everywhere: true}, Sites: []plan.SiteID{"annex"},
 		})
 	}
 	end := func(id signage.AlertID) {
-		s.must(signage.EndAlert{Alert: id, AllClear: signage.AllClear{Title: signage.Words{PL: "Koniec"}}})
+		s.must(signage.EndAlert{Alert: id, AllClear: signage.AllClear{Title: signage.Text{PL: "Koniec"}}})
 	}
 	stopped := func(site plan.SiteID) bool { return len(s.Signage.StoppingAt(&s.Queue.Plan, site, s.now)) > 0 }
 	raise("fire")
@@ -45,9 +45,9 @@ func TestAnAllClearDoesNotOutliveADangerThatGotNone(t *testing.T) {
 	for _, byHand := range []bool{true, false} {
 		s := newScene(t)
 		for _, id := range []signage.AlertID{"fire", "gas"} {
-			s.must(signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "!"}, Level: signage.Red, Minutes: 3, Audience: signage.Audience{Everywhere: true}})
+			s.must(signage.RaiseAlert{Alert: id, Title: signage.Text{PL: "!"}, Level: signage.Red, Minutes: 3, Audience: signage.Audience{Everywhere: true}})
 		}
-		s.must(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Words{PL: "Koniec"}}})
+		s.must(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Text{PL: "Koniec"}}})
 		s.wait("23 07:01")
 		if byHand {
 			s.must(signage.EndAlert{Alert: "gas"})
@@ -63,7 +63,7 @@ func TestAnAllClearDoesNotDenyAnOfficialWarning(t *testing.T) {
 		s, all := newScene(t), signage.Audience{Everywhere: true}
 		s.Signage.Alerts = []signage.Alert{
 			{ID: "storm", Source: "imgw", Level: level, Audience: all, From: s.now, Until: at("23 12:00")},
-			{ID: "fire/clear", AllClear: true, Text: signage.Words{PL: "Nie ma zagrożenia."}, Audience: all, From: s.now, Until: at("23 07:10")},
+			{ID: "fire/clear", AllClear: true, Text: signage.Text{PL: "Nie ma zagrożenia."}, Audience: all, From: s.now, Until: at("23 07:10")},
 		}
 		if shown := s.shows("23 07:00", "emergency").Alerts; len(shown) != want || shown[0].Text.PL != "" {
 			t.Errorf("level %d: %d alerts, the first says %q; want %d and none", level, len(shown), shown[0].Text.PL, want)

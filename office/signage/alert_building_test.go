@@ -30,7 +30,7 @@ func TestAnEvacuationExcusesOnlyTheAppointmentsThatItMet(t *testing.T) {
 			for i, a := range c.alerts {
 				id := []signage.AlertID{"first", "second"}[i]
 				s.now = at("23 " + a.from)
-				s.must(signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "!"}, Level: c.danger, Minutes: 600, Audience: signage.Audience{Everywhere: true}})
+				s.must(signage.RaiseAlert{Alert: id, Title: signage.Text{PL: "!"}, Level: c.danger, Minutes: 600, Audience: signage.Audience{Everywhere: true}})
 				s.now = at("23 " + a.to)
 				s.must(signage.EndAlert{Alert: id})
 			}

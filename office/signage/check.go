@@ -89,9 +89,9 @@ func (check *checker) cells(field string, texts ...string) {
 	}
 }
 
-func (check *checker) words(field string, w Words, limit int) {
+func (check *checker) words(field string, text Text, limit int) {
 	for _, v := range Variants() {
-		check.text(field, w.Own(v), limit)
+		check.text(field, text.Own(v), limit)
 	}
 }
 

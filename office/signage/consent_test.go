@@ -109,7 +109,7 @@ func TestAClockThatLeapsYearsAheadErasesNothing(t *testing.T) {
 	s := newScene(t)
 	s.publish("Zosia", picture("a"), consentUntil("30 12:00"))
 	s.publish("concert", when(signage.Schedule{Until: at("30 12:00")}))
-	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
 	play := signage.Play{Edition: signage.EditionID{Item: "concert"}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
 	s.must(signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: []signage.Play{play}})
 
@@ -132,7 +132,7 @@ func TestAClockThatLeapsYearsAheadErasesNothing(t *testing.T) {
 
 func TestAPastAlertIsNotOwedByLaterScreens(t *testing.T) {
 	s := newScene(t)
-	raise := signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Units: []plan.UnitID{"culture"}}, Minutes: 30}
+	raise := signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Units: []plan.UnitID{"culture"}}, Minutes: 30}
 	s.must(raise)
 	s.must(signage.ReportScreen{Machine: "during", Panel: signage.UsualPanel, Unit: "culture"})
 	s.wait("23 07:30")

@@ -41,8 +41,8 @@ func (k Kind) HasPages() bool { return k == Gallery || k == Document }
 // Content is the part of an edition that appears on its slides. [Kind] says which fields are used.
 type Content struct {
 	Kind   Kind         `json:"kind"`
-	Title  Words        `json:"title"`
-	Text   Words        `json:"text,omitzero"`
+	Title  Text         `json:"title"`
+	Text   Text         `json:"text,omitzero"`
 	Link   string       `json:"link,omitempty"` // shown as a QR code
 	At     queue.Moment `json:"at,omitempty"`   // when the announced event begins
 	Place  string       `json:"place,omitempty"`
@@ -67,8 +67,8 @@ type Content struct {
 
 	Closes bool `json:"closes,omitempty" level:"15"` // the item's unit is closed from At to Until
 
-	Footnote Words `json:"footnote,omitzero" level:"16"` // shown below a table or a chart; Text is shown above it
-	Cropped  bool  `json:"cropped,omitempty" level:"16"` // a notice's picture fills its area, and may lose its edges
+	Footnote Text `json:"footnote,omitzero" level:"16"` // shown below a table or a chart; Text is shown above it
+	Cropped  bool `json:"cropped,omitempty" level:"16"` // a notice's picture fills its area, and may lose its edges
 }
 
 // Cue is one subtitle of a film. Its times are milliseconds.
@@ -101,8 +101,8 @@ func (v Variant) Language() string {
 	return string(v)
 }
 
-// Words is a text in its variants. Only the one in its item's language is required.
-type Words struct {
+// Text holds one text in its variants. Only the one in its item's language is required.
+type Text struct {
 	PL   string `json:"pl,omitempty"`
 	EN   string `json:"en,omitempty"`
 	UK   string `json:"uk,omitempty"`
@@ -110,14 +110,14 @@ type Words struct {
 }
 
 // Own returns the text written for exactly this variant, or "". Unlike In, it does not fall back on Polish.
-func (w Words) Own(v Variant) string { return *w.At(v) }
+func (t Text) Own(v Variant) string { return *t.At(v) }
 
 // In returns the text of a variant, or else the Polish one.
-func (w Words) In(v Variant) string {
-	if own := w.Own(v); own != "" {
+func (t Text) In(v Variant) string {
+	if own := t.Own(v); own != "" {
 		return own
 	}
-	return w.PL
+	return t.PL
 }
 
 // File identifies a picture or a film, whose bytes are stored outside the log.
@@ -128,13 +128,13 @@ type File struct {
 
 // Media is a picture or a film, already converted to a format that every screen reads.
 type Media struct {
-	File    File  `json:"file"`
-	Width   int   `json:"width"`
-	Height  int   `json:"height"`
-	Millis  int   `json:"millis,omitempty"` // length of a film
-	Caption Words `json:"caption,omitzero"`
+	File    File `json:"file"`
+	Width   int  `json:"width"`
+	Height  int  `json:"height"`
+	Millis  int  `json:"millis,omitempty"` // length of a film
+	Caption Text `json:"caption,omitzero"`
 
-	Description Words `json:"description,omitzero" level:"11"` // for people who cannot see it
+	Description Text `json:"description,omitzero" level:"11"` // for people who cannot see it
 }
 
 // Length returns how long a film plays.
@@ -144,7 +144,7 @@ func (m Media) Length() time.Duration { return time.Duration(m.Millis) * time.Mi
 type Mark struct {
 	X      int      `json:"x"`
 	Y      int      `json:"y"`
-	Label  Words    `json:"label,omitzero"`
+	Label  Text     `json:"label,omitzero"`
 	Screen ScreenID `json:"screen,omitempty"` // "you are here" on that screen, and hidden on the others
 
 	Room string `json:"room,omitempty" level:"14"` // the number on the door; a mark without one gets a symbol

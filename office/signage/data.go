@@ -119,8 +119,8 @@ const (
 // Warning is an official warning.
 type Warning struct {
 	ID     string       `json:"id"` // the same each time the source is fetched
-	Title  Words        `json:"title"`
-	Text   Words        `json:"text,omitzero"`
+	Title  Text         `json:"title"`
+	Text   Text         `json:"text,omitzero"`
 	Level  Level        `json:"level,omitempty"`
 	From   queue.Moment `json:"from"`
 	Until  queue.Moment `json:"until,omitempty"` // zero: until called off

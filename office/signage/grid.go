@@ -46,12 +46,12 @@ func (c Content) Unsaid(lines string, v Variant) []string {
 func (c Content) withCaption(v Variant) Content {
 	outline := c.Data.Table.Outline
 	for _, line := range c.Unsaid(c.Data.Table.Caption, v) {
-		words := &c.Text
+		text := &c.Text
 		isBelowTable := outline.Below > 0 && slices.Index(outline.Lines, line) >= len(outline.Lines)-outline.Below
 		if isBelowTable {
-			words = &c.Footnote
+			text = &c.Footnote
 		}
-		*words.At(v) = strings.TrimSpace(words.In(v) + "\n" + line)
+		*text.At(v) = strings.TrimSpace(text.In(v) + "\n" + line)
 	}
 	return c
 }

@@ -150,7 +150,7 @@ type Version struct {
 
 	// OfficeTitle is the title that the office itself last published or approved for an urgent outage,
 	// or nil. See [State.MayAppearOnFirstPage].
-	OfficeTitle *Words `json:"office_title,omitempty"`
+	OfficeTitle *Text `json:"office_title,omitempty"`
 }
 
 // Edition returns the newest edition, which must not be modified.

@@ -11,20 +11,20 @@ import (
 // easy-to-read text. The functions below choose the text to show when a variant lacks one.
 
 // At returns a pointer to the text of variant v. An unknown variant counts as Polish.
-func (w *Words) At(v Variant) *string {
+func (t *Text) At(v Variant) *string {
 	switch v {
 	case English:
-		return &w.EN
+		return &t.EN
 	case Ukrainian:
-		return &w.UK
+		return &t.UK
 	case Easy:
-		return &w.Easy
+		return &t.Easy
 	}
-	return &w.PL
+	return &t.PL
 }
 
 // Or returns the text of variant v, or else the text of main, or else the Polish text.
-func (w Words) Or(v, main Variant) string { return cmp.Or(w.Own(v), w.In(main)) }
+func (t Text) Or(v, main Variant) string { return cmp.Or(t.Own(v), t.In(main)) }
 
 // VariantsIn returns all variants in the order in which an item of that language shows them.
 func VariantsIn(main Variant) (all []Variant) {
@@ -49,16 +49,16 @@ func (s Slide) Lang() string {
 }
 
 // shownIn returns the content with the texts that a variant lacks filled in from the content's own language. Polish
-// content needs no filling, because Words.In falls back on Polish.
+// content needs no filling, because Text.In falls back on Polish.
 func (c Content) shownIn(v Variant) Content {
 	if c.Main() == Polish {
 		return c
 	}
 
-	fill := func(w *Words) {
-		*w.At(v) = cmp.Or(w.Own(v), w.Own(c.Language))
-		if w.Own(v) == "" {
-			w.PL = ""
+	fill := func(text *Text) {
+		*text.At(v) = cmp.Or(text.Own(v), text.Own(c.Language))
+		if text.Own(v) == "" {
+			text.PL = ""
 		}
 	}
 	fill(&c.Title)

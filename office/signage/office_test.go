@@ -105,7 +105,7 @@ type change func(*signage.Edition)
 
 // notice returns a notice for all screens, with the changes applied.
 func notice(title string, changes ...change) signage.Edition {
-	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
+	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}}, Audience: signage.Audience{Everywhere: true}}
 	for _, c := range changes {
 		c(&e)
 	}

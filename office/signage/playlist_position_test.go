@@ -18,7 +18,7 @@ func anyAnswer(t *rapid.T) *signage.Data {
 	for i := range pick(t, 0, 1, 1, 2, 4) {
 		title := fmt.Sprint(slices.Repeat([]string{"a"}, pick(t, 1, 30, 55)))
 		d.News = append(d.News, signage.Story{Title: title})
-		d.Warnings = append(d.Warnings, signage.Warning{ID: fmt.Sprint(i), Title: signage.Words{PL: title}, From: at("23 07:00")})
+		d.Warnings = append(d.Warnings, signage.Warning{ID: fmt.Sprint(i), Title: signage.Text{PL: title}, From: at("23 07:00")})
 	}
 	return d
 }

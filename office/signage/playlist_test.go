@@ -41,7 +41,7 @@ func TestAnOrderHoldsAndACorrectionStillAppearsAtOnce(t *testing.T) {
 
 func warningUntil(end string) change {
 	return func(e *signage.Edition) {
-		e.Content.Kind, e.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Title: signage.Words{PL: "Wiatr"}, From: at("23 07:00"), Until: at(end)}}
+		e.Content.Kind, e.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Title: signage.Text{PL: "Wiatr"}, From: at("23 07:00"), Until: at(end)}}
 	}
 }
 

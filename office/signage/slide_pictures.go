@@ -48,7 +48,7 @@ func (s Slide) picturePages(q Query) []Slide {
 		words.Content.Kind = Notice
 		words.Content.Media = nil
 		text = q.Pager(words, q.Screen, q.Zone)
-		s.Content.Text = Words{}
+		s.Content.Text = Text{}
 	}
 
 	first := s
@@ -68,7 +68,7 @@ func (s Slide) picturePages(q Query) []Slide {
 func (s Slide) picturePage(n int) Slide {
 	c := &s.Content
 	c.Media = c.Media[n : n+1]
-	c.Text = Words{}
+	c.Text = Text{}
 	c.Streets = ""
 	c.Cropped = c.Cropped && n == 0 // cropping was chosen for the first picture
 	if c.Kind == Notice {

@@ -73,7 +73,7 @@ func TestOneMachineAsksAtATime(t *testing.T) {
 func warnings(levels ...signage.Level) *signage.Data {
 	d := &signage.Data{}
 	for _, l := range levels {
-		d.Warnings = append(d.Warnings, signage.Warning{ID: string(rune('a' + l)), Title: signage.Words{PL: "Burze"}, Level: l, From: at("23 14:00"), Until: at("23 22:00")})
+		d.Warnings = append(d.Warnings, signage.Warning{ID: string(rune('a' + l)), Title: signage.Text{PL: "Burze"}, Level: l, From: at("23 14:00"), Until: at("23 22:00")})
 	}
 	return d
 }
@@ -106,8 +106,8 @@ func TestAWarningThatWasEndedByHandStaysEnded(t *testing.T) {
 func TestScreensThatHaveNotShownAnAlertAreNamed(t *testing.T) {
 	s := newScene(t)
 	everywhere := signage.Audience{Everywhere: true}
-	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: everywhere, Minutes: 30})
-	s.must(signage.RaiseAlert{Alert: "drill", Title: signage.Words{PL: "Próba"}, Level: signage.Red, Drill: true, Audience: everywhere, Minutes: 30})
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: everywhere, Minutes: 30})
+	s.must(signage.RaiseAlert{Alert: "drill", Title: signage.Text{PL: "Próba"}, Level: signage.Red, Drill: true, Audience: everywhere, Minutes: 30})
 	if first := s.shows("23 07:00", "emergency").Alerts[0]; first.Drill {
 		t.Error("a drill hides a fire")
 	}
@@ -131,7 +131,7 @@ func TestAClockThatRanAheadStopsNeitherAlertsNorSources(t *testing.T) {
 	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Yellow)
 	storm := &signage.Data{Warnings: []signage.Warning{{ID: "a", Level: signage.Red, From: at("23 08:00"), Until: at("25 00:00")}}}
 	s.answer("24 07:00", "", storm)
-	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
 	s.wait("23 07:01")
 	if alerts := s.shows("23 07:01", "emergency").Alerts; len(alerts) != 2 || alerts[1].Until != at("25 00:00") {
 		t.Errorf("the alerts are %+v", alerts)

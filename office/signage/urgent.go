@@ -49,7 +49,7 @@ type publishing struct {
 
 // titleApprovedForOffice returns the title of an urgent outage if the command's sender publishes or
 // approves it on behalf of the office itself. Otherwise it returns nil.
-func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *Words {
+func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *Text {
 	if !c.edition.Urgent || c.edition.Content.Kind != Outage || !s.ReachesOffice(c.edition) {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *W
 
 // officeTitleAfterEdit returns the next version's OfficeTitle. An approval lasts until the office
 // gives another, or the item leaves the office's screens.
-func (s *State) officeTitleAfterEdit(previous, next Version) *Words {
+func (s *State) officeTitleAfterEdit(previous, next Version) *Text {
 	title := cmp.Or(next.OfficeTitle, previous.OfficeTitle)
 	if title == nil || !slices.ContainsFunc(next.Hanging(), s.ReachesOffice) {
 		return nil

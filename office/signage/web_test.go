@@ -114,7 +114,7 @@ func TestWhatMustStayOffTheWebIsRefused(t *testing.T) {
 	} {
 		s.refused(s.saving("a", web, unsuited), queue.WrongRequest)
 	}
-	alert := signage.RaiseAlert{Alert: "x", Title: signage.Words{PL: "!"}, Audience: notice("", web).Audience, Minutes: 5}
+	alert := signage.RaiseAlert{Alert: "x", Title: signage.Text{PL: "!"}, Audience: notice("", web).Audience, Minutes: 5}
 	s.refused(alert, queue.WrongRequest)
 }
 
@@ -320,7 +320,7 @@ func TestTheWebHasTodaysItemsWhateverTheScreensShow(t *testing.T) {
 	s.publish("tuesday", web, when(signage.Schedule{Week: tuesdays}))
 	s.publish("alone", class(signage.Campaign))
 	s.must(signage.SetScreen{Screen: "foyer", Settings: signage.Settings{Unit: "culture", Layout: signage.ContentAlone, Lit: signage.Schedule{Parts: parts(60, 120)}}})
-	s.must(signage.RaiseAlert{Alert: "x", Title: signage.Words{PL: "!"}, Audience: signage.Audience{Everywhere: true}, Minutes: 60})
+	s.must(signage.RaiseAlert{Alert: "x", Title: signage.Text{PL: "!"}, Audience: signage.Audience{Everywhere: true}, Minutes: 60})
 	s.onWeb("evening")
 	s.wait("23 12:00")
 	s.onWeb("evening, later")

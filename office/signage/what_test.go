@@ -19,7 +19,7 @@ func TestTheOrderOfWhatIsShown(t *testing.T) {
 	s.publish("campaign", class(signage.Campaign), until("23 11:00"))
 	s.publish("urgent", priority(1), until("23 10:00"))
 	s.publish("more urgent, but not today", priority(2), when(signage.Schedule{From: at("24 00:00")}))
-	s.must(signage.RaiseAlert{Alert: "gas", Title: signage.Words{PL: "Gaz"}, Audience: signage.Audience{Everywhere: true}, Minutes: 60})
+	s.must(signage.RaiseAlert{Alert: "gas", Title: signage.Text{PL: "Gaz"}, Audience: signage.Audience{Everywhere: true}, Minutes: 60})
 	for _, c := range []struct {
 		at, title string
 		reason    signage.Reason
@@ -110,7 +110,7 @@ func TestADarkScreenWakesOnlyForAnEmergency(t *testing.T) {
 	}
 	s.shows("23 08:00", "a")
 	s.wait("23 23:00")
-	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 5})
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 5})
 	s.shows("23 23:00", "emergency")
 	s.shows("23 23:05", "dark")
 }

@@ -11,9 +11,9 @@ import (
 )
 
 func TestWhatTheRulesOfScreensAllowFitsTheLog(t *testing.T) {
-	words := func(n int) signage.Words {
+	words := func(n int) signage.Text {
 		text := strings.Repeat("<", n) // JSON makes six bytes of it
-		return signage.Words{PL: text, EN: text, UK: text, Easy: text}
+		return signage.Text{PL: text, EN: text, UK: text, Easy: text}
 	}
 	warning := signage.Warning{Title: words(signage.MaxTitle), Text: words(signage.MaxText)}
 	data := signage.Data{Warnings: slices.Repeat([]signage.Warning{warning}, signage.MaxEntries)}

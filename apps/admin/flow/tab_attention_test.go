@@ -110,7 +110,7 @@ func (o *smallOffice) takeRisks() {
 
 // raise begins an alert, which is a warning if it has a source.
 func (o *smallOffice) raise(source signage.SourceID) {
-	o.s.Signage.Alerts = []signage.Alert{{ID: "1", Source: source, Title: signage.Words{PL: "Burze"}, From: o.now, Until: o.now.Add(time.Hour)}}
+	o.s.Signage.Alerts = []signage.Alert{{ID: "1", Source: source, Title: signage.Text{PL: "Burze"}, From: o.now, Until: o.now.Add(time.Hour)}}
 	o.report()
 }
 

@@ -259,7 +259,7 @@ func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
 	g.does(nextID)
 	g.does("raise")
 	a := g.s.Signage.Alerts[0]
-	if !a.Drill || a.Title != (signage.Words{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
+	if !a.Drill || a.Title != (signage.Text{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
 		t.Errorf("got the alert %+v, want a drill on two screens until midnight", a)
 	}
 	g.does(lockID)
@@ -433,7 +433,7 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	g.screenSays(told)
 	g.reads("See the notes.", "“Bal” was left out")
 
-	told.Data = &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Words{PL: "Burze"}, Level: signage.Red, From: g.now}}}
+	told.Data = &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Text{PL: "Burze"}, Level: signage.Red, From: g.now}}}
 	g.screenSays(told)
 	g.reads("Warning: Burze")
 	g.press(alertID)

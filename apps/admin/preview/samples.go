@@ -54,9 +54,9 @@ func sample(k signage.Kind, office *plan.Plan, now queue.Moment, zone *time.Loca
 func translated(c signage.Content, lang string) signage.Content {
 	variant := signage.Variant(lang)
 	sampleText := func(key string) string { return i18n.Localize(lang, phrase.T("sample."+key)) }
-	inLang := func(text string) (w signage.Words) {
-		*w.At(variant) = text
-		return w
+	inLang := func(text string) (t signage.Text) {
+		*t.At(variant) = text
+		return t
 	}
 
 	c.Language = variant
@@ -67,7 +67,7 @@ func translated(c signage.Content, lang string) signage.Content {
 	c.Text = inLang(c.Text.Own(variant))
 	c.Media = slices.Clone(c.Media)
 	for i := range c.Media {
-		c.Media[i].Caption, c.Media[i].Description = signage.Words{}, signage.Words{}
+		c.Media[i].Caption, c.Media[i].Description = signage.Text{}, signage.Text{}
 	}
 
 	places := strings.Split(sampleText("places"), ", ")
@@ -129,13 +129,13 @@ func makeSamples(now time.Time) {
 	// A film's media are the film and its still. Only the still is drawn, so one picture stands for both.
 	all[signage.Film] = signage.Content{Untitled: true, Media: []signage.Media{pictureOf("swimming"), pictureOf("swimming")}}
 	all[signage.Outage] = signage.Content{
-		Title:   signage.Words{PL: "Brak wody"},
+		Title:   signage.Text{PL: "Brak wody"},
 		Topic:   signage.Water,
 		Streets: "ul. Polna\nul. Szkolna",
 		At:      tomorrow(8),
 		Until:   tomorrow(14),
 	}
-	all[signage.News] = signage.Content{Title: signage.Words{PL: "Aktualności"}, Data: signage.Data{News: []signage.Story{
+	all[signage.News] = signage.Content{Title: signage.Text{PL: "Aktualności"}, Data: signage.Data{News: []signage.Story{
 		{
 			Title:   "Pływalnia znów otwarta",
 			Text:    "Remont zakończył się przed terminem.",
@@ -144,9 +144,9 @@ func makeSamples(now time.Time) {
 		},
 	}}}
 	all[signage.Warnings] = signage.Content{
-		Title: signage.Words{PL: "Ostrzeżenia"},
+		Title: signage.Text{PL: "Ostrzeżenia"},
 		Data: signage.Data{Warnings: []signage.Warning{
-			{Title: signage.Words{PL: "Silny wiatr"}, Level: signage.Orange, From: tomorrow(8), Until: tomorrow(20)},
+			{Title: signage.Text{PL: "Silny wiatr"}, Level: signage.Orange, From: tomorrow(8), Until: tomorrow(20)},
 		}},
 	}
 	samples.byKind = all

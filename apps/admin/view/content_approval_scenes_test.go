@@ -13,7 +13,7 @@ import (
 func approvalScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "cs", Phase: signage.Submitted, For: signage.ListOf[plan.UnitID]("cs"), Edition: signage.Edition{
-		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej siatkówki"}}, Audience: signage.Audience{Everywhere: true},
+		Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Turniej siatkówki"}}, Audience: signage.Audience{Everywhere: true},
 	}})
 	w.SignIn("zofia")
 	told := w.Model

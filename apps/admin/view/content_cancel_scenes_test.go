@@ -20,7 +20,7 @@ func callOffScenes(t *testing.T) map[string]flow.Model {
 	evening := noon.Add(6 * time.Hour)
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
-		Content: signage.Content{Kind: signage.Events, Title: signage.Words{PL: "Grudzień w ośrodku"}, Data: signage.Data{Events: []signage.Event{
+		Content: signage.Content{Kind: signage.Events, Title: signage.Text{PL: "Grudzień w ośrodku"}, Data: signage.Data{Events: []signage.Event{
 			{Title: "„Pinokio”, spektakl teatru lalek dla dzieci", Place: "sala widowiskowa", From: noon, Until: noon},
 			{Title: "Wieczór kolęd", From: evening, Until: evening},
 		}}},
@@ -59,7 +59,7 @@ func standingInvitationScenes(t *testing.T) map[string]flow.Model {
 	w := contenttest.Open(t, true)
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "yoga"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Joga dla seniorów w każdy czwartek"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Joga dla seniorów w każdy czwartek"}},
 		ForEver:  true,
 	}})
 	w.SignIn(contenttest.Editor)

@@ -18,7 +18,7 @@ func TestPlaylistPages(t *testing.T) {
 	w.Restart()
 	hang := func(id signage.ItemID, title string, when signage.Schedule) {
 		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: "cs", Phase: signage.Published, Edition: signage.Edition{
-			Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}},
+			Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}},
 			Audience: signage.Audience{Everywhere: true}, Schedule: when,
 		}})
 	}

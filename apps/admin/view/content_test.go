@@ -191,8 +191,8 @@ func rareContentScenes(t *testing.T, all map[string]flow.Model) {
 func upkeepScenes(t *testing.T, all map[string]flow.Model) {
 	w := contenttest.Open(t, true)
 	old := signage.Edition{Content: signage.Content{
-		Kind: signage.Notice, Title: signage.Words{PL: "Szczepienia", EN: "Vaccinations"},
-		Text: signage.Words{PL: "Zapraszamy seniorów.", Easy: "Możesz się zaszczepić. Przyjdź do pokoju 4."},
+		Kind: signage.Notice, Title: signage.Text{PL: "Szczepienia", EN: "Vaccinations"},
+		Text: signage.Text{PL: "Zapraszamy seniorów.", Easy: "Możesz się zaszczepić. Przyjdź do pokoju 4."},
 	}, Audience: signage.Audience{Screens: []signage.ScreenID{"foyer"}}}
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "old"}, Unit: "gok", Edition: old, Phase: signage.Published})
 	w.ReportScreens("foyer")
@@ -249,7 +249,7 @@ func TestEndPages(t *testing.T) {
 func TestTheQuestionAboutAnEarlierVersion(t *testing.T) {
 	w := contenttest.Open(t, true)
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Woda z wodociągu w Próbnej Górnej i Próbnej Dolnej niezdatna do picia"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Woda z wodociągu w Próbnej Górnej i Próbnej Dolnej niezdatna do picia"}},
 		Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}})
 	w.SignIn(contenttest.Editor)

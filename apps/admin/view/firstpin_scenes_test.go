@@ -72,7 +72,7 @@ func firstPINScenes() map[string]flow.Model {
 
 	alerted := upgraded()
 	alerted.Signage.Alerts = []signage.Alert{{
-		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Level: signage.Red,
+		ID: "a", Title: signage.Text{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Level: signage.Red,
 		Audience: signage.Audience{Everywhere: true}, From: morning, Until: morning.Add(signage.MaxAlertTime),
 	}}
 	typedOla := []flow.Msg{write("colleague_name", "Aleksandra Kot"), page.Picked{ID: "colleague_work", Row: "editor"}, press("next")}

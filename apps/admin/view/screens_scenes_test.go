@@ -101,7 +101,7 @@ func screensScenes() map[string]flow.Model {
 	calm, alerted := townWithScreens(), townWithScreens()
 	from := morning.Add(-12 * time.Second)
 	alerted.Signage.Alerts = []signage.Alert{{
-		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Audience: signage.Audience{Everywhere: true}, From: from, Until: from.Add(signage.MaxAlertTime),
+		ID: "a", Title: signage.Text{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Audience: signage.Audience{Everywhere: true}, From: from, Until: from.Add(signage.MaxAlertTime),
 		Level: signage.Red,
 		Lit:   []signage.Lit{{Screen: "s-1", At: from + 110}, {Screen: "s-3", At: from + 180}, {Screen: "s-2", At: from + 240}, {Screen: "s-4", At: from + 620}},
 	}}

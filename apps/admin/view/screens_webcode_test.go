@@ -24,7 +24,7 @@ func TestPagesAboutTheCodeOfTheNotices(t *testing.T) {
 	w.ApplyCommand(signage.SetWeb{Unit: "gok", On: true})
 	w.ApplyCommand(signage.SetScreen{Screen: "foyer", Settings: signage.Settings{Unit: "gok", Layout: signage.ContentAlone, WebCode: true}})
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Zebranie wiejskie"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Zebranie wiejskie"}},
 		Audience: signage.Audience{Everywhere: true},
 	}})
 	w.SignIn(contenttest.Editor)

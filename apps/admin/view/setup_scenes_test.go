@@ -307,7 +307,7 @@ func TestFormErrorsMoveNothing(t *testing.T) {
 // oversights is the review of a surgery and a new telephone number.
 func oversights() flow.Model {
 	p, s := example(), office.New()
-	notice := signage.Content{Title: signage.Words{PL: "Umów wizytę przez internet"}, Text: signage.Words{PL: p.Sites[0].Phone}}
+	notice := signage.Content{Title: signage.Text{PL: "Umów wizytę przez internet"}, Text: signage.Text{PL: p.Sites[0].Phone}}
 	s.Queue.Plan, s.Machines.Level = p, office.Level
 	s.Signage.Items = []signage.Item{{Version: signage.Version{Live: &signage.Edition{Content: notice}}}}
 	return openIn(p, "sites", feed.Update{State: s, Now: morning}, write("sites[0].phone", "22 000 11 11"), press("changes"))

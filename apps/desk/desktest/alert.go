@@ -11,8 +11,8 @@ import (
 func (d *Desk) Evacuate() {
 	d.Office.Signage.Alerts = []signage.Alert{{
 		ID: "1", Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(time.Hour),
-		Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"},
-		Text: signage.Words{
+		Title: signage.Text{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"},
+		Text: signage.Text{
 			PL: "Wyjdź z budynku najbliższym wyjściem. Nie używaj windy.",
 			EN: "Leave the building by the nearest exit. Do not use the lift.",
 			UK: "Вийдіть із будівлі найближчим виходом. Не користуйтеся ліфтом.",

@@ -18,7 +18,7 @@ func TestAClerkLearnsOfAnEvacuationOfTheOfficeOnly(t *testing.T) {
 	s.Screens = []signage.Screen{{ID: "hall"}, {ID: "pool", Settings: signage.Settings{Unit: "sport", Layout: signage.ContentAlone}}}
 	for _, on := range s.Screens {
 		s.Alerts = append(s.Alerts, signage.Alert{
-			Title: signage.Words{PL: string(on.ID)}, Level: signage.Red, Audience: signage.Audience{Screens: []signage.ScreenID{on.ID}},
+			Title: signage.Text{PL: string(on.ID)}, Level: signage.Red, Audience: signage.Audience{Screens: []signage.ScreenID{on.ID}},
 			Until: d.Now.Add(time.Minute),
 		})
 	}

@@ -299,7 +299,7 @@ func TestCallsForHelpByEar(t *testing.T) {
 func TestEvacuationAndLostContactByEar(t *testing.T) {
 	l := listening(t, "pl")
 	l.Do(signage.RaiseAlert{
-		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: "Wyjdź z budynku."},
+		Alert: "fire", Title: signage.Text{PL: "Ewakuacja"}, Text: signage.Text{PL: "Wyjdź z budynku."},
 		Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5,
 	})
 	l.hears("Ewakuacja. Wyjdź z budynku.")

@@ -201,7 +201,7 @@ func (r *rig) do(c office.Command) {
 func (r *rig) publish(title string, kind signage.Kind, until queue.Moment, media ...signage.Media) {
 	r.Helper()
 	r.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: kind, Title: signage.Words{PL: title}, Media: media},
+		Content:  signage.Content{Kind: kind, Title: signage.Text{PL: title}, Media: media},
 		Audience: signage.Audience{Everywhere: true}, Schedule: signage.Schedule{Until: until},
 	}})
 }

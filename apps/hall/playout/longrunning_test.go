@@ -96,7 +96,7 @@ func TestAMonth(t *testing.T) {
 			days = append(days, hold(c))
 			r.pass(time.Second)
 			r.call()
-			r.do(signage.RaiseAlert{Alert: signage.AlertID(fmt.Sprint(day)), Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
+			r.do(signage.RaiseAlert{Alert: signage.AlertID(fmt.Sprint(day)), Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
 			r.do(queue.CloseDay{})
 			r.pass(16*time.Hour-*litFor, 30*time.Minute)
 		}

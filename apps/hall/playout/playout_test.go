@@ -119,7 +119,7 @@ func TestAnAlertIsLitOncePainted(t *testing.T) {
 		r.set(signage.Settings{Brightness: 60})
 		dimmed := r.layers
 		r.slow = 3 * time.Second
-		r.do(signage.RaiseAlert{Alert: "a", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
+		r.do(signage.RaiseAlert{Alert: "a", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 1})
 		r.pass(2 * time.Second)
 		early, _ := r.state.Signage.Alert("a")
 		r.pass(2 * time.Second)

@@ -17,7 +17,7 @@ func TestSubtitlesKeepTimeWithTheFilm(t *testing.T) {
 		r.do(signage.SaveItem{Ref: signage.Ref{Item: "film"}, Phase: signage.Published, Edition: signage.Edition{
 			Audience: signage.Audience{Everywhere: true},
 			Content: signage.Content{
-				Kind: signage.Film, Title: signage.Words{PL: "Film"}, Untitled: true, Media: []signage.Media{r.store(film, 4000)},
+				Kind: signage.Film, Title: signage.Text{PL: "Film"}, Untitled: true, Media: []signage.Media{r.store(film, 4000)},
 				Subtitles: []signage.Cue{{From: 1000, Until: 2000, Text: "Dzień dobry"}, {From: 1800, Until: 3000, Text: "Hej"}},
 			},
 		}})

@@ -12,7 +12,7 @@ import (
 
 // hearWhole publishes a text, and returns what a listener hears of it on all of its screens.
 func hearWhole(k *kiosktest.Kiosk, text string) (heard string) {
-	content := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Komunikat"}, Text: signage.Words{PL: text}}
+	content := signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Komunikat"}, Text: signage.Text{PL: text}}
 	k.Publish("", "notice", signage.Edition{Content: content})
 	k.InstallVoices(languages...)
 	k.PlugHeadphones(true)

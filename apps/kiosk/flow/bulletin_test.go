@@ -81,7 +81,7 @@ func TestHelpIsAsEverWithoutAPublishedItem(t *testing.T) {
 func TestUrgentTitlesComeFirstAndThenTheOfficesOwn(t *testing.T) {
 	k := withNotices("help", "titles")
 	heating := kiosktest.WaterOutage()
-	heating.Content.Title = signage.Words{PL: "Awaria ogrzewania"}
+	heating.Content.Title = signage.Text{PL: "Awaria ogrzewania"}
 	k.Publish(kiosktest.Library, "heating", heating)
 	for at, want := range []string{"Przerwa w dostawie", "Awaria ogrzewania", "Odbiór odpadów", "Nabór wniosków", "Klub książki"} {
 		it, _ := k.Screen().Item(fmt.Sprint("posting:", at))
@@ -92,7 +92,7 @@ func TestUrgentTitlesComeFirstAndThenTheOfficesOwn(t *testing.T) {
 
 func TestACancellationIsToldOnceInTheReadersLanguage(t *testing.T) {
 	k := newKiosk()
-	k.Publish("", "ball", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}})
+	k.Publish("", "ball", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Bal"}}})
 	items := slices.Clone(k.Office.Signage.Items)
 	items[0].Cancelled.At = k.Now
 	k.Office.Signage.Items = items

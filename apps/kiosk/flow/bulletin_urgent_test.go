@@ -140,7 +140,7 @@ func TestAnUrgentNoticeAddsNoKeyToATicket(t *testing.T) {
 
 func TestTheListCallsOnlyAMarkedNoticeUrgent(t *testing.T) {
 	k := withNotices("help", "titles")
-	closure := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Nieczynne"}, Closes: true, At: k.Now, Until: k.Now.Add(time.Hour)}
+	closure := signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Nieczynne"}, Closes: true, At: k.Now, Until: k.Now.Add(time.Hour)}
 	k.Publish("", "closure", signage.Edition{Content: closure})
 	wantAll(t, screenText(k), "Utrudnienia! Urząd", "Uwaga! Urząd")
 	if text := screenText(k); strings.Contains(text, "Pilne") {

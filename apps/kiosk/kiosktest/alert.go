@@ -10,9 +10,9 @@ import (
 
 // Evacuation returns the ready alert of the manager's window, for all screens and ten minutes.
 func Evacuation() signage.RaiseAlert {
-	words := func(part string) signage.Words {
+	words := func(part string) signage.Text {
 		t := phrase.T("alert.ready.evacuation." + part)
-		return signage.Words{PL: i18n.Localize("pl", t), EN: i18n.Localize("en", t), UK: i18n.Localize("uk", t)}
+		return signage.Text{PL: i18n.Localize("pl", t), EN: i18n.Localize("en", t), UK: i18n.Localize("uk", t)}
 	}
 	return signage.RaiseAlert{
 		Alert: "fire", Title: words("title"), Text: words("text"), Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
@@ -22,8 +22,8 @@ func Evacuation() signage.RaiseAlert {
 // longestAlert returns an alert in Polish alone that is as long as the rules allow.
 func longestAlert() signage.RaiseAlert {
 	a := Evacuation()
-	filled := func(length int) signage.Words {
-		return signage.Words{PL: strings.TrimSpace(string([]rune(strings.Repeat(a.Text.PL+" ", length))[:length]))}
+	filled := func(length int) signage.Text {
+		return signage.Text{PL: strings.TrimSpace(string([]rune(strings.Repeat(a.Text.PL+" ", length))[:length]))}
 	}
 	a.Title, a.Text = filled(signage.MaxTitle), filled(signage.MaxText)
 	return a

@@ -40,8 +40,8 @@ func (k *Kiosk) PublishNotices() {
 	name := names("Gminna Biblioteka Publiczna", "Municipal Public Library", "Громадська бібліотека")
 	p.Units = append(slices.Clip(p.Units), plan.Unit{ID: Library, Name: name})
 	k.Publish(Library, "club", signage.Edition{Content: signage.Content{
-		Kind: signage.Notice, Title: signage.Words{PL: "Klub książki", EN: "Book club", UK: "Книжковий клуб"},
-		Text: signage.Words{PL: "Spotykamy się w czwartek. Wstęp wolny.", EN: "We meet on Thursday. Entry is free."},
+		Kind: signage.Notice, Title: signage.Text{PL: "Klub książki", EN: "Book club", UK: "Книжковий клуб"},
+		Text: signage.Text{PL: "Spotykamy się w czwartek. Wstęp wolny.", EN: "We meet on Thursday. Entry is free."},
 	}})
 	k.Publish("", "water", WaterOutage())
 	k.Publish("", "allowance", Allowance())
@@ -53,8 +53,8 @@ func (k *Kiosk) PublishNotices() {
 func WaterOutage() signage.Edition {
 	return signage.Edition{Content: signage.Content{
 		Kind: signage.Outage, Topic: signage.Water,
-		Title: signage.Words{PL: "Przerwa w dostawie wody", EN: "The water will be off", UK: "Не буде води", Easy: "Nie będzie wody"},
-		Text: signage.Words{
+		Title: signage.Text{PL: "Przerwa w dostawie wody", EN: "The water will be off", UK: "Не буде води", Easy: "Nie będzie wody"},
+		Text: signage.Text{
 			PL:   "Wymieniamy zasuwy na sieci. Beczkowóz stanie przy szkole. Po przerwie woda może być mętna.",
 			EN:   "We are replacing valves. A water tanker will stand by the school. The water may be cloudy afterwards.",
 			UK:   "Ми замінюємо засувки. Цистерна з водою стоятиме біля школи. Після перерви вода може бути каламутною.",
@@ -68,8 +68,8 @@ func WaterOutage() signage.Edition {
 func Allowance() signage.Edition {
 	return signage.Edition{Content: signage.Content{
 		Kind:  signage.Notice,
-		Title: signage.Words{PL: "Nabór wniosków o dofinansowanie wymiany źródeł ciepła i termomodernizacji budynków jednorodzinnych w 2027 roku"},
-		Text: signage.Words{PL: "Właściciele domów jednorodzinnych mogą otrzymać do 12 000 zł na wymianę pieca węglowego. " +
+		Title: signage.Text{PL: "Nabór wniosków o dofinansowanie wymiany źródeł ciepła i termomodernizacji budynków jednorodzinnych w 2027 roku"},
+		Text: signage.Text{PL: "Właściciele domów jednorodzinnych mogą otrzymać do 12 000 zł na wymianę pieca węglowego. " +
 			"Wnioski przyjmujemy do 15 grudnia w pokoju 14, w godzinach pracy urzędu. O przyznaniu dotacji decyduje kolejność zgłoszeń. " +
 			"Prac nie wolno zacząć przed podpisaniem umowy.\n\nDo wniosku dołącz:\n1. dokument potwierdzający własność budynku,\n" +
 			"2. zgodę wszystkich współwłaścicieli,\n3. zdjęcie obecnego pieca i jego tabliczki znamionowej.\n\n" +
@@ -86,6 +86,6 @@ func WasteTable() signage.Edition {
 		table.Rows = append(table.Rows, []string{village, day(1), day(8), day(14)})
 	}
 	return signage.Edition{Content: signage.Content{
-		Kind: signage.Table, Title: signage.Words{PL: "Odbiór odpadów w grudniu", EN: "Waste collection in December"}, Data: signage.Data{Table: table},
+		Kind: signage.Table, Title: signage.Text{PL: "Odbiór odpadów w grudniu", EN: "Waste collection in December"}, Data: signage.Data{Table: table},
 	}}
 }

@@ -15,7 +15,7 @@ func (k *Kiosk) ShowOnScreen(settings signage.Settings, edition signage.Edition)
 // Interpreter returns an item for the office's screens, but not for the web and the kiosk.
 func Interpreter() signage.Edition {
 	return signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Tłumacz języka migowego"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Tłumacz języka migowego"}},
 		Audience: signage.Audience{Units: []plan.UnitID{""}},
 	}
 }

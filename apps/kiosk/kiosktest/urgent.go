@@ -19,7 +19,7 @@ var UrgentTitles = []string{
 // newest, and its item is "urgent-0".
 func (k *Kiosk) PublishUrgent(titles ...string) {
 	for n, title := range slices.Backward(titles) {
-		content := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}, Text: signage.Words{PL: "Szczegóły poda sołtys."}}
+		content := signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}, Text: signage.Text{PL: "Szczegóły poda sołtys."}}
 		k.Now++
 		k.Publish("", signage.ItemID("urgent-"+strconv.Itoa(n)), signage.Edition{Content: content, Urgent: true})
 	}

@@ -45,7 +45,7 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 			{queue.CallNext{Desk: "d1"}, `"awaited new newest"><b class="number">A001`, "Now calling"},
 			{queue.ReportAbsent{Desk: "d1"}, "Called again later <b>A001", "We will call the next person"},
 			{queue.CallNext{Desk: "d1"}, `"awaited new newest"><b class="number">A002`, "A002"},
-			{signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Emergency!", "Emergency!"},
+			{signage.RaiseAlert{Alert: "one", Title: signage.Text{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Emergency!", "Emergency!"},
 			{signage.EndAlert{Alert: "one"}, "A002", "A002"},
 			{queue.StartServing{Desk: "d1"}, `"served"><b class="number">A002`, "Now serving"},
 			{queue.FinishServing{Desk: "d1"}, "Called again later <b>A001", "We will call the next person"},
@@ -106,7 +106,7 @@ func TestAnAlertOutlastsTheOfficeByAnHour(t *testing.T) {
 		s := newStage(t, 1, stagePlan())
 		s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
 		s.staff.Must(queue.CloseDay{})
-		s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
+		s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Text{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
 		s.shows("/tv/1", "Alarm!")
 		for silent, alarm := range map[time.Duration]bool{50 * time.Minute: true, 70 * time.Minute: false} {
 			r := httptest.NewRequest(http.MethodGet, "/tv/1/next", nil)

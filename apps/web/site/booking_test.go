@@ -252,7 +252,7 @@ func TestAnEvacuationMakesNobodyLate(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1)
 		r, token := w.resident(), w.Book(novemberAt("23 10:15"))
-		w.Staff.Must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
+		w.Staff.Must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
 		w.pass(35 * time.Minute)
 		w.Until("the page names no last minute", func() bool { return !r.open("/" + token.Page()).has("10:25") })
 		r.open("/"+token.Page()).says(200, isBooked).lacks("Your time has passed")

@@ -26,14 +26,14 @@ func TestNoticesFollowARealOffice(t *testing.T) {
 
 		everywhere := signage.Audience{Everywhere: true}
 		publish := func(title string, audience signage.Audience) {
-			edition := signage.Edition{Audience: audience, Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}}
+			edition := signage.Edition{Audience: audience, Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}}}
 			s.staff.Must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Phase: signage.Published, Edition: edition})
 		}
 		onWeb := everywhere
 		onWeb.Web = append(onWeb.Web, "")
 		publish("korytarz", everywhere)
 		publish("pomylka", onWeb)
-		s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: everywhere, Minutes: 10})
+		s.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Text{PL: "Napastnik"}, Level: signage.Red, Audience: everywhere, Minutes: 10})
 		publish("podatek", onWeb)
 		s.shows(path, "podatek").is(http.StatusOK, "pomylka").lacks("korytarz", "Napastnik")
 

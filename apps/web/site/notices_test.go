@@ -73,7 +73,7 @@ func (p served) hasMarkup(all ...string) {
 }
 
 func plainNotice(title, text string) public.Notice {
-	return public.Notice{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}, Text: signage.Words{PL: text}}}
+	return public.Notice{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}, Text: signage.Text{PL: text}}}
 }
 
 func tableNotice(title string, header []string, rows ...[]string) public.Notice {
@@ -131,7 +131,7 @@ func TestWhatAnEditorTypedStaysText(t *testing.T) {
 	t.Parallel()
 	const typed = `<b onclick="x">&amp;{{.}}</b>`
 	n := tableNotice(typed, []string{typed}, []string{typed})
-	n.Content.Text = signage.Words{PL: typed + "\n- " + typed + "\n\ufdd1marked\ufdef", Easy: typed}
+	n.Content.Text = signage.Text{PL: typed + "\n- " + typed + "\n\ufdd1marked\ufdef", Easy: typed}
 	n.Content.Link = "javascript:alert(1)"
 	unit := ofLibrary(n, n)
 	unit.Name.PL = typed

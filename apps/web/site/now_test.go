@@ -78,7 +78,7 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 		s.staff.Must(queue.CallNext{Desk: "d1"})
 		phone := s.listen(waiting + "/events")
 		s.staff.Must(signage.RaiseAlert{
-			Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+			Alert: "one", Title: signage.Text{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
 		})
 		phone.tells("standing", "Do not set out")
 		for _, path := range []string{"/", "/embed", called, waiting} {

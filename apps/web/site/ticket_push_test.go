@@ -101,7 +101,7 @@ func TestAPhoneInAPocketFollowsAVisit(t *testing.T) {
 	}{
 		{queue.Recall{Desk: "d1"}, "It is your turn."},
 		{queue.ReportAbsent{Desk: "d1"}, "We will call it again."},
-		{signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Do not set out"},
+		{signage.RaiseAlert{Alert: "one", Title: signage.Text{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10}, "Do not set out"},
 		{signage.EndAlert{Alert: "one"}, "We will call it again."},
 		{queue.CallTicket{Desk: "d1", Ticket: id}, "It is your turn."},
 	} {

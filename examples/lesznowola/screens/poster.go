@@ -15,8 +15,8 @@ import (
 // Poster stores a poster whose whole message is in the picture. It returns the command that
 // publishes the poster, with a description for people who cannot see it.
 func (w Week) Poster() (signage.SaveItem, error) {
-	picture := w.picture(choirPoster, signage.Words{})
-	picture.Description = signage.Words{
+	picture := w.picture(choirPoster, signage.Text{})
+	picture.Description = signage.Text{
 		PL: "Zaśpiewaj z nami! Chór ma próby w czwartki o 17:00. Na plakacie ktoś gra na fortepianie.",
 		EN: "Sing with us! The choir rehearses on Thursdays at 17:00. The poster shows somebody at a piano.",
 		UK: "Співайте з нами! Репетиції хору щочетверга о 17:00. На плакаті хтось грає на роялі.",
@@ -26,7 +26,7 @@ func (w Week) Poster() (signage.SaveItem, error) {
 		Audience: signage.Audience{Units: []plan.UnitID{CultureCentre}},
 		Content: signage.Content{
 			Kind: signage.Picture, Media: []signage.Media{picture},
-			Title: signage.Words{PL: "Chór zaprasza", EN: "Join the choir", UK: "Хор запрошує"},
+			Title: signage.Text{PL: "Chór zaprasza", EN: "Join the choir", UK: "Хор запрошує"},
 		},
 	}), w.err
 }

@@ -63,7 +63,7 @@ var everywhere = signage.Audience{Everywhere: true}
 func hoursItem(unit plan.UnitID) signage.SaveItem {
 	return published(unit, signage.ItemID(unit+"-hours"), signage.Edition{
 		Audience: signage.Audience{Units: []plan.UnitID{unit}},
-		Content:  signage.Content{Kind: signage.Hours, Title: signage.Words{PL: "Godziny otwarcia", EN: "Opening hours", UK: "Години роботи"}},
+		Content:  signage.Content{Kind: signage.Hours, Title: signage.Text{PL: "Godziny otwarcia", EN: "Opening hours", UK: "Години роботи"}},
 	})
 }
 
@@ -104,7 +104,7 @@ func (w *Week) next(weekday time.Weekday, hour int) queue.Moment {
 }
 
 // picture draws a picture, and stores it as a PNG file with w.Put. It records a failure in w.err.
-func (w *Week) picture(draw func(*canvas), caption signage.Words) signage.Media {
+func (w *Week) picture(draw func(*canvas), caption signage.Text) signage.Media {
 	c := newCanvas()
 	draw(c)
 
@@ -120,5 +120,5 @@ func (w *Week) picture(draw func(*canvas), caption signage.Words) signage.Media 
 
 // illustration returns a single picture without a caption.
 func (w *Week) illustration(draw func(*canvas)) []signage.Media {
-	return []signage.Media{w.picture(draw, signage.Words{})}
+	return []signage.Media{w.picture(draw, signage.Text{})}
 }

@@ -10,8 +10,8 @@ import (
 // This file has the invented content of the town hall's screens.
 
 func (w *Week) townHall() []signage.SaveItem {
-	airTitle := signage.Words{PL: "Jakość powietrza", EN: "Air quality", UK: "Якість повітря"}
-	weatherTitle := signage.Words{PL: "Pogoda", EN: "Weather", UK: "Погода"}
+	airTitle := signage.Text{PL: "Jakość powietrza", EN: "Air quality", UK: "Якість повітря"}
+	weatherTitle := signage.Text{PL: "Pogoda", EN: "Weather", UK: "Погода"}
 
 	return []signage.SaveItem{
 		published(TownHall, "picnic", w.picnic()),
@@ -20,8 +20,8 @@ func (w *Week) townHall() []signage.SaveItem {
 			Schedule: signage.Schedule{Until: w.next(time.Tuesday, 6)},
 			Content: signage.Content{
 				Kind:  signage.Notice,
-				Title: signage.Words{PL: "Odbiór odpadów", Easy: "Odbiór śmieci", EN: "Waste collection", UK: "Вивезення сміття"},
-				Text: signage.Words{
+				Title: signage.Text{PL: "Odbiór odpadów", Easy: "Odbiór śmieci", EN: "Waste collection", UK: "Вивезення сміття"},
+				Text: signage.Text{
 					PL: "Wystaw pojemniki do 6:00.", Easy: "Wystaw kosze dzień wcześniej.",
 					EN: "Put your bins out by 6:00.", UK: "Виставте баки до 6:00.",
 				},
@@ -30,18 +30,18 @@ func (w *Week) townHall() []signage.SaveItem {
 		}),
 		published(TownHall, "budget", signage.Edition{Content: signage.Content{
 			Kind: signage.Chart, Shape: signage.Progress, Style: signage.Light,
-			Title: signage.Words{PL: "Budżet gminy"},
+			Title: signage.Text{PL: "Budżet gminy"},
 			Data: typedTable("Dział;Plan (mln zł);Wykonanie (mln zł)",
 				"Oświata;148;112", "Drogi;58;37", "Pomoc rodzinom;34;27", "Kultura i sport;18;15", "Pozostałe;42;28", "Razem;300;219"),
 		}}),
 		published(TownHall, "income", signage.Edition{Content: signage.Content{
 			Kind: signage.Chart, Shape: signage.Shares, Style: signage.Night,
-			Title: signage.Words{PL: "Dochody gminy"},
+			Title: signage.Text{PL: "Dochody gminy"},
 			Data:  typedTable("Źródło;Dochody (mln zł)", "Udział w PIT;151", "Podatki;76", "Subwencje;44", "Dotacje;19", "Razem;290"),
 		}}),
 		published(TownHall, "vote", signage.Edition{Audience: everywhere, Content: signage.Content{
 			Kind:  signage.Countdown,
-			Title: signage.Words{PL: "Budżet obywatelski: koniec głosowania", EN: "Citizens’ budget: voting ends", UK: "Бюджет участі: кінець голосування"},
+			Title: signage.Text{PL: "Budżet obywatelski: koniec głosowania", EN: "Citizens’ budget: voting ends", UK: "Бюджет участі: кінець голосування"},
 			At:    w.at(9, 20), Link: "https://gmina.example/glosuj",
 			Style: signage.Photographic, Media: w.illustration(seasonOf(w.Now.Month()).park),
 		}}),
@@ -50,8 +50,8 @@ func (w *Week) townHall() []signage.SaveItem {
 			Schedule: signage.Schedule{From: w.at(w.daysTo(time.Wednesday)-3, 0), Until: w.next(time.Wednesday, 13)},
 			Content: signage.Content{
 				Kind: signage.Outage, Topic: signage.Water, Style: signage.Light,
-				Title: signage.Words{PL: "Przerwa w dostawie wody", Easy: "Nie będzie wody", EN: "Water will be cut off", UK: "Не буде води"},
-				Text: signage.Words{
+				Title: signage.Text{PL: "Przerwa w dostawie wody", Easy: "Nie będzie wody", EN: "Water will be cut off", UK: "Не буде води"},
+				Text: signage.Text{
 					PL: "Wymieniamy zawory.", Easy: "Naprawiamy rury. Nalej wodę wcześniej.",
 					EN: "We are replacing valves.", UK: "Замінюємо крани.",
 				},
@@ -69,14 +69,14 @@ func (w *Week) townHall() []signage.SaveItem {
 
 // picnic returns an invitation to Neighbours' Day, whose text and picture suit the season.
 func (w *Week) picnic() signage.Edition {
-	text := signage.Words{PL: "Gry, muzyka i wspólny stół.", EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл."}
+	text := signage.Text{PL: "Gry, muzyka i wspólny stół.", EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл."}
 	if month := w.Now.Month(); month < time.May || month > time.September {
-		text = signage.Words{PL: "Ognisko i gorąca herbata.", EN: "A bonfire and hot tea.", UK: "Багаття і гарячий чай."}
+		text = signage.Text{PL: "Ognisko i gorąca herbata.", EN: "A bonfire and hot tea.", UK: "Багаття і гарячий чай."}
 	}
 	text.Easy = "Przyjdź i poznaj sąsiadów."
 
 	return invitation(signage.Content{
-		Title: signage.Words{PL: "Dzień sąsiada", EN: "Neighbours’ Day", UK: "День сусідів"}, Text: text,
+		Title: signage.Text{PL: "Dzień sąsiada", EN: "Neighbours’ Day", UK: "День сусідів"}, Text: text,
 		At: w.next(time.Sunday, 12), Place: "Park gminny", Media: w.illustration(seasonOf(w.Now.Month()).park),
 	})
 }
@@ -84,20 +84,20 @@ func (w *Week) picnic() signage.Edition {
 // floorPlan returns a map of the ground floor, which marks three rooms and the hall's screen.
 func (w *Week) floorPlan() signage.Content {
 	// mark converts the units of [canvas] to a Mark's thousandths of the picture.
-	mark := func(x, y float64, room string, label signage.Words) signage.Mark {
+	mark := func(x, y float64, room string, label signage.Text) signage.Mark {
 		return signage.Mark{X: int(1000 * x / width), Y: int(1000 * y / height), Room: room, Label: label}
 	}
-	here := mark(240, 215, "", signage.Words{})
+	here := mark(240, 215, "", signage.Text{})
 	here.Screen = w.Hall
 
 	return signage.Content{
 		Kind: signage.Map, Style: signage.Light,
-		Title: signage.Words{PL: "Parter", EN: "Ground floor", UK: "Поверх 0 (parter)"},
+		Title: signage.Text{PL: "Parter", EN: "Ground floor", UK: "Поверх 0 (parter)"},
 		Media: w.illustration(groundFloor),
 		Marks: []signage.Mark{
-			mark(80, 250, "1", signage.Words{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}),
-			mark(425, 70, "WC", signage.Words{PL: "Toaleta", EN: "Toilet", UK: "Туалет"}),
-			mark(80, 80, "3", signage.Words{PL: "Dowody", EN: "ID cards", UK: "Документи"}),
+			mark(80, 250, "1", signage.Text{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}),
+			mark(425, 70, "WC", signage.Text{PL: "Toaleta", EN: "Toilet", UK: "Туалет"}),
+			mark(80, 80, "3", signage.Text{PL: "Dowody", EN: "ID cards", UK: "Документи"}),
 			here,
 		},
 	}
@@ -107,7 +107,7 @@ func (w *Week) floorPlan() signage.Content {
 const station = "Dane przykładowe"
 
 // measurement returns an edition with weather or air data, which is shown everywhere for a day.
-func (w *Week) measurement(kind signage.Kind, title signage.Words, data signage.Data) signage.Edition {
+func (w *Week) measurement(kind signage.Kind, title signage.Text, data signage.Data) signage.Edition {
 	return signage.Edition{
 		Content:  signage.Content{Kind: kind, Title: title, Data: data},
 		Audience: everywhere,

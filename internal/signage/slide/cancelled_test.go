@@ -24,7 +24,7 @@ func cancellable() []sample {
 	all := slices.DeleteFunc(slices.Clone(samples()), func(s sample) bool { return !s.content.Kind.CanBeCancelled() })
 	veiled, long, bare, film := sampleNamed("invitation"), sampleNamed("invitation"), sampleNamed("poster"), sampleNamed("film")
 	veiled.name, veiled.content.Style = "veiled", signage.Photographic
-	long.name, long.content.Text = "long", signage.Words{PL: strings.Repeat("Bilety kupisz w kasie ośrodka. ", 18)}
+	long.name, long.content.Text = "long", signage.Text{PL: strings.Repeat("Bilety kupisz w kasie ośrodka. ", 18)}
 	bare.name, bare.content.Untitled = "bare", true
 	film.name, film.content.Subtitles = "subtitled", []signage.Cue{{Until: 900, Text: "Zapraszamy"}}
 	road := signage.Content{

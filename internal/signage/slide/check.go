@@ -83,7 +83,7 @@ func (p *page) overflowProblems() []Problem {
 		{"text", "slide.check.text", p.wordsToCut(), func(c *signage.Content, n int) { c.Text = cutWords(c.Text, p.Variant, n) }},
 		{"news", "slide.check.text", wordCount(first(p.Content.Data.News).Text), func(c *signage.Content, n int) {
 			story := c.Data.News[0]
-			story.Text = cutWords(signage.Words{PL: story.Text}, p.Variant, n).PL
+			story.Text = cutWords(signage.Text{PL: story.Text}, p.Variant, n).PL
 			c.Data.News = []signage.Story{story}
 		}},
 		{"warnings", "slide.check.text", wordCount(first(p.Content.Data.Warnings).Text.In(p.Variant)), func(c *signage.Content, n int) {
@@ -137,12 +137,12 @@ func wordCount(text string) int { return len(strings.Fields(text)) }
 
 // cutWords returns the text of a variant without its last n words. The result is stored as PL,
 // which every variant falls back to.
-func cutWords(w signage.Words, v signage.Variant, n int) signage.Words {
-	text := w.In(v)
+func cutWords(t signage.Text, v signage.Variant, n int) signage.Text {
+	text := t.In(v)
 	for range n {
 		text = strings.TrimRightFunc(strings.TrimRightFunc(text, unicode.IsSpace), func(r rune) bool { return !unicode.IsSpace(r) })
 	}
-	return signage.Words{PL: text}
+	return signage.Text{PL: text}
 }
 
 // variantName names the page's variant in its own language.

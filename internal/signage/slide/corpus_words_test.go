@@ -6,7 +6,7 @@ import (
 	"okienko/office/signage"
 )
 
-func polish(text string) signage.Words { return signage.Words{PL: text} }
+func polish(text string) signage.Text { return signage.Text{PL: text} }
 
 // wordItems are the corpus's notices, outages, news and pictures. Every name and figure is invented.
 func wordItems() []sample {

@@ -51,7 +51,7 @@ func TestAnEndThatMayBeMadeUpIsNotShown(t *testing.T) {
 
 func TestWordsThatAreNoDateAndStyledLettersAreShownPlainly(t *testing.T) {
 	for _, kind := range []signage.Kind{signage.Notice, signage.Outage} {
-		c := signage.Content{Kind: kind, Title: signage.Words{PL: "𝗝𝗼𝗴𝗮"}, Timing: signage.Timing{AsTyped: "wtorki wieczorem"}}
+		c := signage.Content{Kind: kind, Title: signage.Text{PL: "𝗝𝗼𝗴𝗮"}, Timing: signage.Timing{AsTyped: "wtorki wieczorem"}}
 		if p := compose(signage.Slide{Content: c}, lookAt(tightScreen)); !saysAll(p, "Joga") || !saysAll(p, "Wtorki wieczorem") {
 			t.Errorf("%s: got %s, want its title and its words for a date", kind, said(p))
 		}

@@ -78,6 +78,6 @@ func starredLines(text string) (starred string) {
 }
 
 func withFootnote(s signage.Slide, text string) signage.Slide {
-	s.Content.Footnote = signage.Words{PL: text}
+	s.Content.Footnote = signage.Text{PL: text}
 	return s
 }

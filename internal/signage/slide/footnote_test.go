@@ -93,7 +93,7 @@ func TestALongTextAboveATableIsBlamedAndHalvesNoRowInVain(t *testing.T) {
 	if p := pagesOf(s, tightScreen)[0]; strings.Count(said(p), "Mysiadło") != 1 {
 		t.Errorf("got %q, want the first row once", said(p))
 	}
-	s.content.Text, s.content.Footnote = signage.Words{}, s.content.Text
+	s.content.Text, s.content.Footnote = signage.Text{}, s.content.Text
 	if got := Check(s.slides(tightScreen, signage.Polish), lookAt(tightScreen)); len(got) > 0 {
 		t.Errorf("got %v, want no problem with the same words as a footnote", got)
 	}

@@ -10,13 +10,13 @@ import (
 )
 
 // reworded returns a copy of content with all its texts changed.
-func reworded(c signage.Content, change func(signage.Words) signage.Words) (out signage.Content) {
+func reworded(c signage.Content, change func(signage.Text) signage.Text) (out signage.Content) {
 	text, _ := json.Marshal(c)
 	_ = json.Unmarshal(text, &out) // it has just been written
 	var walk func(reflect.Value)
 	walk = func(v reflect.Value) {
-		if w, is := v.Addr().Interface().(*signage.Words); is {
-			*w = change(*w)
+		if t, is := v.Addr().Interface().(*signage.Text); is {
+			*t = change(*t)
 		} else if v.Kind() == reflect.Struct {
 			for _, field := range v.Fields() {
 				walk(field)
@@ -35,8 +35,8 @@ func TestAnItemWithoutPolishLooksLikeATranslation(t *testing.T) {
 	l := lookAt(screen(320, 180, 55, 5, signage.ContentAlone))
 	for i, translated := range samples() {
 		v, alone := []signage.Variant{signage.English, signage.Ukrainian}[i%2], translated
-		translated.content = reworded(translated.content, func(w signage.Words) signage.Words { *w.At(v) = w.In(v); return w })
-		alone.content = reworded(translated.content, func(w signage.Words) (only signage.Words) { *only.At(v) = w.Own(v); return only })
+		translated.content = reworded(translated.content, func(text signage.Text) signage.Text { *text.At(v) = text.In(v); return text })
+		alone.content = reworded(translated.content, func(text signage.Text) (only signage.Text) { *only.At(v) = text.Own(v); return only })
 		alone.content.Language = v
 		want, got := translated.slides(l.Screen, v), alone.slides(l.Screen, signage.Polish) // a screen that asks for what it lacks
 		if len(got) != len(want) || !bytes.Equal(mustDraw(t, got[0], l).Pix, mustDraw(t, want[0], l).Pix) {

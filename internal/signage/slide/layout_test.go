@@ -105,8 +105,8 @@ func typed(most int) *rapid.Generator[string] {
 	})
 }
 
-func anyWords(t *rapid.T, most int) signage.Words {
-	return signage.Words{PL: typed(most).Draw(t, "pl"), UK: typed(most).Draw(t, "uk")}
+func anyWords(t *rapid.T, most int) signage.Text {
+	return signage.Text{PL: typed(most).Draw(t, "pl"), UK: typed(most).Draw(t, "uk")}
 }
 
 func anyScreen(t *rapid.T) signage.Screen {
@@ -145,10 +145,10 @@ func anyContent(t *rapid.T) signage.Content {
 		c.Media = []signage.Media{{Width: side.Draw(t, "width"), Height: side.Draw(t, "height"), Caption: anyWords(t, signage.MaxCell)}}
 	}
 	if c.Kind == signage.Table || c.Kind == signage.Chart {
-		c.Data.Table, c.Footnote = anyTable(t), signage.Words{PL: c.Streets}
+		c.Data.Table, c.Footnote = anyTable(t), signage.Text{PL: c.Streets}
 	}
 	for i := range rapid.SampledFrom([]int{0, 1, 3, 12}).Draw(t, "entries") {
-		c.Marks = append(c.Marks, signage.Mark{X: 1000 * (i % 2), Y: rapid.IntRange(0, 1000).Draw(t, "y"), Label: signage.Words{PL: cell()}})
+		c.Marks = append(c.Marks, signage.Mark{X: 1000 * (i % 2), Y: rapid.IntRange(0, 1000).Draw(t, "y"), Label: signage.Text{PL: cell()}})
 		c.Data.Events = append(c.Data.Events, signage.Event{Title: cell(), Place: cell(), From: at(14, 12, 0), Until: moment()})
 		c.Data.Contacts = append(c.Data.Contacts, signage.Contact{Name: cell(), Role: cell(), Phone: cell(), Mail: cell(), Room: strconv.Itoa(i)})
 		c.Marks[0].Screen = "hall"
@@ -203,7 +203,7 @@ func TestACrowdedStoryMayHaveNothingToDrawInItsSummary(t *testing.T) {
 	l.Picture = nil
 
 	for _, blank := range []string{" ", "\n", "\t\x1f", "😀", "😀. Nie"} {
-		content := signage.Content{Kind: signage.News, Title: signage.Words{PL: blank}}
+		content := signage.Content{Kind: signage.News, Title: signage.Text{PL: blank}}
 		content.Data.News = []signage.Story{{Title: longHeadline, Text: blank}}
 		slides := sample{unit: "teal", content: content}.slides(l.Screen, signage.Variants()[0])
 

@@ -12,7 +12,7 @@ import (
 const meetingSentence = "Mieszkańcy wybiorą zadania funduszu sołeckiego na przyszły rok.\n"
 
 func meeting(text string) sample {
-	c := signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Zebranie wiejskie"}, Text: signage.Words{PL: text}, At: at(22, 18, 0)}
+	c := signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Zebranie wiejskie"}, Text: signage.Text{PL: text}, At: at(22, 18, 0)}
 	return sample{unit: "blue", content: c}
 }
 
@@ -150,7 +150,7 @@ func TestOnlyManyShortEventsStandInTwoColumns(t *testing.T) {
 		{landscape, "Łazy", 8, true}, {landscape, "Łazy", 4, false}, {usual["portrait"], "Łazy", 8, false},
 		{tightScreen, "Łazy", 8, false}, {landscape, "Łazy, zebranie sprawozdawcze straży pożarnej", 8, false},
 	} {
-		s := sample{content: signage.Content{Kind: signage.Events, Title: signage.Words{PL: "Zebrania"}}}
+		s := sample{content: signage.Content{Kind: signage.Events, Title: signage.Text{PL: "Zebrania"}}}
 		for i := range c.count {
 			e := signage.Event{Title: fmt.Sprint(c.name, " ", i+1), From: at(16+i, 17, 0), Until: at(16+i, 19, 0)}
 			s.content.Data.Events = append(s.content.Data.Events, e)

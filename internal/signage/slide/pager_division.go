@@ -64,7 +64,7 @@ func textDivision(whole signage.Slide, on signage.Panel) division {
 
 		// The text is already in the slide's language. It is stored as PL, which every language
 		// falls back to.
-		c.Text = signage.Words{PL: words}
+		c.Text = signage.Text{PL: words}
 		s.FirstRow = from
 		// Only a notice's first page says where. The others keep the date for their leaf.
 		if from > 0 && c.Kind == signage.Notice {
@@ -87,9 +87,9 @@ func warningDivision(whole signage.Slide, on signage.Panel) division {
 	return text.division(on, func(from, to int) signage.Slide {
 		s, part := whole, warning
 		words, remark := text.page(from, to)
-		part.Text = signage.Words{PL: words}
+		part.Text = signage.Text{PL: words}
 		s.Content.Data.Warnings = []signage.Warning{part}
-		s.Content.Text = signage.Words{PL: remark}
+		s.Content.Text = signage.Text{PL: remark}
 		return s
 	})
 }

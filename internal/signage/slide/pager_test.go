@@ -17,7 +17,7 @@ func longestNotice() sample {
 	for n := 100; len([]rune(text)) < signage.MaxLongText-100; n++ {
 		text += fmt.Sprintf("Działka nr %d przy ul. Polnej zostaje przeznaczona pod zabudowę. ", n)
 	}
-	s.content.Text = signage.Words{PL: strings.TrimSpace(text), EN: "Plots are for sale."}
+	s.content.Text = signage.Text{PL: strings.TrimSpace(text), EN: "Plots are for sale."}
 	return s
 }
 
@@ -44,7 +44,7 @@ func TestALongNoticeContinuesWithEveryWord(t *testing.T) {
 }
 
 func TestRowsAreSpreadEvenlyOverTheFewestPagesInOneSize(t *testing.T) {
-	s, most := sample{content: signage.Content{Kind: signage.Table, Title: signage.Words{PL: "Sołectwa"}}}, 0
+	s, most := sample{content: signage.Content{Kind: signage.Table, Title: signage.Text{PL: "Sołectwa"}}}, 0
 	for n := 1; n <= 31; n++ {
 		s.content.Data = grid(slices.Repeat([]string{"Łazy;12"}, n+1)...)
 		pages := pagesOf(s, tightScreen)
@@ -94,7 +94,7 @@ func TestALongLegendContinuesAndLeavesTheMapLarge(t *testing.T) {
 	s.content.Marks = []signage.Mark{{X: 500, Y: 500, Screen: tightScreen.ID}}
 	rooms := []string{"Sekretariat", "Zapisy na zajęcia", "Pracownia ceramiczna", "Sala widowiskowa", "Biblioteka dla dzieci", "Toaleta dla osób z niepełnosprawnością"}
 	for i, room := range rooms {
-		s.content.Marks = append(s.content.Marks, signage.Mark{X: 200 + i%3*300, Y: 200 + i/3*600, Label: signage.Words{PL: room}})
+		s.content.Marks = append(s.content.Marks, signage.Mark{X: 200 + i%3*300, Y: 200 + i/3*600, Label: signage.Text{PL: room}})
 	}
 	pages := pagesOf(s, tightScreen)
 	if len(pages) != 2 {
@@ -141,7 +141,7 @@ func TestAShortListStaysWithItsLeadIn(t *testing.T) {
 	const other = "Skierowania wydaje pracownik socjalny w godzinach pracy ośrodka.\n"
 	for before := 2; before < 7; before++ {
 		text := strings.Repeat(other, before) + "Dochód " + list + "\n" + strings.Repeat(other, before)
-		s := sample{content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Paczki"}, Text: signage.Words{PL: text}}}
+		s := sample{content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Paczki"}, Text: signage.Text{PL: text}}}
 		for _, p := range slices.Concat(pagesOf(s, tightScreen), pagesOf(s, corpusScreens()["near-landscape"])) {
 			if strings.Contains(p.text(), "2600") && !strings.Contains(p.text(), list) {
 				t.Errorf("after %d sentences a page has %q, want the whole list", before, p.text())

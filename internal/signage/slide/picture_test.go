@@ -63,7 +63,7 @@ func TestATransparentPictureHasNoBox(t *testing.T) {
 }
 
 func TestSlidesAndUntitledPostersReachTheEdges(t *testing.T) {
-	name := signage.Words{PL: "Plakat A4 DRUK v3"}
+	name := signage.Text{PL: "Plakat A4 DRUK v3"}
 	deck := sample{content: signage.Content{Kind: signage.Document, Title: name, Untitled: true, Media: slices.Repeat(media("screen"), 3)}}
 	if p := pagesOf(deck, landscape)[1]; p.pictureElement().rect != p.whole {
 		t.Errorf("a slide stands at %v, want the whole page", p.pictureElement().rect)

@@ -116,7 +116,7 @@ func media(name string) []signage.Media {
 	return []signage.Media{{File: signage.File{Sum: name}, Width: b.Dx(), Height: b.Dy()}}
 }
 
-func words(pl, en, uk string) signage.Words { return signage.Words{PL: pl, EN: en, UK: uk} }
+func words(pl, en, uk string) signage.Text { return signage.Text{PL: pl, EN: en, UK: uk} }
 
 func grid(rows ...string) signage.Data {
 	var g signage.Grid
@@ -174,7 +174,7 @@ func alerts() map[string]signage.Alert {
 	return map[string]signage.Alert{
 		"fire": fire, "drill": drill,
 		"storm": {Title: storm.Title, Text: storm.Text, Level: storm.Level, Until: storm.Until, By: storm.Issuer, Source: "imgw"},
-		"water": {Title: signage.Words{PL: "Woda z kranu nie nadaje się do picia"}, Level: signage.Yellow, Until: at(16, 12, 0)},
+		"water": {Title: signage.Text{PL: "Woda z kranu nie nadaje się do picia"}, Level: signage.Yellow, Until: at(16, 12, 0)},
 	}
 }
 

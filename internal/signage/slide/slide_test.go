@@ -112,7 +112,7 @@ func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
 	}
 	l = lookAt(screen(1920, 1080, 43, 5, signage.ContentAlone))
 	long := strings.Repeat("Nie wracaj. ", signage.MaxText/12)
-	for want, text := range map[string]signage.Words{"slide.check.alert": {PL: long}, "slide.check.alert_translations": {PL: "Wyjdź.", EN: long}} {
+	for want, text := range map[string]signage.Text{"slide.check.alert": {PL: long}, "slide.check.alert_translations": {PL: "Wyjdź.", EN: long}} {
 		a.Text = text
 		if CheckAlert(a, l).Key != want {
 			t.Errorf("got %v, want %s", CheckAlert(a, l), want)
@@ -121,7 +121,7 @@ func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
 }
 
 func TestBandKeepsLongTranslationsInItsSecondLine(t *testing.T) {
-	a := signage.Alert{Title: signage.Words{PL: "Burze z gradem", EN: "Thunderstorms with hail", UK: "Грози з градом"}, Level: signage.Orange, Source: "imgw", Until: at(16, 9, 0)}
+	a := signage.Alert{Title: signage.Text{PL: "Burze z gradem", EN: "Thunderstorms with hail", UK: "Грози з градом"}, Level: signage.Orange, Source: "imgw", Until: at(16, 9, 0)}
 	got := said(composeBand([]signage.Alert{a}, lookAt(screen(1280, 720, 43, 5, signage.Beside))))
 	if !strings.Contains(got, a.Title.UK) || !strings.Contains(got, "drugiego stopnia") {
 		t.Errorf("got %v, want the Ukrainian title and the level", got)
@@ -243,7 +243,7 @@ func TestCheck(t *testing.T) {
 		{"map", func(c *signage.Content, _ *Params) { c.Marks = slices.Repeat(c.Marks[:4], 10) }, ""},
 		{"map", func(c *signage.Content, l *Params) {
 			l.Screen = tightScreen
-			c.Marks = slices.Repeat([]signage.Mark{{Label: signage.Words{PL: strings.Repeat("Wydział Ochrony ", 10)}}}, 3)
+			c.Marks = slices.Repeat([]signage.Mark{{Label: signage.Text{PL: strings.Repeat("Wydział Ochrony ", 10)}}}, 3)
 		}, "marks slide.check.entries"},
 	} {
 		s, l := sampleNamed(c.sample), lookAt(landscape)
@@ -276,7 +276,7 @@ func TestAFilmMadeForTheScreenFillsIt(t *testing.T) {
 	if m := mustDraw(t, s, l); area.Dx() >= 1920 || math.Abs(float64(area.Dx()*9-area.Dy()*16)) > 16 || m.RGBAAt(area.Max.X-1, area.Max.Y-1) != rgb(0x27573F) {
 		t.Errorf("with a text, its still should be at %v", area)
 	}
-	s.Content.Text, s.Content.Untitled = signage.Words{}, true
+	s.Content.Text, s.Content.Untitled = signage.Text{}, true
 	if area, _ := FilmArea(s, l); area != image.Rect(0, 0, 1920, 1080) {
 		t.Errorf("got %v, want the whole screen", area)
 	}

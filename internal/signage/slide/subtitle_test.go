@@ -39,7 +39,7 @@ func TestSubtitlesAreLegibleAndWhole(t *testing.T) {
 func TestSubtitlesStandBelowAFilmThatLeavesRoom(t *testing.T) {
 	const cue = "Zapraszamy wszystkich mieszkańców gminy\nna dożynki, które odbędą się w niedzielę."
 	s := sampleNamed("film")
-	s.content.Text, s.content.Subtitles = signage.Words{}, []signage.Cue{{Until: 1000, Text: cue}}
+	s.content.Text, s.content.Subtitles = signage.Text{}, []signage.Cue{{Until: 1000, Text: cue}}
 	for name, on := range corpusScreens() {
 		for _, s.content.Untitled = range []bool{false, true} {
 			p := pagesOf(s, on)[0]

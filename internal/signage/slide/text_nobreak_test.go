@@ -11,7 +11,7 @@ import (
 func TestAnAccountNumberStaysInOneLine(t *testing.T) {
 	const number = "12 1020 1026 0000 1502 0274 1234"
 	s := signage.Slide{Content: signage.Content{
-		Kind: signage.Notice, Title: signage.Words{PL: "Numer konta"}, Text: signage.Words{PL: "Opłata za rejestrację i prawo jazdy: " + number},
+		Kind: signage.Notice, Title: signage.Text{PL: "Numer konta"}, Text: signage.Text{PL: "Opłata za rejestrację i prawo jazdy: " + number},
 	}}
 	for _, screen := range []signage.Screen{landscape, usual["beside"]} {
 		var lines []string

@@ -36,6 +36,6 @@ func currentWarnings(all []signage.Warning, now queue.Moment) (kept []signage.Wa
 	return kept[:min(len(kept), signage.MaxEntries)]
 }
 
-func cleanWords(w signage.Words, maxLetters int) signage.Words {
-	return signage.Words{PL: clean(w.PL, maxLetters), EN: clean(w.EN, maxLetters), UK: clean(w.UK, maxLetters)}
+func cleanWords(text signage.Text, maxLetters int) signage.Text {
+	return signage.Text{PL: clean(text.PL, maxLetters), EN: clean(text.EN, maxLetters), UK: clean(text.UK, maxLetters)}
 }

@@ -106,7 +106,7 @@ func (r imgwWarning) warning(basins []string) (w signage.Warning, err error) {
 	w = signage.Warning{
 		ID:     cmp.Or(r.ID, r.Number+r.Office).String(),
 		Title:  imgwEvents[slug(event)],
-		Text:   signage.Words{PL: joinSentences(cmp.Or(r.Text, r.HydroText).String(), strings.Join(basins, "; "))},
+		Text:   signage.Text{PL: joinSentences(cmp.Or(r.Text, r.HydroText).String(), strings.Join(basins, "; "))},
 		Level:  signage.Yellow,
 		From:   firstTime(poland(), r.From, r.HydroFrom, r.Published),
 		Issuer: "IMGW-PIB",
@@ -121,7 +121,7 @@ func (r imgwWarning) warning(basins []string) (w signage.Warning, err error) {
 }
 
 // imgwEvents translates IMGW's usual events, which it names only in Polish.
-var imgwEvents = map[string]signage.Words{
+var imgwEvents = map[string]signage.Text{
 	"burze":                      {EN: "Thunderstorms", UK: "Грози"},
 	"burzezgradem":               {EN: "Thunderstorms with hail", UK: "Грози з градом"},
 	"gestamgla":                  {EN: "Dense fog", UK: "Густий туман"},

@@ -59,8 +59,8 @@ func (m rsoMessage) warning() signage.Warning {
 	text := joinSentences(withoutHTML(m.Summary), withoutHTML(m.Content))
 	w := signage.Warning{
 		ID:     m.ID.String(),
-		Title:  signage.Words{PL: cmp.Or(joinSentences(m.Title), text)},
-		Text:   signage.Words{PL: text},
+		Title:  signage.Text{PL: cmp.Or(joinSentences(m.Title), text)},
+		Text:   signage.Text{PL: text},
 		From:   firstTime(poland(), m.From, m.Created),
 		Issuer: "Regionalny System Ostrzegania",
 	}

@@ -57,8 +57,8 @@ func newEditors(t *rapid.T) *editors {
 
 	fed := signage.Data{News: []signage.Story{{Title: secret + "feed"}}}
 	e.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "feed", Name: secret + "source", Format: signage.Feed}, Data: fed, Answered: e.now}}
-	words := signage.Words{PL: secret + "alert"}
-	e.Signage.Alerts = []signage.Alert{{ID: "x", Title: words, Text: words, Audience: signage.Audience{Everywhere: true}, From: e.now, Until: e.now.Add(48 * time.Hour)}}
+	text := signage.Text{PL: secret + "alert"}
+	e.Signage.Alerts = []signage.Alert{{ID: "x", Title: text, Text: text, Audience: signage.Audience{Everywhere: true}, From: e.now, Until: e.now.Add(48 * time.Hour)}}
 	return e
 }
 
@@ -151,13 +151,13 @@ func (e *editors) anyContent() signage.Content {
 		return shown[len(shown)-1]
 	}
 
-	c.Title = signage.Words{PL: word("title", !c.Untitled), EN: word("english", !c.Untitled), Easy: word("easytitle", !c.Untitled)}
-	c.Text = signage.Words{PL: word("text", true), Easy: word("easy", true)}
+	c.Title = signage.Text{PL: word("title", !c.Untitled), EN: word("english", !c.Untitled), Easy: word("easytitle", !c.Untitled)}
+	c.Text = signage.Text{PL: word("text", true), Easy: word("easy", true)}
 	c.Place, c.Streets = word("place", kind.TakesPictures()), word("street", kind == signage.Outage)
 	c.Footnote.PL = word("footnote", kind == signage.Table)
 	c.Subtitles = []signage.Cue{{Until: 1, Text: word("subtitle", false)}}
 	file := signage.File{Sum: fmt.Sprintf("%s%058d", secretSum, len(e.shown)), Size: 1}
-	c.Media = []signage.Media{{File: file, Width: 4, Height: 3, Description: signage.Words{PL: word("description", kind.TakesPictures())}}}
+	c.Media = []signage.Media{{File: file, Width: 4, Height: 3, Description: signage.Text{PL: word("description", kind.TakesPictures())}}}
 	c.Data.Table = signage.Grid{
 		Header: []string{word("heading", kind == signage.Table)}, Rows: [][]string{{word("cell", kind == signage.Table)}},
 		Outline: signage.Outline{Sheet: word("sheet", false), Aside: []signage.SheetRow{{Text: word("aside", false)}}},

@@ -14,7 +14,7 @@ import (
 func TestAFirstPageListsTheThreeNewestUrgentTitlesThatHaveNotEnded(t *testing.T) {
 	now := time.Date(2026, time.November, 23, 9, 0, 0, 0, time.UTC)
 	published := func(title string, since queue.Moment) public.Notice {
-		return public.Notice{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Urgent: true, FirstPageSince: since}
+		return public.Notice{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}}, Urgent: true, FirstPageSince: since}
 	}
 	ended := published("ended", 9)
 	ended.Until = queue.At(now)

@@ -56,11 +56,11 @@ func (w formatter) inReaderLanguage(words string) Text { return Text{words, w.la
 func (w formatter) inItemLanguage(words string) Text { return Text{words, string(w.Content.Main())} }
 
 // translated returns words in the reader's language if the editor wrote them, and otherwise in the item's.
-func (w formatter) translated(words signage.Words) Text {
-	if own := strings.TrimSpace(words.Own(signage.Variant(w.lang))); own != "" {
+func (w formatter) translated(text signage.Text) Text {
+	if own := strings.TrimSpace(text.Own(signage.Variant(w.lang))); own != "" {
 		return w.inReaderLanguage(own)
 	}
-	return w.inItemLanguage(strings.TrimSpace(words.Own(w.Content.Main())))
+	return w.inItemLanguage(strings.TrimSpace(text.Own(w.Content.Main())))
 }
 
 // named returns the name of the office or a unit, in the reader's language if it has one there.
@@ -101,7 +101,7 @@ func (w formatter) name() Text {
 		return title
 	}
 
-	candidates := []signage.Words{c.Text}
+	candidates := []signage.Text{c.Text}
 	for _, m := range c.Media {
 		candidates = append(candidates, m.Description, m.Caption)
 	}

@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the files in testdata")
 
-func pl(words string) signage.Words { return signage.Words{PL: words} }
+func pl(words string) signage.Text { return signage.Text{PL: words} }
 
 var (
 	concert = signage.Event{Title: "Koncert", Place: "Sala", From: november(23, 8), Until: november(23, 11)}
@@ -31,7 +31,7 @@ var (
 
 // samples returns a content of each kind that may appear on the web.
 func samples() []signage.Content {
-	described := signage.Media{Caption: pl("Fot. archiwum"), Description: signage.Words{PL: "Chór na scenie.", EN: "A choir on the stage."}}
+	described := signage.Media{Caption: pl("Fot. archiwum"), Description: signage.Text{PL: "Chór na scenie.", EN: "A choir on the stage."}}
 	celsius, wind, rain := -3.4, 5.0, 1.5
 	budget := signage.Grid{
 		Typed: true, Header: []string{"Dział", "Uwagi", "Kwota"}, Rows: [][]string{{"Drogi", "not drawn", "1.200,50 zł"}},
@@ -40,13 +40,13 @@ func samples() []signage.Content {
 
 	return []signage.Content{
 		{
-			Kind: signage.Notice, Title: signage.Words{PL: "Zebranie", EN: "Meeting", Easy: "Spotkanie"}, At: november(25, 17), Place: "Remiza",
-			Text: signage.Words{PL: "Porządek:\n1. Budżet\n2. Drogi", UK: "Бюджет і дороги.", Easy: "Przyjdź.\n- Weź dowód."}, Link: "https://example.org/z",
+			Kind: signage.Notice, Title: signage.Text{PL: "Zebranie", EN: "Meeting", Easy: "Spotkanie"}, At: november(25, 17), Place: "Remiza",
+			Text: signage.Text{PL: "Porządek:\n1. Budżet\n2. Drogi", UK: "Бюджет і дороги.", Easy: "Przyjdź.\n- Weź dowód."}, Link: "https://example.org/z",
 		},
 		{Kind: signage.Outage, Title: pl("Awaria"), Topic: signage.Water, Streets: "Polna 1–9\n\nLeśna", At: november(23, 8), Until: november(23, 14)},
 		{Kind: signage.Picture, Title: pl("IMG_2041"), Untitled: true, Media: []signage.Media{{}}},
 		{Kind: signage.Gallery, Title: pl("Dożynki"), Timing: signage.Timing{AsTyped: "po żniwach"}, Media: []signage.Media{described, {}}},
-		{Kind: signage.Document, Title: signage.Words{EN: "Rules"}, Language: signage.English, Media: []signage.Media{{Description: signage.Words{EN: "Be quiet."}}}},
+		{Kind: signage.Document, Title: signage.Text{EN: "Rules"}, Language: signage.English, Media: []signage.Media{{Description: signage.Text{EN: "Be quiet."}}}},
 		{Kind: signage.Film, Title: pl("Spot"), Media: []signage.Media{{}, {}}, Subtitles: []signage.Cue{{Text: "Segreguj\nodpady."}, {Text: "To proste."}}},
 		{Kind: signage.Table, Title: pl("Opłaty"), Footnote: pl("Ceny brutto."), Data: signage.Data{Table: signage.Grid{
 			Header: []string{"Pokój", "Opłata"}, Rows: [][]string{{"1.10", "17.5"}, {"kasa", "-"}, {"hol", "2026"}}, Omitted: signage.Omitted{Rows: "a – b"},
@@ -123,7 +123,7 @@ func TestAPictureIsGivenByItsWordsOrByWhomToAsk(t *testing.T) {
 	long := pl("Raz dwa trzy cztery pięć sześć siedem osiem dziewięć dziesięć jedenaście")
 	for _, c := range []struct {
 		kind       signage.Kind
-		text       signage.Words
+		text       signage.Text
 		media      []signage.Media
 		needsWords bool
 		want       string

@@ -31,7 +31,7 @@ func newScene() *scene {
 
 func (s *scene) add(ids ...signage.ItemID) {
 	for _, id := range ids {
-		edition := &signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: string(id)}}, Audience: signage.Audience{Everywhere: true}}
+		edition := &signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: string(id)}}, Audience: signage.Audience{Everywhere: true}}
 		s.Items = append(s.Items, signage.Item{ID: id, Version: signage.Version{Live: edition}})
 	}
 }

@@ -179,7 +179,7 @@ func (m *manager) raise(b *testing.B) (took []time.Duration) {
 	sent := time.Now()
 	must(b.Context(), b, m.client, signage.RaiseAlert{
 		Alert: m.newest(), Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
-		Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: "Opuść budynek najbliższym wyjściem."},
+		Title: signage.Text{PL: "Ewakuacja"}, Text: signage.Text{PL: "Opuść budynek najbliższym wyjściem."},
 	})
 
 	var p proof

@@ -19,12 +19,12 @@ func (h hall) publishNotices() {
 		return err == nil && answer.Refusal == nil
 	})
 
-	text := signage.Words{
+	text := signage.Text{
 		PL: strings.Repeat("Z powodu remontu sieci nie będzie wody przy ulicy Długiej. ", 10) + "Przepraszamy.",
 		EN: strings.Repeat("Long Street will have no water while the mains are mended. ", 10) + "We are sorry.",
 	}
 	for n := range public.MaxNotices {
-		title := signage.Words{PL: fmt.Sprint("Przerwa w dostawie wody ", n), EN: fmt.Sprint("The water will be off ", n)}
+		title := signage.Text{PL: fmt.Sprint("Przerwa w dostawie wody ", n), EN: fmt.Sprint("The water will be off ", n)}
 		h.must(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("notice-", n))}, Phase: signage.Published, Edition: signage.Edition{
 			Audience: signage.Audience{Everywhere: true, Web: []plan.UnitID{""}},
 			Content:  signage.Content{Kind: signage.Notice, Title: title, Text: text},

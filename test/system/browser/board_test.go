@@ -271,7 +271,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 	shows(tab, label.Of("hall.head_desk"), label.Of("answer.desk", "Number", "3"))
 	look("desk-long", "/tv/3", "Konstancin")
 
-	b.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Drill: true, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
+	b.staff.Must(signage.RaiseAlert{Alert: "one", Title: signage.Text{PL: "Pożar"}, Level: signage.Red, Drill: true, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
 	look("alarm", "/tv/main?lang=uk", label.In("uk", "board.alarm"))
 
 	tab.Navigate(b.server.URL + "/tv")

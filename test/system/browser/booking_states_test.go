@@ -277,7 +277,7 @@ func (b *booker) auditLimits() {
 func (b *booker) auditAlerts() {
 	page := "/" + b.office.Book(onlineoffice.At("23 14:00")).Page()
 	alert := signage.RaiseAlert{
-		Alert: "drill", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Drill: true,
+		Alert: "drill", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Drill: true,
 		Audience: signage.Audience{Everywhere: true}, Minutes: 30,
 	}
 	b.office.Staff.Must(alert)

@@ -23,12 +23,12 @@ import (
 )
 
 func townNotices() []public.Notice {
-	pl := func(text string) signage.Words { return signage.Words{PL: text} }
+	pl := func(text string) signage.Text { return signage.Text{PL: text} }
 	water := signage.Content{
 		Kind: signage.Outage, At: onlineoffice.At("25 08:00"), Until: onlineoffice.At("25 14:00"),
-		Title:   signage.Words{PL: "Przerwa w dostawie wody w Mysiadle i Nowej Iwicznej", EN: "No water in Mysiadło and Nowa Iwiczna"},
+		Title:   signage.Text{PL: "Przerwa w dostawie wody w Mysiadle i Nowej Iwicznej", EN: "No water in Mysiadło and Nowa Iwiczna"},
 		Streets: "ul. Kwiatowa 1–27\nul. Topolowa\nal. Księdza Kardynała Stefana Wyszyńskiego 112A–140",
-		Text: signage.Words{
+		Text: signage.Text{
 			PL:   "Wymieniamy zasuwy na sieci wodociągowej. Beczkowóz stanie przed szkołą.\n\n1. Nabierz wody na zapas.\n2. Zakręć krany.",
 			Easy: "W środę nie będzie wody.\nWoda wróci o godzinie 14.",
 		},

@@ -61,7 +61,7 @@ func TestEveryPageOfATicketOnThePhone(t *testing.T) {
 	audit("refused", "phone.refused", tab.ClickAndLoad(takeCard), http.StatusConflict)
 
 	l.staff.Must(signage.RaiseAlert{
-		Alert: "one", Title: signage.Words{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+		Alert: "one", Title: signage.Text{PL: "Pożar"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
 	})
 	audit("alert", "standing.alert_advice", tab.Navigate(l.await(code, `role="alert"`)), http.StatusOK)
 

@@ -62,7 +62,7 @@ func TestWorkingByEar(t *testing.T) {
 	o.after(o.key("Return"), label.Of("desk.hand_empty")+".")
 	const leave = "Wyjdź z budynku najbliższym wyjściem."
 	o.after(o.does(signage.RaiseAlert{
-		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: leave},
+		Alert: "fire", Title: signage.Text{PL: "Ewakuacja"}, Text: signage.Text{PL: leave},
 		Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5,
 	}), leave)
 }

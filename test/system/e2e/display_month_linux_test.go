@@ -132,7 +132,7 @@ func (m *month) play(day int) {
 	shows := func(what string, x, y int, c color.RGBA) {
 		clustertest.Eventually(m, "the screen shows "+what, func() bool { return isNear(m.display, x, y, c) })
 	}
-	today(0, signage.Content{Kind: signage.Notice, Title: signage.Words{PL: fmt.Sprint("Koncert ", day)}})
+	today(0, signage.Content{Kind: signage.Notice, Title: signage.Text{PL: fmt.Sprint("Koncert ", day)}})
 	clustertest.Eventually(m, "the screen shows the notice", func() bool {
 		reads, _ := m.display.HasText(m.Context(), "notice", "Koncert")
 		return reads
@@ -164,7 +164,7 @@ const cacheTime = 2 * time.Second
 
 func (m *month) alert(title string) {
 	id := signage.AlertID(fmt.Sprint(m.now().UnixMilli()))
-	m.manager.Must(signage.RaiseAlert{Alert: id, Title: signage.Words{PL: title}, Audience: signage.Audience{Everywhere: true}, Minutes: 5})
+	m.manager.Must(signage.RaiseAlert{Alert: id, Title: signage.Text{PL: title}, Audience: signage.Audience{Everywhere: true}, Minutes: 5})
 	m.manager.Until("the alert is lit", func(s *office.State) bool { a, _ := s.Signage.Alert(id); return a.HasLit("foyer") })
 }
 

@@ -67,7 +67,7 @@ func TestANoticeIsHeardWhole(t *testing.T) {
 func (o *speaking) publishesForKiosk(title, text string) {
 	theOffice := []plan.UnitID{""}
 	edition := signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}, Text: signage.Words{PL: text}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}, Text: signage.Text{PL: text}},
 		Audience: signage.Audience{Units: theOffice, Web: theOffice},
 	}
 	o.check(o.Observer.Do(o.ctx, signage.SetWeb{On: true}))

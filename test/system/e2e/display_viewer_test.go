@@ -49,7 +49,7 @@ func poster(t testing.TB, client *cluster.Client, c color.Color) signage.Content
 	t.Helper()
 	file, err := client.PutFile(t.Context(), posterFile(c))
 	must(t, err)
-	return signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Untitled: true, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
+	return signage.Content{Kind: signage.Picture, Title: signage.Text{PL: "Plakat"}, Untitled: true, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
 }
 
 const newsFeed = `<?xml version="1.0"?><rss version="2.0"><channel><title>Gmina</title>
@@ -109,7 +109,7 @@ func TestAnInformationScreen(t *testing.T) {
 		showsPoster("call")
 	})
 	o.run("an alert is lit", func() {
-		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "a", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
+		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "a", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
 		o.until("the screen's word", func(s *office.State) bool { a, _ := s.Signage.Alert("a"); return a.HasLit("foyer") })
 		o.shows(o.hall, "alert", label.Of("slide.alarm"))
 		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "a"}))
@@ -120,7 +120,7 @@ func TestAnInformationScreen(t *testing.T) {
 		o.eventually("the film, upright and in its zone", func() bool { // which moves by four pixels against burn-in
 			return isNear(o.hall, 896, 10, filmTop) && isNear(o.hall, 517, 700, filmBottom) && !isNear(o.hall, 506, 700, filmBottom)
 		})
-		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "b", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
+		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "b", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
 		o.eventually("an alert over the film", func() bool { return !isNear(o.hall, 896, 10, filmTop) })
 		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "b"}))
 		o.withdraw("film")
@@ -130,7 +130,7 @@ func TestAnInformationScreen(t *testing.T) {
 		defer server.Close()
 		o.check(o.Observer.Do(o.ctx, signage.SetSource{Origin: signage.Origin{ID: "paper", Name: "Gazeta", Format: signage.Feed, Address: server.URL}}))
 		o.check(o.Observer.Do(o.ctx, hang("news", signage.Edition{
-			Content: signage.Content{Kind: signage.News, Title: signage.Words{PL: "Z gminy"}, Source: "paper"}, Priority: 1,
+			Content: signage.Content{Kind: signage.News, Title: signage.Text{PL: "Z gminy"}, Source: "paper"}, Priority: 1,
 		})))
 		for _, words := range []string{"Most", "bez objazdu", "Gazeta"} {
 			o.shows(o.hall, "news", words)
@@ -141,7 +141,7 @@ func TestAnInformationScreen(t *testing.T) {
 	o.run("it starts without the office, and a notice expires", func() {
 		ends := o.Observer.Now().Add(12 * time.Second)
 		o.check(o.Observer.Do(o.ctx, hang("notice", signage.Edition{
-			Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Priority: 1, Schedule: signage.Schedule{Until: ends},
+			Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Koncert"}}, Priority: 1, Schedule: signage.Schedule{Until: ends},
 		})))
 		readsNotice := func() bool { // a slow machine may miss it
 			reads, _ := o.hall.HasText(o.ctx, "notice", "Koncert")
@@ -178,7 +178,7 @@ func BenchmarkViewer(b *testing.B) {
 	_, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
 	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
 
-	s.check(s.Observer.Do(ctx, hang("notice", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
+	s.check(s.Observer.Do(ctx, hang("notice", signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Koncert"}}})))
 	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
 	s.run("alert", s.alerts)
@@ -187,7 +187,7 @@ func BenchmarkViewer(b *testing.B) {
 func (s *benchOffice) alerts() {
 	for s.b.Loop() {
 		id := signage.AlertID(time.Now().Format("150405.000000"))
-		s.check(s.Observer.Do(s.ctx, signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "Alarm " + string(id)}, Audience: signage.Audience{Everywhere: true}, Minutes: 1}))
+		s.check(s.Observer.Do(s.ctx, signage.RaiseAlert{Alert: id, Title: signage.Text{PL: "Alarm " + string(id)}, Audience: signage.Audience{Everywhere: true}, Minutes: 1}))
 		s.check(s.Observer.Until(s.ctx, "light", func(o *office.State) bool { a, _ := o.Signage.Alert(id); return a.HasLit("foyer") }))
 		s.check(s.Observer.Do(s.ctx, signage.EndAlert{Alert: id}))
 	}

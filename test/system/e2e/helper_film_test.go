@@ -44,7 +44,7 @@ func storedFilm(t testing.TB, client *cluster.Client, video []byte, width, heigh
 	t.Helper()
 	file, err := client.PutFile(t.Context(), media.JoinFilm(video, nil))
 	must(t, err)
-	return signage.Content{Kind: signage.Film, Title: signage.Words{PL: "Film"}, Untitled: true, Media: []signage.Media{{File: file, Width: width, Height: height, Millis: 1000 * seconds}}}
+	return signage.Content{Kind: signage.Film, Title: signage.Text{PL: "Film"}, Untitled: true, Media: []signage.Media{{File: file, Width: width, Height: height, Millis: 1000 * seconds}}}
 }
 
 // isNear reports whether a point of a screen has a colour, but for what compression changes.

@@ -87,7 +87,7 @@ func (o *speaking) hearsOfAnEvacuation() {
 	const text = "Wyjdź z budynku najbliższym wyjściem."
 	from := len(heardIn(o.headphones))
 	o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{
-		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: text},
+		Alert: "fire", Title: signage.Text{PL: "Ewakuacja"}, Text: signage.Text{PL: text},
 		Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5,
 	}))
 	o.hears(from, "pl", text)

@@ -65,7 +65,7 @@ func TestADisplayIsReplacedByAnAnswerFile(t *testing.T) {
 	before.Settings.Brightness = 90
 	w.Must(signage.SetScreen{Screen: before.ID, Settings: before.Settings})
 	w.Must(signage.SaveItem{Ref: signage.Ref{Item: "concert"}, Phase: signage.Published, Edition: signage.Edition{
-		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Audience: signage.Audience{Screens: []signage.ScreenID{before.ID}},
+		Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Koncert"}}, Audience: signage.Audience{Screens: []signage.ScreenID{before.ID}},
 	}})
 
 	manager := o.manages(o.file)

@@ -51,11 +51,11 @@ func serveNotices(t *testing.T) string {
 	o.Staff.Must(signage.SetWeb{On: true})
 
 	water := signage.Content{
-		Kind: signage.Outage, Title: signage.Words{PL: "Wymiana zasuw"}, Streets: "ul. Kwiatowa\nul. Topolowa",
-		Text: signage.Words{PL: "Wymieniamy zasuwy.", Easy: "Nie będzie wody."},
+		Kind: signage.Outage, Title: signage.Text{PL: "Wymiana zasuw"}, Streets: "ul. Kwiatowa\nul. Topolowa",
+		Text: signage.Text{PL: "Wymieniamy zasuwy.", Easy: "Nie będzie wody."},
 		At:   onlineoffice.At("24 08:00"), Until: onlineoffice.At("24 14:00"),
 	}
-	waste := signage.Content{Kind: signage.Table, Title: signage.Words{PL: "Odbiór odpadów"}}
+	waste := signage.Content{Kind: signage.Table, Title: signage.Text{PL: "Odbiór odpadów"}}
 	waste.Data.Table = signage.Grid{
 		Typed:  true,
 		Header: []string{"Miejscowość", "Papier", "Szkło"},

@@ -38,7 +38,7 @@ func playRareCommands(t *testing.T, s *officetest.Script) {
 		booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff, ByOffice: true}, booking.MarkRung{Booking: b.ID, Changes: b.Changes + 2, Rung: true})
 
 	everywhere := signage.Audience{Everywhere: true}
-	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Audience: everywhere}
+	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Koncert"}}, Audience: everywhere}
 	ref := func(revision int) signage.Ref { return signage.Ref{Item: "concert", Revision: revision} }
 	do(signage.SaveItem{Ref: ref(0), Edition: edition, Phase: signage.Submitted}, signage.ReturnItem{Ref: ref(1), Note: "Popraw"},
 		signage.SaveItem{Ref: ref(2), Edition: edition, Phase: signage.Submitted}, signage.ApproveItem{Ref: ref(3)},
@@ -57,7 +57,7 @@ func playRareCommands(t *testing.T, s *officetest.Script) {
 	do(signage.SaveItem{Ref: signage.Ref{Item: "drawing"}, Edition: edition, Phase: signage.Published}, signage.EndConsent{Item: "drawing"},
 		signage.SetScreen{Screen: "tv", Settings: signage.Settings{Layout: signage.Beside, Brightness: 80, Contrast: true}},
 		signage.RemoveSource{Source: "burmistrz"},
-		signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: everywhere, Minutes: 10}, signage.EndAlert{Alert: "fire"})
+		signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: everywhere, Minutes: 10}, signage.EndAlert{Alert: "fire"})
 
 	hex := func(digit string, n int) string { return strings.Repeat(digit, n) }
 	invite := func(id string) office.Command {

@@ -13,7 +13,7 @@ import (
 
 func invitationOf(unit plan.UnitID) signage.SaveItem {
 	return signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: unit, Phase: signage.Submitted, Edition: signage.Edition{
-		Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Turniej"}}, Audience: signage.Audience{Everywhere: true}, ForEver: true,
+		Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Turniej"}}, Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}}
 }
 

@@ -22,7 +22,7 @@ func withDraftedDetour(t *testing.T) *window {
 	w.ApplyCommand(queue.AdoptPlan{Plan: p})
 	detour := signage.Media{File: signage.File{Sum: strings.Repeat("a", 64), Size: 1}, Width: 1600, Height: 900}
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "works"}, Unit: "gok", Phase: signage.Draft, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Outage, Title: signage.Words{PL: "Objazd"}, Media: []signage.Media{detour}},
+		Content:  signage.Content{Kind: signage.Outage, Title: signage.Text{PL: "Objazd"}, Media: []signage.Media{detour}},
 		Audience: signage.Audience{Everywhere: true}, ForEver: true,
 	}})
 	return w

@@ -11,7 +11,7 @@ import (
 // cancellingYoga returns a window at the form that cancels an invitation without an end.
 func cancellingYoga(t *testing.T) *window {
 	w := as(t, contenttest.Editor)
-	hangIn(w, "gok", "Joga", signage.Content{Kind: signage.Notice, Text: signage.Words{PL: "W każdy czwartek o 18:00."}})
+	hangIn(w, "gok", "Joga", signage.Content{Kind: signage.Notice, Text: signage.Text{PL: "W każdy czwartek o 18:00."}})
 	w.Pick("items", "Joga")
 	w.Press("call_off")
 	return w
@@ -72,7 +72,7 @@ func TestCancellingListsOnlyRelatedItems(t *testing.T) {
 	for title, text := range map[string]string{
 		"Uwaga, dziki": "Nie dokarmiaj ich.", "Kasa": "Pokój 5, czynna do 12.", "Parking": "5 grudnia będzie zamknięty.", "Bilety": "Na koncert w kasie.",
 	} {
-		hangIn(w, "gok", title, signage.Content{Kind: signage.Notice, Text: signage.Words{PL: text}})
+		hangIn(w, "gok", title, signage.Content{Kind: signage.Notice, Text: signage.Text{PL: text}})
 	}
 	picture := []signage.Media{{File: signage.File{Sum: strings.Repeat("a", 64), Size: 1}, Width: 8, Height: 8}}
 	hangIn(w, "gok", "Bezpieczny senior", signage.Content{Kind: signage.Picture, Media: picture})
@@ -94,7 +94,7 @@ func TestWordsOfInvitationRelateNoItems(t *testing.T) {
 	publish(w, "Klub Seniora zaprasza", "at", "15.12 16:00")
 	publish(w, "Serdecznie zapraszamy", "at", "5.12 10:00")
 	publish(w, "Bilety na koncert", "at", "1.12")
-	text := signage.Words{PL: "Serdecznie zapraszamy do dużej sali."}
+	text := signage.Text{PL: "Serdecznie zapraszamy do dużej sali."}
 	hangIn(w, "gok", "Koncert", signage.Content{Kind: signage.Notice, Text: text, At: at(12, 5, 18)})
 
 	w.Pick("items", "Koncert")
@@ -120,7 +120,7 @@ func TestAWeeklyClassIsNotRelatedToEveryEventOfItsWeekday(t *testing.T) {
 	for title, text := range map[string]string{
 		"Joga": "W każdą sobotę o 18:00.", "Szachy": "Gramy w soboty.", "Parking": "W sobotę będzie zamknięty.",
 	} {
-		hangIn(w, "gok", title, signage.Content{Kind: signage.Notice, Text: signage.Words{PL: text}})
+		hangIn(w, "gok", title, signage.Content{Kind: signage.Notice, Text: signage.Text{PL: text}})
 	}
 	publish(w, "Koncert", "at", "5.12 12:00") // a Saturday
 

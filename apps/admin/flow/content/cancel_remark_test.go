@@ -102,7 +102,7 @@ func TestAnotherUnitDecidesOnTheSentence(t *testing.T) {
 
 func TestWhoeverPublishesEverywhereAwaitsNobody(t *testing.T) {
 	w := contenttest.Open(t, false)
-	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Bal"}}, Audience: signage.Audience{Everywhere: true}}
+	edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Bal"}}, Audience: signage.Audience{Everywhere: true}}
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "bal"}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	w.Press("tab_content")
 	w.Pick("items", "Bal")
@@ -129,7 +129,7 @@ func TestRelatedItemsAreOfferedFirst(t *testing.T) {
 		c.Kind = signage.Notice
 		hangIn(w, "gok", title, c)
 	}
-	notice("Bilety", signage.Content{Text: signage.Words{PL: "Na Pinokia zapraszamy całe rodziny."}})
+	notice("Bilety", signage.Content{Text: signage.Text{PL: "Na Pinokia zapraszamy całe rodziny."}})
 	notice("Zapisy na Pinokia", signage.Content{At: at(12, 1, 12)})
 	notice("Urząd czynny od 9.30", signage.Content{})
 	notice("Teatr: PINOKIO", signage.Content{At: at(12, 5, 12)})

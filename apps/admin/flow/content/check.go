@@ -68,7 +68,7 @@ func (ed *editor) wasSentAsItIs() bool {
 		return false
 	}
 
-	sameWords := slices.EqualFunc(textsOf(&was.Content), textsOf(&is.Content), func(a, b *signage.Words) bool { return *a == *b })
+	sameWords := slices.EqualFunc(textsOf(&was.Content), textsOf(&is.Content), func(a, b *signage.Text) bool { return *a == *b })
 	sameTimes := was.Content.At == is.Content.At && was.Schedule.Until == is.Schedule.Until
 	becomesPublic := len(is.Audience.Web) > len(was.Audience.Web)
 	return sameWords && sameTimes && !becomesPublic

@@ -66,8 +66,8 @@ func (ed *editor) wordsBeyond(end queue.Moment) string {
 	if earlier == nil {
 		return words
 	}
-	hadWords := slices.ContainsFunc(textsOf(&earlier.Content), func(w *signage.Words) bool {
-		return strings.Contains(w.Own(earlier.Content.Main()), words)
+	hadWords := slices.ContainsFunc(textsOf(&earlier.Content), func(text *signage.Text) bool {
+		return strings.Contains(text.Own(earlier.Content.Main()), words)
 	})
 	if hadWords && (ed.buffer.CopyOf != nil || ed.sentEdition() != nil) {
 		return ""

@@ -60,8 +60,8 @@ func findPESEL(today time.Time, texts ...string) string {
 // writtenTexts returns all that people can read of an item's own content, in every variant.
 func writtenTexts(c *signage.Content) []string {
 	all := []string{c.Link, c.Place, c.Streets, c.Highlight, c.Timing.AsTyped}
-	for _, words := range textsOf(c) {
-		all = append(all, words.PL, words.EN, words.UK, words.Easy)
+	for _, text := range textsOf(c) {
+		all = append(all, text.PL, text.EN, text.UK, text.Easy)
 	}
 	for _, cue := range c.Subtitles {
 		all = append(all, cue.Text)
@@ -125,7 +125,7 @@ func (sv *saver) stopAtPESEL() {
 
 	at := Position{Tab: contentTab}
 	for _, variant := range signage.VariantsIn(c.Main()) {
-		hasNumber := func(words *signage.Words) bool { return findPESEL(today, words.Own(variant)) == number }
+		hasNumber := func(text *signage.Text) bool { return findPESEL(today, text.Own(variant)) == number }
 		if slices.ContainsFunc(textsOf(c), hasNumber) {
 			if variant != c.Main() {
 				at = Position{Tab: languageTab, Variant: variant}

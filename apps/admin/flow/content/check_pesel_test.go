@@ -91,7 +91,7 @@ func TestTheFormTurnsToTheTranslationWithAPESELNumber(t *testing.T) {
 func TestAnItemWithAPESELNumberCanBeTakenDown(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: pesel}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: pesel}},
 		Audience: signage.Audience{Screens: []signage.ScreenID{"foyer"}},
 	}})
 	w.Pick("items", "a")

@@ -88,13 +88,13 @@ type variantField struct {
 // shownFields returns the titles and texts that screens show, in all variants.
 func (ed *editor) shownFields() (all []variantField) {
 	c := &ed.buffer.Edition.Content
-	add := func(name string, w *signage.Words, maxLength int) {
+	add := func(name string, text *signage.Text, maxLength int) {
 		for _, v := range ed.variants() {
 			id := name
 			if v != ed.mainVariant() {
 				id += ":" + string(v)
 			}
-			all = append(all, variantField{textField{id, w.At(v), maxLength}, v, name})
+			all = append(all, variantField{textField{id, text.At(v), maxLength}, v, name})
 		}
 	}
 
@@ -128,7 +128,7 @@ func (ed *editor) wasWrittenEarlier(f variantField, word string) bool {
 	if !isStored || ed.office.dateOf(item.Changed) == ed.office.dateOf(ed.office.now) {
 		return false
 	}
-	return slices.ContainsFunc(textsOf(&item.Edition().Content), func(w *signage.Words) bool { return strings.Contains(w.Own(f.variant), word) })
+	return slices.ContainsFunc(textsOf(&item.Edition().Content), func(text *signage.Text) bool { return strings.Contains(text.Own(f.variant), word) })
 }
 
 // relativeDayPrompt offers the day in place of "tomorrow", if the edited item is shown on another

@@ -17,8 +17,8 @@ import (
 
 // textsOf returns all texts of some content that can be translated: the title, the text, and then
 // those of its parts.
-func textsOf(c *signage.Content) []*signage.Words {
-	all := []*signage.Words{&c.Title, &c.Text, &c.Footnote}
+func textsOf(c *signage.Content) []*signage.Text {
+	all := []*signage.Text{&c.Title, &c.Text, &c.Footnote}
 	for i := range c.Media {
 		all = append(all, &c.Media[i].Caption, &c.Media[i].Description)
 	}
@@ -55,10 +55,10 @@ func (ed *editor) outdatedTranslations(v signage.Variant) (texts []*string) {
 
 	// Pictures and marks may have moved, so a text is sought among all the earlier texts. It is
 	// behind if its translation was there before, but never beside the present main text.
-	isBehind := func(w *signage.Words) bool {
-		sameVariant := func(old *signage.Words) bool { return old.Own(v) == w.Own(v) }
-		sameBoth := func(old *signage.Words) bool { return sameVariant(old) && old.Own(main) == w.Own(main) }
-		return w.Own(v) != "" && slices.ContainsFunc(earlier, sameVariant) && !slices.ContainsFunc(earlier, sameBoth)
+	isBehind := func(text *signage.Text) bool {
+		sameVariant := func(old *signage.Text) bool { return old.Own(v) == text.Own(v) }
+		sameBoth := func(old *signage.Text) bool { return sameVariant(old) && old.Own(main) == text.Own(main) }
+		return text.Own(v) != "" && slices.ContainsFunc(earlier, sameVariant) && !slices.ContainsFunc(earlier, sameBoth)
 	}
 
 	isSame := func(v signage.Variant) bool {
@@ -66,11 +66,11 @@ func (ed *editor) outdatedTranslations(v signage.Variant) (texts []*string) {
 	}
 	onlyMainChanged := isSame(v) && !isSame(main)
 
-	for _, w := range textsOf(is) {
-		isTitleOrText := w == &is.Title || w == &is.Text
-		isBehindAsPair := isTitleOrText && w.Own(v) != "" && onlyMainChanged
-		if isBehind(w) || isBehindAsPair {
-			texts = append(texts, w.At(v))
+	for _, text := range textsOf(is) {
+		isTitleOrText := text == &is.Title || text == &is.Text
+		isBehindAsPair := isTitleOrText && text.Own(v) != "" && onlyMainChanged
+		if isBehind(text) || isBehindAsPair {
+			texts = append(texts, text.At(v))
 		}
 	}
 	return texts

@@ -165,7 +165,7 @@ func BenchmarkChoosingACampaign(b *testing.B) {
 		s.Screens = append(s.Screens, signage.Screen{ID: signage.ScreenID(strconv.Itoa(i)), Panel: signage.UsualPanel, Settings: s.Screens[i%3].Settings})
 	}
 	for i := range 200 {
-		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "A"}}, Audience: signage.Audience{Units: []plan.UnitID{s.Screens[i%3].Settings.Unit}}}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "A"}}, Audience: signage.Audience{Units: []plan.UnitID{s.Screens[i%3].Settings.Unit}}}
 		edition.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
 		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Edition: edition, Phase: signage.Published})
 	}

@@ -386,9 +386,9 @@ func (pb *editorPages) languageForm() {
 	if own := c.Footnote.Own(pb.editor.mainVariant()); own+c.Footnote.Own(v) != "" {
 		pb.fields.paragraph("footnote"+suffix, c.Footnote.At(v)).Hint = phrase.Literal(own)
 	}
-	translate := func(id string, w *signage.Words, maxLength int) {
-		if w.Own(pb.editor.mainVariant()) != "" {
-			pb.fields.text("translated"+suffix+id, w.At(v), maxLength).Hint = phrase.Literal(w.Own(pb.editor.mainVariant()))
+	translate := func(id string, t *signage.Text, maxLength int) {
+		if t.Own(pb.editor.mainVariant()) != "" {
+			pb.fields.text("translated"+suffix+id, t.At(v), maxLength).Hint = phrase.Literal(t.Own(pb.editor.mainVariant()))
 		}
 	}
 	for i := range c.Media {

@@ -46,7 +46,7 @@ func listsPictures(c *signage.Content) bool {
 	if c.Kind.HasPages() {
 		return true
 	}
-	hasOneWithCaption := len(c.Media) == 1 && c.Media[0].Caption != signage.Words{}
+	hasOneWithCaption := len(c.Media) == 1 && c.Media[0].Caption != signage.Text{}
 	return c.Kind.TakesPictures() && (len(c.Media) > 1 || hasOneWithCaption)
 }
 

@@ -126,7 +126,7 @@ func TestARoomOnAMapTakesOneClick(t *testing.T) {
 	click(305)
 	w.Send(page.Pointed{ID: "spot", Point: image.Pt(400, 100), Dragged: true})
 	w.Press("done", "publish")
-	equal(t, "marks", w.Item("Parter").Live.Content.Marks, []signage.Mark{{X: 100, Y: 100, Label: signage.Words{PL: "Kasa"}, Room: "12"}, {X: 400, Y: 100, Label: signage.Words{PL: "Szatnia"}}})
+	equal(t, "marks", w.Item("Parter").Live.Content.Marks, []signage.Mark{{X: 100, Y: 100, Label: signage.Text{PL: "Kasa"}, Room: "12"}, {X: 400, Y: 100, Label: signage.Text{PL: "Szatnia"}}})
 }
 
 func TestThePreviewHasTodaysHoursAsTheScreensDo(t *testing.T) {

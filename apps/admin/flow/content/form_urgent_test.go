@@ -57,7 +57,7 @@ func TestUrgentNeverTicksTheWebAndSaysHowFarTheItemGets(t *testing.T) {
 func TestTheEditorIsToldThatTheFirstPageNeedsTheOfficesApproval(t *testing.T) {
 	w := withWeb(t, contenttest.Editor)
 	edition := signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Woda"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Woda"}},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok", ""}, Web: []plan.UnitID{"gok"}},
 		Urgent:   true,
 	}
@@ -71,7 +71,7 @@ func TestAManagerPutsAnotherUnitsOutageOnTheFirstPageByPublishingItAgain(t *test
 	editor, _ := w.State.Queue.Plan.Person(contenttest.Editor)
 	editor.Grants[0].Outages = true
 	edition := signage.Edition{
-		Content:  signage.Content{Kind: signage.Outage, Topic: signage.Water, Title: signage.Words{PL: "Woda"}},
+		Content:  signage.Content{Kind: signage.Outage, Topic: signage.Water, Title: signage.Text{PL: "Woda"}},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok", ""}, Web: []plan.UnitID{"gok"}},
 		ForEver:  true,
 		Urgent:   true,

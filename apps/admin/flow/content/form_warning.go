@@ -72,7 +72,7 @@ func (ed *editor) changeSoleWarning(change func(*signage.Warning)) {
 
 func (ed *editor) nameAfterKind() {
 	c := &ed.buffer.Edition.Content
-	c.Title = signage.Words{}
+	c.Title = signage.Text{}
 	*ed.mainText(&c.Title) = localizeFor(c, kindName(c.Kind))
 }
 

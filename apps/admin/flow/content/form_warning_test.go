@@ -30,10 +30,10 @@ func TestAWarningIsOneForm(t *testing.T) {
 	c := w.Item("Silny wiatr").Live.Content
 	got := c.Data.Warnings[0]
 	equal(t, "the warning", got, signage.Warning{
-		ID: got.ID, Title: signage.Words{PL: "Silny wiatr", EN: "Strong wind"}, Text: signage.Words{PL: "Zamknij okna.", EN: "Close the windows."},
+		ID: got.ID, Title: signage.Text{PL: "Silny wiatr", EN: "Strong wind"}, Text: signage.Text{PL: "Zamknij okna.", EN: "Close the windows."},
 		Level: signage.Orange, From: contenttest.Morning, Until: at(11, 24, 6), Issuer: "Wójt",
 	})
-	equal(t, "the item's title and text", []signage.Words{c.Title, c.Text}, []signage.Words{got.Title, {}})
+	equal(t, "the item's title and text", []signage.Text{c.Title, c.Text}, []signage.Text{got.Title, {}})
 }
 
 func TestASecondWarningComesAndGoes(t *testing.T) {

@@ -62,7 +62,7 @@ func TestAnUndoThatPublishesNothingAsksNothing(t *testing.T) {
 func TestAnUndoShowsTheEditionOfEachUnit(t *testing.T) {
 	w := as(t, "zofia")
 	edition := signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Stary"}},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Stary"}},
 		Audience: signage.Audience{Everywhere: true},
 	}
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Published, Edition: edition})

@@ -28,7 +28,7 @@ func TestWhoFindsAnotherUnitsItem(t *testing.T) {
 	saved := func(phase signage.Phase) func(signage.Ref) signage.Command {
 		return func(ref signage.Ref) signage.Command {
 			edition := signage.Edition{
-				Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Klienci i adresy"}},
+				Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Klienci i adresy"}},
 				Audience: signage.Audience{Units: []plan.UnitID{"cs"}},
 			}
 			return signage.SaveItem{Ref: ref, Edition: edition, Phase: phase}

@@ -108,7 +108,7 @@ func BenchmarkLargeTables(b *testing.B) {
 	s, p := &w.State.Signage, &w.State.Queue.Plan
 	for i := range 500 {
 		id := strconv.Itoa(i)
-		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: id}}, Audience: signage.Audience{Everywhere: true}}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: id}}, Audience: signage.Audience{Everywhere: true}}
 		s.Items = append(s.Items, signage.Item{ID: signage.ItemID(id), Version: signage.Version{Phase: signage.Published, Live: &edition}})
 		if i < 200 {
 			w.AddScreen(signage.ScreenID(id), id, "gok", signage.UsualPanel)

@@ -44,7 +44,7 @@ type formText struct {
 
 // extraWords are the texts of a table, an outage or a warning for which a notice has no field.
 type extraWords struct {
-	footnote        signage.Words
+	footnote        signage.Text
 	streets, issuer string
 	isTranslated    bool // of a warning
 }
@@ -59,10 +59,10 @@ func (ed *editor) extraWords() extraWords {
 	return extras
 }
 
-// isTranslated reports whether w has a text in any variant other than main.
-func isTranslated(w signage.Words, main signage.Variant) bool {
-	*w.At(main) = ""
-	return w != signage.Words{}
+// isTranslated reports whether text is written in any variant other than main.
+func isTranslated(text signage.Text, main signage.Variant) bool {
+	*text.At(main) = ""
+	return text != signage.Text{}
 }
 
 func (ed *editor) formText() formText {
@@ -191,7 +191,7 @@ func (ed *editor) returnToKind(k signage.Kind) {
 	}
 
 	c.Data = signage.Data{}
-	c.Footnote = signage.Words{}
+	c.Footnote = signage.Text{}
 	c.Topic = signage.OtherTopic
 	c.Shape = signage.Bars
 	c.Highlight = ""

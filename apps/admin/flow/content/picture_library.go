@@ -74,7 +74,7 @@ func (pb *fileControls) libraryPage() {
 		one := all[i]
 		pb.route.back()
 		if !pb.editor.buffer.Edition.Content.Kind.HasPages() { // only galleries and documents always have a field for a caption
-			one.Caption = signage.Words{}
+			one.Caption = signage.Text{}
 		}
 
 		file := ImportedFile{Kind: signage.Picture, Title: one.item.Edition().Content.MainTitle(), Media: []signage.Media{one.Media}}

@@ -144,7 +144,7 @@ func (im *importer) splitIntoPosters() {
 
 		c := &w.Edition.Content
 		c.Kind = signage.Picture
-		c.Title = signage.Words{}
+		c.Title = signage.Text{}
 		c.Media = nil
 		c.Closes = false
 

@@ -88,7 +88,7 @@ func TestThePlaylistSaysTheScreensState(t *testing.T) {
 			onlyAnswer(w, "pool")
 		},
 		"pokazuje alarm": func(w *window) {
-			w.ApplyCommand(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
+			w.ApplyCommand(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 10})
 		},
 	} {
 		w := withConcert(t)

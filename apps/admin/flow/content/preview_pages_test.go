@@ -65,8 +65,8 @@ func TestThePagesIncludeALanguageThatOnlyOneScreenShows(t *testing.T) {
 	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "a"}, Unit: "gok", Phase: signage.Submitted, Edition: signage.Edition{
 		Content: signage.Content{
 			Kind:  signage.Notice,
-			Title: signage.Words{PL: "Koncert", EN: "Concert", UK: "Концерт"},
-			Text:  signage.Words{PL: "Wstęp wolny.", EN: "Free entry.", UK: "Вхід вільний."},
+			Title: signage.Text{PL: "Koncert", EN: "Concert", UK: "Концерт"},
+			Text:  signage.Text{PL: "Wstęp wolny.", EN: "Free entry.", UK: "Вхід вільний."},
 		},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
 	}})

@@ -31,7 +31,7 @@ func sight(w *window, rows []page.Row) {
 func withManyItems(t testing.TB, n int) *window {
 	w := contenttest.Open(t, false)
 	for i := range n {
-		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: strconv.Itoa(i)}}, Audience: signage.Audience{Everywhere: true}}
+		edition := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: strconv.Itoa(i)}}, Audience: signage.Audience{Everywhere: true}}
 		v := signage.Version{Phase: signage.Published, Live: &edition}
 		w.State.Signage.Items = append(w.State.Signage.Items, signage.Item{ID: signage.ItemID(strconv.Itoa(i)), Revision: 1, Version: v, Before: &v})
 	}

@@ -83,7 +83,7 @@ func TestOrdinaryItemsRaiseNoDoubt(t *testing.T) {
 
 func TestAStoredEndBesideFurtherNoticeIsKeptAndPointedOut(t *testing.T) {
 	for _, c := range []signage.Content{
-		{Kind: signage.Outage, At: at(11, 23, 0)}, {Kind: signage.Notice, Text: signage.Words{PL: "Nie pij jej do odwołania."}},
+		{Kind: signage.Outage, At: at(11, 23, 0)}, {Kind: signage.Notice, Text: signage.Text{PL: "Nie pij jej do odwołania."}},
 	} {
 		for answer, shown := range map[string]string{"keep_for_ever": "Woda", "keep_end": ""} {
 			w := contenttest.Open(t, true)

@@ -25,8 +25,8 @@ func (ov *officeView) localize(t phrase.Text) string { return i18n.Localize(ov.e
 // mainVariant returns the language of the item that is being written.
 func (ed *editor) mainVariant() signage.Variant { return ed.buffer.Edition.Content.Main() }
 
-// mainText returns the text of w in that language, for writing.
-func (ed *editor) mainText(w *signage.Words) *string { return w.At(ed.mainVariant()) }
+// mainText returns the variant of text in that language, for writing.
+func (ed *editor) mainText(text *signage.Text) *string { return text.At(ed.mainVariant()) }
 
 // localizeFor translates t into an item's own language, which may differ from the window's.
 func localizeFor(c *signage.Content, t phrase.Text) string { return i18n.Localize(string(c.Main()), t) }

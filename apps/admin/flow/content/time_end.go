@@ -50,8 +50,8 @@ func isDatedFurtherNotice(c *signage.Content) bool {
 // saysFurtherNotice reports whether the date or any text says "until further notice". A text may
 // say it of something else, so this is a reason to ask, and never an answer.
 func saysFurtherNotice(c *signage.Content) bool {
-	return isDatedFurtherNotice(c) || slices.ContainsFunc(textsOf(c), func(w *signage.Words) bool {
-		return calendartext.MentionsFurtherNotice(w.Own(c.Main()))
+	return isDatedFurtherNotice(c) || slices.ContainsFunc(textsOf(c), func(text *signage.Text) bool {
+		return calendartext.MentionsFurtherNotice(text.Own(c.Main()))
 	})
 }
 

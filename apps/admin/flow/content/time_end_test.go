@@ -239,7 +239,7 @@ func TestAnOutageSaysFurtherNoticeOnlyIfSheDid(t *testing.T) {
 func TestOldItemsWithoutAnEndAreListedAndStay(t *testing.T) {
 	w := contenttest.Open(t, true)
 	for title, k := range map[string]signage.Kind{"Woda": signage.Notice, "Regulamin": signage.Notice, "Godziny": signage.Hours} {
-		edition := signage.Edition{Content: signage.Content{Kind: k, Title: signage.Words{PL: title}}, Audience: signage.Audience{Units: []plan.UnitID{"gok"}}}
+		edition := signage.Edition{Content: signage.Content{Kind: k, Title: signage.Text{PL: title}}, Audience: signage.Audience{Units: []plan.UnitID{"gok"}}}
 		w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(title)}, Unit: "gok", Edition: edition, Phase: signage.Published})
 	}
 	w.Advance(60 * day)

@@ -248,8 +248,8 @@ func (m *Model) acceptTexts() {
 func (m *Model) raiseCommand() signage.RaiseAlert {
 	c := m.draft.RaiseAlert
 	typed := m.draft.typed
-	words := func(part string) signage.Words {
-		return signage.Words{
+	words := func(part string) signage.Text {
+		return signage.Text{
 			PL: plan.Tidy(typed[part+"_pl"]),
 			EN: plan.Tidy(typed[part+"_en"]),
 			UK: plan.Tidy(typed[part+"_uk"]),

@@ -169,9 +169,9 @@ func (pb *pageBuilder) endButton(id, label, prompt string, end signage.EndAlert)
 }
 
 // translated returns a text of the catalogue in all languages.
-func translated(key string) signage.Words {
+func translated(key string) signage.Text {
 	t := phrase.T(key)
-	return signage.Words{PL: i18n.Localize("pl", t), EN: i18n.Localize("en", t), UK: i18n.Localize("uk", t)}
+	return signage.Text{PL: i18n.Localize("pl", t), EN: i18n.Localize("en", t), UK: i18n.Localize("uk", t)}
 }
 
 // deliveryReport lists the screens that have not shown an alert, and then the others, the slowest

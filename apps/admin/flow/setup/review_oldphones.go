@@ -52,8 +52,8 @@ func nationalNumber(phone string) string {
 // givesNumber reports whether any text of c contains a number, however its digits are grouped.
 func givesNumber(c signage.Content, number string) bool {
 	texts := slices.Concat(c.Data.Table.Rows...)
-	for _, w := range []signage.Words{c.Title, c.Text, c.Footnote} {
-		texts = append(texts, w.PL, w.EN, w.UK, w.Easy)
+	for _, text := range []signage.Text{c.Title, c.Text, c.Footnote} {
+		texts = append(texts, text.PL, text.EN, text.UK, text.Easy)
 	}
 	for _, contact := range c.Data.Contacts {
 		texts = append(texts, contact.Phone)

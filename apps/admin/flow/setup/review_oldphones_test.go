@@ -17,7 +17,7 @@ func (w *manager) wantWarning(name, key string, want bool) {
 
 func TestTheReviewNamesContentWithTheOldTelephone(t *testing.T) {
 	saying := func(text string) *signage.Edition {
-		return &signage.Edition{Content: signage.Content{Text: signage.Words{PL: text}}}
+		return &signage.Edition{Content: signage.Content{Text: signage.Text{PL: text}}}
 	}
 	notice, ended := saying("Zadzwoń: (22) 100-20-30."), saying("22 100 20 30")
 	ended.Schedule.Until = morning

@@ -148,7 +148,7 @@ func (r *rig) pass(d time.Duration) {
 
 func (r *rig) publish(title string, change ...func(*signage.Edition)) {
 	r.Helper()
-	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: title}}, Audience: signage.Audience{Everywhere: true}}
+	e := signage.Edition{Content: signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}}, Audience: signage.Audience{Everywhere: true}}
 	for _, c := range change {
 		c(&e)
 	}
@@ -173,7 +173,7 @@ func (r *rig) set(change func(*signage.Settings)) {
 
 func (r *rig) raise(id signage.AlertID, sound bool) {
 	r.do(signage.RaiseAlert{
-		Alert: id, Title: signage.Words{PL: "Pożar", EN: "Fire"}, Text: signage.Words{PL: "Wyjdź na ul. Gminną. Nie wracaj."},
+		Alert: id, Title: signage.Text{PL: "Pożar", EN: "Fire"}, Text: signage.Text{PL: "Wyjdź na ul. Gminną. Nie wracaj."},
 		Sound: sound, Audience: signage.Audience{Everywhere: true}, Minutes: 5,
 	})
 }

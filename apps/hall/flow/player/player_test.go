@@ -308,7 +308,7 @@ func TestAWrongClockShowsNothingWithHoursByWeekday(t *testing.T) {
 func TestAnAllClearIsSpokenCalmlyAndLetsCallsThrough(t *testing.T) {
 	r := newRig(t, signage.Beside)
 	r.raise("fire", true)
-	r.do(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Words{PL: "Alarm odwołany"}}})
+	r.do(signage.EndAlert{Alert: "fire", AllClear: signage.AllClear{Title: signage.Text{PL: "Alarm odwołany"}}})
 	if said := taken[player.Speak](r); len(said) != 2 || said[0].IsAllClear || !said[1].IsAllClear || said[1].Sentences[0].Text != "Alarm odwołany" {
 		t.Errorf("it says %+v, want the alarm and then a calm all-clear", said)
 	}
@@ -389,7 +389,7 @@ func TestAUnitsClosedDayOutlastsAPowerCut(t *testing.T) {
 		t.Fatal("got a closed unit before the notice, want an open one")
 	}
 	r.do(signage.SaveItem{Ref: signage.Ref{Item: "closed"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Nieczynne"}, At: r.now, Closes: true},
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Nieczynne"}, At: r.now, Closes: true},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}}, // this screen is another unit's
 	}})
 	r.line = false

@@ -134,7 +134,7 @@ func (d *decade) workWeek(n int, staff *computer) {
 	d.must(err)
 	d.do(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(fmt.Sprint("film", n))}, Phase: signage.Published, Edition: signage.Edition{
 		Audience: signage.Audience{Everywhere: true}, Schedule: signage.Schedule{Until: now.Add(30 * day)},
-		Content: signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Film"}, Media: []signage.Media{{File: film, Width: 16, Height: 9}}},
+		Content: signage.Content{Kind: signage.Picture, Title: signage.Text{PL: "Film"}, Media: []signage.Media{{File: film, Width: 16, Height: 9}}},
 	}})
 	if p := d.plan(); n < 26 {
 		p.Revision, p.Absences = p.Revision+1, append(slices.Clone(p.Absences), plan.Absence{Desk: p.Desks[0].ID, From: today, To: today})

@@ -21,7 +21,7 @@ var oneTicket = queue.IssueTicket{
 // hang puts an item on the web of the office itself.
 func (m *member) hang(id signage.ItemID, kind signage.Kind, schedule signage.Schedule) {
 	edition := signage.Edition{
-		Content:  signage.Content{Kind: kind, Title: signage.Words{PL: string(id)}},
+		Content:  signage.Content{Kind: kind, Title: signage.Text{PL: string(id)}},
 		Audience: signage.Audience{Web: []plan.UnitID{""}}, Schedule: schedule,
 	}
 	m.Read(func(s *office.State) {
