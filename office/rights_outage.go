@@ -37,7 +37,7 @@ func (check permissionCheck) unitsToApproveUndo(item signage.Item) []plan.UnitID
 		needsApproval := func(e *signage.Edition) bool {
 			return !check.skipsApproval(item.Unit, e) || !check.Signage.HasApprovedPictures(&check.Queue.Plan, item, e, u)
 		}
-		broughtBack := item.Before.Hanging() // the editions that the screens showed before the last change
+		broughtBack := item.Before.Published() // the editions that the screens showed before the last change
 		return !slices.ContainsFunc(broughtBack, needsApproval)
 	})
 }

@@ -64,7 +64,7 @@ func (r *roadworks) edition(phase signage.Phase, title, pictures string) signage
 
 func (r *roadworks) contentOn(id signage.ScreenID) (c signage.Content) {
 	item, _ := r.Signage.Item("works")
-	if screen, _ := r.Signage.Screen(id); item.HangsOn(screen) {
+	if screen, _ := r.Signage.Screen(id); item.PublishedOn(screen) {
 		c = item.On(screen).Live.Content
 	}
 	return c

@@ -194,7 +194,7 @@ func rightsToUndoItem(check permissionCheck, c Command) []requiredRight {
 		return nil
 	case item.ChangedFor != nil: // some units made the last change, for their own screens only
 		return inUnits(plan.PublishContent, check.Signage.UndoneBy(&check.Queue.Plan, item)...)
-	case item.Divided() && !reflect.DeepEqual(item.Hanging(), item.Before.Hanging()):
+	case item.Divided() && !reflect.DeepEqual(item.Published(), item.Before.Published()):
 		// Units differ about the item, and the undo changes the editions on their screens.
 		return inUnits(plan.PublishContent, append(check.unitsToApproveUndo(item), item.Unit)...)
 	case !reflect.DeepEqual(item.Live, item.Before.Live):
@@ -228,7 +228,7 @@ func (check permissionCheck) toChangeAddress(c signage.SetSource) (needs []requi
 	}
 
 	for _, item := range check.Signage.Items {
-		for _, e := range item.Hanging() {
+		for _, e := range item.Published() {
 			if e.Content.Source == source.ID {
 				needs = append(needs, check.inAudience(plan.PublishContent, e.Audience)...)
 			}

@@ -18,12 +18,12 @@ import (
 // Live is left.
 //
 // A unit is an institution with screens of its own, and an edition is one saved state of an
-// item. Live is the newest published edition, and Draft the edition that is not published yet. To
-// "hang" means to be published. The helper without(list, f) drops the elements for which f is true.
+// item. Live is the newest published edition, and Draft the edition that is not published yet.
+// The helper without(list, f) drops the elements for which f is true.
 
-// Hanging returns the published editions, the newest first, or nil if there are none. The caller
+// Published returns the published editions, the newest first, or nil if there are none. The caller
 // may modify the slice, but not the editions.
-func (v Version) Hanging() []*Edition {
+func (v Version) Published() []*Edition {
 	if v.Live == nil {
 		return nil
 	}
@@ -40,8 +40,8 @@ func (i Item) On(screen Screen) Item {
 	return i
 }
 
-// HangsOn reports whether an edition is published for a screen.
-func (v Version) HangsOn(screen Screen) bool {
+// PublishedOn reports whether an edition is published for a screen.
+func (v Version) PublishedOn(screen Screen) bool {
 	reachesScreen := func(e *Edition) bool { return e != nil && e.Audience.Includes(screen) }
 	return reachesScreen(v.Live) || slices.ContainsFunc(v.Earlier.All(), reachesScreen)
 }
@@ -85,7 +85,7 @@ func (s *State) Awaited(p *plan.Plan, i Item) []plan.UnitID {
 
 // undecidedUnits returns the units that show the item, or would show its draft, and have not approved the draft.
 func (s *State) undecidedUnits(p *plan.Plan, i Item) []plan.UnitID {
-	return except(s.UnitsShowing(p, append(i.Hanging(), i.Draft)...), i.Approved.All())
+	return except(s.UnitsShowing(p, append(i.Published(), i.Draft)...), i.Approved.All())
 }
 
 // AwaitsOwner reports whether the item's own unit must approve before any other can. It must if the item is withdrawn,
@@ -126,13 +126,13 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 	// Once the item's own unit approves, the older editions end no later than the draft, or at once
 	// if it retracts them.
 	if queueState.AtLevel(feature.Retraction) && slices.Contains(units, i.Unit) {
-		i.Version = i.withPublished(afterCorrection(i.Hanging(), i.Draft, retracts))
+		i.Version = i.withPublished(afterCorrection(i.Published(), i.Draft, retracts))
 	}
 
 	switch {
 	case len(s.undecidedUnits(p, i)) > 0: // some units have yet to approve, so the draft stays submitted
 		v = Version{Phase: Submitted, Draft: i.Draft, Approved: i.Approved}
-		keptByOthers := s.excludingUnits(p, i.Approved.All(), i.Hanging()...)
+		keptByOthers := s.excludingUnits(p, i.Approved.All(), i.Published()...)
 		return v.withPublished(append(approved, keptByOthers...)), true
 	case len(approved) == 0: // all screens that the draft names have been removed
 		return v, false
@@ -143,13 +143,13 @@ func (s *State) approvedFor(queueState *queue.State, i Item, units []plan.UnitID
 // withdrawnFrom returns the item's version after it is taken off the screens of some units. It
 // returns false unless all of these units show the item.
 func (s *State) withdrawnFrom(p *plan.Plan, i Item, units []plan.UnitID) (v Version, allowed bool) {
-	v = i.withPublished(s.excludingUnits(p, units, i.Hanging()...))
+	v = i.withPublished(s.excludingUnits(p, units, i.Published()...))
 	v.Approved = ListOf(except(v.Approved.All(), units)...)
 	if v.Edition() == nil { // it is published nowhere now, and has no draft
 		v = Version{Phase: Withdrawn, Draft: i.Live}
 	}
 
-	showing := s.UnitsShowing(p, i.Hanging()...)
+	showing := s.UnitsShowing(p, i.Published()...)
 	return v, len(except(units, showing)) == 0
 }
 
@@ -202,8 +202,8 @@ func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
 		// Narrow both versions to the unit u, and compare what it would show. A unit that would
 		// only lose the item does not count.
 		others := except(p.UnitIDs(), []plan.UnitID{u})
-		before := s.excludingUnits(p, others, i.Before.Hanging()...)
-		getsNothingNew := len(before) == 0 || reflect.DeepEqual(before, s.excludingUnits(p, others, i.Hanging()...))
+		before := s.excludingUnits(p, others, i.Before.Published()...)
+		getsNothingNew := len(before) == 0 || reflect.DeepEqual(before, s.excludingUnits(p, others, i.Published()...))
 		return getsNothingNew
 	})
 }
@@ -212,7 +212,7 @@ func (s *State) UndoReaches(p *plan.Plan, i Item) []plan.UnitID {
 // that made it, and any that has since got a screen on which the undo would publish.
 func (s *State) UndoneBy(p *plan.Plan, i Item) []plan.UnitID {
 	reached := s.UndoReaches(p, i)
-	showing := s.UnitsShowing(p, i.Before.Hanging()...)
+	showing := s.UnitsShowing(p, i.Before.Published()...)
 	others := without(except(reached, i.ChangedFor.All()), func(u plan.UnitID) bool { return !slices.Contains(showing, u) })
 	return slices.Concat(i.ChangedFor.All(), others)
 }

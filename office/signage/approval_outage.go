@@ -11,7 +11,7 @@ import (
 //
 // A unit is an institution with screens of its own. To give units different pictures, the item's
 // unpublished edition (Draft) is published as several copies, each with its [Audience]
-// narrowed to some units. Hanging returns the published editions; approval.go describes them.
+// narrowed to some units. Published returns the published editions; approval.go describes them.
 
 // HasApprovedPictures reports whether a unit, or plan.AllUnits, already shows all the pictures that a new edition of
 // an outage would put on its screens.
@@ -27,7 +27,7 @@ func (s *State) HasApprovedPictures(p *plan.Plan, i Item, next *Edition, unit pl
 func (s *State) approvedPictures(i Item, next *Edition) []Media {
 	// A picture is kept if some published edition shows it wherever the new edition would.
 	return without(next.Content.Media, func(m Media) bool {
-		return !slices.ContainsFunc(i.Hanging(), func(old *Edition) bool {
+		return !slices.ContainsFunc(i.Published(), func(old *Edition) bool {
 			return old.Content.Kind == Outage && old.hasFile(m.File) && s.isWithin(next.Audience, old.Audience)
 		})
 	})

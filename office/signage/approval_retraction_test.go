@@ -22,10 +22,10 @@ func TestOnlyItsOwnUnitRetractsAnEdition(t *testing.T) {
 			s.submit("new")
 			c.first.Ref = s.ref("a")
 			s.must(c.first)
-			s.hangs(c.foyer, c.hall)
+			s.wantPublished(c.foyer, c.hall)
 			c.then.Ref = s.ref("a")
 			s.must(c.then)
-			s.hangs("new", "new")
+			s.wantPublished("new", "new")
 		})
 	}
 }
@@ -51,7 +51,7 @@ func TestAnEarlierEditionDoesNotOutlastItsCorrection(t *testing.T) {
 			s.publish("a", c.was)
 			s.submit("new", c.is)
 			s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
-			s.hangs("new", c.now)
+			s.wantPublished("new", c.now)
 			if slide := s.Signage.What(s.query("hall", at("26 10:00"))).Slide; (slide != nil) != (c.later != "") {
 				t.Errorf("three days later the hall shows %+v, want %q", slide, c.later)
 			}

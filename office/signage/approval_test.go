@@ -15,8 +15,8 @@ func (s *scene) submit(title string, changes ...change) {
 	s.must(signage.SaveItem{Ref: s.ref("a"), Unit: "culture", Edition: notice(title, changes...), Phase: signage.Submitted})
 }
 
-// hangs checks the titles in the foyer and in the hall.
-func (s *scene) hangs(foyer, hall string) {
+// wantPublished checks the titles in the foyer and in the hall.
+func (s *scene) wantPublished(foyer, hall string) {
 	s.t.Helper()
 	for id, want := range map[signage.ScreenID]string{"foyer": foyer, "hall": hall} {
 		got := ""
@@ -33,31 +33,31 @@ func TestEachUnitApprovesForItsOwnScreens(t *testing.T) {
 	s := newScene(t)
 	s.submit("first", picture("a"))
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
-	s.hangs("first", "")
+	s.wantPublished("first", "")
 	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: culture}, signage.WrongPhase)
 	s.must(signage.ReturnItem{Ref: s.ref("a"), For: townHall, Note: "shorter"})
 	s.submit("second", picture("b"))
-	s.hangs("first", "")
+	s.wantPublished("first", "")
 
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
-	s.hangs("first", "second")
+	s.wantPublished("first", "second")
 	if files := s.Signage.FilesFor(s.query("foyer", s.now).Screen, s.now); !slices.Equal(files, []signage.File{file("a")}) {
 		t.Errorf("the foyer fetches %v", files)
 	}
 	s.must(signage.UndoItem{Ref: s.ref("a")})
-	s.hangs("first", "")
+	s.wantPublished("first", "")
 	s.must(signage.UndoItem{Ref: s.ref("a")})
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
-	s.hangs("second", "second")
-	if item, _ := s.Signage.Item("a"); item.Phase != signage.Published || item.HangsOn(signage.Screen{Settings: signage.Settings{Unit: "sport"}}) {
+	s.wantPublished("second", "second")
+	if item, _ := s.Signage.Item("a"); item.Phase != signage.Published || item.PublishedOn(signage.Screen{Settings: signage.Settings{Unit: "sport"}}) {
 		t.Errorf("it is %s for %+v; a unit that had no screen was never asked", item.Phase, item.Live.Audience)
 	}
 
 	s.must(signage.WithdrawItem{Ref: s.ref("a"), For: townHall})
-	s.hangs("second", "")
+	s.wantPublished("second", "")
 	s.must(signage.UndoItem{Ref: s.ref("a")})
 	s.must(signage.WithdrawItem{Ref: s.ref("a")})
-	s.hangs("", "")
+	s.wantPublished("", "")
 	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
 }
 
@@ -69,12 +69,12 @@ func TestAConsentReachesTheEditionsOfAllUnits(t *testing.T) {
 	s.refused(signage.ApproveItem{Ref: s.ref("a"), For: townHall}, signage.WrongPhase)
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	s.submit("third", picture("b"), agreed)
-	s.hangs("second", "a")
+	s.wantPublished("second", "a")
 	if !slices.Contains(s.Signage.Files(), file("a")) {
 		t.Error("the members drop a file that hangs")
 	}
 	s.must(signage.EndConsent{Item: "a", Files: []signage.File{file("a")}})
-	s.hangs("second", "")
+	s.wantPublished("second", "")
 	if slices.Contains(s.Signage.Files(), file("a")) {
 		t.Error("a file that no edition uses is still kept")
 	}
@@ -92,7 +92,7 @@ func TestAConsentTakesNoEditionThatNeedsNone(t *testing.T) {
 	t.Run("of another unit's edition", func(t *testing.T) {
 		s := divided(t, picture("b"), agreed)
 		s.wait("25 07:00")
-		s.hangs("", "a")
+		s.wantPublished("", "a")
 		if slices.Contains(s.Signage.Files(), file("b")) {
 			t.Error("a file that no edition uses is still kept")
 		}
@@ -101,7 +101,7 @@ func TestAConsentTakesNoEditionThatNeedsNone(t *testing.T) {
 		s := divided(t, picture("b"))
 		s.submit("third", picture("a"), agreed)
 		s.wait("25 07:00")
-		s.hangs("second", "a")
+		s.wantPublished("second", "a")
 	})
 }
 
@@ -116,7 +116,7 @@ func TestAnOlderEditionIsErasedWhenItsOwnConsentEnds(t *testing.T) {
 			hall = "second"
 		}
 		s.wait("25 07:00")
-		s.hangs("second", hall)
+		s.wantPublished("second", hall)
 		if next, _ := s.Signage.NextTimer(); next != at("30 00:00") || !slices.Equal(s.Signage.Files(), []signage.File{file("b"), file("c")}) {
 			t.Errorf("members keep %v until %v", s.Signage.Files(), next)
 		}

@@ -12,7 +12,7 @@ import (
 
 // An item has several editions: Live is the newest published one, Earlier are older ones
 // that some units (such as a library) still show, and Draft is not published yet. A programme is an
-// item that lists events, which are its rows. Hanging returns an item's published editions, editions
+// item that lists events, which are its rows. Published returns an item's published editions, editions
 // adds the draft, and allEditions adds the editions that undo returns to.
 //
 // A cancelled event can get a new date. The edition with that date "reinstates" the item: its
@@ -204,5 +204,5 @@ func (v Version) formerCancellation() queue.Moment {
 
 // editions returns the published editions and the draft.
 func (v Version) editions() []*Edition {
-	return without(append(v.Hanging(), v.Draft), func(e *Edition) bool { return e == nil })
+	return without(append(v.Published(), v.Draft), func(e *Edition) bool { return e == nil })
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // An item has several editions. Live is the newest published edition, or nil, and Draft is
-// not published yet. Hanging returns all published editions, and editions adds the draft.
+// not published yet. Published returns all published editions, and editions adds the draft.
 // Cancellations are stored beside the editions, in the item's [Cancelled].
 
 // Announcement is something that an editor can cancel: a whole item, or one row of a programme. A
@@ -51,7 +51,7 @@ func (a Announcement) days(zone *time.Location) (first, last calendar.Date, date
 // a series is a row of its own. The rows come from all published editions, or from the draft if
 // nothing is published.
 func (s *State) Rows(i Item, now queue.Moment) (rows []Event) {
-	editions := i.Hanging()
+	editions := i.Published()
 	if editions == nil {
 		editions = i.editions()
 	}
@@ -79,7 +79,7 @@ func (s *State) SameDay(a Announcement, now queue.Moment, zone *time.Location) (
 
 	for _, i := range s.Items {
 		goesOn := func(e *Edition) bool { return i.End(e) == 0 || now < i.End(e) }
-		if i.Unit != a.Item.Unit || !slices.ContainsFunc(i.Hanging(), goesOn) {
+		if i.Unit != a.Item.Unit || !slices.ContainsFunc(i.Published(), goesOn) {
 			continue
 		}
 		if i.Live.Content.Kind.CanBeCancelled() {

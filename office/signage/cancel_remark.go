@@ -109,7 +109,7 @@ func (c Cancelled) withRemarkPassedOn(mark, row Event) Cancelled {
 
 // RemarkAwaits returns the units whose screens would show a remark of an item, and that have not decided on it.
 func (s *State) RemarkAwaits(p *plan.Plan, i Item, r Remark) []plan.UnitID {
-	marked := without(i.Hanging(), func(edition *Edition) bool {
+	marked := without(i.Published(), func(edition *Edition) bool {
 		if r.Rows == nil {
 			return !i.IsCancelled(edition) && !i.HasCancelledDay(edition)
 		}

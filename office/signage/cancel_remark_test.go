@@ -37,15 +37,15 @@ func (s *scene) remarks(foyer, hall string) {
 	}
 }
 
-// cultureHangs publishes an item of the culture centre in its foyer and in the town's hall.
-func (s *scene) cultureHangs(changes ...change) {
+// culturePublishes publishes an item of the culture centre in its foyer and in the town's hall.
+func (s *scene) culturePublishes(changes ...change) {
 	s.submit("a", changes...)
 	s.must(signage.ApproveItem{Ref: s.ref("a")})
 }
 
 func TestARemarkAwaitsOtherUnitsAndLeavesTheDraft(t *testing.T) {
 	s := newScene(t)
-	s.cultureHangs()
+	s.culturePublishes()
 	s.must(signage.SaveItem{Ref: s.ref("a"), Edition: notice("unfinished"), Phase: signage.Draft})
 	s.must(s.cancellingWith(refunds))
 	s.cancelledOn("foyer", "hall")
@@ -57,7 +57,7 @@ func TestARemarkAwaitsOtherUnitsAndLeavesTheDraft(t *testing.T) {
 	s.must(s.townHallsDecision(true))
 	s.remarks(refunds, "")
 	s.refused(s.townHallsDecision(false), signage.WrongPhase)
-	s.hangs("a", "a")
+	s.wantPublished("a", "a")
 	if item := s.stored("a"); item.Phase != signage.Draft || item.Draft.Content.Title.PL != "unfinished" {
 		t.Errorf("the draft has changed: %s", text(item))
 	}
@@ -73,7 +73,7 @@ func TestARemarkGoesWithItsMark(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScene(t)
-			s.cultureHangs(heldAt("25 18:00"))
+			s.culturePublishes(heldAt("25 18:00"))
 			c := s.cancellingWith(refunds)
 			c.For = townHall.All()
 			s.must(c)
@@ -88,7 +88,7 @@ func TestARemarkGoesWithItsMark(t *testing.T) {
 
 func TestNewWordsNeedANewApproval(t *testing.T) {
 	s := newScene(t)
-	s.cultureHangs()
+	s.culturePublishes()
 	s.must(s.cancellingWith(refunds))
 	s.must(s.townHallsDecision(false))
 	s.must(s.cancellingWith("No refunds."))
@@ -97,7 +97,7 @@ func TestNewWordsNeedANewApproval(t *testing.T) {
 
 func TestARemarkFollowsItsRowAlone(t *testing.T) {
 	s := newScene(t)
-	s.cultureHangs(programme(play, chess))
+	s.culturePublishes(programme(play, chess))
 	s.must(s.cancellingWith(refunds, play))
 	s.must(s.cancelling("a", chess))
 	s.remarks("Play: "+refunds, "")
@@ -117,7 +117,7 @@ func TestARemarkFollowsItsRowAlone(t *testing.T) {
 
 func TestARemarkIsShortAndComesOnlyWithAMark(t *testing.T) {
 	s := newScene(t)
-	s.cultureHangs()
+	s.culturePublishes()
 	s.must(s.cancellingWith(strings.Repeat("ż", signage.MaxRemark)))
 	restoring := s.cancellingWith(refunds)
 	restoring.Restore = true

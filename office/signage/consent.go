@@ -13,7 +13,7 @@ import (
 // Other items may use the same files, and each item holds several editions, each with a consent of its own:
 //   - Live is the newest published edition, or nil if the item is not published.
 //   - Earlier are older ones, still shown by units (such as a library) that have not approved Live.
-//     Hanging returns Live and Earlier together.
+//     Published returns Live and Earlier together.
 //   - Draft is not published yet.
 //   - Before holds the editions that undo returns to. The method allEditions returns all four kinds.
 //
@@ -44,7 +44,7 @@ func (i Item) expiringFiles() []File {
 		return files
 	}
 
-	for _, e := range i.Hanging() {
+	for _, e := range i.Published() {
 		if e.Consent.Until == 0 {
 			files = without(files, e.hasFile)
 		}
@@ -77,9 +77,9 @@ func (i Item) lapsedFiles(now queue.Moment) (files []File) {
 		}
 	}
 
-	approved := i.Hanging()
+	approved := i.Published()
 	if approved == nil { // nothing is published now, but undo could bring these back
-		approved = i.Before.Hanging()
+		approved = i.Before.Published()
 	}
 	for _, e := range approved {
 		if !e.Consent.endedBy(now) {
@@ -97,8 +97,8 @@ func (e *Edition) hasFile(f File) bool {
 // were published before the last change.
 func (i Item) publishedUnderConsent() (files []File) {
 	for _, e := range i.allEditions() {
-		hangs := slices.Contains(i.Hanging(), e)
-		hungBefore := i.Before != nil && slices.Contains(i.Before.Hanging(), e)
+		hangs := slices.Contains(i.Published(), e)
+		hungBefore := i.Before != nil && slices.Contains(i.Before.Published(), e)
 		if e.Consent.Until != 0 && (hangs || hungBefore) {
 			files = append(files, e.Content.Files()...)
 		}
@@ -234,7 +234,7 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 	var surviving []Item
 	for _, item := range s.Items {
 		var published []*Edition
-		for _, edition := range item.Hanging() {
+		for _, edition := range item.Published() {
 			if rest := e.remainder(item, edition); rest != nil {
 				published = append(published, rest)
 			}
@@ -248,7 +248,7 @@ func (s *State) erase(e erasure, queueState *queue.State, now queue.Moment) {
 
 		losesSomething := func(edition *Edition) bool { return e.remainder(item, edition) != edition }
 		if slices.ContainsFunc(item.allEditions(), losesSomething) {
-			if !slices.Equal(published, item.Hanging()) {
+			if !slices.Equal(published, item.Published()) {
 				item.Switched = now // what the screens show has changed
 			}
 
@@ -291,7 +291,7 @@ func (s *State) itemErasedSooner(id ItemID, e *Edition) (victim Item, found bool
 		return outlastsConsent && slices.ContainsFunc(affectedFiles, edition.hasFile)
 	}
 	for _, i := range s.Items {
-		if i.ID != id && slices.ContainsFunc(i.Hanging(), loses) {
+		if i.ID != id && slices.ContainsFunc(i.Published(), loses) {
 			return i, true
 		}
 	}

@@ -62,7 +62,7 @@ func TestOneChildsConsentTakesOnlyThatChildsWorks(t *testing.T) {
 	}
 }
 
-func TestAWithdrawnWorkIsInNoEditionOfWhatHangsOrNeedsConsent(t *testing.T) {
+func TestAWithdrawnWorkIsInNoEditionOfWhatIsPublishedOrNeedsConsent(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		anyScene(t, func(s *scene, c office.Command) {
 			end, ends := c.(signage.EndConsent)

@@ -7,7 +7,7 @@
 //   - A unit is an institution with screens of its own, such as a library. The office itself is the
 //     unit with the empty ID. Each unit approves what its screens show.
 //   - An [Item] is one piece of content, such as a notice or a gallery. Each saved state of an item
-//     is an [Edition]. Names such as [Version.Hanging] say "hang" for "be published".
+//     is an [Edition].
 //   - A [Source] is an outside address, such as a news feed, whose data an item can show.
 //   - An [Alert] is an emergency message that covers other content.
 //   - A [Slide] is one page of an item. A [Round] is the playlist that a screen repeats.

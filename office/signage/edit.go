@@ -12,7 +12,7 @@ import (
 
 // Each command below computes an item's next [Version] and stores it. A version holds the item's
 // editions: Live is the newest published edition, Earlier are older editions that some
-// units still show, and Draft is not published yet. Hanging returns Live and Earlier together.
+// units still show, and Draft is not published yet. Published returns Live and Earlier together.
 //
 // A unit is an institution with screens of its own, and approves what they show; see approval.go.
 // A command's For, if set, lists the units for which it is sent. A [List] is a slice held by pointer.
@@ -84,7 +84,7 @@ func (s *State) store(item Item, next Version, queueState *queue.State, now queu
 	if queueState.AtLevel(feature.PublicationTimes) {
 		item.notePublication(next, now)
 	}
-	if !reflect.DeepEqual(item.Hanging(), next.Hanging()) || item.DiffersOnlyInMarks(next) {
+	if !reflect.DeepEqual(item.Published(), next.Published()) || item.DiffersOnlyInMarks(next) {
 		item.Switched = now
 	}
 

@@ -55,7 +55,7 @@ func TestNobodyApprovesOrOverwritesWhatTheyHaveNotRead(t *testing.T) {
 	s.refused(signage.SaveItem{Ref: signage.Ref{Item: "i"}, Edition: notice("third"), Phase: signage.Draft}, signage.ItemChanged)
 }
 
-func TestAnUnfinishedDraftNeverHangs(t *testing.T) {
+func TestAnUnfinishedDraftIsNeverPublished(t *testing.T) {
 	s := newScene(t)
 	s.publish("i")
 	s.save("i", "", signage.Draft)
@@ -145,7 +145,7 @@ func (s *scene) draft(id string, changes ...change) signage.SaveItem {
 	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Edition: notice("draft", changes...), Phase: signage.Draft}
 }
 
-func TestTheEndOfADraftsConsentLeavesWhatHangs(t *testing.T) {
+func TestTheEndOfADraftsConsentLeavesWhatIsPublished(t *testing.T) {
 	s := newScene(t)
 	s.publish("own consent", picture("a"))
 	s.publish("borrowed picture", picture("b"))

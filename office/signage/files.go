@@ -10,7 +10,7 @@ import (
 // The bytes of pictures and films are not in the log. The functions below tell the members which
 // files to store, and the screens which files to fetch.
 //
-// Each saved state of an item is an [Edition]. Hanging returns an item's published editions.
+// Each saved state of an item is an [Edition]. Published returns an item's published editions.
 // [Item.allEditions] returns all editions, including the draft and the editions that undo returns to.
 
 // LookAhead is how far ahead a screen fetches files, and so how long it can go on without the office.
@@ -47,7 +47,7 @@ func (s *State) Files() []File {
 func (s *State) EndedFiles(now queue.Moment) []File {
 	inUse := make(map[File]bool)
 	for _, i := range s.Items {
-		editions := i.Hanging()
+		editions := i.Published()
 		if i.Draft != nil && i.Phase != Withdrawn && i.Phase != Deleted {
 			editions = append(editions, i.Draft)
 		}

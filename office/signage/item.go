@@ -113,7 +113,7 @@ const (
 // Item is one piece of content for the screens, with all its editions. While a new edition awaits
 // approval, the published edition stays on the screens.
 //
-// Three methods list editions: [Version.Hanging] returns the published ones, [Version.editions] adds
+// Three methods list editions: [Version.Published] returns the published ones, [Version.editions] adds
 // the draft, and [Item.allEditions] adds the editions of Before.
 type Item struct {
 	ID       ItemID      `json:"id"`
@@ -163,9 +163,9 @@ func (v Version) Edition() *Edition {
 
 // allEditions returns all editions of the item, including the editions that undo returns to.
 func (i Item) allEditions() []*Edition {
-	all := append(i.Hanging(), i.Draft)
+	all := append(i.Published(), i.Draft)
 	if i.Before != nil {
-		all = append(append(all, i.Before.Hanging()...), i.Before.Draft)
+		all = append(append(all, i.Before.Published()...), i.Before.Draft)
 	}
 	return without(all, func(e *Edition) bool { return e == nil })
 }

@@ -49,7 +49,7 @@ func (a Audience) withScreenReplaced(old, next ScreenID) Audience {
 }
 
 func (v Version) withScreenReplaced(old, next ScreenID) Version {
-	editions := v.Hanging()
+	editions := v.Published()
 	for n, e := range editions {
 		editions[n] = e.withScreenReplaced(old, next)
 	}

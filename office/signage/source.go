@@ -238,7 +238,7 @@ func (c RemoveSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.R
 		return refuse(UnknownSource)
 	}
 	for _, i := range s.Items {
-		if slices.ContainsFunc(i.Hanging(), func(e *Edition) bool { return e.Content.Source == c.Source }) {
+		if slices.ContainsFunc(i.Published(), func(e *Edition) bool { return e.Content.Source == c.Source }) {
 			return refuse(SourceInUse, "title", i.Live.Content.MainTitle())
 		}
 	}

@@ -12,7 +12,7 @@ import (
 //
 // A [Consent] permits showing children or their works until a date; consent.go has the rules for
 // erasing them. A mark records a cancelled item, day or row; see [Cancelled]. An item's Live is its
-// newest published edition, or nil, and Hanging returns all its published editions.
+// newest published edition, or nil, and Published returns all its published editions.
 
 // How long things are kept after they end.
 const (
@@ -96,7 +96,7 @@ func (i Item) removalTime() queue.Moment {
 	}
 
 	last := i.Changed
-	for _, e := range i.Hanging() {
+	for _, e := range i.Published() {
 		end := i.scheduledEnd(e)
 		if end == 0 {
 			return 0

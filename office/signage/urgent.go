@@ -68,7 +68,7 @@ func (s *State) titleApprovedForOffice(queueState *queue.State, c publishing) *T
 // gives another, or the item leaves the office's screens.
 func (s *State) officeTitleAfterEdit(previous, next Version) *Text {
 	title := cmp.Or(next.OfficeTitle, previous.OfficeTitle)
-	if title == nil || !slices.ContainsFunc(next.Hanging(), s.ReachesOffice) {
+	if title == nil || !slices.ContainsFunc(next.Published(), s.ReachesOffice) {
 		return nil
 	}
 	return title

@@ -18,7 +18,7 @@ import (
 // newest published edition (Live), the edition that is not published yet (Draft), and the Phase of
 // the newest edition, such as Submitted or Withdrawn. Item.Before is the version that undo returns
 // to. Three methods list editions, each including those of the one before:
-//   - Hanging: the published editions, Live first. There are several while some units have not
+//   - Published: the published editions, Live first. There are several while some units have not
 //     approved the newest.
 //   - editions: the published editions and the draft.
 //   - allEditions: the editions of both the present version and Before.
@@ -35,7 +35,7 @@ func (e *Edition) SuitsWeb() bool {
 
 // WebEdition returns the edition that the item's own unit has published for the web, or nil.
 func (i Item) WebEdition() *Edition {
-	for _, e := range i.Hanging() {
+	for _, e := range i.Published() {
 		if slices.Contains(e.Audience.Web, i.Unit) {
 			return e
 		}
@@ -51,9 +51,9 @@ func (s *State) EditionForWeb(i Item) *Edition {
 
 	// Prefer the edition that the item's own unit shows. If there is none (own is -1), take the
 	// newest.
-	hanging := i.Hanging()
-	own := slices.IndexFunc(hanging, func(e *Edition) bool { return s.reachesUnit(e.Audience, i.Unit) })
-	edition := hanging[max(0, own)]
+	published := i.Published()
+	own := slices.IndexFunc(published, func(e *Edition) bool { return s.reachesUnit(e.Audience, i.Unit) })
+	edition := published[max(0, own)]
 	if !edition.SuitsWeb() {
 		return nil
 	}
@@ -145,21 +145,21 @@ func (s *State) turnWebOff(unit plan.UnitID, now queue.Moment) {
 // withoutWeb returns a version none of whose editions names the web. An item that was published
 // only there, and has no draft, is withdrawn.
 func (v Version) withoutWeb() Version {
-	var hanging []*Edition
-	for _, e := range v.Hanging() {
+	var published []*Edition
+	for _, e := range v.Published() {
 		if rest := e.withWeb(); !rest.Audience.isEmpty() { // rest is e without the web
-			hanging = append(hanging, rest)
+			published = append(published, rest)
 		}
 	}
 
-	if hanging == nil && v.Draft == nil {
+	if published == nil && v.Draft == nil {
 		v.Phase = Withdrawn
 		v.Draft = v.Live
 	}
 	if v.Draft != nil {
 		v.Draft = v.Draft.withWeb() // takes the draft off the web too
 	}
-	return v.withPublished(hanging)
+	return v.withPublished(published)
 }
 
 // AddToWeb adds the published editions of some items to the web. It changes all of the items or
@@ -205,9 +205,9 @@ func (s *State) addToWeb(ref Ref, queueState *queue.State, now queue.Moment) *qu
 		return refuse(WrongPhase)
 	}
 
-	// Hanging returns a new slice, so replacing an element leaves the stored item as it is. The editions
+	// Published returns a new slice, so replacing an element leaves the stored item as it is. The editions
 	// are shared and must not be modified, which is why withWeb copies.
-	published := item.Hanging()
+	published := item.Published()
 	published[slices.Index(published, edition)] = edition.withWeb(item.Unit)
 	next := item.withPublished(published)
 	if next.Draft != nil && next.Draft.SuitsWeb() { // otherwise approving the draft would take the item off the web again

@@ -74,7 +74,7 @@ func TestTurningTheWebOnPublishesNoStoredItem(t *testing.T) {
 	switched := s.stored("a").Switched
 	s.must(s.addingToWeb("a"))
 	s.onWeb("a")
-	s.hangs("a", "a")
+	s.wantPublished("a", "a")
 	if got := s.stored("a"); got.Switched != switched || len(s.Signage.WebUnits) != 1 {
 		t.Errorf("got %+v in %q, want the screens' round as it was, and the unit once", got, s.Signage.WebUnits)
 	}
@@ -122,7 +122,7 @@ func TestOnlyItsOwnUnitsApprovalBringsAnEditionToTheWeb(t *testing.T) {
 	s := webScene(t)
 	s.submit("first", web)
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
-	s.hangs("", "first")
+	s.wantPublished("", "first")
 	s.onWeb("")
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	s.onWeb("first")
@@ -137,7 +137,7 @@ func TestOnlyItsOwnUnitsApprovalBringsAnEditionToTheWeb(t *testing.T) {
 
 	s.submit("third", web)
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture, Retracts: true})
-	s.hangs("third", "")
+	s.wantPublished("third", "")
 	s.onWeb("third")
 
 	s.submit("fourth")
@@ -162,7 +162,7 @@ func TestAddingAnItemDoesNotPublishItsCorrection(t *testing.T) {
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	s.must(s.addingToWeb("a"))
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: townHall})
-	s.hangs("", "for the hall")
+	s.wantPublished("", "for the hall")
 	s.onWeb("a")
 	s.must(signage.ApproveItem{Ref: s.ref("a"), For: culture})
 	s.onWeb("for the hall")
@@ -208,7 +208,7 @@ func TestTurningTheWebOffLetsNothingReturn(t *testing.T) {
 	s.publish("a", web)
 	s.publish("a", web)
 	s.must(signage.SetWeb{Unit: "culture"})
-	s.hangs("a", "a")
+	s.wantPublished("a", "a")
 	s.must(signage.SetWeb{Unit: "culture", On: true})
 	s.onWeb("")
 	s.undo("a")
@@ -218,7 +218,7 @@ func TestTurningTheWebOffLetsNothingReturn(t *testing.T) {
 func TestAnItemMayBeOnTheWebAlone(t *testing.T) {
 	s := webScene(t)
 	s.publish("a", webAlone)
-	s.hangs("", "")
+	s.wantPublished("", "")
 	s.wait("2028-11-23 07:00")
 	s.onWeb("a")
 	s.must(signage.SetWeb{Unit: "culture"})
@@ -306,7 +306,7 @@ func TestAConsentOnADraftTakesTheItemOffTheWeb(t *testing.T) {
 	s.publish("a", web)
 	s.submit("names a child", consentUntil("30 00:00"))
 	s.onWeb("")
-	s.hangs("a", "a")
+	s.wantPublished("a", "a")
 	s.undo("a")
 	s.onWeb("a")
 }

@@ -62,7 +62,7 @@ func (s *State) evaluate(item Item, q Query) candidate {
 func (s *State) verdict(c *candidate, q Query) Verdict {
 	edition := c.item.Live
 	stable := &c.scheduleStable
-	wasPublishedHere := c.item.Before != nil && c.item.Before.HangsOn(q.Screen)
+	wasPublishedHere := c.item.Before != nil && c.item.Before.PublishedOn(q.Screen)
 	isPublishedHere := edition != nil && edition.Audience.Includes(q.Screen)
 
 	// Switched is when the item's published editions last changed. The period begins no earlier

@@ -91,16 +91,16 @@ func (e *editors) checkRight(old, next intent, own plan.UnitID) intent {
 // isDue reports whether an edition of an item is one of today's, and the item needs no consent.
 func (e *editors) isDue(id signage.ItemID, edition string) bool {
 	item, _ := e.Signage.Item(id)
-	for _, p := range append(item.Hanging(), item.Draft) {
+	for _, p := range append(item.Published(), item.Draft) {
 		if p != nil && p.Consent.Until != 0 {
 			return false
 		}
 	}
-	n := slices.IndexFunc(item.Hanging(), func(p *signage.Edition) bool { return p.Content.Highlight == edition })
+	n := slices.IndexFunc(item.Published(), func(p *signage.Edition) bool { return p.Content.Highlight == edition })
 	if n < 0 {
 		e.t.Fatalf("%s no longer hangs, although its unit has not taken it down", edition)
 	}
-	s := item.Hanging()[n].Schedule
+	s := item.Published()[n].Schedule
 	isItsDay := len(s.Weekdays) == 0 || slices.Contains(s.Weekdays, e.now.Time().In(warsaw).Weekday())
 	return isItsDay && s.From <= e.now && (s.Until == 0 || e.now < s.Until)
 }

@@ -91,10 +91,10 @@ func (o Env) Row(i signage.Item, key string) (signage.Announcement, bool) {
 	return signage.Announcement{}, false
 }
 
-// IsPublished reports whether any of an item's published editions, which Hanging returns, has yet
+// IsPublished reports whether any of an item's published editions, which Published returns, has yet
 // to end.
 func (o Env) IsPublished(i signage.Item) bool {
-	return slices.ContainsFunc(i.Hanging(), func(e *signage.Edition) bool { return o.isAhead(i.End(e)) })
+	return slices.ContainsFunc(i.Published(), func(e *signage.Edition) bool { return o.isAhead(i.End(e)) })
 }
 
 // isAhead reports whether an end is still to come. Zero means that there is no end.

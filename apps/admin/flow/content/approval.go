@@ -11,7 +11,7 @@ import (
 // may be meant for the screens of several. Each of those units approves it for its own screens.
 //
 // An edition is one saved state of an item. Draft is the edition that is not yet published
-// everywhere, and Live is the newest published edition. Hanging returns Live and the older editions
+// everywhere, and Live is the newest published edition. Published returns Live and the older editions
 // that are still published, since a unit shows the earlier edition until it approves the new one.
 //
 // The rules decide who may do what. env.Forbids returns their refusal of a command, or nil. So the
@@ -90,7 +90,7 @@ func (ap *approval) returnCommand(i signage.Item) signage.ReturnItem {
 func (ap *approval) withdrawCommand(i signage.Item) signage.WithdrawItem {
 	c := signage.WithdrawItem{Ref: i.Ref()}
 	if ap.office.env.Forbids(c) != nil {
-		c.For = ap.publishableUnits(ap.office.signage.UnitsShowing(ap.office.plan, i.Hanging()...))
+		c.For = ap.publishableUnits(ap.office.signage.UnitsShowing(ap.office.plan, i.Published()...))
 	}
 	return c
 }
@@ -144,7 +144,7 @@ func (ap *approval) reachesUser(i signage.Item) bool {
 		return false
 	}
 
-	showing := ap.office.signage.UnitsShowing(ap.office.plan, i.Hanging()...)
+	showing := ap.office.signage.UnitsShowing(ap.office.plan, i.Published()...)
 	return ap.publishableUnits(showing) != nil
 }
 
@@ -155,7 +155,7 @@ func (ap *approval) editionToReplace(i signage.Item) *signage.Edition {
 	}
 
 	waits := func(u plan.UnitID) bool { return !slices.Contains(i.Approved.All(), u) }
-	for _, e := range i.Hanging() {
+	for _, e := range i.Published() {
 		if i.Approved == nil || slices.ContainsFunc(ap.office.signage.UnitsShowing(ap.office.plan, e), waits) {
 			return e
 		}

@@ -33,7 +33,7 @@ func (ov *officeView) waitingPictures(item signage.Item) map[plan.UnitID][]signa
 	waiting := map[plan.UnitID][]signage.File{}
 	for _, screen := range ov.screensOf(item.Draft.Audience) {
 		shown := item.On(screen).Live
-		if !item.HangsOn(screen) || !lacksOnlyPictures(shown, item.Draft) {
+		if !item.PublishedOn(screen) || !lacksOnlyPictures(shown, item.Draft) {
 			return nil
 		}
 		for _, m := range withoutFiles(item.Draft.Content.Media, shown.Content.Files()) {

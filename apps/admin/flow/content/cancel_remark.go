@@ -26,7 +26,7 @@ func (pb *itemPages) remarkField(f *cancelform.Form) {
 
 	var editions []*signage.Edition
 	for _, a := range f.Ticked(pb.office.announced) {
-		editions = append(editions, a.Item.Hanging()...)
+		editions = append(editions, a.Item.Published()...)
 	}
 	others := slices.DeleteFunc(pb.office.signage.UnitsShowing(pb.office.plan, editions...), pb.office.mayPublish)
 
@@ -157,7 +157,7 @@ func (pb *itemPages) remarksNote(item signage.Item, row string) {
 // would show the remark, or if it does not belong to the given row.
 func (ov *officeView) quotedRemark(item signage.Item, r signage.Remark, row string) phrase.Text {
 	if r.Rows == nil {
-		if !slices.ContainsFunc(item.Hanging(), item.IsCancelled) && !item.HasCancelledDay(item.Live) {
+		if !slices.ContainsFunc(item.Published(), item.IsCancelled) && !item.HasCancelledDay(item.Live) {
 			return phrase.Text{}
 		}
 		return phrase.T("calloff.remark.of_item", "Text", r.Text)

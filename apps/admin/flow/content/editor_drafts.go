@@ -86,7 +86,7 @@ func (ds *draftStore) inheritDrafts() {
 	}
 }
 
-// An item for the screens has editions: the published ones, which Hanging returns, and a saved
+// An item for the screens has editions: the published ones, which Published returns, and a saved
 // Draft. An edition is under consent if its Consent.Until is set, as when parents allow their
 // children's drawings to be shown until June. When the consent ends, the office erases those
 // pictures.
@@ -122,7 +122,7 @@ func (ds *draftStore) erasedWith(w EditBuffer) []signage.ItemID {
 			continue
 		}
 		isSameItem := item.ID == w.Item
-		sharesPublishedFile := slices.ContainsFunc(item.Hanging(), shares)
+		sharesPublishedFile := slices.ContainsFunc(item.Published(), shares)
 		sharesDraftsFile := shares(item.Draft) && w.Edition.Consent.Until != 0
 		if isSameItem || sharesPublishedFile || sharesDraftsFile {
 			ids = append(ids, item.ID)
@@ -137,7 +137,7 @@ func (ds *draftStore) filesUnderConsent(w EditBuffer) []signage.File {
 	workNeedsConsent := w.Edition.Consent.Until != 0
 	known := slices.Clone(w.ConsentFiles) // the files under consent that were noted earlier
 	for _, item := range ds.office.signage.Items {
-		for _, e := range append(item.Hanging(), item.Draft) {
+		for _, e := range append(item.Published(), item.Draft) {
 			if e == nil || e.Consent.Until == 0 {
 				continue
 			}
@@ -172,5 +172,5 @@ func (ds *draftStore) persist() {
 
 // isUnderConsent reports whether the newest or any published edition of an item needs a consent.
 func isUnderConsent(i signage.Item) bool {
-	return i.Edition().Consent.Until != 0 || slices.ContainsFunc(i.Hanging(), func(e *signage.Edition) bool { return e.Consent.Until != 0 })
+	return i.Edition().Consent.Until != 0 || slices.ContainsFunc(i.Published(), func(e *signage.Edition) bool { return e.Consent.Until != 0 })
 }

@@ -39,7 +39,7 @@ func TestAnEmptyTitleIsAskedForByItsLabel(t *testing.T) {
 	notice.WantText("Wpisz tytuł.")
 }
 
-func TestAnOutageHangsUntilItsEnd(t *testing.T) {
+func TestAnOutageIsPublishedUntilItsEnd(t *testing.T) {
 	for typed, want := range map[string][2]queue.Moment{
 		"4-15 grudnia": {at(12, 4, 0), at(12, 16, 0)}, "jutro 8-14": {at(11, 24, 8), at(11, 24, 14)}, "jutro 22-6": {at(11, 24, 22), at(11, 25, 6)},
 		"4.12": {at(12, 4, 0), at(12, 5, 0)}, "od 4.12": {at(12, 4, 0), 0}, "do 4.12": {0, at(12, 5, 0)},

@@ -173,7 +173,7 @@ func (pb *itemPages) whereProperty(item signage.Item) {
 	case item.Approved != nil && !pb.approval.awaitsUser(item): // some of its audience may not show it yet
 		var showing signage.Audience
 		for _, screen := range pb.office.signage.Screens {
-			if item.HangsOn(screen) {
+			if item.PublishedOn(screen) {
 				showing.Screens = append(showing.Screens, screen.ID)
 			}
 		}

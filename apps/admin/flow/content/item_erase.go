@@ -55,7 +55,7 @@ func eraseWarning(item signage.Item) phrase.Text {
 func withAllConsentFiles(item signage.Item) signage.Item {
 	all := *item.Edition()
 	all.Content.Media = nil
-	for _, e := range append([]*signage.Edition{item.Draft}, item.Hanging()...) {
+	for _, e := range append([]*signage.Edition{item.Draft}, item.Published()...) {
 		if e == nil || e.Consent.Until == 0 { // there is no draft, or this edition needs no consent
 			continue
 		}

@@ -54,7 +54,7 @@ func (ov *officeView) returningEditions(changed []signage.Ref) (all []signage.It
 
 		undone := item
 		undone.Version = *item.Before
-		for _, e := range undone.Hanging() {
+		for _, e := range undone.Published() {
 			isNew := !ov.isPublishedAlready(item, e) || bringsBackRemark(item)
 			if isNew && !ov.hasEnded(undone, e) {
 				edition := item
@@ -77,7 +77,7 @@ func (ov *officeView) isPublishedAlready(item signage.Item, e *signage.Edition) 
 	}
 
 	for _, screen := range ov.screensOf(e.Audience) {
-		if !item.HangsOn(screen) || !isLike(item.On(screen).Live) {
+		if !item.PublishedOn(screen) || !isLike(item.On(screen).Live) {
 			return false
 		}
 	}

@@ -41,7 +41,7 @@ func (ap *approval) isSubmittedToUser(i signage.Item) bool {
 	if i.Phase != signage.Submitted {
 		return false
 	}
-	concerned := ap.office.signage.UnitsShowing(ap.office.plan, append(i.Hanging(), i.Draft)...)
+	concerned := ap.office.signage.UnitsShowing(ap.office.plan, append(i.Published(), i.Draft)...)
 	return slices.ContainsFunc(concerned, ap.office.mayPublish)
 }
 

@@ -95,5 +95,5 @@ func isSameSlice[T any](a, b []T) bool { return len(a) == len(b) && (len(a) == 0
 
 // isStillLive reports whether an item has a published edition that has not ended.
 func (ov *officeView) isStillLive(i signage.Item) bool {
-	return slices.ContainsFunc(i.Hanging(), func(e *signage.Edition) bool { return !ov.hasEnded(i, e) })
+	return slices.ContainsFunc(i.Published(), func(e *signage.Edition) bool { return !ov.hasEnded(i, e) })
 }

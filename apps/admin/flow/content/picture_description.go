@@ -27,7 +27,7 @@ func (ed *editor) mustAskForDescription() bool {
 	}
 
 	item, _ := ed.office.signage.Item(w.Item)
-	sent := item.Hanging()
+	sent := item.Published()
 	if item.Draft != nil && item.Phase != signage.Draft {
 		sent = append(sent, item.Draft)
 	}

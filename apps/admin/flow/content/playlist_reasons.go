@@ -89,5 +89,5 @@ func (pb *playlistPages) absentItems(screen signage.Screen) {
 
 // isStillOn reports whether an edition that has not ended is published for a screen.
 func (ov *officeView) isStillOn(item signage.Item, screen signage.Screen) bool {
-	return item.HangsOn(screen) && !ov.hasEnded(item, item.On(screen).Live)
+	return item.PublishedOn(screen) && !ov.hasEnded(item, item.On(screen).Live)
 }

@@ -69,7 +69,7 @@ func (sn *sender) earlierEdition(c correction) (item signage.Item, names string)
 	item, _ = sn.office.signage.Item(c.item.Item)
 	var newest *signage.Edition
 	var screens []signage.Screen
-	for _, e := range item.Hanging() {
+	for _, e := range item.Published() {
 		if sn.office.hasEnded(item, e) || sameContent(e, c.draft) || lacksOnlyPictures(e, c.draft) {
 			continue
 		}

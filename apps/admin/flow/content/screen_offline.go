@@ -50,9 +50,9 @@ func (mo *monitor) hasMissedChange(id signage.ScreenID, item signage.Item) bool 
 // wasTakenOff reports whether an item that was once published has left a screen.
 func wasTakenOff(item signage.Item, screen signage.Screen) bool {
 	switch {
-	case item.HangsOn(screen):
+	case item.PublishedOn(screen):
 		return false
-	case item.Before != nil && item.Before.HangsOn(screen):
+	case item.Before != nil && item.Before.PublishedOn(screen):
 		return true
 	}
 	// It has been changed again since, perhaps deleted.

@@ -39,9 +39,9 @@ func (mo *monitor) findStale() {
 // for its hours, its weekday or tomorrow counts as content.
 func (mo *monitor) hasRunOut(screen signage.Screen) (hadContent bool) {
 	for _, item := range slices.Backward(mo.office.signage.Items) {
-		if !item.HangsOn(screen) {
+		if !item.PublishedOn(screen) {
 			// The item was shown here until its last change, such as a withdrawal.
-			if item.Before != nil && item.Before.HangsOn(screen) {
+			if item.Before != nil && item.Before.PublishedOn(screen) {
 				hadContent = true
 			}
 			continue

@@ -79,7 +79,7 @@ func isConfirmed(i signage.Item) bool {
 	if !isSent || i.Before == nil {
 		return false
 	}
-	return sameEdition(i.Before.Edition(), i.Edition()) && slices.EqualFunc(i.Before.Hanging(), i.Hanging(), sameEdition)
+	return sameEdition(i.Before.Edition(), i.Edition()) && slices.EqualFunc(i.Before.Published(), i.Published(), sameEdition)
 }
 
 // staleText returns the question about an item that may be out of date.

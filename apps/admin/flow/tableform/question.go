@@ -92,7 +92,7 @@ func IsChartUnconfirmed(s signage.Source, items []signage.Item) bool {
 // chartsOf returns the shapes of the published charts of a source, each once.
 func chartsOf(s signage.Source, items []signage.Item) (shapes []signage.Shape) {
 	for _, item := range items {
-		for _, edition := range item.Hanging() {
+		for _, edition := range item.Published() {
 			if c := edition.Content; c.Source == s.ID && c.Kind == signage.Chart {
 				shapes = withMember(shapes, c.Shape, true)
 			}

@@ -48,11 +48,11 @@ func (m Model) snapshotOf(s *office.State) *Snapshot {
 	return snapshot
 }
 
-// itemsOn returns the items that are published on a screen (HangsOn). It includes the items whose
+// itemsOn returns the items that are published on a screen (PublishedOn). It includes the items whose
 // previous revision (Before) was, because the playlist's rotation began anew when they left.
 func itemsOn(screen signage.Screen, all []signage.Item) (items []signage.Item) {
 	for _, i := range all {
-		if i.HangsOn(screen) || i.Before != nil && i.Before.HangsOn(screen) {
+		if i.PublishedOn(screen) || i.Before != nil && i.Before.PublishedOn(screen) {
 			items = append(items, i.On(screen))
 		}
 	}

@@ -33,10 +33,10 @@ func withChartRoles(item signage.Item) signage.Item {
 
 	analysed := *edition
 	analysed.Content.Data.Table.Columns = drawnRoles(edition.Content)
-	hanging := item.Hanging()
-	hanging[slices.Index(hanging, edition)] = &analysed
-	item.Live = hanging[0]
-	item.Earlier = signage.ListOf(hanging[1:]...)
+	published := item.Published()
+	published[slices.Index(published, edition)] = &analysed
+	item.Live = published[0]
+	item.Earlier = signage.ListOf(published[1:]...)
 	return item
 }
 
