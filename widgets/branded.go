@@ -36,14 +36,14 @@ var branded = brand.Memoize(maxCachedBrandings, func(b branding) Palette {
 		}
 	}
 
-	tint(b.colour.Shade, Wash, Line)
-	tint(b.colour.Muted, Ink, Soft, OnAction, OnCall, OnAlert, OnNotice, OnPlate)
+	tint(b.colour.Shade, Highlight, Line)
+	tint(b.colour.Muted, Foreground, Soft, OnAction, OnCall, OnAlert, OnNotice, OnPlate)
 
 	// A dark palette shows the town's colour in its backgrounds. A light palette keeps its
 	// backgrounds, and shows the colour on the main button and the letter plates.
-	isDark := Luminance(p[Ground]) < Luminance(p[Ink])
+	isDark := Luminance(p[Background]) < Luminance(p[Foreground])
 	if isDark {
-		tint(b.colour.Shade, Ground, Surface)
+		tint(b.colour.Shade, Background, Surface)
 	} else {
 		tint(b.colour.Strong, Action, Pressed)
 		p[Plate] = p[Action]

@@ -89,7 +89,7 @@ func (b *Button) build(view ButtonView, act func()) {
 	b.body = newRectangle(buttonRadius)
 	b.bar = newRectangle(buttonBarHeight / 2)
 	b.keyCap = newRectangle(keyCapRadius)
-	b.glyph = NewIconImage(view.Icon, Ink)
+	b.glyph = NewIconImage(view.Icon, Foreground)
 	b.label = NewParagraph(view.Label, TextStyle{})
 	b.keyLabel = newTextLine()
 	b.touch = touch{onTap: act, off: view.Off, onChange: b.Refresh}
@@ -127,7 +127,7 @@ type colourScheme struct{ fill, border, foreground Colour }
 func (v ButtonView) scheme(pressed bool) colourScheme {
 	switch {
 	case v.Off:
-		return colourScheme{Ground, Line, Soft}
+		return colourScheme{Background, Line, Soft}
 	case v.Kind == Primary && pressed:
 		return colourScheme{Pressed, Pressed, OnAction}
 	case v.Kind == Primary:
@@ -135,13 +135,13 @@ func (v ButtonView) scheme(pressed bool) colourScheme {
 	case v.Kind == Danger && !pressed:
 		return colourScheme{Alert, Alert, OnAlert}
 	case pressed:
-		return colourScheme{Wash, Line, Ink}
+		return colourScheme{Highlight, Line, Foreground}
 	case v.Kind == Quiet:
-		return colourScheme{Ground, Ground, Action}
+		return colourScheme{Background, Background, Action}
 	case v.Kind == Tab && !v.On:
-		return colourScheme{Ground, Ground, Ink}
+		return colourScheme{Background, Background, Foreground}
 	}
-	return colourScheme{Surface, Line, Ink}
+	return colourScheme{Surface, Line, Foreground}
 }
 
 func (b *Button) paint(p Palette) {

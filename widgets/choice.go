@@ -34,7 +34,7 @@ const (
 // NewChoice returns a choice that calls changed with the index of each selected option.
 func NewChoice(label string, options []string, changed func(int)) *Choice {
 	c := &Choice{
-		label:    NewParagraph(label, TextStyle{Size: choiceText, Bold: true, Colour: Ink}),
+		label:    NewParagraph(label, TextStyle{Size: choiceText, Bold: true, Colour: Foreground}),
 		ring:     newRectangle(0),
 		onChange: changed,
 	}

@@ -66,7 +66,7 @@ func (p *pill) textColour() Colour {
 	if p.chosen {
 		return OnAction
 	}
-	return Ink
+	return Foreground
 }
 
 // paint marks the selected pill by colour, and by a check mark in place of the empty circle.
@@ -74,7 +74,7 @@ func (p *pill) paint(palette Palette) {
 	p.body.FillColor = palette[Surface]
 	p.body.StrokeColor, p.body.StrokeWidth = palette[Line], borderWidth(palette)
 	if p.pressed {
-		p.body.FillColor = palette[Wash]
+		p.body.FillColor = palette[Highlight]
 	}
 	if p.chosen {
 		p.body.FillColor, p.body.StrokeColor = palette[Action], palette[Action]

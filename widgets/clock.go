@@ -53,7 +53,7 @@ func (c *Clock) arrange(size fyne.Size) {
 	// The text sizes and the height of the upper line are shares of the clock's height.
 	const timeScale, dateScale, timeLineShare = 0.56, 0.28, 0.62
 
-	timeStyle := TextStyle{Size: size.Height * timeScale, Bold: true, Colour: Ink, Align: fyne.TextAlignTrailing, Lines: 1, Middle: true}
+	timeStyle := TextStyle{Size: size.Height * timeScale, Bold: true, Colour: Foreground, Align: fyne.TextAlignTrailing, Lines: 1, Middle: true}
 	dateStyle := TextStyle{Size: size.Height * dateScale, Colour: Soft, Align: fyne.TextAlignTrailing, Lines: 1, Middle: true}
 	split := size.Height * timeLineShare
 	if c.date == "" {

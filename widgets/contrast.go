@@ -28,17 +28,17 @@ const (
 // test checks its contrast.
 func Pairs() []Pair {
 	return []Pair{
-		{Ink, Ground, true}, {Ink, Surface, true}, {Ink, Wash, true},
-		{Soft, Ground, true}, {Soft, Surface, true}, {Soft, Wash, true},
-		{Action, Ground, true}, {Action, Surface, true}, {Action, Wash, true},
-		{Good, Ground, true}, {Good, Surface, true}, {Good, Wash, true},
-		{Alert, Ground, true}, {Alert, Surface, true}, {Alert, Wash, true},
+		{Foreground, Background, true}, {Foreground, Surface, true}, {Foreground, Highlight, true},
+		{Soft, Background, true}, {Soft, Surface, true}, {Soft, Highlight, true},
+		{Action, Background, true}, {Action, Surface, true}, {Action, Highlight, true},
+		{Good, Background, true}, {Good, Surface, true}, {Good, Highlight, true},
+		{Alert, Background, true}, {Alert, Surface, true}, {Alert, Highlight, true},
 		{OnAction, Action, true}, {OnAction, Pressed, true},
 		{OnCall, Call, true}, {OnAlert, Alert, true},
 		{OnNotice, Notice, true}, {OnPlate, Plate, true},
-		{Line, Ground, false}, {Line, Surface, false}, {Line, Wash, false},
-		{Plate, Ground, false}, {Plate, Surface, false}, {Plate, Wash, false},
-		{Focus, Ground, false}, {Focus, Surface, false}, {Focus, Wash, false},
+		{Line, Background, false}, {Line, Surface, false}, {Line, Highlight, false},
+		{Plate, Background, false}, {Plate, Surface, false}, {Plate, Highlight, false},
+		{Focus, Background, false}, {Focus, Surface, false}, {Focus, Highlight, false},
 	}
 }
 

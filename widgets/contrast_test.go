@@ -29,7 +29,7 @@ func TestABadPairIsFound(t *testing.T) {
 }
 
 func TestContrastIsThatOfWCAG(t *testing.T) {
-	black, white := Contrast[Ground], Contrast[Ink]
+	black, white := Contrast[Background], Contrast[Foreground]
 	if got := ContrastRatio(black, white); math.Abs(got-21) > 1e-9 {
 		t.Errorf("black on white is 21:1, got %v", got)
 	}

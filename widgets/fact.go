@@ -39,7 +39,7 @@ const (
 func NewFact() *Fact {
 	f := &Fact{
 		square:  newRectangle(0),
-		glyph:   NewIconImage(NoIcon, Ink),
+		glyph:   NewIconImage(NoIcon, Foreground),
 		caption: NewParagraph("", TextStyle{}),
 		text:    NewParagraph("", TextStyle{}),
 		more:    NewParagraph("", TextStyle{}),
@@ -78,7 +78,7 @@ func (f *Fact) parts() []fyne.CanvasObject {
 }
 
 func (f *Fact) paint(p Palette) {
-	f.square.FillColor = p[Wash]
+	f.square.FillColor = p[Highlight]
 	f.glyph.Set(f.view.Icon, Action)
 }
 
@@ -120,7 +120,7 @@ func (f *Fact) arrangeText(x, width, height float32) {
 	// Shrink the text in steps until it fits or reaches the minimum, and then place it and return.
 	// At the minimum it is placed even if it does not fit.
 	for size := view.Size; ; size = max(minimum, size*shrinkStep) {
-		text := TextStyle{Size: size, Bold: true, Colour: Ink}
+		text := TextStyle{Size: size, Bold: true, Colour: Foreground}
 		quiet := TextStyle{Size: max(minimum, min(view.Quiet, size)), Colour: Soft}
 		captionHeight := quiet.wrappedHeight(view.Caption, width)
 		textHeight := text.wrappedHeight(view.Text, width)

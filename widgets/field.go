@@ -55,7 +55,7 @@ const (
 )
 
 // fieldLabelStyle is the text style of a field's label.
-var fieldLabelStyle = TextStyle{Size: fieldText, Bold: true, Colour: Ink}
+var fieldLabelStyle = TextStyle{Size: fieldText, Bold: true, Colour: Foreground}
 
 // extraHeight returns the height that a label gains by wrapping at width, in whole pixels.
 func extraHeight(label *Paragraph, width float32) float32 {

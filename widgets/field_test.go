@@ -111,7 +111,7 @@ func TestAFieldShowsItsFocus(t *testing.T) {
 		}
 		for _, y := range []int{top - 2, top - 3} {
 			for x := range 300 {
-				if with.NRGBAAt(x, y) != palette[Ground] {
+				if with.NRGBAAt(x, y) != palette[Background] {
 					t.Fatalf("%s: the label touches the ring at %d, %d", name, x, y)
 				}
 			}

@@ -30,7 +30,7 @@ func picture(t *testing.T, palette string, w, h float32, spots ...spot) *image.N
 	t.Helper()
 	app := test.NewTempApp(t)
 	app.Settings().SetTheme(widgets.NewTheme(palettes[palette]))
-	ground := canvas.NewRectangle(palettes[palette][widgets.Ground])
+	ground := canvas.NewRectangle(palettes[palette][widgets.Background])
 	ground.Resize(fyne.NewSize(w, h))
 	content := container.NewWithoutLayout(ground)
 	for _, s := range spots {

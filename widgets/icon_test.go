@@ -39,7 +39,7 @@ func TestIconPictures(t *testing.T) {
 	var spots []spot
 	for i, icon := range Icons() {
 		x, y := float32(20+i%9*76), float32(20+i/9*76)
-		spots = append(spots, spot{NewIconImage(icon, Ink), x, y, 56, 56})
+		spots = append(spots, spot{NewIconImage(icon, Foreground), x, y, 56, 56})
 	}
 	for i, icon := range Icons() {
 		spots = append(spots, spot{NewIconImage(icon, Action), float32(20 + i%26*26), float32(562 + i/26*32), 24, 24})
@@ -51,14 +51,14 @@ func TestPictogramPictures(t *testing.T) {
 	var spots []spot
 	for i, name := range pictogram.Names() {
 		x, y := float32(i%9*120), float32(16+i/9*112)
-		label := NewParagraph(name, TextStyle{Size: 14, Colour: Ink, Align: fyne.TextAlignCenter})
-		spots = append(spots, spot{NewIconImage(Icon(pictogram.Glyph(name)), Ink), x + 28, y, 64, 64}, spot{label, x, y + 68, 120, 24})
+		label := NewParagraph(name, TextStyle{Size: 14, Colour: Foreground, Align: fyne.TextAlignCenter})
+		spots = append(spots, spot{NewIconImage(Icon(pictogram.Glyph(name)), Foreground), x + 28, y, 64, 64}, spot{label, x, y + 68, 120, 24})
 	}
 	golden.Picture(t, "pictograms-day", picture(t, "day", 1080, 570, spots...))
 }
 
 func TestAnIconImageChangesItsColourWithTheValue(t *testing.T) {
-	g := NewIconImage(IconCheck, Ink)
+	g := NewIconImage(IconCheck, Foreground)
 	before := picture(t, "day", 60, 60, spot{g, 10, 10, 40, 40})
 	g.Set(IconCheck, Action)
 	after := picture(t, "day", 60, 60, spot{g, 10, 10, 40, 40})

@@ -49,7 +49,7 @@ func (tab *listTab) minSize() fyne.Size { return fyne.NewSize(24, tabHeight) }
 func (tab *listTab) arrange(size fyne.Size) {
 	style := TextStyle{Size: tab.size, Colour: Soft, Lines: 1, Middle: true}
 	if tab.view.On {
-		style.Bold, style.Colour = true, Ink
+		style.Bold, style.Colour = true, Foreground
 	}
 	tab.label.SetIn(tab.view.Label+" "+tab.view.Count, style)
 

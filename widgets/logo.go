@@ -87,11 +87,11 @@ func (l *Logo) parts() []fyne.CanvasObject {
 }
 
 func (l *Logo) paint(p Palette) {
-	l.frame.FillColor, l.sill.FillColor = p[Ink], p[Ink]
-	l.closed.FillColor, l.open.FillColor = p[Ground], p[Call]
+	l.frame.FillColor, l.sill.FillColor = p[Foreground], p[Foreground]
+	l.closed.FillColor, l.open.FillColor = p[Background], p[Call]
 
 	l.crest.Image = nil
-	if crest := brand.Of("", l.view.Crest).CrestOn(color.RGBA(p[Ground])); crest != nil {
+	if crest := brand.Of("", l.view.Crest).CrestOn(color.RGBA(p[Background])); crest != nil {
 		l.crest.Image = crest
 	}
 }
@@ -167,7 +167,7 @@ func (l *Logo) Wants(height float32) float32 {
 
 // arrangeText places the name, and the office's line below it if there is one.
 func (l *Logo) arrangeText(x, width, height float32) {
-	name := TextStyle{Size: height * logoLoneNameScale, Bold: true, Colour: Ink, Lines: 1, Middle: true}
+	name := TextStyle{Size: height * logoLoneNameScale, Bold: true, Colour: Foreground, Lines: 1, Middle: true}
 	if l.view.Office == "" {
 		l.name.SetIn(l.view.Name, shrunkToWidth(name, l.view.Name, width))
 		l.office.SetIn("", l.office.style)

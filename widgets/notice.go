@@ -49,7 +49,7 @@ func NewNoticeBand(view NoticeView) *NoticeBand {
 	n := &NoticeBand{
 		view:  view,
 		body:  newRectangle(buttonRadius),
-		glyph: NewIconImage(NoIcon, Ink),
+		glyph: NewIconImage(NoIcon, Foreground),
 		text:  NewParagraph(view.Text, TextStyle{}),
 	}
 	n.ExtendBaseWidget(n)
@@ -94,7 +94,7 @@ func (w Weight) appearance() (colourScheme, Icon) {
 	case Alarm:
 		return colourScheme{Alert, Alert, OnAlert}, IconWarning
 	}
-	return colourScheme{Wash, Line, Ink}, IconInfo
+	return colourScheme{Highlight, Line, Foreground}, IconInfo
 }
 
 // appearance returns the colours and the default icon of the notice.

@@ -71,8 +71,8 @@ func (f *NumberFrame) parts() []fyne.CanvasObject {
 }
 
 func (f *NumberFrame) paint(p Palette) {
-	f.frame.FillColor, f.sill.FillColor = p[Ink], p[Ink]
-	f.pane.FillColor, f.number.Color = p[Surface], p[Ink]
+	f.frame.FillColor, f.sill.FillColor = p[Foreground], p[Foreground]
+	f.pane.FillColor, f.number.Color = p[Surface], p[Foreground]
 	if f.view.Lit {
 		f.pane.FillColor, f.number.Color = p[Call], p[OnCall]
 	}

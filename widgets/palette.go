@@ -8,36 +8,36 @@ type Colour int
 
 // The roles. OnX is for text and icons on colour X.
 const (
-	Ground   Colour = iota // background
-	Surface                // cards, tiles, rows
-	Wash                   // a surface that is selected or pressed
-	Ink                    // text, frames, sills
-	Soft                   // secondary text
-	Line                   // borders of controls
-	Action                 // the primary action
-	OnAction               //
-	Pressed                // Action while pressed; pairs with OnAction
-	Call                   // the lit window of a number being called
-	OnCall                 //
-	Good                   // text and icons for a good status
-	Alert                  // errors and irreversible actions
-	OnAlert                //
-	Notice                 // warnings
-	OnNotice               //
-	Plate                  // the square behind the letter of a series
-	OnPlate                //
-	Focus                  // the focus ring
-	Marked                 // background of selected text and of a menu's active item
-	colours                // number of roles
+	Background Colour = iota // the window behind everything else
+	Surface                  // cards, tiles, rows
+	Highlight                // a surface that is selected or pressed
+	Foreground               // text, frames, sills
+	Soft                     // secondary text
+	Line                     // borders of controls
+	Action                   // the primary action
+	OnAction                 //
+	Pressed                  // Action while pressed; pairs with OnAction
+	Call                     // the lit window of a number being called
+	OnCall                   //
+	Good                     // text and icons for a good status
+	Alert                    // errors and irreversible actions
+	OnAlert                  //
+	Notice                   // warnings
+	OnNotice                 //
+	Plate                    // the square behind the letter of a series
+	OnPlate                  //
+	Focus                    // the focus ring
+	Marked                   // background of selected text and of a menu's active item
+	colours                  // number of roles
 )
 
-// Palette maps each role to a colour. It is indexed by [Colour], as in p[Ink].
+// Palette maps each role to a colour. It is indexed by [Colour], as in p[Foreground].
 type Palette [colours]color.NRGBA
 
 // Day is the palette of the kiosk and of paper previews: navy text on the colour of warm paper.
 var Day = Palette{
-	Ground: hex(0xF5F1E8), Surface: hex(0xFFFFFF), Wash: hex(0xE4EDF3),
-	Ink: hex(0x10233F), Soft: hex(0x3A4860), Line: hex(0x6B7890),
+	Background: hex(0xF5F1E8), Surface: hex(0xFFFFFF), Highlight: hex(0xE4EDF3),
+	Foreground: hex(0x10233F), Soft: hex(0x3A4860), Line: hex(0x6B7890),
 	Action: hex(0x0B4A6F), OnAction: hex(0xFFFFFF), Pressed: hex(0x07324C),
 	Call: hex(0xFFC845), OnCall: hex(0x10233F), Good: hex(0x0F5132),
 	Alert: hex(0x8E1B1B), OnAlert: hex(0xFFFFFF),
@@ -56,8 +56,8 @@ var Staff = func() Palette {
 // Contrast is the palette for people with low vision: black, white and yellow. Cyan is reserved
 // for the focus, so that it is never mistaken for an action.
 var Contrast = Palette{
-	Ground: hex(0x000000), Surface: hex(0x000000), Wash: hex(0x1F1F1F),
-	Ink: hex(0xFFFFFF), Soft: hex(0xFFFFFF), Line: hex(0xFFFFFF),
+	Background: hex(0x000000), Surface: hex(0x000000), Highlight: hex(0x1F1F1F),
+	Foreground: hex(0xFFFFFF), Soft: hex(0xFFFFFF), Line: hex(0xFFFFFF),
 	Action: hex(0xFFE100), OnAction: hex(0x000000), Pressed: hex(0xFFFFFF),
 	Call: hex(0xFFE100), OnCall: hex(0x000000), Good: hex(0x9CF5C0),
 	Alert: hex(0xFFC2BA), OnAlert: hex(0x000000),
@@ -68,8 +68,8 @@ var Contrast = Palette{
 // Board is the palette of the hall display. It is dark because a large bright panel dazzles the
 // people waiting, and so that the lit window is the brightest thing in the room.
 var Board = Palette{
-	Ground: hex(0x10233F), Surface: hex(0x1A3152), Wash: hex(0x213A5E),
-	Ink: hex(0xFFFFFF), Soft: hex(0xDDE4EE), Line: hex(0x8FA0BC),
+	Background: hex(0x10233F), Surface: hex(0x1A3152), Highlight: hex(0x213A5E),
+	Foreground: hex(0xFFFFFF), Soft: hex(0xDDE4EE), Line: hex(0x8FA0BC),
 	Action: hex(0xFFC845), OnAction: hex(0x10233F), Pressed: hex(0xFFE1A0),
 	Call: hex(0xFFC845), OnCall: hex(0x10233F), Good: hex(0x9CF5C0),
 	Alert: hex(0xFFC2BA), OnAlert: hex(0x10233F),

@@ -83,7 +83,7 @@ func TestFitsDetectsClipping(t *testing.T) {
 func TestUkrainianLettersHaveTheirDots(t *testing.T) {
 	for letter, shapes := range map[string]int{"і": 2, "ї": 3, "й": 2, "l": 1, "ż": 2} {
 		for _, bold := range []bool{false, true} {
-			got := picture(t, "contrast", 120, 160, spot{NewParagraph(letter, TextStyle{Size: 100, Bold: bold, Colour: Ink}), 20, 10, 100, 140})
+			got := picture(t, "contrast", 120, 160, spot{NewParagraph(letter, TextStyle{Size: 100, Bold: bold, Colour: Foreground}), 20, 10, 100, 140})
 			if n := connected(got); n != shapes {
 				t.Errorf("%s (bold %v) has %d shapes, want %d", letter, bold, n, shapes)
 			}

@@ -83,7 +83,7 @@ func (d *PINDots) paint(p Palette) {
 		dot.StrokeColor, dot.StrokeWidth = p[Line], pinDotBorder
 		switch {
 		case i < d.typed:
-			dot.FillColor, dot.StrokeColor = p[Ink], p[Ink]
+			dot.FillColor, dot.StrokeColor = p[Foreground], p[Foreground]
 		case i == d.typed:
 			dot.StrokeColor, dot.StrokeWidth = p[Focus], pinCursorBorder
 		}

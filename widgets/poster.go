@@ -44,7 +44,7 @@ const (
 func NewPoster() *Poster {
 	p := &Poster{
 		square: newRectangle(0),
-		glyph:  NewIconImage(NoIcon, Ink),
+		glyph:  NewIconImage(NoIcon, Foreground),
 		text:   NewParagraph("", TextStyle{}),
 		more:   NewParagraph("", TextStyle{}),
 	}
@@ -80,8 +80,8 @@ func (p *Poster) parts() []fyne.CanvasObject {
 }
 
 func (p *Poster) paint(palette Palette) {
-	p.square.FillColor = palette[Wash]
-	p.glyph.Set(p.view.Icon, Ink)
+	p.square.FillColor = palette[Highlight]
+	p.glyph.Set(p.view.Icon, Foreground)
 }
 
 func (p *Poster) minSize() fyne.Size { return fyne.NewSquareSize(120) }
@@ -126,7 +126,7 @@ func (v PosterView) layoutAt(textSize, minimum float32, size fyne.Size) posterLa
 	moreSize := max(minimum, min(textSize*posterMoreScale, v.Size*posterMaxMoreScale))
 	l := posterLayout{
 		isIconAbove: size.Height > size.Width*tallRatio,
-		text:        TextStyle{Size: textSize, Bold: true, Colour: Ink},
+		text:        TextStyle{Size: textSize, Bold: true, Colour: Foreground},
 		more:        TextStyle{Size: moreSize, Colour: Soft},
 		side:        textSize * posterSquareAboveScale,
 		textWidth:   size.Width,

@@ -418,7 +418,7 @@ func (l *QueueList) parts() []fyne.CanvasObject { return l.objects }
 func (l *QueueList) minSize() fyne.Size         { return fyne.NewSize(listMinWidth, l.HeightFor(1)) }
 
 func (l *QueueList) paint(p Palette) {
-	l.track.FillColor, l.thumb.FillColor = p[Wash], p[Line]
+	l.track.FillColor, l.thumb.FillColor = p[Highlight], p[Line]
 	l.ring.StrokeColor = p[Focus]
 	for _, r := range l.rows {
 		r.paint(p)

@@ -83,7 +83,7 @@ func (r *queueRow) paintDense(p Palette) {
 	r.body.FillColor = color.Transparent
 	r.body.StrokeColor, r.body.StrokeWidth = p[Action], 0
 	if r.view.On || r.pressed {
-		r.body.FillColor = p[Wash]
+		r.body.FillColor = p[Highlight]
 		r.body.StrokeWidth = thinBorder(p)
 	}
 	if r.hasCursor || r.view.Aim {
@@ -91,7 +91,7 @@ func (r *queueRow) paintDense(p Palette) {
 	}
 
 	r.bar.CornerRadius = 0
-	r.bar.FillColor = p[Wash]
+	r.bar.FillColor = p[Highlight]
 	setVisible(r.bar, r.body.StrokeWidth == 0)
 
 	setVisible(r.check, r.checked())

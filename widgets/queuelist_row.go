@@ -86,8 +86,8 @@ func newQueueRow(list *QueueList) *queueRow {
 		body:   newRectangle(rowRadius),
 		bar:    newRectangle(rowBarWidth / 2),
 		plate:  NewLetterPlate(""),
-		sign:   NewIconImage(NoIcon, Ink),
-		glyph:  NewIconImage(NoIcon, Ink),
+		sign:   NewIconImage(NoIcon, Foreground),
+		glyph:  NewIconImage(NoIcon, Foreground),
 		check:  NewIconImage(IconCheck, Action),
 		number: NewParagraph("", TextStyle{}),
 		end:    NewParagraph("", TextStyle{}),
@@ -153,14 +153,14 @@ func (r *queueRow) paint(p Palette) {
 	r.body.FillColor = p[Surface]
 	r.body.StrokeColor, r.body.StrokeWidth = p[Action], 0
 	if r.view.On || r.pressed {
-		r.body.FillColor = p[Wash]
+		r.body.FillColor = p[Highlight]
 		r.body.StrokeWidth = rowSelectedBorder
 	}
 	if r.hasCursor || r.view.Aim {
 		r.body.StrokeColor, r.body.StrokeWidth = p[Focus], rowCursorBorder
 	}
 	if r.view.Off {
-		r.body.FillColor = p[Ground]
+		r.body.FillColor = p[Background]
 	}
 
 	r.bar.FillColor = p[Action]
@@ -185,7 +185,7 @@ func (r *queueRow) textColour() Colour {
 	if r.view.Off {
 		return Soft
 	}
-	return Ink
+	return Foreground
 }
 
 func (r *queueRow) minSize() fyne.Size { return fyne.NewSize(listMinWidth, linePitch-lineGap) }

@@ -15,7 +15,7 @@ func TestKioskScene(t *testing.T) {
 	contrastState := map[string]string{"day": "wyłączony", "contrast": "włączony"}
 	for _, palette := range []string{"day", "contrast"} {
 		mark := NewLogo(LogoView{Name: "okienko", Office: "Urząd Gminy Lesznowola"})
-		title := NewParagraph("W jakiej sprawie przychodzisz?", TextStyle{Size: 46, Bold: true, Colour: Ink})
+		title := NewParagraph("W jakiej sprawie przychodzisz?", TextStyle{Size: 46, Bold: true, Colour: Foreground})
 		tile := func(v ServiceTileView) *ServiceTile {
 			v.Size = 28
 			return serviceTile(v, nil)

@@ -93,9 +93,9 @@ func (t *ServiceTile) paint(p Palette) {
 	t.body.FillColor = p[Surface]
 	switch {
 	case t.pressed:
-		t.body.FillColor = p[Wash]
+		t.body.FillColor = p[Highlight]
 	case t.view.Off:
-		t.body.FillColor = p[Ground]
+		t.body.FillColor = p[Background]
 	}
 
 	setVisible(t.ring, t.view.Focused)
@@ -199,7 +199,7 @@ func (v ServiceTileView) textAt(labelSize, minimum, width, height float32) servi
 	const indentScale = 1.5  // of the detail's text size
 
 	text := serviceTileText{
-		label:  TextStyle{Size: labelSize, Bold: true, Colour: Ink, Lines: 3},
+		label:  TextStyle{Size: labelSize, Bold: true, Colour: Foreground, Lines: 3},
 		detail: TextStyle{Size: max(minimum, labelSize*detailScale), Colour: Soft, Lines: 2},
 	}
 	if v.Off {

@@ -48,8 +48,8 @@ func NewSetting(act func()) *Setting {
 		body:   newRectangle(buttonRadius),
 		track:  newRectangle(0),
 		knob:   newRectangle(0),
-		glyph:  NewIconImage(NoIcon, Ink),
-		check:  NewIconImage(IconCheck, Ink),
+		glyph:  NewIconImage(NoIcon, Foreground),
+		check:  NewIconImage(IconCheck, Foreground),
 		label:  NewParagraph("", TextStyle{}),
 		state:  NewParagraph("", TextStyle{}),
 		detail: NewParagraph("", TextStyle{}),
@@ -95,11 +95,11 @@ func (s *Setting) paint(p Palette) {
 	s.body.StrokeColor, s.body.StrokeWidth = p[Line], borderWidth(p)
 	switch {
 	case s.view.Off:
-		s.body.FillColor = p[Ground]
+		s.body.FillColor = p[Background]
 	case s.pressed:
-		s.body.FillColor = p[Wash]
+		s.body.FillColor = p[Highlight]
 	case s.view.Radio && s.view.On:
-		s.body.FillColor = p[Wash]
+		s.body.FillColor = p[Highlight]
 		s.body.StrokeColor, s.body.StrokeWidth = p[Action], 2*borderWidth(p)
 	}
 
@@ -125,7 +125,7 @@ func (s *Setting) textColour() Colour {
 	if s.view.Off {
 		return Soft
 	}
-	return Ink
+	return Foreground
 }
 
 func (s *Setting) minSize() fyne.Size {

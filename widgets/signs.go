@@ -48,7 +48,7 @@ func (s *Signs) Set(views []SignView) {
 
 	s.views = slices.Clone(views)
 	for len(s.labels) < len(views) {
-		s.glyphs = append(s.glyphs, NewIconImage(NoIcon, Ink))
+		s.glyphs = append(s.glyphs, NewIconImage(NoIcon, Foreground))
 		s.labels = append(s.labels, NewParagraph("", TextStyle{}))
 	}
 	s.Refresh()
@@ -97,7 +97,7 @@ func (v SignView) textColour() Colour {
 	if v.Warn {
 		return Alert
 	}
-	return Ink
+	return Foreground
 }
 
 func (s *Signs) paint(Palette) {

@@ -68,12 +68,12 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 // toolkitColours maps the toolkit's colour names to roles. It must list every ForegroundOn name,
 // since a missing one would be drawn in the toolkit's white.
 var toolkitColours = map[fyne.ThemeColorName]Colour{
-	theme.ColorNameBackground:          Ground,
-	theme.ColorNameForeground:          Ink,
+	theme.ColorNameBackground:          Background,
+	theme.ColorNameForeground:          Foreground,
 	theme.ColorNamePlaceHolder:         Soft,
 	theme.ColorNameDisabled:            Soft,
 	theme.ColorNameButton:              Surface,
-	theme.ColorNameDisabledButton:      Ground,
+	theme.ColorNameDisabledButton:      Background,
 	theme.ColorNamePrimary:             Action,
 	theme.ColorNameForegroundOnPrimary: OnAction,
 	theme.ColorNameError:               Alert,
@@ -85,7 +85,7 @@ var toolkitColours = map[fyne.ThemeColorName]Colour{
 	theme.ColorNameFocus:               Marked, // the toolkit puts it behind the text of a menu's item
 	theme.ColorNameSelection:           Marked,
 	theme.ColorNameHyperlink:           Action,
-	theme.ColorNamePressed:             Wash,
+	theme.ColorNamePressed:             Highlight,
 	theme.ColorNameInputBackground:     Surface,
 	theme.ColorNameInputBorder:         Line,
 	theme.ColorNameScrollBar:           Line,

@@ -45,7 +45,7 @@ func TestWhatIsSelectedIsSeen(t *testing.T) {
 		}
 		for _, selected := range []fyne.ThemeColorName{theme.ColorNameSelection, theme.ColorNameFocus} {
 			back := NewTheme(palette).Color(selected, theme.VariantLight).(color.NRGBA)
-			if got := ContrastRatio(palette[Ink], back); got < 4.5 {
+			if got := ContrastRatio(palette[Foreground], back); got < 4.5 {
 				t.Errorf("%s: text on %s has %.2f:1", name, selected, got)
 			}
 			if got := ContrastRatio(back, palette[Surface]); got < least {

@@ -45,7 +45,7 @@ func (g *background) show(s viewmodel.Screen) {
 	tint := breakTint
 	switch {
 	case s.Emergency:
-		tint = widgets.Board[widgets.Ground]
+		tint = widgets.Board[widgets.Background]
 	case s.Contrast:
 		tint = contrastBreakTint
 	}
@@ -67,7 +67,7 @@ func fill(r *canvas.Rectangle, c color.Color) {
 func emergencyColours() widgets.Palette {
 	p := widgets.Board
 	p[widgets.Action] = breakTint
-	p[widgets.Pressed], p[widgets.Focus] = p[widgets.Ink], p[widgets.Ink]
+	p[widgets.Pressed], p[widgets.Focus] = p[widgets.Foreground], p[widgets.Foreground]
 	return p
 }
 

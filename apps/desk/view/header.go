@@ -29,7 +29,7 @@ func newHeader(v *View) *header {
 	const titleSize = 19
 	soft := widgets.TextStyle{Size: plainTextSize, Colour: widgets.Soft, Lines: 1, Middle: true, Ellipsis: true}
 	h := &header{
-		title:     widgets.NewParagraph("", widgets.TextStyle{Size: titleSize, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
+		title:     widgets.NewParagraph("", widgets.TextStyle{Size: titleSize, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}),
 		subtitle:  widgets.NewParagraph("", soft),
 		clock:     widgets.NewParagraph("", soft),
 		person:    widgets.NewButton(personView(""), v.clickHandler(action.ChangePerson)),

@@ -38,7 +38,7 @@ func newLists(v *View) *lists {
 	l := &lists{
 		card:    widgets.NewCard(),
 		tabs:    widgets.NewListTabs(func(i int) { v.send(flow.ActionPressed{Action: action.Tabs()[i]}) }),
-		title:   widgets.NewParagraph("", widgets.TextStyle{Size: titleSize, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
+		title:   widgets.NewParagraph("", widgets.TextStyle{Size: titleSize, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}),
 		empty:   widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Soft}),
 		wait:    widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Soft, Lines: 2, Ellipsis: true}),
 		tickets: widgets.NewQueueList(func(id string) { v.sendFromWidget(flow.RowSelected{Ticket: queue.TicketID(id)}) }),
@@ -53,9 +53,9 @@ func newLists(v *View) *lists {
 	l.onRowClicked = v.onRowClicked
 
 	l.issued = newIssuedPanel()
-	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
-	l.help = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Ink, Lines: 3, Ellipsis: true})
-	l.footnote = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Bold: true, Colour: widgets.Ink, Lines: 3, Ellipsis: true})
+	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Foreground, Lines: 1, Ellipsis: true})
+	l.help = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Foreground, Lines: 3, Ellipsis: true})
+	l.footnote = widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Bold: true, Colour: widgets.Foreground, Lines: 3, Ellipsis: true})
 	l.counts = newServiceCounts(v.clickHandler(action.DeskStatus))
 
 	l.tickets.Moved = func(id string) { v.send(flow.RowFocused{Ticket: queue.TicketID(id)}) }

@@ -59,12 +59,12 @@ func newSignInForm(v *View) *signInForm {
 
 	f := &signInForm{
 		name:  widgets.NewField("", v.keyHandler(action.SignIn)),
-		who:   widgets.NewParagraph("", widgets.TextStyle{Size: nameSize, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}),
+		who:   widgets.NewParagraph("", widgets.TextStyle{Size: nameSize, Bold: true, Colour: widgets.Foreground, Lines: 2, Ellipsis: true}),
 		pad:   newPINPad(v),
 		start: widgets.NewDeskButton(widgets.ButtonView{}, v.clickHandler(action.SignIn)),
 		back:  widgets.NewDeskButton(widgets.ButtonView{}, v.clickHandler(action.Cancel)),
 		hint:  widgets.NewParagraph("", widgets.TextStyle{Size: labelSize, Colour: widgets.Soft}),
-		desk:  widgets.NewParagraph("", widgets.TextStyle{Size: labelSize, Bold: true, Colour: widgets.Ink, Lines: 1}),
+		desk:  widgets.NewParagraph("", widgets.TextStyle{Size: labelSize, Bold: true, Colour: widgets.Foreground, Lines: 1}),
 	}
 
 	f.people = widgets.NewQueueList(func(id string) { v.send(signin.Chose{Person: plan.PersonID(id)}) })

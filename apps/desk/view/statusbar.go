@@ -33,7 +33,7 @@ type statusBar struct {
 func newStatusBar(v *View) *statusBar {
 	l := &statusBar{
 		hint:     widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Soft, Lines: 2, Middle: true}),
-		question: widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Bold: true, Colour: widgets.Ink, Lines: 4, Middle: true, Ellipsis: true}),
+		question: widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Bold: true, Colour: widgets.Foreground, Lines: 4, Middle: true, Ellipsis: true}),
 		band:     widgets.NewNoticeBand(widgets.NoticeView{}),
 		card:     widgets.NewCard(),
 	}

@@ -177,7 +177,7 @@ func (h *currentCard) details(width, room float32) []wrappedText {
 
 // setNotes limits the notes to the given number of lines.
 func (h *currentCard) setNotes(lines int) {
-	h.notes.SetIn(h.notes.Text(), widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Ink, Lines: lines, Ellipsis: true})
+	h.notes.SetIn(h.notes.Text(), widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Foreground, Lines: lines, Ellipsis: true})
 }
 
 // The arguments of setTextStyles.
@@ -185,7 +185,7 @@ const smallText, normalText = true, false
 
 // setTextStyles selects normal or small text. Without a ticket the state is the headline.
 func (h *currentCard) setTextStyles(small bool) {
-	service := widgets.TextStyle{Size: serviceTextSize, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}
+	service := widgets.TextStyle{Size: serviceTextSize, Bold: true, Colour: widgets.Foreground, Lines: 2, Ellipsis: true}
 	state := widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Soft, Lines: 2}
 	switch {
 	case h.isEmpty:

@@ -18,9 +18,9 @@ func newIssuedPanel() *issuedPanel {
 	const detailSize = 18
 	return &issuedPanel{
 		number:  widgets.NewNumberFrame(widgets.NumberFrameView{}),
-		service: widgets.NewParagraph("", widgets.TextStyle{Size: serviceTextSize, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}),
-		ahead:   widgets.NewParagraph("", widgets.TextStyle{Size: detailSize, Colour: widgets.Ink, Lines: 2}),
-		where:   widgets.NewParagraph("", widgets.TextStyle{Size: detailSize, Colour: widgets.Ink, Lines: 3, Ellipsis: true}),
+		service: widgets.NewParagraph("", widgets.TextStyle{Size: serviceTextSize, Bold: true, Colour: widgets.Foreground, Lines: 2, Ellipsis: true}),
+		ahead:   widgets.NewParagraph("", widgets.TextStyle{Size: detailSize, Colour: widgets.Foreground, Lines: 2}),
+		where:   widgets.NewParagraph("", widgets.TextStyle{Size: detailSize, Colour: widgets.Foreground, Lines: 3, Ellipsis: true}),
 	}
 }
 

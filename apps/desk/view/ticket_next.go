@@ -18,9 +18,9 @@ type nextCard struct {
 func newNextCard() *nextCard {
 	return &nextCard{
 		title:   widgets.NewParagraph("", widgets.TextStyle{Size: plainTextSize, Colour: widgets.Soft, Lines: 1}),
-		service: widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}),
+		service: widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Bold: true, Colour: widgets.Foreground, Lines: 2, Ellipsis: true}),
 		badges:  widgets.NewSigns(plainTextSize),
-		notes:   widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Ink, Lines: 2, Ellipsis: true}),
+		notes:   widgets.NewParagraph("", widgets.TextStyle{Size: mediumTextSize, Colour: widgets.Foreground, Lines: 2, Ellipsis: true}),
 	}
 }
 

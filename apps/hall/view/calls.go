@@ -59,7 +59,7 @@ func (c *callList) row(i int) *callRow {
 		r := &callRow{
 			rule:   newRule(c.palette),
 			frame:  canvas.NewRectangle(c.palette[widgets.Call]),
-			pane:   canvas.NewRectangle(c.palette[widgets.Ground]),
+			pane:   canvas.NewRectangle(c.palette[widgets.Background]),
 			plate:  canvas.NewRectangle(c.palette[widgets.Call]),
 			number: newLabel(),
 			figure: newLabel(),
@@ -281,7 +281,7 @@ func (h *callHead) arrange(b flow.Board, g grid, r rect, u float32) {
 	title := localizeKey(b, "hall.head_number")
 	if !b.Stale.AsOf.Empty() {
 		title = localize(b, b.Stale.AsOf)
-		style.Colour = widgets.Ink
+		style.Colour = widgets.Foreground
 		style.Bold = true
 	}
 	fitText(h.number, title, style, number)
@@ -314,8 +314,8 @@ func (row *callRow) arrangeNumber(b flow.Board, c flow.Call, g grid, r rect, u f
 		style.Size = min(g.textSize*pastScale, r.h*maxPastShare)
 		style.Colour = widgets.Soft
 	case b.Stale.IsOn():
-		style.Colour = widgets.Ink
-		frame = palette[widgets.Ink]
+		style.Colour = widgets.Foreground
+		frame = palette[widgets.Foreground]
 	case filled:
 		style.Colour = widgets.OnCall
 	}
@@ -383,7 +383,7 @@ func (row *callRow) arrangeDirections(b flow.Board, c flow.Call, g grid, r rect,
 	if row.plate.Visible() {
 		colour = widgets.OnCall
 	} else if c.Awaited {
-		colour = widgets.Ink
+		colour = widgets.Foreground
 	}
 
 	const (

@@ -54,7 +54,7 @@ func dimmed(p widgets.Palette) widgets.Palette {
 	}
 
 	soft := p[widgets.Soft]
-	ground := p[widgets.Ground]
+	ground := p[widgets.Background]
 	for percent := range 100 {
 		mix := func(front, back uint8) uint8 { return uint8((int(front)*(100-percent) + int(back)*percent) / 100) }
 		fainter := color.NRGBA{R: mix(soft.R, ground.R), G: mix(soft.G, ground.G), B: mix(soft.B, ground.B), A: 0xFF}

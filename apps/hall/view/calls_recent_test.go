@@ -174,7 +174,7 @@ func TestRecentCallsAreDimmedAndKeepTheirContrast(t *testing.T) {
 		{contrast(threeCalls("pl")), widgets.Contrast, widgets.HighTextContrast},
 	} {
 		_, canvas := onCanvas(t, withRecent(c.board), 1920, 1080)
-		picture, ground := golden.Paint(canvas), c.palette[widgets.Ground]
+		picture, ground := golden.Paint(canvas), c.palette[widgets.Background]
 		var got float64
 		eachParagraph(canvas.Content(), func(w *widgets.Paragraph) {
 			if w.Text() != "B026" {

@@ -58,9 +58,9 @@ func (s *stage) arrange(b flow.Board, p layout) {
 	caption, colour := b.Caption, widgets.Soft
 	switch {
 	case b.Stale.IsOn():
-		caption, colour = b.Stale.AsOf, widgets.Ink
+		caption, colour = b.Stale.AsOf, widgets.Foreground
 	case b.Layout.ShowsSingleNumber():
-		colour = widgets.Ink
+		colour = widgets.Foreground
 	}
 	fitText(s.caption, localize(b, caption), widgets.TextStyle{
 		Size: p.caption * captionTextShare, Bold: true, Colour: colour, Lines: 1,
@@ -102,7 +102,7 @@ func (s *stage) arrangeDirections(way, room string, p layout, r rect) {
 	}
 	place := rect{desk.x, r.y + r.h, desk.w, placeHeight * u}
 	const wayTextShare = 0.74 // of the line's height
-	style := widgets.TextStyle{Size: min(maxSignSize*u, r.h*wayTextShare), Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style := widgets.TextStyle{Size: min(maxSignSize*u, r.h*wayTextShare), Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	if p.roomBesideDesk { // no space below, so the room goes next to the desk
 		const (
 			maxWayShare = 0.55 // of the line's width

@@ -37,7 +37,7 @@ func (c *clock) arrange(b flow.Board, p layout) {
 	)
 
 	width := min(r.w, r.h*timeAspect)
-	style := widgets.TextStyle{Size: r.h * timeTextShare, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing}
+	style := widgets.TextStyle{Size: r.h * timeTextShare, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing}
 	fitText(c.time, phrase.Clock(b.Minute), style, rect{r.x + r.w - width, r.y, width, r.h})
 
 	setVisible(c.date, p.showsDate)
@@ -87,7 +87,7 @@ func (s *problemList) arrange(b flow.Board, p layout) {
 		r.h /= float32(len(b.Problems))
 		r.y += float32(i) * r.h
 		position(s.signs[i], rect{r.x, r.y + r.h*iconTop, r.h * iconSide, r.h * iconSide})
-		style := widgets.TextStyle{Size: r.h * textSize, Colour: widgets.Ink, Lines: 1, Middle: true}
+		style := widgets.TextStyle{Size: r.h * textSize, Colour: widgets.Foreground, Lines: 1, Middle: true}
 		fitText(s.words[i], localize(b, b.Problems[i]), style, rect{r.x + r.h*textLeft, r.y, r.w - r.h*textLeft, r.h})
 	}
 }

@@ -30,7 +30,7 @@ func (d *dropped) arrange(b flow.Board, p layout, n constraints) {
 	}
 
 	r := p.list
-	style := widgets.TextStyle{Size: p.textSize, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style := widgets.TextStyle{Size: p.textSize, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	head := p.head
 
 	// If the clock has a line of its own above, the title has the whole width and gets two lines.
@@ -63,7 +63,7 @@ func (d *dropped) arrange(b flow.Board, p layout, n constraints) {
 	for _, number := range list {
 		width = max(width, widthInEms(number))
 	}
-	style = widgets.TextStyle{Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style = widgets.TextStyle{Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	columns := 1
 	for c := 1; c <= len(list); c++ {
 		rows := (len(list) + c - 1) / c

@@ -72,7 +72,7 @@ func (g *greeting) arrange(p layout) {
 
 	u, r := p.unit, p.greeting
 
-	title := widgets.TextStyle{Size: titleSize * u, Bold: true, Colour: widgets.Ink, Lines: 2}
+	title := widgets.TextStyle{Size: titleSize * u, Bold: true, Colour: widgets.Foreground, Lines: 2}
 	title = shrinkToFit(g.titleText, title, rect{w: r.w, h: r.h * maxTitleShare})
 	lines := widgets.TextStyle{Size: linesSize * u, Colour: widgets.Soft}
 	lines = shrinkToFit(g.linesText, lines, rect{w: r.w, h: r.h * maxLinesShare})

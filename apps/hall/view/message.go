@@ -22,7 +22,7 @@ type message struct {
 func newMessage(palette widgets.Palette) *message {
 	m := &message{
 		body: canvas.NewRectangle(palette[widgets.Plate]),
-		edge: canvas.NewRectangle(palette[widgets.Ground]),
+		edge: canvas.NewRectangle(palette[widgets.Background]),
 		sign: widgets.NewIconImage(widgets.IconInfo, widgets.OnPlate),
 		text: newLabel(),
 	}

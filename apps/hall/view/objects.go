@@ -80,7 +80,7 @@ func headText(b flow.Board, title string) string {
 func fitUnknown(w *label, b flow.Board, p layout) {
 	setVisible(w, b.Stale.IsLong())
 	if b.Stale.IsLong() {
-		fitText(w, localizeKey(b, "hall.unknown"), widgets.TextStyle{Size: p.textSize, Colour: widgets.Ink}, p.list)
+		fitText(w, localizeKey(b, "hall.unknown"), widgets.TextStyle{Size: p.textSize, Colour: widgets.Foreground}, p.list)
 	}
 }
 

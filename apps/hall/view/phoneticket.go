@@ -96,7 +96,7 @@ func (v *phone) arrange(b flow.Board, p layout) {
 
 	// The invitation is a title and a smaller line of advice. Together they are centred vertically.
 	r := p.invitation
-	title := widgets.TextStyle{Size: min(r.w, r.h) * titleTextShare, Bold: true, Colour: widgets.Ink, Align: fyne.TextAlignTrailing}
+	title := widgets.TextStyle{Size: min(r.w, r.h) * titleTextShare, Bold: true, Colour: widgets.Foreground, Align: fyne.TextAlignTrailing}
 	title = shrinkToFit(localizeKey(b, "phone.board"), title, rect{w: r.w, h: r.h * maxTitleShare})
 	advice := widgets.TextStyle{Size: title.Size * adviceScale, Colour: widgets.Soft, Lines: 1, Align: fyne.TextAlignTrailing}
 

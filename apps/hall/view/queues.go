@@ -90,7 +90,7 @@ func (q *queues) arrange(b flow.Board, p layout) {
 	setVisible(q.rule, isEmpty)
 	setVisible(q.nobody, isEmpty)
 	position(q.rule, ruleAbove(r, p.unit))
-	style := widgets.TextStyle{Size: em, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style := widgets.TextStyle{Size: em, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	fitText(q.nobody, localizeKey(b, "hall.nobody_waits"), style, rect{r.x, r.y, r.w, (lineHeight + maxSpace) * em})
 }
 
@@ -118,7 +118,7 @@ func (q *queues) arrangeHead(b flow.Board, page []entry, p layout) {
 	case showsNumbers:
 		left, right = localizeKey(b, "hall.waiting_from"), cmp.Or(waits, part)
 		leftStyle.Bold = true
-		leftStyle.Colour = widgets.Ink
+		leftStyle.Colour = widgets.Foreground
 	case isBesideClock || b.Stale.IsLong():
 		left, right = waits, part
 	}

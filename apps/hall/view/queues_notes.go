@@ -52,7 +52,7 @@ func noteTextsOf(b flow.Board) noteTexts {
 
 func noteStyle(u float32) widgets.TextStyle {
 	const textSize = 40 // in units
-	return widgets.TextStyle{Size: textSize * u, Colour: widgets.Ink, Middle: true}
+	return widgets.TextStyle{Size: textSize * u, Colour: widgets.Foreground, Middle: true}
 }
 
 func againStyle(n constraints, u float32) widgets.TextStyle {

@@ -118,10 +118,10 @@ func newTable(p layout, columns int) table {
 	t := table{column: p.list, indent: plateIndent * em}
 	t.column.w = (p.list.w - float32(columns-1)*columnGap*em) / float32(columns)
 	t.styles = entryStyles{
-		number: widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true},
-		name:   widgets.TextStyle{Size: maxNameSize * em, Colour: widgets.Ink, Middle: true},
-		wait:   widgets.TextStyle{Size: waitSize * em, Colour: widgets.Ink, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing},
-		notes:  widgets.TextStyle{Size: noteSize * em, Bold: true, Colour: widgets.Ink},
+		number: widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true},
+		name:   widgets.TextStyle{Size: maxNameSize * em, Colour: widgets.Foreground, Middle: true},
+		wait:   widgets.TextStyle{Size: waitSize * em, Colour: widgets.Foreground, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing},
+		notes:  widgets.TextStyle{Size: noteSize * em, Bold: true, Colour: widgets.Foreground},
 	}
 	return t
 }

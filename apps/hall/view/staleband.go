@@ -21,7 +21,7 @@ type staleBand struct {
 func newStaleBand(palette widgets.Palette) *staleBand {
 	b := &staleBand{
 		body:   canvas.NewRectangle(palette[widgets.Plate]),
-		edge:   canvas.NewRectangle(palette[widgets.Ground]),
+		edge:   canvas.NewRectangle(palette[widgets.Background]),
 		sign:   widgets.NewIconImage(widgets.IconWarning, widgets.OnPlate),
 		title:  newLabel(),
 		advice: newLabel(),

@@ -77,9 +77,9 @@ func (c *upcomingList) arrange(b flow.Board, p layout) {
 	// All numbers share one text size, and so do all departments. Each starts from a size in units,
 	// and shrinks until every ticket fits.
 	at := cellsOfUpcoming(rect{w: w, h: height}, u)
-	number := widgets.TextStyle{Size: min(height*maxNumberShare, numberSize*u), Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	number := widgets.TextStyle{Size: min(height*maxNumberShare, numberSize*u), Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	department := widgets.TextStyle{Size: departmentSize * u, Colour: widgets.Soft, Lines: 2, Middle: true}
-	wait := widgets.TextStyle{Size: waitTextSize * u, Colour: widgets.Ink, Lines: 2, Middle: true, Align: fyne.TextAlignTrailing}
+	wait := widgets.TextStyle{Size: waitTextSize * u, Colour: widgets.Foreground, Lines: 2, Middle: true, Align: fyne.TextAlignTrailing}
 	for _, ticket := range list {
 		number = shrinkToFit(ticket.Number, number, at.number)
 		department = shrinkToFit(ticket.Department, department, at.department)

@@ -72,8 +72,8 @@ func (v *View) build(colour string) {
 	*v = View{
 		contrast:        v.contrast,
 		root:            v.root,
-		darkBackground:  canvas.NewRectangle(dark[widgets.Ground]),
-		lightBackground: canvas.NewRectangle(light[widgets.Ground]),
+		darkBackground:  canvas.NewRectangle(dark[widgets.Background]),
+		lightBackground: canvas.NewRectangle(light[widgets.Background]),
 		edge:            canvas.NewRectangle(dark[widgets.Line]),
 		band:            newStaleBand(dark),
 		message:         newMessage(dark),

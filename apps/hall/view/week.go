@@ -104,7 +104,7 @@ func (d *weekDay) arrange(r rect, u float32) {
 
 	position(d.rule, ruleAbove(r, u))
 	name := rect{r.x, r.y + r.h*nameTopShare, r.w * nameWidthShare, r.h * nameHeightShare}
-	style := widgets.TextStyle{Size: r.h * nameTextShare, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style := widgets.TextStyle{Size: r.h * nameTextShare, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	fitText(d.name, d.nameText, style, name)
 
 	style.Align = fyne.TextAlignTrailing
@@ -118,6 +118,6 @@ func (d *weekDay) arrange(r rect, u float32) {
 	}
 	fitText(d.span, strings.ReplaceAll(d.spanText, ", ", "\n"), style, span)
 
-	style = widgets.TextStyle{Size: r.h * dateTextShare, Colour: widgets.Ink, Lines: 1, Middle: true}
+	style = widgets.TextStyle{Size: r.h * dateTextShare, Colour: widgets.Foreground, Lines: 1, Middle: true}
 	fitText(d.date, d.dateText, style, rect{r.x, name.y + name.h, dateWidth, r.h * dateHeightShare})
 }

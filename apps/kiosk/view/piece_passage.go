@@ -24,7 +24,7 @@ func (p *passagePiece) fits() bool {
 
 func (p *passagePiece) show(v *View, it screen.Item) {
 	size, _ := v.style.PassageSize()
-	p.text.SetIn(v.localize(it.Label), widgets.TextStyle{Size: size, Bold: it.Value == flow.BoldPassage, Colour: widgets.Ink})
+	p.text.SetIn(v.localize(it.Label), widgets.TextStyle{Size: size, Bold: it.Value == flow.BoldPassage, Colour: widgets.Foreground})
 	place(p.text, it.Rect)
 }
 
@@ -63,8 +63,8 @@ func (p *postingPiece) show(v *View, it screen.Item) {
 	title.Y = title.Y + caption.H
 	title.H = title.H - caption.H
 
-	p.caption.text.SetIn(v.localizeLines(it.Detail), widgets.TextStyle{Size: captionSize, Colour: widgets.Ink})
-	p.title.text.SetIn(v.localize(it.Label), widgets.TextStyle{Size: size, Bold: true, Colour: widgets.Ink, Middle: true})
+	p.caption.text.SetIn(v.localizeLines(it.Detail), widgets.TextStyle{Size: captionSize, Colour: widgets.Foreground})
+	p.title.text.SetIn(v.localize(it.Label), widgets.TextStyle{Size: size, Bold: true, Colour: widgets.Foreground, Middle: true})
 	place(p.caption.text, caption)
 	place(p.title.text, title)
 }

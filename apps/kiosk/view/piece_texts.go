@@ -224,7 +224,7 @@ func (p *headingPiece) show(v *View, it screen.Item) {
 	}
 
 	// Shrink the title until it fits, or has the smallest size allowed.
-	style := widgets.TextStyle{Size: maxSize, Bold: true, Colour: widgets.Ink, Middle: true}
+	style := widgets.TextStyle{Size: maxSize, Bold: true, Colour: widgets.Foreground, Middle: true}
 	for ; ; style.Size = max(v.style.MinText, style.Size*shrinkStep) {
 		p.title.SetIn(v.localize(it.Label), style)
 		p.textFits = p.title.Fits(fyne.NewSize(r.W, r.H))
@@ -287,7 +287,7 @@ func (p *dayPiece) show(v *View, it screen.Item) {
 
 	style := widgets.TextStyle{
 		Size:   max(v.style.MinText, min(v.style.Text*maxTextScale, r.H/lines*maxLineShare, r.W/ems)),
-		Colour: widgets.Ink,
+		Colour: widgets.Foreground,
 		Bold:   it.Primary,
 		Lines:  1,
 		Middle: true,

@@ -361,7 +361,7 @@ func TestContrastRecolours(t *testing.T) {
 	v.Show(k.Screen(), k.Lang(), k.Style())
 	dark := golden.Paint(c)
 	corner := image.Pt(2, 2)
-	if colourAt(day, corner) != widgets.Day[widgets.Ground] || colourAt(dark, corner) != widgets.Contrast[widgets.Ground] {
+	if colourAt(day, corner) != widgets.Day[widgets.Background] || colourAt(dark, corner) != widgets.Contrast[widgets.Background] {
 		t.Error("the ground keeps its colour")
 	}
 	if fyne.CurrentApp().Settings().Theme() != theme {

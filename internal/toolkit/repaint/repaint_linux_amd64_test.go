@@ -182,7 +182,7 @@ func (w *window) alter(o fyne.CanvasObject) {
 	case *canvas.Image:
 		o.Image.(*image.RGBA).Set(0, 0, w.colour())
 	case *widgets.IconImage:
-		o.Set(widgets.Icons()[w.chance.IntN(9)], widgets.Ink)
+		o.Set(widgets.Icons()[w.chance.IntN(9)], widgets.Foreground)
 	case *widgets.NumberFrame:
 		o.Set(widgets.NumberFrameView{Number: fmt.Sprint("B ", w.chance.IntN(1000)), Lit: w.chance.IntN(2) == 0})
 	}
@@ -220,7 +220,7 @@ func differ(a, b *image.RGBA) (where image.Rectangle) {
 
 func TestPixelsAreTheToolkits(t *testing.T) {
 	white := widgets.Day // the toolkit clears to other grounds slightly too light
-	white[widgets.Ground] = white[widgets.Surface]
+	white[widgets.Background] = white[widgets.Surface]
 	for _, scale := range []string{"1", "1.3"} {
 		t.Setenv("FYNE_SCALE", scale)
 		fyne.DoAndWait(func() { fyne.CurrentApp().Settings().SetTheme(widgets.NewTheme(white)) })

@@ -82,9 +82,9 @@ func ShowStartupError(a fyne.App, lang string, err error) (canStart bool) {
 	}
 
 	title := widgets.NewParagraph(i18n.Translate(lang, "common.cannot_start", 0, nil),
-		widgets.TextStyle{Size: 28, Bold: true, Colour: widgets.Ink})
-	body := widgets.NewParagraph(text, widgets.TextStyle{Size: 18, Colour: widgets.Ink})
-	background := canvas.NewRectangle(color.NRGBA(widgets.Day[widgets.Ground]))
+		widgets.TextStyle{Size: 28, Bold: true, Colour: widgets.Foreground})
+	body := widgets.NewParagraph(text, widgets.TextStyle{Size: 18, Colour: widgets.Foreground})
+	background := canvas.NewRectangle(color.NRGBA(widgets.Day[widgets.Background]))
 	w := a.NewWindow("Okienko")
 	w.SetContent(container.NewStack(background, container.NewPadded(container.NewBorder(title, nil, nil, nil, body))))
 

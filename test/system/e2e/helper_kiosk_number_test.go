@@ -26,7 +26,7 @@ func kioskNumber(t *testing.T, ctx context.Context, d *lab.Display, name string)
 
 // framedPane returns the area between the top of a number's frame and its sill, the only long bars of ink.
 func framedPane(picture *image.RGBA) image.Rectangle {
-	ink, b := color.RGBA(widgets.Day[widgets.Ink]), picture.Bounds()
+	ink, b := color.RGBA(widgets.Day[widgets.Foreground]), picture.Bounds()
 	var top image.Rectangle
 	for y := b.Min.Y; y < b.Max.Y; y++ {
 		var bar image.Rectangle

@@ -49,9 +49,9 @@ func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
 	}
 	b.plate.CornerRadius = 6
 	b.number = widgets.NewParagraph("", widgets.TextStyle{})
-	b.sign = widgets.NewIconImage(widgets.IconWarning, widgets.Ink)
+	b.sign = widgets.NewIconImage(widgets.IconWarning, widgets.Foreground)
 	b.words = widgets.NewParagraph("", widgets.TextStyle{})
-	b.waiting = widgets.NewParagraph("", widgets.TextStyle{Size: textSize, Colour: widgets.Ink, Lines: 1, Middle: true})
+	b.waiting = widgets.NewParagraph("", widgets.TextStyle{Size: textSize, Colour: widgets.Foreground, Lines: 1, Middle: true})
 
 	button := func(item func() screen.Item) *widgets.Button {
 		return widgets.NewButton(widgets.ButtonView{Compact: true}, func() {
@@ -102,7 +102,7 @@ func (b *Bar) Show(s viewmodel.BarScreen) {
 
 	b.screen = s
 	p := paletteFor(s)
-	b.background.FillColor = p[widgets.Ground]
+	b.background.FillColor = p[widgets.Background]
 	b.background.StrokeColor = p[widgets.Line]
 	b.background.StrokeWidth = 1
 	if asksForAttention(s) {
@@ -110,21 +110,21 @@ func (b *Bar) Show(s viewmodel.BarScreen) {
 		b.background.StrokeWidth = 3
 	}
 
-	ink := widgets.Ink
+	foreground := widgets.Foreground
 	b.plate.FillColor = color.Transparent
 	b.plate.StrokeColor = p[widgets.Line]
 	b.plate.StrokeWidth = 1
 	if s.Lit {
-		ink = widgets.OnCall
+		foreground = widgets.OnCall
 		b.plate.FillColor = p[widgets.Call]
 		b.plate.StrokeWidth = 0
 	}
 	const numberTextSize = 21
-	b.number.SetIn(s.Number, widgets.TextStyle{Size: numberTextSize, Bold: true, Colour: ink, Lines: 1, Middle: true, Align: fyne.TextAlignCenter})
+	b.number.SetIn(s.Number, widgets.TextStyle{Size: numberTextSize, Bold: true, Colour: foreground, Lines: 1, Middle: true, Align: fyne.TextAlignCenter})
 
-	b.sign.Set(widgets.IconWarning, widgets.Ink)
+	b.sign.Set(widgets.IconWarning, widgets.Foreground)
 	if s.Severity == viewmodel.Info {
-		b.sign.Set(widgets.IconPause, widgets.Ink)
+		b.sign.Set(widgets.IconPause, widgets.Foreground)
 	}
 	b.waiting.Set(i18n.Localize(s.Lang, s.Waiting))
 	b.showButtons(s)
@@ -199,7 +199,7 @@ func joinWords(s viewmodel.BarScreen) string {
 func paletteFor(s viewmodel.BarScreen) widgets.Palette {
 	if asksForAttention(s) && !s.Contrast {
 		p := widgets.Day
-		p[widgets.Ground] = p[widgets.Wash]
+		p[widgets.Background] = p[widgets.Highlight]
 		return p
 	}
 
@@ -207,15 +207,15 @@ func paletteFor(s viewmodel.BarScreen) widgets.Palette {
 	if s.Contrast {
 		p = widgets.Contrast
 	}
-	p[widgets.Action] = p[widgets.Ink]
-	p[widgets.Pressed] = widgets.Day[widgets.Wash]
+	p[widgets.Action] = p[widgets.Foreground]
+	p[widgets.Pressed] = widgets.Day[widgets.Highlight]
 	switch {
 	case s.Severity == viewmodel.Alarm:
-		p[widgets.Ground], p[widgets.Line] = widgets.Day[widgets.Alert], p[widgets.Ink]
+		p[widgets.Background], p[widgets.Line] = widgets.Day[widgets.Alert], p[widgets.Foreground]
 	case s.OnBreak:
-		p[widgets.Ground] = widgets.Day[widgets.Action]
+		p[widgets.Background] = widgets.Day[widgets.Action]
 	}
-	p[widgets.Surface] = p[widgets.Ground]
+	p[widgets.Surface] = p[widgets.Background]
 	return p
 }
 

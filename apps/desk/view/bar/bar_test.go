@@ -168,7 +168,7 @@ func TestTheButtonsStayPutAndAct(t *testing.T) {
 }
 
 func TestARequestChangesTheWholeBar(t *testing.T) {
-	if paletteFor(screenOf("request", "pl"))[widgets.Ground] == paletteFor(screenOf("break", "pl"))[widgets.Ground] {
+	if paletteFor(screenOf("request", "pl"))[widgets.Background] == paletteFor(screenOf("break", "pl"))[widgets.Background] {
 		t.Error("a request looks like the break that it interrupts")
 	}
 }

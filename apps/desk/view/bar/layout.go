@@ -121,7 +121,7 @@ func (b *Bar) arrange(size fyne.Size) {
 
 // setWords sets the bar's text, in two smaller lines if it does not fit on one.
 func (b *Bar) setWords(room float32) {
-	style := widgets.TextStyle{Size: textSize, Bold: b.screen.Severity == viewmodel.Alarm, Colour: widgets.Ink, Lines: 1, Middle: true, Ellipsis: true}
+	style := widgets.TextStyle{Size: textSize, Bold: b.screen.Severity == viewmodel.Alarm, Colour: widgets.Foreground, Lines: 1, Middle: true, Ellipsis: true}
 	b.words.SetIn(joinWords(b.screen), style)
 	if b.words.Width() > room {
 		style.Size = textSize - 1

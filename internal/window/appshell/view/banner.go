@@ -25,7 +25,7 @@ type Banner struct {
 func NewBanner(w fyne.Window, label, key string, accept func()) *Banner {
 	button := widgets.NewButton(widgets.ButtonView{Label: label, Shortcut: key, Size: 16}, accept)
 	b := &Banner{window: w, accept: accept, button: button}
-	background := canvas.NewRectangle(widgets.Day[widgets.Ground])
+	background := canvas.NewRectangle(widgets.Day[widgets.Background])
 	b.strip = container.NewStack(background, container.NewPadded(container.NewCenter(widgets.NewThemedArea(widgets.Day, button))))
 	return b
 }

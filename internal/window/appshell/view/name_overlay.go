@@ -24,7 +24,7 @@ func ShowName(w fyne.Window, name string) (hide func()) {
 	b := &nameLayout{
 		name:       name,
 		background: canvas.NewRectangle(widgets.Day[widgets.Call]),
-		text:       canvas.NewText(name, widgets.Day[widgets.Ink]),
+		text:       canvas.NewText(name, widgets.Day[widgets.Foreground]),
 	}
 	b.text.Alignment = fyne.TextAlignCenter
 	b.text.TextStyle.Bold = true

@@ -12,7 +12,7 @@ import (
 // OutOfOrder returns the page that stands in for a kiosk or display, in all languages at once.
 func OutOfOrder(role string) fyne.CanvasObject {
 	p := &outOfOrderLayout{}
-	objects := []fyne.CanvasObject{canvas.NewRectangle(widgets.Day[widgets.Ground])}
+	objects := []fyne.CanvasObject{canvas.NewRectangle(widgets.Day[widgets.Background])}
 	for _, lang := range i18n.Codes() {
 		headline, advice := OutOfOrderText(lang, role)
 		p.texts = append(p.texts, headline, advice)
@@ -49,7 +49,7 @@ func (n *outOfOrderLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	// Stack the paragraphs from the top.
 	y := float32(0)
 	for i, o := range paragraphs {
-		style := widgets.TextStyle{Size: headlineSize * unit, Bold: true, Colour: widgets.Ink}
+		style := widgets.TextStyle{Size: headlineSize * unit, Bold: true, Colour: widgets.Foreground}
 		gap := headlineGap * unit
 		if isAdvice := i%2 == 1; isAdvice {
 			style.Size = adviceSize * unit

@@ -115,7 +115,7 @@ func (w *Window) pointPicker(r rect, b page.Block) {
 	const otherRadius, haloRadius, dotRadius = 7, 12, 9
 	for _, p := range b.Points {
 		dot := area(r.X+r.W*float32(p.X)/perMille, r.Y+r.H*float32(p.Y)/perMille, 0, 0)
-		w.Box(dot.Inset(-otherRadius, -otherRadius), widgets.Day[widgets.Ink], widgets.Day[widgets.Surface], otherRadius)
+		w.Box(dot.Inset(-otherRadius, -otherRadius), widgets.Day[widgets.Foreground], widgets.Day[widgets.Surface], otherRadius)
 	}
 	dot := area(r.X+r.W*float32(current.X)/perMille, r.Y+r.H*float32(current.Y)/perMille, 0, 0)
 	w.Fill(dot.Inset(-haloRadius, -haloRadius), widgets.Day[widgets.Surface], haloRadius)

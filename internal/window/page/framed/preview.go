@@ -140,7 +140,7 @@ func (w *Window) calls(b page.Block) piece {
 	board := widgets.Board
 	return fixed(headHeight+float32(len(b.Rows))*height+smallGap, func(r rect) {
 		r.W = min(r.W, maxPreviewWidth)
-		w.Box(r, board[widgets.Ground], w.Rule, cardRadius)
+		w.Box(r, board[widgets.Background], w.Rule, cardRadius)
 
 		r = r.Inset(gap, smallGap/2)
 		top := r.CutTop(headHeight)
@@ -149,13 +149,13 @@ func (w *Window) calls(b page.Block) piece {
 
 		for i, call := range b.Rows {
 			row := r.CutTop(height)
-			w.Fill(row.CutTop(1), board[widgets.Wash], 0)
+			w.Fill(row.CutTop(1), board[widgets.Highlight], 0)
 			numberFrame := row.CutLeft(numberWidth).Inset(0, numberInset)
 			style := titleStyle.WithColour(board[widgets.Soft]).Centred().Truncatable()
 			numberStyle := style
 			if i == 0 {
 				w.Text(top.CutLeft(figureWidth), w.localize(call.Text), small.Centred())
-				style.Colour = board[widgets.Ink]
+				style.Colour = board[widgets.Foreground]
 				numberStyle.Colour = board[widgets.OnCall]
 				w.Fill(numberFrame, board[widgets.Call], smallGap)
 

@@ -41,7 +41,7 @@ func (w *Window) swatches(b page.Block, width float32) piece {
 			}
 
 			// An option without a colour shows the hall display's default background.
-			fill := widgets.Board[widgets.Ground]
+			fill := widgets.Board[widgets.Background]
 			if b.Swatches[i].IsSet() {
 				fill = colour(b.Swatches[i])
 			}
@@ -156,16 +156,16 @@ func (w *Window) brandedHall(r rect, b page.Block) {
 	)
 
 	p := widgets.Board.Branded(b.Brand.Colour)
-	w.Fill(r, p[widgets.Ground], 0)
+	w.Fill(r, p[widgets.Background], 0)
 	r = r.Inset(gap, gap)
-	w.letterhead("hall", r.CutTop(letterheadHeight), b, p[widgets.Ground], p[widgets.Ink])
+	w.letterhead("hall", r.CutTop(letterheadHeight), b, p[widgets.Background], p[widgets.Foreground])
 
 	r = r.Centre(r.W, callHeight)
 	numberFrame := r.CutTop(numberHeight).Centre(numberWidth, numberHeight)
 	w.Fill(numberFrame, p[widgets.Call], smallGap)
 	w.Text(numberFrame, b.Ticket.Number, titleStyle.WithColour(p[widgets.OnCall]).Centred())
 	r.Y += smallGap
-	w.Text(r, w.localize(phrase.T("hall.desk", "Number", "1")), strongStyle.WithColour(p[widgets.Ink]).Centred())
+	w.Text(r, w.localize(phrase.T("hall.desk", "Number", "1")), strongStyle.WithColour(p[widgets.Foreground]).Centred())
 }
 
 // brandedKiosk draws the preview of the kiosk, with room for two services.
@@ -173,9 +173,9 @@ func (w *Window) brandedKiosk(r rect, b page.Block) {
 	const letterSide = 26 // of the plate with a service's letter
 
 	p := widgets.Day.Branded(b.Brand.Colour)
-	w.Box(r, p[widgets.Ground], w.Border, 0)
+	w.Box(r, p[widgets.Background], w.Border, 0)
 	r = r.Inset(gap, gap)
-	w.letterhead("kiosk", r.CutTop(letterheadHeight), b, p[widgets.Ground], p[widgets.Ink])
+	w.letterhead("kiosk", r.CutTop(letterheadHeight), b, p[widgets.Background], p[widgets.Foreground])
 
 	height := r.H / 2
 	for _, service := range b.Rows {
@@ -189,6 +189,6 @@ func (w *Window) brandedKiosk(r rect, b page.Block) {
 		w.Fill(plate, p[widgets.Plate], smallRadius)
 		w.Text(plate, service.Letter, labelStyle.WithColour(p[widgets.OnPlate]).Centred())
 		tile.CutLeft(smallGap)
-		w.Text(tile, w.localize(service.Text), labelStyle.WithColour(p[widgets.Ink]).Truncatable())
+		w.Text(tile, w.localize(service.Text), labelStyle.WithColour(p[widgets.Foreground]).Truncatable())
 	}
 }

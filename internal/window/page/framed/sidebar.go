@@ -81,7 +81,7 @@ func (w *Window) fullSidebar(r rect) {
 func (w *Window) office(r rect) {
 	const logoSide = 30
 	r.CutLeft(smallGap)
-	colours := widgets.Palette{widgets.Ink: w.OnSidebar, widgets.Ground: w.Sidebar, widgets.Call: w.SidebarFocusRing}
+	colours := widgets.Palette{widgets.Foreground: w.OnSidebar, widgets.Background: w.Sidebar, widgets.Call: w.SidebarFocusRing}
 	logo := surface.Retain(w.Surface, "logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
 		return widgets.NewThemedArea(colours, widgets.NewLogo(widgets.LogoView{}))
 	})

@@ -39,10 +39,10 @@ func rgb(v uint32) Colour {
 
 func coloursOf(p widgets.Palette) Colours {
 	c := Colours{
-		Background:           p[widgets.Ground],
+		Background:           p[widgets.Background],
 		Card:                 p[widgets.Surface],
-		Highlight:            p[widgets.Wash],
-		Foreground:           p[widgets.Ink],
+		Highlight:            p[widgets.Highlight],
+		Foreground:           p[widgets.Foreground],
 		SecondaryText:        p[widgets.Soft],
 		Border:               p[widgets.Line],
 		Action:               p[widgets.Action],
@@ -60,7 +60,7 @@ func coloursOf(p widgets.Palette) Colours {
 		FocusRing:            widgets.Staff[widgets.Focus],
 		Caution:              rgb(0x7A4B00),
 		CautionHighlight:     p[widgets.Notice],
-		Sidebar:              p[widgets.Ink],
+		Sidebar:              p[widgets.Foreground],
 		SidebarHover:         rgb(0x213A5E),
 		OnSidebar:            rgb(0xFFFFFF),
 		SidebarSecondaryText: rgb(0xC3CFE0),

@@ -48,7 +48,7 @@ func (v *View) pieceOf(b page.Block) *piece {
 func (v *View) widgetsOf(b page.Block) *piece {
 	switch b.Kind {
 	case page.Lead:
-		return v.text(b, widgets.TextStyle{Size: leadText, Bold: true, Colour: widgets.Ink})
+		return v.text(b, widgets.TextStyle{Size: leadText, Bold: true, Colour: widgets.Foreground})
 	case page.SecondaryText:
 		return v.text(b, widgets.TextStyle{Size: smallText, Colour: widgets.Soft})
 	case page.Note:
@@ -70,7 +70,7 @@ func (v *View) widgetsOf(b page.Block) *piece {
 	case page.Actions:
 		return v.actions(b)
 	}
-	return v.text(b, widgets.TextStyle{Size: bodyText, Colour: widgets.Ink})
+	return v.text(b, widgets.TextStyle{Size: bodyText, Colour: widgets.Foreground})
 }
 
 func (v *View) text(b page.Block, style widgets.TextStyle) *piece {
@@ -246,7 +246,7 @@ func (v *View) large(b page.Block, size float32) *piece {
 	const padding = 0.35 // ems
 
 	card := v.pool.card()
-	style := widgets.TextStyle{Size: size, Bold: true, Colour: widgets.Ink, Align: fyne.TextAlignCenter, Middle: true}
+	style := widgets.TextStyle{Size: size, Bold: true, Colour: widgets.Foreground, Align: fyne.TextAlignCenter, Middle: true}
 	w := v.pool.text(b.Value, style)
 	pad := size * padding
 	return &piece{

@@ -34,7 +34,7 @@ func (v *View) labelValues(b page.Block) *piece {
 	for _, r := range b.Rows {
 		row := labelValue{
 			label: v.pool.text(v.localize(r.Text), widgets.TextStyle{Size: smallText, Colour: widgets.Soft}),
-			value: v.pool.text(v.localize(r.End), widgets.TextStyle{Size: smallText, Bold: true, Colour: widgets.Ink}),
+			value: v.pool.text(v.localize(r.End), widgets.TextStyle{Size: smallText, Bold: true, Colour: widgets.Foreground}),
 			warn:  r.Warn,
 		}
 		p.objects = append(p.objects, row.label)
