@@ -15,7 +15,7 @@ import (
 )
 
 // newKeyFiles makes new keys for a machine with the given data folder.
-func newKeyFiles(t *testing.T, data string) (*cluster.Identity, cluster.Credentials) {
+func newKeyFiles(t *testing.T, data string) (*cluster.Identity, cluster.CredentialStore) {
 	t.Helper()
 	keys := t.TempDir()
 	if err := cluster.MakeKeys(keys, []cluster.Named{{ID: "clerk", Role: machines.Desk}}, time.Now()); err != nil {
@@ -37,8 +37,8 @@ func TestKeyFilesAreNotCopiedBeforeARenewal(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		data := t.TempDir()
 		_, store := newKeyFiles(t, data)
-		p, err := store.Papers()
-		if err := errors.Join(err, store.Keep(p)); err != nil {
+		creds, err := store.Credentials()
+		if err := errors.Join(err, store.Keep(creds)); err != nil {
 			t.Fatal(err)
 		}
 		if files, _ := os.ReadDir(data); len(files) > 0 {

@@ -55,20 +55,20 @@ func Found(folder joining.Folder, f Founding, now time.Time) (recovery string, e
 		return "", fmt.Errorf("found an office: %w", err)
 	}
 
-	command, papers, err := newOffice(keys, f, recoveryRecipient, now)
+	command, creds, err := newOffice(keys, f, recoveryRecipient, now)
 	if err != nil {
 		return "", fmt.Errorf("found an office: %w", err)
 	}
 
 	printed := joining.PrintedRecoveryKey(recovery)
 	if f.Unproven {
-		return printed, saveUnfinished(folder, Unfinished{Office: f.Office, Begin: command, Papers: papers})
+		return printed, saveUnfinished(folder, Unfinished{Office: f.Office, Begin: command, Credentials: creds})
 	}
-	return printed, storeFounding(folder, command, papers)
+	return printed, storeFounding(folder, command, creds)
 }
 
 // storeFounding stores the founding command and then the credentials, which mark the machine as joined.
-func storeFounding(folder joining.Folder, command machines.FoundOffice, papers joining.Papers) error {
+func storeFounding(folder joining.Folder, command machines.FoundOffice, creds joining.Credentials) error {
 	text, err := json.Marshal(command)
 	if err == nil {
 		err = durable.WriteFile(filepath.Join(string(folder), foundingFile), text, 0o600)
@@ -76,37 +76,37 @@ func storeFounding(folder joining.Folder, command machines.FoundOffice, papers j
 	if err != nil {
 		return fmt.Errorf("found an office: %w", err)
 	}
-	return folder.Keep(papers)
+	return folder.Keep(creds)
 }
 
 // newOffice creates an office's authority, and returns the founding command and the first
 // machine's credentials.
-func newOffice(keys joining.Keys, f Founding, recoveryRecipient string, now time.Time) (machines.FoundOffice, joining.Papers, error) {
+func newOffice(keys joining.Keys, f Founding, recoveryRecipient string, now time.Time) (machines.FoundOffice, joining.Credentials, error) {
 	var id [16]byte
 	_, _ = rand.Read(id[:]) // never fails since Go 1.24
-	papers := joining.Papers{
+	creds := joining.Credentials{
 		Office: hex.EncodeToString(id[:]),
 		Role:   string(machines.Admin),
 		Name:   f.Machine,
 		Keeps:  true,
 	}
-	fail := func(err error) (machines.FoundOffice, joining.Papers, error) {
-		return machines.FoundOffice{}, papers, err
+	fail := func(err error) (machines.FoundOffice, joining.Credentials, error) {
+		return machines.FoundOffice{}, creds, err
 	}
 
 	var err error
-	papers.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	creds.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
 	if err != nil {
 		return fail(err)
 	}
 
 	// Create the authority, certify this machine, and encrypt the authority's key to this machine
 	// and to the recovery key.
-	authority, err := joining.NewAuthority(papers.Office, now)
+	authority, err := joining.NewAuthority(creds.Office, now)
 	if err != nil {
 		return fail(err)
 	}
-	subject := joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}
+	subject := joining.Subject{Machine: creds.Machine, Role: creds.Role, Office: creds.Office}
 	cert, err := authority.Issue(&keys.Machine.PublicKey, subject, now)
 	if err != nil {
 		return fail(err)
@@ -116,15 +116,15 @@ func newOffice(keys joining.Keys, f Founding, recoveryRecipient string, now time
 		return fail(err)
 	}
 
-	papers.Certificate = cert.Raw
-	papers.Authorities = [][]byte{authority.Certificate.Raw}
+	creds.Certificate = cert.Raw
+	creds.Authorities = [][]byte{authority.Certificate.Raw}
 	for _, address := range f.Addresses {
-		papers.Members = append(papers.Members, joining.Address{Machine: papers.Machine, Address: address})
+		creds.Members = append(creds.Members, joining.Address{Machine: creds.Machine, Address: address})
 	}
 
 	keyHash := joining.KeyHash(cert)
 	first := machines.Machine{
-		ID:        machines.ID(papers.Machine),
+		ID:        machines.ID(creds.Machine),
 		Name:      f.Machine,
 		Role:      machines.Admin,
 		Keeps:     true,
@@ -138,13 +138,13 @@ func newOffice(keys joining.Keys, f Founding, recoveryRecipient string, now time
 		Expires:   queue.At(cert.NotAfter),
 	}
 	command := machines.FoundOffice{
-		Office:    papers.Office,
+		Office:    creds.Office,
 		Authority: machines.Authority{Certificate: authority.Certificate.Raw, Sealed: sealedKey},
 		Recovery:  recoveryRecipient,
 		Level:     office.Level,
 		Machines:  []machines.Machine{first},
 	}
-	return command, papers, nil
+	return command, creds, nil
 }
 
 // FoundingIn returns the founding command stored in folder, or nil if the machine joined an

@@ -15,9 +15,9 @@ import (
 // been confirmed to be on paper. It is not running yet, so the key can still be replaced
 // ([RenewUnfinished]). [FinishFounding] completes it.
 type Unfinished struct {
-	Office string               `json:"office"` // display name
-	Begin  machines.FoundOffice `json:"begin"`  // the founding command
-	Papers joining.Papers       `json:"papers"`
+	Office      string               `json:"office"` // display name
+	Begin       machines.FoundOffice `json:"begin"`  // the founding command
+	Credentials joining.Credentials  `json:"papers"`
 }
 
 func saveUnfinished(folder joining.Folder, u Unfinished) error {
@@ -99,5 +99,5 @@ func FinishFounding(folder joining.Folder) error {
 		return err
 	}
 	u.Begin.Confirmed = true
-	return storeFounding(folder, u.Begin, u.Papers)
+	return storeFounding(folder, u.Begin, u.Credentials)
 }

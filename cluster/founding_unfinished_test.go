@@ -59,7 +59,7 @@ func TestJoiningDiscardsAnUnfinishedOffice(t *testing.T) {
 		if _, err := Found(folder, Founding{Machine: "a", Unproven: true}, time.Now()); err != nil {
 			t.Fatal(err)
 		}
-		if err := folder.Keep(joining.Papers{Machine: "m-1"}); err != nil {
+		if err := folder.Keep(joining.Credentials{Machine: "m-1"}); err != nil {
 			t.Fatal(err)
 		}
 		if _, is, _ := UnfinishedIn(folder); is {

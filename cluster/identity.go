@@ -94,10 +94,10 @@ type Proof struct {
 }
 
 // proofOf returns the proof for a machine's key and credentials.
-func proofOf(key crypto.PrivateKey, papers joining.Papers) (Proof, error) {
-	p := Proof{Pair: tls.Certificate{Certificate: [][]byte{papers.Certificate}, PrivateKey: key}}
+func proofOf(key crypto.PrivateKey, creds joining.Credentials) (Proof, error) {
+	p := Proof{Pair: tls.Certificate{Certificate: [][]byte{creds.Certificate}, PrivateKey: key}}
 
-	certs, err := joining.Certificates(papers.Authorities)
+	certs, err := joining.Certificates(creds.Authorities)
 	for _, c := range certs {
 		isSelfSigned := c.CheckSignatureFrom(c) == nil
 		if isSelfSigned {
@@ -183,10 +183,10 @@ func (i *Identity) Replace(p Proof) error {
 	return nil
 }
 
-// Install uses the certificate and authorities in papers for future connections.
-func (i *Identity) Install(papers joining.Papers) error {
+// Install uses the certificate and authorities in credentials for future connections.
+func (i *Identity) Install(creds joining.Credentials) error {
 	current := i.Proof()
-	p, err := proofOf(current.Pair.PrivateKey, papers)
+	p, err := proofOf(current.Pair.PrivateKey, creds)
 	if err != nil {
 		return err
 	}

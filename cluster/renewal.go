@@ -18,7 +18,7 @@ import (
 	"okienko/office"
 )
 
-// Renewal maintains the credentials ("papers") of a machine that runs a window, which is a program
+// Renewal maintains the credentials of a machine that runs a window, which is a program
 // with a user interface. The credentials are the machine's certificate, the office's certificate
 // authorities and the members' addresses. They must be renewed before the certificate expires, and
 // when the office replaces its authority.
@@ -30,11 +30,11 @@ import (
 // The window passes on its client's updates to [Renewal.News] and [Renewal.Contact], and calls
 // [Renewal.Run] in a goroutine.
 type Renewal struct {
-	Credentials Credentials
-	Folder      joining.Folder // used if Credentials is zero
-	Seeds       []Member       // asked in addition to the stored members
-	Identity    *Identity
-	Log         *slog.Logger
+	CredentialStore CredentialStore
+	Folder          joining.Folder // used if CredentialStore is zero
+	Seeds           []Member       // asked in addition to the stored members
+	Identity        *Identity
+	Log             *slog.Logger
 
 	// Tell is called when the certificate expires and when it is renewed. It is nil if the local
 	// member reports that.
@@ -111,30 +111,32 @@ func (r *Renewal) Run(ctx context.Context) {
 
 		// Pick up the stored credentials. If the machine has a member (p.Keeps), the member does
 		// all the rest.
-		p, err := r.store().Papers()
+		creds, err := r.store().Credentials()
 		if err == nil {
-			err = r.install(p)
+			err = r.install(creds)
 		}
-		if err == nil && !p.Keeps {
-			err = r.saveMembers(&p)
+		if err == nil && !creds.Keeps {
+			err = r.saveMembers(&creds)
 		}
 		if err != nil {
 			r.Log.Error("the papers of this machine cannot be used", "error", err)
 			continue
 		}
 
-		retryInterval, isDue := r.renewalDue(p, jitter)
-		if isDue && !p.Keeps && time.Since(lastAsked) > retryInterval {
+		retryInterval, isDue := r.renewalDue(creds, jitter)
+		if isDue && !creds.Keeps && time.Since(lastAsked) > retryInterval {
 			lastAsked = time.Now()
 			jitter = rand.Float64()
-			if err := r.renew(ctx, p); err != nil {
+			if err := r.renew(ctx, creds); err != nil {
 				r.Log.Warn("the certificate was not renewed, and is asked for again", "error", err)
 			}
 		}
 	}
 }
 
-func (r *Renewal) store() Credentials { return cmp.Or(r.Credentials, Credentials{Folder: r.Folder}) }
+func (r *Renewal) store() CredentialStore {
+	return cmp.Or(r.CredentialStore, CredentialStore{Folder: r.Folder})
+}
 
 // trouble returns feed.CertificateExpired if the certificate has expired.
 func (r *Renewal) trouble() feed.Trouble {
@@ -144,36 +146,36 @@ func (r *Renewal) trouble() feed.Trouble {
 	return feed.NoTrouble
 }
 
-// install installs p in the identity if it has changed.
-func (r *Renewal) install(p joining.Papers) error {
+// install installs creds in the identity if they have changed.
+func (r *Renewal) install(creds joining.Credentials) error {
 	current := r.Identity.Proof()
-	if bytes.Equal(current.Pair.Certificate[0], p.Certificate) && len(p.Authorities) == len(current.Roots) {
+	if bytes.Equal(current.Pair.Certificate[0], creds.Certificate) && len(creds.Authorities) == len(current.Roots) {
 		return nil
 	}
-	return r.Identity.Install(p)
+	return r.Identity.Install(creds)
 }
 
 // saveMembers stores the members' current addresses in the credentials.
-func (r *Renewal) saveMembers(p *joining.Papers) error {
+func (r *Renewal) saveMembers(creds *joining.Credentials) error {
 	r.mu.Lock()
 	members := slices.Clone(r.members)
 	r.mu.Unlock()
 
-	if len(members) == 0 || slices.Equal(members, p.Members) {
+	if len(members) == 0 || slices.Equal(members, creds.Members) {
 		return nil
 	}
-	p.Members = members
-	return r.store().Keep(*p)
+	creds.Members = members
+	return r.store().Keep(*creds)
 }
 
 // renewalDue reports whether a machine without a member needs new credentials, and the interval
 // between attempts. jitter, from 0 to 1, chooses the moment within the certificate's renewal
 // period.
-func (r *Renewal) renewalDue(p joining.Papers, jitter float64) (wait time.Duration, due bool) {
+func (r *Renewal) renewalDue(creds joining.Credentials, jitter float64) (wait time.Duration, due bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	leaf, err := p.Leaf()
+	leaf, err := creds.Leaf()
 	switch {
 	case r.Identity.Ended():
 		return credentialsCheckInterval, true // urgent: peers may reject it until then
@@ -189,13 +191,13 @@ func (r *Renewal) renewalDue(p joining.Papers, jitter float64) (wait time.Durati
 	}
 
 	// Renew if the register has other authorities than the credentials.
-	known := p.Authorities
+	known := creds.Authorities
 	isOutdated := len(known) != r.authorityCount || !bytes.Equal(known[len(known)-1], r.newestAuthority)
 	return renewRetryInterval, isOutdated
 }
 
 // renew obtains, stores and installs new credentials.
-func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
+func (r *Renewal) renew(ctx context.Context, creds joining.Credentials) error {
 	key, ok := r.Identity.Proof().Pair.PrivateKey.(*ecdsa.PrivateKey)
 	if !ok {
 		return errors.New("the machine's key is not an ECDSA key")
@@ -203,7 +205,7 @@ func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
 
 	// Write the present credentials again, to test that the answer can be stored. Once the office
 	// has issued a new certificate, it may drop the authority that signed the old one.
-	if err := r.store().write(p); err != nil {
+	if err := r.store().write(creds); err != nil {
 		return err
 	}
 
@@ -213,13 +215,13 @@ func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
 		Clock: r.Identity.Clock,
 		Dial:  r.Identity.Via().Dial,
 	}
-	next, err := newcomer.Renew(ctx, p.Authorities, r.addresses(p)...)
+	next, err := newcomer.Renew(ctx, creds.Authorities, r.addresses(creds)...)
 	if err != nil {
 		return err
 	}
 
 	// A renewal goes on using the forwarded port, if any, through which the machine joined.
-	next.Via = p.Via
+	next.Via = creds.Via
 	if err := r.store().Keep(next); err != nil {
 		return err
 	}
@@ -227,9 +229,9 @@ func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
 }
 
 // addresses returns where to ask for a renewal.
-func (r *Renewal) addresses(p joining.Papers) []string {
+func (r *Renewal) addresses(creds joining.Credentials) []string {
 	var list []string
-	for _, m := range append(MembersOf(p), r.Seeds...) {
+	for _, m := range append(MembersOf(creds), r.Seeds...) {
 		if !slices.Contains(list, m.Address) {
 			list = append(list, m.Address)
 		}

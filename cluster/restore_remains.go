@@ -109,9 +109,9 @@ func signedByOffice(presented, roots []*x509.Certificate) error {
 	return verifyAtAnyDate(presented, roots, x509.VerifyOptions{})
 }
 
-// SameOffice reports whether papers were issued by this machine's office.
-func (i *Identity) SameOffice(p joining.Papers) bool {
-	presented, err := joining.Certificates(append([][]byte{p.Certificate}, p.Authorities...))
+// SameOffice reports whether credentials were issued by this machine's office.
+func (i *Identity) SameOffice(creds joining.Credentials) bool {
+	presented, err := joining.Certificates(append([][]byte{creds.Certificate}, creds.Authorities...))
 	return err == nil && signedByOffice(presented, i.Proof().Roots) == nil
 }
 

@@ -55,12 +55,12 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 			return enrol.WithAdvice(err)
 		}
 
-		fmt.Printf("Name: %s\n", admitted.Papers.Name)
+		fmt.Printf("Name: %s\n", admitted.Credentials.Name)
 		for _, lack := range admitted.Lacks {
 			fmt.Printf("Lacks: %s\n", lack)
 		}
 		fmt.Printf("This machine is %q now, %s.\nStart it with \"okienko-member run\", or start its window. Then revoke the lost machines.\n",
-			admitted.Papers.Name, admitted.Papers.Machine)
+			admitted.Credentials.Name, admitted.Credentials.Machine)
 		return nil
 	}
 }

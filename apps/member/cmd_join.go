@@ -56,11 +56,11 @@ func joinWith(ctx context.Context, file string, a config.AnswerFile) error {
 		return err
 	}
 
-	papers, err := request.Send(ctx, m)
+	creds, err := request.Send(ctx, m)
 	if err != nil {
 		return err
 	}
-	if err := enrol.SaveCredentials(m, papers); err != nil {
+	if err := enrol.SaveCredentials(m, creds); err != nil {
 		return err
 	}
 	fmt.Print(unappliedSettings(file, a.Settings))

@@ -34,10 +34,10 @@ import (
 
 // settings is this machine's configuration, as read from its files.
 type settings struct {
-	machine     config.Machine
-	office      plan.Plan
-	identity    *cluster.Identity
-	credentials cluster.Credentials
+	machine         config.Machine
+	office          plan.Plan
+	identity        *cluster.Identity
+	credentialStore cluster.CredentialStore
 }
 
 // readSettings loads the machine file, the machine's identity and, on a member, the office file. If
@@ -86,9 +86,9 @@ func readSettings(file string) (settings, error) {
 }
 
 func (s *settings) loadIdentity() (err error) {
-	s.identity, s.credentials, err = identity.Load(&s.machine)
+	s.identity, s.credentialStore, err = identity.Load(&s.machine)
 	if err != nil {
-		return identityFault(s.machine, s.credentials.Folder, err)
+		return identityFault(s.machine, s.credentialStore.Folder, err)
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func configure(file string) (settings, member.Config, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		cfg.Log.Warn("office.key is not used", "error", err)
 	}
-	err = cfg.UseCredentials(s.credentials)
+	err = cfg.UseCredentials(s.credentialStore)
 	return s, cfg, err
 }
 

@@ -322,7 +322,7 @@ func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 	// A real window keeps taking over the service's certificate. This one reads it only when it is opened.
 	await(t, "the service to offer the new root alone", func() bool {
 		o, _ := i.accounts.ReadMachine()
-		return len(o.Papers.Authorities) == 1 && !slices.Equal(o.Papers.Authorities[0], was.register.Authorities[0].Certificate)
+		return len(o.Credentials.Authorities) == 1 && !slices.Equal(o.Credentials.Authorities[0], was.register.Authorities[0].Certificate)
 	})
 	window = i.opens(anna)
 	f := sees(t, window, "new secrets", func(f officeSnapshot) bool {
@@ -413,7 +413,7 @@ func TestADeskMovesAtOnceAndJoinsAgainWhenItsOfficeIsGone(t *testing.T) {
 	first := i.opens(jan)
 	before, _ := i.accounts.ReadMachine()
 	_, err := i.orders(accounts.Order{Action: accounts.Renew, At: []string{back.machine().Listen}}, nil)
-	if after, _ := i.accounts.ReadMachine(); err != nil || slices.Equal(after.Papers.Certificate, before.Papers.Certificate) {
+	if after, _ := i.accounts.ReadMachine(); err != nil || slices.Equal(after.Credentials.Certificate, before.Credentials.Certificate) {
 		t.Errorf("the offer is not renewed: %v", err)
 	}
 

@@ -95,14 +95,14 @@ func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, ca
 	}
 	m := c.arrivedMachine()
 	settings := call.Order.Settings
-	credentials, err := joining.Folder(m.Identity).Papers()
+	credentials, err := joining.Folder(m.Identity).Credentials()
 	if err != nil {
 		return err
 	}
 
 	// Refuse the machine that the service has published already. No move would be pending for it,
 	// so its files would never be put in place.
-	if before, _ := c.accounts.ReadMachine(); before.Papers.Machine == credentials.Machine {
+	if before, _ := c.accounts.ReadMachine(); before.Credentials.Machine == credentials.Machine {
 		return errors.Join(alreadyJoinedFault(own), os.RemoveAll(c.arrivalDir()))
 	}
 
@@ -191,13 +191,13 @@ func checkBackupFolder(dir, machine string) error {
 // isMovePending reports whether the received machine has been published, but is not yet in the
 // service's data folder.
 func (c *installedComputer) isMovePending() bool {
-	arrived, err := joining.Folder(c.arrivedMachine().Identity).Papers()
+	arrived, err := joining.Folder(c.arrivedMachine().Identity).Credentials()
 	if err != nil {
 		return false
 	}
 	published, _ := c.accounts.ReadMachine()
-	own, _ := joining.FolderIn(machinefile.DataBeside(c.file())).Papers() // it may have none
-	return published.Papers.Machine == arrived.Machine && own.Machine != arrived.Machine
+	own, _ := joining.FolderIn(machinefile.DataBeside(c.file())).Credentials() // it may have none
+	return published.Credentials.Machine == arrived.Machine && own.Machine != arrived.Machine
 }
 
 // finishMove moves the files of a machine that has been published from arrivalDir into place. It

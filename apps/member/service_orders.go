@@ -301,7 +301,9 @@ func finishFounding(folder joining.Folder, key string) error {
 // or the old identity is unreadable, only the same office is accepted.
 func (c *installedComputer) rejoin(ctx context.Context, m config.Machine, call *accounts.Call) error {
 	id, _, loadErr := cluster.LoadJoined(joining.Folder(m.Identity))
-	accepts := func(p joining.Papers) bool { return call.Order.Force || loadErr != nil || id.SameOffice(p) }
+	accepts := func(creds joining.Credentials) bool {
+		return call.Order.Force || loadErr != nil || id.SameOffice(creds)
+	}
 	showDigits := func(digits string) { call.SendLine("Digits: " + digits) }
 	if err := rejoin.Stage(ctx, m, call.Order.Code, call.Order.At, showDigits, accepts); err != nil {
 		return err
@@ -320,8 +322,8 @@ func (c *installedComputer) rejoin(ctx context.Context, m config.Machine, call *
 // renewAt fetches new credentials from the members at the given addresses. It does nothing on a
 // machine that keeps the log, whose member renews them itself.
 func renewAt(ctx context.Context, folder joining.Folder, at []string) error {
-	papers, err := folder.Papers()
-	if err != nil || papers.Keeps {
+	creds, err := folder.Credentials()
+	if err != nil || creds.Keeps {
 		return err
 	}
 	keys, err := folder.Keys()
@@ -329,10 +331,10 @@ func renewAt(ctx context.Context, folder joining.Folder, at []string) error {
 		return err
 	}
 
-	next, err := joining.Newcomer{Key: keys.Machine, Level: office.Level}.Renew(ctx, papers.Authorities, at...)
+	next, err := joining.Newcomer{Key: keys.Machine, Level: office.Level}.Renew(ctx, creds.Authorities, at...)
 	if err != nil {
 		return err
 	}
-	next.Via = papers.Via
+	next.Via = creds.Via
 	return folder.Keep(next)
 }

@@ -112,8 +112,8 @@ func TestAMachineOfTheSameNameTakesNothingOver(t *testing.T) {
 		anna.must("new", "-anyway", "-empty")
 		jan.must("new", "-anyway", "-empty")
 		m, folder := anna.machine(), joining.Folder(jan.machine().Identity)
-		hers, err := joining.Folder(m.Identity).Papers()
-		his, hisErr := folder.Papers()
+		hers, err := joining.Folder(m.Identity).Credentials()
+		his, hisErr := folder.Credentials()
 		his.Machine = hers.Machine
 		succeed(t, err, hisErr, folder.Keep(his))
 		if removed {

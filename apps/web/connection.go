@@ -31,13 +31,13 @@ import (
 type connection struct {
 	port *publicPort
 
-	machine     config.Machine
-	log         *slog.Logger
-	identity    *cluster.Identity
-	credentials cluster.Credentials
-	slotLock    *os.File // holds this program's slot on the machine; may be nil
-	client      *cluster.Client
-	end         context.CancelCauseFunc // ends the program's run
+	machine         config.Machine
+	log             *slog.Logger
+	identity        *cluster.Identity
+	credentialStore cluster.CredentialStore
+	slotLock        *os.File // holds this program's slot on the machine; may be nil
+	client          *cluster.Client
+	end             context.CancelCauseFunc // ends the program's run
 
 	pendingReport atomic.Pointer[machines.ReportMachine] // nil while the register is up to date
 	clockOffset   atomic.Int64                           // a time.Duration, reported to the manager
@@ -56,7 +56,7 @@ func connect(ctx context.Context, m config.Machine, port *publicPort, log *slog.
 
 	members := append(identity.Members(conn.machine), identity.LastKnownPath(m).Read()...)
 	addresses := identity.NewAddressSaver(m, log)
-	renewal := &cluster.Renewal{Credentials: conn.credentials, Seeds: members, Identity: conn.identity, Log: log}
+	renewal := &cluster.Renewal{CredentialStore: conn.credentialStore, Seeds: members, Identity: conn.identity, Log: log}
 	conn.client = cluster.Open(cluster.ClientConfig{
 		Identity: conn.identity,
 		Members:  members,
@@ -113,7 +113,7 @@ func openNotifier(m config.Machine, log *slog.Logger) *notify.Notifier {
 // loadIdentity loads the machine's keys. It refuses any role but web, because this machine faces
 // the internet.
 func (conn *connection) loadIdentity() (err error) {
-	conn.identity, conn.credentials, err = identity.Load(&conn.machine)
+	conn.identity, conn.credentialStore, err = identity.Load(&conn.machine)
 	if err != nil {
 		return fmt.Errorf("%w. Make the keys with \"okienko-member keys\" where office.key is, or join by a code", err)
 	}
@@ -167,7 +167,7 @@ func (conn *connection) onContact(contact feed.Contact) {
 	}
 	var err error
 	if conn.machine.Joins {
-		err = conn.credentials.SaveRemoval(joining.ReasonRemoved)
+		err = conn.credentialStore.SaveRemoval(joining.ReasonRemoved)
 	}
 	conn.end(errors.Join(errRemoved, err, conn.port.eraseSettings(conn.machine.Data)))
 }

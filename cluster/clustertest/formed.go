@@ -100,14 +100,14 @@ func (f *Formed) Configure(c *member.Config) error {
 }
 
 // Joined is like [cluster.LoadJoined], with the machine's folder and network.
-func (f *Formed) Joined() (*cluster.Identity, joining.Papers) {
+func (f *Formed) Joined() (*cluster.Identity, joining.Credentials) {
 	f.T.Helper()
-	identity, papers, err := cluster.LoadJoined(f.Folder)
+	identity, creds, err := cluster.LoadJoined(f.Folder)
 	if err != nil {
 		f.T.Fatal(err)
 	}
 	identity.Network = virtual.NetworkOf(f.T)
-	return identity, papers
+	return identity, creds
 }
 
 // Stop shuts the machine's member down gracefully.
@@ -121,8 +121,8 @@ func (f *Formed) Stop() {
 // Window opens a client with the machine's identity. It is closed when the test ends.
 func (f *Formed) Window() *Window {
 	f.T.Helper()
-	identity, papers := f.Joined()
-	return Watch(f.T, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)})
+	identity, creds := f.Joined()
+	return Watch(f.T, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(creds)})
 }
 
 // Invite waits until the office is founded and requests an invitation. keeps says whether the new
@@ -137,14 +137,14 @@ func (w *Window) Invite(name string, role machines.Role, keeps bool) cluster.Inv
 	return i
 }
 
-// Papers returns the credentials of a machine that has joined.
-func (f *Formed) Papers() joining.Papers {
+// Credentials returns the credentials of a machine that has joined.
+func (f *Formed) Credentials() joining.Credentials {
 	f.T.Helper()
-	p, err := f.Folder.Papers()
+	creds, err := f.Folder.Credentials()
 	if err != nil {
 		f.T.Fatal(err)
 	}
-	return p
+	return creds
 }
 
 // Newcomer returns the machine as a joining.Newcomer.
@@ -159,19 +159,19 @@ func (f *Formed) Newcomer() joining.Newcomer {
 }
 
 // Join joins with the text of an invitation and stores the credentials.
-func (f *Formed) Join(text string) joining.Papers {
+func (f *Formed) Join(text string) joining.Credentials {
 	f.T.Helper()
 	i, err := joining.ParseInvitation(text)
 	if err != nil {
 		f.T.Fatal(err)
 	}
 
-	p, err := f.Newcomer().ByInvitation(f.T.Context(), i)
+	creds, err := f.Newcomer().ByInvitation(f.T.Context(), i)
 	if err == nil {
-		err = f.Folder.Keep(p)
+		err = f.Folder.Keep(creds)
 	}
 	if err != nil {
 		f.T.Fatal(err)
 	}
-	return p
+	return creds
 }

@@ -2,7 +2,7 @@
 // newcomer and a member, certificates, encryption of the office's key, and the beacons by which
 // offices are discovered.
 //
-// The new machine is a [Newcomer], and the member's side is a [Reception]. The result is [Papers]:
+// The new machine is a [Newcomer], and the member's side is a [Reception]. The result is [Credentials]:
 // a certificate, the office's authorities and the members' addresses. The machine stores them with
 // its keys in its identity [Folder].
 //
@@ -21,7 +21,7 @@
 //   - newcomer.go, reception.go, register.go, message.go, refusal.go, dial.go: the protocol
 //   - invitation.go, shortcode.go, symbols.go: what people pass from one machine to the other
 //   - cpace.go, proof.go: the cryptography of short codes and renewals
-//   - authority.go, papers.go, pass.go, incarnation*.go: certificates
+//   - authority.go, credentials.go, pass.go, incarnation*.go: certificates
 //   - seal*.go, recoverykey.go: encryption ("sealing") of the office's secrets
 //   - folder*.go: the identity folder
 //   - beacon*.go: finding offices on the local network

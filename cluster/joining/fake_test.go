@@ -24,7 +24,7 @@ const officeID = "00112233445566778899aabbccddeeff"
 type fakeOffice struct {
 	t         *testing.T
 	authority Authority
-	known     [][]byte // authorities, as in papers
+	known     [][]byte // authorities, as in credentials
 	reception *Reception
 	own       tls.Certificate
 	address   string
@@ -100,31 +100,31 @@ func (o *fakeOffice) invite() Invitation {
 	return must(ParseInvitation(i.Text()))
 }
 
-func (o *fakeOffice) Admit(_ context.Context, a Applicant, _, secretHash string) (Papers, error) {
+func (o *fakeOffice) Admit(_ context.Context, a Applicant, _, secretHash string) (Credentials, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch {
 	case o.offline:
-		return Papers{}, errors.New("no majority")
+		return Credentials{}, errors.New("no majority")
 	case secretHash != "" && secretHash != o.secret:
-		return Papers{}, Refuse(WrongCode, "", nil)
+		return Credentials{}, Refuse(WrongCode, "", nil)
 	case o.usedBy != "" && o.usedBy != a.Machine:
-		return Papers{}, Refuse(CodeUsed, "", nil)
+		return Credentials{}, Refuse(CodeUsed, "", nil)
 	}
 	o.usedBy = a.Machine
-	return o.papers(a)
+	return o.credentials(a)
 }
 
-func (o *fakeOffice) Renew(_ context.Context, a Applicant) (Papers, error) {
+func (o *fakeOffice) Renew(_ context.Context, a Applicant) (Credentials, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch {
 	case o.usedBy != a.Machine:
-		return Papers{}, Refuse(UnknownHere, "", nil)
+		return Credentials{}, Refuse(UnknownHere, "", nil)
 	case o.revoked:
-		return Papers{}, Refuse(MachineGone, "", nil)
+		return Credentials{}, Refuse(MachineGone, "", nil)
 	}
-	return o.papers(a)
+	return o.credentials(a)
 }
 
 func (o *fakeOffice) CountTry(context.Context, string) error {
@@ -134,13 +134,13 @@ func (o *fakeOffice) CountTry(context.Context, string) error {
 	return nil
 }
 
-func (o *fakeOffice) papers(a Applicant) (Papers, error) {
+func (o *fakeOffice) credentials(a Applicant) (Credentials, error) {
 	office := o.authority.Office()
 	c, err := o.authority.Issue(a.Key, Subject{Machine: a.Machine, Role: "hall", Office: office}, time.Now())
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
-	return Papers{
+	return Credentials{
 		Office: office, Machine: a.Machine, Role: "hall", Certificate: c.Raw, Authorities: o.known,
 		Members: []Address{{"m-0", o.address}},
 	}, nil
@@ -185,4 +185,6 @@ func expect(t *testing.T, what string, err error, want Code) {
 	}
 }
 
-func trusted(p Papers) *x509.Certificate { return must(x509.ParseCertificate(p.Certificate)) }
+func trusted(creds Credentials) *x509.Certificate {
+	return must(x509.ParseCertificate(creds.Certificate))
+}

@@ -21,7 +21,7 @@ import (
 
 // Folder is the path of a machine's identity folder, which is "identity" in its data folder. The
 // folder has the machine's private keys ([Keys]) and, once the machine has joined an office, its
-// credentials ([Papers]).
+// [Credentials].
 type Folder string
 
 // FolderIn returns the identity folder of a data folder.
@@ -30,15 +30,15 @@ func FolderIn(data string) Folder { return Folder(filepath.Join(data, "identity"
 // The files of an identity folder. The keys are written first. The credentials are a single file,
 // so that a power cut leaves either the old or the new credentials.
 const (
-	machineKeyFile = "machine.key"
-	sealingKeyFile = "sealing.key"
-	papersFile     = "papers.json"
+	machineKeyFile  = "machine.key"
+	sealingKeyFile  = "sealing.key"
+	credentialsFile = "papers.json"
 
 	// removalFile exists if the office no longer accepts the machine.
 	removalFile = "farewell"
 
 	// unfinishedFile holds an office that was created here, until somebody confirms that its
-	// recovery key is on paper. Meanwhile there is no papersFile, so the machine has not joined.
+	// recovery key is on paper. Meanwhile there is no credentialsFile, so the machine has not joined.
 	unfinishedFile = "unfinished.json"
 )
 
@@ -52,7 +52,7 @@ type Keys struct {
 // Joined reports whether the machine belongs to an office. Credentials count even if they are
 // temporarily unreadable.
 func (f Folder) Joined() bool {
-	_, err := os.Stat(filepath.Join(string(f), papersFile))
+	_, err := os.Stat(filepath.Join(string(f), credentialsFile))
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
@@ -169,13 +169,13 @@ func (f Folder) sealingKey() (*age.X25519Identity, error) {
 
 // Keep stores the credentials, which marks the machine as joined, and discards any unfinished
 // office.
-func (f Folder) Keep(p Papers) error {
-	text, err := json.MarshalIndent(p, "", "  ")
+func (f Folder) Keep(creds Credentials) error {
+	text, err := json.MarshalIndent(creds, "", "  ")
 	if err != nil {
-		return fmt.Errorf("keep the papers of %s: %w", p.Machine, err)
+		return fmt.Errorf("keep the papers of %s: %w", creds.Machine, err)
 	}
-	if err := durable.WriteFile(filepath.Join(string(f), papersFile), text, 0o600); err != nil {
-		return fmt.Errorf("keep the papers of %s: %w", p.Machine, err)
+	if err := durable.WriteFile(filepath.Join(string(f), credentialsFile), text, 0o600); err != nil {
+		return fmt.Errorf("keep the papers of %s: %w", creds.Machine, err)
 	}
 
 	if err := os.Remove(f.Unfinished()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -188,23 +188,25 @@ func (f Folder) Keep(p Papers) error {
 // but whose recovery key is not yet confirmed to be on paper. The file need not exist.
 func (f Folder) Unfinished() string { return filepath.Join(string(f), unfinishedFile) }
 
-// Papers reads the credentials stored by Keep.
-func (f Folder) Papers() (Papers, error) {
-	var p Papers
-	text, err := durable.ReadFile(filepath.Join(string(f), papersFile))
+// Credentials reads the credentials stored by Keep.
+func (f Folder) Credentials() (Credentials, error) {
+	var creds Credentials
+	text, err := durable.ReadFile(filepath.Join(string(f), credentialsFile))
 	if err == nil {
-		err = json.Unmarshal(text, &p)
+		err = json.Unmarshal(text, &creds)
 	}
 	if err != nil {
-		return Papers{}, fmt.Errorf("the papers of this machine: %w", err)
+		return Credentials{}, fmt.Errorf("the papers of this machine: %w", err)
 	}
-	return p, nil
+	return creds, nil
 }
 
 // Pair returns the certificate with its key, for TLS.
-func (p Papers) Pair(k Keys) tls.Certificate {
-	return tls.Certificate{Certificate: [][]byte{p.Certificate}, PrivateKey: k.Machine}
+func (creds Credentials) Pair(k Keys) tls.Certificate {
+	return tls.Certificate{Certificate: [][]byte{creds.Certificate}, PrivateKey: k.Machine}
 }
 
 // Leaf parses the machine's certificate.
-func (p Papers) Leaf() (*x509.Certificate, error) { return x509.ParseCertificate(p.Certificate) }
+func (creds Credentials) Leaf() (*x509.Certificate, error) {
+	return x509.ParseCertificate(creds.Certificate)
+}

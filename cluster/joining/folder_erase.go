@@ -20,7 +20,7 @@ const erasedFile = "erased"
 func (f Folder) EraseKeys() error {
 	entries, err := os.ReadDir(string(f))
 	for _, e := range entries {
-		if e.Name() != papersFile && e.Name() != removalFile {
+		if e.Name() != credentialsFile && e.Name() != removalFile {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(string(f), e.Name())))
 		}
 	}

@@ -89,13 +89,13 @@ func (f Folder) NextKeys() (next Keys, succession []byte, err error) {
 	return next, succession, err
 }
 
-// ChangeKeys commits the change to the next keys, whose credentials are p. former is the old
+// ChangeKeys commits the change to the next keys, whose credentials are creds. former is the old
 // sealing key to keep, or "". [Folder.FinishKeyChange] does the rest.
-func (f Folder) ChangeKeys(p Papers, former string) error {
+func (f Folder) ChangeKeys(creds Credentials, former string) error {
 	if err := durable.WriteFile(f.path(formerKeyFile), []byte(former), 0o600); err != nil {
 		return fmt.Errorf("keep the former sealing key: %w", err)
 	}
-	return Folder(f.path(nextFolder)).Keep(p)
+	return Folder(f.path(nextFolder)).Keep(creds)
 }
 
 // FinishKeyChange puts the next keys in place, if [Folder.ChangeKeys] has committed the change.
@@ -104,13 +104,13 @@ func (f Folder) FinishKeyChange() error {
 	next := Folder(f.path(nextFolder))
 
 	// Without credentials in the subfolder, no change is committed, and there is nothing to do.
-	if _, err := os.Stat(next.path(papersFile)); err != nil {
+	if _, err := os.Stat(next.path(credentialsFile)); err != nil {
 		return nil
 	}
 
 	// A missing file was moved before a power cut. The credentials go last, so that the check above
 	// finds the change until all keys are in place.
-	for _, name := range []string{machineKeyFile, sealingKeyFile, successionFile, papersFile} {
+	for _, name := range []string{machineKeyFile, sealingKeyFile, successionFile, credentialsFile} {
 		err := durable.Rename(next.path(name), f.path(name))
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
 			err = durable.SyncFolder(string(f))

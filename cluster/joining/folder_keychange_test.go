@@ -12,7 +12,7 @@ import (
 )
 
 // certified returns the credentials of a machine with these keys.
-func certified(t *testing.T, k Keys) Papers {
+func certified(t *testing.T, k Keys) Credentials {
 	t.Helper()
 	a, err := NewAuthority("office", time.Now())
 	if err != nil {
@@ -22,16 +22,16 @@ func certified(t *testing.T, k Keys) Papers {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Papers{Machine: "m", Certificate: c.Raw}
+	return Credentials{Machine: "m", Certificate: c.Raw}
 }
 
 func joinedFolder(t *testing.T) (Folder, Keys, *x509.Certificate) {
 	t.Helper()
 	f := Folder(t.TempDir())
 	keys, err := f.Keys()
-	papers := certified(t, keys)
-	leaf, leafErr := papers.Leaf()
-	if err := errors.Join(err, leafErr, f.Keep(papers)); err != nil {
+	creds := certified(t, keys)
+	leaf, leafErr := creds.Leaf()
+	if err := errors.Join(err, leafErr, f.Keep(creds)); err != nil {
 		t.Fatal(err)
 	}
 	return f, keys, leaf
@@ -41,7 +41,7 @@ func TestAPassCountsOnlyForTheMachineThatSignedIt(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		f, _, own := joinedFolder(t)
 		_, _, other := joinedFolder(t)
-		files, err := f.KeysForWindows(Papers{Certificate: own.Raw})
+		files, err := f.KeysForWindows(Credentials{Certificate: own.Raw})
 		pass, passErr := x509.ParseCertificate(files.Pass)
 		if err := errors.Join(err, passErr); err != nil {
 			t.Fatal(err)
@@ -54,7 +54,7 @@ func TestAPassCountsOnlyForTheMachineThatSignedIt(t *testing.T) {
 				t.Errorf("a pass counts among %d certificates of others", len(shown)-1)
 			}
 		}
-		if account := Folder(t.TempDir()); account.Adopt(files, Papers{Certificate: other.Raw}) == nil || account.Joined() {
+		if account := Folder(t.TempDir()); account.Adopt(files, Credentials{Certificate: other.Raw}) == nil || account.Joined() {
 			t.Error("an account adopts a pass with another machine's certificate")
 		}
 	})
@@ -62,7 +62,7 @@ func TestAPassCountsOnlyForTheMachineThatSignedIt(t *testing.T) {
 
 func TestAKeyChangeSurvivesAPowerCutAtEveryStep(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		steps := []string{machineKeyFile, sealingKeyFile, successionFile, papersFile}
+		steps := []string{machineKeyFile, sealingKeyFile, successionFile, credentialsFile}
 		for done := range len(steps) + 1 {
 			f, old, leaf := joinedFolder(t)
 			next, succession, err := f.NextKeys()
@@ -74,8 +74,8 @@ func TestAKeyChangeSurvivesAPowerCutAtEveryStep(t *testing.T) {
 			}
 
 			// Commit the change, and move as many files as a power cut would have let through.
-			papers := certified(t, next)
-			err = f.ChangeKeys(papers, old.Sealing)
+			creds := certified(t, next)
+			err = f.ChangeKeys(creds, old.Sealing)
 			for _, name := range steps[:done] {
 				err = errors.Join(err, os.Rename(filepath.Join(string(f), nextFolder, name), f.path(name)))
 			}
@@ -91,12 +91,12 @@ func TestAKeyChangeSurvivesAPowerCutAtEveryStep(t *testing.T) {
 			// The next start finishes the change.
 			err = errors.Join(err, f.FinishKeyChange())
 			now, keysErr := f.Keys()
-			kept, papersErr := f.Papers()
+			kept, credentialsErr := f.Credentials()
 			proof, proofErr := x509.ParseCertificate(succession)
-			if err := errors.Join(err, keysErr, papersErr, proofErr); err != nil {
+			if err := errors.Join(err, keysErr, credentialsErr, proofErr); err != nil {
 				t.Fatal(err)
 			}
-			if !now.Machine.Equal(next.Machine) || now.Sealing != next.Sealing || string(kept.Certificate) != string(papers.Certificate) || f.FormerSealingKey() != old.Sealing {
+			if !now.Machine.Equal(next.Machine) || now.Sealing != next.Sealing || string(kept.Certificate) != string(creds.Certificate) || f.FormerSealingKey() != old.Sealing {
 				t.Errorf("after %d steps the folder mixes old and new", done)
 			}
 			if want, _ := keyFingerprint(leaf.PublicKey); FormerKey(&next.Machine.PublicKey, proof) != want || FormerKey(leaf.PublicKey, proof) != "" {

@@ -73,12 +73,12 @@ func (f Folder) WindowsRecipient() string {
 
 // KeysForWindows returns the keys that the machine lends to its windows, creating them and their pass if needed.
 // With them a program can act as a window of the machine, but not as its member.
-func (f Folder) KeysForWindows(p Papers) (KeyFiles, error) {
+func (f Folder) KeysForWindows(creds Credentials) (KeyFiles, error) {
 	ownKey, err := f.machineKey()
 	if err != nil {
 		return KeyFiles{}, err
 	}
-	leaf, err := p.Leaf()
+	leaf, err := creds.Leaf()
 	if err != nil || !ownKey.PublicKey.Equal(leaf.PublicKey) {
 		return KeyFiles{}, errors.Join(errors.New("the machine's key is not that of its certificate"), err)
 	}
@@ -122,13 +122,13 @@ func (k KeyFiles) checkMatch(keys Keys, leaf *x509.Certificate) error {
 	return nil
 }
 
-// Succeed reports whether the keys k and the credentials p are the successors of the earlier
-// credentials before, that is, belong to the same machine. That is so if p has the same key as
+// Succeed reports whether the keys k and the credentials creds are the successors of the earlier
+// credentials before, that is, belong to the same machine. That is so if creds has the same key as
 // before, or a key that the earlier key has named in a succession. The machine's name proves
 // nothing, since anybody can found an office that certifies it.
-func (k KeyFiles) Succeed(p, before Papers) bool {
+func (k KeyFiles) Succeed(creds, before Credentials) bool {
 	block, _ := pem.Decode(k.Machine)
-	leaf, leafErr := p.Leaf()
+	leaf, leafErr := creds.Leaf()
 	oldLeaf, oldErr := before.Leaf()
 	if block == nil || leafErr != nil || oldErr != nil {
 		return false
@@ -148,12 +148,12 @@ func (k KeyFiles) Succeed(p, before Papers) bool {
 }
 
 // Adopt stores in f the keys that another identity folder of the same computer has lent, and the
-// credentials p. If the keys cannot be stored or do not fit the credentials, it deletes the whole
+// credentials creds. If the keys cannot be stored or do not fit the credentials, it deletes the whole
 // folder.
-func (f Folder) Adopt(files KeyFiles, p Papers) error {
-	leaf, err := p.Leaf()
+func (f Folder) Adopt(files KeyFiles, creds Credentials) error {
+	leaf, err := creds.Leaf()
 	if err != nil {
-		return fmt.Errorf("the papers of %s: %w", p.Machine, err)
+		return fmt.Errorf("the papers of %s: %w", creds.Machine, err)
 	}
 
 	if err := os.MkdirAll(string(f), 0o700); err != nil {
@@ -178,9 +178,9 @@ func (f Folder) Adopt(files KeyFiles, p Papers) error {
 	}
 	if err != nil {
 		// Leave no keys behind, or a later attempt to join by a code would use them.
-		return errors.Join(fmt.Errorf("the keys of %s: %w", p.Machine, err), os.RemoveAll(string(f)))
+		return errors.Join(fmt.Errorf("the keys of %s: %w", creds.Machine, err), os.RemoveAll(string(f)))
 	}
-	return f.Keep(p)
+	return f.Keep(creds)
 }
 
 // Equal reports whether k and other are the same files.

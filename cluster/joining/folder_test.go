@@ -30,11 +30,11 @@ func TestAMachineKeepsItsIdentity(t *testing.T) {
 		}
 		o := closedOffice(t)
 		id := must(MachineID(&first.Machine.PublicKey))
-		want := must(o.papers(Applicant{Machine: id, Key: &first.Machine.PublicKey}))
+		want := must(o.credentials(Applicant{Machine: id, Key: &first.Machine.PublicKey}))
 		if err := f.Keep(want); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := f.Papers(); err != nil || !reflect.DeepEqual(got, want) {
+		if got, err := f.Credentials(); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v\n got %+v\nwant %+v", err, got, want)
 		}
 		if !f.Joined() || want.check(&first.Machine.PublicKey, time.Now()) != nil {
@@ -72,10 +72,10 @@ func TestADamagedIdentityIsNotTreatedAsNew(t *testing.T) {
 		}
 	}
 	f := Folder(t.TempDir())
-	if err := os.WriteFile(filepath.Join(string(f), papersFile), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(string(f), credentialsFile), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.Papers(); err == nil {
+	if _, err := f.Credentials(); err == nil {
 		t.Error("damaged papers are read")
 	}
 }

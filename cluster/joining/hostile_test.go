@@ -232,7 +232,7 @@ func TestAReplayedRenewalIsRefused(t *testing.T) {
 				line = o.call(t)
 			}
 			must(send(line, kindRenew, ask))
-			_, err := receive(line, kindPapers, &Papers{})
+			_, err := receive(line, kindCredentials, &Credentials{})
 			if what == "this line" && err != nil {
 				t.Error(err)
 			} else if what == "another line" {
@@ -283,7 +283,7 @@ func TestGarbledNewcomersHarmNobody(t *testing.T) {
 			"no text":            {kindInvitation, []byte("{"), Misunderstood},
 			"null":               {kindShortCode, []byte("null"), Misunderstood},
 			"an unknown message": {77, ask(func(*joinRequest) {}), Misunderstood},
-			"a member's message": {kindPapers, ask(func(*joinRequest) {}), Misunderstood},
+			"a member's message": {kindCredentials, ask(func(*joinRequest) {}), Misunderstood},
 			"no request":         {kindInvitation, ask(func(a *joinRequest) { a.Request = nil }), Misunderstood},
 			"a changed request":  {kindInvitation, ask(func(a *joinRequest) { a.Request[len(a.Request)-1] ^= 1 }), Misunderstood},
 			"a short secret":     {kindInvitation, ask(func(a *joinRequest) { a.Secret = []byte{1} }), Misunderstood},
@@ -297,7 +297,7 @@ func TestGarbledNewcomersHarmNobody(t *testing.T) {
 			if err := write(c, m.kind, m.body); err != nil {
 				t.Fatal(err)
 			}
-			_, err := receive(c, kindPapers, &Papers{})
+			_, err := receive(c, kindCredentials, &Credentials{})
 			if m.kind == kindShortCode && CodeOf(err) == Misunderstood {
 				// The member's share may have come first.
 				var r *Refusal
@@ -322,7 +322,7 @@ func TestAMessageThatIsTooLong(t *testing.T) {
 		if _, err := c.Write([]byte{byte(kindInvitation), 0x7f, 0xff, 0xff, 0xff}); err != nil {
 			t.Fatal(err)
 		}
-		_, err := receive(c, kindPapers, &Papers{})
+		_, err := receive(c, kindCredentials, &Credentials{})
 		expect(t, "two gigabytes", err, Misunderstood)
 	})
 }
@@ -356,9 +356,9 @@ func TestASilentPeerTimesOut(t *testing.T) {
 		defer left.Close()
 		defer right.Close()
 		began := time.Now()
-		_, err := receive(left, kindPapers, &Papers{})
+		_, err := receive(left, kindCredentials, &Credentials{})
 		expect(t, "silence", err, Disconnected)
-		_, err = send(left, kindPapers, Papers{})
+		_, err = send(left, kindCredentials, Credentials{})
 		expect(t, "nobody reads", err, Disconnected)
 		if took := time.Since(began); took != 2*stepTimeout {
 			t.Errorf("it took %v, want %v", took, 2*stepTimeout)
@@ -366,7 +366,7 @@ func TestASilentPeerTimesOut(t *testing.T) {
 	})
 }
 
-// A member must prove with its tag that it knows the code, or the newcomer rejects its papers.
+// A member must prove with its tag that it knows the code, or the newcomer rejects its credentials.
 func TestAMemberThatDoesNotKnowTheCode(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		evil := newOffice(t)

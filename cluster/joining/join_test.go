@@ -18,18 +18,18 @@ func TestJoiningWithAnInvitation(t *testing.T) {
 		o := newOffice(t)
 		i := o.invite()
 		n := newcomer(t)
-		p, err := n.ByInvitation(t.Context(), i)
+		creds, err := n.ByInvitation(t.Context(), i)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if c := trusted(p); c.Subject.CommonName != must(MachineID(&n.Key.PublicKey)) || c.Subject.OrganizationalUnit[0] != "hall" {
+		if c := trusted(creds); c.Subject.CommonName != must(MachineID(&n.Key.PublicKey)) || c.Subject.OrganizationalUnit[0] != "hall" {
 			t.Errorf("the certificate is for %v", c.Subject)
 		}
-		if p.Office != officeID || len(p.Members) != 1 {
-			t.Errorf("papers of %s with members %v", p.Office, p.Members)
+		if creds.Office != officeID || len(creds.Members) != 1 {
+			t.Errorf("papers of %s with members %v", creds.Office, creds.Members)
 		}
 		again, err := n.ByInvitation(t.Context(), i)
-		if err != nil || again.Machine != p.Machine {
+		if err != nil || again.Machine != creds.Machine {
 			t.Errorf("who lost the line cannot ask again: %v", err)
 		}
 		_, err = newcomer(t).ByInvitation(t.Context(), i)
@@ -57,15 +57,15 @@ func TestJoiningWithAShortCode(t *testing.T) {
 		code := o.show(func(w Waiting) bool { here = w.Digits; return true })
 		n := newcomer(t)
 		n.Digits = func(d string) { there = d }
-		p, err := n.ByCode(t.Context(), code, o.address)
+		creds, err := n.ByCode(t.Context(), code, o.address)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(here) != 7 || here != there {
 			t.Errorf("the screens show %q and %q", here, there)
 		}
-		if p.Machine != must(MachineID(&n.Key.PublicKey)) {
-			t.Errorf("papers for %s", p.Machine)
+		if creds.Machine != must(MachineID(&n.Key.PublicKey)) {
+			t.Errorf("papers for %s", creds.Machine)
 		}
 		_, err = newcomer(t).ByCode(t.Context(), code, o.address)
 		expect(t, "used twice", err, WrongCode)
@@ -113,9 +113,9 @@ func TestAWrongClockSpendsNoCodeAndAdmitsNobody(t *testing.T) {
 				return left, nil
 			}
 			code, invitation := o.show(func(Waiting) bool { return true }), o.invite()
-			join := func() (Papers, error) { return n.ByInvitation(t.Context(), invitation) }
+			join := func() (Credentials, error) { return n.ByInvitation(t.Context(), invitation) }
 			if c.typed {
-				join = func() (Papers, error) { return n.ByCode(t.Context(), code, o.address) }
+				join = func() (Credentials, error) { return n.ByCode(t.Context(), code, o.address) }
 			}
 			n.Clock = func() time.Time { return time.Now().AddDate(0, 0, c.days) }
 			_, err := join()
@@ -183,7 +183,7 @@ func TestSilentAddressesHoldUpNoRenewal(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := newOffice(t)
 		n := newcomer(t)
-		p, err := n.ByInvitation(t.Context(), o.invite())
+		creds, err := n.ByInvitation(t.Context(), o.invite())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -199,7 +199,7 @@ func TestSilentAddressesHoldUpNoRenewal(t *testing.T) {
 			}
 			return virtual.NetworkOf(t).Dial(ctx, address)
 		}
-		if _, err := n.Renew(t.Context(), p.Authorities, "old", "older", o.address); err != nil {
+		if _, err := n.Renew(t.Context(), creds.Authorities, "old", "older", o.address); err != nil {
 			t.Error(err)
 		}
 	})
@@ -209,26 +209,26 @@ func TestRenewingAfterALongTime(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := newOffice(t)
 		n := newcomer(t)
-		p, err := n.ByInvitation(t.Context(), o.invite())
+		creds, err := n.ByInvitation(t.Context(), o.invite())
 		if err != nil {
 			t.Fatal(err)
 		}
 		// Its own certificate is not asked for, so it may have ended long ago.
-		again, err := n.Renew(t.Context(), p.Authorities, o.address)
+		again, err := n.Renew(t.Context(), creds.Authorities, o.address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if trusted(again).SerialNumber.Cmp(trusted(p).SerialNumber) == 0 {
+		if trusted(again).SerialNumber.Cmp(trusted(creds).SerialNumber) == 0 {
 			t.Error("the certificate is the old one")
 		}
-		_, err = newcomer(t).Renew(t.Context(), p.Authorities, o.address)
+		_, err = newcomer(t).Renew(t.Context(), creds.Authorities, o.address)
 		expect(t, "a key that is not registered", err, UnknownHere)
-		_, err = n.Renew(t.Context(), p.Authorities, newOffice(t).address)
+		_, err = n.Renew(t.Context(), creds.Authorities, newOffice(t).address)
 		expect(t, "at another office", err, OtherOffice)
 		o.mu.Lock()
 		o.revoked = true
 		o.mu.Unlock()
-		_, err = n.Renew(t.Context(), p.Authorities, o.address)
+		_, err = n.Renew(t.Context(), creds.Authorities, o.address)
 		expect(t, "revoked", err, MachineGone)
 	})
 }
@@ -244,12 +244,12 @@ func TestRenewingAcrossTheChangeOfTheAuthority(t *testing.T) {
 		o := openOffice(t, next, next, old.Certificate.Raw, append(append([]byte(nil), next.Certificate.Raw...), cross.Raw...))
 		n := newcomer(t)
 		o.usedBy = must(MachineID(&n.Key.PublicKey))
-		p, err := n.Renew(t.Context(), [][]byte{old.Certificate.Raw}, o.address)
+		creds, err := n.Renew(t.Context(), [][]byte{old.Certificate.Raw}, o.address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(p.Authorities) != 2 {
-			t.Errorf("it knows %d authorities, want 2", len(p.Authorities))
+		if len(creds.Authorities) != 2 {
+			t.Errorf("it knows %d authorities, want 2", len(creds.Authorities))
 		}
 	})
 }

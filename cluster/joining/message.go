@@ -14,9 +14,9 @@ import (
 // A newcomer and a member exchange messages over TLS. A message is its kind (one byte), the size of
 // its body (four bytes, big-endian), and the body in JSON. The newcomer sends first:
 //
-//	by invitation     kindInvitation, kindPapers
-//	by short code     kindShortCode, kindShare, kindProof, kindChecked, kindWait..., kindPapers
-//	renewal           kindRenew, kindPapers
+//	by invitation     kindInvitation, kindCredentials
+//	by short code     kindShortCode, kindShare, kindProof, kindChecked, kindWait..., kindCredentials
+//	renewal           kindRenew, kindCredentials
 //	by recovery key   kindRecoveryKey, kindRegister
 //
 // The member may send kindRefused in place of any of its messages.
@@ -25,15 +25,15 @@ import (
 type kind byte
 
 const (
-	kindInvitation kind = 1 // from a newcomer: join by invitation
-	kindShortCode  kind = 2 // from a newcomer: join by short code
-	kindRenew      kind = 3 // from a joined machine: renew the certificate
-	kindShare      kind = 4 // from a member: its CPace share
-	kindProof      kind = 5 // from a newcomer: it knows the code
-	kindChecked    kind = 6 // from a member: it knows the code, too
-	kindWait       kind = 7 // from a member: awaiting a person's confirmation
-	kindPapers     kind = 8 // from a member: the credentials
-	kindRefused    kind = 9 // from a member: a refusal
+	kindInvitation  kind = 1 // from a newcomer: join by invitation
+	kindShortCode   kind = 2 // from a newcomer: join by short code
+	kindRenew       kind = 3 // from a joined machine: renew the certificate
+	kindShare       kind = 4 // from a member: its CPace share
+	kindProof       kind = 5 // from a newcomer: it knows the code
+	kindChecked     kind = 6 // from a member: it knows the code, too
+	kindWait        kind = 7 // from a member: awaiting a person's confirmation
+	kindCredentials kind = 8 // from a member: the credentials
+	kindRefused     kind = 9 // from a member: a refusal
 
 	kindRecoveryKey kind = 10 // from a newcomer: it has the recovery key
 	kindRegister    kind = 11 // from a member: the Register, encrypted to that key
@@ -114,7 +114,7 @@ func receive(c net.Conn, want kind, v any) ([]byte, error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case k == kindWait && want == kindPapers:
+		case k == kindWait && want == kindCredentials:
 			continue
 		case k == kindRefused:
 			return nil, readRefusal(body)

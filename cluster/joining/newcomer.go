@@ -41,45 +41,45 @@ const dialTimeout = 5 * time.Second
 
 // ByInvitation joins with a text or QR code. It tries the invitation's addresses, then others,
 // until it reaches the office.
-func (n Newcomer) ByInvitation(ctx context.Context, i Invitation, others ...string) (Papers, error) {
+func (n Newcomer) ByInvitation(ctx context.Context, i Invitation, others ...string) (Credentials, error) {
 	// The office decides whether an invitation has expired. This check only saves a hopeless
 	// attempt, so it allows for a clock that is a day ahead.
 	const maxClockSkew = 24 * time.Hour
 	if i.Expired(n.now().Add(-maxClockSkew)) {
-		return Papers{}, Refuse(CodeExpired, "", nil)
+		return Credentials{}, Refuse(CodeExpired, "", nil)
 	}
 
 	trust := func(state tls.ConnectionState) error { return n.verifyPinned(state, i.Authority) }
-	return n.tryAddresses(ctx, slices.Concat(i.Addresses, others), trust, func(c *tls.Conn) (Papers, error) {
+	return n.tryAddresses(ctx, slices.Concat(i.Addresses, others), trust, func(c *tls.Conn) (Credentials, error) {
 		req, err := n.newJoinRequest()
 		if err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 		req.Secret = i.Secret[:]
 		req.Office = i.Office
 		if _, err := send(c, kindInvitation, req); err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 
-		p, err := n.receivePapers(c)
-		if err == nil && p.Office != i.Office {
-			err = Refuse(OtherOffice, p.Office, nil)
+		creds, err := n.receiveCredentials(c)
+		if err == nil && creds.Office != i.Office {
+			err = Refuse(OtherOffice, creds.Office, nil)
 		}
-		return p, err
+		return creds, err
 	})
 }
 
 // ByCode joins with a short code, at the member that shows it.
-func (n Newcomer) ByCode(ctx context.Context, code ShortCode, addresses ...string) (Papers, error) {
+func (n Newcomer) ByCode(ctx context.Context, code ShortCode, addresses ...string) (Credentials, error) {
 	// The office is not known yet. CPace proves that the peer of this connection knows the code.
 	trust := func(tls.ConnectionState) error { return nil }
-	return n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (Papers, error) { return n.joinByCode(c, code) })
+	return n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (Credentials, error) { return n.joinByCode(c, code) })
 }
 
-func (n Newcomer) joinByCode(c *tls.Conn, code ShortCode) (Papers, error) {
+func (n Newcomer) joinByCode(c *tls.Conn, code ShortCode) (Credentials, error) {
 	bound, err := channelBinding(c)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	return n.prove(c, bound, code)
 }
@@ -88,10 +88,10 @@ func (n Newcomer) joinByCode(c *tls.Conn, code ShortCode) (Papers, error) {
 // exchange is CPace, in which each side sends a public value (its share), and both derive a key
 // from the shares and the code. bound is the channel binding of c, a value known only to the two
 // ends of this TLS connection, which keeps the exchange from being relayed.
-func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Papers, error) {
+func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Credentials, error) {
 	req, err := n.newJoinRequest()
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	// Exchange shares, and derive a key that is the same on both sides only if their codes are. The
@@ -102,34 +102,34 @@ func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Papers, error
 	req.Commit = commitment(nonce)
 	exchange, err := newPake(code.secret(), channelID(bound), req.Commit)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	req.Share = exchange.Share
 	sentBody, err := send(c, kindShortCode, req)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	var peerShare shareMessage
 	receivedBody, err := receive(c, kindShare, &peerShare)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	key, err := exchange.finish(peerShare.Share,
 		transcriptPart(exchange.Share, sentBody), transcriptPart(peerShare.Share, receivedBody))
 	if err != nil {
-		return Papers{}, Refuse(Misunderstood, "", err)
+		return Credentials{}, Refuse(Misunderstood, "", err)
 	}
 
 	// Each side proves that it has that key, the newcomer first.
 	if _, err := send(c, kindProof, proofMessage{Tag: proofTag(key, newcomerSide), Nonce: nonce}); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	var proof proofMessage
 	if _, err := receive(c, kindChecked, &proof); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	if !hmac.Equal(proof.Tag, proofTag(key, memberSide)) {
-		return Papers{}, Refuse(OtherOffice, "", errors.New("it does not know the code"))
+		return Credentials{}, Refuse(OtherOffice, "", errors.New("it does not know the code"))
 	}
 
 	// A person at the member now compares the digits, and the member answers after that.
@@ -139,40 +139,40 @@ func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Papers, error
 	if n.Digits != nil {
 		n.Digits(confirmationDigits(key, nonce, peerShare.Nonce))
 	}
-	return n.receivePapers(c)
+	return n.receiveCredentials(c)
 }
 
 // Renew obtains a new certificate for a registered machine, even if the current one has expired.
 // authorities are the authority certificates that the machine trusts.
-func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...string) (Papers, error) {
+func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...string) (Credentials, error) {
 	roots, _, err := pools(authorities)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	trust := func(state tls.ConnectionState) error {
 		_, err := n.verify(state.PeerCertificates, roots)
 		return err
 	}
-	return n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (Papers, error) {
+	return n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (Credentials, error) {
 		bound, err := channelBinding(c)
 		if err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 
 		req, err := n.newJoinRequest()
 		if err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 		req.Bound, err = signPossession(n.Key, bound, req.Request)
 		if err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 
 		if _, err := send(c, kindRenew, req); err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
-		return n.receivePapers(c)
+		return n.receiveCredentials(c)
 	})
 }
 
@@ -190,21 +190,21 @@ func (n Newcomer) newJoinRequest() (joinRequest, error) {
 	}, err
 }
 
-// receivePapers waits for the credentials, and checks that they are valid for n.Key.
-func (n Newcomer) receivePapers(c net.Conn) (Papers, error) {
-	var p Papers
-	if _, err := receive(c, kindPapers, &p); err != nil {
-		return Papers{}, err
+// receiveCredentials waits for the credentials, and checks that they are valid for n.Key.
+func (n Newcomer) receiveCredentials(c net.Conn) (Credentials, error) {
+	var creds Credentials
+	if _, err := receive(c, kindCredentials, &creds); err != nil {
+		return Credentials{}, err
 	}
 
-	err := p.check(&n.Key.PublicKey, n.now())
+	err := creds.check(&n.Key.PublicKey, n.now())
 	switch {
 	case isExpiredError(err):
-		return Papers{}, Refuse(ClockIsWrong, "", err)
+		return Credentials{}, Refuse(ClockIsWrong, "", err)
 	case err != nil:
-		return Papers{}, Refuse(Misunderstood, "", err)
+		return Credentials{}, Refuse(Misunderstood, "", err)
 	}
-	return p, nil
+	return creds, nil
 }
 
 // isExpiredError reports whether err says that a certificate has expired or is not yet valid.
@@ -218,8 +218,8 @@ func isExpiredError(err error) bool {
 // office is final. If all addresses fail, the error is the first refusal other than NobodyThere, if
 // there is one.
 func (n Newcomer) tryAddresses(
-	ctx context.Context, addresses []string, trust func(tls.ConnectionState) error, talk func(*tls.Conn) (Papers, error),
-) (Papers, error) {
+	ctx context.Context, addresses []string, trust func(tls.ConnectionState) error, talk func(*tls.Conn) (Credentials, error),
+) (Credentials, error) {
 	dial := func(ctx context.Context, address string) (*tls.Conn, error) {
 		return n.dialTLS(ctx, address, trust)
 	}
@@ -232,9 +232,9 @@ func (n Newcomer) tryAddresses(
 		if conn == nil {
 			untried = nil
 		} else {
-			p, err := n.runExchange(ctx, conn, talk)
+			creds, err := n.runExchange(ctx, conn, talk)
 			if err == nil {
-				return p.reachedAt(at), nil
+				return creds.reachedAt(at), nil
 			}
 			failed = []error{err}
 			untried = slices.DeleteFunc(untried, func(a string) bool { return a == at })
@@ -244,7 +244,7 @@ func (n Newcomer) tryAddresses(
 		for _, err := range failed {
 			var refusal *Refusal
 			if !errors.As(err, &refusal) {
-				return Papers{}, err
+				return Credentials{}, err
 			}
 			if bestError.Code == NobodyThere {
 				bestError = refusal
@@ -253,11 +253,11 @@ func (n Newcomer) tryAddresses(
 			case NobodyThere, OtherOffice, Disconnected, OfficeBusy, Misunderstood, WrongCode, WrongKey, NoRecoveryKey:
 				// Another address may lead to the right office or member.
 			default:
-				return Papers{}, refusal
+				return Credentials{}, refusal
 			}
 		}
 	}
-	return Papers{}, bestError
+	return Credentials{}, bestError
 }
 
 // dialTLS dials an address and authenticates the peer with trust.
@@ -293,16 +293,16 @@ func (n Newcomer) dialTLS(ctx context.Context, address string, trust func(tls.Co
 }
 
 // runExchange runs talk on a connection, and closes the connection.
-func (n Newcomer) runExchange(ctx context.Context, c *tls.Conn, talk func(*tls.Conn) (Papers, error)) (Papers, error) {
+func (n Newcomer) runExchange(ctx context.Context, c *tls.Conn, talk func(*tls.Conn) (Credentials, error)) (Credentials, error) {
 	hangUp := func() { c.NetConn().Close() }
 	defer hangUp()
 	defer context.AfterFunc(ctx, hangUp)()
 
-	p, err := talk(c)
+	creds, err := talk(c)
 	if cause := context.Cause(ctx); cause != nil && err != nil {
-		return Papers{}, cause
+		return Credentials{}, cause
 	}
-	return p, err
+	return creds, err
 }
 
 func (n Newcomer) dial(ctx context.Context, address string) (net.Conn, error) {

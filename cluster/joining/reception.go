@@ -34,10 +34,10 @@ type Host interface {
 	// Admit consumes an invitation and returns credentials. secretHash is the hash of its secret,
 	// or empty if its short code was verified and confirmed. The machine that used the invitation
 	// may repeat the request.
-	Admit(ctx context.Context, a Applicant, invitation, secretHash string) (Papers, error)
+	Admit(ctx context.Context, a Applicant, invitation, secretHash string) (Credentials, error)
 
 	// Renew returns new credentials for a machine registered with this key.
-	Renew(ctx context.Context, a Applicant) (Papers, error)
+	Renew(ctx context.Context, a Applicant) (Credentials, error)
 
 	// CountTry records an attempt with a wrong code.
 	CountTry(ctx context.Context, invitation string) error
@@ -243,15 +243,15 @@ func (r *Reception) handleRequest(ctx context.Context, c *tls.Conn) (_ kind, ans
 		return kindRegister, answer, err
 	}
 	answer, err = r.certify(ctx, c, k, req, body)
-	return kindPapers, answer, err
+	return kindCredentials, answer, err
 }
 
 // certify handles the requests that end with credentials. k is the kind of the request, and body is
 // req exactly as it was received, which the short-code exchange includes in its key.
-func (r *Reception) certify(ctx context.Context, c *tls.Conn, k kind, req joinRequest, body []byte) (Papers, error) {
+func (r *Reception) certify(ctx context.Context, c *tls.Conn, k kind, req joinRequest, body []byte) (Credentials, error) {
 	a, err := req.applicant()
 	if err != nil {
-		return Papers{}, Refuse(Misunderstood, "", err)
+		return Credentials{}, Refuse(Misunderstood, "", err)
 	}
 
 	switch k {
@@ -262,7 +262,7 @@ func (r *Reception) certify(ctx context.Context, c *tls.Conn, k kind, req joinRe
 	case kindRenew:
 		return r.serveRenewal(ctx, c, req, a)
 	}
-	return Papers{}, Refuse(Misunderstood, "", fmt.Errorf("message %d", k))
+	return Credentials{}, Refuse(Misunderstood, "", fmt.Errorf("message %d", k))
 }
 
 // applicant verifies the signing request, and returns the newcomer that req describes.
@@ -302,15 +302,15 @@ func (r *Reception) checkClock(req joinRequest) error {
 }
 
 // serveInvited admits a newcomer that has sent the secret of an invitation.
-func (r *Reception) serveInvited(ctx context.Context, req joinRequest, a Applicant) (Papers, error) {
+func (r *Reception) serveInvited(ctx context.Context, req joinRequest, a Applicant) (Credentials, error) {
 	var i Invitation
 	if len(req.Secret) != len(i.Secret) {
-		return Papers{}, Refuse(Misunderstood, "", errors.New("the secret has another length"))
+		return Credentials{}, Refuse(Misunderstood, "", errors.New("the secret has another length"))
 	}
 	copy(i.Secret[:], req.Secret)
 
 	if err := r.checkClock(req); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, decideTimeout)
@@ -320,14 +320,14 @@ func (r *Reception) serveInvited(ctx context.Context, req joinRequest, a Applica
 
 // serveRenewal renews the certificate of a machine that proves, for this connection, that it has
 // its key.
-func (r *Reception) serveRenewal(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant) (Papers, error) {
+func (r *Reception) serveRenewal(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant) (Credentials, error) {
 	bound, err := channelBinding(c)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	if !verifyPossession(a.Key, bound, req.Request, req.Bound) {
-		return Papers{}, Refuse(UnknownHere, "", errors.New("the key is not in its hands"))
+		return Credentials{}, Refuse(UnknownHere, "", errors.New("the key is not in its hands"))
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, decideTimeout)
@@ -338,41 +338,41 @@ func (r *Reception) serveRenewal(ctx context.Context, c *tls.Conn, req joinReque
 // serveShortCode runs the member's side of the short-code exchange. Both sides prove that they know
 // the code without sending it. Both then show the same six digits, and the newcomer is admitted if
 // a person at this member confirms that.
-func (r *Reception) serveShortCode(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant, requestBody []byte) (Papers, error) {
+func (r *Reception) serveShortCode(ctx context.Context, c *tls.Conn, req joinRequest, a Applicant, requestBody []byte) (Credentials, error) {
 	o := r.findOffer(req.Slot)
 	switch {
 	case o == nil:
-		return Papers{}, Refuse(WrongCode, "", nil)
+		return Credentials{}, Refuse(WrongCode, "", nil)
 	case r.now().After(o.Expires):
-		return Papers{}, Refuse(CodeExpired, "", nil)
+		return Credentials{}, Refuse(CodeExpired, "", nil)
 	case len(req.Commit) != sha256.Size:
-		return Papers{}, Refuse(Misunderstood, "", errors.New("the commitment has another length"))
+		return Credentials{}, Refuse(Misunderstood, "", errors.New("the commitment has another length"))
 	}
 
 	if err := r.checkClock(req); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	// Derive a key that is the same on both sides only if their codes are.
 	key, nonce, err := r.agreeOnKey(c, o, req, requestBody)
 	if err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	// The newcomer proves first that it has that key, and reveals its nonce. So it learns nothing
 	// about a guess until the attempt has been counted.
 	var proof proofMessage
 	if _, err := receive(c, kindProof, &proof); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	isCorrect := hmac.Equal(proof.Tag, proofTag(key, newcomerSide)) && hmac.Equal(commitment(proof.Nonce), req.Commit)
 	if err := r.countAttempt(ctx, o, isCorrect); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 
 	defer r.Withdraw(o.Code) // the code is spent: if the person says no, a stranger may know it
 	if _, err := send(c, kindChecked, proofMessage{Tag: proofTag(key, memberSide), Replaces: o.Replaces}); err != nil {
-		return Papers{}, err
+		return Credentials{}, err
 	}
 	return r.awaitConfirmation(ctx, c, o, a, confirmationDigits(key, proof.Nonce, nonce))
 }
@@ -433,7 +433,7 @@ func (r *Reception) countAttempt(ctx context.Context, o *offer, isCorrect bool) 
 
 // awaitConfirmation asks the local person to confirm, sends keep-alives meanwhile, and admits the newcomer
 // on a yes.
-func (r *Reception) awaitConfirmation(ctx context.Context, c *tls.Conn, o *offer, a Applicant, digits string) (Papers, error) {
+func (r *Reception) awaitConfirmation(ctx context.Context, c *tls.Conn, o *offer, a Applicant, digits string) (Credentials, error) {
 	confirmCtx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
 
@@ -448,7 +448,7 @@ func (r *Reception) awaitConfirmation(ctx context.Context, c *tls.Conn, o *offer
 		select {
 		case yes := <-answer:
 			if !yes {
-				return Papers{}, Refuse(SaidNo, "", nil)
+				return Credentials{}, Refuse(SaidNo, "", nil)
 			}
 			decide, cancel := context.WithTimeout(ctx, decideTimeout)
 			defer cancel()
@@ -458,7 +458,7 @@ func (r *Reception) awaitConfirmation(ctx context.Context, c *tls.Conn, o *offer
 				// The newcomer has gone. Withdraw the question, and wait for Confirm to return.
 				cancel()
 				<-answer
-				return Papers{}, err
+				return Credentials{}, err
 			}
 		}
 	}

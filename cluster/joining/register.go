@@ -66,18 +66,18 @@ func (r *Reception) serveByKey(req joinRequest) ([]byte, error) {
 func (n Newcomer) ByRecoveryKey(ctx context.Context, secret string, addresses ...string) (r Register, a Authority, err error) {
 	// The office is not known yet. Every later connection is checked against the authority.
 	trust := func(tls.ConnectionState) error { return nil }
-	_, err = n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (_ Papers, err error) {
+	_, err = n.tryAddresses(ctx, addresses, trust, func(c *tls.Conn) (_ Credentials, err error) {
 		req := joinRequest{Level: n.Level, Version: n.Version, Now: n.now().UTC()}
 		if _, err := send(c, kindRecoveryKey, req); err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 
 		var sealed []byte
 		if _, err := receive(c, kindRegister, &sealed); err != nil {
-			return Papers{}, err
+			return Credentials{}, err
 		}
 		r, a, err = openRegister(sealed, secret)
-		return Papers{}, err
+		return Credentials{}, err
 	})
 	return r, a, err
 }

@@ -22,8 +22,8 @@ import (
 // backupsOf returns the backups in a machine's default folder.
 func backupsOf(t *testing.T, f *clustertest.Formed) []backup.File {
 	t.Helper()
-	papers := f.Papers()
-	list, err := backup.Folder{Dir: filepath.Join(f.Dir, "backups"), Machine: papers.Machine}.List()
+	creds := f.Credentials()
+	list, err := backup.Folder{Dir: filepath.Join(f.Dir, "backups"), Machine: creds.Machine}.List()
 	if err != nil {
 		t.Fatal(err)
 	}

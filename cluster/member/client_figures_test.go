@@ -193,7 +193,7 @@ func TestFiguresRequirePermissionPerDepartment(t *testing.T) {
 		}
 		w.Must(set)
 		known, _ := w.State().People.PIN("zofia")
-		proof, err := keeper.SignIn(known, pepper, "735281", first.Papers().Machine, w.Name())
+		proof, err := keeper.SignIn(known, pepper, "735281", first.Credentials().Machine, w.Name())
 		if err != nil {
 			t.Fatal(err)
 		}

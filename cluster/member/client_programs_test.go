@@ -61,11 +61,11 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 			}).Run(ctx)
 		})
 
-		identity, papers := f.Joined()
-		members := cluster.MembersOf(papers)
+		identity, creds := f.Joined()
+		members := cluster.MembersOf(creds)
 		var heard []remote.Status
 		until(t, "the kiosk's report", func() bool { heard = cluster.Programs(ctx, identity, members); return len(heard) > 0 })
-		if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 || !net.ParseIP(s.Address).IsLoopback() {
+		if s := heard[0]; s.Machine != id || string(s.Member) != creds.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 || !net.ParseIP(s.Address).IsLoopback() {
 			t.Errorf("the report is %+v", s)
 		}
 
@@ -110,7 +110,7 @@ func TestATechnicianGivesOrdersOnlyToScreens(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		f, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople, func(p *plan.Plan) { p.People[0].Grants = []plan.Grant{{Role: plan.Technician}} }))
-		w, keeper, self := f.Window(), secrets.New(f.Keys.Sealing), f.Papers().Machine
+		w, keeper, self := f.Window(), secrets.New(f.Keys.Sealing), f.Credentials().Machine
 		w.Until("the secret", func(s *office.State) bool {
 			return s.People.Pepper.Shared() && s.Machines.Level >= feature.InformationScreens
 		})
@@ -158,7 +158,7 @@ func TestOnlyItsMachineAnswersAnOrder(t *testing.T) {
 		}()
 		go func() {
 			var r remote.Result
-			order := remote.Order{Machine: machines.ID(f.Papers().Machine), Program: "admin", Action: remote.Logs}
+			order := remote.Order{Machine: machines.ID(f.Credentials().Machine), Program: "admin", Action: remote.Logs}
 			for refusalOf(manager.Ask(ctx, cluster.AboutOrder, order, &r)) == cluster.NotRunning {
 			}
 			answered <- r

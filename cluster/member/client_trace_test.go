@@ -71,7 +71,7 @@ func TestSearchingRequiresPermission(t *testing.T) {
 		first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
 		w := first.Window()
 		w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() })
-		keeper, self := secrets.New(first.Keys.Sealing), first.Papers().Machine
+		keeper, self := secrets.New(first.Keys.Sealing), first.Credentials().Machine
 		pepper := w.State().People.Pepper
 		set, err := keeper.SetPIN("zofia", pepper, "735281")
 		if err != nil {

@@ -235,8 +235,8 @@ func TestNobodyTakesTheWebProgramForAMember(t *testing.T) {
 			t.Error("it is invited to keep the log")
 		}
 		web := clustertest.Machine(t)
-		papers := web.Join(w.Invite("pages", machines.Web, false).Text)
-		chain, err := joining.Chain(papers.Certificate, papers.Authorities)
+		creds := web.Join(w.Invite("pages", machines.Web, false).Text)
+		chain, err := joining.Chain(creds.Certificate, creds.Authorities)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -250,7 +250,7 @@ func TestNobodyTakesTheWebProgramForAMember(t *testing.T) {
 		go shakeHands(tls.NewListener(listener, posing))
 
 		founder, _ := f.Joined()
-		if _, err := founder.DialTLS(t.Context(), web.Address, papers.Machine, cluster.ProtocolRaft); err == nil || !strings.Contains(err.Error(), "web program") {
+		if _, err := founder.DialTLS(t.Context(), web.Address, creds.Machine, cluster.ProtocolRaft); err == nil || !strings.Contains(err.Error(), "web program") {
 			t.Errorf("a member would send it the log: %v", err)
 		}
 		i, err := joining.ParseInvitation(w.Invite("desk", machines.Desk, false).Text)

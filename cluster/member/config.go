@@ -23,17 +23,17 @@ type Config struct {
 	Anywhere  bool   // listen on all interfaces if the machine lacks the Listen address
 	Dir       string // data folder
 	Identity  *cluster.Identity
-	Members   []cluster.Member           // known members: the initial voters including this one, or its inviters
-	Bootstrap []cluster.Member           // initial voters of a new office; nil means Members
-	Joined    bool                       // the machine was invited, so it waits to be added instead of bootstrapping
-	Found     *machines.FoundOffice      // founding command; nil derives it from manually created keys
-	Sealing   string                     // private key that decrypts secrets sent to this machine; empty means the Identity's
-	Authority *joining.Authority         // from office.key, if this machine has the file; shared with trusted members once
-	Keep      func(joining.Papers) error // stores renewed credentials; nil disables renewal
-	Farewell  func(why string) error     // records the machine's removal; may be nil
-	Beacon    bool                       // announce the office on the local network
-	Backups   string                     // backup folder; empty means the manager's choice, or one in Dir
-	Plan      plan.Plan                  // the plan in the office file; adopted when its revision is higher
+	Members   []cluster.Member                // known members: the initial voters including this one, or its inviters
+	Bootstrap []cluster.Member                // initial voters of a new office; nil means Members
+	Joined    bool                            // the machine was invited, so it waits to be added instead of bootstrapping
+	Found     *machines.FoundOffice           // founding command; nil derives it from manually created keys
+	Sealing   string                          // private key that decrypts secrets sent to this machine; empty means the Identity's
+	Authority *joining.Authority              // from office.key, if this machine has the file; shared with trusted members once
+	Keep      func(joining.Credentials) error // stores renewed credentials; nil disables renewal
+	Farewell  func(why string) error          // records the machine's removal; may be nil
+	Beacon    bool                            // announce the office on the local network
+	Backups   string                          // backup folder; empty means the manager's choice, or one in Dir
+	Plan      plan.Plan                       // the plan in the office file; adopted when its revision is higher
 	Log       *slog.Logger
 
 	Preloaded *Preloaded // from MendAndLoad; nil means that Open loads the snapshot

@@ -10,7 +10,7 @@ import (
 
 // UseCredentials makes the member save its renewals and its removal in store. It fails if the
 // office has removed the machine.
-func (c *Config) UseCredentials(store cluster.Credentials) error {
+func (c *Config) UseCredentials(store cluster.CredentialStore) error {
 	if why := store.Folder.RemovalReason(); why != "" {
 		return removalFault(feed.Trouble(why), c.ID, errors.New("the office has said so before"))
 	}
@@ -23,15 +23,15 @@ func (c *Config) UseCredentials(store cluster.Credentials) error {
 // FromFolder loads the machine's identity from folder and sets whether it bootstraps its office or
 // waits to be added. It fails if the office has removed the machine.
 func (c *Config) FromFolder(folder joining.Folder) error {
-	identity, papers, err := cluster.LoadJoined(folder)
+	identity, creds, err := cluster.LoadJoined(folder)
 	if err != nil {
 		return err
 	}
 
-	c.ID = papers.Machine
+	c.ID = creds.Machine
 	c.Identity = identity
-	c.Members = cluster.MembersOf(papers)
-	if err := c.UseCredentials(cluster.Credentials{Folder: folder}); err != nil {
+	c.Members = cluster.MembersOf(creds)
+	if err := c.UseCredentials(cluster.CredentialStore{Folder: folder}); err != nil {
 		return err
 	}
 

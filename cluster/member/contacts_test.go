@@ -219,7 +219,7 @@ func startGuarded(t *testing.T) guarded {
 	first, _ := clustertest.FoundTuned(t, officetest.Plan(withOffer, officetest.WithPeople), b.tune)
 	b.admin = first.Window()
 	b.admin.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() && takesBookings(s) })
-	g := guarded{b.admin, first.Papers().Machine, b.bookAtDesk(b.admin, residentMail), secrets.New(first.Keys.Sealing)}
+	g := guarded{b.admin, first.Credentials().Machine, b.bookAtDesk(b.admin, residentMail), secrets.New(first.Keys.Sealing)}
 	g.setPIN("zofia")
 	return g
 }

@@ -41,7 +41,7 @@ func TestSecretsFollowTheMachines(t *testing.T) {
 		desk, hall, kiosk := clustertest.Machine(t), clustertest.Machine(t), clustertest.Machine(t)
 		kiosk.Join(w.Invite("door", machines.Kiosk, true).Text)
 		hall.Join(w.Invite("hall", machines.Hall, false).Text)
-		papers := desk.Join(w.Invite("desk", machines.Desk, false).Text)
+		creds := desk.Join(w.Invite("desk", machines.Desk, false).Text)
 		w.Until("the desk has them, too", sealedTo(first.Keys.Recipient, desk.Keys.Recipient))
 
 		pepper, day := w.State().People.Pepper, w.State().People.DayKey
@@ -62,7 +62,7 @@ func TestSecretsFollowTheMachines(t *testing.T) {
 		}
 		w.Must(set)
 		known, _ := w.State().People.PIN("zofia")
-		proof, err := secrets.New(first.Keys.Sealing).SignIn(known, pepper, "735281", first.Papers().Machine, w.Name())
+		proof, err := secrets.New(first.Keys.Sealing).SignIn(known, pepper, "735281", first.Credentials().Machine, w.Name())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -70,7 +70,7 @@ func TestSecretsFollowTheMachines(t *testing.T) {
 			t.Fatal("the PIN that one machine set is not proven at another")
 		}
 
-		w.Must(machines.RevokeMachine{Machine: machines.ID(papers.Machine)})
+		w.Must(machines.RevokeMachine{Machine: machines.ID(creds.Machine)})
 		w.Until("the desk has them no more", sealedTo(first.Keys.Recipient))
 		if again := w.State().People.Pepper; again.ID != pepper.ID || bytes.Equal(again.Box, pepper.Box) {
 			t.Error("the pepper has another ID or the same box, want the same secret encrypted anew")
@@ -142,7 +142,7 @@ func TestInvitingRequiresPermission(t *testing.T) {
 		first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
 		w := first.Window()
 		w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() })
-		keeper, self := secrets.New(first.Keys.Sealing), first.Papers().Machine
+		keeper, self := secrets.New(first.Keys.Sealing), first.Credentials().Machine
 
 		signIn := func(person plan.PersonID, digits string) {
 			t.Helper()

@@ -53,10 +53,10 @@ func TestWaitingForANewcomerOutlastsALossOfContact(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		first, _ := clustertest.Found(t, officetest.Plan())
-		identity, papers := first.Joined()
+		identity, creds := first.Joined()
 		plug := &windowsPlug{Network: identity.Network}
 		identity.Network = plug
-		w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)})
+		w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(creds)})
 		invited := w.Invite("entrance", machines.Kiosk, false)
 		code, err := joining.ParseShortCode(invited.Code)
 		if err != nil {

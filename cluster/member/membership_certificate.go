@@ -22,7 +22,7 @@ import (
 
 // Each machine proves who it is with a certificate from the office's authority. A member renews its
 // own certificate as it ages, and whenever the authority is replaced. Its stored credentials
-// (joining.Papers) also list the authorities and the members' addresses, which it keeps up to date.
+// (joining.Credentials) also list the authorities and the members' addresses, which it keeps up to date.
 
 const (
 	identityInterval = 3 * time.Second  // how often a member checks whether its certificate needs renewal
@@ -165,23 +165,23 @@ func (m *Member) renew(ctx context.Context) {
 		return
 	}
 
-	papers, err := m.askRenewal(ctx, key)
+	creds, err := m.askRenewal(ctx, key)
 	if err != nil {
 		m.cfg.Log.Warn("the certificate was not renewed, and is asked for again", "error", err)
 		return
 	}
-	m.installCredentials(papers.Certificate, papers.Authorities)
+	m.installCredentials(creds.Certificate, creds.Authorities)
 	m.cfg.Log.Info("the certificate was renewed", "machine", m.cfg.ID)
 }
 
 // askRenewal requests a certificate over the network, like a machine that was off for a long time.
 // If all the office's certificates have expired, no answer could be verified, so a holder of the
 // office's key first renews its own locally.
-func (m *Member) askRenewal(ctx context.Context, key *ecdsa.PrivateKey) (joining.Papers, error) {
+func (m *Member) askRenewal(ctx context.Context, key *ecdsa.PrivateKey) (joining.Credentials, error) {
 	if m.cfg.Identity.Ended() {
-		papers, err := joiningHost{m}.Renew(ctx, joining.Applicant{Machine: m.cfg.ID, Key: &key.PublicKey})
+		creds, err := joiningHost{m}.Renew(ctx, joining.Applicant{Machine: m.cfg.ID, Key: &key.PublicKey})
 		if !errors.Is(err, errNoKey) {
-			return papers, err
+			return creds, err
 		}
 	}
 	return m.askRenewalAs(ctx, joining.Newcomer{Key: key, Succession: m.cfg.Identity.Succession()})
@@ -189,7 +189,7 @@ func (m *Member) askRenewal(ctx context.Context, key *ecdsa.PrivateKey) (joining
 
 // askRenewalAs asks the members for a certificate for the newcomer's key, over the joining
 // protocol.
-func (m *Member) askRenewalAs(ctx context.Context, newcomer joining.Newcomer) (joining.Papers, error) {
+func (m *Member) askRenewalAs(ctx context.Context, newcomer joining.Newcomer) (joining.Credentials, error) {
 	newcomer.Level = office.Level
 	newcomer.Clock = m.cfg.Clock
 	newcomer.Dial = m.dialAny
@@ -209,7 +209,7 @@ func (m *Member) dialAny(ctx context.Context, address string) (net.Conn, error) 
 // failure.
 func (m *Member) installCredentials(certificate []byte, authorities [][]byte) {
 	entry, known := m.directory.Machine(m.cfg.ID)
-	papers := joining.Papers{
+	creds := joining.Credentials{
 		Office:      m.fsm.officeID(),
 		Machine:     m.cfg.ID,
 		Role:        string(entry.Role),
@@ -225,10 +225,10 @@ func (m *Member) installCredentials(certificate []byte, authorities [][]byte) {
 		err = errors.New("the register does not know this machine")
 	}
 	if err == nil {
-		err = m.cfg.Keep(papers)
+		err = m.cfg.Keep(creds)
 	}
 	if err == nil {
-		err = m.cfg.Identity.Install(papers)
+		err = m.cfg.Identity.Install(creds)
 	}
 	if err != nil {
 		m.cfg.Log.Error("the new papers of this machine cannot be used", "error", err)

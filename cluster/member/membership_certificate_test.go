@@ -42,10 +42,10 @@ func TestAWindowRenewsWhereThereIsNoMember(t *testing.T) {
 		w := first.Window()
 		desk := clustertest.Machine(t)
 		before := desk.Join(w.Invite("desk", machines.Desk, false).Text)
-		identity, papers := desk.Joined()
+		identity, creds := desk.Joined()
 		r := &cluster.Renewal{Folder: desk.Folder, Identity: identity, Log: slog.New(slog.DiscardHandler)}
 		client := cluster.Open(cluster.ClientConfig{
-			Identity: identity, Members: cluster.MembersOf(papers),
+			Identity: identity, Members: cluster.MembersOf(creds),
 			News: r.News, Contact: func(c feed.Contact) { r.Contact(c) },
 		})
 		ctx, cancel := context.WithCancel(t.Context())
@@ -56,12 +56,12 @@ func TestAWindowRenewsWhereThereIsNoMember(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Until("the clerk's machine has a new certificate", func(s *office.State) bool {
-			m, _ := s.Machines.Machine(machines.ID(papers.Machine))
+			m, _ := s.Machines.Machine(machines.ID(creds.Machine))
 			return m.Serial != leaf(t, before).SerialNumber.Text(16)
 		})
 		until(t, "the window shows it", func() bool {
-			p, err := desk.Folder.Papers()
-			return err == nil && identity.Self().Serial == leaf(t, p).SerialNumber.Text(16) && identity.Self().Serial != leaf(t, before).SerialNumber.Text(16)
+			c, err := desk.Folder.Credentials()
+			return err == nil && identity.Self().Serial == leaf(t, c).SerialNumber.Text(16) && identity.Self().Serial != leaf(t, before).SerialNumber.Text(16)
 		})
 	})
 }

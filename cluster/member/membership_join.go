@@ -34,13 +34,13 @@ var joiningCodes = map[queue.Code]joining.Code{
 }
 
 // Admit consumes an invitation and returns the newcomer's credentials.
-func (h joiningHost) Admit(ctx context.Context, applicant joining.Applicant, invitation, secretHash string) (joining.Papers, error) {
+func (h joiningHost) Admit(ctx context.Context, applicant joining.Applicant, invitation, secretHash string) (joining.Credentials, error) {
 	if err := h.checkInvitation(invitation, secretHash); err != nil {
-		return joining.Papers{}, err
+		return joining.Credentials{}, err
 	}
 	authority, err := h.m.authority()
 	if err != nil {
-		return joining.Papers{}, joining.Refuse(joining.OfficeBusy, "", err)
+		return joining.Credentials{}, joining.Refuse(joining.OfficeBusy, "", err)
 	}
 
 	invited, _ := h.invitation(invitation)
@@ -54,7 +54,7 @@ func (h joiningHost) Admit(ctx context.Context, applicant joining.Applicant, inv
 
 	cert, err := h.certify(authority, applicant, invited.Role)
 	if err != nil {
-		return joining.Papers{}, err
+		return joining.Credentials{}, err
 	}
 	key := joining.KeyHash(cert)
 	err = h.submit(ctx, machines.AdmitMachine{Invitation: invitation, Machine: machines.Machine{
@@ -75,9 +75,9 @@ func (h joiningHost) Admit(ctx context.Context, applicant joining.Applicant, inv
 		return h.Renew(ctx, applicant)
 	}
 	if err != nil {
-		return joining.Papers{}, err
+		return joining.Credentials{}, err
 	}
-	return h.papers(ctx, applicant.Machine, cert)
+	return h.credentials(ctx, applicant.Machine, cert)
 }
 
 // checkInvitation checks that the invitation exists and matches secretHash, which is empty for a short
@@ -102,36 +102,36 @@ func (h joiningHost) wasUsedBy(invitation, machine string) bool {
 
 // Renew issues a new certificate to the machine that is registered with the applicant's key, or
 // with the key that it has just replaced.
-func (h joiningHost) Renew(ctx context.Context, applicant joining.Applicant) (joining.Papers, error) {
+func (h joiningHost) Renew(ctx context.Context, applicant joining.Applicant) (joining.Credentials, error) {
 	entry, known := h.m.directory.MachineWithKey(applicant.Key)
 	if !known && applicant.Former != "" {
 		entry, known = h.m.directory.MachineWithFingerprint(applicant.Former)
 	}
 	switch {
 	case !known:
-		return joining.Papers{}, joining.Refuse(joining.UnknownHere, applicant.Machine, nil)
+		return joining.Credentials{}, joining.Refuse(joining.UnknownHere, applicant.Machine, nil)
 	case !entry.Belongs():
-		return joining.Papers{}, joining.Refuse(joining.MachineGone, applicant.Machine, nil)
+		return joining.Credentials{}, joining.Refuse(joining.MachineGone, applicant.Machine, nil)
 	}
 
 	authority, err := h.m.authority()
 	if err != nil {
-		return joining.Papers{}, joining.Refuse(joining.OfficeBusy, "", err)
+		return joining.Credentials{}, joining.Refuse(joining.OfficeBusy, "", err)
 	}
 
 	applicant.Machine = string(entry.ID) // a name from a machine file is not derived from the key
 	cert, err := h.certify(authority, applicant, entry.Role)
 	if err != nil {
-		return joining.Papers{}, err
+		return joining.Credentials{}, err
 	}
 
 	err = h.submit(ctx, machines.RenewCertificate{
 		Machine: entry.ID, Serial: cert.SerialNumber.Text(16), Expires: queue.At(cert.NotAfter),
 	})
 	if err != nil {
-		return joining.Papers{}, err
+		return joining.Credentials{}, err
 	}
-	return h.papers(ctx, applicant.Machine, cert)
+	return h.credentials(ctx, applicant.Machine, cert)
 }
 
 // CountTry records an attempt with a wrong code.
@@ -167,13 +167,13 @@ func (h joiningHost) certify(authority joining.Authority, a joining.Applicant, r
 	return cert, nil
 }
 
-// papers returns a machine's credentials with its new certificate. This member may lag behind the
+// credentials returns a machine's credentials with its new certificate. This member may lag behind the
 // log, so it waits until the machine is in its register.
-func (h joiningHost) papers(ctx context.Context, machine string, cert *x509.Certificate) (joining.Papers, error) {
+func (h joiningHost) credentials(ctx context.Context, machine string, cert *x509.Certificate) (joining.Credentials, error) {
 	for {
 		changed := h.m.directory.Changed()
 		if entry, known := h.m.directory.Machine(machine); known {
-			return joining.Papers{
+			return joining.Credentials{
 				Office:      h.m.fsm.officeID(),
 				Machine:     machine,
 				Role:        string(entry.Role),
@@ -187,7 +187,7 @@ func (h joiningHost) papers(ctx context.Context, machine string, cert *x509.Cert
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return joining.Papers{}, joining.Refuse(joining.OfficeBusy, machine, context.Cause(ctx))
+			return joining.Credentials{}, joining.Refuse(joining.OfficeBusy, machine, context.Cause(ctx))
 		}
 	}
 }

@@ -23,9 +23,9 @@ func TestAnOfficeIsFoundedAndJoined(t *testing.T) {
 		w := first.Window()
 		w.OpenDay()
 		desk, hall := clustertest.Machine(t), clustertest.Machine(t)
-		papers := desk.Join(w.Invite("desk 2", machines.Desk, false).Text)
-		if papers.Role != "desk" || papers.Name != "desk 2" || papers.Keeps {
-			t.Errorf("papers for %+v; want Role %q, Name %q and Keeps false", papers, "desk", "desk 2")
+		creds := desk.Join(w.Invite("desk 2", machines.Desk, false).Text)
+		if creds.Role != "desk" || creds.Name != "desk 2" || creds.Keeps {
+			t.Errorf("papers for %+v; want Role %q, Name %q and Keeps false", creds, "desk", "desk 2")
 		}
 		clerk := desk.Window()
 		clerk.Must(clustertest.Issue())
@@ -72,9 +72,9 @@ func TestTwoMachinesShowTheSameDigits(t *testing.T) {
 		n := kiosk.Newcomer()
 		n.Digits = func(d string) { shown <- d }
 		go func() {
-			p, err := n.ByCode(t.Context(), code, invited.Addresses...)
+			creds, err := n.ByCode(t.Context(), code, invited.Addresses...)
 			if err == nil {
-				err = kiosk.Folder.Keep(p)
+				err = kiosk.Folder.Keep(creds)
 			}
 			joined <- err
 		}()
@@ -109,9 +109,9 @@ func TestAnInvitationLetsOneMachineIn(t *testing.T) {
 		w := first.Window()
 		invited := w.Invite("desk", machines.Desk, false)
 		desk := clustertest.Machine(t)
-		p := desk.Join(invited.Text)
-		if again := desk.Join(invited.Text); again.Machine != p.Machine {
-			t.Errorf("who asks again becomes %s, want %v", again.Machine, p.Machine)
+		creds := desk.Join(invited.Text)
+		if again := desk.Join(invited.Text); again.Machine != creds.Machine {
+			t.Errorf("who asks again becomes %s, want %v", again.Machine, creds.Machine)
 		}
 		i, err := joining.ParseInvitation(invited.Text)
 		if err != nil {
@@ -165,8 +165,8 @@ func TestAManagerInvitesWhileAKioskLeads(t *testing.T) {
 			_ = first.Member.HandOver(entrance) // tried again
 			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Leads && string(m.Machine) == entrance })
 		})
-		identity, papers := first.Joined()
-		kioskFirst := append([]cluster.Member{{ID: entrance, Address: kiosk.Address}}, cluster.MembersOf(papers)...)
+		identity, creds := first.Joined()
+		kioskFirst := append([]cluster.Member{{ID: entrance, Address: kiosk.Address}}, cluster.MembersOf(creds)...)
 		clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: kioskFirst}).Invite("desk", machines.Desk, false)
 	})
 }
@@ -177,12 +177,12 @@ func TestARevokedMachineIsPutOut(t *testing.T) {
 		first, _ := clustertest.Found(t, officetest.Plan())
 		w := first.Window()
 		desk := clustertest.Machine(t)
-		p := desk.Join(w.Invite("desk", machines.Desk, false).Text)
+		creds := desk.Join(w.Invite("desk", machines.Desk, false).Text)
 		clerk := desk.Window()
 		clerk.UntilContact("the office", isCurrent)
-		w.Must(machines.RevokeMachine{Machine: machines.ID(p.Machine)})
+		w.Must(machines.RevokeMachine{Machine: machines.ID(creds.Machine)})
 		clerk.UntilContact("it is put out", isLost)
-		_, err := desk.Newcomer().Renew(t.Context(), p.Authorities, first.Address)
+		_, err := desk.Newcomer().Renew(t.Context(), creds.Authorities, first.Address)
 		if joining.CodeOf(err) != joining.MachineGone {
 			t.Errorf("a revoked machine renews: %v", err)
 		}
@@ -197,20 +197,20 @@ func TestAMachineThatWasOffForLongComesBack(t *testing.T) {
 		w := first.Window()
 		desk := clustertest.Machine(t)
 		desk.Join(w.Invite("desk", machines.Desk, false).Text)
-		p, err := desk.Folder.Papers()
+		creds, err := desk.Folder.Credentials()
 		if err != nil {
 			t.Fatal(err)
 		}
-		later, err := desk.Newcomer().Renew(t.Context(), p.Authorities, p.Members[0].Address)
+		later, err := desk.Newcomer().Renew(t.Context(), creds.Authorities, creds.Members[0].Address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		was, is := leaf(t, p), leaf(t, later)
+		was, is := leaf(t, creds), leaf(t, later)
 		if was.SerialNumber.Cmp(is.SerialNumber) == 0 {
 			t.Error("the certificate is the old one")
 		}
 		w.Until("the register knows the new one", func(s *office.State) bool {
-			m, _ := s.Machines.Machine(machines.ID(p.Machine))
+			m, _ := s.Machines.Machine(machines.ID(creds.Machine))
 			return m.Serial == is.SerialNumber.Text(16)
 		})
 	})
@@ -224,7 +224,7 @@ func TestAMemberRenewsBeforeItsCertificateEnds(t *testing.T) {
 		w := first.Window()
 		w.OpenDay()
 		w.Until("the first machine", func(s *office.State) bool { return len(s.Machines.Machines) > 0 })
-		before, err := first.Folder.Papers()
+		before, err := first.Folder.Credentials()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -236,12 +236,12 @@ func TestAMemberRenewsBeforeItsCertificateEnds(t *testing.T) {
 			return s.Machines.Machines[0].Serial != leaf(t, before).SerialNumber.Text(16)
 		})
 		until(t, "the papers are kept", func() bool {
-			p, err := first.Folder.Papers()
-			return err == nil && leaf(t, p).SerialNumber.Text(16) == w.State().Machines.Machines[0].Serial
+			creds, err := first.Folder.Credentials()
+			return err == nil && leaf(t, creds).SerialNumber.Text(16) == w.State().Machines.Machines[0].Serial
 		})
-		identity, papers := first.Joined()
+		identity, creds := first.Joined()
 		identity.Clock = later
-		clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)}).UntilContact("the office", isCurrent)
+		clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(creds)}).UntilContact("the office", isCurrent)
 	})
 }
 
@@ -274,8 +274,8 @@ func TestAnOfficeBeginsWithoutANetwork(t *testing.T) {
 			t.Fatal(err)
 		}
 		f.Start()
-		identity, papers := f.Joined()
-		w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: papers.Machine, Address: f.Address}}})
+		identity, creds := f.Joined()
+		w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: creds.Machine, Address: f.Address}}})
 		w.Until("the machine has told the address that it has by now", func(s *office.State) bool {
 			return len(s.Machines.Machines) == 1 && len(s.Machines.Machines[0].Addresses) == 1
 		})

@@ -8,9 +8,9 @@ import (
 	"okienko/cluster/joining"
 )
 
-func leaf(t *testing.T, p joining.Papers) *x509.Certificate {
+func leaf(t *testing.T, creds joining.Credentials) *x509.Certificate {
 	t.Helper()
-	c, err := p.Leaf()
+	c, err := creds.Leaf()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,7 +59,7 @@ func renewing(t *testing.T, o *clustertest.Office, machine string) *clustertest.
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &cluster.Renewal{Credentials: store, Identity: identity, Log: slog.New(slog.DiscardHandler)}
+	r := &cluster.Renewal{CredentialStore: store, Identity: identity, Log: slog.New(slog.DiscardHandler)}
 	ctx, cancel := context.WithCancel(t.Context())
 	var done sync.WaitGroup
 	done.Go(func() { r.Run(ctx) })

@@ -88,7 +88,7 @@ func (m *Member) changeKeys(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	papers, err := m.askRenewalAs(ctx, joining.Newcomer{Key: next.Machine, Succession: succession})
+	creds, err := m.askRenewalAs(ctx, joining.Newcomer{Key: next.Machine, Succession: succession})
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (m *Member) changeKeys(ctx context.Context) error {
 	if m.isTrusted() {
 		former = m.sealingKey()
 	}
-	if err := folder.ChangeKeys(papers, former); err != nil {
+	if err := folder.ChangeKeys(creds, former); err != nil {
 		return err
 	}
 

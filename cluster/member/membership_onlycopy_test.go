@@ -42,7 +42,7 @@ func TestAReplacementEndsWhenTheNewComputerHasEverything(t *testing.T) {
 		w := first.Window()
 		film := w.Put(clustertest.Film(1, 24<<20))
 		w.Must(clustertest.Hang("film", film))
-		old := machines.ID(first.Papers().Machine)
+		old := machines.ID(first.Credentials().Machine)
 		second, next := joins(t, w, cluster.Wanted{Replaces: old})
 		second.Window().Until(isReplaced(old, next, "back office"))
 		if !exists(storedAt(second.Dir, film)) {

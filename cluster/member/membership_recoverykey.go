@@ -28,7 +28,7 @@ import (
 // has a member. The key decrypts the office's key, so the computer signs its own certificate and
 // then registers itself as a client.
 //
-// The office's key is the private key of its certificate authority, and papers ([joining.Papers])
+// The office's key is the private key of its certificate authority, and [joining.Credentials]
 // are a machine's credentials. A survey asks every member how much of the log it has. If too few
 // voters answer, a rescue (recovery.go) can continue the office from the newest surviving log.
 
@@ -49,9 +49,9 @@ type KeyAdmission struct {
 
 // KeyAdmitted is the result of AdmitWithKey.
 type KeyAdmitted struct {
-	Papers  joining.Papers
-	Rescued bool   // the office had no majority
-	Lacks   []Lack // what the office uses, and no member that answers can have
+	Credentials joining.Credentials
+	Rescued     bool   // the office had no majority
+	Lacks       []Lack // what the office uses, and no member that answers can have
 }
 
 // Lack is a kind of data that only trusted members store outside the log, so that the recovery key cannot bring it
@@ -109,7 +109,7 @@ func AdmitWithKey(ctx context.Context, k KeyAdmission) (KeyAdmitted, error) {
 
 	a.client = cluster.Open(cluster.ClientConfig{
 		Identity: a.identity,
-		Members:  cluster.MembersOf(a.result.Papers),
+		Members:  cluster.MembersOf(a.result.Credentials),
 		News:     a.onUpdate,
 	})
 	defer a.client.Close()
@@ -120,7 +120,7 @@ func AdmitWithKey(ctx context.Context, k KeyAdmission) (KeyAdmitted, error) {
 	if err := a.whileOfficeWorks(ctx, a.register, a.shareSecrets, a.findLacks); err != nil {
 		return KeyAdmitted{}, err
 	}
-	return a.result, k.Folder.Keep(a.result.Papers)
+	return a.result, k.Folder.Keep(a.result.Credentials)
 }
 
 // keyAdmission is one run of AdmitWithKey.
@@ -163,7 +163,7 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	papers := joining.Papers{
+	creds := joining.Credentials{
 		Office:      register.Office,
 		Role:        string(machines.Admin),
 		Name:        a.Name,
@@ -171,20 +171,20 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 		Authorities: register.Authorities,
 		Members:     register.Members,
 	}
-	papers.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	creds.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
 	if err != nil {
 		return err
 	}
 
-	subject := joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}
+	subject := joining.Subject{Machine: creds.Machine, Role: creds.Role, Office: creds.Office}
 	cert, err := authority.Issue(&keys.Machine.PublicKey, subject, time.Now())
 	if err != nil {
 		return err
 	}
-	papers.Certificate = cert.Raw
-	a.result.Papers = papers
+	creds.Certificate = cert.Raw
+	a.result.Credentials = creds
 	a.entry = machines.AdmitWithKey{
-		Machine:   machines.ID(papers.Machine),
+		Machine:   machines.ID(creds.Machine),
 		Name:      a.Name,
 		Key:       cluster.KeyOf(cert),
 		Recipient: keys.Recipient,
@@ -195,12 +195,12 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 		Expires:   queue.At(cert.NotAfter),
 	}
 
-	a.identity, err = cluster.NewIdentity(cluster.Proof{Pair: papers.Pair(keys)})
+	a.identity, err = cluster.NewIdentity(cluster.Proof{Pair: creds.Pair(keys)})
 	if err != nil {
 		return err
 	}
 	a.identity.Network = a.Network
-	return a.identity.Install(papers)
+	return a.identity.Install(creds)
 }
 
 // ensureMajority checks that the office has a majority. If it has none, ensureMajority rescues the
@@ -211,7 +211,7 @@ func (a *keyAdmission) ensureMajority(ctx context.Context) error {
 		return err
 	}
 
-	a.members = append(cluster.MembersOf(a.result.Papers), cluster.MembersIn(&a.registerBefore)...)
+	a.members = append(cluster.MembersOf(a.result.Credentials), cluster.MembersIn(&a.registerBefore)...)
 	a.responders, err = a.survey(ctx)
 	if !a.Rescue || joining.CodeOf(err) != joining.NoMajority {
 		return err
@@ -378,7 +378,7 @@ func (a *keyAdmission) resealCommands(s *office.State) ([]office.Command, error)
 func (a *keyAdmission) findLacks(ctx context.Context) error {
 	return a.read(ctx, func(s *office.State) {
 		if entry, known := s.Machines.Machine(a.entry.Machine); known {
-			a.result.Papers.Name = entry.Name // with a number, if the name was taken
+			a.result.Credentials.Name = entry.Name // with a number, if the name was taken
 		}
 		a.result.Lacks = lacksOf(&s.Machines, a.responders, dataOutsideLog(s))
 	})
@@ -425,7 +425,7 @@ func (a *keyAdmission) readRegister(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyStepTimeout)
 	defer cancel()
 
-	authorities := a.result.Papers.Authorities
+	authorities := a.result.Credentials.Authorities
 	isPresent := func(one machines.Authority) bool {
 		return bytes.Equal(one.Certificate, authorities[len(authorities)-1])
 	}

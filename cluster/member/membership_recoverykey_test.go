@@ -69,8 +69,8 @@ func managedOffice(t *testing.T, kiosks int) (manager *clustertest.Formed, other
 // windowOnOwn returns a window that begins with its own machine's member.
 func windowOnOwn(t *testing.T, f *clustertest.Formed) *clustertest.Window {
 	t.Helper()
-	identity, papers := f.Joined()
-	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: papers.Machine, Address: f.Address}}})
+	identity, creds := f.Joined()
+	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: creds.Machine, Address: f.Address}}})
 }
 
 func admitWithKey(f *clustertest.Formed, key string, rescue bool, at *clustertest.Formed) (member.KeyAdmitted, error) {
@@ -89,12 +89,12 @@ func manages(t *testing.T, f, lost *clustertest.Formed) {
 	w.Until("it has the secrets", func(s *office.State) bool { return slices.Contains(s.People.Pepper.To, f.Keys.Recipient) })
 
 	s := w.State()
-	if uses := s.Machines.KeyUses; len(uses) != 1 || string(uses[0].Machine) != f.Papers().Machine {
+	if uses := s.Machines.KeyUses; len(uses) != 1 || string(uses[0].Machine) != f.Credentials().Machine {
 		t.Errorf("the uses of the key are %+v", uses)
 	}
 
 	pin, _ := s.People.PIN("zofia")
-	proof, err := secrets.New(f.Keys.Sealing).SignIn(pin, s.People.Pepper, zofiasPIN, f.Papers().Machine, w.Name())
+	proof, err := secrets.New(f.Keys.Sealing).SignIn(pin, s.People.Pepper, zofiasPIN, f.Credentials().Machine, w.Name())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func manages(t *testing.T, f, lost *clustertest.Formed) {
 		t.Fatal("the old PIN does not work")
 	}
 
-	w.Must(machines.RevokeMachine{Machine: machines.ID(lost.Papers().Machine)})
+	w.Must(machines.RevokeMachine{Machine: machines.ID(lost.Credentials().Machine)})
 	invited := w.Invite("desk", machines.Desk, false)
 	windowOnOwn(t, f).Until("its member knows the invitation", func(s *office.State) bool {
 		_, known := s.Machines.Invitation(invited.ID)
@@ -262,13 +262,13 @@ func TestAnAdmissionUnderATakenNameTellsTheRealOne(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		manager, _, key := managedOffice(t, 0)
-		fresh, taken := clustertest.Machine(t), manager.Papers().Name
+		fresh, taken := clustertest.Machine(t), manager.Credentials().Name
 		got, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
 			Network: virtual.NetworkOf(t),
 			Folder:  fresh.Folder, Key: key, Name: taken, Addresses: []string{fresh.Address}, At: []string{manager.Address},
 		})
-		if err != nil || got.Papers.Name != taken+" 2" {
-			t.Errorf("beside %q it is called %q: %v; want %q", taken, got.Papers.Name, err, taken+" 2")
+		if err != nil || got.Credentials.Name != taken+" 2" {
+			t.Errorf("beside %q it is called %q: %v; want %q", taken, got.Credentials.Name, err, taken+" 2")
 		}
 	})
 }
@@ -302,8 +302,8 @@ func TestTheRecoveryKeyNamesWhatAnUpgradeWaitsFor(t *testing.T) {
 		}
 		newcomer := older.Newcomer()
 		newcomer.Level = feature.RecoveryKeyCommands - 1
-		papers, err := newcomer.ByInvitation(t.Context(), invitation)
-		if err := errors.Join(err, older.Folder.Keep(papers)); err != nil {
+		creds, err := newcomer.ByInvitation(t.Context(), invitation)
+		if err := errors.Join(err, older.Folder.Keep(creds)); err != nil {
 			t.Fatal(err)
 		}
 

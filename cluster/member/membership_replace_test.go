@@ -72,7 +72,7 @@ func TestTheOnlyMachineIsReplaced(t *testing.T) {
 		w := first.Window()
 		w.OpenDay()
 		w.Must(clustertest.Issue())
-		old := machines.ID(first.Papers().Machine)
+		old := machines.ID(first.Credentials().Machine)
 		second, next := joins(t, w, cluster.Wanted{Replaces: old})
 		w = second.Window()
 		w.Until(isReplaced(old, next, "back office"))
@@ -94,7 +94,7 @@ func TestASuccessorTakesTheVoteWithoutDelay(t *testing.T) {
 		first, _ := clustertest.FoundTuned(t, officetest.Plan(), patient)
 		w := first.Window()
 		w.OpenDay()
-		second, next := joinsTuned(t, w, cluster.Wanted{Replaces: machines.ID(first.Papers().Machine)}, patient)
+		second, next := joinsTuned(t, w, cluster.Wanted{Replaces: machines.ID(first.Credentials().Machine)}, patient)
 		w = second.Window()
 		awaitHealth(t, w, "only the new one votes", func(h cluster.Health) bool {
 			return h.Settled && !slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Votes != (m.Machine == next) })

@@ -41,10 +41,10 @@ func (c computer) moveTo(n int) {
 	c.Address = net.JoinHostPort(c.host.Address.String(), "7411")
 }
 
-// watch opens a window on the computer, configured from its papers.
+// watch opens a window on the computer, configured from its credentials.
 func (c computer) watch() *clustertest.Window {
 	c.T.Helper()
-	identity, papers, err := cluster.LoadJoined(c.Folder)
+	identity, creds, err := cluster.LoadJoined(c.Folder)
 	if err != nil {
 		c.T.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func (c computer) watch() *clustertest.Window {
 	renewing.Go(func() { r.Run(ctx) })
 	c.T.Cleanup(func() { cancel(); renewing.Wait() })
 	return clustertest.Watch(c.T, cluster.ClientConfig{
-		Identity: identity, Members: cluster.MembersOf(papers), Beacon: true, Clock: c.clock, News: r.News, Contact: r.Contact,
+		Identity: identity, Members: cluster.MembersOf(creds), Beacon: true, Clock: c.clock, News: r.News, Contact: r.Contact,
 	})
 }
 
@@ -131,9 +131,9 @@ func (c computer) join(w *clustertest.Window, name string, keeps bool) {
 	})
 	n := c.Newcomer()
 	n.Dial = clustertest.Place{Host: c.host}.Dial
-	p, err := n.ByInvitation(c.T.Context(), i)
+	creds, err := n.ByInvitation(c.T.Context(), i)
 	if err == nil {
-		err = c.Folder.Keep(p)
+		err = c.Folder.Keep(creds)
 	}
 	if err != nil {
 		c.T.Fatal(err)
@@ -146,7 +146,7 @@ func (o routed) registered(t *testing.T) {
 	t.Helper()
 	o.clerk.Until("the register has the new addresses", func(s *office.State) bool {
 		for _, c := range o.members {
-			m, _ := s.Machines.Machine(machines.ID(c.Papers().Machine))
+			m, _ := s.Machines.Machine(machines.ID(c.Credentials().Machine))
 			if len(m.Addresses) != 1 || m.Addresses[0] != c.Address {
 				return false
 			}

@@ -35,16 +35,16 @@ func TestAForcedRestoreDoesNotReplaceMonthsOfLaterWork(t *testing.T) {
 		}
 		o.workedUntil(time.Now().AddDate(0, 3, 0))
 		spare.Start()
-		identity, papers := spare.Joined()
+		identity, creds := spare.Joined()
 		until(t, "the copy stands apart", func() bool {
-			beat, err := cluster.Ask(t.Context(), withKnownIncarnation(t, identity, spare), cluster.MembersOf(papers)[0])
+			beat, err := cluster.Ask(t.Context(), withKnownIncarnation(t, identity, spare), cluster.MembersOf(creds)[0])
 			return err == nil && beat.Trouble == feed.Apart
 		})
-		if _, err := cluster.Ask(t.Context(), identity, cluster.MembersOf(o.manager.Papers())[0]); err == nil {
+		if _, err := cluster.Ask(t.Context(), identity, cluster.MembersOf(o.manager.Credentials())[0]); err == nil {
 			t.Error("the office answers a window of the copy")
 		}
 		o.book()
-		awaitHealth(t, o.w, "the office is whole", following(desk.Papers().Machine))
+		awaitHealth(t, o.w, "the office is whole", following(desk.Credentials().Machine))
 		if o.w.State().Machines.Incarnation != 0 || len(o.manager.Member.Failed())+len(desk.Member.Failed()) > 0 {
 			t.Error("the office changed its incarnation, or a member stopped, want neither")
 		}
@@ -59,6 +59,6 @@ func TestAForcedRestoreReplacesAnOfficeWhoseClockWasAhead(t *testing.T) {
 		o.workedUntil(time.Now().AddDate(0, 3, 0))
 		fresh := o.startRestored(text, member.Restoring{Anyway: true})
 		follows(t, o.manager)
-		awaitHealth(t, fresh.Window(), "the office has yielded", following(o.manager.Papers().Machine))
+		awaitHealth(t, fresh.Window(), "the office has yielded", following(o.manager.Credentials().Machine))
 	})
 }

@@ -67,12 +67,12 @@ func (m *Member) introduceTo(ctx context.Context, id string) error {
 	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 	defer cancel()
 
-	papers, _ := joining.FolderIn(m.cfg.Dir).Papers() // a machine with keys from files has none, and no name
+	creds, _ := joining.FolderIn(m.cfg.Dir).Credentials() // a machine with keys from files has none, and no name
 	peer := peers.Conn{ID: id}
 	defer peer.Close()
 
 	var members []cluster.Member
-	self := cluster.Returning{Name: papers.Name, Keeps: true /* is a member */, Addresses: m.ownAddresses()}
+	self := cluster.Returning{Name: creds.Name, Keeps: true /* is a member */, Addresses: m.ownAddresses()}
 	if err := peer.Ask(ctx, m.directory, cluster.AboutReturn, self, &members); err != nil {
 		return err
 	}

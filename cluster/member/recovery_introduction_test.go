@@ -180,17 +180,17 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 		follows(t, late)
 		w := fresh.Window()
 		awaitHealth(t, w, "both have caught up and vote", func(h cluster.Health) bool {
-			return following(desk.Papers().Machine, late.Papers().Machine)(h) && len(votersOf(h)) == 3
+			return following(desk.Credentials().Machine, late.Credentials().Machine)(h) && len(votersOf(h)) == 3
 		})
 
 		register := w.State().Machines
-		if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" || entry.Expires == 0 {
+		if entry, _ := register.Machine(machines.ID(late.Credentials().Machine)); entry.Name != "late" || entry.Expires == 0 {
 			t.Errorf("the late machine is registered as %+v", entry)
 		}
 		awaitHealth(t, w, "the desk tells of its newer data", func(h cluster.Health) bool {
 			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
 				_, err := os.Stat(filepath.Join(desk.Dir, m.Replaced.Folder, "log.db"))
-				return string(m.Machine) == desk.Papers().Machine && m.Replaced.Backup > 0 && m.Replaced.Until > m.Replaced.Backup && err == nil
+				return string(m.Machine) == desk.Credentials().Machine && m.Replaced.Backup > 0 && m.Replaced.Until > m.Replaced.Backup && err == nil
 			})
 		})
 
@@ -222,13 +222,13 @@ func TestAnOldMemberNamesTheRestoredComputer(t *testing.T) {
 			t.Fatal(err)
 		}
 		comesBack(t, desk)
-		identity, papers := desk.Joined()
+		identity, creds := desk.Joined()
 		until(t, "it asks for the restored computer, and reports no damage", func() bool {
-			beat, err := cluster.Ask(t.Context(), withKnownIncarnation(t, identity, desk), cluster.Member{ID: papers.Machine, Address: desk.Address})
+			beat, err := cluster.Ask(t.Context(), withKnownIncarnation(t, identity, desk), cluster.Member{ID: creds.Machine, Address: desk.Address})
 			return err == nil && beat.Awaits == "fresh" && beat.Trouble == feed.NoTrouble
 		})
 		fresh.Start()
-		awaitHealth(t, fresh.Window(), "it has followed", following(papers.Machine))
+		awaitHealth(t, fresh.Window(), "it has followed", following(creds.Machine))
 	})
 }
 
@@ -249,7 +249,7 @@ func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
 			f.Start()
 			follows(t, f)
 		}
-		id := display.Papers().Machine
+		id := display.Credentials().Machine
 		awaitHealth(t, w, "the display has caught up", following(id))
 		w.Until(registered(machines.ID(id)))
 		if entry, _ := w.State().Machines.Machine(machines.ID(id)); !entry.Keeps || entry.Trusted() {
@@ -266,15 +266,15 @@ func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
 		o := foundFormer(t)
 		off, standBy := o.add("off", machines.Desk), o.add("stand-by", machines.Desk)
 		for _, f := range []*clustertest.Formed{off, standBy} {
-			o.w.Must(machines.MarkStaysOn{Machine: machines.ID(f.Papers().Machine)})
+			o.w.Must(machines.MarkStaysOn{Machine: machines.ID(f.Credentials().Machine)})
 		}
 		awaitHealth(t, o.w, "one votes", func(h cluster.Health) bool { return len(votersOf(h)) == 1 })
 		off.Stop()
 		w := o.add("successor", machines.Admin).Window()
 		w.UntilContact("the successor is current", isCurrent)
-		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
+		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Credentials().Machine)})
 		off.Start()
-		awaitHealth(t, w, "it has caught up", following(off.Papers().Machine))
+		awaitHealth(t, w, "it has caught up", following(off.Credentials().Machine))
 	})
 }
 
@@ -284,11 +284,11 @@ func TestTheLeaderTakesAMuchLaterTermFromAMemberWithoutAVote(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		standBy := o.add("desk", machines.Desk)
-		awaitHealth(t, o.w, "it has caught up", following(standBy.Papers().Machine))
+		awaitHealth(t, o.w, "it has caught up", following(standBy.Credentials().Machine))
 		standBy.Member.AdoptTerm(5000)
 		clustertest.Eventually(t, "the leader has a later term", func() bool { return o.manager.Member.Term() > 5000 })
 		o.book()
-		awaitHealth(t, o.w, "it follows again", following(standBy.Papers().Machine))
+		awaitHealth(t, o.w, "it follows again", following(standBy.Credentials().Machine))
 	})
 }
 
@@ -322,7 +322,7 @@ func TestARestoreNoticesTheOffice(t *testing.T) {
 		fresh := o.startRestored(text, member.Restoring{Anyway: true})
 		follows(t, o.manager)
 		follows(t, desk)
-		awaitHealth(t, fresh.Window(), "the working office has yielded", following(o.manager.Papers().Machine, desk.Papers().Machine))
+		awaitHealth(t, fresh.Window(), "the working office has yielded", following(o.manager.Credentials().Machine, desk.Credentials().Machine))
 	})
 }
 
@@ -356,7 +356,7 @@ func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 		text := backedUp(t, o.w)
 		asleep.Stop()
 
-		roots, err := joining.Roots(o.manager.Papers().Authorities)
+		roots, err := joining.Roots(o.manager.Credentials().Authorities)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -371,15 +371,15 @@ func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 		}
 		asleep.Start() // it has no memory of work, so only the copy's silence protects it
 		rehearsal.Start()
-		identity, papers := rehearsal.Joined()
-		members := cluster.MembersOf(papers)
+		identity, creds := rehearsal.Joined()
+		members := cluster.MembersOf(creds)
 		until(t, "the copy stands apart", func() bool {
 			beat, err := cluster.Ask(t.Context(), withKnownIncarnation(t, identity, rehearsal), members[0])
 			return err == nil && beat.Trouble == feed.Apart
 		})
 
 		o.book()
-		awaitHealth(t, o.w, "the office is whole", following(asleep.Papers().Machine))
+		awaitHealth(t, o.w, "the office is whole", following(asleep.Credentials().Machine))
 		if s := o.w.State(); s.Machines.Incarnation != 0 || len(o.manager.Member.Failed())+len(asleep.Member.Failed()) > 0 {
 			t.Fatal("the office changed its incarnation, or a member stopped, want neither")
 		}
@@ -389,7 +389,7 @@ func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 		w.Until("the copy", afterIncarnation(0))
 		register, rescued := w.State().Machines, make(chan error, 1)
 		go func() {
-			rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(papers.Machine), o.key)
+			rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(creds.Machine), o.key)
 		}()
 
 		failsWith(t, rehearsal.Member, feed.BeingRepaired)

@@ -30,7 +30,7 @@ func TestAppointmentsMadeAfterTheBackupComeBackByThemselves(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		desk := o.add("desk", machines.Desk)
-		id := desk.Papers().Machine
+		id := desk.Credentials().Machine
 
 		cancelled := o.book()
 		text := backedUp(t, o.w)
@@ -77,7 +77,7 @@ func TestCalendarEntriesMadeAfterTheBackupComeBack(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		desk := o.add("desk", machines.Desk)
-		id := desk.Papers().Machine
+		id := desk.Credentials().Machine
 
 		dayOff := func(id plan.EntryID, in int) queue.SaveEntry {
 			day := calendar.DateOf(time.Now(), time.UTC).AddDays(in)

@@ -190,7 +190,7 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	}
 
 	before := state.Queue
-	papers, err := r.registerMachine(state, authority, keys, secret)
+	creds, err := r.registerMachine(state, authority, keys, secret)
 	if err != nil {
 		return header, nil, fmt.Errorf("admit this machine into the office: %w", err)
 	}
@@ -206,8 +206,8 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 		q.Level = before.Level
 	}
 
-	entry, _ := state.Machines.Machine(machines.ID(papers.Machine)) // the register adds a number to a name that is taken
-	incarnation.Machine = papers.Machine
+	entry, _ := state.Machines.Machine(machines.ID(creds.Machine)) // the register adds a number to a name that is taken
+	incarnation.Machine = creds.Machine
 	incarnation.Name = entry.Name
 	incarnation.Backup = header.Made.Time()
 	incarnation, err = authority.Begin(incarnation)
@@ -216,7 +216,7 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	}
 
 	old, err := BeginAnew(dir, Anew{
-		Machine:     papers.Machine,
+		Machine:     creds.Machine,
 		State:       state,
 		Index:       header.Index,
 		Term:        header.Term,
@@ -233,7 +233,7 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	if err := upgrade.SkipTrial(dir, &state.Machines); err != nil {
 		return header, nil, err
 	}
-	return header, state, folder.Keep(papers)
+	return header, state, folder.Keep(creds)
 }
 
 // restoreMedia copies the pictures and films from beside the backup into the new data folder.
@@ -251,31 +251,31 @@ func (r Restoring) restoreMedia(dir string, h backup.Header, secret string) erro
 
 // registerMachine creates this machine's credentials, registers it, and re-encrypts to it the secrets that
 // the recovery key opens.
-func (r Restoring) registerMachine(s *office.State, authority joining.Authority, keys joining.Keys, secret string) (joining.Papers, error) {
-	papers := joining.Papers{Office: s.Machines.Office, Role: string(machines.Admin), Name: r.Machine, Keeps: true}
+func (r Restoring) registerMachine(s *office.State, authority joining.Authority, keys joining.Keys, secret string) (joining.Credentials, error) {
+	creds := joining.Credentials{Office: s.Machines.Office, Role: string(machines.Admin), Name: r.Machine, Keeps: true}
 	var err error
-	papers.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
+	creds.Machine, err = joining.MachineID(&keys.Machine.PublicKey)
 	if err != nil {
-		return papers, err
+		return creds, err
 	}
 
-	subject := joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}
+	subject := joining.Subject{Machine: creds.Machine, Role: creds.Role, Office: creds.Office}
 	cert, err := authority.Issue(&keys.Machine.PublicKey, subject, r.Now)
 	if err != nil {
-		return papers, err
+		return creds, err
 	}
-	papers.Certificate = cert.Raw
+	creds.Certificate = cert.Raw
 
 	for _, a := range s.Machines.Authorities {
-		papers.Authorities = append(papers.Authorities, a.Certificate)
+		creds.Authorities = append(creds.Authorities, a.Certificate)
 	}
 	for _, a := range r.Addresses {
-		papers.Members = append(papers.Members, joining.Address{Machine: papers.Machine, Address: a})
+		creds.Members = append(creds.Members, joining.Address{Machine: creds.Machine, Address: a})
 	}
 
 	key := joining.KeyHash(cert)
-	err = r.apply(s, papers.Machine, 1, machines.RegisterMachine{Machine: machines.Machine{
-		ID:        machines.ID(papers.Machine),
+	err = r.apply(s, creds.Machine, 1, machines.RegisterMachine{Machine: machines.Machine{
+		ID:        machines.ID(creds.Machine),
 		Name:      r.Machine,
 		Role:      machines.Admin,
 		Keeps:     true,
@@ -289,13 +289,13 @@ func (r Restoring) registerMachine(s *office.State, authority joining.Authority,
 		Expires:   queue.At(cert.NotAfter),
 	}})
 	if err != nil {
-		return papers, err
+		return creds, err
 	}
 
 	// The machines that can decrypt the office's key may all be gone.
 	sealed, err := authority.SealKey(s.Machines.KeyRecipients()...)
 	if err != nil {
-		return papers, err
+		return creds, err
 	}
 	due := []office.Command{
 		machines.SealAuthority{Sealed: sealed},
@@ -303,11 +303,11 @@ func (r Restoring) registerMachine(s *office.State, authority joining.Authority,
 	}
 	due = append(due, resealAllSecrets(s, secret)...)
 	for i, c := range due {
-		if err := r.apply(s, papers.Machine, uint64(i+2), c); err != nil { // RegisterMachine was command 1
-			return papers, err
+		if err := r.apply(s, creds.Machine, uint64(i+2), c); err != nil { // RegisterMachine was command 1
+			return creds, err
 		}
 	}
-	return papers, nil
+	return creds, nil
 }
 
 // apply applies a command directly to the state, before the new log starts.

@@ -77,7 +77,7 @@ type loss struct {
 
 func newLoss(o *formerOffice, role machines.Role) *loss {
 	survivor := o.add("survivor", role)
-	return &loss{formerOffice: o, survivor: survivor, id: survivor.Papers().Machine}
+	return &loss{formerOffice: o, survivor: survivor, id: survivor.Credentials().Machine}
 }
 
 // bookAndFail books an appointment, and switches both computers off once the survivor has it.
@@ -85,7 +85,7 @@ func (l *loss) bookAndFail() {
 	l.visit = bookVisit(l.t, l.w, 10)
 	w := l.survivor.Window()
 	w.Until(hasVisit(l.visit))
-	if l.survivor.Papers().Role != string(machines.Kiosk) {
+	if l.survivor.Credentials().Role != string(machines.Kiosk) {
 		until(l.t, "the survivor has the key", func() bool { return keysOn(l.survivor) > 0 })
 	}
 

@@ -24,12 +24,12 @@ func TestACopyFromBeforeAChangeOfSecretsIsToldOnBothSides(t *testing.T) {
 		o.w.Until("the old key is dropped", func(s *office.State) bool {
 			return len(s.Machines.Authorities) == 1 && s.Machines.Authorities[0].Exposure > 0
 		})
-		until(t, "the member trusts only the new key", func() bool { return len(o.manager.Papers().Authorities) == 1 })
+		until(t, "the member trusts only the new key", func() bool { return len(o.manager.Credentials().Authorities) == 1 })
 		o.w.Must(clustertest.Issue())
 
 		restored := o.startRestored(text, member.Restoring{Network: unplugged{}})
-		identity, papers := restored.Joined()
-		w := clustertest.Watch(t, cluster.ClientConfig{Identity: withKnownIncarnation(t, identity, restored), Members: cluster.MembersOf(papers)})
+		identity, creds := restored.Joined()
+		w := clustertest.Watch(t, cluster.ClientConfig{Identity: withKnownIncarnation(t, identity, restored), Members: cluster.MembersOf(creds)})
 		o.w.UntilContact("the office tells of the copy", func(c feed.Contact) bool {
 			return c.Twice.Here.Ticket == "A001" && c.Twice.There.Name == "fresh"
 		})

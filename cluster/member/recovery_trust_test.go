@@ -29,7 +29,7 @@ func identityOf(t *testing.T, f *clustertest.Formed) *cluster.Identity {
 }
 
 func beaconOf(f *clustertest.Formed) joining.Beacon {
-	return joining.Beacon{Machine: f.Papers().Machine, Addresses: []string{f.Address}}
+	return joining.Beacon{Machine: f.Credentials().Machine, Addresses: []string{f.Address}}
 }
 
 // The machine was off during the rehearsal, so only the others know that the office outlasted it.
@@ -61,7 +61,7 @@ func TestAMachineThatHasJustStartedDoesNotFollowARehearsal(t *testing.T) {
 		asleep.Tune = func(c *member.Config) { briskly(c); own = c.Identity }
 		asleep.Start()
 		window := identityOf(t, asleep)
-		clustertest.Watch(t, cluster.ClientConfig{Identity: window, Members: cluster.MembersOf(asleep.Papers())})
+		clustertest.Watch(t, cluster.ClientConfig{Identity: window, Members: cluster.MembersOf(asleep.Credentials())})
 
 		for _, way := range []struct {
 			name string
@@ -78,7 +78,7 @@ func TestAMachineThatHasJustStartedDoesNotFollowARehearsal(t *testing.T) {
 			}
 		}
 		o.book()
-		awaitHealth(t, o.w, "the office is whole", following(asleep.Papers().Machine))
+		awaitHealth(t, o.w, "the office is whole", following(asleep.Credentials().Machine))
 
 		o.manager.Stop() // without a working office, the same restore is a real one
 		own.Greet(t.Context(), beaconOf(rehearsal))
@@ -93,19 +93,19 @@ func TestAMemberThatKnowsNobodyIsReportedAndMayJoinAgain(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		off := o.add("off", machines.Desk)
-		id := machines.ID(off.Papers().Machine)
+		id := machines.ID(off.Credentials().Machine)
 		o.w.Must(machines.MarkStaysOn{Machine: id})
 		off.Stop()
 		w := o.add("successor", machines.Admin).Window()
 		w.UntilContact("the successor is current", isCurrent)
 		w.Until("the successor has the key", func(s *office.State) bool { return len(joining.SealedTo(s.Machines.SealedKey())) == 4 })
-		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
+		w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Credentials().Machine)})
 		o.manager.Stop()
 		off.Start()
 		awaitHealth(t, w, "the manager is told", func(h cluster.Health) bool {
 			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Machine == id && m.Adrift > time.Second })
 		})
-		if cluster.Accepted(t.Context(), identityOf(t, off), cluster.MembersOf(off.Papers())) {
+		if cluster.Accepted(t.Context(), identityOf(t, off), cluster.MembersOf(off.Credentials())) {
 			t.Error("its window has contact, and does not offer to join again")
 		}
 		w.Must(machines.RevokeMachine{Machine: id})
@@ -127,17 +127,17 @@ func TestAReplacedOfficeKeyOrdersNoRecovery(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			in, err := key.Incarnate(1, desk.Papers().Machine, time.Now())
+			in, err := key.Incarnate(1, desk.Credentials().Machine, time.Now())
 			if err != nil {
 				t.Fatal(err)
 			}
 			return in
 		}
 
-		byOldKey, at := recovery(), cluster.Member{ID: desk.Papers().Machine, Address: desk.Address}
+		byOldKey, at := recovery(), cluster.Member{ID: desk.Credentials().Machine, Address: desk.Address}
 		o.w.Must(machines.ChangeSecrets{})
 		o.w.Until("the new key", func(s *office.State) bool { return len(s.Machines.Authorities) == 2 })
-		until(t, "the desk knows both keys", func() bool { return len(desk.Papers().Authorities) == 2 })
+		until(t, "the desk knows both keys", func() bool { return len(desk.Credentials().Authorities) == 2 })
 		byNewKey := recovery()
 		desk.Stop()
 		o.manager.Stop()

@@ -22,7 +22,7 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 		desk := o.add("desk", machines.Desk)
 		text := backedUp(t, o.w)
 		late := o.add("late", machines.Admin)
-		id := machines.ID(late.Papers().Machine)
+		id := machines.ID(late.Credentials().Machine)
 		for _, f := range []*clustertest.Formed{late, desk, o.manager} {
 			f.Stop()
 		}
@@ -34,16 +34,16 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 		}
 
 		identity, _ := late.Joined()
-		client := cluster.Open(cluster.ClientConfig{Identity: withKnownIncarnation(t, identity, late), Members: cluster.MembersOf(fresh.Papers())})
+		client := cluster.Open(cluster.ClientConfig{Identity: withKnownIncarnation(t, identity, late), Members: cluster.MembersOf(fresh.Credentials())})
 		defer client.Close()
 		go func() {
-			_, _ = client.Do(t.Context(), machines.RenameMachine{Machine: machines.ID(desk.Papers().Machine), Name: "taken"})
+			_, _ = client.Do(t.Context(), machines.RenameMachine{Machine: machines.ID(desk.Credentials().Machine), Name: "taken"})
 		}()
 		failsWith(t, late.Member, feed.Removed)
 
 		w := fresh.Window()
 		w.Until("the office", afterIncarnation(0))
-		w.Must(machines.RenameMachine{Machine: machines.ID(fresh.Papers().Machine), Name: "restored"})
+		w.Must(machines.RenameMachine{Machine: machines.ID(fresh.Credentials().Machine), Name: "restored"})
 		for _, entry := range w.State().Machines.Machines {
 			if entry.ID == id || entry.Name == "taken" {
 				t.Errorf("the register has %+v", entry)
@@ -65,7 +65,7 @@ func TestAnOldMemberRepeatsTheRemovalsThatARestoreForgot(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		desk, gone := o.add("desk", machines.Desk), o.add("gone", machines.Admin)
-		text, id := backedUp(t, o.w), machines.ID(gone.Papers().Machine)
+		text, id := backedUp(t, o.w), machines.ID(gone.Credentials().Machine)
 		removed := func(s *office.State) bool {
 			entry, known := s.Machines.Machine(id)
 			return known && !entry.Belongs()
@@ -73,7 +73,7 @@ func TestAnOldMemberRepeatsTheRemovalsThatARestoreForgot(t *testing.T) {
 		gone.Stop()
 		o.w.Must(machines.RevokeMachine{Machine: id})
 		o.book()
-		awaitHealth(t, o.w, "the desk knows of it", following(desk.Papers().Machine))
+		awaitHealth(t, o.w, "the desk knows of it", following(desk.Credentials().Machine))
 		desk.Stop()
 		o.manager.Stop()
 

@@ -32,7 +32,7 @@ func TestStartingOverErasesContactsAndKeepsTheLastBackup(t *testing.T) {
 			t.Fatalf("got %+v, %v and the keys %v, want a backup and a contact's key", made, err, keys())
 		}
 
-		go w.Do(t.Context(), machines.StartOver{Machine: machines.ID(f.Papers().Machine)}) // the member may stop before it answers
+		go w.Do(t.Context(), machines.StartOver{Machine: machines.ID(f.Credentials().Machine)}) // the member may stop before it answers
 		<-f.Member.Failed()
 		f.Stop()
 		if len(keys()) > 0 || !exists(made.Path) {

@@ -81,7 +81,7 @@ func TestSurnamesFollowRightsAndAreRecorded(t *testing.T) {
 		ids := []booking.ID{card, tax, thursday, nextWeek, nameless, "unknown"}
 		ctx := t.Context()
 
-		g := guarded{b.admin, first.Papers().Machine, card, secrets.New(first.Keys.Sealing)}
+		g := guarded{b.admin, first.Credentials().Machine, card, secrets.New(first.Keys.Sealing)}
 		g.setPIN("zofia")
 		if _, err := g.WeekNames(ctx, ids); !refusedWith(err, string(office.NotSignedIn)) {
 			t.Errorf("nobody is signed in: %v", err)

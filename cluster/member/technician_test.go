@@ -83,7 +83,7 @@ func TestStartingOverGoesOnAfterACrash(t *testing.T) {
 		})
 		w := f.Window()
 		w.Until("the newest level", func(s *office.State) bool { return s.Machines.Level == office.Level })
-		go w.Do(t.Context(), machines.StartOver{Machine: machines.ID(f.Papers().Machine)}) // the member may stop before it answers
+		go w.Do(t.Context(), machines.StartOver{Machine: machines.ID(f.Credentials().Machine)}) // the member may stop before it answers
 		<-f.Member.Failed()
 		f.Stop()
 		if f.Folder.Removed() {

@@ -100,7 +100,7 @@ func (o *guardedOffice) add(wanted cluster.Wanted) *clustertest.Formed {
 	return f
 }
 
-func idOf(f *clustertest.Formed) machines.ID { return machines.ID(f.Papers().Machine) }
+func idOf(f *clustertest.Formed) machines.ID { return machines.ID(f.Credentials().Machine) }
 
 func (o *guardedOffice) keeper() *secrets.Keyring { return secrets.New(o.pc.Keys.Sealing) }
 
@@ -229,7 +229,7 @@ func TestAPublicDisplayHoldsNothingWhileItLeads(t *testing.T) {
 			backedUp(t, w)
 			openBackup(t, backupsOf(t, f)[0], o.recovery)
 			if found := loot(t, f, before, o.w.State()); len(found) > 0 {
-				t.Errorf("the folder of the %s gives away %q, want none", f.Papers().Role, found)
+				t.Errorf("the folder of the %s gives away %q, want none", f.Credentials().Role, found)
 			}
 		}
 		for _, c := range []office.Command{
@@ -342,14 +342,14 @@ func TestAStolenKeyAdmitsNobodyOnceTheSecretsAreChanged(t *testing.T) {
 		away := o.add(cluster.Wanted{Role: machines.Desk})
 		away.Stop() // so the old key stays trusted
 		f := clustertest.Machine(t)
-		papers := o.pc.Papers()
-		papers.Machine, papers.Keeps = "stranger", false
-		cert, err := stolen.Issue(&f.Keys.Machine.PublicKey, joining.Subject{Machine: papers.Machine, Role: papers.Role, Office: papers.Office}, time.Now())
+		creds := o.pc.Credentials()
+		creds.Machine, creds.Keeps = "stranger", false
+		cert, err := stolen.Issue(&f.Keys.Machine.PublicKey, joining.Subject{Machine: creds.Machine, Role: creds.Role, Office: creds.Office}, time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}
-		papers.Certificate = cert.Raw
-		if err := f.Folder.Keep(papers); err != nil {
+		creds.Certificate = cert.Raw
+		if err := f.Folder.Keep(creds); err != nil {
 			t.Fatal(err)
 		}
 		stranger, _ := f.Joined()

@@ -19,12 +19,12 @@ import (
 	"okienko/internal/machine/machinefile"
 )
 
-// A machine is a computer's identity in the office: its keys and its credentials (papers). The
+// A machine is a computer's identity in the office: its keys and its credentials. The
 // computer's system service publishes its machine as a [SharedMachine]. Each user account has its
 // own data folder, and this file keeps the identity in that folder in step with the published one.
 //
 // An account's identity is borrowed if it is such a copy. Otherwise the account has a machine of
-// its own, or none. Papers.Keeps means that the machine is a member, which stores the office's log.
+// its own, or none. Credentials.Keeps means that the machine is a member, which stores the office's log.
 
 // FolderOf returns the folder of the service that a machine file uses, or "" if it uses none.
 func FolderOf(file string) Folder { return Folder(machinefile.Accounts(file)) }
@@ -56,18 +56,18 @@ func (f Folder) SyncAccount(m config.Machine) error {
 	defer syncMu.Unlock()
 
 	shared, found := f.ReadMachine()
-	if !found || !m.Joins || shared.Papers.Machine == "" {
+	if !found || !m.Joins || shared.Credentials.Machine == "" {
 		return nil
 	}
 
 	folder := joining.Folder(m.Identity)
-	ownPapers, _ := folder.Papers() // it may have none
+	ownCreds, _ := folder.Credentials() // it may have none
 	_, borrowed := identity.Borrowed(m.Data)
-	isSameMachine := ownPapers.Machine == shared.Papers.Machine
+	isSameMachine := ownCreds.Machine == shared.Credentials.Machine
 
 	var err error
 	switch {
-	case isSameMachine && !borrowed && !shared.continues(ownPapers):
+	case isSameMachine && !borrowed && !shared.continues(ownCreds):
 		// Another account has given the service a machine that only has the same ID.
 	case isSameMachine && shared.StartsOver: // the manager has given the office up
 		err = folder.SaveRemoval(joining.ReasonStartsOver)
@@ -95,8 +95,8 @@ func (f Folder) SyncAccount(m config.Machine) error {
 
 // continues reports whether the shared machine is the machine with the credentials own: it has the
 // same ID, and the same key or that key's successor.
-func (o SharedMachine) continues(own joining.Papers) bool {
-	return o.Papers.Machine == own.Machine && o.Keys != nil && o.Keys.Succeed(o.Papers, own)
+func (o SharedMachine) continues(own joining.Credentials) bool {
+	return o.Credentials.Machine == own.Machine && o.Keys != nil && o.Keys.Succeed(o.Credentials, own)
 }
 
 // startNewMachine makes the shared machine replace whatever machine an account had before. The data
@@ -136,7 +136,7 @@ func (o SharedMachine) adopt(m config.Machine) error {
 			return err
 		}
 	}
-	return joining.Folder(m.Identity).Adopt(*o.Keys, o.Papers)
+	return joining.Folder(m.Identity).Adopt(*o.Keys, o.Credentials)
 }
 
 // refresh updates an account's earlier copy of the shared machine.
@@ -145,49 +145,49 @@ func (o SharedMachine) refresh(m config.Machine) error {
 	if listen, _ := identity.Borrowed(m.Data); listen != o.Listen || !keys.Equal(*o.Keys) {
 		return o.adopt(m)
 	}
-	return o.StorePapers(m)
+	return o.StoreCredentials(m)
 }
 
-// StorePapers stores the shared credentials in an account's identity folder, unless the account has
+// StoreCredentials stores the shared credentials in an account's identity folder, unless the account has
 // the same or newer credentials. An account's can be newer on a machine that is not a member, where
 // each account renews its own.
-func (o SharedMachine) StorePapers(m config.Machine) error {
+func (o SharedMachine) StoreCredentials(m config.Machine) error {
 	folder := joining.Folder(m.Identity)
-	own, err := folder.Papers()
+	own, err := folder.Credentials()
 	if err != nil {
 		return err
 	}
 
 	// A member's credentials are always taken, even if they are not newer.
-	isStale := !o.Papers.Keeps && !isNewer(o.Papers, own)
-	if reflect.DeepEqual(own, o.Papers) || isStale {
+	isStale := !o.Credentials.Keeps && !isNewer(o.Credentials, own)
+	if reflect.DeepEqual(own, o.Credentials) || isStale {
 		return nil
 	}
-	return folder.Keep(o.Papers)
+	return folder.Keep(o.Credentials)
 }
 
 // IsOutdated reports whether the shared credentials are older than an account's own, so that a new
 // account might not find the office with them. That can happen only on a machine that is not a
 // member, where each account renews its own.
-func (o SharedMachine) IsOutdated(own joining.Papers) bool {
+func (o SharedMachine) IsOutdated(own joining.Credentials) bool {
 	isListed := make(map[string]bool)
-	for _, m := range o.Papers.Members {
+	for _, m := range o.Credentials.Members {
 		isListed[m.Machine] = true
 	}
 
 	// The shared credentials lag if their certificate is older, or if they lack a member that the
 	// account knows.
-	lags := isNewer(own, o.Papers)
+	lags := isNewer(own, o.Credentials)
 	for _, m := range own.Members {
 		lags = lags || !isListed[m.Machine]
 	}
 	return lags && !own.Keeps
 }
 
-// isNewer reports whether the certificate in p became valid later than the certificate in than. It
+// isNewer reports whether the certificate in creds became valid later than the certificate in than. It
 // returns false if either cannot be parsed.
-func isNewer(p, than joining.Papers) bool {
-	a, errA := p.Leaf()
+func isNewer(creds, than joining.Credentials) bool {
+	a, errA := creds.Leaf()
 	b, errB := than.Leaf()
 	return errors.Join(errA, errB) == nil && a.NotBefore.After(b.NotBefore)
 }

@@ -138,7 +138,7 @@ func (f Folder) Await(ctx context.Context) error {
 
 // HasTakenOver reports whether the service has taken over an account's machine, whose folder must then run no member.
 func (f Folder) HasTakenOver(ctx context.Context, m config.Machine) bool {
-	own, err := joining.Folder(m.Identity).Papers()
+	own, err := joining.Folder(m.Identity).Credentials()
 	if _, found := f.ReadMachine(); !found || err != nil {
 		return false
 	}

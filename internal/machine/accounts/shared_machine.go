@@ -24,12 +24,12 @@ const sharedMachineFile = "offer.json"
 type SharedMachine struct {
 	Endpoint Endpoint `json:"door"`
 
-	Keys        *joining.KeyFiles `json:"keys,omitempty"`        // nil unless the machine belongs to an office
-	Papers      joining.Papers    `json:"papers,omitzero"`       // its credentials
-	Listen      string            `json:"listen,omitempty"`      // the address of its member
-	Incarnation []byte            `json:"incarnation,omitempty"` // proof of the office's newest known incarnation
-	Settings    string            `json:"settings,omitempty"`    // of the answer file with which it joined
-	Trouble     feed.Trouble      `json:"trouble,omitempty"`     // why its member last ended
+	Keys        *joining.KeyFiles   `json:"keys,omitempty"`        // nil unless the machine belongs to an office
+	Credentials joining.Credentials `json:"papers,omitzero"`       // its credentials
+	Listen      string              `json:"listen,omitempty"`      // the address of its member
+	Incarnation []byte              `json:"incarnation,omitempty"` // proof of the office's newest known incarnation
+	Settings    string              `json:"settings,omitempty"`    // of the answer file with which it joined
+	Trouble     feed.Trouble        `json:"trouble,omitempty"`     // why its member last ended
 
 	HasData           bool            `json:"holds,omitempty"`   // the service has the data of an office
 	Removed           bool            `json:"removed,omitempty"` // that office has removed the machine
@@ -54,7 +54,7 @@ func SharedMachineOf(m config.Machine) (SharedMachine, error) {
 	}
 
 	var err error
-	shared.Papers, err = folder.Papers()
+	shared.Credentials, err = folder.Credentials()
 	if err != nil || shared.Removed {
 		return shared, err
 	}
@@ -75,10 +75,10 @@ func SharedMachineOf(m config.Machine) (SharedMachine, error) {
 	// If neither case applies, the machine is a member with open keys, and those are shared.
 	keys, open := folder.OpenKeys()
 	switch {
-	case !shared.Papers.Keeps: // not a member
+	case !shared.Credentials.Keeps: // not a member
 		keys, err = folder.KeyFiles()
 	case !open:
-		keys, err = folder.KeysForWindows(shared.Papers)
+		keys, err = folder.KeysForWindows(shared.Credentials)
 	}
 	if err != nil {
 		return shared, fmt.Errorf("the keys in %s: %w", folder, err)

@@ -43,10 +43,10 @@ func NewRequest(a config.AnswerFile) (r Request, err error) {
 func (r Request) Role() string { return r.invitation.Role }
 
 // Send asks the office to admit the machine, and returns the credentials for its identity folder.
-func (r Request) Send(ctx context.Context, m config.Machine) (papers joining.Papers, err error) {
+func (r Request) Send(ctx context.Context, m config.Machine) (creds joining.Credentials, err error) {
 	joiner, err := newcomer(m)
 	if err != nil {
-		return papers, err
+		return creds, err
 	}
 
 	if r.ShowDigits != nil {
@@ -58,19 +58,19 @@ func (r Request) Send(ctx context.Context, m config.Machine) (papers joining.Pap
 	}
 
 	if r.answers.Code != "" {
-		papers, err = joiner.ByCode(ctx, r.code, AddressesOrDiscovered(ctx, r.answers.At)...)
+		creds, err = joiner.ByCode(ctx, r.code, AddressesOrDiscovered(ctx, r.answers.At)...)
 	} else {
-		papers, err = joiner.ByInvitation(ctx, r.invitation, r.answers.At...)
+		creds, err = joiner.ByInvitation(ctx, r.invitation, r.answers.At...)
 	}
-	return papers, WithAdvice(err)
+	return creds, WithAdvice(err)
 }
 
 // SaveCredentials stores the credentials, and prints the machine's new name.
-func SaveCredentials(m config.Machine, papers joining.Papers) error {
-	if err := joining.Folder(m.Identity).Keep(papers); err != nil {
+func SaveCredentials(m config.Machine, creds joining.Credentials) error {
+	if err := joining.Folder(m.Identity).Keep(creds); err != nil {
 		return err
 	}
-	fmt.Printf("This machine is %q now, %s.\n", papers.Name, papers.Machine)
+	fmt.Printf("This machine is %q now, %s.\n", creds.Name, creds.Machine)
 	return nil
 }
 

@@ -42,7 +42,7 @@ func newComputer(t *testing.T, settings, removal string) computer {
 	}
 	identity := joining.Folder(c.machine.Identity)
 	_, err = identity.Keys()
-	err = errors.Join(err, identity.Keep(joining.Papers{Machine: "m-1"}))
+	err = errors.Join(err, identity.Keep(joining.Credentials{Machine: "m-1"}))
 	if removal != "" {
 		err = errors.Join(err, identity.SaveRemoval(removal))
 	}

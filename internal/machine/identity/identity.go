@@ -11,35 +11,35 @@ import (
 
 // Load returns the machine's identity and the store for its renewals. It completes m with what
 // the office assigned to the machine, and writes no credentials.
-func Load(m *config.Machine) (*cluster.Identity, cluster.Credentials, error) {
+func Load(m *config.Machine) (*cluster.Identity, cluster.CredentialStore, error) {
 	if m.Joins {
 		return loadJoined(m)
 	}
 	id, err := cluster.LoadIdentity(m.Keys, m.ID)
 	if err != nil {
-		return nil, cluster.Credentials{}, err
+		return nil, cluster.CredentialStore{}, err
 	}
 
 	store, err := cluster.LoadRenewed(id, m.Data, m.Member)
 	return id, store, err
 }
 
-func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, error) {
-	store := cluster.Credentials{Folder: joining.Folder(m.Identity)}
-	id, papers, err := cluster.LoadJoined(store.Folder)
+func loadJoined(m *config.Machine) (*cluster.Identity, cluster.CredentialStore, error) {
+	store := cluster.CredentialStore{Folder: joining.Folder(m.Identity)}
+	id, creds, err := cluster.LoadJoined(store.Folder)
 	if err != nil {
 		return nil, store, err
 	}
 
 	var members []config.Member
-	for _, member := range cluster.MembersOf(papers) {
+	for _, member := range cluster.MembersOf(creds) {
 		members = append(members, config.Member(member))
 	}
 
 	if listen, borrowed := Borrowed(m.Data); borrowed && listen != "" {
 		m.Listen = listen
 	}
-	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
+	m.ApplyJoined(creds.Machine, creds.Name, creds.Keeps, members)
 	return id, store, nil
 }
 

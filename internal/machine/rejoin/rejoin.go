@@ -31,7 +31,7 @@ func StagedFolder(m config.Machine) joining.Folder {
 // Stage joins an office without touching the data folder. code is a short code or an invitation, at
 // lists the office's addresses, and digits shows the digits to compare. If accepts returns false
 // for the new credentials, Stage discards them and returns [ErrOtherOffice].
-func Stage(ctx context.Context, m config.Machine, code string, at []string, digits func(string), accepts func(joining.Papers) bool) error {
+func Stage(ctx context.Context, m config.Machine, code string, at []string, digits func(string), accepts func(joining.Credentials) bool) error {
 	a := config.AnswerFile{Code: code, At: at}
 	if strings.Contains(code, ":") {
 		a.Code = ""
@@ -44,12 +44,12 @@ func Stage(ctx context.Context, m config.Machine, code string, at []string, digi
 
 	request.ShowDigits = digits
 	m.Identity = string(StagedFolder(m))
-	papers, err := request.Send(ctx, m)
-	if err == nil && !accepts(papers) {
+	creds, err := request.Send(ctx, m)
+	if err == nil && !accepts(creds) {
 		err = ErrOtherOffice
 	}
 	if err == nil {
-		err = StagedFolder(m).Keep(papers)
+		err = StagedFolder(m).Keep(creds)
 	}
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(m.Identity)) // only the keys of this attempt
@@ -77,7 +77,7 @@ func FinishStaged(m config.Machine) error {
 		return durable.Rename(RestoredFolder(m), m.Data)
 	}
 
-	if _, err := StagedFolder(m).Papers(); err != nil {
+	if _, err := StagedFolder(m).Credentials(); err != nil {
 		return nil // nothing is staged
 	}
 	if joining.Belongs(m.Data) {

@@ -32,10 +32,10 @@ type Shell struct {
 	Keyring  *secrets.Keyring  // decrypts the secrets shared with this machine
 	Journal  *localstore.Store // nil before OpenJournal, or if it cannot be opened
 
-	credentials cluster.Credentials
-	slotLock    *os.File               // held until the process exits; see identity.LockSlot
-	restart     atomic.Bool            // set by Link.Restart
-	language    atomic.Pointer[string] // nil until SetLanguage is called
+	credentialStore cluster.CredentialStore
+	slotLock        *os.File               // held until the process exits; see identity.LockSlot
+	restart         atomic.Bool            // set by Link.Restart
+	language        atomic.Pointer[string] // nil until SetLanguage is called
 }
 
 // SetLanguage notes the language that a member of staff has chosen in the window.
@@ -111,7 +111,7 @@ func Open(args []string) (*Shell, error) {
 	}
 
 	var keysErr error // reported after any mistakes in the office file
-	s.Identity, s.credentials, keysErr = identity.Load(&s.Machine)
+	s.Identity, s.credentialStore, keysErr = identity.Load(&s.Machine)
 
 	// A machine with Joins set gets its keys by joining an office, rather than from its machine
 	// file. If it has none, it has not joined yet.

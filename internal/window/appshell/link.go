@@ -87,7 +87,7 @@ func (s *Shell) Connect(window string, onUpdate func(feed.Update), onContact fun
 	// Keep the members' addresses and this machine's certificate up to date.
 	addresses := identity.NewAddressSaver(s.Machine, s.Log)
 	members := append(s.Members(), identity.LastKnownPath(s.Machine).Read()...)
-	renewal := &cluster.Renewal{Credentials: s.credentials, Seeds: members, Identity: s.Identity, Log: s.Log}
+	renewal := &cluster.Renewal{CredentialStore: s.credentialStore, Seeds: members, Identity: s.Identity, Log: s.Log}
 	if !s.Machine.Member {
 		renewal.Tell = l.health.setProblem // without a member, the window itself reports an expired certificate
 	}

@@ -72,10 +72,10 @@ func (r returnReporter) run(ctx context.Context, s *Shell, c *cluster.Client) {
 		case <-r:
 		}
 
-		// The papers are the credentials that a machine gets when it joins. A machine whose keys
+		// A machine gets its credentials when it joins. A machine whose keys
 		// are named in its file has none, so the error is ignored and the name is empty.
-		papers, _ := joining.Folder(s.Machine.Identity).Papers()
-		err := c.Ask(ctx, cluster.AboutReturn, cluster.Returning{Name: papers.Name}, nil)
+		creds, _ := joining.Folder(s.Machine.Identity).Credentials()
+		err := c.Ask(ctx, cluster.AboutReturn, cluster.Returning{Name: creds.Name}, nil)
 		if err != nil && ctx.Err() == nil {
 			s.Log.Warn("the restored office has not learnt this machine's name", "error", err)
 		}

@@ -36,8 +36,8 @@ func CopyIsStopped(m config.Machine) bool {
 		return false
 	}
 	folder := joining.Folder(m.Identity)
-	papers, err := folder.Papers()
-	return err == nil && papers.Machine == string(stopped) && !folder.Removed()
+	creds, err := folder.Credentials()
+	return err == nil && creds.Machine == string(stopped) && !folder.Removed()
 }
 
 // ResumeCopy lets a stopped copy run again.

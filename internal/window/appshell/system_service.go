@@ -13,7 +13,7 @@ import (
 )
 
 // On an installed computer a system service owns the member, which is the program that stores a
-// replica of the office's log. The service publishes the keys and the papers (the certificate and
+// replica of the office's log. The service publishes the keys and the credentials (the certificate and
 // the members' addresses) that windows may use in a file, accounts.SharedMachine. A window that uses
 // them has a borrowed identity.
 //
@@ -43,7 +43,7 @@ func (s *Shell) syncWithService(ctx context.Context, l *Link) {
 			started = service.Send(ctx, accounts.Order{Action: accounts.Start}, nil /* files */, nil /* onLine */) == nil
 		}
 
-		isSameMachine := shared.Papers.Machine == s.Machine.ID
+		isSameMachine := shared.Credentials.Machine == s.Machine.ID
 		switch {
 		case !borrowed: // the window has keys of its own
 		case shared.Removed && isSameMachine:
@@ -52,12 +52,12 @@ func (s *Shell) syncWithService(ctx context.Context, l *Link) {
 			}
 		case shared.Keys == nil: // nothing is shared at present
 		case isSameMachine && shared.HasKey(s.Identity.Proof().Pair.PrivateKey):
-			// The window already has the shared keys. It takes over the service's papers, or asks
+			// The window already has the shared keys. It takes over the service's credentials, or asks
 			// the service to renew them if the window's own are newer.
-			if err := shared.StorePapers(s.Machine); err != nil {
+			if err := shared.StoreCredentials(s.Machine); err != nil {
 				s.Log.Debug("the window keeps its old certificate", "error", err)
 			}
-			own, err := folder.Papers()
+			own, err := folder.Credentials()
 			if err == nil && shared.IsOutdated(own) && time.Since(renewed) > minRenewInterval {
 				renewed = time.Now()
 				s.requestRenewal(ctx, service, own)
@@ -76,8 +76,8 @@ func (s *Shell) syncWithService(ctx context.Context, l *Link) {
 var sharedAtStart accounts.SharedMachine
 
 // requestRenewal asks the service to renew the shared credentials, at the members that are listed
-// in own, the window's papers.
-func (s *Shell) requestRenewal(ctx context.Context, service accounts.Folder, own joining.Papers) {
+// in own, the window's credentials.
+func (s *Shell) requestRenewal(ctx context.Context, service accounts.Folder, own joining.Credentials) {
 	order := accounts.Order{Action: accounts.Renew}
 	for _, m := range cluster.MembersOf(own) {
 		order.At = append(order.At, m.Address)

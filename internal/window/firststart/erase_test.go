@@ -23,7 +23,7 @@ func TestAnErasedComputerSaysSoAtItsNextStart(t *testing.T) {
 	_, keysErr := identity.Keys()
 	if err := errors.Join(
 		writeErr, readErr, keysErr, os.WriteFile(log, nil, 0o600),
-		identity.Keep(joining.Papers{Machine: "m-1", Keeps: true}), identity.SaveRemoval(joining.ReasonRemoved),
+		identity.Keep(joining.Credentials{Machine: "m-1", Keeps: true}), identity.SaveRemoval(joining.ReasonRemoved),
 	); err != nil {
 		t.Fatal(err)
 	}

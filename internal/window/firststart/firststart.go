@@ -217,14 +217,14 @@ func (s *wizard) flowConfig() flow.Config {
 	c.Stopped = appshell.CopyIsStopped(s.machine)
 	c.StartsOver = joining.Folder(s.machine.Identity).StartsOver()
 	c.Erased = joining.Folder(s.machine.Identity).Erased()
-	papers, _ := joining.Folder(s.machine.Identity).Papers() // a new computer has none
-	c.WasMember = papers.Keeps
+	creds, _ := joining.Folder(s.machine.Identity).Credentials() // a new computer has none
+	c.WasMember = creds.Keeps
 	if service, serves := s.service(); serves {
 		status, _ := service.ReadMachine()
 		c.Belongs = c.Belongs || status.HasData // the system service has an office's data
 		c.Removed = c.Removed || status.Removed
 		c.StartsOver = c.StartsOver || status.StartsOver
-		c.WasMember = c.WasMember || status.Papers.Keeps
+		c.WasMember = c.WasMember || status.Credentials.Keeps
 	}
 
 	if s.role == machines.Kiosk && (s.machine.Kiosk == nil || s.machine.Kiosk.Printer.Kind == "") {

@@ -265,7 +265,7 @@ func (r *rejoining) join(ctx context.Context, j flow.Join, s *wizard) {
 		s.joinByService(ctx, j, anyOffice)
 		return
 	}
-	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
+	accepts := func(creds joining.Credentials) bool { return anyOffice || r.shell.Identity.SameOffice(creds) }
 	if err := s.stage(ctx, j, accepts); err != nil {
 		r.shell.Log.Error("the machine has not joined again", "error", err)
 	}

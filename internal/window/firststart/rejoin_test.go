@@ -37,11 +37,11 @@ func TestJoiningAgainChangesNothingUntilItsOwnOfficeAdmits(t *testing.T) {
 		return errors.Join(rejoin.Stage(t.Context(), m, j.Code, j.Addresses, func(string) {}, identity.SameOffice), finishJoining([]string{file}))
 	}
 
-	if err := join(foreign); !errors.Is(err, rejoin.ErrOtherOffice) || kiosk.Papers().Machine != before.Machine {
+	if err := join(foreign); !errors.Is(err, rejoin.ErrOtherOffice) || kiosk.Credentials().Machine != before.Machine {
 		t.Fatalf("a passer-by's office: %v, want ErrOtherOffice and the old identity", err)
 	}
-	if err := join(own); err != nil || kiosk.Papers().Name != "again" {
-		t.Fatalf("its own office: %v, %+v, want the name again", err, kiosk.Papers())
+	if err := join(own); err != nil || kiosk.Credentials().Name != "again" {
+		t.Fatalf("its own office: %v, %+v, want the name again", err, kiosk.Credentials())
 	}
 	if kept, _ := filepath.Glob(kiosk.Dir + "-aside-*"); len(kept) != 1 || !joining.FolderIn(kept[0]).Joined() {
 		t.Errorf("the old data is in %v, want one folder that has joined", kept)

@@ -20,7 +20,7 @@ import (
 func (s *wizard) joinFromCopy(ctx context.Context, j flow.Join) {
 	if _, serves := s.service(); serves {
 		s.joinByService(ctx, j, true /* anyOffice */)
-	} else if err := s.stage(ctx, j, func(joining.Papers) bool { return true }); err != nil {
+	} else if err := s.stage(ctx, j, func(joining.Credentials) bool { return true }); err != nil {
 		fmt.Fprintln(os.Stderr, "the machine has not joined again:", err)
 	}
 }
@@ -28,7 +28,7 @@ func (s *wizard) joinFromCopy(ctx context.Context, j flow.Join) {
 // stage joins an office and stores the new identity beside the old data, for the next start to put
 // in place. accepts decides whether the office is acceptable. stage sends the flow the result, and
 // also returns an error that the flow has no text for.
-func (s *wizard) stage(ctx context.Context, j flow.Join, accepts func(joining.Papers) bool) error {
+func (s *wizard) stage(ctx context.Context, j flow.Join, accepts func(joining.Credentials) bool) error {
 	send := s.loop.Send
 	showDigits := func(digits string) { send(flow.CompareDigits{Digits: digits}) }
 	err := rejoin.Stage(ctx, s.machine, j.Code, j.Addresses, showDigits, accepts)

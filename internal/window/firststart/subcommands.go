@@ -34,14 +34,14 @@ func (s *wizard) join(ctx context.Context, j flow.Join) {
 	}
 	s.saveProgress(progress{})
 
-	papers, err := joining.Folder(s.machine.Identity).Papers()
+	creds, err := joining.Folder(s.machine.Identity).Credentials()
 	switch {
 	case why != "":
 		s.loop.Send(flow.Failed{Reason: why})
 	case err != nil:
 		s.loop.Send(flow.Failed{Reason: "welcome.cannot_store"})
 	default:
-		s.loop.Send(flow.Joined{Name: papers.Name, Role: papers.Role})
+		s.loop.Send(flow.Joined{Name: creds.Name, Role: creds.Role})
 	}
 }
 

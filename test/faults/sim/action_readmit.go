@@ -51,8 +51,8 @@ func (site *Site) knowsNobody(m *machine) bool {
 // is empty, it returns the members listed in the credentials that the computer got when it joined.
 func (m *machine) knownMachines() (ids []string, err error) {
 	if m.memberView().beat.Index == 0 {
-		_, papers, err := m.loadIdentity()
-		for _, one := range cluster.MembersOf(papers) {
+		_, creds, err := m.loadIdentity()
+		for _, one := range cluster.MembersOf(creds) {
 			ids = append(ids, one.ID)
 		}
 		return ids, err

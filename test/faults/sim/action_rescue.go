@@ -115,6 +115,6 @@ func (site *Site) useRecoveryKey() {
 		site.totals.Actions[Recovered]++
 	}
 	site.totals.Actions[RecoveryKeyUsed]++
-	c.id = admitted.Papers.Machine
+	c.id = admitted.Credentials.Machine
 	site.install(c)
 }

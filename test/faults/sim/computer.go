@@ -60,14 +60,14 @@ func (c *computer) log() *slog.Logger {
 
 // loadIdentity reads the computer's identity and credentials from its folder, as a window does at
 // its start.
-func (c *computer) loadIdentity() (*cluster.Identity, joining.Papers, error) {
-	id, papers, err := cluster.LoadJoined(c.folder())
+func (c *computer) loadIdentity() (*cluster.Identity, joining.Credentials, error) {
+	id, creds, err := cluster.LoadJoined(c.folder())
 	if err != nil {
-		return nil, papers, err
+		return nil, creds, err
 	}
 	id.Network = c.network()
 	id.Clock = c.clock.Now
-	return id, papers, identity.TrackIncarnation(id, c.dir(), c.log().Warn)
+	return id, creds, identity.TrackIncarnation(id, c.dir(), c.log().Warn)
 }
 
 // join joins the office with the text of an invitation. If the computer has been in an office
@@ -94,10 +94,10 @@ func (c *computer) join(ctx context.Context, text string) error {
 		Clock:     c.clock.Now,
 		Dial:      c.network().Dial,
 	}
-	papers, err := newcomer.ByInvitation(ctx, invitation)
+	creds, err := newcomer.ByInvitation(ctx, invitation)
 	if err != nil {
 		return err
 	}
-	c.id = papers.Machine
-	return c.folder().Keep(papers)
+	c.id = creds.Machine
+	return c.folder().Keep(creds)
 }

@@ -86,8 +86,8 @@ func (site *Site) backdateFounding(command *machines.FoundOffice) {
 
 // readID sets the computer's ID from the credentials that the office has given it.
 func (c *computer) readID() error {
-	papers, err := c.folder().Papers()
-	c.id = papers.Machine
+	creds, err := c.folder().Credentials()
+	c.id = creds.Machine
 	return err
 }
 

@@ -134,8 +134,8 @@ func (site *Site) cleanUp() {
 
 // knowsMember reports whether a computer remembers any of the site's machines.
 func (site *Site) knowsMember(c *computer) bool {
-	papers, _ := c.folder().Papers() // without credentials it knows nobody
-	return slices.ContainsFunc(site.machines, func(m *machine) bool { return slices.Contains(cluster.MembersOf(papers), m.self()) })
+	creds, _ := c.folder().Credentials() // without credentials it knows nobody
+	return slices.ContainsFunc(site.machines, func(m *machine) bool { return slices.Contains(cluster.MembersOf(creds), m.self()) })
 }
 
 // rejoin lets the computer of a window join again.

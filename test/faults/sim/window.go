@@ -79,17 +79,17 @@ func (w *window) open() {
 	if w.client != nil {
 		return
 	}
-	identity, papers, err := w.loadIdentity()
+	identity, creds, err := w.loadIdentity()
 	if err != nil {
 		w.site.failf("the window %s does not start: %w", w.name, err)
 		return
 	}
 	identity.Process = cluster.NewProcess("window")
 
-	members := shuffled(w.site, cluster.MembersOf(papers))
+	members := shuffled(w.site, cluster.MembersOf(creds))
 
 	// A computer that stores the log (Keeps) tries its own member first.
-	if papers.Keeps {
+	if creds.Keeps {
 		members = append([]cluster.Member{w.self()}, members...)
 	}
 

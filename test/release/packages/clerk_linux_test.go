@@ -25,11 +25,11 @@ func clerk(data, job string, args ...string) error {
 		return accounts.Folder(forAccounts).Send(ctx, order, accounts.Files{accounts.BackupFile: args[0]}, func(string) {})
 	}
 
-	identity, papers, err := cluster.LoadJoined(joining.Folder(data + "/identity"))
+	identity, creds, err := cluster.LoadJoined(joining.Folder(data + "/identity"))
 	if err != nil {
 		return err
 	}
-	o := lab.Observe(identity, cluster.MembersOf(papers))
+	o := lab.Observe(identity, cluster.MembersOf(creds))
 	defer o.Close()
 	if err := o.UntilContact(ctx, true); err != nil {
 		return err

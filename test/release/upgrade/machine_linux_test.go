@@ -74,9 +74,9 @@ func (m *machine) join(host *machine, keepsLog string) {
 
 func (m *machine) loadIdentity() {
 	m.site.t.Helper()
-	identity, papers, err := cluster.LoadJoined(joining.Folder(filepath.Join(m.data(), "identity")))
+	identity, creds, err := cluster.LoadJoined(joining.Folder(filepath.Join(m.data(), "identity")))
 	m.site.must(err)
-	m.identity, m.ID = identity, papers.Machine
+	m.identity, m.ID = identity, creds.Machine
 }
 
 // start starts a release without waiting for it.

@@ -152,9 +152,9 @@ func (o *troubled) addsFront(by string) {
 
 func (o *troubled) papers(file string) (*cluster.Identity, []cluster.Member) {
 	o.t.Helper()
-	identity, papers, err := cluster.LoadJoined(joining.FolderIn(filepath.Join(filepath.Dir(file), "data")))
+	identity, creds, err := cluster.LoadJoined(joining.FolderIn(filepath.Join(filepath.Dir(file), "data")))
 	must(o.t, err)
-	return identity, cluster.MembersOf(papers)
+	return identity, cluster.MembersOf(creds)
 }
 
 // witness opens a client with a computer's identity.

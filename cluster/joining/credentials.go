@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// Papers are the credentials that a machine receives when it joins or renews: its certificate, the
+// Credentials are what a machine receives when it joins or renews: its certificate, the
 // office's authorities, and the members to dial. They contain no secret.
-type Papers struct {
+type Credentials struct {
 	Office      string    `json:"office"`
 	Machine     string    `json:"machine"`
 	Role        string    `json:"role"`
@@ -37,14 +37,14 @@ type Address struct {
 	Address string `json:"address"` // host:port
 }
 
-// reachedAt returns p with Via set for a machine that has received p at the given address.
-func (p Papers) reachedAt(address string) Papers {
-	p.Via = ""
-	isMemberAddress := slices.ContainsFunc(p.Members, func(m Address) bool { return m.Address == address })
-	if !p.Keeps && !isMemberAddress {
-		p.Via = address
+// reachedAt returns creds with Via set for a machine that has received them at the given address.
+func (creds Credentials) reachedAt(address string) Credentials {
+	creds.Via = ""
+	isMemberAddress := slices.ContainsFunc(creds.Members, func(m Address) bool { return m.Address == address })
+	if !creds.Keeps && !isMemberAddress {
+		creds.Via = address
 	}
-	return p
+	return creds
 }
 
 // MachineID derives a machine's ID from its key, so that a newcomer knows its ID even if the
@@ -87,17 +87,17 @@ func readSigningRequest(der []byte) (*ecdsa.PublicKey, error) {
 }
 
 // check verifies that the credentials are valid and were issued for key.
-func (p Papers) check(key *ecdsa.PublicKey, now time.Time) error {
-	cert, err := x509.ParseCertificate(p.Certificate)
+func (creds Credentials) check(key *ecdsa.PublicKey, now time.Time) error {
+	cert, err := x509.ParseCertificate(creds.Certificate)
 	if err != nil {
 		return fmt.Errorf("the certificate: %w", err)
 	}
 
-	roots, others, err := pools(p.Authorities)
+	roots, others, err := pools(creds.Authorities)
 	if err != nil {
 		return err
 	}
-	_, err = cert.Verify(x509.VerifyOptions{Roots: roots, Intermediates: others, CurrentTime: now, DNSName: p.Machine})
+	_, err = cert.Verify(x509.VerifyOptions{Roots: roots, Intermediates: others, CurrentTime: now, DNSName: creds.Machine})
 	if err != nil {
 		return fmt.Errorf("the certificate: %w", err)
 	}
@@ -105,7 +105,7 @@ func (p Papers) check(key *ecdsa.PublicKey, now time.Time) error {
 	if got, ok := cert.PublicKey.(*ecdsa.PublicKey); !ok || !got.Equal(key) {
 		return errors.New("the certificate is for another key")
 	}
-	if o := cert.Subject.Organization; len(o) != 1 || o[0] != p.Office {
+	if o := cert.Subject.Organization; len(o) != 1 || o[0] != creds.Office {
 		return errors.New("the certificate is for another office")
 	}
 	return nil
