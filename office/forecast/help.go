@@ -74,7 +74,7 @@ func (d *desk) allHelps() []order.Help {
 func (r *runner) updateHelps(desk int, now int64) {
 	for _, change := range r.desks[desk].helpChanges {
 		if change.from <= now {
-			r.shifts[desk].Helps = change.helps
+			r.orderShifts[desk].Helps = change.helps
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 // queue. Both kinds of simulation use the loop [runner.callAll]. This file supplies that loop with
 // the visitors and the staffing of a [Script].
 //
-// A stint is a period in which a desk calls. A pool is a group of desks and services that affects
+// A shift is a period in which a desk calls. A pool is a group of desks and services that affects
 // no other group. The candidates are the tickets among which a free desk chooses.
 
 // Stage simulates whole days of an office, with the same loop and calling rules as the forecast.
@@ -48,8 +48,8 @@ func (st *Stage) Play(s *Script) []Outcome {
 	m := st.model
 	m.at = int64(s.Day.Closes) // this puts the horizon half a day after closing
 	m.services = slices.Clone(m.services)
-	if slices.ContainsFunc(s.Stints, func(s Stint) bool { return len(s.Also) > 0 }) {
-		m.findPoolsWith(s.Stints)
+	if slices.ContainsFunc(s.Shifts, func(s Shift) bool { return len(s.Also) > 0 }) {
+		m.findPoolsWith(s.Shifts)
 	}
 
 	p := newPlayer(&m, &st.plan, s)
@@ -67,14 +67,14 @@ func (st *Stage) Play(s *Script) []Outcome {
 	return p.outcomes
 }
 
-// findPoolsWith finds the pools again, because a stint with extra services can join two pools into one.
-func (m *model) findPoolsWith(stints []Stint) {
+// findPoolsWith finds the pools again, because a shift with extra services can join two pools into one.
+func (m *model) findPoolsWith(shifts []Shift) {
 	planned := m.desks
 	m.desks = slices.Clone(planned)
 	m.pools = nil
-	for i := range stints {
-		if desk, known := m.desk(stints[i].Desk); known {
-			m.desks[desk].Weights = m.withExtraServices(m.desks[desk].Weights, stints[i].Also)
+	for i := range shifts {
+		if desk, known := m.desk(shifts[i].Desk); known {
+			m.desks[desk].Weights = m.withExtraServices(m.desks[desk].Weights, shifts[i].Also)
 		}
 	}
 	m.findPools()
@@ -99,7 +99,7 @@ type player struct {
 	*runner
 	plan     *plan.Plan
 	script   *Script
-	delays   Delays // the script's delays, for stints without their own
+	delays   Delays // the script's delays, for shifts without their own
 	outcomes []Outcome
 
 	pool        *pool            // the pool being played
@@ -108,7 +108,7 @@ type player struct {
 	queued      [][]int          // visitors by queue; only the first of each is among the candidates
 	tickets     []visitorState   // by visitor
 	admissions  []admissionState // by service
-	stints      [][]Stint        // by desk: the current stint and the later ones
+	shifts      [][]Shift        // by desk: the current shift and the later ones
 	readyAt     []int64          // by desk: since when it could call
 	workedUntil []int64          // by desk: when its last visit or pause ended
 }
@@ -142,7 +142,7 @@ func newPlayer(m *model, p *plan.Plan, s *Script) *player {
 		byPool:      make([][]int, len(m.pools)),
 		queued:      make([][]int, len(m.queues)),
 		tickets:     make([]visitorState, len(s.Visitors)),
-		stints:      make([][]Stint, len(m.desks)),
+		shifts:      make([][]Shift, len(m.desks)),
 		readyAt:     make([]int64, len(m.desks)),
 		workedUntil: make([]int64, len(m.desks)),
 	}
@@ -189,55 +189,55 @@ func (p *player) assignVisitors() {
 	}
 }
 
-// seatDesks sorts the script's stints by desk and time, and begins each desk's first stint.
+// seatDesks sorts the script's shifts by desk and time, and begins each desk's first shift.
 func (p *player) seatDesks() {
-	for _, s := range p.script.Stints {
+	for _, s := range p.script.Shifts {
 		if i, known := p.desk(s.Desk); known && s.From < s.To {
-			p.stints[i] = append(p.stints[i], s)
+			p.shifts[i] = append(p.shifts[i], s)
 		}
 	}
 
-	for i, list := range p.stints {
-		slices.SortFunc(list, func(a, b Stint) int { return cmp.Compare(a.From, b.From) })
-		p.shifts[i] = p.desks[i].Shift
+	for i, list := range p.shifts {
+		slices.SortFunc(list, func(a, b Shift) int { return cmp.Compare(a.From, b.From) })
+		p.orderShifts[i] = p.desks[i].Shift
 		p.leavesAt[i] = p.horizon()
-		p.shifts[i].Runs = p.serviceInARow
-		p.freeAt[i] = p.beginStint(i, 0)
+		p.orderShifts[i].Runs = p.serviceInARow
+		p.freeAt[i] = p.beginShift(i, 0)
 	}
 }
 
-// beginStint begins a desk's next stint, delayed by late milliseconds, and returns when the desk
-// can call. It returns the horizon if the desk has no stint left.
-func (p *player) beginStint(desk int, late int64) int64 {
-	if len(p.stints[desk]) == 0 {
+// beginShift begins a desk's next shift, delayed by late milliseconds, and returns when the desk
+// can call. It returns the horizon if the desk has no shift left.
+func (p *player) beginShift(desk int, late int64) int64 {
+	if len(p.shifts[desk]) == 0 {
 		p.readyAt[desk] = p.horizon()
 		return p.horizon()
 	}
 
-	stint := &p.stints[desk][0]
-	p.workedUntil[desk] = max(p.workedUntil[desk], int64(stint.From)+late)
+	shift := &p.shifts[desk][0]
+	p.workedUntil[desk] = max(p.workedUntil[desk], int64(shift.From)+late)
 	p.readyAt[desk] = max(p.readyAt[desk], p.workedUntil[desk])
-	p.pauseAt[desk] = int64(stint.To)
-	p.shifts[desk].Weights = p.withExtraServices(p.desks[desk].Weights, stint.Also)
-	if stint.Stays {
+	p.pauseAt[desk] = int64(shift.To)
+	p.orderShifts[desk].Weights = p.withExtraServices(p.desks[desk].Weights, shift.Also)
+	if shift.Stays {
 		p.pauseAt[desk] = p.horizon()
 	}
 	return p.readyAt[desk]
 }
 
-// startPause ends a desk's stint and returns when its next stint begins. A gap of at most
-// queue.LongestPause between two stints is a pause. If a visit ran into a pause, the clerk returns
+// startPause ends a desk's shift and returns when its next shift begins. A gap of at most
+// queue.LongestPause between two shifts is a pause. If a visit ran into a pause, the clerk returns
 // later by the same time.
 func (p *player) startPause(desk int, now int64) int64 {
-	list := p.stints[desk]
+	list := p.shifts[desk]
 	late := int64(0)
 	isPause := len(list) > 1 && list[1].From.Since(list[0].To) <= queue.LongestPause
 	if isPause {
 		late = max(0, p.workedUntil[desk]-int64(list[0].To))
 	}
 
-	p.stints[desk] = list[1:]
-	return max(now, p.beginStint(desk, late))
+	p.shifts[desk] = list[1:]
+	return max(now, p.beginShift(desk, late))
 }
 
 // arrive issues tickets to the visitors who have come by now, and notes when the next one comes.
@@ -313,7 +313,7 @@ func (p *player) remove(i int) {
 func (p *player) call(desk, i int, now int64) {
 	candidate := p.waiting[i]
 	script := p.script
-	delays := cmp.Or(p.stints[desk][0].Delays, &p.delays)
+	delays := cmp.Or(p.shifts[desk][0].Delays, &p.delays)
 
 	// readyAt is when the desk last became able to call, so a later now means that it was idle. It
 	// is then kept busy for the delay, after which the loop lets it choose again with now equal to
@@ -354,8 +354,8 @@ func (p *player) call(desk, i int, now int64) {
 		end += drawFrom(script.Absences, &p.absenceTimes, chance.With(absenceDraw))
 		p.recordAbsence(desk, candidate, end)
 	} else {
-		slower := p.stints[desk][0].Slower
-		if p.shifts[desk].Weights[candidate.Service] == 0 { // not the desk's own service: it is helping
+		slower := p.shifts[desk][0].Slower
+		if p.orderShifts[desk].Weights[candidate.Service] == 0 { // not the desk's own service: it is helping
 			slower += script.Helping
 		}
 		thousandths := Hurried(script.Hurry, outcome.Wait)

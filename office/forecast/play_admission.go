@@ -123,7 +123,7 @@ func (p *player) workFor(service, other int) int64 {
 	return p.admissions[other].waiting * p.admissions[other].meanVisit() * sharedDesks / max(1, otherDesks)
 }
 
-// staffedFor reports whether a desk serves a service and has a current or future stint.
+// staffedFor reports whether a desk serves a service and has a current or future shift.
 func (p *player) staffedFor(desk, service int) bool {
-	return len(p.stints[desk]) > 0 && p.desks[desk].serves(service)
+	return len(p.shifts[desk]) > 0 && p.desks[desk].serves(service)
 }

@@ -11,7 +11,7 @@ import (
 type Script struct {
 	Day      queue.OpenDay // the hours, as from queue.PlannedDay
 	Visitors []Visitor     // in any order
-	Stints   []Stint       // in any order; those of one desk must not overlap
+	Shifts   []Shift       // in any order; those of one desk must not overlap
 	Chance   Chance        // the seed of everything that the script leaves open
 
 	// Cutoff refuses a ticket whose visit would probably end after closing time plus grace.
@@ -46,9 +46,9 @@ type Visitor struct {
 	Silent   bool          // gives up without saying so, and is called in vain
 }
 
-// Stint is a shift: a period in which a desk calls. A visit that runs past its end is finished, and
+// Shift is a period in which a desk calls. A visit that runs past its end is finished, and
 // delays the return from a pause by the same time.
-type Stint struct {
+type Shift struct {
 	Desk     plan.DeskID
 	From, To queue.Moment
 	Stays    bool // goes on after To until nobody waits

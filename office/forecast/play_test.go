@@ -38,18 +38,18 @@ func TestAPlayedDay(t *testing.T) {
 		{"help begins after its wait", func(p *plan.Plan, _ *Script) {
 			p.Departments[1].Helps = []plan.Help{{Department: "a", After: 3}}
 		}, []int{0, 4, 10}, Served},
-		{"a desk steps in", func(_ *plan.Plan, s *Script) { s.Stints[1].Also = []plan.ServiceID{"a"} }, []int{0, 1, 10}, Served},
+		{"a desk steps in", func(_ *plan.Plan, s *Script) { s.Shifts[1].Also = []plan.ServiceID{"a"} }, []int{0, 1, 10}, Served},
 		{"a late pause keeps its length", func(_ *plan.Plan, s *Script) {
-			s.Stints[0].From = minute(20)
-			s.Stints = append(s.Stints, Stint{Desk: "a", From: minute(0), To: minute(5)})
+			s.Shifts[0].From = minute(20)
+			s.Shifts = append(s.Shifts, Shift{Desk: "a", From: minute(0), To: minute(5)})
 		}, []int{0, 25, 35}, Served},
 		{"nobody is called in the break", func(_ *plan.Plan, s *Script) {
 			s.Day.Break = queue.Interval{From: minute(5), To: minute(30)}
 		}, []int{0, 30, 40}, Served},
-		{"the desk closes", func(_ *plan.Plan, s *Script) { s.Stints[0].To = minute(15) }, []int{0, 10, never}, Unserved},
-		{"the desk stays", func(_ *plan.Plan, s *Script) { s.Stints[0].To, s.Stints[0].Stays = minute(15), true }, []int{0, 10, 20}, Served},
+		{"the desk closes", func(_ *plan.Plan, s *Script) { s.Shifts[0].To = minute(15) }, []int{0, 10, never}, Unserved},
+		{"the desk stays", func(_ *plan.Plan, s *Script) { s.Shifts[0].To, s.Shifts[0].Stays = minute(15), true }, []int{0, 10, 20}, Served},
 		{"an idle desk is slow", func(_ *plan.Plan, s *Script) {
-			s.Stints[0].From, s.Answers = minute(-9), []time.Duration{3 * time.Minute}
+			s.Shifts[0].From, s.Answers = minute(-9), []time.Duration{3 * time.Minute}
 		}, []int{3, 13, 23}, Served},
 		{"an absent one is called again", func(_ *plan.Plan, s *Script) { s.Visitors[0].Absent = 1 }, []int{0, 1, 21}, Served},
 		{"somebody never comes", func(_ *plan.Plan, s *Script) { s.Visitors[2].Absent = 9 }, []int{0, 10, 20}, Missed},
@@ -63,7 +63,7 @@ func TestAPlayedDay(t *testing.T) {
 		p := twoDepartments()
 		s := Script{
 			Day: queue.OpenDay{Opens: minute(0), Closes: minute(100)}, Gaps: []time.Duration{0}, Absences: []time.Duration{time.Minute},
-			Stints: []Stint{{Desk: "a", From: minute(0), To: minute(100)}, {Desk: "b", From: minute(0), To: minute(100)}},
+			Shifts: []Shift{{Desk: "a", From: minute(0), To: minute(100)}, {Desk: "b", From: minute(0), To: minute(100)}},
 		}
 
 		for i := range 3 {
@@ -88,7 +88,7 @@ func TestAPlayedDay(t *testing.T) {
 func TestTheSeedAloneDecidesAPlayedDay(t *testing.T) {
 	p := twoDepartments()
 	stage := NewStage(&p, nil)
-	s := Script{Day: queue.OpenDay{Opens: minute(0), Closes: minute(100)}, Stints: []Stint{{Desk: "a", From: minute(0), To: minute(100), Stays: true}}}
+	s := Script{Day: queue.OpenDay{Opens: minute(0), Closes: minute(100)}, Shifts: []Shift{{Desk: "a", From: minute(0), To: minute(100), Stays: true}}}
 	for i := range 20 {
 		s.Visitors = append(s.Visitors, Visitor{Service: "a", Arrives: minute(4 * i)})
 	}

@@ -26,7 +26,7 @@ type runner struct {
 	queueArrival        []int64       // next arrival in each empty queue
 	nextArrival         int64         // the earliest queueArrival in the current pool
 	calls               []int         // how often each person has been called
-	shifts              []order.Shift // each desk as order.Choose sees it
+	orderShifts         []order.Shift // each desk as order.Choose sees it
 	serviceInARow       []int         // the order.Shift.Runs that all shifts share
 	runDepartmentInARow []int         // without order.Rules.Crowd: priority tickets called in a row, by department
 	deskInARow          []int         // the same count by desk
@@ -84,7 +84,7 @@ func newRunner(m *model, s strata) *runner {
 		pauseAt:             make([]int64, len(m.desks)),
 		leavesAt:            make([]int64, len(m.desks)),
 		pauseCount:          make([]int, len(m.desks)),
-		shifts:              make([]order.Shift, len(m.desks)),
+		orderShifts:         make([]order.Shift, len(m.desks)),
 		serviceInARow:       make([]int, len(m.services)),
 		servicePace:         make([]logValue, len(m.services)),
 		deskPace:            make([]logValue, len(m.desks)),
@@ -179,7 +179,7 @@ func (r *runner) applyHolds(now int64) {
 
 // shiftOf returns a desk's shift, with the counts of the calls made so far in this run.
 func (r *runner) shiftOf(desk int) *order.Shift {
-	shift := &r.shifts[desk]
+	shift := &r.orderShifts[desk]
 	if !r.rules.Crowd { // with Crowd, Shift.Count keeps InARow up to date
 		shift.InARow = max(r.runDepartmentInARow[r.desks[desk].department], r.deskInARow[desk])
 	}
@@ -254,8 +254,8 @@ func (r *runner) preparePool(p *pool) {
 	for _, i := range p.desks {
 		r.pauseCount[i] = 0
 		r.deskInARow[i] = r.desks[i].priorityInARow
-		r.shifts[i] = r.desks[i].Shift
-		r.shifts[i].Runs = r.serviceInARow
+		r.orderShifts[i] = r.desks[i].Shift
+		r.orderShifts[i].Runs = r.serviceInARow
 		r.leavesAt[i] = r.at + neverMillis
 
 		if d := &r.desks[i]; d.breakEnd > 0 {

@@ -178,7 +178,7 @@ func (r *runner) requeueNoShow(desk, personIndex int, at int64) {
 // on.
 func (r *runner) countCall(desk int, c *order.Candidate) {
 	if r.rules.Crowd {
-		r.shifts[desk].Count(c)
+		r.orderShifts[desk].Count(c)
 		return
 	}
 

@@ -13,8 +13,8 @@ import (
 func (su *setup) staffNewDesks(days []*pastDay) {
 	staffed := make(map[plan.DeskID]time.Duration)
 	for _, past := range days {
-		for id, stints := range past.stints {
-			for _, s := range stints {
+		for id, shifts := range past.shifts {
+			for _, s := range shifts {
 				staffed[id] += s.To.Since(s.From)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"okienko/office/queue"
 )
 
-// The simulator needs each desk's stints: the periods in which it really called people. A day's
+// The simulator needs each desk's shifts: the periods in which it really called people. A day's
 // file only records when clerks were signed in (their attendances), and a clerk who is signed in
 // may be elsewhere. So the long periods in which a free desk let somebody wait are cut out.
 //
@@ -29,9 +29,9 @@ const (
 	stepInMargin = 15 * time.Minute
 )
 
-// findStints sets past.stints for each desk of the present plan, and records the desks' delays in
+// findShifts sets past.shifts for each desk of the present plan, and records the desks' delays in
 // su.habits.
-func (past *pastDay) findStints(day *history.Day, su *setup) {
+func (past *pastDay) findShifts(day *history.Day, su *setup) {
 	present := make(map[plan.DeskID][]queue.Interval)
 	for _, attendance := range queue.Working(day.Attended) {
 		present[attendance.Desk] = append(present[attendance.Desk], queue.Interval{From: attendance.Began, To: cmp.Or(attendance.Ended, day.Closes)})
@@ -51,7 +51,7 @@ func (past *pastDay) findStints(day *history.Day, su *setup) {
 		waits[id] = withoutAll(union(list), past.hours.Of(id).Holds())
 	}
 
-	past.stints = make(map[plan.DeskID][]forecast.Stint)
+	past.shifts = make(map[plan.DeskID][]forecast.Shift)
 	for i := range su.Present.Desks {
 		desk := &su.Present.Desks[i]
 		var awaited []queue.Interval // when somebody waited for one of the desk's services
@@ -67,7 +67,7 @@ func (past *pastDay) findStints(day *history.Day, su *setup) {
 		for _, away := range su.habits.recordDelays(desk.ID, staffed, past.holds[desk.ID], union(awaited)) {
 			staffed = without(staffed, away)
 		}
-		past.stints[desk.ID] = past.stintsOf(desk, staffed, su.extraServiceHolds(desk, past.holds[desk.ID]))
+		past.shifts[desk.ID] = past.shiftsOf(desk, staffed, su.extraServiceHolds(desk, past.holds[desk.ID]))
 	}
 }
 
@@ -108,40 +108,40 @@ func (su *setup) extraServiceHolds(desk *plan.Desk, holds []hold) (extra []hold)
 	return extra
 }
 
-// stintsOf divides the periods in which a desk was staffed into stints, cutting wherever it began
-// or ceased to serve an extra service, which is one that the plan does not give it. Each stint
+// shiftsOf divides the periods in which a desk was staffed into shifts, cutting wherever it began
+// or ceased to serve an extra service, which is one that the plan does not give it. Each shift
 // lists its extra services in Also. extra is the result of extraServiceHolds, and must be sorted.
-func (past *pastDay) stintsOf(desk *plan.Desk, staffed []queue.Interval, extra []hold) (stints []forecast.Stint) {
+func (past *pastDay) shiftsOf(desk *plan.Desk, staffed []queue.Interval, extra []hold) (shifts []forecast.Shift) {
 	for _, period := range staffed {
 		for period.From < period.To {
-			stint := forecast.Stint{Desk: desk.ID, From: period.From, To: period.To}
-			for len(extra) > 0 && extra[0].To <= stint.From {
+			shift := forecast.Shift{Desk: desk.ID, From: period.From, To: period.To}
+			for len(extra) > 0 && extra[0].To <= shift.From {
 				extra = extra[1:]
 			}
 
-			// End the stint where the next extra service begins or a current one ends.
+			// End the shift where the next extra service begins or a current one ends.
 			for _, h := range extra {
-				if h.From > stint.From {
-					stint.To = min(stint.To, h.From)
+				if h.From > shift.From {
+					shift.To = min(shift.To, h.From)
 					break
 				}
-				if h.To > stint.From {
-					stint.To = min(stint.To, h.To)
-					stint.Also = append(stint.Also, h.service)
+				if h.To > shift.From {
+					shift.To = min(shift.To, h.To)
+					shift.Also = append(shift.Also, h.service)
 				}
 			}
 
-			stints = append(stints, stint)
-			period.From = stint.To
+			shifts = append(shifts, shift)
+			period.From = shift.To
 		}
 	}
 
 	// A clerk who was there at closing stays until nobody waits, unless people were in fact left unserved that day.
 	hadUnserved := func(id plan.ServiceID) bool { return past.hadUnserved[id] }
-	if n := len(stints); n > 0 && !slices.ContainsFunc(desk.Services, hadUnserved) {
-		stints[n-1].Stays = stints[n-1].To.Add(edgeMargin) >= deskHours(&past.hours, desk).Closes
+	if n := len(shifts); n > 0 && !slices.ContainsFunc(desk.Services, hadUnserved) {
+		shifts[n-1].Stays = shifts[n-1].To.Add(edgeMargin) >= deskHours(&past.hours, desk).Closes
 	}
-	return stints
+	return shifts
 }
 
 // deskHours returns the hours from the first opening to the last closing of a desk's services. The

@@ -11,7 +11,7 @@ import (
 )
 
 // If a change moves the opening hours, both visitors and clerks would have come at other times.
-// This file finds a past day's new hours, and moves the arrivals and the stints (the periods in
+// This file finds a past day's new hours, and moves the arrivals and the shifts (the periods in
 // which a desk calls) to fit them.
 
 // changedHours returns the hours that a day would have had under the changed plan. A service whose
@@ -146,58 +146,58 @@ func randomTimeIn(list []queue.Interval, chance forecast.Chance) queue.Moment {
 	return list[0].From + offset
 }
 
-// adaptStints returns a desk's stints under new hours, given its stints in order. A clerk who was
+// adaptShifts returns a desk's shifts under new hours, given its shifts in order. A clerk who was
 // there at opening, at closing, or on both sides of a break that no longer exists, is there at the
 // new times too. Coming or going within edgeMargin of the opening or closing counts as being there.
 // A before.Closes of 0 means that the desk's services were closed all day.
-func adaptStints(stints []forecast.Stint, before, after queue.Opening) []forecast.Stint {
-	if before == after || before.Closes == 0 || len(stints) == 0 {
-		return stints
+func adaptShifts(shifts []forecast.Shift, before, after queue.Opening) []forecast.Shift {
+	if before == after || before.Closes == 0 || len(shifts) == 0 {
+		return shifts
 	}
 
-	stints = slices.Clone(stints)
-	first, last := &stints[0], &stints[len(stints)-1]
+	shifts = slices.Clone(shifts)
+	first, last := &shifts[0], &shifts[len(shifts)-1]
 	if after.Opens < before.Opens && first.From <= before.Opens.Add(edgeMargin) {
 		first.From += after.Opens - before.Opens
 	}
 	if last.To.Add(edgeMargin) >= before.Closes {
-		last.To = max(last.To+after.Closes-before.Closes, last.From+1) // the stint never becomes empty
+		last.To = max(last.To+after.Closes-before.Closes, last.From+1) // the shift never becomes empty
 	}
 
 	// A clerk who left before the old closing time, but is there at the new one, now stays until nobody waits.
 	leavesBeforeOldClose := last.To.Add(edgeMargin) < before.Closes
 	stays := last.Stays || (leavesBeforeOldClose && last.To >= after.Closes)
-	until := max(last.To, after.Closes) // the last stint may run past the new closing time
+	until := max(last.To, after.Closes) // the last shift may run past the new closing time
 
 	// The old break has moved or gone, so the desk's gaps within it are filled.
 	if oldBreak := before.Break; oldBreak != after.Break && first.From < oldBreak.From && oldBreak.To < last.To {
 		gaps := []queue.Interval{oldBreak}
-		for _, s := range stints {
+		for _, s := range shifts {
 			gaps = without(gaps, queue.Interval{From: s.From, To: s.To})
 		}
 		for _, i := range gaps {
-			stints = append(stints, forecast.Stint{Desk: first.Desk, From: i.From, To: i.To})
+			shifts = append(shifts, forecast.Shift{Desk: first.Desk, From: i.From, To: i.To})
 		}
-		slices.SortFunc(stints, func(a, b forecast.Stint) int { return cmp.Compare(a.From, b.From) })
+		slices.SortFunc(shifts, func(a, b forecast.Shift) int { return cmp.Compare(a.From, b.From) })
 	}
 
-	// Cut the stints to the new hours.
-	stints = slices.DeleteFunc(stints, func(s forecast.Stint) bool { return s.To <= after.Opens || s.From >= after.Closes })
-	for i := range stints {
-		stints[i].From = max(stints[i].From, after.Opens)
-		stints[i].To = min(stints[i].To, until)
-		stints[i].Stays = stays && i == len(stints)-1
+	// Cut the shifts to the new hours.
+	shifts = slices.DeleteFunc(shifts, func(s forecast.Shift) bool { return s.To <= after.Opens || s.From >= after.Closes })
+	for i := range shifts {
+		shifts[i].From = max(shifts[i].From, after.Opens)
+		shifts[i].To = min(shifts[i].To, until)
+		shifts[i].Stays = stays && i == len(shifts)-1
 	}
-	return stints
+	return shifts
 }
 
 // pauseStagger is how much later a new desk's clerk pauses than the clerk of the template desk.
 const pauseStagger = 30 * time.Minute
 
-// stintsAlongside returns the stints of a new desk that copies the hours of a template desk. The
-// day begins and ends at the same times, but each pause between two stints comes pauseStagger
+// shiftsAlongside returns the shifts of a new desk that copies the hours of a template desk. The
+// day begins and ends at the same times, but each pause between two shifts comes pauseStagger
 // later, so that the two desks do not pause together.
-func stintsAlongside(template []forecast.Stint, id plan.DeskID) (stints []forecast.Stint) {
+func shiftsAlongside(template []forecast.Shift, id plan.DeskID) (shifts []forecast.Shift) {
 	for i, s := range template {
 		s.Desk = id
 		s.Also = nil
@@ -208,9 +208,9 @@ func stintsAlongside(template []forecast.Stint, id plan.DeskID) (stints []foreca
 			s.To = min(s.To.Add(pauseStagger), template[len(template)-1].To)
 		}
 		if s.Stays {
-			s.To = max(s.To, s.From+1) // the later start must not leave the closing stint empty
+			s.To = max(s.To, s.From+1) // the later start must not leave the closing shift empty
 		}
-		stints = append(stints, s)
+		shifts = append(shifts, s)
 	}
-	return stints
+	return shifts
 }

@@ -22,10 +22,10 @@ type pastDay struct {
 	date        calendar.Date
 	hours       queue.Day
 	visits      []visit
-	stints      map[plan.DeskID][]forecast.Stint // when each desk was calling
+	shifts      map[plan.DeskID][]forecast.Shift // when each desk was calling
 	holds       map[plan.DeskID][]hold           // when each desk was occupied with a ticket, sorted
 	noShows     []queue.Appointment
-	isEstimated bool                    // the stints are estimated, because the file has no attendances
+	isEstimated bool                    // the shifts are estimated, because the file has no attendances
 	hadUnserved map[plan.ServiceID]bool // some people still waited when the day was closed
 }
 
@@ -53,7 +53,7 @@ type hold struct {
 	isUntimed bool // its real end is unknown
 }
 
-// readDay turns a day's file into visits and stints. Services that the plan no longer has are left out.
+// readDay turns a day's file into visits and shifts. Services that the plan no longer has are left out.
 func (su *setup) readDay(d *history.Day) *pastDay {
 	date, _ := calendar.ParseDate(d.Date)
 	past := &pastDay{
@@ -80,7 +80,7 @@ func (su *setup) readDay(d *history.Day) *pastDay {
 		slices.SortFunc(list, func(a, b hold) int { return cmp.Compare(a.From, b.From) })
 	}
 
-	past.findStints(d, su)
+	past.findShifts(d, su)
 	return past
 }
 

@@ -49,9 +49,9 @@ func TestAFamilyThatCameEarly(t *testing.T) {
 	var su setup
 	su.Present = &s.State.Queue.Plan
 	su.habits.seen = map[plan.DeskID]*observedDelays{}
-	past.findStints(&day, &su)
-	if len(past.stints["d2"]) != 1 {
-		t.Errorf("got the stints %+v, want a clerk who was never away", past.stints["d2"])
+	past.findShifts(&day, &su)
+	if len(past.shifts["d2"]) != 1 {
+		t.Errorf("got the shifts %+v, want a clerk who was never away", past.shifts["d2"])
 	}
 
 	su.habits.learn([]*pastDay{past})

@@ -211,8 +211,8 @@ func TestEachKindOfChange(t *testing.T) {
 
 func TestARemovedBreakIsStaffed(t *testing.T) {
 	was := queue.Opening{Opens: 100, Closes: 900, Break: queue.Interval{From: 400, To: 500}}
-	got := adaptStints([]forecast.Stint{{From: 100, To: 410}, {From: 500, To: 900, Stays: true}}, was, queue.Opening{Opens: 100, Closes: 900})
-	if want := []forecast.Stint{{From: 100, To: 410}, {From: 410, To: 500}, {From: 500, To: 900, Stays: true}}; !reflect.DeepEqual(got, want) {
+	got := adaptShifts([]forecast.Shift{{From: 100, To: 410}, {From: 500, To: 900, Stays: true}}, was, queue.Opening{Opens: 100, Closes: 900})
+	if want := []forecast.Shift{{From: 100, To: 410}, {From: 410, To: 500}, {From: 500, To: 900, Stays: true}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

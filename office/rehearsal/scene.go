@@ -77,12 +77,12 @@ func (params *runParams) applyBalking(v *forecast.Visitor, waited time.Duration,
 	}
 }
 
-// scene is a past day under one plan, ready to be played on the simulator. Its hours and stints
+// scene is a past day under one plan, ready to be played on the simulator. Its hours and shifts
 // (the periods in which desks call) shadow the fields with the real ones in pastDay.
 type scene struct {
 	*pastDay
 	hours        queue.Day
-	stints       []forecast.Stint
+	shifts       []forecast.Shift
 	hoursChanges map[plan.ServiceID]*hoursChange // for the services whose hours differ from the real ones
 	rebookings   []*rebooking
 
@@ -97,7 +97,7 @@ type scene struct {
 func (su *setup) unchangedScene(past *pastDay) *scene {
 	s := &scene{pastDay: past, hours: past.hours}
 	for _, d := range su.Present.Desks {
-		s.stints = append(s.stints, past.stints[d.ID]...)
+		s.shifts = append(s.shifts, past.shifts[d.ID]...)
 	}
 	return s
 }
@@ -122,11 +122,11 @@ func (su *setup) changedScene(unchanged *scene) *scene {
 
 	for i := range su.Changed.Desks {
 		d := &su.Changed.Desks[i]
-		stints := past.stints[d.ID]
+		shifts := past.shifts[d.ID]
 		if template, added := su.templateDesk[d.ID]; added {
-			stints = stintsAlongside(past.stints[template], d.ID)
+			shifts = shiftsAlongside(past.shifts[template], d.ID)
 		}
-		s.stints = append(s.stints, adaptStints(stints, deskHours(&past.hours, d), deskHours(&s.hours, d))...)
+		s.shifts = append(s.shifts, adaptShifts(shifts, deskHours(&past.hours, d), deskHours(&s.hours, d))...)
 	}
 	return s
 }
@@ -137,7 +137,7 @@ func (su *setup) play(s *scene, stage *forecast.Stage, params *runParams, t *tal
 	chance := params.chance.With(int(s.pastDay.hours.Opens))
 	script := forecast.Script{
 		Day:      s.hours.Again(),
-		Stints:   slices.Clone(s.stints),
+		Shifts:   slices.Clone(s.shifts),
 		Visitors: su.visitors(s, params, chance.With(visitorsDraw)),
 		Chance:   chance.With(playDraw),
 		Cutoff:   s.unchanged != nil,
@@ -148,13 +148,13 @@ func (su *setup) play(s *scene, stage *forecast.Stage, params *runParams, t *tal
 		script.Helping = params.helperSlowdown
 	}
 
-	for i := range script.Stints {
-		stint := &script.Stints[i]
-		stint.Slower = su.habits.slowdown[stint.Desk]
-		stint.Delays = su.habits.delays[stint.Desk]
-		if _, added := su.templateDesk[stint.Desk]; added {
-			stint.Slower = params.newClerkSlowdown
-			stint.Delays = su.habits.delays[""] // the whole office's
+	for i := range script.Shifts {
+		shift := &script.Shifts[i]
+		shift.Slower = su.habits.slowdown[shift.Desk]
+		shift.Delays = su.habits.delays[shift.Desk]
+		if _, added := su.templateDesk[shift.Desk]; added {
+			shift.Slower = params.newClerkSlowdown
+			shift.Delays = su.habits.delays[""] // the whole office's
 		}
 	}
 

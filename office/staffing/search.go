@@ -211,10 +211,10 @@ func (s *search) simulate(desks []int) simulation {
 	result := simulation{desks: desks, late: make([]float64, len(desks))}
 	closes := s.open[len(s.open)-1].To
 
-	var stints []forecast.Stint // all draws reuse one buffer
+	var shifts []forecast.Shift // all draws reuse one buffer
 	for _, day := range s.draws {
-		stints = s.appendStints(stints[:0], desks, day.breaks)
-		day.Stints = stints // day is a copy
+		shifts = s.appendShifts(shifts[:0], desks, day.breaks)
+		day.Shifts = shifts // day is a copy
 
 		for i, outcome := range s.stage.Play(&day.Script) {
 			due := day.deadlines[i]
@@ -231,22 +231,22 @@ func (s *search) simulate(desks []int) simulation {
 	return result
 }
 
-// appendStints appends the stints of all desks: their shifts, cut at the breaks that lie within them.
-func (s *search) appendStints(stints []forecast.Stint, desks []int, breaks [][]queue.Interval) []forecast.Stint {
+// appendShifts appends the shifts of all desks, cut at the breaks that lie within them.
+func (s *search) appendShifts(shifts []forecast.Shift, desks []int, breaks [][]queue.Interval) []forecast.Shift {
 	closes := s.open[len(s.open)-1].To
 	for index, id := range s.deskOrder {
 		for _, shift := range s.shifts(desks, index) {
 			from := shift.From
 			for _, pause := range breaks[index] {
 				if from <= pause.From && pause.To < shift.To {
-					stints = append(stints, forecast.Stint{Desk: id, From: from, To: pause.From, Slower: s.slowdown})
+					shifts = append(shifts, forecast.Shift{Desk: id, From: from, To: pause.From, Slower: s.slowdown})
 					from = pause.To
 				}
 			}
-			stints = append(stints, forecast.Stint{Desk: id, From: from, To: shift.To, Stays: shift.To == closes, Slower: s.slowdown})
+			shifts = append(shifts, forecast.Shift{Desk: id, From: from, To: shift.To, Stays: shift.To == closes, Slower: s.slowdown})
 		}
 	}
-	return stints
+	return shifts
 }
 
 // withDesksAdded returns a copy of desks, with by added to each hour of desks[from:to]. A negative by takes desks away.
