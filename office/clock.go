@@ -22,22 +22,22 @@ func (s *State) advanceClock(e Envelope) queue.Moment {
 		return max(e.At, s.Queue.Now)
 	}
 
-	// A leap is a recorded jump forward in log time. A step back is accepted as a correction only
-	// if a leap was at least as long as that step. JoinLeaps first merges the latest leaps if only
-	// their sum is long enough. AheadSince then returns the end of the leap that explains the step.
-	s.Queue.JoinLeaps(e.At)
+	// The state records each jump forward in log time. A step back is accepted as a correction only
+	// if a jump was at least as long as that step. JoinClockJumps first merges the latest jumps if only
+	// their sum is long enough. AheadSince then returns the end of the jump that explains the step.
+	s.Queue.JoinClockJumps(e.At)
 	if since, wrong := s.Queue.AheadSince(e.At); wrong {
 		ahead := s.Queue.Now - e.At
 		s.correctClock(since, ahead)
 		s.Queue.TurnBack(e.At)
 		if e.Level >= feature.ReturningDays {
-			s.correctPastDaysAndLeaps(clockCorrection{since, ahead})
+			s.correctPastDaysAndJumps(clockCorrection{since, ahead})
 		}
 		return e.At
 	}
 
-	// There is nothing to correct. NoteLeap records this step if it is itself a leap.
-	s.Queue.NoteLeap(e.At)
+	// There is nothing to correct. NoteClockJump records this step if it is itself a jump.
+	s.Queue.NoteClockJump(e.At)
 	return max(e.At, s.Queue.Now)
 }
 
@@ -60,18 +60,18 @@ func (s *State) correctClock(since, ahead queue.Moment) {
 	}
 }
 
-// correctPastDaysAndLeaps corrects the moments that older feature levels leave in the future.
-func (s *State) correctPastDaysAndLeaps(c clockCorrection) {
+// correctPastDaysAndJumps corrects the moments that older feature levels leave in the future.
+func (s *State) correctPastDaysAndJumps(c clockCorrection) {
 	// The close of a day that was set aside decides when it is sealed, and whether it returns.
 	for i := range s.Queue.Past {
 		c.shiftMoment(reflect.ValueOf(&s.Queue.Past[i].Day.Closed).Elem())
 	}
 
-	// A joined leap may include the wrong jump. It would otherwise misplace the next correction.
-	s.Queue.Leaps = slices.Clone(s.Queue.Leaps)
-	for i := range s.Queue.Leaps {
-		if leap := &s.Queue.Leaps[i]; leap.To > s.Queue.Now {
-			leap.To -= c.ahead
+	// A joined jump may include the wrong jump. It would otherwise misplace the next correction.
+	s.Queue.ClockJumps = slices.Clone(s.Queue.ClockJumps)
+	for i := range s.Queue.ClockJumps {
+		if jump := &s.Queue.ClockJumps[i]; jump.To > s.Queue.Now {
+			jump.To -= c.ahead
 		}
 	}
 }
@@ -85,7 +85,7 @@ type clockCorrection struct{ since, ahead queue.Moment }
 // exported queue.Moment in the queue's and the people's state is shifted, also in fields that are
 // added later.
 var uncorrectedFields = map[string]bool{
-	"Now": true, "Leaps": true, "Plan": true, "Previous": true, "Day": true, "Booked": true, "Until": true, "RequiredFrom": true,
+	"Now": true, "ClockJumps": true, "Plan": true, "Previous": true, "Day": true, "Booked": true, "Until": true, "RequiredFrom": true,
 }
 
 func (c clockCorrection) shiftFields(v reflect.Value) {

@@ -79,18 +79,18 @@ func TestThoseWhoWaitKeepTheirTicketsWhenTheDateIsPutRight(t *testing.T) {
 	}
 }
 
-func TestOnlyRecentLeapsAddUpToACorrection(t *testing.T) {
+func TestOnlyRecentClockJumpsAddUpToACorrection(t *testing.T) {
 	const day = 24 * time.Hour
 	for name, c := range map[string]struct {
 		level    int
-		leaps    []time.Duration
+		jumps    []time.Duration
 		back     time.Duration
 		goesBack bool
 	}{
-		"two wrong dates":       {feature.CorrectingSeveralLeaps, []time.Duration{14 * day, 31 * day}, 45 * day, true},
+		"two wrong dates":       {feature.CorrectingSeveralClockJumps, []time.Duration{14 * day, 31 * day}, 45 * day, true},
 		"under the older rules": {feature.ErasingAfterDaysOff, []time.Duration{14 * day, 31 * day}, 45 * day, false},
-		"further than both":     {feature.CorrectingSeveralLeaps, []time.Duration{14 * day, 31 * day}, 46 * day, false},
-		"a month of nights":     {feature.CorrectingSeveralLeaps, slices.Repeat([]time.Duration{16 * time.Hour}, 30), 7 * day, false},
+		"further than both":     {feature.CorrectingSeveralClockJumps, []time.Duration{14 * day, 31 * day}, 46 * day, false},
+		"a month of nights":     {feature.CorrectingSeveralClockJumps, slices.Repeat([]time.Duration{16 * time.Hour}, 30), 7 * day, false},
 	} {
 		s, seq := office.New(), uint64(0)
 		confirm := func(at queue.Moment) {
@@ -98,8 +98,8 @@ func TestOnlyRecentLeapsAddUpToACorrection(t *testing.T) {
 			s.Apply(office.Envelope{At: at, Client: "test", Seq: seq, Level: c.level, Command: queue.ConfirmTime{}})
 		}
 		confirm(queue.At(time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)))
-		for _, leap := range c.leaps {
-			confirm(s.Queue.Now.Add(leap))
+		for _, jump := range c.jumps {
+			confirm(s.Queue.Now.Add(jump))
 		}
 		to := s.Queue.Now.Add(-c.back)
 		confirm(to)

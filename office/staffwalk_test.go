@@ -155,7 +155,7 @@ func TestRefusedStaffChangesNothing(t *testing.T) {
 			if step.Answer.Refusal == nil || step.Repeat {
 				continue
 			}
-			timers.Sessions, timers.Queue.Leaps, timers.Queue.RecentLeaps = s.Sessions, s.Queue.Leaps, s.Queue.RecentLeaps
+			timers.Sessions, timers.Queue.ClockJumps, timers.Queue.RecentClockJumps = s.Sessions, s.Queue.ClockJumps, s.Queue.RecentClockJumps
 			// Any register command drops expired ones.
 			timers.Machines.Invitations = s.Machines.Invitations
 			if !bytes.Equal(stateBytes(t, timers), stateBytes(t, s)) {

@@ -507,7 +507,7 @@ func restored(t fataler, s *office.State) *office.State {
 // queueBytes encodes the state without sessions and the current time.
 func queueBytes(t fataler, s *office.State) string {
 	q := s.Queue
-	q.Now, q.Leaps, q.RecentLeaps = 0, nil, nil
+	q.Now, q.ClockJumps, q.RecentClockJumps = 0, nil, nil
 	b, err := json.MarshalIndent(&q, "", " ")
 	if err != nil {
 		t.Fatalf("encode: %v", err)

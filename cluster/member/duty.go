@@ -166,8 +166,8 @@ func (m *Member) timeDuties(s *office.State) (due []office.Command) {
 		return due // a wrong clock could close the day for everybody
 	}
 
-	// After a leap of the clock the rules doubt the time. The doubt ends when a second clock agrees.
-	// Until then, regular PassTime commands show that time runs on without further leaps.
+	// After a jump of the clock the rules doubt the time. The doubt ends when a second clock agrees.
+	// Until then, regular PassTime commands show that time runs on without further jumps.
 	isTimeConfirmed := m.clock.IsConfirmed()
 	if s.Queue.Doubted() && isTimeConfirmed {
 		due = append(due, queue.ConfirmTime{})

@@ -106,12 +106,12 @@ func morningDuty(s *queue.State, now time.Time, zone *time.Location) queue.Comma
 // cut.
 func wasCutShort(s *queue.State) bool {
 	// s.Now is the time of the log's last command, which is where the log broke off. If another command
-	// has come since the restart, the gap is recorded as a leap: a forward jump of the log's time. The log
-	// then broke off where the leap over closing time began.
+	// has come since the restart, the gap is recorded as a forward jump of the log's time. The log
+	// then broke off where the jump over closing time began.
 	brokeOff := s.Now
-	for _, leap := range s.Leaps {
-		if leap.To > s.Day.Closes && !leap.Joined { // a joined leap merges several, so it is not one gap
-			brokeOff = min(brokeOff, leap.From)
+	for _, jump := range s.ClockJumps {
+		if jump.To > s.Day.Closes && !jump.Joined { // a joined jump merges several, so it is not one gap
+			brokeOff = min(brokeOff, jump.From)
 		}
 	}
 

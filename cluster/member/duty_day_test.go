@@ -204,7 +204,7 @@ func TestAnUnconfirmedClockOnlyBeginsAMorning(t *testing.T) {
 			if got := morningDuty(&s, atHour(c.on).Time(), time.UTC); (got != nil) != c.acts {
 				t.Errorf("%s, %s the first command: got %v, want a duty: %t", what, when, got, c.acts)
 			}
-			s.NoteLeap(atHour(c.on))
+			s.NoteClockJump(atHour(c.on))
 			s.Now = atHour(c.on)
 		}
 	}

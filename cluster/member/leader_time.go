@@ -75,13 +75,13 @@ func (m *Member) logForClock() clock.Log {
 
 // busySince returns the earliest time to which clocks that may have stood still can take back a day
 // in which people wait. That is normally the day's opening. But a date that was just reached by a
-// leap over a working day is more likely wrong than those clocks, and it hides appointments, so the
-// result is then the time before the leap.
+// jump over a working day is more likely wrong than those clocks, and it hides appointments, so the
+// result is then the time before the jump.
 func busySince(s *office.State) queue.Moment {
-	// Leaps lists the jumps of the clock that may still be mistakes, oldest first. Days is how many
+	// ClockJumps lists the jumps of the clock that may still be mistakes, oldest first. Days is how many
 	// days have ended since a jump, so zero means that the last jump led to the present day.
-	if leaps := s.Bookings.Leaps; len(leaps) > 0 && leaps[len(leaps)-1].Days == 0 {
-		return leaps[0].From
+	if jumps := s.Bookings.ClockJumps; len(jumps) > 0 && jumps[len(jumps)-1].Days == 0 {
+		return jumps[0].From
 	}
 	return s.Queue.Day.Opens
 }

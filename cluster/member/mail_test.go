@@ -182,7 +182,7 @@ func TestAVisitIsMailedAndThenForgotten(t *testing.T) {
 		m.server.Await(6)
 		m.untilKeys(2, m.Up()...)
 
-		for _, now := range []string{"2026-11-24 20:00", "2026-11-25 12:00", "2026-11-26 07:00"} { // a leap over its day would only hide it
+		for _, now := range []string{"2026-11-24 20:00", "2026-11-25 12:00", "2026-11-26 07:00"} { // a jump over its day would only hide it
 			m.clock.set(now)
 			m.admin.Must(queue.PassTime{})
 		}

@@ -196,12 +196,12 @@ func (r Restoring) build(dir string, from io.Reader) (backup.Header, *office.Sta
 	}
 
 	// Admitting the machine has moved the state's time from the backup to the present, and the
-	// rules may have recorded that jump (Leaps, RecentLeaps, Doubts). That is undone here, because
+	// rules may have recorded that jump (ClockJumps, RecentClockJumps, Doubts). That is undone here, because
 	// BeginAnew must take this step itself to see how much is lost.
 	if q := &state.Queue; q.Now > before.Now {
 		q.Now = before.Now
-		q.Leaps = before.Leaps
-		q.RecentLeaps = before.RecentLeaps
+		q.ClockJumps = before.ClockJumps
+		q.RecentClockJumps = before.RecentClockJumps
 		q.Doubts = before.Doubts
 		q.Level = before.Level
 	}

@@ -10,21 +10,21 @@ import (
 )
 
 // A clock that jumps ahead by mistake must not destroy appointments, and all of an office's clocks
-// may have their date from the same wrong source. So after a forward jump over a working day (a
-// "leap"), each appointment whose time passes is copied, with its needs and its mail. The
+// may have their date from the same wrong source. So after a forward jump over a working day,
+// each appointment whose time passes is copied, with its needs and its mail. The
 // appointment itself ends as usual, and the copy stays hidden. If the date is corrected, the copy
 // brings the appointment back. If the new date proves right, the copy is erased.
 
-// A leap is believed once clerks have called somebody on LeapWorkDays days, since they would have seen a wrong date. In
-// an office where nobody calls, it is believed after LeapDays days on which a computer was on.
+// A jump is believed once clerks have called somebody on ClockJumpWorkDays days, since they would have seen a wrong date. In
+// an office where nobody calls, it is believed after ClockJumpDays days on which a computer was on.
 const (
-	LeapWorkDays = 3
-	LeapDays     = 30
+	ClockJumpWorkDays = 3
+	ClockJumpDays     = 30
 )
 
-// Leap is a forward jump of the clock over a working day that may still turn out to be a mistake.
-// It is separate from [queue.Leap], which decides how far the log's time may be set back.
-type Leap struct {
+// ClockJump is a forward jump of the clock over a working day that may still turn out to be a mistake.
+// It is separate from [queue.ClockJump], which decides how far the log's time may be set back.
+type ClockJump struct {
 	From        queue.Moment `json:"from"`                // the time before the jump
 	Days        int          `json:"days,omitempty"`      // how many days have ended since the jump
 	WorkDays    int          `json:"work_days,omitempty"` // on how many of these days a clerk called somebody
@@ -34,7 +34,7 @@ type Leap struct {
 	Outbox   []Mail    `json:"outbox,omitempty"`
 }
 
-// FollowClock records a step of the log's time: it notices leaps, makes the hidden copies, and
+// FollowClock records a step of the log's time: it notices jumps, makes the hidden copies, and
 // restores them if the time goes back. It must be called for each step, before any timer fires.
 func (s *State) FollowClock(q *queue.State, from, to queue.Moment) {
 	switch {
@@ -43,37 +43,37 @@ func (s *State) FollowClock(q *queue.State, from, to queue.Moment) {
 		s.reviewSoon(q, to)
 	case s.Zone.Date(from) != s.Zone.Date(to):
 		s.countDay()
-		mayNeedCopies := q.AtLevel(feature.LeapsHideBookings) && len(s.Bookings) > 0
+		mayNeedCopies := q.AtLevel(feature.ClockJumpsHideBookings) && len(s.Bookings) > 0
 		if mayNeedCopies && s.skipsWorkingDay(q, from, to) {
-			s.Leaps = append(s.Leaps, Leap{From: from})
+			s.ClockJumps = append(s.ClockJumps, ClockJump{From: from})
 		}
 	}
 
-	if n := len(s.Leaps); n > 0 {
-		s.copyPassed(&s.Leaps[n-1], to)
+	if n := len(s.ClockJumps); n > 0 {
+		s.copyPassed(&s.ClockJumps[n-1], to)
 	}
 }
 
 // NoteCall records that a clerk has called somebody today.
 func (s *State) NoteCall() {
-	for i := range s.Leaps {
-		s.Leaps[i].CalledToday = true
+	for i := range s.ClockJumps {
+		s.ClockJumps[i].CalledToday = true
 	}
 }
 
-// countDay ends a day, and erases the copies of the leaps that are now believed.
+// countDay ends a day, and erases the copies of the jumps that are now believed.
 func (s *State) countDay() {
-	for i := range s.Leaps {
-		leap := &s.Leaps[i]
-		leap.Days++
-		if leap.CalledToday {
-			leap.WorkDays++
+	for i := range s.ClockJumps {
+		jump := &s.ClockJumps[i]
+		jump.Days++
+		if jump.CalledToday {
+			jump.WorkDays++
 		}
-		leap.CalledToday = false
+		jump.CalledToday = false
 	}
 
-	isBelieved := func(leap Leap) bool { return leap.WorkDays >= LeapWorkDays || leap.Days >= LeapDays }
-	s.Leaps = slices.DeleteFunc(s.Leaps, isBelieved)
+	isBelieved := func(jump ClockJump) bool { return jump.WorkDays >= ClockJumpWorkDays || jump.Days >= ClockJumpDays }
+	s.ClockJumps = slices.DeleteFunc(s.ClockJumps, isBelieved)
 }
 
 // skipsWorkingDay reports whether a whole working day lies between from and to. The skipped parts
@@ -115,34 +115,34 @@ func openingHours(q *queue.State, d calendar.Date) calendar.Span {
 	return calendar.Cover(spans...)
 }
 
-// copyPassed copies into leap the appointments whose day was not over before the leap and whose
+// copyPassed copies into jump the appointments whose day was not over before the jump and whose
 // time has now come, along with their unsent messages.
-func (s *State) copyPassed(leap *Leap, now queue.Moment) {
-	copied := byID(leap.Bookings)
+func (s *State) copyPassed(jump *ClockJump, now queue.Moment) {
+	copied := byID(jump.Bookings)
 	added := make(map[ID]bool)
 	for i := 0; i < len(s.Bookings) && s.Bookings[i].At <= now; i++ {
-		if b := &s.Bookings[i]; b.Phase == Booked && copied[b.ID] == nil && !s.Past(*b, leap.From) {
-			leap.Bookings = append(leap.Bookings, *b)
+		if b := &s.Bookings[i]; b.Phase == Booked && copied[b.ID] == nil && !s.Past(*b, jump.From) {
+			jump.Bookings = append(jump.Bookings, *b)
 			added[b.ID] = true
 		}
 	}
 
 	for _, m := range s.Outbox {
 		if added[m.Booking] && m.By == "" { // no machine is sending it yet
-			leap.Outbox = append(leap.Outbox, m)
+			jump.Outbox = append(jump.Outbox, m)
 		}
 	}
 }
 
 // dropOutdatedCopies erases the copy of an appointment that has since been checked in, moved, amended or cancelled.
 func (s *State) dropOutdatedCopies() {
-	if len(s.Leaps) == 0 {
+	if len(s.ClockJumps) == 0 {
 		return
 	}
 
 	live := byID(s.Bookings)
-	for i := range s.Leaps {
-		s.Leaps[i].take(func(hidden Booking) bool {
+	for i := range s.ClockJumps {
+		s.ClockJumps[i].take(func(hidden Booking) bool {
 			b := live[hidden.ID]
 			return b != nil && (b.Phase != Booked || b.At != hidden.At || b.Edits != hidden.Edits)
 		})
@@ -150,15 +150,15 @@ func (s *State) dropOutdatedCopies() {
 }
 
 // restoreHidden runs when the clock is set back to now. It brings back the appointments that lie
-// ahead again, and forgets the leaps that the correction has undone.
+// ahead again, and forgets the jumps that the correction has undone.
 func (s *State) restoreHidden(q *queue.State, now queue.Moment) {
-	for i := range slices.Backward(s.Leaps) { // the oldest copy is the most complete, so it is put back last
-		leap := &s.Leaps[i]
-		isUndone := !s.skipsWorkingDay(q, leap.From, now)
-		bookings, outbox := leap.take(func(b Booking) bool { return isUndone || b.At > now })
+	for i := range slices.Backward(s.ClockJumps) { // the oldest copy is the most complete, so it is put back last
+		jump := &s.ClockJumps[i]
+		isUndone := !s.skipsWorkingDay(q, jump.From, now)
+		bookings, outbox := jump.take(func(b Booking) bool { return isUndone || b.At > now })
 		s.putBack(bookings, outbox)
 		if isUndone {
-			s.Leaps = slices.Delete(s.Leaps, i, i+1)
+			s.ClockJumps = slices.Delete(s.ClockJumps, i, i+1)
 		}
 	}
 }
@@ -183,11 +183,11 @@ func (s *State) putBack(bookings []Booking, outbox []Mail) {
 	s.Index()
 }
 
-// take removes the copies that match from l, with their messages, and returns both.
-func (l *Leap) take(match func(Booking) bool) (bookings []Booking, outbox []Mail) {
-	bookings, l.Bookings = partition(l.Bookings, match)
+// take removes the copies that match from j, with their messages, and returns both.
+func (j *ClockJump) take(match func(Booking) bool) (bookings []Booking, outbox []Mail) {
+	bookings, j.Bookings = partition(j.Bookings, match)
 	taken := byID(bookings)
-	outbox, l.Outbox = partition(l.Outbox, func(m Mail) bool { return taken[m.Booking] != nil })
+	outbox, j.Outbox = partition(j.Outbox, func(m Mail) bool { return taken[m.Booking] != nil })
 	return bookings, outbox
 }
 
@@ -212,16 +212,16 @@ func byID(bookings []Booking) map[ID]*Booking {
 
 // onlyHidden returns the hidden copies whose original appointments have been erased.
 func (s *State) onlyHidden() (hidden []Booking) {
-	if len(s.Leaps) == 0 {
+	if len(s.ClockJumps) == 0 {
 		return nil
 	}
 
 	known := byID(s.Bookings)
-	for _, l := range s.Leaps {
-		for i, b := range l.Bookings {
+	for _, j := range s.ClockJumps {
+		for i, b := range j.Bookings {
 			if known[b.ID] == nil {
 				hidden = append(hidden, b)
-				known[b.ID] = &l.Bookings[i]
+				known[b.ID] = &j.Bookings[i]
 			}
 		}
 	}
@@ -231,10 +231,10 @@ func (s *State) onlyHidden() (hidden []Booking) {
 // erasingTime returns the time against which the retention periods of appointments and
 // accessibility needs are checked.
 //
-// Newer logs keep copies of what expires after a jump of the clock (see [Leap]), so now is safe to
+// Newer logs keep copies of what expires after a jump of the clock (see [ClockJump]), so now is safe to
 // use. Older logs keep none, so they use [queue.State.Certain].
 func erasingTime(q *queue.State, now queue.Moment) queue.Moment {
-	if q.LeapsOnlyHide() {
+	if q.ClockJumpsOnlyHide() {
 		return now
 	}
 	return q.Certain(now)

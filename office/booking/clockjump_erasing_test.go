@@ -15,7 +15,7 @@ import (
 func TestOneClockErasesNothing(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := newScene(t)
-		s.level = rapid.IntRange(feature.ErasingAfterDaysOff, feature.LeapsHideBookings).Draw(t, "level")
+		s.level = rapid.IntRange(feature.ErasingAfterDaysOff, feature.ClockJumpsHideBookings).Draw(t, "level")
 		s.must(byStaff("a", "id-card", "24 09:00"))
 		s.must(byStaff("b", "id-card", "2026-12-15 10:00"))
 

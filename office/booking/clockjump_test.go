@@ -67,10 +67,10 @@ func TestACorrectedDateBringsBackWhatLayAhead(t *testing.T) {
 		"six days":                {"29 09:45"},
 		"two weeks":               {"2026-12-07 09:45"},
 		"corrected in two steps":  {"2026-12-28 09:45", "2026-12-07 09:45"},
-		"two leaps":               {"2026-12-07 09:45", "2027-01-07 09:45"},
-		"the longer leap first":   {"2026-12-28 09:45", "2026-12-30 09:45"},
+		"two jumps":               {"2026-12-07 09:45", "2027-01-07 09:45"},
+		"the longer jump first":   {"2026-12-28 09:45", "2026-12-30 09:45"},
 		"the hour, then the date": {"23 11:45", "2026-12-07 11:45"},
-		"two leaps, two steps":    {"2026-12-07 09:45", "2027-01-07 09:45", "2026-12-07 09:45"},
+		"two jumps, two steps":    {"2026-12-07 09:45", "2027-01-07 09:45", "2026-12-07 09:45"},
 	} {
 		s := withComingAppointments(t)
 		before := s.appointmentsAndMail()
@@ -79,7 +79,7 @@ func TestACorrectedDateBringsBackWhatLayAhead(t *testing.T) {
 		s.want(name+": keys", len(s.Bookings.Keys()), 4)
 		s.until("23 09:46")
 		s.want(name, s.appointmentsAndMail(), before)
-		s.want(name+": leaps", len(s.Bookings.Leaps), 0)
+		s.want(name+": jumps", len(s.Bookings.ClockJumps), 0)
 	}
 }
 
@@ -96,13 +96,13 @@ func TestHiddenAppointmentsAreErasedAfterThreeDaysOfWork(t *testing.T) {
 	s.workOn("2027-01-07 09:00", "2027-01-08 09:00", "2027-01-09 09:00", "2027-01-10 09:00", "2027-01-11 09:00")
 	s.want("keys on the third working day", len(s.Bookings.Keys()), 4)
 	s.until("2027-01-12 07:00")
-	s.want("keys and leaps after it", []int{len(s.Bookings.Keys()), len(s.Bookings.Leaps)}, "[0 0]")
+	s.want("keys and jumps after it", []int{len(s.Bookings.Keys()), len(s.Bookings.ClockJumps)}, "[0 0]")
 }
 
 func TestHiddenAppointmentsAreErasedAlsoWhereNobodyCalls(t *testing.T) {
 	s := withComingAppointments(t)
 	s.until("2027-01-07 09:00")
-	for range booking.LeapDays {
+	for range booking.ClockJumpDays {
 		s.want("keys", len(s.Bookings.Keys()), 4)
 		s.now = s.now.Add(24 * time.Hour)
 		s.must(queue.PassTime{})
@@ -132,16 +132,16 @@ func TestOrdinaryDaysOffHideNothing(t *testing.T) {
 		s.must(byStaff("a", "id-card", "2026-12-15 10:00"))
 		s.switchOn(c.off)
 		s.switchOn(c.on)
-		s.want("leaps and keys after "+name, []int{len(s.Bookings.Leaps), len(s.Bookings.Keys())}, []int{0, c.kept})
+		s.want("jumps and keys after "+name, []int{len(s.Bookings.ClockJumps), len(s.Bookings.Keys())}, []int{0, c.kept})
 	}
 }
 
 func TestACheckInErasesTheHiddenCopy(t *testing.T) {
 	s := withComingAppointments(t)
 	s.workOn("25 09:02")
-	s.want("copies", len(s.Bookings.Leaps[0].Bookings), 2)
+	s.want("copies", len(s.Bookings.ClockJumps[0].Bookings), 2)
 	s.must(booking.Arrive{Code: s.get("b").Code, Ticket: officetest.ID(len(s.log)), Lang: "pl", Place: "kiosk"})
-	s.want("copies afterwards", len(s.Bookings.Leaps[0].Bookings), 1)
+	s.want("copies afterwards", len(s.Bookings.ClockJumps[0].Bookings), 1)
 }
 
 func TestAnUpgradeDuringAWrongDateErasesNothing(t *testing.T) {
@@ -149,7 +149,7 @@ func TestAnUpgradeDuringAWrongDateErasesNothing(t *testing.T) {
 	s.level = feature.ErasingAfterDaysOff
 	s.must(byStaff("a", "id-card", "24 09:00"))
 	s.switchOn("2026-12-07 07:00")
-	s.level = feature.LeapsHideBookings
+	s.level = feature.ClockJumpsHideBookings
 	s.switchOn("2026-12-07 07:01")
 	s.want("appointments", len(s.Bookings.Bookings), 1)
 }

@@ -58,7 +58,7 @@ func changedEvents(b Booking) []queue.Event {
 // timers of s and q that are due by now must have fired.
 func (s *State) Apply(c Command, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	// Deferred calls run in reverse: first the copies that the command has outdated are dropped
-	// (see Leap), and then the timers are derived anew.
+	// (see ClockJump), and then the timers are derived anew.
 	defer s.Index()
 	defer s.dropOutdatedCopies()
 	return c.apply(s, q, now)

@@ -98,7 +98,7 @@ func (s *State) Keys() []string {
 		keys = append(keys, s.SMS.Token.Key)
 	}
 
-	// An erased booking may have a hidden copy that can still come back; see Leap.
+	// An erased booking may have a hidden copy that can still come back; see ClockJump.
 	for _, bookings := range [][]Booking{s.Bookings, s.onlyHidden()} {
 		for _, b := range bookings {
 			if !b.Contact.IsZero() {

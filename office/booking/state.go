@@ -32,7 +32,7 @@ type State struct {
 
 	Vacancies []Vacancy `json:"vacancies,omitempty"` // times that the office has given up; never modified in place
 
-	Leaps []Leap `json:"leaps,omitempty"` // jumps of the clock that may yet prove wrong, oldest first
+	ClockJumps []ClockJump `json:"leaps,omitempty"` // jumps of the clock that may yet prove wrong, oldest first
 
 	ReviewAt queue.Moment `json:"review_at,omitempty"` // when the next undecided appointment is decided; see Seat
 

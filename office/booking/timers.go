@@ -18,8 +18,8 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	}
 
 	next := s.Bookings[0].At.Add(KeepFor) // when the oldest booking is erased
-	// Where no hidden copy could undo it (see Leap), erasing waits until the clock is beyond doubt.
-	if !q.LeapsOnlyHide() {
+	// Where no hidden copy could undo it (see ClockJump), erasing waits until the clock is beyond doubt.
+	if !q.ClockJumpsOnlyHide() {
 		next = q.WhenCertain(next)
 	}
 

@@ -5,7 +5,7 @@ const (
 	// NightComputer lets one computer vote alone at night.
 	NightComputer = 14
 
-	// DoubtedClock makes erasing wait after a leap of the clock, until the time is confirmed.
+	// DoubtedClock makes erasing wait after a jump of the clock, until the time is confirmed.
 	DoubtedClock = 14
 
 	// MisdatedDays keeps the waiting tickets when a day that was opened under a later date is
@@ -102,7 +102,7 @@ const (
 	// ServingWithoutCall lets a clerk serve a resident who has come to the desk uncalled.
 	ServingWithoutCall = 15
 
-	// ErasingAfterDaysOff keeps a few days off from counting as a leap of the clock, which delays
+	// ErasingAfterDaysOff keeps a few days off from counting as a jump of the clock, which delays
 	// erasing.
 	ErasingAfterDaysOff = 15
 

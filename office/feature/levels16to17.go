@@ -8,11 +8,11 @@ const (
 	// NightExtendsProposals keeps the night from counting against an offer from the waiting list.
 	NightExtendsProposals = 16
 
-	// LeapsHideBookings makes a leap of the date hide appointments instead of erasing them.
-	LeapsHideBookings = 16
+	// ClockJumpsHideBookings makes a jump of the date hide appointments instead of erasing them.
+	ClockJumpsHideBookings = 16
 
-	// CorrectingSeveralLeaps corrects several leaps of the clock at once.
-	CorrectingSeveralLeaps = 16
+	// CorrectingSeveralClockJumps corrects several jumps of the clock at once.
+	CorrectingSeveralClockJumps = 16
 
 	// ErasingOldAbsences erases old absences and calendar entries when a day is sealed.
 	ErasingOldAbsences = 16

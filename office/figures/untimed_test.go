@@ -21,7 +21,7 @@ func reportOf(d history.Day, by figures.By) figures.Report {
 	return folded(figures.Question{From: d.Date, To: d.Date, By: by}, []figures.Summary{figures.Summarize(d, time.UTC, 0)})
 }
 
-// No pause lasts an hour, which the rules would flag as a leap of the clock.
+// No pause lasts an hour, which the rules would flag as a jump of the clock.
 const (
 	called   = "kiosk issues tax;at 9:10;desk 3 calls next;"
 	leftOpen = called + "at 10:00;kiosk issues tax;at 10:30;desk 3 finishes;desk 3 calls next;at 10:35;desk 3 finishes"

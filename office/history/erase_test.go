@@ -65,7 +65,7 @@ func TestWhatIsDue(t *testing.T) {
 		"the first day was misdated":  {keeping(3).works("2001-01-01", "2001-01-01").works("2026-01-01", "2026-02-01"), "", ""},
 		"the clock is behind":         {with(year(3), func(a *archive) { a.q.Now /= 2 }), "", ""},
 		"a holiday counts":            {year(3).works("2027-01-15", "2027-01-15"), "2026-10-15", ""},
-		"the log's time has just run": {with(year(3), func(a *archive) { a.q.Leaps = []queue.Leap{{From: 1, To: a.q.Now}} }), "", ""},
+		"the log's time has just run": {with(year(3), func(a *archive) { a.q.ClockJumps = []queue.ClockJump{{From: 1, To: a.q.Now}} }), "", ""},
 	} {
 		if names, trail := c.lastDue(history.Names), c.lastDue(history.Trail); names != c.names || trail != c.trail {
 			t.Errorf("%s: names until %q and the trail until %q, not %q and %q", name, names, trail, c.names, c.trail)

@@ -46,9 +46,9 @@ func (s *State) closeOn(today string, at Moment) []Event {
 		return events
 	}
 
-	for _, leap := range s.RecentLeaps {
-		if leap.From < s.Day.Closes && s.Day.Closes <= leap.To {
-			s.Day.BrokeOff = leap.From
+	for _, jump := range s.RecentClockJumps {
+		if jump.From < s.Day.Closes && s.Day.Closes <= jump.To {
+			s.Day.BrokeOff = jump.From
 		}
 	}
 

@@ -45,23 +45,23 @@ type State struct {
 	Traced    []Traced   `json:"traced,omitempty"`     // today's audit trail of changes other than to tickets, oldest first
 	Mute      []string   `json:"mute,omitempty"`       // kiosks that cannot speak
 
-	// Leaps are gaps between the times of two commands: either the office was idle, or its clock
-	// was set ahead by mistake. Now may go back only by as much as one leap is long. A new leap
-	// replaces the earlier leaps that are not longer, so each element is newer and shorter than the
-	// element before it; see [State.NoteLeap].
-	Leaps []Leap `json:"leaps,omitempty"`
+	// ClockJumps are gaps between the times of two commands: either the office was idle, or its clock
+	// was set ahead by mistake. Now may go back only by as much as one jump is long. A new jump
+	// replaces the earlier jumps that are not longer, so each element is newer and shorter than the
+	// element before it; see [State.NoteClockJump].
+	ClockJumps []ClockJump `json:"leaps,omitempty"`
 
-	// Doubts are the leaps of a day or more that no second computer's clock has confirmed yet,
+	// Doubts are the jumps of a day or more that no second computer's clock has confirmed yet,
 	// oldest first. They can delay the erasing of data; see [State.Certain]. A doubt also ends once
 	// the office has run for a day.
 	Doubts []Doubt `json:"doubts,omitempty"`
 
 	LastServed Served `json:"served,omitzero"` // the latest ticket and booking, across days
 
-	// RecentLeaps are the last few leaps of an hour or more, oldest first, even those that Leaps has
-	// dropped. [State.JoinLeaps] adds them up if the clock has jumped ahead several times. When the
+	// RecentClockJumps are the last few jumps of an hour or more, oldest first, even those that ClockJumps has
+	// dropped. [State.JoinClockJumps] adds them up if the clock has jumped ahead several times. When the
 	// clock is set back, the time that never really passed is taken out of them.
-	RecentLeaps []Leap `json:"recent_leaps,omitempty"`
+	RecentClockJumps []ClockJump `json:"recent_leaps,omitempty"`
 
 	PhoneCodes []ShownCode `json:"phone_codes,omitempty"` // the QR codes that displays show for tickets by phone, newest first
 	Visitors   []Visitor   `json:"visitors,omitempty"`    // the IP addresses that have taken tickets by phone today

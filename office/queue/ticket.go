@@ -244,10 +244,10 @@ func (s *State) transition(t *Ticket, to Phase, m Move) *Refusal {
 // setPhase is like transition, but without the check. Corrections use it, since they rewrite what
 // the life cycle has recorded.
 func (s *State) setPhase(ticket *Ticket, to Phase, move Move) {
-	// The length of a visit is unreliable if the clock leapt during it, or if it was left open.
-	clockLeapt := ticket.Phase == Serving && s.longLeapSince(ticket.ServingSince) ||
-		move.FromCall && s.longLeapSince(ticket.CalledAt)
-	if clockLeapt || s.endsForgottenVisit(ticket, move) {
+	// The length of a visit is unreliable if the clock jumped during it, or if it was left open.
+	clockJumped := ticket.Phase == Serving && s.longClockJumpSince(ticket.ServingSince) ||
+		move.FromCall && s.longClockJumpSince(ticket.CalledAt)
+	if clockJumped || s.endsForgottenVisit(ticket, move) {
 		ticket.Flagged = true
 	}
 	if move.FromCall {

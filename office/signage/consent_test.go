@@ -105,7 +105,7 @@ func TestADraftsConsentCostsNobodyElseTheirWork(t *testing.T) {
 	}
 }
 
-func TestAClockThatLeapsYearsAheadErasesNothing(t *testing.T) {
+func TestAClockThatJumpsYearsAheadErasesNothing(t *testing.T) {
 	s := newScene(t)
 	s.publish("Zosia", picture("a"), consentUntil("30 12:00"))
 	s.publish("concert", when(signage.Schedule{Until: at("30 12:00")}))

@@ -29,7 +29,7 @@ func TestTheProofOfPlayOutlivesItsItem(t *testing.T) {
 	s.must(late)
 	s.must(signage.ReportPlays{Machine: "foyer", Batch: "2", Plays: []signage.Play{play(24, 1)}})
 	counts("Koncert[{2026-11-23 foyer {10 80 0}} {2026-11-24 foyer {4 32 0}}]")
-	s.wait("2027-01-31 09:00") // a day after such a leap, the clock is believed
+	s.wait("2027-01-31 09:00") // a day after such a jump, the clock is believed
 	s.wait("2027-02-01 09:00")
 	s.must(signage.ReportPlays{Machine: "foyer", Batch: "3"})
 	counts("Koncert[{2026-11 foyer {14 112 0}}]")

@@ -14,24 +14,24 @@ import (
 // office uses.
 type privacyPage struct {
 	public.Privacy
-	Phone                  string
-	Mails, Texts, Pushes   bool // the office sends mail, text messages and push notifications
-	Abroad                 bool // Polish law does not apply, and the office may itself be outside the EEA
-	Days                   int  // how long an appointment is stored after its time
-	LeapWorkDays, LeapDays int  // how long it is stored, hidden, after the office's clock has jumped ahead
+	Phone                            string
+	Mails, Texts, Pushes             bool // the office sends mail, text messages and push notifications
+	Abroad                           bool // Polish law does not apply, and the office may itself be outside the EEA
+	Days                             int  // how long an appointment is stored after its time
+	ClockJumpWorkDays, ClockJumpDays int  // how long it is stored, hidden, after the office's clock has jumped ahead
 }
 
 func showPrivacy(req *request) {
 	p := privacyPage{
-		Privacy:      req.office.Privacy,
-		Phone:        req.officePhone(),
-		Mails:        req.office.Mails,
-		Texts:        req.office.SMSCountry != "",
-		Pushes:       req.offersPush(),
-		Abroad:       req.office.Abroad(),
-		Days:         int(booking.KeepFor / (24 * time.Hour)),
-		LeapWorkDays: booking.LeapWorkDays,
-		LeapDays:     booking.LeapDays,
+		Privacy:           req.office.Privacy,
+		Phone:             req.officePhone(),
+		Mails:             req.office.Mails,
+		Texts:             req.office.SMSCountry != "",
+		Pushes:            req.offersPush(),
+		Abroad:            req.office.Abroad(),
+		Days:              int(booking.KeepFor / (24 * time.Hour)),
+		ClockJumpWorkDays: booking.ClockJumpWorkDays,
+		ClockJumpDays:     booking.ClockJumpDays,
 	}
 
 	markLanguage := req.marker().untranslated

@@ -75,7 +75,7 @@ func TestTheOffsetIsKeptUntilMostClocksAreKnown(t *testing.T) {
 // One clock jumps by hours, briefly or permanently, while the others are right.
 func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 	for machines := 1; machines <= 3; machines++ {
-		for _, leap := range []time.Duration{3 * time.Hour, -3 * time.Hour, 40 * 24 * time.Hour} {
+		for _, jump := range []time.Duration{3 * time.Hour, -3 * time.Hour, 40 * 24 * time.Hour} {
 			synctest.Test(t, func(t *testing.T) {
 				var wall wallClock
 				clock := clockAfter(0, wall.now)
@@ -94,7 +94,7 @@ func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 				if _, sure := clock.Now(); !sure {
 					t.Error("a clock that went evenly since the start is doubted, want it trusted")
 				}
-				wall.off = leap
+				wall.off = jump
 				isOff(t, clock, 0, "after the leap")
 				look()
 				look()
@@ -105,13 +105,13 @@ func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 				wall.off = 0
 				isOff(t, clock, 0, "right again")
 				look()
-				wall.off = leap
+				wall.off = jump
 				for range 25 {
 					look()
 				}
 				want := time.Duration(0)
 				if machines == 1 {
-					want = leap // no other clock contradicts it
+					want = jump // no other clock contradicts it
 				}
 				isOff(t, clock, want, "it has lasted")
 			})

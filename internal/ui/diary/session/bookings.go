@@ -51,11 +51,11 @@ func (old Bookings) Updated(s *office.State) Bookings {
 		tickets:   make(map[queue.TicketID]arrival),
 	}
 
-	// The office changes Bookings, Outbox and Leaps in place, so c must not share them. The previous copy of the bookings is
+	// The office changes Bookings, Outbox and ClockJumps in place, so c must not share them. The previous copy of the bookings is
 	// reused, and replaced below if it is out of date.
 	c.Bookings = old.Bookings
 	c.Outbox = slices.Clone(c.Outbox)
-	c.Leaps = nil
+	c.ClockJumps = nil
 
 	c.keyHolders = keyholders.Among(s.Machines.Machines)
 	if !keyholders.HasContacts(s) {
