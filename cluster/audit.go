@@ -8,7 +8,7 @@ import (
 )
 
 // AboutTrace searches the audit trail, which Management calls the history of changes. It takes a
-// [trace.Question] and returns [Traces]. The asker needs the right to read the trail, and is
+// [trace.Query] and returns [Traces]. The asker needs the right to read the trail, and is
 // responsible for recording the access.
 const AboutTrace = "trace"
 
@@ -25,7 +25,7 @@ type Traces struct {
 }
 
 // Trace searches the audit trail.
-func (c *Client) Trace(ctx context.Context, q trace.Question) (Traces, error) {
+func (c *Client) Trace(ctx context.Context, q trace.Query) (Traces, error) {
 	var t Traces
 	err := c.Ask(ctx, AboutTrace, q, &t)
 	return t, err

@@ -12,12 +12,12 @@ import (
 // Topics of questions about past days. A member answers from its own files and reports any that
 // are missing.
 const (
-	AboutFigures = "figures" // takes figures.Question, returns figures.Report
-	AboutTicket  = "ticket"  // takes account.Question, returns account.Answer
+	AboutFigures = "figures" // takes figures.Query, returns figures.Report
+	AboutTicket  = "ticket"  // takes account.Query, returns account.Answer
 )
 
 // Figures returns statistics of past days, which a member computes from its files.
-func (c *Client) Figures(ctx context.Context, q figures.Question) (figures.Report, error) {
+func (c *Client) Figures(ctx context.Context, q figures.Query) (figures.Report, error) {
 	var r figures.Report
 	err := c.Ask(ctx, AboutFigures, q, &r)
 	return r, err

@@ -44,7 +44,7 @@ func TestTheFiguresSayWhichVisitsCountFromTheCall(t *testing.T) {
 	if err := sum.Decode(figures.Summarize(history.Of(q.Today()), time.UTC, q.Now).Encode()); err != nil {
 		t.Fatal(err)
 	}
-	fold := figures.NewFold(figures.Question{From: sum.Date, To: sum.Date})
+	fold := figures.NewFold(figures.Query{From: sum.Date, To: sum.Date})
 	fold.Add(&sum)
 	if f := fold.Report().All; f.Served != 2 || f.FromCall != 1 || f.Serving.Mean != 6*60 || f.Way.Count != 1 || f.Way.Mean != 60 {
 		t.Errorf("%+v", f)

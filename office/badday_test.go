@@ -162,7 +162,7 @@ func TestEverybodyIsServedAfterABadDay(t *testing.T) {
 				t.Fatalf("%s is %s in the evening", k.Number(), k.Phase)
 			}
 		}
-		fold := figures.NewFold(figures.Question{From: q.Day.Date, To: q.Day.Date, By: figures.ByService})
+		fold := figures.NewFold(figures.Query{From: q.Day.Date, To: q.Day.Date, By: figures.ByService})
 		sum := figures.Summarize(history.Of(q.Today()), time.UTC, q.Now)
 		fold.Add(&sum)
 		if c := fold.Report().All.Counts; c.Issued != len(q.Tickets) || c.Visits != c.Served+c.Missed+c.Cancelled+c.Left+c.Moved || c.People > c.Issued || c.People < len(waited) {

@@ -62,7 +62,7 @@ func sameFigures(t *rapid.T, before, after figures.Summary) {
 		for _, department := range []plan.DepartmentID{"", "civil", "tax"} {
 			for _, until := range []int{0, 10 * 60} {
 				report := func(s *figures.Summary) figures.Report {
-					fold := figures.NewFold(figures.Question{From: s.Date, To: s.Date, By: by, Department: department, Until: until})
+					fold := figures.NewFold(figures.Query{From: s.Date, To: s.Date, By: by, Department: department, Until: until})
 					fold.Add(s)
 					r := fold.Report()
 					if by == figures.ByClerk {

@@ -94,7 +94,7 @@ func figuresOf(t *testing.T, q *queue.State) figures.Figures {
 	if err != nil || summary.Decode(figures.Summarize(day, time.UTC, q.Now).Encode()) != nil {
 		t.Fatalf("the day cannot be read back: %v", err)
 	}
-	fold := figures.NewFold(figures.Question{From: day.Date, To: day.Date, By: figures.ByService})
+	fold := figures.NewFold(figures.Query{From: day.Date, To: day.Date, By: figures.ByService})
 	fold.Add(&summary)
 	return fold.Report().All
 }

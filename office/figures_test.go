@@ -35,7 +35,7 @@ func TestFiguresMatchNaiveCounts(t *testing.T) {
 			}
 			for i, by := range figures.Bys() {
 				department := []plan.DepartmentID{"", "civil", "tax"}[rapid.IntRange(0, 2).Draw(t, fmt.Sprint("department ", i))]
-				q := figures.Question{From: day.Date, To: day.Date, By: by, Department: department}
+				q := figures.Query{From: day.Date, To: day.Date, By: by, Department: department}
 				fold := figures.NewFold(q)
 				var read figures.Summary
 				if err := read.Decode(sum.Encode()); err != nil {
@@ -329,10 +329,10 @@ func (p naiveFigures) nameOf(by figures.By, key string) string {
 }
 
 // report answers as a fold would.
-func (p naiveFigures) report(q figures.Question) figures.Report {
+func (p naiveFigures) report(q figures.Query) figures.Report {
 	all := p.figures(figures.ByNothing, everything)
 	all.Desks = p.desks(figures.ByNothing, everything)
-	r := figures.Report{Question: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair(), Week: p.week()}
+	r := figures.Report{Query: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair(), Week: p.week()}
 	if q.By == figures.ByNothing {
 		return r
 	}

@@ -15,7 +15,7 @@ import (
 func (m *manager) search(ctx context.Context, s audit.Search) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	t, err := m.link.Client().Trace(ctx, s.Question)
+	t, err := m.link.Client().Trace(ctx, s.Query)
 	m.loop.Send(audit.SearchResult{
 		Tag:         s.Tag,
 		Entries:     t.Entries,
@@ -31,7 +31,7 @@ func (m *manager) explain(ctx context.Context, e audit.Explain) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	answer := audit.Explained{Tag: e.Tag}
-	err := m.link.Client().Ask(ctx, cluster.AboutTicket, e.Question, &answer.Answer)
+	err := m.link.Client().Ask(ctx, cluster.AboutTicket, e.Query, &answer.Answer)
 	answer.Reason = searchFailure(err)
 	m.loop.Send(answer)
 }

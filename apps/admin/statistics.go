@@ -15,7 +15,7 @@ const queryTimeout = 20 * time.Second
 
 // count asks a member for figures.
 func (m *manager) count(ctx context.Context, c statistics.Count) {
-	result, err := c.Run(func(q figures.Question) (figures.Report, error) {
+	result, err := c.Run(func(q figures.Query) (figures.Report, error) {
 		ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 		defer cancel()
 		return m.link.Client().Figures(ctx, q)

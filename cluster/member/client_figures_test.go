@@ -55,9 +55,9 @@ func twoDays(t *testing.T) (*clustertest.Office, *clustertest.Window) {
 	return o, w
 }
 
-var week = figures.Question{From: "2026-11-23", To: "2026-11-29", By: figures.ByDay}
+var week = figures.Query{From: "2026-11-23", To: "2026-11-29", By: figures.ByDay}
 
-func ask(t *testing.T, w *clustertest.Window, q figures.Question) figures.Report {
+func ask(t *testing.T, w *clustertest.Window, q figures.Query) figures.Report {
 	t.Helper()
 	r, err := w.Figures(t.Context(), q)
 	if err != nil {
@@ -83,7 +83,7 @@ func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		monday := figures.Question{From: "2026-11-23", To: "2026-11-23"}
+		monday := figures.Query{From: "2026-11-23", To: "2026-11-23"}
 		fold, sum := figures.NewFold(monday), figures.Summarize(day, warsaw(t), 0)
 		fold.Add(&sum)
 		if told, counted := ask(t, w, monday), fold.Report(); !reflect.DeepEqual(told, counted) {
@@ -163,7 +163,7 @@ func TestInvalidPastDayRequests(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		_, w := twoDays(t)
-		for _, q := range []figures.Question{
+		for _, q := range []figures.Query{
 			{}, {From: "2026-11-23", To: "2026-11-22"}, {From: "yesterday", To: "z"}, {From: "2026-11-23", To: "2026-11-23", By: "shoe size"},
 		} {
 			if _, err := w.Figures(t.Context(), q); !refusedWith(err, "wrong_request") {

@@ -21,7 +21,7 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 		o, w := twoDays(t)
 		search := func(f trace.Filter) cluster.Traces {
 			t.Helper()
-			found, err := w.Trace(t.Context(), trace.Question{Filter: f})
+			found, err := w.Trace(t.Context(), trace.Query{Filter: f})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -58,7 +58,7 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 		}
 
 		clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("clerk"), Members: o.Members})
-		if _, err := clerk.Trace(t.Context(), trace.Question{}); !refusedWith(err, "not_allowed") {
+		if _, err := clerk.Trace(t.Context(), trace.Query{}); !refusedWith(err, "not_allowed") {
 			t.Errorf("a clerk's computer searches: %v", err)
 		}
 	})
@@ -78,7 +78,7 @@ func TestSearchingRequiresPermission(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Must(set)
-		if _, err := w.Trace(t.Context(), trace.Question{}); !refusedWith(err, string(office.NotSignedIn)) {
+		if _, err := w.Trace(t.Context(), trace.Query{}); !refusedWith(err, string(office.NotSignedIn)) {
 			t.Errorf("nobody searches: %v", err)
 		}
 		known, _ := w.State().People.PIN("zofia")
@@ -87,7 +87,7 @@ func TestSearchingRequiresPermission(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Must(proof)
-		if found, err := w.Trace(t.Context(), trace.Question{Filter: trace.Filter{Kind: trace.OfPINs}}); err != nil || found.Found != 1 || found.Entries[0].What != "set_pin" {
+		if found, err := w.Trace(t.Context(), trace.Query{Filter: trace.Filter{Kind: trace.OfPINs}}); err != nil || found.Found != 1 || found.Entries[0].What != "set_pin" {
 			t.Errorf("the manager finds %+v, %v", found, err)
 		}
 	})

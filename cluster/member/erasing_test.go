@@ -52,7 +52,7 @@ func workOneDay(w *clustertest.Window, c *clock, date, next, clerk string) {
 func firstDay(t *testing.T, w *clustertest.Window) (r figures.Report) {
 	t.Helper()
 	until(t, "the member has the day", func() bool {
-		r, _ = w.Client.Figures(t.Context(), figures.Question{From: "2026-11-23", To: "2026-11-23", By: figures.ByDesk})
+		r, _ = w.Client.Figures(t.Context(), figures.Query{From: "2026-11-23", To: "2026-11-23", By: figures.ByDesk})
 		return r.Days == 1
 	})
 	return r

@@ -13,14 +13,14 @@ import (
 	"okienko/office/queue"
 )
 
-// Question asks a member for the account of a ticket; see [Shelf.Find].
-type Question struct {
+// Query asks a member for the account of a ticket; see [Shelf.Find].
+type Query struct {
 	Date   string `json:"date"`          // a date on which the ticket was in the queue: "2026-11-23"
 	Number string `json:"number"`        // "A012"; empty to ask for the day's List
 	Nth    int    `json:"nth,omitempty"` // which of the tickets with that number: an index into Answer.Issued
 }
 
-// Answer is a member's response to a [Question].
+// Answer is a member's response to a [Query].
 type Answer struct {
 	Missing bool           `json:"missing,omitempty"` // the member lacks the file of a day that is needed
 	Issued  []queue.Moment `json:"issued,omitempty"`  // when each ticket with the number was issued; a short series repeats

@@ -41,8 +41,8 @@ func shelf(t *testing.T, lines string, level int) account.Shelf {
 	return all
 }
 
-func monday(number string) account.Question {
-	return account.Question{Date: "2026-11-23", Number: number}
+func monday(number string) account.Query {
+	return account.Query{Date: "2026-11-23", Number: number}
 }
 
 // brief formats an account: the tickets ahead with their reasons, then "|", then the steps with

@@ -10,7 +10,7 @@ import (
 )
 
 // Shelf gives access to all the business days of an office, whether they are in files or still in
-// the state. A member makes one to answer a [Question].
+// the state. A member makes one to answer a [Query].
 type Shelf struct {
 	Zone  *time.Location
 	Dates []string                               // oldest first, as "2026-11-23"
@@ -21,7 +21,7 @@ type Shelf struct {
 const maxNights = 10
 
 // Find returns the account of the ticket that q names, or the day's [List] if q names no ticket.
-func (s Shelf) Find(q Question) Answer {
+func (s Shelf) Find(q Query) Answer {
 	if q.Number == "" {
 		return s.list(q.Date)
 	}
@@ -38,7 +38,7 @@ func (s Shelf) Find(q Question) Answer {
 
 // findTicket looks for a ticket. A ticket is stored with the day on which it ended, which may be
 // later than q.Date.
-func (s Shelf) findTicket(q Question) Answer {
+func (s Shelf) findTicket(q Query) Answer {
 	first := slices.Index(s.Dates, q.Date)
 	if first < 0 {
 		return Answer{}

@@ -19,7 +19,7 @@ type List struct {
 // Listed holds enough of a ticket to recognise it, and to ask for its account.
 type Listed struct {
 	Number  string         `json:"number"`
-	Nth     int            `json:"nth,omitempty"` // as in Question
+	Nth     int            `json:"nth,omitempty"` // as in Query
 	Service plan.ServiceID `json:"service"`       // the first, if it had several
 	Issued  queue.Moment   `json:"issued"`
 	Called  queue.Moment   `json:"called,omitempty"` // for the first time

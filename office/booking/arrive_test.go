@@ -24,7 +24,7 @@ func (s *scene) turnout() []int {
 	if err := sum.Decode(figures.Summarize(history.Of(s.Queue.Today()), warsaw, s.now).Encode()); err != nil {
 		s.t.Fatalf("%v", err)
 	}
-	fold := figures.NewFold(figures.Question{From: sum.Date, To: sum.Date, By: figures.ByService})
+	fold := figures.NewFold(figures.Query{From: sum.Date, To: sum.Date, By: figures.ByService})
 	fold.Add(&sum)
 	c := fold.Report().Rows[0].Counts
 	return []int{c.OnTime, c.Late, c.NoShows}

@@ -76,7 +76,7 @@ func lastJoin(t *history.Ticket) (join queue.Move, found bool) {
 
 // rowOfAppointment returns the row for an appointment, or nil if there is none.
 func (d *dayFold) rowOfAppointment(a Appointment) *Tally {
-	switch d.fold.question.By {
+	switch d.fold.query.By {
 	case ByDepartment:
 		return d.rowOfWord(a.Department)
 	case ByService:

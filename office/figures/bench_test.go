@@ -103,7 +103,7 @@ func BenchmarkTenYears(b *testing.B) {
 	for _, by := range []figures.By{figures.ByNothing, figures.ByService, figures.ByMonth, figures.ByDay} {
 		b.Run("by_"+string(by), func(b *testing.B) {
 			for b.Loop() {
-				fold := figures.NewFold(figures.Question{From: "0000-01-01", To: "9999-12-31", By: by})
+				fold := figures.NewFold(figures.Query{From: "0000-01-01", To: "9999-12-31", By: by})
 				var sum figures.Summary
 				for n := range tenYears {
 					if err := sum.Decode(days[n%len(days)]); err != nil {

@@ -2,9 +2,9 @@
 // accuracy of estimates and desk activity.
 //
 // Each business day is reduced to a Summary of a few kilobytes, with one row of numbers per visit.
-// A Fold accumulates summaries, for one day or ten years, and answers a Question with a Report:
+// A Fold accumulates summaries, for one day or ten years, and answers a Query with a Report:
 //
-//	fold := figures.NewFold(figures.Question{From: "2026-11-01", To: "2026-11-30", By: figures.ByService})
+//	fold := figures.NewFold(figures.Query{From: "2026-11-01", To: "2026-11-30", By: figures.ByService})
 //	for _, day := range days {
 //		sum := figures.Summarize(day, zone, 0)
 //		fold.Add(&sum)
@@ -23,7 +23,7 @@
 //   - builder.go makes a summary. stay.go splits each ticket into its stays with one service, from
 //     which visits.go, overtaking.go and presence.go take their rows. at_home.go and untimed.go find
 //     the time that must not count.
-//   - question.go, fold.go and report.go turn summaries into a report, and tally.go adds up one row.
+//   - query.go, fold.go and report.go turn summaries into a report, and tally.go adds up one row.
 //     until.go cuts a day short.
 //   - appointments.go, estimate.go, fairness.go, queue_length.go, support_requests.go and week.go each
 //     compute one part of a report. durations.go computes percentiles.

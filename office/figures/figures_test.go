@@ -31,9 +31,9 @@ func summary(s *officetest.Script) figures.Summary {
 	return figures.Summarize(history.Of(s.State.Queue.Today()), time.UTC, s.State.Queue.Now)
 }
 
-// asked answers a question about a scenario.
+// asked answers a query about a scenario.
 func asked(s *officetest.Script, by figures.By, department plan.DepartmentID) figures.Report {
-	fold := figures.NewFold(figures.Question{From: monday, To: monday, By: by, Department: department})
+	fold := figures.NewFold(figures.Query{From: monday, To: monday, By: by, Department: department})
 	sum := summary(s)
 	fold.Add(&sum)
 	return fold.Report()

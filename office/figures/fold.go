@@ -2,10 +2,10 @@ package figures
 
 import "strings"
 
-// Fold accumulates daily summaries, oldest first, to answer a [Question]. Each visit, desk hour and
-// appointment is added to one row, which Question.By selects. Create a Fold with [NewFold].
+// Fold accumulates daily summaries, oldest first, to answer a [Query]. Each visit, desk hour and
+// appointment is added to one row, which Query.By selects. Create a Fold with [NewFold].
 type Fold struct {
-	question  Question
+	query     Query
 	ungrouped Tally             // data that belongs to no row
 	people    int               // residents served, across all rows
 	groups    map[string]*group // the rows, by Row.Key
@@ -23,25 +23,25 @@ type group struct {
 }
 
 // NewFold returns an empty fold for q.
-func NewFold(q Question) *Fold {
+func NewFold(q Query) *Fold {
 	return &Fold{
-		question: q,
+		query:    q,
 		groups:   make(map[string]*group),
 		fairness: newFairness(),
 		needs:    make(map[monthNeedKey]int),
 	}
 }
 
-// Add adds a day, unless the question does not cover it. The caller may reuse s afterwards.
+// Add adds a day, unless the query does not cover it. The caller may reuse s afterwards.
 func (f *Fold) Add(s *Summary) {
-	if !f.question.Covers(s.Date) {
+	if !f.query.Covers(s.Date) {
 		return
 	}
 
 	f.days++
 	f.addNeeds(s)
-	if f.question.Until > 0 && s.Date == f.question.To {
-		s = s.until(60 * f.question.Until)
+	if f.query.Until > 0 && s.Date == f.query.To {
+		s = s.until(60 * f.query.Until)
 	}
 
 	d := f.beginDay(s)
@@ -96,16 +96,16 @@ type countedPeople struct {
 
 func (f *Fold) beginDay(s *Summary) *dayFold {
 	d := &dayFold{fold: f, summary: s, department: -1, byWord: make([]*Tally, len(s.Words))}
-	if f.question.Department != "" {
+	if f.query.Department != "" {
 		d.department = len(s.Words) // matches no word
 		for i, w := range s.Words {
-			if w == string(f.question.Department) {
+			if w == string(f.query.Department) {
 				d.department = i
 			}
 		}
 	}
 
-	switch f.question.By {
+	switch f.query.By {
 	case ByDay:
 		d.wholeDayRow = f.groupTally(s.Date, "")
 	case ByMonth:
@@ -129,7 +129,7 @@ func (d *dayFold) addVisits() {
 
 		row := d.orUngrouped(d.rowOfVisit(v))
 		row.Visit(v)
-		if v.lacksTimes() && f.question.By == ByClerk {
+		if v.lacksTimes() && f.query.By == ByClerk {
 			// The report must not show who forgets to finish visits, so these go under no name.
 			row.counts.Flagged--
 			f.groupTally("", "").counts.Flagged++
@@ -163,7 +163,7 @@ func (d *dayFold) countPeople(v *Visit, row *Tally) {
 	d.served = append(d.served, countedPeople{row: row, people: people})
 }
 
-// isRequested reports whether the question covers the department with the given word index.
+// isRequested reports whether the query covers the department with the given word index.
 func (d *dayFold) isRequested(department int) bool {
 	return d.department < 0 || d.department == department
 }
@@ -177,9 +177,9 @@ func (d *dayFold) orUngrouped(row *Tally) *Tally {
 	return row
 }
 
-// rowOfVisit returns the row for a visit, or nil if the question has no grouping.
+// rowOfVisit returns the row for a visit, or nil if the query has no grouping.
 func (d *dayFold) rowOfVisit(v *Visit) *Tally {
-	switch d.fold.question.By {
+	switch d.fold.query.By {
 	case ByDepartment:
 		return d.rowOfWord(v.Department)
 	case ByService:
@@ -201,7 +201,7 @@ func (d *dayFold) rowOfVisit(v *Visit) *Tally {
 // rowOfDone returns the row for a service done during v: the row of that service or its department if
 // grouped by those, otherwise the row of v.
 func (d *dayFold) rowOfDone(v *Visit, done Done) *Tally {
-	switch d.fold.question.By {
+	switch d.fold.query.By {
 	case ByDepartment:
 		return d.rowOfWord(done.Department)
 	case ByService:
@@ -212,7 +212,7 @@ func (d *dayFold) rowOfDone(v *Visit, done Done) *Tally {
 
 // rowOfPresence returns the row for a clerk's presence, or nil if there is none.
 func (d *dayFold) rowOfPresence(p Presence) *Tally {
-	switch d.fold.question.By {
+	switch d.fold.query.By {
 	case ByDepartment:
 		return d.rowOfWord(p.Department)
 	case ByDesk:
@@ -249,7 +249,7 @@ func (d *dayFold) rowOfWord(w int) *Tally {
 // day.
 func (d *dayFold) displayName(w int) string {
 	var names []Name
-	switch d.fold.question.By {
+	switch d.fold.query.By {
 	case ByDepartment:
 		names = d.summary.Departments
 	case ByService:

@@ -2,14 +2,14 @@ package figures
 
 import "sort"
 
-// Report is the answer to a [Question].
+// Report is the answer to a [Query].
 type Report struct {
-	Question
+	Query
 	Days    int       `json:"days"`              // business days included
 	Missing int       `json:"missing,omitempty"` // days that the answering machine does not have yet
 	Today   bool      `json:"today,omitempty"`   // includes a day that is not over
 	All     Figures   `json:"all"`               // the total of all rows
-	Rows    []Row     `json:"rows,omitempty"`    // as Question.By selects
+	Rows    []Row     `json:"rows,omitempty"`    // as Query.By selects
 	Queue   []Quarter `json:"queue,omitempty"`   // the length of the queue over the day
 	Fair    []Fair    `json:"fair,omitempty"`    // by class of ticket
 	Week    []Weekday `json:"week,omitempty"`    // from Monday
@@ -27,11 +27,11 @@ type Row struct {
 // Report returns the result of the fold, with rows sorted by key.
 func (f *Fold) Report() Report {
 	r := Report{
-		Question: f.question,
-		Days:     f.days,
-		Queue:    f.queue.report(),
-		Fair:     f.fairness.report(),
-		Week:     f.week.report(),
+		Query: f.query,
+		Days:  f.days,
+		Queue: f.queue.report(),
+		Fair:  f.fairness.report(),
+		Week:  f.week.report(),
 	}
 
 	var all Tally

@@ -117,7 +117,7 @@ func TestPartsMakeTheWhole(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		days := summaries(t, 4)
 		for _, by := range figures.Bys() {
-			q := figures.Question{From: "2026-10-30", To: "2026-11-03", By: by}
+			q := figures.Query{From: "2026-10-30", To: "2026-11-03", By: by}
 			whole := folded(q, days)
 			counts, present := figures.Counts{}, 0
 			for _, row := range whole.Rows {
@@ -136,9 +136,9 @@ func TestPartsMakeTheWhole(t *testing.T) {
 				t.Fatalf("by %s desks were there for %d, and all for %d", by, present, all.Desks.Present)
 			}
 		}
-		months := folded(figures.Question{From: "2026-01-01", To: "2026-12-31", By: figures.ByMonth}, days)
+		months := folded(figures.Query{From: "2026-01-01", To: "2026-12-31", By: figures.ByMonth}, days)
 		for i, month := range []string{"2026-10", "2026-11"} {
-			alone := folded(figures.Question{From: month + "-01", To: month + "-31"}, days)
+			alone := folded(figures.Query{From: month + "-01", To: month + "-31"}, days)
 			if months.Rows[i].Figures != alone.All {
 				t.Fatalf("%s is %+v in a year, and %+v alone", month, months.Rows[i].Figures, alone.All)
 			}
@@ -146,7 +146,7 @@ func TestPartsMakeTheWhole(t *testing.T) {
 	})
 }
 
-func folded(q figures.Question, days []figures.Summary) figures.Report {
+func folded(q figures.Query, days []figures.Summary) figures.Report {
 	fold := figures.NewFold(q)
 	for i := range days {
 		fold.Add(&days[i])
@@ -227,7 +227,7 @@ func FuzzDecode(f *testing.F) {
 		if s.Decode(b) != nil {
 			return
 		}
-		folded(figures.Question{From: s.Date, To: s.Date, By: figures.ByService}, []figures.Summary{s})
+		folded(figures.Query{From: s.Date, To: s.Date, By: figures.ByService}, []figures.Summary{s})
 		again := figures.Summary{}
 		if err := again.Decode(s.Encode()); err != nil {
 			t.Fatal(err)

@@ -44,10 +44,10 @@ func (f *Fold) addNeeds(s *Summary) {
 }
 
 // Support returns the requests in the months before today's month. It returns the zero Support
-// unless the question is about a calendar year of the whole office. With any finer period, the
+// unless the query is about a calendar year of the whole office. With any finer period, the
 // difference between two reports would reveal on which day somebody asked.
 func (f *Fold) Support(today calendar.Date) Support {
-	q := f.question
+	q := f.query
 	year, _, _ := strings.Cut(q.From, "-")
 	isWholeYear := q.From == year+"-01-01" && q.To == year+"-12-31"
 	if !isWholeYear || q.Department != "" {

@@ -19,19 +19,19 @@ func TestRequestsForSupportPointToNobody(t *testing.T) {
 		{Date: "2026-11-02", Needs: []history.Needed{{Need: queue.SignLanguage, Count: 2}}},
 	}
 	const nothing = "{ []}"
-	year := figures.Question{From: "2026-01-01", To: "2026-12-31"}
+	year := figures.Query{From: "2026-01-01", To: "2026-12-31"}
 	for name, c := range map[string]struct {
-		question    figures.Question
+		query       figures.Query
 		today, want string
 	}{
 		"a past year":         {year, "2027-02-01", "{2026-12-31 [{sign_language 6} {time_to_walk 5} {fetch_me 0}]}"},
 		"this year":           {year, "2026-11-30", "{2026-10-31 [{time_to_walk 5} {fetch_me 0} {sign_language 0}]}"},
-		"days without counts": {figures.Question{From: "2025-01-01", To: "2025-12-31"}, "2027-02-01", nothing},
-		"a day less":          {figures.Question{From: year.From, To: "2026-12-30"}, "2027-02-01", nothing},
-		"a later start":       {figures.Question{From: "2026-03-03", To: year.To}, "2027-02-01", nothing},
-		"a department":        {figures.Question{From: year.From, To: year.To, Department: "tax"}, "2027-02-01", nothing},
+		"days without counts": {figures.Query{From: "2025-01-01", To: "2025-12-31"}, "2027-02-01", nothing},
+		"a day less":          {figures.Query{From: year.From, To: "2026-12-30"}, "2027-02-01", nothing},
+		"a later start":       {figures.Query{From: "2026-03-03", To: year.To}, "2027-02-01", nothing},
+		"a department":        {figures.Query{From: year.From, To: year.To, Department: "tax"}, "2027-02-01", nothing},
 	} {
-		fold := figures.NewFold(c.question)
+		fold := figures.NewFold(c.query)
 		var stored figures.Summary
 		for _, d := range days {
 			if err := stored.Decode(figures.Summarize(d, time.UTC, 0).Encode()); err != nil {

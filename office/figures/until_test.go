@@ -22,7 +22,7 @@ func fourVisits(date string) *figures.Summary {
 }
 
 func TestOnlyTheLastDayIsCutShort(t *testing.T) {
-	fold, last := figures.NewFold(figures.Question{From: "2026-11-02", To: "2026-11-03", Until: 600}), fourVisits("2026-11-03")
+	fold, last := figures.NewFold(figures.Query{From: "2026-11-02", To: "2026-11-03", Until: 600}), fourVisits("2026-11-03")
 	fold.Add(last)
 	want := figures.Counts{Issued: 3, Visits: 3, People: 1, Served: 1, Open: 2, Services: 2, Overtaken: 1, OnTime: 1}
 	if all := fold.Report().All; all.Counts != want || all.Wait.Count != 2 || all.Stay.Count != 1 || all.Desks.Busy != 100 {
@@ -38,7 +38,7 @@ func TestOnlyTheLastDayIsCutShort(t *testing.T) {
 }
 
 func TestVisitsAreCountedByWeekdayAndHour(t *testing.T) {
-	fold := figures.NewFold(figures.Question{From: "2026-11-01", To: "2026-11-30"})
+	fold := figures.NewFold(figures.Query{From: "2026-11-01", To: "2026-11-30"})
 	for _, date := range []string{"2026-11-01", "2026-11-02", "2026-11-09"} {
 		day := fourVisits(date)
 		day.Visits = append(day.Visits, figures.Visit{Began: -30_000})

@@ -18,7 +18,7 @@ func closedDay(t *testing.T, lines string) history.Day {
 }
 
 func reportOf(d history.Day, by figures.By) figures.Report {
-	return folded(figures.Question{From: d.Date, To: d.Date, By: by}, []figures.Summary{figures.Summarize(d, time.UTC, 0)})
+	return folded(figures.Query{From: d.Date, To: d.Date, By: by}, []figures.Summary{figures.Summarize(d, time.UTC, 0)})
 }
 
 // No pause lasts an hour, which the rules would flag as a jump of the clock.

@@ -203,7 +203,7 @@ func (o *smallOffice) answerCounts() {
 	town.Fill(office.New())
 	for _, i := range o.sent {
 		if count, is := i.(statistics.Count); is {
-			answer, _ := count.Run(func(q figures.Question) (figures.Report, error) {
+			answer, _ := count.Run(func(q figures.Query) (figures.Report, error) {
 				q.Department = "" // the town has other departments
 				return town.Figures(q)
 			})

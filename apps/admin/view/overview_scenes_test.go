@@ -172,7 +172,7 @@ func (d day) tell(m flow.Model, msg flow.Msg) flow.Model {
 // mondays invents the figures of this morning, and of the Mondays before it.
 func mondays(c overview.Count) (told overview.Counted) {
 	for week, q := range c.Days {
-		r := figures.Report{Question: q}
+		r := figures.Report{Query: q}
 		for i, n := range []int{14, 25, 29, 27, 19, 17, 22, 12, 16, 6} {
 			if row := (figures.Row{Key: fmt.Sprintf("%02d", 8+i)}); week > 0 || today(8+i, 0) < morning {
 				row.Issued = n + 2 - week

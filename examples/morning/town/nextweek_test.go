@@ -58,7 +58,7 @@ func checkWeek(t *testing.T, q staffing.Request) staffing.Week {
 		summaries = append(summaries, figures.Summarize(day, q.Zone, 0))
 	}
 	statistics := func(department plan.DepartmentID, weekday time.Weekday) figures.Spread {
-		fold := figures.NewFold(figures.Question{From: q.Past[0].Date, To: q.First.String(), Department: department})
+		fold := figures.NewFold(figures.Query{From: q.Past[0].Date, To: q.First.String(), Department: department})
 		for i := range summaries {
 			if date, _ := calendar.ParseDate(summaries[i].Date); date.Weekday() == weekday {
 				fold.Add(&summaries[i])

@@ -87,7 +87,7 @@ func playQuietDays(seed uint64, level, days int, h habits) (*week, quietStats) {
 	w.replan(withFrontOffice)
 
 	var stats quietStats
-	report := figures.NewFold(figures.Question{From: monday.String(), To: monday.AddDays(days).String()})
+	report := figures.NewFold(figures.Query{From: monday.String(), To: monday.AddDays(days).String()})
 	for day := range days {
 		w.beginDay(day)
 		q := &quietDay{

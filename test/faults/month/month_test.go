@@ -80,7 +80,7 @@ func TestMonth(t *testing.T) {
 
 // compare asks every member for the figures of each day.
 func compare(t *testing.T, o *clustertest.Office, result month.Result) {
-	asked := figures.Question{From: "2026-11-02", To: "2027-12-31", By: figures.ByDay}
+	asked := figures.Query{From: "2026-11-02", To: "2027-12-31", By: figures.ByDay}
 	var first figures.Report
 	for i, m := range o.Members {
 		w := o.Window(m.ID)

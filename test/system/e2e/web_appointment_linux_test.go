@@ -172,11 +172,11 @@ func (v *visit) isCounted() {
 	v.setClocks(1, 8, 10)
 	v.until("the day to be sealed", func(s *office.State) bool { return len(s.History.Sealed) > 0 })
 	v.eventually("the visit in the figures", func() bool {
-		r, err := v.Observer.Client().Figures(v.ctx, figures.Question{From: date, To: date})
+		r, err := v.Observer.Client().Figures(v.ctx, figures.Query{From: date, To: date})
 		return err == nil && r.All.OnTime == 1 && r.All.Served == 1
 	})
 	var told account.Answer
-	v.check(v.Observer.Client().Ask(v.ctx, cluster.AboutTicket, account.Question{Date: date, Number: v.ticket.Number()}, &told))
+	v.check(v.Observer.Client().Ask(v.ctx, cluster.AboutTicket, account.Query{Date: date, Number: v.ticket.Number()}, &told))
 	if told.Account == nil || len(told.Account.Calls()[0].Shown) != 1 {
 		v.t.Errorf("the hall's report is not sealed with the day: %+v", told.Account)
 	}

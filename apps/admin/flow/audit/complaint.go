@@ -22,8 +22,8 @@ import (
 // Explain asks a member for the account of a ticket: what happened to it, and which tickets were
 // called before it.
 type Explain struct {
-	Tag      string
-	Question account.Question
+	Tag   string
+	Query account.Query
 }
 
 // Explained holds the answer to Explain, or the reason why there is none.
@@ -42,7 +42,7 @@ type Explained struct {
 type complaint struct {
 	isShown    bool
 	ticket     string // as typed
-	question   account.Question
+	query      account.Query
 	awaitedTag string // the tag of the question, until it is answered
 
 	answer *account.Answer // set only once viewing it is recorded
@@ -119,18 +119,18 @@ func (pb *pageBuilder) tabs(w section.Env) {
 	}
 }
 
-// typedQuestion returns the question that the form describes. Without a ticket number, it asks for
+// typedQuery returns the query that the form describes. Without a ticket number, it asks for
 // the day's list. nth chooses among the day's tickets with that number, from 0.
-func (m Model) typedQuestion(nth int) (_ account.Question, hasValidDate bool) {
+func (m Model) typedQuery(nth int) (_ account.Query, hasValidDate bool) {
 	date, hasValidDate := calendartext.ParsePastDate(m.typedDays()[0], m.today())
 	if !strings.ContainsAny(m.complaint.ticket, "0123456789") {
-		return account.Question{Date: date.String()}, hasValidDate
+		return account.Query{Date: date.String()}, hasValidDate
 	}
-	return account.Question{Date: date.String(), Number: ticketNumber(m.complaint.ticket), Nth: nth}, hasValidDate
+	return account.Query{Date: date.String(), Number: ticketNumber(m.complaint.ticket), Nth: nth}, hasValidDate
 }
 
 func (m *Model) explainIfChanged(w section.Env) {
-	if q, _ := m.typedQuestion(m.complaint.question.Nth); q != m.complaint.question {
+	if q, _ := m.typedQuery(m.complaint.query.Nth); q != m.complaint.query {
 		m.explain(0, w)
 	}
 }
@@ -145,15 +145,15 @@ func (m *Model) explain(nth int, w section.Env) {
 	state := &m.complaint
 	state.forget()
 
-	question, hasValidDate := m.typedQuestion(nth)
+	query, hasValidDate := m.typedQuery(nth)
 	m.invalidField = ""
 	if !hasValidDate {
 		m.invalidField = fromID
 	} else if w.Forbids(trace.RecordAuditView{}) == nil {
 		m.searchCount++
-		state.question = question
+		state.query = query
 		state.awaitedTag = strconv.Itoa(m.searchCount)
-		m.intents = append(m.intents, Explain{Tag: state.awaitedTag, Question: question})
+		m.intents = append(m.intents, Explain{Tag: state.awaitedTag, Query: query})
 	}
 }
 
@@ -170,9 +170,9 @@ func (m *Model) onExplained(e Explained) {
 		return
 	}
 
-	date, _ := calendar.ParseDate(state.question.Date)
+	date, _ := calendar.ParseDate(state.query.Date)
 	filter := trace.Filter{
-		Ticket: state.question.Number,
+		Ticket: state.query.Number,
 		From:   queue.At(startOf(date, m.zone)),
 		To:     queue.At(startOf(date.AddDays(1), m.zone)),
 	}
@@ -218,13 +218,13 @@ func (pb *pageBuilder) complaintPage(w section.Env) {
 	case answer.List != nil:
 		pb.dayTickets(*answer.List, w)
 	case answer.Account == nil && len(answer.Gaps) > 0:
-		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.question.Number))
+		pb.Heading(phrase.T("skipped.lost", "Number", pb.complaint.query.Number))
 		for _, gap := range answer.Gaps {
 			from, to := gapTimes(gap, pb.zone)
 			pb.Body(phrase.T("skipped.lost_span", "From", from, "To", to))
 		}
 	case answer.Account == nil:
-		pb.Add(page.Block{Kind: page.Body, Text: phrase.T("skipped.none", "Number", pb.complaint.question.Number)})
+		pb.Add(page.Block{Kind: page.Body, Text: phrase.T("skipped.none", "Number", pb.complaint.query.Number)})
 	default:
 		pb.choices(answer.Issued, w)
 		pb.account(*answer.Account)
@@ -245,7 +245,7 @@ func (pb *pageBuilder) choices(issued []queue.Moment, w section.Env) {
 			all = append(all, i)
 		}
 		name := func(i int) phrase.Text { return phrase.Literal(pb.longMoment(issued[i])) }
-		pb.Select("nth", "skipped.field_nth", builder.OneOf(c.question.Nth, func(i int) { pb.explain(i, w) }, name, all...)).HalfWidth = true
+		pb.Select("nth", "skipped.field_nth", builder.OneOf(c.query.Nth, func(i int) { pb.explain(i, w) }, name, all...)).HalfWidth = true
 	}
 
 	name := func(code string) phrase.Text { return phrase.Literal(i18n.LanguagesStartingWith(code)[0].Name) }
@@ -279,7 +279,7 @@ func (pb *pageBuilder) account(a account.Account) {
 
 func (pb *pageBuilder) printButtons(a account.Account, w section.Env) {
 	lang := pb.paperLang()
-	name := pb.localize(phrase.T("skipped.file_name")) + "-" + a.Number + "-" + pb.complaint.question.Date
+	name := pb.localize(phrase.T("skipped.file_name")) + "-" + a.Number + "-" + pb.complaint.query.Date
 	document := func() screen.Document { return pb.statementWriter(a, lang).document() }
 
 	// Printing or saving is first recorded in the audit trail, and happens only after that.

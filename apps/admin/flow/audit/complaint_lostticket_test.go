@@ -27,7 +27,7 @@ func shelfOf(s *officetest.Script) account.Shelf {
 func complain(s *officetest.Script, day, number string) string {
 	m, shelf := knowing(), shelfOf(s)
 	asked := m.tell(section.Open{Item: complaintItem + number}, page.Typed{ID: fromID, Text: day + ".11.2026"}, page.Pressed{ID: "next"}).(Explain)
-	m.tell(feed.Answered{Tag: m.tell(Explained{Tag: asked.Tag, Answer: shelf.Find(asked.Question)}).(feed.Send).Tag})
+	m.tell(feed.Answered{Tag: m.tell(Explained{Tag: asked.Tag, Answer: shelf.Find(asked.Query)}).(feed.Send).Tag})
 	var texts []string
 	for _, b := range m.Page(window).Top {
 		if b.Kind == page.Lead || b.Kind == page.Body {

@@ -85,8 +85,8 @@ func TestATicketsPageIsShownAndPrintedOnceThatIsRecorded(t *testing.T) {
 	}
 	today := m.tell(section.Open{Item: hit.Item}).(Explain)
 	asked := m.tell(page.Typed{ID: fromID, Text: "20.11"}, page.FocusLost{ID: fromID}).(Explain)
-	if want := (account.Question{Date: "2026-11-20", Number: "A012"}); asked.Question != want || m.tell(Explained{Tag: today.Tag}) != nil {
-		t.Fatalf("asked for %+v, or took an outdated answer", asked.Question)
+	if want := (account.Query{Date: "2026-11-20", Number: "A012"}); asked.Query != want || m.tell(Explained{Tag: today.Tag}) != nil {
+		t.Fatalf("asked for %+v, or took an outdated answer", asked.Query)
 	}
 	look := m.tell(Explained{Tag: asked.Tag, Answer: account.Answer{Account: &a}}).(feed.Send)
 	if m.tell(page.Pressed{ID: "print"}) != nil || look.Command.(trace.RecordAuditView).Filter.Ticket != "A012" {
@@ -109,7 +109,7 @@ func TestATicketIsPickedFromItsDayWithoutTheNumber(t *testing.T) {
 	for _, typed := range []string{"", "A"} {
 		m := knowing()
 		asked := m.tell(section.Open{Item: complaintItem + typed}, page.Typed{ID: fromID, Text: "23.11.2026"}, page.Pressed{ID: "next"}).(Explain)
-		look := m.tell(Explained{Tag: asked.Tag, Answer: shelfOf(s).Find(asked.Question)}).(feed.Send)
+		look := m.tell(Explained{Tag: asked.Tag, Answer: shelfOf(s).Find(asked.Query)}).(feed.Send)
 		if _, shown := m.Page(window).Block(dayTicketsID); shown || look.Command.(trace.RecordAuditView).Found != 2 {
 			t.Fatalf("got a list: %v, and %+v, want a look at two tickets recorded first", shown, look.Command)
 		}
@@ -123,7 +123,7 @@ func TestATicketIsPickedFromItsDayWithoutTheNumber(t *testing.T) {
 			t.Error("the list stays after the right to it has gone")
 		}
 		picked := m.tell(page.Picked{ID: dayTicketsID, Row: list.Rows[1].ID}).(Explain)
-		if a := shelfOf(s).Find(picked.Question).Account; a == nil || a.Number != "A002" {
+		if a := shelfOf(s).Find(picked.Query).Account; a == nil || a.Number != "A002" {
 			t.Errorf("got %+v, want the account of A002", a)
 		}
 	}

@@ -43,7 +43,7 @@ func (m Model) timeCell(at queue.Moment) page.Cell {
 	}
 
 	text := phrase.Clock(at.Time().In(m.zone))
-	if calendar.DateOf(at.Time(), m.zone).String() != m.complaint.question.Date {
+	if calendar.DateOf(at.Time(), m.zone).String() != m.complaint.query.Date {
 		text = m.longMoment(at)
 	}
 	return page.Cell{Text: phrase.Literal(text), Order: int64(at)}

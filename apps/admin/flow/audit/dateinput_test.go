@@ -14,7 +14,7 @@ func TestTheHistoryTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		m := knowing()
 		asked := onMonday(&m, page.Typed{ID: fromID, Text: p.Text}, page.Typed{ID: toID, Text: p.Text}, page.FocusLost{ID: toID}).(Search)
-		if got := calendar.DateOf(asked.Question.From.Time(), warsaw); got != p.Back {
+		if got := calendar.DateOf(asked.Query.From.Time(), warsaw); got != p.Back {
 			t.Errorf("%q: got %v, want %v", p.Text, got, p.Back)
 		}
 	}
@@ -24,7 +24,7 @@ func TestAComplaintTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		m := knowing()
 		asked := onMonday(&m, section.Open{Item: complaintItem}, page.Typed{ID: fromID, Text: p.Text}, page.Pressed{ID: "next"}).(Explain)
-		if got := asked.Question.Date; got != p.Back.String() {
+		if got := asked.Query.Date; got != p.Back.String() {
 			t.Errorf("%q: got %v, want %v", p.Text, got, p.Back.String())
 		}
 	}

@@ -102,7 +102,7 @@ func TestOnlyWhatPeopleChangedIsListedAtFirst(t *testing.T) {
 	} {
 		m := knowing()
 		search := m.tell(c.input...)
-		entries := trace.Search(search.(Search).Question.Filter, day)
+		entries := trace.Search(search.(Search).Query.Filter, day)
 		m.tell(feed.Answered{Tag: m.finds(search, SearchResult{Entries: entries, Total: len(entries)}).Tag})
 		if table, _ := m.Page(window).Block("found"); len(entries) != c.want || len(table.Rows) != c.want {
 			t.Errorf("%s: got %d entries in %d rows, want %d", name, len(entries), len(table.Rows), c.want)

@@ -53,14 +53,14 @@ func some(n int) SearchResult { return SearchResult{Entries: make([]queue.Traced
 
 func TestItOpensOnThirtyDays(t *testing.T) {
 	m := knowing()
-	q := m.tell(section.Open{}).(Search).Question
+	q := m.tell(section.Open{}).(Search).Query
 	if q.From.Time() != time.Date(2026, 10, 25, 23, 0, 0, 0, time.UTC) || q.To.Since(q.From) != 30*24*time.Hour {
 		t.Errorf("from %v to %v", q.From.Time(), q.To.Time())
 	}
 	if again := m.tell(page.FocusLost{ID: toID}); again != nil {
 		t.Errorf("passing through a field asks for %v, want no search", again)
 	}
-	q = m.tell(page.Typed{ID: wordsID, Text: "a12"}, page.Pressed{ID: "next"}).(Search).Question
+	q = m.tell(page.Typed{ID: wordsID, Text: "a12"}, page.Pressed{ID: "next"}).(Search).Query
 	if q.To.Since(q.From) != 24*time.Hour {
 		t.Errorf("a ticket is looked for from %v, want only today", q.From.Time())
 	}
@@ -113,7 +113,7 @@ func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 	record := m.finds(newest, SearchResult{Entries: make([]queue.Traced, 2), Total: 7, Older: &trace.Cursor{To: at, Skip: 2}})
 	older := m.tell(feed.Answered{Tag: record.Tag}, page.Pressed{ID: "older"}).(Search)
 	record = m.finds(older, some(1))
-	if q := older.Question; q.To != at || q.Skip != 2 || q.From != newest.Question.From || record.Command.(trace.RecordAuditView).Filter.To != at {
+	if q := older.Query; q.To != at || q.Skip != 2 || q.From != newest.Query.From || record.Command.(trace.RecordAuditView).Filter.To != at {
 		t.Errorf("asked is %+v, recorded %+v", q, record)
 	}
 	m.lists(t, 2, "2 newest entries")
@@ -122,7 +122,7 @@ func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 	if got := m.fileName(); got != "changes-2026-09-01-2026-10-05" {
 		t.Errorf("the file is called %q", got)
 	}
-	if q := m.tell(page.Pressed{ID: "newer"}).(Search).Question; q != newest.Question {
+	if q := m.tell(page.Pressed{ID: "newer"}).(Search).Query; q != newest.Query {
 		t.Errorf("asked is %+v", q)
 	}
 }

@@ -31,8 +31,8 @@ type Intent = any
 
 // Search asks a member for entries.
 type Search struct {
-	Tag      string
-	Question trace.Question
+	Tag   string
+	Query trace.Query
 }
 
 // SearchResult holds the results of a Search, or the reason it failed.
@@ -181,7 +181,7 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 	}
 
 	// Every search has an end, and every complaint a date, so these are zero only if nothing was asked.
-	hasAsked := m.lastSearch.filter.To != 0 || m.complaint.question.Date != ""
+	hasAsked := m.lastSearch.filter.To != 0 || m.complaint.query.Date != ""
 	if hasAsked && forbids(trace.RecordAuditView{}) != nil {
 		m.nav.Reset()
 		m.results = results{}
@@ -288,13 +288,13 @@ func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
 
 	m.searchCount++
 	m.lastSearch = results{filter: f, pages: pages, found: SearchResult{Tag: strconv.Itoa(m.searchCount)}}
-	m.intents = append(m.intents, Search{Tag: m.lastSearch.found.Tag, Question: searchQuery(f, pages)})
+	m.intents = append(m.intents, Search{Tag: m.lastSearch.found.Tag, Query: searchQuery(f, pages)})
 }
 
 // searchQuery returns the query for the last of pages, or for the newest entries if pages is empty.
-func searchQuery(f trace.Filter, pages []trace.Cursor) trace.Question {
+func searchQuery(f trace.Filter, pages []trace.Cursor) trace.Query {
 	if len(pages) == 0 {
-		return trace.Question{Filter: f}
+		return trace.Query{Filter: f}
 	}
 	return f.Older(pages[len(pages)-1])
 }

@@ -14,7 +14,7 @@ import (
 
 // Count is an intent that asks the members for the statistics of single days, today first. The
 // result is [Counted].
-type Count struct{ Days []figures.Question }
+type Count struct{ Days []figures.Query }
 
 // Counted is the result of [Count]. It has a report for each day, or none if no member answered.
 type Counted struct{ Days []figures.Report }
@@ -78,7 +78,7 @@ func (m Model) RequestFigures(current bool) (Model, []Intent) {
 	var c Count
 	for week := 0; week <= earlierWeeks; week++ {
 		date := today.AddDays(-7 * week).String()
-		c.Days = append(c.Days, figures.Question{From: date, To: date, By: figures.ByHour})
+		c.Days = append(c.Days, figures.Query{From: date, To: date, By: figures.ByHour})
 	}
 
 	f.askedAt = m.now

@@ -109,7 +109,7 @@ func TestABreakInTodaysHours(t *testing.T) {
 func (w *supervisor) count(tickets ...int) {
 	var c Counted
 	for i, q := range w.asked[len(w.asked)-1].Days {
-		r := figures.Report{Question: q, Rows: []figures.Row{{Key: "08"}, {Key: "09"}}}
+		r := figures.Report{Query: q, Rows: []figures.Row{{Key: "08"}, {Key: "09"}}}
 		r.All.Issued, r.Rows[0].Issued, r.Rows[1].Issued = 2*tickets[i], tickets[i], tickets[i]
 		r.All.Wait = figures.Spread{Count: r.All.Issued, Mean: 60 * tickets[i]} // over half did not wait at all
 		c.Days = append(c.Days, r)

@@ -44,7 +44,7 @@ func (m Model) isUnfinished(p period) bool {
 // comparison returns the query for the period before the period of q, or the zero query if the
 // office has too little history. An unfinished period is compared with the same number of business
 // days, the last of them only up to the present time of day.
-func (m Model) comparison(q figures.Question) figures.Question {
+func (m Model) comparison(q figures.Query) figures.Query {
 	p := periodOf(q)
 	before := p.shift(-1)
 	if p.days() < 7 { // a Monday is not like a Friday, so take the same days of the week before
@@ -54,7 +54,7 @@ func (m Model) comparison(q figures.Question) figures.Question {
 	daysBefore := m.daysIn(before)
 	daysWorked := len(m.daysIn(p))
 	if daysWorked == 0 || len(daysBefore) == 0 {
-		return figures.Question{}
+		return figures.Query{}
 	}
 
 	// The office's records must go back to the start of the earlier period, or that period would look
@@ -63,7 +63,7 @@ func (m Model) comparison(q figures.Question) figures.Question {
 	const longWeekend = 4 // days without work, with which a month may begin
 	latestStart := before.from.AddDays(min(longWeekend, p.days()/7))
 	if m.businessDays[0] > latestStart.String() {
-		return figures.Question{}
+		return figures.Query{}
 	}
 
 	if m.isUnfinished(p) && daysWorked <= len(daysBefore) {
@@ -88,7 +88,7 @@ func (m Model) comparisonText() phrase.Text {
 		return phrase.T("figures.basis_none")
 	}
 	then := &m.shown.reports[earlier]
-	days := m.localize(periodOf(then.Question).text())
+	days := m.localize(periodOf(then.Query).text())
 	if then.Until > 0 {
 		days = m.localize(phrase.T("figures.until", "Period", days, "Time", timeOfDay(then.Until)))
 	}

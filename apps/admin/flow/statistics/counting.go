@@ -9,7 +9,7 @@ import (
 )
 
 // A member computes the figures. For each selection, the section sends one [Count] with several
-// queries (figures.Question), and gets a report for each. The queries share the department and
+// queries (figures.Query), and gets a report for each. The queries share the department and
 // differ in their grouping, or in the period.
 
 // The indexes of the reports that the pages and files are made of.
@@ -23,7 +23,7 @@ const (
 )
 
 // Count asks for the reports of several queries.
-type Count struct{ Questions [reportCount]figures.Question }
+type Count struct{ Queries [reportCount]figures.Query }
 
 // Counted is the result of [Count]. On failure, Reason is a catalogue key.
 type Counted struct {
@@ -34,10 +34,10 @@ type Counted struct {
 
 // Run calls ask once for each distinct query, and stops asking at the first error. A zero query
 // gets an empty report.
-func (c Count) Run(ask func(figures.Question) (figures.Report, error)) (_ Counted, err error) {
+func (c Count) Run(ask func(figures.Query) (figures.Report, error)) (_ Counted, err error) {
 	result := Counted{Count: c}
-	known := map[figures.Question]figures.Report{{}: {}}
-	for i, q := range c.Questions {
+	known := map[figures.Query]figures.Report{{}: {}}
+	for i, q := range c.Queries {
 		if _, found := known[q]; !found && err == nil {
 			known[q], err = ask(q)
 		}
@@ -69,7 +69,7 @@ func (m Model) count() (Model, []Intent) {
 		return m, nil
 	}
 
-	var q [reportCount]figures.Question
+	var q [reportCount]figures.Query
 	for i := range q {
 		q[i] = m.query
 	}
@@ -115,7 +115,7 @@ func (m Model) refresh() (Model, []Intent) {
 func (m Model) needsCount() bool {
 	isDue := m.env.Now < m.lastRequest.at || m.env.Now >= m.lastRequest.at.Add(refreshInterval)
 	switch {
-	case m.lastRequest.Questions[detail] != m.query:
+	case m.lastRequest.Queries[detail] != m.query:
 		return true
 	case m.isCounting:
 		return false

@@ -10,7 +10,7 @@ import (
 // clerks' names from old days: "Names are kept since 4 March. Earlier days count in the row “no
 // name”." Otherwise it returns nil.
 func (m Model) erasedNamesNote() []phrase.Text {
-	if m.shown == nil || m.namesErasedUntil == "" || m.shown.Questions[detail].By != figures.ByClerk {
+	if m.shown == nil || m.namesErasedUntil == "" || m.shown.Queries[detail].By != figures.ByClerk {
 		return nil
 	}
 	since := calendartext.FormatDate(dateOf(m.namesErasedUntil).AddDays(1))

@@ -65,7 +65,7 @@ func (m Model) beginExport(id string) (Model, []Intent) {
 // holdsHiddenClerks reports whether the stored figures are still by clerk, although the user has
 // turned to another grouping. That happens when the request for the new figures fails.
 func (m Model) holdsHiddenClerks() bool {
-	return m.shown.Questions[detail].By == figures.ByClerk && m.query.By != figures.ByClerk
+	return m.shown.Queries[detail].By == figures.ByClerk && m.query.By != figures.ByClerk
 }
 
 // save records and writes the export for which the user has chosen a path.
@@ -80,14 +80,14 @@ func (m Model) save(f page.FileChosen) (Model, []Intent) {
 
 // record puts an export into the audit trail, and holds its intent back until that has succeeded.
 func (m Model) record(e export, intent Intent) (Model, []Intent) {
-	sends := m.nav.Send(intent, exportRecord(m.shown.Questions[e.report]))
+	sends := m.nav.Send(intent, exportRecord(m.shown.Queries[e.report]))
 	return m, sends
 }
 
 // fileName returns a name without an extension, made of the period, the department and the
 // grouping.
 func (m Model) fileName(e export) string {
-	q := m.shown.Questions[e.report]
+	q := m.shown.Queries[e.report]
 	words := slices.Compact([]string{"okienko", q.From, q.To})
 	if q.Department != "" {
 		words = append(words, cmp.Or(edit.Slug(m.localize(m.department(q.Department))), string(q.Department)))
@@ -104,7 +104,7 @@ func (m Model) summaryDocument() screen.Document {
 
 // tablesDocument returns a document with a table for each topic that has data.
 func (m Model) tablesDocument() screen.Document {
-	q := m.shown.Questions[detail]
+	q := m.shown.Queries[detail]
 	d := screen.Document{
 		Title:     phrase.T("figures.title"),
 		Subtitles: []phrase.Text{m.officeName(), m.periodText(), m.department(q.Department)},

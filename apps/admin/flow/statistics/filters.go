@@ -75,7 +75,7 @@ func (pb *pageBuilder) addFirstDayButton() {
 const clerksID = "clerks"
 
 func (m Model) maySeeClerks() bool {
-	return m.forbids(figures.Question{Department: m.query.Department, By: figures.ByClerk}) == nil
+	return m.forbids(figures.Query{Department: m.query.Department, By: figures.ByClerk}) == nil
 }
 
 // pickPeriod handles the choice of a period. It reads the dates from the row's ID, which is
@@ -132,7 +132,7 @@ func (pb *pageBuilder) addDepartmentSelect() {
 	short := pb.withShortNames()
 	rows := builder.Map(departments, func(d plan.Department) page.Row {
 		row := page.Row{ID: "=" + string(d.ID), Text: short.department(d.ID), On: d.ID == pb.query.Department}
-		return pb.guarded(row, figures.Question{Department: d.ID})
+		return pb.guarded(row, figures.Query{Department: d.ID})
 	})
 	list := page.Block{Kind: page.Select, ID: "department", HidesLabel: true, Text: byText(figures.ByDepartment), Rows: rows}
 	pb.Rows(list, func(i int) {
@@ -153,7 +153,7 @@ func (pb *pageBuilder) addGroupingSelect() {
 			Text: phrase.T("figures.do_by." + cmp.Or(string(by), "nothing")),
 			On:   by == pb.query.By,
 		}
-		return pb.guarded(row, figures.Question{Department: pb.query.Department, By: by})
+		return pb.guarded(row, figures.Query{Department: pb.query.Department, By: by})
 	})
 	list := page.Block{Kind: page.Select, ID: "by", HidesLabel: true, Text: phrase.T("figures.title_by"), Rows: rows}
 	pb.Rows(list, func(i int) {
@@ -164,7 +164,7 @@ func (pb *pageBuilder) addGroupingSelect() {
 }
 
 // guarded disables a row, and gives the reason, if the user may not see the figures of q.
-func (m Model) guarded(row page.Row, q figures.Question) page.Row {
+func (m Model) guarded(row page.Row, q figures.Query) page.Row {
 	if why := m.forbids(q); why != nil {
 		row.Off, row.Detail = true, refusal.Text(why)
 	}

@@ -41,7 +41,7 @@ type Model struct {
 	showsRare     bool       // the fold of the waiting tab is open
 	soughtRare    string     // the topic in that fold to which the search has led
 	by            figures.By // the grouping that the user chose; the topic or the rights may need another
-	query         figures.Question
+	query         figures.Query
 	hasOwnDates   bool // the user types the period
 	typedDates    page.Fields
 	hasWrongDates bool // the user has left a field with dates that cannot be read

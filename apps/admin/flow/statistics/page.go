@@ -67,7 +67,7 @@ func (pb *pageBuilder) addFigures() {
 		return
 	}
 	// After a change of filters the old figures stay until the reply arrives, so the subtitle says what they cover.
-	if q := pb.shown.Questions[detail]; periodOf(q) != periodOf(pb.query) || q.Department != pb.query.Department {
+	if q := pb.shown.Queries[detail]; periodOf(q) != periodOf(pb.query) || q.Department != pb.query.Department {
 		pb.Page.Subtitle = phrase.Literal(pb.localize(periodOf(q).text()) + " · " + pb.localize(pb.department(q.Department)))
 	} else if pb.shown.isUnfinished {
 		pb.Page.Subtitle = pb.asOf()

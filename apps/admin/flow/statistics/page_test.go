@@ -85,7 +85,7 @@ func TestAnIncompleteMemberGivesNoComparison(t *testing.T) {
 
 func TestPeriodsAreChosenAndTyped(t *testing.T) {
 	g := open(t, town)
-	asked := func() string { return g.m.localize(periodOf(g.last().Questions[detail]).text()) }
+	asked := func() string { return g.m.localize(periodOf(g.last().Queries[detail]).text()) }
 	rows := g.block(periodID).Rows
 	g.pick(periodID, rows[len(rows)-1].ID)
 	same(t, asked(), "September 2026")
@@ -160,7 +160,7 @@ func TestFiguresByClerkAreOnePressFromTheSummary(t *testing.T) {
 	_, isOffered := g.page().Item(clerksID)
 	same(t, isOffered, false)
 	g.tell(section.Open{NavItem: section.Statistics, Item: clerksID})
-	same(t, g.last().Questions[detail].By, figures.ByService)
+	same(t, g.last().Queries[detail].By, figures.ByService)
 }
 
 func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
@@ -190,7 +190,7 @@ func TestDeskTimeIsNeverGroupedByService(t *testing.T) {
 	g.press("desks")
 	same(t, strings.HasPrefix(g.row("desks", 1), "Desk 1 | 122.0 |"), true)
 	g.press("waiting")
-	same(t, g.last().Questions[detail].By, figures.ByService)
+	same(t, g.last().Queries[detail].By, figures.ByService)
 }
 
 func TestALateAnswerIsIgnoredAndAFailureRetried(t *testing.T) {
@@ -260,7 +260,7 @@ func TestFiguresGoWithTheRightToThem(t *testing.T) {
 	g.becomes(plan.Supervisor, "d1")
 	g.waits(time.Second)
 	same(t, allowed(g.block(departmentID)), "=d1")
-	for _, q := range g.last().Questions {
+	for _, q := range g.last().Queries {
 		same(t, q.Department, "d1")
 	}
 
@@ -285,7 +285,7 @@ func TestPrintingWaitsForTheDatesJustTyped(t *testing.T) {
 	g.tell(page.Typed{ID: fromID, Text: "5.10"}, page.Typed{ID: toID, Text: "14.10"})
 	g.slow = true
 	g.press("print")
-	same(t, g.m.localize(periodOf(g.last().Questions[detail]).text()), "5–14.10.2026")
+	same(t, g.m.localize(periodOf(g.last().Queries[detail]).text()), "5–14.10.2026")
 	same(t, g.m.pendingExport, "print")
 }
 

@@ -12,7 +12,7 @@ func TestThePeriodTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		g.pick(periodID, ownID)
 		g.tell(page.Typed{ID: fromID, Text: p.Text}, page.Typed{ID: toID, Text: p.Text}, page.FocusLost{ID: toID})
-		got := periodOf(g.last().Questions[detail])
+		got := periodOf(g.last().Queries[detail])
 		if got != (period{p.Back, p.Back}) || g.text("trouble") != "" {
 			t.Errorf("%q: got %v and %q, want %v", p.Text, got, g.text("trouble"), p.Back)
 		}
@@ -26,7 +26,7 @@ func TestTheFirstDayCanBeLeftOut(t *testing.T) {
 	g.pick(periodID, month.from.String()+"/"+month.to.String())
 
 	g.press(skipFirstDayID)
-	if got, want := periodOf(g.last().Questions[detail]), (period{first.AddDays(1), month.to}); got != want {
+	if got, want := periodOf(g.last().Queries[detail]), (period{first.AddDays(1), month.to}); got != want {
 		t.Errorf("got the period %v, want %v", got, want)
 	}
 	if _, isOffered := g.page().Item(skipFirstDayID); isOffered {

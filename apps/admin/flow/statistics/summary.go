@@ -85,7 +85,7 @@ func (m Model) support() []screen.Table {
 // coverage names the business days that the figures cover. It returns false if that goes without
 // saying: the period is short and the records begin before it.
 func (m Model) coverage() (_ string, matters bool) {
-	p := periodOf(m.shown.Questions[parts])
+	p := periodOf(m.shown.Queries[parts])
 	days := m.daysIn(p)
 	if len(days) == 0 || p.days() <= maxChartDays && m.businessDays[0] <= p.from.String() {
 		return "", false
@@ -96,7 +96,7 @@ func (m Model) coverage() (_ string, matters bool) {
 
 // periodText names the period in a report's heading.
 func (m Model) periodText() phrase.Text {
-	name := periodOf(m.shown.Questions[parts]).text()
+	name := periodOf(m.shown.Queries[parts]).text()
 	if days, matters := m.coverage(); matters {
 		return phrase.Literal(m.localize(name) + " (" + days + ")")
 	}
@@ -121,7 +121,7 @@ func (m Model) warnings() []phrase.Text {
 func (m Model) asOf() phrase.Text {
 	key := "figures.unfinished"
 	at := m.shown.at.Time().In(m.env.Zone)
-	if periodOf(m.shown.Questions[detail]).months() == 1 {
+	if periodOf(m.shown.Queries[detail]).months() == 1 {
 		key = "figures.unfinished_month"
 	}
 	return phrase.T(key, "Date", i18n.DayOfMonth(m.env.Lang, at), "Time", phrase.Clock(at))
@@ -178,10 +178,10 @@ func (m Model) numbers() screen.Table {
 	now, then := &m.shown.reports[parts], &m.shown.reports[earlier]
 	t := screen.Table{
 		Title:   phrase.T("figures.further"),
-		Columns: []screen.Column{{}, {Header: periodOf(now.Question).text()}},
+		Columns: []screen.Column{{}, {Header: periodOf(now.Query).text()}},
 	}
 	if m.shown.isComparable() {
-		t.Columns = append(t.Columns, screen.Column{Header: periodOf(then.Question).text()}, changeColumn("figures.change"))
+		t.Columns = append(t.Columns, screen.Column{Header: periodOf(then.Query).text()}, changeColumn("figures.change"))
 	}
 	for _, c := range slices.Concat(headlineMeasures, recordedIn(&now.All, furtherMeasures)) {
 		current, previous := c.cell(&now.All), c.cell(&then.All)
@@ -203,7 +203,7 @@ func (m Model) timeline() screen.Table {
 		return t
 	}
 
-	p := periodOf(r.Question)
+	p := periodOf(r.Query)
 	labels := make([]phrase.Text, p.days())
 	values := slices.Repeat([]int{screen.NoValue}, p.days())
 	for i := range labels {

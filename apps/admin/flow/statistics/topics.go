@@ -144,7 +144,7 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 		t = queueTable(r.Queue)
 	case fairID:
 		// The waits are recast as a report by class, so that the usual table can show them.
-		classes := figures.Report{Question: figures.Question{By: figures.ByClass}, All: r.All}
+		classes := figures.Report{Query: figures.Query{By: figures.ByClass}, All: r.All}
 		for _, class := range r.Fair {
 			classes.Rows = append(classes.Rows, figures.Row{Key: class.Class, Figures: figures.Figures{Wait: class.Wait}})
 		}

@@ -19,7 +19,7 @@ import (
 // answerFigures answers AboutFigures. It adds up the summaries of the days that the question
 // covers, and returns the report.
 func (a *archive) answerFigures(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
-	var q figures.Question
+	var q figures.Query
 	if json.Unmarshal(args, &q) != nil || !q.Asks() {
 		return nil, service.ErrWrongRequest
 	}
@@ -54,7 +54,7 @@ func (a *archive) answerFigures(ctx context.Context, from service.Asker, args js
 
 // checkFiguresRight checks the asker's right to figures in the requested department, or office-wide if none
 // is named. Per-clerk figures require a manager's machine and a separate right.
-func (a *archive) checkFiguresRight(from service.Asker, q figures.Question) error {
+func (a *archive) checkFiguresRight(from service.Asker, q figures.Query) error {
 	what := trace.Figures
 	if q.By == figures.ByClerk {
 		what = trace.PersonsFigures
@@ -68,7 +68,7 @@ func (a *archive) checkFiguresRight(from service.Asker, q figures.Question) erro
 
 // daysFor returns the addresses of the sealed days that a question covers, and the summaries of the
 // unsealed ones. The result today reports whether one of them is still open.
-func (a *archive) daysFor(q figures.Question) (sealed []manifest.Sum, unsealed []figures.Summary, today bool) {
+func (a *archive) daysFor(q figures.Query) (sealed []manifest.Sum, unsealed []figures.Summary, today bool) {
 	a.host.Read(func(s *office.State) {
 		sealed = sealedFiles(s, q.Covers)
 		days := s.Queue.Past[:len(s.Queue.Past):len(s.Queue.Past)] // clipped, so that append copies

@@ -25,7 +25,7 @@ import (
 var (
 	manager = service.Asker{Machine: "boss", Role: machines.Admin, Client: "boss"}
 	desk    = service.Asker{Machine: "pc1", Role: machines.Desk, Client: "pc1"}
-	week    = figures.Question{From: "2026-11-23", To: "2026-11-29"}
+	week    = figures.Query{From: "2026-11-23", To: "2026-11-29"}
 )
 
 // sealedMonday runs the service in an office that has issued one ticket on a sealed day. The lines
@@ -77,7 +77,7 @@ func TestADayIsMissingUntilItsFileArrives(t *testing.T) {
 		t.Errorf("figures without the file: got %+v, %v; want Missing 1", before, err)
 	}
 	var found cluster.Traces
-	if err := h.Answer(t.Context(), manager, cluster.AboutTrace, trace.Question{}, &found); err != nil || found.Missing != 1 {
+	if err := h.Answer(t.Context(), manager, cluster.AboutTrace, trace.Query{}, &found); err != nil || found.Missing != 1 {
 		t.Errorf("the audit trail without the file: got %+v, %v; want Missing 1", found, err)
 	}
 	store(t, cfg, file)
@@ -138,7 +138,7 @@ func TestWhatIsAboutPeopleTakesAManager(t *testing.T) {
 	byClerk := week
 	byClerk.By = figures.ByClerk
 	for from, allowed := range map[service.Asker]bool{manager: true, nobody: false, desk: false} {
-		for about, asked := range map[string]any{cluster.AboutFigures: byClerk, cluster.AboutTrace: trace.Question{}, cluster.AboutTicket: struct{}{}} {
+		for about, asked := range map[string]any{cluster.AboutFigures: byClerk, cluster.AboutTrace: trace.Query{}, cluster.AboutTicket: struct{}{}} {
 			if err := h.Answer(t.Context(), from, about, asked, nil); (err == nil) != allowed {
 				t.Errorf("%+v asks about %s: %v", from, about, err)
 			}

@@ -15,7 +15,7 @@ import (
 // answerTicket answers AboutTicket with the history of one ticket, called its account. The asker
 // needs the right to read the audit trail.
 func (a *archive) answerTicket(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
-	var q account.Question
+	var q account.Query
 	if json.Unmarshal(args, &q) != nil {
 		return nil, service.ErrWrongRequest
 	}

@@ -12,7 +12,7 @@ func TestATicketIsFoundOnItsOwnDay(t *testing.T) {
 	h, cfg, file := sealedMonday(t, "at 9:00\nkiosk issues id-card", new(atomic.Bool))
 	ask := func(date string) (a account.Answer) {
 		t.Helper()
-		if err := h.Answer(t.Context(), manager, cluster.AboutTicket, account.Question{Date: date, Number: "A001"}, &a); err != nil {
+		if err := h.Answer(t.Context(), manager, cluster.AboutTicket, account.Query{Date: date, Number: "A001"}, &a); err != nil {
 			t.Fatal(err)
 		}
 		return a

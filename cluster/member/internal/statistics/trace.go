@@ -29,7 +29,7 @@ const maxSkipped = 100 * cluster.MaxTraced
 
 // answerTrace answers AboutTrace, if the asker may read the audit trail.
 func (a *archive) answerTrace(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
-	var q trace.Question
+	var q trace.Query
 	if json.Unmarshal(args, &q) != nil || q.Skip < 0 || q.Skip > maxSkipped {
 		return nil, service.ErrWrongRequest
 	}
@@ -63,9 +63,9 @@ type bounds struct{ days, entries int }
 // matches in the unsealed days, and from the last b.days of the sealed days, which it loads with
 // read.
 func (b bounds) search(
-	q trace.Question, sealed []sealedDay, unsealed []queue.Traced, zone *time.Location, read func(sealedDay) (history.Day, error),
+	q trace.Query, sealed []sealedDay, unsealed []queue.Traced, zone *time.Location, read func(sealedDay) (history.Day, error),
 ) (any, error) {
-	matches := newestMatches{question: q, limit: q.Skip + b.entries}
+	matches := newestMatches{query: q, limit: q.Skip + b.entries}
 	if extra := len(sealed) - b.days; extra > 0 {
 		sealed = sealed[extra:]
 		matches.since = sealed[0].completeFrom(zone)
@@ -89,12 +89,12 @@ func (b bounds) search(
 // newestMatches keeps the newest matches and only counts the rest, so that a search over years holds just
 // one answer and one day in memory.
 type newestMatches struct {
-	question trace.Question
-	since    queue.Moment // earlier entries are left to a follow-up request
-	kept     []queue.Traced
-	limit    int // maximum length of kept
-	found    int // the number of matches, including the ones that were not kept
-	missing  int // the number of days whose files could not be read
+	query   trace.Query
+	since   queue.Moment // earlier entries are left to a follow-up request
+	kept    []queue.Traced
+	limit   int // maximum length of kept
+	found   int // the number of matches, including the ones that were not kept
+	missing int // the number of days whose files could not be read
 }
 
 func (n *newestMatches) add(found []queue.Traced) {
@@ -109,7 +109,7 @@ func (n *newestMatches) add(found []queue.Traced) {
 }
 
 func (n *newestMatches) result() cluster.Traces {
-	skipped := min(n.question.Skip, len(n.kept))
+	skipped := min(n.query.Skip, len(n.kept))
 	return cluster.Traces{
 		Entries: append([]queue.Traced{}, n.kept[skipped:]...),
 		Found:   n.found - skipped,
@@ -133,7 +133,7 @@ func (n *newestMatches) older() *trace.Cursor {
 			}
 		}
 		return c
-	case n.since > n.question.From:
+	case n.since > n.query.From:
 		return &trace.Cursor{To: n.since}
 	}
 	return nil

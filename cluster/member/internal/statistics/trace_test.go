@@ -31,7 +31,7 @@ func TestPagingReturnsEveryEntryOnce(t *testing.T) {
 			want = append(want, trace.Search(f, d)...)
 		}
 		slices.SortStableFunc(want, trace.Newer)
-		for q := (trace.Question{Filter: f}); ; {
+		for q := (trace.Query{Filter: f}); ; {
 			told := answer(t, limit, q, days)
 			if len(told.Entries) > limit.entries || told.Found < len(told.Entries) {
 				t.Fatalf("%d of %d entries are told at once", len(told.Entries), told.Found)
@@ -86,7 +86,7 @@ func TestASearchReadsTheLastDayBeforeItsRange(t *testing.T) {
 }
 
 // answer returns a member's answer to q when all the days are sealed.
-func answer(t *rapid.T, limit bounds, q trace.Question, days []history.Day) cluster.Traces {
+func answer(t *rapid.T, limit bounds, q trace.Query, days []history.Day) cluster.Traces {
 	var seals []history.Seal
 	for _, d := range days {
 		seals = append(seals, history.Seal{Date: d.Date})

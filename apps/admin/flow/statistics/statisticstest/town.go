@@ -80,7 +80,7 @@ func (t Town) days() (all []time.Time) {
 }
 
 // Figures answers a query as a member does.
-func (t Town) Figures(q figures.Question) (figures.Report, error) {
+func (t Town) Figures(q figures.Query) (figures.Report, error) {
 	fold := figures.NewFold(q)
 	for _, d := range t.days() {
 		if q.Covers(d.Format(time.DateOnly)) {

@@ -29,8 +29,8 @@ func Bys() []By {
 	return []By{ByNothing, ByDepartment, ByService, ByDesk, ByClerk, ByClass, BySource, ByHour, ByDay, ByMonth}
 }
 
-// Question specifies the period, department and grouping of a report.
-type Question struct {
+// Query specifies the period, department and grouping of a report.
+type Query struct {
 	From       string            `json:"from"` // the first business day, "2026-11-01"
 	To         string            `json:"to"`   // the last one
 	Department plan.DepartmentID `json:"department,omitempty"`
@@ -41,12 +41,12 @@ type Question struct {
 	Until int `json:"until,omitempty"`
 }
 
-// Covers reports whether date is in the question's period.
-func (q Question) Covers(date string) bool { return q.From <= date && date <= q.To }
+// Covers reports whether date is in the query's period.
+func (q Query) Covers(date string) bool { return q.From <= date && date <= q.To }
 
-// Asks reports whether the question is valid: it has two dates in order, a known grouping, and an
+// Asks reports whether the query is valid: it has two dates in order, a known grouping, and an
 // Until within the day.
-func (q Question) Asks() bool {
+func (q Query) Asks() bool {
 	for _, date := range []string{q.From, q.To} {
 		if _, err := calendar.ParseDate(date); err != nil {
 			return false
