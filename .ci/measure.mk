@@ -26,7 +26,7 @@ bench-steps:
 	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
 
 bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
-	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/figures ./office/queue
+	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/stats ./office/queue
 	$(BENCH) Advice -benchtime 10x ./test/bench/advicegain
 	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
 	$(BENCH) Month -benchtime 300x ./test/bench/freetimes

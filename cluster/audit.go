@@ -3,12 +3,12 @@ package cluster
 import (
 	"context"
 
+	"okienko/office/audittrail"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // AboutTrace searches the audit trail, which Management calls the history of changes. It takes a
-// [trace.Query] and returns [Traces]. The asker needs the right to read the trail, and is
+// [audittrail.Query] and returns [Traces]. The asker needs the right to read the trail, and is
 // responsible for recording the access.
 const AboutTrace = "trace"
 
@@ -21,11 +21,11 @@ type Traces struct {
 	Found   int            `json:"found"`   // the number of matches, including those not returned
 	Missing int            `json:"missing"` // days that could not be searched
 
-	Older *trace.Cursor `json:"older,omitempty"` // the next page; nil if there is none
+	Older *audittrail.Cursor `json:"older,omitempty"` // the next page; nil if there is none
 }
 
 // Trace searches the audit trail.
-func (c *Client) Trace(ctx context.Context, q trace.Query) (Traces, error) {
+func (c *Client) Trace(ctx context.Context, q audittrail.Query) (Traces, error) {
 	var t Traces
 	err := c.Ask(ctx, AboutTrace, q, &t)
 	return t, err

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"okienko/office/audittrail"
 	"okienko/office/booking"
-	"okienko/office/trace"
 )
 
 // A contact is the personal data that a resident gives with a booking: a mail address, a telephone
@@ -90,7 +90,7 @@ func (c *Client) SearchContacts(ctx context.Context, typed string) (found map[bo
 // none. The asker needs the right to make these bookings. The audit trail records the access.
 func (c *Client) OpenContacts(ctx context.Context, ids []booking.ID) (contacts map[booking.ID]booking.Contact, err error) {
 	contacts = make(map[booking.ID]booking.Contact)
-	for batch := range slices.Chunk(ids, trace.MaxContacts) {
+	for batch := range slices.Chunk(ids, audittrail.MaxContacts) {
 		if err := c.askKeyHolder(ctx, AboutOpenContact, batch, &contacts); err != nil {
 			return nil, err
 		}

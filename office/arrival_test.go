@@ -7,11 +7,11 @@ import (
 
 	"okienko/office"
 	"okienko/office/feature"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // played runs a scenario in an open office that assumes arrival, from A001's call at 9:00.
@@ -40,11 +40,11 @@ func TestAnEarlierLevelWantsTheArrivalMarked(t *testing.T) {
 
 func TestTheFiguresSayWhichVisitsCountFromTheCall(t *testing.T) {
 	q := &played(t, "at 9:10", "desk 1 finishes", "desk 1 calls next", "at 9:11", "desk 1 starts", "at 9:13", "desk 1 finishes").Queue
-	var sum figures.Summary
-	if err := sum.Decode(figures.Summarize(history.Of(q.Today()), time.UTC, q.Now).Encode()); err != nil {
+	var sum stats.Summary
+	if err := sum.Decode(stats.Summarize(history.Of(q.Today()), time.UTC, q.Now).Encode()); err != nil {
 		t.Fatal(err)
 	}
-	fold := figures.NewFold(figures.Query{From: sum.Date, To: sum.Date})
+	fold := stats.NewFold(stats.Query{From: sum.Date, To: sum.Date})
 	fold.Add(&sum)
 	if f := fold.Report().All; f.Served != 2 || f.FromCall != 1 || f.Serving.Mean != 6*60 || f.Way.Count != 1 || f.Way.Mean != 60 {
 		t.Errorf("%+v", f)

@@ -9,11 +9,11 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
@@ -162,8 +162,8 @@ func TestEverybodyIsServedAfterABadDay(t *testing.T) {
 				t.Fatalf("%s is %s in the evening", k.Number(), k.Phase)
 			}
 		}
-		fold := figures.NewFold(figures.Query{From: q.Day.Date, To: q.Day.Date, By: figures.ByService})
-		sum := figures.Summarize(history.Of(q.Today()), time.UTC, q.Now)
+		fold := stats.NewFold(stats.Query{From: q.Day.Date, To: q.Day.Date, By: stats.ByService})
+		sum := stats.Summarize(history.Of(q.Today()), time.UTC, q.Now)
 		fold.Add(&sum)
 		if c := fold.Report().All.Counts; c.Issued != len(q.Tickets) || c.Visits != c.Served+c.Missed+c.Cancelled+c.Left+c.Moved || c.People > c.Issued || c.People < len(waited) {
 			t.Fatalf("%d tickets and %d people who were served at the end make %+v", len(q.Tickets), len(waited), c)

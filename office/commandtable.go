@@ -1,6 +1,7 @@
 package office
 
 import (
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
@@ -8,11 +9,10 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // commandRow says who may send one kind of command, and how it is retried. A command without a row
-// is refused. Its audit rule is in trace/rules.go, because package trace needs it and cannot import
+// is refused. Its audit rule is in audittrail/rules.go, because package audittrail needs it and cannot import
 // this one.
 type commandRow struct {
 	permission Permission // the rights that a person needs; see permission.go
@@ -136,7 +136,7 @@ var commandTable = []commandRow{
 	{byFields[booking.MarkRung](rightsToMarkRung, plan.Issue), staff, anyMember, briefly},
 	{byFields[booking.PrintSlip](rightsToPrintSlip, plan.Issue), staff, anyMember, briefly},
 	{byFields[booking.ArrangeInterpreter](rightsToArrangeInterpreter, plan.Issue), staff, anyMember, briefly},
-	{byFields[trace.RecordContactView](rightsToViewContacts, plan.Issue), onlyMembers, anyMember, briefly}, // the member that opens a contact records it
+	{byFields[audittrail.RecordContactView](rightsToViewContacts, plan.Issue), onlyMembers, anyMember, briefly}, // the member that opens a contact records it
 	{free[booking.ReportPages](), web, anyMember, briefly},
 	{free[booking.ReportFlood](), web, anyMember, briefly},
 	{free[booking.ReportContacts](), onlyMembers, anyMember, briefly},
@@ -186,8 +186,8 @@ var commandTable = []commandRow{
 	{everywhere[people.ShareSecret](plan.EditMachines), managers, trusted, briefly},
 
 	// Audit records. Viewing is not itself a command; the window checks the same right.
-	{everywhere[trace.RecordAuditView](plan.Audit), staff, anyMember, briefly},
-	{byFields[trace.RecordExport](rightsToExport, plan.SeeStatistics, plan.SeePersons), staff, anyMember, briefly},
+	{everywhere[audittrail.RecordAuditView](plan.Audit), staff, anyMember, briefly},
+	{byFields[audittrail.RecordExport](rightsToExport, plan.SeeStatistics, plan.SeePersons), staff, anyMember, briefly},
 
 	// Machines. A member's automatic commands and a machine's reports about itself need no
 	// sign-in.

@@ -12,11 +12,11 @@ import (
 	"okienko/office"
 	"okienko/office/account"
 	"okienko/office/booking"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
@@ -32,7 +32,7 @@ func joinsAgree(s *office.State) error {
 
 // figuresAgreeWithLegs compares what the statistics read from the histories with the tickets' own clocks.
 func figuresAgreeWithLegs(s *office.State) error {
-	visits := figures.Summarize(history.Of(s.Queue.Today()), time.UTC, s.Queue.Now).Visits
+	visits := stats.Summarize(history.Of(s.Queue.Today()), time.UTC, s.Queue.Now).Visits
 	for _, k := range s.Queue.Tickets {
 		counted := queue.CountedMoves(k.Moves)
 		if !slices.IsSortedFunc(counted, func(a, b queue.Move) int { return int(a.At - b.At) }) || counted[len(counted)-1].Phase != k.Phase {
@@ -154,7 +154,7 @@ func TestACorrectedDayCountsWhatHappened(t *testing.T) {
 		t.Fatalf("the day's file begins %.14q: %v", file, err)
 	}
 
-	sum := figures.Summarize(day, time.UTC, s.State.Queue.Now)
+	sum := stats.Summarize(day, time.UTC, s.State.Queue.Now)
 	var got []string
 	for _, v := range sum.Visits {
 		got = append(got, fmt.Sprintf("%s waited %d, served %d", sum.Words[v.Desk], v.Wait/60, v.Serving/60))
@@ -162,7 +162,7 @@ func TestACorrectedDayCountsWhatHappened(t *testing.T) {
 	if want := []string{"d2 waited 20, served 4", "d1 waited 5, served 10"}; !slices.Equal(got, want) {
 		t.Errorf("the visits are %q, want %q", got, want)
 	}
-	if a := sum.Appointments; len(a) != 2 || a[0].Turnout != figures.OnTime || a[1].Turnout != figures.Late {
+	if a := sum.Appointments; len(a) != 2 || a[0].Turnout != stats.OnTime || a[1].Turnout != stats.Late {
 		t.Errorf("the appointments are %+v, want one on time and one late", a)
 	}
 

@@ -11,7 +11,7 @@
 // # Parts
 //
 // The rules themselves are in one package for each part of the [State]: queue, machines, history,
-// people, booking and signage. Package trace keeps the audit trail. This package authorizes each
+// people, booking and signage. Package audittrail keeps the audit trail. This package authorizes each
 // command, passes it to its part, and applies the rules that involve several parts. Package wire
 // encodes commands, answers and states canonically. See DESIGN.md for the rationale.
 //

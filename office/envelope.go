@@ -3,13 +3,13 @@ package office
 import (
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // Level is the feature level of this program. It is incremented once in any release that adds or
@@ -45,7 +45,7 @@ func Commands() []Command {
 	for _, c := range signage.Commands() {
 		all = append(all, c)
 	}
-	for _, c := range trace.Commands() {
+	for _, c := range audittrail.Commands() {
 		all = append(all, c)
 	}
 	return all

@@ -11,10 +11,10 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/erasure"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
@@ -52,20 +52,20 @@ func TestErasingChangesNoFigureWithoutNames(t *testing.T) {
 			if !bytes.Equal(encoded(t, erasure.Erase(read, history.Trail, zone)), encoded(t, bare)) {
 				t.Fatal("two steps give another file than one")
 			}
-			sameFigures(t, figures.Summarize(day, zone, 0), figures.Summarize(read, zone, 0))
+			sameFigures(t, stats.Summarize(day, zone, 0), stats.Summarize(read, zone, 0))
 		}
 	})
 }
 
-func sameFigures(t *rapid.T, before, after figures.Summary) {
-	for _, by := range figures.Bys() {
+func sameFigures(t *rapid.T, before, after stats.Summary) {
+	for _, by := range stats.Bys() {
 		for _, department := range []plan.DepartmentID{"", "civil", "tax"} {
 			for _, until := range []int{0, 10 * 60} {
-				report := func(s *figures.Summary) figures.Report {
-					fold := figures.NewFold(figures.Query{From: s.Date, To: s.Date, By: by, Department: department, Until: until})
+				report := func(s *stats.Summary) stats.Report {
+					fold := stats.NewFold(stats.Query{From: s.Date, To: s.Date, By: by, Department: department, Until: until})
 					fold.Add(s)
 					r := fold.Report()
-					if by == figures.ByClerk {
+					if by == stats.ByClerk {
 						r.Rows = nil
 					}
 					return r

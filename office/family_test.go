@@ -8,12 +8,12 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/order"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
@@ -87,14 +87,14 @@ func TestAnEarlyArrivalKeepsItsTimeWhenTheClockIsPutRight(t *testing.T) {
 	}
 }
 
-func figuresOf(t *testing.T, q *queue.State) figures.Figures {
+func figuresOf(t *testing.T, q *queue.State) stats.Figures {
 	file, _ := history.Of(q.Today()).Encode()
 	day, err := history.Decode(file)
-	var summary figures.Summary
-	if err != nil || summary.Decode(figures.Summarize(day, time.UTC, q.Now).Encode()) != nil {
+	var summary stats.Summary
+	if err != nil || summary.Decode(stats.Summarize(day, time.UTC, q.Now).Encode()) != nil {
 		t.Fatalf("the day cannot be read back: %v", err)
 	}
-	fold := figures.NewFold(figures.Query{From: day.Date, To: day.Date, By: figures.ByService})
+	fold := stats.NewFold(stats.Query{From: day.Date, To: day.Date, By: stats.ByService})
 	fold.Add(&summary)
 	return fold.Report().All
 }

@@ -15,29 +15,29 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
 // TestFiguresMatchNaiveCounts computes the figures of a random walk twice, for every grouping: with
-// package figures via encoded summaries, and with a naive implementation that lists every duration
+// package stats via encoded summaries, and with a naive implementation that lists every duration
 // and inspects every minute. One of the two reads the day's file.
 func TestFiguresMatchNaiveCounts(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := run(walkWith(t, false), nil) // the naive figures know no appointments or corrections
 		for _, day := range daysOf(t, s) {
-			sum := figures.Summarize(day, time.UTC, s.Queue.Now)
-			if file, kept := figures.Summarize(day, time.UTC, s.Queue.Now), sum.Encode(); !bytes.Equal(file.Encode(), kept) {
+			sum := stats.Summarize(day, time.UTC, s.Queue.Now)
+			if file, kept := stats.Summarize(day, time.UTC, s.Queue.Now), sum.Encode(); !bytes.Equal(file.Encode(), kept) {
 				t.Fatal("the same day has two summaries")
 			}
-			for i, by := range figures.Bys() {
+			for i, by := range stats.Bys() {
 				department := []plan.DepartmentID{"", "civil", "tax"}[rapid.IntRange(0, 2).Draw(t, fmt.Sprint("department ", i))]
-				q := figures.Query{From: day.Date, To: day.Date, By: by, Department: department}
-				fold := figures.NewFold(q)
-				var read figures.Summary
+				q := stats.Query{From: day.Date, To: day.Date, By: by, Department: department}
+				fold := stats.NewFold(q)
+				var read stats.Summary
 				if err := read.Decode(sum.Encode()); err != nil {
 					t.Fatal(err)
 				}
@@ -52,8 +52,8 @@ func TestFiguresMatchNaiveCounts(t *testing.T) {
 }
 
 // differences returns the lines in which two reports differ.
-func differences(t *rapid.T, got, want figures.Report) string {
-	lines := func(r figures.Report) []string {
+func differences(t *rapid.T, got, want stats.Report) string {
+	lines := func(r stats.Report) []string {
 		b, err := json.MarshalIndent(r, "", " ")
 		if err != nil {
 			t.Fatal(err)
@@ -232,32 +232,32 @@ func (v naiveVisit) wait() int { return v.inOffice(v.from(), v.FirstCalled) }
 const everything = "*"
 
 // keyOf returns a visit's row key.
-func (p naiveFigures) keyOf(by figures.By, v naiveVisit) string {
+func (p naiveFigures) keyOf(by stats.By, v naiveVisit) string {
 	switch by {
-	case figures.ByDepartment:
+	case stats.ByDepartment:
 		return string(p.departmentOf(v.Service))
-	case figures.ByService:
+	case stats.ByService:
 		return string(v.Service)
-	case figures.ByDesk:
+	case stats.ByDesk:
 		return string(v.Desk)
-	case figures.ByClerk:
+	case stats.ByClerk:
 		return v.Clerk
-	case figures.ByClass:
+	case stats.ByClass:
 		return string(v.ticket.Class)
-	case figures.BySource:
+	case stats.BySource:
 		return string(v.ticket.Source)
-	case figures.ByHour:
+	case stats.ByHour:
 		return p.hourOf(v.from())
 	}
 	return p.dateOf(by)
 }
 
 // dateOf returns the day's row key in groupings by date.
-func (p naiveFigures) dateOf(by figures.By) string {
+func (p naiveFigures) dateOf(by stats.By) string {
 	switch by {
-	case figures.ByDay:
+	case stats.ByDay:
 		return p.day.Date
-	case figures.ByMonth:
+	case stats.ByMonth:
 		return p.day.Date[:len("2026-11")]
 	}
 	return everything
@@ -275,11 +275,11 @@ func (p naiveFigures) hourOf(at queue.Moment) string {
 }
 
 // keyOfDone returns the row key of a service completed in a visit.
-func (p naiveFigures) keyOfDone(by figures.By, v naiveVisit, d queue.Done) string {
+func (p naiveFigures) keyOfDone(by stats.By, v naiveVisit, d queue.Done) string {
 	switch by {
-	case figures.ByDepartment:
+	case stats.ByDepartment:
 		return string(p.departmentOf(d.Service))
-	case figures.ByService:
+	case stats.ByService:
 		return string(d.Service)
 	}
 	return p.keyOf(by, v)
@@ -287,38 +287,38 @@ func (p naiveFigures) keyOfDone(by figures.By, v naiveVisit, d queue.Done) strin
 
 // keyOfHour returns the row key for an hour of attendance. There is none if the grouping does not
 // apply to desks.
-func (p naiveFigures) keyOfHour(by figures.By, a queue.Attendance, hour int) (string, bool) {
+func (p naiveFigures) keyOfHour(by stats.By, a queue.Attendance, hour int) (string, bool) {
 	switch by {
-	case figures.ByDepartment:
+	case stats.ByDepartment:
 		return string(p.deskOf(a.Desk).Department), true
-	case figures.ByDesk:
+	case stats.ByDesk:
 		return string(a.Desk), true
-	case figures.ByClerk:
+	case stats.ByClerk:
 		return a.Clerk, true
-	case figures.ByHour:
+	case stats.ByHour:
 		return fmt.Sprintf("%02d", hour), true
-	case figures.ByService, figures.ByClass, figures.BySource:
+	case stats.ByService, stats.ByClass, stats.BySource:
 		return "", false
 	}
 	return p.dateOf(by), true
 }
 
 // nameOf returns a row's display name.
-func (p naiveFigures) nameOf(by figures.By, key string) string {
+func (p naiveFigures) nameOf(by stats.By, key string) string {
 	switch by {
-	case figures.ByDepartment:
+	case stats.ByDepartment:
 		for _, v := range p.day.Arranged.Departments {
 			if string(v.ID) == key {
 				return v.Name.PL
 			}
 		}
-	case figures.ByService:
+	case stats.ByService:
 		for _, v := range p.day.Arranged.Services {
 			if string(v.ID) == key {
 				return v.Name.PL
 			}
 		}
-	case figures.ByDesk:
+	case stats.ByDesk:
 		for _, v := range p.day.Arranged.Desks {
 			if string(v.ID) == key {
 				return fmt.Sprint(v.Number)
@@ -329,18 +329,18 @@ func (p naiveFigures) nameOf(by figures.By, key string) string {
 }
 
 // report answers as a fold would.
-func (p naiveFigures) report(q figures.Query) figures.Report {
-	all := p.figures(figures.ByNothing, everything)
-	all.Desks = p.desks(figures.ByNothing, everything)
-	r := figures.Report{Query: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair(), Week: p.week()}
-	if q.By == figures.ByNothing {
+func (p naiveFigures) report(q stats.Query) stats.Report {
+	all := p.figures(stats.ByNothing, everything)
+	all.Desks = p.desks(stats.ByNothing, everything)
+	r := stats.Report{Query: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair(), Week: p.week()}
+	if q.By == stats.ByNothing {
 		return r
 	}
 
 	seen := map[string]bool{}
 	for _, v := range p.visits() {
 		seen[p.keyOf(q.By, v)] = true
-		if v.untimed && q.By == figures.ByClerk {
+		if v.untimed && q.By == stats.ByClerk {
 			seen[""] = true
 		}
 	}
@@ -367,13 +367,13 @@ func (p naiveFigures) report(q figures.Query) figures.Report {
 	for _, key := range keys {
 		f := p.figures(q.By, key)
 		f.Desks = p.desks(q.By, key)
-		r.Rows = append(r.Rows, figures.Row{Key: key, Name: p.nameOf(q.By, key), Figures: f})
+		r.Rows = append(r.Rows, stats.Row{Key: key, Name: p.nameOf(q.By, key), Figures: f})
 	}
 	return r
 }
 
 // attended returns the keys of the rows that have attendance.
-func (p naiveFigures) attended(by figures.By) (keys []string) {
+func (p naiveFigures) attended(by stats.By) (keys []string) {
 	at := p.moments()
 	for _, a := range p.day.Attended {
 		for hour := range 24 {
@@ -453,12 +453,12 @@ func (p naiveFigures) departmentOf(id plan.ServiceID) plan.DepartmentID {
 }
 
 // figures returns one row's figures, except those of desks.
-func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
-	var f figures.Figures
+func (p naiveFigures) figures(by stats.By, key string) stats.Figures {
+	var f stats.Figures
 	var wait, way, serving, parked, stay, off []int
 	people := map[queue.TicketID]bool{}
 	for _, v := range p.visits() {
-		if v.untimed && (by == figures.ByClerk && key == "" || by != figures.ByClerk && p.keyOf(by, v) == key) {
+		if v.untimed && (by == stats.ByClerk && key == "" || by != stats.ByClerk && p.keyOf(by, v) == key) {
 			f.Flagged++
 		}
 		if p.keyOf(by, v) != key {
@@ -553,7 +553,7 @@ func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
 }
 
 // did returns the number of completed services in a row.
-func (p naiveFigures) did(by figures.By, key string) (n int) {
+func (p naiveFigures) did(by stats.By, key string) (n int) {
 	for _, v := range p.allVisits() {
 		for _, d := range v.Done {
 			if p.does(d) && p.keyOfDone(by, v, d) == key {
@@ -564,9 +564,9 @@ func (p naiveFigures) did(by figures.By, key string) (n int) {
 	return n
 }
 
-func spread(list []int) figures.Spread {
+func spread(list []int) stats.Spread {
 	if len(list) == 0 {
-		return figures.Spread{}
+		return stats.Spread{}
 	}
 	sort.Ints(list)
 	sum, n := 0, len(list)
@@ -581,13 +581,13 @@ func spread(list []int) figures.Spread {
 		}
 		return -1
 	}
-	return figures.Spread{Count: n, Mean: (2*sum + n) / (2 * n), Median: atMost(50), Ninetieth: atMost(90), Longest: list[n-1]}
+	return stats.Spread{Count: n, Mean: (2*sum + n) / (2 * n), Median: atMost(50), Ninetieth: atMost(90), Longest: list[n-1]}
 }
 
 // overtaken returns the size and details of the worst overtaking of a visit by a later arrival. The
 // size is negative if there was none.
-func (p naiveFigures) overtaken(v naiveVisit) (int, figures.Overtaking) {
-	longest, said := -1, figures.Overtaking{}
+func (p naiveFigures) overtaken(v naiveVisit) (int, stats.Overtaking) {
+	longest, said := -1, stats.Overtaking{}
 	for _, other := range p.day.Tickets {
 		undone := map[int]bool{}
 		for _, m := range other.Moves {
@@ -602,7 +602,7 @@ func (p naiveFigures) overtaken(v naiveVisit) (int, figures.Overtaking) {
 				by := int(referenceAt(other, m.At)-v.Reference) / 1000
 				if id == v.ticket.ID && referenceAt(other, m.At) > v.Reference && by > longest {
 					longest = by
-					said = figures.Overtaking{
+					said = stats.Overtaking{
 						Date: p.day.Date, Number: number(*v.ticket), Seconds: by, By: number(other), ByClass: string(other.Class), Rail: string(m.Why.Rail),
 					}
 				}
@@ -629,7 +629,7 @@ func referenceAt(t history.Ticket, at queue.Moment) queue.Moment {
 func number(t history.Ticket) string { return fmt.Sprintf("%s%03d", t.Series, t.No) }
 
 // desks computes one row's desk figures by inspecting every desk at every change.
-func (p naiveFigures) desks(by figures.By, key string) (all figures.Desks) {
+func (p naiveFigures) desks(by stats.By, key string) (all stats.Desks) {
 	at, seen := p.moments(), p.timeline()
 	for _, a := range p.day.Attended {
 		if department := p.deskOf(a.Desk).Department; p.department != "" && department != p.department {
@@ -755,10 +755,10 @@ func (p naiveFigures) awaited(seen []timeline, desk plan.DeskID, at queue.Moment
 }
 
 // queue samples the queue length at every full minute of the day.
-func (p naiveFigures) queue() []figures.Quarter {
+func (p naiveFigures) queue() []stats.Quarter {
 	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
 	visits := p.visits()
-	var quarters []figures.Quarter
+	var quarters []stats.Quarter
 	for quarter := range 96 {
 		sum, most := 0, 0
 		for minute := quarter * 15; minute < quarter*15+15; minute++ {
@@ -770,7 +770,7 @@ func (p naiveFigures) queue() []figures.Quarter {
 			}
 			sum, most = sum+n, max(most, n)
 		}
-		quarters = append(quarters, figures.Quarter{Minute: quarter * 15, Mean: (2*100*sum + 15) / 30, Most: most})
+		quarters = append(quarters, stats.Quarter{Minute: quarter * 15, Mean: (2*100*sum + 15) / 30, Most: most})
 	}
 
 	for len(quarters) > 0 && quarters[0].Most == 0 {
@@ -802,11 +802,11 @@ func (p naiveFigures) waitsAt(v naiveVisit, midnight time.Time, second int) bool
 	return from <= second && second < from+v.inOffice(v.from(), to)
 }
 
-func (p naiveFigures) fair() []figures.Fair {
-	var all []figures.Fair
+func (p naiveFigures) fair() []stats.Fair {
+	var all []stats.Fair
 	for _, class := range []queue.Class{queue.Booked, queue.Ordinary, queue.Preferential} {
 		var waits []int
-		longest, said := -1, figures.Overtaking{}
+		longest, said := -1, stats.Overtaking{}
 		for _, v := range p.visits() {
 			if v.ticket.Class == class && !v.offline {
 				if v.called() {
@@ -819,7 +819,7 @@ func (p naiveFigures) fair() []figures.Fair {
 		}
 
 		if len(waits) > 0 {
-			one := figures.Fair{Class: string(class), Wait: spread(waits)}
+			one := stats.Fair{Class: string(class), Wait: spread(waits)}
 			if longest >= 0 {
 				one.Longest = &said
 			}
@@ -829,13 +829,13 @@ func (p naiveFigures) fair() []figures.Fair {
 	return all
 }
 
-func (p naiveFigures) week() []figures.Weekday {
+func (p naiveFigures) week() []stats.Weekday {
 	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
-	day := figures.Weekday{Day: midnight.Weekday(), Days: 1}
+	day := stats.Weekday{Day: midnight.Weekday(), Days: 1}
 	for _, v := range p.visits() {
 		if since := v.from().Time().Sub(midnight); since >= 0 {
 			day.Visits[min(since/time.Hour, 23)]++
 		}
 	}
-	return []figures.Weekday{day}
+	return []stats.Weekday{day}
 }

@@ -3,13 +3,13 @@ package office
 import (
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // A command may enter the log only once every member can read it, that is once the office has reached
@@ -38,7 +38,7 @@ func listedLevel(c Command) int {
 		return feature.InformationScreens
 	case booking.Command:
 		return bookingLevel(c)
-	case trace.RecordContactView:
+	case audittrail.RecordContactView:
 		return feature.Appointments
 	case queue.GiveUpOnline, queue.Postpone:
 		return feature.WebProgram

@@ -8,13 +8,13 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/property"
 )
 
@@ -112,20 +112,20 @@ func TestTheDatesOfAServiceRequireTheRightToChangeHours(t *testing.T) {
 func TestFiguresRequireTheRightInTheirScope(t *testing.T) {
 	s := guarded(t).State
 	s.Queue.Plan.People[0].Grants = []plan.Grant{{Role: plan.Supervisor, Departments: []plan.DepartmentID{"civil"}}}
-	may := func(person string, c trace.RecordExport) bool {
+	may := func(person string, c audittrail.RecordExport) bool {
 		s.People.SignedIn = []people.Presence{{Person: plan.PersonID(person), Machine: "pc1", Client: "pc1", Since: s.Queue.Now}}
 		return s.Forbids("pc1", "pc1", c, s.Queue.Now) == nil
 	}
 	for _, one := range []struct {
 		person string
-		c      trace.RecordExport
+		c      audittrail.RecordExport
 		may    bool
 	}{
-		{"anna", trace.ExportOf(trace.Figures, "civil"), true}, {"anna", trace.ExportOf(trace.Figures, "tax"), false},
-		{"anna", trace.ExportOf(trace.Figures, ""), false}, {"anna", trace.RecordExport{What: trace.Figures}, true},
-		{"anna", trace.ExportOf(trace.PersonsFigures, "civil"), false},
-		{"ewa", trace.ExportOf(trace.Figures, ""), true}, {"ewa", trace.ExportOf(trace.Figures, "tax"), true},
-		{"jan", trace.ExportOf(trace.Figures, "tax"), false}, {"zofia", trace.ExportOf(trace.PersonsFigures, ""), true},
+		{"anna", audittrail.ExportOf(audittrail.Figures, "civil"), true}, {"anna", audittrail.ExportOf(audittrail.Figures, "tax"), false},
+		{"anna", audittrail.ExportOf(audittrail.Figures, ""), false}, {"anna", audittrail.RecordExport{What: audittrail.Figures}, true},
+		{"anna", audittrail.ExportOf(audittrail.PersonsFigures, "civil"), false},
+		{"ewa", audittrail.ExportOf(audittrail.Figures, ""), true}, {"ewa", audittrail.ExportOf(audittrail.Figures, "tax"), true},
+		{"jan", audittrail.ExportOf(audittrail.Figures, "tax"), false}, {"zofia", audittrail.ExportOf(audittrail.PersonsFigures, ""), true},
 	} {
 		if got := may(one.person, one.c); got != one.may {
 			t.Errorf("%s may give %+v: got %v, want %v", one.person, one.c, got, one.may)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -13,7 +14,6 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // officeAfter runs lines of a scenario, and returns the office.
@@ -59,7 +59,7 @@ func TestWhatAProtectedOfficeLeavesOpen(t *testing.T) {
 		queue.StopService{Service: "tax"},
 		booking.BookByStaff{Service: "tax", Replaces: "old"}, booking.PrintSlip{Booking: "old"},
 		booking.Cancel{Booking: "old", ByStaff: true}, booking.Move{Booking: "old", ByStaff: true},
-		trace.RecordContactView{Bookings: []booking.ID{"old"}}, trace.RecordAuditView{},
+		audittrail.RecordContactView{Bookings: []booking.ID{"old"}}, audittrail.RecordAuditView{},
 		signage.SaveItem{Phase: signage.Draft}, machines.InviteMachine{},
 		people.SetPIN{Person: "anna"}, people.RequirePINs{},
 	}
@@ -89,7 +89,7 @@ func TestSubcommandsNeedNoSignInUntilPINsAreRequired(t *testing.T) {
 	if got := k.send(terminal, machines.RevokeMachine{Machine: "pc1"}); got != "" {
 		t.Errorf("a subcommand got %q, want no refusal", got)
 	}
-	if got := k.send(terminal, trace.RecordAuditView{}); got != office.NotSignedIn {
+	if got := k.send(terminal, audittrail.RecordAuditView{}); got != office.NotSignedIn {
 		t.Errorf("a command that no subcommand sends got %q, want %s", got, office.NotSignedIn)
 	}
 

@@ -1,11 +1,11 @@
 package office
 
 import (
+	"okienko/office/audittrail"
 	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // A manager can have PINs become required at a set time, or at once. Clerks may be in the middle of
@@ -75,10 +75,10 @@ func (s *State) traceAutomatic(c Command, at queue.Moment, change func()) {
 	sender := s.Queue.By
 	s.Queue.By = queue.Actor{}
 
-	parts := trace.Office{Queue: &s.Queue, People: &s.People}
-	before := trace.Look(parts, c)
+	parts := audittrail.Office{Queue: &s.Queue, People: &s.People}
+	before := audittrail.Look(parts, c)
 	change()
-	s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(parts, c, at)...)
+	s.Queue.Traced = audittrail.Add(s.Queue.Traced, before.Compare(parts, c, at)...)
 
 	s.Queue.By = sender
 }
@@ -142,8 +142,8 @@ func (s *State) notePINsOff(wereOn bool, at queue.Moment) {
 		At:      at,
 		Machine: s.Queue.By.Machine,
 		Person:  s.Queue.By.Person,
-		What:    trace.PINsOff,
+		What:    audittrail.PINsOff,
 		About:   "pins",
-		From:    trace.PINsRequired,
+		From:    audittrail.PINsRequired,
 	})
 }

@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // placed is an office with PINs whose members are the manager's computer, a kiosk and a display.
@@ -138,7 +138,7 @@ func TestMembersThatAnswerOneExposureAtOnceChangeEachSecretOnce(t *testing.T) {
 
 func TestSwitchingPINsOffHasAnEntryOfItsOwn(t *testing.T) {
 	s := guarded(t)
-	off := func(e queue.Traced) bool { return e.What == trace.PINsOff && e.Person == "zofia" }
+	off := func(e queue.Traced) bool { return e.What == audittrail.PINsOff && e.Person == "zofia" }
 	for _, step := range []struct {
 		line string
 		off  bool

@@ -3,9 +3,9 @@ package office
 import (
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/plan"
-	"okienko/office/trace"
 )
 
 // The functions below return the rights that staff need for commands about appointments. Staff handle
@@ -102,7 +102,7 @@ func rightsToArrangeInterpreter(check permissionCheck, c Command) []requiredRigh
 }
 
 func rightsToViewContacts(check permissionCheck, c Command) (needs []requiredRight) {
-	for _, id := range c.(trace.RecordContactView).Bookings {
+	for _, id := range c.(audittrail.RecordContactView).Bookings {
 		needs = append(needs, check.forBooking(id)...)
 	}
 	return needs

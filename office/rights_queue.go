@@ -3,11 +3,11 @@ package office
 import (
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // The functions below return the rights needed for commands about tickets, desks and services, and for
@@ -163,12 +163,12 @@ func rightsToServeNow(check permissionCheck, c Command) []requiredRight {
 // rightsToExport returns the rights for RecordExport: in the exported department, or everywhere for the whole office.
 // Older releases named no department and accepted the right in any. Their commands are still judged that way.
 func rightsToExport(_ permissionCheck, c Command) []requiredRight {
-	export := c.(trace.RecordExport)
+	export := c.(audittrail.RecordExport)
 	required := requiredRight{right: export.RightOf(), department: export.Department}
 	switch export.Department {
 	case "":
 		required.department = anyDepartment
-	case trace.WholeOffice:
+	case audittrail.WholeOffice:
 		required.department = "" // in a requiredRight, this means all departments
 	}
 	return []requiredRight{required}

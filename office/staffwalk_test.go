@@ -10,12 +10,12 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/property"
 )
 
@@ -66,9 +66,9 @@ func (w *walker) staffCommand(t *rapid.T, window string) office.Command {
 	case 8:
 		return w.secret(t)
 	case 9:
-		return trace.RecordAuditView{Filter: trace.Filter{Person: "anna"}, Found: rapid.IntRange(-1, 3).Draw(t, "found")}
+		return audittrail.RecordAuditView{Filter: audittrail.Filter{Person: "anna"}, Found: rapid.IntRange(-1, 3).Draw(t, "found")}
 	case 10:
-		return trace.RecordExport{What: rapid.SampledFrom([]string{trace.Figures, trace.PersonsFigures, "all"}).Draw(t, "what")}
+		return audittrail.RecordExport{What: rapid.SampledFrom([]string{audittrail.Figures, audittrail.PersonsFigures, "all"}).Draw(t, "what")}
 	case 11:
 		return w.machine(t)
 	case 12:
@@ -301,11 +301,11 @@ func without[T any](list []T, gone func(T) bool) (left []T) {
 	return left
 }
 
-// A new command needs a row in trace/rules.go.
+// A new command needs a row in audittrail/rules.go.
 func TestEveryCommandIsTracedOrSaysWhyNot(t *testing.T) {
 	rows := make(map[string]int)
-	for _, r := range trace.Rules() {
+	for _, r := range audittrail.Rules() {
 		rows[r.Command]++
 	}
-	oneRowEach(t, "office/trace/rules.go", rows, "say once what it changes, or why that is not traced")
+	oneRowEach(t, "office/audittrail/rules.go", rows, "say once what it changes, or why that is not traced")
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
@@ -11,7 +12,6 @@ import (
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // State is the office after some prefix of the log. It must be used by one goroutine at a time.
@@ -108,7 +108,7 @@ func (s *State) Apply(e Envelope) Step {
 // actor returns the sender of a command. Automatic commands have no person.
 func (s *State) actor(e Envelope, at queue.Moment) queue.Actor {
 	by := queue.Actor{Machine: e.Origin}
-	if view, ok := e.Command.(trace.RecordContactView); ok && view.Client != "" {
+	if view, ok := e.Command.(audittrail.RecordContactView); ok && view.Client != "" {
 		e.Client = view.Client // a member sends this command for the window that asked
 	}
 	if !e.Own {
@@ -190,7 +190,7 @@ func (s *State) run(c Command, step *Step) {
 	s.Bookings.FireTimers(&s.Queue, step.At)
 	s.Signage.FireTimersIn(&s.Queue, step.At)
 
-	office := trace.Office{
+	office := audittrail.Office{
 		Queue:    &s.Queue,
 		Machines: &s.Machines,
 		People:   &s.People,
@@ -199,7 +199,7 @@ func (s *State) run(c Command, step *Step) {
 		Signage:  &s.Signage,
 	}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
-	before := trace.Look(office, c) // for the audit trail
+	before := audittrail.Look(office, c) // for the audit trail
 	planBefore := s.Queue.Plan
 
 	// Every case first fires the queue's due timers, by PassTime or within applyToQueue. Their events are step.Woken.
@@ -248,9 +248,9 @@ func (s *State) run(c Command, step *Step) {
 	case signage.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
 		step.Answer = Answer{Refusal: s.Signage.Apply(c, &s.Queue, step.At)}
-	case trace.Command:
+	case audittrail.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
-		step.Answer = Answer{Refusal: trace.Apply(c)}
+		step.Answer = Answer{Refusal: audittrail.Apply(c)}
 	default:
 		panic("the command belongs to no part of the office")
 	}
@@ -262,7 +262,7 @@ func (s *State) run(c Command, step *Step) {
 	s.react(step.Answer.Events, &planBefore)
 	s.followAlerts(step.At)
 	if step.Answer.Refusal == nil {
-		s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(office, c, step.At)...)
+		s.Queue.Traced = audittrail.Add(s.Queue.Traced, before.Compare(office, c, step.At)...)
 	}
 }
 

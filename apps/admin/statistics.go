@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/statistics"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // queryTimeout is the timeout for a member to compute figures for up to ten years.
@@ -15,7 +15,7 @@ const queryTimeout = 20 * time.Second
 
 // count asks a member for figures.
 func (m *manager) count(ctx context.Context, c statistics.Count) {
-	result, err := c.Run(func(q figures.Query) (figures.Report, error) {
+	result, err := c.Run(func(q stats.Query) (stats.Report, error) {
 		ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 		defer cancel()
 		return m.link.Client().Figures(ctx, q)

@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster/clustertest"
 	"okienko/office"
-	"okienko/office/figures"
+	"okienko/office/stats"
 	"okienko/test/kit/suite"
 )
 
@@ -70,7 +70,7 @@ func (c *computer) startsWith(sealed int, want map[string]tickets) {
 
 func (c *computer) hasDays(w *clustertest.Window, want map[string]tickets) {
 	c.t.Helper()
-	report, err := w.Figures(c.t.Context(), figures.Query{From: "2024-01-01", To: "2024-02-29", By: figures.ByDay})
+	report, err := w.Figures(c.t.Context(), stats.Query{From: "2024-01-01", To: "2024-02-29", By: stats.ByDay})
 	if err != nil {
 		c.t.Fatal(err)
 	}

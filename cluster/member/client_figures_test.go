@@ -13,11 +13,11 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/machine/secrets"
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/virtual"
 )
 
@@ -55,9 +55,9 @@ func twoDays(t *testing.T) (*clustertest.Office, *clustertest.Window) {
 	return o, w
 }
 
-var week = figures.Query{From: "2026-11-23", To: "2026-11-29", By: figures.ByDay}
+var week = stats.Query{From: "2026-11-23", To: "2026-11-29", By: stats.ByDay}
 
-func ask(t *testing.T, w *clustertest.Window, q figures.Query) figures.Report {
+func ask(t *testing.T, w *clustertest.Window, q stats.Query) stats.Report {
 	t.Helper()
 	r, err := w.Figures(t.Context(), q)
 	if err != nil {
@@ -83,8 +83,8 @@ func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		monday := figures.Query{From: "2026-11-23", To: "2026-11-23"}
-		fold, sum := figures.NewFold(monday), figures.Summarize(day, warsaw(t), 0)
+		monday := stats.Query{From: "2026-11-23", To: "2026-11-23"}
+		fold, sum := stats.NewFold(monday), stats.Summarize(day, warsaw(t), 0)
 		fold.Add(&sum)
 		if told, counted := ask(t, w, monday), fold.Report(); !reflect.DeepEqual(told, counted) {
 			t.Errorf("told was\n%+v\nand the day's file gives\n%+v", told, counted)
@@ -133,7 +133,7 @@ func TestWhoMayAskForFigures(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o, w := twoDays(t)
 		byClerk := week
-		byClerk.By = figures.ByClerk
+		byClerk.By = stats.ByClerk
 		if r := ask(t, w, byClerk); len(r.Rows) != 2 || r.Rows[1].Key != "Anna" {
 			t.Errorf("the manager is told %+v", r.Rows)
 		}
@@ -163,7 +163,7 @@ func TestInvalidPastDayRequests(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		_, w := twoDays(t)
-		for _, q := range []figures.Query{
+		for _, q := range []stats.Query{
 			{}, {From: "2026-11-23", To: "2026-11-22"}, {From: "yesterday", To: "z"}, {From: "2026-11-23", To: "2026-11-23", By: "shoe size"},
 		} {
 			if _, err := w.Figures(t.Context(), q); !refusedWith(err, "wrong_request") {

@@ -8,9 +8,9 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/internal/machine/secrets"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/virtual"
 )
 
@@ -19,16 +19,16 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		o, w := twoDays(t)
-		search := func(f trace.Filter) cluster.Traces {
+		search := func(f audittrail.Filter) cluster.Traces {
 			t.Helper()
-			found, err := w.Trace(t.Context(), trace.Query{Filter: f})
+			found, err := w.Trace(t.Context(), audittrail.Query{Filter: f})
 			if err != nil {
 				t.Fatal(err)
 			}
 			return found
 		}
 
-		all := search(trace.Filter{})
+		all := search(audittrail.Filter{})
 		opened := func(found cluster.Traces) (n int) {
 			for _, e := range found.Entries {
 				if e.What == "open_day" && e.About == "day" {
@@ -44,8 +44,8 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 			t.Error("the entries are not sorted newest first")
 		}
 
-		tickets := search(trace.Filter{Kind: trace.OfTickets})
-		atDesk := search(trace.Filter{Desk: "d1", Kind: trace.OfTickets})
+		tickets := search(audittrail.Filter{Kind: audittrail.OfTickets})
+		atDesk := search(audittrail.Filter{Desk: "d1", Kind: audittrail.OfTickets})
 		if tickets.Found == 0 || tickets.Found >= all.Found || atDesk.Found != 3 {
 			t.Errorf("of tickets were found %d of %d: %+v", tickets.Found, all.Found, tickets.Entries)
 		}
@@ -53,12 +53,12 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 		if err := o.Running("m1").LoseDay(w.State().History.Sealed[0]); err != nil {
 			t.Fatal(err)
 		}
-		if lost := search(trace.Filter{}); lost.Missing != 1 || opened(lost) != 1 {
+		if lost := search(audittrail.Filter{}); lost.Missing != 1 || opened(lost) != 1 {
 			t.Errorf("without the first day's file: %d missing, %d days opened; want 1 and 1", lost.Missing, opened(lost))
 		}
 
 		clerk := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("clerk"), Members: o.Members})
-		if _, err := clerk.Trace(t.Context(), trace.Query{}); !refusedWith(err, "not_allowed") {
+		if _, err := clerk.Trace(t.Context(), audittrail.Query{}); !refusedWith(err, "not_allowed") {
 			t.Errorf("a clerk's computer searches: %v", err)
 		}
 	})
@@ -78,7 +78,7 @@ func TestSearchingRequiresPermission(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Must(set)
-		if _, err := w.Trace(t.Context(), trace.Query{}); !refusedWith(err, string(office.NotSignedIn)) {
+		if _, err := w.Trace(t.Context(), audittrail.Query{}); !refusedWith(err, string(office.NotSignedIn)) {
 			t.Errorf("nobody searches: %v", err)
 		}
 		known, _ := w.State().People.PIN("zofia")
@@ -87,7 +87,7 @@ func TestSearchingRequiresPermission(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.Must(proof)
-		if found, err := w.Trace(t.Context(), trace.Query{Filter: trace.Filter{Kind: trace.OfPINs}}); err != nil || found.Found != 1 || found.Entries[0].What != "set_pin" {
+		if found, err := w.Trace(t.Context(), audittrail.Query{Filter: audittrail.Filter{Kind: audittrail.OfPINs}}); err != nil || found.Found != 1 || found.Entries[0].What != "set_pin" {
 			t.Errorf("the manager finds %+v, %v", found, err)
 		}
 	})

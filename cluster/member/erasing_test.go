@@ -13,11 +13,11 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/virtual"
 )
 
@@ -49,10 +49,10 @@ func workOneDay(w *clustertest.Window, c *clock, date, next, clerk string) {
 }
 
 // firstDay returns the figures of the first day, by desk.
-func firstDay(t *testing.T, w *clustertest.Window) (r figures.Report) {
+func firstDay(t *testing.T, w *clustertest.Window) (r stats.Report) {
 	t.Helper()
 	until(t, "the member has the day", func() bool {
-		r, _ = w.Client.Figures(t.Context(), figures.Query{From: "2026-11-23", To: "2026-11-23", By: figures.ByDesk})
+		r, _ = w.Client.Figures(t.Context(), stats.Query{From: "2026-11-23", To: "2026-11-23", By: stats.ByDesk})
 		return r.Days == 1
 	})
 	return r

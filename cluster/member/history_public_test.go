@@ -15,13 +15,13 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/virtual"
 )
 
@@ -162,7 +162,7 @@ func TestAPublicLeaderWithoutDaysStillGetsQuestionsAnswered(t *testing.T) {
 
 		manager := o.Window(kioskMember, "m1", "m2")
 		manager.Until(sealed(4))
-		report, err := manager.Client.Figures(t.Context(), figures.Query{From: "2026-11-23", To: "2026-12-14", By: figures.ByDesk})
+		report, err := manager.Client.Figures(t.Context(), stats.Query{From: "2026-11-23", To: "2026-12-14", By: stats.ByDesk})
 		if err != nil || report.Days != 4 || report.Missing != 0 {
 			t.Errorf("the figures have %d days and miss %d, with %v; want all 4", report.Days, report.Missing, err)
 		}
@@ -170,7 +170,7 @@ func TestAPublicLeaderWithoutDaysStillGetsQuestionsAnswered(t *testing.T) {
 		// Without the trusted members, the kiosk says what it lacks.
 		o.Drop("m1")
 		o.Drop("m2")
-		report, err = manager.Client.Figures(t.Context(), figures.Query{From: "2026-11-23", To: "2026-12-14", By: figures.ByDesk})
+		report, err = manager.Client.Figures(t.Context(), stats.Query{From: "2026-11-23", To: "2026-12-14", By: stats.ByDesk})
 		if err != nil || report.Missing != 4 {
 			t.Errorf("the kiosk alone misses %d days, with %v; want 4", report.Missing, err)
 		}

@@ -7,9 +7,9 @@ import (
 
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/virtual"
 )
 
@@ -36,7 +36,7 @@ func TestARestoreKnowsWhichHoursAreLost(t *testing.T) {
 		w.Until(tickets(2))
 		var recorded time.Duration
 		for _, e := range w.State().Queue.Traced {
-			if gap, found := trace.GapOf(e); found {
+			if gap, found := audittrail.GapOf(e); found {
 				recorded += gap.To.Since(gap.From)
 			}
 		}

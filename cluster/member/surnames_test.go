@@ -13,13 +13,13 @@ import (
 	"okienko/internal/machine/secrets"
 	"okienko/internal/text/contact"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/virtual"
 )
 
@@ -50,13 +50,13 @@ func (b *booked) bookNamed(service plan.ServiceID, daysLater int, c booking.Cont
 }
 
 // wantLooks compares the trail's records of a use, each as "person subject".
-func wantLooks(t *testing.T, w *clustertest.Window, use trace.ContactUse, want ...string) {
+func wantLooks(t *testing.T, w *clustertest.Window, use audittrail.ContactUse, want ...string) {
 	t.Helper()
 	var got []string
 	w.Until(fmt.Sprint("the trail has ", want), func(s *office.State) bool {
 		got = nil
 		for _, e := range s.Queue.Traced {
-			if about, is := strings.CutPrefix(e.About, "contact/"+string(use)+"/"); is && use == trace.ForSearch {
+			if about, is := strings.CutPrefix(e.About, "contact/"+string(use)+"/"); is && use == audittrail.ForSearch {
 				got = append(got, e.Person+" "+e.To)
 			} else if is {
 				got = append(got, e.Person+" "+about)
@@ -123,9 +123,9 @@ func TestSurnamesFollowRightsAndAreRecorded(t *testing.T) {
 			t.Errorf("he corrects another department's contact: %v", err)
 		}
 
-		wantLooks(t, g.Window, trace.ForSearch, "jan 2026-11-25 09:30 tax", "jan 2026-11-30 10:15 tax", "jan 2026-11-30 10:15 tax")
-		wantLooks(t, g.Window, trace.ForPrint, "jan tax/2026-11-25", "jan tax/2026-11-25", "jan tax/2026-11-30")
-		wantLooks(t, g.Window, trace.ForWeek, "zofia civil/2026-11-23", "zofia tax/2026-11-23", "zofia civil/2026-11-30", "jan tax/2026-11-23")
+		wantLooks(t, g.Window, audittrail.ForSearch, "jan 2026-11-25 09:30 tax", "jan 2026-11-30 10:15 tax", "jan 2026-11-30 10:15 tax")
+		wantLooks(t, g.Window, audittrail.ForPrint, "jan tax/2026-11-25", "jan tax/2026-11-25", "jan tax/2026-11-30")
+		wantLooks(t, g.Window, audittrail.ForWeek, "zofia civil/2026-11-23", "zofia tax/2026-11-23", "zofia civil/2026-11-30", "jan tax/2026-11-23")
 	})
 }
 
@@ -150,7 +150,7 @@ func TestSurnamesOfAWeekAreRecordedOnceAcrossMembers(t *testing.T) {
 			cancelled, _ := s.Bookings.Booking(ids[0])
 			return cancelled.Phase == booking.Cancelled && !s.Bookings.HoldsNames()
 		})
-		wantLooks(t, b.admin, trace.ForWeek, " civil/2026-11-23")
+		wantLooks(t, b.admin, audittrail.ForWeek, " civil/2026-11-23")
 	})
 }
 

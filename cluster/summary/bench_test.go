@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
-	"okienko/office/figures"
 	"okienko/office/manifest"
+	"okienko/office/stats"
 )
 
 // BenchmarkTenYearsFromDisk reads ten years of summaries, each sized for a day with 500 visits.
@@ -14,7 +14,7 @@ func BenchmarkTenYearsFromDisk(b *testing.B) {
 	var days []manifest.Sum
 	for n := range 3650 {
 		days = append(days, day(n))
-		if err := s.Put(days[n], bytes.Repeat([]byte{figures.Version}, 16_000)); err != nil {
+		if err := s.Put(days[n], bytes.Repeat([]byte{stats.Version}, 16_000)); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -1,4 +1,4 @@
-// Package summary stores the summaries that package figures makes of sealed days, in one file next
+// Package summary stores the summaries that package stats makes of sealed days, in one file next
 // to the days. With them, figures for ten years take as long as reading one day.
 //
 //	store, err := summary.Open(folder)

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"sync"
 
-	"okienko/office/figures"
 	"okienko/office/manifest"
+	"okienko/office/stats"
 )
 
 // The file begins with magic and one byte with the version of the summaries. Records follow, each
@@ -62,7 +62,7 @@ func Open(folder string) (*Store, error) {
 func (s *Store) Close() error { return s.file.Close() }
 
 // fileHeader returns the file header that this version writes.
-func fileHeader() []byte { return append([]byte(magic), figures.Version) }
+func fileHeader() []byte { return append([]byte(magic), stats.Version) }
 
 // load builds the index of the file. It starts the file anew if it is empty or of another version.
 func (s *Store) load() error {

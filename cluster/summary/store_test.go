@@ -7,13 +7,13 @@ import (
 	"path/filepath"
 	"testing"
 
-	"okienko/office/figures"
 	"okienko/office/manifest"
+	"okienko/office/stats"
 )
 
 func day(n int) manifest.Sum { return manifest.Of(fmt.Appendf(nil, "day %d", n)).Address() }
 
-func sum(n int) []byte { return bytes.Repeat([]byte{figures.Version, byte(n)}, 10*n+1) }
+func sum(n int) []byte { return bytes.Repeat([]byte{stats.Version, byte(n)}, 10*n+1) }
 
 func open(t testing.TB, folder string) *Store {
 	t.Helper()

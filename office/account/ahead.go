@@ -5,10 +5,10 @@ import (
 	"math"
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/order"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // This file finds the tickets that were called ahead of a waiting ticket, and the reason for each.
@@ -131,7 +131,7 @@ func (w waitingTicket) passedBy(other history.Ticket, desks []queue.ArrangedDesk
 		switch {
 		case isReplayed(m) && m.Phase == queue.Called:
 			m.At = calledAloudAt(other, m)
-		case m.Happened != 0 && trace.IsSilentCall(m) && !undone[i]: // a visit that was recorded afterwards
+		case m.Happened != 0 && audittrail.IsSilentCall(m) && !undone[i]: // a visit that was recorded afterwards
 			m.At = m.Happened
 		case m.Why == nil || undone[i]: // it is no call, or was taken back
 			continue
@@ -147,7 +147,7 @@ func (w waitingTicket) passedBy(other history.Ticket, desks []queue.ArrangedDesk
 		case legAt(other, m.At).Service == legAt(w.Ticket, m.At).Service, w.couldBeServedBy(m, desks):
 			// A later ticket of the same queue was called, although the rules did not record passing w.
 			return Ahead{Number: other.Number(), At: m.At, Why: w.notOfferedReason(other, i, w.waits[during])}, false
-		case !trace.IsSilentCall(m): // a later ticket of another queue was called on the displays
+		case !audittrail.IsSilentCall(m): // a later ticket of another queue was called on the displays
 			elsewhere = true
 		}
 	}
@@ -185,7 +185,7 @@ func recordedReason(other history.Ticket, i int) Why {
 	switch {
 	case why == ByHand && (before == queue.Parked || before == queue.Missed): // only a clerk can call these
 		return Returned
-	case trace.IsSilentCall(other.Moves[i]):
+	case audittrail.IsSilentCall(other.Moves[i]):
 		return AtDesk
 	case (why == "" || why == TooLong) && hadPriorityAt(other, i): // a ticket with priority is always reported as Favoured
 		return Favoured

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // A restore or a rescue can lose the latest commands. The audit trail records that period as a gap
-// (see [trace.AboutGap]), and an account mentions it, since a ticket or its steps may be missing.
+// (see [audittrail.AboutGap]), and an account mentions it, since a ticket or its steps may be missing.
 
 // gapsOn returns the gaps that overlap the office's hours on a date. A gap's entry is in the day
 // with which the office resumed, which may be the day before that date or the day after it.
@@ -30,7 +30,7 @@ func (s Shelf) gapsOn(date string) (gaps []queue.Interval) {
 			open = queue.Interval{From: d.Opens, To: d.Closes}
 		}
 		for _, e := range d.Traced {
-			if gap, ok := trace.GapOf(e); ok {
+			if gap, ok := audittrail.GapOf(e); ok {
 				gaps = append(gaps, gap)
 			}
 		}
@@ -71,7 +71,7 @@ func overlapping(all []queue.Interval, with queue.Interval) (kept []queue.Interv
 // modify a day's trail in place.
 func gapEntries(trail []queue.Traced) (entries []queue.Traced) {
 	for _, e := range trail {
-		if e.About == trace.AboutGap {
+		if e.About == audittrail.AboutGap {
 			entries = append(entries, e)
 		}
 	}

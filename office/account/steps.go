@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // The rules record a ticket's history as moves ([queue.Move]). This file turns the moves that
@@ -142,9 +142,9 @@ func stepKindOf(t history.Ticket, i int) What {
 		return Closed
 	case m.What == queue.DayOpened{}.Kind():
 		return reopenedSteps[m.Phase]
-	case trace.IsSilentCall(m) && m.Reason == queue.CameWithoutTicket:
+	case audittrail.IsSilentCall(m) && m.Reason == queue.CameWithoutTicket:
 		return NoTicket
-	case trace.IsSilentCall(m):
+	case audittrail.IsSilentCall(m):
 		return CameToDesk
 	case stepKinds[m.What] == Served && m.FromCall: // it was finished straight from the call, so nobody may have come
 		return Ended

@@ -6,12 +6,12 @@ import (
 
 	"okienko/office/booking"
 	"okienko/office/feature"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 func (s *scene) arrive(name string) booking.Arrive {
@@ -20,11 +20,11 @@ func (s *scene) arrive(name string) booking.Arrive {
 
 // turnout returns how many appointments the figures count as on time, late and not kept.
 func (s *scene) turnout() []int {
-	var sum figures.Summary
-	if err := sum.Decode(figures.Summarize(history.Of(s.Queue.Today()), warsaw, s.now).Encode()); err != nil {
+	var sum stats.Summary
+	if err := sum.Decode(stats.Summarize(history.Of(s.Queue.Today()), warsaw, s.now).Encode()); err != nil {
 		s.t.Fatalf("%v", err)
 	}
-	fold := figures.NewFold(figures.Query{From: sum.Date, To: sum.Date, By: figures.ByService})
+	fold := stats.NewFold(stats.Query{From: sum.Date, To: sum.Date, By: stats.ByService})
 	fold.Add(&sum)
 	c := fold.Report().Rows[0].Counts
 	return []int{c.OnTime, c.Late, c.NoShows}

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"okienko/office/figures"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/queue"
-	"okienko/office/trace"
+	"okienko/office/stats"
 )
 
 // Erase returns a copy of d that is erased up to step, or d itself if it is erased that far
@@ -34,7 +34,7 @@ func Erase(d history.Day, step history.Erased, zone *time.Location) history.Day 
 
 	// Attended says who sat at which desk and when. Totals by desk and hour replace it, so they are
 	// computed before it is erased.
-	hours := figures.DeskHours(d, zone)
+	hours := stats.DeskHours(d, zone)
 
 	d = d.Nameless()
 	d.Erased = step
@@ -61,7 +61,7 @@ func isDailyWork(e queue.Traced) bool {
 	case "desk", "help", "ticket", "booking":
 		return true
 	case "person":
-		hasFailed := e.To == trace.WrongPIN || e.To == trace.Locked
+		hasFailed := e.To == audittrail.WrongPIN || e.To == audittrail.Locked
 		return strings.HasSuffix(e.About, "/sign_in") && !hasFailed
 	}
 	return false

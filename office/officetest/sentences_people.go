@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // WithPeople adds four people to a plan: Anna serves in "civil", Jan in "tax", Ewa supervises
@@ -78,10 +78,10 @@ var peopleSentences = []sentence{
 		return machines.RevokeMachine{Machine: machines.ID(w[0])}
 	}),
 	officeSentence("the trace is searched for "+aPerson, func(_ *Script, w []string) office.Command {
-		return trace.RecordAuditView{Filter: trace.Filter{Person: w[0]}, Found: 3}
+		return audittrail.RecordAuditView{Filter: audittrail.Filter{Person: w[0]}, Found: 3}
 	}),
 	officeSentence("the figures are taken away", func(*Script, []string) office.Command {
-		return trace.RecordExport{What: trace.Figures, From: "2026-11-01", To: "2026-11-23"}
+		return audittrail.RecordExport{What: audittrail.Figures, From: "2026-11-01", To: "2026-11-23"}
 	}),
 	newSentence("the trace", (*Script).formatAudit),
 	newSentence("who is signed in", (*Script).formatSignedIn),

@@ -11,12 +11,12 @@ import (
 
 	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/property"
 )
 
@@ -218,16 +218,16 @@ func TestACallNamesTheDepartmentsRoomIfTheDeskHasNone(t *testing.T) {
 }
 
 func TestUsualWaitsRestOnSeveralDaysOfOrdinaryTickets(t *testing.T) {
-	visit := func(hour, minutes, class int) figures.Visit {
-		return figures.Visit{Began: hour*3600 + 5, Wait: 60 * minutes, Class: class, First: true, Called: true}
+	visit := func(hour, minutes, class int) stats.Visit {
+		return stats.Visit{Began: hour*3600 + 5, Wait: 60 * minutes, Class: class, First: true, Called: true}
 	}
 	var week public.Week
-	for date, visits := range map[string][]figures.Visit{
+	for date, visits := range map[string][]stats.Visit{
 		"2026-11-09": {visit(8, 2, 0), visit(8, 4, 0), visit(8, 90, 1), visit(9, 1, 0), visit(-15, 999, 0)},
 		"2026-11-16": {visit(8, 6, 0), visit(8, 8, 0), visit(9, 1, 0), {Began: 8 * 3600, Wait: 9999, First: true}},
 		"2026-11-17": {visit(8, 1, 0), visit(8, 1, 0), visit(8, 1, 0), visit(8, 1, 0)},
 	} {
-		week.Add(&figures.Summary{Date: date, Words: []string{"ordinary", "booked"}, Visits: visits})
+		week.Add(&stats.Summary{Date: date, Words: []string{"ordinary", "booked"}, Visits: visits})
 	}
 	if got, want := week.Hours(), []public.Hour{{Weekday: time.Monday, Hour: 8, Minutes: 5}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, not %+v", got, want)

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 // The web pages tell residents in which hours of the week a service's wait is usually short. An
@@ -106,7 +106,7 @@ func NewQuietHours(p *plan.Plan) *QuietHours {
 
 // Add counts the ordinary tickets of a day. People who left without being called count with the
 // time that they waited. Otherwise an hour in which people give up would look quiet.
-func (q *QuietHours) Add(s *figures.Summary) {
+func (q *QuietHours) Add(s *stats.Summary) {
 	date, err := calendar.ParseDate(s.Date)
 	if err != nil {
 		return
@@ -119,7 +119,7 @@ func (q *QuietHours) Add(s *figures.Summary) {
 
 		// Flag marks a visit that a desk without a connection has reported later, so the time of its
 		// call is unknown.
-		gaveUp := !v.Called && (v.End == figures.Left || v.Flag)
+		gaveUp := !v.Called && (v.End == stats.Left || v.Flag)
 		hasTimedCall := v.Called && !v.Flag
 		if !known || !isCounted || (!gaveUp && !hasTimedCall) {
 			continue

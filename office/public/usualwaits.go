@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // Hour is the usual wait of those who come in one hour of the week.
@@ -29,7 +29,7 @@ const (
 type Week [7][24]struct{ days, visits, seconds int }
 
 // Add counts the ordinary tickets of a day that were called.
-func (w *Week) Add(s *figures.Summary) {
+func (w *Week) Add(s *stats.Summary) {
 	date, err := calendar.ParseDate(s.Date)
 	if err != nil {
 		return
@@ -69,7 +69,7 @@ func (w *Week) Hours() []Hour {
 
 // hourOfOrdinaryTicket returns the hour of the day in which v's wait began. It returns false unless
 // v is the first visit of an ordinary ticket, and began on the summary's own date.
-func hourOfOrdinaryTicket(s *figures.Summary, v figures.Visit) (hour int, ok bool) {
+func hourOfOrdinaryTicket(s *stats.Summary, v stats.Visit) (hour int, ok bool) {
 	const secondsPerHour = 3600
 	hour = v.Began / secondsPerHour
 

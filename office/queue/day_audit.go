@@ -1,7 +1,7 @@
 package queue
 
 // Traced is an audit trail entry for a change not covered by a ticket's history: who made it,
-// where and when, and the old and new values. Package trace defines what is recorded.
+// where and when, and the old and new values. Package audittrail defines what is recorded.
 type Traced struct {
 	At      Moment `json:"at"`
 	Machine string `json:"machine,omitempty"`

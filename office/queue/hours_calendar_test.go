@@ -12,12 +12,12 @@ import (
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/feature"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 var (
@@ -204,7 +204,7 @@ func TestWaitsCountFromOpening(t *testing.T) {
 	o.do(queue.CallNext{Desk: "d3"})
 	o.at(8, 5).do(queue.CloseDay{})
 	past, _ := o.Unsealed()
-	if v := figures.Summarize(history.Of(past), winter, o.Now).Visits[0]; !v.Called || v.Wait != 120 {
+	if v := stats.Summarize(history.Of(past), winter, o.Now).Visits[0]; !v.Called || v.Wait != 120 {
 		t.Errorf("the first to come has the visit %+v, want a call after 120 s", v)
 	}
 }

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // This file turns a day's file into input for the simulator. A ticket has one leg for each service
@@ -47,7 +47,7 @@ func (v *visit) takesEach() time.Duration { return v.Takes / time.Duration(max(1
 
 // hold is a period in which a desk was occupied.
 type hold struct {
-	figures.Hold
+	stats.Hold
 	service   plan.ServiceID
 	crowded   bool // the ticket had waited forecast.Crowded or longer
 	isUntimed bool // its real end is unknown
@@ -66,7 +66,7 @@ func (su *setup) readDay(d *history.Day) *pastDay {
 
 	for i := range d.Tickets {
 		previous := -1
-		for _, leg := range figures.Courses(&d.Tickets[i]) {
+		for _, leg := range stats.Courses(&d.Tickets[i]) {
 			if _, known := su.services[leg.Service]; known && leg.Ended >= d.Opens {
 				previous = past.addLeg(&d.Tickets[i], leg, previous)
 			}
@@ -134,10 +134,10 @@ const (
 
 // addLeg adds the visits and holds of one leg of a ticket. previous is the index of the ticket's
 // last visit so far, or -1. It returns the new value of that index.
-func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int) int {
+func (past *pastDay) addLeg(t *history.Ticket, leg stats.Course, previous int) int {
 	// A ticket that was kept overnight may have holds from the day before.
-	holds := slices.DeleteFunc(leg.Holds, func(h figures.Hold) bool { return h.To < past.hours.Opens })
-	wasLeftOpen := slices.ContainsFunc(holds, func(h figures.Hold) bool { return h.To.Since(h.From) > maxVisit })
+	holds := slices.DeleteFunc(leg.Holds, func(h stats.Hold) bool { return h.To < past.hours.Opens })
+	wasLeftOpen := slices.ContainsFunc(holds, func(h stats.Hold) bool { return h.To.Since(h.From) > maxVisit })
 	leg.Untimed = leg.Untimed || wasLeftOpen
 	past.addHolds(holds, leg)
 
@@ -145,10 +145,10 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 	if t.CameEarly {
 		notBefore = leg.From
 		// A call in vain before the booked time does not count: nobody had to be there.
-		holds = slices.DeleteFunc(holds, func(h figures.Hold) bool { return !h.Served && h.From < notBefore })
+		holds = slices.DeleteFunc(holds, func(h stats.Hold) bool { return !h.Served && h.From < notBefore })
 	}
 
-	if len(holds) == 0 && leg.End != figures.Left { // cancelled, or sent on from the queue
+	if len(holds) == 0 && leg.End != stats.Left { // cancelled, or sent on from the queue
 		return previous
 	}
 
@@ -177,7 +177,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 	v.actual.Wait = max(0, v.waitEnded.Since(max(leg.From, v.Arrives)))
 
 	// Each hold before the first served one was a call in vain.
-	if first := slices.IndexFunc(holds, func(h figures.Hold) bool { return h.Served }); first >= 0 {
+	if first := slices.IndexFunc(holds, func(h stats.Hold) bool { return h.Served }); first >= 0 {
 		served := holds[first]
 		v.Absent = first
 		v.Takes = max(time.Second, served.To.Since(served.From))
@@ -203,7 +203,7 @@ func (past *pastDay) addLeg(t *history.Ticket, leg figures.Course, previous int)
 
 // addHolds records the holds of a leg under their desks. If the leg is untimed, it first shortens
 // them, in place, to unendedVisitLength.
-func (past *pastDay) addHolds(holds []figures.Hold, leg figures.Course) {
+func (past *pastDay) addHolds(holds []stats.Hold, leg stats.Course) {
 	for i := range holds {
 		if leg.Untimed {
 			holds[i].To = min(holds[i].To, holds[i].From.Add(unendedVisitLength))
@@ -215,7 +215,7 @@ func (past *pastDay) addHolds(holds []figures.Hold, leg figures.Course) {
 }
 
 // visitor returns the simulator's visitor for a leg, without the length of the visit.
-func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Visitor {
+func (past *pastDay) visitor(t *history.Ticket, leg stats.Course) forecast.Visitor {
 	v := forecast.Visitor{
 		Service:   leg.Service,
 		Arrives:   leg.Began.Add(leg.AtHome),
@@ -236,7 +236,7 @@ func (past *pastDay) visitor(t *history.Ticket, leg figures.Course) forecast.Vis
 
 // addResumedVisits adds a visit for each further hold in which a parked resident was served.
 // previous and the result are as in addLeg.
-func (past *pastDay) addResumedVisits(holds []figures.Hold, leg figures.Course, previous int) int {
+func (past *pastDay) addResumedVisits(holds []stats.Hold, leg stats.Course, previous int) int {
 	for _, h := range holds {
 		if !h.Served {
 			continue

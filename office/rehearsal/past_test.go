@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 func TestForgettingAndTimeAtHomeTeachNothing(t *testing.T) {
@@ -22,7 +22,7 @@ func TestForgettingAndTimeAtHomeTeachNothing(t *testing.T) {
 	}
 	past := &pastDay{holds: map[plan.DeskID][]hold{}}
 	for _, ticket := range history.Of(s.State.Queue.Today()).Tickets {
-		past.addLeg(&ticket, figures.Courses(&ticket)[0], -1)
+		past.addLeg(&ticket, stats.Courses(&ticket)[0], -1)
 	}
 	var h clerkHabits
 	h.learn([]*pastDay{past})
@@ -44,7 +44,7 @@ func TestAFamilyThatCameEarly(t *testing.T) {
 
 	day := history.Of(s.State.Queue.Today())
 	past := &pastDay{holds: map[plan.DeskID][]hold{}}
-	past.addLeg(&day.Tickets[0], figures.Courses(&day.Tickets[0])[0], -1)
+	past.addLeg(&day.Tickets[0], stats.Courses(&day.Tickets[0])[0], -1)
 
 	var su setup
 	su.Present = &s.State.Queue.Plan

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // town is open from eight to twelve. Two desks serve the busy department, one the calm one, and one
@@ -153,7 +153,7 @@ func TestTheUnchangedPlanGivesWhatHappened(t *testing.T) {
 
 	var waited, called float64
 	for _, d := range days {
-		for _, v := range figures.Summarize(d, time.UTC, 0).Visits {
+		for _, v := range stats.Summarize(d, time.UTC, 0).Visits {
 			waited, called = waited+float64(v.Wait)/60, called+1
 		}
 	}
@@ -256,7 +256,7 @@ func TestDaysOfAnotherPlan(t *testing.T) {
 func TestErasedDays(t *testing.T) {
 	days := simulateDays(t, town(), 0, 10)
 	for i, d := range days {
-		days[i].DeskHours = figures.DeskHours(d, time.UTC)
+		days[i].DeskHours = stats.DeskHours(d, time.UTC)
 		days[i].Attended = nil
 	}
 	r := rehearse(days, noChange)

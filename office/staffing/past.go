@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/forecast"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // This file reads the past days into one [team] for each department: who came, how long visits
@@ -145,7 +145,7 @@ func (p *pastDays) readHours(d history.Day, date calendar.Date) {
 		})
 	}
 
-	for _, deskHour := range figures.DeskHours(d, p.zone) {
+	for _, deskHour := range stats.DeskHours(d, p.zone) {
 		if t := p.teamOf[deskHour.Desk]; t != nil {
 			seconds := deskHour.Break + deskHour.Busy + deskHour.Idle + deskHour.Empty
 			hours := t.days[len(t.days)-1].staffedSeconds[deskHour.Desk]
@@ -189,7 +189,7 @@ const goneAfter = 15 * time.Minute
 func (p *pastDays) readVisits(d history.Day, date calendar.Date) {
 	for i := range d.Tickets {
 		ticket := &d.Tickets[i]
-		courses := figures.Courses(ticket)
+		courses := stats.Courses(ticket)
 		for legIndex, leg := range ticket.Legs { // a leg is the ticket's stay with one service
 			t := p.teamFor(leg.Service, leg.Desk)
 			removedUncalled := leg.FirstCalled == 0 && (leg.How == queue.LegCancelled || leg.How == queue.LegTransferred)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 // The simulation is only trusted as far as it reproduces the past. This file reads the real waits,
@@ -55,7 +55,7 @@ func (w waitTotals) mean() time.Duration {
 
 // readWaits records a day's waits as the statistics count them.
 func (p *pastDays) readWaits(d history.Day) {
-	s := figures.Summarize(d, p.zone, 0)
+	s := stats.Summarize(d, p.zone, 0)
 	for _, v := range s.Visits {
 		service := plan.ServiceID(s.Words[v.Service])
 		wait := time.Duration(v.Wait) * time.Second

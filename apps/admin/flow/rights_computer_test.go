@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/office/audittrail"
 	"okienko/office/machines"
 	"okienko/office/plan"
-	"okienko/office/trace"
 )
 
 func TestADesksComputerSaysFirstWhatItMayNotApply(t *testing.T) {
@@ -44,7 +44,7 @@ func TestADesksComputerSaysFirstWhatItMayNotApply(t *testing.T) {
 		if apply, found := g.m.Page().Item("apply"); !found || apply.Off != isLimited {
 			t.Errorf("%s: got the button %+v, want it disabled: %t", purpose, apply, isLimited)
 		}
-		if r := g.m.env().Forbids(trace.RecordAuditView{}); r != nil {
+		if r := g.m.env().Forbids(audittrail.RecordAuditView{}); r != nil {
 			t.Errorf("%s: got %v for the history, want no refusal", purpose, r)
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 func rightsOf(id plan.RoleID) []plan.Right {
@@ -203,7 +203,7 @@ func (o *smallOffice) answerCounts() {
 	town.Fill(office.New())
 	for _, i := range o.sent {
 		if count, is := i.(statistics.Count); is {
-			answer, _ := count.Run(func(q figures.Query) (figures.Report, error) {
+			answer, _ := count.Run(func(q stats.Query) (stats.Report, error) {
 				q.Department = "" // the town has other departments
 				return town.Figures(q)
 			})

@@ -10,10 +10,10 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // A search is logged before its results are shown. Saving them to a file is logged too.
@@ -35,7 +35,7 @@ func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
 	g.press("trace_save")
 	g.tell(page.FileChosen{ID: g.last().(page.ChooseFile).ID, Path: "changes.csv"})
 	send, ok := g.last().(feed.Send)
-	if c, is := send.Command.(trace.RecordAuditView); !ok || !is || !c.Exported {
+	if c, is := send.Command.(audittrail.RecordAuditView); !ok || !is || !c.Exported {
 		t.Fatalf("got the intent %#v, want the record of an export", g.last())
 	}
 	a := g.apply(office.Envelope{Origin: "a", Client: "w", Command: send.Command})

@@ -14,11 +14,11 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // today returns a time on the day that all scenes use.
@@ -172,14 +172,14 @@ func (d day) tell(m flow.Model, msg flow.Msg) flow.Model {
 // mondays invents the figures of this morning, and of the Mondays before it.
 func mondays(c overview.Count) (told overview.Counted) {
 	for week, q := range c.Days {
-		r := figures.Report{Query: q}
+		r := stats.Report{Query: q}
 		for i, n := range []int{14, 25, 29, 27, 19, 17, 22, 12, 16, 6} {
-			if row := (figures.Row{Key: fmt.Sprintf("%02d", 8+i)}); week > 0 || today(8+i, 0) < morning {
+			if row := (stats.Row{Key: fmt.Sprintf("%02d", 8+i)}); week > 0 || today(8+i, 0) < morning {
 				row.Issued = n + 2 - week
 				r.Rows, r.All.Issued = append(r.Rows, row), r.All.Issued+row.Issued
 			}
 		}
-		r.All.People, r.All.Wait = r.All.Issued-28, figures.Spread{Count: 40, Mean: 840 - 50*week}
+		r.All.People, r.All.Wait = r.All.Issued-28, stats.Spread{Count: 40, Mean: 840 - 50*week}
 		told.Days = append(told.Days, r)
 	}
 	return told

@@ -14,11 +14,11 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // staffed returns an office with staff but no PINs.
@@ -69,8 +69,8 @@ func signedIn(s *office.State, who plan.PersonID, msgs ...flow.Msg) flow.Model {
 // entries are sample results of an audit search.
 var entries = []queue.Traced{
 	{At: morning.Add(-2 * time.Minute), Machine: "m-1", Person: "zofia", What: "record_audit_view", About: "trace", To: "person=anna"},
-	{At: morning.Add(-3 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: trace.Locked},
-	{At: morning.Add(-4 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: trace.WrongPIN},
+	{At: morning.Add(-3 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: audittrail.Locked},
+	{At: morning.Add(-4 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: audittrail.WrongPIN},
 	{At: morning.Add(-10 * time.Minute), Machine: "m-1", Person: "zofia", What: "adopt_plan", About: "plan/services/tax/minutes", From: "20", To: "30"},
 	{At: morning.Add(-10 * time.Minute), Machine: "m-1", Person: "zofia", What: "adopt_plan", About: "plan/desks/d1/room", From: "12", To: "14"},
 	{At: morning.Add(-12 * time.Minute), Machine: "m-1", Person: "zofia", What: "admit_machine", About: "machine/m-4/certificate", To: "7f3a9c01"},
@@ -103,10 +103,10 @@ func searched(found []queue.Traced, n int, msgs ...flow.Msg) flow.Model {
 func older() flow.Model {
 	m := signedIn(withPINs(), "zofia", press("tab_trace"))
 	m, intents := flow.Update(m, press("next"))
-	changes := slices.DeleteFunc(slices.Clone(entries), func(e queue.Traced) bool { return !trace.IsChange(e) })
+	changes := slices.DeleteFunc(slices.Clone(entries), func(e queue.Traced) bool { return !audittrail.IsChange(e) })
 	for _, id := range []string{"older", ""} {
 		tag := intents[0].(audit.Search).Tag
-		m, intents = flow.Update(m, audit.SearchResult{Tag: tag, Entries: changes, Total: 4218, Older: &trace.Cursor{To: morning.Add(-50 * time.Minute)}})
+		m, intents = flow.Update(m, audit.SearchResult{Tag: tag, Entries: changes, Total: 4218, Older: &audittrail.Cursor{To: morning.Add(-50 * time.Minute)}})
 		m, _ = flow.Update(m, feed.Answered{Tag: intents[0].(feed.Send).Tag})
 		m, intents = flow.Update(m, press(id))
 	}

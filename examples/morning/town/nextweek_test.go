@@ -8,9 +8,9 @@ import (
 
 	"okienko/examples/morning/town"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/plan"
 	"okienko/office/staffing"
+	"okienko/office/stats"
 	"okienko/test/kit/quirksim"
 	"okienko/test/kit/suite"
 )
@@ -53,12 +53,12 @@ func TestNextWeekAgreesWithTheStatisticsOfSimulatedOffices(t *testing.T) {
 func checkWeek(t *testing.T, q staffing.Request) staffing.Week {
 	w, _ := staffing.Plan(q)
 
-	var summaries []figures.Summary
+	var summaries []stats.Summary
 	for _, day := range q.Past {
-		summaries = append(summaries, figures.Summarize(day, q.Zone, 0))
+		summaries = append(summaries, stats.Summarize(day, q.Zone, 0))
 	}
-	statistics := func(department plan.DepartmentID, weekday time.Weekday) figures.Spread {
-		fold := figures.NewFold(figures.Query{From: q.Past[0].Date, To: q.First.String(), Department: department})
+	statistics := func(department plan.DepartmentID, weekday time.Weekday) stats.Spread {
+		fold := stats.NewFold(stats.Query{From: q.Past[0].Date, To: q.First.String(), Department: department})
 		for i := range summaries {
 			if date, _ := calendar.ParseDate(summaries[i].Date); date.Weekday() == weekday {
 				fold.Add(&summaries[i])

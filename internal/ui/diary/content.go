@@ -11,10 +11,10 @@ import (
 	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/trace"
 )
 
 // The diary shows one of three things: the week with the chosen day's list, search results, or the
@@ -157,7 +157,7 @@ func (m *Model) defaultSelection(s session.Session, seats []booking.Seat) bookin
 
 // mayOpen reports whether the viewer has the right to read a booking's contact.
 func mayOpen(s session.Session, b booking.Booking) bool {
-	return s.Forbids(trace.RecordContactView{Bookings: []booking.ID{b.ID}}) == nil
+	return s.Forbids(audittrail.RecordContactView{Bookings: []booking.ID{b.ID}}) == nil
 }
 
 // mayOpen reports whether the viewer may read a booking's contact, and its key has not been lost.

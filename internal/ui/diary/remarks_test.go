@@ -10,10 +10,10 @@ import (
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 func (c *clerk) bookWithRemark(name string, service plan.ServiceID, when queue.Moment) booking.ID {
@@ -86,7 +86,7 @@ func TestWhoMayOpenNoContactGetsNoRemarks(t *testing.T) {
 	c := signIn(t, "anna", "d1")
 	usual := c.s.Forbids
 	c.s.Forbids = func(command interface{ Kind() string }) *queue.Refusal {
-		if _, opens := command.(trace.RecordContactView); opens {
+		if _, opens := command.(audittrail.RecordContactView); opens {
 			return &queue.Refusal{Code: office.NotSignedIn}
 		}
 		return usual(command)

@@ -8,11 +8,11 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // The keys that Of adds to a refusal's Facts.
@@ -31,7 +31,7 @@ func Of(c office.Command, r *queue.Refusal) *queue.Refusal {
 
 	right := r.Facts["right"]
 	switch c.(type) {
-	case booking.Command, trace.RecordContactView:
+	case booking.Command, audittrail.RecordContactView:
 		if right == string(plan.Issue) {
 			return &queue.Refusal{Code: r.Code, Facts: map[string]string{"right": right, aboutAppointments: "yes"}}
 		}

@@ -11,10 +11,10 @@ import (
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/feature"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/suite"
 )
 
@@ -86,33 +86,33 @@ func playQuietDays(seed uint64, level, days int, h habits) (*week, quietStats) {
 	w := newWeek(seed, level)
 	w.replan(withFrontOffice)
 
-	var stats quietStats
-	report := figures.NewFold(figures.Query{From: monday.String(), To: monday.AddDays(days).String()})
+	var totals quietStats
+	report := stats.NewFold(stats.Query{From: monday.String(), To: monday.AddDays(days).String()})
 	for day := range days {
 		w.beginDay(day)
 		q := &quietDay{
 			week:       w,
 			habits:     h,
-			stats:      &stats,
+			stats:      &totals,
 			unnoticed:  map[queue.TicketID]int{},
 			unreported: map[queue.TicketID]int{},
 			advised:    map[queue.TicketID]int{},
 		}
 		q.play()
-		report.Add(new(figures.Summarize(history.Of(w.Queue.Today()), zone, w.now)))
+		report.Add(new(stats.Summarize(history.Of(w.Queue.Today()), zone, w.now)))
 	}
 
 	all := report.Report().All
 	w.events[notTimed] = all.Flagged
-	stats.reportedMean = all.Serving.Mean
+	totals.reportedMean = all.Serving.Mean
 
 	// A visit that was left open for under three times its usual length looks real, and raises the
 	// reported mean.
-	trueMean := stats.visitSeconds.mean()
-	if stats.reportedMean < trueMean*3/4 || stats.reportedMean > trueMean*3/2 {
-		w.failf(wrongMeanTime, "the report says %d seconds, and it was %d", stats.reportedMean, trueMean)
+	trueMean := totals.visitSeconds.mean()
+	if totals.reportedMean < trueMean*3/4 || totals.reportedMean > trueMean*3/2 {
+		w.failf(wrongMeanTime, "the report says %d seconds, and it was %d", totals.reportedMean, trueMean)
 	}
-	return w, stats
+	return w, totals
 }
 
 // play plays the day until 40 minutes after closing time, or until the last visit ends.
@@ -257,8 +257,8 @@ var ordinaryClerks = habits{forgetful: true, arrivalPercent: 4}
 func TestNobodyWaitsUnnoticedForOrdinaryClerks(t *testing.T) {
 	t.Parallel()
 	suite.EachSeed(t, suite.Count(1, 4), func(seed uint64) {
-		w, stats := playQuietDays(seed, office.Level, 5, ordinaryClerks)
-		t.Log(w.events, stats)
+		w, totals := playQuietDays(seed, office.Level, 5, ordinaryClerks)
+		t.Log(w.events, totals)
 		if len(w.failures) > 0 {
 			t.Errorf("seed %d:\n%s", seed, strings.Join(w.failures, "\n"))
 		}
@@ -293,8 +293,8 @@ func TestAttentiveClerksAreNeverTakenForAbsent(t *testing.T) {
 		"long visits": {habits{arrivalPercent: 10, longVisitPercent: 30}, visitConfirmed},
 		"a crowd":     {habits{arrivalPercent: 35, longVisitPercent: 5}, served},
 	} {
-		w, stats := playQuietDays(1, office.Level, suite.Count(1, 2), c.habits)
-		t.Log(name, w.events, stats)
+		w, totals := playQuietDays(1, office.Level, suite.Count(1, 2), c.habits)
+		t.Log(name, w.events, totals)
 
 		alarms := w.events[deskAway] + w.events[frontOfficeTold] + w.events[sentAway] + w.events[notTimed]
 		if w.events[c.needs] == 0 || len(w.failures) > 0 || alarms > 0 {

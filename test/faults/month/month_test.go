@@ -16,7 +16,7 @@ import (
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
-	"okienko/office/figures"
+	"okienko/office/stats"
 	"okienko/test/faults/month"
 	"okienko/test/kit/results"
 	"okienko/test/kit/suite"
@@ -80,8 +80,8 @@ func TestMonth(t *testing.T) {
 
 // compare asks every member for the figures of each day.
 func compare(t *testing.T, o *clustertest.Office, result month.Result) {
-	asked := figures.Query{From: "2026-11-02", To: "2027-12-31", By: figures.ByDay}
-	var first figures.Report
+	asked := stats.Query{From: "2026-11-02", To: "2027-12-31", By: stats.ByDay}
+	var first stats.Report
 	for i, m := range o.Members {
 		w := o.Window(m.ID)
 		w.UntilContact("it is current", func(c feed.Contact) bool { return c.Current })

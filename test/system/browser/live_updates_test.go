@@ -19,9 +19,9 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/text/i18n"
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/label"
 	"okienko/test/system/browser"
 )
@@ -127,7 +127,7 @@ func (l *liveOffice) pastMonday(date, next string) {
 	l.setClock(next, 3, 0)
 	l.staff.Until("the day is sealed", func(s *office.State) bool { return s.Queue.Day.Sealed })
 	// This makes the day's summary, which would otherwise follow in the background.
-	if _, err := l.staff.Figures(l.t.Context(), figures.Query{From: date, To: date}); err != nil {
+	if _, err := l.staff.Figures(l.t.Context(), stats.Query{From: date, To: date}); err != nil {
 		l.t.Fatal(err)
 	}
 }

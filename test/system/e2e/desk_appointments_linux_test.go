@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/label"
 )
 
@@ -38,7 +38,7 @@ func TestAppointmentsAtTheDesk(t *testing.T) {
 	o.answers(label.Of("desk.do.told"), "", "ctrl+6")
 	o.answers(label.Of("agenda.new"), callersPhone, "Return")
 	o.until("the search in the audit trail", func(s *office.State) bool {
-		return slices.ContainsFunc(s.Queue.Traced, func(e queue.Traced) bool { return e.What == trace.RecordContactView{}.Kind() })
+		return slices.ContainsFunc(s.Queue.Traced, func(e queue.Traced) bool { return e.What == audittrail.RecordContactView{}.Kind() })
 	})
 	o.answers(label.Of("bookingcard.phone"), "", "2")
 	o.answers(label.End(3, "bookingcard.when_example"), "", "Return")

@@ -20,8 +20,8 @@ import (
 	"okienko/office/account"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/queue"
+	"okienko/office/stats"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
 	"okienko/test/system/browser"
@@ -172,7 +172,7 @@ func (v *visit) isCounted() {
 	v.setClocks(1, 8, 10)
 	v.until("the day to be sealed", func(s *office.State) bool { return len(s.History.Sealed) > 0 })
 	v.eventually("the visit in the figures", func() bool {
-		r, err := v.Observer.Client().Figures(v.ctx, figures.Query{From: date, To: date})
+		r, err := v.Observer.Client().Figures(v.ctx, stats.Query{From: date, To: date})
 		return err == nil && r.All.OnTime == 1 && r.All.Served == 1
 	})
 	var told account.Answer

@@ -14,9 +14,9 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/account"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // Explain asks a member for the account of a ticket: what happened to it, and which tickets were
@@ -45,9 +45,9 @@ type complaint struct {
 	query      account.Query
 	awaitedTag string // the tag of the question, until it is answered
 
-	answer *account.Answer // set only once viewing it is recorded
-	filter trace.Filter    // as it was recorded
-	lang   string          // of the printed account
+	answer *account.Answer   // set only once viewing it is recorded
+	filter audittrail.Filter // as it was recorded
+	lang   string            // of the printed account
 }
 
 // forget drops the question and its answer, but keeps the tab and the typed number.
@@ -149,7 +149,7 @@ func (m *Model) explain(nth int, w section.Env) {
 	m.invalidField = ""
 	if !hasValidDate {
 		m.invalidField = fromID
-	} else if w.Forbids(trace.RecordAuditView{}) == nil {
+	} else if w.Forbids(audittrail.RecordAuditView{}) == nil {
 		m.searchCount++
 		state.query = query
 		state.awaitedTag = strconv.Itoa(m.searchCount)
@@ -171,14 +171,14 @@ func (m *Model) onExplained(e Explained) {
 	}
 
 	date, _ := calendar.ParseDate(state.query.Date)
-	filter := trace.Filter{
+	filter := audittrail.Filter{
 		Ticket: state.query.Number,
 		From:   queue.At(startOf(date, m.zone)),
 		To:     queue.At(startOf(date.AddDays(1), m.zone)),
 	}
 	count := len(e.Answer.Issued)
 	if list := e.Answer.List; list != nil {
-		filter.Kind = trace.OfTickets
+		filter.Kind = audittrail.OfTickets
 		count = len(list.Tickets)
 	}
 	viewed := results{filter: filter, found: SearchResult{Total: count}}
@@ -191,7 +191,7 @@ func (pb *pageBuilder) complaintPage(w section.Env) {
 	pb.Page.Focus = ticketID
 	pb.Page.LeftShare = 0 // drops the column widths that buildPage has set for the other tab
 
-	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), func() { pb.explain(0, w) }), trace.RecordAuditView{})
+	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), func() { pb.explain(0, w) }), audittrail.RecordAuditView{})
 	pb.UseColumn(&pb.Page.Top)
 	pb.Warning(why)
 

@@ -11,10 +11,10 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office/account"
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 func ticket(phase queue.Phase, steps ...account.Step) account.Account {
@@ -89,12 +89,12 @@ func TestATicketsPageIsShownAndPrintedOnceThatIsRecorded(t *testing.T) {
 		t.Fatalf("asked for %+v, or took an outdated answer", asked.Query)
 	}
 	look := m.tell(Explained{Tag: asked.Tag, Answer: account.Answer{Account: &a}}).(feed.Send)
-	if m.tell(page.Pressed{ID: "print"}) != nil || look.Command.(trace.RecordAuditView).Filter.Ticket != "A012" {
+	if m.tell(page.Pressed{ID: "print"}) != nil || look.Command.(audittrail.RecordAuditView).Filter.Ticket != "A012" {
 		t.Fatalf("it prints before %+v is recorded", look.Command)
 	}
 	export := m.tell(feed.Answered{Tag: look.Tag}, page.Pressed{ID: "print"}).(feed.Send)
 	paper := m.tell(feed.Answered{Tag: export.Tag}).(saving.Print)
-	if !export.Command.(trace.RecordAuditView).Exported || paper.Lang != "uk" || !strings.Contains(paper.Document.Statement.Body.Literal, "талон") {
+	if !export.Command.(audittrail.RecordAuditView).Exported || paper.Lang != "uk" || !strings.Contains(paper.Document.Statement.Body.Literal, "талон") {
 		t.Errorf("%+v records %+v", export.Command, paper)
 	}
 	m = m.ForReader("", func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{} })
@@ -110,7 +110,7 @@ func TestATicketIsPickedFromItsDayWithoutTheNumber(t *testing.T) {
 		m := knowing()
 		asked := m.tell(section.Open{Item: complaintItem + typed}, page.Typed{ID: fromID, Text: "23.11.2026"}, page.Pressed{ID: "next"}).(Explain)
 		look := m.tell(Explained{Tag: asked.Tag, Answer: shelfOf(s).Find(asked.Query)}).(feed.Send)
-		if _, shown := m.Page(window).Block(dayTicketsID); shown || look.Command.(trace.RecordAuditView).Found != 2 {
+		if _, shown := m.Page(window).Block(dayTicketsID); shown || look.Command.(audittrail.RecordAuditView).Found != 2 {
 			t.Fatalf("got a list: %v, and %+v, want a look at two tickets recorded first", shown, look.Command)
 		}
 		m.tell(feed.Answered{Tag: look.Tag})

@@ -9,9 +9,9 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/trace"
 )
 
 // The controls whose IDs are needed in several places.
@@ -47,7 +47,7 @@ func (m *Model) buildPage(w section.Env) *pageBuilder {
 	}
 
 	search := func() { m.search(w) }
-	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), search), trace.RecordAuditView{})
+	button, why := w.Forbids.Allow(pb.Button("next", phrase.T("trace.do_search"), search), audittrail.RecordAuditView{})
 	button.Primary = !button.Off
 
 	pb.UseColumn(&pb.Page.Top)
@@ -101,7 +101,7 @@ func (pb *pageBuilder) filters(search func()) {
 	}
 	pb.Select("desk", "trace.field_desk", desks).HalfWidth = true
 
-	pb.Select("kind", "trace.field_kind", anyOr(&pb.kind, search, pb.kindText, append([]trace.Kind{allKinds}, trace.Kinds()...))).HalfWidth = true
+	pb.Select("kind", "trace.field_kind", anyOr(&pb.kind, search, pb.kindText, append([]audittrail.Kind{allKinds}, audittrail.Kinds()...))).HalfWidth = true
 }
 
 // wordsField adds the field that narrows the rows. It replaces a table's own filter, which could

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 // playRareCommands gives the traced commands that no scenario has.
@@ -33,7 +33,7 @@ func playRareCommands(t *testing.T, s *officetest.Script) {
 		}
 	}
 	b := s.State.Bookings.Bookings[0]
-	do(trace.RecordContactView{Bookings: []booking.ID{b.ID}}, booking.AmendOf(b),
+	do(audittrail.RecordContactView{Bookings: []booking.ID{b.ID}}, booking.AmendOf(b),
 		booking.Move{Booking: b.ID, At: b.At.Add(30 * time.Minute), ByStaff: booking.ByStaff},
 		booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff, ByOffice: true}, booking.MarkRung{Booking: b.ID, Changes: b.Changes + 2, Rung: true})
 

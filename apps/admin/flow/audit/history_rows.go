@@ -8,9 +8,9 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/page"
+	"okienko/office/audittrail"
 	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // act is a row of the history: everything that one command has changed.
@@ -172,11 +172,11 @@ func (m Model) selected(shown []int) int {
 // actionText returns a short description of an entry's action.
 func actionText(e queue.Traced) phrase.Text {
 	switch {
-	case e.What == "sign_in" && e.To != trace.SignedIn && e.To != "": // a failed attempt, whose outcome is in To
+	case e.What == "sign_in" && e.To != audittrail.SignedIn && e.To != "": // a failed attempt, whose outcome is in To
 		return phrase.T("trace.try." + e.To)
 	case contactUse(e) != "":
 		return phrase.T("trace.contact." + string(contactUse(e)))
-	case e.About == trace.AboutFlood:
+	case e.About == audittrail.AboutFlood:
 		return phrase.T("trace.booking_reopened")
 	}
 	return phrase.T("trace.what." + e.What)

@@ -11,11 +11,11 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // showing returns the page after a search has found entries.
@@ -102,7 +102,7 @@ func TestOnlyWhatPeopleChangedIsListedAtFirst(t *testing.T) {
 	} {
 		m := knowing()
 		search := m.tell(c.input...)
-		entries := trace.Search(search.(Search).Query.Filter, day)
+		entries := audittrail.Search(search.(Search).Query.Filter, day)
 		m.tell(feed.Answered{Tag: m.finds(search, SearchResult{Entries: entries, Total: len(entries)}).Tag})
 		if table, _ := m.Page(window).Block("found"); len(entries) != c.want || len(table.Rows) != c.want {
 			t.Errorf("%s: got %d entries in %d rows, want %d", name, len(entries), len(table.Rows), c.want)
@@ -126,7 +126,7 @@ func TestANewComputerIsByWhoeverInvitedIt(t *testing.T) {
 		}
 		m := knowing()
 		m.tell(feed.Update{State: s.State})
-		m = showing(m, trace.Search(trace.Filter{}, history.Day{Traced: s.State.Queue.Traced})...)
+		m = showing(m, audittrail.Search(audittrail.Filter{}, history.Day{Traced: s.State.Queue.Traced})...)
 		m.lists(t, 1, "1 entry")
 		got := slices.Concat(m.facts("Who"), m.facts("Subject"), m.facts("Role"))
 		if want := []string{want, "Kasa", m.localize(phrase.T("role.desk"))}; !slices.Equal(got, want) {

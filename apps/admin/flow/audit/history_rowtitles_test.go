@@ -5,13 +5,13 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 func TestARowNamesWhatThePersonDid(t *testing.T) {
@@ -79,7 +79,7 @@ func TestARowNamesWhatThePersonDid(t *testing.T) {
 
 		m := knowing()
 		m.tell(feed.Update{State: s})
-		m = showing(m, trace.Search(trace.Filter{}, history.Day{Traced: s.Queue.Traced})...)
+		m = showing(m, audittrail.Search(audittrail.Filter{}, history.Day{Traced: s.Queue.Traced})...)
 		cells := m.acts[0].row.Cells
 		if got := m.localize(cells[0].Text) + " | " + m.localize(cells[1].Text); got != want {
 			t.Errorf("got %q, want %q", got, want)

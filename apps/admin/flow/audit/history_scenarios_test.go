@@ -11,11 +11,11 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // playAll calls see after each accepted command of the scenarios and of playRareCommands. idle is what the state
@@ -97,7 +97,7 @@ func mayGoUnrecorded(c office.Command, before *office.State) bool {
 
 func TestEveryChangeIsInTheHistory(t *testing.T) {
 	because, isSeen := make(map[string]string), make(map[string]bool)
-	for _, r := range trace.Rules() {
+	for _, r := range audittrail.Rules() {
 		because[r.Command] = r.Because
 	}
 	encode := func(s *office.State) string {
@@ -113,7 +113,7 @@ func TestEveryChangeIsInTheHistory(t *testing.T) {
 		case len(newEntries(s, idle)) > 0:
 			isSeen[kind] = true
 		case !mayGoUnrecorded(c, idle) && encode(s) != encode(idle):
-			t.Errorf("%s %+v changed the office: got no entry, want one: see office/trace/rules.go", kind, c)
+			t.Errorf("%s %+v changed the office: got no entry, want one: see office/audittrail/rules.go", kind, c)
 		}
 	})
 	for _, c := range office.Commands() {
@@ -137,7 +137,7 @@ func TestEveryCommandIsOneRowInWords(t *testing.T) {
 		m.describeActs()
 		rows := 0
 		for _, a := range m.acts {
-			if a.first.What == c.Kind() && !trace.IsOfTicket(a.first) {
+			if a.first.What == c.Kind() && !audittrail.IsOfTicket(a.first) {
 				rows++
 			}
 			texts := []string{m.localize(actionText(a.first)), m.localize(m.authorText(a.first))}

@@ -10,8 +10,8 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
+	"okienko/office/audittrail"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 var window = section.Env{
@@ -91,14 +91,14 @@ func TestOnlyTheLastSearchIsShownHoweverLate(t *testing.T) {
 // A file is called after what was looked for, and is written only once that is recorded.
 func TestAFileSaysWhatIsNotInIt(t *testing.T) {
 	m := knowing()
-	record := m.finds(m.between("23.11.2026", "24.11.2026"), SearchResult{Entries: make([]queue.Traced, 3), Total: 4200, MissingDays: 2, Older: &trace.Cursor{To: window.Now}})
+	record := m.finds(m.between("23.11.2026", "24.11.2026"), SearchResult{Entries: make([]queue.Traced, 3), Total: 4200, MissingDays: 2, Older: &audittrail.Cursor{To: window.Now}})
 	dialog := m.tell(feed.Answered{Tag: record.Tag}, page.Typed{ID: fromID, Text: "1.11.2026"}, page.Pressed{ID: saveID}).(page.ChooseFile)
 	if dialog.Name != "changes-2026-11-23-2026-11-24.csv" || m.moment(window.Now) != "24.11.2026, 10:42" {
 		t.Errorf("the file is called %q, and times read %q", dialog.Name, m.moment(window.Now))
 	}
 	record = m.tell(page.FileChosen{ID: dialog.ID, Path: "a.csv"}).(feed.Send)
 	save := m.tell(page.FocusLost{ID: fromID}, feed.Answered{Tag: record.Tag}).(saving.Save)
-	if said := i18n.LocalizeAll("en", save.Document.Gaps); !strings.Contains(said, "older entries") || !strings.Contains(said, "2 days") || !record.Command.(trace.RecordAuditView).Exported {
+	if said := i18n.LocalizeAll("en", save.Document.Gaps); !strings.Contains(said, "older entries") || !strings.Contains(said, "2 days") || !record.Command.(audittrail.RecordAuditView).Exported {
 		t.Errorf("after %+v the file says %q", record, said)
 	}
 	m.found = some(3)
@@ -110,10 +110,10 @@ func TestAFileSaysWhatIsNotInIt(t *testing.T) {
 func TestOlderEntriesArePagesOfTheirOwn(t *testing.T) {
 	m, at := knowing(), queue.At(time.Date(2026, 10, 5, 12, 0, 0, 0, warsaw))
 	newest := m.between("1.9.2026", "24.11.2026").(Search)
-	record := m.finds(newest, SearchResult{Entries: make([]queue.Traced, 2), Total: 7, Older: &trace.Cursor{To: at, Skip: 2}})
+	record := m.finds(newest, SearchResult{Entries: make([]queue.Traced, 2), Total: 7, Older: &audittrail.Cursor{To: at, Skip: 2}})
 	older := m.tell(feed.Answered{Tag: record.Tag}, page.Pressed{ID: "older"}).(Search)
 	record = m.finds(older, some(1))
-	if q := older.Query; q.To != at || q.Skip != 2 || q.From != newest.Query.From || record.Command.(trace.RecordAuditView).Filter.To != at {
+	if q := older.Query; q.To != at || q.Skip != 2 || q.From != newest.Query.From || record.Command.(audittrail.RecordAuditView).Filter.To != at {
 		t.Errorf("asked is %+v, recorded %+v", q, record)
 	}
 	m.lists(t, 2, "2 newest entries")

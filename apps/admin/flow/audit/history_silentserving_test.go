@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"okienko/internal/text/i18n"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/officetest"
-	"okienko/office/trace"
 )
 
 func TestServingWithoutACallLeavesNoCallInTheHistory(t *testing.T) {
@@ -18,7 +18,7 @@ func TestServingWithoutACallLeavesNoCallInTheHistory(t *testing.T) {
 	} {
 		s := officetest.NewScript()
 		run(t, s, strings.ReplaceAll("the office opens;at 9:00;"+c.lines, ";", "\n"))
-		entries := trace.OfTicket(history.TicketOf(s.State.Queue.Tickets[0]))
+		entries := audittrail.OfTicket(history.TicketOf(s.State.Queue.Tickets[0]))
 		var phases []string
 		for _, e := range entries {
 			phases = append(phases, e.To)

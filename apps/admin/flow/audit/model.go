@@ -14,12 +14,12 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // Msg is an input to Update: feed.Update, feed.Tick, feed.Answered, a message of package page, or
@@ -32,16 +32,16 @@ type Intent = any
 // Search asks a member for entries.
 type Search struct {
 	Tag   string
-	Query trace.Query
+	Query audittrail.Query
 }
 
 // SearchResult holds the results of a Search, or the reason it failed.
 type SearchResult struct {
 	Tag         string
-	Entries     []queue.Traced // newest first
-	Total       int            // total, including omitted entries
-	MissingDays int            // days that could not be searched
-	Older       *trace.Cursor  // continues the search; nil if nothing is older
+	Entries     []queue.Traced     // newest first
+	Total       int                // total, including omitted entries
+	MissingDays int                // days that could not be searched
+	Older       *audittrail.Cursor // continues the search; nil if nothing is older
 	Reason      phrase.Text
 }
 
@@ -68,8 +68,8 @@ type Model struct {
 	words        string    // narrows the rows, or the search itself if it is a ticket's number
 	person       plan.PersonID
 	desk         plan.DeskID
-	kind         trace.Kind // or allKinds; if empty, what people changed
-	invalidField string     // ID of the invalid field
+	kind         audittrail.Kind // or allKinds; if empty, what people changed
+	invalidField string          // ID of the invalid field
 
 	results                       // the results that are shown
 	acts        []act             // the rows: the entries found, grouped by command and put into words
@@ -86,8 +86,8 @@ type Model struct {
 
 // results are one page of a search.
 type results struct {
-	filter trace.Filter
-	pages  []trace.Cursor // stack of older pages, current last; empty on the newest
+	filter audittrail.Filter
+	pages  []audittrail.Cursor // stack of older pages, current last; empty on the newest
 	found  SearchResult
 }
 
@@ -182,7 +182,7 @@ func (m Model) ForReader(who plan.PersonID, forbids refusal.Check) Model {
 
 	// Every search has an end, and every complaint a date, so these are zero only if nothing was asked.
 	hasAsked := m.lastSearch.filter.To != 0 || m.complaint.query.Date != ""
-	if hasAsked && forbids(trace.RecordAuditView{}) != nil {
+	if hasAsked && forbids(audittrail.RecordAuditView{}) != nil {
 		m.nav.Reset()
 		m.results = results{}
 		m.acts = nil
@@ -211,7 +211,7 @@ func (m Model) typedDays() [2]string {
 }
 
 // typedFilter returns the filter entered in the form, or the ID of an invalid field.
-func (m Model) typedFilter() (f trace.Filter, invalidField string) {
+func (m Model) typedFilter() (f audittrail.Filter, invalidField string) {
 	today, days := m.today(), m.typedDays()
 	from, to, ok := calendartext.ParsePastRange(days[0], days[1], today)
 	if from.IsZero() {
@@ -221,7 +221,7 @@ func (m Model) typedFilter() (f trace.Filter, invalidField string) {
 		return f, toID
 	}
 
-	f = trace.Filter{
+	f = audittrail.Filter{
 		Person: string(m.person),
 		Desk:   string(m.desk),
 		Ticket: m.typedTicket(),
@@ -241,14 +241,14 @@ func (m Model) typedFilter() (f trace.Filter, invalidField string) {
 }
 
 // allKinds is the category that also includes the entries about tickets.
-const allKinds trace.Kind = "all"
+const allKinds audittrail.Kind = "all"
 
 // typedTicket returns the typed words as a ticket's number, or "" if they are not one. While the
 // category of tickets is chosen, anything shaped like a number counts, since its series may have
 // been removed.
 func (m Model) typedTicket() string {
 	number := ticketNumber(m.words)
-	if m.isOfASeries(number) || m.kind == trace.OfTickets && ticketShape.MatchString(number) {
+	if m.isOfASeries(number) || m.kind == audittrail.OfTickets && ticketShape.MatchString(number) {
 		return number
 	}
 	return ""
@@ -257,7 +257,7 @@ func (m Model) typedTicket() string {
 func (m *Model) search(w section.Env) {
 	f, invalidField := m.typedFilter()
 	m.invalidField = invalidField
-	if invalidField == "" && w.Forbids(trace.RecordAuditView{}) == nil {
+	if invalidField == "" && w.Forbids(audittrail.RecordAuditView{}) == nil {
 		m.requestSearch(f, nil)
 	}
 }
@@ -275,7 +275,7 @@ func (m *Model) cancelSearch() bool {
 }
 
 // requestSearch asks a member for a page of results, starting from the last cursor in pages.
-func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
+func (m *Model) requestSearch(f audittrail.Filter, pages []audittrail.Cursor) {
 	mayBegin := m.cancelSearch()
 	if !mayBegin {
 		return
@@ -292,9 +292,9 @@ func (m *Model) requestSearch(f trace.Filter, pages []trace.Cursor) {
 }
 
 // searchQuery returns the query for the last of pages, or for the newest entries if pages is empty.
-func searchQuery(f trace.Filter, pages []trace.Cursor) trace.Query {
+func searchQuery(f audittrail.Filter, pages []audittrail.Cursor) audittrail.Query {
 	if len(pages) == 0 {
-		return trace.Query{Filter: f}
+		return audittrail.Query{Filter: f}
 	}
 	return f.Older(pages[len(pages)-1])
 }
@@ -318,7 +318,7 @@ func (m *Model) onFound(result SearchResult) {
 
 // record puts an access into the audit trail.
 func (m *Model) record(a access) {
-	c := trace.RecordAuditView{Filter: searchQuery(a.filter, a.pages).Filter, Found: a.found.Total, Exported: a.export != nil}
+	c := audittrail.RecordAuditView{Filter: searchQuery(a.filter, a.pages).Filter, Found: a.found.Total, Exported: a.export != nil}
 	m.intents = append(m.intents, m.nav.Send(a, c)...)
 }
 

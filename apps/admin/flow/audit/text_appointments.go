@@ -5,10 +5,10 @@ import (
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // appointment formats an appointment that the log writes as "date time service". It returns any
@@ -32,7 +32,7 @@ func (m Model) appointment(logged string) phrase.Text {
 func (m Model) isByResident(e queue.Traced) bool {
 	for _, machine := range m.machines {
 		if machine.ID == machines.ID(e.Machine) {
-			return machine.Role == machines.Web && trace.IsOfTicket(e)
+			return machine.Role == machines.Web && audittrail.IsOfTicket(e)
 		}
 	}
 	return false

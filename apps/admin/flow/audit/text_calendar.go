@@ -8,16 +8,16 @@ import (
 
 	"okienko/internal/text/hourstext"
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // The trail stores an entry of the office's calendar as JSON. This file formats it as the
 // calendar's own pages do.
 
-func isOfCalendar(e queue.Traced) bool { return strings.HasPrefix(e.About, trace.AboutCalendar) }
+func isOfCalendar(e queue.Traced) bool { return strings.HasPrefix(e.About, audittrail.AboutCalendar) }
 
 // calendarSubject names an entry of the calendar by its days and what it does. Its sentence is left to the details.
 func (m Model) calendarSubject(e queue.Traced) subject {

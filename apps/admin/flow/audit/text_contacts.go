@@ -6,23 +6,23 @@ import (
 
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // contactUse returns the purpose for which residents' contacts were read, or "" if the entry is
 // about something else. The path of such an entry is "contact/USE/WHAT".
-func contactUse(e queue.Traced) trace.ContactUse {
+func contactUse(e queue.Traced) audittrail.ContactUse {
 	if path := strings.Split(e.About, "/"); len(path) > 2 && path[0] == "contact" {
-		return trace.ContactUse(path[1])
+		return audittrail.ContactUse(path[1])
 	}
 	return ""
 }
 
 // isOfSurnames reports whether an entry is about the surnames of a department's week or day.
 func isOfSurnames(e queue.Traced) bool {
-	return contactUse(e) == trace.ForWeek || contactUse(e) == trace.ForPrint
+	return contactUse(e) == audittrail.ForWeek || contactUse(e) == audittrail.ForPrint
 }
 
 // surnamesSubject names the department, and the week or day. If the appointment's service had been
@@ -31,7 +31,7 @@ func (m Model) surnamesSubject(e queue.Traced) subject {
 	id := strings.Split(e.About, "/")[2] // after "contact" and the use
 	department := cmp.Or(m.nameOf("departments", id), m.localize(phrase.T("trace.about.appointment")))
 	date, _ := calendar.ParseDate(e.To)
-	if contactUse(e) == trace.ForWeek {
+	if contactUse(e) == audittrail.ForWeek {
 		return subject{department, m.localize(phrase.T("trace.contact.week_from", "Date", calendartext.FormatDate(date)))}
 	}
 	return subject{department, calendartext.FormatDate(date)}

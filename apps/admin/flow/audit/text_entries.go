@@ -8,10 +8,10 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // This file describes an entry's author, location and subject. text_values.go describes its values.
@@ -21,11 +21,11 @@ import (
 // contain IDs, which nameOf(list, id) turns into the name of an item in that list of the plan.
 
 // kindText names a category. What the default one shows depends on whether a desk is chosen.
-func (m Model) kindText(k trace.Kind) phrase.Text {
+func (m Model) kindText(k audittrail.Kind) phrase.Text {
 	if k == "" && m.desk != "" {
-		k = trace.NoTickets
+		k = audittrail.NoTickets
 	}
-	return phrase.T("trace.kind." + cmp.Or(string(k), trace.OnlyChanges))
+	return phrase.T("trace.kind." + cmp.Or(string(k), audittrail.OnlyChanges))
 }
 
 // localize translates t into the user's language, for embedding in another text.
@@ -50,7 +50,7 @@ func PriorityReason(rail, class string) phrase.Text {
 func (m Model) authorText(e queue.Traced) phrase.Text {
 	_, isListed := m.plan.Person(plan.PersonID(e.Person))
 	switch {
-	case e.Person != "" && trace.IsOfTicket(e) && !isListed: // a ticket's entries hold the clerk's name, and not an ID
+	case e.Person != "" && audittrail.IsOfTicket(e) && !isListed: // a ticket's entries hold the clerk's name, and not an ID
 		return phrase.Literal(e.Person)
 	case e.Person != "":
 		return m.personText(plan.PersonID(e.Person))
@@ -60,7 +60,7 @@ func (m Model) authorText(e queue.Traced) phrase.Text {
 		return phrase.T("trace.by_resident")
 	case isByComputer(e):
 		return phrase.T("trace.by_computer", "Name", m.machineName(e.Machine))
-	case isGuess(e), trace.IsOfTicket(e): // erasing the clerks' names from old tickets erases the computers too
+	case isGuess(e), audittrail.IsOfTicket(e): // erasing the clerks' names from old tickets erases the computers too
 		return phrase.T("trace.unknown")
 	}
 	return phrase.T("trace.by_program")
@@ -196,7 +196,7 @@ func (m Model) exportName(what, department string) string {
 	switch department {
 	case "": // old entries have none
 		return name
-	case string(trace.WholeOffice):
+	case string(audittrail.WholeOffice):
 		return name + ": " + m.localize(phrase.T("trace.whole_office"))
 	}
 	return name + ": " + m.nameOf("departments", department)

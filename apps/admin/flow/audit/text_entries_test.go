@@ -8,10 +8,10 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // warsaw is the zone of the office, as it is in winter.
@@ -35,7 +35,7 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 		"move_undone", "day_opened", "ticket_postponed", "copy_requested",
 		queue.ServiceCorrected, queue.PlaceCorrected, queue.AppointmentJoined, queue.AppointmentDetached, queue.VisitGivenAway, queue.VisitTakenOver,
 	}
-	for _, r := range trace.Rules() {
+	for _, r := range audittrail.Rules() {
 		if r.Because == "" {
 			kinds = append(kinds, r.Command)
 		}
@@ -45,7 +45,7 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 			t.Errorf("%s has no words: add %s to the three languages of internal/text/i18n/catalogue", kind, text.Key)
 		}
 	}
-	for _, k := range trace.Kinds() {
+	for _, k := range audittrail.Kinds() {
 		if text := knowing().kindText(k); i18n.Localize("en", text) == text.Key {
 			t.Errorf("the kind %s has no words", k)
 		}
@@ -58,8 +58,8 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 		e    queue.Traced
 		want string
 	}{
-		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", To: trace.WrongPIN}, "A wrong PIN|Anna|not known|Pokój 12||wrong PIN"},
-		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", Person: "anna", To: trace.SignedIn}, "Sign-in|Anna|Anna|Pokój 12||signed in"},
+		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", To: audittrail.WrongPIN}, "A wrong PIN|Anna|not known|Pokój 12||wrong PIN"},
+		{queue.Traced{What: "sign_in", About: "person/anna/sign_in", Machine: "pc1", Person: "anna", To: audittrail.SignedIn}, "Sign-in|Anna|Anna|Pokój 12||signed in"},
 		{queue.Traced{What: "adopt_plan", About: "plan/rules/lock_minutes", Person: "zofia", From: "10", To: "5"},
 			"The settings were changed|Queue rules, Idle minutes before a window locks|Zofia||10|5"},
 		{queue.Traced{What: "ticket_cancelled", About: "ticket/A012", Person: "Anna", Desk: "d1", Machine: "pc1", From: "waiting", To: "cancelled"},
@@ -71,11 +71,11 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 		{queue.Traced{What: "record_export", About: "export/figures", Machine: "pc1", Person: "zofia"}, "A file was saved|Figures, a file|Zofia|Pokój 12||"},
 		{queue.Traced{What: "record_export", About: "export/figures/tax", Machine: "pc1", Person: "zofia"}, "A file was saved|Figures, a file: Podatki|Zofia|Pokój 12||"},
 		{queue.Traced{What: "record_export", About: "export/persons/*", Machine: "pc1", Person: "zofia"}, "A file was saved|Figures of staff, a file: All departments|Zofia|Pokój 12||"},
-		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: trace.Filter{
-			Person: "anna", Desk: "d1", Ticket: "A012", Kind: trace.OfLooks, From: queue.At(day(23)), To: queue.At(day(24)),
+		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: audittrail.Filter{
+			Person: "anna", Desk: "d1", Ticket: "A012", Kind: audittrail.OfLooks, From: queue.At(day(23)), To: queue.At(day(24)),
 		}.String()}, "The history was searched|History of changes|Zofia|||" +
 			"Who: Anna · Desk: Desk 1 · Ticket number: A012 · Category: Searches and exports · From: 23.11.2026 · To: 23.11.2026"},
-		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: trace.Filter{Name: "Jan Maria=A Rokita", What: "open_day"}.String()},
+		{queue.Traced{What: "record_audit_view", About: "trace", Person: "zofia", To: audittrail.Filter{Name: "Jan Maria=A Rokita", What: "open_day"}.String()},
 			"The history was searched|History of changes|Zofia|||Who: Jan Maria=A Rokita · What happened: The day was opened"},
 		{queue.Traced{What: "rename_machine", About: "machine/pc1/name", Person: "zofia", From: "a", To: "b"},
 			"A computer was renamed|Pokój 12, name|Zofia||a|b"},

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // filterText describes a recorded search with the labels of the search form. filter is in the text
-// format of trace.Filter.
+// format of audittrail.Filter.
 func (m Model) filterText(filter string) phrase.Text {
 	var texts []string
 	for _, part := range splitConditions(filter) {
@@ -24,7 +24,7 @@ func (m Model) filterText(filter string) phrase.Text {
 	return phrase.Literal(strings.Join(slices.Compact(texts), " · "))
 }
 
-// conditions are the keys of the key=value pairs that trace.Filter writes.
+// conditions are the keys of the key=value pairs that audittrail.Filter writes.
 var conditions = []string{"person", "name", "machine", "desk", "ticket", "kind", "what", "from", "to"}
 
 // splitConditions splits a filter into conditions. A value may contain spaces and equals signs:
@@ -55,7 +55,7 @@ func (m Model) conditionText(name, value string) (label phrase.Text, text string
 	case "ticket":
 		return phrase.T("trace.field_ticket"), value
 	case "kind":
-		return phrase.T("trace.field_kind"), m.localize(m.kindText(trace.Kind(value)))
+		return phrase.T("trace.field_kind"), m.localize(m.kindText(audittrail.Kind(value)))
 	case "what":
 		return phrase.T("trace.head_what"), m.localize(actionText(queue.Traced{What: value}))
 	case "from":

@@ -3,9 +3,9 @@ package audit
 import (
 	"testing"
 
+	"okienko/office/audittrail"
 	"okienko/office/officetest"
 	"okienko/office/signage"
-	"okienko/office/trace"
 )
 
 func TestTurningTheWebOnNamesTheUnit(t *testing.T) {
@@ -19,7 +19,7 @@ func TestTurningTheWebOnNamesTheUnit(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	from, to := m.localize(m.valueText(entry, entry.From)), m.localize(m.valueText(entry, entry.To))
-	if from != "wyłączone" || to != "włączone" || trace.KindOf(entry) != trace.OfScreens {
-		t.Errorf("got %q to %q among %s, want off to on among the screens", from, to, trace.KindOf(entry))
+	if from != "wyłączone" || to != "włączone" || audittrail.KindOf(entry) != audittrail.OfScreens {
+		t.Errorf("got %q to %q among %s, want off to on among the screens", from, to, audittrail.KindOf(entry))
 	}
 }

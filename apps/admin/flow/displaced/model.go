@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"okienko/internal/text/phrase"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // OpenContacts asks a member for the contacts of bookings. The result is Contacts.
@@ -67,7 +67,7 @@ func (m Model) hiddenContacts(l List) (ids []booking.ID) {
 	for _, b := range l.People {
 		_, asked := m.contacts[b.ID]
 		hasContact := b.Contact.CanReach() && !b.Lost
-		if hasContact && !asked && len(ids) < trace.MaxContacts {
+		if hasContact && !asked && len(ids) < audittrail.MaxContacts {
 			ids = append(ids, b.ID)
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // AddPreview fills p with the list of the appointments that a change would displace. b must be the
@@ -94,7 +94,7 @@ func (m *Model) AddContactsButton(b *builder.Builder, l List, forbids refusal.Ch
 			ask(OpenContacts{hidden})
 		}
 	})
-	show, why := forbids.Allow(builder.WithKey(show, "F2"), trace.RecordContactView{Bookings: hidden})
+	show, why := forbids.Allow(builder.WithKey(show, "F2"), audittrail.RecordContactView{Bookings: hidden})
 	b.Actions("show", show)
 
 	switch {

@@ -11,11 +11,11 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/staffing"
-	"okienko/office/trace"
 )
 
 // Intent is a side effect that Update requests.
@@ -173,8 +173,8 @@ func (m Model) today() calendar.Date  { return calendar.DateOf(m.env.Now.Time(),
 func (m Model) monday() calendar.Date { return staffing.NextMonday(m.today()) }
 
 // exportRecord is the audit trail's record of a printout. Seeing the page takes the same right.
-func (m Model) exportRecord() trace.RecordExport {
-	record := trace.ExportOf(trace.Figures, "")
+func (m Model) exportRecord() audittrail.RecordExport {
+	record := audittrail.ExportOf(audittrail.Figures, "")
 	record.From = m.monday().String()
 	record.To = m.monday().AddDays(6).String()
 	return record

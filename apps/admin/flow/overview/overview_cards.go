@@ -6,8 +6,8 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
-	"okienko/office/figures"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // Below the departments, the overview compares today with a usual day (see [dayFigures]) in a few
@@ -70,7 +70,7 @@ func (m Model) ticketsByHour() page.Block {
 
 	first, last := m.chartHours()
 	for hour := first; hour <= last; hour++ {
-		inHour := func(r *figures.Report) int { return issuedInHour(r, hour) }
+		inHour := func(r *stats.Report) int { return issuedInHour(r, hour) }
 		n := screen.NoValue
 		if f.today != nil && minutesPerHour*hour <= m.minuteOfDay(m.now) {
 			n = inHour(f.today)
@@ -113,10 +113,10 @@ func (m Model) cards() []page.Row {
 		}
 	}
 
-	issuedByNow := func(r *figures.Report) int { return issuedBetween(r, 0, m.minuteOfDay(m.now)) }
+	issuedByNow := func(r *stats.Report) int { return issuedBetween(r, 0, m.minuteOfDay(m.now)) }
 	if n, known := f.usual(issuedByNow); known {
-		seconds, _ := f.usual(func(r *figures.Report) int { return r.All.Wait.Mean })
-		people, _ := f.usual(func(r *figures.Report) int { return r.All.People })
+		seconds, _ := f.usual(func(r *stats.Report) int { return r.All.Wait.Mean })
+		people, _ := f.usual(func(r *stats.Report) int { return r.All.People })
 		tickets.Detail = phrase.T("now.figures.usually_by_now", "Value", itoa(n))
 		wait.Detail = phrase.T("now.figures.usually", "Value", m.localize(briefMinutes(roundToMinutes(seconds))))
 		served.Detail = phrase.T("now.figures.usually", "Value", itoa(people))

@@ -6,18 +6,18 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/queue"
-	"okienko/office/trace"
+	"okienko/office/stats"
 )
 
 // Count is an intent that asks the members for the statistics of single days, today first. The
 // result is [Counted].
-type Count struct{ Days []figures.Query }
+type Count struct{ Days []stats.Query }
 
 // Counted is the result of [Count]. It has a report for each day, or none if no member answered.
-type Counted struct{ Days []figures.Report }
+type Counted struct{ Days []stats.Report }
 
 // A usual day is the median of the same weekday in the last usualWeeks, if at least minDays of them had tickets.
 const (
@@ -28,12 +28,12 @@ const (
 // dayFigures contains the statistics of the business day, and of the same weekday in earlier weeks.
 // The earlier days are requested again only until they are complete.
 type dayFigures struct {
-	date       string           // of the business day
-	today      *figures.Report  // nil before the first result, and after a failure
-	earlier    []figures.Report // only days on which tickets were issued
-	isComplete bool             // no earlier day was missing
-	isFresh    bool             // nothing has happened since the last request
-	hasFailed  bool             // the last request got no answer
+	date       string         // of the business day
+	today      *stats.Report  // nil before the first result, and after a failure
+	earlier    []stats.Report // only days on which tickets were issued
+	isComplete bool           // no earlier day was missing
+	isFresh    bool           // nothing has happened since the last request
+	hasFailed  bool           // the last request got no answer
 	askedAt    queue.Moment
 }
 
@@ -48,7 +48,7 @@ func (f dayFigures) withUpdate(update feed.Update) dayFigures {
 }
 
 func (m Model) maySeeFigures() bool {
-	return m.office.Forbids(m.cfg.Self, m.client, trace.ExportOf(trace.Figures, ""), m.now) == nil
+	return m.office.Forbids(m.cfg.Self, m.client, audittrail.ExportOf(audittrail.Figures, ""), m.now) == nil
 }
 
 // today returns the date, and whether it is that of the business day.
@@ -78,7 +78,7 @@ func (m Model) RequestFigures(current bool) (Model, []Intent) {
 	var c Count
 	for week := 0; week <= earlierWeeks; week++ {
 		date := today.AddDays(-7 * week).String()
-		c.Days = append(c.Days, figures.Query{From: date, To: date, By: figures.ByHour})
+		c.Days = append(c.Days, stats.Query{From: date, To: date, By: stats.ByHour})
 	}
 
 	f.askedAt = m.now
@@ -101,15 +101,15 @@ func (f dayFigures) withReports(c Counted) dayFigures {
 	f.today = &c.Days[0]
 	f.hasFailed = false
 	if earlier := c.Days[1:]; len(earlier) > 0 {
-		f.isComplete = !slices.ContainsFunc(earlier, func(r figures.Report) bool { return r.Missing > 0 })
-		f.earlier = slices.DeleteFunc(slices.Clone(earlier), func(r figures.Report) bool { return r.All.Issued == 0 })
+		f.isComplete = !slices.ContainsFunc(earlier, func(r stats.Report) bool { return r.Missing > 0 })
+		f.earlier = slices.DeleteFunc(slices.Clone(earlier), func(r stats.Report) bool { return r.All.Issued == 0 })
 	}
 	return f
 }
 
 // usual returns the median of a figure over the earlier days, or false if there are too few of
 // them.
-func (f dayFigures) usual(of func(*figures.Report) int) (int, bool) {
+func (f dayFigures) usual(of func(*stats.Report) int) (int, bool) {
 	n := len(f.earlier)
 	if n < minDays {
 		return 0, false
@@ -129,7 +129,7 @@ func (f dayFigures) usual(of func(*figures.Report) int) (int, bool) {
 // issuedBetween estimates the number of tickets issued between two minutes of a day. The report has
 // a row for each hour, whose tickets are taken to be evenly spread. For example, 20 tickets in the
 // hour from 9:00 count as 5 between 9:00 and 9:15.
-func issuedBetween(r *figures.Report, from, to int) int {
+func issuedBetween(r *stats.Report, from, to int) int {
 	sum := 0 // tickets times minutes
 	for i := range r.Rows {
 		if hour, err := strconv.Atoi(r.Rows[i].Key); err == nil {
@@ -141,6 +141,6 @@ func issuedBetween(r *figures.Report, from, to int) int {
 	return (sum + minutesPerHour/2) / minutesPerHour // rounded to the nearest ticket
 }
 
-func issuedInHour(r *figures.Report, hour int) int {
+func issuedInHour(r *stats.Report, hour int) int {
 	return issuedBetween(r, minutesPerHour*hour, minutesPerHour*(hour+1))
 }

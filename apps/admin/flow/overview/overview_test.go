@@ -7,10 +7,10 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
-	"okienko/office/figures"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 func (w *supervisor) happens(lines ...string) {
@@ -109,9 +109,9 @@ func TestABreakInTodaysHours(t *testing.T) {
 func (w *supervisor) count(tickets ...int) {
 	var c Counted
 	for i, q := range w.asked[len(w.asked)-1].Days {
-		r := figures.Report{Query: q, Rows: []figures.Row{{Key: "08"}, {Key: "09"}}}
+		r := stats.Report{Query: q, Rows: []stats.Row{{Key: "08"}, {Key: "09"}}}
 		r.All.Issued, r.Rows[0].Issued, r.Rows[1].Issued = 2*tickets[i], tickets[i], tickets[i]
-		r.All.Wait = figures.Spread{Count: r.All.Issued, Mean: 60 * tickets[i]} // over half did not wait at all
+		r.All.Wait = stats.Spread{Count: r.All.Issued, Mean: 60 * tickets[i]} // over half did not wait at all
 		c.Days = append(c.Days, r)
 	}
 	w.update(c)

@@ -4,8 +4,8 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/internal/ui/screen"
+	"okienko/office/audittrail"
 	"okienko/office/plan/edit"
-	"okienko/office/trace"
 )
 
 // While a change is under review, package simulation replays the office's past days under the next
@@ -29,7 +29,7 @@ func (m Model) toSimulate(env section.Env) (s simulation.Subject, found bool) {
 		History: m.history,
 	}
 	finalize(&s.Changed) // applying does the same, and must not restart the simulation
-	s.Forbidden = env.Forbids != nil && env.Forbids(trace.ExportOf(trace.Figures, "")) != nil
+	s.Forbidden = env.Forbids != nil && env.Forbids(audittrail.ExportOf(audittrail.Figures, "")) != nil
 	return s, true
 }
 

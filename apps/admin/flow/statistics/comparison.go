@@ -6,7 +6,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/office"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // The summary compares the chosen period with the period before it, such as March with February.
@@ -44,7 +44,7 @@ func (m Model) isUnfinished(p period) bool {
 // comparison returns the query for the period before the period of q, or the zero query if the
 // office has too little history. An unfinished period is compared with the same number of business
 // days, the last of them only up to the present time of day.
-func (m Model) comparison(q figures.Query) figures.Query {
+func (m Model) comparison(q stats.Query) stats.Query {
 	p := periodOf(q)
 	before := p.shift(-1)
 	if p.days() < 7 { // a Monday is not like a Friday, so take the same days of the week before
@@ -54,7 +54,7 @@ func (m Model) comparison(q figures.Query) figures.Query {
 	daysBefore := m.daysIn(before)
 	daysWorked := len(m.daysIn(p))
 	if daysWorked == 0 || len(daysBefore) == 0 {
-		return figures.Query{}
+		return stats.Query{}
 	}
 
 	// The office's records must go back to the start of the earlier period, or that period would look
@@ -63,7 +63,7 @@ func (m Model) comparison(q figures.Query) figures.Query {
 	const longWeekend = 4 // days without work, with which a month may begin
 	latestStart := before.from.AddDays(min(longWeekend, p.days()/7))
 	if m.businessDays[0] > latestStart.String() {
-		return figures.Query{}
+		return stats.Query{}
 	}
 
 	if m.isUnfinished(p) && daysWorked <= len(daysBefore) {

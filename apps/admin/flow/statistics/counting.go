@@ -4,12 +4,12 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
-	"okienko/office/figures"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 // A member computes the figures. For each selection, the section sends one [Count] with several
-// queries (figures.Query), and gets a report for each. The queries share the department and
+// queries (stats.Query), and gets a report for each. The queries share the department and
 // differ in their grouping, or in the period.
 
 // The indexes of the reports that the pages and files are made of.
@@ -23,20 +23,20 @@ const (
 )
 
 // Count asks for the reports of several queries.
-type Count struct{ Queries [reportCount]figures.Query }
+type Count struct{ Queries [reportCount]stats.Query }
 
 // Counted is the result of [Count]. On failure, Reason is a catalogue key.
 type Counted struct {
 	Count
-	Reports [reportCount]figures.Report
+	Reports [reportCount]stats.Report
 	Reason  string
 }
 
 // Run calls ask once for each distinct query, and stops asking at the first error. A zero query
 // gets an empty report.
-func (c Count) Run(ask func(figures.Query) (figures.Report, error)) (_ Counted, err error) {
+func (c Count) Run(ask func(stats.Query) (stats.Report, error)) (_ Counted, err error) {
 	result := Counted{Count: c}
-	known := map[figures.Query]figures.Report{{}: {}}
+	known := map[stats.Query]stats.Report{{}: {}}
 	for i, q := range c.Queries {
 		if _, found := known[q]; !found && err == nil {
 			known[q], err = ask(q)
@@ -56,7 +56,7 @@ type request struct {
 // result is an answered request. Models share it, so it never changes.
 type result struct {
 	request
-	reports [reportCount]figures.Report
+	reports [reportCount]stats.Report
 }
 
 // maxChartDays is the length of the longest period that is charted by day.
@@ -69,22 +69,22 @@ func (m Model) count() (Model, []Intent) {
 		return m, nil
 	}
 
-	var q [reportCount]figures.Query
+	var q [reportCount]stats.Query
 	for i := range q {
 		q[i] = m.query
 	}
 
 	p := periodOf(m.query)
-	q[timeline].By = figures.ByDay
-	q[parts].By = figures.ByDepartment
-	q[services].By = figures.ByService
+	q[timeline].By = stats.ByDay
+	q[parts].By = stats.ByDepartment
+	q[services].By = stats.ByService
 	if p.days() == 1 {
-		q[timeline].By = figures.ByHour
+		q[timeline].By = stats.ByHour
 	} else if p.days() > maxChartDays {
-		q[timeline].By = figures.ByMonth
+		q[timeline].By = stats.ByMonth
 	}
 	if m.query.Department != "" || len(m.plan.Departments) == 1 {
-		q[parts].By = figures.ByService
+		q[parts].By = stats.ByService
 	}
 	q[earlier] = m.comparison(q[parts])
 

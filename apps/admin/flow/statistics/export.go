@@ -9,8 +9,8 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
 	"okienko/office/plan/edit"
+	"okienko/office/stats"
 )
 
 // export is a way to take the figures out of the window: a printout or a file. Every export is
@@ -65,7 +65,7 @@ func (m Model) beginExport(id string) (Model, []Intent) {
 // holdsHiddenClerks reports whether the stored figures are still by clerk, although the user has
 // turned to another grouping. That happens when the request for the new figures fails.
 func (m Model) holdsHiddenClerks() bool {
-	return m.shown.Queries[detail].By == figures.ByClerk && m.query.By != figures.ByClerk
+	return m.shown.Queries[detail].By == stats.ByClerk && m.query.By != stats.ByClerk
 }
 
 // save records and writes the export for which the user has chosen a path.
@@ -92,7 +92,7 @@ func (m Model) fileName(e export) string {
 	if q.Department != "" {
 		words = append(words, cmp.Or(edit.Slug(m.localize(m.department(q.Department))), string(q.Department)))
 	}
-	if e.report == detail && q.By != figures.ByNothing {
+	if e.report == detail && q.By != stats.ByNothing {
 		words = append(words, cmp.Or(edit.Slug(m.localize(phrase.T("figures.do_by."+string(q.By)))), string(q.By)))
 	}
 	return strings.Join(words, "-")
@@ -142,8 +142,8 @@ func (m Model) csvDocument() screen.Document {
 	}
 
 	rows := r.Rows
-	if r.By == figures.ByNothing {
-		rows = []figures.Row{{Figures: r.All}}
+	if r.By == stats.ByNothing {
+		rows = []stats.Row{{Figures: r.All}}
 	}
 	for i := range rows {
 		t.Rows = append(t.Rows, cells(m.label(r.By, &rows[i]), &rows[i].Figures, allMeasures, measure.csvCell))

@@ -22,9 +22,9 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 var keep = flag.String("keep", "", "a folder in which the reports are kept for looking at")
@@ -38,7 +38,7 @@ func TestAFileIsWrittenOnceItIsInTheAuditTrail(t *testing.T) {
 	same(t, ask.Folder+"/"+ask.Name, "/documents/okienko-2026-11-01-2026-11-30-by-clerk.xlsx")
 	g.tell(page.FileChosen{ID: ask.ID, Path: "/x.xlsx"})
 	record := only[feed.Send](g)
-	same[any](t, record.Command, trace.RecordExport{What: trace.PersonsFigures, From: "2026-11-01", To: "2026-11-30", Department: trace.WholeOffice})
+	same[any](t, record.Command, audittrail.RecordExport{What: audittrail.PersonsFigures, From: "2026-11-01", To: "2026-11-30", Department: audittrail.WholeOffice})
 	g.tell(feed.Answered{Tag: record.Tag, TimedOut: true})
 	same(t, len(g.sent), 0)
 	g.tell(feed.Answered{Tag: record.Tag})
@@ -57,7 +57,7 @@ func TestAFileNamesClerksOnlyWhileTheyAreShown(t *testing.T) {
 		ask := only[page.ChooseFile](g)
 		same(t, ask.Name, "okienko-2026-11-01-2026-11-30-by-service."+id)
 		g.tell(page.FileChosen{ID: ask.ID, Path: "/x"})
-		same(t, only[feed.Send](g).Command.(trace.RecordExport).What, trace.Figures)
+		same(t, only[feed.Send](g).Command.(audittrail.RecordExport).What, audittrail.Figures)
 
 		g.press(peopleID) // this tab shows the clerks again
 		g.tell(page.Pressed{ID: id})

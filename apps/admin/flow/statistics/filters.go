@@ -11,8 +11,8 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 // The controls that choose the period.
@@ -75,7 +75,7 @@ func (pb *pageBuilder) addFirstDayButton() {
 const clerksID = "clerks"
 
 func (m Model) maySeeClerks() bool {
-	return m.forbids(figures.Query{Department: m.query.Department, By: figures.ByClerk}) == nil
+	return m.forbids(stats.Query{Department: m.query.Department, By: stats.ByClerk}) == nil
 }
 
 // pickPeriod handles the choice of a period. It reads the dates from the row's ID, which is
@@ -132,9 +132,9 @@ func (pb *pageBuilder) addDepartmentSelect() {
 	short := pb.withShortNames()
 	rows := builder.Map(departments, func(d plan.Department) page.Row {
 		row := page.Row{ID: "=" + string(d.ID), Text: short.department(d.ID), On: d.ID == pb.query.Department}
-		return pb.guarded(row, figures.Query{Department: d.ID})
+		return pb.guarded(row, stats.Query{Department: d.ID})
 	})
-	list := page.Block{Kind: page.Select, ID: "department", HidesLabel: true, Text: byText(figures.ByDepartment), Rows: rows}
+	list := page.Block{Kind: page.Select, ID: "department", HidesLabel: true, Text: byText(stats.ByDepartment), Rows: rows}
 	pb.Rows(list, func(i int) {
 		pb.query.Department = departments[i].ID
 		pb.apply(pb.count())
@@ -144,16 +144,16 @@ func (pb *pageBuilder) addDepartmentSelect() {
 // addGroupingSelect adds the choice of how the rows are grouped, among the groupings that suit the
 // topic.
 func (pb *pageBuilder) addGroupingSelect() {
-	groupings := slices.DeleteFunc(slices.Clone(figures.Bys()), func(by figures.By) bool {
+	groupings := slices.DeleteFunc(slices.Clone(stats.Bys()), func(by stats.By) bool {
 		return by != pb.query.By && slices.Contains(pb.topic.unfitGroupings, by)
 	})
-	rows := builder.Map(groupings, func(by figures.By) page.Row {
+	rows := builder.Map(groupings, func(by stats.By) page.Row {
 		row := page.Row{
 			ID:   "=" + string(by),
 			Text: phrase.T("figures.do_by." + cmp.Or(string(by), "nothing")),
 			On:   by == pb.query.By,
 		}
-		return pb.guarded(row, figures.Query{Department: pb.query.Department, By: by})
+		return pb.guarded(row, stats.Query{Department: pb.query.Department, By: by})
 	})
 	list := page.Block{Kind: page.Select, ID: "by", HidesLabel: true, Text: phrase.T("figures.title_by"), Rows: rows}
 	pb.Rows(list, func(i int) {
@@ -164,7 +164,7 @@ func (pb *pageBuilder) addGroupingSelect() {
 }
 
 // guarded disables a row, and gives the reason, if the user may not see the figures of q.
-func (m Model) guarded(row page.Row, q figures.Query) page.Row {
+func (m Model) guarded(row page.Row, q stats.Query) page.Row {
 	if why := m.forbids(q); why != nil {
 		row.Off, row.Detail = true, refusal.Text(why)
 	}
@@ -197,10 +197,10 @@ func (m Model) department(id plan.DepartmentID) phrase.Text {
 	if id == "" {
 		return phrase.T("figures.all_departments")
 	}
-	return phrase.Literal(cmp.Or(m.names[nameKey(figures.ByDepartment, string(id))].In(m.env.Lang), string(id)))
+	return phrase.Literal(cmp.Or(m.names[nameKey(stats.ByDepartment, string(id))].In(m.env.Lang), string(id)))
 }
 
 // byText returns the header of a grouping's column.
-func byText(by figures.By) phrase.Text {
+func byText(by stats.By) phrase.Text {
 	return phrase.T("figures.by." + cmp.Or(string(by), "nothing"))
 }

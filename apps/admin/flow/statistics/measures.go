@@ -5,7 +5,7 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // The measures of time are: wait (until the call), way (from the call until the visit begins),
@@ -19,7 +19,7 @@ import (
 type measure struct {
 	id   string // the last part of its catalogue keys
 	unit unit
-	of   func(*figures.Figures) (n int, known bool) // seconds for times, hundredths of a per cent for shares
+	of   func(*stats.Figures) (n int, known bool) // seconds for times, hundredths of a per cent for shares
 }
 
 // unit is the unit of a column.
@@ -94,7 +94,7 @@ func (m measure) column() screen.Column {
 }
 
 // cell returns the measure's value, or an empty cell if it is unknown or not recorded.
-func (m measure) cell(f *figures.Figures) phrase.Cell {
+func (m measure) cell(f *stats.Figures) phrase.Cell {
 	n, known := m.of(f)
 	if !known {
 		return phrase.Cell{}
@@ -104,7 +104,7 @@ func (m measure) cell(f *figures.Figures) phrase.Cell {
 
 // rowCell is like cell, for a row under a total. A row that has no outcomes still shows how many were
 // not recorded, so that the column adds up.
-func (m measure) rowCell(f *figures.Figures) phrase.Cell {
+func (m measure) rowCell(f *stats.Figures) phrase.Cell {
 	if n, _ := m.of(f); m.id == notRecorded.id && n > 0 {
 		return phrase.CountCell(n)
 	}
@@ -113,7 +113,7 @@ func (m measure) rowCell(f *figures.Figures) phrase.Cell {
 
 // csvCell is like cell, for the CSV file. There a count that is not recorded is still a number, except in
 // two columns that programs expect to be empty.
-func (m measure) csvCell(f *figures.Figures) phrase.Cell {
+func (m measure) csvCell(f *stats.Figures) phrase.Cell {
 	n, _ := m.of(f)
 	if m.unit == countUnit && m.id != parkedCount.id && m.id != estimateCount.id {
 		return phrase.CountCell(n)
@@ -122,7 +122,7 @@ func (m measure) csvCell(f *figures.Figures) phrase.Cell {
 }
 
 // chartValue is like cell, for a chart.
-func (m measure) chartValue(f *figures.Figures) int {
+func (m measure) chartValue(f *stats.Figures) int {
 	if n, known := m.of(f); known {
 		return m.unit.rounded(n)
 	}
@@ -130,46 +130,46 @@ func (m measure) chartValue(f *figures.Figures) int {
 }
 
 // recordedIn returns the measures whose value is known in f.
-func recordedIn(f *figures.Figures, all []measure) []measure {
+func recordedIn(f *stats.Figures, all []measure) []measure {
 	return slices.DeleteFunc(slices.Clone(all), func(m measure) bool { return m.cell(f).Kind == phrase.KindEmpty })
 }
 
 // ifAny wraps a count of something that not every office does. It is known if it is positive.
-func ifAny(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f), of(f) > 0 }
+func ifAny(of func(*stats.Figures) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f), of(f) > 0 }
 }
 
 // ofOutcomes wraps a count that is known where clerks record outcomes.
-func ofOutcomes(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f), f.Done+f.NotPossible > 0 }
+func ofOutcomes(of func(*stats.Figures) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f), f.Done+f.NotPossible > 0 }
 }
 
 // ofBookings wraps a count that is known where there were appointments.
-func ofBookings(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f), f.Appointments() > 0 }
+func ofBookings(of func(*stats.Figures) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f), f.Appointments() > 0 }
 }
 
 // always wraps a count, which is always known.
-func always(of func(*figures.Figures) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f), true }
+func always(of func(*stats.Figures) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f), true }
 }
 
 // spread wraps a duration statistic, which is known if there is at least one sample.
-func spread(of func(*figures.Figures) figures.Spread, value func(figures.Spread) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) {
+func spread(of func(*stats.Figures) stats.Spread, value func(stats.Spread) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) {
 		s := of(f)
 		return value(s), s.Count > 0
 	}
 }
 
 // atDesks wraps a desk statistic, which is known if a clerk was present.
-func atDesks(of func(figures.Desks) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f.Desks), f.Desks.Present > 0 }
+func atDesks(of func(stats.Desks) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f.Desks), f.Desks.Present > 0 }
 }
 
 // estimated wraps a statistic on wait estimates, which is known if any were given.
-func estimated(of func(figures.Estimate) int) func(*figures.Figures) (int, bool) {
-	return func(f *figures.Figures) (int, bool) { return of(f.Estimate), f.Estimate.Count > 0 }
+func estimated(of func(stats.Estimate) int) func(*stats.Figures) (int, bool) {
+	return func(f *stats.Figures) (int, bool) { return of(f.Estimate), f.Estimate.Count > 0 }
 }
 
 // share returns part/whole in hundredths of a per cent.
@@ -180,49 +180,49 @@ func share(part, whole int) int {
 	return round(10_000*part, whole)
 }
 
-func wait(f *figures.Figures) figures.Spread    { return f.Wait }
-func way(f *figures.Figures) figures.Spread     { return f.Way }
-func serving(f *figures.Figures) figures.Spread { return f.Serving }
-func parked(f *figures.Figures) figures.Spread  { return f.Parked }
-func stay(f *figures.Figures) figures.Spread    { return f.Stay }
+func wait(f *stats.Figures) stats.Spread    { return f.Wait }
+func way(f *stats.Figures) stats.Spread     { return f.Way }
+func serving(f *stats.Figures) stats.Spread { return f.Serving }
+func parked(f *stats.Figures) stats.Spread  { return f.Parked }
+func stay(f *stats.Figures) stats.Spread    { return f.Stay }
 
-func meanOf(s figures.Spread) int      { return s.Mean }
-func medianOf(s figures.Spread) int    { return s.Median }
-func ninetiethOf(s figures.Spread) int { return s.Ninetieth }
-func longestOf(s figures.Spread) int   { return s.Longest }
-func countOf(s figures.Spread) int     { return s.Count }
+func meanOf(s stats.Spread) int      { return s.Mean }
+func medianOf(s stats.Spread) int    { return s.Median }
+func ninetiethOf(s stats.Spread) int { return s.Ninetieth }
+func longestOf(s stats.Spread) int   { return s.Longest }
+func countOf(s stats.Spread) int     { return s.Count }
 
 // The measures.
 var (
-	issued       = measure{"issued", countUnit, always(func(f *figures.Figures) int { return f.Issued })}
-	peopleServed = measure{"people", countUnit, always(func(f *figures.Figures) int { return f.People })}
-	visits       = measure{"visits", countUnit, always(func(f *figures.Figures) int { return f.Visits })}
-	served       = measure{"served", countUnit, always(func(f *figures.Figures) int { return f.Served })}
-	missed       = measure{"missed", countUnit, always(func(f *figures.Figures) int { return f.Missed })}
-	cancelled    = measure{"cancelled", countUnit, always(func(f *figures.Figures) int { return f.Cancelled })}
-	leftQueue    = measure{"left", countUnit, always(func(f *figures.Figures) int { return f.Left })}
-	unserved     = measure{"unserved", countUnit, always(func(f *figures.Figures) int { return f.Missed + f.Left })}
-	moved        = measure{"moved", countUnit, always(func(f *figures.Figures) int { return f.Moved })}
-	stillOpen    = measure{"open", countUnit, ifAny(func(f *figures.Figures) int { return f.Open })}
-	flagged      = measure{"flagged", countUnit, ifAny(func(f *figures.Figures) int { return f.Flagged })}
-	fromCall     = measure{"from_call", countUnit, ifAny(func(f *figures.Figures) int { return f.FromCall })}
-	overtaken    = measure{"overtaken", countUnit, always(func(f *figures.Figures) int { return f.Counts.Overtaken })}
+	issued       = measure{"issued", countUnit, always(func(f *stats.Figures) int { return f.Issued })}
+	peopleServed = measure{"people", countUnit, always(func(f *stats.Figures) int { return f.People })}
+	visits       = measure{"visits", countUnit, always(func(f *stats.Figures) int { return f.Visits })}
+	served       = measure{"served", countUnit, always(func(f *stats.Figures) int { return f.Served })}
+	missed       = measure{"missed", countUnit, always(func(f *stats.Figures) int { return f.Missed })}
+	cancelled    = measure{"cancelled", countUnit, always(func(f *stats.Figures) int { return f.Cancelled })}
+	leftQueue    = measure{"left", countUnit, always(func(f *stats.Figures) int { return f.Left })}
+	unserved     = measure{"unserved", countUnit, always(func(f *stats.Figures) int { return f.Missed + f.Left })}
+	moved        = measure{"moved", countUnit, always(func(f *stats.Figures) int { return f.Moved })}
+	stillOpen    = measure{"open", countUnit, ifAny(func(f *stats.Figures) int { return f.Open })}
+	flagged      = measure{"flagged", countUnit, ifAny(func(f *stats.Figures) int { return f.Flagged })}
+	fromCall     = measure{"from_call", countUnit, ifAny(func(f *stats.Figures) int { return f.FromCall })}
+	overtaken    = measure{"overtaken", countUnit, always(func(f *stats.Figures) int { return f.Counts.Overtaken })}
 
-	done         = measure{"done", countUnit, ofOutcomes(func(f *figures.Figures) int { return f.Done })}
-	notPossible  = measure{"not_possible", countUnit, ofOutcomes(func(f *figures.Figures) int { return f.NotPossible })}
-	notRecorded  = measure{"not_recorded", countUnit, ofOutcomes(func(f *figures.Figures) int { return f.NotRecorded() })}
-	servicesDone = measure{"did_services", countUnit, ifAny(func(f *figures.Figures) int { return f.Services })}
+	done         = measure{"done", countUnit, ofOutcomes(func(f *stats.Figures) int { return f.Done })}
+	notPossible  = measure{"not_possible", countUnit, ofOutcomes(func(f *stats.Figures) int { return f.NotPossible })}
+	notRecorded  = measure{"not_recorded", countUnit, ofOutcomes(func(f *stats.Figures) int { return f.NotRecorded() })}
+	servicesDone = measure{"did_services", countUnit, ifAny(func(f *stats.Figures) int { return f.Services })}
 
-	booked   = measure{"appointments", countUnit, ofBookings(func(f *figures.Figures) int { return f.Appointments() })}
-	onTime   = measure{"on_time", countUnit, ofBookings(func(f *figures.Figures) int { return f.OnTime })}
-	cameLate = measure{"came_late", countUnit, ofBookings(func(f *figures.Figures) int { return f.Late })}
-	noShows  = measure{"no_shows", countUnit, ofBookings(func(f *figures.Figures) int { return f.NoShows })}
+	booked   = measure{"appointments", countUnit, ofBookings(func(f *stats.Figures) int { return f.Appointments() })}
+	onTime   = measure{"on_time", countUnit, ofBookings(func(f *stats.Figures) int { return f.OnTime })}
+	cameLate = measure{"came_late", countUnit, ofBookings(func(f *stats.Figures) int { return f.Late })}
+	noShows  = measure{"no_shows", countUnit, ofBookings(func(f *stats.Figures) int { return f.NoShows })}
 
 	waitMean      = measure{"wait_mean", minutesUnit, spread(wait, meanOf)}
 	waitMedian    = measure{"wait_median", minutesUnit, spread(wait, medianOf)}
 	waitNinetieth = measure{"wait_ninetieth", minutesUnit, spread(wait, ninetiethOf)}
 	waitLongest   = measure{"wait_longest", minutesUnit, spread(wait, longestOf)}
-	longestOver   = measure{"longest_over", minutesUnit, func(f *figures.Figures) (int, bool) { return f.LongestOver, f.Counts.Overtaken > 0 }}
+	longestOver   = measure{"longest_over", minutesUnit, func(f *stats.Figures) (int, bool) { return f.LongestOver, f.Counts.Overtaken > 0 }}
 
 	servingMean      = measure{"serving_mean", minutesUnit, spread(serving, meanOf)}
 	servingMedian    = measure{"serving_median", minutesUnit, spread(serving, medianOf)}
@@ -235,21 +235,21 @@ var (
 	stayMean         = measure{"stay_mean", minutesUnit, spread(stay, meanOf)}
 	stayNinetieth    = measure{"stay_ninetieth", minutesUnit, spread(stay, ninetiethOf)}
 
-	deskPresent = measure{"desk_present", hoursUnit, atDesks(func(d figures.Desks) int { return d.Present })}
-	deskBusy    = measure{"desk_busy", hoursUnit, atDesks(func(d figures.Desks) int { return d.Busy })}
-	deskIdle    = measure{"desk_idle", hoursUnit, atDesks(func(d figures.Desks) int { return d.Idle })}
-	deskEmpty   = measure{"desk_empty", hoursUnit, atDesks(func(d figures.Desks) int { return d.Empty })}
-	deskBreak   = measure{"desk_break", hoursUnit, atDesks(func(d figures.Desks) int { return d.Break })}
+	deskPresent = measure{"desk_present", hoursUnit, atDesks(func(d stats.Desks) int { return d.Present })}
+	deskBusy    = measure{"desk_busy", hoursUnit, atDesks(func(d stats.Desks) int { return d.Busy })}
+	deskIdle    = measure{"desk_idle", hoursUnit, atDesks(func(d stats.Desks) int { return d.Idle })}
+	deskEmpty   = measure{"desk_empty", hoursUnit, atDesks(func(d stats.Desks) int { return d.Empty })}
+	deskBreak   = measure{"desk_break", hoursUnit, atDesks(func(d stats.Desks) int { return d.Break })}
 
-	estimateCount   = measure{"told", countUnit, estimated(func(e figures.Estimate) int { return e.Count })}
-	estimateError   = measure{"told_error", minutesUnit, estimated(func(e figures.Estimate) int { return e.Error })}
-	estimateBias    = measure{"told_bias", minutesUnit, estimated(func(e figures.Estimate) int { return e.Bias })}
-	estimateWithin  = measure{"told_within", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Within, e.Count) })}
-	estimateUnder   = measure{"told_under", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Under, e.Count) })}
-	estimateCovered = measure{"told_covered", percentUnit, estimated(func(e figures.Estimate) int { return share(e.Covered, e.Count) })}
+	estimateCount   = measure{"told", countUnit, estimated(func(e stats.Estimate) int { return e.Count })}
+	estimateError   = measure{"told_error", minutesUnit, estimated(func(e stats.Estimate) int { return e.Error })}
+	estimateBias    = measure{"told_bias", minutesUnit, estimated(func(e stats.Estimate) int { return e.Bias })}
+	estimateWithin  = measure{"told_within", percentUnit, estimated(func(e stats.Estimate) int { return share(e.Within, e.Count) })}
+	estimateUnder   = measure{"told_under", percentUnit, estimated(func(e stats.Estimate) int { return share(e.Under, e.Count) })}
+	estimateCovered = measure{"told_covered", percentUnit, estimated(func(e stats.Estimate) int { return share(e.Covered, e.Count) })}
 )
 
-// The lengths of the queue have only names here: their values are not in figures.Figures.
+// The lengths of the queue have only names here: their values are not in stats.Figures.
 var queueMean, queueMax = measure{id: "queue_mean"}, measure{id: "queue_most"}
 
 // allMeasures are the columns of the CSV file, in the order that programs expect.

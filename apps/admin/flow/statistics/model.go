@@ -11,9 +11,9 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 // Intent is a side effect that Update requests.
@@ -37,11 +37,11 @@ type Model struct {
 
 	namesErasedUntil string // the last day whose names were erased
 
-	topic         topic      // the one whose tab is shown
-	showsRare     bool       // the fold of the waiting tab is open
-	soughtRare    string     // the topic in that fold to which the search has led
-	by            figures.By // the grouping that the user chose; the topic or the rights may need another
-	query         figures.Query
+	topic         topic    // the one whose tab is shown
+	showsRare     bool     // the fold of the waiting tab is open
+	soughtRare    string   // the topic in that fold to which the search has led
+	by            stats.By // the grouping that the user chose; the topic or the rights may need another
+	query         stats.Query
 	hasOwnDates   bool // the user types the period
 	typedDates    page.Fields
 	hasWrongDates bool // the user has left a field with dates that cannot be read
@@ -62,7 +62,7 @@ func New() Model {
 	m := Model{
 		nav:  nav.New[string, Intent](name, "figures"),
 		plan: &plan.Plan{},
-		by:   figures.ByService,
+		by:   stats.ByService,
 	}
 	return m.withTopic(summaryID)
 }

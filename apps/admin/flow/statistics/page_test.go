@@ -12,17 +12,17 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 func TestTheSummarySetsThisMonthAgainstTheLast(t *testing.T) {
 	g := open(t, town)
 	c := g.answer()
-	c.Reports[parts].All = figures.Figures{Counts: figures.Counts{Visits: 120, People: 110, Missed: 3, Left: 2}, Wait: figures.Spread{Count: 9, Mean: 450}}
-	c.Reports[earlier].All = figures.Figures{Counts: figures.Counts{Visits: 100, People: 100}, Wait: figures.Spread{Count: 9, Mean: 600}}
-	c.Reports[parts].Week = []figures.Weekday{{Day: time.Monday, Days: 4, Visits: [24]int{11: 60, 13: 60}}}
+	c.Reports[parts].All = stats.Figures{Counts: stats.Counts{Visits: 120, People: 110, Missed: 3, Left: 2}, Wait: stats.Spread{Count: 9, Mean: 450}}
+	c.Reports[earlier].All = stats.Figures{Counts: stats.Counts{Visits: 100, People: 100}, Wait: stats.Spread{Count: 9, Mean: 600}}
+	c.Reports[parts].Week = []stats.Weekday{{Day: time.Monday, Days: 4, Visits: [24]int{11: 60, 13: 60}}}
 	g.tell(c)
 	for i, want := range []string{"110: +10%, was 100", "7.5 min: −25%, was 10.0 min", "–: ", "5: was 0"} {
 		card := g.block("cards").Rows[i]
@@ -38,8 +38,8 @@ func TestTheSummarySetsThisMonthAgainstTheLast(t *testing.T) {
 func TestTheWaitIsShownByWeekday(t *testing.T) {
 	g := open(t, town)
 	c := g.answer()
-	c.Reports[detail].All.Wait = figures.Spread{Count: 5, Mean: 480}
-	c.Reports[parts].Week = []figures.Weekday{
+	c.Reports[detail].All.Wait = stats.Spread{Count: 5, Mean: 480}
+	c.Reports[parts].Week = []stats.Weekday{
 		{Day: time.Monday, Days: 4, Calls: [24]int{9: 4, 11: 1}, Waited: [24]int{9: 2400}},
 	}
 	g.tell(c)
@@ -107,14 +107,14 @@ func TestPeriodsAreChosenAndTyped(t *testing.T) {
 
 func TestTopicsShowRoundedFigures(t *testing.T) {
 	g := open(t, town)
-	c, f := g.answer(), figures.Figures{
-		Counts: figures.Counts{Issued: 40, People: 35, Visits: 41, Served: 36, Missed: 3, Left: 2, Done: 20, NotPossible: 4, Services: 31, FromCall: 30},
-		Wait:   figures.Spread{Count: 39, Mean: 754, Median: 600, Ninetieth: 1805, Longest: 2700}, Serving: figures.Spread{Count: 36},
-		Estimate: figures.Estimate{Count: 30, Within: 20, Bias: -90},
+	c, f := g.answer(), stats.Figures{
+		Counts: stats.Counts{Issued: 40, People: 35, Visits: 41, Served: 36, Missed: 3, Left: 2, Done: 20, NotPossible: 4, Services: 31, FromCall: 30},
+		Wait:   stats.Spread{Count: 39, Mean: 754, Median: 600, Ninetieth: 1805, Longest: 2700}, Serving: stats.Spread{Count: 36},
+		Estimate: stats.Estimate{Count: 30, Within: 20, Bias: -90},
 	}
 	r := &c.Reports[detail]
-	r.All, r.Rows, r.Queue = f, []figures.Row{{Key: "gone", Name: "Paszport"}, {Key: "s0", Figures: f}}, []figures.Quarter{{}, {Minute: 540, Mean: 133, Most: 2}}
-	r.Fair[0].Longest = &figures.Overtaking{Date: "2026-11-23", Number: "A031", Seconds: 1380, By: "B012", ByClass: "preferential", Rail: "score"}
+	r.All, r.Rows, r.Queue = f, []stats.Row{{Key: "gone", Name: "Paszport"}, {Key: "s0", Figures: f}}, []stats.Quarter{{}, {Minute: 540, Mean: 133, Most: 2}}
+	r.Fair[0].Longest = &stats.Overtaking{Date: "2026-11-23", Number: "A031", Seconds: 1380, By: "B012", ByClass: "preferential", Rail: "score"}
 	g.tell(c)
 	g.press(peopleID)
 	same(t, g.row(peopleID, 1), "Identity card | 40 | 35 | 3 | 2 | 0 | 20 | 4 | 12 | 31")
@@ -160,7 +160,7 @@ func TestFiguresByClerkAreOnePressFromTheSummary(t *testing.T) {
 	_, isOffered := g.page().Item(clerksID)
 	same(t, isOffered, false)
 	g.tell(section.Open{NavItem: section.Statistics, Item: clerksID})
-	same(t, g.last().Queries[detail].By, figures.ByService)
+	same(t, g.last().Queries[detail].By, stats.ByService)
 }
 
 func TestWhatIsNotRecordedIsNotShown(t *testing.T) {
@@ -190,7 +190,7 @@ func TestDeskTimeIsNeverGroupedByService(t *testing.T) {
 	g.press("desks")
 	same(t, strings.HasPrefix(g.row("desks", 1), "Desk 1 | 122.0 |"), true)
 	g.press("waiting")
-	same(t, g.last().Queries[detail].By, figures.ByService)
+	same(t, g.last().Queries[detail].By, stats.ByService)
 }
 
 func TestALateAnswerIsIgnoredAndAFailureRetried(t *testing.T) {
@@ -290,7 +290,7 @@ func TestPrintingWaitsForTheDatesJustTyped(t *testing.T) {
 }
 
 func TestRowsWithoutOutcomesAddUpToTheTotal(t *testing.T) {
-	r := figures.Report{Rows: make([]figures.Row, 2)}
+	r := stats.Report{Rows: make([]stats.Row, 2)}
 	r.Rows[0].Served, r.Rows[0].Done, r.Rows[1].Served = 5, 2, 7
 	r.All.Served, r.All.Done = 12, 2
 	table, sum := New().table(&r, []measure{notRecorded}), 0

@@ -7,13 +7,13 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // period is a run of days, both ends included.
 type period struct{ from, to calendar.Date }
 
-func periodOf(q figures.Query) period { return period{dateOf(q.From), dateOf(q.To)} }
+func periodOf(q stats.Query) period { return period{dateOf(q.From), dateOf(q.To)} }
 
 // dateOf parses a date such as "2027-01-04". It ignores errors, since the program itself has
 // written the date.
@@ -48,7 +48,7 @@ func yearOf(d calendar.Date) period {
 }
 
 // in returns q with its dates set to p.
-func (p period) in(q figures.Query) figures.Query {
+func (p period) in(q stats.Query) stats.Query {
 	q.From, q.To = p.from.String(), p.to.String()
 	return q
 }

@@ -1,25 +1,25 @@
 package statistics
 
 import (
-	"okienko/office/figures"
+	"okienko/office/audittrail"
 	"okienko/office/queue"
-	"okienko/office/trace"
+	"okienko/office/stats"
 )
 
 // exportRecord returns the command that notes in the audit trail that the figures selected by q were exported.
-func exportRecord(q figures.Query) trace.RecordExport {
-	what := trace.Figures
-	if q.By == figures.ByClerk {
-		what = trace.PersonsFigures
+func exportRecord(q stats.Query) audittrail.RecordExport {
+	what := audittrail.Figures
+	if q.By == stats.ByClerk {
+		what = audittrail.PersonsFigures
 	}
-	record := trace.ExportOf(what, q.Department)
+	record := audittrail.ExportOf(what, q.Department)
 	record.From, record.To = q.From, q.To
 	return record
 }
 
 // forbids returns why the user may not see the figures selected by q, or nil. Seeing them takes the same right as
 // exporting them. The member that computes the figures checks this too.
-func (m Model) forbids(q figures.Query) *queue.Refusal { return m.env.Forbids(exportRecord(q)) }
+func (m Model) forbids(q stats.Query) *queue.Refusal { return m.env.Forbids(exportRecord(q)) }
 
 // withoutForbidden discards the shown figures if the user may not see their detailed report, and
 // changes the selection to one that the user may see.
@@ -33,9 +33,9 @@ func (m Model) withoutForbidden() Model {
 
 // nearestAllowed changes a forbidden q into one that the user may see. It first groups by service instead of by clerk,
 // and then tries each single department. If nothing helps, the result is still forbidden.
-func (m Model) nearestAllowed(q figures.Query) figures.Query {
-	if q.By == figures.ByClerk && m.forbids(q) != nil {
-		q.By = figures.ByService
+func (m Model) nearestAllowed(q stats.Query) stats.Query {
+	if q.By == stats.ByClerk && m.forbids(q) != nil {
+		q.By = stats.ByService
 	}
 	if m.forbids(q) == nil {
 		return q

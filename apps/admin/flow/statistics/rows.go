@@ -10,24 +10,24 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
 	"okienko/office/plan"
+	"okienko/office/stats"
 )
 
 // This file turns a report's rows into tables and charts, for both the screen and the exports.
 
-func isOverTime(by figures.By) bool {
-	return by == figures.ByHour || by == figures.ByDay || by == figures.ByMonth
+func isOverTime(by stats.By) bool {
+	return by == stats.ByHour || by == stats.ByDay || by == stats.ByMonth
 }
 
 // sortedRows returns a sorted copy of a report's rows. Times keep their order, desks go by number, and
 // everything else by most visits.
-func sortedRows(r *figures.Report) []figures.Row {
+func sortedRows(r *stats.Report) []stats.Row {
 	rows := slices.Clone(r.Rows)
-	if r.By == figures.ByDesk {
-		slices.SortStableFunc(rows, func(a, b figures.Row) int { return numberIn(a.Name) - numberIn(b.Name) })
+	if r.By == stats.ByDesk {
+		slices.SortStableFunc(rows, func(a, b stats.Row) int { return numberIn(a.Name) - numberIn(b.Name) })
 	} else if !isOverTime(r.By) {
-		slices.SortStableFunc(rows, func(a, b figures.Row) int { return b.Visits - a.Visits })
+		slices.SortStableFunc(rows, func(a, b stats.Row) int { return b.Visits - a.Visits })
 	}
 	return rows
 }
@@ -41,27 +41,27 @@ func numberIn(text string) int {
 }
 
 // label returns the first cell of a row.
-func (m Model) label(by figures.By, r *figures.Row) phrase.Cell {
+func (m Model) label(by stats.By, r *stats.Row) phrase.Cell {
 	switch {
-	case by == figures.ByNothing:
+	case by == stats.ByNothing:
 		return phrase.TextCell(phrase.T("figures.together"))
-	case r.Key == "" && by == figures.ByClerk && m.namesErasedUntil != "":
+	case r.Key == "" && by == stats.ByClerk && m.namesErasedUntil != "":
 		return phrase.TextCell(phrase.T("names.none"))
 	case r.Key == "":
 		return phrase.TextCell(phrase.T("figures.nobody"))
-	case by == figures.ByClass:
+	case by == stats.ByClass:
 		return phrase.TextCell(phrase.T("class." + r.Key))
-	case by == figures.BySource:
+	case by == stats.BySource:
 		return phrase.TextCell(phrase.T("source." + r.Key))
-	case by == figures.ByDesk && r.Name != "":
+	case by == stats.ByDesk && r.Name != "":
 		return phrase.TextCell(phrase.T("figures.desk", "Number", r.Name))
-	case by == figures.ByHour:
+	case by == stats.ByHour:
 		h := numberIn(r.Key)
 		return phrase.TimeOfDayCell(phrase.Literal(strconv.Itoa(h)+"–"+strconv.Itoa(h+1)), h*60)
-	case by == figures.ByDay:
+	case by == stats.ByDay:
 		d := dateOf(r.Key)
 		return phrase.DateCell(phrase.Literal(calendartext.FormatDate(d)), midnight(d), "d.mm.yyyy")
-	case by == figures.ByMonth:
+	case by == stats.ByMonth:
 		d := dateOf(r.Key + "-01")
 		return phrase.DateCell(monthOf(d).text(), midnight(d), "mm.yyyy")
 	}
@@ -69,13 +69,13 @@ func (m Model) label(by figures.By, r *figures.Row) phrase.Cell {
 }
 
 // axisLabel returns a row's label on a chart's axis.
-func (m Model) axisLabel(by figures.By, r *figures.Row) phrase.Text {
+func (m Model) axisLabel(by stats.By, r *stats.Row) phrase.Text {
 	switch by {
-	case figures.ByHour:
+	case stats.ByHour:
 		return phrase.Literal(timeOfDay(60 * numberIn(r.Key)))
-	case figures.ByDay:
+	case stats.ByDay:
 		return phrase.Literal(midnight(dateOf(r.Key)).Format("2.01"))
-	case figures.ByMonth:
+	case stats.ByMonth:
 		return phrase.Literal(midnight(dateOf(r.Key + "-01")).Format("01.2006"))
 	}
 	return m.label(by, r).Text
@@ -85,11 +85,11 @@ func timeOfDay(minute int) string { return phrase.HourMinute(minute/60, minute%6
 
 // table returns a table of the given measures, without the columns and rows in which nothing was
 // recorded.
-func (m Model) table(r *figures.Report, columns []measure) screen.Table {
+func (m Model) table(r *stats.Report, columns []measure) screen.Table {
 	columns = recordedIn(&r.All, columns)
 	t := screen.Table{
 		Columns: []screen.Column{{Header: byText(r.By)}},
-		Total:   cells(m.label(figures.ByNothing, nil), &r.All, columns, measure.cell),
+		Total:   cells(m.label(stats.ByNothing, nil), &r.All, columns, measure.cell),
 	}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column())
@@ -104,7 +104,7 @@ func (m Model) table(r *figures.Report, columns []measure) screen.Table {
 }
 
 // cells returns a table row: the label, and then the result of cell for each column.
-func cells(label phrase.Cell, f *figures.Figures, columns []measure, cell func(measure, *figures.Figures) phrase.Cell) []phrase.Cell {
+func cells(label phrase.Cell, f *stats.Figures, columns []measure, cell func(measure, *stats.Figures) phrase.Cell) []phrase.Cell {
 	row := append(make([]phrase.Cell, 0, 1+len(columns)), label)
 	for _, c := range columns {
 		row = append(row, cell(c, f))
@@ -121,10 +121,10 @@ const (
 
 // chart returns a chart with a series for each measure. Rows over time keep their order. Other rows
 // become bars, sorted by the last measure.
-func (m Model) chart(r *figures.Report, charted []measure) screen.Chart {
+func (m Model) chart(r *stats.Report, charted []measure) screen.Chart {
 	c := screen.Chart{Form: screen.BarChart, Digits: charted[0].unit.digits()}
 	sortKey := charted[len(charted)-1]
-	var rows []*figures.Row
+	var rows []*stats.Row
 	for i := range r.Rows {
 		if isOverTime(r.By) || sortKey.chartValue(&r.Rows[i].Figures) != screen.NoValue {
 			rows = append(rows, &r.Rows[i])
@@ -137,7 +137,7 @@ func (m Model) chart(r *figures.Report, charted []measure) screen.Chart {
 			c.Form = screen.LineChart
 		}
 	} else {
-		slices.SortStableFunc(rows, func(a, b *figures.Row) int {
+		slices.SortStableFunc(rows, func(a, b *stats.Row) int {
 			return sortKey.chartValue(&b.Figures) - sortKey.chartValue(&a.Figures)
 		})
 		if len(rows) > maxBars {
@@ -158,16 +158,16 @@ func (m Model) chart(r *figures.Report, charted []measure) screen.Chart {
 }
 
 // nameKey returns the key of a department or a service in Model.names.
-func nameKey(by figures.By, id string) string { return string(by) + " " + id }
+func nameKey(by stats.By, id string) string { return string(by) + " " + id }
 
 // namesIn returns the multilingual names of departments and services, for row headings.
 func namesIn(p *plan.Plan) map[string]plan.Names {
 	names := make(map[string]plan.Names, len(p.Departments)+len(p.Services))
 	for _, d := range p.Departments {
-		names[nameKey(figures.ByDepartment, string(d.ID))] = d.Name
+		names[nameKey(stats.ByDepartment, string(d.ID))] = d.Name
 	}
 	for _, s := range p.Services {
-		names[nameKey(figures.ByService, string(s.ID))] = s.Name
+		names[nameKey(stats.ByService, string(s.ID))] = s.Name
 	}
 	return names
 }
@@ -177,7 +177,7 @@ func namesIn(p *plan.Plan) map[string]plan.Names {
 func (m Model) withShortNames() Model {
 	m.names = maps.Clone(m.names)
 	for _, d := range m.plan.Departments {
-		m.names[nameKey(figures.ByDepartment, string(d.ID))] = d.Brief()
+		m.names[nameKey(stats.ByDepartment, string(d.ID))] = d.Brief()
 	}
 	return m
 }

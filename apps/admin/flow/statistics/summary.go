@@ -10,7 +10,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // This file makes the summary, for the screen, the printout and the workbook. It reads
@@ -54,7 +54,7 @@ func (m Model) summary() *screen.Summary {
 
 	const minRows, maxRows = 3, 10
 	room := rows - screen.RankingHead - len(r.Rows)
-	if r.By != figures.ByService && len(r.Rows) > 0 && room >= minRows { // the services get a ranking too
+	if r.By != stats.ByService && len(r.Rows) > 0 && room >= minRows { // the services get a ranking too
 		s.Rankings = append(s.Rankings, m.ranking(services, min(room, maxRows)))
 	}
 	s.Rankings = append(s.Rankings, support...)
@@ -75,7 +75,7 @@ func (m Model) support() []screen.Table {
 	for _, r := range s.Requests {
 		count := phrase.CountCell(r.Count)
 		if r.Count == 0 { // a small count is withheld, and shown as "under" the limit
-			count = phrase.TextCell(phrase.T("figures.support.under", "Number", strconv.Itoa(figures.MinShownRequests)))
+			count = phrase.TextCell(phrase.T("figures.support.under", "Number", strconv.Itoa(stats.MinShownRequests)))
 		}
 		t.Rows = append(t.Rows, []phrase.Cell{phrase.TextCell(phrase.T("figures.need." + string(r.Need))), count})
 	}
@@ -199,7 +199,7 @@ func (m Model) timeline() screen.Table {
 	t.Total = nil
 	t.Chart = m.chart(r, []measure{peopleServed})
 	t.Chart.Axis = phrase.Text{}
-	if r.By != figures.ByDay || len(r.Rows) == 0 {
+	if r.By != stats.ByDay || len(r.Rows) == 0 {
 		return t
 	}
 
@@ -210,7 +210,7 @@ func (m Model) timeline() screen.Table {
 		d := p.from.AddDays(i)
 		labels[i] = phrase.Literal(strconv.Itoa(d.Day))
 		if p.months() != 1 {
-			labels[i] = m.axisLabel(r.By, &figures.Row{Key: d.String()})
+			labels[i] = m.axisLabel(r.By, &stats.Row{Key: d.String()})
 		}
 	}
 	for i := range r.Rows {
@@ -285,7 +285,7 @@ func average(sum, n int, tenths bool) phrase.Cell {
 func (m Model) ranking(which, maxRows int) screen.Table {
 	r := m.shown.reports[which]
 	r.Rows = slices.Clone(r.Rows)
-	slices.SortStableFunc(r.Rows, func(a, b figures.Row) int { return b.People - a.People })
+	slices.SortStableFunc(r.Rows, func(a, b stats.Row) int { return b.People - a.People })
 
 	t := m.table(&r, headlineMeasures)
 	t.Title = phrase.T("figures.ranking." + string(r.By))

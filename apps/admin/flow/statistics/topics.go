@@ -8,18 +8,18 @@ import (
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
-	"okienko/office/figures"
+	"okienko/office/stats"
 )
 
 // topic is a group of measures, such as the waiting times, and has a sheet of its own in the
 // workbook. On the screen, related topics share a tab.
 type topic struct {
 	id               string
-	joins            string       // the topic whose tab shows it; empty if it has a tab of its own
-	columns          []measure    // none if its rows do not follow the grouping
-	charted          []measure    // the series of its chart
-	unfitGroupings   []figures.By // groupings that cannot divide it
-	fallbackGrouping figures.By   // used in place of an unfit one
+	joins            string     // the topic whose tab shows it; empty if it has a tab of its own
+	columns          []measure  // none if its rows do not follow the grouping
+	charted          []measure  // the series of its chart
+	unfitGroupings   []stats.By // groupings that cannot divide it
+	fallbackGrouping stats.By   // used in place of an unfit one
 }
 
 // The IDs of the topics that the code refers to.
@@ -37,7 +37,7 @@ const (
 
 var topics = []topic{
 	// The summary shows no clerks, so a file that is saved from it must not name any.
-	{id: summaryID, unfitGroupings: []figures.By{figures.ByClerk}, fallbackGrouping: figures.ByService},
+	{id: summaryID, unfitGroupings: []stats.By{stats.ByClerk}, fallbackGrouping: stats.ByService},
 	{
 		id:      peopleID,
 		columns: []measure{issued, peopleServed, missed, leftQueue, cancelled},
@@ -58,16 +58,16 @@ var topics = []topic{
 		id:               desksID,
 		columns:          []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak},
 		charted:          []measure{deskBusy, deskPresent},
-		unfitGroupings:   []figures.By{figures.ByService, figures.ByClass, figures.BySource},
-		fallbackGrouping: figures.ByDesk,
+		unfitGroupings:   []stats.By{stats.ByService, stats.ByClass, stats.BySource},
+		fallbackGrouping: stats.ByDesk,
 	},
 	{id: queueID, joins: waitingID},
 	{
 		id:               "appointments",
 		columns:          []measure{booked, onTime, cameLate, noShows},
 		charted:          []measure{noShows, booked},
-		unfitGroupings:   []figures.By{figures.ByDesk, figures.ByClerk, figures.ByClass},
-		fallbackGrouping: figures.ByService,
+		unfitGroupings:   []stats.By{stats.ByDesk, stats.ByClerk, stats.ByClass},
+		fallbackGrouping: stats.ByService,
 	},
 	{
 		id:      estimateID,
@@ -132,7 +132,7 @@ func (m Model) withTopic(id string) Model {
 
 // withClerks shows the tickets of each clerk.
 func (m Model) withClerks() Model {
-	m.by = figures.ByClerk
+	m.by = stats.ByClerk
 	return m.withTopic(peopleID)
 }
 
@@ -144,9 +144,9 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 		t = queueTable(r.Queue)
 	case fairID:
 		// The waits are recast as a report by class, so that the usual table can show them.
-		classes := figures.Report{Query: figures.Query{By: figures.ByClass}, All: r.All}
+		classes := stats.Report{Query: stats.Query{By: stats.ByClass}, All: r.All}
 		for _, class := range r.Fair {
-			classes.Rows = append(classes.Rows, figures.Row{Key: class.Class, Figures: figures.Figures{Wait: class.Wait}})
+			classes.Rows = append(classes.Rows, stats.Row{Key: class.Class, Figures: stats.Figures{Wait: class.Wait}})
 		}
 		t = m.table(&classes, []measure{waitMean, waitNinetieth, waitLongest})
 	default:
@@ -161,12 +161,12 @@ func (m Model) tableOf(of topic) (t screen.Table) {
 
 // queueTable shows the queue's length by quarter of an hour. The chart counts in tenths of a person,
 // whereas a quarter's Mean is in hundredths and its Most in whole people.
-func queueTable(quarters []figures.Quarter) screen.Table {
+func queueTable(quarters []stats.Quarter) screen.Table {
 	mean := screen.Series{Name: queueMean.header()}
 	longest := screen.Series{Name: queueMax.header()}
 	t := screen.Table{
 		Columns: []screen.Column{{Header: phrase.T("figures.from_time")}, queueMean.column(), queueMax.column()},
-		Chart:   screen.Chart{Form: screen.ColumnChart, Axis: byText(figures.ByHour), Digits: 1},
+		Chart:   screen.Chart{Form: screen.ColumnChart, Axis: byText(stats.ByHour), Digits: 1},
 	}
 	for _, q := range quarters {
 		at := phrase.Literal(timeOfDay(q.Minute))

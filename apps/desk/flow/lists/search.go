@@ -13,10 +13,10 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/internal/ui/diary/finder"
 	"okienko/internal/ui/diary/session"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // Two dialogs use package finder to look for tickets, appointments and services. Search calls a
@@ -118,7 +118,7 @@ func (m *Model) askForNames(w part.Env) []part.Intent {
 			continue
 		}
 		_, isAsked := m.search.names[f.appointment.ID]
-		if !isAsked && w.CheckRight(trace.RecordContactView{Bookings: []booking.ID{f.appointment.ID}}) == nil {
+		if !isAsked && w.CheckRight(audittrail.RecordContactView{Bookings: []booking.ID{f.appointment.ID}}) == nil {
 			ids = append(ids, f.appointment.ID)
 		}
 	}

@@ -15,12 +15,12 @@ import (
 	"okienko/cluster/member/internal/service/servicetest"
 	"okienko/cluster/vault"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 const resident booking.Token = "ola"
@@ -122,7 +122,7 @@ func TestAContactIsShownOnlyOnceItsViewIsRecorded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := start(t, withBooking(t, ""), "m1")
 		h.sealBooked(t)
-		if shown, err := h.open(t); err != nil || shown[resident.ID()].Mail != contact.Mail || sent[trace.RecordContactView](h.Office) != 1 {
+		if shown, err := h.open(t); err != nil || shown[resident.ID()].Mail != contact.Mail || sent[audittrail.RecordContactView](h.Office) != 1 {
 			t.Errorf("shown is %v (%v), and sent %v", shown, err, h.Sent())
 		}
 		h.failing = context.DeadlineExceeded
@@ -137,7 +137,7 @@ func TestAContactIsNotShownWithoutTheRight(t *testing.T) {
 		h := start(t, withBooking(t, "a secret a is shared for pins\nboss: zofia gets the PIN 735281"), "m1")
 		h.sealBooked(t)
 		var refused *cluster.RefusedError
-		if _, err := h.open(t); !errors.As(err, &refused) || refused.Code != string(office.NotSignedIn) || sent[trace.RecordContactView](h.Office) > 0 {
+		if _, err := h.open(t); !errors.As(err, &refused) || refused.Code != string(office.NotSignedIn) || sent[audittrail.RecordContactView](h.Office) > 0 {
 			t.Errorf("nobody is signed in: %v, and sent %v", err, h.Sent())
 		}
 	})

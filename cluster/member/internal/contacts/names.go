@@ -10,11 +10,11 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/text/contact"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // This file answers the requests of the diary, the staff's view of appointments, for the surnames
@@ -42,7 +42,7 @@ func (c *KeyManager) weekNames(ctx context.Context, from service.Asker, args jso
 
 	names := c.namesOf(ctx, asked)
 	shown := slices.DeleteFunc(asked, func(b booking.Booking) bool { return names[b.ID] == "" })
-	return names, c.recordUse(ctx, from, trace.ForWeek, shown)
+	return names, c.recordUse(ctx, from, audittrail.ForWeek, shown)
 }
 
 // namesToPrint answers cluster.AboutNamesToPrint. Unlike weekNames, it also records the bookings
@@ -52,7 +52,7 @@ func (c *KeyManager) namesToPrint(ctx context.Context, from service.Asker, args 
 	if err != nil {
 		return nil, err
 	}
-	return c.namesOf(ctx, asked), c.recordUse(ctx, from, trace.ForPrint, asked)
+	return c.namesOf(ctx, asked), c.recordUse(ctx, from, audittrail.ForPrint, asked)
 }
 
 // namesOf returns the decrypted surnames of the bookings that have one.
@@ -98,7 +98,7 @@ func (c *KeyManager) searchContacts(ctx context.Context, from service.Asker, arg
 		_, isHit := found[b.ID]
 		return !isHit
 	})
-	return found, c.recordUse(ctx, from, trace.ForSearch, hits)
+	return found, c.recordUse(ctx, from, audittrail.ForSearch, hits)
 }
 
 // permittedAmong is like permitted, for the bookings whose IDs a question lists in args.
@@ -125,7 +125,7 @@ func (c *KeyManager) permitted(from service.Asker, isWanted func(*booking.Bookin
 	at := queue.At(c.host.Now())
 	c.host.Read(func(s *office.State) {
 		forbids := func(id booking.ID) *queue.Refusal {
-			return s.Forbids(string(from.Machine), from.Client, trace.RecordContactView{Bookings: []booking.ID{id}}, at)
+			return s.Forbids(string(from.Machine), from.Client, audittrail.RecordContactView{Bookings: []booking.ID{id}}, at)
 		}
 
 		// Asking about no booking in particular shows whether the asker must sign in.
@@ -155,16 +155,16 @@ func (c *KeyManager) permitted(from service.Asker, isWanted func(*booking.Bookin
 
 // recordUse records a use of contacts in the audit trail, except for the bookings whose use the
 // trail already has. If two members record the same week at once, the rules keep one entry.
-func (c *KeyManager) recordUse(ctx context.Context, from service.Asker, use trace.ContactUse, bookings []booking.Booking) error {
+func (c *KeyManager) recordUse(ctx context.Context, from service.Asker, use audittrail.ContactUse, bookings []booking.Booking) error {
 	var ids []booking.ID
 	at := queue.At(c.host.Now())
 	c.host.Read(func(s *office.State) {
 		by := queue.Actor{Machine: string(from.Machine), Person: string(s.People.Who(string(from.Machine), from.Client, at))}
-		ids = use.ToRecord(trace.Office{Queue: &s.Queue, Bookings: &s.Bookings}, bookings, by, at)
+		ids = use.ToRecord(audittrail.Office{Queue: &s.Queue, Bookings: &s.Bookings}, bookings, by, at)
 	})
 
-	for batch := range slices.Chunk(ids, trace.MaxContacts) {
-		if err := c.recordContactView(ctx, from, trace.RecordContactView{Bookings: batch, Use: use}); err != nil {
+	for batch := range slices.Chunk(ids, audittrail.MaxContacts) {
+		if err := c.recordContactView(ctx, from, audittrail.RecordContactView{Bookings: batch, Use: use}); err != nil {
 			return err
 		}
 	}

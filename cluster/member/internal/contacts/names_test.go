@@ -8,9 +8,9 @@ import (
 
 	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/feature"
-	"okienko/office/trace"
 )
 
 func TestNoSurnameIsShownWithoutItsRecord(t *testing.T) {
@@ -34,7 +34,7 @@ func TestNoSurnameIsShownWithoutItsRecord(t *testing.T) {
 func TestTheRulesKeepOneRecordOfAWeekADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := withBooking(t, "").Member("m1")
-		view := trace.RecordContactView{Bookings: []booking.ID{resident.ID()}, Use: trace.ForWeek}
+		view := audittrail.RecordContactView{Bookings: []booking.ID{resident.ID()}, Use: audittrail.ForWeek}
 		for i, want := range []int{1, 1, 2, 2} { // at 9:00, 18:00, 3:00 and 12:00
 			if answer, err := h.Submit(t.Context(), view); err != nil || answer.Refusal != nil {
 				t.Fatal(err, answer.Refusal)

@@ -10,9 +10,9 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/text/contact"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/machines"
-	"okienko/office/trace"
 )
 
 // This file lets staff read contacts. Every read needs a right, and is recorded in the audit trail
@@ -28,13 +28,13 @@ var (
 // bookings.
 func (c *KeyManager) answerContacts(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var ids []booking.ID
-	if json.Unmarshal(args, &ids) != nil || len(ids) > trace.MaxContacts {
+	if json.Unmarshal(args, &ids) != nil || len(ids) > audittrail.MaxContacts {
 		return nil, service.ErrWrongRequest
 	}
 	if err := c.CheckReady(); err != nil {
 		return nil, err
 	}
-	if _, err := service.Permit(c.host, from, trace.RecordContactView{Bookings: ids}); err != nil {
+	if _, err := service.Permit(c.host, from, audittrail.RecordContactView{Bookings: ids}); err != nil {
 		return nil, err
 	}
 
@@ -42,7 +42,7 @@ func (c *KeyManager) answerContacts(ctx context.Context, from service.Asker, arg
 	if len(contacts) == 0 {
 		return contacts, nil
 	}
-	return contacts, c.recordContactView(ctx, from, trace.RecordContactView{Bookings: slices.Sorted(maps.Keys(contacts))})
+	return contacts, c.recordContactView(ctx, from, audittrail.RecordContactView{Bookings: slices.Sorted(maps.Keys(contacts))})
 }
 
 // findPhone answers cluster.AboutFindPhone with the bookings that have a telephone number. That
@@ -61,7 +61,7 @@ func (c *KeyManager) findPhone(ctx context.Context, from service.Asker, args jso
 	}
 
 	mayOpen := func(id booking.ID) error {
-		_, err := service.Permit(c.host, from, trace.RecordContactView{Bookings: []booking.ID{id}})
+		_, err := service.Permit(c.host, from, audittrail.RecordContactView{Bookings: []booking.ID{id}})
 		return err
 	}
 	if err := mayOpen(""); err != nil { // no booking is named, so the right in any department will do
@@ -74,8 +74,8 @@ func (c *KeyManager) findPhone(ctx context.Context, from service.Asker, args jso
 	}
 
 	// One record of the audit trail can list only so many bookings. The latest ones are kept.
-	ids = ids[max(0, len(ids)-trace.MaxContacts):]
-	return ids, c.recordContactView(ctx, from, trace.RecordContactView{Bookings: ids})
+	ids = ids[max(0, len(ids)-audittrail.MaxContacts):]
+	return ids, c.recordContactView(ctx, from, audittrail.RecordContactView{Bookings: ids})
 }
 
 // bookingsWith returns the bookings that have the given normalized telephone number, earliest
@@ -135,7 +135,7 @@ func (c *KeyManager) decryptAll(ctx context.Context, sealed []booking.Booking) m
 
 // recordContactView records a view in the audit trail. The command is sent in the name of the
 // asking machine and person, so the rules check the right again.
-func (c *KeyManager) recordContactView(ctx context.Context, from service.Asker, view trace.RecordContactView) error {
+func (c *KeyManager) recordContactView(ctx context.Context, from service.Asker, view audittrail.RecordContactView) error {
 	ctx, cancel := context.WithTimeout(ctx, service.SubmitTimeout)
 	defer cancel()
 	view.Client = from.Client

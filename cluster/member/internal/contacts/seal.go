@@ -13,10 +13,10 @@ import (
 	"okienko/cluster/vault"
 	"okienko/internal/text/contact"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/feature"
 	"okienko/office/machines"
-	"okienko/office/trace"
 )
 
 // Before a program sends a command with a resident's contact, it asks a holder to encrypt that
@@ -56,7 +56,7 @@ func (c *KeyManager) resealContact(ctx context.Context, from service.Asker, args
 	if err := c.readyForDiary(); err != nil {
 		return nil, err
 	}
-	if _, err := service.Permit(c.host, from, trace.RecordContactView{Bookings: []booking.ID{q.Booking}}); err != nil {
+	if _, err := service.Permit(c.host, from, audittrail.RecordContactView{Bookings: []booking.ID{q.Booking}}); err != nil {
 		return nil, err
 	}
 

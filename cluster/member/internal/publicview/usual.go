@@ -2,9 +2,9 @@ package publicview
 
 import (
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/manifest"
 	"okienko/office/public"
+	"okienko/office/stats"
 )
 
 // usualWaits contains the usual waits by hour, and the quiet hours, computed from past days. It is
@@ -42,7 +42,7 @@ func (p *publisher) readUsual(s *office.State) func() {
 	quiet := public.NewQuietHours(&s.Queue.Plan)
 	return func() {
 		var week public.Week
-		var sum figures.Summary
+		var sum stats.Summary
 		missing := p.Summaries.Each(days, func(b []byte) bool {
 			if sum.Decode(b) == nil {
 				week.Add(&sum)

@@ -7,19 +7,19 @@ import (
 
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/queue"
-	"okienko/office/trace"
+	"okienko/office/stats"
 )
 
 // answerFigures answers AboutFigures. It adds up the summaries of the days that the question
 // covers, and returns the report.
 func (a *archive) answerFigures(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
-	var q figures.Query
+	var q stats.Query
 	if json.Unmarshal(args, &q) != nil || !q.Asks() {
 		return nil, service.ErrWrongRequest
 	}
@@ -30,7 +30,7 @@ func (a *archive) answerFigures(ctx context.Context, from service.Asker, args js
 	a.workMu.Lock() // CPU-heavy, so one at a time
 	defer a.workMu.Unlock()
 	sealed, unsealed, today := a.daysFor(q)
-	fold := figures.NewFold(q)
+	fold := stats.NewFold(q)
 	missing, err := a.foldSealed(ctx, fold, sealed)
 	if err != nil {
 		return nil, err
@@ -54,21 +54,21 @@ func (a *archive) answerFigures(ctx context.Context, from service.Asker, args js
 
 // checkFiguresRight checks the asker's right to figures in the requested department, or office-wide if none
 // is named. Per-clerk figures require a manager's machine and a separate right.
-func (a *archive) checkFiguresRight(from service.Asker, q figures.Query) error {
-	what := trace.Figures
-	if q.By == figures.ByClerk {
-		what = trace.PersonsFigures
+func (a *archive) checkFiguresRight(from service.Asker, q stats.Query) error {
+	what := audittrail.Figures
+	if q.By == stats.ByClerk {
+		what = audittrail.PersonsFigures
 		if from.Role != machines.Admin {
 			return service.ErrNotAllowed
 		}
 	}
-	_, err := service.Permit(a.host, from, trace.ExportOf(what, q.Department))
+	_, err := service.Permit(a.host, from, audittrail.ExportOf(what, q.Department))
 	return err
 }
 
 // daysFor returns the addresses of the sealed days that a question covers, and the summaries of the
 // unsealed ones. The result today reports whether one of them is still open.
-func (a *archive) daysFor(q figures.Query) (sealed []manifest.Sum, unsealed []figures.Summary, today bool) {
+func (a *archive) daysFor(q stats.Query) (sealed []manifest.Sum, unsealed []stats.Summary, today bool) {
 	a.host.Read(func(s *office.State) {
 		sealed = sealedFiles(s, q.Covers)
 		days := s.Queue.Past[:len(s.Queue.Past):len(s.Queue.Past)] // clipped, so that append copies
@@ -81,7 +81,7 @@ func (a *archive) daysFor(q figures.Query) (sealed []manifest.Sum, unsealed []fi
 			zone, err := time.LoadLocation(day.Arranged.Zone)
 			if q.Covers(day.Day.Date) && err == nil {
 				now := max(s.Queue.Now, queue.At(a.host.Now()))
-				unsealed = append(unsealed, figures.Summarize(history.Of(day), zone, now))
+				unsealed = append(unsealed, stats.Summarize(history.Of(day), zone, now))
 			}
 		}
 	})
@@ -93,7 +93,7 @@ func (a *archive) daysFor(q figures.Query) (sealed []manifest.Sum, unsealed []fi
 const maxSummariesPerRequest = 31
 
 // foldSealed adds the summaries of sealed days to fold and returns how many are missing.
-func (a *archive) foldSealed(ctx context.Context, fold *figures.Fold, days []manifest.Sum) (missing int, err error) {
+func (a *archive) foldSealed(ctx context.Context, fold *stats.Fold, days []manifest.Sum) (missing int, err error) {
 	// Make a limited number of the missing summaries first.
 	made := 0
 	for _, file := range days {
@@ -108,7 +108,7 @@ func (a *archive) foldSealed(ctx context.Context, fold *figures.Fold, days []man
 		}
 	}
 
-	var sum figures.Summary
+	var sum stats.Summary
 	undecodable := 0
 	missing = a.Summaries.Each(days, func(b []byte) bool {
 		if err := sum.Decode(b); err != nil {

@@ -13,19 +13,19 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/internal/service/servicetest"
 	"okienko/cluster/summary"
-	"okienko/office/figures"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/office/trace"
+	"okienko/office/stats"
 )
 
 var (
 	manager = service.Asker{Machine: "boss", Role: machines.Admin, Client: "boss"}
 	desk    = service.Asker{Machine: "pc1", Role: machines.Desk, Client: "pc1"}
-	week    = figures.Query{From: "2026-11-23", To: "2026-11-29"}
+	week    = stats.Query{From: "2026-11-23", To: "2026-11-29"}
 )
 
 // sealedMonday runs the service in an office that has issued one ticket on a sealed day. The lines
@@ -72,12 +72,12 @@ func store(t *testing.T, cfg Config, file []byte) manifest.Sum {
 
 func TestADayIsMissingUntilItsFileArrives(t *testing.T) {
 	h, cfg, file := sealedMonday(t, "", new(atomic.Bool))
-	var before, after figures.Report
+	var before, after stats.Report
 	if err := h.Answer(t.Context(), desk, cluster.AboutFigures, week, &before); err != nil || before.Missing != 1 {
 		t.Errorf("figures without the file: got %+v, %v; want Missing 1", before, err)
 	}
 	var found cluster.Traces
-	if err := h.Answer(t.Context(), manager, cluster.AboutTrace, trace.Query{}, &found); err != nil || found.Missing != 1 {
+	if err := h.Answer(t.Context(), manager, cluster.AboutTrace, audittrail.Query{}, &found); err != nil || found.Missing != 1 {
 		t.Errorf("the audit trail without the file: got %+v, %v; want Missing 1", found, err)
 	}
 	store(t, cfg, file)
@@ -90,11 +90,11 @@ func TestASealedDaysRequestsAreToldOnceItsMonthIsOver(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h, cfg, file := sealedMonday(t, "", new(atomic.Bool))
 		store(t, cfg, file)
-		for now, want := range map[string][]figures.Requests{"2026-11-30": nil, "2026-12-01": {{Need: queue.SignLanguage}}} {
+		for now, want := range map[string][]stats.Requests{"2026-11-30": nil, "2026-12-01": {{Need: queue.SignLanguage}}} {
 			at, _ := time.Parse(time.DateOnly, now)
 			a := &archive{host: hostAt{h, at}, Config: cfg}
 			answer, err := a.answerFigures(t.Context(), manager, []byte(`{"from": "2026-01-01", "to": "2026-12-31"}`))
-			if r, _ := answer.(figures.Report); err != nil || !slices.Equal(r.Support.Requests, want) {
+			if r, _ := answer.(stats.Report); err != nil || !slices.Equal(r.Support.Requests, want) {
 				t.Errorf("on %s: got %+v, %v; want %+v", now, r.Support, err, want)
 			}
 		}
@@ -136,9 +136,9 @@ func TestWhatIsAboutPeopleTakesAManager(t *testing.T) {
 	nobody := manager
 	nobody.Client = "another window"
 	byClerk := week
-	byClerk.By = figures.ByClerk
+	byClerk.By = stats.ByClerk
 	for from, allowed := range map[service.Asker]bool{manager: true, nobody: false, desk: false} {
-		for about, asked := range map[string]any{cluster.AboutFigures: byClerk, cluster.AboutTrace: trace.Query{}, cluster.AboutTicket: struct{}{}} {
+		for about, asked := range map[string]any{cluster.AboutFigures: byClerk, cluster.AboutTrace: audittrail.Query{}, cluster.AboutTicket: struct{}{}} {
 			if err := h.Answer(t.Context(), from, about, asked, nil); (err == nil) != allowed {
 				t.Errorf("%+v asks about %s: %v", from, about, err)
 			}

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"okienko/office"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/manifest"
+	"okienko/office/stats"
 )
 
 // summaryLoop summarizes days as they are sealed or fetched.
@@ -71,5 +71,5 @@ func (a *archive) summarizeDay(address manifest.Sum) error {
 	if err != nil {
 		return err
 	}
-	return a.Summaries.Put(address, figures.Summarize(day, zone, 0).Encode())
+	return a.Summaries.Put(address, stats.Summarize(day, zone, 0).Encode())
 }

@@ -7,9 +7,9 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/account"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/manifest"
-	"okienko/office/trace"
 )
 
 // answerTicket answers AboutTicket with the history of one ticket, called its account. The asker
@@ -19,7 +19,7 @@ func (a *archive) answerTicket(ctx context.Context, from service.Asker, args jso
 	if json.Unmarshal(args, &q) != nil {
 		return nil, service.ErrWrongRequest
 	}
-	if _, err := service.Permit(a.host, from, trace.RecordAuditView{}); err != nil {
+	if _, err := service.Permit(a.host, from, audittrail.RecordAuditView{}); err != nil {
 		return nil, err
 	}
 

@@ -10,11 +10,11 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/manifest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // This file searches the audit trail, whose entries are spread over the days' files. Results come
@@ -29,11 +29,11 @@ const maxSkipped = 100 * cluster.MaxTraced
 
 // answerTrace answers AboutTrace, if the asker may read the audit trail.
 func (a *archive) answerTrace(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
-	var q trace.Query
+	var q audittrail.Query
 	if json.Unmarshal(args, &q) != nil || q.Skip < 0 || q.Skip > maxSkipped {
 		return nil, service.ErrWrongRequest
 	}
-	if _, err := service.Permit(a.host, from, trace.RecordAuditView{Filter: q.Filter}); err != nil {
+	if _, err := service.Permit(a.host, from, audittrail.RecordAuditView{Filter: q.Filter}); err != nil {
 		return nil, err
 	}
 
@@ -63,7 +63,7 @@ type bounds struct{ days, entries int }
 // matches in the unsealed days, and from the last b.days of the sealed days, which it loads with
 // read.
 func (b bounds) search(
-	q trace.Query, sealed []sealedDay, unsealed []queue.Traced, zone *time.Location, read func(sealedDay) (history.Day, error),
+	q audittrail.Query, sealed []sealedDay, unsealed []queue.Traced, zone *time.Location, read func(sealedDay) (history.Day, error),
 ) (any, error) {
 	matches := newestMatches{query: q, limit: q.Skip + b.entries}
 	if extra := len(sealed) - b.days; extra > 0 {
@@ -80,7 +80,7 @@ func (b bounds) search(
 		case err != nil:
 			return nil, err
 		default:
-			matches.add(trace.Search(q.Filter, day))
+			matches.add(audittrail.Search(q.Filter, day))
 		}
 	}
 	return matches.result(), nil
@@ -89,7 +89,7 @@ func (b bounds) search(
 // newestMatches keeps the newest matches and only counts the rest, so that a search over years holds just
 // one answer and one day in memory.
 type newestMatches struct {
-	query   trace.Query
+	query   audittrail.Query
 	since   queue.Moment // earlier entries are left to a follow-up request
 	kept    []queue.Traced
 	limit   int // maximum length of kept
@@ -104,7 +104,7 @@ func (n *newestMatches) add(found []queue.Traced) {
 			n.kept = append(n.kept, e)
 		}
 	}
-	slices.SortStableFunc(n.kept, trace.Newer)
+	slices.SortStableFunc(n.kept, audittrail.Newer)
 	n.kept = slices.Clip(n.kept[:min(len(n.kept), n.limit)])
 }
 
@@ -120,13 +120,13 @@ func (n *newestMatches) result() cluster.Traces {
 
 // older returns the cursor for the next page, or nil if there is none. That page begins after the
 // last entry returned, or at the days that were not searched yet.
-func (n *newestMatches) older() *trace.Cursor {
+func (n *newestMatches) older() *audittrail.Cursor {
 	switch {
 	case n.found > len(n.kept):
 		// Several entries can have the same time, so the cursor includes that time and skips the
 		// entries already returned.
 		last := n.kept[len(n.kept)-1].At
-		c := &trace.Cursor{To: last + 1}
+		c := &audittrail.Cursor{To: last + 1}
 		for _, e := range n.kept {
 			if e.At == last {
 				c.Skip++
@@ -134,7 +134,7 @@ func (n *newestMatches) older() *trace.Cursor {
 		}
 		return c
 	case n.since > n.query.From:
-		return &trace.Cursor{To: n.since}
+		return &audittrail.Cursor{To: n.since}
 	}
 	return nil
 }
@@ -159,7 +159,7 @@ func (d sealedDay) completeFrom(zone *time.Location) queue.Moment {
 
 // searchUnsealed searches the unsealed days. It also returns the sealed days that may hold matches,
 // and the office's time zone.
-func (a *archive) searchUnsealed(f trace.Filter) (sealed []sealedDay, found []queue.Traced, zone *time.Location) {
+func (a *archive) searchUnsealed(f audittrail.Filter) (sealed []sealedDay, found []queue.Traced, zone *time.Location) {
 	a.host.Read(func(s *office.State) {
 		zone = zoneOf(s.Queue.Plan.Zone)
 		within := datesOf(f, zone, s.History.Sealed)
@@ -173,7 +173,7 @@ func (a *archive) searchUnsealed(f trace.Filter) (sealed []sealedDay, found []qu
 		for _, day := range append(slices.Clone(s.Queue.Past), s.Queue.Today()) {
 			days = append(days, history.Of(day))
 		}
-		found = trace.Search(f, days...)
+		found = audittrail.Search(f, days...)
 	})
 	return sealed, found, zone
 }
@@ -192,7 +192,7 @@ func zoneOf(name string) *time.Location {
 // Changes made after a day was sealed are in the next day's file, so the range extends
 // maxClosureDays beyond the end of f. It begins at the last sealed day before f, which may have
 // stayed open for long, as after the restore of an old backup.
-func datesOf(f trace.Filter, zone *time.Location, seals []history.Seal) func(date string) bool {
+func datesOf(f audittrail.Filter, zone *time.Location, seals []history.Seal) func(date string) bool {
 	from, to := "", "9999"
 	if f.From > 0 {
 		first := calendar.DateOf(f.From.Time(), zone).String()

@@ -8,10 +8,10 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/cluster"
+	"okienko/office/audittrail"
 	"okienko/office/calendar"
 	"okienko/office/history"
 	"okienko/office/queue"
-	"okienko/office/trace"
 	"okienko/test/kit/property"
 )
 
@@ -21,17 +21,17 @@ func TestPagingReturnsEveryEntryOnce(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		days := someDays(t)
 		limit := bounds{rapid.IntRange(20, 30).Draw(t, "days at once"), rapid.IntRange(1, 9).Draw(t, "entries at once")}
-		f := trace.Filter{Machine: rapid.SampledFrom([]string{"", "m1"}).Draw(t, "machine")}
+		f := audittrail.Filter{Machine: rapid.SampledFrom([]string{"", "m1"}).Draw(t, "machine")}
 		if rapid.Bool().Draw(t, "between days") {
 			f.From = at(rapid.IntRange(0, 80).Draw(t, "from"), 0)
 			f.To = at(rapid.IntRange(0, 120).Draw(t, "to"), 0)
 		}
 		var want, got []queue.Traced
 		for _, d := range slices.Backward(days) {
-			want = append(want, trace.Search(f, d)...)
+			want = append(want, audittrail.Search(f, d)...)
 		}
-		slices.SortStableFunc(want, trace.Newer)
-		for q := (trace.Query{Filter: f}); ; {
+		slices.SortStableFunc(want, audittrail.Newer)
+		for q := (audittrail.Query{Filter: f}); ; {
 			told := answer(t, limit, q, days)
 			if len(told.Entries) > limit.entries || told.Found < len(told.Entries) {
 				t.Fatalf("%d of %d entries are told at once", len(told.Entries), told.Found)
@@ -77,7 +77,7 @@ func someDays(t *rapid.T) (days []history.Day) {
 func TestASearchReadsTheLastDayBeforeItsRange(t *testing.T) {
 	from := queue.At(time.Date(2026, 11, 20, 0, 0, 0, 0, time.UTC))
 	seals := []history.Seal{{Date: "2026-11-09"}, {Date: "2026-11-10"}, {Date: "2026-11-20"}}
-	within := datesOf(trace.Filter{From: from}, time.UTC, seals)
+	within := datesOf(audittrail.Filter{From: from}, time.UTC, seals)
 	for i, want := range []bool{false, true, true} {
 		if got := within(seals[i].Date); got != want {
 			t.Errorf("the file of %s is read: got %v, want %v", seals[i].Date, got, want)
@@ -86,7 +86,7 @@ func TestASearchReadsTheLastDayBeforeItsRange(t *testing.T) {
 }
 
 // answer returns a member's answer to q when all the days are sealed.
-func answer(t *rapid.T, limit bounds, q trace.Query, days []history.Day) cluster.Traces {
+func answer(t *rapid.T, limit bounds, q audittrail.Query, days []history.Day) cluster.Traces {
 	var seals []history.Seal
 	for _, d := range days {
 		seals = append(seals, history.Seal{Date: d.Date})

@@ -7,10 +7,10 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/manifest"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // answerWorkingDay answers AboutWorkingDay with one past day for a window to simulate. A member
@@ -20,7 +20,7 @@ func (a *archive) answerWorkingDay(_ context.Context, from service.Asker, args j
 	if json.Unmarshal(args, &want) != nil {
 		return nil, service.ErrWrongRequest
 	}
-	if _, err := service.Permit(a.host, from, trace.ExportOf(trace.Figures, "")); err != nil {
+	if _, err := service.Permit(a.host, from, audittrail.ExportOf(audittrail.Figures, "")); err != nil {
 		return nil, err
 	}
 

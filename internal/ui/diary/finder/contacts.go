@@ -7,9 +7,9 @@ import (
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/refusal"
 	"okienko/office"
+	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/queue"
-	"okienko/office/trace"
 )
 
 // ContactSearch is a search for a surname, a mail address or a telephone number. A member must
@@ -59,7 +59,7 @@ func (c *ContactSearch) Start(s session.Session, q Query, tag string) []session.
 	}
 
 	*c = ContactSearch{progress: Progress{tag: tag}}
-	switch r := s.Forbids(trace.RecordContactView{}); {
+	switch r := s.Forbids(audittrail.RecordContactView{}); {
 	case r != nil:
 		c.failure = refusal.Text(r)
 	case s.MustSignInFor(booking.Booking{}): // a view of no booking in particular is never forbidden

@@ -9,10 +9,10 @@ import (
 
 	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/stats"
 )
 
 var departments = []plan.Names{
@@ -80,8 +80,8 @@ func (t Town) days() (all []time.Time) {
 }
 
 // Figures answers a query as a member does.
-func (t Town) Figures(q figures.Query) (figures.Report, error) {
-	fold := figures.NewFold(q)
+func (t Town) Figures(q stats.Query) (stats.Report, error) {
+	fold := stats.NewFold(q)
 	for _, d := range t.days() {
 		if q.Covers(d.Format(time.DateOnly)) {
 			fold.Add(t.day(d))
@@ -103,8 +103,8 @@ var needs = []queue.Need{
 var arrivals = []int{13, 22, 29, 26, 18, 15, 17, 9, 21, 14}
 
 // day invents a day's visits, the clerks' presence and the requests for support.
-func (t Town) day(date time.Time) *figures.Summary {
-	s := &figures.Summary{Date: date.Format(time.DateOnly), Words: []string{""}}
+func (t Town) day(date time.Time) *stats.Summary {
+	s := &stats.Summary{Date: date.Format(time.DateOnly), Words: []string{""}}
 	random := rand.New(rand.NewPCG(uint64(date.YearDay()), 1))
 	for i, usual := range arrivals {
 		hour := 8 + i
@@ -122,7 +122,7 @@ func (t Town) day(date time.Time) *figures.Summary {
 		}
 		for d := range t.Departments {
 			busy := 2800 / (d + 1)
-			s.Presence = append(s.Presence, figures.Presence{
+			s.Presence = append(s.Presence, stats.Presence{
 				Desk:       word(s, "desk", d),
 				Clerk:      word(s, "Anna ", d),
 				Department: word(s, "d", d),
@@ -136,7 +136,7 @@ func (t Town) day(date time.Time) *figures.Summary {
 	}
 
 	for d := range t.Departments {
-		s.Desks = append(s.Desks, figures.Name{ID: word(s, "desk", d), Name: word(s, d+1)})
+		s.Desks = append(s.Desks, stats.Name{ID: word(s, "desk", d), Name: word(s, d+1)})
 	}
 	for i, need := range needs {
 		if t.Records && date.YearDay()%(1+3*i) == 0 {
@@ -149,10 +149,10 @@ func (t Town) day(date time.Time) *figures.Summary {
 // visit adds a random visit that begins in the given hour. All its times are in seconds, and its
 // wait grows with the argument wait. Of 100 visits, about 3 are missed, 1 leaves before the call, 4
 // are preferential and 4 are overtaken. If t.Records is set, 15 more come with an appointment.
-func (t Town) visit(s *figures.Summary, hour, wait int, random *rand.Rand) {
+func (t Town) visit(s *stats.Summary, hour, wait int, random *rand.Rand) {
 	service := random.IntN(1 + random.IntN(t.Services)) // the first services are the most frequent
 	d := service % t.Departments
-	v := figures.Visit{
+	v := stats.Visit{
 		Service:    word(s, "s", service),
 		Department: word(s, "d", d),
 		Desk:       word(s, "desk", d),
@@ -161,7 +161,7 @@ func (t Town) visit(s *figures.Summary, hour, wait int, random *rand.Rand) {
 		Source:     word(s, queue.FromKiosk),
 		First:      true,
 		Called:     true,
-		End:        figures.Served,
+		End:        stats.Served,
 		Began:      3600*hour + random.IntN(3600),
 		Wait:       wait/2 + random.IntN(1+random.IntN(12*wait/(2+d%7))),
 		Way:        20 + random.IntN(40),
@@ -174,13 +174,13 @@ func (t Town) visit(s *figures.Summary, hour, wait int, random *rand.Rand) {
 
 	switch percentile := random.IntN(100); {
 	case percentile < 3:
-		v.End, v.Stay = figures.Missed, -1
+		v.End, v.Stay = stats.Missed, -1
 	case percentile < 4:
-		v.End, v.Stay, v.Called = figures.Left, -1, false
+		v.End, v.Stay, v.Called = stats.Left, -1, false
 	case percentile < 8:
 		v.Class, v.Wait = word(s, queue.Preferential), v.Wait/3
 	case percentile < 12:
-		s.Overs = append(s.Overs, figures.Over{
+		s.Overs = append(s.Overs, stats.Over{
 			Visit:   len(s.Visits),
 			Seconds: v.Wait / 2,
 			Number:  word(s, "A031"),
@@ -189,17 +189,17 @@ func (t Town) visit(s *figures.Summary, hour, wait int, random *rand.Rand) {
 			Rail:    word(s, "score"),
 		})
 	case t.Records && percentile < 27:
-		s.Appointments = append(s.Appointments, figures.Appointment{
-			Service: v.Service, Department: v.Department, Source: v.Source, Hour: hour, Turnout: figures.Turnout(max(0, percentile-24)),
+		s.Appointments = append(s.Appointments, stats.Appointment{
+			Service: v.Service, Department: v.Department, Source: v.Source, Hour: hour, Turnout: stats.Turnout(max(0, percentile-24)),
 		})
 	case t.Records && d == 0:
-		v.Result = figures.CouldBeDone + figures.Outcome(percentile/95)
+		v.Result = stats.CouldBeDone + stats.Outcome(percentile/95)
 	}
 	s.Visits = append(s.Visits, v)
 }
 
 // word returns the index of a text among the words of a summary, and adds it if it is new.
-func word(s *figures.Summary, parts ...any) int {
+func word(s *stats.Summary, parts ...any) int {
 	w := fmt.Sprint(parts...)
 	if !slices.Contains(s.Words, w) {
 		s.Words = append(s.Words, w)
