@@ -8,7 +8,7 @@ import (
 	"net/netip"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/vault"
 	"okienko/internal/machine/config"
@@ -64,7 +63,7 @@ func (c *computer) dayFile(seal history.Seal) []byte {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	store, err := blob.Open(filepath.Join(c.dir, "data", "blobs"), nil)
+	store, err := clustertest.OpenBlobs(filepath.Join(c.dir, "data", "blobs"))
 	if err != nil {
 		c.t.Fatal(err)
 	}

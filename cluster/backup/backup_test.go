@@ -14,7 +14,7 @@ import (
 	"filippo.io/age"
 
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/joining"
 	"okienko/office/history"
 	"okienko/office/manifest"

@@ -11,7 +11,7 @@ import (
 
 	"filippo.io/age"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/sys/durable"
 	"okienko/office/wire"
 )

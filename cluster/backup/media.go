@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 	"okienko/office/signage"

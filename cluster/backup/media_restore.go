@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/joining"
 	"okienko/internal/sys/durable"
 	"okienko/office/manifest"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/signage"

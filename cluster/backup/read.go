@@ -12,7 +12,7 @@ import (
 
 	"filippo.io/age"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/office"
 	"okienko/office/manifest"
 	"okienko/office/wire"

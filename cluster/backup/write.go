@@ -14,7 +14,7 @@ import (
 
 	"filippo.io/age"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/office"
 	"okienko/office/manifest"
 )

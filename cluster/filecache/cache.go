@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/sys/disk"
 	"okienko/internal/sys/sleep"
 	"okienko/office/manifest"

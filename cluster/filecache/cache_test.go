@@ -14,8 +14,8 @@ import (
 	"go.uber.org/goleak"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"

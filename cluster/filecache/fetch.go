@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )

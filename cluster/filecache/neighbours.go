@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/sys/sleep"
 )
 

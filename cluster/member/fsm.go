@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/store"
 	"okienko/office"
 	"okienko/office/machines"

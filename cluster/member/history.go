@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/erasing"
 	"okienko/cluster/member/internal/fault"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"

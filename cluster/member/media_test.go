@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/machines"

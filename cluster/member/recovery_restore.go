@@ -14,7 +14,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/backups"
 	"okienko/cluster/member/internal/fault"

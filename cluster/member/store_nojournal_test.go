@@ -8,7 +8,7 @@ import (
 
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 	"okienko/test/kit/virtual"
 )
 

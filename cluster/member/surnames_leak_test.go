@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member"
 	"okienko/internal/mail/mailtest"
 	"okienko/office"

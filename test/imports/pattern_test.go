@@ -60,9 +60,9 @@ func TestPatterns(t *testing.T) {
 		want bool
 	}{
 		{"cluster", "okienko/cluster", true},
-		{"cluster", "okienko/cluster/blob", false},
+		{"cluster", "okienko/cluster/internal/blob", false},
 		{"cluster/...", "okienko/cluster", true},
-		{"cluster/...", "okienko/cluster/member/journal", true},
+		{"cluster/...", "okienko/cluster/member/internal/journal", true},
 		{"cluster/...", "okienko/clusters", false},
 		{"cluster/... !cluster/member/...", "okienko/cluster/member", false},
 		{"apps/*", "okienko/apps/desk", true},

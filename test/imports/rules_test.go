@@ -79,12 +79,12 @@ var rules = []struct {
 
 	{product + " !cluster/member/... !apps/member/...", "cluster/member/... " + raft, "only a member holds the log"},
 	{
-		"cluster/member/internal/... !cluster/member/internal/store !cluster/member/internal/transport !cluster/member/internal/fork",
+		"cluster/member/internal/... !cluster/member/internal/journal !cluster/member/internal/store !cluster/member/internal/transport !cluster/member/internal/fork",
 		"cluster/member/... !cluster/member/internal/... " + raft,
 		"a service knows the member only by an interface",
 	},
 	{
-		"cluster/member/internal/store cluster/member/internal/transport cluster/member/internal/fork",
+		"cluster/member/internal/journal cluster/member/internal/store cluster/member/internal/transport cluster/member/internal/fork",
 		"cluster/member cluster/member/internal/service", "a part of the member knows neither the whole nor its services",
 	},
 	{"cluster/member/internal/standing", "... !cluster/member/internal/logpos", "it judges plain facts"},
@@ -99,7 +99,7 @@ var rules = []struct {
 
 // only lists which of our packages may import a dependency directly.
 var only = map[string]set{
-	"github.com/hashicorp/raft":             "cluster/member cluster/member/journal cluster/member/internal/store cluster/member/internal/transport cluster/member/internal/fork",
+	"github.com/hashicorp/raft":             "cluster/member cluster/member/internal/journal cluster/member/internal/store cluster/member/internal/transport cluster/member/internal/fork",
 	"github.com/hashicorp/raft-boltdb/v2":   "cluster/member/internal/store",
 	"go.etcd.io/bbolt":                      "cluster/member/internal/store",
 	"filippo.io/age":                        "cluster/joining cluster/backup",

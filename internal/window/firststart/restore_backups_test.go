@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
@@ -37,7 +37,7 @@ func backedUp(t *testing.T, dir string) (file backup.File, key string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	blobs, err := blob.Open(t.TempDir(), nil)
+	blobs, err := clustertest.OpenBlobs(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

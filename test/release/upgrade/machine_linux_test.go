@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/office/history"
 	"okienko/office/manifest"
@@ -146,7 +146,7 @@ func (m *machine) newestSnapshot() (newest uint64) {
 func (m *machine) hasDay(seal history.Seal) bool {
 	address, err := manifest.ParseSum(seal.Sum)
 	m.site.must(err)
-	days, err := blob.Open(filepath.Join(m.data(), "blobs"), nil)
+	days, err := clustertest.OpenBlobs(filepath.Join(m.data(), "blobs"))
 	m.site.must(err)
 	return days.Has(address) && days.Check(address) == nil
 }

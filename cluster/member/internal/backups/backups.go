@@ -12,7 +12,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/disk"
 	"okienko/office/machines"

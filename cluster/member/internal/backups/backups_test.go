@@ -15,7 +15,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/backup"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/internal/service/servicetest"

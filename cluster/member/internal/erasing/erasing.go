@@ -13,9 +13,9 @@ import (
 	"sync"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/erasure"

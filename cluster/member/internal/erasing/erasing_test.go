@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service/servicetest"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office"
 	"okienko/office/history"
 	"okienko/office/machines"

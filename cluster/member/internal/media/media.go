@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
 	"okienko/office/machines"
 	"okienko/office/signage"

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 	"okienko/office/signage"

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/sleep"
 	"okienko/office/manifest"

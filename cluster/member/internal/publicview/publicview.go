@@ -8,7 +8,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office/machines"
 )
 

@@ -11,7 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/internal/service/servicetest"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office/machines"
 )
 

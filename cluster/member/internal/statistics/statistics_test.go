@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/cluster/blob"
+	"okienko/cluster/internal/blob"
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/internal/service/servicetest"
-	"okienko/cluster/summary"
+	"okienko/cluster/member/internal/summary"
 	"okienko/office/audittrail"
 	"okienko/office/history"
 	"okienko/office/machines"

@@ -11,7 +11,7 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"okienko/cluster"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 )
 
 // This file checks a data folder without changing it. The log is checked as it will be after the

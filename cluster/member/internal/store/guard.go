@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"okienko/cluster/member/internal/journal"
 	"okienko/cluster/member/internal/logpos"
-	"okienko/cluster/member/journal"
 )
 
 // guardedStore is the top layer of the log store. It reports errors to onError, so that a person

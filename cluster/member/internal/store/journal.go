@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"okienko/cluster/member/internal/fault"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 	"okienko/internal/status/feed"
 )
 

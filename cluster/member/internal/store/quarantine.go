@@ -11,7 +11,7 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/fault"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/durable"
 )

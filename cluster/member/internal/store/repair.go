@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster/member/internal/fault"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 	"okienko/internal/sys/durable"
 )
 

@@ -15,7 +15,7 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"okienko/cluster/member/internal/fault"
-	"okienko/cluster/member/journal"
+	"okienko/cluster/member/internal/journal"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/lock"
 )
