@@ -20,7 +20,7 @@ func TestTheFirstTicketIsUnderAThousandWordsAway(t *testing.T) {
 		}
 
 		indexTop := firstSections(source("index"), 1)
-		installSteps := firstSections(source("install"), 4) // the fourth step calls the ticket
+		installSteps := firstSections(source("install"), 3) // the third step calls the ticket
 		words := len(strings.Fields(indexTop + "\n" + source("plan") + "\n" + installSteps))
 		if words >= limit {
 			t.Errorf("%s: the first ticket is %d words away, want under %d", l.Code, words, limit)
