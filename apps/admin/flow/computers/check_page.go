@@ -38,6 +38,9 @@ func (pb *pageBuilder) checkPage() {
 		})
 	}
 	pb.AddAll(checkSummary(lines), labelValuesBlock(rows))
+	if machine.Role == machines.Kiosk && pb.isOnline(machine) { // several remedies are in its staff menu
+		pb.Add(page.Block{Kind: page.Body, ID: "staff_menu", Text: phrase.T("check.staff_menu")})
+	}
 
 	pb.buttons(pb.backButton(pb.leave))
 	if pb.hasOtherOutput(machine) {

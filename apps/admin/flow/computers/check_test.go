@@ -340,3 +340,13 @@ func TestTheFileForSupportHasTheChecksWithoutNames(t *testing.T) {
 		t.Errorf("the list now calls a computer %q", w.m.list[0].Name)
 	}
 }
+
+func TestOnlyAKiosksCheckSaysHowToOpenTheStaffMenu(t *testing.T) {
+	for id, want := range map[machines.ID]bool{"k": true, "a": false} {
+		w := byTheHandbook().open(t)
+		w.m.open(checkItem(id))
+		if got := strings.Contains(w.textOf("staff_menu"), "upper corners"); got != want {
+			t.Errorf("%s: got the gesture: %t, want %t", id, got, want)
+		}
+	}
+}

@@ -33,6 +33,7 @@ func (m Model) staffPINPage() page.Page {
 			{Kind: page.Body, Text: phrase.T("settings.pin_why")},
 			{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID], Secret: true},
 			onScreenKeys("1234567890"),
+			{Kind: page.Body, Text: phrase.T("check.staff_menu")},
 		},
 		Buttons: m.buttons(page.Button(laterID, phrase.T("desk.do.later"), "clock"), m.kioskNextButton()),
 	}

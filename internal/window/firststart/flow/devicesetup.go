@@ -61,7 +61,10 @@ func (m Model) timedOutNote() []page.Block {
 	if !m.device.hasTimedOut || m.device.onlyPIN {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "timed-out", Text: phrase.T("settings.timed_out")}}
+	return []page.Block{
+		{Kind: page.Note, ID: "timed-out", Text: phrase.T("settings.timed_out")},
+		{Kind: page.Body, Text: phrase.T("check.staff_menu")},
+	}
 }
 
 // updateWaitingKiosk is Update from the right code until the kiosk is both admitted and done with
