@@ -48,7 +48,7 @@ func TestANewOfficeBeginsFromTheExampleAndKeepsItsManager(t *testing.T) {
 	}
 
 	g.does(string(section.Online))
-	if note, _ := g.m.Page().Block("night"); note.Text.Key != "nights.works_if" {
-		t.Errorf("the first step of Online says %+v, want whether booking works at night", note.Text)
+	if note, _ := g.m.Page().Block("night"); note.Text.Key != "nights.not_on" {
+		t.Errorf("the first step of Online says %+v, want that booking is not on yet", note.Text)
 	}
 }

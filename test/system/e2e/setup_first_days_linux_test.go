@@ -41,7 +41,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("finish the set-up", func() {
 		manager.presses("Return") // no more computers
 		manager.sees(label.Of("admin.title_finish"))
-		manager.sees(label.Start(4, "nights.works_if"))
+		manager.sees(label.Start(2, "nights.not_on"))
 		manager.presses("Escape")
 	})
 	o.step("let another desk in", func() { manager.admits(jan, machines.Desk); jan.takesDesk("Jan Maj", "Kancelaria") })

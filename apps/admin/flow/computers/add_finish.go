@@ -60,7 +60,13 @@ func (pb *pageBuilder) finishPage() {
 	}
 
 	pb.Heading(phrase.T("nights.title"))
-	pb.Add(pb.NightNote(pb.env))
+	night := pb.Add(pb.NightNote(pb.env))
+	if !pb.booksOnline() {
+		night.Items = append(night.Items, pb.Button("online", phrase.T("frame.online"), func() {
+			pb.leave()
+			pb.request(section.Open{NavItem: section.Online})
+		}))
+	}
 }
 
 // moveBackups makes a backup in the proposed folder. If that works, the section Backups makes it the

@@ -7,8 +7,10 @@ import (
 
 	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
 	"okienko/office/feature"
 	"okienko/office/machines"
+	"okienko/office/plan"
 )
 
 var localBackups = backups.Status{"a": {Reachable: true, Folder: "/var/lib/okienko/backups", IsLocal: true}}
@@ -34,8 +36,9 @@ func TestEveryDefaultEndsWithBackupsElsewhere(t *testing.T) {
 	w.tell(localBackups, backups.FolderFound{Folder: "/mnt/share"})
 	w.press(nextID)
 	w.on(finishing)
-	if night := w.textOf("night"); !strings.Contains(night, "Back office, Kiosk") {
-		t.Errorf("got %q, want the computers that must stay on", night)
+	night, _ := w.page().Block("night")
+	if night.Text.Key != "nights.not_on" || !strings.Contains(i18n.Localize("en", night.Hint), "Back office, Kiosk") {
+		t.Errorf("got %+v, want that booking is off, and the computers that must stay on", night)
 	}
 
 	w.sent = nil
@@ -97,9 +100,19 @@ func TestTheNightNoteFollowsTheComputers(t *testing.T) {
 	} {
 		s.Level = feature.NightComputer
 		w := open(t)
-		w.hear(s)
-		if got := w.m.NightNote(w.window).Text.Key; got != want {
-			t.Errorf("got %s, want %s", got, want)
+		check := func(want string) {
+			t.Helper()
+			update := news(s)
+			update.State.Queue.Plan.StatusAddress = "https://kolejka.gmina.pl/t/"
+			update.State.Queue.Plan.Appointments = []plan.Offer{{}}
+			w.tell(update)
+			if got := w.m.NightNote(w.window).Text.Key; got != want {
+				t.Errorf("got %s, want %s", got, want)
+			}
 		}
+
+		check("nights.not_on") // no computer serves the web pages
+		s.Machines = append(s.Machines, machines.Machine{ID: "w", Role: machines.Web})
+		check(want)
 	}
 }

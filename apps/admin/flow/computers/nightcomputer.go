@@ -45,6 +45,7 @@ func (f fleet) nightWarning() []section.Warning {
 }
 
 // NightNote says whether residents can book at night, and offers to choose a computer for the night.
+// While online booking is not switched on, it says so, and what the nights will need.
 func (m Model) NightNote(w section.Env) page.Block {
 	m.fleet = m.withEnv(w)
 	var alwaysOn []string
@@ -55,19 +56,35 @@ func (m Model) NightNote(w section.Env) page.Block {
 	}
 
 	note := page.Block{Kind: page.Note, ID: "night", Glyph: "clock"}
+	var onceItIsOn phrase.Text
 	switch named, _ := m.office.machine(m.office.night.Machine); {
 	case named.SuitsNights():
 		note.Text = phrase.T("nights.works", "Name", named.Title())
+		onceItIsOn = phrase.T("nights.will_work", "Names", named.Title())
 	case len(alwaysOn) > 0:
-		note.Text = phrase.T("nights.works_if", "Names", strings.Join(alwaysOn, ", "))
+		names := strings.Join(alwaysOn, ", ")
+		note.Text = phrase.T("nights.works_if", "Names", names)
+		onceItIsOn = phrase.T("nights.will_work", "Names", names)
 	default:
 		note.Text = phrase.T("nights.stops")
+		onceItIsOn = phrase.T("nights.will_stop")
+	}
+	if !m.booksOnline() {
+		note.Text = phrase.T("nights.not_on")
+		note.Hint = onceItIsOn
 	}
 
 	if len(alwaysOn) > 1 && m.isInMenu(string(choosingNight)) { // a single computer works alone anyway
 		note.Items = link(string(choosingNight), "nights.way")
 	}
 	return note
+}
+
+// booksOnline reports whether the office offers booking on its web pages, and has a computer that
+// serves them.
+func (f fleet) booksOnline() bool {
+	isWeb := func(machine machines.Machine) bool { return machine.Role == machines.Web }
+	return f.office.plan.BooksOnline() && slices.ContainsFunc(f.list, isWeb)
 }
 
 // nightChoices returns the options: nobody, and then each computer that may be named.
