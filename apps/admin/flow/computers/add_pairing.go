@@ -145,6 +145,11 @@ func (pb *pageBuilder) comparePage() {
 	pb.Heading(phrase.T("admin.compare_lead"))
 	pb.Add(page.Block{Kind: page.Digits, ID: "digits", Value: phrase.GroupDigits(pb.invite.joinRequest.Digits)})
 	pb.Body(phrase.T("admin.compare_how"))
+	// The office cannot tell which program has used the code. A manager's computer may run any.
+	if role := pb.invite.role; role == machines.Desk || isPublic(string(role)) {
+		program := i18n.Localize(pb.env.Lang, roleText(role))
+		pb.Body(phrase.T("admin.compare_role", "Program", program))
+	}
 	pb.SmallPrint(phrase.T("admin.compare_from", "Address", pb.invite.joinRequest.Address))
 
 	pb.buttons( // neither is the default: Enter must not answer for the user

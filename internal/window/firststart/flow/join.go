@@ -311,11 +311,17 @@ func (m Model) donePage() page.Page {
 		p.Left = append(p.Left[:1], m.afterRestore()...)
 	}
 	if m.joinedForOtherRole() {
-		p.Left = append(p.Left, page.Block{
-			Kind: page.Note, Severity: page.Warning, Text: phrase.T("welcome.other_role"),
-		})
+		p.Title = phrase.T("welcome.title_other_role")
+		p.Left = []page.Block{m.otherRoleNote(), {Kind: page.Body, Text: p.Left[0].Text}}
 	}
 	return p
+}
+
+// otherRoleNote names the program that the code was for, and the one that has used it.
+func (m Model) otherRoleNote() page.Block {
+	name := func(role string) string { return i18n.Localize(m.prefs.Lang, phrase.T("role."+role)) }
+	text := phrase.T("welcome.other_role", "Invited", name(m.joined.Role), "Running", name(m.cfg.Role))
+	return page.Block{Kind: page.Note, ID: "other-role", Severity: page.Warning, Text: text}
 }
 
 func (m Model) onDone(id string) (Model, []Intent) {

@@ -61,3 +61,15 @@ func TestACodeForTheOtherOfficeOnTheNetworkNeedNotBeTypedAgain(t *testing.T) {
 		t.Errorf("got %+v, want the same code at the library", got)
 	}
 }
+
+func TestACodeForAnotherProgramNamesBoth(t *testing.T) {
+	p := begin(t, Config{Role: "desk"})
+	p.write(codeID, "7kf2mqx4d")
+	p.press(nextID)
+	p.tell(Joined{Name: "Entrance", Role: "kiosk"})
+
+	note, _ := p.m.Page().Block("other-role")
+	if got := i18n.Localize("en", note.Text); !strings.Contains(got, "for “Kiosk”, but this is “Clerk’s desk”") {
+		t.Errorf("got %q, want both programs", got)
+	}
+}
