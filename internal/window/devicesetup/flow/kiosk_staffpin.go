@@ -23,15 +23,15 @@ func (m Model) asksPIN() bool {
 	return m.cfg.NeedsPIN && !m.hasApplied && (m.isBeforeJoin || !m.saved.WasAbandoned)
 }
 
-// staffPINPage asks for the PIN that opens the kiosk's staff menu. The PIN is typed only once, since
-// the manager can replace a mistyped one.
+// staffPINPage asks for the PIN that opens the kiosk's staff menu. The PIN is typed only once, so
+// it is shown. The manager can replace a mistyped one.
 func (m Model) staffPINPage() page.Page {
 	return page.Page{
 		Focus: pinID,
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("settings.pin_choose")},
 			{Kind: page.Body, Text: phrase.T("settings.pin_why")},
-			{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID], Secret: true},
+			{Kind: page.Field, ID: pinID, Text: phrase.T("settings.field_pin"), Value: m.fields[pinID]},
 			onScreenKeys("1234567890"),
 			{Kind: page.Body, Text: phrase.T("check.staff_menu")},
 		},
