@@ -1,6 +1,8 @@
 package computers
 
 import (
+	"fmt"
+	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -57,6 +59,11 @@ func (pb *pageBuilder) rollOutPage() {
 	pb.onlyField("places", phrase.T("admin.field_places")).Hint = phrase.T("admin.roll_out_secret")
 	pb.buttons(pb.backTo(overview), pb.restricted(pb.nextButton("admin.do_save_answers", "save", pb.saveAnswers), machines.InviteMachine{}))
 
+	// A web computer takes its file in another way, which the section Online explains.
+	if saved := pb.invite.answers; saved.path != "" && saved.role != machines.Web {
+		pb.installCommands(saved)
+	}
+
 	var places int
 	var cancels []office.Command
 	for _, invitation := range pb.openRollOuts() {
@@ -73,6 +80,38 @@ func (pb *pageBuilder) rollOutPage() {
 			Items: []screen.Item{pb.restricted(withdraw, machines.CancelInvitation{})},
 		}}
 	}
+}
+
+// savedAnswers is an answer file for computers of one role. Its path is empty until it is saved.
+type savedAnswers struct {
+	role machines.Role
+	path string
+}
+
+// installCommands shows how to install a computer with an answer file, on each system.
+func (pb *pageBuilder) installCommands(saved savedAnswers) {
+	const windowsFolder = `C:\Setup`
+	file := filepath.Base(saved.path)
+	program := saved.role
+	if program == machines.Editor { // editors use the manager's program
+		program = machines.Admin
+	}
+	installer := fmt.Sprintf("okienko-%s-%s-x64.msi", program, pb.cfg.Build.Number)
+
+	var rows []page.Row
+	var buttons []screen.Item
+	add := func(system, command string) {
+		rows = append(rows, page.Row{Text: phrase.Literal(system), End: phrase.Literal(command)})
+		button := pb.copyButton("copy_"+strings.ToLower(system), "admin.do_copy_command", command, "admin.line_command_copied")
+		button.Label = phrase.T("admin.do_copy_for", "System", system)
+		buttons = append(buttons, button)
+	}
+	add("Windows", fmt.Sprintf(`msiexec /i %s /qn ANSWERS=%s\%s`, installer, windowsFolder, file))
+	add("Linux", fmt.Sprintf("sudo install -D -m 600 %s /etc/okienko/answers.yaml", file))
+
+	pb.Body(phrase.T("admin.roll_out_use", "Folder", windowsFolder))
+	pb.Add(page.Block{Kind: page.LabelValues, ID: "commands", Rows: rows})
+	pb.Actions("copy", buttons...)
 }
 
 // openRollOuts returns the invitations of answer files that still admit machines.
@@ -98,6 +137,7 @@ func (m *Model) saveAnswers() {
 		m.reject("admin.line_places", "Most", strconv.Itoa(machines.MaxPlaces))
 	default:
 		m.invite.isRequested = true
+		m.invite.answers = savedAnswers{role: m.invite.role}
 		name := i18n.Localize(m.env.Lang, roleText(m.invite.role))
 		m.requestAndWait(SaveAnswerFile{Invite: m.invitation(name), MaxMachines: places})
 	}

@@ -91,6 +91,26 @@ func TestTheFormLeadsToTheAnswerFileAndKeepsTheRole(t *testing.T) {
 	}
 }
 
+func TestASavedAnswerFileComesWithItsCommands(t *testing.T) {
+	w := openOn(t, oneHolder())
+	w.m.cfg.Build.Number = "0.3.540"
+	w.adds(machines.Desk)
+	w.press(string(rollingOut))
+	w.write("places", "12")
+	w.press(nextID)
+	w.tell(FileSaved{Path: "/home/anna/okienko-answers-desk-2.yaml"})
+
+	for button, want := range map[string]string{
+		"copy_windows": `msiexec /i okienko-desk-0.3.540-x64.msi /qn ANSWERS=C:\Setup\okienko-answers-desk-2.yaml`,
+		"copy_linux":   "sudo install -D -m 600 okienko-answers-desk-2.yaml /etc/okienko/answers.yaml",
+	} {
+		w.press(button)
+		if w.last() != (CopyToClipboard{Text: want}) {
+			t.Errorf("got %+v, want %q on the clipboard", w.last(), want)
+		}
+	}
+}
+
 func TestTheNightNoteFollowsTheComputers(t *testing.T) {
 	off := machines.Machine{ID: "a", Role: machines.Admin, Keeps: true}
 	for want, s := range map[string]machines.State{

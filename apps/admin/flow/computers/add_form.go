@@ -38,6 +38,8 @@ type invite struct {
 	code        Invited
 	joinRequest JoinRequested // the machine awaiting confirmation
 	isDecided   bool          // the manager has admitted that machine
+
+	answers savedAnswers // the latest answer file of a roll-out
 }
 
 // The questions of the form.

@@ -79,5 +79,9 @@ func (m *Model) onFileSaved(f FileSaved) {
 		m.nav.Inform(phrase.T("admin.line_support_saved", "Path", f.Path))
 		return
 	}
+
+	if m.invite.answers.role != "" { // the page for a roll-out has asked for this file
+		m.invite.answers.path = f.Path
+	}
 	m.nav.Inform(phrase.T("admin.line_saved", "Path", f.Path))
 }
