@@ -29,6 +29,7 @@ func (m Model) computersPage() (page.Page, bool) {
 	if isHome {
 		p.Top = slices.Concat(m.upgradeNote(), p.Top)
 	}
+	p.Right = append(p.Right, m.computers.StillToDo(m.env(), m.warnings)...)
 
 	// The form for the first computer takes over the set-up's message, which says when the new office opens.
 	if p.Line.Text.Empty() && m.computers.ShowsAddForm() && m.mayAddFirstComputer() {

@@ -34,7 +34,7 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	hall := rollOutDisplay(manager, "Parter")
 	hall.seesTheBoard()
 
-	manager.sees(label.Of("admin.sound.no_sound"))
+	manager.isTold(label.Of("admin.sound.no_sound"))
 	manager.selects("Parter")
 	manager.choosesForComputer("admin.order.picture")
 	manager.sees(label.Of("admin.picture_at"))

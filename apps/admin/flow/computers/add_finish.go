@@ -11,8 +11,9 @@ import (
 )
 
 // Once a computer has joined, the form opens for the next one. When the manager has no more to add,
-// a last page makes the office safe: it proposes a folder for backups, and says whether residents can
-// book at night. An office that has dealt with its backups is past its set-up, and skips that page.
+// a last page makes the office safe: it proposes a folder for backups, says whether residents can
+// book at night, and lists what is still open. An office that has dealt with its backups is past its
+// set-up, and skips that page.
 
 // backupAdvice is what the last page knows about backups.
 type backupAdvice struct {
@@ -67,6 +68,38 @@ func (pb *pageBuilder) finishPage() {
 			pb.request(section.Open{NavItem: section.Online})
 		}))
 	}
+}
+
+// StillToDo returns what the last page of the set-up lists as open, or nil on any other page: the
+// faults and risks among the window's warnings, and the screens whose measures nobody has given.
+func (m Model) StillToDo(w section.Env, warnings func() []section.Warning) []page.Block {
+	if m.nav.Current() != finishing {
+		return nil
+	}
+	f := m.withEnv(w)
+
+	var notes []page.Block
+	for _, warning := range warnings() {
+		if warning.Severity != section.Notice && warning.NavItem != section.Backups { // the page itself deals with backups
+			notes = append(notes, page.Block{Kind: page.Note, ID: warning.Cause, Severity: warning.Severity.Weight(), Text: warning.Text})
+		}
+	}
+	for _, machine := range f.list {
+		setup, _ := f.setupOf(machine)
+		if isPublic(string(machine.Role)) && f.checkSize(setup, machine.Role == machines.Kiosk).verdict != good {
+			notes = append(notes, page.Block{
+				Kind:  page.Note,
+				ID:    "size/" + string(machine.ID),
+				Text:  phrase.T("admin.finish_measures", "Name", machine.Title()),
+				Items: link(checkItem(machine.ID), "check.do_open"),
+			})
+		}
+	}
+
+	if notes == nil {
+		return nil
+	}
+	return append([]page.Block{{Kind: page.Lead, Text: phrase.T("admin.finish_open")}}, notes...)
 }
 
 // moveBackups makes a backup in the proposed folder. If that works, the section Backups makes it the

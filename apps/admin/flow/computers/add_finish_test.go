@@ -79,6 +79,29 @@ func TestAnOfficeThatHasDealtWithItsBackupsSkipsTheLastPage(t *testing.T) {
 	w.on(overview)
 }
 
+func TestTheLastPageListsWhatIsStillOpen(t *testing.T) {
+	w := afterAdmitting(t)
+	w.hear(machines.State{Machines: []machines.Machine{keeper("a", "Back office"), {ID: "n", Role: machines.Kiosk}}})
+	w.tell(localBackups)
+	w.press(nextID)
+
+	var got []string
+	for _, block := range w.m.StillToDo(w.window, func() []section.Warning {
+		return []section.Warning{
+			{Cause: "one_manager", Severity: section.Risk},
+			{Cause: "local_backups", Severity: section.Risk, NavItem: section.Backups},
+			{Cause: "no_sound", Severity: section.Notice},
+		}
+	}) {
+		if block.ID != "" {
+			got = append(got, block.ID)
+		}
+	}
+	if want := []string{"one_manager", "size/n"}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestTheFormLeadsToTheAnswerFileAndKeepsTheRole(t *testing.T) {
 	for role, want := range map[machines.Role]machines.Role{machines.Desk: machines.Desk, machines.Admin: ""} {
 		w := openOn(t, oneHolder())

@@ -175,6 +175,7 @@ func (f fleet) soundWarning(machine machines.Machine) []section.Warning {
 		text := phrase.T("attention.no_sound", "Name", machine.Title(), "Trouble", problem)
 		warning = section.NewNotice(missingSoundNotice(s), text, showRemedy(machine))
 		warning.Detail = soundAdvice(s)
+		warning.IsLongTerm = true // so that it does not displace a risk from the status line
 	case isTurnedDown(display):
 		// This notice has no time, so acknowledging it outlasts each night, and hides no loss of sound.
 		notice := machines.Notice{Kind: machines.SoundMissing, Machine: machine.ID}
