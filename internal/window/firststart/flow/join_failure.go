@@ -16,7 +16,21 @@ func (m Model) failureText() phrase.Text {
 	if m.failureKey == "joining.nobody_there" && len(m.addresses()) == 0 {
 		return phrase.T("welcome.none_answers")
 	}
+	if office, is := m.wrongOffice(); is {
+		return phrase.T("welcome.unknown_there", "Name", office.Name)
+	}
 	return phrase.T(m.failureKey)
+}
+
+// wrongOffice returns the office that has refused the code as wrong, if the code may be right for
+// another office on this network.
+func (m Model) wrongOffice() (Office, bool) {
+	selected := slices.IndexFunc(m.discovered, func(o Office) bool { return o.ID == m.selectedOffice })
+	calledOneOfSeveral := len(m.discovered) > 1 && selected >= 0 && m.field(addressID) == ""
+	if m.failureKey != "joining.wrong_code" || !calledOneOfSeveral {
+		return Office{}, false
+	}
+	return m.discovered[selected], true
 }
 
 // whereCalled returns a note about the addresses or the office that a failed join has called, if
@@ -26,13 +40,11 @@ func (m Model) whereCalled() []page.Block {
 		return []page.Block{{Kind: page.Note, ID: "called", Severity: page.Warning, Text: text}}
 	}
 
-	selected := slices.IndexFunc(m.discovered, func(o Office) bool { return o.ID == m.selectedOffice })
-	calledOneOfSeveral := len(m.discovered) > 1 && selected >= 0 && m.field(addressID) == ""
-	switch {
-	case m.failureKey == "joining.nobody_there" && len(m.addresses()) > 0:
+	if m.failureKey == "joining.nobody_there" && len(m.addresses()) > 0 {
 		return note(phrase.T("welcome.called", "Addresses", strings.Join(m.addresses(), ", ")))
-	case m.failureKey == "joining.wrong_code" && calledOneOfSeveral:
-		return note(phrase.T("welcome.several_offices", "Name", m.discovered[selected].Name))
+	}
+	if _, is := m.wrongOffice(); is {
+		return note(phrase.T("welcome.several_offices"))
 	}
 	return nil
 }

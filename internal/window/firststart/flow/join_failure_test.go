@@ -50,7 +50,7 @@ func TestAWrongCodeAtTheOnlyOfficeBlamesNoOther(t *testing.T) {
 func TestACodeForTheOtherOfficeOnTheNetworkNeedNotBeTypedAgain(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.tell(here)
-	if got := p.failsToJoin("", "joining.wrong_code"); !strings.Contains(got, "went to “Town Hall”") {
+	if got := p.failsToJoin("", "joining.wrong_code"); !strings.Contains(got, "“Town Hall” does not know this code.") {
 		t.Errorf("got %q, want the office that was called", got)
 	}
 
