@@ -833,8 +833,16 @@ func (p naiveFigures) week() []stats.Weekday {
 	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
 	day := stats.Weekday{Day: midnight.Weekday(), Days: 1}
 	for _, v := range p.visits() {
-		if since := v.from().Time().Sub(midnight); since >= 0 {
-			day.Visits[min(since/time.Hour, 23)]++
+		since := v.from().Time().Sub(midnight)
+		if since < 0 {
+			continue
+		}
+
+		hour := min(since/time.Hour, 23)
+		day.Visits[hour]++
+		if v.called() && !v.offline {
+			day.Calls[hour]++
+			day.Waited[hour] += v.wait()
 		}
 	}
 	return []stats.Weekday{day}
