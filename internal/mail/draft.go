@@ -25,7 +25,7 @@ type Draft struct {
 	From     string
 	Now      queue.Moment
 
-	LastCheckIn queue.Moment // until when an arrival keeps the booked time
+	CheckInBy queue.Moment // see booking.State.CheckInBy; set for an all-clear
 }
 
 // DraftOf collects what a mail needs from the state.
@@ -37,11 +37,13 @@ func DraftOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment)
 	d.Today = q.Days(now, time.FixedZone("", int(offset.Seconds()))).Today
 
 	d.Booking, _ = s.Booking(m.Booking)
-	d.LastCheckIn = q.LastCheckIn(d.Booking.At)
 	d.Reason = s.WhyWithdrawn(q, d.Booking)
 	_, d.Replaced = s.Replacement(d.Booking, now)
 	if m.Kind == booking.EarlierMail {
 		d.Proposal, _ = s.Proposal(m.Booking)
+	}
+	if m.Kind == booking.AllClearMail {
+		d.CheckInBy = s.CheckInBy(q, d.Booking)
 	}
 	return d
 }

@@ -1,6 +1,10 @@
 package mail
 
-import "okienko/office/booking"
+import (
+	"time"
+
+	"okienko/office/booking"
+)
 
 // While an alert halts the calls in a building, the holders who are due soon are asked not to come.
 // A second mail tells them when it is over. Neither mail has the alert's own text, which is meant
@@ -24,12 +28,11 @@ func (w writer) alertText() string {
 	if !w.canStillCome() {
 		return paragraphs(w.translate("mail.all_clear_over"), details, w.newTimeText("mail.choose_time", w.ownLink(), "mail.choose_by_call"))
 	}
-	return paragraphs(w.translate("mail.all_clear_come", "Time", w.clock(w.LastCheckIn)), details, w.changeText())
+	return paragraphs(w.translate("mail.all_clear_come", "Time", w.clock(w.CheckInBy)), details, w.changeText())
 }
 
-// canStillCome reports whether the holder can keep the appointment: checking in is still on time,
-// and the building has not closed since the booked time.
+// canStillCome reports whether the holder has enough time left to keep the appointment.
 func (w writer) canStillCome() bool {
-	closes := w.day().Doors(w.venue().Site).To
-	return w.Now < w.LastCheckIn && (w.Now <= w.Booking.At || w.Zone.TimeOfDay(w.LastCheckIn) <= closes)
+	const shortestNotice = 10 * time.Minute
+	return w.Now <= w.Booking.At || w.CheckInBy.Since(w.Now) >= shortestNotice
 }

@@ -32,15 +32,13 @@ func TestAMailAboutAnAlertIsSentOnlyWhileItIsTrue(t *testing.T) {
 	}
 }
 
-func TestTheAllClearInvitesNobodyAfterClosing(t *testing.T) {
-	for after, want := range map[time.Duration]string{time.Hour: "at the kiosk by 10:25", 10 * time.Hour: "Choose another time"} {
+func TestTheAllClearInvitesNobodyWhoCannotArriveInTime(t *testing.T) {
+	for left, want := range map[time.Duration]string{time.Hour: "at the kiosk by 11:15", 2 * time.Minute: "Choose another time", -time.Hour: "Choose another time"} {
 		draft := letter(t, booking.AllClearMail, "en")
-		draft.Plan.Hours.Week[time.Tuesday].From = 8 * 60
-		draft.Plan.Hours.Week[time.Tuesday].To = 16 * 60
-		draft.Now = draft.Booking.At.Add(after)
-		draft.LastCheckIn = draft.Now.Add(10 * time.Minute)
+		draft.Now = draft.Booking.At.Add(time.Hour)
+		draft.CheckInBy = draft.Now.Add(left)
 		if text := draft.Compose(holder).Text; !strings.Contains(text, want) {
-			t.Errorf("after %v the mail lacks %q:\n%s", after, want, text)
+			t.Errorf("with %v left the mail lacks %q:\n%s", left, want, text)
 		}
 	}
 }

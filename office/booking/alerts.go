@@ -15,7 +15,7 @@ import (
 
 // A holder is warned once an alert has lasted warnAfter, and the appointment is warnAhead away.
 const (
-	warnAfter = 15 * time.Minute
+	warnAfter = queue.LongEvacuation
 	warnAhead = time.Hour
 )
 
@@ -165,6 +165,20 @@ func (s *State) haltOf(q *queue.State, b *Booking, now queue.Moment) (found Halt
 		}
 	}
 	return found, ok
+}
+
+// CheckInBy returns the deadline that b's holder is given after an alert: the last moment at which
+// an arrival keeps the booked time, or the closing time if that is earlier.
+func (s *State) CheckInBy(q *queue.State, b Booking) queue.Moment {
+	day := q.Plan.On(s.Zone.Date(b.At))
+	booked := s.Zone.TimeOfDay(b.At)
+	closes := day.Service(b.Service).Hours.To
+	if closes <= booked { // a manager has kept the appointment outside its service's hours
+		closes = day.Doors(s.siteOf(q, &b)).To
+	}
+
+	untilClosing := time.Duration(max(0, closes-booked)) * time.Minute
+	return min(q.LastCheckIn(b.At), b.At.Add(untilClosing))
 }
 
 // isHalted reports whether the schedule's day is today, and a real alert halts the calls where a

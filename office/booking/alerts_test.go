@@ -140,3 +140,14 @@ func TestAnAlertExcusesThoseDueWhileTheComputersWereOff(t *testing.T) {
 	s.want("mail", s.send(), "")
 	s.want("missed", []bool{s.Bookings.Missed(s.get("09:00"), s.now), s.Bookings.Missed(s.get("14:00"), s.now)}, "[true false]")
 }
+
+func TestTheAllClearGivesAnHourButEndsAtClosing(t *testing.T) {
+	for allClear, want := range map[string]string{"14:10": "15:10", "15:10": "16:00", "17:00": "16:00"} {
+		s := beforeAlert(t)
+		s.must(evacuation("fire", 600))
+		s.runUntil("23 " + allClear)
+		s.want("during the alert", s.view("14:00").CheckInBy == 0, true)
+		s.must(signage.EndAlert{Alert: "fire"})
+		s.want("after an all-clear at "+allClear, s.Bookings.Zone.TimeOfDay(s.view("14:00").CheckInBy).String(), want)
+	}
+}

@@ -43,6 +43,8 @@ type View struct {
 	Alert bool `json:"alert,omitempty"` // it is today, and an alert halts the calls in its building
 	Drill bool `json:"drill,omitempty"` // like Alert, if that is only a drill
 
+	CheckInBy queue.Moment `json:"check_in_by,omitempty"` // see State.CheckInBy; set after an alert that excuses its holder
+
 	Displaced bool       `json:"displaced,omitempty"` // the office can no longer serve it at that time
 	Reason    plan.Names `json:"reason,omitzero"`     // why, in the words of staff
 
@@ -100,6 +102,11 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	}
 
 	halt, isHalted := s.haltOf(q, &b, now)
+	var checkInBy queue.Moment
+	if b.IsExcused() && !isHalted {
+		checkInBy = s.CheckInBy(q, b)
+	}
+
 	stop, isDelayed := s.delayingStop(q, b, now)
 	return View{
 		Service: b.Service,
@@ -128,6 +135,7 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		DelayReason:  stop.Reason,
 		Alert:        isHalted && !halt.Drill,
 		Drill:        halt.Drill,
+		CheckInBy:    checkInBy,
 
 		Displaced:    isWithdrawn || s.isDisplaced(q, b, now),
 		Reason:       s.WhyWithdrawn(q, b),

@@ -28,17 +28,39 @@ func (s *State) OnTime(booked, at Moment) bool {
 
 // LastCheckIn returns the last moment at which an arrival keeps its booked time. Nobody can check
 // in during an evacuation, so if one overlaps the time allowed for lateness, that time counts from
-// the evacuation's end.
+// the evacuation's end. After a long evacuation, everybody has at least timeToTravel.
 func (s *State) LastCheckIn(booked Moment) Moment {
 	last := booked.Add(s.Plan.Rules.Late())
 	if s.Evacuation.Overlaps(booked, last) {
-		return s.Evacuation.To.Add(max(s.Plan.Rules.Late(), timeToReturn))
+		return s.Evacuation.To.Add(max(s.Plan.Rules.Late(), s.timeAfterEvacuation()))
+	}
+	if s.isEvacuationLong() && s.Evacuation.To <= booked {
+		return max(last, s.Evacuation.To.Add(timeToTravel))
 	}
 	return last
 }
 
-// timeToReturn is the minimum time that people get for coming back in after an evacuation.
-const timeToReturn = 10 * time.Minute
+// LongEvacuation is the duration from which an evacuation keeps people at home, since the holders
+// of appointments are then asked by mail not to come.
+const LongEvacuation = 15 * time.Minute
+
+// The minimum time that people get for arriving after an evacuation.
+const (
+	timeToReturn = 10 * time.Minute // for those who waited outside
+	timeToTravel = time.Hour        // for those who waited at home
+)
+
+func (s *State) isEvacuationLong() bool {
+	return s.AtLevel(feature.AlertsReachBookings) && s.Evacuation.To.Since(s.Evacuation.From) >= LongEvacuation
+}
+
+// timeAfterEvacuation returns for how long after the last evacuation people are still arriving.
+func (s *State) timeAfterEvacuation() time.Duration {
+	if s.isEvacuationLong() {
+		return timeToTravel
+	}
+	return timeToReturn
+}
 
 // NoteEvacuation records until when emergency alerts stop calls. An until of zero means that no
 // alert does so any more. An alert that begins while people are still coming back continues the
@@ -51,7 +73,7 @@ func (s *State) NoteEvacuation(until, now Moment) {
 	switch evacuation := &s.Evacuation; {
 	case until == 0:
 		evacuation.To = min(evacuation.To, now)
-	case evacuation.From <= now && now <= evacuation.To.Add(timeToReturn):
+	case evacuation.From <= now && now <= evacuation.To.Add(s.timeAfterEvacuation()):
 		evacuation.To = until
 	default:
 		*evacuation = Interval{now, until}

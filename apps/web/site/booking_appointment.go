@@ -126,6 +126,7 @@ type appointmentPage struct {
 	Come, Last    string // when to come, and until when checking in keeps the time, unless the building closes first
 	NotBefore     string // when checking in begins; empty without a limit
 	Late          bool
+	AllClearUntil string // after an alert: until when the holder can still come, as the mail says
 	Unattended    bool   // it is today, and its clerk has left
 	Uncertain     bool   // it is still valid, but falls into a closure until further notice
 	WhyDelayed    string // the reason of a stop that may delay it
@@ -269,6 +270,12 @@ func (req *bookingRequest) addArrival(data *appointmentPage) {
 	}
 	data.NoTicket = data.NoTicket || req.stale     // the office may have closed since
 	data.Late = now > max(last, data.ExcusedUntil) // an evacuation may have extended the time
+	if data.CheckInBy != 0 {
+		data.Late = now > data.CheckInBy
+		if !data.Late && !data.NoTicket && !data.Displaced {
+			data.AllClearUntil = req.clock(data.CheckInBy)
+		}
+	}
 
 	offer, _ := req.offerOf(data.View.Service) // the service's queue now; zero if none is listed
 	data.Unattended = req.dateOf(now) == req.dateOf(data.At) && !req.stale && offer.Advice.Cause == public.ClerkLeft

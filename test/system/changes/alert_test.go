@@ -96,12 +96,13 @@ func TestAnAlertReadsAlikeOnEveryChannel(t *testing.T) {
 		for name, path := range pages {
 			wantNoWords(t, name, readPage(web, path, lang), text("standing.alert"), text("book.late"))
 		}
-		wantWords(t, "mail", o.sendMail(lang), text("mail.news.all_clear"), "11:11")
+		wantWords(t, "mail", o.sendMail(lang), text("mail.news.all_clear"), "12:01")
+		wantWords(t, "appointment", readPage(web, token.Page(), lang), text("book.all_clear"), "12:01")
 		if !o.offersToday() {
 			t.Error("today's times are not offered after the alert")
 		}
 
-		o.after(time.Hour, queue.PassTime{})
+		o.after(2*time.Hour, queue.PassTime{})
 		wantWords(t, "diary", o.inDiary(lang), text("agenda.state.excused"))
 	}
 }
