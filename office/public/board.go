@@ -263,8 +263,7 @@ func readDangers(s *office.State, at queue.Moment) (all []Danger) {
 	p := &s.Queue.Plan
 	for _, site := range p.Sites {
 		if stopping := s.Signage.StoppingAt(p, site.ID, at); len(stopping) > 0 {
-			isReal := slices.ContainsFunc(stopping, func(alert signage.Alert) bool { return !alert.Drill })
-			all = append(all, Danger{Site: site.ID, Stops: true, Drill: !isReal})
+			all = append(all, Danger{Site: site.ID, Stops: true, Drill: areDrills(stopping)})
 		}
 
 		for _, alert := range s.Signage.Alerts {

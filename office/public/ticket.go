@@ -48,6 +48,7 @@ type Ticket struct {
 	Lang     string         `json:"lang"`
 	Phase    queue.Phase    `json:"phase"`
 	Alert    bool           `json:"alert,omitempty"` // an alert has stopped its building
+	Drill    bool           `json:"drill,omitempty"` // that alert is only a drill
 
 	Also booking.Also `json:"also,omitzero"` // the additional services of its appointment, until it ends
 

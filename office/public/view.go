@@ -1,10 +1,13 @@
 package public
 
 import (
+	"slices"
+
 	"okienko/office"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // The web program shows the public view, which has two halves: Setup and Live. To compute Live,
@@ -76,18 +79,27 @@ func read(s *office.State, tickets []int, at queue.Moment) Reading {
 // text is not published, since it may be about an intruder.
 func (r *Reading) markAlerts(s *office.State) {
 	p := &s.Queue.Plan
-	stopped := make(map[plan.ServiceID]bool)
+	stopping := make(map[plan.ServiceID][]signage.Alert)
 	for i, q := range r.queues {
 		d, _ := p.Department(q.department)
-		r.queues[i].alert = len(s.Signage.StoppingAt(p, d.Site, r.at)) > 0
+		alerts := s.Signage.StoppingAt(p, d.Site, r.at)
+		r.queues[i].alert = len(alerts) > 0
 		for _, service := range q.services {
-			stopped[service.id] = r.queues[i].alert
+			stopping[service.id] = alerts
 		}
 	}
 
 	for i, t := range r.tickets {
-		r.tickets[i].Alert = stopped[t.Service] && t.Phase.Live()
+		if alerts := stopping[t.Service]; len(alerts) > 0 && t.Phase.Live() {
+			r.tickets[i].Alert = true
+			r.tickets[i].Drill = areDrills(alerts)
+		}
 	}
+}
+
+// areDrills reports whether none of the alerts is real.
+func areDrills(alerts []signage.Alert) bool {
+	return !slices.ContainsFunc(alerts, func(alert signage.Alert) bool { return !alert.Drill })
 }
 
 // With completes the reading with a forecast. The forecast may be a little older than the reading,

@@ -43,16 +43,16 @@ type nowPage struct {
 type building struct {
 	Name        string
 	Site        public.Site
-	Headline    string // whether it is open now
-	Open        bool   // Headline says that it is
-	Hours       string // today's hours, unless they would contradict Headline
-	Closed      bool   // nobody who came now would be served today, or before it opens
-	Alert       bool   // an alert has stopped it
-	Duty        string // what is open although it is closed today
-	Why         string // the reason for which it is closed today, unless Differences say that
-	EmbeddedWhy string // the same, for the page that has no Differences
-	Opens       string // when it opens next, if no newcomer gets a turn today
-	Tickets     string // when its last tickets are issued, unless Hours says that
+	Headline    string       // whether it is open now
+	Open        bool         // Headline says that it is
+	Hours       string       // today's hours, unless they would contradict Headline
+	Closed      bool         // nobody who came now would be served today, or before it opens
+	Alert       *alertNotice // nil unless an alert has stopped it
+	Duty        string       // what is open although it is closed today
+	Why         string       // the reason for which it is closed today, unless Differences say that
+	EmbeddedWhy string       // the same, for the page that has no Differences
+	Opens       string       // when it opens next, if no newcomer gets a turn today
+	Tickets     string       // when its last tickets are issued, unless Hours says that
 	Services    []departmentLines
 	Departments []queueLine
 	Differences []string // how the coming days differ from the regular week
@@ -163,7 +163,9 @@ func (req *request) building(site public.Site) building {
 			if mayGiveTickets || req.servesBooked(q) {
 				admits = true
 			}
-			b.Alert = q.Status == public.Alert                             // an alert stops all of a building's queues
+			if q.Status == public.Alert { // an alert stops all of a building's queues
+				b.Alert = req.alertNotice(site.ID)
+			}
 			hasPeopleToCall := q.Waiting != 0 && q.Risk != public.NotToday // NotToday: nobody will call them
 			if q.Status != public.Closed || req.servesBooked(q) || hasPeopleToCall {
 				b.Closed = false
@@ -179,7 +181,7 @@ func (req *request) building(site public.Site) building {
 
 	if req.stale && req.isClosed(site.ID) { // the last that was heard may be from before closing time
 		b.Closed = true
-		b.Alert = false
+		b.Alert = nil
 		admits = false
 	}
 

@@ -91,6 +91,31 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 	})
 }
 
+func TestNoPageAnnouncesADrillAsARealAlert(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan())
+		s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
+		_, ticket := s.issue()
+		paths := []string{"/", "/embed", "/book/passport", ticket}
+		alert := signage.RaiseAlert{
+			Alert: "drill", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10, Drill: true,
+		}
+
+		s.staff.Must(alert)
+		for _, path := range paths {
+			s.shows(path+"?lang=en", "safety drill").lacks("There is an alert", "Do not set out")
+		}
+
+		alert.Alert = "fire"
+		alert.Drill = false
+		s.staff.Must(alert)
+		for _, path := range paths {
+			s.shows(path+"?lang=en", "Do not set out").lacks("safety drill")
+		}
+	})
+}
+
 func TestPagesLiveUnderTheOfficesWebAddress(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {

@@ -70,8 +70,8 @@ func (s *Site) phoneRoutes() {
 
 // phonePage is the data of pages/phone.html.
 type phonePage struct {
-	Building string // if the office has several
-	Alert    bool   // an alert has stopped the queues
+	Building string       // if the office has several
+	Alert    *alertNotice // nil unless an alert has stopped the queues
 	Groups   []phoneGroup
 	Open     bool   // some service gives tickets
 	Ends     string // the time of day until which the code is valid
@@ -167,7 +167,9 @@ func (req *phoneRequest) list(status int, offer cluster.PhoneOffer, mistakes ...
 			}
 			c := phoneChoice{queueLine: req.serviceLine(o), ID: id, Open: o.Status == public.Open}
 			p.Open = p.Open || c.Open
-			p.Alert = p.Alert || o.Status == public.Alert
+			if o.Status == public.Alert {
+				p.Alert = req.alertNotice(req.siteOf(id))
+			}
 			group.Services = append(group.Services, c)
 		}
 		if len(group.Services) > 0 {

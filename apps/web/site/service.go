@@ -30,14 +30,14 @@ type serviceFacts struct {
 	Today string // today's hours, or that a newcomer is not served today
 	Next  string // the next day with its hours, if a newcomer is not served today
 
-	Hindered bool      // Now says that the service is not served as Today promises, or why it is closed
-	AsOf     string    // the time of day of Now
-	Now      queueLine // zero if the queue is not known
-	Alert    bool      // an alert has stopped the queue
-	NoDesk   bool      // no desk serves it
-	NoTile   bool      // the kiosk does not offer it
-	Quota    int       // tickets a day
-	NoReturn string    // says that it is not served on any day within a year
+	Hindered bool         // Now says that the service is not served as Today promises, or why it is closed
+	AsOf     string       // the time of day of Now
+	Now      queueLine    // zero if the queue is not known
+	Alert    *alertNotice // nil unless an alert has stopped the queue
+	NoDesk   bool         // no desk serves it
+	NoTile   bool         // the kiosk does not offer it
+	Quota    int          // tickets a day
+	NoReturn string       // says that it is not served on any day within a year
 	Days     []serviceDay
 	Notes    []string // see serviceNotes
 
@@ -99,7 +99,7 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 	case req.stale || !isListed: // its queue is not known
 	case o.Status == public.Closed && today.Why == plan.OutOfSeason: // the notes name its season
 	case o.Status == public.Alert:
-		f.Alert = true
+		f.Alert = req.alertNotice(req.siteOf(s.ID))
 	case o.Status == public.Closed && !isServedToday:
 		f.Now = req.closedLine(o)
 	default:

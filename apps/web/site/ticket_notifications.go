@@ -36,6 +36,7 @@ const (
 	versionRisk      = "risk"
 	versionNotToday  = "not today"
 	versionAlert     = "alert"
+	versionDrill     = "drill"
 	versionCancelled = "cancelled"
 )
 
@@ -49,10 +50,12 @@ func notificationVersion(t *public.Ticket, last string, now queue.Moment) string
 		return versionNotToday
 	case step == public.StepMissed:
 		return versionMissed
+	case step == public.StepAlert && t.Drill:
+		return versionDrill
 	case step == public.StepAlert:
 		return versionAlert
 	// A call that is older than callLifetime is sent only to replace an alert that the phone still shows.
-	case t.Phase == queue.Called && (now.Since(t.Call.At) <= callLifetime || last == versionAlert):
+	case t.Phase == queue.Called && (now.Since(t.Call.At) <= callLifetime || last == versionAlert || last == versionDrill):
 		return versionCall + strconv.FormatInt(int64(t.Call.At), 10)
 	case t.Phase != queue.Waiting: // after an older call, its holder may be at the desk
 		return last

@@ -33,6 +33,9 @@ func backIn(t *public.Ticket) int {
 func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text {
 	switch t.Step() {
 	case public.StepAlert:
+		if t.Drill {
+			return catalogueTexts("standing.drill", "standing.drill_advice", "standing.place_kept")
+		}
 		return catalogueTexts("standing.alert", "standing.alert_advice", "standing.place_kept")
 	case public.StepWait:
 		return waitingLines(t, lang, zone)
