@@ -3,6 +3,7 @@ package site
 import (
 	"slices"
 
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -24,4 +25,12 @@ func (req *request) alertNotice(site plan.SiteID) *alertNotice {
 // hasDrill reports whether a building's queues are stopped by a drill, and by no real alert.
 func (req *request) hasDrill(site plan.SiteID) bool {
 	return slices.ContainsFunc(req.live.Board.Dangers, func(d public.Danger) bool { return d.Site == site && d.Stops && d.Drill })
+}
+
+// isTodayHalted reports whether a real alert keeps today's times of a service out of days, which
+// are its free times.
+func (req *request) isTodayHalted(id plan.ServiceID, days []booking.Day) bool {
+	offer, _ := req.offerOf(id)
+	isRealAlert := offer.Status == public.Alert && !req.hasDrill(req.siteOf(id))
+	return isRealAlert && indexOfDate(days, req.today()) < 0
 }

@@ -6,6 +6,7 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/signage"
 	"okienko/test/kit/virtual"
 )
 
@@ -31,5 +32,23 @@ func TestAServiceThatStaffBookIsListedWithoutAnInvitation(t *testing.T) {
 		if r.open("/book").has("just come") {
 			t.Error("the page invites people to come without an appointment")
 		}
+	})
+}
+
+func TestBookingPagesSayThatAnAlertKeepsTodaysTimesAway(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		const why = "for today until the alert is over"
+		w := newTown(t, 1)
+		booked, form := w.resident().book("25 09:00"), w.resident().hold("23 13:00")
+		w.Staff.Must(signage.RaiseAlert{Alert: "fire", Title: signage.Text{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
+
+		r := w.resident()
+		w.Until("the times say why today is missing", func() bool { return r.open(cardPath).has(why) })
+		booked.below("/move").says(200, why)
+		form.send().says(409, "There is an alert", why).lacks("no longer free")
+
+		w.Staff.Must(signage.EndAlert{Alert: "fire"})
+		w.Until("today is back", func() bool { return !r.open(cardPath).has(why) })
 	})
 }

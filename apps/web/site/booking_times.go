@@ -245,12 +245,19 @@ func (req *bookingRequest) askToMove(c chooser, days []booking.Day) {
 	req.render(http.StatusOK, "booking_move", p)
 }
 
-// showTaken tells the visitor that the time at is no longer free, and offers times near it.
+// showTaken tells the visitor that the time at cannot be booked, and offers times near it.
 func (req *bookingRequest) showTaken(c chooser, at queue.Moment) {
-	if days, ok := req.freeDays(c); ok {
-		days = withoutTime(days, at) // the reply may be older than the refusal
-		req.showTimes(http.StatusConflict, c, days, timesFocus{refusal: "book.taken", near: at})
+	days, ok := req.freeDays(c)
+	if !ok {
+		return
 	}
+
+	days = withoutTime(days, at) // the reply may be older than the refusal
+	focus := timesFocus{refusal: "book.taken", near: at}
+	if req.dateOf(at) == req.today() && req.isTodayHalted(c.service.ID, days) {
+		focus.refusal = "book.halted"
+	}
+	req.showTimes(http.StatusConflict, c, days, focus)
 }
 
 // showDayLimit refuses a time because the visitor's address has its share of that day, and offers

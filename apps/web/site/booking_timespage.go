@@ -37,6 +37,7 @@ type timesPage struct {
 	Facts      serviceFacts
 	Action     string   // where the form is sent
 	Why        string   // the catalogue key that explains a refusal
+	Halted     bool     // an alert keeps today's times off the page
 	Current    string   // describes the present time of the booking that is being moved
 	Closure    string   // describes a closure without an end, during which no new times can be promised
 	NoBookings []string // the periods in which no new bookings are taken
@@ -92,6 +93,7 @@ func (req *bookingRequest) showTimes(status int, c chooser, days []booking.Day, 
 		Service:   c.service,
 		Action:    req.link(c.path, c.query()...),
 		Why:       focus.why,
+		Halted:    req.isTodayHalted(c.service.ID, days),
 		People:    c.people,
 		MayWalkIn: req.mayWalkIn(c.service),
 	}
