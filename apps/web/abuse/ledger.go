@@ -62,6 +62,10 @@ type Claim struct {
 
 	Browser  string        // tells apart most visitors who share an address
 	Replaces booking.Holds // the visitor's unfinished holds that end with this claim; see Unfinished
+
+	// Unconfirmed is a booking that the visitor has not confirmed, perhaps because she mistyped her
+	// mail address. It does not count for the share of the day; see LastBooked.
+	Unconfirmed booking.ID
 }
 
 // Day is the day of an appointment, with the room that it had when the visitor chose it.
@@ -195,14 +199,15 @@ const (
 // booking already has: more slots, or another day.
 func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 	var ofAddress, ofCalendar, ofDay tally
-	count := func(other Claim, pardoned bool) {
+	count := func(id booking.ID, other Claim, pardoned bool) {
+		isOverlooked := c.Unconfirmed != "" && id == c.Unconfirmed
 		if other.Address == c.Address {
 			ofAddress.add(other)
 		}
 		if other.Calendar == c.Calendar && !pardoned {
 			ofCalendar.add(other)
 		}
-		if other.Address == c.Address && other.Calendar == c.Calendar && other.Day.Date == c.Day.Date {
+		if other.Address == c.Address && other.Calendar == c.Calendar && other.Day.Date == c.Day.Date && !isOverlooked {
 			ofDay.add(other)
 		}
 	}
@@ -211,9 +216,9 @@ func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 		if id == c.Booking || c.Replaces.Has(id) && e.isUnfinished() {
 			continue
 		}
-		count(e.Claim, e.pardoned)
+		count(id, e.Claim, e.pardoned)
 		if e.pending != nil && withPending {
-			count(*e.pending, e.pardoned)
+			count(id, *e.pending, e.pardoned)
 		}
 	}
 
@@ -282,6 +287,7 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 		e.Claim = *e.pending
 		l.forgetUnfinished(e.Replaces)
 		e.Replaces = booking.Holds{}
+		e.Unconfirmed = ""
 	}
 	if until := now.Add(holdLifetime); taken && until.After(e.until) {
 		e.until = until

@@ -31,6 +31,24 @@ func (l *Ledger) Unfinished(address netip.Addr, browser string, except booking.I
 	return holds
 }
 
+// LastBooked returns the newest booking that a claim's visitor has sent for the same calendar and
+// day, or false if there is none. The ledger does not know whether it was confirmed.
+func (l *Ledger) LastBooked(c Claim, now time.Time) (newest booking.ID, ok bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	until := now
+	for id, e := range l.entries {
+		isOwn := e.Address == c.Address && e.Browser == c.Browser
+		isSameDay := e.Calendar == c.Calendar && e.Day.Date == c.Day.Date
+		if isOwn && isSameDay && id != c.Booking && e.tries > 0 && e.until.After(until) {
+			newest = id
+			until = e.until
+		}
+	}
+	return newest, newest != ""
+}
+
 // isUnfinished reports whether e is a settled hold that nobody has tried to book.
 func (e entry) isUnfinished() bool { return e.tries == 0 && e.pending == nil && !e.renamed }
 

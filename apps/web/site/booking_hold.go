@@ -218,6 +218,8 @@ func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking
 		Browser:  req.browser(),
 		Replaces: replaces,
 	}
+	claim.Unconfirmed = req.unconfirmedBooking(claim)
+
 	// limitErr is the ledger's refusal. If there is none, the function runs and leaves the office's answer in err.
 	limitErr := req.booker.ledger.Hold(req.ctx, claim, now, func() bool {
 		hold := booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People, Replaces: replaces}
@@ -232,6 +234,22 @@ func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking
 		req.booker.drafts.edit(id, func(d *draft) { d.choose(wanted) })
 	}
 	return err
+}
+
+// unconfirmedBooking returns the visitor's last booking for a claim's day, if it awaits its
+// confirmation or has expired without one. Otherwise it returns "". The booking is neither shown nor
+// cancelled, since it may be a neighbour's.
+func (req *bookingRequest) unconfirmedBooking(claim abuse.Claim) booking.ID {
+	id, ok := req.booker.ledger.LastBooked(claim, req.booker.office.Now().Time())
+	if !ok {
+		return ""
+	}
+
+	view, err := req.booker.office.Booking(req.ctx, id)
+	if view.Phase == booking.Unconfirmed || refusalOf(err) == booking.UnknownBooking {
+		return id
+	}
+	return ""
 }
 
 // dayOf returns the day of the time at, with the number of its clock hours in which other visitors

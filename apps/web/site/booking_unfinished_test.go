@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"okienko/apps/web/abuse"
+	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/test/kit/virtual"
 )
@@ -26,6 +28,28 @@ func TestHerOwnUnfinishedChoiceNeverBlocksAResident(t *testing.T) {
 		}
 		first.send("phone", "601234567").says(200, "We kept what you typed")
 	})
+}
+
+func TestAMistypedAddressDoesNotCostAResidentHerDay(t *testing.T) {
+	t.Parallel()
+	for name, expires := range map[string]bool{"at once": false, "after it has expired": true} {
+		t.Run(name, func(t *testing.T) {
+			virtual.Test(t, func(t *testing.T) {
+				w := newTown(t, 1, onlyOn(time.Wednesday, "09:00-11:00", 3)).withMail()
+				r := w.resident()
+				r.book("25 09:00", "mail", "typo@example.org").says(200, "typo@example.org")
+				if expires {
+					w.Staff.Until("the link has gone out", func(s *office.State) bool { return s.Bookings.LastSent != 0 })
+					w.pass(booking.ConfirmFor)
+					w.calendarIs()
+				}
+				r.hold("25 10:00").says(200, asksForDetails).send("mail", "resident@example.org").says(200, "resident@example.org")
+
+				// Only one booking is overlooked, so a robot cannot fill the day.
+				r.open(cardPath).pick(novemberAt("25 10:30")).says(429).lacks(asksForDetails)
+			})
+		})
+	}
 }
 
 func TestGivingUpATimeCountsAgainstNoLimit(t *testing.T) {
