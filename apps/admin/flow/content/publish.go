@@ -183,6 +183,8 @@ func (sv *saver) save(phase signage.Phase) {
 		sv.stopAtPESEL()
 	case wrong != "":
 		sv.showWrongField(wrong)
+	case phase != signage.Draft && sv.editor.awaitsEncoding():
+		sv.stopAtEncoding()
 	case phase != signage.Draft && sv.editor.duePrompt() != "":
 		sv.stopAtPrompt()
 	case isEntry && phase == signage.Published:

@@ -63,9 +63,8 @@ func (pb *sourcePages) sourceChoice() {
 		return
 	}
 
-	sourceform.AddRemedy(pb.Builder, source, pb.office.plan.Language, pb.sourceSaver(source))
-	if len(source.Tries) == 0 {
-		pb.SmallPrint(phrase.T("feeds.asking"))
+	if c.Kind != signage.Table && c.Kind != signage.Chart { // their long form begins with it
+		pb.sourceStatus(source)
 	}
 	sourceform.AddNotes(pb.Builder, source.Data)
 	if c.Kind == signage.News {
@@ -85,6 +84,30 @@ func (pb *sourcePages) sourceChoice() {
 		pb.SmallPrint(phrase.T("feeds.only_newest", "Number", strconv.Itoa(len(stories)), "Title", stories[len(stories)-1].Title))
 	}
 	pb.SmallPrint(phrase.T("editor.source_hint"))
+}
+
+// sourceStatus says why a source has given no data, or asks for the encoding of its file.
+func (pb *sourcePages) sourceStatus(source signage.Source) {
+	sourceform.AddRemedy(pb.Builder, source, pb.office.plan.Language, pb.sourceSaver(source))
+	if len(source.Tries) == 0 {
+		pb.SmallPrint(phrase.T("feeds.asking"))
+	}
+}
+
+// awaitsEncoding reports whether the edited table would be empty on the screens because the user
+// has not answered the question about its source's encoding.
+func (ed *editor) awaitsEncoding() bool {
+	c := &ed.buffer.Edition.Content
+	source, _ := ed.office.signage.Source(c.Source)
+	isEmpty := source.Format == signage.Spreadsheet && len(source.Data.Table.Rows)+len(c.Data.Table.Rows) == 0
+	return isEmpty && len(source.Sample) > 0 && ed.office.env.Forbids(signage.SetSource{Origin: source.Origin}) == nil
+}
+
+// stopAtEncoding stops publishing, and shows the question about the source's encoding.
+func (sv *saver) stopAtEncoding() {
+	sv.editor.buffer.Tab = contentTab
+	sv.route.open(pageEdit)
+	sv.route.nav.Warn(phrase.T("feeds.encoding_first"))
 }
 
 // sourceButtons adds the buttons that edit the item's source and add a new one, if the user may.
@@ -113,9 +136,11 @@ func (pb *sourcePages) sourceButtons(source signage.Source, hasSource bool) {
 	}
 }
 
-// sourceQuestions asks about the columns and lines of a sheet that wait for an editor.
+// sourceQuestions shows the status of a sheet, and asks about its columns and lines that wait for
+// an editor.
 func (pb *sourcePages) sourceQuestions(id signage.SourceID) {
 	if source, has := pb.office.signage.Source(id); has {
+		pb.sourceStatus(source)
 		tableform.AskAboutSelection(pb.Builder, source, pb.office.env.Now, pb.sourceSaver(source))
 	}
 }

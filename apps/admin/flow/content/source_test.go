@@ -142,3 +142,25 @@ func TestADoubleClickShowsOnlyOneLineOfASheet(t *testing.T) {
 	w.Send(click)
 	equal(t, "lines after a further answer", shown(), 2)
 }
+
+func TestATableBeginsWithItsSourcesQuestionAndWaitsForTheAnswer(t *testing.T) {
+	const sheet = "Wie\x9c;Ile\nWola;1\nLipowo;2"
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Table)
+	w.Press("source_add")
+	w.Type("address", "gmina.example/wsie.csv")
+	w.Press("source_save")
+	w.ReportSheet(sheet)
+	aboveCells, _, _ := strings.Cut(w.Text(), "Nagłówki, a pod nimi")
+	equal(t, "asked above the cells", strings.Contains(aboveCells, "jak zakodowano"), true)
+
+	w.Type("title", "Wsie")
+	w.Press("publish")
+	w.WantText("Tabela jest jeszcze pusta")
+	equal(t, "items before the answer", len(w.State.Signage.Items), 0)
+
+	w.Press("encoding_yes")
+	w.ReportSheet(sheet)
+	w.Press("publish")
+	equal(t, "shown", w.ShownTitle("foyer"), "Wsie")
+}
