@@ -9,6 +9,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/machines"
 )
 
 // The sections support the feature levels of this release and of the previous release. An office
@@ -70,9 +71,28 @@ func (m Model) upgradeNote() []page.Block {
 		Glyph:    "arrow-up",
 		Text:     phrase.T("access.awaits_upgrade"),
 		Hint:     m.upgradeAdvice(),
-		Items:    []screen.Item{page.Button(upgradeID, phrase.T("admin.way_upgrade"), "")},
+		Items:    append(m.removeOldButton(), page.Button(upgradeID, phrase.T("admin.way_upgrade"), "")),
 	}}
 }
 
-// upgradeID is the button of the note that opens the page Upgrade.
-const upgradeID = "frame_upgrade"
+// removeOldButton returns a button that leads to the removal of the first computer that the note
+// names. It returns nil if there is no such computer, or the user may not remove it.
+func (m Model) removeOldButton() []screen.Item {
+	if !m.contact.Current || m.env().Forbids(machines.RevokeMachine{}) != nil {
+		return nil
+	}
+
+	for _, computer := range m.computers.List() {
+		if trial.BlocksLevelRise(computer) && computer.ID != m.env().Self {
+			label := phrase.T("access.upgrade_remove", "Name", computer.Title())
+			return []screen.Item{page.Button(removeOldPrefix+string(computer.ID), label, "")}
+		}
+	}
+	return nil
+}
+
+// The buttons of the note.
+const (
+	upgradeID       = "frame_upgrade" // opens the page Upgrade
+	removeOldPrefix = "frame_remove:" // is followed by the ID of a computer
+)

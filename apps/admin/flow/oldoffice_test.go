@@ -63,6 +63,15 @@ func TestAnOldOfficeNamesItsOldComputersUntilTheLevelRises(t *testing.T) {
 	}
 }
 
+func TestAnOldOfficeOffersToRemoveALostComputer(t *testing.T) {
+	g := heldBack(t)
+	g.signInAs("zofia", pins["zofia"])
+	note, _ := g.m.Page().Block("old_office")
+	g.press(note.Items[0].ID)
+	g.shows("Remove Annex")
+	g.shows("This computer will no longer belong to the office")
+}
+
 func TestOnlyAnOldLevelHidesPages(t *testing.T) {
 	const unfounded = 0
 	for level, want := range map[int]bool{unfounded: true, 1: false, oldLevel: false, trial.PreviousLevel: true, office.Level: true} {

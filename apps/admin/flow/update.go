@@ -14,6 +14,7 @@ import (
 	"okienko/internal/ui/contrast"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
+	"okienko/office/machines"
 )
 
 // Update applies a message and returns the next model and its intents, which are the side effects
@@ -160,6 +161,9 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(linked)
 	case id == upgradeID:
 		return m.open(section.Open{NavItem: section.Computers, Item: computers.UpgradeItem})
+	case strings.HasPrefix(id, removeOldPrefix):
+		old := machines.ID(strings.TrimPrefix(id, removeOldPrefix))
+		return m.open(section.Open{NavItem: section.Computers, Item: computers.RemoveItem(old)})
 	case id == aboutID:
 		return m.open(section.Open{NavItem: section.Computers, Item: "about"})
 	case section.NavItem(id) == m.tab && m.hasState(): // the sidebar's current line leads to its first page

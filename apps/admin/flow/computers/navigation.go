@@ -17,7 +17,7 @@ import (
 // warnings and other sections all lead here through items, which open interprets.
 
 // Items that section.Open can name, besides the pages of the menu. Some items have an argument after a colon: "add:ROLE",
-// "machine:ID" and "check:ID".
+// "machine:ID" and "check:ID"; see also RemoveItem.
 const (
 	addID       = "add"
 	supportID   = "support"
@@ -29,6 +29,9 @@ const NewKeyItem = string(replacingKey)
 
 // UpgradeItem is the item that shows the progress of an upgrade.
 const UpgradeItem = string(upgrading)
+
+// RemoveItem returns the item that asks to confirm the removal of a machine.
+func RemoveItem(id machines.ID) string { return string(removing) + ":" + string(id) }
 
 // linkPrefix starts the ID of a button that opens an item. The item follows it.
 const linkPrefix = "computers:"
@@ -98,9 +101,9 @@ func (m *Model) open(item string) {
 	switch {
 	case kind == machineItem:
 		m.chosen = machines.ID(arg)
-	case kind == string(checking):
+	case kind == string(checking), kind == string(removing):
 		m.chosen = machines.ID(arg)
-		m.show(checking)
+		m.show(pageID(kind))
 	case kind == addID && m.isKnown:
 		m.beginAdding(machines.Role(arg))
 	case item == secondCopyID && m.isKnown:
