@@ -138,10 +138,10 @@ func (m Model) appointmentsCard() (_ page.Row, hasAny bool) {
 		case b.Phase == booking.Arrived:
 			came++
 		case b.Phase != booking.Booked: // not counted
-		case b.At <= m.now:
-			overdue++
-		default:
+		case b.At > m.now:
 			coming++
+		case !b.IsExcused(): // nobody counts as absent because of an alert
+			overdue++
 		}
 	}
 
