@@ -76,14 +76,15 @@ func (m Model) upgradeNote() []page.Block {
 }
 
 // removeOldButton returns a button that leads to the removal of the first computer that the note
-// names. It returns nil if there is no such computer, or the user may not remove it.
+// names and that is not connected. It returns nil if there is none, or the user may not remove it.
 func (m Model) removeOldButton() []screen.Item {
 	if !m.contact.Current || m.env().Forbids(machines.RevokeMachine{}) != nil {
 		return nil
 	}
 
 	for _, computer := range m.computers.List() {
-		if trial.BlocksLevelRise(computer) && computer.ID != m.env().Self {
+		mayBeLost := computer.ID != m.env().Self && !m.computers.IsOnline(computer, m.env())
+		if mayBeLost && trial.BlocksLevelRise(computer) {
 			label := phrase.T("access.upgrade_remove", "Name", computer.Title())
 			return []screen.Item{page.Button(removeOldPrefix+string(computer.ID), label, "")}
 		}

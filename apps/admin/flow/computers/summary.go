@@ -43,6 +43,11 @@ func (m Model) Card(w section.Env) page.Row {
 // List returns the office's computers. The caller must not change it.
 func (m Model) List() []machines.Machine { return m.list }
 
+// IsOnline reports whether a computer is known to be connected.
+func (m Model) IsOnline(machine machines.Machine, w section.Env) bool {
+	return m.withEnv(w).isOnline(machine)
+}
+
 // Display is the computer behind a screen.
 type Display struct {
 	Name      string
