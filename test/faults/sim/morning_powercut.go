@@ -1,12 +1,12 @@
 package sim
 
 import (
-	"bytes"
 	"math"
 	"os"
 	"path/filepath"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/queue"
@@ -103,7 +103,7 @@ func (site *Site) mustStartOnEarlierDay(m *machine, today string) {
 	defer m.cutPower()
 	site.sleep(100 * time.Millisecond)
 	if frame, ok := m.fetchState(); ok {
-		s, err := wire.ReadState(bytes.NewReader(frame.Body))
+		s, err := wire.ReadState(cluster.UnpackState(frame.Body))
 		if err != nil || !s.Queue.Day.Open || s.Queue.Day.Date >= today {
 			site.failf("%s does not start with an earlier day that is open, so this morning proves nothing (%v)", m.name, err)
 		}
