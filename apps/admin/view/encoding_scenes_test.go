@@ -5,8 +5,8 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
-	"okienko/internal/ui/page"
 	"okienko/internal/text/textfile"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/signage"
 )
