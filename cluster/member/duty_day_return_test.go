@@ -307,6 +307,36 @@ func TestADayReturnsWithItsStopsAndMessages(t *testing.T) {
 	}
 }
 
+func TestACorrectedClockBringsBackWhatItHadEnded(t *testing.T) {
+	for name, wrong := range map[string]time.Time{
+		"three hours": november(23, 14, 0),
+		"the night":   november(24, 3, 0),
+		"a day":       november(24, 11, 0),
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newLedOffice(t)
+			o.setClock(november(23, 11, 0))
+			hall := o.Queue.Plan.Halls[0].ID
+			long, short := o.Queue.Plan.Services[0].ID, o.Queue.Plan.Services[1].ID
+			noon := o.Queue.Now.Add(time.Hour)
+			o.take(long)
+			o.must(queue.StopService{Service: long, Pause: true, Until: noon})
+			o.must(queue.StopService{Service: short, Pause: true, Until: o.Queue.Now.Add(2 * time.Minute)})
+			o.must(queue.ShowMessage{Hall: hall, Text: plan.Names{PL: "Awaria rejestru"}, Until: noon})
+
+			o.setClock(wrong)
+			o.setClock(november(23, 11, 5))
+
+			if len(o.Queue.Stops) != 1 || o.Queue.Stops[0].Service != long || o.Queue.Stops[0].Until != noon {
+				t.Errorf("the stops are %+v, want only that of %s, until noon", o.Queue.Stops, long)
+			}
+			if message, _ := o.Queue.Message(hall, o.Queue.Now); message.Until != noon {
+				t.Errorf("the hall shows %+v, want the message until noon", message)
+			}
+		})
+	}
+}
+
 func TestADayReturnsOnlyWithinItsHours(t *testing.T) {
 	o := newLedOffice(t)
 	o.setClock(november(23, 15, 0))

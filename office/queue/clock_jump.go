@@ -39,6 +39,7 @@ func (s *State) NoteClockJump(to Moment) {
 		s.recordJump(ClockJump{From: s.Doubts[0].From, To: to, Joined: true})
 	}
 	s.updateDoubts(jump)
+	s.noteOvertaken(jump)
 
 	if s.Now != 0 && jump.length() > ClockTolerance {
 		s.recordJump(jump)
@@ -128,4 +129,7 @@ func (s *State) TurnBack(to Moment) {
 	// those of which nothing is left.
 	s.RecentClockJumps = slices.DeleteFunc(slices.Clone(s.RecentClockJumps), func(j ClockJump) bool { return j.length() <= ClockTolerance })
 	s.Now = to
+
+	s.restoreStopsAndMessages(s.Overtaken.Stops, s.Overtaken.Messages, to)
+	s.Overtaken = Overtaken{}
 }

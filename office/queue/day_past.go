@@ -76,6 +76,10 @@ func (s *State) Unsealed() (PastDay, bool) {
 // ForgetUnsealed removes the day that [State.Unsealed] returns, once it is sealed. Overnight
 // tickets and the calls on the displays remain.
 func (s *State) ForgetUnsealed() {
+	if sealed, _ := s.Unsealed(); sealed.Day.Date >= s.Overtaken.Date {
+		s.Overtaken = Overtaken{}
+	}
+
 	if len(s.Past) > 0 {
 		s.Past = s.Past[1:]
 		if len(s.Past) == 0 {

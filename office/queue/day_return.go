@@ -209,27 +209,7 @@ func (s *State) bringBack(i int, at Moment) {
 		}
 	}
 	s.Index()
-	s.restoreStopsAndMessages(day, at)
-}
-
-// restoreStopsAndMessages brings back what staff had told residents on a returning day, unless they
-// have said something newer under the false date.
-func (s *State) restoreStopsAndMessages(day PastDay, at Moment) {
-	for _, stop := range day.Stops {
-		_, isKnown := s.Plan.Service(stop.Service)
-		_, isStopped := s.Stopped(stop.Service, at)
-		if isKnown && !isStopped && !stop.ByDesks { // the desks' own notes do not return
-			s.Stops = append(s.Stops, stop)
-		}
-	}
-
-	for _, message := range day.Messages {
-		_, isKnown := s.Plan.Hall(message.Hall)
-		_, isShown := s.Message(message.Hall, at)
-		if isKnown && !isShown {
-			s.Messages = append(s.Messages, message)
-		}
-	}
+	s.restoreStopsAndMessages(day.Stops, day.Messages, at)
 }
 
 // join adds the records of a false day to p.
