@@ -131,7 +131,8 @@ type ticket struct {
 	priority       bool
 	needs          []queue.Need
 	largePrint     bool
-	answer         public.Answer // what the holder is told about the wait
+	answer         public.Answer  // what the holder is told about the wait
+	turn           *public.Ticket // what has become of it since it stopped waiting; nil until then
 	issuedAt       queue.Moment
 	print          queue.PrintState
 	printChangedAt queue.Moment

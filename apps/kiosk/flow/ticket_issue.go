@@ -233,6 +233,19 @@ func (m *Model) issueWithoutUpdate() []Intent {
 	return nil
 }
 
+// updateShownTicket follows the ticket on the screen, so that its holder is not told to wait once
+// it has been called. Without paper, the screen stays long enough for that to happen.
+func (m *Model) updateShownTicket(q *queue.State) {
+	shown := &m.session.ticket
+	shown.turn = nil
+
+	t, known := q.Ticket(shown.id)
+	if m.session.page == pageTicket && known && t.Phase != queue.Waiting {
+		turn := public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Standing(t).With(m.forecasts.Forecast(), m.now)
+		shown.turn = &turn
+	}
+}
+
 // deliverTicket shows and prints a ticket. The ticket of an abandoned request is printed too, but
 // is shown only if the kiosk is idle and its requester may still be near.
 func (m *Model) deliverTicket(req request, t ticket) []Intent {

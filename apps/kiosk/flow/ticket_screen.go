@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/internal/text/phrase"
@@ -308,6 +309,12 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 
 	if t.offline {
 		return append(list, f.notice(offlineNote(t), width))
+	}
+
+	if t.turn != nil {
+		lines := queuetext.Standing(t.turn, f.model.session.lang, f.model.cfg.Zone)
+		turn := screen.Item{ID: idWait, Glyph: cmp.Or(stepGlyphs[t.turn.Step()], "info"), Label: lines[0], Detail: lines[1:]}
+		return append(list, f.fact(turn, width))
 	}
 
 	wait := f.model.waitItem(t.answer)

@@ -60,6 +60,23 @@ func TestAnAppointmentGetsItsTicketIfOnlyTheAnswerComes(t *testing.T) {
 	}
 }
 
+func TestATicketOnTheScreenTellsOfItsCall(t *testing.T) {
+	k := inScene(t, "ticket")
+	k.Touch("contrast") // whoever changes the look gets the wait on the screen too
+	waiting := label(k, "wait")
+
+	k.SendEvents(kiosktest.Do(k.Office, queue.CallTicket{Desk: "d3", Ticket: k.Prints[0].Ticket}, k.Now)...)
+	called, _ := k.Screen().Item("wait")
+	if said := i18n.Localize("pl", called.Label); !strings.Contains(said, "Twoja kolej") || len(called.Detail) > 0 {
+		t.Errorf("after the call it says %q and %+v, want only where to go", said, called.Detail)
+	}
+
+	k.SendEvents(kiosktest.Do(k.Office, queue.Undo{Desk: "d3"}, k.Now)...)
+	if label(k, "wait") != waiting {
+		t.Errorf("after the call was taken back it says %s, want %s", label(k, "wait"), waiting)
+	}
+}
+
 func TestAScanTellsOfAMissedCall(t *testing.T) {
 	k := inScene(t, "ticket")
 	id := k.Prints[0].Ticket

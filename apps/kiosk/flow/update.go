@@ -158,6 +158,7 @@ func (m *Model) onUpdate(update feed.Update) []Intent {
 	m.bulletin.onUpdate(m.environment, update.State)
 	m.findAppointment(update.State)
 	m.updateLookup(q)
+	m.updateShownTicket(q)
 	m.booker.updateFreeTimes(m.environment, update, m.session.service)
 
 	intents := m.deliverMissedSlip(update.State)
