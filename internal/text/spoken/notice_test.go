@@ -74,6 +74,7 @@ var polishNoticeTexts = [][2]string{
 	{"droga powiatowa 1977 R Lipiny", "droga powiatowa tysiąc dziewięćset siedemdziesiąt siedem er Lipiny"},
 	{"PLAN W 2027R.", "plan w dwa tysiące dwudziestym siódmym roku."},
 	{"Msza św. w kościele św. Anny, po Mszy św., ul. Św. Jana", "Msza święta w kościele świętej Anny, po Mszy świętej, ulica świętego Jana"},
+	{"Patronką jest św. Anna, a górników św. Barbara.", "Patronką jest święta Anna, a górników święta Barbara."},
 	{"św. Mikołaj, spotkanie ze św. Mikołajem", "święty Mikołaj, spotkanie ze świętym Mikołajem"},
 	{"K O M U N I K A T w sprawie", "komunikat w sprawie"},
 	{"kolejki B C D F G", "kolejki be ce de ef gie"},

@@ -3,6 +3,7 @@ package spoken
 import (
 	"cmp"
 	"strconv"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -64,11 +65,20 @@ var holyEndings = map[rune]string{'a': "a", 'y': "ej", 'i': "ej", 'ę': "ą", '�
 // names are in the genitive, as in "kościół św. Anny", so those in -a are taken for men's.
 var saintEndings = map[rune]string{'a': "ego", 'o': "ego", 'y': "ej", 'i': "ej", 'ę': "ą", 'ą': "ą", 'm': "ym"}
 
+// womenSaints has the commonest women's names after "św.", whose nominative would otherwise be taken
+// for the genitive of a man's name.
+var womenSaints = strings.Fields(`agata agnieszka anna barbara cecylia dorota elżbieta faustyna helena jadwiga joanna katarzyna
+	kinga klara krystyna łucja magdalena małgorzata maria marta monika rita rozalia teresa urszula weronika zofia`)
+
 // polishSaint spells out "św." between two words in lower case.
 func polishSaint(before, after string) string {
 	word, endings := after, saintEndings
 	if strings.HasPrefix(before, "msz") || strings.HasPrefix(before, "komuni") {
 		word, endings = before, holyEndings
+	}
+
+	if slices.Contains(womenSaints, word) {
+		return "święta"
 	}
 
 	last, _ := utf8.DecodeLastRuneInString(word)
