@@ -34,7 +34,7 @@ type departmentQueue struct {
 // The order matters, because the methods called here read fields that were set before them:
 //
 //   - queuesIn, breaksOf and readDesk need m.audience.Days and m.day.
-//   - servicesIn and inLineIn need m.audience.Departments, which come from m.queues.
+//   - servicesIn needs m.audience.Departments, which come from m.queues.
 //   - liveIn, droppedIn, listenersIn and waitingIn need m.queues.
 //   - parkedIn and callAgainIn need m.hall.
 func (m Model) readState(whole *office.State) Model {
@@ -90,7 +90,7 @@ func (m Model) readState(whole *office.State) Model {
 
 	switch m.config.Layout {
 	case WholeHall:
-		m.inLine = m.inLineIn(s)
+		m.inLine = public.FirstInLine(s, m.now)
 	case OverDesk:
 		m.desk = m.readDesk(s)
 	case NextTen:

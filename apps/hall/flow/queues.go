@@ -14,11 +14,11 @@ import (
 
 // listedQueues returns the rows that the board lists, sorted by their letters.
 func (m Model) listedQueues() (list []Queue) {
-	tickets := m.longestWaiting()
+	tickets := public.LongestWaiting(m.inLine, m.audience.Departments, m.now)
 	for _, q := range m.queues {
 		for _, row := range q.answer.Rows(m.forecasts.Forecast(), m.now) {
 			var numbers []string
-			numbers, tickets = takeNumbers(tickets, q.department, row)
+			numbers, tickets = row.TakeNumbers(tickets, q.department)
 			if len(numbers) > 0 || queuetext.IsListedInHall(row.Answer, m.commonBreak().Has(m.now)) {
 				shown := m.formatRow(q, row)
 				shown.WaitingFrom = numbers

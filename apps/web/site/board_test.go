@@ -33,7 +33,7 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 		s.issue()
 		s.issue()
-		s.shows(hall, `"wait">up to `).is(http.StatusOK, " go first.")
+		s.shows(hall, `"wait">up to `).is(http.StatusOK, " go first.", "Waiting from", `"from"><span>A001<`)
 		for _, step := range []struct {
 			command    office.Command
 			hall, desk string
@@ -52,6 +52,9 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 		} {
 			s.staff.Must(step.command)
 			s.shows(desk, step.desk).lacks("Anna", "Napastnik")
+			if _, isCall := step.command.(queue.CallNext); isCall {
+				s.shows(hall, step.hall).lacks(`"from"><span>A001<`)
+			}
 			if p := s.shows(hall, step.hall); step.hall == "Emergency!" {
 				p.is(http.StatusOK, `lang="pl">Alarm!`, `lang="uk">Тривога!`).lacks("A002", "Napastnik")
 			}

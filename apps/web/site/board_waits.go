@@ -7,21 +7,23 @@ import (
 
 	"okienko/internal/text/paging"
 	"okienko/internal/text/queuetext"
+	"okienko/office/plan"
 	"okienko/office/public"
 )
 
 // A board is a web page that shows the calls on a television. The column beside the calls lists the
-// numbers that will be called again, because their holders did not come, and below them the
-// expected waits. The server cannot measure text, so it estimates heights from the number of
-// letters, and divides the column into pages. The counter turn rises every few seconds, and chooses
-// the page.
+// numbers that will be called again, because their holders did not come, and below them each
+// queue's longest-waiting numbers and its expected wait. The server cannot measure text, so it
+// estimates heights from the number of letters, and divides the column into pages. The counter turn
+// rises every few seconds, and chooses the page.
 
 // boardQueue is a line of a board's waits.
 type boardQueue struct {
-	Letters string
-	Name    boardText
-	Wait    string
-	Notes   []string
+	Letters     string
+	WaitingFrom []string // shown in place of Letters; see public.LongestWaiting
+	Name        boardText
+	Wait        string
+	Notes       []string
 }
 
 // These sizes must match board.css. Heights are counted in lines of a note.
@@ -39,6 +41,7 @@ func (q boardQueue) Height() float32 {
 	// A long name wraps onto at most two more lines; beyond that its letters get smaller. Each note
 	// takes one line, and one more for every lettersInNote letters.
 	lines := min(2, countLetters(string(q.Name))/lettersInName)
+	lines = max(lines, len(q.WaitingFrom)-1) // the numbers are listed one below the other
 	for _, note := range q.Notes {
 		lines += 1 + countLetters(note)/lettersInNote
 	}
@@ -48,6 +51,11 @@ func (q boardQueue) Height() float32 {
 // HasWaits reports whether any of the queues has a wait, and so needs the heading.
 func (s boardScreen) HasWaits() bool {
 	return slices.ContainsFunc(s.Queues, func(q boardQueue) bool { return q.Wait != "" })
+}
+
+// HasNumbers reports whether any of the queues has a number under "Waiting from".
+func (s boardScreen) HasNumbers() bool {
+	return slices.ContainsFunc(s.Queues, func(q boardQueue) bool { return len(q.WaitingFrom) > 0 })
 }
 
 // addAbsent lists the numbers that will be called again. They appear above the waits, where they
@@ -64,12 +72,22 @@ func (s *boardScreen) addAbsent(calls []public.Shown, turn int) {
 
 // addQueues adds the waits, in the space that addAbsent has left.
 func (req *request) addQueues(s *boardScreen, queues []public.Queue, turn int) {
+	var departments []plan.DepartmentID
+	for _, q := range queues {
+		departments = append(departments, q.Department)
+	}
+	tickets := public.LongestWaiting(req.live.Board.InLine, departments, req.now())
+
 	var all []boardQueue
 	allOnBreak := req.middayBreak(queues) != ""
 	for _, q := range queues {
 		for _, row := range q.Rows() {
-			if queuetext.IsListedInHall(row.Answer, allOnBreak) {
-				all = append(all, req.boardQueue(q, row))
+			var numbers []string
+			numbers, tickets = row.TakeNumbers(tickets, q.Department)
+			if len(numbers) > 0 || queuetext.IsListedInHall(row.Answer, allOnBreak) {
+				line := req.boardQueue(q, row)
+				line.WaitingFrom = numbers
+				all = append(all, line)
 			}
 		}
 	}
