@@ -87,8 +87,11 @@ func TestEveryKeyOfTheHandbookIsPressedByATest(t *testing.T) {
 		t.Fatalf("got no pages (%v), want the handbook", err)
 	}
 
-	for _, path := range append(paths, "reference/desk.md") {
+	for _, path := range append(paths, "reference/queue.md") {
 		page := strings.TrimSuffix(filepath.Base(path), ".md")
+		if page == "queue" {
+			page = "desk" // all its keys are the desk's
+		}
 		for _, keys := range taughtKeys(readText(t, path)) {
 			if test, has := pressedElsewhere[page+" "+keys]; has {
 				if !strings.Contains(strings.ToLower(readText(t, "../"+test)), `"`+strings.ToLower(keys)+`"`) {

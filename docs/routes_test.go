@@ -11,7 +11,7 @@ import (
 var route = regexp.MustCompile(`"(?:GET|POST) (/[a-z][a-z.-]*)`)
 
 func TestEveryWebAddressIsListed(t *testing.T) {
-	page := readText(t, "reference/web-pages.md")
+	page := readText(t, "reference/web.md")
 	paths, _ := filepath.Glob("../apps/web/site/*.go")
 	found := 0
 	for _, path := range paths {
@@ -21,7 +21,7 @@ func TestEveryWebAddressIsListed(t *testing.T) {
 		for _, match := range route.FindAllStringSubmatch(readText(t, path), -1) {
 			found++
 			if !strings.Contains(page, "`"+match[1]+"`") && !strings.Contains(page, "`"+match[1]+"/") {
-				t.Errorf("%s serves %s: add its row to reference/web-pages.md", filepath.Base(path), match[1])
+				t.Errorf("%s serves %s: add its row to reference/web.md", filepath.Base(path), match[1])
 			}
 		}
 	}

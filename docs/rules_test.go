@@ -18,20 +18,20 @@ var firstCells = regexp.MustCompile(`(?m)^\| ([a-z_]+) \| ([^|]*) \|`)
 // TestRailsAreDocumented checks the table of rails, including its order, against the code.
 func TestRailsAreDocumented(t *testing.T) {
 	var documented []order.Rail
-	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/rules.md", "## Who is next"), -1) {
+	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/queue.md", "## Who is next"), -1) {
 		if row[1] != "rail" {
 			documented = append(documented, order.Rail(row[1]))
 		}
 	}
 	if !slices.Equal(documented, order.Rails()) {
-		t.Errorf("rules.md tells of the rails %v, and they are %v", documented, order.Rails())
+		t.Errorf("queue.md tells of the rails %v, and they are %v", documented, order.Rails())
 	}
 }
 
 // TestRulesAreDocumented checks the table of rules and their defaults against the plan.
 func TestRulesAreDocumented(t *testing.T) {
 	documented := make(map[string]string)
-	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/rules.md", "## What an office can set"), -1) {
+	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/queue.md", "## What an office can set"), -1) {
 		documented[row[1]] = row[2]
 	}
 
@@ -46,13 +46,13 @@ func TestRulesAreDocumented(t *testing.T) {
 			want = strconv.FormatBool(f.Bool())
 		}
 		if got, _, _ := strings.Cut(documented[name], " "); got != want {
-			t.Errorf("rules.md says that %s is %q, and it is %s", name, documented[name], want)
+			t.Errorf("queue.md says that %s is %q, and it is %s", name, documented[name], want)
 		}
 		delete(documented, name)
 	}
 
 	delete(documented, "rule")
 	if len(documented) > 0 {
-		t.Errorf("rules.md tells of rules that are none: %v", documented)
+		t.Errorf("queue.md tells of rules that are none: %v", documented)
 	}
 }

@@ -10,7 +10,7 @@ import (
 // missed at its first absence, and grace_minutes = -1 allows no grace.
 const None = -1
 
-// Rules holds the settings by which the queue calls tickets, which docs/reference/rules.md
+// Rules holds the settings by which the queue calls tickets, which docs/reference/queue.md
 // explains. A zero value means the default, which [Rules.Filled] applies. The numbers from
 // FavouredInARow to LockMinutes can also be [None].
 type Rules struct {
@@ -58,7 +58,7 @@ const (
 	Strict  = "strict" // by class, and within a class by reference; weights do not count
 )
 
-// defaultRules are the values of docs/reference/rules.md.
+// defaultRules are the values of docs/reference/queue.md.
 var defaultRules = Rules{
 	WeightBooked:       150,
 	WeightPreferential: 200,

@@ -13,7 +13,7 @@ import (
 
 // The web pages tell residents in which hours of the week a service's wait is usually short. An
 // hour is called quiet only if past days show that it is notably shorter than the rest of the day,
-// and not by chance. docs/reference/web-pages.md lists the conditions.
+// and not by chance.
 
 // Quiet lists the quiet hours of the services that share one queue: the same desks, in the same
 // hours.

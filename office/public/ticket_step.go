@@ -9,7 +9,7 @@ import (
 // through package queuetext.
 type Step string
 
-// The steps. docs/reference/standings.md has their texts.
+// The steps. test/faults/guidance/standings.md has their texts.
 const (
 	StepAlert     Step = "alert"     // follow the staff
 	StepWait      Step = "wait"      // and heed Ticket.Risk and Ticket.Advice

@@ -23,7 +23,7 @@ func Phases() []Phase {
 }
 
 // transitions maps each phase to the phases that may follow it. A test checks it against the table in
-// docs/reference/rules.md.
+// docs/reference/queue.md.
 var transitions = map[Phase][]Phase{
 	Waiting:   {Called, Cancelled, Left, Waiting, Serving, Missed},
 	Called:    {Serving, Called, Waiting, Parked, Missed, Finished},

@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestTheDocumentShowsTheLifecycle checks docs/reference/rules.md against the table in the code.
+// TestTheDocumentShowsTheLifecycle checks docs/reference/queue.md against the table in the code.
 func TestTheDocumentShowsTheLifecycle(t *testing.T) {
-	doc, err := os.ReadFile("../../docs/reference/rules.md")
+	doc, err := os.ReadFile("../../docs/reference/queue.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +24,7 @@ func TestTheDocumentShowsTheLifecycle(t *testing.T) {
 		want.WriteString(" |\n")
 	}
 	if got := lifecycleRows(string(doc)); got != want.String() {
-		t.Errorf("docs/reference/rules.md shows\n%s\nand the rules are\n%s", got, want.String())
+		t.Errorf("docs/reference/queue.md shows\n%s\nand the rules are\n%s", got, want.String())
 	}
 }
 

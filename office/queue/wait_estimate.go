@@ -27,7 +27,7 @@ const (
 
 // estimateWait estimates the wait with the given number of people ahead: their expected minutes divided
 // by the open desks, plus half a visit until the first desk is free. This is the classic formula,
-// rounded outwards to five minutes; see docs/reference/rules.md for its limitations.
+// rounded outwards to five minutes. It considers nothing else, unlike package forecast.
 func (s *State) estimateWait(id plan.ServiceID, ahead int) Range {
 	service, _ := s.Plan.Service(id)
 	desks, free := s.countDesks(id)

@@ -30,7 +30,7 @@ import (
 // When a helper that loads or requires something returns false, it has already written the
 // response, so its caller just returns.
 
-// booker is the state that all booking requests share. docs/reference/web-booking.md describes the
+// booker is the state that all booking requests share. docs/reference/appointments.md describes the
 // pages.
 type booker struct {
 	office      bookingOffice

@@ -15,7 +15,7 @@ import (
 )
 
 // This file serves now.json, the current waits for other programs. Its types are the published
-// format of docs/reference/web-pages.md. They are separate from package public, so that the format
+// format of docs/reference/web.md. They are separate from package public, so that the format
 // stays the same when that package changes.
 
 type officeJSON struct {

@@ -12,7 +12,7 @@ var exampleInDocs = regexp.MustCompile("(?s)```yaml (\\w+)\n(.*?)```")
 // What the documentation shows can be copied.
 func TestExamplesInDocs(t *testing.T) {
 	seen := make(map[string]int)
-	for _, path := range []string{"../../../docs/reference/office-file.md", "../../../docs/reference/machine-file.md", "../../../docs/reference/web-server.md"} {
+	for _, path := range []string{"../../../docs/reference/office-file.md", "../../../docs/reference/machine-file.md", "../../../docs/reference/web.md"} {
 		for _, m := range exampleInDocs.FindAllStringSubmatch(docs(t, path), -1) {
 			seen[m[1]]++
 			if err := readExample(t, m[1], m[2]); err != nil {

@@ -15,13 +15,13 @@ import (
 	"okienko/office/queue"
 )
 
-// The reference has a table of what each channel says about a ticket in each situation. The test in
+// standings.md has a table of what each channel says about a ticket in each situation. The test in
 // this file plays the situations, and checks or rewrites that table.
 
 var update = flag.Bool("update", false, "rewrite the table in "+referencePage)
 
 const (
-	referencePage = "../../../docs/reference/standings.md"
+	referencePage = "standings.md"
 	tableHead     = "| standing | step | phone, notification and kiosk | hall | buttons |\n| --- | --- | --- | --- | --- |\n"
 )
 
@@ -160,7 +160,7 @@ func buttonsOn(page public.Ticket) (names []string) {
 
 func TestTheReferenceHasEachStandingInItsWords(t *testing.T) {
 	table := tableHead
-	steps := map[public.Step]bool{public.StepAlert: true} // the reference describes this step outside the table
+	steps := map[public.Step]bool{public.StepAlert: true} // the page describes this step outside the table
 	for _, s := range scenes() {
 		step, row := s.row(t)
 		table += row

@@ -77,7 +77,7 @@ func (s *site) callNext() { s.Staff.Must(queue.CallNext{Desk: citizensDesk}) }
 // handbookLines returns the configuration that the docs give in a language.
 func handbookLines(t *testing.T, language string) string {
 	t.Helper()
-	const page = "docs/reference/web-server.md"
+	const page = "docs/reference/web.md"
 	blocks := regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(read(t, checkout+"/"+page), -1)
 	if len(blocks) != 1 {
 		t.Fatalf("%s has %d blocks of %s, want one", page, len(blocks), language)
