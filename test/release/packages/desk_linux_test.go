@@ -33,7 +33,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	)
 	packages(t)
 	m := newMachines(t, newLab(t), "manager")[0]
-	m.fetch(deb(t, "admin"), deb(t, "desk"), "libpam-systemd", "polkitd", "xvfb")
+	m.fetch(deb(t, "admin"), deb(t, "desk"), "libpam-systemd", "polkitd", "xvfb", "xdotool")
 	m.copyIn(firstPackage(t), "/srv/first.deb")
 	m.boot()
 	m.install("./first.deb libpam-systemd polkitd")
@@ -55,7 +55,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 
 	screen := m.plugsScreen()
 	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")
-	seesOneWaiting(t, screen, "manager")
+	m.seesOneWaiting(screen, "manager")
 
 	// The member is back after a boot, with nobody signed in, and has moved to the system's service.
 	m.until("test -e /var/lib/systemd/linger/anna")
@@ -79,12 +79,14 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 
 // seesOneWaiting waits until Management shows that one person waits. It puts off the first PIN, for
 // which the window asks once the office has reached the present feature level.
-func seesOneWaiting(t *testing.T, screen *lab.Display, name string) {
-	t.Helper()
-	ctx := soon(t)
-	must(t, lab.Until(ctx, "Management to show the queue", func() bool {
+func (m *machine) seesOneWaiting(screen *lab.Display, name string) {
+	m.t.Helper()
+	m.install("xdotool") // the display takes keys only from inside its machine
+
+	ctx := soon(m.t)
+	must(m.t, lab.Until(ctx, "Management to show the queue", func() bool {
 		if asks, _ := screen.HasText(ctx, name, label.Of("firstpin.do_later")); asks {
-			must(t, screen.Key(ctx, "Escape"))
+			m.run("DISPLAY=:1 xdotool key Escape")
 		}
 		shows, _ := screen.HasText(ctx, name, label.Of("now.waiting_lead", "Count", "1"))
 		return shows

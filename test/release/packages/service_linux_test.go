@@ -43,7 +43,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	)
 	packages(t)
 	m := newMachines(t, newLab(t), "manager")[0]
-	m.fetch(deb(t, "admin"), deb(t, "desk"), releasedPackage(t, homeRelease, "admin"), "libpam-systemd", "xvfb")
+	m.fetch(deb(t, "admin"), deb(t, "desk"), releasedPackage(t, homeRelease, "admin"), "libpam-systemd", "xvfb", "xdotool")
 	m.boot()
 	m.install("./released.deb libpam-systemd ca-certificates") // dpkg alone would not fetch the last for the upgrade
 	m.run("useradd -m anna; useradd -m jan; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
@@ -115,7 +115,7 @@ func TestTheServiceFromAnUpgradeToARestore(t *testing.T) {
 	m.run(asJan + "cp -r /mnt/disk/backups /home/jan/")
 	m.until(jansClerk + "restore /home/jan/backups/*.backup '" + key + "'")
 	m.run("systemd-run --unit=manager --uid=jan -E DISPLAY=:1 okienko-admin")
-	seesOneWaiting(t, screen, "restored")
+	m.seesOneWaiting(screen, "restored")
 }
 
 func TestADeskJoinsByAnswersWithNobodySignedIn(t *testing.T) {
