@@ -15,9 +15,9 @@ import (
 
 // foreignKeys are named by a page, but belong to the system or to another program.
 var foreignKeys = map[string][]string{
+	"accessibility":  {"Super+Alt+S"},
 	"index":          {"Ctrl+P"},
 	"other-programs": {"Ctrl+Z", "Ctrl+H", "Ctrl+Alt", "Tab"},
-	"screen-readers": {"Super+Alt+S"},
 	"windows":        {"Ctrl+Alt+Del", "Alt+Tab", "Alt+F4"},
 }
 
@@ -28,8 +28,8 @@ var pressedElsewhere = map[string]string{
 	"install Enter":       "internal/window/firststart/view/keys_test.go",
 	"install Esc":         "internal/window/firststart/view/keys_test.go",
 	"install F9":          "internal/window/firststart/view/keys_test.go",
-	"language F9":         "internal/window/firststart/view/keys_test.go",
 	"linux F10":           "test/system/e2e/setup_devices_test.go",
+	"settings F9":         "internal/window/firststart/view/keys_test.go",
 }
 
 const (

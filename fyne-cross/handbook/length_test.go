@@ -8,7 +8,7 @@ import (
 )
 
 // A technician who sets up a first office reads the top of the index, the page on planning, and the
-// installation as far as the first ticket. Rare cases must not creep back into that path.
+// installation as far as the first resident's ticket. Rare cases must not creep back into that path.
 func TestTheFirstTicketIsUnderAThousandWordsAway(t *testing.T) {
 	const limit = 1000
 
@@ -20,7 +20,7 @@ func TestTheFirstTicketIsUnderAThousandWordsAway(t *testing.T) {
 		}
 
 		indexTop := firstSections(source("index"), 1)
-		installSteps := firstSections(source("install"), 3) // the third step calls the ticket
+		installSteps := firstSections(source("install"), 4) // the fourth step prepares for residents
 		words := len(strings.Fields(indexTop + "\n" + source("plan") + "\n" + installSteps))
 		if words >= limit {
 			t.Errorf("%s: the first ticket is %d words away, want under %d", l.Code, words, limit)

@@ -9,15 +9,19 @@ import (
 	. "okienko/apps/desk/flow/action"
 )
 
+// The card for clerks names the usual keys, and a table on the page about the desk names the others.
 func TestTheHandbookListsEveryKey(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/handbook/en/desk.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	var told []string
-	for _, row := range regexp.MustCompile("(?m)^[|] `([^`]+)` [|] ").FindAllStringSubmatch(string(text), -1) {
-		told = append(told, row[1])
+	for page, keyPattern := range map[string]string{"clerk.md": "`([^`]+)`", "desk.md": "(?m)^[|] `([^`]+)` [|] "} {
+		text, err := os.ReadFile("../../../docs/handbook/en/" + page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range regexp.MustCompile(keyPattern).FindAllStringSubmatch(string(text), -1) {
+			told = append(told, match[1])
+		}
 	}
+
 	for _, a := range All() {
 		if key := Shortcut(a); len(key) > 1 && !slices.Contains(told, key) {
 			t.Errorf("%s has the key %s, which is not in the handbook", a, key)

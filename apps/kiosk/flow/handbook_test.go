@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 
@@ -11,16 +12,21 @@ import (
 )
 
 func TestTheHandbooksKeys(t *testing.T) {
-	keytable.Run(t, func(*testing.T, string) keytable.Window { return keyedKiosk{newKiosk()} })
+	keytable.Run(t, func(_ *testing.T, scene string) keytable.Window {
+		if scene == "listening" {
+			return keyedKiosk{listening()}
+		}
+		return keyedKiosk{newKiosk()}
+	})
 }
 
 type keyedKiosk struct{ *kiosktest.Kiosk }
 
+// toolkitKeyNames has the keys whose names in the toolkit differ from those in the handbook.
+var toolkitKeyNames = map[string]string{"Enter": "Return", "Esc": "Escape", "PageUp": "Prior", "PageDown": "Next"}
+
 func (k keyedKiosk) SendKey(key string) {
-	if key == "Enter" {
-		key = "Return"
-	}
-	k.Kiosk.PressStroke(keypad.Stroke(key))
+	k.Kiosk.PressStroke(keypad.Stroke(cmp.Or(toolkitKeyNames[key], key)))
 	k.Settle()
 }
 
@@ -28,6 +34,16 @@ func (k keyedKiosk) Facts() []string {
 	facts := []string{"screen " + k.Screen().Name, "focus " + k.Screen().Focus, fmt.Sprint("tickets ", len(sent[queue.IssueTicket](k.Kiosk)))}
 	for _, i := range k.Other {
 		facts = append(facts, fmt.Sprintf("%T", i))
+	}
+
+	if len(k.Utterances) > 0 {
+		last := k.Utterances[len(k.Utterances)-1]
+		facts = append(facts, "says "+last.Sentences[0].Text)
+		if last.Rate > 0 {
+			facts = append(facts, "speech faster")
+		} else if last.Rate < 0 {
+			facts = append(facts, "speech slower")
+		}
 	}
 	return facts
 }
