@@ -49,6 +49,9 @@ var (
 	// zoomedScreen is as wide as the narrowest phone. It is also what remains of 1280 by 1024
 	// pixels at 400 % zoom.
 	zoomedScreen = screen{"320 px", 320, 256}
+
+	// doubledScreens are what remains of two usual monitors at 200 % zoom.
+	doubledScreens = []screen{{"1280 px", 640, 512}, {"1920 px", 960, 540}}
 )
 
 func (s screen) set() step {
@@ -101,6 +104,25 @@ func (tab *Tab) Violations() []string {
 	tab.run(media("forced-colors", "active"))
 	violations = append(violations, tab.check("in forced colours", "audit.edges()")...)
 	violations = append(violations, tab.walk()...)
+
+	tab.run(media(), phone.set())
+	return violations
+}
+
+// DocumentViolations returns the page's [Tab.Violations], and adds two checks for a page of running
+// text: content lost at 200 % zoom, and highlights that disappear in forced colours.
+func (tab *Tab) DocumentViolations() []string {
+	tab.t.Helper()
+	violations := tab.Violations()
+	defer tab.beginAudit()()
+
+	for _, s := range doubledScreens {
+		tab.run(s.set())
+		violations = append(violations, tab.check("at 200 % of "+s.name, "audit.reflow()")...)
+	}
+
+	tab.run(media("forced-colors", "active"))
+	violations = append(violations, tab.check("in forced colours", "audit.highlights()")...)
 
 	tab.run(media(), phone.set())
 	return violations

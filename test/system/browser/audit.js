@@ -38,6 +38,15 @@ void (window.audit = (() => {
   const edges = () => all('button, input:not([type=radio], [type=checkbox]), select, textarea')
     .filter(e => seen(e) && parseFloat(getComputedStyle(e).borderBottomWidth) === 0).map(e => 'a control has no edge: ' + name(e));
 
+  // Forced colours give every background the page's colour, so a highlight needs a border. A table's cells have theirs.
+  function highlights() {
+    const filled = style => !/^rgba\(.*, 0\)$/.test(style.backgroundColor);
+    const bordered = style => parseFloat(style.borderLeftWidth) > 0;
+    return all('body *:not(table)').filter(seen)
+      .filter(e => filled(getComputedStyle(e)) && !bordered(getComputedStyle(e)))
+      .map(e => 'a highlight has no edge: ' + name(e));
+  }
+
   async function runAxe() {
     const {violations} = await axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'], preload: false});
     return violations.flatMap(v => v.nodes.map(n => `${v.id}: ${n.html.slice(0, 160)}: ${n.failureSummary}`));
@@ -73,5 +82,5 @@ void (window.audit = (() => {
     return uncovered ? [] : ['the focus is out of sight: ' + name(e)];
   }
 
-  return {reflow, spacing, motion, edges, axe: runAxe, beginWalk, step};
+  return {reflow, spacing, motion, edges, highlights, axe: runAxe, beginWalk, step};
 })());
