@@ -57,8 +57,8 @@ measure-rehearsals: setup-go ## whether rehearsed changes come true in simulated
 measure-advice: setup-go ## what following the overview's advice does to waits, on simulated weeks; minutes. WRITE=1 keeps the table
 	$(call simulate,advicegain) $(if $(WRITE),-write docs/developers/figures.md)
 
-test-accessibility: setup-test build ## run the tests of each requirement in docs/reference/accessibility.md
-	$(WHOLE) OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
+test-accessibility: setup-test build ## run the tests of each accessibility requirement
+	$(WHOLE) OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) test/release/requirements/README.md
 
 docs-pictures: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
 	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" OKIENKO_PICTURES="$(CURDIR)/docs/pictures" $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e

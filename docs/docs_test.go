@@ -12,6 +12,9 @@ import (
 	"testing"
 )
 
+// requirements is the page with the table of accessibility requirements.
+const requirements = "../test/release/requirements/README.md"
+
 var (
 	// requirement matches a row of the table of accessibility requirements, such as "| R12 | ...
 	// |".
@@ -23,7 +26,7 @@ var (
 
 // The requirements are numbered without a gap, and each names tests that exist, or says that it has none.
 func TestEveryRequirementHasItsTests(t *testing.T) {
-	rows := requirement.FindAllStringSubmatch(readText(t, "reference/accessibility.md"), -1)
+	rows := requirement.FindAllStringSubmatch(readText(t, requirements), -1)
 	if len(rows) < 62 {
 		t.Fatalf("%d requirements were found", len(rows))
 	}
@@ -59,13 +62,12 @@ func TestEveryRequirementHasItsTests(t *testing.T) {
 var clauseRow = regexp.MustCompile(`(?m)^\| (\d[^|]*) \| ([^|]*) \| ([^|]*) \|$`)
 
 func TestEveryClauseHasAVerdictAndEvidence(t *testing.T) {
-	const page = "reference/accessibility.md"
 	hasTests := make(map[string]bool)
-	for _, row := range requirement.FindAllStringSubmatch(readText(t, page), -1) {
+	for _, row := range requirement.FindAllStringSubmatch(readText(t, requirements), -1) {
 		hasTests[row[1]] = testName.MatchString(row[0])
 	}
 
-	rows := clauseRow.FindAllStringSubmatch(section(t, page, "## EN 301 549, clause by clause"), -1)
+	rows := clauseRow.FindAllStringSubmatch(section(t, "reference/accessibility.md", "## EN 301 549, clause by clause"), -1)
 	if len(rows) == 0 {
 		t.Fatal("no clause was found")
 	}
@@ -128,7 +130,7 @@ var claim = regexp.MustCompile(`\bR\d+\b`)
 // A test whose comment cites a requirement must be listed in the table.
 func TestClaimsAreListed(t *testing.T) {
 	listed := make(map[string]string)
-	for _, row := range requirement.FindAllStringSubmatch(readText(t, "reference/accessibility.md"), -1) {
+	for _, row := range requirement.FindAllStringSubmatch(readText(t, requirements), -1) {
 		listed[row[1]] = row[0]
 	}
 

@@ -14,10 +14,10 @@ import (
 // |".
 var commandRow = regexp.MustCompile("(?m)^\\| `([a-z_`, ]+)` \\| ([^|]*) \\|")
 
-// TestRightsOfCommands checks the command table in rights.md against the rules.
+// TestRightsOfCommands checks the command table in office/PERMISSIONS.md against the rules.
 func TestRightsOfCommands(t *testing.T) {
 	documented := make(map[string]string)
-	for _, row := range commandRow.FindAllStringSubmatch(section(t, "reference/rights.md", "## Which command takes which right"), -1) {
+	for _, row := range commandRow.FindAllStringSubmatch(readText(t, "../office/PERMISSIONS.md"), -1) {
 		for command := range strings.SplitSeq(row[1], "`, `") {
 			if _, twice := documented[command]; twice {
 				t.Errorf("%s stands twice", command)
@@ -38,13 +38,13 @@ func TestRightsOfCommands(t *testing.T) {
 
 		got, ok := documented[p.Command]
 		if !ok || got != want {
-			t.Errorf("rights.md needs `%s` in a row of its table of commands with the rights %q, and has %q", p.Command, want, got)
+			t.Errorf("office/PERMISSIONS.md needs `%s` in a row of its table of commands with the rights %q, and has %q", p.Command, want, got)
 		}
 		delete(documented, p.Command)
 	}
 
 	for kind := range documented {
-		t.Errorf("rights.md tells of %s, which is no command", kind)
+		t.Errorf("office/PERMISSIONS.md tells of %s, which is no command", kind)
 	}
 }
 

@@ -40,7 +40,7 @@ type requiredRight struct {
 	isForBooking bool              // the command is about an appointment, so plan.Plan.MayBook decides
 }
 
-// Permissions returns the permissions of all commands. See also docs/reference/rights.md.
+// Permissions returns the permissions of all commands. PERMISSIONS.md lists them.
 func Permissions() []Permission {
 	all := make([]Permission, len(commandTable))
 	for i, row := range commandTable {

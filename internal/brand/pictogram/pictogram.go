@@ -1,5 +1,14 @@
 // Package pictogram provides the drawings that stand for an office's services, such as a passport
 // or a car, for windows and web pages alike.
+//
+// To add a pictogram:
+//
+//  1. Add its strokes to drawings.go. Nothing is filled; see [Grid] for the sizes.
+//  2. Add its label to the three pictogram.*.toml files in internal/text/i18n/catalogue.
+//  3. Add its name to the list in docs/reference/office-file.md.
+//  4. Run "make pictures".
+//
+// It needs no new feature level, because a program that does not know it shows the letter instead.
 package pictogram
 
 import (

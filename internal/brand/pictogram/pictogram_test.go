@@ -8,17 +8,22 @@ import (
 	"okienko/internal/text/i18n"
 )
 
-func TestEveryPictogramIsLabelledAndDocumented(t *testing.T) {
-	docs, err := os.ReadFile("../../../docs/reference/pictograms.md")
+func TestEveryPictogramIsLabelled(t *testing.T) {
+	for _, name := range Names() {
+		if label := Label(name); i18n.Localize("en", label) == label.Key {
+			t.Errorf("the catalogue has no %s", label.Key)
+		}
+	}
+}
+
+func TestEveryPictogramIsDocumented(t *testing.T) {
+	docs, err := os.ReadFile("../../../docs/reference/office-file.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var rows strings.Builder
-	for _, name := range Names() {
-		rows.WriteString("| `" + name + "` | " + i18n.Localize("en", Label(name)) + " | " + i18n.Localize("pl", Label(name)) + " |\n")
-	}
-	if !strings.Contains(string(docs), "--- |\n"+rows.String()+"\n") {
-		t.Errorf("the table of pictograms.md differs, want:\n%s", &rows)
+	unwrapped := strings.Join(strings.Fields(string(docs)), " ")
+	if want := "The names are `" + strings.Join(Names(), "`, `") + "`."; !strings.Contains(unwrapped, want) {
+		t.Errorf("the list in office-file.md differs, want:\n%s", want)
 	}
 }
 

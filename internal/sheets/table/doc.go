@@ -2,7 +2,7 @@
 //
 // [Open] returns the cells of a file as a spreadsheet in the office's language shows them.
 // [Workbook.Table] then finds the table among titles and footnotes, and cuts it to what a screen
-// can show. Package meaning finds its amounts and sums. docs/reference/tables.md lists what is
+// can show. Package meaning finds its amounts and sums. docs/reference/content.md lists what is
 // guessed, and a [signage.Reading] holds the corrections that the editor has made to the guesses.
 //
 // In the comments, the editor is the member of staff who publishes the table, and a folded text

@@ -1,4 +1,4 @@
-// Command requirements runs the tests that the table of docs/reference/accessibility.md lists, and names the
+// Command requirements runs the tests that the table in its README.md lists, and names the accessibility
 // requirements whose tests failed or were skipped.
 package main
 

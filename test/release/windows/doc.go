@@ -1,4 +1,3 @@
 // Package windows tries the Windows installers and programs under Wine, each computer in a prefix
-// of its own. "make test-windows" builds them and runs it. docs/reference/windows-checklist.md lists what Wine cannot
-// show.
+// of its own. "make test-windows" builds them and runs it. CHECKLIST.md lists what Wine cannot show.
 package windows
