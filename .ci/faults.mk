@@ -4,15 +4,15 @@
 .PHONY: search-faults test-long chaos simulate-faults test-false-alarms test-power-cuts test-leaks test-office-month soak test-damaged-store test-screens-month test-wine fuzz test-upgrade test-real
 
 # Duration, seed (by default from the clock) and number of members. ONLY selects faults by their names in
-# docs/developers/figures.md, separated by commas.
+# test/faults/results/README.md, separated by commas.
 TIME    ?= 2m
 SEED    ?= $(shell date +%s)
 MEMBERS ?= 3
 # Maximum pause between a chaos client's commands.
 THINK   ?= 100ms
-# WRITE=1 writes the run's results into docs/.
-KEPT    := $(if $(WRITE),docs/developers/figures,build)
-FIGURES := $(CURDIR)/docs/developers/figures.md
+# WRITE=1 writes the run's results into test/faults/results.
+KEPT    := $(if $(WRITE),test/faults/results,build)
+FIGURES := $(CURDIR)/test/faults/results/README.md
 
 # LONG is "go test" with the slow tests enabled, no cache and no timeout.
 LONG = OKIENKO_SYSTEM=yes OKIENKO_SEARCH=yes $(WHOLE) CGO_ENABLED=0 $(TEST) -count 1 -timeout 0

@@ -1,4 +1,4 @@
-# Benchmarks, and the targets that write tables and pictures into docs/.
+# Benchmarks, and the targets that write tables and pictures into the documentation.
 
 .PHONY: bench-steps bench-more bench-once measure-forecast measure-waits measure-advice test-accessibility docs-pictures
 
@@ -10,8 +10,9 @@ BENCH  = OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) test -vet=
 # The pattern of the sub-benchmarks to run: all, or only the small office.
 OFFICE = $(if $(BUSY),.,small)
 
-# $(call simulate,NAME) runs the simulation in test/bench/NAME. OFFICES=1 shortens it.
-simulate = CGO_ENABLED=0 $(GO) run -tags $(SHARED) ./test/bench/$(1) $(if $(OFFICES),-offices $(OFFICES))
+# $(call simulate,NAME) runs the simulation in test/bench/NAME. OFFICES=1 shortens it, and WRITE=1
+# writes its table into the README.md of that folder.
+simulate = CGO_ENABLED=0 $(GO) run -tags $(SHARED) ./test/bench/$(1) $(if $(OFFICES),-offices $(OFFICES)) $(if $(WRITE),-write test/bench/$(1)/README.md)
 
 bench-steps:
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
@@ -45,17 +46,17 @@ bench-once: setup-bench build ## every benchmark once, to see that it still runs
 	$(BENCH) . -benchtime 1x -p 1 ./...
 
 measure-forecast: setup-go ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
-	$(call simulate,forecastaccuracy) $(if $(WRITE),-write docs/developers/figures.md)
+	$(call simulate,forecastaccuracy)
 
 measure-waits: setup-go ## what appointments, preferential and ordinary tickets wait, on simulated weeks. WRITE=1 keeps the table
-	$(call simulate,walkins) $(if $(WRITE),-write docs/developers/figures.md)
+	$(call simulate,walkins)
 
 .PHONY: measure-rehearsals
 measure-rehearsals: setup-go ## whether rehearsed changes come true in simulated offices; minutes. RECORDS=folder adds real queues; WRITE=1 keeps the table
-	$(call simulate,rehearsals) $(if $(RECORDS),-records $(RECORDS)) $(if $(WRITE),-write docs/developers/figures.md)
+	$(call simulate,rehearsals) $(if $(RECORDS),-records $(RECORDS))
 
 measure-advice: setup-go ## what following the overview's advice does to waits, on simulated weeks; minutes. WRITE=1 keeps the table
-	$(call simulate,advicegain) $(if $(WRITE),-write docs/developers/figures.md)
+	$(call simulate,advicegain)
 
 test-accessibility: setup-test build ## run the tests of each accessibility requirement
 	$(WHOLE) OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) test/release/requirements/README.md

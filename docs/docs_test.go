@@ -178,15 +178,11 @@ func TestNamedTestsExist(t *testing.T) {
 		}
 	})
 
-	pages, err := filepath.Glob("*/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, page := range pages {
+	eachFile(t, ".md", func(page string) {
 		for _, name := range namedTest.FindAllStringSubmatch(readText(t, page), -1) {
 			if !known[name[1]] {
 				t.Errorf("%s names %s, and there is no such test", page, name[1])
 			}
 		}
-	}
+	})
 }

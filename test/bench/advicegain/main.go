@@ -1,10 +1,10 @@
 // Command advicegain measures what following the overview's advice does to waits and to staff hours. It simulates the same
 // offices and residents (quirksim) under a manager who does nothing, one who follows a rule of thumb, and one who follows the advice.
 //
-//	go run ./test/bench/advicegain                                     # prints the table
-//	go run ./test/bench/advicegain -write docs/developers/figures.md   # and updates the docs
+//	go run ./test/bench/advicegain
 //
-// Seeds are fixed, so the table is reproducible.
+// It prints a table, and -write FILE also puts the table into a page. README.md has the method and
+// the results. Seeds are fixed, so the table is reproducible.
 package main
 
 import (

@@ -1,11 +1,11 @@
 // Command forecastaccuracy measures the accuracy of our wait forecast and of five baselines
 // on simulated days (officesim), or on the records of real queues.
 //
-//	go run ./test/bench/forecastaccuracy                          # prints the table
-//	go run ./test/bench/forecastaccuracy -write docs/developers/figures.md   # and updates the docs
-//	go run ./test/bench/forecastaccuracy -records FOLDER          # the real queues instead
+//	go run ./test/bench/forecastaccuracy
+//	go run ./test/bench/forecastaccuracy -records FOLDER
 //
-// Seeds are fixed, so the table is reproducible.
+// It prints a table, and -write FILE also puts the table into a page. README.md has the method and
+// the results. Seeds are fixed, so the table is reproducible.
 package main
 
 import (

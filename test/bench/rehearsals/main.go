@@ -2,10 +2,10 @@
 // simulated offices (quirksim), really applies each change to the same residents, and compares. Given
 // the records of real queues, it adds the error of rehearsing them unchanged.
 //
-//	go run ./test/bench/rehearsals -records DIR                                       # prints the table
-//	go run ./test/bench/rehearsals -records DIR -write docs/developers/figures.md   # and updates the docs
+//	go run ./test/bench/rehearsals -records DIR
 //
-// Seeds are fixed, so the table is reproducible. The model was tuned on those below 100.
+// It prints a table, and -write FILE also puts the table into a page. README.md has the method and
+// the results. Seeds are fixed, so the table is reproducible. The model was tuned on those below 100.
 package main
 
 import (

@@ -1,11 +1,11 @@
 // Command walkins measures who waits how long when appointments, preferential tickets and walk-ins
 // share the desks. It simulates the same offices and days under the real rules (officesim): with and
-// without appointments, and at feature levels 8 and 9.
+// without appointments.
 //
-//	go run ./test/bench/walkins                                     # prints the table
-//	go run ./test/bench/walkins -write docs/developers/figures.md   # and updates the docs
+//	go run ./test/bench/walkins
 //
-// Seeds are fixed, so the table is reproducible.
+// It prints a table, and -write FILE also puts the table into a page. README.md has the method and
+// the results. Seeds are fixed, so the table is reproducible.
 package main
 
 import (
@@ -14,7 +14,6 @@ import (
 	"os"
 	"strings"
 
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/test/kit/officesim"
 	"okienko/test/kit/results"
@@ -41,15 +40,14 @@ const header = `| load | would book | rule | had an appointment | started within
 
 // rule is a calling order.
 type rule struct {
-	name          string
-	level, inARow int
+	name   string
+	inARow int // how many priority calls may follow each other; 0 for the default
 }
 
 var (
-	level8 = rule{"level 8", feature.PriorityBeforeOverdue - 1, 0}
-	level9 = rule{"level 9", feature.PriorityBeforeOverdue, 0}
+	defaultOrder = rule{"default", 0}
 	// noTurns shows how much of the delay is left if ordinary tickets always go last.
-	noTurns = rule{"9, no turns", feature.PriorityBeforeOverdue, 100}
+	noTurns = rule{"no turns", 100}
 )
 
 func table(offices int) string {
@@ -57,7 +55,7 @@ func table(offices int) string {
 	b.WriteString(header)
 	for _, load := range []float64{0.75, 1.1} {
 		for _, wouldBook := range []float64{0, 0.15, 0.3, 0.7} {
-			rules := []rule{level8, level9}
+			rules := []rule{defaultOrder}
 			if wouldBook == 0.3 {
 				rules = append(rules, noTurns)
 			}
@@ -77,7 +75,6 @@ func setting(load, wouldBook float64, r rule) officesim.Setting {
 	s.WouldBook = wouldBook
 	s.BookedWeight = plan.FairWeightBooked
 	s.Patient = true
-	s.Level = r.level
 	s.FavouredInARow = r.inARow
 	return s
 }

@@ -5,7 +5,7 @@
 //	days, err := queues[0].Replay(realqueues.Options{})
 //
 // The records are not ours to pass on, so they are not in the repository.
-// docs/developers/figures.md says where they are published and whom to credit.
+// test/bench/forecastaccuracy/README.md says where they are published and whom to credit.
 package realqueues
 
 import (

@@ -4,7 +4,7 @@
 // Each member has a [Clock], which adds a correction to its local clock. The leader reads all
 // members' clocks and calls [Clock.Compare], where [Decide] chooses the clock to believe. Followers
 // take the result from the leader's heartbeats with [Clock.Adopt]. The section "Time" of
-// cluster/member/DESIGN.md gives the reasons for the rules.
+// DESIGN.md gives the reasons for the rules.
 package clock
 
 import (

@@ -47,7 +47,7 @@ type Verdict struct {
 }
 
 // Decide chooses the clock that the office believes. The table of cases is in
-// cluster/member/DESIGN.md.
+// DESIGN.md.
 func Decide(f Inputs) Verdict {
 	counted, isBehind := f.counted()
 	none := Verdict{IsBehind: isBehind, IsDateInDispute: true}

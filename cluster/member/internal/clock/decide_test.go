@@ -10,7 +10,7 @@ import (
 
 // The table in DESIGN.md has both the facts and the verdicts. Each row must hold whichever member leads.
 func TestTheBelievedClocksAreThoseOfTheDesign(t *testing.T) {
-	design, err := os.ReadFile("../../DESIGN.md")
+	design, err := os.ReadFile("DESIGN.md")
 	if err != nil {
 		t.Fatal(err)
 	}
