@@ -5,28 +5,28 @@
 EXAMPLE := member kiosk desk hall admin web
 
 # The example is started with exec: "go run" or a shell in between would report Ctrl+C as a failure.
-run: ## a town hall at work: three members, four windows and the web pages
+run: ## run an example town hall, with its windows and web pages
 	@.ci/setup $(if $(DISPLAY),run,scenes)
-	@echo "Building. The first time the toolkit is compiled, which takes three or four minutes."
+	@echo "Building. The first build also compiles the GUI toolkit, which takes three or four minutes."
 	@$(LESS_GC) $(SHIFTED) -o $(BIN)/shifted/ $(EXAMPLE:%=./apps/%) ./examples/morning/guide ./examples/morning/playpast ./examples/morning
 	@$(LESS_GC) $(BIN)/shifted/playpast $(BIN)/shifted/past.gz
 	@for a in $(EXAMPLE) guide; do ln -f $(BIN)/shifted/$$a $(BIN)/shifted/okienko-$$a; done
 	@exec $(BIN)/shifted/morning -folder build $(if $(DISPLAY),,-headless)
 
-check: tally ## formatting, imports, docs and the rules
+check: tally ## check formatting, imports and docs, and test the rules
 	@$(TALLY) 'make check' $(MAKE) check-steps
 
-test: tally ## the rules, the cluster and the web pages; it needs only Go. FRESH=1 also repeats the tests that no change has touched
+test: tally ## test the rules, the cluster and the web pages. Needs only Go; FRESH=1 ignores cached results
 	@$(TALLY) 'make test' $(MAKE) test-steps GROUP=core
-	@echo 'These were the rules, the cluster and the web pages. "make test-all" adds the windows and the rest.'
+	@echo 'Tested the rules, the cluster and the web pages. "make test-all" also tests the windows and the rest.'
 
-test-all: tally ## those, the windows' logic and screens, devices and docs. It too needs only Go, and takes FRESH=1
+test-all: tally ## also test the windows' logic and screens, devices and docs. Needs only Go; FRESH=1 ignores cached results
 	@$(TALLY) 'make test-all' $(MAKE) test-steps GROUP=plain
 
-test-system: setup-test tally ## real windows, browser, sound and the race detector. Run nothing beside it
+test-system: setup-test tally ## test with real windows, a browser, sound and the race detector. Needs an otherwise idle machine
 	@$(TALLY) 'make test-system' $(MAKE) test-system-steps
 
-lint: setup formatted ## formatting, vet, staticcheck and actionlint
+lint: setup formatted ## run gofmt, vet, staticcheck and actionlint
 	@$(MAKE) lint-steps
 
 pictures: ## rewrite the golden files, and draw screens into build/gallery
@@ -35,28 +35,28 @@ pictures: ## rewrite the golden files, and draw screens into build/gallery
 	@$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
-bench: setup-bench build ## compare the speed with docs/developers/figures.md. It takes a quarter of an hour. BUSY=1 adds the busy day; WRITE=1 renews the page
+bench: setup-bench build ## compare the speed with docs/developers/figures.md. Takes 15 minutes; BUSY=1 adds the busy day, and WRITE=1 updates the page
 	@$(MAKE) bench-steps
 
 build: setup ## build the programs into build/bin
-	@echo "Building. The first time the toolkit is compiled, which takes three or four minutes."
+	@echo "Building. The first build also compiles the GUI toolkit, which takes three or four minutes."
 	@mkdir -p $(BIN)
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	@for a in $(APPS); do echo "  $$a"; $(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-$$a ./apps/$$a || exit 1; done
 
-packages: ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
+packages: ## build deb, rpm and MSI packages into build/packages. Options: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
 	@.ci/setup packages "$(FOR)"
 	@$(PACK) -for "$(FOR)" -roles "$(ROLES)"
 
-clean: ## remove what was built
+clean: ## remove the build folder
 	rm -rf build
 
 # The help must fit 24 lines of 80 columns, so it prints only the first sentence about each everyday
 # target.
 help:
-	@echo "Use: make TARGET"; echo
+	@echo "Usage: make TARGET"; echo
 	@awk -F ':.*## ' '$(DESCRIBED) {sub(/\. .*/, "", $$2); printf "%-11s %s\n", $$1, $$2}' Makefile
-	@echo; echo "Less often:"
+	@echo; echo "Other targets (see make help-all):"
 	@awk -F : '$(DESCRIBED) {print $$1}' $(filter %.mk,$(MAKEFILE_LIST)) | sort | fmt -w 78
 
 help-all: ## describe every target, with its options

@@ -26,7 +26,7 @@ bench-steps:
 	  $(BENCH) 'Manager' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
 	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
 
-bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
+bench-more: setup-bench build ## run the other benchmarks: rules, statistics, web pages, alerts, speech, films
 	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/stats ./office/queue
 	$(BENCH) Advice -benchtime 10x ./test/bench/advicegain
 	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
@@ -42,26 +42,26 @@ bench-more: setup-bench build ## the other benchmarks: rules, statistics, web pa
 	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
 	$(BENCH) 'Film$$' -benchtime 30x ./test/system/e2e
 
-bench-once: setup-bench build ## every benchmark once, to see that it still runs
+bench-once: setup-bench build ## run every benchmark once, to check that it still works
 	$(BENCH) . -benchtime 1x -p 1 ./...
 
-measure-forecast: setup-go ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
+measure-forecast: setup-go ## measure the accuracy of expected waits on simulated days. WRITE=1 saves the table
 	$(call simulate,forecastaccuracy)
 
-measure-waits: setup-go ## what appointments, preferential and ordinary tickets wait, on simulated weeks. WRITE=1 keeps the table
+measure-waits: setup-go ## measure the waits of appointments, preferential and ordinary tickets in simulated weeks. WRITE=1 saves the table
 	$(call simulate,walkins)
 
 .PHONY: measure-rehearsals
-measure-rehearsals: setup-go ## whether rehearsed changes come true in simulated offices; minutes. RECORDS=folder adds real queues; WRITE=1 keeps the table
+measure-rehearsals: setup-go ## measure the accuracy of rehearsals in simulated offices. RECORDS=folder adds real queues; WRITE=1 saves the table
 	$(call simulate,rehearsals) $(if $(RECORDS),-records $(RECORDS))
 
-measure-advice: setup-go ## what following the overview's advice does to waits, on simulated weeks; minutes. WRITE=1 keeps the table
+measure-advice: setup-go ## measure how staffing advice changes waits in simulated weeks. WRITE=1 saves the table
 	$(call simulate,advicegain)
 
 test-accessibility: setup-test build ## run the tests of each accessibility requirement
 	$(WHOLE) OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(BIN)" $(GO) run ./test/release/requirements -tags $(FINAL) test/release/requirements/README.md
 
-docs-pictures: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
+docs-pictures: setup-test programs-to-test ## set up and run an office of five computers, and save its screenshots in docs/pictures
 	OKIENKO_SYSTEM=yes OKIENKO_PROGRAMS="$(CURDIR)/$(PLAIN)" OKIENKO_PICTURES="$(CURDIR)/docs/pictures" $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
 	@.ci/setup pictures
 	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet

@@ -93,7 +93,7 @@ test-rest: tally
 GROUP := plain
 
 test-steps:
-	@echo "Testing with $$($(GO) env GOVERSION). The first time, modules are fetched and compiled for some minutes."
+	@echo "Testing with $$($(GO) env GOVERSION). The first run downloads and compiles modules, which takes several minutes."
 	@$(call test_group,$(GROUP))
 
 # $(call test_group,GROUP) tests a group: first the packages whose results Go may cache, then the
@@ -105,7 +105,7 @@ endef
 
 # Both sets of programs keep Fyne's checks for calls from the wrong thread.
 programs-to-test:
-	@echo "Building the programs, with and without the race detector. The first time takes minutes."
+	@echo "Building the programs, with and without the race detector. The first build takes several minutes."
 	@$(call programs,$(PLAIN),$(GO) build $(NO_INLINING) -tags $(TAGS)$(OWN_RESOLVER))
 	@$(call programs,$(RACE),$(RACE_GO) build $(WITH_RACE) -tags $(TAGS))
 
@@ -152,7 +152,7 @@ test-background:
 	@$(BACKGROUND) $(TALLY) 'race detector in computing tests' $(TEST_RACE) $(EVERY_TIME) -run '$(CONCURRENT)' $(call group,computing)
 	@$(WINDOWS_ZONES) CGO_ENABLED=0 OKIENKO_SWEEP= $(BACKGROUND) $(TALLY) 'zone tables of Windows' $(TEST) $(EVERY_TIME) $(DATES)
 
-test-sweeps: tally ## every case of the sweeps, of which the other suites try a few. Fewer: IN="apps/desk office"
+test-sweeps: tally ## run every case of the sweeps, which other suites only sample. Options: IN="apps/desk office"
 	@packages=$$(.ci/groups with $(SWEEP) | grep $(foreach dir,$(or $(IN),.*),-e '^\./$(dir:./%=%)')) || { echo "There is no sweep in $(IN). Name a folder, such as IN=apps/desk." >&2; exit 2; }; \
 		CGO_ENABLED=0 $(WHOLE) $(LESS_GC) $(TALLY) 'make test-sweeps' $(TEST) $(EVERY_TIME) -run "$(call group,names $(SWEEP))" $$packages
 
@@ -178,7 +178,7 @@ WINDOWS_CC := x86_64-w64-mingw32-gcc
 lint-windows-cgo:
 	CGO_ENABLED=1 CC=$(WINDOWS_CC) $(VET_WINDOWS) $(call group,cgo)
 
-vuln: setup ## known vulnerabilities that the programs reach. Without a network: VULNDB=FOLDER
+vuln: setup ## list known vulnerabilities that affect the programs. Options: VULNDB=FOLDER, for offline use
 	@$(LESS_GC) .ci/vuln/check $(FINAL) "$(VULNDB)"
 
 formatted:

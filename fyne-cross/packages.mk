@@ -3,7 +3,7 @@
 
 .PHONY: handbook install uninstall test-packages build-windows test-windows
 
-handbook: setup ## the handbook as static pages, into build/handbook
+handbook: setup ## build the handbook as static pages into build/handbook
 	@CGO_ENABLED=0 $(GO) run $(STAMP) ./fyne-cross/handbook/write
 
 # PACK runs the command that builds the packages; see fyne-cross/pack/doc.go.
@@ -11,10 +11,10 @@ PACK = CGO_ENABLED=0 $(GO) run -trimpath $(STAMP) ./fyne-cross/pack -stamp "$(VE
 
 PREFIX ?= /usr/local
 
-install: setup ## programs, handbook and menu entries, with no services: PREFIX=/usr/local, DESTDIR=
+install: setup ## install the programs, handbook and menu entries, but no services. Options: PREFIX=/usr/local, DESTDIR=
 	@$(PACK) -install "$(PREFIX)" -destdir "$(DESTDIR)"
 
-uninstall: ## remove them again; the office's data stay
+uninstall: ## remove the installed files, and keep the office's data
 	cd "$(DESTDIR)$(PREFIX)" && rm -rf lib/okienko/handbook && \
 		rm -f $(foreach a,$(APPS) member,bin/okienko-$(a) lib/okienko/okienko-$(a)) lib/okienko/LICENSE lib/okienko/NOTICES.txt \
 			share/applications/pl.okienko.*.desktop share/icons/hicolor/*/apps/pl.okienko.* && \
@@ -22,7 +22,7 @@ uninstall: ## remove them again; the office's data stay
 
 LINUX := linux-amd64,linux-arm64
 
-test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. Fewer: ONLY=Kiosk FOR=linux-amd64
+test-packages: setup ## install, run, upgrade and purge the packages in a bare Debian. Needs root. Options: ONLY=Kiosk FOR=linux-amd64
 	@.ci/setup test-packages
 	@$(MAKE) packages FOR=$(or $(FOR),$(LINUX))
 	OKIENKO_SYSTEM=yes OKIENKO_PACKAGES="$(CURDIR)/build/packages" $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' \
@@ -39,7 +39,7 @@ build-windows: ## cross-build the programs for Windows, into build/windows, and 
 OLDER := -X okienko/internal/sys/version.count=1 -X okienko/internal/sys/version.seconds=1700000000
 TRIAL := build/test-windows
 
-test-windows: setup-test ## install, join, serve, upgrade and remove under Wine; needs root
+test-windows: setup-test ## install, run, upgrade and remove the Windows packages under Wine. Needs root
 	@.ci/setup packages windows-amd64
 	@.ci/wine
 	@rm -rf $(TRIAL)

@@ -28,7 +28,7 @@ var value = strings.Repeat("v", 200)
 
 func main() {
 	if len(os.Args) < 2 {
-		fmt.Fprintln(os.Stderr, "use: etcdload ENDPOINT...")
+		fmt.Fprintln(os.Stderr, "Usage: etcdload ENDPOINT...")
 		os.Exit(2)
 	}
 

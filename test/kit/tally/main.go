@@ -28,7 +28,7 @@ const statusInterval = 30 * time.Second
 
 func main() {
 	if len(os.Args) < 3 {
-		fmt.Fprintln(os.Stderr, "use: tally NAME COMMAND [ARGUMENT...]")
+		fmt.Fprintln(os.Stderr, "Usage: tally NAME COMMAND [ARGUMENT...]")
 		os.Exit(2)
 	}
 	// Ctrl+C also reaches the command. What has run until then is still reported.

@@ -41,7 +41,7 @@ func TestWhichGoIsUsed(t *testing.T) {
 		"it is fetched":           {"which", "yes", "built with go1.99", "could not", false},
 		"the machine's stands in": {"which", "", "go1.50 is used instead", "built with go1.99", false},
 		"packages are built":      {"packages", "yes", "built with", "could not", false},
-		"packages are refused":    {"packages", "", "no other Go", "built with auto", true},
+		"packages are refused":    {"packages", "", "exactly this Go version", "built with auto", true},
 	} {
 		cmd := exec.Command("sh", "-ec", machine, "sh", t.TempDir(), c.target)
 		cmd.Dir, cmd.Env = "../../..", []string{"PATH=" + os.Getenv("PATH"), "NETWORK=" + c.network}
