@@ -166,7 +166,7 @@ const (
 	redialPause = 100 * time.Millisecond
 )
 
-var errIsolated = errors.New("the member has no contact to the others, or is behind")
+var errIsolated = errors.New("the member is not in contact with the others, or is behind")
 
 // follow stays connected to some member until the client is closed or the machine is permanently
 // rejected.

@@ -25,7 +25,7 @@ func LoadJoined(folder joining.Folder) (*Identity, joining.Credentials, error) {
 
 	proof, err := proofOf(keys.Machine, creds)
 	if err != nil {
-		return nil, joining.Credentials{}, fmt.Errorf("the papers of this machine: %w", err)
+		return nil, joining.Credentials{}, fmt.Errorf("read this machine's credentials: %w", err)
 	}
 	files, err := folder.KeyFiles()
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 
 // ErrOlderLife means that a member is still in an incarnation (a "life" of the office) that a
 // rescue or restore has superseded.
-var ErrOlderLife = errors.New("the office has begun a newer life since, and this member does not know of it")
+var ErrOlderLife = errors.New("the office has since been rescued or restored, and this member does not know that")
 
 // Incarnation returns the incarnation that this machine knows and presents.
 func (i *Identity) Incarnation() joining.Incarnation {

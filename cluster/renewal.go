@@ -119,7 +119,7 @@ func (r *Renewal) Run(ctx context.Context) {
 			err = r.saveMembers(&creds)
 		}
 		if err != nil {
-			r.Log.Error("the papers of this machine cannot be used", "error", err)
+			r.Log.Error("the credentials of this machine cannot be used", "error", err)
 			continue
 		}
 

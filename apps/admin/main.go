@@ -64,7 +64,7 @@ func main() {
 		Icon:   icon,
 		NewApp: application.New,
 		Views:  view.New,
-		About:  "The manager's window: set-up, computers, live queues and figures.",
+		About:  "The manager's window, for settings, computers, live queues and statistics.",
 	}.Window(run)
 }
 

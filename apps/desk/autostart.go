@@ -12,7 +12,7 @@ import (
 	"okienko/office/machines"
 )
 
-var isAutostart = flag.Bool("autostart", false, "start minimised, unless the clerk has turned that off or the computer is in no office")
+var isAutostart = flag.Bool("autostart", false, "start minimised; exit if the clerk has turned automatic start off, or the computer has not joined an office")
 
 // declinesAutostart reports whether the program should exit without a window. That is so if the
 // system started it at sign-in, but the computer is in no office or the clerk has turned autostart

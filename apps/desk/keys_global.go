@@ -27,9 +27,9 @@ import (
 
 // commandFlags are the flags that do in the open window what the system-wide keys do.
 var commandFlags = map[string]string{
-	globalkeys.JobNames[globalkeys.StepJob]:   "take the next step in the open window, and end",
-	globalkeys.JobNames[globalkeys.AlarmJob]:  "call for help from the open window, and end",
-	globalkeys.JobNames[globalkeys.WindowJob]: "bring the open window forward, and end",
+	globalkeys.JobNames[globalkeys.StepJob]:   "take the next step in the running desk, and exit",
+	globalkeys.JobNames[globalkeys.AlarmJob]:  "call for help from the running desk, and exit",
+	globalkeys.JobNames[globalkeys.WindowJob]: "bring the running desk to the front, and exit",
 }
 
 // keysConfig returns the system-wide keys from the machine file and from the clerk's choices, and

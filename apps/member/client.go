@@ -113,5 +113,5 @@ func (client *cliClient) waitUntil(ctx context.Context, ok func(officeSnapshot) 
 }
 
 func noAnswerError(err error) error {
-	return fmt.Errorf("the office does not answer: is a member running? Start it with \"okienko-member run\" (%w)", err)
+	return fmt.Errorf("the office does not answer: check that its members are running, or start one with \"okienko-member run\" (%w)", err)
 }

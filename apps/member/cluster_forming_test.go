@@ -203,11 +203,13 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	}
 	back, front, hall := newComputer(t, "back office"), newComputer(t, "front door"), newComputer(t, "hall")
 	back.refuses("There is no such file", "new", "-anyway")
+	back.refuses("pass -empty", "new", "-anyway")
+	back.refuses(`has no "id"`, "keys")
 	if err := os.WriteFile(filepath.Join(back.dir, "office.yaml"), office, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	back.refuses("belongs to no office yet", "run")
-	back.refuses("cannot begin empty", "new", "-anyway", "-empty")
+	back.refuses("-empty cannot be used", "new", "-anyway", "-empty")
 	if said := back.must("new", "-anyway", "-name", "back office"); !strings.Contains(said, "AGE-SECRET-KEY-1 ") {
 		t.Fatalf("no recovery key is shown:\n%s", said)
 	}
@@ -218,7 +220,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	// Join with the invitation text, read from an answer file.
 	inviting := back.start("invite", "-name", "front door", "-role", "kiosk")
 	text := back.says(inviting, "(OKIENKO:[0-9A-Z-]+)")
-	front.refuses("missing or mistyped", "join", "-invitation", text[:len(text)-2])
+	front.refuses("incomplete or mistyped", "join", "-invitation", text[:len(text)-2])
 	answers := filepath.Join(front.dir, "answers.yaml")
 	if err := os.WriteFile(answers, []byte("invitation: "+text+"\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -241,7 +243,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	}
 	fmt.Fprintln(inviting.in, "yes")
 	back.says(inviting, `"hall" has joined`)
-	hall.says(joining, "This machine is \"hall\" now")
+	hall.says(joining, "has joined as \"hall\"")
 	hall.says(hall.start("run"), "running")
 
 	// All three hold the log.

@@ -19,11 +19,11 @@ import (
 // of an invitation. A window's first-start wizard runs this subcommand too, and parses the output
 // lines of the form "Label: value".
 func admit(flags *flag.FlagSet) func(context.Context, string) error {
-	key := flags.String("key", "-", "file with the recovery key, or - for the input")
-	name := flags.String("name", hostname(), "what people call this machine")
-	at := flags.String("at", "", "any member of the office, host:port; several with commas. Without it, whoever is heard on the network is asked")
-	rescue := flags.Bool("rescue", false, "if the office stands still, go on without the voters that do not answer: they are gone for good")
-	aside := flags.Bool("set-aside", false, "set data of another office on this machine aside; it is kept")
+	key := flags.String("key", "-", "read the recovery key from this `file`, or from standard input if it is -")
+	name := flags.String("name", hostname(), "this machine's `name`, as staff will see it")
+	at := flags.String("at", "", "comma-separated `addresses` (host:port) of members; by default the local network is searched")
+	rescue := flags.Bool("rescue", false, "if the office has no majority, continue without the voters that do not answer; use it only if they are permanently lost")
+	aside := flags.Bool("set-aside", false, "if this machine already belongs to an office, rename its data folder first")
 
 	return func(ctx context.Context, file string) error {
 		secret, err := readRecoveryKey(*key)
@@ -39,7 +39,7 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 
-		fmt.Println("Asking the office.") // also ends the prompt's line
+		fmt.Println("Contacting the office.") // also ends the prompt's line
 		admitted, err := member.AdmitWithKey(ctx, member.KeyAdmission{
 			Folder:    joining.Folder(m.Identity),
 			Key:       secret,
@@ -59,7 +59,7 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 		for _, lack := range admitted.Lacks {
 			fmt.Printf("Lacks: %s\n", lack)
 		}
-		fmt.Printf("This machine is %q now, %s.\nStart it with \"okienko-member run\", or start its window. Then revoke the lost machines.\n",
+		fmt.Printf("This machine has joined as %q (%s).\nStart it with \"okienko-member run\", or open its window. Then revoke the lost machines.\n",
 			admitted.Credentials.Name, admitted.Credentials.Machine)
 		return nil
 	}

@@ -26,9 +26,9 @@ const backupTimeout = 30 * time.Minute
 
 // backUp makes a backup now, or verifies an existing one.
 func backUp(flags *flag.FlagSet) func(context.Context, string) error {
-	to := flags.String("to", "", "copy the backup into this folder, too")
-	check := flags.String("check", "", "prove this backup instead of making one")
-	key := flags.String("key", "", "with -check: file with the recovery key, or - for the input; otherwise this machine's own key is used")
+	to := flags.String("to", "", "also copy the new backup to this `folder`")
+	check := flags.String("check", "", "verify this backup `file` instead of creating a backup")
+	key := flags.String("key", "", "with -check, read the recovery key from this `file`, or from standard input if it is -; by default this machine's own key is used")
 	return func(ctx context.Context, file string) error {
 		if *check != "" {
 			return verifyBackup(file, *check, *key)
@@ -44,7 +44,7 @@ func makeBackup(ctx context.Context, file, to string) error {
 		return err
 	}
 	if !s.machine.Member {
-		return errors.New("this machine does not keep the office's data, and so makes no backups: do it at one that stays on")
+		return errors.New("this machine does not store the office's data, so it cannot create a backup: run the command on a member")
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, backupTimeout)
@@ -58,12 +58,12 @@ func makeBackup(ctx context.Context, file, to string) error {
 		return fmt.Errorf("the new backup %s lacks pictures or films: %s", result.Path, result.Problem)
 	}
 	if result.Problem != "" {
-		return errors.New("there is no new backup: " + result.Problem)
+		return errors.New("no backup was created: " + result.Problem)
 	}
 
-	fmt.Printf("A backup was made and restored for a test:\n%s\n", result.Path)
+	fmt.Printf("The backup was created, and passed a test restore:\n%s\n", result.Path)
 	if !result.Current {
-		fmt.Println("This machine has no contact to the others now: what they have done since is not in it.")
+		fmt.Println("This machine is not in contact with the other members, so the backup may lack their latest changes.")
 	}
 	return copyBackup(s, result.Path, to)
 }
@@ -87,12 +87,12 @@ func copyBackup(s settings, path, to string) error {
 		err = backup.CopyMedia(filepath.Dir(path), to, header)
 	}
 	if err != nil {
-		return fmt.Errorf("the backup was made, and was not copied: %w", err)
+		return fmt.Errorf("the backup was created, but could not be copied: %w", err)
 	}
 
 	missingMedia, _ := backup.ReadMedia(to, header, s.identity.SealingKey(), nil) // given no store to fill, it cannot fail
 	fmt.Print(mediaLine(header, missingMedia))
-	fmt.Printf("The copy is proven, too:\n%s\n", copied)
+	fmt.Printf("The copy was verified too:\n%s\n", copied)
 	return nil
 }
 
@@ -103,21 +103,21 @@ func verifyCopyByChecksum(path, copied string) error {
 	for i, name := range []string{path, copied} {
 		in, err := os.Open(name)
 		if err != nil {
-			return fmt.Errorf("the backup was made, and its copy was not proven: %w", err)
+			return fmt.Errorf("the backup was created, but its copy could not be verified: %w", err)
 		}
 		sum := sha256.New()
 		_, err = io.Copy(sum, in)
 		err = errors.Join(err, in.Close())
 		if err != nil {
-			return fmt.Errorf("the backup was made, and its copy was not proven: %w", err)
+			return fmt.Errorf("the backup was created, but its copy could not be verified: %w", err)
 		}
 		sums[i] = sum.Sum(nil)
 	}
 
 	if !bytes.Equal(sums[0], sums[1]) {
-		return fmt.Errorf("the backup was made, but its copy %s differs: copy it to another disk", copied)
+		return fmt.Errorf("the backup was created, but its copy %s differs: copy it to another disk", copied)
 	}
-	fmt.Printf("The copy is proven, too:\n%s\nFor pictures and films, copy a backup of a computer in a staff room.\n", copied)
+	fmt.Printf("The copy was verified too:\n%s\nTo include pictures and films, run the command on a member in a staff room.\n", copied)
 	return nil
 }
 
@@ -137,7 +137,7 @@ func verifyBackup(file, path, key string) error {
 		return err
 	}
 	missingMedia, _ := backup.ReadMedia(filepath.Dir(path), header, secret, nil) // given no store to fill, it cannot fail
-	fmt.Printf("The backup is whole.\n%s", backupSummary(header, state, missingMedia))
+	fmt.Printf("The backup is intact.\n%s", backupSummary(header, state, missingMedia))
 	return nil
 }
 
@@ -157,9 +157,9 @@ func readBackup(path, secret string) (backup.Header, *office.State, error) {
 func explainBackupError(path string, err error) error {
 	switch {
 	case errors.Is(err, backup.ErrKey):
-		return fmt.Errorf("%s: %w. It opens with the office's recovery key, and with the key of the machine that made it, unless that stands in a public place", path, err)
+		return fmt.Errorf("%s: %w. Pass the office's recovery key with -key. A machine's own key decrypts only that machine's backups, and never on a machine in a public place", path, err)
 	case errors.Is(err, backup.ErrDamaged):
-		return fmt.Errorf("%s: %w. Nothing in it is used. Take another backup", path, err)
+		return fmt.Errorf("%s: %w. Nothing was changed. Use a different backup", path, err)
 	case err != nil:
 		return fmt.Errorf("%s: %w", path, err)
 	}
@@ -174,7 +174,7 @@ func backupKey(m config.Machine, key string) (string, error) {
 	}
 	s := settings{machine: m}
 	if s.loadIdentity() != nil {
-		return "", errors.New("this machine belongs to no office and has no key: give the recovery key with -key")
+		return "", errors.New("this machine belongs to no office and has no key: pass the recovery key with -key")
 	}
 	return s.identity.SealingKey(), nil
 }
@@ -228,7 +228,7 @@ func backupSummary(header backup.Header, state *office.State, missingMedia int) 
 	text := fmt.Sprintf("Office: %s\nMade: %s, by %s\nTickets of the last day: %d\nEarlier days: %d\n",
 		name, header.Made.Time().Local().Format(time.DateTime), header.MachineName(state), len(state.Queue.Tickets), len(header.Days))
 	if header.Lacks > 0 {
-		text += fmt.Sprintf("Earlier days that are not in it, because that machine did not have them: %d\n", header.Lacks)
+		text += fmt.Sprintf("Earlier days that are missing, because that machine did not have them: %d\n", header.Lacks)
 	}
 	text += fmt.Sprintf("Items of content for screens: %d\n", backupcontent.Items(&state.Signage))
 	return text + mediaLine(header, missingMedia)

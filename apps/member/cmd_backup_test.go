@@ -42,12 +42,12 @@ func TestABackupByCommand(t *testing.T) {
 		t.Fatalf("it made %v:\n%s", made, said)
 	}
 	for _, flags := range [][]string{{"-check", made[0]}, {"-check", made[1], "-key", key}} {
-		if said := back.must("backup", flags...); !strings.Contains(said, "The backup is whole") || !strings.Contains(said, "by back office") {
+		if said := back.must("backup", flags...); !strings.Contains(said, "The backup is intact") || !strings.Contains(said, "by back office") {
 			t.Errorf("%v:\n%s", flags, said)
 		}
 	}
 	other.must("backup", "-check", made[1], "-key", key)
-	other.refuses("give the recovery key", "backup", "-check", made[1])
+	other.refuses("pass the recovery key", "backup", "-check", made[1])
 	stranger := newComputer(t, "stranger")
 	strange := found(t, stranger)
 	other.refuses("does not open this backup", "backup", "-check", made[1], "-key", strange)

@@ -34,13 +34,13 @@ func check(ctx context.Context, file string) error {
 
 	unserved := unservedServices(&s.office)
 	for _, name := range unserved {
-		fmt.Printf("%s: no desk serves %q, so nobody gets a ticket for it. List it at a desk, or leave it out.\n", s.machine.Office, name)
+		fmt.Printf("%s: no desk serves %q, so no tickets are issued for it. Add the service to a desk, or remove it.\n", s.machine.Office, name)
 	}
 	if len(unserved) > 0 {
-		fmt.Printf("%s: the rest is in order\n", file)
+		fmt.Printf("%s: no other problems found\n", file)
 		return nil
 	}
-	fmt.Printf("%s: everything is in order\n", file)
+	fmt.Printf("%s: no problems found\n", file)
 	return nil
 }
 
@@ -60,6 +60,9 @@ func makeKeys(_ context.Context, file string) error {
 	m, err := config.ReadMachine(file)
 	if err != nil {
 		return err
+	}
+	if m.Joins {
+		return fmt.Errorf("%s has no \"id\": add one, or use \"okienko-member new\" or \"join\", which create their own keys", file)
 	}
 	return cluster.MakeKeys(m.Keys, []cluster.Named{{ID: m.ID, Role: m.Role()}}, time.Now())
 }
@@ -114,7 +117,7 @@ func printStatus(ctx context.Context, file string) error {
 	own := cluster.Member{ID: s.machine.ID, Address: s.machine.LocalAddress()}
 	heartbeat, err := cluster.Ask(ctx, s.identity, own)
 	if err != nil {
-		return err
+		return fmt.Errorf("%w. Check that the member is running", err)
 	}
 
 	fmt.Printf("member: %s\nleader: %s\ncurrent: %t\nentry: %d\n", heartbeat.Member, heartbeat.Leader, heartbeat.Current, heartbeat.Index)

@@ -43,12 +43,12 @@ menu: [ask, pay]
 	write("machine.yaml", "id: door\n")
 	c.must("keys")
 	write("office.yaml", office+"desks: {1: {department: help}}\n")
-	if said := c.must("check"); !strings.Contains(said, "everything is in order") {
-		t.Errorf("it says %s, want it to contain %q", said, "everything is in order")
+	if said := c.must("check"); !strings.Contains(said, "no problems found") {
+		t.Errorf("it says %s, want it to contain %q", said, "no problems found")
 	}
 
 	write("office.yaml", office+"desks: {1: {department: help, services: [ask]}}\n")
-	if said := c.must("check"); !strings.Contains(said, `no desk serves "Zapłacić"`) || strings.Contains(said, "everything") {
+	if said := c.must("check"); !strings.Contains(said, `no desk serves "Zapłacić"`) || strings.Contains(said, "no problems found") {
 		t.Errorf("it says %s", said)
 	}
 

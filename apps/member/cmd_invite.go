@@ -20,11 +20,11 @@ const displayKeepsLog = "# This display will keep the office's log. For an infor
 
 // invite invites another machine and waits until it has joined or the invitation has expired.
 func invite(flags *flag.FlagSet) func(context.Context, string) error {
-	name := flags.String("name", "", "what people will call the machine")
-	role := flags.String("role", string(machines.Desk), "what it is for: kiosk, desk, hall, admin, editor or web")
-	keeps := flags.Bool("keeps-log", true, "it stays on and keeps the office's log; never for editor or web")
-	places := flags.Int("places", 0, "for a roll-out: how many machines may join with it, for a day. They name themselves")
-	staffRoom := flags.Bool("staff-room", false, "for a hall that keeps the log: no visitor can reach it, so it may hold the office's secrets")
+	name := flags.String("name", "", "the new machine's `name`, as staff will see it (required)")
+	role := flags.String("role", string(machines.Desk), "the new machine's `role`: kiosk, desk, hall, admin, editor or web")
+	keeps := flags.Bool("keeps-log", true, "make the machine a member, which stays on and stores the office's data; ignored for the roles editor and web")
+	places := flags.Int("places", 0, "print an answer file with which this `number` of machines can join within a day, each under its own name")
+	staffRoom := flags.Bool("staff-room", false, "with -role hall, let the member store the office's secrets; use it only if visitors cannot reach the machine")
 	as := asFlag(flags)
 
 	return func(ctx context.Context, file string) error {
@@ -48,13 +48,13 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 
 		switch {
 		case wanted.Name == "":
-			return fmt.Errorf("give the machine a name with -name, as in -name \"front door\"")
+			return fmt.Errorf("-name is required, as in -name \"front door\"")
 		case !slices.Contains(machines.Roles(), wanted.Role) && !wanted.Role.Confined():
-			return fmt.Errorf("there is no role %q: write kiosk, desk, hall, admin, editor or web", wanted.Role)
+			return fmt.Errorf("unknown role %q: use kiosk, desk, hall, admin, editor or web", wanted.Role)
 		case wanted.Places < 0 || wanted.Places > machines.MaxPlaces:
-			return fmt.Errorf("-places is %d: write a number from 1 to %d, and make another file for more machines", wanted.Places, machines.MaxPlaces)
+			return fmt.Errorf("-places is %d: use a number from 1 to %d, and create another invitation for more machines", wanted.Places, machines.MaxPlaces)
 		case wanted.Places > 0 && wanted.Role == machines.Admin:
-			return fmt.Errorf("a manager's computer cannot join with -places, because it could invite others: leave -places out, and invite each by itself")
+			return fmt.Errorf("a manager's computer cannot join with -places, because it could invite others: omit -places, and invite each computer separately")
 		}
 
 		if wanted.Role == machines.Hall && !isGiven(flags, "keeps-log") && !*staffRoom {
@@ -84,7 +84,7 @@ func (client *cliClient) invite(ctx context.Context, wanted cluster.Wanted) erro
 		return nil
 	}
 
-	fmt.Printf("Invitation for %q, until %s:\n%s\n\nOr type at the other machine, until %s:\nCode: %s\nAt: %s\n",
+	fmt.Printf("Invitation for %q, valid until %s:\n%s\n\nOr enter this code on the other machine before %s:\nCode: %s\nAt: %s\n",
 		wanted.Name, invitation.Expires.Local().Format(time.TimeOnly), invitation.Text, invitation.CodeExpires.Local().Format(time.TimeOnly), invitation.Code, strings.Join(invitation.Addresses, ","))
 
 	ctx, cancel := context.WithDeadline(ctx, invitation.Expires)
@@ -102,7 +102,7 @@ func (client *cliClient) confirm(ctx context.Context, invitation string) {
 		if err != nil {
 			return
 		}
-		answer, err := promptLine(fmt.Sprintf("A machine at %s shows these digits?\nDigits: %s\nType yes if they are the same: ", newcomer.Address, newcomer.Digits))
+		answer, err := promptLine(fmt.Sprintf("A machine at %s wants to join. Compare these digits with the digits on its screen.\nDigits: %s\nType yes if they are the same: ", newcomer.Address, newcomer.Digits))
 		if err != nil || client.Confirm(ctx, invitation, newcomer.Machine, strings.EqualFold(answer, "yes")) != nil {
 			return
 		}
@@ -121,7 +121,7 @@ func (client *cliClient) awaitJoined(ctx context.Context, invitation string) err
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return fmt.Errorf("nobody has joined: the invitation has run out, or was ended")
+			return fmt.Errorf("no machine has joined: the invitation has expired or was cancelled")
 		}
 	}
 }

@@ -14,11 +14,11 @@ import (
 
 // join joins the office that has invited this machine.
 func join(flags *flag.FlagSet) func(context.Context, string) error {
-	text := flags.String("invitation", "", "the text that the inviting machine shows; - reads it from the input")
-	code := flags.String("code", "", "the nine symbols that the inviting machine shows")
-	at := flags.String("at", "", "where it shows them, host:port; several with commas. Without it, whoever is heard on the network is asked")
-	answers := flags.String("answers", "", "a file with these answers")
-	aside := flags.Bool("set-aside", false, "set data of another office on this machine aside; it is kept")
+	text := flags.String("invitation", "", "the invitation's `text`, or - to read it from standard input")
+	code := flags.String("code", "", "the nine-character `code` that the inviting machine shows")
+	at := flags.String("at", "", "comma-separated `addresses` (host:port) of the inviting machine; by default the local network is searched")
+	answers := flags.String("answers", "", "read the invitation from this answer `file`")
+	aside := flags.Bool("set-aside", false, "if this machine already belongs to an office, rename its data folder first")
 
 	return func(ctx context.Context, file string) error {
 		answerFile := config.AnswerFile{Invitation: *text, Code: *code, At: config.SplitAddresses(*at), SetAside: *aside}
@@ -39,7 +39,7 @@ func join(flags *flag.FlagSet) func(context.Context, string) error {
 		if err := joinWith(ctx, file, answerFile); err != nil {
 			return err
 		}
-		fmt.Println("Start it with \"okienko-member run\", or start its window.")
+		fmt.Println("Start it with \"okienko-member run\", or open its window.")
 		return nil
 	}
 }
@@ -74,5 +74,5 @@ func unappliedSettings(file, settings string) string {
 	if text, _ := os.ReadFile(file); strings.Contains(string(text), settings) { // it has just been read
 		return ""
 	}
-	return fmt.Sprintf("These settings of the answer file were not applied, because joining does not change %s. Add those that it lacks:\n%s", file, settings)
+	return fmt.Sprintf("These settings of the answer file were not applied, because joining does not change %s. Add the missing settings to that file:\n%s", file, settings)
 }

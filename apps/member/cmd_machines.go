@@ -46,11 +46,11 @@ func listMachines(ctx context.Context, file string) error {
 
 // revoke permanently removes a machine from the office.
 func revoke(flags *flag.FlagSet) func(context.Context, string) error {
-	id := flags.String("machine", "", "the machine, as \"okienko-member machines\" lists it")
+	id := flags.String("machine", "", "the `ID` of the machine to remove, as \"okienko-member machines\" lists it (required)")
 	as := asFlag(flags)
 	return func(ctx context.Context, file string) error {
 		if *id == "" {
-			return fmt.Errorf("name the machine with -machine, as \"okienko-member machines\" lists it")
+			return fmt.Errorf("-machine is required: \"okienko-member machines\" lists the IDs")
 		}
 		return withSignedInClient(ctx, file, *as, func(client *cliClient, ctx context.Context) error {
 			return client.revoke(ctx, machines.ID(*id))
@@ -66,7 +66,7 @@ func (client *cliClient) revoke(ctx context.Context, id machines.ID) error {
 	if answer.Refusal != nil {
 		return explainRefusal(answer.Refusal)
 	}
-	fmt.Printf("%s is out. Its connections are closed, and it cannot come back under this name.\n", id)
+	fmt.Printf("%s was removed. Its connections are closed, and it cannot rejoin with this ID.\n", id)
 	return nil
 }
 
@@ -82,6 +82,6 @@ func (client *cliClient) changeAuthority(ctx context.Context) error {
 	if err := client.Ask(ctx, cluster.AboutAuthority, struct{}{}, nil); err != nil {
 		return explainRefusedRequest(err)
 	}
-	fmt.Println("The office has a new key. Its machines get new certificates by themselves; the old key counts until all have one.")
+	fmt.Println("The office has a new key. Its machines renew their certificates automatically, and the old key stays valid until all have done so.")
 	return nil
 }

@@ -31,7 +31,7 @@ func discover(ctx context.Context, file string) error {
 	}
 	found := joining.Look(ctx, enrol.ListenFor, nil)
 	if len(found) == 0 {
-		fmt.Println("No office is heard. Many networks pass no broadcasts: an address can be typed all the same.")
+		fmt.Println("No office was found. Many networks block broadcasts, so try \"okienko-member join\" with -at and a member's address.")
 	}
 	for _, o := range found {
 		fmt.Printf("%s\n  office %s, at %s\n", o.Name, o.Office, strings.Join(o.Addresses, ", "))
@@ -41,12 +41,12 @@ func discover(ctx context.Context, file string) error {
 
 // newOffice creates an office with this machine as its first member.
 func newOffice(flags *flag.FlagSet) func(context.Context, string) error {
-	name := flags.String("name", hostname(), "what people call this machine")
-	anyway := flags.Bool("anyway", false, "make a new office though another one is heard on the network")
-	aside := flags.Bool("set-aside", false, "set data of another office on this machine aside; it is kept")
-	empty := flags.Bool("empty", false, "begin without an office file: the manager's window leads through the set-up")
-	unproven := flags.String("unproven", "", "the name of an office that a window finishes: once the recovery key is on paper")
-	keyFile := flags.String("recovery-file", "", "write the recovery key into this file instead of showing it")
+	name := flags.String("name", hostname(), "this machine's `name`, as staff will see it")
+	anyway := flags.Bool("anyway", false, "create the office even if another office is found on the network")
+	aside := flags.Bool("set-aside", false, "if this machine already belongs to an office, rename its data folder first")
+	empty := flags.Bool("empty", false, "start without an office file, and set the office up in Management")
+	unproven := flags.String("unproven", "", "used by Management: create an office with this `name`, which stays inactive until its recovery key is confirmed")
+	keyFile := flags.String("recovery-file", "", "write the recovery key to this `file` instead of printing it")
 
 	return func(ctx context.Context, file string) error {
 		m, err := readUnjoinedMachine(ctx, file, *aside)
@@ -60,7 +60,7 @@ func newOffice(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 		if found := otherOffices(ctx, *anyway); len(found) > 0 {
-			return fmt.Errorf("an office answers on this network already: %s at %s. Join it with \"okienko-member join\", or make a new one all the same with -anyway",
+			return fmt.Errorf("there is already an office on this network: %s at %s. Join it with \"okienko-member join\", or pass -anyway to create another office",
 				found[0].Name, strings.Join(found[0].Addresses, ", "))
 		}
 
@@ -78,7 +78,7 @@ func newOffice(flags *flag.FlagSet) func(context.Context, string) error {
 			return errors.Join(err, releaseKeyFile(*keyFile))
 		}
 
-		fmt.Println("The new office begins with this machine. Start it with \"okienko-member run\".")
+		fmt.Println("The office was created. Start its first member with \"okienko-member run\".")
 		return outputRecoveryKey(recovery, *keyFile)
 	}
 }
@@ -91,7 +91,7 @@ func reserveKeyFile(keyFile string) error {
 	}
 	f, err := os.OpenFile(keyFile, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s is there already, and may hold a key that is nowhere else: name another file with -recovery-file. Nothing was changed", keyFile)
+		return fmt.Errorf("%s already exists, and may contain the only copy of a key: choose another file with -recovery-file. Nothing was changed", keyFile)
 	}
 	if err != nil {
 		return fmt.Errorf("the recovery key could not be written: %w. Nothing was changed", err)
@@ -115,11 +115,14 @@ func checkOfficeFile(file string, empty bool) error {
 			fmt.Fprintln(os.Stderr, warning)
 		}
 		_, err := config.ReadOffice(file)
+		if _, statErr := os.Stat(file); errors.Is(statErr, fs.ErrNotExist) {
+			return fmt.Errorf("%w\nCreate this office file, or pass -empty to set the office up in Management", err)
+		}
 		return err
 	}
 
 	if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("the office cannot begin empty, because there is an office file: move %s away, or leave -empty out", file)
+		return fmt.Errorf("-empty cannot be used while there is an office file: move %s away, or omit -empty", file)
 	}
 	return nil
 }
@@ -141,13 +144,13 @@ func outputRecoveryKey(recovery, keyFile string) error {
 		fmt.Printf("The recovery key is in %s. Print it, put the paper into a safe, and delete the file.\n", keyFile)
 		return nil
 	}
-	fmt.Printf("\nRecovery key:\n\n    %s\n\nWrite it down and put it into a safe. With it the office can be opened again when all its\nmachines are lost. It is shown this once and stored nowhere.\n", recovery)
+	fmt.Printf("\nRecovery key:\n\n    %s\n\nWrite it down and put it into a safe. You need it to restore a backup or to rescue the\noffice. It is not stored anywhere, and will not be shown again.\n", recovery)
 	return nil
 }
 
 // errNamedInFile means that the machine cannot take a new identity, because its machine file sets
 // the identity.
-var errNamedInFile = errors.New("this machine file is of an office that is prepared by hand: take \"id\", \"members\" and \"keys\" out of it")
+var errNamedInFile = errors.New("this machine file is for an office that is set up from files: to use this command, remove \"id\", \"members\" and \"keys\" from it")
 
 // readUnjoinedMachine reads the machine file and checks that the machine does not belong to an
 // office yet. If it does and aside is set, the member is stopped and the data folder is renamed, so
@@ -166,8 +169,8 @@ func readUnjoinedMachine(ctx context.Context, file string, aside bool) (config.M
 	}
 	if !aside {
 		return m, &member.Fault{
-			Trouble: feed.WrongOffice, What: m.Data, Err: errors.New("the folder holds data of an office"),
-			Remedy: "To leave that office, say -set-aside: the folder is renamed and kept. Nothing was changed.",
+			Trouble: feed.WrongOffice, What: m.Data, Err: errors.New("the folder already contains an office's data"),
+			Remedy: "To leave that office, pass -set-aside, which renames the folder and keeps it. Nothing was changed.",
 		}
 	}
 
@@ -176,7 +179,7 @@ func readUnjoinedMachine(ctx context.Context, file string, aside bool) (config.M
 	}
 	oldData, err := joining.SetAside(m.Data, time.Now())
 	if err != nil {
-		return m, fmt.Errorf("%w. Is a member or a window still running? End it first", err)
+		return m, fmt.Errorf("%w. If a member or a window is still running, stop it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", oldData)
 	return m, vault.Erase(oldData) // nothing would erase residents' contact data there
@@ -188,7 +191,7 @@ func checkPortFree(address string) error {
 	if err != nil {
 		return &member.Fault{
 			Trouble: feed.PortTaken, What: address, Err: err,
-			Remedy: "Another program uses this port. End it, or write another address under \"listen\" in the machine file.",
+			Remedy: "Another program uses this port. Stop that program, or set another address under \"listen\" in the machine file.",
 		}
 	}
 	return l.Close()

@@ -30,10 +30,10 @@ import (
 // recoverOffice rescues an office that has permanently lost most of its voters. It begins a new
 // incarnation from this machine's data, with this machine as the only member.
 func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
-	key := flags.String("key", "-", "the file with the recovery key, or with the office.key that was made by hand; - reads it from the input")
-	here := flags.Bool("here", false, "go on with this machine though another one that answers knows more")
-	anyway := flags.Bool("anyway", false, "go on though most machines that vote answer, if they have no leader")
-	yes := flags.Bool("yes", false, "do it without a question")
+	key := flags.String("key", "-", "read the recovery key (or office.key) from this `file`, or from standard input if it is -")
+	here := flags.Bool("here", false, "recover on this machine even if another member has newer data")
+	anyway := flags.Bool("anyway", false, "recover even if most voters answer, provided that they have no leader")
+	yes := flags.Bool("yes", false, "do not ask for confirmation")
 
 	return func(ctx context.Context, file string) error {
 		s, cfg, err := configure(file)
@@ -41,7 +41,7 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 		if supervisor.IsSupervised(cfg.Dir) {
-			return errors.New("this machine's member runs, perhaps from a window that was closed: end it with \"okienko-member stop\". Nothing was changed")
+			return errors.New("this machine's member is running, perhaps started by a window that is now closed: stop it with \"okienko-member stop\". Nothing was changed")
 		}
 
 		local, copies, err := surveyOffice(ctx, s, cfg)
@@ -76,8 +76,8 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 
-		fmt.Printf("This machine is the office now. Start it with \"okienko-member run\".\nIts old data is kept in %s.\n"+
-			"Remove the machines that are lost with \"okienko-member revoke\", and let new ones join.\n", oldData)
+		fmt.Printf("The office was recovered, with this machine as its only voter. Start it with \"okienko-member run\".\nIts old data is kept in %s.\n"+
+			"Remove the lost machines with \"okienko-member revoke\", and invite new ones.\n", oldData)
 		return nil
 	}
 }
@@ -147,14 +147,14 @@ func checkRecoverable(s settings, local member.Knowledge, copies map[machines.ID
 	unchanged := "Nothing was changed."
 	switch incarnation := s.identity.Incarnation(); {
 	case incarnation.Number > local.Incarnation:
-		return fmt.Errorf("the office was recovered on %s already. Start this machine with \"okienko-member run\": it loads everything from there. %s",
+		return fmt.Errorf("the office was recovered on %s already. Start this machine with \"okienko-member run\": it will load its data from that machine. %s",
 			incarnation.Machine, unchanged)
 	case cluster.Works(copies):
-		return fmt.Errorf("most machines that vote answer and the office works, so nothing is lost: start this one with \"okienko-member run\". %s", unchanged)
+		return fmt.Errorf("most voters answer and the office works, so it needs no recovery: start this machine with \"okienko-member run\". %s", unchanged)
 	case cluster.HasQuorum(copies) && !newest.Twice && !anyway:
-		return fmt.Errorf("most machines that vote answer: start this one with \"okienko-member run\" and leave all of them on. If the office still does not work, say -anyway. %s", unchanged)
+		return fmt.Errorf("most voters answer: start this machine with \"okienko-member run\" and leave all of them on. If the office still does not work, pass -anyway. %s", unchanged)
 	case newest.Machine != local.Machine && (newest.Twice || newest.NewerThan(local.Stored)) && !here:
-		return fmt.Errorf("%s knows more than this machine: recover the office there. If that cannot be, say -here. %s", newest.Machine, unchanged)
+		return fmt.Errorf("%s has newer data than this machine: recover the office there. If that is impossible, pass -here. %s", newest.Machine, unchanged)
 	}
 
 	silent := 0
@@ -163,9 +163,9 @@ func checkRecoverable(s settings, local member.Knowledge, copies map[machines.ID
 			silent++
 		}
 	}
-	fmt.Printf("\nThis machine knows everything until %s. What happened after that may be lost, and ticket numbers that were\n"+
-		"given after that may be given again. Machines that do not answer: %d. If they only are off, start them instead.\n"+
-		"A machine that comes back later loads everything anew; what only it knew stays in a folder on it.\n", formatMoment(local.At), silent)
+	fmt.Printf("\nThis machine's data is complete until %s. Later changes may be lost, and ticket numbers that were\n"+
+		"issued later may be issued again. Machines that do not answer: %d. If they are only switched off, start them instead.\n"+
+		"A machine that returns later reloads its data from the office, and keeps its old data in a separate folder.\n", formatMoment(local.At), silent)
 	return nil
 }
 
@@ -177,7 +177,7 @@ func unlockAuthority(s *machines.State, file string) (joining.Authority, error) 
 	}
 	authority, err := cluster.OpenOffice(s, text)
 	if err != nil {
-		return authority, fmt.Errorf("%w. Look at the paper from the safe. Nothing was changed", err)
+		return authority, fmt.Errorf("%w. Compare what you entered with the printed recovery key. Nothing was changed", err)
 	}
 	return authority, nil
 }
@@ -186,7 +186,7 @@ func unlockAuthority(s *machines.State, file string) (joining.Authority, error) 
 // ignored.
 func askToConfirm() bool {
 	for {
-		answer, err := promptLine("Type yes to go on with this machine alone, or no: ")
+		answer, err := promptLine("Type yes to continue with this machine alone, or no to cancel: ")
 		if err != nil || strings.EqualFold(answer, "no") {
 			return false
 		}

@@ -36,7 +36,7 @@ func TestTheStandByTakesOver(t *testing.T) {
 
 	hall.refuses("Another program uses this data folder", "recover", "-key", paper, "-yes")
 	hall.end(standby)
-	hall.refuses("nothing is lost", "recover", "-key", paper, "-yes")
+	hall.refuses("needs no recovery", "recover", "-key", paper, "-yes")
 	_ = voter.Process.Kill()
 	<-voter.ended
 	standby = hall.start("run")
@@ -63,14 +63,14 @@ func TestTheStandByTakesOver(t *testing.T) {
 	recovering = hall.start("recover")
 	fmt.Fprint(recovering.in, string(key))
 	fmt.Fprintln(recovering.in, "yes")
-	hall.says(recovering, "This machine is the office now")
+	hall.says(recovering, "The office was recovered")
 	<-recovering.ended
 	hall.says(hall.start("run"), "running")
 	hall.works()
 
 	// The machine that was presumed lost exits when it learns of the recovery, and rejoins when
 	// restarted.
-	back.refuses("loads everything from there", "recover", "-key", paper, "-yes")
+	back.refuses("load its data from that machine", "recover", "-key", paper, "-yes")
 	late := back.start("run")
 	back.says(late, "has begun incarnation 1")
 	<-late.ended

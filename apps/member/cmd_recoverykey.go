@@ -14,13 +14,13 @@ import (
 
 // newRecoveryKey gives the office its first recovery key, or replaces a lost one.
 func newRecoveryKey(flags *flag.FlagSet) func(context.Context, string) error {
-	keyFile := flags.String("recovery-file", "", "write the recovery key into this file instead of showing it")
-	replace := flags.Bool("replace", false, "replace the present key; older backups still open only with the old one")
+	keyFile := flags.String("recovery-file", "", "write the recovery key to this `file` instead of printing it")
+	replace := flags.Bool("replace", false, "replace the current key; existing backups will still need the old key")
 	as := asFlag(flags)
 	return func(ctx context.Context, file string) error {
 		return withSignedInClient(ctx, file, *as, func(client *cliClient, ctx context.Context) error {
 			if client.latest().register.Recovery != "" && !*replace {
-				return errors.New("the office has a recovery key already: say -replace if its sheet is lost. Nothing was changed")
+				return errors.New("the office already has a recovery key: pass -replace if that key is lost. Nothing was changed")
 			}
 			return client.newRecoveryKey(ctx, *keyFile)
 		})
@@ -57,7 +57,7 @@ func (client *cliClient) newRecoveryKey(ctx context.Context, keyFile string) err
 	}
 
 	if sendErr != nil {
-		return fmt.Errorf("the office has not confirmed this key: keep it, and repeat the order with -replace (%w)", sendErr)
+		return fmt.Errorf("the office has not confirmed this key: keep it, and repeat the command with -replace (%w)", sendErr)
 	}
 	return client.waitUntil(ctx, func(f officeSnapshot) bool {
 		return slices.Contains(joining.SealedTo(f.register.SealedKey()), recipient)

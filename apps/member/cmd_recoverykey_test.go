@@ -70,7 +70,7 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	running = back.start("run")
 	w.Until("the office's key is in the log", func(s *office.State) bool { return len(s.Machines.SealedKey()) > 0 })
 	moveKey(keys, safe)
-	back.refuses("make a recovery key", "change-authority")
+	back.refuses("create a recovery key", "change-authority")
 	hall := newComputer(t, "hall")
 	joined := back.letIn(hall, "hall")
 	openOn(w, time.Now())
@@ -82,8 +82,8 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	making := manager.asZofia("recovery-key", "-recovery-file", paper)
 	manager.says(making, "The recovery key is in")
 	<-making.ended
-	manager.says(manager.asZofia("recovery-key"), "say -replace")
-	copied := back.says(back.start("backup", "-to", safe), "proven, too:\n(.+)\n")
+	manager.says(manager.asZofia("recovery-key"), "pass -replace")
+	copied := back.says(back.start("backup", "-to", safe), "verified too:\n(.+)\n")
 	w.Close()
 	hall.end(joined)
 	back.end(running)
@@ -92,7 +92,7 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	fresh.must("restore", "-from", copied, "-key", paper)
 	fresh.says(fresh.start("run"), "running")
 	fresh.window().Until("the ticket is restored", func(s *office.State) bool { return len(s.Queue.Tickets) == 1 })
-	fresh.says(fresh.asZofia("revoke", "-machine", "back"), "back is out")
+	fresh.says(fresh.asZofia("revoke", "-machine", "back"), "back was removed")
 }
 
 // TestSubcommandsNeedNoPINWhileTheQueueNeedsNone uses the subcommands that change computers, and an

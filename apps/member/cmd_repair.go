@@ -97,7 +97,7 @@ func checkInChildProcess(ctx context.Context, dir string) error {
 	if aside, lost := member.WasSetAside(dir); lost {
 		return &member.Fault{
 			Trouble: feed.BeingRepaired, What: dir, Err: fmt.Errorf("the store was set aside in %s: %s", aside.Where, aside.Why),
-			Remedy: "Start the member and leave it on: it goes on as soon as the other machines answer.",
+			Remedy: "Start the member and leave it running. It reloads its data as soon as the other members answer.",
 		}
 	}
 	err := inChildProcess(ctx, dir, member.OrderCheck)
@@ -107,7 +107,7 @@ func checkInChildProcess(ctx context.Context, dir string) error {
 	if err != nil {
 		return &member.Fault{
 			Trouble: feed.DataDamaged, What: dir, Err: err,
-			Remedy: "The other machines go on. When the member starts, it mends what can be mended.",
+			Remedy: "The other members are not affected. Start this member: it repairs its data, or reloads it from them.",
 		}
 	}
 	return nil
@@ -138,7 +138,7 @@ func repairStore(ctx context.Context, m config.Machine, log *slog.Logger) (*memb
 		log.Error("the store cannot be used and was set aside; tickets that only this machine had are lost to the office", "why", err, "where", quarantined.Where)
 	case damage != nil:
 		recordDamage(m.Data, log)
-		log.Warn("the store was damaged and is mended", "why", damage)
+		log.Warn("the store was damaged and has been repaired", "why", damage)
 	}
 	return preloaded, nil
 }
@@ -153,9 +153,9 @@ func finishRecovery(c member.Config, log *slog.Logger) error {
 	case errors.As(err, &fault) && fault.Trouble == feed.InUse:
 		return err
 	case err != nil:
-		log.Error("this machine was to begin the office's next life and cannot", "error", err)
+		log.Error("the requested rescue of the office failed", "error", err)
 	case old != "":
-		log.Warn("this machine has begun the office's next life, alone", "old store", old)
+		log.Warn("the office was rescued, with this machine as its only voter", "old store", old)
 	}
 	return nil
 }
@@ -168,6 +168,6 @@ func firstLine(b []byte) string {
 // recordDamage leaves a note in the data folder, so that the manager is told about the damage.
 func recordDamage(dir string, log *slog.Logger) {
 	if err := member.NoteDamage(dir, time.Now()); err != nil {
-		log.Warn("the manager will not hear of the damage", "error", err)
+		log.Warn("the damage could not be recorded for the manager", "error", err)
 	}
 }

@@ -20,15 +20,15 @@ import (
 
 // restore restores the office on this machine from a backup.
 func restore(flags *flag.FlagSet) func(context.Context, string) error {
-	from := flags.String("from", "", "the backup")
-	key := flags.String("key", "-", "file with the recovery key, or - for the input")
-	name := flags.String("name", hostname(), "what people call this machine")
-	anyway := flags.Bool("anyway", false, "restore though machines of the office work or have newer data; they follow, and that data is lost")
-	stage := flags.Bool("stage", false, "for Management: restore beside the data folder, which its next start then sets aside")
+	from := flags.String("from", "", "the backup `file` to restore (required)")
+	key := flags.String("key", "-", "read the recovery key from this `file`, or from standard input if it is -")
+	name := flags.String("name", hostname(), "this machine's `name`, as staff will see it")
+	anyway := flags.Bool("anyway", false, "restore even if the office is still running or has newer data; that data is then lost")
+	stage := flags.Bool("stage", false, "used by Management: restore into a separate folder, which replaces the data folder at Management's next start")
 
 	return func(_ context.Context, file string) error {
 		if *from == "" {
-			return errors.New("name the backup with -from")
+			return errors.New("-from is required: pass the backup file to restore")
 		}
 		m, err := config.ReadMachine(file)
 		if err != nil {
@@ -93,13 +93,13 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 	}
 
 	fmt.Printf("The office is restored on this machine.\n%s\n"+
-		"What was done after that is lost. Start this machine with \"okienko-member run\", and then the others: they follow\n"+
-		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
+		"Changes after the backup are lost. Start this machine with \"okienko-member run\", and then the others, which switch\n"+
+		"to it automatically. Remove lost machines, repeat any removals made after the backup, and choose a backup folder.\n"+
 		"Bring newer appointments and calendar entries back under \"Needs attention\" in Management, or enter them again.\n"+
 		"Type the mail password and the SMS token again. Residents' addresses and numbers come back only from an old machine that had them.\n",
 		backupSummary(header, state, missingMedia))
 	if anyway {
-		fmt.Println("Start it within 24 hours. An office that has worked later does not follow it.")
+		fmt.Println("Start this machine within 24 hours. If the old office keeps working for longer, its machines refuse the restore.")
 	}
 	if len(unreachable) > 0 {
 		warnOfUnreachable(unreachable, m.Data)
@@ -113,7 +113,7 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 func warnOfUnreachable(names []string, data string) {
 	fmt.Printf("\nWARNING: these machines did not answer, and may have newer data than the backup: %s.\n"+
 		"If they are only switched off, do not start this machine. Move its folder %s away\n"+
-		"and switch them on: nothing is lost then. Once this machine runs, they follow it and set their newer data aside.\n"+
+		"and switch them on: nothing is lost then. Once this machine runs, they switch to it and set their newer data aside.\n"+
 		"Management can then bring back the appointments in it, but no tickets or settings.\n", strings.Join(names, ", "), data)
 }
 
@@ -122,7 +122,7 @@ func warnOfUnreachable(names []string, data string) {
 func withAlternative(e *cluster.RemainsError) error {
 	advice := "If its manager's computer is lost, start Management here and choose \"Manage this office with the recovery key\"."
 	if !e.Works() {
-		advice = fmt.Sprintf("Its data reaches to %s. Switch the other machines on, or run \"okienko-member recover\" there.", formatMoment(e.Newest()))
+		advice = fmt.Sprintf("That machine has data up to %s. Switch the other machines on, or run \"okienko-member recover\" there.", formatMoment(e.Newest()))
 	}
-	return fmt.Errorf("%w. Nothing was changed.\n%s\nTo test the backup, use \"okienko-member backup -check\". To replace that data with the backup, say -anyway", e, advice)
+	return fmt.Errorf("%w. Nothing was changed.\n%s\nTo test the backup, use \"okienko-member backup -check\". To replace that data with the backup, pass -anyway", e, advice)
 }

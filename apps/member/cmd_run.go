@@ -99,11 +99,11 @@ func identityFault(m config.Machine, folder joining.Folder, err error) error {
 	f := &member.Fault{Trouble: feed.KeysUnreadable, What: string(folder), Err: err}
 	switch f.What {
 	case "":
-		f.What, f.Remedy = m.Keys, "Make the keys with \"okienko-member keys\", or copy them to this machine."
+		f.What, f.Remedy = m.Keys, "Create the keys with \"okienko-member keys\", or copy them to this machine."
 	case m.Identity:
-		f.Remedy = "This machine belongs to no office yet. Make a new office with \"okienko-member new\", or join one with \"okienko-member join\"."
+		f.Remedy = "This machine belongs to no office yet. Create an office with \"okienko-member new\", or join one with \"okienko-member join\"."
 	default:
-		f.Remedy = "Move this folder away to use the original certificate. If the office's key was changed since, join by a code."
+		f.Remedy = "Move this folder away to use the original certificate. If the office's key was changed since, join again with a code."
 	}
 	if inaccessible := member.NotDamage(f.What, err); inaccessible != nil {
 		return inaccessible
@@ -123,7 +123,7 @@ func configure(file string) (settings, member.Config, error) {
 	// The log has the plan, so mistakes in the office file do not stop a member that has a log.
 	var mistakes config.Mistakes
 	if errors.As(err, &mistakes) && s.identity != nil && member.HasLog(s.machine.Data) {
-		log.Warn("the office file is left out, and the office goes on as it is; \"okienko-member check\" tells why", "mistakes", mistakes.Positions())
+		log.Warn("the office file has errors and is ignored; \"okienko-member check\" lists them", "mistakes", mistakes.Positions())
 		s.office = plan.Plan{}
 		err = nil
 	}

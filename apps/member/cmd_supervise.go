@@ -41,13 +41,13 @@ func stop(ctx context.Context, file string) error {
 		return err
 	}
 	if !supervisor.IsRunByWindow(m.Data) {
-		fmt.Println("No window has left a member running on this machine. One that runs as a service is stopped as services are.")
+		fmt.Println("No member that was started by a window is running. If the member runs as a system service, stop that service.")
 		return nil
 	}
 
 	if err := supervisor.Stop(ctx, m.Data); err != nil {
 		return err
 	}
-	fmt.Println("The member of this machine has ended. The next start of a window starts it again.")
+	fmt.Println("The member has stopped. It starts again when a window is opened.")
 	return nil
 }

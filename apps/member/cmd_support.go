@@ -16,7 +16,7 @@ import (
 
 // writeSupportFile writes this machine's logs into a file for support. It needs no running member.
 func writeSupportFile(flags *flag.FlagSet) func(context.Context, string) error {
-	to := flags.String("to", ".", "the folder for the file")
+	to := flags.String("to", ".", "write the ZIP file to this `folder`")
 	return func(_ context.Context, file string) error {
 		m, err := config.ReadMachine(file)
 		if err != nil {
@@ -28,7 +28,7 @@ func writeSupportFile(flags *flag.FlagSet) func(context.Context, string) error {
 		files["version.txt"] = version.Text() + "\n"
 		path := filepath.Join(*to, logfile.SupportName(now))
 		if err := durable.Write(path, 0o644, func(w io.Writer) error { return logfile.WriteZip(w, files, now) }); err != nil {
-			return fmt.Errorf("write the file for support: %w. Name another folder with -to", err)
+			return fmt.Errorf("write the support file: %w. Choose another folder with -to", err)
 		}
 		fmt.Println(path)
 		return nil

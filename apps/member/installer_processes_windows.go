@@ -27,7 +27,7 @@ func endInstalledPrograms() error {
 			return err
 		}
 	}
-	return errors.New("something starts the programs anew: sign the kiosk's user out")
+	return errors.New("the programs keep being restarted: sign the kiosk's user out")
 }
 
 // installedPrograms returns the IDs of the other processes that run from this program's folder,
@@ -89,7 +89,7 @@ func endProcess(id uint32) error {
 
 	_ = windows.TerminateProcess(p, 1) // refused if it is ending already
 	if event, _ := windows.WaitForSingleObject(p, timeout); event != windows.WAIT_OBJECT_0 {
-		return fmt.Errorf("process %d does not end: restart the computer", id)
+		return fmt.Errorf("process %d could not be stopped: restart the computer", id)
 	}
 	return nil
 }

@@ -190,7 +190,7 @@ func purgeFolder(_ context.Context, own string) error {
 	}
 	for _, name := range names {
 		if name != own && folderOf(name) == folderOf(own) {
-			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", folderOf(own), name)
+			return fmt.Errorf("%s was not deleted, because %s uses it: remove that product with PURGE=1, too", folderOf(own), name)
 		}
 	}
 

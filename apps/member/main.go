@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	_ "time/tzdata" // Windows brings no time zones
 
 	"okienko/cluster/member"
@@ -24,7 +25,7 @@ func main() {
 	}
 }
 
-// A subcommand is one action of the program; the help text calls it an order. Its flags function
+// A subcommand is one action of the program; the help text calls it a command. Its flags function
 // registers the flags and returns the action, which takes the path of the machine file. A
 // subcommand without a summary is left out of the help, because only other programs run it.
 type subcommand struct {
@@ -35,28 +36,28 @@ type subcommand struct {
 // subcommands returns all subcommands, in the order in which an office needs them.
 func subcommands() []subcommand {
 	return append([]subcommand{
-		{"discover", "list the offices that this machine hears on its network", withoutFlags(discover)},
-		{"new", "make a new office that begins with this machine", newOffice},
-		{"invite", "let another machine join, and show its code", invite},
-		{"join", "join the office that has invited this machine", join},
-		{"admit", "become a manager's computer of a running office, with the recovery key", admit},
-		{"run", "take part in the cluster until told to end", withoutFlags(runMember)},
-		{supervisor.Supervise, "run, and start again whatever ends it; windows do this", withoutFlags(supervise)},
-		{"service", "wait until the machine has joined, then supervise; packages do this, and need not name a file", serve},
-		{"stop", "end the member that a closed window has left running", withoutFlags(stop)},
-		{"check", "read the files and the data folder and say what is wrong", withoutFlags(check)},
-		{"status", "say who leads, as this machine's member sees it", withoutFlags(printStatus)},
-		{"machines", "list the machines of the office", withoutFlags(listMachines)},
-		{"revoke", "put a machine out of the office for good", revoke},
-		{"change-authority", "give the office a new key, and all machines new certificates", changeAuthority},
-		{"recovery-key", "give the office a recovery key, which backups need, or replace a lost one", newRecoveryKey},
-		{"backup", "make a backup of the office now, or prove one", backUp},
-		{"recover", "go on with this machine alone, after most of those that vote were lost for good", recoverOffice},
-		{"restore", "begin the office anew on this machine, from a backup", restore},
-		{"keys", "make the keys of this machine by hand, and of the office if there are none", withoutFlags(makeKeys)},
-		{"open-day", "open the business day now, whatever the calendar says", openDay},
-		{"support", "write this machine's logs into a file for support", writeSupportFile},
-		{"version", "say which Okienko this program is", withoutFlags(printVersion)},
+		{"discover", "list the offices on the local network", withoutFlags(discover)},
+		{"new", "create an office, with this machine as its first member", newOffice},
+		{"invite", "create an invitation and a code for another machine", invite},
+		{"join", "join an office with an invitation or a code", join},
+		{"admit", "join as a manager's computer, using the recovery key", admit},
+		{"run", "run the member in the foreground", withoutFlags(runMember)},
+		{supervisor.Supervise, "run the member, and restart it whenever it exits", withoutFlags(supervise)},
+		{"service", "run as the system service (needs no machine file)", serve},
+		{"stop", "stop a member that was started by an Okienko window", withoutFlags(stop)},
+		{"check", "check the configuration, the keys and the stored data", withoutFlags(check)},
+		{"status", "show the member's status, the leader and the voters", withoutFlags(printStatus)},
+		{"machines", "list the office's machines", withoutFlags(listMachines)},
+		{"revoke", "remove a machine from the office permanently", revoke},
+		{"change-authority", "replace the office's key and all certificates", changeAuthority},
+		{"recovery-key", "create or replace the recovery key, which backups need", newRecoveryKey},
+		{"backup", "create a backup now, or verify an existing backup", backUp},
+		{"recover", "rescue an office that has lost most of its voters", recoverOffice},
+		{"restore", "restore the office from a backup", restore},
+		{"keys", "create one machine's keys, for an office set up from files", withoutFlags(makeKeys)},
+		{"open-day", "open the business day now, regardless of the calendar", openDay},
+		{"support", "save this machine's log files in a ZIP file for support", writeSupportFile},
+		{"version", "print the version", withoutFlags(printVersion)},
 		{member.OrderCheck, "", storeSubcommand(member.OrderCheck)},
 		{member.OrderScan, "", storeSubcommand(member.OrderScan)},
 		{member.OrderMend, "", storeSubcommand(member.OrderMend)},
@@ -92,7 +93,7 @@ func run(ctx context.Context, args []string) error {
 			return cmd.run(ctx, args[1:])
 		}
 	}
-	return fmt.Errorf("there is no order %q\n%s", name, usage())
+	return fmt.Errorf("unknown command %q\nRun \"okienko-member help\" for a list of commands", name)
 }
 
 // run parses the flags and runs the subcommand on the machine file.
@@ -104,25 +105,62 @@ func (cmd subcommand) run(ctx context.Context, args []string) error {
 	err := flags.Parse(args)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
-		flags.SetOutput(os.Stdout)
-		flags.Usage()
+		cmd.printHelp(flags)
 		return nil
 	case err != nil:
-		return fmt.Errorf("%s: %w\nokienko-member %[1]s -help lists its flags", cmd.name, err)
-	case flags.NArg() != 1 && cmd.needsFile():
-		return fmt.Errorf("%s: name one machine file, behind the flags\n%s", cmd.name, usage())
+		return cmd.usageError(err)
+	case flags.NArg() == 0 && cmd.needsFile():
+		return cmd.usageError(errors.New("missing machine file"))
+	case flags.NArg() > 1 && cmd.needsFile():
+		return cmd.usageError(fmt.Errorf("unexpected argument %q: pass one machine file, after all flags", flags.Arg(1)))
 	}
 	return action(ctx, flags.Arg(0))
 }
 
+// usageLine returns the line that shows how to call the subcommand.
+func (cmd subcommand) usageLine() string {
+	line := "Usage: okienko-member " + cmd.name + " [flags]"
+	if cmd.needsFile() {
+		line += " MACHINE-FILE"
+	}
+	return line
+}
+
+// usageError reports a mistake on the command line, and says where to find help.
+func (cmd subcommand) usageError(err error) error {
+	return fmt.Errorf("%s: %w\n%s\nRun \"okienko-member %[1]s -help\" for details", cmd.name, err, cmd.usageLine())
+}
+
+// printHelp prints the subcommand's usage, summary and flags.
+func (cmd subcommand) printHelp(flags *flag.FlagSet) {
+	fmt.Printf("%s\n\n%s: %s\n", cmd.usageLine(), cmd.name, cmd.summary)
+
+	var list strings.Builder
+	flags.SetOutput(&list)
+	flags.PrintDefaults()
+	if list.Len() > 0 {
+		fmt.Print("\nFlags:\n", list.String())
+	}
+}
+
+// helpIntroduction is the help's text before the list of subcommands.
+const helpIntroduction = `Usage: okienko-member COMMAND [flags] MACHINE-FILE
+
+A member stores a copy of the office's data. MACHINE-FILE is the YAML file with
+this computer's settings, and must come after the flags.
+
+Commands:
+`
+
+// usage returns the program's help.
 func usage() string {
-	text := "use: okienko-member ORDER [FLAGS] MACHINE-FILE\n"
+	text := helpIntroduction
 	for _, cmd := range subcommands() {
 		if cmd.summary != "" {
 			text += fmt.Sprintf("  %-16s %s\n", cmd.name, cmd.summary)
 		}
 	}
-	return text + "okienko-member ORDER -help lists the flags of an order."
+	return text + "\nRun \"okienko-member COMMAND -help\" for a command's flags."
 }
 
 // exitCode returns the exit code that tells the window that started this process what is wrong.

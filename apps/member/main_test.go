@@ -16,15 +16,17 @@ func TestHelpIsNotAnError(t *testing.T) {
 	for _, c := range []struct {
 		args, stdout, stderr string
 	}{
-		{"help", "use: okienko-member ORDER", ""},
-		{"--help", "use: okienko-member ORDER", ""},
+		{"help", "Usage: okienko-member COMMAND", ""},
+		{"--help", "Usage: okienko-member COMMAND", ""},
 		{"--version", "okienko-member ", ""},
 		{"version", "okienko-member ", ""},
 		{"invite -help", "-role", ""},
-		{"", "", "use: okienko-member ORDER"},
-		{"instal", "", `there is no order "instal"`},
+		{"status -help", "Usage: okienko-member status [flags] MACHINE-FILE", ""},
+		{"", "", "Usage: okienko-member COMMAND"},
+		{"instal", "", `unknown command "instal"`},
 		{"invite -rol kiosk door.yaml", "", "invite: flag provided but not defined: -rol"},
-		{"run", "", "run: name one machine file"},
+		{"run", "", "run: missing machine file"},
+		{"invite door.yaml -role kiosk", "", `unexpected argument "-role"`},
 	} {
 		var stdout, stderr strings.Builder
 		p := exec.Command(os.Args[0], strings.Fields(c.args)...)

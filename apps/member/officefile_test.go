@@ -30,5 +30,5 @@ func TestAnOfficeSurvivesAnInvalidFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.refuses("office.yaml:", "check")
-	runs("office file is left out")
+	runs("office file has errors and is ignored")
 }

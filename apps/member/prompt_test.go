@@ -84,7 +84,7 @@ func TestANewOfficeKeepsAnExistingKeyFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := run(t.Context(), []string{"new", "-anyway", "-empty", "-recovery-file", paper, file})
-	if err == nil || !strings.Contains(err.Error(), "name another file") {
+	if err == nil || !strings.Contains(err.Error(), "choose another file") {
 		t.Errorf("it ended with %v", err)
 	}
 	if text, _ := os.ReadFile(paper); string(text) != "another office's" {

@@ -58,9 +58,9 @@ type installedService struct {
 // starts the new version.
 func serve(flags *flag.FlagSet) func(context.Context, string) error {
 	s := &installedService{}
-	flags.StringVar(&s.answerFile, "answers", machinefile.AnswerFilePath(), "the answer file with which a new machine joins, if it exists")
-	flags.BoolVar(&s.linger, "linger", false, "in a user's systemd: if this machine keeps the log, start at boot from now on")
-	home := flags.String("home", machinefile.ServiceFolder(), "hold the machine in this folder, for all accounts of an installed computer")
+	flags.StringVar(&s.answerFile, "answers", machinefile.AnswerFilePath(), "if this answer `file` exists, a new machine uses it to join an office")
+	flags.BoolVar(&s.linger, "linger", false, "for a systemd user service: enable lingering, so that a member starts at boot")
+	home := flags.String("home", machinefile.ServiceFolder(), "store the machine's data in this `folder`, for all user accounts of the computer")
 
 	return func(ctx context.Context, file string) (err error) {
 		if file != "" {

@@ -104,7 +104,7 @@ func (c *installedComputer) changeMachine(ctx context.Context, call *accounts.Ca
 	case order.Action == accounts.Move:
 		return c.takeOver(ctx, m, call)
 	case order.Backup != "" && !slices.Contains(ownBackups(m), order.Backup):
-		return fmt.Errorf("%s is none of this computer's backups; choose one from the list", order.Backup)
+		return fmt.Errorf("%s is not one of this computer's backups; choose one from the list", order.Backup)
 	case order.Action == accounts.ListBackups:
 		for _, path := range ownBackups(m) {
 			call.SendLine(path)
@@ -242,7 +242,7 @@ func (c *installedComputer) installOfficeFile(m config.Machine) error {
 func (c *installedComputer) runSubcommand(ctx context.Context, call *accounts.Call) error {
 	args := call.Order.Args(cmp.Or(call.Order.Backup, filepath.Join(c.receivedDir(), accounts.BackupFile)))
 	if args == nil {
-		return fmt.Errorf("the service knows no order %q; restart the computer after an upgrade", call.Order.Action)
+		return fmt.Errorf("the service does not support the request %q; restart the computer after an upgrade", call.Order.Action)
 	}
 
 	var stderr bytes.Buffer
@@ -292,7 +292,7 @@ func finishFounding(folder joining.Folder, key string) error {
 
 	_, recipient, _ := joining.ParseRecoveryKey(key) // the key's public half; an invalid key matches nothing
 	if ok && recipient != unfinished.Begin.Recovery {
-		return errors.New("the new office has another recovery key by now; start the program again to see it")
+		return errors.New("the new office's recovery key has changed; start the program again to see it")
 	}
 	return cluster.FinishFounding(folder)
 }

@@ -46,7 +46,7 @@ func copyIsStopped(m config.Machine) bool {
 // stopCopy stops the member of a restored copy, and marks it as stopped.
 func stopCopy(ctx context.Context, m config.Machine) error {
 	if !isIsolatedCopy(m) {
-		return errors.New("this computer holds no restored copy; its member is stopped as services are")
+		return errors.New("this computer has no restored copy of an office; to stop its member, stop the system service")
 	}
 	if err := durable.WriteFile(stoppedFile(m), nil, 0o600); err != nil {
 		return err

@@ -42,7 +42,7 @@ func TestTheServiceJoinsByAnAnswerFile(t *testing.T) {
 	}
 
 	data := filepath.Join(cellar.dir, "data")
-	if said := cellar.must("stop"); !supervisor.IsRunByService(data) || !strings.Contains(said, "as services are") {
+	if said := cellar.must("stop"); !supervisor.IsRunByService(data) || !strings.Contains(said, "stop that service") {
 		t.Errorf("a service was stopped like a window's member: %s", said)
 	}
 	if err := supervisor.Stop(t.Context(), data); err != nil { // as a window does after a change of the files

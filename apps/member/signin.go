@@ -25,7 +25,7 @@ import (
 
 // asFlag registers the -as flag, which names the person.
 func asFlag(flags *flag.FlagSet) *string {
-	return flags.String("as", "", "who gives the order, by name, in an office that uses PINs; the PIN is asked for")
+	return flags.String("as", "", "in an office that requires PINs, sign in as the person with this `name`; the command prompts for the PIN")
 }
 
 // withSignedInClient connects to the office, signs in the named person if required, and runs do.
@@ -61,7 +61,7 @@ func (client *cliClient) signIn(ctx context.Context, s settings, as string) erro
 	}
 	pin, hasPIN := snapshot.people.PIN(person.ID)
 	if !hasPIN {
-		return fmt.Errorf("%s has no PIN: a manager gives one in the window Management, under PINs", person.Name)
+		return fmt.Errorf("%s has no PIN: a manager can set one in Management, under PINs", person.Name)
 	}
 
 	if err := client.awaitPepper(ctx, s.identity); err != nil {
@@ -111,14 +111,14 @@ func (client *cliClient) signOut(ctx context.Context, as string) {
 // person finds a person by name or ID.
 func (f officeSnapshot) person(as string) (plan.Person, error) {
 	if as == "" {
-		return plan.Person{}, errors.New("this office uses PINs: say who gives the order with -as, as in -as \"Zofia Maj\"")
+		return plan.Person{}, errors.New("this office uses PINs: pass your name with -as, as in -as \"Zofia Maj\"")
 	}
 	for _, p := range f.plan.People {
 		if strings.EqualFold(p.Name, as) || string(p.ID) == as {
 			return p, nil
 		}
 	}
-	return plan.Person{}, fmt.Errorf("the office knows nobody called %q: write the name as it stands in the plan", as)
+	return plan.Person{}, fmt.Errorf("unknown person %q: write the name as it appears in Management", as)
 }
 
 // awaitPepper waits until the pepper, the office-wide secret that goes into the proof of a PIN, is
@@ -149,15 +149,17 @@ func (client *cliClient) awaitPepper(ctx context.Context, identity *cluster.Iden
 func explainRefusal(r *queue.Refusal) error {
 	switch r.Code {
 	case office.NotSignedIn:
-		return errors.New("this office uses PINs: say who gives the order with -as, as in -as \"Zofia Maj\"")
+		return errors.New("this office uses PINs: pass your name with -as, as in -as \"Zofia Maj\"")
 	case office.NoRight:
-		return fmt.Errorf("this takes the right %s, which the person does not have: ask a manager", r.Facts["right"])
+		return fmt.Errorf("this command needs the right %s, which the person does not have: ask a manager", r.Facts["right"])
 	case office.NotAllowed:
-		return fmt.Errorf("%w: this computer may not do that: give the order on the office manager's computer", r)
+		return fmt.Errorf("%w: this computer may not do that: run the command on a manager's computer", r)
 	case member.NoMajority:
 		return fmt.Errorf("%w: the office would stop without this computer: switch on the other members, or first revoke a broken one", r)
 	case member.OnlyCopy:
 		return fmt.Errorf("%w: only this computer has some contacts, pictures or films: switch on another staff computer that keeps the office's data, and try again once it has copied them", r)
+	case machines.UnknownMachine:
+		return fmt.Errorf("%w: the office has no machine with this ID: \"okienko-member machines\" lists the IDs", r)
 	case people.PINLocked:
 		return fmt.Errorf("the PIN is locked for %s more minutes, after too many wrong tries: another manager can unlock it", r.Facts["minutes"])
 	}
@@ -181,7 +183,7 @@ func explainRefusedRequest(err error) error {
 			"finish the upgrade first (\"okienko-member machines\" lists the versions). Nothing was changed")
 	case cluster.NoRecoveryKey:
 		return errors.New("office.key could no longer recover the office: " +
-			"make a recovery key with \"okienko-member recovery-key\" first. Nothing was changed")
+			"create a recovery key with \"okienko-member recovery-key\" first. Nothing was changed")
 	}
 	return err
 }

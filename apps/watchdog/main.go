@@ -29,8 +29,8 @@ import (
 )
 
 func main() {
-	windowed := flag.Bool("windowed", false, "open a window instead of taking the whole screen")
-	cmdline.Parse("okienko-watchdog", "kiosk|hall [MACHINE-FILE]", "Runs a kiosk or display, and starts it anew when it crashes or its picture stands still.")
+	windowed := flag.Bool("windowed", false, "run in a window instead of full screen")
+	cmdline.Parse("okienko-watchdog", "kiosk|hall [MACHINE-FILE]", "Runs a kiosk or display, and restarts it if it crashes or freezes.")
 
 	role := machines.Role(flag.Arg(0))
 	if role != machines.Kiosk && role != machines.Hall {
@@ -39,7 +39,7 @@ func main() {
 	}
 	program, err := supervisor.SiblingPath("okienko-" + string(role))
 	if err != nil {
-		fmt.Fprintf(os.Stderr, "%v. Install the package of the %s.\n", err, role)
+		fmt.Fprintf(os.Stderr, "%v. Install the package okienko-%s.\n", err, role)
 		os.Exit(2)
 	}
 

@@ -115,10 +115,10 @@ func openNotifier(m config.Machine, log *slog.Logger) *notify.Notifier {
 func (conn *connection) loadIdentity() (err error) {
 	conn.identity, conn.credentialStore, err = identity.Load(&conn.machine)
 	if err != nil {
-		return fmt.Errorf("%w. Make the keys with \"okienko-member keys\" where office.key is, or join by a code", err)
+		return fmt.Errorf("%w. Create the keys with \"okienko-member keys\" on the computer that has office.key, or join with a code", err)
 	}
 	if role := conn.identity.Self().Role; role != machines.Web {
-		return fmt.Errorf("the certificate of %s has the role %s, which may read the whole office: give the web program one of its own", conn.machine.ID, role)
+		return fmt.Errorf("the certificate of %s has the role %s, which may read the whole office: create a separate certificate for the web program", conn.machine.ID, role)
 	}
 
 	if err := identity.TrackIncarnation(conn.identity, conn.machine.Data, conn.log.Warn); err != nil {

@@ -39,7 +39,7 @@ const serviceUser = "okienko-web"
 // joinByHand joins with the code or invitation that was given with -join.
 func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
 	if _, err := user.Lookup(serviceUser); err == nil && os.Geteuid() == 0 && file == machinefile.Web() {
-		return fmt.Errorf("the service could not read keys that root has made: put \"sudo -u %s\" before the command", serviceUser)
+		return fmt.Errorf("the service could not read keys created by root: put \"sudo -u %s\" before the command", serviceUser)
 	}
 	m, err := readMachine(file)
 	if err != nil {
@@ -115,9 +115,9 @@ func join(ctx context.Context, m config.Machine, answers config.AnswerFile) erro
 	case err != nil:
 		return err
 	case !m.Joins:
-		return errors.New("this machine has its keys from files: to join by a code, take id, members and keys out of its machine file")
+		return errors.New("this machine has its keys from files: to join with a code, remove \"id\", \"members\" and \"keys\" from its machine file")
 	case request.Role() != "" && request.Role() != program:
-		return fmt.Errorf("the invitation is for the role %s: ask the manager for one for the web pages", request.Role())
+		return fmt.Errorf("the invitation is for the role %s: ask the manager for an invitation for the web pages", request.Role())
 	}
 
 	if err := leaveOffice(m, answers.SetAside); err != nil {
@@ -142,12 +142,12 @@ func leaveOffice(m config.Machine, asked bool) error {
 		return nil
 	}
 	if !asked && !joining.Folder(m.Identity).Removed() {
-		return fmt.Errorf("%s holds the data of an office: to leave it, add -set-aside. Nothing was changed", m.Data)
+		return fmt.Errorf("%s already contains an office's data: to leave that office, pass -set-aside. Nothing was changed", m.Data)
 	}
 
 	oldData, err := joining.SetAside(m.Data, time.Now())
 	if err != nil {
-		return fmt.Errorf("%w. Is the program still running? End it first", err)
+		return fmt.Errorf("%w. If the program is still running, stop it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", oldData)
 	return errors.Join(notify.Erase(oldData), eraseManagerSettings(oldData)) // nothing else would ever erase these subscriptions and keys

@@ -35,11 +35,11 @@ import (
 const program = string(machines.Web)
 
 func main() {
-	code := flag.String("join", "", "join the office with the manager's short code or invitation, and end")
-	at := flag.String("at", "", "with -join: where the office answers, host:port; several with commas")
-	aside := flag.Bool("set-aside", false, "with -join: leave the present office; its data is kept")
-	installed := flag.Bool("service", false, "end when an upgrade replaces the program, so that the system starts the new one")
-	cmdline.Parse("okienko-web", "[MACHINE-FILE]", "Serves the office's public web pages. Without a file it reads "+machinefile.Web()+".")
+	code := flag.String("join", "", "join an office with this `code` or invitation, and exit")
+	at := flag.String("at", "", "with -join, comma-separated `addresses` (host:port) of the office's members")
+	aside := flag.Bool("set-aside", false, "with -join, leave the current office first; its data folder is renamed and kept")
+	installed := flag.Bool("service", false, "exit when an upgrade replaces the program, so that the service manager starts the new version")
+	cmdline.Parse("okienko-web", "[MACHINE-FILE]", "Serves the office's public web pages. The default machine file is "+machinefile.Web()+".")
 	if flag.NArg() > 1 {
 		flag.Usage()
 		os.Exit(2)
@@ -74,7 +74,7 @@ func run(ctx context.Context, file string) error {
 			return err
 		}
 		if err := os.MkdirAll(m.Data, 0o700); err != nil {
-			return fmt.Errorf("make the data folder: %w. Name one that this user may write under \"data\" in %s", err, file)
+			return fmt.Errorf("create the data folder: %w. Set a folder that this user can write to under \"data\" in %s", err, file)
 		}
 
 		log := logfile.New(m.Data, program)
@@ -118,7 +118,7 @@ func runOnce(ctx context.Context, file string, m config.Machine, log *slog.Logge
 func readMachine(file string) (config.Machine, error) {
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
 		return config.Machine{}, fmt.Errorf("the web pages are not installed here: %s is missing. "+
-			"Install the package okienko-web, which makes it, or name a machine file that says \"web: {}\"", file)
+			"Install the package okienko-web, which creates it, or pass a machine file that contains \"web: {}\"", file)
 	}
 	m, err := config.ReadMachine(file)
 	if err == nil && m.Web == nil {

@@ -98,7 +98,7 @@ func listen(w *config.Web, pair []byte, renewer *certify.Renewer, logger *slog.L
 		return nil, err // the manager's window adds its own advice
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w. End the program that uses this port, or write another address under \"listen\" in the section \"web\"", err)
+		return nil, fmt.Errorf("%w. Stop the program that uses this port, or set another address under \"listen\" in the section \"web\"", err)
 	}
 	s.listener = netutil.LimitListener(newLimitedListener(listener, w.Proxies, s.certificate != nil, logger), maxConns)
 	return s, nil

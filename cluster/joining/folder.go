@@ -172,10 +172,10 @@ func (f Folder) sealingKey() (*age.X25519Identity, error) {
 func (f Folder) Keep(creds Credentials) error {
 	text, err := json.MarshalIndent(creds, "", "  ")
 	if err != nil {
-		return fmt.Errorf("keep the papers of %s: %w", creds.Machine, err)
+		return fmt.Errorf("store the credentials of %s: %w", creds.Machine, err)
 	}
 	if err := durable.WriteFile(filepath.Join(string(f), credentialsFile), text, 0o600); err != nil {
-		return fmt.Errorf("keep the papers of %s: %w", creds.Machine, err)
+		return fmt.Errorf("store the credentials of %s: %w", creds.Machine, err)
 	}
 
 	if err := os.Remove(f.Unfinished()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -196,7 +196,7 @@ func (f Folder) Credentials() (Credentials, error) {
 		err = json.Unmarshal(text, &creds)
 	}
 	if err != nil {
-		return Credentials{}, fmt.Errorf("the papers of this machine: %w", err)
+		return Credentials{}, fmt.Errorf("read this machine's credentials: %w", err)
 	}
 	return creds, nil
 }

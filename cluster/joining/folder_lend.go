@@ -153,7 +153,7 @@ func (k KeyFiles) Succeed(creds, before Credentials) bool {
 func (f Folder) Adopt(files KeyFiles, creds Credentials) error {
 	leaf, err := creds.Leaf()
 	if err != nil {
-		return fmt.Errorf("the papers of %s: %w", creds.Machine, err)
+		return fmt.Errorf("the credentials of %s: %w", creds.Machine, err)
 	}
 
 	if err := os.MkdirAll(string(f), 0o700); err != nil {

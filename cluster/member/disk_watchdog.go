@@ -55,7 +55,7 @@ func (m *Member) watchDisk(ctx context.Context) {
 			go func() { _ = m.net.HandOverForHungDisk() }()
 		case giveUp:
 			m.fail(fault.New(feed.DiskStuck, m.cfg.Dir, errDiskStuck,
-				"Another machine leads now. Restart this one; if it happens again, its disk has to be replaced."))
+				"Another machine is now the leader. Restart this machine, and replace its disk if this happens again."))
 			m.closeConnections()
 			return
 		}

@@ -61,11 +61,11 @@ func openPort(cfg Config) (*port, error) {
 
 	if cluster.AddressMissing(err) {
 		return nil, fault.New(feed.AddressMissing, cfg.Listen, err,
-			"This machine does not have this address now. Connect its network, or give it its own address in its file.")
+			"This machine does not currently have this address. Connect it to the network, or correct the address in the machine file.")
 	}
 	if err != nil {
 		return nil, fault.New(feed.PortTaken, cfg.Listen, err,
-			"Another program uses this port. End it, or give this machine another address in its file.")
+			"Another program uses this port. Stop it, or set another address in the machine file.")
 	}
 
 	return &port{
@@ -143,7 +143,7 @@ func (m *Member) followAddress(ctx context.Context) {
 	m.cfg.Log.Info("this machine has another address now; its member listens on every network", "was", m.Address())
 	if err := m.port.listenOnAllInterfaces(); err != nil {
 		m.fail(fault.New(feed.PortTaken, m.cfg.Listen, err,
-			"Another program uses this port. End it, or give this machine another address in its file."))
+			"Another program uses this port. Stop it, or set another address in the machine file."))
 	}
 }
 

@@ -293,6 +293,6 @@ func (m *Member) answerRecover(_ context.Context, _ service.Asker, args json.Raw
 		return nil, err
 	}
 	m.fail(fault.New(feed.BeingRepaired, m.cfg.Dir, fmt.Errorf("it was ordered to begin incarnation %d of the office", incarnation.Number),
-		"It does so when it is started again."))
+		"Start the member again to carry out the rescue."))
 	return struct{}{}, nil
 }

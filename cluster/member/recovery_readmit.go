@@ -68,7 +68,7 @@ func Readmit(ctx context.Context, cfg Config) error {
 	if err := askReadmission(ctx, cfg); err != nil {
 		cause := fmt.Errorf("the store was set aside in %s: %s: %w", quarantine.Where, quarantine.Why, err)
 		return fault.New(feed.BeingRepaired, cfg.Dir, cause,
-			"It loads everything anew as soon as the other machines answer. Leave it on.")
+			"Leave the member running. It reloads its data as soon as the other members answer.")
 	}
 	return store.BeginWaiting(cfg.Dir, cfg.ID)
 }

@@ -42,8 +42,8 @@ func runOnScreen(ctx context.Context, folder, lang string) error {
 	d := &desktop{example: e, screen: usersScreen(e.Lab), windows: make(map[string]*lab.Process)}
 	area, err := d.screen.WorkArea(ctx)
 	if err != nil {
-		return fmt.Errorf("no screen is found: %w\nDISPLAY is %q, and has to name one that you may use. "+
-			"With \"make run DISPLAY=\" none is needed", err, os.Getenv("DISPLAY"))
+		return fmt.Errorf("no display was found: %w\nDISPLAY is %q, and must name a display that you can use. "+
+			"To run without a display, use \"make run DISPLAY=\"", err, os.Getenv("DISPLAY"))
 	}
 
 	d.layout = arrange(area)
@@ -73,7 +73,7 @@ func (d *desktop) play(ctx context.Context) error {
 	if err := d.open(ctx); err != nil {
 		return err
 	}
-	fmt.Printf("The town hall is open, and its pages are at %s\nHere, Enter switches the leading computer off or on, and Ctrl+C ends.\n", d.WebURL())
+	fmt.Printf("The town hall is open, and its pages are at %s\nPress Enter to switch the leading computer off or on, or Ctrl+C to quit.\n", d.WebURL())
 
 	jobs := []func(context.Context) error{
 		d.handleViews,
@@ -198,7 +198,7 @@ func hasEnded(p *lab.Process) bool {
 // normally.
 func failureOf(p *lab.Process) error {
 	if hasEnded(p) && p.ExitCode() != 0 {
-		return fmt.Errorf("the program %q has failed, and %s.log says why", p.Name, p.Name)
+		return fmt.Errorf("the program %q has failed: see %s.log", p.Name, p.Name)
 	}
 	return nil
 }

@@ -359,6 +359,6 @@ func (m *morning) killLeader(ctx context.Context) error {
 		return err
 	}
 
-	fmt.Printf("%s\n%s was given all the same, and the colleagues call.\n", status.EN, ticket.Number())
+	fmt.Printf("%s\nTicket %s was still issued, and the clerks keep calling.\n", status.EN, ticket.Number())
 	return m.manager.WaitStable(ctx, "manager-computer-off")
 }

@@ -20,11 +20,11 @@ const (
 	demoFolder = "demo" // with -headless
 )
 
-var errOpenAlready = errors.New("the example is open already")
+var errOpenAlready = errors.New("the example is already running")
 
 func main() {
-	headless := flag.Bool("headless", false, "save the scenes instead of opening windows")
-	folder := flag.String("folder", "", "where to keep the office, in place of okienko-demo in the user's cache; run and demo in it are replaced")
+	headless := flag.Bool("headless", false, "save screenshots instead of opening windows")
+	folder := flag.String("folder", "", "store the example in this `folder`, replacing its subfolders run and demo; the default is okienko-demo in the user's cache")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)

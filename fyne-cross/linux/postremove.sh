@@ -16,7 +16,7 @@ remove_user() {
         if booted; then
             systemctl stop "user@$uid.service" "user-$uid.slice" || true
         fi
-        userdel okienko || echo "The user okienko stays. Remove it with: userdel okienko" >&2
+        userdel okienko || echo "The user okienko could not be removed. Remove it with: userdel okienko" >&2
     fi
     if getent group okienko >/dev/null; then
         groupdel okienko || true

@@ -8,7 +8,7 @@ if booted; then
 fi
 if [ "$1" = purge ]; then
     if getent passwd okienko-web >/dev/null; then
-        userdel okienko-web || echo "The user okienko-web stays. Remove it with: userdel okienko-web" >&2
+        userdel okienko-web || echo "The user okienko-web could not be removed. Remove it with: userdel okienko-web" >&2
     fi
     if getent group okienko-web >/dev/null; then
         groupdel okienko-web || true

@@ -30,10 +30,10 @@ func main() {
 	flag.StringVar(&b.stamp, "stamp", "", "linker flags that set the version")
 	flag.StringVar(&b.tags, "tags", "", "build tags")
 	flag.StringVar(&b.out, "out", filepath.Join("build", "packages"), "folder for the packages")
-	platforms := flag.String("for", "", "platforms, with commas; all if empty")
-	roles := flag.String("roles", "", "packages, with commas; all if empty")
+	platforms := flag.String("for", "", "comma-separated platforms to build for; all by default")
+	roles := flag.String("roles", "", "comma-separated roles to build packages for; all by default")
 	prefix := flag.String("install", "", "install under this prefix, and build no packages")
-	destdir := flag.String("destdir", "", "with -install: the folder that stands for /")
+	destdir := flag.String("destdir", "", "with -install, the staging folder to use in place of /")
 	flag.Parse()
 
 	err := b.readMaintainer()

@@ -70,7 +70,7 @@ func SaveCredentials(m config.Machine, creds joining.Credentials) error {
 	if err := joining.Folder(m.Identity).Keep(creds); err != nil {
 		return err
 	}
-	fmt.Printf("This machine is %q now, %s.\n", creds.Name, creds.Machine)
+	fmt.Printf("This machine has joined as %q (%s).\n", creds.Name, creds.Machine)
 	return nil
 }
 
@@ -106,27 +106,27 @@ func AddressesOrDiscovered(ctx context.Context, typed []string) []string {
 // adviceByCode holds the advice printed in a terminal for each refusal. The programs with a window
 // use the catalogue instead.
 var adviceByCode = map[joining.Code]string{
-	joining.TornText:      "A part of the invitation's text is missing or mistyped. Copy it again, whole.",
+	joining.TornText:      "The invitation is incomplete or mistyped. Copy the whole text again.",
 	joining.NewerText:     "The invitation comes from a newer program. Update Okienko on this machine.",
-	joining.MistypedCode:  "There is a typing mistake in the code. Type the nine symbols again; this try does not count.",
-	joining.WrongCode:     "Nobody was invited with this code. Look at the other machine and type what it shows now.",
+	joining.MistypedCode:  "There is a typing mistake in the code. Type the nine characters again; this attempt does not count.",
+	joining.WrongCode:     "This code matches no invitation. Type the code that the other machine shows now.",
 	joining.CodeLocked:    "The code was mistyped too often and is locked. Ask for a new one at the other machine.",
-	joining.CodeExpired:   "The invitation has run out. Ask for a new one at the other machine.",
+	joining.CodeExpired:   "The invitation has expired. Ask for a new one at the other machine.",
 	joining.CodeUsed:      "Another machine has joined with this invitation. Ask for a new one at the other machine.",
-	joining.NobodyThere:   "No member of an office answers there. Is the other machine on, and are both on one network? Give its address with -at.",
-	joining.OtherOffice:   "Who answers there is not the office that has invited this machine. Ask for a new invitation, and tell whoever looks after the network.",
-	joining.SaidNo:        "The person at the other machine said no. If the digits were different, tell whoever looks after the network.",
-	joining.MachineGone:   "The office has put this machine out. Set its data aside with -set-aside and join with a new invitation.",
+	joining.NobodyThere:   "No member of an office answers there. Is the other machine on, and are both on one network? Pass its address with -at.",
+	joining.OtherOffice:   "The office at that address did not issue this invitation. Ask for a new invitation, and tell your network administrator.",
+	joining.SaidNo:        "The request was rejected on the other machine. If the digits were different, tell your network administrator.",
+	joining.MachineGone:   "This machine was removed from the office. Join with a new invitation and -set-aside.",
 	joining.UnknownHere:   "The office does not know this machine. Ask for an invitation.",
 	joining.ClockIsWrong:  "The clock of this machine is wrong by days. Set it and try again.",
-	joining.OfficeBusy:    "The office cannot decide now: too few of its machines are on, or the one that answers may not admit others. Try again in a moment.",
-	joining.NotAllowed:    "The machine that invites may not do so.",
-	joining.Disconnected:  "The line broke. Try again.",
-	joining.Misunderstood: "The other side speaks another way. Is Okienko of the same version on both machines?",
+	joining.OfficeBusy:    "The office cannot admit a machine now: too few of its members are on, or the member that answered is not allowed to. Try again in a moment.",
+	joining.NotAllowed:    "The other machine is not allowed to invite.",
+	joining.Disconnected:  "The connection was lost. Try again.",
+	joining.Misunderstood: "The other machine uses a different protocol. Check that both machines run the same version of Okienko.",
 	joining.WrongKey:      "This is not the recovery key of that office. Nothing was changed.",
-	joining.NoRecoveryKey: "That office has no recovery key. Make a certificate with its office.key instead.",
-	joining.OfficeTooOld:  "The key admits nobody until then. Upgrade those machines, switch all on and try again. If one of them, or the majority, is gone for good, restore a backup with -anyway.",
-	joining.NoMajority:    "Switch them on: nothing is lost then. If they are gone for good, run this again with -rescue. Nothing was changed.",
+	joining.NoRecoveryKey: "That office has no recovery key. Create a certificate with its office.key instead.",
+	joining.OfficeTooOld:  "The recovery key cannot admit a machine until the upgrade is finished. Upgrade those machines, switch all on and try again. If one of them, or the majority, is permanently lost, restore a backup with -anyway.",
+	joining.NoMajority:    "Switch them on: nothing is lost then. If they are permanently lost, run this again with -rescue. Nothing was changed.",
 	joining.NotRescued:    "The remaining machine has not taken over. Restart it and try again.",
 }
 

@@ -101,14 +101,14 @@ func Stop(ctx context.Context, data string) error {
 
 	request := filepath.Join(data, stopFile)
 	if err := os.WriteFile(request, nil, 0o600); err != nil {
-		return fmt.Errorf("ask the member to end: %w", err)
+		return fmt.Errorf("ask the member to stop: %w", err)
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, 2*stopTimeout)
 	defer cancel()
 	for IsSupervised(data) && stopRequested(data) { // a newly started supervisor deletes the request
 		if ctx.Err() != nil {
-			return errors.New("the member was asked to end, and runs on")
+			return errors.New("the member was asked to stop, but is still running")
 		}
 		sleep.For(ctx, pollInterval/5)
 	}

@@ -13,14 +13,14 @@ import (
 // Parse parses the flags. It exits after printing the help or the version, if either is asked for.
 // The help shows the program's name, a synopsis of its arguments, and a sentence about its purpose.
 func Parse(program, arguments, purpose string) {
-	wantsVersion := flag.Bool("version", false, "print the version and end")
+	wantsVersion := flag.Bool("version", false, "print the version and exit")
 	flag.Usage = func() {
 		attachConsole()
 		out := os.Stderr
 		if slices.ContainsFunc(os.Args[1:], isHelp) {
 			out = os.Stdout
 		}
-		fmt.Fprintf(out, "use: %s [FLAGS] %s\n%s\n", program, arguments, purpose)
+		fmt.Fprintf(out, "Usage: %s [flags] %s\n\n%s\n\nFlags:\n", program, arguments, purpose)
 		flag.CommandLine.SetOutput(out)
 		flag.PrintDefaults()
 	}

@@ -40,7 +40,7 @@ type Manager struct {
 // given size instead of the whole screen.
 func New(width, height float32) *Manager {
 	return &Manager{
-		windowed: flag.Bool("windowed", false, "open a window instead of taking the whole screen"),
+		windowed: flag.Bool("windowed", false, "run in a window instead of full screen"),
 		size:     fyne.NewSize(width, height),
 	}
 }

@@ -31,7 +31,7 @@ func Require() {
 	os.Exit(1)
 }
 
-var errNoScreen = errors.New("there is no screen to open a window on: start the program on a desktop with X11 or Xwayland")
+var errNoScreen = errors.New("cannot open a window, because no display was found: start the program on a desktop with X11 or Xwayland")
 
 // probe opens a hidden window as the toolkit would, and returns why that fails. It sets err before
 // each step, so that a panic in that step returns the right error.

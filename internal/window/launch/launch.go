@@ -77,7 +77,7 @@ func (p Program) SingleWindow(run func(fyne.App, *appshell.Shell, *appshell.Inst
 // -windowed is given.
 func (p Program) WholeScreen(width, height float32, run func(fyne.App, *appshell.Shell, *fullscreen.Manager)) {
 	screen := fullscreen.New(width, height)
-	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
+	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "used by the watchdog: show only the out-of-order screen")
 	p.parse()
 
 	a := p.app()
@@ -108,7 +108,7 @@ func takeRole(m *config.Machine, role machines.Role) error {
 		hasSection, name = m.Hall != nil, "display"
 	}
 	if !hasSection {
-		return fmt.Errorf("this machine is no %s: give it a section %q", name, string(role))
+		return fmt.Errorf("this machine is not configured as a %s: add a section %q to its machine file", name, string(role))
 	}
 	return nil
 }

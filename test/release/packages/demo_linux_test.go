@@ -46,7 +46,7 @@ func TestABuyerTriesTheDemo(t *testing.T) {
 	m.run(start)
 	must(t, anna.TryDemo(ctx))
 	m.expect(exposed, "") // now, with a computer off, a real office would listen for beacons
-	m.expect("runuser -u anna okienko-demo", "the example is open already")
+	m.expect("runuser -u anna okienko-demo", "the example is already running")
 	must(t, anna.EndDemo(ctx))
 	m.until(noneRun)
 

@@ -14,7 +14,7 @@ import (
 func TestEveryProgramTellsItsVersionAndUseWithoutAScreen(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"kiosk", "desk", "hall", "admin", "member", "watchdog"} {
-		for flag, want := range map[string]string{"--version": "okienko-" + name + " " + version.Series, "--help": "use: okienko-" + name} {
+		for flag, want := range map[string]string{"--version": "okienko-" + name + " " + version.Series, "--help": "Usage: okienko-" + name} {
 			cmd := exec.CommandContext(t.Context(), filepath.Join(programs(t), "okienko-"+name), flag)
 			cmd.Env = append(cmd.Environ(), "DISPLAY=")
 			if out, err := cmd.Output(); err != nil || !strings.HasPrefix(string(out), want) {

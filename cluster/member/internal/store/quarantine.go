@@ -90,7 +90,7 @@ func checkNotQuarantined(cfg Config) error {
 
 	if record.Member == cfg.ID || record.Member == "" {
 		return fault.New(feed.BeingRepaired, cfg.Dir, fmt.Errorf("the store was set aside in %s: %s", record.Where, record.Why),
-			"It loads everything anew as soon as the other machines answer. Leave it on.")
+			"Leave the member running. It reloads its data as soon as the other members answer.")
 	}
 	return removeQuarantineRecord(cfg.Dir)
 }

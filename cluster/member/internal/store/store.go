@@ -145,7 +145,7 @@ func Open(cfg Config, failed func(error)) (*Store, error) {
 
 func inUseFault(dir string, err error) *fault.Fault {
 	return fault.New(feed.InUse, dir, err,
-		"Another program uses this data folder, most likely another member. End it, or use another folder.")
+		"Another program uses this data folder, most likely another member. Stop it, or use another folder.")
 }
 
 // folderLock is the lock file of a data folder. folderLockTimeout is how long to wait for it, in case a
