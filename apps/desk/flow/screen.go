@@ -120,6 +120,9 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 	s.Tabs = m.lists.Tabs(w)
 	s.List = m.lists.ActiveList(w)
 	s.Search = m.button(action.Search)
+	if len(w.Office.Plan.Departments) > 1 {
+		s.SearchAndQueues = phrase.T("desk.search_and_queues")
+	}
 
 	s.Heading = m.currentPrompt().Heading
 	s.Choices = m.choices()

@@ -20,6 +20,7 @@ type lists struct {
 	card                            *widgets.Card
 	tabs                            *widgets.ListTabs
 	search                          *widgets.DeskButton
+	searchLabel, wideSearchLabel    string // the layout chooses between them
 	title, empty                    *widgets.Paragraph
 	wait                            *widgets.Paragraph
 	appointment                     *widgets.Paragraph
@@ -107,7 +108,8 @@ func (l *lists) show(s viewmodel.Screen) {
 	}
 
 	l.tabs.Set(tabViews(s))
-	l.search.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconSearch, Label: localize(s, s.Search.Label), Size: plainTextSize})
+	l.searchLabel = localize(s, s.Search.Label)
+	l.wideSearchLabel = cmp.Or(localize(s, s.SearchAndQueues), l.searchLabel)
 	l.title.Set(cmp.Or(capitalize(localize(s, s.Heading)), localize(s, s.List.Title)))
 	l.appointment.Set(localize(s, s.Appointment))
 	l.help.Set(localize(s, s.List.Summary.HelpReasons))
@@ -187,10 +189,11 @@ func waitText(s viewmodel.Screen) string {
 }
 
 const (
-	tabsHeight        = 36
-	tabsTop           = 4   // below the card's top, and also for the title
-	searchTop         = 6   // centres the search button on the tabs
-	minHeightForLines = 240 // a lower card omits the lines below the tickets
+	tabsHeight            = 36
+	tabsTop               = 4   // below the card's top, and also for the title
+	minWidthForWideSearch = 560 // for the tabs and the longer label of the search button
+	searchTop             = 6   // centres the search button on the tabs
+	minHeightForLines     = 240 // a lower card omits the lines below the tickets
 )
 
 // place gives the tickets the space that the lines below them leave. A short window omits those
@@ -221,6 +224,12 @@ func (l *lists) place(x, y, width, height float32) {
 		}
 	}
 	l.counts.placeArea()
+
+	search := widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconSearch, Label: l.searchLabel, Size: plainTextSize}
+	if width >= minWidthForWideSearch {
+		search.Label = l.wideSearchLabel
+	}
+	l.search.Set(search)
 
 	searchWidth := l.search.MinSize().Width
 	place(l.tabs, x+inset, y+tabsTop, width-2*inset-searchWidth, tabsHeight)

@@ -14,7 +14,7 @@ func TestWordBudgets(t *testing.T) {
 	quoted, word := regexp.MustCompile(`".*"`), regexp.MustCompile(`\S*\pL\S*`)
 	w := open(t, 1100, 720)
 	for scene, budgets := range map[string]map[string]int{
-		"called":       {"pl": 149, "en": 165, "uk": 150},
+		"called":       {"pl": 151, "en": 167, "uk": 152},
 		"book-contact": {"pl": 91, "en": 100, "uk": 93},
 	} {
 		d := scenes()[scene]()

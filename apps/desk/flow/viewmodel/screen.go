@@ -56,13 +56,14 @@ type Screen struct {
 	Card       Card
 	Diary      Card // a wide page in place of the visit and the lists, with Card beside it; its Title is not drawn
 
-	StatusButton screen.Item // in the header: opens the form "My desk"
-	StatusText   phrase.Text // what the desk does; it is spoken, and is that form's subtitle
-	Reminder     phrase.Text // in the header, where there is room: what the clerk has taken on for today
-	Search       screen.Item // beside the tabs; hidden if it has no ID
-	OpenCard     screen.Item // opens the current ticket's card; hidden if it has no ID
-	AsBar        bool        // the bar is shown in place of the full window
-	Emergency    bool        // the desk calls offline, which must look unmistakably different
+	StatusButton    screen.Item // in the header: opens the form "My desk"
+	StatusText      phrase.Text // what the desk does; it is spoken, and is that form's subtitle
+	Reminder        phrase.Text // in the header, where there is room: what the clerk has taken on for today
+	Search          screen.Item // beside the tabs; hidden if it has no ID
+	SearchAndQueues phrase.Text // its label where there is room; empty if the office has no other queue
+	OpenCard        screen.Item // opens the current ticket's card; hidden if it has no ID
+	AsBar           bool        // the bar is shown in place of the full window
+	Emergency       bool        // the desk calls offline, which must look unmistakably different
 }
 
 // Announcement is something for a screen reader to say once. It is not drawn.
