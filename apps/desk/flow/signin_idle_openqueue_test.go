@@ -181,8 +181,9 @@ func TestTheFirstPINSaysWhyTheDiaryHasClosed(t *testing.T) {
 	wantStatus(t, afterPressing(withZawadzka(), OpenDiary).Protect(), "wymagają zalogowania")
 }
 
-func TestAnIdleBookingWithoutASignInIsPutAway(t *testing.T) {
+func TestAnIdleBookingIsOnlyPutAwayDuringAVisit(t *testing.T) {
 	d := withZawadzka().Protect()
+	callNext(d)
 	typeBooking(d)
 	if idle(d, 9*time.Minute); !mentions(d, "Sowa") {
 		t.Error("the booking is put away too soon")
@@ -192,6 +193,66 @@ func TestAnIdleBookingWithoutASignInIsPutAway(t *testing.T) {
 	}
 	if d.Press(Book); !mentions(d, "Sowa") {
 		t.Error("the booking is lost")
+	}
+}
+
+// reopensSowa reports whether the Book key shows Mrs Sowa's booking to whoever is at the desk.
+func reopensSowa(d *desktest.Desk) bool {
+	d.Press(Book)
+	return mentions(d, "Sowa") || mentions(d, "602")
+}
+
+func TestAnAbandonedBookingWithoutASignInIsErased(t *testing.T) {
+	for name, c := range map[string]struct {
+		interruption []Action
+		keptFor      time.Duration
+	}{
+		"in sight":       {nil, 9 * time.Minute},
+		"during a visit": {[]Action{Next}, 59 * time.Minute},
+		"put aside":      {[]Action{Next, Arrived, Finish, OpenDiary}, 9 * time.Minute},
+	} {
+		t.Run(name, func(t *testing.T) {
+			abandon := func(pause time.Duration) *desktest.Desk {
+				d := withZawadzka().Protect()
+				d.Issue("id", 0, queue.Ordinary)
+				typeBooking(d)
+				pressAll(d, c.interruption...)
+				idle(d, pause)
+				return d
+			}
+
+			if !reopensSowa(abandon(c.keptFor)) {
+				t.Error("the booking is lost too soon")
+			}
+
+			d := abandon(c.keptFor + 2*time.Minute)
+			wantStatus(t, d, "wizytę usunięto")
+			if reopensSowa(d) {
+				t.Error("anybody can reopen the booking")
+			}
+		})
+	}
+}
+
+func TestAnAbandonedBookingWaitsForAClerkWithAPIN(t *testing.T) {
+	d := desktest.NewWithStaff().OfferAppointments().EnableSurnames()
+	seatedAs(d.Protect("anna"), "Anna Kowalska")
+	typeBooking(d)
+	callNext(d)
+	idle(d, 11*time.Minute)
+	wantStatus(t, d, "wróci po zalogowaniu")
+	if reopensSowa(d) {
+		t.Error("anybody can reopen the booking")
+	}
+
+	d.Press(Cancel)
+	if reopensSowa(signInAs(d, "zofia")) {
+		t.Error("a colleague can reopen the booking")
+	}
+
+	pressAll(d, Cancel, Lock)
+	if !reopensSowa(signInAs(d, "anna")) {
+		t.Error("Anna's booking is lost")
 	}
 }
 

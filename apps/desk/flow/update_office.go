@@ -73,7 +73,7 @@ func (m *Model) onTick(now queue.Moment) []Intent {
 	}
 
 	if m.seating.IsIdleWithoutPIN(w) {
-		m.appointments.PutAwayCard(w)
+		m.appointments.HideIdleBooking(w, m.seating.IsIdle(w))
 	}
 
 	authIntents := m.seating.UpdateAuth(w, feed.Tick{Now: now})

@@ -27,6 +27,11 @@ type heldBlock struct {
 	wasInSight bool
 }
 
+// HasUnfinishedBooking reports whether [Model.Book] would return to something that has been typed.
+func (m Model) HasUnfinishedBooking() bool {
+	return m.aside.IsOpen() || m.Card.IsNew() && m.Card.IsUnfinished()
+}
+
 // Hold is like [Model.Reset], but holds the unfinished work for its owner, and reports whether
 // there was any. If sparesNew is set, a booking that was typed from scratch is only put aside, so
 // that [Model.Book] returns to it without a sign-in.

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/station"
 	"okienko/internal/text/phrase"
+	"okienko/office/people"
 )
 
 // This file hides unfinished cards without losing them, and gives them back.
@@ -61,14 +62,34 @@ func (m *Model) returnHeldCard(w part.Env) []part.Intent {
 	return intentsOf(m.diary.Resume(m.session(w)))
 }
 
-// PutAwayCard closes the diary if it shows a new booking, which anybody can type without a sign-in.
-// The Book key returns to it.
-func (m *Model) PutAwayCard(w part.Env) {
-	c := m.diary.Card
-	if !isOpen(w) || !c.IsNew() || !c.HasChanges() {
+// HideIdleBooking is called while nobody is signed in and the window has had no input for the lock
+// time. Anybody can type a new booking without a sign-in, but the next person at the desk must not
+// read it.
+//
+// If the clerk has a PIN, the booking waits for her sign-in. Otherwise nobody could prove to be its
+// owner, so it is erased. That is put off while she seems to be busy with a visit (isDeskIdle is
+// false), and the Book key returns to the booking meanwhile.
+func (m *Model) HideIdleBooking(w part.Env, isDeskIdle bool) {
+	if !m.diary.HasUnfinishedBooking() {
 		return
 	}
 
-	w.CloseDialog()
-	w.Status = part.Status{Text: phrase.T("deskpin.booking_put_away", "Key", action.Shortcut(action.Book))}
+	desk, _ := w.Office.Desk(w.Seat.Desk)
+	clerk, _ := people.PersonAt(&w.Office.Plan, desk)
+	owner := w.Auth.PINOf(clerk.ID).Person // empty if she is not listed, or has no PIN
+
+	switch {
+	case owner != "":
+		m.diary.Hold(owner, false /* sparesNew */)
+		w.Status = part.InfoStatus("deskpin.work_held")
+	case isDeskIdle:
+		m.diary.Reset()
+		w.Status = part.InfoStatus("deskpin.booking_erased")
+	case isOpen(w):
+		w.Status = part.Status{Text: phrase.T("deskpin.booking_put_away", "Key", action.Shortcut(action.Book))}
+	}
+
+	if isOpen(w) {
+		w.CloseDialog()
+	}
 }
