@@ -55,19 +55,49 @@ func TestManagementBlocksOnlyDesksWithinRights(t *testing.T) {
 	}
 }
 
-func TestLockingDropsWhatWasTypedOnACard(t *testing.T) {
-	g := seenWith(t, plan.Issue, "civil")
-	g.press(string(section.Appointments))
-	g.does("enter")
-	g.write(card.PhoneID, "700800900")
-	g.press(string(section.Now))
-	g.press(string(section.Appointments))
-	g.shows("700800900")
-	g.press(lockID)
-	g.write(pinID, pins["anna"])
-	g.does(nextID)
-	if g.pageHas("700800900") || len(g.appointmentRows()) == 0 {
-		t.Errorf("want the diary without the number, got %s", g.all())
+func TestUnfinishedWorkInTheDiaryWaitsForItsOwner(t *testing.T) {
+	const typed = "700800900"
+	for name, begin := range map[string]func(*guarded){
+		"a change": func(g *guarded) {
+			g.does("enter")
+			g.write(card.PhoneID, typed)
+			g.press(string(section.Now))
+			g.press(string(section.Appointments))
+		},
+		"a booking": func(g *guarded) {
+			g.tell(page.PickedTime{ID: diary.GridID, Date: "2027-01-18", Minute: 10 * 60})
+			g.write(card.ServiceID, typed)
+		},
+		"a block": func(g *guarded) {
+			g.press(diary.BlockID)
+			g.write(diary.BlockHoursID, typed)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := seenWith(t, plan.Issue, "civil")
+			g.s.Queue.Plan.Roles[0].Rights = []plan.Right{plan.Issue, plan.StopIssuing}
+			g.replan(func(*plan.Plan) {})
+			g.press(string(section.Appointments))
+			begin(g)
+			g.shows(typed)
+
+			g.press(lockID)
+			if g.pageHas(typed) {
+				t.Errorf("the locked window shows it: %s", g.all())
+			}
+			g.write(pinID, pins["anna"])
+			g.does(nextID)
+			g.shows(typed)
+
+			g.does(signOutID)
+			g.signInAs("zofia", pins["zofia"])
+			g.press(string(section.Appointments))
+			for _, id := range []string{diary.NewID, diary.BlockID} {
+				if g.press(id); g.pageHas(typed) {
+					t.Fatalf("Zofia sees it: %s", g.all())
+				}
+			}
+		})
 	}
 }
 

@@ -89,17 +89,21 @@ func (m Model) WithCalendar(c displaced.Calendar) Model {
 }
 
 // Sync must be called after every message, once the window knows the time and the user's rights. It
-// forgets the names and contacts that are no longer shown, and asks for any that are missing.
+// forgets the names and contacts that are no longer shown, and asks for any that are missing. While
+// the window is locked or another person uses it, unfinished work waits for its owner.
 func (m Model) Sync(w section.Env) (_ Model, intents []Intent) {
 	isAnotherUser := w.User != "" && w.User != m.who
+	isLocked := w.NavItem == ""
+	if isAnotherUser || isLocked {
+		m.diary.Hold(m.who, false /* sparesNew */)
+	}
 	if isAnotherUser {
 		m = m.withList(inDiary)
 		m.who = w.User
 		m.toggled = nil
 	}
-	isLocked := w.NavItem == ""
-	if isAnotherUser || isLocked {
-		m.diary.Reset()
+	if !isLocked {
+		m.diary.Release(w.User)
 	}
 
 	switch {
