@@ -20,7 +20,7 @@ import (
 func (m *Model) keyChoices(w part.Env) (all []viewmodel.Choice) {
 	var bySynonym []viewmodel.Choice
 	for _, a := range action.Listed() {
-		if (a == action.OpenDiary || a == action.Book) && !m.appointments.IsInUse(w) {
+		if (a == action.OpenDiary || a == action.Book) && !w.HasSeat() {
 			continue
 		}
 

@@ -52,8 +52,6 @@ func (f host) HasUnsavedBooking() bool { return f.m.appointments.HasUnsaved(f.m.
 
 func (f host) Session() session.Session { return f.m.appointments.Session(f.m.env()) }
 
-func (f host) UsesBookings() bool { return f.m.appointments.IsInUse(f.m.env()) }
-
 func (f host) PublicAnswers() public.Answers { return f.m.walkin.PublicAnswers(f.m.env()) }
 
 func (f host) OpenVisit(id booking.ID, focus part.CardFocus) []Intent {

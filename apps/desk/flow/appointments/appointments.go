@@ -83,7 +83,7 @@ func (m *Model) todaysBookings(w part.Env) []booking.Booking {
 func (m *Model) Rule(a action.Action) part.Rule {
 	switch a {
 	case action.OpenDiary:
-		return part.Rule{When: part.OnlyIf(m.IsInUse), Do: m.open}
+		return part.Rule{When: part.OnlyIf(part.Env.HasSeat), Do: m.open}
 	case action.Book:
 		return part.Rule{When: m.mayBook, Command: sampleBooking, Do: m.book}
 	case action.OpenBooking:
@@ -114,9 +114,6 @@ func (m *Model) Prompt(kind dialog.Kind) part.Prompt {
 	}
 }
 
-// IsInUse reports whether the window shows anything of appointments.
-func (m *Model) IsInUse(w part.Env) bool { return w.HasSeat() }
-
 // HasButton reports whether the header has a button for the diary. Until the office has bookable
 // times or an appointment, the diary is only in the menu.
 func (m *Model) HasButton(w part.Env) bool {
@@ -126,7 +123,7 @@ func (m *Model) HasButton(w part.Env) bool {
 // mayChangeCalendar reports whether the office could take a change of its appointments now. The day need not be open.
 func (m *Model) mayChangeCalendar(w part.Env) (phrase.Text, bool) {
 	switch {
-	case !m.IsInUse(w):
+	case !w.HasSeat():
 		return phrase.Text{}, false
 	case !w.Contact.Current:
 		return phrase.T("agenda.not_now"), false
@@ -135,7 +132,7 @@ func (m *Model) mayChangeCalendar(w part.Env) (phrase.Text, bool) {
 }
 
 func (m *Model) mayBook(w part.Env) (phrase.Text, bool) {
-	if m.IsInUse(w) && m.session(w).AwaitsUpgrade() {
+	if w.HasSeat() && m.session(w).AwaitsUpgrade() {
 		return phrase.T("diary.awaits_upgrade"), false
 	}
 	return m.mayChangeCalendar(w)
@@ -159,7 +156,7 @@ func (m *Model) FillScreen(w part.Env, s *viewmodel.Screen) {
 		s.Diary = m.diaryPage(w)
 		s.Card = m.cardPage(w)
 	}
-	if !m.IsInUse(w) {
+	if !w.HasSeat() {
 		return
 	}
 

@@ -75,7 +75,7 @@ func (m *Model) OffersPrinting(w part.Env) bool {
 
 // Due returns the appointments that the clerk could find and check in now, by time.
 func (m *Model) Due(w part.Env) (due []booking.Booking) {
-	if !m.IsInUse(w) {
+	if !w.HasSeat() {
 		return nil
 	}
 	for _, b := range m.todaysBookings(w) {

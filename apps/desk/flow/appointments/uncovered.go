@@ -25,7 +25,7 @@ import (
 // leftBehind returns today's coming appointments that nobody would serve once this clerk has left.
 // If she has said when she is back, it leaves out the appointments from that time on.
 func (m *Model) leftBehind(w part.Env) (left []booking.Booking) {
-	if !m.IsInUse(w) {
+	if !w.HasSeat() {
 		return nil
 	}
 

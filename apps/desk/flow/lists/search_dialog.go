@@ -90,9 +90,9 @@ func fieldLabel(w part.Env) string {
 	switch {
 	case card.IsLookingForHolder(w):
 		return "ticketcard.ask_ticket"
-	case w.UsesBookings() && finder.HasNames(w.Session()):
+	case w.HasSeat() && finder.HasNames(w.Session()):
 		return "finder.ask_names"
-	case w.UsesBookings():
+	case w.HasSeat():
 		return "finder.ask"
 	}
 	return "desk.serve.ask"

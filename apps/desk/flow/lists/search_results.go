@@ -95,7 +95,7 @@ func (l lister) fill() {
 		IsRevealed: func(id plan.DepartmentID) bool { return slices.Contains(l.search.chosen, id) },
 	})
 
-	if !l.w.UsesBookings() {
+	if !l.w.HasSeat() {
 		f.ContactSearchLabel = phrase.Text{}
 		f.Note = phrase.Text{}
 	}
@@ -257,7 +257,7 @@ func (l lister) explain(note phrase.Text) {
 	case len(l.query.Code) == ticketDigits: // as likely a ticket's number as the beginning of a code, so no reason is given
 	case !note.Empty():
 		l.empty = note
-	case isWords && l.w.UsesBookings() && !finder.HasNames(l.s):
+	case isWords && l.w.HasSeat() && !finder.HasNames(l.s):
 		l.empty = phrase.T("agenda.no_names")
 	}
 }

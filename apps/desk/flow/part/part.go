@@ -60,8 +60,6 @@ type Host interface {
 	Standing(queue.Ticket) public.Ticket
 	// PublicAnswers returns what residents are told about the queues now.
 	PublicAnswers() public.Answers
-	// UsesBookings reports whether the office has or takes appointments.
-	UsesBookings() bool
 	// Session returns the window as the diary and the search see it.
 	Session() session.Session
 	// OpenVisit opens the card of an appointment.
