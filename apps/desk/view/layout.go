@@ -59,7 +59,8 @@ func (v *View) arrange(size fyne.Size) {
 		}
 		notices = min(notices, noticeColumns)
 	}
-	top := v.notices.place(margin, gap+controlHeight+gap, width, notices)
+	const headerBottom = gap + controlHeight + gap
+	top := v.notices.place(margin, headerBottom, width, notices)
 
 	if v.showsDiary {
 		v.arrangeDiary(top, width, size.Height-footerHeight)
@@ -72,6 +73,11 @@ func (v *View) arrange(size fyne.Size) {
 
 	// The other screens have the sign-in form, with the status bar below its fields.
 	bottom := size.Height - margin
+	if v.screen.Name == viewmodel.SigningIn { // above the form, a new notice would move its button from under the pointer
+		bottom -= top - headerBottom
+		top = headerBottom
+		v.notices.place(margin, bottom+controlGap, width, notices)
+	}
 	line := v.signIn.place(margin, top, width, bottom-top)
 	left := v.signIn.nameWidth(width)
 

@@ -9,6 +9,7 @@ import (
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
 	. "okienko/apps/desk/flow/viewmodel"
+	"okienko/internal/ui/a11y"
 	"okienko/internal/ui/signin"
 	"okienko/widgets"
 )
@@ -21,6 +22,18 @@ func (l *live) tap(digit rune) {
 		}
 	}
 	l.deliver()
+}
+
+func TestANoticeDoesNotMoveTheButtonOfTheSignIn(t *testing.T) {
+	l := start(t, desktest.New())
+	button := func() a11y.Rect { return l.find(t, a11y.Button, "Zacznij pracę").Bounds }
+	before := button()
+
+	l.d.Send(SoundState{On: false})
+	l.show()
+	if after := button(); len(l.d.Screen().Notices) == 0 || after != before {
+		t.Errorf("got the notices %+v and the button at %v, want a notice and the button at %v", l.d.Screen().Notices, after, before)
+	}
 }
 
 // Keyboard and touch input can be mixed, and Enter submits whatever was touched last.
