@@ -19,6 +19,7 @@ import (
 const (
 	minBoxHeight = 18
 	minBoxWidth  = 65 // holds most surnames
+	surnameWidth = 78 // holds a surname of ten letters
 	clockWidth   = 44 // the extra width of the first lane, which shows the times
 	freeMargin   = 8  // beside the boxes, so that a taken time can be clicked too
 	moreWidth    = 28 // of the counts of the appointments that have no lane
@@ -82,7 +83,7 @@ func assignLanes(d page.DiaryDay, width float32) (placed []placedBox, left []pag
 // laneArea returns the rectangle of an appointment in a column. It leaves a hairline above the box,
 // and 2 units at its left.
 func (g *diaryGrid) laneArea(column rect, p placedBox) rect {
-	extra := max(0, min(clockWidth, column.W-float32(p.lanes*minBoxWidth)))
+	extra := max(0, min(clockWidth, column.W-float32(p.lanes*surnameWidth)))
 	width := float32(int(column.W-extra) / p.lanes)
 
 	r := g.scale.slice(column, p.box.From, drawnEnd(p.box))
@@ -284,6 +285,7 @@ func (g *diaryGrid) boxBackground(r rect, d page.DiaryDay, box page.Box) (foregr
 func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 	const (
 		space          = 4
+		tightPadding   = 2
 		minTextWidth   = 24
 		minDetailWidth = 100              // a shorter stump says nothing
 		pitch          = minBoxHeight - 1 // the height of a line
@@ -294,12 +296,20 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 	foreground := g.boxBackground(r, d, box)
 	style := smallStyle.WithColour(foreground).Truncatable()
 	clock := clockText(box.From)
+	texts := []string{w.localize(box.Text), w.localize(box.Detail)}
+
+	// A surname that is a little too long for a narrow lane gets smaller letters and less padding.
+	padX := float32(space)
+	isTooLong := r.W <= surnameWidth && w.Width(texts[0], style) > r.W-2*space
+	if isTooLong && w.Width(texts[0], tinyStyle) <= r.W-2*tightPadding {
+		style = tinyStyle.WithColour(foreground).Truncatable()
+		padX = tightPadding
+	}
 
 	// Centre the first line in a low box. In a taller box it starts padY below the top.
-	r = r.Inset(space, min(padY, float32(int(r.H-pitch)/2)))
+	r = r.Inset(padX, min(padY, float32(int(r.H-pitch)/2)))
 
 	line := r.CutTop(pitch)
-	texts := []string{w.localize(box.Text), w.localize(box.Detail)}
 	if icon, has := boxIcons[box.Kind]; has {
 		w.SizedIcon(line.CutRight(boxIconSide), icon, foreground, boxIconSide)
 	}
@@ -343,12 +353,9 @@ func (g *diaryGrid) appointment(r rect, d page.DiaryDay, box page.Box) {
 // that is truncated even without the time keeps just its first letters, since the time is more
 // useful than a few more letters.
 func widthKeptForText(textWidth, lineWidth float32) float32 {
-	const (
-		firstLetters = 40
-		maxNameWidth = 52
-	)
+	const firstLetters = 40
 	if textWidth > lineWidth {
 		return firstLetters
 	}
-	return min(textWidth, maxNameWidth)
+	return min(textWidth, surnameWidth)
 }

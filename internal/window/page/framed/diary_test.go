@@ -195,3 +195,18 @@ func TestDiaryKeepsTheTimeOfAVisitWhoseWordsAreCutAnyway(t *testing.T) {
 		t.Errorf("the week lacks %v", missing)
 	}
 }
+
+func TestDiaryShowsBothSurnamesOfAnOverlap(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	p.Left[3].Diary[1].Boxes = []page.Box{
+		{ID: "a", From: 600, To: 615, Text: words("Wiśniewska")},
+		{ID: "b", From: 600, To: 615, Text: words("Rutkowska")},
+	}
+	for _, width := range []float32{1100, 1200, 1366} {
+		w := pagetest.Open(t, widgets.Day, width, 720)
+		w.Show(p)
+		if missing := w.Missing("Wiśniewska", "Rutkowska"); len(missing) > 0 {
+			t.Errorf("a window of %v lacks %v", width, missing)
+		}
+	}
+}
