@@ -164,6 +164,7 @@ func (s *State) NextTimer() (next queue.Moment, found bool) {
 	consider(s.Queue.NextTimer())
 	consider(s.Bookings.NextTimer(&s.Queue))
 	consider(s.People.RequiredFrom, s.People.RequiredFrom != 0)
+	consider(s.nextLastDayEnd())
 
 	due, ok := s.Signage.NextTimer()
 	if s.Queue.AtLevel(feature.ScreenErasingWaitsForClock) {

@@ -93,7 +93,7 @@ func (s *State) sitsAt(by plan.PersonID, d queue.Desk) bool {
 	return known && (d.Person == string(by) || tookItByName)
 }
 
-// checkLastManager refuses a plan under which nobody with a PIN could edit people. In a guarded
+// checkLastManager refuses a plan under which no permanent manager has a PIN. In a guarded
 // office, a plan without people is allowed and turns PINs off.
 func (s *State) checkLastManager(c Command) *queue.Refusal {
 	adopt, ok := c.(queue.AdoptPlan)
@@ -106,7 +106,7 @@ func (s *State) checkLastManager(c Command) *queue.Refusal {
 
 	var names []string
 	for _, p := range s.Queue.Plan.People {
-		if _, hasPIN := s.People.PIN(p.ID); hasPIN && s.Queue.Plan.MayEverywhere(p.ID, plan.EditPeople) {
+		if _, hasPIN := s.People.PIN(p.ID); hasPIN && s.Queue.Plan.IsPermanentManager(p.ID) {
 			names = append(names, p.Name)
 		}
 	}

@@ -78,6 +78,7 @@ func (s *State) Apply(e Envelope) Step {
 
 	previousTime := s.Queue.Now
 	step.At = s.advanceClock(e)
+	s.signOutLeavers(step.At)
 	pinsWereRequired := s.requireDuePINs(step.At)
 	s.Queue.By = s.actor(e, step.At)
 	s.Queue.Level = e.Level
@@ -99,6 +100,8 @@ func (s *State) Apply(e Envelope) Step {
 		step.Answer.Refusal = refusal // only now, since run overwrites the answer
 	}
 
+	s.signOutLeavers(step.At) // the command may have set a last day that is over
+	s.vacateLeavers(&step)
 	s.vacateRemoved(&step)
 	s.endVisitsWithoutPIN(pinsWereRequired, &step)
 	s.storeAnswer(e.Client, e.Seq, step.At, step.Answer)
@@ -294,5 +297,6 @@ func (s *State) peopleScene(step *Step) people.Scene {
 		Machines: &s.Machines,
 		Queue:    &s.Queue,
 		Day:      s.Queue.Day,
+		Today:    s.Bookings.Zone.Date(step.At),
 	}
 }

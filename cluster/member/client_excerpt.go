@@ -69,7 +69,7 @@ func planExcerpt(p *plan.Plan) plan.Plan {
 	for _, person := range p.People {
 		has := func(r plan.Right) bool { return p.May(person.ID, r, "") }
 		if has(plan.WriteContent) || has(plan.PublishContent) || has(plan.EditPeople) {
-			excerpt.People = append(excerpt.People, plan.Person{ID: person.ID, Name: person.Name, Grants: person.Grants})
+			excerpt.People = append(excerpt.People, plan.Person{ID: person.ID, Name: person.Name, Grants: person.Grants, LastDay: person.LastDay})
 		}
 	}
 

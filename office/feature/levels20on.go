@@ -47,4 +47,7 @@ const (
 
 	// SourceEncodings lets a source ask for the encoding of its file, and store the answer.
 	SourceEncodings = 20
+
+	// LastDays lets a person have a last day, after which she cannot sign in.
+	LastDays = 20
 )

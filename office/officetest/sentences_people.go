@@ -69,6 +69,8 @@ var peopleSentences = []sentence{
 	officeSentence("PINs are called off", func(*Script, []string) office.Command { return people.RequirePINs{Cancel: true} }),
 	officeSentence(aPerson+" signs in(?: with "+digits+")?(?: as before)?", func(s *Script, w []string) office.Command { return s.signIn(w[0], w[1]) }),
 	officeSentence(aPerson+"'s proof of (pc\\d|boss) for use (\\d+) with "+digits, (*Script).stolenProof),
+	officeSentence(aPerson+`'s last day is (\S+)`, (*Script).setLastDay),
+	automaticSentence("an office file makes "+aPerson+`'s last day (\S+)`, (*Script).setLastDay),
 	officeSentence("signs out", func(*Script, []string) office.Command { return people.SignOut{} }),
 	officeSentence(aPerson+" has no PIN any more", func(_ *Script, w []string) office.Command {
 		return people.ClearPIN{Person: plan.PersonID(w[0])}
@@ -149,6 +151,15 @@ func (s *Script) adoptPeople(groups []string) office.Command {
 		anna := &p.People[indexOf("anna")]
 		anna.Grants = append(slices.Clone(anna.Grants), plan.Grant{Role: plan.Manager, Departments: []plan.DepartmentID{"civil"}})
 	}
+	return queue.AdoptPlan{Plan: p}
+}
+
+// setLastDay returns a command that gives a person a last day. Any text but a date removes it.
+func (s *Script) setLastDay(groups []string) office.Command {
+	p := s.State.Queue.Plan
+	p.Revision++
+	p.People = slices.Clone(p.People)
+	person(&p, groups[0]).LastDay, _ = calendar.ParseDate(groups[1])
 	return queue.AdoptPlan{Plan: p}
 }
 

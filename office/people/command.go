@@ -1,6 +1,7 @@
 package people
 
 import (
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -22,6 +23,7 @@ type Scene struct {
 	Machines *machines.State
 	Queue    *queue.State // for a command that changes the plan
 	Day      queue.Day
+	Today    calendar.Date // the local date of At
 }
 
 // Commands returns a zero value of each command, for decoding a log.

@@ -3,13 +3,14 @@ package people
 import (
 	"slices"
 
+	"okienko/office/calendar"
 	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// A manager is a person who may edit people everywhere. PINs apply only while a manager has one,
-// so this file makes sure that the plan lists such a person.
+// A manager is a person who may edit people everywhere. PINs apply only while a manager without a
+// last day has one, so this file makes sure that the plan lists such a person.
 
 // KeepingManagers returns next with the present managers who have a PIN, if next would otherwise
 // leave a protected office without any. It is for plans whose author did not know these managers,
@@ -23,7 +24,7 @@ func (s *State) KeepingManagers(current *plan.Plan, next plan.Plan) plan.Plan {
 	next.People = slices.Clone(next.People)
 	for _, pin := range s.PINs {
 		manager, _ := current.Person(pin.Person)
-		if !isManager(current, manager.ID) {
+		if !current.IsPermanentManager(manager.ID) {
 			continue
 		}
 
@@ -39,15 +40,16 @@ func (s *State) KeepingManagers(current *plan.Plan, next plan.Plan) plan.Plan {
 
 		next.People[i].ID = manager.ID
 		next.People[i].Name = manager.Name
-		if !isManager(&next, manager.ID) {
+		next.People[i].LastDay = calendar.Date{}
+		if !next.MayEverywhere(manager.ID, plan.EditPeople) {
 			next.People[i].Grants = slices.Concat(next.People[i].Grants, grants)
 		}
 	}
 	return next
 }
 
-// makeManager adopts a plan in which the person may edit people everywhere, unless they may
-// already. newName is set only for a person who must be added to the plan.
+// makeManager adopts a plan in which the person may edit people everywhere and has no last day,
+// unless that is so already. newName is set only for a person who must be added to the plan.
 func makeManager(id plan.PersonID, newName string, scene Scene) ([]queue.Event, *queue.Refusal) {
 	index := slices.IndexFunc(scene.Plan.People, func(p plan.Person) bool { return p.ID == id })
 	isInPlan := index >= 0
@@ -56,7 +58,7 @@ func makeManager(id plan.PersonID, newName string, scene Scene) ([]queue.Event, 
 	switch {
 	case isInPlan == isMeantAsNew: // the plan has changed since the person was chosen
 		return nil, refuse(queue.UnknownPerson, "person", string(id))
-	case isInPlan && scene.Plan.MayEverywhere(id, plan.EditPeople):
+	case scene.Plan.IsPermanentManager(id):
 		return nil, nil
 	}
 
@@ -66,7 +68,10 @@ func makeManager(id plan.PersonID, newName string, scene Scene) ([]queue.Event, 
 		index = len(next.People)
 		next.People = append(next.People, plan.Person{ID: id, Name: newName})
 	}
-	next.People[index].Grants = slices.Concat(next.People[index].Grants, managerGrants(scene.Plan))
+	next.People[index].LastDay = calendar.Date{}
+	if !next.MayEverywhere(id, plan.EditPeople) {
+		next.People[index].Grants = slices.Concat(next.People[index].Grants, managerGrants(scene.Plan))
+	}
 
 	// A new office has its manager before it has a plan. Its first plan keeps her; see KeepingManagers.
 	if next.Revision == 0 && scene.Queue.AtLevel(feature.ProtectedData) {

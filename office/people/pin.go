@@ -99,7 +99,7 @@ func (c SetPIN) check(pepper Secret) *queue.Refusal {
 // setRequiredPIN sets a PIN that makes an unprotected office guarded. It must come from a manager's
 // machine and be for someone who can then set the others' PINs.
 func (s *State) setRequiredPIN(c SetPIN, scene Scene) ([]queue.Event, *queue.Refusal) {
-	if !scene.isFromManagersMachine() || !scene.Plan.MayEverywhere(c.Person, plan.EditPeople) {
+	if !scene.isFromManagersMachine() || !scene.Plan.IsPermanentManager(c.Person) {
 		return nil, refuse(FirstPIN, "person", string(c.Person))
 	}
 	s.SignedIn = nil // they were not authenticated
@@ -141,7 +141,7 @@ func (s *State) setOwnPIN(c SetPIN, sender Presence, scene Scene) ([]queue.Event
 // setPINForOther sets a PIN on someone's behalf, which they are then asked to change.
 func (s *State) setPINForOther(c SetPIN, scene Scene) []queue.Event {
 	s.putPIN(c, true /* given */, scene)
-	s.signOutEverywhere(c.Person)
+	s.SignOutEverywhere(c.Person)
 	return []queue.Event{PINSet{Person: c.Person, Given: true}}
 }
 
@@ -166,7 +166,8 @@ func (s *State) putPIN(c SetPIN, given bool, scene Scene) {
 	s.PINs = append(s.PINs, next)
 }
 
-func (s *State) signOutEverywhere(id plan.PersonID) {
+// SignOutEverywhere ends all sign-ins of a person.
+func (s *State) SignOutEverywhere(id plan.PersonID) {
 	s.SignedIn = without(s.SignedIn, func(v Presence) bool { return v.Person == id })
 }
 
@@ -189,6 +190,6 @@ func (c ClearPIN) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 	}
 
 	s.PINs = without(s.PINs, func(v PIN) bool { return v.Person == c.Person })
-	s.signOutEverywhere(c.Person)
+	s.SignOutEverywhere(c.Person)
 	return []queue.Event{PINCleared(c)}, nil
 }

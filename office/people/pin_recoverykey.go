@@ -52,7 +52,7 @@ func (c SetPINWithKey) apply(s *State, scene Scene) ([]queue.Event, *queue.Refus
 	}
 
 	s.putPIN(SetPIN{Person: c.Person, Salt: c.Salt, Verifier: c.Verifier}, false /* given */, scene)
-	s.signOutEverywhere(c.Person)
+	s.SignOutEverywhere(c.Person)
 	s.addSignIn(c.Person, scene)
 	scene.Machines.SpendKeyProof(machines.KeyUse{
 		At:      scene.At,

@@ -42,7 +42,7 @@ func (c RequirePINs) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal
 // computer if PINs were required at a moment.
 func (s *State) ManagerCanSignIn(p *plan.Plan, m *machines.State, at queue.Moment) bool {
 	isUnlockedManager := func(pin PIN) bool {
-		return at >= pin.LockedUntil && p.MayEverywhere(pin.Person, plan.EditPeople)
+		return at >= pin.LockedUntil && p.IsPermanentManager(pin.Person)
 	}
 	if !slices.ContainsFunc(s.PINs, isUnlockedManager) {
 		return false

@@ -21,12 +21,13 @@ const (
 	NoManagerPIN queue.Code = "no_manager_pin" // nobody could sign in to manage PINs
 
 	AlreadyProtected queue.Code = "already_protected" // another manager has set the first PIN
+	HasLeft          queue.Code = "has_left"          // the person's last day is over
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
 func Codes() []queue.Code {
 	return []queue.Code{
-		NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept, NoManagerPIN, AlreadyProtected,
+		NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept, NoManagerPIN, AlreadyProtected, HasLeft,
 	}
 }
 

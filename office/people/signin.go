@@ -73,6 +73,9 @@ func (c SignIn) apply(s *State, scene Scene) ([]queue.Event, *queue.Refusal) {
 	if refusal != nil {
 		return nil, refusal
 	}
+	if person.HasLeft(scene.Today) {
+		return nil, refuse(HasLeft, "name", person.Name)
+	}
 
 	if !s.Protected(scene.Plan) {
 		s.addSignIn(c.Person, scene)

@@ -74,7 +74,7 @@ func (s *State) Protected(p *plan.Plan) bool { return s.protectedWithout(p, "") 
 
 // Guarded reports whether the queue requires a sign-in too. A guarded office is always protected.
 func (s *State) Guarded(p *plan.Plan) bool {
-	return slices.ContainsFunc(s.PINs, func(v PIN) bool { return !v.Prepared && isManager(p, v.Person) })
+	return slices.ContainsFunc(s.PINs, func(v PIN) bool { return !v.Prepared && p.IsPermanentManager(v.Person) })
 }
 
 // ProtectedButForQueue reports whether the office is protected, but not guarded.
@@ -84,13 +84,8 @@ func (s *State) ProtectedButForQueue(p *plan.Plan) bool { return s.Protected(p) 
 func (s *State) protectedWithout(p *plan.Plan, except plan.PersonID) bool {
 	return slices.ContainsFunc(s.PINs, func(v PIN) bool {
 		isInForce := !v.Prepared || v.Protects
-		return isInForce && v.Person != except && isManager(p, v.Person)
+		return isInForce && v.Person != except && p.IsPermanentManager(v.Person)
 	})
-}
-
-// isManager reports whether a person may edit people everywhere, and so give PINs.
-func isManager(p *plan.Plan, id plan.PersonID) bool {
-	return len(p.People) > 0 && p.MayEverywhere(id, plan.EditPeople)
 }
 
 // Who returns the person signed in to a window at the given moment, or "".
@@ -113,6 +108,11 @@ func (s *State) Here(machine string, id plan.PersonID, at queue.Moment) bool {
 	return slices.ContainsFunc(s.SignedIn, func(v Presence) bool {
 		return v.Machine == machine && v.Person == id && at.Since(v.Since) < signInLifetime
 	})
+}
+
+// IsSignedIn reports whether any sign-in of a person is stored, even an expired one.
+func (s *State) IsSignedIn(id plan.PersonID) bool {
+	return slices.ContainsFunc(s.SignedIn, func(v Presence) bool { return v.Person == id })
 }
 
 // Retain removes the PINs and sign-ins of people who are not in p.

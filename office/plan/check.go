@@ -55,6 +55,7 @@ const (
 	NotAPhone    Fault = "not_a_phone"   // not one telephone number
 	NotALink     Fault = "not_a_link"    // not a link to a web page
 	NotAMailbox  Fault = "not_a_mailbox" // not one mail address
+	NobodyStays  Fault = "nobody_stays"  // everybody who may edit people has a last day
 
 	ManyExceptions Fault = "many_exceptions" // a service has more than To exceptions
 	OverAYear      Fault = "over_a_year"     // a range of days is too long
@@ -68,7 +69,7 @@ func Faults() []Fault {
 		Missing, NotPolish, NotEnglish, NotUkrainian, Repeated, Unknown, NoneListed, TooMany, Both,
 		OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
 		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks, TwoBreaks, NotACrest, ManyCrests,
-		NotAPhone, NotALink, NotAMailbox, ManyExceptions, OverAYear, NotForEntry, LongList,
+		NotAPhone, NotALink, NotAMailbox, ManyExceptions, OverAYear, NotForEntry, LongList, NobodyStays,
 	}
 }
 

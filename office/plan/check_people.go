@@ -85,9 +85,30 @@ func (c *checker) checkPeople() {
 
 	// The office must not lock itself out. This is reported only if the people have no other
 	// problem, which could be its cause.
-	if len(c.problems) == problemsBefore && len(p.People) > 0 && !p.somebodyEditsPeople() {
-		c.report("people", NobodyRuns, "nobody here may change who works here: give somebody the role %q in all departments", Manager)
+	if len(c.problems) == problemsBefore && len(p.People) > 0 {
+		c.checkManagers()
 	}
+}
+
+// checkManagers checks that somebody without a last day may edit people in all departments.
+func (c *checker) checkManagers() {
+	leaving := -1 // the index of a manager who has a last day
+	for i, person := range c.plan.People {
+		if !c.plan.editsAllPeople(person) {
+			continue
+		}
+		if person.LastDay.IsZero() {
+			return
+		}
+		leaving = i
+	}
+
+	if leaving < 0 {
+		c.report("people", NobodyRuns, "nobody here may change who works here: give somebody the role %q in all departments", Manager)
+		return
+	}
+	c.report(itemPath("people", leaving)+".last_day", NobodyStays,
+		"after this day nobody could change who works here: give somebody without a last day the role %q in all departments", Manager)
 }
 
 // roleIDs returns the identifiers of the built-in roles and the plan's own.
@@ -113,15 +134,13 @@ func (c *checker) checkGrant(path string, g Grant, roles idSet) {
 	}
 }
 
-// somebodyEditsPeople reports whether anyone may edit people in all departments.
-func (p *Plan) somebodyEditsPeople() bool {
-	for _, person := range p.People {
-		for _, g := range person.Grants {
-			role, _ := p.Role(g.Role)
-			isEverywhere := len(g.Departments)+len(g.Units) == 0
-			if isEverywhere && contains(role.Rights, EditPeople) {
-				return true
-			}
+// editsAllPeople reports whether a person may edit people in all departments.
+func (p *Plan) editsAllPeople(person Person) bool {
+	for _, g := range person.Grants {
+		role, _ := p.Role(g.Role)
+		isEverywhere := len(g.Departments)+len(g.Units) == 0
+		if isEverywhere && contains(role.Rights, EditPeople) {
+			return true
 		}
 	}
 	return false

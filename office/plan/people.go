@@ -1,6 +1,10 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
 
 // Access control works by roles. A [Role] is a set of rights, and a [Person] has grants, each of
 // which gives one role in some departments or units. [Plan.May] checks a right.
@@ -84,6 +88,8 @@ type Person struct {
 	Grants  []Grant     `json:"grants"`
 	Serves  []ServiceID `json:"serves,omitempty"` // if empty, whatever the desk serves
 	Weights []Weight    `json:"weights,omitempty"`
+
+	LastDay calendar.Date `json:"last_day,omitzero" level:"20"` // zero if there is none; see HasLeft
 }
 
 // Grant gives a role in some departments, or in all.

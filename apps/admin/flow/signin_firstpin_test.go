@@ -463,7 +463,7 @@ func TestTheLastManagersPINStays(t *testing.T) {
 	g.press(string(section.People))
 	g.picks("people", "zofia")
 	g.press("take_pin")
-	g.shows("First give another manager a PIN.")
+	g.shows("First give a PIN to another manager who stays.")
 	if _, offered := g.m.Page().Item(nextID); offered {
 		t.Error("the page offers to remove the PIN")
 	}

@@ -154,6 +154,7 @@ func roleKeys(r *plan.Role) []field {
 func personKeys(p *plan.Person) []field {
 	return []field{
 		readWrite("name", &p.Name, value.displayText, textNode),
+		readWrite("last_day", &p.LastDay, parseDate, optionalDateNode),
 		readWrite("grants", &p.Grants, parseGrants, listOf(grantNode)),
 		readWrite("serves", &p.Serves, parseNonEmptyRefs[plan.ServiceID], textsNode),
 		readWrite("weights", &p.Weights, parseWeights, weightsNode),

@@ -113,7 +113,9 @@ func TestFullOffice(t *testing.T) {
 		},
 		Roles: []plan.Role{{ID: "hostess", Name: plan.Names{PL: "Hostessa", EN: "Hostess", UK: "Адміністраторка"},
 			Rights: []plan.Right{plan.Issue, plan.CherryPick}}},
-		People: []plan.Person{{ID: "anna", Name: "Anna Kowalska",
+		People: []plan.Person{{
+			ID: "jan", Name: "Jan Nowak", Grants: []plan.Grant{{Role: plan.Clerk}}, LastDay: calendar.Date{Year: 2027, Month: time.March, Day: 31},
+		}, {ID: "anna", Name: "Anna Kowalska",
 			Grants: []plan.Grant{
 				{Role: plan.Clerk, Departments: []plan.DepartmentID{"help"}, Books: true}, {Role: "hostess"},
 				{Role: plan.Editor, Units: []plan.UnitID{"library"}, Outages: true}, {Role: plan.Manager},

@@ -5,6 +5,7 @@ package destination
 import (
 	"strings"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -63,8 +64,9 @@ func Desks(s *queue.State, t queue.Ticket, except plan.DeskID) []Target {
 
 // People returns the people who may serve the ticket, without anybody for whom except returns true.
 func People(s *queue.State, t queue.Ticket, except func(plan.Person) bool) []Target {
+	today, _ := calendar.ParseDate(s.Day.Date) // a ticket is transferred only during a business day
 	var all []Target
-	for _, p := range s.Plan.People {
+	for _, p := range s.Plan.Staff(today) {
 		if s.MayServe(p, t.Service) && !except(p) {
 			all = append(all, Target{Service: t.Service, Person: p.ID})
 		}

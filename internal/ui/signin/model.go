@@ -10,6 +10,7 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -178,13 +179,18 @@ func (m Model) BeginPINChange(who plan.PersonID) Model {
 // Suggest preselects the person with a previously used name, unless someone is already chosen.
 func (m Model) Suggest(name string) Model {
 	if m.step == Name && m.plan != nil {
-		for _, p := range m.plan.People {
+		for _, p := range m.presentStaff() {
 			if p.Name == name {
 				return m.choose(p.ID)
 			}
 		}
 	}
 	return m
+}
+
+// presentStaff returns the people whose last day is not over.
+func (m Model) presentStaff() []plan.Person {
+	return m.plan.Staff(calendar.DateOf(m.now.Time(), m.zone))
 }
 
 // IsNeeded reports whether the plan lists any people, so that sign-in is needed.
@@ -283,7 +289,7 @@ func (m Model) Names() []NameEntry {
 	}
 
 	var all []NameEntry
-	for _, p := range m.plan.People {
+	for _, p := range m.presentStaff() {
 		if textmatch.MatchesPrefixes(p.Name, m.typed) {
 			all = append(all, NameEntry{ID: p.ID, Name: p.Name, Note: m.note(p.ID)})
 		}
@@ -377,7 +383,7 @@ const maxPINAdmins = 3
 // pinAdmins returns the names of people, other than the given one, who can set and unlock PINs.
 func (m Model) pinAdmins(except plan.PersonID) string {
 	var names []string
-	for _, p := range m.plan.People {
+	for _, p := range m.presentStaff() {
 		pin, has := m.staff.PIN(p.ID)
 		canSignIn := has && m.now >= pin.LockedUntil
 		canHelp := p.ID != except && canSignIn && m.plan.MayEverywhere(p.ID, plan.EditPeople)

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/signin"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -77,6 +78,20 @@ func TestSomebodyWhoWasRemovedIsAskedForAgain(t *testing.T) {
 	m = m.WithState(s, noon)
 	if m.Step() != signin.Name || m.IsNeeded() {
 		t.Errorf("the step is %d, want the name", m.Step())
+	}
+}
+
+func TestANameIsOfferedUntilTheLastDayIsOver(t *testing.T) {
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	s.Queue.Plan.People[0].LastDay = calendar.DateOf(noon.Time(), time.UTC)
+
+	m := window().WithState(s, noon)
+	if first := m.Names()[0]; first.ID != "anna" {
+		t.Errorf("on her last day the list begins with %s, want Anna", first.Name)
+	}
+	if first := m.Tick(noon.Add(24*time.Hour), true).Names()[0]; first.ID == "anna" {
+		t.Error("Anna is still offered on the next day")
 	}
 }
 

@@ -184,7 +184,7 @@ func (m Model) formatScalar(field, v string) string {
 			return calendartext.FormatHours(hours)
 		}
 		return m.localize(closedText)
-	case "date", "from", "to":
+	case "date", "from", "to", "last_day":
 		if day, err := calendar.ParseDate(v); err == nil {
 			return calendartext.FormatDate(day)
 		}

@@ -25,6 +25,7 @@ func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 		{"plan/services/new", `{"department":"tax","name":{"en":"New mat…`, "Service: “new” (no longer exists)", "Department: Podatki…"},
 		{"plan/services/tax/name/pl", `["true", true]`, "Service: Podatek, name, in Polish", `["true", true]`},
 		{"plan/people/anna/name", `{"x"}`, "Anna, name", `{"x"}`},
+		{"plan/people/anna/last_day", "2027-03-31", "Anna, Last working day", "31.03.2027"},
 		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "Anna, Roles", "Departments: Podatki; Clerk"},
 		{"plan/rules/undo_seconds", "-1", "Queue rules, Seconds to undo an action", "0"},
 		{"plan/absences", `[{"desk":"d1","from":"2026-12-28","to":"2026-12-30"}]`, "Absences of desks", "Desk: Desk 1; from: 28.12.2026; to: 30.12.2026"},

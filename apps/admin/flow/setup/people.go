@@ -5,9 +5,12 @@ import (
 	"strings"
 
 	"okienko/apps/admin/listimport"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/calendar"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -30,7 +33,7 @@ func peopleList() list {
 			return page.Row{
 				ID:     string(p.People[i].ID),
 				Text:   nameOrPlaceholder("person", p.People[i].Name),
-				Detail: joinOrCount(p.People[i].Grants, func(g plan.Grant) string { return localize(lang, roleName(p, g.Role, lang)) }),
+				Detail: personDetail(p, p.People[i], lang),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {
@@ -49,6 +52,7 @@ func peopleList() list {
 			f.nestedList("grants", func(p *plan.Plan, lang string) phrase.Text { return grantsSummary(p, i, lang) })
 
 			f.rare = true
+			f.lastDay(func(p *plan.Plan) *calendar.Date { return &at(p, i).LastDay })
 			selectMany(f, "serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).emptyKey = "setup.everything"
 			f.rare = len(at(p, i).Weights) == 0
 			f.nestedList("weights", weightsSummary(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
@@ -65,6 +69,47 @@ func peopleList() list {
 		},
 	}, func(p *plan.Plan) *[]plan.Person { return &p.People }, func(p *plan.Plan, id string, _ plan.Person) plan.Person {
 		return plan.Person{ID: plan.PersonID(id), Grants: []plan.Grant{newGrant(p, firstRole(p))}}
+	})
+}
+
+// personDetail returns a person's roles, and her last day if she has one.
+func personDetail(p *plan.Plan, person plan.Person, lang string) phrase.Text {
+	roles := joinOrCount(person.Grants, func(g plan.Grant) string { return localize(lang, roleName(p, g.Role, lang)) })
+	if person.LastDay.IsZero() {
+		return roles
+	}
+	return phrase.T("setup.role_until", "Role", localize(lang, roles), "Date", calendartext.FormatDate(person.LastDay))
+}
+
+const lastDayField = "last_day"
+
+// lastDay adds the field for a person's last day. A date without a year that has only just passed
+// is in the past, since a manager may well enter it a few days late.
+func (f *form) lastDay(at func(*plan.Plan) *calendar.Date) {
+	f.add(lastDayField, field{
+		minLevel:      feature.LastDays,
+		hasCalendar:   true,
+		hintKey:       "setup.last_day_hint",
+		parseErrorKey: "setup.fault_date",
+		get: func(p *plan.Plan) string {
+			if at(p).IsZero() {
+				return ""
+			}
+			return calendartext.FormatDate(*at(p))
+		},
+		set: func(p *plan.Plan, text string, today calendar.Date) bool {
+			if strings.TrimSpace(text) == "" {
+				*at(p) = calendar.Date{}
+				return true
+			}
+
+			typed, ok := calendartext.ParseNearDateTime(text, today)
+			if !ok || typed.HasTime {
+				return false
+			}
+			*at(p) = typed.Date
+			return true
+		},
 	})
 }
 

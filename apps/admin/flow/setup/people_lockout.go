@@ -16,7 +16,7 @@ func (m Model) lockOutReason() phrase.Text {
 	if !m.staff.Protected(&m.base) || m.owner == "" || endsPINs {
 		return phrase.Text{}
 	}
-	if _, stays := next.Person(m.owner); !stays {
+	if owner, isListed := next.Person(m.owner); !isListed || owner.HasLeft(m.today()) {
 		return phrase.T("setup.line_removes_you")
 	}
 

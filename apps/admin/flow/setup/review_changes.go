@@ -149,6 +149,8 @@ func (c *comparison) isMainField(f field, j int) bool {
 	isUnticked := f.kind == checkField && f.chosen(c.new)[0] == yesID(false)
 	lacksPicture := f.isGrid && f.chosen(c.new)[0] == "" // a grid is a choice among pictograms
 	switch {
+	case f.label == lastDayField: // it is folded, but too important to leave out
+		return true
 	case f.rare, isTranslation, isUnticked, lacksPicture:
 		return false
 	case f.label == offeredField, f.label == seasonField: // the tile and the season have changes of their own

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -216,12 +217,13 @@ func (m *Model) onAccepted(j job) {
 // Until PINs are required it then goes on to the others who have none.
 func (m *Model) goToNextPerson() {
 	m.open(home)
-	i := slices.IndexFunc(m.plan.People, m.needsPIN)
+	staff := m.presentStaff()
+	i := slices.IndexFunc(staff, m.needsPIN)
 	if i < 0 && !m.pinsAreRequired() {
-		i = slices.IndexFunc(m.plan.People, func(p plan.Person) bool { return !m.hasPIN(p.ID) })
+		i = slices.IndexFunc(staff, func(p plan.Person) bool { return !m.hasPIN(p.ID) })
 	}
 	if i >= 0 {
-		m.chosen = m.plan.People[i].ID
+		m.chosen = staff[i].ID
 	}
 }
 
@@ -252,6 +254,11 @@ func (m Model) hasPIN(id plan.PersonID) bool {
 func (m Model) needsPIN(p plan.Person) bool {
 	_, isAtDesk := m.deskOf(p)
 	return isAtDesk && !m.hasPIN(p.ID)
+}
+
+// presentStaff returns the people whose last day is not over.
+func (m Model) presentStaff() []plan.Person {
+	return m.plan.Staff(calendar.DateOf(m.now.Time(), m.zone))
 }
 
 // isProtected reports whether Management and residents' data need a PIN.

@@ -19,12 +19,12 @@ import (
 // digitsID is the PIN, as it is shown or retyped.
 const digitsID = "digits"
 
-// isIrreplaceable reports whether no one else could issue this person a new PIN. Losing such a PIN
-// would lock out the only person who can issue PINs, or everyone if it is the first, so it must be
-// retyped before it takes effect.
+// isIrreplaceable reports whether no permanent manager but this person could issue her a new PIN.
+// Losing such a PIN would lock out the only person who can issue PINs, or everyone if it is the
+// first, so it must be retyped before it takes effect.
 func (m Model) isIrreplaceable(id plan.PersonID) bool {
 	isOtherIssuer := func(p plan.Person) bool {
-		return m.hasPIN(p.ID) && p.ID != id && m.plan.MayEverywhere(p.ID, plan.EditPeople)
+		return m.hasPIN(p.ID) && p.ID != id && m.plan.IsPermanentManager(p.ID)
 	}
 	return m.plan.MayEverywhere(id, plan.EditPeople) && !slices.ContainsFunc(m.plan.People, isOtherIssuer)
 }

@@ -84,7 +84,7 @@ func (pb *pageBuilder) requirePage() {
 // namesWithoutPIN returns the names of the people who have no PIN. People at a desk come first.
 func (m Model) namesWithoutPIN() []string {
 	var working, others []string
-	for _, p := range m.plan.People {
+	for _, p := range m.presentStaff() {
 		switch {
 		case m.needsPIN(p):
 			working = append(working, p.Name)

@@ -27,7 +27,7 @@ func (m Model) Warnings() []section.Warning {
 
 // managerNames returns the names of the people who have a PIN and may issue PINs.
 func (m Model) managerNames() (names []string) {
-	for _, p := range m.plan.People {
+	for _, p := range m.presentStaff() {
 		if m.hasPIN(p.ID) && m.plan.MayEverywhere(p.ID, plan.EditPeople) {
 			names = append(names, p.Name)
 		}

@@ -30,7 +30,7 @@ const maxColleagueNames = 3
 // colleagues must be allowed to serve it.
 func (w Env) ColleaguesWithRight(right plan.Right, department plan.DepartmentID, service plan.ServiceID) string {
 	var own, others []string
-	for _, p := range w.Office.Plan.People {
+	for _, p := range w.Office.Plan.Staff(w.Today()) {
 		if p.ID == w.Seat.Person || !w.Office.Plan.May(p.ID, right, department) {
 			continue
 		}

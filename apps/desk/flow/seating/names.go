@@ -33,7 +33,7 @@ func (m *Model) nameRows(w part.Env) (rows []viewmodel.Choice) {
 	}
 
 	typed := strings.TrimSpace(m.form.name)
-	for _, p := range w.Office.Plan.People {
+	for _, p := range w.Office.Plan.Staff(w.Today()) {
 		if textmatch.MatchesPrefixes(p.Name, typed) {
 			rows = append(rows, viewmodel.Choice{ID: string(p.ID), Glyph: "people", Text: phrase.Literal(p.Name)})
 		}

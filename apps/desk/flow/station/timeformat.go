@@ -3,6 +3,7 @@ package station
 import (
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/queue"
 )
 
@@ -28,3 +29,6 @@ func (s *Station) MinutesAgo(since queue.Moment) string {
 func (s *Station) MinutesSince(since queue.Moment) int {
 	return int(max(0, s.Now.Since(since)).Minutes())
 }
+
+// Today returns the date in the office's time zone.
+func (s *Station) Today() calendar.Date { return calendar.DateOf(s.Now.Time(), s.Zone) }

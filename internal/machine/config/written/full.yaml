@@ -234,6 +234,11 @@ roles:
 
 # Who works here. PINs are never written down.
 people:
+  jan:
+    name: Jan Nowak
+    last_day: 2027-03-31
+    grants:
+      - {role: clerk}
   anna:
     name: Anna Kowalska
     grants:

@@ -162,6 +162,11 @@ roles:
     name: {pl: Hostessa, en: Hostess, uk: Адміністраторка}
     rights: [issue, cherry_pick]
 people:
+  jan:
+    name: Jan Nowak
+    last_day: 2027-03-31
+    grants:
+      - role: clerk
   anna:
     name: Anna Kowalska
     grants:
