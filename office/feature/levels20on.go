@@ -50,4 +50,7 @@ const (
 
 	// LastDays lets a person have a last day, after which she cannot sign in.
 	LastDays = 20
+
+	// NewDateStamps lets an editor stamp an event whose date has changed.
+	NewDateStamps = 20
 )

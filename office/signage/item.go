@@ -23,6 +23,8 @@ type Edition struct {
 	Often    bool     `json:"often,omitempty" level:"11"`  // it gets extra turns in a long round
 	Urgent   bool     `json:"urgent,omitempty" level:"19"` // its editor has marked it so; see urgent.go
 
+	NewDate bool `json:"new_date,omitempty" level:"20"` // its editor has stamped it, since its event has moved
+
 	ForEver bool `json:"for_ever,omitempty" level:"15"` // its editor chose that it has no end
 
 	// Reinstates is the item's Cancelled.At if this edition takes place after all, on a new date.
@@ -85,8 +87,9 @@ func (e Edition) Shifted(days int, loc *time.Location) Edition {
 	later(&e.Schedule.From)
 	later(&e.Schedule.Until)
 
-	// Excluded days and the answer to a cancellation belong to the old dates.
+	// Excluded days, the stamp and the answer to a cancellation belong to the old dates.
 	e.Schedule.Except = nil
+	e.NewDate = false
 	e.Reinstates = 0
 
 	e.Content.Data.Events = append([]Event(nil), e.Content.Data.Events...)

@@ -17,6 +17,10 @@ import (
 // OftenEvery is about how long other items are shown before a frequent item returns.
 const OftenEvery = time.Minute
 
+// undatedOutageRepeats is how long an outage without dates gets extra turns. It may be a burst pipe,
+// but it may also be roadworks that last for months.
+const undatedOutageRepeats = 2 * day
+
 // Turn is one appearance of an item in a [Round]: its slides, one after another.
 type Turn struct {
 	Item   ItemID
@@ -59,8 +63,8 @@ func (s *State) Round(q Query) Round {
 }
 
 // isFrequent reports whether an item gets extra turns: by its editor's wish, as a warning, as
-// urgent news, or as an outage of today or tomorrow. An outage that is under way, or has no date,
-// counts as today's. What is cancelled is not urgent.
+// urgent news, or as an outage of today or tomorrow. An outage that is under way counts as today's,
+// and so does an undated outage while it is fresh. What is cancelled is not urgent.
 func (c *candidate) isFrequent(q Query) bool {
 	edition := c.item.Live
 	if edition.Often || len(c.data.Warnings) > 0 || edition.Urgent && !c.isCancelled {
@@ -70,14 +74,30 @@ func (c *candidate) isFrequent(q Query) bool {
 		return false
 	}
 
+	end := edition.Content.Until
+	if end == 0 && edition.Content.At == 0 {
+		end = c.freshSince().Add(undatedOutageRepeats)
+	}
+
 	// checkPassed compares with the present moment, and is false if the outage has no end. It also
 	// records the end in c.dataStable, so that the screen builds its round again at that time.
-	isOver := c.dataStable.checkPassed(edition.Content.Until)
+	isOver := c.dataStable.checkPassed(end)
 	if isOver {
 		return false
 	}
 	tomorrow := calendar.DateOf(q.At.Time(), q.Zone).AddDays(1)
 	return !tomorrow.Before(calendar.DateOf(edition.Content.At.Time(), q.Zone))
+}
+
+// freshSince returns when an item was last published or confirmed, or when its schedule begins if
+// that is later. A confirmation counts only once some unit has approved it.
+func (c *candidate) freshSince() queue.Moment {
+	since := max(c.item.Switched, c.item.Live.Schedule.From)
+	isApproved := c.item.Phase == Published || c.item.Approved != nil
+	if isApproved && c.item.IsConfirmed() {
+		return max(since, c.item.Changed)
+	}
+	return since
 }
 
 // sortByScreenOrder sorts items into a screen's order. Items that the order does not name come

@@ -45,11 +45,17 @@ func (r rotation) cycle(q Query) (c cycle) {
 		}
 	}
 
-	// Outages are placed last, so that no other frequent item delays them. Between repeats, the other
-	// items get at least twice the time of the repeated items, but only the same time for outages.
-	isOtherFrequent := func(t Turn) bool { return t.Often && !t.isNearOutage() }
-	return c.withRepeats(isOtherFrequent, 2 /* share */).withRepeats(Turn.isNearOutage, 1 /* share */)
+	// Urgent items and outages are placed last, so that no other frequent item delays them. Between
+	// their repeats, the other items get at least the same time as they do. Between the repeats of
+	// other frequent items, they get twice the time.
+	isOtherFrequent := func(t Turn) bool { return t.Often && !t.isPressing() }
+	c = c.withRepeats(isOtherFrequent, 2 /* share */).withRepeats(Turn.isPressing, 1 /* share */)
+	c.turns = c.turns.withUrgentAsOftenAsOutages()
+	return c
 }
+
+// isPressing reports whether t is the turn of an urgent item or of a frequent outage.
+func (t Turn) isPressing() bool { return t.Slides[0].Urgent || t.isNearOutage() }
 
 // isNearOutage reports whether t is a frequent outage, which normally means one of today or
 // tomorrow.
@@ -90,7 +96,7 @@ func (c cycle) withRepeats(repeats func(Turn) bool, share time.Duration) cycle {
 		case repeats(t):
 			pieces = append(pieces, t)
 			repeated = append(repeated, t)
-		case t.isNearOutage(): // it is not repeated in this pass, but is never cut
+		case t.isPressing(): // it is not repeated in this pass, but is never cut
 			pieces = append(pieces, t)
 		default:
 			pieces = append(pieces, t.inPieces()...)
@@ -152,6 +158,48 @@ func (r Round) repeatPositions(own int, gap time.Duration, repeats func(Turn) bo
 		left -= length
 	}
 	return places
+}
+
+// withUrgentAsOftenAsOutages adds extra turns for each urgent item that has fewer turns than some
+// outage. That can happen because an item's repeats depend on its position in the round.
+func (r Round) withUrgentAsOftenAsOutages() Round {
+	turns := map[ItemID]int{}
+	mostOfOutage := 0
+	for _, t := range r {
+		turns[t.Item]++
+		if t.isNearOutage() {
+			mostOfOutage = max(mostOfOutage, turns[t.Item])
+		}
+	}
+
+	result := slices.Clone(r)
+	for _, t := range r {
+		t.Again = true // t is a copy, which becomes the extra turn
+		for ; t.Slides[0].Urgent && turns[t.Item] < mostOfOutage; turns[t.Item]++ {
+			result = slices.Insert(result, result.farthestFrom(t.Item)+1, t)
+		}
+	}
+	return result
+}
+
+// farthestFrom returns the index of the turn whose end is farthest in time from any turn of an
+// item. The item must be in the round.
+func (r Round) farthestFrom(item ItemID) (farthest int) {
+	// distance adds up the turns from an index to the item's nearest turn in one direction.
+	distance := func(from, step int) (d time.Duration) {
+		for at := from % len(r); r[at].Item != item; at = (at + step + len(r)) % len(r) {
+			d += r[at].Length()
+		}
+		return d
+	}
+
+	var longest time.Duration
+	for at := range r {
+		if d := min(distance(at, -1), distance(at+1, +1)); d > longest {
+			farthest, longest = at, d
+		}
+	}
+	return farthest
 }
 
 // inPieces cuts a turn between slides, wherever it would take longer than OftenEvery.

@@ -2,6 +2,7 @@ package signage_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -78,6 +79,53 @@ func TestAnOutageOfTodayOrTomorrowReturnsAsAWarningDoes(t *testing.T) {
 		s.now = at(c[0])
 		s.goesRound(c[1])
 	}
+}
+
+func undatedOutage(e *signage.Edition) { e.Content.Kind = signage.Outage }
+
+func TestAnUndatedOutageReturnsForTwoDaysAfterItIsPublishedOrConfirmed(t *testing.T) {
+	const repeated, once = "!ab!cd!ef", "!abcdef"
+	s := newScene(t)
+	s.wait("23 08:00")
+	s.publish("!", undatedOutage)
+	for _, id := range "abcdef" {
+		s.publish(string(id), func(e *signage.Edition) { e.Seconds = 30 })
+	}
+	s.wait("25 07:59")
+	s.goesRound(repeated)
+	s.wait("25 08:00")
+	s.goesRound(once)
+
+	s.wait("26 08:00")
+	s.must(signage.SaveItem{Ref: s.ref("!"), Edition: *s.stored("!").Live, Phase: signage.Submitted})
+	s.goesRound(once)
+	s.must(signage.ApproveItem{Ref: s.ref("!")})
+	s.wait("28 07:59")
+	s.goesRound(repeated)
+	s.wait("28 08:00")
+	s.goesRound(once)
+}
+
+func TestAnUrgentItemReturnsAtLeastAsOftenAsAnyOutage(t *testing.T) {
+	property.Check(t, func(t *rapid.T) {
+		s := newScene(t)
+		kinds := map[string]change{"!": urgent, "1": undatedOutage, "2": outage("23 07:00", "24 07:00")}
+		for _, id := range rapid.Permutation(strings.Split("!12abcdefg", "")).Draw(t, "order") {
+			kind, isPressing := kinds[id]
+			if !isPressing {
+				kind = func(e *signage.Edition) { e.Often = pick(t, false, false, false, true) }
+			}
+			s.publish(id, kind, func(e *signage.Edition) { e.Seconds = pick(t, 0, 25, 40, 70) })
+		}
+
+		turns := map[signage.ItemID]int{}
+		for _, turn := range s.Signage.Round(s.query("foyer", s.now)) {
+			turns[turn.Item]++
+		}
+		if turns["!"] < max(turns["1"], turns["2"]) || len(turns) != 10 {
+			t.Fatalf("got the turns %v, want every item, and no outage more often than the urgent item", turns)
+		}
+	})
 }
 
 func TestNoPriorityHidesAWarningOrAnOutage(t *testing.T) {

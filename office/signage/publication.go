@@ -1,6 +1,8 @@
 package signage
 
 import (
+	"reflect"
+
 	"okienko/office/feature"
 	"okienko/office/queue"
 )
@@ -19,6 +21,16 @@ func (i *Item) notePublication(next Version, now queue.Moment) {
 	case next.Live == nil && i.Live != nil:
 		i.TakenDown = now
 	}
+}
+
+// IsConfirmed reports whether the item's last change was to send it again unchanged. That is how the
+// answer "it is still true" is stored.
+func (i Item) IsConfirmed() bool {
+	isSent := i.Phase == Published || i.Phase == Submitted
+	if !isSent || i.Before == nil {
+		return false
+	}
+	return reflect.DeepEqual(i.Before.Edition(), i.Edition()) && reflect.DeepEqual(i.Before.Published(), i.Published())
 }
 
 // ErasableFrom returns the feature level from which EndConsent can erase an item in this phase,

@@ -23,6 +23,8 @@ type Slide struct {
 	Length      time.Duration
 	Cancelled   bool   // the whole item is cancelled; a single event has Event.Cancelled
 	Remark      string // the remark on that cancellation; a single event has Event.Remark
+	Urgent      bool   // its editor has marked the item as urgent, and it is not cancelled
+	NewDate     bool   // see Edition.NewDate
 
 	Whole    Data    // the data of all pages, which share a scale, a total and the widths of columns
 	FirstRow int     // where in Whole this page begins
@@ -92,6 +94,8 @@ func (c candidate) baseSlide(screensUnit plan.UnitID) Slide {
 		Agenda:    agenda,
 		Credit:    c.credit,
 		Cancelled: c.isCancelled,
+		Urgent:    edition.Urgent && !c.isCancelled,
+		NewDate:   edition.NewDate,
 		Reshaped:  c.asTable,
 	}
 	if base.Cancelled {

@@ -8,9 +8,10 @@ import (
 	"okienko/office/queue"
 )
 
-// An editor can mark any edition as urgent, such as a ban on drinking tap water. Screens then repeat
-// it and never hide it behind another item, and the first pages of the website and the kiosk list
-// its title. The mark is part of the edition, so it is approved together with the words.
+// An editor can mark any edition as urgent, such as a ban on drinking tap water. Screens then give it
+// a red band, repeat it and never hide it behind another item, and the first pages of the website and
+// the kiosk list its title. The mark is part of the edition, so it is approved together with the
+// words.
 //
 // An [Edition] is one saved state of an item. Each unit (an institution with screens of its
 // own) approves the editions that its screens show, and the office itself is one of the units.
