@@ -51,8 +51,9 @@ type Notice struct {
 	Urgent    bool            `json:"urgent,omitempty"`
 	IsMarked  bool            `json:"is_marked,omitempty"` // it is Urgent because its editor has marked it, not by its kind
 	Cancelled bool            `json:"cancelled,omitempty"`
-	Remark    string          `json:"remark,omitempty"`  // about the cancellation
-	IsPart    bool            `json:"is_part,omitempty"` // its table had no room for all of its file
+	Remark    string          `json:"remark,omitempty"`   // about the cancellation
+	NewDate   bool            `json:"new_date,omitempty"` // its editor has stamped it, since its event has moved
+	IsPart    bool            `json:"is_part,omitempty"`  // its table had no room for all of its file
 
 	// FirstPageSince is when an urgent notice was published, if the first pages may list its title. Otherwise it is zero.
 	FirstPageSince queue.Moment `json:"first_page_since,omitempty"`

@@ -19,6 +19,7 @@ func noticeOf(item signage.WebItem) Notice {
 		IsMarked:       item.IsMarked,
 		Cancelled:      item.Cancelled,
 		Remark:         item.Remark,
+		NewDate:        item.NewDate,
 		FirstPageSince: item.FirstPageSince,
 	}
 

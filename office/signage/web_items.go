@@ -21,6 +21,7 @@ type WebItem struct {
 	IsMarked  bool         // it is Urgent because its editor has marked it
 	Cancelled bool
 	Remark    string // the remark on the cancellation, if the item's own unit has approved it
+	NewDate   bool   // see Edition.NewDate
 
 	// FirstPageSince is when the item was published, if the first pages of the website and the kiosk may list its title.
 	// Otherwise it is zero.
@@ -75,6 +76,7 @@ func (s *State) webItem(item Item, q Query, stable *stablePeriod) (WebItem, bool
 		Content:   e.Content,
 		Until:     item.End(e),
 		Cancelled: item.checkCancelled(e, stable),
+		NewDate:   e.NewDate,
 		switched:  item.Switched,
 	}
 	shown.Content.Data = data

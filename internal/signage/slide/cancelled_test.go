@@ -63,7 +63,7 @@ func TestEveryCancelledPageSaysSoAboveAllElse(t *testing.T) {
 							s.name, name, v, p.Page, word.text, word.size, p.isCrowded(), disorder(p))
 					}
 					for _, e := range p.elements[:n] {
-						if e.code != nil || ink(e).w > 0 && e.y < p.cancelledBand().height-1 {
+						if e.code != nil || ink(e).w > 0 && e.y < p.stampBand(p.cancelledStamp()).height-1 {
 							t.Errorf("%s on %s: got %q at %v, want no code and nothing under the band", s.name, name, e.text, e.rect)
 						}
 					}

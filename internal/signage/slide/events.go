@@ -129,7 +129,7 @@ func (p *page) eventTexts(row signage.Event, next string) (name, when, others st
 func (p *page) calendarLeaf(day time.Time) block {
 	c := colourPair{p.surface, p.foreground}
 	if p.isCancelled() {
-		c = p.cancelledColours()
+		c = p.cancelledStamp().colourPair
 	} else if p.daysTo(day) <= 0 {
 		c = p.highlight()
 	}

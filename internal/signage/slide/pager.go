@@ -145,7 +145,7 @@ func pagingKey(s signage.Slide, on signage.Screen, zone *time.Location) [sha256.
 	}
 	s.Content.Data.Weather = nil // alone among the data, it could fail to be encoded
 
-	data, _ := json.Marshal([]any{s.Content, cancellations(s), s.Agenda, s.Variant, s.Credit, on.Panel, on.Settings.Layout, on.Settings.Contrast, zone.String()})
+	data, _ := json.Marshal([]any{s.Content, stampKey(s), s.Agenda, s.Variant, s.Credit, on.Panel, on.Settings.Layout, on.Settings.Contrast, zone.String()})
 	return sha256.Sum256(data)
 }
 

@@ -81,8 +81,11 @@ func (w formatter) label() Text {
 }
 
 func (w formatter) title() Line {
-	if w.Cancelled {
+	switch {
+	case w.Cancelled:
 		return w.labelled("notices.cancelled_title", w.name())
+	case w.NewDate:
+		return w.labelled("notices.new_date_title", w.name())
 	}
 	return Line{w.name()}
 }

@@ -175,6 +175,13 @@ func TestACancellationIsSaidFirst(t *testing.T) {
 	}
 }
 
+func TestANewDateIsSaidFirst(t *testing.T) {
+	o := newTown()
+	o.publish("library", signage.Content{Kind: signage.Notice, Title: pl("Bal")}).Live.NewDate = true
+	_, library := o.sent()
+	tells(t, library, monday, "# Nowy termin: Bal")
+}
+
 func TestWhatHasEndedLeavesAViewThatIsNoLongerRenewed(t *testing.T) {
 	o := newTown()
 	o.publish("", signage.Content{Kind: signage.Notice, Title: pl("Ogłoszenie")}).Live.Schedule.Until = november(23, 8)
