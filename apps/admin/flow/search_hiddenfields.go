@@ -38,7 +38,7 @@ var allHiddenFields = []hiddenFields{
 
 	{entry: section.Content, labels: []string{
 		"editor.fact.status", "editor.fact.once_approved", "calloff.remark.field",
-		"editor.field.unit", "editor.field.screen", "editor.field.at", "editor.preview_on", "editor.all_pages", "editor.field.note",
+		"editor.field.unit", "editor.field.screen", "editor.field.at", "editor.preview_on", "editor.field.new_date", "editor.field.note",
 	}},
 	{entry: section.Content, page: "new:notice", labels: []string{"editor.field.closes", "showtime.date.closure"}},
 	{entry: section.Content, page: "new:notice", control: "choose_file", labels: []string{"editor.field.crop"}},

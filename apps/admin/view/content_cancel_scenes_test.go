@@ -69,7 +69,8 @@ func standingInvitationScenes(t *testing.T) map[string]flow.Model {
 	scenes["calloff-one-day"] = w.Model
 	w.Press("back", "withdraw")
 	scenes["calloff-withdrawn"] = withPreview(t, w, "")
-	w.Press("edit", "urgent")
+	w.Press("edit")
+	w.ChooseImportance("urgent")
 	scenes["calloff-urgent"] = withPreview(t, w, "")
 	return scenes
 }

@@ -212,8 +212,7 @@ func upkeepScenes(t *testing.T, all map[string]flow.Model) {
 	all["as-typed"] = withPreview(t, w, "")
 
 	w.Type("until", "31.03")
-	w.Press("part_more")
-	w.Pick("importance", "=alone")
+	w.ChooseImportance("alone")
 	all["alone"] = w.Model
 	w.Press("publish")
 	all["versions"] = w.Model

@@ -70,9 +70,9 @@ func (ap *approval) approveCommand(i signage.Item) signage.ApproveItem {
 }
 
 // isUpForDecision reports whether an item gets the buttons for approving and returning it. An
-// outage whose pictures wait only for other people gets the buttons of a published item.
+// item that is shown already, and waits only for other people, gets the buttons of a published item.
 func (ap *approval) isUpForDecision(i signage.Item) bool {
-	return i.Phase == signage.Submitted && (!ap.office.onlyPicturesWait(i) || ap.awaitsUser(i))
+	return i.Phase == signage.Submitted && (!ap.office.isStillLive(i) || ap.awaitsUser(i))
 }
 
 // returnCommand returns the command that sends an item back to its author: for the item's own unit
@@ -115,6 +115,15 @@ func (ap *approval) withOwnApproval(c signage.SaveItem) signage.SaveItem {
 		return wordsFirst
 	}
 	return c
+}
+
+// orSubmitted returns c if it publishes an item and the user may do that. Otherwise it returns the
+// command that submits the item, with the user's own approval.
+func (ap *approval) orSubmitted(c signage.SaveItem) signage.SaveItem {
+	if ap.office.env.Forbids(c) != nil {
+		c.Phase = signage.Submitted
+	}
+	return ap.withOwnApproval(c)
 }
 
 // asSubmitted returns the item as c would leave it, with a new draft that nobody has approved.

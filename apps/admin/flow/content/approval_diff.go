@@ -43,10 +43,15 @@ func (pb *itemPages) differences(live, draft *signage.Edition) {
 			return pb.office.localize(pb.office.whenText(takeOut(&e.Schedule)))
 		}},
 		{"editor.field.importance", func(e *signage.Edition) string {
-			ranked := signage.Edition{Class: takeOut(&e.Class), Priority: takeOut(&e.Priority), Often: takeOut(&e.Often)}
+			ranked := signage.Edition{Class: takeOut(&e.Class), Priority: takeOut(&e.Priority), Often: takeOut(&e.Often), Urgent: takeOut(&e.Urgent)}
 			return pb.office.localize(importanceOf(&ranked).name())
 		}},
-		{urgentLabel, func(e *signage.Edition) string { return pb.office.localize(urgencyText(takeOut(&e.Urgent))) }},
+		{"editor.fact.stamp", func(e *signage.Edition) string {
+			if takeOut(&e.NewDate) {
+				return pb.office.localize(phrase.T("editor.new_date"))
+			}
+			return ""
+		}},
 		{"editor.fact.consent", func(e *signage.Edition) string { return pb.office.consentText(takeOut(&e.Consent)).Literal }},
 	}
 

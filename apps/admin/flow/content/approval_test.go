@@ -115,10 +115,9 @@ func TestTheManagerLetsOnlyOutagesSkipApproval(t *testing.T) {
 	editor.Grants[0].Outages = true
 	p.Revision++
 	w.ApplyCommand(queue.AdoptPlan{Plan: p})
-	w.Press("part_more")
-	w.Pick("importance", "=alone")
+	w.ChooseImportance("alone")
 	equal(t, "she may hide other units' items", w.HasControl("publish"), false)
-	w.Pick("importance", "=normally")
+	w.ChooseImportance("normally")
 	w.Press("publish")
 	equal(t, "the other unit's screen", w.ShownTitle("pool"), "outage")
 	everywhere(signage.Notice)

@@ -173,8 +173,8 @@ func BenchmarkChoosingACampaign(b *testing.B) {
 	w.Pick("audience", "all")
 	w.Press("part_more")
 	for b.Loop() {
-		w.Pick("importance", "=alone")
-		w.Pick("importance", "=normally")
+		w.ChooseImportance("alone")
+		w.ChooseImportance("normally")
 	}
 }
 
@@ -544,8 +544,7 @@ func TestRanksAndWhy(t *testing.T) {
 	w.Type("parts", "8-16")
 	w.Press("publish", "new")
 	w.Type("title", "Festiwal", "until", "31.12")
-	w.Press("part_more")
-	w.Pick("importance", "=alone")
+	w.ChooseImportance("alone")
 	w.WantText("zasłoni inne: Zapisy")
 	w.Press("part_when")
 	w.Type("parts", "16-18")

@@ -114,6 +114,7 @@ func (ed *editor) edit(item signage.Item) {
 // moves to the user's own unit and its screens. endFollows says whether its end follows from its
 // date.
 func (ed *editor) duplicate(unit plan.UnitID, e signage.Edition, endFollows bool) {
+	e.NewDate = false
 	own := ed.office.homeUnit(unit)
 	if own != unit {
 		e.Audience = signage.Audience{Units: []plan.UnitID{own}}
@@ -134,6 +135,7 @@ func (ed *editor) duplicate(unit plan.UnitID, e signage.Edition, endFollows bool
 func (ed *editor) markChanged() {
 	ed.syncEnd()
 	ed.syncWeb()
+	ed.syncNewDate()
 	ed.buffer.ErasedWith = ed.unsaved.erasedWith(ed.buffer)
 	ed.buffer.ConsentFiles = ed.unsaved.filesUnderConsent(ed.buffer)
 	ed.buffer.IsNewRow = false

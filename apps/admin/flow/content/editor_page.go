@@ -96,12 +96,14 @@ func (pb *editorPages) editPage() {
 	pb.laterStartNote()
 	pb.mismatchNote()
 	pb.openOfficeNote()
+	if w.Tab == contentTab && !hasImportanceInForm(&w.Edition.Content) {
+		pb.importanceChoice()
+	}
+	pb.urgentReachNote()
+	pb.newDateCheckbox()
 	pb.pane.previewColumn(w.item())
 
 	if w.Tab == contentTab {
-		if !picturesFillPreviewColumn(&w.Edition.Content) {
-			pb.urgentCheckbox()
-		}
 		if c := &w.Edition.Content; listsPictures(c) && !isPictorial(c.Kind) {
 			pb.rowPages.rows(pb.rowPages.media())
 		}
@@ -412,17 +414,14 @@ func (pb *editorPages) languageForm() {
 	}
 }
 
-// moreForm builds the last tab: the owning unit, the importance, the time on screen and the
-// consent.
+// moreForm builds the last tab: the owning unit, the time on screen and the consent.
 func (pb *editorPages) moreForm() {
 	e := &pb.editor.buffer.Edition
-	pb.Page.Focus = "importance"
+	pb.Page.Focus = "seconds"
 	if own := pb.office.writableUnits(); len(own) > 1 && pb.editor.buffer.Revision == 0 {
 		name := func(u plan.UnitID) phrase.Text { return phrase.Literal(pb.office.unitName(u)) }
 		pb.dropDown("owner", bufferOptions(pb.editor, pb.editor.buffer.Unit, pb.editor.setOwner, name, own...))
 	}
-
-	pb.importanceChoice()
 
 	var seconds *float64
 	if n := float64(e.Seconds); n > 0 {

@@ -78,8 +78,8 @@ func (pb *editorPages) commonForm() {
 				check.HalfWidth = true
 			}
 		case g == pictureFields:
-			if picturesFillPreviewColumn(c) {
-				pb.urgentCheckbox()
+			if hasImportanceInForm(c) {
+				pb.importanceChoice()
 			}
 			pb.fileFields()
 		}

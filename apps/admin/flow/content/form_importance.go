@@ -1,28 +1,38 @@
 package content
 
 import (
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
 
-// importance is how much of a screen's time an item gets. The user chooses it in one drop-down, and
-// it is stored in the edition's Class, Priority and Often.
+// importance is how much of a screen's time an item gets. The user chooses it in one control, and
+// it is stored in the edition's Class, Priority, Often and Urgent.
 type importance string
 
-// The importances.
+// The importances. The form offers the last two only for an item that has them, from an earlier
+// release.
 const (
 	normally importance = "normally"
 	often    importance = "often"
+	urgent   importance = "urgent" // see form_urgent.go
 	alone    importance = "alone"  // hides other items, as do the campaigns and priorities of earlier releases
-	filler   importance = "filler" // shown when there is nothing else; only earlier releases could set it
+
+	urgentAlone importance = "urgent_alone"
+	filler      importance = "filler" // shown when there is nothing else
 )
 
 func importanceOf(e *signage.Edition) importance {
 	switch {
 	case e.Class == signage.Fallback:
 		return filler
+	case e.HidesOthers() && e.Urgent:
+		return urgentAlone
 	case e.HidesOthers():
 		return alone
+	case e.Urgent:
+		return urgent
 	case e.Often:
 		return often
 	}
@@ -31,23 +41,34 @@ func importanceOf(e *signage.Edition) importance {
 
 func (i importance) name() phrase.Text { return phrase.T("editor.importance." + string(i)) }
 
+// importanceChoice adds the control, with a hint that says what the chosen importance does.
 func (pb *editorPages) importanceChoice() {
 	e := &pb.editor.buffer.Edition
 	current := importanceOf(e)
-	offered := []importance{normally, often, alone}
-	if current == filler {
-		offered = append(offered, filler)
+	offered := []importance{normally, often, urgent, alone}
+	if !slices.Contains(offered, current) {
+		offered = append(offered, current)
 	}
 
-	b := pb.dropDown("importance", bufferOptions(pb.editor, current, pb.editor.setImportance, importance.name, offered...))
+	b := pb.Choice("importance", "editor.field.importance", bufferOptions(pb.editor, current, pb.editor.setImportance, importance.name, offered...))
+	b.HidesLabel = len(e.Content.Media) > 0 // the controls of pictures leave no room for it on a laptop
 	switch {
-	case current == alone:
+	case current == urgent:
+		b.Hint = pb.editor.urgentHint()
+	case e.HidesOthers():
 		b.Hint = phrase.T("editor.alone_hint")
-	case current == often:
-		b.Hint = phrase.T("editor.often_hint")
-	case e.Content.Kind == signage.Outage:
+	case current == often: // its name says it all
+	case e.Content.Kind == signage.Outage && hasEvent(&e.Content):
 		b.Hint = phrase.T("editor.outage_hint")
+	case e.Content.Kind == signage.Outage:
+		b.Hint = phrase.T("editor.undated_outage_hint")
 	}
+}
+
+// hasImportanceInForm reports whether the control is in the form, above the controls of the files.
+// Otherwise it is above the preview, since the forms of the other kinds are long.
+func hasImportanceInForm(c *signage.Content) bool {
+	return c.Kind == signage.Notice || hasCommonForm(c.Kind) && len(c.Media) > 0
 }
 
 func (ed *editor) setImportance(to importance) {
@@ -59,6 +80,7 @@ func (ed *editor) setImportance(to importance) {
 	e.Class = signage.Ordinary
 	e.Priority = 0
 	e.Often = to == often
+	ed.setUrgent(to == urgent)
 	if to == alone {
 		e.Class = signage.Campaign
 		if e.Schedule.Until == 0 {

@@ -3,25 +3,17 @@ package content
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/pastetext"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
 // The user can mark any item as urgent. The mark proposes more screens, but only screens on which
 // the user could publish anyway. It changes neither who must approve nor whether the item is on the
-// web.
-
-const urgentLabel = "editor.field.urgent"
-
-// urgentCheckbox adds the mark's tick box. While it is ticked, its hint says how far the item gets.
-func (pb *editorPages) urgentCheckbox() {
-	w := &pb.editor.buffer
-	check := pb.Checkbox("urgent", urgentLabel, w.Edition.Urgent, pb.editor.setUrgent)
-	if w.Edition.Urgent {
-		check.Hint = pb.editor.urgentHint()
-	}
-}
+// web. Only an outage can reach other units' screens without their approval, so whoever has that
+// right is offered to turn an urgent notice into an outage.
 
 // urgentHint says whether the first pages of the website and the kiosk will list the edited item's
 // title. Those pages speak for the whole office, so they list an urgent item only if it goes to the
@@ -55,12 +47,6 @@ func (ed *editor) urgentHint() phrase.Text {
 	return phrase.T("editor.urgent.first_page")
 }
 
-// picturesFillPreviewColumn reports whether the controls of the content's pictures leave no room for
-// the tick box below the preview. It is then in the form, above the controls of the files.
-func picturesFillPreviewColumn(c *signage.Content) bool {
-	return hasCommonForm(c.Kind) && len(c.Media) > 0
-}
-
 // setUrgent sets or clears the mark. Clearing it takes back the screens that setting it has added.
 func (ed *editor) setUrgent(isUrgent bool) {
 	w := &ed.buffer
@@ -76,7 +62,6 @@ func (ed *editor) setUrgent(isUrgent bool) {
 		w.UrgentUnits = slices.DeleteFunc(ed.office.unitsForUrgent(w.Unit), isChosen)
 		audience.Units = append(audience.Units, w.UrgentUnits...)
 	}
-	ed.markChanged()
 }
 
 // unitsForUrgent returns the units whose screens are proposed for an urgent item of some unit.
@@ -87,10 +72,56 @@ func (ov *officeView) unitsForUrgent(owner plan.UnitID) []plan.UnitID {
 	return ov.publishable(ov.plan.UnitIDs())
 }
 
-// urgencyText says whether an edition is marked as urgent, for the list of its properties.
-func urgencyText(isUrgent bool) phrase.Text {
-	if isUrgent {
-		return phrase.T("editor.urgent.yes")
+// urgentReachNote names the other units whose approval would delay an urgent item. If the user has
+// chosen no such unit, but could reach some with an outage, the note names these units instead.
+func (pb *editorPages) urgentReachNote() {
+	ed, w := pb.editor, &pb.editor.buffer
+	if !w.Edition.Urgent {
+		return
 	}
-	return phrase.T("editor.urgent.no")
+
+	if awaited := ed.unitsToApprove(w.Edition.Audience); len(awaited) > 0 {
+		if ed.furthestPhase() != signage.Published && !ed.saveCommand(signage.Submitted).WordsFirst {
+			pb.Warning(phrase.T("editor.urgent.awaits", "Units", pb.office.unitNames(awaited)), pb.outageOffer(nil)...)
+		}
+		return
+	}
+
+	unreached := ed.unitsToApprove(signage.Audience{Everywhere: true})
+	if len(unreached) > 0 && ed.mayBecomeOutage() {
+		pb.Warning(phrase.T("editor.urgent.unreached", "Units", pb.office.unitNames(unreached)), pb.outageOffer(unreached)...)
+	}
+}
+
+// unitsToApprove returns the other units that an audience reaches, and for which the user may not
+// publish.
+func (ed *editor) unitsToApprove(a signage.Audience) []plan.UnitID {
+	reached := ed.office.signage.UnitsShowing(ed.office.plan, &signage.Edition{Audience: a})
+	return slices.DeleteFunc(reached, func(u plan.UnitID) bool { return u == ed.buffer.Unit || ed.office.mayPublish(u) })
+}
+
+// mayBecomeOutage reports whether the edited item is a notice that the user could publish on any
+// screen as an outage.
+func (ed *editor) mayBecomeOutage() bool {
+	e := &ed.buffer.Edition
+	isPlainNotice := ed.suits(pastetext.Suggestion{Kind: signage.Outage}) && !e.Content.Untitled && !e.HidesOthers()
+	return isPlainNotice && ed.office.plan.AnnouncesOutages(ed.office.env.User, ed.buffer.Unit)
+}
+
+// outageOffer returns the button that makes the edited notice an outage, and adds the screens of
+// some units. It returns nil if that would not spare the user their approval.
+func (pb *editorPages) outageOffer(added []plan.UnitID) []screen.Item {
+	ed, w := pb.editor, &pb.editor.buffer
+	if !ed.mayBecomeOutage() {
+		return nil
+	}
+
+	return []screen.Item{pb.button("as_outage", func() {
+		w.Edition.Content.Topic = pastetext.SuggestKind(ed.titleAndText()).Topic
+		ed.changeKind(signage.Outage)
+		w.Edition.Audience.Units = slices.Concat(w.Edition.Audience.Units, added)
+		w.UrgentUnits = slices.Concat(w.UrgentUnits, added)
+		w.pasted = nil // its offers would turn the outage into something else
+		ed.markChanged()
+	})}
 }

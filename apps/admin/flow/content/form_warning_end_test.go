@@ -38,7 +38,7 @@ func TestTypedWarningsEndWithTheLast(t *testing.T) {
 		w.SignIn(contenttest.Editor)
 		w.Pick("items", "Burze")
 		w.WantText("24 listopada, 6:00.")
-		equal(t, "names its screens", regexp.MustCompile(`Na \d+ ekran`).MatchString(w.Text()), isLive)
+		equal(t, "says that it is still shown", regexp.MustCompile(`Gdzie +Na \d+ ekran`).MatchString(w.Text()), isLive)
 		equal(t, "can be taken down", w.HasControl("withdraw"), isLive)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
@@ -139,11 +140,11 @@ func (pb *itemPages) properties(item signage.Item) {
 	}
 
 	add(len(pb.office.plan.Units) > 0, "editor.field.unit", phrase.Literal(pb.office.unitName(item.Unit)))
-	add(e.Urgent, urgentLabel, urgencyText(e.Urgent))
 	pb.whereProperty(item)
 	pb.publicationProperties(item)
 	add(!isTakenDown(item), "editor.fact.when", pb.office.whenText(actualSchedule(item)))
 	add(importanceOf(e) != normally, "editor.field.importance", importanceOf(e).name())
+	add(e.NewDate, "editor.fact.stamp", phrase.T("editor.new_date"))
 	add(e.Content.Closes, "editor.fact.closed", phrase.Literal(pb.office.typedPeriod(e.Content)))
 	add(e.Content.Kind == signage.Film && len(e.Content.Media) > 0, "editor.fact.length", lengthText(e.Content.Media))
 	pb.descriptionProperty(&e.Content)
@@ -188,11 +189,14 @@ func (pb *itemPages) whereProperty(item signage.Item) {
 	}
 }
 
-// publicationProperties says when people could read an item that has been taken down, as far as
-// that is known.
+// publicationProperties says where and when people could read an item that has ended or has been
+// taken down, as far as that is known.
 func (pb *itemPages) publicationProperties(item signage.Item) {
-	if item.Live != nil {
+	if pb.office.isStillLive(item) {
 		return
+	}
+	if audience, wasShown := pb.office.formerAudience(item); wasShown {
+		pb.LabelValue("editor.fact.ran", pb.office.whereText(audience))
 	}
 
 	// An item that was taken down before feature.PublicationTimes has no TakenDown. If its previous
@@ -204,9 +208,34 @@ func (pb *itemPages) publicationProperties(item signage.Item) {
 	if item.FirstPublished != 0 {
 		pb.LabelValue("editor.fact.first_published", phrase.Literal(pb.office.momentInSentence(item.FirstPublished, exactTime)))
 	}
-	if takenDown != 0 {
+	if takenDown != 0 && item.Live == nil {
 		pb.LabelValue("editor.fact.taken_down", phrase.Literal(pb.office.momentInSentence(takenDown, exactTime)))
 	}
+}
+
+// formerAudience returns where an item was shown: on the screens that have reported playing it, or
+// else where it was last published. It returns false if neither is known.
+func (ov *officeView) formerAudience(item signage.Item) (audience signage.Audience, wasShown bool) {
+	last := item.Live
+	if last == nil && item.Before != nil {
+		last = item.Before.Live
+	}
+	if last != nil {
+		audience = last.Audience
+	}
+
+	var played []signage.ScreenID
+	for _, record := range ov.signage.Plays {
+		if record.Edition.Item == item.ID {
+			played = append(played, builder.Map(record.Counts, func(c signage.Count) signage.ScreenID { return c.Screen })...)
+		}
+	}
+	if len(played) > 0 {
+		return signage.Audience{Screens: played, Web: audience.Web}, true
+	}
+
+	// An edition that was taken down before its beginning was never shown.
+	return audience, last != nil && (item.Live != nil || last.Schedule.From <= item.Switched)
 }
 
 // lengthText says how long a film plays, in minutes and seconds.

@@ -5,15 +5,17 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/office/signage"
 )
 
-func TestDetailsNameNoScreenForADraftOrWhatWasTakenDown(t *testing.T) {
+func TestDetailsNameNoPresentScreenForADraftOrWhatWasTakenDown(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	after := func(button string, want bool) {
 		t.Helper()
 		w.Press(button)
 		w.Pick("items", string(w.Item("Skan").ID))
-		equal(t, "screens are named after "+button, strings.Contains(w.Text(), "Gdzie"), want)
+		equal(t, "screens are named after "+button, strings.Contains(w.Text(), "Gdzie  Na"), want)
 	}
 	drop(w, "Skan.jpg")
 	w.Type("until", "30.06")
@@ -38,4 +40,41 @@ func TestDetailsGiveNoTimeOfShowingForWhatWasTakenDown(t *testing.T) {
 		w.Pick("items", string(w.Item("Zebranie").ID))
 		equal(t, "a time of showing after "+button, strings.Contains(w.Text(), "Od teraz"), false)
 	}
+}
+
+func TestAnEndedItemSaysWhereItRan(t *testing.T) {
+	w := contenttest.Open(t, false)
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "fair"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Kiermasz"}},
+		Audience: signage.Audience{Everywhere: true},
+		Schedule: signage.Schedule{Until: w.Now.Add(week)},
+	}})
+	w.Advance(2 * week)
+	find(w, "Kiermasz")
+	w.WantText("Gdzie wyświetlano", "Na 3 ekranach", "Pierwsza publikacja")
+
+	w.State.Signage.Plays = []signage.Record{{
+		Edition: signage.EditionID{Item: "fair"},
+		Counts:  []signage.Count{{Period: "2026-11-23", Screen: "pool"}, {Period: "2026-11-24", Screen: "pool"}},
+	}}
+	w.Send(feed.Update{State: w.State, Now: w.Now})
+	w.WantText("Na 1 ekranie: Pływalnia")
+}
+
+func TestOnlyAnItemThatWasShownSaysWhereItRan(t *testing.T) {
+	for from, wasShown := range map[string]bool{"": true, "30.11": false} {
+		w := as(t, contenttest.Editor)
+		w.Press("new")
+		w.Type("title", "Kiermasz", "from", from)
+		w.Press("publish", "withdraw")
+		equal(t, "from "+from, strings.Contains(w.Text(), "Gdzie wyświetlano"), wasShown)
+	}
+}
+
+func TestAShownItemThatWaitsOnlyForOthersCanBeTakenDown(t *testing.T) {
+	w := urgentDraft(t, false, "gok", "cs")
+	w.Press("publish_here")
+	equal(t, "it can be returned to its own author", w.HasControl("return"), false)
+	w.Press("withdraw")
+	equal(t, "the foyer", w.ShownTitle("foyer"), "")
 }

@@ -248,6 +248,9 @@ func (sv *saver) undoLast() func() {
 	item, known := sv.office.signage.Item(sv.list.undo.item.Item)
 	c := signage.UndoItem{Ref: sv.list.undo.item}
 	isUnchanged := known && item.Ref() == c.Ref
+	if copied := sv.list.undo.copied; isUnchanged && copied.Item != "" {
+		return sv.undoCopy(c, copied)
+	}
 	if !isUnchanged || !canRevert(item) || sv.office.env.Forbids(c) != nil {
 		return nil
 	}

@@ -82,8 +82,9 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 	ps := m.parts()
 	ps.setEnv(w)
 
-	outcome, _ := ps.route.nav.Update(msg)
-	if outcome != nil && outcome.Done { // each job is one command
+	outcome, nextCommand := ps.route.nav.Update(msg)
+	ps.out.intents = append(ps.out.intents, nextCommand...)
+	if outcome != nil && outcome.Done {
 		ps.saver.onSucceeded(outcome.Job)
 	}
 

@@ -156,7 +156,7 @@ func (pb *playlistPages) turnStrip(movable bool) {
 		r.keepsItem = true
 		pb.playlist.showTurn(r.turnOf(once[i].Item))
 	})
-	b.Text = phrase.T("editor.round_length", "Length", phrase.Stopwatch(r.turns.Length()))
+	b.Text = phrase.Plural("editor.round_length", len(once), "Length", phrase.Stopwatch(r.turns.Length()))
 	if movable {
 		b.Hint = phrase.T("editor.round_hint")
 		builder.On(pb.Builder, b.ID, func(to page.Moved) { pb.playlist.moveTurn(signage.ItemID(to.Row), to.To) })

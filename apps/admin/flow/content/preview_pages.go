@@ -67,13 +67,40 @@ func (pb *previewPane) pageThumbs(item signage.Item, pages ScreenSlides, shown i
 	}
 
 	grid := page.Block{
-		Kind: page.Thumbs, ID: "pages", Text: phrase.T("editor.all_pages"), HidesLabel: true,
+		Kind: page.Thumbs, ID: "pages", Text: runningTime(pages.Slides),
 		Rows: rows, Size: page.PageThumbs, FullHeight: true,
+	}
+	if pb.route.current() == pageEdit && isTooLongToRead(pages.Slides) {
+		grid.Text = pb.office.sentences(grid.Text, phrase.T("editor.shorten"))
 	}
 	pb.Rows(grid, func(i int) {
 		pb.preview.slide = i
 		pb.route.editedField = "" // while a translation is being typed, redraw turns the preview back to it
 	})
+}
+
+// runningTime says how many pages there are, and how long they take together.
+func runningTime(pages []signage.Slide) phrase.Text {
+	return phrase.Plural("editor.running_time", len(pages), "Length", phrase.Stopwatch(signage.Turn{Slides: pages}.Length()))
+}
+
+// isTooLongToRead reports whether an item has more pages in one language than a passer-by reads.
+// Photographs do not count, nor do the pages of a source, which the editor cannot shorten.
+func isTooLongToRead(pages []signage.Slide) bool {
+	const maxPages = 2
+
+	counts := map[signage.Variant]int{}
+	for _, s := range pages {
+		c := &s.Content
+		isOnlyPicture := len(c.Media) > 0 && c.Kind != signage.Notice && c.Kind != signage.Document
+		if !isOnlyPicture && c.Source == "" {
+			counts[s.Variant]++
+		}
+		if counts[s.Variant] > maxPages {
+			return true
+		}
+	}
+	return false
 }
 
 // pageSpec returns the thumbnail of a page of the previewed item. name is the page's index, a colon

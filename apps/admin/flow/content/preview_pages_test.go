@@ -86,3 +86,26 @@ func TestAPageIsDrawnAgainWhenItsTextChanges(t *testing.T) {
 	hasNewText := func(s content.ThumbSpec) bool { return strings.Contains(s.Slide.Content.Text.PL, "Astma") }
 	equal(t, "drawn again", slices.ContainsFunc(w.ThumbSpecs, hasNewText), true)
 }
+
+func TestTheFormStatesTheRunningTimeAndSuggestsShortening(t *testing.T) {
+	page := signage.Media{File: signage.File{Sum: strings.Repeat("a", 64), Size: 1000}, Width: 1600, Height: 1000}
+	document := func(pages int) signage.Content {
+		return signage.Content{Kind: signage.Document, Media: slices.Repeat([]signage.Media{page}, pages)}
+	}
+	for name, c := range map[string]struct {
+		content   signage.Content
+		want      string
+		isTooLong bool
+	}{
+		"two pages":       {document(2), "2 strony, razem 0:32.", false},
+		"three pages":     {document(3), "3 strony, razem 0:48.", true},
+		"three photos":    {signage.Content{Kind: signage.Gallery, Media: document(3).Media}, "3 strony, razem 0:30.", false},
+		"three languages": {signage.Content{Kind: signage.Notice, Title: signage.Text{EN: "Letter", UK: "Лист"}}, "3 strony, razem 0:30.", false},
+	} {
+		w := as(t, contenttest.Editor)
+		hangIn(w, "gok", "Pismo", c.content)
+		w.Edit("Pismo")
+		w.WantText(c.want)
+		equal(t, name, strings.Contains(w.Text(), "warto skrócić"), c.isTooLong)
+	}
+}

@@ -122,15 +122,15 @@ func inRound(t *testing.T) *window {
 
 func TestTheRoundIsPutInOrderFasterThanTheOfficeAnswers(t *testing.T) {
 	w := inRound(t)
-	w.WantText("trwa 0:30")
+	w.WantText("3 treści, razem 0:30")
 	w.DefersIntents = true
 	w.Press("after", "after")
 	w.Send(page.Moved{ID: "round", Row: string(w.Item("C").ID), To: 0})
 	equal(t, "shown", namesIn(w, "round"), []string{"C", "B", "A"})
 	w.RunPendingIntents()
 	equal(t, "stored", w.State.Signage.Screens[0].Order, []signage.ItemID{w.Item("C").ID, w.Item("B").ID, w.Item("A").ID})
-	w.Press("edit", "part_more")
-	w.Pick("importance", "=often")
+	w.Press("edit")
+	w.ChooseImportance("often")
 	w.Press("publish", "round")
 	equal(t, "often", w.Item("C").Live.Often, true)
 	w.Send(feed.Contact{})

@@ -45,6 +45,7 @@ type job struct {
 // or a cancellation. At most one of the four is set.
 type undoable struct {
 	item         signage.Ref // as the change has left it
+	copied       signage.Ref // the later copy that the same change has made of item, if any
 	discarded    *EditBuffer
 	entry        *plan.CalendarEntry
 	cancellation *signage.CancelItems
@@ -85,8 +86,12 @@ func (sv *saver) onSucceeded(done job) {
 	// the editor with everything saved, or on a page that acts on the item, but not on the
 	// playlist.
 	finished := sv.list.chosen == done.item.Item && !sv.route.nav.Contains(pageEdit) && sv.route.current() != pagePlaylist
+	undo := undoable{item: done.item, notice: done.notice}
 	if save, ok := done.command.(signage.SaveItem); ok && done.isFromEditor {
 		finished = sv.onSaved(done, &save.Edition)
+		if save.Item != done.item.Item { // see sendAsCopy
+			undo.copied = signage.Ref{Item: save.Item, Revision: 1}
+		}
 	}
 
 	if done.by != sv.office.owner {
@@ -94,9 +99,9 @@ func (sv *saver) onSucceeded(done job) {
 	}
 	if finished {
 		sv.editor.goHome()
-		sv.list.choose(done.item.Item, false)
+		sv.list.choose(cmp.Or(undo.copied.Item, done.item.Item), false)
 	}
-	sv.list.undo = undoable{item: done.item, notice: done.notice}
+	sv.list.undo = undo
 	sv.route.nav.Inform(done.notice)
 	sv.followUpClosure(done)
 }
@@ -198,6 +203,8 @@ func (sv *saver) save(phase signage.Phase) {
 	case phase != signage.Draft && sv.route.current() != pageTranslations && len(sv.editor.outdatedVariants()) > 0:
 		sv.route.open(pageEdit) // so that "Back" leads past the question about the end
 		sv.route.open(pageTranslations)
+	case phase != signage.Draft && sv.editor.isSavedAsCopy():
+		sv.sendAsCopy(item)
 	default:
 		sv.sendBuffer(phase, item)
 	}

@@ -8,16 +8,6 @@ import (
 	"okienko/office/signage"
 )
 
-// laterStartNote warns that an edition which starts later replaces the present one at once, and not
-// at its start.
-func (pb *editorPages) laterStartNote() {
-	item, _ := pb.office.signage.Item(pb.editor.buffer.Item)
-	isUp := item.Live != nil && item.Live.Schedule.From <= pb.office.now && !pb.office.hasEnded(item, item.Live)
-	if isUp && pb.editor.buffer.Edition.Schedule.From > pb.office.now {
-		pb.Warning(phrase.T("editor.starts_later"))
-	}
-}
-
 // soundNote says where a film will be heard, which is a setting of each screen.
 func (pb *editorPages) soundNote() {
 	screens := pb.office.screensOf(pb.editor.buffer.Edition.Audience)

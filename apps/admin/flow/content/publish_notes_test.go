@@ -29,7 +29,7 @@ func TestADeletedItemCanBeErased(t *testing.T) {
 
 func TestALaterStartWarnsOnlyOfWhatIsUp(t *testing.T) {
 	w := withPublishedScan(t)
-	warns := func() bool { return strings.Contains(w.Text(), "obecna wersja zniknie") }
+	warns := func() bool { return strings.Contains(w.Text(), "obecna wersja od razu zniknie") }
 	for _, from := range []string{"24.12", "jutro"} {
 		w.Edit("Skan")
 		equal(t, "a warning before any change", warns(), false)

@@ -21,10 +21,11 @@ type senderState struct {
 	undo       undoPrompt // the undo that the user is being asked about
 }
 
-// send sends a command about an item. done is the notice to show when it has succeeded.
-func (sn *sender) send(c office.Command, item signage.Ref, done phrase.Text) {
+// send sends a command about an item, and then any further commands. done is the notice to show
+// when all have succeeded.
+func (sn *sender) send(c office.Command, item signage.Ref, done phrase.Text, further ...office.Command) {
 	sn.unsaved.persist() // unsaved work is stored on this computer first
 	awaited := job{command: c, by: sn.office.owner, item: item, notice: done, isFromEditor: sn.route.nav.Contains(pageEdit)}
-	intents := sn.route.nav.Send(awaited, c)
+	intents := sn.route.nav.Send(awaited, append([]office.Command{c}, further...)...)
 	sn.out.intents = append(sn.out.intents, intents...)
 }

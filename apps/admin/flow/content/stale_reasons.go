@@ -1,7 +1,6 @@
 package content
 
 import (
-	"slices"
 	"time"
 
 	"okienko/internal/text/phrase"
@@ -44,12 +43,12 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 	begins := beginning(e, item.Switched)
 	switch end := e.Schedule.Until; {
 	case end != 0: // the question stays for a month after the end, since the item may be needed back
-		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !isConfirmed(item) {
+		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !item.IsConfirmed() {
 			return cutShort
 		}
 	case e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings:
 		due := begins.Add(firstOutageCheck)
-		if item.Changed >= due && isConfirmed(item) {
+		if item.Changed >= due && item.IsConfirmed() {
 			due = item.Changed.Add(nextOutageCheck)
 		}
 		if due <= mo.office.now {
@@ -70,16 +69,6 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 		}
 	}
 	return notStale
-}
-
-// isConfirmed reports whether an item's last change was to send it again unchanged. That is how the
-// answer "it is still true" is stored.
-func isConfirmed(i signage.Item) bool {
-	isSent := i.Phase == signage.Published || i.Phase == signage.Submitted
-	if !isSent || i.Before == nil {
-		return false
-	}
-	return sameEdition(i.Before.Edition(), i.Edition()) && slices.EqualFunc(i.Before.Published(), i.Published(), sameEdition)
 }
 
 // staleText returns the question about an item that may be out of date.
@@ -143,11 +132,9 @@ func (pb *itemPages) staleAnswers(item signage.Item) (all []screen.Item) {
 // resend returns a button that saves an edition in the item's phase, or submits it if the user may
 // not publish it.
 func (pb *itemPages) resend(id string, item signage.Item, e signage.Edition) []screen.Item {
-	c := signage.SaveItem{Ref: item.Ref(), Edition: e, Phase: item.Phase}
+	c := pb.approval.orSubmitted(signage.SaveItem{Ref: item.Ref(), Edition: e, Phase: item.Phase})
 	done := id
-	if c.Phase == signage.Submitted || pb.office.env.Forbids(c) != nil {
-		c.Phase = signage.Submitted
-		c = pb.approval.withOwnApproval(c)
+	if c.Phase == signage.Submitted {
 		done = pb.office.saveID(c, string(c.Phase))
 	}
 

@@ -263,8 +263,7 @@ func TestWhatIsShownAloneEndsAndTheListSaysWhatItHides(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Wybory")
 	w.Type("until", "bezterminowo")
-	w.Press("part_more")
-	w.Pick("importance", "=alone")
+	w.ChooseImportance("alone")
 	w.EndAnswer = ""
 	w.Press("publish")
 	equal(t, "it may stay", w.HasControl("end_none"), false)

@@ -329,6 +329,22 @@ func (w *Window) Pick(list, row string) {
 	w.t.Fatalf("list %q has no %q; the page says: %s", list, row, w.Text())
 }
 
+// ChooseImportance chooses how the edited item is shown, such as "urgent". It opens the editor's
+// first tab if the control is not on the page.
+func (w *Window) ChooseImportance(name string) {
+	w.t.Helper()
+	if !w.HasControl("importance") {
+		w.Press("part_content")
+	}
+
+	b, _ := w.Model.Page().Block("importance")
+	option := slices.IndexFunc(b.Options, func(label phrase.Text) bool { return label.Key == "editor.importance."+name })
+	if option < 0 {
+		w.t.Fatalf("the editor does not offer the importance %q; the page says: %s", name, w.Text())
+	}
+	w.touch(page.Chose{ID: "importance", Option: option})
+}
+
 // Edit opens an item of the list, as Enter does.
 func (w *Window) Edit(row string) {
 	w.t.Helper()

@@ -1,0 +1,85 @@
+package content
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/signage"
+)
+
+// An item has only one published edition, so a correction that begins next week would empty its
+// place on the screens until then. Such a correction is therefore published as a copy, and the
+// original ends when the copy begins.
+
+// postponedItem returns the stored item that is being edited, and whether it is shown now although
+// the edited edition begins later.
+func (ed *editor) postponedItem() (signage.Item, bool) {
+	item, _ := ed.office.signage.Item(ed.buffer.Item)
+	isUp := item.Live != nil && item.Live.Schedule.From <= ed.office.now && !ed.office.hasEnded(item, item.Live)
+	return item, isUp && ed.buffer.Edition.Schedule.From > ed.office.now
+}
+
+// isSavedAsCopy reports whether publishing the edited item makes a copy. It does not if
+//   - the content is the same, since the user then wants the item itself to wait;
+//   - something is cancelled, since a copy would invite people to it again;
+//   - units show different editions, since saving the original would replace them with one.
+func (ed *editor) isSavedAsCopy() bool {
+	item, isPostponed := ed.postponedItem()
+	if !isPostponed || sameContent(item.Live, &ed.buffer.Edition) {
+		return false
+	}
+
+	hasCancellation := item.IsCancelled(item.Live) || item.HasCancelledDay(item.Live) || item.Cancelled.Rows != nil
+	isDivided := item.Approved != nil || item.Earlier != nil
+	return !hasCancellation && !isDivided
+}
+
+// endedForCopy returns an item's published edition, ending no later than the edited copy begins.
+func (ed *editor) endedForCopy(item signage.Item) signage.Edition {
+	original := *item.Live
+	original.Schedule.Until = earlierEnd(original.Schedule.Until, ed.buffer.Edition.Schedule.From)
+	original.ForEver = false
+	return original
+}
+
+// laterStartNote says what becomes of the published edition if the edited edition begins later.
+func (pb *editorPages) laterStartNote() {
+	item, isPostponed := pb.editor.postponedItem()
+	switch {
+	case pb.editor.isSavedAsCopy():
+		end := pb.office.momentInSentence(pb.editor.endedForCopy(item).Schedule.Until, dayEnd)
+		pb.Add(page.Block{Kind: page.Note, ID: "as_copy", Text: phrase.T("editor.later_copy", "Day", end)})
+	case isPostponed:
+		pb.Warning(phrase.T("editor.starts_later"))
+	}
+}
+
+// sendAsCopy publishes or submits the edited edition as a new item, and then the original with its
+// new end. In this order, a refusal never ends the original without a successor.
+func (sv *saver) sendAsCopy(item signage.Item) {
+	ed := sv.editor
+	copied := ed.approval.orSubmitted(signage.SaveItem{
+		Ref:     signage.Ref{Item: ed.ids.newID()},
+		Unit:    item.Unit,
+		Edition: ed.buffer.Edition,
+		Phase:   signage.Published,
+	})
+	ended := ed.approval.orSubmitted(signage.SaveItem{Ref: item.Ref(), Edition: ed.endedForCopy(item), Phase: signage.Published})
+
+	fate := phrase.T("editor.original_ends", "Day", sv.office.momentInSentence(ended.Edition.Schedule.Until, dayEnd))
+	if ended.Phase == signage.Submitted && ended.For == nil {
+		fate = phrase.T("editor.original_awaits")
+	}
+	done := sv.office.doneText(sv.office.saveID(copied, string(copied.Phase)), &copied.Edition)
+	sv.sender.send(copied, item.Ref(), sv.office.sentences(done, fate), ended)
+}
+
+// undoCopy returns the function that gives the original its former end back, and then turns its
+// copy into a draft. It returns nil if the copy has changed since, or the user may not do both.
+func (sv *saver) undoCopy(original signage.UndoItem, copied signage.Ref) func() {
+	item, _ := sv.office.signage.Item(copied.Item)
+	undo := signage.UndoItem{Ref: copied}
+	if item.Ref() != copied || sv.office.env.Forbids(original) != nil || sv.office.env.Forbids(undo) != nil {
+		return nil
+	}
+	return func() { sv.sender.send(original, copied, sv.office.doneText("revert", item.Edition()), undo) }
+}
