@@ -51,7 +51,7 @@ func (pb *editorPages) importanceChoice() {
 	}
 
 	b := pb.Choice("importance", "editor.field.importance", bufferOptions(pb.editor, current, pb.editor.setImportance, importance.name, offered...))
-	b.HidesLabel = len(e.Content.Media) > 0 // the controls of pictures leave no room for it on a laptop
+	b.HidesLabel = len(e.Content.Media) > 0 || e.Content.Closes // these forms would otherwise scroll on a laptop
 	switch {
 	case current == urgent:
 		b.Hint = pb.editor.urgentHint()
