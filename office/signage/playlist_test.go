@@ -106,6 +106,17 @@ func TestAnUndatedOutageReturnsForTwoDaysAfterItIsPublishedOrConfirmed(t *testin
 	s.goesRound(once)
 }
 
+func TestAnUrgentItemCatchesUpWithAnOutageThatIsBetterPlaced(t *testing.T) {
+	seconds := func(n int) change { return func(e *signage.Edition) { e.Seconds = n } }
+	s := newScene(t)
+	s.publish("!", urgent)
+	s.publish("a", seconds(25))
+	s.publish("o", undatedOutage)
+	s.publish("b", seconds(25))
+	s.publish("c", seconds(70))
+	s.goesRound("!a!ob!oco")
+}
+
 func TestAnUrgentItemReturnsAtLeastAsOftenAsAnyOutage(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		s := newScene(t)
