@@ -164,18 +164,18 @@ func (r Round) repeatPositions(own int, gap time.Duration, repeats func(Turn) bo
 // outage. That can happen because an item's repeats depend on its position in the round.
 func (r Round) withUrgentAsOftenAsOutages() Round {
 	turns := map[ItemID]int{}
-	mostOfOutage := 0
+	maxOutageTurns := 0
 	for _, t := range r {
 		turns[t.Item]++
 		if t.isNearOutage() {
-			mostOfOutage = max(mostOfOutage, turns[t.Item])
+			maxOutageTurns = max(maxOutageTurns, turns[t.Item])
 		}
 	}
 
 	result := slices.Clone(r)
 	for _, t := range r {
 		t.Again = true // t is a copy, which becomes the extra turn
-		for ; t.Slides[0].Urgent && turns[t.Item] < mostOfOutage; turns[t.Item]++ {
+		for ; t.Slides[0].Urgent && turns[t.Item] < maxOutageTurns; turns[t.Item]++ {
 			result = slices.Insert(result, result.farthestFrom(t.Item)+1, t)
 		}
 	}
