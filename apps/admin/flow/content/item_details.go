@@ -80,6 +80,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 		pb.office.announced.SuggestOldDateItems(pb.Builder, item.Item, pb.editor.edit)
 	}
 
+	pb.publicationProperties(item.Item) // above the preview, whose pages can fill the column
 	if item.Approved != nil { // some of the pictured screens do not show it yet
 		pb.SmallPrint(phrase.T("approval.preview"))
 	}
@@ -141,7 +142,6 @@ func (pb *itemPages) properties(item signage.Item) {
 
 	add(len(pb.office.plan.Units) > 0, "editor.field.unit", phrase.Literal(pb.office.unitName(item.Unit)))
 	pb.whereProperty(item)
-	pb.publicationProperties(item)
 	add(!isTakenDown(item), "editor.fact.when", pb.office.whenText(actualSchedule(item)))
 	add(importanceOf(e) != normally, "editor.field.importance", importanceOf(e).name())
 	add(e.NewDate, "editor.fact.stamp", phrase.T("editor.new_date"))
