@@ -32,6 +32,7 @@ bench-more: setup-bench build ## run the other benchmarks: rules, statistics, we
 	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
 	$(BENCH) Month -benchtime 300x ./test/bench/freetimes
 	$(BENCH) Week -benchtime 20x ./test/bench/diaryweek
+	$(BENCH) . -benchtime 5x ./test/bench/dailytasks
 	$(BENCH) Rehearsal -benchtime 3x ./test/bench/rehearsals
 	$(BENCH) Pages -benchtime 3s ./test/bench/webload
 	$(BENCH) Phones -benchtime 30x ./test/bench/webload
