@@ -30,6 +30,7 @@ const (
 	usualServices     = 30
 	usualStaff        = 20 // each with a desk
 	usualAppointments = 300
+	usualVisits       = 100 // on each business day
 	usualItems        = 60
 	usualScreens      = 6
 )
@@ -81,6 +82,8 @@ type testOffice struct {
 	State *office.State
 	Now   queue.Moment
 
+	booked []booking.BookByStaff // the commands that made the appointments
+
 	b   testing.TB
 	seq uint64 // of the last command
 }
@@ -121,7 +124,7 @@ func (o *testOffice) plan() *plan.Plan { return &o.State.Queue.Plan }
 // do applies a command of a window, which must not be refused.
 func (o *testOffice) do(c office.Command) office.Answer {
 	o.b.Helper()
-	return o.apply(office.Envelope{Client: "window", Command: c})
+	return o.apply(office.Envelope{Client: "management", Command: c})
 }
 
 func (o *testOffice) apply(e office.Envelope) office.Answer {
@@ -178,7 +181,7 @@ func (o *testOffice) addAppointments(random *rand.Rand) {
 func (o *testOffice) book(search booking.Search, at queue.Moment, random *rand.Rand) {
 	n := len(o.State.Bookings.Bookings)
 	id := booking.Token(fmt.Sprint("resident-", n)).ID()
-	o.do(booking.BookByStaff{
+	c := booking.BookByStaff{
 		Booking: id,
 		Service: search.Service,
 		Also:    search.Also,
@@ -186,7 +189,10 @@ func (o *testOffice) book(search booking.Search, at queue.Moment, random *rand.R
 		At:      at,
 		Lang:    "pl",
 		Contact: booking.Sealed{Key: string(id), Box: make([]byte, 100+random.IntN(100)), HasMail: true, HasName: true},
-	})
+	}
+	o.do(c)
+	o.booked = append(o.booked, c)
+
 	if n%10 == 0 {
 		o.do(booking.WaitForEarlier{Booking: id, Wanted: true})
 	}

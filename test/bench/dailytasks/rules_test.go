@@ -1,6 +1,7 @@
 package dailytasks
 
 import (
+	"slices"
 	"testing"
 
 	"okienko/office"
@@ -54,6 +55,20 @@ func BenchmarkAddPlace(b *testing.B) {
 			b.Error("nobody on the waiting list is offered a new place")
 		}
 		b.ReportMetric(float64(proposals(after)), "proposals")
+	})
+}
+
+// BenchmarkOpenLater shortens every day of the whole office, so that no part of the calendar is as before.
+func BenchmarkOpenLater(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		p := edit.Clone(*o.plan())
+		p.Revision++
+		p.Hours.Week = weekdays(9, 16)
+
+		after := measureCommand(b, o, queue.AdoptPlan{Plan: p})
+		if !slices.ContainsFunc(after.State.Bookings.Bookings, func(b booking.Booking) bool { return b.Withdrawn }) {
+			b.Error("no appointment is withdrawn")
+		}
 	})
 }
 
