@@ -149,7 +149,7 @@ func (sched *schedule) staffedVisit(b *Booking) visit {
 	}
 
 	v := visit{Booking: *b}
-	v.addDesks(sched.shiftsOf(match), sched.zone.Hours(*b))
+	v.addDesks(sched.shiftsOf([]plan.ServiceID{b.Service}, match), sched.zone.Hours(*b))
 	return v
 }
 

@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"unicode"
@@ -35,9 +36,15 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 		return list
 	}
 
+	locations := func(p *plan.Plan) []any { return []any{p.Sites, p.Departments, p.Services, p.Desks, p.Absences} }
+	keepsLocations := reflect.DeepEqual(locations(before), locations(&q.Plan))
+
 	for _, date := range s.comingDates(q.Now) {
 		oldDay := before.On(date)
 		newDay := q.Plan.On(date)
+		if keepsLocations && reflect.DeepEqual(oldDay.Entries(), newDay.Entries()) {
+			continue
+		}
 
 		// A service's appointments all move alike, unless an absence for part of the day moves only
 		// some of them.

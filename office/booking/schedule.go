@@ -24,7 +24,12 @@ type schedule struct {
 	visits []visit // by time, and then any vacancies
 	halts  []Halt
 
+	covers   func(plan.ServiceID) bool // if set, fill leaves out the bookings that have no such service
+	isFilled bool                      // set by State.fillFor
+	index    deskIndex                 // optional; worth making for a schedule with many services
+
 	services map[plan.ServiceID]plan.PlannedHours // cache of hoursOf
+	offered  map[plan.ServiceID][]*plan.Offer     // cache of offersWith
 	offers   map[offerKey]*offerDay               // cache of offerOf
 	tickets  map[int]calendar.Span                // cache of ticketsAt
 }
@@ -46,6 +51,7 @@ type offerKey struct {
 type offerDay struct {
 	bookable calendar.Span
 	shifts   []shift // nil until shiftsFor is called
+	pool     *pool   // nil until poolOf is called
 }
 
 // shift is when somebody is expected at a desk.
@@ -63,6 +69,7 @@ func (s *State) emptySchedule(p *plan.Plan, day plan.Day) *schedule {
 		day:      day,
 		halts:    s.Halts,
 		services: make(map[plan.ServiceID]plan.PlannedHours),
+		offered:  make(map[plan.ServiceID][]*plan.Offer),
 		offers:   make(map[offerKey]*offerDay),
 		tickets:  make(map[int]calendar.Span),
 	}
@@ -82,18 +89,23 @@ func (s *State) schedule(p *plan.Plan, date calendar.Date, include func(Booking)
 func (s *State) fill(sched *schedule, include func(Booking) bool) {
 	var certain *schedule // the day without such entries, made when first needed
 	bookings := s.On(sched.day.Date)
-	sched.visits = slices.Grow(sched.visits, len(bookings))
-	for _, b := range bookings {
-		if !include(b) {
+	if sched.covers == nil {
+		sched.visits = slices.Grow(sched.visits, len(bookings))
+		sched.indexFor(bookings)
+	}
+	for i := range bookings {
+		b := &bookings[i]
+		isCovered := sched.covers == nil || b.anyService(sched.covers)
+		if !isCovered || !include(*b) {
 			continue
 		}
 
-		v := sched.visit(b)
+		v := sched.visit(*b)
 		if len(v.desks) == 0 && !b.Withdrawn && !sched.day.IsCertain() {
 			if certain == nil {
 				certain = s.emptySchedule(sched.plan, sched.day.Certain())
 			}
-			v = certain.visit(b)
+			v = certain.visit(*b)
 		}
 		sched.visits = append(sched.visits, v)
 	}
@@ -130,15 +142,15 @@ func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 		return
 	}
 
-	for i := range sched.plan.Appointments {
-		offer := &sched.plan.Appointments[i]
-		if slices.Contains(offer.Services, id) && sched.isBookable(offer, id, hours, v.OutsideOffers) {
+	offers := sched.offersWith(id)
+	for _, offer := range offers {
+		if sched.isBookable(offer, id, hours, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(offer, id), hours)
 		}
 	}
 
 	// If all offers of the service have been removed since v was booked, any of its desks will do.
-	if v.OutsideOffers && len(sched.plan.OffersOf(id)) == 0 {
+	if v.OutsideOffers && len(offers) == 0 {
 		anyDesk := &plan.Offer{Services: []plan.ServiceID{id}}
 		if sched.isBookable(anyDesk, id, hours, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(anyDesk, id), hours)
@@ -181,6 +193,20 @@ func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours {
 	return hours
 }
 
+// offersWith returns the plan's offers that include a service.
+func (sched *schedule) offersWith(id plan.ServiceID) []*plan.Offer {
+	offers, known := sched.offered[id]
+	if !known {
+		for i := range sched.plan.Appointments {
+			if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) {
+				offers = append(offers, offer)
+			}
+		}
+		sched.offered[id] = offers
+	}
+	return offers
+}
+
 // offerOf returns when and where offer has a service on the schedule's day.
 func (sched *schedule) offerOf(offer *plan.Offer, service plan.ServiceID) *offerDay {
 	key := offerKey{offer.ID, service}
@@ -196,17 +222,57 @@ func (sched *schedule) offerOf(offer *plan.Offer, service plan.ServiceID) *offer
 func (sched *schedule) shiftsFor(offer *plan.Offer, service plan.ServiceID) []shift {
 	day := sched.offerOf(offer, service)
 	if day.shifts == nil {
-		day.shifts = sched.shiftsOf(func(desk *plan.Desk) bool {
+		day.shifts = sched.shiftsOf([]plan.ServiceID{service}, func(desk *plan.Desk) bool {
 			return slices.Contains(desk.Services, service) && offer.Includes(*desk)
 		})
 	}
 	return day.shifts
 }
 
-// shiftsOf returns the shifts of the desks that match, and of their stand-ins.
-func (sched *schedule) shiftsOf(match func(*plan.Desk) bool) (list []shift) {
+// deskIndex lists the desks of each service, as indexes into the plan's desks.
+type deskIndex map[plan.ServiceID][]int
+
+func indexDesks(p *plan.Plan) deskIndex {
+	index := make(deskIndex, len(p.Services))
+	for i := range p.Desks {
+		for _, id := range p.Desks[i].Services {
+			index[id] = append(index[id], i)
+		}
+	}
+	return index
+}
+
+// indexFor gives the schedule an index, if that takes less time than going through all desks for
+// each of the bookings.
+func (sched *schedule) indexFor(bookings []Booking) {
+	const scansPerIndex = 20
+	if len(bookings) > scansPerIndex {
+		sched.index = indexDesks(sched.plan)
+	}
+}
+
+// candidates returns, in order, the desks that may have any of some services: without an index, all desks.
+func (sched *schedule) candidates(services []plan.ServiceID) (desks []int) {
+	if sched.index == nil {
+		desks = make([]int, len(sched.plan.Desks))
+		for i := range desks {
+			desks[i] = i
+		}
+		return desks
+	}
+
+	for _, id := range services {
+		desks = append(desks, sched.index[id]...)
+	}
+	slices.Sort(desks)
+	return slices.Compact(desks)
+}
+
+// shiftsOf returns the shifts of the desks that match, and of their stand-ins. A desk that matches
+// must have one of the given services.
+func (sched *schedule) shiftsOf(services []plan.ServiceID, match func(*plan.Desk) bool) (list []shift) {
 	isAnyAway := false
-	for i := range sched.plan.Desks {
+	for _, i := range sched.candidates(services) {
 		if desk := &sched.plan.Desks[i]; match(desk) {
 			hours := sched.day.DeskHours(desk, match)
 			list = append(list, shift{desk: i, hours: hours, isOwn: true})

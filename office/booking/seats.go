@@ -116,6 +116,8 @@ func (s *State) seats(p *plan.Plan, day plan.Day) []Seat {
 // offers, and then for the extra ones.
 func (s *State) seatAll(p *plan.Plan, day plan.Day, bookings []Booking) []Seat {
 	sched := s.emptySchedule(p, day)
+	sched.indexFor(bookings)
+	sched.visits = make([]visit, 0, len(bookings))
 	for _, b := range bookings {
 		if b.Phase == Unconfirmed || b.Phase == Booked || b.Phase == Arrived {
 			sched.visits = append(sched.visits, sched.visit(b))
@@ -152,15 +154,16 @@ func (s *State) seatAll(p *plan.Plan, day plan.Day, bookings []Booking) []Seat {
 func assignDesks(p *plan.Plan, visits []visit) (desks map[ID]plan.DeskID, isShort bool) {
 	var m matching
 	desks = make(map[ID]plan.DeskID)
-	for _, v := range visits {
-		m.seats = slices.DeleteFunc(m.seats, func(s seat) bool { return s.Ends() <= v.At }) // finished visits free their desks
+	for i := range visits {
+		v := &visits[i]
+		m.seats = slices.DeleteFunc(m.seats, func(s seat) bool { return s.ends <= v.At }) // finished visits free their desks
 		isSeated := m.add(v)
 		if !isSeated && len(v.desks) > 0 {
 			isShort = true
 		}
 
 		for _, s := range m.seats { // add may have moved the others too
-			desks[s.ID] = p.Desks[s.desk].ID
+			desks[s.id] = p.Desks[s.desk].ID
 		}
 	}
 	return desks, isShort
@@ -223,10 +226,10 @@ func hasDeskBeside(others []visit, v visit) bool {
 		var m matching
 		for _, other := range overlapping {
 			if other.At <= at && at < other.ends() {
-				m.add(*other)
+				m.add(other)
 			}
 		}
-		isSeated := m.add(v)
+		isSeated := m.add(&v)
 		if !isSeated {
 			return false
 		}

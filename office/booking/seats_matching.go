@@ -1,6 +1,10 @@
 package booking
 
-import "slices"
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
 
 // matching gives simultaneous visits a desk each, moving earlier ones to other desks to make room.
 // It seats as many as any assignment could, and never unseats one.
@@ -8,18 +12,20 @@ type matching struct {
 	seats []seat
 }
 
-// seat is a visit with the desk that it has been given.
+// seat is what the matching needs of a visit, with the desk that it has been given.
 type seat struct {
-	visit
-	desk int // index into the plan's desks
+	id    ID
+	ends  queue.Moment
+	desks []int // as in visit
+	desk  int   // index into the plan's desks
 }
 
 // add seats a visit, and reports whether that was possible.
-func (m *matching) add(v visit) bool {
+func (m *matching) add(v *visit) bool {
 	var tried []int
 	desk, found := m.freeDesk(v.desks, &tried)
 	if found {
-		m.seats = append(m.seats, seat{v, desk})
+		m.seats = append(m.seats, seat{id: v.ID, ends: v.ends(), desks: v.desks, desk: desk})
 	}
 	return found
 }

@@ -63,38 +63,39 @@ func (s *State) bookingBeingMoved(search Search) *Booking {
 // FreeDays returns the days that have free times, as far ahead as the service's offers allow.
 func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day {
 	search = s.withOwnServices(search)
-	horizon := -1 // without an offer, not even today is searched
-	for _, offer := range q.Plan.OffersOf(search.Service) {
-		horizon = max(horizon, offer.Horizon)
-	}
 
 	var days []Day
-	for day := range q.Plan.HoursFrom(s.Zone.Date(now), horizon+1) {
-		if free := s.free(q, search, day, now); len(free) > 0 {
+	for day := range s.bookableDays(q, search.Service, now) {
+		if free := s.free(q, s.emptySchedule(&q.Plan, day), search, now); len(free) > 0 {
 			days = append(days, Day{Date: day.Date, Free: free})
 		}
 	}
 	return days
 }
 
-// Free returns the free times of a date, in order.
-func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queue.Moment) []queue.Moment {
-	return s.free(q, s.withOwnServices(search), q.Plan.On(date), now)
+// bookableDays yields the days from today on, as far ahead as a service's offers allow.
+func (s *State) bookableDays(q *queue.State, service plan.ServiceID, now queue.Moment) func(yield func(plan.Day) bool) {
+	horizon := -1 // without an offer, not even today is searched
+	for _, offer := range q.Plan.OffersOf(service) {
+		horizon = max(horizon, offer.Horizon)
+	}
+	return q.Plan.HoursFrom(s.Zone.Date(now), horizon+1)
 }
 
-func (s *State) free(q *queue.State, search Search, day plan.Day, now queue.Moment) (free []queue.Moment) {
-	sched := s.emptySchedule(&q.Plan, day)
+// Free returns the free times of a date, in order.
+func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queue.Moment) []queue.Moment {
+	return s.free(q, s.emptySchedule(&q.Plan, q.Plan.On(date)), s.withOwnServices(search), now)
+}
+
+// free returns the free times of a schedule's day, in order. It fills the schedule if that is empty.
+func (s *State) free(q *queue.State, sched *schedule, search Search, now queue.Moment) (free []queue.Moment) {
 	for _, offer := range s.offersFor(q, search) {
 		slots := s.slots(q, sched, offer, search, now)
 		if len(slots) == 0 {
 			continue
 		}
 
-		if sched.visits == nil { // filled only now, since a day without slots needs no visits
-			s.fill(sched, search.isBlockedBy)
-			s.addVacancies(sched, search)
-		}
-
+		s.fillFor(sched, search) // only now, since a day without slots needs no visits
 		pool := sched.poolOf(q, offer, search.Service)
 		for _, b := range slots {
 			if sched.fits(pool, b) && s.fitsAdditionalServices(q, sched, search, &b, now) {
@@ -105,6 +106,15 @@ func (s *State) free(q *queue.State, search Search, day plan.Day, now queue.Mome
 
 	slices.Sort(free)
 	return slices.Compact(free)
+}
+
+// fillFor adds all that blocks a search to a schedule, unless it has done so before.
+func (s *State) fillFor(sched *schedule, search Search) {
+	if !sched.isFilled {
+		s.fill(sched, search.isBlockedBy)
+		s.addVacancies(sched, search)
+		sched.isFilled = true
+	}
 }
 
 // offersFor returns the offers in which a search may look. A resting (suspended) service has none,
@@ -141,9 +151,12 @@ const anyLength = 0
 // slotFor is like assignSlot, but for any search. Unless minutes is zero, the slot must be that
 // long.
 func (s *State) slotFor(q *queue.State, b Booking, search Search, minutes int, now queue.Moment) (Booking, *queue.Refusal) {
-	sched := s.schedule(&q.Plan, s.Zone.Date(b.At), search.isBlockedBy)
-	s.addVacancies(sched, search)
+	return s.slotIn(q, s.emptySchedule(&q.Plan, q.Plan.On(s.Zone.Date(b.At))), b, search, minutes, now)
+}
 
+// slotIn is like slotFor, with a schedule of b's date. It fills the schedule if that is empty.
+func (s *State) slotIn(q *queue.State, sched *schedule, b Booking, search Search, minutes int, now queue.Moment) (Booking, *queue.Refusal) {
+	s.fillFor(sched, search)
 	for _, offer := range s.offersFor(q, search) {
 		for _, slot := range s.slots(q, sched, offer, search, now) {
 			isWanted := slot.At == b.At && (minutes == 0 || minutes == slot.Minutes)
@@ -221,6 +234,7 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 	// A slot begins every offer.Minutes, even if the visit is longer. For example, with slots of 15
 	// minutes, a family of two can book 9:00-9:30 or 9:15-9:45.
 	closed := sched.closedToBooking(search.Service, search.Also)
+	isBusinessDay := q.Day.Date == date.String() // on no other day can staff have closed a slot
 	list := make([]Booking, 0, hours.Minutes()/offer.Minutes)
 	for _, part := range hours.Parts() {
 		for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
@@ -239,7 +253,8 @@ func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search 
 			isAhead := exists && at > earliest
 			takesNoNew := closed.Valid() && closed.Within(calendar.Span{From: t, To: t + length}).Valid()
 			isBarred := takesNoNew && !s.isAlreadyBookedAs(search.Booking, &b)
-			if isAhead && open.Holds(t, t+length) && !isBarred && !isClosedToNew(q, b, date) {
+			isClosed := !open.Holds(t, t+length) || (isBusinessDay && isClosedToNew(q, b, date))
+			if isAhead && !isBarred && !isClosed {
 				list = append(list, b)
 			}
 		}

@@ -33,8 +33,13 @@ type deskTime struct {
 
 // poolOf returns the pool of a service: its department's part of offer or, below
 // [feature.DepartmentPlaces], the whole offer.
-func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.ServiceID) pool {
-	own := pool{Offer: offer}
+func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.ServiceID) *pool {
+	day := sched.offerOf(&offer, service)
+	if day.pool != nil {
+		return day.pool
+	}
+
+	own := &pool{Offer: offer}
 	for _, part := range sched.plan.ByDepartment(offer) {
 		if q.AtLevel(feature.DepartmentPlaces) && slices.Contains(part.Services, service) {
 			own.Offer = part
@@ -46,13 +51,14 @@ func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.Ser
 	if len(own.Services) < len(offer.Services) {
 		own.allDesks = sched.deskTimes(&offer, service)
 	}
+	day.pool = own
 	return own
 }
 
 // deskTimes returns when each desk of offer, and each stand-in, works while service is open. Desks
 // that are away all day are left out.
 func (sched *schedule) deskTimes(offer *plan.Offer, service plan.ServiceID) (list []deskTime) {
-	for _, shift := range sched.shiftsOf(func(desk *plan.Desk) bool { return offer.Includes(*desk) }) {
+	for _, shift := range sched.shiftsOf(offer.Services, func(desk *plan.Desk) bool { return offer.Includes(*desk) }) {
 		if shift.hours.Valid() {
 			working := sched.hoursOf(service).Open.Within(shift.hours)
 			list = append(list, deskTime{desk: shift.desk, working: working})
@@ -62,17 +68,17 @@ func (sched *schedule) deskTimes(offer *plan.Offer, service plan.ServiceID) (lis
 }
 
 // fits reports whether offer has room for b, beside the visits that the schedule has already.
-func (sched *schedule) fits(offer pool, b Booking) bool {
+func (sched *schedule) fits(offer *pool, b Booking) bool {
 	v := sched.visit(b)
 	sched.dropTiedDesks(&v)
-	if !sched.leavesWalkInShare(offer, b) || !sched.fitsAt(offer, v, b.At) {
+	if !sched.leavesWalkInShare(offer, &b) || !sched.fitsAt(offer, &v, b.At) {
 		return false
 	}
 
 	// The number of simultaneous visits rises only where one begins, so it is enough to check those
 	// moments.
 	for i := range sched.visits {
-		if at := sched.visits[i].At; b.At < at && at < b.ends() && !sched.fitsAt(offer, v, at) {
+		if at := sched.visits[i].At; b.At < at && at < b.ends() && !sched.fitsAt(offer, &v, at) {
 			return false
 		}
 	}
@@ -93,7 +99,7 @@ func (sched *schedule) dropTiedDesks(v *visit) {
 }
 
 // fitsAt reports whether, at one moment, the offer has a place left for v and a desk can be found for it.
-func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
+func (sched *schedule) fitsAt(offer *pool, v *visit, at queue.Moment) bool {
 	// Every visit that is under way needs a desk, but only the visits for the pool's services use
 	// its places. Of these places, at most offer.Online can be booked online.
 	var m matching
@@ -105,7 +111,7 @@ func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
 			continue
 		}
 
-		m.add(*other) // a visit that gets no desk is in nobody's way, so the result does not matter
+		m.add(other) // a visit that gets no desk is in nobody's way, so the result does not matter
 		if other.isAmong(offer.Services) {
 			taken++
 			if other.Online {
@@ -127,7 +133,7 @@ func (sched *schedule) fitsAt(offer pool, v visit, at queue.Moment) bool {
 //
 // For example, two desks work 120 minutes in an hour. With a WalkIn of 25, at most 90 of these
 // minutes can be booked.
-func (sched *schedule) leavesWalkInShare(offer pool, b Booking) bool {
+func (sched *schedule) leavesWalkInShare(offer *pool, b *Booking) bool {
 	begins := sched.zone.TimeOfDay(b.At)
 
 	// hour is the start of each clock hour that b overlaps, in minutes since midnight, and from is

@@ -169,5 +169,7 @@ func (s *State) put(b Booking) {
 }
 
 func (s *State) remove(id ID) {
-	s.Bookings = slices.DeleteFunc(s.Bookings, func(b Booking) bool { return b.ID == id })
+	if s.booking(id) != nil { // this search is much quicker, since it copies no booking
+		s.Bookings = slices.DeleteFunc(s.Bookings, func(b Booking) bool { return b.ID == id })
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/office/calendar"
 	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -103,88 +104,210 @@ func (s *State) endLostProposals(q *queue.State) {
 	}
 }
 
+// proposer hands out free times to the waiting list during one command.
+type proposer struct {
+	s       *State
+	q       *queue.State
+	now     queue.Moment
+	waiting []waiter // in the order of the list
+	teams   teams
+
+	indexes  map[*plan.Plan]deskIndex
+	days     map[teamDate]*teamDay // cache of dayOf
+	unwanted map[queue.Moment]bool // the times that nobody could use, since the last proposal
+}
+
+// teamDay is a schedule with the bookings of one team, and the free times that were found in it.
+// All searches of the waiting list can share it, since the same bookings block them.
+type teamDay struct {
+	sched *schedule
+	free  map[Search][]queue.Moment
+}
+
+// waiter is a booking on the waiting list that gets mail and has no proposal yet.
+type waiter struct {
+	*Booking               // a copy
+	date     calendar.Date // of the booking; only earlier days are proposed
+}
+
+func (w waiter) position() waitlistPosition { return waitlistPosition{since: w.Earlier, id: w.ID} }
+
+// search returns the search for the times that w could have.
+func (w waiter) search() Search { return Search{Service: w.Service, Also: w.Also, People: w.People} }
+
+// newProposer returns a proposer for the bookings behind a position, or nil if there are none.
+// otherPlans are the plans besides q.Plan under which its teams must be separate.
+func (s *State) newProposer(q *queue.State, after waitlistPosition, now queue.Moment, otherPlans ...*plan.Plan) *proposer {
+	hasProposal := make(map[ID]bool)
+	for i := range s.Bookings {
+		if b := &s.Bookings[i]; b.Phase == Proposed {
+			hasProposal[b.For] = true
+		}
+	}
+
+	var waiting []waiter
+	for i := range s.Bookings {
+		b := &s.Bookings[i]
+		if b.waitsForEarlier() && !hasProposal[b.ID] && s.canMailHolder(*b) {
+			waiting = append(waiting, waiter{Booking: new(*b), date: s.Zone.Date(b.At)})
+		}
+	}
+	waiting = slices.DeleteFunc(waiting, func(w waiter) bool { return w.position().compare(after) <= 0 })
+	if len(waiting) == 0 {
+		return nil
+	}
+	slices.SortFunc(waiting, func(a, b waiter) int { return a.position().compare(b.position()) })
+
+	return &proposer{
+		s:        s,
+		q:        q,
+		now:      now,
+		waiting:  waiting,
+		teams:    teamsOf(s.Zone.Date(now), append(otherPlans, &q.Plan)...),
+		indexes:  make(map[*plan.Plan]deskIndex),
+		days:     make(map[teamDate]*teamDay),
+		unwanted: make(map[queue.Moment]bool),
+	}
+}
+
+// emptySchedule returns a schedule that will be filled only with the bookings of one team.
+func (p *proposer) emptySchedule(under *plan.Plan, day plan.Day, t *team) *schedule {
+	sched := p.s.emptySchedule(under, day)
+	if p.indexes[under] == nil {
+		p.indexes[under] = indexDesks(under)
+	}
+	sched.index = p.indexes[under]
+	sched.covers = func(id plan.ServiceID) bool { return p.teams[id] == t }
+	return sched
+}
+
+// dayOf returns a date of the team that serves w.
+func (p *proposer) dayOf(w waiter, date calendar.Date) *teamDay {
+	key := teamDate{p.teams.of(w.Service), date}
+	if p.days[key] == nil {
+		sched := p.emptySchedule(&p.q.Plan, p.q.Plan.On(date), key.team)
+		p.days[key] = &teamDay{sched: sched, free: make(map[Search][]queue.Moment)}
+	}
+	return p.days[key]
+}
+
+// freeFor returns the times of a date that w could book.
+func (p *proposer) freeFor(w waiter, date calendar.Date) []queue.Moment {
+	day := p.dayOf(w, date)
+	free, isKnown := day.free[w.search()]
+	if !isKnown {
+		free = p.s.free(p.q, day.sched, w.search(), p.now)
+		day.free[w.search()] = free
+	}
+	return free
+}
+
 // proposePlacesOf proposes each slot that b has given up to the bookings behind the given position
 // on the waiting list.
 func (s *State) proposePlacesOf(q *queue.State, b Booking, after waitlistPosition, now queue.Moment) {
+	p := s.newProposer(q, after, now)
+	if p == nil {
+		return
+	}
+
 	if !b.isInSlots() { // its time does not divide into slots, so everybody who waits is tried within it
-		for _, position := range s.waitlistAfter(b.At, after) {
-			s.proposeWithin(q, *s.booking(position.id), queue.Interval{From: b.At, To: b.Ends()}, now)
+		for _, w := range slices.Clone(p.waiting) {
+			if s.Zone.Date(b.At).Before(w.date) {
+				p.proposeWithin(w, queue.Interval{From: b.At, To: b.Ends()})
+			}
 		}
 		return
 	}
 
 	for place := range b.Places() {
-		s.propose(q, b.At.Add(b.placeOffset(place)), after, now)
+		p.propose(b.At.Add(b.placeOffset(place)))
 	}
 }
 
-// propose reserves a time that has become free for the first booking on the waiting list, behind the given position,
-// that can use it. A family takes several places in a row, and the free time may become any one of them.
-func (s *State) propose(q *queue.State, at queue.Moment, after waitlistPosition, now queue.Moment) {
-	for _, position := range s.waitlistAfter(at, after) {
-		b, _ := s.Booking(position.id)
-		if !b.isInSlots() {
-			isProposed := s.proposeWithin(q, b, queue.Interval{From: at, To: at + 1}, now) // just that instant
-			if isProposed {
-				return
-			}
-			continue
-		}
+// propose reserves a time that has become free for the first booking on the waiting list that can
+// use it.
+func (p *proposer) propose(at queue.Moment) {
+	if p.unwanted[at] {
+		return
+	}
 
-		// The free time is tried as the family's first place, then as its second, and so on. With
-		// slots of 15 minutes and 10:00 free, a family of two is offered 10:00-10:30 or else
-		// 9:45-10:15.
-		for place := range b.Places() {
-			isProposed := s.proposeTo(q, b, at.Add(-b.placeOffset(place)), now)
-			if isProposed {
-				return
-			}
+	date := p.s.Zone.Date(at)
+	for _, w := range p.waiting {
+		if date.Compare(w.date) < 0 && p.proposeAround(w, at) {
+			return
 		}
 	}
+	p.unwanted[at] = true
+}
+
+// proposeAround proposes to w a time that includes at, and reports whether it did.
+func (p *proposer) proposeAround(w waiter, at queue.Moment) bool {
+	if !w.isInSlots() {
+		return p.proposeWithin(w, queue.Interval{From: at, To: at + 1}) // just that instant
+	}
+
+	// A family takes several places in a row. The free time is tried as its first place, then as
+	// its second, and so on. With slots of 15 minutes and 10:00 free, a family of two is offered
+	// 10:00-10:30 or else 9:45-10:15.
+	for place := range w.Places() {
+		if p.proposeTo(w, at.Add(-w.placeOffset(place))) {
+			return true
+		}
+	}
+	return false
 }
 
 // isInSlots reports whether each of a booking's places is one slot of an offer. That is not so if
 // staff made it beyond the offers, or if it has additional services, which add their own lengths.
 func (b *Booking) isInSlots() bool { return !b.Extra && b.Also[0] == "" }
 
-// proposeWithin proposes to b the first free time that overlaps freed, and reports whether it did.
-func (s *State) proposeWithin(q *queue.State, b Booking, freed queue.Interval, now queue.Moment) bool {
-	length := time.Duration(UsualMinutes(q, b.Service, b.Also, b.People)) * time.Minute
-	search := Search{Service: b.Service, Also: b.Also, People: b.People}
-	for _, at := range s.Free(q, search, s.Zone.Date(freed.From), now) {
+// proposeWithin proposes to w the first free time that overlaps freed, and reports whether it did.
+func (p *proposer) proposeWithin(w waiter, freed queue.Interval) bool {
+	length := time.Duration(UsualMinutes(p.q, w.Service, w.Also, w.People)) * time.Minute
+	for _, at := range p.freeFor(w, p.s.Zone.Date(freed.From)) {
 		if freed.Overlaps(at, at.Add(length)) {
-			return s.proposeTo(q, b, at, now)
+			return p.proposeTo(w, at)
 		}
 	}
 	return false
 }
 
-// proposeTo reserves a time for a booking and mails its holder. It returns false if the time is not free, or too short.
-func (s *State) proposeTo(q *queue.State, b Booking, at, now queue.Moment) bool {
-	wanted := Booking{
-		ID:      ID(Digest(string(b.ID) + strconv.FormatInt(int64(at), 10))), // derived, since the rules have no randomness
-		Service: b.Service,
-		Also:    b.Also,
-		At:      at,
-		People:  b.People,
-		For:     b.ID,
-		Earlier: b.Earlier,
+// proposeTo reserves a time for w and mails its holder. It returns false if the time is not free, or too short.
+func (p *proposer) proposeTo(w waiter, at queue.Moment) bool {
+	s, q := p.s, p.q
+	date := s.Zone.Date(at)
+	if !slices.Contains(p.freeFor(w, date), at) || w.IsLengthened(&q.Plan) { // staff may have made it longer than any slot
+		return false
 	}
-	proposal, refusal := s.newBooking(q, wanted, Online, now)
-	if refusal != nil || b.IsLengthened(&q.Plan) { // staff have made b longer than any slot
+
+	wanted := Booking{
+		ID:      ID(Digest(string(w.ID) + strconv.FormatInt(int64(at), 10))), // derived, since the rules have no randomness
+		Service: w.Service,
+		Also:    w.Also,
+		At:      at,
+		People:  queue.StoredPeople(w.People),
+		For:     w.ID,
+		Earlier: w.Earlier,
+	}
+	proposal, refusal := s.slotIn(q, p.dayOf(w, date).sched, wanted, w.search(), anyLength, p.now)
+	if refusal != nil || s.checkNew(wanted) != nil {
 		return false
 	}
 
 	// The proposal also expires when its time can no longer be booked online, since it could not be
 	// accepted then.
 	proposal.Phase = Proposed
-	proposal.Until = s.proposalEnd(q, at, now)
-	for _, service := range b.Services() {
-		proposal.Until = min(proposal.Until, s.onlineUntil(q, service, at, now))
+	proposal.Until = s.proposalEnd(q, at, p.now)
+	for _, service := range w.Services() {
+		proposal.Until = min(proposal.Until, s.onlineUntil(q, service, at, p.now))
 	}
 
 	s.put(proposal)
-	s.queueMail(b, EarlierMail, now)
+	s.queueMail(*w.Booking, EarlierMail, p.now)
+
+	p.waiting = slices.DeleteFunc(p.waiting, func(other waiter) bool { return other.ID == w.ID })
+	delete(p.days, teamDate{p.teams.of(w.Service), date})
+	clear(p.unwanted)
 	return true
 }
 
@@ -216,48 +339,43 @@ func (s *State) proposalEnd(q *queue.State, at, now queue.Moment) queue.Moment {
 // proposeNewPlaces proposes the times that are free under q.Plan but were not under previous,
 // earliest first. The bookings on the waiting list have had their chance at all other times.
 func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
-	var searches []Search
-	for _, b := range s.Bookings {
-		search := Search{Service: b.Service, Also: b.Also}
-		if b.waitsForEarlier() && !slices.Contains(searches, search) {
-			searches = append(searches, search)
-		}
+	p := s.newProposer(q, waitlistPosition{}, q.Now, previous)
+	if p == nil {
+		return
 	}
 
-	before := queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}
-	for _, search := range searches {
-		for _, day := range s.FreeDays(q, search, q.Now) {
-			old := s.Free(&before, search, day.Date, q.Now)
-			for _, at := range day.Free {
+	before := &queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}
+	change := s.changeOf(q, previous, p.teams)
+	for _, search := range s.awaitedSearches() {
+		team := p.teams.of(search.Service)
+		for day := range s.bookableDays(q, search.Service, q.Now) {
+			isAwaited := func(w waiter) bool { return day.Date.Compare(w.date) < 0 }
+			if !change.affects(team, day.Date) || !slices.ContainsFunc(p.waiting, isAwaited) {
+				continue
+			}
+
+			free := s.free(q, p.emptySchedule(&q.Plan, day, team), search, q.Now)
+			if len(free) == 0 {
+				continue
+			}
+
+			old := s.free(before, p.emptySchedule(previous, previous.On(day.Date), team), search, q.Now)
+			for _, at := range free {
 				if !slices.Contains(old, at) {
-					s.propose(q, at, waitlistPosition{}, q.Now)
+					p.propose(at)
 				}
 			}
 		}
 	}
 }
 
-// waitlistAfter returns, in order, the positions behind after whose bookings are on a later day
-// than at, get mail, and have no proposal yet.
-func (s *State) waitlistAfter(at queue.Moment, after waitlistPosition) []waitlistPosition {
-	hasProposal := make(map[ID]bool)
-	for _, b := range s.Bookings {
-		if b.Phase == Proposed {
-			hasProposal[b.For] = true
+// awaitedSearches returns the distinct searches, for one person, of all bookings on the waiting list.
+func (s *State) awaitedSearches() (searches []Search) {
+	for i := range s.Bookings {
+		b := &s.Bookings[i]
+		if search := (Search{Service: b.Service, Also: b.Also}); b.waitsForEarlier() && !slices.Contains(searches, search) {
+			searches = append(searches, search)
 		}
 	}
-
-	var list []waitlistPosition
-	for _, b := range s.Bookings {
-		if !b.waitsForEarlier() || hasProposal[b.ID] || !s.canMailHolder(b) {
-			continue
-		}
-
-		position := waitlistPosition{since: b.Earlier, id: b.ID}
-		if position.compare(after) > 0 && s.Zone.Date(at).Before(s.Zone.Date(b.At)) {
-			list = append(list, position)
-		}
-	}
-	slices.SortFunc(list, waitlistPosition.compare)
-	return list
+	return searches
 }

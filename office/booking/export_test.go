@@ -1,0 +1,40 @@
+package booking
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// ProposeNewPlaces is the waiting list's part of [State.FollowCalendar].
+func (s *State) ProposeNewPlaces(q *queue.State, previous *plan.Plan) {
+	s.proposeNewPlaces(q, previous)
+}
+
+// ProposeNewPlacesNaively does the same without any shortcut. It searches every day under both
+// plans, and among the bookings of the whole office. Each new time gets a proposer of its own, which
+// remembers nothing and takes the office for one team.
+func (s *State) ProposeNewPlacesNaively(q *queue.State, previous *plan.Plan) {
+	office := &team{}
+	oneTeam := make(teams)
+	for _, b := range s.Bookings {
+		oneTeam[b.Service] = office
+	}
+
+	before := queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}
+	for _, search := range s.awaitedSearches() {
+		for _, day := range s.FreeDays(q, search, q.Now) {
+			old := s.Free(&before, search, day.Date, q.Now)
+			for _, at := range day.Free {
+				if slices.Contains(old, at) {
+					continue
+				}
+				if p := s.newProposer(q, waitlistPosition{}, q.Now); p != nil {
+					p.teams = oneTeam
+					p.propose(at)
+				}
+			}
+		}
+	}
+}
