@@ -105,6 +105,12 @@ func (f Filter) String() string {
 	return strings.Join(parts, " ")
 }
 
+// NeedsTickets reports whether an entry from the history of a ticket can match f. If not, a search
+// needs only the days' own entries.
+func (f Filter) NeedsTickets() bool {
+	return !f.NoTickets && !f.OnlyChanges && (f.Kind == "" || f.Kind == OfTickets)
+}
+
 // Search returns the entries of the given days that match f, newest first. It searches both the
 // days' audit entries and the histories of their tickets; see [OfTicket]. Among entries with the
 // same time, the one stored last comes first.
@@ -120,7 +126,7 @@ func Search(f Filter, days ...history.Day) []queue.Traced {
 
 	for _, day := range days {
 		addMatches(day.Traced)
-		if f.NoTickets {
+		if !f.NeedsTickets() {
 			continue
 		}
 		for _, ticket := range day.Tickets {

@@ -72,14 +72,9 @@ func (d Day) Encode() ([]byte, error) {
 // Decode parses a day's file. Integrity is checked separately, against the file's address.
 func Decode(b []byte) (Day, error) {
 	var d Day
-	format, lines, _ := bytes.Cut(b, []byte("\n"))
-	knownFormats := []string{fileMagic, erasedMagic, displayReportsMagic, familyMagic, correctedMagic}
-	if !slices.Contains(knownFormats, string(format)+"\n") {
-		return d, fmt.Errorf("read a day's file: this is none that this program knows")
-	}
-
-	if err := readLine(&lines, &d); err != nil {
-		return d, fmt.Errorf("read a day's file: its head: %w", err)
+	lines, err := readHead(b, &d)
+	if err != nil {
+		return d, err
 	}
 
 	for n := 1; len(lines) > 0; n++ {
@@ -94,6 +89,33 @@ func Decode(b []byte) (Day, error) {
 		return d, fmt.Errorf("read the file of %s: it holds %d tickets and should hold %d", d.Date, len(d.Tickets), d.Count)
 	}
 	return d, nil
+}
+
+// HeadLines is the number of lines before the first ticket in a day's file.
+const HeadLines = 2
+
+// DecodeChanges returns a day that has only its audit trail, Day.Traced. It is much quicker than
+// [Decode], and needs only the first [HeadLines] of the file.
+func DecodeChanges(b []byte) (Day, error) {
+	var head struct {
+		Traced []queue.Traced `json:"traced"`
+	}
+	_, err := readHead(b, &head)
+	return Day{Traced: head.Traced}, err
+}
+
+// readHead checks a file's format, decodes the day's line into head, and returns the tickets' lines.
+func readHead(file []byte, head any) ([]byte, error) {
+	format, lines, _ := bytes.Cut(file, []byte("\n"))
+	knownFormats := []string{fileMagic, erasedMagic, displayReportsMagic, familyMagic, correctedMagic}
+	if !slices.Contains(knownFormats, string(format)+"\n") {
+		return nil, fmt.Errorf("read a day's file: this is none that this program knows")
+	}
+
+	if err := readLine(&lines, head); err != nil {
+		return nil, fmt.Errorf("read a day's file: its head: %w", err)
+	}
+	return lines, nil
 }
 
 // readLine decodes and consumes the next line.

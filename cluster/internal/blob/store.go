@@ -97,6 +97,32 @@ func (s *Store) Get(address manifest.Sum) ([]byte, error) {
 	return file.Bytes(), nil
 }
 
+// GetLines is like Get, but may stop once it has n whole lines. It verifies only what it returns.
+func (s *Store) GetLines(address manifest.Sum, n int) ([]byte, error) {
+	start := firstLines{missing: n}
+	if err := s.read(address, &start); err != nil && !errors.Is(err, errEnough) {
+		return nil, fmt.Errorf("read the blob %s: %w", address, err)
+	}
+	return start.text, nil
+}
+
+// firstLines is a writer that fails with errEnough once it has some lines.
+type firstLines struct {
+	text    []byte
+	missing int
+}
+
+var errEnough = errors.New("enough has been read")
+
+func (f *firstLines) Write(b []byte) (int, error) {
+	f.text = append(f.text, b...)
+	f.missing -= bytes.Count(b, []byte("\n"))
+	if f.missing <= 0 {
+		return len(b), errEnough
+	}
+	return len(b), nil
+}
+
 // Check verifies a file. A damaged file is removed so that it can be fetched again.
 func (s *Store) Check(address manifest.Sum) error {
 	err := s.read(address, io.Discard)

@@ -44,13 +44,26 @@ func (a *archive) answerTrace(ctx context.Context, from service.Asker, args json
 		if ctx.Err() != nil {
 			return history.Day{}, ctx.Err()
 		}
-		file, err := a.Days.Get(d.file)
+		return a.readFor(q.Filter, d.file)
+	}
+	return bounds{days: maxSearched, entries: cluster.MaxTraced}.search(q, sealed, unsealed, zone, read)
+}
+
+// readFor reads as much of a sealed day as a search needs. Tickets are most of the file.
+func (a *archive) readFor(f audittrail.Filter, address manifest.Sum) (history.Day, error) {
+	if !f.NeedsTickets() {
+		head, err := a.Days.GetLines(address, history.HeadLines)
 		if err != nil {
 			return history.Day{}, errNotHere
 		}
-		return history.Decode(file)
+		return history.DecodeChanges(head)
 	}
-	return bounds{days: maxSearched, entries: cluster.MaxTraced}.search(q, sealed, unsealed, zone, read)
+
+	file, err := a.Days.Get(address)
+	if err != nil {
+		return history.Day{}, errNotHere
+	}
+	return history.Decode(file)
 }
 
 // errNotHere means that a day's file is still being fetched, or is damaged.
