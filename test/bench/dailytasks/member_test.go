@@ -93,7 +93,7 @@ func measureTimes(b *testing.B, pages http.Handler, path string) {
 		page := httptest.NewRecorder()
 		pages.ServeHTTP(page, httptest.NewRequest(http.MethodGet, path, nil))
 		if page.Code != http.StatusOK || !strings.Contains(page.Body.String(), `name="at"`) {
-			b.Fatalf("got the status %d, want a page with times:\n%s", page.Code, page.Body)
+			b.Fatalf("got the status %d, want a page with times", page.Code)
 		}
 	})
 }
