@@ -88,6 +88,8 @@ func (e *editor) perform(ctx context.Context, i flow.Intent) bool {
 		go e.paste(ctx)
 	case screens.DrawAlert:
 		go func() { e.send(drawAlert(i)) }()
+	case content.PrepareImports:
+		go e.prepareImports(ctx)
 	case content.Import:
 		e.stopImport()
 		ctx, e.stopImport = context.WithCancel(ctx)
@@ -100,6 +102,12 @@ func (e *editor) perform(ctx context.Context, i flow.Intent) bool {
 		return false
 	}
 	return true
+}
+
+func (e *editor) prepareImports(ctx context.Context) {
+	if err := convert.PreparePDF(ctx); err != nil && ctx.Err() == nil {
+		e.log.Warn("PDF files may open slowly", "error", err)
+	}
 }
 
 // saveDrafts stores the unsaved work on this computer, and keeps its files in the cache.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"time"
 
 	"okienko/internal/sys/subprocess"
@@ -25,19 +26,42 @@ type pageReport struct {
 	Fault  failure
 }
 
-// readPDF renders the pages in a child process, which is a copy of this program. PDFium cannot be
-// interrupted, and while it runs it holds up the garbage collector, and so the window. A process
+// rendererCommand returns a child process for a job, which is a copy of this program. PDFium cannot
+// be interrupted, and while it runs it holds up the garbage collector, and so the window. A process
 // can be killed, and returns its memory.
-func readPDF(ctx context.Context, data []byte, progress func(done, total int)) (Imported, error) {
+func rendererCommand(ctx context.Context, job string) (*exec.Cmd, error) {
 	self, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	cmd := subprocess.Command(ctx, self)
+	cmd.Env = append(os.Environ(), rendererVariable+"="+job)
+	return cmd, nil
+}
+
+// PreparePDF does the work that would otherwise delay the user's first PDF by several seconds. The
+// result is kept on disk, so later calls take a fraction of a second. [Import] may run meanwhile,
+// and works even if PreparePDF fails.
+func PreparePDF(ctx context.Context) error {
+	cmd, err := rendererCommand(ctx, prepareJob)
+	if err != nil {
+		return err
+	}
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("compile PDFium: %w: %s", err, lastLine(string(output)))
+	}
+	return nil
+}
+
+// readPDF renders the pages in a child process.
+func readPDF(ctx context.Context, data []byte, progress func(done, total int)) (Imported, error) {
+	ctx, stop := context.WithTimeout(ctx, pdfTimeout)
+	defer stop()
+	cmd, err := rendererCommand(ctx, drawJob)
 	if err != nil {
 		return Imported{}, err
 	}
 
-	ctx, stop := context.WithTimeout(ctx, pdfTimeout)
-	defer stop()
-	cmd := subprocess.Command(ctx, self)
-	cmd.Env = append(os.Environ(), rendererVariable+"=1")
 	cmd.Stdin = bytes.NewReader(data)
 	reports, err := cmd.StdoutPipe()
 	err = errors.Join(err, cmd.Start())

@@ -3,10 +3,10 @@ package convert
 import (
 	"encoding/gob"
 	"errors"
+	"fmt"
 	"image"
 	"io"
 	"os"
-	"path/filepath"
 	"time"
 	"unicode"
 
@@ -14,10 +14,6 @@ import (
 	"github.com/klippa-app/go-pdfium/enums"
 	pdferrors "github.com/klippa-app/go-pdfium/errors"
 	"github.com/klippa-app/go-pdfium/requests"
-	"github.com/klippa-app/go-pdfium/webassembly"
-	"github.com/tetratelabs/wazero"
-	"github.com/tetratelabs/wazero/api"
-	"github.com/tetratelabs/wazero/experimental"
 
 	"okienko/internal/signage/media"
 	"okienko/office/signage"
@@ -26,22 +22,33 @@ import (
 // This file is the child process that readPDF starts. It renders pages with PDFium, which runs as
 // WebAssembly, and writes a [pageReport] for each to standard output.
 
-// rendererVariable is the environment variable that makes a program render the PDF on its standard
-// input and then exit.
+// rendererVariable is the environment variable that makes a program do one of the jobs below and
+// then exit.
 const rendererVariable = "OKIENKO_DRAW_PDF"
 
 const (
-	pageSide     = 2560      // pixels on the longer side of what is shown of a page
-	maxPDFMemory = 448 << 20 // while it grows it is there twice, and the process stays under 1 GB
+	drawJob    = "1"       // render the PDF on standard input
+	prepareJob = "prepare" // only fill the cache of compiled code
 )
+
+const pageSide = 2560 // pixels on the longer side of what is shown of a page
 
 // The drawing process starts here, and not by a call in main. A program that forgot that call would
 // open a second window instead of drawing the PDF.
 func init() {
-	if os.Getenv(rendererVariable) == "" {
+	job := os.Getenv(rendererVariable)
+	if job == "" {
 		return
 	}
 	time.AfterFunc(2*pdfTimeout, func() { os.Exit(1) }) // in case the parent is gone, and cannot end it
+
+	if job == prepareJob {
+		if _, err := loadCachedPDFium(); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		os.Exit(0)
+	}
 
 	reports := gob.NewEncoder(os.Stdout)
 	err := drawPages(os.Stdin, reports)
@@ -186,44 +193,4 @@ func isSubstituted(engine pdfium.Pdfium, letter *requests.FPDFText_GetTextObject
 	}
 	embedding, err := engine.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
 	return err == nil && !embedding.IsEmbedded
-}
-
-// startPDFium starts PDFium without access to any file. Compiling it takes seconds, so the result
-// is cached on disk.
-func startPDFium() (pdfium.Pdfium, error) {
-	const memoryPage = 64 << 10
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(maxPDFMemory / memoryPage).
-		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling) // for longjmp in its libraries
-
-	start := func(config wazero.RuntimeConfig) (pdfium.Pool, error) {
-		return webassembly.Init(webassembly.Config{
-			MaxTotal:      1,
-			RuntimeConfig: config,
-			Stdout:        io.Discard,
-			Stderr:        io.Discard,
-			FSConfig:      wazero.NewFSConfig(),
-		})
-	}
-
-	pool, err := start(withCompilationCache(config))
-	if err != nil {
-		pool, err = start(config) // the cache is damaged, or its disk full
-	}
-	if err != nil {
-		return nil, err
-	}
-	return pool.GetInstance(pdfTimeout)
-}
-
-// withCompilationCache adds a cache in the user's cache folder to config, if it can.
-func withCompilationCache(config wazero.RuntimeConfig) wazero.RuntimeConfig {
-	folder, err := os.UserCacheDir()
-	if err != nil {
-		return config
-	}
-	cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(folder, "okienko", "pdf"))
-	if err != nil {
-		return config
-	}
-	return config.WithCompilationCache(cache)
 }

@@ -3,7 +3,10 @@ package convert
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -70,4 +73,51 @@ func TestDocumentsThatCannotBeDrawn(t *testing.T) {
 	defer stop()
 	_, err := Import(ctx, save(t, "a.pdf", document(signage.MaxMedia, plain)), time.UTC, func(int, int) { stop() })
 	refused(t, err, "a.pdf", "convert.cancelled")
+}
+
+// useEmptyCache gives the rendering processes an empty cache folder, and returns a function that
+// describes the one file in it.
+func useEmptyCache(t *testing.T) (cached func() (path string, info os.FileInfo)) {
+	for _, variable := range []string{"XDG_CACHE_HOME", "LocalAppData", "HOME"} {
+		t.Setenv(variable, t.TempDir())
+	}
+	return func() (string, os.FileInfo) {
+		t.Helper()
+		paths := must(filepath.Glob(filepath.Join(must(os.UserCacheDir()), "okienko", "pdf", "*", "*")))
+		if len(paths) != 1 {
+			t.Fatalf("the cache holds %q, want one file", paths)
+		}
+		return paths[0], must(os.Stat(paths[0]))
+	}
+}
+
+func TestPDFiumIsCompiledOnce(t *testing.T) {
+	cached := useEmptyCache(t)
+
+	// Two windows prepare, and the user chooses a file meanwhile.
+	results := make(chan error, 3)
+	path := save(t, "a.pdf", document(1, plain))
+	go func() { results <- PreparePDF(t.Context()) }()
+	go func() { results <- PreparePDF(t.Context()) }()
+	go func() {
+		_, err := Import(t.Context(), path, time.UTC, nil)
+		results <- err
+	}()
+	firstErr := <-results
+	file, first := cached()
+	if err := errors.Join(firstErr, <-results, <-results); err != nil {
+		t.Fatal(err)
+	}
+	if _, last := cached(); !os.SameFile(first, last) || !first.ModTime().Equal(last.ModTime()) {
+		t.Error("a second process has filled the cache again, want it to use the first one's result")
+	}
+
+	// A damaged cache is reported and removed, so that the next process fills it again.
+	if err := os.Truncate(file, 100); err != nil {
+		t.Fatal(err)
+	}
+	err := PreparePDF(t.Context())
+	if _, statErr := os.Stat(file); err == nil || statErr == nil {
+		t.Errorf("got error %v and file error %v, want the damaged cache reported and removed", err, statErr)
+	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/computers"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/overview"
 	"okienko/apps/admin/flow/screens"
@@ -115,7 +116,7 @@ func (g *guarded) runIntent() {
 	case computers.Order:
 		g.orders = append(g.orders, i)
 		return
-	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts, ForgetOfficeName:
+	case helpcall.Ring, overview.Count, online.RunChecks, setup.SaveDrafts, content.PrepareImports, ForgetOfficeName:
 		return
 	default:
 		g.t.Fatalf("unexpected intent %T", i)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -31,6 +32,7 @@ type importer struct {
 }
 
 type importerState struct {
+	isPrepared    bool // PrepareImports has been requested
 	currentImport importState
 	filled        filledField // while askForLines waits for the clipboard
 	libraryQuery  string      // the search text on the page of earlier uploads
@@ -51,6 +53,15 @@ func (i importState) isRunning() bool { return i.Tag != 0 }
 // awaitsFile reports whether a file is on its way into the edited item.
 func (im *importer) awaitsFile() bool {
 	return im.currentImport.isRunning() && im.currentImport.into == im.editor.buffer.Item
+}
+
+// prepare requests PrepareImports when somebody who may write first opens the section. That is some
+// seconds before they can have chosen a file, and a window that is used for other work pays nothing.
+func (im *importer) prepare() {
+	if !im.isPrepared && im.office.env.NavItem == section.Content && len(im.office.writableUnits()) > 0 {
+		im.isPrepared = true
+		im.out.request(PrepareImports{})
+	}
 }
 
 func (im *importer) beginImport(paths []string) { im.startImport(Import{Paths: paths}) }

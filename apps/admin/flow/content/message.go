@@ -15,8 +15,8 @@ import (
 type Msg = any
 
 // Intent is a side effect that Update requests: feed.Send, page.ChooseFile, section.Open,
-// section.OpenCalendarEntry, [SaveDrafts], [Import], [StopImport], [CheckFiles], [Paste],
-// [DrawPreview] or [DrawThumbs].
+// section.OpenCalendarEntry, [SaveDrafts], [PrepareImports], [Import], [StopImport], [CheckFiles],
+// [Paste], [DrawPreview] or [DrawThumbs].
 type Intent = any
 
 // SaveDrafts asks to store the unsaved drafts on this computer, for [Config] at the next start.
@@ -24,6 +24,9 @@ type SaveDrafts struct{ Drafts Drafts }
 
 // FilesDropped reports files that were dropped on the window.
 type FilesDropped struct{ Paths []string }
+
+// PrepareImports asks to get the reader of PDF files ready in the background. It has no result.
+type PrepareImports struct{}
 
 // Import asks to convert files, or the pictures in folders, and to upload their pictures to the
 // office. It ends an earlier import. The results are any number of [Progress] messages, and then

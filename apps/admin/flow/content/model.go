@@ -140,6 +140,7 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 		}
 	}
 
+	ps.importer.prepare()
 	ps.playlist.sendOrder()
 	ps.refresh()
 	ps.thumbs.refreshThumbs()

@@ -57,6 +57,8 @@ type Window struct {
 	Closed    bool
 	LostFiles []signage.File // what the members have dropped
 
+	Preparations int // counts the requests of content.PrepareImports
+
 	Templates  content.Templates // takes effect at the next Restart
 	Clipboard  content.Pasted
 	ThumbSpecs []content.ThumbSpec // every thumbnail that was drawn
@@ -199,6 +201,8 @@ func (w *Window) perform(i flow.Intent) {
 		w.Send(w.Clipboard)
 	case page.ChooseFile:
 		w.Dialog = i
+	case content.PrepareImports:
+		w.Preparations++
 	case content.Import:
 		done := content.Imported{Tag: i.Tag}
 		if i.Rotate.Sum != "" {
