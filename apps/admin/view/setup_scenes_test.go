@@ -252,7 +252,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-reasons":          translatedReason(),
 		"setup-breaks":           open("reasons", press("add break_reasons"), write("break_reasons[0].name.pl", "Szkolenie"), pickIn("break_reasons[0].break_kind", "back_office"), press("add break_reasons")),
 		"setup-undo":             setting(example(), press("undo")),
-		"setup-mistakes":         setting(example(), page.FileChosen{ID: "import"}, mistakes),
+		"setup-mistakes":         setting(example(), page.FileChosen{ID: "import", Path: mistakes.Path}, mistakes),
 		"setup-list":             setting(example(), page.FileChosen{ID: "import"}, fromSheet),
 		"setup-listed":           setting(example(), page.FileChosen{ID: "import"}, fromSheet, press("next")),
 		"setup-silent":           open("services", contact(feed.Contact{Since: morning.Add(-3 * 60_000_000_000)})),

@@ -148,7 +148,7 @@ func TestNoPlanIsSavedBeforeTheDisplacedAreShown(t *testing.T) {
 		},
 		"file": func(w *manager) {
 			w.update(page.FileChosen{ID: importID, Path: "/office.yaml"})
-			w.update(FileRead{Path: "office.yaml", Plan: shorter})
+			w.update(FileRead{Path: "/office.yaml", Plan: shorter})
 		},
 		"undo": func(w *manager) { w.press(undoID) },
 	} {

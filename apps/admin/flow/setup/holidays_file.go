@@ -60,7 +60,7 @@ func (m *Model) readHolidays(path string) {
 
 // onHolidaysRead opens the preview of a calendar file. Its observances are left out at first.
 func (m *Model) onHolidaysRead(read HolidaysRead) {
-	if !m.files.isAwaited { // the user has left the page while the file was read
+	if m.files.awaited == nil { // the user has left the page while the file was read
 		return
 	}
 	if !read.Error.Empty() {

@@ -3,7 +3,6 @@ package setup
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"okienko/apps/admin/flow/tableform"
 	"okienko/apps/admin/listimport"
@@ -53,8 +52,7 @@ func (m *Model) previewList(f FileRead) {
 // encodingPage asks for the encoding of a list's file, and has the file read again.
 func (pb *pageBuilder) encodingPage() {
 	path := pb.files.path
-	name := path[strings.LastIndexAny(path, `/\`)+1:]
-	tableform.AskEncoding(pb.Builder, name, pb.files.sample, pb.draft.Language, func(encoding string) {
+	tableform.AskEncoding(pb.Builder, baseName(path), pb.files.sample, pb.draft.Language, func(encoding string) {
 		pb.awaitFile(ReadFile{Path: path, Encoding: encoding})
 	})
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack)}

@@ -374,7 +374,7 @@ func (m *Model) openPage(to pageID) {
 	m.nav.Open(to)
 	m.focus = ""
 	m.displacedList = displaced.Model{}
-	m.files.isAwaited = false
+	m.files.awaited = nil
 }
 
 // goBack closes the current page.

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"strings"
+
 	"okienko/apps/admin/listimport"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -49,7 +51,7 @@ type FileWritten struct{ Path string }
 // fileState is the state of reading a file: an office file, a spreadsheet, a crest or a calendar
 // file.
 type fileState struct {
-	isAwaited bool // a file is being read for this page; leaving the page drops the result
+	awaited Intent // the request that is reading a file for this page; leaving the page drops the result
 
 	path   string // of an office file
 	errors []FileError
@@ -111,9 +113,25 @@ func (m *Model) onFileChosen(f page.FileChosen) {
 
 // awaitFile requests that a file is read, and accepts the result while the page stays open.
 func (m *Model) awaitFile(read Intent) {
-	m.files.isAwaited = true
+	m.files.awaited = read
 	m.request(read)
 }
+
+// readingLine says which file is being read, and offers to stop waiting for it. An old workbook
+// goes through LibreOffice, which may take minutes.
+func (pb *pageBuilder) readingLine() {
+	read, isReading := pb.files.awaited.(ReadFile)
+	if !isReading {
+		return
+	}
+	pb.Page.Line = page.StatusLine{
+		Text:   phrase.T("editor.line_reading", "Name", baseName(read.Path)),
+		Action: pb.button("stop_reading", "editor.do.stop", "", func() { pb.files.awaited = nil }),
+	}
+}
+
+// baseName returns the last part of a path of any operating system.
+func baseName(path string) string { return path[strings.LastIndexAny(path, `/\`)+1:] }
 
 func (m *Model) onFileWritten(f FileWritten) {
 	switch {
@@ -138,8 +156,13 @@ func fileName(p plan.Plan) string {
 // onFileRead replaces the draft with a file's plan, or previews a list. A file with errors changes
 // nothing.
 func (m *Model) onFileRead(f FileRead) {
+	read, _ := m.files.awaited.(ReadFile) // the clipboard has no path
+	if m.files.awaited == nil || f.Path != read.Path {
+		return // the user has left the page, stopped, or chosen another file meanwhile
+	}
+	m.files.awaited = nil
+
 	switch {
-	case !m.files.isAwaited: // the user has left the page meanwhile
 	case len(f.Sheets) > 0:
 		m.previewList(f)
 	case len(f.Sample) > 0:

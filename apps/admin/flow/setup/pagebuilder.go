@@ -54,6 +54,7 @@ func (pb *pageBuilder) build() {
 	default:
 		pb.homePage()
 	}
+	pb.readingLine()
 }
 
 // Page describes what is shown now.

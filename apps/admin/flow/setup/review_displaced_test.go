@@ -21,7 +21,7 @@ func TestShorterHoursOfAServiceCanKeepItsAppointments(t *testing.T) {
 		w.office.Machines.Level = office.Level
 		w.book(11)
 		w.update(page.FileChosen{ID: importID, Path: "/office.yaml"})
-		w.update(FileRead{Path: "office.yaml", Plan: shorter})
+		w.update(FileRead{Path: "/office.yaml", Plan: shorter})
 		w.sent = nil
 		w.press(w.page().Buttons[len(w.page().Buttons)-1].ID)
 		w.press(anywayID)

@@ -545,6 +545,30 @@ func TestChangesThatWaitOutliveTheWindow(t *testing.T) {
 	}
 }
 
+func TestReadingAFileIsShownAndCanBeStopped(t *testing.T) {
+	w := newManager(t, town())
+	other := town()
+	other.Name.PL = "Inny"
+
+	w.update(page.FileChosen{ID: importID, Path: "/home/old.yaml"})
+	if got := localize("en", w.page().Line.Text); !strings.HasPrefix(got, "Reading old.yaml") {
+		t.Errorf("got the line %q, want it to name the file that is being read", got)
+	}
+	w.press("stop_reading")
+	if line := w.page().Line; !line.Text.Empty() {
+		t.Errorf("got the line %v after stopping, want none", line)
+	}
+
+	w.update(page.FileChosen{ID: importID, Path: "/home/new.yaml"}, FileRead{Path: "/home/old.yaml", Plan: other})
+	if w.m.HasChanges() {
+		t.Error("the stopped file was imported in place of the new one")
+	}
+	w.update(FileRead{Path: "/home/new.yaml", Plan: other})
+	if !w.m.HasChanges() || w.page().Line.Action.ID != "" {
+		t.Errorf("got changes %t and the line %v, want the new file imported", w.m.HasChanges(), w.page().Line)
+	}
+}
+
 func TestAFileWithMistakesChangesNothing(t *testing.T) {
 	w := newManager(t, town())
 	w.update(page.FileChosen{ID: importID, Path: "/office.yaml"})
@@ -603,6 +627,7 @@ func TestAListBecomesChanges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	w.press(pasteID)
 	w.update(FileRead{Sheets: copied})
 	rows := w.block("lines").Rows
 	if len(rows) != 2 || !rows[0].Warn || rows[0].Text.Literal != "Dziennik budowy" || w.m.HasChanges() {
