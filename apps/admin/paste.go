@@ -29,7 +29,12 @@ func (e *editor) paste(ctx context.Context) {
 	if err != nil {
 		e.log.Warn("the clipboard cannot be read", "error", err)
 	}
-	e.send(content.Pasted{Paths: copied.Paths, Picture: copied.Picture, Text: text})
+	e.send(content.Pasted{
+		Paths:      copied.Paths,
+		Picture:    copied.Picture,
+		Text:       text,
+		IsTooLarge: errors.Is(err, clipboard.ErrTooLarge),
+	})
 }
 
 // pastedFolder returns the folder that holds a pasted picture while it is converted. The next start

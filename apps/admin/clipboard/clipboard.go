@@ -18,7 +18,8 @@ const (
 	maxBytes = 200 << 20
 )
 
-var errTooLarge = errors.New("the copied picture is too large")
+// ErrTooLarge means that the copied picture has more than 200 MB.
+var ErrTooLarge = errors.New("the copied picture is too large")
 
 // Read returns the files or the picture on the clipboard, or empty Contents if there are none. It
 // waits for the program that owns the clipboard, so it must not run on the toolkit's thread.

@@ -144,7 +144,7 @@ func (r requestor) get(target string) (data []byte, err error) {
 		case err != nil || part == nil:
 			return nil, errors.Join(errSilent, err)
 		case part.BytesAfter > 0 || len(data) > maxBytes:
-			return nil, errTooLarge
+			return nil, ErrTooLarge
 		case !inParts && part.Type == r.atom("INCR"): // deleting the property has asked for the first part
 			inParts = true
 		case !inParts || len(part.Value) == 0:

@@ -78,7 +78,7 @@ func get(format uintptr) ([]byte, error) {
 	}
 	size, _, _ := globalSize.Call(handle)
 	if size > maxBytes {
-		return nil, errTooLarge
+		return nil, ErrTooLarge
 	}
 
 	memory, _, err := globalLock.Call(handle)

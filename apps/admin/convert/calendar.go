@@ -30,7 +30,7 @@ func readCalendar(data []byte, now time.Time) (Imported, error) {
 	switch {
 	case errors.Is(err, source.ErrPartial) && len(events.Events) > 0: // use the events that could be read
 	case errors.Is(err, source.ErrTooMuchWork):
-		return Imported{}, largeCalendar
+		return Imported{}, endlessCalendar
 	case err != nil:
 		return Imported{}, fmt.Errorf("%w: %w", damagedCalendar, err)
 	case len(events.Events) == 0:

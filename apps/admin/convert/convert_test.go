@@ -93,6 +93,36 @@ func refused(t *testing.T, err error, name string, want failure) {
 	}
 }
 
+// Each file is just past the limit that its refusal states.
+func TestARefusalForSizeStatesTheLimit(t *testing.T) {
+	for name, c := range map[string]struct {
+		head  string
+		size  int64 // zeros follow the head
+		limit string
+	}{
+		"a.pdf": {"%PDF-1.4\n", 200<<20 + 1, "200"},
+		"a.gif": {"GIF89a\x71\x17\xf8\x2a\x00\x00\x00", 20, "66"}, // 6,001 by 11,000 pixels
+		"a.svg": {`<svg xmlns="http://www.w3.org/2000/svg">`, 20<<20 + 1, "20"},
+		"a.csv": {strings.Repeat("a;b\n", headBytes), 20<<20 + 1, "20"},
+		"a.ics": {"BEGIN:VCALENDAR\r\n", 8<<20 + 1, "8"},
+		"a.srt": {"1\n00:00:01,000 --> 00:00:02,000\na\n", 4<<20 + 1, "4"},
+	} {
+		path := save(t, name, []byte(c.head))
+		if err := os.Truncate(path, c.size); err != nil {
+			t.Fatal(err)
+		}
+		_, err := Import(t.Context(), path, time.UTC, nil)
+		if err == nil {
+			t.Fatalf("%s was accepted, want it refused", name)
+		}
+		for _, l := range i18n.Languages {
+			if said := i18n.Localize(l.Code, ErrorText(err)); !slices.Contains(strings.Fields(said), c.limit) {
+				t.Errorf("%s is refused with %q, want the limit of %s", name, said, c.limit)
+			}
+		}
+	}
+}
+
 func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 	image.RegisterFormat("trips", "\x89PNG, but not", nil, func(io.Reader) (image.Config, error) { panic("index out of range") })
 	withOffice(t)
@@ -118,7 +148,7 @@ func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 		"note.txt":    {"Zapraszamy\nna koncert\n", unknownFormat},
 		"nobody.vcf":  {"BEGIN:VCARD\nEND:VCARD\n", noContacts},
 		"past.ics":    {event("DTSTART:20010101T100000"), noEvents},
-		"endless.ics": {event(slices.Repeat([]string{"DTSTART:20200101T100000\r\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"}, 100)...), largeCalendar},
+		"endless.ics": {event(slices.Repeat([]string{"DTSTART:20200101T100000\r\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"}, 100)...), endlessCalendar},
 		"torn.ics":    {event("DTSTART:jutro"), damagedCalendar},
 	} {
 		_, err := Import(t.Context(), save(t, name, []byte(c.data)), time.UTC, nil)

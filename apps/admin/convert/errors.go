@@ -44,6 +44,7 @@ const (
 	largeDrawing    failure = "convert.large_drawing"
 	largeSubtitles  failure = "convert.large_subtitles"
 	largeCalendar   failure = "convert.large_calendar"
+	endlessCalendar failure = "convert.endless_calendar"
 )
 
 func (f failure) Error() string { return string(f) }

@@ -82,7 +82,7 @@ func readCues(text string) (cues []signage.Cue, problem phrase.Text) {
 		case c.From >= c.Until: // also a line that did not match, whose times are both zero
 			return nil, phrase.T("subtitles.wrong_line", "Line", strconv.Itoa(i+1))
 		case utf8.RuneCountInString(c.Text) > signage.MaxCell:
-			return nil, phrase.T("subtitles.long_line", "Line", strconv.Itoa(i+1))
+			return nil, phrase.T("subtitles.long_line", "Line", strconv.Itoa(i+1), "Most", strconv.Itoa(signage.MaxCell))
 		case len(cues) == signage.MaxCues:
 			return nil, phrase.T("subtitles.too_many", "Most", strconv.Itoa(signage.MaxCues))
 		}

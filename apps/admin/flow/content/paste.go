@@ -28,6 +28,8 @@ type Pasted struct {
 	Paths   []string
 	Picture []byte // as in a file
 	Text    string
+
+	IsTooLarge bool // a picture was copied, but it is too large to be read
 }
 
 // pasteButton returns the button "Paste". It also marks the page, so that a field passes on what it
@@ -72,6 +74,8 @@ func (im *importer) onPasted(p Pasted) {
 	case !isAwaited: // another page has opened meanwhile
 	case filled.id != "": // askForLines has asked
 		im.readFilled(filled, p)
+	case p.IsTooLarge:
+		im.route.nav.Warn(phrase.T("editor.large_copy"))
 	case len(p.Picture) > 0:
 		name := i18n.Localize(im.office.plan.Lang(), phrase.T("editor.pasted_picture"))
 		im.startImport(Import{Paths: []string{name}, Data: p.Picture})
