@@ -60,9 +60,10 @@ func (m Model) fieldHits(others []findable) (all []fieldHit) {
 		}
 	}
 
-	// The fields of the other entries are found by visiting their pages.
+	// The fields of the other entries are found by visiting their pages. The diary's week is too
+	// slow for that, so allHiddenFields lists its fields.
 	for _, e := range m.offeredEntries() {
-		if !slices.Contains(described, e.id) {
+		if !slices.Contains(described, e.id) && e.id != section.Appointments {
 			finder := fieldFinder{lang: lang, entry: e, known: map[string]bool{}, taken: map[Msg]bool{}}
 			pages := slices.DeleteFunc(slices.Clone(others), func(f findable) bool {
 				isPage := f.Name.Key != "" // unlike a person or a computer, a page has its name from the catalogue

@@ -32,7 +32,7 @@ var allHiddenFields = []hiddenFields{
 	{entry: section.Appointments, labels: []string{
 		"appointments.date", "diary.desk", "diary.hours", "deskforms.service", "desk.do.how_many", "desk.do.tongue", "desk.do.needs",
 		"bookingcard.also", "bookingcard.when", "bookingcard.minutes", "bookingcard.anyway", "bookingcard.who", "bookingcard.reason",
-		"bookingcard.name", "bookingcard.phone", "bookingcard.mail", "bookingcard.remark", "bookingcard.desk", "bookingcard.rung",
+		"bookingcard.name", "bookingcard.phone", "bookingcard.mail", "bookingcard.remark", "bookingcard.desk", "bookingcard.rung", "diary.told",
 	}},
 	{entry: section.History, page: "skipped/", labels: []string{"skipped.field_nth", "skipped.field_lang"}},
 
