@@ -177,7 +177,20 @@ func (sched *schedule) isBuildingOpen(b *Booking) bool {
 		return true
 	}
 	site, _ := siteOf(sched.plan, b.Service)
-	return sched.day.Doors(site.ID).Holds(begins, begins+1)
+	return sched.doorsOf(site.ID).Holds(begins, begins+1)
+}
+
+// doorsOf returns when a building is open. It caches the result, which depends on all services.
+func (sched *schedule) doorsOf(site plan.SiteID) calendar.Span {
+	if sched.doors == nil {
+		sched.doors = make(map[plan.SiteID]calendar.Span)
+	}
+	hours, known := sched.doors[site]
+	if !known {
+		hours = sched.day.Doors(site)
+		sched.doors[site] = hours
+	}
+	return hours
 }
 
 // closedMinutes returns for how many of b's minutes the plan has any of its services closed.

@@ -32,6 +32,7 @@ type schedule struct {
 	offered  map[plan.ServiceID][]*plan.Offer     // cache of offersWith
 	offers   map[offerKey]*offerDay               // cache of offerOf
 	tickets  map[int]calendar.Span                // cache of ticketsAt
+	doors    map[plan.SiteID]calendar.Span        // cache of doorsOf; nil until it is needed
 }
 
 // visit is a booking with the desks that could serve it.

@@ -106,9 +106,16 @@ func (e *CalendarEntry) appliesTo(who *subject) bool {
 // ServicesOf returns the services to which an entry applies, in the plan's order. A desk in the
 // entry stands for the services that it serves.
 func (p *Plan) ServicesOf(e CalendarEntry) (list []ServiceID) {
+	var ofDesks []ServiceID
+	for i := range p.Desks {
+		if desk := &p.Desks[i]; slices.Contains(e.Who.Desks, desk.ID) {
+			ofDesks = append(ofDesks, desk.Services...)
+		}
+	}
+
 	for i := range p.Services {
 		who := p.serviceSubject(&p.Services[i])
-		if e.appliesTo(&who) || p.anyDeskHas(e.Who.Desks, who.service) {
+		if e.appliesTo(&who) || slices.Contains(ofDesks, who.service) {
 			list = append(list, who.service)
 		}
 	}

@@ -165,12 +165,17 @@ type Place struct {
 	Address string `json:",omitempty"` // set if an entry has moved it out of Site; see Plan.Building
 }
 
+// MayMove is a quick check: if it is false, no service's [Place] is Moved.
+func (d Day) MayMove() bool {
+	namesPlace := func(e dayEntry) bool { return e.Room != "" || e.Address != "" }
+	return len(d.today.Services) > 0 || d.HasAbsences() || slices.ContainsFunc(d.entries, namesPlace)
+}
+
 // Place returns where a service is served. That is the place that the settings or an entry assign to it, unless all desks
 // there are absent, vacant or moved. Then it is the room or floor that the remaining desks share.
 func (d Day) Place(id ServiceID) Place {
 	place := d.place(id)
-	mayDiffer := len(d.entries)+len(d.plan.Absences)+len(d.today.Services) > 0
-	if !mayDiffer || place == d.Usual().place(id) {
+	if !d.MayMove() || place == d.Usual().place(id) {
 		return place
 	}
 

@@ -143,10 +143,12 @@ func (d *audienceDay) serviceNotices(id plan.ServiceID, within calendar.Span) (a
 		remaining = service.Hours.Within(within)
 	}
 
-	move := d.placeNotice(id)
-	hasPlaceToName := move.Place.Room+move.Place.Address != "" || move.Place.Site != d.audience.Site
-	if remaining.Valid() && move.Place.Moved && hasPlaceToName {
-		all = append(all, move)
+	if remaining.Valid() && d.MayMove() { // finding a place is slow
+		move := d.placeNotice(id)
+		hasPlaceToName := move.Place.Room+move.Place.Address != "" || move.Place.Site != d.audience.Site
+		if move.Place.Moved && hasPlaceToName {
+			all = append(all, move)
+		}
 	}
 
 	// A service may usually have hours outside the building's, as a weekly duty has. If those hours

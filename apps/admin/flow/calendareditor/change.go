@@ -3,10 +3,12 @@ package calendareditor
 import (
 	"cmp"
 
+	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -37,6 +39,23 @@ type change struct {
 }
 
 func (c change) isZero() bool { return c.from.ID == "" && c.to.ID == "" && c.edit == nil }
+
+// mayAffect reports whether c may change anything on a date. A season also decides the days that it
+// does not name, and the legacy fields have rules of their own.
+func (c change) mayAffect(date calendar.Date) bool {
+	isOfSeason := c.from.What == plan.OfferedOnly || c.to.What == plan.OfferedOnly
+	if isOfSeason || c.edit != nil || c.from.ID.IsOld() {
+		return true
+	}
+	return c.from.When.Has(date) || c.to.When.Has(date) || c.closure != nil && c.closure.mayAffect(date)
+}
+
+// affectedAppointments returns the appointments that c may affect. Today's are among them, since any
+// change brings today's hours into line with the plan.
+func (m *Model) affectedAppointments(c change) displaced.Calendar {
+	today := m.today()
+	return m.appointments.OnDates(func(date calendar.Date) bool { return date == today || c.mayAffect(date) })
+}
 
 // planAfter returns the plan as it would be after c. The current plan is not modified. An entry ID
 // for which IsOld is true refers to dates in the plan's legacy fields.

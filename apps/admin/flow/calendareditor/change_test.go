@@ -10,6 +10,7 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -232,6 +233,19 @@ func TestARefusalHalfwayLeavesNothingThatCannotBeUndone(t *testing.T) {
 		}
 		if got := w.entries(); len(got) != 1 || got[0].What != plan.OnDuty {
 			t.Errorf("%s is refused: got %+v, want only the duty", refused, got)
+		}
+	}
+}
+
+// A preview seats only the appointments on the dates that the change may affect.
+func TestASeasonTakesAppointmentsOnDaysThatItDoesNotName(t *testing.T) {
+	w := newManager(t, town())
+	w.book(1, 2)
+	for what, want := range map[plan.Effect]booking.ID{plan.Closed: "2", plan.OfferedOnly: "1"} {
+		entry := plan.CalendarEntry{ID: "new", What: what, Who: joined(subject{serviceKind, "tax"}), When: calendar.Between(december(2), december(2))}
+		w.m.env.Forbids = func(interface{ Kind() string }) *queue.Refusal { return nil }
+		if lost := w.m.previewOf(change{to: entry}, quickPreview).lost; len(lost) != 1 || lost[0].ID != want {
+			t.Errorf("%s: got the lost appointments %+v, want that of %s December", what, lost, want)
 		}
 	}
 }

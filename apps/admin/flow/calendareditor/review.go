@@ -94,7 +94,7 @@ func (m *Model) apply() {
 	isNew := func(b booking.Booking) bool {
 		return !slices.ContainsFunc(m.preview.lost, func(seen booking.Booking) bool { return seen.ID == b.ID })
 	}
-	lost, _ := m.appointments.Changes(m.queueAfter(m.reviewed), m.env.Now)
+	lost, _ := m.affectedAppointments(m.reviewed).Changes(m.queueAfter(m.reviewed), m.env.Now)
 	if slices.ContainsFunc(lost, isNew) {
 		m.nav.Warn(phrase.T("dates.booked_meanwhile"))
 		m.compose()

@@ -15,7 +15,6 @@ import (
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // Before a change to the calendar is applied, the user sees what it would do. This file computes
@@ -53,12 +52,15 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 		days:    m.daysIn(after),
 		blocker: m.blockerOf(c, &after.Plan, isThorough),
 	}
-	out.lost, out.restored = m.appointments.Changes(after, m.env.Now)
-	if isThorough || len(out.lost) > 0 {
-		out.keepable = m.keepable(after)
+
+	appointments := m.affectedAppointments(c)
+	out.lost, out.restored = appointments.Changes(after, m.env.Now)
+	showsAppointments := !m.env.IsEditorComputer // and so may ask whether to keep them
+	if showsAppointments && (isThorough || len(out.lost) > 0) {
+		out.keepable = appointments.Keepable(after)
 	}
 	if isThorough {
-		out.notes = m.appointments.RoomNotes(out.next, m.env.Now)
+		out.notes = appointments.RoomNotes(out.next, m.env.Now)
 		m.noteOtherClosed(&out, c)
 	}
 	if len(out.restored) > 0 {
@@ -97,15 +99,6 @@ func (m *Model) previewOf(c change, isThorough bool) preview {
 		out.note("today", page.Warning, phrase.T("dates.from_today"))
 	}
 	return out
-}
-
-// keepable returns the appointments that the user may keep. An editor's computer shows no
-// appointments, and so asks nothing about them.
-func (m *Model) keepable(after *queue.State) []booking.Booking {
-	if m.env.IsEditorComputer {
-		return nil
-	}
-	return m.appointments.Keepable(after)
 }
 
 // headingOfLater returns a heading that says from when an entry will be announced. It is empty if

@@ -6,6 +6,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -42,6 +43,22 @@ func (c Calendar) DayAfterCommand(command office.Command, p *plan.Plan, now queu
 		q.Day = hours.Day()
 	}
 	return q
+}
+
+// OnDates returns the calendar with only the appointments on some dates. Seating appointments is
+// slow, so a preview leaves out the dates that its change cannot affect.
+func (c Calendar) OnDates(includes func(calendar.Date) bool) Calendar {
+	only := func(all []booking.Booking) (list []booking.Booking) {
+		for i := range all {
+			if includes(c.bookings.Zone.Date(all[i].At)) {
+				list = append(list, all[i])
+			}
+		}
+		return list
+	}
+	c.bookings.Bookings = only(c.bookings.Bookings)
+	c.byPlan = only(c.byPlan)
+	return c
 }
 
 // Changes compares the present with after, a result of [Calendar.DayAfterCommand]. It returns the
