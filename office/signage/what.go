@@ -107,7 +107,7 @@ type rotation struct {
 
 // rotation evaluates every item for a screen at a moment, and selects those of the highest rank and the warnings.
 func (s *State) rotation(q Query) rotation {
-	r := rotation{reason: Nothing}
+	r := rotation{reason: Nothing, all: make([]candidate, 0, len(s.Items))}
 	// These are the periods around q.At in which the result stays the same. Each begins unbounded, and
 	// every check that gets one cuts it at the times that it tests. scheduleStable follows editions and
 	// schedules, and its start is when the round began. stable also follows data and alerts, and its

@@ -54,10 +54,20 @@ func (mo *monitor) findDue() {
 	}
 
 	mo.due = due{key: key, on: map[signage.ItemID][]signage.ScreenID{}, hidden: map[signage.ItemID]bool{}}
-	live := mo.office.signage
-	live.Items = slices.DeleteFunc(slices.Clone(live.Items), func(i signage.Item) bool { return !mo.office.isStillLive(i) })
+	live := slices.DeleteFunc(slices.Clone(mo.office.signage.Items), func(i signage.Item) bool { return !mo.office.isStillLive(i) })
+
+	// Each screen is asked only about the items that are addressed to it.
+	addressed := mo.office.signage
+	addressed.Items = nil
 	for _, v := range mo.office.screensOf(signage.Audience{Everywhere: true}) {
-		for _, one := range live.Why(mo.office.queryOn(v, mo.office.now)).Items {
+		addressed.Items = addressed.Items[:0]
+		for i := range live {
+			if live[i].On(v).Live.Audience.Includes(v) {
+				addressed.Items = append(addressed.Items, live[i])
+			}
+		}
+
+		for _, one := range addressed.Why(mo.office.queryOn(v, mo.office.now)).Items {
 			switch one.Verdict {
 			case signage.Shown:
 				mo.due.on[one.Item] = append(mo.due.on[one.Item], v.ID)
