@@ -43,6 +43,8 @@ func Merge(office plan.Plan, sheets []Sheet) (plan.Plan, []RowResult) {
 	in := newImporter(edit.Clone(office))
 	for _, s := range sheets {
 		in.importSheet(s)
+		edit.AddTiles(&in.plan, in.lackTiles...)
+		in.lackTiles = nil
 	}
 	return in.plan, in.results
 }
@@ -124,6 +126,7 @@ type importer struct {
 	result            RowResult         // result for the current row
 	defaultDepartment plan.DepartmentID // of new services
 	newID             func() string     // returns an ID for a new item
+	lackTiles         []plan.ServiceID  // the current sheet's new services, which are not on the kiosk's menu yet
 
 	departments, services, people nameIndex
 	hadDepartments                bool // the plan had departments before the import
@@ -364,7 +367,8 @@ func (in *importer) importService(t *list, r Row, departmentText string) {
 	}
 
 	if isNew {
-		edit.PlaceService(p, s.ID)
+		edit.StaffService(p, s.ID)
+		in.lackTiles = append(in.lackTiles, s.ID)
 	}
 	in.assignDesks(t, r, *s, isNew)
 	in.markChanged(!reflect.DeepEqual(*s, before))
@@ -406,7 +410,7 @@ func (in *importer) assignDesks(t *list, r Row, s plan.Service, isNew bool) {
 	for i := range p.Desks {
 		d := &p.Desks[i]
 		isUnwanted := d.Offers(s.ID) && !slices.Contains(numbers, d.Number)
-		// edit.PlaceService has already given a new service to desks of its own choice.
+		// edit.StaffService has already given a new service to desks of its own choice.
 		if isNew && isUnwanted && len(d.Services) > 1 {
 			d.Services = slices.DeleteFunc(slices.Clone(d.Services), func(id plan.ServiceID) bool { return id == s.ID })
 		}

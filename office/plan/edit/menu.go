@@ -34,7 +34,8 @@ func Tiles(menu []plan.MenuItem) map[plan.ServiceID]bool {
 // TilePlace returns the names of the groups that lead to a service's tile, outermost first; there
 // are none for the first page. It returns false if the service has no tile.
 func TilePlace(menu []plan.MenuItem, id plan.ServiceID) (groups []plan.Names, found bool) {
-	for _, item := range menu {
+	for i := range menu {
+		item := &menu[i]
 		if item.Service == id {
 			return nil, true
 		}
@@ -47,14 +48,16 @@ func TilePlace(menu []plan.MenuItem, id plan.ServiceID) (groups []plan.Names, fo
 
 // addTile adds a tile after the other services of a page and before its groups. If all pages are
 // full, it moves a department into a group of its own.
-func addTile(p *plan.Plan, service plan.Service) {
+func addTile(p *plan.Plan, index departmentIndex, service plan.Service) {
 	// Of the pages that have room, take the one with the most tiles of the service's department.
 	var best *[]plan.MenuItem
-	index := indexDepartments(p)
 	bestCount := -1
 	for i, page := range pages(&p.Menu) {
+		if len(*page) >= plan.MaxTiles {
+			continue
+		}
 		n := countTiles(index, *page, service.Department)
-		if n <= bestCount || len(*page) >= plan.MaxTiles {
+		if n <= bestCount {
 			continue
 		}
 		isAnothersGroup := n == 0 && i > 0 && isOneDepartment(index, *page)

@@ -47,17 +47,18 @@ func letterAfterMove(p *plan.Plan, moved plan.Service, to plan.DepartmentID) str
 // none, the service keeps its series, unless another department uses that and the plan has an
 // unused one. Unlike [SeriesFor], it never adds a series to the plan.
 func seriesFor(p *plan.Plan, service plan.Service) string {
-	taken := make(map[string]bool)
-	for _, s := range p.Services {
-		switch {
-		case s.ID == service.ID: // the service itself is not counted
-		case s.Department == service.Department:
+	for i := range p.Services {
+		if s := &p.Services[i]; s.Department == service.Department && s.ID != service.ID {
 			return s.Series
-		default:
-			taken[s.Series] = true
 		}
 	}
 
+	taken := make(map[string]bool)
+	for _, s := range p.Services {
+		if s.ID != service.ID {
+			taken[s.Series] = true
+		}
+	}
 	for _, s := range p.Series {
 		if taken[service.Series] && !taken[s.Letters] {
 			return s.Letters
@@ -74,8 +75,8 @@ func SeriesFor(p *plan.Plan, department plan.DepartmentID) string {
 		letters = seriesFor(p, plan.Service{Department: department, Series: p.Series[0].Letters})
 	}
 
-	shared := slices.ContainsFunc(p.Services, func(s plan.Service) bool { return s.Series == letters && s.Department != department })
-	needsNewLetter := letters == "" || (shared && len(ServicesOf(p, department)) == 0)
+	hasLetters := func(s plan.Service) bool { return s.Series == letters }
+	needsNewLetter := letters == "" || (len(ServicesOf(p, department)) == 0 && slices.ContainsFunc(p.Services, hasLetters))
 	if next := NextLetter(p); next != "" && needsNewLetter {
 		letters = next
 		p.Series = append(p.Series, plan.Series{Letters: next, First: 1, Last: 999})

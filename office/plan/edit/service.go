@@ -12,6 +12,12 @@ import (
 // PlaceService adds a new service to the desks and people that serve the rest of its department,
 // and to the kiosk page with most of that department's tiles.
 func PlaceService(p *plan.Plan, id plan.ServiceID) {
+	StaffService(p, id)
+	AddTiles(p, id)
+}
+
+// StaffService is the part of [PlaceService] that concerns desks and people.
+func StaffService(p *plan.Plan, id plan.ServiceID) {
 	service, _ := p.Service(id)
 	for _, i := range desksFor(p, service) {
 		Serve(p, i, id)
@@ -19,8 +25,18 @@ func PlaceService(p *plan.Plan, id plan.ServiceID) {
 	for _, i := range peopleFor(p, service) {
 		p.People[i].Serves = append(slices.Clone(p.People[i].Serves), id)
 	}
-	if !OnMenu(p.Menu, id) {
-		addTile(p, service)
+}
+
+// AddTiles is the part of [PlaceService] that concerns the kiosk's menu. One call for many services
+// is much quicker than a call for each.
+func AddTiles(p *plan.Plan, ids ...plan.ServiceID) {
+	index := indexDepartments(p)
+	hasTile := Tiles(p.Menu)
+	for _, id := range ids {
+		if !hasTile[id] {
+			service, _ := p.Service(id)
+			addTile(p, index, service)
+		}
 	}
 }
 
@@ -82,8 +98,8 @@ func peopleFor(p *plan.Plan, service plan.Service) []int {
 
 // ServicesOf returns a department's services in plan order.
 func ServicesOf(p *plan.Plan, id plan.DepartmentID) (all []plan.ServiceID) {
-	for _, s := range p.Services {
-		if s.Department == id {
+	for i := range p.Services {
+		if s := &p.Services[i]; s.Department == id {
 			all = append(all, s.ID)
 		}
 	}

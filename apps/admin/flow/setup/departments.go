@@ -123,7 +123,8 @@ func helpsList(i int) list {
 
 // departmentOptions returns an option for each department. A department with a short name is listed
 // under it, with its full name as the detail.
-func departmentOptions(p *plan.Plan) (all []option) {
+func departmentOptions(p *plan.Plan) []option {
+	all := make([]option, 0, len(p.Departments))
 	for _, d := range p.Departments {
 		o := option{id: string(d.ID), name: d.Name}
 		if d.Short != (plan.Names{}) {

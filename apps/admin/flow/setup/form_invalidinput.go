@@ -52,6 +52,9 @@ func (m Model) invalidInputs() (invalid []fieldText) {
 func trailTo(all []list, p *plan.Plan, id string) []itemRef {
 	for _, l := range all {
 		for i, end := l.candidates(p, id); i < end; i++ {
+			if id == l.item(i) { // the item itself, so its form need not be built
+				continue
+			}
 			for _, f := range l.form(p, i) {
 				if !f.covers(id) {
 					continue
