@@ -3,6 +3,7 @@ package flow
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
@@ -34,7 +35,7 @@ func (f *frame) ticketPage() {
 	}
 
 	width := f.columnWidth()
-	showsQR := f.model.snapshot.hasStatusPage(t) && !f.grid.large && !f.grid.short
+	showsQR := f.model.snapshot.hasStatusPage(t) && t.turn == nil && !f.grid.large && !f.grid.short
 	number := f.numberBlock(t, width)
 	paper := f.printStatus(t, width)
 	left := []block{number, paper}
@@ -258,9 +259,9 @@ func (f *frame) hallBlocks(t ticket, width float32) []block {
 	hall := t.hall().Name.In(f.model.session.lang)
 	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Literal(hall)}}
 	switch {
-	// No hall is named to somebody who is sent elsewhere, nor for an offline ticket: without contact a hall shows no calls.
+	// No hall is named to somebody who has been called or is sent elsewhere, nor for an offline ticket: without contact a hall shows no calls.
 	// Somebody who is fetched is always told the hall, if it has a name.
-	case t.mustAsk(), t.entry.venue.HasOtherAddress, t.offline && !t.isFetched(), t.isFetched() && hall == "":
+	case t.turn != nil, t.mustAsk(), t.entry.venue.HasOtherAddress, t.offline && !t.isFetched(), t.isFetched() && hall == "":
 		return nil
 	case t.isFetched():
 		it.Glyph = "door"
@@ -289,8 +290,13 @@ func printNotice(p queue.PrintState) screen.Item {
 	return it
 }
 
-// directionBlocks returns the blocks for where to go when called and the expected wait.
+// directionBlocks returns the blocks for where to go when called and the expected wait. Once the
+// ticket has been called, one block says what to do now.
 func (f *frame) directionBlocks(t ticket, width float32) []block {
+	if t.turn != nil {
+		return []block{f.fact(turnItem(t.turn, f.model.session.lang, f.model.cfg.Zone), width)}
+	}
+
 	var list []block
 	if instead := t.stayHint(); !instead.Empty() {
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "people", Detail: []phrase.Text{instead}}, width))
@@ -311,12 +317,6 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 		return append(list, f.notice(offlineNote(t), width))
 	}
 
-	if t.turn != nil {
-		lines := queuetext.Standing(t.turn, f.model.session.lang, f.model.cfg.Zone)
-		turn := screen.Item{ID: idWait, Glyph: cmp.Or(stepGlyphs[t.turn.Step()], "info"), Label: lines[0], Detail: lines[1:]}
-		return append(list, f.fact(turn, width))
-	}
-
 	wait := f.model.waitItem(t.answer)
 	switch {
 	case t.onTime:
@@ -328,6 +328,18 @@ func (f *frame) directionBlocks(t ticket, width float32) []block {
 		list = append(list, priority)
 	}
 	return append(list, f.fact(wait, width))
+}
+
+// turnItem says what the holder of a ticket that no longer waits should do.
+func turnItem(t *public.Ticket, lang string, zone *time.Location) screen.Item {
+	it := screen.Item{ID: "where", Glyph: cmp.Or(stepGlyphs[t.Step()], "info"), Value: Prominent}
+	if t.Step() == public.StepGo {
+		it.Label = phrase.T("kiosk.your_turn")
+		it.Detail = []phrase.Text{queuetext.Destination(t.Call, lang)}
+	} else {
+		it.Detail = queuetext.Standing(t, lang, zone)
+	}
+	return it
 }
 
 // codeShare is the QR code's size relative to the scanning distance: a tenth, plus its quiet zone.

@@ -61,19 +61,20 @@ func TestAnAppointmentGetsItsTicketIfOnlyTheAnswerComes(t *testing.T) {
 }
 
 func TestATicketOnTheScreenTellsOfItsCall(t *testing.T) {
-	k := inScene(t, "ticket")
-	k.Touch("contrast") // whoever changes the look gets the wait on the screen too
-	waiting := label(k, "wait")
-
-	k.SendEvents(kiosktest.Do(k.Office, queue.CallTicket{Desk: "d3", Ticket: k.Prints[0].Ticket}, k.Now)...)
-	called, _ := k.Screen().Item("wait")
-	if said := i18n.Localize("pl", called.Label); !strings.Contains(said, "Twoja kolej") || len(called.Detail) > 0 {
-		t.Errorf("after the call it says %q and %+v, want only where to go", said, called.Detail)
+	k := inScene(t, "ticket-called")
+	where, _ := k.Screen().Item("where")
+	if where.Label.Key != "kiosk.your_turn" || i18n.Localize("pl", where.Detail[0]) != "pokój 3" {
+		t.Errorf("after the call it says %+v, want where to go", where)
+	}
+	for _, id := range []string{"wait", "watch", "code"} {
+		if _, isShown := k.Screen().Item(id); isShown {
+			t.Errorf("%q is still shown after the call", id)
+		}
 	}
 
 	k.SendEvents(kiosktest.Do(k.Office, queue.Undo{Desk: "d3"}, k.Now)...)
-	if label(k, "wait") != waiting {
-		t.Errorf("after the call was taken back it says %s, want %s", label(k, "wait"), waiting)
+	if _, waits := k.Screen().Item("wait"); !waits {
+		t.Error("no wait is shown after the call was taken back")
 	}
 }
 

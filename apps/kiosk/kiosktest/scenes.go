@@ -107,6 +107,12 @@ func Scenes() []Scene {
 			k.Send(flow.PrinterChanged{Condition: "no-printer"})
 			k.ticket()
 		}},
+		{"ticket-called", "ticket", func(k *Kiosk) {
+			k.Send(flow.PrinterChanged{Condition: "no-printer"})
+			k.ticket()
+			tickets := k.Office.Queue.Tickets
+			k.SendEvents(Do(k.Office, queue.CallTicket{Desk: "d3", Ticket: tickets[len(tickets)-1].ID}, k.Now)...)
+		}},
 		{"sorry", "sorry", func(k *Kiosk) {
 			k.take()
 			// In place of its own answer, the kiosk gets the refusal of a service that is sold out.

@@ -139,6 +139,8 @@ var shots = []struct {
 	{"ticket", "en", "1080x1920", []string{"low"}},
 	{"ticket-paperless", "en", "1920x1080", []string{"contrast"}},
 	{"ticket-paperless", "uk", "768x1366", nil},
+	{"ticket-called", "pl", "1920x1080", nil},
+	{"ticket-called", "uk", "768x1366", []string{"contrast"}},
 	{"sorry", "pl", "1080x1920", nil},
 	{"closed", "pl", "1080x1920", nil},
 	{"closed", "uk", "1920x1080", []string{"large"}},
