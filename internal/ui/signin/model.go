@@ -193,6 +193,18 @@ func (m Model) presentStaff() []plan.Person {
 	return m.plan.Staff(calendar.DateOf(m.now.Time(), m.zone))
 }
 
+// whyNoName explains why none of the present staff has the typed name.
+func (m Model) whyNoName() phrase.Text {
+	if m.IsNeeded() {
+		for _, p := range m.plan.People {
+			if textmatch.MatchesPrefixes(p.Name, m.typed) {
+				return phrase.T("refusal.has_left", "name", p.Name)
+			}
+		}
+	}
+	return phrase.T("pin.nobody")
+}
+
 // IsNeeded reports whether the plan lists any people, so that sign-in is needed.
 func (m Model) IsNeeded() bool { return m.plan != nil && len(m.plan.People) > 0 }
 

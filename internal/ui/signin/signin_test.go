@@ -93,6 +93,11 @@ func TestANameIsOfferedUntilTheLastDayIsOver(t *testing.T) {
 	if first := m.Tick(noon.Add(24*time.Hour), true).Names()[0]; first.ID == "anna" {
 		t.Error("Anna is still offered on the next day")
 	}
+
+	m, _, _ = does(m.Tick(noon.Add(24*time.Hour), true), signin.Typed{Text: s.Queue.Plan.People[0].Name}, signin.Enter{})
+	if says := m.Status().Texts; len(says) == 0 || says[0].Key != "refusal.has_left" {
+		t.Errorf("after typing her name she reads %+v, want that her last day has passed", says)
+	}
 }
 
 // Until somebody who may issue PINs has one, a name is enough to sign in. Other people's PINs do

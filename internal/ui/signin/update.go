@@ -192,7 +192,7 @@ func (m Model) onEnter() (Model, []Intent, Outcome) {
 	case Name:
 		names := m.Names()
 		if len(names) == 0 {
-			return m.warn(phrase.T("pin.nobody")), nil, Nothing
+			return m.warn(m.whyNoName()), nil, Nothing
 		}
 		if !names[m.highlight].On {
 			return m.warn(phrase.T("pin.choose")), nil, Nothing
