@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"okienko/office/queue"
 )
@@ -104,16 +105,67 @@ func DecodeChanges(b []byte) (Day, error) {
 	return Day{Traced: head.Traced}, err
 }
 
+// DecodeNumber returns a day that has only the tickets with a number, such as "A012", and the audit
+// trail if that may mention the number. It is much quicker than [Decode], since it decodes few lines.
+func DecodeNumber(b []byte, number string) (Day, error) {
+	rest, err := cutFormat(b)
+	if err != nil {
+		return Day{}, err
+	}
+	head, lines, _ := bytes.Cut(rest, []byte("\n"))
+
+	var d Day
+	quoted, _ := json.Marshal(number) // a string cannot fail
+	if bytes.Contains(head, bytes.Trim(quoted, `"`)) {
+		d, err = DecodeChanges(b)
+		if err != nil {
+			return Day{}, err
+		}
+	}
+
+	for line := range bytes.Lines(lines) {
+		if !mayHaveNumber(line, number) {
+			continue
+		}
+
+		var t Ticket
+		if err := readLine(&line, &t); err != nil {
+			return Day{}, fmt.Errorf("read a day's file: ticket %s: %w", number, err)
+		}
+		if t.Number() == number {
+			d.Tickets = append(d.Tickets, t)
+		}
+	}
+	return d, nil
+}
+
+// mayHaveNumber reports whether a number ends with the digits of Ticket.No in a ticket's line. In
+// every format only strings precede that field, and they cannot imitate it: their quotes are escaped.
+func mayHaveNumber(line []byte, number string) bool {
+	_, rest, _ := bytes.Cut(line, []byte(`,"no":`))
+	digits, _, _ := bytes.Cut(rest, []byte(","))
+	return strings.HasSuffix(number, string(digits))
+}
+
 // readHead checks a file's format, decodes the day's line into head, and returns the tickets' lines.
 func readHead(file []byte, head any) ([]byte, error) {
-	format, lines, _ := bytes.Cut(file, []byte("\n"))
-	knownFormats := []string{fileMagic, erasedMagic, displayReportsMagic, familyMagic, correctedMagic}
-	if !slices.Contains(knownFormats, string(format)+"\n") {
-		return nil, fmt.Errorf("read a day's file: this is none that this program knows")
+	lines, err := cutFormat(file)
+	if err != nil {
+		return nil, err
 	}
 
 	if err := readLine(&lines, head); err != nil {
 		return nil, fmt.Errorf("read a day's file: its head: %w", err)
+	}
+	return lines, nil
+}
+
+// cutFormat checks a file's first line, and returns the lines after it.
+func cutFormat(file []byte) ([]byte, error) {
+	format, lines, _ := bytes.Cut(file, []byte("\n"))
+	knownFormats := []string{fileMagic, erasedMagic, displayReportsMagic, familyMagic, correctedMagic}
+	if !slices.Contains(knownFormats, string(format)+"\n") {
+		return nil, fmt.Errorf("read a day's file: this is none that this program knows")
 	}
 	return lines, nil
 }

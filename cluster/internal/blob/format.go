@@ -42,11 +42,12 @@ func packChunk(m manifest.Manifest, chunk int, file []byte) []byte {
 // unpack decompresses a chunk and verifies it against the manifest.
 func unpack(m manifest.Manifest, chunk int, packed []byte) ([]byte, error) {
 	r := flate.NewReader(bytes.NewReader(packed))
-	b, err := io.ReadAll(io.LimitReader(r, int64(m.Length(chunk))+1))
-	if err != nil || !m.Fits(chunk, b) {
+	b := bytes.NewBuffer(make([]byte, 0, m.Length(chunk)+bytes.MinRead)) // with this room it never has to grow
+	_, err := b.ReadFrom(io.LimitReader(r, int64(m.Length(chunk))+1))
+	if err != nil || !m.Fits(chunk, b.Bytes()) {
 		return nil, fmt.Errorf("chunk %d: %w", chunk, ErrDamaged)
 	}
-	return b, nil
+	return b.Bytes(), nil
 }
 
 func writeBlock(w io.Writer, b []byte) error {

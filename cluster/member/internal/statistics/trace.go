@@ -63,6 +63,9 @@ func (a *archive) readFor(f audittrail.Filter, address manifest.Sum) (history.Da
 	if err != nil {
 		return history.Day{}, errNotHere
 	}
+	if f.Ticket != "" {
+		return history.DecodeNumber(file, f.Ticket)
+	}
 	return history.Decode(file)
 }
 
