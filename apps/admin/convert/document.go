@@ -144,9 +144,9 @@ func readPartHead(archive *zip.Reader, name string) (text []byte) {
 }
 
 // withAdvice wraps the error of a failed conversion with advice on what the user can do instead. It
-// returns nil and cancellations unchanged.
+// returns nil, cancellations and largeDocument, which has its own advice, unchanged.
 func withAdvice(err error, advice failure) error {
-	if err == nil || errors.Is(err, context.Canceled) {
+	if err == nil || errors.Is(err, context.Canceled) || errors.Is(err, largeDocument) {
 		return err
 	}
 	return fmt.Errorf("%w: %w", advice, err)

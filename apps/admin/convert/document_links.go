@@ -23,7 +23,7 @@ const (
 	zipSignature     = "PK\x03\x04"
 )
 
-var errUnlinking = errors.New("the document is too large or too intricate to be checked for links")
+var errUnlinking = errors.New("the document is too intricate to be checked for links")
 
 // withoutLinks returns a ZIP or XML document in which no address leads outside, or nil for a file of another kind.
 func withoutLinks(data []byte, kind officeFile) ([]byte, error) {
@@ -104,7 +104,7 @@ func unpack(f *zip.File, bytesLeft *int) ([]byte, error) {
 	rest, err := io.ReadAll(io.LimitReader(r, int64(*bytesLeft)))
 	*bytesLeft -= len(rest)
 	if *bytesLeft <= 0 {
-		return nil, errUnlinking
+		return nil, largeDocument
 	}
 	return append(part, rest...), err
 }

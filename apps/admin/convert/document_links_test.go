@@ -55,6 +55,13 @@ cp "${r:-result}" "$out/document.$target"`)
 	refused(t, err, "a.pptx", saveAsPDF)
 }
 
+func TestADocumentThatUnpacksTooLargeIsRefusedWithTheLimit(t *testing.T) {
+	withStandIn(t, document(1, plain), `cp result "$out/document.$target"`)
+	data := zipped("ppt/presentation.xml", strings.Repeat(" ", maxUnpackedBytes+len(zipSignature)))
+	_, err := Import(t.Context(), save(t, "a.pptx", data), time.UTC, nil)
+	refused(t, err, "a.pptx", largeDocument)
+}
+
 func TestTrackedChangesAreHiddenAndNamed(t *testing.T) {
 	folder := withStandIn(t, document(1, plain), `[ "$target" = fodt ] && cp flat "$out/document.fodt"
 grep -q 'Changes">false' "$input" && cp result "$out/document.pdf"`)

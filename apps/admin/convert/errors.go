@@ -42,6 +42,7 @@ const (
 	noEvents        failure = "convert.no_events"
 	damagedCalendar failure = "convert.damaged_calendar"
 	largeDrawing    failure = "convert.large_drawing"
+	largeDocument   failure = "convert.large_document"
 	largeSubtitles  failure = "convert.large_subtitles"
 	largeCalendar   failure = "convert.large_calendar"
 	endlessCalendar failure = "convert.endless_calendar"

@@ -219,7 +219,7 @@ func TestAColleaguesPINThatFailedIsGivenAgain(t *testing.T) {
 func TestAWrongFirstPINLosesNothingTyped(t *testing.T) {
 	for _, c := range []struct{ name, pin, again, want string }{
 		{" ", ownPIN, ownPIN, "Type the person’s full name."},
-		{strings.Repeat("ї", 51), ownPIN, ownPIN, "This name is too long."},
+		{strings.Repeat("ї", 51), ownPIN, ownPIN, "A name can have at most 100 characters."},
 		{"Zofia", "7352", "7352", "A PIN has 6 to 8 digits."},
 		{"Zofia", "123456", "123456", "This PIN is easy to guess."},
 		{"Zofia", ownPIN, "735282", "The PINs do not match."},

@@ -2,6 +2,7 @@ package computers
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -38,7 +39,7 @@ func (pb *pageBuilder) supportForm() {
 		pb.send(machines.SetSupport{Contact: strings.Join(strings.Fields(pb.typed), " ")}, about)
 	})
 	if utf8.RuneCountInString(pb.typed) > machines.MaxSupport {
-		field.Error = phrase.T("computers.too_long")
+		field.Error = phrase.T("screens.too_long", "Most", strconv.Itoa(machines.MaxSupport))
 		save.Off = true
 	}
 
