@@ -145,13 +145,13 @@ func TestAnImportTellsNoPercentageUntilItHasOne(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.DefersIntents = true
 	drop(w, "Parter.jpg")
-	w.WantText("Wczytywanie Parter.jpg.")
+	w.WantText("Wczytywanie „Parter.jpg”.")
 	for _, i := range w.PendingIntents() {
 		if i, is := i.(content.Import); is {
 			w.Send(content.Progress{Tag: i.Tag, Name: "Plakat.pdf"})
-			w.WantText("Wczytywanie Plakat.pdf. To może chwilę potrwać.")
+			w.WantText("Wczytywanie „Plakat.pdf”. To może chwilę potrwać.")
 			w.Send(content.Progress{Tag: i.Tag, Name: "Plakat.pdf", Percent: 50})
 		}
 	}
-	w.WantText("Plakat.pdf: 50%")
+	w.WantText("„Plakat.pdf”: 50%")
 }

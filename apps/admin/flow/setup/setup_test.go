@@ -551,7 +551,7 @@ func TestReadingAFileIsShownAndCanBeStopped(t *testing.T) {
 	other.Name.PL = "Inny"
 
 	w.update(page.FileChosen{ID: importID, Path: "/home/old.yaml"})
-	if got := localize("en", w.page().Line.Text); !strings.HasPrefix(got, "Reading old.yaml") {
+	if got := localize("en", w.page().Line.Text); !strings.HasPrefix(got, "Reading “old.yaml”") {
 		t.Errorf("got the line %q, want it to name the file that is being read", got)
 	}
 	w.press("stop_reading")
