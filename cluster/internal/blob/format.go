@@ -39,15 +39,17 @@ func packChunk(m manifest.Manifest, chunk int, file []byte) []byte {
 	return pack(file[from : from+m.Length(chunk)])
 }
 
-// unpack decompresses a chunk and verifies it against the manifest.
-func unpack(m manifest.Manifest, chunk int, packed []byte) ([]byte, error) {
+// unpack decompresses a chunk and verifies it against the manifest. The chunk replaces the content of b.
+func unpack(b *bytes.Buffer, m manifest.Manifest, chunk int, packed []byte) error {
+	b.Reset()
+	b.Grow(m.Length(chunk) + bytes.MinRead) // with this room, ReadFrom does not grow it again
+
 	r := flate.NewReader(bytes.NewReader(packed))
-	b := bytes.NewBuffer(make([]byte, 0, m.Length(chunk)+bytes.MinRead)) // with this room it never has to grow
 	_, err := b.ReadFrom(io.LimitReader(r, int64(m.Length(chunk))+1))
 	if err != nil || !m.Fits(chunk, b.Bytes()) {
-		return nil, fmt.Errorf("chunk %d: %w", chunk, ErrDamaged)
+		return fmt.Errorf("chunk %d: %w", chunk, ErrDamaged)
 	}
-	return b.Bytes(), nil
+	return nil
 }
 
 func writeBlock(w io.Writer, b []byte) error {

@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -51,7 +52,7 @@ func (p *partialFile) resume() error {
 	for p.hasManifest && p.next < len(p.manifest.Chunks) {
 		packed, err := readBlock(p.file, maxPackedSize)
 		if err == nil {
-			_, err = unpack(p.manifest, p.next, packed)
+			err = unpack(new(bytes.Buffer), p.manifest, p.next, packed)
 		}
 		if err != nil {
 			break
@@ -90,7 +91,7 @@ func (p *partialFile) addManifest(b []byte) error {
 
 // addChunk verifies and appends the next chunk.
 func (p *partialFile) addChunk(packed []byte) error {
-	if _, err := unpack(p.manifest, p.next, packed); err != nil {
+	if err := unpack(new(bytes.Buffer), p.manifest, p.next, packed); err != nil {
 		return err
 	}
 	if err := p.store.Room(uint64(len(packed))); err != nil {

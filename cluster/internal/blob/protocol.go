@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -118,7 +119,7 @@ func (r *fileReader) read(address manifest.Sum, want uint32) (b []byte, err erro
 			return nil, err
 		}
 	}
-	_, err = unpack(r.manifest, int(want), b)
+	err = unpack(new(bytes.Buffer), r.manifest, int(want), b)
 	return b, err
 }
 

@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -16,15 +17,20 @@ import (
 // readStored verifies a file in its stored form and writes out its decompressed content.
 func readStored(stored io.Reader, address manifest.Sum, to io.Writer) error {
 	m, err := readManifest(stored, address)
+	if whole, isBuffer := to.(*bytes.Buffer); isBuffer {
+		whole.Grow(int(m.Size)) // the size is verified, or zero
+	}
+
+	var chunk bytes.Buffer
 	for i := 0; i < len(m.Chunks) && err == nil; i++ {
-		var packed, chunk []byte
+		var packed []byte
 		packed, err = readBlock(stored, maxPackedSize)
 		if err != nil {
 			break
 		}
-		chunk, err = unpack(m, i, packed)
+		err = unpack(&chunk, m, i, packed)
 		if err == nil {
-			_, err = to.Write(chunk)
+			_, err = to.Write(chunk.Bytes())
 		}
 	}
 
