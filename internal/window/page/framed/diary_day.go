@@ -80,6 +80,14 @@ func assignLanes(d page.DiaryDay, width float32) (placed []placedBox, left []pag
 	return placed, left
 }
 
+// sharesHour reports whether a box reaches into an hour of the clock in which one of the others begins.
+func sharesHour(box page.Box, others []page.Box) bool {
+	return slices.ContainsFunc(others, func(other page.Box) bool {
+		hour := other.From - other.From%minutesPerHour
+		return box.From < hour+minutesPerHour && hour < drawnEnd(box)
+	})
+}
+
 // laneArea returns the rectangle of an appointment in a column. It leaves a hairline above the box,
 // and 2 units at its left.
 func (g *diaryGrid) laneArea(column rect, p placedBox) rect {
@@ -115,12 +123,17 @@ func (g *diaryGrid) day(r rect, d page.DiaryDay) {
 	placed, left := assignLanes(d, r.W)
 	lanes := r
 	margin := lanes.CutRight(freeMargin)
+	wide := lanes
 	if len(left) > 0 {
 		margin = lanes.CutRight(moreWidth)
 		placed, left = assignLanes(d, r.W-moreWidth)
 	}
 	for i, p := range placed {
-		placed[i].area = g.laneArea(lanes, p)
+		if p.lanes == 1 && !sharesHour(p.box, left) { // no count is drawn beside it
+			placed[i].area = g.laneArea(wide, p)
+		} else {
+			placed[i].area = g.laneArea(lanes, p)
+		}
 	}
 
 	// Blocked hours are drawn over closed ones, and appointments over both.

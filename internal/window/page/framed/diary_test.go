@@ -52,6 +52,19 @@ func TestDiaryGivesEachVisitALineAndScrollsToTheSelected(t *testing.T) {
 	}
 }
 
+func TestDiaryNarrowsOnlyTheHoursWithACount(t *testing.T) {
+	p := framing(pagetest.Diary()...)
+	thursday := &p.Left[3].Diary[3]
+	thursday.Boxes = append(thursday.Boxes[:8], page.Box{ID: "Bąk", From: 840, To: 860, Text: words("Bąk")})
+	w := open(t, p)
+
+	late, _ := w.Find(framed.RowKey("week", "Bąk"))
+	alone, _ := w.Find(framed.RowKey("week", "Lis"))
+	if !w.ShowsText("+4") || late.W != alone.W {
+		t.Errorf("got a box at %v, want a count in the morning and a box as wide as %v", late.Rect, alone.Rect)
+	}
+}
+
 func TestDiaryOfDepartmentsByMouse(t *testing.T) {
 	p := framing(pagetest.Diary()...)
 	for i := range p.Left[3].Diary {
