@@ -126,6 +126,19 @@ func TestADepartmentThatMissesItsTargetIsNamed(t *testing.T) {
 	}
 }
 
+func TestTheTableMarksTheDaysOfADepartmentThatIsNamed(t *testing.T) {
+	g := open(t, 3)
+	g.answer()
+	for _, d := range g.m.week.Departments[1:3] { // only the second of these has missed the target so far
+		d.Days[2].Miss = staffing.SmallMiss
+	}
+
+	rows := g.m.weekTable().Rows
+	if other, named := rows[1].Cells[2].Tone, rows[2].Cells[2].Tone; other == page.Strong || named != page.Strong {
+		t.Errorf("got the tones %v and %v, want only the second to be strong", other, named)
+	}
+}
+
 func TestTheSheetSparesNoDeskOnADayThatMissesTheTarget(t *testing.T) {
 	for miss, want := range map[staffing.Miss]string{staffing.NoMiss: "13–16: −1", staffing.SmallMiss: "", staffing.LargeMiss: ""} {
 		g := open(t, 2)

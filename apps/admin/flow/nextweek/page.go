@@ -134,9 +134,11 @@ func (m Model) weekTable() page.Block {
 		}
 		for day, outlook := range d.Days {
 			row.Cells[day] = page.Cell{Text: m.waitsText(outlook), Order: int64(outlook.Expected)}
+			opensDesk := m.week.Open.Department == d.ID && m.week.Open.Day == day
+			keepsMissing := d.Missed != staffing.NoMiss && outlook.Miss != staffing.NoMiss
 			if outlook.Miss == staffing.LargeMiss {
 				row.Cells[day].Tone = page.Bad
-			} else if open := m.week.Open; open.Department == d.ID && open.Day == day { // the advice is about it
+			} else if opensDesk || keepsMissing { // the advice is about it
 				row.Cells[day].Tone = page.Strong
 			}
 		}
