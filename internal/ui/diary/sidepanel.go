@@ -86,6 +86,8 @@ func (m *Model) BookFrom(s session.Session, start card.Prefill) []Intent {
 			m.line = page.Warn("diary.finish_card")
 		}
 	default:
+		shown, _ := m.scope.department(s) // zero if the diary shows several
+		start.Department = shown.ID
 		m.setCard(card.New(s, start))
 	}
 	return m.refresh(s)

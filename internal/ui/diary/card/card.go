@@ -88,10 +88,11 @@ type Model struct {
 	conflict  conflictState
 
 	// What the clerk types and decides on the way to saving.
-	search   serviceSearch
-	when     timeSearch
-	accepted acceptance
-	change   changeReason
+	department plan.DepartmentID // see Prefill
+	search     serviceSearch
+	when       timeSearch
+	accepted   acceptance
+	change     changeReason
 
 	// What the card has asked of the office and the printer.
 	sent requests
@@ -119,6 +120,7 @@ type lastNeeds struct {
 // Prefill is what is known of a new appointment. Each field is optional.
 type Prefill struct {
 	Service       plan.ServiceID
+	Department    plan.DepartmentID // whose services are suggested first
 	Date          calendar.Date
 	At            queue.Moment
 	IsApproximate bool // At comes from a click in the week, so a free time near it is preferred
@@ -142,7 +144,7 @@ func (m *Model) editor(s session.Session) *editor { return &editor{Model: m, s: 
 
 // New returns the card of a new appointment.
 func New(s session.Session, start Prefill) Model {
-	m := Model{stage: editing, isNew: true}
+	m := Model{stage: editing, isNew: true, department: start.Department}
 	e := m.editor(s)
 
 	m.form.visit = visit{

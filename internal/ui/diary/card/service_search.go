@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/internal/text/phrase"
@@ -54,7 +55,7 @@ func (e *editor) mayChoose(id plan.ServiceID) bool {
 
 // bookableMatches returns the found services that the clerk may book. Services with an offer are
 // likelier, so they come before the others. Until she types, the form's own service heads the list,
-// followed by the services of her desk's department.
+// followed by the services of the department that the diary shows, or else of her desk's.
 func (e *editor) bookableMatches() []plan.Service {
 	var present, withHours, others []plan.Service
 	for _, s := range e.foundServices() {
@@ -74,9 +75,10 @@ func (e *editor) bookableMatches() []plan.Service {
 		return slices.Concat(present, found)
 	}
 
+	department := cmp.Or(e.department, e.s.Viewer.Desk.Department)
 	var own, foreign []plan.Service
 	for _, s := range found {
-		if s.Department == e.s.Viewer.Desk.Department {
+		if s.Department == department {
 			own = append(own, s)
 		} else {
 			foreign = append(foreign, s)
@@ -198,7 +200,7 @@ func (v *view) addService() {
 			ID:     string(s.ID),
 			Letter: s.Series,
 			Text:   phrase.Literal(s.Name.In(v.s.Lang)),
-			Detail: phrase.Literal(department.Name.In(v.s.Lang)),
+			Detail: phrase.Literal(department.Brief().In(v.s.Lang)),
 			On:     i == v.search.cursor,
 		})
 	}
