@@ -6,14 +6,18 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"testing"
 
 	"okienko/apps/admin/flow"
 	"okienko/internal/ui/diary"
 	"okienko/internal/ui/diary/card"
 	"okienko/internal/ui/page"
+	"okienko/internal/window/page/framed"
+	"okienko/internal/window/pagetest"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/widgets"
 )
 
 // inCrowdedWeek opens the diary on a Monday on which two departments are booked out. The later days
@@ -67,6 +71,40 @@ func crowdedScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"diary-crowded":            inCrowdedWeek(),
 		"diary-crowded-department": inCrowdedWeek(citizens),
+		"diary-crowded-empty":      inCrowdedWeek(press(diary.NewID)),
 		"diary-crowded-new":        inCrowdedWeek(citizens, press(diary.NewID), press(card.AcceptID), press(card.AcceptID)),
+	}
+}
+
+func TestAContactsPrintButtonIsNotInTheMenu(t *testing.T) {
+	// The next week spans two months, so its title is long.
+	m := inDiary(press(diary.LaterID), write(diary.SearchID, "600 100 200"), press("enter"))
+	for _, width := range []float32{1100, 1366} {
+		w := pagetest.Open(t, widgets.Day, width, 720)
+		for lang, label := range map[string]string{"pl": "Drukuj te wizyty", "en": "Print these appointments", "uk": "Друкувати ці візити"} {
+			w.Show(inLanguage(m, lang).Page())
+			if _, found := w.Find(framed.ButtonKey(diary.PrintID)); !found || !w.ShowsText(label) {
+				t.Errorf("%q is not in sight at a width of %v", label, width)
+			}
+		}
+	}
+}
+
+func TestANewAppointmentsContactNeedsNoScrolling(t *testing.T) {
+	for step, m := range map[string]flow.Model{
+		"service": inCrowdedWeek(press(diary.NewID)),
+		"time":    inCrowdedWeek(press(diary.NewID), press(card.AcceptID)),
+	} {
+		for _, width := range []float32{1100, 1366} {
+			w := pagetest.Open(t, widgets.Day, width, 720)
+			for _, lang := range pagetest.Languages {
+				w.Show(inLanguage(m, lang).Page())
+				for _, id := range []string{card.ServiceID, card.PhoneID, card.MailID, card.NameID} {
+					if field, found := w.Find(id); !found || field.VisibleRect() != field.Rect {
+						t.Errorf("choosing the %s, %s, width %v: the field %s is not wholly in sight", step, lang, width, id)
+					}
+				}
+			}
+		}
 	}
 }

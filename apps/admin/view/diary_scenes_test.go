@@ -31,6 +31,8 @@ func withBoxes(m flow.Model, msgs ...flow.Msg) flow.Model {
 				m = withBoxes(m, session.Answer{Tag: i.Tag, Contacts: sealedBoxes})
 			case session.OpenContacts:
 				m = withBoxes(m, session.Answer{Tag: i.Tag, Contacts: sealedBoxes})
+			case session.Find: // whatever is sought, these two are found
+				m = withBoxes(m, session.Answer{Tag: i.Tag, Found: []booking.ID{"1", "2"}, Contacts: sealedBoxes})
 			}
 		}
 	}

@@ -107,16 +107,19 @@ func (pb *pageBuilder) addToolbar(c *content) {
 		items = append(items, pb.callsButton(c.callsTitle()))
 	}
 	add(TodayID, "appointments.today", "", func() { pb.showDay(s, s.Today()) })
-	printLabel := "diary.print"
-	if c.ofOneContact() != nil {
-		printLabel = "diary.print_found"
+	printList := func() { pb.intents = pb.Print(s) }
+	isOfOneContact := c.ofOneContact() != nil
+	if !isOfOneContact {
+		add(PrintID, "diary.print", "", printList)
 	}
-	add(PrintID, printLabel, "", func() { pb.intents = pb.Print(s) })
 	if c.canBlock {
 		add(BlockID, "diary.block", "", func() { pb.newBlock(s, day) })
 	}
 	if c.canBook {
 		add(NewID, "agenda.new", "", func() { pb.intents = pb.Book(s) })
+	}
+	if isOfOneContact { // as the last button, it stays in sight when the others move into the menu
+		add(PrintID, "diary.print_found", "", printList)
 	}
 	pb.Add(page.Block{Kind: page.Toolbar, ID: toolbarID, Text: c.title, Items: items})
 

@@ -13,8 +13,12 @@ import (
 // whose arrow keys ask the flow to mark another row (see page.Stepped). A diary's list uses the
 // same rows.
 
-// maxMatches is how many suggestions are visible, and how far Page Up and Page Down step.
+// maxMatches is how many suggestions are visible at most, and how far Page Up and Page Down step.
 const maxMatches = 5
+
+// maxSuggestionsHeight limits the list outside a panel. Labels stand above their fields there, and a
+// higher list would push a booking's contact and surname out of sight.
+const maxSuggestionsHeight = 4*rowHeight + 2
 
 // rowSteps holds how many rows each key moves the mark.
 var rowSteps = map[string]int{surface.Up: -1, surface.Down: 1, surface.PageUp: -maxMatches, surface.PageDown: maxMatches}
@@ -29,6 +33,9 @@ func (w *Window) suggestions(b page.Block, width float32) piece {
 	height := float32(2) // the box's edges
 	for _, row := range b.Rows[:min(len(b.Rows), maxMatches)] {
 		height += w.markedRow(row, width-2).minHeight
+	}
+	if !w.isPanel {
+		height = min(height, maxSuggestionsHeight)
 	}
 
 	return fixed(height, func(r rect) {
