@@ -11,6 +11,7 @@ import (
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/diary"
 	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
@@ -65,6 +66,25 @@ func BenchmarkOpenSearch(b *testing.B) {
 		if hits := m.after(page.Typed{ID: page.SearchID, Text: "Sprawa 17"}).page.Frame.Search.Hits; len(hits) == 0 {
 			b.Error("the search finds no service")
 		}
+	})
+}
+
+// BenchmarkDiaryWeek turns to next week in the diary of all departments.
+func BenchmarkDiaryWeek(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		m := measureInput(b, openManagement(o).at(section.Appointments), page.Pressed{ID: diary.LaterID})
+		week, _ := m.page.Block(diary.GridID)
+		if len(week.Diary) < 5 || len(week.Diary[0].Departments) != len(o.plan().Departments) {
+			b.Error("the diary shows no week of all departments")
+		}
+	})
+}
+
+// BenchmarkDiaryLetter types the first letter of a search in that diary, which matches the most.
+func BenchmarkDiaryLetter(b *testing.B) {
+	eachOffice(b, func(b *testing.B, o *testOffice) {
+		m := measureInput(b, openManagement(o).at(section.Appointments), page.Typed{ID: diary.SearchID, Text: "S"})
+		m.wantRows(b, diary.GridID, 1)
 	})
 }
 
