@@ -3,6 +3,7 @@ package audittrail
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,6 +34,13 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 		}
 	}}
 
+	// The conversion takes most of the time, so the long lists are left out unless they have changed.
+	dropIfEqual(&before.Services, &after.Services)
+	dropIfEqual(&before.Desks, &after.Desks)
+	dropIfEqual(&before.People, &after.People)
+	dropIfEqual(&before.Menu, &after.Menu)
+	dropIfEqual(&before.Appointments, &after.Appointments)
+
 	a, b := toJSONValues(before), toJSONValues(after)
 	if byDate {
 		nameByDate(a)
@@ -43,6 +51,12 @@ func comparePlans(before, after plan.Plan, byDate bool, add func(about, from, to
 
 	if count > maxPlanChanges {
 		add("plan", strconv.Itoa(before.Revision), fmt.Sprintf("%d (+%d)", after.Revision, count-maxPlanChanges))
+	}
+}
+
+func dropIfEqual[T any](a, b *[]T) {
+	if reflect.DeepEqual(*a, *b) {
+		*a, *b = nil, nil
 	}
 }
 
