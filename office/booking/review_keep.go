@@ -46,17 +46,23 @@ func (s *State) Keep(q *queue.State, before *plan.Plan) (kept []Booking) {
 // newlyDisplaced returns the appointments of a date that a review would withdraw: either now, or
 // later because of a new closure or absence without an end date.
 func (s *State) newlyDisplaced(q *queue.State, before *plan.Plan, date calendar.Date) (list []Booking) {
-	// The three lists have the same bookings in the same order.
-	was := s.Seats(before, date)
-	willBe := s.Seats(&q.Plan, date)
+	var was, willBe []Seat // made when first needed; all lists have the same bookings in the same order
+	losesDesk := func(i int) bool {
+		if was == nil {
+			was = s.Seats(before, date)
+			willBe = s.Seats(&q.Plan, date)
+		}
+		return was[i].Desk != "" && willBe[i].Desk == ""
+	}
+
 	for i, seat := range s.SeatsAt(&q.Plan, date, q.Now) {
 		if seat.Withdrawn || seat.Phase == Arrived || seat.At < q.Now {
 			continue
 		}
 
-		losesDesk := was[i].Desk != "" && willBe[i].Desk == ""
 		isWithdrawnNow := seat.Phase == Booked && (seat.Desk == "" || isCalledOff(q, seat.Booking, date))
-		if losesDesk || isWithdrawnNow {
+		isSureOfDesk := seat.Desk != "" && !seat.Undecided
+		if isWithdrawnNow || (!isSureOfDesk && losesDesk(i)) {
 			list = append(list, seat.Booking)
 		}
 	}

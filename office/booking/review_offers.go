@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"reflect"
 	"slices"
 
 	"okienko/office/calendar"
@@ -23,10 +24,23 @@ func (s *State) OutlastOffers(q *queue.State, before *plan.Plan) {
 	if !q.AtLevel(feature.BookingBeyondOffers) || len(s.Bookings) == 0 {
 		return
 	}
+	if slices.EqualFunc(before.Appointments, q.Plan.Appointments, seatAlike) {
+		return
+	}
 
 	for _, date := range s.comingDates(q.Now.Add(-day)) { // a visit under way still takes its desk
 		s.outlastOn(q, before.Appointments, date)
 	}
+}
+
+// seatAlike reports whether two offers give the same desks to every appointment that has been made.
+func seatAlike(a, b plan.Offer) bool {
+	// These limits apply only to new bookings.
+	b.Places = a.Places
+	b.Online = a.Online
+	b.WalkIn = a.WalkIn
+	b.Horizon = a.Horizon
+	return reflect.DeepEqual(a, b)
 }
 
 // outlastOn marks as OutsideOffers the appointments of a date that have a desk under oldOffers, and

@@ -42,7 +42,7 @@ func (s *State) relocations(q *queue.State, before *plan.Plan) (list []relocatio
 	for _, date := range s.comingDates(q.Now) {
 		oldDay := before.On(date)
 		newDay := q.Plan.On(date)
-		if keepsLocations && reflect.DeepEqual(oldDay.Entries(), newDay.Entries()) {
+		if keepsLocations && reflect.DeepEqual(oldDay.PlaceEntries(), newDay.PlaceEntries()) {
 			continue
 		}
 

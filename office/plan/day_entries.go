@@ -113,10 +113,13 @@ func (p *Plan) ServicesOf(e CalendarEntry) (list []ServiceID) {
 		}
 	}
 
+	// Most entries are absences, for which no service's department need be looked up.
+	e.Who.Desks = nil
+	namesMore := !e.Who.IsZero()
 	for i := range p.Services {
-		who := p.serviceSubject(&p.Services[i])
-		if e.appliesTo(&who) || slices.Contains(ofDesks, who.service) {
-			list = append(list, who.service)
+		s := &p.Services[i]
+		if slices.Contains(ofDesks, s.ID) || (namesMore && e.appliesTo(new(p.serviceSubject(s)))) {
+			list = append(list, s.ID)
 		}
 	}
 	return list

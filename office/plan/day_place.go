@@ -171,6 +171,17 @@ func (d Day) MayMove() bool {
 	return len(d.today.Services) > 0 || d.HasAbsences() || slices.ContainsFunc(d.entries, namesPlace)
 }
 
+// PlaceEntries returns those of [Day.Entries] that can change a [Place]: moves, absences and stand-ins.
+func (d Day) PlaceEntries() (list []*CalendarEntry) {
+	for _, e := range d.entries {
+		isMove := e.What == OtherRoom || e.Room != "" || e.Address != ""
+		if isMove || e.What == Away || len(e.StandIns) > 0 {
+			list = append(list, e.CalendarEntry)
+		}
+	}
+	return list
+}
+
 // Place returns where a service is served. That is the place that the settings or an entry assign to it, unless all desks
 // there are absent, vacant or moved. Then it is the room or floor that the remaining desks share.
 func (d Day) Place(id ServiceID) Place {
