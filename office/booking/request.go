@@ -270,7 +270,7 @@ func (s *State) offerWarning(q *queue.State, sched *schedule, b Booking, search 
 		return !s.Zone.Date(now).AddDays(o.Horizon).Before(sched.day.Date)
 	}
 	hasSlot := func(o plan.Offer) bool {
-		return slices.ContainsFunc(s.slots(q, sched, o, search, now), func(slot Booking) bool {
+		return slices.ContainsFunc(slices.Collect(s.slots(q, sched, o, search, now)), func(slot Booking) bool {
 			return slot.At == b.At && slot.Minutes == b.Minutes && len(sched.visit(slot).desks) > 0
 		})
 	}

@@ -38,7 +38,7 @@ func Room(p *plan.Plan, offer plan.Offer, zone Zone, date calendar.Date) (times 
 		// The constant ByStaff selects the staff's channel. Unlike online booking, it needs no
 		// notice and may use every place, so the whole capacity is counted.
 		search := Search{Service: service, ByStaff: ByStaff}
-		for _, b := range s.slots(&q, empty, offer, search, noonBefore) {
+		for b := range s.slots(&q, empty, offer, search, noonBefore) {
 			if empty.fits(pool, b) {
 				times = append(times, zone.TimeOfDay(b.At))
 			}

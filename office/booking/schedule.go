@@ -26,13 +26,12 @@ type schedule struct {
 
 	covers   func(plan.ServiceID) bool // if set, fill leaves out the bookings that have no such service
 	isFilled bool                      // set by State.fillFor
-	index    deskIndex                 // optional; worth making for a schedule with many services
+	index    *planIndex                // optional; worth making for a schedule with many services
 
-	services map[plan.ServiceID]plan.PlannedHours // cache of hoursOf
-	offered  map[plan.ServiceID][]*plan.Offer     // cache of offersWith
-	offers   map[offerKey]*offerDay               // cache of offerOf
-	tickets  map[int]calendar.Span                // cache of ticketsAt
-	doors    map[plan.SiteID]calendar.Span        // cache of doorsOf; nil until it is needed
+	services map[plan.ServiceID]*serviceDay // cache of serviceOf
+	pools    []*pool                        // cache of poolOf
+	tickets  map[int]calendar.Span          // cache of ticketsAt
+	doors    map[plan.SiteID]calendar.Span  // cache of doorsOf; nil until it is needed
 }
 
 // visit is a booking with the desks that could serve it.
@@ -43,16 +42,18 @@ type visit struct {
 	lacksDesk bool  // another of its desks is away at that time
 }
 
-type offerKey struct {
-	offer   plan.OfferID
-	service plan.ServiceID
+// serviceDay is when a service is open on one date, and how it is offered.
+type serviceDay struct {
+	hours     plan.PlannedHours
+	offers    []*plan.Offer // the plan's offers that include it
+	offerDays []*offerDay   // cache of offerOf
 }
 
 // offerDay is when and where an offer has a service on one date.
 type offerDay struct {
+	offer    plan.OfferID
 	bookable calendar.Span
 	shifts   []shift // nil until shiftsFor is called
-	pool     *pool   // nil until poolOf is called
 }
 
 // shift is when somebody is expected at a desk.
@@ -69,9 +70,7 @@ func (s *State) emptySchedule(p *plan.Plan, day plan.Day) *schedule {
 		zone:     s.Zone,
 		day:      day,
 		halts:    s.Halts,
-		services: make(map[plan.ServiceID]plan.PlannedHours),
-		offered:  make(map[plan.ServiceID][]*plan.Offer),
-		offers:   make(map[offerKey]*offerDay),
+		services: make(map[plan.ServiceID]*serviceDay),
 		tickets:  make(map[int]calendar.Span),
 	}
 }
@@ -139,19 +138,19 @@ func (sched *schedule) visit(b Booking) visit {
 // addOffered adds to v the desks that the offers have for one of its services.
 func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 	hours := sched.zone.Hours(v.Booking)
-	if !sched.hoursOf(id).Open.Holds(hours.From, hours.To) {
+	service := sched.serviceOf(id)
+	if !service.hours.Open.Holds(hours.From, hours.To) {
 		return
 	}
 
-	offers := sched.offersWith(id)
-	for _, offer := range offers {
+	for _, offer := range service.offers {
 		if sched.isBookable(offer, id, hours, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(offer, id), hours)
 		}
 	}
 
 	// If all offers of the service have been removed since v was booked, any of its desks will do.
-	if v.OutsideOffers && len(offers) == 0 {
+	if v.OutsideOffers && len(service.offers) == 0 {
 		anyDesk := &plan.Offer{Services: []plan.ServiceID{id}}
 		if sched.isBookable(anyDesk, id, hours, v.OutsideOffers) {
 			v.addDesks(sched.shiftsFor(anyDesk, id), hours)
@@ -161,6 +160,7 @@ func (sched *schedule) addOffered(v *visit, id plan.ServiceID) {
 
 // addDesks adds to v the desks whose shifts contain all of hours.
 func (v *visit) addDesks(shifts []shift, hours calendar.Span) {
+	v.desks = slices.Grow(v.desks, len(shifts))
 	for _, shift := range shifts {
 		switch {
 		case !shift.hours.Holds(hours.From, hours.To):
@@ -184,38 +184,44 @@ func (sched *schedule) isBookable(offer *plan.Offer, id plan.ServiceID, hours ca
 	return outsideOffers && sched.day.Bookable(plan.Offer{WhenOpen: true}, id).Holds(hours.From, hours.To)
 }
 
-// hoursOf returns a service's planned hours on the schedule's day.
-func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours {
-	hours, known := sched.services[id]
-	if !known {
-		hours = sched.day.PlannedHours(id)
-		sched.services[id] = hours
+// serviceOf returns a service on the schedule's day.
+func (sched *schedule) serviceOf(id plan.ServiceID) *serviceDay {
+	service := sched.services[id]
+	if service == nil {
+		service = &serviceDay{hours: sched.day.PlannedHours(id), offers: sched.offersWith(id)}
+		sched.services[id] = service
 	}
-	return hours
+	return service
 }
 
+// hoursOf returns a service's planned hours on the schedule's day.
+func (sched *schedule) hoursOf(id plan.ServiceID) plan.PlannedHours { return sched.serviceOf(id).hours }
+
 // offersWith returns the plan's offers that include a service.
-func (sched *schedule) offersWith(id plan.ServiceID) []*plan.Offer {
-	offers, known := sched.offered[id]
-	if !known {
-		for i := range sched.plan.Appointments {
-			if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) {
-				offers = append(offers, offer)
-			}
+func (sched *schedule) offersWith(id plan.ServiceID) (offers []*plan.Offer) {
+	if sched.index != nil {
+		return sched.index.offers[id]
+	}
+
+	for i := range sched.plan.Appointments {
+		if offer := &sched.plan.Appointments[i]; slices.Contains(offer.Services, id) {
+			offers = append(offers, offer)
 		}
-		sched.offered[id] = offers
 	}
 	return offers
 }
 
 // offerOf returns when and where offer has a service on the schedule's day.
-func (sched *schedule) offerOf(offer *plan.Offer, service plan.ServiceID) *offerDay {
-	key := offerKey{offer.ID, service}
-	day := sched.offers[key]
-	if day == nil {
-		day = &offerDay{bookable: sched.day.BookableBy(*offer, service, sched.hoursOf)}
-		sched.offers[key] = day
+func (sched *schedule) offerOf(offer *plan.Offer, id plan.ServiceID) *offerDay {
+	service := sched.serviceOf(id)
+	for _, day := range service.offerDays {
+		if day.offer == offer.ID {
+			return day
+		}
 	}
+
+	day := &offerDay{offer: offer.ID, bookable: sched.day.BookableBy(*offer, id, sched.hoursOf)}
+	service.offerDays = append(service.offerDays, day)
 	return day
 }
 
@@ -224,20 +230,35 @@ func (sched *schedule) shiftsFor(offer *plan.Offer, service plan.ServiceID) []sh
 	day := sched.offerOf(offer, service)
 	if day.shifts == nil {
 		day.shifts = sched.shiftsOf([]plan.ServiceID{service}, func(desk *plan.Desk) bool {
-			return slices.Contains(desk.Services, service) && offer.Includes(*desk)
+			return slices.Contains(desk.Services, service) && offer.Includes(desk)
 		})
 	}
 	return day.shifts
 }
 
-// deskIndex lists the desks of each service, as indexes into the plan's desks.
-type deskIndex map[plan.ServiceID][]int
+// planIndex lists the desks and the offers of each service, in the plan's order.
+type planIndex struct {
+	desks  map[plan.ServiceID][]int // indexes into the plan's desks
+	offers map[plan.ServiceID][]*plan.Offer
+}
 
-func indexDesks(p *plan.Plan) deskIndex {
-	index := make(deskIndex, len(p.Services))
+func indexPlan(p *plan.Plan) *planIndex {
+	index := &planIndex{
+		desks:  make(map[plan.ServiceID][]int, len(p.Services)),
+		offers: make(map[plan.ServiceID][]*plan.Offer, len(p.Services)),
+	}
 	for i := range p.Desks {
 		for _, id := range p.Desks[i].Services {
-			index[id] = append(index[id], i)
+			index.desks[id] = append(index.desks[id], i)
+		}
+	}
+
+	for i := range p.Appointments {
+		offer := &p.Appointments[i]
+		for _, id := range offer.Services {
+			if !slices.Contains(index.offers[id], offer) { // an offer may list a service twice
+				index.offers[id] = append(index.offers[id], offer)
+			}
 		}
 	}
 	return index
@@ -248,7 +269,7 @@ func indexDesks(p *plan.Plan) deskIndex {
 func (sched *schedule) indexFor(bookings []Booking) {
 	const scansPerIndex = 20
 	if len(bookings) > scansPerIndex {
-		sched.index = indexDesks(sched.plan)
+		sched.index = indexPlan(sched.plan)
 	}
 }
 
@@ -263,7 +284,7 @@ func (sched *schedule) candidates(services []plan.ServiceID) (desks []int) {
 	}
 
 	for _, id := range services {
-		desks = append(desks, sched.index[id]...)
+		desks = append(desks, sched.index.desks[id]...)
 	}
 	slices.Sort(desks)
 	return slices.Compact(desks)

@@ -133,7 +133,7 @@ func onlineWeek(p *plan.Plan, id plan.ServiceID, desk plan.Desk) (week calendar.
 			if offer.WhenOpen {
 				hours = calendar.AllDay()
 			}
-			if offer.Online > 0 && offer.Includes(desk) {
+			if offer.Online > 0 && offer.Includes(&desk) {
 				week[weekday] = week[weekday].Union(hours)
 			}
 		}

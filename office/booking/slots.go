@@ -90,22 +90,29 @@ func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queu
 // free returns the free times of a schedule's day, in order. It fills the schedule if that is empty.
 func (s *State) free(q *queue.State, sched *schedule, search Search, now queue.Moment) (free []queue.Moment) {
 	for _, offer := range s.offersFor(q, search) {
-		slots := s.slots(q, sched, offer, search, now)
-		if len(slots) == 0 {
-			continue
-		}
-
-		s.fillFor(sched, search) // only now, since a day without slots needs no visits
-		pool := sched.poolOf(q, offer, search.Service)
-		for _, b := range slots {
-			if sched.fits(pool, b) && s.fitsAdditionalServices(q, sched, search, &b, now) {
-				free = append(free, b.At)
-			}
-		}
+		free = slices.AppendSeq(free, s.freeIn(q, sched, offer, search, now))
 	}
 
 	slices.Sort(free)
 	return slices.Compact(free)
+}
+
+// freeIn is like free, for one offer. It checks a slot only when the caller asks for the next time.
+func (s *State) freeIn(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) func(yield func(queue.Moment) bool) {
+	return func(yield func(queue.Moment) bool) {
+		var places *pool
+		for b := range s.slots(q, sched, offer, search, now) {
+			if places == nil { // only now, since a day without slots needs no visits
+				s.fillFor(sched, search)
+				places = sched.poolOf(q, offer, search.Service)
+			}
+
+			isFree := sched.fits(places, b) && s.fitsAdditionalServices(q, sched, search, &b, now)
+			if isFree && !yield(b.At) {
+				return
+			}
+		}
+	}
 }
 
 // fillFor adds all that blocks a search to a schedule, unless it has done so before.
@@ -158,7 +165,7 @@ func (s *State) slotFor(q *queue.State, b Booking, search Search, minutes int, n
 func (s *State) slotIn(q *queue.State, sched *schedule, b Booking, search Search, minutes int, now queue.Moment) (Booking, *queue.Refusal) {
 	s.fillFor(sched, search)
 	for _, offer := range s.offersFor(q, search) {
-		for _, slot := range s.slots(q, sched, offer, search, now) {
+		for slot := range s.slots(q, sched, offer, search, now) {
 			isWanted := slot.At == b.At && (minutes == 0 || minutes == slot.Minutes)
 			if !isWanted || !sched.fits(sched.poolOf(q, offer, b.Service), slot) {
 				continue
@@ -202,64 +209,74 @@ func (sched *schedule) replacesTicket(offer plan.Offer, slot Booking) bool {
 	return !isInOwnHours && !sched.hoursOf(slot.Service).Tickets.Holds(hours.From, hours.To)
 }
 
-// slots returns a template booking for each slot of offer on the schedule's day that the search may
-// book now, whether or not the slot is free.
-func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) []Booking {
-	people := s.peopleFor(offer, search)
-	date := sched.day.Date
-	earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, date, now)
-	if people == 0 || !isOpen || !search.Also.validAfter(search.Service) || sched.isHalted(search.Service, now) {
-		return nil
-	}
+// slots yields a template booking for each slot of offer on the schedule's day that the search may
+// book now, whether or not the slot is free. The slots come in order.
+func (s *State) slots(q *queue.State, sched *schedule, offer plan.Offer, search Search, now queue.Moment) func(yield func(Booking) bool) {
+	return func(yield func(Booking) bool) {
+		people := s.peopleFor(offer, search)
+		date := sched.day.Date
+		earliest, isOpen := s.bookableFrom(&offer, search.ByStaff, date, now)
+		if people == 0 || !isOpen || !search.Also.validAfter(search.Service) || sched.isHalted(search.Service, now) {
+			return
+		}
 
-	hours := sched.offerOf(&offer, search.Service).bookable
-	length := calendar.TimeOfDay(people * minutesWith(sched.plan, &offer, search.Also))
+		hours := sched.slotHours(&offer, search.Service)
+		if !hours.Valid() {
+			return
+		}
+
+		length := calendar.TimeOfDay(people * minutesWith(sched.plan, &offer, search.Also))
+		open := sched.hoursOf(search.Service).Open
+		closed := sched.closedToBooking(search.Service, search.Also)
+		isBusinessDay := q.Day.Date == date.String() // on no other day can staff have closed a slot
+		b := Booking{
+			Service: search.Service,
+			Also:    search.Also,
+			Desk:    search.desk,
+			Minutes: int(length),
+			Online:  search.ByStaff == Online,
+		}
+
+		// A slot begins every offer.Minutes, even if the visit is longer. For example, with slots of 15
+		// minutes, a family of two can book 9:00-9:30 or 9:15-9:45.
+		for _, part := range hours.Parts() {
+			for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
+				at, exists := s.Zone.Moment(date, t) // false in the hour that is skipped when the clocks go forward
+				b.At = at
+
+				// A calendar entry may close some hours to new bookings. A booking that already has
+				// this time and these services may keep it.
+				isAhead := exists && at > earliest
+				takesNoNew := closed.Valid() && closed.Within(calendar.Span{From: t, To: t + length}).Valid()
+				isBarred := takesNoNew && !s.isAlreadyBookedAs(search.Booking, &b)
+				isClosed := !open.Holds(t, t+length) || (isBusinessDay && isClosedToNew(q, b, date))
+				if isAhead && !isBarred && !isClosed && !yield(b) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// slotHours returns the hours that are cut into a service's slots of offer. They are zero if none
+// of its desks is staffed.
+func (sched *schedule) slotHours(offer *plan.Offer, id plan.ServiceID) calendar.Span {
+	hours := sched.offerOf(offer, id).bookable
 	isStaffed := func(s shift) bool { return s.hours.Valid() }
-	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(&offer, search.Service), isStaffed) {
-		return nil
+	if !hours.Valid() || !slices.ContainsFunc(sched.shiftsFor(offer, id), isStaffed) {
+		return calendar.Span{}
 	}
-
-	open := sched.hoursOf(search.Service).Open
 
 	// The service's breaks are cut out of the offer's hours, so that the slots begin anew after
 	// each break. An offer with a break of its own keeps its grid of slots instead, unless the
-	// calendar has changed the day. Slots that overlap a break of the service are then dropped
-	// below, by open.Holds.
-	if !hours.HasBreak() || (open.HasBreak() && sched.isChangedByEntries(&offer, search.Service)) {
+	// calendar has changed the day. State.slots then drops the slots that overlap a break of the service.
+	open := sched.hoursOf(id).Open
+	if !hours.HasBreak() || (open.HasBreak() && sched.isChangedByEntries(offer, id)) {
 		for _, gap := range open.Breaks() {
 			hours = hours.Without(gap)
 		}
 	}
-
-	// A slot begins every offer.Minutes, even if the visit is longer. For example, with slots of 15
-	// minutes, a family of two can book 9:00-9:30 or 9:15-9:45.
-	closed := sched.closedToBooking(search.Service, search.Also)
-	isBusinessDay := q.Day.Date == date.String() // on no other day can staff have closed a slot
-	list := make([]Booking, 0, hours.Minutes()/offer.Minutes)
-	for _, part := range hours.Parts() {
-		for t := part.From; t+length <= part.To; t += calendar.TimeOfDay(offer.Minutes) {
-			at, exists := s.Zone.Moment(date, t) // false in the hour that is skipped when the clocks go forward
-			b := Booking{
-				Service: search.Service,
-				Also:    search.Also,
-				Desk:    search.desk,
-				At:      at,
-				Minutes: int(length),
-				Online:  search.ByStaff == Online,
-			}
-
-			// A calendar entry may close some hours to new bookings. A booking that already has
-			// this time and these services may keep it.
-			isAhead := exists && at > earliest
-			takesNoNew := closed.Valid() && closed.Within(calendar.Span{From: t, To: t + length}).Valid()
-			isBarred := takesNoNew && !s.isAlreadyBookedAs(search.Booking, &b)
-			isClosed := !open.Holds(t, t+length) || (isBusinessDay && isClosedToNew(q, b, date))
-			if isAhead && !isBarred && !isClosed {
-				list = append(list, b)
-			}
-		}
-	}
-	return list
+	return hours
 }
 
 // bookableFrom returns the moment after which a slot of offer must begin to be bookable now. It

@@ -20,9 +20,10 @@ import (
 
 // pool is the part of an offer whose places and desk time a service shares with other services.
 type pool struct {
-	plan.Offer            // with only the services that share the pool
-	desks      []deskTime // the desks that serve these services and are not away all day
-	allDesks   []deskTime // the same for the whole offer
+	plan.Offer               // with only the services that share the pool
+	open       calendar.Span // when the service is open
+	desks      []deskTime    // the desks that serve these services and are not away all day
+	allDesks   []deskTime    // the same for the whole offer
 }
 
 // deskTime is when a desk works while a service is open.
@@ -34,34 +35,35 @@ type deskTime struct {
 // poolOf returns the pool of a service: its department's part of offer or, below
 // [feature.DepartmentPlaces], the whole offer.
 func (sched *schedule) poolOf(q *queue.State, offer plan.Offer, service plan.ServiceID) *pool {
-	day := sched.offerOf(&offer, service)
-	if day.pool != nil {
-		return day.pool
+	open := sched.hoursOf(service).Open
+	for _, known := range sched.pools {
+		if known.ID == offer.ID && known.open == open && slices.Contains(known.Services, service) {
+			return known
+		}
 	}
 
-	own := &pool{Offer: offer}
+	own := &pool{Offer: offer, open: open}
 	for _, part := range sched.plan.ByDepartment(offer) {
 		if q.AtLevel(feature.DepartmentPlaces) && slices.Contains(part.Services, service) {
 			own.Offer = part
 		}
 	}
 
-	own.desks = sched.deskTimes(&own.Offer, service)
+	own.desks = sched.deskTimes(&own.Offer, open)
 	own.allDesks = own.desks
 	if len(own.Services) < len(offer.Services) {
-		own.allDesks = sched.deskTimes(&offer, service)
+		own.allDesks = sched.deskTimes(&offer, open)
 	}
-	day.pool = own
+	sched.pools = append(sched.pools, own)
 	return own
 }
 
-// deskTimes returns when each desk of offer, and each stand-in, works while service is open. Desks
+// deskTimes returns when each desk of offer, and each stand-in, works within the hours open. Desks
 // that are away all day are left out.
-func (sched *schedule) deskTimes(offer *plan.Offer, service plan.ServiceID) (list []deskTime) {
-	for _, shift := range sched.shiftsOf(offer.Services, func(desk *plan.Desk) bool { return offer.Includes(*desk) }) {
+func (sched *schedule) deskTimes(offer *plan.Offer, open calendar.Span) (list []deskTime) {
+	for _, shift := range sched.shiftsOf(offer.Services, offer.Includes) {
 		if shift.hours.Valid() {
-			working := sched.hoursOf(service).Open.Within(shift.hours)
-			list = append(list, deskTime{desk: shift.desk, working: working})
+			list = append(list, deskTime{desk: shift.desk, working: open.Within(shift.hours)})
 		}
 	}
 	return list

@@ -9,7 +9,7 @@ import (
 
 // An office falls into teams, which do not affect each other's free times. Usually each department
 // is a team. Departments form one team if they share a desk or an offer, or if one helps or stands
-// in for another. The waiting list uses this to look only at the part of the calendar that matters.
+// in for another. A [Searcher] uses this to look only at the part of the calendar that matters.
 
 // team is a group of departments with their services and desks.
 type team struct {

@@ -106,22 +106,11 @@ func (s *State) endLostProposals(q *queue.State) {
 
 // proposer hands out free times to the waiting list during one command.
 type proposer struct {
-	s       *State
-	q       *queue.State
-	now     queue.Moment
-	waiting []waiter // in the order of the list
-	teams   teams
+	*Searcher           // under the current plan
+	previous  *Searcher // under the plan before; set only by proposeNewPlaces
 
-	indexes  map[*plan.Plan]deskIndex
-	days     map[teamDate]*teamDay // cache of dayOf
+	waiting  []waiter              // in the order of the list
 	unwanted map[queue.Moment]bool // the times that nobody could use, since the last proposal
-}
-
-// teamDay is a schedule with the bookings of one team, and the free times that were found in it.
-// All searches of the waiting list can share it, since the same bookings block them.
-type teamDay struct {
-	sched *schedule
-	free  map[Search][]queue.Moment
 }
 
 // waiter is a booking on the waiting list that gets mail and has no proposal yet.
@@ -158,48 +147,12 @@ func (s *State) newProposer(q *queue.State, after waitlistPosition, now queue.Mo
 	}
 	slices.SortFunc(waiting, func(a, b waiter) int { return a.position().compare(b.position()) })
 
+	teams := teamsOf(s.Zone.Date(now), append(otherPlans, &q.Plan)...)
 	return &proposer{
-		s:        s,
-		q:        q,
-		now:      now,
+		Searcher: s.newSearcher(q, Online, now, teams),
 		waiting:  waiting,
-		teams:    teamsOf(s.Zone.Date(now), append(otherPlans, &q.Plan)...),
-		indexes:  make(map[*plan.Plan]deskIndex),
-		days:     make(map[teamDate]*teamDay),
 		unwanted: make(map[queue.Moment]bool),
 	}
-}
-
-// emptySchedule returns a schedule that will be filled only with the bookings of one team.
-func (p *proposer) emptySchedule(under *plan.Plan, day plan.Day, t *team) *schedule {
-	sched := p.s.emptySchedule(under, day)
-	if p.indexes[under] == nil {
-		p.indexes[under] = indexDesks(under)
-	}
-	sched.index = p.indexes[under]
-	sched.covers = func(id plan.ServiceID) bool { return p.teams[id] == t }
-	return sched
-}
-
-// dayOf returns a date of the team that serves w.
-func (p *proposer) dayOf(w waiter, date calendar.Date) *teamDay {
-	key := teamDate{p.teams.of(w.Service), date}
-	if p.days[key] == nil {
-		sched := p.emptySchedule(&p.q.Plan, p.q.Plan.On(date), key.team)
-		p.days[key] = &teamDay{sched: sched, free: make(map[Search][]queue.Moment)}
-	}
-	return p.days[key]
-}
-
-// freeFor returns the times of a date that w could book.
-func (p *proposer) freeFor(w waiter, date calendar.Date) []queue.Moment {
-	day := p.dayOf(w, date)
-	free, isKnown := day.free[w.search()]
-	if !isKnown {
-		free = p.s.free(p.q, day.sched, w.search(), p.now)
-		day.free[w.search()] = free
-	}
-	return free
 }
 
 // proposePlacesOf proposes each slot that b has given up to the bookings behind the given position
@@ -264,7 +217,7 @@ func (b *Booking) isInSlots() bool { return !b.Extra && b.Also[0] == "" }
 // proposeWithin proposes to w the first free time that overlaps freed, and reports whether it did.
 func (p *proposer) proposeWithin(w waiter, freed queue.Interval) bool {
 	length := time.Duration(UsualMinutes(p.q, w.Service, w.Also, w.People)) * time.Minute
-	for _, at := range p.freeFor(w, p.s.Zone.Date(freed.From)) {
+	for _, at := range p.free(w.search(), p.s.Zone.Date(freed.From)) {
 		if freed.Overlaps(at, at.Add(length)) {
 			return p.proposeTo(w, at)
 		}
@@ -276,7 +229,7 @@ func (p *proposer) proposeWithin(w waiter, freed queue.Interval) bool {
 func (p *proposer) proposeTo(w waiter, at queue.Moment) bool {
 	s, q := p.s, p.q
 	date := s.Zone.Date(at)
-	if !slices.Contains(p.freeFor(w, date), at) || w.IsLengthened(&q.Plan) { // staff may have made it longer than any slot
+	if !slices.Contains(p.free(w.search(), date), at) || w.IsLengthened(&q.Plan) { // staff may have made it longer than any slot
 		return false
 	}
 
@@ -289,7 +242,7 @@ func (p *proposer) proposeTo(w waiter, at queue.Moment) bool {
 		For:     w.ID,
 		Earlier: w.Earlier,
 	}
-	proposal, refusal := s.slotIn(q, p.dayOf(w, date).sched, wanted, w.search(), anyLength, p.now)
+	proposal, refusal := s.slotIn(q, p.dayOf(w.Service, date).sched, wanted, w.search(), anyLength, p.now)
 	if refusal != nil || s.checkNew(wanted) != nil {
 		return false
 	}
@@ -306,7 +259,10 @@ func (p *proposer) proposeTo(w waiter, at queue.Moment) bool {
 	s.queueMail(*w.Booking, EarlierMail, p.now)
 
 	p.waiting = slices.DeleteFunc(p.waiting, func(other waiter) bool { return other.ID == w.ID })
-	delete(p.days, teamDate{p.teams.of(w.Service), date})
+	p.forget(w.Service, date)
+	if p.previous != nil {
+		p.previous.forget(w.Service, date)
+	}
 	clear(p.unwanted)
 	return true
 }
@@ -345,6 +301,7 @@ func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 	}
 
 	before := &queue.State{Plan: *previous, Day: q.Day, Stops: q.Stops}
+	p.previous = s.newSearcher(before, Online, q.Now, p.teams)
 	change := s.changeOf(q, previous, p.teams)
 	for _, search := range s.awaitedSearches() {
 		team := p.teams.of(search.Service)
@@ -354,12 +311,12 @@ func (s *State) proposeNewPlaces(q *queue.State, previous *plan.Plan) {
 				continue
 			}
 
-			free := s.free(q, p.emptySchedule(&q.Plan, day, team), search, q.Now)
+			free := p.free(search, day.Date)
 			if len(free) == 0 {
 				continue
 			}
 
-			old := s.free(before, p.emptySchedule(previous, previous.On(day.Date), team), search, q.Now)
+			old := p.previous.free(search, day.Date)
 			for _, at := range free {
 				if !slices.Contains(old, at) {
 					p.propose(at)

@@ -57,15 +57,19 @@ func (z Zone) Covers(name string, now queue.Moment) bool {
 	return z.Name == name && len(z.Offsets) > 0 && z.Offsets[0].Since <= now && now.Add(year) <= z.Until
 }
 
-// wallClock returns what a local clock shows at m, as a time in UTC.
-func (z Zone) wallClock(m queue.Moment) time.Time {
-	seconds := 0
+// offsetAt returns the difference between local time and UTC at m, in seconds.
+func (z Zone) offsetAt(m queue.Moment) (seconds int) {
 	for i, o := range z.Offsets {
 		if i == 0 || o.Since <= m { // the first offset also covers all time before it
 			seconds = o.Seconds
 		}
 	}
-	return m.Time().Add(time.Duration(seconds) * time.Second)
+	return seconds
+}
+
+// wallClock returns what a local clock shows at m, as a time in UTC.
+func (z Zone) wallClock(m queue.Moment) time.Time {
+	return m.Time().Add(time.Duration(z.offsetAt(m)) * time.Second)
 }
 
 // Date returns the local date of m.
@@ -86,12 +90,12 @@ func (z Zone) Hours(b Booking) calendar.Span {
 // Moment returns when a local clock first shows a date and time. It returns false for a time that
 // is skipped when the clocks go forward.
 func (z Zone) Moment(d calendar.Date, t calendar.TimeOfDay) (queue.Moment, bool) {
-	wall := time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, time.UTC)
+	wall := queue.At(time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, time.UTC))
 	// Each offset is tried. Two of them fit in the hour that repeats when the clocks go back.
 	var first queue.Moment
 	for _, o := range z.Offsets {
-		m := queue.At(wall).Add(-time.Duration(o.Seconds) * time.Second)
-		if (first == 0 || m < first) && z.wallClock(m).Equal(wall) {
+		m := wall.Add(-time.Duration(o.Seconds) * time.Second)
+		if (first == 0 || m < first) && z.offsetAt(m) == o.Seconds {
 			first = m
 		}
 	}

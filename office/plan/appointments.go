@@ -75,8 +75,8 @@ func (o Offer) MostPeople() int { return cmp.Or(o.People, MaxPeople) }
 // OffersOf returns the offers that include a service, with their defaults filled in.
 func (p *Plan) OffersOf(id ServiceID) []Offer {
 	var offers []Offer
-	for _, o := range p.Appointments {
-		if contains(o.Services, id) {
+	for i := range p.Appointments {
+		if o := &p.Appointments[i]; contains(o.Services, id) {
 			offers = append(offers, o.Filled())
 		}
 	}
@@ -127,8 +127,9 @@ func (p *Plan) ByDepartment(o Offer) (parts []Offer) {
 }
 
 // Includes reports whether a desk belongs to the offer's group, and serves any of its services.
-func (o Offer) Includes(d Desk) bool {
-	return (len(o.Desks) == 0 || contains(o.Desks, d.ID)) && slices.ContainsFunc(o.Services, d.Offers)
+func (o *Offer) Includes(d *Desk) bool {
+	serves := func(id ServiceID) bool { return contains(d.Services, id) }
+	return (len(o.Desks) == 0 || contains(o.Desks, d.ID)) && slices.ContainsFunc(o.Services, serves)
 }
 
 // Absent reports whether nobody is expected at a desk for the whole of a date.
@@ -181,7 +182,7 @@ func (c *checker) checkOfferedServices(path string, o Offer) {
 	for j, s := range o.Services {
 		at := fmt.Sprintf("%s.services[%d]", path, j)
 		c.checkDefined(at, "service", string(s), c.serviceIDs)
-		served := slices.ContainsFunc(c.plan.Desks, func(d Desk) bool { return o.Includes(d) && d.Offers(s) })
+		served := slices.ContainsFunc(c.plan.Desks, func(d Desk) bool { return d.Offers(s) && o.Includes(&d) })
 		if c.serviceIDs.has[string(s)] && !served {
 			c.report(at, NotAtDesks, "no desk of this offer serves %q: add such a desk, or remove the service", s)
 		}

@@ -16,7 +16,7 @@ func OfferLikeDepartment(p *plan.Plan, id plan.ServiceID) {
 	rest := without(ServicesOf(p, service.Department), func(s plan.ServiceID) bool { return s == id })
 	for i, o := range p.Appointments {
 		lacks := func(s plan.ServiceID) bool { return !slices.Contains(o.Services, s) }
-		serves := func(d plan.Desk) bool { return o.Includes(d) && d.Offers(id) }
+		serves := func(d plan.Desk) bool { return o.Includes(&d) && d.Offers(id) }
 		if len(rest) > 0 && !slices.ContainsFunc(rest, lacks) && slices.ContainsFunc(p.Desks, serves) {
 			p.Appointments[i].Services = append(o.Services, id)
 		}

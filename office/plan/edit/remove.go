@@ -48,7 +48,7 @@ func RemoveDesk(p *plan.Plan, id plan.DeskID) {
 
 	// This must come before the desk leaves the offers' lists, since an offer with an empty list includes all desks.
 	removeFromOffers(p, func(o plan.Offer, s plan.ServiceID) bool {
-		return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return o.Includes(d) && d.Offers(s) })
+		return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return o.Includes(&d) && d.Offers(s) })
 	})
 	for i := range p.Appointments {
 		o := &p.Appointments[i]

@@ -245,7 +245,7 @@ func (y *year) staffingOn(day *plan.Day, id plan.ServiceID) staffing {
 	desks := day.Desks(id)
 	s := staffing{place: &place}
 	s.offers = slices.DeleteFunc(y.plan.OffersOf(id), func(o plan.Offer) bool {
-		takes := func(desk *plan.Desk) bool { return desk.Offers(id) && o.Includes(*desk) }
+		takes := func(desk *plan.Desk) bool { return desk.Offers(id) && o.Includes(desk) }
 		return !slices.ContainsFunc(desks, func(desk plan.Desk) bool { return day.DeskHours(&desk, takes).Valid() })
 	})
 	return s

@@ -169,7 +169,7 @@ func desksFor(p *plan.Plan, o plan.Offer) []option {
 func deskNumbers(p *plan.Plan, o plan.Offer) string {
 	var numbers []string
 	for _, d := range p.Desks {
-		if o.Includes(d) {
+		if o.Includes(&d) {
 			numbers = append(numbers, itoa(d.Number))
 		}
 	}

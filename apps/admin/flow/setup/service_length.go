@@ -100,7 +100,7 @@ func (m *Model) raisedLimit(o plan.Offer, s plan.Service) phrase.Text {
 	}
 	desks := 0
 	for _, d := range m.draft.Desks {
-		if pool.Includes(d) {
+		if pool.Includes(&d) {
 			desks++
 		}
 	}

@@ -1,0 +1,99 @@
+package booking
+
+import (
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Searcher finds the free times of many services and dates, for new bookings through one channel.
+// It is much quicker than calling [State.Free] for each, since it works out a team's day only once
+// (see team.go). It is valid until the bookings, the plan or the business day change.
+type Searcher struct {
+	s       *State
+	q       *queue.State
+	channel Channel
+	now     queue.Moment
+	teams   teams
+	index   *planIndex
+
+	dates map[calendar.Date]plan.Day // cache of q.Plan.On
+	days  map[teamDate]*teamDay      // cache of dayOf
+}
+
+// teamDay is a schedule with the bookings of one team, and the free times that were found in it.
+// All searches of a Searcher can share it, since the same bookings block them.
+type teamDay struct {
+	sched *schedule
+	free  map[Search][]queue.Moment
+}
+
+// NewSearcher returns a Searcher for the times that can be booked now.
+func (s *State) NewSearcher(q *queue.State, channel Channel, now queue.Moment) *Searcher {
+	return s.newSearcher(q, channel, now, teamsOf(s.Zone.Date(now), &q.Plan))
+}
+
+func (s *State) newSearcher(q *queue.State, channel Channel, now queue.Moment, t teams) *Searcher {
+	return &Searcher{
+		s:       s,
+		q:       q,
+		channel: channel,
+		now:     now,
+		teams:   t,
+		index:   indexPlan(&q.Plan),
+		dates:   make(map[calendar.Date]plan.Day),
+		days:    make(map[teamDate]*teamDay),
+	}
+}
+
+// First returns the earliest time of a date that is free for one person, or false if none is.
+func (r *Searcher) First(service plan.ServiceID, date calendar.Date) (first queue.Moment, found bool) {
+	search := Search{Service: service, ByStaff: r.channel}
+	sched := r.dayOf(service, date).sched
+	for _, offer := range r.s.offersFor(r.q, search) {
+		for at := range r.s.freeIn(r.q, sched, offer, search, r.now) {
+			if !found || at < first {
+				first = at
+				found = true
+			}
+			break // the offer's other times are later
+		}
+	}
+	return first, found
+}
+
+// free returns the free times of a date, in order. The search must be for a new booking through r's
+// channel.
+func (r *Searcher) free(search Search, date calendar.Date) []queue.Moment {
+	day := r.dayOf(search.Service, date)
+	free, isKnown := day.free[search]
+	if !isKnown {
+		free = r.s.free(r.q, day.sched, search, r.now)
+		day.free[search] = free
+	}
+	return free
+}
+
+// dayOf returns a date of the team that has a service.
+func (r *Searcher) dayOf(service plan.ServiceID, date calendar.Date) *teamDay {
+	key := teamDate{r.teams.of(service), date}
+	if day := r.days[key]; day != nil {
+		return day
+	}
+
+	if _, isKnown := r.dates[date]; !isKnown {
+		r.dates[date] = r.q.Plan.On(date)
+	}
+	sched := r.s.emptySchedule(&r.q.Plan, r.dates[date])
+	sched.index = r.index
+	sched.covers = func(id plan.ServiceID) bool { return r.teams[id] == key.team }
+
+	day := &teamDay{sched: sched, free: make(map[Search][]queue.Moment)}
+	r.days[key] = day
+	return day
+}
+
+// forget drops what r has found for a service's team on a date, after a change of its bookings.
+func (r *Searcher) forget(service plan.ServiceID, date calendar.Date) {
+	delete(r.days, teamDate{r.teams.of(service), date})
+}
