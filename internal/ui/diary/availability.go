@@ -2,7 +2,6 @@ package diary
 
 import (
 	"maps"
-	"slices"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
@@ -50,51 +49,81 @@ func (a availability) isBetterThan(b availability) bool {
 	return a.at < b.at
 }
 
-// serviceDay is the key of content.available.
+// serviceDay is a service on a date.
 type serviceDay struct {
 	service plan.ServiceID
 	date    calendar.Date
 }
 
-// reusableAvailability returns a copy of what c has found out about free times, if that is still true
-// for key. Finding them is too costly to repeat for each typed letter. c may be nil.
-func (c *content) reusableAvailability(key contentKey) map[serviceDay]availability {
+// findings holds what has been found out about the services' days. In a large office that is too
+// costly to repeat for each typed letter.
+type findings struct {
+	available map[serviceDay]availability
+	hours     map[serviceDay]calendar.Span // when the service is open
+}
+
+// reusableFindings returns a copy of c's findings, if they are still true for key. c may be nil.
+func (c *content) reusableFindings(key contentKey) findings {
 	if c != nil && c.key.bookings == key.bookings && c.key.plan == key.plan && c.key.minute == key.minute {
-		return maps.Clone(c.available)
+		return findings{available: maps.Clone(c.available), hours: maps.Clone(c.hours)}
 	}
-	return map[serviceDay]availability{}
+	return findings{available: map[serviceDay]availability{}, hours: map[serviceDay]calendar.Span{}}
+}
+
+// findDay adds the hours of some services on a date to f and, unless the date is past, their availability.
+func (f findings) findDay(s session.Session, services []plan.Service, date calendar.Date) {
+	var unknown []plan.ServiceID
+	for i := range services {
+		if _, isKnown := f.hours[serviceDay{services[i].ID, date}]; !isKnown {
+			unknown = append(unknown, services[i].ID)
+		}
+	}
+	if len(unknown) == 0 {
+		return
+	}
+
+	day := s.Office.Plan.On(date)
+	if date == s.Today() { // staff may have changed its hours
+		day = s.Office.Days(s.Now, s.Location(s.Now)).On(date)
+	}
+	for _, id := range unknown {
+		f.hours[serviceDay{id, date}] = day.Service(id).Hours
+	}
+	if date.Before(s.Today()) {
+		return
+	}
+
+	searcher := s.Bookings.NewSearcher(s.Office, booking.ByStaff, s.Now)
+	for _, id := range unknown {
+		f.available[serviceDay{id, date}] = availabilityOf(s, searcher, id, date)
+	}
 }
 
 // bestAvailability returns the earliest free time of any of the services, or why there is none.
-func (c *content) bestAvailability(s session.Session, services []plan.Service, date calendar.Date) (best availability) {
-	for _, v := range services {
-		key := serviceDay{v.ID, date}
-		a, isKnown := c.available[key]
-		if !isKnown {
-			a = availabilityOf(s, v.ID, date)
-			c.available[key] = a
-		}
-		if a.isBetterThan(best) {
+// findDay must have been called for them.
+func (f findings) bestAvailability(services []plan.Service, date calendar.Date) (best availability) {
+	for i := range services {
+		if a := f.available[serviceDay{services[i].ID, date}]; a.isBetterThan(best) {
 			best = a
 		}
 	}
 	return best
 }
 
-func availabilityOf(s session.Session, id plan.ServiceID, date calendar.Date) availability {
+func availabilityOf(s session.Session, searcher *booking.Searcher, id plan.ServiceID, date calendar.Date) availability {
 	p := &s.Office.Plan
 	if !p.TakesBookings(id) {
 		return availability{outlook: noHours}
 	}
 
-	search := booking.Search{Service: id, ByStaff: booking.ByStaff}
-	if times := s.Bookings.Free(s.Office, search, date, s.Now); len(times) > 0 {
-		return availability{outlook: free, at: times[0], service: id}
+	if at, isFree := searcher.First(id, date); isFree {
+		return availability{outlook: free, at: at, service: id}
 	}
 
 	// A day is full only if it would have a free time without any appointments. A closure or an
 	// absence does not make it full.
 	unbooked := booking.State{Zone: s.Bookings.Zone}
+	search := booking.Search{Service: id, ByStaff: booking.ByStaff}
 	if len(unbooked.Free(s.Office, search, date, s.Now)) > 0 {
 		return availability{outlook: full}
 	}
@@ -114,14 +143,19 @@ func availabilityOf(s session.Session, id plan.ServiceID, date calendar.Date) av
 
 // summary returns how many of a day's seats are booked for the services, and what is free.
 func (c *content) summary(s session.Session, services []plan.Service, date calendar.Date, seats []booking.Seat) page.DaySummary {
-	isCalledOff := func(seat booking.Seat) bool { return seat.Withdrawn }
-	count := len(slices.DeleteFunc(slices.Clone(seats), isCalledOff))
+	count := 0
+	for i := range seats {
+		if !seats[i].Withdrawn {
+			count++
+		}
+	}
+
 	summary := page.DaySummary{Booked: phrase.Plural("diary.booked", count)}
 	if date.Before(s.Today()) {
 		return summary
 	}
 
-	a := c.bestAvailability(s, services, date)
+	a := c.bestAvailability(services, date)
 	summary.Free = phrase.T(outlookTexts[a.outlook])
 	switch a.outlook {
 	case free:

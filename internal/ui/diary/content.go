@@ -32,6 +32,7 @@ import (
 type content struct {
 	key   contentKey
 	query query
+	findings
 
 	title          phrase.Text
 	days           []page.DiaryDay     // the week's columns; nil while search results or the call list are shown
@@ -43,11 +44,10 @@ type content struct {
 	calls          []phoneCall         // the call list, whether or not it is shown
 	scopes         []page.Row          // the options of the department drop-down
 
-	namesToOpen, numbersToOpen []contactID                 // the encrypted contacts to decrypt for surnames, and for telephone numbers
-	withRemarks                []contactID                 // the listed contacts that have a remark for the viewer
-	wantsName                  map[booking.ID]bool         // the bookings in namesToOpen
-	available                  map[serviceDay]availability // the cache of bestAvailability
-	mayOpenCache               map[plan.ServiceID]bool     // the cache of mayOpen
+	namesToOpen, numbersToOpen []contactID             // the encrypted contacts to decrypt for surnames, and for telephone numbers
+	withRemarks                []contactID             // the listed contacts that have a remark for the viewer
+	wantsName                  map[booking.ID]bool     // the bookings in namesToOpen
+	mayOpenCache               map[plan.ServiceID]bool // the cache of mayOpen
 
 	canBook, canBlock, hasNames bool
 }
@@ -106,7 +106,7 @@ func (m *Model) content(s session.Session) *content {
 		calls:        phoneCalls(s, m.scope),
 		wantsName:    map[booking.ID]bool{},
 		mayOpenCache: map[plan.ServiceID]bool{},
-		available:    m.cache.reusableAvailability(key),
+		findings:     m.cache.reusableFindings(key),
 		canBook:      whyNoBooking(s).Empty(),
 		canBlock:     len(blockableDesks(s)) > 0,
 		hasNames:     finder.HasNames(s),

@@ -44,23 +44,39 @@ func tableDepartments(s session.Session, shown scope, week [][]booking.Seat) (al
 }
 
 // departmentCells returns a day's cells of the table. services and seats are those of the whole scope.
-func (c *content) departmentCells(s session.Session, services []plan.Service, date calendar.Date, seats []booking.Seat) (cells []page.DiaryCell) {
+func (c *content) departmentCells(s session.Session, services departmentServices, date calendar.Date, seats []booking.Seat) (cells []page.DiaryCell) {
+	departmentOf := map[plan.ServiceID]plan.DepartmentID{}
+	for department, own := range services {
+		for i := range own {
+			departmentOf[own[i].ID] = department
+		}
+	}
+
+	ownSeats := map[plan.DepartmentID][]booking.Seat{}
+	for _, seat := range seats {
+		department := departmentOf[seat.Service]
+		ownSeats[department] = append(ownSeats[department], seat)
+	}
+
 	for _, id := range c.departments {
-		own := servicesIn(id, services)
-		ownSeats := slices.DeleteFunc(slices.Clone(seats), func(seat booking.Seat) bool {
-			return !slices.ContainsFunc(own, func(v plan.Service) bool { return v.ID == seat.Service })
-		})
 		cells = append(cells, page.DiaryCell{
 			ID:         departmentRow + string(id),
 			Name:       scope(id).name(s),
-			DaySummary: c.summary(s, own, date, ownSeats),
+			DaySummary: c.summary(s, services[id], date, ownSeats[id]),
 		})
 	}
 	return cells
 }
 
-func servicesIn(id plan.DepartmentID, services []plan.Service) []plan.Service {
-	return slices.DeleteFunc(slices.Clone(services), func(v plan.Service) bool { return v.Department != id })
+// departmentServices lists the services of each department.
+type departmentServices map[plan.DepartmentID][]plan.Service
+
+func groupByDepartment(services []plan.Service) departmentServices {
+	groups := departmentServices{}
+	for _, v := range services {
+		groups[v.Department] = append(groups[v.Department], v)
+	}
+	return groups
 }
 
 // departmentOfRow returns the department of a row of the table, or false for any other ID.
@@ -79,13 +95,7 @@ func (m *Model) firstFreeService(s session.Session, row string, date calendar.Da
 		return ""
 	}
 
-	var best availability
-	for _, v := range servicesIn(id, m.scope.services(s)) {
-		if a := c.available[serviceDay{v.ID, date}]; a.isBetterThan(best) {
-			best = a
-		}
-	}
-	return best.service
+	return c.bestAvailability(groupByDepartment(m.scope.services(s))[id], date).service
 }
 
 // revealSelection switches from the table to the list, in which the selected row can be seen.

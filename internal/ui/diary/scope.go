@@ -61,9 +61,10 @@ func (c scope) services(s session.Session) []plan.Service {
 // in the front office, which receives everybody.
 func (c scope) department(s session.Session) (plan.Department, bool) {
 	id := plan.DepartmentID(c) // the two constants match no department
-	front, _ := s.Office.Plan.FrontDepartment()
-	if c == defaultScope && front.ID != s.Viewer.Desk.Department {
-		id = s.Viewer.Desk.Department
+	if c == defaultScope {
+		if front, _ := s.Office.Plan.FrontDepartment(); front.ID != s.Viewer.Desk.Department {
+			id = s.Viewer.Desk.Department
+		}
 	}
 	return s.Office.Plan.Department(id)
 }

@@ -59,6 +59,7 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 		week[i] = slices.DeleteFunc(seats, func(seat booking.Seat) bool { return !m.scope.has(s, seat.Booking) })
 	}
 	c.departments = tableDepartments(s, m.scope, week)
+	byDepartment := groupByDepartment(services)
 
 	for i, seats := range week {
 		date := monday.AddDays(i)
@@ -76,7 +77,8 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 		}
 
 		blocks := blockedBoxes(s, date, services)
-		addClosedHours(s, &day, date, services, blocks)
+		c.findDay(s, services, date)
+		c.addClosedHours(&day, date, services, blocks)
 
 		isWeekend := i >= workingDays
 		isClosedAndEmpty := day.To == 0 && len(seats) == 0 // addClosedHours leaves To at zero if nothing opens that day
@@ -86,7 +88,7 @@ func (m *Model) fillWeek(s session.Session, c *content) {
 
 		day.Summary = c.summary(s, services, date, seats)
 		if c.departments != nil {
-			day.Departments = c.departmentCells(s, services, date, seats)
+			day.Departments = c.departmentCells(s, byDepartment, date, seats)
 			day.Boxes = nil
 		} else {
 			day.Boxes = append(day.Boxes, blocks...)
@@ -143,7 +145,7 @@ func (m *Model) box(s session.Session, c *content, seat booking.Seat) page.Box {
 }
 
 // addClosedHours shades the time in which none of the services is open, and sets the day's first and last open minute.
-func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, services []plan.Service, blocks []page.Box) {
+func (c *content) addClosedHours(day *page.DiaryDay, date calendar.Date, services []plan.Service, blocks []page.Box) {
 	// A flag for each minute, because the hours of many services together may have more breaks than a calendar.Span holds.
 	var isOpen [minutesPerDay]bool
 	open := func(from, to int) {
@@ -152,12 +154,8 @@ func addClosedHours(s session.Session, day *page.DiaryDay, date calendar.Date, s
 		}
 	}
 
-	planned := s.Office.Plan.On(date)
-	if date == s.Today() { // staff may have changed its hours
-		planned = s.Office.Days(s.Now, s.Location(s.Now)).On(date)
-	}
-	for _, v := range services {
-		for _, part := range planned.Service(v.ID).Hours.Parts() {
+	for i := range services {
+		for _, part := range c.hours[serviceDay{services[i].ID, date}].Parts() {
 			open(int(part.From), int(part.To))
 		}
 	}

@@ -47,6 +47,7 @@ func (m *Model) onOfficeUpdate(update feed.Update) {
 		Level:      bookings.Level,
 	}
 	m.office.Day.Hours = slices.Clone(q.Day.Hours)
+	m.office.Index()
 }
 
 // session returns what the diary needs to know of the office and the user. It includes the token
