@@ -81,7 +81,7 @@ func (pb *itemPages) details(item listItem) []screen.Item {
 	}
 
 	pb.publicationProperties(item.Item) // above the preview, whose pages can fill the column
-	if item.Approved != nil { // some of the pictured screens do not show it yet
+	if item.Approved != nil {           // some of the pictured screens do not show it yet
 		pb.SmallPrint(phrase.T("approval.preview"))
 	}
 	pb.pane.previewColumn(item.Item)
