@@ -40,7 +40,7 @@ func (p *page) setDate(headline block) {
 	}
 }
 
-// setLargeLeaf sets the leaf of a short notice, and reports whether the message has left room for it.
+// setLargeLeaf sets the leaf of a short notice, and reports whether there was room for it.
 func (p *page) setLargeLeaf(message block, day time.Time) bool {
 	const (
 		heightShare = 0.3  // of a leaf at the top
@@ -54,8 +54,7 @@ func (p *page) setLargeLeaf(message block, day time.Time) bool {
 	if !p.fits(message, p.padding(rest), max(p.usualSize, spaciousStep(p.params.Screen.Panel))) {
 		return false
 	}
-	p.setLeaf(p.leafDay(day, 5), leaf, rest)
-	return true
+	return p.setLeaf(p.leafDay(day, 5), leaf, rest)
 }
 
 // narrowLeafDate returns what the leaf of a long notice shows, or nil if it has no leaf. The screen decides, and not the
@@ -151,15 +150,21 @@ func (p *page) leafDay(day time.Time, steps float64) block {
 }
 
 // setLeaf fills a leaf with a date, and leaves the rest free. The date's size and the text's do not depend on each other.
-func (p *page) setLeaf(date block, leaf, rest rect) {
+// It sets nothing and returns false if the date would be illegible, as on a small page below a stamp.
+func (p *page) setLeaf(date block, leaf, rest rect) bool {
 	const (
 		paddingsPerEm = 3
 		maxScale      = 1.3 // of the usual text size
 	)
 
-	p.add(filled(leaf, p.leafColours().background, 0))
 	area := leaf.inset(p.usualSize/paddingsPerEm, p.usualSize/paddingsPerEm)
 	laid, _ := fitBlock(date, area, maxScale*p.usualSize, p.minText())
+	if laid.height == 0 || laid.smallest() < roundingTolerance*p.minText() {
+		return false
+	}
+
+	p.add(filled(leaf, p.leafColours().background, 0))
 	p.put(laid, area.x, area.y+(area.h-laid.height)*optical)
 	p.free = rest
+	return true
 }

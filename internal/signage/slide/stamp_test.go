@@ -56,3 +56,19 @@ func TestAMovedEventKeepsItsStampAndItsLinkIfItIsUrgentToo(t *testing.T) {
 		}
 	}
 }
+
+func TestAStampLeavesAShortDatedNoticeLegible(t *testing.T) {
+	meeting := sample{content: signage.Content{
+		Kind:  signage.Notice,
+		Title: signage.Text{PL: "Zebranie wiejskie"},
+		Text:  signage.Text{PL: "Zapraszamy na zebranie."},
+		At:    at(17, 18, 0),
+	}}
+	for _, layout := range []signage.Screen{screen(1280, 720, 43, 5, signage.Beside), screen(720, 1280, 43, 5, signage.Beside), usual["beside"], usual["above"]} {
+		for _, marks := range []signage.Edition{{NewDate: true}, {Urgent: true}, {NewDate: true, Urgent: true}} {
+			if slices.ContainsFunc(meeting.stampedPages(layout, marks), (*page).isCrowded) {
+				t.Errorf("on %+v, new date: %v, urgent: %v: got a crowded page", layout.Panel, marks.NewDate, marks.Urgent)
+			}
+		}
+	}
+}
