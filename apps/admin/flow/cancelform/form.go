@@ -198,6 +198,9 @@ func (f *Form) Build(b *builder.Builder, o Env) {
 	} else {
 		b.Heading(phrase.Literal(o.DatedTitle(subjects[0])))
 		b.Body(phrase.T("calloff.effect." + f.ActionID()))
+		if !f.restore && !isUndated(subjects[0]) {
+			b.SmallPrint(phrase.T("calloff.only_moved"))
+		}
 	}
 
 	if c := shownContent(subjects[0].Item); !f.restore && c.Closes {

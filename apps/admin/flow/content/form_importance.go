@@ -50,8 +50,18 @@ func (pb *editorPages) importanceChoice() {
 		offered = append(offered, current)
 	}
 
-	b := pb.Choice("importance", "editor.field.importance", bufferOptions(pb.editor, current, pb.editor.setImportance, importance.name, offered...))
-	b.HidesLabel = len(e.Content.Media) > 0 || e.Content.Closes // these forms would otherwise scroll on a laptop
+	// With a label above the control, these forms would scroll on a laptop. Their first option says
+	// what is being chosen instead.
+	isTight := len(e.Content.Media) > 0 || e.Content.Closes
+	name := func(i importance) phrase.Text {
+		if isTight && i == normally {
+			return phrase.T("editor.show_normally")
+		}
+		return i.name()
+	}
+
+	b := pb.Choice("importance", "editor.field.importance", bufferOptions(pb.editor, current, pb.editor.setImportance, name, offered...))
+	b.HidesLabel = isTight
 	switch {
 	case current == urgent:
 		b.Hint = pb.editor.urgentHint()

@@ -38,7 +38,7 @@ func (sn *sender) revert(item signage.Item) {
 	sn.undoOrAsk(undoPrompt{
 		command: signage.UndoItem{Ref: item.Ref()},
 		item:    item.Ref(),
-		done:    sn.office.doneText("revert", item.Edition()),
+		done:    sn.office.withPredecessorsEnd(sn.office.doneText("revert", item.Edition()), item),
 		changed: []signage.Ref{item.Ref()},
 	})
 }

@@ -39,6 +39,7 @@ type job struct {
 	notice  phrase.Text
 
 	isFromEditor bool
+	undoneCopy   signage.ItemID // the later copy of item that the job deletes; see undoCopy
 }
 
 // undoable is the user's last action: a change of an item, a discarded draft, a new calendar entry
@@ -81,6 +82,10 @@ func (sv *saver) onSucceeded(done job) {
 
 	// Any other command has changed an item, and so raised its revision.
 	done.item.Revision++
+	if done.undoneCopy != "" {
+		sv.onCopyUndone(done)
+		return
+	}
 
 	// finished says whether to return to the list. That is so if the user is still at the item: in
 	// the editor with everything saved, or on a page that acts on the item, but not on the

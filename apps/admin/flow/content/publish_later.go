@@ -73,13 +73,36 @@ func (sv *saver) sendAsCopy(item signage.Item) {
 	sv.sender.send(copied, item.Ref(), sv.office.sentences(done, fate), ended)
 }
 
-// undoCopy returns the function that gives the original its former end back, and then turns its
-// copy into a draft. It returns nil if the copy has changed since, or the user may not do both.
+// undoCopy returns the function that gives the original its former end back, and deletes its copy.
+// The correction becomes unsaved work on the original again, so publishing it once more also ends
+// the original once more. It returns nil if the copy has changed since, or the user may not do both.
 func (sv *saver) undoCopy(original signage.UndoItem, copied signage.Ref) func() {
 	item, _ := sv.office.signage.Item(copied.Item)
-	undo := signage.UndoItem{Ref: copied}
-	if item.Ref() != copied || sv.office.env.Forbids(original) != nil || sv.office.env.Forbids(undo) != nil {
+	remove := signage.DeleteItem{Ref: copied}
+	if item.Ref() != copied || sv.office.env.Forbids(original) != nil || sv.office.env.Forbids(remove) != nil {
 		return nil
 	}
-	return func() { sv.sender.send(original, copied, sv.office.doneText("revert", item.Edition()), undo) }
+
+	return func() {
+		done := sv.office.doneText("revert", item.Edition())
+		sv.sender.sendJob(job{command: original, item: original.Ref, notice: done, undoneCopy: copied.Item}, remove)
+	}
+}
+
+// onCopyUndone keeps the edition of a deleted copy as unsaved work on its original, unless the user
+// has begun other work on it. It offers no undo, which would bring back only one of the two changes.
+func (sv *saver) onCopyUndone(done job) {
+	copied, isKnown := sv.office.signage.Item(done.undoneCopy)
+	if _, hasOtherWork := sv.unsaved.drafts.find(done.by, done.item.Item); isKnown && !hasOtherWork {
+		w := EditBuffer{Ref: done.item, Unit: copied.Unit, Edition: *copied.Edition(), HasImpliedEnd: sv.office.hasImpliedEnd(copied)}
+		w.ErasedWith = sv.unsaved.erasedWith(w)
+		w.ConsentFiles = sv.unsaved.filesUnderConsent(w)
+		sv.unsaved.store(done.by, w.clone())
+	}
+
+	if done.by == sv.office.owner {
+		sv.list.undo = undoable{}
+		sv.list.choose(done.item.Item, true)
+		sv.route.nav.Inform(done.notice)
+	}
 }

@@ -42,8 +42,35 @@ func TestUndoTakesBackBothTheCopyAndTheOriginalsEnd(t *testing.T) {
 	w := correctFees(t, contenttest.Editor)
 	w.Type("title", "Bilet 12 zł")
 	w.Press("publish", "undo")
-	equal(t, "the copy", w.Item("Bilet 12 zł").Phase, signage.Draft)
+	equal(t, "the copy", w.Item("Bilet 12 zł").Phase, signage.Deleted)
 	equal(t, "the original stays for ever", w.Item("Bilet 10 zł").Live.ForEver, true)
+	equal(t, "half of it can be redone", w.HasControl("undo"), false)
+
+	w.Press("edit", "publish")
+	equal(t, "today", inFoyer(w), []string{"Bilet 10 zł"})
+	w.Advance(week)
+	equal(t, "next week", inFoyer(w), []string{"Bilet 12 zł"})
+}
+
+func TestMovingAPlannedCorrectionAsksAboutItsOriginal(t *testing.T) {
+	for from, effect := range map[string]string{"4.12": "dopiero 4 grudnia", "26.11": "obie wersje"} {
+		w := correctFees(t, contenttest.Editor)
+		w.Type("title", "Bilet 12 zł")
+		w.Press("publish", "edit")
+		w.Type("from", from)
+		w.Press("publish")
+		w.WantText("„Bilet 10 zł”, zostaje do 29 listopada")
+		w.WantText(effect)
+		w.Press("handover_no")
+		equal(t, "the editor is open", w.HasControl("publish"), false)
+	}
+}
+
+func TestTakingDownAPlannedCorrectionSaysThatItsOriginalEnds(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish", "withdraw")
+	w.WantText("„Bilet 10 zł”, zostaje do 29 listopada")
 }
 
 func TestAnAuthorsLaterCorrectionChangesNothingUntilItIsApproved(t *testing.T) {

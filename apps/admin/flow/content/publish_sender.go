@@ -24,8 +24,14 @@ type senderState struct {
 // send sends a command about an item, and then any further commands. done is the notice to show
 // when all have succeeded.
 func (sn *sender) send(c office.Command, item signage.Ref, done phrase.Text, further ...office.Command) {
+	sn.sendJob(job{command: c, item: item, notice: done}, further...)
+}
+
+// sendJob is like send, for a job that the caller has begun to fill in.
+func (sn *sender) sendJob(awaited job, further ...office.Command) {
 	sn.unsaved.persist() // unsaved work is stored on this computer first
-	awaited := job{command: c, by: sn.office.owner, item: item, notice: done, isFromEditor: sn.route.nav.Contains(pageEdit)}
-	intents := sn.route.nav.Send(awaited, append([]office.Command{c}, further...)...)
+	awaited.by = sn.office.owner
+	awaited.isFromEditor = sn.route.nav.Contains(pageEdit)
+	intents := sn.route.nav.Send(awaited, append([]office.Command{awaited.command}, further...)...)
 	sn.out.intents = append(sn.out.intents, intents...)
 }

@@ -16,7 +16,7 @@ type staleReason int
 const (
 	notStale      staleReason = iota
 	oldWithoutEnd             // it is old, and nobody chose that it stays for ever
-	openOutage                // an outage or a typed warning without an end
+	openOutage                // an outage, a typed warning or an urgent item without an end
 	cutShort                  // it says "until further notice", and has an end
 	officeOpen                // it says that the office is closed, and the calendar does not
 )
@@ -46,7 +46,7 @@ func (mo *monitor) staleReasonOf(item signage.Item) staleReason {
 		if mo.office.now < end.Add(oneMonth) && saysFurtherNotice(&e.Content) && !item.IsConfirmed() {
 			return cutShort
 		}
-	case e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings:
+	case e.Content.Kind == signage.Outage || e.Content.Kind == signage.Warnings || e.Urgent:
 		due := begins.Add(firstOutageCheck)
 		if item.Changed >= due && item.IsConfirmed() {
 			due = item.Changed.Add(nextOutageCheck)

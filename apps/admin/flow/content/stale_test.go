@@ -123,3 +123,15 @@ func TestAScreenThatHasRunOutOfContentIsAmongTheWarnings(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUrgentNoticeWithoutAnEndIsAskedAboutLikeAnOutage(t *testing.T) {
+	const title = "Nie pij wody"
+	w := asking(t, contenttest.Editor)
+	store(w, title, signage.Edition{Content: signage.Content{Kind: signage.Notice}, Urgent: true, ForEver: true})
+	w.Advance(day)
+	equal(t, "asked after a day", isWarned(w, contenttest.Editor, title), false)
+	w.Advance(day)
+	equal(t, "asked after two", isWarned(w, contenttest.Editor, title), true)
+	w.Press("still_holds")
+	equal(t, "asked after the answer", isWarned(w, contenttest.Editor, title), false)
+}

@@ -211,7 +211,7 @@ func TestWhatWasOpenEndsWithThePeriodThatItIsGiven(t *testing.T) {
 
 		{signage.Outage, "od dziś", "end_week", "", "od jutra", at(12, 1, 0)},
 		{signage.Outage, "od dziś", "end_day", "27.11", "23-25.11", at(11, 28, 0)},
-		{signage.Notice, "", "end_week", "", "20.12", at(12, 1, 0)},
+		{signage.Notice, "", "end_week", "", "25.11", at(12, 1, 0)},
 	} {
 		w := asking(t, contenttest.Editor)
 		begin(w, c.kind)

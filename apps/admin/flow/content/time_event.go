@@ -116,13 +116,19 @@ func (ov *officeView) periodInFull(c signage.Content) phrase.Text {
 // An end that was stored earlier gives way in two cases: the event now lasts "until further
 // notice", or it had no end and now gets one. For example, an outage was put up for a week, and
 // the user then learns that it ends tonight. An end that the user has typed in this draft stays.
+// For a stored end that would miss the event, see movedEnd.
 func (ed *editor) setEvent(to signage.Content) {
 	e := &ed.buffer.Edition
 	hadEventsEnd := !e.ForEver && !ed.buffer.Endless && e.Schedule.Until == ed.office.eventEnd(&e.Content)
 	becomesEndless := isDatedFurtherNotice(&to) && !isDatedFurtherNotice(&e.Content) && !e.HidesOthers()
 	item, isSaved := ed.office.signage.Item(ed.buffer.Item)
 	getsItsEnd := isSaved && ed.office.eventEnd(&to) != 0 && ed.buffer.hasProvisionalEnd(item.Edition(), ed.office.zone)
-	shouldFollow := hadEventsEnd || becomesEndless || getsItsEnd
+	hasStoredEnd := isSaved && ed.followsStoredEnd(item.Edition())
+	if hasStoredEnd {
+		e.Schedule.Until = ed.office.movedEnd(item.Edition(), &to)
+	}
+
+	shouldFollow := hadEventsEnd && !hasStoredEnd || becomesEndless || getsItsEnd
 	if shouldFollow && ed.buffer.Typed["until"].Text == "" {
 		ed.buffer.HasImpliedEnd = true
 		delete(ed.buffer.Typed, "until")

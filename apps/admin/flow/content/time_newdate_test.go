@@ -65,3 +65,10 @@ func TestTheStampIsNotOfferedBeforeItsLevel(t *testing.T) {
 	w.Type("at", "19.12 18:00")
 	equal(t, "offered", w.HasControl("new_date"), false)
 }
+
+func TestCancellingAnEventSaysHowToMoveIt(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Koncert", "at", "12.12 18:00")
+	w.Press("call_off")
+	w.WantText("Zmienia się tylko termin?")
+}

@@ -134,5 +134,8 @@ func (ov *officeView) commandDoneText(what string, c signage.Command, item signa
 	if returnsToWeb || withdraws && leavesWeb(withdrawal, item) {
 		text.Key = "onweb.done." + what
 	}
+	if _, deletes := c.(signage.DeleteItem); withdraws || deletes {
+		return ov.withPredecessorsEnd(text, item)
+	}
 	return text
 }
