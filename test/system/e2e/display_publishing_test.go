@@ -57,7 +57,7 @@ func (n *newcomer) publishesPoster(foyer *newcomer) {
 	n.types("Koncert")
 	n.presses("F11")
 	n.choosesFile(filepath.Join(n.lab.Dir, "home", "Downloads", "plakat.png"))
-	n.sees(label.Of("editor.do.remove_picture"))
+	n.sees(label.Of("editor.crop.fill"))
 	n.presses("F7")
 	n.sees(label.Of("editor.until_when"))
 	n.types("jutro")
