@@ -69,7 +69,7 @@ func TestAStageRunsAloneAndPrintsItsMinutes(t *testing.T) {
 func TestAnUnknownStageIsRefusedBeforeAnyWork(t *testing.T) {
 	suite.System(t, "a shell")
 	out, err := runStages(t, "lint", "e3e")
-	if err == nil || !strings.HasPrefix(out, `There is no stage "e3e"`) {
+	if err == nil || !strings.HasPrefix(out, `Unknown stage "e3e"`) {
 		t.Errorf("got %q and %v, want a refusal", out, err)
 	}
 }
