@@ -113,18 +113,21 @@ func copiesOf[T any](at func(*plan.Plan) *[]T, date func(*T) *calendar.Date) fun
 	}
 }
 
+// dateOrEmpty returns the text of a date field, which is empty if no date is set.
+func dateOrEmpty(d calendar.Date) string {
+	if d.IsZero() {
+		return ""
+	}
+	return calendartext.FormatDate(d)
+}
+
 // date adds a field for one or more dates.
 func (f *form) date(at func(*plan.Plan) *calendar.Date) {
 	f.add("date", field{
 		hasCalendar:   true,
 		hintKey:       "setup.several_days",
 		parseErrorKey: "setup.fault_date",
-		get: func(p *plan.Plan) string {
-			if at(p).IsZero() {
-				return ""
-			}
-			return calendartext.FormatDate(*at(p))
-		},
+		get:           func(p *plan.Plan) string { return dateOrEmpty(*at(p)) },
 		set: func(p *plan.Plan, text string, today calendar.Date) bool {
 			days := calendartext.ParseDays(text, today) // this item takes the first day, and copyDays adds the others
 			if days != nil {

@@ -91,12 +91,7 @@ func (f *form) lastDay(at func(*plan.Plan) *calendar.Date) {
 		hasCalendar:   true,
 		hintKey:       "setup.last_day_hint",
 		parseErrorKey: "setup.fault_date",
-		get: func(p *plan.Plan) string {
-			if at(p).IsZero() {
-				return ""
-			}
-			return calendartext.FormatDate(*at(p))
-		},
+		get:           func(p *plan.Plan) string { return dateOrEmpty(*at(p)) },
 		set: func(p *plan.Plan, text string, today calendar.Date) bool {
 			if strings.TrimSpace(text) == "" {
 				*at(p) = calendar.Date{}
