@@ -181,21 +181,6 @@ func TestTheFirstPINSaysWhyTheDiaryHasClosed(t *testing.T) {
 	wantStatus(t, afterPressing(withZawadzka(), OpenDiary).Protect(), "wymagają zalogowania")
 }
 
-func TestAnIdleBookingIsOnlyPutAwayDuringAVisit(t *testing.T) {
-	d := withZawadzka().Protect()
-	callNext(d)
-	typeBooking(d)
-	if idle(d, 9*time.Minute); !mentions(d, "Sowa") {
-		t.Error("the booking is put away too soon")
-	}
-	if idle(d, 2*time.Minute); mentions(d, "Sowa") {
-		t.Error("the booking is still in sight")
-	}
-	if d.Press(Book); !mentions(d, "Sowa") {
-		t.Error("the booking is lost")
-	}
-}
-
 // reopensSowa reports whether the Book key shows Mrs Sowa's booking to whoever is at the desk.
 func reopensSowa(d *desktest.Desk) bool {
 	d.Press(Book)
@@ -203,29 +188,26 @@ func reopensSowa(d *desktest.Desk) bool {
 }
 
 func TestAnAbandonedBookingWithoutASignInIsErased(t *testing.T) {
-	for name, c := range map[string]struct {
-		interruption []Action
-		keptFor      time.Duration
-	}{
-		"in sight":       {nil, 9 * time.Minute},
-		"during a visit": {[]Action{Next}, 59 * time.Minute},
-		"put aside":      {[]Action{Next, Arrived, Finish, OpenDiary}, 9 * time.Minute},
+	for name, interruption := range map[string][]Action{
+		"in sight":       nil,
+		"during a visit": {Next},
+		"put aside":      {Next, Arrived, Finish, OpenDiary},
 	} {
 		t.Run(name, func(t *testing.T) {
 			abandon := func(pause time.Duration) *desktest.Desk {
 				d := withZawadzka().Protect()
 				d.Issue("id", 0, queue.Ordinary)
 				typeBooking(d)
-				pressAll(d, c.interruption...)
+				pressAll(d, interruption...)
 				idle(d, pause)
 				return d
 			}
 
-			if !reopensSowa(abandon(c.keptFor)) {
+			if !reopensSowa(abandon(9 * time.Minute)) {
 				t.Error("the booking is lost too soon")
 			}
 
-			d := abandon(c.keptFor + 2*time.Minute)
+			d := abandon(11 * time.Minute)
 			wantStatus(t, d, "wizytę usunięto")
 			if reopensSowa(d) {
 				t.Error("anybody can reopen the booking")

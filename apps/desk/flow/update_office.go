@@ -73,7 +73,7 @@ func (m *Model) onTick(now queue.Moment) []Intent {
 	}
 
 	if m.seating.IsIdleWithoutPIN(w) {
-		m.appointments.HideIdleBooking(w, m.seating.IsIdle(w))
+		m.appointments.HideIdleBooking(w)
 	}
 
 	authIntents := m.seating.UpdateAuth(w, feed.Tick{Now: now})

@@ -1,11 +1,9 @@
 package appointments
 
 import (
-	"okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/dialog"
 	"okienko/apps/desk/flow/part"
 	"okienko/apps/desk/flow/station"
-	"okienko/internal/text/phrase"
 	"okienko/office/people"
 )
 
@@ -67,9 +65,8 @@ func (m *Model) returnHeldCard(w part.Env) []part.Intent {
 // read it.
 //
 // If the clerk has a PIN, the booking waits for her sign-in. Otherwise nobody could prove to be its
-// owner, so it is erased. That is put off while she seems to be busy with a visit (isDeskIdle is
-// false), and the Book key returns to the booking meanwhile.
-func (m *Model) HideIdleBooking(w part.Env, isDeskIdle bool) {
+// owner, so it is erased. A ticket in hand does not put this off, since she may have left the desk.
+func (m *Model) HideIdleBooking(w part.Env) {
 	if !m.diary.HasUnfinishedBooking() {
 		return
 	}
@@ -78,15 +75,12 @@ func (m *Model) HideIdleBooking(w part.Env, isDeskIdle bool) {
 	clerk, _ := people.PersonAt(&w.Office.Plan, desk)
 	owner := w.Auth.PINOf(clerk.ID).Person // empty if she is not listed, or has no PIN
 
-	switch {
-	case owner != "":
+	if owner != "" {
 		m.diary.Hold(owner, false /* sparesNew */)
 		w.Status = part.InfoStatus("deskpin.work_held")
-	case isDeskIdle:
+	} else {
 		m.diary.Reset()
 		w.Status = part.InfoStatus("deskpin.booking_erased")
-	case isOpen(w):
-		w.Status = part.Status{Text: phrase.T("deskpin.booking_put_away", "Key", action.Shortcut(action.Book))}
 	}
 
 	if isOpen(w) {

@@ -42,7 +42,7 @@ func (m *Model) LockIfIdle(w part.Env) []part.Intent {
 		m.lastInputAt = max(m.lastInputAt, w.Now)
 		return nil
 	}
-	if w.Office == nil || !w.Auth.QueueNeedsPIN() || !m.IsIdle(w) {
+	if w.Office == nil || !w.Auth.QueueNeedsPIN() || !m.isIdle(w) {
 		return nil
 	}
 
@@ -62,8 +62,8 @@ func (m *Model) LockIfIdle(w part.Env) []part.Intent {
 // serve somebody for a long time in another program, but she may also have left the visit unfinished.
 const maxIdleInVisit = time.Hour
 
-// IsIdle reports whether the window has had no input for long enough to be locked.
-func (m *Model) IsIdle(w part.Env) bool {
+// isIdle reports whether the window has had no input for long enough to be locked.
+func (m *Model) isIdle(w part.Env) bool {
 	_, busy := w.CurrentTicket()
 	isServing := busy && m.lock != locked
 	if isServing && w.Now.Since(m.lastInputAt).Abs() <= maxIdleInVisit {
