@@ -55,7 +55,7 @@ func (ov *officeView) returningEditions(changed []signage.Ref) (all []signage.It
 		undone := item
 		undone.Version = *item.Before
 		for _, e := range undone.Published() {
-			isNew := !ov.isPublishedAlready(item, e) || bringsBackRemark(item)
+			isNew := !ov.isPublishedAlready(item, e) || bringsBackRemark(item) || ov.doubledByUndo(item) != nil
 			if isNew && !ov.hasEnded(undone, e) {
 				edition := item
 				edition.Version = signage.Version{Phase: signage.Published, Live: e, Cancelled: undone.Cancelled}
@@ -114,12 +114,21 @@ func (sn *sender) isUndoOutdated() bool {
 	return slices.ContainsFunc(sn.undo.changed, hasChanged) || sn.undo.seen >= len(sn.office.returningEditions(sn.undo.changed))
 }
 
+// undoWarning says what residents will see after the undo of an item.
+func (ov *officeView) undoWarning(id signage.ItemID) phrase.Text {
+	item, _ := ov.signage.Item(id)
+	if other := ov.doubledByUndo(item); other != nil {
+		return phrase.T("editor.handover.undo_doubles", "Title", ov.localize(titleOf(other)))
+	}
+	return phrase.T("editor.undo_publishes")
+}
+
 // undoPage shows what an undo would publish. If units had different editions, they come in turn.
 // The focus is on "Back", since what led here may be pressed twice.
 func (pb *itemPages) undoPage() {
 	item, isLast := pb.sender.returningEdition()
 	pb.Heading(titleOf(item.Live))
-	pb.Warning(phrase.T("editor.undo_publishes"))
+	pb.Warning(pb.office.undoWarning(item.ID))
 	pb.LabelValue("editor.fact.where", pb.office.whereText(item.Live.Audience))
 	pb.LabelValue("editor.fact.when", pb.office.whenText(actualSchedule(item)))
 

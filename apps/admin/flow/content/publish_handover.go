@@ -8,11 +8,24 @@ import (
 )
 
 // A later correction and its original are separate items (see publish_later.go). If the correction
-// is then moved or taken back, the original keeps its end. This file tells the user so.
+// is then moved or taken back, the original keeps its end. If only one of the two changes is undone,
+// both items are shown. This file tells the user so.
+//
+// Nothing stored links the two items. The original is the unit's item of the same kind whose last
+// change concerned only its schedule, and gave or took away an end just when the correction begins.
 
-// predecessor returns the published item that a planned item takes over from. Nothing stored links
-// the two: it is the unit's item of the same kind that ends just when the planned one begins, and
-// whose end was set by a change of nothing else.
+// wasRescheduled reports whether an item's last change left its published content as it was.
+func wasRescheduled(i signage.Item) bool {
+	return i.Live != nil && i.Before != nil && i.Before.Live != nil && sameContent(i.Before.Live, i.Live)
+}
+
+// handsOver reports whether an edition ends just when another of its kind begins.
+func handsOver(earlier, next *signage.Edition) bool {
+	end := earlier.Schedule.Until
+	return end != 0 && end == next.Schedule.From && earlier.Content.Kind == next.Content.Kind
+}
+
+// predecessor returns the published item that a planned item takes over from.
 func (ov *officeView) predecessor(planned signage.Item) (signage.Item, bool) {
 	next := cmp.Or(planned.Live, planned.Draft)
 	if next == nil || next.Schedule.From <= ov.now {
@@ -20,11 +33,7 @@ func (ov *officeView) predecessor(planned signage.Item) (signage.Item, bool) {
 	}
 
 	for _, i := range ov.signage.Items {
-		if i.Unit != planned.Unit || i.Live == nil || i.Before == nil || i.Before.Live == nil {
-			continue
-		}
-		endsThen := i.Live.Content.Kind == next.Content.Kind && i.Live.Schedule.Until == next.Schedule.From
-		if endsThen && sameContent(i.Before.Live, i.Live) {
+		if i.Unit == planned.Unit && wasRescheduled(i) && handsOver(i.Live, next) {
 			return i, true
 		}
 	}
@@ -70,4 +79,32 @@ func (ov *officeView) withPredecessorsEnd(done phrase.Text, planned signage.Item
 		return ov.sentences(done, ends)
 	}
 	return done
+}
+
+// doubledByUndo returns the other version that would be shown together with an item after its undo.
+// That is its correction if the undo takes away the item's end, or its original if the undo restores
+// a correction for which the original no longer ends. It returns nil if there is none.
+func (ov *officeView) doubledByUndo(item signage.Item) *signage.Edition {
+	if item.Before == nil || item.Before.Live == nil {
+		return nil
+	}
+	restored := item.Before.Live
+
+	for _, other := range ov.signage.Items {
+		if other.ID == item.ID || other.Unit != item.Unit || other.Live == nil || ov.hasEnded(other, other.Live) {
+			continue
+		}
+
+		isCorrection := wasRescheduled(item) && handsOver(item.Live, other.Live) && outlasts(restored, other.Live)
+		isOriginal := item.Live == nil && wasRescheduled(other) && handsOver(other.Before.Live, restored) && outlasts(other.Live, restored)
+		if isCorrection || isOriginal {
+			return other.Live
+		}
+	}
+	return nil
+}
+
+// outlasts reports whether an edition is still scheduled when the next one begins.
+func outlasts(earlier, next *signage.Edition) bool {
+	return earlier.Schedule.Until == 0 || earlier.Schedule.Until > next.Schedule.From
 }

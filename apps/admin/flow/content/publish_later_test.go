@@ -52,6 +52,37 @@ func TestUndoTakesBackBothTheCopyAndTheOriginalsEnd(t *testing.T) {
 	equal(t, "next week", inFoyer(w), []string{"Bilet 12 zł"})
 }
 
+func TestUndoingOnlyTheOriginalsEndAsksAboutItsCorrection(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish")
+	w.Pick("items", "Bilet 10 zł")
+	w.Press("revert")
+	w.WantText("dwie wersje naraz: tę oraz „Bilet 12 zł”")
+	equal(t, "the original stays for ever before the answer", w.Item("Bilet 10 zł").Live.ForEver, false)
+
+	w.Press("undo_publish")
+	equal(t, "the original stays for ever", w.Item("Bilet 10 zł").Live.ForEver, true)
+	w.Press("undo")
+	equal(t, "its end returns without a question", w.Item("Bilet 10 zł").Live.ForEver, false)
+}
+
+func TestRestoringAnUndoneCorrectionAsksAboutItsOriginal(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish", "undo")
+	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
+	w.Press("revert")
+	w.WantText("dwie wersje naraz: tę oraz „Bilet 10 zł”")
+}
+
+func TestRestoringACorrectionWhoseOriginalStillEndsDoublesNothing(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish", "delete", "undo")
+	w.WantText("znów zobaczą tę wersję")
+}
+
 func TestMovingAPlannedCorrectionAsksAboutItsOriginal(t *testing.T) {
 	for from, effect := range map[string]string{"4.12": "dopiero 4 grudnia", "26.11": "obie wersje"} {
 		w := correctFees(t, contenttest.Editor)
