@@ -23,7 +23,7 @@ func TestAnEmptySearchListsEveryQueue(t *testing.T) {
 	if len(rows) != 4 || rows[0].ID != string(due.ID) {
 		t.Fatalf("got %+v, want the due appointment and three departments", rows)
 	}
-	if got, want := english(rows[2].Text)+": "+english(rows[2].Detail), "Taxes: 1 person waiting · break until 11:05"; !strings.HasPrefix(got, want) {
+	if got, want := english(rows[2].Text)+": "+english(rows[2].Detail), "Taxes: 1 waiting · break until 11:05"; !strings.HasPrefix(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 
@@ -53,7 +53,7 @@ func TestAServiceIsDescribedBelowItsTickets(t *testing.T) {
 		t.Errorf("the first row is %+v, want A001, selected", s.Choices[0])
 	}
 	for _, got := range []string{english(service.Detail), english(s.Footnote)} {
-		if !strings.Contains(got, "12 people waiting") {
+		if !strings.Contains(got, "12 waiting") {
 			t.Errorf("got %q, want the service's queue", got)
 		}
 	}
