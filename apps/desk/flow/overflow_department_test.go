@@ -90,7 +90,7 @@ func TestADepartmentsNameFindsItsServicesToBook(t *testing.T) {
 func TestTheSearchAnswersACallerAboutAService(t *testing.T) {
 	d := replanned(besideACrowd(), func(p *plan.Plan) { p.Services[1].Keywords = plan.Names{PL: "najem"} })
 	d.Press(Search)
-	for typed, want := range map[string][]string{"najem": {"Registration", "11 people", "until 22:42"}, "property": {"Property tax", "no one serving"}} {
+	for typed, want := range map[string][]string{"najem": {"Registration", "11 waiting", "until 22:42"}, "property": {"Property tax", "no one serving"}} {
 		typeText(d, typed)
 		for _, words := range want {
 			row := d.Screen().Choices[0]

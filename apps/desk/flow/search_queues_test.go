@@ -1,12 +1,15 @@
 package flow_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
+	"okienko/apps/desk/flow/speech"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -35,6 +38,26 @@ func TestAnEmptySearchListsEveryQueue(t *testing.T) {
 	clickRow(d, rows[2].ID)
 	if len(d.Sent) != sent || len(d.Screen().Choices) != len(rows) {
 		t.Errorf("a queue was taken: sent %+v", d.Sent[sent:])
+	}
+}
+
+func TestManyQueuesDoNotSilenceADueAppointment(t *testing.T) {
+	d := inEnglish(desktest.NewWithArrivals(false))
+	d.AdoptPlan(func(p *plan.Plan) {
+		for i, id := range []plan.DepartmentID{"roads", "schools", "waste", "water"} {
+			name := plan.Names{PL: string(id)}
+			service := plan.Service{ID: plan.ServiceID(id), Department: id, Name: name, Series: "C", Minutes: 5}
+			desk := plan.Desk{ID: plan.DeskID(id), Department: id, Number: 10 + i, Services: []plan.ServiceID{service.ID}, Halls: p.Desks[0].Halls}
+			p.Departments = append(slices.Clip(p.Departments), plan.Department{ID: id, Site: "s", Name: name})
+			p.Services = append(slices.Clip(p.Services), service)
+			p.Desks = append(slices.Clip(p.Desks), desk)
+		}
+	})
+	d.Send(speech.ReaderChanged{Present: true})
+	d.Press(Search)
+
+	if said := announcementsOf(d); len(d.Screen().Choices) < 8 || !strings.Contains(said, "Pukacz") {
+		t.Errorf("%d rows are announced as %q, want at least 8, and the due surname", len(d.Screen().Choices), said)
 	}
 }
 

@@ -29,10 +29,11 @@ func (l lister) addDepartments() {
 
 		answer := answers.Department(d.ID)
 		l.add(result{}, viewmodel.Choice{
-			ID:     "queue/" + string(d.ID),
-			Glyph:  "people",
-			Text:   phrase.Literal(d.Brief().In(w.Lang)),
-			Detail: w.JoinTexts(queueParts(w, answer)...),
+			ID:      "queue/" + string(d.ID),
+			Glyph:   "people",
+			Text:    phrase.Literal(d.Brief().In(w.Lang)),
+			Detail:  w.JoinTexts(queueParts(w, answer)...),
+			IsAside: true,
 		})
 	}
 }

@@ -215,13 +215,14 @@ func (s *script) addChoices(suffix string) {
 	// The selected row has On, or Highlighted in a list where On means ticked.
 	at := slices.IndexFunc(all, func(c viewmodel.Choice) bool { return c.Highlighted || c.On && !multiple })
 	overview := s.say(phrase.T("desk.voice.choices", "Number", strconv.Itoa(len(all))))
+	isShort := len(slices.DeleteFunc(slices.Clone(all), func(c viewmodel.Choice) bool { return c.IsAside })) <= maxChoicesRead
 	for i, c := range all {
 		tick := tickText(c.On && multiple)
 		if i == at {
 			sentences := s.say(phrase.Literal(c.Number), c.Text, c.Detail, c.End, tick, positionText(at, len(all)))
 			sentences = append(sentences, s.say(c.Sentence)...)
 			s.add(topic{id: aboutChoice, state: suffix + c.ID + i18n.Localize(s.w.Lang, c.Sentence), sentences: sentences})
-		} else if len(all) <= maxChoicesRead {
+		} else if isShort && !c.IsAside {
 			overview = append(overview, s.say(phrase.Literal(c.Number), c.Text, tick)...)
 		}
 		if multiple {

@@ -201,6 +201,7 @@ type Choice struct {
 	On          bool        // selected or ticked
 	Highlighted bool        // selected, in lists where On means ticked
 	Off         bool        // read-only
+	IsAside     bool        // only for reference, so it is spoken only when it is selected
 
 	Sentence phrase.Text // too long for the row, so a notice shows it while the row is selected
 }
