@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"slices"
 	"time"
 
@@ -62,7 +61,7 @@ func (m *machine) knownMachines() (ids []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	state, err := wire.ReadState(bytes.NewReader(frame.Body))
+	state, err := wire.ReadState(cluster.UnpackState(frame.Body))
 	if err != nil {
 		return nil, err
 	}
