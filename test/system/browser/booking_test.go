@@ -211,6 +211,8 @@ func TestScriptProvesWork(t *testing.T) {
 		b.open(cards)
 		b.ClickAndLoad(submit)
 		b.expect("book.contact_heading")
+		b.ClickAndLoad(submit) // the next choice would replace an unfinished one
+		b.expect("book.booked_heading")
 	}
 }
 

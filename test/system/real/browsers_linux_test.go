@@ -29,7 +29,7 @@ func tryBrowser(t *testing.T, startBrowser func(*testing.T) driver) {
 	s.SendMail()
 	b := tab{t, startBrowser(t)}
 	b.booksAndCancels(s)
-	b.provesWork()
+	b.provesWork(s)
 	b.followsATicket(s)
 	b.showsTheBoard(s)
 }
@@ -74,13 +74,24 @@ func (b tab) booksAndCancels(s *site) {
 }
 
 // provesWork takes more places than an address gets without the script's proofs.
-func (b tab) provesWork() {
+func (b tab) provesWork(s *site) {
 	for range abuse.PerAddressUnproved + 1 {
 		b.open(bookingPath + "?lang=en")
 		b.until(`document.querySelector("[data-challenge]").value`)
 		b.follow(submit)
 		b.untilText(label.In("en", "book.contact_heading"))
 	}
+
+	// Without proofs, the last place would have replaced the earlier ones.
+	s.Staff.Until("every place is held", func(s *office.State) bool {
+		held := 0
+		for _, one := range s.Bookings.Bookings {
+			if one.Phase == booking.Held {
+				held++
+			}
+		}
+		return held == abuse.PerAddressUnproved+1
+	})
 }
 
 const countTones = `(start => {

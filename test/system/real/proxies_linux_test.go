@@ -82,8 +82,8 @@ func (s *site) books() string {
 
 func (s *site) limitsEachVisitorApart() {
 	busy := s.visitor(5)
-	for range abuse.PerAddressUnproved {
-		busy.open(bookingPath).submit().shows(label.In("en", "book.contact_heading"))
+	for range abuse.PerAddressUnproved { // each is booked, since the next choice would replace an unfinished one
+		busy.open(bookingPath).submit().submit().shows(label.In("en", "book.booked_heading"))
 	}
 	for _, claimed := range []string{"", visitorsNetwork + "99"} {
 		if claimed != "" {
