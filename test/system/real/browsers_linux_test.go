@@ -75,8 +75,9 @@ func (b tab) booksAndCancels(s *site) {
 
 // provesWork takes more places than an address gets without the script's proofs.
 func (b tab) provesWork(s *site) {
-	for range abuse.PerAddressUnproved + 1 {
-		b.open(bookingPath + "?lang=en")
+	for i := range abuse.PerAddressUnproved + 1 {
+		// Each place is on another day, since choosing the same time again would replace its hold.
+		b.open(fmt.Sprintf("%s/2026-11-%d?lang=en", bookingPath, 24+i))
 		b.until(`document.querySelector("[data-challenge]").value`)
 		b.follow(submit)
 		b.untilText(label.In("en", "book.contact_heading"))
