@@ -3,6 +3,7 @@ package examples
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -172,9 +173,7 @@ func texts(p plan.Plan) (all map[string]plan.Names, sentences map[string]plan.Na
 	}
 	addGroupNames(p.Menu, all)
 
-	for where, b := range sentences {
-		all[where] = b
-	}
+	maps.Copy(all, sentences)
 	return all, sentences
 }
 

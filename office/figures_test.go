@@ -696,7 +696,7 @@ func (p naiveFigures) moments() []queue.Moment {
 			at = append(at, m)
 		}
 	}
-	sort.Slice(at, func(i, j int) bool { return at[i] < at[j] })
+	slices.Sort(at)
 	return at
 }
 

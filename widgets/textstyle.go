@@ -155,7 +155,7 @@ func (t TextStyle) shorten(line string, width float32) string {
 // longestWord returns the widest word of a text.
 func longestWord(text string) string {
 	longest, width := "", float32(0)
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		if w := measure(word, probeSize, true); w > width {
 			longest, width = word, w
 		}

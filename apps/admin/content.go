@@ -259,8 +259,7 @@ func (e *editor) rotate(ctx context.Context, f signage.File) content.ImportedFil
 }
 
 func uploadFailure(err error) phrase.Text {
-	var refused *cluster.RefusedError
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok {
 		return phrase.T("refusal." + refused.Code)
 	}
 	return phrase.T("editor.not_uploaded")

@@ -47,8 +47,7 @@ func readOfficeFile(i setup.ReadFile) setup.FileRead {
 	}
 
 	// Each mistake is shown with the text of its line.
-	var mistakes config.Mistakes
-	if errors.As(err, &mistakes) {
+	if mistakes, ok := errors.AsType[config.Mistakes](err); ok {
 		text, _ := readHead(path, listimport.MaxBytes)
 		lines := strings.Split(plaintext.Decode(string(text)), "\n")
 		for _, m := range mistakes {
@@ -80,8 +79,7 @@ func readList(path string, data []byte) setup.FileRead {
 	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
 		read.Sample = ambiguous.Sample
 	}
-	var why listimport.FileError
-	if errors.As(err, &why) {
+	if why, ok := errors.AsType[listimport.FileError](err); ok {
 		read.Errors = []setup.FileError{{Messages: []phrase.Text{phrase.T(string(why))}}}
 	}
 	return read

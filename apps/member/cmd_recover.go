@@ -88,8 +88,7 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 func surveyOffice(ctx context.Context, s settings, cfg member.Config) (member.Knowledge, map[machines.ID]cluster.Stored, error) {
 	// The first result describes damage that Mend has repaired, which does not hinder a recovery.
 	_, err := member.Mend(cfg.Dir, func(order string) error { return inChildProcess(ctx, cfg.Dir, order) })
-	var inaccessible *member.Fault
-	if errors.As(err, &inaccessible) {
+	if inaccessible, ok := errors.AsType[*member.Fault](err); ok {
 		return member.Knowledge{}, nil, inaccessible
 	}
 	if err != nil {

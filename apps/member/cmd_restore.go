@@ -84,8 +84,7 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		Anyway:    anyway,
 		Silent:    func(names []string) { unreachable = names },
 	})
-	var remains *cluster.RemainsError
-	if errors.As(err, &remains) {
+	if remains, ok := errors.AsType[*cluster.RemainsError](err); ok {
 		return withAlternative(remains)
 	}
 	if err != nil {

@@ -300,8 +300,7 @@ func TestGarbledNewcomersHarmNobody(t *testing.T) {
 			_, err := receive(c, kindCredentials, &Credentials{})
 			if m.kind == kindShortCode && CodeOf(err) == Misunderstood {
 				// The member's share may have come first.
-				var r *Refusal
-				if !errors.As(err, &r) {
+				if _, ok := errors.AsType[*Refusal](err); !ok {
 					t.Error(err)
 				}
 				continue

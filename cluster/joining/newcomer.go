@@ -285,8 +285,7 @@ func (n Newcomer) dialTLS(ctx context.Context, address string, trust func(tls.Co
 	}
 
 	raw.Close()
-	var r *Refusal
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*Refusal](err); ok {
 		return nil, r
 	}
 	return nil, Refuse(NobodyThere, address, err)

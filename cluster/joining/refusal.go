@@ -72,8 +72,7 @@ func Refuse(code Code, what string, err error) *Refusal { return &Refusal{code, 
 
 // CodeOf returns the code of the Refusal in err, or OfficeBusy if there is none.
 func CodeOf(err error) Code {
-	var r *Refusal
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*Refusal](err); ok {
 		return r.Code
 	}
 	return OfficeBusy

@@ -27,8 +27,7 @@ import (
 
 // refusalOf returns the code of a refusal, the text of any other error, or "" for nil.
 func refusalOf(err error) string {
-	var refused *cluster.RefusedError
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok {
 		return refused.Code
 	}
 	if err != nil {

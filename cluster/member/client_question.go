@@ -46,11 +46,9 @@ func (m *Member) onQuestion(client *clientConn, f cluster.Frame, reply func(clus
 		return
 	}
 
-	m.answering.Add(1)
-	go func() {
-		defer m.answering.Done()
+	m.answering.Go(func() {
 		reply(replyFor(handler.Answer(m.ctx, from, question.Asked)))
-	}()
+	})
 }
 
 // replyFor turns a handler's result and error into the reply that is sent to the client.

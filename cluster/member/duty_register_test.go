@@ -30,7 +30,7 @@ func TestALevelIsRaisedWhenAllHaveIt(t *testing.T) {
 			{"windows have it, or were removed", machines.State{Office: "o", Machines: []machines.Machine{member(office.Level), window(office.Level), scrapped}}, true},
 			{"it is active", machines.State{Office: "o", Level: office.Level, Machines: []machines.Machine{member(office.Level)}}, false},
 		} {
-			if c := c; (levelDuty(&c.s) != nil) != c.due {
+			if (levelDuty(&c.s) != nil) != c.due {
 				t.Errorf("%s: due is %v", c.what, !c.due)
 			}
 		}

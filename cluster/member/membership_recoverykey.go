@@ -272,8 +272,7 @@ func (a *keyAdmission) whileOfficeWorks(ctx context.Context, steps ...func(conte
 
 	for _, step := range steps {
 		if err := step(ctx); err != nil {
-			var refusal *joining.Refusal
-			if errors.As(context.Cause(ctx), &refusal) {
+			if refusal, ok := errors.AsType[*joining.Refusal](context.Cause(ctx)); ok {
 				return refusal
 			}
 			return err

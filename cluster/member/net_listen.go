@@ -80,8 +80,7 @@ func openPort(cfg Config) (*port, error) {
 // rather than wait for a name server.
 func listen(via cluster.Network, address string) (net.Listener, error) {
 	listener, err := via.Listen(address)
-	var dnsErr *net.DNSError
-	if errors.As(err, &dnsErr) {
+	if _, ok := errors.AsType[*net.DNSError](err); ok {
 		return listenEverywhere(via, address)
 	}
 	return listener, err
@@ -151,11 +150,7 @@ func (m *Member) followAddress(ctx context.Context) {
 func (p *port) serve(serveWindow func(*tls.Conn), isMember func(machine string) bool) {
 	p.serveWindow = serveWindow
 	p.isMember = isMember
-	p.handlers.Add(1)
-	go func() {
-		defer p.handlers.Done()
-		p.accept()
-	}()
+	p.handlers.Go(p.accept)
 }
 
 // accept accepts connections until the port is closed, and serves each in its own goroutine.

@@ -19,8 +19,7 @@ import (
 func startLikeProgram(o *clustertest.Office, id string) error {
 	dir := o.Dir(id)
 	_, err := member.Mend(dir, func(order string) error { return member.DoOrder(order, dir) })
-	var closed *member.Fault
-	if errors.As(err, &closed) {
+	if closed, ok := errors.AsType[*member.Fault](err); ok {
 		return closed
 	}
 	if err != nil {

@@ -208,7 +208,7 @@ func (s *Script) issue(groups []string) queue.Command {
 // parseNeeds parses a comma-separated list of needs.
 func parseNeeds(text string) []queue.Need {
 	list := []queue.Need{}
-	for _, one := range strings.Split(text, ",") {
+	for one := range strings.SplitSeq(text, ",") {
 		list = append(list, queue.Need(one))
 	}
 	return list

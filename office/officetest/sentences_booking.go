@@ -93,7 +93,7 @@ var bookingSentences = []sentence{
 
 // bookingsOf returns the IDs for names such as "ola and piotr". Each holder has one booking, whose token is the name.
 func bookingsOf(names string) (ids []booking.ID) {
-	for _, name := range strings.Fields(strings.ReplaceAll(names, " and ", " ")) {
+	for name := range strings.FieldsSeq(strings.ReplaceAll(names, " and ", " ")) {
 		ids = append(ids, booking.Token(name).ID())
 	}
 	return ids

@@ -198,7 +198,7 @@ var countedService = regexp.MustCompile(`^(\d+) ([a-z-]+)$`)
 
 // parseReport parses a clerk's report of a visit, whose parts are separated by semicolons.
 func parseReport(text string) (done []queue.Done, outcome queue.Outcome, note queue.Sealed) {
-	for _, part := range strings.Split(text, "; ") {
+	for part := range strings.SplitSeq(text, "; ") {
 		switch {
 		case part == "could be done":
 			outcome = queue.CouldBeDone
@@ -210,7 +210,7 @@ func parseReport(text string) (done []queue.Done, outcome queue.Outcome, note qu
 			note = parseNote(strings.TrimPrefix(part, "note "))
 		}
 
-		for _, one := range strings.Split(part, ", ") {
+		for one := range strings.SplitSeq(part, ", ") {
 			if words := countedService.FindStringSubmatch(one); words != nil {
 				n, _ := strconv.Atoi(words[1])
 				done = append(done, queue.Done{Service: plan.ServiceID(words[2]), Count: n})

@@ -36,8 +36,8 @@ func TestACapturedStateStaysAsItWas(t *testing.T) {
 func references(path string, t reflect.Type) (paths []string) {
 	switch t.Kind() {
 	case reflect.Struct:
-		for i := range t.NumField() {
-			paths = append(paths, references(path+"."+t.Field(i).Name, t.Field(i).Type)...)
+		for field := range t.Fields() {
+			paths = append(paths, references(path+"."+field.Name, field.Type)...)
 		}
 	case reflect.Array:
 		return references(path, t.Elem())

@@ -225,7 +225,7 @@ func (b workbook) headerRow(name string, y int, t screen.Table) error {
 // further lines if it is longer than a whole line.
 func linesOf(text string, letters int) int {
 	lines, left := 0, 0
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		n := utf8.RuneCountInString(word)
 		if n > left {
 			lines += 1 + n/(letters+1)

@@ -114,7 +114,7 @@ func (f *frame) fitsMessage(note screen.Item) bool {
 
 // alertParts divides a long text among screens.
 func (f *frame) alertParts(text string) (parts []screen.Item) {
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		// Add the word to the last screen if it fits there. Otherwise it begins a new screen.
 		if last := len(parts) - 1; last >= 0 {
 			longer := parts[last]

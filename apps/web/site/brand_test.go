@@ -16,7 +16,7 @@ import (
 
 func TestPagesHaveTheirContrastInAnyColour(t *testing.T) {
 	for _, colour := range brandtest.Colours(200) {
-		for _, scheme := range strings.Split(brandStyle(brand.ParseColour(colour)), "@media") {
+		for scheme := range strings.SplitSeq(brandStyle(brand.ParseColour(colour)), "@media") {
 			of := map[string]color.RGBA{}
 			for _, found := range colourVariable.FindAllStringSubmatch(scheme, -1) {
 				of[found[1]] = color.RGBA(brand.ParseColour(found[2]))

@@ -24,8 +24,8 @@ func untranslate(v reflect.Value) {
 	case isName && n.PL != "":
 		v.Set(reflect.ValueOf(plan.Names{PL: n.PL + ownWord}))
 	case v.Kind() == reflect.Struct:
-		for i := range v.NumField() {
-			untranslate(v.Field(i))
+		for _, field := range v.Fields() {
+			untranslate(field)
 		}
 	case v.Kind() == reflect.Slice:
 		for i := range v.Len() {

@@ -2,6 +2,7 @@ package site
 
 import (
 	"html"
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -47,9 +48,7 @@ func TestAnotherLanguageKeepsWhatWasTyped(t *testing.T) {
 			{r.open("/t/"), url.Values{"code": {"BKDF"}}},
 		} {
 			form := url.Values{"do": {"translate"}}
-			for name, values := range c.typed {
-				form[name] = values
-			}
+			maps.Copy(form, c.typed)
 			got := r.request(http.MethodPost, html.UnescapeString(ukrainianButton.FindStringSubmatch(c.page.body)[1]), form)
 			got.says(200, `<html lang="uk"`).lacks("error-summary")
 			for _, values := range c.typed {

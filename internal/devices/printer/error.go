@@ -39,8 +39,7 @@ func ConditionOf(err error) Condition {
 	if err == nil {
 		return printerstate.OK
 	}
-	var e *Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Condition
 	}
 	return printerstate.Unknown

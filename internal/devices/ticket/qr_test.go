@@ -31,7 +31,7 @@ func scan(t *testing.T, m image.Image) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hard := map[gozxing.DecodeHintType]interface{}{gozxing.DecodeHintType_TRY_HARDER: true}
+	hard := map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true}
 	found, err := qrcode.NewQRCodeReader().Decode(bits, hard)
 	if err != nil {
 		return "nothing: " + err.Error()

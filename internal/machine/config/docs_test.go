@@ -52,7 +52,7 @@ func TestEveryKeyIsDocumented(t *testing.T) {
 			t.Errorf("%s: only %d lists of keys, want at least 4", list, len(found))
 		}
 		for _, m := range found {
-			for _, key := range strings.Split(m[1], ", ") {
+			for key := range strings.SplitSeq(m[1], ", ") {
 				if !strings.Contains(text, "`"+key+"`") && !strings.Contains(text, key+":") && !betweenDays(key) {
 					t.Errorf("%s says nothing of %q", file, key)
 				}

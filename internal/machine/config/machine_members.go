@@ -152,7 +152,7 @@ func parseAddress(v value) string {
 
 // SplitAddresses splits members' addresses at commas, and adds the default port where there is none.
 func SplitAddresses(text string) (all []string) {
-	for _, address := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+	for address := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
 		if _, _, err := net.SplitHostPort(address); err != nil {
 			address = net.JoinHostPort(strings.Trim(address, "[]"), defaultPort)
 		}

@@ -54,8 +54,7 @@ func readFailure(err error) phrase.Text {
 	case errors.Is(err, fs.ErrPermission):
 		return phrase.T("mistake.no_permission")
 	}
-	var path *fs.PathError
-	if errors.As(err, &path) {
+	if path, ok := errors.AsType[*fs.PathError](err); ok {
 		err = path.Err
 	}
 	return phrase.T("mistake.unreadable", "Reason", err.Error())

@@ -132,8 +132,7 @@ var adviceByCode = map[joining.Code]string{
 
 // WithAdvice adds advice to a refusal to join. It returns any other error, or nil, unchanged.
 func WithAdvice(err error) error {
-	var r *joining.Refusal
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*joining.Refusal](err); ok {
 		return fmt.Errorf("%w\n%s", err, adviceByCode[r.Code])
 	}
 	return err

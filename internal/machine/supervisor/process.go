@@ -69,8 +69,7 @@ func (s supervised) end(data string) {
 
 // problemOf returns the problem that a process's exit status reports.
 func problemOf(err error) feed.Trouble {
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		return TroubleOf(exit.ExitCode())
 	}
 	return feed.NoTrouble // a requested stop

@@ -146,7 +146,7 @@ func TestACutTableHasSharesOnlyOfItsTotal(t *testing.T) {
 
 func TestAChartThatCannotBeReadIsItsTable(t *testing.T) {
 	rows := []string{"Bilet;2022;2023;2024;2025;2026", "Normalny;76;102;110;111;117"}
-	for _, name := range strings.Fields("Ulgowy Dobowy Nocny Szkolny Rodzinny Grupowy") {
+	for name := range strings.FieldsSeq("Ulgowy Dobowy Nocny Szkolny Rodzinny Grupowy") {
 		rows = append(rows, name+";b.d.;b.d.;b.d.;b.d.;b.d.")
 	}
 	slides := sample{content: sheetOf(signage.Chart, signage.Bars, "", "Bilety", rows...)}.slides(landscape, signage.Polish)

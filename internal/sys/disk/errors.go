@@ -20,8 +20,7 @@ const (
 
 // Classify returns the class of an error.
 func Classify(err error) ErrorClass {
-	var remote *remoteError
-	if errors.As(err, &remote) {
+	if remote, ok := errors.AsType[*remoteError](err); ok {
 		return remote.class
 	}
 

@@ -212,7 +212,7 @@ func TestShortSentences(t *testing.T) {
 // words counts what a reader reads: a lone dash is not a word.
 func words(sentence string) int {
 	n := 0
-	for _, field := range strings.Fields(sentence) {
+	for field := range strings.FieldsSeq(sentence) {
 		if strings.ContainsFunc(field, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
 			n++
 		}

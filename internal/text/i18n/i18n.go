@@ -15,6 +15,7 @@
 package i18n
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -96,9 +97,7 @@ func Has(key string) bool { return Translate(Fallback, key, 0, nil) != key }
 // templateData returns the values for a text's template: with, and n as Count.
 func templateData(n int, with map[string]string) map[string]string {
 	all := map[string]string{"Count": strconv.Itoa(n)}
-	for name, value := range with {
-		all[name] = value
-	}
+	maps.Copy(all, with)
 	return all
 }
 

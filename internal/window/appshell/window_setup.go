@@ -75,9 +75,8 @@ func ShowStartupError(a fyne.App, lang string, err error) (canStart bool) {
 		problem = feed.DataInaccessible
 	}
 	text := i18n.Translate(lang, "trouble."+string(problem), 0, nil) + "\n\n" + err.Error()
-	var mistakes config.Mistakes
 
-	if errors.As(err, &mistakes) {
+	if mistakes, ok := errors.AsType[config.Mistakes](err); ok {
 		text = mistakes.Localize(lang)
 	}
 

@@ -117,7 +117,7 @@ func (e *etcd) times(format string, args ...any) ([]time.Duration, error) {
 	}
 
 	var list []time.Duration
-	for _, word := range strings.Fields(line) {
+	for word := range strings.FieldsSeq(line) {
 		us, err := strconv.Atoi(word)
 		if err != nil {
 			return nil, err

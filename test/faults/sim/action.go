@@ -156,10 +156,9 @@ func (site *Site) replace(old machines.Machine) {
 // revoke removes a machine from the office as the manager would, and counts the removal or the refusal.
 func (site *Site) revoke(id machines.ID) error {
 	err := site.sendAsManager(machines.RevokeMachine{Machine: id})
-	var refusal *queue.Refusal
 	if err == nil {
 		site.totals.Actions[ComputerRemoved]++
-	} else if errors.As(err, &refusal) {
+	} else if _, ok := errors.AsType[*queue.Refusal](err); ok {
 		site.totals.Actions[RemovalRefused]++
 	}
 	return err

@@ -109,7 +109,7 @@ func TestMistakesAreFound(t *testing.T) {
 		"apps/desk/main.go has no case for internal/ui/signin.Prove", "apps/hall/main.go has no default",
 		"apps/admin/main.go has no case for any",
 	}
-	for _, name := range strings.Fields("inList appended returned passed inField assigned declared converted") {
+	for name := range strings.FieldsSeq("inList appended returned passed inField assigned declared converted") {
 		wanted = append(wanted, "apps/admin/main.go has no case for apps/admin/flow/staff."+name)
 	}
 	for _, want := range wanted {

@@ -2,6 +2,7 @@ package answers
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -121,9 +122,7 @@ func (o *mixedTown) compareWaiting(id queue.TicketID, fresh channels) (way, bool
 	if card := o.ticketCard(id); readWay(card).stays || len(readWay(card).rooms) > 0 {
 		said["ticket's card"] = card
 	}
-	for name, text := range fresh {
-		said[name] = text
-	}
+	maps.Copy(said, fresh)
 	o.checkNeedsAreMet(t, said)
 	return o.agreeOnWay(t.Number(), "scanner", said), true
 }

@@ -30,7 +30,7 @@ var conditions = []string{"person", "name", "machine", "desk", "ticket", "kind",
 // splitConditions splits a filter into conditions. A value may contain spaces and equals signs:
 // "name=Anna Nowak desk=d3" has two conditions.
 func splitConditions(filter string) (list []string) {
-	for _, word := range strings.Fields(filter) {
+	for word := range strings.FieldsSeq(filter) {
 		name, _, _ := strings.Cut(word, "=")
 		if n := len(list); n > 0 && !slices.Contains(conditions, name) {
 			list[n-1] += " " + word

@@ -51,8 +51,7 @@ func TestEveryFieldOfThePlanHasWords(t *testing.T) {
 			look(of.Elem())
 		case of.Kind() == reflect.Struct && !seen[of] && of != reflect.TypeFor[plan.Rules]() && !of.Implements(reflect.TypeFor[encoding.TextMarshaler]()): // rules have texts of their own
 			seen[of] = true
-			for i := range of.NumField() {
-				f := of.Field(i)
+			for f := range of.Fields() {
 				name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 				if name == "" {
 					name = f.Name

@@ -122,7 +122,7 @@ func sharedWords(a signage.Announcement, chosen []signage.Announcement) (most in
 // wordsOfTitleIn counts the words of one announcement's title that another has in its title or text.
 func wordsOfTitleIn(a, other signage.Announcement) (count int) {
 	text := wordsOf(other)
-	for _, word := range strings.Fields(title(a)) {
+	for word := range strings.FieldsSeq(title(a)) {
 		if !isStockWord(word) && hasWordOf(text, word) {
 			count++
 		}

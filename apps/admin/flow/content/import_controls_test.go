@@ -37,7 +37,7 @@ func TestChoosingColumns(t *testing.T) {
 	drop(w, "Wyniki.xlsx")
 	w.Pick("shown_columns", "Q")
 	w.WantText("Limit kolumn to 16")
-	for _, column := range strings.Fields("B C D E F G H I J K L M N O P A") {
+	for column := range strings.FieldsSeq("B C D E F G H I J K L M N O P A") {
 		w.Pick("shown_columns", column)
 	}
 	w.WantText("co najmniej jedną")

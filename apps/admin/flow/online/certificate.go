@@ -271,7 +271,7 @@ func parseListen(typed, host string) string {
 // parseProxies parses a list of addresses and networks, such as "10.0.0.5, 10.1.0.0/16". It returns
 // nil for anything else, and for a network that contains every address.
 func parseProxies(typed string) (all []netip.Prefix) {
-	for _, word := range strings.Fields(strings.NewReplacer(",", " ", ";", " ").Replace(typed)) {
+	for word := range strings.FieldsSeq(strings.NewReplacer(",", " ", ";", " ").Replace(typed)) {
 		network, err := netip.ParsePrefix(word)
 		if addr, addrErr := netip.ParseAddr(word); addrErr == nil { // a single address is a network of one
 			network, err = addr.Unmap().Prefix(addr.Unmap().BitLen())

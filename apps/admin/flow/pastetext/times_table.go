@@ -42,7 +42,7 @@ func isBareFigures(match timescan.Match) bool {
 // the points of an agenda.
 func withoutOtherFigures(text string, matches []timescan.Match) []timescan.Match {
 	hasTimes := map[int]bool{} // by column
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		cells := strings.Split(line, ";")
 		for column, cell := range cells {
 			if len(cells) > 1 && (isOnlyTime(cell) || ofTimes.MatchString(cell)) {

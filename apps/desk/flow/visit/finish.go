@@ -105,7 +105,7 @@ func nextOutcome(w part.Env) {
 // given is false if the text has no number.
 func splitCount(typed string) (words string, n int, given bool) {
 	var rest []string
-	for _, word := range strings.Fields(typed) {
+	for word := range strings.FieldsSeq(typed) {
 		// Atoi alone would also accept "-2" and "+2".
 		if i, err := strconv.Atoi(word); err == nil && unicode.IsDigit([]rune(word)[0]) {
 			n = min(i, maxServiceCount)

@@ -40,7 +40,7 @@ func Attached(root string) []Printer {
 // The keys may also be spelt out.
 func nameOf(id string) string {
 	var maker, model string
-	for _, part := range strings.Split(id, ";") {
+	for part := range strings.SplitSeq(id, ";") {
 		key, value, _ := strings.Cut(part, ":")
 		switch strings.ToUpper(strings.TrimSpace(key)) {
 		case "MFG", "MANUFACTURER":

@@ -52,8 +52,8 @@ func HomeTeam(g signage.Grid, office string) (label string) {
 	bestScore := 0
 	for i := range g.Rows {
 		score := 0
-		for _, word := range strings.Fields(normalize(labelOf(g, i))) {
-			for _, town := range strings.Fields(normalize(office)) {
+		for word := range strings.FieldsSeq(normalize(labelOf(g, i))) {
+			for town := range strings.FieldsSeq(normalize(office)) {
 				prefix := 0
 				for prefix < min(len(word), len(town)) && word[prefix] == town[prefix] {
 					prefix++

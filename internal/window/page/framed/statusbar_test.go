@@ -15,7 +15,7 @@ import (
 // folding returns a page with as many entries as the manager has, of which the last four fold.
 func folding() page.Page {
 	p := services(40, 0)
-	for _, name := range strings.Fields("A B C D E F G H I J K L") {
+	for name := range strings.FieldsSeq("A B C D E F G H I J K L") {
 		p.Frame.NavItems = append(p.Frame.NavItems, page.NavItem{Item: item(name, ""), Folds: name >= "I"})
 	}
 	p.Frame.NavItems[len(p.Frame.NavItems)-1].Value = "F6"
