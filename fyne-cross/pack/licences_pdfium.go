@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 )
 
-// pdfiumModule, with which Management converts PDF files, contains PDFium 8165 as WebAssembly, but
+// pdfiumModule, with which Management converts PDF files, contains PDFium 8193 as WebAssembly, but
 // not its licences. They are read from pdfiumPackage, conda-forge's package of PDFium 7713.
-var pdfiumModule = module{Path: "github.com/klippa-app/go-pdfium", Version: "v1.21.5"}
+var pdfiumModule = module{Path: "github.com/klippa-app/go-pdfium", Version: "v1.22.0"}
 
 const (
 	pdfiumPackage = "pypdfium2=5.6.0=py314h0f05182_0"
