@@ -61,6 +61,7 @@ func (o *benchOffice) timeFourCalls(d *lab.Display, withPoster bool) {
 			o.issue(desk.Services[0])
 		}
 		o.awaitCalls(d, nil, withPoster)
+		letPictureShift()
 		numbers := make([]string, len(rushDesks))
 		// The lights blink for some seconds, so the last change has them as they stay.
 		changes, err := watch.Time(func() error { return o.callAtOnce(numbers) }, 2*time.Second)
@@ -75,6 +76,20 @@ func (o *benchOffice) timeFourCalls(d *lab.Display, withPoster bool) {
 	took.report(o.b)
 	if slices.Max(took["picture"]) >= time.Second {
 		o.b.Errorf("four calls took %v to appear, want under a second", took["picture"])
+	}
+}
+
+// letPictureShift waits if the display is about to move its picture, as it does every five minutes
+// against burn-in. That changes the count of lit pixels, so the calls would seem to appear only then.
+func letPictureShift() {
+	const (
+		period = 5 * time.Minute
+		round  = 10 * time.Second // the blinking, and the quiet after it
+	)
+
+	next := time.Now().Add(-time.Second).Truncate(period).Add(period)
+	if time.Until(next) < round {
+		time.Sleep(time.Until(next) + time.Second)
 	}
 }
 
