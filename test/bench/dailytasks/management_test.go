@@ -80,10 +80,12 @@ func BenchmarkDiaryWeek(b *testing.B) {
 	})
 }
 
-// BenchmarkDiaryLetter types the first letter of a search in that diary, which matches the most.
+// BenchmarkDiaryLetter types the first letter of a search in that diary, which matches the most. It
+// searches next week, because the shape "full" has no appointment today.
 func BenchmarkDiaryLetter(b *testing.B) {
 	eachOffice(b, func(b *testing.B, o *testOffice) {
-		m := measureInput(b, openManagement(o).at(section.Appointments), page.Typed{ID: diary.SearchID, Text: "S"})
+		nextWeek := openManagement(o).at(section.Appointments).after(page.Pressed{ID: diary.LaterID})
+		m := measureInput(b, nextWeek, page.Typed{ID: diary.SearchID, Text: "S"})
 		m.wantRows(b, diary.GridID, 1)
 	})
 }
