@@ -17,6 +17,7 @@ var logRows = []row{
 	clusterRow("pause after the leader shuts down, median", "HandOver", "ms", "etcd"),
 	clusterRow("pause after the leader is killed, median", "FailOver/median", "ms", "etcd"),
 	clusterRow("pause after the leader is killed, longest", "FailOver/longest", "ms", "etcd"),
+	clusterRow("pause after the leader loses power, median", "PowerCut", "ms", "etcd"),
 	clusterRow("member start after 100,000 commands", "Restart", "ms", ""),
 	clusterRow("leader of five: idle CPU", "IdleLeader", "%core", "etcd"),
 	clusterRow("leader of five: idle memory", "IdleLeader", "MB", "etcd"),
