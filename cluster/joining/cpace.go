@@ -1,3 +1,5 @@
+//lint:file-ignore SA1019 Computers of the previous release join with P-256, so another group would need a new protocol.
+
 package joining
 
 import (

@@ -1,3 +1,5 @@
+//lint:file-ignore SA1019 The test vectors of CPace are for P-256.
+
 package joining
 
 import (
