@@ -396,6 +396,30 @@ func TestAWaitingNumberIsNotGivenOnTheFalseMorning(t *testing.T) {
 	o.wantQueue("2026-11-23", "A001", "A002")
 }
 
+// The false morning begins at 1 like any other, so it may repeat the number of a finished visit.
+func TestANumberThatTheFalseMorningRepeatsCallsOnlyItsNewHolder(t *testing.T) {
+	o := newLedOffice(t)
+	o.setClock(november(23, 15, 0))
+	o.take("id-card")
+	o.serveNext()
+	o.take("id-card")
+	o.runUntil(november(23, 15, 20))
+	o.setClock(november(24, 8, 10))
+	o.take("id-card")
+
+	o.setClock(november(23, 15, 22))
+	o.wantQueue("2026-11-23", "A002", "A001")
+	o.serveNext()
+	o.wantQueue("2026-11-23", "A001")
+	o.serveNext()
+	o.wantQueue("2026-11-23")
+
+	o.runUntil(november(24, 9, 0))
+	if sealed := o.sealedDays(); sealed != "23:3" {
+		t.Errorf("%q are sealed, want Monday with all three tickets", sealed)
+	}
+}
+
 func TestEveryKindOfTicketReturns(t *testing.T) {
 	o := newLedOffice(t)
 	o.setClock(november(23, 12, 0))
