@@ -232,8 +232,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	hall.refuses("Another machine has joined", "join", "-invitation", text)
 
 	// Join with the short code and a comparison of digits.
-	inviting = back.start("invite", "-name", "hall", "-role", "hall")
-	back.says(inviting, "information screen.* -keeps-log=false")
+	inviting = back.start("invite", "-name", "hall", "-role", "hall", "-keeps-log=true")
 	code, at := back.says(inviting, "Code: ([0-9A-Z-]+)"), back.says(inviting, "At: (\\S+)")
 	hall.refuses("typing mistake", "join", "-code", code[:len(code)-1]+"U", "-at", at)
 	joining := hall.start("join", "-code", code, "-at", at)

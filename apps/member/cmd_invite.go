@@ -2,9 +2,9 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -14,15 +14,18 @@ import (
 	"okienko/office/machines"
 )
 
-// displayKeepsLog explains the default for a display, since the command does not know its purpose. It
-// is a YAML comment, so that it does no harm if it is copied into an answer file.
-const displayKeepsLog = "# This display will keep the office's log. For an information screen, or a display in another building, invite it with -keeps-log=false."
+// errDisplayUndecided refuses to guess whether a display stores the office's data. A queue display is
+// often one of the three computers that let an office survive a failure, whereas an information
+// screen may hang where anybody can carry it away.
+var errDisplayUndecided = errors.New("say whether this display stores the office's data: " +
+	"use -keeps-log=true for a queue display that stays on in the office, " +
+	"or -keeps-log=false for an information screen or a display in another building")
 
 // invite invites another machine and waits until it has joined or the invitation has expired.
 func invite(flags *flag.FlagSet) func(context.Context, string) error {
 	name := flags.String("name", "", "the new machine's `name`, as staff will see it (required)")
 	role := flags.String("role", string(machines.Desk), "the new machine's `role`: kiosk, desk, hall, admin, editor or web")
-	keeps := flags.Bool("keeps-log", true, "make the machine a member, which stays on and stores the office's data; ignored for the roles editor and web")
+	keeps := flags.Bool("keeps-log", true, "make the machine a member, which stays on and stores the office's data; must be given for a display in a public place, and is ignored for the roles editor and web")
 	places := flags.Int("places", 0, "print an answer file with which this `number` of machines can join within a day, each under its own name")
 	staffRoom := flags.Bool("staff-room", false, "with -role hall, let the member store the office's secrets; use it only if visitors cannot reach the machine")
 	as := asFlag(flags)
@@ -55,11 +58,10 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 			return fmt.Errorf("-places is %d: use a number from 1 to %d, and create another invitation for more machines", wanted.Places, machines.MaxPlaces)
 		case wanted.Places > 0 && wanted.Role == machines.Admin:
 			return fmt.Errorf("a manager's computer cannot join with -places, because it could invite others: omit -places, and invite each computer separately")
+		case wanted.Place == machines.PublicPlace && !isGiven(flags, "keeps-log"):
+			return errDisplayUndecided
 		}
 
-		if wanted.Role == machines.Hall && !isGiven(flags, "keeps-log") && !*staffRoom {
-			fmt.Fprintln(os.Stderr, displayKeepsLog)
-		}
 		return withSignedInClient(ctx, file, *as, func(client *cliClient, ctx context.Context) error {
 			return client.invite(ctx, wanted)
 		})

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"path/filepath"
 	"testing"
 
+	"okienko/cluster/joining"
 	"okienko/test/kit/suite"
 )
 
@@ -13,4 +15,29 @@ func TestARollOutThatCannotBeIsRefusedWithItsCause(t *testing.T) {
 	c.says(c.start("invite", "-name", "desks", "-places", "201"), "-places is 201: .* from 1 to 200")
 	c.says(c.start("invite", "-name", "desks", "-places", "-1"), "-places is -1: ")
 	c.says(c.start("invite", "-name", "managers", "-role", "admin", "-places", "2"), "manager's computer cannot join with -places")
+}
+
+func TestADisplayStoresTheLogOnlyIfTheInvitationSaysSo(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
+	t.Parallel()
+	c := newComputer(t, "back office")
+	c.must("new", "-anyway", "-empty", "-name", "back office", "-recovery-file", filepath.Join(c.dir, "paper"))
+	c.says(c.start("run"), "running")
+
+	c.refuses("-keeps-log=true for a queue display", "invite", "-name", "screens", "-role", "hall", "-places", "2")
+	c.refuses("-keeps-log=false for an information screen", "invite", "-name", "library", "-role", "hall")
+
+	for answer, storesLog := range map[string]bool{"-keeps-log=false": false, "-keeps-log=true": true, "-staff-room": true} {
+		display := newComputer(t, "display")
+		inviting := c.start("invite", "-name", "display "+answer, "-role", "hall", answer)
+		display.must("join", "-invitation", c.says(inviting, "(OKIENKO:[0-9A-Z-]+)"))
+
+		credentials, err := joining.FolderIn(filepath.Join(display.dir, "data")).Credentials()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if credentials.Keeps != storesLog {
+			t.Errorf("a display that is invited with %s stores the log: %t, want %t", answer, credentials.Keeps, storesLog)
+		}
+	}
 }

@@ -27,7 +27,7 @@ func TestTheStandByTakesOver(t *testing.T) {
 	back.must("new", "-anyway", "-name", "back office", "-recovery-file", paper)
 	voter := back.start("run")
 	back.says(voter, "running")
-	inviting := back.start("invite", "-name", "hall", "-role", "hall")
+	inviting := back.start("invite", "-name", "hall", "-role", "hall", "-keeps-log=true")
 	hall.must("join", "-invitation", back.says(inviting, "(OKIENKO:[0-9A-Z-]+)"))
 	standby := hall.start("run")
 	hall.works()

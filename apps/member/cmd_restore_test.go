@@ -75,10 +75,10 @@ func (c *computer) dayFile(seal history.Seal) []byte {
 	return file
 }
 
-// letIn joins other to c's office and starts it.
+// letIn joins other to c's office as a member, and starts it.
 func (c *computer) letIn(other *computer, role string, flags ...string) *program {
 	c.t.Helper()
-	inviting := c.start("invite", "-name", other.name, "-role", role)
+	inviting := c.start("invite", "-name", other.name, "-role", role, "-keeps-log=true")
 	other.must("join", append(flags, "-invitation", c.says(inviting, "(OKIENKO:[0-9A-Z-]+)"))...)
 	p := other.start("run")
 	other.says(p, "running")

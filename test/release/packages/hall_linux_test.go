@@ -24,7 +24,7 @@ func TestHallStartsAtOnceAndJoinsUnderItsFirstPage(t *testing.T) {
 	screen := m.lab.Attach(":7", "/proc/"+m.init+"/root/run/okienko/Xvfb_screen0", 1280, 720)
 	must(t, screen.WaitForText(soon(t), "welcome", label.Start(4, "welcome.code_lead")))
 
-	answers := server.run(asOkienko + "okienko-member invite -name halls -role hall -places 2" + machineFile)
+	answers := server.run(asOkienko + "okienko-member invite -name halls -role hall -keeps-log=true -places 2" + machineFile)
 	m.write("/etc/okienko/answers.yaml", answers+"\nhall:\n  hall: main\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
 	must(t, screen.WaitForText(soon(t), "hall", "Lesznowola"))
 	server.expect(clerkThere+"call", "B001 called")

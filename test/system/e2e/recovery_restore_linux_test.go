@@ -24,7 +24,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	o, stick := newTroubled(t, ""), t.TempDir()
 	ctx, program := o.ctx, o.program
 	o.kiosk = o.opens("kiosk", o.adds(o.file, "Wejscie", "kiosk", kioskSettings), kioskWidth, kioskHeight)
-	hall := o.opens("hall", o.adds(o.file, "Hol", "hall", "hall:\n  hall: main\n"), hallWidth, hallHeight)
+	hall := o.opens("hall", o.adds(o.file, "Hol", "hall", "hall:\n  hall: main\n", "-keeps-log=true"), hallWidth, hallHeight)
 	must(t, lab.UntilSettled(ctx, program, o.file, 3))
 	backsUp(t, ctx, program, "-to", stick, o.file)
 	o.addsFront(o.file)
