@@ -25,7 +25,7 @@ var errDisplayUndecided = errors.New("say whether this display stores the office
 func invite(flags *flag.FlagSet) func(context.Context, string) error {
 	name := flags.String("name", "", "the new machine's `name`, as staff will see it (required)")
 	role := flags.String("role", string(machines.Desk), "the new machine's `role`: kiosk, desk, hall, admin, editor or web")
-	keeps := flags.Bool("keeps-log", true, "make the machine a member, which stays on and stores the office's data; must be given for a display in a public place, and is ignored for the roles editor and web")
+	keeps := flags.Bool("keeps-log", true, "make the machine a member, which stays on and stores the office's data; -role hall needs =true or =false unless it has -staff-room, editor and web ignore it, and the other roles may omit it")
 	places := flags.Int("places", 0, "print an answer file with which this `number` of machines can join within a day, each under its own name")
 	staffRoom := flags.Bool("staff-room", false, "with -role hall, let the member store the office's secrets; use it only if visitors cannot reach the machine")
 	as := asFlag(flags)

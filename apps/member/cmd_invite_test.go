@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"okienko/cluster/joining"
@@ -30,7 +31,13 @@ func TestADisplayStoresTheLogOnlyIfTheInvitationSaysSo(t *testing.T) {
 	for answer, storesLog := range map[string]bool{"-keeps-log=false": false, "-keeps-log=true": true, "-staff-room": true} {
 		display := newComputer(t, "display")
 		inviting := c.start("invite", "-name", "display "+answer, "-role", "hall", answer)
-		display.must("join", "-invitation", c.says(inviting, "(OKIENKO:[0-9A-Z-]+)"))
+		advice := display.must("join", "-invitation", c.says(inviting, "(OKIENKO:[0-9A-Z-]+)"))
+		if strings.Contains(advice, "okienko-member run") != storesLog {
+			t.Errorf("a display that is invited with %s gets the advice %q", answer, advice)
+		}
+		if !storesLog {
+			display.refuses("no member to run", "run")
+		}
 
 		credentials, err := joining.FolderIn(filepath.Join(display.dir, "data")).Credentials()
 		if err != nil {

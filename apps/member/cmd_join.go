@@ -36,35 +36,40 @@ func join(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 
-		if err := joinWith(ctx, file, answerFile); err != nil {
+		creds, err := joinWith(ctx, file, answerFile)
+		if err != nil {
 			return err
 		}
-		fmt.Println("Start it with \"okienko-member run\", or open its window.")
+		if creds.Keeps {
+			fmt.Println("Start it with \"okienko-member run\", or open its window.")
+		} else {
+			fmt.Println("Open its window. This machine does not store the office's data, so it runs no member.")
+		}
 		return nil
 	}
 }
 
-// joinWith joins the office that the answer file names, and stores the new credentials. The system
-// service uses it too.
-func joinWith(ctx context.Context, file string, a config.AnswerFile) error {
+// joinWith joins the office that the answer file names, and stores and returns the new credentials.
+// The system service uses it too.
+func joinWith(ctx context.Context, file string, a config.AnswerFile) (joining.Credentials, error) {
 	request, err := enrol.NewRequest(a)
 	if err != nil {
-		return err
+		return joining.Credentials{}, err
 	}
 	m, err := readUnjoinedMachine(ctx, file, a.SetAside)
 	if err != nil {
-		return err
+		return joining.Credentials{}, err
 	}
 
 	creds, err := request.Send(ctx, m)
 	if err != nil {
-		return err
+		return joining.Credentials{}, err
 	}
 	if err := enrol.SaveCredentials(m, creds); err != nil {
-		return err
+		return joining.Credentials{}, err
 	}
 	fmt.Print(unappliedSettings(file, a.Settings))
-	return nil
+	return creds, nil
 }
 
 // unappliedSettings returns a notice that the answer file's settings were not applied, because

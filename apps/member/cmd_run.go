@@ -198,6 +198,9 @@ func runOnce(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
+	if !s.machine.Member {
+		return errors.New("this machine does not store the office's data, so it has no member to run: open its window instead")
+	}
 
 	if err = runConfigured(ctx, s, cfg); err != nil { // main prints it, too
 		logfile.Logger(logfile.Open(s.machine.Data, logName)).Error("the member ends", "error", err)

@@ -111,6 +111,8 @@ func (cmd subcommand) run(ctx context.Context, args []string) error {
 		return cmd.usageError(err)
 	case flags.NArg() == 0 && cmd.needsFile():
 		return cmd.usageError(errors.New("missing machine file"))
+	case flags.NArg() > 1 && (flags.Arg(0) == "true" || flags.Arg(0) == "false"):
+		return cmd.usageError(fmt.Errorf("unexpected argument %q: join it to its flag, as in -FLAG=%[1]s", flags.Arg(0)))
 	case flags.NArg() > 1 && cmd.needsFile():
 		return cmd.usageError(fmt.Errorf("unexpected argument %q: pass one machine file, after all flags", flags.Arg(1)))
 	}

@@ -27,6 +27,7 @@ func TestHelpIsNotAnError(t *testing.T) {
 		{"invite -rol kiosk door.yaml", "", "invite: flag provided but not defined: -rol"},
 		{"run", "", "run: missing machine file"},
 		{"invite door.yaml -role kiosk", "", `unexpected argument "-role"`},
+		{"invite -keeps-log false door.yaml", "", `unexpected argument "false": join it to its flag, as in -FLAG=false`},
 	} {
 		var stdout, stderr strings.Builder
 		p := exec.Command(os.Args[0], strings.Fields(c.args)...)

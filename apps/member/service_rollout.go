@@ -88,7 +88,7 @@ func (s *installedService) joinByAnswers(ctx context.Context) error {
 		return err
 	}
 
-	if err := joinWith(ctx, file, answers); err != nil {
+	if _, err := joinWith(ctx, file, answers); err != nil {
 		return err
 	}
 	s.log.Info("the machine has joined with the answer file")
