@@ -58,7 +58,7 @@ func TestUndoingOnlyTheOriginalsEndAsksAboutItsCorrection(t *testing.T) {
 	w.Press("publish")
 	w.Pick("items", "Bilet 10 zł")
 	w.Press("revert")
-	w.WantText("dwie wersje naraz: tę oraz „Bilet 12 zł”")
+	w.WantText("dwie wersje naraz: tę oraz nowszą, „Bilet 12 zł”")
 	equal(t, "the original stays for ever before the answer", w.Item("Bilet 10 zł").Live.ForEver, false)
 
 	w.Press("undo_publish")
@@ -73,7 +73,7 @@ func TestRestoringAnUndoneCorrectionAsksAboutItsOriginal(t *testing.T) {
 	w.Press("publish", "undo")
 	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
 	w.Press("revert")
-	w.WantText("dwie wersje naraz: tę oraz „Bilet 10 zł”")
+	w.WantText("dwie wersje naraz: tę oraz poprzednią, „Bilet 10 zł”")
 }
 
 func TestRestoringACorrectionWhoseOriginalStillEndsDoublesNothing(t *testing.T) {
