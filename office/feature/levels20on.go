@@ -53,4 +53,7 @@ const (
 
 	// NewDateStamps lets an editor stamp an event whose date has changed.
 	NewDateStamps = 20
+
+	// LinkedCorrections lets a correction that begins later name the item that it corrects.
+	LinkedCorrections = 20
 )

@@ -114,6 +114,8 @@ type SaveItem struct {
 	Retracts bool `json:"retracts,omitempty" level:"16"` // see ApproveItem
 
 	WordsFirst bool `json:"words_first,omitempty" level:"17"` // of what is submitted; see ApproveItem
+
+	Corrects ItemID `json:"corrects,omitempty" level:"20"` // of a new item; see Item.Corrects
 }
 
 // Kind names the command in the log.
@@ -142,7 +144,7 @@ func (c SaveItem) apply(s *State, queueState *queue.State, now queue.Moment) *qu
 		return refuse(SignageFull, "limit", strconv.Itoa(MaxItems))
 	}
 
-	item := Item{ID: c.Item, Unit: c.Unit}
+	item := Item{ID: c.Item, Unit: c.Unit, Corrects: c.Corrects}
 	if queueState.AtLevel(feature.ItemAuthors) {
 		item.Author = queueState.By.Person
 	}
@@ -174,6 +176,7 @@ func (c SaveItem) nextVersion(s *State, queueState *queue.State, item Item) (v V
 func (c SaveItem) check(s *State, queueState *queue.State, now queue.Moment) *queue.Refusal {
 	check := checkerAt(queueState)
 	check.id("item", string(c.Item))
+	check.text("corrects", string(c.Corrects), maxID)
 	check.require("unit", c.Revision != 0 || queueState.Plan.HasUnit(c.Unit))
 	check.require("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)
 	approvesInPart := len(c.For.All()) > 0 || c.WordsFirst

@@ -133,6 +133,9 @@ type Item struct {
 
 	Author string `json:"author,omitempty"` // who created it, from feature.ItemAuthors on and if sign-in is in use
 
+	// Corrects names the item whose later correction this one is. That item may have been erased.
+	Corrects ItemID `json:"corrects,omitempty"`
+
 	// These times are zero if the event has not happened, or happened before feature.PublicationTimes.
 	FirstPublished queue.Moment `json:"first_published,omitempty"`
 	TakenDown      queue.Moment `json:"taken_down,omitempty"` // when it last ceased to be published anywhere

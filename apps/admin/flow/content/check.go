@@ -77,7 +77,7 @@ func (ed *editor) wasSentAsItIs() bool {
 // pendingPrompts returns the prompts that have no answer yet, in the order in which they are asked.
 func (ed *editor) pendingPrompts() (all []textPrompt) {
 	// Cells and dates can change while the words stay, so these are always checked.
-	finders := []func() (textPrompt, bool){ed.webContactsPrompt, ed.movedEndPrompt, ed.handoverPrompt}
+	finders := []func() (textPrompt, bool){ed.webContactsPrompt, ed.movedEndPrompt, ed.gapPrompt, ed.doublingPrompt}
 	if !ed.wasSentAsItIs() {
 		finders = append(finders,
 			ed.mailBoilerplatePrompt, ed.wrongWeekdayPrompt, ed.closurePrompt, ed.warningStartPrompt,

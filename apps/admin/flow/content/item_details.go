@@ -335,13 +335,14 @@ func (pb *itemPages) itemButtons(item signage.Item) {
 	}
 }
 
-// canRepublish reports whether a withdrawn item can be published as it is.
+// canRepublish reports whether a withdrawn item can be published as it is. Otherwise it has to go
+// through the editor, which asks the necessary questions.
 func (ov *officeView) canRepublish(item signage.Item) bool {
 	if item.Draft.Missing() != "" || ov.hasEnded(item, item.Draft) {
 		return false
 	}
 	hidesOthersForEver := item.Draft.HidesOthers() && lacksEnd(item.Draft)
-	return !hidesOthersForEver
+	return !hidesOthersForEver && ov.doubledBy(item, item.Draft) == nil
 }
 
 // daysToNextYear returns by how many days an edition's dates must move to be whole years later and

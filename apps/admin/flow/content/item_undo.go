@@ -117,17 +117,10 @@ func (sn *sender) isUndoOutdated() bool {
 // undoWarning says what residents will see after the undo of an item.
 func (ov *officeView) undoWarning(id signage.ItemID) phrase.Text {
 	item, _ := ov.signage.Item(id)
-	other := ov.doubledByUndo(item)
-	if other == nil {
-		return phrase.T("editor.undo_publishes")
+	if other := ov.doubledByUndo(item); other != nil {
+		return ov.doublingWarning(item.Before.Live, other)
 	}
-
-	// A correction often keeps its title, so the title alone would not tell the two versions apart.
-	title := ov.localize(titleOf(other))
-	if other.Schedule.From > item.Before.Live.Schedule.From {
-		return phrase.T("editor.handover.undo_doubles_newer", "Title", title)
-	}
-	return phrase.T("editor.handover.undo_doubles_older", "Title", title)
+	return phrase.T("editor.undo_publishes")
 }
 
 // undoPage shows what an undo would publish. If units had different editions, they come in turn.

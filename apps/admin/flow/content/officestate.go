@@ -20,7 +20,7 @@ import (
 type officeView struct {
 	localTime
 	now         queue.Moment
-	level       int // the office's feature level, for the readers of tables and sources
+	level       int // the office's feature level
 	plan        *plan.Plan
 	days        plan.Days // opening days and hours, as the screens show them
 	signage     signage.State

@@ -7,37 +7,19 @@ import (
 	"okienko/office/signage"
 )
 
-// A later correction and its original are separate items (see publish_later.go). If the correction
-// is then moved or taken back, the original keeps its end. If only one of the two changes is undone,
-// both items are shown. This file tells the user so.
-//
-// Nothing stored links the two items. The original is the unit's item of the same kind whose last
-// change concerned only its schedule, and gave or took away an end just when the correction begins.
+// A later correction and its original are separate items (see publish_later.go), which
+// signage.Item.Corrects links. Changing one never changes the other. So a change can leave a gap
+// between the two, or show both at once. This file tells the user so.
 
-// wasRescheduled reports whether an item's last change left its published content as it was.
-func wasRescheduled(i signage.Item) bool {
-	return i.Live != nil && i.Before != nil && i.Before.Live != nil && sameContent(i.Before.Live, i.Live)
-}
-
-// handsOver reports whether an edition ends just when another of its kind begins.
-func handsOver(earlier, next *signage.Edition) bool {
-	end := earlier.Schedule.Until
-	return end != 0 && end == next.Schedule.From && earlier.Content.Kind == next.Content.Kind
-}
-
-// predecessor returns the published item that a planned item takes over from.
+// predecessor returns the original of a planned correction, if it ends just when the correction
+// begins.
 func (ov *officeView) predecessor(planned signage.Item) (signage.Item, bool) {
 	next := cmp.Or(planned.Live, planned.Draft)
-	if next == nil || next.Schedule.From <= ov.now {
+	original, _ := ov.signage.Item(planned.Corrects)
+	if next == nil || original.Live == nil || next.Schedule.From <= ov.now {
 		return signage.Item{}, false
 	}
-
-	for _, i := range ov.signage.Items {
-		if i.Unit == planned.Unit && wasRescheduled(i) && handsOver(i.Live, next) {
-			return i, true
-		}
-	}
-	return signage.Item{}, false
+	return original, original.Live.Schedule.Until == next.Schedule.From
 }
 
 // predecessorsEnd says when the item that a planned item takes over from ends, if there is one.
@@ -50,28 +32,6 @@ func (ov *officeView) predecessorsEnd(planned signage.Item) phrase.Text {
 	return phrase.T("editor.handover.ends", "Title", ov.localize(titleOf(earlier.Live)), "Day", day)
 }
 
-// handoverPrompt asks before a planned item gets another beginning, which leaves a gap after its
-// predecessor, or shows both at once.
-func (ed *editor) handoverPrompt() (textPrompt, bool) {
-	item, _ := ed.office.signage.Item(ed.buffer.Item)
-	earlier, found := ed.office.predecessor(item)
-	begins := ed.buffer.Edition.Schedule.From
-	if !found || begins == earlier.Live.Schedule.Until {
-		return textPrompt{}, false
-	}
-
-	effect := phrase.T("editor.handover.overlap")
-	if begins > earlier.Live.Schedule.Until {
-		effect = phrase.T("editor.handover.gap", "Day", ed.office.momentInSentence(begins, dayStart))
-	}
-	return textPrompt{
-		id:        "handover",
-		text:      ed.office.sentences(ed.office.predecessorsEnd(item), effect),
-		manualFix: dateMismatch{variant: ed.mainVariant(), field: "from"},
-		keepLabel: phrase.T("editor.handover.keep"),
-	}, true
-}
-
 // withPredecessorsEnd adds to the notice about a planned item, which has been taken back, that its
 // predecessor ends all the same.
 func (ov *officeView) withPredecessorsEnd(done phrase.Text, planned signage.Item) phrase.Text {
@@ -81,30 +41,97 @@ func (ov *officeView) withPredecessorsEnd(done phrase.Text, planned signage.Item
 	return done
 }
 
-// doubledByUndo returns the other version that would be shown together with an item after its undo.
-// That is its correction if the undo takes away the item's end, or its original if the undo restores
-// a correction for which the original no longer ends. It returns nil if there is none.
+// gapPrompt asks before a planned correction is postponed, which leaves a gap after its original.
+func (ed *editor) gapPrompt() (textPrompt, bool) {
+	item, _ := ed.office.signage.Item(ed.buffer.Item)
+	earlier, found := ed.office.predecessor(item)
+	begins := ed.buffer.Edition.Schedule.From
+	if !found || begins <= earlier.Live.Schedule.Until {
+		return textPrompt{}, false
+	}
+
+	gap := phrase.T("editor.handover.gap", "Day", ed.office.momentInSentence(begins, dayStart))
+	return textPrompt{
+		id:        "handover",
+		text:      ed.office.sentences(ed.office.predecessorsEnd(item), gap),
+		manualFix: dateMismatch{variant: ed.mainVariant(), field: "from"},
+		keepLabel: phrase.T("editor.handover.keep"),
+	}, true
+}
+
+// doublingPrompt asks before the edited item is shown together with its correction or its original.
+func (ed *editor) doublingPrompt() (textPrompt, bool) {
+	item, _ := ed.office.signage.Item(ed.buffer.Item)
+	edited := &ed.buffer.Edition
+	other := ed.office.doubledBy(item, edited)
+	if other == nil {
+		return textPrompt{}, false
+	}
+
+	field := "from"
+	if other.Schedule.From > edited.Schedule.From {
+		field = "until"
+	}
+	return textPrompt{
+		id:        "doubling",
+		text:      ed.office.doublingWarning(edited, other),
+		manualFix: dateMismatch{variant: ed.mainVariant(), field: field},
+		keepLabel: phrase.T("editor.handover.keep"),
+	}, true
+}
+
+// doubledByUndo is like doubledBy for the edition that an undo of the item would publish.
 func (ov *officeView) doubledByUndo(item signage.Item) *signage.Edition {
 	if item.Before == nil || item.Before.Live == nil {
 		return nil
 	}
-	restored := item.Before.Live
+	return ov.doubledBy(item, item.Before.Live)
+}
+
+// doubledBy returns the published edition of the item's correction or original that would be shown
+// together with next, a new edition of the item. It returns nil if there is none, or if the two items
+// overlap already, since the user has then answered the question.
+func (ov *officeView) doubledBy(item signage.Item, next *signage.Edition) *signage.Edition {
+	if item.ID == "" {
+		return nil
+	}
+
+	// A submitted correction overlaps its original until the original's end is approved too.
+	current := item.Live
+	if current == nil && item.Phase == signage.Submitted {
+		current = item.Draft
+	}
 
 	for _, other := range ov.signage.Items {
-		if other.ID == item.ID || other.Unit != item.Unit || other.Live == nil || ov.hasEnded(other, other.Live) {
-			continue
-		}
-
-		isCorrection := wasRescheduled(item) && handsOver(item.Live, other.Live) && outlasts(restored, other.Live)
-		isOriginal := item.Live == nil && wasRescheduled(other) && handsOver(other.Before.Live, restored) && outlasts(other.Live, restored)
-		if isCorrection || isOriginal {
+		isLinked := other.ID == item.Corrects || other.Corrects == item.ID
+		if isLinked && ov.overlap(next, other.Live) && !ov.overlap(current, other.Live) {
 			return other.Live
 		}
 	}
 	return nil
 }
 
-// outlasts reports whether an edition is still scheduled when the next one begins.
-func outlasts(earlier, next *signage.Edition) bool {
-	return earlier.Schedule.Until == 0 || earlier.Schedule.Until > next.Schedule.From
+// overlap reports whether two editions, which may be nil, are scheduled for the same time in the
+// future.
+func (ov *officeView) overlap(a, b *signage.Edition) bool {
+	if a == nil || b == nil {
+		return false
+	}
+	end := earlierEnd(a.Schedule.Until, b.Schedule.Until)
+	return end == 0 || end > max(ov.now, a.Schedule.From, b.Schedule.From)
+}
+
+// doublingWarning says from when two overlapping editions are both shown, and how to avoid that. A
+// correction often keeps its title, so the warning also says whether the other edition is the newer.
+func (ov *officeView) doublingWarning(own, other *signage.Edition) phrase.Text {
+	when := phrase.T("editor.handover.doubles_now")
+	if begins := max(own.Schedule.From, other.Schedule.From); begins > ov.now {
+		when = phrase.T("editor.handover.doubles_later", "Day", ov.momentInSentence(begins, dayStart))
+	}
+
+	title := ov.localize(titleOf(other))
+	if other.Schedule.From > own.Schedule.From {
+		return ov.sentences(when, phrase.T("editor.handover.other_newer", "Title", title))
+	}
+	return ov.sentences(when, phrase.T("editor.handover.other_older", "Title", title))
 }

@@ -3,6 +3,7 @@ package content
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
+	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -57,12 +58,16 @@ func (pb *editorPages) laterStartNote() {
 // new end. In this order, a refusal never ends the original without a successor.
 func (sv *saver) sendAsCopy(item signage.Item) {
 	ed := sv.editor
-	copied := ed.approval.orSubmitted(signage.SaveItem{
+	copied := signage.SaveItem{
 		Ref:     signage.Ref{Item: ed.ids.newID()},
 		Unit:    item.Unit,
 		Edition: ed.buffer.Edition,
 		Phase:   signage.Published,
-	})
+	}
+	if sv.office.level >= feature.LinkedCorrections {
+		copied.Corrects = item.ID
+	}
+	copied = ed.approval.orSubmitted(copied)
 	ended := ed.approval.orSubmitted(signage.SaveItem{Ref: item.Ref(), Edition: ed.endedForCopy(item), Phase: signage.Published})
 
 	fate := phrase.T("editor.original_ends", "Day", sv.office.momentInSentence(ended.Edition.Schedule.Until, dayEnd))

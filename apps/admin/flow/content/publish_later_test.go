@@ -5,20 +5,27 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/status/feed"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
 
 const week = 7 * 24 * time.Hour
 
-// correctFees publishes a notice without an end, and opens it as somebody to begin on 30 November.
-func correctFees(t *testing.T, who plan.PersonID) *window {
-	w := as(t, who)
-	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: "fees"}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
-		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: "Bilet 10 zł"}},
+// publishForEver publishes a notice without an end.
+func publishForEver(w *window, id signage.ItemID, title string) {
+	w.ApplyCommand(signage.SaveItem{Ref: signage.Ref{Item: id}, Unit: "gok", Phase: signage.Published, Edition: signage.Edition{
+		Content:  signage.Content{Kind: signage.Notice, Title: signage.Text{PL: title}},
 		Audience: signage.Audience{Units: []plan.UnitID{"gok"}},
 		ForEver:  true,
 	}})
+}
+
+// correctFees publishes a notice without an end, and opens it as somebody to begin on 30 November.
+func correctFees(t *testing.T, who plan.PersonID) *window {
+	w := as(t, who)
+	publishForEver(w, "fees", "Bilet 10 zł")
 	w.Edit("Bilet")
 	w.Type("from", "30.11")
 	return w
@@ -58,7 +65,8 @@ func TestUndoingOnlyTheOriginalsEndAsksAboutItsCorrection(t *testing.T) {
 	w.Press("publish")
 	w.Pick("items", "Bilet 10 zł")
 	w.Press("revert")
-	w.WantText("dwie wersje naraz: tę oraz nowszą, „Bilet 12 zł”")
+	w.WantText("Od 30 listopada mieszkańcy widzieliby dwie wersje naraz")
+	w.WantText("zdejmij nowszą, „Bilet 12 zł”")
 	equal(t, "the original stays for ever before the answer", w.Item("Bilet 10 zł").Live.ForEver, false)
 
 	w.Press("undo_publish")
@@ -73,7 +81,7 @@ func TestRestoringAnUndoneCorrectionAsksAboutItsOriginal(t *testing.T) {
 	w.Press("publish", "undo")
 	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
 	w.Press("revert")
-	w.WantText("dwie wersje naraz: tę oraz poprzednią, „Bilet 10 zł”")
+	w.WantText("poprzedniej, „Bilet 10 zł”")
 }
 
 func TestRestoringACorrectionWhoseOriginalStillEndsDoublesNothing(t *testing.T) {
@@ -84,17 +92,77 @@ func TestRestoringACorrectionWhoseOriginalStillEndsDoublesNothing(t *testing.T) 
 }
 
 func TestMovingAPlannedCorrectionAsksAboutItsOriginal(t *testing.T) {
-	for from, effect := range map[string]string{"4.12": "dopiero 4 grudnia", "26.11": "obie wersje"} {
+	for _, c := range []struct{ from, effect, keep string }{
+		{"4.12", "zostaje do 29 listopada. Aby to zmienić, edytuj ją. Inaczej na ekranach będzie przerwa", "handover_no"},
+		{"26.11", "Od 26 listopada mieszkańcy widzieliby dwie wersje", "doubling_no"},
+	} {
 		w := correctFees(t, contenttest.Editor)
 		w.Type("title", "Bilet 12 zł")
 		w.Press("publish", "edit")
-		w.Type("from", from)
+		w.Type("from", c.from)
 		w.Press("publish")
-		w.WantText("„Bilet 10 zł”, zostaje do 29 listopada")
-		w.WantText(effect)
-		w.Press("handover_no")
+		w.WantText("„Bilet 10 zł”")
+		w.WantText(c.effect)
+		w.Press(c.keep)
 		equal(t, "the editor is open", w.HasControl("publish"), false)
+
+		// The answer holds for later corrections of the text.
+		w.Press("edit")
+		w.Type("title", "Bilet 13 zł")
+		w.Press("publish")
+		equal(t, "the second correction", w.Item("Bilet 13 zł").Phase, signage.Published)
 	}
+}
+
+func TestCorrectionsOfOneDayAreNotConfused(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish")
+	publishForEver(w, "hire", "Sala 50 zł")
+	w.Edit("Sala")
+	w.Type("from", "30.11", "title", "Sala 60 zł")
+	w.Press("publish", "withdraw")
+	w.WantText("„Sala 50 zł”, zostaje do 29 listopada")
+	equal(t, "the copy can return with one button", w.HasControl("hang_again"), true)
+
+	w.Pick("items", "Sala 50 zł")
+	w.Press("revert")
+	equal(t, "the original stays for ever without a question", w.Item("Sala 50 zł").Live.ForEver, true)
+
+	w.Pick("items", string(w.Item("Sala 60 zł").ID))
+	equal(t, "the copy can return with one button beside its original", w.HasControl("hang_again"), false)
+	w.Press("revert")
+	w.WantText("poprzedniej, „Sala 50 zł”")
+}
+
+func TestEditingAnUndoneCorrectionAsksAboutItsOriginal(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish", "undo")
+	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
+	w.Press("edit", "publish")
+	w.WantText("poprzedniej, „Bilet 10 zł”")
+	equal(t, "the copy before the answer", w.Item("Bilet 12 zł").Phase, signage.Deleted)
+}
+
+func TestExtendingAnOriginalAsksAboutItsCorrection(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish")
+	w.Edit("Bilet 10")
+	w.Type("until", "15.12")
+	w.Press("publish")
+	w.WantText("zdejmij nowszą, „Bilet 12 zł”")
+}
+
+func TestALaterCorrectionWorksDuringTheTrial(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.State.Machines.Level = feature.LinkedCorrections - 1
+	w.Send(feed.Update{State: w.State, Now: w.Now})
+	w.Type("title", "Bilet 12 zł")
+	w.Press("publish")
+	equal(t, "the link", w.Item("Bilet 12 zł").Corrects, "")
+	equal(t, "the original's end", w.Item("Bilet 10 zł").Live.Schedule.Until, w.Item("Bilet 12 zł").Live.Schedule.From)
 }
 
 func TestTakingDownAPlannedCorrectionSaysThatItsOriginalEnds(t *testing.T) {
