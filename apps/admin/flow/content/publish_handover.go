@@ -121,17 +121,27 @@ func (ov *officeView) overlap(a, b *signage.Edition) bool {
 	return end == 0 || end > max(ov.now, a.Schedule.From, b.Schedule.From)
 }
 
-// doublingWarning says from when two overlapping editions are both shown, and how to avoid that. A
-// correction often keeps its title, so the warning also says whether the other edition is the newer.
+// doublingWarning says from when two overlapping editions are both shown, and how to avoid that.
 func (ov *officeView) doublingWarning(own, other *signage.Edition) phrase.Text {
 	when := phrase.T("editor.handover.doubles_now")
 	if begins := max(own.Schedule.From, other.Schedule.From); begins > ov.now {
 		when = phrase.T("editor.handover.doubles_later", "Day", ov.momentInSentence(begins, dayStart))
 	}
+	return ov.sentences(when, ov.doublingRemedy(own, other))
+}
 
+// doublingRemedy says how to change the other edition so that the two do not overlap. A correction
+// often keeps its title, so the text also says whether the other edition is the newer.
+func (ov *officeView) doublingRemedy(own, other *signage.Edition) phrase.Text {
 	title := ov.localize(titleOf(other))
-	if other.Schedule.From > own.Schedule.From {
-		return ov.sentences(when, phrase.T("editor.handover.other_newer", "Title", title))
+	isNewer := other.Schedule.From > own.Schedule.From
+	switch {
+	case isNewer && own.Schedule.Until != 0:
+		return phrase.T("editor.handover.start_newer", "Title", title, "Day", ov.momentInSentence(own.Schedule.Until, dayStart))
+	case isNewer:
+		return phrase.T("editor.handover.take_down_newer", "Title", title)
+	case own.Schedule.From > ov.now:
+		return phrase.T("editor.handover.end_older", "Title", title, "Day", ov.momentInSentence(own.Schedule.From, dayEnd))
 	}
-	return ov.sentences(when, phrase.T("editor.handover.other_older", "Title", title))
+	return phrase.T("editor.handover.take_down_older", "Title", title)
 }

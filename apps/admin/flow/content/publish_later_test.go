@@ -141,7 +141,7 @@ func TestEditingAnUndoneCorrectionAsksAboutItsOriginal(t *testing.T) {
 	w.Press("publish", "undo")
 	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
 	w.Press("edit", "publish")
-	w.WantText("poprzedniej, „Bilet 10 zł”")
+	w.WantText("Ustaw koniec poprzedniej, „Bilet 10 zł”, na 29 listopada")
 	equal(t, "the copy before the answer", w.Item("Bilet 12 zł").Phase, signage.Deleted)
 }
 
@@ -152,7 +152,25 @@ func TestExtendingAnOriginalAsksAboutItsCorrection(t *testing.T) {
 	w.Edit("Bilet 10")
 	w.Type("until", "15.12")
 	w.Press("publish")
-	w.WantText("zdejmij nowszą, „Bilet 12 zł”")
+	w.WantText("Przesuń początek nowszej, „Bilet 12 zł”, na 16 grudnia")
+
+	// Following the advice needs no further answer.
+	w.Press("doubling_no")
+	w.Edit("Bilet 12")
+	w.Type("from", "16.12")
+	w.Press("publish")
+	equal(t, "the original's end", w.Item("Bilet 10 zł").Live.Schedule.Until, w.Item("Bilet 12 zł").Live.Schedule.From)
+}
+
+func TestRestoringACorrectionThatHasBegunAsksToTakeItsOriginalDown(t *testing.T) {
+	w := correctFees(t, contenttest.Editor)
+	w.Type("from", "24.11", "title", "Bilet 12 zł")
+	w.Press("publish", "undo")
+	w.Advance(48 * time.Hour)
+	w.SignIn(contenttest.Editor)
+	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
+	w.Press("revert")
+	w.WantText("Mieszkańcy widzieliby dwie wersje naraz. Aby tego uniknąć, zdejmij poprzednią, „Bilet 10 zł”")
 }
 
 func TestALaterCorrectionWorksDuringTheTrial(t *testing.T) {
