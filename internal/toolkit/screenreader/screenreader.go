@@ -49,9 +49,17 @@ func onPresence(present bool) {
 	if readerRuns.Swap(present) == present {
 		return
 	}
+
+	// A reader speaks a window's title only once. It may be found while the program is still starting,
+	// so the first description waits for the calls that are queued already, which set the title.
 	for _, w := range attached {
-		w.refresh()
+		if present {
+			w.Changed()
+		} else {
+			w.refresh()
+		}
 	}
+
 	for _, observe := range observers {
 		observe(present)
 	}
