@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
@@ -204,6 +205,11 @@ func (m *Model) activate(id string, newID queue.TicketID) []Intent {
 
 	m.lastTouch = touch{id: id, at: m.now, rect: it.Rect}
 	m.session.touchedAt = m.now
+
+	// These buttons leave the screen as it is until the office answers, so a listener would hear nothing.
+	if id == idUnbook || id == idReportBack || id == idGiveBack {
+		m.remark(phrase.T("kiosk.moment"))
+	}
 
 	// The bulletin, which lists the office's notices, gets the item first, since it gives Back and
 	// the paging buttons its own meaning. The type reader only groups the Model's methods for it.

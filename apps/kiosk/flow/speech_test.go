@@ -147,6 +147,25 @@ func TestEveryKeyIsAnswered(t *testing.T) {
 	})
 }
 
+func TestAButtonThatWaitsForTheOfficeIsAnsweredAtOnce(t *testing.T) {
+	for button, way := range map[string][]string{
+		"unbook":    {"tile:0", "come-back"},
+		"give-back": {"tile:0", "take", "wrong-ticket"},
+	} {
+		k := queuedKiosk(kiosktest.OfficeWithLongQueue())
+		k.InstallVoices(languages...)
+		k.PlugHeadphones(true)
+		for _, id := range way {
+			k.Choose(id)
+			k.Settle()
+			k.Wait(2 * time.Second)
+		}
+
+		k.Choose(button)
+		says(t, k, "kiosk.moment")
+	}
+}
+
 // R16, R24: on each screen for residents, the Help key reads every message, and Next every control.
 func TestEveryScreenIsReadOut(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
