@@ -42,7 +42,7 @@ type Model struct {
 	bookings        []booking.Booking // their services decide who may change them
 	now             queue.Moment
 	inContact       bool         // the office is reachable
-	contactLostAt   queue.Moment // when contact was lost, or else when the window started
+	contactLostAt   queue.Moment // when contact was lost, or else when the office became known
 
 	step           Step
 	typed          string        // the name field's text
@@ -115,8 +115,10 @@ func needsSameRights(a, b booking.Booking) bool {
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, inContact bool) Model {
+	// Until a member has sent the plan, nobody can enter a PIN, and now may come from a wrong clock.
+	beginsToAsk := m.contactLostAt == 0 && m.plan != nil
 	losesContact := m.inContact && !inContact
-	if losesContact || m.contactLostAt == 0 {
+	if beginsToAsk || losesContact {
 		m.contactLostAt = now
 	}
 	m.now = now

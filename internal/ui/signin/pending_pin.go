@@ -14,8 +14,8 @@ import (
 // the model busy, so that the held digits cannot change.
 const heldTag = "held"
 
-// expectsContact reports whether the window started or lost contact so recently that it may only be
-// switching to another member, which takes at most feed.MaxMoveTime. With Abs, a clock that was set
+// expectsContact reports whether the window began to ask or lost contact so recently that it may only
+// be switching to another member, which takes at most feed.MaxMoveTime. With Abs, a clock that was set
 // far back does not prolong the wait.
 func (m Model) expectsContact() bool { return m.now.Since(m.contactLostAt).Abs() < feed.MaxMoveTime }
 

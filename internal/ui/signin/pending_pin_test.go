@@ -36,6 +36,24 @@ func TestAPINOutlastsAShortLossOfContact(t *testing.T) {
 	}
 }
 
+func TestTheFirstPINWaitsForTheOfficeToStart(t *testing.T) {
+	for name, start := range map[string]time.Duration{
+		"a slow start":          -time.Minute,
+		"a clock that is ahead": time.Hour,
+	} {
+		m, _ := ticks(justStarted(), start, false)
+		m, _ = ticks(m.WithState(officeWithPINs("zofia"), noon), time.Second, false)
+		m, _, _ = does(m, signin.Chose{Person: "zofia"}, signin.PINTyped{Digits: "735281"}, signin.Enter{})
+
+		if _, intents := ticks(m, 4*time.Second, true); len(intents) != 1 {
+			t.Errorf("after %s, it asks for %v, want one proof", name, intents)
+		}
+		if m, _ := ticks(m, 11*time.Second, false); m.DigitCount() > 0 {
+			t.Errorf("after %s, it keeps %d digits through an outage, want none", name, m.DigitCount())
+		}
+	}
+}
+
 func TestAPINIsNotKeptThroughAnOutage(t *testing.T) {
 	held, _ := entersWithoutContact(time.Second)
 	waited, _ := ticks(held, 10*time.Second, false)

@@ -20,12 +20,19 @@ const noon = queue.Moment(1_800_000_000_000)
 
 // window returns a sign-in for an office in which the given people have PINs.
 func window(withPIN ...plan.PersonID) signin.Model {
+	return justStarted().WithState(officeWithPINs(withPIN...), noon).Tick(noon, true)
+}
+
+// justStarted returns a sign-in that has not heard from its office yet.
+func justStarted() signin.Model { return signin.NewModel("pc1", time.UTC).WithClientName("w") }
+
+func officeWithPINs(withPIN ...plan.PersonID) *office.State {
 	s := office.New()
 	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
 	for _, id := range withPIN {
 		s.People.PINs = append(s.People.PINs, people.PIN{Person: id})
 	}
-	return signin.NewModel("pc1", time.UTC).WithClientName("w").WithState(s, noon).Tick(noon, true)
+	return s
 }
 
 func does(m signin.Model, msgs ...signin.Msg) (signin.Model, []signin.Intent, signin.Outcome) {
