@@ -56,10 +56,12 @@ func (n *newcomer) namesTheManager() {
 	n.presses("Return")
 }
 
-// signsInAsFounder signs in to Management after its start.
+// signsInAsFounder signs in to Management after its start. It waits for the office first, because a
+// window holds a PIN for only a few seconds, and a busy machine may need longer.
 func (n *newcomer) signsInAsFounder() {
 	n.t.Helper()
 	n.sees(founder)
+	n.sees(label.Of("bykey.do_forgot")) // offered only while the office answers
 	n.signsInWithPIN(founder, managersPIN)
 }
 

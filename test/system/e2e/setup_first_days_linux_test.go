@@ -50,7 +50,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()
 	o.step("switch everything on again", o.turnsOn)
-	o.step("sign in to Management", manager.signsInAsFounder)
+	o.step("sign in to Management", func() { manager.signsInAsFounder(); manager.sees(label.Of("frame.search")) })
 	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
 	o.step("learn that the display is muted", func() { o.unmutesWhenTold(manager) })
 	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
