@@ -104,7 +104,7 @@ func (m Model) WithState(s *office.State, now queue.Moment) Model {
 		m = m.Begin("") // the person who was signing in has been removed
 	}
 	m.highlight = max(0, min(m.highlight, len(m.Names())-1))
-	return m.clearStaleMessage()
+	return m.refreshMessage()
 }
 
 // needsSameRights reports whether two appointments agree in all that the checks of rights read.
@@ -123,18 +123,24 @@ func (m Model) Tick(now queue.Moment, inContact bool) Model {
 	}
 	m.now = now
 	m.inContact = inContact
-	return m.clearStaleMessage()
+	return m.refreshMessage()
 }
 
-// clearStaleMessage clears an outdated message, once the office is reachable again or the PIN has been set.
-func (m Model) clearStaleMessage() Model {
+// refreshMessage replaces or clears a message that a change of contact or a new PIN has outdated.
+func (m Model) refreshMessage() Model {
 	if len(m.status.Texts) == 0 {
 		return m
 	}
 
 	isStale := false
 	switch m.status.Texts[0].Key {
-	case "pin.no_office", "pin.alone_locked":
+	case "pin.no_office":
+		if m.inContact { // an empty field alone would look as if the PIN had been wrong
+			m.status = Status{Texts: []phrase.Text{phrase.T("pin.office_back")}}
+		}
+	case "pin.office_back":
+		isStale = !m.inContact
+	case "pin.alone_locked":
 		isStale = m.inContact
 	case "pin.none":
 		_, hasPINNow := m.staff.PIN(m.withoutPIN)

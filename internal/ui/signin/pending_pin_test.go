@@ -67,3 +67,28 @@ func TestAPINIsNotKeptThroughAnOutage(t *testing.T) {
 		t.Errorf("a computer that has slept asks for %v and keeps %d digits, want neither", intents, m.DigitCount())
 	}
 }
+
+func TestADroppedPINIsAskedForOnceTheOfficeAnswers(t *testing.T) {
+	says := func(m signin.Model) string {
+		if texts := m.Status().Texts; len(texts) > 0 {
+			return texts[0].Key
+		}
+		return ""
+	}
+
+	held, _ := entersWithoutContact(time.Second)
+	refused, _ := entersWithoutContact(time.Minute)
+	for name, m := range map[string]signin.Model{"held": held, "refused": refused} {
+		m, _ = ticks(m, 2*time.Minute, true)
+		m, _ = ticks(m, 3*time.Minute, true)
+		if got := says(m); got != "pin.office_back" {
+			t.Errorf("after a %s PIN it says %q, want pin.office_back", name, got)
+		}
+		if lost, _ := ticks(m, 4*time.Minute, false); says(lost) != "" {
+			t.Errorf("after a %s PIN and another outage it says %q, want nothing", name, says(lost))
+		}
+		if typing, _, _ := does(m, signin.Digit{Rune: '7'}); says(typing) != "" {
+			t.Errorf("after a %s PIN and a new digit it says %q, want nothing", name, says(typing))
+		}
+	}
+}

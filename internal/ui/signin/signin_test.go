@@ -153,8 +153,8 @@ func TestOutdatedMessagesAreCleared(t *testing.T) {
 	if _, asks, _ := does(m.Tick(noon, true), signin.Enter{}); len(asks) > 0 {
 		t.Error("the PIN is left for the next person")
 	}
-	if says := m.Tick(noon, true).Status(); len(says.Texts) > 0 {
-		t.Errorf("with the office it says %+v, want nothing", says)
+	if says := m.Tick(noon, true).Status(); says.Warn {
+		t.Errorf("with the office it says %+v, want no warning", says)
 	}
 }
 
