@@ -240,10 +240,13 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	if here != there {
 		t.Errorf("the screens show %s and %s", here, there)
 	}
+	fmt.Fprintln(inviting.in, "y") // neither yes nor no, so the question is repeated
 	fmt.Fprintln(inviting.in, "yes")
 	back.says(inviting, `"hall" has joined`)
 	hall.says(joining, "has joined as \"hall\"")
 	hall.says(hall.start("run"), "running")
+
+	hall.refuses("run the command on a manager's computer", "invite", "-name", "another")
 
 	// All three hold the log.
 	for _, c := range []*computer{back, front, hall} {

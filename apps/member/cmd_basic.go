@@ -116,6 +116,9 @@ func printStatus(ctx context.Context, file string) error {
 	}
 	own := cluster.Member{ID: s.machine.ID, Address: s.machine.LocalAddress()}
 	heartbeat, err := cluster.Ask(ctx, s.identity, own)
+	if err != nil && !s.machine.Member {
+		return errNoMember
+	}
 	if err != nil {
 		return fmt.Errorf("%w. Check that the member is running", err)
 	}

@@ -104,8 +104,10 @@ func (client *cliClient) confirm(ctx context.Context, invitation string) {
 		if err != nil {
 			return
 		}
-		answer, err := promptLine(fmt.Sprintf("A machine at %s wants to join. Compare these digits with the digits on its screen.\nDigits: %s\nType yes if they are the same: ", newcomer.Address, newcomer.Digits))
-		if err != nil || client.Confirm(ctx, invitation, newcomer.Machine, strings.EqualFold(answer, "yes")) != nil {
+
+		fmt.Printf("A machine at %s wants to join. Compare these digits with the digits on its screen.\nDigits: %s\n", newcomer.Address, newcomer.Digits)
+		isSame, err := promptYesNo("Type yes if they are the same, or no if they differ: ")
+		if err != nil || client.Confirm(ctx, invitation, newcomer.Machine, isSame) != nil {
 			return
 		}
 	}

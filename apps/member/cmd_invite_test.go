@@ -36,7 +36,8 @@ func TestADisplayStoresTheLogOnlyIfTheInvitationSaysSo(t *testing.T) {
 			t.Errorf("a display that is invited with %s gets the advice %q", answer, advice)
 		}
 		if !storesLog {
-			display.refuses("no member to run", "run")
+			display.refuses("runs no member", "run")
+			display.refuses("runs no member", "status")
 		}
 
 		credentials, err := joining.FolderIn(filepath.Join(display.dir, "data")).Credentials()

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -56,8 +55,11 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 		if err != nil {
 			return err
 		}
-		if !*yes && !askToConfirm() {
-			return errors.New("nothing was changed")
+		if !*yes {
+			isWanted, err := promptYesNo("Type yes to continue with this machine alone, or no to cancel: ")
+			if err != nil || !isWanted {
+				return errors.New("nothing was changed")
+			}
 		}
 
 		// The new number must be higher than any that this machine or an answering machine knows.
@@ -179,18 +181,4 @@ func unlockAuthority(s *machines.State, file string) (joining.Authority, error) 
 		return authority, fmt.Errorf("%w. Compare what you entered with the printed recovery key. Nothing was changed", err)
 	}
 	return authority, nil
-}
-
-// askToConfirm prompts until the answer is yes or no, so that leftover lines of a pasted key sheet are
-// ignored.
-func askToConfirm() bool {
-	for {
-		answer, err := promptLine("Type yes to continue with this machine alone, or no to cancel: ")
-		if err != nil || strings.EqualFold(answer, "no") {
-			return false
-		}
-		if strings.EqualFold(answer, "yes") {
-			return true
-		}
-	}
 }

@@ -189,6 +189,9 @@ func runMember(ctx context.Context, file string) error {
 	return err
 }
 
+// errNoMember is the answer to a subcommand that needs this machine's own member, if it has none.
+var errNoMember = errors.New("this machine does not store the office's data, so it runs no member: open its window instead")
+
 // runOnce runs the member until ctx is done or the member fails.
 func runOnce(ctx context.Context, file string) error {
 	s, cfg, err := configure(file)
@@ -199,7 +202,7 @@ func runOnce(ctx context.Context, file string) error {
 		return err
 	}
 	if !s.machine.Member {
-		return errors.New("this machine does not store the office's data, so it has no member to run: open its window instead")
+		return errNoMember
 	}
 
 	if err = runConfigured(ctx, s, cfg); err != nil { // main prints it, too

@@ -20,6 +20,22 @@ func promptLine(prompt string) (string, error) {
 	return readTrimmedLine(os.Stdin)
 }
 
+// promptYesNo prompts until the answer is yes or no, so that neither a slip nor a leftover line of a
+// pasted key sheet counts as an answer.
+func promptYesNo(prompt string) (isYes bool, err error) {
+	for {
+		answer, err := promptLine(prompt)
+		switch {
+		case err != nil:
+			return false, err
+		case strings.EqualFold(answer, "yes"):
+			return true, nil
+		case strings.EqualFold(answer, "no"):
+			return false, nil
+		}
+	}
+}
+
 // promptSecret is like promptLine, without echo.
 func promptSecret(prompt string) (string, error) {
 	fmt.Print(prompt)

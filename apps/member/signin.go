@@ -176,6 +176,8 @@ func explainRefusedRequest(err error) error {
 	switch refused.Code {
 	case string(office.NotSignedIn):
 		return explainRefusal(&queue.Refusal{Code: office.NotSignedIn})
+	case string(office.NotAllowed):
+		return explainRefusal(&queue.Refusal{Code: office.NotAllowed})
 	case string(office.NoRight):
 		return explainRefusal(&queue.Refusal{Code: office.NoRight, Facts: map[string]string{"right": string(plan.EditMachines)}})
 	case cluster.ManualCertificates:
