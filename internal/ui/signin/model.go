@@ -42,7 +42,7 @@ type Model struct {
 	bookings        []booking.Booking // their services decide who may change them
 	now             queue.Moment
 	inContact       bool         // the office is reachable
-	contactLostAt   queue.Moment // when contact was lost, or else when the office became known
+	contactLostAt   queue.Moment // when contact was lost, or else when the plan first came
 
 	step           Step
 	typed          string        // the name field's text
@@ -115,7 +115,8 @@ func needsSameRights(a, b booking.Booking) bool {
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, inContact bool) Model {
-	// Until a member has sent the plan, nobody can enter a PIN, and now may come from a wrong clock.
+	// The first wait for contact begins with the plan. Before that, nobody can enter a PIN, and the
+	// office may not have corrected this computer's time yet.
 	beginsToAsk := m.contactLostAt == 0 && m.plan != nil
 	losesContact := m.inContact && !inContact
 	if beginsToAsk || losesContact {

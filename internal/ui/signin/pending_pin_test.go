@@ -38,8 +38,8 @@ func TestAPINOutlastsAShortLossOfContact(t *testing.T) {
 
 func TestTheFirstPINWaitsForTheOfficeToStart(t *testing.T) {
 	for name, start := range map[string]time.Duration{
-		"a slow start":          -time.Minute,
-		"a clock that is ahead": time.Hour,
+		"a slow start":                  -time.Minute,
+		"a first tick by a wrong clock": time.Hour,
 	} {
 		m, _ := ticks(justStarted(), start, false)
 		m, _ = ticks(m.WithState(officeWithPINs("zofia"), noon), time.Second, false)

@@ -153,8 +153,8 @@ func TestOutdatedMessagesAreCleared(t *testing.T) {
 	if _, asks, _ := does(m.Tick(noon, true), signin.Enter{}); len(asks) > 0 {
 		t.Error("the PIN is left for the next person")
 	}
-	if says := m.Tick(noon, true).Status(); says.Warn {
-		t.Errorf("with the office it says %+v, want no warning", says)
+	if says := m.Tick(noon, true).Status(); says.Warn || len(says.Texts) != 1 || says.Texts[0].Key != "pin.office_back" {
+		t.Errorf("with the office it says %+v, want only pin.office_back", says)
 	}
 }
 
