@@ -35,6 +35,7 @@ var released = []string{
 	"b90c5d99a9fddd569e854a60756c4b0aa0fc4e1ac6b41656e189085a41059d3c",
 	"96afeeb5ac1b6a57c95eef5fa7a3cbb930fd5e62ecc2ace1350ca02f09085529",
 	"42dae4be56552544a76fd0cd3c40aef321d713d6bf7d8ca995e1fedfaf2fcebd",
+	"dc36a25eacb6ed5fa9e59fdf82dc0fc57afcbc822eaa2e8766ecd1e80c1b68ff",
 }
 
 // harmlessEarlier matches the released rows for which Needs may return an earlier level.

@@ -8,7 +8,7 @@ import (
 
 func TestAnOfficeOnDebian13FromAnUpgradeThroughANight(t *testing.T) {
 	const (
-		oldRelease = "ce42d07d3" // 0.3.3876; only the previous release can be upgraded one by one
+		oldRelease = "8e8842c26" // 0.3.4172; only the previous release can be upgraded one by one
 		status     = asOkienko + "okienko-member status" + machineFile
 		voters     = status + " | awk '$1 == \"voters:\" { print NF - 1 }' | grep -x "
 	)
