@@ -15,7 +15,7 @@ import (
 // Level is the feature level of this program. It is incremented once in any release that adds or
 // changes a command, and takes effect in an office once all members support it. The table in
 // docs/reference/feature-levels.md says what each level brought, and package feature names the features.
-const Level = 20
+const Level = 21
 
 // Command is a command from package queue, machines, history, people, booking, signage or trace. The set is closed;
 // Commands lists it.
