@@ -150,19 +150,11 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Needs = joinNeeds(c.Needs, nil) // a copy without repeats
 	b.Unverified = c.Contact.HasMail && q.AtLevel(feature.CorrectedAddressEndsLink)
 
-	mailStuck := false
 	if q.AtLevel(feature.MailOutcomes) {
 		b.Made = now
-		// In older logs, a mail that is too late to be of use also counts as stuck.
-		countsOutdated := !q.AtLevel(feature.OutdatedMailIsNotStuck)
-		mailStuck = s.isMailStuck(now, countsOutdated)
 	}
 
-	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !mailStuck && !b.isSoon(q, now) {
-		s.askToConfirm(b, q, now)
-	} else {
-		s.complete(b, now)
-	}
+	s.completeOrAsk(b, q, now)
 	return changedEvents(*b), nil
 }
 

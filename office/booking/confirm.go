@@ -29,9 +29,26 @@ func (b Booking) isSoon(q *queue.State, now queue.Moment) bool {
 // pagesReportTimeout is how long the web program has for reporting that an hour to confirm is over.
 const pagesReportTimeout = 2 * time.Minute
 
-// askToConfirm makes a booking wait for the link in a mail.
+// completeOrAsk decides whether an online booking lapses without confirmation. It does if the link
+// can be mailed now and the visit is not soon. Otherwise it is completed.
+func (s *State) completeOrAsk(b *Booking, q *queue.State, now queue.Moment) {
+	// In older logs, a mail that is too late to be of use also counts as stuck.
+	countsOutdated := !q.AtLevel(feature.OutdatedMailIsNotStuck)
+	isStuck := q.AtLevel(feature.MailOutcomes) && s.isMailStuck(now, countsOutdated)
+
+	if s.canMailHolder(*b) && q.Plan.WebAddress() != "" && !isStuck && !b.isSoon(q, now) {
+		s.askToConfirm(b, q, now)
+	} else {
+		s.complete(b, now)
+	}
+}
+
+// askToConfirm makes a booking wait for the link in a mail, which replaces its unsent mail.
 func (s *State) askToConfirm(b *Booking, q *queue.State, now queue.Moment) {
+	s.dropMail(func(m Mail) bool { return m.isWaitingFor(b.ID) })
+
 	b.Phase = Unconfirmed
+	b.Sent = 0
 	b.Until = now.Add(ConfirmFor)
 	if q.AtLevel(feature.MailOutcomes) { // the hour starts only once the mail has gone out
 		b.Unsent = true

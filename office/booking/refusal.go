@@ -32,6 +32,8 @@ const (
 	NoCommonDesk     queue.Code = "no_common_desk"  // no desk, or not the chosen one, serves all its services
 	ChangedMeanwhile queue.Code = "booking_changed" // it is no longer as the sender saw it
 	ReasonTooLong    queue.Code = "reason_too_long" // it has over "most" characters
+
+	TooManyAddresses queue.Code = "too_many_addresses" // its mail address has been changed too often
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
