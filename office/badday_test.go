@@ -18,7 +18,8 @@ import (
 )
 
 // somebodyIsOffered checks that every waiting ticket is offered at an active desk, if one serves
-// its service. No ticket may be stuck waiting for a particular desk or clerk.
+// its service. No ticket may be stuck waiting for a particular desk or clerk, except for half an
+// hour of her break.
 func somebodyIsOffered(s *office.State) error {
 	offered, served := make(map[queue.TicketID]bool), make(map[plan.ServiceID]bool)
 	for _, d := range s.Queue.Desks {
@@ -36,6 +37,9 @@ func somebodyIsOffered(s *office.State) error {
 		}
 	}
 	for _, t := range s.Queue.Tickets {
+		if d, isKept := s.Queue.KeptFor(&t); isKept && d.OnBreak() && t.KeptUntil.Since(s.Queue.Now) <= 30*time.Minute {
+			continue
+		}
 		if t.Phase == queue.Waiting && !t.Held() && served[t.Service] && !offered[t.ID] && s.Queue.Day.Open {
 			return fmt.Errorf("%s waits for %s, desk %q and person %q, and no desk is offered it", t.Number(), t.Service, t.ForDesk, t.ForPerson)
 		}

@@ -251,7 +251,7 @@ func (w *walker) rare(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.Com
 	switch rapid.IntRange(0, 15).Draw(t, "rare kind") {
 	case 0:
 		clerk := rapid.SampledFrom([]string{"", "Anna", "Jan", "Ola"}).Draw(t, "clerk")
-		presence := rapid.SampledFrom([]queue.Presence{"", queue.Away, queue.Here}).Draw(t, "presence")
+		presence := rapid.SampledFrom([]queue.Presence{"", queue.Away, queue.Here, queue.WindowClosed}).Draw(t, "presence")
 		return queue.TakeDesk{Desk: desk, Clerk: clerk, Still: rapid.Bool().Draw(t, "still"), Presence: presence}
 	case 1:
 		return queue.LeaveDesk{Desk: desk, LetGo: rapid.Bool().Draw(t, "let go")}

@@ -60,6 +60,16 @@ func (m *model) readPerson(s *queue.State, t *queue.Ticket) person {
 		p.holdsEnd = int64(t.Booked)
 	}
 
+	// A ticket that is kept for a break goes to any desk in the end, if its clerk is not expected
+	// back in time.
+	if awaited, isKept := s.KeptFor(t); isKept {
+		i, _ := m.desk(awaited.ID)
+		if awaited.Break.Until > t.KeptUntil || m.desks[i].state == closed {
+			p.Desk, p.Person, p.BackFor = "", "", ""
+			p.NotBefore = max(p.NotBefore, int64(t.KeptUntil))
+		}
+	}
+
 	// An appointment gains priority rules.Lead before its time, which is in Reference. Until then
 	// no desk has to call it, unless staff have sent it to the front.
 	p.isEarly = t.IsEarly(queue.Moment(m.at + m.rules.Lead))

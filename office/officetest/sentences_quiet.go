@@ -11,7 +11,7 @@ import (
 // quietSentences lists the sentences about a quiet office, whose clerks do other work and must be
 // alerted when somebody waits.
 var quietSentences = []sentence{
-	queueSentence(aDesk+"reports (\\w+) (away|here|asleep)", func(_ *Script, w []string) queue.Command {
+	queueSentence(aDesk+"reports (\\w+) (away|here|window_closed|asleep)", func(_ *Script, w []string) queue.Command {
 		return queue.TakeDesk{Desk: deskOf(w), Clerk: w[1], Still: true, Presence: queue.Presence(w[2])}
 	}),
 	queueSentence(aDesk+"serves "+aTicket+" now", func(s *Script, w []string) queue.Command {

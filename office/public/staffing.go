@@ -207,6 +207,24 @@ func (staff staffing) withOwnClerk() staffing {
 	return staff
 }
 
+// withOwnClerkOnBreak returns the staffing for a ticket that waits for one particular clerk's break,
+// until keptUntil at the latest. back is the announced end of that break, or zero.
+func (staff staffing) withOwnClerkOnBreak(back, keptUntil queue.Moment) staffing {
+	switch {
+	case back <= keptUntil:
+		staff.back = back
+	case staff.isCalling: // a colleague will call before she is back, so her time would mislead
+		staff.back = 0
+	case !staff.onBreak: // the service has nobody else, so the ticket waits for her after all
+		staff.back = back
+	}
+
+	staff.isCalling = false
+	staff.onBreak = true
+	staff.advice = Advice{}
+	return staff
+}
+
 // offer returns an Offer with only the fields about staffing set. The end of a break is left out
 // once it has passed.
 func (staff staffing) offer(now queue.Moment) Offer {

@@ -219,7 +219,9 @@ func (answers Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 
 	// Begin with the service's staffing, and adjust it to this ticket.
 	r.staffing = answers.staffingFor(t)
-	if t.ForDesk != "" || t.ForPerson != "" {
+	if desk, isKept := answers.state.KeptFor(t); isKept {
+		r.staffing = r.staffing.withOwnClerkOnBreak(desk.Break.Until, t.KeptUntil)
+	} else if t.ForDesk != "" || t.ForPerson != "" {
 		// The ticket was sent to one desk or clerk. Candidate names that desk or clerk only while they
 		// are calling, and the ticket then has somebody to call it even if its service has not.
 		if c := answers.state.Candidate(t); c.Desk != "" || c.Person != "" {

@@ -151,14 +151,14 @@ func desksWithin(day plan.Day, desks []plan.Desk, scope queue.Scope) []plan.Desk
 }
 
 // reservedDesk returns the only desk that will call a ticket which was sent to a desk or a person.
-// It returns false for any other ticket, and while that desk or person is not calling.
+// It returns false for any other ticket, and while the reservation does not apply.
 func reservedDesk(s *queue.State, t *queue.Ticket) (plan.Desk, bool) {
 	if t.ForDesk == "" && t.ForPerson == "" {
 		return plan.Desk{}, false
 	}
 
-	// Candidate names the desk or the person only while they are calling. An empty id then finds no
-	// desk.
+	// Candidate names the desk or the person only while the reservation applies. An empty id finds
+	// no desk.
 	reserved := s.Candidate(t)
 	id := plan.DeskID(reserved.Desk)
 	if id == "" && reserved.Person != "" {

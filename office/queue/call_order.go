@@ -63,8 +63,8 @@ func (s *State) Candidate(ticket *Ticket) order.Candidate {
 		return candidate
 	}
 
-	// A reservation applies only while its desk or person is calling; otherwise the ticket could
-	// wait for ever.
+	// A reservation applies only while its desk or person is calling, or while the ticket is kept
+	// for their break; otherwise the ticket could wait for ever.
 	if desk := s.desk(ticket.ForDesk); desk != nil && s.callsFrom(desk, ticket.Service) {
 		candidate.Desk = string(ticket.ForDesk)
 	}
@@ -75,6 +75,11 @@ func (s *State) Candidate(ticket *Ticket) order.Candidate {
 		}
 	}
 	if s.callsFor(ticket.BackFor, ticket.Service) {
+		candidate.BackFor = ticket.BackFor
+	}
+	if desk, isKept := s.KeptFor(ticket); isKept {
+		candidate.Desk = string(desk.ID)
+		candidate.Person = ticket.ForPerson
 		candidate.BackFor = ticket.BackFor
 	}
 	return candidate
@@ -96,13 +101,19 @@ func (s *State) isCalling(d *Desk) bool {
 	return d.Taken()
 }
 
-// callsFrom reports whether a desk is calling tickets. From level 2 on, the desk must also announce
-// its calls in the halls where the service's residents wait, or stand in for a desk of the service.
+// callsFrom reports whether a desk is calling tickets. From level 2 on, its calls must also reach
+// the service's residents.
 func (s *State) callsFrom(d *Desk, id plan.ServiceID) bool {
 	if !s.isCalling(d) {
 		return false
 	}
-	return !s.AtLevel(feature.OnlyOpenDesksCall) || s.Plan.HeardFrom(d.ID, id) || s.StandsIn(d.ID, id)
+	return !s.AtLevel(feature.OnlyOpenDesksCall) || s.reaches(d, id)
+}
+
+// reaches reports whether a desk announces its calls in the halls where a service's residents wait,
+// or stands in for a desk of the service.
+func (s *State) reaches(d *Desk, id plan.ServiceID) bool {
+	return s.Plan.HeardFrom(d.ID, id) || s.StandsIn(d.ID, id)
 }
 
 // callsFor reports whether a person is at a desk that satisfies callsFrom.

@@ -288,4 +288,5 @@ func (s *State) endTakenVisit(ticket *Ticket, step Move) {
 	step.To = &Sent{Service: back.Service, Person: back.Person, Where: AtFront}
 	s.setPhase(ticket, Waiting, step)
 	ticket.sendBack(back, step.At)
+	s.keepForBreak(ticket, step.At)
 }

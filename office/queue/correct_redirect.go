@@ -150,14 +150,18 @@ func (s *State) redirect(c CorrectTicket, desk *Desk, ticket *Ticket, entry Move
 		s.setPhase(ticket, Waiting, entry)
 		desk.release(ticket)
 		ticket.send(to, entry.At)
+		s.keepForBreak(ticket, entry.At)
 		ticket.setPosition(to.Where, entry.At)
 		return &to
 	}
 
 	entry.What = PlaceCorrected
 	ticket.appendMove(entry)
-	ticket.ForDesk = to.Desk
-	ticket.ForPerson = to.Person
+	if to.Desk != ticket.ForDesk || to.Person != ticket.ForPerson {
+		ticket.ForDesk = to.Desk
+		ticket.ForPerson = to.Person
+		s.keepForBreak(ticket, entry.At)
+	}
 	ticket.BackFor = ""
 	if c.Where != "" {
 		ticket.setPosition(c.Where, entry.At)

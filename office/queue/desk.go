@@ -117,7 +117,7 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(UnknownDesk, "desk", string(c.Desk))
 	case c.Clerk == "" || len(c.Clerk) > maxStringBytes:
 		return nil, refuse(WrongRequest, "field", "clerk")
-	case !c.Presence.isKnown():
+	case !c.Presence.isKnown() || !s.AtLevel(c.Presence.FeatureLevel()):
 		return nil, refuse(WrongRequest, "field", "presence")
 	case c.Still:
 		if desk.Taken() && desk.hasClerk(c.Clerk, person) {
@@ -153,6 +153,11 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 // recordHeartbeat records that the window of a desk's clerk is running, and whether she is there.
 func (s *State) recordHeartbeat(d *Desk, presence Presence, at Moment) {
+	if presence == WindowClosed {
+		s.silenceClosed(d, at)
+		return
+	}
+
 	d.Heard = at
 	d.Silent = 0
 	d.Gone = d.Gone && d.Away                               // forget the absence if she has come back since

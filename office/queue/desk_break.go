@@ -127,6 +127,7 @@ func (c EndBreak) apply(s *State, at Moment) ([]Event, *Refusal) {
 	desk.Break = Break{}
 	desk.Away = false
 	s.beginAttendance(desk, at)
+	s.releaseKept(desk)
 	return []Event{BreakEnded{Desk: desk.ID, What: ended.What, Since: ended.Since}}, nil
 }
 

@@ -3,10 +3,11 @@ package queue
 import "time"
 
 // A desk's window sends a heartbeat ([TakeDesk] with Still) every few minutes. When the heartbeats
-// stop, the desk becomes silent and no longer counts as open.
+// stop, the desk becomes silent and no longer counts as open. A window that is closed says so in a
+// last heartbeat, and the desk is then silent at once.
 
 // SilentAfter is the heartbeat timeout after which a desk counts as unattended, because its
-// computer failed or its window was closed.
+// computer has failed or lost contact.
 const SilentAfter = 5 * time.Minute
 
 // heartbeatDeadline returns when the desk's heartbeat times out. It is 0 if the desk's window sends
@@ -24,6 +25,17 @@ func (d *Desk) silentSince() Moment {
 		return 0
 	}
 	return d.Silent.Add(SilentAfter)
+}
+
+// silenceClosed marks a desk whose window is closing. A window that the clerk has left behind on
+// another computer does not count.
+func (s *State) silenceClosed(d *Desk, at Moment) {
+	if d.Machine != "" && !d.On(s.By.Machine) {
+		return
+	}
+	d.Heard = at
+	d.Silent = at
+	d.Watch = Watch{}
 }
 
 // expireHeartbeats marks the desks whose heartbeat has timed out. If the log itself stalled, no

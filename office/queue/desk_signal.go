@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -33,9 +34,19 @@ type Presence string
 const (
 	Away Presence = "away" // a signal has gone unanswered for AwayAfter
 	Here Presence = "here" // the clerk has answered
+
+	WindowClosed Presence = "window_closed" // this heartbeat is the window's last
 )
 
-func (p Presence) isKnown() bool { return p == "" || p == Away || p == Here }
+// FeatureLevel returns the level that the presence needs, or zero.
+func (p Presence) FeatureLevel() int {
+	if p == WindowClosed {
+		return feature.ClosedWindows
+	}
+	return 0
+}
+
+func (p Presence) isKnown() bool { return p == "" || p == Away || p == Here || p == WindowClosed }
 
 // Signal says who waits for a desk.
 type Signal struct {

@@ -141,6 +141,7 @@ type Ticket struct {
 	SentFirst bool        `json:"sent_first,omitempty"` // was transferred to the front of the queue
 	ForDesk   plan.DeskID `json:"for_desk,omitempty"`   // CallNext offers it only at this desk
 	ForPerson string      `json:"for_person,omitempty"` // CallNext offers it only to this clerk
+	KeptUntil Moment      `json:"kept_until,omitempty"` // until when it waits for their break; see State.KeptFor
 
 	Returns []Return `json:"returns,omitempty"` // stack of places to return to when a leg finishes
 	EndedAt Moment   `json:"ended_at,omitempty"`
@@ -271,6 +272,8 @@ func (s *State) setPhase(ticket *Ticket, to Phase, move Move) {
 // fields.
 func (t *Ticket) leavePhase(at Moment) {
 	switch {
+	case t.Phase == Waiting:
+		t.KeptUntil = 0
 	case t.Phase == Serving && t.ServingSince != 0:
 		t.ServedMillis += int64(at - t.ServingSince)
 		t.ServingSince = 0

@@ -107,6 +107,7 @@ func (c TransferTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	desk.release(ticket)
 	ticket.addNote(c.Note, entry)
 	ticket.send(to, at)
+	s.keepForBreak(ticket, at)
 	if to.Back {
 		back.Person = desk.Who()
 		// The limited capacity makes append copy the list, which the undo record shares.

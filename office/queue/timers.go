@@ -46,6 +46,7 @@ func (s *State) fireTimers(at Moment) []Event {
 
 	for _, i := range s.live {
 		s.promoteIfDue(&s.Tickets[i], at)
+		s.Tickets[i].expireKept(at)
 	}
 
 	events = append(events, s.endStops(at)...)
@@ -68,6 +69,7 @@ func (s *State) NextTimer() (Moment, bool) {
 	}
 	for _, i := range s.live {
 		consider(s.Tickets[i].Joined.Due)
+		consider(s.Tickets[i].KeptUntil)
 	}
 
 	for _, stop := range s.Stops {

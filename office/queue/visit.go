@@ -143,6 +143,7 @@ func (c FinishServing) apply(s *State, at Moment) ([]Event, *Refusal) {
 	ticket.addNote(c.Note, entry)
 	if goesBack {
 		ticket.sendBack(back, at)
+		s.keepForBreak(ticket, at)
 		return []Event{TicketSentBack{Ticket: ticket.ID, Number: ticket.Number(), Desk: desk.ID, To: back}}, nil
 	}
 	return []Event{TicketFinished{Ticket: ticket.ID, Number: ticket.Number(), Desk: desk.ID}}, nil
