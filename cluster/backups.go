@@ -41,8 +41,7 @@ const (
 	BackupNoSpace BackupFailed = "no_space" // not enough disk space
 )
 
-// The manager's questions about a member's backups. Each needs the right to edit computers. Members of
-// earlier versions refuse them as "unknown_question".
+// The manager's questions about a member's backups. Each needs the right to edit computers.
 const (
 	AboutBackupList  = "backup_list"  // returns BackupList
 	AboutBackupNow   = "backup_now"   // makes one, and returns BackupMade
@@ -77,6 +76,7 @@ type BackupTrial struct {
 	People       int        `json:"people"`
 	Tickets      int        `json:"tickets"`              // of its last business day
 	Appointments int        `json:"appointments"`         // still to come when it was made
+	Items        int        `json:"items"`                // content for the screens
 	Days         int        `json:"days"`                 // sealed days in the backup
 	DaysLack     int        `json:"days_lack,omitempty"`  // sealed days that it lacks
 	Media        int        `json:"media"`                // pictures and films that were found beside it

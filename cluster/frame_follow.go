@@ -31,7 +31,6 @@ func (p Process) Told() bool { return p.Place != "" && p.Life != "" }
 // followBody is the body of a FrameFollow.
 type followBody struct {
 	Process
-	Unpacks  bool         `json:"unpacks,omitempty"`   // always set, because a member of release 0.3.3876 otherwise sends no FramePacked
 	CopyTime queue.Moment `json:"copy_time,omitempty"` // see ReadCopyTime
 	Backed   Progress     `json:"backed,omitzero"`     // see ReadBacked
 }
@@ -47,7 +46,6 @@ func FollowFrame(after uint64, sender Process) Frame {
 func resumeFrame(after uint64, body followBody) Frame {
 	f := Frame{Kind: FrameFollow, Number: after}
 	if body.Told() || body.CopyTime != 0 {
-		body.Unpacks = true
 		f.Body, _ = json.Marshal(body) // plain fields: it cannot fail
 	}
 	return f

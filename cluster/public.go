@@ -38,7 +38,6 @@ type PublicVersion struct {
 // PublicQuestion asks for the public view. Its PublicVersion names the parts that the asker has.
 type PublicQuestion struct {
 	PublicVersion
-	Apart bool `json:"apart,omitempty"` // always set, because a member of release 0.3.3876 otherwise puts ended tickets into Live
 
 	LastKnown bool `json:"last_known,omitempty"` // answer at once, also without a majority
 
@@ -53,7 +52,7 @@ type Public struct {
 	Live    *public.Live  `json:"live,omitempty"`
 
 	// Notices are the texts of the information screens at the time At. Only the web program gets
-	// them, and it must not store them. They are nil if the member is of an earlier release.
+	// them, and it must not store them.
 	Notices *public.Notices `json:"notices,omitempty"`
 
 	Lapsed   bool         `json:"lapsed,omitempty"`   // booking.ReportPages is due
@@ -94,7 +93,7 @@ func (c *Client) public(ctx context.Context, known Public, lastKnown bool) (Publ
 		knownParts = &liveParts{}
 	}
 
-	question := PublicQuestion{PublicVersion: version, Apart: true, LastKnown: lastKnown}
+	question := PublicQuestion{PublicVersion: version, LastKnown: lastKnown}
 	question.WithNotices = c.cfg.Identity.Self().Role == machines.Web
 	if err := c.Ask(ctx, AboutPublic, question, &reply); err != nil {
 		return known, err

@@ -16,7 +16,7 @@ import (
 // were issued.
 
 // AboutWorkingDay takes WorkingDayAsked, and returns WorkingDay. It needs the right to the whole
-// office's statistics. Members of earlier versions refuse it as "unknown_question".
+// office's statistics.
 const AboutWorkingDay = "working_day"
 
 // The limits of [Client.WorkingDays].

@@ -9,7 +9,6 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/backups"
 	"okienko/cluster"
-	"okienko/internal/status/backupcontent"
 	"okienko/internal/sys/disk"
 	"okienko/office/machines"
 )
@@ -78,11 +77,7 @@ func (m *manager) backUp(ctx context.Context, i backups.Make) {
 
 // tryBackup has a member try one of its backups, and sends the flow what it contains.
 func (m *manager) tryBackup(ctx context.Context, i backups.Try) {
-	// The member's one answer has the fields of both types.
-	var found struct {
-		cluster.BackupTrial
-		backupcontent.Count
-	}
+	var found cluster.BackupTrial
 	why := m.askBackupMaker(ctx, backupTimeout, i.Machine, cluster.AboutBackupTrial, i.File.Name, &found)
-	m.loop.Send(backups.Tried{Try: i, Contents: backups.Contents(found.BackupTrial), Items: found.Items, Reason: why})
+	m.loop.Send(backups.Tried{Try: i, Contents: backups.Contents(found), Reason: why})
 }

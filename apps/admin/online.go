@@ -111,8 +111,6 @@ func (m *manager) orderWeb(ctx context.Context, c online.Computer, action remote
 	switch {
 	case why == "refusal."+cluster.NotRunning:
 		why = "online.web.silent"
-	case why == "" && !r.Done && action == remote.ReportWeb: // a program that cannot even report is taken for an older release
-		why = "online.upgrade"
 	case why == "" && !r.Done:
 		why = "online.web.refused"
 	}

@@ -24,8 +24,6 @@ func (m *manager) workingDays(ctx context.Context, n int, progress func(done, of
 	case !errors.As(err, &refused):
 		m.log.Debug("past days were not fetched", "error", err)
 		return nil, 0, "pastdays.no_answer"
-	case refused.Code == "unknown_question":
-		return nil, 0, "pastdays.older"
 	case refused.Code == string(office.NoRight):
 		return nil, 0, "pastdays.no_right"
 	}

@@ -55,7 +55,7 @@ type joinRequest struct {
 	Version   string   `json:"version"`        // program version, for display
 	Name      string   `json:"name,omitempty"` // what it wants to be called, in a roll-out
 
-	Now time.Time `json:"now,omitzero"` // by its clock; older programs do not say
+	Now time.Time `json:"now,omitzero"` // by its clock
 
 	Succession []byte `json:"succession,omitempty"` // for a renewal under a new key
 
@@ -80,7 +80,7 @@ type proofMessage struct {
 	Tag   []byte `json:"tag"`
 	Nonce []byte `json:"nonce,omitempty"` // the newcomer's nonce for the digits
 
-	Replaces bool `json:"replaces,omitempty"` // from a member, as in its Offer; older programs do not say
+	Replaces bool `json:"replaces,omitempty"` // from a member, as in its Offer
 }
 
 type refusalMessage struct {

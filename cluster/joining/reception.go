@@ -289,10 +289,6 @@ func (req joinRequest) applicant() (Applicant, error) {
 // checkClock refuses a newcomer whose clock is so wrong that a new certificate would look invalid to it. Admitting
 // it would use up the code, and register a machine that never starts.
 func (r *Reception) checkClock(req joinRequest) error {
-	if req.Now.IsZero() {
-		return nil // an older program
-	}
-
 	// A new certificate is valid from backdateBy before now until MachineFor after now.
 	ahead := req.Now.Sub(r.now())
 	if ahead < -backdateBy || ahead > MachineFor {

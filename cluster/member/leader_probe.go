@@ -13,7 +13,6 @@ import (
 	"okienko/cluster/member/internal/peers"
 	"okienko/cluster/member/voters"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/machines"
 )
 
@@ -113,10 +112,6 @@ func (m *Member) probePeer(ctx context.Context, status *peerStatus) {
 		return
 	}
 
-	// Lacks means that the member has not caught up. Older programs do not report that, so it is
-	// inferred from an empty state.
-	h.Lacks = h.Lacks || h.Index == 0 && index > 0
-
 	// Unled means that the member follows no leader. status.health is still the previous answer, so
 	// the time without a leader starts anew unless that answer was recent and said the same.
 	if !status.health.Unled || time.Since(status.answeredAt) >= silenceTimeout {
@@ -130,7 +125,7 @@ func (m *Member) probePeer(ctx context.Context, status *peerStatus) {
 
 	// A machine that answers and is not shutting down has started again, so its notice of leaving
 	// is dropped.
-	if !h.Leaving && h.Level >= feature.LeavingMembers { // older programs never say so
+	if !h.Leaving {
 		m.control.noteStaying(status.conn.ID)
 	}
 

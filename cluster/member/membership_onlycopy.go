@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -61,8 +60,7 @@ func onlyCopy(member cluster.MachineHealth, all []cluster.MachineHealth, copiesO
 		hasTheSame := other.Has == own.Has && other.Sum == own.Sum
 		// A public display leaves some files to staff computers, so another member may have those too.
 		hasAlsoTheLeft := other.Has == own.Has+own.Left && other.Sum == own.Sum+own.LeftSum
-		hasThemAll := other.Counted && (other.Lacks == 0 || isCounted && (hasTheSame || hasAlsoTheLeft))
-		return hasThemAll || h.Level < feature.CountedCopies // older programs do not count
+		return other.Counted && (other.Lacks == 0 || isCounted && (hasTheSame || hasAlsoTheLeft))
 	})
 }
 

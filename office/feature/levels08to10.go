@@ -55,9 +55,6 @@ const (
 	// was at fault.
 	MailOutcomes = 8
 
-	// LeavingMembers makes a member tell the leader that it is about to leave.
-	LeavingMembers = 8
-
 	// SkippingLostNumbers makes a restored office skip the numbers of the tickets that it has lost.
 	SkippingLostNumbers = 8
 

@@ -27,9 +27,6 @@ const (
 	// BackupFolder stores the office's backup folder.
 	BackupFolder = 14
 
-	// CountedCopies makes a member report how many of the office's files it has.
-	CountedCopies = 14
-
 	// SleepAndNetworkChecks makes a member report whether its computer may fall asleep, and which
 	// other members it has failed to call.
 	SleepAndNetworkChecks = 14

@@ -265,12 +265,12 @@ func TestTheFirstPINIsAskedForAgainUntilItIsSet(t *testing.T) {
 func TestTheFirstPINInterruptsNobody(t *testing.T) {
 	g := withoutPINs(t, func(g *guarded) { g.s.Machines.Level = feature.ProtectedData - 1 })
 	g.wait(idle)
-	g.on("now-everywhere")
+	g.on("machines")
 	if g.isListed(noPINsWarn) {
-		t.Error("the office is warned during its trial")
+		t.Error("the office is warned although its level allows no first PIN")
 	}
 
-	g.press(string(section.Services))
+	g.press(string(section.Backups))
 	g.s.Machines.Level = feature.ProtectedData
 	g.happens()
 	if g.m.firstPIN.IsAsking() || !g.isListed(noPINsWarn) {

@@ -10,17 +10,15 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
 )
 
-// editingPerson returns Zofia's window with the form of a person, in an office of a feature level.
-func editingPerson(t *testing.T, id plan.PersonID, level int) *guarded {
+// editingPerson returns Zofia's window with the form of a person.
+func editingPerson(t *testing.T, id plan.PersonID) *guarded {
 	g := guard(t)
-	g.s.Machines.Level = level
 	g.s.Queue.Plan.Revision++
 	g.s.Queue.Plan.Hours.Week[time.Monday] = calendar.Span{From: 8 * 60, To: 16 * 60} // the forms insist on hours
 	g.tell(feed.Update{State: g.s, Now: g.now})
@@ -38,7 +36,7 @@ const (
 
 func TestALastDayIsTypedReviewedAndApplied(t *testing.T) {
 	for typed, want := range map[string]string{"31 marca": "31.03.2027", "31.12": "31.12.2026", "31.12.2027": "31.12.2027"} {
-		g := editingPerson(t, "anna", office.Level)
+		g := editingPerson(t, "anna")
 		g.write(annasLastDayID, typed)
 		g.shows("Clerk, until " + want)
 
@@ -52,14 +50,6 @@ func TestALastDayIsTypedReviewedAndApplied(t *testing.T) {
 	}
 }
 
-func TestAnOlderOfficeHasNoFieldForALastDay(t *testing.T) {
-	g := editingPerson(t, "anna", feature.LastDays-1)
-	_, hasName := g.m.Page().Block("people[0].name")
-	if _, hasLastDay := g.m.Page().Block(annasLastDayID); hasLastDay || !hasName {
-		t.Errorf("want Anna's form without a last day:\n%s", g.all())
-	}
-}
-
 func TestAManagersLastDayLocksNobodyOut(t *testing.T) {
 	for name, c := range map[string]struct {
 		hasDeputy, hasDeputyPIN bool
@@ -70,7 +60,7 @@ func TestAManagersLastDayLocksNobodyOut(t *testing.T) {
 		"her own day is over":    {true, true, "31.12.2026", "Only another manager can do that"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := editingPerson(t, "zofia", office.Level)
+			g := editingPerson(t, "zofia")
 			if c.hasDeputyPIN {
 				g.give(officetest.SetPIN("ewa", g.s.People.Pepper.ID, pins["ewa"]))
 			}

@@ -27,12 +27,12 @@ func backupScenes() map[string]flow.Model {
 		return window(o, health(), append([]flow.Msg{s, press("tab_backups"), listed}, msgs...)...)
 	}
 
-	holds := backups.Contents{Office: example().Name, Services: 26, People: 14, Tickets: 187, Appointments: 42, Days: 231, Media: 18}
-	older := backups.Listed{List: backups.List{Machine: "m-2", At: morning}, Reason: backups.ReasonKey("unknown_question")}
+	holds := backups.Contents{Office: example().Name, Services: 26, People: 14, Tickets: 187, Appointments: 42, Items: 31, Days: 231, Media: 18}
+	silent := backups.Listed{List: backups.List{Machine: "m-2", At: morning}, Reason: backups.ReasonKey("not_running")}
 
 	return map[string]flow.Model{
 		"backups":         shown(well),
-		"backups-failing": shown(full, pickIn("backup_makers", "m-2"), older),
-		"backups-trial":   shown(well, press("try"), backups.Tried{Try: backups.Try{Machine: "m-1", File: listed.Files[0]}, Contents: holds, Items: new(31)}),
+		"backups-failing": shown(full, pickIn("backup_makers", "m-2"), silent),
+		"backups-trial":   shown(well, press("try"), backups.Tried{Try: backups.Try{Machine: "m-1", File: listed.Files[0]}, Contents: holds}),
 	}
 }

@@ -45,7 +45,7 @@ func onlineScenes() map[string]flow.Model {
 	silent := remote.ProbeResult{Address: remote.Problem{Key: "online.visit.no_answer", Detail: "dial tcp 192.0.2.7:443: i/o timeout"}}
 	good := remote.ProbeResult{Certificate: remote.Certificate{Issuer: "Example CA", Ends: morning.Time().AddDate(0, 6, 0)}, Statement: true}
 	refused := remote.WebReport{
-		Serving: remote.ListenSettings{Listen: ":443", HTTPS: true, Automatic: remote.AutoCert{Name: "kolejka.lesznowola.example"}}, Chosen: true, CanOrder: true,
+		Serving: remote.ListenSettings{Listen: ":443", HTTPS: true, Automatic: remote.AutoCert{Name: "kolejka.lesznowola.example"}}, Chosen: true,
 		Ordering: remote.AutoCertStatus{Next: morning.Time(), Problem: remote.Problem{Key: "acme.ports", Param: "kolejka.lesznowola.example", Detail: "192.0.2.7: Timeout during connect"}},
 	}
 
@@ -57,7 +57,7 @@ func onlineScenes() map[string]flow.Model {
 		"online-buildings":   untold(pickIn("steps", "privacy"), press("next")),
 		"online-notice":      checklistAt("privacy", served, good, press("privacy_form"), press("more")),
 		"online-address":     checklistAt("address", served, silent),
-		"online-certificate": checklistAt("certificate", fresh, silent),
+		"online-certificate": checklistAt("certificate", fresh, silent, page.Chose{ID: "way", Option: 1}),
 		"online-proxy":       checklistAt("certificate", fresh, good),
 		"online-in-file":     checklistAt("certificate", served, good),
 		"online-mail":        checklistAt("mail", served, good),

@@ -319,16 +319,6 @@ func TestACallerIsFoundBeforeTheDayOpens(t *testing.T) {
 	wantRows(t, d, "Kowalska")
 }
 
-// A member of the previous release does not find Kowalska by "Anna Kowalska".
-func TestASearchInVainForSeveralWordsAdvisesOne(t *testing.T) {
-	for typed, want := range map[string]bool{"Anna Zielińska": true, "Zielińska": false} {
-		got := english(searchSurname(atTheDoor(), Search, typed).Screen().NoChoice)
-		if !strings.HasPrefix(got, "Nothing was found") || strings.Contains(got, "One word") != want {
-			t.Errorf("%q: got %q, want the advice: %t", typed, got, want)
-		}
-	}
-}
-
 func TestTheVoiceTellsWhatTheSearchHasFound(t *testing.T) {
 	d := afterPressing(atTheDoor(), Speech)
 	for _, step := range []struct {

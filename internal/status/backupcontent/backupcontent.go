@@ -4,11 +4,6 @@ package backupcontent
 
 import "okienko/office/signage"
 
-// Count is what a member sends beside the fields of cluster.BackupTrial.
-type Count struct {
-	Items *int `json:"items,omitempty"` // nil from a member of an older release, which does not count them
-}
-
 // Items counts the notices and other items, published or not. Deleted ones are kept only for undo, and do not count.
 func Items(s *signage.State) (n int) {
 	for _, item := range s.Items {

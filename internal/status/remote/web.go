@@ -56,7 +56,7 @@ type WebReport struct {
 	Certificate Certificate    `json:"certificate,omitzero"`
 	Statement   Statement      `json:"statement,omitzero"`
 
-	CanOrder bool           `json:"can_order,omitempty"` // it knows Serving.Automatic, as earlier releases do not
+	CanOrder bool           `json:"can_order,omitempty"` // always set, because Management of release 0.3.4172 otherwise orders no certificate
 	Ordering AutoCertStatus `json:"ordering,omitzero"`
 
 	// File is the program's machine file. Settings made there cannot be changed from a window.

@@ -74,7 +74,7 @@ func TestBackingUpNow(t *testing.T) {
 		"made and checked": {Make: now, WasConnected: true},
 		"may lack":         {Make: now},
 		"disk on fire":     {Make: now, Problem: "disk on fire"},
-		"older version":    {Make: now, Reason: ReasonKey("refusal.unknown_question")},
+		"not answering":    {Make: now, Reason: ReasonKey("refusal.not_running")},
 	} {
 		w.tell(page.Pressed{ID: makeID}, now)
 		w.tell(page.Pressed{ID: makeID})
@@ -181,23 +181,6 @@ func TestAnOfficesFolderThatNobodyWritesToIsNamed(t *testing.T) {
 	w.shows(want)
 	if all := w.m.Warnings(w.Env); len(all) != 1 || !strings.Contains(i18n.Localize("en", all[0].Detail), want) {
 		t.Errorf("got %+v, want one concern that names the folder", all)
-	}
-}
-
-func TestAnOlderMembersBackupIsNotSaidToLackContent(t *testing.T) {
-	for items, want := range map[*int]string{new(31): "31", new(0): "0", nil: ""} {
-		w, try := open(t), Try{"pc", files[0]}
-		w.tell(page.Pressed{ID: tryID}, try)
-		w.tell(Tried{Try: try, Items: items})
-		got := ""
-		for _, row := range w.block("holds").Rows {
-			if i18n.Localize("en", row.Text) == "Content for screens" {
-				got = i18n.Localize("en", row.End)
-			}
-		}
-		if got != want {
-			t.Errorf("the content is counted as %q, want %q", got, want)
-		}
 	}
 }
 

@@ -78,23 +78,22 @@ type Try struct {
 type Tried struct {
 	Try
 	Contents Contents
-	Items    *int // of the screens' content; nil if the member's release does not count them
 	Reason   string
 }
 
 // Contents is what a backup contains. It has the fields of cluster.BackupTrial.
 type Contents struct {
-	Office                                  plan.Names
-	Services, People, Tickets, Appointments int
-	Days, DaysLack, Media, MediaLack        int  // finished days, and pictures and films: those found, and those lacking
-	OldKey                                  bool // the office has had a new recovery key since
+	Office                                         plan.Names
+	Services, People, Tickets, Appointments, Items int
+	Days, DaysLack, Media, MediaLack               int  // finished days, and pictures and films: those found, and those lacking
+	OldKey                                         bool // the office has had a new recovery key since
 }
 
 // ReasonKey returns this section's catalogue key for a member's refusal, or the given key if the
 // section has none.
 func ReasonKey(key string) string {
 	switch code := strings.TrimPrefix(key, "refusal."); code {
-	case "unknown_question", "not_running", "backup_unreadable", "backup_damaged", "backup_locked":
+	case "not_running", "backup_unreadable", "backup_damaged", "backup_locked":
 		return "backups.why." + code
 	}
 	return key

@@ -28,11 +28,9 @@ func (pb *pageBuilder) trialPage() {
 			countRow("tickets", contents.Tickets, 0),
 			countRow("appointments", contents.Appointments, 0),
 			countRow("days", contents.Days, contents.DaysLack),
+			countRow("items", contents.Items, 0),
+			countRow("media", contents.Media, contents.MediaLack),
 		)
-		if items := pb.tried.Items; items != nil {
-			pb.LabelValues(countRow("items", *items, 0))
-		}
-		pb.LabelValues(countRow("media", contents.Media, contents.MediaLack))
 		pb.Note(page.Info, phrase.T("holders.not_in_backup"))
 	}
 

@@ -62,11 +62,9 @@ type manager struct {
 	refuses plan.Effect // the office refuses to save such entries
 }
 
-func newManager(t testing.TB, p plan.Plan) *manager { return newManagerAtLevel(t, p, office.Level) }
-
-func newManagerAtLevel(t testing.TB, p plan.Plan, level int) *manager {
+func newManager(t testing.TB, p plan.Plan) *manager {
 	w := &manager{TB: t, m: New(), office: office.New()}
-	w.office.Machines.Level = level
+	w.office.Machines.Level = office.Level
 	w.applyCommand(queue.AdoptPlan{Plan: p})
 	w.office.Bookings.Zone = booking.ZoneOf(time.UTC, morning)
 	w.sendState()

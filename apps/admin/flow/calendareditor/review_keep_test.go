@@ -6,7 +6,6 @@ import (
 
 	"okienko/apps/admin/flow/displaced"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 )
 
@@ -47,19 +46,13 @@ func TestTheFormCallsOffOnlyWhatCannotBeKept(t *testing.T) {
 }
 
 func TestTheReviewAsksNothingIfNothingCanBeKept(t *testing.T) {
-	closed := newManager(t, town())
-	closed.book(1)
-	closed.do("days=1.12; kind=Closed; changes")
+	w := newManager(t, town())
+	w.book(1)
+	w.do("days=1.12; kind=Closed; changes")
 
-	older := newManagerAtLevel(t, town(), feature.KeptBookings-1)
-	older.book(1)
-	older.do(closeTaxes)
-
-	for _, w := range []*manager{closed, older} {
-		w.wantText("This calls off one appointment.")
-		if w.has(displaced.KeepID) {
-			t.Errorf("got the review\n%s\nwant no question", w.text())
-		}
+	w.wantText("This calls off one appointment.")
+	if w.has(displaced.KeepID) {
+		t.Errorf("got the review\n%s\nwant no question", w.text())
 	}
 }
 

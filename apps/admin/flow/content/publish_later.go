@@ -3,7 +3,6 @@ package content
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -59,13 +58,11 @@ func (pb *editorPages) laterStartNote() {
 func (sv *saver) sendAsCopy(item signage.Item) {
 	ed := sv.editor
 	copied := signage.SaveItem{
-		Ref:     signage.Ref{Item: ed.ids.newID()},
-		Unit:    item.Unit,
-		Edition: ed.buffer.Edition,
-		Phase:   signage.Published,
-	}
-	if sv.office.level >= feature.LinkedCorrections {
-		copied.Corrects = item.ID
+		Ref:      signage.Ref{Item: ed.ids.newID()},
+		Unit:     item.Unit,
+		Edition:  ed.buffer.Edition,
+		Phase:    signage.Published,
+		Corrects: item.ID,
 	}
 	copied = ed.approval.orSubmitted(copied)
 	ended := ed.approval.orSubmitted(signage.SaveItem{Ref: item.Ref(), Edition: ed.endedForCopy(item), Phase: signage.Published})

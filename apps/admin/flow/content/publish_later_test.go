@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -171,16 +169,6 @@ func TestRestoringACorrectionThatHasBegunAsksToTakeItsOriginalDown(t *testing.T)
 	w.Pick("items", string(w.Item("Bilet 12 zł").ID))
 	w.Press("revert")
 	w.WantText("Mieszkańcy widzieliby dwie wersje naraz. Aby tego uniknąć, zdejmij poprzednią, „Bilet 10 zł”")
-}
-
-func TestALaterCorrectionWorksDuringTheTrial(t *testing.T) {
-	w := correctFees(t, contenttest.Editor)
-	w.State.Machines.Level = feature.LinkedCorrections - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Type("title", "Bilet 12 zł")
-	w.Press("publish")
-	equal(t, "the link", w.Item("Bilet 12 zł").Corrects, "")
-	equal(t, "the original's end", w.Item("Bilet 10 zł").Live.Schedule.Until, w.Item("Bilet 12 zł").Live.Schedule.From)
 }
 
 func TestTakingDownAPlannedCorrectionSaysThatItsOriginalEnds(t *testing.T) {

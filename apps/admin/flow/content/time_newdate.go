@@ -2,7 +2,6 @@ package content
 
 import (
 	"okienko/internal/text/phrase"
-	"okienko/office/feature"
 	"okienko/office/signage"
 )
 
@@ -31,7 +30,7 @@ func (ed *editor) offersNewDate() bool {
 	item, _ := ed.office.signage.Item(ed.buffer.Item)
 	wasStamped := item.Revision > 0 && item.Edition().NewDate
 	_, isMoved := ed.movedEvent()
-	return wasStamped || isMoved && ed.office.level >= feature.NewDateStamps
+	return wasStamped || isMoved
 }
 
 // syncNewDate removes the stamp if the user has gone back to the published date.

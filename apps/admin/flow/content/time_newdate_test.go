@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/status/feed"
-	"okienko/office/feature"
 )
 
 // editConcert publishes a concert, and opens it again.
@@ -56,14 +54,6 @@ func TestACopyHasNoStamp(t *testing.T) {
 	w.Type("title", "Jasełka")
 	w.Press("publish")
 	equal(t, "stamped", w.Item("Jasełka").Live.NewDate, false)
-}
-
-func TestTheStampIsNotOfferedBeforeItsLevel(t *testing.T) {
-	w := editConcert(t)
-	w.State.Machines.Level = feature.NewDateStamps - 1
-	w.Send(feed.Update{State: w.State, Now: w.Now})
-	w.Type("at", "19.12 18:00")
-	equal(t, "offered", w.HasControl("new_date"), false)
 }
 
 func TestCancellingAnEventSaysHowToMoveIt(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -31,10 +30,6 @@ const (
 // Keepable returns the appointments that a change displaces, and that can be kept. after is a result of
 // [Calendar.DayAfterCommand].
 func (c Calendar) Keepable(after *queue.State) []booking.Booking {
-	if c.queue.Level < feature.KeptBookings {
-		return nil
-	}
-
 	bookings := c.bookings
 	bookings.Bookings = slices.Clone(bookings.Bookings)
 	return bookings.Keep(after, &c.queue.Plan)

@@ -5,7 +5,6 @@ import (
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/people"
 	"okienko/office/plan"
 )
@@ -79,7 +78,7 @@ func (f Founder) withState(s *office.State, w section.Env) Founder {
 	}
 
 	self, _ := s.Machines.Machine(w.Self)
-	if s.Machines.Level >= feature.ProtectedData && self.Opens(s.People.Pepper.To) {
+	if self.Opens(s.People.Pepper.To) {
 		f.pepper = s.People.Pepper
 	}
 

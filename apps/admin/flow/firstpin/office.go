@@ -43,6 +43,8 @@ func newOfficeState(s *office.State, self machines.ID) officeState {
 		staff:       people.State{Pepper: s.People.Pepper, PINs: slices.Clone(s.People.PINs)},
 		isProtected: s.People.Protected(&s.Queue.Plan),
 	}
+
+	// The sign-in works at any level, since a restored office can stay at an old one.
 	if o.isProtected || s.Machines.Level < feature.ProtectedData || o.plan.Revision == 0 {
 		return o
 	}

@@ -91,7 +91,7 @@ func (m Model) httpsMethod() int {
 		return behindProxy
 	case report.Serving.Automatic.Name != "": // in use
 		return automatic
-	case report.CanOrder && !report.Serving.HTTPS && remote.CertificateName(m.siteURL().Hostname()) != "": // proposed
+	case !report.Serving.HTTPS && remote.CertificateName(m.siteURL().Hostname()) != "": // proposed
 		return automatic
 	}
 	return ownCertificate

@@ -85,7 +85,6 @@ func (m *Model) setConsent(on bool) {
 // prepareOrder adds the automatic certificate to the settings. If none can be ordered, it shows the
 // reason and returns false.
 func (m *Model) prepareOrder(s *remote.ListenSettings) bool {
-	r, _ := m.report()
 	host, _, _ := net.SplitHostPort(s.Listen)
 	s.Automatic = remote.AutoCert{
 		Name: remote.CertificateName(m.siteURL().Hostname()),
@@ -93,8 +92,6 @@ func (m *Model) prepareOrder(s *remote.ListenSettings) bool {
 	}
 
 	switch {
-	case !r.CanOrder:
-		m.nav.Warn(phrase.T("online.upgrade"))
 	case s.Automatic.Name == "" || m.siteURL().Scheme != "https":
 		m.nav.Warn(phrase.T("acme.want_name"))
 	case !m.hasConsent():

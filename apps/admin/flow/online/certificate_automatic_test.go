@@ -10,9 +10,7 @@ import (
 )
 
 func TestNothingIsOrderedWithoutConsent(t *testing.T) {
-	r := fresh
-	r.CanOrder = true
-	g := at(t, certificateStep, r, unanswered)
+	g := at(t, certificateStep, fresh, unanswered)
 	g.press(nextID)
 	if g.sent != nil {
 		t.Fatalf("without consent: got the intents %+v, want none", g.sent)
@@ -23,16 +21,10 @@ func TestNothingIsOrderedWithoutConsent(t *testing.T) {
 	if s := g.last().(ChangeSettings).Serving; s.Listen != ":443" || !s.HTTPS || s.Automatic != (remote.AutoCert{Name: "queue.example.pl", HTTP: ":80"}) {
 		t.Errorf("got the settings %+v, want HTTPS on :443 with an automatic certificate", s)
 	}
-
-	g = at(t, certificateStep, fresh, unanswered)
-	g.tell(page.Chose{ID: methodID, Option: automatic}, page.Pressed{ID: consentID}, page.Pressed{ID: nextID})
-	g.shows("First upgrade")
 }
 
 func TestNoOrderIsProposedForAnAddressWithoutAName(t *testing.T) {
-	r := fresh
-	r.CanOrder = true
-	g := at(t, certificateStep, r, unanswered)
+	g := at(t, certificateStep, fresh, unanswered)
 	g.m.plan.StatusAddress = "https://10.0.0.8/t/"
 	if g.m.httpsMethod() != ownCertificate {
 		t.Errorf("got way %d, want an own certificate", g.m.httpsMethod())

@@ -54,7 +54,7 @@ func TestAStepIsDoneOnlyIfItsTestPasses(t *testing.T) {
 		{addressStep, fresh, unanswered, waiting, "certificate next"},
 		{addressStep, served, unanswered, failing, "firewall"},
 		{addressStep, served, ending(90), working, "inside the office’s network"},
-		{certificateStep, fresh, unanswered, toDo, "Private key"},
+		{certificateStep, fresh, unanswered, toDo, "orders and renews"},
 		{certificateStep, fresh, ending(5), working, "The proxy holds"},
 		{certificateStep, served, unanswered, waiting, "once the address answers"},
 		{certificateStep, served, ending(5), failing, "expires on 28.11.2026"},
@@ -142,6 +142,7 @@ func TestALateAnswerLosesNothingTypedSince(t *testing.T) {
 
 func TestAnUntrustedCertificateNeedsTheManagersWord(t *testing.T) {
 	g := at(t, certificateStep, fresh, unanswered)
+	g.tell(page.Chose{ID: methodID, Option: ownCertificate})
 	g.press(nextID)
 	g.shows("Choose the certificate’s file.")
 	g.write(certificateID, `"C:\a.pfx" `)
@@ -238,7 +239,7 @@ func TestANewcomerGetsTheKeyOnlyIfItIsPicked(t *testing.T) {
 	g.m.tests.Reports["n"] = remote.WebReport{Secret: "another"}
 	g.news()
 	g.shows("only to “WWW”")
-	g.tell(page.Picked{ID: computersID, Row: "n"})
+	g.tell(page.Picked{ID: computersID, Row: "n"}, page.Chose{ID: methodID, Option: ownCertificate})
 	g.shows("only to “New”")
 	g.tell(page.Picked{ID: stepsID, Row: string(addressStep)})
 	g.shows("another of the office’s web computers")

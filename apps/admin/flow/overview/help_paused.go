@@ -25,7 +25,7 @@ func (m Model) pausedHelpTexts(stop queue.Stop) []phrase.Text {
 	if !isHelped || !stop.MayDelay(m.now) {
 		return nil
 	}
-	if m.interrupts(stop) {
+	if stop.NoEnd {
 		return []phrase.Text{phrase.T("staffnow.stop_ends_help")}
 	}
 	return []phrase.Text{phrase.T("staffnow.stop_pauses_help")}

@@ -6,7 +6,6 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/office"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -82,7 +81,7 @@ func (m Model) ticketHoldersText(stop queue.Stop) phrase.Text {
 	switch {
 	case waiting == 0:
 		return phrase.T("now.nobody_waits")
-	case m.interrupts(stop):
+	case stop.NoEnd: // an interruption; see [queue.State.IsInterrupted]
 		return phrase.T("now.effect.stop_interrupts", "Waiting", itoa(waiting))
 	case !isServed:
 		return phrase.T("now.effect.stop_stranded", "Waiting", itoa(waiting))
@@ -90,11 +89,6 @@ func (m Model) ticketHoldersText(stop queue.Stop) phrase.Text {
 		return phrase.T("now.effect.stop_delays", "Waiting", itoa(waiting))
 	}
 	return phrase.Plural("now.effect.stop_waiting", waiting)
-}
-
-// interrupts reports whether a stop would be an interruption; see [queue.State.IsInterrupted].
-func (m Model) interrupts(stop queue.Stop) bool {
-	return stop.NoEnd && m.office.Queue.AtLevel(feature.Interruptions)
 }
 
 // withStops adds to d the commands that give each chosen service the wanted stop, and their

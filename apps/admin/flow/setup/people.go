@@ -10,7 +10,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -87,7 +86,6 @@ const lastDayField = "last_day"
 // is in the past, since a manager may well enter it a few days late.
 func (f *form) lastDay(at func(*plan.Plan) *calendar.Date) {
 	f.add(lastDayField, field{
-		minLevel:      feature.LastDays,
 		hasCalendar:   true,
 		hintKey:       "setup.last_day_hint",
 		parseErrorKey: "setup.fault_date",

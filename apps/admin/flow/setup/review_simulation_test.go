@@ -143,8 +143,8 @@ func TestASimulationHoldsNothingUp(t *testing.T) {
 	w.update(gain(w.runs()[0]))
 	w.tells("You stopped")
 	w.press("simulation_again")
-	w.update(simulation.Finished{Number: w.runs()[1].Number, Reason: "pastdays.older"})
-	w.tells("upgraded")
+	w.update(simulation.Finished{Number: w.runs()[1].Number, Reason: "pastdays.no_answer"})
+	w.tells("could not be loaded")
 	w.press("simulation_again")
 	w.sent = nil
 	w.apply()

@@ -89,14 +89,8 @@ func (m *Manager) answerTrial(_ context.Context, args json.RawMessage) (any, err
 	return nil, refuse(cluster.BackupUnreadable)
 }
 
-// trialResult is the answer to AboutBackupTrial.
-type trialResult struct {
-	cluster.BackupTrial
-	backupcontent.Count
-}
-
 // trialRestore reads the backup at path, including its pictures and films, and counts its content.
-func (m *Manager) trialRestore(path string) (found trialResult, err error) {
+func (m *Manager) trialRestore(path string) (found cluster.BackupTrial, err error) {
 	key := m.cfg.Key()
 	if key == "" {
 		return found, backup.ErrKey
@@ -115,14 +109,13 @@ func (m *Manager) trialRestore(path string) (found trialResult, err error) {
 	missingMedia, err := backup.ReadMedia(filepath.Dir(path), header, key, nil)
 
 	plan := &state.Queue.Plan
-	items := backupcontent.Items(&state.Signage)
-	found.Items = &items
-	found.BackupTrial = cluster.BackupTrial{
+	found = cluster.BackupTrial{
 		Office:       plan.Name,
 		Services:     len(plan.Services),
 		People:       len(plan.People),
 		Tickets:      len(state.Queue.Tickets),
 		Appointments: header.Appointments(state),
+		Items:        backupcontent.Items(&state.Signage),
 		Days:         len(header.Days),
 		DaysLack:     header.Lacks,
 		Media:        len(header.Media) - missingMedia,

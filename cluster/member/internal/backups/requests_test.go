@@ -65,7 +65,7 @@ func TestATrialCountsTheContentOfTheBackup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m, file := backedUp(t)
 		m.Read(func(s *office.State) { s.Signage.Items = nil })
-		var found struct{ Items int }
+		var found cluster.BackupTrial
 		if err := m.Answer(t.Context(), manager, cluster.AboutBackupTrial, file.Name, &found); err != nil || found.Items != 1 {
 			t.Errorf("it holds %+v, %v; want one item", found, err)
 		}

@@ -40,7 +40,7 @@ func (m *member) ask(t *testing.T, q cluster.PublicQuestion) (told cluster.Publi
 
 func (m *member) viewWithNotices(t *testing.T, known cluster.Public) cluster.Public {
 	t.Helper()
-	return m.ask(t, cluster.PublicQuestion{PublicVersion: known.Version, Apart: true, WithNotices: true})
+	return m.ask(t, cluster.PublicQuestion{PublicVersion: known.Version, WithNotices: true})
 }
 
 func wantNotices(t *testing.T, told cluster.Public, want ...signage.ItemID) {

@@ -5,7 +5,6 @@ import (
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
-	"okienko/office/feature"
 )
 
 // The message that confirms a cancellation names the service, the day and the room, and somebody
@@ -14,9 +13,7 @@ import (
 
 // mayCancelSilently reports whether the clerk can leave the message out. A cancellation that the
 // office wants always has one.
-func (e *editor) mayCancelSilently() bool {
-	return e.change.who == resident && e.s.AtLevel(feature.CancellingWithoutMail)
-}
+func (e *editor) mayCancelSilently() bool { return e.change.who == resident }
 
 func (e *editor) cancelsSilently() bool { return e.change.wantsNoMessage && e.mayCancelSilently() }
 

@@ -6,7 +6,6 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 )
 
 // This file decides which keys work in each state of the card, and what they do. The card's buttons
@@ -97,8 +96,6 @@ func (e *editor) allowsOnSaved(k Key) (why phrase.Text, ok bool) {
 		why = phrase.T("agenda.why.unconfirmed")
 	case k == Print && b.Withdrawn: // the office has called that time off
 		why = phrase.T("agenda.advice_displaced")
-	case k == Cancel:
-		why = e.whyNotCancel()
 	default:
 		why = e.whyReadOnly()
 	}
@@ -123,8 +120,6 @@ func (e *editor) whyReadOnly() phrase.Text {
 	case e.isNew: // nothing is saved yet, so everything can be changed
 	case b.ID == "": // the office no longer has the appointment
 		return phrase.T("bookingcard.gone")
-	case b.Phase == booking.Unconfirmed && !e.s.AtLevel(feature.StaffConfirmBookings):
-		return phrase.T("agenda.why.unconfirmed")
 	case b.Phase == booking.Cancelled:
 		return phrase.T("agenda.why.cancelled")
 	case b.Phase == booking.Arrived:
@@ -137,15 +132,6 @@ func (e *editor) whyReadOnly() phrase.Text {
 		return phrase.T("bookingcard.read_only")
 	}
 	return phrase.Text{}
-}
-
-// whyNotCancel is like whyReadOnly, except that an unconfirmed appointment can be cancelled before
-// feature.StaffConfirmBookings too.
-func (e *editor) whyNotCancel() phrase.Text {
-	if e.isUnconfirmed() && e.s.MayChange(e.booking()) && !e.s.AwaitsUpgrade() {
-		return phrase.Text{}
-	}
-	return e.whyReadOnly()
 }
 
 // isEditable reports whether the card shows its fields, and they can be changed.

@@ -158,7 +158,7 @@ func (e *editor) command(accepted booking.Warning) office.Command {
 
 // cancel sends the cancellation that the clerk has confirmed.
 func (e *editor) cancel() {
-	if why := e.whyNotCancel(); !why.Empty() { // for example, the resident has cancelled or arrived meanwhile
+	if why := e.whyReadOnly(); !why.Empty() { // for example, the resident has cancelled or arrived meanwhile
 		e.resetToIdle()
 		return
 	}

@@ -5,14 +5,12 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/card"
-	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/feature"
 )
 
 // withUnconfirmed opens the card of a booking from the web whose address is mistyped.
-func withUnconfirmed(t *testing.T, level int) *host {
-	h := newHostWithMail(t, level)
+func withUnconfirmed(t *testing.T) *host {
+	h := newHostWithMail(t)
 	id := booking.Token("web").ID()
 	h.must(booking.Hold{Booking: id, Service: "tax", At: at("24.11 10:00")})
 	h.must(booking.Book{Booking: id, Lang: "pl", Contact: h.seal(booking.Contact{Mail: "ana@example.pl"})})
@@ -27,7 +25,7 @@ func TestAClerkCorrectsAndConfirmsABookingFromTheWeb(t *testing.T) {
 		"anna@example.pl": {typed(card.MailID, "anna@example.pl"), enter},
 		"ania@example.pl": {typed(card.MailID, "ania@example.pl"), card.Move, "friday 14", click(card.ConfirmID)},
 	} {
-		h := withUnconfirmed(t, office.Level)
+		h := withUnconfirmed(t)
 		h.shows("The time is kept until 8:00")
 		h.do(input...)
 		want(h, "phase", h.saved().Phase, booking.Booked)
@@ -43,19 +41,9 @@ func TestABookingIsNotConfirmedByAccident(t *testing.T) {
 		"a malformed address":         {typed(card.MailID, "anna@"), click(card.ConfirmID)},
 		"printing":                    {card.Print},
 	} {
-		h := withUnconfirmed(t, office.Level)
+		h := withUnconfirmed(t)
 		h.do(input...)
 		want(h, name, h.saved().Phase, booking.Unconfirmed)
 		want(h, "slips", h.slips, 0)
 	}
-}
-
-func TestAnOlderOfficeCanOnlyCancelAnUnconfirmedBooking(t *testing.T) {
-	h := withUnconfirmed(t, feature.StaffConfirmBookings-1)
-	h.do(click(card.ConfirmID))
-	h.shows("has not confirmed it")
-	h.do(card.Cancel)
-	h.shows("We will send no message")
-	h.do(enter)
-	h.wantBookings(0)
 }

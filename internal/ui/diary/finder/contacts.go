@@ -1,8 +1,6 @@
 package finder
 
 import (
-	"strings"
-
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/refusal"
@@ -114,10 +112,6 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 	none := phrase.T("diary.none_found_of_yours")
 	if s.Viewer.NoPINs {
 		none = phrase.T("diary.none_found")
-	}
-	// A member of the previous release finds a surname only if it has every typed word.
-	if q.Mail == "" && strings.ContainsAny(q.Text, " -") {
-		return phrase.Literal(s.Localize(none) + " " + s.Localize(phrase.T("finder.try_one_word")))
 	}
 	return none
 }
