@@ -266,6 +266,7 @@ func (d *desk) flowConfig(s *appshell.Shell) flow.Config {
 	stored := d.store.Read()
 	c := flow.Config{
 		Name:           stored.Name,
+		Person:         stored.Person,
 		Desk:           stored.Desk,
 		Zone:           s.Zone,
 		AsBar:          stored.AsBar,

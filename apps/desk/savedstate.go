@@ -16,6 +16,7 @@ import (
 	"okienko/internal/sys/statefile"
 	"okienko/internal/ui/contrast"
 	"okienko/internal/window/firststart"
+	"okienko/office/plan"
 )
 
 // savedState is stored between runs: the last clerk and desk (so that signing in takes one key),
@@ -45,6 +46,7 @@ type savedState struct {
 type accountState struct {
 	flow.SavePreferences
 	Name       string             `json:"Name"`
+	Person     plan.PersonID      `json:"Person,omitempty"`
 	Voice      speech.Voice       `json:"Voice"`
 	Contrast   bool               `json:"Contrast"`
 	NoContrast bool               `json:"NoContrast,omitempty"`
@@ -55,6 +57,7 @@ func (r *savedState) accountState() accountState {
 	return accountState{
 		SavePreferences: r.SavePreferences,
 		Name:            r.Name,
+		Person:          r.Person,
 		Voice:           r.Voice,
 		Contrast:        r.Contrast,
 		NoContrast:      r.NoContrast,
@@ -65,6 +68,7 @@ func (r *savedState) accountState() accountState {
 func (r *savedState) setAccountState(p accountState) {
 	r.SavePreferences = p.SavePreferences
 	r.Name = p.Name
+	r.Person = p.Person
 	r.Voice = p.Voice
 	r.Attention = p.Attention
 	r.Contrast, r.NoContrast = p.Contrast, p.NoContrast

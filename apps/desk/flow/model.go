@@ -24,12 +24,14 @@ import (
 	"okienko/internal/ui/contrast"
 	"okienko/internal/ui/forecastcache"
 	"okienko/internal/ui/signin"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // Config is what a desk window starts with.
 type Config struct {
 	Name           string             // the clerk's name to offer at the sign-in; may be empty
+	Person         plan.PersonID      // the member of the staff who had that name, if any
 	Desk           int                // the number of the desk to offer; 0 for none
 	Languages      []string           // the languages that the clerk can switch between
 	Lang           string             // the initial language; if empty, the office's
@@ -115,7 +117,7 @@ func New(cfg Config) Model {
 			Machine: cfg.Machine,
 			Auth:    signin.NewModel(cfg.Machine, cfg.Zone),
 		},
-		seating:     seating.New(cfg.Name, cfg.Desk),
+		seating:     seating.New(seating.SaveLastSignIn{Name: cfg.Name, Person: cfg.Person, Desk: cfg.Desk}),
 		walkin:      walkin.New(cfg.Read),
 		emergency:   emergency.New(cfg.CanCallOffline),
 		attention:   attention.New(cfg.Attention),

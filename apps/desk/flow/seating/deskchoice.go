@@ -23,9 +23,9 @@ func (m *Model) preselectLastSignIn(w part.Env) {
 	}
 
 	m.form.isPreselected = true
-	w.Auth = w.Auth.Suggest(m.lastName)
+	w.Auth = w.Auth.Suggest(m.last.Name)
 	for _, d := range w.Office.Plan.Desks {
-		if d.Number == m.lastDesk {
+		if d.Number == m.last.Desk {
 			m.form.desk = d.ID
 		}
 	}

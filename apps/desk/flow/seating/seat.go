@@ -12,8 +12,9 @@ import (
 
 // SaveLastSignIn asks to store the clerk's name and desk for the next start.
 type SaveLastSignIn struct {
-	Name string `json:"Name"`
-	Desk int    `json:"Desk"` // the desk's number
+	Name   string        `json:"Name"`
+	Person plan.PersonID `json:"Person,omitempty"` // empty unless the name belongs to the staff; see leaver.go
+	Desk   int           `json:"Desk"`             // the desk's number
 }
 
 // IntendedSeat returns the current seat, or the one about to be taken.
@@ -65,7 +66,8 @@ func (m *Model) OnDeskTaken(w part.Env, c queue.TakeDesk) []part.Intent {
 	m.askAboutRoom(w)
 
 	d, _ := w.Office.Plan.Desk(c.Desk)
-	return []part.Intent{SaveLastSignIn{Name: c.Clerk, Desk: d.Number}}
+	m.last = SaveLastSignIn{Name: c.Clerk, Person: staffNamed(w, c.Clerk), Desk: d.Number}
+	return []part.Intent{m.last}
 }
 
 // OnDeskLeft returns to the sign-in once the office has freed the desk.
@@ -96,10 +98,7 @@ func (m *Model) checkSeat(w part.Env) {
 		if w.Auth.QueueNeedsPIN() && w.Seat.Person == "" {
 			w.Status = part.InfoStatus("desk.line_pins_began")
 		}
-		w.Seat = station.Seat{}
-		w.CloseDialog()
-		m.lock = unlocked
-		w.Auth = w.Auth.Begin("")
+		m.loseSeat(w)
 	}
 }
 

@@ -28,8 +28,7 @@ import (
 //     the office's state shows that she has lost the desk.
 //   - Locked: she is seated, but the lock screen hides the desk. See [lockState].
 type Model struct {
-	lastName string // offered at the sign-in; may be empty
-	lastDesk int    // the number of the desk to offer; 0 for none
+	last     SaveLastSignIn // offered at the sign-in; any of its fields may be empty
 	form     signInState
 	lock     lockState
 	previous station.Seat // the clerk who is handing her desk over, if any; see handover.go
@@ -45,9 +44,9 @@ type Model struct {
 	isClosing       bool // the window is closed when the desk has been left
 }
 
-// New returns the initial model, whose sign-in suggests the given name and desk number.
-func New(name string, desk int) Model {
-	return Model{lastName: name, lastDesk: desk, form: signInState{name: name, isNameAccepted: name != ""}}
+// New returns the initial model, whose sign-in suggests the last clerk and desk.
+func New(last SaveLastSignIn) Model {
+	return Model{last: last, form: signInState{name: last.Name, isNameAccepted: last.Name != ""}}
 }
 
 // Rule returns the rule of an action that signs a clerk in or out, or locks the window.
@@ -84,6 +83,7 @@ func (m *Model) Prompt(kind dialog.Kind) part.Prompt {
 // OnUpdate reacts to a new state of the office. It preselects the last name and desk, and signs the
 // clerk out or locks the window if the state requires it.
 func (m *Model) OnUpdate(w part.Env) {
+	m.forgetLeaver(w)
 	m.preselectLastSignIn(w)
 	m.checkHandover(w)
 	m.checkSeat(w)

@@ -154,6 +154,7 @@ func (m *Model) lacksOnlyContact(w part.Env) bool {
 
 // ResumeSignIn resumes a sign-in that was deferred until contact.
 func (m *Model) ResumeSignIn(w part.Env) []part.Intent {
+	m.forgetLeaver(w) // only now is the state known to be current
 	if !m.form.isDeferred || !w.Contact.Current {
 		return nil
 	}
