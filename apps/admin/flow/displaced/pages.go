@@ -10,7 +10,6 @@ import (
 	"okienko/office/audittrail"
 	"okienko/office/booking"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // AddPreview fills p with the list of the appointments that a change would displace. b must be the
@@ -44,35 +43,31 @@ func (m *Model) AddPreview(b *builder.Builder, p *page.Page, l List, who plan.Pe
 	m.AddContactsButton(b, l, forbids, ask)
 }
 
-// AddTable adds a table of appointments with three columns: the time as formatted by when, the
-// service, and a column with the header head and the cells that cell returns.
-func (m *Model) AddTable(b *builder.Builder, l List, when func(queue.Moment) string, head phrase.Text, cell func(booking.Booking) page.Cell) *page.Block {
+// AddContactTable adds a table of appointments with their time, service and contact. The contacts
+// are never copied, since the clipboard outlasts the window's lock.
+func (m *Model) AddContactTable(b *builder.Builder, l List) *page.Block {
 	table := page.Block{Kind: page.Table, ID: TableID, Columns: []page.Column{
-		{Header: phrase.T("appointments.time")}, {Header: phrase.T("appointments.service")}, {Header: head},
+		{Header: phrase.T("appointments.time")},
+		{Header: phrase.T("appointments.service")},
+		{Header: phrase.T("appointments.contact"), Private: true},
 	}}
 
 	chosen, _ := m.Selected(l)
 	for _, appointment := range l.People {
-		text := phrase.Literal(when(appointment.At))
+		when := l.ShortWhenText(appointment.At)
+		text := phrase.Literal(when)
 		if slices.ContainsFunc(l.Restored, func(r booking.Booking) bool { return r.ID == appointment.ID }) {
-			text = phrase.T("dates.restored_row", "Time", when(appointment.At))
+			text = phrase.T("dates.restored_row", "Time", when)
 		}
 		if m.Keeps() && slices.ContainsFunc(l.Keepable, func(k booking.Booking) bool { return k.ID == appointment.ID }) {
-			text = phrase.T("displaced.kept_row", "Time", when(appointment.At))
+			text = phrase.T("displaced.kept_row", "Time", when)
 		}
 		table.Rows = append(table.Rows, page.Row{
 			ID: string(appointment.ID), Text: text, Order: int64(appointment.At), On: appointment.ID == chosen.ID,
-			Cells: []page.Cell{{Text: phrase.Literal(l.ServiceText(appointment, l.Lang))}, cell(appointment)},
+			Cells: []page.Cell{{Text: phrase.Literal(l.ServiceText(appointment, l.Lang))}, {Text: m.ContactText(appointment)}},
 		})
 	}
 	return b.Rows(table, func(i int) { m.chosen = l.People[i].ID })
-}
-
-// AddContactTable adds a table of appointments whose third column is the contact.
-func (m *Model) AddContactTable(b *builder.Builder, l List) *page.Block {
-	return m.AddTable(b, l, l.ShortWhenText, phrase.T("appointments.contact"), func(one booking.Booking) page.Cell {
-		return page.Cell{Text: m.ContactText(one)}
-	})
 }
 
 // AddContactsButton adds the button that reveals the contacts, as long as any are hidden. Pressing

@@ -186,6 +186,9 @@ func TestContactsAreShownOnRequestAndForgottenWithTheList(t *testing.T) {
 	if got := w.reads("displaced"); !strings.Contains(got, "600100200") {
 		t.Errorf("got the list %q, want the telephone number in it", got)
 	}
+	if contacts := w.block("displaced").Columns[2]; !contacts.Private {
+		t.Errorf("Ctrl+C copies the column %+v, want it left out", contacts)
+	}
 	w.press(backID, applyID)
 	if got := w.reads("displaced"); strings.Contains(got, "600100200") {
 		t.Errorf("got the list %q when opened again, want no telephone number", got)
