@@ -28,6 +28,8 @@ const (
 	OpenWithoutPIN NoticeKind = "open_without_pin" // every account of a machine can manage the office
 	NoSurnames     NoticeKind = "no_surnames"      // the office has not agreed to surnames in appointments
 	ContactsLost   NoticeKind = "contacts_lost"    // no machine can decrypt some residents' contacts any more
+
+	FrontOfficeLimited NoticeKind = "front_office_limited" // a clerk of the front office cannot find every appointment
 )
 
 // The kinds that report two settings which differ, perhaps on purpose.
@@ -59,6 +61,8 @@ func (k NoticeKind) IsRisk() bool { return slices.Contains(riskKinds, k) }
 // FeatureLevel returns the level that brought the kind.
 func (k NoticeKind) FeatureLevel() int {
 	switch {
+	case k == FrontOfficeLimited:
+		return feature.FrontOfficeQuestion
 	case k == ContactsLost:
 		return feature.AcknowledgedLostContacts
 	case k == NoSurnames:
@@ -74,7 +78,7 @@ func (k NoticeKind) FeatureLevel() int {
 func NoticeKinds() []NoticeKind {
 	reports := []NoticeKind{
 		KeyUsed, HolderRemoved, LastRemoved, FileAdopted, DataLost, DataReplaced, DataRepaired, BookingPaused,
-		SoundMissing, OpenWithoutPIN, NoSurnames, ContactsLost,
+		SoundMissing, OpenWithoutPIN, NoSurnames, ContactsLost, FrontOfficeLimited,
 	}
 	return slices.Concat(reports, differenceKinds, riskKinds)
 }

@@ -13,3 +13,11 @@ func (p *Plan) MayBook(id PersonID, d DepartmentID) bool {
 	}
 	return p.May(id, Issue, d)
 }
+
+// IsAtFrontOffice reports whether a grant names the front department, and gives the right [Issue]
+// there. Books is meant for such a grant.
+func (p *Plan) IsAtFrontOffice(g Grant) bool {
+	front, exists := p.FrontDepartment()
+	role, _ := p.Role(g.Role)
+	return exists && contains(g.Departments, front.ID) && contains(role.Rights, Issue)
+}

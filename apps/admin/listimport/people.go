@@ -48,6 +48,7 @@ func (in *importer) importPerson(t *list, r Row, departmentText string) {
 	in.people.add(len(p.People), plan.Names{PL: in.result.Name})
 	in.result.Outcome = Added
 	in.askForUnits(grant)
+	grant = in.withFrontOfficeBooking(grant)
 	p.People = append(p.People, plan.Person{ID: plan.PersonID(in.newID()), Name: in.result.Name, Grants: []plan.Grant{grant}})
 }
 
@@ -103,7 +104,7 @@ func (in *importer) addGrant(member *plan.Person, grant plan.Grant) {
 	if lacksLimit && !granted.ByUnit() && len(in.plan.Departments) > 1 {
 		grant.Departments = []plan.DepartmentID{Unchosen}
 	}
-	member.Grants = append(slices.Clone(member.Grants), grant)
+	member.Grants = append(slices.Clone(member.Grants), in.withFrontOfficeBooking(grant))
 	in.remark("lists.same_person", member.Name)
 	in.askForUnits(grant)
 	in.markChanged(true)
@@ -133,6 +134,16 @@ func (in *importer) askForUnits(g plan.Grant) {
 	if slices.Contains(g.Units, Unchosen) {
 		in.remark("lists.no_units", in.result.Name)
 	}
+}
+
+// withFrontOfficeBooking lets a new grant in the front office book everywhere, as Management's forms
+// do, and says so in the row's result.
+func (in *importer) withFrontOfficeBooking(g plan.Grant) plan.Grant {
+	g.Books = in.plan.IsAtFrontOffice(g)
+	if g.Books {
+		in.remark("lists.front_office", in.result.Department)
+	}
+	return g
 }
 
 // findRole returns the role with the given name. Most job titles are not roles, so the default is

@@ -28,3 +28,16 @@ func TestANameFromAWebPageGetsPlainSpaces(t *testing.T) {
 		t.Errorf("got %q, want Ola Kot", p.People[0].Name)
 	}
 }
+
+func TestAnImportedClerkOfTheFrontOfficeBooksEverywhere(t *testing.T) {
+	p := office()
+	p.Departments = []plan.Department{{ID: "front", Name: plan.Names{PL: "Kancelaria"}}, {ID: "tax", Name: plan.Names{PL: "Podatki"}}}
+	p.FrontOffice = "front"
+
+	next, results := Merge(p, []Sheet{openedNear(t, People, "Imię i nazwisko;Referat\nOla Kot;Kancelaria\nJan Lis;Podatki\n")})
+	for i, want := range []bool{true, false} {
+		if books, isSaid := next.People[i].Grants[0].Books, len(results[i].Remarks) > 0; books != want || isSaid != want {
+			t.Errorf("%s books everywhere: %t, with the remarks %v; want %t", next.People[i].Name, books, results[i].Remarks, want)
+		}
+	}
+}

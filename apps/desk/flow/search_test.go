@@ -338,3 +338,26 @@ func TestTheVoiceTellsWhatTheSearchHasFound(t *testing.T) {
 		}
 	}
 }
+
+func TestASearchInVainSaysWhereItLooked(t *testing.T) {
+	for _, typed := range []string{"grabowski", "601000003"} {
+		d := inEnglish(desktest.NewWithArrivals(true))
+		got := english(searchSurname(d, Search, typed).Screen().NoChoice)
+		if !strings.Contains(got, "covered only: Citizens.") || strings.Contains(got, "erased") {
+			t.Errorf("%s: got %q, want her department, and nothing about erasure", typed, got)
+		}
+	}
+}
+
+func TestAClerkWhoBooksEverywhereFindsEverybody(t *testing.T) {
+	d := inEnglish(desktest.NewWithArrivals(true))
+	changeAnna(d, func(p *plan.Person) {
+		p.Grants = []plan.Grant{{Role: plan.Clerk, Departments: p.Grants[0].Departments, Books: true}}
+	})
+	wantRows(t, searchSurname(d, Search, "grabowski"), "Grabowski")
+
+	got := english(searchSurname(afterPressing(d, Cancel), Search, "zielińska").Screen().NoChoice)
+	if !strings.HasPrefix(got, "Nothing was found.") {
+		t.Errorf("got %q, want no list of departments", got)
+	}
+}

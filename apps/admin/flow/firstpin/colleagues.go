@@ -40,15 +40,19 @@ func clerksAtDesks(q *queue.State) (all []colleague) {
 	for _, d := range q.Desks {
 		desk, known := q.Plan.Desk(d.ID)
 		if _, isListed := people.PersonAt(&q.Plan, d); known && d.Taken() && !isListed {
-			grants := []plan.Grant{clerkIn(desk.Department)}
+			grants := []plan.Grant{clerkIn(&q.Plan, desk.Department)}
 			all = append(all, colleague{plan.Person{Name: plan.Tidy(d.Clerk), Grants: grants}})
 		}
 	}
 	return all
 }
 
-func clerkIn(d plan.DepartmentID) plan.Grant {
-	return plan.Grant{Role: plan.Clerk, Departments: []plan.DepartmentID{d}}
+// clerkIn returns the grant of a department's clerk. A clerk of the front office books everywhere,
+// since residents without a code are sent to her.
+func clerkIn(p *plan.Plan, d plan.DepartmentID) plan.Grant {
+	g := plan.Grant{Role: plan.Clerk, Departments: []plan.DepartmentID{d}}
+	g.Books = p.IsAtFrontOffice(g)
+	return g
 }
 
 // personNamed returns the plan's person with a name, or else a person who has only that name.
@@ -179,7 +183,7 @@ type work struct {
 // all screens.
 func (m *Model) works() (all []work) {
 	for _, d := range m.office.plan.Departments {
-		all = append(all, work{"clerk:" + string(d.ID), clerkIn(d.ID)})
+		all = append(all, work{"clerk:" + string(d.ID), clerkIn(&m.office.plan, d.ID)})
 	}
 	for _, u := range m.office.plan.Units {
 		all = append(all, work{"editor:" + string(u.ID), plan.Grant{Role: plan.Editor, Units: []plan.UnitID{u.ID}}})
@@ -199,7 +203,12 @@ func (pb *pageBuilder) workName(g plan.Grant) string {
 		unit, _ := pb.office.plan.Unit(g.Units[0])
 		place = unit.Name.In(lang)
 	}
-	return i18n.Localize(lang, phrase.T("usualrole."+string(g.Role))) + ": " + place
+
+	name := i18n.Localize(lang, phrase.T("usualrole."+string(g.Role))) + ": " + place
+	if g.Books {
+		return i18n.Localize(lang, phrase.T("setup.with_books", "Role", name))
+	}
+	return name
 }
 
 // addColleague adds the typed name to the list. The chosen work stays, since colleagues are usually

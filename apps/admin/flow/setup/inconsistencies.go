@@ -32,7 +32,7 @@ type inconsistency struct {
 }
 
 // Warnings returns the inconsistencies of the plan in force, which are shown until they are fixed
-// or acknowledged. It also returns the open questions about surnames and family bookings.
+// or acknowledged. It also returns the open questions about surnames, the front office and family bookings.
 func (m Model) Warnings(env section.Env) (all []section.Warning) {
 	m.lang = env.Lang
 	add := func(kind machines.NoticeKind, title string, found []inconsistency) {
@@ -53,7 +53,7 @@ func (m Model) Warnings(env section.Env) (all []section.Warning) {
 	add(machines.RoomsDiffer, "facts.rooms_differ", m.roomMismatches(&m.base, noPlan))
 	add(machines.TimesDiffer, "facts.times_differ", m.outdatedOffers())
 	add(machines.DarkWhileOpen, "facts.dark_while_open", m.darkDisplays(&m.base, noPlan))
-	return slices.Concat(all, m.surnamesWarning(env), m.groupSizeWarnings())
+	return slices.Concat(all, m.surnamesWarning(env), m.frontOfficeWarning(env), m.groupSizeWarnings())
 }
 
 // maxInconsistencyNotes limits the notes, so that the review's table stays in sight.

@@ -190,13 +190,11 @@ func grantFields(p *plan.Plan, i, j int) []field {
 		f.units(grant)
 	}
 
-	granted, _ := p.Role(g.Role)
-	front, _ := p.FrontDepartment()
-	issuesAtFrontOffice := slices.Contains(g.Departments, front.ID) && slices.Contains(granted.Rights, plan.Issue)
-	if issuesAtFrontOffice || g.Books {
+	if p.IsAtFrontOffice(*g) || g.Books {
 		f.check("books_everywhere", func(p *plan.Plan) *bool { return &grant(p).Books })
 	}
 
+	granted, _ := p.Role(g.Role)
 	publishesForUnits := len(g.Units) > 0 && slices.Contains(granted.Rights, plan.PublishContent)
 	if publishesForUnits || g.Outages {
 		f.check("outages_everywhere", func(p *plan.Plan) *bool { return &grant(p).Outages })

@@ -139,6 +139,14 @@ func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
 
 func (f *form) departments(at func(*plan.Plan) *plan.Grant) {
 	limitField(f, "departments", phrase.T("setup.everywhere"), departmentOptions, at, func(g *plan.Grant) *[]plan.DepartmentID { return &g.Departments })
+
+	added := f.last()
+	chooseDepartment := added.choose
+	added.choose = func(p *plan.Plan, id string) {
+		wasAtFrontOffice := p.IsAtFrontOffice(*at(p))
+		chooseDepartment(p, id)
+		followFrontOffice(p, at(p), wasAtFrontOffice)
+	}
 }
 
 func (f *form) units(at func(*plan.Plan) *plan.Grant) {

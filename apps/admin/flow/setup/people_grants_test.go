@@ -155,3 +155,19 @@ func TestAnOfficeWithOneDepartmentAndNoUnitsIsAskedNothing(t *testing.T) {
 		wantGrant(t, withRole(p, grantOf(from), grantOf(from), grantOf(want).Role), want)
 	}
 }
+
+func TestBookingEverywhereFollowsTheFrontOffice(t *testing.T) {
+	for _, c := range []struct{ from, ticked, want string }{
+		{"clerk tax", "civil", "clerk civil tax books"},
+		{"clerk civil tax books", "civil", "clerk tax"},
+		{"clerk civil books", everywhereID, "clerk"},
+		{"clerk civil", "tax", "clerk civil tax"}, // the manager has left the tick out
+		{"clerk civil tax books", "tax", "clerk civil books"},
+		{"trainee tax", "civil", "trainee civil tax"}, // this role books nowhere
+	} {
+		w := atFormOf(t, c.from)
+		w.m.draft.FrontOffice = "civil"
+		w.pick(firstGrant+".departments", c.ticked)
+		wantGrant(t, w.m.draft.People[1].Grants[0], c.want)
+	}
+}

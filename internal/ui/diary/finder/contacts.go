@@ -1,6 +1,8 @@
 package finder
 
 import (
+	"strings"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/diary/session"
 	"okienko/internal/ui/refusal"
@@ -102,16 +104,33 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 		return phrase.Text{}
 	case c.progress.isAwaited:
 		return phrase.T("diary.searching")
-	// Without PINs all appointments are searched. With them, the text adds that only the clerk's services were.
-	case q.Phone != "" && s.Viewer.NoPINs:
-		return phrase.T("agenda.no_such_phone")
-	case q.Phone != "":
-		return phrase.T("agenda.no_such_phone_of_yours")
 	}
 
-	none := phrase.T("diary.none_found_of_yours")
-	if s.Viewer.NoPINs {
-		none = phrase.T("diary.none_found")
+	searched, isEverywhere := searchedDepartments(s)
+	switch {
+	case !isEverywhere:
+		return phrase.T("finder.none_found_in", "Departments", strings.Join(searched, ", "))
+	case q.Phone != "":
+		return phrase.T("agenda.no_such_phone")
 	}
-	return none
+	return phrase.T("diary.none_found")
+}
+
+// searchedDepartments returns the names of the departments whose contacts a member searches for the
+// viewer, and whether those are all the departments.
+func searchedDepartments(s session.Session) (names []string, isEverywhere bool) {
+	if s.Viewer.NoPINs {
+		return nil, true
+	}
+
+	p := &s.Office.Plan
+	isEverywhere = true
+	for _, d := range p.Departments {
+		if p.MayBook(s.Viewer.Person, d.ID) {
+			names = append(names, d.Brief().In(s.Lang))
+		} else {
+			isEverywhere = false
+		}
+	}
+	return names, isEverywhere
 }
