@@ -123,6 +123,7 @@ var commandTable = []commandRow{
 	{free[booking.Hold](), web, anyMember, briefly},
 	{free[booking.Book](), web, anyMember, briefly},
 	{free[booking.Confirm](), web, anyMember, briefly},
+	{free[booking.ChangeAddress](), web, anyMember, briefly},
 	{free[booking.Arrive](), either(staff, inOwnName(kiosks)), anyMember, awaitedUnlessOffline},
 	{free[booking.BookAtKiosk](), either(staff, inOwnName(kiosks)), anyMember, briefly},
 	{free[booking.WaitForEarlier](), web, anyMember, briefly},

@@ -99,6 +99,7 @@ var rules = []Rule{
 	noEntry[booking.Hold](byResident),
 	noEntry[booking.Book](byResident),
 	noEntry[booking.Confirm](byResident),
+	noEntry[booking.ChangeAddress](byResident),
 	noEntry[booking.WaitForEarlier](byResident),
 	noEntry[booking.DeclineEarlier](byResident),
 	noEntry[booking.BookAtKiosk](byResident),
