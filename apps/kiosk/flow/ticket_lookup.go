@@ -118,7 +118,7 @@ func (m Model) lookupMessage() (phrase.Text, screen.Item) {
 	}
 
 	t := m.scannedTicket()
-	lines := queuetext.Standing(&t, m.session.lang, m.cfg.Zone)
+	lines := queuetext.StandingOn(&t, m.snapshot.day, m.now, m.session.lang, m.cfg.Zone)
 
 	// The step is what the holder has to do next. The switch adds to the status lines what helps
 	// with that step.

@@ -18,7 +18,8 @@ type standing struct {
 // standing describes where a ticket stands. If it will not be called today, the lines also say when
 // its service next opens, or that the service stays closed when the building opens.
 func (req *request) standing(t *public.Ticket) standing {
-	t = req.marker().ticket(*t) // a copy, whose Advice may be set below
+	t = req.marker().ticket(*t) // a copy, which is changed below
+	t.Call.Elsewhere = true     // the holder may have no paper that shows the floor
 	var opens string
 
 	// Advice tells the holder why the service is not served and when it returns. If the ticket has
@@ -49,13 +50,13 @@ func (req *request) standing(t *public.Ticket) standing {
 		room = req.localize(i18n.Room(t.Call.Room))
 	}
 	var lines []string
-	for _, line := range queuetext.Standing(t, req.lang, req.zone) {
+	for _, line := range queuetext.StandingOn(t, req.live.Day, req.now(), req.lang, req.zone) {
 		lines = append(lines, strings.ReplaceAll(req.localize(line), room, unbroken(room)))
 	}
 	if opens != "" {
 		lines = append(lines, opens)
 	}
-	return standing{lines[0], lines[1:]} // queuetext.Standing begins with the headline
+	return standing{lines[0], lines[1:]} // a standing begins with the headline
 }
 
 func isOverForToday(t *public.Ticket) bool {

@@ -214,3 +214,18 @@ func TestWhoeverWaitsAtTheCloseIsToldAndCanBook(t *testing.T) {
 		s.shows(path, "We will not call you today.").is(http.StatusOK, `href="/book/id-card`).lacks("keep your place")
 	})
 }
+
+func TestACallNamesTheFloor(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		s := newStage(t, 1, stagePlan(func(p *plan.Plan) {
+			p.Desks[0].Room = "106"
+			p.Desks[1].Room = "106"
+			p.Desks[1].Floor = plan.Names{PL: "I piętro", EN: "first floor"} // as the first desk, so the paper shows the way
+		}))
+		_, path := s.issue()
+		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+		s.staff.Must(queue.CallNext{Desk: "d1"})
+		s.shows(path, "It is your turn").is(http.StatusOK, "106, first floor")
+	})
+}

@@ -7,7 +7,9 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 // This file tells the holder of a ticket what to do now. A ticket's Advice is given when nobody
@@ -65,6 +67,20 @@ func Standing(t *public.Ticket, lang string, zone *time.Location) []phrase.Text 
 		return catalogueTexts("standing.gave_up", "standing.gave_up_advice")
 	}
 	return catalogueTexts("standing.cancelled", "kiosk.help_staff")
+}
+
+// StandingOn is like [Standing] for a channel that is also read after the business day has ended.
+// From the next midnight on, "we will not call you today" would speak of the wrong day.
+func StandingOn(t *public.Ticket, day queue.Day, now queue.Moment, lang string, zone *time.Location) []phrase.Text {
+	isLaterDate := calendar.DateOf(now.Time(), zone).String() > day.Date
+
+	switch step := t.Step(); {
+	case isLaterDate && step == public.StepNextDay:
+		return nonEmpty(phrase.T("standing.still_valid"), ReopensOnLine(t.Advice, lang))
+	case isLaterDate && step == public.StepNotToday:
+		return nonEmpty(phrase.T("standing.expired"), phrase.T("standing.expired_advice"), ReopensOnLine(t.Advice, lang))
+	}
+	return Standing(t, lang, zone)
 }
 
 // waitingLines returns the lines of a waiting ticket. Any warning comes first; otherwise they begin with the people ahead.
