@@ -110,7 +110,16 @@ func repairStore(dir string) error {
 		return err
 	}
 
-	logs, err := openBolt(filepath.Join(dir, logFile), false)
+	// Only a rebuild cures damaged pages. Other errors need not stop the repair, which also fills a
+	// file that is missing or empty.
+	path := filepath.Join(dir, logFile)
+	if scan, err := openScan(path); err == nil {
+		scan.Close()
+	} else if errors.Is(err, errBadPages) {
+		return fmt.Errorf("%s: %w", logFile, err)
+	}
+
+	logs, err := openBolt(path, false)
 	if err != nil {
 		return err
 	}

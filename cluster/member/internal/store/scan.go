@@ -3,6 +3,7 @@ package store
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"os"
 	"time"
 
@@ -28,7 +29,11 @@ type scanStore struct {
 	data    []byte // reused for each entry's data, since allocating costs more than reading
 }
 
-// openScan opens a store read-only. It fails if the bbolt pages are damaged.
+// errBadPages means that bbolt's own structure is damaged. Reading or writing such a file may crash
+// or never end.
+var errBadPages = errors.New("its pages are damaged")
+
+// openScan opens a store read-only. After errBadPages, the file stays open until the process ends.
 func openScan(path string) (*scanStore, error) {
 	if info, err := os.Stat(path); err == nil && info.Size() == 0 {
 		return nil, errNeverWritten
@@ -44,30 +49,23 @@ func openScan(path string) (*scanStore, error) {
 		return nil, errors.Join(err, db.Close())
 	}
 
-	// Open the file a second time, through raft-boltdb, for the methods other than GetLog.
-	err = checkPages(s.tx)
-	if err == nil {
-		s.checksumStore, err = openBolt(path, true)
-	}
-	if err != nil {
-		return nil, errors.Join(err, s.tx.Rollback(), db.Close())
+	// Take only the first error, since a loop of pages yields errors without end. bbolt's checking
+	// goroutine cannot be stopped, and would crash if the file were closed under it.
+	if err := <-s.tx.Check(); err != nil {
+		return nil, fmt.Errorf("%w: %w", errBadPages, err)
 	}
 
 	s.entries = s.tx.Bucket(entryBucket)
-	return s, nil
-}
+	if s.entries == nil || s.tx.Bucket(valueBucket) == nil {
+		return nil, errors.Join(errNeverWritten, s.tx.Rollback(), db.Close())
+	}
 
-// checkPages checks the bbolt pages and returns the first error.
-func checkPages(tx *bbolt.Tx) (first error) {
-	for err := range tx.Check() { // must be drained, or it hangs
-		if first == nil {
-			first = err
-		}
+	// Open the file a second time, through raft-boltdb, for the methods other than GetLog.
+	s.checksumStore, err = openBolt(path, true)
+	if err != nil {
+		return nil, errors.Join(err, s.tx.Rollback(), db.Close())
 	}
-	if first == nil && (tx.Bucket(entryBucket) == nil || tx.Bucket(valueBucket) == nil) {
-		return errNeverWritten
-	}
-	return first
+	return s, nil
 }
 
 // GetLog reads an entry and verifies its checksum. Its data is valid until the next call.
