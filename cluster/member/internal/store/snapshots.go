@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -26,6 +27,9 @@ type snapshots struct {
 
 // maxSnapshots is how many snapshots are kept.
 const maxSnapshots = 2
+
+// unfinishedSuffix ends the name of a snapshot's folder while raft writes it.
+const unfinishedSuffix = ".tmp"
 
 func openSnapshots(dir string) (*snapshots, error) {
 	folder := filepath.Join(dir, "snapshots")
@@ -175,7 +179,6 @@ func snapshotIDs(dir string) (ids []string, err error) {
 	}
 
 	for _, entry := range entries {
-		// The name of an unfinished snapshot ends in ".tmp".
 		if isComplete, _ := filepath.Match("*[0-9]", entry.Name()); isComplete {
 			ids = append(ids, entry.Name())
 		}
@@ -206,14 +209,18 @@ func snapshotPosition(id string) []uint64 {
 	return []uint64{term, index, at}
 }
 
-// removeOutdated finishes a deletion of snapshots that was interrupted, since raft overlooks a
-// folder without metadata. It leaves alone any folder that raft did not create.
-func (s *snapshots) removeOutdated() {
+// removeLeftovers deletes what a power cut has left of snapshots that were being written or deleted.
+// Raft overlooks both kinds, so their data would stay for ever. No snapshot may be in progress.
+func (s *snapshots) removeLeftovers() {
 	ids, _ := snapshotIDs(filepath.Dir(s.dir))
 	outdated, _ := splitOutdated(ids)
-	for _, id := range outdated {
-		if snapshotPosition(id) != nil {
-			_ = os.RemoveAll(filepath.Join(s.dir, id)) // tried again at the next start
+
+	entries, _ := os.ReadDir(s.dir)
+	for _, entry := range entries {
+		id, isUnfinished := strings.CutSuffix(entry.Name(), unfinishedSuffix)
+		isRafts := snapshotPosition(id) != nil
+		if isRafts && (isUnfinished || slices.Contains(outdated, id)) {
+			_ = os.RemoveAll(filepath.Join(s.dir, entry.Name())) // tried again at the next start
 		}
 	}
 }

@@ -195,6 +195,6 @@ func (s *Store) openJournalAndSnapshots(cfg Config, l label) (lost bool, err err
 	if err != nil {
 		return false, fault.Storage(cfg.Dir, err)
 	}
-	s.snapshots.removeOutdated()
+	s.snapshots.removeLeftovers()
 	return lost, nil
 }
