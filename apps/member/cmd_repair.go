@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -65,29 +64,31 @@ func inChildProcess(ctx context.Context, dir, order string) error {
 	ctx, cancel := context.WithTimeout(ctx, member.CheckFor)
 	defer cancel()
 
-	child := exec.CommandContext(ctx, self, order, dir)
-	out, err := child.CombinedOutput()
-	message := firstLine(out)
-	if ctx.Err() != nil {
-		message = fmt.Sprintf("%s: %v", order, ctx.Err())
-	}
-
-	var exit *exec.ExitError
-	switch {
-	case err == nil:
+	out, err := exec.CommandContext(ctx, self, order, dir).CombinedOutput()
+	if err == nil {
 		return nil
-	case !errors.As(err, &exit): // did not start, e.g. during an update
+	}
+	exit, hasStarted := errors.AsType[*exec.ExitError](err)
+	if !hasStarted { // as during an update
 		return disk.RemoteError(err.Error(), disk.Inaccessible)
-	// A timeout counts as damage only if the child computed for over half of the allowed time, and
-	// so was stuck in a loop. A child that waited for a slow disk falls under the next case.
-	case ctx.Err() != nil && exit.UserTime() > member.CheckFor/2:
-		return errors.New(message)
-	case exit.ExitCode() < 0: // killed, or the disk is slow
-		return disk.RemoteError(cmp.Or(message, err.Error()), disk.Inaccessible)
+	}
+	return childFailure(order, firstLine(out), exit.ExitCode(), exit.UserTime())
+}
+
+// childFailure returns the error of a store subcommand that has failed. message is its first line of
+// output, and computed is the processor time that it used.
+func childFailure(order, message string, exitCode int, computed time.Duration) error {
+	// A child that fails or crashes says why, so a silent one was killed. The exit code cannot show
+	// that, since a killed process ends with 1 on Windows.
+	if message == "" {
+		if computed > member.CheckFor/2 {
+			return fmt.Errorf("%s was stuck in a loop", order)
+		}
+		return disk.RemoteError(order+" was ended before it had finished; the disk may be slow", disk.Inaccessible)
 	}
 
-	if meaning, known := diskErrorClasses[supervisor.TroubleOf(exit.ExitCode())]; known {
-		return disk.RemoteError(message, meaning)
+	if class, known := diskErrorClasses[supervisor.TroubleOf(exitCode)]; known {
+		return disk.RemoteError(message, class)
 	}
 	return errors.New(message)
 }
@@ -161,7 +162,7 @@ func finishRecovery(c member.Config, log *slog.Logger) error {
 }
 
 func firstLine(b []byte) string {
-	line, _, _ := strings.Cut(string(b), "\n")
+	line, _, _ := strings.Cut(strings.TrimSpace(string(b)), "\n")
 	return line
 }
 
