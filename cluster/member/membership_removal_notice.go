@@ -39,8 +39,10 @@ func (m *Member) watchRemoval(ctx context.Context) {
 		if why := m.findRemoval(ctx); why != nil {
 			m.saveRemoval(string(why.Trouble))
 			if why.Trouble == feed.Removed {
-				m.contacts.Erase()
 				m.media.Erase()
+			}
+			if why.Trouble == feed.Removed && !m.isForgottenManager() {
+				m.contacts.Erase()
 			}
 			m.fail(why)
 			return

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/machines"
@@ -29,6 +30,19 @@ func (m *Member) isUnlistedManager(p cluster.Peer) bool {
 	id := string(p.Machine)
 	_, known := m.directory.Machine(id)
 	return !known && !incarnation.Backup.IsZero() && id != incarnation.Machine && id != m.cfg.ID
+}
+
+// isForgottenManager reports whether this machine is a manager's computer that joined after the backup
+// from which its office was restored. It is turned away like a removed machine, although nobody has
+// removed it. It keeps its keys to contacts until it joins again, since they may be the last copy.
+func (m *Member) isForgottenManager() bool {
+	self := m.cfg.Identity.Self()
+	backup := m.cfg.Identity.Incarnation().Backup
+	certified := self.Expires.Add(-joining.MachineFor)
+	isNewer := !backup.IsZero() && !certified.Before(backup.Truncate(time.Second)) // a certificate has whole seconds
+
+	_, known := m.directory.Machine(m.cfg.ID)
+	return self.Role == machines.Admin && isNewer && !known
 }
 
 // withholdsCommand reports whether a command has to wait until its sender is in the register. That

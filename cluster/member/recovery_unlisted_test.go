@@ -2,6 +2,7 @@ package member_test
 
 import (
 	"testing"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
@@ -20,8 +21,10 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		o := foundFormer(t)
 		desk := o.add("desk", machines.Desk)
+		visit := bookVisit(t, o.w, 10)
 		text := backedUp(t, o.w)
 		late := o.add("late", machines.Admin)
+		until(t, "the late computer has the key", func() bool { return keysOn(late) > 0 })
 		id := machines.ID(late.Credentials().Machine)
 		for _, f := range []*clustertest.Formed{late, desk, o.manager} {
 			f.Stop()
@@ -40,6 +43,9 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 			_, _ = client.Do(t.Context(), machines.RenameMachine{Machine: machines.ID(desk.Credentials().Machine), Name: "taken"})
 		}()
 		failsWith(t, late.Member, feed.Removed)
+		if keysOn(late) == 0 {
+			t.Errorf("the key to the contact of %s is erased, although nobody has removed the computer", visit.Code)
+		}
 
 		w := fresh.Window()
 		w.Until("the office", afterIncarnation(0))
@@ -55,6 +61,26 @@ func TestAManagementThatTheBackupLacksHasToJoinAgain(t *testing.T) {
 			Folder:  clustertest.Machine(t).Folder, Key: o.key, Name: "by key", At: []string{fresh.Address},
 		}); err != nil {
 			t.Errorf("the recovery key admits nobody: %v", err)
+		}
+	})
+}
+
+func TestAManagementThatIsRemovedAfterARestoreErasesItsKeys(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		l := newLoss(foundFormer(t), machines.Admin)
+		time.Sleep(time.Minute)
+		l.backup = backedUp(t, l.w)
+		l.bookAndFail()
+
+		w := l.startRestored(l.backup, member.Restoring{}).Window()
+		w.Until("the office is restored", takesBookings)
+		l.survivor.Start()
+		follows(t, l.survivor)
+		w.Must(machines.RevokeMachine{Machine: machines.ID(l.id)})
+		failsWith(t, l.survivor.Member, feed.Removed)
+		if n := keysOn(l.survivor); n > 0 {
+			t.Errorf("the removed computer has %d keys, want none", n)
 		}
 	})
 }
