@@ -10,7 +10,7 @@ type Config struct {
 	// The remaining fields have defaults.
 
 	// Size is the size of each of the two files. The older half of their content is the second
-	// copy used to repair the store. 8 MB holds about ten thousand commands of a quiet office.
+	// copy used to repair the store. 8 MB holds about 16,000 commands that arrive one at a time.
 	Size int64
 
 	// Entries are moved to the store after at most Wait, or as soon as the number of pending
