@@ -10,6 +10,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/enrol"
+	"okienko/internal/machine/rejoin"
 )
 
 // join joins the office that has invited this machine.
@@ -68,6 +69,7 @@ func joinWith(ctx context.Context, file string, a config.AnswerFile) (joining.Cr
 	if err := enrol.SaveCredentials(m, creds); err != nil {
 		return joining.Credentials{}, err
 	}
+	rejoin.CarryKeys(m)
 	fmt.Print(unappliedSettings(file, a.Settings))
 	return creds, nil
 }

@@ -14,7 +14,6 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/cluster/vault"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/enrol"
 	"okienko/internal/machine/supervisor"
@@ -154,7 +153,7 @@ var errNamedInFile = errors.New("this machine file is for an office that is set 
 
 // readUnjoinedMachine reads the machine file and checks that the machine does not belong to an
 // office yet. If it does and aside is set, the member is stopped and the data folder is renamed, so
-// that the machine can start afresh.
+// that the machine can start afresh. The keys to contacts wait there for rejoin.CarryKeys.
 func readUnjoinedMachine(ctx context.Context, file string, aside bool) (config.Machine, error) {
 	m, err := config.ReadMachine(file)
 	if err != nil {
@@ -182,7 +181,7 @@ func readUnjoinedMachine(ctx context.Context, file string, aside bool) (config.M
 		return m, fmt.Errorf("%w. If a member or a window is still running, stop it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", oldData)
-	return m, vault.Erase(oldData) // nothing would erase residents' contact data there
+	return m, nil
 }
 
 // checkPortFree returns a [member.Fault] if the member could not listen on address.

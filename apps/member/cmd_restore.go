@@ -95,7 +95,8 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		"Changes after the backup are lost. Start this machine with \"okienko-member run\", and then the others, which switch\n"+
 		"to it automatically. Remove lost machines, repeat any removals made after the backup, and choose a backup folder.\n"+
 		"Bring newer appointments and calendar entries back under \"Needs attention\" in Management, or enter them again.\n"+
-		"Type the mail password and the SMS token again. Residents' addresses and numbers come back only from an old machine that had them.\n",
+		"Residents' contacts, the mail password and the SMS token come back only if this machine or another old one had them.\n"+
+		"Otherwise type the password and the token again.\n",
 		backupSummary(header, state, missingMedia))
 	if anyway {
 		fmt.Println("Start this machine within 24 hours. If the old office keeps working for longer, its machines refuse the restore.")

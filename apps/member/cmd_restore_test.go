@@ -12,7 +12,6 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/cluster/vault"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
 	"okienko/office"
@@ -199,14 +198,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	})
 	hall.says(again, "tickets that only this machine had are lost")
 	hall.end(again)
-	keys, err := vault.Open(filepath.Join(hall.dir, "data"))
-	if err == nil {
-		_, err = keys.Put(vault.NewKey("a booking", time.Now()))
-	}
 	fresh.letIn(hall, "hall", "-set-aside")
-	if left, _ := filepath.Glob(filepath.Join(hall.dir, "data*", vault.Folder, "*")); err != nil || len(left) > 0 {
-		t.Errorf("%v; keys of contact data were set aside: got %v; want none", err, left)
-	}
 	hall.window().Until("all tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 && s.Machines.Incarnation > 0 })
 }
 

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/machine/accounts"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
+	"okienko/internal/machine/rejoin"
 	"okienko/internal/machine/secrets"
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
@@ -205,6 +206,7 @@ func runOnce(ctx context.Context, file string) error {
 		return errNoMember
 	}
 
+	rejoin.CarryKeys(s.machine)
 	if err = runConfigured(ctx, s, cfg); err != nil { // main prints it, too
 		logfile.Logger(logfile.Open(s.machine.Data, logName)).Error("the member ends", "error", err)
 

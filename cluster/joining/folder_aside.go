@@ -1,9 +1,7 @@
 package joining
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,31 +20,27 @@ func Belongs(data string) bool {
 	return err == nil || FolderIn(data).Joined()
 }
 
-// SetAside renames a data folder, so that the machine can join an office again. For example, "data"
-// becomes "data-aside-2027-01-04", or "data-aside-2027-01-04-2" if that name is taken. Nothing is
-// deleted, since the old log may be needed later.
+// SetAside renames a data folder to its [AsidePath], so that the machine can join an office again.
+// Nothing is deleted, since the old log may be needed later.
 func SetAside(dir string, now time.Time) (newPath string, err error) {
-	dir = filepath.Clean(dir)
-	name := dir + asideMark + now.Format("2006-01-02")
-	for n := 1; ; n++ {
-		newPath = name
-		if n > 1 {
-			newPath = fmt.Sprintf("%s-%d", name, n)
-		}
-
-		_, err := os.Lstat(newPath)
-		if errors.Is(err, fs.ErrNotExist) {
-			break
-		}
-		if err != nil {
-			return "", fmt.Errorf("set %s aside: %w", dir, err)
-		}
-	}
-
-	if err := durable.Rename(dir, newPath); err != nil {
+	newPath = AsidePath(dir, now)
+	if err := durable.Rename(filepath.Clean(dir), newPath); err != nil {
 		return "", fmt.Errorf("set %s aside: %w", dir, err)
 	}
 	return newPath, nil
+}
+
+// AsidePath returns the path that a data folder gets if it is set aside now. For example, "data"
+// becomes "data-aside-2027-01-04", or "data-aside-2027-01-04-2" if that name is taken.
+func AsidePath(dir string, now time.Time) string {
+	name := filepath.Clean(dir) + asideMark + now.Format("2006-01-02")
+	path := name
+	for n := 2; ; n++ {
+		if _, err := os.Lstat(path); err != nil { // if it is not merely missing, renaming fails too
+			return path
+		}
+		path = fmt.Sprintf("%s-%d", name, n)
+	}
 }
 
 const asideMark = "-aside-"

@@ -96,8 +96,9 @@ func checkOnlyBackups(dir string) error {
 	for _, e := range entries {
 		isAllowed := e.Name() == backups.DefaultFolder || e.Name() == logfile.Folder || isUnusedIdentityFolder(dir, e.Name())
 		if !isAllowed {
-			return fault.New(feed.WrongOffice, dir, fmt.Errorf("there is data in the folder: %s", e.Name()),
-				"A backup is restored into an empty data folder. Move this one aside, or name another one under \"data\". Nothing was changed.")
+			remedy := fmt.Sprintf("A backup is restored into an empty data folder. Rename this one to %s: "+
+				"the restored office then finds the keys to residents' contacts in it. Nothing was changed.", joining.AsidePath(dir, time.Now()))
+			return fault.New(feed.WrongOffice, dir, fmt.Errorf("there is data in the folder: %s", e.Name()), remedy)
 		}
 	}
 	return nil

@@ -26,6 +26,40 @@ func Erase(data string) error {
 	return err
 }
 
+// Move moves all keys from one data folder into another, in which no vault may be open. Each key is
+// renamed, so a power cut leaves it in one folder or the other, and another call moves the rest.
+func Move(fromData, toData string) error {
+	from := filepath.Join(fromData, Folder)
+	names, err := fileNames(from)
+	if err != nil || len(names) == 0 {
+		return err
+	}
+
+	to := filepath.Join(toData, Folder)
+	if err := makeFolder(to); err != nil {
+		return fmt.Errorf("move the keys: %w", err)
+	}
+	for _, name := range names {
+		renameErr := durable.Rename(filepath.Join(from, name), filepath.Join(to, name))
+		if !errors.Is(renameErr, fs.ErrNotExist) { // another program may have moved it
+			err = errors.Join(err, renameErr)
+		}
+	}
+	return errors.Join(err, durable.SyncFolder(to), durable.SyncFolder(from))
+}
+
+// makeFolder creates a vault's folder durably, unless it exists.
+func makeFolder(dir string) error {
+	err := os.Mkdir(dir, 0o700)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return durable.SyncFolder(filepath.Dir(dir))
+}
+
 // fileNames lists all files in dir, which need not exist. It includes files left by an interrupted
 // write, since they too may contain a key.
 func fileNames(dir string) ([]string, error) {
@@ -61,14 +95,9 @@ func writeKey(dir string, k Key) error {
 		return err
 	}
 
-	err = os.Mkdir(dir, 0o700)
-	if err == nil {
-		err = durable.SyncFolder(filepath.Dir(dir))
-	}
-	if err != nil && !errors.Is(err, fs.ErrExist) {
+	if err := makeFolder(dir); err != nil {
 		return err
 	}
-
 	return durable.WriteFile(filepath.Join(dir, k.Name()), text, 0o600)
 }
 

@@ -1,19 +1,18 @@
 // Package rejoin lets a machine join an office again under new keys, and gives up its old data only
 // once that has worked. [Stage] joins and stores the new identity beside the data folder.
-// [FinishStaged] moves it into place at the next start, when no file there is open.
+// [FinishStaged] moves it into place at the next start, when no file there is open. [CarryKeys]
+// takes the keys to residents' contacts along.
 package rejoin
 
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/cluster/vault"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/enrol"
 	"okienko/internal/machine/supervisor"
@@ -68,6 +67,14 @@ func IsPending(m config.Machine) bool {
 // FinishStaged quarantines the old data and puts a staged identity or a restored office, if any, in
 // its place. It runs before the program opens any file there, and resumes after a crash.
 func FinishStaged(m config.Machine) error {
+	if err := placeStaged(m); err != nil {
+		return err
+	}
+	CarryKeys(m)
+	return nil
+}
+
+func placeStaged(m config.Machine) error {
 	if joining.Belongs(RestoredFolder(m)) {
 		if _, err := os.Stat(m.Data); err == nil { // after a crash it may hold only logs
 			if err := quarantine(m); err != nil {
@@ -97,12 +104,6 @@ func quarantine(m config.Machine) error {
 		return err
 	}
 
-	oldData, err := joining.SetAside(m.Data, time.Now())
-	if err != nil {
-		return err
-	}
-	if err := vault.Erase(oldData); err != nil { // nothing would erase residents' contact data there
-		fmt.Fprintln(os.Stderr, err)
-	}
-	return nil
+	_, err := joining.SetAside(m.Data, time.Now())
+	return err
 }

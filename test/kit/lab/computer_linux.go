@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -27,22 +28,22 @@ type Computer struct {
 // Computers creates computers on a private network. It needs root. Call the returned function to
 // remove the network after all its processes have exited.
 func (l *Lab) Computers(names ...string) (map[string]*Computer, func(), error) {
-	net, err := lan.New(1, names...)
+	network, err := lan.New(1, names...)
 	if err != nil {
 		return nil, nil, err
 	}
 
 	computers := make(map[string]*Computer)
 	for _, name := range names {
-		c := &Computer{Name: name, Home: filepath.Join(l.Dir, name, "home"), lab: l, host: net.Host(name)}
+		c := &Computer{Name: name, Home: filepath.Join(l.Dir, name, "home"), lab: l, host: network.Host(name)}
 		if err := errors.Join(os.MkdirAll(c.Home, 0o700), c.host.Inside(c.findNamespace)); err != nil {
-			net.Close()
+			network.Close()
 			return nil, nil, fmt.Errorf("make the computer %s: %w", name, err)
 		}
 		computers[name] = c
 	}
 
-	return computers, net.Close, nil
+	return computers, network.Close, nil
 }
 
 // findNamespace records the calling thread's network namespace. It must run inside the host.
@@ -53,6 +54,14 @@ func (c *Computer) findNamespace() (err error) {
 
 // Address returns the computer's IP address.
 func (c *Computer) Address() string { return c.host.Address.String() }
+
+// Dial connects from the computer. With Listen, it lets a test's client use the computer's network.
+func (c *Computer) Dial(ctx context.Context, address string) (net.Conn, error) {
+	return c.host.Dial(ctx, "tcp", address)
+}
+
+// Listen opens a listener on the computer.
+func (c *Computer) Listen(address string) (net.Listener, error) { return c.host.Listen("tcp", address) }
 
 // Connect gives the computer a screen and a Polish keyboard.
 func (c *Computer) Connect(ctx context.Context, width, height int) (err error) {

@@ -8,11 +8,17 @@ import (
 	"testing"
 	"time"
 
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/internal/text/contact"
+	"okienko/office/booking"
 	"okienko/test/kit/lab"
 	"okienko/test/kit/label"
 )
 
 // The only computer with the office's data is an installed Management, whose backups lie in the service's closed folder.
+// It keeps the residents' contacts.
 func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 	t.Parallel()
 	o := emptyComputers(t)
@@ -27,11 +33,22 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 		}))
 	}
 
+	witness := func() *clustertest.Window {
+		identity, creds, err := cluster.LoadJoined(joining.FolderIn(filepath.Join(home, "data")))
+		must(t, err)
+		identity.Network = o.all[manager.name]
+		return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(creds)})
+	}
+
+	var appointment booking.ID
 	o.step("begin an office", func() {
 		must(t, exec.Command("install", "-m", "644", officeFile(t), filepath.Join(home, "office.yaml")).Run())
 		must(t, os.WriteFile(filepath.Join(home, "machine.yaml"), []byte("data: data\n"), 0o644))
 		does("new", "-anyway", "-name", "Archiwum", "-recovery-file", "paper")
 		manager.startsService()
+		w := witness()
+		appointment = booksAt(t, w, "residence", booking.Contact{Phone: callersPhone, Name: callersSurname}).Booking
+		w.Close()
 		does("backup")
 		must(t, o.all[manager.name].TurnOff(manager.ctx))
 		journals, _ := filepath.Glob(filepath.Join(home, "data", "journal-*")) // they would mend the log
@@ -53,6 +70,13 @@ func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
 		manager.putsOffFirstPIN()
 		manager.sees("Archiwum", "F6")
 		must(t, lab.UntilSlowly(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
+	})
+	o.step("read the telephone number", func() {
+		contacts, err := witness().OpenContacts(manager.ctx, []booking.ID{appointment})
+		want, _ := contact.ParsePhone(callersPhone)
+		if got := contacts[appointment]; err != nil || got.Phone != want || got.Name != callersSurname {
+			t.Errorf("got the contact %+v and %v, want %s with %s", got, err, callersSurname, want)
+		}
 	})
 	if kept, _ := filepath.Glob(filepath.Join(home, "data-aside-*", "backups", "*.backup")); len(kept) == 0 {
 		t.Error("the old backups are gone")

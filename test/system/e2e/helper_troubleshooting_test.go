@@ -169,6 +169,12 @@ func (o *troubled) books(service plan.ServiceID, contact booking.Contact) bookin
 	o.t.Helper()
 	w := o.witness(o.file)
 	defer w.Close()
+	return booksAt(o.t, w, service, contact)
+}
+
+// booksAt is like books, with a given client.
+func booksAt(t *testing.T, w *clustertest.Window, service plan.ServiceID, contact booking.Contact) booking.Changed {
+	t.Helper()
 	var days []booking.Day
 	w.Until("a free time", func(s *office.State) bool {
 		days = s.Bookings.FreeDays(&s.Queue, booking.Search{Service: service, ByStaff: booking.ByStaff}, s.Queue.Now)
@@ -178,8 +184,8 @@ func (o *troubled) books(service plan.ServiceID, contact booking.Contact) bookin
 	if contact != (booking.Contact{}) {
 		contact.Token = "resident"
 		var err error
-		c.Contact, err = w.SealContact(o.ctx, contact)
-		must(o.t, err)
+		c.Contact, err = w.SealContact(t.Context(), contact)
+		must(t, err)
 	}
 	return w.Must(c)[0].(booking.Changed)
 }
