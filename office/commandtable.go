@@ -228,4 +228,7 @@ var commandTable = []commandRow{
 	// The recovery key's signature, which the rules verify, replaces every right.
 	{free[machines.AdmitWithKey](), managers, trusted, briefly},
 	{free[people.SetPINWithKey](), managers, trusted, briefly},
+
+	// So does a trusted member's own key, if the recovery key is lost too. Members refuse a window's key.
+	{free[machines.ReplaceRecoveryKey](), inOwnName(roles(machines.Admin, machines.Desk, machines.Hall)), trusted, briefly},
 }

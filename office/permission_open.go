@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/office/booking"
+	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -15,7 +16,8 @@ import (
 // the right. The exceptions are listed here. They last until the manager requires PINs for the queue
 // too, so that no clerk needs a PIN to call a ticket, and nobody is locked out in a fire.
 
-// SubcommandPrefix begins the client name of a subcommand of okienko-member.
+// SubcommandPrefix begins the client name of a subcommand of okienko-member. It matters only below
+// feature.FirstPINEverywhere.
 const SubcommandPrefix = "subcommand-"
 
 // newBookingPeriod is how long after booking an appointment a clerk can print its slip without
@@ -39,7 +41,7 @@ func (s *State) isOpenUntilGuarded(c Command, client string, at queue.Moment) bo
 		b, _ := s.Bookings.Booking(c.Booking)
 		return b.MadeByStaffAt != 0 && at.Since(b.MadeByStaffAt) < newBookingPeriod
 	case machines.InviteMachine, machines.RevokeMachine, machines.ChangeAuthority, machines.ConfirmRecoveryKey:
-		return strings.HasPrefix(client, SubcommandPrefix)
+		return !s.Queue.AtLevel(feature.FirstPINEverywhere) && strings.HasPrefix(client, SubcommandPrefix)
 	}
 	return false
 }

@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/audittrail"
 	"okienko/office/booking"
+	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
@@ -79,24 +80,78 @@ func TestWhatAProtectedOfficeLeavesOpen(t *testing.T) {
 	}
 }
 
-func TestSubcommandsNeedNoSignInUntilPINsAreRequired(t *testing.T) {
-	k := protected(t)
-	const terminal = office.SubcommandPrefix + "1"
+// subcommand is the client name of a subcommand of okienko-member.
+const subcommand = office.SubcommandPrefix + "1"
 
-	if got := k.send("window", machines.RevokeMachine{Machine: "pc1"}); got != office.NotSignedIn {
-		t.Errorf("a window got %q, want %s", got, office.NotSignedIn)
-	}
-	if got := k.send(terminal, machines.RevokeMachine{Machine: "pc1"}); got != "" {
-		t.Errorf("a subcommand got %q, want no refusal", got)
-	}
-	if got := k.send(terminal, audittrail.RecordAuditView{}); got != office.NotSignedIn {
-		t.Errorf("a command that no subcommand sends got %q, want %s", got, office.NotSignedIn)
-	}
+func TestTheFirstPINCountsForSubcommands(t *testing.T) {
+	const previous = feature.FirstPINEverywhere - 1
+	withoutPINs := officeAfter(t, "people work here", "at 8:10").s
 
-	k.seq = 1000
-	k.send("boss", people.RequirePINs{})
-	if got := k.send(terminal, machines.RevokeMachine{Machine: "pc2"}); got != office.NotSignedIn {
-		t.Errorf("with PINs required, a subcommand got %q, want %s", got, office.NotSignedIn)
+	for _, c := range []struct {
+		name      string
+		state     *office.State
+		level     int
+		client    string
+		isRefused bool
+	}{
+		{"after the first PIN", protected(t).s, office.Level, subcommand, true},
+		{"before the first PIN", withoutPINs, office.Level, subcommand, false},
+		{"during the trial of the upgrade", protected(t).s, previous, subcommand, false},
+		{"a window during that trial", protected(t).s, previous, "window", true},
+		{"with PINs required during that trial", guarded(t).State, previous, subcommand, true},
+	} {
+		c.state.Queue.Level = c.level
+		for _, command := range []office.Command{
+			machines.InviteMachine{}, machines.RevokeMachine{}, machines.ChangeAuthority{}, machines.ConfirmRecoveryKey{},
+		} {
+			r := c.state.Forbids("boss", c.client, command, c.state.Queue.Now)
+			if isRefused := r != nil && r.Code == office.NotSignedIn; isRefused != c.isRefused {
+				t.Errorf("%s: %s got %v, want it to need a sign-in: %t", c.name, command.Kind(), r, c.isRefused)
+			}
+		}
+	}
+}
+
+func TestAFireNeedsNoPIN(t *testing.T) {
+	s := protected(t).s
+	for _, c := range []office.Command{queue.OpenDay{}, signage.RaiseAlert{}, signage.EndAlert{}, machines.AdmitWithKey{}} {
+		if r := s.Forbids("boss", subcommand, c, s.Queue.Now); r != nil {
+			t.Errorf("%s is refused with %s, want it open", c.Kind(), r.Code)
+		}
+	}
+}
+
+func TestAfterTheFirstPINAFileChangesNoPeople(t *testing.T) {
+	addsManager := func(p *plan.Plan) {
+		p.People = append(p.People, plan.Person{ID: "x", Name: "Obca", Grants: []plan.Grant{{Role: plan.Manager}}})
+	}
+	keepsAll := func(*plan.Plan) {}
+
+	for _, c := range []struct {
+		name   string
+		office *keyed
+		level  int
+		change func(*plan.Plan)
+		want   bool
+	}{
+		{"a new manager", protected(t), office.Level, addsManager, false},
+		{"fewer people", protected(t), office.Level, func(p *plan.Plan) { p.People = nil }, false},
+		{"a later lock", protected(t), office.Level, func(p *plan.Plan) { p.Rules.LockMinutes = 45 }, false},
+		{"the same people", protected(t), office.Level, keepsAll, true},
+		{"before the first PIN", officeAfter(t, "people work here"), office.Level, addsManager, true},
+		{"during the trial of the upgrade", protected(t), feature.FirstPINEverywhere - 1, addsManager, true},
+		{"no people during that trial", protected(t), feature.FirstPINEverywhere - 1, func(p *plan.Plan) { p.People = nil }, true},
+	} {
+		s := c.office.s
+		file := officetest.Plan(officetest.WithPeople, c.change)
+		file.Revision = 99
+
+		step := s.Apply(office.Envelope{
+			At: s.Queue.Now, Origin: "boss", Client: "member", Seq: 1, Level: c.level, Own: true, Command: queue.AdoptPlan{Plan: file},
+		})
+		if isAdopted := s.Queue.Plan.Revision == 99; isAdopted != c.want {
+			t.Errorf("%s: the file got %v, want it adopted: %t", c.name, step.Answer.Refusal, c.want)
+		}
 	}
 }
 

@@ -83,15 +83,21 @@ func trustedUnlessReplaced(s *State, _ machines.ID, c Command) bool {
 }
 
 // ChangesWhoMay reports whether p would switch PINs off, or change the people, the roles, LockMinutes or
-// KeepNamesMonths of a guarded office. An office file may not do so, since it needs no PIN.
+// KeepNamesMonths of a protected office. An office file may not do so, since it needs no PIN.
 func (s *State) ChangesWhoMay(p plan.Plan) bool {
 	accessSettings := func(p plan.Plan) string {
 		rules := plan.Rules{LockMinutes: p.Rules.LockMinutes, KeepNamesMonths: p.Rules.KeepNamesMonths}
 		return jsonText(plan.Plan{People: p.People, Roles: p.Roles, Rules: rules.Filled()})
 	}
 
-	if !s.People.Guarded(&s.Queue.Plan) {
-		return s.People.Protected(&s.Queue.Plan) && !s.People.Protected(&p)
+	isGuarded := s.People.Guarded(&s.Queue.Plan)
+	switch {
+	case !s.People.Protected(&s.Queue.Plan):
+		return false
+	case !s.People.Protected(&p), isGuarded && !s.People.Guarded(&p):
+		return true
+	case !isGuarded && !s.Queue.AtLevel(feature.FirstPINEverywhere):
+		return false
 	}
-	return !s.People.Guarded(&p) || accessSettings(p) != accessSettings(s.Queue.Plan)
+	return accessSettings(p) != accessSettings(s.Queue.Plan)
 }

@@ -162,3 +162,63 @@ func TestOnlyAFreshProofOfTheKeyCounts(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOfficeThatHasLostPINAndKeyGetsBackIn(t *testing.T) {
+	for name, k := range map[string]*keyed{"the first PIN": protected(t), "PINs required": {T: t, s: guarded(t).State}} {
+		var oldKey, recipient string
+		oldKey, k.s.Machines.Recovery = newRecoveryKey(t)
+		k.key, recipient = newRecoveryKey(t)
+
+		if code := k.send(subcommand, machines.ReplaceRecoveryKey{Machine: "boss", Recovery: recipient}); code != "" {
+			t.Fatalf("%s: the new key got %q", name, code)
+		}
+		if code := k.send("w", k.pin(oldKey, "zofia", "")); code != machines.WrongRecoveryKey {
+			t.Errorf("%s: the old key got %q, want %s", name, code, machines.WrongRecoveryKey)
+		}
+		if code := k.send("w", k.pin(k.key, "piotr", "Piotr Wójcik")); code != "" {
+			t.Errorf("%s: the successor got %q", name, code)
+		}
+
+		// The new manager cannot erase the record with yet another key.
+		if code := k.send("w", machines.ConfirmRecoveryKey{Recovery: "age1another"}); code != "" {
+			t.Errorf("%s: another key got %q", name, code)
+		}
+		want := machines.KeyReplacement{At: k.s.Queue.Now, Machine: "boss"}
+		if got := k.s.Machines.KeyReplacement; got != want || !k.traced("replace_recovery_key", "office/recovery") {
+			t.Errorf("%s: got the record %+v, want %+v and an entry in the audit trail", name, got, want)
+		}
+	}
+}
+
+func TestOnlyATrustedMemberReplacesTheKeyWithoutAPIN(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		machine machines.Machine
+		named   machines.ID
+		want    bool
+	}{
+		{"a desk", machines.Machine{Role: machines.Desk, Keeps: true}, "it", true},
+		{"a display in a staff room", machines.Machine{Role: machines.Hall, Keeps: true, Place: machines.StaffRoom}, "it", true},
+		{"a display in public", machines.Machine{Role: machines.Hall, Keeps: true, Place: machines.PublicPlace}, "it", false},
+		{"a kiosk", machines.Machine{Role: machines.Kiosk, Keeps: true}, "it", false},
+		{"a manager's laptop without data", machines.Machine{Role: machines.Admin}, "it", false},
+		{"that laptop in a member's name", machines.Machine{Role: machines.Admin}, "boss", false},
+		{"a removed member", machines.Machine{Role: machines.Admin, Keeps: true, Revoked: 1}, "it", false},
+	} {
+		s := withRecoveryKey(t).s
+		c.machine.ID = "it"
+		c.machine.Recipient = "age-it"
+		s.Machines.Machines = append(s.Machines.Machines, c.machine)
+
+		command := machines.ReplaceRecoveryKey{Machine: c.named, Recovery: "age1new"}
+		step := s.Apply(office.Envelope{At: s.Queue.Now, Origin: "it", Client: subcommand, Seq: 1, Level: office.Level, Command: command})
+		isReplaced := s.Machines.Recovery == "age1new"
+		isRecorded := s.Machines.KeyReplacement.At != 0
+		if isReplaced != c.want || isRecorded != c.want {
+			t.Errorf("%s got %v, replaced: %t, recorded: %t; want %t", c.name, step.Answer.Refusal, isReplaced, isRecorded, c.want)
+		}
+		if c.want && !office.May("it", c.machine.Role, command) {
+			t.Errorf("%s may not send the command", c.name)
+		}
+	}
+}

@@ -146,10 +146,10 @@ func (m *Member) keysDuty(s *machines.State) office.Command {
 }
 
 // onlyFromMember reports whether c is a command that a window may not send, because it could obtain
-// the secrets or rights of its machine's member that way.
+// the secrets or rights of its machine's member, or the whole office, that way.
 func onlyFromMember(c office.Command) bool {
 	switch c.(type) {
-	case machines.ReportMachine, machines.ReportKeys, machines.RegisterMachine:
+	case machines.ReportMachine, machines.ReportKeys, machines.RegisterMachine, machines.ReplaceRecoveryKey:
 		return true
 	}
 	return false

@@ -251,13 +251,17 @@ var rules = []Rule{
 	always(keyAdmissionFacts),
 	always(keyPINFacts),
 	always(func(o Office, c people.SetFirstPIN) []Fact { return pinFacts(o, c.Person) }),
-	always(func(o Office, _ machines.ConfirmRecoveryKey) []Fact {
-		return []Fact{{"office/recovery", shortHash([]byte(o.Machines.Recovery))}}
-	}),
+	always(recoveryKeyFacts[machines.ConfirmRecoveryKey]),
+	always(recoveryKeyFacts[machines.ReplaceRecoveryKey]),
 
 	// Searches and exports.
 	always(func(_ Office, c RecordAuditView) []Fact { return c.facts() }),
 	always(func(_ Office, c RecordExport) []Fact { return c.facts() }),
+}
+
+// recoveryKeyFacts identifies the office's recovery key.
+func recoveryKeyFacts[C namedCommand](o Office, _ C) []Fact {
+	return []Fact{{"office/recovery", shortHash([]byte(o.Machines.Recovery))}}
 }
 
 // ruleOf holds the rules by their command's Kind().

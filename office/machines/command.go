@@ -30,6 +30,7 @@ func Commands() []Command {
 		BeginIncarnation{},
 		SeeProcess{},
 		ConfirmRecoveryKey{},
+		ReplaceRecoveryKey{},
 		ReportSetup{},
 		AdmitWithKey{},
 		SetPlace{},

@@ -17,6 +17,7 @@ type NoticeKind string
 // The kinds that report an event or a condition.
 const (
 	KeyUsed        NoticeKind = "key_used"         // somebody has used the recovery key
+	KeyReplaced    NoticeKind = "key_replaced"     // somebody has replaced the recovery key without a PIN
 	HolderRemoved  NoticeKind = "holder_removed"   // a removed machine knew the secrets
 	LastRemoved    NoticeKind = "last_removed"     // residents have lost the last machine of a role
 	FileAdopted    NoticeKind = "file_adopted"     // an office file has replaced the plan
@@ -63,6 +64,8 @@ func (k NoticeKind) FeatureLevel() int {
 	switch {
 	case k == FrontOfficeLimited:
 		return feature.FrontOfficeQuestion
+	case k == KeyReplaced:
+		return feature.KeyReplacedByMember
 	case k == ContactsLost:
 		return feature.AcknowledgedLostContacts
 	case k == NoSurnames:
@@ -78,7 +81,7 @@ func (k NoticeKind) FeatureLevel() int {
 func NoticeKinds() []NoticeKind {
 	reports := []NoticeKind{
 		KeyUsed, HolderRemoved, LastRemoved, FileAdopted, DataLost, DataReplaced, DataRepaired, BookingPaused,
-		SoundMissing, OpenWithoutPIN, NoSurnames, ContactsLost, FrontOfficeLimited,
+		SoundMissing, OpenWithoutPIN, NoSurnames, ContactsLost, FrontOfficeLimited, KeyReplaced,
 	}
 	return slices.Concat(reports, differenceKinds, riskKinds)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/office/feature"
 	"okienko/office/queue"
 )
 
@@ -32,6 +33,43 @@ func (c ConfirmRecoveryKey) apply(s *State, at queue.Moment) ([]queue.Event, *qu
 	s.Recovery = c.Recovery
 	s.Confirmed = at
 	return nil, nil
+}
+
+// ReplaceRecoveryKey is the last way back for an office that has lost both its managers' PINs and its
+// recovery key. It replaces the key without a sign-in, and people.SetPINWithKey can then appoint a
+// manager. So it gives the whole office to its sender, who must be a trusted member. Whoever has that
+// member's own key has its disk, and so its secrets, anyway. The managers are warned.
+type ReplaceRecoveryKey struct {
+	Machine  ID     `json:"machine"`  // the sender
+	Recovery string `json:"recovery"` // the new key's recipient
+}
+
+// KeyReplacement records a [ReplaceRecoveryKey], for the warning in the manager's window. It is not a
+// [KeyUse], so that uses of the new key cannot push it out of their list.
+type KeyReplacement struct {
+	At      queue.Moment `json:"at"`
+	Machine ID           `json:"machine"`
+}
+
+// Kind names the command in the log.
+func (ReplaceRecoveryKey) Kind() string { return "replace_recovery_key" }
+
+// FeatureLevel returns the level that brought the command.
+func (ReplaceRecoveryKey) FeatureLevel() int { return feature.KeyReplacedByMember }
+
+// From returns the only machine that may send the command.
+func (c ReplaceRecoveryKey) From() string { return string(c.Machine) }
+
+func (c ReplaceRecoveryKey) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if sender, _ := s.Machine(c.Machine); !sender.SharesSecrets() {
+		return nil, wrongField("machine")
+	}
+
+	events, refusal := ConfirmRecoveryKey{Recovery: c.Recovery}.apply(s, at)
+	if refusal == nil {
+		s.KeyReplacement = KeyReplacement{At: at, Machine: c.Machine}
+	}
+	return events, refusal
 }
 
 // AdmitWithKey admits a manager's computer without an invitation. The computer sends it itself,

@@ -18,6 +18,8 @@ type State struct {
 	KeyUses     []KeyUse     `json:"key_uses,omitempty"`    // the latest of them, oldest first
 	Exposure    Exposure     `json:"exposure,omitzero"`
 
+	KeyReplacement KeyReplacement `json:"key_replacement,omitzero"` // the latest; see ReplaceRecoveryKey
+
 	Replacements []Replacement `json:"replacements,omitempty"` // under way
 	Setups       []Setup       `json:"setups,omitempty"`
 	Support      string        `json:"support,omitempty"`       // whom the office calls

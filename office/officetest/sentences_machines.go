@@ -28,6 +28,9 @@ var computerSentences = []sentence{
 	}),
 	officeSentence(aMachine+` is admitted by (the|another) recovery key( with a used proof)?`, (*Script).admitWithKey),
 	officeSentence(`(\w+)(?:, named (\w+),)? gets the PIN `+digits+` by (the|another) recovery key( with a used proof)?`, (*Script).pinWithKey),
+	officeSentence(aMachine+` replaces the recovery key`, func(_ *Script, w []string) office.Command {
+		return machines.ReplaceRecoveryKey{Machine: machines.ID(w[0]), Recovery: paperKey("another").recipient()}
+	}),
 	newSentence(`uses of the recovery key`, (*Script).formatKeyUses),
 
 	officeSentence(aMachine+` reports the hall (\w+)(?: over desk (-?\d+))?`, func(_ *Script, w []string) office.Command {

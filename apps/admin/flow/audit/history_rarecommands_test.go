@@ -74,6 +74,7 @@ func playRareCommands(t *testing.T, s *officetest.Script) {
 		queue.ReportPrinter{Place: "door", Condition: "paper-out"},
 		machines.ChangeAuthority{Authority: machines.Authority{Certificate: []byte("new")}}, machines.SealAuthority{Sealed: []byte("sealed")},
 		machines.DropAuthority{Certificate: []byte("root")}, machines.ConfirmRecoveryKey{Recovery: "age1"})
+	run(t, s, "boss: boss replaces the recovery key")
 	for after, life := range []string{"1", "2", "1"} { // a run that comes back is a copy
 		do(machines.SeeProcess{Machine: "pc3", Place: "desk", Life: hex(life, 16), After: after})
 	}
