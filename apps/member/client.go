@@ -21,6 +21,7 @@ import (
 // latest copy of the state that the subcommand can wait on.
 type cliClient struct {
 	*cluster.Client
+	machine machines.ID // on which the subcommand runs
 
 	mu       sync.Mutex // guards what follows
 	snapshot officeSnapshot
@@ -41,7 +42,7 @@ const officeTimeout = 30 * time.Second
 
 // openClient opens a client, which the caller must close.
 func openClient(s settings) *cliClient {
-	client := &cliClient{changed: make(chan struct{})}
+	client := &cliClient{machine: s.identity.Self().Machine, changed: make(chan struct{})}
 	client.Client = cluster.Open(cluster.ClientConfig{
 		Identity: s.identity,
 		Members:  identity.MembersAsListed(s.machine),

@@ -36,9 +36,10 @@ func promptYesNo(prompt string) (isYes bool, err error) {
 	}
 }
 
-// promptSecret is like promptLine, without echo.
+// promptSecret is like promptLine, without echo. It prompts on standard error, because standard output
+// may be redirected to an answer file.
 func promptSecret(prompt string) (string, error) {
-	fmt.Print(prompt)
+	fmt.Fprint(os.Stderr, prompt)
 	return readTrimmedLine(withoutEcho(os.Stdin))
 }
 
@@ -67,7 +68,7 @@ type noEchoReader struct {
 func (r *noEchoReader) Read(b []byte) (int, error) {
 	if len(r.rest) == 0 {
 		line, err := term.ReadPassword(r.terminal)
-		fmt.Println() // the typed newline is not echoed either
+		fmt.Fprintln(os.Stderr) // the typed newline is not echoed either
 		if err != nil {
 			return 0, err
 		}

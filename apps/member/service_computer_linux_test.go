@@ -260,6 +260,11 @@ func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {
 		t.Errorf("after joining again the account is %s, a member: %t", now.machine.ID, now.machine.Member)
 	}
 	account.must("machines")
+
+	// After the first PIN, only the service's own key replaces the recovery key without a PIN.
+	back.setsFirstPIN("anna", back.window())
+	manager.refuses("with the system service's machine file", "recovery-key", "-replace")
+	back.must("recovery-key", "-replace")
 }
 
 func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {

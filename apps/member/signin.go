@@ -19,16 +19,19 @@ import (
 	"okienko/office/queue"
 )
 
-// If the office requires PINs for the queue too, a subcommand that changes it requires a person's name and PIN, with the
-// same rights as in a window.
+// A subcommand that changes the office needs the same sign-in and rights as a window. It signs in the
+// person whom -as names, and leaves it to the office to refuse a command that lacks a sign-in.
 // Subcommands that affect only this computer need no sign-in.
+
+// errNeedsSignIn explains the refusal office.NotSignedIn.
+var errNeedsSignIn = errors.New("this office uses PINs: pass your name with -as, as in -as \"Zofia Maj\"")
 
 // asFlag registers the -as flag, which names the person.
 func asFlag(flags *flag.FlagSet) *string {
-	return flags.String("as", "", "in an office that requires PINs, sign in as the person with this `name`; the command prompts for the PIN")
+	return flags.String("as", "", "once a manager has a PIN, sign in as the person with this `name`; the PIN is read from standard input")
 }
 
-// withSignedInClient connects to the office, signs in the named person if required, and runs do.
+// withSignedInClient connects to the office, signs in the named person, if any, and runs do.
 func withSignedInClient(ctx context.Context, file, as string, do func(*cliClient, context.Context) error) error {
 	s, err := readSettings(file)
 	if err != nil {
@@ -44,14 +47,14 @@ func withSignedInClient(ctx context.Context, file, as string, do func(*cliClient
 	return do(client, ctx)
 }
 
-// signIn signs in the named person if the office requires it. The sign-in is valid only for this
-// client.
+// signIn signs in the named person, if any. In an office without PINs it does nothing, so a script
+// works before and after the first PIN. The sign-in is valid only for this client.
 func (client *cliClient) signIn(ctx context.Context, s settings, as string) error {
 	if err := client.waitUntil(ctx, func(snapshot officeSnapshot) bool { return snapshot.register.Founded() }); err != nil {
 		return err
 	}
 	snapshot := client.latest()
-	if !snapshot.people.Guarded(&snapshot.plan) {
+	if as == "" || !snapshot.people.Protected(&snapshot.plan) {
 		return nil
 	}
 
@@ -110,9 +113,6 @@ func (client *cliClient) signOut(ctx context.Context, as string) {
 
 // person finds a person by name or ID.
 func (f officeSnapshot) person(as string) (plan.Person, error) {
-	if as == "" {
-		return plan.Person{}, errors.New("this office uses PINs: pass your name with -as, as in -as \"Zofia Maj\"")
-	}
 	for _, p := range f.plan.People {
 		if strings.EqualFold(p.Name, as) || string(p.ID) == as {
 			return p, nil
@@ -149,7 +149,7 @@ func (client *cliClient) awaitPepper(ctx context.Context, identity *cluster.Iden
 func explainRefusal(r *queue.Refusal) error {
 	switch r.Code {
 	case office.NotSignedIn:
-		return errors.New("this office uses PINs: pass your name with -as, as in -as \"Zofia Maj\"")
+		return errNeedsSignIn
 	case office.NoRight:
 		return fmt.Errorf("this command needs the right %s, which the person does not have: ask a manager", r.Facts["right"])
 	case office.NotAllowed:
@@ -175,7 +175,7 @@ func explainRefusedRequest(err error) error {
 	}
 	switch refused.Code {
 	case string(office.NotSignedIn):
-		return explainRefusal(&queue.Refusal{Code: office.NotSignedIn})
+		return errNeedsSignIn
 	case string(office.NotAllowed):
 		return explainRefusal(&queue.Refusal{Code: office.NotAllowed})
 	case string(office.NoRight):

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os/exec"
 	"regexp"
+	"strings"
 	"testing"
 
 	"okienko/office/machines"
@@ -27,7 +28,9 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	current(t, ctx, member, kiosk.file)
 
 	first := idOf(t, ctx, member, manager.file)
-	out, err := exec.CommandContext(ctx, member, "revoke", "-machine", first, manager.file).CombinedOutput()
+	revoke := exec.CommandContext(ctx, member, "revoke", "-machine", first, "-as", founder, manager.file)
+	revoke.Stdin = strings.NewReader(managersPIN + "\n")
+	out, err := revoke.CombinedOutput()
 	if err != nil {
 		t.Fatalf("revoke: %v: %s", err, out)
 	}
