@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/computers"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -19,9 +20,15 @@ func keyScenes() map[string]flow.Model {
 	used.Machines.KeyUses = []machines.KeyUse{
 		{At: morning.Add(-time.Hour), Machine: "m-1"}, {At: morning.Add(-time.Minute), Machine: "m-1", Person: "zofia"},
 	}
+	replaced := staffed()
+	replaced.Machines.Level = office.Level
+	replaced.Machines.KeyReplacement = machines.KeyReplacement{At: morning.Add(-time.Hour), Machine: "m-1"}
+	replaced.Machines.KeyUses = used.Machines.KeyUses[1:]
 	return map[string]flow.Model{
 		"forgot-key": door(press("forgot"), write("recovery_key", "AGE-SECRET-KEY-1 7K2F MQ4D"), computers.KeyResult{Reason: "rescue.why_part"}),
 		"forgot-who": door(press("forgot"), computers.KeyResult{Recipient: "age1paper"}, write("who", "Zof")),
 		"key-used":   window(used, health(), press("tab_attention")),
+
+		"key-replaced": window(replaced, health(), press("tab_attention")),
 	}
 }

@@ -36,6 +36,8 @@ type officeState struct {
 	secrets            secretsState
 	fromFile           queue.FromFile // which machine's office file replaced the plan, and when
 	night              machines.Night
+	keyReplacement     machines.KeyReplacement
+	pins               []people.PIN
 
 	// The rules replace these as a whole, and never change them, so they need no copy.
 	plan         plan.Plan
@@ -70,6 +72,8 @@ func newOfficeState(s *office.State) officeState {
 		secrets:            newSecretsState(s),
 		fromFile:           q.FromFile,
 		night:              register.Nights(),
+		keyReplacement:     register.KeyReplacement,
+		pins:               slices.Clone(s.People.PINs),
 		plan:               q.Plan,
 		screens:            s.Signage.Screens,
 		acknowledged:       register.Acknowledged,

@@ -37,6 +37,7 @@ func (m Model) Warnings(w section.Env) []section.Warning {
 	}
 
 	return slices.Concat(
+		f.keyReplacedWarning(),
 		all,
 		f.paperKeyWarning(),
 		f.protectionWarning(),
