@@ -31,7 +31,7 @@ func TestAKeyThatWasReplacedWithoutAPINLeadsTheStatusLine(t *testing.T) {
 	o.useKey()
 	o.replaceKey()
 
-	const want = "somebody replaced the recovery key without a PIN, on the computer Manager"
+	const want = "somebody replaced the recovery key without a PIN, on Manager"
 	if got := o.m.Page().Frame.Status; !strings.Contains(o.status(), want) || got.Severity != page.Warning {
 		t.Errorf("got the status %q of severity %v, want the warning %q", o.status(), got.Severity, want)
 	}
