@@ -17,13 +17,46 @@ var systemFormats = map[string]string{
 	"[$-f800]": "dddd, d mmmm yyyy", "[$-x-sysdate]": "dddd, d mmmm yyyy", "[$-f400]": "h:mm:ss", "[$-x-systime]": "h:mm:ss",
 }
 
+// dayZero begins a workbook's count of days. Excel's day 1 is 1 January 1900, but it also counts a
+// 29 February 1900. Starting a day early makes later dates right.
+var dayZero = time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
+
+// isoLayouts are the ways in which a strict workbook stores dates and times. Each has a format for
+// cells whose own format is not one of a date.
+var isoLayouts = []struct{ layout, format string }{
+	{time.DateOnly, builtInFormats[14]},
+	{time.TimeOnly, builtInFormats[20]},
+	{"2006-01-02T15:04:05", builtInFormats[22]},
+}
+
+// formatISODate writes a date or time that is stored as text, such as "15:59:59.9999", in the
+// cell's format. It returns any other text unchanged.
+func (l locale) formatISODate(text, code string) string {
+	for _, iso := range isoLayouts {
+		at, err := time.Parse(iso.layout, strings.TrimSuffix(text, "Z"))
+		if err != nil {
+			continue
+		}
+		if at.Year() == 0 { // a time without a date
+			at = at.AddDate(dayZero.Year(), int(dayZero.Month())-1, dayZero.Day()-1)
+		}
+		days := float64(at.Round(time.Second).Unix()-dayZero.Unix()) / (24 * 60 * 60)
+
+		tokens, _ := formatSection(code, days)
+		isDateFormat := slices.ContainsFunc(tokens, isDatePart) && !slices.ContainsFunc(tokens, isPlaceholder)
+		if !isDateFormat || libraryOnly.MatchString(code) {
+			tokens, _ = formatSection(iso.format, days)
+		}
+		return l.formatDate(days, tokens, false)
+	}
+	return text
+}
+
 // formatDate writes a date, which a workbook stores as a count of days. tokens are the pieces of
 // its format, such as "dd", ".", "mm". from1904 is the workbook's setting that starts the count in
 // 1904.
 func (l locale) formatDate(days float64, tokens []string, from1904 bool) string {
-	// Excel's day 1 is 1 January 1900, but it also counts a 29 February 1900. Starting a day early
-	// makes later dates right.
-	start := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
+	start := dayZero
 	if from1904 {
 		start = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
 	}

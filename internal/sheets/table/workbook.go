@@ -225,12 +225,15 @@ func (w *workbookReader) readCell(c storedCell, text string) (kept, struck cell)
 		style = w.styles[c.Style]
 	}
 
-	// A cell's type is "b" for true or false, "n" or none for a number, and "s" for a shared text.
+	// A cell's type is "b" for true or false, "d" for a date in ISO 8601, "n" or none for a number,
+	// and "s" for a shared text.
 	switch value, err := strconv.ParseFloat(c.Value, 64); {
 	case c.Type == "b" && value == 0:
 		text = w.locale.no
 	case c.Type == "b":
 		text = w.locale.yes
+	case c.Type == "d":
+		text = w.locale.formatISODate(c.Value, style.format)
 	case err == nil && (c.Type == "" || c.Type == "n"):
 		from1904 := w.WorkBook.WorkbookPr != nil && w.WorkBook.WorkbookPr.Date1904
 		text = w.locale.formatNumber(value, style.format, text, from1904)

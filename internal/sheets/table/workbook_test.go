@@ -27,6 +27,25 @@ func TestFormatsArePolish(t *testing.T) {
 	}
 }
 
+func TestTheDatesOfAStrictWorkbookFollowTheirFormat(t *testing.T) {
+	w := workbookReader{locale: localeOf("")}
+	for _, c := range []struct{ stored, code, want string }{
+		{"15:59:59.9999999999968050", "hh:mm", "16:00"},
+		{"09:00:00", "h:mm", "9:00"},
+		{"09:00:00", "[h]:mm", "09:00"},
+		{"2027-01-05", "d mmmm yyyy", "5 stycznia 2027"},
+		{"2027-01-05", "General", "05.01.2027"},
+		{"2027-01-05T23:59:59.99999Z", builtInFormats[22], "06.01.2027 00:00"},
+		{"1899-12-31T07:30:00", "h:mm", "7:30"},
+		{"wkrótce", "h:mm", "wkrótce"},
+	} {
+		w.styles = []cellStyle{{format: c.code}}
+		if got, _ := w.readCell(storedCell{Type: "d", Value: c.stored}, c.stored); got.text != c.want {
+			t.Errorf("%s as %s is %q, want %q", c.stored, c.code, got.text, c.want)
+		}
+	}
+}
+
 func TestAWorkbookSavedByLibreOffice(t *testing.T) {
 	file, err := os.ReadFile("testdata/libreoffice.xlsx")
 	if err != nil {
