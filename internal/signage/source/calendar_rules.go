@@ -108,6 +108,13 @@ func (c *calendar) parseRule(rule string, start dateTime) (options rrule.ROption
 	}
 	options = *parsed
 
+	// Calendar programs show a yearly rule that names only a day of the month once a year, but the
+	// library would take that day of every month.
+	otherParts := len(options.Bymonth) + len(options.Byweekno) + len(options.Byyearday) + len(options.Byweekday) + len(options.Bysetpos)
+	if options.Freq == rrule.YEARLY && len(options.Bymonthday) > 0 && otherParts == 0 {
+		options.Bymonth = []int{int(start.wall.Month())}
+	}
+
 	const maxPerDay, maxInterval, maxPositions, maxLength, maxWeeks = 24, 1000, 10, 300, 5
 	perDay := max(1, len(options.Byhour)) * max(1, len(options.Byminute)) * max(1, len(options.Bysecond))
 	isTooOften := options.Freq > rrule.DAILY || perDay > maxPerDay

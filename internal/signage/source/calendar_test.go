@@ -67,6 +67,26 @@ func TestOccurrences(t *testing.T) {
 	}
 }
 
+func TestAYearlyRuleWithOnlyADayKeepsItsMonth(t *testing.T) {
+	for rule, want := range map[string]string{
+		"FREQ=YEARLY;BYMONTHDAY=14":               "2026-11-14 2027-11-14",
+		"FREQ=YEARLY;BYMONTHDAY=-17":              "2026-11-14 2027-11-14",
+		"FREQ=YEARLY;BYMONTHDAY=14;BYMONTH=11,12": "2026-11-14 2026-12-14",
+		"FREQ=YEARLY;BYMONTHDAY=14;BYDAY=SA":      "2026-11-14 2027-08-14",
+		"FREQ=YEARLY;BYDAY=SA":                    "2026-11-14 2026-11-21",
+		"FREQ=MONTHLY;BYMONTHDAY=14":              "2026-11-14 2026-12-14",
+	} {
+		d, err := read(signage.ICalendar, lesznowola, ics("SUMMARY:A\nDTSTART:20261114T120000\nRRULE:COUNT=2;"+rule))
+		var days []string
+		for _, e := range d.Events {
+			days = append(days, e.From.Time().Format(time.DateOnly))
+		}
+		if got := strings.Join(days, " "); err != nil || got != want {
+			t.Errorf("%s: got %s, %v, want %s", rule, got, err, want)
+		}
+	}
+}
+
 func TestEndlessSeriesGiveTheFirstEvents(t *testing.T) {
 	var events []string
 	for hour := 13; hour < 19; hour++ {
