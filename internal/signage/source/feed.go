@@ -24,7 +24,7 @@ import (
 )
 
 // readFeed returns the newest stories of an RSS or Atom feed, with the addresses of their pictures.
-func readFeed(text, address string, loc *time.Location) (r Result, err error) {
+func readFeed(text, address string, now queue.Moment, loc *time.Location) (r Result, err error) {
 	feed, unread, err := parseFeed(text)
 	switch {
 	case errors.Is(err, gofeed.ErrFeedTypeNotDetected) || err == nil && feed.FeedType == "json" && feed.FeedVersion == "":
@@ -44,7 +44,7 @@ func readFeed(text, address string, loc *time.Location) (r Result, err error) {
 		}
 	}
 
-	sortNewestFirst(stories)
+	sortNewestFirst(stories, now)
 	r.Data.News = stories[:min(len(stories), signage.MaxStories)]
 	r.pictures = make(map[signage.Story][]string)
 	for _, s := range r.Data.News {
@@ -54,9 +54,15 @@ func readFeed(text, address string, loc *time.Location) (r Result, err error) {
 }
 
 // sortNewestFirst sorts the stories that have a date. Stories without one keep their positions.
-func sortNewestFirst(stories []signage.Story) {
+//
+// The newest story is the story whose date is nearest to this time tomorrow. So a mistyped year does
+// not keep a story first, while a site's wrong time zone does not change the order.
+func sortNewestFirst(stories []signage.Story, now queue.Moment) {
+	tomorrow := now.Add(day)
+	distance := func(s signage.Story) queue.Moment { return max(s.At-tomorrow, tomorrow-s.At) }
+
 	dated := slices.DeleteFunc(slices.Clone(stories), func(s signage.Story) bool { return s.At == 0 })
-	slices.SortStableFunc(dated, func(a, b signage.Story) int { return cmp.Compare(b.At, a.At) })
+	slices.SortStableFunc(dated, func(a, b signage.Story) int { return cmp.Compare(distance(a), distance(b)) })
 	for i, s := range stories {
 		if s.At != 0 {
 			stories[i], dated = dated[0], dated[1:]
@@ -97,7 +103,7 @@ func storyOf(item *gofeed.Item, address string, loc *time.Location) signage.Stor
 	}
 
 	switch whole := storyText(item.Content); {
-	case s.Text == "" || s.Text == "…" && whole != "":
+	case s.Text == "" || s.Text == "…" && whole != "", isGarbledExcerpt(s.Text, whole, item.Content):
 		s.Text = whole
 	case whole != "" && !strings.Contains(s.Text, whole): // the description is only a summary
 		s.Text = clean(plaintext.WithEllipsis(s.Text), signage.MaxText)
@@ -115,6 +121,21 @@ func storyOf(item *gofeed.Item, address string, loc *time.Location) signage.Stor
 		s.Text = "…"
 	}
 	return s
+}
+
+// isGarbledExcerpt reports whether a description has the same letters as the beginning of the whole
+// story, but reads differently. WordPress makes such excerpts by deleting the tags from the story's
+// markup, which glues its lines together.
+func isGarbledExcerpt(description, whole, markup string) bool {
+	excerpt := strings.TrimRight(description, ".…")
+	if whole == "" || strings.HasPrefix(whole, excerpt) {
+		return false
+	}
+
+	// The whole text lacks captions and struck-out words, while an excerpt may have them or not.
+	letters := slug(excerpt)
+	withoutTags := html.UnescapeString(anyTag.ReplaceAllString(markup, ""))
+	return strings.HasPrefix(slug(whole), letters) || strings.HasPrefix(slug(withoutTags), letters)
 }
 
 // anyTag matches a tag such as <p class="lead">.

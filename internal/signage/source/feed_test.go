@@ -3,6 +3,7 @@ package source
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,6 +41,44 @@ func TestASummaryOfALongerStoryIsMarked(t *testing.T) {
 	for content, want := range map[string]string{"Gramy w sobotę.": "Gramy w sobotę.", "Gramy w sobotę. Wstęp wolny.": "Gramy w sobotę…", "Gramy w sobotę. Mecz odwołano.": "…"} {
 		item := `<title>A</title><description>Gramy w sobotę.</description><content:encoded xmlns:content="http://purl.org/rss/1.0/modules/content/">`
 		wantRead(t, signage.Feed, rss(item+content+"</content:encoded>"), "- A: "+want)
+	}
+}
+
+func TestAnExcerptWithoutItsLineBreaksGivesWayToTheStory(t *testing.T) {
+	for _, c := range []struct{ excerpt, content, want string }{
+		{"Kiedy: 20.12.2026Gdzie: rynek", "<p>Kiedy: 20.12.2026<br>Gdzie: rynek</p>", "Kiedy: 20.12.2026; Gdzie: rynek"},
+		{"Sala 1Godz. 730 [&#8230;]", "<figcaption>Fot. UG</figcaption>Sala 1<br>Godz. 7<sup>30</sup> rano", "Sala 1; Godz. 7:30 rano"},
+		{"Bilet 2015 zł", "Bilet <s>20</s>15 zł", "Bilet 15 zł"},
+
+		// These descriptions are not garbled.
+		{"Gramy w [&#8230;]", "Gramy w sobotę.<br>Wstęp wolny.", "Gramy w…"},
+		{"Gramy, śpiewamy.", "<b>Gramy</b>, śpiewamy. Wstęp wolny.", "Gramy, śpiewamy…"},
+		{"Natalia zaprasza.", "Na targu<br>gramy.", "Natalia zaprasza…"},
+		{"Wstęp wolny.", "Gramy.<br>Wstęp wolny.", "Wstęp wolny…"},
+		{"Gramy na YouTube.", `<img src="a.jpg">`, "Gramy na YouTube."},
+	} {
+		item := `<title>A</title><description>` + c.excerpt + `</description>` +
+			`<content:encoded xmlns:content="http://purl.org/rss/1.0/modules/content/"><![CDATA[` + c.content + `]]></content:encoded>`
+		wantRead(t, signage.Feed, rss(item), "- A: "+c.want)
+	}
+}
+
+func TestAStoryFromTheFutureDoesNotStayFirst(t *testing.T) {
+	for name, want := range map[string][]string{
+		"a mistyped year":     {"2026-10-22T08:00", "2025-10-12T08:00", "2036-01-14T08:00"},
+		"a wrong time zone":   {"2026-10-23T13:50", "2026-10-23T12:30", "2026-10-23T11:59"},
+		"dated for tomorrow":  {"2026-10-24T08:00", "2026-10-23T11:00", "2026-10-22T08:00"},
+		"dated by the events": {"2026-10-30T18:00", "2026-11-20T18:00", "2026-06-01T18:00"},
+	} {
+		var items []string
+		for _, date := range slices.Backward(want) {
+			items = append(items, "<title>"+date+"</title><pubDate>"+date+":00+02:00</pubDate>")
+		}
+
+		d, err := read(signage.Feed, lesznowola, rss(items...))
+		if err != nil || !slices.EqualFunc(d.News, want, func(s signage.Story, date string) bool { return s.Title == date }) {
+			t.Errorf("%s: got %v, %v, want %v", name, lines(d), err, want)
+		}
 	}
 }
 

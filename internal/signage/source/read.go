@@ -104,7 +104,7 @@ func readFormat(o signage.Origin, doc document, now queue.Moment, loc *time.Loca
 	d := &r.Data // shorthand: it also sees what is assigned to r or r.Data below
 	switch o.Format {
 	case signage.Feed:
-		r, err = readFeed(doc.text(), o.Address, loc)
+		r, err = readFeed(doc.text(), o.Address, now, loc)
 	case signage.ICalendar:
 		r.Data, err = readCalendar(doc.text(), now.Time(), loc)
 		if o.Reading.Level < feature.EventIDs { // an office at an older level refuses data whose events have IDs
