@@ -217,6 +217,8 @@ func importFile(ctx context.Context, path string, zone *time.Location, put putFi
 
 	file := content.ImportedFile{
 		Name:      name,
+		Path:      path,
+		Encoding:  read.Encoding,
 		Kind:      read.Kind,
 		Title:     read.Title,
 		Data:      read.Data,

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/signage/source"
 	"okienko/internal/text/phrase"
+	"okienko/internal/text/textfile"
 )
 
 // readHolidays reads a calendar file, or says why it gives no holidays.
@@ -17,7 +18,11 @@ func readHolidays(i setup.ReadHolidays) setup.HolidaysRead {
 		return setup.HolidaysRead{Error: phrase.T("holidays.fault_file")}
 	}
 
-	found, err := source.ReadHolidays(data, i.Now, i.Zone)
+	found, err := source.ReadHolidays(data, i.Encoding, i.Now, i.Zone)
+	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); ok {
+		return setup.HolidaysRead{Sample: ambiguous.Sample}
+	}
+
 	var unread source.UnreadEvent
 	switch {
 	case errors.Is(err, source.ErrNoHolidays):
@@ -30,7 +35,7 @@ func readHolidays(i setup.ReadHolidays) setup.HolidaysRead {
 		return setup.HolidaysRead{Error: phrase.T("holidays.fault_kind")}
 	}
 
-	read := setup.HolidaysRead{SkippedTimed: found.Timed, LacksLetters: found.IsMislabelled}
+	read := setup.HolidaysRead{SkippedTimed: found.Timed}
 	for _, h := range found.Days {
 		read.Days = append(read.Days, setup.Holiday(h))
 	}

@@ -80,7 +80,7 @@ type Origin struct {
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
 	Reading Reading     `json:"reading,omitzero" level:"11"`
 
-	Encoding string `json:"encoding,omitempty" level:"20"` // of a table's file, if that declares none and is not UTF-8
+	Encoding string `json:"encoding,omitempty" level:"20"` // for text that is not UTF-8; it outranks the text's labels
 
 	Selection *Selection `json:"selection,omitempty" level:"16"` // of a table; in a command, nil keeps the stored one
 
@@ -295,7 +295,7 @@ type ReportSource struct {
 	Failure Failure  `json:"failure,omitempty"`
 	Data    *Data    `json:"data,omitempty"` // nil after a failure, or if nothing has changed
 
-	Sample []byte `json:"sample,omitempty" level:"20"` // with UnknownEncoding, a few letters of the file
+	Sample []byte `json:"sample,omitempty" level:"20"` // a few letters of the text, if an editor has to choose its encoding
 }
 
 // Kind names the command in the log.
@@ -324,7 +324,8 @@ func (c ReportSource) apply(s *State, queueState *queue.State, now queue.Moment)
 		isKnown := slices.Contains(Failures(), c.Failure) && queueState.AtLevel(c.Failure.FeatureLevel())
 		check.require("failure", isKnown && c.Data == nil)
 	}
-	check.require("sample", len(c.Sample) == 0 || c.Failure == UnknownEncoding && len(c.Sample) <= maxSampleBytes)
+	mayAskEncoding := c.Failure == UnknownEncoding || c.Failure == "" && queueState.AtLevel(feature.FeedEncodingQuestions)
+	check.require("sample", len(c.Sample) == 0 || mayAskEncoding && len(c.Sample) <= maxSampleBytes)
 	if c.Data != nil {
 		check.data(*c.Data)
 	}

@@ -193,3 +193,20 @@ func TestASelectionIsStoredFromItsLevelAndOutlastsSaving(t *testing.T) {
 		t.Errorf("after choosing another sheet: got %+v, want its columns left open", got)
 	}
 }
+
+func TestAFeedAsksForItsEncodingWithoutFailing(t *testing.T) {
+	news := &signage.Data{News: []signage.Story{{Title: "Wie"}}}
+	report := signage.ReportSource{Machine: "m1", Source: "imgw", Address: address, Data: news, Sample: []byte("\x9c")}
+	for level, wantsQuestion := range map[int]bool{feature.FeedEncodingQuestions - 1: false, feature.FeedEncodingQuestions: true} {
+		s := newScene(t).withSource(signage.Feed, signage.News, signage.Advice)
+		s.level = level
+		s.must(signage.LeaseSources{Machine: "m1"})
+		refusal := s.do(report)
+
+		source, _ := s.Signage.Source("imgw")
+		isAsking := len(source.Sample) > 0 && source.Failing == 0 && len(source.Data.News) == 1
+		if isAsking != wantsQuestion || (refusal == nil) != wantsQuestion {
+			t.Errorf("level %d: got %+v, %v, want the question: %v", level, source, refusal, wantsQuestion)
+		}
+	}
+}

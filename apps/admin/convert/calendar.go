@@ -16,9 +16,14 @@ import (
 
 // readCalendar returns the coming events of an iCalendar file. Times without a zone are taken to be
 // in the zone of now.
-func readCalendar(data []byte, now time.Time) (Imported, error) {
+func readCalendar(data []byte, chosenEncoding string, now time.Time) (Imported, error) {
 	if len(data) > source.MaxResponseSize {
 		return Imported{}, largeCalendar
+	}
+
+	data, err := source.DecodeCalendar(data, chosenEncoding)
+	if err != nil {
+		return Imported{}, err
 	}
 
 	events, err := source.Read(signage.Origin{Format: signage.ICalendar}, data, queue.At(now), now.Location())

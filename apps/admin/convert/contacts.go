@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 	"iter"
+	"maps"
 	"mime/quotedprintable"
 	"slices"
 	"strings"
@@ -24,10 +25,10 @@ type property struct {
 
 func (p property) has(parameter string) bool { return slices.Contains(p.parameters, parameter) }
 
-// charset returns the encoding that the property names, or "" if it names no known one.
+// charset returns the encoding that the property names, or "" if it names none.
 func (p property) charset() string {
 	at := slices.Index(p.parameters, "CHARSET") + 1
-	if at == 0 || at == len(p.parameters) || !textfile.IsKnown(p.parameters[at]) {
+	if at == 0 || at == len(p.parameters) {
 		return ""
 	}
 	return p.parameters[at]
@@ -38,25 +39,20 @@ type card []property
 
 // readContacts reads a vCard file. It skips cards with nothing to show as a name.
 func readContacts(data []byte, chosenEncoding string) (Imported, error) {
-	// A byte-order mark declares the whole file. Without one, each property may declare its own encoding.
-	text := string(data)
-	hasMark := plaintext.HasByteOrderMark(text)
-	if hasMark {
-		text = plaintext.Decode(text)
-	} else if _, err := textfile.DecodeUndeclared(undeclaredValues(text), chosenEncoding); err != nil {
+	text := plaintext.Decode(string(data))
+	encodings, err := encodingsByCharset(text, chosenEncoding)
+	if err != nil {
 		return Imported{}, err
 	}
 
 	imported := Imported{Kind: signage.Contacts, Notes: []phrase.Text{phrase.T("convert.note_private")}}
-	isMislabelled := false
 	for c := range cardsIn(text) {
 		for i, p := range c {
-			if hasMark && !p.has("QUOTED-PRINTABLE") {
-				continue
-			}
-			encoding := cmp.Or(p.charset(), chosenEncoding)
+			encoding := encodings[p.charset()]
 			c[i].value = textfile.Decode([]byte(p.value), encoding)
-			isMislabelled = isMislabelled || textfile.IsMislabelled([]byte(p.value), encoding)
+			if encoding != textfile.UTF8 {
+				imported.Encoding = encoding
+			}
 		}
 
 		found := c.contact()
@@ -73,22 +69,28 @@ func readContacts(data []byte, chosenEncoding string) (Imported, error) {
 	if len(imported.Data.Contacts) == 0 {
 		return Imported{}, noContacts
 	}
-	if isMislabelled {
-		imported.Notes = append(imported.Notes, phrase.T("feeds.note_mislabelled"))
-	}
 	return imported, nil
 }
 
-// undeclaredValues returns the values of all properties that name no encoding.
-func undeclaredValues(text string) (values []byte) {
+// encodingsByCharset returns the encoding of the properties that name each charset, or none. These
+// properties are judged as one text, because a single word may be valid UTF-8 by chance.
+func encodingsByCharset(text, chosen string) (map[string]string, error) {
+	values := make(map[string][]byte)
 	for c := range cardsIn(text) {
 		for _, p := range c {
-			if p.charset() == "" {
-				values = append(values, p.value+"\n"...)
-			}
+			values[p.charset()] = append(values[p.charset()], p.value+"\n"...)
 		}
 	}
-	return values
+
+	encodings := make(map[string]string)
+	for _, charset := range slices.Sorted(maps.Keys(values)) {
+		name, err := textfile.EncodingOf(values[charset], chosen, charset)
+		if err != nil {
+			return nil, err
+		}
+		encodings[charset] = name
+	}
+	return encodings, nil
 }
 
 // cardsIn yields the cards in text one at a time, so that a large file takes little more memory

@@ -1,6 +1,7 @@
 package convert
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"os"
@@ -27,6 +28,7 @@ type Imported struct {
 	Notes []phrase.Text  // what was left out
 
 	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind
+	Encoding  string        // in which a text file was read, if the user may choose another
 }
 
 // Converted is a file in a format that screens can show with package media.
@@ -58,6 +60,7 @@ func Import(ctx context.Context, path string, zone *time.Location, progress func
 	}
 
 	imported.Title = titleOf(name)
+	imported.Encoding = cmp.Or(encodingOf(ctx), imported.Encoding)
 	return imported, nil
 }
 
@@ -107,7 +110,7 @@ func read(ctx context.Context, path string, zone *time.Location, progress func(d
 	case pdfFormat:
 		return readPDF(ctx, data, progress)
 	case calendarFormat:
-		return readCalendar(data, time.Now().In(zone))
+		return readCalendar(data, encodingOf(ctx), time.Now().In(zone))
 	case contactsFormat:
 		return readContacts(data, encodingOf(ctx))
 	}

@@ -195,7 +195,7 @@ func TestCalendarsSayWhatIsLeftOut(t *testing.T) {
 		event(start, "DTSTART:jutro"):         "feeds.note_unread_event",
 		event(start + "\r\nRRULE:FREQ=DAILY"): "series",
 	} {
-		got := must(readCalendar([]byte(text), now))
+		got := must(readCalendar([]byte(text), "", now))
 		if notes(got) != want || !got.Data.Events[0].From.Time().Equal(now.Add(42*time.Hour)) {
 			t.Errorf("%s: got notes %q and the first event %+v, want notes %q and an event in 42 hours", text, notes(got), got.Data.Events[0], want)
 		}

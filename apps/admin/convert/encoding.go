@@ -5,7 +5,7 @@ import "context"
 type encodingKey struct{}
 
 // WithEncoding returns a context in which a text file is read in the encoding that the user has
-// chosen, if the file declares none and is not UTF-8.
+// chosen, unless the file has a byte-order mark or is valid UTF-8.
 func WithEncoding(ctx context.Context, name string) context.Context {
 	return context.WithValue(ctx, encodingKey{}, name)
 }

@@ -1,6 +1,7 @@
 package convert
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -14,6 +15,8 @@ func TestAFileThatIsNotUTF8IsReadInTheChosenEncoding(t *testing.T) {
 	for name, text := range map[string]string{
 		"table.csv":  "Wie\x9c;Ile\nWola;1\nLipowo;2",
 		"film.srt":   "1\n00:00:01,000 --> 00:00:02,000\nWie\x9c",
+		"events.ics": "BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:20200105T120000\nRRULE:FREQ=YEARLY\nSUMMARY:Wie\x9c\nEND:VEVENT\nEND:VCALENDAR",
+		"false.vcf":  "BEGIN:VCARD\nFN;CHARSET=UTF-8:Wie\x9c\nEND:VCARD",
 		"plain.vcf":  "BEGIN:VCARD\nFN:Wie\x9c\nEND:VCARD",
 		"quoted.vcf": "BEGIN:VCARD\nFN;QUOTED-PRINTABLE:Wie=9C\nEND:VCARD",
 	} {
@@ -24,16 +27,28 @@ func TestAFileThatIsNotUTF8IsReadInTheChosenEncoding(t *testing.T) {
 		}
 
 		got, err := Import(WithEncoding(t.Context(), "Windows-1250"), path, time.UTC, nil)
-		if err != nil || !strings.Contains(fmt.Sprint(got.Data, got.Subtitles), "Wieś") {
+		if err != nil || !strings.Contains(fmt.Sprint(got.Data, got.Subtitles), "Wieś") || got.Encoding != "Windows-1250" {
 			t.Errorf("%s: got %+v, %v, want Wieś", name, got, err)
 		}
 	}
 }
 
-// The bytes of "ÓŁ" in Windows-1250 happen to be a Cyrillic letter in UTF-8.
-func TestACardIsReadInTheEncodingThatItNames(t *testing.T) {
-	got := imported(t, []byte("BEGIN:VCARD\nFN;CHARSET=Windows-1250:SP\xd3\xa3KA\nEND:VCARD"))
-	if name := got.Data.Contacts[0].Name; name != "SPÓŁKA" {
-		t.Errorf("got %q, want SPÓŁKA", name)
+func TestACardsOwnLabelComesAfterUTF8AndTheChoice(t *testing.T) {
+	for name, c := range map[string]struct{ lines, chosen, want string }{
+		"saved again in UTF-8": {"FN;CHARSET=Windows-1250:Wieś", "", "Wieś in UTF-8"},
+		"a false label":        {"FN;CHARSET=Windows-1252:Wie\x9c", "Windows-1250", "Wieś in Windows-1250"},
+		"several labels":       {"FN;CHARSET=UTF-8:Wieś\nORG:Urz\xb9d", "Windows-1250", "Wieś in Windows-1250"},
+
+		// The bytes of "ÓŁ" in Windows-1250 happen to be a Cyrillic letter in UTF-8.
+		"a word like UTF-8": {"FN;CHARSET=Windows-1250:SP\xd3\xa3KA\nORG;CHARSET=Windows-1250:Wie\x9c", "", "SPÓŁKA in WINDOWS-1250"},
+	} {
+		path := save(t, "card.vcf", []byte("BEGIN:VCARD\n"+c.lines+"\nEND:VCARD"))
+		read, err := Import(WithEncoding(t.Context(), c.chosen), path, time.UTC, nil)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if got := read.Data.Contacts[0].Name + " in " + cmp.Or(read.Encoding, textfile.UTF8); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
 	}
 }

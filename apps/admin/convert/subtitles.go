@@ -77,7 +77,7 @@ func readSubtitles(data []byte, chosenEncoding string) (Imported, error) {
 		return Imported{}, largeSubtitles
 	}
 
-	text, err := textfile.DecodeUndeclared(data, chosenEncoding)
+	text, err := textfile.Read(data, chosenEncoding)
 	if err != nil {
 		return Imported{}, err
 	}

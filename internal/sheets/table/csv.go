@@ -22,7 +22,7 @@ var codeFence = regexp.MustCompile("(?m)^```[a-z]*$")
 // readText reads a CSV file or copied cells. It tries each separator on the beginning of the text,
 // and takes the one that gives the most rows of equal length.
 func readText(data []byte) (Workbook, error) {
-	text, err := textfile.DecodeUndeclared(data, "")
+	text, err := textfile.Read(data, "")
 	switch {
 	case strings.ContainsRune(text, 0), err != nil && slices.Contains(data, 0): // a binary file
 		return nil, ErrNoTable

@@ -167,7 +167,7 @@ func ToUTF8(data []byte, chosen string) []byte {
 	if chosen == "" || IsWorkbook(data) {
 		return data
 	}
-	text, _ := textfile.DecodeUndeclared(data, chosen) // it fails only without a choice
+	text, _ := textfile.Read(data, chosen) // it fails only without a choice
 	return []byte(text)
 }
 

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"regexp"
 	"strings"
+
+	"okienko/internal/text/textfile"
 )
 
 // component is a block of an iCalendar file, such as an event, with its properties by name.
@@ -46,6 +48,13 @@ var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "
 func (d document) unfolded() document {
 	d.body = []byte(unfold.Replace(string(d.body)))
 	return d
+}
+
+// DecodeCalendar converts an iCalendar file to UTF-8. chosen is the encoding that the user has
+// chosen, or "". If she has to choose one, the error is a [textfile.AmbiguousError].
+func DecodeCalendar(file []byte, chosen string) ([]byte, error) {
+	text, err := textfile.Read(document{body: file}.unfolded().body, chosen)
+	return []byte(text), err
 }
 
 // parseCalendar splits a file into its events and time zones. It uses no library, because those

@@ -1,7 +1,6 @@
 package source
 
 import (
-	"cmp"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
@@ -13,49 +12,46 @@ import (
 	"unicode/utf8"
 
 	"okienko/internal/text/textfile"
+	"okienko/office/feature"
+	"okienko/office/signage"
 )
 
 // A document is the body of a response, or the content of a file.
 type document struct {
 	body    []byte
-	charset string // from HTTP's Content-Type, if that names a known encoding
+	charset string // from HTTP's Content-Type
+	chosen  string // the encoding that an editor has chosen, if any
 }
 
 var (
 	xmlDeclaration = regexp.MustCompile(`^\s*<\?xml\s[^>]*>`)                           // <?xml version="1.0"?>
 	xmlEncoding    = regexp.MustCompile(`^\s*<\?xml\s[^>]*encoding\s*=\s*["']([^"']+)`) // encoding="ISO-8859-2"
-	jsonStart      = regexp.MustCompile(`^\s*[{[]`)
 )
 
-// charsetOf returns the encoding that a Content-Type header names, or "" if it names no known one.
+// charsetOf returns the encoding that a Content-Type header names, or "".
 func charsetOf(contentType string) string {
 	_, parameters, _ := mime.ParseMediaType(contentType)
-	if !textfile.IsKnown(parameters["charset"]) {
-		return ""
-	}
 	return parameters["charset"]
 }
 
-// encoding returns the name of the document's declared encoding. An XML declaration outranks HTTP's
-// charset, which is often only a server's default. Without either, the standards of XML and
-// iCalendar prescribe UTF-8, and JSON is always UTF-8.
-func (d document) encoding() string {
-	declared := xmlEncoding.FindSubmatch(d.body)
-	switch {
-	case jsonStart.Match(d.body):
-		return textfile.UTF8
-	case declared == nil || !textfile.IsKnown(string(declared[1])):
-		return cmp.Or(d.charset, textfile.UTF8)
-	case strings.EqualFold(string(declared[1]), "UTF-16"): // the declaration itself was read as ASCII
-		return textfile.UTF8
+// encoding returns the document's encoding, as [textfile.EncodingOf] does. The document's own
+// declaration outranks HTTP's charset.
+func (d document) encoding() (string, error) {
+	var declared string
+	if found := xmlEncoding.FindSubmatch(d.body); found != nil {
+		declared = string(found[1])
 	}
-	return string(declared[1])
+	if strings.EqualFold(declared, "UTF-16") { // the declaration itself was read as ASCII
+		declared = textfile.UTF8
+	}
+	return textfile.EncodingOf(d.body, d.chosen, declared, d.charset)
 }
 
 // text returns the document in UTF-8, without its XML declaration, its invalid bytes and the control
 // characters that parsers reject.
 func (d document) text() string {
-	text := textfile.Decode(d.body, d.encoding())
+	name, _ := d.encoding() // invalid text is read too
+	text := textfile.Decode(d.body, name)
 	text = text[len(xmlDeclaration.FindString(text)):]
 
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
@@ -69,9 +65,27 @@ func (d document) text() string {
 	}, text))
 }
 
-// isMislabelled reports whether the document's text has wrong or missing letters, because its bytes
-// are not in the declared encoding.
-func (d document) isMislabelled() bool { return textfile.IsMislabelled(d.body, d.encoding()) }
+// withEncodingQuestion adds the question about the encoding to the result of a source whose text is
+// invalid, and which screens show meanwhile. Warnings never ask, so they get a note instead. So do
+// all sources while the office's feature level cannot store the question.
+func withEncodingQuestion(r Result, o signage.Origin, doc document) Result {
+	_, err := doc.encoding()
+	ambiguous, isInvalid := errors.AsType[*textfile.AmbiguousError](err)
+	switch {
+	case !isInvalid:
+	case o.Format.Feeds(signage.Warnings) || !isAtLevel(o, feature.FeedEncodingQuestions):
+		r.Data = withFirstNote(r.Data, note("feeds.note_mislabelled"))
+	default:
+		r.Sample = ambiguous.Letters()
+	}
+	return r
+}
+
+// isAtLevel reports whether the office that reads a source has a feature level. A level of zero
+// stands for the newest level.
+func isAtLevel(o signage.Origin, level int) bool {
+	return o.Reading.Level == 0 || o.Reading.Level >= level
+}
 
 func isJSON(text string) bool { return strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") }
 

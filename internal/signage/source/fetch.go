@@ -70,7 +70,7 @@ type Result struct {
 	Data    signage.Data
 	Failure signage.Failure
 	Detail  string // of the failure, or of what was left out; for a log, so without the address's secrets
-	Sample  []byte // with signage.UnknownEncoding, a few letters of the file
+	Sample  []byte // a few letters of the text, if an editor has to choose its encoding
 
 	pictures map[signage.Story][]string // candidate addresses, for a PhotoFetcher
 	home     string                     // the source's host
@@ -145,6 +145,7 @@ func hostName(address string) string { return (&url.URL{Host: Host(address)}).Ho
 
 // fetchAirIndex returns the index of the best station for the area that has one.
 func (f *Fetcher) fetchAirIndex(ctx context.Context, o signage.Origin, list document, now queue.Moment) (signage.Data, error) {
+	list.chosen = o.Encoding
 	stations, err := airStations(list.text(), o.Area)
 	base, _, _ := strings.Cut(o.Address, stationsPath)
 	for _, s := range stations {

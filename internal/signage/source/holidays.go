@@ -27,8 +27,6 @@ type Holiday struct {
 type Holidays struct {
 	Days  []Holiday // by date; a date may have several
 	Timed int       // coming events that were left out, since they last only part of a day
-
-	IsMislabelled bool // the file is not UTF-8, so the names lack letters
 }
 
 // Limits of ReadHolidays.
@@ -51,8 +49,9 @@ type UnreadEvent struct {
 
 func (e UnreadEvent) Error() string { return fmt.Sprintf("the event %q: %v", e.Title, e.Err) }
 
-// ReadHolidays returns the days of a calendar's whole-day events, from today on.
-func ReadHolidays(body []byte, now time.Time, loc *time.Location) (h Holidays, err error) {
+// ReadHolidays returns the days of a calendar's whole-day events, from today on. For
+// chosenEncoding and its error, see [DecodeCalendar].
+func ReadHolidays(body []byte, chosenEncoding string, now time.Time, loc *time.Location) (h Holidays, err error) {
 	defer func() {
 		if p := recover(); p != nil { // as in readResponse
 			h, err = Holidays{}, fmt.Errorf("the calendar is damaged: %v", p)
@@ -62,10 +61,14 @@ func ReadHolidays(body []byte, now time.Time, loc *time.Location) (h Holidays, e
 	if len(body) > MaxResponseSize {
 		return h, ErrManyHolidays
 	}
-	doc := document{body: body}.unfolded()
-	h.IsMislabelled = doc.isMislabelled()
+
+	// Nobody is asked about the encoding of a file that is no calendar.
+	doc := document{body: body, chosen: chosenEncoding}.unfolded()
 	c, events, err := openCalendar(doc.text(), now, loc)
 	if err != nil {
+		return h, err
+	}
+	if _, err := doc.encoding(); err != nil {
 		return h, err
 	}
 

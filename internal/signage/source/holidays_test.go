@@ -20,7 +20,7 @@ func holidayFile(t *testing.T, name string) string {
 
 func holidaysIn(file, zone string, year int, month time.Month, day int) (string, error) {
 	loc, _ := time.LoadLocation(zone)
-	h, err := ReadHolidays([]byte(file), time.Date(year, month, day, 23, 30, 0, 0, loc), loc)
+	h, err := ReadHolidays([]byte(file), "", time.Date(year, month, day, 23, 30, 0, 0, loc), loc)
 	all := []string{fmt.Sprint(h.Timed, " timed")}
 	for _, d := range h.Days {
 		all = append(all, d.Date.String()+" "+d.Name+map[bool]string{true: "?"}[d.Observance])

@@ -9,7 +9,6 @@ import (
 	"time"
 	_ "time/tzdata" // Windows has no zone database
 
-	"okienko/internal/sheets/table"
 	"okienko/office/feature"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -62,7 +61,8 @@ func Read(o signage.Origin, body []byte, now queue.Moment, loc *time.Location) (
 	return r.Data, err
 }
 
-// readResponse is like Read, but also returns the addresses of the stories' pictures.
+// readResponse is like Read, but also returns the addresses of the stories' pictures, and any
+// question about the encoding.
 func readResponse(o signage.Origin, doc document, now queue.Moment, loc *time.Location) (r Result, err error) {
 	defer func() { // a library that panics on a response must not stop a member
 		if p := recover(); p != nil {
@@ -78,6 +78,7 @@ func readResponse(o signage.Origin, doc document, now queue.Moment, loc *time.Lo
 		return r, errors.New("the answer is empty")
 	}
 
+	doc.chosen = o.Encoding
 	if o.Format == signage.ICalendar {
 		doc = doc.unfolded()
 	}
@@ -86,9 +87,8 @@ func readResponse(o signage.Origin, doc document, now queue.Moment, loc *time.Lo
 		return Result{}, err
 	}
 
-	isDeclared := o.Format != signage.Spreadsheet || doc.charset != "" && !table.IsWorkbook(doc.body)
-	if isDeclared && doc.isMislabelled() {
-		r.Data = withFirstNote(r.Data, note("feeds.note_mislabelled"))
+	if o.Format != signage.Spreadsheet { // a table waits for the answer
+		r = withEncodingQuestion(r, o, doc)
 	}
 	if field := r.Data.Wrong(); field != "" {
 		return Result{}, fmt.Errorf("the answer has an impossible value in %s", field)

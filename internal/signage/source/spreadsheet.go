@@ -9,17 +9,20 @@ import (
 	"okienko/office/signage"
 )
 
-// readSpreadsheet reads a workbook or a CSV file. CSV is the only format of a source whose standard
-// names no encoding, so the error may be a [textfile.AmbiguousError].
+// readSpreadsheet reads a workbook or a CSV file. A table with invalid text waits until an editor
+// has chosen its encoding, so the error may be a [textfile.AmbiguousError].
 func readSpreadsheet(o signage.Origin, doc document) (signage.Data, error) {
-	if doc.charset != "" && !table.IsWorkbook(doc.body) {
-		return table.ReadSource([]byte(textfile.Decode(doc.body, doc.charset)), o)
+	if table.IsWorkbook(doc.body) {
+		return table.ReadSource(doc.body, o)
 	}
 
+	// Package table reports invalid text, because it can tell it from a binary file.
+	if name, err := doc.encoding(); err == nil {
+		o.Encoding = name
+	}
 	d, err := table.ReadSource(doc.body, o)
 	_, isAmbiguous := errors.AsType[*textfile.AmbiguousError](err)
-	canStoreChoice := o.Reading.Level == 0 || o.Reading.Level >= feature.SourceEncodings
-	if !isAmbiguous || canStoreChoice {
+	if !isAmbiguous || isAtLevel(o, feature.SourceEncodings) {
 		return d, err
 	}
 

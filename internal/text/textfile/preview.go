@@ -30,13 +30,13 @@ func Encodings(lang string) []string {
 	return []string{windows1250, latin2, dos852, windows1252, windows1251, UTF8}
 }
 
-// AmbiguousError is the error for text that declares no encoding and is not UTF-8.
+// AmbiguousError is the error for text that is valid neither in UTF-8 nor in an encoding that it names.
 type AmbiguousError struct {
 	Sample []byte // a few of the text's words, for [Previews]
 }
 
 func (*AmbiguousError) Error() string {
-	return "the text is not UTF-8 and does not declare its encoding: choose an encoding, or save it as UTF-8"
+	return "the text's encoding is unknown: choose an encoding, or save it as UTF-8"
 }
 
 // Letters returns the sample's letters beyond ASCII, each once and in the order of their codes. They

@@ -1,14 +1,11 @@
 // Package textfile converts the bytes of a file or download to UTF-8. It never guesses an encoding.
 //
-// Most text declares its encoding: by a byte-order mark, by a label such as HTTP's charset, or by
-// the standard of its format. [Decode] reads such text, and never fails.
-//
-// Other text, such as a CSV file, declares nothing. [DecodeUndeclared] reads it as UTF-8. If it is
-// not UTF-8, a person has to choose among the [Previews] of a few of its words.
+// One rule applies to every file and source, and [EncodingOf] implements it. If the rule gives no
+// valid text, a person has to choose among the [Previews] of a few of the text's words.
 package textfile
 
 import (
-	"bytes"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -22,6 +19,40 @@ import (
 	"okienko/internal/text/plaintext"
 )
 
+// EncodingOf returns the name of the encoding in which to [Decode] data. Text that has a byte-order
+// mark or is valid UTF-8 is read as such, since labels are often only a server's default. Any other
+// text is read in the encoding that a person has chosen, or else in the first known encoding among
+// labels, or else in UTF-8.
+//
+// If nothing is chosen and the text is invalid in that encoding, the error is an [*AmbiguousError].
+// The name is returned even then, for callers that cannot wait for a choice.
+func EncodingOf(data []byte, chosen string, labels ...string) (string, error) {
+	switch {
+	case plaintext.HasByteOrderMark(string(data)) || utf8.Valid(data):
+		return UTF8, nil
+	case chosen != "":
+		return chosen, nil
+	}
+
+	name := UTF8
+	if i := slices.IndexFunc(labels, isKnown); i >= 0 {
+		name = labels[i]
+	}
+	if strings.ContainsRune(Decode(data, name), utf8.RuneError) {
+		return name, &AmbiguousError{Sample: sampleOf(data)}
+	}
+	return name, nil
+}
+
+// Read converts text that has no label, such as a CSV file. See [EncodingOf] for the error.
+func Read(data []byte, chosen string) (string, error) {
+	name, err := EncodingOf(data, chosen)
+	if err != nil {
+		return "", err
+	}
+	return Decode(data, name), nil
+}
+
 // Decode converts data from the named encoding, unless a byte-order mark declares another. An empty
 // or unknown name means UTF-8. Bytes that are invalid in the encoding become U+FFFD.
 func Decode(data []byte, name string) string {
@@ -29,36 +60,8 @@ func Decode(data []byte, name string) string {
 	return norm.NFC.String(strings.ToValidUTF8(string(decoded), "\ufffd"))
 }
 
-// DecodeUndeclared converts text whose format does not declare an encoding. chosen is the encoding
-// that a person has chosen, or "". It applies only to text that has no byte-order mark and is not
-// UTF-8, so a source keeps working when its file is later saved as UTF-8. If such text has no
-// chosen encoding, the error is an [*AmbiguousError].
-func DecodeUndeclared(data []byte, chosen string) (string, error) {
-	switch {
-	case plaintext.HasByteOrderMark(string(data)) || utf8.Valid(data):
-		return Decode(data, UTF8), nil
-	case chosen == "":
-		return "", &AmbiguousError{Sample: sampleOf(data)}
-	}
-	return Decode(data, chosen), nil
-}
-
-// IsMislabelled reports whether data contradicts the encoding in which [Decode] reads it, so that
-// the user should be warned of wrong or missing letters.
-func IsMislabelled(data []byte, name string) bool {
-	switch {
-	case bytes.HasPrefix(data, []byte("\ufeff")):
-		return !utf8.Valid(data)
-	case plaintext.HasByteOrderMark(string(data)): // UTF-16
-		return false
-	case lookUp(name) == unicode.UTF8:
-		return !utf8.Valid(data)
-	}
-	return utf8.Valid(data) && utf8.RuneCount(data) < len(data) // it has UTF-8's multi-byte letters
-}
-
-// IsKnown reports whether [Decode] knows an encoding by this name.
-func IsKnown(name string) bool {
+// isKnown reports whether [Decode] knows an encoding by this name.
+func isKnown(name string) bool {
 	_, err := htmlindex.Get(name)
 	return err == nil || name == dos852
 }

@@ -7,36 +7,29 @@ import (
 	"testing"
 )
 
-func TestDeclaredTextIsNeverRefused(t *testing.T) {
-	for _, c := range []struct {
-		data, encoding, want string
-		isMislabelled        bool
+func TestOneRuleDecidesTheEncoding(t *testing.T) {
+	for name, c := range map[string]struct {
+		data, chosen string
+		labels       []string
+		want         string
+		asks         bool
 	}{
-		{"Wie\x9c", "windows-1250", "Wieś", false},
-		{"Wie\xb6", "latin2", "Wieś", false},
-		{"Wie\x98", dos852, "Wieś", false},
-		{"Wies\u0301", "", "Wieś", false},
-		{"Wieś", "no such encoding", "Wieś", false},
-		{"Wies", "windows-1250", "Wies", false},
-		{"\ufeffWieś", "windows-1250", "Wieś", false},
-		{"\xff\xfeW\x00\x5b\x01", UTF8, "Wś", false},
-		{"\xfe\xff\x00W\x01\x5b", UTF8, "Wś", false},
-		{"Wieś \xc5", UTF8, "Wieś \ufffd", true},
-		{"\ufeffWieś \xc5", "", "Wieś \ufffd", true},
-		{"Wieś", "iso-8859-1", "WieÅ›", true},
+		"UTF-8 outranks all":        {"Wieś", windows1250, []string{"iso-8859-1"}, "Wieś", false},
+		"a combining accent":        {"Wies\u0301", "", nil, "Wieś", false},
+		"a mark outranks all":       {"\ufeffWieś \xc5", windows1250, []string{latin2}, "Wieś \ufffd", false},
+		"UTF-16":                    {"\xff\xfeW\x00\x5b\x01", "", []string{UTF8}, "Wś", false},
+		"UTF-16, big-endian":        {"\xfe\xff\x00W\x01\x5b", windows1250, nil, "Wś", false},
+		"the choice, not a label":   {"Wie\x98", dos852, []string{latin2}, "Wieś", false},
+		"the first known label":     {"Wie\xb6", "", []string{"", "binary", "latin2", windows1250}, "Wieś", false},
+		"no label":                  {"Wie\x9c", "", nil, "Wie\ufffd", true},
+		"a false label of UTF-8":    {"Wie\x9c", "", []string{"utf-8", windows1250}, "Wie\ufffd", true},
+		"no letter in the label":    {"Wie\x9c", "", []string{latin2}, "Wie\ufffd", true},
+		"a choice is not doubted":   {"Wieś \xc5", UTF8, nil, "Wieś \ufffd", false},
+		"a valid label is believed": {"Urz\xb9d", "", []string{latin2}, "Urzšd", false},
 	} {
-		got := Decode([]byte(c.data), c.encoding)
-		isMislabelled := IsMislabelled([]byte(c.data), c.encoding)
-		if got != c.want || isMislabelled != c.isMislabelled {
-			t.Errorf("%q in %q: got %q, %v, want %q, %v", c.data, c.encoding, got, isMislabelled, c.want, c.isMislabelled)
-		}
-	}
-}
-
-func TestAChoiceAppliesOnlyToAmbiguousText(t *testing.T) {
-	for _, data := range []string{"Wie\x9c", "Wieś", "\ufeffWieś"} {
-		if got, err := DecodeUndeclared([]byte(data), windows1250); got != "Wieś" || err != nil {
-			t.Errorf("%q: got %q, %v, want Wieś", data, got, err)
+		encoding, err := EncodingOf([]byte(c.data), c.chosen, c.labels...)
+		if got := Decode([]byte(c.data), encoding); got != c.want || (err != nil) != c.asks {
+			t.Errorf("%s: got %q, %v, want %q and a question: %v", name, got, err, c.want, c.asks)
 		}
 	}
 }
@@ -44,7 +37,7 @@ func TestAChoiceAppliesOnlyToAmbiguousText(t *testing.T) {
 // previewsOf returns the previews of a text that must be ambiguous.
 func previewsOf(t *testing.T, data, lang string) []Preview {
 	t.Helper()
-	_, err := DecodeUndeclared([]byte(data), "")
+	_, err := Read([]byte(data), "")
 	ambiguous, ok := errors.AsType[*AmbiguousError](err)
 	if !ok {
 		t.Fatalf("%q: got %v, want an AmbiguousError", data, err)

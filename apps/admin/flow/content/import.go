@@ -86,8 +86,8 @@ func (im *importer) startImport(request Import) {
 			replaces: request.replaces,
 		}
 		im.route.remarks = nil
-		im.route.undecoded = nil
-		if im.route.nav.Contains(pageEdit) {
+		im.route.encodings = encodingChoice{}
+		if im.route.nav.Contains(pageEdit) && !request.isApart {
 			im.currentImport.into = im.editor.buffer.Item
 		}
 		request.Zone = im.office.zone
@@ -226,7 +226,7 @@ func (im *importer) onImported(done Imported) {
 	}
 
 	im.route.remarks = remarks
-	im.route.undecoded = slices.DeleteFunc(slices.Clone(done.Files), func(f ImportedFile) bool { return len(f.Sample) == 0 })
+	im.route.encodings = encodingChoiceFor(done.Files, len(files), isWriting)
 	im.route.nav.Inform(im.editor.waitingText(touched))
 }
 
@@ -338,6 +338,7 @@ func (pb *fileControls) importRemarks() {
 	const maxShown = 3
 	pb.UseColumn(&pb.Page.Top)
 	pb.encodingQuestion()
+	pb.encodingCorrection()
 	for i, f := range pb.route.remarks {
 		if i == maxShown-1 && len(pb.route.remarks) > maxShown {
 			pb.Warning(phrase.T("editor.more_remarks", "More", strconv.Itoa(len(pb.route.remarks)-i)))

@@ -39,9 +39,10 @@ type Import struct {
 	Data   []byte         // a pasted picture; the one path is then only a name
 	Rotate signage.File   // a stored picture to rotate clockwise; the path is only a name here too
 
-	Encodings map[string]string // by path; chosen by the user, after an ImportedFile with a Sample
+	Encodings map[string]string // by path; chosen by the user
 
 	replaces bool // see importState
+	isApart  bool // the files become new items, even if the edited item could take them
 }
 
 // StopImport ends the Import under way.
@@ -72,9 +73,10 @@ type ImportedFile struct {
 
 	Subtitles []signage.Cue // of a film; a file of subtitles alone has no Kind
 
-	// These are set for a text file whose encoding the user has to choose.
-	Path   string
-	Sample []byte // a few of its words
+	// These let the user choose the encoding of a text file that is not UTF-8.
+	Path     string
+	Encoding string // in which it was read
+	Sample   []byte // a few of its words, if it cannot be read until she has chosen
 }
 
 // CheckFiles asks which files the office lacks. The result is FilesChecked.

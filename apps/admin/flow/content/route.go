@@ -32,7 +32,7 @@ const (
 type route struct {
 	nav         nav.State[pageID, job]
 	remarks     []ImportedFile // the files of the last import that have remarks
-	undecoded   []ImportedFile // the files of the last import whose encoding has to be chosen
+	encodings   encodingChoice // for the text files of the last import
 	focus       string         // the ID of the control to focus, overriding the page's default
 	focusCount  int            // part of the page's name; raising it makes the view apply focus again
 	editedField string         // the field being typed in; its error is shown only once the user leaves it
@@ -46,7 +46,7 @@ func (rt *route) current() pageID { return rt.nav.Current() }
 func (rt *route) open(p pageID) {
 	rt.nav.Open(p)
 	rt.remarks = nil
-	rt.undecoded = nil
+	rt.encodings = encodingChoice{}
 	rt.isPasting = false
 	rt.focus = ""
 	rt.editedField = ""

@@ -72,7 +72,8 @@ func (m *Model) sourceState(s signage.Source) phrase.Text {
 	}
 
 	answered := phrase.T("screens.source_answered", "Time", m.momentText(s.Answered), "What", m.localize(m.answerSummary(s)))
-	if m.isUnconfirmed(s) || slices.ContainsFunc(s.Data.Notes, func(n signage.Note) bool { return !table.IsRoutineNote(n) }) {
+	hasNote := slices.ContainsFunc(s.Data.Notes, func(n signage.Note) bool { return !table.IsRoutineNote(n) })
+	if m.isUnconfirmed(s) || hasNote || len(s.Sample) > 0 {
 		return phrase.T("feeds.noted", "State", m.localize(answered))
 	}
 	return answered

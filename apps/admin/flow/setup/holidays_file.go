@@ -22,13 +22,15 @@ type ReadHolidays struct {
 	Path string
 	Now  time.Time
 	Zone *time.Location
+
+	Encoding string // chosen by the user, after a HolidaysRead with a Sample
 }
 
 // HolidaysRead is the result of ReadHolidays.
 type HolidaysRead struct {
 	Days         []Holiday // by date
 	SkippedTimed int       // events that were left out, since they last only part of a day
-	LacksLetters bool      // the file is not UTF-8, as its format demands
+	Sample       []byte    // a few words of a file whose encoding the user has to choose
 	Error        phrase.Text
 }
 
@@ -53,14 +55,16 @@ func (m *Model) chooseHolidayFile() {
 
 // readHolidays requests that a file is read in the draft's time zone, or in the office's if that is
 // invalid.
-func (m *Model) readHolidays(path string) {
+func (m *Model) readHolidays(path, encoding string) {
 	zone, _ := time.LoadLocation(m.draft.Zone)
-	m.awaitFile(ReadHolidays{Path: path, Now: m.now.Time(), Zone: cmp.Or(zone, m.cfg.Zone)})
+	m.awaitFile(ReadHolidays{Path: path, Now: m.now.Time(), Zone: cmp.Or(zone, m.cfg.Zone), Encoding: encoding})
 }
 
-// onHolidaysRead opens the preview of a calendar file. Its observances are left out at first.
+// onHolidaysRead opens the preview of a calendar file, or the question about its encoding. Its
+// observances are left out at first.
 func (m *Model) onHolidaysRead(read HolidaysRead) {
-	if m.files.awaited == nil { // the user has left the page while the file was read
+	request, isAwaited := m.files.awaited.(ReadHolidays)
+	if !isAwaited { // the user has left the page while the file was read
 		return
 	}
 	if !read.Error.Empty() {
@@ -69,16 +73,13 @@ func (m *Model) onHolidaysRead(read HolidaysRead) {
 	}
 
 	// Poland's holidays are built in, so there a file is taken to add days off. Abroad it is taken to list the holidays.
-	m.files = fileState{holidays: read, addsDaysOff: !m.draft.Abroad()}
+	m.files = fileState{holidays: read, path: request.Path, addsDaysOff: !m.draft.Abroad()}
 	for _, h := range read.Days {
 		if h.Observance {
 			m.files.tickHoliday(h.Name, false)
 		}
 	}
 	m.openPage(holidaysPageID)
-	if read.LacksLetters {
-		m.nav.Warn(phrase.T("feeds.note_mislabelled"))
-	}
 }
 
 // names returns each name once, in the order of its first date.
@@ -137,6 +138,11 @@ func fileContentOptions(addsDaysOff *bool) []builder.Option {
 // holidaysPage builds the preview of a calendar file: the names to tick on the left, and the
 // resulting days on the right.
 func (pb *pageBuilder) holidaysPage() {
+	if sample := pb.files.holidays.Sample; len(sample) > 0 {
+		pb.encodingPage(sample, pb.readHolidays)
+		return
+	}
+
 	v := pb.previewer()
 	days := pb.files.chosenHolidays()
 	ticked := len(days) // counted before the days that change nothing are dropped

@@ -49,11 +49,11 @@ func (m *Model) previewList(f FileRead) {
 	m.openPage(importPageID)
 }
 
-// encodingPage asks for the encoding of a list's file, and has the file read again.
-func (pb *pageBuilder) encodingPage() {
+// encodingPage asks for the encoding of the file that was read, and passes the answer to readAgain.
+func (pb *pageBuilder) encodingPage(sample []byte, readAgain func(path, encoding string)) {
 	path := pb.files.path
-	tableform.AskEncoding(pb.Builder, baseName(path), pb.files.sample, pb.draft.Language, func(encoding string) {
-		pb.awaitFile(ReadFile{Path: path, Encoding: encoding})
+	tableform.AskEncoding(pb.Builder, baseName(path), sample, pb.draft.Language, func(encoding string) {
+		readAgain(path, encoding)
 	})
 	pb.Page.Buttons = []screen.Item{pb.backButton(pb.goBack)}
 }
@@ -61,7 +61,9 @@ func (pb *pageBuilder) encodingPage() {
 // importPage shows what each line of a list would do to the draft.
 func (pb *pageBuilder) importPage() {
 	if len(pb.files.sample) > 0 {
-		pb.encodingPage()
+		pb.encodingPage(pb.files.sample, func(path, encoding string) {
+			pb.awaitFile(ReadFile{Path: path, Encoding: encoding})
+		})
 		return
 	}
 

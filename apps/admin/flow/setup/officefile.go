@@ -53,7 +53,7 @@ type FileWritten struct{ Path string }
 type fileState struct {
 	awaited Intent // the request that is reading a file for this page; leaving the page drops the result
 
-	path   string // of an office file
+	path   string // of the file that was read
 	errors []FileError
 	sample []byte // see FileRead.Sample
 
@@ -103,7 +103,7 @@ func (m *Model) onFileChosen(f page.FileChosen) {
 	case exportID:
 		m.request(WriteFile{Path: f.Path, Plan: m.base})
 	case holidayFileID:
-		m.readHolidays(f.Path)
+		m.readHolidays(f.Path, "")
 	case crestID:
 		m.readCrest(f.Path)
 	case importID, importListID:

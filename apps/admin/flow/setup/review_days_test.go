@@ -122,6 +122,20 @@ func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
 	}
 }
 
+func TestAFileOfDaysOffIsReadAgainInTheChosenEncoding(t *testing.T) {
+	w := newManager(t, threeBuildings())
+	w.open(holidaysPart)
+	w.update(page.FileChosen{ID: holidayFileID, Path: "a.ics"}, HolidaysRead{Sample: []byte("\x8cwi\xeato")})
+	w.press("encoding_yes")
+	if again, _ := w.m.files.awaited.(ReadHolidays); again.Path != "a.ics" || again.Encoding != "Windows-1250" {
+		t.Fatalf("got %+v, want a.ics in Windows-1250", again)
+	}
+
+	w.update(HolidaysRead{Days: []Holiday{{Date: january(12), Name: "Święto"}}})
+	w.press(nextID)
+	w.wantText(resultID, "12.01.2027")
+}
+
 func TestAFileHasALimitAndAbroadHoldsHolidays(t *testing.T) {
 	var mondays []calendar.Date
 	for n := range calendar.MaxHolidays + 50 {

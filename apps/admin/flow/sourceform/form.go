@@ -46,6 +46,8 @@ type Form struct {
 	errors     fieldErrors    // set by Save
 	isUnfolded bool           // the fields for the area, address and name are shown
 	initial    signage.Origin // the source as it was when the form was opened
+
+	hasNewEncoding bool // the user has chosen the encoding in this form
 }
 
 // fieldErrors contains validation errors, by field ID.
@@ -120,6 +122,7 @@ func Edit(o signage.Origin) Form {
 	writeUnlessDefault(codeID, o.Area.Code, f.defaults().Area.Code)
 	writeUnlessDefault(addressID, o.Address, f.defaults().Address)
 	writeUnlessDefault(nameID, o.Name, f.defaults().Name)
+	f.isUnfolded = f.isUnfolded || o.Encoding != ""
 
 	f.initial, _ = f.read()
 	return f

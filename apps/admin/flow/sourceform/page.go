@@ -20,8 +20,10 @@ func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
 	isNew := stored < 0
 	if f.provider == noProvider {
 		f.addressFields(b, phrase.T("feeds.address_how."+string(f.Format)))
-		if f.Format == signage.Spreadsheet && !isNew {
+		if !isNew {
 			f.encodingField(b, env.Plan.Language)
+		}
+		if f.Format == signage.Spreadsheet && !isNew {
 			f.tableFields(b, env.Sources[stored], env.Items)
 		}
 		return addressID
@@ -43,6 +45,9 @@ func (f *Form) Build(b *builder.Builder, env Env) (focus string) {
 	if f.isUnfolded {
 		f.areaFields(b)
 		f.addressFields(b, phrase.Text{})
+	}
+	if f.isUnfolded && !isNew {
+		f.encodingField(b, env.Plan.Language)
 	}
 	return townID
 }
@@ -121,12 +126,22 @@ func (f *Form) providerChoice(b *builder.Builder) {
 	}
 }
 
-// encodingField lets the user correct the encoding, if one has been chosen for the source's file.
+// encodingField lets the user choose the encoding of a source whose letters come out wrong.
 func (f *Form) encodingField(b *builder.Builder, lang string) {
-	if f.Encoding != "" {
-		options := builder.OneOf(f.Encoding, builder.Setter(&f.Encoding), phrase.Literal, textfile.Encodings(lang)...)
-		b.Select("encoding", "table.encoding.field", options)
+	choose := func(encoding string) {
+		f.Encoding = encoding
+		f.hasNewEncoding = true
 	}
+	name := func(encoding string) phrase.Text {
+		if encoding == "" {
+			return phrase.T("table.encoding.declared")
+		}
+		return phrase.Literal(encoding)
+	}
+
+	encodings := append([]string{""}, textfile.Encodings(lang)...)
+	list := b.Select("encoding", "table.encoding.field", builder.OneOf(f.Encoding, choose, name, encodings...))
+	list.Hint = phrase.T("table.encoding.how")
 }
 
 // tableFields lets the user correct what was guessed about the table that the source last returned.

@@ -79,7 +79,7 @@ func (f Form) read() (signage.Origin, fieldErrors) {
 	errs := fieldErrors{}
 	o.Name = cmp.Or(f.text(nameID), defaults.Name)
 	o.Address = webAddress(cmp.Or(f.text(addressID), defaults.Address))
-	if o.Address != f.Address { // the encoding was chosen for another file
+	if o.Address != f.Address && !f.hasNewEncoding { // the encoding was chosen for another file
 		o.Encoding = ""
 	}
 	o.Area = defaults.Area

@@ -44,8 +44,8 @@ func AddRemedy(b *builder.Builder, s signage.Source, lang string, save func(sign
 	})
 }
 
-// remedy says what to do about a source whose last fetch has failed. It is empty for any other
-// source.
+// remedy says what to do about a source whose last fetch has failed, or whose encoding has to be
+// chosen. It is empty for any other source.
 func remedy(s signage.Source) phrase.Text {
 	if len(s.Tries) == 0 {
 		return phrase.Text{}
@@ -53,6 +53,8 @@ func remedy(s signage.Source) phrase.Text {
 
 	failure := s.Tries[len(s.Tries)-1].Failure
 	switch {
+	case len(s.Sample) > 0:
+		return phrase.T("screens.remedy.unknown_encoding")
 	case failure == "":
 		return phrase.Text{}
 	case failure == signage.ProxySignIn:

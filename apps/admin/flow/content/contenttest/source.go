@@ -41,3 +41,9 @@ func (w *Window) ReportSheet(file string) {
 	}
 	w.ReportSource("", &d)
 }
+
+// ReportInvalidText lets a member report data whose encoding has to be chosen.
+func (w *Window) ReportInvalidText(d *signage.Data, sample string) {
+	w.t.Helper()
+	w.report(signage.ReportSource{Data: d, Sample: []byte(sample)})
+}

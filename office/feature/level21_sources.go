@@ -1,0 +1,4 @@
+package feature
+
+// FeedEncodingQuestions lets a source ask for its encoding while screens go on showing its data.
+const FeedEncodingQuestions = 21
