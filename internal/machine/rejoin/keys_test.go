@@ -14,6 +14,8 @@ import (
 	"okienko/internal/machine/identity"
 )
 
+var noon = time.Date(2026, 11, 24, 12, 0, 0, 0, time.UTC)
+
 // computer is a trusted member with some keys to contacts.
 type computer struct {
 	config.Machine
@@ -31,7 +33,7 @@ func newComputer(t *testing.T) *computer {
 	v, err := vault.Open(data)
 	c.noError(err)
 	for range 3 {
-		k := vault.NewKey("a booking", time.Now())
+		k := vault.NewKey("a booking", noon)
 		_, err := v.Put(k)
 		c.noError(err)
 		c.keys = append(c.keys, k)
@@ -47,7 +49,7 @@ func (c *computer) noError(err error) {
 }
 
 func (c *computer) newOffice() joining.Authority {
-	a, err := joining.NewAuthority("o-1", time.Now())
+	a, err := joining.NewAuthority("o-1", noon)
 	c.noError(err)
 	return a
 }
@@ -56,7 +58,7 @@ func (c *computer) newOffice() joining.Authority {
 func (c *computer) admit(folder joining.Folder, office joining.Authority, role string, keeps bool) {
 	keys, err := folder.Keys()
 	c.noError(err)
-	cert, err := office.Issue(&keys.Machine.PublicKey, joining.Subject{Machine: "m-1", Role: role, Office: "o-1"}, time.Now())
+	cert, err := office.Issue(&keys.Machine.PublicKey, joining.Subject{Machine: "m-1", Role: role, Office: "o-1"}, noon)
 	c.noError(err)
 	c.noError(folder.Keep(joining.Credentials{
 		Office: "o-1", Role: role, Keeps: keeps, Certificate: cert.Raw, Authorities: [][]byte{office.Certificate.Raw},
@@ -65,7 +67,7 @@ func (c *computer) admit(folder joining.Folder, office joining.Authority, role s
 
 // setAside sets the data folder aside, and returns its new path.
 func (c *computer) setAside() string {
-	oldData, err := joining.SetAside(c.Data, time.Now())
+	oldData, err := joining.SetAside(c.Data, noon)
 	c.noError(err)
 	return oldData
 }
@@ -171,7 +173,7 @@ func TestTheKeysSurviveAPowerCutAtEveryStep(t *testing.T) {
 					c.admit(joining.Folder(staged), c.office, "admin", true)
 				}
 
-				oldData := joining.AsidePath(c.Data, time.Now())
+				oldData := joining.AsidePath(c.Data, noon)
 				moveKey := func(i int) func() error {
 					file := filepath.Join(vault.Folder, c.keys[i].Name())
 					return func() error { return os.Rename(filepath.Join(oldData, file), filepath.Join(c.Data, file)) }

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"okienko/test/kit/suite"
 )
 
 // writtenDiary returns a closed store of the given number of entries.
@@ -47,6 +49,7 @@ func makePageLoop(t *testing.T, path string) {
 }
 
 func TestALoopOfPagesIsFoundAndRepaired(t *testing.T) {
+	suite.System(t, "real processes and deadlines")
 	t.Parallel()
 	dir := writtenDiary(t, 100)
 	makePageLoop(t, filepath.Join(dir, logFile))
