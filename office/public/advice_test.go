@@ -80,7 +80,7 @@ func TestAdviceComesWithTimeAloneAndNoSooner(t *testing.T) {
 					want = ""
 				}
 				got, rows := standing.With(&f, now), department.Rows(&f, now)
-				if len(rows) != 1 || got.Advice.Cause != want || rows[0].Advice.Cause != want {
+				if got.Advice.Cause != want || rows[0].Advice.Cause != want {
 					t.Fatalf("after %v the ticket has %q and the hall %+v, want %q", now.Since(d.now), got.Advice.Cause, rows, want)
 				}
 				if isTold := slices.ContainsFunc(q.Unnoticed(now), func(u queue.Unnoticed) bool { return u.Due <= now }); isTold != (want != "") {

@@ -29,7 +29,6 @@ type Board struct {
 	Recent  []Called `json:"recent,omitempty"`  // unlike Last, only tickets that have ended; see RecentCalls
 	Dropped []Called `json:"dropped,omitempty"` // the tickets that still waited when the day closed; listed for an hour
 	Dangers []Danger `json:"dangers,omitempty"`
-	InLine  []InLine `json:"in_line,omitempty"` // see FirstInLine
 
 	Left map[plan.ServiceID]int `json:"left,omitempty"` // the tickets left of each daily quota
 }
@@ -139,7 +138,6 @@ func readBoard(s *office.State, answers Answers) Board {
 	if q.Day.Open {
 		board.readCalls(q, at)
 		board.Recent = RecentCalls(q, at)
-		board.InLine = FirstInLine(q, at)
 		board.readQuotas(q)
 	} else {
 		board.readDropped(q, at)

@@ -25,7 +25,8 @@ import (
 type Row struct {
 	Service plan.ServiceID // empty if the row has the department's name
 	Answer
-	Pool []plan.ServiceID // the services of its pool; nil unless the department has several pools
+	Pool    []plan.ServiceID // the services of its pool; nil unless the department has several pools
+	Numbers []string         // of its waiting tickets, such as "B009" and "B014–B021"; set by WithNumbers
 }
 
 // Covers reports whether the row applies to the given service of its department.
@@ -38,10 +39,10 @@ func (r Row) Covers(id plan.ServiceID) bool {
 
 // Rows returns one row for the department or, if it has several pools (see ServiceOffer.Pool), one
 // for each pool. A service whose advice or stop differs from the rest of its pool gets an
-// additional row.
+// additional row. A department without listed services has none.
 func (q Queue) Rows() (rows []Row) {
 	pools := q.splitByPool()
-	if len(pools) < 2 {
+	if len(pools) == 1 {
 		return q.rowsOfPool()
 	}
 
@@ -75,16 +76,14 @@ func (q Queue) rowsOfPool() (rows []Row) {
 		}
 	}
 
-	// The remaining services share one row, unless there are none. That row is also left out if it
-	// would say "no queue" while people wait for the services above.
-	switch others := combinedAnswer(rest); {
+	// The remaining services share one row, unless there are none.
+	switch {
 	case rows == nil: // no service has a row of its own
 		return []Row{{Answer: Answer{Offer: q.Offer, People: q.Ahead}}}
-	case rest == nil, others.People == 0 && q.Waiting > 0:
+	case rest == nil:
 		return rows
-	default:
-		return append(rows, Row{Answer: others})
 	}
+	return append(rows, Row{Answer: combinedAnswer(rest)})
 }
 
 // Rows is like [Queue.Rows], for the answer of a department. The answer keeps what was read from the

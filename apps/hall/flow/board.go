@@ -90,17 +90,12 @@ type Call struct {
 	Withdrawn  bool
 }
 
-// Queue is a department's row in the list of queues.
+// Queue is a row of the list under "Waiting". It has numbers, or notes, or both.
 type Queue struct {
-	Letters string
+	Letters string // those of the tickets that it issues; they order the rows
 	Name    string
-
-	// WaitingFrom has the number that has waited longest for each letter. If several rows share a
-	// letter, only the row of that ticket's service has the number.
-	WaitingFrom []string
-
-	Wait  phrase.Text   // empty if there is no estimate
-	Notes []phrase.Text // parts of a line: what delays the queue, and what to do
+	Numbers []string      // all that wait in it; see public.Row.Numbers
+	Notes   []phrase.Text // parts of a line: what delays the queue, and what to do
 }
 
 // Upcoming is a ticket that will be called soon.

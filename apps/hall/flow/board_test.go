@@ -3,7 +3,6 @@ package flow
 import (
 	"math"
 	"reflect"
-	"regexp"
 	"testing"
 	"time"
 
@@ -207,14 +206,14 @@ func TestQueues(t *testing.T) {
 		s.issue("a1")
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; q.Letters != "A" || q.Name != "Meldunki" || !regexp.MustCompile(`^do \d+ min$`).MatchString(s.facts()) {
-		t.Errorf("the queue is %+v, want A, Meldunki, with a wait alone", q)
+	if q := s.m.Board().Queues[0]; q.Letters != "A" || q.Name != "Meldunki" || s.facts() != "" {
+		t.Errorf("the queue is %+v, want A, Meldunki, and no wait", q)
 	}
 	for _, d := range s.state.Queue.Plan.Desks[:4] {
 		s.mustApply(queue.LeaveDesk{Desk: d.ID})
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; s.facts() != "nikt nie przyjmuje · zapytaj pracownika" || !q.Wait.Empty() {
+	if q := s.m.Board().Queues[0]; s.facts() != "nikt nie przyjmuje · zapytaj pracownika" {
 		t.Errorf("nobody serves, and the board says %+v", q)
 	}
 }
@@ -358,7 +357,7 @@ func TestADepartmentIsClosedEarly(t *testing.T) {
 	}
 	s.now = s.now.Add(time.Minute)
 	s.news()
-	if b := s.m.Board(); b.Scene != Welcome || s.facts() != "od razu · dziś bez nowych biletów" {
+	if b := s.m.Board(); b.Scene != Welcome || s.facts() != "dziś bez nowych biletów" {
 		t.Errorf("scene %s, queue %+v, want Welcome, without new tickets", b.Scene, b.Queues[0])
 	}
 	s.mustApply(queue.CallNext{Desk: "d1"})

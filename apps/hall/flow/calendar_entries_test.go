@@ -102,10 +102,10 @@ func TestAClosurePromisesNoWait(t *testing.T) {
 		"no end":       {plan.CalendarEntry{What: plan.Closed, When: noEnd}, "^nieczynne do odwołania · zapytaj", "^Nieczynne do odwołania · Zapytaj pracownika$"},
 		"today":        {plan.CalendarEntry{What: plan.Closed}, "^czynne od 24 listopada", "^Czynne od 24 listopada"},
 		"from now":     {plan.CalendarEntry{What: plan.Closed, During: between(10, 18)}, "^możemy nie zdążyć$", "^Możemy dziś nie zdążyć.*nieznany"},
-		"until noon":   {plan.CalendarEntry{What: plan.Closed, During: between(8, 12)}, "^do 2 godz.* od 12:00", "Obsługujemy od 12:00"},
-		"much later":   {plan.CalendarEntry{What: plan.Closed, During: between(15, 18)}, "^od razu$", "^Zaraz Cię wezwiemy$"},
-		"only tickets": {plan.CalendarEntry{What: plan.OtherAccess, Access: plan.AppointmentsOnly}, "^od razu · dziś bez nowych", "^Zaraz Cię wezwiemy$"},
-		"another":      {plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"a2"}}}, "^od razu$", "^Zaraz Cię wezwiemy$"},
+		"until noon":   {plan.CalendarEntry{What: plan.Closed, During: between(8, 12)}, "^bilety od 12:00$", "Obsługujemy od 12:00"},
+		"much later":   {plan.CalendarEntry{What: plan.Closed, During: between(15, 18)}, "^$", "^Zaraz Cię wezwiemy$"},
+		"only tickets": {plan.CalendarEntry{What: plan.OtherAccess, Access: plan.AppointmentsOnly}, "^dziś bez nowych", "^Zaraz Cię wezwiemy$"},
+		"another":      {plan.CalendarEntry{What: plan.Closed, Who: plan.Subjects{Services: []plan.ServiceID{"a2"}}}, "^$", "^Zaraz Cię wezwiemy$"},
 	} {
 		s := newTown(t)
 		s.now = morning.Add(31 * time.Minute)
@@ -126,7 +126,7 @@ func TestACallNamesTheRoomOfItsService(t *testing.T) {
 			plan.CalendarEntry{What: plan.Away, Who: plan.Subjects{Desks: []plan.DeskID{"d5"}}, StandIns: []plan.DeskID{"d1"}})
 		s.issue(service)
 		s.news()
-		if s.facts() == "" {
+		if len(s.m.Board().Queues) == 0 {
 			t.Errorf("%s: got no row, want one in the hall of its call", service)
 		}
 		s.do(queue.CallNext{Desk: "d1"})

@@ -13,6 +13,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -22,8 +23,9 @@ type Display struct {
 	Queue  Model
 	Player player.Model
 
-	hasQueue bool               // false on a screen that shows only content
-	calling  player.CallChanged // what the player was last told about the calls
+	hasQueue  bool               // false on a screen that shows only content
+	calling   player.CallChanged // what the player was last told about the calls
+	wideUntil queue.Moment       // until then the board has half of the screen; see wideDuration
 }
 
 // DisplayConfigured reconfigures a display. A display with neither a hall nor a desk has no queue.
@@ -65,13 +67,24 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	// The board's legible size follows the player's reading distance, which the office can set.
 	d.Queue.config.Distance = cmp.Or(float64(d.Player.Distance()), d.Queue.config.Distance)
 
-	// The player learns what the board is calling, and whether that needs the whole screen.
-	zone := d.Player.Frame().BoardSize()
+	// The player learns what the board is calling, and how much of the screen it needs.
+	usual, wide := d.Player.BoardZones()
+	rows := d.rowsBesideContent()
+	if d.Queue.overflows(rows, zoneOf(usual)) {
+		d.wideUntil = d.Queue.now.Add(wideDuration)
+	}
+	isWide := d.Queue.now < d.wideUntil
+	zone := zoneOf(usual)
+	if isWide {
+		zone = zoneOf(wide)
+	}
+
 	isAnnouncing := d.Queue.hasAnnouncement()
-	zoneIsTooSmall := isAnnouncing && !d.Queue.isLegibleIn(Resized{float32(zone.X), float32(zone.Y)})
+	zoneIsTooSmall := isAnnouncing && !d.Queue.isLegibleIn(zone)
 	calling := player.CallChanged{
 		On:        isAnnouncing,
-		NeedsRoom: zoneIsTooSmall || d.repeatsWeek(),
+		NeedsHalf: isWide,
+		NeedsRoom: zoneIsTooSmall || d.Queue.callsDisplace(rows, zone) || d.repeatsWeek(),
 		Awaited:   d.Queue.awaitedText(),
 	}
 	if calling != d.calling {

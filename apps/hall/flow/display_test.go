@@ -46,6 +46,37 @@ func TestFourCallsStandBesideContentAtOnce(t *testing.T) {
 	}
 }
 
+func TestALongListHasHalfOfTheScreenForAWhile(t *testing.T) {
+	w := newWatched(t)
+	wantSlides := func(when string, want int) {
+		t.Helper()
+		w.hears()
+		if got, _ := w.d.Player.Frame().Main.Screen.Zone(); got != want {
+			t.Errorf("%s the slides are %d pixels wide, want %d", when, got, want)
+		}
+	}
+
+	var tickets []queue.TicketID
+	for range 90 {
+		tickets = append(tickets, w.issue("a1"))
+	}
+	wantSlides("beside one run", 1152)
+
+	callAndServe := func(first int) {
+		for i := first; i < len(tickets); i += 2 {
+			w.mustApply(queue.CallTicket{Desk: "d1", Ticket: tickets[i]})
+			w.visit("d1")
+		}
+	}
+	callAndServe(0)
+	wantSlides("beside scattered numbers", 960)
+
+	callAndServe(1)
+	wantSlides("just after the crowd has gone", 960)
+	w.now = w.now.Add(wideDuration)
+	wantSlides("later", 1152)
+}
+
 func TestAScreenWithoutAHallNeverShowsTheBoard(t *testing.T) {
 	for _, layout := range []signage.Layout{signage.QueueAlone, signage.Beside, signage.ContentAlone} {
 		d := calledOn(t, DisplayConfigured{BoardConfigured: BoardConfigured{Diagonal: 55}, Content: layout})

@@ -8,7 +8,6 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/office"
 	"okienko/office/calendar"
@@ -191,7 +190,7 @@ func (s *town) visit(desk plan.DeskID) {
 // facts returns what the board says of its first queue.
 func (s *town) facts() string {
 	if list := s.m.Board().Queues; len(list) > 0 {
-		return i18n.Localize("pl", queuetext.JoinParts("pl", append([]phrase.Text{list[0].Wait}, list[0].Notes...)...))
+		return i18n.Localize("pl", queuetext.JoinParts("pl", list[0].Notes...))
 	}
 	return ""
 }

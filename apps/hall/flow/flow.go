@@ -72,7 +72,6 @@ type Model struct {
 	firstTicket    queue.Moment      // when its queues begin to issue tickets; it may be before opening
 	breaks         []queue.Interval  // the breaks that all its queues share
 	live           []public.Standing // the unfinished tickets of its queues
-	inLine         []public.InLine   // of a WholeHall display
 	dropped        dropped           // the tickets left unserved when the day closed
 	listeners      []listener        // the people to whom the loudspeaker reads news
 	queues         []departmentQueue

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/office/forecast"
 	"okienko/office/public"
@@ -20,6 +21,7 @@ func TestForecastsAreThrottled(t *testing.T) {
 		later := forecast.Read(q, at)
 		return func() forecast.Forecast { times++; return later() }
 	}
+	c.Layout = NextTen // which shows waits
 	s.m = New(c)
 	for range 15 {
 		s.now = s.now.Add(50 * time.Millisecond)
@@ -29,11 +31,12 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if times != 1 {
 		t.Errorf("the forecast was made %d times, want once", times)
 	}
-	shown, before := s.m.Board().Queues[0].Wait, s.m
+	lastWait := func(m Model) []phrase.Text { return m.Board().Upcoming[MaxUpcoming-1].Wait }
+	shown, before := lastWait(s.m), s.m
 	s.pass(2 * time.Second)
 	f := forecast.Of(&s.state.Queue, s.state.Queue.Now)
-	want := queuetext.BriefSummary(public.Ask(&s.state.Queue, &f, s.now).Department("a"), warsaw)[0]
-	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, want) || reflect.DeepEqual(got, shown) {
+	want := queuetext.BriefSummary(public.Ask(&s.state.Queue, &f, s.now).Ticket(ticketID(MaxUpcoming)), warsaw)
+	if got := lastWait(s.m); times != 2 || !reflect.DeepEqual(got, want) || reflect.DeepEqual(got, shown) {
 		t.Errorf("after the rush the forecast was made %d times, and says %v, before %v, want %v", times, got, shown, want)
 	}
 	s.now = s.now.Add(2 * time.Second)
@@ -42,7 +45,7 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if times != 2 {
 		t.Error("a call has waited for the forecast")
 	}
-	if !reflect.DeepEqual(before.Board().Queues[0].Wait, shown) {
+	if !reflect.DeepEqual(lastWait(before), shown) {
 		t.Error("the model from before has changed")
 	}
 }

@@ -38,16 +38,23 @@ func ZoneTextSize(zone Resized, n int) float32 {
 
 // isLegibleIn reports whether the awaited numbers can be read from the farthest bench in a zone.
 func (m Model) isLegibleIn(zone Resized) bool {
+	return m.config.legibleSize() <= ZoneTextSize(m.aboveMessage(zone), m.countAwaited())
+}
+
+// aboveMessage returns the part of a zone that the staff's message leaves, if there is a message.
+func (m Model) aboveMessage(zone Resized) Resized {
 	if m.messageText() != "" {
 		const shareAboveMessage = 0.88
 		zone.Height *= shareAboveMessage
 	}
+	return zone
+}
 
-	awaited := 0
+func (m Model) countAwaited() (n int) {
 	for _, c := range m.calls {
 		if c.isAwaited(m.now) {
-			awaited++
+			n++
 		}
 	}
-	return m.config.legibleSize() <= ZoneTextSize(zone, awaited)
+	return n
 }

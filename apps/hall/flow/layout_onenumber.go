@@ -49,7 +49,7 @@ func (m Model) withAdvice(b Board) Board {
 
 			q := m.formatRow(department, row)
 			line := queuetext.JoinParts(lang, queuetext.HallSummary(row.Answer, lang, zone)...)
-			messages = append(messages, q.Letters+": "+i18n.Localize(lang, line))
+			messages = append(messages, q.Name+": "+i18n.Localize(lang, line))
 			why := queuetext.JoinParts(lang, queuetext.PauseLine(row.Answer, zone), queuetext.ReopensOn(row.Advice, lang))
 			greetings = append(greetings, Greeting{
 				Title: queuetext.WhereToAsk(row.Advice, lang),

@@ -22,6 +22,7 @@ type departmentQueue struct {
 	name       plan.Names
 	letters    []string     // with which its tickets' numbers begin
 	closes     queue.Moment // when it stops issuing today; 0 if it issues none
+	waiting    []public.Waiting
 
 	// answer is what residents are told about the queue, such as how many wait and for how long. It
 	// is zero on a display above a desk.
@@ -89,8 +90,6 @@ func (m Model) readState(whole *office.State) Model {
 	m.listeners = m.listenersIn(s) // the people to whom the loudspeaker reads news
 
 	switch m.config.Layout {
-	case WholeHall:
-		m.inLine = public.FirstInLine(s, m.now)
 	case OverDesk:
 		m.desk = m.readDesk(s)
 	case NextTen:
@@ -104,6 +103,7 @@ func (m Model) readState(whole *office.State) Model {
 // an absence. Services that residents do not see are skipped; see [queue.State.Listed].
 func (m Model) queuesIn(s *queue.State, answers public.Answers) (queues []departmentQueue) {
 	day := m.businessDay()
+	waiting := public.WaitingIn(s)
 	for _, department := range s.Plan.Departments {
 		isOwn := func(desk *plan.Desk) bool { return desk.Department == department.ID }
 		callsHere := func(desk plan.Desk) bool {
@@ -113,13 +113,13 @@ func (m Model) queuesIn(s *queue.State, answers public.Answers) (queues []depart
 			continue
 		}
 
-		q := departmentQueue{department: department.ID, name: department.Brief()}
+		q := departmentQueue{department: department.ID, name: department.Brief(), waiting: waiting[department.ID]}
 		for _, service := range s.Plan.Services {
 			if service.Department == department.ID && s.Listed(service) && !slices.Contains(q.letters, service.Series) {
 				q.letters = append(q.letters, service.Series)
 			}
 		}
-		if len(q.letters) == 0 {
+		if len(q.letters) == 0 && len(q.waiting) == 0 {
 			continue
 		}
 

@@ -9,20 +9,16 @@ import (
 	"okienko/office/public"
 )
 
-// The board lists each queue's longest-waiting numbers and its wait. A department usually has one
-// row ([public.Row]), but it has several if the answer differs among its services.
+// The board lists the numbers that wait in each queue. A department usually has one row
+// ([public.Row]), but it has several if its services have separate queues or different news.
 
 // listedQueues returns the rows that the board lists, sorted by their letters.
 func (m Model) listedQueues() (list []Queue) {
-	tickets := public.LongestWaiting(m.inLine, m.audience.Departments, m.now)
 	for _, q := range m.queues {
-		for _, row := range q.answer.Rows(m.forecasts.Forecast(), m.now) {
-			var numbers []string
-			numbers, tickets = row.TakeNumbers(tickets, q.department)
-			if len(numbers) > 0 || queuetext.IsListedInHall(row.Answer, m.commonBreak().Has(m.now)) {
-				shown := m.formatRow(q, row)
-				shown.WaitingFrom = numbers
-				list = append(list, shown)
+		rows := q.answer.Rows(m.forecasts.Forecast(), m.now)
+		for _, row := range public.WithNumbers(rows, q.waiting) {
+			if queuetext.IsListedInHall(row, m.commonBreak().Has(m.now)) {
+				list = append(list, m.formatRow(q, row))
 			}
 		}
 	}
@@ -46,9 +42,12 @@ func (m Model) queueOfRow(q departmentQueue, row public.Row) departmentQueue {
 
 func (m Model) formatRow(q departmentQueue, row public.Row) Queue {
 	q = m.queueOfRow(q, row)
-	wait, notes := queuetext.HallRow(row.Answer, m.config.Lang, m.config.Zone)
-	letters := slices.Sorted(slices.Values(q.letters))
-	return Queue{Letters: strings.Join(letters, " "), Name: q.name.In(m.config.Lang), Wait: wait, Notes: notes}
+	return Queue{
+		Letters: strings.Join(slices.Sorted(slices.Values(q.letters)), " "),
+		Name:    q.name.In(m.config.Lang),
+		Numbers: row.Numbers,
+		Notes:   queuetext.HallNotes(row.Answer, m.config.Lang, m.config.Zone),
+	}
 }
 
 // series returns the letters of all numbers that the hall's queues issue.

@@ -17,15 +17,11 @@ import (
 func (m Model) stopNews(q departmentQueue, row public.Row) newsItem {
 	stop := row.Stop
 	zone := m.config.Zone
-	var delay phrase.Text
-	if stop.Delays {
-		delay = phrase.T("answer.whole.may_delay")
-	}
 	item := m.newsOfRow(q, row, func(lang string) []phrase.Text {
 		return []phrase.Text{
 			queuetext.StopMessage(stop, zone),
 			queuetext.StopReason(stop.Reason.Only(lang)),
-			delay,
+			queuetext.DelayLine(stop),
 			phrase.T("answer.place_kept"),
 		}
 	})

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -25,7 +24,7 @@ func (s *town) standing(id queue.TicketID) string {
 
 func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
 	type steps = []queue.Command
-	const wait, shortly, kept = `(od razu|do \d+ min)`, "Zaraz Cię wezwiemy", " · Zachowujesz miejsce w kolejce."
+	const shortly, kept = "Zaraz Cię wezwiemy", " · Zachowujesz miejsce w kolejce."
 	const why = " · Nowe bilety są wstrzymane do 11:00 · Powód: awaria rejestru"
 	const paused = why + kept
 	other := failedRegister
@@ -37,21 +36,21 @@ func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
 	}{
 		"a pause":            {steps{failedRegister}, "Meldunek: możliwe opóźnienie · bilety od 11:00 · Powód: awaria rejestru", "Obsługa może się opóźnić" + paused},
 		"of the department":  {steps{failedRegister, other}, "Meldunki: możliwe opóźnienie · bilety od 11:00 · Powód: awaria rejestru", paused},
-		"the calls go on":    {steps{failedRegister, queue.CallNext{Desk: "d1"}}, "Meldunek: " + wait + " · bilety od 11:00 · Powód: awaria rejestru", shortly + paused},
-		"resumed":            {steps{failedRegister, queue.ResumeService{Service: "a1"}}, "Meldunki: " + wait, shortly},
-		"of another service": {steps{other}, "Meldunki: " + wait, shortly},
-		"the day ends":       {steps{queue.StopService{Service: "a1", Pause: true}}, "Meldunek: " + wait + " · dziś bez nowych biletów", shortly},
+		"the calls go on":    {steps{failedRegister, queue.CallNext{Desk: "d1"}}, "Meldunek: bilety od 11:00 · Powód: awaria rejestru", shortly + paused},
+		"resumed":            {steps{failedRegister, queue.ResumeService{Service: "a1"}}, "Meldunki:", shortly},
+		"of another service": {steps{other}, "Meldunki:", shortly},
+		"the day ends":       {steps{queue.StopService{Service: "a1", Pause: true}}, "Meldunek: dziś bez nowych biletów", shortly},
 		"the desks are left": {
 			steps{failedRegister, queue.LeaveDesk{Desk: "d1"}, queue.LeaveDesk{Desk: "d2"}, queue.LeaveDesk{Desk: "d3"}, queue.LeaveDesk{Desk: "d4"}},
 			"Meldunek: nikt nie przyjmuje · zapytaj pracownika" + why, "Zapytaj pracownika" + why,
 		},
 		"nobody knows how long": {
 			steps{queue.StopService{Service: "a1", Pause: true, NoEnd: true}},
-			"Meldunek: możliwe opóźnienie · nowe bilety wstrzymane", "Obsługa może się opóźnić · Nowe bilety są wstrzymane" + kept,
+			"Meldunek: obsługa wstrzymana · nowe bilety wstrzymane", "Obsługa jest wstrzymana · Nowe bilety są wstrzymane" + kept,
 		},
 		"the queue is long": {
 			steps{queue.StopService{Service: "a1", Reason: plan.Names{PL: "długa kolejka"}}},
-			"Meldunek: " + wait + " · dziś bez nowych biletów · Powód: długa kolejka", shortly + " · Nowe bilety są wstrzymane · Powód: długa kolejka" + kept,
+			"Meldunek: dziś bez nowych biletów · Powód: długa kolejka", shortly + " · Nowe bilety są wstrzymane · Powód: długa kolejka" + kept,
 		},
 	} {
 		s := newTown(t)
@@ -63,7 +62,7 @@ func TestWhatAStopTellsThoseWhoWait(t *testing.T) {
 		}
 
 		rows := s.m.Board().Queues
-		if got := plain(rows[0].Name + ": " + s.facts()); len(rows) != 1 || !regexp.MustCompile("^"+c.row+"$").MatchString(got) {
+		if got := plain(rows[0].Name + ": " + s.facts()); len(rows) != 1 || got != c.row {
 			t.Errorf("%s: got %d rows and %q, want only %q", name, len(rows), got, c.row)
 		}
 		if got := plain(s.standing(id)); !strings.HasSuffix(got, c.ticket) {

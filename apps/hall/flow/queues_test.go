@@ -34,8 +34,8 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	back := s.now.Add(30 * time.Minute)
 	s.mustApply(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
 	s.news()
-	if says := s.facts(); !strings.HasSuffix(says, " min · przerwa do 10:00") {
-		t.Errorf("on a break it says %+v, want the break until 10:00 and a wait", says)
+	if says := s.facts(); says != "przerwa do 10:00" {
+		t.Errorf("on a break it says %+v, want the break until 10:00", says)
 	}
 	s.mustApply(queue.LeaveDesk{Desk: "d1"})
 	s.mustApply(queue.StopService{Service: "a1"})

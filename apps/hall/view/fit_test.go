@@ -133,7 +133,7 @@ func textSizes(c fyne.Canvas) map[string]float32 {
 }
 
 // Neither the message nor the numbers pay for a long message, and its translations do not move the board.
-func TestALongMessageIsAsLargeAsTheWaits(t *testing.T) {
+func TestALongMessageIsAsLargeAsTheList(t *testing.T) {
 	for _, size := range shapes[:2] {
 		for _, b := range []flow.Board{withLongMessage("uk"), rushWithLongMessage("pl")} {
 			v, c := onCanvas(t, b, size.Width, size.Height)

@@ -44,7 +44,7 @@ func resting(a public.Answer) public.Answer {
 func facts(a public.Answer) []phrase.Text { return queuetext.BriefSummary(a, time.UTC) }
 
 func setAnswer(q *flow.Queue, a public.Answer, lang string) {
-	q.Wait, q.Notes = queuetext.HallRow(a, lang, time.UTC)
+	q.Notes = queuetext.HallNotes(a, lang, time.UTC)
 }
 
 // sample is a board with one call, on 43 inches at five metres.
@@ -70,7 +70,7 @@ func allQueues(lang string) (all []flow.Queue) {
 		q := flow.Queue{Letters: d.letters, Name: d.names.In(lang)}
 		setAnswer(&q, d.answer, lang)
 		if d.answer.People > 0 {
-			q.WaitingFrom = []string{fmt.Sprint(d.letters, 120+d.answer.People)}
+			q.Numbers = []string{fmt.Sprintf("%s121–%[1]s%d", d.letters, 120+d.answer.People)}
 		}
 		all = append(all, q)
 	}
@@ -169,18 +169,18 @@ func beforeMidday(lang string) flow.Board {
 	b := busy(lang)
 	b.Queues = allQueues(lang)
 	for i := range b.Queues {
-		b.Queues[i].Wait, b.Queues[i].Notes = phrase.BriefWaitLimit(85), []phrase.Text{phrase.T("answer.midday", "Hours", "12:00–13:00")}
+		b.Queues[i].Notes = []phrase.Text{phrase.T("answer.midday", "Hours", "12:00–13:00")}
 	}
 	return b
 }
 
-// many has more queues than fit with their names.
+// many has more queues than fit on a page.
 func many(lang string) flow.Board {
 	b := busy(lang)
 	b.Queues = append(allQueues(lang), commune(lang).Queues[4:]...)
 	for i := range b.Queues {
 		b.Queues[i].Letters = "ABCDEFGHIJK"[i : i+1]
-		b.Queues[i].WaitingFrom = []string{fmt.Sprint(b.Queues[i].Letters, 120+3*i)}
+		b.Queues[i].Numbers = []string{fmt.Sprint(b.Queues[i].Letters, 120+3*i)}
 		setAnswer(&b.Queues[i], waits(i+1, 5*i, 5*i+15), lang)
 	}
 	return b
@@ -410,6 +410,14 @@ func oneAdvice(lang string) flow.Board {
 	return b
 }
 
+// shortNames are those of a real town hall's departments.
+var shortNames = []plan.Names{
+	{PL: "Stan cywilny", EN: "Civil registry", UK: "Цивільний стан"}, {PL: "Sprawy obywatelskie", EN: "Citizens’ affairs", UK: "Справи громадян"},
+	{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"}, {PL: "Geodezja", EN: "Land survey", UK: "Геодезія"},
+	{PL: "Środowisko", EN: "Environment", UK: "Довкілля"}, {PL: "Urbanistyka", EN: "Town planning", UK: "Містобудування"},
+	{PL: "Drogi", EN: "Roads", UK: "Дороги"}, {PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"},
+}
+
 // commune is a corridor of rooms, a few of which have two desks. Its departments have short names.
 func commune(lang string) flow.Board {
 	b := busy(lang)
@@ -421,21 +429,15 @@ func commune(lang string) flow.Board {
 	} {
 		direct(&b.Calls[i], to, true, lang)
 	}
-	for i, name := range []plan.Names{
-		{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, {PL: "Sprawy obywatelskie", EN: "Citizens’ affairs", UK: "Справи громадян"},
-		{PL: "Stan cywilny", EN: "Civil registry", UK: "Цивільний стан"}, {PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"},
-		{PL: "Geodezja", EN: "Land survey", UK: "Геодезія"}, {PL: "Środowisko", EN: "Environment", UK: "Довкілля"},
-		{PL: "Urbanistyka", EN: "Town planning", UK: "Містобудування"}, {PL: "Drogi", EN: "Roads", UK: "Дороги"},
+	for i, numbers := range [][]string{
+		{"A050–A053"}, {"B024", "B083–B091"}, {"C061", "C062"}, {"D014–D017"}, {"E072"}, {"F006–F008"}, {"G009"}, {"K039", "K040"},
 	} {
-		number := []string{"A050", "B083", "C061", "E072", "F014", "G006", "H009", "K039"}[i]
-		b.Queues = append(b.Queues, flow.Queue{
-			Letters: number[:1], Name: name.In(lang), WaitingFrom: []string{number}, Wait: phrase.BriefWaitLimit(5 + i*25%60),
-		})
+		b.Queues = append(b.Queues, flow.Queue{Letters: numbers[0][:1], Name: shortNames[i].In(lang), Numbers: numbers})
 	}
 	return b
 }
 
-// communeInFull has every line that can stand around the waits.
+// communeInFull has every line that can stand around the list.
 func communeInFull(lang string) flow.Board {
 	b := withAhead(commune(lang))
 	b.CallAgain = []string{"B024"}

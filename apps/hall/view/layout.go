@@ -1,6 +1,10 @@
 package view
 
-import "fyne.io/fyne/v2"
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/hall/flow"
+)
 
 // The canvas is divided into a dark panel for the calls and a light panel for everything else.
 // There are three arrangements: side by side, stacked, and calls only. [computeLayout] chooses
@@ -69,7 +73,7 @@ const (
 	callsTopMargin      = 12 // without a logo
 	callsBottomMargin   = 16
 	directionsGap       = 8  // between a single call's window and its directions
-	minWordSize         = 52 // the text size of the waits and the message
+	minWordSize         = 52 // the text size of the list and the message
 )
 
 // The share of the width or height that the dark panel gets at least, in each arrangement.
@@ -80,6 +84,10 @@ const (
 	uprightZoneShare = 0.52
 	wideZoneShare    = 0.58
 	closedShare      = 0.44 // exactly, since the week needs the rest
+
+	// These two replace the others while the list is wide; see needsWideList.
+	besideWideListShare = 0.5
+	aboveWideListShare  = 0.34 // in a zone, which is itself at most half of the screen
 )
 
 // The proportions of widgets.NumberFrame: the shares of its height and width available for text. The
@@ -92,13 +100,11 @@ const (
 	captionTextShare     = 42.0 / captionHeight // of the height of the caption
 )
 
-// wordSizePerNumberSize turns the legible size of a number into that of words, whose capitals are 1/250 of the
-// distance, as on slides.
-const wordSizePerNumberSize = 0.004 / 0.01222
-
-// wordSize returns the text size of the waits and the message. minSize is the legible size of a
+// wordSize returns the text size of the list and the message. minSize is the legible size of a
 // number.
-func wordSize(minSize, u float32) float32 { return max(minWordSize*u, minSize*wordSizePerNumberSize) }
+func wordSize(minSize, u float32) float32 {
+	return max(minWordSize*u, minSize*flow.WordSizePerNumberSize)
+}
 
 // constraints holds what a layout depends on, besides the size of the canvas.
 type constraints struct {
@@ -111,8 +117,10 @@ type constraints struct {
 	awaited       int     // the number of awaited calls
 	alone         bool    // the calls have the whole display
 	zoned         bool    // content stands beside the board
+	wideList      bool    // the list may have half of the screen
 	closed        bool
 	problems      int     // the number of lines for staff
+	recent        bool    // there are recent calls to list
 	phone         bool    // there is a code for phones
 	shorterSide   float32 // the shorter side of the display
 	notes         noteTexts
@@ -123,7 +131,7 @@ func computeLayout(size fyne.Size, n constraints) layout {
 	a := rect{0, n.top, size.Width, size.Height - n.top - n.bottom}
 	whole := a.h + n.bottom // a message takes its room from the queues, and leaves the scale alone
 	upright := whole > a.w
-	beside := sideBySideLayout(a, n)
+	beside := sideBySideLayout(a, n, sideBySideShare)
 
 	const zoneScale = 0.8
 	switch {
@@ -137,10 +145,29 @@ func computeLayout(size fyne.Size, n constraints) layout {
 		return stackedLayout(a, n, zoneScale*min(a.w/wideZoneWidth, whole/wideZoneHeight), wideZoneShare)
 	case upright:
 		return stackedLayout(a, n, min(a.w/designSide, whole/uprightDesignHeight), uprightShare)
-	case listedSize(beside.calls.w, n.numberEms) >= n.minNumberSize:
-		return beside
+	case listedSize(beside.calls.w, n.numberEms) < n.minNumberSize: // a small screen in a deep hall
+		return stackedLayout(a, n, a.h/designSide, deepHallShare)
+	case n.wideList:
+		return sideBySideLayout(a, n, besideWideListShare)
 	}
-	return stackedLayout(a, n, a.h/designSide, deepHallShare) // a small screen in a deep hall
+	return beside
+}
+
+// needsWideList reports whether the list should take room from the calls. It does if it would not
+// fit on one page otherwise, unless a number would then be too small to read. bottom is the height
+// of a band below the board.
+func needsWideList(b flow.Board, size fyne.Size, n constraints, bottom float32) bool {
+	n.bottom = bottom
+	n.wideList = false
+	usual := computeLayout(size, n)
+	if b.Scene == flow.Closed || listFits(b, usual) {
+		return false
+	}
+
+	n.wideList = true
+	n.awaited = max(1, n.awaited) // or the list would shrink again at every call
+	wide := computeLayout(size, n)
+	return awaitedSize(wide, n) >= min(n.minNumberSize, awaitedSize(usual, n))
 }
 
 // numberTextSize returns the text size of a number that stands alone: the lesser of what its
@@ -150,11 +177,12 @@ func (p layout) numberTextSize(widest float32) float32 {
 	return min(p.window*frameTextHeightShare, byWidth)
 }
 
-// sideBySideLayout returns the default landscape layout: the calls on the left, the queues on the right.
-func sideBySideLayout(a rect, n constraints) layout {
+// sideBySideLayout returns the default landscape layout: the calls on the left with the given share
+// of the width, and the queues on the right.
+func sideBySideLayout(a rect, n constraints, share float32) layout {
 	u := min(a.h/designSide, a.w/minSideBySideWidth)
 	p := layout{unit: u, showsDate: true}
-	split := a.x + a.w*sideBySideShare
+	split := a.x + a.w*share
 	p.darkPanel = rect{a.x, a.y, split - a.x, a.h}
 	p.lightPanel = rect{split, a.y, a.x + a.w - split, a.h}
 	p.edge = rect{split, a.y, panelEdge * u, a.h}
@@ -204,7 +232,20 @@ func stackedLayout(a rect, n constraints, u, share float32) layout {
 		height = min(height, a.h-notedPanelHeight*u)
 	}
 	const rounding = 0.01 // must not leave a number just short of legible
-	height = max(height, above+headHeight*u+float32(max(1, n.awaited))*size*rowHeightPerTextSize+callsBottomMargin*u+rounding)
+	heightFor := func(calls int) float32 {
+		return above + headHeight*u + float32(calls)*size*rowHeightPerTextSize + callsBottomMargin*u + rounding
+	}
+	if n.wideList {
+		lower := besideWideListShare * (a.h + n.bottom)
+		if n.zoned {
+			lower = aboveWideListShare * (a.h + n.bottom)
+		}
+		if n.recent { // they keep their line below one call
+			lower = max(lower, heightFor(1)+recentLineHeight(p, n))
+		}
+		height = min(height, lower)
+	}
+	height = max(height, heightFor(max(1, n.awaited)))
 	switch {
 	case n.closed:
 		height = a.h * closedShare
@@ -319,8 +360,8 @@ func (p *layout) layOutLightPanel(r rect, n constraints) {
 	const (
 		minHeightPerStatus = 4 // the problems take at most a quarter
 		minClosedLines     = 3
-		minListEms         = 9 // the list's width
-		spareEms           = 3 // beside two columns
+		minListEms         = 11 // the list's width
+		spareEms           = 1  // beside two columns
 	)
 
 	u := p.unit

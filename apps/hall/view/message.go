@@ -41,8 +41,8 @@ const (
 	maxNoticeHeight  = 190 // three lines; a longer text gets smaller letters
 )
 
-// arrange lays out the canvas around the staff's message. A message matters more than the waits, so its letters are
-// as large as theirs, and its band grows to hold it. Only awaited numbers matter more: if the band would make them
+// arrange lays out the canvas around the staff's message. A message matters more than the list, so its letters are
+// as large as the list's, and its band grows to hold it. Only awaited numbers matter more: if the band would make them
 // too small, the message moves onto the panel of the queues, or else shrinks.
 func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	u := min(size.Width, size.Height) / designSide
@@ -75,6 +75,7 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 	neededNumberSize := min(n.minNumberSize, awaitedSize(layoutAbove(minMessageHeight*u), n))
 	const maxHeightShare = 0.45
 	height := min(heightAt(size.Width), size.Height*maxHeightShare)
+	n.wideList = needsWideList(b, size, n, height)
 
 	// The light panel holds the queues. It can take the message only if it stands beside the calls.
 	if p := layoutAbove(0); p.lightPanel.x > 0 && awaitedSize(layoutAbove(height), n) < neededNumberSize {
@@ -96,8 +97,9 @@ func (m *message) arrange(b flow.Board, size fyne.Size, n constraints) layout {
 // arrangeCalendarNotice lays out the canvas around a calendar notice. A notice is not urgent, so it
 // is hidden while awaited numbers need its room. It is also hidden if it would push out the queues,
 // or the numbers that will be called again. While people wait, notices about other days appear only
-// if the queues still fit on one page with all their details.
+// if the queues still fit on one page.
 func (m *message) arrangeCalendarNotice(b flow.Board, size fyne.Size, n constraints, u float32) layout {
+	n.wideList = needsWideList(b, size, n, 0)
 	whole := computeLayout(size, n)
 	if b.CalendarNotice == "" {
 		setVisible(m.box, false)
@@ -110,10 +112,11 @@ func (m *message) arrangeCalendarNotice(b flow.Board, size fyne.Size, n constrai
 		height = max(height, widgets.NewParagraph(text, style).HeightFor(size.Width-(messageLeft+margin)*u))
 	}
 	n.bottom = min(height, maxNoticeHeight*u) + 2*messagePad*u + 1
+	n.wideList = needsWideList(b, size, n, n.bottom)
 	above := computeLayout(size, n)
 
 	hasOtherDays := b.CalendarNotice != b.TodaysNotice || !slices.Equal(b.CalendarNotices, b.TodaysNotices)
-	if hasOtherDays && hasNumbers(b) && (above.list.h <= 0 || !namedTable(b, above).fits()) {
+	if hasOtherDays && hasNumbers(b) && !listFits(b, above) {
 		b.CalendarNotice, b.CalendarNotices = b.TodaysNotice, b.TodaysNotices
 		n.bottom = 0
 		return m.arrangeCalendarNotice(b, size, n, u)

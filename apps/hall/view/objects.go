@@ -76,7 +76,7 @@ func headText(b flow.Board, title string) string {
 	return title
 }
 
-// fitUnknown shows, during a long outage, that the waits are not known.
+// fitUnknown shows, during a long outage, that it is not known who waits.
 func fitUnknown(w *label, b flow.Board, p layout) {
 	setVisible(w, b.Stale.IsLong())
 	if b.Stale.IsLong() {

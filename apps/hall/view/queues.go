@@ -1,8 +1,6 @@
 package view
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
 
 	"fyne.io/fyne/v2"
@@ -14,50 +12,42 @@ import (
 	"okienko/widgets"
 )
 
-// queues is the list of departments, with the numbers that have waited longest and the waits. It
-// draws a page of a [table].
+// queues is the list of the numbers that wait in each queue. It draws a page of a [table].
 type queues struct {
-	box                 *fyne.Container
-	palette             widgets.Palette
-	headLeft, headRight *label
-	nobody, unknown     *label
-	rule                *canvas.Rectangle // above "there is no queue"
-	rows                []*queueRow
-	pages               int
+	box             *fyne.Container
+	palette         widgets.Palette
+	head, part      *label // the heading, and which page is shown
+	nobody, unknown *label
+	rule            *canvas.Rectangle // above "there is no queue"
+	rows            []*queueRow
+	pages           int
 }
 
 type queueRow struct {
-	box               *fyne.Container
-	rule              *canvas.Rectangle
-	plate             *widgets.LetterPlate
-	numbers           []*label
-	name, wait, notes *label
+	box         *fyne.Container
+	rule        *canvas.Rectangle
+	name, notes *label
+	lines       []*label // of numbers
 }
 
 func newQueues(palette widgets.Palette) *queues {
 	q := &queues{
-		palette:   palette,
-		headLeft:  newLabel(),
-		headRight: newLabel(),
-		nobody:    newLabel(),
-		unknown:   newLabel(),
-		rule:      newRule(palette),
+		palette: palette,
+		head:    newLabel(),
+		part:    newLabel(),
+		nobody:  newLabel(),
+		unknown: newLabel(),
+		rule:    newRule(palette),
 	}
-	q.box = group(q.headLeft, q.headRight, q.rule, q.nobody, q.unknown)
+	q.box = group(q.head, q.part, q.rule, q.nobody, q.unknown)
 	return q
 }
 
 // row returns the row with index i, and creates it if necessary.
 func (q *queues) row(i int) *queueRow {
 	for len(q.rows) <= i {
-		r := &queueRow{
-			rule:  newRule(q.palette),
-			plate: widgets.NewLetterPlate(""),
-			name:  newLabel(),
-			wait:  newLabel(),
-			notes: newLabel(),
-		}
-		r.box = group(r.rule, r.plate, r.name, r.wait, r.notes)
+		r := &queueRow{rule: newRule(q.palette), name: newLabel(), notes: newLabel()}
+		r.box = group(r.rule, r.name, r.notes)
 		q.rows = append(q.rows, r)
 		q.box.Add(r.box)
 	}
@@ -82,7 +72,7 @@ func (q *queues) arrange(b flow.Board, p layout) {
 	if q.pages > 0 {
 		page = t.pages[b.Turn%q.pages]
 	}
-	q.arrangeHead(b, slices.Concat(page...), p)
+	q.arrangeHead(b, p)
 	fitUnknown(q.unknown, b, p)
 	q.setColumns(page, t, p)
 
@@ -94,42 +84,27 @@ func (q *queues) arrange(b flow.Board, p layout) {
 	fitText(q.nobody, localizeKey(b, "hall.nobody_waits"), style, rect{r.x, r.y, r.w, (lineHeight + maxSpace) * em})
 }
 
-// arrangeHead writes the headings of the numbers and of the waits, and the page number.
-func (q *queues) arrangeHead(b flow.Board, page []entry, p layout) {
-	showsNumbers := slices.ContainsFunc(page, func(e entry) bool { return len(e.numbers) > 0 })
-	showsWaits := slices.ContainsFunc(page, func(e entry) bool { return e.wait != "" })
-
-	var waits, part string
-	switch {
-	case showsWaits && showsNumbers: // or a wait would seem to be for the number beside it
-		waits = localizeKey(b, "hall.new_ticket_waits")
-	case showsWaits || b.Stale.IsLong():
-		waits = localizeKey(b, "hall.queues")
+// arrangeHead writes the heading and the page number. The page number is as prominent as the heading,
+// since a resident who misses it may think that her number has gone.
+func (q *queues) arrangeHead(b flow.Board, p layout) {
+	var head, part string
+	if hasNumbers(b) || b.Stale.IsLong() {
+		head = localizeKey(b, "hall.waiting")
 	}
+	head = headText(b, head)
 	if q.pages > 1 {
 		part = localize(b, phrase.T("hall.part", "Part", strconv.Itoa(b.Turn%q.pages+1), "Parts", strconv.Itoa(q.pages)))
 	}
-	waits = headText(b, waits)
 
-	left, right := part, waits
-	leftStyle := headStyle(p.unit)
-	isBesideClock := p.head.w < p.list.w
-	switch {
-	case showsNumbers:
-		left, right = localizeKey(b, "hall.waiting_from"), cmp.Or(waits, part)
-		leftStyle.Bold = true
-		leftStyle.Colour = widgets.Foreground
-	case isBesideClock || b.Stale.IsLong():
-		left, right = waits, part
-	}
+	style := headStyle(p.unit)
+	style.Size = max(style.Size, headSize*p.textSize)
+	style.Bold = true
+	style.Colour = widgets.Foreground
+	style = shrinkToFit(head+" · "+part, style, p.head)
+	fitText(q.head, head, style, p.head)
 
-	leftStyle = shrinkToFit(left+" "+right, leftStyle, p.head)
-	fitText(q.headLeft, left, leftStyle, p.head)
-
-	rightStyle := headStyle(p.unit)
-	rightStyle.Size = leftStyle.Size
-	rightStyle.Align = fyne.TextAlignTrailing
-	fitText(q.headRight, right, rightStyle, p.head)
+	style.Align = fyne.TextAlignTrailing
+	fitText(q.part, part, style, p.head)
 }
 
 // setColumns draws a page of t. Spare height is spread among the entries.
@@ -150,10 +125,9 @@ func (q *queues) setColumns(columns [][]entry, t table, p layout) {
 			row := q.row(used)
 			used++
 			position(row.rule, ruleAbove(r, p.unit))
-			r.y += space / 2
-			row.setNumbers(e, t, r, em)
-			row.setWords(e, t, r, em)
-			r.y += e.lineHeight + e.notesHeight + space/2
+			height := e.Height() - e.space
+			row.set(e, t, rect{r.x, r.y + space/2, r.w, height})
+			r.y += height + space
 		}
 	}
 
@@ -162,48 +136,30 @@ func (q *queues) setColumns(columns [][]entry, t table, p layout) {
 	}
 }
 
-// setNumbers draws an entry's numbers, or else its plate, at the top left of r.
-func (row *queueRow) setNumbers(e entry, t table, r rect, em float32) {
-	setVisible(row.plate, len(e.numbers) == 0)
-	row.plate.Set(e.letters)
-	position(row.plate, rect{r.x, r.y + max(0, e.lineHeight-plateSide*em)/2, plateSide * em, plateSide * em})
+// set draws an entry in r. Its name is level with its first line, if it has several.
+func (row *queueRow) set(e entry, t table, r rect) {
+	em := t.styles.numbers.Size
+	fitText(row.name, e.name, t.styles.name, rect{r.x, r.y, t.indent - nameGap*em, e.nameHeight})
 
-	for len(row.numbers) < len(e.numbers) {
-		number := newLabel()
-		row.numbers = append(row.numbers, number)
-		row.box.Add(number)
-	}
-	for i, number := range row.numbers {
-		setVisible(number, i < len(e.numbers))
+	for len(row.lines) < len(e.lines) {
+		line := newLabel()
+		row.lines = append(row.lines, line)
+		row.box.Add(line)
 	}
 
-	cell := rect{r.x, r.y, max(t.indent, t.numberStep), lineHeight * em}
-	cell.y += max(0, e.lineHeight-float32(len(e.numbers))*cell.h) / 2
-	for i, number := range e.numbers {
-		fitText(row.numbers[i], number, t.styles.number, capitalsIn(cell, em))
-		if t.numberStep > 0 {
-			cell.x += t.numberStep
-		} else {
+	spareHeight := r.h - e.linesHeight - e.notesHeight
+	cell := rect{r.x + t.indent, r.y + spareHeight/2, r.w - t.indent, lineHeight * em}
+	for i, line := range row.lines {
+		setVisible(line, i < len(e.lines))
+		if i < len(e.lines) {
+			fitText(line, e.lines[i], t.styles.numbers, capitalsIn(cell, em))
 			cell.y += cell.h
 		}
-	}
-}
-
-// setWords draws an entry's name, wait and notes at the top of r.
-func (row *queueRow) setWords(e entry, t table, r rect, em float32) {
-	x := r.x + t.indent
-
-	hasLine := e.name != "" || e.wait != ""
-	setVisible(row.name, hasLine)
-	setVisible(row.wait, hasLine)
-	if hasLine {
-		fitText(row.name, e.name, t.styles.name, rect{x, r.y, e.nameWidth, e.lineHeight})
-		fitText(row.wait, e.wait, t.styles.wait, rect{x, r.y, t.lineWidth, e.lineHeight})
-		r.y += e.lineHeight - noteLift*em
 	}
 
 	setVisible(row.notes, e.notes != "")
 	if e.notes != "" {
-		fitText(row.notes, e.notes, t.styles.notes, rect{x, r.y, r.w - t.indent, e.notesHeight})
+		cell.h = e.notesHeight
+		fitText(row.notes, e.notes, t.styles.notes, cell)
 	}
 }

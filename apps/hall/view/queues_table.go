@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"fyne.io/fyne/v2"
-
 	"okienko/apps/hall/flow"
 	"okienko/internal/text/paging"
 	"okienko/internal/text/phrase"
@@ -13,206 +11,136 @@ import (
 	"okienko/widgets"
 )
 
-// This file measures the list of queues, and queues.go draws it. Residents look at the list to find
-// their place, so all its numbers should be visible at once. If space is short, the list leaves out
-// the waits, and then the names. Only after that does it turn pages. A queue's notes, such as a
-// break or a stop, are never left out.
+// This file measures the list under "Waiting", and queues.go draws it. The list has one form on
+// every screen: a queue's name at the left, its numbers beside the name, and its notes below the
+// numbers. Nothing is ever left out. What does not fit goes onto further pages, which take turns.
 
 // The measures of an entry, in ems of the list's text.
 const (
-	plateSide      = 1.04
-	plateIndent    = 1.28 // the plate and the space after it
-	numberGap      = 0.35 // between a number and its name
-	minAbreastGap  = 0.6  // between two numbers in a line
-	minColumnWidth = 10.5
-	columnGap      = 0.6
-	waitSize       = 0.91
-	waitGap        = 0.25
-	maxNameSize    = 0.84
-	minNameSize    = 0.64 // a longer name is broken
-	maxNameHeight  = 2.5  // three such lines
+	minColumnWidth = 13 // if there are several columns
+	columnGap      = 0.8
+	nameGap        = 0.35 // between a name and its numbers
+	headSize       = 0.85
+	nameSize       = 0.66
+	maxNameHeight  = 2.55 // three lines; a longer name gets smaller letters
 	noteSize       = 0.8
-	noteLift       = 0.1 // towards the line above
-	lineHeight     = 1.2
-	minSpace       = 0.08 // above and below an entry together
+	lineHeight     = 1.25 // of a line of numbers
+	minSpace       = 0.06 // above and below an entry together
 	maxSpace       = 0.7
 	minListLines   = 2.3 // an entry with a note
 )
 
-// entry is a row of the list, with its measures in pixels. It begins with its numbers, or else with
-// its letters on a plate. A line with the name and the wait follows, and the notes are below that
-// line.
+// nameShares are the shares of a column's width that are tried for the names.
+var nameShares = []float32{0.46, 0.38, 0.3}
+
+// entry is a row of the list, with its measures in pixels.
 type entry struct {
-	numbers                        []string
-	letters, name, wait, notes     string
-	nameWidth                      float32
-	lineHeight, notesHeight, space float32
+	name, notes string
+	lines       []string // of numbers
+
+	nameHeight, linesHeight, notesHeight float32
+	space                                float32
 }
 
 // Height returns the least height of the entry.
-func (e entry) Height() float32 { return e.lineHeight + e.notesHeight + e.space }
+func (e entry) Height() float32 { return max(e.nameHeight, e.linesHeight+e.notesHeight) + e.space }
 
 // entryStyles are the same for all entries, since different sizes would suggest a ranking.
-type entryStyles struct{ number, name, wait, notes widgets.TextStyle }
+type entryStyles struct{ numbers, name, notes widgets.TextStyle }
 
 // table is the entries, divided into pages of columns.
 type table struct {
 	pages  [][][]entry // by page, column and row
 	styles entryStyles
 	column rect    // the first column
-	indent float32 // from a column's edge to the names and notes
-
-	lineWidth float32 // of a name and its wait together
-
-	// numberStep is the distance between numbers that share a line. If it is zero, an entry's
-	// numbers are below each other.
-	numberStep float32
+	indent float32 // from a column's edge to the numbers and notes
 }
 
-// hasNumbers reports whether any queue has a number to show under "Waiting from".
+// hasNumbers reports whether anybody waits in any queue.
 func hasNumbers(b flow.Board) bool {
-	return slices.ContainsFunc(b.Queues, func(q flow.Queue) bool { return len(q.WaitingFrom) > 0 })
+	return slices.ContainsFunc(b.Queues, func(q flow.Queue) bool { return len(q.Numbers) > 0 })
 }
 
-// tableOf returns the most detailed table that shows all numbers at once.
+// listFits reports whether the layout p shows the whole list on one page.
+func listFits(b flow.Board, p layout) bool {
+	return len(b.Queues) == 0 || p.list.h > 0 && len(tableOf(b, p).pages) == 1
+}
+
+// tableOf lays out the list in as many columns as fit. The names get the width at which the list is
+// lowest.
 func tableOf(b flow.Board, p layout) table {
-	if t := namedTable(b, p); t.fits() || !hasNumbers(b) {
-		return t
-	}
-	if t := namedTable(withoutWaits(b), p); t.fits() {
-		return t
-	}
-	return numbersTable(b, p)
-}
-
-// fits reports whether the table has one page, on which no name needs smaller letters.
-func (t table) fits() bool {
-	if len(t.pages) != 1 {
-		return false
-	}
-
-	isTooHigh := func(column []entry) bool { return paging.Height(column) > t.column.h+1 }
-	hasCrampedName := func(e entry) bool {
-		return !widgets.NewParagraph(e.name, t.styles.name).Fits(fyne.NewSize(e.nameWidth, e.lineHeight))
-	}
-	columns := t.pages[0]
-	return !slices.ContainsFunc(columns, isTooHigh) && !slices.ContainsFunc(slices.Concat(columns...), hasCrampedName)
-}
-
-// withoutWaits returns b without the waits, and without the queues that have nothing else to say.
-func withoutWaits(b flow.Board) flow.Board {
-	var queues []flow.Queue
-	for _, q := range b.Queues {
-		if len(q.WaitingFrom) > 0 || len(q.Notes) > 0 {
-			q.Wait = phrase.Text{}
-			queues = append(queues, q)
-		}
-	}
-	b.Queues = queues
-	return b
-}
-
-// newTable returns a table without entries, that has the given number of columns.
-func newTable(p layout, columns int) table {
 	em := p.textSize
-	t := table{column: p.list, indent: plateIndent * em}
+	columns := max(1, int(p.list.w/(minColumnWidth*em)))
+	t := table{column: p.list}
 	t.column.w = (p.list.w - float32(columns-1)*columnGap*em) / float32(columns)
 	t.styles = entryStyles{
-		number: widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true},
-		name:   widgets.TextStyle{Size: maxNameSize * em, Colour: widgets.Foreground, Middle: true},
-		wait:   widgets.TextStyle{Size: waitSize * em, Colour: widgets.Foreground, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing},
-		notes:  widgets.TextStyle{Size: noteSize * em, Bold: true, Colour: widgets.Foreground},
+		numbers: widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Foreground, Lines: 1, Middle: true},
+		name:    widgets.TextStyle{Size: nameSize * em, Colour: widgets.Foreground, Middle: true},
+		notes:   widgets.TextStyle{Size: noteSize * em, Bold: true, Colour: widgets.Foreground, Middle: true},
 	}
-	return t
-}
 
-// namedTable lays out an entry for each queue, in as many columns as fit.
-func namedTable(b flow.Board, p layout) table {
-	columns := max(1, int(p.list.w/(minColumnWidth*p.textSize)))
-	t := namedTableIn(b, p, columns)
-	fillsAll := func(page [][]entry) bool { return len(page) == columns }
-	for columns > 2 && !slices.ContainsFunc(t.pages, fillsAll) { // or the heading would be above an empty column
-		columns--
-		t = namedTableIn(b, p, columns)
-	}
-	return t
-}
-
-// namedTableIn is like namedTable for a given number of columns.
-func namedTableIn(b flow.Board, p layout, columns int) table {
-	em := p.textSize
-	t := newTable(p, columns)
-	if hasNumbers(b) {
-		t.indent = (widestNumber(b) + numberGap) * em
-	}
-	t.lineWidth = min(t.column.w, p.head.w) - t.indent // the waits end below their heading, even beside the clock
-	height := t.column.h - minSpace*em
-	entries := make([]entry, len(b.Queues))
-
-	// The first pass also shrinks the names' common size until each name fits one line, but not
-	// below minNameSize.
-	for i, q := range b.Queues {
-		e := entry{numbers: q.WaitingFrom, letters: q.Letters, name: q.Name, wait: localize(b, q.Wait), space: minSpace * em}
-		e.nameWidth = max(1, t.lineWidth-widgets.TextWidth(e.wait, t.styles.wait)-waitGap*em)
-		e.notes, e.notesHeight = t.measureNotes(b, q.Notes, height-lineHeight*em)
-		for t.styles.name.Size > minNameSize*em && widgets.TextWidth(e.name, t.styles.name) > e.nameWidth {
-			const step = 0.96
-			t.styles.name.Size = max(minNameSize*em, t.styles.name.Size*step)
+	var best []entry
+	for _, indent := range t.possibleIndents(b) {
+		tried := t
+		tried.indent = indent
+		if entries := tried.entries(b); best == nil || paging.Height(entries) < paging.Height(best) {
+			t = tried
+			best = entries
 		}
-		entries[i] = e
 	}
 
-	// With that size known, each line grows to hold its name, as far as the column's height allows.
-	// The line and the notes together are at least as high as the numbers beside them.
-	for i, e := range entries {
-		name := widgets.NewParagraph(e.name, t.styles.name).HeightFor(e.nameWidth) + 1
-		name = min(name, maxNameHeight*em, height-e.notesHeight)
-		numbers := float32(len(e.numbers)) * lineHeight * em
-		entries[i].lineHeight = max(lineHeight*em, name, numbers-e.notesHeight)
-	}
-
-	t.pages = paging.Divide(entries, t.column.h, columns)
+	t.pages = paging.Divide(best, t.column.h, columns)
 	return t
 }
 
-// numbersTable lays out only the numbers, several in a line. The notes follow, each after its
-// queue's letters.
-func numbersTable(b flow.Board, p layout) table {
-	em := p.textSize
-	t := newTable(p, 1)
-
-	var numbers []string
-	var notes []entry
+// possibleIndents returns an indent for each of the nameShares. It is no wider than the names need,
+// and breaks no word of a name unless the numbers need the room.
+func (t table) possibleIndents(b flow.Board) (indents []float32) {
+	var widestName, widestWord, widestRun float32
 	for _, q := range b.Queues {
-		numbers = append(numbers, q.WaitingFrom...)
-		if len(q.Notes) > 0 {
-			e := entry{letters: q.Letters, space: minSpace * em}
-			e.notes, e.notesHeight = t.measureNotes(b, q.Notes, t.column.h-e.space)
-			notes = append(notes, e)
+		widestName = max(widestName, widgets.TextWidth(q.Name, t.styles.name))
+		for word := range strings.FieldsSeq(q.Name) {
+			widestWord = max(widestWord, widgets.TextWidth(word, t.styles.name))
+		}
+		for _, run := range q.Numbers {
+			widestRun = max(widestRun, widgets.TextWidth(run+",", t.styles.numbers))
 		}
 	}
-	slices.Sort(numbers)
 
-	// The last number of a line needs no gap after it.
-	width := t.column.w + minAbreastGap*em
-	perLine := max(1, int(width/((widestNumber(b)+minAbreastGap)*em)))
-	t.numberStep = width / float32(perLine)
-	var lines []entry
-	for line := range slices.Chunk(numbers, perLine) {
-		lines = append(lines, entry{numbers: line, lineHeight: (lineHeight - minSpace) * em, space: minSpace * em})
+	gap := nameGap * t.styles.numbers.Size
+	for _, share := range nameShares {
+		names := max(widestWord, min(widestName, share*t.column.w))
+		indent := min(names+gap+1, t.column.w-widestRun-1)
+		indents = append(indents, max(indent, t.column.w*slices.Min(nameShares)))
 	}
+	return slices.Compact(indents)
+}
 
-	// If each note fits below the numbers, only the notes take turns.
-	spare := t.column.h - paging.Height(lines)
-	if len(notes) == 0 || slices.ContainsFunc(notes, func(e entry) bool { return e.Height() > spare }) {
-		t.pages = paging.Divide(slices.Concat(lines, notes), t.column.h, 1)
-		return t
+// entries returns an entry for each queue. A queue whose numbers are too many for a column gets
+// several, each with the queue's name and notes.
+func (t table) entries(b flow.Board) (all []entry) {
+	em := t.styles.numbers.Size
+	maxHeight := t.column.h - minSpace*em
+	fits := func(line string) bool { return widgets.TextWidth(line, t.styles.numbers) <= t.column.w-t.indent }
+
+	for _, q := range b.Queues {
+		e := entry{name: q.Name, space: minSpace * em}
+		e.notes, e.notesHeight = t.measureNotes(b, q.Notes, maxHeight-lineHeight*em)
+		nameHeight := widgets.NewParagraph(q.Name, t.styles.name).HeightFor(t.indent-nameGap*em) + 1
+		roomForName := min(maxHeight, max(maxNameHeight*em, e.notesHeight))
+		e.nameHeight = min(max(nameHeight, lineHeight*em), roomForName)
+		if len(q.Numbers) == 0 {
+			all = append(all, e)
+		}
+
+		maxLines := max(1, int((maxHeight-e.notesHeight)/(lineHeight*em)))
+		for lines := range slices.Chunk(queuetext.NumberLines(q.Numbers, fits), maxLines) {
+			e.lines = lines
+			e.linesHeight = float32(len(lines)) * lineHeight * em
+			all = append(all, e)
+		}
 	}
-	t.pages = paging.Divide(notes, spare, 1)
-	for _, page := range t.pages {
-		page[0] = slices.Concat(lines, page[0])
-	}
-	return t
+	return all
 }
 
 // measureNotes returns a queue's notes as one text, and its height. A long note is broken into

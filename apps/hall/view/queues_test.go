@@ -10,95 +10,109 @@ import (
 	"okienko/apps/hall/flow"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/widgets"
 )
 
 // On 43 inches at five metres, a text of 58 pixels has capitals of 1/250 of the distance.
 const legibleWordSize = 57.5
 
-func TestEveryWaitingNumberIsLegibleOnTheFirstPage(t *testing.T) {
+// wantWholeList checks that the texts seen include every name, number and note of a board's list.
+func wantWholeList(t *testing.T, what string, b flow.Board, seen map[string]float32) {
+	t.Helper()
+	all := strings.Join(slices.Collect(maps.Keys(seen)), "\n")
+	for _, q := range b.Queues {
+		wanted := append([]string{q.Name}, q.Numbers...)
+		for _, note := range q.Notes {
+			wanted = append(wanted, i18n.Localize(b.Lang, note))
+		}
+		for _, text := range wanted {
+			if !strings.Contains(all, text) {
+				t.Errorf("%s: %q is never shown", what, text)
+			}
+		}
+	}
+}
+
+func TestTheListKeepsEveryNameAndNumberLegible(t *testing.T) {
 	for _, size := range shapes {
 		for _, lang := range i18n.Codes() {
 			b := withAhead(commune(lang))
 			b.Calls = b.Calls[:1]
-			b.Queues[1].WaitingFrom = []string{"B083", "D002"}
 			b.Zoned = min(size.Width, size.Height) == 768
 			setAnswer(&b.Queues[4], resting(waits(3, 20, 30)), lang)
-			b.Turn = 1
+			b.Queues[6].Numbers = nil
+			for no := 100; no < 180; no += 2 { // more than a page holds
+				b.Queues[6].Numbers = append(b.Queues[6].Numbers, fmt.Sprint("G", no))
+			}
 
-			_, c := onCanvas(t, b, size.Width, size.Height)
-			seen := textSizes(c)
-			for _, q := range b.Queues {
-				for _, number := range q.WaitingFrom {
-					if seen[number] < legibleWordSize {
-						t.Errorf("%v in %s: %s is set in %.0f pixels", size, lang, number, seen[number])
+			what := fmt.Sprint(size, " in ", lang)
+			v, c := onCanvas(t, b, size.Width, size.Height)
+			seen := map[string]float32{}
+			for b.Turn = range 12 {
+				v.Show(b)
+				page := textSizes(c)
+				maps.Copy(seen, page)
+				for text, pixels := range page {
+					if strings.HasPrefix(text, "G1") && (pixels < legibleWordSize || page[b.Queues[6].Name] == 0) {
+						t.Errorf("%s: %q is set in %.0f pixels, and its name in %.0f", what, text, pixels, page[b.Queues[6].Name])
 					}
 				}
 			}
-			for _, text := range []phrase.Text{phrase.T("hall.waiting_from"), b.Queues[4].Notes[0], b.CallOrder} {
-				if seen[i18n.Localize(lang, text)] == 0 {
-					t.Errorf("%v in %s: %s is not shown", size, lang, text.Key)
-				}
+			wantWholeList(t, what, b, seen)
+			if seen[i18n.Localize(lang, phrase.T("hall.waiting"))] == 0 {
+				t.Errorf("%s: the list has no heading", what)
 			}
 		}
 	}
 }
 
-func TestTheListDropsNoticesThenWaitsThenNames(t *testing.T) {
-	const today = "Dziś: czynne 9:30–12:00"
+func TestALongListWidensToHalfOfTheScreenAndThenTurnsPages(t *testing.T) {
 	var steps []string
-	for n := 1; n <= 24; n++ {
-		b := withAhead(sample("pl"))
-		b.TodaysNotice = today
-		b.Queues = nil
-		for i := range n {
-			number := fmt.Sprintf("%c101", 'A'+i)
-			b.Queues = append(b.Queues, flow.Queue{Name: "Sprawy obywatelskie", WaitingFrom: []string{number}, Wait: phrase.BriefWaitLimit(30)})
+	b := sample("pl")
+	b.Queues = nil
+	for letter := 'A'; letter < 'M'; letter++ {
+		numbers := []string{fmt.Sprintf("%c101", letter), fmt.Sprintf("%c104–%[1]c109", letter)}
+		b.Queues = append(b.Queues, flow.Queue{Name: "Geodezja", Numbers: numbers})
+		v, c := onCanvas(t, b, 1920, 1080)
+		if v.NumberSize() < b.LegibleSize {
+			t.Errorf("beside %d queues the call is set in %.0f pixels", len(b.Queues), v.NumberSize())
 		}
 
-		_, c := onCanvas(t, b, 1920, 1080)
-		seen := textSizes(c)
-		last := b.Queues[n-1]
-		if seen["A101"] == 0 || seen[last.WaitingFrom[0]] == 0 {
-			t.Errorf("%d queues need pages", n)
-		}
-
-		var shown []string
-		for _, part := range []struct{ name, text string }{
-			{"ahead", b.CalendarNotice}, {"today", today}, {"wait", i18n.Localize("pl", last.Wait)}, {"name", last.Name},
-		} {
-			if seen[part.text] > 0 {
-				shown = append(shown, part.name)
+		var step string
+		eachParagraph(c.Content(), func(w *widgets.Paragraph) {
+			switch {
+			case w.Text() == i18n.Localize("pl", phrase.T("hall.waiting")):
+				step = fmt.Sprint(int(w.Position().X/192), "/10") + step
+			case strings.HasPrefix(w.Text(), "strona"):
+				step += " in pages"
 			}
-		}
-		steps = append(steps, strings.Join(shown, " "))
+		})
+		steps = append(steps, step)
 	}
 
-	want := []string{"ahead wait name", "today name", "today"}
-	if got := slices.Compact(steps); !slices.Equal(got, want) {
-		t.Errorf("a growing list shows %q, want %q", got, want)
+	if got, want := slices.Compact(steps), []string{"6/10", "5/10", "5/10 in pages"}; !slices.Equal(got, want) {
+		t.Errorf("a growing list begins at %q of the width, want %q", got, want)
 	}
 }
 
-func TestNotesTakeTurnsBelowTheNumbers(t *testing.T) {
-	b := besideSlides(commune("pl"))
-	b.Calls = b.Calls[:1]
-	for i := range b.Queues {
-		b.Queues[i].Notes = []phrase.Text{phrase.Literal(fmt.Sprint("przerwa do 11:0", i))}
+func TestTheListDoesNotWidenAtTheCostOfACall(t *testing.T) {
+	b := distant(many("pl"), 260)
+	v, _ := onCanvas(t, b, 1920, 1080)
+	if v.NumberSize() < b.LegibleSize {
+		t.Errorf("the calls are set in %.0f pixels, want %.0f", v.NumberSize(), b.LegibleSize)
 	}
+}
 
-	v, c := onCanvas(t, b, 768, 1080)
-	seen := map[string]float32{}
-	for b.Turn = range len(b.Queues) {
-		v.Show(b)
-		page := textSizes(c)
-		if page["A050"] == 0 || page["K039"] == 0 {
-			t.Errorf("turn %d hides a number", b.Turn)
-		}
-		maps.Copy(seen, page)
-	}
-	for _, q := range b.Queues {
-		if seen[i18n.Localize("pl", q.Notes[0])] == 0 {
-			t.Errorf("the note of %s never has its turn", q.Letters)
+func TestNoticesOfOtherDaysGiveWayToALongList(t *testing.T) {
+	for _, c := range []struct {
+		board     flow.Board
+		showsMore bool
+	}{{quiet("pl"), true}, {many("pl"), false}} {
+		b := withAhead(c.board)
+		b.TodaysNotice = "Dziś: czynne 9:30–12:00"
+		_, canvas := onCanvas(t, b, 1920, 1080)
+		if seen := textSizes(canvas); (seen[b.CalendarNotice] > 0) != c.showsMore || (seen[b.TodaysNotice] > 0) == c.showsMore {
+			t.Errorf("beside %d queues it shows %v", len(b.Queues), seen)
 		}
 	}
 }
@@ -140,7 +154,7 @@ func TestAdviceHasNoHeadingAndKeepsItsSize(t *testing.T) {
 	b, short := sample("pl"), phrase.T("answer.nobody_serves")
 	b.Queues = []flow.Queue{{Letters: "A", Notes: []phrase.Text{short}}, {Letters: "B", Notes: []phrase.Text{phrase.T("answer.priority_only")}}}
 	_, c := onCanvas(t, b, 1920, 1080)
-	if seen := textSizes(c); seen[i18n.Localize("pl", short)] < 46 || seen[i18n.Localize("pl", phrase.T("hall.queues"))] > 0 {
+	if seen := textSizes(c); seen[i18n.Localize("pl", short)] < 46 || seen[i18n.Localize("pl", phrase.T("hall.waiting"))] > 0 {
 		t.Errorf("the sizes are %v, want advice of 46 pixels and no heading", seen)
 	}
 }
@@ -156,7 +170,7 @@ func TestBothLinesStandBesideSlides(t *testing.T) {
 	}
 }
 
-func TestInARushTheWaitsGiveWayBeforeANumberToBeCalledAgain(t *testing.T) {
+func TestInARushTheListGivesWayBeforeANumberToBeCalledAgain(t *testing.T) {
 	for _, zone := range shapes[2:] {
 		for n := 1; n <= 6; n++ {
 			b := besideSlides(distant(withAhead(rush("pl", n)), 177))

@@ -164,6 +164,7 @@ func (v *View) arrange(size fyne.Size) {
 		zoned:         b.Zoned,
 		closed:        b.Scene == flow.Closed,
 		problems:      len(b.Problems),
+		recent:        len(b.Recent) > 0,
 		phone:         b.PhoneAddress != "",
 		shorterSide:   shorterSide(size, b.Zoned),
 		notes:         noteTextsOf(b),

@@ -18,12 +18,12 @@ func TestABoardKeepsRecentCallsAndNamesTheOrderOnlyToThoseWhoWait(t *testing.T) 
 		s.issue()
 		s.issue()
 		s.staff.Must(queue.CallNext{Desk: "d1"})
-		s.shows(hall, "A001").is(http.StatusOK, " go first.").lacks("Already called")
+		s.shows(hall, `"number">A001`).is(http.StatusOK, " go first.").lacks("Already called")
 
 		s.staff.Must(queue.StartServing{Desk: "d1"})
 		s.staff.Must(queue.FinishServing{Desk: "d1"})
 		s.staff.Must(queue.CallNext{Desk: "d1"})
-		s.shows(hall, "A002").is(http.StatusOK, "Already called", "<span>A001</span>").lacks(" go first.", "<span>A002")
+		s.shows(hall, `"number">A002`).is(http.StatusOK, "Already called", "<span>A001</span>").lacks(" go first.", "<span>A002")
 		s.get(desk).lacks("A001")
 
 		time.Sleep(5 * time.Minute) // of virtual time

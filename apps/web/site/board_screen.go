@@ -43,9 +43,11 @@ type boardScreen struct {
 	Again   []string // the numbers that wait to be called again
 	Recent  []string // the numbers of the last minutes' calls that are over
 	Order   string   // explains who is called first
-	Queues  []boardQueue
-	Aside   bool   // the screen has the column of the queues, even if that is empty
-	Part    string // which page of the queues is shown, if there are several
+
+	Aside         string // the CSS class of the column of the queues; empty if the screen has no such column
+	Queues        []boardQueue
+	Part          string // which page of the queues is shown, if there are several
+	SomebodyWaits bool   // some page has numbers
 }
 
 // boardText is a text of any length. The server cannot measure it, so its font size is chosen by
@@ -166,8 +168,8 @@ func (req *request) boardScreen(at boardLocation, turn int) boardScreen {
 			s.Order = req.localize(queuetext.CallOrder(at.hall))
 		}
 		s.addAbsent(calls, turn)
-		req.addQueues(&s, queues, turn)
 		req.addCalls(&s, calls, at.hall, turn)
+		req.addQueues(&s, at, queues, turn)
 		req.addRecent(&s, at.hall)
 	}
 
@@ -175,7 +177,7 @@ func (req *request) boardScreen(at boardLocation, turn int) boardScreen {
 	if !isOverDesk && !isLost && !hasUrgentNews {
 		// The lines about unusual days take turns, except those that the greeting already shows.
 		isShown := func(line string) bool { return len(s.Calls) == 0 && slices.Contains(s.Greeting.Lines, boardText(line)) }
-		lines := req.boardDifferences(at.site, req.departmentsAt(at), s.Aside)
+		lines := req.boardDifferences(at.site, req.departmentsAt(at), s.Aside != "")
 		lines = slices.DeleteFunc(slices.Clone(lines), isShown)
 		if len(lines) > 0 {
 			s.Ahead = boardText(lines[turn%len(lines)])

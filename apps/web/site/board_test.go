@@ -33,7 +33,7 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 		s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 		s.issue()
 		s.issue()
-		s.shows(hall, `"wait">up to `).is(http.StatusOK, " go first.", "Waiting from", `"from"><span>A001<`)
+		s.shows(hall, `"numbers">A001, A002<`).is(http.StatusOK, " go first.", "<h2>Waiting</h2>").lacks("up to ")
 		for _, step := range []struct {
 			command    office.Command
 			hall, desk string
@@ -52,8 +52,8 @@ func TestABoardSaysWhatTheHallSays(t *testing.T) {
 		} {
 			s.staff.Must(step.command)
 			s.shows(desk, step.desk).lacks("Anna", "Napastnik")
-			if _, isCall := step.command.(queue.CallNext); isCall {
-				s.shows(hall, step.hall).lacks(`"from"><span>A001<`)
+			if _, isCall := step.command.(queue.CallNext); isCall { // only the other ticket still waits
+				s.shows(hall, step.hall).lacks("A001, A002", `"numbers">`+step.hall[len(step.hall)-len("A001"):])
 			}
 			if p := s.shows(hall, step.hall); step.hall == "Emergency!" {
 				p.is(http.StatusOK, `lang="pl">Alarm!`, `lang="uk">Тривога!`).lacks("A002", "Napastnik")

@@ -7,58 +7,52 @@ import (
 
 	"okienko/internal/text/paging"
 	"okienko/internal/text/queuetext"
-	"okienko/office/plan"
 	"okienko/office/public"
 )
 
 // A board is a web page that shows the calls on a television. The column beside the calls lists the
-// numbers that will be called again, because their holders did not come, and below them each
-// queue's longest-waiting numbers and its expected wait. The server cannot measure text, so it
-// estimates heights from the number of letters, and divides the column into pages. The counter turn
-// rises every few seconds, and chooses the page.
+// numbers that will be called again, because their holders did not come, and below them the numbers
+// that wait in each queue. The server cannot measure text, so it estimates heights from the number
+// of letters. If the list does not fit, the column grows to half of the screen, and then the list
+// is divided into pages. The counter turn rises every few seconds, and chooses the page.
 
-// boardQueue is a line of a board's waits.
+// boardQueue is a row of the list under "Waiting".
 type boardQueue struct {
-	Letters     string
-	WaitingFrom []string // shown in place of Letters; see public.LongestWaiting
-	Name        boardText
-	Wait        string
-	Notes       []string
+	Name  boardText
+	Lines []string // of numbers
+	Notes []string
+
+	height float32
 }
 
-// These sizes must match board.css. Heights are counted in lines of a note.
-const (
-	waitsHeight   = 12  // of the whole column
-	queueHeight   = 1.5 // of one queue's line without its notes, and of one line of numbers
-	lettersInName = 22  // the letters of a name that fit within queueHeight
-	lettersInNote = 24
-	numbersInLine = 4
-	maxAgain      = 3 * numbersInLine // more numbers are divided into pages
+// Height returns the row's estimated height, for [paging.Divide].
+func (q boardQueue) Height() float32 { return q.height }
+
+// listColumn is a size of the column, with the number of letters that fit into a line of each kind.
+type listColumn struct {
+	class                                          string // in board.css
+	height                                         float32
+	lettersInName, lettersInNumbers, lettersInNote int
+}
+
+// These sizes must match board.css. Heights are in rem.
+var (
+	usualColumn = listColumn{class: "usual", height: 13, lettersInName: 12, lettersInNumbers: 13, lettersInNote: 20}
+	wideColumn  = listColumn{class: "half", height: 15.5, lettersInName: 13, lettersInNumbers: 19, lettersInNote: 29}
 )
 
-// Height estimates the line's height, for [paging.Divide].
-func (q boardQueue) Height() float32 {
-	// A long name wraps onto at most two more lines; beyond that its letters get smaller. Each note
-	// takes one line, and one more for every lettersInNote letters.
-	lines := min(2, countLetters(string(q.Name))/lettersInName)
-	lines = max(lines, len(q.WaitingFrom)-1) // the numbers are listed one below the other
-	for _, note := range q.Notes {
-		lines += 1 + countLetters(note)/lettersInNote
-	}
-	return queueHeight + float32(lines)
-}
+const (
+	nameLineHeight   = 0.85
+	maxNameLines     = 4 // a longer name gets smaller letters
+	numberLineHeight = 1.35
+	noteLineHeight   = 0.9
+	rowPadding       = 0.2
+	againLineHeight  = 1.5
+	numbersInLine    = 4                 // of those that will be called again
+	maxAgain         = 3 * numbersInLine // more numbers are divided into pages
+)
 
-// HasWaits reports whether any of the queues has a wait, and so needs the heading.
-func (s boardScreen) HasWaits() bool {
-	return slices.ContainsFunc(s.Queues, func(q boardQueue) bool { return q.Wait != "" })
-}
-
-// HasNumbers reports whether any of the queues has a number under "Waiting from".
-func (s boardScreen) HasNumbers() bool {
-	return slices.ContainsFunc(s.Queues, func(q boardQueue) bool { return len(q.WaitingFrom) > 0 })
-}
-
-// addAbsent lists the numbers that will be called again. They appear above the waits, where they
+// addAbsent lists the numbers that will be called again. They appear above the list, where they
 // displace no call.
 func (s *boardScreen) addAbsent(calls []public.Shown, turn int) {
 	for _, c := range calls {
@@ -70,40 +64,26 @@ func (s *boardScreen) addAbsent(calls []public.Shown, turn int) {
 	s.Again = pageOf(s.Again, maxAgain, turn)
 }
 
-// addQueues adds the waits, in the space that addAbsent has left.
-func (req *request) addQueues(s *boardScreen, queues []public.Queue, turn int) {
-	var departments []plan.DepartmentID
-	for _, q := range queues {
-		departments = append(departments, q.Department)
-	}
-	tickets := public.LongestWaiting(req.live.Board.InLine, departments, req.now())
+// listedQueue is a row of the list before it is broken into lines.
+type listedQueue struct {
+	letters, name  string
+	numbers, notes []string
+}
 
-	var all []boardQueue
-	allOnBreak := req.middayBreak(queues) != ""
-	for _, q := range queues {
-		for _, row := range q.Rows() {
-			var numbers []string
-			numbers, tickets = row.TakeNumbers(tickets, q.Department)
-			if len(numbers) > 0 || queuetext.IsListedInHall(row.Answer, allOnBreak) {
-				line := req.boardQueue(q, row)
-				line.WaitingFrom = numbers
-				all = append(all, line)
-			}
-		}
-	}
-	slices.SortStableFunc(all, func(a, b boardQueue) int { return strings.Compare(a.Letters, b.Letters) })
+// addQueues adds the list, in the space that addAbsent has left. It must follow addCalls, since the
+// column grows only beside the smallest layout of the calls.
+func (req *request) addQueues(s *boardScreen, at boardLocation, queues []public.Queue, turn int) {
+	all := req.listedQueues(at, queues)
+	s.SomebodyWaits = slices.ContainsFunc(all, func(q listedQueue) bool { return len(q.numbers) > 0 })
 
-	height := float32(waitsHeight)
-	if n := len(s.Again); n > 0 {
-		// The title's line has the first number, and each further line has numbersInLine. Six
-		// numbers take three lines.
-		belowTitle := n - 1
-		lines := 1 + (belowTitle+numbersInLine-1)/numbersInLine
-		height -= queueHeight * float32(lines)
+	column := usualColumn
+	pages := column.divide(all, len(s.Again))
+	if len(pages) > 1 && s.Crowd == callLayouts[0].class {
+		column = wideColumn
+		pages = column.divide(all, len(s.Again))
 	}
 
-	pages := paging.Divide(all, height, 1 /* columns */)
-	s.Aside = true
+	s.Aside = column.class
 	if len(pages) > 0 {
 		s.Queues = pages[turn%len(pages)][0] // the pages take turns, and each has one column
 	}
@@ -112,23 +92,95 @@ func (req *request) addQueues(s *boardScreen, queues []public.Queue, turn int) {
 	}
 }
 
-// boardQueue returns the line for one row of a department's queue.
-func (req *request) boardQueue(q public.Queue, row public.Row) boardQueue {
-	letters := req.letters(q, row)
-	name := req.shortName(q.Department)
+// listedQueues returns the rows of a hall's list, sorted by their letters. queues are the hall's.
+func (req *request) listedQueues(at boardLocation, queues []public.Queue) (all []listedQueue) {
+	waiting := req.live.Waiting(req.office)
+	allOnBreak := req.middayBreak(queues) != ""
+	for _, department := range req.departmentsAt(at) {
+		q := public.Queue{Department: department}
+		if i := slices.IndexFunc(queues, func(q public.Queue) bool { return q.Department == department }); i >= 0 {
+			q = queues[i]
+		}
+
+		for _, row := range public.WithNumbers(q.Rows(), waiting[department]) {
+			if queuetext.IsListedInHall(row, allOnBreak) {
+				all = append(all, req.listedQueue(q, row))
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b listedQueue) int { return strings.Compare(a.letters, b.letters) })
+	return all
+}
+
+// listedQueue returns the words of one row of a department's queue.
+func (req *request) listedQueue(q public.Queue, row public.Row) listedQueue {
+	listed := listedQueue{letters: strings.Join(req.letters(q, row), " "), name: req.shortName(q.Department), numbers: row.Numbers}
 	if service, isApart := req.office.Service(row.Service); isApart { // a row for one service, not its department
-		letters = []string{service.Series}
-		name = req.name(service.Name)
+		listed.name = req.name(service.Name)
 	}
 
-	row.Answer.Advice = req.marker().advice(row.Answer.Advice)
-	row.Answer.Stop.Reason = req.marker().names(row.Answer.Stop.Reason)
-	wait, notes := queuetext.HallRow(row.Answer, req.lang, req.zone)
-	line := boardQueue{Letters: strings.Join(letters, " "), Name: boardText(name), Wait: req.localize(wait)}
-	for _, note := range notes {
-		line.Notes = append(line.Notes, req.localize(note))
+	row.Advice = req.marker().advice(row.Advice)
+	row.Stop.Reason = req.marker().names(row.Stop.Reason)
+	for _, note := range queuetext.HallNotes(row.Answer, req.lang, req.zone) {
+		listed.notes = append(listed.notes, req.localize(note))
 	}
-	return line
+	return listed
+}
+
+// divide returns the pages of the list, below so many numbers that will be called again.
+func (c listColumn) divide(all []listedQueue, again int) [][][]boardQueue {
+	if again > 0 {
+		// The title's line has the first number, and each further line has numbersInLine. Six
+		// numbers take three lines.
+		belowTitle := again - 1
+		lines := 1 + (belowTitle+numbersInLine-1)/numbersInLine
+		c.height -= againLineHeight * float32(lines)
+	}
+
+	var rows []boardQueue
+	for _, q := range all {
+		rows = append(rows, c.rowsOf(q)...)
+	}
+	return paging.Divide(rows, c.height, 1 /* columns */)
+}
+
+// rowsOf returns a queue's row. A queue whose numbers are too many for a page gets several rows,
+// each with the queue's name and notes.
+func (c listColumn) rowsOf(q listedQueue) (rows []boardQueue) {
+	nameHeight := nameLineHeight * float32(min(maxNameLines, countLines(q.name, c.lettersInName)))
+	var notesHeight float32
+	for _, note := range q.notes {
+		notesHeight += noteLineHeight * float32(countLines(note, c.lettersInNote))
+	}
+
+	add := func(lines []string) {
+		height := max(nameHeight, numberLineHeight*float32(len(lines))+notesHeight) + rowPadding
+		rows = append(rows, boardQueue{Name: boardText(q.name), Lines: lines, Notes: q.notes, height: height})
+	}
+	if len(q.numbers) == 0 {
+		add(nil)
+	}
+
+	fits := func(line string) bool { return countLetters(line) <= c.lettersInNumbers }
+	maxLines := max(1, int((c.height-notesHeight-rowPadding)/numberLineHeight))
+	for lines := range slices.Chunk(queuetext.NumberLines(q.numbers, fits), maxLines) {
+		add(lines)
+	}
+	return rows
+}
+
+// countLines returns how many lines a text takes if it is broken between words.
+func countLines(text string, lettersInLine int) (lines int) {
+	free := 0
+	for word := range strings.SplitSeq(text, " ") {
+		letters := countLetters(word)
+		if letters > free {
+			lines++
+			free = lettersInLine
+		}
+		free -= letters + 1
+	}
+	return lines
 }
 
 // letters returns the letters with which the ticket numbers of a row begin.

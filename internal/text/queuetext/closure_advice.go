@@ -81,17 +81,3 @@ func HallSummary(a public.Answer, lang string, zone *time.Location) []phrase.Tex
 	}
 	return BriefSummary(a, zone)
 }
-
-// IsListedInHall reports whether a queue gets a row on the hall display. An empty queue does only
-// if it has something to warn of, such as advice, a wait, a break or a stop of tickets. It gets no
-// row if a newcomer would be called at once, or if the queue is unattended, closed or not open yet.
-// allOnMiddayBreak says that all of the hall's queues have their midday break, which the display's
-// greeting already mentions.
-func IsListedInHall(a public.Answer, allOnMiddayBreak bool) bool {
-	if a.People > 0 || a.Advice.Concerns(a.People) {
-		return true
-	}
-	hasNoWait := a.Staffed && a.Status == public.Open && a.Wait.From == 0
-	isOutOfService := a.Unattended() || a.Status == public.Closed || allOnMiddayBreak || a.BeforeOpening
-	return !hasNoWait && !isOutOfService
-}

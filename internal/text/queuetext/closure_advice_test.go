@@ -11,7 +11,7 @@ import (
 func TestAHallListsAnEmptyQueueOnlyIfItsClerkHasLeftForTheDay(t *testing.T) {
 	for cause, want := range map[public.Cause]bool{public.ClerkLeft: true, public.NobodyAttends: false} {
 		a := public.Answer{Offer: public.Offer{Status: public.Open, Advice: public.Advice{Cause: cause}}}
-		if got := IsListedInHall(a, false); got != want {
+		if got := IsListedInHall(public.Row{Answer: a}, false); got != want {
 			t.Errorf("%s: got %t, want %t", cause, got, want)
 		}
 	}

@@ -84,24 +84,47 @@ func CallOrder(h public.Hall) phrase.Text {
 	return phrase.Text{}
 }
 
-// HallRow splits [HallSummary] into the wait, which has its own column, and the notes that go below
-// the queue's name. It adds the reason for a stop to the notes.
-func HallRow(a public.Answer, lang string, zone *time.Location) (wait phrase.Text, notes []phrase.Text) {
-	notes = HallSummary(a, lang, zone)
-	wait = phrase.BriefWaitLimit(cmp.Or(a.Wait, a.Last).To)
+// HallNotes returns the news in a queue's row: [HallSummary] with the reason for a stop. It leaves
+// out the wait, which is a newcomer's, since residents would take it for the wait of the numbers
+// beside it.
+func HallNotes(a public.Answer, lang string, zone *time.Location) []phrase.Text {
+	wait := phrase.BriefWaitLimit(cmp.Or(a.Wait, a.Last).To)
+	notes := slices.DeleteFunc(HallSummary(a, lang, zone), func(t phrase.Text) bool { return t.Key == wait.Key })
 
-	if stop := stopLines(a, lang, zone); stop != nil {
-		refusal := Refusal(a, zone)
-		if slices.ContainsFunc(notes, func(t phrase.Text) bool { return t.Key == refusal.Key }) {
-			stop = stop[1:] // the row already mentions new tickets
+	stop := stopLines(a, lang, zone)
+	refusal := Refusal(a, zone)
+	if stop != nil && slices.ContainsFunc(notes, func(t phrase.Text) bool { return t.Key == refusal.Key }) {
+		stop = stop[1:] // the row already mentions new tickets
+	}
+	return append(notes, stop...)
+}
+
+// IsListedInHall reports whether the hall shows a row. A row without numbers is shown only if it
+// has news, such as advice, a break or a stop of tickets. It is no news that a queue is unattended,
+// closed or not open yet. allOnMiddayBreak says that all of the hall's queues have their midday
+// break, which the display's greeting already mentions.
+func IsListedInHall(r public.Row, allOnMiddayBreak bool) bool {
+	if len(r.Numbers) > 0 || r.Advice.Concerns(r.People) {
+		return true
+	}
+	worksAsUsual := r.Staffed && r.Status == public.Open
+	isOutOfService := r.Unattended() || r.Status == public.Closed || allOnMiddayBreak || r.BeforeOpening
+	return !worksAsUsual && !isOutOfService
+}
+
+// NumberLines breaks a row's numbers into lines, such as "B009, B014–B021,". Each line has as many
+// as fit, and at least one. A run is never broken.
+func NumberLines(numbers []string, fits func(line string) bool) (lines []string) {
+	for i, number := range numbers {
+		if i < len(numbers)-1 {
+			number += ","
 		}
-		notes = append(notes, stop...)
-	}
 
-	// If the summary includes the wait, move it from the notes to the column.
-	i := slices.IndexFunc(notes, func(t phrase.Text) bool { return t.Key == wait.Key })
-	if i < 0 {
-		return phrase.Text{}, notes
+		if last := len(lines) - 1; last >= 0 && fits(lines[last]+" "+number) {
+			lines[last] += " " + number
+		} else {
+			lines = append(lines, number)
+		}
 	}
-	return wait, slices.Delete(notes, i, i+1)
+	return lines
 }

@@ -79,6 +79,8 @@ var wholeLineKeys = map[string]string{
 	"answer.break":         "answer.whole.break",
 	"answer.break_until":   "answer.whole.break_until",
 	"answer.for_good":      "answer.whole.for_good",
+	"answer.interrupted":   "answer.whole.interrupted",
+	"answer.may_delay":     "answer.whole.may_delay",
 	"answer.midday":        "answer.whole.midday",
 	"answer.no_return":     "answer.whole.no_return",
 	"answer.nobody_serves": "answer.whole.nobody_serves",
@@ -152,7 +154,7 @@ func outlook(a public.Answer, lang string) phrase.Text {
 	case a.Early:
 		return phrase.T("answer.whole.early")
 	case a.Stop.Delays:
-		return phrase.T("answer.whole.may_delay")
+		return DelayLine(a.Stop)
 	case a.Wait.Known && a.Wait.AtOnce():
 		return phrase.T("answer.at_once")
 	case a.Wait.Known:
@@ -218,7 +220,7 @@ func summary(a public.Answer, formatWait func(minutes int) phrase.Text, zone *ti
 	} else if a.Early && !a.Delayed && a.Risk == "" {
 		wait = phrase.T("answer.early")
 	} else if a.Stop.Delays && IsStopAnnounced(a) {
-		wait = phrase.T("answer.may_delay")
+		wait = delay(a.Stop)
 	}
 	somebodyWaits := a.People > 0 || a.Status == "" // the answer for a ticket has no status
 	if a.Risk == public.MayNotReach && somebodyWaits {

@@ -28,6 +28,21 @@ func StopMessage(s public.Stop, zone *time.Location) phrase.Text {
 	return phrase.T("answer.stopped_until", "Time", clock(s.Until, zone))
 }
 
+// delay says what a stop does to the calls, as part of a line: "obsługa wstrzymana" if nobody is
+// called until staff resume the service, or else "możliwe opóźnienie". It is empty if the calls go on.
+func delay(s public.Stop) phrase.Text {
+	switch {
+	case !s.Delays:
+		return phrase.Text{}
+	case s.Interrupted:
+		return phrase.T("answer.interrupted")
+	}
+	return phrase.T("answer.may_delay")
+}
+
+// DelayLine says what a stop does to the calls, as a line of its own. It is empty if they go on.
+func DelayLine(s public.Stop) phrase.Text { return asWholeLine(delay(s)) }
+
 // StopReason labels the reason that staff have given for a stop, if any: "Powód: awaria systemu".
 func StopReason(text string) phrase.Text {
 	if text == "" {

@@ -73,7 +73,7 @@ const (
 	Tiles                     // preview of a kiosk page, from Items
 	TicketPreview             // preview of a ticket, from Ticket
 	Calls                     // preview of hall calls, from Rows: large figure as the letter, its heading, remark, number
-	Queues                    // preview of hall queues, from Rows: letter, name, wait
+	Queues                    // preview of hall queues, from Rows: name, numbers
 	Photo                     // Image, as large as the remaining height allows
 	PointPicker               // Image with a point to place on it; sends Pointed; fills the remaining height
 	Table                     // Rows under Columns; see table.go; fills the remaining height unless FullHeight

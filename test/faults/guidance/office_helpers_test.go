@@ -219,13 +219,10 @@ func (t *town) boardText(number string) string {
 	return ""
 }
 
-// queueLine returns the wait and the notes that the hall shows for the queue of a ticket number.
+// queueLine returns the notes that the hall shows for the queue of a ticket number.
 func (t *town) queueLine(number string) (parts []string) {
 	for _, q := range t.hall.Board().Queues {
 		if strings.Contains(q.Letters, number[:1]) {
-			if !q.Wait.Empty() {
-				parts = append(parts, localize(q.Wait))
-			}
 			for _, note := range q.Notes {
 				parts = append(parts, localize(note))
 			}

@@ -113,8 +113,8 @@ func (w *week) walkIn(tile int, needs ...queue.Need) *resident {
 }
 
 // harmlessQueueNote matches the parts of the hall's queue line that would not make a waiting
-// resident leave, such as "10 min" or "running late". The phone need not repeat them.
-var harmlessQueueNote = regexp.MustCompile(`\d.* (min|h)$|^at once$|break|^no one serving$|^running late$|new tickets|^tickets from|^we may run out of time$|^ask `)
+// resident leave, such as "break" or "running late". The phone need not repeat them.
+var harmlessQueueNote = regexp.MustCompile(`break|^no one serving$|^running late$|new tickets|^tickets from|^we may run out of time$|^ask `)
 
 // compareChannels checks that the phone, kiosk and hall tell a resident the same, and in time.
 func (w *week) compareChannels(r *resident) {

@@ -137,6 +137,7 @@ func morning(t *testing.T, r *rand.Rand) *town {
 }
 
 // agree checks that all screens say what the first one does. The uncounted ones may differ in the people.
+// The hall must give no wait, which would read as the wait of the numbers beside it.
 func (o *town) agree(what string, screens [][2]string, uncounted ...string) told {
 	o.t.Helper()
 	want := read(screens[0][1])
@@ -146,6 +147,12 @@ func (o *town) agree(what string, screens [][2]string, uncounted ...string) told
 			if s[0] == name {
 				got.people = want.people
 			}
+		}
+		if s[0] == "the hall" {
+			if got.wait != "" {
+				o.t.Errorf("%s: the hall says %q, want no wait", what, s[1])
+			}
+			got.wait = want.wait
 		}
 		if got != want {
 			o.t.Errorf("%s: %s says %q, and %s %q", what, screens[0][0], screens[0][1], s[0], s[1])

@@ -247,7 +247,7 @@ func (o *town) hall() hall.Model {
 func (o *town) hallQueue() string {
 	for _, q := range o.hall().Board().Queues {
 		if q.Letters == o.service.Series {
-			return words(append(q.Notes, q.Wait)...)
+			return words(q.Notes...)
 		}
 	}
 	return ""

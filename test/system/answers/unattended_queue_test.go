@@ -42,7 +42,7 @@ func boardWords(m hall.Model) string {
 		said += c.Number + " " + words(c.Sign, c.Note, c.Directions)
 	}
 	for _, q := range b.Queues {
-		said += words(append(q.Notes, q.Wait)...)
+		said += words(q.Notes...)
 	}
 	return said
 }

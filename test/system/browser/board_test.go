@@ -226,7 +226,7 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 		if d.ID != citizensDesk {
 			b.staff.Must(queue.TakeDesk{Desk: d.ID, Clerk: fmt.Sprint("Clerk ", i)})
 		}
-		for range 1 + i%3 {
+		for range 2 + i%3*2 {
 			b.issue(d.Services[0])
 		}
 		b.staff.Must(queue.CallNext{Desk: d.ID})
@@ -248,6 +248,11 @@ func TestBoardsFitAndAreAccessible(t *testing.T) {
 				t.Errorf("on 55 inches a number is %.0f mm high: under 0.7 degrees from five metres", mm)
 			}
 			look("desk", "/tv/3", label.Of("hall.now"))
+		case 6:
+			for _, other := range b.plan.Desks[i+1:] {
+				b.issue(other.Services[0])
+			}
+			look("half", "/tv/main", "parts half")
 		case 9:
 			look("some", "/tv/main", "calls some")
 		}

@@ -62,7 +62,7 @@ func TestNoChannelCountsInterruptedTicketsForANeighbour(t *testing.T) {
 		if countsPeople.MatchString(text) {
 			t.Errorf("%s: got %q, want nobody ahead", channel, text)
 		}
-		wantNoWords(t, channel, text, "delay", reason, "minutes")
+		wantNoWords(t, channel, text, "delay", "suspended", reason, "minutes")
 	}
 	if next, _ := k.Office.Queue.Next(ownDesks[0], k.Now); next.ID != printed.Ticket {
 		t.Errorf("the desk would call %q, want the newcomer", next.Number())
@@ -79,7 +79,13 @@ func TestNoChannelPromisesACallDuringAnInterruption(t *testing.T) {
 		"hall":        o.hallRow(),
 		"appointment": readPage(web, token.Page(), "en"),
 	} {
-		wantWords(t, channel, text, "delay", reason)
+		wantWords(t, channel, text, reason)
+		if channel == "appointment" { // the interruption may be over by its time
+			wantWords(t, channel, text, "delay")
+		} else {
+			wantWords(t, channel, text, "suspended")
+			wantNoWords(t, channel, text, "delay")
+		}
 		if promisesCall.MatchString(text) {
 			t.Errorf("%s: got %q, want no promise of a call", channel, text)
 		}

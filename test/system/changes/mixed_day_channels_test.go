@@ -76,7 +76,7 @@ func (o *mixedDay) hallBoard() hall.Board {
 func (o *mixedDay) hallRow() string {
 	for _, q := range o.hallBoard().Queues {
 		if q.Letters == o.service.Series {
-			return words("en", append(q.Notes, q.Wait)...)
+			return words("en", q.Notes...)
 		}
 	}
 	return ""

@@ -54,7 +54,7 @@ func TestFourCallsAtOnce(t *testing.T) {
 			Ticket: officetest.ID(1 + i), Service: desk.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", NoPaper: true,
 		}))
 	}
-	o.shows(o.hall, "hall", label.Of("hall.waiting_from"))
+	o.shows(o.hall, "hall", label.Of("hall.waiting"))
 	for i, id := range desks {
 		o.check(o.Observer.Do(o.ctx, queue.CallTicket{Desk: id, Ticket: officetest.ID(1 + i)}))
 	}

@@ -103,7 +103,7 @@ func (n *newcomer) seesOwnHall() {
 	ctx, cancel := context.WithTimeout(n.ctx, 2*timeout)
 	defer cancel()
 	must(n.t, lab.Until(ctx, n.name+" to show its board", func() bool {
-		return slices.ContainsFunc([]string{"hall.nobody_waits", "hall.waiting_from", "hall.queues", "hall.hours"}, func(key string) bool {
+		return slices.ContainsFunc([]string{"hall.nobody_waits", "hall.waiting", "hall.hours"}, func(key string) bool {
 			found, err := n.HasText(ctx, n.name, label.Of(key))
 			return err == nil && found
 		})

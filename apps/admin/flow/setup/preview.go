@@ -93,11 +93,10 @@ func (v previewer) sampleNumber(d plan.Desk) string {
 
 // queues returns a preview of a department's queue on the hall display.
 func (v previewer) queues(d plan.Department) []page.Block {
-	const sampleWait = 15 // minutes
+	series := plan.Series{Letters: cmp.Or(letterOf(v.plan, d.ID), "A")}
 	row := page.Row{
 		Text:   nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)),
-		Detail: phrase.BriefWaitLimit(sampleWait),
-		Letter: letterOf(v.plan, d.ID),
+		Detail: phrase.Literal(ticketNumber(series, 1) + "–" + ticketNumber(series, 4)),
 	}
 	return []page.Block{{Kind: page.Queues, ID: "queues", Rows: []page.Row{row}}}
 }

@@ -21,7 +21,7 @@ import (
 // Frame is everything that the screen shows at one moment, besides the board's content.
 type Frame struct {
 	Reason signage.Reason
-	Screen signage.Screen // without the band's height
+	Screen signage.Screen // without the band's height, and without what a wide board takes
 	Board  BoardPosition
 	Main   Picture // beside the board, under it, or alone
 	Band   Picture // below all else
@@ -82,18 +82,6 @@ func (f Frame) MayBePlain() bool {
 	return f.Reason == signage.Dark || f.Board == Hidden && len(f.Main.Slide.Content.Media) > 0
 }
 
-// BoardSize returns the size of the board's zone, which is the screen's unless content stands beside it.
-func (f Frame) BoardSize() image.Point {
-	size := image.Pt(f.Screen.Panel.Width, f.Screen.Panel.Height)
-	width, height := f.Screen.Zone() // of the content; the board gets the rest
-	if width < size.X {
-		size.X -= width
-	} else if height < size.Y {
-		size.Y -= height
-	}
-	return size
-}
-
 // awakeDuration is how long a call keeps a dark screen lit. A television takes longer to wake than a
 // call is announced.
 const awakeDuration = 10 * time.Minute
@@ -141,8 +129,8 @@ func (m Model) decide() Model {
 	return m
 }
 
-// showingAt returns what is shown at a moment, and the part of the screen that a band leaves for
-// it.
+// showingAt returns what is shown at a moment, and the part of the screen that a band and a wide
+// board leave for it.
 func (m Model) showingAt(s signage.State, at queue.Moment) (signage.Showing, signage.Screen) {
 	q := signage.Query{
 		Screen: m.screen(),
@@ -159,7 +147,7 @@ func (m Model) showingAt(s signage.State, at queue.Moment) (signage.Showing, sig
 	showing := s.What(q)
 	wholeScreen := q.Screen
 
-	// The rules are asked a second time if the screen is kept awake, loses height to a band, or is calling.
+	// The rules are asked a second time if the screen is kept awake, loses a part, or is calling.
 	mustStayLit := m.calling || at < m.awakeUntil || m.clock.isWrong
 	awake := showing.Reason == signage.Dark && mustStayLit
 	if awake {
@@ -170,7 +158,11 @@ func (m Model) showingAt(s signage.State, at queue.Moment) (signage.Showing, sig
 	}
 
 	if len(bandOf(showing)) > 0 || m.showsCallUnderAlert(showing) {
-		q.Screen = screenAbove(m.config.BandHeight(q.Screen), q.Screen)
+		q.Screen = cropped(q.Screen, 0, m.config.BandHeight(q.Screen))
+	}
+
+	if m.needsHalf && showing.Reason != signage.Emergency {
+		q.Screen = besideWideBoard(q.Screen)
 	}
 
 	q.Calling = m.calling
@@ -178,17 +170,6 @@ func (m Model) showingAt(s signage.State, at queue.Moment) (signage.Showing, sig
 		showing = s.What(q)
 	}
 	return showing, q.Screen
-}
-
-// screenAbove returns the part of a screen above a band of the given height, so that the band
-// covers nothing.
-func screenAbove(bandHeight int, s signage.Screen) signage.Screen {
-	// The diagonal shrinks with the height, so that a pixel keeps its size in millimetres.
-	p := &s.Panel
-	wholeDiagonal := math.Hypot(float64(p.Width), float64(p.Height))
-	p.Height = max(1, p.Height-bandHeight)
-	p.Diagonal = max(1, int(float64(p.Diagonal)*math.Hypot(float64(p.Width), float64(p.Height))/wholeDiagonal))
-	return s
 }
 
 // bandOf returns the alerts for the band. In an emergency the first alert is the main picture, so the band has the rest.

@@ -30,7 +30,8 @@ type Resized struct{ Width, Height int }
 // CallChanged says whether a ticket is being announced.
 type CallChanged struct {
 	On        bool
-	NeedsRoom bool   // the board's zone is too small for its number, or the content would only repeat the board
+	NeedsHalf bool   // the board needs half of the screen, for a long list of waiting numbers
+	NeedsRoom bool   // the board needs the whole screen: its zone is too small, or the content would only repeat it
 	Awaited   string // who is to go where, in one line; also after the announcement
 }
 

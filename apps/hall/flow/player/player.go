@@ -58,7 +58,8 @@ type Model struct {
 	failures        []failure
 	closures        closureNotices
 
-	calling          bool // this field and the next two come from CallChanged
+	calling          bool // this field and the next three come from CallChanged
+	needsHalf        bool
 	needsRoom        bool
 	awaited          string
 	awakeUntil       queue.Moment // a dark screen stays lit until then, after a call
@@ -130,6 +131,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m.size = msg
 	case CallChanged:
 		m.calling = msg.On
+		m.needsHalf = msg.NeedsHalf
 		m.needsRoom = msg.NeedsRoom
 		m.awaited = msg.Awaited
 	case FilesAvailable:

@@ -133,7 +133,8 @@ func TestAWarningGoesOnAsABandThatCoversNothing(t *testing.T) {
 	r.shows("emergency")
 	r.pass(2 * time.Minute)
 	r.shows("a")
-	if f := r.m.Frame(); f.Band.Kind != player.BandPicture || f.BoardSize() != image.Pt(768, 1080-bandHeight) || f.Main.Screen.Panel.Height != 1080-bandHeight {
+	zone, _ := r.m.BoardZones()
+	if f := r.m.Frame(); f.Band.Kind != player.BandPicture || zone != image.Pt(768, 1080-bandHeight) || f.Main.Screen.Panel.Height != 1080-bandHeight {
 		t.Errorf("it is %+v, want a band, with the board and the slide above it", f)
 	}
 }

@@ -173,27 +173,23 @@ func (w *Window) calls(b page.Block) piece {
 	})
 }
 
-// queues returns a preview of the hall's waiting times. In each row, Letter is the ticket series,
-// Text is the service and Detail is the wait.
+// queues returns a preview of the hall's list of waiting numbers. In each row, Text is the queue's
+// name and Detail has its numbers.
 func (w *Window) queues(b page.Block) piece {
-	const headHeight, height, lineHeight, waitWidth = 26, 36, 22, 112
+	const headHeight, height, lineHeight, numbersWidth = 26, 36, 22, 136
 	return fixed(headHeight+float32(len(b.Rows))*height+smallGap, func(r rect) {
 		r.W = min(r.W, maxPreviewWidth)
 		w.Box(r, w.Background, w.Rule, cardRadius)
 		r = r.Inset(gap, smallGap/2)
 
 		top := r.CutTop(headHeight)
-		w.Text(top.CutRight(waitWidth), w.localizeKey("hall.queues"), tinyStyle.WithColour(w.SecondaryText).Truncatable())
+		w.Text(top, w.localizeKey("hall.waiting"), tinyStyle.WithColour(w.SecondaryText).Truncatable())
 		for _, q := range b.Rows {
 			row := r.CutTop(height)
 			w.Fill(row.CutTop(1), w.Rule, 0)
 			row.CutTop(smallGap)
-			if q.Letter != "" {
-				w.plate(area(row.X, row.Y+1, w.plateWidth(q.Letter), plateSide), q.Letter, labelStyle)
-			}
-			row.CutLeft(w.rowPrefixWidth(q))
 			row = row.CutTop(lineHeight)
-			w.Text(row.CutRight(waitWidth), w.localize(q.Detail), leadStyle.WithColour(w.Foreground).Truncatable())
+			w.Text(row.CutRight(numbersWidth), w.localize(q.Detail), leadStyle.WithColour(w.Foreground).Truncatable())
 			w.Text(row, w.localize(q.Text), surface.TextStyle{Size: previewTextSize, Colour: w.Foreground, MayTruncate: true})
 		}
 	})

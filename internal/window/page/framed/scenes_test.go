@@ -124,7 +124,7 @@ func form() page.Page {
 	call := page.Row{Text: phrase.T("hall.head_desk"), Letter: "4", Detail: words("room 3"), End: words("B014")}
 	p.Right = []page.Block{
 		{Kind: page.Calls, Rows: []page.Row{call, call}},
-		{Kind: page.Queues, Rows: []page.Row{{Letter: "B", Text: words("Dowody"), Detail: words("10–15 min")}}},
+		{Kind: page.Queues, Rows: []page.Row{{Text: words("Dowody"), Detail: words("B001–B004")}}},
 		{Kind: page.Code, Value: "K7M-2QX"},
 	}
 	p.Top = []page.Block{{Kind: page.Note, Severity: page.Alarm, Text: words("The office does not answer.")}}
