@@ -274,10 +274,7 @@ func (c *Client) runSession(ctx context.Context, member string, hasUntried bool)
 		// Entries of the log that arrive together are published together.
 		c.publishUnless(conn.Buffered(FrameCommit))
 
-		// The index is reset to zero while a state is unconfirmed, but the earlier copy is still
-		// there to show.
-		hasState := c.index > 0 || c.unconfirmed
-		if hasState && c.wantsRefresh.Swap(false) {
+		if c.index > 0 && c.wantsRefresh.Swap(false) {
 			c.publish() // flush earlier changes
 			c.cfg.News(feed.Update{State: c.state, Now: c.Now(), Jump: true})
 		}

@@ -97,7 +97,7 @@ func TestAClientNeverGoesBack(t *testing.T) {
 		behind := members[1].next()
 		done := make(chan struct{})
 		defer close(done)
-		go behind.beatUntil(done, cluster.Beat{Current: true, Index: 7})
+		go behind.beatUntil(done, cluster.Beat{Index: 7})
 		behind.Send(commit(t, 6, pass(1)), commit(t, 7, pass(2)))
 		w.UntilContact("a member that is behind is not current", isLost)
 		again := members[0].next() // the client has left the stale member

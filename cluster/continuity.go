@@ -17,9 +17,18 @@ import (
 // and tells each member. If a lone voter lacks that progress, the client holds the member's state
 // back instead of showing it, and sends the member no commands.
 //
+// A member that is still catching up has an older state too, and a follower may call itself current
+// while it lags by a heartbeat. So within an incarnation the client gives up anything that it has
+// shown only for a member that has "settled": it has called itself current for settledBeats
+// heartbeats in a row.
+//
 // A member is "current" if it is up to date and in contact with a leader. Two logs have "forked" if
 // they have different entries at the same index. An incarnation is the office's history from one
 // rescue or restore to the next.
+
+// settledBeats is how many heartbeats take isolationTimeout. They are counted instead of timed,
+// because a loaded computer may deliver one heartbeat seconds late.
+const settledBeats = int(isolationTimeout / BeatEvery)
 
 var errOldCopy = errors.New("the member votes alone, and lacks what several voters had")
 
@@ -32,7 +41,8 @@ type continuity struct {
 
 	// These fields describe the present connection.
 	resumedAt    uint64      // the index after which the client asked for the log
-	heldBack     *replica    // the member's state, unpublished while it lacks the backed progress
+	currentBeats int         // how many heartbeats in a row have called the member current
+	heldBack     *replica    // the member's state, unpublished while it lacks what the client has had
 	withheldConn *Connection // the connection, until commands may use it
 }
 
@@ -79,11 +89,12 @@ func (c *Client) resume(conn *Connection) error {
 	// finds a current member.
 	c.unconfirmed = c.unconfirmed || c.forked
 	c.forked = false
-	if c.unconfirmed {
-		c.index = 0
-	}
 
 	c.resumedAt = c.index
+	if c.unconfirmed {
+		c.resumedAt = 0
+	}
+	c.currentBeats = 0
 	c.heldBack = nil
 	c.withheldConn = conn
 
@@ -92,7 +103,7 @@ func (c *Client) resume(conn *Connection) error {
 		CopyTime: c.state.Queue.Now,
 		Backed:   c.backed,
 	}
-	if err := conn.Send(resumeFrame(c.index, body)); err != nil {
+	if err := conn.Send(resumeFrame(c.resumedAt, body)); err != nil {
 		return err
 	}
 
@@ -117,11 +128,18 @@ func (c *Client) releaseCommands() {
 func (c *Client) judgeMember(b Beat) (current bool) {
 	votesAlone := b.Voters == 1
 
-	// Adopt a state that was held back if several voters agree on it, since it is then the office's
-	// real state. Also adopt it if the entries that have arrived since have filled the gap.
+	if b.Current {
+		c.currentBeats++
+	} else {
+		c.currentBeats = 0
+	}
+
+	// Adopt a state that was held back once the entries that have arrived since have filled the gap.
+	// If the member has settled without them, the office has really lost them. But a lone voter
+	// cannot speak for what several voters had.
 	if held := c.heldBack; held != nil {
-		speaksForSeveral := b.Current && !votesAlone
-		if speaksForSeveral || !held.lacks(c.backed) {
+		isLossReal := c.hasMemberSettled() && (!votesAlone || !held.lacks(c.backed))
+		if isLossReal || !c.wouldGoBackTo(held) {
 			c.adopt(*held)
 		}
 	}
@@ -151,21 +169,29 @@ func (c *Client) judgeMember(b Beat) (current bool) {
 	c.beforeJump = Progress{}
 	c.unconfirmed = false
 
-	// Earlier releases report zero voters, so their states never count as backed.
 	if b.Voters > 1 {
 		c.backed = c.progress()
 	}
 	return true
 }
 
+// hasMemberSettled reports whether the member has been current for long enough to have every entry
+// that the office had when the client connected.
+func (c *Client) hasMemberSettled() bool { return c.currentBeats >= settledBeats }
+
+// wouldGoBackTo reports whether r lacks something that the client shows, or that several voters had.
+func (c *Client) wouldGoBackTo(r *replica) bool { return r.lacks(c.progress()) || r.lacks(c.backed) }
+
 // reasonToLeave returns why the client leaves a member that it has not regarded as current for
-// isolationTimeout, or nil if the client stays because it knows no other member. It may set
-// c.forked, so that the next connection asks for the whole state.
+// isolationTimeout, or nil if the client stays because the member may still catch up, or because it
+// knows no other. It may set c.forked, so that the next connection asks for the whole state.
 func (c *Client) reasonToLeave(b Beat) error {
 	switch {
+	case b.Current && !c.hasMemberSettled():
+		return nil
 	case b.Current && c.heldBack != nil:
 		return errOldCopy
-	case b.Current && b.Voters > 0:
+	case b.Current:
 		// The member is current, yet stays behind the client. Only its whole state can show which
 		// of the two logs is old.
 		c.forked = true

@@ -22,15 +22,15 @@ type replica struct {
 }
 
 // loadState reads a whole state that a member has sent, and adopts it. index is the last entry of
-// the log in that state. loadState rejects a state that is behind the client's, or from an older
-// incarnation, that is, from before the latest rescue or restore.
+// the log in that state. loadState rejects a state that is older than the client asked for, or from
+// an older incarnation, that is, from before the latest rescue or restore.
 //
-// c.backed is how far the office had come when the client last saw it on several disks. A state
-// that lacks this progress may come from an old copy of a disk. It is held back, unpublished, until
-// judgeMember decides at a heartbeat.
+// A state of the same incarnation that would take the client back may come from a member that is
+// catching up, or from an old copy of a disk. It is held back, unpublished, until judgeMember
+// decides at a heartbeat.
 func (c *Client) loadState(index uint64, encoded io.Reader) error {
-	if index < c.index {
-		return fmt.Errorf("the member's state %d lies before %d", index, c.index)
+	if index < c.resumedAt {
+		return fmt.Errorf("the member's state %d lies before %d", index, c.resumedAt)
 	}
 
 	state, err := wire.ReadState(encoded)
@@ -48,7 +48,7 @@ func (c *Client) loadState(index uint64, encoded io.Reader) error {
 
 	c.lastCurrent = time.Now() // a large state takes long, which is no sign of isolation
 	loaded := replica{state: state, incarnation: incarnation, index: index}
-	if incarnation.Compare(c.incarnation) == 0 && loaded.lacks(c.backed) {
+	if incarnation.Compare(c.incarnation) == 0 && c.wouldGoBackTo(&loaded) {
 		c.heldBack = &loaded
 		return nil
 	}

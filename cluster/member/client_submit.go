@@ -184,9 +184,9 @@ func (client *clientConn) canServe() bool {
 // whether this member's state is up to date (Current). If it is not, other fields say why.
 func (client *clientConn) beatFrame() cluster.Frame {
 	m := client.m
-	index, _ := m.fsm.applied()
 	leader, _ := m.leader()
 	verdict := m.standing()
+	index, _ := m.fsm.applied() // after the verdict, so that "current" never comes with an index from before
 
 	// IsKnown means that the office's time has been set since the start, by a leader or by
 	// comparing clocks. IsBacked means that it comes from a staff computer's clock, or from a clock
