@@ -14,13 +14,8 @@ import (
 // configuration, and its Revision is zero until the office has one. The plan's calendar has
 // entries, such as special hours or a closure, that override the usual hours.
 
-const (
-	// openEarlyBy is how long before the first tickets the day is opened, so that clerks can sign in.
-	openEarlyBy = 20 * time.Minute
-
-	// maxOvertime is how much longer the day stays open while visitors are still there.
-	maxOvertime = 2 * time.Hour
-)
+// openEarlyBy is how long before the first tickets the day is opened, so that clerks can sign in.
+const openEarlyBy = 20 * time.Minute
 
 // dayDuty returns the command, if any, that opens or closes the business day according to the plan,
 // or adjusts its hours to a new plan. A day that staff closed early stays closed. A day that they
@@ -58,7 +53,7 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	if d := s.Day; d.Date == today {
 		// The day was closed because its hours seemed over (Over), yet they are not: the clock was
 		// fast. It is opened again, unless its tickets have already moved to the history (Sealed).
-		if d.Over && !d.Sealed && queue.At(now) < d.Closes {
+		if d.Over && !d.Sealed && s.WasClosedTooSoon(d, queue.At(now)) {
 			return d.Again()
 		}
 		return s.FollowCalendar(queue.At(now), zone)
@@ -126,13 +121,14 @@ func hasVisitors(s *queue.State) (found bool) {
 }
 
 // closeDuty returns the command that closes the day, or nil until the plan's grace period after
-// closing time is over. Visitors who are still there put that off by up to maxOvertime.
+// closing time is over. Visitors who are still there put that off until the overtime ends, and so
+// does a date that may yet be corrected.
 func closeDuty(s *queue.State, now time.Time, today string) queue.Command {
 	graceEnds := s.Day.Closes.Time().Add(s.Plan.Rules.Grace())
-	if now.Before(graceEnds) {
+	if now.Before(graceEnds) || s.AwaitsCorrection(queue.At(now)) {
 		return nil
 	}
-	if hasVisitors(s) && now.Before(graceEnds.Add(maxOvertime)) {
+	if hasVisitors(s) && queue.At(now) < s.OvertimeEnds(s.Day) {
 		return nil
 	}
 	return s.ClosingOn(today)

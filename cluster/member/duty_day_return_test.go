@@ -337,13 +337,16 @@ func TestACorrectedClockBringsBackWhatItHadEnded(t *testing.T) {
 	}
 }
 
-func TestADayReturnsOnlyWithinItsHours(t *testing.T) {
+func TestADayDoesNotReturnAfterItsOvertime(t *testing.T) {
 	o := newLedOffice(t)
 	o.setClock(november(23, 15, 0))
 	o.take("id-card")
 	o.setClock(o.clock.Add(14 * fullDay))
-	o.runUntil(o.clock.Add(65 * time.Minute))
+	o.runUntil(o.clock.Add(4 * time.Hour))
 	o.setClock(o.clock.Add(-14 * fullDay))
+	if day := o.Queue.Day; day.Date == "2026-11-23" {
+		t.Errorf("Monday has returned at 19:00: %+v", day)
+	}
 
 	o.runUntil(november(24, 9, 0))
 	o.wantQueue("2026-11-24")

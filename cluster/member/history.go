@@ -14,6 +14,7 @@ import (
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"
+	"okienko/office/queue"
 )
 
 // A finished business day is sealed: it moves from the state into a file, which keeps the state
@@ -85,6 +86,9 @@ func sealDuty(s *office.State, now time.Time, zone *time.Location) office.Comman
 	closed := past.Day.Closed.Time()
 	wasClosedLate := calendar.DateOf(closed, zone).String() > past.Day.Date
 	if wasClosedLate && now.Sub(closed) < 24*time.Hour {
+		return nil
+	}
+	if past.Day.Expired && now.Sub(closed) < queue.CorrectionTime { // a wrong clock may have jumped to just before midnight
 		return nil
 	}
 

@@ -110,6 +110,7 @@ func (s *State) AheadSince(to Moment) (Moment, bool) {
 // been corrected.
 func (s *State) TurnBack(to Moment) {
 	ahead := s.Now.Since(to)
+	s.noteSetBack(to)
 
 	// Drop the latest jumps until one explains the error, and shorten that jump by the error.
 	for n := len(s.ClockJumps) - 1; n >= 0; n-- {

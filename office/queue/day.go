@@ -3,6 +3,7 @@ package queue
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office/calendar"
 	"okienko/office/feature"
@@ -42,6 +43,25 @@ type Day struct {
 	Former     *FormerDay `json:"former,omitempty"`      // set if it had a later date before; never modified in place
 	EndedNeeds []Need     `json:"ended_needs,omitempty"` // needs that were taken off ended tickets, for the day's totals
 	Forgone    Interval   `json:"forgone,omitzero"`      // the hours that the day before lost because staff closed it early
+
+	// Expired is set if the day was closed after even its overtime had run out, which only a clock
+	// does. From feature.CorrectedDates.
+	Expired bool `json:"expired,omitempty"`
+}
+
+// maxOvertime is how much longer than its grace period a day stays open while visitors are still
+// there.
+const maxOvertime = 2 * time.Hour
+
+// OvertimeEnds returns when the leader closes a day even if visitors are still there.
+func (s *State) OvertimeEnds(day Day) Moment {
+	return day.Closes.Add(s.Plan.Rules.Grace() + maxOvertime)
+}
+
+// WasClosedTooSoon reports whether a day that seemed over at its close might still be open now, so
+// that the clock must have been wrong.
+func (s *State) WasClosedTooSoon(day Day, now Moment) bool {
+	return now < day.Closes || day.Expired && now < s.OvertimeEnds(day)
 }
 
 // OpenDay opens the business day of a date. Because a day can be closed by mistake, it can also
@@ -321,6 +341,7 @@ func (s *State) clearDay(wasCutShort bool) {
 	s.Attended = nil
 	s.Arranged = Arrangement{}
 	s.Expected = nil
+	s.SetBacks = nil
 
 	// These records go with the day that ends. If it was sealed already, or there was none, they
 	// stay for the new day.
@@ -364,6 +385,7 @@ func (s *State) closeDay(at Moment) []Event {
 		s.Day.Closed = at
 		s.Day.Over = at >= s.Day.Closes
 	}
+	s.Day.Expired = s.AtLevel(feature.CorrectedDates) && at >= s.OvertimeEnds(s.Day)
 
 	if !s.Day.Over { // closing early overrules the calendar entries made so far
 		s.Day.Amended = nil

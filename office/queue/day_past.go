@@ -1,6 +1,10 @@
 package queue
 
-import "slices"
+import (
+	"slices"
+
+	"okienko/office/feature"
+)
 
 // A day that is over stays in the state until it is sealed, which means that its file in the
 // history has been written and is final. If the next day opens first, the old day waits in
@@ -42,8 +46,8 @@ func (s *State) Today() PastDay {
 	return day
 }
 
-// archiveDay saves the current day in s.Past before its tickets are removed, unless it is sealed or
-// empty.
+// archiveDay saves the current day in s.Past before its tickets are removed, unless it is sealed, or
+// is empty and cannot return.
 func (s *State) archiveDay() {
 	if !s.KeepsPast || s.Day.Sealed || s.Day.Date == "" {
 		return
@@ -56,7 +60,9 @@ func (s *State) archiveDay() {
 		day.Stops = slices.DeleteFunc(slices.Clone(s.Stops), func(stop Stop) bool { return stop.Until != 0 })
 		day.Messages = slices.DeleteFunc(slices.Clone(s.Messages), func(m Message) bool { return m.Until != 0 })
 	}
-	if len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
+
+	mayReturn := day.Day.BrokeOff != 0 && s.AtLevel(feature.CorrectedDates)
+	if mayReturn || len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
 		s.Past = append(s.Past, day)
 	}
 }

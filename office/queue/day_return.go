@@ -15,7 +15,8 @@ import (
 // false days that were opened meanwhile.
 //
 // A clock that is set back is the mirror image. The current day then merely gets the earlier date,
-// since its own may be the false one. Day.Former records its own date, in case that comes back.
+// since its own may be the false one. Day.Former records its own date, in case that comes back
+// after hours. For a date that comes back sooner, see day_setback.go.
 
 // FormerDay is what a day was before a clock that was set back gave it an earlier date.
 type FormerDay struct {
@@ -47,14 +48,19 @@ func (s *State) closeOn(today string, at Moment) []Event {
 	}
 
 	for _, jump := range s.RecentClockJumps {
-		if jump.From < s.Day.Closes && s.Day.Closes <= jump.To {
+		passesClosing := jump.From < s.Day.Closes && s.Day.Closes <= jump.To
+		leavesOvertime := s.AtLevel(feature.CorrectedDates) && s.Day.BrokeOff == 0 && s.Day.Closes <= jump.From
+		if passesClosing || leavesOvertime {
 			s.Day.BrokeOff = jump.From
 		}
 	}
 
-	if s.isBackAtFormerDate(today, at) {
-		s.takeFormerDate()
-	} else {
+	switch corrected := s.correctedSetBack(today); {
+	case corrected >= 0:
+		s.undoSetBacks(corrected)
+	case s.isBackAtFormerDate(today, at):
+		s.takeDate(*s.Day.Former)
+	default:
 		s.anonymiseEndedNeeds()
 	}
 	return events
@@ -72,13 +78,14 @@ func (s *State) isBackAtFormerDate(today string, at Moment) bool {
 	return isReached && s.wasCutShort(former.Hours.Opens, at)
 }
 
-// takeFormerDate gives a closed day its former date and hours again. Like any day that a clock has
+// takeDate gives a closed day its former date and hours again. Like any day that a clock has
 // closed, it is reopened by the leader if those hours are not over.
-func (s *State) takeFormerDate() {
-	day := s.Day.Former.Hours.Day()
+func (s *State) takeDate(former FormerDay) {
+	day := former.Hours.Day()
 	day.Open = false
-	day.Over = s.Day.Former.Open
-	day.Sealed = s.Day.Former.Sealed
+	day.Over = former.Open
+	day.Expired = former.Open && s.Day.Expired
+	day.Sealed = former.Sealed
 	day.Closed = s.Day.Closed
 	day.Carried = s.Day.Carried
 	day.EndedNeeds = s.Day.EndedNeeds
@@ -121,7 +128,7 @@ func (s *State) wasCutShort(nextOpens, at Moment) bool {
 		return false
 	}
 
-	skipped := day.Closes.Since(max(day.BrokeOff, day.Opens)) + max(0, at.Since(nextOpens))
+	skipped := max(0, day.Closes.Since(max(day.BrokeOff, day.Opens))) + max(0, at.Since(nextOpens))
 	if slices.ContainsFunc(s.Tickets, func(t Ticket) bool { return t.AtClose }) {
 		return skipped > time.Hour
 	}
@@ -153,7 +160,7 @@ func (s *State) mayReturn(n number) bool {
 }
 
 // Returning returns the command that brings back the day of a date, or false if that day was not set
-// aside or now is not within its hours.
+// aside or would be over by now.
 func (s *State) Returning(date string, now Moment) (OpenDay, bool) {
 	i := s.returningIndex(date, now)
 	if i < 0 {
@@ -171,13 +178,14 @@ func (s *State) returningIndex(date string, now Moment) int {
 	return slices.IndexFunc(s.Past, func(past PastDay) bool {
 		day := past.Day
 		wasSetAside := day.Date == date && date < s.Day.Date && day.BrokeOff != 0
-		return wasSetAside && now < day.Closes && min(now, day.Closed) >= day.BrokeOff.Add(-returnTolerance)
+		return wasSetAside && s.WasClosedTooSoon(day, now) && min(now, day.Closed) >= day.BrokeOff.Add(-returnTolerance)
 	})
 }
 
 // bringBack makes s.Past[i] the current day again, and lets all later days join it. The caller
 // reopens it.
 func (s *State) bringBack(i int, at Moment) {
+	s.noteReturn(s.Past[i])
 	s.endAttendances(at)
 	for j := range s.Tickets[:s.Day.Carried] {
 		s.Tickets[j].Nights = max(0, s.Tickets[j].Nights-1) // that night has not been

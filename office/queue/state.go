@@ -63,7 +63,8 @@ type State struct {
 	// clock is set back, the time that never really passed is taken out of them.
 	RecentClockJumps []ClockJump `json:"recent_leaps,omitempty"`
 
-	Overtaken Overtaken `json:"overtaken,omitzero"` // what a corrected clock brings back
+	Overtaken Overtaken `json:"overtaken,omitzero"`  // what a corrected clock brings back
+	SetBacks  []SetBack `json:"set_backs,omitempty"` // the latest steps back of log time during this business day, oldest first
 
 	PhoneCodes []ShownCode `json:"phone_codes,omitempty"` // the QR codes that displays show for tickets by phone, newest first
 	Visitors   []Visitor   `json:"visitors,omitempty"`    // the IP addresses that have taken tickets by phone today
