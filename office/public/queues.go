@@ -301,9 +301,6 @@ func (r serviceReading) withForecast(f *forecast.Forecast, at queue.Moment) Offe
 	if o.Status == Open || o.PriorityOnly || r.ahead > 0 {
 		expected := r.forecast(f)
 		o.Risk = r.staffing.risk(latestCall(expected.Range, at), at)
-		if o.Status != Open && r.ahead > 0 && f.At != 0 {
-			o.Last = r.staffing.wait(expected, f.At)
-		}
 	}
 	return o
 }
@@ -379,7 +376,6 @@ func (o Offer) merge(other Offer) Offer {
 	opensThen := func(o Offer) bool { return o.BeforeOpening && o.Back == back }
 	beforeOpening := opensThen(o) || opensThen(other)
 	risk := o.Risk.merge(other.Risk)
-	lastWait := o.Last.merge(other.Last)
 	hasFreeDesk := func(o Offer) bool { return o.Staffed && !o.Busy }
 	busy := staffed && !hasFreeDesk(o) && !hasFreeDesk(other)
 
@@ -406,7 +402,6 @@ func (o Offer) merge(other Offer) Offer {
 	}
 
 	o.Risk = risk
-	o.Last = lastWait
 	o.Busy = busy
 	if risk == NotToday && staffed { // "not today" is too strong while a desk of the department calls
 		o.Risk = MayNotReach

@@ -85,10 +85,8 @@ func residentsLine(w part.Env) string {
 			continue // her absence changes nothing there
 		}
 
-		// Clear the waits, so that the texts leave them out. They are unknown anyway, without a
-		// forecast.
+		// Clear the wait, so that the texts leave it out. It is unknown anyway, without a forecast.
 		answer.Wait = public.Wait{}
-		answer.Last = public.Wait{}
 		inHall := queuetext.HallSummary(answer, w.Lang, w.Zone)
 		// The hall omits when tickets resume if the break ends at the same time. The kiosk always says it, so its
 		// sentence is made without the break's end.
