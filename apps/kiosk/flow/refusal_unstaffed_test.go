@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
@@ -57,7 +58,7 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 		}
 		s := k.Screen()
 		wait, _ := s.Item("wait")
-		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || len(wait.Detail) != 2 || wait.Detail[1].Key != "kiosk.take_anyway" {
+		if !wait.Label.Empty() || len(wait.Detail) != 1 || i18n.Localize("pl", wait.Detail[0]) != "Nikt teraz nie przyjmuje. Mimo to weź bilet." {
 			t.Errorf("%v: it says %+v, want that nobody serves, and to take a ticket, since only that tells staff", modes, wait.Detail)
 		}
 		k.Touch("back")

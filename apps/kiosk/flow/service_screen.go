@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/status/printerstate"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/queuetext"
 	"okienko/internal/ui/screen"
@@ -119,6 +120,7 @@ func (f *frame) serviceBlocks(e menuEntry, brief bool) (left, right []block) {
 		sentences,
 		f.roomBlocks(e, width),
 		f.serviceNotices(e, width),
+		f.oneTicketHint(e, width),
 	)
 	if len(e.bring) > 0 {
 		right = append(right, f.fact(screen.Item{
@@ -156,6 +158,7 @@ func (f *frame) pagedServiceBlocks(e menuEntry) (facts, controls []block) {
 		f.furtherBlocks(e, width),
 		f.roomBlocks(e, width),
 		f.serviceNotices(e, width),
+		f.oneTicketHint(e, width),
 	)
 
 	for i, thing := range localizeNames(e.bring, f.model.session.lang) {
@@ -259,6 +262,24 @@ func (f *frame) roomBlocks(e menuEntry, width float32) []block {
 	return []block{f.whereBlock(where, width)}
 }
 
+// idOneTicket identifies the item of oneTicketHint.
+const idOneTicket = "one-ticket"
+
+// advisesOneTicket reports whether a service's page says that one ticket is enough. A resident who
+// took one for each service would miss a call while she sat at the other desk.
+func (m Model) advisesOneTicket(e menuEntry) bool {
+	return len(m.snapshot.plan.Services) > 1 && !m.checkIn.isDue() && !e.priorityOnly
+}
+
+// oneTicketHint returns the block that says that one ticket is enough, if the page says so.
+func (f *frame) oneTicketHint(e menuEntry, width float32) []block {
+	if !f.model.advisesOneTicket(e) {
+		return nil
+	}
+	it := screen.Item{ID: idOneTicket, Glyph: "ticket", Minor: true, Detail: []phrase.Text{phrase.T("kiosk.one_ticket")}}
+	return []block{f.fact(it, width)}
+}
+
 func (f *frame) whereBlock(where []phrase.Text, width float32) block {
 	return f.fact(screen.Item{ID: "where", Glyph: "door", Minor: true, Label: phrase.T("kiosk.where"), Detail: where}, width)
 }
@@ -291,7 +312,7 @@ func (f *frame) waitBlock(e menuEntry, width float32) block {
 	// Nobody serves now. Only a ticket tells staff that somebody has come, so the resident is urged
 	// to take one, unless there is a risk of not being served.
 	if a.Unattended() && a.Risk == "" {
-		it.Detail = slices.Insert(it.Detail, 1, phrase.T("kiosk.take_anyway"))
+		it.Detail[0] = phrase.T("kiosk.take_anyway", "Why", i18n.Localize(f.model.session.lang, it.Detail[0]))
 	}
 	if !a.Advice.Given() || !f.grid.landscape { // advice is too long for large words in half the width
 		it.Value = Leading

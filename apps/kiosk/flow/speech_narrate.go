@@ -181,10 +181,14 @@ func (s *script) wholeScreen() {
 			e, _ := s.model.service()
 			if s.model.session.part == 0 { // the office's sentences precede the button, or the listener would take the ticket without them
 				s.say(officeTexts(s.lang, s.model.sentencesOf(e, s.model.now)...)...)
+				if s.model.advisesOneTicket(e) {
+					s.say(phrase.T("kiosk.one_ticket"))
+				}
 			}
 			s.say(focus.Label, phrase.T("speech.button"))
 			s.nameHiddenControls()
 		case focusComesFirst && s.model.session.part == 0 && strings.HasPrefix(it.ID, sentencePrefix): // said after the heading
+		case focusComesFirst && it.ID == idOneTicket: // said after the heading
 		case it.Label.Key == "kiosk.question" && s.model.cue.welcome: // the welcome has said what to do
 		case strings.HasPrefix(it.ID, calendarNoticePrefix) && s.screen.Name == string(pageStart): // buildingNotices says it last
 		case it.ID == idUrgent: // it follows the focus, so that a ticket takes no longer

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
@@ -501,7 +502,7 @@ func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 			got, want = k.Prints[0].Printout.Wait[0], "answer.whole.nobody_serves"
 		}
 		seen++
-		if got.Key != want {
+		if !strings.HasPrefix(i18n.Localize("pl", got), i18n.Localize("pl", phrase.T(want))) {
 			t.Errorf("%s says %+v", scene.Name, got)
 		}
 	}

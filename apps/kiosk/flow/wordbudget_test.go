@@ -28,7 +28,7 @@ func wordCount(k *kiosktest.Kiosk) (n int) {
 }
 
 func TestFewWordsLeadToATicket(t *testing.T) {
-	for lang, budget := range map[string][3]int{"pl": {46, 37, 9}, "en": {45, 47, 9}, "uk": {40, 37, 9}} {
+	for lang, budget := range map[string][3]int{"pl": {46, 43, 9}, "en": {45, 54, 9}, "uk": {40, 43, 9}} {
 		k := newKiosk()
 		k.Touch("lang:" + lang)
 		for i, next := range []string{"tile:0", "take", "done"} {
