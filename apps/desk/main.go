@@ -15,6 +15,7 @@ import (
 	"crypto/rand"
 	_ "embed"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -235,7 +236,28 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 
 	a.Run()
 	cancel() // before closing the connection, which takes a moment
+	d.reportClosed(s)
 	d.notifier.wait()
+}
+
+// lastHeartbeatTimeout is how long a closed window's program waits for the office before it exits.
+const lastHeartbeatTimeout = 2 * time.Second
+
+// reportClosed tells the office that the desk has no window any more, unless the program is only
+// restarting.
+func (d *desk) reportClosed(s *appshell.Shell) {
+	var last flow.Model
+	d.loop.Read(func(m flow.Model) { last = m })
+	heartbeat, ok := last.LastHeartbeat()
+	if !ok || s.MustRestart() {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), lastHeartbeatTimeout)
+	defer cancel()
+	if _, err := d.link.Client().Do(ctx, heartbeat); err != nil {
+		s.Log.Info("the office has not heard that the window is closed", "error", err)
+	}
 }
 
 func (d *desk) onNotificationClicked() {

@@ -9,6 +9,8 @@ import (
 	. "okienko/apps/desk/flow/action"
 	"okienko/apps/desk/flow/seating"
 	"okienko/internal/status/feed"
+	"okienko/office"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -108,5 +110,45 @@ func TestAWindowStaysWhenTheDeskWasNotLeft(t *testing.T) {
 	wantStatus(t, d, "Brak odpowiedzi")
 	if closesWindow(d) {
 		t.Error("the window closes, and the desk was not left")
+	}
+}
+
+func TestAWindowThatClosesSilencesItsDesk(t *testing.T) {
+	for name, c := range map[string]struct {
+		prepare func(*desktest.Desk)
+		want    bool
+	}{
+		"only closed": {func(d *desktest.Desk) { d.Send(CloseRequested{}); d.Press(CloseOnly) }, true},
+		"locked":      {func(d *desktest.Desk) { d.Press(Lock) }, true},
+		"left":        {func(d *desktest.Desk) { d.Send(CloseRequested{}); d.Press(Accept) }, false},
+		"cut off":     {func(d *desktest.Desk) { d.Disconnect(0) }, false},
+		"older office": {func(d *desktest.Desk) {
+			d.Office.Machines.Level = feature.ClosedWindows - 1
+			d.Do(queue.PassTime{})
+		}, false},
+	} {
+		d := workingWithPINs()
+		d.Office.Machines.Level = office.Level
+		d.Do(queue.PassTime{})
+		c.prepare(d)
+
+		heartbeat, sends := d.Model.LastHeartbeat()
+		if sends != c.want {
+			t.Fatalf("%s: it sends a last heartbeat: %t, want %t", name, sends, c.want)
+		}
+		if !sends {
+			continue
+		}
+
+		d.Do(heartbeat)
+		if desk, _ := d.Office.Queue.Desk("d1"); !desk.There() {
+			t.Errorf("%s: a window on another computer has silenced the desk", name)
+		}
+
+		d.InFlight = append(d.InFlight, feed.Send{Command: heartbeat})
+		d.AnswerPending()
+		if desk, _ := d.Office.Queue.Desk("d1"); !desk.Taken() || desk.There() {
+			t.Errorf("%s: the desk is %+v, want it taken and silent", name, desk)
+		}
 	}
 }

@@ -150,8 +150,7 @@ func (m *Model) fillWorkingScreen(s *viewmodel.Screen) {
 		s.Footnote = m.lists.Footnote(w)
 		return
 	}
-	s.WaitTitle = phrase.T("desk.taken_now")
-	s.Wait = m.walkin.ExpectedWait(w)
+	s.WaitTitle, s.Wait = m.walkin.ExpectedWait(w)
 	s.Overrun = m.walkin.Overrun(w)
 }
 

@@ -26,7 +26,7 @@ func listeningToCard(t *testing.T) listener {
 
 func TestACardByEar(t *testing.T) {
 	l := listeningToCard(t)
-	if all := l.hears("A002", "This person is told", "Call this person, key 1"); strings.Contains(all, "Priority") {
+	if all := l.hears("A002", "This person is told", "Call now, key 1"); strings.Contains(all, "Priority") {
 		t.Errorf("the card opens with %q, want no fields", all)
 	}
 	l.reaches("service")

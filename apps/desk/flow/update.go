@@ -63,6 +63,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	}
 	intents = append(intents, m.appointments.Sync(w)...)
 	m.walkin.RefreshForecast(w)
+	m.walkin.AddSentWait(w)
 	m.restart.Sync(w)
 	m.lists.Sync(w)
 	intents = append(intents, m.lists.SyncSearch(w)...)

@@ -34,9 +34,11 @@ func TestTheClerkIsToldWhereAResidentGoesBack(t *testing.T) {
 		}
 		want := "C001 is finished."
 		if comesBack {
-			want = "C001 goes back, and will be called: " + where + "."
+			want = "C001 goes back, and will be called: " + where + ". Wait: at once."
 		}
+		d.MakesForecasts = true
 		d.Press(Finish)
+		d.Wait(time.Second)
 		if got := english(d.Screen().StatusLine.Text); got != want {
 			t.Errorf("the line says %q, want %q", got, want)
 		}

@@ -4,10 +4,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	. "okienko/apps/desk/flow/action"
+	"okienko/internal/text/phrase"
+	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -82,5 +85,27 @@ func TestAMatterThatOnlySheServesSaysSo(t *testing.T) {
 	typeText(d, "dowód")
 	if got := english(frontScreen(d).Choices[0].End); got != "only you now" {
 		t.Errorf("the row says %q, want \"only you now\"", got)
+	}
+}
+
+func TestATicketSentToAColleagueOnABreakWaitsForHim(t *testing.T) {
+	d := besideJan()
+	d.MakesForecasts = true
+	d.Do(queue.BeginBreak{Desk: "d2", What: queue.Rest, Until: d.Now.Add(20 * time.Minute)})
+	d.Press(Transfer)
+	typeText(d, "Jan Nowak")
+	d.Press(Accept)
+	d.Wait(time.Second)
+
+	ticket, _ := d.Office.Queue.Ticket(firstCalled(d))
+	if slices.ContainsFunc(d.Office.Queue.InOrder("d1", d.Now), func(other queue.Ticket) bool { return other.ID == ticket.ID }) {
+		t.Errorf("%s is offered to its sender", ticket.Number())
+	}
+
+	f := forecast.Of(&d.Office.Queue, d.Office.Queue.Now)
+	own, _ := f.Ticket(ticket.ID)
+	want := "Wait: " + english(phrase.WaitLimit(own.To)) + "."
+	if got := english(d.Screen().StatusLine.Text); own.To < 20 || !strings.Contains(got, "break until") || !strings.HasSuffix(got, want) {
+		t.Errorf("the line says %q, want the break and %q", got, want)
 	}
 }

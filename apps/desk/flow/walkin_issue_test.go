@@ -117,12 +117,16 @@ func TestATicketWithClassNeedsAndPaper(t *testing.T) {
 	if d.Screen().Issued.Number != ticket.Number() {
 		t.Error("the number is not shown")
 	}
+	wantStatus(t, d, "Bilet wydrukuje: "+d.Office.Queue.Plan.Kiosks[0].Name.Main())
 	d.Press(WalkIn) // printing stays on until it is turned off
 	d.Press(TogglePrinting)
 	typeText(d, "meld")
 	d.Press(Accept)
 	if newestTicket(d).Print.State != queue.NoPaper {
 		t.Error("the ticket is printed although paper is off")
+	}
+	if got := d.Screen().StatusLine.Text.Key; got != "desk.tell" {
+		t.Errorf("without paper the line is %s, want desk.tell", got)
 	}
 	d.Press(TogglePrinting)
 	if newestTicket(d).Print.State != queue.PrintQueued || d.Screen().Issued.Number != newestTicket(d).Number() {

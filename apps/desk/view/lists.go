@@ -185,6 +185,9 @@ func waitText(s viewmodel.Screen) string {
 	if !s.Overrun.Empty() || s.Wait.Empty() {
 		return localize(s, s.Overrun)
 	}
+	if s.WaitTitle.Empty() {
+		return capitalize(localize(s, s.Wait))
+	}
 	return localize(s, s.WaitTitle) + ": " + localize(s, s.Wait)
 }
 

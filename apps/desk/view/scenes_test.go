@@ -152,6 +152,20 @@ func scenes() map[string]func() *desktest.Desk {
 	return all
 }
 
+// sentToBreak returns a desk that has just sent its ticket to a colleague who is on a break.
+func sentToBreak(lang string) *desktest.Desk {
+	d := pressed(busy(), Next, Arrived)
+	d.Send(LanguageChosen{Lang: lang})
+	d.MakesForecasts = true
+	d.Do(queue.BeginBreak{Desk: "d2", What: queue.Rest, Until: d.Now.Add(10 * time.Minute)})
+
+	d.Press(Transfer)
+	d.Send(FieldChanged{Text: "Jan Nowak"})
+	d.Press(Accept)
+	d.Wait(time.Second)
+	return d
+}
+
 func queueScenes() map[string]func() *desktest.Desk {
 	return map[string]func() *desktest.Desk{
 		"sign-in": func() *desktest.Desk {
@@ -286,6 +300,11 @@ func queueScenes() map[string]func() *desktest.Desk {
 			return pressed(d, MessageLanguage)
 		},
 		"given": func() *desktest.Desk { return pressed(moved(pressed(busy(), Next, Arrived, WalkIn), 1), Accept) },
+		"given-on-paper": func() *desktest.Desk {
+			return pressed(moved(pressed(busy(), Next, Arrived, WalkIn, TogglePrinting), 1), Accept)
+		},
+		"sent":    func() *desktest.Desk { return sentToBreak("pl") },
+		"sent-uk": func() *desktest.Desk { return sentToBreak("uk") },
 		"message": func() *desktest.Desk {
 			d := busy()
 			d.Do(queue.ShowMessage{Hall: "h", Text: plan.Names{PL: "Kasa czynna do 14:00"}, Until: d.Now.Add(time.Hour)})
@@ -844,6 +863,9 @@ var shots = []shot{
 	{"walk-in-uk-200-percent", "walk-in", "uk", 880, 480},
 	{"given-pl", "given", "pl", 1100, 720},
 	{"given-en", "given", "en", 1100, 720},
+	{"given-on-paper-en-small", "given-on-paper", "en", 900, 600},
+	{"sent-pl", "sent", "pl", 1100, 720},
+	{"sent-uk-200-percent", "sent-uk", "uk", 880, 480},
 	{"given-uk-200-percent", "given", "uk", 880, 480},
 	{"message-pl", "message", "pl", 1100, 720},
 	{"message-en-small", "message", "en", 900, 600},

@@ -126,6 +126,10 @@ func TestAMorningInAnotherProgram(t *testing.T) {
 		o.window.DumpStacks()
 		o.check(errors.New("the hidden bar keeps the program running"))
 	}
+	o.until("the closed window's desk to be silent", func(s *office.State) bool {
+		d, _ := s.Queue.Desk("desk-3")
+		return d.Taken() && !d.There()
+	})
 	o.commands("-alarm", 1)
 }
 

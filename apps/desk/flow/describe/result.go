@@ -18,8 +18,11 @@ import (
 // caused. Results that the window shows prominently anyway, such as a call, get an empty status.
 func Confirmation(w part.Env, done part.SentCommand, events []queue.Event) part.Status {
 	text := resultText(w, done)
+	var sent part.SentTicket
 	for _, e := range events {
 		switch e := e.(type) {
+		case queue.TicketTransferred:
+			sent = part.SentTicket{Ticket: e.Ticket, To: e.To}
 		case queue.TicketAbsent:
 			return absenceStatus(w, e)
 		case queue.HolderCorrected:
@@ -30,9 +33,11 @@ func Confirmation(w part.Env, done part.SentCommand, events []queue.Event) part.
 			if e.To != nil && hasNewTarget { // such a correction is confirmed like a transfer
 				done.Command = queue.TransferTicket{Ticket: e.Ticket, Service: e.To.Service, ToDesk: e.To.Desk, ToPerson: e.To.Person}
 				text = resultText(w, done)
+				sent = part.SentTicket{Ticket: e.Ticket, To: *e.To}
 			}
 		case queue.TicketSentBack:
 			text = SentBackText(w, events)
+			sent = part.SentTicket{Ticket: e.Ticket, To: queue.Sent{Service: e.To.Service, Person: e.To.Person}}
 		case queue.TicketMissed:
 			text = phrase.T("desk.did.missed", "Number", e.Number, "Key", action.Shortcut(action.ListMissed))
 		}
@@ -44,7 +49,10 @@ func Confirmation(w part.Env, done part.SentCommand, events []queue.Event) part.
 	if text.Empty() {
 		return part.Status{}
 	}
-	return w.BriefStatus(text)
+
+	status := w.BriefStatus(text)
+	status.Sent = sent
+	return status
 }
 
 // goneOfferPeriod is how long after an absence the clerk is offered to say that the person has gone.

@@ -40,7 +40,7 @@ func SentBackText(w part.Env, events []queue.Event) phrase.Text {
 func returnTarget(w part.Env, to queue.Return) string {
 	for _, planned := range w.Office.Plan.Desks {
 		if desk, _ := w.Office.Desk(planned.ID); desk.Taken() && desk.Who() == to.Person {
-			return deskDescription(w, planned, to.Service)
+			return deskDescription(w, planned, to.Service) + pauseSuffix(w, destination.Target{Desk: planned.ID})
 		}
 	}
 	return w.ServiceName(to.Service).Literal + roomsSuffix(w, to.Service) + pauseSuffix(w, destination.Target{Service: to.Service})

@@ -21,6 +21,15 @@ type Status struct {
 	// Absent is the ticket whose absence the text confirms, if the clerk may still report that its
 	// holder has gone.
 	Absent queue.TicketID
+
+	// Sent is the transfer that the text confirms, until the ticket's wait has been added to it.
+	Sent SentTicket
+}
+
+// SentTicket is a ticket and the destination to which it has been sent.
+type SentTicket struct {
+	Ticket queue.TicketID
+	To     queue.Sent
 }
 
 // AsksToSignIn reports whether the status says that an action needs a sign-in.

@@ -27,15 +27,20 @@ func runsOutOfTime(w part.Env) bool {
 	return len(order) > 0 && w.Standing(order[len(order)-1]).Risk == public.MayNotReach
 }
 
-// ClosingNotice suggests, shortly before closing, that the clerk promise to serve everybody who still waits.
+// ClosingNotice suggests, around closing time, that the clerk promise to serve everybody who still waits.
 func ClosingNotice(w part.Env) []viewmodel.Notice {
 	if w.Dialog.IsOpen() || w.CallsStopped() || w.InEmergency() || !runsOutOfTime(w) {
 		return nil
 	}
+
+	text := phrase.T("deskstatus.offer_all")
+	if w.Now >= w.ClosingTime(w.Desk().Services...) {
+		text = phrase.T("deskstatus.offer_all_closed")
+	}
 	return []viewmodel.Notice{{
 		Severity:      viewmodel.Info,
 		Glyph:         "clock",
-		Text:          phrase.T("deskstatus.offer_all"),
+		Text:          text,
 		Button:        w.Button(action.DeskStatus),
 		AlwaysVisible: true,
 	}}

@@ -35,12 +35,18 @@ func (m *Model) PublicAnswers(w part.Env) public.Answers {
 	return public.Ask(w.Office, m.forecasts.Forecast(), w.Now)
 }
 
-// ExpectedWait returns what the hall says of this desk's queue.
-func (m *Model) ExpectedWait(w part.Env) phrase.Text {
+// ExpectedWait returns what somebody who came now would find in this desk's queue. The title is
+// empty if the text has no wait.
+func (m *Model) ExpectedWait(w part.Env) (title, text phrase.Text) {
 	if !w.Office.Day.Open {
-		return phrase.Text{}
+		return title, text
 	}
-	return queuetext.JoinParts(w.Lang, queuetext.Summary(m.PublicAnswers(w).AtDesk(w.Desk()), w.Zone)...)
+
+	answer := m.PublicAnswers(w).AtDesk(w.Desk())
+	if answer.Wait.Known {
+		title = phrase.T("desk.taken_now")
+	}
+	return title, queuetext.JoinParts(w.Lang, queuetext.Summary(answer, w.Zone)...)
 }
 
 // Overrun returns a warning if residents are refused ordinary tickets for this desk's department

@@ -11,6 +11,7 @@ import (
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/screen"
 	"okienko/office"
+	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -146,8 +147,19 @@ func issuedLine(w part.Env) viewmodel.StatusLine {
 	line := viewmodel.StatusLine{Text: phrase.T("desk.tell", "Number", JustIssued(w).Number), Items: []screen.Item{done}}
 	if OffersPrinting(w) {
 		line.Items = []screen.Item{w.Button(action.TogglePrinting), done}
+	} else if kiosk, prints := printingKiosk(w); prints {
+		line.Text = phrase.T("desk.tell_paper", "Number", JustIssued(w).Number, "Kiosk", kiosk.Name.In(w.Lang))
 	}
 	return line
+}
+
+// printingKiosk returns the kiosk that prints the ticket just issued here, or false if none does.
+func printingKiosk(w part.Env) (plan.Kiosk, bool) {
+	t, _ := w.Office.Ticket(JustIssued(w).Ticket)
+	if t.Print.State != queue.PrintQueued && t.Print.State != queue.Printed {
+		return plan.Kiosk{}, false
+	}
+	return w.Office.Plan.Kiosk(plan.KioskID(w.PrinterFor("")))
 }
 
 // IssuedPanel returns the panel of the ticket just issued here, or the zero value if none is shown.
