@@ -13,6 +13,8 @@ const (
 	AboutFreeTimes = "free_times"   // see [Client.FreeTimes]
 	AboutBooking   = "booking"      // see [Client.Booking]
 	AboutCode      = "booking_code" // see [Client.FindBooking]
+
+	AboutConfirmation = "confirmation" // see [Client.Confirmation]
 )
 
 // FreeTimes returns the days on which a service can be booked on-line.
@@ -26,6 +28,13 @@ func (c *Client) FreeTimes(ctx context.Context, search booking.Search) (days []b
 func (c *Client) Booking(ctx context.Context, id booking.ID) (view booking.View, err error) {
 	err = c.Ask(ctx, AboutBooking, id, &view)
 	return view, err
+}
+
+// Confirmation returns what the secret in a link to confirm stands for. It may be refused with
+// [booking.UnknownBooking].
+func (c *Client) Confirmation(ctx context.Context, secret string) (found booking.Confirmation, err error) {
+	err = c.Ask(ctx, AboutConfirmation, booking.Digest(secret), &found)
+	return found, err
 }
 
 // CodeQuestion is the argument of [AboutCode].

@@ -22,6 +22,7 @@ const (
 	AboutMailServer  = "mail_server"
 
 	AboutResealContact  = "reseal_contact"
+	AboutNewAddress     = "new_address"
 	AboutWeekNames      = "week_names"
 	AboutNamesToPrint   = "names_to_print"
 	AboutSearchContacts = "search_contacts"
@@ -47,6 +48,20 @@ type CorrectedContact struct {
 func (c *Client) ResealContact(ctx context.Context, id booking.ID, contact booking.Contact) (sealed booking.Sealed, err error) {
 	err = c.askKeyHolder(ctx, AboutResealContact, CorrectedContact{id, contact}, &sealed)
 	return sealed, err
+}
+
+// NewAddress is the argument of [AboutNewAddress].
+type NewAddress struct {
+	Secret booking.BrowserSecret `json:"secret"`
+	Mail   string                `json:"mail,omitempty"` // empty removes the address
+}
+
+// SealNewAddress returns the command that gives an online booking another mail address. The member
+// carries over the rest of the contact, which the asker never sees. It needs
+// feature.ConfirmedAddresses.
+func (c *Client) SealNewAddress(ctx context.Context, q NewAddress) (change booking.ChangeAddress, err error) {
+	err = c.askKeyHolder(ctx, AboutNewAddress, q, &change)
+	return change, err
 }
 
 // MaxNames is the most bookings in one question about surnames.
@@ -112,8 +127,8 @@ type OwnContact struct {
 	Country string     `json:"country,omitempty"` // the calling code of a number without one
 }
 
-// IsOwnContact reports whether the typed number or address was given with the booking. After many
-// wrong guesses it is refused with [TooManyGuesses].
+// IsOwnContact reports whether the typed number or address was given with the booking. An address
+// that nobody has confirmed does not count. After many wrong guesses it is refused with [TooManyGuesses].
 func (c *Client) IsOwnContact(ctx context.Context, q OwnContact) (isOwn bool, err error) {
 	err = c.askKeyHolder(ctx, AboutOwnContact, q, &isOwn)
 	return isOwn, err

@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/mail/ical"
 	"okienko/office/booking"
+	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -26,11 +27,16 @@ type Draft struct {
 	Now      queue.Moment
 
 	CheckInBy queue.Moment // see booking.State.CheckInBy; set for an all-clear
+
+	// HasOldLinks means that the office is below feature.ConfirmedAddresses. The web program may then
+	// know only the links that begin with the token, and a confirmation brings no further mail.
+	HasOldLinks bool
 }
 
 // DraftOf collects what a mail needs from the state.
 func DraftOf(m booking.Mail, s *booking.State, q *queue.State, now queue.Moment) Draft {
 	d := Draft{Kind: m.Kind, Plan: q.Plan, Zone: s.Zone, From: s.Server.From, Now: now}
+	d.HasOldLinks = !q.AtLevel(feature.ConfirmedAddresses)
 
 	// local gives the office's wall clock, in whole minutes, as if it were UTC. So the difference is the zone's offset.
 	offset := d.local(now).Sub(now.Time().Truncate(time.Minute))
@@ -86,9 +92,14 @@ func (d Draft) Compose(to booking.Contact) Message {
 		To:      to.Mail,
 		Lang:    w.lang,
 		Subject: w.subject(),
-		Text:    w.text(),
 		Written: d.Now.Time(),
 	}
+	if d.asksToConfirm() {
+		m.Text = w.unconfirmedText()
+		return w.withLetterhead(m)
+	}
+
+	m.Text = w.text()
 	switch d.Kind {
 	case booking.BookedMail, booking.MovedMail, booking.RestoredMail, booking.RelocatedMail, booking.RoomMail:
 		m.Attachments = append(w.calendarFile(), w.codePicture()...)

@@ -7,7 +7,6 @@ import (
 	"okienko/internal/mail/ical"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/queuetext"
-	"okienko/office/booking"
 	"okienko/office/plan"
 )
 
@@ -32,10 +31,9 @@ func (w writer) isInOtherBuilding() bool {
 	return at.Site != department.Site || at.Address != ""
 }
 
-// building returns the appointment's building. A mail with a link to confirm may reach a stranger. It names no building if the
-// office has several, or if the service has moved to another address: the building could give the service away.
+// building returns the appointment's building, or zero if the mail must not reveal it.
 func (w writer) building() plan.Site {
-	if w.Kind == booking.ConfirmMail && (len(w.Plan.Sites) > 1 || w.venue().Address != "") {
+	if w.hidesBuilding {
 		return plan.Site{}
 	}
 	return w.Plan.Building(w.venue())

@@ -58,6 +58,14 @@ func (w writer) ownLink() string {
 	return w.link(w.to.Token.Page())
 }
 
+// bookAgainLink returns the address of the free times of the booking's service, or "".
+func (w writer) bookAgainLink() string {
+	if len(w.namedServices()) == 0 {
+		return w.link("book")
+	}
+	return w.link("book/" + string(w.Booking.Service))
+}
+
 // newTimeText tells how to get another time. If the web pages have times to offer and link is not
 // empty, it returns the text of linkKey above the link. Otherwise it returns the text of callKey,
 // which asks the reader to call.

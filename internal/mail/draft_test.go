@@ -166,6 +166,9 @@ func TestEveryMessageToAFamilySaysForHowMany(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		for lang, want := range map[string]string{"pl": "(4 osoby)", "en": "(4 people)", "uk": "(4 особи)"} {
 			for _, kind := range kinds {
+				if kind == booking.ConfirmMail { // it may reach a stranger, and has only the time
+					continue
+				}
 				l := letter(t, kind, lang)
 				l.Booking.People, l.Booking.Minutes = 4, 60
 				m := l.Compose(holder)

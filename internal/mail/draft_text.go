@@ -20,6 +20,8 @@ type writer struct {
 	Draft
 	to   booking.Contact
 	lang string
+
+	hidesBuilding bool // see unconfirmedText
 }
 
 // language returns code if the catalogue has that language, or else the office's language.
@@ -78,7 +80,7 @@ func (w writer) subject() string {
 	return w.translate("mail.subject."+string(w.Kind), "When", w.when(at, i18n.ShortDate))
 }
 
-// text returns the whole mail as plain text.
+// text returns the whole mail as plain text, for an address that needs no confirmation.
 func (w writer) text() string {
 	opening := w.openingText()
 
@@ -93,7 +95,9 @@ func (w writer) text() string {
 		opening += " " + w.translate("mail.check_room")
 	}
 
-	return paragraphs(w.translate("mail.greeting"), lines(opening, w.reason()), w.body(), w.signature()) + "\n"
+	// Staff may have misheard the address, so any mail can reach a stranger.
+	notYours := w.translate("mail.not_yours")
+	return paragraphs(w.translate("mail.greeting"), lines(opening, w.reason()), w.body(), notYours, w.signature()) + "\n"
 }
 
 // signature returns the end of every mail. It links to the privacy notice, since residents whom
@@ -109,16 +113,11 @@ func (w writer) signature() string {
 // body returns the part between the opening and the signature, which depends on the kind of mail.
 func (w writer) body() string {
 	switch w.Kind {
-	case booking.ConfirmMail:
-		// The address may be mistyped, so the stranger who gets this is not told the service.
-		until := i18n.DatedDeadline(w.lang, w.local(w.Booking.ConfirmBy(w.Now)), w.local(w.Now))
-		confirm := lines(w.translate("mail.confirm", "Until", until), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
-		return paragraphs(lines(w.time(), w.address()), confirm, w.translate("mail.not_you"))
 	case booking.CancelledMail:
 		if w.Replaced {
 			return paragraphs(w.detailsText(), w.translate("book.replaced"))
 		}
-		return paragraphs(w.detailsText(), w.newTimeText("mail.book_again", w.link(""), "mail.book_by_call"))
+		return paragraphs(w.detailsText(), w.newTimeText("mail.book_again", w.bookAgainLink(), "mail.book_by_call"))
 	case booking.WithdrawnMail:
 		if w.isRetired() {
 			return paragraphs(lines(w.code(), w.detailsText()), w.translate("facts.retired_mail"))
@@ -147,7 +146,7 @@ func (w writer) withPeople(text string) string {
 }
 
 // namedServices returns the services that the mail may name or describe. There are none if nobody
-// has confirmed the address, which may be mistyped.
+// has confirmed the address, which gets a whole mail only with [Draft.HasOldLinks].
 func (w writer) namedServices() []plan.ServiceID {
 	if w.Booking.Unverified {
 		return nil

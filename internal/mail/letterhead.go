@@ -70,10 +70,9 @@ func (w writer) markup(colour string) map[string]string {
 		markup[site.MapLink()] = link(site.MapLink(), "mail.show_map", plain)
 	}
 
-	confirmLink := w.link(w.to.Token.ConfirmPage(w.to.Secret))
-	markup[confirmLink] = link(confirmLink, "book.confirm_heading", button)
+	markup[w.confirmLink()] = link(w.confirmLink(), "book.confirm_heading", button)
 	markup[w.ownLink()] = link(w.ownLink(), "mail.open", button)
-	markup[w.link("")] = link(w.link(""), "book.start", button)
+	markup[w.bookAgainLink()] = link(w.bookAgainLink(), "book.start", button)
 	delete(markup, "") // the links that this office does not have
 
 	if w.Booking.Code != "" && !w.isCalledOff() {

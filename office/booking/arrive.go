@@ -145,6 +145,7 @@ func (s *State) recordArrival(q *queue.State, b Booking, ticket queue.TicketID, 
 // markArrived ties a booking to its ticket. It is also used when staff join a booking to a ticket that exists already.
 func (s *State) markArrived(q *queue.State, b Booking, ticket queue.TicketID, now queue.Moment) []queue.Event {
 	b.Phase = Arrived
+	b.stopLapsing()
 	b.Ticket = ticket
 	b.Earlier = 0                      // it leaves the waiting list
 	q.OpenTo(ticket, string(b.link())) // the appointment's link now opens the ticket too

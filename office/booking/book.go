@@ -21,7 +21,7 @@ type Hold struct {
 
 	Also Also `json:"also,omitzero" level:"17"`
 
-	Replaces Holds `json:"replaces,omitzero" level:"20"` // the resident's unfinished holds, which end if this one succeeds
+	Replaces Holds `json:"replaces,omitzero" level:"20"` // in older logs: holds that end if this one succeeds
 }
 
 // Book turns a hold into a booking. It is Unconfirmed first if a link to confirm can be sent: the holder gave a mail
@@ -35,7 +35,8 @@ type Book struct {
 	Needs []queue.Need `json:"needs,omitempty"`
 }
 
-// Confirm completes an Unconfirmed booking. A repeat changes nothing.
+// Confirm verifies a booking's mail address, and completes the booking if it is Unconfirmed. A repeat
+// changes nothing.
 type Confirm struct {
 	Booking ID     `json:"booking"`
 	Secret  string `json:"secret"` // from the link in the mail
@@ -185,13 +186,13 @@ func checkDetails(lang string, contact Sealed, needs []queue.Need) *queue.Refusa
 	return nil
 }
 
-// complete makes a booking final, gives it its code, and queues the message that confirms it.
+// complete makes a booking final, gives it a code if it has none, and queues the message that confirms it.
 func (s *State) complete(b *Booking, now queue.Moment) {
 	b.Phase = Booked
-	b.Until = 0
-	b.Code = s.newCode(b.ID)
-	b.Unsent = false
-	b.Sent = 0
+	b.stopLapsing()
+	if b.Code == "" {
+		b.Code = s.newCode(b.ID)
+	}
 
 	channel := ByStaff
 	if b.Made != 0 { // only online bookings set Made
@@ -200,7 +201,7 @@ func (s *State) complete(b *Booking, now queue.Moment) {
 	s.notifyHolder(b, BookedMail, channel, now)
 }
 
-func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+func (c Confirm) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	b := s.booking(c.Booking)
 	switch {
 	case b == nil:
@@ -211,9 +212,13 @@ func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Even
 		return nil, refuse(WrongLink)
 	case b.Phase == Unconfirmed:
 		s.complete(b, now)
+	case b.Phase == Booked && b.Unverified && q.AtLevel(feature.ConfirmedAddresses):
+		// No mail has had the code and the link yet.
+		s.dropMail(func(m Mail) bool { return !m.SMS && m.isWaitingFor(b.ID) && m.reportsChange() })
+		s.queueMail(*b, b.statusMail(), now)
 	}
 
-	b.Unverified = false // also if the confirmation was waived before the holder followed the link
+	b.Unverified = false
 	return changedEvents(*b), nil
 }
 

@@ -37,7 +37,7 @@ func TestASecondClickBooksOnce(t *testing.T) {
 	for range 2 {
 		s.must(booking.Book{Booking: id("a"), Contact: contact("a")})
 	}
-	s.want("before confirming", []any{s.get("a").Phase, s.get("a").Code, s.send()}, "[unconfirmed  confirm]")
+	s.want("before confirming", []any{s.get("a").Phase, len(s.get("a").Code), s.send()}, "[unconfirmed 6 confirm]")
 	s.refused(booking.WrongLink, booking.Confirm{Booking: id("a"), Secret: "guess"})
 	for range 2 {
 		s.must(booking.Confirm{Booking: id("a"), Secret: "a"})

@@ -14,7 +14,7 @@ type Phase string
 // for a while destroys nothing; see State.Missed.
 const (
 	Held        Phase = "held"        // a resident is filling in the form
-	Unconfirmed Phase = "unconfirmed" // waits for the link in a mail
+	Unconfirmed Phase = "unconfirmed" // lapses unless the link in a mail is followed
 	Booked      Phase = "booked"
 	Arrived     Phase = "arrived" // has become a ticket
 	Cancelled   Phase = "cancelled"
@@ -83,7 +83,7 @@ type Booking struct {
 	Trouble Trouble      `json:"trouble,omitempty"` // why its holder may have missed a message
 
 	// Unverified means that its mail address was typed online, and nobody has followed the link to
-	// confirm it. The address may be a stranger's, so no mail names the service.
+	// confirm it. The address may be a stranger's; see confirm.go.
 	Unverified bool `json:"unverified,omitempty"`
 
 	MadeByStaffAt queue.Moment `json:"made_by_staff,omitempty"` // when staff booked it; see ContactLoss
@@ -105,8 +105,8 @@ type Booking struct {
 	// counts instead once that token is replaced, as after a mistyped address.
 	Link ID `json:"link,omitempty"`
 
-	// Readdressed counts how often staff have removed or replaced an address or a number that gets
-	// messages. If it is above zero, a stranger may have received the code.
+	// Readdressed counts how often an address or a number that gets messages was removed or
+	// replaced. If it is above zero, a stranger may have received the code.
 	Readdressed int `json:"readdressed,omitempty"`
 
 	// Replaces is the booking that the office cancelled, in place of which this one was made. It is cleared when the

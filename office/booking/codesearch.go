@@ -40,7 +40,7 @@ func (s *State) ByCodeAndDay(code string, day calendar.Date, now queue.Moment) (
 	}
 
 	isCancelledByOffice := b.Phase == Cancelled && b.ByOffice
-	isShown := b.Phase == Booked || isCancelledByOffice
+	isShown := b.Phase == Booked || b.Phase == Unconfirmed || isCancelledByOffice
 	if !isShown || s.Past(b, now) {
 		return Booking{}, false
 	}

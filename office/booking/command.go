@@ -17,7 +17,7 @@ func Commands() []Command {
 	return []Command{
 		// Making and changing bookings.
 		SetZone{}, Hold{}, Book{}, Confirm{}, BookByStaff{}, Move{}, Cancel{}, Arrive{},
-		WaitForEarlier{}, DeclineEarlier{},
+		WaitForEarlier{}, DeclineEarlier{}, ChangeAddress{},
 
 		// Mail, SMS, failures and recovery.
 		SetMailServer{}, ClaimMail{}, EndMail{}, ReportPages{}, ReportFlood{}, EndFlood{},

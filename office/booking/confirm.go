@@ -7,7 +7,9 @@ import (
 	"okienko/office/queue"
 )
 
-// A resident who books online with a mail address has an hour to confirm by a link in a mail.
+// A mail address that was typed online may be a stranger's, so it proves nothing until its owner has
+// followed a link in a mail (Booking.Unverified). Bookings differ only in whether they lapse without
+// that confirmation. One that does is in the phase Unconfirmed, which lasts an hour.
 //
 // From [feature.MailOutcomes] on, an unconfirmed booking is erased only if that mail went out, and
 // the web program reports ([ReportPages]) that its pages then worked for the whole hour. Otherwise
@@ -49,12 +51,47 @@ func (s *State) askToConfirm(b *Booking, q *queue.State, now queue.Moment) {
 
 	b.Phase = Unconfirmed
 	b.Sent = 0
+	if b.Code == "" && q.AtLevel(feature.ConfirmedAddresses) {
+		b.Code = s.newCode(b.ID)
+	}
+
 	b.Until = now.Add(ConfirmFor)
 	if q.AtLevel(feature.MailOutcomes) { // the hour starts only once the mail has gone out
 		b.Unsent = true
 		b.Until = now.Add(MailLate)
 	}
 	s.queueMail(*b, ConfirmMail, now)
+}
+
+// stopLapsing ends the wait for a confirmation.
+func (b *Booking) stopLapsing() {
+	b.Until = 0
+	b.Unsent = false
+	b.Sent = 0
+}
+
+// isFinal reports whether b has been completed, and so cannot lapse any more.
+func (b Booking) isFinal() bool { return b.Code != "" && b.Phase != Unconfirmed }
+
+// IsFinal reports whether the booking has been completed, and so cannot lapse any more.
+func (v View) IsFinal() bool { return v.Code != "" && v.Phase != Unconfirmed }
+
+// Confirmation is all that the link to confirm may reveal, since a stranger may have it.
+type Confirmation struct {
+	At     queue.Moment `json:"at"`
+	IsDone bool         `json:"is_done,omitempty"`
+
+	Booking ID `json:"booking"` // for Confirm; it must not be shown, since the code follows from it
+}
+
+// Confirmation returns what the secret with the digest proof confirms. It returns false if that
+// booking has lapsed, was cancelled, is over, or has another address by now.
+func (s *State) Confirmation(proof string, now queue.Moment) (Confirmation, bool) {
+	b := s.find(func(b *Booking) bool { return b.Contact.HasMail && b.Contact.Proof == proof })
+	if b == nil || b.Phase == Cancelled || s.Past(*b, now) {
+		return Confirmation{}, false
+	}
+	return Confirmation{At: b.At, IsDone: b.Phase != Unconfirmed && !b.Unverified, Booking: b.ID}, true
 }
 
 // startConfirmPeriod starts the hour to confirm, unless it has started already. The booking's timer
@@ -100,7 +137,7 @@ func (s *State) waiveConfirmation(b *Booking, q *queue.State, now queue.Moment) 
 		now = now.Add(-MailLate)
 	}
 	s.complete(b, now)
-	s.ReviewDay(q, b.At) // reviews skip unconfirmed bookings, so the office may have closed that day since
+	s.ReviewDay(q, b.At) // in older logs reviews skip unconfirmed bookings, so that day may be closed by now
 
 	// The queue has its own list of today's appointments. Package office updates it after an event
 	// about a booking, but a timer emits none.

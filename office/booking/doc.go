@@ -3,7 +3,7 @@
 // docs/reference/appointments.md describes these rules for users.
 //
 // Online, a resident reserves a time ([Hold]), books it ([Book]), and confirms it by mail if they
-// gave an address ([Confirm]). Staff book in one step ([BookByStaff]), and so do kiosks
+// gave an address ([Confirm]), which they can replace ([ChangeAddress]). Staff book in one step ([BookByStaff]), and so do kiosks
 // ([BookAtKiosk]). [Arrive] turns a booking into a ticket. The offers bind only the public: staff
 // may book or [Amend] beyond them, once they have accepted the warning from [State.Check].
 //
@@ -29,7 +29,8 @@
 // # Files
 //
 //   - booking.go, state.go, command.go, timers.go: the data, and how commands and time change it.
-//   - book.go, confirm.go, kiosk.go, move_cancel.go, amend.go, arrive*.go, ended.go: the life of a booking.
+//   - book.go, confirm.go, change_address.go, kiosk.go, move_cancel.go, amend.go, arrive*.go,
+//     ended.go: the life of a booking.
 //   - slots*.go, schedule.go, unfinished.go: the search for free times.
 //   - request.go, extra.go, vacancy.go: what staff may book beyond the free times.
 //   - seats*.go, review*.go: planning desks, and reacting when the plan changes.

@@ -3,8 +3,8 @@ package booking
 import "cmp"
 
 // A holder opens the booking's web page by a link with a secret Token. If the link was mailed to a
-// mistyped address, a stranger may have it. So when staff correct or erase the contact, the token
-// is replaced and the old link stops working. The state stores only the digests of tokens.
+// mistyped address, a stranger may have it. So when the address is corrected or erased, the
+// token is replaced and the old link stops working. The state stores only the digests of tokens.
 
 // link returns the digest of the one token that opens the booking.
 func (b *Booking) link() ID { return cmp.Or(b.Link, b.ID) }

@@ -63,7 +63,14 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	b.Trouble = b.troubleAfter(c.ByStaff)
 	const byOffice, reason = false, ""
 	b.recordMoveOrCancellation(MovedMail, byOffice, reason, old.At)
-	s.notifyHolder(&b, MovedMail, c.ByStaff, now)
+	switch {
+	case b.Phase != Unconfirmed:
+		s.notifyHolder(&b, MovedMail, c.ByStaff, now)
+	case c.ByStaff == ByStaff: // staff have talked to the holder
+		s.complete(&b, now)
+	default: // the new time may be too soon to wait for a confirmation
+		s.completeOrAsk(&b, q, now)
+	}
 
 	if c.ByStaff == ByStaff {
 		s.useVacancies(q, b)
@@ -81,7 +88,7 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 // why it cannot. b may be nil.
 func (s *State) upcomingBooking(q *queue.State, b *Booking, now queue.Moment) (Booking, *queue.Refusal) {
 	switch {
-	case b == nil || b.Code == "" || s.Past(*b, now): // only a completed booking has a code
+	case b == nil || b.Code == "" || s.Past(*b, now): // a hold has no code
 		return Booking{}, refuse(UnknownBooking)
 	case b.Phase == Cancelled:
 		return Booking{}, refuse(WasCancelled)

@@ -42,7 +42,7 @@ func Codes() []queue.Code {
 		PlaceTaken, CalendarFull, HoldExpired, UnknownBooking, BookedAlready, WasCancelled,
 		ArrivedAlready, TooEarly, OtherDay, WrongLink, NeedsMail, UnknownMail, MailClaimed, NotAtKiosk,
 		OfficeClosed, NobodyThere, TimePassed, TooFarAhead, WrongLength, NoCommonDesk,
-		ChangedMeanwhile, ReasonTooLong,
+		ChangedMeanwhile, ReasonTooLong, TooManyAddresses,
 	}
 }
 

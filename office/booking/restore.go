@@ -156,7 +156,7 @@ func (s *State) isNewer(r Returned, old Booking, now queue.Moment) bool {
 	switch {
 	case s.Past(Booking{At: r.At}, now):
 		return false
-	case old.Code == "": // it is missing here, or was not completed
+	case !old.isFinal(): // it is missing here, or was not completed
 		return true
 	case old.Phase != Booked: // a check-in or a cancellation here is final
 		return false
@@ -214,7 +214,7 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queue.Moment) {
 	b := old
 	var mailKind MailKind // empty means that no message is needed
-	if old.Code == "" {   // it is missing here, or was not completed
+	if !old.isFinal() {   // it is missing here, or was not completed
 		b = Booking{
 			ID:       r.Booking,
 			Service:  r.Service,
@@ -227,7 +227,7 @@ func (s *State) restoreBooking(q *queue.State, r Returned, old Booking, now queu
 		}
 
 		// Another booking may have been given the same code since the restore.
-		if _, taken := s.ByCode(b.Code); taken {
+		if other, taken := s.ByCode(b.Code); taken && other.ID != b.ID {
 			b.Code = s.newCode(b.ID)
 			mailKind = BookedMail
 		}

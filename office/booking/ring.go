@@ -13,7 +13,8 @@ import (
 // change stays on the booking as Booking.News until a mail or an SMS has gone out. While no message
 // is on its way, the booking is on the "list to ring": staff telephone the holder, and tick the
 // booking off with MarkRung. Such a booking keeps its contact even if it is cancelled, but is
-// erased after KeepFor like any other.
+// erased after KeepFor like any other. Mail to an unverified address may reach a stranger, so it
+// takes nobody off the list.
 //
 // The holder is the resident who booked. A withdrawn appointment is one that the office can no
 // longer serve, and it is restored if that changes. These fields of Booking carry the state:
@@ -76,7 +77,8 @@ func (s *State) MustRing(b Booking, now queue.Moment) bool {
 	}
 
 	willInform := func(m Mail) bool {
-		return m.Booking == b.ID && m.reportsChange() && s.isOnItsWay(m, now)
+		reachesHolder := m.SMS || !b.Unverified
+		return m.Booking == b.ID && reachesHolder && m.reportsChange() && s.isOnItsWay(m, now)
 	}
 	return !slices.ContainsFunc(s.Outbox, willInform)
 }
@@ -115,7 +117,7 @@ func (s *State) isOnItsWay(m Mail, now queue.Moment) bool {
 
 // Reaches reports whether a mail or an SMS would tell the holder of a change made now.
 func (s *State) Reaches(b Booking, now queue.Moment) bool {
-	if s.canMailHolder(b) && !s.isMailLate(b, now) {
+	if s.canMailHolder(b) && !b.Unverified && !s.isMailLate(b, now) {
 		return true
 	}
 	return s.canTextHolder(b) && b.Trouble != SMSUnsent && s.SMSWorks(ByStaff, now)
@@ -239,7 +241,8 @@ func (s *State) recordMessageSent(q *queue.State, m Mail, now queue.Moment) {
 	}
 
 	reportsStatus := m.Kind != EarlierMail && m.Kind != ConfirmMail && !m.Kind.IsAboutAlert() && !s.isSuperseded(m)
-	reachesHolder := m.SMS || s.canMailHolder(*b)
+	mayBeStrangers := b.Unverified && q.AtLevel(feature.ConfirmedAddresses)
+	reachesHolder := m.SMS || s.canMailHolder(*b) && !mayBeStrangers
 	if !reportsStatus || !reachesHolder {
 		return
 	}

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"crypto/sha256"
+	"encoding/base32"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
@@ -25,6 +26,17 @@ type ID string
 // ID returns the identifier of the token's booking.
 func (t Token) ID() ID { return ID(Digest(string(t))) }
 
+// BrowserSecret is what only the browser that books online knows: at least 128 random bits. It is
+// never mailed or stored. The booking's first Token is derived from it, so the web program can
+// recognise that browser without remembering anything.
+type BrowserSecret string
+
+// Token returns the first token of the booking that is made with the secret.
+func (s BrowserSecret) Token() Token {
+	sum := sha256.Sum256([]byte("token of " + s))
+	return Token(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(sum[:16]))
+}
+
 // Digest returns 32 hexadecimal digits from which a secret can be recognised but not recovered.
 func Digest(secret string) string {
 	sum := sha256.Sum256([]byte(secret))
@@ -36,8 +48,12 @@ func isDigest(s string) bool { return len(s) == 32 && strings.Trim(s, "012345678
 // Page returns the path of the booking's page below the office's web address.
 func (t Token) Page() string { return "b/" + string(t) }
 
-// ConfirmPage returns the path of the page that confirms the booking with a Contact's secret.
-func (t Token) ConfirmPage(secret string) string { return t.Page() + "/confirm/" + secret }
+// ConfirmPage returns the path of the page that confirms a mail address with its Contact's secret.
+// The path does not reveal the booking's token.
+func ConfirmPage(secret string) string { return "confirm/" + secret }
+
+// ConfirmPage returns the path that confirms an address below [feature.ConfirmedAddresses].
+func (t Token) ConfirmPage(secret string) string { return t.Page() + "/" + ConfirmPage(secret) }
 
 // CodeDigits is the length of a booking's code.
 const CodeDigits = 6

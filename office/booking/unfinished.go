@@ -2,9 +2,8 @@ package booking
 
 import "slices"
 
-// A resident who leaves the online form and starts again has a hold that she no longer wants. The
-// web program names such holds in her next search and in her next Hold, so that they are not in her
-// own way.
+// In logs of level 20, a Hold may name earlier holds that the web program took for the same
+// resident's. No program sends such a list any more, but those logs must replay.
 
 // Holds lists a few holds. Unused elements are empty. It is an array, so that a [Search] can be
 // compared.

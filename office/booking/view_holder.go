@@ -32,6 +32,9 @@ type View struct {
 
 	Readdressed int `json:"readdressed,omitempty"` // see Booking; above zero, the code alone must not show the view
 
+	Unverified       bool `json:"unverified,omitempty"`
+	MayChangeAddress bool `json:"may_change_address,omitempty"` // the office's feature level allows ChangeAddress
+
 	Lengthened bool `json:"lengthened,omitempty"` // see Booking.IsLengthened
 
 	ByOffice     bool   `json:"by_office,omitempty"`     // the office wanted its last move, or its cancellation
@@ -59,7 +62,6 @@ type View struct {
 	Unsealed bool `json:"unsealed,omitempty"`  // for a hold: no computer that could encrypt a contact is on
 
 	TakesNeeds bool `json:"takes_needs,omitempty"` // for a hold: the office's feature level allows Book.Needs
-	Soon       bool `json:"soon,omitempty"`        // for a hold: it begins so soon that it will need no confirmation
 
 	NoTicket bool `json:"no_ticket,omitempty"` // it is today, but its service is closed for the day
 
@@ -124,6 +126,9 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		Link:        b.Link,
 		Readdressed: b.Readdressed,
 
+		Unverified:       b.Unverified,
+		MayChangeAddress: q.AtLevel(feature.ConfirmedAddresses),
+
 		Earlier:       b.Earlier != 0,
 		ProposedAt:    proposal.At,
 		ProposedUntil: proposal.Until,
@@ -148,7 +153,6 @@ func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 		SMS:      s.smsPromise(b, now),
 		Lost:     b.Lost,
 		Kept:     b.completesOnTimeout(),
-		Soon:     b.Phase == Held && b.isSoon(q, now),
 		NoTicket: s.Zone.Date(b.At) == s.Zone.Date(now) && !s.givesTicket(q, b, now),
 	}, true
 }

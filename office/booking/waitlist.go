@@ -48,7 +48,7 @@ func (c WaitForEarlier) apply(s *State, q *queue.State, now queue.Moment) ([]que
 	case !c.Wanted:
 		s.booking(b.ID).Earlier = 0
 		s.endProposal(q, b.ID, now)
-	case !s.canMailHolder(b):
+	case !s.canMailHolder(b) || b.Phase == Unconfirmed:
 		return nil, refuse(NeedsMail)
 	default:
 		s.booking(b.ID).Earlier = cmp.Or(b.Earlier, now) // a repeat keeps its position

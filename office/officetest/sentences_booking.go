@@ -54,6 +54,12 @@ var bookingSentences = []sentence{
 		b, _ := s.State.Bookings.Booking(bookingsOf(w[0])[0])
 		return booking.MarkRung{Booking: b.ID, Changes: b.Changes, Rung: true}
 	}),
+	officeSentence(aHolder+` types another address`, func(s *Script, w []string) office.Command {
+		b, _ := s.State.Bookings.Booking(bookingsOf(w[0])[0])
+		contact := b.Contact
+		contact.Link = booking.Token("second " + w[0]).ID()
+		return booking.ChangeAddress{Booking: b.ID, Version: b.Version(), Contact: contact}
+	}),
 	newSentence(`the mail goes out`, (*Script).sendMail),
 	officeSentence(`the pages work since (?:`+aTime+`|never)(?: after a break from `+aTime+`)?`, func(_ *Script, w []string) office.Command {
 		return booking.ReportPages{Since: optionalTime(w[0]), Down: optionalTime(w[1])}

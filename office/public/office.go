@@ -8,7 +8,6 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/feature"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -31,8 +30,6 @@ type Office struct {
 	Crest        plan.Crest   `json:"crest,omitempty"`
 
 	LimitsEarly bool `json:"limits_early,omitempty"` // without it, an appointment may check in at any earlier time of its day
-
-	ReplacesHolds bool `json:"replaces_holds,omitempty"` // its feature level allows booking.Hold.Replaces
 
 	Privacy Privacy `json:"privacy,omitzero"`
 
@@ -171,8 +168,6 @@ func undatedOffice(s *office.State) Office {
 		LimitsEarly:  p.Rules.LimitsEarly(),
 		Privacy:      privacyOf(s),
 		SMSCountry:   s.Bookings.SMS.Country,
-
-		ReplacesHolds: s.Queue.AtLevel(feature.HoldsReplaceHolds),
 	}
 
 	for _, site := range p.Sites {

@@ -59,13 +59,6 @@ type Claim struct {
 	Budget   int    // of that calendar; see Budget
 	Slots    int    // one for each person and service
 	Day      Day
-
-	Browser  string        // tells apart most visitors who share an address
-	Replaces booking.Holds // the visitor's unfinished holds that end with this claim; see Unfinished
-
-	// Unconfirmed is a booking that the visitor has not confirmed, perhaps because she mistyped her
-	// mail address. It does not count for the share of the day; see LastBooked.
-	Unconfirmed booking.ID
 }
 
 // Day is the day of an appointment, with the room that it had when the visitor chose it.
@@ -84,7 +77,6 @@ type entry struct {
 	pending  *Claim    // the claim that the office has not answered yet
 	tries    int       // calls of Book
 	pardoned bool      // it counts only for its address, because a manager has reset the budgets
-	renamed  bool      // its claim has moved to another entry; see Rename
 }
 
 // Ledger counts the slots that were taken online, by address, by calendar and by day. A claim is
@@ -199,26 +191,25 @@ const (
 // booking already has: more slots, or another day.
 func (l *Ledger) checkLimits(c Claim, withPending bool) error {
 	var ofAddress, ofCalendar, ofDay tally
-	count := func(id booking.ID, other Claim, pardoned bool) {
-		isOverlooked := c.Unconfirmed != "" && id == c.Unconfirmed
+	count := func(other Claim, pardoned bool) {
 		if other.Address == c.Address {
 			ofAddress.add(other)
 		}
 		if other.Calendar == c.Calendar && !pardoned {
 			ofCalendar.add(other)
 		}
-		if other.Address == c.Address && other.Calendar == c.Calendar && other.Day.Date == c.Day.Date && !isOverlooked {
+		if other.Address == c.Address && other.Calendar == c.Calendar && other.Day.Date == c.Day.Date {
 			ofDay.add(other)
 		}
 	}
 
 	for id, e := range l.entries {
-		if id == c.Booking || c.Replaces.Has(id) && e.isUnfinished() {
+		if id == c.Booking {
 			continue
 		}
-		count(id, e.Claim, e.pardoned)
+		count(e.Claim, e.pardoned)
 		if e.pending != nil && withPending {
-			count(id, *e.pending, e.pardoned)
+			count(*e.pending, e.pardoned)
 		}
 	}
 
@@ -285,9 +276,6 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 	e := l.entries[id]
 	if taken {
 		e.Claim = *e.pending
-		l.forgetUnfinished(e.Replaces)
-		e.Replaces = booking.Holds{}
-		e.Unconfirmed = ""
 	}
 	if until := now.Add(holdLifetime); taken && until.After(e.until) {
 		e.until = until
@@ -305,8 +293,10 @@ func (l *Ledger) settle(id booking.ID, now time.Time, taken bool) {
 func (l *Ledger) Cancel(id booking.ID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.forgetUnfinished(booking.Holds{id})
-	if e, known := l.entries[id]; known {
+	switch e, known := l.entries[id]; {
+	case e.tries == 0 && e.pending == nil:
+		delete(l.entries, id)
+	case known:
 		e.Slots = min(1, e.Slots)
 		e.Day = Day{}
 		l.entries[id] = e
@@ -328,13 +318,6 @@ func (l *Ledger) Book(id booking.ID, now time.Time) bool {
 	return e.tries <= maxTries
 }
 
-// WasBooked reports whether Book was called for id, or for a booking that was renamed to id, within
-// the last 24 hours.
-func (l *Ledger) WasBooked(id booking.ID, now time.Time) bool {
-	e, counted := l.find(id, now)
-	return counted && e.tries > 0
-}
-
 // Rename moves a booking's claim and its attempts to book to a new ID. It does nothing unless the
 // old ID has a settled claim, and the new ID has none.
 func (l *Ledger) Rename(oldID, newID booking.ID) {
@@ -342,12 +325,12 @@ func (l *Ledger) Rename(oldID, newID booking.ID) {
 	defer l.mu.Unlock()
 	e, known := l.entries[oldID]
 	_, isTaken := l.entries[newID]
-	if !known || isTaken || e.renamed || e.pending != nil {
+	if !known || isTaken || e.pending != nil {
 		return
 	}
 
 	l.entries[newID] = e
-	l.entries[oldID] = entry{until: e.until, tries: e.tries, renamed: true} // for WasBooked
+	delete(l.entries, oldID)
 }
 
 // SuspiciousBookings returns the bookings of the addresses that have booked as often as a robot would. A family books once.
@@ -356,7 +339,7 @@ func (l *Ledger) SuspiciousBookings() (ids []booking.ID) {
 	defer l.mu.Unlock()
 	booked := make(map[netip.Addr][]booking.ID)
 	for id, e := range l.entries {
-		if e.tries > 0 && !e.pardoned && !e.renamed {
+		if e.tries > 0 && !e.pardoned {
 			booked[e.Address] = append(booked[e.Address], id)
 		}
 	}

@@ -56,7 +56,7 @@ func (req *request) statementDate(iso string) statementDate {
 // which may be taken down.
 func (s *Site) serveRobots(w http.ResponseWriter, r *http.Request) {
 	rules := "User-agent: *\n"
-	for _, path := range []string{"t/", "T/", "q/", "b/", "book/", "events", "embed", "notices"} {
+	for _, path := range []string{"t/", "T/", "q/", "b/", "book/", "confirm/", "events", "embed", "notices"} {
 		rules += "Disallow: " + s.root() + path + "\n"
 	}
 	w.Header().Set("Cache-Control", "public, max-age=86400")

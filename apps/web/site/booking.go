@@ -20,12 +20,13 @@ import (
 //   - She chooses a service (booking_services.go) and a time (booking_times.go).
 //   - Held: the office reserves the time for a few minutes (booking_hold.go).
 //   - She sends the contact form (booking_form.go).
-//   - Unconfirmed: if she gave a mail address, the booking may wait until she follows the link in a
-//     mail.
-//   - Booked: the appointment has a code and its own page (booking_appointment.go), where she can
+//   - Unconfirmed: if she gave a mail address, the booking may lapse unless she follows the link in
+//     a mail (booking_address.go).
+//   - Booked: the appointment has its own page (booking_appointment.go), where she can
 //     move or cancel it (booking_change.go).
 //
-// There are no cookies. A secret token in the address identifies the booking.
+// There are no cookies. A secret token in the address identifies the booking, and a second secret
+// identifies the browser that books (booking_browser.go).
 //
 // When a helper that loads or requires something returns false, it has already written the
 // response, so its caller just returns.
@@ -70,11 +71,11 @@ func newBooker(office bookingOffice) *booker {
 type bookingRequest struct {
 	*request
 	booker        *booker
-	ctx           context.Context // ends after waitTimeout, but not when the visitor leaves
-	token         booking.Token   // from the address, or from the form that makes the first hold
-	next          booking.Token   // see draft.Next; empty unless the request has a well-formed one
-	passBooking   booking.ID      // if the token is a pass: the booking that it opens
-	linkedBooking booking.ID      // if the token is not its booking's first: that booking, once it is loaded
+	ctx           context.Context       // ends after waitTimeout, but not when the visitor leaves
+	token         booking.Token         // from the address, or from the form that makes the first hold
+	secret        booking.BrowserSecret // empty unless the token was derived from it
+	passBooking   booking.ID            // if the token is a pass: the booking that it opens
+	linkedBooking booking.ID            // if the token is not its booking's first: that booking, once it is loaded
 
 	viewOnly bool // see pass.mayChange
 	pass     pass // zero unless the token is a pass
@@ -87,14 +88,26 @@ func (req *bookingRequest) id() booking.ID { return cmp.Or(req.linkedBooking, re
 // replaced the first, it differs from id.
 func (req *bookingRequest) askedID() booking.ID { return cmp.Or(req.passBooking, req.token.ID()) }
 
-// admit checks that the visitor's token still opens a loaded booking, and records the booking for
-// id. If the link was replaced, it tells the visitor and returns false.
+// admit checks that the visitor's token opens a loaded booking, and records the booking for id.
+// Otherwise it tells the visitor and returns false.
 func (req *bookingRequest) admit(view booking.View) bool {
-	isOldLink := req.passBooking == "" && view.IsClosedTo(req.token)
-	if isOldLink || req.pass.isOutdatedBy(view) {
+	hasOnlyToken := req.passBooking == "" && !req.isBooker()
+	if hasOnlyToken && view.IsClosedTo(req.token) || req.pass.isOutdatedBy(view) {
 		req.showStop(http.StatusGone, "book.old_link", "book.old_link_advice", "b/", "book.find")
 		return false
 	}
+
+	// Below feature.ConfirmedAddresses, the link to confirm gives the token to whoever gets the mail.
+	isConfirming := req.r.PathValue("secret") != ""
+	if hasOnlyToken && view.Phase == booking.Unconfirmed && !isConfirming {
+		advice := req.t("book.mail_do", "Until", req.deadline(view.Until))
+		if req.stale {
+			advice = req.t("night.kept")
+		}
+		req.showTimeOnly("book.mail_heading", view.At, confirmPage{Advice: advice})
+		return false
+	}
+
 	req.linkedBooking = view.Booking
 	return true
 }
@@ -116,12 +129,17 @@ func (s *Site) bookingRoutes() {
 		"GET /b/{token}/move/{date}": (*bookingRequest).chooseToMove,
 		"POST /b/{token}/move":       (*bookingRequest).move,
 
-		"GET /b/{token}/contact":           (*bookingRequest).showContactForm,
-		"POST /b/{token}/contact":          (*bookingRequest).book,
-		"GET /b/{token}/check":             (*bookingRequest).showContactForm, // older releases had a page here
-		"POST /b/{token}/check":            (*bookingRequest).book,
+		"GET /b/{token}/contact":  (*bookingRequest).showContactForm,
+		"POST /b/{token}/contact": (*bookingRequest).book,
+		"GET /b/{token}/check":    (*bookingRequest).showContactForm, // older releases had a page here
+		"POST /b/{token}/check":   (*bookingRequest).book,
+
+		"GET /confirm/{secret}":            (*bookingRequest).askToConfirm,
+		"POST /confirm/{secret}":           (*bookingRequest).confirm,
 		"GET /b/{token}/confirm/{secret}":  (*bookingRequest).askToConfirm,
 		"POST /b/{token}/confirm/{secret}": (*bookingRequest).confirm,
+		"GET /b/{token}/address":           (*bookingRequest).showAddressForm,
+		"POST /b/{token}/address":          (*bookingRequest).changeAddress,
 
 		"GET /b/{token}":           (*bookingRequest).showOwnPage,
 		"POST /b/{token}":          (*bookingRequest).onButton,
@@ -144,8 +162,8 @@ func (b *booker) serve(req *request, handler func(*bookingRequest)) {
 	defer cancel()
 
 	bookingReq := &bookingRequest{request: req, booker: b, ctx: ctx, token: booking.Token(req.r.PathValue("token"))}
-	if next := booking.Token(req.r.Form.Get(nextKey)); isWellFormed(next) {
-		bookingReq.next = next
+	if secret := booking.BrowserSecret(req.r.Form.Get(nextKey)); secret != "" && secret.Token() == bookingReq.token {
+		bookingReq.secret = secret
 	}
 	pass := b.passes.get(bookingReq.token)
 	bookingReq.pass = pass
@@ -206,6 +224,7 @@ var bookingNotes = map[string]string{
 	"changed": "book.note_changed",
 	"moved":   "book.note_moved",
 	"dropped": "book.note_dropped",
+	"address": "book.note_address",
 }
 
 // noticeFromURL returns the notice that the URL asks for, or "".

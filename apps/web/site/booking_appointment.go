@@ -3,6 +3,7 @@ package site
 import (
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -32,7 +33,8 @@ import (
 // names that the office uses now.
 type appointmentDetails struct {
 	booking.View
-	Page     string // the path of its page
+	req *bookingRequest
+
 	Service  string // the names of all its services
 	When     string
 	Party    string // "4 people"; empty where nobody is asked how many
@@ -47,6 +49,9 @@ type appointmentDetails struct {
 
 	GroundFloor string // what to do if one needs the ground floor; empty unless the room is upstairs
 }
+
+// Below returns the link to the booking's page, with a path such as "/move" added.
+func (d appointmentDetails) Below(path string) string { return d.req.link(d.req.token.Page() + path) }
 
 // details returns the details of a booking for its pages.
 func (req *bookingRequest) details(view booking.View) appointmentDetails {
@@ -77,11 +82,11 @@ func (req *bookingRequest) details(view booking.View) appointmentDetails {
 
 	return appointmentDetails{
 		View:        view,
-		Page:        req.token.Page(),
+		req:         req,
 		Service:     req.namesOf(services),
 		Bring:       req.documentsFor(services),
 		Building:    at.Building,
-		When:        i18n.LongDate(req.lang, req.local(view.At)) + ", " + req.clock(view.At),
+		When:        req.longMoment(view.At),
 		Party:       party,
 		Where:       req.where(at),
 		Room:        at.Brief,
@@ -98,21 +103,23 @@ func (req *bookingRequest) deadline(end queue.Moment) string {
 	return i18n.Deadline(req.lang, req.local(end), req.local(req.booker.office.Now()))
 }
 
-// lastingPage returns the path at which the appointment can be reached until its day.
-func (req *bookingRequest) lastingPage() string {
-	if req.passBooking != "" { // a pass expires, so lead to the form that asks for the code
-		return "b/"
+// lastingPage returns the path and query at which the appointment can be reached until its day.
+func (req *bookingRequest) lastingPage(view booking.View) *url.URL {
+	switch {
+	case req.passBooking != "": // a pass expires, so lead to the form that asks for the code
+		return &url.URL{Path: "b/"}
+	case view.IsClosedTo(req.token): // the browser that booked gets in only with its secret
+		return &url.URL{Path: req.token.Page(), RawQuery: nextKey + "=" + string(req.secret)}
 	}
-	return req.token.Page()
+	return &url.URL{Path: req.token.Page()}
 }
 
 // appointmentPage is the data of the pages that showAppointment renders.
 type appointmentPage struct {
 	bookingHead
 	appointmentDetails
-	SentTo     string        // the mail address, while it is not confirmed
-	Next       booking.Token // see draft.Next; set together with SentTo
-	Reload     string        // link to the booking's page that keeps Next
+	IsBooker   bool   // see bookingRequest.isBooker
+	SentTo     string // the mail address, while the draft remembers it
 	TicketLink string
 	BookAgain  string // link to the free times of the same services, if they can be booked online
 	Found      bool   // it was found by its code, so the page's address will not last
@@ -120,9 +127,9 @@ type appointmentPage struct {
 	Lasting    string // see lastingPage
 	Ended      bool   // its ticket has ended
 	ComeBack   string // while the office has no majority: when the appointment can be changed again
+	QR         qrPicture
 
 	// The fields below are set by addArrival.
-	QR            qrPicture
 	Come, Last    string // when to come, and until when checking in keeps the time, unless the building closes first
 	NotBefore     string // when checking in begins; empty without a limit
 	Late          bool
@@ -142,20 +149,18 @@ type appointmentPage struct {
 // that comes next.
 func (req *bookingRequest) showOwnPage() {
 	view, ok := req.loadForReading()
-	if view.Code != "" { // only a final booking has a code
-		req.booker.drafts.erase(req.id())
+	if view.IsFinal() {
+		req.booker.drafts.clear(req.id())
 	}
 
 	switch {
 	case !ok: // the visitor has been answered
 	case view.Phase == noBooking:
 		req.showNoBooking()
-	case view.Code != "" && req.next != "": // the resident is asked to save this address, so it is kept plain
-		req.request.redirect(req.token.Page())
 	case view.Phase == booking.Held:
 		req.redirect(req.token.Page() + "/contact")
 	case view.Phase == booking.Unconfirmed && req.stale: // the office will book it without confirmation
-		req.showAppointment(http.StatusOK, "booking_kept", "night.kept_heading", view, "")
+		req.showAppointment(http.StatusOK, "booking_mail", "night.kept_heading", view, "")
 	case view.Phase == booking.Unconfirmed && view.MailLate: // the mail may not arrive in time
 		req.showAppointment(http.StatusOK, "booking_mail", "unsent.heading", view, "")
 	case view.Phase == booking.Unconfirmed:
@@ -189,8 +194,8 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 		appointmentDetails: req.details(view),
 		Found:              req.passBooking != "",
 		ViewOnly:           req.viewOnly,
-		Lasting:            req.lastingPage(),
-		Reload:             req.link(req.token.Page()),
+		Lasting:            req.lastingPage(view).String(),
+		IsBooker:           req.isBooker(),
 	}
 	var p page
 	data.bookingHead, p.Title = req.head(heading, "")
@@ -202,17 +207,19 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 		data.Alert = false // it may have ended since
 		data.Drill = false
 	}
-	if d, isOwn := req.ownDraft(); isOwn && !data.Found {
-		data.SentTo = d.Mail
-		data.Next = d.Next
-		data.Reload = req.link(data.Page, nextKey, string(d.Next))
+	if d, _ := req.ownDraft(); data.IsBooker {
+		data.SentTo = d.addressOf(view)
+	}
+	if view.Code != "" {
+		data.QR = qrOf(booking.ScanText(view.Code))
 	}
 
 	if view.Ticket != "" {
 		data.TicketLink = req.link(bookedTicketPath(req.token, view.Ticket))
 		data.Ended = req.ticketEnded(view)
 	}
-	if data.Found { // the code does not open the ticket
+	isTokenClosed := view.Ticket.IsDigest() && view.IsClosedTo(req.token)
+	if data.Found || isTokenClosed { // neither the code nor a replaced token opens the ticket
 		data.TicketLink = req.link("t/")
 	}
 	if data.Movable {
@@ -229,7 +236,7 @@ func (req *bookingRequest) showAppointment(status int, name, heading string, vie
 	req.render(status, name, p)
 }
 
-// addArrival adds what the holder needs for the day: the QR code, when to come, warnings, and any proposal of another time.
+// addArrival adds what the holder needs for the day: when to come, warnings, and any proposal of another time.
 func (req *bookingRequest) addArrival(data *appointmentPage) {
 	now := req.booker.office.Now()
 	last := data.At.Add(time.Duration(req.office.LateMinutes) * time.Minute)
@@ -238,7 +245,6 @@ func (req *bookingRequest) addArrival(data *appointmentPage) {
 		data.WhyWithdrawn = appointment.WithdrawalReason(data.View.Reason, req.lang, req.name)
 	}
 
-	data.QR = qrOf(booking.ScanText(data.Code))
 	day := req.days.On(req.dateOf(data.At))
 	at := req.timeOfDay(data.At)
 
@@ -282,10 +288,10 @@ func (req *bookingRequest) addArrival(data *appointmentPage) {
 	data.Delayed = data.Delayed && !req.stale // the stop may have ended since
 	data.WhyDelayed = req.name(data.DelayReason)
 
-	// The waiting list is for a booking on a later day whose holder gets mail and can move it here,
+	// The waiting list is for a booking on a later day whose holder has confirmed her mail and can move it here,
 	// provided that its service is not suspended (Rests).
 	isAfterToday := req.dateOf(now).Before(req.dateOf(data.At))
-	data.CanWait = isAfterToday && data.Mails && data.Movable && !req.days.On(req.today()).Rests(data.View.Service)
+	data.CanWait = isAfterToday && (data.Mails && !data.Unverified || data.Earlier) && data.Movable && !req.days.On(req.today()).Rests(data.View.Service)
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
 		data.Proposal = req.formatMoment(data.ProposedAt)
 		data.ProposalEnd = req.deadline(data.ProposedUntil)
@@ -374,10 +380,13 @@ func (req *bookingRequest) serveCalendarFile() {
 	}
 
 	if req.office.WebAddress != "" {
-		event.Link = req.office.WebAddress + req.lastingPage()
+		lasting := req.lastingPage(view)
 		if req.lang != req.office.Lang() { // as in mail
-			event.Link += "?" + languageKey + "=" + req.lang
+			query := lasting.Query()
+			query.Set(languageKey, req.lang)
+			lasting.RawQuery = query.Encode()
 		}
+		event.Link = req.office.WebAddress + lasting.String()
 	}
 
 	req.w.Header().Set("Content-Disposition", `attachment; filename="visit.ics"`)

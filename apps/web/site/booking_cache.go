@@ -31,7 +31,7 @@ func (c *shownBookings) store(id booking.ID, view booking.View, now queue.Moment
 	if now.Since(c.pruned).Abs() > time.Hour { // Abs, since the clock may be set back
 		c.pruned = now
 		maps.DeleteFunc(c.byBooking, func(_ booking.ID, view booking.View) bool {
-			hasLapsed := view.Code == "" && view.Until < now // only a final booking has a code
+			hasLapsed := !view.IsFinal() && view.Until < now
 			return view.At < now || hasLapsed
 		})
 	}
@@ -60,13 +60,12 @@ func (req *bookingRequest) loadForReading() (booking.View, bool) {
 	}
 
 	view := req.lastKnown()
-	isFinal := view.Code != ""
 
 	// Kept means that the office books it without confirmation, if its own outage prevents
 	// confirming. That holds only if the time to confirm had not run out when the office last
 	// answered.
 	isStillKept := view.Kept && view.Until > req.asOf
-	if !isFinal && !isStillKept {
+	if !view.IsFinal() && !isStillKept {
 		req.showUnavailable(nil)
 		return view, false
 	}
@@ -90,11 +89,11 @@ func (req *bookingRequest) lastKnown() booking.View {
 }
 
 // isBehind reports whether a member knows less of a booking than its holder has been shown already.
-// Changes counts the booking's changes, and Readdressed the corrections of its contact by staff.
-// Code is set once the booking is final, and Link once its first token has been replaced.
+// Changes counts the booking's changes, and Readdressed the corrections of its contact.
+// Link is set once its first token has been replaced.
 func isBehind(fetched, shown booking.View) bool {
 	lacksChange := fetched.Changes < shown.Changes || fetched.Readdressed < shown.Readdressed
-	lacksCode := fetched.Code == "" && shown.Code != ""
+	lacksCompletion := !fetched.IsFinal() && shown.IsFinal()
 	lacksLink := fetched.Link == "" && shown.Link != ""
-	return lacksChange || lacksCode || lacksLink
+	return lacksChange || lacksCompletion || lacksLink
 }

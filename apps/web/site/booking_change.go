@@ -16,8 +16,12 @@ import (
 // moveChooser prepares the choice of another time for a booked appointment. If it cannot be moved,
 // it tells the visitor and returns false.
 func (req *bookingRequest) moveChooser() (c chooser, ok bool) {
-	c.own, ok = req.loadInPhase(booking.Booked)
+	c.own, ok = req.loadBooking()
 	if !ok {
+		return c, false
+	}
+	if isUpcoming := c.own.Phase == booking.Booked || c.own.Phase == booking.Unconfirmed; !isUpcoming || c.own.Code == "" {
+		req.redirect(req.token.Page())
 		return c, false
 	}
 
@@ -95,7 +99,7 @@ func (req *bookingRequest) onButton() {
 	}
 	switch do := req.field("do"); do {
 	case "correct":
-		req.correctMail(view)
+		req.startAgain(view)
 	case "wait", "leave": // the waiting list for an earlier day
 		wanted := do == "wait"
 		err := req.submit(booking.WaitForEarlier{Booking: req.id(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted })
@@ -155,13 +159,12 @@ func (req *bookingRequest) cancel() {
 		req.booker.ledger.Cancel(req.id())
 	}
 
-	wasFinal := view.Code != ""
 	hasFailed := err != nil && refusalOf(err) != booking.UnknownBooking
-	if wasFinal || hasFailed {
+	if view.IsFinal() || hasFailed {
 		req.respondToCommand(err)
 		return
 	}
-	req.booker.drafts.erase(req.id()) // it was not final, so nothing of it is left to show
+	req.booker.drafts.clear(req.id()) // it was not final, so nothing of it is left to show
 	req.redirect("book", "note", "dropped")
 }
 

@@ -25,6 +25,8 @@ type bookingOffice interface {
 	FindBooking(context.Context, cluster.CodeQuestion) (booking.ID, error)
 	IsOwnContact(context.Context, cluster.OwnContact) (bool, error)
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
+	SealNewAddress(context.Context, cluster.NewAddress) (booking.ChangeAddress, error)
+	Confirmation(ctx context.Context, secret string) (booking.Confirmation, error)
 	DoWithDeadline(context.Context, office.Command, func([]byte) error) (office.Answer, error)
 }
 
@@ -124,8 +126,7 @@ func (req *bookingRequest) respondToCommand(err error, query ...string) {
 	switch refusalOf(err) {
 	case "": // success, or no answer at all
 		if err != nil {
-			req.site.cfg.Log.Warn("the office did not answer a booking's command", "route", req.r.Pattern, "error", err)
-			req.showStop(http.StatusServiceUnavailable, "book.unsure", "book.unsure_advice", req.token.Page(), "book.look")
+			req.showUnsure(err, req.token.Page())
 			return
 		}
 		req.redirect(req.token.Page(), query...)
@@ -134,6 +135,12 @@ func (req *bookingRequest) respondToCommand(err error, query ...string) {
 	default:
 		req.showUnavailable(err)
 	}
+}
+
+// showUnsure says that a command got no answer, and leads to the page at path, which shows its result.
+func (req *bookingRequest) showUnsure(cause error, path string) {
+	req.site.cfg.Log.Warn("the office did not answer a booking's command", "route", req.r.Pattern, "error", cause)
+	req.showStop(http.StatusServiceUnavailable, "book.unsure", "book.unsure_advice", path, "book.look")
 }
 
 // freeTimesCache shares one query among all visitors who make the same search within a second, so

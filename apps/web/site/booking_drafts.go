@@ -1,7 +1,6 @@
 package site
 
 import (
-	"crypto/rand"
 	"sync"
 	"time"
 
@@ -10,9 +9,22 @@ import (
 	"okienko/office/queue"
 )
 
-// draft is what a resident has chosen and typed before the booking is final. It outlives the hold,
-// and exists only in this program's memory.
+// draft is what this program remembers of a booking that is being made. It outlives the hold, and
+// exists only in memory.
 type draft struct {
+	entries
+
+	// Mailed means that the booking's token may have been mailed, perhaps to a stranger. Only the
+	// browser that books may then use the draft; see booking_browser.go.
+	Mailed    bool
+	Successor booking.BrowserSecret // takes over if the token was mailed and its booking is gone
+
+	SentTo   string     // the mail address that the office was given
+	SentLink booking.ID // the booking's View.Link for that address
+}
+
+// entries is what a resident has chosen and typed.
+type entries struct {
 	Service     plan.ServiceID
 	Also        booking.Also
 	At          queue.Moment
@@ -21,11 +33,16 @@ type draft struct {
 	Surname     string
 	Needs       []queue.Need
 	Refusals    []fieldRefusal // cleared when the form is sent again
+}
 
-	// Mailed means that the booking's token may have been mailed, perhaps to a stranger. Only a
-	// visitor who also has Next may then use the draft; see booking_mailedlink.go.
-	Mailed bool
-	Next   booking.Token
+func (d *draft) hasChoice() bool { return d.Service != "" }
+
+// addressOf returns the booking's mail address, or "" if it is not known or staff have replaced it.
+func (d *draft) addressOf(view booking.View) string {
+	if view.Link != d.SentLink {
+		return ""
+	}
+	return d.SentTo
 }
 
 // choose copies the services, the time and the people from a hold.
@@ -50,7 +67,7 @@ type fieldRefusal struct {
 // time to confirm.
 const draftLifetime = 2 * time.Hour
 
-// drafts stores the drafts by booking. They are made only for tokens that have a hold, so the
+// drafts stores the drafts by booking. They are made only for tokens that have a booking, so the
 // ledger's budgets bound their number.
 type drafts struct {
 	mu        sync.Mutex // guards byBooking
@@ -82,11 +99,21 @@ func (s *drafts) edit(id booking.ID, change func(*draft)) {
 	if known {
 		stored.eraser.Reset(draftLifetime)
 	} else {
-		stored.Next = booking.Token(rand.Text())
+		stored.Successor = newSecret()
 		stored.eraser = time.AfterFunc(draftLifetime, func() { s.erase(id) })
 	}
 	change(&stored.draft)
 	s.byBooking[id] = stored
+}
+
+// clear empties the entries of a draft, if there is one. Its lifetime runs on.
+func (s *drafts) clear(id booking.ID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if stored, known := s.byBooking[id]; known {
+		stored.entries = entries{}
+		s.byBooking[id] = stored
+	}
 }
 
 func (s *drafts) erase(id booking.ID) {

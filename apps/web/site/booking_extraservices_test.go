@@ -47,8 +47,9 @@ func TestTwoServicesShareOneAppointment(t *testing.T) {
 			lacks(fmt.Sprint(int64(novemberAt("24 15:15"))))
 		waiting := times.pick(novemberAt("24 09:00")).send("mail", "typo@example.org")
 		w.ConfirmPath(waiting.token())
-		waiting = waiting.send("do", "correct").send("mail", "resident@example.org")
-		booked := r.open(w.ConfirmPath(waiting.token())).send().says(200, isBooked, "Card + Number", "about 30 minutes")
+		waiting = waiting.below("/address").send("mail", "resident@example.org")
+		w.MailTo("resident@example.org", "/confirm/")
+		booked := w.confirm(waiting).says(200, isBooked, "Card + Number", "about 30 minutes")
 		file, mail := booked.below("/visit.ics").says(200, "DTEND:20261124T083000Z"), w.Mail.Await(3)[2]
 		for _, text := range []string{times.body, booked.body, strings.ReplaceAll(file.body, "\r\n ", ""), mail.Text, mail.Event.Props.Get("DESCRIPTION").Value} {
 			for _, paper := range []string{"aszport", "Fotografia", "Wniosek"} {

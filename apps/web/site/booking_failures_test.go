@@ -16,7 +16,7 @@ func TestNobodyWaitsForMailThatIsStuck(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1).withMail()
 		w.Mail.SetHook(func(mailtest.Step, string) error { return mailtest.ErrHangUp })
-		first := w.resident().book("25 09:00", "mail", "first@example.org").says(200, "If our mail fails, your code appears here")
+		first := w.resident().book("25 09:00", "mail", "first@example.org").says(200, "If our mail fails, the appointment stands")
 		w.pass(booking.MailLate + time.Minute)
 		w.calendarIs("25 09:00 booked")
 		first.below("").says(200, isBooked, "Our mail may not reach you").lacks("We also e-mail you")
@@ -24,7 +24,7 @@ func TestNobodyWaitsForMailThatIsStuck(t *testing.T) {
 		form.send("mail", "next@example.org").says(200, isBooked, "Our mail may not reach you").lacks("We are sending", "We also e-mail you")
 		w.Mail.SetHook(nil)
 		w.Mail.Await(2)
-		w.Until("mail is promised again", func() bool { return first.below("").has("We also e-mail you") })
+		w.Until("mail is promised again", func() bool { return first.below("").has("Confirm the address") })
 	})
 }
 

@@ -41,10 +41,8 @@ func TestAFamilyBooksMovesAndCancelsOnce(t *testing.T) {
 		r.open(cardPath).says(200, "How many people?", lastForOne)
 		times := r.timesFor(4).says(200, `value="4" aria-pressed="true"`, "lang=uk&people=4", "from=2026-12-02&lang=en&people=4")
 		times.lacks(lastForOne)
-		waiting := times.pick(novemberAt("24 09:00")).says(200, "4 people, about 60 minutes").send("mail", "typo@example.org")
-		w.ConfirmPath(waiting.token())
-		waiting = waiting.send("do", "correct").says(200, "4 people").send("mail", "family@example.org")
-		booked := r.open(w.ConfirmPath(waiting.token())).send().says(200, isBooked, "4 people")
+		waiting := times.pick(novemberAt("24 09:00")).says(200, "4 people, about 60 minutes").send("mail", "family@example.org")
+		booked := w.confirm(waiting).says(200, isBooked, "4 people")
 		booked.below("/visit.ics").says(200, "DTEND:20261124T090000Z", "(4 people)")
 
 		booked.below("/move?people=1").says(200).lacks("How many people?", lastForOne)

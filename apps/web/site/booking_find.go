@@ -20,7 +20,7 @@ import (
 // six-digit code and its day. These let her view it. To change it she must also type her mail
 // address or phone number (her contact).
 //
-// If staff have corrected a booking's contact, which View.Readdressed counts, its code may have
+// If a booking's contact was corrected, which View.Readdressed counts, its code may have
 // been sent to a stranger. The code and the day then open nothing without the contact.
 
 // A member allows only a limited number of wrong codes from all visitors together. These limits
@@ -81,7 +81,6 @@ func (req *bookingRequest) parseFindForm(form findPage) (q cluster.CodeQuestion,
 func (req *bookingRequest) findByCode() {
 	form := findPage{Code: req.field("code"), Day: req.field("day"), Contact: strings.TrimSpace(req.field("contact"))}
 	if req.changesLanguage() {
-		req.w.Header().Set("Cache-Control", "no-store") // the page repeats the contact
 		req.showFind(http.StatusOK, form)
 		return
 	}

@@ -25,8 +25,7 @@ type formPage struct {
 	appointmentDetails
 	Mail, Phone string
 	Surname     string
-	AlsoValue   string        // the further services, which the form sends back
-	Next        booking.Token // see draft.Next
+	AlsoValue   string // the further services, which the form sends back
 	Needs       []needOption
 	HasNeeds    bool // some need is ticked
 }
@@ -53,18 +52,13 @@ func (req *bookingRequest) showContactForm() {
 		return
 	}
 
-	d, _ := req.booker.drafts.get(req.id())
-	status := http.StatusOK
+	d, _ := req.ownDraft()
 	heading := "book.contact_heading"
 	if view.Unsealed { // no computer could store a contact, so the form asks for none
 		heading = "unsent.no_contact_heading"
 		d.Refusals = nil
 	}
-	p := page{Back: req.link(req.token.Page() + "/time"), Here: req.link(req.token.Page() + "/contact"), Typed: true}
-	for _, r := range d.Refusals {
-		status = http.StatusUnprocessableEntity
-		p.Errors = append(p.Errors, formError{r.field, req.t("refusal." + string(r.code))})
-	}
+	p, status := req.formWith(d.Refusals, "/contact")
 
 	data := formPage{
 		appointmentDetails: req.details(view),
@@ -74,16 +68,25 @@ func (req *bookingRequest) showContactForm() {
 		HasNeeds:           len(d.Needs) > 0,
 	}
 	data.Surname = d.Surname
-	data.Next = d.Next
 	data.AlsoValue = formatAlso(view.Also)
 	data.bookingHead, p.Title = req.head(heading, "")
 	p.Data = data
 	req.render(status, "booking_contact", p)
 }
 
-// refuseContact stores the refusals in the draft, and returns to the form by a redirect. The
-// browser may cache the direct response to a form, so that response must not contain the typed
-// contact.
+// formWith returns the page and the status of a form below the booking's page, with its mistakes.
+func (req *bookingRequest) formWith(refusals []fieldRefusal, below string) (p page, status int) {
+	p = page{Here: req.link(req.token.Page() + below), Typed: true, PostsBack: true, Scripts: []string{"booking.js"}}
+	status = http.StatusOK
+	for _, r := range refusals {
+		status = http.StatusUnprocessableEntity
+		p.Errors = append(p.Errors, formError{r.field, req.t("refusal." + string(r.code))})
+	}
+	return p, status
+}
+
+// refuseContact stores the refusals in the draft, and returns to the form by a redirect, so that the
+// browser can go back to that page without sending the form again.
 func (req *bookingRequest) refuseContact(refusals ...fieldRefusal) {
 	req.booker.drafts.edit(req.id(), func(d *draft) { d.Refusals = refusals })
 	req.redirect(req.token.Page() + "/contact")
@@ -93,11 +96,18 @@ func (req *bookingRequest) refuseContact(refusals ...fieldRefusal) {
 // adds, such as spaces.
 const maxTyped = 2 * contact.MaxMail
 
+// typedField returns an address or a number from the form, cut to maxTyped.
+func (req *bookingRequest) typedField(name string) string {
+	text := req.field(name)
+	return strings.Clone(text[:min(len(text), maxTyped)])
+}
+
 // typedContact returns the form's fields and, like loadHold, the hold. It stores the fields in the
 // draft first, so that they are not lost if the hold has expired or the office is unreachable.
 func (req *bookingRequest) typedContact() (typed draft, view booking.View, ok bool) {
-	truncate := func(s string) string { return strings.Clone(s[:min(len(s), maxTyped)]) }
-	typed = draft{Mail: truncate(req.field("mail")), Phone: truncate(req.field("phone")), Needs: req.tickedNeeds()}
+	typed.Mail = req.typedField("mail")
+	typed.Phone = req.typedField("phone")
+	typed.Needs = req.tickedNeeds()
 	if req.office.Privacy.Surnames {
 		typed.Surname = strings.Clone(req.field("surname"))
 	}
@@ -150,6 +160,10 @@ func (req *bookingRequest) validateContact(typed draft) (d draft, ok bool) {
 	return d, mistakes == nil
 }
 
+// formExits maps the contact form's other buttons to their pages. They are not links, which would
+// lose what was typed.
+var formExits = map[string]string{"translate": "/contact", "back": "/time", "give_up": "/cancel"}
+
 // book handles the contact form. It books only what the page showed: the form repeats the time, the
 // number of people and the further services, and they must still match the hold.
 func (req *bookingRequest) book() {
@@ -158,8 +172,8 @@ func (req *bookingRequest) book() {
 		return
 	}
 
-	if req.changesLanguage() {
-		req.redirect(req.token.Page() + "/contact")
+	if below, leaves := formExits[req.field("do")]; leaves {
+		req.redirect(req.token.Page() + below)
 		return
 	}
 
@@ -179,7 +193,7 @@ func (req *bookingRequest) book() {
 		return
 	}
 	if sealed, ok := req.seal(d); ok {
-		req.bookSealed(view, sealed, d.Needs)
+		req.bookSealed(view, sealed, d)
 	}
 }
 
@@ -245,7 +259,7 @@ func (req *bookingRequest) seal(d draft) (booking.Sealed, bool) {
 const vaultFull queue.Code = "vault_full"
 
 // bookSealed sends the command that books the hold with the encrypted contact.
-func (req *bookingRequest) bookSealed(view booking.View, sealed booking.Sealed, needs []queue.Need) {
+func (req *bookingRequest) bookSealed(view booking.View, sealed booking.Sealed, given draft) {
 	id := req.id()
 
 	// The ledger counts the attempts to book one hold, because each of them may send a mail.
@@ -255,81 +269,20 @@ func (req *bookingRequest) bookSealed(view booking.View, sealed booking.Sealed, 
 		return
 	}
 
-	if sealed.HasMail {
-		req.setMailed(true)
-	}
+	req.booker.drafts.edit(id, func(d *draft) {
+		d.Mailed = d.Mailed || sealed.HasMail
+		d.SentTo = given.Mail
+	})
 	err := req.submit(booking.Book{
 		Booking: id,
 		Lang:    req.lang,
 		Contact: sealed,
-		Needs:   needs,
+		Needs:   given.Needs,
 	}, func(view booking.View) bool { return view.Phase != booking.Held })
-	if sealed.HasMail && refusalOf(err) != "" {
-		req.setMailed(false)
-	}
 
 	if refusalOf(err) != booking.PlaceTaken {
 		req.respondToCommand(err)
 	} else if c, ok := req.againChooser(); ok { // the office has withdrawn the time
 		req.showTaken(c, view.At)
 	}
-}
-
-// askToConfirm serves the link in the confirmation mail. It only shows a button, because mail
-// scanners open links.
-func (req *bookingRequest) askToConfirm() {
-	view, ok := req.loadForReading()
-	switch {
-	case !ok: // the visitor has been answered
-	case req.stale: // the office does not answer, so nothing can be confirmed now
-		req.redirect(req.token.Page())
-	case view.Phase == booking.Unconfirmed || view.Phase == booking.Held: // a lagging member still says Held
-		req.showAppointment(http.StatusOK, "booking_confirm", "book.confirm_heading", view, "")
-	default:
-		req.redirect(req.token.Page())
-	}
-}
-
-// confirm handles that button, which makes the booking final.
-func (req *bookingRequest) confirm() {
-	if req.stale {
-		req.askToConfirm()
-		return
-	}
-	if _, ok := req.loadBooking(); !ok {
-		return
-	}
-	err := req.submit(booking.Confirm{Booking: req.id(), Secret: req.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
-	if refusalOf(err) == booking.WrongLink {
-		req.showStop(http.StatusNotFound, "book.wrong_link", "refusal.wrong_link", req.token.Page(), "book.look")
-		return
-	}
-	req.respondToCommand(err)
-}
-
-// correctMail lets a resident fix a mistyped mail address. It cancels the booking that waits for
-// confirmation, and holds the same time again under a new token, so that the mailed link is dead.
-func (req *bookingRequest) correctMail(view booking.View) {
-	if view.Phase != booking.Unconfirmed {
-		req.redirect(req.token.Page())
-		return
-	}
-	service, ok := req.requireBookable(view.Service)
-	if !ok {
-		return
-	}
-
-	if err := req.withdraw(); err != nil {
-		req.respondToCommand(err)
-		return
-	}
-
-	req.renewToken()
-	req.booker.drafts.edit(req.id(), func(d *draft) { d.choose(view) })
-	req.holdTime(chooser{
-		service: service,
-		also:    view.Also,
-		people:  max(1, view.People),
-		path:    req.token.Page() + "/time",
-	}, view.At)
 }

@@ -1,9 +1,9 @@
 package site
 
 import (
-	"crypto/rand"
 	"errors"
 	"net/http"
+	"strings"
 
 	"okienko/apps/web/abuse"
 	"okienko/office/booking"
@@ -12,7 +12,7 @@ import (
 )
 
 // Choosing a time holds it for a few minutes, while the resident fills in the contact form. The
-// first hold is made under book/SERVICE, with a new token in the form. Later choices are made under
+// first hold is made under book/SERVICE, with a new secret in the form. Later choices are made under
 // b/TOKEN/time, and replace the hold.
 
 // firstChooser returns the chooser for a new booking of the service in the path.
@@ -27,7 +27,7 @@ func (req *bookingRequest) firstChooser() (chooser, bool) {
 }
 
 // chooseFirst shows the times for a new booking, or the service's page if it cannot be booked now.
-// The form carries a new token, so sending it twice makes only one hold. The token is kept out of
+// The form carries a new secret, so sending it twice makes only one hold. The secret is kept out of
 // the URL, which people pass on.
 func (req *bookingRequest) chooseFirst() {
 	s, known := req.office.Service(plan.ServiceID(req.r.PathValue("service")))
@@ -36,7 +36,7 @@ func (req *bookingRequest) chooseFirst() {
 		return
 	}
 
-	req.token = booking.Token(rand.Text())
+	req.useSecret(newSecret())
 	if c, ok := req.firstChooser(); ok {
 		req.choose(c)
 	}
@@ -44,11 +44,12 @@ func (req *bookingRequest) chooseFirst() {
 
 // holdFirst handles the form of chooseFirst.
 func (req *bookingRequest) holdFirst() {
-	req.token = booking.Token(req.field("token"))
-	if !isWellFormed(req.token) {
+	secret := req.field("token")
+	if !isWellFormed(booking.Token(secret)) {
 		req.showMessage(http.StatusBadRequest, "site.refused", "site.refused_advice")
 		return
 	}
+	req.useSecret(booking.BrowserSecret(secret))
 
 	c, ok := req.firstChooser()
 	if !ok {
@@ -76,16 +77,16 @@ func (req *bookingRequest) againChooser() (c chooser, ok bool) {
 	}
 
 	service, also, people := c.own.Service, c.own.Also, c.own.People
-	switch d, drafted := req.ownDraft(); {
+	switch d, _ := req.ownDraft(); {
 	case c.own.Phase == booking.Held: // the hold has the choice
 	case c.own.Phase != noBooking:
 		req.redirect(req.token.Page(), "note", "already")
 		return c, false
-	case drafted: // the hold has run out, but the draft remembers the choice
+	case d.hasChoice(): // the hold has run out, but the draft remembers the choice
 		service, also, people = d.Service, d.Also, d.People
 		c.lapsedHold = d.At
 	default:
-		req.showGone()
+		req.showNoBooking()
 		return c, false
 	}
 
@@ -114,6 +115,16 @@ const honeypot = "homepage"
 // hold holds the time in the form, unless the token has a booking already or a robot has sent the
 // form.
 func (req *bookingRequest) hold(c chooser) {
+	isBelowToken := strings.HasPrefix(c.path, req.token.Page())
+	own, ok := req.leaveMailedToken(c.own)
+	if !ok {
+		return
+	}
+	c.own = own
+	if isBelowToken {
+		c.path = req.token.Page() + "/time"
+	}
+
 	if c.own.Phase != noBooking && c.own.Phase != booking.Held {
 		req.redirect(req.token.Page(), "note", "already")
 		return
@@ -122,20 +133,9 @@ func (req *bookingRequest) hold(c chooser) {
 		req.showStop(http.StatusTooManyRequests, "book.call", "book.call_robot", "book", "site.try_again")
 		return
 	}
-	at, ok := req.chosenTime(c)
-	if !ok {
-		return
+	if at, ok := req.chosenTime(c); ok {
+		req.holdTime(c, at)
 	}
-
-	// The form may be an old one, whose token has been mailed since.
-	if c.own.Phase == noBooking && req.mayHaveBeenMailed() {
-		isBelowToken := req.r.PathValue("token") != ""
-		req.renewToken()
-		if isBelowToken {
-			c.path = req.token.Page() + "/time"
-		}
-	}
-	req.holdTime(c, at)
 }
 
 // holdTime holds the time at and goes on to the contact form, or explains why it cannot.
@@ -145,14 +145,7 @@ func (req *bookingRequest) holdTime(c chooser, at queue.Moment) {
 		return
 	}
 
-	// The visitor's unfinished holds end only if they are in the way. She may be booking twice in
-	// two tabs, or they may be a neighbour's.
-	err := req.holdSlot(c, at, booking.Holds{})
-	if unfinished := req.unfinishedHolds(c); isLackOfRoom(err) && unfinished != (booking.Holds{}) {
-		err = req.holdSlot(c, at, unfinished)
-	}
-
-	switch {
+	switch err := req.holdSlot(c, at); {
 	case err == nil:
 		req.redirect(req.token.Page() + "/contact")
 	case errors.Is(err, abuse.ErrAddress):
@@ -177,29 +170,9 @@ func (req *bookingRequest) holdTime(c chooser, at queue.Moment) {
 	}
 }
 
-// isLackOfRoom reports whether a hold was refused for a reason that other holds can cause.
-func isLackOfRoom(err error) bool {
-	isOverLimit := errors.Is(err, abuse.ErrAddress) || errors.Is(err, abuse.ErrDay) || errors.Is(err, abuse.ErrBudget)
-	return isOverLimit || refusalOf(err) == booking.PlaceTaken
-}
-
-// unfinishedHolds returns the holds that the visitor has left under other tokens, if her next hold
-// can replace them.
-func (req *bookingRequest) unfinishedHolds(c chooser) booking.Holds {
-	if c.isMove() || !req.office.ReplacesHolds {
-		return booking.Holds{}
-	}
-	return req.booker.ledger.Unfinished(req.clientAddress(), req.browser(), req.id(), req.booker.office.Now().Time())
-}
-
-// browser returns a digest of what the visitor's browser says about itself in every request.
-func (req *bookingRequest) browser() string {
-	return booking.Digest(req.r.UserAgent() + "\n" + req.r.Header.Get("Accept-Language"))
-}
-
-// holdSlot asks the office for a hold in place of the holds in replaces, within the limits against
-// abuse, and records the choice in the draft.
-func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking.Holds) error {
+// holdSlot asks the office for a hold, within the limits against abuse, and records the choice in
+// the draft.
+func (req *bookingRequest) holdSlot(c chooser, at queue.Moment) error {
 	day, err := req.dayOf(c, at)
 	if err != nil {
 		return err
@@ -215,14 +188,11 @@ func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking
 		Budget:   abuse.Budget(c.service.Places),
 		Slots:    c.slots(),
 		Day:      day,
-		Browser:  req.browser(),
-		Replaces: replaces,
 	}
-	claim.Unconfirmed = req.unconfirmedBooking(claim)
 
 	// limitErr is the ledger's refusal. If there is none, the function runs and leaves the office's answer in err.
 	limitErr := req.booker.ledger.Hold(req.ctx, claim, now, func() bool {
-		hold := booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People, Replaces: replaces}
+		hold := booking.Hold{Booking: id, Service: c.service.ID, Also: c.also, At: at, People: wanted.People}
 		err = req.submit(hold, func(view booking.View) bool {
 			return view.At == at && view.People == wanted.People && view.Also == c.also
 		})
@@ -234,22 +204,6 @@ func (req *bookingRequest) holdSlot(c chooser, at queue.Moment, replaces booking
 		req.booker.drafts.edit(id, func(d *draft) { d.choose(wanted) })
 	}
 	return err
-}
-
-// unconfirmedBooking returns the visitor's last booking for a claim's day, if it awaits its
-// confirmation or has expired without one. Otherwise it returns "". The booking is neither shown nor
-// cancelled, since it may be a neighbour's.
-func (req *bookingRequest) unconfirmedBooking(claim abuse.Claim) booking.ID {
-	id, ok := req.booker.ledger.LastBooked(claim, req.booker.office.Now().Time())
-	if !ok {
-		return ""
-	}
-
-	view, err := req.booker.office.Booking(req.ctx, id)
-	if view.Phase == booking.Unconfirmed || refusalOf(err) == booking.UnknownBooking {
-		return id
-	}
-	return ""
 }
 
 // dayOf returns the day of the time at, with the number of its clock hours in which other visitors

@@ -78,8 +78,7 @@ type resident struct {
 	t       *testing.T
 	site    *Site
 	address string
-	browser string // its User-Agent
-	proves  bool   // it does the proof of work, as the script does
+	proves  bool // it does the proof of work, as the script does
 }
 
 func (w *town) resident() *resident {
@@ -101,7 +100,6 @@ func (r *resident) request(method, path string, form url.Values) seen {
 	req, w := httptest.NewRequest(method, path, strings.NewReader(form.Encode())), httptest.NewRecorder()
 	req.RemoteAddr = r.address
 	req.Header.Set("Accept-Language", "en")
-	req.Header.Set("User-Agent", r.browser)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.site.ServeHTTP(w, req)
 	if strings.Contains(path, "@") || strings.Contains(path, "%40") || w.Header().Get("Set-Cookie") != "" {
@@ -192,8 +190,23 @@ func (p seen) token() booking.Token {
 	return booking.Token(token)
 }
 
-// below opens a page below that of the booking.
-func (p seen) below(path string) seen { return p.by.open("/" + p.token().Page() + path) }
+// below opens a page below that of the booking, with the browser's secret if this page has it.
+func (p seen) below(path string) seen {
+	address, _ := url.Parse("/" + p.token().Page() + path)
+	if secret := p.Request.URL.Query().Get(nextKey); secret != "" {
+		query := address.Query()
+		query.Set(nextKey, secret)
+		address.RawQuery = query.Encode()
+	}
+	return p.by.open(address.String())
+}
+
+// confirm follows the mailed link in another browser, and returns the booking's page.
+func (w *town) confirm(waiting seen) seen {
+	w.t.Helper()
+	w.resident().open(w.ConfirmPath(waiting.token())).send().says(200, "Your address is confirmed")
+	return waiting.below("")
+}
 
 // hold returns the page that asks for a contact.
 func (r *resident) hold(at string) seen {

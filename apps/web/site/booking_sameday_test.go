@@ -8,6 +8,7 @@ import (
 
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/test/kit/virtual"
 )
 
@@ -40,11 +41,11 @@ func TestWhoseTimeTheOfficeGaveUpIsOfferedTheSameDayFirst(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1, mornings)
 		booked := w.resident().book("26 09:45")
-		suggestsFirst := func(want string) {
+		suggestsFirst := func(want queue.Moment) {
 			t.Helper()
 			_, links, _ := strings.Cut(booked.below("/move").body, "at=")
-			if !strings.HasPrefix(links, fmt.Sprint(int64(novemberAt(want)))) {
-				t.Errorf("the first time is %.13s, want %s", links, want)
+			if !strings.HasPrefix(links, fmt.Sprint(int64(want))) {
+				t.Errorf("the first time is %.13s, want %d", links, want)
 			}
 		}
 		giveThursday := func(hours calendar.Span, until string) {
@@ -54,12 +55,12 @@ func TestWhoseTimeTheOfficeGaveUpIsOfferedTheSameDayFirst(t *testing.T) {
 			})
 			w.Until("the site has the new hours", func() bool { return !w.resident().open(cardPath + "/2026-11-26").has(until) })
 		}
-		suggestsFirst("24 09:00") // whoever moves by her own wish may want any day
+		suggestsFirst(novemberAt("24 09:00")) // whoever moves by her own wish may want any day
 
 		giveThursday(calendar.Span{From: 9 * 60, To: 9*60 + 30}, fmt.Sprint(int64(novemberAt("26 09:30"))))
-		suggestsFirst("26 09:00")
+		suggestsFirst(novemberAt("26 09:00"))
 
 		giveThursday(calendar.Span{}, fmt.Sprint(int64(novemberAt("26 09:00"))))
-		suggestsFirst("24 09:00")
+		suggestsFirst(novemberAt("24 09:00").Add(7 * 24 * time.Hour)) // the next day with times
 	})
 }

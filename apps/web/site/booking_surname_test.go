@@ -33,7 +33,7 @@ func TestASurnameReachesStaffAlone(t *testing.T) {
 			says(422, `href="#surname"`, `value="`+long+`"`, "resident@example.org", "601234567", `"sign_language" checked`)
 		waiting := form.send("surname", surname, "mail", "resident@example.org")
 		link := r.open(w.ConfirmPath(waiting.token()))
-		booked := link.send().says(200, isBooked)
+		booked := w.confirm(waiting).says(200, isBooked)
 		w.surnameIs(booked, surname)
 		for _, p := range []seen{waiting, link, booked, booked.below("/contact"), booked.below("/visit.ics"), booked.below("/move"), booked.below("/cancel")} {
 			p.says(200).lacks(surname)

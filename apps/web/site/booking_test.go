@@ -86,18 +86,15 @@ func TestBookingWithMail(t *testing.T) {
 		}
 		waiting := wrong.send("mail", "typo@example.org", "phone", "+48601234567")
 		waiting.says(200, "Check your e-mail", "typo@example.org")
-		old := w.ConfirmPath(waiting.token())
-		waiting = waiting.send("do", "correct").says(200, `value="typo@example.org"`).send("mail", "resident@example.org").says(200, "resident@example.org")
-
-		r.open(old).says(404, "There is no such appointment")
-		waiting.below("/confirm/WRONG").send().says(404, "This link does not work")
 		link := w.resident().open(w.ConfirmPath(waiting.token())).says(200, "Confirm your appointment")
 		waiting.below("").says(200, "Check your e-mail") // opening the link did nothing
 		for range 2 {
-			link.send().says(200, isBooked, "Join the waiting list")
+			link.send().says(200, "Your address is confirmed")
 		}
-		if _, kept := w.site.booker.drafts.get(waiting.token().ID()); kept || strings.Contains(w.log.String(), "example.org") {
-			t.Errorf("the address outlives the form: in a draft (%v), or in the log: %s", kept, w.log.String())
+
+		waiting.below("").says(200, isBooked, "Join the waiting list")
+		if d, _ := w.site.booker.drafts.get(waiting.token().ID()); d.hasContact() || strings.Contains(w.log.String(), "example.org") {
+			t.Errorf("what was typed outlives the form: in the draft %+v, or in the log: %s", d, w.log.String())
 		}
 	})
 }
@@ -120,7 +117,7 @@ func TestWaitingList(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1).withMail()
 		r := w.resident()
-		booked := r.open(w.ConfirmPath(r.book("27 09:00", "mail", "resident@example.org").token())).send()
+		booked := w.confirm(r.book("27 09:00", "mail", "resident@example.org"))
 		booked.send("do", "wait").says(200, "You are on the waiting list")
 		propose := func(at string) seen {
 			w.Staff.Must(booking.Move{Booking: w.Book(novemberAt(at)).ID(), At: novemberAt("30" + at[2:]), ByStaff: true})
@@ -420,7 +417,7 @@ func TestLaggingMemberAndLostAnswer(t *testing.T) {
 
 		form := w.resident().hold("25 09:00")
 		faulty.loses = true
-		form.send().says(503, "We do not know whether that worked", "Do not book it a second time", `href="/`+form.token().Page()+`?lang=en"`)
+		form.send().says(503, "We do not know whether that worked", "Do not book it a second time", `href="/`+form.token().Page()+`?lang=en&next=`)
 		form.below("").says(200, isBooked)
 	})
 }

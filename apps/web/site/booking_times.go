@@ -30,7 +30,7 @@ type chooser struct {
 	lapsedHold queue.Moment // the time of a hold that has expired, or zero
 }
 
-func (c chooser) isMove() bool { return c.own.Phase == booking.Booked }
+func (c chooser) isMove() bool { return c.own.Code != "" }
 
 // slots returns the number of slots that the appointment takes: one for each person and service.
 func (c chooser) slots() int { return c.people * (1 + len(c.also.List())) }
@@ -85,6 +85,11 @@ func (req *bookingRequest) formatMoment(at queue.Moment) string {
 	return weekday + " " + unbroken(rest)
 }
 
+// longMoment returns "Monday, 23 November 2026, 9:40".
+func (req *bookingRequest) longMoment(at queue.Moment) string {
+	return i18n.LongDate(req.lang, req.local(at)) + ", " + req.clock(at)
+}
+
 // freeDays returns the days with free times for c, or writes an error page and returns false.
 func (req *bookingRequest) freeDays(c chooser) ([]booking.Day, bool) {
 	if !req.requireMajority() {
@@ -92,7 +97,6 @@ func (req *bookingRequest) freeDays(c chooser) ([]booking.Day, bool) {
 	}
 
 	search := booking.Search{Service: c.service.ID, Also: c.also, People: queue.StoredPeople(c.people)}
-	search.Unfinished = req.unfinishedHolds(c)
 	if c.own.Phase != noBooking {
 		search.Booking = req.id()
 	}
@@ -167,7 +171,6 @@ func (req *bookingRequest) choose(c chooser) {
 	if !ok {
 		return
 	}
-	req.allowBackCache() // going back then shows the form with the same token, which makes no second hold
 
 	switch date := req.r.PathValue("date"); {
 	case wrongAlso:
@@ -178,9 +181,7 @@ func (req *bookingRequest) choose(c chooser) {
 		req.showDay(c, days, date)
 	case c.isMove() && req.r.URL.Query().Has("at"):
 		req.askToMove(c, days)
-	case c.own.Phase == booking.Held:
-		req.showTimes(http.StatusOK, c, days, timesFocus{near: c.own.At})
-	case c.own.Displaced && indexOfDate(days, req.dateOf(c.own.At)) >= 0:
+	case c.own.Phase == booking.Held || c.own.Displaced:
 		req.showTimes(http.StatusOK, c, days, timesFocus{near: c.own.At})
 	default:
 		req.showTimes(http.StatusOK, c, days, timesFocus{near: c.lapsedHold})

@@ -43,9 +43,9 @@ type timesPage struct {
 	NoBookings []string // the periods in which no new bookings are taken
 	Horizon    int      // how many days ahead the services can be booked together
 
-	Token     booking.Token // set only if the URL has no token
-	Challenge string        // for the browser's proof of work
-	Bits      int           // how hard that proof is
+	Secret    booking.BrowserSecret // set only if the URL has no token
+	Challenge string                // for the browser's proof of work
+	Bits      int                   // how hard that proof is
 
 	People        int
 	PeopleOptions []int
@@ -144,6 +144,10 @@ func (req *bookingRequest) showTimes(status int, c chooser, days []booking.Day, 
 		data.Notice = req.t("book.lapsed")
 	}
 	p.Data = data
+
+	// This is the only booking page that a browser may store, and it has no code or contact. Going
+	// back then shows the form with the same secret, which makes no second hold.
+	req.w.Header().Set("Cache-Control", "private, no-cache")
 	req.render(status, "booking_times", p)
 }
 
@@ -170,7 +174,7 @@ func (req *bookingRequest) addHoldForm(data *timesPage, c chooser) {
 	data.Challenge = req.booker.challenger.Challenge(string(req.token), req.booker.office.Now().Time())
 	data.Bits = abuse.Bits
 	if req.r.PathValue("token") == "" {
-		data.Token = req.token
+		data.Secret = req.secret
 	}
 	data.Added, data.Addable = req.alsoOptions(c)
 	// StoredPeople turns 1 into 0, so no choice is offered where only one person may come.

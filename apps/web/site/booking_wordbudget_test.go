@@ -27,9 +27,10 @@ func TestBookingTakesFewPagesAndWords(t *testing.T) {
 			r, inLang := w.resident(), "?lang="+lang
 			within(65, r.open("/book"+inLang))
 			details := within(85, within(145, r.open(cardPath+inLang)).pick(novemberAt("24 09:00").Add(time.Duration(n)*time.Hour)))
-			waiting := within(50, details.send("mail", lang+"@example.org"))
+			waiting := within(70, details.send("mail", lang+"@example.org"))
 			link := within(25, r.open(w.ConfirmPath(waiting.token())+inLang))
-			within(105, link.send().says(200, `id="code"`))
+			within(25, link.send())
+			within(115, waiting.below("").says(200, `id="code"`))
 		}
 	})
 }

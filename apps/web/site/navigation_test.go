@@ -21,7 +21,7 @@ func TestBackLeadsToTheFirstPage(t *testing.T) {
 	t.Parallel()
 	virtual.Test(t, func(t *testing.T) {
 		r := newTown(t, 1).resident()
-		for _, page := range []seen{r.hold("24 09:00"), r.open("/book"), r.open(fundsPath), r.open("/b/")} {
+		for _, page := range []seen{r.hold("24 09:00").send("do", "back"), r.open("/book"), r.open(fundsPath), r.open("/b/")} {
 			var way []string
 			for link := backLink.FindStringSubmatch(page.body); link != nil && len(way) < 5; link = backLink.FindStringSubmatch(page.body) {
 				page = r.open(html.UnescapeString(link[1]))

@@ -54,7 +54,8 @@ func TestANightWithoutAMajority(t *testing.T) {
 			w.Until("the appointment is shown", func() bool { return r.open("/" + known.Page()).has(isBooked) })
 			r.open("/"+known.Page()).says(200, "Your code", "what we last knew", tomorrowAtEight).lacks(`id="cancel"`, `id="move"`)
 			r.open("/"+known.Page()+"/visit.ics").says(200, "BEGIN:VEVENT")
-			r.open(link).says(200, "We are keeping your time", "25 November 2026, 10:00")
+			r.open(waiting.Request.URL.String()).says(200, "We are keeping your time", "25 November 2026, 10:00", `id="code"`)
+			r.open(link).says(503, "the appointment stands")
 		}
 		days.pick(novemberAt("24 10:00")).says(503, tomorrowAtEight)
 
@@ -63,7 +64,7 @@ func TestANightWithoutAMajority(t *testing.T) {
 		w.untilServing()
 		r.open("/").says(200, `id="book"`)
 		w.calendarIs("25 09:00 booked", "25 10:00 booked")
-		r.open(link).says(200, isBooked)
+		waiting.below("").says(200, isBooked)
 		w.Staff.Until("the manager is told", func(s *office.State) bool { return s.Bookings.Outage.To.Since(s.Bookings.Outage.From) > 10*time.Hour })
 	})
 }

@@ -42,6 +42,8 @@ type page struct {
 	Indexed bool        // search engines may list it
 	Phone   string      // to call, if not the office's own
 	Data    any         // the page's own data, such as a ticketPage
+
+	PostsBack bool // with Typed: "Back" posts the form too, so that what was typed is kept
 }
 
 // formError is a mistake in the form control with the id Field.

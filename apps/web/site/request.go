@@ -56,11 +56,6 @@ func (req *request) redirect(path string, query ...string) {
 	req.w.WriteHeader(http.StatusSeeOther)
 }
 
-// allowBackCache lets the browser store the page for its back button. Otherwise going back reloads
-// the page, or shows an error if the page was the response to a form. Such a page must contain no
-// contact data.
-func (req *request) allowBackCache() { req.w.Header().Set("Cache-Control", "private, no-cache") }
-
 // showMessage shows a page with only a heading and advice, given as catalogue keys.
 func (req *request) showMessage(status int, title, advice string) {
 	req.render(status, "message", page{Title: req.t(title), Data: messagePage{Advice: req.t(advice)}})

@@ -109,7 +109,7 @@ func TestPagesNameTheRoomOfTheVisitsDay(t *testing.T) {
 		r := w.resident()
 		r.open(cardPath).says(200, "On this day: "+other, usual)
 		waiting := r.hold("25 09:00").says(200, other).send("mail", "resident@example.org").says(200, other)
-		booked := r.open(w.ConfirmPath(waiting.token())).says(200, other).send()
+		booked := w.confirm(waiting)
 		booked.says(200, other).lacks(usual)
 		booked.below("/cancel").says(200, other)
 		booked.below("/visit.ics").says(200, "104")

@@ -149,9 +149,6 @@ func (s *Site) serveUnknown(w http.ResponseWriter, r *http.Request) {
 func (s *Site) handle(pattern string, handler func(*request)) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		req := s.newRequest(w, r)
-		if r.Method == http.MethodPost {
-			req.allowBackCache()
-		}
 		if req.office == nil {
 			req.showUnavailable(nil)
 			return

@@ -4,6 +4,9 @@ package onlineoffice
 
 import (
 	"crypto/rand"
+	"net/url"
+	"path"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -137,20 +140,44 @@ func (o *Office) SendSMS(daily int) {
 	o.Staff.Must(booking.SetSMSAccount{Account: check.Account})
 }
 
-// ConfirmPath waits for the mail that asks to confirm a booking, and returns the path of its link.
-func (o *Office) ConfirmPath(token booking.Token) (path string) {
+// ConfirmPath waits for the mail that asks to confirm a booking's address, and returns the path of
+// its link.
+func (o *Office) ConfirmPath(token booking.Token) (found string) {
 	o.T.Helper()
 	o.Until("the mail to confirm came", func() bool {
+		b, _ := o.Staff.State().Bookings.Booking(token.ID())
 		for _, m := range o.Mail.Received() {
-			for _, link := range m.Links() {
-				if i := strings.Index(link, "/"+token.ConfirmPage("")); i >= 0 {
-					path, _, _ = strings.Cut(link[i:], "?")
-				}
+			if link := PathIn(m, "/confirm/"); booking.Digest(path.Base(link)) == b.Contact.Proof {
+				found = link
 			}
 		}
-		return path != ""
+		return found != ""
 	})
-	return path
+	return found
+}
+
+// MailTo waits for a mail to an address that has a text, and returns the first such mail.
+func (o *Office) MailTo(address, text string) (found mailtest.Mail) {
+	o.T.Helper()
+	o.Until("a mail to "+address+" has "+text, func() bool {
+		received := o.Mail.Received()
+		i := slices.IndexFunc(received, func(m mailtest.Mail) bool { return m.To == address && strings.Contains(m.Text, text) })
+		if i >= 0 {
+			found = received[i]
+		}
+		return i >= 0
+	})
+	return found
+}
+
+// PathIn returns the path of a mail's first link that contains part, or "".
+func PathIn(m mailtest.Mail, part string) string {
+	for _, link := range m.Links() {
+		if u, err := url.Parse(link); err == nil && strings.Contains(u.Path, part) {
+			return u.Path
+		}
+	}
+	return ""
 }
 
 // Book has staff book a time, and returns the booking's token.

@@ -24,7 +24,7 @@ func (b *booker) bookByMail() (page string) {
 	b.TabTo("#mail")
 	b.Press("resident@example.org")
 	b.Submit()
-	return "/" + b.token().Page()
+	return b.ownPage("")
 }
 
 func TestTheNightPages(t *testing.T) {
@@ -89,7 +89,7 @@ func TestThePagesAboutMailAndContactsThatFail(t *testing.T) {
 		}
 	}
 	b.seeing(func(v *booking.View) { v.Mails, v.MailLate = true, true })
-	audit("stuck-waiting", waiting, "unsent.remove")
+	audit("stuck-waiting", waiting, "unsent.kept")
 	audit("stuck-booked", booked, "unsent.late")
 	b.seeing(func(v *booking.View) { v.Lost, v.Unsealed = true, v.Phase == booking.Held })
 	audit("lost", booked, "unsent.lost")

@@ -77,10 +77,16 @@ func (b *booker) auditForm() {
 	b.ClickAndLoad(submit)
 	b.ClickAndLoad(submit)
 	b.audit("mail", "book.mail_heading")
-	b.open(b.office.ConfirmPath(b.token()))
+	b.seesAtOnce("#correct")
+	own, link := b.ownPage(""), b.office.ConfirmPath(b.token())
+	b.ClickAndLoad("#correct")
+	b.audit("address", "book.mail_new_hint")
+	b.open(link)
 	b.audit("confirm", "book.confirm_heading")
 	b.seesAtOnce(submit)
 	b.ClickAndLoad(submit)
+	b.audit("confirmed", "book.confirmed_heading")
+	b.open(own)
 }
 
 func (b *booker) auditChanges() {
@@ -201,24 +207,21 @@ func (b *booker) auditOddChoices() {
 }
 
 func (b *booker) auditSecondThoughts() {
-	b.open(cards)
-	b.ClickAndLoad(submit)
-	b.audit("contact-soon", "book.mail_hint_soon")
 	b.open(cardsTomorrow)
 	b.ClickAndLoad(submit)
-	page := "/" + b.token().Page()
-	b.open(page + "/contact?note=changed")
+	page, form, cancel := "/"+b.token().Page(), b.ownPage("/contact"), b.ownPage("/cancel")
+	b.open(form + "&note=changed")
 	b.audit("changed", "book.note_changed")
 	b.web.failOnce(cluster.ErrNoAnswer)
 	b.ClickAndLoad(submit)
 	b.audit("unsure", "book.unsure")
-	b.open(page + "/contact")
+	b.open(form)
 	b.Fill("#mail", "resident@example.org")
 	b.ClickAndLoad(submit)
 	b.open(page + "/confirm/WRONG")
 	b.ClickAndLoad(submit)
 	b.audit("wrong-link", "book.wrong_link")
-	b.open(page + "/cancel")
+	b.open(cancel)
 	b.ClickAndLoad(submit)
 	b.audit("dropped", "book.note_dropped")
 	b.open("/" + b.office.Book(onlineoffice.At("25 09:00")).Page() + "/time")
@@ -259,7 +262,7 @@ func (b *booker) auditLimits() {
 		b.ClickAndLoad(submit)
 	}
 	holdForThree()
-	b.ClickAndLoad(submit) // an unfinished hold would be replaced
+	b.ClickAndLoad(submit)
 	holdForThree()
 	b.audit("limit-day", "book.day_limit_why")
 

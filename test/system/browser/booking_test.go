@@ -7,6 +7,7 @@ import (
 	"image/png"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -111,6 +112,12 @@ func (b *booker) token() booking.Token {
 	return booking.Token(rest[:strings.IndexAny(rest, "/?")])
 }
 
+// ownPage returns the address of a page below the open booking's, with the browser's secret.
+func (b *booker) ownPage(below string) string {
+	address, _ := url.Parse(b.Address())
+	return "/" + b.token().Page() + below + "?next=" + address.Query().Get("next")
+}
+
 // pick chooses a time on the page of its day.
 func (b *booker) pick(at string) {
 	b.t.Helper()
@@ -154,8 +161,10 @@ func TestBookingByKeyboard(t *testing.T) {
 	b.TabTo("#mail")
 	b.Press("resident@example.org")
 	b.Submit()
+	own := b.ownPage("")
 	b.open(b.office.ConfirmPath(b.token()))
 	press(submit)
+	b.open(own)
 	b.expect("book.booked_heading")
 	if want := "24 " + label.Of("date.november") + " 2026, 9:00"; !strings.Contains(b.Text(".pass"), want) {
 		t.Errorf("booked is %q, want %s", b.Text(".pass"), want)
@@ -211,7 +220,7 @@ func TestScriptProvesWork(t *testing.T) {
 		b.open(cards)
 		b.ClickAndLoad(submit)
 		b.expect("book.contact_heading")
-		b.ClickAndLoad(submit) // the next choice would replace an unfinished one
+		b.ClickAndLoad(submit)
 		b.expect("book.booked_heading")
 	}
 }

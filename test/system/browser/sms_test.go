@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/office/plan"
+	"okienko/test/kit/onlineoffice"
 )
 
 func TestEveryLineAboutSMS(t *testing.T) {
@@ -51,6 +52,7 @@ func TestMailLeadsToPagesInItsLanguage(t *testing.T) {
 	b.expect("book.confirm_heading")
 	b.ClickAndLoad(submit)
 	booked := b.office.Mail.Await(2)[1]
+	b.Navigate(b.url + onlineoffice.PathIn(booked, "/b/") + "?lang=uk")
 	var file string
 	b.Eval(`fetch(document.querySelector("a[href*='visit.ics']").href).then(r => r.text())`, &file)
 	_, entry, _ := strings.Cut(strings.ReplaceAll(file, "\r\n ", ""), "\nURL:")

@@ -93,6 +93,7 @@ func (v *visit) booksAtNight() {
 
 func (v *visit) isToldToComeBack() {
 	link := v.booksByMail(3)
+	ownPage := v.phone.Address()
 	v.until("the link to be sent", func(s *office.State) bool { return s.Bookings.Lapsed(s.Queue.Now.Add(booking.ConfirmFor)) })
 	v.members[v.Clerk.ID].Kill()
 	v.members[v.Hall.ID].Kill()
@@ -104,8 +105,9 @@ func (v *visit) isToldToComeBack() {
 		v.t.Errorf("booking answers with status %d, want 503", status)
 	}
 	v.opens(v.page, label.Of("book.code"))
-	v.opens(link, label.Of("night.kept_heading"))
-	v.page = link
+	v.opens(link, label.Of("book.confirm_later"))
+	v.opens(ownPage, label.Of("night.kept_heading"))
+	v.page = ownPage
 }
 
 func (v *visit) findsAllInTheMorning() {

@@ -60,8 +60,11 @@ func (b tab) booksAndCancels(s *site) {
 	phaseIs(booking.Unconfirmed)
 
 	token := strings.Trim(b.eval(`location.pathname.split("/")[2]`), `"`)
+	secret := strings.Trim(b.eval(`new URLSearchParams(location.search).get("next")`), `"`)
 	b.open(s.ConfirmPath(booking.Token(token)) + "?lang=pl")
 	b.follow(submit)
+	b.untilText(label.Of("book.confirmed_heading"))
+	b.open("/b/" + token + "?lang=pl&next=" + secret)
 	b.untilText("24 " + label.Of("date.november") + " 2026, 9:00")
 	b.until(`!document.getElementById("print").hidden`)
 	b.fitsItsWindow()
@@ -76,7 +79,7 @@ func (b tab) booksAndCancels(s *site) {
 // provesWork takes more places than an address gets without the script's proofs.
 func (b tab) provesWork(s *site) {
 	for i := range abuse.PerAddressUnproved + 1 {
-		// Each place is on another day, since choosing the same time again would replace its hold.
+		// Each place is on another day, since a held time is not offered again.
 		b.open(fmt.Sprintf("%s/2026-11-%d?lang=en", bookingPath, 24+i))
 		b.until(`document.querySelector("[data-challenge]").value`)
 		b.follow(submit)

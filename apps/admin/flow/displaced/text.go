@@ -43,7 +43,7 @@ func (c Calendar) ServiceText(b booking.Booking, lang string) string {
 }
 
 func codeText(b booking.Booking) phrase.Text {
-	if b.Code == "" {
+	if b.Phase == booking.Unconfirmed {
 		return phrase.T("displaced.unconfirmed")
 	}
 	return phrase.T("displaced.code", "Code", phrase.GroupDigits(b.Code))

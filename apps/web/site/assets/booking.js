@@ -1,4 +1,5 @@
-// Booking works without this script. It adds the proof of work (package abuse) and printing.
+// Booking works without this script. It adds the proof of work (package abuse), printing, and
+// keeping what was typed when the browser's own Back leaves a form.
 (function () {
   'use strict';
   var printer = document.getElementById('print');
@@ -6,6 +7,18 @@
     printer.hidden = false;
     printer.onclick = function () { print(); };
   }
+
+  var form = document.getElementById('typed'), isUnsent = false;
+  if (form) {
+    form.addEventListener('input', function () { isUnsent = true; });
+    form.addEventListener('submit', function () { isUnsent = false; });
+    addEventListener('pagehide', function () {
+      var fields = new URLSearchParams(new FormData(form));
+      fields.set('do', 'back');
+      if (isUnsent) navigator.sendBeacon(form.getAttribute('action'), fields);
+    });
+  }
+
   var field = document.querySelector('[data-challenge]');
   if (!field) return;
 

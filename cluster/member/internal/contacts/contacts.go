@@ -100,6 +100,7 @@ func (c *KeyManager) Service() service.Service {
 			aboutKeys:                {Roles: service.Holders, Answer: c.answerKeys, MembersOnly: true},
 
 			cluster.AboutResealContact:  {Roles: staffRoles, Answer: c.resealContact},
+			cluster.AboutNewAddress:     {Roles: []machines.Role{machines.Web}, Answer: c.sealNewAddress},
 			cluster.AboutWeekNames:      {Roles: staffRoles, Answer: c.weekNames},
 			cluster.AboutNamesToPrint:   {Roles: staffRoles, Answer: c.namesToPrint},
 			cluster.AboutSearchContacts: {Roles: staffRoles, Answer: c.searchContacts},

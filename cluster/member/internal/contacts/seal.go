@@ -87,9 +87,50 @@ func (c *KeyManager) resealContact(ctx context.Context, from service.Asker, args
 	// The link on a kiosk's slip is never mailed.
 	isLost := b.Contact.HasMail && old.Mail == "" && b.Kiosk.At == 0
 	if isCorrected || isLost && given.Mail != "" && replacesLostLink {
-		old.Token = booking.Token(rand.Text())
+		old = withNewLinks(old)
 	}
 	return c.seal(ctx, from, q.Booking, given, old)
+}
+
+// withNewLinks returns a contact with another token and another secret, so that no link in an
+// earlier mail works.
+func withNewLinks(c booking.Contact) booking.Contact {
+	c.Token = booking.Token(rand.Text())
+	c.Secret = rand.Text()
+	return c
+}
+
+// sealNewAddress answers cluster.AboutNewAddress, with which a resident corrects her mail address.
+func (c *KeyManager) sealNewAddress(ctx context.Context, from service.Asker, args json.RawMessage) (any, error) {
+	var q cluster.NewAddress
+	if json.Unmarshal(args, &q) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	mail, ok := contact.ParseMail(q.Mail)
+	if !ok {
+		return nil, &cluster.RefusedError{Code: contact.WrongMail}
+	}
+	if err := c.CheckReady(); err != nil {
+		return nil, err
+	}
+
+	var b booking.Booking
+	var known bool
+	c.host.Read(func(s *office.State) { b, known = s.Bookings.Booking(q.Secret.Token().ID()) })
+	if !known {
+		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
+	}
+	old, err := c.presentContact(ctx, b)
+	if err != nil {
+		return nil, err
+	}
+
+	change := booking.ChangeAddress{Booking: b.ID, Version: b.Version()}
+	given := booking.Contact{Mail: mail, Phone: old.Phone, Name: old.Name, Remark: old.Remark}
+	if given != (booking.Contact{}) {
+		change.Contact, err = c.seal(ctx, from, b.ID, given, withNewLinks(old))
+	}
+	return change, err
 }
 
 // presentContact returns the whole contact of a booking, or the zero value if it has none or its

@@ -122,7 +122,7 @@ func TestACorrectedContactKeepsItsLinkUnlessItsAddressGoes(t *testing.T) {
 			after, _ := h.reseal(t, c.to)
 			got, _ := h.keys.Contact(after)
 			if box := after.Contact; (got.Token == resident) != c.keeps || (box.Link == got.Token.ID()) == c.keeps || got.Token == c.to.Token ||
-				box.Proof != before.Contact.Proof || box.Key == before.Contact.Key {
+				(box.Proof == before.Contact.Proof) != c.keeps || box.Key == before.Contact.Key {
 				t.Errorf("%+v: got %+v in %+v", c, got, box)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/text/contact"
+	"okienko/office"
 	"okienko/office/booking"
 )
 
@@ -28,7 +29,7 @@ type guesses struct {
 }
 
 // isOwnContact answers cluster.AboutOwnContact. It reports whether the typed text is the booking's
-// mail address or telephone number.
+// confirmed mail address or telephone number.
 func (c *KeyManager) isOwnContact(ctx context.Context, _ service.Asker, args json.RawMessage) (any, error) {
 	var q cluster.OwnContact
 	if json.Unmarshal(args, &q) != nil || len(q.Typed) > 2*contact.MaxMail {
@@ -42,6 +43,12 @@ func (c *KeyManager) isOwnContact(ctx context.Context, _ service.Asker, args jso
 	if !has {
 		return false, nil
 	}
+	c.host.Read(func(s *office.State) {
+		if b, _ := s.Bookings.Booking(q.Booking); b.Unverified { // the address may be a stranger's
+			own.Mail = ""
+		}
+	})
+
 	typed := booking.Contact{}
 	typed.Mail, _ = contact.ParseMail(q.Typed)
 	typed.Phone, _ = contact.ParsePhoneIn(q.Typed, q.Country)

@@ -74,3 +74,23 @@ func (b *bookings) answerBooking(ctx context.Context, _ service.Asker, args json
 	view.Unsealed = view.Phase == booking.Held && !q.LastKnown && !b.CanSeal(ctx)
 	return view, nil
 }
+
+// answerConfirmation answers AboutConfirmation.
+func (b *bookings) answerConfirmation(_ context.Context, _ service.Asker, args json.RawMessage) (any, error) {
+	var proof string
+	if json.Unmarshal(args, &proof) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	if !b.host.Current() {
+		return nil, service.ErrRetry
+	}
+
+	var found booking.Confirmation
+	var known bool
+	now := queue.At(b.host.Now())
+	b.host.Read(func(s *office.State) { found, known = s.Bookings.Confirmation(proof, now) })
+	if !known {
+		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
+	}
+	return found, nil
+}

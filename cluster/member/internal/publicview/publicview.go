@@ -43,6 +43,8 @@ func New(host service.Host, cfg Config) service.Service {
 			cluster.AboutCode:      {Roles: publicRoles, Answer: newCodes(host).answer},
 			cluster.AboutPhoneCode: {Roles: publicRoles, Answer: phoneCodes{host}.answer},
 			aboutUsual:             {Roles: machines.Roles(), Answer: p.answerUsual, MembersOnly: true},
+
+			cluster.AboutConfirmation: {Roles: publicRoles, Answer: b.answerConfirmation},
 		},
 	}
 }
