@@ -16,8 +16,8 @@ import (
 // waitingRoom is a ledOffice together with what the residents of one real day know.
 type waitingRoom struct {
 	*ledOffice
-	given   []string // the numbers on their tickets
-	waiting []string // those of them that no clerk has called
+	given    []string // the numbers on their tickets
+	uncalled []string // those of them that no clerk has called
 
 	// mayRepeat is set once a false morning has begun that cannot be told from a real one.
 	mayRepeat bool
@@ -30,11 +30,11 @@ func (r *waitingRoom) work(t *rapid.T, when string) {
 		if number == "" {
 			continue
 		}
-		if slices.Contains(r.waiting, number) || slices.Contains(r.given, number) && !r.mayRepeat {
+		if slices.Contains(r.uncalled, number) || slices.Contains(r.given, number) && !r.mayRepeat {
 			t.Fatalf("%s is given again %s, after %v", number, when, r.given)
 		}
 		r.given = append(r.given, number)
-		r.waiting = append(r.waiting, number)
+		r.uncalled = append(r.uncalled, number)
 	}
 
 	if r.Queue.CountWaiting() == 0 || !rapid.Bool().Draw(t, "serves "+when) {
@@ -42,11 +42,11 @@ func (r *waitingRoom) work(t *rapid.T, when string) {
 	}
 	r.serveNext()
 	served := r.Queue.Calls[len(r.Queue.Calls)-1].Number
-	r.waiting = slices.DeleteFunc(r.waiting, func(number string) bool { return number == served })
+	r.uncalled = slices.DeleteFunc(r.uncalled, func(number string) bool { return number == served })
 }
 
-// follows reports whether the log's time follows a clock that is set to the given time.
-func (o *ledOffice) follows(to time.Time) bool {
+// logFollows reports whether the log's time follows a clock that is set to the given time.
+func (o *ledOffice) logFollows(to time.Time) bool {
 	trial := o.Queue
 	trial.JoinClockJumps(queue.At(to))
 	_, isExplained := trial.AheadSince(queue.At(to))
@@ -59,7 +59,7 @@ func (r *waitingRoom) looksLikeANight(to time.Time) bool {
 	lastCommand := r.Queue.Now.Time()
 	falseOpening := to.Truncate(fullDay).Add(8 * time.Hour)
 	skipped := max(0, r.Queue.Day.Closes.Time().Sub(lastCommand)) + max(0, to.Sub(falseOpening))
-	if len(r.waiting) > 0 {
+	if len(r.uncalled) > 0 {
 		return skipped <= time.Hour
 	}
 	return skipped <= 8*time.Hour*2/3
@@ -102,7 +102,7 @@ func TestWhoeverWaitsSurvivesADateThatIsCorrectedWithinTheHour(t *testing.T) {
 				rapid.Map(rapid.IntRange(-96*4, 96*4), func(n int) time.Duration { return time.Duration(n) * 15 * time.Minute }),
 				rapid.Just(mondayEnded.Add(time.Minute).Sub(o.clock)),
 			).Draw(t, "offset")
-			if !o.follows(o.clock.Add(offset)) {
+			if !o.logFollows(o.clock.Add(offset)) {
 				continue
 			}
 
@@ -114,8 +114,8 @@ func TestWhoeverWaitsSurvivesADateThatIsCorrectedWithinTheHour(t *testing.T) {
 			room.work(t, "just before the correction")
 
 			o.setClock(o.clock.Add(-offset))
-			if len(room.waiting) > 0 || o.clock.Before(november(day, 16, 0)) {
-				o.wantQueue(date, room.waiting...)
+			if len(room.uncalled) > 0 || o.clock.Before(november(day, 16, 0)) {
+				o.wantQueue(date, room.uncalled...)
 			}
 		}
 		room.work(t, "afterwards")
