@@ -64,7 +64,6 @@ type Offer struct {
 
 	Busy bool `json:"busy,omitempty"` // every desk that calls has somebody
 	Risk Risk `json:"risk,omitempty"` // for whoever is last in the queue, or would be
-	Last Wait `json:"last,omitzero"`  // the wait of whoever is last in the queue, while no tickets are issued
 
 	// InVisit means that nobody calls, but a visit is open. It may be going on, or have been forgotten.
 	InVisit bool `json:"in_visit,omitempty"`

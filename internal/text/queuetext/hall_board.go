@@ -1,7 +1,6 @@
 package queuetext
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -88,7 +87,7 @@ func CallOrder(h public.Hall) phrase.Text {
 // out the wait, which is a newcomer's, since residents would take it for the wait of the numbers
 // beside it.
 func HallNotes(a public.Answer, lang string, zone *time.Location) []phrase.Text {
-	wait := phrase.BriefWaitLimit(cmp.Or(a.Wait, a.Last).To)
+	wait := phrase.BriefWaitLimit(a.Wait.To)
 	notes := slices.DeleteFunc(HallSummary(a, lang, zone), func(t phrase.Text) bool { return t.Key == wait.Key })
 
 	stop := stopLines(a, lang, zone)

@@ -8,7 +8,6 @@
 package queuetext
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -214,9 +213,8 @@ func summary(a public.Answer, formatWait func(minutes int) phrase.Text, zone *ti
 	refusal := Refusal(a, zone)
 	var wait, risk phrase.Text
 
-	// While no tickets are issued, show the wait of the last person in the queue.
-	if w := cmp.Or(a.Wait, a.Last); w.Known {
-		wait = formatWait(w.To)
+	if a.Wait.Known {
+		wait = formatWait(a.Wait.To)
 	} else if a.Early && !a.Delayed && a.Risk == "" {
 		wait = phrase.T("answer.early")
 	} else if a.Stop.Delays && IsStopAnnounced(a) {

@@ -93,7 +93,7 @@ func TestWords(t *testing.T) {
 		{public.Offer{Status: public.TooLate, Staffed: true, PriorityOnly: true}, 3, "nowe bilety tylko z pierwszeństwem", ""},
 		{public.Offer{Status: public.Closed}, 0, "dziś bez nowych biletów", ""},
 		{public.Offer{Status: public.Closed}, 3, "nikt nie przyjmuje · dziś bez nowych biletów", ""},
-		{public.Offer{Status: public.TooLate, Staffed: true, Last: wait}, 3, "do 55 min · dziś bez nowych biletów", ""},
+		{public.Offer{Status: public.TooLate, Staffed: true}, 3, "dziś bez nowych biletów", ""},
 		{public.Offer{Status: public.Closed, Risk: public.NotToday}, 3, "dziś już nie wezwiemy", ""},
 		{public.Offer{Staffed: true, Busy: true, Wait: upTo(30)}, 0, "do 30 min", "Jesteś następną osobą · Poczekasz zwykle do 30 minut"},
 		{
