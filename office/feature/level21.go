@@ -2,6 +2,28 @@ package feature
 
 // Level 21.
 const (
+	// FirstPINEverywhere makes the first PIN count for subcommands and for office files too.
+	FirstPINEverywhere = 21
+
+	// KeyReplacedByMember lets a trusted member replace the recovery key without a sign-in.
+	KeyReplacedByMember = 21
+
+	// ConfirmedAddresses treats a mail address that was typed online as a stranger's until it is
+	// confirmed, and lets the resident replace it.
+	ConfirmedAddresses = 21
+
 	// FrontOfficeQuestion lets a manager decline the proposal that the front office books everywhere.
 	FrontOfficeQuestion = 21
+
+	// FeedEncodingQuestions lets a source ask for its encoding while screens go on showing its data.
+	FeedEncodingQuestions = 21
+
+	// CorrectedDates keeps the queue through every wrong date that is corrected within the hour.
+	CorrectedDates = 21
+
+	// TransfersAwaitBreaks lets a ticket wait for the clerk who was on a break when it was sent to her.
+	TransfersAwaitBreaks = 21
+
+	// ClosedWindows lets a desk's window report that it closes, so that the desk is silent at once.
+	ClosedWindows = 21
 )
