@@ -40,7 +40,7 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 		r.open("/book").says(200, "What is it about?", `href="`+cardPath+`?lang=en"`)
 		r.open("/book?q=DOWOD").says(200, "Identity card").lacks("PESEL")
 		r.open("/book?q=citizens").says(200, "PESEL", "/book/pesel")
-		r.open("/book?q=%3Cb%3Ezzz").says(200, "We found no such service", `value="<b>zzz"`)
+		r.open("/book?q=%3Cb%3Ezzz").says(200, "We found no such service", "You can also call us", `value="<b>zzz"`)
 		r.open(cardPath).says(200, asksForTime, "Identity card", "One passport photo", "Later days").suggests(novemberAt("23 10:45"))
 		r.open(cardPath+"?from=2026-12-21").says(200, "Earlier days", "23 December").lacks("Later days", "24 November <span", "24 November</h2>")
 		day := r.open(cardPath+"/2026-11-24").says(200, "open><summary>Tuesday, 24 November", ">8:30<", ">15:15<")
