@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/internal/mail/mailtest"
+	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/test/kit/onlineoffice"
 	"okienko/test/system/browser"
@@ -17,6 +18,9 @@ func (b *booker) press(selector string) {
 	b.TabTo(selector)
 	b.Submit()
 }
+
+// code returns the code on the page, as a mail writes it.
+func (b *booker) code() string { return phrase.Code(strings.Join(strings.Fields(b.Text("#code")), "")) }
 
 func TestAMistypedAddressInTwoBrowsers(t *testing.T) {
 	t.Parallel()
@@ -47,7 +51,7 @@ func TestAMistypedAddressInTwoBrowsers(t *testing.T) {
 			b.Press(typo)
 			b.Submit()
 			b.expect(c.heading)
-			own, code := b.ownPage(""), b.Text("#code")
+			own, code := b.ownPage(""), b.code()
 
 			if c.isMailDown {
 				b.office.Advance(2*booking.MailLate, b.web)
@@ -62,10 +66,11 @@ func TestAMistypedAddressInTwoBrowsers(t *testing.T) {
 			stranger.open(onlineoffice.PathIn(first, "/confirm/"))
 			stranger.press(submit)
 			stranger.expect("book.confirmed_heading")
-			if seen := first.Text + stranger.Text("main"); strings.Contains(seen, code) || strings.Contains(seen, "Identity card") {
+			service, _ := b.office.Plan.Service(onlineoffice.Service)
+			if seen := first.Text + stranger.Text("main"); strings.Contains(seen, code) || strings.Contains(seen, service.Name.EN) {
 				t.Errorf("the stranger sees the code or the service:\n%s", seen)
 			}
-			mailedPage := onlineoffice.PathIn(b.office.MailTo(typo, "Your code"), "/b/")
+			mailedPage := onlineoffice.PathIn(b.office.MailTo(typo, code), "/b/")
 
 			b.press("#correct")
 			b.Fill("#mail", "")
@@ -73,7 +78,7 @@ func TestAMistypedAddressInTwoBrowsers(t *testing.T) {
 			b.Press(right)
 			b.Submit()
 			b.expect("book.note_address")
-			if got := b.Text("#code"); got != code {
+			if got := b.code(); got != code {
 				t.Errorf("the code is %s, want %s as before", got, code)
 			}
 			if status := stranger.open(mailedPage + "/cancel"); status != http.StatusGone {
@@ -82,7 +87,7 @@ func TestAMistypedAddressInTwoBrowsers(t *testing.T) {
 
 			b.open(onlineoffice.PathIn(b.office.MailTo(right, "/confirm/"), "/confirm/"))
 			b.press(submit)
-			b.open(onlineoffice.PathIn(b.office.MailTo(right, "Your code"), "/b/"))
+			b.open(onlineoffice.PathIn(b.office.MailTo(right, code), "/b/"))
 			b.expect("book.booked_heading")
 		})
 	}
