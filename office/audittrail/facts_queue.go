@@ -53,8 +53,11 @@ func stopFacts(o Office, id plan.ServiceID) []Fact {
 		// wins.
 		if stop.Service == id && (fact.Value == "" || !stop.ByDesks) {
 			what := "yes"
-			if stop.Pause {
-				what = "paused"
+			switch {
+			case stop.NoEnd && o.Queue.AtLevel(feature.AuditOfInterruptions):
+				what = Interrupted
+			case stop.Pause:
+				what = Paused
 			}
 			fact.Value = joinWords(what, stop.Reason.Only(o.Queue.Plan.Lang()), formatUntil(stop.Until))
 		}

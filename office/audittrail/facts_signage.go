@@ -132,9 +132,9 @@ func sourceFacts(o Office, id signage.SourceID) []Fact {
 func alertFacts(o Office, id signage.AlertID) []Fact {
 	f := Fact{About: "alert/" + shortHash([]byte(id))}
 	if a, known := o.Signage.Alert(id); known && a.Ended == 0 {
-		kind := "alert"
+		kind := Alerted
 		if a.Drill {
-			kind = "drill"
+			kind = Drill
 		}
 		f.Value = joinWords(kind, formatMoment(a.Until),
 			a.Title.In(signage.Variant(o.Queue.Plan.Language)))

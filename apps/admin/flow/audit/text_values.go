@@ -61,7 +61,7 @@ func (m Model) valueText(e queue.Traced, v string) phrase.Text {
 		return m.setupText(v)
 	case kind == "machine" && strings.HasSuffix(field, "_mm"):
 		return phrase.T("trace.millimetres", "Number", v)
-	case kind == "service" && field == "stopped" && words[0] != "paused":
+	case kind == "service" && field == "stopped" && words[0] != audittrail.Paused && words[0] != audittrail.Interrupted:
 		words[0] = "stopped" // every stop but a pause reads alike; generatedText translates it below
 	case kind == "item" && len(words) > 1:
 		// The value has a state, a revision and perhaps a title. The revision is not shown.
