@@ -1,5 +1,6 @@
-// Package account answers "I was skipped": it tells what happened to one ticket, who was called before it
-// and why, and what the displays reported of its calls.
+// Package account answers "I was skipped": it tells what happened to one ticket, who was called before it,
+// what disrupted its wait, and what the displays reported of its calls. It states only what was recorded,
+// so a call may have no reason.
 //
 // An account is made to be handed to a resident. It holds no clerk, note or need, and nothing that tells
 // whether a ticket was preferential, since that may be a matter of health.
@@ -45,6 +46,8 @@ type Account struct {
 	Ahead   []Ahead      `json:"ahead,omitempty"`  // in the order called
 	Others  int          `json:"others,omitempty"` // later tickets of other queues that were called while it waited
 
+	Disruptions []Disruption `json:"disruptions,omitempty"` // oldest first
+
 	// Gaps lists the times in which a failure may have lost some of the ticket's steps.
 	Gaps []queue.Interval `json:"gaps,omitempty"`
 }
@@ -62,7 +65,11 @@ func Of(t history.Ticket, days []history.Day) Account {
 		Phase:   t.Phase,
 		Steps:   stepsOf(t, names),
 	}
-	a.Ahead, a.Others = ticketsAhead(t, days)
+
+	w := waitsOf(t)
+	w.periods = periodsOf(days)
+	a.Ahead, a.Others = w.ticketsAhead(days)
+	a.Disruptions = w.disruptions(names)
 	return a
 }
 

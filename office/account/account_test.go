@@ -13,6 +13,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // shelf plays lines, which are separated by semicolons, and returns the days as their files hold them.
@@ -58,6 +59,13 @@ func brief(a *account.Account) string {
 	if a.Others > 0 {
 		all = append(all, fmt.Sprint(a.Others, " elsewhere"))
 	}
+	for _, d := range a.Disruptions {
+		period := d.Kind + d.From.Time().UTC().Format(" 15:04-")
+		if d.To != 0 {
+			period += d.To.Time().UTC().Format("15:04")
+		}
+		all = append(all, period)
+	}
 	all = append(all, "|")
 	for _, s := range a.Steps {
 		all = append(all, s.At.Time().UTC().Format("15:04 ")+string(s.What)+map[bool]string{true: " withdrawn"}[s.Withdrawn])
@@ -67,6 +75,7 @@ func brief(a *account.Account) string {
 
 func TestAccounts(t *testing.T) {
 	const two = "kiosk issues id-card;at 9:01;kiosk issues id-card;at 9:05;"
+	const outage = "kiosk issues id-card;at 9:01;kiosk issues passport;at 9:05;pause id-card for an unknown time because awaria;"
 	const aloud = "m1 leases numbers;at 9:30;m1 gave A950 for id-card at 9:10 held by m2;"
 	for name, c := range map[string]struct{ lines, number, want string }{
 		"in turn":       {two + "desk 1 calls next;desk 1 starts;at 9:09;desk 2 calls next;desk 1 finishes", "A001", "| 09:05 called 09:05 started 09:09 served"},
@@ -89,10 +98,31 @@ func TestAccounts(t *testing.T) {
 		"no ticket":   {two + "desk 1 serves id-card without a ticket", "A003", "| 09:05 no_ticket 09:05 started"},
 		"walked past": {two + "desk 1 serves id-card without a ticket;desk 3 serves tax without a ticket", "A001", "A003 at_desk |"},
 		"at the end": {
-			two + "desk 1 cancels A001;at 9:06;desk 1 lets A001 wait again last;at 9:07;desk 1 calls next", "A001", "A002 behind | 09:05 cancelled 09:06 waits_again",
+			two + "desk 1 cancels A001;at 9:06;desk 1 lets A001 wait again last;at 9:07;desk 1 calls next", "A001", "A002 put_last | 09:05 cancelled 09:06 waits_again",
 		},
 		"sent to the front": {
-			"kiosk issues tax;at 9:01;kiosk issues id-card;at 9:05;desk 1 transfers A001 to tax first;desk 3 calls next", "B001", "A001 sent |",
+			"kiosk issues tax;at 9:01;kiosk issues id-card;at 9:05;desk 1 transfers A001 to tax first;desk 3 calls next", "B001", "A001 put_first |",
+		},
+		"put first itself": {two + "the supervisor transfers A002 first", "A002", "| 09:05 moved_up"},
+		"its clerk left":   {two + "desk 1 calls next;at 9:06;desk 1 is freed", "A001", "| 09:05 called 09:06 waits_again"},
+		"an outage, then a move to the front": {
+			outage + "at 9:10;desk 1 calls next;at 9:20;resume id-card;kiosk issues id-card;at 9:21;the supervisor transfers A003 first;desk 2 calls next",
+			"A001", "A002 interrupted A003 put_first interrupted 09:05-09:20 |",
+		},
+		"another's outage":   {outage + "at 9:10;desk 1 calls next", "A002", "| 09:10 called"},
+		"an outage goes on":  {outage + "at 9:10;pause id-card for an unknown time because burza", "A001", "interrupted 09:05- |"},
+		"an outage is over":  {outage + "at 9:10;resume id-card;at 9:11;kiosk issues id-card", "A003", "|"},
+		"an outage too late": {two + "desk 1 calls next;at 9:06;pause id-card for an unknown time because awaria", "A001", "| 09:05 called"},
+		"a pause expires":    {two + "desk 1 pauses id-card until 9:30;at 9:40;desk 1 calls next", "A001", "paused 09:05-09:30 | 09:40 called"},
+		"a mere stop":        {two + "stop id-card", "A001", "|"},
+		"yesterday's outage": {
+			"adopt plan 2 with overnight tax;kiosk issues tax;at 9:01;pause tax for an unknown time because awaria;close the day;day 2 opens;at 8:20 on day 2;" +
+				"desk 3 taken by Ewa;kiosk issues pay;the supervisor transfers B001 at desk 3;desk 3 calls C010;at 8:30 on day 2;pause tax for an unknown time because awaria",
+			"B001", "C010 by_hand interrupted 09:01- interrupted 08:30- | 09:01 kept 08:20 moved",
+		},
+		"for another desk": {two + "the supervisor transfers A001 at desk 2;at 9:06;desk 1 calls next", "A001", "A002 assigned | 09:05 moved"},
+		"the clerk's own services": {
+			"adopt plan 2 with people;kiosk issues pay;at 9:01;kiosk issues tax;at 9:05;desk 3 calls next", "C010", "B001 unexplained |",
 		},
 		"reopened":      {two + "close the day;at 9:06;open 2026-11-23", "A001", "| 09:05 closed 09:06 waits_again"},
 		"called aloud":  {aloud + "m2 called A950 at 9:15 to desk 2, who did not come", "A950", "| 09:15 called_aloud 09:15 missed"},
@@ -107,6 +137,52 @@ func TestAccounts(t *testing.T) {
 		if got := brief(shelf(t, c.lines, 0).Find(monday(c.number)).Account); got != c.want {
 			t.Errorf("%s: %s\nwant %s", name, got, c.want)
 		}
+	}
+}
+
+// An older audit trail records an interruption as a pause, which explains no call.
+func TestAnInterruptionIsAReasonFromItsLevel(t *testing.T) {
+	const lines = "kiosk issues id-card;at 9:01;kiosk issues passport;pause id-card for an unknown time because awaria;at 9:10;desk 1 calls next"
+	got := brief(shelf(t, lines, feature.AuditOfInterruptions-1).Find(monday("A001")).Account)
+	if want := "A002 unexplained paused 09:01- |"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestAlertsAreNamedAndNotQuoted(t *testing.T) {
+	s := officetest.NewScript()
+	s.State.Machines = machines.State{Office: strings.Repeat("0", 32), Level: 1}
+	raise := func(id signage.AlertID, minutes int, isDrill bool) {
+		t.Helper()
+		c := signage.RaiseAlert{Alert: id, Level: signage.Red, Drill: isDrill, Audience: signage.Audience{Everywhere: true}, Minutes: minutes}
+		if err := json.Unmarshal([]byte(`{"pl": "Pożar"}`), &c.Title); err != nil {
+			t.Fatal(err)
+		}
+		if r := s.Do(c).Answer.Refusal; r != nil {
+			t.Fatal(r)
+		}
+	}
+
+	s.Run("the office opens\nat 8:30")
+	raise("before", 10, false)
+	s.Run("at 9:00\nkiosk issues id-card\nat 9:05")
+	raise("ended", 600, false)
+	s.Run("at 9:20")
+	s.Do(signage.EndAlert{Alert: "ended"})
+	s.Run("at 9:30\npause id-card for an unknown time because Pożar\nat 9:31\nresume id-card")
+	raise("expired", 4, true)
+	s.Run("at 9:50")
+	raise("lasting", 600, false)
+	s.Run("at 9:55\nA001 gives up at kiosk\nat 10:00")
+	raise("after", 10, false)
+
+	days := account.Unsealed(&s.State.Queue)
+	a := account.Of(days[0].Tickets[0], days)
+	if got, want := brief(&a), "alert 09:05-09:20 interrupted 09:30-09:31 drill 09:31-09:35 alert 09:50- | 09:55 given_up"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if text, _ := json.Marshal(a); strings.Contains(string(text), "Pożar") {
+		t.Errorf("the account quotes what staff typed: %s", text)
 	}
 }
 

@@ -119,7 +119,7 @@ func Unsealed(q *queue.State) (days []history.Day) {
 			Closes:   d.Closes,
 			Arranged: d.Arranged,
 			Tickets:  d.Tickets,
-			Traced:   gapEntries(d.Traced),
+			Traced:   slices.Clone(d.Traced), // the rules modify a trail in place
 		})
 	}
 	return days

@@ -66,14 +66,3 @@ func overlapping(all []queue.Interval, with queue.Interval) (kept []queue.Interv
 	}
 	return kept
 }
-
-// gapEntries returns a copy of the audit entries about gaps. A copy is needed because the rules
-// modify a day's trail in place.
-func gapEntries(trail []queue.Traced) (entries []queue.Traced) {
-	for _, e := range trail {
-		if e.About == audittrail.AboutGap {
-			entries = append(entries, e)
-		}
-	}
-	return entries
-}

@@ -57,6 +57,7 @@ const (
 
 	OtherCame What = "other_came" // somebody else had answered its call
 	Moved     What = "moved"      // to another place or desk in its queue
+	MovedUp   What = "moved_up"   // to the front of its queue
 	Corrected What = "corrected"  // it counts as another service
 )
 
@@ -64,7 +65,7 @@ const (
 func Whats() []What {
 	return []What{
 		Called, Recalled, CalledAloud, CameToDesk, NoTicket, Absent, Missed, Started, Parked, WaitsAgain, Postponed, SentOn, Continued, Kept,
-		Served, Ended, Cancelled, GivenUp, Closed, OtherCame, Moved, Corrected,
+		Served, Ended, Cancelled, GivenUp, Closed, OtherCame, Moved, MovedUp, Corrected,
 	}
 }
 
@@ -146,11 +147,36 @@ func stepKindOf(t history.Ticket, i int) What {
 		return NoTicket
 	case audittrail.IsSilentCall(m):
 		return CameToDesk
+	case m.What == queue.TicketTransferred{}.Kind() && i > 0:
+		return transferKindOf(t, i)
 	case stepKinds[m.What] == Served && m.FromCall: // it was finished straight from the call, so nobody may have come
 		return Ended
 	default:
 		return stepKinds[m.What]
 	}
+}
+
+// transferKindOf returns the kind of a ticket's i-th move, which was recorded as a transfer. A
+// ticket is also moved within its queue, or put back into it, by a transfer.
+func transferKindOf(t history.Ticket, i int) What {
+	m := t.Moves[i]
+	before := t.Moves[i-1].Phase
+	switch {
+	case isRequeued(m, before):
+		return WaitsAgain
+	case before != queue.Waiting || m.To == nil || m.To.Service != legAt(t, m.At-1).Service:
+		return SentOn
+	case m.To.Where == queue.AtFront:
+		return MovedUp
+	}
+	return Moved
+}
+
+// isRequeued reports whether a move is the rules' returning a ticket to the queue, because the clerk
+// who had called it has left. before is the ticket's previous phase.
+func isRequeued(m queue.Move, before queue.Phase) bool {
+	wasAtDesk := before == queue.Called || before == queue.Serving
+	return m.What == queue.TicketTransferred{}.Kind() && wasAtDesk && m.Desk == ""
 }
 
 // isByDayClose reports whether a ticket's i-th move is the close of the day ending it, even if the

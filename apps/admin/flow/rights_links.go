@@ -28,6 +28,7 @@ type link struct {
 var links = map[link]func(Model) bool{
 	{section.Now, "entries"}:         Model.hasCalendar,
 	{section.Now, "no_end"}:          Model.hasCalendar,
+	{section.Now, "complaint"}:       Model.readsHistory,
 	{section.NextWeek, "target"}:     Model.editsServices,
 	{section.Hours, "part week"}:     Model.editsHours,
 	{section.Hours, "part holidays"}: Model.editsHours,

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/internal/status/feed"
 	"okienko/office/account"
+	"okienko/office/audittrail"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -32,8 +33,13 @@ func unheard(passed int) account.Answer {
 		},
 	}
 
+	a.Disruptions = []account.Disruption{
+		{Kind: audittrail.Interrupted, Service: a.Service, From: at(1), To: at(3)},
+		{Kind: audittrail.Drill, From: at(30), To: at(45)},
+	}
+
 	for i := range passed {
-		why := []account.Why{account.Favoured, account.ByHand, account.Favoured, account.Paused}[i%4]
+		why := []account.Why{account.Interrupted, account.PutFirst, account.Favoured, account.Unexplained}[i%4]
 		a.Ahead = append(a.Ahead, account.Ahead{Number: fmt.Sprintf("A%03d", 13+i), At: at(2 + i), Why: why})
 	}
 	return account.Answer{Issued: []queue.Moment{a.Issued}, Account: &a}

@@ -43,7 +43,8 @@ type complaint struct {
 	isShown    bool
 	ticket     string // as typed
 	query      account.Query
-	awaitedTag string // the tag of the question, until it is answered
+	awaitedTag string       // the tag of the question, until it is answered
+	issuedBy   queue.Moment // if set, the wanted ticket is the last with its number that was issued by then
 
 	answer *account.Answer   // set only once viewing it is recorded
 	filter audittrail.Filter // as it was recorded
@@ -61,46 +62,47 @@ func (c *complaint) show(a access) {
 	}
 }
 
-// complaintItem opens the tab. A ticket's number may follow it.
-const complaintItem = "skipped/"
-
 const ticketID = "ticket"
 
 // Hits returns what the window's search finds here.
 func Hits(lang string) []section.Hit {
-	open := section.Open{NavItem: section.History, Item: complaintItem}
-	return []section.Hit{{Open: open, Name: phrase.T("skipped.tab"), Keywords: i18n.Localize(lang, phrase.T("skipped.also"))}}
+	return []section.Hit{{Open: section.OpenComplaint(""), Name: phrase.T("skipped.tab"), Keywords: i18n.Localize(lang, phrase.T("skipped.also"))}}
 }
 
 // TicketHit returns the search hit for a typed ticket number, and whether the number belongs to one
 // of the office's series.
 func (m Model) TicketHit(typed string) (section.Hit, bool) {
 	number := ticketNumber(typed)
-	open := section.Open{NavItem: section.History, Item: complaintItem + number}
-	return section.Hit{Open: open, Name: phrase.T("skipped.title", "Number", number)}, m.isOfASeries(number)
+	return section.Hit{Open: section.OpenComplaint(number), Name: phrase.T("skipped.title", "Number", number)}, m.isOfASeries(number)
 }
 
 // IsTicketHit reports whether an item comes from a TicketHit.
 func IsTicketHit(item string) bool {
-	return strings.HasPrefix(item, complaintItem) && item != complaintItem
+	return strings.HasPrefix(item, section.ComplaintItem) && item != section.ComplaintItem
 }
 
 // onOpen opens the tab that an item names, or else stays on the current tab, and loads that tab's
 // results.
 func (m *Model) onOpen(item string, w section.Env) {
-	if number, is := strings.CutPrefix(item, complaintItem); is {
-		m.complaint.isShown = true
-		if number != "" {
-			m.complaint.ticket = number
-			m.hasTypedDays = false // the ticket is looked for today
-		}
-	}
-
-	if m.complaint.isShown {
+	number, isComplaint := strings.CutPrefix(item, section.ComplaintItem)
+	switch {
+	case isComplaint:
+		m.hasTypedDays = false // the ticket is looked for today
+		m.explainHolder(number, w.Now, w)
+	case m.complaint.isShown:
 		m.explain(0, w)
-	} else {
+	default:
 		m.search(w)
 	}
+}
+
+// explainHolder opens the tab for the ticket that had a number at a moment. A short series repeats
+// its numbers, and onExplained picks the right ticket once it knows them all.
+func (m *Model) explainHolder(number string, at queue.Moment, w section.Env) {
+	m.complaint.isShown = true
+	m.complaint.ticket = number
+	m.explain(0, w)
+	m.complaint.issuedBy = at
 }
 
 func (pb *pageBuilder) tabs(w section.Env) {
@@ -117,6 +119,23 @@ func (pb *pageBuilder) tabs(w section.Env) {
 		tab.On = pb.complaint.isShown == isComplaint
 		pb.Page.Tabs = append(pb.Page.Tabs, tab)
 	}
+}
+
+// complaintLink adds a button that leads from an entry about a ticket to the answer to a complaint
+// about that ticket. It adds nothing for any other entry.
+func (pb *pageBuilder) complaintLink(e queue.Traced, w section.Env) {
+	number, isAboutTicket := strings.CutPrefix(e.About, "ticket/")
+	if !isAboutTicket {
+		return
+	}
+
+	answer := pb.Button("complaint", phrase.T("skipped.do_answer"), func() {
+		day := calendartext.FormatDate(calendar.DateOf(e.At.Time(), pb.zone))
+		pb.days = [2]string{day, day}
+		pb.hasTypedDays = true
+		pb.explainHolder(number, e.At, w)
+	})
+	pb.Add(page.Block{Kind: page.Actions, Items: []screen.Item{answer}})
 }
 
 // typedQuery returns the query that the form describes. Without a ticket number, it asks for
@@ -158,7 +177,7 @@ func (m *Model) explain(nth int, w section.Env) {
 }
 
 // onExplained records that a ticket is viewed. Its account is shown only after that.
-func (m *Model) onExplained(e Explained) {
+func (m *Model) onExplained(e Explained, w section.Env) {
 	state := &m.complaint
 	if state.awaitedTag == "" || e.Tag != state.awaitedTag {
 		return
@@ -168,6 +187,13 @@ func (m *Model) onExplained(e Explained) {
 	if !e.Reason.Empty() {
 		m.nav.Warn(e.Reason)
 		return
+	}
+
+	for nth, issued := range slices.Backward(e.Answer.Issued) {
+		if nth > 0 && issued <= state.issuedBy {
+			m.explain(nth, w) // this clears issuedBy
+			return
+		}
 	}
 
 	date, _ := calendar.ParseDate(state.query.Date)

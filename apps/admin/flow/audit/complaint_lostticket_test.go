@@ -26,7 +26,7 @@ func shelfOf(s *officetest.Script) account.Shelf {
 // complain returns what the page says about a ticket of a day in November.
 func complain(s *officetest.Script, day, number string) string {
 	m, shelf := knowing(), shelfOf(s)
-	asked := m.tell(section.Open{Item: complaintItem + number}, page.Typed{ID: fromID, Text: day + ".11.2026"}, page.Pressed{ID: "next"}).(Explain)
+	asked := m.tell(section.Open{Item: section.ComplaintItem + number}, page.Typed{ID: fromID, Text: day + ".11.2026"}, page.Pressed{ID: "next"}).(Explain)
 	m.tell(feed.Answered{Tag: m.tell(Explained{Tag: asked.Tag, Answer: shelf.Find(asked.Query)}).(feed.Send).Tag})
 	var texts []string
 	for _, b := range m.Page(window).Top {
@@ -45,8 +45,8 @@ func TestAfterARestoreALostTicketIsSaidToBeLost(t *testing.T) {
 	)
 	for name, c := range map[string]struct{ before, restored, day, number, want string }{
 		"issued after the backup": {morning, "at 8:52", "23", "A4", lost + "9:45 to 9:52 may"},
-		"waiting at the backup":   {morning, "at 8:52", "23", "A2", "After a failure, the record from 9:45 to 9:52 may be incomplete. Nobody"},
-		"served before it":        {morning, "at 8:52", "23", "A1", "Nobody who joined"},
+		"waiting at the backup":   {morning, "at 8:52", "23", "A2", "After a failure, the record from 9:45 to 9:52 may be incomplete. No later ticket"},
+		"served before it":        {morning, "at 8:52", "23", "A1", "No later ticket"},
 		"on another day":          {morning, "at 8:52", "20", "A4", "There was no ticket A004"},
 		"on a day that is lost":   {morning, "at 33:00", "24", "A4", lost + "23.11.2026, 9:45 to 24.11.2026"},
 		"restored after hours":    {morning + "at 20:00\nclose the day\n", "at 21:00", "23", "A4", "There was no ticket A004"},

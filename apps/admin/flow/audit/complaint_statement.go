@@ -112,6 +112,9 @@ func (t statementWriter) answer() []phrase.Text {
 		order = phrase.Plural("skipped.went_first", len(t.Ahead), "Number", t.Number)
 	}
 
+	// These sentences come last, since they mention other tickets, and "it" would then be ambiguous.
+	circumstances := t.join(append(t.disruptionSentences(), t.putFirstSentence(), t.byHandSentence())...)
+
 	calls := t.Calls()
 	missed := t.Unanswered()
 
@@ -121,9 +124,9 @@ func (t statementWriter) answer() []phrase.Text {
 	switch {
 	case len(calls) == 0 && silent >= 0:
 		withoutCall := phrase.T("skipped.without_call", "Time", t.clock(t.Steps[silent].At))
-		return []phrase.Text{order, t.byHandSentence(), withoutCall, t.endSentence()}
+		return []phrase.Text{order, withoutCall, t.endSentence(), circumstances}
 	case len(calls) == 0:
-		return []phrase.Text{order, t.byHandSentence(), phrase.T("skipped.never_called"), t.endSentence()}
+		return []phrase.Text{order, phrase.T("skipped.never_called"), t.endSentence(), circumstances}
 	case len(missed) > 0:
 		lead := phrase.Plural("skipped.unanswered", len(missed), "Number", t.Number, "Time", t.clock(missed[0].At), "Desk", deskNumber(missed[0]))
 		var earlier phrase.Text // a call that she answered, as before a transfer
@@ -135,11 +138,32 @@ func (t statementWriter) answer() []phrase.Text {
 		if i := slices.IndexFunc(calls, func(c account.Step) bool { return c.At > lastMissed.At }); i >= 0 {
 			again = phrase.T("skipped.called_again", "Time", t.clock(calls[i].At))
 		}
-		return []phrase.Text{lead, t.displaysSummary(missed), earlier, order, t.byHandSentence(), again, t.endSentence()}
+		return []phrase.Text{lead, t.displaysSummary(missed), earlier, again, t.endSentence(), order, circumstances}
 	}
 
 	called := phrase.T("skipped.was_called", "Time", t.clock(calls[0].At))
-	return []phrase.Text{order, t.byHandSentence(), called, t.displaysSummary(calls), t.endSentence()}
+	return []phrase.Text{order, called, t.displaysSummary(calls), t.endSentence(), circumstances}
+}
+
+// disruptionSentences names each interruption, pause and alert of the ticket's wait.
+func (t statementWriter) disruptionSentences() (all []phrase.Text) {
+	for _, d := range t.Disruptions {
+		when := phrase.T("skipped.since", "From", t.clock(d.From))
+		if d.To != 0 && d.To <= t.now { // a later end is only announced
+			when = phrase.T("skipped.between", "From", t.clock(d.From), "To", t.clock(d.To))
+		}
+		all = append(all, phrase.T("skipped.disruption."+d.Kind, "When", i18n.Localize(t.lang, when), "Service", d.Service.In(t.lang)))
+	}
+	return all
+}
+
+// putFirstSentence says how many of the tickets called earlier had been moved to the front by
+// staff. It is empty if none had.
+func (t statementWriter) putFirstSentence() (sentence phrase.Text) {
+	if n := len(t.aheadFor(account.PutFirst)); n > 0 {
+		return phrase.Plural("skipped.put_first", n)
+	}
+	return sentence
 }
 
 // byHandSentence says how many of the tickets called earlier were chosen by staff, so that their
@@ -151,8 +175,19 @@ func (t statementWriter) byHandSentence() (sentence phrase.Text) {
 	return sentence
 }
 
-func (t statementWriter) aheadFor(why account.Why) []account.Ahead {
-	return slices.DeleteFunc(slices.Clone(t.Ahead), func(a account.Ahead) bool { return a.Why != why })
+// aheadFor returns the tickets that went first for a reason. A reason that this release does not
+// know, as from a member of another release, counts as none.
+func (t statementWriter) aheadFor(why account.Why) (tickets []account.Ahead) {
+	known := account.Whys()
+	for _, a := range t.Ahead {
+		if !slices.Contains(known, a.Why) {
+			a.Why = account.Unexplained
+		}
+		if a.Why == why {
+			tickets = append(tickets, a)
+		}
+	}
+	return tickets
 }
 
 // displaysSummary sums up what the displays reported about the calls. A call without a report may

@@ -35,22 +35,30 @@ func TestWhatThePageClaims(t *testing.T) {
 	served, absent := account.Step{What: account.Served}, account.Step{What: account.Absent}
 	passed := ticket(queue.Left, account.Step{What: account.GivenUp})
 	passed.Ahead = []account.Ahead{{Why: account.ByHand}, {Why: account.Favoured}}
+	disrupted := ticket(queue.Waiting)
+	disrupted.Ahead = []account.Ahead{{Why: account.PutFirst}}
+	disrupted.Disruptions = []account.Disruption{
+		{Kind: audittrail.Interrupted, Service: plan.Names{EN: "Tax"}, From: window.Now.Add(-time.Hour), To: window.Now.Add(-time.Minute)},
+		{Kind: audittrail.Alerted, From: window.Now, To: window.Now.Add(time.Hour)},
+	}
 	for name, c := range map[string]struct {
 		account.Account
 		lead, has, lacks string
 	}{
-		"spoken":     {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Spoken: true}), served), "Nobody who joined", "Shown and spoken: Hol.", "not recorded"},
-		"by its ID":  {ticket(queue.Finished, call(queue.Shown{Display: "pc1"}), served), "Nobody", "Shown: Pokój 12.", "pc1"},
-		"only chime": {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Sounded: true}), served), "Nobody", "none reported speaking", "spoke"},
-		"late":       {ticket(queue.Called, call(queue.Shown{Display: "Hol", At: 120_000})), "Nobody", "Shown: Hol (reported only at 10:45).", "spoke"},
-		"old day":    {ticket(queue.Finished, account.Step{What: account.Called}, served), "Nobody", "not recorded", "No display"},
+		"spoken":     {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Spoken: true}), served), "No later ticket", "Shown and spoken: Hol.", "not recorded"},
+		"by its ID":  {ticket(queue.Finished, call(queue.Shown{Display: "pc1"}), served), "No later ticket", "Shown: Pokój 12.", "pc1"},
+		"only chime": {ticket(queue.Finished, call(queue.Shown{Display: "Hol", Sounded: true}), served), "No later ticket", "none reported speaking", "spoke"},
+		"late":       {ticket(queue.Called, call(queue.Shown{Display: "Hol", At: 120_000})), "No later ticket", "Shown: Hol (reported only at 10:45).", "spoke"},
+		"old day":    {ticket(queue.Finished, account.Step{What: account.Called}, served), "No later ticket", "not recorded", "No display"},
 		"unanswered": {ticket(queue.Finished, call(), call(), absent, call(), served), "Ticket A012 was called 2 times, beginning at 10:43 at desk 3", "called again at 10:46", "not recorded"},
 		"transferred": {
 			ticket(queue.Missed, call(), account.Step{What: account.SentOn}, account.Step{What: account.Called, Desk: 5}, absent),
 			"Ticket A012 was called to desk 5 at 10:45", "Before that, it was called to desk 3 at 10:43", "called again",
 		},
-		"at the desk": {ticket(queue.Finished, account.Step{What: account.CameToDesk}, served), "Nobody", "began at 10:43, without a call", "recorded"},
-		"passed":      {passed, "While ticket A012 waited, 2 other tickets", "1 ticket by hand, outside the usual order. The ticket itself was not called", "isplay"},
+		"at the desk":    {ticket(queue.Finished, account.Step{What: account.CameToDesk}, served), "No later ticket", "began at 10:43, without a call", "recorded"},
+		"interrupted":    {disrupted, "While", "From 9:42 to 10:41, the service “Tax” was interrupted.", "by hand"},
+		"an alert lasts": {disrupted, "While", "From 10:42, an alert raised by the office was in force. Staff moved 1 ticket to the front", "11:42"},
+		"passed":         {passed, "While ticket A012 waited, 2 other tickets", "The ticket itself was not called. The ticket was given up at 10:43. A desk chose 1 ticket by hand", "isplay"},
 	} {
 		s := knowing().statementWriter(c.Account, "en").statement()
 		lead, rest := i18n.Localize("en", s.Lead), s.Body.Literal
@@ -73,6 +81,21 @@ func TestEveryStepAndReasonHasWords(t *testing.T) {
 		if !i18n.Has("skipped.why." + string(why)) {
 			t.Errorf("no words for the reason %s", why)
 		}
+	}
+	for _, kind := range []string{audittrail.Paused, audittrail.Interrupted, audittrail.Alerted, audittrail.Drill} {
+		if !i18n.Has("skipped.disruption."+kind) || !i18n.Has("trace.value."+kind) {
+			t.Errorf("no words for the disruption %s", kind)
+		}
+	}
+}
+
+// A member of the previous release answers "reserved" when it knows no reason.
+func TestAReasonOfAnotherReleaseIsNotPrinted(t *testing.T) {
+	a := ticket(queue.Waiting)
+	a.Ahead = []account.Ahead{{Number: "A013", At: window.Now, Why: "reserved"}}
+	rows := knowing().statementWriter(a, "en").calledEarlierPart().Rows
+	if len(rows) != 1 || i18n.Localize("en", rows[0][0]) != "No reason is recorded" || !strings.HasPrefix(rows[0][1].Literal, "A013") {
+		t.Errorf("got %v, want A013 without a reason", rows)
 	}
 }
 
@@ -108,7 +131,7 @@ func TestATicketIsPickedFromItsDayWithoutTheNumber(t *testing.T) {
 	run(t, s, "the office opens\nat 8:30\nkiosk issues id-card\nat 9:00\nkiosk issues id-card\ndesk 1 calls next")
 	for _, typed := range []string{"", "A"} {
 		m := knowing()
-		asked := m.tell(section.Open{Item: complaintItem + typed}, page.Typed{ID: fromID, Text: "23.11.2026"}, page.Pressed{ID: "next"}).(Explain)
+		asked := m.tell(section.Open{Item: section.ComplaintItem + typed}, page.Typed{ID: fromID, Text: "23.11.2026"}, page.Pressed{ID: "next"}).(Explain)
 		look := m.tell(Explained{Tag: asked.Tag, Answer: shelfOf(s).Find(asked.Query)}).(feed.Send)
 		if _, shown := m.Page(window).Block(dayTicketsID); shown || look.Command.(audittrail.RecordAuditView).Found != 2 {
 			t.Fatalf("got a list: %v, and %+v, want a look at two tickets recorded first", shown, look.Command)

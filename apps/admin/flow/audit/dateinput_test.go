@@ -23,7 +23,7 @@ func TestTheHistoryTakesEveryPhraseForADay(t *testing.T) {
 func TestAComplaintTakesEveryPhraseForADay(t *testing.T) {
 	for _, p := range dayphrases.On(dayphrases.Monday) {
 		m := knowing()
-		asked := onMonday(&m, section.Open{Item: complaintItem}, page.Typed{ID: fromID, Text: p.Text}, page.Pressed{ID: "next"}).(Explain)
+		asked := onMonday(&m, section.Open{Item: section.ComplaintItem}, page.Typed{ID: fromID, Text: p.Text}, page.Pressed{ID: "next"}).(Explain)
 		if got := asked.Query.Date; got != p.Back.String() {
 			t.Errorf("%q: got %v, want %v", p.Text, got, p.Back.String())
 		}

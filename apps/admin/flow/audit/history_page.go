@@ -65,7 +65,9 @@ func (m *Model) buildPage(w section.Env) *pageBuilder {
 
 	pb.UseRightColumn()
 	if len(shown) > 0 {
-		pb.details(m.acts[m.selected(shown)])
+		selected := m.acts[m.selected(shown)]
+		pb.details(selected)
+		pb.complaintLink(selected.first, w)
 	}
 	pb.SmallPrint(phrase.T("trace.recorded"))
 	if last, err := calendar.ParseDate(m.namesErasedUntil); err == nil {

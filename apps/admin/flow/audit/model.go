@@ -129,7 +129,7 @@ func Update(m Model, msg Msg, w section.Env) (Model, []Intent) {
 	case SearchResult:
 		m.onFound(msg)
 	case Explained:
-		m.onExplained(msg)
+		m.onExplained(msg, w)
 	case saving.Saved:
 		if msg.ID == saveID {
 			m.nav.SetNotice(msg.StatusLine())

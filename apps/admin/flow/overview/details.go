@@ -65,6 +65,7 @@ func (pb *pageBuilder) ticketPage() {
 		pb.actionButton("front", moveToFront, secondKey),
 		primary(pb.actionButton("send", transferTicket, firstKey)),
 	)
+	pb.Add(page.Block{Kind: page.Actions, Items: []screen.Item{pb.complaintButton(t.Number())}})
 }
 
 // servicePage shows the department's services beside the selected service.

@@ -29,6 +29,7 @@ func (pb *pageBuilder) overviewPage() {
 	pb.Page.Subtitle = pb.summary()
 	pb.Page.Focus = departmentsID
 
+	pb.HeaderButton(pb.complaintButton(""), "")
 	pb.HeaderButton(pb.actionButton(messageID, showMessage, ""), firstKey)
 	day := pb.actionButton(dayID, pb.dayAction(), "")
 	if pb.office.Queue.Day.Open {

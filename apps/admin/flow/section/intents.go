@@ -21,5 +21,12 @@ type OpenCalendarEntry struct {
 // can see it too.
 type OpenPlaylist struct{ Screen signage.ScreenID }
 
+// ComplaintItem is the item of [History] that opens the answer to a complaint.
+const ComplaintItem = "skipped/"
+
+// OpenComplaint asks for the answer to a complaint about today's latest ticket with a number, or
+// for today's list of tickets if number is empty.
+func OpenComplaint(number string) Open { return Open{NavItem: History, Item: ComplaintItem + number} }
+
 // OpenHandbook asks to show a page of the handbook in a browser.
 type OpenHandbook struct{ Lang, Page string }
