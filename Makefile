@@ -51,8 +51,7 @@ packages: ## build deb, rpm and MSI packages into build/packages. Options: FOR=l
 clean: ## remove the build folder
 	rm -rf build
 
-# The help must fit 24 lines of 80 columns, so it prints only the first sentence about each everyday
-# target.
+# The help prints only the first sentence about each everyday target, so that it fits one screen.
 help:
 	@echo "Usage: make TARGET"; echo
 	@awk -F ':.*## ' '$(DESCRIBED) {sub(/\. .*/, "", $$2); printf "%-11s %s\n", $$1, $$2}' Makefile

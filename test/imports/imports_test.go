@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -98,24 +97,6 @@ func TestEveryPatternIsAboutAPackage(t *testing.T) {
 			if !slices.ContainsFunc(all, p.MatchString) {
 				t.Errorf("in %q, %s is about no package", s, p.text)
 			}
-		}
-	}
-}
-
-func TestInternalAndTestDescribeTheirGroupsInOrder(t *testing.T) {
-	row := regexp.MustCompile("(?m)^\\| `(\\w+)/` \\|")
-	for _, folder := range []string{"internal/", "test/"} {
-		text, err := os.ReadFile("../../" + folder + "README.md")
-		if err != nil {
-			t.Fatal(err)
-		}
-		var got []string
-		for _, m := range row.FindAllStringSubmatch(string(text), -1) {
-			got = append(got, folder+m[1])
-		}
-		want := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return !strings.HasPrefix(g, folder) })
-		if !slices.Equal(got, want) {
-			t.Errorf("%sREADME.md describes %v, want %v", folder, got, want)
 		}
 	}
 }

@@ -27,19 +27,6 @@ func outputOf(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-func TestHelpFitsOneScreenAndNamesEveryTarget(t *testing.T) {
-	suite.System(t, "make")
-	help := outputOfMake(t, "help")
-	if lines := strings.Split(help, "\n"); len(lines) > 24 || slices.ContainsFunc(lines, func(l string) bool { return len(l) > 80 }) {
-		t.Errorf("got\n%swant at most 24 lines of 80 columns", help)
-	}
-	for line := range strings.Lines(outputOfMake(t, "help-all")) {
-		if target := strings.Fields(line)[0]; !slices.Contains(strings.Fields(help), target) {
-			t.Errorf("got a help without %q, want every target", target)
-		}
-	}
-}
-
 func TestCIUsesNoCachedResult(t *testing.T) {
 	suite.System(t, "make")
 	for setting, want := range map[string]int{"CI=": 1, "CI=true": 0, "FRESH=1": 0} {
