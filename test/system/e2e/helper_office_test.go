@@ -150,6 +150,8 @@ func (o *town) run(what string, part func()) {
 // newLab returns a lab for a test. Its screenshots and logs are kept if OKIENKO_E2E_DIR names a folder.
 func newLab(t testing.TB) *lab.Lab {
 	t.Helper()
+	programs(t) // skips the test before it starts a screen, if anything is missing
+
 	dir, keeps := t.TempDir(), os.Getenv("OKIENKO_E2E_DIR")
 	if keeps != "" {
 		dir = filepath.Join(keeps, strings.ReplaceAll(t.Name(), "/", "-"))
