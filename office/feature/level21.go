@@ -26,4 +26,7 @@ const (
 
 	// ClosedWindows lets a desk's window report that it closes, so that the desk is silent at once.
 	ClosedWindows = 21
+
+	// AuditOfInterruptions makes the audit trail tell an interruption from any other pause.
+	AuditOfInterruptions = 21
 )
