@@ -84,6 +84,9 @@ func mayGoUnrecorded(c office.Command, before *office.State) bool {
 	case queue.TakeDesk:
 		desk, _ := before.Queue.Desk(c.Desk)
 		return c.Still || desk.Clerk == c.Clerk
+	case queue.BeginBreak: // the trail has a break's real end, and not the clerk's estimates of it
+		desk, _ := before.Queue.Desk(c.Desk)
+		return desk.OnBreak() && desk.Break.Until != c.Until
 	case queue.PrintAgain:
 		ticket, _ := before.Queue.Ticket(c.Ticket)
 		return ticket.Print.State == queue.PrintQueued
