@@ -121,6 +121,7 @@ func TestTheWebProgramAsksOnlyPublicQuestions(t *testing.T) {
 		public := []string{
 			cluster.AboutPublic, cluster.AboutFreeTimes, cluster.AboutBooking, cluster.AboutSealContact, cluster.AboutKeyHolders,
 			cluster.AboutStatus, cluster.AboutResult, cluster.AboutCode, cluster.AboutPhoneCode, cluster.AboutOwnContact,
+			cluster.AboutConfirmation, cluster.AboutNewAddress,
 		}
 		for _, about := range o.Running("m1").Topics() {
 			err := web.Ask(t.Context(), about, 7, nil)

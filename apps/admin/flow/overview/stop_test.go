@@ -184,13 +184,13 @@ func TestAnUnknownLengthPromisesNoMinutesAndNotTomorrow(t *testing.T) {
 			w.press(doID)
 			phone := w.phone("A001")
 			said := i18n.Localize("en", queuetext.JoinParts("en", queuetext.Lines(phone, "en", time.UTC)...))
-			if phone.Wait.Known || !strings.Contains(said, "delay") {
-				t.Errorf("got %q on the phone, want a delay and no minutes", said)
+			if phone.Wait.Known || !strings.Contains(said, "suspended") {
+				t.Errorf("got %q on the phone, want a suspension and no minutes", said)
 			}
 			q := w.queue()
 			f := forecast.Read(q, q.Now)()
 			offer := public.Ask(q, &f, q.Now).Department("civil").With(&f, q.Now)
-			if offer.Status != public.Paused || offer.From != 0 || offer.Last.Known {
+			if offer.Status != public.Paused || offer.From != 0 || offer.Wait.Known {
 				t.Errorf("got the offer %+v, want a pause without any time", offer)
 			}
 		})
