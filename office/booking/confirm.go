@@ -78,8 +78,9 @@ func (v View) IsFinal() bool { return v.Code != "" && v.Phase != Unconfirmed }
 
 // Confirmation is all that the link to confirm may reveal, since a stranger may have it.
 type Confirmation struct {
-	At     queue.Moment `json:"at"`
-	IsDone bool         `json:"is_done,omitempty"`
+	At          queue.Moment `json:"at"`
+	IsDone      bool         `json:"is_done,omitempty"`
+	IsWithdrawn bool         `json:"is_withdrawn,omitempty"`
 
 	Booking ID `json:"booking"` // for Confirm; it must not be shown, since the code follows from it
 }
@@ -91,7 +92,9 @@ func (s *State) Confirmation(proof string, now queue.Moment) (Confirmation, bool
 	if b == nil || b.Phase == Cancelled || s.Past(*b, now) {
 		return Confirmation{}, false
 	}
-	return Confirmation{At: b.At, IsDone: b.Phase != Unconfirmed && !b.Unverified, Booking: b.ID}, true
+
+	isDone := b.Phase != Unconfirmed && !b.Unverified
+	return Confirmation{At: b.At, IsDone: isDone, IsWithdrawn: b.Withdrawn, Booking: b.ID}, true
 }
 
 // startConfirmPeriod starts the hour to confirm, unless it has started already. The booking's timer

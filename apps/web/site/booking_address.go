@@ -62,6 +62,8 @@ func (req *bookingRequest) loadOldConfirmation() (booking.Confirmation, bool) {
 func (req *bookingRequest) askToConfirm() {
 	switch found, ok := req.loadConfirmation(); {
 	case !ok: // the visitor has been answered
+	case found.IsDone && found.IsWithdrawn: // the mail says that the office has called the time off
+		req.showTimeOnly("book.confirmed_address", found.At, confirmPage{Advice: req.t("book.confirmed")})
 	case found.IsDone:
 		req.showTimeOnly("book.confirmed_heading", found.At, confirmPage{Advice: req.t("book.confirmed")})
 	default:

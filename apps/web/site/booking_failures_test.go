@@ -16,15 +16,15 @@ func TestNobodyWaitsForMailThatIsStuck(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newTown(t, 1).withMail()
 		w.Mail.SetHook(func(mailtest.Step, string) error { return mailtest.ErrHangUp })
-		first := w.resident().book("25 09:00", "mail", "first@example.org").says(200, "If our mail fails, the appointment stands")
+		first := w.resident().book("25 09:00", "mail", "first@example.org").says(200, "If our mail fails, the appointment stands", "Code valid once confirmed")
 		w.pass(booking.MailLate + time.Minute)
 		w.calendarIs("25 09:00 booked")
-		first.below("").says(200, isBooked, "Our mail may not reach you").lacks("We also e-mail you")
+		first.below("").says(200, isBooked, "Our mail may not reach you").lacks("We also e-mail you", "once confirmed")
 		form := w.resident().hold("25 10:00").says(200, "Our mail is not going out now")
 		form.send("mail", "next@example.org").says(200, isBooked, "Our mail may not reach you").lacks("We are sending", "We also e-mail you")
 		w.Mail.SetHook(nil)
 		w.Mail.Await(2)
-		w.Until("mail is promised again", func() bool { return first.below("").has("Confirm the address") })
+		w.Until("mail is promised again", func() bool { return first.below("").has("To get the details by e-mail") })
 	})
 }
 

@@ -49,12 +49,13 @@ func parseBookingCode(typed string) (string, bool) {
 func (req *request) showFind(status int, form findPage, mistakes ...formError) {
 	form.Example = i18n.DayOfMonth(req.lang, req.local(req.site.booker.office.Now()).AddDate(0, 0, 7))
 	req.render(status, "booking_find", page{
-		Title:  req.t("book.find"),
-		Back:   req.link(""),
-		Here:   req.link("b/"),
-		Typed:  true,
-		Errors: mistakes,
-		Data:   form,
+		Title:   req.t("book.find"),
+		Back:    req.link(""),
+		Here:    req.link("b/"),
+		Typed:   true,
+		Errors:  mistakes,
+		Scripts: []string{"forget.js"},
+		Data:    form,
 	})
 }
 

@@ -204,7 +204,7 @@ func (p seen) below(path string) seen {
 // confirm follows the mailed link in another browser, and returns the booking's page.
 func (w *town) confirm(waiting seen) seen {
 	w.t.Helper()
-	w.resident().open(w.ConfirmPath(waiting.token())).send().says(200, "Your address is confirmed")
+	w.resident().open(w.ConfirmPath(waiting.token())).send().says(200, "Your appointment is confirmed")
 	return waiting.below("")
 }
 

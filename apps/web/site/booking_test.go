@@ -89,7 +89,7 @@ func TestBookingWithMail(t *testing.T) {
 		link := w.resident().open(w.ConfirmPath(waiting.token())).says(200, "Confirm your appointment")
 		waiting.below("").says(200, "Check your e-mail") // opening the link did nothing
 		for range 2 {
-			link.send().says(200, "Your address is confirmed")
+			link.send().says(200, "Your appointment is confirmed")
 		}
 
 		waiting.below("").says(200, isBooked, "Join the waiting list")

@@ -131,6 +131,13 @@ func (b *booker) auditChanges() {
 	b.ClickAndLoad(submit)
 	b.audit("find-none", "book.find_none")
 
+	// The next person at this computer gets an empty form.
+	b.open("/book")
+	b.Back()
+	if !b.Is(`document.querySelector("#code")?.value === ""`) {
+		t.Errorf("after Back, got %q, want the empty form", b.Text("body"))
+	}
+
 	b.open(page + "/cancel")
 	b.audit("cancel", "book.cancel_heading")
 	b.ClickAndLoad(submit)
