@@ -135,7 +135,7 @@ func (b *booker) auditChanges() {
 	b.open("/book")
 	b.Back()
 	if !b.Is(`document.querySelector("#code")?.value === ""`) {
-		t.Errorf("after Back, got %q, want the empty form", b.Text("body"))
+		b.t.Errorf("after Back, got %q, want the empty form", b.Text("body"))
 	}
 
 	b.open(page + "/cancel")
