@@ -244,7 +244,12 @@ func (o *town) compareCall(id queue.TicketID, seen map[string]int) {
 		onDisplay = strings.Replace(want, place.Room, place.Room+", I piętro", 1)
 	}
 
-	for _, s := range [][3]string{{"the phone", o.phone(id), want}, {"the scanner", o.scan(id), want}, {"the hall", shown, onDisplay}} {
+	onPhone := want
+	if !moved { // its holder may have no paper that shows the floor
+		onPhone = strings.Replace(want, place.Room, place.Room+", "+place.Floor.Main(), 1)
+	}
+
+	for _, s := range [][3]string{{"the phone", o.phone(id), onPhone}, {"the scanner", o.scan(id), want}, {"the hall", shown, onDisplay}} {
 		if where.FindString(strings.ToLower(s[1])) != strings.ToLower(s[2]) {
 			o.t.Errorf("%s says %q, not %q", s[0], s[1], s[2])
 		}
