@@ -361,3 +361,14 @@ func TestAClerkWhoBooksEverywhereFindsEverybody(t *testing.T) {
 		t.Errorf("got %q, want no list of departments", got)
 	}
 }
+
+func TestASearchInVainNamesTheFrontOffice(t *testing.T) {
+	for front, isNamed := range map[plan.DepartmentID]bool{"usc": true, "people": false} { // she works in "people"
+		d := inEnglish(desktest.NewWithArrivals(true))
+		d.AdoptPlan(func(p *plan.Plan) { p.FrontOffice = front })
+		got := english(searchSurname(d, Search, "zielińska").Screen().NoChoice)
+		if strings.Contains(got, "send them to: Registry.") != isNamed || !strings.Contains(got, "covered only") {
+			t.Errorf("with the front office %s: got %q, want it named: %t", front, got, isNamed)
+		}
+	}
+}

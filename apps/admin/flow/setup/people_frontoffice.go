@@ -46,6 +46,7 @@ func (m *Model) frontOfficeWarning(env section.Env) []section.Warning {
 	question := phrase.T("setup.front_office_question", "Name", front.Brief().In(env.Lang))
 	notice := machines.Notice{Kind: machines.FrontOfficeLimited}
 	warning := section.NewNotice(notice, question, agree)
+	warning.Severity = section.Risk // residents are sent to clerks who cannot help them
 	warning.Detail = phrase.T("setup.front_office_hint", "Names", strings.Join(names, ", "))
 	return []section.Warning{warning}
 }

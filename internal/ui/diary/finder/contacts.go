@@ -107,7 +107,10 @@ func (c ContactSearch) whyEmpty(s session.Session, q Query) phrase.Text {
 	}
 
 	searched, isEverywhere := searchedDepartments(s)
+	front, hasFront := s.Office.Plan.FrontDepartment()
 	switch {
+	case !isEverywhere && hasFront && !s.Office.Plan.MayBook(s.Viewer.Person, front.ID):
+		return phrase.T("finder.none_found_ask", "Departments", strings.Join(searched, ", "), "Front", front.Brief().In(s.Lang))
 	case !isEverywhere:
 		return phrase.T("finder.none_found_in", "Departments", strings.Join(searched, ", "))
 	case q.Phone != "":
