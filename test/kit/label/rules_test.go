@@ -68,7 +68,7 @@ func TestTheRuleTellsTextsFromData(t *testing.T) {
 		`tab.UntilText("You are next")`:           1,
 		`n.sees(label.Of("hal.queues"))`:          1,
 		`keys := []string{"hall.no_such_text"}`:   1,
-		`n.sees(label.Of("hall.waiting"), "F6")`:   0,
+		`n.sees(label.Of("hall.waiting"), "F6")`:  0,
 		`n.sees(label.Of("hall." + name))`:        0,
 		`o.sits("Biletomat", "kiosk")`:            0,
 		`n.sees("Anna Nowak"); n.sees("Koncert")`: 0,
