@@ -148,8 +148,8 @@ func (o *town) boardList(names map[string][]string) map[string][]string {
 				rowName = name
 			}
 		}
-		for _, number := range numbersIn(row) {
-			list[rowName] = append(list[rowName], number)
+		if numbers := numbersIn(row); len(numbers) > 0 {
+			list[rowName] = append(list[rowName], numbers...)
 		}
 	}
 	return list
