@@ -53,7 +53,14 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	}
 	o.opensDay(manager.file)
 	o.kiosk = kiosk
-	o.addsFront(manager.file)
+
+	// The terminal asks for the manager's PIN, which a script pipes to it.
+	invite := []string{member, "invite", "-name", "Pokoj", "-role", "desk", "-keeps-log=false", "-as", founder, manager.file}
+	_, err = l.Start("invite", nil, "sh", append([]string{"-c", `echo "$0" | "$@"`, managersPIN}, invite...)...)
+	must(t, err)
+	deskFile := o.emptyComputer("Pokoj", deskSettings)
+	does(t, ctx, member, "join", "-invitation", said(t, ctx, l.Log("invite"), "(OKIENKO:[0-9A-Z-]+)"), deskFile)
+	o.desk = o.opens("desk", deskFile, deskWidth, deskHeight)
 	o.servesATicket(manager.file, 1)
 }
 
