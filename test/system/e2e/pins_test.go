@@ -118,13 +118,6 @@ func (n *newcomer) requiresPINs() {
 	n.sees(label.Of("signin.title"))
 }
 
-// asksForPIN has the window generate a PIN for the selected person.
-func (n *newcomer) asksForPIN(heading string) {
-	n.t.Helper()
-	n.sees(heading, "F11")
-	n.presses("Return")
-}
-
 // signsInWithPIN types a name and a PIN.
 func (n *newcomer) signsInWithPIN(name, pin string) {
 	n.t.Helper()

@@ -21,10 +21,10 @@ import (
 func TestATrialOfANewVersionThereAndBack(t *testing.T) {
 	o := &trying{twoReleases: foundedByOldRelease(t)}
 	o.opensWindows()
-	o.manager.sees(label.Start(4, "staff.prepare"), "F10")
-	o.manager.sees("Anna Nowak")
-	o.pin = o.manager.assignsFirstPIN()
-	o.manager.sees(label.Of("signin.title"))
+	o.manager.putsOffFirstPIN()
+	o.manager.setsFirstPIN()
+	o.manager.requiresPINs()
+	o.pin = managersPIN
 	o.sitsDown()
 	o.serves(o.takesNextNumber())
 
@@ -32,10 +32,9 @@ func TestATrialOfANewVersionThereAndBack(t *testing.T) {
 	o.installs(o.newer)
 	first := o.isOnTrial()
 	o.managerSignsIn()
-	o.pin = "840627" // the old programs must know a PIN that the new ones have stored
-	o.manager.choosesPIN(o.pin)
 	o.seesTrial()
 	o.sitsDown()
+	o.changesPINAtDesk("840627") // the old programs must know a PIN that the new ones have stored
 	o.serves(o.takesNextNumber())
 	o.booksForCaller()
 	o.writesSnapshotsWithoutKiosk()
@@ -95,6 +94,7 @@ func TestATrialOfANewVersionStopsWhenOneComputerGoesBack(t *testing.T) {
 	o.installs(o.newer)
 	o.isOnTrial()
 	o.manager = o.manages(o.file)
+	o.manager.putsOffFirstPIN()
 	o.seesTrial()
 	o.manager.sees(label.Of("admin.upgrade_previous"))
 
@@ -125,6 +125,25 @@ func (o *trying) managerSignsIn() {
 	o.t.Helper()
 	o.manager.sees("Zofia Maj")
 	o.manager.signsInWithPIN("Zofia", o.pin)
+}
+
+// changesPINAtDesk has the seated person prove her PIN, and choose another.
+func (o *trying) changesPINAtDesk(pin string) {
+	o.t.Helper()
+	d := o.desk
+	d.presses("F12")
+	d.points(label.Of("desk.do.new_pin"))
+	d.sees(label.Of("desk.title_change"))
+	d.types(o.pin)
+	d.presses("Return")
+	d.sees(label.Start(4, "pin.rule"))
+	d.types(pin)
+	d.presses("Return")
+	d.sees(label.End(2, "pin.field_again"))
+	d.types(pin)
+	d.presses("Return")
+	d.sees(label.Of("desk.line_new_pin"))
+	o.pin = pin
 }
 
 func (o *trying) seesTrial() {
@@ -215,27 +234,4 @@ func (o *trying) readsBackupIn(folder string) {
 		o.t.Fatalf("the backups are %v, want one", found)
 	}
 	does(o.t, o.ctx, o.program, "backup", "-check", found[0], "-key", o.paper, o.file)
-}
-
-// assignsFirstPIN prepares the office's first PIN in the old release, and requires PINs at once.
-func (n *newcomer) assignsFirstPIN() string {
-	n.t.Helper()
-	pin := n.preparesManagersPIN()
-	n.opens(label.Start(2, "attention.do_pins")) // its button has these words
-	n.choosesNow()
-	return pin
-}
-
-// preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
-func (n *newcomer) preparesManagersPIN() string {
-	n.t.Helper()
-	n.asksForPIN(label.Start(4, "staff.copy_first"))
-	n.sees(label.Start(3, "staff.copy_lead"))
-	pin := n.copies(6, "0123456789", six)
-	n.presses("Return")
-	n.sees(label.Start(4, "staff.prove_lead"))
-	n.types(pin)
-	n.presses("Return")
-	n.sees(label.Start(3, "staff.prepared"))
-	return pin
 }
