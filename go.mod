@@ -15,8 +15,8 @@ require (
 	github.com/OpenPrinting/goipp v1.2.0
 	github.com/anishathalye/porcupine v1.3.1
 	github.com/arran4/golang-ical v0.3.8
-	github.com/chromedp/cdproto v0.162.8
-	github.com/chromedp/chromedp v0.25.0
+	github.com/chromedp/cdproto v0.162.10
+	github.com/chromedp/chromedp v0.25.2
 	github.com/cloudflare/circl v1.7.0
 	github.com/ebitengine/oto/v3 v3.5.1
 	github.com/emersion/go-ical v0.0.0-20250329121855-f41e73efc392
@@ -31,7 +31,7 @@ require (
 	github.com/hashicorp/go-msgpack/v2 v2.1.5
 	github.com/hashicorp/raft v1.8.0
 	github.com/hashicorp/raft-boltdb/v2 v2.3.1
-	github.com/jezek/xgb v1.1.1
+	github.com/jezek/xgb v1.3.1
 	github.com/jfreymuth/pulse v0.1.3
 	github.com/klippa-app/go-pdfium v1.22.0
 	github.com/letsencrypt/pebble/v2 v2.10.3
