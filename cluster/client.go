@@ -200,8 +200,8 @@ const rejectionPause = time.Second
 // members, and if they confirm the rejection, it reports the trouble and pauses. It returns true if
 // the rejection is permanent, so that the client should stop dialling.
 func (c *Client) handleRemoval(ctx context.Context, err error) bool {
-	var removed *RemovedError
-	if !errors.As(err, &removed) {
+	removed, ok := errors.AsType[*RemovedError](err)
+	if !ok {
 		return false
 	}
 

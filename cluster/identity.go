@@ -403,8 +403,8 @@ func (i *Identity) verifyChain(presented []*x509.Certificate, p Peer, member str
 	}
 
 	_, err := leaf.Verify(options)
-	var invalid x509.CertificateInvalidError
-	isExpired := errors.As(err, &invalid) && invalid.Reason == x509.Expired
+	invalid, ok := errors.AsType[x509.CertificateInvalidError](err)
+	isExpired := ok && invalid.Reason == x509.Expired
 	if !isExpired {
 		return err
 	}

@@ -98,6 +98,6 @@ func requestRecovery(ctx context.Context, id *Identity, m Member, incarnation jo
 
 // refusedAs reports whether err is a member's refusal with the given code.
 func refusedAs(err error, code string) bool {
-	var refused *RefusedError
-	return errors.As(err, &refused) && refused.Code == code
+	refused, ok := errors.AsType[*RefusedError](err)
+	return ok && refused.Code == code
 }

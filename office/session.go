@@ -38,9 +38,9 @@ func (s *State) storedAnswer(client string, seq uint64) (Answer, bool) {
 	}
 
 	answers := s.Sessions[i].Answers
-	for j := len(answers) - 1; j >= 0; j-- {
-		if answers[j].Seq == seq {
-			return answers[j].Answer, true
+	for _, answer := range slices.Backward(answers) {
+		if answer.Seq == seq {
+			return answer.Answer, true
 		}
 	}
 
@@ -92,8 +92,8 @@ func insertAnswer(list []Kept, k Kept) []Kept {
 // sessionIndex returns the index of a client's session, or -1. It searches from the end, where the
 // active clients are.
 func (s *State) sessionIndex(client string) int {
-	for i := len(s.Sessions) - 1; i >= 0; i-- {
-		if s.Sessions[i].Client == client {
+	for i, session := range slices.Backward(s.Sessions) {
+		if session.Client == client {
 			return i
 		}
 	}

@@ -68,8 +68,8 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 // printMissingVoters prints the details of a [member.NoMajorityError]: which voters did not answer,
 // and what a rescue would lose. It ignores other errors.
 func printMissingVoters(err error) {
-	var noMajority *member.NoMajorityError
-	if !errors.As(err, &noMajority) {
+	noMajority, ok := errors.AsType[*member.NoMajorityError](err)
+	if !ok {
 		return
 	}
 
@@ -85,8 +85,8 @@ func printMissingVoters(err error) {
 // printOlderMachines prints the machines that a [member.UpgradingError] names as not yet upgraded.
 // It ignores other errors.
 func printOlderMachines(err error) {
-	var upgrading *member.UpgradingError
-	if !errors.As(err, &upgrading) {
+	upgrading, ok := errors.AsType[*member.UpgradingError](err)
+	if !ok {
 		return
 	}
 	for _, name := range upgrading.Older {

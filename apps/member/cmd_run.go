@@ -122,8 +122,7 @@ func configure(file string) (settings, member.Config, error) {
 	log := logfile.New(s.machine.Data, logName)
 
 	// The log has the plan, so mistakes in the office file do not stop a member that has a log.
-	var mistakes config.Mistakes
-	if errors.As(err, &mistakes) && s.identity != nil && member.HasLog(s.machine.Data) {
+	if mistakes, ok := errors.AsType[config.Mistakes](err); ok && s.identity != nil && member.HasLog(s.machine.Data) {
 		log.Warn("the office file has errors and is ignored; \"okienko-member check\" lists them", "mistakes", mistakes.Positions())
 		s.office = plan.Plan{}
 		err = nil

@@ -189,8 +189,8 @@ func speaksRaft(t *testing.T, id *cluster.Identity, to cluster.Member) bool {
 }
 
 func isRefused(err error) bool {
-	var refused *cluster.RefusedError
-	return errors.As(err, &refused) && refused.Code == string(office.NotAllowed)
+	refused, ok := errors.AsType[*cluster.RefusedError](err)
+	return ok && refused.Code == string(office.NotAllowed)
 }
 
 func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {

@@ -169,8 +169,8 @@ func explainRefusal(r *queue.Refusal) error {
 // explainRefusedRequest is like explainRefusal, for a request outside the log that a member
 // refused. It returns other errors unchanged.
 func explainRefusedRequest(err error) error {
-	var refused *cluster.RefusedError
-	if !errors.As(err, &refused) {
+	refused, ok := errors.AsType[*cluster.RefusedError](err)
+	if !ok {
 		return err
 	}
 	switch refused.Code {

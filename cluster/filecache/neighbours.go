@@ -176,8 +176,7 @@ func (n *neighbourhood) survey(ctx context.Context) []report {
 	asked.Wait()
 
 	for i, err := range failed {
-		var netErr net.Error
-		if errors.As(err, &netErr) && netErr.Timeout() {
+		if netErr, ok := errors.AsType[net.Error](err); ok && netErr.Timeout() {
 			n.timedOut[all[i]] = time.Now()
 		}
 	}

@@ -209,8 +209,8 @@ func (n Newcomer) receiveCredentials(c net.Conn) (Credentials, error) {
 
 // isExpiredError reports whether err says that a certificate has expired or is not yet valid.
 func isExpiredError(err error) bool {
-	var invalid x509.CertificateInvalidError
-	return errors.As(err, &invalid) && invalid.Reason == x509.Expired
+	invalid, ok := errors.AsType[x509.CertificateInvalidError](err)
+	return ok && invalid.Reason == x509.Expired
 }
 
 // tryAddresses connects to the first address that answers and passes trust, and runs the exchange
@@ -242,8 +242,8 @@ func (n Newcomer) tryAddresses(
 
 		// An error that is no refusal, such as a cancelled context, ends the attempt at once.
 		for _, err := range failed {
-			var refusal *Refusal
-			if !errors.As(err, &refusal) {
+			refusal, ok := errors.AsType[*Refusal](err)
+			if !ok {
 				return Credentials{}, err
 			}
 			if bestError.Code == NobodyThere {

@@ -217,8 +217,8 @@ func (r *Reception) leave() {
 
 // refuse sends a refusal. The underlying error is withheld from the untrusted peer.
 func (r *Reception) refuse(c *tls.Conn, err error) {
-	var why *Refusal
-	if !errors.As(err, &why) {
+	why, ok := errors.AsType[*Refusal](err)
+	if !ok {
 		why = Refuse(OfficeBusy, "", err)
 	}
 	_, _ = send(c, kindRefused, refusalMessage{Code: why.Code, What: why.What})

@@ -154,8 +154,8 @@ func TestWhoMayAskForFigures(t *testing.T) {
 }
 
 func refusedWith(err error, code string) bool {
-	var refused *cluster.RefusedError
-	return errors.As(err, &refused) && refused.Code == code
+	refused, ok := errors.AsType[*cluster.RefusedError](err)
+	return ok && refused.Code == code
 }
 
 // An invalid request is refused rather than left unanswered.

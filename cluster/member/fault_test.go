@@ -24,8 +24,8 @@ import (
 func refuses(t *testing.T, o *clustertest.Office, id string, want feed.Trouble) {
 	t.Helper()
 	err := o.TryStart(id)
-	var f *member.Fault
-	if !errors.As(err, &f) {
+	f, ok := errors.AsType[*member.Fault](err)
+	if !ok {
 		t.Fatalf("got %v and want %s", err, want)
 	}
 	if f.Trouble != want || f.Remedy == "" || f.What == "" {

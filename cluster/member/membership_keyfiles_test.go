@@ -87,8 +87,8 @@ func changeWithRecoveryKey(t *testing.T, o *clustertest.Office, w *clustertest.W
 }
 
 func isRefusal(err error, code string) bool {
-	var refused *cluster.RefusedError
-	return errors.As(err, &refused) && refused.Code == code
+	refused, ok := errors.AsType[*cluster.RefusedError](err)
+	return ok && refused.Code == code
 }
 
 // hasRenewed reports whether a member would start with a renewed certificate.

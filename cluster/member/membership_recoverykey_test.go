@@ -214,8 +214,7 @@ func TestTheRecoveryKeyNoticesAMajorityLostMeanwhile(t *testing.T) {
 		_, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
 			Folder: fresh.Folder, Key: key, Name: "new office", Addresses: []string{fresh.Address}, At: []string{kiosks[0].Address}, Network: network,
 		})
-		var stands *member.NoMajorityError
-		if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
+		if stands, ok := errors.AsType[*member.NoMajorityError](err); !ok || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
 			t.Errorf("got %v", err)
 		}
 	})

@@ -78,8 +78,7 @@ func CarryOut(cfg Config) (old string, err error) {
 	}
 
 	old, err = carryOut(cfg, incarnation, func(string) {})
-	var f *Fault
-	if errors.As(err, &f) && f.Trouble == feed.InUse {
+	if f, ok := errors.AsType[*Fault](err); ok && f.Trouble == feed.InUse {
 		return "", err // keep the request until the folder is free
 	}
 	return old, errors.Join(err, removeOrder(cfg.Dir))

@@ -598,8 +598,7 @@ func TestAnOfficeThatWorksIsNotRecovered(t *testing.T) {
 			t.Errorf("a window rescues it: got %v, want %v", err, cluster.ErrOfficeLives)
 		}
 		err = cluster.AskMember(t.Context(), o.Identity("window"), at, cluster.AboutRecover, cluster.Recover{Proof: in.Proof()}, nil)
-		var refused *cluster.RefusedError
-		if !errors.As(err, &refused) || refused.Code != "office_lives" {
+		if refused, ok := errors.AsType[*cluster.RefusedError](err); !ok || refused.Code != "office_lives" {
 			t.Errorf("it says %v", err)
 		}
 		if _, err := member.Inspect(o.Config("m1")); err == nil {

@@ -40,25 +40,25 @@ func teamsOf(from calendar.Date, plans ...*plan.Plan) teams {
 		for i := range p.Desks {
 			desk := &p.Desks[i]
 			t.join(desk.Department, desk.ID)
-			joinAll(t, desk.ID, desk.Services)
+			t.joinAll(desk.ID, desk.Services)
 		}
 		for i := range p.Appointments {
 			if services := p.Appointments[i].Services; len(services) > 0 {
-				joinAll(t, services[0], services)
+				t.joinAll(services[0], services)
 			}
 		}
 
 		for i := range p.Calendar {
 			e := &p.Calendar[i]
 			if len(e.StandIns) > 0 && !e.When.EndsBefore(from) {
-				joinAll(t, e.StandIns[0], slices.Concat(e.StandIns, e.Who.Desks))
+				t.joinAll(e.StandIns[0], slices.Concat(e.StandIns, e.Who.Desks))
 			}
 		}
 	}
 	return t
 }
 
-func joinAll[ID any](t teams, first any, others []ID) {
+func (t teams) joinAll[ID any](first any, others []ID) {
 	for _, id := range others {
 		t.join(first, id)
 	}

@@ -98,9 +98,9 @@ func (s *State) longClockJumpSince(since Moment) bool {
 // it, in which case the clock is behind.
 func (s *State) AheadSince(to Moment) (Moment, bool) {
 	ahead := s.Now.Since(to)
-	for i := len(s.ClockJumps) - 1; i >= 0; i-- {
-		if s.ClockJumps[i].length() >= ahead {
-			return s.ClockJumps[i].To, ahead > ClockTolerance
+	for _, jump := range slices.Backward(s.ClockJumps) {
+		if jump.length() >= ahead {
+			return jump.To, ahead > ClockTolerance
 		}
 	}
 	return 0, false
@@ -113,8 +113,7 @@ func (s *State) TurnBack(to Moment) {
 	s.noteSetBack(to)
 
 	// Drop the latest jumps until one explains the error, and shorten that jump by the error.
-	for n := len(s.ClockJumps) - 1; n >= 0; n-- {
-		jump := s.ClockJumps[n]
+	for n, jump := range slices.Backward(s.ClockJumps) {
 		s.ClockJumps = s.ClockJumps[:n:n]
 		if jump.length() < ahead {
 			continue

@@ -314,8 +314,8 @@ func (s *State) resumeVisit(ticket *Ticket, entry Move) {
 
 // phaseBefore returns the phase that preceded the ticket's current one.
 func (t *Ticket) phaseBefore() Phase {
-	for i := len(t.Moves) - 1; i >= 0; i-- {
-		if before := t.Moves[i].Phase; before != t.Phase {
+	for _, move := range slices.Backward(t.Moves) {
+		if before := move.Phase; before != t.Phase {
 			return before
 		}
 	}

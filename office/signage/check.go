@@ -109,11 +109,11 @@ func (check *checker) moments(field string, moments ...queue.Moment) {
 	}
 }
 
-func checkOneOf[T comparable](check *checker, field string, v T, known ...T) {
+func (check *checker) oneOf[T comparable](field string, v T, known ...T) {
 	check.require(field, slices.Contains(known, v))
 }
 
-func checkIDs[T ~string](check *checker, field string, list []T) {
+func (check *checker) ids[T ~string](field string, list []T) {
 	check.require(field, len(list) <= maxList)
 	for _, id := range list {
 		check.text(field, string(id), maxID)
@@ -168,7 +168,7 @@ func (check *checker) content(c Content) {
 	if !check.beforeProgressAndLeagueCharts {
 		shapes = append(shapes, Progress, League)
 	}
-	checkOneOf(check, "shape", c.Shape, shapes...)
+	check.oneOf("shape", c.Shape, shapes...)
 	check.text("source", string(c.Source), maxID)
 
 	check.require("media", len(c.Media) <= MaxMedia)
@@ -192,8 +192,8 @@ func (check *checker) content(c Content) {
 	check.moments("at", c.Until)
 	check.require("at", c.Until == 0 || c.At < c.Until)
 	check.timing(c)
-	checkOneOf(check, "style", c.Style, Styles()...)
-	checkOneOf(check, "topic", c.Topic, Topics()...)
+	check.oneOf("style", c.Style, Styles()...)
+	check.oneOf("topic", c.Topic, Topics()...)
 	check.text("streets", c.Streets, MaxText)
 	check.cells("highlight", c.Highlight)
 	check.between("news_days", c.NewsDays, 0, maxNewsDays)
@@ -255,7 +255,7 @@ func (check *checker) data(d Data) {
 	if w := d.Weather; w != nil {
 		check.cells("weather", w.Station)
 		check.moments("weather", w.At)
-		checkOneOf(check, "weather", w.Sky, append(Skies(), "")...)
+		check.oneOf("weather", w.Sky, append(Skies(), "")...)
 		for _, v := range []*float64{w.Celsius, w.Wind, w.Humidity, w.Rain, w.Pressure} {
 			check.require("weather", v == nil || math.Abs(*v) < measurementLimit)
 		}
@@ -284,9 +284,9 @@ func (check *checker) air(a AirReport) {
 }
 
 func (check *checker) audience(a Audience) {
-	checkIDs(check, "audience", a.Units)
-	checkIDs(check, "audience", a.Screens)
-	checkIDs(check, "audience", a.Tags)
+	check.ids("audience", a.Units)
+	check.ids("audience", a.Screens)
+	check.ids("audience", a.Tags)
 }
 
 func (check *checker) schedule(s Schedule) {
@@ -321,7 +321,7 @@ func (check *checker) panel(p Panel) {
 
 func (check *checker) settings(s Settings) {
 	check.require("layout", slices.Contains([]Layout{QueueAlone, Beside, ContentAlone}, s.Layout))
-	checkIDs(check, "tags", s.Tags)
+	check.ids("tags", s.Tags)
 	check.require("variants", len(s.Variants) <= len(Variants()))
 	for _, v := range s.Variants {
 		check.require("variants", slices.Contains(Variants(), v))
@@ -356,6 +356,6 @@ func (check *checker) raiseAlert(c RaiseAlert, officeLanguage Variant) {
 	check.audience(c.Audience)
 	check.require("audience", len(c.Audience.Web) == 0) // an alert may be about an intruder
 	check.require("audience", !c.Audience.isEmpty() || len(c.Sites) > 0)
-	checkIDs(check, "audience", c.Sites)
+	check.ids("audience", c.Sites)
 	check.between("minutes", c.Minutes, 1, int(MaxAlertTime/time.Minute))
 }

@@ -132,14 +132,14 @@ func (check *checker) grid(g Grid) {
 
 	check.require("table", (len(g.Columns) == 0 || len(g.Columns) == len(g.Header)) && len(g.Sums) <= len(g.Rows))
 	for _, c := range g.Columns {
-		checkOneOf(check, "table", c.Role, TextColumn, LabelColumn, NumberColumn, SeriesColumn)
+		check.oneOf("table", c.Role, TextColumn, LabelColumn, NumberColumn, SeriesColumn)
 		check.require("table", len(c.Values) == 0 || len(c.Values) == len(g.Rows))
 		check.cells("table", c.Unit)
 		check.cells("table", c.Values...)
 	}
 	for _, s := range g.Sums {
 		check.between("table", s.Row, 0, len(g.Rows)-1)
-		checkOneOf(check, "table", s.Kind, Total, Subtotal, OfWhich)
+		check.oneOf("table", s.Kind, Total, Subtotal, OfWhich)
 	}
 
 	check.require("table", len(g.Omitted.Columns) <= maxList)
@@ -181,8 +181,8 @@ type Reading struct {
 
 func (check *checker) reading(r Reading) {
 	check.cells("reading", r.Sheet, r.Labels, r.TopLine.Text)
-	checkOneOf(check, "reading", r.TopLine.Heads, "", WholeTable, FirstSection)
-	checkOneOf(check, "reading", r.Decimal, "", ",", ".")
+	check.oneOf("reading", r.TopLine.Heads, "", WholeTable, FirstSection)
+	check.oneOf("reading", r.Decimal, "", ",", ".")
 	check.require("reading", r.HeadingRow >= -1 && len(r.Keep) <= maxList)
 	for _, names := range [][]string{r.Series, r.Totals, r.Parts} {
 		check.require("reading", len(names) <= maxList)

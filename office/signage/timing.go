@@ -34,7 +34,7 @@ func (check *checker) timing(c Content) {
 	t := c.Timing
 	check.cells("at", t.AsTyped)
 	check.require("at", t.AsTyped == "" || c.At+c.Until == 0)
-	checkOneOf(check, "at", t.Ending, WithItsDay, Onwards, FurtherNotice)
+	check.oneOf("at", t.Ending, WithItsDay, Onwards, FurtherNotice)
 	check.require("at", t.Ending == WithItsDay || c.Until == 0)
 	check.require("at", 0 <= t.Daily.From && t.Daily.From < endOfDay && 0 <= t.Daily.To && t.Daily.To <= endOfDay)
 }

@@ -2,6 +2,7 @@ package staffing
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"okienko/office/history"
@@ -117,8 +118,7 @@ func (t *team) fitPace(order []plan.DeskID, cancelled func() bool) bool {
 	var actual waitTotals
 	var people [7]int
 	var searches [7]*search
-	for i := len(t.days) - 1; i >= 0; i-- {
-		d := t.days[i]
+	for i, d := range slices.Backward(t.days) {
 		weekday := t.dates[i].Weekday()
 		if d.isAfterClosure || d.isRearranged {
 			continue

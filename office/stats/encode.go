@@ -161,19 +161,19 @@ func (s *Summary) Decode(b []byte) error {
 
 	r := reader{b: b, at: 1, all: string(b)}
 	s.Date = r.text()
-	s.Words = readList(&r, s.Words, func(w *string) { *w = r.text() })
+	s.Words = r.list(s.Words, func(w *string) { *w = r.text() })
 	r.words = len(s.Words)
 
 	name := func(n *Name) {
 		n.ID = r.wordIndex()
 		n.Name = r.wordIndex()
 	}
-	s.Departments = readList(&r, s.Departments, name)
-	s.Services = readList(&r, s.Services, name)
-	s.Desks = readList(&r, s.Desks, name)
+	s.Departments = r.list(s.Departments, name)
+	s.Services = r.list(s.Services, name)
+	s.Desks = r.list(s.Desks, name)
 
-	s.Visits = readList(&r, s.Visits, r.visit)
-	s.Overs = readList(&r, s.Overs, func(o *Over) {
+	s.Visits = r.list(s.Visits, r.visit)
+	s.Overs = r.list(s.Overs, func(o *Over) {
 		o.Visit = r.index(len(s.Visits))
 		o.Seconds = r.number()
 		o.Number = r.wordIndex()
@@ -181,7 +181,7 @@ func (s *Summary) Decode(b []byte) error {
 		o.Class = r.wordIndex()
 		o.Rail = r.wordIndex()
 	})
-	s.Presence = readList(&r, s.Presence, func(p *Presence) {
+	s.Presence = r.list(s.Presence, func(p *Presence) {
 		p.Desk = r.wordIndex()
 		p.Clerk = r.wordIndex()
 		p.Department = r.wordIndex()
@@ -192,20 +192,20 @@ func (s *Summary) Decode(b []byte) error {
 		p.Empty = r.number()
 		p.Untimed = r.number()
 	})
-	s.Done = readList(&r, s.Done, func(d *Done) {
+	s.Done = r.list(s.Done, func(d *Done) {
 		d.Visit = r.index(len(s.Visits))
 		d.Service = r.wordIndex()
 		d.Department = r.wordIndex()
 		d.Count = r.number()
 	})
-	s.Appointments = readList(&r, s.Appointments, func(a *Appointment) {
+	s.Appointments = r.list(s.Appointments, func(a *Appointment) {
 		a.Service = r.wordIndex()
 		a.Department = r.wordIndex()
 		a.Source = r.wordIndex()
 		a.Hour = r.index(24)
 		a.Turnout = Turnout(r.index(int(turnoutCount)))
 	})
-	s.Needs = readList(&r, s.Needs, func(n *history.Needed) {
+	s.Needs = r.list(s.Needs, func(n *history.Needed) {
 		n.Need = queue.Need(r.text())
 		n.Count = r.number()
 	})
@@ -283,9 +283,9 @@ func (r *reader) text() string {
 	return r.all[r.at-n : r.at]
 }
 
-// readList reads a length-prefixed list into buf, which it grows if necessary. It fails if the
+// list reads a length-prefixed list into buf, which it grows if necessary. It fails if the
 // length exceeds the number of bytes left.
-func readList[T any](r *reader, buf []T, read func(*T)) []T {
+func (r *reader) list[T any](buf []T, read func(*T)) []T {
 	n := r.number()
 	if n > r.remaining() {
 		r.fail()

@@ -44,7 +44,7 @@ func TestNamedHeadphonesDoNotFallBackToTheLoudspeaker(t *testing.T) {
 		return errNoLoudspeaker
 	}})
 	err := Headphones{Name: "keypad", Default: loudspeaker}.Play(t.Context(), sounds.Silence(trailingSilence))
-	if off := (*Error)(nil); !errors.As(err, &off) || off.Reason != NoDevice {
+	if off, ok := errors.AsType[*Error](err); !ok || off.Reason != NoDevice {
 		t.Errorf("got %v, want no device", err)
 	}
 }

@@ -220,8 +220,7 @@ func (p *Player) state(open bool) State {
 	err := p.check(ctx, open)
 
 	// Sound is off only if check has failed and the fallback cannot play either.
-	var off *Error
-	if errors.As(err, &off) && !p.usesFallback(ctx) {
+	if off, ok := errors.AsType[*Error](err); ok && !p.usesFallback(ctx) {
 		return State{Reason: off.Reason}
 	}
 	return State{On: true}

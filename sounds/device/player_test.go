@@ -88,8 +88,7 @@ func fakePlayer(t *testing.T, e *fakeEngine) *Player {
 
 func wantReason(t *testing.T, err error, want Reason) {
 	t.Helper()
-	var off *Error
-	if !errors.As(err, &off) || off.Reason != want {
+	if off, ok := errors.AsType[*Error](err); !ok || off.Reason != want {
 		t.Fatalf("got %v, want the reason %s", err, want)
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/keycopy"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -121,7 +120,7 @@ func (pb *pageBuilder) askForKey(f *forgotState) {
 	pb.Body(phrase.T("welcome.key_where"))
 	field := pb.Add(entry.Field("recovery_key"))
 	field.Error = f.inputError
-	builder.On(pb.Builder, field.ID, func(t page.Typed) {
+	pb.On(field.ID, func(t page.Typed) {
 		if entry.IsEndedBy(t.Text) { // Enter was pressed after a key of full length
 			next()
 		} else {

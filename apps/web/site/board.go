@@ -180,7 +180,7 @@ func (req *request) boardResponse() (boardResponse, error) {
 	if at.name == "" || req.stale {
 		return render()
 	}
-	return cached(req, fmt.Sprint("board ", at.hall.ID, " ", at.desk.Number, " ", turn), render)
+	return req.cached(fmt.Sprint("board ", at.hall.ID, " ", at.desk.Number, " ", turn), render)
 }
 
 // turnSeconds is how long each page of a long list is shown, as on the hall's own display.

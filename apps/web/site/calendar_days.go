@@ -49,7 +49,7 @@ func (req *request) opening(site plan.SiteID) (time.Time, bool) {
 		day.Open = false
 	}
 	// The answer is cached, since under a closure without an end the search goes through two years.
-	next := cachedForMinute(req, fmt.Sprint("opening ", site, day.Open), func() time.Time {
+	next := req.cachedForMinute(fmt.Sprint("opening ", site, day.Open), func() time.Time {
 		next, _ := audience.NextOpening(day, req.now(), req.zone)
 		return next
 	})
@@ -147,7 +147,7 @@ func (req *request) closureFrom(id plan.ServiceID, date calendar.Date) public.Ad
 // closedAdvice returns what residents are told about a service that is closed on date: when it
 // returns, and where to ask.
 func (req *request) closedAdvice(id plan.ServiceID, date calendar.Date) public.Advice {
-	return cachedForMinute(req, "closed "+string(id)+" "+date.String(), func() public.Advice { return public.ClosedOn(req.days, id, date) })
+	return req.cachedForMinute("closed "+string(id)+" "+date.String(), func() public.Advice { return public.ClosedOn(req.days, id, date) })
 }
 
 // venue is where to go for a service on one day.

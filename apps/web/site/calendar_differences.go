@@ -22,7 +22,7 @@ func (req *request) audience(site plan.SiteID, departments []plan.DepartmentID) 
 
 // differences returns a line for each difference from a building's regular week, today's first.
 func (req *request) differences(site plan.SiteID) []string {
-	return cachedForMinute(req, "differences "+string(site), func() []string {
+	return req.cachedForMinute("differences "+string(site), func() []string {
 		return req.audience(site, nil).AllLines(req.local(req.now()), req.lang)
 	})
 }
@@ -30,7 +30,7 @@ func (req *request) differences(site plan.SiteID) []string {
 // boardDifferences is like differences, for a board, which shows one line at a time. With
 // besideQueues it returns the lines for a screen that also lists the waits.
 func (req *request) boardDifferences(site plan.SiteID, departments []plan.DepartmentID, besideQueues bool) []string {
-	return cachedForMinute(req, fmt.Sprint("board differences ", site, departments, besideQueues), func() []string {
+	return req.cachedForMinute(fmt.Sprint("board differences ", site, departments, besideQueues), func() []string {
 		a := req.audience(site, departments)
 		if besideQueues {
 			return a.LinesBesideQueues(req.local(req.now()), req.lang)
@@ -42,7 +42,7 @@ func (req *request) boardDifferences(site plan.SiteID, departments []plan.Depart
 // duty returns a sentence about what is open in a building that is otherwise closed today. It
 // returns "" if there is no duty, or it has ended.
 func (req *request) duty(site plan.SiteID, departments []plan.DepartmentID) string {
-	return cachedForMinute(req, fmt.Sprint("duty ", site, departments), func() string {
+	return req.cachedForMinute(fmt.Sprint("duty ", site, departments), func() string {
 		a := req.audience(site, departments)
 		if n, has := a.Duty(req.local(req.now())); has {
 			return a.Sentence(n, req.lang, hourstext.NamesIn(req.lang))
@@ -69,7 +69,7 @@ type openingDay struct {
 // comingDays returns a building's hours for seven days. Once today has begun they start tomorrow,
 // since the queues describe today.
 func (req *request) comingDays(site plan.SiteID) []openingDay {
-	return cachedForMinute(req, "days "+string(site), func() (days []openingDay) {
+	return req.cachedForMinute("days "+string(site), func() (days []openingDay) {
 		if !req.hasWeek(site) {
 			return nil
 		}

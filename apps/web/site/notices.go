@@ -67,7 +67,7 @@ func showNotices(req *request) {
 		content
 		err error
 	}
-	result := cachedForMinute(req, noticetext.Path(id), func() rendered {
+	result := req.cachedForMinute(noticetext.Path(id), func() rendered {
 		body, err := req.execute("notices", "layout", req.document(req.noticesPage(units[index])))
 		return rendered{newContent(htmlType, body), err}
 	})

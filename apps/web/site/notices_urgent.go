@@ -21,7 +21,7 @@ func (req *request) urgentLinks() []urgentLink {
 		return nil
 	}
 
-	return cachedForMinute(req, "urgent notices", func() (links []urgentLink) {
+	return req.cachedForMinute("urgent notices", func() (links []urgentLink) {
 		units := req.noticeUnits()
 		for _, headline := range noticetext.Headlines(units, req.lang, req.local(req.now())) {
 			unit := units[slices.IndexFunc(units, func(u public.UnitNotices) bool { return u.Unit == headline.Unit })]

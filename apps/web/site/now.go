@@ -95,7 +95,7 @@ func (req *request) sendQueuesPage(name string, p page, layout, path, events str
 // sendSharedPage sends a page that is the same for everybody. It calls build only if the page is not yet
 // cached under key.
 func (req *request) sendSharedPage(key, name, layout string, build func() page) {
-	c, err := cached(req, key, func() (content, error) {
+	c, err := req.cached(key, func() (content, error) {
 		body, err := req.execute(name, layout, req.document(build()))
 		return newContent(htmlType, body), err
 	})
@@ -121,7 +121,7 @@ func (name queuesPage) state(req *request) (urgent, rest any) {
 }
 
 func (name queuesPage) update(req *request) (update, error) {
-	return cached(req, string(name)+" update", func() (update, error) {
+	return req.cached(string(name)+" update", func() (update, error) {
 		ids := []string{"queues"}
 		if name == "now" {
 			ids = append(ids, "status", "week", "offer", "urgent")

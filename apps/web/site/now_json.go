@@ -92,7 +92,7 @@ func (s *Site) serveJSON(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	c, err := cached(req, "json", func() (content, error) {
+	c, err := req.cached("json", func() (content, error) {
 		body, err := json.Marshal(req.officeJSON())
 		return newContent(jsonType, body), err
 	})

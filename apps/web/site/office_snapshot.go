@@ -217,7 +217,7 @@ func (req *request) refresh() { req.snapshot = *req.site.latest.Load() }
 
 // cached returns a value that is the same for every visitor with the request's language. render
 // runs once for each snapshot, language and name, however many requests ask at a time.
-func cached[T any](req *request, name string, render func() (T, error)) (T, error) {
+func (req *request) cached[T any](name string, render func() (T, error)) (T, error) {
 	key := [2]string{req.lang, name}
 	once, known := req.cache.Load(key)
 	if !known {
@@ -228,7 +228,7 @@ func cached[T any](req *request, name string, render func() (T, error)) (T, erro
 
 // cachedForMinute is like cached, for a value that depends only on the days, the notices and the
 // clock. Its cache survives new tickets and calls, until the minute changes.
-func cachedForMinute[T any](req *request, name string, compute func() T) T {
+func (req *request) cachedForMinute[T any](name string, compute func() T) T {
 	once, _ := req.minuteCache.LoadOrStore([2]string{req.lang, name}, sync.OnceValue(compute))
 	return once.(func() T)()
 }

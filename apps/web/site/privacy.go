@@ -59,7 +59,7 @@ func (req *request) footerBuildings() (list []public.Site) {
 	}
 	for _, s := range req.office.Sites {
 		if req.days.Plan != nil {
-			s = cachedForMinute(req, "address "+string(s.ID), func() public.Site { return withAddress(s, req.days.On(req.today()).SiteAddress(s.ID)) })
+			s = req.cachedForMinute("address "+string(s.ID), func() public.Site { return withAddress(s, req.days.On(req.today()).SiteAddress(s.ID)) })
 		}
 		hasOfficePhone := s.Phone != "" && len(req.office.Sites) == 1
 		if s.Address != "" || s.Map != "" || hasOfficePhone {

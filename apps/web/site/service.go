@@ -112,7 +112,7 @@ func (req *request) serviceFacts(s public.Service) serviceFacts {
 	withClosures := f.Now.Says == "" || !req.closureOf(o).Given()
 	first := req.today()
 	dates := req.openDates(s.ID, o.Offer)
-	f.Notes = cachedForMinute(req, fmt.Sprint("notes ", s.ID, dates, withClosures), func() []string {
+	f.Notes = req.cachedForMinute(fmt.Sprint("notes ", s.ID, dates, withClosures), func() []string {
 		return req.serviceNotes(s, dates, withClosures)
 	})
 
@@ -200,7 +200,7 @@ func (req *request) openDates(id plan.ServiceID, o public.Offer) []calendar.Date
 
 // laterDates returns the next days after today on which a service is served.
 func (req *request) laterDates(id plan.ServiceID) []calendar.Date {
-	return cachedForMinute(req, "dates "+string(id), func() (dates []calendar.Date) {
+	return req.cachedForMinute("dates "+string(id), func() (dates []calendar.Date) {
 		date := req.today()
 		for len(dates) < maxOpenDays {
 			date = req.days.NextOpen(id, date)

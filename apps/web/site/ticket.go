@@ -239,7 +239,7 @@ func (req *request) sentencesFor(t *public.Ticket, date calendar.Date) []staffMe
 	if !t.Phase.Live() || t.Alert {
 		return nil
 	}
-	return cachedForMinute(req, "sentences "+string(t.Service)+" "+date.String(), func() (all []staffMessage) {
+	return req.cachedForMinute("sentences "+string(t.Service)+" "+date.String(), func() (all []staffMessage) {
 		for _, e := range req.sentencesOn(t.Service, date) {
 			text := req.datedLine(calendartext.FormatHours(e.During), e.Sentence.In(req.lang))
 			all = append(all, staffMessage{Lang: e.Sentence.LangIn(req.lang), Text: text})

@@ -29,7 +29,7 @@ func (s *ticketStream) inputs(req *request) ticketInputs {
 	if t := req.tickets[s.key]; t != nil {
 		f.ticket = *t
 		date := req.dayOfVisit(t)
-		f.place = cachedForMinute(req, "place "+string(t.Service)+date.String(), func() plan.Place { return req.days.On(date).Place(t.Service) })
+		f.place = req.cachedForMinute("place "+string(t.Service)+date.String(), func() plan.Place { return req.days.On(date).Place(t.Service) })
 		for _, m := range req.messagesFor(t) {
 			f.messages += m.Text + "\n"
 		}

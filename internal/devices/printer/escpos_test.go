@@ -109,8 +109,8 @@ func TestConditions(t *testing.T) {
 // refused checks that an error says all that staff need.
 func refused(t *testing.T, err error, want printer.Condition, started bool) {
 	t.Helper()
-	var e *printer.Error
-	if !errors.As(err, &e) {
+	e, ok := errors.AsType[*printer.Error](err)
+	if !ok {
 		t.Fatalf("error %v, want a *printer.Error", err)
 	}
 	if e.Condition != want || e.Started != started {

@@ -56,8 +56,8 @@ func FuzzReadMachine(f *testing.F) {
 
 func holdsMistakes(t *testing.T, text []byte, err error) {
 	t.Helper()
-	var found Mistakes
-	if !errors.As(err, &found) || len(found) == 0 {
+	found, ok := errors.AsType[Mistakes](err)
+	if !ok || len(found) == 0 {
 		t.Fatalf("%T without mistakes: %v", err, err)
 	}
 	lines := 1

@@ -102,8 +102,8 @@ func TestOnlyGoodFilesHaveNoList(t *testing.T) {
 
 func TestTenMistakesAtOnce(t *testing.T) {
 	_, err := ReadOffice("testdata/office/ten.yaml")
-	var found Mistakes
-	if !errors.As(err, &found) {
+	found, ok := errors.AsType[Mistakes](err)
+	if !ok {
 		t.Fatalf("got %v", err)
 	}
 	var lines []int

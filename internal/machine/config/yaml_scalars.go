@@ -1,6 +1,7 @@
 package config
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -109,10 +110,8 @@ func (v value) boolean() bool {
 // oneOf parses a value that must be one of words.
 func (v value) oneOf(words ...string) string {
 	s := v.text()
-	for _, w := range words {
-		if s == w {
-			return s
-		}
+	if slices.Contains(words, s) {
+		return s
 	}
 	if s != "" {
 		v.reportInvalid(append([]phrase.Text{foundText(s)}, allowedNames(s, words)...)...)

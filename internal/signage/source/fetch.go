@@ -255,7 +255,7 @@ func readBody(ctx context.Context, response *http.Response, limit sizeLimit) ([]
 // networkFailure classifies an error as a [failure]. It strips the request's address, which may be
 // secret.
 func networkFailure(ctx context.Context, err error) error {
-	if withAddress := (*url.Error)(nil); errors.As(err, &withAddress) {
+	if withAddress, ok := errors.AsType[*url.Error](err); ok {
 		err = withAddress.Err
 	}
 	switch {

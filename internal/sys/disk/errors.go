@@ -24,8 +24,8 @@ func Classify(err error) ErrorClass {
 		return remote.class
 	}
 
-	var code syscall.Errno
-	if !errors.As(err, &code) || errors.Is(err, fs.ErrNotExist) {
+	code, ok := errors.AsType[syscall.Errno](err)
+	if !ok || errors.Is(err, fs.ErrNotExist) {
 		return Other
 	}
 	return classifyOn(runtime.GOOS, code)

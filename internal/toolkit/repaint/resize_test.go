@@ -8,7 +8,6 @@ import (
 	"image/color"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -37,8 +36,7 @@ func TestOnlyANewSizeGetsASecondFrame(t *testing.T) {
 			if content.Size() != size || c.frames != 0 {
 				t.Errorf("step %d: got %v and %d frames at once, want %v and none", i, content.Size(), c.frames, size)
 			}
-			time.Sleep(secondFrameDelay)
-			synctest.Wait()
+			synctest.Sleep(secondFrameDelay)
 			if c.frames != step.frames {
 				t.Errorf("step %d: got %d later frames, want %d", i, c.frames, step.frames)
 			}

@@ -61,7 +61,7 @@ func ControlID(msg any) string {
 }
 
 // On registers what a control does with messages of type M.
-func On[M any](b *Builder, id string, do func(M)) {
+func (b *Builder) On[M any](id string, do func(M)) {
 	b.handlers[id] = append(b.handlers[id], func(msg any) bool {
 		m, ok := msg.(M)
 		if ok {
@@ -154,19 +154,19 @@ func (b *Builder) LabelValues(rows ...page.Row) {
 
 // Field adds a text field. set receives its new text at each change.
 func (b *Builder) Field(id string, label phrase.Text, value string, set func(string)) *page.Block {
-	On(b, id, func(t page.Typed) { set(t.Text) })
+	b.On(id, func(t page.Typed) { set(t.Text) })
 	return b.Add(page.Block{Kind: page.Field, ID: id, Text: label, Value: value})
 }
 
 // Checkbox adds a tick box.
 func (b *Builder) Checkbox(id, label string, on bool, set func(bool)) *page.Block {
-	On(b, id, func(page.Pressed) { set(!on) })
+	b.On(id, func(page.Pressed) { set(!on) })
 	return b.Add(page.Block{Kind: page.Check, ID: id, Text: phrase.T(label), On: on})
 }
 
 // Rows adds a block whose rows can be picked. pick gets the row's index.
 func (b *Builder) Rows(block page.Block, pick func(int)) *page.Block {
-	On(b, block.ID, func(p page.Picked) {
+	b.On(block.ID, func(p page.Picked) {
 		i := slices.IndexFunc(block.Rows, func(r page.Row) bool { return r.ID == p.Row })
 		if i >= 0 && pick != nil {
 			pick(i)
@@ -183,7 +183,7 @@ func (b *Builder) Table(id string, rows []page.Row, pick func(int), heads ...str
 
 // PressOnOpen makes Enter or a double click on a table's selected row press a button, if that is offered.
 func (b *Builder) PressOnOpen(table, button string) {
-	On(b, table, func(page.Opened) { b.Dispatch(page.Pressed{ID: button}) })
+	b.On(table, func(page.Opened) { b.Dispatch(page.Pressed{ID: button}) })
 }
 
 // Cells returns plain cells.

@@ -18,7 +18,7 @@ func (b *Builder) Bind(it screen.Item, do func()) screen.Item {
 }
 
 // OnPress sets what a button or a tick box does that is already part of a block.
-func (b *Builder) OnPress(id string, do func()) { On(b, id, func(page.Pressed) { do() }) }
+func (b *Builder) OnPress(id string, do func()) { b.On(id, func(page.Pressed) { do() }) }
 
 // Danger returns a button marked as destructive. The view draws a button with the warning glyph in
 // red.

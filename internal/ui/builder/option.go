@@ -42,7 +42,7 @@ func (b *Builder) Choice(id, label string, options []Option) *page.Block {
 func (b *Builder) WithOptions(block *page.Block, options []Option) *page.Block {
 	block.Options = Map(options, func(o Option) phrase.Text { return o.Label })
 	block.Chosen = slices.IndexFunc(options, func(o Option) bool { return o.On })
-	On(b, block.ID, func(c page.Chose) {
+	b.On(block.ID, func(c page.Chose) {
 		if 0 <= c.Option && c.Option < len(options) {
 			options[c.Option].Choose()
 		}

@@ -156,7 +156,7 @@ func (pb *pageBuilder) addSearch(c *content) {
 	field.Steps = true
 	field.HidesLabel = true
 	field.KeepsTextOnFocus = true
-	builder.On(pb.Builder, SearchID, func(by page.Stepped) { pb.step(pb.s, by.By) })
+	pb.On(SearchID, func(by page.Stepped) { pb.step(pb.s, by.By) })
 }
 
 // addGrid adds the week and the list. It marks the selection on copies, since the content is cached.
@@ -187,8 +187,8 @@ func (pb *pageBuilder) addGrid(c *content) {
 		}
 	}
 
-	builder.On(pb.Builder, GridID, func(by page.Stepped) { pb.step(s, by.By) })
-	builder.On(pb.Builder, GridID, func(p page.Picked) {
+	pb.On(GridID, func(by page.Stepped) { pb.step(s, by.By) })
+	pb.On(GridID, func(p page.Picked) {
 		department, isDepartment := c.departmentOfRow(p.Row)
 		switch {
 		case isDepartment:
@@ -200,7 +200,7 @@ func (pb *pageBuilder) addGrid(c *content) {
 			pb.intents = pb.openRow(s, p.Row)
 		}
 	})
-	builder.On(pb.Builder, GridID, func(p page.PickedDay) {
+	pb.On(GridID, func(p page.PickedDay) {
 		if date, err := calendar.ParseDate(p.Date); err == nil {
 			pb.revealSelection(s)
 			pb.showDay(s, date)
@@ -209,7 +209,7 @@ func (pb *pageBuilder) addGrid(c *content) {
 			pb.listDepartment(s, department)
 		}
 	})
-	builder.On(pb.Builder, GridID, pb.bookAt)
+	pb.On(GridID, pb.bookAt)
 }
 
 // listSwitch returns the button that switches between the week and the list. Switching to the week

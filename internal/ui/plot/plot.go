@@ -3,6 +3,8 @@
 // drawn first, so that it lies behind the first.
 package plot
 
+import "slices"
+
 import "strings"
 
 // NoValue marks a missing value.
@@ -97,7 +99,7 @@ func (f Area[L]) height(v int) L { return f.H * L(v) / L(f.Top) }
 
 // Columns draws a column, at least minWidth wide, for each value above zero.
 func (f Area[L]) Columns(minWidth L, draw func(series int, x, y, w, h L)) {
-	for series := len(f.Series) - 1; series >= 0; series-- {
+	for series := range slices.Backward(f.Series) {
 		share := L(columnShare)
 		if f.isInner(series) {
 			share = innerColumnShare
@@ -116,7 +118,7 @@ func (d Data) isInner(series int) bool { return series == 0 && len(d.Series) > 1
 
 // Lines joins neighbouring values. A missing value leaves a gap.
 func (f Area[L]) Lines(draw func(series int, x1, y1, x2, y2 L)) {
-	for series := len(f.Series) - 1; series >= 0; series-- {
+	for series := range slices.Backward(f.Series) {
 		for category := 1; category < f.Categories; category++ {
 			before, here := f.value(series, category-1), f.value(series, category)
 			if before != NoValue && here != NoValue {
@@ -142,7 +144,7 @@ func (r Rows[L]) Top(category int) L { return r.Y + L(category)*r.Pitch }
 // Bars draws a bar for each of a row's values above zero, and returns the x where the longest ends.
 func (r Rows[L]) Bars(category int, draw func(series int, x, y, w, h L)) (end L) {
 	end = r.X
-	for series := len(r.Series) - 1; series >= 0; series-- {
+	for series := range slices.Backward(r.Series) {
 		height := r.Pitch * barShare
 		if r.isInner(series) {
 			height = r.Pitch * r.Inner

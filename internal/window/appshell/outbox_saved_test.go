@@ -125,8 +125,7 @@ func TestAnAnsweredCommandIsNotKept(t *testing.T) {
 		if n := len(one.j.Entries()); n != 1 {
 			t.Errorf("on its way it is kept %d times, want once", n)
 		}
-		time.Sleep(2 * answerTimeout)
-		synctest.Wait()
+		synctest.Sleep(2 * answerTimeout)
 		if n := len(one.j.Entries()); n != 0 {
 			t.Errorf("given up it is still kept: %d, want 0", n)
 		}

@@ -124,8 +124,8 @@ func waitUntilOpenable(ctx context.Context, err error) bool {
 
 // isOpenable reports whether an error is about a file that opens now.
 func isOpenable(err error) bool {
-	var refused *fs.PathError
-	if !errors.As(err, &refused) || disk.Classify(err) == disk.Other {
+	refused, ok := errors.AsType[*fs.PathError](err)
+	if !ok || disk.Classify(err) == disk.Other {
 		return false
 	}
 	f, err := os.Open(refused.Path)

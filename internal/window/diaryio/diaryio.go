@@ -85,8 +85,7 @@ func (e Executor) Do(ctx context.Context, r session.Request) (a session.Answer) 
 	}
 	// Only the type is logged, since a request may hold a contact.
 	cmp.Or(e.Log, slog.Default()).Warn("the diary's request about contacts has failed", "request", fmt.Sprintf("%T", r), "error", err)
-	var refused *cluster.RefusedError
-	if errors.As(err, &refused) && i18n.Has("refusal."+refused.Code) {
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); ok && i18n.Has("refusal."+refused.Code) {
 		return session.Answer{Tag: a.Tag, Failure: phrase.T("refusal." + refused.Code)}
 	}
 	return session.Answer{Tag: a.Tag, Failure: phrase.T(failure), OfflineKeyHolders: e.holdersToSwitchOn(ctx)}

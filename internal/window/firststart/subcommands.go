@@ -97,8 +97,8 @@ func (s *wizard) createOffice(ctx context.Context, f flow.CreateOffice) {
 
 // fileFailure converts an office file error to a Failed message.
 func fileFailure(err error) flow.Failed {
-	var mistakes config.Mistakes
-	if !errors.As(err, &mistakes) {
+	mistakes, ok := errors.AsType[config.Mistakes](err)
+	if !ok {
 		return flow.Failed{Reason: "welcome.cannot_store"}
 	}
 	failed := flow.Failed{Reason: "welcome.bad_file"}

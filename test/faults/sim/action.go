@@ -69,9 +69,9 @@ type chore struct {
 var chores = []chore{
 	{"adding a computer", (*Site).addComputer},
 	{"removing a computer", (*Site).removeComputer},
-	{"replacing a computer", func(o *Site) { o.replace(anyOf(o, o.registeredMembers())) }},
+	{"replacing a computer", func(o *Site) { o.replace(o.anyOf(o.registeredMembers())) }},
 	{"a restore beside the office", func(o *Site) { o.restoreBeside(o.oneIn(2)) }},
-	{"marking a computer", func(o *Site) { o.toggleStaysOn(anyOf(o, o.registeredMembers())) }},
+	{"marking a computer", func(o *Site) { o.toggleStaysOn(o.anyOf(o.registeredMembers())) }},
 	{"an upgrade", (*Site).upgrade},
 	{"a backup", (*Site).backUp},
 }
@@ -80,7 +80,7 @@ var chores = []chore{
 // them. The chores come in shuffled order, and none repeats until all have been done. anyChore has
 // the signature of a fault, so that [Site.overlap] can take it, but reverts nothing.
 func (site *Site) anyChore() (revert func()) {
-	c := nextFromDeck(site, &site.chores, chores)
+	c := site.nextFromDeck(&site.chores, chores)
 	site.mustKeepServing(c.what, func() { c.do(site) })
 	return noop
 }
@@ -118,7 +118,7 @@ func (site *Site) addComputer() {
 
 // removeComputer removes any computer that keeps the log: one that leads, runs, is off, or is gone.
 func (site *Site) removeComputer() {
-	_ = site.revoke(anyOf(site, site.registeredMembers()).ID) // a refusal does no harm
+	_ = site.revoke(site.anyOf(site.registeredMembers()).ID) // a refusal does no harm
 }
 
 // replace lets a new computer take the place of a member, and checks that the office then removes
@@ -176,7 +176,7 @@ func (site *Site) toggleStaysOn(entry machines.Machine) {
 func (site *Site) upgrade() {
 	site.release++
 	site.logf("upgrade to %s", site.version())
-	for _, m := range shuffled(site, site.machines) {
+	for _, m := range site.shuffled(site.machines) {
 		if m.uptime != nil {
 			m.stop()
 			site.sleep(site.upTo(5 * time.Second))

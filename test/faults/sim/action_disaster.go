@@ -10,8 +10,8 @@ const Disaster Fault = "computers lost, as it seems for good"
 func (site *Site) disaster() (revert func()) {
 	site.book() // no backup has this appointment yet
 	n := len(site.machines)
-	order := shuffled(site, site.machines)
-	count := anyOf(site, []int{n, max(1, n-1), 1 + site.random.IntN(n)})
+	order := site.shuffled(site.machines)
+	count := site.anyOf([]int{n, max(1, n-1), 1 + site.random.IntN(n)})
 	site.lose(order[:count]...)
 	return noop
 }

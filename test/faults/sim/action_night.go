@@ -36,7 +36,7 @@ var nights = []func(*Site, night){
 func (site *Site) loneNight() {
 	n, alone := site.beginNight()
 	if alone {
-		nextFromDeck(site, &site.nights, nights)(site, n)
+		site.nextFromDeck(&site.nights, nights)(site, n)
 	} else {
 		site.quietNight(n)
 	}
@@ -47,7 +47,7 @@ func (site *Site) loneNight() {
 // does not stand in public. alone reports whether the machine was named, and now serves while the
 // others are off.
 func (site *Site) beginNight() (n night, alone bool) {
-	all := shuffled(site, site.machines)
+	all := site.shuffled(site.machines)
 
 	// Three times in four, prefer a suitable machine. Otherwise the night may also test that an
 	// untrusted machine, such as a kiosk, never votes alone.
@@ -65,7 +65,7 @@ func (site *Site) beginNight() (n night, alone bool) {
 	site.logf("a night for %s, which is named: %v", n.loneVoter.name, alone)
 	for _, m := range n.others {
 		m.stop()
-		site.sleep(site.upTo(anyOf(site, []time.Duration{time.Second, 30 * time.Second})))
+		site.sleep(site.upTo(site.anyOf([]time.Duration{time.Second, 30 * time.Second})))
 	}
 
 	switch {
@@ -86,10 +86,10 @@ func (site *Site) quietNight(n night) {
 
 // endNight switches the others on. The votes must come back, even to a computer whose clock is wrong.
 func (site *Site) endNight(n night) {
-	slowClock := anyOf(site, site.machines).clock
+	slowClock := site.anyOf(site.machines).clock
 	slowClock.step(-5 * time.Second)
 	defer slowClock.reset()
-	for _, m := range shuffled(site, n.others) {
+	for _, m := range site.shuffled(n.others) {
 		m.start()
 		site.sleep(site.upTo(30 * time.Second))
 	}
@@ -140,7 +140,7 @@ func (site *Site) putOldCopyBack(n night) {
 // clockJump sets the lone voter's clock days ahead for a while. No appointment may be lost.
 func (site *Site) clockJump(n night) {
 	appointment := site.book()
-	jump := time.Duration(anyOf(site, []int{40, 14, 9})) * 24 * time.Hour
+	jump := time.Duration(site.anyOf([]int{40, 14, 9})) * 24 * time.Hour
 	site.logf("the clock of %s is %v ahead", n.loneVoter.name, jump)
 
 	for _, w := range site.windows {

@@ -88,7 +88,7 @@ func (site *Site) useRecoveryKey() {
 		Version:   site.version(),
 		Network:   c.network(),
 	}
-	for _, m := range shuffled(site, site.machines) {
+	for _, m := range site.shuffled(site.machines) {
 		admission.At = append(admission.At, m.address())
 	}
 
@@ -96,7 +96,7 @@ func (site *Site) useRecoveryKey() {
 
 	// Without a majority, the first attempt only reports the time of the newest surviving data.
 	// Agree to the rescue, as a person would, and try again.
-	if noMajority := (*member.NoMajorityError)(nil); errors.As(err, &noMajority) {
+	if noMajority, ok := errors.AsType[*member.NoMajorityError](err); ok {
 		site.logf("the recovery key on %s: %v", c.name, noMajority)
 		site.expectRecovery(noMajority.Newest)
 		admission.Rescue = true

@@ -29,7 +29,7 @@ func (site *Site) restoreOn(c *computer, anyway bool) (header backup.Header, sta
 	}
 
 	newest := backups[0]
-	chosen := anyOf(site, []backup.File{newest, newest, anyOf(site, backups)})
+	chosen := site.anyOf([]backup.File{newest, newest, site.anyOf(backups)})
 	file, err := os.Open(chosen.Path)
 	if err != nil {
 		return header, nil, err
@@ -58,7 +58,7 @@ func (site *Site) restoreOn(c *computer, anyway bool) (header backup.Header, sta
 func (site *Site) restore() {
 	c := site.newComputer(machines.Admin)
 	header, _, err := site.restoreOn(c, false)
-	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {
+	if _, ok := errors.AsType[*cluster.RemainsError](err); ok {
 		header, _, err = site.restoreOn(c, true)
 	}
 	if err != nil {
@@ -144,7 +144,7 @@ func (site *Site) restoreBeside(onOtherNetwork bool) {
 	c := site.newComputer(machines.Admin)
 	site.setCutOff(c.host, onOtherNetwork)
 	_, s, err := site.restoreOn(c, false)
-	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {
+	if _, ok := errors.AsType[*cluster.RemainsError](err); ok {
 		site.totals.Actions[RestoreRefused]++
 		return
 	}

@@ -77,7 +77,7 @@ func (site *Site) missedSecrets() {
 	}
 
 	// Change the secrets while one manager's computer is off.
-	m := anyOf(site, site.managers())
+	m := site.anyOf(site.managers())
 	before := site.currentLedger().register()
 	m.stop()
 	secretsChanged := func() bool {

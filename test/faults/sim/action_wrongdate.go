@@ -15,7 +15,7 @@ var wrongDates = []time.Duration{24 * time.Hour, 18 * time.Hour, 3 * 24 * time.H
 const waitingAtWrongDate = 5
 
 // anyWrongDate plays [Site.wrongDate] with any of the errors.
-func (site *Site) anyWrongDate() { site.wrongDate(anyOf(site, wrongDates)) }
+func (site *Site) anyWrongDate() { site.wrongDate(site.anyOf(wrongDates)) }
 
 // wrongDate moves every clock for a minute, while people work. Afterwards the day must be open
 // again with all its tickets, including those that were taken under the false date.

@@ -43,7 +43,7 @@ func (site *Site) mustServe(after string, wait time.Duration) {
 // sometimes until the voters have settled, and rarely until silent voters have been replaced too.
 func (site *Site) randomWait() time.Duration {
 	settle := site.votersSettleTime()
-	return anyOf(site, []time.Duration{0, 0, 0, 0, 0, settle, settle, settle + site.voters.Silent})
+	return site.anyOf([]time.Duration{0, 0, 0, 0, 0, settle, settle, settle + site.voters.Silent})
 }
 
 // mustKeepServing calls do, and checks that an office that gave tickets before still gives them

@@ -70,9 +70,9 @@ var disturbances = []injector{
 
 func noop() {}
 
-func (site *Site) anyMachine() *machine { return anyOf(site, site.machines) }
+func (site *Site) anyMachine() *machine { return site.anyOf(site.machines) }
 
-func (site *Site) anyHost() string { return anyOf(site, site.hosts()) }
+func (site *Site) anyHost() string { return site.anyOf(site.hosts()) }
 
 // setLinks applies line to the selected links and returns a function that restores them. Half of the time, that
 // function also resets their connections.
@@ -121,7 +121,7 @@ func (site *Site) breakConnections() func() {
 
 func (site *Site) separateTwoHosts() func() {
 	one := site.anyMachine().host
-	other := anyOther(site, site.hosts(), one)
+	other := site.anyOther(site.hosts(), one)
 	return site.setLinks(memnet.Line{Down: true}, func(a, b string) bool { return a == one && b == other || a == other && b == one })
 }
 
@@ -147,7 +147,7 @@ func (site *Site) silenceHost() func() {
 func (site *Site) splitInTwo() func() {
 	part := make(map[string]bool)
 	for i, name := range site.hosts() {
-		part[name] = anyOf(site, []bool{i%3 == 0, i%3 != 0}) // a script separates every third host from the rest
+		part[name] = site.anyOf([]bool{i%3 == 0, i%3 != 0}) // a script separates every third host from the rest
 	}
 	return site.setLinks(memnet.Line{Down: true}, func(a, b string) bool { return part[a] != part[b] })
 }
@@ -188,7 +188,7 @@ func (site *Site) blackOut() {
 func (site *Site) cutAllPower() func() {
 	site.blackOut()
 	return func() {
-		for _, m := range shuffled(site, site.machines) {
+		for _, m := range site.shuffled(site.machines) {
 			m.boot()
 			time.Sleep(site.upTo(2 * time.Second))
 		}
@@ -196,7 +196,7 @@ func (site *Site) cutAllPower() func() {
 }
 
 func (site *Site) stepAnyClock() func() {
-	by := anyOf(site, []time.Duration{10 * time.Minute, time.Minute, 5 * time.Second, time.Second})
+	by := site.anyOf([]time.Duration{10 * time.Minute, time.Minute, 5 * time.Second, time.Second})
 	if site.oneIn(2) {
 		by = -by
 	}
@@ -222,7 +222,7 @@ func (c *computer) resetClock() {
 // anyComputer returns a member's computer, or now and then a window's computer.
 func (site *Site) anyComputer() *computer {
 	if site.oneIn(4) && len(site.windows) > 0 {
-		return anyOf(site, site.windows).computer
+		return site.anyOf(site.windows).computer
 	}
 	return site.anyMachine().computer
 }
@@ -231,7 +231,7 @@ func (site *Site) closeAnyWindow() func() {
 	if len(site.windows) == 0 {
 		return noop
 	}
-	w := anyOf(site, site.windows)
+	w := site.anyOf(site.windows)
 	site.logf("the window %s is closed", w.name)
 	w.close()
 	return w.open
@@ -240,7 +240,7 @@ func (site *Site) closeAnyWindow() func() {
 // handOver makes the leader transfer its leadership to another member.
 func (site *Site) handOver() func() {
 	for _, m := range site.machines {
-		to := anyOther(site, site.machines, m)
+		to := site.anyOther(site.machines, m)
 		running := m.running.Load()
 		if running == nil {
 			continue

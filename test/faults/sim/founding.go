@@ -92,7 +92,7 @@ func (c *computer) readID() error {
 }
 
 // anyRole returns the role of a new computer that keeps the log.
-func (site *Site) anyRole() machines.Role { return anyOf(site, machines.Roles()) }
+func (site *Site) anyRole() machines.Role { return site.anyOf(machines.Roles()) }
 
 func (site *Site) version() string { return fmt.Sprintf("1.%d.0", site.release) }
 

@@ -100,8 +100,8 @@ func (m *machine) baseConfig() member.Config {
 func (m *machine) supervise(ctx context.Context, up *uptime, base member.Config) {
 	for ; ctx.Err() == nil; sleep.For(ctx, restartDelay) {
 		err := m.run(ctx, up, base)
-		var fault *member.Fault
-		if errors.As(err, &fault) {
+		fault, ok := errors.AsType[*member.Fault](err)
+		if ok {
 			m.fault.Store(fault)
 			m.log().Warn("the member ends", "error", err)
 		}

@@ -31,7 +31,7 @@ func (site *Site) withManager(step func(context.Context, *window) error) error {
 	if len(managers) == 0 {
 		return errNoManager
 	}
-	w := anyOf(site, managers).manager
+	w := site.anyOf(managers).manager
 	w.open()
 	if w.client == nil {
 		return errNoManager
@@ -63,7 +63,7 @@ func (site *Site) sendAsManager(command office.Command) error {
 func (site *Site) admit(c *computer, wanted cluster.Wanted) error {
 	wanted.Name, wanted.Role = c.name, c.role
 	if c.role == machines.Hall && site.currentLedger().register().Level >= feature.PublicPlaces {
-		wanted.Place = anyOf(site, []machines.Place{machines.PublicPlace, machines.StaffRoom})
+		wanted.Place = site.anyOf([]machines.Place{machines.PublicPlace, machines.StaffRoom})
 	}
 
 	err := site.withManager(func(ctx context.Context, manager *window) error {

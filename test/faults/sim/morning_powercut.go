@@ -67,7 +67,7 @@ func (site *Site) playMorning(zeroed bool) (survived bool) {
 	// test settings of playAfternoon.
 	site.raftTimes.SnapshotAfter = math.MaxUint64
 	site.rehearsal = member.Rehearsal{}
-	for _, m := range shuffled(site, site.machines) {
+	for _, m := range site.shuffled(site.machines) {
 		afterPowerCut[m] = m.readCommitFile()
 		m.start()
 	}
@@ -121,7 +121,7 @@ func (site *Site) playAfternoon() {
 	// commands that a leader sends by itself, such as closing the day.
 	site.rehearsal = member.Rehearsal{OwnTime: true, DutyEvery: 30 * time.Millisecond}
 
-	for _, m := range shuffled(site, site.machines) {
+	for _, m := range site.shuffled(site.machines) {
 		m.boot()
 	}
 	slowLine := memnet.Line{Delay: 20*time.Millisecond + site.upTo(60*time.Millisecond)}

@@ -35,10 +35,10 @@ func RunOrdinaryDays(dir string, settings Settings, days int) (Totals, error) {
 		if l.oneIn(2) {
 			l.removeBatteries()
 		}
-		anyOf(l.Site, setUps)(l)
-		usual := anyOf(l.Site, evenings) // offices have habits, and some bugs need the same evening many times
+		l.Site.anyOf(setUps)(l)
+		usual := l.Site.anyOf(evenings) // offices have habits, and some bugs need the same evening many times
 		for day := 0; day < days && l.violation() == nil; day++ {
-			l.playDay(anyOf(l.Site, []event{usual, usual, anyOf(l.Site, evenings)}))
+			l.playDay(l.Site.anyOf([]event{usual, usual, l.Site.anyOf(evenings)}))
 		}
 	})
 }
@@ -98,10 +98,10 @@ func (l *ordinaryRun) playDay(evening event) {
 		l.emptyQueue()
 	}
 	l.play(evening)
-	l.passNights(anyOf(l.Site, []int{1, 1, 3, 3, 4}))
-	l.play(anyOf(l.Site, daybreaks))
-	for range anyOf(l.Site, []int{1, 2, 3}) {
-		l.play(anyOf(l.Site, daytime))
+	l.passNights(l.Site.anyOf([]int{1, 1, 3, 3, 4}))
+	l.play(l.Site.anyOf(daybreaks))
+	for range l.Site.anyOf([]int{1, 2, 3}) {
+		l.play(l.Site.anyOf(daytime))
 	}
 }
 
@@ -153,5 +153,5 @@ func (l *ordinaryRun) anyPresent() *machine {
 	if i := slices.IndexFunc(present, (*machine).leads); i >= 0 && !l.oneIn(3) {
 		return present[i]
 	}
-	return anyOf(l.Site, present)
+	return l.Site.anyOf(present)
 }

@@ -21,7 +21,7 @@ type event struct {
 // evenings end with every computer off.
 var evenings = []event{
 	{"all off at the wall", func(l *ordinaryRun) { l.cutAtWall(l.present()...) }},
-	{"all shut down", func(l *ordinaryRun) { l.shutDown(shuffled(l.Site, l.present())...) }},
+	{"all shut down", func(l *ordinaryRun) { l.shutDown(l.Site.shuffled(l.present())...) }},
 	{"the PCs shut down and the hall off at the wall", (*ordinaryRun).hallGoesOffLast},
 	{"a computer for the night", (*ordinaryRun).leaveOneForTheNight},
 }
@@ -29,7 +29,7 @@ var evenings = []event{
 // daybreaks begin with every computer off, and end with an office that works.
 var daybreaks = []event{
 	{"all on at the wall", func(l *ordinaryRun) { l.switchOn(l.machines...) }},
-	{"one on after another", func(l *ordinaryRun) { l.arrive(shuffled(l.Site, l.machines)) }},
+	{"one on after another", func(l *ordinaryRun) { l.arrive(l.Site.shuffled(l.machines)) }},
 	{"the hall on after the PCs", (*ordinaryRun).hallComesOnLast},
 	{"a day off", (*ordinaryRun).dayOff},
 	{"a latecomer who knocks a cable", func(l *ordinaryRun) { l.dayOff(); l.loosenCable() }},
@@ -43,7 +43,7 @@ var daytime = []event{
 	{"a blown fuse", (*ordinaryRun).blowFuse},
 	{"a computer asleep", (*ordinaryRun).fallAsleep},
 	{"a loose cable", (*ordinaryRun).loosenCable},
-	{"a mark changed", func(l *ordinaryRun) { anyOf(l.Site, settingChanges)(l) }},
+	{"a mark changed", func(l *ordinaryRun) { l.Site.anyOf(settingChanges)(l) }},
 	{"an upgrade", func(l *ordinaryRun) { l.upgrade() }},
 	{"a quiet hour", (*ordinaryRun).quietHour},
 }
@@ -84,13 +84,13 @@ func (l *ordinaryRun) clearAlwaysOn(list []*machine) {
 // moveDisplays takes each display from a public place to a staff room, or back.
 func (l *ordinaryRun) moveDisplays() {
 	for _, m := range l.machinesThat(func(m *machine) bool { return m.role == machines.Hall }) {
-		place := anyOther(l.Site, []machines.Place{machines.PublicPlace, machines.StaffRoom}, m.registerEntry().Place)
+		place := l.Site.anyOther([]machines.Place{machines.PublicPlace, machines.StaffRoom}, m.registerEntry().Place)
 		_ = l.sendAsManager(machines.SetPlace{Machine: machines.ID(m.id), Place: place}) // a refusal does no harm
 	}
 }
 
 func (l *ordinaryRun) hallGoesOffLast() {
-	l.shutDown(shuffled(l.Site, l.pcs())...)
+	l.shutDown(l.Site.shuffled(l.pcs())...)
 	l.check()
 	l.cutAtWall(l.present()...)
 }
@@ -100,11 +100,11 @@ func (l *ordinaryRun) hallGoesOffLast() {
 func (l *ordinaryRun) leaveOneForTheNight() {
 	l.quietHour()
 	if suited := l.machinesThat(func(m *machine) bool { return m.registerEntry().SuitsNights() }); len(suited) > 0 {
-		named := anyOf(l.Site, suited)
+		named := l.Site.anyOf(suited)
 		if err := l.sendAsManager(machines.SetNight{Machine: machines.ID(named.id)}); err != nil {
 			l.failf("%s cannot be named for the night: %w", named.name, err)
 		}
-		l.shutDown(shuffled(l.Site, l.machinesThat(func(m *machine) bool { return m != named }))...)
+		l.shutDown(l.Site.shuffled(l.machinesThat(func(m *machine) bool { return m != named }))...)
 		l.mustGiveTicket(named.name + " is named for the night")
 	}
 	l.shutDown(l.present()...)
@@ -120,8 +120,8 @@ func (l *ordinaryRun) leaveOneForTheClerk() {
 	l.mustDo(l.probeKiosk, ticket)
 	l.mustDo(l.desk, queue.TakeDesk{Desk: desk, Clerk: "the last clerk"})
 	if suited := l.machinesThat(func(m *machine) bool { return m.registerEntry().SuitsNights() }); len(suited) > 0 {
-		last := anyOf(l.Site, suited)
-		l.shutDown(shuffled(l.Site, l.machinesThat(func(m *machine) bool { return m != last }))...)
+		last := l.Site.anyOf(suited)
+		l.shutDown(l.Site.shuffled(l.machinesThat(func(m *machine) bool { return m != last }))...)
 		l.mustGiveTicket("a clerk has a queue, and " + last.name + " is on")
 	}
 	l.mustDo(l.desk, queue.CancelTicket{Ticket: ticket.Ticket})
@@ -139,13 +139,13 @@ func (l *ordinaryRun) arrive(list []*machine) {
 }
 
 func (l *ordinaryRun) hallComesOnLast() {
-	l.arrive(shuffled(l.Site, l.pcs()))
+	l.arrive(l.Site.shuffled(l.pcs()))
 	l.switchOn(l.switchedOff()...)
 }
 
 // dayOff leaves one computer off, unless the office cannot do without it.
 func (l *ordinaryRun) dayOff() {
-	order := shuffled(l.Site, l.machines)
+	order := l.Site.shuffled(l.machines)
 	l.arrive(order[:len(order)-1])
 	if !l.hasMajority() {
 		l.switchOn(l.switchedOff()...)

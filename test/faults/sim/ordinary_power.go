@@ -102,5 +102,5 @@ func (l *ordinaryRun) rewire() {
 
 // pause waits for the time between two things that people do.
 func (l *ordinaryRun) pause() {
-	l.sleep(l.upTo(anyOf(l.Site, []time.Duration{3 * time.Second, time.Second, 15 * time.Second})))
+	l.sleep(l.upTo(l.Site.anyOf([]time.Duration{3 * time.Second, time.Second, 15 * time.Second})))
 }

@@ -9,7 +9,7 @@ import (
 // draws depends on what the cluster does, and so a seed would not fix them.
 
 // anyOf returns a random item of a non-empty list. A script gets the first item.
-func anyOf[T any](site *Site, list []T) T {
+func (site *Site) anyOf[T any](list []T) T {
 	if site.settings.Scripted {
 		return list[0]
 	}
@@ -17,16 +17,16 @@ func anyOf[T any](site *Site, list []T) T {
 }
 
 // anyOther is like [anyOf], but avoids the excluded item unless the list has no other.
-func anyOther[T comparable](site *Site, list []T, excluded T) T {
+func (site *Site) anyOther[T comparable](list []T, excluded T) T {
 	others := slices.DeleteFunc(slices.Clone(list), func(item T) bool { return item == excluded })
 	if len(others) == 0 {
 		return excluded
 	}
-	return anyOf(site, others)
+	return site.anyOf(others)
 }
 
 // shuffled returns a copy of a list in random order. A script gets the list's own order.
-func shuffled[T any](site *Site, list []T) []T {
+func (site *Site) shuffled[T any](list []T) []T {
 	list = slices.Clone(list)
 	if !site.settings.Scripted {
 		site.random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
@@ -36,9 +36,9 @@ func shuffled[T any](site *Site, list []T) []T {
 
 // nextFromDeck returns the next item of a deck, which is filled from a list when it is empty. A short run thus
 // meets every item.
-func nextFromDeck[T any](site *Site, deck *[]T, list []T) T {
+func (site *Site) nextFromDeck[T any](deck *[]T, list []T) T {
 	if len(*deck) == 0 {
-		*deck = shuffled(site, list)
+		*deck = site.shuffled(list)
 	}
 	next := (*deck)[0]
 	*deck = (*deck)[1:]

@@ -85,7 +85,7 @@ func (site *Site) playRound() {
 	case !site.settings.PeopleAlwaysAct && site.oneIn(2):
 		site.overlap(slices.Repeat([]func() func(){site.anyFault}, 1+site.random.IntN(3))...)
 	default:
-		nextFromDeck(site, &site.rounds, rounds)(site)
+		site.nextFromDeck(&site.rounds, rounds)(site)
 	}
 }
 
@@ -104,10 +104,10 @@ func (site *Site) overlap(actions ...func() (revert func())) {
 			return
 		}
 		reverts = append(reverts, do())
-		site.sleep(site.upTo(anyOf(site, []time.Duration{time.Second, 5 * time.Second, time.Minute})))
+		site.sleep(site.upTo(site.anyOf([]time.Duration{time.Second, 5 * time.Second, time.Minute})))
 	}
 
-	for _, revert := range shuffled(site, reverts) {
+	for _, revert := range site.shuffled(reverts) {
 		revert()
 		site.sleep(site.upTo(5 * time.Second))
 	}
@@ -121,10 +121,10 @@ func (site *Site) anyFault() (revert func()) {
 		return site.anyOutage()
 	}
 	site.isDisturbed = true
-	return site.inject(anyOf(site, disturbances))
+	return site.inject(site.anyOf(disturbances))
 }
 
-func (site *Site) anyOutage() (revert func()) { return site.inject(anyOf(site, outages)) }
+func (site *Site) anyOutage() (revert func()) { return site.inject(site.anyOf(outages)) }
 
 func (site *Site) inject(chosen injector) (revert func()) {
 	site.totals.Faults[chosen.fault]++
@@ -228,7 +228,7 @@ func (site *Site) passNight() {
 	}
 	site.totals.Nights++
 
-	for _, m := range shuffled(site, site.machines) {
+	for _, m := range site.shuffled(site.machines) {
 		m.start()
 	}
 	for _, w := range site.standaloneWindows() {

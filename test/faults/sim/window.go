@@ -86,7 +86,7 @@ func (w *window) open() {
 	}
 	identity.Process = cluster.NewProcess("window")
 
-	members := shuffled(w.site, cluster.MembersOf(creds))
+	members := w.site.shuffled(cluster.MembersOf(creds))
 
 	// A computer that stores the log (Keeps) tries its own member first.
 	if creds.Keeps {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -78,8 +79,8 @@ func (l *Lab) Close() {
 	l.procs = nil
 	l.mu.Unlock()
 
-	for i := len(procs) - 1; i >= 0; i-- {
-		procs[i].Stop()
+	for _, proc := range slices.Backward(procs) {
+		proc.Stop()
 	}
 	l.ocr.stop()
 }

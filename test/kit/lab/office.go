@@ -267,8 +267,7 @@ func (o *Office) beginDay(ctx context.Context) error {
 	err = o.Observer.Do(ctx, queue.OpenDay{
 		Date: calendar.DateOf(now.Time(), zone).String(), Opens: now, Closes: now.Add(dayLength),
 	})
-	var refused *queue.Refusal
-	if errors.As(err, &refused) && refused.Code == queue.DayIsOpen {
+	if refused, ok := errors.AsType[*queue.Refusal](err); ok && refused.Code == queue.DayIsOpen {
 		return nil
 	}
 	return err

@@ -319,7 +319,7 @@ func (pb *pageBuilder) printButtons(a account.Account, w section.Env) {
 	pb.HeaderButton(pb.Button(saveID, phrase.T("skipped.do_save"), func() {
 		pb.intents = append(pb.intents, saving.ChoosePath(saveID, phrase.T("skipped.title", "Number", a.Number), w.Folder, name, saving.PDF))
 	}), "F2")
-	builder.On(pb.Builder, saveID, func(f page.FileChosen) {
+	pb.On(saveID, func(f page.FileChosen) {
 		export(saving.Save{ID: saveID, Path: f.Path, Format: saving.PDF, Document: document(), Lang: lang})
 	})
 }

@@ -164,7 +164,7 @@ func (pb *pageBuilder) saveButton(folder string) {
 	})
 	save.Off = len(pb.acts) == 0
 	pb.HeaderButton(save, "F2")
-	builder.On(pb.Builder, saveID, func(f page.FileChosen) {
+	pb.On(saveID, func(f page.FileChosen) {
 		pb.record(access{
 			results: pb.results,
 			export:  saving.Save{ID: saveID, Path: f.Path, Format: saving.CSV, Document: pb.document(), Lang: pb.lang},

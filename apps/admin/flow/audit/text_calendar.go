@@ -52,11 +52,11 @@ func (m Model) calendarValue(v string) phrase.Text {
 // removed things in e's lists with names.
 func (m Model) calendarLine(e plan.CalendarEntry) string {
 	for _, s := range []plan.Subjects{e.Who, e.Except, {Desks: e.StandIns}} {
-		nameRemoved(m, "sites", s.Sites)
-		nameRemoved(m, "units", s.Units)
-		nameRemoved(m, "departments", s.Departments)
-		nameRemoved(m, "services", s.Services)
-		nameRemoved(m, "desks", s.Desks)
+		m.nameRemoved("sites", s.Sites)
+		m.nameRemoved("units", s.Units)
+		m.nameRemoved("departments", s.Departments)
+		m.nameRemoved("services", s.Services)
+		m.nameRemoved("desks", s.Desks)
 	}
 
 	effect := hourstext.Effect(m.plan, e, m.lang, func(n plan.Names) string { return n.In(m.lang) })
@@ -66,7 +66,7 @@ func (m Model) calendarLine(e plan.CalendarEntry) string {
 
 // nameRemoved replaces each ID that the plan no longer has with a name, which hourstext.Effect then
 // prints unchanged.
-func nameRemoved[ID ~string](m Model, list string, ids []ID) {
+func (m Model) nameRemoved[ID ~string](list string, ids []ID) {
 	for i, id := range ids {
 		if _, known := m.currentName(list, string(id)); known {
 			continue

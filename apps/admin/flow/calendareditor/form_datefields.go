@@ -36,7 +36,7 @@ func nthName(n int) phrase.Text {
 // part of the day.
 func (pb *pageBuilder) whenFields() {
 	f := &pb.form
-	field := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], onEdit(pb.Model, pb.typeDays))
+	field := pb.Field(daysID, phrase.T("dates.days"), f.texts[daysID], pb.Model.onEdit(pb.typeDays))
 	field.MaxLength = textlimit.MaxList
 	field.Form = true
 
@@ -61,11 +61,11 @@ func (pb *pageBuilder) whenFields() {
 	}
 
 	// A tick changes the local period p, and repeat then writes p into the form.
-	multiSelect(pb, weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
-	multiSelect(pb, nthID, "dates.weeks", weeksOfMonth, &p.Nth, nthName, func() { pb.repeat(p) })
+	pb.multiSelect(weekdaysID, "dates.weekdays", weekdays, &p.Weekdays, weekdayName, func() { pb.repeat(p) })
+	pb.multiSelect(nthID, "dates.weeks", weeksOfMonth, &p.Nth, nthName, func() { pb.repeat(p) })
 	if allowsPartOfDay {
 		text := cmp.Or(calendartext.FormatHours(f.typed.During), f.texts[duringID])
-		field = pb.Field(duringID, phrase.T("dates.during"), text, onEdit(pb.Model, func(text string) {
+		field = pb.Field(duringID, phrase.T("dates.during"), text, pb.Model.onEdit(func(text string) {
 			f.setPeriod(p, pb.env.Lang)
 			f.set(duringID, text)
 		}))
@@ -76,8 +76,8 @@ func (pb *pageBuilder) whenFields() {
 
 // multiSelect adds a half-width drop-down in which several values can be ticked. No tick means all
 // values. Each tick updates *chosen and then calls onChange.
-func multiSelect[T ~int](pb *pageBuilder, id, label string, all []T, chosen *[]T, name func(T) phrase.Text, onChange func()) {
-	tick := onEdit(pb.Model, func(v T) {
+func (pb *pageBuilder) multiSelect[T ~int](id, label string, all []T, chosen *[]T, name func(T) phrase.Text, onChange func()) {
+	tick := pb.Model.onEdit(func(v T) {
 		*chosen = filter(all, among(toggled(*chosen, v))) // keeps the order of all
 		onChange()
 	})

@@ -16,7 +16,7 @@ import (
 
 // onEdit wraps the handler of a control. The returned function calls change, marks the form as
 // edited, and recomposes the draft.
-func onEdit[T any](m *Model, change func(T)) func(T) {
+func (m *Model) onEdit[T any](change func(T)) func(T) {
 	return func(v T) {
 		change(v)
 		m.form.isTouched = true
@@ -34,7 +34,7 @@ func (pb *pageBuilder) fields() {
 	pb.whenFields()
 
 	effectName := func(e plan.Effect) phrase.Text { return phrase.T("dates.kind." + string(e)) }
-	kinds := builder.OneOf(f.what, onEdit(pb.Model, pb.chooseEffect), effectName, pb.offeredEffects()...)
+	kinds := builder.OneOf(f.what, pb.Model.onEdit(pb.chooseEffect), effectName, pb.offeredEffects()...)
 	if f.what == "" { // All effects are visible until one is chosen.
 		pb.Choice(kindID, "dates.what", kinds)
 	} else {
@@ -123,7 +123,7 @@ func (pb *pageBuilder) effectFields() {
 
 // textField adds a field whose text is stored in form.texts under id.
 func (pb *pageBuilder) textField(id string, label phrase.Text) *page.Block {
-	b := pb.Field(id, label, pb.form.texts[id], onEdit(pb.Model, func(text string) { pb.form.set(id, text) }))
+	b := pb.Field(id, label, pb.form.texts[id], pb.Model.onEdit(func(text string) { pb.form.set(id, text) }))
 	b.Form = true
 	return b
 }
@@ -139,7 +139,7 @@ func (pb *pageBuilder) subjectField(id, label, empty string, offered func() []su
 	list := offered()
 	list = append(list, filter(chosen, func(s subject) bool { return !slices.Contains(list, s) })...)
 	if len(list) > 0 {
-		b := pb.Select(id, label, pb.subjectOptions(list, chosen, onEdit(pb.Model, tick)))
+		b := pb.Select(id, label, pb.subjectOptions(list, chosen, pb.Model.onEdit(tick)))
 		b.MultiSelect = true
 		b.Empty = phrase.T(empty)
 	}
@@ -166,7 +166,7 @@ func (pb *pageBuilder) hoursFields() {
 	mayHaveSeveralDays := days.From != days.To || days.From.IsZero()
 	mayDifferByWeekday := mayHaveSeveralDays && len(f.period().Weekdays) != 1
 	if f.byWeekday || mayDifferByWeekday {
-		b := pb.Checkbox(byWeekdayID, "dates.by_weekday", f.byWeekday, onEdit(pb.Model, pb.setByWeekday))
+		b := pb.Checkbox(byWeekdayID, "dates.by_weekday", f.byWeekday, pb.Model.onEdit(pb.setByWeekday))
 		if f.byWeekday && f.is(plan.OtherHours) {
 			b.Hint = phrase.T("dates.weekday_hint")
 		}
@@ -249,7 +249,7 @@ func answerName(a string) phrase.Text { return phrase.T("dates.answer." + a) }
 // selected until the user chooses one.
 func (pb *pageBuilder) answers(id, preset string, all []string) []builder.Option {
 	selected := cmp.Or(pb.form.texts[id], preset)
-	choose := onEdit(pb.Model, func(a string) { pb.form.set(id, a) })
+	choose := pb.Model.onEdit(func(a string) { pb.form.set(id, a) })
 	return builder.OneOf(selected, choose, answerName, all...)
 }
 
@@ -298,7 +298,7 @@ func (pb *pageBuilder) suggestWithdrawal() {
 	}
 	date := calendartext.FormatDate(first.AddDays(daysPerWeek - 1))
 
-	fill := onEdit(pb.Model, func(text string) { pb.form.set(withdrawID, text) })
+	fill := pb.Model.onEdit(func(text string) { pb.form.set(withdrawID, text) })
 	pb.Actions("suggested", pb.Button("withdraw_week", phrase.T("dates.withdraw_week", "Date", date), func() {
 		fill(date)
 		pb.focusOn(withdrawID)

@@ -8,7 +8,6 @@ import (
 	"okienko/apps/admin/flow/legacydates"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 )
@@ -79,8 +78,8 @@ func (pb *pageBuilder) month() {
 	}
 	pb.Add(block)
 
-	builder.On(pb.Builder, monthID, onEdit(pb.Model, pb.pickDays))
-	builder.On(pb.Builder, monthID, func(page.Opened) { pb.focusOn(kindID) })
+	pb.On(monthID, pb.Model.onEdit(pb.pickDays))
+	pb.On(monthID, func(page.Opened) { pb.focusOn(kindID) })
 }
 
 // pickDays gives the form the days that are selected in the grid. If the form shows a stored entry

@@ -8,7 +8,6 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
@@ -49,7 +48,7 @@ func (m *Model) typedName(machine machines.Machine) (string, phrase.Text) {
 func (pb *pageBuilder) nameField(selected machines.Machine) *page.Block {
 	for _, machine := range pb.list {
 		id := string(machine.ID)
-		builder.On(pb.Builder, nameFieldPrefix+id, func(t page.Typed) {
+		pb.On(nameFieldPrefix+id, func(t page.Typed) {
 			pb.typedNames = pb.typedNames.With(page.Typed{ID: id, Text: t.Text})
 		})
 	}

@@ -3,7 +3,6 @@ package computers
 import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/keycopy"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -90,7 +89,7 @@ func (pb *pageBuilder) askForKey(back screen.Item, label, glyph string, submit f
 	}
 
 	pb.Add(input.Field(keyID)).Error = pb.fieldError
-	builder.On(pb.Builder, keyID, func(t page.Typed) {
+	pb.On(keyID, func(t page.Typed) {
 		if input.IsEndedBy(t.Text) { // Enter was pressed after a whole key
 			next()
 		} else {
@@ -169,7 +168,7 @@ func (pb *pageBuilder) addSheetBlocks(blocks []page.Block) {
 	pb.AddAll(blocks...)
 	for _, b := range blocks {
 		for _, button := range b.Items {
-			builder.On(pb.Builder, button.ID, pb.updateSheet)
+			pb.On(button.ID, pb.updateSheet)
 		}
 	}
 }
@@ -190,7 +189,7 @@ func (pb *pageBuilder) retypeKeyPage() {
 	for _, b := range pb.key.paper.VerifyBlocks() {
 		pb.Add(b)
 		if b.Kind == page.Field {
-			builder.On(pb.Builder, b.ID, func(t page.Typed) { pb.key.paper = pb.key.paper.WithTyped(t) })
+			pb.On(b.ID, func(t page.Typed) { pb.key.paper = pb.key.paper.WithTyped(t) })
 		}
 	}
 

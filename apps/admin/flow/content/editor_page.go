@@ -343,7 +343,7 @@ func (pb *editorPages) airForm() {
 var airName = numbered[int]("editor.air.")
 
 func (pb *formFields) airOptions(current int, set func(int)) []builder.Option {
-	return bufferOptions(pb.editor, current, set, airName, upTo(signage.WorstAir)...)
+	return pb.editor.bufferOptions(current, set, airName, upTo(signage.WorstAir)...)
 }
 
 // variants returns the variants in the order of their tabs: the item's language, the other
@@ -420,7 +420,7 @@ func (pb *editorPages) moreForm() {
 	pb.Page.Focus = "seconds"
 	if own := pb.office.writableUnits(); len(own) > 1 && pb.editor.buffer.Revision == 0 {
 		name := func(u plan.UnitID) phrase.Text { return phrase.Literal(pb.office.unitName(u)) }
-		pb.dropDown("owner", bufferOptions(pb.editor, pb.editor.buffer.Unit, pb.editor.setOwner, name, own...))
+		pb.dropDown("owner", pb.editor.bufferOptions(pb.editor.buffer.Unit, pb.editor.setOwner, name, own...))
 	}
 
 	var seconds *float64

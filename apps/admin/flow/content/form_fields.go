@@ -57,7 +57,7 @@ func (pb *formFields) field(id, value string, set func(text string) (problem phr
 		b.MaxLength = textlimit.MaxPost // the title must accept the whole article for a moment
 	}
 
-	builder.On(pb.Builder, id, func(t page.Typed) {
+	pb.On(id, func(t page.Typed) {
 		if shown, _ := pb.Page.Block(id); shown.Today != "" { // the field has a calendar
 			t.Text = pb.office.withTimeOf(b.Value, t.Text)
 		}
@@ -243,7 +243,7 @@ func plainNumber(text string) string {
 
 // bufferOptions returns the options of a choice that sets a value of the edited item, and marks the
 // item as changed.
-func bufferOptions[T comparable](ed *editor, current T, set func(T), name func(T) phrase.Text, values ...T) []builder.Option {
+func (ed *editor) bufferOptions[T comparable](current T, set func(T), name func(T) phrase.Text, values ...T) []builder.Option {
 	return builder.OneOf(current, func(v T) {
 		set(v)
 		ed.markChanged()

@@ -60,7 +60,7 @@ func (pb *editorPages) importanceChoice() {
 		return i.name()
 	}
 
-	b := pb.Choice("importance", "editor.field.importance", bufferOptions(pb.editor, current, pb.editor.setImportance, name, offered...))
+	b := pb.Choice("importance", "editor.field.importance", pb.editor.bufferOptions(current, pb.editor.setImportance, name, offered...))
 	b.HidesLabel = isTight
 	switch {
 	case current == urgent:

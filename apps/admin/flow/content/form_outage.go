@@ -32,5 +32,5 @@ func (pb *editorPages) topicChoice() {
 		}
 		c.Topic = t
 	}
-	pb.Choice("topic", "editor.field.topic", bufferOptions(pb.editor, c.Topic, setTopic, topicName, signage.Topics()...))
+	pb.Choice("topic", "editor.field.topic", pb.editor.bufferOptions(c.Topic, setTopic, topicName, signage.Topics()...))
 }

@@ -117,7 +117,7 @@ func (pb *formFields) warningDetails(shown signage.Warning, change func(func(*si
 	setLevel := func(l signage.Level) {
 		change(func(w *signage.Warning) { w.Level = l })
 	}
-	pb.dropDown("level", bufferOptions(pb.editor, shown.Level, setLevel, levelName, upTo(signage.Red)...)).HalfWidth = true
+	pb.dropDown("level", pb.editor.bufferOptions(shown.Level, setLevel, levelName, upTo(signage.Red)...)).HalfWidth = true
 	pb.field("issuer", shown.Issuer, func(text string) (problem phrase.Text) {
 		change(func(w *signage.Warning) { problem = setText(&w.Issuer, text, signage.MaxCell) })
 		return problem

@@ -61,6 +61,6 @@ func (pb *editorPages) cropChoice() {
 		}
 		return phrase.T("editor.crop.whole")
 	}
-	options := bufferOptions(pb.editor, c.Cropped, func(on bool) { c.Cropped = on }, name, true, false)
+	options := pb.editor.bufferOptions(c.Cropped, func(on bool) { c.Cropped = on }, name, true, false)
 	pb.Choice("crop", "editor.field.crop", options).HidesLabel = true
 }

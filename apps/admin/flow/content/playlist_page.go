@@ -159,7 +159,7 @@ func (pb *playlistPages) turnStrip(movable bool) {
 	b.Text = phrase.Plural("editor.round_length", len(once), "Length", phrase.Stopwatch(r.turns.Length()))
 	if movable {
 		b.Hint = phrase.T("editor.round_hint")
-		builder.On(pb.Builder, b.ID, func(to page.Moved) { pb.playlist.moveTurn(signage.ItemID(to.Row), to.To) })
+		pb.On(b.ID, func(to page.Moved) { pb.playlist.moveTurn(signage.ItemID(to.Row), to.To) })
 	}
 	pb.PressOnOpen(b.ID, "edit")
 }

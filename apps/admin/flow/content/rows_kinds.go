@@ -67,7 +67,7 @@ func (pb *rowPages) mediaGrid(l listing) {
 		Kind: page.Thumbs, ID: l.id, Rows: rows, Size: page.SmallThumbs, FullHeight: true, Movable: true, Hint: hint,
 	}, func(i int) { pb.editor.openRow(l, i) })
 
-	builder.On(pb.Builder, l.id, func(to page.Moved) {
+	pb.On(l.id, func(to page.Moved) {
 		from := slices.IndexFunc(rows, func(r page.Row) bool { return r.ID == to.Row })
 		if from >= 0 && 0 <= to.To && to.To < len(all) {
 			rearrange(&pb.editor.buffer.Edition.Content, func() { move(all, from, to.To) })
@@ -140,7 +140,7 @@ func (pb *rowPages) linesField() {
 		pb.SmallPrint(phrase.T("lines.span", "First", pb.office.dayInFull(first), "Last", pb.office.dayInFull(last)))
 	}
 
-	builder.On(pb.Builder, id, func(t page.Typed) {
+	pb.On(id, func(t page.Typed) {
 		whole := t.Text
 		var isCut bool
 		t.Text, isCut = pb.editor.buffer.cutMailLines(text, whole)
@@ -277,9 +277,9 @@ func (pb *rowPages) marks() listing {
 			if m.Screen == "" {
 				pb.fields.text("door", &m.Room, signage.MaxRoom).Hint = phrase.T("editor.door_hint")
 			}
-			pb.dropDown("mark", bufferOptions(pb.editor, m.Screen, builder.Setter(&m.Screen), meaning, ids...))
+			pb.dropDown("mark", pb.editor.bufferOptions(m.Screen, builder.Setter(&m.Screen), meaning, ids...))
 			pb.SmallPrint(phrase.T("editor.mark_hint"))
-			builder.On(pb.Builder, "spot", func(p page.Pointed) { pb.placeMark(p) })
+			pb.On("spot", func(p page.Pointed) { pb.placeMark(p) })
 
 			const formShare = 0.36 // of the page's width; the map gets the rest
 			others := slices.Delete(builder.Map(pb.editor.buffer.Edition.Content.Marks, pointOf), pb.editor.buffer.Row, pb.editor.buffer.Row+1)

@@ -188,7 +188,7 @@ func (pb *sourcePages) newsDays(stories []signage.Story) {
 		}
 		return phrase.T("feeds.days", "Days", strconv.Itoa(n))
 	}
-	options := bufferOptions(pb.editor, *days, builder.Setter(days), name, 7, 14, defaultNewsDays, 90, 0)
+	options := pb.editor.bufferOptions(*days, builder.Setter(days), name, 7, 14, defaultNewsDays, 90, 0)
 	pb.Select("news_days", "feeds.field_days", options)
 
 	shown := func(v signage.Story) bool {

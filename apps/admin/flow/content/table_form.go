@@ -142,7 +142,7 @@ func (pb *tableControls) shapeChoice(g signage.Grid) {
 	}
 
 	set := func(d tableDisplay) { c.Kind, c.Shape = d.kind, d.shape }
-	pb.Choice("shape", "editor.field.shape", bufferOptions(pb.editor, tableDisplay{c.Kind, c.Shape}, set, tableDisplay.name, all...)).HidesLabel = true
+	pb.Choice("shape", "editor.field.shape", pb.editor.bufferOptions(tableDisplay{c.Kind, c.Shape}, set, tableDisplay.name, all...)).HidesLabel = true
 }
 
 // chartCheck says why screens would show a table in place of the chart, or else how the chart
@@ -229,7 +229,7 @@ func (pb *tableControls) highlightChoice(g signage.Grid) {
 		}
 	}
 
-	pb.Select("highlight", "table.field.highlight", bufferOptions(pb.editor, c.Highlight, builder.Setter(&c.Highlight), func(label string) phrase.Text {
+	pb.Select("highlight", "table.field.highlight", pb.editor.bufferOptions(c.Highlight, builder.Setter(&c.Highlight), func(label string) phrase.Text {
 		if label == "" {
 			return phrase.T("table.form.none")
 		}

@@ -136,7 +136,7 @@ func (pb *editorPages) repeatOptions(when *signage.Schedule) []builder.Option {
 	if !slices.Contains(all, repeatOf(*when)) {
 		all = append(all, repeatOf(*when))
 	}
-	return bufferOptions(pb.editor, repeatOf(*when), func(r repeat) {
+	return pb.editor.bufferOptions(repeatOf(*when), func(r repeat) {
 		when.EveryWeeks, when.WeekOfMonth = 0, r.ofMonth
 		if r.every > 1 { // the weeks are counted from the beginning
 			when.EveryWeeks = r.every

@@ -6,7 +6,6 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -54,7 +53,7 @@ func (pb *pageBuilder) privacyForm() {
 		return
 	}
 
-	builder.On(pb.Builder, stepsID, func(page.Opened) { pb.continuePrivacy() }) // there is no field for Enter to move to
+	pb.On(stepsID, func(page.Opened) { pb.continuePrivacy() }) // there is no field for Enter to move to
 	if state == working {
 		pb.Actions("forms",
 			pb.Button("buildings_form", phrase.T("online.do_buildings"), func() { pb.open(section.Departments, "sites") }),

@@ -64,7 +64,7 @@ func (m Model) newForm(a actionKind) form {
 
 // setter returns a function that sets a field of the form, and clears the notice, which may be
 // about the previous input.
-func setter[T any](pb *pageBuilder, field *T) func(T) {
+func (pb *pageBuilder) setter[T any](field *T) func(T) {
 	return func(value T) {
 		*field = value
 		pb.nav.ClearNotice()
@@ -86,7 +86,7 @@ func (pb *pageBuilder) addDurationChoice(durations []time.Duration) *page.Block 
 		return phrase.Plural("common.minutes", int(d.Minutes()))
 	}
 
-	options := builder.OneOf(pb.form.duration, setter(pb, &pb.form.duration), name, durations...)
+	options := builder.OneOf(pb.form.duration, pb.setter(&pb.form.duration), name, durations...)
 	return pb.Choice("until", "now.field_until", options)
 }
 
@@ -103,7 +103,7 @@ func (m Model) hasDuration() bool { return m.form.duration != noDuration }
 // addTextFields adds the fields for a text shown to residents, one per language, each with its length.
 func (pb *pageBuilder) addTextFields(label string) {
 	for i, lang := range plan.Languages(pb.office.Queue.Plan.Language) {
-		b := pb.Field("text_"+lang, phrase.T("now.field_in."+lang), pb.form.text.Only(lang), setter(pb, pb.form.text.At(lang)))
+		b := pb.Field("text_"+lang, phrase.T("now.field_in."+lang), pb.form.text.Only(lang), pb.setter(pb.form.text.At(lang)))
 		if i == 0 { // the office's own language
 			b.Text = phrase.T(label, "In", i18n.InLanguage(pb.lang, lang))
 		}

@@ -58,7 +58,7 @@ func (m Model) plannedHours() (hours calendar.Span, change queue.ChangeHours, ok
 }
 
 func (pb *pageBuilder) addHoursField() {
-	field := pb.Field("span", phrase.T("now.field_hours"), pb.form.hours, setter(pb, &pb.form.hours))
+	field := pb.Field("span", phrase.T("now.field_hours"), pb.form.hours, pb.setter(&pb.form.hours))
 	field.Hint = phrase.T("now.hours_how")
 	if planned, _, ok := pb.plannedHours(); ok {
 		pb.SmallPrint(phrase.T("now.hours_by_hand", "Hours", calendartext.FormatHours(planned)))

@@ -47,7 +47,7 @@ func (pb *pageBuilder) addMessageFields() {
 			options = append(options, builder.Option{
 				Label:  pb.hallsName(halls),
 				On:     i == pb.form.hall,
-				Choose: func() { setter(pb, &pb.form.hall)(i) },
+				Choose: func() { pb.setter(&pb.form.hall)(i) },
 			})
 		}
 		pb.Choice("hall", "now.field_hall", options)

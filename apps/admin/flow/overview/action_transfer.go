@@ -76,10 +76,10 @@ func (pb *pageBuilder) addTransferFields() {
 		to.Hint = phrase.T("now.send_none." + string(kind))
 	}
 	pb.Page.Focus = to.ID
-	onPick(pb, to.ID, setter(pb, &pb.form.to))
+	pb.onPick(to.ID, pb.setter(&pb.form.to))
 
 	whereName := func(w queue.Where) phrase.Text { return phrase.T("desk.where." + string(w)) }
-	pb.Choice("where", "now.field_where", builder.OneOf(pb.form.where, setter(pb, &pb.form.where), whereName, destination.QueuePositions...))
+	pb.Choice("where", "now.field_where", builder.OneOf(pb.form.where, pb.setter(&pb.form.where), whereName, destination.QueuePositions...))
 }
 
 // destinationRow returns a row of the drop-down of destinations. A service's row shows its expected

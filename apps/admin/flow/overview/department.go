@@ -80,7 +80,7 @@ func (pb *pageBuilder) ticketTable(status departmentStatus, selected queue.Ticke
 		})
 	}
 
-	onPick(pb, b.ID, func(id queue.TicketID) {
+	pb.onPick(b.ID, func(id queue.TicketID) {
 		pb.ticket = id
 		pb.nav.Open(atTicket)
 	})
@@ -130,7 +130,7 @@ func (pb *pageBuilder) deskTable(selected plan.DeskID) page.Block {
 
 	const maxUnscrolledDesks = 8 // More desks would push the services out of sight.
 	b.FullHeight = selected == "" && len(b.Rows) <= maxUnscrolledDesks
-	onPick(pb, b.ID, pb.openDesk)
+	pb.onPick(b.ID, pb.openDesk)
 	return b
 }
 
@@ -201,7 +201,7 @@ func (pb *pageBuilder) serviceTable(status departmentStatus, selected plan.Servi
 		}
 	}
 
-	onPick(pb, b.ID, func(id plan.ServiceID) {
+	pb.onPick(b.ID, func(id plan.ServiceID) {
 		pb.service = id
 		pb.nav.Open(atService)
 	})

@@ -88,7 +88,7 @@ func (pb *pageBuilder) addHelperField() {
 		b.Hint = phrase.T("now.helpers_none")
 	}
 	pb.Page.Focus = b.ID
-	onPick(pb, b.ID, setter(pb, &pb.form.helper))
+	pb.onPick(b.ID, pb.setter(&pb.form.helper))
 }
 
 // helperRow returns the row of a possible helper, disabled with a reason if it cannot help.

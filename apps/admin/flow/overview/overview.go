@@ -73,8 +73,8 @@ func (m Model) summary() phrase.Text {
 
 // addDepartmentTable adds the table of departments, in the order of the [ranking].
 func (pb *pageBuilder) addDepartmentTable() {
-	onPick(pb, departmentsID, builder.Setter(&pb.department))
-	builder.On(pb.Builder, departmentsID, func(o page.Opened) { *pb.Model = pb.openDepartment(plan.DepartmentID(o.Row)) })
+	pb.onPick(departmentsID, builder.Setter(&pb.department))
+	pb.On(departmentsID, func(o page.Opened) { *pb.Model = pb.openDepartment(plan.DepartmentID(o.Row)) })
 
 	statuses := pb.statuses()
 	slices.SortStableFunc(statuses, func(a, b departmentStatus) int { return pb.ranking.positions[a.ID] - pb.ranking.positions[b.ID] })

@@ -68,8 +68,8 @@ func (m Model) onInput(msg any) (Model, []Intent) {
 
 // onPick sets what picking a row does. Unlike Builder.Rows, it also accepts a row that has gone
 // since the page was drawn, so that the user learns that a ticket has just been called.
-func onPick[ID ~string](pb *pageBuilder, block string, pick func(ID)) {
-	builder.On(pb.Builder, block, func(p page.Picked) { pick(ID(p.Row)) })
+func (pb *pageBuilder) onPick[ID ~string](block string, pick func(ID)) {
+	pb.On(block, func(p page.Picked) { pick(ID(p.Row)) })
 }
 
 func (pb *pageBuilder) backButton() screen.Item {

@@ -43,12 +43,12 @@ func (pb *pageBuilder) addServingChoice() {
 		}
 		return phrase.T("now.waiting_served")
 	}
-	pb.Choice("serving", "now.field_waiting", builder.OneOf(pb.form.endsServing, setter(pb, &pb.form.endsServing), name, false, true))
+	pb.Choice("serving", "now.field_waiting", builder.OneOf(pb.form.endsServing, pb.setter(&pb.form.endsServing), name, false, true))
 }
 
 func (pb *pageBuilder) addAppointmentsChoice(count int) {
 	name := func(f appointmentsChoice) phrase.Text { return phrase.T("now.appointments." + string(f)) }
-	options := builder.OneOf(pb.form.appointments, setter(pb, &pb.form.appointments), name, appointmentsKept, appointmentsWithdrawn)
+	options := builder.OneOf(pb.form.appointments, pb.setter(&pb.form.appointments), name, appointmentsKept, appointmentsWithdrawn)
 	b := pb.Choice("appointments", "now.field_appointments", options)
 	b.Hint = phrase.T("now.appointments_concerned", "Number", itoa(count))
 	b.Error = pb.contradiction()

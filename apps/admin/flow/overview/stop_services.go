@@ -38,7 +38,7 @@ func (pb *pageBuilder) addServiceChoice(offered []plan.ServiceID) {
 			ID:     string(id),
 			Label:  phrase.Literal(pb.serviceName(id)),
 			On:     slices.Contains(pb.form.services, id),
-			Choose: func() { setter(pb, &pb.form.services)(toggled(pb.form.services, id)) },
+			Choose: func() { pb.setter(&pb.form.services)(toggled(pb.form.services, id)) },
 		}
 	})
 	b := pb.Select("which", "now.field_which", options)

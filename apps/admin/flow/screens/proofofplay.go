@@ -310,7 +310,7 @@ func (pb *pageBuilder) playFilters() {
 // the given grouping.
 func (pb *pageBuilder) saveButton(id, label string, by grouping) screen.Item {
 	r := pb.report
-	builder.On(pb.Builder, id, func(f page.FileChosen) {
+	pb.On(id, func(f page.FileChosen) {
 		lines, partial := countPlays(pb.state.Plays, r.from, r.to, by)
 		d := screen.Document{Title: title(atPlays), Tables: []screen.Table{pb.table(lines, by)}}
 		if partial {

@@ -104,7 +104,7 @@ func (pb *pageBuilder) settingsPage() {
 
 	v, _ := pb.state.Screen(pb.screen)
 	pb.Add(viewdistance.Choice(cmp.Or(f.Distance, v.Panel.Distance)))
-	builder.On(pb.Builder, viewdistance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
+	pb.On(viewdistance.ID, func(c page.Chose) { f.Distance = signage.Distances()[c.Option] })
 	pb.buildingChoice(v)
 
 	pb.UseRightColumn()

@@ -75,12 +75,12 @@ func offerForm(p *plan.Plan, i int) []field {
 	at := func(p *plan.Plan) *plan.Offer { return &p.Appointments[i] }
 	f := &form{path: itemPath("appointments", i)}
 
-	services := selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
+	services := f.selectMany("services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
 	services.label = "bookable"
 	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
 
 	suitableDesks := func(p *plan.Plan) []option { return desksFor(p, *at(p)) }
-	desks := selectMany(f, "desks", suitableDesks, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
+	desks := f.selectMany("desks", suitableDesks, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
 	desks.isHalfWidth = true
 	desks.emptyKey = "setup.all_desks"
 

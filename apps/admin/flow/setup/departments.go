@@ -89,7 +89,7 @@ func (f *form) canHelp(p *plan.Plan, i int) {
 	}
 
 	others := func(p *plan.Plan) []option { return slices.Delete(departmentOptions(p), i, i+1) }
-	added := selectMany(f, "can_help", others, func(p *plan.Plan) *[]plan.DepartmentID { return &p.Departments[i].CanHelp })
+	added := f.selectMany("can_help", others, func(p *plan.Plan) *[]plan.DepartmentID { return &p.Departments[i].CanHelp })
 	added.hintKey = "advice.can_help_hint"
 	added.emptyKey = "advice.can_help_none"
 }

@@ -34,12 +34,12 @@ func desksList() list {
 				return (*string)(&at(p, i).Department)
 			})
 			department.choose = func(p *plan.Plan, id string) { moveDesk(p, i, plan.DepartmentID(id)) }
-			selectMany(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
+			f.selectMany("services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Services })
 
 			// f.rare folds away the fields added after it: the halls if there is no choice, the floor and the spoken name
 			// always, and the weights while there are none.
 			f.rare = len(p.Halls) == 1 && len(at(p, i).Halls) == 1
-			halls := selectMany(f, "halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
+			halls := f.selectMany("halls", hallOptions, func(p *plan.Plan) *[]plan.HallID { return &at(p, i).Halls })
 			halls.choose = func(p *plan.Plan, id string) { toggleHall(p, i, plan.HallID(id)) }
 
 			f.rare = true

@@ -234,7 +234,7 @@ func (f *form) selectOne(name string, options func(*plan.Plan) []option, at func
 }
 
 // selectMany adds a field that selects any number of the plan's items, kept in plan order.
-func selectMany[T ~string](f *form, name string, options func(*plan.Plan) []option, at func(*plan.Plan) *[]T) *field {
+func (f *form) selectMany[T ~string](name string, options func(*plan.Plan) []option, at func(*plan.Plan) *[]T) *field {
 	chosen := func(p *plan.Plan) (ids []string) {
 		for _, id := range *at(p) {
 			ids = append(ids, string(id))

@@ -140,7 +140,7 @@ func kiosksList() list {
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
 			f.site(p, func(p *plan.Plan) *plan.SiteID { return &at(p, i).Site })
 			if len(p.Sites) > 1 {
-				selectMany(f, "also_for", siteOptions, func(p *plan.Plan) *[]plan.SiteID { return &at(p, i).AlsoFor })
+				f.selectMany("also_for", siteOptions, func(p *plan.Plan) *[]plan.SiteID { return &at(p, i).AlsoFor })
 			}
 			return f.fields
 		},

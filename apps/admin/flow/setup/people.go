@@ -52,7 +52,7 @@ func peopleList() list {
 
 			f.rare = true
 			f.lastDay(func(p *plan.Plan) *calendar.Date { return &at(p, i).LastDay })
-			selectMany(f, "serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).emptyKey = "setup.everything"
+			f.selectMany("serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).emptyKey = "setup.everything"
 			f.rare = len(at(p, i).Weights) == 0
 			f.nestedList("weights", weightsSummary(func(p *plan.Plan) *[]plan.Weight { return &at(p, i).Weights }))
 			return f.fields
@@ -220,7 +220,7 @@ func rolesList() list {
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: itemPath("roles", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &at(p, i).Name })
-			selectMany(f, "rights", rightOptions, func(p *plan.Plan) *[]plan.Right { return &at(p, i).Rights })
+			f.selectMany("rights", rightOptions, func(p *plan.Plan) *[]plan.Right { return &at(p, i).Rights })
 			return f.fields
 		},
 		inUse: func(p *plan.Plan, _ Activity, i int) phrase.Text {

@@ -138,7 +138,7 @@ func askingForLimit(p *plan.Plan, g plan.Grant) plan.Grant {
 }
 
 func (f *form) departments(at func(*plan.Plan) *plan.Grant) {
-	limitField(f, "departments", phrase.T("setup.everywhere"), departmentOptions, at, func(g *plan.Grant) *[]plan.DepartmentID { return &g.Departments })
+	f.limitField("departments", phrase.T("setup.everywhere"), departmentOptions, at, func(g *plan.Grant) *[]plan.DepartmentID { return &g.Departments })
 
 	added := f.last()
 	chooseDepartment := added.choose
@@ -150,15 +150,15 @@ func (f *form) departments(at func(*plan.Plan) *plan.Grant) {
 }
 
 func (f *form) units(at func(*plan.Plan) *plan.Grant) {
-	limitField(f, "units", phrase.T("setup.all_units"), unitOptions, at, func(g *plan.Grant) *[]plan.UnitID { return &g.Units })
+	f.limitField("units", phrase.T("setup.all_units"), unitOptions, at, func(g *plan.Grant) *[]plan.UnitID { return &g.Units })
 }
 
 // limitField adds the field for one of a grant's two limits. each returns its options, which are
 // followed by one for "everywhere", labelled all. at finds the grant in a plan, and limit finds the
 // limit in the grant.
-func limitField[ID ~string](f *form, label string, all phrase.Text, each func(*plan.Plan) []option, at func(*plan.Plan) *plan.Grant, limit func(*plan.Grant) *[]ID) {
+func (f *form) limitField[ID ~string](label string, all phrase.Text, each func(*plan.Plan) []option, at func(*plan.Plan) *plan.Grant, limit func(*plan.Grant) *[]ID) {
 	options := func(p *plan.Plan) []option { return append(each(p), option{id: everywhereID, text: all}) }
-	added := selectMany(f, label, options, func(p *plan.Plan) *[]ID { return limit(at(p)) })
+	added := f.selectMany(label, options, func(p *plan.Plan) *[]ID { return limit(at(p)) })
 
 	tickedIDs := added.chosen
 	added.chosen = func(p *plan.Plan) []string {

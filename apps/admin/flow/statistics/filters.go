@@ -32,7 +32,7 @@ func (pb *pageBuilder) addFilters() {
 		Text:       phrase.T("figures.period.label"),
 		Rows:       pb.periods(),
 	})
-	builder.On(pb.Builder, periodID, pb.pickPeriod)
+	pb.On(periodID, pb.pickPeriod)
 	if pb.hasOwnDates {
 		pb.addDateField(fromID, "figures.period.from")
 		pb.addDateField(toID, "figures.period.to")

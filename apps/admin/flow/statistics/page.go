@@ -248,7 +248,7 @@ func (pb *pageBuilder) addRareTopics() {
 
 	pb.UseColumn(&pb.Page.Bottom)
 	pb.Add(page.Block{Kind: page.Fold, ID: rareID, Text: phrase.T("figures.rare"), On: pb.showsRare})
-	builder.On(pb.Builder, rareID, func(page.Pressed) { pb.showsRare = !pb.showsRare })
+	pb.On(rareID, func(page.Pressed) { pb.showsRare = !pb.showsRare })
 	if !pb.showsRare {
 		return
 	}

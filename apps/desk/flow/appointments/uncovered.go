@@ -177,7 +177,7 @@ func showContacts(w part.Env, a session.Answer) {
 }
 
 func setContacts(w part.Env, contacts map[booking.ID]booking.Contact) {
-	part.EditInput(w, func(in *deskstatus.Input) { in.ShowsContacts = contacts })
+	w.EditInput(func(in *deskstatus.Input) { in.ShowsContacts = contacts })
 }
 
 // isLeaving reports whether a leaving clerk is being asked about her appointments.

@@ -224,7 +224,7 @@ func accept(w part.Env) []part.Intent {
 		w.CloseDialog()
 	case a == "": // Enter has no action on this card
 	case a != defaultAction(w, shownTicket(w)): // the default action has changed
-		part.EditInput(w, func(in *input) { in.OnEnter = "" })
+		w.EditInput(func(in *input) { in.OnEnter = "" })
 		w.Status = part.WarningStatus("desk.line_changed_menu")
 	default:
 		why, ok := w.Allows(a)

@@ -172,7 +172,7 @@ func editNote(w part.Env) {
 	if !canEdit {
 		return
 	}
-	part.EditInput(w, func(in *input) { in.IsForNote = true })
+	w.EditInput(func(in *input) { in.IsForNote = true })
 	w.FocusOn(noteID)
 }
 

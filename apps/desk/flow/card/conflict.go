@@ -44,7 +44,7 @@ func valuesOf(w part.Env, t queue.Ticket) fieldValues {
 // can therefore see.
 func rememberValues(w part.Env, t queue.Ticket) {
 	now := valuesOf(w, t)
-	part.EditInput(w, func(in *input) {
+	w.EditInput(func(in *input) {
 		if in.Service == "" {
 			in.Before.Service = now.Service
 		}

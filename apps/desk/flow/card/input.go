@@ -62,7 +62,7 @@ func inputOf(w part.Env) input { return dialog.InputOf[input](w.Dialog) }
 // edit applies a control's change to the card's edits.
 func edit(w part.Env, change func(*edits)) {
 	beginEdit(w)
-	part.EditInput(w, func(in *input) { change(&in.edits) })
+	w.EditInput(func(in *input) { change(&in.edits) })
 }
 
 // beginEdit prepares for an edit: Enter no longer performs the default action, and the ticket's
@@ -74,9 +74,9 @@ func beginEdit(w part.Env) {
 		markSeen(w, t)
 	}
 	rememberValues(w, t)
-	part.EditInput(w, func(in *input) { in.OnEnter = "" })
+	w.EditInput(func(in *input) { in.OnEnter = "" })
 }
 
 func markSeen(w part.Env, t queue.Ticket) {
-	part.EditInput(w, func(in *input) { in.Seen = t.Revision() })
+	w.EditInput(func(in *input) { in.Seen = t.Revision() })
 }

@@ -58,13 +58,13 @@ func listNeeds(w part.Env) {
 	if !canEdit {
 		return
 	}
-	part.EditInput(w, func(in *input) { in.ListsNeeds = true })
+	w.EditInput(func(in *input) { in.ListsNeeds = true })
 	w.FocusOn(findNeedID)
 }
 
 // showFields closes the list of needs, and focuses the block with the given ID.
 func showFields(w part.Env, focus string) {
-	part.EditInput(w, func(in *input) { in.ListsNeeds = false })
+	w.EditInput(func(in *input) { in.ListsNeeds = false })
 	w.Dialog.ResetField("")
 	w.FocusOn(focus)
 }

@@ -3,6 +3,7 @@
 package describe
 
 import (
+	"slices"
 	"strconv"
 
 	"okienko/apps/desk/flow/part"
@@ -204,8 +205,8 @@ func Notes(w part.Env, t queue.Ticket) []phrase.Text {
 	}
 
 	var all []phrase.Text
-	for i := len(t.Notes) - 1; i >= 0; i-- {
-		all = append(all, noteText(w, t.Notes[i]))
+	for _, note := range slices.Backward(t.Notes) {
+		all = append(all, noteText(w, note))
 	}
 	return all
 }

@@ -78,7 +78,7 @@ func openOrSend(w part.Env) []part.Intent {
 	if len(halls) == 0 {
 		halls = allHalls(w)
 	}
-	part.EditInput(w, func(in *input) { in.Halls = halls })
+	w.EditInput(func(in *input) { in.Halls = halls })
 	return nil
 }
 
@@ -127,7 +127,7 @@ func toggleHall(w part.Env) {
 	} else {
 		list = append(list, all[w.Dialog.Cursor])
 	}
-	part.EditInput(w, func(in *input) { in.Halls = list })
+	w.EditInput(func(in *input) { in.Halls = list })
 	w.Dialog.IsSelected = false
 }
 
@@ -192,7 +192,7 @@ func form(w part.Env, f *part.Form) {
 		// The function below stores a translation. The text in the office's language is
 		// Dialog.Text, which the desk's shared dialog code stores.
 		field := f.Field(fieldID(w, lang), phrase.T("desk.message_in."+lang), text.Only(lang), func(typed string) {
-			part.EditInput(w, func(in *input) { *in.Translations.At(lang) = typed })
+			w.EditInput(func(in *input) { *in.Translations.At(lang) = typed })
 			w.Dialog.IsSelected = false
 		})
 		field.KeepsTextOnFocus = true

@@ -14,7 +14,7 @@ import (
 var durations = []time.Duration{30 * time.Minute, time.Hour, 2 * time.Hour, 0, 15 * time.Minute}
 
 func nextDuration(w part.Env) {
-	part.EditInput(w, func(in *input) { in.Duration = (in.Duration + 1) % len(durations) })
+	w.EditInput(func(in *input) { in.Duration = (in.Duration + 1) % len(durations) })
 }
 
 // durationEnd returns the end of the chosen duration, or 0 for the rest of the day.
@@ -36,7 +36,7 @@ func durationOptions(w part.Env) (all []builder.Option) {
 			label = phrase.Plural("common.minutes", int(d.Minutes()))
 		}
 		choose := func() {
-			part.EditInput(w, func(in *input) { in.Duration = i })
+			w.EditInput(func(in *input) { in.Duration = i })
 		}
 		all = append(all, builder.Option{ID: d.String(), Label: label, On: i == inputOf(w).Duration, Choose: choose})
 	}

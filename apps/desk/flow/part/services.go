@@ -22,6 +22,6 @@ func (w Env) OtherDepartment(s plan.Service) phrase.Text {
 }
 
 // Matching returns the rows that match the typed text. See [search.Matching].
-func Matching[Row any](w Env, typed string, rows []Row, describe func(Row) (plan.ServiceID, string)) []Row {
+func (w Env) Matching[Row any](typed string, rows []Row, describe func(Row) (plan.ServiceID, string)) []Row {
 	return search.Matching(&w.Office.Plan, typed, rows, describe)
 }

@@ -169,7 +169,7 @@ func form(w part.Env, f *part.Form) {
 	})
 	f.Select(endID, "pause.label_until", endOptions(w))
 	hour := f.Field(hourID, phrase.T("pause.label_hour"), inputOf(w).Hour, func(text string) {
-		part.EditInput(w, func(in *input) { in.Hour = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
+		w.EditInput(func(in *input) { in.Hour = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
 	})
 	if supportsNoEnd(w) {
 		hour.Empty = phrase.T("pause.type_no_end")
@@ -219,7 +219,7 @@ func toggleSelected(w part.Env) {
 			services = append(services, plan.ServiceID(c.ID))
 		}
 	}
-	part.EditInput(w, func(in *input) { in.Services = services })
+	w.EditInput(func(in *input) { in.Services = services })
 	w.Dialog.IsSelected = false
 	w.Status = part.Status{}
 }

@@ -22,7 +22,7 @@ func (input) IsWorthKeeping() bool { return false }
 func inputOf(w part.Env) input { return dialog.InputOf[input](w.Dialog) }
 
 func chooseEnd(w part.Env, end queue.Moment) {
-	part.EditInput(w, func(in *input) {
+	w.EditInput(func(in *input) {
 		in.End = end
 		in.Hour = ""
 		in.NoEnd = false
@@ -30,7 +30,7 @@ func chooseEnd(w part.Env, end queue.Moment) {
 }
 
 func chooseNoEnd(w part.Env) {
-	part.EditInput(w, func(in *input) {
+	w.EditInput(func(in *input) {
 		in.Hour = ""
 		in.NoEnd = true
 	})

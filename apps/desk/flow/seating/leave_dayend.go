@@ -100,7 +100,7 @@ func forbiddenStop(keepsAppointments bool) func(part.Env) office.Command {
 
 // stopAndLeave answers "not today" and "no new tickets" with one key.
 func (m *Model) stopAndLeave(w part.Env) []part.Intent {
-	part.EditInput(w, func(in *deskstatus.Input) {
+	w.EditInput(func(in *deskstatus.Input) {
 		in.Back = deskstatus.NotToday
 		in.Newcomers = deskstatus.NoTickets
 	})

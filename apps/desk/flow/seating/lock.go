@@ -103,7 +103,7 @@ func (m *Model) lockWindow(w part.Env) {
 	w.Auth = w.Auth.Begin(w.Seat.Person)
 	w.Status = part.Status{}
 	if w.Dialog.Kind == dialog.WithdrawAppointments { // hide the residents' contact details again
-		part.EditInput(w, func(in *deskstatus.Input) { in.ShowsContacts = nil })
+		w.EditInput(func(in *deskstatus.Input) { in.ShowsContacts = nil })
 	}
 }
 

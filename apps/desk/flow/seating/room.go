@@ -21,6 +21,6 @@ func (m *Model) askAboutRoom(w part.Env) {
 		// The status form asks the question. Given ComputersDesk, it warns her to which room she
 		// calls people, and offers that desk's room where it can (see statusform's addOtherRoom).
 		w.Perform(action.DeskStatus)
-		part.EditInput(w, func(in *deskstatus.Input) { in.ComputersDesk = computersDesk.ID })
+		w.EditInput(func(in *deskstatus.Input) { in.ComputersDesk = computersDesk.ID })
 	}
 }

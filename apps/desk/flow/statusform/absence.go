@@ -34,7 +34,7 @@ func offersDurations(w part.Env) bool {
 func nextDuration(w part.Env) {
 	at := slices.Index(durations, inputOf(w).Back)
 	setReturn(w, durations[(at+1)%len(durations)])
-	part.EditInput(w, func(in *deskstatus.Input) { in.Hour = "" })
+	w.EditInput(func(in *deskstatus.Input) { in.Hour = "" })
 	if w.Dialog.Focus != remarkID {
 		focusReturn(w)
 	}
@@ -54,7 +54,7 @@ func returnOptions(w part.Env) (all []deskstatus.ReturnTime) {
 // setReturn records when the clerk is back. A change to or from "not today" clears the policy for
 // newcomers, since its options differ.
 func setReturn(w part.Env, r deskstatus.ReturnTime) {
-	part.EditInput(w, func(in *deskstatus.Input) {
+	w.EditInput(func(in *deskstatus.Input) {
 		wasForDay := in.Back == deskstatus.NotToday
 		isForDay := r == deskstatus.NotToday
 		if isForDay != wasForDay {
@@ -93,7 +93,7 @@ func addReturn(w part.Env, f *part.Form) {
 	}
 
 	hour := f.Field(hourID, phrase.T("deskstatus.label_hour"), in.Hour, func(text string) {
-		part.EditInput(w, func(in *deskstatus.Input) {
+		w.EditInput(func(in *deskstatus.Input) {
 			in.Hour = w.TruncateWithWarning(text, dialog.MaxNameBytes)
 			in.ShowsErrors = false
 		})
@@ -146,7 +146,7 @@ func addNewcomerPolicy(w part.Env, f *part.Form) {
 	}
 
 	name := func(m deskstatus.NewcomerPolicy) phrase.Text { return phrase.T("deskstatus.meanwhile." + string(m)) }
-	set := part.InputSetter(w, func(in *deskstatus.Input, m deskstatus.NewcomerPolicy) { in.Newcomers = m })
+	set := w.InputSetter(func(in *deskstatus.Input, m deskstatus.NewcomerPolicy) { in.Newcomers = m })
 	choice := f.Choice(newcomersID, label, builder.OneOf(chosen, set, name, goesOn, deskstatus.NoTickets))
 	if in.ShowsErrors && lacksNewcomerPolicy(w) {
 		choice.Error = phrase.T("deskstatus.choose_then")
@@ -160,7 +160,7 @@ func breakKinds(w part.Env) (all []builder.Option) {
 		all = append(all, builder.Option{
 			ID: string(b.What) + "/" + string(b.Why), Label: label, Detail: detail, On: in.BreakKind == b.What && in.BreakReason == b.Why,
 			Choose: func() {
-				part.EditInput(w, func(in *deskstatus.Input) {
+				w.EditInput(func(in *deskstatus.Input) {
 					in.BreakKind = b.What
 					in.BreakReason = b.Why
 				})
@@ -188,7 +188,7 @@ func addBreak(w part.Env, f *part.Form) {
 	in := inputOf(w)
 	f.Select(kindID, "deskstatus.label_kind", breakKinds(w))
 	remark := f.Field(remarkID, phrase.T("deskstatus.label_remark"), in.Remark, func(text string) {
-		part.EditInput(w, func(in *deskstatus.Input) { in.Remark = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
+		w.EditInput(func(in *deskstatus.Input) { in.Remark = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
 	})
 	remark.KeepsTextOnFocus = true
 }

@@ -24,7 +24,7 @@ func addCallFirst(w part.Env, f *part.Form) {
 		return phrase.Literal(serviceName(w, id))
 	}
 	first := inputOf(w).First
-	setFirst := part.InputSetter(w, func(in *deskstatus.Input, id plan.ServiceID) { in.First = id })
+	setFirst := w.InputSetter(func(in *deskstatus.Input, id plan.ServiceID) { in.First = id })
 	choices = append([]plan.ServiceID{""}, choices...)
 	f.Select(firstID, "deskstatus.label_first", builder.OneOf(first, setFirst, name, choices...))
 

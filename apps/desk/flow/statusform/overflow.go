@@ -88,7 +88,7 @@ func chooseHelp(w part.Env, id plan.DepartmentID, on bool) {
 		helps = append(helps, id)
 		slices.Sort(helps)
 	}
-	part.EditInput(w, func(in *deskstatus.Input) { in.Helps = helps })
+	w.EditInput(func(in *deskstatus.Input) { in.Helps = helps })
 }
 
 // addHelpReasons explains each assigned help. Its checkbox is already ticked, so a button lets the

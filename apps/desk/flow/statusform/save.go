@@ -28,7 +28,7 @@ func accept(w part.Env, leave part.Handler) []part.Intent {
 
 // showError makes the form show its validation errors, and gives the keyboard to the control id.
 func showError(w part.Env, id string) {
-	part.EditInput(w, func(in *deskstatus.Input) { in.ShowsErrors = true })
+	w.EditInput(func(in *deskstatus.Input) { in.ShowsErrors = true })
 	w.FocusOn(id)
 }
 

@@ -101,7 +101,7 @@ func toggleBreak(w part.Env) []part.Intent {
 	open(w, deskstatus.OnBreak)
 	if inputOf(w).Back == deskstatus.Serving {
 		// "Serving" is no answer for a break, so the first one on offer is preselected.
-		part.EditInput(w, func(in *deskstatus.Input) { in.Back = returnOptions(w)[0] })
+		w.EditInput(func(in *deskstatus.Input) { in.Back = returnOptions(w)[0] })
 	}
 	w.FocusOn(remarkID)
 	return nil

@@ -30,7 +30,7 @@ func addToday(w part.Env, f *part.Form) {
 	}
 
 	addHelp(w, f)
-	setServesAll := part.InputSetter(w, func(in *deskstatus.Input, on bool) { in.ServesAll = on })
+	setServesAll := w.InputSetter(func(in *deskstatus.Input, on bool) { in.ServesAll = on })
 	f.Checkbox(servesAllID, "deskstatus.serves_all", in.ServesAll, setServesAll)
 	addCallFirst(w, f)
 	addHelpReasons(w, f) // below the controls, since help may begin while she points at one
@@ -44,7 +44,7 @@ func addRoom(w part.Env, f *part.Form) {
 
 	if in.Room != "" {
 		f.Field(floorID, phrase.T("deskstatus.label_floor"), in.Floor, func(text string) {
-			part.EditInput(w, func(in *deskstatus.Input) { in.Floor = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
+			w.EditInput(func(in *deskstatus.Input) { in.Floor = w.TruncateWithWarning(text, dialog.MaxNameBytes) })
 		})
 	}
 }
@@ -52,7 +52,7 @@ func addRoom(w part.Env, f *part.Form) {
 // setRoom records the typed room. It also fills in the floor, if the plan knows the room and the
 // clerk has typed no other floor.
 func setRoom(w part.Env, room string) {
-	part.EditInput(w, func(in *deskstatus.Input) {
+	w.EditInput(func(in *deskstatus.Input) {
 		// The floor counts as typed if it is neither the stored one nor the one that was filled in
 		// for the previous text of the room.
 		hasTypedFloor := in.Floor != "" && in.Floor != in.Original.Floor && in.Floor != floorOf(w, in.Room).Main()

@@ -98,7 +98,7 @@ func countOf(list []queue.Done, id plan.ServiceID) int {
 // nextOutcome cycles to the next outcome.
 func nextOutcome(w part.Env) {
 	i := slices.Index(outcomes, recordOf(w).Outcome)
-	part.EditInput(w, func(in *recordInput) { in.Outcome = outcomes[(i+1)%len(outcomes)] })
+	w.EditInput(func(in *recordInput) { in.Outcome = outcomes[(i+1)%len(outcomes)] })
 }
 
 // splitCount splits the typed text into the words to search for and a count, as in "passport 2".
@@ -142,7 +142,7 @@ func offeredServices(w part.Env) []plan.ServiceID {
 		}
 	}
 
-	return part.Matching(w, words, all, func(id plan.ServiceID) (plan.ServiceID, string) {
+	return w.Matching(words, all, func(id plan.ServiceID) (plan.ServiceID, string) {
 		return id, w.ServiceName(id).Literal
 	})
 }
@@ -212,7 +212,7 @@ func setCount(w part.Env, id plan.ServiceID, n int) {
 		done = slices.Delete(done, i, i+1)
 	}
 
-	part.EditInput(w, func(in *recordInput) {
+	w.EditInput(func(in *recordInput) {
 		in.Done = done
 		in.IsEntered = true
 		in.Counted = id
@@ -272,7 +272,7 @@ func recordForm(w part.Env, f *part.Form) {
 	f.SearchField(phrase.T("deskforms.service"))
 
 	addCount(w, f)
-	setOutcome := part.InputSetter(w, func(in *recordInput, o queue.Outcome) { in.Outcome = o })
+	setOutcome := w.InputSetter(func(in *recordInput, o queue.Outcome) { in.Outcome = o })
 	f.Choice("outcome", "desk.do.outcome", builder.OneOf(recordOf(w).Outcome, setOutcome, outcomeText, outcomes...))
 	f.Keys(action.Outcome)
 

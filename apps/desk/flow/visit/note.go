@@ -41,9 +41,9 @@ func typedNote(w part.Env) string {
 func editNote(w part.Env, change func(*noteInput)) {
 	switch w.Dialog.Kind {
 	case dialog.Transfer:
-		part.EditInput(w, func(in *transferInput) { change(&in.noteInput) })
+		w.EditInput(func(in *transferInput) { change(&in.noteInput) })
 	case dialog.Finish:
-		part.EditInput(w, func(in *recordInput) { change(&in.noteInput) })
+		w.EditInput(func(in *recordInput) { change(&in.noteInput) })
 	}
 }
 

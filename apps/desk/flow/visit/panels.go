@@ -160,8 +160,8 @@ func expectsSpeech(w part.Env, t queue.Ticket, desk plan.Desk) bool {
 
 // newestCall returns this desk's latest call of a ticket that has not been withdrawn.
 func newestCall(w part.Env, id queue.TicketID) (queue.Call, bool) {
-	for i := len(w.Office.Calls) - 1; i >= 0; i-- {
-		if c := w.Office.Calls[i]; c.Ticket == id && c.Desk == w.Seat.Desk && !c.Withdrawn {
+	for _, c := range slices.Backward(w.Office.Calls) {
+		if c.Ticket == id && c.Desk == w.Seat.Desk && !c.Withdrawn {
 			return c, true
 		}
 	}

@@ -52,7 +52,7 @@ func isParking(w part.Env) bool {
 }
 
 func toggleParkForMe(w part.Env) {
-	part.EditInput(w, func(in *parkInput) { in.ForMe = !in.ForMe })
+	w.EditInput(func(in *parkInput) { in.ForMe = !in.ForMe })
 }
 
 // parkReasons returns the reasons for parking in cycling order, starting with none. Free text is not
@@ -73,7 +73,7 @@ func nextParkReason(w part.Env) {
 
 // setParkReason sets the reason and clears the selection, so that the next Enter parks.
 func setParkReason(w part.Env, reason string) {
-	part.EditInput(w, func(in *parkInput) { in.Reason = reason })
+	w.EditInput(func(in *parkInput) { in.Reason = reason })
 	w.Dialog.IsSelected = false
 }
 
@@ -122,11 +122,11 @@ func parkForm(w part.Env, f *part.Form) {
 	f.Body(parkInstruction(w))
 
 	durations := builder.Map(parkActions, func(a action.Action) time.Duration { return parkDurations[a] })
-	setDuration := part.InputSetter(w, func(in *parkInput, d time.Duration) { in.Duration = d })
+	setDuration := w.InputSetter(func(in *parkInput, d time.Duration) { in.Duration = d })
 	duration := f.Choice("duration", "desk.do.lasting", builder.OneOf(parkOf(w).Duration, setDuration, parkDurationText, durations...))
 	duration.HidesLabel = true
 
-	setForMe := part.InputSetter(w, func(in *parkInput, on bool) { in.ForMe = on })
+	setForMe := w.InputSetter(func(in *parkInput, on bool) { in.ForMe = on })
 	f.Checkbox("for_me", "deskforms.park_for_me", parkOf(w).ForMe, setForMe)
 
 	f.SmallPrint(phrase.T("deskforms.park_reason"))

@@ -46,7 +46,7 @@ func transferDialogHandler(stays bool) part.Handler {
 		t, _ := w.CurrentTicket()
 		w.OpenDialog(dialog.Transfer, t.ID)
 		carryNote(w, t.ID)
-		part.EditInput(w, func(in *transferInput) { in.StaysHere = stays })
+		w.EditInput(func(in *transferInput) { in.StaysHere = stays })
 	})
 }
 
@@ -66,11 +66,11 @@ func isTransferring(w part.Env) bool { return w.Dialog.Kind == dialog.Transfer &
 func nextPosition(w part.Env) {
 	positions := destination.QueuePositions
 	i := slices.Index(positions, transferOf(w).position())
-	part.EditInput(w, func(in *transferInput) { in.Where = positions[(i+1)%len(positions)] })
+	w.EditInput(func(in *transferInput) { in.Where = positions[(i+1)%len(positions)] })
 }
 
 func toggleComesBack(w part.Env) {
-	part.EditInput(w, func(in *transferInput) { in.ComesBack = !in.ComesBack })
+	w.EditInput(func(in *transferInput) { in.ComesBack = !in.ComesBack })
 }
 
 // destinations returns the transfer targets that match the typed text: this department's services,
@@ -91,7 +91,7 @@ func destinations(w part.Env) []destination.Target {
 }
 
 func matchingDestinations(w part.Env, all []destination.Target) []destination.Target {
-	return part.Matching(w, w.Dialog.Text, all, func(d destination.Target) (plan.ServiceID, string) {
+	return w.Matching(w.Dialog.Text, all, func(d destination.Target) (plan.ServiceID, string) {
 		return d.Service, searchText(w, d)
 	})
 }
@@ -235,11 +235,11 @@ func addTransferFields(w part.Env, f *part.Form, t queue.Ticket) {
 	f.SearchField(phrase.T("deskforms.send_to"))
 
 	name := func(where queue.Where) phrase.Text { return phrase.T("desk.where." + string(where)) }
-	setWhere := part.InputSetter(w, func(in *transferInput, where queue.Where) { in.Where = where })
+	setWhere := w.InputSetter(func(in *transferInput, where queue.Where) { in.Where = where })
 	f.Choice("place", "ticketcard.place", builder.OneOf(input.position(), setWhere, name, destination.QueuePositions...))
 
 	addStaysHere(w, f, action.Continue)
-	setComesBack := part.InputSetter(w, func(in *transferInput, on bool) { in.ComesBack = on })
+	setComesBack := w.InputSetter(func(in *transferInput, on bool) { in.ComesBack = on })
 	f.Checkbox("comes_back", "desk.do.send_back", input.ComesBack, setComesBack).HalfWidth = true
 	f.Keys(action.TransferPosition, action.TransferBack)
 
@@ -263,7 +263,7 @@ func addStaysHere(w part.Env, f *part.Form, other action.Action) {
 
 	f.Checkbox("stays_here", "deskforms.stays_here", staysHere(w), func(on bool) {
 		was := w.Selection()
-		part.EditInput(w, func(in *transferInput) { in.StaysHere = on })
+		w.EditInput(func(in *transferInput) { in.StaysHere = on })
 		w.RestoreSelection(was)
 	}).HalfWidth = true
 }

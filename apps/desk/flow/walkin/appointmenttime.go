@@ -57,7 +57,7 @@ func parseHour(w part.Env, text string) (queue.Moment, bool) {
 
 // addHour adds the appointment's time, and says whether the person is too early or too late for it.
 func addHour(w part.Env, f *part.Form) {
-	setHour := part.InputSetter(w, func(in *input, text string) { in.BookedFor = text })
+	setHour := w.InputSetter(func(in *input, text string) { in.BookedFor = text })
 	field := f.Field(hourID, phrase.T("deskforms.hour"), inputOf(w).BookedFor, setHour)
 	field.Empty = phrase.T("deskforms.hour_empty")
 	switch booked := bookedFor(w); {

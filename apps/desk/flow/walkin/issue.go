@@ -17,7 +17,7 @@ import (
 )
 
 func togglePriority(w part.Env) {
-	part.EditInput(w, func(in *input) { in.HasPriority = !in.HasPriority })
+	w.EditInput(func(in *input) { in.HasPriority = !in.HasPriority })
 }
 
 // serviceChoices returns the services, each with its queue length or the reason why it issues no

@@ -65,7 +65,7 @@ func toggleNeed(w part.Env, n queue.Need) {
 	} else {
 		list = append(list, n)
 	}
-	part.EditInput(w, func(in *input) { in.Needs = list })
+	w.EditInput(func(in *input) { in.Needs = list })
 }
 
 // OnNeedTyped toggles the need whose digit was typed.

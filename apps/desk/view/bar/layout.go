@@ -2,6 +2,7 @@ package bar
 
 import (
 	"math"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -57,7 +58,7 @@ func (b *Bar) arrange(size fyne.Size) {
 	besideCall := len(s.Buttons) == 1 && s.Buttons[0].ID == string(action.Absent)
 	omitted := besideCall && right-left-b.tray[0].MinSize().Width < numberWidth+minWordsWidth
 	if len(s.Tray) == 0 && !omitted {
-		for i := len(s.Buttons) - 1; i >= 0; i-- {
+		for i := range slices.Backward(s.Buttons) {
 			fromRight(b.tray[i], b.tray[i].MinSize().Width)
 		}
 	}

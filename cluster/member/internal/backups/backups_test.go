@@ -77,8 +77,7 @@ func (m *fake) health() (h cluster.MachineHealth) {
 
 // pass advances the virtual time, and waits until all goroutines are idle.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func TestAMemberThatIsNotCurrentMakesNoScheduledBackup(t *testing.T) {

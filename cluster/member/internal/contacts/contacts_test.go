@@ -110,8 +110,7 @@ func (h *holder) open(t *testing.T) (shown map[booking.ID]booking.Contact, err e
 
 // pass lets simulated time go by.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func sent[C office.Command](o *servicetest.Office) int {

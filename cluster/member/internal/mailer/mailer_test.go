@@ -79,8 +79,7 @@ func (s *sender) waiting() (n int) {
 
 // pass lets simulated time go by.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func TestAMailIsClaimedBeforeTheServerTakesIt(t *testing.T) {
@@ -160,7 +159,7 @@ func TestTryingAServerNeedsTheRight(t *testing.T) {
 	s := newSender(t, &keys{}, locked, "a secret a is shared for pins\nboss: zofia gets the PIN 735281")
 	s.Run(t, s.Service())
 	err := s.Answer(t.Context(), service.Asker{Machine: "boss", Role: machines.Admin}, cluster.AboutMailServer, cluster.MailSetup{Server: locked}, nil)
-	if refused := new(cluster.RefusedError); !errors.As(err, &refused) || refused.Code != string(office.NotSignedIn) {
+	if refused, ok := errors.AsType[*cluster.RefusedError](err); !ok || refused.Code != string(office.NotSignedIn) {
 		t.Errorf("nobody is signed in: %v", err)
 	}
 }

@@ -68,8 +68,7 @@ func start(t *testing.T, roles ...machines.Role) []fake {
 
 // pass advances the virtual time, and waits until all goroutines are idle.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func (m fake) put(t *testing.T, text string) (manifest.Sum, signage.File) {
@@ -167,8 +166,7 @@ func TestAnUploadIsExpectedOnlyFromSomebodyWithTheRight(t *testing.T) {
 		m.Read(func(s *office.State) { s.People.PINs = []people.PIN{{Person: "zofia"}} })
 		a, file := m.put(t, "a poster")
 		_, err := m.upload(t, file)
-		var refused *cluster.RefusedError
-		if !errors.As(err, &refused) || refused.Code != string(office.NotSignedIn) || m.files.isFresh(a) {
+		if refused, ok := errors.AsType[*cluster.RefusedError](err); !ok || refused.Code != string(office.NotSignedIn) || m.files.isFresh(a) {
 			t.Errorf("nobody is signed in, and the answer is %v", err)
 		}
 	})

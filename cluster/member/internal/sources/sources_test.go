@@ -54,8 +54,7 @@ func start(t *testing.T, host *servicetest.Host, result source.Result) *asker {
 
 // pass lets simulated time go by.
 func pass(d time.Duration) {
-	time.Sleep(d)
-	synctest.Wait()
+	synctest.Sleep(d)
 }
 
 func tries(o *servicetest.Office) (failures []signage.Failure) {

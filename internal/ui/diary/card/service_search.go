@@ -187,7 +187,7 @@ func (v *view) addService() {
 	})
 	field.Steps = true
 	field.KeepsTextOnFocus = v.search.isTyped
-	builder.On(v.Builder, ServiceID, func(s page.Stepped) { v.step(s.By) })
+	v.On(ServiceID, func(s page.Stepped) { v.step(s.By) })
 
 	if v.focus.id != ServiceID {
 		return

@@ -374,7 +374,7 @@ func (v *view) addWhen() {
 	}
 	field.Empty = phrase.T("bookingcard.when_example")
 	field.Hint = v.timeHint()
-	builder.On(v.Builder, WhenID, func(s page.Stepped) { v.stepTime(s.By) })
+	v.On(WhenID, func(s page.Stepped) { v.stepTime(s.By) })
 
 	if v.showsTimes() {
 		v.addSuggestedTimes()

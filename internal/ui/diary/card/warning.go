@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
@@ -182,7 +181,7 @@ func (v *view) addWarning() {
 		}
 	})
 	box.PassesText = true
-	builder.On(v.Builder, AnywayID, func(typed page.TypedAhead) { v.onTypedAhead(typed.Text) })
+	v.On(AnywayID, func(typed page.TypedAhead) { v.onTypedAhead(typed.Text) })
 }
 
 // awaitsContact reports whether the tick box of a warning has come between a new appointment's time and its contact.

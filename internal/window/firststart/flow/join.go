@@ -106,8 +106,8 @@ func hostOf(address string) string {
 
 func (m Model) onEnterCode(id string) (Model, []Intent) {
 	code := strings.TrimSpace(m.fields[codeID])
-	if strings.HasPrefix(id, keyIDPrefix) {
-		return m.typeKey(strings.TrimPrefix(id, keyIDPrefix)), nil
+	if key, ok := strings.CutPrefix(id, keyIDPrefix); ok {
+		return m.typeKey(key), nil
 	}
 
 	switch {

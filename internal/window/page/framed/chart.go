@@ -193,7 +193,7 @@ func (w *Window) drawBarChart(r rect, b page.Block, data plot.Data) {
 	namesWidth := min(r.W*maxNamesShare, w.widest(labels, smallStyle))
 	numbersWidth := float32(len(data.Series)) * (w.Width(number(data.Max()), labelStyle) + gap)
 	pitch := max(tickHeight, min(rowHeight, float32(int(r.H)/len(labels))))
-	c := stateOf[cursor](w, "chart "+b.ID)
+	c := w.stateOf[cursor]("chart " + b.ID)
 	w.rows(b.ID, r, c, len(labels), func(int) float32 { return pitch }, func(i int, row rect) {
 		w.Text(row.CutLeft(namesWidth), labels[i], smallStyle.WithColour(w.Foreground).Truncatable())
 

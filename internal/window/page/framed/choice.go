@@ -20,7 +20,7 @@ type choiceCursor struct{ option, version int }
 
 // chooser returns a Tab stop at which the arrow keys choose among a block's options.
 func (w *Window) chooser(key string, b page.Block) target {
-	highlighted := stateOf[choiceCursor](w, key)
+	highlighted := w.stateOf[choiceCursor](key)
 	if highlighted.version != w.version {
 		*highlighted = choiceCursor{b.Chosen, w.version}
 	}

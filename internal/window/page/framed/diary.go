@@ -59,7 +59,7 @@ type diaryGrid struct {
 
 // diary lays out a Diary block. The controls appear in the selected row of its list.
 func (w *Window) diary(b page.Block, controls ...page.Block) piece {
-	g := stateOf[diaryGrid](w, "diary "+b.ID)
+	g := w.stateOf[diaryGrid]("diary " + b.ID)
 	g.w = w
 	g.block = b
 	g.controls = controls

@@ -51,7 +51,7 @@ func (w *Window) suggestions(b page.Block, width float32) piece {
 func (w *Window) markedRows(r rect, b page.Block, controls []page.Block) {
 	const controlsPadY = 4
 
-	rowList := stateOf[list](w, "marked "+b.ID)
+	rowList := w.stateOf[list]("marked " + b.ID)
 	marked := selectedIndex(b.Rows)
 	first := b.Rows[0].ID
 

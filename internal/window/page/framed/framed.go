@@ -275,8 +275,8 @@ func (w *Window) localizeKey(key string) string { return w.localize(phrase.T(key
 
 // stateOf returns the state of a control, which starts as a zero T and lasts as long as every
 // drawing asks for its key.
-func stateOf[T any](w *Window, key string) *T {
-	return surface.Retain(w.Surface, "state "+key, func() *T { return new(T) })
+func (w *Window) stateOf[T any](key string) *T {
+	return w.Surface.Retain("state "+key, func() *T { return new(T) })
 }
 
 // card draws the background of a card.

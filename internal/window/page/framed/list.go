@@ -51,7 +51,7 @@ func (w *Window) list(b page.Block, width float32) piece {
 		return w.text(w.localize(b.Empty), bodyStyle.WithColour(w.SecondaryText), width)
 	}
 
-	l := stateOf[list](w, "list "+b.ID+pageKey(w.page))
+	l := w.stateOf[list]("list " + b.ID + pageKey(w.page))
 	if l.version != w.version {
 		l.version = w.version
 		l.syncCursor(b)

@@ -75,7 +75,7 @@ func (w *Window) pickDays(g *monthGrid) {
 
 // month lays out a Month block.
 func (w *Window) month(b page.Block) piece {
-	g := stateOf[monthGrid](w, "month "+b.ID)
+	g := w.stateOf[monthGrid]("month " + b.ID)
 	g.sync(b, w.version)
 	lines := float32(len(b.Rows) / weekDays)
 	minHeight := monthHeadHeight + lines*minWeekHeight + 2*cardInset

@@ -19,7 +19,7 @@ func (p *Panel) list(b page.Block, width float32) piece {
 		return stack(0)
 	}
 
-	c := stateOf[cursor](w, w.page.Name+" "+b.ID)
+	c := w.stateOf[cursor](w.page.Name + " " + b.ID)
 	at := slices.IndexFunc(b.Rows, func(r page.Row) bool { return r.ID == p.listCursor && r.ID != "" })
 	if at != c.row {
 		c.moveTo(at)

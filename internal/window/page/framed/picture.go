@@ -21,7 +21,7 @@ func (w *Window) qrCode(b page.Block, width float32) piece {
 	side := min(maxSide, width)
 	return fixed(side, func(r rect) {
 		w.AddNode(area(r.X, r.Y, side, side), target{Role: a11y.Image, Label: w.localize(b.Text)})
-		w.AddObject(area(r.X, r.Y, side, side), surface.Retain(w.Surface, "code "+b.Value, func() *widgets.QRCode {
+		w.AddObject(area(r.X, r.Y, side, side), w.Surface.Retain("code "+b.Value, func() *widgets.QRCode {
 			c := widgets.NewQRCode("")
 			if code, err := qrcode.New(b.Value, qrcode.Medium); err == nil {
 				c.Set(code.Bitmap(), w.localize(b.Text))
@@ -71,7 +71,7 @@ type point struct {
 // also draws that point and the block's other Points.
 func (w *Window) pointPicker(r rect, b page.Block) {
 	const perMille, keyStep = 1000, 10
-	current := stateOf[point](w, "spot "+b.ID)
+	current := w.stateOf[point]("spot " + b.ID)
 	if current.version != w.version {
 		*current = point{b.Point, w.version, current.isDragging}
 	}

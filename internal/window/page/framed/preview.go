@@ -86,7 +86,7 @@ type paper struct {
 func (w *Window) paper(b page.Block) piece {
 	const width, height = 188, 184
 	return fixed(height+2, func(r rect) {
-		p := stateOf[paper](w, "paper "+b.ID)
+		p := w.stateOf[paper]("paper " + b.ID)
 		r.W = min(r.W, width+2)
 		r.H = height + 2
 		if !w.IsVisible(r) {

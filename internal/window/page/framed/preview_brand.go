@@ -102,7 +102,7 @@ func (w *Window) letterhead(key string, r rect, b page.Block, background, foregr
 
 	if crest := b.Brand.CrestOn(color.RGBA(background)); crest != nil {
 		width, height := brand.Fit(crest, float64(min(maxCrestAspect*r.H, maxCrestShare*r.W)), float64(r.H))
-		shown := stateOf[canvas.Image](w, "crest "+key)
+		shown := w.stateOf[canvas.Image]("crest " + key)
 		w.AddObject(r.CutLeft(float32(width)).Centre(float32(width), float32(height)), shown)
 		if shown.Image != image.Image(crest) {
 			shown.Image = crest

@@ -25,7 +25,7 @@ const (
 // picture fills r with an image and draws a border, without which a light image would have no
 // visible edge. The key identifies the image object between drawings.
 func (w *Window) picture(r rect, key string, img image.Image) {
-	shown := stateOf[canvas.Image](w, "photo "+key)
+	shown := w.stateOf[canvas.Image]("photo " + key)
 	w.AddObject(r.Inset(1, 1), shown)
 	if shown.Image != img {
 		shown.Image = img

@@ -82,7 +82,7 @@ func (w *Window) office(r rect) {
 	const logoSide = 30
 	r.CutLeft(smallGap)
 	colours := widgets.Palette{widgets.Foreground: w.OnSidebar, widgets.Background: w.Sidebar, widgets.Call: w.SidebarFocusRing}
-	logo := surface.Retain(w.Surface, "logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
+	logo := w.Surface.Retain("logo "+strconv.FormatBool(w.page.Contrast), func() *widgets.ThemedArea {
 		return widgets.NewThemedArea(colours, widgets.NewLogo(widgets.LogoView{}))
 	})
 	w.AddObject(r.CutLeft(logoSide).Centre(logoSide, logoSide), logo)
@@ -135,7 +135,7 @@ func (w *Window) entries(r rect) {
 
 	f := w.page.Frame
 	all := shownEntries(f)
-	c := stateOf[cursor](w, SidebarKey)
+	c := w.stateOf[cursor](SidebarKey)
 	if len(all) == 0 {
 		return
 	}

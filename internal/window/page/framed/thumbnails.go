@@ -50,7 +50,7 @@ func (w *Window) thumbs(b page.Block, width float32) piece {
 		return w.text(w.localize(b.Empty), bodyStyle.WithColour(w.SecondaryText), width)
 	}
 
-	g := stateOf[thumbGrid](w, "thumbs "+b.ID+pageKey(w.page))
+	g := w.stateOf[thumbGrid]("thumbs " + b.ID + pageKey(w.page))
 	g.block = b
 	if g.version != w.version {
 		g.version = w.version

@@ -56,7 +56,7 @@ func (s *Surface) Entry(r Rect, e Entry) string {
 	// The widget cannot be reused if any of these properties changes, so they are all part of its
 	// key.
 	stateKey := fmt.Sprint("entry ", e.Key, e.Secret, e.Multiline, e.Subject)
-	ed := Retain(s, stateKey, func() *editor { return s.newEditor(e) })
+	ed := s.Retain(stateKey, func() *editor { return s.newEditor(e) })
 	isStale := ed.Version != e.Version && ed.field.Text() != e.Text
 	input := ed.field.Focus()
 	ed.Entry = e

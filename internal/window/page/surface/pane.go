@@ -45,7 +45,7 @@ func (s *Surface) Scroll(key string, r Rect, contentHeight float32, draw func(Re
 		return
 	}
 
-	p := Retain(s, "pane "+key, func() *pane { return newPane() })
+	p := s.Retain("pane "+key, func() *pane { return newPane() })
 	p.area = r
 	p.maxOffset = contentHeight - r.H
 	p.scrollTo(p.offset)
@@ -93,7 +93,7 @@ func (s *Surface) ScrollBar(key string, r Rect, visibleShare, position float32, 
 
 	// grip is how far below the thumb's top the pointer holds it, or -1 outside a drag.
 	// A click beside the thumb grips it in the middle.
-	grip := Retain(s, "grip "+key, func() *float32 { return new(float32) })
+	grip := s.Retain("grip "+key, func() *float32 { return new(float32) })
 	if s.pointer.dragged == nil {
 		*grip = -1
 	}

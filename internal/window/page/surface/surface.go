@@ -132,7 +132,7 @@ func (s *Surface) Window() Rect { return Rect{W: s.size.Width / s.zoom, H: s.siz
 
 // Retain returns the value stored under key, calling create if there is none. The value is dropped
 // after the first drawing that does not ask for it.
-func Retain[T any](s *Surface, key string, create func() T) T {
+func (s *Surface) Retain[T any](key string, create func() T) T {
 	value, found := s.currentState[key].(T)
 	if !found {
 		value, found = s.previousState[key].(T)

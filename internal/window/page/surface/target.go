@@ -51,7 +51,7 @@ func (s *Surface) Target(r Rect, t Target) State {
 		t.Key += "'"
 	}
 
-	c := Retain(s, "target "+t.Key, func() *control {
+	c := s.Retain("target "+t.Key, func() *control {
 		c := &control{s: s}
 		c.ExtendBaseWidget(c)
 		return c

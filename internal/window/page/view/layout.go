@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/ui/page"
@@ -257,9 +259,9 @@ func (v *View) arrangeHeader(x, y, width float32) {
 	}
 
 	v.fitHeader(right - x)
-	for i := len(v.header) - 1; i >= 0; i-- {
-		buttonWidth := v.header[i].MinSize().Width
-		setBounds(v.header[i], right-buttonWidth, y+(headerHeight-headerButtonHeight)/2, buttonWidth, headerButtonHeight)
+	for _, button := range slices.Backward(v.header) {
+		buttonWidth := button.MinSize().Width
+		setBounds(button, right-buttonWidth, y+(headerHeight-headerButtonHeight)/2, buttonWidth, headerButtonHeight)
 		right -= buttonWidth + gap
 	}
 	setBounds(v.logo, x, y, right-x, headerHeight)
