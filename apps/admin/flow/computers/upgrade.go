@@ -167,7 +167,7 @@ func (f fleet) upgradeAdvice(groups upgradeGroups) page.Block {
 // if that warns that an installation would stop the office.
 func (f fleet) upgradeNotes(g upgradeGroups) []page.Block {
 	advice := f.upgradeAdvice(g)
-	rolledBack := f.rolledBackMachines()
+	rolledBack := f.trialState().rolledBack
 	switch {
 	case len(rolledBack) == 0 || g.isFinished():
 		return []page.Block{advice}
@@ -182,6 +182,7 @@ func (m Model) ShowsUpgrade() bool { return m.nav.Current() == upgrading }
 
 func (pb *pageBuilder) upgradePage() {
 	groups := pb.upgradeGroups()
+	state := pb.trialState()
 	pb.page.Title = phrase.T("admin.way_upgrade")
 	pb.page.Top = pb.upgradeNotes(groups)
 	pb.buttons(pb.backButton(pb.leave))
@@ -193,10 +194,10 @@ func (pb *pageBuilder) upgradePage() {
 			pb.page.Top[0].Items = []screen.Item{pb.Bind(steps, openSteps)}
 		}
 		pb.Add(labelValuesBlock(pb.versionRows()))
-		if pb.canEndTrial() {
-			pb.page.Top = append(pb.page.Top, pb.trialNote())
+		if pb.canEndTrial(state) {
+			pb.page.Top = append(pb.page.Top, pb.trialNote(state))
 		} else {
-			pb.Add(pb.rollbackBlock())
+			pb.Add(pb.rollbackBlock(state))
 		}
 		pb.Body(phrase.T("computers.upgrade_ask"))
 		pb.SmallPrint(pb.lastBackupText())
@@ -210,7 +211,7 @@ func (pb *pageBuilder) upgradePage() {
 	pb.UseRightColumn()
 	pb.Add(labelValuesBlock(pb.versionRows()))
 	pb.Body(phrase.T("admin.upgrade_how"))
-	pb.Add(pb.rollbackBlock())
+	pb.Add(pb.rollbackBlock(state))
 	pb.SmallPrint(pb.lastBackupText())
 }
 
@@ -227,7 +228,7 @@ var restartSteps = map[string]string{
 // machine that needs only a restart, and for old and new machines after a rollback.
 func (f fleet) upgradeRows(g upgradeGroups) (rows []page.Row) {
 	newest := f.newestVersion()
-	hasTrialStopped := len(f.rolledBackMachines()) > 0
+	hasTrialStopped := f.trialState().phase == trialStopped
 	add := func(group []machines.Machine, glyph, step string) {
 		for _, machine := range group {
 			todo := phrase.T(step)

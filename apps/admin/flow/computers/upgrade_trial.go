@@ -1,120 +1,97 @@
 package computers
 
 import (
-	"strings"
-
 	"okienko/internal/status/trial"
-	"okienko/internal/sys/version"
-	"okienko/internal/text/phrase"
-	"okienko/internal/ui/builder"
-	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
-// The feature level is the version of the rules and of the log's format. An office can roll back to
-// the previous release until its level rises. Once all computers are upgraded, the members delay
-// that rise for a trial period, which the manager may end early.
+// Each release of Okienko supports a feature level, which is the version of the log's rules. An
+// office can go back to the previous release only until it takes the new level. So once every
+// computer is upgraded, the office first stays at the old level for some days, called the trial.
 //
-// Three levels appear below. f.office.level is the level at which the office runs now, the constant
-// office.Level is the newest level that this program supports, and machine.Level is the newest level
-// that another computer's program supports.
+// This file names the phase of that trial. upgrade_trial_page.go draws it.
 
-// endTrial is the command that the leader would send at the trial's end.
-var endTrial = machines.RaiseLevel{Level: office.Level}
+// trialPhase says how far an upgrade is from its point of no return.
+type trialPhase int
 
-// newestLevel returns the level that the office is heading for. This window may be among the last to be upgraded.
-func (f fleet) newestLevel() int {
+const (
+	trialAhead   trialPhase = iota // some computer has yet to be upgraded
+	trialRunning                   // all are upgraded, and the manager may end the trial early
+	trialOverdue                   // its time is up, and the office is about to take the new level
+	trialStopped                   // a computer has gone back to the previous release
+	trialSkipped                   // the level will rise as soon as all computers are upgraded
+	trialOver                      // the office has the new level, and cannot go back
+)
+
+// trialState is all that the pages show about the trial.
+type trialState struct {
+	phase      trialPhase
+	ends       queue.Moment       // set in trialRunning and trialOverdue
+	rolledBack []machines.Machine // set in trialStopped: the computers that have gone back
+}
+
+// trialFacts is what the state of the trial is derived from.
+type trialFacts struct {
+	level     int          // the feature level at which the office runs now
+	report    trial.Status // what the office's members last said about the trial
+	computers []machines.Machine
+	now       queue.Moment
+}
+
+// state derives the state of the trial. The members' report may be a few seconds old, so it counts
+// only where the office's level and the computers' levels agree with it.
+func (f trialFacts) state() trialState {
+	newLevel := newestLevel(f.computers)
+	if f.level >= newLevel {
+		return trialState{phase: trialOver}
+	}
+
+	// Only an office that comes from the previous release gets a trial.
+	skipsRelease := f.level < newLevel-1
+	if skipsRelease || f.report.Skipped {
+		return trialState{phase: trialSkipped}
+	}
+
+	// Before a trial has begun, a computer with the old release is merely not upgraded yet.
+	old := withOldRelease(f.computers)
+	if len(old) > 0 && f.report.Stopped {
+		return trialState{phase: trialStopped, rolledBack: old}
+	}
+	if len(old) > 0 || f.report.Ends == 0 {
+		return trialState{phase: trialAhead}
+	}
+
+	if f.now >= f.report.Ends {
+		return trialState{phase: trialOverdue, ends: f.report.Ends}
+	}
+	return trialState{phase: trialRunning, ends: f.report.Ends}
+}
+
+// newestLevel returns the highest feature level that this program or any computer supports. This
+// program may be among the last to be upgraded.
+func newestLevel(computers []machines.Machine) int {
 	newest := office.Level
-	for _, machine := range f.list {
-		newest = max(newest, machine.Level)
+	for _, computer := range computers {
+		newest = max(newest, computer.Level)
 	}
 	return newest
 }
 
-// isOnTrial reports whether a trial is running. It does not rely on the members' report alone,
-// since the office's state may be newer.
-func (f fleet) isOnTrial() bool {
-	return f.health.Trial.Ends != 0 && f.office.level == trial.PreviousLevel && trial.AllUpgraded(f.list)
-}
-
-// canEndTrial reports whether the trial can be ended now. It cannot while a window still runs the
-// previous version, since that window would stop.
-func (f fleet) canEndTrial() bool { return f.isOnTrial() && f.upgradeGroups().isFinished() }
-
-// rolledBackMachines returns the computers that have stopped the trial by running the previous version again.
-func (f fleet) rolledBackMachines() (all []machines.Machine) {
-	if !f.health.Trial.Stopped || f.office.level != trial.PreviousLevel {
-		return nil
-	}
-	for _, machine := range f.list {
-		if trial.BlocksLevelRise(machine) {
-			all = append(all, machine)
+// withOldRelease returns the computers whose programs do not support this program's level.
+func withOldRelease(computers []machines.Machine) []machines.Machine {
+	var old []machines.Machine
+	for _, computer := range computers {
+		if trial.BlocksLevelRise(computer) {
+			old = append(old, computer)
 		}
 	}
-	return all
+	return old
 }
 
-// stoppedNote says which computers have gone back, and leaves both ways open: the technician may want
-// the old version everywhere, or may have gone back only to try something.
-func (f fleet) stoppedNote(rolledBack []machines.Machine) page.Block {
-	names := strings.Join(builder.Map(rolledBack, machines.Machine.Title), "; ") // a name may have a comma
-	previous := version.Short(f.oldestVersion(rolledBack[0]))
-	return page.Block{
-		Kind: page.Note, ID: "stopped", Glyph: "info",
-		Text: phrase.T("admin.upgrade_stopped", "Names", names),
-		Hint: phrase.T("admin.upgrade_stopped_ways", "Previous", previous, "Version", version.Short(f.newestVersion())),
-	}
-}
-
-// rollbackBlock says whether, and until when, the office can roll back.
-func (f fleet) rollbackBlock() page.Block {
-	b := page.Block{Kind: page.Body, ID: "going_back"}
-	ends := f.health.Trial.Ends
-	levelsBehind := f.newestLevel() - f.office.level
-
-	switch {
-	case levelsBehind <= 0: // the level has risen, so there is no way back
-		b.Text = phrase.T("admin.upgrade_back_closed")
-	case levelsBehind > 1 || f.health.Trial.Skipped: // there will be no trial
-		b.Text = phrase.T("admin.upgrade_back_open")
-	case len(f.rolledBackMachines()) > 0:
-		b.Text = phrase.T("admin.upgrade_back_stopped")
-	case !f.isOnTrial(): // the trial has yet to begin
-		b.Text = phrase.T("admin.upgrade_back_trial")
-	case ends <= f.now:
-		b.Text = phrase.T("admin.upgrade_trial_ending")
-	default:
-		b.Text = phrase.T("admin.upgrade_trial", "Date", f.date(ends), "Time", f.clock(ends))
-	}
-	return b
-}
-
-// trialNote is rollbackBlock with the button that ends the trial.
-func (pb *pageBuilder) trialNote() page.Block {
-	note := pb.rollbackBlock()
-	note.Kind = page.Note
-	note.Glyph = "clock"
-	if previous := pb.health.Trial.Previous; previous != "" {
-		note.Hint = phrase.T("admin.upgrade_previous", "Version", version.Short(previous))
-	}
-
-	end := pb.restricted(page.Button(string(endingTrial), phrase.T("admin.upgrade_end_trial"), ""), endTrial)
-	note.Items = append(note.Items, pb.Bind(end, func() { pb.show(endingTrial) }))
-	return note
-}
-
-func (pb *pageBuilder) endTrialPage() {
-	pb.page.Title = phrase.T("admin.upgrade_end_title")
-	pb.buttons(pb.backTo(upgrading))
-	if !pb.canEndTrial() { // it has ended meanwhile, or a computer has gone back
-		pb.Add(pb.rollbackBlock())
-		return
-	}
-
-	pb.Body(phrase.T("admin.upgrade_end_effect"))
-	end := pb.dangerButton("admin.upgrade_end_now", func() {
-		pb.sendWithNotice(upgrading, phrase.T("admin.upgrade_trial_ended"), endTrial)
-	})
-	pb.buttons(pb.restrictedWithReason(end, endTrial))
+// trialState returns the state of the trial, from what this window knows about the office.
+func (f fleet) trialState() trialState {
+	facts := trialFacts{level: f.office.level, report: f.health.Trial, computers: f.list, now: f.now}
+	return facts.state()
 }
