@@ -40,7 +40,7 @@ type card []property
 // readContacts reads a vCard file. It skips cards with nothing to show as a name.
 func readContacts(data []byte, chosenEncoding string) (Imported, error) {
 	text := plaintext.Decode(string(data))
-	encodings, err := encodingsByCharset(text, chosenEncoding)
+	encodings, err := encodingsByCharset(text, chosenEncoding, plaintext.HasByteOrderMark(string(data)))
 	if err != nil {
 		return Imported{}, err
 	}
@@ -72,9 +72,9 @@ func readContacts(data []byte, chosenEncoding string) (Imported, error) {
 	return imported, nil
 }
 
-// encodingsByCharset returns the encoding of the properties that name each charset, or none. These
-// properties are judged as one text, because a single word may be valid UTF-8 by chance.
-func encodingsByCharset(text, chosen string) (map[string]string, error) {
+// encodingsByCharset returns the encoding of the properties that name each charset, or none. The
+// labels of a file with a byte-order mark never contradict UTF-8, since an editor has converted it.
+func encodingsByCharset(text, chosen string, hasMark bool) (map[string]string, error) {
 	values := make(map[string][]byte)
 	for c := range cardsIn(text) {
 		for _, p := range c {
@@ -85,6 +85,9 @@ func encodingsByCharset(text, chosen string) (map[string]string, error) {
 	encodings := make(map[string]string)
 	for _, charset := range slices.Sorted(maps.Keys(values)) {
 		name, err := textfile.EncodingOf(values[charset], chosen, charset)
+		if !hasMark && textfile.HasTwoReadings(values[charset], charset) {
+			name, err = textfile.Choice(values[charset], chosen)
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -33,9 +33,9 @@ func TestAFileThatIsNotUTF8IsReadInTheChosenEncoding(t *testing.T) {
 	}
 }
 
-func TestACardsOwnLabelComesAfterUTF8AndTheChoice(t *testing.T) {
+func TestACardsOwnLabelComesAfterTheChoice(t *testing.T) {
 	for name, c := range map[string]struct{ lines, chosen, want string }{
-		"saved again in UTF-8": {"FN;CHARSET=Windows-1250:Wieś", "", "Wieś in UTF-8"},
+		"saved again in UTF-8": {"FN;CHARSET=Windows-1250:Wieś", "UTF-8", "Wieś in UTF-8"},
 		"a false label":        {"FN;CHARSET=Windows-1252:Wie\x9c", "Windows-1250", "Wieś in Windows-1250"},
 		"several labels":       {"FN;CHARSET=UTF-8:Wieś\nORG:Urz\xb9d", "Windows-1250", "Wieś in Windows-1250"},
 
@@ -50,5 +50,24 @@ func TestACardsOwnLabelComesAfterUTF8AndTheChoice(t *testing.T) {
 		if got := read.Data.Contacts[0].Name + " in " + cmp.Or(read.Encoding, textfile.UTF8); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestACardThatIsValidBothWaysAsksForItsEncoding(t *testing.T) {
+	path := save(t, "card.vcf", []byte("BEGIN:VCARD\nFN;CHARSET=Windows-1250:SP\xd3\xa3KA\nEND:VCARD"))
+	_, err := Import(t.Context(), path, time.UTC, nil)
+	if ambiguous, ok := errors.AsType[*textfile.AmbiguousError](err); !ok || textfile.Previews(ambiguous.Sample, "pl")[0].Text != "SPÓŁKA" {
+		t.Fatalf("got %v, want a question that proposes SPÓŁKA", err)
+	}
+
+	read, err := Import(WithEncoding(t.Context(), "Windows-1250"), path, time.UTC, nil)
+	if err != nil || read.Data.Contacts[0].Name != "SPÓŁKA" {
+		t.Errorf("after the choice: got %+v, %v, want SPÓŁKA", read.Data.Contacts, err)
+	}
+
+	marked := save(t, "marked.vcf", []byte("\ufeffBEGIN:VCARD\nFN;CHARSET=Windows-1250:Wieś\nEND:VCARD"))
+	read, err = Import(t.Context(), marked, time.UTC, nil)
+	if err != nil || read.Data.Contacts[0].Name != "Wieś" {
+		t.Errorf("with a byte-order mark: got %+v, %v, want Wieś", read.Data.Contacts, err)
 	}
 }

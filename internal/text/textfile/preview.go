@@ -30,7 +30,7 @@ func Encodings(lang string) []string {
 	return []string{windows1250, latin2, dos852, windows1252, windows1251, UTF8}
 }
 
-// AmbiguousError is the error for text that is valid neither in UTF-8 nor in an encoding that it names.
+// AmbiguousError is the error for text whose encoding a person has to choose.
 type AmbiguousError struct {
 	Sample []byte // a few of the text's words, for [Previews]
 }

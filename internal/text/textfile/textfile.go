@@ -44,6 +44,23 @@ func EncodingOf(data []byte, chosen string, labels ...string) (string, error) {
 	return name, nil
 }
 
+// HasTwoReadings reports whether data is valid both in UTF-8 and in the encoding that label names,
+// and reads differently in them. A few words can be valid UTF-8 by chance, such as "SPÓŁKA" in
+// Windows-1250, so the label of so short a text may be right.
+func HasTwoReadings(data []byte, label string) bool {
+	labelled := Decode(data, label)
+	return utf8.Valid(data) && labelled != Decode(data, UTF8) && !strings.ContainsRune(labelled, utf8.RuneError)
+}
+
+// Choice returns the encoding that a person has chosen for data, or an [*AmbiguousError] if she has
+// chosen none.
+func Choice(data []byte, chosen string) (string, error) {
+	if chosen == "" {
+		return "", &AmbiguousError{Sample: sampleOf(data)}
+	}
+	return chosen, nil
+}
+
 // Read converts text that has no label, such as a CSV file. See [EncodingOf] for the error.
 func Read(data []byte, chosen string) (string, error) {
 	name, err := EncodingOf(data, chosen)
