@@ -14,6 +14,10 @@ import (
 // AboutKeyHolders asks a member for the members that hold the keys of contact data.
 const AboutKeyHolders = "key_holders"
 
+// AboutCarriedKeys gives a member the keys of contact data that a user account of its own computer
+// has from an earlier membership. It takes a slice of vault.Key.
+const AboutCarriedKeys = "carried_keys"
+
 // errNoKeyHolder means that a question was not sent, because the member stands in a public place.
 var errNoKeyHolder = errors.New("the member holds no keys")
 

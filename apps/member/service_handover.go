@@ -14,11 +14,11 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/cluster/vault"
 	"okienko/internal/machine/accounts"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
 	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/rejoin"
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/sys/durable"
 )
@@ -208,17 +208,15 @@ func (c *installedComputer) finishMove() error {
 	}
 
 	data := machinefile.DataBeside(c.file())
-	var err error
 	if joining.Belongs(data) { // of a machine that was removed
-		var oldData string
-		oldData, err = joining.SetAside(data, time.Now())
-		if err == nil {
-			err = vault.Erase(oldData)
+		if _, err := joining.SetAside(data, time.Now()); err != nil {
+			return err
 		}
 	}
 
 	// A file that is missing was either not sent, or moved before an interruption. The data folder
 	// goes last, because its credentials are what keeps the move pending.
+	var err error
 	for _, name := range []string{filepath.Base(c.file()), accounts.OfficeFile} {
 		renameErr := durable.Rename(filepath.Join(c.arrivalDir(), name), filepath.Join(c.home, name))
 		if !errors.Is(renameErr, fs.ErrNotExist) {
@@ -233,6 +231,8 @@ func (c *installedComputer) finishMove() error {
 	if err != nil {
 		return fmt.Errorf("put the machine that has moved into %s: %w", c.home, err)
 	}
+
+	rejoin.CarryKeys(config.Machine{Data: data, Identity: string(joining.FolderIn(data))})
 	return nil
 }
 

@@ -69,6 +69,19 @@ func (v *Vault) Get(name string) (Key, bool) {
 	return Key{}, false
 }
 
+// Keys returns all keys that are intact, in no particular order.
+func (v *Vault) Keys() []Key {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	var intact []Key
+	for _, k := range v.keys {
+		if k.isValid() {
+			intact = append(intact, k.Key)
+		}
+	}
+	return intact
+}
+
 // Marked returns the keys whose Marks contain mark. That finds the values with a given mail address
 // or number without decrypting any.
 func (v *Vault) Marked(mark string) []Key {

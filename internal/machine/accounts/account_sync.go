@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/cluster/vault"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
 	"okienko/internal/machine/machinefile"
@@ -100,14 +99,11 @@ func (o SharedMachine) continues(own joining.Credentials) bool {
 }
 
 // startNewMachine makes the shared machine replace whatever machine an account had before. The data
-// of an earlier office is quarantined.
+// of an earlier office is quarantined. Its keys to contacts wait there for rejoin.CarryKeys, which
+// every window calls.
 func (o SharedMachine) startNewMachine(m config.Machine) error {
 	if joining.Belongs(m.Data) {
-		oldData, err := joining.SetAside(m.Data, time.Now())
-		if err == nil {
-			err = vault.Erase(oldData) // nothing would erase residents' contact data there
-		}
-		if err != nil {
+		if _, err := joining.SetAside(m.Data, time.Now()); err != nil {
 			return err
 		}
 	}

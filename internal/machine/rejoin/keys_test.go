@@ -92,18 +92,21 @@ func (c *computer) wantKeys(inUse, aside int) {
 	}
 }
 
+// nextIdentities lists what a computer may become, and how many of its keys it should keep.
+var nextIdentities = map[string]struct {
+	role               string
+	keeps, otherOffice bool
+	want               int
+}{
+	"a desk that stores the data": {role: "desk", keeps: true, want: 3},
+	"Management":                  {role: "admin", keeps: true, want: 3},
+	"a desk that stores no data":  {role: "desk"},
+	"a kiosk":                     {role: "kiosk", keeps: true},
+	"another office":              {role: "admin", keeps: true, otherOffice: true},
+}
+
 func TestOnlyATrustedMemberOfTheSameOfficeKeepsTheKeys(t *testing.T) {
-	for name, next := range map[string]struct {
-		role               string
-		keeps, otherOffice bool
-		want               int
-	}{
-		"a desk that stores the data": {role: "desk", keeps: true, want: 3},
-		"Management":                  {role: "admin", keeps: true, want: 3},
-		"a desk that stores no data":  {role: "desk"},
-		"a kiosk":                     {role: "kiosk", keeps: true},
-		"another office":              {role: "admin", keeps: true, otherOffice: true},
-	} {
+	for name, next := range nextIdentities {
 		t.Run(name, func(t *testing.T) {
 			c := newComputer(t)
 			if next.otherOffice {
@@ -135,14 +138,23 @@ func TestDamagedCredentialsCostNoKeys(t *testing.T) {
 	c.wantKeys(3, 0)
 }
 
-// The service's member never looks into an account's folder, so nothing would erase keys there.
-func TestAnAccountThatBorrowsItsIdentityKeepsNoKeys(t *testing.T) {
-	c := newComputer(t)
-	c.setAside()
-	c.noError(identity.MarkBorrowed(c.Data, ""))
-	c.admit(joining.FolderIn(c.Data), c.office, "desk", true)
-	CarryKeys(c.Machine)
-	c.wantKeys(0, 0)
+// No member of the service runs here, so the keys that it should get have to wait.
+func TestAnAccountKeepsKeysOnlyForATrustedMemberOfTheSameOffice(t *testing.T) {
+	for name, next := range nextIdentities {
+		t.Run(name, func(t *testing.T) {
+			c := newComputer(t)
+			c.setAside()
+			if next.otherOffice {
+				c.office = c.newOffice()
+			}
+			c.noError(identity.MarkBorrowed(c.Data, ""))
+			c.admit(joining.FolderIn(c.Data), c.office, next.role, next.keeps)
+			if done := CarryKeys(c.Machine); done != (next.want == 0) {
+				t.Errorf("got done %t, although %d keys should wait", done, next.want)
+			}
+			c.wantKeys(0, next.want)
+		})
+	}
 }
 
 func TestKeysThatCannotBeMovedDoNotBlockARestore(t *testing.T) {

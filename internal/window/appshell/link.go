@@ -115,6 +115,7 @@ func (s *Shell) Connect(window string, onUpdate func(feed.Update), onContact fun
 	l.workers.Go(func() { returning.run(ctx, s, l.client) })
 	l.workers.Go(func() { s.Identity.RecordWork(ctx, l.inContact, s.Log) })
 	l.workers.Go(func() { s.syncWithService(ctx, l) })
+	l.workers.Go(func() { s.carryKeys(ctx) })
 
 	if s.Machine.Member {
 		launcher := &supervisor.Launcher{

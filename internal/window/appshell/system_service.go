@@ -8,6 +8,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/machine/accounts"
 	"okienko/internal/machine/identity"
+	"okienko/internal/machine/rejoin"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/sleep"
 )
@@ -68,6 +69,20 @@ func (s *Shell) syncWithService(ctx context.Context, l *Link) {
 		case !shared.SameKeys(sharedAtStart):
 			l.Restart()
 		}
+	}
+}
+
+// carryKeysInterval is the time between two attempts of carryKeys.
+const carryKeysInterval = 5 * time.Second
+
+// carryKeys gives the service's member the keys to contacts from a time when this account ran a
+// member itself. It tries until that member answers, or ctx is done.
+func (s *Shell) carryKeys(ctx context.Context) {
+	if _, borrowed := identity.Borrowed(s.Machine.Data); !borrowed {
+		return
+	}
+	for ctx.Err() == nil && !rejoin.CarryKeys(s.Machine) {
+		sleep.For(ctx, carryKeysInterval)
 	}
 }
 

@@ -96,6 +96,7 @@ func (c *KeyManager) Service() service.Service {
 			cluster.AboutFindPhone:   {Roles: staffRoles, Answer: c.findPhone},
 			cluster.AboutOwnContact:  {Roles: bookingRoles, Answer: c.isOwnContact},
 			cluster.AboutKeyHolders:  {Roles: bookingRoles, Answer: c.answerKeyHolders},
+			cluster.AboutCarriedKeys: {Roles: service.Holders, Answer: c.answerCarriedKeys},
 			aboutNewKey:              {Roles: service.Holders, Answer: c.answerNewKey, MembersOnly: true},
 			aboutKeys:                {Roles: service.Holders, Answer: c.answerKeys, MembersOnly: true},
 

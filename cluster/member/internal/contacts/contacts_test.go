@@ -190,6 +190,20 @@ func TestAContactIsReportedLostOnceAndOnlyAfterAllHaveAnswered(t *testing.T) {
 	})
 }
 
+func TestCarriedKeysAreTakenOnlyFromTheMembersOwnComputer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := start(t, withBooking(t, ""), "m1")
+		for machine, want := range map[machines.ID]error{"m1": nil, "m2": service.ErrNotAllowed} {
+			key := vault.NewKey("a booking", time.Now())
+			from := service.Asker{Machine: machine, Role: machines.Admin, Window: true}
+			err := h.Answer(t.Context(), from, cluster.AboutCarriedKeys, []vault.Key{key}, nil)
+			if lacks := h.keys.Lacks(key.Name()); !errors.Is(err, want) || lacks != (want != nil) {
+				t.Errorf("from %s: got %v and a missing key %t, want %v", machine, err, lacks, want)
+			}
+		}
+	})
+}
+
 func TestKeysAreGivenUpOnlyToAMemberThatTakesThem(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := withBooking(t, "")

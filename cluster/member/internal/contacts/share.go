@@ -145,6 +145,25 @@ func (c *KeyManager) answerNewKey(_ context.Context, from service.Asker, args js
 	return nil, c.storeKey(k)
 }
 
+// answerCarriedKeys answers cluster.AboutCarriedKeys. It takes keys only from this member's own
+// computer, which has them already. So even a member in a public place stores them, to hand them over.
+func (c *KeyManager) answerCarriedKeys(_ context.Context, from service.Asker, args json.RawMessage) (any, error) {
+	var keys []vault.Key
+	switch {
+	case string(from.Machine) != c.host.ID():
+		return nil, service.ErrNotAllowed
+	case json.Unmarshal(args, &keys) != nil || len(keys) > maxKeysPerQuestion:
+		return nil, service.ErrWrongRequest
+	}
+
+	for _, k := range keys {
+		if err := c.storeKey(k); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
 // answerKeys answers aboutKeys.
 func (c *KeyManager) answerKeys(_ context.Context, from service.Asker, args json.RawMessage) (any, error) {
 	var names []string
