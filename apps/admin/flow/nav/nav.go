@@ -23,6 +23,7 @@ type State[P ~string, J any] struct {
 	stack     []P    // the pages above home; the last one is shown
 	notice    page.StatusLine
 	noticeAt  queue.Moment
+	topic     Topic // of the notice
 	now       queue.Moment
 	isOffline bool
 	sent      int // how many commands were sent; it numbers their tags
@@ -88,10 +89,39 @@ func (s *State[P, J]) Warn(t phrase.Text) {
 }
 
 // SetNotice acts like [State.Inform] or [State.Warn], depending on the line's severity.
-func (s *State[P, J]) SetNotice(l page.StatusLine) { s.notice, s.noticeAt = l, s.now }
+func (s *State[P, J]) SetNotice(l page.StatusLine) { s.SetNoticeAbout("", l) }
+
+// Topic says what a notice is about, so that a section can recognise the notice later. For example,
+// a button that must be pressed twice acts only while its own question is shown. Most notices have
+// no topic.
+type Topic string
+
+// NoContact is the topic of a notice that the office is out of reach. Such a notice disappears once
+// contact is back.
+const NoContact Topic = "no_contact"
+
+// SetNoticeAbout is like [State.SetNotice], and gives the notice a topic.
+func (s *State[P, J]) SetNoticeAbout(topic Topic, l page.StatusLine) {
+	s.notice = l
+	s.noticeAt = s.now
+	s.topic = topic
+}
+
+// HasNoticeAbout reports whether a notice with this topic is shown.
+func (s State[P, J]) HasNoticeAbout(topic Topic) bool { return s.topic == topic }
+
+// ClearNoticeAbout removes the notice if it has this topic.
+func (s *State[P, J]) ClearNoticeAbout(topic Topic) {
+	if s.HasNoticeAbout(topic) {
+		s.ClearNotice()
+	}
+}
 
 // ClearNotice removes the notice.
-func (s *State[P, J]) ClearNotice() { s.notice = page.StatusLine{} }
+func (s *State[P, J]) ClearNotice() {
+	s.notice = page.StatusLine{}
+	s.topic = ""
+}
 
 // StatusLine returns the notice, or else the progress of the pending job. It is empty if there is
 // neither.

@@ -109,3 +109,23 @@ func TestNothingIsSentWithoutContact(t *testing.T) {
 	s.Update(feed.Contact{Current: true})
 	says(t, s, "")
 }
+
+func TestATopicLastsAsLongAsItsNotice(t *testing.T) {
+	const question Topic = "question"
+	for name, c := range map[string]struct {
+		next func(*State[string, int])
+		want bool
+	}{
+		"contact is back":      {func(s *State[string, int]) { s.Update(feed.Contact{Current: true}) }, true},
+		"another notice":       {func(s *State[string, int]) { s.Inform(phrase.Literal("Done")) }, false},
+		"another page":         {func(s *State[string, int]) { s.Open("inner") }, false},
+		"its topic is cleared": {func(s *State[string, int]) { s.ClearNoticeAbout(question) }, false},
+	} {
+		s := New[string, int]("test", "home")
+		s.SetNoticeAbout(question, page.Warn("place.line_sure"))
+		c.next(&s)
+		if got := s.HasNoticeAbout(question); got != c.want {
+			t.Errorf("%s: got the question %v, want %v", name, got, c.want)
+		}
+	}
+}

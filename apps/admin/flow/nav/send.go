@@ -61,7 +61,7 @@ func (s State[P, J]) Job() (J, bool) { return s.pending.job, s.Busy() }
 func (s *State[P, J]) Send(job J, commands ...office.Command) []Intent {
 	switch {
 	case s.isOffline:
-		s.Warn(phrase.T("sending.offline"))
+		s.SetNoticeAbout(NoContact, page.Warn("sending.offline"))
 	case s.Busy():
 		s.Warn(phrase.T("sending.busy"))
 	case len(commands) > 0:
@@ -100,8 +100,8 @@ func (s *State[P, J]) Update(msg any) (*Outcome[J], []Intent) {
 		s.onTick(msg.Now)
 	case feed.Contact:
 		s.isOffline = !msg.Current
-		if msg.Current && s.notice.Text.Key == "sending.offline" {
-			s.ClearNotice()
+		if msg.Current {
+			s.ClearNoticeAbout(NoContact)
 		}
 	case feed.Answered:
 		if msg.Tag != "" && msg.Tag == s.pending.tag {
