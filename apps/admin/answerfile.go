@@ -48,7 +48,7 @@ func (m *manager) saveAnswerFile(ctx context.Context, s computers.SaveAnswerFile
 	wanted.Places = s.MaxMachines
 	a, err := m.newAnswerFile(ctx, wanted)
 	if err != nil {
-		m.loop.Send(computers.FileSaved{Reason: failureKey(err, "admin.line_no_code")})
+		m.loop.Send(computers.FileSaved{Reason: failureKey(err, computers.NoAnswer)})
 		return
 	}
 	saved := m.saveDocument(s.FileName(), func(w io.Writer) error {

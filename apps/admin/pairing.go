@@ -76,7 +76,7 @@ func wantedBy(i computers.Invite) cluster.Wanted {
 // fail reports why no code was created, unless ctx was cancelled.
 func (p *pairer) fail(ctx context.Context, err error) {
 	if ctx.Err() == nil {
-		p.send(computers.InviteFailed{Reason: failureKey(err, "admin.line_no_code")})
+		p.send(computers.InviteFailed{Reason: failureKey(err, computers.NoAnswer)})
 	}
 }
 

@@ -225,7 +225,7 @@ func TestTheCheckOfAComputerThatDoesNotAnswerSaysOnlyWhy(t *testing.T) {
 			if len(lines) != 1 || !strings.Contains(i18n.Localize("en", lines[0].text), cause) || checkSummary(lines).Severity != page.Warning {
 				t.Errorf("%s: got %v under %v, want a warning and one line with %q", one.Name, lines, checkSummary(lines).Text, cause)
 			}
-			if alarm := i18n.Localize("en", w.m.faultText(one)); cause == "firewall" && !strings.Contains(alarm, cause) {
+			if alarm := i18n.Localize("en", w.m.faultText(one, w.m.faultOf(one))); cause == "firewall" && !strings.Contains(alarm, cause) {
 				t.Errorf("%s: got the alarm %q, want the same cause as in its check", one.Name, alarm)
 			}
 		}

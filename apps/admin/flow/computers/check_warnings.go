@@ -6,52 +6,69 @@ import (
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/builder"
 	"okienko/office/machines"
 )
 
-// acceptable maps the catalogue keys of the faults that an office may choose to accept to the kind
-// of notice that records the choice.
-var acceptable = map[string]machines.NoticeKind{
-	"check.start.no_service":  machines.NoAutostart,
-	"check.start.no_watchdog": machines.NoAutostart,
-	"check.sleep.may":         machines.MaySleep,
-	"check.printer.none":      machines.NoPrinter,
-	"check.voice.missing":     machines.VoiceMissing,
+// Nobody opens a computer's check (see check.go) without a reason, so its faults also appear among
+// the window's warnings. Computers with the same fault share one warning.
+
+// sharedFault is a faulty line of the check, and the machines that have it.
+type sharedFault struct {
+	cause    string    // identifies the fault's warning
+	line     checkLine // of the first machine
+	machines []machines.Machine
 }
 
-// checkWarnings returns a warning for each faulty line of each machine's check, unless another
-// warning covers it. Machines with the same fault share a warning, whose text is rewritten as each
-// name is added.
-func (f fleet) checkWarnings() (all []section.Warning) {
-	names := map[string][]string{}
+// checkWarnings returns a warning for each fault that the checks find, unless another warning
+// covers it.
+func (f fleet) checkWarnings() []section.Warning {
+	return builder.Map(f.sharedFaults(), f.sharedFaultWarning)
+}
+
+// sharedFaults checks every machine, and groups the machines by their faults.
+func (f fleet) sharedFaults() (all []sharedFault) {
 	for _, machine := range f.list {
 		for _, line := range f.check(machine) {
 			if line.verdict != faulty || f.hasOwnWarning(machine, line) {
 				continue
 			}
 
-			cause := line.text.Key
-			if line.topic == "voice" { // each may lack other languages
-				cause += "/" + string(machine.ID)
-			}
-			if names[cause] == nil {
-				warning := section.NewWarning(cause, section.Risk, phrase.Text{}, remedy("attention.do_check", checkItem(machine.ID)))
-				warning.Detail = line.text
-				warning.IsLongTerm = true
-				all = append(all, warning)
-			}
-
-			names[cause] = append(names[cause], machine.Title())
-			at := slices.IndexFunc(all, func(warning section.Warning) bool { return warning.Cause == cause })
-			warning := &all[at]
-			topic := i18n.Localize(f.env.Lang, phrase.T("check.topic."+line.topic))
-			warning.Text = phrase.T("attention.check_failed", "Names", joinFewNames(names[cause]), "Topic", topic)
-			if kind, isAcceptable := acceptable[line.text.Key]; isAcceptable {
-				warning.Risks = append(warning.Risks, machines.Notice{Kind: kind, Machine: machine.ID})
+			cause := causeOf(line, machine)
+			if i := slices.IndexFunc(all, func(known sharedFault) bool { return known.cause == cause }); i >= 0 {
+				all[i].machines = append(all[i].machines, machine)
+			} else {
+				all = append(all, sharedFault{cause, line, []machines.Machine{machine}})
 			}
 		}
 	}
 	return all
+}
+
+// causeOf returns the cause of the warning about a faulty line. Lines with the same wording share a
+// cause, except for missing voices, since each machine may lack other languages.
+func causeOf(line checkLine, machine machines.Machine) string {
+	if line.topic == "voice" {
+		return line.text.Key + "/" + string(machine.ID)
+	}
+	return line.text.Key
+}
+
+// sharedFaultWarning returns the warning about a fault. It leads to the first machine's check.
+func (f fleet) sharedFaultWarning(shared sharedFault) section.Warning {
+	names := joinFewNames(builder.Map(shared.machines, machines.Machine.Title))
+	topic := i18n.Localize(f.env.Lang, phrase.T("check.topic."+shared.line.topic))
+	text := phrase.T("attention.check_failed", "Names", names, "Topic", topic)
+
+	warning := section.NewWarning(shared.cause, section.Risk, text, remedy("attention.do_check", checkItem(shared.machines[0].ID)))
+	warning.Detail = shared.line.text
+	warning.IsLongTerm = true
+	if shared.line.risk != "" {
+		for _, machine := range shared.machines {
+			warning.Risks = append(warning.Risks, machines.Notice{Kind: shared.line.risk, Machine: machine.ID})
+		}
+	}
+	return warning
 }
 
 // hasOwnWarning reports whether another warning covers a faulty line or its cause.

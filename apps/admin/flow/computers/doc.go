@@ -23,6 +23,7 @@
 //   - add_*.go add a computer. replace.go, rejoin.go and remove*.go replace or remove one.
 //   - check*.go check a computer's set-up, and remotecommands.go sends commands to its programs.
 //   - contacts_*.go make sure that two computers can store residents' contacts.
+//   - voters.go predicts which computers will vote. secrets*.go change the office's secrets.
 //   - recoverykey*.go, rescue*.go and startover.go deal with the recovery key and the loss of
 //     computers.
 //   - upgrade*.go guide an upgrade and its trial. about.go, supportfile.go and technician.go help

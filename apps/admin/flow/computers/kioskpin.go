@@ -37,7 +37,7 @@ func (m *Model) orderKioskPIN(machine machines.Machine) {
 	kiosk, ok := m.kioskReport(machine)
 	switch {
 	case !ok || m.pin.isAwaited: // two answers could cross
-	case kiosk.StaffPIN == remote.HasPIN && !m.isAsking("admin.line_kiosk_pin_sure"):
+	case kiosk.StaffPIN == remote.HasPIN && !m.isAskingAbout(remote.NewStaffPIN):
 		m.askToConfirm("admin.line_kiosk_pin_sure", remote.NewStaffPIN)
 	default:
 		m.pin = kioskPIN{machine: machine.ID, isAwaited: true}

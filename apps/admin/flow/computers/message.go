@@ -84,6 +84,9 @@ type Invited struct {
 // InviteFailed reports that Invite failed. Reason is a catalogue key.
 type InviteFailed struct{ Reason string }
 
+// NoAnswer is the Reason of an InviteFailed or a FileSaved if the office has not answered.
+const NoAnswer = "admin.line_no_code"
+
 // JoinRequested reports that a machine awaits confirmation, and the digits on its screen.
 type JoinRequested struct {
 	Machine machines.ID

@@ -109,9 +109,6 @@ func (m *Model) onEvent(msg any) {
 		m.expireCode()
 	case feed.Contact:
 		m.onContact(msg)
-		if msg.Current && m.nav.StatusLine().Text.Key == "admin.line_no_code" { // with contact back, that warning is out of date
-			m.nav.ClearNotice()
-		}
 	case section.Open:
 		m.open(msg.Item)
 	case Health:
@@ -124,7 +121,7 @@ func (m *Model) onEvent(msg any) {
 		m.onInvited(msg)
 	case InviteFailed:
 		m.invite.isRequested = false
-		m.warn(msg.Reason)
+		m.warnOfFailure(msg.Reason)
 	case JoinRequested:
 		m.onJoinRequested(msg)
 	case JoinAbandoned:
@@ -196,6 +193,15 @@ func (m *Model) show(to pageID) {
 }
 
 func (m *Model) warn(key string, pairs ...string) { m.nav.Warn(phrase.T(key, pairs...)) }
+
+// warnOfFailure shows why an invitation or a file could not be made.
+func (m *Model) warnOfFailure(reason string) {
+	if reason == NoAnswer {
+		m.nav.SetNoticeAbout(nav.NoContact, page.Warn(reason))
+	} else {
+		m.warn(reason)
+	}
+}
 
 // reject shows an error under the page's field.
 func (m *Model) reject(key string, pairs ...string) {

@@ -118,17 +118,28 @@ func (m *Model) open(item string) {
 		m.request(SwitchOff{})
 	case item == supportID:
 		m.requestAndWait(m.supportRequest())
-	case item == string(about):
-		m.show(about)
+	default:
+		m.openMenuPage(pageID(item))
+	}
+}
+
+// openMenuPage opens a page of the menu, if the user is offered it, and fills in its form.
+func (m *Model) openMenuPage(to pageID) {
+	if !m.isInMenu(string(to)) {
+		if to == checkingKey || to == replacingKey { // Backups links to these even if the menu lacks them
+			m.nav.Warn(m.whyNoKeyPage())
+		}
+		return
+	}
+
+	m.show(to)
+	switch to {
+	case about:
 		m.typed = m.office.support
-	case item == string(mailingOutages) && m.isInMenu(item):
-		m.show(mailingOutages)
+	case mailingOutages:
 		m.typed = m.office.technician
-	case m.isInMenu(item):
-		m.pickNight(m.office.night.Machine) // matters only if the page is choosingNight
-		m.show(pageID(item))
-	case item == string(checkingKey) || item == string(replacingKey): // Backups links to these even if the menu lacks them
-		m.nav.Warn(m.whyNoKeyPage())
+	case choosingNight:
+		m.pickNight(m.office.night.Machine)
 	}
 }
 

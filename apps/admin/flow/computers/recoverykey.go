@@ -11,8 +11,8 @@ import (
 )
 
 // The recovery key decrypts backups and authorises a rescue. The office stores only its public half,
-// and the manager keeps the key on paper. The pages here check the paper copy, or replace the key
-// when the paper is lost.
+// and the manager keeps the key on paper. The pages here check that paper copy.
+// recoverykey_new.go replaces the key when the paper is lost.
 
 // MakeKey asks for a new recovery key. It takes effect only once its paper copy is confirmed.
 type MakeKey struct{}
@@ -100,53 +100,30 @@ func (pb *pageBuilder) askForKey(back screen.Item, label, glyph string, submit f
 	pb.buttons(back, pb.nextButton(label, glyph, next))
 }
 
-// replaceKeyPage explains the effect of a new key, or of the first key, and offers to make it.
-func (pb *pageBuilder) replaceKeyPage() {
-	pb.page.Title = phrase.T("admin.way_new_key")
-	pb.buttons(pb.backButton(pb.leave))
-
-	switch {
-	case pb.office.recovery != "":
-		pb.Heading(phrase.T("admin.new_key_lead"))
-		pb.Body(phrase.T("admin.new_key_effect"))
-		pb.Note(page.Warning, phrase.T("admin.new_key_backups"))
-	case pb.office.hasKeyInLog:
-		pb.Heading(phrase.T("admin.first_key_lead"))
-		pb.Body(phrase.T("admin.first_key_effect"))
-	default:
-		pb.Heading(phrase.T("admin.first_key_lead"))
-		pb.Note(page.Warning, phrase.T("admin.first_key_file"))
+// onKey passes a key that was made or read to the page that has asked for it.
+func (m *Model) onKey(result KeyResult) {
+	if m.env.NavItem != section.Computers { // the result is for the sign-in page, which reads keys too
 		return
 	}
 
-	pb.buttons(pb.nextButton("admin.do_new_key", "key", func() {
-		if pb.key.isNew() { // it was shown already, and may be on paper
-			pb.show(copyingKey)
-			return
-		}
-		pb.request(MakeKey{})
-	}))
-}
-
-// onKey shows a new key, or compares a typed one with the office's.
-func (m *Model) onKey(result KeyResult) {
 	switch current := m.nav.Current(); {
-	case m.env.NavItem != section.Computers: // this result is for the sign-in page, which reads keys too
-	case result.Reason != "" && current == checkingKey:
-		m.reject(result.Reason)
+	case current == checkingKey:
+		m.onKeyTyped(result)
 	case result.Reason != "":
 		m.warn(result.Reason)
 	case current == replacingKey:
-		m.show(copyingKey)
-		// Random selects the groups of the key that must be typed back. A flow has no randomness, so the time serves.
-		m.key = keyDraft{
-			recipient:   result.Recipient,
-			paper:       keycopy.Model{Key: result.Printed, Random: int(m.now)},
-			replacesOld: m.office.recovery != "",
-		}
-	case current == checkingKey && result.Recipient != m.office.recovery:
+		m.onKeyMade(result)
+	}
+}
+
+// onKeyTyped confirms a key that was typed from paper, if it is the office's key.
+func (m *Model) onKeyTyped(result KeyResult) {
+	switch {
+	case result.Reason != "":
+		m.reject(result.Reason)
+	case result.Recipient != m.office.recovery:
 		m.reject("admin.line_other_key")
-	case current == checkingKey:
+	default:
 		m.key = keyDraft{recipient: result.Recipient}
 		m.confirmKey()
 	}
@@ -154,52 +131,6 @@ func (m *Model) onKey(result KeyResult) {
 
 func (m *Model) confirmKey() {
 	m.sendWithNotice(keyConfirmed, phrase.Text{}, machines.ConfirmRecoveryKey{Recovery: m.key.recipient})
-}
-
-// copyKeyPage shows the new key, so that the manager can copy or print it.
-func (pb *pageBuilder) copyKeyPage() {
-	pb.page.Title = phrase.T("admin.way_new_key")
-	pb.addSheetBlocks(pb.key.paper.DisplayBlocks(pb.env.Lang))
-	pb.buttons(pb.backTo(replacingKey), pb.nextButton("welcome.do_written", "check", func() { pb.show(retypingKey) }))
-}
-
-// addSheetBlocks adds blocks of package keycopy, and passes the input of their controls to it.
-func (pb *pageBuilder) addSheetBlocks(blocks []page.Block) {
-	pb.AddAll(blocks...)
-	for _, b := range blocks {
-		for _, button := range b.Items {
-			pb.On(button.ID, pb.updateSheet)
-		}
-	}
-}
-
-// updateSheet passes a message to the controls that print or save a new key.
-func (m *Model) updateSheet(msg any) {
-	if !m.key.isNew() {
-		return
-	}
-	var intents []Intent
-	m.key.paper, intents = m.key.paper.Update(msg, m.officeName(), m.env.Lang)
-	m.request(intents...)
-}
-
-// retypeKeyPage asks for parts of the new key, to prove that it is on paper.
-func (pb *pageBuilder) retypeKeyPage() {
-	pb.page.Title = phrase.T("admin.way_new_key")
-	for _, b := range pb.key.paper.VerifyBlocks() {
-		pb.Add(b)
-		if b.Kind == page.Field {
-			pb.On(b.ID, func(t page.Typed) { pb.key.paper = pb.key.paper.WithTyped(t) })
-		}
-	}
-
-	pb.buttons(pb.backTo(copyingKey), pb.nextButton("welcome.do_check", "check", func() {
-		if !pb.key.paper.IsVerified() {
-			pb.warn("welcome.line_other_group")
-			return
-		}
-		pb.confirmKey()
-	}))
 }
 
 func (pb *pageBuilder) keyConfirmedPage() {

@@ -44,7 +44,7 @@ func TestOnlyTheLastDisplayOfTheQueueIsMissed(t *testing.T) {
 
 		all[0].Revoked = noon
 		w.tell(update)
-		if got := len(w.m.lastRemovedTexts()) > 0; got != c.want {
+		if got := len(w.m.lastRemovedNotice()) > 0; got != c.want {
 			t.Errorf("%s: got a notice after the removal: %v, want %v", name, got, c.want)
 		}
 	}

@@ -1,11 +1,8 @@
 package computers
 
 import (
-	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/section"
-	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/booking"
@@ -16,9 +13,9 @@ import (
 
 // An office is restored by continuing from a backup, and rescued by continuing from one surviving
 // computer's data. In both cases its other computers may have newer data, which they move to a
-// separate folder. This file reports that "replaced" data, and recovers the appointments and
-// calendar entries in it that do not return by themselves. The code also says "return" for
-// recovering.
+// separate folder. This file recovers the appointments and calendar entries in that "replaced"
+// data, when the manager follows the warning of warnings_lostdata.go. The code also says "return"
+// for recovering.
 
 // ReplacedData describes data that a computer had beyond the backup from which the office was restored.
 type ReplacedData struct {
@@ -49,6 +46,11 @@ type LostCalendarRead struct {
 // restoreNoticePeriod is how long the manager is told of replaced data.
 const restoreNoticePeriod = 7 * 24 * time.Hour
 
+// isRecent reports whether data was replaced, and within restoreNoticePeriod.
+func (f fleet) isRecent(data ReplacedData) bool {
+	return data.At != 0 && f.now.Since(data.At) < restoreNoticePeriod
+}
+
 // The items that start a recovery.
 const (
 	returnBookingsID = "return_bookings"
@@ -58,76 +60,6 @@ const (
 // officeEntry is only used to check a right, and is never sent. Whoever may save an entry for the
 // whole office may recover the calendar.
 var officeEntry = queue.SaveEntry{Entry: plan.CalendarEntry{Who: plan.Subjects{Office: true}}}
-
-// replacedDataWarning says which computers have lost data to a restore, and where the newest of
-// that data is. It takes one of three forms:
-//
-//   - While appointments can be recovered, it is a risk that cannot be acknowledged.
-//   - Otherwise, while calendar entries can be recovered, it is a risk that only people who may
-//     edit the calendar can acknowledge.
-//   - Otherwise it is a plain notice.
-//
-// Appointments are recovered before the calendar, since staff may have moved them away from a
-// closure that is among the entries.
-func (f fleet) replacedDataWarning() []section.Warning {
-	var names []string
-	var newest ReplacedData
-	var holder machines.Machine
-	for _, machine := range f.list {
-		status, _ := f.memberStatus(machine.ID)
-		if status.Replaced.At == 0 || f.now.Since(status.Replaced.At) >= restoreNoticePeriod {
-			continue
-		}
-		names = append(names, machine.Title())
-		if status.Replaced.Until > newest.Until {
-			newest = status.Replaced
-			holder = machine
-		}
-	}
-	if names == nil {
-		return nil
-	}
-
-	text := phrase.T("restore.replaced_span", "From", f.dateTime(newest.Backup), "Until", f.dateTime(newest.Until))
-	details := []phrase.Text{phrase.T("restore.replaced", "Names", strings.Join(names, ", "))}
-	if newest.Folder != "" {
-		details = append(details, phrase.T("restore.replaced_where", "Name", holder.Title(), "Folder", newest.Folder))
-	}
-	if newest.Rescued { // after a rescue the data need not be newer than the office's, so no span is named
-		text = phrase.T("restore.replaced_until", "Name", holder.Title(), "Until", f.dateTime(newest.Until))
-		details = details[1:] // only where the data lies
-	}
-	warning := section.NewNotice(machines.Notice{Kind: machines.DataReplaced, At: newest.Until}, text, showRemedy(holder))
-
-	// While something can be recovered, a risk with a button for the recovery replaces the plain
-	// notice.
-	if _, count := f.lostBookings(); count > 0 {
-		r := remedy("admin.way_upgrade", string(upgrading))
-		how := "restore.bookings_upgrade"
-		if f.canReturnBookings() {
-			r = remedy("restore.do_return", returnBookingsID)
-			how = "restore.bookings_week"
-			r.NeedsRightTo = booking.ReturnBookings{}
-		}
-		warning = section.NewWarning(warning.Cause, section.Risk, text, r)
-		details = append([]phrase.Text{phrase.Plural("restore.bookings", count), phrase.T(how)}, details...)
-	} else if _, count := f.lostEntries(); count > 0 {
-		r := remedy("restore.do_return_calendar", returnCalendarID)
-		r.NeedsRightTo = officeEntry
-		warning = section.NewWarning(warning.Cause, section.Risk, text, r)
-		if f.env.Forbids(r.NeedsRightTo) == nil {
-			// Acknowledging this notice declines the entries. A notice is identified by its kind
-			// and time, and the plain notice above may be acknowledged already. Adding one
-			// millisecond makes this a separate notice. The members look for it too, and then
-			// let the office review the returned appointments.
-			warning.Notice = machines.Notice{Kind: machines.DataReplaced, At: newest.Until + 1}
-		}
-		details = append([]phrase.Text{phrase.Plural("restore.entries", count), phrase.T("restore.entries_now")}, details...)
-	}
-
-	warning.Detail = phrase.Literal(i18n.LocalizeAll(f.env.Lang, details))
-	return []section.Warning{warning}
-}
 
 // lostBookings returns the computer with the newest data that contains appointments to recover, and
 // the number of those appointments.
@@ -219,7 +151,7 @@ func (m *Model) onCalendarRead(r LostCalendarRead) {
 // keys to residents' contacts.
 func (f fleet) isOnlyPublicDataReplaced() (only bool) {
 	for _, machine := range f.list {
-		if c, _ := f.memberStatus(machine.ID); c.Replaced.At != 0 && f.now.Since(c.Replaced.At) < restoreNoticePeriod {
+		if c, _ := f.memberStatus(machine.ID); f.isRecent(c.Replaced) {
 			if machine.Trusted() {
 				return false
 			}

@@ -41,7 +41,7 @@ func (pb *pageBuilder) startOverPage() {
 	}
 
 	label := "startover.way"
-	if failure := pb.lastBackup.failure; failure.Key != "" {
+	if failure := pb.lastBackup.failure; !failure.Empty() {
 		pb.Note(page.Alarm, phrase.T("startover.backup_failed")).ID = "backup_failed"
 		pb.Body(failure)
 		label = "startover.anyway"
@@ -59,25 +59,35 @@ func (m *Model) makeLastBackup(id machines.ID) {
 	}
 }
 
-// onLastBackup starts over, unless the backup has failed for the first time or the manager has left
-// the page.
-func (m *Model) onLastBackup(r backups.Made) {
+// onLastBackup starts over once the last backup is made. The first failure is only shown, and the
+// manager may then confirm again. Nothing happens if she has left the page.
+func (m *Model) onLastBackup(result backups.Made) {
 	if !m.lastBackup.isRunning {
 		return
 	}
 
-	isWarned := m.lastBackup.failure.Key != ""
+	hasFailedBefore := !m.lastBackup.failure.Empty()
 	m.lastBackup = lastBackup{}
 	m.typed = "" // a second press of Enter must not skip a failure
 	m.nav.ClearNotice()
-
-	switch {
-	case m.nav.Current() != startingOver || m.env.NavItem != section.Computers:
-	case r.Reason != "" && !isWarned:
-		m.lastBackup.failure = phrase.T(r.Reason)
-	case r.Problem != "" && !isWarned:
-		m.lastBackup.failure = phrase.T("startover.backup_problem", "Problem", r.Problem)
-	default:
-		m.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: r.Machine})
+	if m.nav.Current() != startingOver || m.env.NavItem != section.Computers {
+		return
 	}
+
+	if failure := backupFailure(result); !failure.Empty() && !hasFailedBefore {
+		m.lastBackup.failure = failure
+		return
+	}
+	m.sendWithNotice(overview, phrase.T("startover.done"), machines.StartOver{Machine: result.Machine})
+}
+
+// backupFailure says why a backup was not made. The text is empty if it was.
+func backupFailure(result backups.Made) phrase.Text {
+	switch {
+	case result.Reason != "":
+		return phrase.T(result.Reason)
+	case result.Problem != "":
+		return phrase.T("startover.backup_problem", "Problem", result.Problem)
+	}
+	return phrase.Text{}
 }

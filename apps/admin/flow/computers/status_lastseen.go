@@ -6,35 +6,13 @@ import (
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
-// A computer is heard in two ways. Its programs send reports. If its Keeps field is set, it also
-// runs a member (the process that stores a copy of the office's data), which answers the leader of
-// the members. This file combines both to tell whether a computer is on, and when it last was.
-
-// isAbsent reports whether a machine is known to be missing: its member does not answer or, if it
-// has no member, none of its programs reports while other programs do.
-func (f fleet) isAbsent(machine machines.Machine) bool {
-	c, known := f.memberStatus(machine.ID)
-	if machine.Keeps {
-		return known && !c.Reachable
-	}
-
-	allReport := f.office.level >= feature.ProgramReports // older programs send no reports
-	reportsArrive := f.contact.Current && len(f.programs.running) > 0
-	return allReport && reportsArrive && f.programs.running[machine.ID] == nil
-}
-
-// isOnline reports whether a machine's member or one of its programs is known to run. A machine
-// about which nothing is known is neither online nor absent.
-func (f fleet) isOnline(machine machines.Machine) bool {
-	c, _ := f.memberStatus(machine.ID)
-	isReporting := f.programs.running[machine.ID] != nil && !f.isAbsent(machine)
-	return f.contact.Current && (c.Reachable || isReporting)
-}
+// This file tells when a computer was last on. There are two sources: the reports of its programs,
+// and the answers that its member (the process that stores a copy of the office's data) gives to
+// the leader of the members.
 
 // lastSeen returns when a machine was last heard, or zero if nobody knows. If isExact is false, the
 // machine was last heard at some unknown time before the one returned. Members forget whom they

@@ -11,7 +11,7 @@ func TestAMemberThatHasLostTheOfficeIsToldWithItsWayBack(t *testing.T) {
 		w := open(t, keeper("a", "Back office"), lost)
 		w.tell(Health{Known: true, Machines: []MachineStatus{{ID: "a", Reachable: true, IsVoter: true}, {ID: "b", Reachable: true, OutOfSyncFor: adrift}}})
 		state, _ := w.m.stateText(lost)
-		if alarm := w.m.faultText(lost); (state.Key == "adrift.state") != want || (alarm.Key == "adrift.alarm") != want {
+		if alarm := w.m.faultText(lost, w.m.faultOf(lost)); (state.Key == "adrift.state") != want || (alarm.Key == "adrift.alarm") != want {
 			t.Errorf("after %v: got the state %q and the alarm %q, want adrift: %t", adrift, state.Key, alarm.Key, want)
 		}
 	}

@@ -72,7 +72,7 @@ func (m *Model) onFileSaved(f FileSaved) {
 	}
 
 	if f.Reason != "" {
-		m.warn(f.Reason)
+		m.warnOfFailure(f.Reason)
 		return
 	}
 	if f.ForSupport {
