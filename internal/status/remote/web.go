@@ -93,6 +93,9 @@ func (p Problem) IsSet() bool { return p.Key != "" }
 // Untrusted is the key of the only certificate problem that the manager may overrule.
 const Untrusted = "online.cert.untrusted"
 
+// NoAnswer is the key of the problem that nothing answers at the pages' address.
+const NoAnswer = "online.visit.no_answer"
+
 // ProbeResult is what a request to the pages' address has found.
 type ProbeResult struct {
 	Address     Problem // zero if the office's own pages have answered

@@ -29,16 +29,25 @@ type statementField struct {
 	value      *string // points into a remote.Statement
 }
 
-// valueKind is the kind of text that a field takes. Its value is the catalogue key of the error
-// message for an invalid text.
-type valueKind string
+// valueKind is the kind of text that a field takes.
+type valueKind int
 
 const (
-	textKind    valueKind = "online.want_words"
-	mailboxKind valueKind = "online.want_mailbox"
-	dateKind    valueKind = "online.want_date"
-	linkKind    valueKind = "online.want_link"
+	textKind valueKind = iota
+	mailboxKind
+	dateKind
+	linkKind
 )
+
+// errorKey returns the catalogue key of the message about an invalid text.
+func (k valueKind) errorKey() string {
+	return []string{
+		textKind:    "online.want_words",
+		mailboxKind: "online.want_mailbox",
+		dateKind:    "online.want_date",
+		linkKind:    "online.want_link",
+	}[k]
+}
 
 // statementFields returns the fields of the form, bound to s.
 func statementFields(s *remote.Statement) []statementField {
@@ -58,13 +67,15 @@ func (m Model) today() calendar.Date { return calendar.DateOf(m.env.Now.Time(), 
 
 // statementVerdict checks that the statement is complete, recently reviewed and visible on the web.
 func (m Model) statementVerdict() verdict {
+	if v, isUnreported := m.verdictWithoutReport(); isUnreported {
+		return v
+	}
+
 	report, _ := m.report()
 	statement := report.Statement
-
-	switch v, unreported := m.verdictWithoutReport(); {
-	case unreported:
-		return v
-	case slices.ContainsFunc(statementFields(&statement), func(field statementField) bool { return field.isRequired && *field.value == "" }):
+	isMissing := func(field statementField) bool { return field.isRequired && *field.value == "" }
+	switch {
+	case slices.ContainsFunc(statementFields(&statement), isMissing):
 		return toDo.because("online.statement_none")
 	case m.isReviewDue(statement.Date()):
 		return failing.because("online.statement_old")
@@ -156,7 +167,7 @@ func (m *Model) publish(s remote.Statement) {
 		}
 		if !ok {
 			m.showsLinks = m.showsLinks || field.kind == linkKind // a wrong link must not stay folded away
-			m.reject(field.id, string(field.kind))
+			m.reject(field.id, field.kind.errorKey())
 			return
 		}
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/plaintext"
@@ -25,20 +26,24 @@ import (
 const webAddressID = "web_address"
 
 func (m Model) addressVerdict() verdict {
-	report, _ := m.report()
-	switch v, unreported := m.verdictWithoutReport(); {
-	case m.plan.StatusPage() == "":
+	if m.plan.StatusPage() == "" {
 		return toDo.because("online.address_none")
-	case m.plan.WebAddress() == "":
+	}
+	if m.plan.WebAddress() == "" {
 		return failing.because("online.address_ending")
-	case unreported || m.tests.Probe == nil:
+	}
+	if v, isUnreported := m.verdictWithoutReport(); isUnreported || m.tests.Probe == nil {
 		return v
-		// Silence is no failure yet while no method of HTTPS is chosen, or the first certificate is
-		// still to come.
-	case m.tests.Probe.Address.Key == "online.visit.no_answer" && (!report.Chosen || awaitsCertificate(report)):
+	}
+
+	// The pages cannot answer before a method of HTTPS is chosen and has its certificate.
+	report, _ := m.report()
+	isTooEarly := !report.Chosen || awaitsCertificate(report)
+	switch problem := m.tests.Probe.Address; {
+	case problem.Key == remote.NoAnswer && isTooEarly:
 		return waiting.because("online.address_waits")
-	case m.tests.Probe.Address.IsSet():
-		return failure(m.tests.Probe.Address)
+	case problem.IsSet():
+		return failure(problem)
 	case !m.isReachable(): // another web computer has answered
 		return waiting.because("online.address_other")
 	}
@@ -85,13 +90,9 @@ func (m *Model) saveAddress() {
 		m.retest()
 	case next.StartsUntold(&m.plan): // booking would begin under an incomplete privacy notice
 		m.nav.Warn(phrase.T("online.privacy_first", "Step", i18n.Localize(m.env.Lang, privacyStep.name())))
+	case m.plan.StatusPage() != "" && !m.isSecondPress(): // printed tickets have the old address
+		m.askForSecondPress("online.address_again")
 	default:
-		if m.plan.StatusPage() != "" { // replacing an address takes a second press
-			isConfirmed := m.confirm("online.address_again")
-			if !isConfirmed {
-				return
-			}
-		}
 		m.send(job{phrase.T("online.saved"), page.Fields{webAddressID: typed}}, queue.AdoptPlan{Plan: next})
 	}
 }

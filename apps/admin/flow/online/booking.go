@@ -34,12 +34,15 @@ func (m Model) bookable() (all []plan.ServiceID) {
 
 // offersVerdict checks that some service can be booked, and has a free time.
 func (m Model) offersVerdict() verdict {
-	free := m.tests.FreeSlot
-	switch v, untested := m.verdictWithoutTest(); {
-	case m.bookable() == nil:
+	if m.bookable() == nil {
 		return toDo.because("online.offers_none")
-	case untested:
+	}
+	if v, isUntested := m.verdictWithoutTest(); isUntested {
 		return v
+	}
+
+	free := m.tests.FreeSlot
+	switch {
 	case free.Unknown:
 		return waiting.because("online.no_answer")
 	case free.At == 0:

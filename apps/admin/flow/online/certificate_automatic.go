@@ -1,14 +1,15 @@
 package online
 
 import (
-	"net"
-
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 )
 
 // The web computer can order its certificate from Let's Encrypt and renew it, once the manager has
-// agreed to that authority's terms.
+// agreed to that authority's terms. This file has the form for that, and follows the order.
+//
+// In the web computer's report, Serving.Automatic.Name is the host name for which it orders
+// certificates, and is empty if it orders none. Ordering is the progress of the order.
 
 const consentID = "consent"
 
@@ -61,7 +62,7 @@ func (pb *pageBuilder) automaticForm(r remote.WebReport) {
 	pb.orderNotes(r)
 	pb.methodChoice()
 	pb.Body(phrase.T("acme.how", "Name", pb.siteURL().Hostname()))
-	pb.field(pb.savedPort()).HalfWidth = true
+	pb.field(portID, pb.savedHTTPSPort()).HalfWidth = true
 	pb.Checkbox(consentID, "acme.consent", pb.hasConsent(), pb.setConsent)
 	pb.FooterButton(pb.Button("terms", phrase.T("acme.do_terms"), func() { pb.request(Browse{termsAddress}) }), "")
 
@@ -71,7 +72,7 @@ func (pb *pageBuilder) automaticForm(r remote.WebReport) {
 	} else if r.Ordering.HasCertificate {
 		label = "online.do_save_test"
 	}
-	pb.restrictedNext(label, func() { pb.saveServing(onlyTrusted) })
+	pb.restrictedNext(label, pb.saveAutomatic)
 }
 
 func (m *Model) setConsent(on bool) {
@@ -80,24 +81,4 @@ func (m *Model) setConsent(on bool) {
 	} else {
 		m.setField(consentID, "")
 	}
-}
-
-// prepareOrder adds the automatic certificate to the settings. If none can be ordered, it shows the
-// reason and returns false.
-func (m *Model) prepareOrder(s *remote.ListenSettings) bool {
-	host, _, _ := net.SplitHostPort(s.Listen)
-	s.Automatic = remote.AutoCert{
-		Name: remote.CertificateName(m.siteURL().Hostname()),
-		HTTP: net.JoinHostPort(host, "80"),
-	}
-
-	switch {
-	case s.Automatic.Name == "" || m.siteURL().Scheme != "https":
-		m.nav.Warn(phrase.T("acme.want_name"))
-	case !m.hasConsent():
-		m.nav.Warn(phrase.T("acme.want_consent"))
-	default:
-		return true
-	}
-	return false
 }

@@ -10,6 +10,9 @@ import (
 	"okienko/internal/ui/page"
 )
 
+// The checklist has a line for each step of putting the office on the web. Beside it are the current
+// step's verdict, which says how far that step is, and its form. Each step's own file provides both.
+
 // stepID identifies a step. It is also the Item of a section.Open that leads to the step.
 type stepID string
 

@@ -10,6 +10,9 @@ import (
 	"okienko/office/queue"
 )
 
+// The verdicts of the checklist rest on one shared test, which the window runs in the background.
+// This file requests that test whenever its inputs have changed, and keeps the newest result.
+
 // RunChecks asks the web computers how they are set up, requests a page from the address, and looks
 // for a free appointment. The result is ChecksDone.
 type RunChecks struct {

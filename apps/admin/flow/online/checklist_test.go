@@ -142,7 +142,7 @@ func TestALateAnswerLosesNothingTypedSince(t *testing.T) {
 
 func TestAnUntrustedCertificateNeedsTheManagersWord(t *testing.T) {
 	g := at(t, certificateStep, fresh, unanswered)
-	g.tell(page.Chose{ID: methodID, Option: ownCertificate})
+	g.tell(page.Chose{ID: methodID, Option: int(ownCertificate)})
 	g.press(nextID)
 	g.shows("Choose the certificate’s file.")
 	g.write(certificateID, `"C:\a.pfx" `)
@@ -173,7 +173,7 @@ func TestPlainHTTPIsOfferedOnlyToTheProxy(t *testing.T) {
 		"": "{127.0.0.1:8411 false [127.0.0.0/8 ::1/128]}", "10.0.0.8; 10.1.2.3/16": "{:8411 false [10.0.0.8/32 10.1.0.0/16]}", "0.0.0.0/0": "", "proxy": "",
 	} {
 		g, got := at(t, certificateStep, served, remote.ProbeResult{}), ""
-		g.tell(page.Chose{ID: methodID, Option: behindProxy})
+		g.tell(page.Chose{ID: methodID, Option: int(behindProxy)})
 		g.write(proxiesID, typed)
 		g.press(nextID)
 		if g.sent != nil {
@@ -239,7 +239,7 @@ func TestANewcomerGetsTheKeyOnlyIfItIsPicked(t *testing.T) {
 	g.m.tests.Reports["n"] = remote.WebReport{Secret: "another"}
 	g.news()
 	g.shows("only to “WWW”")
-	g.tell(page.Picked{ID: computersID, Row: "n"}, page.Chose{ID: methodID, Option: ownCertificate})
+	g.tell(page.Picked{ID: computersID, Row: "n"}, page.Chose{ID: methodID, Option: int(ownCertificate)})
 	g.shows("only to “New”")
 	g.tell(page.Picked{ID: stepsID, Row: string(addressStep)})
 	g.shows("another of the office’s web computers")

@@ -85,7 +85,7 @@ func (pb *pageBuilder) computerSelect() {
 
 			// The failure and the warning were about the previous computer.
 			pb.failedChange = SettingsChanged{}
-			pb.isWarned = false
+			pb.cancelSecondPress()
 		}
 		return builder.Option{
 			ID:     string(c.ID),
@@ -97,21 +97,24 @@ func (pb *pageBuilder) computerSelect() {
 }
 
 func (m Model) computerVerdict() verdict {
-	c := m.chosenComputer()
-	_, known := m.report()
-	switch v, untested := m.verdictWithoutTest(); {
-	case m.computers == nil && m.joinFile != "":
-		return toDo.because("online.computer_awaited", "Path", m.joinFile)
-	case m.computers == nil:
+	if m.computers == nil {
+		if m.joinFile != "" {
+			return toDo.because("online.computer_awaited", "Path", m.joinFile)
+		}
 		return toDo.because("online.computer_none")
-	case untested:
-		return v
-	case m.tests.Silent[c.ID].IsSet():
-		return failure(m.tests.Silent[c.ID])
-	case !known:
-		return failing.because("online.web.silent", "Fact", c.Name)
 	}
-	return working.because("online.computer_works", "Name", c.Name)
+	if v, isUntested := m.verdictWithoutTest(); isUntested {
+		return v
+	}
+
+	chosen := m.chosenComputer()
+	if why := m.tests.Silent[chosen.ID]; why.IsSet() {
+		return failure(why)
+	}
+	if _, hasReport := m.report(); !hasReport {
+		return failing.because("online.web.silent", "Fact", chosen.Name)
+	}
+	return working.because("online.computer_works", "Name", chosen.Name)
 }
 
 func (pb *pageBuilder) computerForm() {

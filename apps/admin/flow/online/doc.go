@@ -8,7 +8,7 @@
 //   - checklist*.go list the steps, run their tests and judge the results.
 //   - computer.go, address.go and certificate*.go set up the web computer, and websettings.go sends
 //     it new settings.
-//   - mail*.go and sms.go set up messages to residents.
+//   - mail*.go and sms*.go set up messages to residents.
 //   - privacy.go and accessibility.go cover the privacy notice and the accessibility statement.
 //   - booking.go checks that residents can book, and boards.go lists the addresses of the web
 //     boards.

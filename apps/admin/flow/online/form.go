@@ -3,8 +3,8 @@ package online
 import (
 	"time"
 
+	"okienko/apps/admin/flow/nav"
 	"okienko/internal/text/calendartext"
-	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -30,7 +30,6 @@ func (m Model) value(id, saved string) string {
 func (m *Model) setField(id, text string) {
 	m.clearErrors()
 	m.typed = m.typed.With(page.Typed{ID: id, Text: text})
-	m.isWarned = false
 	m.failedChange = SettingsChanged{}
 }
 
@@ -45,15 +44,17 @@ func (m *Model) reject(id, why string) {
 	m.fieldError.key = why
 }
 
-// confirm guards a risky action. At the first press it shows a warning and returns false, and at
-// the second it returns true.
-func (m *Model) confirm(warning string) bool {
-	m.isWarned = !m.isWarned
-	if m.isWarned {
-		m.nav.Warn(phrase.T(warning))
-	}
-	return !m.isWarned
+// A risky action takes two presses of its button. The first shows a warning with this topic, and
+// the second counts only while that warning is still shown.
+const awaitsSecondPress nav.Topic = "second_press"
+
+func (m Model) isSecondPress() bool { return m.nav.HasNoticeAbout(awaitsSecondPress) }
+
+func (m *Model) askForSecondPress(warning string) {
+	m.nav.SetNoticeAbout(awaitsSecondPress, page.Warn(warning))
 }
+
+func (m *Model) cancelSecondPress() { m.nav.ClearNoticeAbout(awaitsSecondPress) }
 
 // refusal returns why the person may not change computers or mail, or nil.
 func (m Model) refusal() *queue.Refusal { return m.env.Forbids(booking.SetMailServer{}) }

@@ -7,37 +7,14 @@ import (
 	"time"
 
 	"okienko/internal/text/contact"
-	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
-// The office sends residents e-mail about their appointments. This step sets the mail server. A
-// member (a process that stores the office's data) tests the typed settings first, and they are saved
-// only if they work. The saved server is tested too, for the step's verdict.
-//
-// Both kinds of check return a MailChecked, and its Tag says which one it answers. Tags begin at 1,
-// so a zero tag means that no check is running or, in savedCheck, that there is no result yet.
-
-// CheckMail asks a member to try a mail server, and to encrypt a new password. The result is
-// MailChecked.
-type CheckMail struct {
-	Tag      int
-	Server   booking.MailServer
-	Password string
-	KeyFile  string // the path of Google's key, in place of Password
-	TestTo   string
-	Lang     string
-}
-
-// MailChecked is the result of CheckMail. If Reason is empty, Server is ready to be saved.
-type MailChecked struct {
-	Tag                  int
-	Server               booking.MailServer
-	Reason               string // a catalogue key
-	Detail               string // the server's own words
-	UntrustedFingerprint string // fingerprint of a certificate that is not trusted
-}
+// The office sends residents e-mail about their appointments, and this step sets the mail server.
+// This file holds the step's state: the saved server, how sending goes, and the typed settings.
+// mail_form.go draws the form, and mail_check.go has a server tried. A tag numbers such a check, and
+// is zero if there is none.
 
 // mailState is the office's mail server, the state of its queue, and the form that changes it.
 type mailState struct {
@@ -64,7 +41,6 @@ type mailForm struct {
 	trust    string // the fingerprint that the manager has accepted for this address
 	checkTag int    // tag of the check whose answer counts; zero if there is none
 	failed   MailChecked
-	isWarned bool // the next press turns mail off
 }
 
 // The fields of the step.
@@ -157,18 +133,16 @@ func (s mailState) validate() (id, why string) {
 	case server.Address == "" && s.form.provider == "":
 		return addressID, "online.want_server"
 	case server.From == "" || !fromOK:
-		return senderID, string(mailboxKind)
+		return senderID, "online.want_mailbox"
 	case server.User != "" && server.Password.IsZero() && s.form.password == "":
 		return passwordID, "online.want_password"
 	case !testOK:
-		return testToID, string(mailboxKind)
+		return testToID, "online.want_mailbox"
 	case s.form.provider != "":
 		return s.validateProvider()
 	}
 	return "", ""
 }
-
-func (c MailChecked) verdict() verdict { return verdict{failing, phrase.T(c.Reason), c.Detail} }
 
 func (m Model) mailVerdict() verdict {
 	switch s := m.mail; {
@@ -186,81 +160,4 @@ func (m Model) mailVerdict() verdict {
 		return working.because("online.mail_signs_in", "Sender", s.server.From)
 	}
 	return working.because("online.mail_is_on", "Sender", m.mail.server.From)
-}
-
-// tryMailIfDue signs in at the saved server once, and again only on request, because servers lock
-// out a client that keeps failing.
-func (m *Model) tryMailIfDue() {
-	s := &m.mail
-	if s.server.Address == "" || s.savedCheck.Tag != 0 || s.savedCheckTag != 0 || m.refusal() != nil {
-		return
-	}
-
-	s.lastTag++
-	s.savedCheckTag = s.lastTag
-	m.request(CheckMail{Tag: s.savedCheckTag, Server: s.server, Lang: m.env.Lang})
-}
-
-// checkMail validates the form and has a member try its server, unless a check is running.
-func (m *Model) checkMail() {
-	form := &m.mail.form
-	form.isWarned = false
-	if form.checkTag != 0 {
-		return
-	}
-
-	if id, why := m.mail.validate(); id != "" {
-		m.reject(id, why)
-		return
-	}
-
-	m.mail.lastTag++
-	form.checkTag = m.mail.lastTag
-	form.failed = MailChecked{}
-	m.nav.ClearNotice()
-	m.request(CheckMail{
-		Tag:      form.checkTag,
-		Server:   m.mail.typedServer(),
-		Password: form.password,
-		KeyFile:  form.keyPath(),
-		TestTo:   strings.TrimSpace(form.testTo),
-		Lang:     m.env.Lang,
-	})
-}
-
-// onMailChecked saves a server that works, and otherwise shows what is wrong.
-func (m *Model) onMailChecked(result MailChecked) {
-	form := &m.mail.form
-	if result.Tag == m.mail.savedCheckTag {
-		m.mail.savedCheckTag = 0
-		m.mail.savedCheck = result
-	}
-	if result.Tag != form.checkTag {
-		return
-	}
-
-	form.checkTag = 0
-	form.failed = result
-	switch {
-	case result.UntrustedFingerprint != "" && m.current == mailStep:
-		m.nav.Open(trustPageID)
-		return
-	case result.Reason != "":
-		m.nav.Warn(phrase.T("online.line_mail_not_saved"))
-		return
-	}
-
-	done := phrase.T("online.line_mail_saved")
-	if to := strings.TrimSpace(form.testTo); to != "" {
-		done = phrase.T("online.line_mail_tested", "To", to)
-	}
-
-	form.password = ""
-	form.keyFile = ""
-
-	// If the settings are unchanged, this check also counts as a check of the saved server.
-	if sameServer(result.Server, m.mail.server) {
-		m.mail.savedCheck = result
-	}
-	m.send(job{notice: done}, booking.SetMailServer{Server: result.Server})
 }

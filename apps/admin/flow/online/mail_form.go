@@ -7,6 +7,10 @@ import (
 	"okienko/office/booking"
 )
 
+// This is the form for the server through which the office sends e-mail. Saving it has a member
+// check the settings first (see mail_check.go), and any edit makes a running check worthless.
+// mail_provider.go has the fields for Microsoft and Google.
+
 // mailForm adds the fields for the chosen provider, and the step's buttons.
 func (pb *pageBuilder) mailForm() {
 	pb.providerChoice()
@@ -78,7 +82,6 @@ func (s mailState) secretPlaceholder() phrase.Text {
 // tests the old settings.
 func (m *Model) editMail() {
 	m.clearErrors()
-	m.mail.form.isWarned = false
 	m.mail.form.checkTag = 0
 }
 
@@ -97,16 +100,11 @@ func (s *mailState) resetTrust() {
 
 // turnMailOff warns at the first press, and turns mail off at the second.
 func (m *Model) turnMailOff() {
-	f := &m.mail.form
-	isSecondPress := f.isWarned
-	f.isWarned = false
-
 	switch {
-	case f.checkTag != 0: // a check is running, so the press is ignored
-	case isSecondPress:
+	case m.mail.form.checkTag != 0: // a check is running, so the press is ignored
+	case m.isSecondPress():
 		m.send(job{notice: phrase.T("online.line_mail_off")}, booking.SetMailServer{})
 	default:
-		f.isWarned = true
-		m.nav.Warn(phrase.T("online.line_mail_off_again"))
+		m.askForSecondPress("online.line_mail_off_again")
 	}
 }

@@ -56,11 +56,12 @@ func (f mailForm) company() booking.MailProvider {
 }
 
 // setSMTP switches between Microsoft's two ways of sending. Like editMail, it stops waiting for a running check.
-func (f *mailForm) setSMTP(on bool) {
-	f.isWarned = false
+func (m *Model) setSMTP(on bool) {
+	m.cancelSecondPress()
+	f := &m.mail.form
 	f.checkTag = 0
-	f.provider = booking.Microsoft
 	f.trust = ""
+	f.provider = booking.Microsoft
 	if on {
 		f.provider = booking.MicrosoftSMTP
 	}
@@ -112,7 +113,7 @@ func (s mailState) validateProvider() (id, why string) {
 	case !isGoogle && server.Password.IsZero() && form.password == "":
 		return passwordID, "online.want_secret"
 	case strings.TrimSpace(form.testTo) == "":
-		return testToID, string(mailboxKind) // the kind is also the catalogue key that asks for a mailbox
+		return testToID, "online.want_mailbox"
 	}
 	return "", ""
 }
@@ -145,6 +146,6 @@ func (pb *pageBuilder) microsoftFields() {
 	pb.senderField()
 	pb.passwordField().Text = phrase.T("online.field.secret")
 	pb.testToField()
-	pb.Checkbox("by_smtp", "online.by_smtp", f.provider == booking.MicrosoftSMTP, f.setSMTP)
+	pb.Checkbox("by_smtp", "online.by_smtp", f.provider == booking.MicrosoftSMTP, pb.setSMTP)
 	pb.SmallPrint(phrase.T("online.microsoft_how"))
 }

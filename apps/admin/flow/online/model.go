@@ -31,7 +31,7 @@ const (
 // The checklist shows one step at a time, current. While the section is shown, testIfDue keeps the
 // verdicts up to date. Most forms keep their edits in typed until they are saved. Saving sets
 // savingStep if the settings go to the web computer. The answer clears it, and sets failedChange on
-// failure. A risky save needs two presses, and isWarned is true between them.
+// failure.
 type Model struct {
 	nav nav.State[pageID, job]
 	env section.Env
@@ -49,7 +49,6 @@ type Model struct {
 	typed      page.Fields                 // the edits that are not saved yet
 	fieldError struct{ field, key string } // the invalid field's ID, and the catalogue key of its error
 	showsLinks bool                        // the statement's rare fields are shown
-	isWarned   bool                        // the next press goes ahead despite the warning
 	joinFile   string                      // the path of the last join file that was saved
 	board      string                      // the board whose address is shown
 
@@ -178,8 +177,6 @@ func (m *Model) onState(s *office.State) {
 
 func (m *Model) showStep(id stepID) {
 	m.current = id
-	m.isWarned = false
-	m.mail.form.isWarned = false
 	m.nav.GoHome()
 }
 
@@ -202,8 +199,6 @@ func (m Model) WithoutSecrets() Model {
 	m.forgetSMSToken()
 	m.mail.form.password = ""
 	m.mail.form.checkTag = 0
-	m.isWarned = false
-	m.mail.form.isWarned = false
 	m.nav.GoHome()
 	return m
 }
