@@ -8,29 +8,44 @@ import (
 	"okienko/internal/ui/page"
 )
 
-// trialPage shows a trial restore: a member reads one backup as a restore would, changes nothing,
-// and reports what it found.
+// In a trial restore, a member reads one backup as a restore would, changes nothing, and reports
+// what it found. The model holds the last request (tryRequest) and the last result (tried).
+
+// trialOutcome is what a trial restore has found.
+type trialOutcome int
+
+const (
+	trialRunning    trialOutcome = iota // the member has not answered yet
+	trialFailed                         // the backup could not be read
+	trialIncomplete                     // it lacks some finished days, pictures or films
+	trialComplete
+)
+
+// outcomeOf returns the outcome of a request. A result repeats its request, so a result of an
+// earlier request does not count.
+func outcomeOf(request Try, result Tried) trialOutcome {
+	switch {
+	case result.Try != request:
+		return trialRunning
+	case result.Reason != "":
+		return trialFailed
+	case result.Contents.DaysLack > 0 || result.Contents.MediaLack > 0:
+		return trialIncomplete
+	}
+	return trialComplete
+}
+
 func (pb *pageBuilder) trialPage() {
-	contents := pb.tried.Contents
-	pb.Add(pb.verdict())
-	if contents.OldKey {
+	outcome := outcomeOf(pb.tryRequest, pb.tried)
+	pb.Add(verdictNote(outcome, pb.tried.Reason))
+	if pb.tried.Contents.OldKey {
 		pb.Note(page.Warning, phrase.T("backups.old_key")).Glyph = "key"
 	}
 
 	pb.Add(page.Block{Kind: page.LabelValues, ID: "holds"})
 	pb.LabelValues(labelRow("computer", pb.findComputer(pb.tryRequest.Machine).name), labelRow("made", dateTime(pb.tryRequest.File.Made, pb.w)))
-	isAnswered := pb.tried.Try == pb.tryRequest
-	if isAnswered && pb.tried.Reason == "" {
-		pb.LabelValues(
-			labelRow("office", contents.Office.In(pb.w.Lang)),
-			countRow("services", contents.Services, 0),
-			countRow("people", contents.People, 0),
-			countRow("tickets", contents.Tickets, 0),
-			countRow("appointments", contents.Appointments, 0),
-			countRow("days", contents.Days, contents.DaysLack),
-			countRow("items", contents.Items, 0),
-			countRow("media", contents.Media, contents.MediaLack),
-		)
+	if outcome == trialComplete || outcome == trialIncomplete {
+		pb.LabelValues(contentRows(pb.tried.Contents, pb.w.Lang)...)
 		pb.Note(page.Info, phrase.T("holders.not_in_backup"))
 	}
 
@@ -39,23 +54,36 @@ func (pb *pageBuilder) trialPage() {
 	pb.FooterButton(pb.keyButton("check_key"), "")
 }
 
-// verdict returns the note that says whether the backup is complete.
-func (m Model) verdict() page.Block {
+// verdictNote returns the note that states an outcome. reason is the catalogue key of a failure.
+func verdictNote(outcome trialOutcome, reason string) page.Block {
 	note := page.Block{Kind: page.Note, ID: "verdict"}
-	switch contents := m.tried.Contents; {
-	case m.tried.Try != m.tryRequest: // no answer yet
+	switch outcome {
+	case trialRunning:
 		note.Text = phrase.T("backups.reading")
-	case m.tried.Reason != "":
-		note.Text = phrase.T(m.tried.Reason)
+	case trialFailed:
+		note.Text = phrase.T(reason)
 		note.Severity = page.Warning
-	case contents.DaysLack > 0 || contents.MediaLack > 0:
+	case trialIncomplete:
 		note.Text = phrase.T("backups.lacks")
 		note.Severity = page.Warning
-	default:
+	case trialComplete:
 		note.Text = phrase.T("backups.whole")
 		note.Glyph = "check"
 	}
 	return note
+}
+
+func contentRows(contents Contents, lang string) []page.Row {
+	return []page.Row{
+		labelRow("office", contents.Office.In(lang)),
+		countRow("services", contents.Services, 0),
+		countRow("people", contents.People, 0),
+		countRow("tickets", contents.Tickets, 0),
+		countRow("appointments", contents.Appointments, 0),
+		countRow("days", contents.Days, contents.DaysLack),
+		countRow("items", contents.Items, 0),
+		countRow("media", contents.Media, contents.MediaLack),
+	}
 }
 
 func labelRow(head, value string) page.Row {

@@ -21,8 +21,8 @@ func (m Model) newest() (at queue.Moment) {
 }
 
 // Warnings returns what is wrong with the backups.
-func (m Model) Warnings(w section.Env) (all []section.Warning) {
-	if m.isFounded && !m.hasKey {
+func (m Model) Warnings(w section.Env) []section.Warning {
+	if m.isFounded && !m.hasKey { // no backups are made without a recovery key
 		makeKey := section.Link("admin.way_new_key", section.Computers, "new_key")
 		return []section.Warning{section.NewWarning("no_key", section.Risk, phrase.T("backups.no_key"), makeKey)}
 	}
@@ -30,37 +30,51 @@ func (m Model) Warnings(w section.Env) (all []section.Warning) {
 		return nil
 	}
 
-	for _, c := range m.computers {
-		show := section.Link("attention.do_backups", section.Backups, string(c.id))
-		switch s := m.status[c.id]; {
-		case s.Reachable && s.NoSpace && s.IsLocal: // the section Computers warns of that disk with the same cause
-			all = append(all, section.NewWarning("disk/"+string(c.id), section.Broken, phrase.T("backups.alarm_space", "Name", c.name), show))
-		case s.Reachable && s.NoSpace:
-			all = append(all, section.NewWarning("backup/"+string(c.id), section.Broken, phrase.T("backups.alarm_space", "Name", c.name), show))
-		case s.Reachable && s.LastFailed:
-			all = append(all, section.NewWarning("backup/"+string(c.id), section.Broken, phrase.T("backups.alarm_failed", "Name", c.name), show))
-		}
-	}
-
-	if text := m.ageWarning(w); all == nil && !text.Empty() { // a failure above would explain the age
+	all := m.failureWarnings()
+	if text := m.ageWarning(w); all == nil && !text.Empty() { // a failure would explain the age
 		all = append(all, section.NewWarning("backup_age", section.Risk, text, section.Link("attention.do_backups", section.Backups, makeID)))
 	}
-
 	if m.status.AllLocal() {
-		chooseFolder := section.Link("attention.do_folder", section.Backups, folderID)
-		warning := section.NewWarning("local_backups", section.Risk, phrase.T("risk.local_backups"), chooseFolder)
-		warning.Detail = phrase.T("attention.local_backups_loss")
-		warning.IsLongTerm = true
-
-		// Only an office that has chosen no folder may accept the risk.
-		if m.officeFolder != "" {
-			warning.Detail = phrase.T("attention.folder_unreached", "Folder", m.officeFolder)
-		} else {
-			warning.Risks = []machines.Notice{{Kind: machines.LocalBackups}}
-		}
-		all = append(all, warning)
+		all = append(all, localBackupsWarning(m.officeFolder))
 	}
 	return all
+}
+
+// failureWarnings returns a warning for each computer whose last backup has failed.
+func (m Model) failureWarnings() (all []section.Warning) {
+	for _, c := range m.computers {
+		status := m.status[c.id]
+		hasFailed := status.LastFailed || status.NoSpace
+		if !status.Reachable || !hasFailed {
+			continue
+		}
+
+		text := phrase.T("backups.alarm_failed", "Name", c.name)
+		if status.NoSpace {
+			text = phrase.T("backups.alarm_space", "Name", c.name)
+		}
+		cause := "backup/" + string(c.id)
+		if status.NoSpace && status.IsLocal { // the section Computers warns of that disk, and a shared cause lists it once
+			cause = "disk/" + string(c.id)
+		}
+		all = append(all, section.NewWarning(cause, section.Broken, text, section.Link("attention.do_backups", section.Backups, string(c.id))))
+	}
+	return all
+}
+
+// localBackupsWarning warns that the backups would be lost together with the computers. An office
+// may accept that risk, unless it has chosen a folder that the computers fail to use.
+func localBackupsWarning(officeFolder string) section.Warning {
+	chooseFolder := section.Link("attention.do_folder", section.Backups, folderID)
+	warning := section.NewWarning("local_backups", section.Risk, phrase.T("risk.local_backups"), chooseFolder)
+	warning.IsLongTerm = true
+	if officeFolder == "" {
+		warning.Detail = phrase.T("attention.local_backups_loss")
+		warning.Risks = []machines.Notice{{Kind: machines.LocalBackups}}
+	} else {
+		warning.Detail = phrase.T("attention.folder_unreached", "Folder", officeFolder)
+	}
+	return warning
 }
 
 // ageWarning returns the text that says that backups are overdue. It is empty if they are not.
