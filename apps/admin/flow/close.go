@@ -2,7 +2,6 @@ package flow
 
 import (
 	"okienko/apps/admin/flow/section"
-	"okienko/apps/admin/flow/setup"
 )
 
 // Closing the window must not lose work. The window first warns about changes that are not in
@@ -18,96 +17,110 @@ type CloseWindow struct{}
 // DraftSaved is the result of setup.SaveDrafts, or of content.SaveDrafts if Content is set.
 type DraftSaved struct{ Failed, Content bool }
 
+// closeState says how far an attempt to close the window has come.
+type closeState struct {
+	hasWarned bool // about unapplied work; any input clears it
+
+	// While drafts are being saved, end is the intent that will end the window afterwards.
+	unsaved int
+	end     Intent
+
+	// skipsContent is set once the content's drafts have failed to save. The next attempt leaves
+	// them out, or the window could never be closed.
+	skipsContent bool
+}
+
+// isWaiting reports whether the window will close as soon as its drafts are saved.
+func (c closeState) isWaiting() bool { return c.unsaved > 0 }
+
 // onCloseRequested handles a request to close the window. It first warns about unapplied changes or
 // answers in the set-up guide, which the user might think are in effect. Drafts are saved before
 // the window closes; a repeated request closes it without waiting.
 func (m Model) onCloseRequested() (Model, []Intent) {
-	if m.hasInput && !m.hasWarned && !m.needsSignIn() && !m.awaitsUpgrade() {
-		switch {
-		case m.setup.HasChanges():
-			return m.warnInSetup(m.setup.WarnUnapplied()), nil
-		case m.dates.HasUnsavedEntry():
-			m.hasWarned = true
-			m.tab = section.Hours
-			m.isBelowCalendar = false
-			m.dates = m.dates.WarnUnsaved()
-			return m, nil
-		case m.setup.HasGuideAnswers():
-			return m.warnInSetup(m.setup.WarnGuideUnfinished()), nil
-		}
+	canSeeWork := m.hasInput && !m.needsSignIn() && !m.awaitsUpgrade()
+	if !canSeeWork || m.closing.hasWarned {
+		return m.afterDrafts(CloseWindow{})
 	}
 
-	return m.afterDrafts(CloseWindow{})
-}
-
-// pendingClose is an intent that ends the window, held back until the drafts are saved. The zero
-// value means that the window is not closing.
-type pendingClose struct {
-	intent  Intent
-	unsaved int // how many drafts are still being saved
+	switch {
+	case m.setup.HasChanges():
+		m.tab = section.Services
+		m.setup = m.setup.WarnUnapplied()
+	case m.dates.HasUnsavedEntry():
+		m.tab = section.Hours
+		m.isBelowCalendar = false
+		m.dates = m.dates.WarnUnsaved()
+	case m.setup.HasGuideAnswers():
+		m.tab = section.Services
+		m.setup = m.setup.WarnGuideUnfinished()
+	default:
+		return m.afterDrafts(CloseWindow{})
+	}
+	m.closing.hasWarned = true
+	return m, nil
 }
 
 // afterDrafts asks to save the drafts, and holds back the intent end until they are saved. It
 // returns end at once if there is nothing to save, or if the window is already waiting to close.
 func (m Model) afterDrafts(end Intent) (Model, []Intent) {
 	m, saves := m.saveDrafts()
-	isRepeatedRequest := m.closing.unsaved > 0
-	if isRepeatedRequest || saves == nil {
+	if m.closing.isWaiting() || saves == nil {
 		return m, append(saves, end)
 	}
 
-	m.closing = pendingClose{intent: end, unsaved: len(saves)}
+	m.closing.unsaved = len(saves)
+	m.closing.end = end
 	return m, saves
 }
 
-// warnInSetup switches to the set-up tab to show a warning before closing.
-func (m Model) warnInSetup(withWarning setup.Model) Model {
-	m.hasWarned = true
-	m.tab, m.setup = section.Services, withWarning
-	return m
-}
-
-// onDraftSaved closes a window that was waiting for its draft to be saved. If saving failed, the
-// window stays open and shows a warning.
+// onDraftSaved closes a waiting window once its last draft is saved. Drafts are also saved while
+// the user works, and then only a failure matters.
 func (m Model) onDraftSaved(msg DraftSaved) (Model, []Intent) {
-	isClosing := m.closing.unsaved > 0
-	if msg.Failed && msg.Content {
-		m.content = m.content.WarnSaveFailed()
-		if isClosing {
-			m.tab = section.Content
-			m.closing = pendingClose{}
-			m.hasCloseFailed = true
-		}
-		return m, nil
-	}
-
-	// From here on, a failure is that of the set-up's draft.
-	if !isClosing {
-		if msg.Failed {
-			m.setup = m.setup.MarkDraftsUnsaved() // the next save tries again
-		}
-		return m, nil
-	}
-
-	if msg.Failed {
-		m.closing = pendingClose{}
-		m.tab, m.setup = section.Services, m.setup.WarnSaveFailed()
+	switch {
+	case msg.Failed && msg.Content:
+		return m.onContentSaveFailed(), nil
+	case msg.Failed:
+		return m.onSetupSaveFailed(), nil
+	case !m.closing.isWaiting():
 		return m, nil
 	}
 
 	m.closing.unsaved--
-	if m.closing.unsaved > 0 {
+	if m.closing.isWaiting() {
 		return m, nil
 	}
-	return m, []Intent{m.closing.intent}
+	return m, []Intent{m.closing.end}
 }
 
-// saveDrafts asks to save the drafts of the set-up and of content. Content that has failed to save at an earlier
-// attempt to close is left out, or the window could never be closed.
+// onContentSaveFailed warns in the content's section. A waiting window stays open and shows that.
+func (m Model) onContentSaveFailed() Model {
+	m.content = m.content.WarnSaveFailed()
+	if m.closing.isWaiting() {
+		m.closing.unsaved = 0
+		m.closing.skipsContent = true
+		m.tab = section.Content
+	}
+	return m
+}
+
+// onSetupSaveFailed keeps a waiting window open, with a warning. Otherwise the next save tries again.
+func (m Model) onSetupSaveFailed() Model {
+	if !m.closing.isWaiting() {
+		m.setup = m.setup.MarkDraftsUnsaved()
+		return m
+	}
+
+	m.closing.unsaved = 0
+	m.tab = section.Services
+	m.setup = m.setup.WarnSaveFailed()
+	return m
+}
+
+// saveDrafts asks to save the drafts of the set-up and of content.
 func (m Model) saveDrafts() (Model, []Intent) {
 	var setupSaves, contentSaves []Intent
 	m.setup, setupSaves = m.setup.SaveDrafts()
-	if !m.hasCloseFailed {
+	if !m.closing.skipsContent {
 		m.content, contentSaves = m.content.SaveDrafts()
 	}
 	return m, append(setupSaves, contentSaves...)

@@ -8,14 +8,16 @@
 //
 // # Files
 //
-//   - model.go, message.go and update.go hold the state and dispatch messages.
-//   - frame.go and sidebar*.go draw what surrounds a section. search*.go implement the window's
+//   - model.go, message.go and update.go hold the state and dispatch messages. input.go routes the
+//     user's input, and navigation.go changes the sidebar entry that is shown.
+//   - cover.go decides whether the sign-in, or another page, covers that entry.
+//   - frame*.go, sidebar*.go and statusline.go draw what surrounds a section. search*.go implement the window's
 //     search.
 //   - signin_*.go sign people in, lock the window, ask for the first PIN and replace a forgotten one.
 //   - rights*.go decide which pages and links a person gets. oldoffice.go hides most pages until
 //     an office that has skipped a release has finished its upgrade.
 //   - tab.go defines how a section is connected, and tab_*.go connect the sections.
-//   - warnings_*.go add the warnings that belong to no single section.
-//   - helpcalls.go shows clerks' calls for help. close.go and restart.go end the window without
-//     losing drafts.
+//   - warnings.go collects the warnings, and warnings_*.go add those that belong to no single section.
+//   - helpcalls.go shows clerks' calls for help, and alerts.go offers the alerts. close.go and
+//     restart.go end the window without losing drafts.
 package flow

@@ -11,16 +11,7 @@ import (
 )
 
 // The frame is what surrounds a section's page: the sidebar, the status line, the search box and
-// the account menu. This file chooses the page to show and puts the frame around it.
-
-// SavePreferences asks to store the window's language, contrast and zoom. They come back in
-// [Config] at the next start.
-type SavePreferences struct {
-	Lang       string `json:"Lang"`
-	Contrast   bool   `json:"Contrast"`             // the user has chosen high contrast
-	NoContrast bool   `json:"NoContrast,omitempty"` // the user has turned it off; if neither is set, the system decides
-	Zoom       int    `json:"Zoom,omitempty"`       // steps from the usual size
-}
+// the account menu. This file puts the frame around the page that cover.go chooses.
 
 // The frame's buttons.
 const (
@@ -63,45 +54,6 @@ func (m Model) guideKeys() (keys []screen.Item) {
 	return append(keys, frameButton(findID, "frame.search", "", "Ctrl+K"))
 }
 
-// tabPage returns the current page without its frame.
-func (m Model) tabPage() (p page.Page) {
-	switch {
-	case m.showsAlertPages():
-		p, _ = m.screensPage()
-		p.Help = "alerts"
-	case m.needsSignIn() && m.showsRescue(): // the rescue of a lost office needs no sign-in
-		p, _ = m.sectionPage()
-	case m.firstPIN.IsAsking():
-		p = m.firstPINPage()
-	case m.needsSignIn():
-		p = m.signInPage()
-		p.Help = "pins"
-		if m.screens.ShowsEmergencyPages() {
-			p.Top = append(p.Top, page.Block{
-				Kind:     page.Note,
-				ID:       "alert_sign_in",
-				Severity: page.Warning,
-				Glyph:    "key",
-				Text:     m.screens.SignInText(),
-			})
-		}
-	case m.firstPIN.ShowsPINs():
-		p = m.firstPIN.Page(m.env())
-	default:
-		p, _ = m.sectionPage()
-	}
-	return p
-}
-
-// sectionPage returns the current section's page and whether it is the top-level one.
-func (m Model) sectionPage() (p page.Page, isHome bool) {
-	p, isHome = tabOf(m.tab).page(m)
-	if isHome && m.tab == section.Content {
-		p.Top = append(p.Top, m.approvalNote()...)
-	}
-	return p, isHome
-}
-
 // frame returns what surrounds every page: the sidebar, the status line, the search and the menu.
 func (m Model) frame() *page.Frame {
 	warnings := m.warnings()
@@ -113,26 +65,12 @@ func (m Model) frame() *page.Frame {
 		Zoom:    zooms[defaultZoom+m.zoom],
 	}
 	f.NavItems, f.Fold = m.entries(warnings)
+	f.Menu = m.accountMenu()
+	f.Footer = m.footerButtons()
 
-	for _, a := range m.accountActions() {
-		f.Menu = append(f.Menu, a.button)
-	}
-	if who, _ := m.auth.ChosenPerson(); f.Menu != nil && who.Name != "" {
+	if who, _ := m.auth.ChosenPerson(); m.hasAccount() && who.Name != "" {
 		f.Account = phrase.Literal(who.Name)
 	}
-
-	// The buttons for language and contrast are made for a page's header, so they are taken from an empty page.
-	lookButtons := m.prefs.ApplyTo(page.Page{}).Header
-	f.Menu = append(f.Menu, lookButtons...)
-	f.Menu = append(f.Menu,
-		frameButton(zoomInID, "frame.zoom_in", "plus", "Ctrl++"),
-		frameButton(zoomOutID, "frame.zoom_out", "dash", "Ctrl+-"),
-		frameButton(zoomResetID, "frame.zoom_reset", "text-size", "Ctrl+0"),
-	)
-	if m.offers(section.Computers) && !m.screens.ShowsEmergencyPages() {
-		f.Menu = append(f.Menu, frameButton(aboutID, "frame.about", "info", ""))
-	}
-
 	if f.NavItems != nil {
 		f.Find = frameButton(findID, "frame.search", "", "Ctrl+K")
 		f.Find.Off = m.screens.ShowsEmergencyPages() || m.isSignedOut()
@@ -140,18 +78,41 @@ func (m Model) frame() *page.Frame {
 	if m.cfg.HasHandbook {
 		f.Help = frameButton(helpID, "frame.help", "info", "Ctrl+/")
 	}
+	return f
+}
 
+// accountMenu returns the signed-in person's actions, followed by the preferences.
+func (m Model) accountMenu() (menu []screen.Item) {
+	for _, a := range m.accountActions() {
+		menu = append(menu, a.button)
+	}
+
+	// The buttons for language and contrast are made for a page's header, so they are taken from an empty page.
+	menu = append(menu, m.prefs.ApplyTo(page.Page{}).Header...)
+	menu = append(menu,
+		frameButton(zoomInID, "frame.zoom_in", "plus", "Ctrl++"),
+		frameButton(zoomOutID, "frame.zoom_out", "dash", "Ctrl+-"),
+		frameButton(zoomResetID, "frame.zoom_reset", "text-size", "Ctrl+0"),
+	)
+	if m.offers(section.Computers) && !m.screens.ShowsEmergencyPages() {
+		menu = append(menu, frameButton(aboutID, "frame.about", "info", ""))
+	}
+	return menu
+}
+
+// footerButtons returns the buttons at the foot of the sidebar.
+func (m Model) footerButtons() (all []screen.Item) {
 	if m.offersRestart() {
-		f.Footer = append(f.Footer, frameButton(installedID, "restart.new_version", "repeat", ""))
+		all = append(all, frameButton(installedID, "restart.new_version", "repeat", ""))
 	}
 	if m.hidesDraft() || m.hidesCalendarEntry() {
-		f.Footer = append(f.Footer, frameButton(draftID, "frame.draft", "", ""))
+		all = append(all, frameButton(draftID, "frame.draft", "", ""))
 	}
 	showsAlertForm := m.showsAlertPages() && !m.screens.ShowsRaisedAlert()
 	if m.offersAlert() && !showsAlertForm {
-		f.Footer = append(f.Footer, frameButton(alertID, "alert.do_open", "warning", alertKey))
+		all = append(all, frameButton(alertID, "alert.do_open", "warning", alertKey))
 	}
-	return f
+	return all
 }
 
 // hidesDraft reports whether the set-up has unapplied changes that the current page does not show.
@@ -168,29 +129,4 @@ func frameButton(id, label, glyph, key string) screen.Item {
 	b := page.Button(id, phrase.T(label), glyph)
 	b.Value = key
 	return b
-}
-
-// zooms are the available sizes in per cent.
-var zooms = []int{80, 90, 100, 110, 125, 150, 175, 200}
-
-// defaultZoom is the index of 100 per cent in zooms.
-const defaultZoom = 2
-
-// clampZoom limits a number of steps from the default size to the range of zooms.
-func clampZoom(steps int) int { return min(max(steps, -defaultZoom), len(zooms)-1-defaultZoom) }
-
-// changePreferences handles a button for language, contrast or zoom. It returns false for any other ID.
-func (m Model) changePreferences(id string) (_ Model, changed bool) {
-	switch id {
-	case zoomInID:
-		m.zoom = clampZoom(m.zoom + 1)
-	case zoomOutID:
-		m.zoom = clampZoom(m.zoom - 1)
-	case zoomResetID:
-		m.zoom = 0
-	default:
-		m.prefs, changed = m.prefs.Pressed(id)
-		return m, changed
-	}
-	return m, true
 }

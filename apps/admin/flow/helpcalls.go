@@ -62,36 +62,65 @@ func (m Model) updateHelp(msg Msg) (Model, []Intent) {
 	return m, nil
 }
 
-// helpButton returns the button that accepts a call or ends it. It returns false if the office's
-// feature level lacks the command, or if the call is accepted and the user may not end it.
-// Accepting takes no PIN. Ending takes a call that was accepted from a manager's window, and a
-// sign-in once the queue needs PINs.
-func (m Model) helpButton(call queue.HelpCall) (screen.Item, bool) {
-	label := "desk.do.help_accept"
+// helpAction is what the button of a call does when it is pressed.
+type helpAction int
+
+const (
+	noHelpAction helpAction = iota // the call has no button
+	acceptHelp                     // says that help is coming; it takes no PIN
+	askToEndHelp                   // the first of the two presses that end the call
+	endHelp                        // the second press
+)
+
+// helpAction returns what the user can do about a call. Ending takes a call that was accepted from a
+// manager's window, and a sign-in once the queue needs PINs.
+func (m Model) helpAction(call queue.HelpCall) helpAction {
+	if m.office.level < office.Needs(queue.AnswerHelp{}) {
+		return noHelpAction
+	}
+	if !call.Accepted() {
+		return acceptHelp
+	}
+
 	mayEnd := call.ByManager && (!m.needsSignIn() || m.hasFreeEmergencies())
 	switch {
-	case m.office.level < office.Needs(queue.AnswerHelp{}):
-		return screen.Item{}, false
-	case call.Accepted() && !mayEnd:
-		return screen.Item{}, false
+	case !mayEnd:
+		return noHelpAction
 	case m.help.toEnd == call.No:
-		label = "now.help.end_sure"
-	case call.ByManager:
-		label = "desk.do.help_end"
+		return endHelp
 	}
-	return page.Button(helpCallPrefix+strconv.FormatUint(call.No, 10), phrase.T(label), ""), true
+	return askToEndHelp
 }
 
-// answerHelp handles a press of a call's button. Ending an alarm takes two presses.
+func helpButtonID(call queue.HelpCall) string {
+	return helpCallPrefix + strconv.FormatUint(call.No, 10)
+}
+
+// helpButton returns the button of a call, or the zero item if it has none.
+func (m Model) helpButton(call queue.HelpCall) screen.Item {
+	action := m.helpAction(call)
+	if action == noHelpAction {
+		return screen.Item{}
+	}
+	labels := []string{acceptHelp: "desk.do.help_accept", askToEndHelp: "desk.do.help_end", endHelp: "now.help.end_sure"}
+	return page.Button(helpButtonID(call), phrase.T(labels[action]), "")
+}
+
+// answerHelp handles a press of the button with this ID.
 func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
-	for _, call := range m.help.open {
-		switch button, _ := m.helpButton(call); {
-		case button.ID != id: // another call's button was pressed
-		case call.ByManager && m.help.toEnd != call.No: // the first press only asks whether to end it
-			m.help.toEnd, m.help.askedAt = call.No, m.now
-		default:
-			intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: call.No, End: call.ByManager})
-		}
+	i := slices.IndexFunc(m.help.open, func(call queue.HelpCall) bool { return helpButtonID(call) == id })
+	if i < 0 { // the call has ended meanwhile
+		return m, nil
+	}
+
+	switch call := m.help.open[i]; m.helpAction(call) {
+	case acceptHelp:
+		intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: call.No})
+	case askToEndHelp:
+		m.help.toEnd = call.No
+		m.help.askedAt = m.now
+	case endHelp:
+		intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: call.No, End: true})
 	}
 	return m, intents
 }
@@ -136,6 +165,5 @@ func (m Model) helpTexts() (texts []phrase.Text, button screen.Item) {
 		texts = slices.Insert(texts, 1, line.Text)
 	}
 
-	button, _ = m.helpButton(calls[0])
-	return texts, button
+	return texts, m.helpButton(calls[0])
 }

@@ -63,10 +63,7 @@ type Config struct {
 //   - The user. The window is signed out, signed in or locked; see [authState]. The user's rights
 //     decide which sidebar entries exist.
 //   - The page. It belongs to the sidebar entry tab, unless the sign-in, the first PIN's pages or
-//     the emergency pages cover it; see [Model.tabPage].
-//
-// A request to close sets hasWarned if there is unapplied work, and any input clears it. Otherwise
-// the request sets closing until the drafts are saved.
+//     the emergency pages cover it; see [cover].
 type Model struct {
 	cfg    Config
 	prefs  page.Preferences
@@ -89,6 +86,7 @@ type Model struct {
 	abuse           abuseSigns
 	wayBack         wayBack
 	restart         restartOffer
+	closing         closeState
 	showsUpkeep     bool // the sidebar's group Upkeep is unfolded
 	isBelowCalendar bool // section.Hours shows a page of the set-up, such as the regular week, instead of the calendar
 	hasInput        bool // there has been user input
@@ -103,11 +101,6 @@ type Model struct {
 	seq               int           // numbers the commands that are signed with the recovery key
 	lastSignedIn      plan.PersonID // see syncSignedIn
 	showsApprovalNote bool          // see approvalNote
-
-	// Closing the window.
-	hasWarned      bool // about unapplied set-up changes
-	closing        pendingClose
-	hasCloseFailed bool // unsaved content could not be stored; the next request closes all the same
 
 	// The sections.
 	overview     overview.Model

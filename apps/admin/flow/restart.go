@@ -13,6 +13,10 @@ import (
 	"okienko/office/queue"
 )
 
+// Installing a new version does not end the window that is open. The window then offers to restart,
+// but only while that would lose no work: drafts are saved first, and an unanswered command or an
+// unfinished task disables the button.
+
 // RestartProgram asks to close the window and start the installed program.
 type RestartProgram struct{}
 
@@ -75,12 +79,12 @@ func (m Model) onRestartPressed(id string) (Model, []Intent) {
 		m.restart.isOpen = id == installedID // the sidebar's line opens the note, and Later closes it
 		return m, nil
 	}
-	if !m.offersRestart() || !m.restartObstacle().Empty() || m.closing.unsaved > 0 {
+	if !m.offersRestart() || !m.restartObstacle().Empty() || m.closing.isWaiting() {
 		return m, nil
 	}
 
 	// Unlike closing, a second attempt does not give up a draft that could not be saved.
-	m.hasCloseFailed = false
+	m.closing.skipsContent = false
 	if m.setup.HasChanges() || m.setup.HasGuideAnswers() {
 		m.setup = m.setup.MarkDraftsUnsaved()
 	}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"strings"
 
 	"okienko/apps/admin/flow/section"
@@ -11,6 +12,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Each computer joins the office with a purpose, such as a desk or Management, which limits the
@@ -53,6 +55,38 @@ func (m Model) purposeNote() []page.Block {
 		return nil
 	}
 
+	note := page.Block{Kind: page.Note, ID: "other_purpose", Severity: page.Warning, Glyph: "key", Hint: phrase.T("purpose.change")}
+	texts := purposeWarning(m.managerComputerNames())
+
+	// Somebody who signs in at a desk may have come for what works there, so that is said first.
+	isSigningIn := m.needsSignIn() && !m.screens.ShowsEmergencyPages()
+	if isSigningIn && m.cfg.Purpose == machines.Desk && !m.awaitsUpgrade() {
+		note.Severity = page.Info
+		texts = purposeWelcome(m.managerComputerNames())
+	}
+
+	note.Text = phrase.Literal(i18n.LocalizeAll(m.prefs.Lang, texts))
+	return []page.Block{note}
+}
+
+// purposeWarning says what this computer may not do, and names the others that may, if any.
+func purposeWarning(others string) []phrase.Text {
+	if others == "" {
+		return []phrase.Text{phrase.T("purpose.cannot")}
+	}
+	return []phrase.Text{phrase.T("purpose.cannot"), phrase.T("purpose.others", "Names", others)}
+}
+
+// purposeWelcome is like purposeWarning, but begins with what a desk's computer may do.
+func purposeWelcome(others string) []phrase.Text {
+	if others == "" {
+		return []phrase.Text{phrase.T("purpose.can"), phrase.T("purpose.cannot")}
+	}
+	return []phrase.Text{phrase.T("purpose.can"), phrase.T("purpose.others_for_rest", "Names", others)}
+}
+
+// managerComputerNames names the first few computers that were added for Management.
+func (m Model) managerComputerNames() string {
 	const maxNames = 3
 	var names []string
 	for _, computer := range m.computers.List() {
@@ -60,26 +94,14 @@ func (m Model) purposeNote() []page.Block {
 			names = append(names, computer.Title())
 		}
 	}
-	others := strings.Join(names, ", ")
+	return strings.Join(names, ", ")
+}
 
-	note := page.Block{Kind: page.Note, ID: "other_purpose", Severity: page.Warning, Glyph: "key", Hint: phrase.T("purpose.change")}
-	isSigningIn := m.needsSignIn() && !m.screens.ShowsEmergencyPages()
-	allowsDeskWork := m.cfg.Purpose == machines.Desk && !m.awaitsUpgrade()
-	var texts []phrase.Text
-	if isSigningIn && allowsDeskWork { // the user may have come for what works here, so that is said first
-		rest := phrase.T("purpose.cannot")
-		if names != nil {
-			rest = phrase.T("purpose.others_for_rest", "Names", others)
-		}
-		note.Severity = page.Info
-		texts = []phrase.Text{phrase.T("purpose.can"), rest}
-	} else {
-		texts = []phrase.Text{phrase.T("purpose.cannot")}
-		if names != nil {
-			texts = append(texts, phrase.T("purpose.others", "Names", others))
-		}
+// forbidsEditor returns the check of rights at an editor's computer. The computer's own limits come first, and then
+// the person's, so a manager who signs in at the library's computer still cannot change the services.
+func (a authState) forbidsEditor(self machines.ID, known officeState) refusal.Check {
+	return func(c interface{ Kind() string }) *queue.Refusal {
+		s := office.State{Queue: queue.State{Plan: known.plan}, Signage: signage.State{Sources: known.sources}}
+		return cmp.Or(s.ForbidsEditor(self, a.who, c), a.forbids(c))
 	}
-
-	note.Text = phrase.Literal(i18n.LocalizeAll(m.prefs.Lang, texts))
-	return []page.Block{note}
 }

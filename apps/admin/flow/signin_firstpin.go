@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/computers"
 	"okienko/apps/admin/flow/firstpin"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
@@ -36,18 +37,30 @@ func (m Model) askForFirstPIN() Model {
 		m.firstPIN = m.firstPIN.PutOff()
 		return m
 	}
-
-	// A task under Computers, such as copying a new recovery key, can go on for long without input.
-	hasTask := m.screens.ShowsEmergencyPages() || (m.tab == section.Computers && !m.computers.AtHome())
-	isUnattended := !hasTask && (!m.hasInput || m.isLeftAlone())
-	showsUpgrade := m.tab == section.Computers && m.computers.ShowsUpgrade() && !m.screens.ShowsEmergencyPages()
-	isNextStep := !m.hasAskedForPIN && (showsUpgrade || (m.hasSeenNewOffice && !hasTask))
-	if (isUnattended || isNextStep) && m.contact.Current && !m.cfg.IsExample && !m.founder.IsPending() {
+	if m.isFirstPINDue() {
 		m.firstPIN = m.firstPIN.Ask()
 	}
-
 	m.hasAskedForPIN = m.hasAskedForPIN || m.firstPIN.IsAsking()
 	return m
+}
+
+// isFirstPINDue reports whether this is a moment to ask for the first PIN. Ask itself does nothing
+// in an office that has a PIN, or cannot have one yet.
+func (m Model) isFirstPINDue() bool {
+	// The founder is the person who has typed a PIN at the first start. That PIN is on its way.
+	if !m.contact.Current || m.cfg.IsExample || m.founder.IsPending() || m.screens.ShowsEmergencyPages() {
+		return false
+	}
+
+	// A task under Computers, such as copying a new recovery key, can go on for long without input,
+	// so it is never interrupted. Only the page of an upgrade leads on to the PIN, once.
+	if m.tab == section.Computers && !m.computers.AtHome() {
+		return m.computers.ShowsUpgrade() && !m.hasAskedForPIN
+	}
+
+	isUnattended := !m.hasInput || m.isLeftAlone()
+	followsFirstPlan := m.hasSeenNewOffice && !m.hasAskedForPIN
+	return isUnattended || followsFirstPlan
 }
 
 // firstPINPage returns the page that asks for the first PIN. Like the sign-in, it offers the rescue
@@ -58,6 +71,16 @@ func (m Model) firstPINPage() page.Page {
 		p.Buttons = slices.Concat(m.computers.RescueButton(), p.Buttons)
 	}
 	return p
+}
+
+// onFirstPINInput handles input on the page of firstPINPage.
+func (m Model) onFirstPINInput(msg Msg) (Model, []Intent) {
+	pressed, _ := msg.(page.Pressed)
+	if rescue, isLink := computers.LinkTarget(pressed.ID); isLink && !m.contact.Current {
+		m.tab = section.Computers
+		return m.updateComputers(rescue)
+	}
+	return m.updateFirstPIN(msg)
 }
 
 // firstPINWarnings returns the warning that the office has no PINs.

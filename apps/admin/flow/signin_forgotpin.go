@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -9,13 +8,9 @@ import (
 	"okienko/apps/admin/flow/computers"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
-	"okienko/internal/text/textmatch"
-	"okienko/internal/ui/keycopy"
-	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
 	"okienko/internal/ui/signin"
 	"okienko/office/feature"
-	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
 )
@@ -60,9 +55,6 @@ type forgotState struct {
 	warning    phrase.Text // why the new PIN was not set
 }
 
-// successorRow is the ID of the row for a person who is not in the plan.
-const successorRow = "+"
-
 // recoveryKeyTimeout is how long the typed key stays in memory without input. The next person at
 // the window could otherwise use it.
 const recoveryKeyTimeout = 3 * time.Minute
@@ -85,109 +77,6 @@ func (f *forgotState) setTyped(text string) {
 
 // reset forgets the key, and returns to the ordinary sign-in.
 func (f *forgotState) reset() { *f = forgotState{} }
-
-// forgotPage builds the page of the current step.
-func (pb *pageBuilder) forgotPage() {
-	f := &pb.auth.forgot
-	pb.Page = page.Page{Name: string(f.step), Title: phrase.T("bykey.pin_title")}
-	switch f.step {
-	case forgotKey:
-		pb.askForKey(f)
-	case forgotWho:
-		pb.askForPerson(f)
-	case forgotNew:
-		pb.askForPIN(f, "pin.field_new", forgotWho, f.choosePIN)
-	case forgotAgain:
-		pb.askForPIN(f, "pin.field_again", forgotNew, pb.sendKeyPIN)
-	}
-
-	switch {
-	case f.pendingTag != "":
-		pb.Page.Line = page.StatusLine{Text: phrase.T("admin.line_running")}
-	case !f.warning.Empty():
-		pb.Page.Line = page.StatusLine{Severity: page.Warning, Text: f.warning}
-	}
-}
-
-func (pb *pageBuilder) askForKey(f *forgotState) {
-	entry := keycopy.Input(f.typed)
-	next := func() {
-		f.key = entry.Key()
-		pb.intents = []Intent{computers.ReadKey{Text: f.key}}
-	}
-
-	pb.Heading(phrase.T("rescue.key_lead"))
-	pb.Body(phrase.T("welcome.key_where"))
-	field := pb.Add(entry.Field("recovery_key"))
-	field.Error = f.inputError
-	pb.On(field.ID, func(t page.Typed) {
-		if entry.IsEndedBy(t.Text) { // Enter was pressed after a key of full length
-			next()
-		} else {
-			f.setTyped(t.Text)
-		}
-	})
-
-	pb.SmallPrint(phrase.T("bykey.pin_loud"))
-	pb.addBack("admin.do_back", f.reset)
-	pb.addNext(next)
-}
-
-func (pb *pageBuilder) askForPerson(f *forgotState) {
-	rows := pb.candidates()
-	pb.Heading(phrase.T("bykey.pin_who"))
-	pb.Field(whoID, phrase.T("bykey.pin_name"), f.typed, f.setTyped)
-	pb.Rows(page.Block{Kind: page.List, ID: namesID, Rows: rows}, func(i int) { f.choosePerson(&pb.office.plan, rows[i].ID) })
-	pb.addBack("admin.do_back", f.reset)
-	pb.addNext(func() {
-		if len(rows) > 0 {
-			f.choosePerson(&pb.office.plan, rows[0].ID)
-		}
-	})
-}
-
-func (pb *pageBuilder) askForPIN(f *forgotState, label string, previous forgotStep, next func()) {
-	pb.Heading(phrase.Literal(f.person.Name))
-	field := pb.Field(pinID, phrase.T(label), f.typed, f.setTyped)
-	field.Secret, field.Error = true, f.inputError
-	pb.Body(phrase.T("pin.rule"))
-	pb.addBack("admin.do_back", func() { f.goTo(previous) })
-	pb.addNext(next)
-}
-
-// candidates lists the people who match the typed name, the managers first. If nobody has exactly
-// that name, a last row offers it for a new person.
-func (m Model) candidates() []page.Row {
-	p, typed := &m.office.plan, m.auth.forgot.name()
-	var managers, others []page.Row
-	for _, person := range p.People {
-		row := page.Row{ID: string(person.ID), Glyph: "people", Text: phrase.Literal(person.Name), Detail: phrase.T("bykey.is_manager")}
-		switch {
-		case !textmatch.MatchesPrefixes(person.Name, typed): // not listed
-		case p.MayEverywhere(person.ID, plan.EditPeople):
-			managers = append(managers, row)
-		default:
-			row.Detail = phrase.T("bykey.becomes_manager")
-			others = append(others, row)
-		}
-	}
-
-	rows := append(managers, others...)
-	hasTypedName := func(person plan.Person) bool { return machines.SameName(typed, person.Name) }
-	if typed != "" && !slices.ContainsFunc(p.People, hasTypedName) {
-		rows = append(rows, page.Row{
-			ID:     successorRow,
-			Glyph:  "plus",
-			Text:   phrase.Literal(typed),
-			Detail: phrase.T("bykey.new_manager"),
-		})
-	}
-
-	if len(rows) > 0 {
-		rows[0].On = true // what Enter takes
-	}
-	return rows
-}
 
 // name returns the typed name without stray spaces.
 func (f *forgotState) name() string { return strings.Join(strings.Fields(f.typed), " ") }

@@ -9,6 +9,9 @@ import (
 	"okienko/internal/ui/signin"
 )
 
+// A locked window asks for a name and a PIN. Package signin, which the desk uses too, checks them
+// and knows the current step. This file draws those steps as Management's pages.
+
 // The controls that the pages of the sign-in and of a forgotten PIN share.
 const (
 	whoID   = "who"
@@ -37,21 +40,20 @@ func (m *Model) buildSignInPage() *pageBuilder {
 	return pb
 }
 
-func (m Model) signInPage() page.Page { return m.buildSignInPage().Page }
+// signInPage returns the page of a locked window. If the user has asked for an alert, it says why
+// that needs a sign-in.
+func (m Model) signInPage() page.Page {
+	p := m.buildSignInPage().Page
+	p.Help = "pins"
+	if m.screens.ShowsEmergencyPages() {
+		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Severity: page.Warning, Glyph: "key", Text: m.screens.SignInText()})
+	}
+	return p
+}
 
 // onSignInInput handles input at a locked window.
 func (m Model) onSignInInput(msg Msg) (Model, []Intent) {
-	switch {
-	case m.showsRescue():
-		return m.updateComputers(msg)
-	case m.firstPIN.IsAsking():
-		pressed, _ := msg.(page.Pressed)
-		if rescue, isLink := computers.LinkTarget(pressed.ID); isLink && !m.contact.Current {
-			m.tab = section.Computers
-			return m.updateComputers(rescue)
-		}
-		return m.updateFirstPIN(msg)
-	case m.auth.forgot.pendingTag != "": // a new PIN is on its way to the office
+	if m.auth.forgot.pendingTag != "" { // a new PIN is on its way to the office
 		return m, nil
 	}
 

@@ -1,26 +1,15 @@
 package flow
 
 import (
-	"slices"
-
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
-	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/office/feature"
-	"okienko/office/people"
-	"okienko/office/plan"
 )
 
-// The button that opens the pages for an emergency, from every page.
-const (
-	alertID  = "alert"
-	alertKey = "F1"
-)
-
-// endAlertID is the button in the red status line that leads to the end of an alert.
-const endAlertID = "frame_end_alert"
+// This file connects the section Screens to the window. That section also shows what the computers
+// report about the screens, and lends its sidebar entry to the content section for a screen's
+// playlist.
 
 func screensTab() tab {
 	return tab{
@@ -100,76 +89,4 @@ func (m Model) screenWarnings() []section.Warning {
 		all = append(all, m.screens.SourceWarnings(m.env())...)
 	}
 	return all
-}
-
-// offersAlert reports whether the window has the button for an emergency. A locked one has it too.
-// Without screens, an alert still reaches desks and kiosks.
-func (m Model) offersAlert() bool {
-	reachesDesks := m.office.level >= feature.InformationScreens && len(m.office.plan.Desks) > 0
-	canReachAnybody := reachesDesks || len(m.office.screens) > 0
-	if !canReachAnybody || m.cfg.IsEditorComputer {
-		return false
-	}
-	return m.needsSignIn() || m.hasFreeEmergencies() || m.mayAny(plan.RaiseAlerts)
-}
-
-// offersEndOfAlert reports whether the status line has a button that leads to the end of the alert
-// that it names. It has none while another alert is being prepared, or beside an alert's own button.
-func (m Model) offersEndOfAlert() bool {
-	mustSignIn := m.needsSignIn() && !m.hasFreeEmergencies()
-	isBusy := m.screens.ShowsEmergencyPages() && !m.screens.ShowsAlertChoice()
-	return m.offersAlert() && !mustSignIn && !isBusy && m.screens.AlertTexts(m.env()) != nil
-}
-
-// hasFreeEmergencies reports whether anybody at this window may raise and end alerts, and end calls
-// for help. Nobody must be locked out in a fire, so that holds until the office requires PINs for
-// the queue too.
-func (m Model) hasFreeEmergencies() bool { return !m.auth.QueueNeedsPIN() && !m.cfg.IsEditorComputer }
-
-// showsAlertPages reports whether the pages for an emergency are open, and no sign-in covers them.
-func (m Model) showsAlertPages() bool {
-	return m.screens.ShowsEmergencyPages() && (!m.needsSignIn() || m.hasFreeEmergencies())
-}
-
-// updateAlertPages passes input to the pages for an emergency. Anybody may be at a locked window,
-// so its owner's session is ended before a command is sent, or the history would name her. The
-// window stays locked for her, with her work.
-func (m Model) updateAlertPages(msg Msg) (Model, []Intent) {
-	m, intents := m.updateScreens(msg)
-	sendsCommand := slices.ContainsFunc(intents, func(i Intent) bool {
-		_, isSend := i.(feed.Send)
-		return isSend
-	})
-	if !sendsCommand || !m.needsSignIn() || m.auth.SignedInPerson() == "" {
-		return m, intents
-	}
-
-	m.auth.isConfirmed, m.auth.isSigningOut = false, true
-	return m, slices.Insert(intents, 0, Intent(feed.Send{Tag: "sign-out", Command: people.SignOut{}}))
-}
-
-// syncSignedIn runs after every message, and acts when the signed-in person has changed. It resets
-// the pages about screens, so that the next person does not find the last one's work, and switches
-// on the note about content that awaits approval. If the person has no rights except for screens
-// and alerts, it shows the entry Screens. If the choice of an alert was opened at the locked
-// window, it stays open for whoever signs in.
-func (m Model) syncSignedIn() Model {
-	who := m.auth.SignedInPerson()
-	isRaisingAlert := who == "" && m.screens.ShowsEmergencyPages() && m.hasFreeEmergencies()
-	if who == m.lastSignedIn || isRaisingAlert { // the end of a session does not interrupt an alert that needs none
-		return m
-	}
-
-	keepsAlertOpen := m.screens.ShowsAlertChoice() && who != ""
-	m.lastSignedIn = who
-	m.showsApprovalNote = who != ""
-	m.screens = m.screens.Reset()
-	if keepsAlertOpen {
-		m.screens = m.screens.OpenAlert()
-	}
-
-	if who != "" && m.managesScreens() && m.hasOnly(plan.EditDisplays, plan.RaiseAlerts) {
-		m.tab = section.Screens
-	}
-	return m
 }

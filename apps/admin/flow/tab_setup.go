@@ -3,10 +3,8 @@ package flow
 import (
 	"slices"
 
-	"okienko/apps/admin/flow/firstpin"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
-	"okienko/apps/admin/flow/staff"
 	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -46,23 +44,6 @@ func (m Model) showsFirstSetup() bool {
 }
 
 func (m Model) showsGuide() bool { return m.showsFirstSetup() && m.setup.InGuide() }
-
-// staffTab is People: the set-up's table and form, with the PINs of package staff.
-func staffTab() tab {
-	return tab{
-		entries: []section.NavItem{section.People},
-		update:  Model.updatePeople,
-		page:    Model.peoplePage,
-		hits:    func(m Model) []section.Hit { return m.staff.Hits() },
-		badge:   func(m Model, _ section.NavItem) int { return m.staff.CountBlocked() },
-		warnings: warningSource{
-			entry:    section.People,
-			priority: 40,
-			list:     func(m Model, _ section.Env) []section.Warning { return m.staff.Warnings() },
-		},
-		blocksRestart: true,
-	}
-}
 
 func (m Model) updateSetup(msg Msg) (_ Model, intents []Intent) {
 	if pressed, _ := msg.(page.Pressed); pressed.ID == firstComputerID {
@@ -121,61 +102,6 @@ func (m Model) nextStep() []page.Block {
 	}}
 }
 
-// updatePeople divides input between the two parts of People. m.setup has the table of people and
-// their form. m.staff has the tasks with PINs, such as issuing a new one; m.staff.AtHome means that
-// no such task is open. Messages other than input and links go only to m.staff, since setupTab
-// already passes them to the set-up.
-func (m Model) updatePeople(msg Msg) (_ Model, intents []Intent) {
-	o, opens := msg.(section.Open)
-	if opens {
-		m.staff = m.staff.HidePIN()
-	}
-	if staff.OwnsButton(o.Item) { // a link to a task with PINs opens People, and presses the task's button
-		m, _ = m.updateSetup(section.Open{NavItem: section.People})
-		msg = page.Pressed{ID: o.Item}
-	}
-
-	pressed, _ := msg.(page.Pressed)
-	if o.Item == firstpin.Item || pressed.ID == firstpin.Item {
-		m.firstPIN = m.firstPIN.Ask()
-		return m.updateSetup(section.Open{NavItem: section.People})
-	}
-
-	// While no task with PINs is open, everything but the PINs' buttons goes to the set-up.
-	// Those buttons act on the person who is selected in the set-up's table.
-	if m.staff.AtHome() && (opens || isUserInput(msg)) {
-		selected, _ := m.setup.SelectedPerson()
-		if isUserInput(msg) {
-			m.staff = m.staff.SelectPerson(selected)
-		}
-		if !staff.OwnsButton(pressed.ID) {
-			return m.updateSetup(msg)
-		}
-	}
-
-	chosenBefore := m.staff.SelectedPerson()
-	wasInTask := !m.staff.AtHome()
-	m.staff, intents = staff.Update(m.staff, msg, m.env())
-	if wasInTask && m.staff.SelectedPerson() != chosenBefore { // the task has gone on to another person, and the table follows
-		m.setup = m.setup.SelectPerson(m.staff.SelectedPerson())
-	}
-	return m, intents
-}
-
-func (m Model) peoplePage() (page.Page, bool) {
-	if !m.staff.AtHome() {
-		return m.staff.Page(m.env()), false
-	}
-	p, isHome := m.setupPage()
-	if isHome {
-		p.Top = append(p.Top, m.firstPIN.Note()...)
-	}
-	if selected, shown := m.setup.SelectedPerson(); shown {
-		p = m.staff.WithFirstPINOffered(m.firstPIN.IsPossible()).AddToPeoplePage(p, selected, m.env())
-	}
-	return p, isHome
-}
-
 // syncDraftOwner runs after every message. Each person has their own draft (their unapplied changes
 // to the plan), so it switches the set-up to the draft of whoever is signed in. If that is another
 // person's draft than before and has changes, it shows the entry where that draft was last edited.
@@ -197,12 +123,3 @@ func (m Model) syncDraftOwner() Model {
 
 // Brand returns the office's crest and colour.
 func (m Model) Brand() brand.Identity { return m.setup.Brand() }
-
-// openReview shows the unapplied changes, under the entry of the set-up that was used last.
-func (m Model) openReview() (Model, []Intent) {
-	entry := m.setup.NavItem()
-	if !m.offersSetup(entry) {
-		entry = section.Settings // whoever may change the plan has it
-	}
-	return m.open(section.Open{NavItem: entry, Item: setup.ReviewItem})
-}

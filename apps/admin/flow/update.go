@@ -2,19 +2,14 @@ package flow
 
 import (
 	"slices"
-	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/flow/computers"
-	"okienko/apps/admin/flow/content"
-	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/contrast"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
-	"okienko/office/machines"
 )
 
 // Update applies a message and returns the next model and its intents, which are the side effects
@@ -77,14 +72,7 @@ func (m Model) isResting() bool {
 func dispatch(m Model, msg Msg) (Model, []Intent) {
 	if pressed, ok := msg.(page.Pressed); ok {
 		if m, changed := m.changePreferences(pressed.ID); changed {
-			m, intents := m.updateTabs(nil) // an empty message lets every section learn the window's language
-			choice := m.prefs.Contrast.Choice
-			return m, append(intents, SavePreferences{
-				Lang:       m.prefs.ChosenLanguage(),
-				Contrast:   choice.On,
-				NoContrast: choice.Off,
-				Zoom:       m.zoom,
-			})
+			return m.onPreferencesChanged()
 		}
 	}
 
@@ -102,90 +90,12 @@ func dispatch(m Model, msg Msg) (Model, []Intent) {
 
 	if isUserInput(msg) {
 		m.hasInput = true
-		m.hasWarned = false // after further work, closing warns again
+		m.closing.hasWarned = false // after further work, closing warns again
 		m.deniedTab = ""
 		m.auth.lastInput = m.now
 		return m.handleInput(msg)
 	}
 	return m.handleEvent(msg)
-}
-
-// handleInput routes user input to the frame or the current page. For input other than a button
-// press, pressed.ID is empty and matches none of the frame's buttons.
-func (m Model) handleInput(msg Msg) (Model, []Intent) {
-	pressed, _ := msg.(page.Pressed)
-	if depth, ok := nav.Depth(pressed.ID); ok { // a breadcrumb was pressed
-		return m.backTo(depth)
-	}
-	for _, a := range m.accountActions() {
-		if a.button.ID == pressed.ID {
-			return a.do(m)
-		}
-	}
-
-	linked, isLink := computers.LinkTarget(pressed.ID)
-	// The order matters: the cases above needsSignIn work at a locked window too.
-	switch id := pressed.ID; {
-	case id == helpID:
-		return m, []Intent{section.OpenHandbook{Lang: m.prefs.Lang, Page: m.Page().Help}}
-	case id == installedID, id == restartID, id == restartLaterID:
-		return m.onRestartPressed(id)
-	case id == alertID && m.offersAlert():
-		m.screens = m.screens.OpenAlert()
-		return m, nil
-	case id == endAlertID && m.offersEndOfAlert():
-		m.screens = m.screens.OpenBannerAlert(m.env())
-		return m, nil
-	case strings.HasPrefix(id, helpCallPrefix):
-		return m.answerHelp(id)
-	case m.showsAlertPages():
-		return m.updateAlertPages(msg)
-	case m.needsSignIn():
-		return m.onSignInInput(msg)
-	case m.firstPIN.ShowsPINs():
-		return m.updateFirstPIN(msg)
-	case strings.HasPrefix(id, deniedKeyPrefix):
-		return m.open(section.Open{NavItem: section.NavItem(strings.TrimPrefix(id, deniedKeyPrefix))})
-	case id == upkeepID:
-		m.showsUpkeep = !m.showsUpkeep
-		return m, nil
-	case id == wayBackID:
-		return m.open(section.Open{NavItem: m.wayBack.to})
-	case id == approvalNoteID:
-		return m.openAwaitingApproval()
-	case id == draftID && !m.hidesDraft() && m.hidesCalendarEntry(): // the only hidden work is an unsaved entry of the calendar
-		return m.open(section.Open{NavItem: section.Hours, Item: calendareditor.Item})
-	case id == draftID:
-		return m.openReview()
-	case isLink && m.tab != section.Computers:
-		return m.open(linked)
-	case id == upgradeID:
-		return m.open(section.Open{NavItem: section.Computers, Item: computers.UpgradeItem})
-	case strings.HasPrefix(id, removeOldPrefix):
-		old := machines.ID(strings.TrimPrefix(id, removeOldPrefix))
-		return m.open(section.Open{NavItem: section.Computers, Item: computers.RemoveItem(old)})
-	case id == aboutID:
-		return m.open(section.Open{NavItem: section.Computers, Item: "about"})
-	case section.NavItem(id) == m.tab && m.hasState(): // the sidebar's current line leads to its first page
-		m.search = searchState{}
-		return m.backTo(0)
-	case m.offers(section.NavItem(id)):
-		m.search = searchState{}
-		return m.open(section.Open{NavItem: section.NavItem(id)})
-	case isForSearch(msg):
-		return m.updateSearch(msg)
-	}
-
-	switch msg := msg.(type) {
-	case content.FilesDropped:
-		if crest := m.setup.DropMessage(m.tab, msg.Paths); crest != nil { // dropped on the page where the office's crest is chosen
-			return m.updateShown(crest)
-		}
-		return m.onDropped(msg)
-	case page.ChooseFile:
-		return m, []Intent{msg}
-	}
-	return m.updateShown(msg)
 }
 
 // handleEvent passes a message that is not user input to every part of the window, visible or not.
@@ -216,15 +126,4 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 		m.auth.Model = m.auth.WithClientName(msg.Client)
 	}
 	return m, nil
-}
-
-// isUserInput reports whether msg comes from the keyboard or the pointer. Input goes only to the
-// page that is shown.
-func isUserInput(msg Msg) bool {
-	switch msg.(type) {
-	case page.Pressed, page.Typed, page.FocusLost, page.Chose, page.Picked, page.Pointed, page.Opened, page.ChooseFile, page.FileChosen,
-		page.FilesChosen, page.Moved, page.PickedDay, page.PickedTime, page.Stepped, page.TypedAhead, content.FilesDropped:
-		return true
-	}
-	return false
 }
