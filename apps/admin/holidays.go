@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/setup/holidayfile"
 	"okienko/internal/signage/source"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textfile"
@@ -37,7 +38,7 @@ func readHolidays(i setup.ReadHolidays) setup.HolidaysRead {
 
 	read := setup.HolidaysRead{SkippedTimed: found.Timed}
 	for _, h := range found.Days {
-		read.Days = append(read.Days, setup.Holiday(h))
+		read.Days = append(read.Days, holidayfile.Day(h))
 	}
 	return read
 }

@@ -11,6 +11,8 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/preview"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/devices/speech"
@@ -25,7 +27,7 @@ func (m *manager) performSetup(ctx context.Context, i flow.Intent) bool {
 		go func() { m.loop.Send(readOfficeFile(i)) }()
 	case setup.ReadHolidays:
 		go func() { m.loop.Send(readHolidays(i)) }()
-	case setup.ReadCrest:
+	case editor.ReadCrest:
 		go func() { m.loop.Send(readCrest(ctx, i)) }()
 	case setup.ReadCopied:
 		fyne.Do(func() {
@@ -44,7 +46,7 @@ func (m *manager) performSetup(ctx context.Context, i flow.Intent) bool {
 		m.beginSimulation(ctx, i)
 	case simulation.Stop:
 		m.endSimulation()
-	case setup.PlaySample:
+	case preview.PlaySample:
 		go func() {
 			if err := m.sampler.play(ctx, m.bell.Output(), i); err != nil {
 				m.log.Warn("a sample is not heard", "error", err)

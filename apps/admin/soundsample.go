@@ -7,7 +7,7 @@ import (
 	"errors"
 	"sync"
 
-	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/setup/preview"
 	"okienko/internal/devices/speech"
 	"okienko/sounds"
 	"okienko/sounds/device"
@@ -21,7 +21,7 @@ type sampler struct {
 }
 
 // play plays a sample, unless another is still sounding.
-func (s *sampler) play(ctx context.Context, out device.Output, sample setup.PlaySample) error {
+func (s *sampler) play(ctx context.Context, out device.Output, sample preview.PlaySample) error {
 	if !s.playing.TryLock() {
 		return nil
 	}

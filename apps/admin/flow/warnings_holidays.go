@@ -4,6 +4,7 @@ import (
 	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/setup/inconsistency"
 	"okienko/office/calendar"
 )
 
@@ -14,7 +15,7 @@ func (m Model) holidayWarnings() (all []section.Warning) {
 	}
 
 	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
-	if why := setup.HolidayWarning(&m.office.plan, today); !why.Empty() && m.editsHours() {
+	if why := inconsistency.HolidayWarning(&m.office.plan, today); !why.Empty() && m.editsHours() {
 		link := section.Link("setup.part.holidays", section.Hours, setup.HolidaysItem)
 		all = append(all, section.NewWarning("holidays", section.Risk, why, link))
 	}

@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/controls"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -61,7 +62,7 @@ func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
 	withoutWeb.StatusAddress = plan.PageToCome // online booking would first need a privacy notice
 	w := newManager(t, withoutWeb)
 	w.open("appointments")
-	w.press(addID + "appointments")
+	w.press(controls.AddID + "appointments")
 	w.pick("appointments[0].services", "passport")
 	if got := w.reads("room"); !strings.HasPrefix(got, "Monday, 30.11 8:00–16:00, 32 people") {
 		t.Errorf("the preview says %q, want 32 people on Monday", got)

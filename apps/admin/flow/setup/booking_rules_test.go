@@ -2,9 +2,11 @@ package setup
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 )
 
@@ -63,7 +65,7 @@ func TestEveryLimitOnComingEarlyMeansItself(t *testing.T) {
 	for _, minutes := range []int{0, 15, 29, 31, 300} { // 300 is typed by way of 30
 		w := atBookingRules(t, threeOffers())
 		w.pick("rules.early", limitedID)
-		w.spell(earlyMinutesID, itoa(minutes))
+		w.spell(earlyMinutesID, strconv.Itoa(minutes))
 		w.apply()
 		w.wantEarlyLimit(true, minutes)
 
@@ -99,14 +101,14 @@ func TestALimitNeedsItsMinutes(t *testing.T) {
 		t.Error("an empty limit is accepted")
 	}
 	w.pick("rules.early", anyTimeID)
-	if w.m.hasChanges() {
+	if w.m.HasChanges() {
 		t.Error("the empty field still counts after she chose no limit")
 	}
 }
 
 func TestTheHorizonOfSeveralOffersChangesAtOnce(t *testing.T) {
 	w := atBookingRules(t, threeOffers())
-	if got := localize("en", w.block(horizonID).Hint); !strings.Contains(got, "180") || !strings.Contains(got, "The others: 30") {
+	if got := i18n.Localize("en", w.block(horizonID).Hint); !strings.Contains(got, "180") || !strings.Contains(got, "The others: 30") {
 		t.Errorf("got the hint %q, want both horizons", got)
 	}
 	w.pick(horizonOffersID, "far")
@@ -126,13 +128,13 @@ func TestTickingOffersChangesNoHorizon(t *testing.T) {
 	for _, id := range []string{"cards", "passports", "far"} {
 		w.pick(horizonOffersID, id)
 	}
-	w.wantHorizons(w.m.draft, 60, 60, 180)
+	w.wantHorizons(*w.draft(), 60, 60, 180)
 	w.write(horizonID, "90")
-	w.wantHorizons(w.m.draft, 60, 60, 90)
+	w.wantHorizons(*w.draft(), 60, 60, 90)
 
 	w.pick(horizonOffersID, "far")
 	w.write(horizonID, "7")
-	w.wantHorizons(w.m.draft, 60, 60, 90)
+	w.wantHorizons(*w.draft(), 60, 60, 90)
 	if w.block(horizonID).Error.Empty() {
 		t.Error("nothing says that a horizon for no offer changes nothing")
 	}
@@ -142,11 +144,11 @@ func TestAHorizonThatIsTakenBackOrWrongLeavesEachOfferItsOwn(t *testing.T) {
 	for text, isWrong := range map[string]bool{"": false, "0": true, "181": true, "month": true} {
 		w := atBookingRules(t, threeOffers())
 		w.write(horizonID, "18")
-		w.wantHorizons(w.m.draft, 18, 18, 18)
+		w.wantHorizons(*w.draft(), 18, 18, 18)
 		w.write(horizonID, text)
 		w.blur(horizonID)
-		w.wantHorizons(w.m.draft, 30, 30, 180)
-		if fault := localize("en", w.block(horizonID).Error); strings.Contains(fault, itoa(plan.MaxHorizon)) != isWrong {
+		w.wantHorizons(*w.draft(), 30, 30, 180)
+		if fault := i18n.Localize("en", w.block(horizonID).Error); strings.Contains(fault, strconv.Itoa(plan.MaxHorizon)) != isWrong {
 			t.Errorf("%q has the fault %q, want one: %t", text, fault, isWrong)
 		}
 	}

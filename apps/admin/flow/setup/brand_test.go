@@ -6,6 +6,10 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/brand"
 	"okienko/internal/brand/brandtest"
 	"okienko/internal/text/phrase"
@@ -17,14 +21,14 @@ func atCrests(t *testing.T) *manager {
 	p := town()
 	p.Units = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "GOK"}}}
 	w := newManager(t, p)
-	w.open(brandPart)
+	w.open(forms.BrandPart)
 	return w
 }
 
 // drop drops a file on the page, and returns what reading it would give.
-func (w *manager) drop(crest string) CrestRead {
+func (w *manager) drop(crest string) editor.CrestRead {
 	w.update(w.m.DropMessage(w.entry, []string{"herb.svg"}))
-	return CrestRead{w.sent[len(w.sent)-1].(ReadCrest), plan.Crest(crest), phrase.Literal("unreadable")}
+	return editor.CrestRead{ReadCrest: w.sent[len(w.sent)-1].(editor.ReadCrest), Crest: plan.Crest(crest), Why: phrase.Literal("unreadable")}
 }
 
 func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
@@ -41,15 +45,15 @@ func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
 	if state, _ := json.Marshal(w.office); strings.Count(string(state), want.Crest[:60]) != 1 || !strings.Contains(string(state), plan.Crest(want.Crest).Fingerprint()) {
 		t.Error("the plan alone should hold the crest, and the audit trail its fingerprint")
 	}
-	w.open(brandPart)
+	w.open(forms.BrandPart)
 	w.update(w.drop(brandtest.Wide()))
-	if w.m.draft.Colour != "#d2202f" {
+	if w.draft().Colour != "#d2202f" {
 		t.Error("another crest has replaced the colour")
 	}
-	w.update(page.Chose{ID: swatchesID, Option: len(w.block(swatchesID).Options) - 1})
+	w.update(page.Chose{ID: editor.SwatchesID, Option: len(w.block(editor.SwatchesID).Options) - 1})
 	w.press(noCrestID)
-	if w.m.draft.Colour != "#00843d" || w.m.draft.Crest != "" {
-		t.Errorf("got the colour %q, want #00843d and no crest", w.m.draft.Colour)
+	if w.draft().Colour != "#00843d" || w.draft().Crest != "" {
+		t.Errorf("got the colour %q, want #00843d and no crest", w.draft().Colour)
 	}
 }
 
@@ -61,10 +65,10 @@ func TestACrestGoesToWhomItWasChosenFor(t *testing.T) {
 	}
 	w.press(unitBrandID)
 	late := w.drop(brandtest.Wide())
-	w.pick(brandPart, "brands[0]")
+	w.pick(forms.BrandPart, "brands[0]")
 	w.update(late)
-	if w.m.draft.Crest != "" || w.m.draft.Units[0].Crest != late.Crest || w.m.changeCount() != 2 {
-		t.Errorf("the changes are %v, want only the unit's crest and colour", Changes(&w.m.base, &w.m.draft, Activity{}, "en"))
+	if w.draft().Crest != "" || w.draft().Units[0].Crest != late.Crest || w.m.draft.ChangeCount() != 2 {
+		t.Errorf("the changes are %v, want only the unit's crest and colour", changes.Between(w.base(), w.draft(), live.Activity{}, "en"))
 	}
 	late = w.drop(brandtest.Tall())
 	w.press(discardID, discardID)
@@ -82,15 +86,15 @@ func TestATypedColour(t *testing.T) {
 	const code = "brands[0].colour"
 	w := atCrests(t)
 	w.write(code, "00843D ")
-	if w.m.draft.Colour != "#00843d" || w.block(swatchesID).Chosen != -1 {
-		t.Errorf("the colour is %q, want #00843d and no swatch chosen", w.m.draft.Colour)
+	if w.draft().Colour != "#00843d" || w.block(editor.SwatchesID).Chosen != -1 {
+		t.Errorf("the colour is %q, want #00843d and no swatch chosen", w.draft().Colour)
 	}
 	w.write(code, "#008")
 	w.blur(code)
 	if w.block(code).Error.Empty() {
 		t.Error("half a colour code shows no fault")
 	}
-	w.update(page.Chose{ID: swatchesID})
+	w.update(page.Chose{ID: editor.SwatchesID})
 	if w.m.HasChanges() {
 		t.Error("the default swatch leaves a change")
 	}

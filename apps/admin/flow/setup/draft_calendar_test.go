@@ -7,6 +7,10 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/calendareditor"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/holidayfile"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -74,8 +78,8 @@ func TestAColleaguesEntriesOutliveEveryKindOfDraft(t *testing.T) {
 		"typed": func(w *manager) { w.write("services[0].minutes", "12") },
 		"list": func(w *manager) {
 			sheets, _ := listimport.Read([]byte("Sprawa\tMinuty\nPaszport\t12\n"))
-			w.update(page.FileChosen{ID: importListID}, FileRead{Sheets: sheets})
-			w.press(nextID)
+			w.update(page.FileChosen{ID: editor.ImportListID}, FileRead{Sheets: sheets})
+			w.press(controls.NextID)
 		},
 		"file": func(w *manager) {
 			p := edit.Clone(w.office.Queue.Plan)
@@ -89,8 +93,8 @@ func TestAColleaguesEntriesOutliveEveryKindOfDraft(t *testing.T) {
 				begin(w)
 				w.replaceFirst()
 				learn(w)
-				if line := w.page().Line; w.m.changeCount() != 1 || !line.Text.Empty() && line.Text.Key != "setup.line_again" {
-					t.Errorf("got %d changes and the notice %q, want only the own change", w.m.changeCount(), w.statusLine())
+				if line := w.page().Line; w.m.draft.ChangeCount() != 1 || !line.Text.Empty() && line.Text.Key != "setup.line_again" {
+					t.Errorf("got %d changes and the notice %q, want only the own change", w.m.draft.ChangeCount(), w.statusLine())
 				}
 				w.apply()
 				w.wantCalendar("leave", "second")
@@ -116,7 +120,7 @@ func (w *manager) undoChanges(want int) {
 		w.t.Fatalf("got the rows %+v, want %d", rows, want)
 	}
 	before := len(w.sent)
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.executeSent(before)
 }
 
@@ -186,24 +190,14 @@ func TestAUnitTakesItsEntriesAlong(t *testing.T) {
 
 func TestImportedDaysOffBecomeEntries(t *testing.T) {
 	w := newManager(t, threeBuildings())
-	w.open(holidaysPart)
-	w.update(page.FileChosen{ID: holidayFileID}, HolidaysRead{Days: []Holiday{{january(12), "Remont", false}, {january(13), "Remont", false}, {january(14), "Szkolenie", false}}})
-	w.press(nextID)
+	w.open(forms.HolidaysPart)
+	w.update(page.FileChosen{ID: editor.HolidayFileID}, HolidaysRead{Days: []holidayfile.Day{{Date: january(12), Name: "Remont"}, {Date: january(13), Name: "Remont"}, {Date: january(14), Name: "Szkolenie"}}})
+	w.press(controls.NextID)
 	w.apply()
 	if p := &w.office.Queue.Plan; len(p.Calendar) != 2 || p.On(january(13)).Span().Valid() || w.m.HasChanges() {
 		t.Errorf("got the entries %+v, want 2, the day closed and no draft", p.Calendar)
 	}
 	if w.item != calendareditor.AppliedItem {
 		t.Errorf("got the page %q, want the calendar", w.item)
-	}
-}
-
-func TestAnOlderDraftSaysThatItHasLostTheRemovalOfAnAbsence(t *testing.T) {
-	for desk, want := range map[plan.DeskID]bool{"d1": true, "removed": false} {
-		d := Draft{Base: town(), Plan: town()}
-		d.Base.Absences = []plan.Absence{{Desk: desk}}
-		if got := d.withoutAbsences().LacksAbsences; got != want {
-			t.Errorf("desk %s: got a warning: %t, want %t", desk, got, want)
-		}
 	}
 }

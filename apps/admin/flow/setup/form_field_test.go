@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/machine/config"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -28,7 +30,7 @@ func TestEachFieldOfAPlanIsOnAForm(t *testing.T) {
 				change(t, v)
 			}
 		})
-		if len(Changes(&full, &changed, Activity{}, "pl")) == 0 {
+		if len(changes.Between(&full, &changed, live.Activity{}, "pl")) == 0 {
 			t.Errorf("%s is on no form: nobody reads that it changes", name)
 		}
 	}

@@ -8,6 +8,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -66,7 +69,7 @@ func TestAServiceTakesTicketsAppointmentsOrBoth(t *testing.T) {
 			t.Errorf("%s: got a note of new times: %t, want one only at first", want, told)
 		}
 		w.apply()
-		day := w.office.Queue.Plan.On(w.m.today())
+		day := w.office.Queue.Plan.On(w.m.office.Today())
 		if tickets, times := day.Service("tax").Tickets, day.Appointments("tax"); tickets.Valid() == (want == plan.AppointmentsOnly) || times.Valid() == (want == plan.TicketsOnly) {
 			t.Errorf("got tickets %s and appointments %s, want %s", tickets, times, want)
 		}
@@ -78,13 +81,13 @@ func TestAChoiceThatIsTakenBackLeavesNoChange(t *testing.T) {
 	w.open("services")
 	w.pick("services[0].access", "tickets")
 	w.pick("services[0].department", "tax")
-	if w.m.draft.Services[0].Series != "B" {
-		t.Errorf("got the letter %s, want that of the new department", w.m.draft.Services[0].Series)
+	if w.draft().Services[0].Series != "B" {
+		t.Errorf("got the letter %s, want that of the new department", w.draft().Services[0].Series)
 	}
 	w.pick("services[0].department", "civil")
 	w.pick("services[0].access", "both")
 	if w.m.HasChanges() {
-		t.Errorf("got %+v, want no change", Changes(&w.m.base, &w.m.draft, Activity{}, "en"))
+		t.Errorf("got %+v, want no change", changes.Between(w.base(), w.draft(), live.Activity{}, "en"))
 	}
 }
 
@@ -95,7 +98,7 @@ func TestABookableServiceWithoutATileIsAskedAbout(t *testing.T) {
 	for i, want := range map[int]bool{0: true, 2: false} {
 		w.open("services/" + string(p.Services[i].ID))
 		w.press("by_appointment")
-		if got, where := w.m.draft.Services[i].ByAppointment, whereOffered(&w.m.draft, i); got != want || (where != "") != want {
+		if got, where := w.draft().Services[i].ByAppointment, w.selected(forms.ItemPath("services", i)+".offered"); got != want || (where != "") != want {
 			t.Errorf("service %d: got by appointment %t and the tile %q, want both: %t", i, got, where, want)
 		}
 	}
@@ -196,26 +199,4 @@ func TestAServicesFormLeadsToItsSeason(t *testing.T) {
 func inWeeks(n int) calendar.Period {
 	day := calendar.DateOf(morning.Time(), warsaw).AddDays(7 * n)
 	return calendar.Between(day, day)
-}
-
-func TestOwnHoursAreComparedWithAWeekForGood(t *testing.T) {
-	w, before, p := newManager(t, town()), town(), town()
-	long, from := calendar.Span{From: 8 * 60, To: 18 * 60}, w.m.today().AddDays(30)
-	p.Departments[0].Hours[time.Monday], p.Services[0].Hours[time.Monday] = long, long
-	for last, want := range map[calendar.Date]int{{}: 0, from.AddDays(9): 2} {
-		next := p.WithEntry(plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(from, last), Hours: long})
-		if got := w.m.hoursOutsideBuilding(next, &before); len(got) != want {
-			t.Errorf("until %v: got %v, want %d warnings", last, got, want)
-		}
-	}
-}
-
-func TestDisplaysAreComparedOnTheDaysOfImportedEntries(t *testing.T) {
-	p, day := town(), january(1).AddDays(90)
-	next := p.WithEntry(plan.CalendarEntry{ID: "e", What: plan.OtherHours, Who: plan.Subjects{Office: true}, When: calendar.Between(day, day), Closes: 20 * 60})
-	for before, want := range map[*plan.Plan][]calendar.Date{&p: {day}, next: nil} {
-		if got := daysOfNewEntries(next, before, january(1)); !slices.Equal(got, want) {
-			t.Errorf("got the days %v, want %v", got, want)
-		}
-	}
 }

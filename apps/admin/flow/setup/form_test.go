@@ -8,7 +8,13 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/draft"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -21,7 +27,7 @@ func (w *manager) selected(id string) string {
 	var names []string
 	for _, r := range w.block(id).Rows {
 		if r.On {
-			names = append(names, localize("en", r.Text))
+			names = append(names, i18n.Localize("en", r.Text))
 		}
 	}
 	return strings.Join(names, ", ")
@@ -91,7 +97,7 @@ func TestADraftUndoesNothingThatWasChangedElsewhere(t *testing.T) {
 	}
 	w.apply()
 	other.Hours.Week[time.Tuesday] = (calendar.Span{From: 9 * 60, To: 12 * 60})
-	if differ(w.office.Queue.Plan, other) {
+	if draft.Differ(w.office.Queue.Plan, other) {
 		t.Errorf("got the plan %+v, want %+v", w.office.Queue.Plan, other)
 	}
 }
@@ -108,7 +114,7 @@ func TestALateAnswerKeepsWhatWasTypedSince(t *testing.T) {
 	w.open("week")
 	w.write("office.hours.tue", "9-12")
 	w.executeSent(0)
-	if p := w.page(); p.Name != "week" || w.statusLine() != "Changes applied." || localize("en", p.Bar) != "1 change not yet applied." {
+	if p := w.page(); p.Name != "week" || w.statusLine() != "Changes applied." || i18n.Localize("en", p.Bar) != "1 change not yet applied." {
 		t.Errorf("%s says %q and %v, want the week with the notice of success and one change left", p.Name, w.statusLine(), p.Bar)
 	}
 }
@@ -118,7 +124,7 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 		w := newManager(t, offering())
 		w.update(h.Open)
 		switch {
-		case strings.Contains(h.Item, "/") && localize("en", w.block("selected").Text) != localize("en", h.Name),
+		case strings.Contains(h.Item, "/") && i18n.Localize("en", w.block("selected").Text) != i18n.Localize("en", h.Name),
 			strings.Contains(h.Item, "!") && w.m.AtHome() && !w.m.HasChanges() && w.sent == nil, w.entry != h.NavItem:
 			t.Errorf("%+v leads to %s, want the item or action that it names", h.Open, w.page().Name)
 		}
@@ -127,7 +133,7 @@ func TestEveryHitLeadsSomewhere(t *testing.T) {
 
 func TestNoPartOpensInAField(t *testing.T) {
 	w := newManager(t, town())
-	for part, want := range map[string]string{weekPart: backID, "office": partID + "office"} {
+	for part, want := range map[string]string{forms.WeekPart: backID, "office": editor.TabID + "office"} {
 		w.open(part)
 		if w.page().Focus != want {
 			t.Errorf("%s opens on %q, want %q", part, w.page().Focus, want)
@@ -152,7 +158,7 @@ func TestOnlyWhatThePageOffersHappens(t *testing.T) {
 	w.write("services[0].quota", "5")      // folded
 	w.write("services[0].name.en", "Card") // on another tab
 	if w.m.HasChanges() {
-		t.Errorf("got the changes %+v from hidden fields, want none", Changes(&w.m.base, &w.m.draft, Activity{}, "en"))
+		t.Errorf("got the changes %+v from hidden fields, want none", changes.Between(w.base(), w.draft(), live.Activity{}, "en"))
 	}
 	w.write("services[0].minutes", "7")
 	w.press(applyID)

@@ -2,29 +2,31 @@ package setup
 
 import (
 	"encoding/json"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/omission"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
-	"okienko/office/plan/edit"
 )
 
 func (w *manager) addDepartment(name, service string) {
-	w.press(addID + "departments")
+	w.press(controls.AddID + "departments")
 	w.write("name.pl", name)
 	w.write("first_service.pl", service)
-	w.press(nextID)
+	w.press(controls.NextID)
 }
 
 func TestTheGuideOpensNineDepartmentsWithTwoPresses(t *testing.T) {
 	w := newManager(t, plan.Plan{})
 	w.m = New(Config{Office: "Urząd Gminy"})
 	w.sync()
-	w.press(nextID, nextID)
+	w.press(controls.NextID, controls.NextID)
 	w.executeSent(0)
 	if p := w.office.Queue.Plan; len(p.Departments) != 9 || len(p.Series) != 9 || w.page().Name != "services" {
 		t.Errorf("got the page %s and the departments %+v, want the services and nine departments", w.page().Name, p.Departments)
@@ -34,19 +36,19 @@ func TestTheGuideOpensNineDepartmentsWithTwoPresses(t *testing.T) {
 func TestTheGuidesAnswersOutliveTheWindow(t *testing.T) {
 	w := newManager(t, plan.Plan{})
 	w.pick(waysID, guideID)
-	w.press(nextID)
+	w.press(controls.NextID)
 	if w.statusLine() == "" {
 		t.Error("the guide goes on without the office's name")
 	}
 	w.write(nameID, "Urząd Gminy")
 	w.write("mon", "9.30-12, 13-17.30")
 	w.write("sat", "x")
-	w.press(weekID, nextID)
+	w.press(weekID, controls.NextID)
 	if w.block("sat").Error.Empty() {
 		t.Error("invalid hours show no fault")
 	}
 	w.write("sat", "")
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.pick("land", "0")
 	w.pick("taxes", "2")
 	w.addDepartment("Kultura", "Dotacja")
@@ -58,7 +60,7 @@ func TestTheGuidesAnswersOutliveTheWindow(t *testing.T) {
 	}
 	w.m, w.sent = New(Config{Drafts: stored}), nil
 	w.sync()
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.executeSent(0)
 	p := w.office.Queue.Plan
 	own, _ := p.Service("dotacja")
@@ -85,12 +87,12 @@ func TestEachNewDepartmentCanServeUnderItsOwnLetter(t *testing.T) {
 	w := newManager(t, guided(2))
 	w.open("departments")
 	for i := range 24 { // more than there are letters
-		w.addDepartment("Referat "+itoa(i), "Sprawa "+itoa(i))
+		w.addDepartment("Referat "+strconv.Itoa(i), "Sprawa "+strconv.Itoa(i))
 	}
 	w.apply()
 	p := &w.office.Queue.Plan
-	if len(p.Departments) != 25 || len(p.Series) != 25 || len(p.Desks) != 25 || len(omissionsIn(p)) > 0 {
-		t.Errorf("got the series %v and the lacks %v, want 25 series and no lack", p.Series, omissionsIn(p))
+	if len(p.Departments) != 25 || len(p.Series) != 25 || len(p.Desks) != 25 || len(omission.In(p)) > 0 {
+		t.Errorf("got the series %v and the lacks %v, want 25 series and no lack", p.Series, omission.In(p))
 	}
 }
 
@@ -98,23 +100,15 @@ func TestADepartmentsFormLeadsToItsMistake(t *testing.T) {
 	for _, c := range [][2]string{{"name.pl", ""}, {"name.pl", town().Departments[0].Name.Main()}, {"first_service.pl", " "}, {"letters", "a"}, {"letters", "7"}, {"letters", ""}, {"minutes", "x"}, {"desks", "0"}} {
 		w := newManager(t, town())
 		w.open("departments")
-		w.press(addID + "departments")
+		w.press(controls.AddID + "departments")
 		w.write("name.pl", "Kultura")
 		w.write("first_service.pl", "Dotacja")
 		w.write(c[0], c[1])
 		w.update(section.Open{NavItem: section.Hours}, section.Open{NavItem: section.Departments})
-		w.press(nextID)
+		w.press(controls.NextID)
 		if w.m.HasChanges() || w.block(c[0]).Error.Empty() || w.page().Focus != c[0] {
 			t.Errorf("%q is accepted, want a fault and the focus on its field", c)
 		}
-	}
-}
-
-func TestNoGroupOfTilesIsNamedLikeItsPage(t *testing.T) {
-	p := Guide{AddedDepartments: []page.Fields{{"name.pl": "Kasa", "first_service.pl": "Wpłata", "letters": "K", "desks": "1"}}}.compose()
-	groups, _ := edit.TilePlace(p.Menu, p.Services[len(p.Services)-1].ID)
-	if len(groups) != 2 || groups[0] == groups[1] {
-		t.Errorf("the tile is under %v, want two groups of different names", groups)
 	}
 }
 
@@ -133,14 +127,14 @@ func TestAnOfficeFromScratchHasOnlyItsOwnDepartments(t *testing.T) {
 	w := newManager(t, plan.Plan{})
 	w.m = New(Config{Office: "Biblioteka"})
 	w.sync()
-	w.update(page.Chose{ID: "kind", Option: len(presets) - 1})
-	w.press(nextID)
+	w.update(page.Chose{ID: "kind", Option: len(officeKinds) - 1})
+	w.press(controls.NextID)
 	w.write("name.pl", "Czytelnia")
 	w.write("first_service.pl", "Karta")
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.addDepartment("Informacja", "Pytanie")
 	w.pick("front_office", "informacja")
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.executeSent(0)
 	p := w.office.Queue.Plan
 	if len(p.Departments) != 2 || p.Services[0].Series != "A" {
@@ -157,7 +151,7 @@ func TestAKiosksPlaceIsListedOnlyAmongSeveral(t *testing.T) {
 	if got := len(w.block("places").Rows); got != 1 {
 		t.Errorf("got %d rows, want only the hall", got)
 	}
-	w.press(addID + "kiosks")
+	w.press(controls.AddID + "kiosks")
 	if got := len(w.block("places").Rows); got != 3 {
 		t.Errorf("got %d rows, want the hall and two places", got)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/legacydates"
+	"okienko/apps/admin/flow/setup/forms"
 	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -33,8 +34,8 @@ func threeBuildings() plan.Plan {
 func (w *manager) wantHours(day int, want string) {
 	w.t.Helper()
 	var all []string
-	for _, s := range w.m.draft.Sites {
-		all = append(all, strings.ReplaceAll(cmp.Or(calendartext.FormatHours(w.m.draft.On(january(day)).Site(s.ID).Hours), "closed"), ":00", ""))
+	for _, s := range w.draft().Sites {
+		all = append(all, strings.ReplaceAll(cmp.Or(calendartext.FormatHours(w.draft().On(january(day)).Site(s.ID).Hours), "closed"), ":00", ""))
 	}
 	if got := strings.Join(all, " "); got != want {
 		w.t.Fatalf("%d January: got %q, want %q", day, got, want)
@@ -55,7 +56,7 @@ func (w *manager) hasBlock(id string) bool {
 
 // addOld lets write add a range of days to the draft's legacy dates, as an office file does.
 func (w *manager) addOld(days string, write func(p *plan.Plan, from, to calendar.Date)) {
-	when, _ := calendartext.ParseWhen(days, w.m.today())
+	when, _ := calendartext.ParseWhen(days, w.m.office.Today())
 	bounds := when.Period.Bounds()
 	w.edit(func(p *plan.Plan) { write(p, bounds.From, bounds.To) })
 }
@@ -107,7 +108,7 @@ func TestABuildingThatWasLeftOutStillFollowsTheWeek(t *testing.T) {
 		p.Sites[1].Hours = calendar.Calendar{Week: p.Hours.Week, Special: []calendar.Special{{Date: january(7), Hours: between(8, 16)}}}
 	})
 	w.apply()
-	w.open(weekPart)
+	w.open(forms.WeekPart)
 	w.write("office.hours.thu", "8-18")
 	w.wantHours(7, "closed 8–18 closed")
 	w.wantHours(14, "8–18 8–18 10–14")
@@ -119,7 +120,7 @@ func TestOwnHoursKeepTheDaysOffAndTheirWeek(t *testing.T) {
 	w.open("sites")
 	w.row("sites[1]")
 	w.press("sites[1].own_hours")
-	w.open(weekPart)
+	w.open(forms.WeekPart)
 	w.write("office.hours.thu", "8-18")
 	w.wantHours(7, "closed closed closed")
 	w.wantHours(14, "8–18 8–16 10–14")
@@ -129,11 +130,11 @@ func TestADateThatIsYearsAheadDropsNoClosedDay(t *testing.T) {
 	p, lastWorked := threeBuildings(), january(1).AddDays(-900)
 	p.Hours.Closures = []calendar.Closure{{Date: lastWorked.AddDays(-500)}, {Date: lastWorked.AddDays(10)}}
 	w := newManager(t, p)
-	w.m.history.Latest = lastWorked.String()
+	w.m.office.History.Latest = lastWorked.String()
 	w.addDayOff("11.01")
 	w.apply()
-	if w.m.base.Hours.Closures[0] != p.Hours.Closures[1] {
-		t.Errorf("got %v, want %v first", w.m.base.Hours.Closures, p.Hours.Closures[1])
+	if w.base().Hours.Closures[0] != p.Hours.Closures[1] {
+		t.Errorf("got %v, want %v first", w.base().Hours.Closures, p.Hours.Closures[1])
 	}
 }
 
@@ -146,13 +147,13 @@ func TestTheDistantPastGoesWithTheNextChangeOfDays(t *testing.T) {
 	w := newManager(t, p)
 	w.write("services[0].minutes", "25")
 	w.apply()
-	if legacydates.Differ(&p, &w.m.base) {
+	if legacydates.Differ(&p, w.base()) {
 		t.Error("a change to a service has changed days, which takes another right")
 	}
 	w.addDayOff("4.01")
 	w.apply()
-	if len(w.m.base.Absences) != 2 || w.m.base.Hours.Closures[0] != p.Hours.Closures[1] {
-		t.Errorf("got %v and %v, want both absences, and no closed day before last year's", w.m.base.Absences, w.m.base.Hours.Closures)
+	if len(w.base().Absences) != 2 || w.base().Hours.Closures[0] != p.Hours.Closures[1] {
+		t.Errorf("got %v and %v, want both absences, and no closed day before last year's", w.base().Absences, w.base().Hours.Closures)
 	}
 }
 
@@ -162,8 +163,8 @@ func TestAnOpenWindowDoesNotBringErasedAbsencesBack(t *testing.T) {
 	w := newManager(t, p)
 	w.office.Queue.Plan.Absences = nil
 	w.sync()
-	if len(w.m.draft.Absences) > 0 || w.m.hasChanges() || w.statusLine() != "" {
-		t.Errorf("got the absences %v and the line %q, want none, and nothing to apply", w.m.draft.Absences, w.statusLine())
+	if len(w.draft().Absences) > 0 || w.m.HasChanges() || w.statusLine() != "" {
+		t.Errorf("got the absences %v and the line %q, want none, and nothing to apply", w.draft().Absences, w.statusLine())
 	}
 }
 
@@ -188,7 +189,7 @@ func TestAnOlderRangeOpensNoWeekdayThatIsClosedLater(t *testing.T) {
 	w.enterHours("14.01", "11-12")
 	w.enterHours("18-29.01", "7-13")
 	w.apply()
-	w.open(weekPart)
+	w.open(forms.WeekPart)
 	w.write("office.hours.fri", "") // only to type it anew
 	w.write("office.hours.fri", "8-15")
 	w.write("office.hours.thu", "")
@@ -202,7 +203,7 @@ func TestAnOlderRangeOpensNoWeekdayThatIsClosedLater(t *testing.T) {
 	w.wantHours(19, "7–13 closed 10–14")
 	w.wantHours(21, "closed closed 10–14")
 	w.wantHours(29, "7–13 7–13 10–14")
-	if got := w.m.previous.On(january(21)).Site("wing").Hours; got != between(7, 13) {
+	if got := w.m.draft.Previous().On(january(21)).Site("wing").Hours; got != between(7, 13) {
 		t.Errorf("undoing would give %s, want the range's hours", got)
 	}
 }

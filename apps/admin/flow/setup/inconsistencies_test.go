@@ -6,7 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/setup/controls"
 	"okienko/internal/machine/config"
+	"okienko/internal/text/i18n"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
@@ -16,7 +18,7 @@ import (
 // spell types into the field at a path, letter by letter.
 func (w *manager) spell(path, text string) {
 	w.m.goTo(path)
-	w.entry = w.m.navItem
+	w.entry = w.m.NavItem()
 	for end := range text + " " {
 		w.write(path, text[:end])
 	}
@@ -140,7 +142,7 @@ func TestTheManagerIsShownBothValues(t *testing.T) {
 		w.sync()
 
 		for _, warning := range w.m.Warnings(w.env()) {
-			got += strings.Join(strings.Fields(localize("en", warning.Detail)), " ")
+			got += strings.Join(strings.Fields(i18n.Localize("en", warning.Detail)), " ")
 		}
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: the manager reads %q, want %q", name, got, c.want)
@@ -154,7 +156,7 @@ func TestANewServiceIsBookableLikeItsDepartment(t *testing.T) {
 		p.Appointments[0].Desks, p.Appointments[0].Services = nil, []plan.ServiceID{"id-card", "tax"}
 		w := newManager(t, p)
 		w.open("services")
-		w.press(addID + "services")
+		w.press(controls.AddID + "services")
 		w.write("services[4].name.pl", "Psy")
 		w.pick("services[4].department", "tax")
 		w.pick("services[4].department", department)
@@ -245,7 +247,7 @@ func TestAnotherFloorDoesNotKeepTheOldTranslations(t *testing.T) {
 		p.Departments[0].Floor, p.Departments[1].Floor = ground, first
 		w := newManager(t, p)
 		w.spell(c.field, c.text)
-		if got := w.m.draft.DeskLocation(w.m.draft.Desks[0]).Floor; got != c.want {
+		if got := w.draft().DeskLocation(w.draft().Desks[0]).Floor; got != c.want {
 			t.Errorf("after %q in %s the floor is %+v, want %+v", c.text, c.field, got, c.want)
 		}
 	}

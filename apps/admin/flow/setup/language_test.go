@@ -6,6 +6,11 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/inconsistency"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -25,10 +30,10 @@ func TestTheGuideOpensAnOfficeOfEachLanguage(t *testing.T) {
 		if c.lang != "pl" {
 			w.pick(zoneID, c.zone)
 		}
-		w.press(nextID, addID+"departments")
+		w.press(controls.NextID, controls.AddID+"departments")
 		w.write("name."+c.lang, "Culture")
 		w.write("first_service."+c.lang, "Grant")
-		w.press(nextID, nextID)
+		w.press(controls.NextID, controls.NextID)
 		w.executeSent(0)
 		p := w.office.Queue.Plan
 		own, _ := p.Service("grant")
@@ -46,7 +51,7 @@ func TestAWindowInEnglishOpensAPolishOfficeUnlessAsked(t *testing.T) {
 	w := newManager(t, plan.Plan{})
 	w.pick(waysID, guideID)
 	w.write(nameID, "Gmina")
-	w.press(nextID, nextID)
+	w.press(controls.NextID, controls.NextID)
 	w.executeSent(0)
 	if p := w.office.Queue.Plan; p.Name.PL != "Gmina" || p.Lang() != "pl" || p.Zone != "Europe/Warsaw" || p.Hours.Holidays.Own {
 		t.Errorf("got the plan %+v, want a Polish office", p)
@@ -80,7 +85,7 @@ func TestARunningOfficeChangesItsLanguageOnceAllIsTranslated(t *testing.T) {
 	if got := w.office.Queue.Plan; got.Lang() != "en" || got.Zone != p.Zone || got.Services[2].Name.In("uk") != "Tax" || w.m.HasChanges() {
 		t.Fatalf("got the plan %+v, want it in English", got)
 	}
-	w.press(backID, undoID, nextID)
+	w.press(backID, undoID, controls.NextID)
 	w.executeSent(1)
 	if got := w.office.Queue.Plan; got.Language != "" || got.Name != p.Name {
 		t.Errorf("after undo: got the plan %+v, want it in Polish", got)
@@ -90,16 +95,16 @@ func TestARunningOfficeChangesItsLanguageOnceAllIsTranslated(t *testing.T) {
 func TestHolidaysComeFromAFileAndRunOut(t *testing.T) {
 	w := newManager(t, town())
 	w.update(section.Open{NavItem: section.Hours, Item: HolidaysItem})
-	w.press(holidayFileID)
-	w.update(page.FileChosen{ID: holidayFileID, Path: "a.ics"})
+	w.press(editor.HolidayFileID)
+	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"})
 	monday := func(month time.Month, day int) calendar.Date {
 		return calendar.Date{Year: 2027, Month: month, Day: day}
 	}
-	w.update(HolidaysRead{Days: []Holiday{
-		{monday(2, 1), "Winter", false}, {monday(2, 1), "Twice", false}, {monday(3, 1), "Pancakes", true}, {monday(4, 5), "Regional", false}, {monday(6, 7), "Summer", false},
+	w.update(HolidaysRead{Days: []holidayfile.Day{
+		{Date: monday(2, 1), Name: "Winter"}, {Date: monday(2, 1), Name: "Twice"}, {Date: monday(3, 1), Name: "Pancakes", Observance: true}, {Date: monday(4, 5), Name: "Regional"}, {Date: monday(6, 7), Name: "Summer"},
 	}})
 	w.update(page.Chose{ID: fileContentID, Option: 1})
-	w.press(holidayID+"Regional", nextID, applyID)
+	w.press(holidayID+"Regional", controls.NextID, applyID)
 	w.apply()
 	p := w.office.Queue.Plan
 	for d, open := range map[calendar.Date]bool{monday(2, 1): false, monday(3, 1): true, monday(4, 5): true, monday(5, 3): true, monday(6, 7): false} {
@@ -108,13 +113,13 @@ func TestHolidaysComeFromAFileAndRunOut(t *testing.T) {
 		}
 	}
 	for today, want := range map[calendar.Date]string{monday(3, 1): "", monday(4, 5): "holidays.run_out", monday(6, 14): "holidays.none_left"} {
-		if got := HolidayWarning(&p, today).Key; got != want {
+		if got := inconsistency.HolidayWarning(&p, today).Key; got != want {
 			t.Errorf("on %v: got the warning %q, want %q", today, got, want)
 		}
 	}
 	w.press(backID)
 	w.update(section.Open{NavItem: section.Hours, Item: HolidaysItem})
-	w.pick("holidays[0].holidays_from", yesID(false))
+	w.pick("holidays[0].holidays_from", forms.YesID(false))
 	w.apply()
 	if w.office.Queue.Plan.Hours.Hours(monday(5, 3)).Open {
 		t.Error("Poland's holidays have not come back")
@@ -126,7 +131,7 @@ func TestAnOfficeAbroadIsAskedForItsHolidaysAndItsAuthority(t *testing.T) {
 	plantest.Abroad("en")(&p)
 	for want, l := range map[string]calendar.HolidayList{"holidays.still_polish": {}, "holidays.none_left": {Own: true}} {
 		p.Hours.Holidays = l
-		if HolidayWarning(&p, calendar.Date{Year: 2027, Month: 1, Day: 1}).Key != want {
+		if inconsistency.HolidayWarning(&p, calendar.Date{Year: 2027, Month: 1, Day: 1}).Key != want {
 			t.Errorf("no %s", want)
 		}
 	}

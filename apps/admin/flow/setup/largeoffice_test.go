@@ -3,6 +3,7 @@ package setup
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/setup/forms"
 	"okienko/examples/lesznowola"
 	"okienko/internal/machine/config"
 	"okienko/office/officetest"
@@ -60,12 +61,11 @@ func BenchmarkComparingAYear(b *testing.B) {
 			p.Absences = append(p.Absences, plan.Absence{Desk: desk.ID, From: january(1).AddDays(i), To: january(14).AddDays(i)})
 		}
 		w := newManager(b, p)
-		w.open(weekPart)
+		w.open(forms.WeekPart)
 		w.write("office.hours.mon", "7-19")
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				w.m.validation.days = nil
-				w.m.reviewDays()
+				w.m.review().Days(nil)
 			}
 		})
 	}

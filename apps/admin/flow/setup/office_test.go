@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/ui/page"
 )
 
@@ -13,7 +16,7 @@ func TestTheOfficesAddressIsThatOfItsFirstBuilding(t *testing.T) {
 	w.open("office")
 	w.write("office.address", "Rynek 1")
 	w.write("office.phone", "22 000 00 00")
-	if got := Changes(&w.m.base, &w.m.draft, Activity{}, "en"); len(got) != 2 {
+	if got := changes.Between(w.base(), w.draft(), live.Activity{}, "en"); len(got) != 2 {
 		t.Errorf("got the changes %+v, want two", got)
 	}
 	w.apply()
@@ -24,12 +27,12 @@ func TestTheOfficesAddressIsThatOfItsFirstBuilding(t *testing.T) {
 
 func TestFileActionsStayInTheMenu(t *testing.T) {
 	w := newManager(t, town())
-	for _, p := range parts() {
-		w.open(p.id)
+	for _, p := range forms.Parts {
+		w.open(p.ID)
 		_, inMenu := page.Page{Menu: w.page().Menu}.Item(exportID)
 		_, inForm := page.Page{Left: w.page().Blocks()}.Item(exportID)
 		if !inMenu || inForm {
-			t.Errorf("%s: got the export in the menu: %t, and in the form: %t, want it only in the menu", p.id, inMenu, inForm)
+			t.Errorf("%s: got the export in the menu: %t, and in the form: %t, want it only in the menu", p.ID, inMenu, inForm)
 		}
 	}
 }

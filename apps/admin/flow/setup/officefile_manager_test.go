@@ -17,7 +17,7 @@ func TestAFileWithoutPeopleKeepsTheManager(t *testing.T) {
 	file.Name.PL = "Nowa nazwa"
 	w.loadFile(file)
 
-	next := w.m.nextPlan()
+	next := *w.m.review().Next
 	if next.Name.PL != "Nowa nazwa" || !w.office.People.Protected(&next) {
 		t.Errorf("the draft is named %q and lists %v, want the file's name and the manager", next.Name.PL, next.People)
 	}

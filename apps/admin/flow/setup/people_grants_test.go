@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/controls"
 	"okienko/office/plan"
 )
 
@@ -77,7 +78,7 @@ func TestTheLimitsFollowFromTheStoredGrantAndTheFinalRole(t *testing.T) {
 						w.write("people[1].name", "Beata")
 					}
 					w.pick(firstGrant+".role", string(grantOf(c[1]).Role))
-					wantGrant(t, w.m.draft.People[1].Grants[0], c[1])
+					wantGrant(t, w.draft().People[1].Grants[0], c[1])
 				}
 			})
 		}
@@ -87,7 +88,7 @@ func TestTheLimitsFollowFromTheStoredGrantAndTheFinalRole(t *testing.T) {
 func TestALimitThatWasJustChosenCarriesOver(t *testing.T) {
 	w := atFormOf(t, "clerk tax")
 	w.pick(firstGrant+".departments", "tax")
-	wantGrant(t, w.m.draft.People[1].Grants[0], "clerk ?")
+	wantGrant(t, w.draft().People[1].Grants[0], "clerk ?")
 	w.pick(firstGrant+".departments", "civil")
 	w.pick(firstGrant+".role", "manager")
 	w.pick(firstGrant+".role", "supervisor")
@@ -126,15 +127,15 @@ func TestAllDepartmentsLeaveTheUnitsLimited(t *testing.T) {
 
 func TestNewPeopleAndFurtherRolesAreAskedForDepartments(t *testing.T) {
 	w := atFormOf(t, "clerk tax")
-	w.press("more", "people[1].grants", addID+"people[1].grants")
+	w.press("more", "people[1].grants", controls.AddID+"people[1].grants")
 	w.pick("people[1].grants[1].role", "supervisor")
-	wantGrant(t, w.m.draft.People[1].Grants[0], "clerk tax")
-	wantGrant(t, w.m.draft.People[1].Grants[1], "supervisor ?")
+	wantGrant(t, w.draft().People[1].Grants[0], "clerk tax")
+	wantGrant(t, w.draft().People[1].Grants[1], "supervisor ?")
 
 	w = atFormOf(t, "clerk")
-	w.press(addID + "people")
+	w.press(controls.AddID + "people")
 	w.write("people[2].name", "C")
-	wantGrant(t, w.m.draft.People[2].Grants[0], "clerk ?")
+	wantGrant(t, w.draft().People[2].Grants[0], "clerk ?")
 	w.pick("people[2].grants[0].role", "manager")
 	w.apply()
 	wantGrant(t, w.office.Queue.Plan.People[1].Grants[0], "clerk")
@@ -145,15 +146,7 @@ func TestAGrantTakesNoLimitFromARemovedOne(t *testing.T) {
 	w := atFormOf(t, "clerk", "editor @culture")
 	w.edit(func(p *plan.Plan) { p.People[1].Grants = p.People[1].Grants[1:] })
 	w.pick(firstGrant+".role", "clerk")
-	wantGrant(t, w.m.draft.People[1].Grants[0], "clerk ?")
-}
-
-func TestAnOfficeWithOneDepartmentAndNoUnitsIsAskedNothing(t *testing.T) {
-	p := &plan.Plan{Departments: []plan.Department{{ID: "tax"}}}
-	wantGrant(t, newGrant(p, plan.Clerk), "clerk")
-	for from, want := range map[string]string{"clerk": "supervisor", "clerk tax": "editor", "editor": "clerk"} {
-		wantGrant(t, withRole(p, grantOf(from), grantOf(from), grantOf(want).Role), want)
-	}
+	wantGrant(t, w.draft().People[1].Grants[0], "clerk ?")
 }
 
 func TestBookingEverywhereFollowsTheFrontOffice(t *testing.T) {
@@ -166,8 +159,8 @@ func TestBookingEverywhereFollowsTheFrontOffice(t *testing.T) {
 		{"trainee tax", "civil", "trainee civil tax"}, // this role books nowhere
 	} {
 		w := atFormOf(t, c.from)
-		w.m.draft.FrontOffice = "civil"
+		w.edit(func(p *plan.Plan) { p.FrontOffice = "civil" })
 		w.pick(firstGrant+".departments", c.ticked)
-		wantGrant(t, w.m.draft.People[1].Grants[0], c.want)
+		wantGrant(t, w.draft().People[1].Grants[0], c.want)
 	}
 }

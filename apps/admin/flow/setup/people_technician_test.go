@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/forms"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -26,7 +27,7 @@ func withRoleAtHand(t *testing.T, role plan.Role, grant string) *manager {
 }
 
 func technicianWith(right plan.Right) plan.Role {
-	role := technicianRole()
+	role := forms.TechnicianRole()
 	role.Rights = append(role.Rights, right)
 	return role
 }
@@ -38,7 +39,7 @@ func (w *manager) roleDescription(id string) string {
 }
 
 func TestBothTechniciansAreDescribed(t *testing.T) {
-	w := withRoleAtHand(t, technicianRole(), "clerk tax")
+	w := withRoleAtHand(t, forms.TechnicianRole(), "clerk tax")
 	for id, want := range map[string]string{"it": "A manager replaces PINs", "technician": "Does not add computers"} {
 		if got := w.roleDescription(id); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q in it", id, got, want)
@@ -56,16 +57,16 @@ func TestATechnicianIsAskedForDepartmentsOnlyWhereTheyMatter(t *testing.T) {
 		stored, want string
 		isAsked      bool
 	}{
-		"a clerk before":       {technicianRole(), "clerk tax", "it", false},
-		"an editor before":     {technicianRole(), "editor @culture", "it", false},
-		"a stored limit stays": {technicianRole(), "it tax", "it tax", true},
+		"a clerk before":       {forms.TechnicianRole(), "clerk tax", "it", false},
+		"an editor before":     {forms.TechnicianRole(), "editor @culture", "it", false},
+		"a stored limit stays": {forms.TechnicianRole(), "it tax", "it tax", true},
 		"he also serves":       {technicianWith(plan.Serve), "manager", "it ?", true},
 		"he also publishes":    {technicianWith(plan.PublishContent), "editor @culture", "it ? @culture", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := withRoleAtHand(t, c.role, c.stored)
 			w.pick(firstGrant+".role", "it")
-			wantGrant(t, w.m.draft.People[1].Grants[0], c.want)
+			wantGrant(t, w.draft().People[1].Grants[0], c.want)
 			if got := w.hasBlock(firstGrant + ".departments"); got != c.isAsked {
 				t.Errorf("asked for departments: %v, want %v", got, c.isAsked)
 			}
@@ -74,10 +75,10 @@ func TestATechnicianIsAskedForDepartmentsOnlyWhereTheyMatter(t *testing.T) {
 }
 
 func TestTheTechniciansRoleOnlyTriedWidensNothing(t *testing.T) {
-	w := withRoleAtHand(t, technicianRole(), "clerk tax")
+	w := withRoleAtHand(t, forms.TechnicianRole(), "clerk tax")
 	w.pick(firstGrant+".role", "it")
 	w.pick(firstGrant+".role", "supervisor")
-	wantGrant(t, w.m.draft.People[1].Grants[0], "supervisor tax")
+	wantGrant(t, w.draft().People[1].Grants[0], "supervisor tax")
 }
 
 func TestTheColumnOfDesksSaysThatItHoldsNumbers(t *testing.T) {
@@ -95,8 +96,8 @@ func TestTheColumnOfDesksSaysThatItHoldsNumbers(t *testing.T) {
 func withFirstOffers(t *testing.T, p plan.Plan) *manager {
 	w := newManager(t, p)
 	w.edit(func(p *plan.Plan) {
-		makeBookable(p, p.Services[0].ID)
-		makeBookable(p, p.Services[1].ID)
+		forms.SetAccess(p, p, 0, plan.BothWays)
+		forms.SetAccess(p, p, 1, plan.BothWays)
 	})
 	return w
 }
@@ -116,7 +117,7 @@ func TestTheFirstReviewOfAppointmentsAlarmsNobody(t *testing.T) {
 			t.Errorf("got the red row %+v", r)
 		}
 	}
-	if got := w.m.draft.Rules.WeightBooked; got != plan.FairWeightBooked {
+	if got := w.draft().Rules.WeightBooked; got != plan.FairWeightBooked {
 		t.Errorf("got the weight %d, want %d", got, plan.FairWeightBooked)
 	}
 }

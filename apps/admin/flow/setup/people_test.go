@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/office/plan"
 )
 
@@ -14,7 +16,7 @@ func TestTheReviewNamesTheRightToPublishOutages(t *testing.T) {
 			People: []plan.Person{{ID: "e", Name: "Redakcja", Grants: []plan.Grant{{Role: plan.Editor, Units: []plan.UnitID{"water"}, Outages: outages}}}},
 		}
 	}
-	got := Changes(with(false), with(true), Activity{}, "en")
+	got := changes.Between(with(false), with(true), live.Activity{}, "en")
 	if len(got) != 1 || strings.Contains(got[0].Before, "outages") || !strings.Contains(got[0].After, "outages") {
 		t.Errorf("got %+v, want one change that adds outages", got)
 	}

@@ -3,6 +3,7 @@ package setup
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/setup/guide"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
@@ -65,7 +66,7 @@ func TestANewOfficeTakesSurnames(t *testing.T) {
 	if p := w.office.Queue.Plan; p.Revision == 0 || !p.Privacy.Surnames {
 		t.Errorf("got revision %d with %+v, want surnames", p.Revision, p.Privacy)
 	}
-	if !(Guide{}).compose().Privacy.Surnames {
+	if !(guide.Answers{}).Compose().Privacy.Surnames {
 		t.Error("an office that is set up step by step takes no surnames")
 	}
 }

@@ -4,6 +4,10 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/holidayfile"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -25,14 +29,14 @@ func TestAnOfficeFileAndItsUndoShowTheirDays(t *testing.T) {
 func TestTheDaysAreComparedOnceForAReview(t *testing.T) {
 	w := newManager(t, town())
 	w.addDayOff("23-30.11")
-	if w.m.validation.days != nil {
+	if w.m.days != nil {
 		t.Error("typing has compared the days")
 	}
 	w.press(changesID)
-	first := w.m.validation.days
+	first := w.m.days
 	w.sync()
 	w.update(feed.Tick{Now: morning.Add(time.Hour)})
-	if first == nil || w.m.validation.days != first {
+	if first == nil || w.m.days != first {
 		t.Error("the comparison was not kept")
 	}
 	w.update(feed.Tick{Now: morning.Add(24 * time.Hour)})
@@ -85,8 +89,8 @@ func TestClosingOneServiceWarnsOnlyIfItStopsNow(t *testing.T) {
 
 func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
 	w := newManager(t, threeBuildings())
-	w.open(holidaysPart)
-	w.pick("holidays[0].holidays_from", yesID(true))
+	w.open(forms.HolidaysPart)
+	w.pick("holidays[0].holidays_from", forms.YesID(true))
 	w.press(changesID, applyID)
 	if len(w.sent) > 0 {
 		t.Fatalf("got %v after one press, want a question", w.sent)
@@ -100,39 +104,39 @@ func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
 }
 
 func (w *manager) readCalendar(days ...calendar.Date) {
-	w.open(holidaysPart)
-	w.update(page.FileChosen{ID: holidayFileID, Path: "a.ics"},
-		HolidaysRead{Days: builder.Map(days, func(d calendar.Date) Holiday { return Holiday{Date: d, Name: "Wolne"} })})
+	w.open(forms.HolidaysPart)
+	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"},
+		HolidaysRead{Days: builder.Map(days, func(d calendar.Date) holidayfile.Day { return holidayfile.Day{Date: d, Name: "Wolne"} })})
 }
 
 func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
 	w := newManager(t, threeBuildings())
-	file := []calendar.Date{w.m.today().AddDays(-7), january(6), january(10), january(12), january(12), january(16)}
+	file := []calendar.Date{w.m.office.Today().AddDays(-7), january(6), january(10), january(12), january(12), january(16)}
 	w.readCalendar(file...)
 	w.wantText("closed_anyway", ": 3.")
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.wantText(resultID, "Whole office – closed: Tuesday, 12.01.2027; Saturday, 16.01.2027")
 	w.apply()
 	for _, day := range []int{6, 12, 16} {
 		w.wantHours(day, "closed closed closed")
 	}
 	w.readCalendar(file...)
-	if take, _ := w.page().Item(nextID); !take.Off || w.page().Bar.Key != "holidays.none_new" {
+	if take, _ := w.page().Item(controls.NextID); !take.Off || w.page().Bar.Key != "holidays.none_new" {
 		t.Errorf("read again: got %v, want nothing to add", w.page().Bar)
 	}
 }
 
 func TestAFileOfDaysOffIsReadAgainInTheChosenEncoding(t *testing.T) {
 	w := newManager(t, threeBuildings())
-	w.open(holidaysPart)
-	w.update(page.FileChosen{ID: holidayFileID, Path: "a.ics"}, HolidaysRead{Sample: []byte("\x8cwi\xeato")})
+	w.open(forms.HolidaysPart)
+	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"}, HolidaysRead{Sample: []byte("\x8cwi\xeato")})
 	w.press("encoding_yes")
 	if again, _ := w.m.files.awaited.(ReadHolidays); again.Path != "a.ics" || again.Encoding != "Windows-1250" {
 		t.Fatalf("got %+v, want a.ics in Windows-1250", again)
 	}
 
-	w.update(HolidaysRead{Days: []Holiday{{Date: january(12), Name: "Święto"}}})
-	w.press(nextID)
+	w.update(HolidaysRead{Days: []holidayfile.Day{{Date: january(12), Name: "Święto"}}})
+	w.press(controls.NextID)
 	w.wantText(resultID, "12.01.2027")
 }
 
@@ -149,9 +153,9 @@ func TestAFileHasALimitAndAbroadHoldsHolidays(t *testing.T) {
 	plantest.Abroad("en")(&p)
 	w = newManager(t, p)
 	w.readCalendar(january(4))
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.apply()
-	if len(w.m.base.Hours.Holidays.Days) != 1 || w.m.base.Hours.Closures != nil {
-		t.Errorf("got %+v, want one holiday and no closure", w.m.base.Hours)
+	if len(w.base().Hours.Holidays.Days) != 1 || w.base().Hours.Closures != nil {
+		t.Errorf("got %+v, want one holiday and no closure", w.base().Hours)
 	}
 }

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"cmp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -21,13 +23,13 @@ func TestChoosingOrShorteningThePeriodSaysWhatWillGo(t *testing.T) {
 		sent := len(w.sent)
 		w.press(applyID)
 		if warns {
-			if w.office.Queue.Plan.Rules.KeepNamesMonths == w.m.draft.Rules.KeepNamesMonths || !strings.Contains(w.statusLine(), "once more") {
+			if w.office.Queue.Plan.Rules.KeepNamesMonths == w.draft().Rules.KeepNamesMonths || !strings.Contains(w.statusLine(), "once more") {
 				t.Fatalf("%q months: one press gives %q, want a question", c.months, w.statusLine())
 			}
 			w.press(applyID)
 		}
 		w.executeSent(sent)
-		if numberText(w.office.Queue.Plan.Rules.KeepNamesMonths) != c.months {
+		if strconv.Itoa(w.office.Queue.Plan.Rules.KeepNamesMonths) != cmp.Or(c.months, "0") {
 			t.Errorf("%q months were not applied: %s", c.months, w.statusLine())
 		}
 	}

@@ -6,6 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/guide"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -14,30 +19,33 @@ import (
 	"okienko/office/queue"
 )
 
+// officeKinds has the kinds of office that the guide offers. The last begins without departments.
+var officeKinds = []string{"town_hall", "county", "own"}
+
 // guided is an office as the guide makes it, of each kind.
 func guided(kind int) plan.Plan {
-	g := Guide{Name: "Urząd Gminy", Kind: presets[kind].id}
-	if len(g.preset()) == 0 {
+	g := guide.Answers{Name: "Urząd Gminy", Kind: officeKinds[kind]}
+	if g.Kind == "own" {
 		g.AddedDepartments = append(g.AddedDepartments, map[string]string{"name.pl": "Obsługa", "first_service.pl": "Sprawa", "letters": "A", "minutes": "10", "desks": "1", "site": "main"})
 	}
-	return g.compose()
+	return g.Compose()
 }
 
 // A name is all that a new service needs: residents find it, and a clerk calls them.
 func TestANewServiceJustWorks(t *testing.T) {
-	for kind := range presets {
+	for kind := range officeKinds {
 		w := newManager(t, guided(kind))
 		w.open("services")
-		w.press(addID + "services")
-		n := len(w.m.draft.Services) - 1
-		w.write(itemPath("services", n)+".name.pl", "Karta parkingowa")
-		if notes := w.m.validation.omissions; len(notes) > 0 {
-			t.Errorf("%s: got the lacks %+v, want none", presets[kind].id, notes)
+		w.press(controls.AddID + "services")
+		n := len(w.draft().Services) - 1
+		w.write(forms.ItemPath("services", n)+".name.pl", "Karta parkingowa")
+		if notes := w.m.draft.Omissions(); len(notes) > 0 {
+			t.Errorf("%s: got the lacks %+v, want none", officeKinds[kind], notes)
 		}
 		w.apply()
 		p := &w.office.Queue.Plan
 		if !p.Served("karta-parkingowa") || !edit.OnMenu(p.Menu, "karta-parkingowa") {
-			t.Errorf("%s: no desk or no tile: %+v", presets[kind].id, p)
+			t.Errorf("%s: no desk or no tile: %+v", officeKinds[kind], p)
 		}
 		w.execute(queue.OpenDay{Date: "2026-11-23", Opens: morning - 1, Closes: morning + 20_000_000})
 		w.execute(queue.IssueTicket{Ticket: "00112233445566778899aabbccddeeff", Service: "karta-parkingowa", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"})
@@ -48,14 +56,14 @@ func TestANewServiceJustWorks(t *testing.T) {
 func TestANewServiceFollowsItsDepartment(t *testing.T) {
 	w := newManager(t, guided(0))
 	w.open("services")
-	w.press(addID + "services")
-	n := len(w.m.draft.Services) - 1
-	w.pick(itemPath("services", n)+".department", "registry")
-	s := w.m.draft.Services[n]
+	w.press(controls.AddID + "services")
+	n := len(w.draft().Services) - 1
+	w.pick(forms.ItemPath("services", n)+".department", "registry")
+	s := w.draft().Services[n]
 	if s.Department != "registry" || s.Series != "C" {
 		t.Errorf("got the service %+v, want it in the registry with series C", s)
 	}
-	for _, d := range w.m.draft.Desks {
+	for _, d := range w.draft().Desks {
 		if d.Offers(s.ID) != (d.Department == "registry") {
 			t.Errorf("desk %d of %s serves it: %v, want only the registry's desks", d.Number, d.Department, d.Offers(s.ID))
 		}
@@ -75,7 +83,7 @@ func TestDesksAreChosenOnTheFormOfAService(t *testing.T) {
 	if got := w.selected(field); got != "2, 4" {
 		t.Errorf("got the desks %q, want 2, 4", got)
 	}
-	if n := len(Changes(&w.m.base, &w.m.draft, w.m.activity, "en")); n != 2 {
+	if n := len(changes.Between(w.base(), w.draft(), w.m.office.Activity, "en")); n != 2 {
 		t.Errorf("got %d changes, want one for each of two desks", n)
 	}
 }
@@ -140,7 +148,7 @@ func TestWhoServesOneThingAlone(t *testing.T) {
 	}
 	w.edit(func(d *plan.Plan) { d.People[0].Serves = []plan.ServiceID{"id-card", "pay"} })
 	w.press(removeID)
-	if _, there := w.m.draft.Service("id-card"); there {
+	if _, there := w.draft().Service("id-card"); there {
 		t.Errorf("the service was not removed: %+v", w.m.nav.StatusLine())
 	}
 }
@@ -150,14 +158,14 @@ func TestANewDeskServesItsDepartment(t *testing.T) {
 	w := newManager(t, guided(0))
 	w.edit(func(d *plan.Plan) { d.Desks[len(d.Desks)-1].Services = d.Desks[0].Services })
 	w.open("desks")
-	w.row(itemPath("desks", len(w.m.draft.Desks)-1))
-	w.press(addID + "desks")
-	n := len(w.m.draft.Desks) - 1
+	w.row(forms.ItemPath("desks", len(w.draft().Desks)-1))
+	w.press(controls.AddID + "desks")
+	n := len(w.draft().Desks) - 1
 	for _, department := range []plan.DepartmentID{"business", "taxes"} {
-		if d := w.m.draft.Desks[n]; len(d.Services) == 0 || len(d.Services) != serviceCounts(&w.m.draft)[department] || !d.Offers(edit.ServicesOf(&w.m.draft, department)[0]) {
+		if d := w.draft().Desks[n]; len(d.Services) == 0 || len(d.Services) != forms.ServiceCounts(w.draft())[department] || !d.Offers(edit.ServicesOf(w.draft(), department)[0]) {
 			t.Errorf("in %s the desk serves %v, want that department's services", department, d.Services)
 		}
-		w.pick(itemPath("desks", n)+".department", "taxes")
+		w.pick(forms.ItemPath("desks", n)+".department", "taxes")
 	}
 }
 
@@ -166,8 +174,8 @@ func TestADeskThatIsUsedGetsAnotherNumber(t *testing.T) {
 	was, is := town(), town()
 	is.Desks[1].Number = 99
 	for clerk, want := range map[string]string{"Anna": "Desk number. Anna works here.", "": "Desk number"} {
-		live := Activity{desks: []occupiedDesk{{desk: is.Desks[1].ID, clerk: clerk}}}
-		if all := Changes(&was, &is, live, "en"); len(all) != 1 || i18n.Localize("en", all[0].Detail) != want {
+		activity := live.Activity{Clerks: map[plan.DeskID]string{is.Desks[1].ID: clerk}}
+		if all := changes.Between(&was, &is, activity, "en"); len(all) != 1 || i18n.Localize("en", all[0].Detail) != want {
 			t.Errorf("with the clerk %q: got the changes %+v, want %q", clerk, all, want)
 		}
 	}
@@ -180,7 +188,7 @@ func TestWhereATileWillBeIsSaid(t *testing.T) {
 		{Name: plan.Names{PL: "Kasa"}, Items: []plan.MenuItem{{Service: "pay"}}},
 	}}}
 	var told []string
-	for _, c := range Changes(&old, &next, Activity{}, "pl") {
+	for _, c := range changes.Between(&old, &next, live.Activity{}, "pl") {
 		told = append(told, c.Path+" "+i18n.Localize("pl", c.Item)+": "+i18n.Localize("pl", c.Detail))
 	}
 	want := []string{
@@ -222,7 +230,7 @@ func TestTextsWithoutATranslationAreMentioned(t *testing.T) {
 func TestANewNameIsOneChange(t *testing.T) {
 	old, renamed := town(), town()
 	renamed.Services[0].Name.PL, renamed.Departments[0].Name.PL = "Dowód", "Ludność"
-	if all := Changes(&old, &renamed, Activity{}, "pl"); len(all) != 2 {
+	if all := changes.Between(&old, &renamed, live.Activity{}, "pl"); len(all) != 2 {
 		t.Errorf("got %d changes, want 2: %+v", len(all), all)
 	}
 }

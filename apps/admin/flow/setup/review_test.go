@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/controls"
 	"okienko/internal/text/i18n"
 )
 
@@ -37,7 +38,7 @@ func TestTheReviewShowsWhatIsAddedAndWhatFollowsFromIt(t *testing.T) {
 	} {
 		w := newManager(t, town())
 		w.open(part)
-		w.press(addID + c.list)
+		w.press(controls.AddID + c.list)
 		c.fill(w)
 		rows, notes := w.reviewed()
 		if !slices.ContainsFunc(rows, func(row string) bool { return strings.HasSuffix(row, c.row) }) || !slices.Equal(notes, c.notes) {

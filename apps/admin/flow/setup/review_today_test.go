@@ -19,7 +19,7 @@ func TestTheReviewSaysWhatNewHoursDoToday(t *testing.T) {
 func TestTheReviewSaysThatHoursSetByHandStay(t *testing.T) {
 	for weekday, want := range map[string]bool{"mon": true, "tue": false} {
 		w := newManager(t, town())
-		w.office.Queue.Day.Date, w.office.Queue.Day.Open, w.office.Queue.Day.ByPlan = w.m.today().String(), true, false
+		w.office.Queue.Day.Date, w.office.Queue.Day.Open, w.office.Queue.Day.ByPlan = w.m.office.Today().String(), true, false
 		w.sync()
 		w.open("week")
 		w.write("office.hours."+weekday, "5-6")

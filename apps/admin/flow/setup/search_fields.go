@@ -2,12 +2,21 @@ package setup
 
 import (
 	"slices"
+	"sync"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/newdepartment"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
+
+// The window's search also finds the fields of the forms, by their labels. A label gets one hit in each part
+// of the plan (a tab), however many items have that field. This file lists the candidates in order of
+// preference, and then keeps the first with each label.
 
 // pathItem begins the Item of a section.Open that names a path in the plan.
 const pathItem = "#"
@@ -20,146 +29,144 @@ type FieldHit struct {
 	ID    string // of the control that gets the focus
 }
 
-// FieldHits returns the fields that the window's search can find, with each label once in each
-// part. A hit leads to the selected item, or else to the first item that has the field. The fields
-// of an empty list lead to the button for that list.
-func (m Model) FieldHits() []FieldHit {
-	if m.base.Revision == 0 {
+// FieldHits returns the fields that the window's search can find. A hit leads to the selected item, or else
+// to the first item that has the field. The fields of an empty list lead to the button for that list.
+func (m Model) FieldHits() (all []FieldHit) {
+	if !m.draft.HasBase() {
 		return nil
 	}
-	c := fieldCollector{m: &m}
-	others := slices.DeleteFunc(slices.Clone(parts()), func(p part) bool { return p.navItem == section.Settings })
-	for _, p := range append(partsOf(section.Settings), others...) { // the office's address comes before a building's
-		c.collectPart(p)
+
+	search := fieldSearch{plan: m.draft.Plan(), level: m.office.Level, selected: m.editor.Position().Trail[0]}
+	search.scratch = sync.OnceValue(func() *plan.Plan { return new(edit.Clone(*m.draft.Plan())) })
+
+	// The settings come first, so that the office's address comes before a building's.
+	others := slices.DeleteFunc(slices.Clone(forms.Parts), func(part forms.Part) bool { return part.NavItem == section.Settings })
+	for _, part := range append(forms.PartsOf(section.Settings), others...) {
+		isKnown := make(map[string]bool)
+		for _, c := range search.inPart(part) {
+			if !isKnown[c.label] {
+				isKnown[c.label] = true
+				open := section.Open{NavItem: part.NavItem, Item: c.item}
+				all = append(all, FieldHit{Open: open, Label: phrase.T(c.label), Part: part.Name(), ID: c.control})
+			}
+		}
 	}
-	return c.hits
+	return all
 }
 
-// fieldCollector gathers the FieldHits, one part after another.
-type fieldCollector struct {
-	m       *Model
-	part    part
-	known   map[string]bool // the part's labels so far
-	scratch *plan.Plan      // a copy of the draft, in which empty lists get an item
-	hits    []FieldHit
+// candidate is one place where a field with a label is edited.
+type candidate struct {
+	label   string // a key in the catalogue of texts
+	item    string // the Item of the section.Open that shows it
+	control string // the ID of the control that gets the focus
 }
 
-// add adds a hit, unless the part has one with this label. item is the page to open, and id the
-// control to focus.
-func (c *fieldCollector) add(label, item, id string) {
-	if !c.known[label] {
-		c.known[label] = true
-		c.hits = append(c.hits, FieldHit{
-			Open:  section.Open{NavItem: c.part.navItem, Item: item},
-			Label: phrase.T(label),
-			Part:  c.part.name(),
-			ID:    id,
-		})
-	}
+// fieldSearch is what the candidates are derived from.
+type fieldSearch struct {
+	plan     *plan.Plan
+	level    int               // the office's feature level
+	selected forms.ItemRef     // the selected item of the table
+	scratch  func() *plan.Plan // returns a copy of plan, in which empty lists can be given an item
 }
 
-// collectPart adds the fields of a part. Empty lists come last, so that a label leads to a real
-// field where there is one.
-func (c *fieldCollector) collectPart(p part) {
-	c.part = p
-	c.known = map[string]bool{}
-	if p.id == brandPart {
-		c.collectBrand()
-		return
+// inPart returns the candidates of a part. Empty lists come last, so that a label leads to a real field
+// where there is one.
+func (s fieldSearch) inPart(part forms.Part) (all []candidate) {
+	if part.ID == forms.BrandPart {
+		return s.inBrands()
 	}
 
 	var empty []emptyList
-	for _, l := range p.lists {
-		empty = append(empty, c.collectList(l, addID+l.path)...)
+	for _, l := range part.Lists {
+		found, emptyLists := s.inList(l, controls.AddID+l.Path)
+		all = append(all, found...)
+		empty = append(empty, emptyLists...)
 	}
-	if p.id == "departments" {
-		c.collectNewDepartment()
+	if part.ID == forms.DepartmentsPart {
+		for _, c := range newdepartment.Controls(s.plan.Lang()) {
+			all = append(all, candidate{c.Label, part.ID + "!" + controls.AddID + "departments", c.ID})
+		}
 	}
 	for _, l := range empty {
-		c.collectEmpty(l)
+		all = append(all, s.inEmptyList(l)...)
 	}
+	return all
 }
 
 // emptyList is a list without items, and the button that leads on to one.
 type emptyList struct {
-	list
+	list   forms.List
 	button string
 }
 
-// collectList adds the fields of a list's items and of the lists in them. It returns the first
-// empty list of each kind. button is the ID of the control that gets the focus if l is empty: its
-// Add button, or the button that opens a nested list.
-func (c *fieldCollector) collectList(l list, button string) (empty []emptyList) {
-	p := &c.m.draft
+// inList returns the candidates of a list's items and of the lists in them, and the first empty list of
+// each kind. button is the ID of l's Add button, or of the button that opens l if it is nested.
+func (s fieldSearch) inList(l forms.List, button string) (all []candidate, empty []emptyList) {
+	size := l.Size(s.plan)
+	if size == 0 {
+		return nil, []emptyList{{l, button}}
+	}
+
+	// The loop begins at the selected item, and wraps around.
 	first := 0
-	if l.size(p) == 0 {
-		return []emptyList{{l, button}}
+	if s.selected.List == l.Path {
+		first = s.selected.Index
 	}
-	if selected := c.m.trail[0]; selected.list == l.path {
-		first = selected.i
-	}
-
-	// The first item that has a label gets its hit. So the loop begins at the selected item, and
-	// wraps around.
-	for n := range l.size(p) {
-		i := (first + n) % l.size(p)
-		for _, f := range c.shownFields(l, p, i) {
-			c.add(f.title().Key, pathItem+f.id, f.id)
-			if f.kind != listField {
-				continue
+	isKnown := make(map[string]bool) // most items have the same labels, so repeats are skipped early
+	for n := range size {
+		i := (first + n) % size
+		for _, f := range s.shownFields(l, s.plan, i) {
+			if !isKnown[f.Label] {
+				isKnown[f.Label] = true
+				all = append(all, candidate{f.Title().Key, pathItem + f.ID, f.ID})
 			}
-			inner, _ := l.nested(f.relativeID(l, i), i)
-			for _, one := range c.collectList(inner, f.id) {
-				if !slices.ContainsFunc(empty, func(e emptyList) bool { return e.kind == one.kind }) {
-					empty = append(empty, one)
-				}
+			if f.Kind == forms.ListField {
+				found, emptyLists := s.inList(l.Inner(f.ID, i), f.ID)
+				all = append(all, found...)
+				empty = withNewKinds(empty, emptyLists)
 			}
 		}
 	}
-	return empty
+	return all, empty
 }
 
-// shownFields returns the fields of item i that the office's feature level has, without
-// translations.
-func (c *fieldCollector) shownFields(l list, p *plan.Plan, i int) []field {
-	return slices.DeleteFunc(l.form(p, i), func(f field) bool {
-		isTranslation := f.lang != "" && f.lang != p.Lang()
-		return !f.isShownAt(c.m.level) || isTranslation
-	})
-}
-
-// collectEmpty adds the fields of an empty list, which it learns by adding an item to the scratch
-// plan.
-func (c *fieldCollector) collectEmpty(l emptyList) {
-	if l.kind == "department" { // a new one has a form of its own
-		return
-	}
-	if c.scratch == nil {
-		p := edit.Clone(c.m.draft)
-		c.scratch = &p
-	}
-
-	l.add(c.scratch, -1) // -1: there is no selected item to take defaults from
-	for _, f := range c.shownFields(l.list, c.scratch, 0) {
-		c.add(f.title().Key, pathItem+l.path, l.button)
-	}
-}
-
-// collectBrand adds the controls of brandPage.
-func (c *fieldCollector) collectBrand() {
-	c.add("setup.field.colour", brandPart, swatchesID)
-	c.add("brand.code", brandPart, itemPath("brands", 0)+".colour")
-	if len(c.m.draft.Units) > 0 {
-		c.add("brand.whose", brandPart, brandPart)
-	}
-}
-
-// collectNewDepartment adds the fields of the form for a new department.
-func (c *fieldCollector) collectNewDepartment() {
-	for _, f := range departmentFields {
-		if f.isName {
-			f.id += "." + c.m.draft.Lang()
+// withNewKinds appends those of more whose kind is not among all yet.
+func withNewKinds(all, more []emptyList) []emptyList {
+	for _, one := range more {
+		if !slices.ContainsFunc(all, func(known emptyList) bool { return known.list.Kind == one.list.Kind }) {
+			all = append(all, one)
 		}
-		c.add("setup.field."+f.label, c.part.id+"!"+addID+"departments", f.id)
 	}
+	return all
+}
+
+// shownFields returns the fields of item i that the office's feature level has, without translations.
+func (s fieldSearch) shownFields(l forms.List, p *plan.Plan, i int) []forms.Field {
+	return slices.DeleteFunc(l.Form(p, i), func(f forms.Field) bool { return !f.IsShownAt(s.level) || f.IsInOtherLanguage(p.Lang()) })
+}
+
+// inEmptyList returns the candidates of an empty list, which it learns by adding an item to the scratch plan.
+func (s fieldSearch) inEmptyList(empty emptyList) (all []candidate) {
+	l := empty.list
+	if l.Kind == forms.DepartmentKind { // a new one has a form of its own
+		return nil
+	}
+
+	l.Add(s.scratch(), -1) // -1: there is no selected item to take defaults from
+	for _, f := range s.shownFields(l, s.scratch(), 0) {
+		all = append(all, candidate{f.Title().Key, pathItem + l.Path, empty.button})
+	}
+	return all
+}
+
+// inBrands returns the controls of the page with crests and colours.
+func (s fieldSearch) inBrands() []candidate {
+	all := []candidate{
+		{"setup.field.colour", forms.BrandPart, editor.SwatchesID},
+		{"brand.code", forms.BrandPart, forms.Brands.Item(0) + ".colour"},
+	}
+	if len(s.plan.Units) > 0 {
+		all = append(all, candidate{"brand.whose", forms.BrandPart, forms.BrandPart})
+	}
+	return all
 }

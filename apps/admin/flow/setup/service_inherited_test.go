@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/internal/text/i18n"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -30,11 +32,11 @@ func TestANewServicesFormNamesWhatItInherits(t *testing.T) {
 		t.Error("a service that inherits nothing has a note or a hint")
 	}
 
-	w.press(addID + "services")
-	if note := localize("en", w.block("inherited_times 0").Text); !strings.Contains(note, "9:00–12:00") || !strings.Contains(note, "and 1 other") {
+	w.press(controls.AddID + "services")
+	if note := i18n.Localize("en", w.block("inherited_times 0").Text); !strings.Contains(note, "9:00–12:00") || !strings.Contains(note, "and 1 other") {
 		t.Errorf("got the note %q, want the shared hours and their services", note)
 	}
-	if hint := localize("en", w.block("services[4].offered").Hint); !strings.Contains(hint, "Dokumenty") {
+	if hint := i18n.Localize("en", w.block("services[4].offered").Hint); !strings.Contains(hint, "Dokumenty") {
 		t.Errorf("got the hint %q, want the kiosk's group", hint)
 	}
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 )
 
@@ -21,14 +23,14 @@ func sharedOffer() plan.Plan {
 func TestOneServiceOfASharedOfferGetsItsOwnLength(t *testing.T) {
 	w := newManager(t, sharedOffer())
 	w.book(9, 10)
-	was := w.m.base.Appointments[0]
+	was := w.base().Appointments[0]
 	w.spell("services[0].minutes", "28")
-	w.wantText("slot cards", serviceName(&w.m.draft, "passport", "en"))
+	w.wantText("slot cards", forms.ServiceName(w.draft(), "passport", "en"))
 	w.press("only slot cards")
 	if w.hasBlock("slot cards") {
 		t.Error("the note stays after she has chosen")
 	}
-	if lost := w.m.calendar.DisplacedByPlan(&w.m.draft, morning); len(lost) > 0 {
+	if lost := w.m.office.Bookings.DisplacedByPlan(w.draft(), morning); len(lost) > 0 {
 		t.Errorf("got %+v displaced, want nobody", lost)
 	}
 	w.apply()
@@ -76,7 +78,7 @@ func TestTheNoteSaysWhenAnOwnOfferRaisesTheLimit(t *testing.T) {
 		c.change(&p.Appointments[0])
 		w := newManager(t, p)
 		w.spell("services[0].minutes", "30")
-		got := localize("en", w.block("slot cards").Text)
+		got := i18n.Localize("en", w.block("slot cards").Text)
 		if !strings.Contains(got, c.want) || strings.Contains(got, "raises") != (c.want != "") {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}

@@ -3,6 +3,7 @@ package setup
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/setup/changes"
 	"okienko/internal/brand/pictogram"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -12,14 +13,14 @@ func TestAServiceGetsAPictogramAndItsLetterBack(t *testing.T) {
 	w := newManager(t, town())
 	for _, step := range []struct{ name, review, tile string }{
 		{"passport", "None > Passport", pictogram.Glyph("passport")},
-		{"", "Passport > None", w.m.base.Services[0].Series},
+		{"", "Passport > None", w.base().Services[0].Series},
 	} {
 		w.open("services")
 		w.pick("services[0].pictogram", step.name)
 		if got := w.block("tiles").Items[0].Glyph; got != step.tile {
 			t.Errorf("the tile shows %q, want %q", got, step.tile)
 		}
-		if all := Changes(&w.m.base, &w.m.draft, w.m.activity, "en"); len(all) != 1 || all[0].Before+" > "+all[0].After != step.review {
+		if all := changes.Between(w.base(), w.draft(), w.m.office.Activity, "en"); len(all) != 1 || all[0].Before+" > "+all[0].After != step.review {
 			t.Errorf("got the changes %+v, want only %s", all, step.review)
 		}
 		w.apply()
@@ -39,21 +40,7 @@ func TestTheReviewNamesAGroupsPictogram(t *testing.T) {
 	w.open("menu")
 	w.row("menu[1]")
 	w.pick("menu[1].pictogram", "tax")
-	if all := Changes(&w.m.base, &w.m.draft, w.m.activity, "en"); len(all) != 1 || all[0].Before != "Payments" || all[0].After != "Taxes" {
+	if all := changes.Between(w.base(), w.draft(), w.m.office.Activity, "en"); len(all) != 1 || all[0].Before != "Payments" || all[0].After != "Taxes" {
 		t.Errorf("got the changes %+v, want only one from Payments to Taxes", all)
-	}
-}
-
-func TestEachServiceOfAPresetHasItsOwnPictogram(t *testing.T) {
-	for _, p := range presets {
-		taken := make(map[string]bool)
-		for _, d := range p.departments {
-			for _, s := range d.services {
-				if pictogram.Path(s.pictogram) == "" || taken[s.pictogram] {
-					t.Errorf("%s of %s has %q, want a drawing that no other has", s.id, p.id, s.pictogram)
-				}
-				taken[s.pictogram] = true
-			}
-		}
 	}
 }

@@ -1,9 +1,10 @@
 package setup
 
 import (
-	"slices"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/forms"
 	"okienko/internal/text/calendartext"
 	"okienko/office/plan"
 )
@@ -11,8 +12,8 @@ import (
 // addSeasonal adds a service for six weeks, four weeks ahead, and returns the field of its days.
 func (w *manager) addSeasonal(name string) string {
 	w.open("services")
-	w.press(addID + "services")
-	path := itemPath("services", len(w.m.draft.Services)-1)
+	w.press(controls.AddID + "services")
+	path := forms.ItemPath("services", len(w.draft().Services)-1)
 	w.write(path+".season", calendartext.FormatDate(inWeeks(4).Bounds().From)+"-"+calendartext.FormatDate(inWeeks(10).Bounds().From))
 	w.write(path+".name.pl", name)
 	return path + ".season"
@@ -50,7 +51,7 @@ func TestASeasonMustBeDaysToComeOrEmpty(t *testing.T) {
 	id := w.addSeasonal("Dodatek")
 	for _, text := range []string{"zimą", "1-5.02.2020", "24.12 8:00-12:00"} {
 		w.write(id, text)
-		if !w.m.hasProblems() {
+		if !w.m.draft.HasProblems() {
 			t.Errorf("%q is taken, want it refused", text)
 		}
 	}
@@ -62,17 +63,9 @@ func TestASeasonMustBeDaysToComeOrEmpty(t *testing.T) {
 func TestASeasonGoesWithItsNewService(t *testing.T) {
 	w := withColleague(t)
 	id := w.addSeasonal("Dodatek")
-	w.m.removeItem(servicesList(), len(w.m.draft.Services)-1)
-	w.press(addID + "services")
+	w.press(removeID)
+	w.press(controls.AddID + "services")
 	if got := w.block(id).Value; got != "" {
 		t.Errorf("the next new service has the days %q, want none", got)
-	}
-}
-
-func TestAFurtherHallLeavesThePlaceToWait(t *testing.T) {
-	p := plan.Plan{Halls: []plan.Hall{{ID: "main"}, {ID: "up"}, {ID: "cafe"}}, Desks: []plan.Desk{{Halls: []plan.HallID{"up", "main"}}}}
-	toggleHall(&p, 0, "cafe")
-	if !slices.Equal(p.Desks[0].Halls, []plan.HallID{"up", "main", "cafe"}) {
-		t.Errorf("got %v, want upstairs still first", p.Desks[0].Halls)
 	}
 }

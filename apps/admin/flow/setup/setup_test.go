@@ -11,6 +11,11 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup/changes"
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/draft"
+	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/live"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
@@ -109,7 +114,7 @@ func (w *manager) env() section.Env {
 }
 
 func (w *manager) open(part string) {
-	w.update(section.Open{NavItem: partOf(part).navItem, Item: part})
+	w.update(section.Open{NavItem: forms.PartOf(part).NavItem, Item: part})
 }
 
 func (w *manager) table() page.Block { return w.page().Left[0] }
@@ -117,9 +122,9 @@ func (w *manager) row(id string)     { w.pick(w.table().ID, id) }
 
 // edit changes the draft without using a form.
 func (w *manager) edit(change func(*plan.Plan)) {
-	w.m.editDraft(change)
-	w.m.clampSelection()
-	w.m.validate()
+	w.m.draft.Edit(w.m.office.Time(), change)
+	w.m.draft.CountChanges("")
+	w.m.editor.Follow(w.m.draft.Plan(), w.m.draft.Plan(), "", false)
 }
 
 // applyButton opens the review, and returns its Apply button.
@@ -182,6 +187,12 @@ func (w *manager) executeSent(from int) {
 	}
 }
 
+// base returns the plan in force, as the model has it.
+func (w *manager) base() *plan.Plan { return w.m.draft.Base() }
+
+// draft returns the plan with the unapplied changes.
+func (w *manager) draft() *plan.Plan { return w.m.draft.Plan() }
+
 func (w *manager) page() page.Page { return w.m.Page(w.env()) }
 
 func (w *manager) statusLine() string { return i18n.Localize("en", w.page().Line.Text) }
@@ -213,7 +224,7 @@ func TestWhoBeginsAnOfficeIsLedAtOnce(t *testing.T) {
 func TestAServiceIsAddedAndTakenBack(t *testing.T) {
 	w := newManager(t, town())
 	w.open("services")
-	w.press(addID + "services")
+	w.press(controls.AddID + "services")
 	if f := w.block("services[4].name.pl").Error; !f.Empty() || w.table().Rows[4].Warn {
 		t.Errorf("before anything is typed: got the fault %v, want none", f)
 	}
@@ -245,14 +256,14 @@ func TestAServiceIsAddedAndTakenBack(t *testing.T) {
 
 	w.press(backID, undoID)
 	before := len(w.sent)
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.executeSent(before)
 	if _, there := w.office.Queue.Plan.Service("prawo-jazdy"); there || w.office.Queue.Plan.Revision != 3 {
 		t.Errorf("after undo: got %+v, want revision 3 without the service", w.office.Queue.Plan)
 	}
 	want := town()
 	want.Rules, want.Revision = want.Rules.Filled(), 3
-	if got := w.office.Queue.Plan; differ(got, want) {
+	if got := w.office.Queue.Plan; draft.Differ(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
 	}
 }
@@ -268,18 +279,18 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	for j, s := range p.Services {
 		w := newManager(t, p)
 		w.open("services")
-		w.row(itemPath("services", j))
-		w.press(addID + "services")
-		if got := w.m.draft.Services[len(p.Services)]; got.Department != s.Department || got.Series != s.Series {
+		w.row(forms.ItemPath("services", j))
+		w.press(controls.AddID + "services")
+		if got := w.draft().Services[len(p.Services)]; got.Department != s.Department || got.Series != s.Series {
 			t.Errorf("beside %s a new service is in %s and has %s, want %s and %s", s.ID, got.Department, got.Series, s.Department, s.Series)
 		}
 	}
 	for j, d := range p.Desks {
 		w := newManager(t, p)
 		w.open("desks")
-		w.row(itemPath("desks", j))
-		w.press(addID + "desks")
-		if got := w.m.draft.Desks[len(p.Desks)]; got.Department != d.Department {
+		w.row(forms.ItemPath("desks", j))
+		w.press(controls.AddID + "desks")
+		if got := w.draft().Desks[len(p.Desks)]; got.Department != d.Department {
 			t.Errorf("beside %s a new desk is in %s, want %s", d.ID, got.Department, d.Department)
 		}
 	}
@@ -288,10 +299,10 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	w.row("departments[1]")
 	w.addDepartment("Kultura", "Dotacja")
 	w.open("places")
-	w.press(addID + "halls")
+	w.press(controls.AddID + "halls")
 	w.row("kiosks[0]")
-	w.press(addID + "kiosks")
-	d := w.m.draft
+	w.press(controls.AddID + "kiosks")
+	d := w.draft()
 	if got := [3]plan.SiteID{d.Departments[len(p.Departments)].Site, d.Halls[len(p.Halls)].Site, d.Kiosks[len(p.Kiosks)].Site}; got != [3]plan.SiteID{"annex", "annex", "annex"} {
 		t.Errorf("new things stand in the buildings %v, want the annex", got)
 	}
@@ -300,14 +311,14 @@ func TestANewThingBelongsWithTheChosenOne(t *testing.T) {
 	w.edit(func(d *plan.Plan) { *d = p })
 	w.press(backID)
 	w.open("services")
-	w.press(addID + "services")
+	w.press(controls.AddID + "services")
 	w.blur("services[0].department")
 	if f := w.block("services[0].department").Error; f.Key != "problem.missing" {
 		t.Errorf("with nothing selected: got the department's fault %v, want that it is missing", f)
 	}
 	w.edit(func(d *plan.Plan) { d.Services, d.Departments = nil, p.Departments[:1] })
-	w.press(addID + "services")
-	if got := w.m.draft.Services[0].Department; got != p.Departments[0].ID {
+	w.press(controls.AddID + "services")
+	if got := w.draft().Services[0].Department; got != p.Departments[0].ID {
 		t.Errorf("got the department %q, want the only one", got)
 	}
 }
@@ -382,11 +393,11 @@ func TestEveryChangeIsTold(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		a, b := plantest.Any(t), plantest.Any(t)
 		b.Revision = a.Revision
-		told := len(Changes(&a, &b, Activity{}, "pl")) > 0
-		if told != differ(a, b) {
+		told := len(changes.Between(&a, &b, live.Activity{}, "pl")) > 0
+		if told != draft.Differ(a, b) {
 			t.Fatalf("got changes listed: %t, want them exactly if the plans differ:\n%+v\n%+v", told, a, b)
 		}
-		if len(Changes(&a, &a, Activity{}, "pl")) > 0 {
+		if len(changes.Between(&a, &a, live.Activity{}, "pl")) > 0 {
 			t.Fatal("a plan compared with itself has changes")
 		}
 	})
@@ -397,10 +408,10 @@ func TestEveryChangeIsTold(t *testing.T) {
 func TestAnyWayThroughThePages(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
 		w := newManager(t, plantest.Any(t))
-		w.open(rapid.SampledFrom(parts()).Draw(t, "part").id)
+		w.open(rapid.SampledFrom(forms.Parts).Draw(t, "part").ID)
 		for range rapid.IntRange(1, 15).Draw(t, "steps") {
 			p := w.page()
-			acts := []func(){func() { w.update(section.Open{NavItem: rapid.SampledFrom(parts()).Draw(t, "entry").navItem}) }}
+			acts := []func(){func() { w.update(section.Open{NavItem: rapid.SampledFrom(forms.Parts).Draw(t, "entry").NavItem}) }}
 			for _, it := range p.Items() {
 				if !it.Off {
 					acts = append(acts, func() { w.press(it.ID) })
@@ -450,25 +461,6 @@ func TestTheGuideGivesWayToAnOfficeFile(t *testing.T) {
 	}
 }
 
-// Whatever is chosen in the guide is an office.
-func TestEveryGuideIsAnOffice(t *testing.T) {
-	for _, kind := range presets {
-		g := Guide{Name: "Urząd", Kind: kind.id}
-		for i := range kind.departments {
-			p := g.compose()
-			if problems := p.Check(); len(problems) > 0 {
-				t.Errorf("%s without %v: got the problems %+v, want none", kind.id, g.Desks, problems)
-			}
-			for _, s := range p.Services {
-				if !edit.OnMenu(p.Menu, s.ID) || !p.Served(s.ID) {
-					t.Errorf("%s: %s has no tile or no desk", kind.id, s.ID)
-				}
-			}
-			g.Desks = g.Desks.With(page.Typed{ID: kind.departments[i].id, Text: "0"})
-		}
-	}
-}
-
 func TestTheExampleIsOneTouchAway(t *testing.T) {
 	w := newManager(t, plan.Plan{})
 	w.pick(waysID, exampleID)
@@ -512,10 +504,10 @@ func TestChangesThatWaitOutliveTheWindow(t *testing.T) {
 	w.write("services[0].minutes", "25")
 	closed()
 	opened()
-	if w.m.draft.Services[0].Minutes != 25 || w.statusLine() != "Your changes from last time are not applied yet." {
+	if w.draft().Services[0].Minutes != 25 || w.statusLine() != "Your changes from last time are not applied yet." {
 		t.Fatalf("the change is lost: %s", w.statusLine())
 	}
-	if all := Changes(&w.m.base, &w.m.draft, Activity{}, "en"); len(all) != 1 {
+	if all := changes.Between(w.base(), w.draft(), live.Activity{}, "en"); len(all) != 1 {
 		t.Errorf("got the changes %+v, want one", all)
 	}
 
@@ -524,8 +516,8 @@ func TestChangesThatWaitOutliveTheWindow(t *testing.T) {
 	other.Revision, other.Name.PL = 2, "Inny Urząd"
 	w.execute(queue.AdoptPlan{Plan: other})
 	opened()
-	if w.m.draft.Name.PL != "Inny Urząd" || w.m.draft.Services[0].Minutes != 25 {
-		t.Fatalf("of two changes one is lost: %+v", w.m.draft)
+	if w.draft().Name.PL != "Inny Urząd" || w.draft().Services[0].Minutes != 25 {
+		t.Fatalf("of two changes one is lost: %+v", w.draft())
 	}
 
 	w.apply()
@@ -551,7 +543,7 @@ func TestReadingAFileIsShownAndCanBeStopped(t *testing.T) {
 	other.Name.PL = "Inny"
 
 	w.update(page.FileChosen{ID: importID, Path: "/home/old.yaml"})
-	if got := localize("en", w.page().Line.Text); !strings.HasPrefix(got, "Reading “old.yaml”") {
+	if got := i18n.Localize("en", w.page().Line.Text); !strings.HasPrefix(got, "Reading “old.yaml”") {
 		t.Errorf("got the line %q, want it to name the file that is being read", got)
 	}
 	w.press("stop_reading")
@@ -581,7 +573,7 @@ func TestAFileWithMistakesChangesNothing(t *testing.T) {
 	}
 	p := town()
 	p.Name.PL = "Inny"
-	w.press(nextID)
+	w.press(controls.NextID)
 	w.update(FileRead{Path: "/office.yaml", Plan: p})
 	w.apply()
 	if got := w.office.Queue.Plan; got.Name.PL != "Inny" || got.Revision != 2 {
@@ -605,10 +597,10 @@ func TestAListIsCorrectedInItsPreview(t *testing.T) {
 	if rows := w.block("lines").Rows; len(rows) != 2 || rows[0].Text.Literal != "Gdzie" || rows[1].Text.Literal != "Ewa Lis" {
 		t.Fatalf("the preview has %+v, want a column that is left out and Ewa Lis", rows)
 	}
-	before := w.m.draft
-	w.press(nextID)
-	if len(w.m.draft.People) != len(before.People)+1 || len(w.m.draft.Services) != len(before.Services) {
-		t.Errorf("the draft has the people %+v and %d services, want one more person only", w.m.draft.People, len(w.m.draft.Services))
+	before := w.draft()
+	w.press(controls.NextID)
+	if len(w.draft().People) != len(before.People)+1 || len(w.draft().Services) != len(before.Services) {
+		t.Errorf("the draft has the people %+v and %d services, want one more person only", w.draft().People, len(w.draft().Services))
 	}
 }
 
@@ -633,10 +625,10 @@ func TestAListBecomesChanges(t *testing.T) {
 	if len(rows) != 2 || !rows[0].Warn || rows[0].Text.Literal != "Dziennik budowy" || w.m.HasChanges() {
 		t.Errorf("got the rows %+v, want two, the one with a warning first", rows)
 	}
-	before := len(w.m.draft.Services)
-	w.press(nextID)
-	if w.m.nav.Current() != reviewPageID || len(w.m.draft.Services) != before+2 || len(w.office.Queue.Plan.Services) != before {
-		t.Errorf("got %d services in the draft, want %d, under review", len(w.m.draft.Services), before+2)
+	before := len(w.draft().Services)
+	w.press(controls.NextID)
+	if w.m.nav.Current() != reviewPageID || len(w.draft().Services) != before+2 || len(w.office.Queue.Plan.Services) != before {
+		t.Errorf("got %d services in the draft, want %d, under review", len(w.draft().Services), before+2)
 	}
 }
 
@@ -662,23 +654,23 @@ func TestAListIsPastedWhereItBelongs(t *testing.T) {
 	w.open("services")
 	w.row("services[1]")
 	paste("Karta parkingowa\nZapytać o sprawę, inną\n")
-	if rows := w.block("lines").Rows; len(rows) != 2 || w.page().Focus != nextID {
+	if rows := w.block("lines").Rows; len(rows) != 2 || w.page().Focus != controls.NextID {
 		t.Fatalf("got the rows %+v and the focus on %s, want two rows and the next button", rows, w.page().Focus)
 	}
 	w.press(backID)
-	if w.m.nav.Current() != homePageID || w.m.trail[0] != (itemRef{"services", 1}) {
-		t.Fatalf("back leads to %s %v, want the same service's form", w.m.nav.Current(), w.m.trail)
+	if w.m.nav.Current() != homePageID || !w.table().Rows[1].On {
+		t.Fatalf("back leads to %s %v, want the same service's form", w.m.nav.Current(), w.m.editor.Position())
 	}
 	paste("Karta parkingowa\nZapytać o sprawę, inną\n")
-	w.press(nextID)
-	all := w.m.draft.Services
+	w.press(controls.NextID)
+	all := w.draft().Services
 	if last := all[len(all)-1]; last.Name.PL != "Zapytać o sprawę, inną" || last.Department != all[1].Department || w.page().Focus != applyID {
 		t.Errorf("got the service %+v and the focus on %s, want the pasted one and apply", last, w.page().Focus)
 	}
 	w.open("people")
 	paste("Ewa Lis\nJan Nowak")
-	w.press(nextID)
-	if got := w.m.draft.People; len(got) != 2 || got[1].Name != "Jan Nowak" || w.page().Focus != changesTableID {
+	w.press(controls.NextID)
+	if got := w.draft().People; len(got) != 2 || got[1].Name != "Jan Nowak" || w.page().Focus != changesTableID {
 		t.Errorf("got the people %+v and the focus on %s, want two and the table of changes", got, w.page().Focus) // nobody runs the office yet
 	}
 }
@@ -737,15 +729,17 @@ func TestApplyIsGreyRightByRight(t *testing.T) {
 	w.edit(func(d *plan.Plan) { d.People = d.People[:1] })
 	apply(true, "You may not change the staff list or PINs. Ask the manager.")
 	w.press(discardID)
-	if line := w.statusLine(); line != "2 changes will be lost. Press again to discard them." || !w.m.validation.differs {
+	if line := w.statusLine(); line != "2 changes will be lost. Press again to discard them." || !w.m.draft.Differs() {
 		t.Errorf("after one press: got the notice %q, want a question", line)
 	}
 	w.press(discardID)
 
-	w.m.previous = edit.Clone(w.m.base)
+	w.office.Queue.Previous = edit.Clone(w.office.Queue.Plan)
+	w.office.Queue.Previous.Services[0].Minutes++
+	w.office.Queue.Plan.Revision++
+	w.sync()
 	w.press(undoID)
-	w.m.previous.Halls = nil
-	if it, _ := w.page().Item(nextID); !it.Off {
+	if it, _ := w.page().Item(controls.NextID); !it.Off {
 		t.Error("the last change can be taken back without the right")
 	}
 }
@@ -755,17 +749,17 @@ func TestApplyIsGreyRightByRight(t *testing.T) {
 func TestReasonsOfTheOffice(t *testing.T) {
 	w := newManager(t, town())
 	w.open("reasons")
-	w.press(addID + "park_reasons")
+	w.press(controls.AddID + "park_reasons")
 	w.blur("park_reasons[3].name.pl")
 	if f := w.block("park_reasons[3].name.pl").Error; f.Key != "problem.missing" {
 		t.Errorf("without a name: got the fault %v, want that it is missing", f)
 	}
 	w.write("park_reasons[3].name.pl", "Po wniosek")
-	w.press(addID + "break_reasons")
+	w.press(controls.AddID + "break_reasons")
 	w.write("break_reasons[0].name.pl", "Szkolenie")
-	w.pick("break_reasons[0].break_kind", breakKind(true))
+	w.pick("break_reasons[0].break_kind", string(queue.BackOffice))
 	var told []string
-	for _, c := range Changes(&w.m.base, &w.m.draft, w.m.activity, "en") {
+	for _, c := range changes.Between(w.base(), w.draft(), w.m.office.Activity, "en") {
 		told = append(told, i18n.Localize("en", c.Item)+": "+i18n.Localize("en", c.Detail))
 	}
 	if len(told) != 5 || !strings.Contains(told[0], "For papers") || !strings.Contains(told[4], "Szkolenie") {
@@ -806,8 +800,8 @@ func TestADraftBelongsToWhoMadeIt(t *testing.T) {
 	w := newManager(t, town())
 	w.open("services")
 	w.write("services[0].minutes", "25")
-	minutes := func() int { return w.m.draft.Services[0].Minutes }
-	before := w.m.base.Services[0].Minutes
+	minutes := func() int { return w.draft().Services[0].Minutes }
+	before := w.base().Services[0].Minutes
 	w.m = w.m.ForPerson("anna")
 	if minutes() != 25 || w.m.nav.Current() != homePageID {
 		t.Fatalf("who takes the first PIN has %d minutes at %s, want 25 on the first page", minutes(), w.m.nav.Current())
@@ -844,9 +838,9 @@ func TestWhatIsTypedWithoutSenseIsNotAppliedAsItWas(t *testing.T) {
 	p := town()
 	p.Hours.Holidays = calendar.HolidayList{Own: true, Days: []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 1}}}}
 	w := newManager(t, p)
-	w.open(holidaysPart)
-	w.press(holidayDays)
-	w.update(page.Typed{ID: holidayDays + "[0].reason", Text: "Remanent"}, page.Typed{ID: holidayDays + "[0].date", Text: "31.11.2026"})
+	w.open(forms.HolidaysPart)
+	w.press(forms.HolidayDays)
+	w.update(page.Typed{ID: forms.HolidayDays + "[0].reason", Text: "Remanent"}, page.Typed{ID: forms.HolidayDays + "[0].date", Text: "31.11.2026"})
 	if b := w.applyButton(); !b.Off {
 		t.Error("a draft with an invalid date can be applied")
 	}
@@ -913,12 +907,12 @@ func TestNothingWrittenMeansTheOpposite(t *testing.T) {
 	w.press("services[0].own_hours")
 	w.write("services[0].hours.mon", "")
 	w.blur("services[0].hours.mon")
-	if b := w.block("services[0].hours.mon"); b.Error.Key != "setup.line_never_open" || w.m.draft.Services[0].Hours == (calendar.Week{}) {
-		t.Errorf("the last day is %+v, the hours are %v, want a fault and the hours kept", b, w.m.draft.Services[0].Hours)
+	if b := w.block("services[0].hours.mon"); b.Error.Key != "setup.line_never_open" || w.draft().Services[0].Hours == (calendar.Week{}) {
+		t.Errorf("the last day is %+v, the hours are %v, want a fault and the hours kept", b, w.draft().Services[0].Hours)
 	}
 	w.write("services[0].hours.tue", "9-12")
-	if h := w.m.draft.Services[0].Hours; h != (calendar.Week{time.Tuesday: {From: 9 * 60, To: 12 * 60}}) || len(w.m.invalidInputs()) > 0 {
-		t.Errorf("got the hours %v and the invalid texts %v, want only Tuesday and none", h, w.m.invalidInputs())
+	if h := w.draft().Services[0].Hours; h != (calendar.Week{time.Tuesday: {From: 9 * 60, To: 12 * 60}}) || len(w.m.draft.InvalidInputs()) > 0 {
+		t.Errorf("got the hours %v and the invalid texts %v, want only Tuesday and none", h, w.m.draft.InvalidInputs())
 	}
 }
 
@@ -941,29 +935,21 @@ func TestWhatIsNotUnderstoodStaysWithItsThing(t *testing.T) {
 	others.Services = append([]plan.Service{{ID: "new", Department: others.Services[0].Department, Name: plan.Names{PL: "Nowa"}, Series: others.Services[0].Series, Minutes: 5}}, others.Services...)
 	w.execute(queue.AdoptPlan{Plan: others})
 	w.sync()
-	if i := slices.IndexFunc(w.m.draft.Services, func(s plan.Service) bool { return s.ID == others.Services[2].ID }); w.m.typed[0].id != itemPath("services", i)+".minutes" {
-		t.Errorf("after a change by others it stands in %s, not %d", w.m.typed[0].id, i)
+	if i := slices.IndexFunc(w.draft().Services, func(s plan.Service) bool { return s.ID == others.Services[2].ID }); w.m.draft.InvalidInputs()[0].Field != forms.ItemPath("services", i)+".minutes" {
+		t.Errorf("after a change by others it stands in %s, not %d", w.m.draft.InvalidInputs()[0].Field, i)
 	}
 	w.press(discardID, discardID)
-	if w.m.HasChanges() || len(w.m.typed) > 0 {
-		t.Errorf("after discarding: got the typed texts %+v, want none", w.m.typed)
-	}
-}
-
-func TestASeriesKeepsItsServicesWhileItsLettersAreTyped(t *testing.T) {
-	p := plan.Plan{Series: []plan.Series{{Letters: "A"}, {Letters: "C"}}, Services: []plan.Service{{Series: "A"}, {Series: "C"}}}
-	for _, typed := range []string{"", "a", "ab"} {
-		changeLetters(&p, 1, typed)
-	}
-	if first, second := p.Services[0].Series, p.Services[1].Series; first != "A" || second != "AB" {
-		t.Errorf("the services have %q and %q, want A and AB", first, second)
+	if w.m.HasChanges() || len(w.m.draft.InvalidInputs()) > 0 {
+		t.Errorf("after discarding: got the typed texts %+v, want none", w.m.draft.InvalidInputs())
 	}
 }
 
 func TestASeriesThatGoesSaysThatItsTicketsStay(t *testing.T) {
-	old, changed := town(), town()
-	changeLetters(&changed, 0, "K")
-	rows := changeRowsOf(Changes(&old, &changed, newManager(t, old).m.activity, "en"))
+	w := newManager(t, town())
+	w.open("numbers")
+	w.write("series[0].letters", "K")
+	w.press(changesID)
+	rows := w.block(changesTableID).Rows
 	if !slices.ContainsFunc(rows, func(r page.Row) bool {
 		return r.Glyph == "cross" && strings.Contains(i18n.Localize("en", r.Cells[0].Text), "keep the tickets")
 	}) {

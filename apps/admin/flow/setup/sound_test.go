@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/preview"
 	"okienko/office/plan"
 )
 
@@ -35,15 +37,15 @@ func TestTheDraftIsHeardBeforeItIsApplied(t *testing.T) {
 	w.write("halls[0].volume", "50")
 	w.pick("halls[0].announce", string(plan.SpokenTwice))
 	w.press(listenID)
-	if l := w.sent[0].(PlaySample); !l.Chime || l.Gain != -10 || len(l.Sentences) != 2 || !strings.Contains(l.Sentences[0], "stanowisk") {
+	if l := w.sent[0].(preview.PlaySample); !l.Chime || l.Gain != -10 || len(l.Sentences) != 2 || !strings.Contains(l.Sentences[0], "stanowisk") {
 		t.Errorf("got the sample %+v, want a chime at -10 dB and the call twice", l)
 	}
 	w.open("speech")
-	w.press(addID + "pronunciations")
+	w.press(controls.AddID + "pronunciations")
 	w.write("pronunciations[0].written", "Xyz")
 	w.write("pronunciations[0].said.pl", "ksyz")
 	w.press(listenID)
-	if l := w.sent[1].(PlaySample); l.Chime || !strings.Contains(l.Sentences[0], "ksyz") {
+	if l := w.sent[1].(preview.PlaySample); l.Chime || !strings.Contains(l.Sentences[0], "ksyz") {
 		t.Errorf("got the sample %+v, want the spoken form without a chime", l)
 	}
 	w.update(SampleFailed{NoVoice: true})

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"okienko/apps/admin/flow/setup/controls"
+	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/listimport"
 	"okienko/office/plan"
 )
@@ -11,7 +13,7 @@ import (
 func TestAUnitGetsAnIdentifierAndFollowsTheOfficesColour(t *testing.T) {
 	w := newManager(t, town())
 	w.open("sites")
-	w.press(addID + "units")
+	w.press(controls.AddID + "units")
 	w.write("units[0].name.pl", "Dom Kultury")
 	w.apply()
 	if got := w.office.Queue.Plan.Units; len(got) != 1 || got[0].ID != "dom-kultury" || got[0].Colour != "" {
@@ -25,8 +27,8 @@ func TestAnEditorIsAskedForUnitsAndAClerkForDepartments(t *testing.T) {
 	p.People = []plan.Person{{Grants: []plan.Grant{{Role: plan.Editor}, {Role: plan.Clerk}}}}
 	for i, want := range [][]string{{"role", "units"}, {"role", "departments"}} {
 		var asked []string
-		for _, f := range grantsList(0).form(&p, i) {
-			asked = append(asked, f.label)
+		for _, f := range forms.PartOf(forms.PeoplePart).Lists[0].Inner("people[0].grants", 0).Form(&p, i) {
+			asked = append(asked, f.Label)
 		}
 		if !slices.Equal(asked, want) {
 			t.Errorf("the form of %s asks for %v, want %v", p.People[0].Grants[i].Role, asked, want)
@@ -78,7 +80,7 @@ func TestAListGivesTheOfficesOwnRoleForScreensInNoUnitUnasked(t *testing.T) {
 	if rows := w.block("lines").Rows; len(rows) != 1 || !rows[0].Warn {
 		t.Errorf("the preview has %+v, want one row with a warning", rows)
 	}
-	w.press(nextID, applyID)
+	w.press(controls.NextID, applyID)
 	if len(w.office.Queue.Plan.People) != 1 {
 		t.Fatal("the role was given without a choice")
 	}
