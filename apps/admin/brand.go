@@ -8,7 +8,7 @@ import (
 
 	"okienko/apps/admin/convert"
 	"okienko/apps/admin/flow"
-	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/brand"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -16,8 +16,8 @@ import (
 )
 
 // readCrest converts a picture file to the office's crest, or says why it cannot.
-func readCrest(ctx context.Context, r editor.ReadCrest) editor.CrestRead {
-	read := editor.CrestRead{ReadCrest: r}
+func readCrest(ctx context.Context, r planeditor.ReadCrest) planeditor.CrestRead {
+	read := planeditor.CrestRead{ReadCrest: r}
 	picture, err := convert.DecodeFile(ctx, r.Path, 3*brand.MaxSide) // a crest may be small on its page
 	if err != nil {
 		read.Why = convert.ErrorText(err)

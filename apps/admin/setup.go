@@ -11,7 +11,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
-	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/flow/setup/preview"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/apps/admin/flow/staff"
@@ -27,7 +27,7 @@ func (m *manager) performSetup(ctx context.Context, i flow.Intent) bool {
 		go func() { m.loop.Send(readOfficeFile(i)) }()
 	case setup.ReadHolidays:
 		go func() { m.loop.Send(readHolidays(i)) }()
-	case editor.ReadCrest:
+	case planeditor.ReadCrest:
 		go func() { m.loop.Send(readCrest(ctx, i)) }()
 	case setup.ReadCopied:
 		fyne.Do(func() {

@@ -11,7 +11,7 @@ import (
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
-	"okienko/apps/admin/flow/setup/editor"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/listimport"
 	"okienko/examples/lesznowola"
 	"okienko/internal/brand/brandtest"
@@ -95,10 +95,10 @@ const greenSquare = "iVBORw0KGgoAAAANSUhEUgAAAAgAAAAICAIAAABLbSncAAAAEElEQVR42mN
 func crested(whose int, crest string, more ...flow.Msg) flow.Model {
 	p := example()
 	p.Units = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "Gminny Ośrodek Kultury"}}}
-	asked := editor.ReadCrest{Unit: []plan.UnitID{"", "gok"}[whose], Path: "herb.svg"}
+	asked := planeditor.ReadCrest{Unit: []plan.UnitID{"", "gok"}[whose], Path: "herb.svg"}
 	return openIn(p, "brand", append([]flow.Msg{
 		pickIn("brand", fmt.Sprintf("brands[%d]", whose)), content.FilesDropped{Paths: []string{asked.Path}},
-		editor.CrestRead{ReadCrest: asked, Crest: plan.Crest(crest)},
+		planeditor.CrestRead{ReadCrest: asked, Crest: plan.Crest(crest)},
 	}, more...)...)
 }
 

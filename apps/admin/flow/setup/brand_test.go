@@ -7,9 +7,9 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/changes"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/live"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/brand"
 	"okienko/internal/brand/brandtest"
 	"okienko/internal/text/phrase"
@@ -26,9 +26,9 @@ func atCrests(t *testing.T) *manager {
 }
 
 // drop drops a file on the page, and returns what reading it would give.
-func (w *manager) drop(crest string) editor.CrestRead {
+func (w *manager) drop(crest string) planeditor.CrestRead {
 	w.update(w.m.DropMessage(w.entry, []string{"herb.svg"}))
-	return editor.CrestRead{ReadCrest: w.sent[len(w.sent)-1].(editor.ReadCrest), Crest: plan.Crest(crest), Why: phrase.Literal("unreadable")}
+	return planeditor.CrestRead{ReadCrest: w.sent[len(w.sent)-1].(planeditor.ReadCrest), Crest: plan.Crest(crest), Why: phrase.Literal("unreadable")}
 }
 
 func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
@@ -50,7 +50,7 @@ func TestOneDropSetsTheCrestAndTheColour(t *testing.T) {
 	if w.draft().Colour != "#d2202f" {
 		t.Error("another crest has replaced the colour")
 	}
-	w.update(page.Chose{ID: editor.SwatchesID, Option: len(w.block(editor.SwatchesID).Options) - 1})
+	w.update(page.Chose{ID: planeditor.SwatchesID, Option: len(w.block(planeditor.SwatchesID).Options) - 1})
 	w.press(noCrestID)
 	if w.draft().Colour != "#00843d" || w.draft().Crest != "" {
 		t.Errorf("got the colour %q, want #00843d and no crest", w.draft().Colour)
@@ -86,7 +86,7 @@ func TestATypedColour(t *testing.T) {
 	const code = "brands[0].colour"
 	w := atCrests(t)
 	w.write(code, "00843D ")
-	if w.draft().Colour != "#00843d" || w.block(editor.SwatchesID).Chosen != -1 {
+	if w.draft().Colour != "#00843d" || w.block(planeditor.SwatchesID).Chosen != -1 {
 		t.Errorf("the colour is %q, want #00843d and no swatch chosen", w.draft().Colour)
 	}
 	w.write(code, "#008")
@@ -94,7 +94,7 @@ func TestATypedColour(t *testing.T) {
 	if w.block(code).Error.Empty() {
 		t.Error("half a colour code shows no fault")
 	}
-	w.update(page.Chose{ID: editor.SwatchesID})
+	w.update(page.Chose{ID: planeditor.SwatchesID})
 	if w.m.HasChanges() {
 		t.Error("the default swatch leaves a change")
 	}

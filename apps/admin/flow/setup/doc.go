@@ -10,7 +10,7 @@
 // subpackages:
 //
 //   - draft owns the changes, and validates, rebases and stores them.
-//   - editor, newdepartment, guide, sheetimport and holidayfile are the pages. Each owns only its own
+//   - planeditor, newdepartment, guide, sheetimport and holidayfile are the pages. Each owns only its own
 //     state, and reports a change to the draft.
 //   - forms describes every list and field of the plan. A new field is added there.
 //   - review, changes, omission and inconsistency are pure functions of plans.

@@ -8,9 +8,9 @@ import (
 
 	"okienko/apps/admin/flow/calendareditor"
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/listimport"
 	"okienko/internal/ui/page"
 	"okienko/office/plan"
@@ -78,7 +78,7 @@ func TestAColleaguesEntriesOutliveEveryKindOfDraft(t *testing.T) {
 		"typed": func(w *manager) { w.write("services[0].minutes", "12") },
 		"list": func(w *manager) {
 			sheets, _ := listimport.Read([]byte("Sprawa\tMinuty\nPaszport\t12\n"))
-			w.update(page.FileChosen{ID: editor.ImportListID}, FileRead{Sheets: sheets})
+			w.update(page.FileChosen{ID: planeditor.ImportListID}, FileRead{Sheets: sheets})
 			w.press(controls.NextID)
 		},
 		"file": func(w *manager) {
@@ -191,7 +191,7 @@ func TestAUnitTakesItsEntriesAlong(t *testing.T) {
 func TestImportedDaysOffBecomeEntries(t *testing.T) {
 	w := newManager(t, threeBuildings())
 	w.open(forms.HolidaysPart)
-	w.update(page.FileChosen{ID: editor.HolidayFileID}, HolidaysRead{Days: []holidayfile.Day{{Date: january(12), Name: "Remont"}, {Date: january(13), Name: "Remont"}, {Date: january(14), Name: "Szkolenie"}}})
+	w.update(page.FileChosen{ID: planeditor.HolidayFileID}, HolidaysRead{Days: []holidayfile.Day{{Date: january(12), Name: "Remont"}, {Date: january(13), Name: "Remont"}, {Date: january(14), Name: "Szkolenie"}}})
 	w.press(controls.NextID)
 	w.apply()
 	if p := &w.office.Queue.Plan; len(p.Calendar) != 2 || p.On(january(13)).Span().Valid() || w.m.HasChanges() {

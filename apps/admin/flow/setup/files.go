@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/flow/setup/sheetimport"
 	"okienko/apps/admin/flow/tableform"
 	"okienko/apps/admin/listimport"
@@ -64,11 +64,11 @@ func (m *Model) onFileChosen(f page.FileChosen) {
 	switch f.ID {
 	case exportID:
 		m.request(WriteFile{Path: f.Path, Plan: *m.draft.Base()})
-	case importID, editor.ImportListID:
+	case importID, planeditor.ImportListID:
 		m.readFile(f.Path, "")
-	case editor.HolidayFileID:
+	case planeditor.HolidayFileID:
 		m.readHolidays(f.Path, "")
-	case editor.CrestID:
+	case planeditor.CrestID:
 		if m.showsPart(forms.BrandPart) {
 			m.onEditorResult(m.editor.ReadCrest(m.draft.Plan(), f.Path))
 		}

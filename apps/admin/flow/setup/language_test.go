@@ -7,10 +7,10 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
 	"okienko/apps/admin/flow/setup/inconsistency"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/office/calendar"
@@ -95,8 +95,8 @@ func TestARunningOfficeChangesItsLanguageOnceAllIsTranslated(t *testing.T) {
 func TestHolidaysComeFromAFileAndRunOut(t *testing.T) {
 	w := newManager(t, town())
 	w.update(section.Open{NavItem: section.Hours, Item: HolidaysItem})
-	w.press(editor.HolidayFileID)
-	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"})
+	w.press(planeditor.HolidayFileID)
+	w.update(page.FileChosen{ID: planeditor.HolidayFileID, Path: "a.ics"})
 	monday := func(month time.Month, day int) calendar.Date {
 		return calendar.Date{Year: 2027, Month: month, Day: day}
 	}

@@ -8,10 +8,10 @@ import (
 	"okienko/apps/admin/flow/nav"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/draft"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/guide"
 	"okienko/apps/admin/flow/setup/live"
 	"okienko/apps/admin/flow/setup/newdepartment"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/apps/admin/flow/setup/review"
 	"okienko/apps/admin/flow/simulation"
 	"okienko/internal/status/feed"
@@ -64,7 +64,7 @@ type Model struct {
 	store  draft.Store // the drafts that are kept on this computer
 
 	// These fields hold the state of the pages.
-	editor        editor.Model
+	editor        planeditor.Model
 	guide         guide.Answers
 	department    newdepartment.Form
 	hasDepartment bool // that form is begun, and neither finished nor cancelled
@@ -93,7 +93,7 @@ func New(cfg Config) Model {
 		office: live.Office{Zone: cmp.Or(cfg.Zone, time.UTC)},
 		draft:  draft.New(),
 		store:  draft.NewStore(cfg.Drafts),
-		editor: editor.New(),
+		editor: planeditor.New(),
 		guide:  guide.Answers{Name: cfg.Office},
 	}
 
@@ -165,7 +165,7 @@ func (m *Model) handle(msg Msg, env section.Env) {
 		m.onFileRead(msg)
 	case HolidaysRead:
 		m.onHolidaysRead(msg)
-	case editor.CrestRead:
+	case planeditor.CrestRead:
 		m.onEditorResult(m.editor.TakeCrest(m.editorFacts(), msg))
 	case FileWritten:
 		m.onFileWritten(msg)

@@ -3,8 +3,8 @@ package setup
 import (
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -12,13 +12,13 @@ import (
 	"okienko/office/plan"
 )
 
-// Package editor is the page with a table of items, such as services, beside the selected item's form.
+// Package planeditor is the page with a table of items, such as services, beside the selected item's form.
 // This file gives it the draft, carries out what it reports, and adds the controls for the whole plan.
 
 func (m *Model) editorPage(b *builder.Builder, p *page.Page, env section.Env, onlyFields bool) {
 	facts := m.editorFacts()
 	facts.OnlyFields = onlyFields
-	m.editor.Build(b, p, facts, editor.Exits{
+	m.editor.Build(b, p, facts, planeditor.Exits{
 		Report:        m.onEditorResult,
 		AddDepartment: m.beginDepartment,
 		ImportList:    m.chooseListFile,
@@ -32,12 +32,12 @@ func (m *Model) editorPage(b *builder.Builder, p *page.Page, env section.Env, on
 	}
 }
 
-func (m *Model) editorFacts() editor.Facts {
-	return editor.Facts{Draft: m.draft, Office: m.office, Lang: m.lang, Folder: m.folder, TypingIn: m.typingIn}
+func (m *Model) editorFacts() planeditor.Facts {
+	return planeditor.Facts{Draft: m.draft, Office: m.office, Lang: m.lang, Folder: m.folder, TypingIn: m.typingIn}
 }
 
 // onEditorResult carries out the result of one of the editor's actions.
-func (m *Model) onEditorResult(r editor.Result) {
+func (m *Model) onEditorResult(r planeditor.Result) {
 	if r.Draft != nil {
 		m.draft = *r.Draft
 	}
@@ -123,7 +123,7 @@ func (m Model) DropMessage(shown section.NavItem, paths []string) Msg {
 	if shown != section.Settings || !m.showsPart(forms.BrandPart) || len(paths) == 0 {
 		return nil
 	}
-	return page.FileChosen{ID: editor.CrestID, Path: paths[0]}
+	return page.FileChosen{ID: planeditor.CrestID, Path: paths[0]}
 }
 
 // SampleFailed answers a preview.PlaySample: this computer has no voice for the language, or else no sound.

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/holidayfile"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/builder"
 	"okienko/internal/ui/page"
@@ -105,7 +105,7 @@ func TestAnOwnListOpensNoHolidayUnseen(t *testing.T) {
 
 func (w *manager) readCalendar(days ...calendar.Date) {
 	w.open(forms.HolidaysPart)
-	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"},
+	w.update(page.FileChosen{ID: planeditor.HolidayFileID, Path: "a.ics"},
 		HolidaysRead{Days: builder.Map(days, func(d calendar.Date) holidayfile.Day { return holidayfile.Day{Date: d, Name: "Wolne"} })})
 }
 
@@ -129,7 +129,7 @@ func TestAFileOfDaysOffClosesEveryBuildingAndKeepsTheHolidays(t *testing.T) {
 func TestAFileOfDaysOffIsReadAgainInTheChosenEncoding(t *testing.T) {
 	w := newManager(t, threeBuildings())
 	w.open(forms.HolidaysPart)
-	w.update(page.FileChosen{ID: editor.HolidayFileID, Path: "a.ics"}, HolidaysRead{Sample: []byte("\x8cwi\xeato")})
+	w.update(page.FileChosen{ID: planeditor.HolidayFileID, Path: "a.ics"}, HolidaysRead{Sample: []byte("\x8cwi\xeato")})
 	w.press("encoding_yes")
 	if again, _ := w.m.files.awaited.(ReadHolidays); again.Path != "a.ics" || again.Encoding != "Windows-1250" {
 		t.Fatalf("got %+v, want a.ics in Windows-1250", again)

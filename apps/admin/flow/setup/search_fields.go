@@ -6,9 +6,9 @@ import (
 
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup/controls"
-	"okienko/apps/admin/flow/setup/editor"
 	"okienko/apps/admin/flow/setup/forms"
 	"okienko/apps/admin/flow/setup/newdepartment"
+	"okienko/apps/admin/flow/setup/planeditor"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -162,7 +162,7 @@ func (s fieldSearch) inEmptyList(empty emptyList) (all []candidate) {
 // inBrands returns the controls of the page with crests and colours.
 func (s fieldSearch) inBrands() []candidate {
 	all := []candidate{
-		{"setup.field.colour", forms.BrandPart, editor.SwatchesID},
+		{"setup.field.colour", forms.BrandPart, planeditor.SwatchesID},
 		{"brand.code", forms.BrandPart, forms.Brands.Item(0) + ".colour"},
 	}
 	if len(s.plan.Units) > 0 {

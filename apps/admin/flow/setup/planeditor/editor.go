@@ -1,4 +1,4 @@
-// Package editor is the page on which services, departments, desks, people and the other parts of an
+// Package planeditor is the page on which services, departments, desks, people and the other parts of an
 // office's configuration, its plan, are edited. It shows a table of items beside the selected item's
 // form, both as package forms describes them.
 //
@@ -6,7 +6,7 @@
 // page gets among its [Facts]. Each control is bound to an action: a method of the model that changes
 // the model, and returns everything else as a [Result]. The actions are in selection.go, items.go and
 // fields.go. The other files only draw, or have the controls of one kind of item.
-package editor
+package planeditor
 
 import (
 	"okienko/apps/admin/flow/section"
